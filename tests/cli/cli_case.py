@@ -14,7 +14,7 @@ import unittest
 
 SOURCE = os.environ.get("HOLTER_SRCDIR", os.path.join(os.path.dirname(__file__), "..", ".."))
 BUILD = os.environ.get("HOLTER_BUILDDIR", os.path.join(SOURCE, "build"))
-HOLTER = os.path.join(BUILD, "holter")
+HOLTER = os.path.realpath(os.path.join(BUILD, "holter"))
 
 STATUS = """<pacemaker-result api-version="2.25" request="crm_mon">
 <summary><stack type="corosync"/><current_dc present="true" version="2.1.5" name="n1" id="1" with_quorum="true"/>
@@ -37,6 +37,13 @@ CRASH_SIGNALS = (signal.SIGSEGV, signal.SIGABRT, signal.SIGBUS, signal.SIGFPE, s
 CRASHES = set()
 PR_SET_NO_NEW_PRIVS = 38
 
+# In seconds. Only a test that fails waits this long. Background tools run at nice 10, so beside a
+# build they can take 40 times as long as usual.
+DEADLINE = int(os.environ.get("HOLTER_TEST_DEADLINE", 240))
+LONG_TIMEOUT = "--timeout=200s"
+COMMANDS_WITH_TIMEOUT = {"ack", "check", "config", "console", "demo", "do", "doctor", "events", "fix", "handover", "incident", "job", "record",
+                         "rehearse", "report", "review", "serve", "snapshot", "status", "undo", "wall"}
+
 
 def main():
     """Runs the tests of the file that is run, and ends with their numbers, which scripts/test adds up."""
@@ -45,10 +52,11 @@ def main():
     if os.geteuid() != 0:
         assert ctypes.CDLL(None).prctl(PR_SET_NO_NEW_PRIVS, *map(ctypes.c_ulong, (1, 0, 0, 0))) == 0
     result = unittest.main(exit=False).result
-    # These lines keep scripts/test from retrying a failure.
     for crash in sorted(CRASHES):
         print(f"CRASH: {crash}")
     bad, skipped = len(result.failures) + len(result.errors), len(result.skipped)
+    if CRASHES:
+        bad = max(bad, 1)
     for test, why in result.skipped:
         print(f"SKIP: {test.id().split('.')[-1]}: {why}")
     print(f"{result.testsRun - bad - skipped} passed, {bad} failed, {skipped} skipped")
@@ -81,10 +89,37 @@ class WatchedProcess(subprocess.Popen):
         return status
 
 
-def run(*args, stdin="", env=None, timeout=60):
+def wait_until(condition, what="", process=None, pause=0.01):
+    """Returns the first true result of condition(). Fails at the deadline, or as soon as `process`
+    has exited without meeting it. `what` is a text for that failure, or a function that returns one.
+    The pause grows with the wait, to save CPU; pass 0 if the condition itself blocks."""
+    begun = time.monotonic()
+    while True:
+        status = process.poll() if process else None
+        if result := condition():
+            return result
+        waited = time.monotonic() - begun
+        if status is not None or waited > DEADLINE:
+            reason = f"timed out after {DEADLINE}s" if status is None else f"the process exited with status {status}"
+            raise AssertionError(f"{reason}: {what() if callable(what) else what}")
+        if pause > 0:
+            time.sleep(max(pause, min(waited / 10, 0.2)))
+
+
+def holter_argv(*args):
+    """The command line for a test of results: unless it has a --timeout, it gets one that a busy
+    host does not reach."""
+    if not args or args[0] not in COMMANDS_WITH_TIMEOUT or any(str(arg).startswith(("--timeout", "--print-config")) for arg in args):
+        return [HOLTER, *args]
+    return [HOLTER, args[0], LONG_TIMEOUT, *args[1:]]
+
+
+def run(*args, stdin="", env=None, timeout=DEADLINE, default_timeouts=False):
+    """`default_timeouts` is for tests of holter's own limits."""
+    argv = [HOLTER, *args] if default_timeouts else holter_argv(*args)
     environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "HOME": "/nonexistent"}
     environment.update(env or {})
-    return subprocess.run([HOLTER, *args], input=stdin, capture_output=True, text=True, env=environment, timeout=timeout, check=False)
+    return subprocess.run(argv, input=stdin, capture_output=True, text=True, env=environment, timeout=timeout, check=False)
 
 
 def need_open_tree(test):
@@ -96,11 +131,10 @@ def need_open_tree(test):
 
 def remove(folder):
     """A tool that holter no longer waits for may still write there, and ends by itself."""
-    end = time.monotonic() + 60
-    while os.path.exists(folder):
-        if time.monotonic() > end:
-            raise AssertionError(f"{folder} is written to again and again")
+    def is_removed():
         shutil.rmtree(folder, ignore_errors=True)
+        return not os.path.exists(folder)
+    wait_until(is_removed, f"{folder} is written to again and again")
 
 
 class Case(unittest.TestCase):

@@ -3,6 +3,7 @@
 """What tests of acting share: a cluster of tools and a HAProxy that are not there, holter do on it, the console on it, and a
 rehearsal."""
 
+import codecs
 import contextlib
 import os
 import pty
@@ -11,11 +12,10 @@ import socket
 import subprocess
 import tempfile
 import threading
-import time
 import unittest
 
 import test_console
-from cli_case import HOLTER, SOURCE, have_scheduler, remove
+from cli_case import DEADLINE, HOLTER, SOURCE, have_scheduler, holter_argv, remove, wait_until
 
 # A cluster of shell scripts: its state is a file for each thing in $LAB. Every call is a line of $LAB/calls.
 TOOL = r"""#!/bin/sh
@@ -236,10 +236,10 @@ class Do(unittest.TestCase):
             return file.read()
 
     def command(self, *words):
-        return [HOLTER, "do", "--pacemaker=local", "--corosync=off", f"--haproxy=lb=unix:{self.lab}/haproxy.sock", *words]
+        return holter_argv("do", "--pacemaker=local", "--corosync=off", f"--haproxy=lb=unix:{self.lab}/haproxy.sock", *words)
 
     def do(self, *words):
-        return subprocess.run(self.command(*words), capture_output=True, text=True, env=self.environment, timeout=60,
+        return subprocess.run(self.command(*words), capture_output=True, text=True, env=self.environment, timeout=DEADLINE,
                               stdin=subprocess.DEVNULL, check=False)
 
     def acts(self):
@@ -262,24 +262,27 @@ class Do(unittest.TestCase):
         if pid == 0:
             os.execve(HOLTER, self.command(*words), self.environment)
         shown = ""
-        for wanted, typed, before in [*lines, (None, None, None)]:
-            deadline = time.monotonic() + 180  # a job of many steps, on a busy machine
+        decoder = codecs.getincrementaldecoder("utf-8")()
+
+        def has_ended():
+            nonlocal shown
+            if not select.select([fd], [], [], 1)[0]:
+                return False
+            try:
+                piece = os.read(fd, 4096)
+            except OSError:
+                return True
+            shown += decoder.decode(piece)
+            return not piece
+
+        for wanted, typed, before in lines:
             start = len(shown)
-            while wanted is None or wanted not in shown[start:]:
-                self.assertLess(time.monotonic(), deadline, shown)
-                if not select.select([fd], [], [], 1)[0]:
-                    continue
-                try:
-                    piece = os.read(fd, 4096).decode()
-                except OSError:
-                    piece = ""
-                if not piece:
-                    break
-                shown += piece
-            if wanted is not None:
-                if before is not None:
-                    before()
-                os.write(fd, typed.encode() + b"\n")
+            wait_until(lambda: has_ended() or wanted in shown[start:], lambda: shown, pause=0)
+            self.assertIn(wanted, shown[start:])
+            if before is not None:
+                before()
+            os.write(fd, typed.encode() + b"\n")
+        wait_until(has_ended, lambda: shown, pause=0)
         os.close(fd)
         return os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]), shown
 

@@ -16,9 +16,8 @@ import re
 import shlex
 import signal
 import subprocess
-import time
 
-from cli_case import HOLTER, SOURCE
+from cli_case import DEADLINE, HOLTER, SOURCE, wait_until
 from do_case import Do
 
 RELEASED = os.path.join(SOURCE, "tests", "released")
@@ -54,7 +53,7 @@ def user():
 
 def run(lab, *words, env=None):
     return subprocess.run([HOLTER, *words], capture_output=True, text=True, errors="replace", env={**lab.environment, **(env or {})}, cwd=FIXTURES,
-                          stdin=subprocess.DEVNULL, timeout=120, check=False)
+                          stdin=subprocess.DEVNULL, timeout=DEADLINE, check=False)
 
 
 def explain(done, wanted=0):
@@ -77,11 +76,9 @@ def listens_to_term(child):
 def run_until_term(lab, words):
     with subprocess.Popen([HOLTER, *words], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, cwd=FIXTURES,
                           env=lab.environment) as child:
-        end = time.monotonic() + 60
-        while not listens_to_term(child) and time.monotonic() < end:
-            time.sleep(0.005)
+        wait_until(lambda: child.poll() is not None or listens_to_term(child))
         child.terminate()
-        out, err = child.communicate(timeout=60)
+        out, err = child.communicate(timeout=DEADLINE)
     # As a shell has it where a signal ended it.
     return subprocess.CompletedProcess(words, child.returncode if child.returncode >= 0 else 128 - child.returncode, out, err)
 
@@ -148,19 +145,18 @@ def ask_service(lines):
     with user() as lab, subprocess.Popen([HOLTER, *words], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, cwd=FIXTURES,
                                          env=lab.environment) as service:
         port = re.search(r":(\d+)/", service.stdout.readline() or "holter serves nothing")
-        answers = {}
+
+        def get(line):
+            """None until the cluster has been read."""
+            with contextlib.closing(http.client.HTTPConnection("127.0.0.1", int(port[1]), timeout=DEADLINE)) as connection:
+                connection.request("GET", line.split()[1])
+                answer = connection.getresponse()
+                return None if answer.status == 503 else (answer.status, answer.read().decode())
+
         try:
-            for line in lines if port else ():
-                end = time.monotonic() + 60
-                while line not in answers or (answers[line][0] == 503 and time.monotonic() < end):  # the cluster has not been read yet
-                    connection = http.client.HTTPConnection("127.0.0.1", int(port[1]), timeout=60)
-                    connection.request("GET", line.split()[1])
-                    answer = connection.getresponse()
-                    answers[line] = answer.status, answer.read().decode()
-                    connection.close()
+            return {line: wait_until(lambda: get(line), line, service) for line in lines if port}
         finally:
             service.terminate()
-    return answers
 
 
 def answers_of(lines):

@@ -11,7 +11,7 @@ import time
 import unittest
 from xml.sax.saxutils import quoteattr
 
-from cli_case import HOLTER, SOURCE, have_scheduler
+from cli_case import DEADLINE, HOLTER, SOURCE, have_scheduler
 from do_case import Do
 
 NODES = ("n1", "n2", "n3")
@@ -162,7 +162,7 @@ class Recovery(Do):
     def change(self, *nodes):
         """Something happens that nobody does by holter."""
         self.put("changed", self.status(nodes))
-        subprocess.run(["set-nodes", f"{self.lab}/changed"], check=True, timeout=60, env=self.environment)
+        subprocess.run(["set-nodes", f"{self.lab}/changed"], check=True, timeout=DEADLINE, env=self.environment)
 
     def recover(self, *typed, words=(), status=0):
         """Leads through it on a terminal; `typed`: (what is waited for, what is typed then). Returns what was shown, and what was done

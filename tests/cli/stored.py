@@ -6,10 +6,9 @@ import contextlib
 import os
 import re
 import subprocess
-import time
 
 import promises
-from cli_case import HOLTER
+from cli_case import HOLTER, wait_until
 from test_console import Terminal
 from test_replay import BEGIN, segment
 
@@ -57,12 +56,11 @@ def service(lab, *words, env=None):
     """A command that goes on until it gets SIGTERM; the body waits for files with wait_for()."""
     with subprocess.Popen([HOLTER, *words], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
                           env=lab.environment | (env or {})) as child:
-        def wait_for(condition):
-            end = time.monotonic() + 60
-            while not condition() and child.poll() is None and time.monotonic() < end:
-                time.sleep(0.02)
-        yield wait_for
-        child.terminate()
+        try:
+            # A release that lacks the command exits at once.
+            yield lambda condition: wait_until(lambda: condition() or child.poll() is not None)
+        finally:
+            child.terminate()
 
 
 def acknowledge(lab):

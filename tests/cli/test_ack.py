@@ -10,7 +10,7 @@ import unittest
 
 import test_console
 import cli_case
-from cli_case import SOURCE, remove, run
+from cli_case import SOURCE, remove, run, wait_until
 from test_serve import Service
 
 FOLDER = os.path.join(SOURCE, "tests", "fixtures", "lab", "failed-start")
@@ -54,7 +54,7 @@ class Served(Service):
         self.assertEqual((problem["code"], problem["acknowledged"]), ("resource-stopped", None))
         done = run("ack", "resource-stopped:batch", "--for=2h", "--by=ann", *SOURCES, env={"HOME": self.folder.name})
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.wait_for(lambda: (json.loads(self.ask("/snapshot.json")[2])["clusters"][0]["problems"][0]["acknowledged"] or {}).get("by") == "ann", 5)
+        wait_until(lambda: (json.loads(self.ask("/snapshot.json")[2])["clusters"][0]["problems"][0]["acknowledged"] or {}).get("by") == "ann")
 
 
 if __name__ == "__main__":

@@ -11,7 +11,7 @@ import subprocess
 import unittest
 import xml.etree.ElementTree as ET
 
-from cli_case import SOURCE, main
+from cli_case import DEADLINE, SOURCE, main
 
 OCF_ROOT = "/usr/lib/ocf"
 CLUSTER_NAMES = {"node", "resource", "clone", "agent", "unit", "parameter", "sender", "bundle-log"}
@@ -37,7 +37,7 @@ def parse(block):
 
 def parameters(*command):
     env = {"OCF_ROOT": OCF_ROOT, "PATH": os.environ["PATH"] + ":/usr/sbin:/sbin"}
-    metadata = subprocess.run(command, capture_output=True, env=env, timeout=60, check=True).stdout
+    metadata = subprocess.run(command, capture_output=True, env=env, timeout=DEADLINE, check=True).stdout
     return {parameter.get("name"): parameter for parameter in ET.fromstring(metadata).iter("parameter")}
 
 

@@ -6,7 +6,7 @@
 import json
 import subprocess
 
-from cli_case import HOLTER, main
+from cli_case import DEADLINE, holter_argv, main
 from do_case import Do
 
 STARTING = """<crm_mon version="2.1.5"><summary><current_dc present="false"/></summary><nodes>
@@ -20,8 +20,8 @@ class BootedHost(Do):
         """The problems of a snapshot, if crm_mon runs these commands first."""
         self.use_ssh()
         self.put("bin/crm_mon", self.get("bin/crm_mon").replace("\n", f"\ncase $STAND_IN_HOST in n1) {n1} ;; n2) {n2} ;; esac\n", 1), 0o755)
-        done = subprocess.run([HOLTER, "snapshot", "--format=json", "--pacemaker=ssh:n1,n2", "--corosync=off", "--haproxy=off"],
-                              capture_output=True, text=True, env=self.environment, timeout=60, check=False)
+        done = subprocess.run(holter_argv("snapshot", "--format=json", "--pacemaker=ssh:n1,n2", "--corosync=off", "--haproxy=off"),
+                              capture_output=True, text=True, env=self.environment, timeout=DEADLINE, check=False)
         return {problem["code"] for problem in json.loads(done.stdout)["clusters"][0]["problems"]}
 
     def test_a_host_with_a_dc_knows_better(self):

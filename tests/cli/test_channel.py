@@ -9,14 +9,14 @@ import socket
 import subprocess
 
 import cli_case
-from cli_case import BUILD, Case
+from cli_case import BUILD, DEADLINE, Case
 
 
 class Channel(Case):
     def setUp(self):
         super().setUp()
         self.channel = subprocess.Popen([f"{BUILD}/holter-channel"], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-        self.addCleanup(self.channel.communicate, timeout=60)
+        self.addCleanup(self.channel.communicate, timeout=DEADLINE)
         self.assertEqual(self.frame(), b"")
         self.path = f"{self.folder.name}/stats"
         self.stat = "holter-haproxy-ask", self.path, "show stat"

@@ -11,7 +11,7 @@ import tempfile
 import time
 import unittest
 
-from cli_case import HOLTER, SOURCE, STATUS, Case, have_scheduler, main, run
+from cli_case import DEADLINE, HOLTER, SOURCE, STATUS, Case, have_scheduler, holter_argv, main, run
 
 CIB = """<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration>
 <crm_config><cluster_property_set id="p"><nvpair id="n" name="cluster-name" value="{name}"/>
@@ -291,7 +291,7 @@ class Check(Case):
     def test_all_that_acknowledge_at_once_are_kept(self):
         env = {"XDG_STATE_HOME": self.folder.name, "PATH": os.environ["PATH"]}
         codes = ("node-offline", "node-unclean", "link-down", "server-down", "no-quorum", "votes-missing", "rows-malformed", "source-failed")
-        running = [subprocess.Popen([HOLTER, "ack", code, "--for=2h", *NOTHING], env=env, stdout=subprocess.DEVNULL) for code in codes]
+        running = [subprocess.Popen(holter_argv("ack", code, "--for=2h", *NOTHING), env=env, stdout=subprocess.DEVNULL) for code in codes]
         self.assertEqual([process.wait(60) for process in running], [0] * len(codes))
         with open(os.path.join(self.folder.name, "holter", "acknowledged-local"), encoding="utf-8") as kept:
             self.assertEqual({line.split("\t")[1] for line in kept if line.startswith("ack-all")}, set(codes))
@@ -413,7 +413,7 @@ class Check(Case):
         os.symlink(os.path.join(self.folder.name, "linked"), link)
         run("check", f"--pacemaker=file:{status}", f"--state={link}", env=env)
         subprocess.run([os.path.abspath(HOLTER), "check", f"--pacemaker=file:{status}", "--state=named"], cwd=self.folder.name,
-                       env={**os.environ, **env}, stdout=subprocess.DEVNULL, timeout=60, check=False)
+                       env={**os.environ, **env}, stdout=subprocess.DEVNULL, timeout=DEADLINE, check=False)
         self.assertLessEqual({"linked", "named"}, set(os.listdir(self.folder.name)))
         os.unlink(status)
         for folder, folders, files in os.walk(self.folder.name):

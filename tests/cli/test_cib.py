@@ -10,7 +10,7 @@ import tempfile
 import unittest
 import xml.etree.ElementTree as ET
 
-from cli_case import HOLTER, SOURCE, have_scheduler, main
+from cli_case import DEADLINE, SOURCE, have_scheduler, holter_argv, main
 
 NODE = """<node_state id="{0}" uname="node{0}" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="{0}">
 <lrm_resources/></lrm>{1}</node_state>"""
@@ -64,8 +64,8 @@ class OnCib(unittest.TestCase):
             cib.write(self.path)
 
     def run_holter(self, *words):
-        return subprocess.run([HOLTER, "do", "--haproxy=off", "--corosync=off", *words], env=self.environment, capture_output=True,
-                              text=True, timeout=60, stdin=subprocess.DEVNULL, check=False)
+        return subprocess.run(holter_argv("do", "--haproxy=off", "--corosync=off", *words), env=self.environment, capture_output=True,
+                              text=True, timeout=DEADLINE, stdin=subprocess.DEVNULL, check=False)
 
     def do(self, command, *words):
         """Done; the cluster is none, so that what follows is left to settle()."""

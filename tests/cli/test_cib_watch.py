@@ -16,12 +16,12 @@ import unittest
 import xml.etree.ElementTree as ElementTree
 
 import cli_case
+from cli_case import DEADLINE
 
 SOURCE = os.environ.get("HOLTER_SRCDIR", os.path.join(os.path.dirname(__file__), "..", ".."))
 BUILD = os.environ.get("HOLTER_BUILDDIR", os.path.join(SOURCE, "build"))
 HELPER = os.path.join(BUILD, "tests", "support", "holter-cib-watch")
 SEED = int(os.environ.get("HOLTER_TEST_SEED", "1"))
-DEADLINE = 120
 STEPS = 8
 
 

@@ -9,12 +9,11 @@ import re
 import signal
 import subprocess
 import sys
-import threading
 import time
 import unittest
 
 import cli_case
-from cli_case import CSV, HOLTER, SOURCE, STATUS, Case, have_scheduler, run
+from cli_case import CSV, DEADLINE, HOLTER, SOURCE, STATUS, Case, have_scheduler, holter_argv, run, wait_until
 
 
 class Words(Case):
@@ -89,7 +88,9 @@ class Words(Case):
         names = [name.removesuffix(".theme") for name in os.listdir(os.path.join(SOURCE, "themes")) if name.endswith(".theme")]
         self.assertIn("colorblind", names)
         for name in names:
-            self.assertEqual(run("--print-config", f"--theme={name}").returncode, 0, name)
+            result = run("--print-config", f"--theme={name}")
+            self.assertEqual(result.returncode, 0, name)
+            self.assertIn(f'theme = "{name}"', result.stdout)
 
     def test_a_zone_that_is_not_known_is_named_with_its_line(self):
         config = self.write("h.conf", 'cluster "c" {\n\ttz = "Europe/Berlinn"\n}\n')
@@ -201,7 +202,7 @@ class Snapshot(Case):
         os.mkfifo(fifo)
         with subprocess.Popen(["cat", fifo], stdout=subprocess.PIPE, text=True) as reader:
             self.assertEqual(run("snapshot", "--format=json", f"--output={fifo}", *source).returncode, 0)
-            self.assertIn("vip", reader.communicate(timeout=60)[0])
+            self.assertIn("vip", reader.communicate(timeout=DEADLINE)[0])
 
     def test_output_is_written_whole_or_not_at_all(self):
         path = os.path.join(self.folder.name, "out.json")
@@ -218,7 +219,7 @@ class Snapshot(Case):
     def test_a_full_disk_is_an_error(self):
         for args in (["snapshot", f"--pacemaker=file:{self.status}"], ["--help"], ["--version"], ["--print-config"]):
             with self.subTest(args), open("/dev/full", "w", encoding="utf-8") as full:
-                result = subprocess.run([HOLTER, *args], stdout=full, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE,
+                result = subprocess.run(holter_argv(*args), stdout=full, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE,
                                         text=True, check=False)
                 self.assertEqual(result.returncode, 1)
                 self.assertIn("cannot write: No space left", result.stderr)
@@ -230,7 +231,7 @@ class Snapshot(Case):
         source = f"--pacemaker=file:{self.status}"
         for args in (["demo"], ["snapshot", source], ["snapshot", source, "--format=csv", "--table=nodes"]):
             with self.subTest(args):
-                result = subprocess.run([HOLTER, *args], stdout=writer, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE,
+                result = subprocess.run(holter_argv(*args), stdout=writer, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE,
                                         text=True, check=False)
                 self.assertEqual((result.returncode, result.stderr), (1, ""))
 
@@ -252,6 +253,7 @@ class Snapshot(Case):
             result = run("snapshot", f"--pacemaker=file:{self.status}", *args, env=env)
             self.assertEqual(result.returncode, 0)
             self.assertTrue(result.stdout.isascii())
+            self.assertRegex(result.stdout, "n1 +online")
 
     def test_two_clusters_of_a_configuration(self):
         config = self.write("two.conf", f'cluster "a" {{ pacemaker = "file:{self.status}" }}\n'
@@ -264,11 +266,11 @@ class Snapshot(Case):
 
     def test_a_signal_ends_it_with_128_plus_the_signal(self):
         mark = os.path.join(self.folder.name, "began")
-        process = subprocess.Popen([HOLTER, "snapshot", f"--pacemaker=exec:sh -c 'touch {mark}; exec sleep 600'"],
+        process = subprocess.Popen(holter_argv("snapshot", f"--pacemaker=exec:sh -c 'touch {mark}; exec sleep 600'"),
                                    stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
-        wait_until(lambda: os.path.exists(mark))
+        wait_until(lambda: os.path.exists(mark), process=process)
         process.send_signal(signal.SIGTERM)
-        self.assertEqual(process.wait(30), 128 + signal.SIGTERM)
+        self.assertEqual(process.wait(DEADLINE), 128 + signal.SIGTERM)
 
 
 class Pacemaker(Case):
@@ -309,7 +311,7 @@ class Pacemaker(Case):
         self.assertIn("vip failed to stop on n1", "\n".join(problem["text"] for problem in cluster["problems"]))
         self.assertTrue(os.path.exists(searched))
 
-    def placed(self, getent, *args, csv=CSV.replace("app,n1,", "app,web1,").replace("type,", "type,addr,")):
+    def placed(self, getent, csv=CSV.replace("app,n1,", "app,web1,").replace("type,", "type,addr,"), **options):
         """Where servers are by a stand-in for getent, and what that was asked. Its words are a script's."""
         csv = csv.replace("app,web1,1,UP,1,2,", "app,web1,1,UP,1,2,10.2.0.1:80,").replace("app,n2,0,DOWN,1,2,",
                                                                                         "app,n2,0,DOWN,1,2,10.2.0.2:80,")
@@ -318,7 +320,7 @@ class Pacemaker(Case):
         asked = os.path.join(self.folder.name, "asked")
         os.chmod(self.write("getent", f'#!/bin/sh\necho "$*" >>{asked}\n{getent}\n'), 0o755)
         result = run("snapshot", "--format=json", "--pacemaker=local", "--corosync=off",
-                     f"--haproxy=lb=file:{self.write('lb.csv', csv)}", *args, env=env)
+                     f"--haproxy=lb=file:{self.write('lb.csv', csv)}", env=env, **options)
         self.assertEqual(result.returncode, 0, result.stderr)
         cluster = json.loads(result.stdout)["clusters"][0]
         words = ""
@@ -339,7 +341,7 @@ class Pacemaker(Case):
     def test_a_look_up_that_fails_or_hangs_is_done_without(self):
         for getent in ("exit 2", "exit 1", "kill -9 $$", "exec sleep 600"):
             with self.subTest(getent):
-                servers, _ = self.placed(getent, "--timeout=4s")
+                servers, _ = self.placed(getent, default_timeouts="sleep" in getent)
                 self.assertEqual(servers, {"web1": None, "n2": None})
 
     def test_the_last_words_are_shown_where_none_is_known(self):
@@ -392,6 +394,7 @@ class Demo(Case):
     def test_an_ordinary_users_path_is_enough(self):
         result = self.run_demo(PATH="/usr/bin:/bin")
         self.assertEqual(result.returncode, 0, result.stderr)
+        self.assertIn("controller-0", result.stdout)
 
     def test_with_broken_tools_it_shows_the_cluster_and_what_previews_need(self):
         for script, reason in (("echo no libpe_status >&2; exit 127", "no libpe_status"), ("true", "cannot parse crm_simulate output")):
@@ -432,15 +435,6 @@ class Demo(Case):
         self.assertEqual(result.returncode, 1)
         self.assertIn("seed", result.stderr)
         self.assertEqual(os.listdir(self.folder.name), [])
-
-
-def wait_until(condition, seconds=30):
-    event = threading.Event()
-    for _ in range(int(seconds / 0.02)):
-        if condition():
-            return
-        event.wait(0.02)
-    raise AssertionError("waited in vain")
 
 
 class ServicePath(Case):

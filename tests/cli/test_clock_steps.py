@@ -12,7 +12,7 @@ import sys
 import time
 
 sys.dont_write_bytecode = True
-from cli_case import CSV, HOLTER, SOURCE, STATUS, Case, main, run  # noqa: E402
+from cli_case import CSV, SOURCE, STATUS, Case, holter_argv, main, run, wait_until  # noqa: E402
 
 YEAR = 365 * 86400
 
@@ -61,11 +61,8 @@ class ClockSteps(Case):
             check(error)
             self.assertAlmostEqual(check(0), first, delta=60000)
 
-    def wait_for_segments(self, count):
-        until = time.monotonic() + 60
-        while not any(b"pacemaker" in self.read(path) for path in glob.glob(f"{self.home}/rec/local/{count:08}-*")):
-            self.assertLess(time.monotonic(), until, f"segment {count}")
-            time.sleep(0.02)
+    def has_segment(self, number):
+        return any(b"pacemaker" in self.read(path) for path in glob.glob(f"{self.home}/rec/local/{number:08}-*"))
 
     @staticmethod
     def read(path):
@@ -76,10 +73,10 @@ class ClockSteps(Case):
         began = time.time()
         for number, error in enumerate((0, YEAR, -YEAR), 1):
             self.set_clock(error)
-            with subprocess.Popen([HOLTER, "record", f"--recordings={self.home}/rec", *self.sources],
+            with subprocess.Popen(holter_argv("record", f"--recordings={self.home}/rec", *self.sources),
                                   env=self.env, stderr=subprocess.DEVNULL) as recorder:
                 try:
-                    self.wait_for_segments(number)
+                    wait_until(lambda: self.has_segment(number), f"segment {number}", recorder)
                 finally:
                     recorder.kill()
         self.assertEqual(len(glob.glob(f"{self.home}/rec/local/00000001-*")), 1)

@@ -118,6 +118,7 @@ class Configuration(Case):
     def test_a_source_is_read_like_a_file(self):
         done = run("config", "vip", f"--pacemaker=cib:{self.path}")
         self.assertEqual(done.stdout.splitlines()[1:], self.config("vip").splitlines()[1:])
+        self.assertIn("IPaddr2", done.stdout)
 
     @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed")
     def test_pacemaker_finds_the_same_meta_attributes(self):

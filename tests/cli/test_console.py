@@ -4,7 +4,6 @@
 """The console as a terminal meets it: on a pty, what it sends, and what is left when it ends."""
 
 import contextlib
-import errno
 import fcntl
 import os
 import pty
@@ -21,7 +20,7 @@ import unittest
 import unittest.mock
 
 import cli_case
-from cli_case import remove
+from cli_case import DEADLINE, holter_argv, remove, wait_until
 
 SOURCE = os.environ.get("HOLTER_SRCDIR", os.path.join(os.path.dirname(__file__), "..", ".."))
 BUILD = os.environ.get("HOLTER_BUILDDIR", os.path.join(SOURCE, "build"))
@@ -29,7 +28,8 @@ HOLTER = os.path.join(BUILD, "holter")
 LAB = os.path.join(SOURCE, "tests", "fixtures", "lab")
 
 ENTER, LEAVE = b"\x1b[?1049h", b"\x1b[?1049l"
-DEADLINE = int(os.environ.get("HOLTER_TEST_DEADLINE", 90))  # seconds, for a wait that normally takes a moment; the machine may be busy
+# Only a frame that redraws everything begins by resetting the scroll region.
+WHOLE_FRAME = re.compile(rb"\x1b\[\?2026h(\x1b\(B|\x1b\[[\d;]*m)*\x1b\[1;\d+r.*?\x1b\[\?2026l", re.S)
 # What a sanitizer says of a console: there its standard error goes nowhere.
 COMPLAINTS = tempfile.TemporaryDirectory(prefix="holter-complaints-")
 
@@ -61,7 +61,7 @@ def written(seen):
 class Terminal:
     """A pty with the console on it. `read` gathers what arrives until a condition holds."""
 
-    def __init__(self, *args, program=(HOLTER,), term="xterm-256color", columns=120, rows=40, env=None):
+    def __init__(self, *args, program=None, term="xterm-256color", columns=120, rows=40, env=None):
         self.master, self.slave = pty.openpty()
         self.resize(columns, rows)
         self.before = termios.tcgetattr(self.slave)
@@ -72,7 +72,8 @@ class Terminal:
         environment = {"PATH": os.environ["PATH"], "HOME": "/dev/null/home", "LC_ALL": "C.UTF-8", "TERM": term,
                        "ASAN_OPTIONS": f"detect_leaks=0:log_path={COMPLAINTS.name}/asan"}
         environment.update(env or {})
-        self.child = subprocess.Popen([*program, *args], stdin=self.slave, stdout=self.slave, stderr=self.slave,
+        argv = [*program, *args] if program else holter_argv(*args)
+        self.child = subprocess.Popen(argv, stdin=self.slave, stdout=self.slave, stderr=self.slave,
                                       env=environment, start_new_session=True, preexec_fn=self.take)
 
     @staticmethod
@@ -83,21 +84,34 @@ class Terminal:
     def resize(self, columns, rows):
         fcntl.ioctl(self.slave, termios.TIOCSWINSZ, struct.pack("HHHH", rows, columns, 0, 0))
 
+    def read(self, seconds):
+        """Takes the next piece of output, if one arrives in this time."""
+        if not select.select([self.master], [], [], seconds)[0]:
+            return False
+        self.seen += os.read(self.master, 65536)
+        return True
+
+    def poll(self):
+        """The child's status, once all of its output has been read."""
+        status = self.child.poll()
+        return None if select.select([self.master], [], [], 0)[0] else status
+
     def read_until(self, condition):
-        end = time.monotonic() + DEADLINE
-        while not condition(self.seen):
-            if time.monotonic() > end:
-                raise AssertionError(f"waited in vain. Written since the last keys:\n{written(self.seen)}\n\nThe screen now:\n{self.screen()}")
-            ended = self.child.poll() is not None
-            if select.select([self.master], [], [], 0.1)[0]:
-                try:
-                    self.seen += os.read(self.master, 65536)
-                except OSError as error:
-                    if error.errno != errno.EIO:
-                        raise
-                    return
-            elif ended:
-                raise AssertionError(f"the console has ended: {self.child.returncode}\n{self.complaint()}\n{written(self.seen)}")
+        def holds():
+            if condition(self.seen):
+                return True
+            self.read(0.1)
+            return False
+        wait_until(holds, self.describe, self, pause=0)
+
+    def describe(self):
+        """For a failure: a console that hangs draws nothing, so this does not wait for a frame."""
+        text = f"{self.complaint()}\nWritten since the last keys:\n{written(self.seen)}"
+        if self.child.poll() is not None:
+            return text
+        self.type(b"\x0c")
+        self.read_for(1)
+        return f"{text}\n\nThe screen now:\n{written(self.seen)}"
 
     def complaint(self):
         """What a sanitizer has said of it."""
@@ -109,15 +123,25 @@ class Terminal:
         """What arrives in this time, as a person pauses between two keys."""
         end = time.monotonic() + seconds
         while (left := end - time.monotonic()) > 0:
-            if select.select([self.master], [], [], left)[0]:
-                self.seen += os.read(self.master, 65536)
+            self.read(left)
+
+    def redraw(self):
+        """Returns a frame with the whole screen; the others have only what has changed."""
+        self.type(b"\x0c")
+        self.read_until(WHOLE_FRAME.search)
+        self.seen = self.seen[WHOLE_FRAME.search(self.seen).start():]
+        return self.seen
+
+    def see(self, *words):
+        """Waits until all of these are on the screen, whenever they were drawn."""
+        def has_all():
+            frame = self.redraw()
+            return all(word in frame for word in words)
+        wait_until(has_all, lambda: f"{words} are not in:\n{written(self.seen)}")
 
     def screen(self):
         """All that is on the screen now: it is drawn anew."""
-        self.type(b"\x0c")
-        with contextlib.suppress(OSError):
-            self.read_for(3)
-        return written(self.seen)
+        return written(self.redraw())
 
     def wait_for(self, *words):
         self.read_until(lambda seen: all(word in seen for word in words))
@@ -125,6 +149,9 @@ class Terminal:
     def type(self, keys):
         self.seen = b""
         os.write(self.master, keys)
+
+    def has_unread_keys(self):
+        return bool(select.select([self.slave], [], [], 0)[0])
 
     def press(self, keys, *words):
         """Types keys, and waits for words that come then."""
@@ -138,14 +165,7 @@ class Terminal:
 
     def end(self):
         """Waits for the child while its output is taken, as a terminal does. Returns its status."""
-        end = time.monotonic() + DEADLINE
-        while self.child.poll() is None:
-            if time.monotonic() > end:
-                raise AssertionError("the console does not end")
-            if select.select([self.master], [], [], 0.05)[0]:
-                self.seen += os.read(self.master, 65536)
-        while select.select([self.master], [], [], 0)[0]:
-            self.seen += os.read(self.master, 65536)
+        wait_until(lambda: not self.read(0.02) and self.poll() is not None, "the console does not end", pause=0)
         return self.child.returncode
 
     def close(self):
@@ -180,7 +200,7 @@ class Console(unittest.TestCase):
     def test_a_wait_in_vain_tells_what_was_on_the_screen(self):
         terminal = self.open()
         terminal.wait_for(b"node1")
-        with unittest.mock.patch(f"{Terminal.__module__}.DEADLINE", 0), self.assertRaisesRegex(AssertionError, "(?s)keys:.*node1.*now:"):
+        with unittest.mock.patch("cli_case.DEADLINE", 0), self.assertRaisesRegex(AssertionError, "(?s)keys:.*node1.*now:"):
             terminal.wait_for(b"what is never there")
 
     def test_q_leaves_and_gives_the_terminal_back(self):
@@ -226,10 +246,7 @@ class Console(unittest.TestCase):
             os.close(terminal.slave)
             os.close(terminal.master)
             self.assertEqual(terminal.child.wait(DEADLINE), 128 + signal.SIGHUP)
-            end = time.monotonic() + DEADLINE
-            while is_running(child):
-                self.assertLess(time.monotonic(), end, "its child lives on")
-                time.sleep(0.01)
+            wait_until(lambda: not is_running(child), "its child lives on")
 
     def test_a_terminal_that_nobody_reads_costs_nothing(self):
         folder = tempfile.mkdtemp()
@@ -244,10 +261,7 @@ class Console(unittest.TestCase):
         def after(readings):
             """CPU seconds that it has used when there are so many more of them."""
             wanted = os.path.getsize(mark) + readings
-            end = time.monotonic() + DEADLINE
-            while os.path.getsize(mark) < wanted:
-                self.assertLess(time.monotonic(), end, "the console has stopped")
-                time.sleep(0.01)
+            wait_until(lambda: os.path.getsize(mark) >= wanted, "the console has stopped", terminal.child)
             with open(f"/proc/{terminal.child.pid}/stat", encoding="ascii") as stat:
                 fields = stat.read().rsplit(")", 1)[1].split()
             return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
@@ -320,10 +334,7 @@ class Console(unittest.TestCase):
             for key in b"123456" * 50:
                 os.write(terminal.master, bytes([key]))
             before = readings()
-            end = time.monotonic() + DEADLINE
-            while readings() < before + 40:
-                self.assertLess(time.monotonic(), end, "the console has stopped")
-                time.sleep(0.02)
+            wait_until(lambda: readings() >= before + 40, "the console has stopped", terminal.child)
             terminal.child.send_signal(signal.SIGTERM)
             self.assertEqual(terminal.child.wait(DEADLINE), 128 + signal.SIGTERM)
 
@@ -333,10 +344,7 @@ class Console(unittest.TestCase):
         terminal.seen = b""
         terminal.child.send_signal(signal.SIGTSTP)
         terminal.wait_for(LEAVE)
-        end = time.monotonic() + DEADLINE
-        while os.waitid(os.P_PID, terminal.child.pid, os.WSTOPPED | os.WNOHANG | os.WNOWAIT) is None:
-            self.assertLess(time.monotonic(), end, "it is not stopped")
-            time.sleep(0.01)
+        wait_until(lambda: os.waitid(os.P_PID, terminal.child.pid, os.WSTOPPED | os.WNOHANG | os.WNOWAIT), "it is not stopped")
         self.assertEqual(termios.tcgetattr(terminal.slave), terminal.before)
         terminal.seen = b""
         terminal.child.send_signal(signal.SIGCONT)
@@ -454,16 +462,9 @@ class SlowLink(unittest.TestCase):
         return terminal
 
     @staticmethod
-    def read_until_quiet(terminal, seconds=DEADLINE):
+    def read_until_quiet(terminal):
         """Until nothing comes for longer than a clock would let pass. What never goes quiet fails."""
-        end = time.monotonic() + seconds
-        while True:
-            terminal.seen = b""
-            terminal.read_for(1.2)
-            if terminal.seen == b"":
-                return
-            if time.monotonic() > end:
-                raise AssertionError(f"it never goes quiet; the last bytes were {terminal.seen[-500:]!r}")
+        wait_until(lambda: not terminal.read(1.2), lambda: f"the last bytes were {terminal.seen[-500:]!r}", pause=0)
 
     def test_nothing_is_sent_while_nothing_changes(self):
         terminal = self.open(f"file:{LAB}/healthy/crm_mon.xml", "--slow-link")
@@ -477,8 +478,9 @@ class SlowLink(unittest.TestCase):
     def test_the_clock_goes_on_without_it(self):
         terminal = self.open(f"file:{LAB}/healthy/crm_mon.xml")
         terminal.read_until(lambda seen: re.search(rb"\d\d:\d\d:\d\d UTC", seen))
-        with self.assertRaisesRegex(AssertionError, "never goes quiet"):
-            self.read_until_quiet(terminal, 4)
+        for _ in range(3):
+            terminal.seen = b""
+            terminal.read_until(lambda seen: seen != b"")
 
     def test_the_clock_is_all_that_is_sent_while_nothing_changes(self):
         terminal = self.open(f"file:{LAB}/healthy/crm_mon.xml")
@@ -503,9 +505,9 @@ class SlowLink(unittest.TestCase):
             tool.write(f"#!/bin/sh\ndate +%N >{folder}/now\nsed \"s/node2/$(cat {folder}/now)/g\" "
                        f"{LAB}/healthy/crm_mon.xml\n")
         os.chmod(path, 0o755)
+        begun = time.monotonic()
         terminal = self.open(f"exec:{path}", "--slow-link", "--interval=10ms")
         terminal.wait_for(b"node1")
-        begun = time.monotonic()
         for count in range(1, 8):
             terminal.seen = b""
             terminal.read_until(lambda seen: seen != b"")

@@ -13,7 +13,7 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
-from cli_case import SOURCE, main
+from cli_case import DEADLINE, SOURCE, main, wait_until
 from test_serve import Service
 
 # Clusters that differ in all that the dashboard tells of, as files of tests/fixtures.
@@ -68,7 +68,7 @@ class Dashboard(Service):
         """What Prometheus answers where these are chosen. None: it has not begun."""
         words = urllib.parse.urlencode({"query": query.replace("$instance", instance).replace("$cluster", cluster)})
         try:
-            with urllib.request.urlopen(f"http://{self.prometheus}/api/v1/query?{words}", timeout=10) as answer:
+            with urllib.request.urlopen(f"http://{self.prometheus}/api/v1/query?{words}", timeout=DEADLINE) as answer:
                 return rows_of(query, json.load(answer)["data"]["result"])
         except urllib.error.HTTPError as error:
             self.assertGreaterEqual(error.code, 500, f"{query}: {error.read().decode()}")
@@ -91,7 +91,7 @@ class Dashboard(Service):
                 return (all(self.query(query, both, name) == self.query(query, everybody, name) == rows for name, rows in own.items()) and
                         self.query(query, everybody, "|".join(CLUSTERS)) == sorted(row for rows in own.values() for row in rows))
             with self.subTest(query):
-                self.wait_for(is_right)
+                wait_until(is_right)
 
 
 if __name__ == "__main__":

@@ -7,7 +7,7 @@ what is promoted."""
 import json
 import subprocess
 
-from cli_case import HOLTER, main
+from cli_case import DEADLINE, HOLTER, main
 from recover_case import SOURCES, Recovery, node
 
 BAN = '<rsc_location id="cli-ban-db-clone-on-n2" rsc="db-clone" role="Promoted" node="n2" score="-INFINITY"/>'
@@ -33,7 +33,7 @@ class DataLoss(Recovery):
         self.put("drbd-n2", events("Secondary", connection))
 
     def call(self, *words):
-        return subprocess.run([HOLTER, *words, *SOURCES], capture_output=True, text=True, env=self.environment, timeout=60,
+        return subprocess.run([HOLTER, *words, *SOURCES], capture_output=True, text=True, env=self.environment, timeout=DEADLINE,
                               stdin=subprocess.DEVNULL, check=False)
 
     def preview(self, *words):
@@ -84,7 +84,7 @@ class DataLoss(Recovery):
 
         def recover():
             return subprocess.run([HOLTER, "job", "recover", "db", "--pacemaker=ssh:n1", *SOURCES[1:]], capture_output=True, text=True,
-                                  env=self.environment, timeout=60, stdin=subprocess.DEVNULL, check=False).stderr
+                                  env=self.environment, timeout=DEADLINE, stdin=subprocess.DEVNULL, check=False).stderr
         self.assertIn("nothing to recover", recover())
         self.put("drbd-n2", events("Secondary", "StandAlone"))
         self.assertIn("DRBD on n2 has stopped connecting to n1", recover())

@@ -10,8 +10,8 @@ import re
 import unittest
 
 import cli_case
-from cli_case import run
-from test_console import DEADLINE, Terminal
+from cli_case import run, wait_until
+from test_console import Terminal
 from test_serve import Service
 
 
@@ -70,7 +70,7 @@ class DemoPast(Service):
         # The history is made at the lowest priority. Linux shares the CPUs by session, so the other
         # tests cannot starve it there; nor can the server, if it polls rarely.
         self.serve("--interval=2s", sources=["--demo"], own_session=True)
-        self.wait_for(lambda: re.search("(?s)Recent events.*was lost.*Sessions in the last 24 hours", self.ask("/")[2]), seconds=DEADLINE)
+        wait_until(lambda: re.search("(?s)Recent events.*was lost.*Sessions in the last 24 hours", self.ask("/")[2]))
 
     def test_it_goes_on_while_the_demo_runs(self):
         begun = datetime.datetime.now(datetime.timezone.utc).isoformat()

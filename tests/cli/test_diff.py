@@ -9,7 +9,7 @@ import json
 import os
 import subprocess
 
-from cli_case import main
+from cli_case import DEADLINE, main
 import test_replay
 from test_console import HOLTER, LAB
 
@@ -18,7 +18,7 @@ WELL, LOST = "20:26:40", "20:27:40"
 
 class Diff(test_replay.Past):
     def diff(self, *args):
-        return subprocess.run([HOLTER, "diff", *args], capture_output=True, text=True, timeout=60, check=False,
+        return subprocess.run([HOLTER, "diff", *args], capture_output=True, text=True, timeout=DEADLINE, check=False,
                               env={**os.environ, **self.environment})
 
     def test_moments_of_a_past(self):
@@ -123,7 +123,7 @@ class Diff(test_replay.Past):
             paths.append(os.path.join(self.folder.name, f"{name}.json"))
             sources = [f"--{key}=file:{LAB}/{name}/{file}"
                        for key, file in (("pacemaker", "crm_mon.xml"), ("corosync", "corosync.txt"), ("haproxy", "haproxy.txt"))]
-            subprocess.run([HOLTER, "snapshot", *sources, "--format=json", f"--output={paths[-1]}"], check=False, timeout=60,
+            subprocess.run([HOLTER, "snapshot", *sources, "--format=json", f"--output={paths[-1]}"], check=False, timeout=DEADLINE,
                            env={**os.environ, **self.environment})
         result = self.diff(paths[0], paths[0])
         self.assertEqual((result.returncode, result.stderr), (0, ""), result.stdout)
@@ -137,7 +137,7 @@ class Diff(test_replay.Past):
         for name in ("failed-start", "fencing-failed", "fence-history"):
             status = f"{LAB}/{name}/crm_mon.xml"
             subprocess.run([HOLTER, "snapshot", f"--pacemaker=file:{status}", "--corosync=off", "--haproxy=off", "--format=json",
-                            f"--output={path}"], check=False, timeout=60, env={**os.environ, **self.environment})
+                            f"--output={path}"], check=False, timeout=DEADLINE, env={**os.environ, **self.environment})
             for sides in ((path, status), (status, path)):
                 result = self.diff(*sides)
                 self.assertIn("No differences.", result.stdout, name + result.stderr)

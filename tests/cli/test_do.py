@@ -16,7 +16,7 @@ import threading
 import time
 import unittest
 
-from cli_case import BUILD, HOLTER, SOURCE, have_scheduler, main, run
+from cli_case import BUILD, DEADLINE, SOURCE, have_scheduler, holter_argv, main, run
 from do_case import CRM_ATTRIBUTE, CRM_MON, CRM_SIMULATE, GRAPH, MOVE, STATUS, TOOL, Do
 from test_clock_steps import make_clock
 
@@ -65,8 +65,8 @@ class Words(Do):
 
     def test_a_configuration_may_forbid_it(self):
         self.put("conf", 'cluster east { pacemaker = "local" corosync = "off" read-only = yes }\n')
-        result = subprocess.run([HOLTER, "do", f"--config={self.lab}/conf", "--cluster=east", "standby", "n1", "--yes"],
-                                capture_output=True, text=True, env=self.environment, timeout=60, check=False)
+        result = subprocess.run(holter_argv("do", f"--config={self.lab}/conf", "--cluster=east", "standby", "n1", "--yes"),
+                                capture_output=True, text=True, env=self.environment, timeout=DEADLINE, check=False)
         self.assertEqual(result.returncode, 1, result.stdout)
         self.assertIn("read-only", result.stderr)
         self.assertEqual(self.acts(), [])
@@ -85,8 +85,8 @@ class Words(Do):
     def test_a_source_that_cannot_be_acted_on_is_named(self):
         self.put("status.xml", subprocess.run([f"{self.lab}/bin/crm_mon"], env=self.environment, capture_output=True,
                                               text=True, check=True).stdout)
-        result = subprocess.run([HOLTER, "do", f"--pacemaker=file:{self.lab}/status.xml", "standby", "n1", "--yes=n1"],
-                                capture_output=True, text=True, env=self.environment, timeout=60, check=False)
+        result = subprocess.run(holter_argv("do", f"--pacemaker=file:{self.lab}/status.xml", "standby", "n1", "--yes=n1"),
+                                capture_output=True, text=True, env=self.environment, timeout=DEADLINE, check=False)
         self.assertEqual(result.returncode, 1, result.stdout)
         self.assertIn("does not support actions", result.stderr)
 
@@ -207,6 +207,7 @@ printf '%s\\n' "$status"
         self.put("stuck")
         result = self.do("standby", "n1", "--yes")
         self.assertEqual(result.returncode, 0, result.stderr)
+        self.assertIn("done and verified", result.stdout)
 
     def test_a_status_that_cannot_be_read_is_no_other_outcome(self):
         """The scheduler rests, and nobody can say yet what came of it."""
@@ -217,6 +218,7 @@ exec "$LAB/bin/crm_mon.quick" "$@"
 """, 0o755)
         result = self.do("standby", "n1", "--yes")
         self.assertEqual(result.returncode, 0, result.stderr)
+        self.assertIn("done and verified", result.stdout)
 
     def test_a_start_that_takes_long_is_waited_for(self):
         """The scheduler has nothing left to do once it has begun, which is no outcome."""
@@ -350,7 +352,7 @@ class Ssh(Do):
         self.use_ssh()
 
     def command(self, *words):
-        return [HOLTER, "do", "--pacemaker=ssh:ctl1", "--corosync=off", f"--haproxy=lb=ssh:ctl1:{self.lab}/haproxy.sock", *words]
+        return holter_argv("do", "--pacemaker=ssh:ctl1", "--corosync=off", f"--haproxy=lb=ssh:ctl1:{self.lab}/haproxy.sock", *words)
 
     def test_tools_and_sockets_of_the_host_are_asked(self):
         result = self.do("standby", "n1", "--yes")
@@ -372,7 +374,7 @@ class Ssh(Do):
         for command in (self.command, super().command):
             self.put("calls")
             result = subprocess.run(command("--yes", "--wait=2s", "--", "standby", name), capture_output=True, text=True,
-                                    env=self.environment, timeout=60, stdin=subprocess.DEVNULL, check=False)
+                                    env=self.environment, timeout=DEADLINE, stdin=subprocess.DEVNULL, check=False)
             self.assertIn(f"\ncrm_attribute\t--node={name}\t--name=standby\t--update=on\t--lifetime=forever\n", self.get("calls"),
                           result.stdout + result.stderr)
             os.unlink(f"{self.lab}/standby")
@@ -396,7 +398,7 @@ class Haproxy(Do):
         self.put("step", "0")
         stats = f"{self.lab}/stats.csv"
         self.put(stats, "# pxname,svname,status,weight,type,lastchg,\napp,n1,MAINT,1,2,60,\napp,n2,UP,1,2,60,\napp,BACKEND,UP,1,1,60,\n")
-        status = [HOLTER, "status", "--format=json", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=exec:cat {stats}"]
+        status = holter_argv("status", "--format=json", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=exec:cat {stats}")
         self.assertIn(b'"stopgap-left"', subprocess.run(status, env=self.environment, stdout=subprocess.PIPE).stdout)
 
     def test_a_server_is_drained_and_looked_at_again(self):
@@ -542,7 +544,7 @@ class Clock(Do):
 
     def test_what_came_of_an_action_is_seen_whatever_the_clock_says(self):
         self.put("bin/crm_attribute", CRM_ATTRIBUTE + self.SET_BACK, 0o755)
-        result = self.do("standby", "n1", "--yes", "--wait=20s")
+        result = self.do("standby", "n1", "--yes", "--wait=90s")
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         self.assertLess(int(self.get("step")), 0)
 
@@ -571,6 +573,7 @@ class Clock(Do):
         balancer.talk = in_order
         result = self.do("evacuate", "n1", "--yes=n1")
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+        self.assertIn("done and verified", result.stdout)
 
     def test_what_is_read_again_is_new_whatever_the_clock_says(self):
         self.put("bin/crm_mon", CRM_MON + self.SET_BACK, 0o755)

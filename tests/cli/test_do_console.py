@@ -8,7 +8,7 @@ import re
 import subprocess
 
 import test_console
-from cli_case import HOLTER, main
+from cli_case import holter_argv, main
 from do_case import CIBADMIN, TOOL, Balancer, Screen
 
 
@@ -117,7 +117,7 @@ class Console(Screen):
         self.assertEqual(self.do("standby", "n1", "--yes=n1").returncode, 0)
         self.put("silent")
         terminal = test_console.Terminal("console", "--pacemaker=local", "--corosync=off", f"--haproxy=lb=unix:{self.lab}/haproxy.sock",
-                                         "--timeout=60", env=self.environment)
+                                         env=self.environment)
         self.addCleanup(terminal.close)
         self.press(terminal, b"4", b"app")
         self.press(terminal, b"u", b"Pacemaker has not responded yet")
@@ -290,8 +290,8 @@ class Elsewhere(Screen):
             balancers[name] = Balancer(f"{self.lab}/{name}/admin.sock")
             self.addCleanup(balancers[name].server.close)
             command = "server-drain" if name == "one" else "server-maint"
-            done = subprocess.run([HOLTER, "do", command, "app/n1", "--yes", "--pacemaker=off", "--corosync=off",
-                                   f"--haproxy=unix:{self.lab}/{name}/admin.sock"], env=self.environment, capture_output=True, check=False)
+            done = subprocess.run(holter_argv("do", command, "app/n1", "--yes", "--pacemaker=off", "--corosync=off",
+                                              f"--haproxy=unix:{self.lab}/{name}/admin.sock"), env=self.environment, capture_output=True, check=False)
             self.assertEqual(done.returncode, 0, done)
         terminal = self.open("--pacemaker=off", f"--haproxy=unix:{self.lab}/one/admin.sock")
         self.press(terminal, b"u", f"this action ran against {self.lab}/two/admin.sock, not {self.lab}/one".encode())

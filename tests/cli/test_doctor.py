@@ -8,7 +8,7 @@ import os
 import subprocess
 
 import cli_case
-from cli_case import HOLTER
+from cli_case import DEADLINE, holter_argv
 from do_case import CRM_MON, Do
 
 ID = """#!/bin/sh
@@ -29,7 +29,7 @@ class Doctor(Do):
         self.put("bin/sudo", f'#!/bin/sh\n[ "$1" = -V ] && exit\necho "sudo: {message}" >&2\nexit 1\n', 0o755)
 
     def doctor(self, *words):
-        return subprocess.run([HOLTER, "doctor", "--corosync=off", *words], capture_output=True, text=True, env=self.environment, timeout=90,
+        return subprocess.run(holter_argv("doctor", "--corosync=off", *words), capture_output=True, text=True, env=self.environment, timeout=DEADLINE,
                               stdin=subprocess.DEVNULL, check=False)
 
     def checks(self, *words):

@@ -735,7 +735,8 @@ class Live(Told):
         event, = [event for event in document["events"] if event["kind"] == "server-down"]
         self.assertEqual((event["node"], event["resource"]), ("mars", "web/venus"))
         self.assertIn("refused", event["text"])
-        self.assertLess(abs(calendar.timegm(time.strptime(event["time"][:19], "%Y-%m-%dT%H:%M:%S")) + 60 - time.time()), 20)
+        read_at = calendar.timegm(time.strptime(event["time"][:19], "%Y-%m-%dT%H:%M:%S")) + 60
+        self.assertTrue(os.path.getmtime(table) - 2 <= read_at <= time.time() + 1, event)
 
     def test_haproxy_counts_for_how_long_a_backend_was_down(self):
         table = self.write("stats", "Name: HAProxy\nUptime_sec: 900\nnode: mars\n\n# pxname,svname,status,lastchg,downtime,chkdown,type,\n"

@@ -53,6 +53,7 @@ class Explain(Case):
     def test_a_compressed_log_is_the_same(self):
         plain = run("explain", self.write_bytes("log", LOG.encode())).stdout
         self.assertEqual(run("explain", self.write_bytes("log.1", gzip.compress(LOG.encode()))).stdout, plain)
+        self.assertIn("Means:", plain)
 
     def test_a_binary_file_is_no_log(self):
         result = run("explain", self.write_bytes("core", b"\x7fELF\x02\x01\x01\0\0\x08\0\x01\x02\x03\x04\x05\x06\x07" * 9))
@@ -134,6 +135,7 @@ class Explain(Case):
         result = run("explain", stdin=NO_DEVICE.replace("venus", "ve\x1b]0;x\x07nus") + "\n")
         self.assertNotIn("\x1b", result.stdout)
         self.assertNotIn("\x07", result.stdout)
+        self.assertRegex(result.stdout, r"ve\S*nus")
 
     def test_a_missing_file_is_named(self):
         result = run("explain", "/nonexistent/log")
@@ -190,10 +192,14 @@ class Honest(Case):
                      log("backup[9]: error: Node venus is unclean but cannot be fenced"), log("shop(db)[9]: ERROR: the till is not running"),
                      "Configuration file /etc/shop.conf: failed"):
             with self.subTest(line):
-                self.assertNotIn("Means:", explain(line))
+                shown = explain(line)
+                self.assertIn(f"Unknown warnings and errors: {line.strip()}", shown)
+                self.assertNotIn("Means:", shown)
 
     def test_the_words_of_a_request_mean_nothing(self):
-        self.assertNotRegex(explain(log('haproxy[9]: 192.0.2.7:1 www a/b 200 "GET /failed/No space left on device HTTP/1.1"')), "Means:|Unknown")
+        shown = explain(log('haproxy[9]: 192.0.2.7:1 www a/b 200 "GET /failed/No space left on device HTTP/1.1"'))
+        self.assertIn("it has no log level", shown)
+        self.assertNotRegex(shown, "Means:|Unknown")
 
     def test_what_an_agent_notes_during_a_probe_is_no_trouble(self):
         self.assertNotIn("Means:", explain(log("nfsserver(nfs)[9]: INFO: rpcbind is not running")))

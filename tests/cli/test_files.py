@@ -14,7 +14,7 @@ import sys
 import tarfile
 
 sys.dont_write_bytecode = True
-from cli_case import CSV, HOLTER, SOURCE, STATUS, Case, main, run  # noqa: E402
+from cli_case import CSV, DEADLINE, HOLTER, SOURCE, STATUS, Case, main, run  # noqa: E402
 
 SAVED = pathlib.Path(SOURCE, "tests", "fixtures", "saved")
 CIB = (SAVED / "cib.xml").read_text()
@@ -48,6 +48,7 @@ class States(Files):
                 with self.subTest(name):
                     done, expected = (run("check", word, "--ignore=source-stale") for word in (SAVED / name, f"{option}:{SAVED / name}"))
                     self.assertEqual((done.returncode, done.stdout), (expected.returncode, expected.stdout))
+                    self.assertRegex(done.stdout, "^CLUSTER (OK|WARNING|CRITICAL|UNKNOWN)")
 
     def test_several_files_make_one_cluster(self):
         cluster, = self.clusters(self.write("stats", CSV), "-", stdin=STATUS)
@@ -90,7 +91,7 @@ class States(Files):
         os.mkdir(runtime, 0o700)
         for line in '"$0" check <(cat "$1")', 'cat "$1" | "$0" check -':
             done = subprocess.run(["bash", "-c", line, HOLTER, path], env={"PATH": os.environ["PATH"], "XDG_RUNTIME_DIR": runtime},
-                                  capture_output=True, text=True, timeout=60, check=False)
+                                  capture_output=True, text=True, timeout=DEADLINE, check=False)
             self.assertIn("2 of 2 nodes online", done.stdout)
             self.assertEqual(os.listdir(runtime), [])
 

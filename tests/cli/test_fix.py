@@ -6,7 +6,7 @@
 import json
 import subprocess
 
-from cli_case import HOLTER, main
+from cli_case import DEADLINE, HOLTER, main
 from do_case import MOVE, STATUS, TOOL, Do
 from test_clock_steps import YEAR, make_clock
 
@@ -124,7 +124,7 @@ class Fix(Do):
 
     def test_a_server_stays_in_maintenance_while_its_backend_is_up(self):
         self.balancer.state = "MAINT"
-        self.do("--yes")
+        self.assertIn("Nothing to fix", self.do("--yes").stdout)
         self.assertEqual(self.balancer.lines, [])
 
     def test_a_closed_frontend_is_reopened_only_on_request(self):
@@ -183,7 +183,7 @@ class Fix(Do):
     def test_steps_are_in_the_snapshot(self):
         self.put("standby")
         self.subcommand = "snapshot"
-        done = subprocess.run(self.command("--format=json"), capture_output=True, env=self.environment, timeout=60, check=False)
+        done = subprocess.run(self.command("--format=json"), capture_output=True, env=self.environment, timeout=DEADLINE, check=False)
         problem = next(p for p in json.loads(done.stdout)["clusters"][0]["problems"] if p["code"] == "node-standby")
         self.assertEqual(problem["steps"], [{
             "kind": "act", "text": "take n1 out of standby", "node": "n1", "command": problem["command"],

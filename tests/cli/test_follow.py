@@ -12,7 +12,7 @@ import threading
 import time
 
 import cli_case
-from cli_case import CSV, HOLTER, STATUS
+from cli_case import CSV, LONG_TIMEOUT, STATUS, holter_argv, wait_until
 from test_replay import segment
 from test_serve import Service, make_certificate
 
@@ -32,7 +32,7 @@ class Followed(Service):
     def record(self, status=STATUS):
         """Starts to record, and waits until each source has been heard."""
         sources = [f"--pacemaker=file:{self.write('status.xml', status)}", f"--haproxy=lb=file:{self.write('stats.csv', CSV)}"]
-        process = subprocess.Popen([HOLTER, "record", "--interval=50ms", f"--recordings={self.folder_of_recordings}", *sources],
+        process = subprocess.Popen(holter_argv("record", "--interval=50ms", f"--recordings={self.folder_of_recordings}", *sources),
                                    stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
                                    env={"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "HOME": self.folder.name})
         self.addCleanup(self.end, process)
@@ -47,7 +47,7 @@ class Followed(Service):
             with open(os.path.join(folder, newest), "rb") as file:
                 text = file.read()
             return b"status pacemaker" in text and b"haproxy haproxy:lb" in text
-        self.wait_for(has_all)
+        wait_until(has_all, process=process)
         return process
 
     def hand_out(self, *args, port=0, haproxy="off"):
@@ -58,7 +58,7 @@ class Followed(Service):
 
     def gather(self, url, *args):
         """Another service that follows; returns a function that reads its snapshot."""
-        self.serve(f"--follow={url}", *args, sources=["--timeout=20s"])
+        self.serve(f"--follow={url}", *args, sources=[LONG_TIMEOUT])
         port = self.port
 
         def read():
@@ -91,10 +91,10 @@ class Follow(Followed):
 
         self.record()
         config = self.write("holter.conf", f'cluster a {{ follow = "http://{self.hand_out()}/local"\n tz = "Asia/Tokyo" }}')
-        self.serve(sources=[f"--config={config}", "--timeout=20s"])
+        self.serve(sources=[f"--config={config}", LONG_TIMEOUT])
         for hours, age in (0, 600), (9, 500):
             self.write("status.xml", status(hours, age))
-            self.wait_for(lambda: time.strftime("%FT%T", time.gmtime(now - age)) in self.ask("/snapshot.json")[2])
+            wait_until(lambda: time.strftime("%FT%T", time.gmtime(now - age)) in self.ask("/snapshot.json")[2])
 
     def test_sessions_come_for_the_cluster_that_is_open(self):
         self.record()
@@ -107,24 +107,24 @@ class Follow(Followed):
         self.assertEqual(sessions(once), {"n1": 1, "n2": 0, "BACKEND": 1})
         # They change although nothing happens, and the states are those of the recording.
         read = self.gather(url)
-        self.wait_for(lambda: sessions(read())["n1"] == 1)
+        wait_until(lambda: sessions(read())["n1"] == 1)
         self.write("stats.csv", CSV.replace("n1,1,", "n1,17,"))
-        self.wait_for(lambda: sessions(read())["n1"] == 17)
+        wait_until(lambda: sessions(read())["n1"] == 17)
         # What is not told any more is not known: an old number would look like now.
         os.unlink(os.path.join(self.folder.name, "stats.csv"))
-        self.wait_for(lambda: sessions(read())["n1"] is None)
+        wait_until(lambda: sessions(read())["n1"] is None)
         # Of several clusters none is open.
         config = self.write("two.conf", f'cluster "a" {{ follow = "{url}" }}\ncluster "b" {{ follow = "{url}" }}')
         self.write("stats.csv", CSV)
         both = json.loads(self.run_holter("snapshot", "--format=json", f"--config={config}").stdout)["clusters"]
         self.assertEqual([sessions(cluster)["n1"] for cluster in both], [None, None])
         # Who reads the page of one has it open.
-        self.serve(sources=[f"--config={config}", "--timeout=20s"])
+        self.serve(sources=[f"--config={config}", LONG_TIMEOUT])
 
         def known():
             self.assertEqual(self.ask("/cluster/b")[0], 200)
             return [sessions(cluster)["n1"] for cluster in json.loads(self.ask("/snapshot.json")[2])["clusters"]]
-        self.wait_for(lambda: known() == [None, 1])
+        wait_until(lambda: known() == [None, 1])
 
     def test_a_change_and_a_break_are_seen(self):
         recorder = self.record()
@@ -137,25 +137,25 @@ class Follow(Followed):
 
         self.assertEqual(sources()["pacemaker"]["state"], "ok")
         self.write("status.xml", STATUS.replace('standby="false"', 'standby="true"'))
-        self.wait_for(lambda: read()["nodes"][0]["standby"])
+        wait_until(lambda: read()["nodes"][0]["standby"])
         # The service ends, and another one has its port: nothing is asked for twice, and nothing is missing.
         self.end(self.service)
-        self.wait_for(lambda: sources()["pacemaker"]["state"] == "failed")
+        wait_until(lambda: sources()["pacemaker"]["state"] == "failed")
         # The log keeps the first reason. The source has it only until the next attempt to connect is refused.
         with open(log, encoding="utf-8") as file:
             self.assertIn("connection was closed", file.read())
-        self.wait_for(lambda: "Connection refused" in sources()["pacemaker"]["error"])
+        wait_until(lambda: "Connection refused" in sources()["pacemaker"]["error"])
         self.assertTrue(read()["nodes"][0]["standby"])
         self.write("status.xml", STATUS)
         self.hand_out(port=int(address.split(":")[1]))
-        self.wait_for(lambda: sources()["pacemaker"]["state"] == "ok")
-        self.wait_for(lambda: not read()["nodes"][0]["standby"])
+        wait_until(lambda: sources()["pacemaker"]["state"] == "ok")
+        wait_until(lambda: not read()["nodes"][0]["standby"])
         # The recorder ends, and goes on in another segment.
         self.end(recorder)
-        self.wait_for(lambda: sources()["pacemaker"]["state"] == "failed")
+        wait_until(lambda: sources()["pacemaker"]["state"] == "failed")
         self.assertIn("systemctl start holter-record", sources()["pacemaker"]["error"])
         self.record(STATUS.replace('maintenance="false"', 'maintenance="true"'))
-        self.wait_for(lambda: sources()["pacemaker"]["state"] == "ok" and read()["nodes"][0]["maintenance"])
+        wait_until(lambda: sources()["pacemaker"]["state"] == "ok" and read()["nodes"][0]["maintenance"])
 
     def test_a_hung_recorder_or_server_is_seen(self):
         """The follower of each has a server of its own, so that both can hang at once."""
@@ -169,16 +169,16 @@ class Follow(Followed):
         for process in recorder, self.service:
             process.send_signal(signal.SIGSTOP)
             self.addCleanup(process.send_signal, signal.SIGCONT)
-        self.wait_for(lambda: all_say(of_server, "error", "no data for 12s"), 60)
-        self.wait_for(lambda: all_say(of_recorder, "error", "is hung"), 60)
+        wait_until(lambda: all_say(of_server, "error", "no data for 12s"))
+        wait_until(lambda: all_say(of_recorder, "error", "is hung"))
         for process in recorder, self.service:
             process.send_signal(signal.SIGCONT)
-        self.wait_for(lambda: all_say(of_recorder, "state", "ok") and all_say(of_server, "state", "ok"), 60)
+        wait_until(lambda: all_say(of_recorder, "state", "ok") and all_say(of_server, "state", "ok"))
 
     def test_the_past_is_fetched(self):
         recorder = self.record()
         self.write("status.xml", STATUS.replace('standby="false"', 'standby="true"'))
-        self.wait_for(lambda: "[node-standby]" in self.run_holter("replay", self.folder_of_recordings).stdout)
+        wait_until(lambda: "[node-standby]" in self.run_holter("replay", self.folder_of_recordings).stdout)
         self.end(recorder)
         url = f"http://{self.hand_out()}/local"
         for command in (["events", "--format=csv"], ["report", "--format=json"], ["incident", "--format=json"]):
@@ -281,7 +281,7 @@ class Follow(Followed):
         read = self.gather(f"http://{address}/local")
         for number in range(5):
             self.write("status.xml", STATUS.replace('id="vip"', f'id="vip{number}"'))
-            self.wait_for(lambda number=number: read()["resources"][0]["id"] == f"vip{number}")
+            wait_until(lambda number=number: read()["resources"][0]["id"] == f"vip{number}")
         self.assertEqual(len(slow), 20)
 
 

@@ -17,7 +17,7 @@ import zipfile
 from xml.etree import ElementTree
 from xml.sax.saxutils import quoteattr
 
-from cli_case import CSV, SOURCE, STATUS, Case, main, run
+from cli_case import CSV, DEADLINE, SOURCE, STATUS, Case, main, run
 
 # Debian has the parsers for its own python, and the tests may run under another one.
 PYTHON = next((python for python in (sys.executable, "/usr/bin/python3")
@@ -178,15 +178,16 @@ class Formats(Case):
 
     @unittest.skipUnless(shutil.which("promtool"), "there is no promtool here")
     def test_promtool_has_nothing_to_say_but_of_a_name_that_is_not_ours(self):
-        done = subprocess.run(["promtool", "check", "metrics"], input=self.metrics("prometheus", *self.healthy()),
-                              capture_output=True, text=True, timeout=30, check=False)
+        metrics = self.metrics("prometheus", *self.healthy())
+        self.assertIn("# TYPE holter_", metrics)
+        done = subprocess.run(["promtool", "check", "metrics"], input=metrics, capture_output=True, text=True, timeout=DEADLINE, check=False)
         said = (done.stdout + done.stderr).splitlines()
         self.assertEqual([line for line in said if not line.startswith("ha_cluster_pacemaker_fail_count ")], [])
 
     @unittest.skipUnless(shutil.which("promtool"), "there is no promtool here")
     def test_alerts_begin_when_they_should(self):
         done = subprocess.run(["promtool", "test", "rules", os.path.join(SOURCE, "tests", "prometheus", "holter.rules.test.yml")],
-                              capture_output=True, text=True, timeout=120, check=False)
+                              capture_output=True, text=True, timeout=DEADLINE, check=False)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
     def test_our_dashboard_asks_for_what_there_is(self):
@@ -202,7 +203,7 @@ class Formats(Case):
             rules = {"groups": [{"name": "panels", "rules": [{"record": f"panel:{i}", "expr": query.replace("$instance", ".*").replace("$cluster", ".*")}
                                                              for i, query in enumerate(queries)]}]}
             path = self.write("panels.yml", json.dumps(rules))
-            done = subprocess.run(["promtool", "check", "rules", path], capture_output=True, text=True, timeout=30, check=False)
+            done = subprocess.run(["promtool", "check", "rules", path], capture_output=True, text=True, timeout=DEADLINE, check=False)
             self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
     def test_each_query_of_the_dashboards_has_an_answer(self):
@@ -216,7 +217,7 @@ class Formats(Case):
     @unittest.skipUnless(PYTHON, "there is no prometheus_client here")
     def test_both_forms_say_the_same(self):
         texts = [self.metrics(form, *self.healthy()) for form in ("prometheus", "openmetrics")]
-        done = subprocess.run([PYTHON, "-c", PARSE], input=json.dumps(texts), capture_output=True, text=True, timeout=60, check=False)
+        done = subprocess.run([PYTHON, "-c", PARSE], input=json.dumps(texts), capture_output=True, text=True, timeout=DEADLINE, check=False)
         self.assertEqual(done.stderr, "")
         old, new = json.loads(done.stdout)
         self.assertEqual(old, new)
@@ -244,6 +245,7 @@ class Formats(Case):
             known = set(re.findall(r"(?m)^\| `(holter_\w+)` ", file.read()))
         names = set(re.findall(r"(?m)^# TYPE (holter_\w+)", self.metrics("prometheus", *self.healthy())))
         self.assertEqual(names - known, set())
+        self.assertIn("holter_source_up", names)
 
     def test_bytes_that_are_no_text_are_cleaned(self):
         path = os.path.join(self.folder.name, "latin.csv")

@@ -11,7 +11,7 @@ import re
 import subprocess
 
 import cli_case
-from cli_case import STATUS
+from cli_case import STATUS, wait_until
 from test_follow import Followed
 
 STANDBY = STATUS.replace('standby="false"', 'standby="true"')
@@ -45,7 +45,7 @@ class Gaps(Followed):
         def shown():
             cluster = read()
             return next(s["state"] for s in cluster["sources"] if s["name"] == "pacemaker"), cluster["nodes"][0]["standby"]
-        self.wait_for(lambda: shown() == ("ok", False))
+        wait_until(lambda: shown() == ("ok", False))
         return shown
 
     def assert_one_gap(self):
@@ -64,12 +64,12 @@ class Gaps(Followed):
             file.write(bytes(1 << 20))
         # It is larger than the room in the last page of the segment.
         self.put(STATUS.replace("<node ", f'<node note="{os.urandom(8192).hex()}" ', 1))
-        self.wait_for(lambda: shown()[0] == "failed")
+        wait_until(lambda: shown()[0] == "failed")
         self.put(STANDBY)
         # Each attempt to resume, one a second, has a new number.
-        self.wait_for(lambda: any(int(name[:8]) > 4 for name in os.listdir(f"{self.folder_of_recordings}/local") if name != "lock"))
+        wait_until(lambda: any(int(name[:8]) > 4 for name in os.listdir(f"{self.folder_of_recordings}/local") if name != "lock"))
         os.unlink(f"{disk}/fill")
-        self.wait_for(lambda: shown() == ("ok", True))
+        wait_until(lambda: shown() == ("ok", True))
         self.end(recorder)
         begin, _ = self.assert_one_gap()
         inside = datetime.datetime.strptime(begin, "%Y-%m-%dT%H:%M:%SZ") + datetime.timedelta(seconds=1)
@@ -84,9 +84,9 @@ class Gaps(Followed):
         shown = self.follow()
         recorder.kill()
         recorder.wait()
-        self.wait_for(lambda: shown()[0] == "failed")
+        wait_until(lambda: shown()[0] == "failed")
         recorder = self.record(STANDBY)
-        self.wait_for(lambda: shown() == ("ok", True))
+        wait_until(lambda: shown() == ("ok", True))
         self.end(recorder)
         self.assert_one_gap()
 

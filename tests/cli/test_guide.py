@@ -15,12 +15,11 @@ import shlex
 import shutil
 import subprocess
 import tempfile
-import time
 import unittest
 
 import cli_case
-from cli_case import HOLTER, SOURCE, Case
-from test_console import DEADLINE, LAB
+from cli_case import DEADLINE, SOURCE, Case, holter_argv, wait_until
+from test_console import LAB
 
 # What depends on when the test runs.
 CHANGING = (r"\d{4}-\d\d-\d\d", r"\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun)( \d+ [A-Z][a-z]{2})?\b", r"\d\d:\d\d(:\d\d)?")
@@ -87,7 +86,7 @@ class Guide(Case):
             environment = self.enter(scene)
             for command, shown in re.findall(r"(?m)^\$ holter (.*)\n((?:(?!\$ ).*\n)*)", block):
                 with self.subTest(command):
-                    result = subprocess.run([os.path.abspath(HOLTER), *shlex.split(command)], env=environment, cwd=self.folder.name, text=True,
+                    result = subprocess.run(holter_argv(*shlex.split(command)), env=environment, cwd=self.folder.name, text=True,
                                             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=DEADLINE, check=False)
                     self.assertTrue(matches(shown, result.stdout), f"\nThe guide shows:\n{shown}\nholter prints:\n{result.stdout}")
 
@@ -99,20 +98,19 @@ class Guide(Case):
             return subprocess.run(["tmux", "-u", "-f", "/dev/null", "-S", socket, *words], env=environment, cwd=self.folder.name,
                                   capture_output=True, text=True, check=words != ("kill-server",)).stdout
 
-        tmux("new-session", "-d", "-x", "80", "-y", "24", os.path.abspath(HOLTER), *arguments)
+        tmux("new-session", "-d", "-x", "80", "-y", "24", *holter_argv(*arguments))
         self.addCleanup(tmux, "kill-server")
         return tmux
 
-    def wait_for(self, tmux, shown, part=str):
-        end = time.monotonic() + DEADLINE
-        while not matches(shown, part(screen := tmux("capture-pane", "-p"))):
-            self.assertLess(time.monotonic(), end, f"\nThe guide shows:\n{shown}\nThe console shows:\n{screen}")
-            time.sleep(0.1)
+    def see(self, tmux, shown, part=str):
+        def screen():
+            return tmux("capture-pane", "-p")
+        wait_until(lambda: matches(shown, part(screen())), lambda: f"\nThe guide shows:\n{shown}\nThe console shows:\n{screen()}", pause=0.1)
 
     @unittest.skipUnless(shutil.which("tmux"), "tmux is not installed")
     def test_screen(self):
         (scene, block), = blocks("screen")
-        self.wait_for(self.open_console(self.enter(scene), "console"), re.sub(r"(?m) *◂.*$", "", block))
+        self.see(self.open_console(self.enter(scene), "console"), re.sub(r"(?m) *◂.*$", "", block))
 
     @unittest.skipUnless(shutil.which("tmux"), "tmux is not installed")
     def test_actions_in_the_demo(self):
@@ -122,14 +120,14 @@ class Guide(Case):
             tmux = self.open_console(self.environment(), "demo", "--event-every=0")
             # A move is planned differently before the CIB has been read, and a drain before each HAProxy has.
             tmux("resize-window", "-x", "120", "-y", "50")
-            self.wait_for(tmux, "True", lambda screen: str(all(word in screen for word in ("● OK", "loss of any one", "haproxy ×3 live"))))
+            self.see(tmux, "True", lambda screen: str(all(word in screen for word in ("● OK", "loss of any one", "haproxy ×3 live"))))
             tmux("resize-window", "-x", "80", "-y", "24")
             for keys, shown in re.findall(r"(?m)^> (.*)\n((?:(?!> ).*\n)*)", block):
                 if keys == "Enter" or len(keys) == 1:
                     tmux("send-keys", keys)
                 else:
                     tmux("send-keys", keys, "Enter")
-                self.wait_for(tmux, shown, dialog)
+                self.see(tmux, shown, dialog)
             tmux("kill-server")
 
     def test_a_difference_is_noticed(self):

@@ -7,20 +7,14 @@ import os
 import shutil
 import socket
 import subprocess
-import sys
 import tempfile
 import unittest
 
 import cli_case
+from cli_case import DEADLINE, holter_argv, wait_until
+from tmux_console import Console
 
-SOURCE = os.environ.get("HOLTER_SRCDIR", os.path.join(os.path.dirname(__file__), "..", ".."))
-BUILD = os.environ.get("HOLTER_BUILDDIR", os.path.join(SOURCE, "build"))
-HOLTER = os.path.join(BUILD, "holter")
 HAPROXY = shutil.which("haproxy", path=os.environ["PATH"] + ":/usr/sbin")
-DEADLINE = 90
-sys.path.insert(0, os.path.join(SOURCE, "tests", "lab"))
-
-from console import Console, until  # noqa: E402
 
 # Time-outs that let a connection that is kept outlive every test.
 CONFIGURATION = """
@@ -73,7 +67,7 @@ class Reload(unittest.TestCase):
         command = [HAPROXY, "-db", "-f", path] + (["-sf", *finish] if finish else [])
         process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         self.running.append(process)
-        until("haproxy to listen", DEADLINE, self.listens)
+        wait_until(self.listens, "haproxy to listen")
         return process
 
     def listens(self):
@@ -81,19 +75,19 @@ class Reload(unittest.TestCase):
             return probe.connect_ex(("127.0.0.1", self.port)) == 0
 
     def console(self, spec):
-        console = Console(self.folder, [HOLTER, "--pacemaker=off", "--corosync=off", f"--haproxy=lb={spec}"])
+        console = Console(self.folder, holter_argv("console", "--pacemaker=off", "--corosync=off", f"--haproxy=lb={spec}"))
         self.addCleanup(console.close)
-        console.see("haproxy:lb", seconds=DEADLINE)
+        console.see("haproxy:lb")
         console.keys("4")
         return console
 
     def reload(self, console, old_words, new_words):
         old = self.running[0]
-        console.see(old_words(old), seconds=DEADLINE)
+        console.see(old_words(old))
         new = self.haproxy("after")
-        until("the old haproxy to end", DEADLINE, lambda: old.poll() is not None)
-        console.see(new_words(new), seconds=DEADLINE)
-        console.lose(r"before +backend", seconds=DEADLINE)
+        wait_until(lambda: old.poll() is not None, "the old haproxy to end")
+        console.see(new_words(new))
+        console.lose(r"before +backend")
         self.assertIsNone(new.poll())
         console.keys("q")
         self.assertEqual(console.ended(), 0)
@@ -170,7 +164,7 @@ class Acting(unittest.TestCase):
         process = subprocess.Popen([HAPROXY, "-db", "-f", path], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         self.addCleanup(process.wait)
         self.addCleanup(process.kill)
-        until("haproxy to know its servers", DEADLINE, lambda: self.status("dead", "gone") == "DOWN")
+        wait_until(lambda: self.status("dead", "gone") == "DOWN", "haproxy to know its servers")
 
     def ask(self, line):
         with socket.socket(socket.AF_UNIX) as talk:
@@ -191,8 +185,8 @@ class Acting(unittest.TestCase):
         return self.cell(backend, name, "status")
 
     def do(self, *words, pacemaker="off"):
-        return subprocess.run([HOLTER, "do", f"--pacemaker={pacemaker}", "--corosync=off", f"--haproxy=lb=unix:{self.folder}/socket",
-                               *words], capture_output=True, text=True, timeout=DEADLINE, stdin=subprocess.DEVNULL, check=False,
+        return subprocess.run(holter_argv("do", f"--pacemaker={pacemaker}", "--corosync=off", f"--haproxy=lb=unix:{self.folder}/socket",
+                                          *words), capture_output=True, text=True, timeout=DEADLINE, stdin=subprocess.DEVNULL, check=False,
                               env={"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "XDG_STATE_HOME": f"{self.folder}/state",
                                    "HOME": "/nonexistent"})
 
@@ -227,7 +221,7 @@ class Acting(unittest.TestCase):
             refused = self.do("server-ready", "pay/pay1", "--yes")
             self.assertIn("run server-ready shop/shop1 to clear this", refused.stderr)
             self.take_back()
-            until("all to be up again", DEADLINE, lambda: self.status("pay", "pay1") == "UP")
+            wait_until(lambda: self.status("pay", "pay1") == "UP", "all to be up again")
 
     def test_a_server_without_checks_stays_what_it_was_told(self):
         self.done("server-health", "images/images1", "down")
@@ -249,7 +243,7 @@ class Acting(unittest.TestCase):
         self.assertIn("it is failing its health check", again.stderr)
 
     def test_servers_that_are_backups_are_up(self):
-        shown = subprocess.run([HOLTER, "snapshot", "--pacemaker=off", "--corosync=off", f"--haproxy=unix:{self.folder}/socket"],
+        shown = subprocess.run(holter_argv("snapshot", "--pacemaker=off", "--corosync=off", f"--haproxy=unix:{self.folder}/socket"),
                                capture_output=True, text=True, timeout=DEADLINE, check=False).stdout
         self.assertRegex(shown, r"reserve +UP +3/3")
         shown = self.do("server-drain", "reserve/one", "--preview").stdout
@@ -257,8 +251,8 @@ class Acting(unittest.TestCase):
 
     def test_links_that_hide_servers_hide_none(self):
         for link in (";up", ";no-maint;csv", "?scope=shop", ";json"):
-            result = subprocess.run([HOLTER, "check", "--pacemaker=off", "--corosync=off",
-                                     f"--haproxy=http://127.0.0.1:{self.port}/stats{link}"],
+            result = subprocess.run(holter_argv("check", "--pacemaker=off", "--corosync=off",
+                                                f"--haproxy=http://127.0.0.1:{self.port}/stats{link}"),
                                     capture_output=True, text=True, timeout=DEADLINE, check=False)
             self.assertEqual(result.returncode, 2, link)
             self.assertIn("backend dead is down", result.stdout, link)

@@ -11,11 +11,10 @@ import shutil
 import signal
 import subprocess
 import sys
-import time
 import unittest
 
 import cli_case
-from cli_case import BUILD, HOLTER, SOURCE, Case
+from cli_case import BUILD, DEADLINE, HOLTER, LONG_TIMEOUT, SOURCE, Case, holter_argv, wait_until
 
 UNSHARE = ["unshare", "--net", "--mount", "--pid", "--uts", "--fork", "--kill-child", "--mount-proc"]
 IS_INSIDE = "HOLTER_TEST_UNSHARED" in os.environ
@@ -61,12 +60,6 @@ class Host(Case):
         subprocess.run(["sh", "-ec", HOST, "sh", *helpers], check=True)
         pathlib.Path("/etc/haproxy/haproxy.cfg").write_text(HAPROXY)
 
-    def wait_for(self, condition):
-        end = time.monotonic() + 120
-        while not condition():
-            self.assertLess(time.monotonic(), end, self.log("holter")[-3000:])
-            time.sleep(0.1)
-
     def log(self, name):
         return read(f"{self.folder.name}/{name}.log")
 
@@ -79,7 +72,7 @@ class Host(Case):
     def start_haproxy(self):
         pathlib.Path(SOCKET).unlink(missing_ok=True)
         self.haproxy = self.start("/usr/sbin/haproxy", "-db", "-f", "/etc/haproxy/haproxy.cfg")
-        self.wait_for(lambda: os.path.exists(SOCKET))
+        wait_until(lambda: os.path.exists(SOCKET))
 
     def set_sudoers(self, text):
         pathlib.Path("/etc/sudoers").write_text(f"Defaults !syslog, logfile={self.folder.name}/sudo.log\n{text}")
@@ -88,18 +81,18 @@ class Host(Case):
         self.set_sudoers(SUDOERS)
         self.start("/usr/sbin/sshd", "-D", "-f", self.write("sshd_config", SSHD + sshd), "-E", f"{self.folder.name}/sshd.log")
         self.start_haproxy()
-        self.wait_for(lambda: "listening" in self.log("sshd"))
+        wait_until(lambda: "listening" in self.log("sshd"))
 
     def options(self, user):
-        return f"--host={user}@localhost", "--pacemaker=off", "--corosync=off", "--timeout=60s"
+        return f"--host={user}@localhost", "--pacemaker=off", "--corosync=off", LONG_TIMEOUT
 
     def snapshot(self, user):
         """The state of HAProxy's source, and the problems as text."""
-        cluster = json.loads(cli_case.run("snapshot", "--format=json", *self.options(user), timeout=120).stdout)["clusters"][0]
+        cluster = json.loads(cli_case.run("snapshot", "--format=json", *self.options(user)).stdout)["clusters"][0]
         return next(source["state"] for source in cluster["sources"] if source["name"] == "haproxy:localhost"), json.dumps(cluster["problems"])
 
     def doctor(self):
-        document = json.loads(cli_case.run("doctor", "--format=json", *self.options("member"), timeout=120).stdout)
+        document = json.loads(cli_case.run("doctor", "--format=json", *self.options("member")).stdout)
         return {check["check"]: check for check in document["hosts"][0]["checks"]}
 
     def assert_doctor_raises_the_limit(self):
@@ -108,23 +101,23 @@ class Host(Case):
         self.assertNotIn("login", checks)
 
     def record(self):
-        return self.start(HOLTER, "record", *self.options("member"), "--interval=200ms", f"--recordings={self.folder.name}/recordings",
-                          f"--log-file={self.folder.name}/holter.log", stdout=subprocess.DEVNULL,
-                          env={"PATH": os.environ["PATH"], "HOME": self.folder.name})
+        self.holter = self.start(HOLTER, "record", *self.options("member"), "--interval=200ms", f"--recordings={self.folder.name}/recordings",
+                                 f"--log-file={self.folder.name}/holter.log", stdout=subprocess.DEVNULL,
+                                 env={"PATH": os.environ["PATH"], "HOME": self.folder.name})
 
     def await_polls(self, transport, count, status=0):
         def polls():
             return sum(f"{transport} sh -c" in line and f"exit status {status}," in line for line in self.log("holter").splitlines())
 
         wanted = polls() + count
-        self.wait_for(lambda: polls() >= wanted)
+        wait_until(lambda: polls() >= wanted, lambda: self.log("holter")[-3000:], self.holter)
 
     def helpers(self, pattern):
         return list(map(int, subprocess.run(["pgrep", "--full", f"^/usr/libexec/holter/{pattern}"], capture_output=True, check=False).stdout.split()))
 
     def test_polls_need_no_session_and_no_sudo_even_across_a_restart(self):
         self.boot()
-        holter = self.record()
+        self.record()
         self.await_polls("channel", 5)
         before = self.log("sshd").count("Starting session"), self.log("sudo").count("COMMAND=")
         self.await_polls("channel", 10)
@@ -134,15 +127,15 @@ class Host(Case):
         self.await_polls("channel", 1, status=1)
         self.start_haproxy()
         self.await_polls("channel", 1)
-        holter.kill()
-        self.wait_for(lambda: not self.helpers(""))
+        self.holter.kill()
+        wait_until(lambda: not self.helpers(""))
 
     def test_a_host_without_pacemaker_is_only_pinged(self):
         self.boot()
         conf = self.write("conf", 'cluster edge { hosts = {"member@localhost"} pacemaker = off corosync = off haproxy = {"ssh:member@localhost:%s"} }' % SOCKET)
-        self.start(HOLTER, "serve", f"--config={conf}", f"--log-file={self.folder.name}/holter.log", stdout=subprocess.DEVNULL,
-                   env={"PATH": os.environ["PATH"], "HOME": self.folder.name})
-        self.wait_for(lambda: self.log("holter").count("channel true on member@localhost: exit status 0") > 1)
+        holter = self.start(*holter_argv("serve", f"--config={conf}", f"--log-file={self.folder.name}/holter.log"), stdout=subprocess.DEVNULL,
+                            env={"PATH": os.environ["PATH"], "HOME": self.folder.name})
+        wait_until(lambda: self.log("holter").count("channel true on member@localhost: exit status 0") > 1, lambda: self.log("holter"), holter)
         self.assertNotIn("cibadmin", self.log("holter").partition("channel true")[2])
 
     def test_polls_outlive_the_channel(self):
@@ -157,7 +150,7 @@ class Host(Case):
         self.boot()
         self.set_sudoers(f"member ALL = NOPASSWD: /usr/libexec/holter/holter-haproxy-ask {SOCKET} show *\n")
         self.record()
-        self.wait_for(lambda: self.helpers("holter-haproxy-ask --repeat"))
+        wait_until(lambda: self.helpers("holter-haproxy-ask --repeat"), process=self.holter, pause=0.1)
         self.await_polls("command", 3)
         self.assertNotIn("haproxy:localhost: ", self.log("holter"))
 
@@ -169,7 +162,7 @@ class Host(Case):
         worker = self.start(f"{BUILD}/holter-channel", "--repeat", "survey", stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0)
         self.assertEqual(worker.stdout.read(3), b"1\n-")
         for change in self.start_haproxy, pathlib.Path("/etc/haproxy/haproxy.cfg").touch, lambda: os.chmod(SOCKET, 0o660):
-            self.wait_for(lambda: replies() == [b"0unchanged\n"] * 2)
+            wait_until(lambda: replies() == [b"0unchanged\n"] * 2)
             change()
             self.assertEqual(replies()[0], b"-")
 
@@ -180,7 +173,7 @@ class Host(Case):
         os.chmod(self.write("ss", "#!/bin/sh\n/bin/ss \"$@\" | sed 's/ cgroup:[^ ]*//g'\n"), 0o755)
         self.start("/usr/libexec/holter/holter-service-ask", "network", user="member", env={"PATH": f"{self.folder.name}:/usr/bin"},
                    stdin=subprocess.PIPE, stdout=subprocess.DEVNULL)
-        self.wait_for(lambda: "COMMAND=/usr/libexec/holter/holter-service-ask" in self.log("sudo"))
+        wait_until(lambda: "COMMAND=/usr/libexec/holter/holter-service-ask" in self.log("sudo"))
 
     def test_a_default_of_sudo_is_named_and_the_shipped_line_fixes_it(self):
         self.boot()
@@ -219,7 +212,7 @@ class Host(Case):
         self.haproxy.wait()
         self.put("/etc/haproxy/haproxy.cfg", HAPROXY.replace(f"stats socket {SOCKET} mode 600 level admin", "\n".join(lines)))
         self.haproxy = self.start("unshare", "--mount", "sh", "-ec", f"{mounts}; exec /usr/sbin/haproxy -db -f /etc/haproxy/haproxy.cfg")
-        self.wait_for(lambda: self.haproxy.poll() is not None or ":0050 00000000:0000 0A" in read("/proc/net/tcp"))
+        wait_until(lambda: self.haproxy.poll() is not None or ":0050 00000000:0000 0A" in read("/proc/net/tcp"))
         self.assertIsNone(self.haproxy.poll(), f"HAProxy does not start with {lines}")
 
     def assert_socket_fix_works(self, *lines, rights="HOLTER_READ, HOLTER_ACT", check="act-haproxy", mounts=":"):
@@ -229,7 +222,7 @@ class Host(Case):
         after = self.doctor()["act-haproxy"]
         self.assertIs(after["works"], True, after)
         done = subprocess.run([HOLTER, "do", "server-weight", "web/one", "7", "--yes", *self.options("member")], capture_output=True, text=True,
-                              env={"PATH": os.environ["PATH"], "HOME": self.folder.name}, timeout=120, check=False)
+                              env={"PATH": os.environ["PATH"], "HOME": self.folder.name}, timeout=DEADLINE, check=False)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
     def test_the_doctors_socket_needs_no_directory_from_a_package(self):
@@ -270,7 +263,7 @@ class Host(Case):
     def test_a_cluster_of_one_node_is_read_beside_keepalived(self):
         def is_read(address):
             self.put("/etc/corosync/corosync.conf", f"nodelist {{\n node {{\n  ring0_addr: {address}\n }}\n}}\n")
-            cluster = json.loads(cli_case.run("snapshot", "--format=json", "--host=root@localhost", "--timeout=60s", timeout=120).stdout)["clusters"][0]
+            cluster = json.loads(cli_case.run("snapshot", "--format=json", "--host=root@localhost").stdout)["clusters"][0]
             return next(source["state"] for source in cluster["sources"] if source["name"] == "corosync") != "off"
 
         self.boot()

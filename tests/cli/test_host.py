@@ -9,10 +9,9 @@ import pathlib
 import socketserver
 import subprocess
 import threading
-import time
 
 import cli_case
-from cli_case import HOLTER, SOURCE, Case, run
+from cli_case import SOURCE, Case, holter_argv, run, wait_until
 
 # Hosts without Pacemaker, except for `late`, which is down at first. Nothing of this machine is surveyed.
 SSH = r"""#!/bin/sh
@@ -94,19 +93,13 @@ class Host(Case):
         self.assertIn("HAProxy", result.stderr)
 
     def test_pacemaker_is_read_once_the_only_host_with_it_is_back(self):
-        def wait_for(text):
-            end = time.monotonic() + 60
-            while text not in log.read_text():
-                self.assertLess(time.monotonic(), end, text)
-                time.sleep(0.1)
-
         log = pathlib.Path(self.write("log", ""))
-        command = [HOLTER, "serve", "--listen=127.0.0.1:0", "--host=late,lb", f"--log-file={log}"]
+        command = holter_argv("serve", "--listen=127.0.0.1:0", "--host=late,lb", f"--log-file={log}")
         with subprocess.Popen(command, env=self.balancers(), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
             try:
-                wait_for("no reachable host uses Pacemaker")
+                wait_until(lambda: "no reachable host uses Pacemaker" in log.read_text(), log.read_text, process)
                 self.write("ssh.back", "")
-                wait_for("polled on late")
+                wait_until(lambda: "polled on late" in log.read_text(), log.read_text, process)
             finally:
                 process.terminate()
 

@@ -6,7 +6,7 @@
 import json
 import subprocess
 
-from cli_case import HOLTER, main
+from cli_case import DEADLINE, holter_argv, main
 from do_case import CIBADMIN, TOOL, Do
 
 # The hosts prod1 and prod2 are the cluster's nodes. The hosts n1 and n2 are nodes of these names in another cluster.
@@ -25,7 +25,7 @@ class Identity(Do):
             self.put(f"bin/{name}", text, 0o755)
 
     def holter(self, hosts, *words):
-        return subprocess.run([HOLTER, *words, f"--pacemaker=ssh:{hosts}"], capture_output=True, text=True, env=self.environment, timeout=60,
+        return subprocess.run(holter_argv(*words, f"--pacemaker=ssh:{hosts}"), capture_output=True, text=True, env=self.environment, timeout=DEADLINE,
                               stdin=subprocess.DEVNULL, check=False)
 
     def stop(self, hosts):

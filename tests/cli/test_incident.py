@@ -210,6 +210,7 @@ class Incident(Told):
         self.assertNotIn("\x1b", self.tell("10:01", **logs))
         self.assertNotIn("<script", self.ask("10:01", "--format=html"))
         told = [line for line in self.ask("10:01", "--format=markdown").splitlines() if "<script" in line]
+        self.assertTrue(told)
         for line in told:
             self.assertTrue("\\<script" in line or line.startswith("  `` "), line)
 
@@ -236,7 +237,9 @@ class Incident(Told):
         self.assertIn("shop had not recovered when the logs end", page)
 
     def test_a_cluster_that_tells_nothing_is_not_well(self):
-        done = cli_case.run("incident", "--pacemaker=local", "--corosync=off", "--haproxy=off", env={"PATH": self.folder.name, "HOME": self.folder.name})
+        """Without --recordings, holter would fall back to this host's own, in /var/lib/holter."""
+        done = cli_case.run("incident", "--pacemaker=local", "--corosync=off", "--haproxy=off", f"--recordings={self.folder.name}",
+                            env={"PATH": self.folder.name, "HOME": self.folder.name})
         self.assertEqual(done.returncode, 2, done.stderr)
         self.assertIn("Incidents\n  Unknown; see below.\n\nMissing data\n", done.stdout)
 
@@ -753,6 +756,7 @@ class Incident(Told):
         lines = [(i / 4, f"Result of {'stop' if i % 2 else 'start'} operation for shop{i % 97} on mars: error") for i in range(8000)]
         page = self.tell("10:00:00", mars=log("mars", *lines))
         self.assertLess(page.count("\n"), 60)
+        self.assertRegex(page, r"shop\d+ failed on mars")
 
 
 if __name__ == "__main__":

@@ -12,7 +12,7 @@ import unittest
 from cli_case import SOURCE, Case, main
 
 SCRIPT = os.path.join(SOURCE, "scripts", "ensure-packages")
-ALWAYS = ("sh", "sed", "tr", "grep", "dirname", "env")
+ALWAYS = ("sh", "sed", "tr", "awk", "dirname", "env")
 COMPILE = ("cc", "make", "autoconf", "automake", "pkg-config")
 
 
@@ -37,7 +37,12 @@ class Machine:
     def debian(self, installed, known, user=0):
         """apt keeps what it is told to install in a file."""
         self.program("dpkg-query", "\n".join(f"echo 'ii {name}'" for name in installed))
-        self.program("apt-cache", f"case ' {' '.join(known)} ' in *\" $2 \"*) echo '  Candidate: 1.0' ;; *) echo '  Candidate: (none)' ;; esac")
+        self.program("apt-cache", f"""echo "$@" >>{self.folder}/lookups
+            shift
+            for name; do
+                case ' {' '.join(known)} ' in *" $name "*) version=1:2.0 ;; *) version='(none)' ;; esac
+                printf '%s:\\n  Installed: (none)\\n  Candidate: %s\\n  Version table:\\n' "$name" "$version"
+            done""")
         self.program("apt-get", f'echo "$@" >>{self.folder}/asked')
         self.program("id", f"echo {user}")
 
@@ -63,6 +68,13 @@ class Install(unittest.TestCase):
         self.assertIn(" tool-19 new\n", machine.asked())
         machine.debian(["here", "tool-14", "new"], [])
         self.assertEqual(machine.ensure(), (0, "", ""))
+
+    def test_all_missing_packages_are_looked_up_at_once(self):
+        machine = self.machine("here one two|three four")
+        machine.debian(["here"], ["one", "three", "four"])
+        self.assertEqual(machine.ensure(), (0, "Installing: one three four\n", ""))
+        with open(f"{machine.folder}/lookups", encoding="utf-8") as file:
+            self.assertEqual(file.read(), "policy one two three four\n")
 
     def test_a_package_that_there_is_not_is_named(self):
         machine = self.machine("here gone|lost")

@@ -10,7 +10,7 @@ import subprocess
 import time
 
 import recover_case
-from cli_case import HOLTER, main
+from cli_case import DEADLINE, holter_argv, main, wait_until
 from do_case import CIBADMIN, CRM_SIMULATE, TOOL, Do, Screen
 from test_sudo import SUDO, allows
 
@@ -26,8 +26,8 @@ class Check(Do):
         self.use_ssh()
 
     def check(self, *words):
-        return subprocess.run([HOLTER, "job", "check", "--pacemaker=local", "--corosync=off", "--haproxy=off", *words], capture_output=True, text=True,
-                              env=self.environment, timeout=60, stdin=subprocess.DEVNULL, check=False)
+        return subprocess.run(holter_argv("job", "check", "--pacemaker=local", "--corosync=off", "--haproxy=off", *words), capture_output=True, text=True,
+                              env=self.environment, timeout=DEADLINE, stdin=subprocess.DEVNULL, check=False)
 
     def notes(self):
         """What was noted in the cluster."""
@@ -53,7 +53,9 @@ class Check(Do):
         self.assertEqual(sorted((row["node"], row["resource"], row["passed"]) for row in rows), [("n1", "vip", False), ("n2", "vip", False)])
 
     def test_one_resource_proves_no_node(self):
-        self.assertEqual(self.check("vip").returncode, 0)
+        result = self.check("vip")
+        self.assertEqual(result.returncode, 0)
+        self.assertIn("2 tests passed", result.stdout)
         self.assertEqual(self.notes(), [])
 
     def test_an_unknown_name_is_refused(self):
@@ -76,8 +78,8 @@ class Check(Do):
         self.put("bin/sudo", SUDO, 0o755)
         self.put("sudo")
         self.put("conf", 'cluster "east" { pacemaker = "local" corosync = "off" haproxy = {"off"} sudo = yes }\n')
-        result = subprocess.run([HOLTER, "job", "check", f"--config={self.lab}/conf"], capture_output=True, text=True, env=self.environment,
-                                timeout=60, stdin=subprocess.DEVNULL, check=False)
+        result = subprocess.run(holter_argv("job", "check", f"--config={self.lab}/conf"), capture_output=True, text=True, env=self.environment,
+                                timeout=DEADLINE, stdin=subprocess.DEVNULL, check=False)
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         calls = [call for call in self.get("sudo").splitlines() if not allows("HOLTER_READ", call)]
         self.assertEqual(len(calls), 3, calls)
@@ -97,7 +99,7 @@ class OfTheConfiguration(Do):
         self.use_ssh()
 
     def command(self, *words):
-        return [HOLTER, "job", *words, f"--config={self.lab}/conf", "--pacemaker=local", "--corosync=off", "--haproxy=off"]
+        return holter_argv("job", *words, f"--config={self.lab}/conf", "--pacemaker=local", "--corosync=off", "--haproxy=off")
 
     def test_only_a_person_answers_a_question(self):
         """--yes confirms that the job begins, and no stage of it."""
@@ -118,11 +120,9 @@ class OfTheConfiguration(Do):
         self.put("bin/cibadmin", CIBADMIN.replace("case $1 in\n", 'case $1 in\n--replace) rm "$LAB/held"; sleep 0.7 ;;\n'), 0o755)
         with subprocess.Popen(self.command("release", "--yes"), stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=self.environment,
                               stdin=subprocess.DEVNULL) as job:
-            while not os.path.exists(f"{self.lab}/waits"):
-                self.assertIsNone(job.poll())
-                time.sleep(0.02)
+            wait_until(lambda: os.path.exists(f"{self.lab}/waits"), process=job)
             job.send_signal(signal.SIGINT)
-            _, said = job.communicate(timeout=60)
+            _, said = job.communicate(timeout=DEADLINE)
         self.assertEqual(job.returncode, 130, said)
         self.assertIn("stopped: interrupted", said)
         self.assertEqual([call for call in self.acts() if "standby" in call], [])
@@ -142,8 +142,7 @@ class OfTheConfiguration(Do):
             self.put("standby")
             self.put("epoch", "3\n")
             before = self.get("calls").count("crm_mon")
-            while self.get("calls").count("crm_mon") < before + 3:  # the first may have begun before
-                time.sleep(0.05)
+            wait_until(lambda: self.get("calls").count("crm_mon") >= before + 3)  # the first may have begun before
 
         status, shown = self.talk(["release", "--yes"], ("Continue?", "y", stand_by))
         self.assertEqual(status, 0, shown)
@@ -152,15 +151,15 @@ class OfTheConfiguration(Do):
 
     def test_who_has_taken_a_job_is_named(self):
         self.put("conf", 'job "release" { stages = {"wait away n1"} }\n')
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace('$(cat "$LAB/epoch")', "$$"), 0o755)
         other = '<cluster_property_set id="holter-job"><nvpair id="a" name="holter-job-owner" value="1.2.3"/>'
         other += '<nvpair id="b" name="holter-job-by" value="ann on n2 (process 7)"/></cluster_property_set>'
         for kept, said in (("", "it was stopped from elsewhere"), (other, "ann on n2 (process 7) has taken over the job")):
-            self.put("epoch", "2")
             self.put("kept", kept)
             self.put("written")
             written = '$(cat "$LAB/written")'
-            # The other takes the job at once. The epoch has the CIB read again when every node has had the time to get the state.
-            create = '--create) cp "$LAB/kept" "$LAB/written"; (sleep 3; echo 3 >"$LAB/epoch") >/dev/null 2>&1 & ;;'
+            # The other takes the job at once. Each poll has the CIB read again, also once every node has had the time to get the state.
+            create = '--create) cp "$LAB/kept" "$LAB/written" ;;'
             script = CIBADMIN.replace("case $1 in\n", f"case $1 in\n{create}\n")
             self.put("bin/cibadmin", script.replace("<crm_config/>", f"<crm_config>{written}</crm_config>"), 0o755)
             result = self.do("release", "--yes")
@@ -245,10 +244,10 @@ class Stored(recover_case.Recovery):
         self.environment["XDG_STATE_HOME"] = f"{self.lab}/state {words}"
         with subprocess.Popen(self.command("resume", *words.split(), "--yes"), env=self.environment, stdin=subprocess.DEVNULL,
                               stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as child:
-            deadline = time.monotonic() + 120
-            while child.poll() is None and 'value="1.2"' in self.get("cib.xml") and time.monotonic() < deadline:
-                time.sleep(0.02)
-            child.terminate()
+            try:
+                wait_until(lambda: child.poll() is not None or 'value="1.2"' not in self.get("cib.xml"))
+            finally:
+                child.terminate()
             is_refused = "not confirmed" in child.stderr.read()
         self.assertEqual('value="1.2"' in self.get("cib.xml"), is_refused, "the owner")
         return not is_refused

@@ -10,16 +10,16 @@ import re
 import shlex
 import shutil
 import subprocess
-import time
 import unittest
 
 import cli_case
-from cli_case import BUILD, HOLTER, SOURCE
-from test_haproxy import DEADLINE
+from cli_case import BUILD, DEADLINE, HOLTER, LONG_TIMEOUT, SOURCE, holter_argv, wait_until
 
 VIP = "192.0.2.100"
 PATH = f"{BUILD}:{os.environ['PATH']}:/usr/sbin:/sbin"
 POSTGRESQL = [os.path.dirname(path) for path in glob.glob("/usr/lib/postgresql/*/bin/initdb")]
+# A master that gets no CPU misses its adverts, and the backup takes the VIP.
+START_KEEPALIVED = "nice -n -20 keepalived -n -l -P"
 APART = ["unshare", "--net", "--mount", "--pid", "--uts", "--fork", "--kill-child", "--mount-proc"]
 
 HAPROXY = """global
@@ -116,31 +116,42 @@ class Pair(cli_case.Case):
         return subprocess.run(["nsenter", "--all", "--target", self.pids[name], "sh", "-ec", script], env=self.env,
                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True, check=check).stdout
 
-    def until(self, look, wanted):
-        """Waits for a pattern. On a busy machine keepalived misses adverts, and a host may report too late for one check."""
-        end = time.monotonic() + DEADLINE
-        while not re.search(wanted, seen := look()):
-            self.assertLess(time.monotonic(), end, f"{wanted!r} is not in {seen!r}")
-            time.sleep(0.1)
-        return seen
+    def await_success(self, name, script):
+        wait_until(lambda: self.on(name, f"if {script}; then echo yes; fi"), lambda: f"{script}\n{self.on(name, 'cat /run/log', check=False)}", pause=0.05)
+
+    def await_log(self, name, text):
+        self.await_success(name, f"grep -qs '{text}' /run/log")
+
+    def await_vip(self, name, held=True):
+        self.await_success(name, f'test {"-n" if held else "-z"} "$(ip address show to {VIP})"')
+
+    def stop_haproxy(self, name):
+        self.on(name, "kill $(cat /run/haproxy.pid)")
+        self.await_success(name, "! grep -qsx haproxy /proc/[0-9]*/comm")
+
+    def suspend_haproxy(self, name):
+        self.on(name, "kill -STOP $(cat /run/haproxy.pid)")
+        self.await_success(name, "! grep -h ^State: /proc/$(cat /run/haproxy.pid)/task/*/status | grep -qv stopped")
+
+    def await_haproxy_age(self, name, seconds):
+        """holter takes an edit right after HAProxy's start for a part of that start."""
+        self.await_success(name, f"test $(ps -C haproxy -o etimes= | sort -n | head -n 1) -ge {seconds}")
 
     def start(self, routers=(51, 51), weight=0, template=KEEPALIVED):
         for name, router, priority in zip(self.pids, routers, (101, 100)):
             conf = self.write("conf", template.format(router=router, priority=priority, weight=weight, vip=VIP))
-            self.on(name, f"cp {conf} /etc/keepalived/keepalived.conf; keepalived -n -l -P >/run/log 2>&1 &")
-            self.until(lambda host=name: self.on(host, "cat /run/log", check=False),
-                       "Entering MASTER" if name == "lb1" else "Entering BACKUP")
+            self.on(name, f"cp {conf} /etc/keepalived/keepalived.conf; {START_KEEPALIVED} >/run/log 2>&1 &")
+            if name == "lb1":
+                self.await_vip(name)
+        self.await_log("lb2", "Entering BACKUP")
 
     def command(self, *args):
-        return [HOLTER, *args, "--pacemaker=off", "--corosync=off",
-                *(f"--haproxy={name}=ssh:{name}:{self.folder.name}/{name}.sock" for name in self.pids)]
+        return holter_argv(*args, "--pacemaker=off", "--corosync=off",
+                           *(f"--haproxy={name}=ssh:{name}:{self.folder.name}/{name}.sock" for name in self.pids))
 
     def holter(self, *args):
-        done = subprocess.run(self.command(*args), env=self.env, capture_output=True, text=True, timeout=60, check=False)
+        done = subprocess.run(self.command(*args), env=self.env, capture_output=True, text=True, timeout=DEADLINE, check=False)
         return done.stdout + done.stderr
-
-    def until_check(self, wanted):
-        self.until(lambda: self.holter("check"), wanted)
 
     def report(self, name):
         """The first document of a host's helper."""
@@ -150,7 +161,7 @@ class Pair(cli_case.Case):
         conf = self.write("conf", KEEPALIVED.format(router=51, priority=100, weight=0, vip=VIP))
         self.on("lb1", f"install -m 600 {conf} /run/private.conf; ln -s /bin/sh /run/keepalived;"
                        "setpriv --reuid=1 /run/keepalived -c 'sleep 600; :' -f /run/private.conf >/dev/null 2>&1 &")
-        self.until(lambda: self.on("lb1", "cat /proc/[0-9]*/comm", check=False), "keepalived")
+        self.await_success("lb1", "grep -qs keepalived /proc/[0-9]*/comm")
         report = self.report("lb1")
         self.assertIn("host\tlb1", report)
         self.assertNotIn("vrrp\t", report)
@@ -163,8 +174,9 @@ class Pair(cli_case.Case):
             return self.on("lb1", f"cp /bin/sh /run/{program}; /run/{program} -ec '{ask}' {option} -f /run/draft")
 
         conf = self.write("conf", KEEPALIVED.format(router=51, priority=100, weight=0, vip=VIP))
-        self.on("lb1", f"cp {conf} /run/draft; mkfifo /run/input; kill $(cat /run/haproxy.pid)")
-        self.until(lambda: self.report("lb1"), "stopped\t/etc/haproxy/haproxy.cfg")
+        self.on("lb1", f"cp {conf} /run/draft; mkfifo /run/input")
+        self.stop_haproxy("lb1")
+        self.assertRegex(self.report("lb1"), "stopped\t/etc/haproxy/haproxy.cfg")
         self.assertIn("vrrp\t", report_during("keepalived", "-c /run/checkers.pid"))
         for option in "-t", "--config-test", "--config-test=/run/log":
             self.assertEqual(re.findall("(?m)^(host|vrrp)\t", report_during("keepalived", option)), ["host"])
@@ -182,17 +194,18 @@ class Pair(cli_case.Case):
 
     def test_a_draft_runs_no_lua_and_is_not_checked(self):
         script = self.write("draft.lua", 'io.open("/run/ran", "w"):close()')
-
-        def edit_and_check():
-            """An edit within a tick of HAProxy's start counts as loaded."""
-            return self.on("lb1", f"sed -i '1a lua-load {script}' /etc/haproxy/haproxy.cfg; {HOLTER} check --pacemaker=off --corosync=off || :;"
-                                  "test ! -e /run/ran")
-        self.until(edit_and_check, "OK: .*haproxy.cfg not checked")
+        self.await_haproxy_age("lb1", 1)
+        self.on("lb1", f"sed -i '1a lua-load {script}' /etc/haproxy/haproxy.cfg")
+        self.assertRegex(self.check_on("lb1"), "OK: .*haproxy.cfg not checked")
+        self.on("lb1", "test ! -e /run/ran")
 
     def test_a_draft_with_tls_users_and_host_names_is_checked(self):
         draft = self.write("draft", "global\n user nobody\n master-worker\nbackend b\n server a localhost:1 ssl verify none\n")
-        self.on("lb1", f"cat {draft} >>/etc/haproxy/haproxy.cfg; kill $(cat /run/haproxy.pid)")
-        self.assertNotIn("conf-unchecked", self.until(lambda: self.report("lb1"), "stopped\t/etc/haproxy/haproxy.cfg\t\n"))
+        self.on("lb1", f"cat {draft} >>/etc/haproxy/haproxy.cfg")
+        self.stop_haproxy("lb1")
+        report = self.report("lb1")
+        self.assertIn("stopped\t/etc/haproxy/haproxy.cfg\t\n", report)
+        self.assertNotIn("conf-unchecked", report)
 
     def test_idle_container_engines_are_not_queried(self):
         for engine in ("docker", "podman"):
@@ -203,9 +216,10 @@ class Pair(cli_case.Case):
     def test_a_pipe_that_a_process_names_is_not_opened(self):
         # With a plain -c, holter would skip the process as a validation.
         self.on("lb1", "mkfifo /run/pipe; ln -s /bin/sh /run/haproxy; /run/haproxy -ec 'echo kept >/run/pipe; :' -f /run/pipe >/dev/null 2>&1 &")
-        self.on("lb1", f"{HOLTER} check --pacemaker=off --corosync=off", check=False)
-        self.assertIn("CLUSTER", subprocess.run([HOLTER, "check", "--host=lb1"], env=self.env, capture_output=True, text=True, timeout=60, check=False).stdout)
-        self.assertEqual(self.on("lb1", "timeout 10 cat /run/pipe", check=False), "kept\n")
+        self.on("lb1", f"{HOLTER} check {LONG_TIMEOUT} --pacemaker=off --corosync=off", check=False)
+        self.assertIn("CLUSTER", subprocess.run(holter_argv("check", "--host=lb1"), env=self.env, capture_output=True,
+                                                text=True, timeout=DEADLINE, check=False).stdout)
+        self.assertEqual(self.on("lb1", f"timeout {DEADLINE} cat /run/pipe", check=False), "kept\n")
 
     @unittest.skipUnless(shutil.which("mariadbd", path=PATH), "MariaDB is not installed")
     def test_a_probe_does_not_lock_out_the_clients_of_mariadb(self):
@@ -215,19 +229,19 @@ class Pair(cli_case.Case):
         self.on("lb1", f"install -m 644 {hosts} /run/hosts; mount --bind /run/hosts /etc/hosts; install -d -o mysql /run/db;"
                        f"mariadb-install-db {server} --skip-test-db 2>&1;"
                        f"mariadbd {server} --socket=/run/db/sock --port=3307 --max-connect-errors=2 >/run/log 2>&1 &")
-        self.until(lambda: self.on("lb1", "cat /run/log", check=False), "ready for connections")
+        self.await_log("lb1", "ready for connections")
         self.on("lb1", "mariadb --no-defaults -S /run/db/sock -e \"create user app; install soname 'auth_ed25519'\"")
         for account in ("other", "holter_probe identified via ed25519 using password('x')", "holter_probe"):
             self.on("lb1", f'mariadb --no-defaults -S /run/db/sock -e "create or replace user {account}"')
             for _ in range(3):
-                self.assertIn("OK: ", self.on("lb1", f"{HOLTER} check --config={conf}", check=False))
+                self.assertIn("OK: ", self.on("lb1", f"{HOLTER} check {LONG_TIMEOUT} --config={conf}", check=False))
             self.assertEqual(self.on("lb1", "mariadb --no-defaults -h192.0.2.1 -P3307 -uapp -Ne 'select 1' 2>&1", check=False), "1\n")
 
     def test_a_haproxy_in_a_container_is_found(self):
         conf = self.write("conf", HAPROXY.format(folder="/run", name="inside", vip=VIP).replace(":80", ":81").replace("shop", "boxed"))
         self.on("lb1", "unshare --mount sh -ec 'mount -t tmpfs none /run;"
                        f"cp {conf} /run/haproxy.cfg; haproxy -D -f /run/haproxy.cfg'; test ! -e /run/inside.sock")
-        shown = self.on("lb1", f"{HOLTER} snapshot --pacemaker=off --corosync=off --format=json", check=False)
+        shown = self.on("lb1", f"{HOLTER} snapshot {LONG_TIMEOUT} --pacemaker=off --corosync=off --format=json", check=False)
         cluster = json.loads(shown)["clusters"][0]
         self.assertIn("boxed", [hop["name"] for hop in cluster["path"] if hop["kind"] == "service"])
         self.assertIn("127.0.0.1:8180", str([row for row in cluster["proxies"] if row["type"] == "server"]))  # which "show stat" omits at level user
@@ -237,53 +251,58 @@ class Pair(cli_case.Case):
         ssh = os.path.join(self.folder.name, "ssh")
         with open(ssh, encoding="utf-8") as script:
             self.write("ssh", script.read().replace("\n", '\ncase "$*" in *lb2*holter-service-ask*) exit 127 ;; esac\n', 1))
-        self.until_check(f"VIP {VIP} on lb1.*keepalived on lb2 not checked")
+        self.assertRegex(self.holter("check"), f"VIP {VIP} on lb1.*keepalived on lb2 not checked")
 
     def test_a_helper_that_hangs_is_not_ok(self):
         with open(os.path.join(self.folder.name, "ssh"), encoding="utf-8") as script:
             self.write("ssh", script.read().replace("\n", '\ncase "$*" in *lb2*holter-service-ask*network*) exec sleep 60 ;; esac\n', 1))
-        self.until(lambda: self.holter("check", "--timeout=3s"), "lb2 is not reporting its VIPs")
+        self.assertRegex(self.holter("check", "--timeout=5s"), "lb2 is not reporting its VIPs")
 
     def test_the_vip_fails_over_until_no_host_is_left(self):
         self.start()
-        self.until_check(f"OK: .*VIP {VIP} on lb1")
+        self.assertRegex(self.holter("check"), f"OK: .*VIP {VIP} on lb1")
         self.on("lb1", "touch /run/fail")
-        self.until(lambda: self.on("lb2", "ip address"), VIP)
-        self.until_check(f"WARNING: VIP {VIP} cannot fail over to lb1.*script alive failed")
+        self.await_vip("lb2")
+        self.await_vip("lb1", held=False)
+        self.assertRegex(self.holter("check"), f"WARNING: VIP {VIP} cannot fail over to lb1.*script alive failed")
         self.on("lb2", "touch /run/fail")
-        self.until(lambda: self.on("lb2", "cat /run/log"), "Entering FAULT")
-        self.until_check(f"CRITICAL: VIP {VIP} is not on any host")
+        self.await_log("lb2", "Entering FAULT")
+        self.await_vip("lb2", held=False)
+        self.assertRegex(self.holter("check"), f"CRITICAL: VIP {VIP} is not on any host")
 
     def start_one(self, name, *changes, options="", output=">/run/log 2>&1", logged="Entering"):
         text = KEEPALIVED.format(router=51, priority=103 - int(name[-1]), weight=0, vip=VIP)
         for old, new in changes:
             text = text.replace(old, new)
-        self.on(name, f"cp {self.write('conf', text)} /etc/keepalived/keepalived.conf; (keepalived -n -l -P {options} {output}) >/dev/null &")
-        self.until(lambda: self.on(name, "cat /run/log", check=False), logged)
+        self.on(name, f"cp {self.write('conf', text)} /etc/keepalived/keepalived.conf; ({START_KEEPALIVED} {options} {output}) >/dev/null &")
+        self.await_log(name, logged)
 
     def check_on(self, name, *options):
-        return self.on(name, shlex.join([HOLTER, "check", "--pacemaker=off", "--corosync=off", *options]), check=False)
+        return self.on(name, shlex.join(holter_argv("check", "--pacemaker=off", "--corosync=off", *options)), check=False)
 
     def stand_in(self, program, script):
         os.chmod(self.write(program, f"#!/bin/sh\n{script}\n"), 0o755)
 
     def test_a_renamed_keepalived_is_read_with_its_config_id(self):
         self.start_one("lb1", (VIP, f"@dc.east {VIP}"), ("script_user root", "script_user root\nprocess_name a\nvrrp_process_name b"),
-                       options="-i dc.east", logged="Entering MASTER")
+                       options="-i dc.east")
+        self.await_vip("lb1")
         self.assertRegex(self.check_on("lb1"), f"OK: .*VIP {VIP} on lb1")
 
     def test_adverts_with_an_authentication_header_are_heard(self):
         changes = ("vrrp_version 3", ""), ("advert_int 0.5", "authentication {\nauth_type AH\nauth_pass x\n}")
         self.start_one("lb1", *changes)
+        self.await_vip("lb1")
         self.start_one("lb2", *changes)
-        self.until(lambda: self.check_on("lb2"), f"OK: .*VIP {VIP} on 192.0.2.1\\b")
+        self.assertRegex(self.check_on("lb2"), f"OK: .*VIP {VIP} on 192.0.2.1\\b")
 
     def test_an_edit_of_keepalived_conf_is_a_draft_until_the_reload(self):
-        self.start_one("lb1", logged="Entering MASTER")
+        self.start_one("lb1")
+        self.await_vip("lb1")
         self.on("lb1", f"sed -i s/{VIP}/192.0.2.101/ /etc/keepalived/keepalived.conf")
         self.assertRegex(self.check_on("lb1"), "WARNING: VIP 192.0.2.101 .*probably not been reloaded")
         self.on("lb1", "kill -HUP $(cat /run/keepalived.pid)")
-        self.until(lambda: self.on("lb1", "cat /run/log"), "Reloading")
+        self.await_log("lb1", "Reloading")
         self.assertNotIn("keepalived-draft", self.report("lb1"))
 
     def test_a_hung_journal_hides_no_outage(self):
@@ -294,8 +313,11 @@ class Pair(cli_case.Case):
 
     def test_a_stopped_haproxy_is_checked_with_the_files_of_its_unit(self):
         self.on("lb1", "cd /etc/haproxy; echo ' default_backend api' >>haproxy.cfg; mkdir more; echo 'backend api' >more/api.cfg;"
-                       "echo 'MORE=\"-f /etc/haproxy/more\"' >/run/options; kill $(cat /run/haproxy.pid)")
-        self.assertNotIn("default_backend", self.until(lambda: self.report("lb1"), "\tstopped\t"))
+                       "echo 'MORE=\"-f /etc/haproxy/more\"' >/run/options")
+        self.stop_haproxy("lb1")
+        report = self.report("lb1")
+        self.assertIn("\tstopped\t", report)
+        self.assertNotIn("default_backend", report)
         self.stand_in("systemctl", f"cat {self.write('shown', UNITS)}")
         self.stand_in("journalctl", "echo '[ALERT]    (7) : backend a has no server available!';"
                                     "echo '[ALERT]    (6) : Current worker (7) exited with code 143 (Terminated)'; echo '[ALERT]    (8) : Cannot fork.'")
@@ -317,54 +339,61 @@ class Pair(cli_case.Case):
         self.addCleanup(self.on, "lb1", f"cd /run/db; setpriv --reuid=postgres {POSTGRESQL[0]}/pg_ctl stop -D .")
         for user, wanted in ("postgres", "OK: "), ("other", "CRITICAL: .*pg_hba.conf"):
             conf = self.write("holter.conf", f'cluster shop {{ pacemaker = off corosync = off probe = {{"db=postgresql://{user}@127.0.0.1"}} }}\n')
-            self.assertRegex(self.on("lb1", f"{HOLTER} check --config={conf}", check=False), wanted)
+            self.assertRegex(self.on("lb1", f"{HOLTER} check {LONG_TIMEOUT} --config={conf}", check=False), wanted)
         self.assertNotIn("could not accept", self.on("lb1", "cat /run/db/log"))
 
     def test_two_masters(self):
         self.start(routers=(51, 52))
-        self.until(lambda: self.on("lb2", "ip address"), VIP)
-        self.until_check(f"CRITICAL: VIP {VIP} is active on lb1 and lb2.*virtual_router_id differs")
-        self.until(lambda: self.holter("review", "--format=json"), "keepalived-conf-differs")
+        self.await_vip("lb2")
+        self.assertRegex(self.holter("check"), f"CRITICAL: VIP {VIP} is active on lb1 and lb2.*virtual_router_id differs")
+        self.assertRegex(self.holter("review", "--format=json"), "keepalived-conf-differs")
 
     def test_the_holder_has_no_haproxy(self):
         self.start()
-        self.on("lb1", "echo nonsense >>/etc/haproxy/haproxy.cfg; kill $(cat /run/haproxy.pid)")
-        self.until_check("CRITICAL: haproxy.cfg is invalid on lb1.*HAProxy cannot start")
-        self.until(lambda: self.holter("snapshot", "--format=json"), f"HAProxy is not running on lb1: it holds VIP {VIP}")
+        self.on("lb1", "echo nonsense >>/etc/haproxy/haproxy.cfg")
+        self.stop_haproxy("lb1")
+        self.assertRegex(self.holter("check"), "CRITICAL: haproxy.cfg is invalid on lb1.*HAProxy cannot start")
+        self.assertRegex(self.holter("snapshot", "--format=json"), f"HAProxy is not running on lb1: it holds VIP {VIP}")
 
     def test_review_has_the_daemons_judge_the_files_of_the_hosts(self):
         self.start()
         self.on("lb1", "echo nonsense >>/etc/haproxy/haproxy.cfg")
         self.on("lb2", "echo gibberish >>/etc/keepalived/keepalived.conf")
-        answer = json.loads(self.until(lambda: self.holter("review", "--format=json", "--timeout=60s"), "haproxy -c on lb1"))
+        answer = json.loads(self.holter("review", "--format=json"))
         found = [(f["code"], f["evidence"].split(":")[0].split(" (")[0]) for f in answer["findings"] if f["code"] in ("haproxy-refuses", "daemon-warns")]
         self.assertEqual(found, [("haproxy-refuses", "haproxy -c on lb1"), ("daemon-warns", "lb2, keepalived -t of this host")], answer)
         self.assertNotRegex("\n".join(answer["not_checked"]), "lb2: .* stopped at")
 
     def test_a_keepalived_that_has_loaded_its_file_outranks_ours(self):
         def review():
-            return self.holter("review", "--format=json", "--timeout=60s")
+            return self.holter("review", "--format=json")
 
         self.start()
         refusing = f'[ "$1" = -t ] || exec {shutil.which("keepalived", path=PATH)} "$@"\necho "the virtual router id must be set"; exit 4\n'
         os.chmod(self.write("keepalived", f"#!/bin/sh\n{refusing}"), 0o755)
-        self.assertNotIn("keepalived-refuses", self.until(review, "lb2: keepalived -t of this host.* stopped at"))
-        self.until(lambda: self.on("lb2", "echo '# edited' >>/etc/keepalived/keepalived.conf") + review(), "keepalived-refuses")
+        loaded = review()
+        self.assertRegex(loaded, "lb2: keepalived -t of this host.* stopped at")
+        self.assertNotIn("keepalived-refuses", loaded)
+        self.on("lb2", "echo '# edited' >>/etc/keepalived/keepalived.conf")
+        self.assertIn("keepalived-refuses", review())
 
     def test_a_check_does_not_wait_for_a_suspended_haproxy(self):
         self.start()
-        self.on("lb1", "kill -STOP $(cat /run/haproxy.pid)")
-        self.until(lambda: self.holter("snapshot", "--format=json"), "no response: the process is suspended")
+        self.suspend_haproxy("lb1")
+        self.assertRegex(self.holter("snapshot", "--format=json"), "no response: the process is suspended")
 
     def test_a_first_reading_does_not_wait_for_a_suspended_haproxy(self):
         self.start()
-        self.on("lb1", "kill -STOP $(cat /run/haproxy.pid)")
-        self.until(lambda: self.holter("do", "server-drain", "shop/web", "--yes", "--log-file=/dev/stderr"), "no response: the process is suspended")
+        self.suspend_haproxy("lb1")
+        self.assertRegex(self.holter("do", "server-drain", "shop/web", "--yes", "--log-file=/dev/stderr"), "no response: the process is suspended")
 
     def test_an_edit_names_the_file_of_a_directory(self):
         self.on("lb1", "cd /etc/haproxy; mkdir more; echo 'backend a' >more/a.cfg;"
                        "haproxy -D -f $PWD/haproxy.cfg -f $PWD/more/ -st $(cat /run/haproxy.pid)")
-        self.until(lambda: self.on("lb1", "echo ' balance source' >>/etc/haproxy/more/a.cfg") + self.report("lb1"), "edit\thaproxy\t/etc/haproxy/more/a.cfg\t")
+        self.await_success("lb1", "test $(cat /proc/[0-9]*/comm | grep -cx haproxy) = 1")
+        self.await_haproxy_age("lb1", 2)
+        self.on("lb1", "echo ' balance source' >>/etc/haproxy/more/a.cfg")
+        self.assertRegex(self.report("lb1"), "edit\thaproxy\t/etc/haproxy/more/a.cfg\t")
 
     def test_a_frozen_control_group_is_suspended(self):
         self.on("lb1", "mount -t tmpfs none /sys/fs/cgroup; cd /sys/fs/cgroup; while IFS=: read -r _ controller group; do mkdir -p ./$controller$group;"
@@ -372,18 +401,19 @@ class Pair(cli_case.Case):
         self.assertIn("\tsuspended\t", self.report("lb1"))
 
     def test_a_haproxy_that_cannot_bind_the_vip_names_the_sysctl(self):
-        self.on("lb1", "echo 0 >/proc/sys/net/ipv4/ip_nonlocal_bind; kill $(cat /run/haproxy.pid)")
+        self.on("lb1", "echo 0 >/proc/sys/net/ipv4/ip_nonlocal_bind")
+        self.stop_haproxy("lb1")
         self.stand_in("systemctl", f"cat {self.write('shown', UNITS.replace('$MORE', ''))}")
-        self.stand_in("journalctl", "timeout 5 haproxy -db -f /etc/haproxy/haproxy.cfg 2>&1")
-        self.until(lambda: self.holter("snapshot", "--format=json"), "set net.ipv4.ip_nonlocal_bind=1 on lb1")
+        self.stand_in("journalctl", f"timeout {DEADLINE} haproxy -db -f /etc/haproxy/haproxy.cfg 2>&1")
+        self.assertRegex(self.holter("snapshot", "--format=json"), "set net.ipv4.ip_nonlocal_bind=1 on lb1")
 
     def test_the_holder_hangs_and_no_haproxy_cfg_is_readable(self):
         self.start()
         for name in self.pids:
             self.on(name, "rm /etc/haproxy/haproxy.cfg")
-        self.until_check(f"OK: .*VIP {VIP} on lb1")
-        self.on("lb1", "kill -STOP $(cat /run/haproxy.pid)")
-        self.until(lambda: self.holter("check", "--timeout=5s"), f"CRITICAL: HAProxy is not responding on lb1: it holds VIP {VIP}")
+        self.assertRegex(self.holter("check"), f"OK: .*VIP {VIP} on lb1")
+        self.suspend_haproxy("lb1")
+        self.assertRegex(self.holter("check", "--timeout=5s"), f"CRITICAL: HAProxy is not responding on lb1: it holds VIP {VIP}")
 
     def test_a_host_reports_the_units_that_pacemaker_started_and_that_are_dead(self):
         self.on("lb1", "mkdir -p /run/systemd/units; cd /run/systemd; ln -s 1 units/invocation:web.service;"
@@ -393,29 +423,27 @@ class Pair(cli_case.Case):
 
     def test_a_weight_that_cannot_move_the_vip(self):
         self.start(weight=-1)
-        self.until(lambda: self.holter("review", "--format=json"), "keepalived-no-failover")
+        self.assertRegex(self.holter("review", "--format=json"), "keepalived-no-failover")
 
     def test_a_script_that_is_not_installed(self):
         self.start(template=KEEPALIVED.replace("/bin/sh", "/usr/local/bin/check"))
         self.assertIn("Disabling track script alive", self.on("lb1", "cat /run/log"))
-        self.until(lambda: self.holter("review", "--format=json"), "keepalived-no-failover")
+        self.assertRegex(self.holter("review", "--format=json"), "keepalived-no-failover")
 
     def test_a_host_on_its_own_hears_the_master(self):
         self.start()
-        self.until(lambda: self.on("lb2", f"{HOLTER} check", check=False), f"OK: .*VIP {VIP} on 192.0.2.1\\b")
+        self.assertRegex(self.on("lb2", f"{HOLTER} check {LONG_TIMEOUT}", check=False), f"OK: .*VIP {VIP} on 192.0.2.1\\b")
 
     def test_a_probe_goes_through_the_vip(self):
         self.start()
         conf = self.write("holter.conf", f'cluster shop {{\nprobe = {{"http://{VIP}/", "mail=tcp://{VIP}:25"}}\n}}\n')
-
-        def critical():
-            snapshot = json.loads(self.on("lb2", f"{HOLTER} snapshot --format=json --config={conf}", check=False))
-            return ", ".join(f"{p['code']} {p['subject']}" for p in snapshot["clusters"][0]["problems"] if p["severity"] == "critical")
-        self.until(critical, "^probe-failed mail$")
+        snapshot = json.loads(self.on("lb2", f"{HOLTER} snapshot {LONG_TIMEOUT} --format=json --config={conf}", check=False))
+        critical = [(p["code"], p["subject"]) for p in snapshot["clusters"][0]["problems"] if p["severity"] == "critical"]
+        self.assertEqual(critical, [("probe-failed", "mail")])
 
     def test_a_recording_has_the_holders(self):
         self.start(routers=(51, 52))
-        self.until(lambda: self.on("lb2", "ip address"), VIP)
+        self.await_vip("lb2")
         recording = os.path.join(self.folder.name, "recording")
         recorder = subprocess.Popen(self.command("record", f"--recordings={recording}"), env=self.env, stderr=subprocess.DEVNULL)
         self.addCleanup(recorder.wait)
@@ -424,7 +452,7 @@ class Pair(cli_case.Case):
         def replay():
             done = cli_case.run("replay", recording)
             return done.stdout + done.stderr
-        self.until(replay, f"{VIP} is on several hosts")
+        wait_until(lambda: f"{VIP} is on several hosts" in replay(), replay, recorder, pause=0.1)
 
 
 if __name__ == "__main__":

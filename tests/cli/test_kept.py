@@ -14,7 +14,7 @@ import time
 import promises
 import stored
 import test_console
-from cli_case import HOLTER, SOURCE, main
+from cli_case import DEADLINE, SOURCE, holter_argv, main
 from do_case import CIBADMIN, Screen
 from test_lock import LEASE
 
@@ -38,7 +38,7 @@ class Kept(Screen):
             yield release
 
     def run_holter(self, *words):
-        return subprocess.run([HOLTER, *words], capture_output=True, text=True, env=self.environment, timeout=60,
+        return subprocess.run(holter_argv(*words), capture_output=True, text=True, env=self.environment, timeout=DEADLINE,
                               stdin=subprocess.DEVNULL, check=False)
 
     def test_acknowledgements(self):
@@ -186,12 +186,14 @@ class Kept(Screen):
         for _ in self.versions():
             done = self.run_holter("--print-config", f"--theme={self.lab}/state/holter/own.theme")
             self.assertEqual((done.returncode, done.stderr), (0, ""))
+            self.assertIn(f'theme = "{self.lab}/state/holter/own.theme"', done.stdout)
 
     def test_accepted_findings(self):
         for _ in self.versions("accepted-local"):
             done = self.run_holter("ack", "agent-removed:db", "--reason=we know, too", *self.sources)
             self.assertEqual((done.returncode, done.stderr), (0, ""))
             self.assertIn("accepted\taddress-stops-first\tnobody\t0\tann\twe know\n", self.get("state/holter/accepted-local"))
+            self.assertIn("accepted\tagent-removed\tdb\t", self.get("state/holter/accepted-local"))
 
     def test_recordings(self):
         for _ in self.versions("recordings"):
@@ -264,7 +266,9 @@ class Kept(Screen):
         for _ in self.versions("check-http"):
             now = str(int(time.time() - 5) * 1000)
             self.put("state/holter/check-http", re.sub(r"\b\d{13}\b", now, self.get("state/holter/check-http")))
+            before = self.get("state/holter/check-http")
             self.assertEqual(promises.explain(stored.count_responses(self, 110)), "")
+            self.assertNotEqual(self.get("state/holter/check-http"), before)
             self.assertRegex(self.get("state/holter/check-http"), rf"(?m)^peer\t.*\b{now}\b")
 
     def begin_round(self):

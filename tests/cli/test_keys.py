@@ -12,16 +12,16 @@ import tempfile
 import unittest
 
 import cli_case
+from cli_case import DEADLINE
 
 SOURCE = os.environ.get("HOLTER_SRCDIR", os.path.join(os.path.dirname(__file__), "..", ".."))
 BUILD = os.environ.get("HOLTER_BUILDDIR", os.path.join(SOURCE, "build"))
 HOLTER = os.path.join(BUILD, "holter")
 LAB = os.path.join(SOURCE, "tests", "fixtures", "lab")
-DEADLINE = 90
 sys.path.insert(0, os.path.join(SOURCE, "tests", "lab"))
 
 import keys  # noqa: E402
-from console import Console  # noqa: E402
+from tmux_console import Console  # noqa: E402
 
 NODES = [f"{name}-{i}" for name in ("controller", "galera-bundle", "rabbitmq-bundle", "redis-bundle") for i in range(3)]
 

@@ -6,14 +6,14 @@ moves."""
 
 import subprocess
 
-from cli_case import HOLTER, main
+from cli_case import DEADLINE, HOLTER, main
 from recover_case import SOURCES, Recovery, node
 from test_recover import hana
 
 
 class LeftBehind(Recovery):
     def preview(self, name, command="standby"):
-        done = subprocess.run([HOLTER, "do", command, name, "--preview", *SOURCES], capture_output=True, text=True, env=self.environment, timeout=60,
+        done = subprocess.run([HOLTER, "do", command, name, "--preview", *SOURCES], capture_output=True, text=True, env=self.environment, timeout=DEADLINE,
                               stdin=subprocess.DEVNULL, check=False)
         self.assertEqual((done.returncode, self.get("acts")), (0, ""), done.stderr)
         return " ".join(done.stdout.split())
@@ -28,7 +28,9 @@ class LeftBehind(Recovery):
 
     def test_one_of_two_members_of_rabbitmq(self):
         self.rabbitmq(node("n2", "start", rmq__node__attr__db="rabbit@n2"))
-        self.assertNotIn("queues", self.preview("n1"))
+        preview = self.preview("n1")
+        self.assertIn("only n2 serving RabbitMQ", preview)
+        self.assertNotIn("queues", preview)
 
     def hana(self):
         leads = hana("n1", "4:P:master1:master:worker:master", "PROMOTED", "PRIM", "n2", master__db=150)
@@ -50,7 +52,9 @@ class LeftBehind(Recovery):
 
     def test_the_secondary_of_hana(self):
         self.hana()
-        self.assertNotIn("forcing the other site", self.preview("n2"))
+        preview = self.preview("n2")
+        self.assertIn("no node that could take over SAP HANA", preview)
+        self.assertNotIn("forcing the other site", preview)
 
 
 if __name__ == "__main__":

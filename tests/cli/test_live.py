@@ -13,7 +13,7 @@ import unittest
 
 sys.dont_write_bytecode = True
 import test_serve  # noqa: E402
-from cli_case import STATUS, main  # noqa: E402
+from cli_case import STATUS, main, wait_until  # noqa: E402
 
 
 class Browser:
@@ -73,16 +73,16 @@ class Live(test_serve.Service):
         self.addCleanup(profile.cleanup)
         browser = Browser(profile.name, f"http://127.0.0.1:{self.port}/")
         self.addCleanup(browser.close)
-        self.wait_for(lambda: "n1" in (browser.value("document.body.innerText") or ""))
+        wait_until(lambda: "n1" in (browser.value("document.body.innerText") or ""))
         # The style of the report is allowed by its nonce; what stays the same is not put in again.
         self.assertNotEqual(browser.value("getComputedStyle(document.body).maxWidth"), "none")
         browser.value("window.kept = document.body")
         self.assertNotIn("is in standby", browser.value("document.body.innerText"))
         self.write("status.xml", STATUS.replace('standby="false"', 'standby="true"'))
-        self.wait_for(lambda: "is in standby" in browser.value("document.body.innerText"))
+        wait_until(lambda: "is in standby" in browser.value("document.body.innerText"))
         self.assertEqual(browser.said, [])
         self.end(process)
-        self.wait_for(lambda: "No response from holter" in browser.value("document.body.innerText"))
+        wait_until(lambda: "No response from holter" in browser.value("document.body.innerText"))
 
 
 if __name__ == "__main__":

@@ -8,10 +8,9 @@ import re
 import shutil
 import signal
 import subprocess
-import time
 import unittest
 
-from cli_case import have_scheduler, main
+from cli_case import have_scheduler, main, wait_until
 from do_case import CIBADMIN, CRM_ATTRIBUTE, Do
 
 # The CIB manager applies one update at a time.
@@ -25,13 +24,6 @@ esac
 HOLD = """#!/bin/sh
 [ -n "$CIB_file" ] || { : >"$LAB/holding"; while [ -e "$LAB/hold" ]; do sleep 0.05; done; }
 """
-
-
-def until(condition):
-    deadline = time.monotonic() + 60
-    while not condition():
-        assert time.monotonic() < deadline, "the condition did not come true"
-        time.sleep(0.02)
 
 
 class Actions(Do):
@@ -73,7 +65,7 @@ class Cluster(Actions):
         """Starts a standby, which stays in its step until release()."""
         self.put("hold")
         process = self.start(user, "standby", "n1", "--yes")
-        until(lambda: os.path.exists(f"{self.lab}/holding"))
+        wait_until(lambda: os.path.exists(f"{self.lab}/holding"), process=process)
         self.addCleanup(self.release)
         return process
 
@@ -156,6 +148,7 @@ class HaproxyAlone(Actions):
         self.use_ssh()
         action = self.start("ann", "server-drain", "app/n1", "--yes=app/n1", f"--haproxy=far=ssh:one,two:{self.lab}/haproxy.sock")
         self.assertNotIn("waiting for another", self.finish(action, 0))
+        self.assertIn("set server app/n1 state drain", self.balancer.lines)
 
 
 if __name__ == "__main__":

@@ -8,7 +8,7 @@ import shutil
 import subprocess
 import unittest
 
-from cli_case import HOLTER, have_scheduler, main
+from cli_case import have_scheduler, holter_argv, main
 from do_case import CIBADMIN, CRM_SIMULATE, Screen
 from test_lock import LEASE, Actions
 
@@ -41,7 +41,7 @@ class Command(HeldElsewhere):
 @needs_pacemaker
 class Job(HeldElsewhere):
     def command(self, *words):
-        return [HOLTER, "job", *words, f"--config={self.lab}/conf", "--pacemaker=local", "--corosync=off", "--haproxy=off"]
+        return holter_argv("job", *words, f"--config={self.lab}/conf", "--pacemaker=local", "--corosync=off", "--haproxy=off")
 
     def test_a_job_says_what_it_is_waiting_for_and_can_be_interrupted(self):
         # The job's state is kept in the CIB.
@@ -91,7 +91,7 @@ class PendingStart(Actions):
         self.environment |= {"PATH": f"{os.environ['PATH']}:/usr/sbin", "CIB_file": f"{self.lab}/cib.xml"}
 
     def command(self, *words):
-        return [HOLTER, "do", "--pacemaker=local", "--corosync=off", "--haproxy=off", *words]
+        return holter_argv("do", "--pacemaker=local", "--corosync=off", "--haproxy=off", *words)
 
     def test_taking_its_new_place_away_is_an_outage(self):
         self.put("cib.xml", self.CIB.format(standby=self.STANDBY))
@@ -106,7 +106,7 @@ class PendingStart(Actions):
         lock = f"{self.lab}/ann/holter/action-local.lock"
         with subprocess.Popen(["flock", lock, "sh", "-c", "echo; exec cat"], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
             holder.stdout.readline()
-            action = self.start("ann", "standby", "n2", "--yes=n2", "--wait=30s")
+            action = self.start("ann", "standby", "n2", "--yes=n2", "--wait=90s")
             self.assertIn("No outage", self.read_until(action, "waiting for another action"))
             self.put("next.xml", self.CIB.format(standby=self.STANDBY))
             os.replace(f"{self.lab}/next.xml", f"{self.lab}/cib.xml")

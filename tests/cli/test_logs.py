@@ -3,7 +3,6 @@
 # Copyright The holter authors
 """The logs of all nodes around a failure: a stand-in for journalctl answers on each."""
 
-import time
 
 from cli_case import main
 from do_case import TOOL, Screen
@@ -38,7 +37,7 @@ class Logs(Screen):
         terminal = self.show(f"--config={self.lab}/hosts.conf")
         self.press(terminal, b"6", b"vip")
         terminal.type(b"L")
-        self.redrawn(terminal, b"around the failure", b"Resource agent messages", b"IPaddr2(vip): ERROR: the address is gone",
+        terminal.see(b"around the failure", b"Resource agent messages", b"IPaddr2(vip): ERROR: the address is gone",
                      b"by time", b"h1", b"h2", b"controld: Result of monitor operation for vip")
         self.assertNotIn(b"Actions: Recover", terminal.seen)
         self.press(terminal, b"\x1b", b"Failed actions")
@@ -49,7 +48,7 @@ class Logs(Screen):
         terminal = self.show("--pacemaker=local", "--corosync=off", "--haproxy=off")
         self.press(terminal, b"2", b"member")
         terminal.type(b"L")
-        self.redrawn(terminal, b"controld: Quorum lost")
+        terminal.see(b"controld: Quorum lost")
 
     def test_what_the_journal_lacks_is_in_pacemakers_log(self):
         self.put("bin/journalctl", SILENT, 0o755)
@@ -58,15 +57,8 @@ class Logs(Screen):
         terminal = self.show("--pacemaker=local", "--corosync=off", "--haproxy=off")
         self.press(terminal, b"6", b"vip")
         terminal.type(b"L")
-        self.redrawn(terminal, b"controld: Result of monitor for vip: gone", b"haproxy: Server app/n1 is DOWN", b"the journal and Pacemaker's log",
+        terminal.see(b"controld: Result of monitor for vip: gone", b"haproxy: Server app/n1 is DOWN", b"the journal and Pacemaker's log",
                      b"No lines from n1, where it failed", b"""ssh n1 "grep -e '(vip)' -e 'vip_monitor_10000[[@ ]' """)
-
-    def redrawn(self, terminal, *words):
-        """Answers come one after the other, and what changes is sent in pieces: so all of it is drawn again."""
-        end = time.monotonic() + 60
-        while not all(word in terminal.seen for word in words):
-            self.assertLess(time.monotonic(), end, terminal.seen)
-            terminal.press(b"\x0c", b"help")
 
     def show(self, *words):
         terminal = Terminal("console", *words, env=self.environment)

@@ -20,8 +20,6 @@ import declare  # noqa: E402
 
 CAPTURES = Path(SOURCE, "tests/fixtures/machines")
 LOGS = CAPTURES.with_name("machine-logs")
-# A snapshot stops waiting for the tools of a node after this time.
-TOOLS_TIMEOUT_S = 3
 STAND_IN = """#!/bin/sh
 here=$CAPTURE/${STAND_IN_HOST:-$NODE}
 case "${0##*/} $*" in
@@ -79,19 +77,13 @@ class Machines(Case):
         return copy
 
     def check(self, capture, node, source, expected):
-        """Only a run that was slow enough to have missed the tools is repeated."""
-        for _ in range(10):
-            begun = time.monotonic()
-            copy = self.make_current(capture)
-            done = run("snapshot", "--format=json", f"--pacemaker={source}", "--haproxy=off", "--timeout=50s",
-                       f"--corosync=exec:cat {shlex.quote(str(copy / node))}/corosync.txt",
-                       env={"PATH": f"{self.folder.name}:{os.environ['PATH']}", "CAPTURE": str(copy), "NODE": node, "TZ": "UTC",
-                            "XDG_RUNTIME_DIR": self.folder.name})
-            problems = declare.read_problems(done.stdout)
-            mistakes = expected.find_mistakes(node, problems)
-            if not mistakes or time.monotonic() - begun < TOOLS_TIMEOUT_S:
-                break
-        self.assertEqual(mistakes, [], "\n".join(["", *map(declare.describe, problems)]))
+        copy = self.make_current(capture)
+        done = run("snapshot", "--format=json", f"--pacemaker={source}", "--haproxy=off",
+                   f"--corosync=exec:cat {shlex.quote(str(copy / node))}/corosync.txt",
+                   env={"PATH": f"{self.folder.name}:{os.environ['PATH']}", "CAPTURE": str(copy), "NODE": node, "TZ": "UTC",
+                        "XDG_RUNTIME_DIR": self.folder.name})
+        problems = declare.read_problems(done.stdout)
+        self.assertEqual(expected.find_mistakes(node, problems), [], "\n".join(["", *map(declare.describe, problems)]))
 
     def test_each_capture_from_each_node(self):
         views = sorted(CAPTURES.glob("*/node*"))

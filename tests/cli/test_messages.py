@@ -7,7 +7,7 @@ import os
 import shutil
 import subprocess
 
-from cli_case import HOLTER, Case, main, run
+from cli_case import DEADLINE, HOLTER, Case, main, run
 
 TEXT = "text: cannot reach the vault {vault}"
 LINE = "Dec 20 10:00:01 oak backup[1]: cannot reach the vault v1"
@@ -66,11 +66,13 @@ class Messages(Case):
             shutil.copy(HOLTER, program)
             os.mkdir(os.path.join(self.folder.name, "messages"))
         self.write("messages/site.messages", "".join("\n".join(row) + "\n\n" for row in rows))
-        done = subprocess.run([program, "explain"], input="\n".join(lines), capture_output=True, text=True, timeout=60, check=True)
+        done = subprocess.run([program, "explain"], input="\n".join(lines), capture_output=True, text=True, timeout=DEADLINE, check=True)
         return done.stdout, done.stderr.splitlines()
 
     def test_the_shipped_rows_have_no_mistakes(self):
-        self.assertEqual(run("explain", "/dev/null").stderr, "")
+        done = run("explain", stdin="pacemaker-controld[8]: notice: Node n2 state is now lost\n")
+        self.assertIn("Means:", done.stdout)
+        self.assertEqual(done.stderr, "")
 
     def test_each_warning_names_its_line(self):
         _, warnings = self.explain([row for row, _ in WARNINGS])
@@ -99,7 +101,9 @@ class Messages(Case):
         rows = [["text: pattern .* in {Braces} # 3", "example: a pattern .* in {Braces} # 3", "means: odd"],
                 [*GOOD, 'look: grep -E "a|b$" {file|/etc/backup}', "change: move {vault} --lifetime=1h", "change: set-parameter {vault} port"],
                 ["agent: backup", TEXT, "means: {resource} cannot use {device}", "look: ls {config}"]]
-        self.assertEqual(self.explain(rows)[1], [])
+        shown, warnings = self.explain(rows)
+        self.assertIn("No lines to explain", shown)
+        self.assertEqual(warnings, [])
 
     def test_a_file_of_another_kind_does_not_flood_the_terminal(self):
         errors = self.explain([["no catalog"] * 1000])[1]

@@ -9,7 +9,7 @@ import pathlib
 
 import promises
 import test_serve
-from cli_case import main, run
+from cli_case import main, run, wait_until
 from do_case import Do
 
 STARTED, STANDBY = (f"{promises.RELEASED}/bundles/{name}.xml.gz" for name in ("started", "standby"))
@@ -33,7 +33,7 @@ class Replicas(test_serve.Service):
 
         self.serve(sources=[f"--pacemaker=cib:{put(STARTED)}", "--corosync=off", "--haproxy=off"])
         put(STANDBY)
-        self.wait_for(stops, 60)
+        wait_until(stops)
         self.assertEqual(stops(), {("galera", "n2", "galera-bundle-1"), ("galera-bundle-1", "n2", None), ("galera-bundle-podman-1", "n2", None)})
         self.assertNotIn("galera container", self.ask("/")[2])
 

@@ -20,7 +20,7 @@ import unittest.mock
 sys.dont_write_bytecode = True
 import cli_case  # noqa: E402
 import test_serve  # noqa: E402
-from cli_case import STATUS  # noqa: E402
+from cli_case import STATUS, wait_until  # noqa: E402
 
 STANDBY = STATUS.replace('standby="false"', 'standby="true"')
 UNFENCED = STATUS.replace('stonith-enabled="true"', 'stonith-enabled="false"')
@@ -71,17 +71,17 @@ class OnProblem(test_serve.Service):
         failure = ('<failures><failure op_key="vip_start_0" node="n1" exitstatus="error" exitcode="1" call="9" status="complete" interval="0" '
                    'task="start" exitreason="no login as scott/Tulip@orcl with DBPASS=Tulip"/></failures><status ')
         self.write("status.xml", STATUS.replace("<status ", failure).replace('failed="false"', 'failed="true"'))
-        self.wait_for(lambda: "scott/******@orcl" in "".join(self.lines("json")))
+        wait_until(lambda: "scott/******@orcl" in "".join(self.lines("json")))
         self.assertNotIn("Tulip", "".join(self.lines("json")))
-        self.wait_for(lambda: "scott/******@orcl" in self.ask("/")[2])
+        wait_until(lambda: "scott/******@orcl" in self.ask("/")[2])
         self.assertNotIn("Tulip", self.ask("/")[2] + self.ask("/metrics")[2])
 
     def test_a_problem_is_told_when_it_begins_and_when_it_ends(self):
         self.start()
         self.write("status.xml", STANDBY)
-        self.wait_for(lambda: "begin node-standby n1" in self.lines("told"))
+        wait_until(lambda: "begin node-standby n1" in self.lines("told"))
         self.write("status.xml", STATUS)
-        self.wait_for(lambda: "end node-standby n1" in self.lines("told"))
+        wait_until(lambda: "end node-standby n1" in self.lines("told"))
         told = [json.loads(line) for line in self.lines("json")]
         begin = next(message for message in told if message["code"] == "node-standby")
         self.assertEqual((begin["schema"], begin["what"], begin["severity"]), ("holter-message/1", "begin", "warning"))
@@ -94,19 +94,19 @@ class OnProblem(test_serve.Service):
         broken = self.write("broken", "")
         process = self.start()
         self.write("status.xml", STANDBY)
-        self.wait_for(lambda: self.lines("tries"))
+        wait_until(lambda: self.lines("tries"))
         # What was tried is logged with the reason.
         self.assertIn("exit status 3: no \ufffd[1mway\ufffd[0m out", self.logged(process))
-        self.wait_for(lambda: self.lines(".local/state/holter/messages-local"))
+        wait_until(lambda: self.lines(".local/state/holter/messages-local"))
         self.end(process)
         os.unlink(broken)
         process = self.serve(f"--on-problem=sh {self.command}", "--on-problem-after=40ms", status=STANDBY)
-        self.wait_for(lambda: "begin node-standby n1" in self.lines("told"))
-        self.wait_for(lambda: not any(line.startswith("waits") for line in self.lines(".local/state/holter/messages-local")))
+        wait_until(lambda: "begin node-standby n1" in self.lines("told"))
+        wait_until(lambda: not any(line.startswith("waits") for line in self.lines(".local/state/holter/messages-local")))
         self.end(process)
         # Who was told is not told again.
         process = self.serve(f"--on-problem=sh {self.command}", "--on-problem-after=40ms", status=STATUS)
-        self.wait_for(lambda: "end node-standby n1" in self.lines("told"))
+        wait_until(lambda: "end node-standby n1" in self.lines("told"))
         self.assertEqual(self.lines("told").count("begin node-standby n1"), 1)
 
     def test_many_messages_that_fail_at_once_are_one_failure(self):
@@ -120,31 +120,31 @@ class OnProblem(test_serve.Service):
     def test_a_hung_command_holds_up_only_its_own_problem(self):
         hang = self.write("hang-begin-node-standby", "")
         self.start(status=STANDBY)
-        self.wait_for(lambda: self.lines("hanging"))
+        wait_until(lambda: self.lines("hanging"))
         self.write("status.xml", UNFENCED)
-        self.wait_for(lambda: self.sent("stonith-disabled") and self.queued("node-standby") == 2)
+        wait_until(lambda: self.sent("stonith-disabled") and self.queued("node-standby") == 2)
         self.assertEqual(self.sent("node-standby"), [])
         os.unlink(hang)
-        self.wait_for(lambda: "end" in self.sent("node-standby"))
+        wait_until(lambda: "end" in self.sent("node-standby"))
         self.assertEqual(self.sent("node-standby"), ["begin", "end"])
 
     def test_a_failing_command_is_a_problem_until_the_queue_is_sent(self):
         broken = self.write("broken", "")
         self.start(status=STANDBY)
-        self.wait_for(lambda: 'code="holter-cannot-notify",severity="warning"' in self.ask("/metrics")[2])
+        wait_until(lambda: 'code="holter-cannot-notify",severity="warning"' in self.ask("/metrics")[2])
         self.assertIn('holter_own_fault{task="notify"} 1', self.ask("/metrics")[2])
         self.assertIn('on-problem: sh: exit status 3"', self.ask("/metrics")[2])
         os.unlink(broken)
         self.write("status.xml", UNFENCED)
-        self.wait_for(lambda: "holter-cannot-notify" not in self.ask("/metrics")[2])
+        wait_until(lambda: "holter-cannot-notify" not in self.ask("/metrics")[2])
         self.assertIn("begin", self.sent("node-standby"))
         self.assertEqual(self.sent("holter-cannot-notify"), [])
 
     def test_a_removed_state_directory_is_restored_with_its_lock(self):
         self.start(status=STANDBY)
-        self.wait_for(lambda: self.sent("node-standby") and not self.queued(""))
+        wait_until(lambda: self.sent("node-standby") and not self.queued(""))
         os.rename(f"{self.folder.name}/.local", f"{self.folder.name}/gone")
-        self.wait_for(lambda: any("node-standby" in line for line in self.lines(QUEUE)))
+        wait_until(lambda: any("node-standby" in line for line in self.lines(QUEUE)))
         self.assertIn("another holter serve is sending", self.logged(self.start(status=STANDBY)))
 
     @unittest.skipUnless(FAKETIME, "libfaketime is not installed")
@@ -152,13 +152,13 @@ class OnProblem(test_serve.Service):
         broken = self.write("broken", "")
         self.start(status=STANDBY, env={"LD_PRELOAD": FAKETIME[0], "FAKETIME_TIMESTAMP_FILE": self.write("clock", "+0"), "FAKETIME_NO_CACHE": "1",
                                         "FAKETIME_DONT_FAKE_MONOTONIC": "1", "ASAN_OPTIONS": "verify_asan_link_order=0"})
-        self.wait_for(lambda: self.queued("node-standby") == 1)
+        wait_until(lambda: self.queued("node-standby") == 1)
         self.write("clock", "+365d")
         self.write("status.xml", STATUS)
-        self.wait_for(lambda: self.queued("node-standby") == 2)
+        wait_until(lambda: self.queued("node-standby") == 2)
         self.write("clock", "-365d")
         os.unlink(broken)
-        self.wait_for(lambda: "end" in self.sent("node-standby"), 60)
+        wait_until(lambda: "end" in self.sent("node-standby"), 60)
         self.assertEqual(self.sent("node-standby"), ["begin", "end"])
 
     def test_a_hostile_name_stays_text(self):
@@ -166,7 +166,7 @@ class OnProblem(test_serve.Service):
         written = html.escape(name).replace("\n", "&#10;")
         self.start()
         self.write("status.xml", STANDBY.replace('"n1"', f'"{written}"'))
-        self.wait_for(lambda: any("node-standby" in line for line in self.lines("json")))
+        wait_until(lambda: any("node-standby" in line for line in self.lines("json")))
         told = [json.loads(line) for line in self.lines("json")]
         self.assertEqual({message["what"] for message in told if message["code"] == "node-standby"}, {"begin"})
         self.assertIn("begin node-standby " + name.replace("\n", " ").replace("\x9b", "\ufffd"), self.lines("told"))
@@ -175,13 +175,13 @@ class OnProblem(test_serve.Service):
     def test_of_two_services_one_tells_and_the_other_takes_its_place(self):
         first = self.start()
         self.write("status.xml", STANDBY)
-        self.wait_for(lambda: "begin node-standby n1" in self.lines("told"))
+        wait_until(lambda: "begin node-standby n1" in self.lines("told"))
         second = self.serve(f"--on-problem=sh {self.command}", "--on-problem-after=40ms", status=STANDBY)
         self.assertIn("another holter serve is sending notifications for cluster local", self.logged(second))
         self.end(first)
         self.assertIn("is now sending notifications for cluster local", self.logged(second))
         self.write("status.xml", STATUS)
-        self.wait_for(lambda: "end node-standby n1" in self.lines("told"))
+        wait_until(lambda: "end node-standby n1" in self.lines("told"))
         self.assertEqual(len(self.lines("told")), len(set(self.lines("told"))))
 
     def test_allow_exec_forbids_it(self):

@@ -6,7 +6,7 @@
 import subprocess
 
 import test_console
-from cli_case import HOLTER, main
+from cli_case import DEADLINE, HOLTER, main
 from do_case import TOOL, Screen
 
 COMMAND = """command "look" {
@@ -76,7 +76,7 @@ class Own(Screen):
                 (COMMAND + COMMAND.replace('"look"', '"more"'), 8, 'key K is already bound to "look"')):
             with self.subTest(why):
                 done = subprocess.run([HOLTER, self.configure(text), "--print-config"], capture_output=True, text=True,
-                                      env=self.environment, timeout=60, check=False)
+                                      env=self.environment, timeout=DEADLINE, check=False)
                 self.assertEqual(done.returncode, 1)
                 self.assertIn(f"own.conf:{line}: ", done.stderr)
                 self.assertIn(why, done.stderr)

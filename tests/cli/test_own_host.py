@@ -20,7 +20,7 @@ import threading
 sys.dont_write_bytecode = True
 import cli_case  # noqa: E402
 import test_serve  # noqa: E402
-from cli_case import CSV, HOLTER, STATUS  # noqa: E402
+from cli_case import CSV, DEADLINE, STATUS, holter_argv, wait_until  # noqa: E402
 
 WITH_FAKE_SSH = f"{cli_case.SOURCE}/tests/support/bin:{os.environ['PATH']}"
 
@@ -50,8 +50,8 @@ class OwnHost(test_serve.Service):
         return server
 
     def record(self, *args, **options):
-        process = subprocess.Popen([HOLTER, "record", f"--pacemaker=file:{self.write('status.xml', STATUS)}", "--interval=50ms",
-                                    f"--recordings={self.path('recordings')}", *args], env={"HOME": self.folder.name},
+        process = subprocess.Popen(holter_argv("record", f"--pacemaker=file:{self.write('status.xml', STATUS)}", "--interval=50ms",
+                                               f"--recordings={self.path('recordings')}", *args), env={"HOME": self.folder.name},
                                    stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, **options)
         self.addCleanup(self.end, process)
         self.assertIn("recording to", process.stderr.readline())
@@ -59,7 +59,7 @@ class OwnHost(test_serve.Service):
 
     def keep_connection(self):
         """A service without descriptors cannot accept a new one."""
-        client = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
+        client = http.client.HTTPConnection("127.0.0.1", self.port, timeout=DEADLINE)
         self.addCleanup(client.close)
 
         def get(path):
@@ -69,11 +69,11 @@ class OwnHost(test_serve.Service):
         return get
 
     def wait_for_metric(self, text):
-        self.wait_for(lambda: text in self.ask("/metrics")[2], 60)
+        wait_until(lambda: text in self.ask("/metrics")[2])
 
     def wait_for_lines(self, log):
         size = log.stat().st_size if log.exists() else 0
-        self.wait_for(lambda: log.exists() and log.stat().st_size > size + 500, 60)
+        wait_until(lambda: log.exists() and log.stat().st_size > size + 500)
 
     def test_ssh_moves_out_of_a_removed_runtime_directory(self):
         haproxy = self.start_haproxy()
@@ -106,9 +106,9 @@ class OwnHost(test_serve.Service):
         before = root_causes(get("/snapshot.json"))
         limits = resource.prlimit(process.pid, resource.RLIMIT_NOFILE)
         resource.prlimit(process.pid, resource.RLIMIT_NOFILE, (3, limits[1]))
-        self.wait_for(lambda: get("/metrics").count('holter_problem{code="source-failed"') == 2, 60)
+        wait_until(lambda: get("/metrics").count('holter_problem{code="source-failed"') == 2)
         self.assertIn('holter_own_fault{task="poll"} 1', get("/metrics"))
-        self.wait_for(lambda: "source-failed" in get("/snapshot.json"), 60)
+        wait_until(lambda: "source-failed" in get("/snapshot.json"))
         self.assertEqual(set(root_causes(get("/snapshot.json"))) - set(before), {("holter-cannot-poll", "unknown")})
         resource.prlimit(process.pid, resource.RLIMIT_NOFILE, limits)
         self.wait_for_metric('holter_own_fault{task="poll"} 0')
@@ -123,7 +123,7 @@ class OwnHost(test_serve.Service):
         limits = resource.prlimit(process.pid, resource.RLIMIT_NOFILE)
         self.addCleanup(resource.prlimit, process.pid, resource.RLIMIT_NOFILE, limits)
         resource.prlimit(process.pid, resource.RLIMIT_NOFILE, (3, limits[1]))
-        self.wait_for(lambda: root_causes(get("/snapshot.json")) == [("holter-cannot-poll", "unknown")], 60)
+        wait_until(lambda: root_causes(get("/snapshot.json")) == [("holter-cannot-poll", "unknown")])
 
     def test_a_recorder_that_cannot_write_is_a_problem_while_it_runs(self):
         recordings = f"--recordings={self.path('recordings')}"

@@ -19,7 +19,7 @@ import unittest
 import unittest.mock
 
 import test_replay
-from cli_case import SOURCE, STATUS, Case, main, run
+from cli_case import DEADLINE, SOURCE, STATUS, Case, main, run, wait_until
 from test_serve import Service
 
 LAB = os.path.join(SOURCE, "tests", "fixtures", "lab", "node-unclean")
@@ -121,6 +121,7 @@ class Page(Written):
         tags = Tags(self.page)
         self.assertEqual((tags.open, tags.asking), ([], []))
         self.assertNotRegex(self.page, r"https?:|url\(|@import")
+        self.assertRegex(self.page, r"(?is)^<!doctype html>.*Nodes.*</html>\s*$")
 
     def test_what_is_wrong_comes_first_with_its_next_command(self):
         self.assertRegex(self.page, r"(?s)CRITICAL.*node3</a> is UNCLEAN.*<code>stonith_admin.*<h2>Nodes.*<h2>Resources.*<h2>HAProxy.*<h2>Quorum")
@@ -222,7 +223,7 @@ class Page(Written):
         path = self.write("frames.html", f"<!DOCTYPE html><meta charset=utf-8><body>{frames}<script>{LOOK}</script>")
         done = subprocess.run(["chromium", "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", "--disable-background-networking",
                                f"--user-data-dir={self.folder.name}/profile", "--dump-dom", f"file://{path}"],
-                              capture_output=True, text=True, timeout=120, check=False)
+                              capture_output=True, text=True, timeout=DEADLINE, check=False)
         found = json.loads(html.unescape(re.search("FOUND(.*)END", done.stdout)[1]))
         self.assertEqual(len(found), 12)
         self.assertEqual({frame["name"]: frame["faults"] for frame in found if frame["faults"]}, {})
@@ -277,7 +278,7 @@ class Browser:
 
     def close(self):
         self.process.terminate()
-        self.process.communicate(timeout=60)  # its children have this pipe, too, and write to the profile until they end
+        self.process.communicate(timeout=DEADLINE)  # its children have this pipe, too, and write to the profile until they end
         os.close(self.out)
         os.close(self.answers)
 
@@ -290,13 +291,12 @@ class Paper(Written):
 
     def setUp(self):
         super().setUp()
+        self.assertIn("Nodes", self.page)
         self.browser = Browser(self.folder.name, f"file://{self.write('page.html', self.page)}")
         self.addCleanup(self.browser.close)
         self.browser.call("Emulation.setDeviceMetricsOverride", width=self.WIDTH, height=1000, deviceScaleFactor=1, mobile=False)
         self.browser.call("Emulation.setEmulatedMedia", media="print", features=[{"name": "prefers-color-scheme", "value": "dark"}])
-        deadline = time.monotonic() + 60
-        while "Nodes" not in self.browser.text():
-            self.assertLess(time.monotonic(), deadline, "the page does not come")
+        wait_until(lambda: "Nodes" in self.browser.text())
 
     def test_nothing_is_cut_off_and_no_colour_is_needed(self):
         """Each mark has a shape that no mark of another colour has, and the verdict is a word."""
@@ -312,28 +312,26 @@ class Paper(Written):
 @unittest.skipUnless(shutil.which("chromium"), "there is no chromium here")
 class Screen(Written):
     def test_what_matters_is_on_the_first_screen(self):
+        self.assertIn("Nodes", self.page)
         browser = Browser(self.folder.name, f"file://{self.write('page.html', self.page)}")
         self.addCleanup(browser.close)
         for width, height, last in (1280, 720, ".tiles .tile.critical"), (390, 844, ".now"):
             with self.subTest(width=width):
                 browser.call("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=width < 600)
-                deadline = time.monotonic() + 60
-                while "Nodes" not in browser.text():
-                    self.assertLess(time.monotonic(), deadline, "the page does not come")
+                wait_until(lambda: "Nodes" in browser.text())
                 self.assertLess(browser.value(f"document.querySelector('{last}').getBoundingClientRect().bottom"), height)
 
     def test_a_calm_cluster_is_short_and_its_letters_grow_with_the_screen(self):
         lab = f"{LAB}/../healthy"
         page = run("snapshot", "--format=html", f"--pacemaker=exec:cat {lab}/crm_mon.xml", f"--corosync=exec:cat {lab}/corosync.txt",
                    f"--haproxy=lb=exec:cat {lab}/haproxy.txt").stdout
+        self.assertIn("Nodes", page)
         browser = Browser(self.folder.name, f"file://{self.write('page.html', page)}")
         self.addCleanup(browser.close)
         letters = []
         for width, height in (390, 844), (1280, 800), (1920, 1080):
             browser.call("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=width < 600)
-            deadline = time.monotonic() + 60
-            while "Nodes" not in browser.text():
-                self.assertLess(time.monotonic(), deadline, "the page does not come")
+            wait_until(lambda: "Nodes" in browser.text())
             self.assertLess(browser.value("document.documentElement.scrollHeight"), 3 * height)
             letters.append(browser.value("parseFloat(getComputedStyle(document.body).fontSize)"))
         self.assertEqual(letters[0], letters[1])
@@ -349,14 +347,14 @@ class Live(Service):
         address = f"http://127.0.0.1:{self.port}/"
         browser = Browser(self.folder.name, address)
         self.addCleanup(browser.close)
-        self.wait_for(lambda: "n1" in browser.text())
+        wait_until(lambda: "n1" in browser.text())
         self.assertNotIn("standby", browser.text())
         self.write("status.xml", STATUS.replace('standby="false"', 'standby="true"'))
-        self.wait_for(lambda: re.search("(?s)^WARNING.*n1 is in standby", browser.text()))
+        wait_until(lambda: re.search("(?s)^WARNING.*n1 is in standby", browser.text()))
         self.assertEqual(browser.asked - {address, address + "live.js", address + "favicon.ico"}, set())
         # What is old does not look like now.
         self.end(process)
-        self.wait_for(lambda: re.match(r"(?s)\? not responding: Cluster.*No response from holter since", browser.text()))
+        wait_until(lambda: re.match(r"(?s)\? not responding: Cluster.*No response from holter since", browser.text()))
         self.assertIn("grayscale", browser.value("getComputedStyle(document.querySelector('.now')).filter"))
 
 
@@ -367,7 +365,7 @@ class Visit(Service):
         self.serve(*args)
         self.browser = Browser(self.folder.name, f"http://127.0.0.1:{self.port}/")
         self.addCleanup(self.browser.close)
-        self.wait_for(lambda: "n1" in self.browser.text())
+        wait_until(lambda: "n1" in self.browser.text())
 
     def click(self, selector):
         """As a person does, at its place on the screen."""
@@ -392,20 +390,20 @@ class Clicks(Visit):
     def test_a_name_opens_its_details_which_outlive_an_update(self):
         self.assertEqual(self.details(), "")
         self.click(".part summary")
-        self.wait_for(lambda: self.browser.value("document.querySelector('.part').open"))
+        wait_until(lambda: self.browser.value("document.querySelector('.part').open"))
         self.click(".tiles .tile a")
-        self.wait_for(lambda: re.search("(?s)n1 node.*PACEMAKER.*online", self.details()))
+        wait_until(lambda: re.search("(?s)n1 node.*PACEMAKER.*online", self.details()))
         self.browser.value("document.querySelector('article:target .close').focus()")
         self.write("status.xml", STATUS.replace('standby="false"', 'standby="true"'))
-        self.wait_for(lambda: re.search("(?s)n1 node.*is in standby.*PACEMAKER.*standby", self.details()))
+        wait_until(lambda: re.search("(?s)n1 node.*is in standby.*PACEMAKER.*standby", self.details()))
         self.assertEqual(self.browser.value("document.activeElement.className"), "close")
         self.assertTrue(self.browser.value("document.querySelector('.part').open"), "what was unfolded stays so")
         self.click("article:target .close")
-        self.wait_for(lambda: self.details() == "")
+        wait_until(lambda: self.details() == "")
 
     def test_the_next_step_can_be_copied(self):
         self.write("status.xml", STATUS.replace('standby="false"', 'standby="true"'))
-        self.wait_for(lambda: self.browser.value("document.querySelector('.now code') !== null"))
+        wait_until(lambda: self.browser.value("document.querySelector('.now code') !== null"))
         self.browser.call("Browser.grantPermissions", permissions=["clipboardReadWrite"])
         self.click(".now .copy")
         copied = self.browser.call("Runtime.evaluate", expression="navigator.clipboard.readText()", awaitPromise=True, returnByValue=True)
@@ -437,30 +435,30 @@ class Past(Visit):
                 with contextlib.suppress(TypeError):  # the page has gone meanwhile
                     self.click(link)
             return re.search(wanted, self.browser.text())
-        self.wait_for(is_there, seconds=60)
+        wait_until(is_there)
 
     def test_a_red_day_opens_its_incident_and_the_page_leads_back(self):
         self.record()
         self.visit(f"--recordings={self.folder.name}/rec")
-        self.wait_for(lambda: self.browser.value("document.querySelector('.month .down') !== null"))
+        wait_until(lambda: self.browser.value("document.querySelector('.month .down') !== null"))
         for scheme in "light", "dark":
             self.browser.call("Emulation.setEmulatedMedia", features=[{"name": "prefers-color-scheme", "value": scheme}])
             self.assertEqual(self.browser.value(f"{FAULTS}; faultsOf(window, innerWidth, false)"), [])
         self.assertRegex(self.browser.text(), r"98\.3\d\d% over 2h.*, longest outage 2m")
         self.browser.call("Emulation.setScriptExecutionDisabled", value=True)  # each link leads on without scripts
         self.browser.call("Page.reload")
-        self.wait_for(lambda: "longest outage 2m" in self.browser.text())
+        wait_until(lambda: "longest outage 2m" in self.browser.text())
         incident = "(?s)^Incident of .*n1 was lost.*back after 2m"
         self.follow(".month .down", incident)
         self.follow("nav a", "longest outage 2m")
         self.click(".tiles .tile > a")
-        self.wait_for(lambda: "n1 node" in (self.browser.value("document.querySelector('article:target')?.innerText") or ""))
+        wait_until(lambda: "n1 node" in (self.browser.value("document.querySelector('article:target')?.innerText") or ""))
         self.follow("article:target li a", incident)
 
     def test_a_moment_without_an_incident_says_so(self):
         self.record()
         self.serve(f"--recordings={self.folder.name}/rec")
-        self.wait_for(lambda: self.ask("/?incident=2020-01-01T00:00:00Z")[0] == 404)
+        wait_until(lambda: self.ask("/?incident=2020-01-01T00:00:00Z")[0] == 404)
         self.assertIn("no incident at 2020-01-01", self.ask("/?incident=2020-01-01T00:00:00Z")[2])
         self.assertEqual(self.ask("/?incident=--help")[0], 404)
 

@@ -8,7 +8,7 @@ import subprocess
 import tempfile
 import unittest
 
-from cli_case import HOLTER, SOURCE, main
+from cli_case import DEADLINE, SOURCE, holter_argv, main
 
 
 class Pasted(unittest.TestCase):
@@ -19,8 +19,8 @@ class Pasted(unittest.TestCase):
         with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
             file.write(status)
             file.flush()
-            shown = subprocess.run([HOLTER, "snapshot", f"--pacemaker=file:{file.name}", "--corosync=off", "--haproxy=off"], capture_output=True,
-                                   text=True, env={"HOME": "/nonexistent", "LC_ALL": "C.UTF-8"}, timeout=60, check=False).stdout
+            shown = subprocess.run(holter_argv("snapshot", f"--pacemaker=file:{file.name}", "--corosync=off", "--haproxy=off"), capture_output=True,
+                                   text=True, env={"HOME": "/nonexistent", "LC_ALL": "C.UTF-8"}, timeout=DEADLINE, check=False).stdout
         self.assertIn(f"ssh {node} last", [line.strip() for line in shown.splitlines()])
 
 

@@ -13,10 +13,9 @@ import time
 import unittest
 
 import cli_case
-from cli_case import HOLTER, run
-from test_haproxy import HAPROXY, a_free_port, until
+from cli_case import HOLTER, LONG_TIMEOUT, run, wait_until
+from test_haproxy import HAPROXY, a_free_port
 
-DEADLINE = 20
 POLL_S = 6
 CONFIGURATION = """
 global
@@ -85,7 +84,7 @@ class Live(cli_case.Case):
             return response.read()
 
     def await_status(self, server, status):
-        until(f"{server} to be {status}", DEADLINE, lambda: any(row.startswith(server) and f",{status}," in row for row in self.tell("show stat").split("\n")))
+        wait_until(lambda: any(row.startswith(server) and f",{status}," in row for row in self.tell("show stat").split("\n")), f"{server} to be {status}")
 
     def snapshot(self):
         cluster = json.loads(run("snapshot", "--format=json", *self.sources, env=self.env).stdout)["clusters"][0]
@@ -145,19 +144,19 @@ class Live(cli_case.Case):
         def report():
             return run("report", f"{self.directory}/recordings/local", env=self.env).stdout
         self.tell(f"add acl {self.directory}/passing {self.ports[0]}/orders")
-        self.spawn(HOLTER, "record", f"--recordings={self.directory}/recordings", *self.sources)
-        until("the recording", DEADLINE, lambda: "orders" in report())
+        recorder = self.spawn(HOLTER, "record", LONG_TIMEOUT, f"--recordings={self.directory}/recordings", *self.sources)
+        wait_until(lambda: "orders" in report(), "the recording", recorder, pause=0.1)
         for _ in range(30):
             self.request("/orders", 1)
             self.request("/typo", 2)
-        until("the failed requests", DEADLINE, lambda: "clients of web: 60 of" in report(), 0.5)
+        wait_until(lambda: "clients of web: 60 of" in report(), "the failed requests", recorder, pause=0.5)
         self.assertNotIn("clients of unknown", report())
 
     def test_a_review_does_not_miss_pacemaker(self):
         without_tools = ["unshare", "-rm", "sh", "-ec", 'mount -t tmpfs none /usr/sbin; exec "$@"', "sh"]
         if subprocess.run([*without_tools, "true"], capture_output=True, check=False).returncode != 0:
             self.skipTest("namespaces are unavailable")
-        text = subprocess.run([*without_tools, HOLTER, "review", *self.sources[1:]], env={**self.env, "PATH": "/usr/bin:/bin"},
+        text = subprocess.run([*without_tools, HOLTER, "review", LONG_TIMEOUT, *self.sources[1:]], env={**self.env, "PATH": "/usr/bin:/bin"},
                               capture_output=True, text=True, check=False).stdout
         self.assertIn("risk", text)
         self.assertNotRegex(text, "CIB|corosync|Pacemaker")
@@ -191,12 +190,12 @@ class Live(cli_case.Case):
 
     def test_a_report_omits_an_unused_backend(self):
         recordings = f"--recordings={self.directory}/recordings"
-        self.spawn(HOLTER, "record", recordings, *self.sources)
+        recorder = self.spawn(HOLTER, "record", LONG_TIMEOUT, recordings, *self.sources)
 
         def has_only_orders():
             text = run("report", f"{self.directory}/recordings/local", env=self.env).stdout
             return "orders" in text and "extra" not in text
-        until("a report without the unused backend", DEADLINE, has_only_orders)
+        wait_until(has_only_orders, "a report without the unused backend", recorder, pause=0.1)
 
 
 class Declared(cli_case.Case):

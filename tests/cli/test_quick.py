@@ -29,6 +29,9 @@ class Quick(Screen):
         script = self.get("bin/crm_mon").replace("$failure<status", "$failure$history<status").replace("standby=false;", LARGE, 1)
         self.put("bin/crm_mon", script, 0o755)
 
+    def open(self, *words):
+        return super().open("--interval=200ms", *words)
+
     def readings(self):
         """Of each reading of the status whether it was quick, in their order."""
         return ["--exclude" in line for line in self.get("calls").splitlines()
@@ -69,8 +72,8 @@ class Quick(Screen):
         self.leave(terminal)
 
     def test_where_less_cannot_be_had_all_is_asked_at_once(self):
-        terminal = self.open()
         self.put("breaks")
+        terminal = self.open()
         self.wait_for_readings(terminal, lambda readings: True in readings and not readings[-1])
         # It may have been a moment's fault, and is no failure of the source.
         self.wait_for_readings(terminal, lambda readings: readings.count(True) > 1)
@@ -90,8 +93,8 @@ class Quick(Screen):
         self.leave(terminal)
 
     def test_a_crm_mon_that_does_not_know_how_is_asked_so_once(self):
-        terminal = self.open()
         self.put("refuses")
+        terminal = self.open()
         self.wait_for_readings(terminal, lambda readings: True in readings)
         quick = len(self.readings())
         self.wait_for_readings(terminal, lambda readings: len(readings) >= quick + 3)

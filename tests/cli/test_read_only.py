@@ -14,7 +14,7 @@ import unittest
 
 import do_case
 import test_console
-from cli_case import HOLTER, main
+from cli_case import DEADLINE, HOLTER, holter_argv, main, wait_until
 
 ASKS = re.compile(r"show [a-z ]+(; ?show [a-z ]+)*")
 STATISTICS = "# pxname,svname,scur,status,weight,type,\nhttp,n1,1,UP,1,2,\nhttp,BACKEND,1,UP,1,1,\n"
@@ -141,17 +141,19 @@ class ReadOnly(do_case.Do):
     def press(self, terminal, key):
         """A key, and a pause as a person makes it: an Esc that is followed at once would be another key."""
         terminal.type(key)
-        terminal.read_for(0.15 if key == b"\x1b" else 0.04)
+        wait_until(lambda: terminal.child.poll() is not None or not terminal.has_unread_keys(), pause=0.002)
+        terminal.read_for(0.15 if key == b"\x1b" else 0.01)
 
     @unittest.skipUnless(os.path.exists("/etc/debian_version"), "rpm has its database here")
     def test_a_review_leaves_nothing_in_the_home(self):
         """Where rpm is installed beside dpkg, each question makes it an empty database."""
         self.put("bin/rpm", '#!/bin/sh\nmkdir -p "$HOME/.rpmdb"\n', 0o755)
         home = f"{self.lab}/home"
-        done = subprocess.run([HOLTER, "review", "--pacemaker=local", "--corosync=off", "--haproxy=off"], capture_output=True, text=True,
-                              env={**self.environment, "HOME": home}, timeout=60, check=False)
+        done = subprocess.run(holter_argv("review", "--pacemaker=local", "--corosync=off", "--haproxy=off"), capture_output=True, text=True,
+                              env={**self.environment, "HOME": home}, timeout=DEADLINE, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertFalse(os.path.exists(home))
+        self.assertIn("risk", done.stdout)
 
     def test_every_key_of_every_view(self):
         terminal = self.open()
@@ -198,7 +200,7 @@ class ReadOnly(do_case.Do):
 
     def test_the_wall_a_snapshot_and_a_check(self):
         for command in ("snapshot", "check"):
-            subprocess.run([HOLTER, command, *self.sources()], env=self.environment, capture_output=True, timeout=60, check=False)
+            subprocess.run(holter_argv(command, *self.sources()), env=self.environment, capture_output=True, timeout=DEADLINE, check=False)
         wall = test_console.Terminal("wall", *self.sources(), env=self.environment)
         self.addCleanup(wall.close)
         wall.wait_for(b"Started")  # names are in large letters once all is there

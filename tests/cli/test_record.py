@@ -10,10 +10,9 @@ import shutil
 import struct
 import subprocess
 import threading
-import time
 import unittest
 
-from cli_case import main
+from cli_case import DEADLINE, main, wait_until
 import do_case
 import test_console
 
@@ -55,7 +54,7 @@ class Record(do_case.Do):
         script = ('mount -t tmpfs -o size=16k none "$LAB/state" && mkdir "$LAB/state/holter" || exit 99\n'
                   'head -c 16384 /dev/zero >"$LAB/state/fill" 2>/dev/null\nexec "$@"')
         result = subprocess.run(["unshare", "--mount", "sh", "-c", script, "sh", *self.command(*words)], capture_output=True,
-                                text=True, env=self.environment, timeout=60, stdin=subprocess.DEVNULL, check=False)
+                                text=True, env=self.environment, timeout=DEADLINE, stdin=subprocess.DEVNULL, check=False)
         if result.returncode == 99 or "unshare failed" in result.stderr:
             self.skipTest(f"no mount namespace: {result.stderr}")
         return result
@@ -124,12 +123,10 @@ class Record(do_case.Do):
             process = subprocess.Popen(self.command("standby", "n1", "--yes"), env=self.environment, stdin=subprocess.DEVNULL,
                                        stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
             # It is on record that it begins before the journal is written.
-            while not os.path.exists(f"{self.lab}/state/holter/audit.log"):
-                self.assertIsNone(process.poll())
-                time.sleep(0.01)
+            wait_until(lambda: os.path.exists(f"{self.lab}/state/holter/audit.log"), process=process)
             self.assertEqual(self.acts(), [])
             lock.close()
-            shown = process.communicate(timeout=60)[0]
+            shown = process.communicate(timeout=DEADLINE)[0]
         self.assertEqual(process.returncode, 0, shown)
         self.assertEqual([entry[2] for entry in self.entries()], ["done"])
 

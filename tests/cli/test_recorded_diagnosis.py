@@ -9,6 +9,7 @@ import subprocess
 import time
 
 import cli_case
+from cli_case import holter_argv, wait_until
 from test_console import Terminal
 from test_replay import BEGIN, segment
 from test_serve import Service
@@ -66,10 +67,10 @@ class RecordedDiagnosis(Service):
     def test_a_killed_recorder_leaves_a_problem_that_only_counters_show(self):
         stats = self.write("stats.csv", "# pxname,svname,scur,slim,status,type,\nweb,FRONTEND,97,100,OPEN,0,\n")
         self.assertIn("[sessions-near-limit]", cli_case.run("snapshot", f"--haproxy=file:{stats}").stdout)
-        with subprocess.Popen([cli_case.HOLTER, "record", f"--recordings={self.folder.name}", f"--haproxy=file:{stats}"],
+        with subprocess.Popen(holter_argv("record", f"--recordings={self.folder.name}", f"--haproxy=file:{stats}"),
                               env={"PATH": os.environ["PATH"], "HOME": self.folder.name}, stderr=subprocess.DEVNULL) as recorder:
             try:
-                self.wait_for(lambda: "[sessions-near-limit]" in self.replay(), seconds=60)
+                wait_until(lambda: "[sessions-near-limit]" in self.replay(), process=recorder)
             finally:
                 recorder.kill()
         self.assertRegex(self.replay(), r"WARNING: .*97.*\[sessions-near-limit\]")

@@ -21,7 +21,7 @@ import unittest
 
 sys.dont_write_bytecode = True
 import test_console  # noqa: E402
-from cli_case import CSV, HOLTER, SOURCE, STATUS, Case, have_scheduler, main, run  # noqa: E402
+from cli_case import CSV, DEADLINE, SOURCE, STATUS, Case, have_scheduler, holter_argv, main, run, wait_until  # noqa: E402
 from test_console import LAB  # noqa: E402
 from test_replay import count_documents  # noqa: E402
 
@@ -33,11 +33,12 @@ class Recorder(Case):
     def start(self, *args, haproxy="off", path=os.environ["PATH"], **variables):
         self.recordings = os.path.join(self.folder.name, "rec")
         env = {"PATH": path, "LC_ALL": "C.UTF-8", "HOME": self.folder.name, **variables}
-        child = subprocess.Popen([HOLTER, "record", f"--recordings={self.recordings}", "--corosync=off", f"--haproxy={haproxy}",
-                                  "--interval=20ms", *args], stderr=subprocess.PIPE, text=True, env=env)
+        child = subprocess.Popen(holter_argv("record", f"--recordings={self.recordings}", "--corosync=off", f"--haproxy={haproxy}",
+                                             "--interval=20ms", *args), stderr=subprocess.PIPE, text=True, env=env)
         self.addCleanup(child.stderr.close)
         self.addCleanup(child.wait)
         self.addCleanup(child.kill)
+        self.child = child
         return child
 
     def records(self):
@@ -53,12 +54,6 @@ class Recorder(Case):
 
     def documents(self):
         return count_documents(os.path.join(self.recordings, "local"))
-
-    def wait_for(self, condition, what):
-        until = time.monotonic() + 30
-        while not condition():
-            self.assertLess(time.monotonic(), until, what)
-            time.sleep(0.005)
 
     def change(self, number):
         """The status changes, whole: a new file takes the name of the old one."""
@@ -80,12 +75,12 @@ class Recorder(Case):
     def test_records_until_it_is_ended(self):
         self.change(1)
         child = self.start(f"--pacemaker=file:{self.folder.name}/status.xml")
-        self.wait_for(lambda: self.documents() >= 1, "the first document")
+        wait_until(lambda: self.documents() >= 1, "the first document", self.child)
         before = self.documents()
         self.change(2)
-        self.wait_for(lambda: self.documents() > before, "the second document")
+        wait_until(lambda: self.documents() > before, "the second document", self.child)
         child.send_signal(signal.SIGTERM)
-        self.assertEqual(child.wait(30), 0)
+        self.assertEqual(child.wait(DEADLINE), 0)
         self.assertIn("recording to ", child.stderr.read())
         self.assertIn(b"Terminated", self.records()[-20:])
         for folder, _, names in os.walk(self.recordings):
@@ -99,9 +94,9 @@ class Recorder(Case):
         os.chown(self.folder.name, 65534, 65534)
         self.change(1)
         child = self.start(f"--pacemaker=file:{self.folder.name}/status.xml")
-        self.wait_for(lambda: self.documents() >= 1, "the first document")
+        wait_until(lambda: self.documents() >= 1, "the first document", self.child)
         child.send_signal(signal.SIGTERM)
-        self.assertEqual(child.wait(30), 0)
+        self.assertEqual(child.wait(DEADLINE), 0)
         found = {path: os.stat(path).st_uid for folder, _, names in os.walk(self.recordings)
                  for path in (folder, *(os.path.join(folder, name) for name in names))}
         self.assertEqual(len(found), 4, "two folders, the lock and a segment")
@@ -113,7 +108,7 @@ class Recorder(Case):
             os.replace(self.write("new", text), os.path.join(self.folder.name, name))
 
         def wait_for_another(before):
-            self.wait_for(lambda: self.documents() > before, "what has changed")
+            wait_until(lambda: self.documents() > before, "what has changed", self.child)
             return self.documents()
 
         well = ('<node_history><node name="n1"><resource_history id="vip" orphan="false" migration-threshold="3">'
@@ -122,7 +117,7 @@ class Recorder(Case):
         put("status.xml", STATUS.replace("<status ", well + "<status "))
         put("haproxy.csv", CSV)
         child = self.start(f"--pacemaker=file:{self.folder.name}/status.xml", haproxy=f"lb=file:{self.folder.name}/haproxy.csv")
-        self.wait_for(lambda: self.documents() >= 2, "both sources")
+        wait_until(lambda: self.documents() >= 2, "both sources", self.child)
         count = self.documents()
         put("haproxy.csv", CSV.replace("n1,1,UP", "n1,1,DRAIN"))
         count = wait_for_another(count)
@@ -135,7 +130,7 @@ class Recorder(Case):
         put("status.xml", STATUS.replace("<status ", history + "<status "))
         wait_for_another(count)
         child.send_signal(signal.SIGTERM)
-        self.assertEqual(child.wait(30), 0)
+        self.assertEqual(child.wait(DEADLINE), 0)
         done = run("events", self.recordings, "--format=json")
         self.assertEqual(done.returncode, 0, done.stderr)
         told = [(event["kind"], event["node"], event["resource"], event["text"]) for event in json.loads(done.stdout)["events"]]
@@ -171,13 +166,13 @@ class Recorder(Case):
         self.change(1)
         child = self.start("--pacemaker=local", path=f"{bin_folder}:/usr/bin:/bin")
         folder = os.path.join(self.recordings, "local")
-        self.wait_for(lambda: os.path.isdir(folder) and any(name.startswith("00000000-") for name in os.listdir(folder)), "what was before")
+        wait_until(lambda: os.path.isdir(folder) and any(name.startswith("00000000-") for name in os.listdir(folder)), "what was before", self.child)
         # A head, a source and its documents: two of before, and what is true now.
-        self.wait_for(lambda: self.records().count(HEAD) >= 7, "the status")
+        wait_until(lambda: self.records().count(HEAD) >= 7, "the status", self.child)
         self.assertIn("recording to ", child.stderr.readline())
         self.assertIn("imported the history of", child.stderr.readline())
         child.send_signal(signal.SIGTERM)
-        self.assertEqual(child.wait(30), 0)
+        self.assertEqual(child.wait(DEADLINE), 0)
         self.assertNotIn(b"tulip", self.records())
         events = json.loads(run("events", self.recordings, "--format=json").stdout)
         self.assertIn('standby of node2 set to "on"', [event["text"] for event in events["events"]])
@@ -202,7 +197,7 @@ class Recorder(Case):
         starter = self.write("starter", f'#!/bin/sh\necho "$1 $2" >{called}.new && mv {called}.new {called}\n')
         os.chmod(starter, 0o755)
         self.start("--pacemaker=local", path=self.live(crm_mon=STATUS, cibadmin=""), HOLTER_STARTED_BY=starter)
-        self.wait_for(lambda: os.path.exists(called), "the starter is called")
+        wait_until(lambda: os.path.exists(called), "the starter is called", self.child)
         with open(called, encoding="utf-8") as file:
             self.assertEqual(file.read(), "record --earlier\n")
 
@@ -230,12 +225,12 @@ class Recorder(Case):
         def is_recorded(text):
             """Whether the last state of the recording is that of this CIB."""
             return run("diff", self.write("wanted.xml", text), self.recordings).returncode == 0
-        self.wait_for(lambda: is_recorded(cib), "status and CIB")
+        wait_until(lambda: is_recorded(cib), "status and CIB", self.child)
         for name, text in ("cibadmin", cib), ("crm_mon", status):
             os.replace(self.write("new", text.replace("mail", "letters")), os.path.join(self.folder.name, name))
-        self.wait_for(lambda: is_recorded(cib.replace("mail", "letters")), "both are others")
+        wait_until(lambda: is_recorded(cib.replace("mail", "letters")), "both are others", self.child)
         child.send_signal(signal.SIGTERM)
-        self.assertEqual(child.wait(30), 0)
+        self.assertEqual(child.wait(DEADLINE), 0)
         self.assertNotIn(b"tulip", self.records())
         environment = {"XDG_RUNTIME_DIR": self.folder.name, "XDG_STATE_HOME": self.folder.name}
         terminal = test_console.Terminal("replay", self.recordings, env=environment)
@@ -248,9 +243,9 @@ class Recorder(Case):
     def test_second_writer_is_refused(self):
         self.change(1)
         self.start(f"--pacemaker=file:{self.folder.name}/status.xml")
-        self.wait_for(lambda: HEAD in self.records(), "the first record")
+        wait_until(lambda: HEAD in self.records(), "the first record", self.child)
         second = self.start("--pacemaker=off")
-        self.assertEqual(second.wait(30), 2)
+        self.assertEqual(second.wait(DEADLINE), 2)
         self.assertIn("another holter is already recording to", second.stderr.read())
 
     def test_a_saved_cib_is_refused(self):
@@ -268,7 +263,7 @@ class Recorder(Case):
             child = self.start(f"--pacemaker=file:{self.folder.name}/status.xml")
             # Each second one has begun to write; the others are killed at any moment from their start on.
             if kill % 2 == 0:
-                self.wait_for(lambda: len(self.records()) > written, "the first record")
+                wait_until(lambda: len(self.records()) > written, "the first record", self.child)
             until = time.monotonic() + random.uniform(0, 0.08)
             while time.monotonic() < until:
                 number += 1
@@ -281,7 +276,7 @@ class Recorder(Case):
             written = len(self.records())
             seen = max(seen, self.records().count(b"holter-recording 1\n"))
         child = self.start(f"--pacemaker=file:{self.folder.name}/status.xml")
-        self.wait_for(lambda: self.records().count(b"holter-recording 1\n") > seen, "recording continues")
+        wait_until(lambda: self.records().count(b"holter-recording 1\n") > seen, "recording continues", self.child)
         done = run("events", self.recordings)
         self.assertEqual(done.returncode, 0, done.stderr)
 

@@ -9,7 +9,7 @@ import os
 import subprocess
 import time
 
-from cli_case import main
+from cli_case import DEADLINE, main
 from recover_case import Recovery, node
 
 BEGIN = ("Start?", "y")
@@ -154,7 +154,7 @@ class Drbd(Recovery):
         self.put("mute", "n2")
         running = [subprocess.Popen([*self.command()[:-1], f"--timeout={limit}"], stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                                     stdin=subprocess.DEVNULL, env=self.environment, text=True) for limit in ("8s", "50s")]
-        for shown, process in [(process.communicate(timeout=60)[0], process) for process in running]:
+        for shown, process in [(process.communicate(timeout=DEADLINE)[0], process) for process in running]:
             self.assertEqual(process.returncode, 0, shown)
             self.assertIn("No job is running.", shown)
 

@@ -9,7 +9,7 @@ import subprocess
 import unittest
 
 import test_console
-from cli_case import HOLTER, main
+from cli_case import DEADLINE, holter_argv, main
 from do_case import Rehearsing
 
 
@@ -257,7 +257,7 @@ class Rehearsal(Rehearsing):
         self.assertEqual(terminal.quit(), 0)
 
     def test_a_file_that_is_none_is_named(self):
-        result = subprocess.run([HOLTER, "rehearse", "/no/such/cib"], capture_output=True, text=True, timeout=60, check=False)
+        result = subprocess.run(holter_argv("rehearse", "/no/such/cib"), capture_output=True, text=True, timeout=DEADLINE, check=False)
         self.assertEqual(result.returncode, 1)
         self.assertIn("cannot read /no/such/cib", result.stderr)
 

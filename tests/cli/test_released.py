@@ -48,6 +48,8 @@ class Released(unittest.TestCase):
 
     def test_names_of_problems_and_findings(self):
         self.check(promises.names("problem", self.names("problem")) | promises.names("finding", self.names("finding")), "problem", "finding")
+        for kind in "problem", "finding":
+            self.assertIn("no-such-code", promises.names(kind, ["no-such-code"])[kind, "no-such-code"])
 
 
 if __name__ == "__main__":

@@ -10,6 +10,7 @@ import subprocess
 import time
 
 import cli_case
+from cli_case import holter_argv, wait_until
 from test_events import Told, cib as scheduler_input, operation
 from test_recorded_diagnosis import OK
 from test_replay import BEGIN
@@ -202,18 +203,15 @@ class StoppedCluster(Recorded):
         xml = self.write("status.xml", re.sub('<node name="n2".*?>|<last_update.*?>', "", status(0, RUNNING)[3]))
         tool = self.write("crm_mon", f"cat {xml} 2>/dev/null || exit 107")
 
-        def wait_for(command, text):
-            until = time.monotonic() + 60
-            while text not in cli_case.run(command, self.recording, "--format=json").stdout:
-                self.assertLess(time.monotonic(), until, text)
-                time.sleep(0.1)
+        def output(command):
+            return cli_case.run(command, self.recording, "--format=json").stdout
 
-        with subprocess.Popen([cli_case.HOLTER, "record", f"--recordings={self.recording}", f"--pacemaker=exec:sh {tool}", "--corosync=off", "--haproxy=off"],
+        with subprocess.Popen(holter_argv("record", f"--recordings={self.recording}", f"--pacemaker=exec:sh {tool}", "--corosync=off", "--haproxy=off"),
                               env={"HOME": self.folder.name, "PATH": os.defpath}, stderr=subprocess.DEVNULL) as recorder:
             try:
-                wait_for("report", '"app"')
+                wait_until(lambda: '"app"' in output("report"), process=recorder, pause=0.1)
                 os.remove(xml)
-                wait_for("incident", "stopped")
+                wait_until(lambda: "stopped" in output("incident"), process=recorder, pause=0.1)
             finally:
                 recorder.terminate()
         incident, = self.json("incident", self.recording)["incidents"]

@@ -15,7 +15,7 @@ import unittest
 import zlib
 
 import test_console
-from cli_case import have_scheduler, main, remove
+from cli_case import DEADLINE, have_scheduler, main, remove, wait_until
 from test_console import HOLTER, LAB
 
 BEGIN = 1780000000  # 2026-05-28 20:26:40 UTC
@@ -82,31 +82,20 @@ class Replay(Past):
         return terminal
 
     def run_piped(self, *args):
-        return subprocess.run([HOLTER, "replay", *args], capture_output=True, text=True, timeout=60, check=False,
+        return subprocess.run([HOLTER, "replay", *args], capture_output=True, text=True, timeout=DEADLINE, check=False,
                               env={**os.environ, **self.environment})
 
     @staticmethod
     def press(terminal, keys, *words):
         """A frame has only what differs from the one before: it is sent whole until it has these words."""
         terminal.type(keys)
-        for _ in range(100):
-            terminal.read_for(0.05)
-            terminal.type(b"\x0c")
-            terminal.wait_for(b"HISTORY")
-            terminal.read_for(0.05)
-            if all(word in terminal.seen for word in words):
-                return
-        raise AssertionError(f"{words} are not on the screen: {terminal.seen.decode()}")
+        terminal.see(b"HISTORY", *words)
 
     def look_through(self, terminal, strip=r"20:26 -+X+\| 20:28"):
         """The past is looked through bit by bit; each time the whole screen is drawn."""
-        end = time.monotonic() + 60
-        shown = ""
-        while not re.search(strip, shown):
-            self.assertLess(time.monotonic(), end, shown)
-            terminal.type(b"\x0c")
-            terminal.read_for(0.2)
-            shown = re.sub(r"\x1b(\[[0-9;]*[A-Za-z]|\(B)", "", terminal.seen.decode(errors="replace"))
+        def shown():
+            return re.sub(r"\x1b(\[[0-9;]*[A-Za-z]|\(B)", "", terminal.redraw().decode(errors="replace"))
+        wait_until(lambda: re.search(strip, shown()), shown)
 
     def test_keys_go_from_change_to_change(self):
         terminal = self.console("--ascii", "--color=never")
@@ -124,15 +113,11 @@ class Replay(Past):
         self.assertEqual(terminal.quit(), 0)
 
     def test_it_begins_with_what_went_wrong_and_a_key_leads_there(self):
-        terminal = self.console()
+        terminal = self.console("--ascii", "--color=never")
         terminal.wait_for(b"Earlier incidents", b"node2 was lost")
         # While the past is still being looked through, the key says so.
-        end = time.monotonic() + test_console.DEADLINE
-        while b"UNCLEAN" not in terminal.seen and time.monotonic() < end:
-            terminal.type(b"{")
-            terminal.read_for(0.3)
-        self.press(terminal, b"", b"HISTORY Thu 28 May 20:27:40", b"UNCLEAN")
-        # An earlier key may have had this answer already: it is then not written again.
+        self.look_through(terminal)
+        self.press(terminal, b"{", b"HISTORY Thu 28 May 20:27:40", b"UNCLEAN")
         self.press(terminal, b"{", b"nothing became critical before this moment")
         self.press(terminal, b",", b"20:26:40", b"3/3 online")
         self.press(terminal, b"}", b"20:27:40", b"UNCLEAN")
@@ -282,7 +267,7 @@ class Recording(unittest.TestCase):
         down = self.TABLE.format("DOWN", BEGIN + 10).encode()
         with open(path, "wb") as file:
             file.write(segment((1, 0, 0, b"host a\n"), (2, 0, 1, b"haproxy haproxy:lb"), (3, 10, 1, down), *records))
-        return subprocess.run([HOLTER, "replay", path, *([f"--at={at}"] if at else [])], capture_output=True, text=True, timeout=60, check=False,
+        return subprocess.run([HOLTER, "replay", path, *([f"--at={at}"] if at else [])], capture_output=True, text=True, timeout=DEADLINE, check=False,
                               env={**os.environ, "TZ": "UTC", "XDG_RUNTIME_DIR": self.folder.name}).stdout
 
     def test_it_lasts_until_its_recorder_ended(self):
@@ -311,7 +296,7 @@ class Typed(Past):
                 file.write(f"{stamp} node1 pacemaker-controld  [8] (f) \tnotice: Result of stop operation for mail on node1: ok\n")
         os.utime(log, (BEGIN + 200, BEGIN + 200))
         for at, shown in ("20:25:50", "20:26:40"), ("20:29:10", "20:29:10"), ("2026-05-28T20:29:10.000Z", "20:29:10"):
-            done = subprocess.run([HOLTER, "replay", self.past, f"--at={at}"], capture_output=True, text=True, timeout=60, check=False,
+            done = subprocess.run([HOLTER, "replay", self.past, f"--at={at}"], capture_output=True, text=True, timeout=DEADLINE, check=False,
                                   env={**os.environ, **self.environment})
             self.assertIn(f"{shown} UTC", done.stdout, done.stderr)
 

@@ -16,7 +16,7 @@ import sys
 import time
 
 sys.dont_write_bytecode = True
-from cli_case import HOLTER, SOURCE, STATUS, Case, main, run  # noqa: E402
+from cli_case import DEADLINE, SOURCE, STATUS, Case, holter_argv, main, run, wait_until  # noqa: E402
 from test_event_causes import raw  # noqa: E402
 from test_events import Told, cib, operation  # noqa: E402
 from test_replay import BEGIN, count_documents, segment  # noqa: E402
@@ -214,18 +214,15 @@ class Report(Case):
     def record(self, *texts, interval="20ms"):
         """Records these documents, one after the other."""
         self.write("status.xml", texts[0])
-        child = subprocess.Popen([HOLTER, "record", f"--interval={interval}", *self.options], stderr=subprocess.DEVNULL,
+        child = subprocess.Popen(holter_argv("record", f"--interval={interval}", *self.options), stderr=subprocess.DEVNULL,
                                  env={"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "HOME": self.folder.name})
         self.addCleanup(child.wait)
         self.addCleanup(child.kill)
         for count, text in enumerate(texts):
             os.replace(self.write("new.xml", text), self.status)
-            until = time.monotonic() + 30
-            while count_documents(f"{self.recordings}/local") <= count:
-                self.assertLess(time.monotonic(), until, "a document is not recorded")
-                time.sleep(0.01)
+            wait_until(lambda: count_documents(f"{self.recordings}/local") > count, "a document is not recorded", child)
         child.send_signal(signal.SIGTERM)
-        self.assertEqual(child.wait(30), 0)
+        self.assertEqual(child.wait(DEADLINE), 0)
 
     def test_logs_alone_are_no_report(self):
         path = os.path.join(self.folder.name, "messages")
@@ -440,9 +437,9 @@ class Indexed(Service):
         self.record(down=500, start_s=start_s)
         config = self.write("holter.conf", f'cluster shop {{ pacemaker = "file:{self.folder.name}/status.xml"\n tz = "UTC" }}\n')
         self.serve(f"--recordings={self.folder.name}", sources=[f"--config={config}"])
-        self.wait_for(self.files, seconds=60)
+        wait_until(self.files)
         incident = time.strftime("/?incident=%FT%TZ", time.gmtime(BEGIN + start_s + 500 * 60))
-        self.wait_for(lambda: "web down for" in self.ask(incident)[2], seconds=60)
+        wait_until(lambda: "web down for" in self.ask(incident)[2])
         self.report(f"--config={config}")
         self.assertEqual(len({path[-8:] for path in self.files()}), 1)
 
@@ -489,7 +486,7 @@ class Indexed(Service):
         ours, theirs = pty.openpty()
         self.addCleanup(os.close, ours)
         self.addCleanup(os.close, theirs)
-        subprocess.run([HOLTER, "report", self.recording], stdout=subprocess.DEVNULL, stderr=theirs, timeout=60, check=True)
+        subprocess.run(holter_argv("report", self.recording), stdout=subprocess.DEVNULL, stderr=theirs, timeout=DEADLINE, check=True)
         os.write(theirs, b"$")
         shown = b""
         while not shown.endswith(b"$"):
@@ -499,11 +496,11 @@ class Indexed(Service):
     def test_the_recorder_builds_it_and_may_be_killed(self):
         self.record(down=500, start_s=int(time.time()) - BEGIN - 2 * 86400)
         source = "--pacemaker=file:" + self.write("status.xml", STATUS)
-        with subprocess.Popen([HOLTER, "record", source, f"--recordings={self.folder.name}"], stderr=subprocess.DEVNULL) as recorder:
-            deadline = time.monotonic() + 60
-            while not any(int(path.split("-")[-2]) > time.time() - 86400 for path in self.files()) and time.monotonic() < deadline:
-                time.sleep(0.05)
-            recorder.kill()
+        with subprocess.Popen(holter_argv("record", source, f"--recordings={self.folder.name}"), stderr=subprocess.DEVNULL) as recorder:
+            try:
+                wait_until(lambda: any(int(path.split("-")[-2]) > time.time() - 86400 for path in self.files()), process=recorder)
+            finally:
+                recorder.kill()
         files = list(self.files().items())
         self.assertGreaterEqual(len(files), 4)
         web, = (thing for thing in json.loads(self.report())["things"] if thing["name"] == "web")

@@ -13,7 +13,7 @@ import sys
 import unittest
 
 sys.dont_write_bytecode = True
-from cli_case import SOURCE, Case, have_scheduler, main, run  # noqa: E402
+from cli_case import LONG_TIMEOUT, SOURCE, Case, have_scheduler, main, run  # noqa: E402
 from review_cases import (AGENT_MISTAKES, AGENTS, BUNDLE, CIB, CONF, FOLLOWED, MACHINE, MACHINE_MISTAKES,  # noqa: E402
                           MISTAKES, OPTIONS, ORDERS, POSTGRESQL, SOUND, change, option)
 
@@ -157,7 +157,7 @@ class Review(Case):
     @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed")
     def test_loss_of_a_node(self):
         ban = '<rsc_location id="b" rsc="office-address" node="alpha" score="-INFINITY"/></constraints>'
-        done = run("review", self.write("cib.xml", CIB.replace("</constraints>", ban)), "--format=json", "--timeout=60s")
+        done = run("review", self.write("cib.xml", CIB.replace("</constraints>", ban)), "--format=json")
         self.assertEqual([(f["code"], f["subject"], f["command"]) for f in json.loads(done.stdout)["findings"]], [
             ("nowhere-without-node", "office-address", "holter do delete-constraint b")], done.stderr)
 
@@ -171,7 +171,7 @@ class Review(Case):
             os.replace(f"{path}.new", path)
         with open(path, encoding="utf-8") as file:
             self.write("cib.xml", file.read().replace('<node id="store-', '<node type="remote" id="store-'))
-        findings = json.loads(run("review", path, "--format=json", "--timeout=60s").stdout)["findings"]
+        findings = json.loads(run("review", path, "--format=json").stdout)["findings"]
         self.assertEqual([f["text"] for f in findings if f["code"] == "return-interrupts"], [])
 
     @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed")
@@ -183,7 +183,7 @@ class Review(Case):
         self.assertIn("--set-parameter=migration-threshold --parameter-value=3", done.stdout)
         done = run("review", path, "--preview=meta-misspelt:web")
         self.assertEqual((done.returncode, done.stdout, done.stderr), (1, "", "holter: no such finding: meta-misspelt:web\n"))
-        done = run("review", os.path.join(SOURCE, "tests/fixtures/lab/healthy/cib.xml"), "--preview=return-interrupts", "--timeout=60s")
+        done = run("review", os.path.join(SOURCE, "tests/fixtures/lab/healthy/cib.xml"), "--preview=return-interrupts")
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn("--name=resource-stickiness", done.stdout)
         self.assertIn("not possible: holter review only previews this command", done.stdout)
@@ -256,19 +256,19 @@ class Review(Case):
         self.assertEqual((done.returncode, "--reason" in done.stderr), (1, True), done.stderr)
         done = run("ack", "meta-misspelt:shop-database", "--reason=goes in May", "--by=ann", *options, env=env)
         self.assertEqual(done.stdout, "meta-misspelt:shop-database is accepted permanently by ann\n", done.stderr)
-        answer = json.loads(run("review", "--format=json", "--timeout=30s", *options, env=env).stdout)
+        answer = json.loads(run("review", "--format=json", *options, env=env).stdout)
         self.assertEqual(answer["findings"], [])
         self.assertEqual([(f["code"], f["accepted_by"], f["reason"], f["until"]) for f in answer["accepted"]], [
             ("meta-misspelt", "ann", "goes in May", None)])
         run("ack", "meta-misspelt:shop-database", "--for=0", *options, env=env)
-        answer = json.loads(run("review", "--format=json", "--timeout=30s", *options, env=env).stdout)
+        answer = json.loads(run("review", "--format=json", *options, env=env).stdout)
         self.assertEqual((len(answer["findings"]), answer["accepted"]), (1, []))
 
     def test_check(self):
         """A check warns of findings only where it is asked for them."""
         options = ["--corosync=off", "--haproxy=off"]
         cib = CIB.replace('name="migration-threshold"', 'name="migration-treshold"')
-        for text, extra, found in ((CIB, "--review", False), (cib, "--review", True), (cib, "--timeout=30s", False)):
+        for text, extra, found in ((CIB, "--review", False), (cib, "--review", True), (cib, LONG_TIMEOUT, False)):
             done = run("check", extra, f"--pacemaker=cib:{self.write('cib.xml', text)}", *options)
             self.assertEqual("1 finding from holter review: shop-database has an unknown meta attribute, migration-treshold" in done.stdout, found, done.stdout)
 

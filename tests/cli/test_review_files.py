@@ -31,7 +31,7 @@ class Files(Case):
         path = os.path.join(self.folder.name, "pasted.txt")
         with open(path, "wb") as file:
             file.write(text if isinstance(text, bytes) else text.encode())
-        done = run("review", path, "--format=json", "--timeout=60s", *options, env={"HOME": self.folder.name})
+        done = run("review", path, "--format=json", *options, env={"HOME": self.folder.name})
         self.assertEqual(done.returncode, 0, done.stderr)
         return json.loads(done.stdout)
 
@@ -270,7 +270,7 @@ class HAProxy(Files):
 
     def test_its_memory_is_limited(self):
         os.chmod(self.write("haproxy", "#!/bin/sh\nprintf '[ALERT] (7) : out of memory at '\nulimit -v\nexit 1\n"), 0o755)
-        done = run("review", self.write("cfg", HAPROXY), "--format=json", "--timeout=60s", env={"HOME": self.folder.name, "PATH": self.folder.name})
+        done = run("review", self.write("cfg", HAPROXY), "--format=json", env={"HOME": self.folder.name, "PATH": self.folder.name})
         self.assertIn("out of memory at 1048576", " ".join(json.loads(done.stdout)["not_checked"]))
 
     def test_a_file_for_another_version(self):
@@ -482,7 +482,7 @@ class Shells(Files):
 
     @unittest.skipUnless(REFUSED, "there is no crmsh that refuses this user")
     def test_crmsh_refuses_an_ordinary_user(self):
-        done = run("review", self.write("pasted.txt", SHOW), "--timeout=60s")
+        done = run("review", self.write("pasted.txt", SHOW))
         self.assertEqual((done.returncode, done.stdout), (2, ""))
         self.assertIn('crmsh runs only for root and the group haclient; use the output of "cibadmin --query"', done.stderr)
 

@@ -15,8 +15,8 @@ import threading
 import unittest
 
 import cli_case
-from cli_case import HOLTER, run
-from test_haproxy import DEADLINE, HAPROXY, a_free_port, until
+from cli_case import HOLTER, LONG_TIMEOUT, run, wait_until
+from test_haproxy import HAPROXY, a_free_port
 
 # In each backend, a begins as the primary and b as its standby.
 BACKENDS = ("gap", "overlap", "split", "crash", "standby")
@@ -48,6 +48,7 @@ class Roles(cli_case.Case):
         process = subprocess.Popen(command, env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         self.addCleanup(process.wait)
         self.addCleanup(process.terminate)
+        return process
 
     def start_haproxy(self, name, interval):
         lines = ["global", "maxconn 100", f"node {name}", f"stats socket {self.folder.name}/{name} level admin", "defaults", "option httpchk GET /primary",
@@ -76,10 +77,11 @@ class Roles(cli_case.Case):
         self.recordings, self.notified, self.port = f"{self.folder.name}/recordings", self.write("notified", ""), a_free_port()
         self.config = "--config=" + self.write("holter.conf", f'recordings = "{self.recordings}"\ncluster "site" {{\npacemaker = "off"\ncorosync = "off"\n'
                                                               f"haproxy = {{{sockets}}}\nbackend = {{{purposes}}}\n}}\n")
-        until("the roles to settle", DEADLINE, self.is_settled, 0.5)
-        self.start(HOLTER, "record", self.config)
-        self.start(HOLTER, "serve", self.config, f"--listen=127.0.0.1:{self.port}", f"--on-problem=tee --append {self.notified}", "--on-problem-after=1s")
-        until("holter to poll", DEADLINE, lambda: self.served() and self.recorded("report").get("things"), 0.5)
+        wait_until(self.is_settled, "the roles to settle", pause=0.5)
+        recorder = self.start(HOLTER, "record", LONG_TIMEOUT, self.config)
+        self.start(HOLTER, "serve", LONG_TIMEOUT, self.config, f"--listen=127.0.0.1:{self.port}", f"--on-problem=tee --append {self.notified}",
+                   "--on-problem-after=1s")
+        wait_until(lambda: self.served() and self.recorded("report").get("things"), "holter to poll", recorder, pause=0.5)
 
     def served(self):
         with contextlib.suppress(OSError, ValueError), contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port)) as connection:
@@ -94,8 +96,9 @@ class Roles(cli_case.Case):
 
     def see(self, backend, words):
         """Until both HAProxys have shown it to the running holter, and the recording has it."""
-        until(f"{backend}: {words}", DEADLINE, lambda: any(all(part in text for part in (words, *BALANCERS)) for text in self.live(backend))
-              and any(backend in event["text"] and words in event["text"] for event in self.recorded("events")["events"]), 0.3)
+        wait_until(lambda: any(all(part in text for part in (words, *BALANCERS)) for text in self.live(backend))
+                   and any(backend in event["text"] and words in event["text"] for event in self.recorded("events")["events"]),
+                   f"{backend}: {words}", pause=0.3)
 
     def is_notified(self, subject):
         with open(self.notified) as file:
@@ -113,8 +116,8 @@ class Roles(cli_case.Case):
         self.members["overlap", "b"].is_primary = True
         self.see("gap", "is down")
         self.see("overlap", "two primaries")
-        until("the slower HAProxy in the recording", DEADLINE,
-              lambda: any("two primaries" in event["text"] and "lb2" in event["text"] for event in self.recorded("events")["events"]), 0.3)
+        wait_until(lambda: any("two primaries" in event["text"] and "lb2" in event["text"] for event in self.recorded("events")["events"]),
+                   "the slower HAProxy in the recording", pause=0.3)
         self.members["gap", "b"].is_primary = True
         self.members["overlap", "a"].is_primary = False
         for backend, meanwhile in ("gap", "no primary"), ("overlap", "two primaries"):
@@ -131,7 +134,7 @@ class Roles(cli_case.Case):
 
         self.members["standby", "b"].stop()
         self.see("standby", "standby/b is down")
-        until("the notification", DEADLINE, lambda: self.is_notified("standby"), 0.3)
+        wait_until(lambda: self.is_notified("standby"), "the notification", pause=0.3)
 
     def test_two_primaries_are_an_incident_until_one_steps_down(self):
         def incidents():
@@ -142,7 +145,7 @@ class Roles(cli_case.Case):
         self.assertEqual(incidents(), [("critical", True, False)])
         self.members["split", "b"].is_primary = False
         self.see("split", "a is the only primary again")
-        until("HAProxy to stop sending writes to b", DEADLINE, lambda: incidents() == [("critical", True, True)], 0.3)
+        wait_until(lambda: incidents() == [("critical", True, True)], "HAProxy to stop sending writes to b", pause=0.3)
 
 
 if __name__ == "__main__":

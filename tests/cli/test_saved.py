@@ -11,7 +11,7 @@ import tempfile
 import unittest
 
 import cli_case
-from cli_case import HOLTER, SOURCE
+from cli_case import DEADLINE, HOLTER, SOURCE
 
 FOLDER = os.path.join(SOURCE, "tests", "fixtures", "saved")
 
@@ -29,7 +29,7 @@ def answer(holter, file, arguments, home):
     if not any(word.startswith("--config") for word in words):
         words += [f"--{source}=off" for source in ("pacemaker", "corosync", "haproxy") if f"--{source}=" not in arguments]
     environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "TZ": "UTC", "HOME": home}
-    done = subprocess.run([holter, *words], cwd=FOLDER, env=environment, capture_output=True, text=True, timeout=60, check=False)
+    done = subprocess.run([holter, *words], cwd=FOLDER, env=environment, capture_output=True, text=True, timeout=DEADLINE, check=False)
     return done.returncode, " ".join((done.stdout + done.stderr).replace("\\\"", "\"").split())
 
 

@@ -6,7 +6,7 @@
 import os
 import subprocess
 
-from cli_case import main
+from cli_case import DEADLINE, main
 import do_case
 
 SOCAT = r"""#!/bin/sh
@@ -25,7 +25,7 @@ def run_script(path, folder, *tools):
     with open(f"{folder}/calls", "w", encoding="utf-8"):
         pass
     environment = {"PATH": f"{folder}/stand-ins:/usr/bin:/bin", "LAB": folder, "HOME": "/nonexistent"}
-    subprocess.run([path], env=environment, check=True, timeout=60)
+    subprocess.run([path], env=environment, check=True, timeout=DEADLINE)
     with open(f"{folder}/calls", encoding="utf-8") as file:
         return file.read().splitlines()
 

@@ -15,7 +15,7 @@ import xml.etree.ElementTree as ET
 import zipfile
 from xml.sax.saxutils import quoteattr
 
-from cli_case import HOLTER, Case, have_scheduler, main, run
+from cli_case import DEADLINE, Case, have_scheduler, holter_argv, main, run
 
 NAMES = """passwd password PASSWD replication_passwd monpassword snmp_priv_passwd incoming_password test_pass DBPASS rootpw bindpw MYSQL_PWD
 passphrase privatekey privateKey secret_key access_key apikey api-key authkey token auth_token client_secret erlang_cookie community
@@ -80,7 +80,8 @@ def planted_log():
 class Planted(Case):
     def shows_none(self, *args, sign):
         """`sign` proves that the output is about what was planted."""
-        done = subprocess.run([HOLTER, *args], capture_output=True, env={"PATH": os.environ["PATH"], "HOME": self.folder.name}, timeout=60, check=False)
+        done = subprocess.run(holter_argv(*args), capture_output=True, env={"PATH": os.environ["PATH"], "HOME": self.folder.name},
+                              timeout=DEADLINE, check=False)
         shown = done.stdout + done.stderr
         if shown.startswith(b"PK"):
             with zipfile.ZipFile(io.BytesIO(done.stdout)) as book:
@@ -144,7 +145,7 @@ class Metadata(Case):
                             yield name[1], short[1], 'private="1"' in head
         for name in ("ipmilan", "apc_snmp", "aws", "ibm_vpc", "azure_arm", "vmware_rest", "ilo"):
             if os.path.exists(f"/usr/sbin/fence_{name}"):
-                metadata = subprocess.run([f"/usr/sbin/fence_{name}", "-o", "metadata"], capture_output=True, timeout=60, check=True).stdout
+                metadata = subprocess.run([f"/usr/sbin/fence_{name}", "-o", "metadata"], capture_output=True, timeout=DEADLINE, check=True).stdout
                 for parameter in ET.fromstring(metadata).iter("parameter"):
                     yield parameter.get("name"), parameter.findtext("shortdesc"), parameter.get("private") == "1"
 

@@ -9,9 +9,8 @@ import os
 import subprocess
 
 import recover_case
-from cli_case import HOLTER, SOURCE, main
+from cli_case import SOURCE, holter_argv, main, wait_until
 from do_case import Do
-from test_lock import until
 
 ZSTD_MAGIC = b"\x28\xb5\x2f\xfd"
 
@@ -42,10 +41,10 @@ class Recording(Do):
         with open(os.path.join(SOURCE, "tests", "fixtures", "lab", "failed-start", "crm_mon.xml"), encoding="utf-8") as file:
             status = file.read().replace('exitreason=""', 'exitreason="mysql -uroot -pTr0ub4dor failed"')
         self.put("status.xml", status.replace("<attribute ", '<attribute name="repl_password" value="Tr0ub4dor"/><attribute ', 1))
-        with subprocess.Popen([HOLTER, "record", f"--pacemaker=exec:cat {self.lab}/status.xml", "--corosync=off", "--haproxy=off",
-                               f"--recordings={self.lab}/recordings"], env=self.environment, stderr=subprocess.DEVNULL) as recorder:
+        with subprocess.Popen(holter_argv("record", f"--pacemaker=exec:cat {self.lab}/status.xml", "--corosync=off", "--haproxy=off",
+                                          f"--recordings={self.lab}/recordings"), env=self.environment, stderr=subprocess.DEVNULL) as recorder:
             try:
-                until(lambda: b"</pacemaker-result>" in self.recorded())
+                wait_until(lambda: b"</pacemaker-result>" in self.recorded(), process=recorder)
             finally:
                 recorder.terminate()
         self.assertIn(b'exitreason="mysql -uroot -p****** failed"', self.recorded())

@@ -20,7 +20,7 @@ import unittest.mock
 import urllib.parse
 
 import cli_case
-from cli_case import HOLTER, STATUS
+from cli_case import DEADLINE, STATUS, holter_argv, wait_until
 
 
 def make_certificate(folder, name):
@@ -45,32 +45,26 @@ class Service(cli_case.Case):
         status = self.write("status.xml", status)
         environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "HOME": self.folder.name, **(env or {})}
         sources = sources or [f"--pacemaker=file:{status}"]
-        process = subprocess.Popen([HOLTER, "serve", "--listen=127.0.0.1:0", "--interval=50ms", *sources, *args],
+        process = subprocess.Popen(holter_argv("serve", "--listen=127.0.0.1:0", "--interval=50ms", *sources, *args),
                                    stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=environment, start_new_session=own_session)
         self.addCleanup(self.end, process)
         said = process.stdout.readline()
         self.assertRegex(said, r"^holter serves https?://127\.0\.0\.1:\d+/$")
         self.port = int(re.search(r":(\d+)/", said).group(1))
         if "https" not in said:
-            self.wait_for(lambda: self.ask("/healthz")[0] != 503)
+            wait_until(lambda: self.ask("/healthz")[0] != 503)
         return process
 
     def end(self, process):
         if process.poll() is None:
             process.send_signal(signal.SIGTERM)
-        process.wait(timeout=20)
+        process.wait(timeout=DEADLINE)
         process.stdout.close()
         process.stderr.close()
 
-    def wait_for(self, condition, seconds=20):
-        end = time.monotonic() + seconds
-        while not condition():
-            self.assertLess(time.monotonic(), end, "it does not come to that")
-            time.sleep(0.01)
-
     def ask(self, path, method="GET", headers=None):
         """Status, headers and text of one answer."""
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=20)
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=DEADLINE)
         try:
             connection.request(method, path, headers=headers or {})
             answer = connection.getresponse()
@@ -79,7 +73,7 @@ class Service(cli_case.Case):
             connection.close()
 
     def connect(self, sent=b""):
-        client = socket.create_connection(("127.0.0.1", self.port), timeout=20)
+        client = socket.create_connection(("127.0.0.1", self.port), timeout=DEADLINE)
         self.addCleanup(client.close)
         client.sendall(sent)
         return client
@@ -102,7 +96,7 @@ class Serve(Service):
         self.assertEqual(self.ask("/healthz")[2], "ok\n")
         self.assertEqual(self.ask("/elsewhere")[0], 404)
         process.send_signal(signal.SIGTERM)
-        self.assertEqual(process.wait(timeout=20), 0)
+        self.assertEqual(process.wait(timeout=DEADLINE), 0)
         self.assertEqual(process.stderr.read(), "")
 
     def test_sigterm_during_startup_is_a_clean_stop(self):
@@ -110,7 +104,7 @@ class Serve(Service):
         with socket.create_server(("127.0.0.1", 0)) as spare:
             port = spare.getsockname()[1]
         options = self.clusters([f"c{number}" for number in range(1000)], STATUS)
-        process = subprocess.Popen([HOLTER, "serve", f"--listen=127.0.0.1:{port}", *options],
+        process = subprocess.Popen(holter_argv("serve", f"--listen=127.0.0.1:{port}", *options),
                                    stdout=subprocess.PIPE, stderr=subprocess.PIPE, env={"HOME": self.folder.name})
         self.addCleanup(self.end, process)
 
@@ -118,9 +112,9 @@ class Serve(Service):
             with socket.socket() as client:
                 return client.connect_ex(("127.0.0.1", port)) == 0
 
-        self.wait_for(is_listening)
+        wait_until(is_listening, process=process)
         process.send_signal(signal.SIGTERM)
-        self.assertEqual(process.wait(timeout=60), 0)
+        self.assertEqual(process.wait(timeout=DEADLINE), 0)
 
     def clusters(self, names, status):
         """Options for a configuration of clusters that all say this."""
@@ -154,7 +148,7 @@ class Serve(Service):
     @unittest.skipUnless(cli_case.have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
     def test_the_demo_needs_no_cluster(self):
         self.serve(sources=["--demo"])
-        self.wait_for(lambda: "<h2>Services</h2>" in self.ask("/")[2])
+        wait_until(lambda: "<h2>Services</h2>" in self.ask("/")[2])
         text = self.ask("/")[2]
         self.assertIn("DEMO seed 1: a sandbox, not a real cluster", text)
         self.assertIn("<h2>Nodes</h2>", text)
@@ -172,7 +166,7 @@ class Serve(Service):
         self.serve("--interval=1h")
 
         def ask(known=""):
-            connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=20)
+            connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=DEADLINE)
             connection.request("GET", "/", headers={"Accept-Encoding": "gzip", "If-None-Match": known})
             with connection.getresponse() as answer:
                 return answer.status, answer.headers, answer.read()
@@ -204,8 +198,8 @@ class Serve(Service):
         status, _, text = self.ask("/events.json", headers={"If-None-Match": tag})
         self.assertEqual((status, text), (304, ""))
         self.write("status.xml", STATUS.replace('standby="false"', 'standby="true"'))
-        self.wait_for(lambda: json.loads(self.ask("/snapshot.json")[2])["clusters"][0]["nodes"][0]["standby"])
-        self.wait_for(lambda: self.ask("/events.json", headers={"If-None-Match": tag})[0] == 200)
+        wait_until(lambda: json.loads(self.ask("/snapshot.json")[2])["clusters"][0]["nodes"][0]["standby"])
+        wait_until(lambda: self.ask("/events.json", headers={"If-None-Match": tag})[0] == 200)
         event = json.loads(self.ask("/events.json")[2])["events"][0]
         self.assertEqual((event["node"], event["kind"], event["cause"]), ("n1", "node", None))
         self.assertEqual((event["story"], event["told"]), (event["id"], event["text"]))
@@ -230,7 +224,7 @@ class Serve(Service):
             events = json.loads(self.ask("/events.json")[2])["events"]
             return [(event["kind"], event["node"], event["resource"]) for event in events if event["kind"] != "source"]
 
-        self.wait_for(told)
+        wait_until(told)
         self.assertCountEqual(told(), [("node-lost", "n2", None), ("promote", "n1", "db"), ("server-down", os.uname().nodename.split(".")[0], "app/n2")])
 
     def test_the_cluster_is_asked_no_more_often_however_many_ask(self):
@@ -265,7 +259,7 @@ class Serve(Service):
 
         def ask_as(words):
             return self.ask("/snapshot.json", headers={"Authorization": "Basic " + base64.b64encode(words.encode()).decode()})[0]
-        self.wait_for(lambda: ask_as("ann:s3cret") == 200)
+        wait_until(lambda: ask_as("ann:s3cret") == 200)
         self.assertEqual([ask_as("ann:secret"), ask_as("ann:")], [401, 401])
 
     @unittest.skipUnless(shutil.which("openssl"), "there is no openssl here")
@@ -275,13 +269,13 @@ class Serve(Service):
         trust = ssl.create_default_context(cafile=cert)
 
         def ask():
-            connection = http.client.HTTPSConnection("127.0.0.1", self.port, timeout=20, context=trust)
+            connection = http.client.HTTPSConnection("127.0.0.1", self.port, timeout=DEADLINE, context=trust)
             connection.request("GET", "/snapshot.json")
             answer = connection.getresponse()
             text = answer.read()
             connection.close()
             return answer.status, text
-        self.wait_for(lambda: ask()[0] == 200)
+        wait_until(lambda: ask()[0] == 200)
         self.assertEqual(json.loads(ask()[1])["schema"], "holter-snapshot/1")
         # A client that says nothing of TLS holds up nobody.
         self.connect(b"GET / HTTP/1.1\r\n\r\n")

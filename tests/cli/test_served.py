@@ -7,8 +7,11 @@ Each situation is tried live where HAProxy is installed. What HAProxy counted be
 tests/fixtures/served, and judged everywhere; HOLTER_RECORD=FOLDER records it anew."""
 
 import concurrent.futures
+import contextlib
+import csv
 import itertools
 import os
+import pathlib
 import re
 import socket
 import socketserver
@@ -20,8 +23,8 @@ import unittest
 from collections import namedtuple
 
 import cli_case
-from cli_case import SOURCE, run
-from test_haproxy import DEADLINE, HAPROXY, a_free_port, until
+from cli_case import DEADLINE, SOURCE, run, wait_until
+from test_haproxy import HAPROXY, a_free_port
 
 FIXTURES = os.path.join(SOURCE, "tests", "fixtures", "served")
 
@@ -33,8 +36,8 @@ defaults
     balance roundrobin
     mode http
     timeout connect 1s
-    timeout client 20s
-    timeout server 1s
+    timeout client 1m
+    timeout server 1m
 """
 
 # proxies: {0} is the port that clients use, {1} and {2} those of two servers. servers: what these do. says: the problem that the
@@ -53,7 +56,7 @@ SITUATIONS = {
         WEB + "server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["half", "half"], 60, 5,
         r"CRITICAL: web: 30 of 60 requests failed .*; the application is returning 5xx"),
     "answers-missing": Situation(
-        WEB + "server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["hangs", "works"], 20, 20,
+        WEB + "timeout server 3s\n    server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["hangs", "works"], 20, 20,
         r"[:;] web: 10 of 20 requests failed .*; a server timed out"),
     "answers-cut": Situation(
         WEB + "server a 127.0.0.1:{1} check", ["cuts"], 20, 5, r"[:;] web: 20 of 20 requests truncated"),
@@ -64,7 +67,7 @@ SITUATIONS = {
         WEB + "mode tcp\n    server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["closes", "works"], 30, 5,
         r"[:;] web: 15 of 30 connections closed without a response"),
     "connections-unanswered": Situation(
-        WEB + "mode tcp\n    server a 127.0.0.1:{1} check", ["hangs"], 20, 20,
+        WEB + "mode tcp\n    timeout server 1s\n    server a 127.0.0.1:{1} check", ["hangs"], 20, 20,
         r"CRITICAL: web: 20 of 20 connections closed without a response in the last .*; a server accepts them but sends nothing"),
     "backend-without-servers": Situation(
         "frontend web\n    bind 127.0.0.1:{0}\n    default_backend app\nbackend app", [], 20, 5,
@@ -76,13 +79,13 @@ SITUATIONS = {
         WEB + "".join(f"http-request set-header x-{n} {'y' * 1900}\n    " for n in range(9)) + "server a 127.0.0.1:{1}", ["works"], 20, 5,
         r"CRITICAL: web: 20 of 20 requests failed .*; internal HAProxy error"),
     "rate-limited": Situation(
-        WEB + "rate-limit sessions 10\n    server a 127.0.0.1:{1} check", ["works"], 40, 20,
+        WEB + "rate-limit sessions 10\n    server a 127.0.0.1:{1} check", ["works"], None, 10,
         r"WARNING: web: only 1\d new sessions per second are accepted"),
     "frontend-full-briefly": Situation(
         WEB + "maxconn 2\n    server a 127.0.0.1:{1}", ["slow"], 20, 20,
         r"WARNING: web: new clients had to wait in the last .*; all 2 sessions were in use"),
     "haproxy-limited": Situation(
-        WEB + "server a 127.0.0.1:{1} check", ["works"], 40, 20,
+        WEB + "server a 127.0.0.1:{1} check", ["works"], None, 10,
         r"WARNING: haproxy:\w+: new clients are waiting; limit of 10 new connections per second", "maxconnrate 10"),
     "ordinary-requests": Situation(WEB + "server a 127.0.0.1:{1} check", ["works"], 40, 10, None),
     "ordinary-deny": Situation(
@@ -143,6 +146,24 @@ def request(port):
         wait_for_end(client)
 
 
+@contextlib.contextmanager
+def traffic(port, clients, pause=0):
+    """Clients that send one request after another."""
+    over = threading.Event()
+
+    def visit():
+        while not over.wait(pause):
+            request(port)
+
+    with concurrent.futures.ThreadPoolExecutor(clients) as pool:
+        for _ in range(clients):
+            pool.submit(visit)
+        try:
+            yield
+        finally:
+            over.set()
+
+
 class Case(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
@@ -182,7 +203,7 @@ class Live(Case):
         process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         self.addCleanup(process.wait)
         self.addCleanup(process.kill)
-        until("haproxy to know its servers", DEADLINE, self.is_ready)
+        wait_until(self.is_ready, "haproxy to know its servers")
         return process
 
     def start(self, situation):
@@ -198,24 +219,30 @@ class Live(Case):
         self.start_haproxy()
         return port
 
+    def sample_at_limit(self):
+        """HAProxy's rates are estimates, which fall just below the limit at times while clients wait."""
+        sample = self.ask("show info;show stat")
+        frontend = next(csv.DictReader(sample.partition("\n# ")[2].splitlines()))
+        return sample if int(frontend["rate"]) >= 10 and re.search(r"(?m)^ConnRate: 1\d$", sample) else None
+
     def try_situation(self, name):
         situation = SITUATIONS[name]
         port = self.start(situation)
         before = self.ask("show info;show stat")
         source = f"unix:{self.folder}/socket"
         self.assertRegex(self.check(source), "^CLUSTER OK")
-        with concurrent.futures.ThreadPoolExecutor(situation.at_once) as pool:
-            jobs = [pool.submit(request, port) for _ in range(situation.requests)]
-            if "limited" in name:  # which is over with the last request
-                until("the check to tell", DEADLINE, lambda: re.search(situation.says, self.check(source)))
-                after = self.ask("show info;show stat")
-            for job in jobs:
-                job.result()
-        for _ in range(30 if name == "ordinary-knocks" else 0):
-            socket.create_connection(("127.0.0.1", port)).close()
-        if "limited" not in name:
+        if "limited" in name:
+            with traffic(port, situation.at_once):
+                after = wait_until(self.sample_at_limit)
+            pathlib.Path(self.folder, "sample").write_text(after, encoding="utf-8")
+            source = f"exec:cat {self.folder}/sample"
+        else:
+            with concurrent.futures.ThreadPoolExecutor(situation.at_once) as pool:
+                list(pool.map(request, [port] * situation.requests))
+            for _ in range(30 if name == "ordinary-knocks" else 0):
+                socket.create_connection(("127.0.0.1", port)).close()
             after = self.ask("show info;show stat")
-            self.judge(name, self.check(source))
+        self.judge(name, self.check(source))
         if "HOLTER_RECORD" in os.environ:
             with open(os.path.join(os.environ["HOLTER_RECORD"], name + ".txt"), "w", encoding="utf-8") as out:
                 out.write(before + after)
@@ -225,14 +252,14 @@ class Live(Case):
         source = f"unix:{self.folder}/socket"
         self.assertRegex(self.check(source), "^CLUSTER OK")
         other = self.start_haproxy()
-        until("the other process to listen", DEADLINE, lambda: "Pid: %d" % other.pid in self.ask("show info"))
+        wait_until(lambda: "Pid: %d" % other.pid in self.ask("show info"), "the other process to listen")
         self.assertRegex(self.check(source), r"some clients reach another HAProxy; process \d+ is also listening on port \d+")
         other.kill()
         other.wait()
 
     def test_a_server_that_hangs_is_told_before_its_requests_fail(self):
         """The other server works, and the check of this one only knocks."""
-        servers = "timeout server 1m\n    server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check"
+        servers = "server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check"
         port = self.start(Situation(WEB + servers, ["works", "hangs"], 0, 0, None))
         source = f"unix:{self.folder}/socket"
         self.assertRegex(self.check(source), "^CLUSTER OK")
@@ -244,12 +271,12 @@ class Live(Case):
             return re.search(r"CRITICAL: web: \d+ of \d+ requests unanswered in the last \d+s; server b accepts them but has stopped responding",
                              self.check(source))
 
-        until("the check to tell", DEADLINE, ask_and_check)
+        wait_until(ask_and_check, "the check to tell")
         result = run("snapshot", "--pacemaker=off", "--corosync=off", f"--haproxy=lb0={source}", env={"XDG_STATE_HOME": self.folder})
         self.assertRegex(result.stdout, r"next +holter do server-maint web/b\n")
 
     def test_a_first_check_finds_a_server_that_hangs(self):
-        port = self.start(Situation(WEB + "timeout server 1m\n    server a 127.0.0.1:{1}\n    server b 127.0.0.1:{2}", ["works", "hangs"], 0, 0, None))
+        port = self.start(Situation(WEB + "server a 127.0.0.1:{1}\n    server b 127.0.0.1:{2}", ["works", "hangs"], 0, 0, None))
 
         def send():
             client = socket.create_connection(("127.0.0.1", port))
@@ -269,20 +296,9 @@ class Live(Case):
         port = self.start(Situation("listen keystone\n    bind 127.0.0.1:{0}\n    server a 127.0.0.1:{1} check\n"
                                     f"backend mysql\n    mode tcp\n    server a 127.0.0.1:{database} check", [kind], 0, 0, None))
         self.ask("set server keystone/a state maint")
-        over = threading.Event()
-
-        def visit():
-            while not over.wait(0.05):
-                request(port)
-
-        visitor = threading.Thread(target=visit)
-        visitor.start()
-        try:
+        with traffic(port, 1, pause=0.05):
             return run("do", "server-ready", "keystone/a", "--yes", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=unix:{self.folder}/socket",
                        env={"XDG_STATE_HOME": self.folder})
-        finally:
-            over.set()
-            visitor.join()
 
     def test_an_action_is_verified_if_clients_are_served(self):
         result = self.put_back("works", "{1}")
@@ -296,22 +312,9 @@ class Live(Case):
 
     def test_without_an_earlier_reading_there_are_two(self):
         port = self.start(SITUATIONS["no-backend"])
-        over = threading.Event()
-
-        def visit():
-            while not over.is_set():
-                request(port)
-
-        visitors = [threading.Thread(target=visit) for _ in range(3)]
-        for visitor in visitors:
-            visitor.start()
-        try:
-            until("the visitors to be counted", DEADLINE, lambda: "SessRate: 0" not in self.ask("show info"))
+        with traffic(port, 3):
+            wait_until(lambda: "SessRate: 0" not in self.ask("show info"), "the visitors to be counted")
             said = self.check(f"unix:{self.folder}/socket")
-        finally:
-            over.set()
-            for visitor in visitors:
-                visitor.join()
         self.assertRegex(said, r"[:;] web: \d+ of \d+ requests refused .*no rule routes them to a backend")
 
 
@@ -416,7 +419,7 @@ class Recorded(Case):
 
         with socketserver.ThreadingUnixStreamServer(f"{self.folder}/socket", Socket) as server:
             threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
-            done = run("check", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=unix:{self.folder}/socket", "--timeout=2s")
+            done = run("check", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=unix:{self.folder}/socket", default_timeouts=True)
             server.shutdown()
         self.assertIn("haproxy:lb is not reporting its certificates", done.stdout)
 

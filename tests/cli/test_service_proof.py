@@ -6,7 +6,7 @@
 import re
 import subprocess
 
-from cli_case import HOLTER, main, run
+from cli_case import DEADLINE, holter_argv, main, run
 from do_case import TOOL, Do
 
 # The start takes 4 to 5 seconds: longer than holter waits for a service that is simply down.
@@ -34,8 +34,8 @@ class ServiceProof(Do):
         self.put("bin/cibadmin", cibadmin.replace('type="IPaddr2"/>', ADDRESS), 0o755)
         self.put("bin/crm_resource", TOOL + '[ -n "$CIB_file" ] || date +%s >"$LAB/started"\n', 0o755)
         self.put("bin/crm_simulate", "#!/bin/sh\nexit 1\n", 0o755)
-        done = subprocess.run([HOLTER, "do", "start", "vip", "--yes=vip", "--pacemaker=local", "--corosync=off", "--haproxy=off"],
-                              capture_output=True, text=True, env=self.environment, timeout=60, check=False)
+        done = subprocess.run(holter_argv("do", "start", "vip", "--yes=vip", "--pacemaker=local", "--corosync=off", "--haproxy=off"),
+                              capture_output=True, text=True, env=self.environment, timeout=DEADLINE, check=False)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assertIn("Starting\nStarted\n", self.get("roles"))
 

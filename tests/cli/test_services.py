@@ -11,7 +11,7 @@ import time
 import unittest
 
 import cli_case
-from cli_case import BUILD, Case
+from cli_case import BUILD, DEADLINE, Case
 from test_console import Terminal
 
 SS = """LISTEN 0 128 10.0.0.2:5000 0.0.0.0:* cgroup:/system.slice/apache2.service
@@ -48,7 +48,7 @@ esac""")
         """The answers by their address: lists of lines."""
         path = f"{self.folder.name}:{os.environ['PATH']}"
         done = subprocess.run([*through, os.path.join(BUILD, "holter-service-ask"), *words], capture_output=True, text=True,
-                              env={"PATH": path}, timeout=60, check=False)
+                              env={"PATH": path}, timeout=DEADLINE, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         first, *parts = done.stdout.split("\nservice ")
         self.assertTrue(first.startswith("holter-service 1\n"), first)
@@ -172,7 +172,7 @@ esac""")
         path = f"{self.folder.name}:{os.environ['PATH']}"
         done = subprocess.run([os.path.join(BUILD, "holter-service-ask"), "failures", "@1797999999", "127.0.0.1:80 server=web/ctl2",
                                "127.0.0.1:5000 server=api/ctl2", "192.0.2.7:80 server=web/ctl3"],
-                              capture_output=True, text=True, env={"PATH": path}, timeout=60, check=True)
+                              capture_output=True, text=True, env={"PATH": path}, timeout=DEADLINE, check=True)
         words = "web/ctl2 lost its service: unit nginx failed: the disk is full"
         self.assertEqual([(line.split()[0], line.partition(": ")[2]) for line in done.stdout.splitlines()],
                          [("2026-12-23T04:26:40.000Z", words), ("2026-12-23T06:56:40.000Z", words)])
@@ -184,7 +184,7 @@ esac""")
             self.stand_in("docker", f"""[ "$1" != inspect ] || echo 'exited {status} "2026-12-23T04:26:40Z"'""")
             done = subprocess.run([os.path.join(BUILD, "holter-service-ask"), "failures", "@1797999999",
                                    "127.0.0.1:8 server=shop/ctl2 container=shop_api engine=docker"],
-                                  capture_output=True, text=True, env={"PATH": path}, timeout=60, check=True)
+                                  capture_output=True, text=True, env={"PATH": path}, timeout=DEADLINE, check=True)
             self.assertEqual([f"{line.split()[0]} {line.partition(': ')[2]}" for line in done.stdout.splitlines()], told)
 
     def test_what_pacemaker_has_started_has_no_unit(self):
@@ -254,7 +254,7 @@ echo 'pod-a 0.0.0.0:7002->80/tcp'; echo 'pod-b 0.0.0.0:7002->80/tcp'""")
     def test_sudo_does_not_run_the_programs_of_a_user(self):
         self.stand_in("ss", f": >{self.folder.name}/ran")
         for environment, ran in (({"SUDO_UID": "1000"}, False), ({}, True)):
-            subprocess.run([os.path.join(BUILD, "holter-service-ask"), "all"], capture_output=True, timeout=60, check=False,
+            subprocess.run([os.path.join(BUILD, "holter-service-ask"), "all"], capture_output=True, timeout=DEADLINE, check=False,
                            env={"PATH": f"{self.folder.name}:{os.environ['PATH']}", **environment})
             self.assertEqual(os.path.exists(f"{self.folder.name}/ran"), ran)
 
@@ -262,7 +262,7 @@ echo 'pod-a 0.0.0.0:7002->80/tcp'; echo 'pod-b 0.0.0.0:7002->80/tcp'""")
         for words in ([], ["--help"], ["10.0.0.2:1 unit=-x"], ["10.0.0.2:1 container=x engine=/tmp/x"],
                       ["10.0.0.2:1 unit=a/../b"], ["nothing"]):
             done = subprocess.run([os.path.join(BUILD, "holter-service-ask"), *words], capture_output=True, text=True,
-                                  timeout=60, check=False)
+                                  timeout=DEADLINE, check=False)
             self.assertEqual((done.returncode, done.stdout), (1, ""))
             self.assertIn("usage:", done.stderr)
 

@@ -10,13 +10,10 @@ import itertools
 import os
 import signal
 import subprocess
-import time
 
 import cli_case
-from cli_case import HOLTER
+from cli_case import DEADLINE, HOLTER, wait_until
 from do_case import Do
-
-DEADLINE = 60
 
 
 def proc_file(pid, name):
@@ -30,12 +27,6 @@ class Signals(Do):
         super().setUp()
         self.environment["XDG_RUNTIME_DIR"] = self.lab
         self.signals = itertools.cycle((signal.SIGTERM, signal.SIGINT))
-
-    def wait_until(self, condition):
-        end = time.monotonic() + DEADLINE
-        while not condition():
-            self.assertLess(time.monotonic(), end)
-            time.sleep(0.01)
 
     def start(self, command, output=subprocess.DEVNULL):
         sources = ["--pacemaker=local", "--corosync=off", f"--haproxy=lb=unix:{self.lab}/haproxy.sock", "--timeout=300s"]
@@ -64,7 +55,7 @@ class Signals(Do):
                         "serve --listen=127.0.0.1:0"):
             with self.subTest(command):
                 process = self.start(command, self.full_pipe())
-                self.wait_until(lambda: "pipe_w" in proc_file(process.pid, "wchan"))
+                wait_until(lambda: "pipe_w" in proc_file(process.pid, "wchan"), process=process)
                 self.assert_signal_ends(process)
 
     def assert_signal_ends_tools(self, command, prelude=""):
@@ -72,9 +63,9 @@ class Signals(Do):
         for tool in "crm_mon", "cibadmin":
             self.put(f"bin/{tool}", f'#!/bin/sh\n{prelude}\nsleep 300 &\necho $$ $! >>"$LAB/pids"\nwait\n', 0o755)
         process = self.start(command)
-        self.wait_until(lambda: self.get("pids"))
+        wait_until(lambda: self.get("pids"), process=process)
         self.assert_signal_ends(process)
-        self.wait_until(lambda: not any(proc_file(pid, "cmdline") for pid in self.get("pids").split()))
+        wait_until(lambda: not any(proc_file(pid, "cmdline") for pid in self.get("pids").split()))
 
     def test_waiting_for_a_tool(self):
         for command in ("status", "check", "doctor", "review", "handover", "ack node-offline --for=1h", "fix --yes", "job", "undo", "do standby n1 --yes",

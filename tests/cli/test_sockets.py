@@ -9,10 +9,9 @@ import shutil
 import socket
 import subprocess
 import threading
-import time
 import unittest
 
-from cli_case import CSV, Case, main, run
+from cli_case import CSV, Case, main, run, wait_until
 
 
 class Sockets(Case):
@@ -121,18 +120,11 @@ class Sockets(Case):
 
     def tell(self, haproxy, path, line):
         """Sends a line as soon as the socket is there."""
-        while True:
-            self.assertIsNone(haproxy.poll(), "haproxy has ended")
-            with socket.socket(socket.AF_UNIX) as client:
-                try:
-                    client.connect(path)
-                except OSError:
-                    time.sleep(0.01)
-                    continue
-                client.sendall(line.encode())
-                while client.recv(4096):
-                    pass
-                return
+        with socket.socket(socket.AF_UNIX) as client:
+            wait_until(lambda: client.connect_ex(path) == 0, process=haproxy)
+            client.sendall(line.encode())
+            while client.recv(4096):
+                pass
 
     def test_a_dump_that_was_cut_short_is_not_believed(self):
         path, _ = self.serve("Name: HAProxy\n\n" + CSV[:-20])

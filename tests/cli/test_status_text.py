@@ -221,7 +221,9 @@ class Commands(Case):
 
     def test_a_cloned_group_is_no_cut(self):
         text = HEALTHY.replace("2 resource", "8 resource") + "  * Clone Set: base-clone [base]:\n    * Started: [ oak pine ]\n"
-        self.assertEqual(self.check(text).returncode, 0)
+        done = self.check(text)
+        self.assertEqual(done.returncode, 0)
+        self.assertRegex(done.stdout, "^CLUSTER OK")
 
     def test_failures_that_cannot_be_read_are_not_none(self):
         for rest in "Failed Resource Actions:\n", "Failed Actions:\nweb did not start\n", "Failed Fencing Actions:\n  * pine could not be reset\n":

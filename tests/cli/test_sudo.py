@@ -11,7 +11,7 @@ import subprocess
 
 import test_console
 import cli_case
-from cli_case import BUILD, HOLTER, SOURCE
+from cli_case import BUILD, DEADLINE, HOLTER, LONG_TIMEOUT, SOURCE, holter_argv
 from do_case import CIBADMIN, CRM_MON, Do
 
 # Notes what it is to run, and runs it; what the tools need it for is told by $LAB/calls.
@@ -105,8 +105,8 @@ class Sudo(Do):
 
     def check_acting(self, way):
         before = len(self.by_sudo())
-        result = subprocess.run([HOLTER, "do", *self.configure(way), "standby", "n1", "--yes"], capture_output=True, text=True,
-                                env=self.environment, timeout=60, stdin=subprocess.DEVNULL, check=False)
+        result = subprocess.run(holter_argv("do", *self.configure(way), "standby", "n1", "--yes"), capture_output=True, text=True,
+                                env=self.environment, timeout=DEADLINE, stdin=subprocess.DEVNULL, check=False)
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         self.assertIn("vip moves from n1 to n2", result.stdout)
         calls = self.by_sudo()[before:]
@@ -170,7 +170,7 @@ class Sudo(Do):
         environment = {name: value for name, value in os.environ.items() if not name.startswith(("MAKE", "MFLAGS"))}
         done = subprocess.run(["make", "-C", BUILD, "install-data", f"DESTDIR={self.lab}/root",
                                "docdir=/doc", "libexecdir=/usr/lib", "bindir=/opt/bin"],
-                              capture_output=True, text=True, env=environment, timeout=120, check=False)
+                              capture_output=True, text=True, env=environment, timeout=DEADLINE, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         helpers = set(re.findall(r"\S+(?=holter-(?:corosync-watch|haproxy-ask))", self.get("root/doc/contrib/sudoers")))
         self.assertEqual(helpers, {"/usr/lib/holter/"})
@@ -192,8 +192,8 @@ class Exec(Do):
         return [f"--config={self.lab}/conf", "--cluster=east"]
 
     def preview(self, command):
-        return subprocess.run([HOLTER, "do", *self.configure(command), "standby", "n1", "--preview"],
-                              capture_output=True, text=True, env=self.environment, timeout=60, check=False)
+        return subprocess.run(holter_argv("do", *self.configure(command), "standby", "n1", "--preview"),
+                              capture_output=True, text=True, env=self.environment, timeout=DEADLINE, check=False)
 
     def test_the_console_asks_there_too(self):
         look_closer(self, self.configure("there in crm_mon --output-as=xml"), lambda: self.get("there").splitlines(), "in ")
@@ -215,6 +215,7 @@ class Exec(Do):
         self.put("status.xml", subprocess.run([f"{self.lab}/bin/crm_mon"], env=self.environment, capture_output=True, text=True, check=True).stdout)
         result = self.preview(f"cat {self.lab}/status.xml")
         self.assertNotIn("vip moves", result.stdout)
+        self.assertIn("No preview, so the effects are unknown", result.stdout + result.stderr)
 
 
 class Refused(Do):
@@ -238,7 +239,7 @@ class Refused(Do):
 
     def sources(self):
         result = subprocess.run([*self.user, HOLTER, "snapshot", "--format=json", *self.command()[2:]], capture_output=True, text=True,
-                                env=self.environment, timeout=60, check=False)
+                                env=self.environment, timeout=DEADLINE, check=False)
         cluster = json.loads(result.stdout)["clusters"][0]
         sources = {source["name"]: (source["state"], source["error"]) for source in cluster["sources"]}
         return sources | {"configuration": (cluster["configuration"]["state"], cluster["configuration"]["error"])}
@@ -264,7 +265,7 @@ class Refused(Do):
     def test_a_monitoring_system_is_told_what_its_user_needs(self):
         self.put("bin/sudo", SUDO_THAT_REFUSES, 0o755)
         result = subprocess.run([*self.user, HOLTER, "check", *self.command()[2:]], capture_output=True, text=True, env=self.environment,
-                                timeout=60, check=False)
+                                timeout=DEADLINE, check=False)
         self.assertEqual(result.returncode, 3, result.stdout)
         self.assertRegex(result.stdout, "^CLUSTER UNKNOWN: permission denied: add this user to the group haclient .* HOLTER_READ")
         self.assertNotIn("reached", result.stdout)
@@ -281,8 +282,8 @@ class Refused(Do):
         self.put("conf", 'cluster "east" { pacemaker = "local" corosync = "off" haproxy = {"off"} sudo = yes }\n')
         for options, advice in (([f"--config={self.lab}/conf"], "sudo denied access; add this user to the group haclient"),
                                 (["--pacemaker=off", "--corosync=off", f"--haproxy=unix:{self.lab}/haproxy.sock"], "the group that owns the HAProxy socket")):
-            result = subprocess.run([*self.user, HOLTER, "check", *options], capture_output=True, text=True, env=self.environment,
-                                    timeout=60, check=False)
+            result = subprocess.run([*self.user, HOLTER, "check", LONG_TIMEOUT, *options], capture_output=True, text=True, env=self.environment,
+                                    timeout=DEADLINE, check=False)
             self.assertEqual(result.returncode, 3, result.stdout)
             self.assertIn(advice, result.stdout)
 
@@ -296,8 +297,8 @@ class Refused(Do):
                           ("/var/log/cluster/corosync.log", r"(?! \(only)")):
             self.put("bin/tar", "#!/bin/sh\necho 'tar: Removing leading slashes from member names' >&2\nhead -c 10240 /dev/zero\n"
                                 f"echo 'tar: {path}: Warning: Cannot open: Permission denied' >&2\n", 0o755)
-            result = subprocess.run([*self.user, HOLTER, "events", "--pacemaker=local", "--corosync=off", "--haproxy=off"],
-                                    capture_output=True, text=True, env=self.environment, timeout=60, check=False)
+            result = subprocess.run([*self.user, HOLTER, "events", LONG_TIMEOUT, "--pacemaker=local", "--corosync=off", "--haproxy=off"],
+                                    capture_output=True, text=True, env=self.environment, timeout=DEADLINE, check=False)
             self.assertEqual(result.returncode, 2)
             self.assertRegex(result.stdout, f"scheduler inputs of .*{path}: .*Permission denied{who}")
 

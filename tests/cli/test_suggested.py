@@ -17,7 +17,7 @@ import sys
 import unittest
 
 sys.dont_write_bytecode = True
-from cli_case import HOLTER, SOURCE, main  # noqa: E402
+from cli_case import DEADLINE, HOLTER, SOURCE, main  # noqa: E402
 
 # The option that stops each program after it has parsed those before it. Others are never started: corosync-cfgtool,
 # for example, runs its action in spite of -h.
@@ -100,7 +100,7 @@ def locate(program):
 def parse(program, *arguments):
     stop = [STOPS[program]] if program in STOPS else []
     return subprocess.run([locate(program), *arguments, *stop], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                          env={"PATH": PATH, "LC_ALL": "C", "HOME": "/run"}, cwd="/run", text=True, timeout=60, check=False)
+                          env={"PATH": PATH, "LC_ALL": "C", "HOME": "/run"}, cwd="/run", text=True, timeout=DEADLINE, check=False)
 
 
 def objection(command, plain):

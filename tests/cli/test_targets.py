@@ -8,7 +8,7 @@ import os
 
 import cli_case
 import test_console
-from cli_case import CSV
+from cli_case import CSV, LONG_TIMEOUT, wait_until
 from test_follow import Followed
 
 
@@ -40,34 +40,34 @@ class Targets(Followed):
         self.record()
         address = self.hand_out(haproxy=f"lb=file:{self.folder.name}/stats.csv")
         option = self.list((address, {"cluster": "web"}), (address, {"cluster": "db"}))
-        self.serve(option, sources=["--timeout=20s"])
+        self.serve(option, sources=[LONG_TIMEOUT])
 
         def clusters():
             return {cluster["name"]: cluster for cluster in json.loads(self.ask("/snapshot.json")[2])["clusters"]}
         self.assertEqual(list(clusters()), ["web", "db"])
         self.assertEqual(self.ask("/cluster/web")[0], 200)
         self.list((address, {"cluster": "db", "site": "rome"}), (address, {"cluster": "mail"}))
-        self.wait_for(lambda: list(clusters()) == ["db", "mail"])
+        wait_until(lambda: list(clusters()) == ["db", "mail"])
         self.assertEqual(clusters()["db"]["labels"], {"site": "rome"})
         # What was known of it is known still.
         self.assertEqual(clusters()["db"]["sources"][0]["state"], "ok")
-        self.wait_for(lambda: clusters()["mail"]["sources"][0]["state"] == "ok")
+        wait_until(lambda: clusters()["mail"]["sources"][0]["state"] == "ok")
         self.assertEqual(self.ask("/cluster/web")[0], 404)
         self.assertEqual(self.ask("/cluster/mail")[0], 200)
         # A wrong one changes nothing, and is told.
         self.write("a.json", '[\n{"targets": [""]}]')
-        self.wait_for(lambda: "a.json:2: expected HOST:PORT" in self.ask("/")[2])
+        wait_until(lambda: "a.json:2: expected HOST:PORT" in self.ask("/")[2])
         self.assertEqual(list(clusters()), ["db", "mail"])
         self.assertEqual(sessions(clusters()["db"]), None)
         # The one that is left is open.
         self.list((address, {"cluster": "db"}))
-        self.wait_for(lambda: list(clusters()) == ["db"] and sessions(clusters()["db"]) == 1)
+        wait_until(lambda: list(clusters()) == ["db"] and sessions(clusters()["db"]) == 1)
 
     def test_a_page_has_only_the_clusters_that_are_asked_for(self):
         sites = ["berlin"] * 20 + ["rome & paris"] * 20
         text = "".join(f'cluster "own{number:02}" {{ pacemaker = "file:{self.folder.name}/status.xml"\nlabels = {{"site:{site}", "stage:test"}} }}\n'
                        for number, site in enumerate(sites))
-        self.serve(self.configure("all", text), sources=["--timeout=20s"])
+        self.serve(self.configure("all", text), sources=[LONG_TIMEOUT])
         whole = self.ask("/")[2]
         self.assertIn('<a href="?site=rome%20%26%20paris">Show only these</a>', whole)
         status, _, rome = self.ask("/?site=rome%20%26%20paris")
@@ -95,23 +95,23 @@ class Targets(Followed):
         follow = f'follow = "http://{address}/local"'
         option = self.configure("db", f'cluster "db" {{ {follow} }}')
         self.configure("own", f'cluster "own" {{ pacemaker = "file:{self.folder.name}/status.xml" }}')
-        self.serve(option, sources=["--timeout=20s"])
+        self.serve(option, sources=[LONG_TIMEOUT])
 
         def clusters():
             return {cluster["name"]: cluster for cluster in json.loads(self.ask("/snapshot.json")[2])["clusters"]}
         self.assertEqual(list(clusters()), ["db", "own"])
         self.configure("web", f'cluster "web" {{ {follow}\nlabels = {{"site:rome"}} }}')
-        self.wait_for(lambda: list(clusters()) == ["db", "own", "web"])
+        wait_until(lambda: list(clusters()) == ["db", "own", "web"])
         self.assertEqual(clusters()["web"]["labels"], {"site": "rome"})
         self.assertEqual(clusters()["db"]["sources"][0]["state"], "ok")
         # A file that is half written changes nothing, and is told.
         self.configure("web", 'cluster "web" {\n')
-        self.wait_for(lambda: "web.conf:1: " in self.ask("/")[2])
+        wait_until(lambda: "web.conf:1: " in self.ask("/")[2])
         self.assertEqual(list(clusters()), ["db", "own", "web"])
         # Another source is another cluster, whatever it is called.
         self.configure("own", f'cluster "own" {{ {follow} }}')
         os.unlink(os.path.join(self.folder.name, "clusters/web.conf"))
-        self.wait_for(lambda: list(clusters()) == ["db", "own"] and clusters()["own"]["sources"][0]["kind"] == "follow")
+        wait_until(lambda: list(clusters()) == ["db", "own"] and clusters()["own"]["sources"][0]["kind"] == "follow")
 
     def test_sessions_are_those_of_the_clusters_that_there_are_now(self):
         """The service that reads HAProxy gets another cluster while it runs, and then that has another HAProxy."""
@@ -124,7 +124,7 @@ class Targets(Followed):
         self.assertEqual(sessions(read()), None)
         for stats, count in (("stats.csv", 1), ("other.csv", 17)):
             self.configure("new", f'cluster "new" {{ pacemaker = off corosync = off haproxy = {{"lb=file:{self.folder.name}/{stats}"}} }}')
-            self.wait_for(lambda count=count: sessions(read()) == count)
+            wait_until(lambda count=count: sessions(read()) == count)
 
     def test_a_console_takes_clusters_that_come(self):
         self.record()

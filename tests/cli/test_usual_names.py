@@ -12,7 +12,7 @@ import tempfile
 import unittest
 
 import cli_case
-from cli_case import SOURCE, Case, have_scheduler, remove, run
+from cli_case import SOURCE, Case, have_scheduler, holter_argv, remove, run, wait_until
 from do_case import CRM_ATTRIBUTE, Do, Rehearsing
 from test_serve import Service
 
@@ -162,16 +162,16 @@ class OneName(Service):
         recordings = os.path.join(self.folder.name, "recordings")
         sources = [f"--pacemaker=file:{LAB}/healthy/crm_mon.xml", f"--corosync=file:{LAB}/../corosync/healthy.record",
                    f"--recordings={recordings}"]
-        recorder = subprocess.Popen([cli_case.HOLTER, "record", *sources], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
+        recorder = subprocess.Popen(holter_argv("record", *sources), stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
                                     env={"HOME": self.folder.name})
         self.addCleanup(self.end, recorder)
         for name in ("lab", "local"):
             for command in ("incident", "handover"):
-                self.wait_for(lambda: re.search(r"(^| )lab\b", run(command, f"{recordings}/{name}").stdout.partition("\n")[0]))
+                wait_until(lambda: re.search(r"(^| )lab\b", run(command, f"{recordings}/{name}").stdout.partition("\n")[0]), process=recorder)
         self.assertRegex(run("report", f"{recordings}/local").stdout, "^lab ")
         self.serve(sources=sources)
         for name in ("lab", "local"):
-            self.wait_for(lambda: self.ask(f"/cluster/{name}")[0] == 200)
+            wait_until(lambda: self.ask(f"/cluster/{name}")[0] == 200)
             followed = run("snapshot", "--format=json", f"--follow=http://127.0.0.1:{self.port}/{name}",
                            env={"HOME": self.folder.name, "XDG_RUNTIME_DIR": self.folder.name})
             self.assertEqual(json.loads(followed.stdout)["clusters"][0]["name"], "lab")

@@ -355,7 +355,9 @@ class Roots(Verdicts):
         """East of Greenwich that looks hours later than the node came."""
         joins = state(2, in_ccm="1797749990", crmd="1797749990", join="pending")
         text = cib(state(1, CUT + ran("web", 1)) + joins, WEB).replace('dc-uuid="1"', 'dc-uuid="1" cib-last-written="Sun Dec 20 09:00:00 2026"')
-        self.assertNotIn("joining", self.judge("pacemaker", "cib.xml", text))
+        line = self.judge("pacemaker", "cib.xml", text)
+        self.assertIn("OK: 1 of 2 nodes online", line)
+        self.assertNotIn("joining", line)
 
     def test_a_node_that_joins_for_long_is_told_at_the_first_look(self):
         """Since Pacemaker 2.1.7 the CIB says since when it is there; the status is of the latest operation in it, 1797750000."""

@@ -15,13 +15,12 @@ import termios
 import unittest
 
 import cli_case
+from cli_case import holter_argv, wait_until
 
 sys.dont_write_bytecode = True
 import test_console  # noqa: E402  (its tests run in the class below, and not by themselves)
 from test_console import HOLTER, LAB, SOURCE  # noqa: E402
-
-sys.path.insert(0, os.path.join(SOURCE, "tests", "lab"))
-import console as lab_console  # noqa: E402
+import tmux_console  # noqa: E402
 
 BELL = b"\x07"
 
@@ -75,7 +74,7 @@ class Wall(test_console.Console):
         self.assertEqual(terminal.quit(), 0)
 
     def test_options_of_commands_are_refused(self):
-        done = subprocess.run([HOLTER, "wall", "--yes"], capture_output=True, text=True)
+        done = subprocess.run(holter_argv("wall", "--yes"), capture_output=True, text=True)
         self.assertEqual(done.returncode, 1)
         self.assertIn("--yes", done.stderr)
 
@@ -99,7 +98,7 @@ class Wall(test_console.Console):
 
     def test_nothing_rings_for_what_somebody_knows(self):
         environment = {"XDG_STATE_HOME": self.folder, "LC_ALL": "C.UTF-8", "PATH": os.environ["PATH"]}
-        subprocess.run([HOLTER, "ack", "node-unclean", "--for=1h", "--by=anna"], check=True, env=environment,
+        subprocess.run(holter_argv("ack", "node-unclean", "--for=1h", "--by=anna"), check=True, env=environment,
                        stdout=subprocess.DEVNULL)
         self.say("healthy")
         terminal = self.watch("--bell", env={"XDG_STATE_HOME": self.folder})
@@ -147,12 +146,10 @@ class Wall(test_console.Console):
             with self.subTest(columns=columns):
                 folder = tempfile.TemporaryDirectory()
                 self.addCleanup(folder.cleanup)
-                console = lab_console.Console(folder.name, [HOLTER, "wall", f"--config={path}", "--page-time=0"],
-                                              columns=columns, lines=rows)
+                console = tmux_console.Console(folder.name, holter_argv("wall", f"--config={path}", "--page-time=0"),
+                                               columns=columns, lines=rows)
                 self.addCleanup(console.close)
-                lab_console.until(f"{count} times {words}", test_console.DEADLINE,
-                                  lambda console=console, words=words, count=count:
-                                  len(re.findall(words, console.screen())) == count)
+                wait_until(lambda: len(re.findall(words, console.screen())) == count, console.written, console)
                 console.keys("q")
                 self.assertEqual(console.ended(), 0)
 

@@ -9,10 +9,10 @@ import threading
 import unittest
 
 import cli_case
+from cli_case import DEADLINE
 
 SOURCE = os.environ.get("HOLTER_SRCDIR", os.path.join(os.path.dirname(__file__), "..", ".."))
 BUILD = os.environ.get("HOLTER_BUILDDIR", os.path.join(SOURCE, "build"))
-DEADLINE = 60
 
 
 class Helper:

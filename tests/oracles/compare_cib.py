@@ -263,7 +263,7 @@ def configuration(facts, root):
 
 def program_differences(path, facts):
     """Where `holter snapshot --format=json` differs in what it says of the CIB itself."""
-    done = subprocess.run([PROGRAM, "snapshot", "--format=json", f"--pacemaker=cib:{os.path.abspath(path)}",
+    done = subprocess.run([PROGRAM, "snapshot", "--format=json", "--timeout=10m", f"--pacemaker=cib:{os.path.abspath(path)}",
                            "--corosync=off", "--haproxy=off"], stdout=subprocess.PIPE, stdin=subprocess.DEVNULL)
     cluster = json.loads(done.stdout)["clusters"][0]
     if cluster["sources"][0]["state"] != "ok":

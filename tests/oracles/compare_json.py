@@ -117,7 +117,7 @@ def snapshots(option, paths):
             for number, path in enumerate(paths):
                 out.write(f'cluster "c{number}" {{ {option.format(os.path.abspath(path))} }}\n')
         # What an earlier run has counted belongs to other documents.
-        done = subprocess.run([HOLTER, "snapshot", "--format=json", f"--config={config}"], capture_output=True, text=True,
+        done = subprocess.run([HOLTER, "snapshot", "--format=json", "--timeout=10m", f"--config={config}"], capture_output=True, text=True,
                               stdin=subprocess.DEVNULL, check=False, env=dict(os.environ, XDG_STATE_HOME=folder))
     assert done.stdout, done.stderr
     return json.loads(done.stdout)["clusters"]
