@@ -39,7 +39,18 @@ enum ssh_error ssh_error_classify(const char *message)
 
 bool ssh_error_is_local(const char *message)
 {
-	return strstr(message, "unix_listener: ") != NULL ||
-	       strstr(message, "muxserver_listen") != NULL ||
-	       strstr(message, ": Too many open files") != NULL;
+	/* Whole prefixes, because the remote shell's errors arrive on the same stream. */
+	static const char *const prefixes[] = {
+		"unix_listener: ",
+		"muxserver_listen",
+		"socket: Too many open files",
+		"Bad owner or permissions on ",
+		"No user exists for uid ",
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(prefixes); i++) {
+		const char *found = strstr(message, prefixes[i]);
+		if (found != NULL && (found == message || found[-1] == '\n'))
+			return true;
+	}
+	return false;
 }

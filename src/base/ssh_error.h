@@ -17,5 +17,5 @@ enum ssh_error {
 
 enum ssh_error ssh_error_classify(const char *message);
 
-/* Whether ssh could not create a socket on this host. */
+/* Whether ssh failed on this host: at a socket, its configuration file or its user. */
 bool ssh_error_is_local(const char *message);

@@ -169,9 +169,6 @@ static bool engine_is_job_orphaned(const struct snapshot *snapshot)
 static void engine_publish_faults(const struct engine *engine, struct snapshot *snapshot)
 {
 	memcpy(snapshot->own_faults, engine->own_faults, sizeof(snapshot->own_faults));
-	if (engine->follower != NULL)
-		snapshot_set_fault(&snapshot->own_faults[OWN_POLL],
-				   follower_own_fault(engine->follower));
 	for (size_t i = 0; i < snapshot->source_count && !snapshot_cannot_poll(snapshot); i++) {
 		const struct fetch_status *status = &snapshot->sources[i].status;
 		if (snapshot_failed_here(status))
@@ -214,7 +211,7 @@ static void engine_give_up_suspended(struct engine *engine)
 		if (!engine->options.once && poller_status(poller)->state != FETCH_NEVER)
 			continue;
 		if (network_hosts_is_suspended(engine->network, poller_get_source(poller)))
-			poller_give_up(poller, "no response: the process is suspended");
+			poller_give_up_suspended(poller);
 	}
 }
 

@@ -196,6 +196,8 @@ struct poller *poller_new(const struct discovered *item, const struct poller_opt
 		poller_set_reason(poller, item->reason);
 	if (item->denied)
 		poller->status.failure = FAILURE_DENIED;
+	if (item->is_own_fault)
+		poller->status.failure = FAILURE_OWN_HOST;
 	if (item->expected)
 		poller->status.state = FETCH_FAILED;
 	else if (item->source.kind == SOURCE_OFF && !item->pending)
@@ -820,6 +822,15 @@ void poller_give_up(struct poller *poller, const char *reason)
 	poller_drop_fetch(poller);
 	if (!poller->answered)
 		poller_fail(poller, reason, FAILURE_LATE);
+}
+
+void poller_give_up_suspended(struct poller *poller)
+{
+	if (poller_is_answered(poller))
+		return;
+	poller->status.is_delay_ours = false;
+	poller_drop_fetch(poller);
+	poller_fail(poller, "no response: the process is suspended", FAILURE_LATE);
 }
 
 /* Cancels the reading and asks the next host. */

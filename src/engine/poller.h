@@ -95,6 +95,9 @@ void poller_use_sudo(struct poller *poller);
 /* Fails a first reading that is still under way. */
 void poller_give_up(struct poller *poller, const char *reason);
 
+/* The same for a daemon that is known to be suspended, which is evidence without any waiting. */
+void poller_give_up_suspended(struct poller *poller);
+
 /* Notices old data, and when an earlier host is connected again. Call this each second. */
 void poller_tick(struct poller *poller, int64_t now_wall_ms);
 

@@ -39,6 +39,7 @@ struct survey_host {
 	struct bytes answer;
 	bool answered; /* the first query has ended, in whatever way */
 	bool is_current; /* the last query succeeded, so the next one matters only after a change */
+	bool is_own_fault; /* the last query failed because of holter's host */
 	enum survey_sudo sudo;
 	size_t volume_count; /* in the last query */
 
@@ -288,7 +289,9 @@ static void survey_end_wait(struct survey_host *host, const char *failure)
 	/* A host that is known to have no HAProxy does not get one by failing. */
 	if (failure != NULL && host->is_listed && host->survey->finds_haproxy && !host->reported)
 		survey_note_trouble(host,
-				    (struct discovered){ .reason = failure, .expected = true });
+				    (struct discovered){ .reason = failure,
+							 .expected = true,
+							 .is_own_fault = host->is_own_fault });
 	if (host->is_listed)
 		survey_settle(host->survey);
 	query_publish(host->survey->scheduler);
@@ -346,6 +349,7 @@ static void survey_on_answer(void *user, const struct outcome *outcome)
 	struct survey_host *host = user;
 	struct survey_report report;
 	struct error err;
+	host->is_own_fault = outcome->is_own_fault;
 	if (same_text(host->answer.data, CHANNEL_UNCHANGED)) {
 		query_end(&host->query, NULL, false);
 		return;
@@ -389,6 +393,7 @@ static void survey_prepare(struct survey_host *host)
 	const bool is_routine = host->is_current && host->volume_count == survey->volumes.count;
 	ask_by_channel(&host->request, is_routine ? query : NULL);
 	host->is_current = false;
+	host->is_own_fault = false;
 	host->volume_count = survey->volumes.count;
 	host->request.argv = host->argv.items;
 	host->request.payload = as_root ? survey_report_script : NULL;

@@ -99,6 +99,28 @@ class OwnHost(test_serve.Service):
                 self.assertEqual(result.returncode, 3)
                 self.assertIn("a fault on its own host: ssh: not found", result.stdout)
 
+    def test_only_errors_of_ssh_itself_are_faults_of_this_host(self):
+        for error, code in (("bash: /etc/profile: Too many open files in system", "cluster-unreachable"),
+                            ("socket: Too many open files", "holter-cannot-poll"),
+                            ("Bad owner or permissions on /home/me/.ssh/config", "holter-cannot-poll")):
+            with self.subTest(error):
+                os.chmod(self.write("ssh", f"#!/bin/sh\necho '{error}' >&2\nexit 255\n"), 0o700)
+                result = cli_case.run("snapshot", "--pacemaker=ssh:n1", "--format=json", env={"PATH": self.folder.name, "HOME": self.folder.name})
+                self.assertEqual(root_causes(result.stdout)[0][0], code)
+
+    def test_a_fault_of_this_host_hides_no_other_failure(self):
+        result = cli_case.run("snapshot", "--pacemaker=ssh:n1", f"--haproxy=unix:{self.path('gone')}", "--format=json",
+                              env={"PATH": self.folder.name, "HOME": self.folder.name})
+        self.assertCountEqual([code for code, _ in root_causes(result.stdout)], ["holter-cannot-poll", "source-failed"])
+
+    def test_a_full_listen_queue_is_no_fault_of_this_host(self):
+        with socket.socket(socket.AF_UNIX) as hung, socket.socket(socket.AF_UNIX) as queued:
+            hung.bind(str(self.path("stats")))
+            hung.listen(0)
+            queued.connect(hung.getsockname())
+            result = cli_case.run("snapshot", f"--haproxy=unix:{hung.getsockname()}", "--timeout=300ms", "--format=json")
+        self.assertEqual(root_causes(result.stdout), [("cluster-unreachable", "critical")])
+
     def test_no_source_is_blamed_for_a_lack_of_descriptors(self):
         self.start_haproxy()
         process = self.serve(sources=[f"--haproxy=unix:{self.path('stats')}", f"--pacemaker=file:{self.path('status.xml')}"])

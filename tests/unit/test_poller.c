@@ -168,6 +168,15 @@ static void a_timeout_does_not_count_while_ssh_is_connecting(void **state)
 	rig_end();
 }
 
+static void a_suspended_haproxy_counts_at_once(void **state)
+{
+	rig_begin(NULL, NULL);
+	start_poll(500, AMPLE_MS);
+	poller_give_up_suspended(rig.poller);
+	assert_true(is_blamed());
+	rig_end();
+}
+
 static bool has_data(void *unused)
 {
 	return poller_section(rig.poller) != NULL;
@@ -190,6 +199,7 @@ int main(void)
 		cmocka_unit_test(stale_data_counts_only_once_a_request_has_waited),
 		cmocka_unit_test(a_timeout_counts_only_if_holter_was_running),
 		cmocka_unit_test(a_timeout_does_not_count_while_ssh_is_connecting),
+		cmocka_unit_test(a_suspended_haproxy_counts_at_once),
 		cmocka_unit_test(a_response_that_is_read_after_a_stall_is_discarded),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -85,8 +85,8 @@ struct link {
 	struct request request;
 	struct io_job *master;
 	struct timer limit;
-	struct timer
-		watch; /* connecting: checks for a hung login; up: drops it; down: reconnects */
+	/* Connecting: checks for a hung login. Up: drops the connection. Down: reconnects. */
+	struct timer watch;
 	int64_t begun_ms; /* monotonic: when the last attempt to connect began */
 	int64_t wanted_ms; /* monotonic: when the last request came */
 	struct remote *first; /* jobs that wait, in their order */

@@ -271,15 +271,15 @@ void rule_source_failed(struct rule_context *ctx)
 		p->evidence = sources_state_evidence(ctx, source);
 		p->advice.first = sources_daemon_step(ctx, source);
 		const struct network_host *host = network_find_host(ctx->cluster, source->instance);
-		if (host != NULL && host->facts->haproxy == PROCESS_STOPPED &&
-		    !snapshot_failed_here(&source->status)) {
+		if (snapshot_failed_here(&source->status)) {
+			grade_note(p, GRADE_UNCHECKED);
+			hops_relate(ctx, p->hop, NEEDS, HOP_CLUSTER, "");
+		} else if (host != NULL && host->facts->haproxy == PROCESS_STOPPED) {
 			sources_explain_stopped(ctx, p, host);
 		} else if (sources_is_denied(snapshot, source)) {
 			grade_note(p, GRADE_UNCHECKED);
 			p->said.reason = "permission denied";
 			p->said.why = sources_permission_advice(source);
-		} else if (snapshot_cannot_poll(snapshot)) {
-			grade_note(p, GRADE_UNCHECKED);
 		} else if (source->host != NULL && snapshot_is_silent(source) &&
 			   liveness_of(ctx->cluster, host_name(source->host)).has_fallen_silent) {
 			p->said.why = rules_words(ctx, host_name(source->host),

@@ -189,6 +189,7 @@ static const char *follower_find_trouble(const struct follower *follower, int64_
 static void follower_fail(struct fetch_status *status, const char *reason)
 {
 	status->state = FETCH_FAILED;
+	status->failure = FAILURE_OTHER;
 	snprintf(status->reason, sizeof(status->reason), "%.*s", (int)sizeof(status->reason) - 1,
 		 reason);
 }
@@ -209,6 +210,9 @@ static void follower_update_status(const struct follower *follower, struct shown
 	if (stream == NULL && follower->caught_up > 0) {
 		status->state = FETCH_OFF;
 		snprintf(status->reason, sizeof(status->reason), "not recorded");
+	} else if (silence != NULL && link_own_fault(follower->link) != NULL) {
+		follower_fail(status, link_own_fault(follower->link));
+		status->failure = FAILURE_OWN_HOST;
 	} else if (silence != NULL) {
 		follower_fail(status, silence);
 	} else if (follower->caught_up == 0) {
@@ -602,9 +606,4 @@ bool follower_is_answered(const struct follower *follower)
 const char *follower_no_action(const struct follower *follower)
 {
 	return follower->no_action;
-}
-
-const char *follower_own_fault(const struct follower *follower)
-{
-	return link_own_fault(follower->link);
 }

@@ -48,6 +48,3 @@ struct snapshot *follower_snapshot(const struct follower *follower);
 
 /* Why holter cannot act on the cluster from here, and which host to log in to instead. Valid until the loop runs again. */
 const char *follower_no_action(const struct follower *follower);
-
-/* The fault of this host that prevents a connection, or NULL. */
-const char *follower_own_fault(const struct follower *follower);

@@ -136,7 +136,7 @@ static int64_t link_pause_ms(const struct link *link)
 	return pause / 2 + (int64_t)(key % (uint64_t)pause) / 2;
 }
 
-static void link_fail(struct link *link, const char *why)
+static void link_fail(struct link *link, const char *why, bool is_own_fault)
 {
 	char trouble[sizeof(link->trouble)];
 	snprintf(trouble, sizeof(trouble), "%s: %s", link->options.follow->host, why);
@@ -145,7 +145,7 @@ static void link_fail(struct link *link, const char *why)
 	link->job = NULL;
 	link_leave_queue(link);
 	link->failures++;
-	link->is_own_fault = false;
+	link->is_own_fault = is_own_fault;
 	/* Waiting for a hung server has been a pause already. */
 	link->due_ms = (link->has_begun ? clock_mono_ms() : link->begun_ms) + link_pause_ms(link);
 	stream_disconnected(link->options.stream);
@@ -164,8 +164,7 @@ static void link_on_done(void *user, const struct outcome *outcome)
 	else
 		link_set_error(link->options.follow, outcome->http_status, link->words.data,
 			       link->words.len, &why);
-	link_fail(link, why.text);
-	link->is_own_fault = outcome->is_own_fault;
+	link_fail(link, why.text, outcome->is_own_fault);
 	link_connect_next();
 }
 
@@ -176,7 +175,7 @@ static bool link_on_text(struct link *link, const char *data, size_t len)
 		bytes_append(&link->words, data, len);
 		return true;
 	}
-	link_fail(link, "the response is not a recording");
+	link_fail(link, "the response is not a recording", false);
 	link_connect_next();
 	return false;
 }
@@ -191,7 +190,7 @@ static bool link_on_data(void *user, const char *data, size_t len)
 	link->has_begun = true;
 	if (!stream_feed(stream, data, len, &err)) {
 		stream_reset_place(stream);
-		link_fail(link, err.text);
+		link_fail(link, err.text, false);
 		link_connect_next();
 		return false;
 	}
@@ -228,7 +227,7 @@ static void link_connect_now(struct link *link)
 	link->request = link_request(follow, link->target.data);
 	link->job = io_start(link->options.io, &link->request, &callbacks, link, &err);
 	if (link->job == NULL)
-		link_fail(link, err.text);
+		link_fail(link, err.text, false);
 }
 
 /* Connects the next links of the queue. One that fails at once has had its turn. */

@@ -458,6 +458,7 @@ const struct statement *verdict_lost_saying(const struct world_cluster *wc, int6
 {
 	size_t lost = 0;
 	size_t denied = 0;
+	bool has_remote_failure = false;
 	size_t asked = 0;
 	bool seen = false; /* there is a picture */
 	const struct snapshot_source *first = NULL;
@@ -472,12 +473,14 @@ const struct statement *verdict_lost_saying(const struct world_cluster *wc, int6
 			first = source;
 		lost++;
 		denied += snapshot_was_denied(&source->status);
+		if (source->status.state == FETCH_FAILED && !snapshot_failed_here(&source->status))
+			has_remote_failure = true;
 	}
 	if (lost == 0)
 		return NULL;
 	*mark = lost == asked ? MARK_CRITICAL : MARK_WARNING;
 	struct statement *said = arena_alloc(arena, sizeof(*said));
-	if (snapshot_cannot_poll(wc->snapshot)) {
+	if (snapshot_cannot_poll(wc->snapshot) && !has_remote_failure) {
 		*mark = MARK_UNKNOWN;
 		*said = (struct statement){ .state = "FAULT ON HOLTER'S HOST",
 					    .why = wc->snapshot->own_faults[OWN_POLL].reason,
