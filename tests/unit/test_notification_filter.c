@@ -104,6 +104,21 @@ static void a_problem_that_becomes_informational_has_ended(void **state)
 	done(&stage);
 }
 
+static void a_fault_of_this_host_resolves_nothing(void **state)
+{
+	struct stage stage = make_stage();
+	struct problem earlier = wrong("n1", SEVERITY_CRITICAL);
+	struct problem items[] = { wrong("holter", SEVERITY_UNKNOWN),
+				   wrong("n2", SEVERITY_WARNING) };
+	items[0].id = PROBLEM_HOLTER_CANNOT_POLL;
+	assert_string_equal(pass(&stage, 30000, &earlier, 1), "begin critical n1");
+	assert_string_equal(pass(&stage, 30000, items, 2),
+			    "begin unknown holter, begin warning n2");
+	assert_string_equal(pass(&stage, 30000, items, 1), "end warning n2");
+	assert_string_equal(pass(&stage, 30000, NULL, 0), "end critical n1, end unknown holter");
+	done(&stage);
+}
+
 static void effects_acknowledged_problems_and_infos_are_silent(void **state)
 {
 	struct stage stage = make_stage();
@@ -367,6 +382,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_problem_has_messages_for_begin_worse_and_end),
 		cmocka_unit_test(a_problem_that_becomes_informational_has_ended),
+		cmocka_unit_test(a_fault_of_this_host_resolves_nothing),
 		cmocka_unit_test(effects_acknowledged_problems_and_infos_are_silent),
 		cmocka_unit_test(failed_requests_that_outlast_their_cause_are_no_news),
 		cmocka_unit_test(a_problem_that_comes_and_goes_is_reported_once),

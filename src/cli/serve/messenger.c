@@ -6,7 +6,6 @@
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/param.h>
 #include <unistd.h>
 
 #include "base/arena.h"
@@ -36,8 +35,10 @@
 /* Limit of the command's output, which is ignored. */
 #define OUTPUT_MAX 1048576
 
-/* Commands run one at a time, which keeps all messages in order, until one has taken this long. */
-#define SLOW_MS 500
+/* Commands run one at a time, which keeps all messages in order, until one has taken SLOW_MS. While
+ * that one runs, each further command has only a head start, so that many hung ones cost little. */
+#define SLOW_MS       500
+#define HEAD_START_MS 100
 
 /* Most commands that run at once. Retries leave room for new messages. */
 #define RUNNING_MAX  32
@@ -50,7 +51,7 @@ struct delivery {
 	struct request request;
 	struct arena *environment;
 	char *payload;
-	struct timer patience; /* runs for the first SLOW_MS */
+	struct timer patience; /* runs while the next command waits for this one */
 	bool is_slow;
 };
 
@@ -149,14 +150,6 @@ static void messenger_save(struct messenger *m)
 
 /* Delivering. */
 
-static int64_t messenger_pause_ms(unsigned failures)
-{
-	int64_t pause_ms = PAUSE_FIRST_MS;
-	for (; failures > 1 && pause_ms < PAUSE_MOST_MS; failures--)
-		pause_ms *= 2;
-	return MIN(pause_ms, PAUSE_MOST_MS);
-}
-
 /* Only the log gets the command's standard error, which may show a webhook's secret URL. */
 static void messenger_fail(struct messenger *m, struct waiting *waiting,
 			   const struct outcome *outcome)
@@ -170,7 +163,8 @@ static void messenger_fail(struct messenger *m, struct waiting *waiting,
 	else
 		error_set(&m->failure, "on-problem: %.100s: exit status %d", command,
 			  outcome->exit_status);
-	const int64_t pause_ms = messenger_pause_ms(++waiting->failures);
+	const int64_t pause_ms =
+		timer_backoff_ms(PAUSE_FIRST_MS, PAUSE_MOST_MS, ++waiting->failures);
 	waiting->due_ms = clock_mono_ms() + pause_ms;
 	log_warning("%s%s%.200s; %zu queued, retrying in %s", m->failure.text,
 		    outcome->stderr_text[0] == '\0' ? "" : ": ", outcome->stderr_text,
@@ -234,21 +228,24 @@ static bool messenger_is_behind(const struct waiting_list *list, size_t index)
 	return false;
 }
 
-/* Of the messages that can start now, returns the oldest that failed least often, or NULL. */
+/* Of the messages that can start now, returns the oldest new one, else the oldest, or NULL. */
 static struct waiting *messenger_find_next(const struct messenger *m)
 {
 	const int64_t now_ms = clock_mono_ms();
 	struct waiting *next = NULL;
-	if (m->running >= RUNNING_MAX || (m->running > 0 && m->slow == 0))
+	if (m->running >= RUNNING_MAX || m->running > m->slow)
 		return NULL;
 	for (size_t i = 0; i < m->waiting.count; i++) {
 		struct waiting *each = &m->waiting.items[i];
 		if (each->delivery != NULL || each->due_ms > now_ms ||
 		    (each->failures > 0 && m->running >= RETRYING_MAX))
 			continue;
-		if ((next == NULL || each->failures < next->failures) &&
-		    !messenger_is_behind(&m->waiting, i))
-			next = each;
+		const bool is_new = each->failures == 0;
+		if ((!is_new && next != NULL) || messenger_is_behind(&m->waiting, i))
+			continue;
+		if (is_new)
+			return each;
+		next = each;
 	}
 	return next;
 }
@@ -278,7 +275,8 @@ static void messenger_start_delivery(struct messenger *m, struct waiting *waitin
 	};
 	waiting->delivery = delivery;
 	m->running++;
-	timer_start(m->options.io, &delivery->patience, SLOW_MS, messenger_on_slow, delivery);
+	timer_start(m->options.io, &delivery->patience, m->slow == 0 ? SLOW_MS : HEAD_START_MS,
+		    messenger_on_slow, delivery);
 	delivery->job = io_start(m->options.io, &delivery->request, &callbacks, delivery, &err);
 	if (delivery->job == NULL) {
 		struct outcome outcome = { .transport = TRANSPORT_FAILED };

@@ -214,6 +214,23 @@ static bool notification_filter_check_gone(const struct look *look,
 	return true;
 }
 
+/* Since when holter has been unable to poll, or INT64_MIN. A problem from before may only be out of
+ * sight. A later one was found despite the fault, so its end is real. */
+static int64_t notification_filter_blind_since_ms(const struct look *look)
+{
+	for (size_t i = 0; i < look->problems->count; i++) {
+		const struct problem *problem = &look->problems->items[i];
+		if (problem->id != PROBLEM_HOLTER_CANNOT_POLL ||
+		    notification_filter_is_silent(look, problem))
+			continue;
+		const struct notification_filter_problem *p =
+			notification_filter_find(look->filter, problem);
+		if (p != NULL)
+			return p->back_ms;
+	}
+	return INT64_MIN;
+}
+
 void notification_filter_run(struct notification_filter *filter, const struct problems *problems,
 			     const char *done, bool whole, int64_t now_ms,
 			     void (*send)(void *user, const struct message *message), void *user)
@@ -223,10 +240,13 @@ void notification_filter_run(struct notification_filter *filter, const struct pr
 		filter->problems[i].there = false;
 	for (size_t i = 0; i < problems->count; i++)
 		notification_filter_check(&look, &problems->items[i]);
+	const int64_t blind_since_ms = notification_filter_blind_since_ms(&look);
 	size_t kept = 0;
 	for (size_t i = 0; i < filter->count; i++) {
 		struct notification_filter_problem *p = &filter->problems[i];
-		if (p->there || (!p->seen && !whole) || notification_filter_check_gone(&look, p))
+		const bool is_unknown =
+			(!p->seen && !whole) || (p->gone_ms == -1 && p->back_ms < blind_since_ms);
+		if (p->there || is_unknown || notification_filter_check_gone(&look, p))
 			filter->problems[kept++] = *p;
 		else
 			message_done(&p->message);
