@@ -17,7 +17,6 @@
 #include "base/log.h"
 #include "base/map.h"
 #include "base/mem.h"
-#include "base/text.h"
 #include "config/chosen.h"
 #include "engine/day_summary.h"
 #include "engine/discover.h"
@@ -38,8 +37,7 @@
 #define NEARBY_MS (10 * CLOCK_MINUTE_MS)
 
 struct member {
-	const char
-		*recorder_path; /* where a recorder of this host would write; NULL: not checked */
+	struct recordings_watch *recorders; /* NULL: not checked */
 	const struct cluster_settings *settings;
 	struct engine *engine;
 	struct arena *arena; /* strings of a cluster that was added later, or NULL */
@@ -100,9 +98,9 @@ static bool fleet_watches_recorder(const struct fleet *fleet, const struct disco
 static void fleet_check_recorder(const struct member *member)
 {
 	struct error err;
-	if (member->recorder_path == NULL)
+	if (member->recorders == NULL)
 		return;
-	const bool works = recordings_check_recorder(member->recorder_path, &err);
+	const bool works = recordings_check_recorders(member->recorders, &err);
 	engine_set_fault(member->engine, OWN_RECORD, works ? NULL : err.text);
 }
 
@@ -126,11 +124,8 @@ static void fleet_make_engine(struct fleet *fleet, size_t index,
 	member->labels = member->settings->labels;
 	member->engine = engine_new(fleet->io, member->settings, &found, &own);
 	if (member->settings->follow == NULL && fleet_watches_recorder(fleet, &found)) {
-		const char *name = fleet_name(fleet, index);
-		/* The recorder may start later. */
-		member->recorder_path =
-			text_or(recordings_find(fleet->settings, name, arena, NULL),
-				recordings_path(fleet->settings, name, arena, NULL));
+		member->recorders =
+			recordings_watch_new(fleet->settings, fleet_name(fleet, index), arena);
 		fleet_check_recorder(member);
 	}
 }

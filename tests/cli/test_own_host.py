@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """A running holter reports faults of its own host as such, and recovers from them."""
 
+import fcntl
 import http.client
 import json
 import os
@@ -16,6 +17,7 @@ import subprocess
 import sys
 import tempfile
 import threading
+import time
 
 sys.dont_write_bytecode = True
 import cli_case  # noqa: E402
@@ -56,6 +58,9 @@ class OwnHost(test_serve.Service):
         self.addCleanup(self.end, process)
         self.assertIn("recording to", process.stderr.readline())
         return process
+
+    def check_live(self, recordings):
+        return cli_case.run("check", f"--recordings={self.path(recordings)}", f"--pacemaker=exec:cat {self.write('live.xml', STATUS)}").stdout
 
     def keep_connection(self):
         """A service without descriptors cannot accept a new one."""
@@ -159,6 +164,23 @@ class OwnHost(test_serve.Service):
         self.assertNotIn("recording", cli_case.run("check", recordings, f"--pacemaker=file:{status}").stdout)
         self.end(recorder)
         self.wait_for_metric('holter_own_fault{task="record"} 0')
+
+    def test_a_recording_that_cannot_be_recreated_is_a_problem(self):
+        self.path("disk").mkdir()
+        self.path("recordings").symlink_to("disk")
+        self.record()
+        self.serve(f"--recordings={self.path('recordings')}/")
+        self.path("disk").rename(self.path("away"))
+        self.wait_for_metric('holter_own_fault{task="record"} 1')
+        self.assertNotIn("recording", self.check_live("other"))
+        self.path("disk").mkdir()
+        self.wait_for_metric('holter_own_fault{task="record"} 0')
+
+    def test_a_hung_recorder_is_a_problem(self):
+        self.path("recordings/local").mkdir(parents=True)
+        with self.path("recordings/local/lock").open("w") as lock:
+            fcntl.lockf(lock, fcntl.LOCK_EX, int(time.time()) - 60, 8)
+            self.assertIn("is hung", self.check_live("recordings"))
 
     def test_the_log_follows_each_kind_of_rotation(self):
         log = self.path("log")

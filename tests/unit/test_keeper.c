@@ -428,6 +428,18 @@ static void test_removed_files_are_replaced(void **state)
 	assert_only_gap(*state, 0, 3000);
 }
 
+/* Followers go by this. */
+static void test_a_lost_directory_is_idle(void **state)
+{
+	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
+	assert_int_equal(nftw(*state, drop, 8, FTW_DEPTH | FTW_PHYS), 0);
+	assert_int_equal(symlink("/dev/null", *state), 0);
+	keeper_tick(keeper, after(2000));
+	assert_true(segments_is_idle(*state));
+	keeper_close(keeper, after(3000), NULL);
+	assert_false(segments_is_failing(*state));
+}
+
 /* The file cannot grow any more: the record that was begun is cut off, and recording continues in another file. */
 static void test_no_room(void **state)
 {
@@ -714,6 +726,7 @@ int main(void)
 						tear_down),
 		cmocka_unit_test_setup_teardown(test_a_running_recorder_expires_segments, set_up,
 						tear_down),
+		cmocka_unit_test_setup_teardown(test_a_lost_directory_is_idle, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_removed_files_are_replaced, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_a_download_begins_before_a_clock_step, set_up,
 						tear_down),

@@ -57,13 +57,47 @@ const char *recordings_link(const struct settings *settings, const char *name, s
 	return is_ours ? path : NULL;
 }
 
-bool recordings_check_recorder(const char *path, struct error *err)
+/* Longer than a follower waits, because this sends a notification. */
+#define HUNG_MS 30000
+
+struct watched_recorder {
+	const char *path; /* NULL: not watched */
+	struct segments_watch heartbeat;
+};
+
+struct recordings_watch {
+	struct watched_recorder own;
+	struct watched_recorder service;
+};
+
+struct recordings_watch *recordings_watch_new(const struct settings *settings, const char *cluster,
+					      struct arena *arena)
 {
+	struct recordings_watch *watch = arena_alloc(arena, sizeof(*watch));
+	watch->own.path = recordings_path(settings, cluster, arena, NULL);
+	if (settings_text(settings, OPT_RECORDINGS) == NULL && geteuid() != 0)
+		watch->service.path = recordings_below(SERVICE, cluster, arena);
+	return watch;
+}
+
+static bool recordings_check_recorder(struct watched_recorder *recorder, struct error *err)
+{
+	const char *path = recorder->path;
 	struct statvfs disk;
+	if (path == NULL)
+		return true;
+	if (segments_silence_ms(&recorder->heartbeat, path) > HUNG_MS)
+		return error_set(err, "the recorder of %s is hung", path);
 	if (!segments_is_failing(path))
 		return true;
 	if (statvfs(path, &disk) == 0 &&
 	    (disk.f_bavail == 0 || (disk.f_files > 0 && disk.f_favail == 0)))
 		return error_set(err, "the file system of %s is full", path);
 	return error_set(err, "writes to %s are failing (see the recorder's log)", path);
+}
+
+bool recordings_check_recorders(struct recordings_watch *watch, struct error *err)
+{
+	return recordings_check_recorder(&watch->own, err) &&
+	       recordings_check_recorder(&watch->service, err);
 }

@@ -23,5 +23,11 @@ const char *recordings_find(const struct settings *settings, const char *cluster
  * the configuration has that name. Returns the link; NULL if the name is taken by something else, or the link cannot be made. */
 const char *recordings_link(const struct settings *settings, const char *name, struct arena *arena);
 
-/* False with `err` if a recorder is running but cannot write to the recording at `path`. */
-bool recordings_check_recorder(const char *path, struct error *err);
+/* Watches for a failing recorder of a cluster on this host: the user's own, or the service. Either
+ * may start later. It lives in `arena`. */
+struct recordings_watch;
+struct recordings_watch *recordings_watch_new(const struct settings *settings, const char *cluster,
+					      struct arena *arena);
+
+/* False with `err` if one is running, but is hung or cannot write. Call it each second. */
+bool recordings_check_recorders(struct recordings_watch *watch, struct error *err);

@@ -22,6 +22,7 @@
 #include "base/mem.h"
 #include "base/vec.h"
 #include "history/recording/age.h"
+#include "history/recording/distress.h"
 #include "history/recording/syncer.h"
 
 /* Limits for a segment: its size, and its part of all that is kept, since the oldest is removed as a whole. */
@@ -32,6 +33,7 @@ struct segments {
 	char *folder;
 	int folder_fd;
 	int lock;
+	struct distress distress;
 	uint64_t max_bytes;
 	int64_t max_age_ms;
 	uint32_t number; /* of the last segment */
@@ -255,6 +257,7 @@ void segments_close(struct segments *segments)
 	segments_close_file(segments);
 	syncer_free(segments->syncer);
 	segments_unlock(segments);
+	distress_clear(&segments->distress);
 	free(segments->folder);
 	free(segments);
 }
@@ -432,6 +435,10 @@ void segments_set_writing(struct segments *segments, bool writing)
 {
 	segments_lock_byte(segments, BYTE_WRITING, writing);
 	segments_lock_byte(segments, BYTE_FAILING, !writing);
+	if (writing)
+		distress_clear(&segments->distress);
+	else
+		distress_raise(&segments->distress, segments->folder);
 }
 
 /* The lock on a byte, whose type is -1 if it is unknown. */
@@ -450,12 +457,17 @@ static struct flock segments_test_byte(const char *folder, off_t byte)
 
 bool segments_is_idle(const char *folder)
 {
-	return segments_test_byte(folder, BYTE_WRITING).l_type == F_UNLCK;
+	const struct flock range = segments_test_byte(folder, BYTE_WRITING);
+	if (range.l_type == -1)
+		return distress_is_raised(folder);
+	return range.l_type == F_UNLCK;
 }
 
 bool segments_is_failing(const char *folder)
 {
 	const struct flock range = segments_test_byte(folder, BYTE_FAILING);
+	if (range.l_type == -1)
+		return distress_is_raised(folder);
 	/* On NFS, flock(2) shows as a lock on the whole file. */
 	return range.l_type == F_WRLCK && range.l_start == BYTE_FAILING;
 }
@@ -474,12 +486,36 @@ void segments_beat(struct segments *segments, int64_t wall_ms)
 		fcntl(segments->lock, F_OFD_SETLK, &excess);
 }
 
-int64_t segments_last_beat_ms(const char *folder)
+static int64_t segments_last_beat_ms(const char *folder)
 {
 	const struct flock beat = segments_test_byte(folder, BYTE_BEAT);
 	if (beat.l_type != F_WRLCK || beat.l_start != BYTE_BEAT || beat.l_len > CLOCK_END_MS / 1000)
 		return CLOCK_UNKNOWN;
 	return (int64_t)beat.l_len * 1000;
+}
+
+/* Checks that are closer together than this see each heartbeat when it is new. */
+#define WATCHED_MS 2000
+
+bool segments_is_watched(const struct segments_watch *watch)
+{
+	return watch->checked_mono_ms != 0 &&
+	       clock_mono_ms() - watch->checked_mono_ms <= WATCHED_MS;
+}
+
+/* A heartbeat that is seen to change needs no wall clock, so a clock step raises no alarm. Only the
+ * first check, which must answer at once, goes by the wall clock. */
+int64_t segments_silence_ms(struct segments_watch *watch, const char *folder)
+{
+	const int64_t now_ms = clock_mono_ms();
+	const int64_t beat_ms = segments_last_beat_ms(folder);
+	if (!segments_is_watched(watch))
+		watch->beat_mono_ms = now_ms - llabs(clock_wall_ms() - beat_ms);
+	else if (beat_ms != watch->beat_ms)
+		watch->beat_mono_ms = now_ms;
+	watch->beat_ms = beat_ms;
+	watch->checked_mono_ms = now_ms;
+	return beat_ms == CLOCK_UNKNOWN ? -1 : now_ms - watch->beat_mono_ms;
 }
 
 bool segments_sync(struct segments *segments)

@@ -64,7 +64,8 @@ bool segments_write(struct segments *segments, struct record_time now, const cha
 /* Shows other processes whether records are being written. It is a lock, so it needs no disk space, and ends with a killed process. */
 void segments_set_writing(struct segments *segments, bool writing);
 
-/* Whether the folder has a lock file, and no process shows that it writes there. Recorders without RECORD_BEGIN_LOCK never show it. */
+/* Whether the directory has a lock file or a failing recorder, and no process shows that it writes
+ * there. Recorders without RECORD_BEGIN_LOCK never show it. */
 bool segments_is_idle(const char *folder);
 
 /* Whether a running recorder shows that it cannot write to the directory. */
@@ -73,9 +74,18 @@ bool segments_is_failing(const char *folder);
 /* Shows other processes that the writer is not hung. Call it each second. */
 void segments_beat(struct segments *segments, int64_t wall_ms);
 
-/* The time of the writer's last heartbeat, in whole seconds. CLOCK_UNKNOWN if there is no writer,
- * or it is a release without heartbeats. */
-int64_t segments_last_beat_ms(const char *folder);
+/* What another process has seen of that heartbeat. Zero at first. */
+struct segments_watch {
+	int64_t beat_ms; /* at the last check */
+	int64_t beat_mono_ms; /* when it was new */
+	int64_t checked_mono_ms;
+};
+
+/* The time since the last heartbeat; -1 without a writer, or for a release that has none. */
+int64_t segments_silence_ms(struct segments_watch *watch, const char *folder);
+
+/* Whether that was checked within the last two seconds. */
+bool segments_is_watched(const struct segments_watch *watch);
 
 /* Flushes the file to the disk without waiting for it. False if the disk is too far behind: try again later. */
 bool segments_sync(struct segments *segments);

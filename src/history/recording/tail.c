@@ -28,8 +28,6 @@
 
 /* A recorder is hung after this time without a heartbeat. */
 #define HUNG_MS 10000
-/* Scans that are closer together than this see each heartbeat when it is new. */
-#define WATCHED_MS 2000
 
 /* A run of bytes in a segment. */
 struct span {
@@ -68,9 +66,7 @@ struct tail {
 	struct segment *last;
 	struct segment *before; /* for readers that come back, or NULL */
 	bool idle; /* at the last scan, no recorder was writing */
-	int64_t beat_ms; /* the recorder's heartbeat at that scan */
-	int64_t beat_mono_ms; /* when it was new */
-	int64_t scanned_mono_ms; /* 0: never */
+	struct segments_watch watch;
 	bool ready; /* `last` was scanned to its end once */
 };
 
@@ -255,33 +251,14 @@ static bool tail_has_changed(struct tail *tail)
 	return true;
 }
 
-static bool tail_is_watched(const struct tail *tail)
-{
-	return tail->scanned_mono_ms != 0 && clock_mono_ms() - tail->scanned_mono_ms <= WATCHED_MS;
-}
-
-/* A heartbeat that is seen to change needs no wall clock, so a clock step raises no alarm. But
- * nothing is scanned without readers, and the first one needs an answer at once. */
-static bool tail_is_recorder_hung(struct tail *tail)
-{
-	const int64_t now_ms = clock_mono_ms();
-	const int64_t beat_ms = segments_last_beat_ms(tail->folder);
-	if (!tail_is_watched(tail))
-		tail->beat_mono_ms = now_ms - llabs(clock_wall_ms() - beat_ms);
-	else if (beat_ms != tail->beat_ms)
-		tail->beat_mono_ms = now_ms;
-	tail->beat_ms = beat_ms;
-	tail->scanned_mono_ms = now_ms;
-	return beat_ms != CLOCK_UNKNOWN && now_ms - tail->beat_mono_ms > HUNG_MS;
-}
-
 enum tail_news tail_scan(struct tail *tail)
 {
 	struct segment *last = tail->last;
 	const uint64_t before = last->scanner.at;
 	struct error err;
 	const bool was_idle = tail->idle;
-	tail->idle = tail_is_recorder_hung(tail) || segments_is_idle(tail->folder);
+	tail->idle = segments_silence_ms(&tail->watch, tail->folder) > HUNG_MS ||
+		     segments_is_idle(tail->folder);
 	/* Look for a newer segment first: if there is one, the last one is complete. */
 	struct segment *newer = tail_has_changed(tail) ? tail_find_newer(tail, &err) : NULL;
 	if (tail_segment_scan(last)) {
@@ -307,7 +284,7 @@ struct tail_reader *tail_reader_new(struct tail *tail, uint32_t segment, uint32_
 {
 	struct tail_reader *reader = xcalloc(1, sizeof(*reader));
 	/* Without readers there were no scans, and the last one would pass for the current state. */
-	if (!tail_is_watched(tail))
+	if (!segments_is_watched(&tail->watch))
 		tail->ready = false;
 	reader->tail = tail;
 	reader->after_segment = segment;
