@@ -9,6 +9,7 @@
 #include "diagnosis/path/build.h"
 #include "diagnosis/path/needs.h"
 #include "history/recording/haproxy_state.h"
+#include "report/tables/paths.h"
 #include "support/judge.h"
 #include "support/plane.h"
 #include "support/recorded.h"
@@ -475,6 +476,12 @@ static void a_service_of_a_stopped_cluster_is_not_up(void **state)
 		struct judged judged = judge_snapshot(snapshot);
 		const struct path *path = judged.problems->path;
 		assert_int_equal(path_hop(path, path_service(path, "web"))->reach, rows[i].reach);
+		char scratch[SCRATCH_SIZE];
+		const struct world_cluster wc = { .snapshot = snapshot,
+						  .cluster = judged.cluster,
+						  .problems = judged.problems };
+		assert_string_equal(
+			table_column(&paths_table, "servers")->get(&wc, 0, 0, scratch).text, "?/1");
 		judged_done(&judged);
 	}
 }

@@ -266,7 +266,22 @@ static const struct hop *paths_find_resource(const struct world_cluster *wc, siz
 	return found == PATH_NONE ? NULL : path_hop(path, found);
 }
 
-/* "2/3", "primary pg1, 2 standbys"; without HAProxy, "3/3 Started, 1 Promoted". */
+/* Whether the service is not up, and the HAProxy that counted its servers no longer responds. */
+static bool paths_is_count_stale(const struct world_cluster *wc, size_t row)
+{
+	const struct snapshot *snapshot = wc->cluster->snapshot;
+	if (!paths_is_down(wc, row) &&
+	    !paths_is_unknown(wc->problems->path, paths_service_at(wc, row)))
+		return false;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (same_text(source->instance, paths_instance(wc, row)))
+			return source->status.state == FETCH_FAILED || snapshot_is_silent(source);
+	}
+	return false;
+}
+
+/* "2/3", "?/3", "primary pg1, 2 standbys"; without HAProxy, "3/3 Started, 1 Promoted". */
 CELL(paths_get_servers)
 {
 	const struct cluster_service *backend = paths_backend_at(wc, row);
@@ -275,6 +290,10 @@ CELL(paths_get_servers)
 		if (resource == NULL)
 			return cell_none();
 		return cell_text(resource_state_word(wc, resource->at, scratch));
+	}
+	if (backend->servers_total > 0 && paths_is_count_stale(wc, row)) {
+		snprintf(scratch, SCRATCH_SIZE, "?/%zu", backend->servers_total);
+		return cell_text(scratch);
 	}
 	if (roles_summary(wc->cluster, backend, scratch, SCRATCH_SIZE) != NULL)
 		return cell_text(scratch);
@@ -290,6 +309,8 @@ static const char *paths_shorten_servers(const struct world_cluster *wc, size_t 
 		const struct hop *resource = paths_find_resource(wc, row);
 		return resource == NULL ? NULL : resource_state_brief(wc, resource->at, scratch);
 	}
+	if (paths_is_count_stale(wc, row))
+		return NULL;
 	const size_t up = service_up(wc, backend);
 	if (backend->standbys > 0)
 		snprintf(scratch, SCRATCH_SIZE, "%zu+%zu/%zu", up, backend->standbys,
