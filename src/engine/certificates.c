@@ -26,22 +26,6 @@ struct certificate_source {
 	int64_t until_ms;
 };
 
-struct certificate_ends {
-	struct query_scheduler *scheduler;
-	struct joiner *joiner;
-	struct certificate_source **sources;
-	size_t count;
-};
-
-struct certificate_ends *certificate_ends_new(struct joiner *joiner,
-					      struct query_scheduler *scheduler)
-{
-	struct certificate_ends *ends = xcalloc(1, sizeof(*ends));
-	ends->scheduler = scheduler;
-	ends->joiner = joiner;
-	return ends;
-}
-
 /* Keeps the certificate that expired first: clients notice that one. */
 static void certificate_ends_read(struct certificate_source *from, const struct bytes *text)
 {
@@ -93,20 +77,30 @@ static void certificate_ends_start(void *owner)
 		query_end(&from->query, NULL, false);
 }
 
-void certificate_ends_add(struct certificate_ends *ends, size_t index, const struct source *source)
+static void certificate_ends_release(void *owner)
+{
+	certificate_ends_cancel(owner);
+	free(((struct certificate_source *)owner)->ended);
+}
+
+struct query_lane *certificate_ends_new(struct joiner *joiner, struct query_scheduler *scheduler)
 {
 	static const struct query_ops ops = { .start = certificate_ends_start,
-					      .cancel = certificate_ends_cancel };
+					      .cancel = certificate_ends_cancel,
+					      .release = certificate_ends_release,
+					      .size = sizeof(struct certificate_source) };
+	return query_open_lane(scheduler, QUERY_CERTIFICATES, &ops, joiner);
+}
+
+void certificate_ends_add(struct query_lane *ends, size_t index, const struct source *source)
+{
 	/* Over ssh a single reading would wait for one more connection. */
 	if (source->section != SECTION_HAPROXY || !ask_is_socket(source) ||
 	    (ends->scheduler->polling.once && source->kind == SOURCE_SSH))
 		return;
-	struct certificate_source *added = xcalloc(1, sizeof(*added));
-	*added = (struct certificate_source){ .index = index, .source = *source };
-	query_add(ends->scheduler, &added->query, QUERY_CERTIFICATES, &ops, added);
-	added->query.target = source->name;
-	ends->sources = xreallocarray(ends->sources, ends->count + 1, sizeof(*ends->sources));
-	ends->sources[ends->count++] = added;
+	struct certificate_source *added = query_new(ends, source->name);
+	added->index = index;
+	added->source = *source;
 }
 
 /* Whether HAProxy answers and counts TLS sessions, so that it may have certificates. */
@@ -128,19 +122,17 @@ static bool certificate_ends_can_ask(const struct certificate_source *from,
 
 static void certificate_ends_follow(void *user, const struct snapshot *snapshot)
 {
-	const struct certificate_ends *ends = user;
-	for (size_t i = 0; i < ends->count; i++)
-		query_want(&ends->sources[i]->query,
-			   certificate_ends_can_ask(ends->sources[i], snapshot));
+	const struct query_lane *ends = user;
+	QUERY_FOREACH (struct certificate_source, from, ends)
+		query_want(&from->query, certificate_ends_can_ask(from, snapshot));
 }
 
 /* Stores the expired certificate in the history of the HAProxy process, where the rules find it. */
 static void certificate_ends_publish(void *user, struct snapshot *snapshot)
 {
-	const struct certificate_ends *ends = user;
-	struct history *history = joiner_history(ends->joiner);
-	for (size_t i = 0; i < ends->count; i++) {
-		const struct certificate_source *from = ends->sources[i];
+	const struct query_lane *ends = user;
+	struct history *history = joiner_history(ends->context);
+	QUERY_FOREACH (const struct certificate_source, from, ends) {
 		if (from->index >= snapshot->source_count)
 			continue;
 		snapshot->sources[from->index].owes_certificates =
@@ -151,23 +143,9 @@ static void certificate_ends_publish(void *user, struct snapshot *snapshot)
 	}
 }
 
-static void certificate_ends_free(void *user)
-{
-	struct certificate_ends *ends = user;
-	for (size_t i = 0; i < ends->count; i++) {
-		query_remove(&ends->sources[i]->query);
-		certificates_free(ends->sources[i]->asked);
-		free(ends->sources[i]->ended);
-		free(ends->sources[i]);
-	}
-	free(ends->sources);
-	free(ends);
-}
-
 const struct follow_up_kind certificate_ends_follow_up = {
 	.publish = certificate_ends_publish,
 	.follow = certificate_ends_follow,
-	.free = certificate_ends_free,
 };
 
 /* HAProxy accepts command lines up to the size of its buffers: 16 KiB, unless configured smaller. */

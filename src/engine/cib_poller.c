@@ -48,12 +48,6 @@ void cib_poller_set_status(struct cib_poller *cib, const struct poller *status)
 		cib->bringer = status;
 }
 
-static void cib_poller_free(void *asked)
-{
-	struct cib_poller *cib = asked;
-	query_remove(&cib->query);
-}
-
 void cib_poller_forget(struct cib_poller *cib)
 {
 	cib->key[0] = '\0';
@@ -161,5 +155,4 @@ const struct follow_up_kind cib_follow_up = {
 	.follow = cib_poller_follow,
 	.joined = cib_poller_joined,
 	.refresh = cib_poller_refresh,
-	.free = cib_poller_free,
 };

@@ -54,7 +54,7 @@ struct engine {
 	/* These are also used directly: */
 	struct cib_poller cib;
 	struct haproxy_asked *server_states;
-	struct certificate_ends *certificate_ends;
+	struct query_lane *certificate_ends;
 	struct haproxy_asked *tables; /* NULL: no metrics are written */
 	struct addresses_asked *addresses; /* NULL: no live Pacemaker or corosync */
 	struct questions *questions; /* NULL: no source to ask */
@@ -566,6 +566,7 @@ void engine_free(struct engine *engine)
 {
 	if (engine == NULL)
 		return;
+	query_done(&engine->scheduler);
 	FOLLOW_UPS_CALL(engine, free, f->asked);
 	notifier_free(engine->notifier);
 	for (size_t i = 0; i < engine->pollers.count; i++)
@@ -652,8 +653,7 @@ void engine_refresh(struct engine *engine)
 {
 	if (engine->follower != NULL)
 		follower_refresh(engine->follower);
-	/* The engine of a simulation begins here. */
-	query_start_all(&engine->scheduler);
+	query_refresh(&engine->scheduler);
 	FOLLOW_UPS_CALL(engine, refresh, f->asked);
 	for (size_t i = 0; i < engine->pollers.count; i++)
 		poller_read(engine_poller(engine, i));

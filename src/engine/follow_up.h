@@ -12,7 +12,7 @@
 
 struct cluster;
 
-/* One kind of follow-up question. All functions but `free` may be NULL. `asked` is the kind's own data. */
+/* One kind of follow-up question. All functions may be NULL. `asked` is the kind's own data. */
 struct follow_up_kind {
 	void (*publish)(void *asked,
 			struct snapshot *snapshot); /* adds the newest answers to the snapshot */
@@ -23,5 +23,5 @@ struct follow_up_kind {
 	/* Called each second. `cluster` is the last joined one, or NULL. */
 	void (*tick)(void *asked, const struct cluster *cluster);
 	void (*refresh)(void *asked); /* reads everything again */
-	void (*free)(void *asked); /* calls no callback */
+	void (*free)(void *asked); /* after query_done() */
 };

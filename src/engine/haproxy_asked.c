@@ -8,7 +8,6 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "base/vec.h"
 #include "collectors/ask.h"
 #include "collectors/list.h"
 #include "model/haproxy.h"
@@ -21,8 +20,8 @@
 #define TABLES_KEPT_MS (5 * CLOCK_MINUTE_MS)
 
 struct item {
-	size_t index; /* of the source in a snapshot */
 	struct query query;
+	size_t index; /* of the source in a snapshot */
 	bool is_outdated; /* its answer */
 	/* References, or NULL: the last statistics with the addresses that they lacked, and the states that had these. */
 	struct section *completed;
@@ -30,37 +29,22 @@ struct item {
 };
 
 struct haproxy_asked {
-	struct query_scheduler *scheduler;
+	struct query_lane *items;
 	enum section_kind section;
 	bool weights; /* haproxy_asked_want_weights() */
-	struct vec items; /* struct item * */
 };
-
-struct haproxy_asked *haproxy_asked_new(enum section_kind section,
-					struct query_scheduler *scheduler)
-{
-	struct haproxy_asked *asked = xcalloc(1, sizeof(*asked));
-	asked->section = section;
-	asked->scheduler = scheduler;
-	return asked;
-}
 
 void haproxy_asked_want_weights(struct haproxy_asked *asked)
 {
 	asked->weights = true;
 }
 
-static void haproxy_asked_free(void *user)
+static void haproxy_asked_drop_completed(void *owner)
 {
-	struct haproxy_asked *asked = user;
-	VEC_FOREACH (struct item *, item, &asked->items) {
-		query_remove(&(*item)->query);
-		section_unref((*item)->completed);
-		section_unref((*item)->completed_by);
-		free(*item);
-	}
-	vec_done(&asked->items);
-	free(asked);
+	struct item *item = owner;
+	section_unref(item->completed);
+	section_unref(item->completed_by);
+	item->completed = item->completed_by = NULL;
 }
 
 /* The last answer outlives a failure, unless servers have changed or an action needs a new one. */
@@ -77,21 +61,29 @@ static void haproxy_asked_ended(void *owner)
 	query_publish(item->query.scheduler);
 }
 
+struct haproxy_asked *haproxy_asked_new(enum section_kind section,
+					struct query_scheduler *scheduler)
+{
+	static const struct query_ops ops = { .ended = haproxy_asked_ended,
+					      .release = haproxy_asked_drop_completed,
+					      .size = sizeof(struct item) };
+	const enum query_id id =
+		section == SECTION_HAPROXY_TABLES ? QUERY_TABLES : QUERY_SERVER_STATES;
+	struct haproxy_asked *asked = xcalloc(1, sizeof(*asked));
+	asked->section = section;
+	asked->items = query_open_lane(scheduler, id, &ops, NULL);
+	return asked;
+}
+
 void haproxy_asked_add(struct haproxy_asked *asked, size_t index, const struct source *source)
 {
-	static const struct query_ops ops = { .ended = haproxy_asked_ended };
 	if (source->section != SECTION_HAPROXY || !ask_is_socket(source))
 		return;
 	struct source socket = *source;
-	struct item *item = xcalloc(1, sizeof(*item));
+	struct item *item = query_new(asked->items, source->name);
 	socket.section = asked->section;
 	item->index = index;
-	query_add(asked->scheduler, &item->query,
-		  asked->section == SECTION_HAPROXY_TABLES ? QUERY_TABLES : QUERY_SERVER_STATES,
-		  &ops, item);
 	query_set_source(&item->query, &socket, true);
-	item->query.target = source->name;
-	VEC_PUSH(&asked->items, struct item *, item);
 }
 
 /* Some changes leave the statistics as they are, such as a second reason for maintenance, so the
@@ -121,8 +113,7 @@ static void haproxy_asked_want_states(const struct haproxy_asked *asked,
 static void haproxy_asked_follow(void *user, const struct snapshot *snapshot)
 {
 	struct haproxy_asked *asked = user;
-	VEC_FOREACH (struct item *, each, &asked->items) {
-		struct item *item = *each;
+	QUERY_FOREACH (struct item, item, asked->items) {
 		/* A source that was added since then is in the next snapshot. */
 		if (item->index >= snapshot->source_count)
 			continue;
@@ -134,13 +125,6 @@ static void haproxy_asked_follow(void *user, const struct snapshot *snapshot)
 		else
 			haproxy_asked_want_states(asked, source->section, item);
 	}
-}
-
-static void haproxy_asked_refresh(void *user)
-{
-	const struct haproxy_asked *asked = user;
-	VEC_FOREACH (struct item *, item, &asked->items)
-		query_repeat(&(*item)->query, 0);
 }
 
 /* Returns a new reference, or NULL. */
@@ -155,11 +139,8 @@ static void haproxy_asked_add_addresses(struct item *item, struct snapshot_sourc
 {
 	struct section *states = item->query.answer;
 	if (item->completed != NULL &&
-	    (item->completed->beside != source->section || item->completed_by != states)) {
-		section_unref(item->completed);
-		section_unref(item->completed_by);
-		item->completed = item->completed_by = NULL;
-	}
+	    (item->completed->beside != source->section || item->completed_by != states))
+		haproxy_asked_drop_completed(item);
 	if (item->completed == NULL) {
 		if (source->section == NULL || states == NULL ||
 		    !server_addresses_are_missing(source->section))
@@ -174,8 +155,7 @@ static void haproxy_asked_add_addresses(struct item *item, struct snapshot_sourc
 static void haproxy_asked_publish(void *user, struct snapshot *snapshot)
 {
 	const struct haproxy_asked *asked = user;
-	VEC_FOREACH (struct item *, each, &asked->items) {
-		struct item *item = *each;
+	QUERY_FOREACH (struct item, item, asked->items) {
 		struct snapshot_source *source = &snapshot->sources[item->index];
 		if (asked->section == SECTION_HAPROXY_TABLES) {
 			if (source->status.state == FETCH_OK)
@@ -193,6 +173,5 @@ static void haproxy_asked_publish(void *user, struct snapshot *snapshot)
 const struct follow_up_kind haproxy_follow_up = {
 	.publish = haproxy_asked_publish,
 	.follow = haproxy_asked_follow,
-	.refresh = haproxy_asked_refresh,
-	.free = haproxy_asked_free,
+	.free = free,
 };

@@ -46,14 +46,12 @@ void haproxy_asked_add(struct haproxy_asked *asked, size_t index, const struct s
 
 /* Asks each HAProxy through its socket for expired certificates, and notes them in the joiner's history. */
 extern const struct follow_up_kind certificate_ends_follow_up;
-struct certificate_ends;
 struct joiner;
 
-struct certificate_ends *certificate_ends_new(struct joiner *joiner,
-					      struct query_scheduler *scheduler);
+struct query_lane *certificate_ends_new(struct joiner *joiner, struct query_scheduler *scheduler);
 
 /* Adds the source with this index in the snapshots, if it is a HAProxy socket. Its strings are borrowed. */
-void certificate_ends_add(struct certificate_ends *ends, size_t index, const struct source *source);
+void certificate_ends_add(struct query_lane *ends, size_t index, const struct source *source);
 
 /* Publishes the backends that have had neither a server nor a client, as a network document. */
 extern const struct follow_up_kind usage_follow_up;

@@ -13,17 +13,14 @@
 #include "base/clock.h"
 #include "base/host.h"
 #include "base/mem.h"
-#include "base/vec.h"
 #include "engine/list.h"
 
 /* sudo logs each refusal. */
 #define SUDO_AGAIN_MS ((int64_t)600000)
 
 struct mounts_node {
-	struct mounts_asked *asked;
-	char *name;
-	char *directories; /* one on each line */
 	struct query query;
+	char *directories; /* one on each line */
 	bool sudo;
 	bool is_expected; /* to respond: it has before, or a query began there and timed out */
 	int64_t sudo_due_ms; /* monotonic: when sudo may be tried again */
@@ -36,30 +33,19 @@ struct mounts_asked {
 	struct section *cib;
 	struct arena *arena; /* of `list` */
 	struct mounts list;
-	struct vec nodes; /* struct mounts_node *, in the order of `list` */
+	struct query_lane *nodes; /* in the order of `list` */
 	struct query recorded; /* reads the file of a past; zeroed: the cluster is live */
 	struct section *section; /* a reference; NULL: nothing was ever mounted */
 };
 
-static void mounts_free_nodes(struct vec *nodes)
+static void mounts_release(void *owner)
 {
-	VEC_FOREACH (struct mounts_node *, each, nodes) {
-		struct mounts_node *node = *each;
-		if (node == NULL)
-			continue;
-		query_remove(&node->query);
-		free(node->directories);
-		free(node->name);
-		free(node);
-	}
-	vec_done(nodes);
+	free(((struct mounts_node *)owner)->directories);
 }
 
 static void mounts_free(void *user)
 {
 	struct mounts_asked *asked = user;
-	mounts_free_nodes(&asked->nodes);
-	query_remove(&asked->recorded);
 	section_unref(asked->section);
 	section_unref(asked->status);
 	section_unref(asked->cib);
@@ -109,8 +95,7 @@ static struct section *mounts_merge(const struct mounts_asked *asked)
 	struct arena *arena = arena_new();
 	struct mounts *all = arena_alloc(arena, sizeof(*all));
 	all->items = arena_array(arena, asked->list.count, sizeof(*all->items));
-	VEC_FOREACH (struct mounts_node *const, each, &asked->nodes) {
-		const struct mounts_node *node = *each;
+	QUERY_FOREACH (const struct mounts_node, node, asked->nodes) {
 		const size_t end = mounts_node_end(&asked->list, all->count);
 		for (size_t i = 0; all->count < end; i++) {
 			const struct mount *row = &asked->list.items[all->count];
@@ -158,16 +143,16 @@ static void mounts_renew(struct mounts_asked *asked)
 static void mounts_prepare(void *owner)
 {
 	struct mounts_node *node = owner;
+	struct mounts_asked *asked = node->query.context;
 	struct source source = { .kind = SOURCE_LOCAL,
 				 .section = SECTION_MOUNTS,
 				 .name = "mounts",
-				 .spec = node->name,
+				 .spec = node->query.target,
 				 .subject = node->directories,
 				 .sudo = node->sudo };
-	if (node->asked->source.kind != SOURCE_LOCAL || !host_is_here(node->name)) {
-		source_set_host(&source, (const char *const *)&node->name,
-				node->asked->scheduler->polling.gate);
-		source.node = node->name;
+	if (asked->source.kind != SOURCE_LOCAL || !host_is_here(node->query.target)) {
+		source_set_host(&source, &node->query.target, asked->scheduler->polling.gate);
+		source.node = node->query.target;
 	}
 	query_set_source(&node->query, &source, false);
 }
@@ -194,6 +179,7 @@ static void mounts_switch_sudo(struct mounts_node *node)
 static void mounts_ended(void *owner)
 {
 	struct mounts_node *node = owner;
+	struct mounts_asked *asked = node->query.context;
 	struct query *query = &node->query;
 	const struct poller_options *polling = &query->scheduler->polling;
 	const char *host = query->poller == NULL ? NULL : poller_get_source(query->poller)->host;
@@ -203,53 +189,42 @@ static void mounts_ended(void *owner)
 
 	int64_t interval_ms = query_kinds[QUERY_MOUNTS].interval_ms;
 	if (!node->sudo) /* which logs each query */
-		interval_ms = mounts_interval_ms(&node->asked->list, interval_ms);
+		interval_ms = mounts_interval_ms(&asked->list, interval_ms);
 	query_set_interval(query, interval_ms);
 	if (mounts_has_state(query->answer, MOUNT_BLOCKED))
 		query_back_off(query);
 	if (query->status.state != FETCH_FAILED && mounts_has_state(query->answer, MOUNT_DENIED))
 		mounts_switch_sudo(node);
-	mounts_renew(node->asked);
+	mounts_renew(asked);
 }
 
-/* Takes a node out of `old` if its directories are the same; else makes a new one. */
-static struct mounts_node *mounts_get_node(struct mounts_asked *asked, struct vec *old,
-					   const char *name, const char *directories)
+/* An answer about other directories is dropped. */
+static void mounts_want_node(const struct mounts_asked *asked, const char *name,
+			     const char *directories)
 {
-	static const struct query_ops ops = { .prepare = mounts_prepare, .ended = mounts_ended };
-	VEC_FOREACH (struct mounts_node *, each, old) {
-		struct mounts_node *node = *each;
-		if (node != NULL && strcmp(node->name, name) == 0 &&
-		    strcmp(node->directories, directories) == 0) {
-			*each = NULL;
-			return node;
-		}
-	}
-	struct mounts_node *node = xcalloc(1, sizeof(*node));
-	query_add(asked->scheduler, &node->query, QUERY_MOUNTS, &ops, node);
-	query_want(&node->query, 1);
-	node->asked = asked;
-	node->query.target = node->name = xstrdup(name);
+	struct mounts_node *node = query_find(asked->nodes, name);
+	if (node != NULL && strcmp(node->directories, directories) != 0)
+		query_remove(&node->query);
+	node = query_get(asked->nodes, name);
+	if (node->directories != NULL)
+		return;
 	node->directories = xstrdup(directories);
 	node->sudo = asked->source.sudo;
-	return node;
+	query_want(&node->query, 1);
 }
 
 static void mounts_follow_list(struct mounts_asked *asked)
 {
-	struct vec old = asked->nodes;
-	asked->nodes = (struct vec){ 0 };
 	for (size_t i = 0; i < asked->list.count;) {
 		struct bytes directories = { 0 };
 		const char *name = asked->list.items[i].node;
 		for (size_t end = mounts_node_end(&asked->list, i); i < end; i++)
 			bytes_printf(&directories, "%s%s", directories.len > 0 ? "\n" : "",
 				     asked->list.items[i].directory);
-		struct mounts_node *node = mounts_get_node(asked, &old, name, directories.data);
-		VEC_PUSH(&asked->nodes, struct mounts_node *, node);
+		mounts_want_node(asked, name, directories.data);
 		bytes_done(&directories);
 	}
-	mounts_free_nodes(&old);
+	query_sweep(asked->nodes);
 }
 
 static void mounts_follow(void *user, const struct snapshot *snapshot)
@@ -276,10 +251,15 @@ static void mounts_follow(void *user, const struct snapshot *snapshot)
 struct mounts_asked *mounts_new(const struct source *pacemaker, const char *recorded,
 				struct query_scheduler *scheduler)
 {
+	static const struct query_ops ops = { .prepare = mounts_prepare,
+					      .ended = mounts_ended,
+					      .release = mounts_release,
+					      .size = sizeof(struct mounts_node) };
 	if (recorded == NULL && !source_is_live(pacemaker))
 		return NULL;
 	struct mounts_asked *asked = xcalloc(1, sizeof(*asked));
 	asked->scheduler = scheduler;
+	asked->nodes = query_open_lane(scheduler, QUERY_MOUNTS, &ops, asked);
 	asked->source = *pacemaker;
 	if (recorded == NULL)
 		return asked;
@@ -294,15 +274,6 @@ struct mounts_asked *mounts_new(const struct source *pacemaker, const char *reco
 	return asked;
 }
 
-static void mounts_refresh(void *user)
-{
-	struct mounts_asked *asked = user;
-	if (asked->recorded.poller != NULL)
-		query_repeat(&asked->recorded, 0);
-	VEC_FOREACH (struct mounts_node *, node, &asked->nodes)
-		query_repeat(&(*node)->query, 0);
-}
-
 static void mounts_publish(void *user, struct snapshot *snapshot)
 {
 	const struct mounts_asked *asked = user;
@@ -314,6 +285,5 @@ static void mounts_publish(void *user, struct snapshot *snapshot)
 const struct follow_up_kind mounts_follow_up = {
 	.publish = mounts_publish,
 	.follow = mounts_follow,
-	.refresh = mounts_refresh,
 	.free = mounts_free,
 };

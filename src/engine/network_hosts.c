@@ -31,9 +31,8 @@
 #define SILENT_MS 2500
 
 struct watched_host {
-	struct network_hosts *all;
-	struct source source;
 	struct query query;
+	struct source source;
 	const char *arguments; /* those that are its own */
 	const char *notes_path; /* of its calls; NULL: they are not kept */
 	char *notes; /* what that file has */
@@ -47,7 +46,7 @@ struct network_hosts {
 	bool here;
 	struct query_scheduler *scheduler;
 	struct arena *arena;
-	struct vec hosts; /* struct watched_host * */
+	struct query_lane *hosts;
 	size_t balancer_count; /* of those, the ones that were added for a HAProxy */
 	struct vec unwatched; /* const char *: the source names of HAProxy hosts beyond the limit */
 	bool has_changed; /* see network_hosts_take_change() */
@@ -120,7 +119,7 @@ static bool network_hosts_lacks_session(const struct watched_host *host)
 /* Publishes what is new. Heartbeats are not. */
 static void network_hosts_update(struct watched_host *host)
 {
-	struct network_hosts *all = host->all;
+	struct network_hosts *all = host->query.context;
 	struct section *section = network_hosts_current(host);
 	if (section == NULL &&
 	    (host->shown != NULL || host->is_overdue || network_hosts_lacks_session(host)))
@@ -147,43 +146,35 @@ static void network_hosts_ended(void *owner)
 	const char *login = host->source.host;
 	host->is_overdue =
 		status->state == FETCH_FAILED && status->failure == FAILURE_LATE &&
-		(login == NULL || io_host_is_up(host->all->scheduler->polling.io, login));
+		(login == NULL || io_host_is_up(host->query.scheduler->polling.io, login));
 	network_hosts_update(host);
 }
 
 static void network_hosts_prepare(void *owner);
 
-static void network_hosts_watch(struct watched_host *host)
+static void network_hosts_release(void *owner)
 {
-	static const struct query_ops ops = { .prepare = network_hosts_prepare,
-					      .ended = network_hosts_ended };
-	query_add(host->all->scheduler, &host->query, QUERY_NETWORK, &ops, host);
-	query_want(&host->query, 1);
-	host->query.target = host->source.host == NULL ? NULL : host_name(host->source.host);
-}
-
-static void network_hosts_unwatch(struct watched_host *host)
-{
-	query_remove(&host->query);
+	const struct watched_host *host = owner;
 	section_unref(host->shown);
-	host->shown = NULL;
 	free(host->notes);
-	host->notes = NULL;
 }
 
-static struct watched_host *network_hosts_add_source(struct network_hosts *all,
-						     const struct source *source)
+static struct watched_host *network_hosts_watch(const struct network_hosts *all, const char *name,
+						const struct source *source)
 {
-	struct watched_host *host = arena_alloc(all->arena, sizeof(*host));
-	*host = (struct watched_host){ .all = all, .source = *source };
-	network_hosts_watch(host);
-	VEC_PUSH(&all->hosts, struct watched_host *, host);
+	struct watched_host *host = query_new(all->hosts, name);
+	host->source = *source;
+	query_want(&host->query, 1);
 	return host;
 }
 
 struct network_hosts *network_hosts_new(const struct cluster_settings *cluster, const char *helper,
 					bool here, struct query_scheduler *scheduler)
 {
+	static const struct query_ops ops = { .prepare = network_hosts_prepare,
+					      .ended = network_hosts_ended,
+					      .release = network_hosts_release,
+					      .size = sizeof(struct watched_host) };
 	static const struct network_facts silent = { .is_silent = true };
 	struct network_hosts *all = xcalloc(1, sizeof(*all));
 	*all = (struct network_hosts){ .cluster = cluster,
@@ -191,20 +182,18 @@ struct network_hosts *network_hosts_new(const struct cluster_settings *cluster, 
 				       .here = here,
 				       .scheduler = scheduler,
 				       .arena = arena_new() };
+	all->hosts = query_open_lane(scheduler, QUERY_NETWORK, &ops, all);
 	all->silence = section_new(SECTION_NETWORK, arena_new());
 	all->silence->data.network = &silent;
 	for (size_t i = 0; i < cluster->network_count; i++)
-		network_hosts_add_source(all, &cluster->network[i]);
+		network_hosts_watch(all, cluster->network[i].name, &cluster->network[i]);
 	return all;
 }
 
 static void network_hosts_free(void *user)
 {
 	struct network_hosts *all = user;
-	VEC_FOREACH (struct watched_host *, host, &all->hosts)
-		network_hosts_unwatch(*host);
 	section_unref(all->silence);
-	vec_done(&all->hosts);
 	vec_done(&all->unwatched);
 	arena_free(all->arena);
 	free(all);
@@ -237,12 +226,12 @@ static void network_hosts_append_calls(struct watched_host *host, struct arena *
 static void network_hosts_prepare(void *owner)
 {
 	struct watched_host *host = owner;
-	const struct network_hosts *all = host->all;
+	const struct network_hosts *all = host->query.context;
 	struct bytes subject = { 0 };
 	if (host->query.poller != NULL)
 		return;
 	bytes_printf(&subject, "network%s%s", text_or(host->arguments, ""),
-		     all->hosts.count == 1 ? "\nalone" : "");
+		     all->hosts->count == 1 ? "\nalone" : "");
 	network_hosts_append_calls(host, all->arena, &subject);
 	host->source.subject = arena_take(all->arena, &subject);
 	query_set_source(&host->query, &host->source, false);
@@ -253,8 +242,7 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 						    const char *login, bool is_balancer)
 {
 	struct error err;
-	VEC_FOREACH (struct watched_host *const, each, &all->hosts) {
-		const struct watched_host *host = *each;
+	QUERY_FOREACH (const struct watched_host, host, all->hosts) {
 		const char *known = host->source.host;
 		if (known == NULL || login == NULL
 			    ? known == login
@@ -265,7 +253,7 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 	if (all->cluster->services != NULL || all->cluster->network_count > 0 ||
 	    (login == NULL && all->helper == NULL))
 		return NULL;
-	if (!is_balancer && all->hosts.count >= HOSTS_MAX)
+	if (!is_balancer && all->hosts->count >= HOSTS_MAX)
 		return NULL;
 	const char *source_name = arena_printf(all->arena, NETWORK_PREFIX "%s", name);
 	if (all->balancer_count == HOSTS_MAX) {
@@ -286,7 +274,7 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 		.host = hosts[0],
 		.helper = login == NULL ? all->helper : SERVICES_HELPER,
 	};
-	struct watched_host *host = network_hosts_add_source(all, &source);
+	struct watched_host *host = network_hosts_watch(all, name, &source);
 	host->notes_path = state_path(
 		"calls-",
 		arena_printf(all->arena, "%s@%s", cluster_settings_name(all->cluster), name),
@@ -297,13 +285,14 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 /* Restarts the helper of a node that was watched before its HAProxy was found. NULL: there is none. */
 static struct watched_host *network_hosts_take_over(struct network_hosts *all, const char *login)
 {
-	VEC_FOREACH (struct watched_host *const, each, &all->hosts) {
-		struct watched_host *host = *each;
+	QUERY_FOREACH (struct watched_host, host, all->hosts) {
 		if (host->arguments != NULL || !same_text(host->source.host, login))
 			continue;
-		network_hosts_unwatch(host);
-		network_hosts_watch(host);
-		return host;
+		struct watched_host *renewed =
+			network_hosts_watch(all, host->query.target, &host->source);
+		renewed->notes_path = host->notes_path;
+		query_remove(&host->query);
+		return renewed;
 	}
 	return NULL;
 }
@@ -385,8 +374,7 @@ bool network_hosts_is_suspended(const struct network_hosts *all, const struct so
 {
 	if (all == NULL || haproxy->section != SECTION_HAPROXY)
 		return false;
-	VEC_FOREACH (struct watched_host *const, each, &all->hosts) {
-		const struct watched_host *host = *each;
+	QUERY_FOREACH (const struct watched_host, host, all->hosts) {
 		if (host->shown != NULL &&
 		    host->shown->data.network->haproxy == PROCESS_SUSPENDED &&
 		    text_has_prefix(host->source.name, NETWORK_PREFIX) &&
@@ -399,16 +387,15 @@ bool network_hosts_is_suspended(const struct network_hosts *all, const struct so
 static void network_hosts_tick(void *user, UNUSED const struct cluster *cluster)
 {
 	struct network_hosts *all = user;
-	VEC_FOREACH (struct watched_host *, host, &all->hosts)
-		network_hosts_update(*host);
+	QUERY_FOREACH (struct watched_host, host, all->hosts)
+		network_hosts_update(host);
 }
 
 /* A helper sends its changes, but the demo's files must be read again. */
 static void network_hosts_refresh(void *user)
 {
 	const struct network_hosts *all = user;
-	VEC_FOREACH (struct watched_host *const, each, &all->hosts) {
-		struct watched_host *host = *each;
+	QUERY_FOREACH (struct watched_host, host, all->hosts) {
 		if (host->source.fresh)
 			query_repeat(&host->query, 0);
 	}
@@ -417,8 +404,7 @@ static void network_hosts_refresh(void *user)
 static void network_hosts_publish(void *user, struct snapshot *snapshot)
 {
 	const struct network_hosts *all = user;
-	VEC_FOREACH (struct watched_host *const, each, &all->hosts) {
-		const struct watched_host *host = *each;
+	QUERY_FOREACH (const struct watched_host, host, all->hosts) {
 		snapshot_add_network(snapshot, host->source.name, host->source.host, host->shown);
 		if (snapshot_failed_here(&host->query.status))
 			snapshot_set_fault(&snapshot->own_faults[OWN_POLL],

@@ -534,6 +534,17 @@ static void node_hosts_withdraw(struct io_gate *gate, struct io_job *job)
 	all->waits.count = kept;
 }
 
+const char *const *node_hosts_login(const struct cluster_settings *cluster, size_t index)
+{
+	if (index < cluster->pacemaker.host_count)
+		return &cluster->pacemaker.hosts[index];
+	index -= cluster->pacemaker.host_count;
+	if (index < cluster->corosync.host_count)
+		return &cluster->corosync.hosts[index];
+	index -= cluster->corosync.host_count;
+	return index < cluster->host_count ? &cluster->hosts[index] : NULL;
+}
+
 static void node_hosts_configure(struct node_hosts *all, const char *const *names, size_t count)
 {
 	for (size_t i = 0; i < count; i++)

@@ -40,3 +40,6 @@ bool node_hosts_find(const struct io_gate *gate, const char *node, const char **
 
 /* Sets the logins of a snapshot that has its sources and services. `gate` may be NULL. */
 void node_hosts_publish(const struct io_gate *gate, struct snapshot *snapshot);
+
+/* Enumerates the configured ssh logins of nodes, which may repeat; NULL after the last. */
+const char *const *node_hosts_login(const struct cluster_settings *cluster, size_t index);

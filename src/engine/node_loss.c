@@ -13,7 +13,6 @@
 #include "base/hash.h"
 #include "base/io/timer.h"
 #include "base/mem.h"
-#include "base/same.h"
 #include "engine/fetch.h"
 #include "model/cluster.h"
 #include "model/loss.h"
@@ -42,10 +41,8 @@
 
 /* A node that may be lost. */
 struct turn {
-	struct node_loss *loss;
-	char *node;
-	bool ends_quorum;
 	struct query query;
+	bool ends_quorum;
 	uint64_t asked_key; /* of the cluster that the last run was about */
 	int64_t answered_ms; /* monotonic */
 };
@@ -60,8 +57,7 @@ struct node_loss {
 	int64_t read_ms; /* when the reading of it began; monotonic */
 	bool is_polled; /* no helper reports changes between two readings */
 
-	struct turn **turns;
-	size_t turn_count;
+	struct query_lane *turns;
 	uint64_t round;
 	int64_t begun_ms; /* when the round began; monotonic */
 	int64_t due_ms; /* monotonic: earliest time of the next question */
@@ -77,10 +73,14 @@ struct node_loss {
 };
 
 static void node_loss_continue(void *data);
+static void node_loss_prepare(void *owner);
 static void node_loss_ended(void *owner);
 
 struct node_loss *node_loss_new(const struct source *pacemaker, struct query_scheduler *scheduler)
 {
+	static const struct query_ops ops = { .prepare = node_loss_prepare,
+					      .ended = node_loss_ended,
+					      .size = sizeof(struct turn) };
 	struct error err;
 	struct node_loss *n = xcalloc(1, sizeof(*n));
 	n->source = *pacemaker;
@@ -93,27 +93,15 @@ struct node_loss *node_loss_new(const struct source *pacemaker, struct query_sch
 		return NULL;
 	}
 	n->scheduler = scheduler;
+	n->turns = query_open_lane(scheduler, QUERY_LOSS, &ops, n);
 	n->losses = (struct losses){ .state = LOSSES_PENDING, .made_ms = -1, .round_ms = -1 };
 	return n;
-}
-
-static void node_loss_turns_free(struct turn **turns, size_t count)
-{
-	for (size_t i = 0; i < count; i++) {
-		if (turns[i] == NULL)
-			continue;
-		query_remove(&turns[i]->query);
-		free(turns[i]->node);
-		free(turns[i]);
-	}
-	free(turns);
 }
 
 static void node_loss_free(void *asked)
 {
 	struct node_loss *n = asked;
 	timer_stop(&n->settle);
-	node_loss_turns_free(n->turns, n->turn_count);
 	losses_done(&n->losses);
 	free(n);
 }
@@ -135,13 +123,11 @@ static void node_loss_publish_answers(struct node_loss *n, enum losses_state sta
 		.key = n->key,
 		.made_ms = clock_wall_ms(),
 		.round_ms = now_ms - n->begun_ms,
-		.items = xcalloc(n->turn_count, sizeof(*n->losses.items)),
-		.count = n->turn_count,
+		.items = xcalloc(n->turns->count, sizeof(*n->losses.items)),
 	};
-	for (size_t i = 0; i < n->turn_count; i++) {
-		const struct turn *turn = n->turns[i];
+	QUERY_FOREACH (struct turn, turn, n->turns) {
 		const struct lost *lost = turn->query.answer->data.lost;
-		n->losses.items[i] = (struct loss){
+		n->losses.items[n->losses.count++] = (struct loss){
 			.section = section_ref(turn->query.answer),
 			.node = lost->node,
 			.stops = lost->stops,
@@ -156,9 +142,9 @@ static void node_loss_publish_answers(struct node_loss *n, enum losses_state sta
 static void node_loss_prepare(void *owner)
 {
 	struct turn *turn = owner;
-	struct node_loss *n = turn->loss;
+	struct node_loss *n = turn->query.context;
 	struct source source = n->source;
-	source.subject = turn->node;
+	source.subject = turn->query.target;
 	source.ends_quorum = turn->ends_quorum;
 	query_set_source(&turn->query, &source, true);
 	turn->asked_key = n->key;
@@ -167,29 +153,8 @@ static void node_loss_prepare(void *owner)
 	n->anew_ms = 0;
 }
 
-/* Takes a node's turn out of the list, or makes one. */
-static struct turn *node_loss_renew_turn(struct node_loss *n, const char *node)
-{
-	static const struct query_ops ops = { .prepare = node_loss_prepare,
-					      .ended = node_loss_ended };
-	for (size_t i = 0; i < n->turn_count; i++) {
-		struct turn *turn = n->turns[i];
-		if (turn != NULL && same_text(turn->node, node)) {
-			n->turns[i] = NULL;
-			return turn;
-		}
-	}
-	struct turn *turn = xcalloc(1, sizeof(*turn));
-	turn->loss = n;
-	turn->node = xstrdup(node);
-	query_add(n->scheduler, &turn->query, QUERY_LOSS, &ops, turn);
-	return turn;
-}
-
 static void node_loss_plan(struct node_loss *n, const struct cluster *cluster)
 {
-	struct turn **turns = xcalloc(cluster->node_count + 1, sizeof(struct turn *));
-	size_t count = 0;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
 		const struct pcmk_node *pcmk = node->pcmk;
@@ -197,18 +162,14 @@ static void node_loss_plan(struct node_loss *n, const struct cluster *cluster)
 		if (pcmk == NULL || pcmk->type != PCMK_NODE_MEMBER || pcmk->online != TRI_TRUE ||
 		    pcmk->unclean == TRI_TRUE || pcmk->pending == TRI_TRUE)
 			continue;
-		turns[count] = node_loss_renew_turn(n, node->name);
-		turns[count++]->ends_quorum = loss_turns_quorum(cluster, node);
+		struct turn *turn = query_get(n->turns, node->name);
+		turn->ends_quorum = loss_turns_quorum(cluster, node);
 	}
-	node_loss_turns_free(n->turns, n->turn_count);
-	n->turns = turns;
-	n->turn_count = count;
+	query_sweep(n->turns);
 	/* Nothing survives the loss of the last node: no need to ask the scheduler. */
-	if (count > 1)
+	if (n->turns->count > 1)
 		return;
-	node_loss_turns_free(turns, count);
-	n->turns = NULL;
-	n->turn_count = 0;
+	query_sweep(n->turns);
 	losses_done(&n->losses);
 }
 
@@ -233,7 +194,7 @@ static void node_loss_joined(void *asked, const struct cluster *cluster)
 		n->failures = 0;
 		n->anew_ms = 0;
 		node_loss_plan(n, cluster);
-		node_loss_set_state(n, n->turn_count == 0                   ? LOSSES_NONE
+		node_loss_set_state(n, n->turns->count == 0                 ? LOSSES_NONE
 				       : n->losses.state == LOSSES_TOO_SLOW ? LOSSES_TOO_SLOW
 				       : n->losses.count > 0                ? LOSSES_OUTDATED
 									    : LOSSES_PENDING);
@@ -244,11 +205,11 @@ static void node_loss_joined(void *asked, const struct cluster *cluster)
 /* Sets the pause after a run of this length. Ends the round if it would take too long. */
 static void node_loss_set_pause(struct node_loss *n, int64_t took_ms)
 {
-	int64_t round_ms = took_ms * (int64_t)n->turn_count / query_kinds[QUERY_LOSS].running_max;
+	int64_t round_ms = took_ms * (int64_t)n->turns->count / query_kinds[QUERY_LOSS].running_max;
 	int64_t whole_ms = round_ms > BRISK_MS ? round_ms * round_ms / BRISK_MS : round_ms;
 	if (n->is_awaited)
 		return;
-	n->due_ms = clock_mono_ms() + (whole_ms - round_ms) / (int64_t)n->turn_count;
+	n->due_ms = clock_mono_ms() + (whole_ms - round_ms) / (int64_t)n->turns->count;
 	if (whole_ms <= ROUND_MAX_MS)
 		return;
 	n->losses.round_ms = whole_ms;
@@ -261,9 +222,8 @@ static void node_loss_set_pause(struct node_loss *n, int64_t took_ms)
  * date, since changes may not end. */
 static bool node_loss_has_new_round(const struct node_loss *n)
 {
-	for (size_t i = 0; i < n->turn_count; i++) {
-		if (n->turns[i]->query.answer == NULL ||
-		    n->turns[i]->answered_ms <= n->published_ms)
+	QUERY_FOREACH (struct turn, turn, n->turns) {
+		if (turn->query.answer == NULL || turn->answered_ms <= n->published_ms)
 			return false;
 	}
 	return true;
@@ -272,7 +232,7 @@ static bool node_loss_has_new_round(const struct node_loss *n)
 static void node_loss_ended(void *owner)
 {
 	struct turn *turn = owner;
-	struct node_loss *n = turn->loss;
+	struct node_loss *n = turn->query.context;
 	const struct fetch_status *status = &turn->query.status;
 	if (status->state == FETCH_FAILED) {
 		if (++n->failures >= FAILURES_SHOWN) {
@@ -303,8 +263,7 @@ static void node_loss_end_round(struct node_loss *n)
 {
 	int64_t now_ms = clock_mono_ms();
 	int64_t answered_ms = 0;
-	for (size_t i = 0; i < n->turn_count; i++) {
-		const struct turn *turn = n->turns[i];
+	QUERY_FOREACH (struct turn, turn, n->turns) {
 		if (turn->query.is_running || turn->query.answer_key != node_loss_round_key(n))
 			return;
 		answered_ms = MAX(answered_ms, turn->answered_ms);
@@ -326,14 +285,14 @@ static void node_loss_end_round(struct node_loss *n)
 static void node_loss_continue(void *data)
 {
 	struct node_loss *n = data;
-	if (n->turn_count == 0)
+	if (n->turns->count == 0)
 		return;
 	node_loss_end_round(n);
 	const int64_t calm_ms = MIN(n->changed_ms + CALM_MS, n->restless_ms);
 	const int64_t rested_ms = MAX(n->due_ms, n->anew_ms);
 	query_hold(n->scheduler, QUERY_LOSS, MAX(calm_ms, rested_ms));
-	for (size_t i = 0; i < n->turn_count; i++)
-		query_want(&n->turns[i]->query, node_loss_round_key(n));
+	QUERY_FOREACH (struct turn, turn, n->turns)
+		query_want(&turn->query, node_loss_round_key(n));
 }
 
 /* Runs a round that is too slow to run by itself. */

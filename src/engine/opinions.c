@@ -8,13 +8,13 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/arena.h"
 #include "base/channel_wire.h"
 #include "base/clock.h"
 #include "base/host.h"
 #include "base/io/io.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "engine/node_hosts.h"
 #include "model/application.h"
 #include "model/cluster.h"
 #include "model/node_tools.h"
@@ -25,98 +25,55 @@
 
 struct opinions {
 	enum section_kind section;
-	struct arena *arena;
 	struct query_scheduler *scheduler;
 	bool sudo;
 	char subject[SUBJECT_SIZE]; /* of all pollers: node_tools_list_sockets(), or CHANNEL_PING */
-	struct query **queries;
-	size_t count;
-	const char **hosts; /* each host once */
-	size_t host_count;
-	size_t host_cap;
+	struct query_lane *queries; /* one for each host */
 	bool wanted; /* false: not asked yet */
 	bool misses_live_node; /* see opinions_misses_live_node() */
 	bool adds_peers; /* it may log in to nodes that are not configured, and has not yet */
 	int64_t wanted_ms; /* monotonic: since when they are wanted */
 };
 
-/* Adds each host once, even if it is listed with several users. */
-static void opinions_add_hosts(struct opinions *opinions, const char *const *hosts, size_t count)
+/* `host` is borrowed; NULL: this one. `node`: the node that it must be; NULL: any. */
+static void opinions_set_source(struct opinions *opinions, struct query *query,
+				const char *const *host, const char *node)
 {
-	for (size_t i = 0; i < count; i++) {
-		size_t k = 0;
-		while (k < opinions->host_count &&
-		       strcmp(host_name(opinions->hosts[k]), host_name(hosts[i])) != 0)
-			k++;
-		if (k < opinions->host_count)
-			continue;
-		opinions->hosts = arena_grow(opinions->arena, opinions->hosts, opinions->host_count,
-					     &opinions->host_cap, sizeof(*opinions->hosts));
-		opinions->hosts[opinions->host_count++] = hosts[i];
-	}
-}
-
-static void opinions_add_query(struct opinions *opinions, struct source source)
-{
-	struct query *query = arena_alloc(opinions->arena, sizeof(*query));
-	source.section = opinions->section;
-	source.subject = opinions->subject;
-	source.sudo = opinions->sudo;
-	query_add(opinions->scheduler, query,
-		  opinions->section == SECTION_TOOLS ? QUERY_TOOLS : QUERY_OPINION, NULL, NULL);
+	struct source source = { .kind = SOURCE_LOCAL,
+				 .section = opinions->section,
+				 .name = query->target,
+				 .spec = host == NULL ? "local" : *host,
+				 .subject = opinions->subject,
+				 .node = node,
+				 .sudo = opinions->sudo };
+	if (host != NULL)
+		source_set_host(&source, host, opinions->scheduler->polling.gate);
 	query_set_source(query, &source, true);
 	query_want(query, opinions->wanted);
-	query->target = source.name;
-	opinions->queries =
-		xreallocarray(opinions->queries, opinions->count + 1, sizeof(struct query *));
-	opinions->queries[opinions->count++] = query;
-}
-
-/* `host` is borrowed. `node`: the node that it must be; NULL: any of the cluster. */
-static void opinions_add_remote(struct opinions *opinions, const char *const *host,
-				const char *node)
-{
-	struct source source = { .name = host_name(*host), .spec = *host, .node = node };
-	source_set_host(&source, host, opinions->scheduler->polling.gate);
-	opinions_add_query(opinions, source);
 }
 
 struct opinions *opinions_new(const struct cluster_settings *cluster, enum section_kind section,
 			      bool here, struct query_scheduler *scheduler)
 {
+	static const struct query_ops ops = { .size = sizeof(struct query) };
 	struct opinions *opinions = xcalloc(1, sizeof(*opinions));
+	struct query_lane *lane = query_open_lane(
+		scheduler, section == SECTION_TOOLS ? QUERY_TOOLS : QUERY_OPINION, &ops, NULL);
 	opinions->scheduler = scheduler;
+	opinions->queries = lane;
 	opinions->sudo = cluster->pacemaker.sudo;
-	opinions->arena = arena_new();
 	opinions->section = section;
 	opinions->wanted = section != SECTION_TOOLS;
-	opinions_add_hosts(opinions, cluster->pacemaker.hosts, cluster->pacemaker.host_count);
-	opinions_add_hosts(opinions, cluster->corosync.hosts, cluster->corosync.host_count);
-	opinions_add_hosts(opinions, cluster->hosts, cluster->host_count);
-	if (here && (opinions->host_count > 0 || section == SECTION_TOOLS))
-		opinions_add_query(opinions, (struct source){ .kind = SOURCE_LOCAL,
-							      .name = "this node",
-							      .spec = "local" });
-	for (size_t i = 0; i < opinions->host_count; i++)
-		opinions_add_remote(opinions, &opinions->hosts[i], NULL);
+	if (here && (node_hosts_login(cluster, 0) != NULL || section == SECTION_TOOLS))
+		opinions_set_source(opinions, query_new(lane, "this node"), NULL, NULL);
+	/* A host may be listed with several users. */
+	const char *const *host;
+	for (size_t i = 0; (host = node_hosts_login(cluster, i)) != NULL; i++) {
+		if (query_find(lane, host_name(*host)) == NULL)
+			opinions_set_source(opinions, query_new(lane, host_name(*host)), host,
+					    NULL);
+	}
 	return opinions;
-}
-
-static void opinions_free(void *asked)
-{
-	struct opinions *opinions = asked;
-	for (size_t i = 0; i < opinions->count; i++)
-		query_remove(opinions->queries[i]);
-	free(opinions->queries);
-	arena_free(opinions->arena);
-	free(opinions);
-}
-
-static void opinions_refresh(void *asked)
-{
-	struct opinions *opinions = asked;
-	for (size_t i = 0; i < opinions->count; i++)
-		query_repeat(opinions->queries[i], 0);
 }
 
 /* Only the other end of a broken DRBD link knows whether there is a split brain. */
@@ -133,9 +90,9 @@ static bool opinions_needs_peer(const struct node_tools *tools)
 
 static bool opinions_has_host(const struct opinions *opinions, const char *node)
 {
-	for (size_t i = 0; i < opinions->count; i++) {
-		const char *host = poller_get_source(opinions->queries[i]->poller)->host;
-		const struct section *section = poller_section(opinions->queries[i]->poller);
+	QUERY_FOREACH (struct query, query, opinions->queries) {
+		const char *host = poller_get_source(query->poller)->host;
+		const struct section *section = poller_section(query->poller);
 		const char *name = section == NULL ? NULL : section->data.tools->node;
 		if ((name != NULL && host_is_same(name, node)) ||
 		    (host != NULL && host_is_same(host_name(host), node)))
@@ -154,18 +111,17 @@ static void opinions_add_peers(struct opinions *opinions, const struct pacemaker
 		    node->name == NULL || !host_check(node->name, strlen(node->name), NULL) ||
 		    opinions_has_host(opinions, node->name))
 			continue;
-		const char **host = arena_alloc(opinions->arena, sizeof(*host));
-		*host = arena_strdup(opinions->arena, node->name);
-		opinions_add_remote(opinions, host, *host);
+		struct query *query = query_new(opinions->queries, node->name);
+		opinions_set_source(opinions, query, &query->target, query->target);
 	}
 }
 
 static void opinions_add_needed_peers(struct opinions *opinions, const struct snapshot *snapshot)
 {
 	bool needed = false;
-	for (size_t i = 0; !needed && i < opinions->count; i++) {
-		const struct section *section = poller_section(opinions->queries[i]->poller);
-		needed = section != NULL && opinions_needs_peer(section->data.tools);
+	QUERY_FOREACH (struct query, query, opinions->queries) {
+		const struct section *section = poller_section(query->poller);
+		needed |= section != NULL && opinions_needs_peer(section->data.tools);
 	}
 	for (size_t i = 0; needed && opinions->adds_peers && i < snapshot->source_count; i++) {
 		const struct section *section = snapshot->sources[i].section;
@@ -182,9 +138,10 @@ void opinions_allow_peers(struct opinions *opinions)
 
 static bool opinions_is_connected(const struct opinions *opinions, const char *node)
 {
-	for (size_t i = 0; node != NULL && i < opinions->host_count; i++) {
-		if (host_is_same(host_name(opinions->hosts[i]), node))
-			return io_host_is_up(opinions->scheduler->polling.io, opinions->hosts[i]);
+	QUERY_FOREACH (const struct query, query, opinions->queries) {
+		const char *host = poller_get_source(query->poller)->host;
+		if (node != NULL && host != NULL && host_is_same(query->target, node))
+			return io_host_is_up(opinions->scheduler->polling.io, host);
 	}
 	return false;
 }
@@ -215,8 +172,10 @@ static void opinions_follow_sudo(struct opinions *opinions, const struct snapsho
 		if (source->section_kind == SECTION_PACEMAKER && source->status.by_sudo)
 			opinions->sudo = true;
 	}
-	for (size_t i = 0; opinions->sudo && i < opinions->count; i++)
-		poller_use_sudo(opinions->queries[i]->poller);
+	if (!opinions->sudo)
+		return;
+	QUERY_FOREACH (struct query, query, opinions->queries)
+		poller_use_sudo(query->poller);
 }
 
 static bool opinions_expects_daemons(const struct snapshot *snapshot)
@@ -244,8 +203,8 @@ static void opinions_follow(void *asked, const struct snapshot *snapshot)
 		return;
 	opinions->wanted = true;
 	opinions->wanted_ms = clock_mono_ms();
-	for (size_t i = 0; i < opinions->count; i++)
-		query_want(opinions->queries[i], 1);
+	QUERY_FOREACH (struct query, query, opinions->queries)
+		query_want(query, 1);
 }
 
 static bool opinions_is_replica_behind(const struct cluster *cluster)
@@ -268,9 +227,8 @@ static void opinions_joined(void *asked, const struct cluster *cluster)
 	if (opinions->section != SECTION_TOOLS)
 		return;
 	const bool is_behind = opinions_is_replica_behind(cluster);
-	for (size_t i = 0; i < opinions->count; i++)
-		poller_set_looked_at(opinions->queries[i]->poller,
-				     is_behind || opinions->misses_live_node);
+	QUERY_FOREACH (struct query, query, opinions->queries)
+		poller_set_looked_at(query->poller, is_behind || opinions->misses_live_node);
 }
 
 bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono_ms)
@@ -279,15 +237,14 @@ bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono
 					query_patience_ms(opinions->scheduler, QUERY_TOOLS))
 		return true;
 	size_t ended = 0;
-	for (size_t i = 0; i < opinions->count; i++) {
-		const struct query *query = opinions->queries[i];
+	QUERY_FOREACH (struct query, query, opinions->queries) {
 		const bool is_read =
 			query->answer != NULL && query->answer->begun_mono_ms >= since_mono_ms;
 		if (is_read && !opinions_needs_peer(query->answer->data.tools))
 			return true;
 		ended += query->status.tried_mono_ms >= since_mono_ms || !query_is_pending(query);
 	}
-	return ended == opinions->count;
+	return ended == opinions->queries->count;
 }
 
 static void opinions_publish(void *asked, struct snapshot *snapshot)
@@ -300,20 +257,19 @@ static void opinions_publish(void *asked, struct snapshot *snapshot)
 	if (opinions->adds_peers)
 		opinions_add_needed_peers(opinions, snapshot);
 	if (opinions->section == SECTION_TOOLS) {
-		snapshot_add_tools(snapshot, opinions->count);
+		snapshot_add_tools(snapshot, opinions->queries->count);
 		sources = snapshot->tools;
 	} else {
-		snapshot_add_opinions(snapshot, opinions->count);
+		snapshot_add_opinions(snapshot, opinions->queries->count);
 		sources = snapshot->opinions;
 	}
-	for (size_t i = 0; i < opinions->count; i++)
-		sources[i] = poller_source(opinions->queries[i]->poller);
+	QUERY_FOREACH (struct query, query, opinions->queries)
+		*sources++ = poller_source(query->poller);
 }
 
 const struct follow_up_kind opinions_follow_up = {
 	.publish = opinions_publish,
 	.follow = opinions_follow,
 	.joined = opinions_joined,
-	.refresh = opinions_refresh,
-	.free = opinions_free,
+	.free = free,
 };

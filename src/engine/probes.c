@@ -483,7 +483,6 @@ static void probes_free(void *user)
 	struct probes *probes = user;
 	for (size_t i = 0; i < probes->facts.probe_count; i++) {
 		probes_hang_up(&probes->items[i]);
-		query_remove(&probes->items[i].query);
 		timer_stop(&probes->items[i].timer);
 		bytes_done(&probes->items[i].response);
 		bytes_done(&probes->items[i].startup);

@@ -4,19 +4,19 @@
 #include "engine/query.h"
 
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/clock.h"
+#include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 
 #define NEVER INT64_MAX
 
 /* A fault of holter's own host costs the nodes nothing, so there is no backoff. */
 #define OWN_FAULT_RETRY_MS 2000
-
-#define LANE_FOREACH(query, lane) \
-	for (struct query *query = TAILQ_FIRST(&(lane)->queries); query != NULL; \
-	     query = TAILQ_NEXT(query, others))
 
 /* For the kinds that span clusters. */
 static struct query_lane process_lanes[QUERY_COUNT];
@@ -260,7 +260,7 @@ static void query_run_lane(void *user)
 	struct query_lane *lane = user;
 	struct query *next = NULL;
 	int64_t due_ms = NEVER;
-	LANE_FOREACH (query, lane) {
+	QUERY_FOREACH (struct query, query, lane) {
 		const int64_t own_ms = query_due_ms(query);
 		if (query->scheduler->is_started && !query->is_running && own_ms < due_ms) {
 			next = query;
@@ -298,6 +298,7 @@ void query_add(struct query_scheduler *scheduler, struct query *query, enum quer
 	};
 	if (TAILQ_EMPTY(&query->lane->queries))
 		TAILQ_INIT(&query->lane->queries);
+	query->lane->count++;
 	TAILQ_INSERT_TAIL(&query->lane->queries, query, others);
 }
 
@@ -305,13 +306,70 @@ void query_remove(struct query *query)
 {
 	if (query->scheduler == NULL)
 		return;
+	query->lane->count--;
 	TAILQ_REMOVE(&query->lane->queries, query, others);
 	query_cancel(query);
 	query_stop(query);
 	timer_stop(&query->handoff);
 	poller_free(query->poller);
 	section_unref(query->answer);
-	*query = (struct query){ 0 };
+	if (query->ops->release != NULL)
+		query->ops->release(query->owner);
+	if (query->ops->size != 0)
+		free(query);
+	else
+		*query = (struct query){ 0 };
+}
+
+struct query_lane *query_open_lane(struct query_scheduler *scheduler, enum query_id id,
+				   const struct query_ops *ops, void *context)
+{
+	scheduler->lanes[id] =
+		(struct query_lane){ .scheduler = scheduler, .ops = ops, .context = context };
+	return &scheduler->lanes[id];
+}
+
+void *query_new(struct query_lane *lane, const char *target)
+{
+	const size_t target_size = strlen(target) + 1;
+	struct query *query = xcalloc(1, lane->ops->size + target_size);
+	query_add(lane->scheduler, query, (enum query_id)(lane - lane->scheduler->lanes), lane->ops,
+		  query);
+	query->target = memcpy((char *)query + lane->ops->size, target, target_size);
+	query->context = lane->context;
+	return query;
+}
+
+void *query_find(const struct query_lane *lane, const char *target)
+{
+	QUERY_FOREACH (struct query, query, lane) {
+		if (same_text(query->target, target))
+			return query;
+	}
+	return NULL;
+}
+
+void *query_get(struct query_lane *lane, const char *target)
+{
+	struct query *query = query_find(lane, target);
+	if (query == NULL)
+		query = query_new(lane, target);
+	query->is_kept = true;
+	TAILQ_REMOVE(&lane->queries, query, others);
+	TAILQ_INSERT_TAIL(&lane->queries, query, others);
+	return query;
+}
+
+void query_sweep(struct query_lane *lane)
+{
+	for (struct query *query = TAILQ_FIRST(&lane->queries), *next; query != NULL;
+	     query = next) {
+		next = TAILQ_NEXT(query, others);
+		if (query->is_kept)
+			query->is_kept = false;
+		else
+			query_remove(query);
+	}
 }
 
 void query_set_source(struct query *query, const struct source *source, bool is_tapped)
@@ -373,14 +431,22 @@ void query_init(struct query_scheduler *scheduler, const struct poller_options *
 	*scheduler = (struct query_scheduler){ .polling = *polling, .timeout_ms = timeout_ms };
 }
 
-void query_start_all(struct query_scheduler *scheduler)
+void query_done(struct query_scheduler *scheduler)
 {
-	if (scheduler->is_started)
-		return;
+	for (enum query_id id = 0; id < QUERY_COUNT; id++)
+		query_sweep(&scheduler->lanes[id]);
+}
+
+void query_refresh(struct query_scheduler *scheduler)
+{
 	scheduler->is_started = true;
 	for (enum query_id id = 0; id < QUERY_COUNT; id++) {
 		query_wake_lane(&scheduler->lanes[id]);
 		query_wake_lane(&process_lanes[id]);
+		QUERY_FOREACH (struct query, query, &scheduler->lanes[id]) {
+			if (query->kind->is_refreshed)
+				query->repeat_ms = clock_mono_ms();
+		}
 	}
 }
 
@@ -388,13 +454,13 @@ void query_start_alone(struct query_scheduler *scheduler, struct io *io)
 {
 	query_init(scheduler,
 		   &(struct poller_options){ .io = io, .interval_ms = -1, .timeout_ms = -1 }, 0);
-	query_start_all(scheduler);
+	query_refresh(scheduler);
 }
 
 void query_tick(struct query_scheduler *scheduler)
 {
 	for (enum query_id id = 0; id < QUERY_COUNT; id++) {
-		LANE_FOREACH (query, &scheduler->lanes[id]) {
+		QUERY_FOREACH (struct query, query, &scheduler->lanes[id]) {
 			if (query->kind->is_polled && query->runs > 0 && !query->is_running)
 				poller_tick(query->poller, clock_wall_ms());
 		}
@@ -404,7 +470,7 @@ void query_tick(struct query_scheduler *scheduler)
 void query_clock_set(struct query_scheduler *scheduler)
 {
 	for (enum query_id id = 0; id < QUERY_COUNT; id++) {
-		LANE_FOREACH (query, &scheduler->lanes[id]) {
+		QUERY_FOREACH (struct query, query, &scheduler->lanes[id]) {
 			if (query->poller == NULL)
 				continue;
 			poller_clock_set(query->poller);
@@ -430,7 +496,7 @@ static void query_abandon(struct query *query, const char *reason)
 void query_give_up(struct query_scheduler *scheduler, const char *reason)
 {
 	for (enum query_id id = 0; id < QUERY_COUNT; id++) {
-		LANE_FOREACH (query, &scheduler->lanes[id]) {
+		QUERY_FOREACH (struct query, query, &scheduler->lanes[id]) {
 			if (query->kind->role != QUERY_BACKGROUND && query_is_pending(query))
 				query_abandon(query, reason);
 		}
@@ -441,7 +507,7 @@ void query_give_up(struct query_scheduler *scheduler, const char *reason)
 
 bool query_is_awaited(const struct query_scheduler *scheduler, enum query_id id)
 {
-	LANE_FOREACH (query, &scheduler->lanes[id]) {
+	QUERY_FOREACH (struct query, query, &scheduler->lanes[id]) {
 		if (!query->is_overdue && query_is_pending(query))
 			return true;
 	}
@@ -462,7 +528,7 @@ bool query_is_settled(const struct query_scheduler *scheduler)
 	if (!scheduler->polling.once)
 		return query_has_facts(scheduler);
 	for (enum query_id id = 0; id < QUERY_COUNT; id++) {
-		LANE_FOREACH (query, &scheduler->lanes[id]) {
+		QUERY_FOREACH (struct query, query, &scheduler->lanes[id]) {
 			if (query->kind->role != QUERY_BACKGROUND && query_is_pending(query))
 				return false;
 		}
@@ -479,7 +545,7 @@ static bool query_is_unanswered(const struct query *query)
 void query_list_unanswered(const struct query_scheduler *scheduler, struct snapshot *snapshot)
 {
 	for (enum query_id id = 0; id < QUERY_COUNT; id++) {
-		LANE_FOREACH (query, &scheduler->lanes[id]) {
+		QUERY_FOREACH (struct query, query, &scheduler->lanes[id]) {
 			if (query->kind->name != NULL && query_is_unanswered(query))
 				snapshot_add_unanswered(snapshot, query->kind->name, query->target,
 							query->status.reason);

@@ -22,12 +22,15 @@ struct query_ops {
 	void (*cancel)(void *owner); /* stops what `start` began other than by query_send() */
 	void (*overdue)(void *owner); /* see query_patience_ms() */
 	void (*ended)(void *owner); /* may remove the query. The default is query_publish() */
+	void (*release)(void *owner); /* frees what the owner holds when the query is removed */
+	size_t size; /* of an owner that query_new() allocates; it begins with its query */
 };
 
 /* Lives in its owner, and must not move. Times are monotonic. */
 struct query {
 	struct query_scheduler *scheduler;
-	const char *target; /* the node or source that it is about, or NULL; the owner sets it */
+	const char *target; /* the node or source that it is about, or NULL */
+	void *context; /* that of its lane */
 	struct poller *poller; /* or NULL */
 	struct section *answer; /* the last one from `poller`, or NULL */
 	uint64_t answer_key; /* of the last run that succeeded; 0: none has */
@@ -51,6 +54,7 @@ struct query {
 	int64_t repeat_ms; /* see query_repeat() */
 	int64_t started_ms;
 	bool is_overdue;
+	bool is_kept; /* see query_sweep() */
 	struct io_job *job;
 	struct timer deadline;
 	struct timer handoff; /* from the poller's callback, in which it must not be freed */
@@ -59,6 +63,10 @@ struct query {
 /* The queries of one kind. */
 struct query_lane {
 	TAILQ_HEAD(, query) queries;
+	size_t count;
+	struct query_scheduler *scheduler; /* this and the next two are from query_open_lane() */
+	const struct query_ops *ops;
+	void *context;
 	struct timer timer;
 	unsigned running;
 	unsigned failures; /* in a row, if the kind shares its backoff */
@@ -80,6 +88,23 @@ struct query_scheduler {
 void query_add(struct query_scheduler *scheduler, struct query *query, enum query_id id,
 	       const struct query_ops *ops, void *owner);
 void query_remove(struct query *query); /* without `ended`; a zeroed query is fine */
+
+/* For a kind with a query for each target. The scheduler allocates and frees their owners. */
+struct query_lane *query_open_lane(struct query_scheduler *scheduler, enum query_id id,
+				   const struct query_ops *ops, void *context);
+
+/* These return an owner: a new one, an existing one or NULL, and either. `target` is copied. */
+void *query_new(struct query_lane *lane, const char *target);
+void *query_find(const struct query_lane *lane, const char *target);
+void *query_get(struct query_lane *lane, const char *target);
+
+/* Keeps only what query_get() has returned since the last sweep, in that order. Each series of
+ * query_get() ends with this. */
+void query_sweep(struct query_lane *lane);
+
+#define QUERY_FOREACH(type, owner, lane) \
+	for (type *owner = (type *)TAILQ_FIRST(&(lane)->queries); owner != NULL; \
+	     owner = (type *)TAILQ_NEXT((const struct query *)owner, others))
 
 /* Replaces the poller, and with it what that has learned of sudo and the tool's version. The
  * source's strings are borrowed. With `is_tapped`, a recorder gets each answer. */
@@ -124,9 +149,10 @@ int64_t query_patience_ms(const struct query_scheduler *scheduler, enum query_id
 
 void query_init(struct query_scheduler *scheduler, const struct poller_options *polling,
 		int64_t timeout_ms);
-void query_start_all(struct query_scheduler *scheduler);
+void query_done(struct query_scheduler *scheduler); /* removes its queries */
+void query_refresh(struct query_scheduler *scheduler); /* nothing runs before the first call */
 
-/* Both, for queries that belong to no engine. */
+/* Initializes and starts one for queries that belong to no engine. */
 void query_start_alone(struct query_scheduler *scheduler, struct io *io);
 
 void query_tick(struct query_scheduler *scheduler); /* each second */

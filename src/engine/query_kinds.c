@@ -21,10 +21,11 @@ const struct query_kind query_kinds[QUERY_COUNT] = {
 		.timeout_ms = SECONDS(9) },
 	[QUERY_TOOLS] = { "storage and fencing", QUERY_FACTS, .is_polled = true,
 		.timeout_ms = SECONDS(30), .once_timeout_ms = SECONDS(5),
-		.patience_ms = SECONDS(3) },
-	[QUERY_OPINION] = { NULL, QUERY_BACKGROUND, .is_polled = true },
+		.patience_ms = SECONDS(3), .is_refreshed = true },
+	[QUERY_OPINION] = { NULL, QUERY_BACKGROUND, .is_polled = true, .is_refreshed = true },
 	/* Each query of a blocked mount takes 4s, and may leave a process behind. */
 	[QUERY_MOUNTS] = { "file systems", QUERY_FACTS, .once_runs = 1, .obeys_interval = true,
+		.is_refreshed = true,
 		.timeout_ms = SECONDS(20), .once_timeout_ms = SECONDS(8), .patience_ms = SECONDS(3),
 		.interval_ms = SECONDS(30), .retry_ms = SECONDS(30), .retry_max_ms = MINUTES(2) },
 	/* A one-shot command repeats it when it learns a check port, or counts failed requests. */
@@ -38,10 +39,10 @@ const struct query_kind query_kinds[QUERY_COUNT] = {
 		.interval_ms = MINUTES(10), .retry_ms = MINUTES(10) },
 	/* HAProxy takes 19ms to list 20,000 servers. */
 	[QUERY_SERVER_STATES] = { "server states", QUERY_FACTS, .once_runs = 1, .cost = 20,
-		.interval_ms = SECONDS(30), .retry_ms = SECONDS(30) },
+		.interval_ms = SECONDS(30), .retry_ms = SECONDS(30), .is_refreshed = true },
 	/* A usual scrape interval. */
 	[QUERY_TABLES] = { "stick tables", QUERY_FACTS, .once_runs = 1,
-		.interval_ms = SECONDS(15), .retry_ms = SECONDS(15) },
+		.interval_ms = SECONDS(15), .retry_ms = SECONDS(15), .is_refreshed = true },
 	[QUERY_CERTIFICATES] = { "certificates", QUERY_FACTS, .once_runs = 1,
 		.timeout_ms = SECONDS(5), .interval_ms = MINUTES(10), .retry_ms = SECONDS(5) },
 	/* A probe has its own timeout, which is the measurement. */
@@ -50,7 +51,7 @@ const struct query_kind query_kinds[QUERY_COUNT] = {
 	[QUERY_LOSS] = { NULL, QUERY_BACKGROUND, .running_max = 2, .shares_backoff = true,
 		.retry_ms = SECONDS(1), .retry_max_ms = MINUTES(1) },
 	[QUERY_DETAILS] = { NULL, QUERY_BACKGROUND, .running_max = 2, .cost = 2,
-		.retry_ms = SECONDS(10), .retry_max_ms = MINUTES(1) },
+		.retry_ms = SECONDS(10), .retry_max_ms = MINUTES(1), .is_refreshed = true },
 
 	[QUERY_SAVED_CIBS] = { "earlier configurations", QUERY_HISTORY, .timeout_ms = SECONDS(3) },
 	/* For each host, in `holter events`, which the next five run. */

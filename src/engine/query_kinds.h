@@ -60,6 +60,7 @@ struct query_kind {
 	bool obeys_interval; /* --interval replaces `interval_ms` and `retry_ms` */
 	int cost; /* it rests this many times as long as its last answer took, even for a new key */
 	unsigned once_runs; /* the limit in a one-shot command, each for a new key; 0: none */
+	bool is_refreshed; /* it runs whenever everything is read again */
 	bool is_polled; /* after its first run, its poller keeps going like that of a source */
 
 	/* For all queries of the kind together: */

@@ -5,28 +5,24 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
+#include "base/bytes.h"
 #include "base/mem.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "engine/fetch.h"
 
 struct item {
-	struct questions *questions;
+	struct query query;
 	enum section_kind kind;
 	char *subject;
 	char *host; /* the host to ask, or NULL */
-	struct query query;
 };
 
 struct questions {
 	const struct source *pacemaker;
-	struct query_scheduler *scheduler;
+	struct query_lane *items;
 	void (*changed)(void *user);
-	struct item *items[NEEDS_MAX]; /* NULL: moved to the new list */
-	size_t count;
 	struct asked *answers;
 	int dialects[SECTION_KIND_COUNT]; /* that worked: the next question begins with them */
 };
@@ -34,51 +30,45 @@ struct questions {
 static void questions_answered(void *owner)
 {
 	const struct item *item = owner;
-	struct questions *questions = item->questions;
+	struct questions *questions = item->query.context;
 	questions->dialects[item->kind] = poller_get_source(item->query.poller)->dialect;
-	questions->changed(questions->scheduler->polling.user);
+	questions->changed(item->query.scheduler->polling.user);
+}
+
+static void questions_release(void *owner)
+{
+	const struct item *item = owner;
+	free(item->subject);
+	free(item->host);
 }
 
 struct questions *questions_new(const struct source *pacemaker, struct query_scheduler *scheduler,
 				void (*changed)(void *user))
 {
+	static const struct query_ops ops = { .ended = questions_answered,
+					      .release = questions_release,
+					      .size = sizeof(struct item) };
 	struct questions *questions = xcalloc(1, sizeof(*questions));
 	questions->pacemaker = pacemaker;
-	questions->scheduler = scheduler;
+	questions->items = query_open_lane(scheduler, QUERY_DETAILS, &ops, questions);
 	questions->changed = changed;
 	return questions;
-}
-
-static void questions_drop_items(const struct questions *questions)
-{
-	for (size_t i = 0; i < questions->count; i++) {
-		struct item *item = questions->items[i];
-		if (item == NULL)
-			continue;
-		query_remove(&item->query);
-		free(item->subject);
-		free(item->host);
-		free(item);
-	}
 }
 
 static void questions_free(void *asked)
 {
 	struct questions *questions = asked;
-	questions_drop_items(questions);
 	free(questions->answers);
 	free(questions);
 }
 
-static struct item *questions_make_item(struct questions *questions, const struct need *need)
+static void questions_item_init(const struct questions *questions, struct item *item,
+				const struct need *need)
 {
-	static const struct query_ops ops = { .ended = questions_answered };
 	struct error err;
-	struct item *item = xcalloc(1, sizeof(*item));
-	*item = (struct item){ .questions = questions,
-			       .kind = need->kind,
-			       .subject = xstrdup(need->subject),
-			       .host = xstrdup(need->host) };
+	item->kind = need->kind;
+	item->subject = xstrdup(need->subject);
+	item->host = xstrdup(need->host);
 	struct source source = *questions->pacemaker;
 	source.section = need->kind;
 	source.name = collector_for(need->kind)->name;
@@ -86,67 +76,45 @@ static struct item *questions_make_item(struct questions *questions, const struc
 	source.dialect = questions->dialects[need->kind];
 	if (item->host != NULL)
 		source_set_host(&source, (const char *const *)&item->host,
-				questions->scheduler->polling.gate);
+				item->query.scheduler->polling.gate);
 	if (need->kind == SECTION_SERVICES) {
 		source.helper = SERVICES_HELPER;
 		source.kind = item->host == NULL ? SOURCE_LOCAL : SOURCE_SSH;
 	}
-	query_add(questions->scheduler, &item->query, QUERY_DETAILS, &ops, item);
 	if (fetch_is_possible(&source, &err)) {
 		query_set_source(&item->query, &source, true);
 		query_set_interval(&item->query, collector_for(need->kind)->interval_ms);
 		query_want(&item->query, 1);
-		return item;
+		return;
 	}
 	struct fetch_status *off = &item->query.status;
 	off->state = FETCH_OFF;
 	snprintf(off->reason, sizeof(off->reason), "%.255s", err.text);
 	text_trim_partial(off->reason);
-	return item;
-}
-
-/* Takes the item for a need out of the list, or makes one. */
-static struct item *questions_get_item(struct questions *questions, const struct need *need)
-{
-	for (size_t i = 0; i < questions->count; i++) {
-		struct item *item = questions->items[i];
-		if (item != NULL && item->kind == need->kind &&
-		    same_text(item->subject, need->subject) &&
-		    same_or_none(item->host, need->host)) {
-			questions->items[i] = NULL;
-			return item;
-		}
-	}
-	return questions_make_item(questions, need);
 }
 
 void questions_want(struct questions *questions, const struct need *needs, size_t count)
 {
-	struct item *items[NEEDS_MAX] = { NULL };
-	for (size_t i = 0; i < count; i++)
-		items[i] = questions_get_item(questions, &needs[i]);
-	questions_drop_items(questions);
-	memcpy(questions->items, items, sizeof(items));
-	if (count > questions->count)
+	if (count > questions->items->count)
 		questions->answers =
 			xreallocarray(questions->answers, count, sizeof(*questions->answers));
-	questions->count = count;
-}
-
-static void questions_refresh(void *asked)
-{
-	const struct questions *questions = asked;
-	for (size_t i = 0; i < questions->count; i++) {
-		if (!questions->items[i]->query.is_running)
-			query_repeat(&questions->items[i]->query, 0);
+	for (size_t i = 0; i < count; i++) {
+		struct bytes target = { 0 };
+		bytes_printf(&target, "%d %s %s", (int)needs[i].kind, text_or(needs[i].host, ""),
+			     needs[i].subject);
+		struct item *item = query_get(questions->items, target.data);
+		if (item->subject == NULL)
+			questions_item_init(questions, item, &needs[i]);
+		bytes_done(&target);
 	}
+	query_sweep(questions->items);
 }
 
 const struct asked *questions_answers(struct questions *questions, size_t *count)
 {
-	for (size_t i = 0; i < questions->count; i++) {
-		const struct item *item = questions->items[i];
-		questions->answers[i] = (struct asked){
+	*count = 0;
+	QUERY_FOREACH (const struct item, item, questions->items) {
+		questions->answers[(*count)++] = (struct asked){
 			.kind = item->kind,
 			.subject = item->subject,
 			.host = item->host,
@@ -155,11 +123,7 @@ const struct asked *questions_answers(struct questions *questions, size_t *count
 			.reading = item->query.is_running || query_is_pending(&item->query),
 		};
 	}
-	*count = questions->count;
 	return questions->answers;
 }
 
-const struct follow_up_kind questions_follow_up = {
-	.refresh = questions_refresh,
-	.free = questions_free,
-};
+const struct follow_up_kind questions_follow_up = { .free = questions_free };

@@ -51,11 +51,10 @@ struct suspect {
 };
 
 struct services_node {
-	struct services_asked *asked;
+	struct query query;
 	const char *name; /* in the arena, as a snapshot may live longer than the list of nodes */
 	const char *host; /* for ssh, in the arena; NULL: this host */
 	char *subject; /* of the question under way, or the last one */
-	struct query query;
 	uint64_t down; /* hash of its servers that are down or suspect; 0: none */
 };
 
@@ -65,9 +64,8 @@ struct services_asked {
 	struct query_scheduler *scheduler;
 	struct arena *arena;
 	struct service_notes *notes;
-	struct services_node **nodes;
-	size_t count;
-	uint64_t key; /* hash of the cluster's nodes when `nodes` was made */
+	struct query_lane *nodes;
+	bool is_listed; /* `nodes` was made for the current value of `wanted` */
 	struct arena *suspects_arena;
 	struct suspect suspects[SUSPECTS_MAX];
 	size_t suspect_count;
@@ -78,33 +76,14 @@ struct services_asked {
 static void services_prepare(void *owner);
 static void services_ended(void *owner);
 
-static struct services_node *services_find_node(const struct services_asked *asked,
-						const char *name)
+static void services_release(void *owner)
 {
-	for (size_t i = 0; i < asked->count; i++) {
-		if (same_text(asked->nodes[i]->name, name))
-			return asked->nodes[i];
-	}
-	return NULL;
-}
-
-static void services_drop_nodes(struct services_asked *asked)
-{
-	for (size_t i = 0; i < asked->count; i++) {
-		struct services_node *node = asked->nodes[i];
-		query_remove(&node->query);
-		free(node->subject);
-		free(node);
-	}
-	free(asked->nodes);
-	asked->nodes = NULL;
-	asked->count = 0;
+	free(((struct services_node *)owner)->subject);
 }
 
 static void services_free(void *user)
 {
 	struct services_asked *asked = user;
-	services_drop_nodes(asked);
 	service_notes_free(asked->notes);
 	arena_free(asked->suspects_arena);
 	arena_free(asked->arena);
@@ -157,50 +136,40 @@ static bool services_find_login(const struct services_asked *asked, const char *
 	return *host != NULL;
 }
 
-static struct services_node *services_add_node(struct services_asked *asked, const char *name,
+static struct services_node *services_get_node(const struct services_asked *asked, const char *name,
 					       const char *host)
 {
-	static const struct query_ops ops = { .prepare = services_prepare,
-					      .ended = services_ended };
-	struct services_node *node = xcalloc(1, sizeof(*node));
-	query_add(asked->scheduler, &node->query,
-		  asked->options.all ? QUERY_LISTENERS : QUERY_SERVICES, &ops, node);
-	query_want(&node->query, asked->options.all);
-	node->asked = asked;
-	node->query.target = node->name = arena_strdup(asked->arena, name);
-	node->host = arena_strdup(asked->arena, host);
-	asked->nodes =
-		xreallocarray(asked->nodes, asked->count + 1, sizeof(struct services_node *));
-	asked->nodes[asked->count++] = node;
-	return node;
-}
-
-static void services_add_host_list(struct services_asked *asked, const char *const *hosts,
-				   size_t count)
-{
-	for (size_t i = 0; i < count; i++) {
-		if (services_find_node(asked, host_name(hosts[i])) == NULL)
-			services_add_node(asked, host_name(hosts[i]), hosts[i]);
+	struct services_node *node = query_get(asked->nodes, name);
+	if (node->name == NULL) {
+		node->name = arena_strdup(asked->arena, name);
+		node->host = arena_strdup(asked->arena, host);
 	}
+	return node;
 }
 
 struct services_asked *services_new(const struct services_options *options,
 				    struct query_scheduler *scheduler)
 {
+	static const struct query_ops ops = { .prepare = services_prepare,
+					      .ended = services_ended,
+					      .release = services_release,
+					      .size = sizeof(struct services_node) };
 	struct services_asked *asked = xcalloc(1, sizeof(*asked));
 	asked->options = *options;
 	asked->scheduler = scheduler;
+	asked->nodes = query_open_lane(scheduler, options->all ? QUERY_LISTENERS : QUERY_SERVICES,
+				       &ops, asked);
 	asked->arena = arena_new();
 	asked->notes = service_notes_new(cluster_settings_name(options->cluster));
 	if (!options->all)
 		return asked;
-	const struct cluster_settings *c = options->cluster;
+	const char *const *host;
 	struct utsname here;
 	if (options->here && uname(&here) == 0)
-		services_add_node(asked, here.nodename, NULL);
-	services_add_host_list(asked, c->pacemaker.hosts, c->pacemaker.host_count);
-	services_add_host_list(asked, c->corosync.hosts, c->corosync.host_count);
-	services_add_host_list(asked, c->hosts, c->host_count);
+		query_want(&services_get_node(asked, here.nodename, NULL)->query, 1);
+	for (size_t i = 0; (host = node_hosts_login(options->cluster, i)) != NULL; i++)
+		query_want(&services_get_node(asked, host_name(*host), *host)->query, 1);
+	query_sweep(asked->nodes);
 	return asked;
 }
 
@@ -412,7 +381,7 @@ static char *services_question(const struct services_asked *asked, const struct 
 static void services_prepare(void *owner)
 {
 	struct services_node *node = owner;
-	const struct services_asked *asked = node->asked;
+	const struct services_asked *asked = node->query.context;
 	const struct services_options *options = &asked->options;
 	free(node->subject);
 	node->subject = options->all ? xstrdup("all")
@@ -441,7 +410,7 @@ static void services_prepare(void *owner)
 static void services_ended(void *owner)
 {
 	struct services_node *node = owner;
-	const struct services_asked *asked = node->asked;
+	const struct services_asked *asked = node->query.context;
 	const char *host;
 	query_publish(asked->scheduler);
 	/* Answers from files are of no live cluster, and are not noted. */
@@ -471,7 +440,7 @@ static bool services_has_question(const struct services_asked *asked, const stru
 /* A service that is down may be on its way back, so its node is queried as after a failure. */
 static void services_want_node(struct services_node *node, const struct cluster *cluster)
 {
-	const struct services_asked *asked = node->asked;
+	const struct services_asked *asked = node->query.context;
 	const struct query_kind *kind = &query_kinds[QUERY_SERVICES];
 	const bool is_needless =
 		asked->options.idle || (asked->scheduler->polling.once && node->down == 0);
@@ -483,28 +452,17 @@ static void services_want_node(struct services_node *node, const struct cluster 
 	query_want(&node->query, key);
 }
 
-/* Makes a new list of nodes if those that can be asked have changed. */
-static void services_follow_nodes(struct services_asked *asked, const struct cluster *cluster)
+static void services_follow_nodes(const struct services_asked *asked, const char *here,
+				  const struct cluster *cluster)
 {
-	struct utsname own;
-	const char *here = asked->options.here && uname(&own) == 0 ? own.nodename : NULL;
-	uint64_t key = 1;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
-		const char *host;
-		if (node->server_count > 0 && services_find_login(asked, here, cluster, i, &host))
-			key = hash_mix(key, hash_bytes(node->name, strlen(node->name)));
-	}
-	if (key == asked->key)
-		return;
-	asked->key = key;
-	services_drop_nodes(asked);
-	for (size_t i = 0; i < cluster->node_count; i++) {
-		const struct cluster_node *node = &cluster->nodes[i];
-		const char *host;
-		if (node->server_count > 0 && services_has_wanted(asked, cluster, node) &&
-		    services_find_login(asked, here, cluster, i, &host))
-			services_add_node(asked, node->name, host);
+		const char *host = NULL;
+		/* A node keeps its last answer while its servers or its login are unknown. */
+		if (query_find(asked->nodes, node->name) != NULL ||
+		    (services_has_wanted(asked, cluster, node) &&
+		     services_find_login(asked, here, cluster, i, &host)))
+			services_get_node(asked, node->name, host);
 	}
 }
 
@@ -531,10 +489,10 @@ static uint64_t services_hash_listener(uint64_t hash, const struct cluster *clus
 static void services_follow_servers(const struct services_asked *asked,
 				    const struct cluster *cluster)
 {
-	for (size_t i = 0; i < asked->count; i++) {
-		asked->nodes[i]->down = 0;
+	QUERY_FOREACH (struct services_node, node, asked->nodes) {
+		node->down = 0;
 		if (asked->suspect_count > 0)
-			services_follow_suspects(asked, cluster, asked->nodes[i]);
+			services_follow_suspects(asked, cluster, node);
 	}
 	for (size_t i = 0; i < cluster->odd_proxy_count; i++) {
 		const struct cluster_proxy *proxy = &cluster->proxies[cluster->odd_proxies[i]];
@@ -542,7 +500,7 @@ static void services_follow_servers(const struct services_asked *asked,
 		    proxy->node == CLUSTER_NONE)
 			continue;
 		struct services_node *node =
-			services_find_node(asked, cluster->nodes[proxy->node].name);
+			query_find(asked->nodes, cluster->nodes[proxy->node].name);
 		if (node == NULL)
 			continue;
 		/* A standby is DOWN before and after it dies: only the result of its check changes. */
@@ -561,51 +519,55 @@ static void services_follow_servers(const struct services_asked *asked,
 }
 
 /* A node without servers is added when there is something to ask it. */
-static void services_follow_inquiries(struct services_asked *asked)
+static void services_follow_inquiries(const struct services_asked *asked, const char *here)
 {
-	struct utsname own;
-	const char *here = asked->options.here && uname(&own) == 0 ? own.nodename : NULL;
 	for (size_t i = 0; i < asked->inquiry_count; i++) {
 		const struct inquiry *inquiry = &asked->inquiries[i];
-		struct services_node *node = services_find_node(asked, inquiry->node);
 		const char *host;
-		if (node == NULL && services_find_host(asked, here, inquiry->node, &host))
-			node = services_add_node(asked, inquiry->node, host);
-		if (node != NULL)
-			node->down = hash_text(node->down, inquiry->question) | 1;
+		if (!services_find_host(asked, here, inquiry->node, &host) &&
+		    query_find(asked->nodes, inquiry->node) == NULL)
+			continue;
+		struct services_node *node = services_get_node(asked, inquiry->node, host);
+		node->down = hash_text(node->down, inquiry->question) | 1;
 	}
 }
 
 static void services_joined(void *user, const struct cluster *cluster)
 {
 	struct services_asked *asked = user;
-	services_follow_nodes(asked, cluster);
+	struct utsname own;
+	const char *here = asked->options.here && uname(&own) == 0 ? own.nodename : NULL;
+	services_follow_nodes(asked, here, cluster);
 	services_follow_servers(asked, cluster);
-	services_follow_inquiries(asked);
-	for (size_t i = 0; i < asked->count; i++)
-		services_want_node(asked->nodes[i], cluster);
+	services_follow_inquiries(asked, here);
+	query_sweep(asked->nodes);
+	asked->is_listed = true;
+	QUERY_FOREACH (struct services_node, node, asked->nodes)
+		services_want_node(node, cluster);
 }
 
 void services_want(struct services_asked *asked, const char *word)
 {
 	asked->wanted = word;
-	asked->key = 0;
+	asked->is_listed = false;
+	QUERY_FOREACH (struct query, query, asked->nodes)
+		query_repeat(query, 0);
 }
 
 static void services_tick(void *user, const struct cluster *cluster)
 {
 	struct services_asked *asked = user;
-	if (asked->key == 0 && cluster != NULL)
+	if (!asked->is_listed && cluster != NULL)
 		services_joined(asked, cluster);
 }
 
 static void services_publish(void *user, struct snapshot *snapshot)
 {
 	const struct services_asked *asked = user;
-	snapshot_add_services(snapshot, asked->count);
-	for (size_t i = 0; i < asked->count; i++) {
-		const struct services_node *node = asked->nodes[i];
-		snapshot->services[i] = (struct snapshot_source){
+	snapshot_add_services(snapshot, asked->nodes->count);
+	struct snapshot_source *source = snapshot->services;
+	QUERY_FOREACH (struct services_node, node, asked->nodes) {
+		*source++ = (struct snapshot_source){
 			.name = node->name,
 			.host = node->host,
 			.section_kind = SECTION_SERVICES,
@@ -619,7 +581,7 @@ static void services_publish(void *user, struct snapshot *snapshot)
 bool services_are_wanted(const struct services_asked *asked)
 {
 	return asked != NULL && asked->wanted != NULL &&
-	       (asked->key == 0 || query_is_awaited(asked->scheduler, QUERY_SERVICES));
+	       (!asked->is_listed || query_is_awaited(asked->scheduler, QUERY_SERVICES));
 }
 
 const struct follow_up_kind services_follow_up = {

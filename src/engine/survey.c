@@ -507,7 +507,6 @@ void survey_free(struct survey *survey)
 		return;
 	VEC_FOREACH (struct survey_host *, each, &survey->hosts) {
 		struct survey_host *host = *each;
-		query_remove(&host->query);
 		bytes_done(&host->answer);
 		vec_done(&host->argv);
 		vec_done(&host->sockets);

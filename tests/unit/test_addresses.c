@@ -215,6 +215,7 @@ static void asking_begin(struct asking *a, enum source_kind kind)
 
 static void asking_end(struct asking *a)
 {
+	query_done(&a->scheduler);
 	addresses_follow_up.free(a->asked);
 	cluster_free(a->cluster);
 	fake_io_free(a->fake);

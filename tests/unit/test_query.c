@@ -58,7 +58,8 @@ static const struct {
 	{ "show table", "\n\n", 10000, "stick tables: timed out" },
 	{ "show ssl cert", "# filename\n\n", 5000, "certificates: timed out" },
 	{ "ahosts*n1", "192.0.2.1 STREAM n1\n", 3000, "addresses of n1: timed out" },
-	{ "socket=/run/lb.sock", "holter-network\t1\nend\n", 9000, "VIPs and daemons: timed out" },
+	{ "socket=/run/lb.sock", "holter-network\t1\nend\n", 9000,
+	  "VIPs and daemons of lb: timed out" },
 };
 
 static void delay(struct fake_engine *fake, const char *pattern, int64_t delay_ms)

@@ -194,6 +194,7 @@ static void a_source_that_a_snapshot_does_not_have_is_passed_over(UNUSED void **
 	haproxy_follow_up.follow(asked, snapshot);
 	assert_false(query_is_settled(&scheduler));
 
+	query_done(&scheduler);
 	haproxy_follow_up.free(asked);
 	/* What is given up before there was anything to ask begins nothing after. */
 	asked = haproxy_asked_new(SECTION_SERVER_STATES, &scheduler);
@@ -202,6 +203,7 @@ static void a_source_that_a_snapshot_does_not_have_is_passed_over(UNUSED void **
 	haproxy_follow_up.follow(asked, snapshot);
 	assert_true(query_is_settled(&scheduler));
 
+	query_done(&scheduler);
 	haproxy_follow_up.free(asked);
 	snapshot_unref(snapshot);
 	fake_io_free(fake);
