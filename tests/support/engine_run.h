@@ -1,64 +1,38 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* An engine on a real loop, with files and small commands in a folder as sources. All of these fail the running cmocka test. */
+/* One-shot engines with real files and children. For timing, see support/fake_engine.h. */
 
 #pragma once
 
-#include <stdbool.h>
-#include <stdint.h>
-#include <sys/types.h>
-
-#include "engine/discover.h"
+#include "base/vec.h"
 #include "engine/engine.h"
-
-/* A status that is well. */
-#define GOOD "<pacemaker-result api-version='2.25'>" GOOD_INNER
-#define GOOD_INNER \
-	"<summary><current_dc present='true' name='n1' " \
-	"with_quorum='true'/></summary><nodes><node name='n1' id='1' online='true' " \
-	"standby='false' unclean='false' is_dc='true' type='member'/></nodes>" \
-	"<status code='0' message='OK'/></pacemaker-result>"
+#include "support/io_run.h"
 
 struct engine_run {
-	qb_loop_t *loop;
-	struct io *io;
+	struct io_run *io;
 	struct arena *arena;
-	struct engine *engine;
-	struct discovery discovery;
-	struct cluster_settings settings;
-	bool (*done)(const struct engine_run *run);
-	size_t changes; /* number of reports of changes by the engine */
-	size_t renewals;
-	bool timed_out;
+	struct vec engines; /* struct engine *; freed after the test */
+	const char *path; /* PATH before the test */
 };
 
-/* The folder, from set-up to tear-down of a group of tests. */
-extern char engine_run_folder[];
-int engine_run_set_up(void **state);
-int engine_run_tear_down(void **state);
+/* For cmocka: the state is a struct engine_run, whose directory is first on PATH. */
+int engine_run_setup(void **state);
+int engine_run_teardown(void **state);
+#define ENGINE_RUN_TEST(test) \
+	cmocka_unit_test_setup_teardown(test, engine_run_setup, engine_run_teardown)
 
-/* The path of a file in it. */
-char *engine_run_at(struct arena *arena, const char *name);
+/* Writes an executable file in that directory, and returns its path. */
+const char *engine_run_write(struct engine_run *run, const char *name, const char *text);
 
-/* Writes a file whole or not at all. */
-void engine_run_write(const char *path, mode_t mode, const char *text);
+/* `spec` is as for --pacemaker, --corosync or --haproxy. */
+struct source engine_run_parse(struct engine_run *run, enum section_kind section, const char *spec);
 
-/* An engine on one source. Takes the arena. */
-void engine_run_begin_on(struct engine_run *run, const struct discovered *item, struct arena *arena,
-			 int64_t interval_ms, bool once);
+/* An engine on this source, not yet started. */
+struct engine *engine_run_new(struct engine_run *run, struct source source);
 
-/* An engine on one Pacemaker source. */
-void engine_run_begin(struct engine_run *run, const char *spec, int64_t interval_ms, bool once);
+/* Waits until a started engine has settled. */
+struct world_cluster engine_run_settle(struct engine_run *run, struct engine *engine);
 
-/* What such an engine calls when something is another: ends the loop where it is done. */
-void engine_run_changed(void *run);
-
-/* Runs the loop until `done` says so. */
-void engine_run_until(struct engine_run *run, bool (*done)(const struct engine_run *run));
-
-void engine_run_end(struct engine_run *run);
-
-/* Its first source, and whether the engine has settled. */
-const struct snapshot_source *engine_run_source(const struct engine_run *run);
-bool engine_run_is_settled(const struct engine_run *run);
+/* Creates an engine, starts it, and waits. */
+struct world_cluster engine_run_read(struct engine_run *run, struct source source);

@@ -19,6 +19,11 @@ static void fake_engine_on_change(void *user)
 	((struct fake_engine *)user)->changes++;
 }
 
+static void fake_engine_on_renewal(void *user)
+{
+	((struct fake_engine *)user)->renewals++;
+}
+
 int fake_engine_setup(void **state)
 {
 	struct fake_engine *fake = *state = xcalloc(1, sizeof(*fake));
@@ -29,7 +34,11 @@ int fake_engine_setup(void **state)
 	fake->arena = arena_new();
 	fake->discovery.items = arena_array(fake->arena, SOURCES_MAX, sizeof(struct discovered));
 	fake->options = (struct engine_options){
-		.interval_ms = -1, .timeout_ms = -1, .changed = fake_engine_on_change, .user = fake
+		.interval_ms = -1,
+		.timeout_ms = -1,
+		.changed = fake_engine_on_change,
+		.renewed = fake_engine_on_renewal,
+		.user = fake,
 	};
 	return 0;
 }
@@ -78,6 +87,13 @@ void fake_engine_start(struct fake_engine *fake)
 const struct snapshot *fake_engine_snapshot(const struct fake_engine *fake)
 {
 	return engine_world(fake->engine).snapshot;
+}
+
+const struct fetch_status *fake_engine_status(const struct fake_engine *fake, size_t source)
+{
+	const struct snapshot *snapshot = fake_engine_snapshot(fake);
+	assert_true(source < snapshot->source_count);
+	return &snapshot->sources[source].status;
 }
 
 bool fake_engine_has_problem(const struct fake_engine *fake, const char *code)

@@ -7,19 +7,17 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/io/io_job.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "support/fake_clock.h"
+#include "support/test.h"
 
 /* Code takes a monotonic time of 0 for "never". */
 #define UPTIME_US (CLOCK_DAY_MS * 1000)
-
-/* More turns than this at one moment are a busy loop. */
-#define TURNS_MAX 1000000
 
 struct fake_rule {
 	const char *pattern;
@@ -168,37 +166,31 @@ void fake_io_push(struct fake_io *fake, const char *pattern, const char *frame)
 	}
 }
 
-static struct timer *fake_io_next_timer(const struct io *io)
+static struct fake_call *fake_io_find_running(const struct fake_io *fake, const char *pattern)
 {
-	return io->timers.count == 0 ? NULL : *(struct timer **)io->timers.items;
+	VEC_FOREACH (struct fake_call *const, call, &fake->calls) {
+		if ((*call)->job != NULL && fake_io_matches(pattern, (*call)->text))
+			return *call;
+	}
+	fail_msg("no running request matches %s", pattern);
 }
 
-/* Runs the timers that are due and the background work, which takes no time. */
-static void fake_io_drain(struct io *io)
+const struct request *fake_io_request(const struct fake_io *fake, const char *pattern)
 {
-	for (int turn = 0; turn < TURNS_MAX; turn++) {
-		struct timer *next = fake_io_next_timer(io);
-		if (next != NULL && next->due_us <= clock_mono_us()) {
-			timer_stop(next);
-			next->fire(next->user);
-		} else if (!TAILQ_EMPTY(&io->works)) {
-			io->work_watch.ready(io->work_watch.user, io->work_watch.fd, 0);
-		} else {
-			return;
-		}
-	}
-	die("the loop never becomes idle");
+	return fake_io_find_running(fake, pattern)->job->request;
+}
+
+void fake_io_finish(struct fake_io *fake, const char *pattern, struct fake_reply reply)
+{
+	struct fake_call *call = fake_io_find_running(fake, pattern);
+	call->reply = reply;
+	timer_start(fake->io, &call->timer, reply.delay_ms, fake_io_respond, call);
+	fake_io_advance(fake, reply.delay_ms);
 }
 
 void fake_io_advance(struct fake_io *fake, int64_t ms)
 {
-	const int64_t end_us = fake->clock.mono_us + ms * 1000;
-	fake_io_drain(fake->io);
-	while (fake->clock.mono_us < end_us) {
-		const struct timer *next = fake_io_next_timer(fake->io);
-		fake->clock.mono_us = next == NULL ? end_us : MIN(next->due_us, end_us);
-		fake_io_drain(fake->io);
-	}
+	fake_clock_advance(&fake->clock, fake->io, ms);
 }
 
 void fake_io_step_clock(struct fake_io *fake, int64_t by_ms)
@@ -220,4 +212,17 @@ size_t fake_io_running(const struct fake_io *fake, const char *pattern)
 	VEC_FOREACH (struct fake_call *const, call, &fake->calls)
 		count += (*call)->job != NULL && fake_io_matches(pattern, (*call)->text);
 	return count;
+}
+
+int64_t fake_io_await(struct fake_io *fake, const char *pattern)
+{
+	const size_t before = fake_io_count(fake, pattern);
+	size_t seen = fake->calls.count;
+	for (int64_t ms = 0; ms <= CLOCK_HOUR_MS; ms++) {
+		fake_io_advance(fake, ms == 0 ? 0 : 1);
+		if (fake->calls.count > seen && fake_io_count(fake, pattern) > before)
+			return ms;
+		seen = fake->calls.count;
+	}
+	fail_msg("no request matched %s for an hour", pattern);
 }

@@ -38,6 +38,12 @@ void fake_io_reply(struct fake_io *fake, const char *pattern, struct fake_reply 
 /* Sends a frame on each open stream that matches; "" is a heartbeat. */
 void fake_io_push(struct fake_io *fake, const char *pattern, const char *frame);
 
+/* The oldest running request that matches. Without one, this and the next fail the test. */
+const struct request *fake_io_request(const struct fake_io *fake, const char *pattern);
+
+/* Gives that request this reply instead, and advances by its delay. */
+void fake_io_finish(struct fake_io *fake, const char *pattern, struct fake_reply reply);
+
 /* Runs all that is due within this time, each at its moment. */
 void fake_io_advance(struct fake_io *fake, int64_t ms);
 
@@ -47,3 +53,6 @@ void fake_io_step_clock(struct fake_io *fake, int64_t by_ms);
 /* The matching requests that were started so far, and those that are still running. */
 size_t fake_io_count(const struct fake_io *fake, const char *pattern);
 size_t fake_io_running(const struct fake_io *fake, const char *pattern);
+
+/* Advances until the next matching request starts, and returns the milliseconds until then. */
+int64_t fake_io_await(struct fake_io *fake, const char *pattern);

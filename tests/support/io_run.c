@@ -10,16 +10,53 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/io/io_job.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "support/fake_clock.h"
 #include "support/test.h"
 
 /* How often run_until() looks, where no answer wakes it. libqb spins through a timer's last millisecond. */
 #define LOOK_MS 20
+
+void io_run_freeze(struct io_run *run, bool is_frozen)
+{
+	clock_use_fake(NULL);
+	run->clock.mono_us = clock_mono_us();
+	run->clock.wall_ahead_us = clock_wall_ms() * 1000 - run->clock.mono_us;
+	run->is_frozen = is_frozen;
+	if (is_frozen)
+		clock_use_fake(&run->clock);
+}
+
+void io_run_advance(struct io_run *run, int64_t ms)
+{
+	assert_true(run->is_frozen);
+	fake_clock_advance(&run->clock, run->io, ms);
+}
+
+void io_run_assert_ends_after(struct typed_answer *answer, int64_t ms)
+{
+	io_run_advance(answer->run, ms - 1);
+	assert_false(answer->done);
+	io_run_advance(answer->run, 1);
+	assert_true(answer->done);
+}
+
+struct outcome io_run_time_out(struct io_run *run, const struct request *request)
+{
+	struct typed_answer answer = { 0 };
+	ask(run, &answer, request);
+	io_run_assert_ends_after(&answer, request->timeout_ms);
+	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
+	assert_int_equal(answer.outcome.took_ms, request->timeout_ms);
+	return answer.outcome;
+}
 
 static int setup(void **state, bool read_only)
 {
@@ -33,6 +70,7 @@ static int setup(void **state, bool read_only)
 		return -1;
 	run->loop = qb_loop_create();
 	run->io = io_new(run->loop, read_only);
+	io_run_freeze(run, true);
 	*state = run;
 	return 0;
 }
@@ -68,7 +106,14 @@ static int remove_one(const char *path, const struct stat *st, int type, struct 
 int io_run_teardown(void **state)
 {
 	struct io_run *run = *state;
+	io_run_freeze(run, false);
+	/* io_free() waits for whole process groups, and a container's init may be slow to reap
+	 * their orphans. These two make them vanish at once. */
+	prctl(PR_SET_CHILD_SUBREAPER, 1);
+	signal(SIGCHLD, SIG_IGN);
 	io_free(run->io);
+	signal(SIGCHLD, SIG_DFL);
+	prctl(PR_SET_CHILD_SUBREAPER, 0);
 	qb_loop_destroy(run->loop);
 	nftw(run->folder, remove_one, 8, FTW_DEPTH | FTW_PHYS);
 	free(run);
@@ -130,6 +175,8 @@ const struct io_callbacks answer_callbacks = { .data = on_data,
 void ask(struct io_run *run, struct typed_answer *answer, const struct request *request)
 {
 	struct error err;
+	if (request->kind == REQUEST_HTTP)
+		io_run_freeze(run, false);
 	answer->run = run;
 	answer->starting = true;
 	answer->job = io_start(run->io, request, &answer_callbacks, answer, &err);
@@ -168,6 +215,7 @@ void run_until(struct io_run *run, bool (*until)(void *arg), void *arg)
 	qb_loop_run(run->loop);
 	qb_loop_timer_del(run->loop, dog);
 	qb_loop_timer_del(run->loop, run->looker);
+	run->until = NULL;
 	if (!run->ended)
 		fail_msg("still waiting after %d s", WATCHDOG_MS / 1000);
 }
@@ -181,6 +229,48 @@ static bool is_done(void *arg)
 void run_until_done(struct io_run *run, struct typed_answer *answer)
 {
 	run_until(run, is_done, answer);
+}
+
+struct awaited_output {
+	const struct bytes *output;
+	const char *text;
+};
+
+static bool has_output(void *arg)
+{
+	const struct awaited_output *awaited = arg;
+	return awaited->output->len > 0 && strstr(awaited->output->data, awaited->text) != NULL;
+}
+
+void run_until_output(struct typed_answer *answer, const char *text)
+{
+	run_until(answer->run, has_output, &(struct awaited_output){ &answer->data, text });
+}
+
+static bool has_timer(void *arg)
+{
+	const struct timer *awaited = arg;
+	VEC_FOREACH (struct timer *const, timer, &awaited->io->timers) {
+		if ((*timer)->due_us == awaited->due_us)
+			return true;
+	}
+	return false;
+}
+
+void run_until_timer(struct io_run *run, int64_t ms)
+{
+	struct timer awaited = { .io = run->io, .due_us = clock_mono_us() + ms * 1000 };
+	run_until(run, has_timer, &awaited);
+}
+
+uint64_t io_run_progress(const struct io_run *run)
+{
+	return run->io->timers_started;
+}
+
+uint64_t io_run_newest_request(const struct io_run *run)
+{
+	return run->io->jobs == NULL ? 0 : run->io->jobs->timer.number;
 }
 
 void ask_and_wait(struct io_run *run, struct typed_answer *answer, const struct request *request)
@@ -240,8 +330,17 @@ static bool is_idle(void *arg)
 	return io_pending(run->io) == 0;
 }
 
+static bool has_no_jobs(void *arg)
+{
+	const struct io_run *run = arg;
+	return run->io->job_count == 0;
+}
+
 void run_until_idle(struct io_run *run)
 {
+	run_until(run, has_no_jobs, run);
+	if (run->is_frozen)
+		io_run_advance(run, KILL_AFTER_MS);
 	run_until(run, is_idle, run);
 }
 

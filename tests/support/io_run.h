@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* An engine on a real loop for the tests of src/base/io, and what came of a request. */
+/* An io with real children and sockets, and the result of a request. Its clock is frozen, so no
+ * timeout expires on a busy host: a test waits for a condition, and advances the clock itself. */
 
 #pragma once
 
@@ -13,6 +14,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/error.h"
 #include "base/io/io.h"
 #include "base/io/request.h"
@@ -24,9 +26,14 @@
 #define AMPLE_MS    50000
 #define AMPLE_BYTES (64u << 20)
 
+/* From SIGTERM to SIGKILL. */
+#define KILL_AFTER_MS 1000
+
 struct io_run {
 	qb_loop_t *loop;
 	struct io *io;
+	struct clock_fake clock;
+	bool is_frozen;
 	char folder[64]; /* a private one, removed at the end */
 	bool (*until)(void *arg);
 	void *arg;
@@ -52,10 +59,23 @@ int io_run_setup(void **state);
 int io_run_setup_read_only(void **state);
 int io_run_teardown(void **state);
 
+/* Freezes the clock at the real time, or returns to that. */
+void io_run_freeze(struct io_run *run, bool is_frozen);
+
+/* Advances the frozen clock and fires the timers that are due, but reads nothing. */
+void io_run_advance(struct io_run *run, int64_t ms);
+
+/* Advances it, and asserts that the request ends after exactly this time. */
+void io_run_assert_ends_after(struct typed_answer *answer, int64_t ms);
+
+/* Starts a request that never responds, and asserts that it times out on time. */
+struct outcome io_run_time_out(struct io_run *run, const struct request *request);
+
 /* Skips the test where "localhost" has no address: a small system can lack /etc/hosts. */
 void io_run_need_localhost(void);
 
-/* Starts a request; fails the test where it is refused. */
+/* Starts a request; fails the test where it is refused. One for HTTP unfreezes the clock, because
+ * libcurl's timers follow the real one. */
 void ask(struct io_run *run, struct typed_answer *answer, const struct request *request);
 
 /* The callbacks that ask() uses. */
@@ -64,6 +84,17 @@ extern const struct io_callbacks answer_callbacks;
 /* Runs the loop until `until` is true or the answer is there; fails the test after WATCHDOG_MS. */
 void run_until(struct io_run *run, bool (*until)(void *arg), void *arg);
 void run_until_done(struct io_run *run, struct typed_answer *answer);
+
+/* Until the request's output contains this text. */
+void run_until_output(struct typed_answer *answer, const char *text);
+
+/* Until a timer is due in exactly this time of the frozen clock. */
+void run_until_timer(struct io_run *run, int64_t ms);
+
+/* A count that grows with the work done, not with time; and its value when the newest running
+ * request began, or 0. */
+uint64_t io_run_progress(const struct io_run *run);
+uint64_t io_run_newest_request(const struct io_run *run);
 
 /* ask() and run_until_done(). */
 void ask_and_wait(struct io_run *run, struct typed_answer *answer, const struct request *request);
@@ -87,7 +118,7 @@ pid_t printed_pid(const struct typed_answer *answer);
 /* Waits, with the loop running, until no process has this number (or it is a zombie of somebody). */
 void run_until_process_is_gone(struct io_run *run, pid_t pid);
 
-/* Until the engine has neither jobs nor children. */
+/* Until the engine has neither jobs nor children. Skips the time from SIGTERM to SIGKILL. */
 void run_until_idle(struct io_run *run);
 
 /* "FOLDER/NAME" in a static buffer of the run's private folder. */

@@ -49,7 +49,7 @@ void preview_bench_done(void *user, struct preview *preview)
 	bench->preview = preview;
 }
 
-static bool is_done(void *user)
+bool preview_bench_is_done(void *user)
 {
 	const struct preview_bench *bench = user;
 	return bench->preview != NULL;
@@ -61,7 +61,7 @@ struct preview *preview_bench_by(struct preview_bench *bench, const struct plan 
 	bench->preview = NULL;
 	preview_start(bench->run->io, source, NULL, plan, bench->built.cluster, preview_bench_done,
 		      bench);
-	run_until(bench->run, is_done, bench);
+	run_until(bench->run, preview_bench_is_done, bench);
 	struct preview *preview = bench->preview;
 	preview_judge(preview, plan, bench->built.cluster, NULL);
 	return preview;
@@ -76,8 +76,36 @@ struct preview *preview_bench_of(struct preview_bench *bench, const struct plan 
 	return preview_bench_by(bench, plan, &source);
 }
 
-bool preview_bench_done_or_waited_for(void *user)
+struct awaited_step {
+	const struct preview_bench *bench;
+	uint64_t progress;
+};
+
+static bool has_reached_step(void *user)
 {
-	struct preview_patience *patience = user;
-	return patience->bench->preview != NULL || patience->looks-- == 0;
+	const struct awaited_step *step = user;
+	return step->bench->preview != NULL ||
+	       io_run_newest_request(step->bench->run) >= step->progress;
+}
+
+struct preview *preview_bench_cancel_each_step(struct preview_bench *bench, const struct plan *plan,
+					       const struct source *source,
+					       void (*ended)(struct preview_bench *bench))
+{
+	struct io *io = bench->run->io;
+	bench->preview = NULL;
+	for (uint64_t passed = 0; bench->preview == NULL;) {
+		const uint64_t first = io_run_progress(bench->run);
+		struct preview_job *job = preview_start(
+			io, source, NULL, plan, bench->built.cluster, preview_bench_done, bench);
+		run_until(bench->run, has_reached_step,
+			  &(struct awaited_step){ bench, first + passed });
+		passed = io_run_progress(bench->run) - first;
+		const struct preview *finished = bench->preview;
+		if (finished == NULL)
+			preview_cancel(job);
+		ended(bench);
+		assert_ptr_equal(bench->preview, finished);
+	}
+	return bench->preview;
 }

@@ -31,13 +31,13 @@ struct preview *preview_bench_by(struct preview_bench *bench, const struct plan 
 /* Takes a preview that was started by hand. */
 void preview_bench_done(void *user, struct preview *preview);
 
-/* Looks so many times before it has seen enough. */
-struct preview_patience {
-	const struct preview_bench *bench;
-	size_t looks;
-};
+bool preview_bench_is_done(void *bench);
 
-bool preview_bench_done_or_waited_for(void *patience);
+/* Starts a preview again and again, and cancels it in a later step each time, until one finishes.
+ * Calls `ended` after each. */
+struct preview *preview_bench_cancel_each_step(struct preview_bench *bench, const struct plan *plan,
+					       const struct source *source,
+					       void (*ended)(struct preview_bench *bench));
 
 /* A test whose state is a bench of its own. */
 #define PREVIEW_TEST(function) \

@@ -296,6 +296,7 @@ static void ending_the_engine_ends_what_runs(void **state)
 	ask(run, &answers[1], &command);
 	ask(run, &answers[2], &missing);
 	assert_int_equal(io_pending(run->io), 3);
+	io_run_freeze(run, false); /* io_free() waits for the children */
 	int64_t before = clock_mono_ms();
 	io_free(run->io);
 	assert_true(clock_mono_ms() - before < WATCHDOG_MS);

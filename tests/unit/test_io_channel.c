@@ -7,49 +7,64 @@
 
 #include <string.h>
 
+#include "base/io/io_job.h"
 #include "support/io_run.h"
 #include "support/test.h"
 
-static const char stand_in[] = "echo 0; while read id replies; do for r in $replies; do case $r in "
-			       "exit) exit 1;; raw:*) f=${r#raw:};; *) f=\"$id\t$r\";; esac; "
-			       "printf '%s\\n%s' ${#f} \"$f\"; done; done";
+static const char stand_in[] =
+	"echo 0; printf '1\\nx'; while read id replies; do for r in $replies; do case $r in "
+	"exit) exit 1;; raw:*) f=${r#raw:};; *) f=\"$id\t$r\";; esac; "
+	"printf '%s\\n%s' ${#f} \"$f\"; done; done";
 
-/* The command takes a moment, which paces the wait for the channel. */
-static struct typed_answer poll_with(struct io_run *run, const char *replies, int64_t timeout_ms)
+static struct typed_answer poll_with(struct io_run *run, const char *replies, bool times_out)
 {
 	static const char *const channel[] = { "sh", "-c", stand_in, NULL };
 	const char *const query[] = { replies, NULL };
 	const char *argv[4];
-	struct request request = shell("sleep 0.1; printf command", argv);
+	struct request request = shell("printf command", argv);
 	request.channel = channel;
 	request.query = query;
-	request.timeout_ms = timeout_ms;
 	request.max_bytes = 10;
+	if (times_out)
+		return (struct typed_answer){ .outcome = io_run_time_out(run, &request) };
 	return answer_to(run, &request);
 }
 
 static bool prints(struct io_run *run, const char *replies, const char *output)
 {
-	struct typed_answer answer = poll_with(run, replies, AMPLE_MS);
+	struct typed_answer answer = poll_with(run, replies, false);
 	assert_int_equal(answer.outcome.exit_status, 0);
 	const bool is_same = strcmp(answer.data.data, output) == 0;
 	typed_answer_done(&answer);
 	return is_same;
 }
 
-static struct outcome outcome_of(struct io_run *run, const char *replies, int64_t timeout_ms)
+static struct outcome outcome_of(struct io_run *run, const char *replies)
 {
-	struct typed_answer answer = poll_with(run, replies, timeout_ms);
+	struct typed_answer answer = poll_with(run, replies, false);
 	const struct outcome outcome = answer.outcome;
 	typed_answer_done(&answer);
 	return outcome;
 }
 
+/* Between queries, the channel is the only job. Its greeting is empty, so a byte follows it. */
+static bool has_greeted(void *arg)
+{
+	const struct io *io = arg;
+	return io->jobs->outcome.bytes > 0;
+}
+
 static void open_channel(struct io_run *run)
 {
 	assert_true(prints(run, "0channel", "command"));
-	for (int polls = 0; !prints(run, "0channel", "channel"); polls++)
-		assert_true(polls < 1000);
+	io_run_advance(run, 2999);
+	assert_true(prints(run, "0channel", "command"));
+	assert_int_equal(io_pending(run->io), 0);
+	io_run_advance(run, 1);
+	assert_true(prints(run, "0channel", "command"));
+	assert_int_equal(io_pending(run->io), 1);
+	run_until(run, has_greeted, run->io);
+	assert_true(prints(run, "0channel", "channel"));
 }
 
 static void replies_become_outcomes(void **state)
@@ -60,19 +75,18 @@ static void replies_become_outcomes(void **state)
 	assert_true(prints(*state, "-", "command"));
 	assert_true(prints(*state, "newer", "command"));
 	assert_true(prints(*state, "0two\nlines", "command"));
-	const struct outcome failed = outcome_of(*state, "1refused", AMPLE_MS);
+	const struct outcome failed = outcome_of(*state, "1refused");
 	assert_int_equal(failed.exit_status, 1);
 	assert_string_equal(failed.stderr_text, "refused");
-	assert_int_equal(outcome_of(*state, "+123456 +123456 0", AMPLE_MS).transport,
-			 TRANSPORT_TOO_LARGE);
-	assert_int_equal(outcome_of(*state, "+half -", AMPLE_MS).transport, TRANSPORT_FAILED);
+	assert_int_equal(outcome_of(*state, "+123456 +123456 0").transport, TRANSPORT_TOO_LARGE);
+	assert_int_equal(outcome_of(*state, "+half -").transport, TRANSPORT_FAILED);
 	assert_true(prints(*state, "exit", "command"));
 }
 
 static void a_silent_channel_is_closed(void **state)
 {
 	open_channel(*state);
-	assert_int_equal(outcome_of(*state, "", 10).transport, TRANSPORT_TIMEOUT);
+	assert_int_equal(poll_with(*state, "", true).outcome.transport, TRANSPORT_TIMEOUT);
 	assert_true(prints(*state, "", "command"));
 	run_until_idle(*state);
 }

@@ -223,14 +223,9 @@ static void a_child_gives_way_as_asked(void **state)
 	char expected[32];
 	snprintf(expected, sizeof(expected), "%d\n", own + 7 < 19 ? own + 7 : 19);
 	const char *argv[4];
-	/* The level is set from outside, just after the start. */
-	struct request request = shell("i=0; while [ $(nice) = $0 ] && [ $i -lt 500 ]; do "
-				       "i=$((i+1)); done; nice",
-				       argv);
-	char own_text[16];
-	snprintf(own_text, sizeof(own_text), "%d", own);
-	const char *const words[] = { argv[0], argv[1], argv[2], own_text, NULL };
-	request.argv = words;
+	/* The level is set from outside, just after the start and before the input is written. */
+	struct request request = shell("cat; nice", argv);
+	request.payload = "";
 	request.nice = 7;
 	struct typed_answer answer = answer_to(run, &request);
 	assert_string_equal(answer.data.data, expected);

@@ -11,32 +11,32 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/io/io_job.h"
+#include "base/io/child.h"
 #include "support/io_run.h"
 #include "support/test.h"
 
-static bool has_a_line(void *arg)
+/* How long output may stay open after the child's exit. */
+#define HELD_OUTPUT_MS 250
+
+/* The timer that starts when a running child closes its output. */
+#define EXIT_POLL_MS 50
+
+/* Blocks until the only child has ended or stopped, and returns its CLD_ code. Reaps nothing. */
+static int wait_for_child(void)
 {
-	const struct typed_answer *answer = arg;
-	return answer->data.data != NULL && strchr(answer->data.data, '\n') != NULL;
+	siginfo_t info = { 0 };
+	while (waitid(P_ALL, 0, &info, WEXITED | WSTOPPED | WNOWAIT) == -1)
+		assert_int_equal(errno, EINTR);
+	return info.si_code;
 }
 
-/* Runs a request into its deadline, counted from the child's first line: on a busy host, a shell can take longer than that to start. */
-static void run_into_deadline(struct io_run *run, struct typed_answer *answer,
-			      const struct request *request)
+static struct typed_answer run_with_held_output(struct io_run *run, const struct request *request)
 {
-	const int64_t timeout_us = request->timeout_ms * 1000;
-	const int64_t before_us = clock_mono_us();
-	ask(run, answer, request);
-	const struct timer deadline = answer->job->timer;
-	assert_in_range(deadline.due_us, before_us + timeout_us, clock_mono_us() + timeout_us);
-	timer_stop(&answer->job->timer);
-	run_until(run, has_a_line, answer);
-	assert_false(answer->done);
-	timer_start(run->io, &answer->job->timer, request->timeout_ms, deadline.fire,
-		    deadline.user);
-	run_until_done(run, answer);
+	struct typed_answer answer = { 0 };
+	ask(run, &answer, request);
+	run_until_timer(run, HELD_OUTPUT_MS);
+	io_run_assert_ends_after(&answer, HELD_OUTPUT_MS);
+	return answer;
 }
 
 static void a_child_that_hangs_ends_at_the_deadline(void **state)
@@ -46,12 +46,14 @@ static void a_child_that_hangs_ends_at_the_deadline(void **state)
 	struct request request = shell("echo stuck >&2; echo $$; exec sleep 1000", argv);
 	request.timeout_ms = 300;
 	struct typed_answer answer = { 0 };
-	run_into_deadline(run, &answer, &request);
+	ask(run, &answer, &request);
+	run_until_output(&answer, "\n");
+	io_run_assert_ends_after(&answer, 300);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
 	assert_string_equal(answer.outcome.reason, "timed out after 300ms");
 	assert_string_equal(answer.outcome.stderr_text, "stuck\n");
 	assert_int_equal(answer.outcome.exit_status, -1);
-	assert_true(answer.outcome.took_ms >= 300);
+	assert_int_equal(answer.outcome.took_ms, 300);
 	run_until_process_is_gone(run, printed_pid(&answer));
 	run_until_idle(run);
 	typed_answer_done(&answer);
@@ -61,16 +63,25 @@ static void closing_the_output_is_not_the_end(void **state)
 {
 	struct io_run *run = *state;
 	struct typed_answer answer = { 0 };
-	run_script(run, &answer, "echo $$; exec >&-; sleep 0.2; exit 9");
+	const char *argv[4];
+	struct request request =
+		shell("trap 'exit 9' USR1; echo $$; exec >&-; while :; do sleep 0.01; done", argv);
+	ask(run, &answer, &request);
+	run_until_timer(run, EXIT_POLL_MS);
+	io_run_advance(run, request.timeout_ms - 1);
+	assert_false(answer.done);
+	assert_int_equal(kill(printed_pid(&answer), SIGUSR1), 0);
+	run_until_done(run, &answer);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_OK);
 	assert_int_equal(answer.outcome.exit_status, 9);
 	typed_answer_done(&answer);
 
-	const char *argv[4];
-	struct request request = shell("echo $$; exec sleep 1000 >&- 2>&-", argv);
+	request = shell("echo $$; exec sleep 1000 >&- 2>&-", argv);
 	request.timeout_ms = 300;
 	struct typed_answer hangs = { 0 };
-	run_into_deadline(run, &hangs, &request);
+	ask(run, &hangs, &request);
+	run_until_timer(run, EXIT_POLL_MS);
+	io_run_assert_ends_after(&hangs, 300);
 	assert_int_equal(hangs.outcome.transport, TRANSPORT_TIMEOUT);
 	run_until_process_is_gone(run, printed_pid(&hangs));
 	typed_answer_done(&hangs);
@@ -87,6 +98,7 @@ static void a_complete_answer_does_not_wait_for_the_exit(void **state)
 	pid_t ends = printed_pid(&answer);
 	assert_int_equal(kill(ends, 0), 0);
 	/* It is not left to hang. */
+	io_run_advance(run, KILL_AFTER_MS);
 	run_until_process_is_gone(run, ends);
 	run_until_idle(run);
 	typed_answer_done(&answer);
@@ -102,56 +114,33 @@ static void a_complete_answer_does_not_wait_for_the_exit(void **state)
 static void output_that_is_held_open_is_not_waited_for(void **state)
 {
 	struct io_run *run = *state;
-	struct typed_answer answer = { 0 };
-	run_script(run, &answer, "sleep 1000 & echo $!; echo rest; exit 5");
+	const char *argv[4];
+	const struct request request = shell("sleep 1000 & echo $!; echo rest; exit 5", argv);
+	struct typed_answer answer = run_with_held_output(run, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_OK);
 	assert_int_equal(answer.outcome.exit_status, 5);
 	assert_non_null(strstr(answer.data.data, "\nrest\n"));
-	assert_true(answer.outcome.took_ms < 10000);
 	/* What a reading left behind is ended: it would be one more each time. */
 	run_until_process_is_gone(run, printed_pid(&answer));
 	run_until_idle(run);
 	typed_answer_done(&answer);
 }
 
-#define AT_ONCE 10
-
-struct slow_parser {
-	size_t bytes;
-	bool done;
-};
-
-/* Takes its time, so that the limit for held output is over before all have been served. */
-static bool parse_slowly(void *user, const char *data, size_t len)
-{
-	struct slow_parser *parser = user;
-	(void)data;
-	parser->bytes += len;
-	usleep(100000);
-	return true;
-}
-
-static void parsed(void *user, const struct outcome *outcome)
-{
-	struct slow_parser *parser = user;
-	assert_int_equal(outcome->transport, TRANSPORT_OK);
-	parser->done = true;
-}
-
+/* The loop never gets to read, as if other parsers had taken all of the time. */
 static void what_came_before_the_end_is_not_lost(void **state)
 {
 	struct io_run *run = *state;
-	static const struct io_callbacks callbacks = { .data = parse_slowly, .done = parsed };
 	const char *argv[4];
-	struct slow_parser parsers[AT_ONCE] = { 0 };
-	struct request request = shell("sleep 1000 & exec head -c 50000 /dev/zero", argv);
-	for (size_t i = 0; i < AT_ONCE; i++)
-		assert_non_null(io_start(run->io, &request, &callbacks, &parsers[i], NULL));
+	struct typed_answer answer = { 0 };
+	const struct request request = shell("sleep 1000 & exec head -c 50000 /dev/zero", argv);
+	ask(run, &answer, &request);
+	assert_int_equal(wait_for_child(), CLD_EXITED);
+	children_reap(run->io);
+	io_run_assert_ends_after(&answer, HELD_OUTPUT_MS);
+	assert_int_equal(answer.outcome.transport, TRANSPORT_OK);
+	assert_int_equal(answer.data.len, 50000);
 	run_until_idle(run);
-	for (size_t i = 0; i < AT_ONCE; i++) {
-		assert_true(parsers[i].done);
-		assert_int_equal(parsers[i].bytes, 50000);
-	}
+	typed_answer_done(&answer);
 }
 
 /* As ssh does with the master of its shared connections. */
@@ -177,7 +166,7 @@ static void what_an_acting_command_left_behind_stays(void **state)
 	struct request request = shell("sleep 1000 & echo $!", argv);
 	request.effect = EFFECT_ACT;
 	request.cluster = io_add_cluster(run->io, false);
-	struct typed_answer answer = answer_to(run, &request);
+	struct typed_answer answer = run_with_held_output(run, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_OK);
 	pid_t left = printed_pid(&answer);
 	assert_int_equal(io_pending(run->io), 0);
@@ -194,7 +183,7 @@ static void cancelling_ends_the_whole_group(void **state)
 	struct request request = shell("sleep 1000 & echo $!; wait", argv);
 	struct typed_answer answer = { 0 };
 	ask(run, &answer, &request);
-	run_until(run, has_a_line, &answer);
+	run_until_output(&answer, "\n");
 	io_cancel(answer.job);
 	assert_int_equal(io_pending(run->io), 1); /* the child, not the job */
 	run_until_process_is_gone(run, printed_pid(&answer));
@@ -229,6 +218,7 @@ static void what_must_not_be_ended_half_way_goes_on(void **state)
 	ask(run, &answer, &request);
 	run_until(run, is_there, begun);
 	io_cancel(answer.job);
+	io_run_advance(run, KILL_AFTER_MS);
 	assert_int_equal(unlink(begun), 0);
 	run_until(run, is_there, done);
 	run_until_idle(run);
@@ -239,15 +229,18 @@ static void one_that_ignores_sigterm_is_killed_a_second_later(void **state)
 {
 	struct io_run *run = *state;
 	const char *argv[4];
-	struct request request = shell("trap '' TERM; echo $$; while :; do sleep 0.1; done", argv);
+	struct request request = shell("trap '' TERM; echo $$; exec sleep 1000", argv);
 	struct typed_answer answer = { 0 };
 	ask(run, &answer, &request);
-	run_until(run, has_a_line, &answer);
+	run_until_output(&answer, "\n");
 	pid_t pid = printed_pid(&answer);
-	int64_t before = clock_mono_ms();
 	io_cancel(answer.job);
+	io_run_advance(run, KILL_AFTER_MS - 1);
+	/* Only a live process can stop. */
+	assert_int_equal(kill(pid, SIGSTOP), 0);
+	assert_int_equal(wait_for_child(), CLD_STOPPED);
+	io_run_advance(run, 1);
 	run_until_process_is_gone(run, pid);
-	assert_true(clock_mono_ms() - before >= 950);
 	run_until_idle(run);
 	assert_int_equal(waitpid(pid, NULL, WNOHANG), -1); /* it was collected */
 	assert_int_equal(errno, ECHILD);
@@ -259,11 +252,14 @@ static void a_grandchild_that_ignores_sigterm_is_killed_too(void **state)
 	struct io_run *run = *state;
 	const char *argv[4];
 	struct request request =
-		shell("(trap '' TERM; while :; do sleep 0.1; done) & echo $!; wait", argv);
+		shell("trap '' TERM; sleep 1000 & trap - TERM; echo $!; wait", argv);
 	struct typed_answer answer = { 0 };
 	ask(run, &answer, &request);
-	run_until(run, has_a_line, &answer);
+	run_until_output(&answer, "\n");
 	io_cancel(answer.job);
+	assert_int_equal(wait_for_child(), CLD_KILLED);
+	children_reap(run->io);
+	io_run_advance(run, KILL_AFTER_MS);
 	run_until_process_is_gone(run, printed_pid(&answer));
 	run_until_idle(run);
 	typed_answer_done(&answer);
@@ -280,7 +276,10 @@ static void one_that_is_stopped_heeds_sigterm(void **state)
 	struct request request = shell(script, argv);
 	request.timeout_ms = 300;
 	struct typed_answer answer = { 0 };
-	run_into_deadline(run, &answer, &request);
+	ask(run, &answer, &request);
+	run_until_output(&answer, "\n");
+	assert_int_equal(wait_for_child(), CLD_STOPPED);
+	io_run_assert_ends_after(&answer, 300);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
 	run_until_process_is_gone(run, printed_pid(&answer));
 	assert_int_equal(access(path, F_OK), 0);
@@ -338,13 +337,13 @@ static void the_end_of_the_engine_leaves_no_child(void **state)
 	struct io_run *run = *state;
 	const char *argv[2][4];
 	struct request polite = shell("echo $$; exec sleep 1000", argv[0]);
-	struct request stubborn =
-		shell("trap '' TERM; echo $$; while :; do sleep 0.1; done", argv[1]);
+	struct request stubborn = shell("trap '' TERM; echo $$; exec sleep 1000", argv[1]);
 	struct typed_answer answers[2] = { 0 };
 	ask(run, &answers[0], &polite);
 	ask(run, &answers[1], &stubborn);
-	run_until(run, has_a_line, &answers[0]);
-	run_until(run, has_a_line, &answers[1]);
+	run_until_output(&answers[0], "\n");
+	run_until_output(&answers[1], "\n");
+	io_run_freeze(run, false); /* io_free() waits for the children */
 	io_free(run->io);
 	run->io = NULL;
 	assert_int_equal(waitpid(-1, NULL, WNOHANG), -1);

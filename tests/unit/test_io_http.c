@@ -195,10 +195,14 @@ static void a_server_that_hangs_ends_at_the_deadline(void **state)
 {
 	struct io_run *run = *state;
 	struct request request = get("/hang");
-	request.timeout_ms = 200;
-	struct typed_answer answer = answer_to(run, &request);
+	struct typed_answer answer = { 0 };
+	ask(run, &answer, &request);
+	run_until_output(&answer, "some");
+	assert_false(answer.done);
+	io_run_freeze(run, true);
+	io_run_advance(run, request.timeout_ms);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
-	assert_string_equal(answer.outcome.reason, "timed out after 200ms");
+	assert_string_equal(answer.outcome.reason, "timed out after 50s");
 	assert_non_null(answer.data.data);
 	assert_string_equal(answer.data.data, "some");
 	typed_answer_done(&answer);

@@ -56,8 +56,8 @@ static struct request get(const char *host, const char *path)
 }
 
 /* Puts a "getent" of our own on PATH, and takes it away again. */
-static void ask_with_getent(struct io_run *run, const char *script, struct typed_answer *answer,
-			    const struct request *request)
+static void start_with_getent(struct io_run *run, const char *script, struct typed_answer *answer,
+			      const struct request *request)
 {
 	char program[128];
 	char *saved = strdup(getenv("PATH"));
@@ -74,6 +74,12 @@ static void ask_with_getent(struct io_run *run, const char *script, struct typed
 	setenv("PATH", saved, 1);
 	free(saved);
 	free(path);
+}
+
+static void ask_with_getent(struct io_run *run, const char *script, struct typed_answer *answer,
+			    const struct request *request)
+{
+	start_with_getent(run, script, answer, request);
 	run_until_done(run, answer);
 }
 
@@ -159,20 +165,21 @@ static void an_address_that_swallows_packets_leaves_time_for_the_next(void **sta
 	struct request request = question(target, "hello\n");
 	request.timeout_ms = 4000;
 	struct typed_answer answer = { 0 };
-	ask_with_getent(run,
-			"#!/bin/sh\necho '127.0.0.9 STREAM two'; echo '127.0.0.1 STREAM two'\n",
-			&answer, &request);
+	start_with_getent(run,
+			  "#!/bin/sh\necho '127.0.0.9 STREAM two'; echo '127.0.0.1 STREAM two'\n",
+			  &answer, &request);
+	run_until_timer(run, 2000);
+	io_run_advance(run, 2000);
+	run_until_done(run, &answer);
 	assert_string_equal(answer.outcome.reason, "");
 	assert_string_equal(answer.data.data, "hello yourself\n\n");
-	assert_in_range(answer.outcome.took_ms, 1500, 3999);
+	assert_int_equal(answer.outcome.took_ms, 2000);
 
 	snprintf(target, sizeof(target), "tcp:127.0.0.9:%d", port);
 	request.target = target;
 	request.timeout_ms = 200;
-	struct typed_answer alone = { 0 };
-	ask_and_wait(run, &alone, &request);
-	assert_int_equal(alone.outcome.transport, TRANSPORT_TIMEOUT);
-	assert_string_equal(alone.outcome.reason, "timed out after 200ms (connecting)");
+	const struct outcome alone = io_run_time_out(run, &request);
+	assert_string_equal(alone.reason, "timed out after 200ms (connecting)");
 	for (size_t i = 0; i < count; i++)
 		close(fds[i]);
 	close(listening);
@@ -207,7 +214,8 @@ static void a_look_up_that_hangs_is_ended(void **state)
 	struct request request = question("tcp:slow.example:80", "hello\n");
 	request.timeout_ms = 200;
 	struct typed_answer answer = { 0 };
-	ask_with_getent(run, "#!/bin/sh\nexec sleep 1000\n", &answer, &request);
+	start_with_getent(run, "#!/bin/sh\nexec sleep 1000\n", &answer, &request);
+	io_run_assert_ends_after(&answer, 200);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
 	assert_string_equal(answer.outcome.reason,
 			    "timed out after 200ms (resolving the host name)");

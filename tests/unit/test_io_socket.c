@@ -182,7 +182,10 @@ static void a_server_that_hangs_ends_at_the_deadline(void **state)
 	struct io_run *run = *state;
 	struct request request = question(unix_target, "hang\n");
 	request.timeout_ms = 200;
-	struct typed_answer answer = answer_to(run, &request);
+	struct typed_answer answer = { 0 };
+	ask(run, &answer, &request);
+	run_until_output(&answer, "some");
+	io_run_assert_ends_after(&answer, 200);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
 	assert_string_equal(answer.outcome.reason,
 			    "timed out after 200ms (waiting for the response)");
@@ -293,29 +296,13 @@ static void a_socket_without_permission_says_so(void **state)
 	close(fd);
 }
 
-struct busy {
-	struct io_run *run;
-	int listening;
-	struct typed_answer *answer;
-	int accepted;
-};
-
-/* Takes all connections, and answers the one that asks. */
-static void accept_all(void *user)
+/* Returns the number of connections that were waiting. */
+static size_t empty_backlog(int listening)
 {
-	struct busy *busy = user;
-	qb_loop_timer_handle again;
-	int fd;
-	while ((fd = accept4(busy->listening, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK)) != -1) {
-		char word[8] = "";
-		struct pollfd poll_fd = { .fd = fd, .events = POLLIN };
-		busy->accepted++;
-		if (poll(&poll_fd, 1, 0) == 1 && read(fd, word, sizeof(word) - 1) == 3)
-			serve_text(fd, "late\n");
+	size_t count = 0;
+	for (int fd; (fd = accept4(listening, NULL, NULL, SOCK_CLOEXEC)) != -1; count++)
 		close(fd);
-	}
-	if (!busy->answer->done)
-		qb_loop_timer_add(busy->run->loop, QB_LOOP_LOW, 50000000, busy, accept_all, &again);
+	return count;
 }
 
 static void a_busy_socket_is_tried_again(void **state)
@@ -329,29 +316,35 @@ static void a_busy_socket_is_tried_again(void **state)
 	memcpy(address.sun_path, path, strlen(path));
 	snprintf(target, sizeof(target), "unix:%s", path);
 	struct typed_answer answer = { 0 };
-	struct busy busy = { .run = run, .listening = listen_unix(path, 2), .answer = &answer };
-	assert_int_equal(fcntl(busy.listening, F_SETFL, O_NONBLOCK), 0);
+	const int listening = listen_unix(path, 2);
+	assert_int_equal(fcntl(listening, F_SETFL, O_NONBLOCK), 0);
 	size_t count = fill_backlog(&address, sizeof(address), AF_UNIX, fds, ARRAY_SIZE(fds));
 	assert_true(count < ARRAY_SIZE(fds));
 
 	struct request request = question(target, "ab\n");
 	request.timeout_ms = 150;
-	struct typed_answer in_vain = { 0 };
-	ask_and_wait(run, &in_vain, &request);
-	assert_int_equal(in_vain.outcome.transport, TRANSPORT_TIMEOUT);
-	assert_string_equal(in_vain.outcome.reason,
+	const struct outcome in_vain = io_run_time_out(run, &request);
+	assert_string_equal(in_vain.reason,
 			    "timed out after 150ms (busy (its connection backlog is full))");
 
-	qb_loop_timer_handle timer;
-	request.timeout_ms = AMPLE_MS;
-	qb_loop_timer_add(run->loop, QB_LOOP_LOW, 100000000, &busy, accept_all, &timer);
-	ask_and_wait(run, &answer, &request);
+	ask(run, &answer, &request);
+	io_run_advance(run, 100);
+	assert_int_equal(empty_backlog(listening), count - 1); /* the last one got EAGAIN */
+	io_run_advance(run, 19);
+	assert_int_equal(empty_backlog(listening), 0);
+	io_run_advance(run, 1);
+	const int fd = accept4(listening, NULL, NULL, SOCK_CLOEXEC);
+	assert_int_not_equal(fd, -1);
+	serve_text(fd, "late\n");
+	assert_int_equal(shutdown(fd, SHUT_WR), 0);
+	run_until_done(run, &answer);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_OK);
-	assert_true(answer.outcome.took_ms >= 80);
-	assert_int_equal(busy.accepted, count); /* the one that got EAGAIN was not */
+	assert_string_equal(answer.data.data, "late\n");
+	assert_int_equal(answer.outcome.took_ms, 120);
+	close(fd);
 	for (size_t i = 0; i < count; i++)
 		close(fds[i]);
-	close(busy.listening);
+	close(listening);
 	typed_answer_done(&answer);
 }
 

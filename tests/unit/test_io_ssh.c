@@ -16,7 +16,6 @@
 #include <unistd.h>
 
 #include "base/arena.h"
-#include "base/clock.h"
 #include "base/io/dead_hosts.h"
 #include "base/io/ssh_words.h"
 #include "support/io_run.h"
@@ -183,6 +182,11 @@ static void all_that_wait_for_a_host_fail_with_it(void **state)
 	assert_int_equal(calls("master down"), 2);
 }
 
+static bool is_dropped_up(void *io)
+{
+	return io_host_is_up(io, "dropped");
+}
+
 static void a_host_that_timed_out_is_not_waited_for_until_it_is_back(void **state)
 {
 	struct io_run *run = *state;
@@ -190,15 +194,17 @@ static void a_host_that_timed_out_is_not_waited_for_until_it_is_back(void **stat
 	char back[128];
 	struct typed_answer answer = { 0 };
 	const struct request request = on_host("dropped", "true", argv);
-	ask_anew(run, &answer, &request);
+	ask(run, &answer, &request);
+	io_run_advance(run, 1000); /* a quicker failure is not a timeout */
+	run_until_done(run, &answer);
 	in_folder(run, "log.back", back, sizeof(back));
 	assert_int_equal(symlink(log_path, back), 0);
 	/* It would succeed if it waited for the new connection. */
 	ask_anew(run, &answer, &request);
 	assert_non_null(strstr(answer.outcome.reason, "Connection timed out"));
-	const int64_t end_ms = clock_mono_ms() + AMPLE_MS;
-	while (answer.outcome.transport != TRANSPORT_OK && clock_mono_ms() < end_ms)
-		ask_anew(run, &answer, &request);
+	io_run_advance(run, 2000);
+	run_until(run, is_dropped_up, run->io);
+	ask_anew(run, &answer, &request);
 	assert_int_equal(answer.outcome.exit_status, 0);
 	assert_int_equal(calls("master dropped"), 2);
 	assert_null(dead_hosts_reason("dropped"));
@@ -212,13 +218,14 @@ static void a_login_hangs_only_in_comparison_with_another(void **state)
 	struct typed_answer answer = { 0 };
 	struct request request = on_host("hung", "true", argv);
 	io_set_login_wait(run->io, 1);
-	request.timeout_ms = 50;
-	ask_anew(run, &answer, &request);
-	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
+	request.timeout_ms = 5001;
+	io_run_time_out(run, &request);
 	request = on_host("node1", "true", argv);
 	ask_anew(run, &answer, &request);
 	request = on_host("hung", "true", argv);
-	ask_anew(run, &answer, &request);
+	answer = (struct typed_answer){ 0 };
+	ask(run, &answer, &request);
+	io_run_assert_ends_after(&answer, 500);
 	assert_non_null(strstr(answer.outcome.reason, "login timed out"));
 }
 
@@ -226,12 +233,10 @@ static void a_deadline_tells_what_was_waited_for(void **state)
 {
 	struct io_run *run = *state;
 	const char *argv[4];
-	struct typed_answer answer = { 0 };
 	struct request request = on_host("silent", "echo no", argv);
 	request.timeout_ms = 50;
-	ask_anew(run, &answer, &request);
-	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
-	assert_non_null(strstr(answer.outcome.reason, "(connecting to silent over ssh)"));
+	const struct outcome outcome = io_run_time_out(run, &request);
+	assert_non_null(strstr(outcome.reason, "(connecting to silent over ssh)"));
 }
 
 static void one_that_waits_can_be_cancelled(void **state)
@@ -347,12 +352,6 @@ static void another_directory_under_the_old_name_is_left_alone(void **state)
 	assert_int_equal(rmdir(directory), 0);
 }
 
-static bool has_output(void *user)
-{
-	const struct typed_answer *answer = user;
-	return answer->pieces > 0;
-}
-
 static void a_removed_directory_does_not_cut_off_an_action(void **state)
 {
 	struct io_run *run = *state;
@@ -364,7 +363,7 @@ static void a_removed_directory_does_not_cut_off_an_action(void **state)
 	action.cluster = io_add_cluster(run->io, false);
 	action.timeout_ms = 600000;
 	ask(run, &answer, &action);
-	run_until(run, has_output, &answer);
+	run_until_output(&answer, "\n");
 	assert_int_equal(unlink(find_control(run, path)), 0);
 	assert_int_equal(rmdir(dirname(path)), 0);
 	assert_true(run_on_node1(run, "true").is_own_fault);
@@ -383,7 +382,7 @@ static void a_stream_ends_without_blame_when_the_directory_is_removed(void **sta
 	struct request stream = on_host("node1", "echo 0; exec cat", argv);
 	stream.kind = REQUEST_STREAM;
 	ask(run, &answer, &stream);
-	run_until(run, has_output, &answer);
+	run_until_output(&answer, "[0:]");
 	assert_int_equal(unlink(find_control(run, path)), 0);
 	assert_int_equal(rmdir(dirname(path)), 0);
 	assert_int_equal(run_on_node1(run, "exit 7").exit_status, 7);
@@ -592,6 +591,7 @@ static void a_server_of_few_sessions_is_waited_for(void **state)
 	const char *argv[MANY][4];
 	struct request requests[MANY];
 	struct typed_answer answers[MANY] = { 0 };
+	io_run_freeze(run, false); /* a refused session is retried after a pause */
 	for (size_t i = 0; i < MANY; i++) {
 		requests[i] = on_host("few2", "sleep 0.05; echo done", argv[i]);
 		ask(run, &answers[i], &requests[i]);
@@ -602,12 +602,6 @@ static void a_server_of_few_sessions_is_waited_for(void **state)
 		assert_string_equal(answers[i].data.data, "done\n");
 		typed_answer_done(&answers[i]);
 	}
-}
-
-static bool has_frame(void *arg)
-{
-	const struct typed_answer *answer = arg;
-	return answer->pieces > 0;
 }
 
 /* If a host allows few sessions, a request that never ends must not keep others out. */
@@ -621,7 +615,8 @@ static void a_stream_makes_room_for_another_request(void **state)
 	struct request request = on_host("few1", "echo here", argv[1]);
 	watch.kind = REQUEST_STREAM;
 	ask(run, &stream, &watch);
-	run_until(run, has_frame, &stream);
+	run_until_output(&stream, "[0:]");
+	io_run_freeze(run, false); /* a refused session is retried after a pause */
 	ask(run, &answer, &request);
 	run_until_done(run, &stream);
 	assert_non_null(strstr(stream.outcome.reason, "few sessions"));

@@ -154,7 +154,11 @@ static void a_stream_that_lives_on_without_output_has_failed(void **state)
 {
 	struct io_run *run = *state;
 	struct typed_answer answer = { 0 };
-	run_stream(run, &answer, "printf '1\\na'; exec sleep 1000 >&-");
+	const char *argv[4];
+	const struct request request = stream("printf '1\\na'; exec sleep 1000 >&-", argv);
+	ask(run, &answer, &request);
+	run_until_timer(run, 1000);
+	io_run_assert_ends_after(&answer, 1000);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_FAILED);
 	assert_string_equal(answer.outcome.reason, "closed its output but did not exit");
 	assert_string_equal(answer.data.data, "[1:a]");
@@ -217,11 +221,11 @@ static void a_stream_outlives_what_holds_for_others(void **state)
 {
 	struct io_run *run = *state;
 	const char *argv[4];
-	struct request request =
-		stream("printf '0\\n'; sleep 0.3; printf '0\\n'; sleep 1000", argv);
+	struct request request = stream("printf '0\\n0\\n'; exec sleep 1000", argv);
 	request.timeout_ms = 1; /* a deadline is not for streams */
 	struct typed_answer answer = { 0 };
 	ask(run, &answer, &request);
+	io_run_advance(run, CLOCK_DAY_MS);
 	run_until(run, has_two_frames, &answer);
 	assert_false(answer.done);
 	io_cancel(answer.job);

@@ -71,6 +71,7 @@ static void a_turn_lasts_until_the_state_is_parsed(void **state)
 	const struct follow *follow = follow_server(arena);
 	struct stream *streams[AT_ONCE + 1];
 	struct link *links[AT_ONCE + 1];
+	io_run_freeze(run, false); /* for libcurl */
 	for (size_t i = 0; i < ARRAY_SIZE(links); i++) {
 		streams[i] = stream_new();
 		/* The last one fails as soon as it has its turn. */
@@ -113,6 +114,7 @@ static void follow_many(struct io_run *run, bool once, bool open)
 	struct arena *arena = arena_new();
 	const struct cluster_settings cluster = { .follow = follow_server(arena) };
 	struct follower *followers[FOLLOWERS];
+	io_run_freeze(run, false); /* for libcurl */
 	for (size_t i = 0; i < FOLLOWERS; i++) {
 		followers[i] = follower_new(&(struct follower_options){
 			.io = run->io, .cluster = &cluster, .once = once, .changed = ignore });

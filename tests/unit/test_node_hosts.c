@@ -48,21 +48,20 @@ static void a_hung_host_delays_actions_but_no_reads(void **state)
 	io_allow_ssh(run->io);
 	const char *argv[4];
 	struct request query = shell("true", argv);
-	query.gate = node_hosts_new(run->io, &site, true, 0);
+	query.gate = node_hosts_new(run->io, &site, true, 2 * WATCHDOG_MS);
 	node_hosts_follow(query.gate, &source);
 	assert_read(run, query, "b");
 
 	/* An action queries the identity of a again, and that hangs. */
 	put_program(run, "uname",
-		    "#!/bin/sh\n[ $STAND_IN_HOST != a ] || exec sleep 60\necho $STAND_IN_HOST\n");
+		    "#!/bin/sh\n[ $STAND_IN_HOST != a ] || exec sleep 1000\necho $STAND_IN_HOST\n");
 	struct typed_answer acted = { 0 };
 	struct request action = query;
 	action.host = "c";
 	action.effect = EFFECT_ACT;
 	action.cluster = io_add_cluster(run->io, false);
+	io_run_advance(run, 1);
 	ask(run, &acted, &action);
-	/* Like a poll, these give up before the identity query does. */
-	query.timeout_ms = 15000;
 	assert_read(run, query, "a");
 	assert_read(run, query, "d");
 	assert_read(run, query, "b");

@@ -4,7 +4,6 @@
 /* Which polls count as evidence against HAProxy. */
 
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
@@ -96,7 +95,7 @@ static bool is_blamed(void)
 	return snapshot_is_unresponsive(&source);
 }
 
-static bool is_blamed_when_stale(void *unused)
+static bool is_blamed_when_stale(void)
 {
 	poller_tick(rig.poller, clock_wall_ms() + CLOCK_HOUR_MS);
 	return is_blamed();
@@ -130,26 +129,34 @@ static void stale_data_counts_only_once_a_request_has_waited(void **state)
 	rig_begin(INFO("0") STAT("OPEN"), NULL);
 	start_poll(500, AMPLE_MS);
 	run_until(rig.run, is_answered, NULL);
-	assert_false(is_blamed_when_stale(NULL));
-	run_until(rig.run, is_blamed_when_stale, NULL);
+	assert_false(is_blamed_when_stale());
+	/* The next poll, and two fifths of three intervals. */
+	io_run_advance(rig.run, 500 + 599);
+	assert_false(is_blamed_when_stale());
+	io_run_advance(rig.run, 1);
+	assert_true(is_blamed_when_stale());
 	assert_int_equal(poller_status(rig.poller)->state, FETCH_STALE);
 	rig_end();
 }
 
-static bool is_blamed_for_timeout(void *unused)
+/* Time passes without the loop, as after SIGSTOP. */
+static void stall(int64_t ms)
 {
-	return poller_is_answered(rig.poller) && is_blamed();
+	rig.run->clock.mono_us += ms * 1000;
 }
 
 static void a_timeout_counts_only_if_holter_was_running(void **state)
 {
 	rig_begin(NULL, NULL);
 	start_poll(500, 400);
-	usleep(400000); /* as if by SIGSTOP */
+	stall(400);
 	poller_give_up(rig.poller, "no response within --timeout");
 	assert_false(is_blamed());
 	poller_read(rig.poller);
-	run_until(rig.run, is_blamed_for_timeout, NULL);
+	io_run_advance(rig.run, 399);
+	assert_false(is_blamed());
+	io_run_advance(rig.run, 1);
+	assert_true(is_blamed());
 	rig_end();
 }
 
@@ -163,7 +170,8 @@ static void a_timeout_does_not_count_while_ssh_is_connecting(void **state)
 	io_allow_ssh(rig.run->io);
 	rig.item.source.host = "hung"; /* for the stand-in */
 	start_poll(CLOCK_HOUR_MS, 300);
-	run_until(rig.run, is_answered, NULL);
+	io_run_advance(rig.run, 300);
+	assert_true(poller_is_answered(rig.poller));
 	assert_false(is_blamed());
 	rig_end();
 }
@@ -186,7 +194,8 @@ static void a_response_that_is_read_after_a_stall_is_discarded(void **state)
 {
 	rig_begin(INFO("0") STAT("OPEN"), INFO("0") STAT("FULL"));
 	start_poll(500, 300);
-	usleep(1400000); /* as if by SIGSTOP */
+	stall(1400);
+	io_run_advance(rig.run, 0); /* the deadline fires before the response is read */
 	run_until(rig.run, has_data, NULL);
 	assert_string_equal(poller_section(rig.poller)->data.haproxy->rows[0].status, "FULL");
 	rig_end();

@@ -478,8 +478,7 @@ static void a_preview_needs_the_status_of_pacemaker(void **state)
 	bench->preview = NULL;
 	preview_start(bench->run->io, &source, NULL, plan, built.cluster, preview_bench_done,
 		      bench);
-	run_until(bench->run, preview_bench_done_or_waited_for,
-		  &(struct preview_patience){ bench, SIZE_MAX });
+	run_until(bench->run, preview_bench_is_done, bench);
 	preview_judge(bench->preview, plan, bench->built.cluster, NULL);
 	assert_false(bench->preview->ok);
 	assert_string_equal(bench->preview->error.text,
@@ -490,7 +489,11 @@ static void a_preview_needs_the_status_of_pacemaker(void **state)
 	built_done(&built);
 }
 
-/* Later and later, until one comes to its end: so it is given up in each of its steps. */
+static void wait_until_idle(struct preview_bench *bench)
+{
+	run_until_idle(bench->run);
+}
+
 static void a_preview_can_be_given_up(void **state)
 {
 	struct preview_bench *bench = *state;
@@ -500,19 +503,7 @@ static void a_preview_can_be_given_up(void **state)
 				       .name = "pacemaker",
 				       .target = bench->cib };
 	struct plan *plan = plan_words(&bench->built, "standby node1", &err);
-	bench->preview = NULL;
-	for (size_t looks = 0; bench->preview == NULL; looks += 2) {
-		struct preview_patience patience = { bench, looks };
-		struct preview_job *job =
-			preview_start(bench->run->io, &source, NULL, plan, bench->built.cluster,
-				      preview_bench_done, bench);
-		run_until(bench->run, preview_bench_done_or_waited_for, &patience);
-		if (bench->preview != NULL)
-			break;
-		preview_cancel(job);
-		run_until_idle(bench->run);
-		assert_null(bench->preview);
-	}
+	assert_true(preview_bench_cancel_each_step(bench, plan, &source, wait_until_idle)->ok);
 	preview_free(bench->preview);
 	plan_free(plan);
 }

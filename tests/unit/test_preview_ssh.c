@@ -133,6 +133,11 @@ static void what_a_host_cannot_do_is_told(void **state)
 	plan_free(plan);
 }
 
+static void wait_until_swept(struct preview_bench *bench)
+{
+	run_until(bench->run, is_swept, bench);
+}
+
 /* Given up in each of its steps, it leaves nothing behind there. */
 static void over_ssh_a_preview_can_be_given_up(void **state)
 {
@@ -140,18 +145,7 @@ static void over_ssh_a_preview_can_be_given_up(void **state)
 	struct error err;
 	struct plan *plan = plan_words(&bench->built, "standby node1", &err);
 	begin_host(bench);
-	bench->preview = NULL;
-	for (size_t looks = 0; bench->preview == NULL; looks += 10) {
-		struct preview_patience patience = { bench, looks };
-		struct preview_job *job =
-			preview_start(bench->run->io, &over_ssh, NULL, plan, bench->built.cluster,
-				      preview_bench_done, bench);
-		run_until(bench->run, preview_bench_done_or_waited_for, &patience);
-		if (bench->preview == NULL)
-			preview_cancel(job);
-		run_until(bench->run, is_swept, bench);
-	}
-	assert_true(bench->preview->ok);
+	assert_true(preview_bench_cancel_each_step(bench, plan, &over_ssh, wait_until_swept)->ok);
 	preview_free(bench->preview);
 	plan_free(plan);
 }

@@ -13,24 +13,14 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
-#include "base/log.h"
 #include "collectors/ask.h"
 #include "engine/engine.h"
 #include "engine/poller.h"
 #include "model/cib.h"
-#include "support/io_run.h"
+#include "support/engine_run.h"
 #include "support/test.h"
 
 static char folder[] = "/tmp/holter-remote-XXXXXX";
-
-struct run {
-	qb_loop_t *loop;
-	struct io *io;
-	struct arena *arena;
-	struct engine *engine;
-	struct cluster_settings settings;
-	bool timed_out;
-};
 
 static void write_script(const char *name, const char *text)
 {
@@ -43,123 +33,69 @@ static void write_script(const char *name, const char *text)
 	assert_int_equal(chmod(path, 0755), 0);
 }
 
-static void check_settled(void *user)
+static struct world_cluster read_once(void **state, const char *spec, enum section_kind section,
+				      const char *helper)
 {
-	struct run *run = user;
-	if (engine_is_settled(run->engine))
-		qb_loop_stop(run->loop);
-}
-
-static void watchdog(void *user)
-{
-	struct run *run = user;
-	run->timed_out = true;
-	qb_loop_stop(run->loop);
-}
-
-/* Reads one source once. */
-static void run_once(struct run *run, const char *spec, enum section_kind section,
-		     const char *helper)
-{
-	struct error err;
-	qb_loop_timer_handle timer;
-	struct discovered item = { .reason = NULL };
-	*run = (struct run){ .loop = qb_loop_create(), .arena = arena_new() };
-	run->io = io_new(run->loop, true);
-	io_allow_ssh(run->io);
-	assert_true(source_parse(spec, section, run->arena, &item.source, &err));
-	item.source.helper = helper;
-	const struct discovery discovery = { .items = &item, .count = 1 };
-	const struct engine_options options = { .interval_ms = -1,
-						.timeout_ms = -1,
-						.once = true,
-						.changed = check_settled,
-						.user = run };
-	run->engine = engine_new(run->io, &run->settings, &discovery, &options);
-	engine_start(run->engine);
-	qb_loop_timer_add(run->loop, QB_LOOP_LOW, (uint64_t)WATCHDOG_MS * 1000000, run, watchdog,
-			  &timer);
-	qb_loop_run(run->loop);
-	assert_false(run->timed_out);
-}
-
-static void run_end(struct run *run)
-{
-	engine_free(run->engine);
-	io_free(run->io);
-	qb_loop_destroy(run->loop);
-	arena_free(run->arena);
-}
-
-static const struct snapshot_source *source_of(const struct run *run)
-{
-	return &engine_world(run->engine).snapshot->sources[0];
+	struct source source = engine_run_parse(*state, section, spec);
+	source.helper = helper;
+	return engine_run_read(*state, source);
 }
 
 static void the_first_host_that_answers_is_asked(void **state)
 {
-	struct run run;
-	run_once(&run, "ssh:down1,down2,root@good,better", SECTION_PACEMAKER, NULL);
-	assert_int_equal(source_of(&run)->status.state, FETCH_OK);
-	assert_string_equal(source_of(&run)->host, "root@good");
-	assert_string_equal(source_of(&run)->kind, "ssh");
-	assert_string_equal(source_of(&run)->status.reason, "");
-	assert_string_equal(engine_world(run.engine).cluster->pacemaker->summary.dc,
-			    "of-root@good");
-	run_end(&run);
+	const struct world_cluster world =
+		read_once(state, "ssh:down1,down2,root@good,better", SECTION_PACEMAKER, NULL);
+	assert_int_equal(world.snapshot->sources[0].status.state, FETCH_OK);
+	assert_string_equal(world.snapshot->sources[0].host, "root@good");
+	assert_string_equal(world.snapshot->sources[0].kind, "ssh");
+	assert_string_equal(world.snapshot->sources[0].status.reason, "");
+	assert_string_equal(world.cluster->pacemaker->summary.dc, "of-root@good");
 }
 
 static void a_host_without_a_cluster_is_passed_over(void **state)
 {
-	struct run run;
-	run_once(&run, "ssh:stopped,good", SECTION_PACEMAKER, NULL);
-	assert_string_equal(source_of(&run)->host, "good");
-	assert_int_equal(source_of(&run)->status.state, FETCH_OK);
-	run_end(&run);
+	const struct world_cluster world =
+		read_once(state, "ssh:stopped,good", SECTION_PACEMAKER, NULL);
+	assert_string_equal(world.snapshot->sources[0].host, "good");
+	assert_int_equal(world.snapshot->sources[0].status.state, FETCH_OK);
 }
 
 static void what_each_host_said_is_told_where_none_answers(void **state)
 {
-	struct run run;
-	run_once(&run, "ssh:down1,me@stopped,denied", SECTION_PACEMAKER, NULL);
-	assert_int_equal(source_of(&run)->status.state, FETCH_FAILED);
+	const struct world_cluster world =
+		read_once(state, "ssh:down1,me@stopped,denied", SECTION_PACEMAKER, NULL);
+	assert_int_equal(world.snapshot->sources[0].status.state, FETCH_FAILED);
 	assert_string_equal(
-		source_of(&run)->status.reason,
+		world.snapshot->sources[0].status.reason,
 		"ssh down1: ssh: connect to host down1 port 22: No route to host; stopped: "
 		"crm_mon printed nothing; exit status 102: not connected; ssh denied: "
 		"me@denied: Permission denied (publickey,password).");
-	run_end(&run);
 }
 
 static void the_configuration_is_read_over_ssh_too(void **state)
 {
-	struct run run;
-	run_once(&run, "ssh:good", SECTION_PACEMAKER, NULL);
-	const struct snapshot *snapshot = engine_world(run.engine).snapshot;
+	const struct world_cluster world = read_once(state, "ssh:good", SECTION_PACEMAKER, NULL);
+	const struct snapshot *snapshot = world.snapshot;
 	assert_non_null(snapshot->cib);
 	assert_int_equal(snapshot->cib->data.cib->epoch, 42);
-	run_end(&run);
 }
 
 static void an_older_tool_there_is_asked_in_its_way(void **state)
 {
-	struct run run;
-	run_once(&run, "ssh:old", SECTION_PACEMAKER, NULL);
-	assert_int_equal(source_of(&run)->status.state, FETCH_OK);
-	assert_string_equal(engine_world(run.engine).cluster->pacemaker->summary.dc, "of-old");
-	run_end(&run);
+	const struct world_cluster world = read_once(state, "ssh:old", SECTION_PACEMAKER, NULL);
+	assert_int_equal(world.snapshot->sources[0].status.state, FETCH_OK);
+	assert_string_equal(world.cluster->pacemaker->summary.dc, "of-old");
 }
 
 static void corosync_is_asked_by_its_tools_where_no_helper_is(void **state)
 {
-	struct run run;
 	static const char *const helpers[] = { "/nowhere/holter-corosync-watch", "no-such-helper" };
 	for (size_t i = 0; i < ARRAY_SIZE(helpers); i++) {
-		run_once(&run, "ssh:good", SECTION_COROSYNC, helpers[i]);
-		assert_string_equal(source_of(&run)->status.reason, "");
-		assert_int_equal(source_of(&run)->status.state, FETCH_OK);
-		assert_int_equal(source_of(&run)->section->data.corosync->quorum, 2);
-		run_end(&run);
+		const struct world_cluster world =
+			read_once(state, "ssh:good", SECTION_COROSYNC, helpers[i]);
+		assert_string_equal(world.snapshot->sources[0].status.reason, "");
+		assert_int_equal(world.snapshot->sources[0].status.state, FETCH_OK);
+		assert_int_equal(world.snapshot->sources[0].section->data.corosync->quorum, 2);
 	}
 }
 
@@ -199,13 +135,12 @@ static void a_helper_without_a_path_is_looked_for(void **state)
 
 static void corosync_is_asked_by_the_helper_where_there_is_one(void **state)
 {
-	struct run run;
 	char helper[300];
 	snprintf(helper, sizeof(helper), "%s/helper", folder);
-	run_once(&run, "ssh:good", SECTION_COROSYNC, helper);
-	assert_int_equal(source_of(&run)->status.state, FETCH_FAILED);
-	assert_string_equal(source_of(&run)->status.reason, "exit status 3: the helper spoke");
-	run_end(&run);
+	const struct world_cluster world = read_once(state, "ssh:good", SECTION_COROSYNC, helper);
+	assert_int_equal(world.snapshot->sources[0].status.state, FETCH_FAILED);
+	assert_string_equal(world.snapshot->sources[0].status.reason,
+			    "exit status 3: the helper spoke");
 }
 
 static void ignore_change(void *user)
@@ -251,72 +186,26 @@ static void a_stream_on_the_next_host_gets_time_to_start(void **state)
 /* Many clusters, each on a host of its own, in one process. */
 #define CROWD 10
 
-struct crowd {
-	qb_loop_t *loop;
-	struct engine *engines[CROWD];
-	bool timed_out;
-};
-
-static void check_crowd(void *user)
-{
-	struct crowd *crowd = user;
-	size_t settled = 0;
-	for (size_t i = 0; i < CROWD; i++)
-		settled += crowd->engines[i] != NULL && engine_is_settled(crowd->engines[i]);
-	if (settled == CROWD - 1)
-		qb_loop_stop(crowd->loop);
-}
-
-static void crowd_watchdog(void *user)
-{
-	struct crowd *crowd = user;
-	crowd->timed_out = true;
-	qb_loop_stop(crowd->loop);
-}
-
 static void a_dead_cluster_keeps_no_other_waiting(void **state)
 {
-	struct crowd crowd = { .loop = qb_loop_create() };
-	struct arena *arena = arena_new();
-	struct io *io = io_new(crowd.loop, true);
-	const struct cluster_settings settings = { .name = NULL };
-	/* The dead one is still waited for when all others have answered. */
-	const struct engine_options options = { .interval_ms = -1,
-						.timeout_ms = 2 * WATCHDOG_MS,
-						.once = true,
-						.changed = check_crowd,
-						.user = &crowd };
-	qb_loop_timer_handle timer;
-	struct error err;
-	io_allow_ssh(io);
+	struct engine_run *run = *state;
+	struct engine *engines[CROWD];
 	for (size_t i = 0; i < CROWD; i++) {
-		struct discovered item = { .reason = NULL };
-		const char *spec = i == 0 ? "ssh:silent" : arena_printf(arena, "ssh:good%zu", i);
-		assert_true(source_parse(spec, SECTION_PACEMAKER, arena, &item.source, &err));
-		const struct discovery discovery = { .items = &item, .count = 1 };
-		crowd.engines[i] = engine_new(io, &settings, &discovery, &options);
-		engine_start(crowd.engines[i]);
+		const char *spec =
+			i == 0 ? "ssh:silent" : arena_printf(run->arena, "ssh:good%zu", i);
+		engines[i] = engine_run_new(run, engine_run_parse(run, SECTION_PACEMAKER, spec));
+		engine_start(engines[i]);
 	}
-	qb_loop_timer_add(crowd.loop, QB_LOOP_LOW, (uint64_t)WATCHDOG_MS * 1000000, &crowd,
-			  crowd_watchdog, &timer);
-	qb_loop_run(crowd.loop);
-	assert_false(crowd.timed_out);
-	assert_false(engine_is_settled(crowd.engines[0]));
 	for (size_t i = 1; i < CROWD; i++) {
-		assert_int_equal(engine_world(crowd.engines[i]).snapshot->sources[0].status.state,
-				 FETCH_OK);
-		engine_free(crowd.engines[i]);
+		const struct world_cluster world = engine_run_settle(run, engines[i]);
+		assert_int_equal(world.snapshot->sources[0].status.state, FETCH_OK);
 	}
-	engine_free(crowd.engines[0]);
-	io_free(io);
-	qb_loop_destroy(crowd.loop);
-	arena_free(arena);
+	assert_false(engine_is_settled(engines[0]));
 }
 
 static int make_folder(void **state)
 {
 	char path[8192];
-	log_init();
 	if (mkdtemp(folder) == NULL)
 		return -1;
 	snprintf(path, sizeof(path), "%s/tests/support/bin:%s:/usr/bin:/bin",
@@ -354,17 +243,17 @@ static int remove_folder(void **state)
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_first_host_that_answers_is_asked),
-		cmocka_unit_test(a_host_without_a_cluster_is_passed_over),
-		cmocka_unit_test(what_each_host_said_is_told_where_none_answers),
-		cmocka_unit_test(the_configuration_is_read_over_ssh_too),
-		cmocka_unit_test(an_older_tool_there_is_asked_in_its_way),
-		cmocka_unit_test(corosync_is_asked_by_its_tools_where_no_helper_is),
+		ENGINE_RUN_TEST(the_first_host_that_answers_is_asked),
+		ENGINE_RUN_TEST(a_host_without_a_cluster_is_passed_over),
+		ENGINE_RUN_TEST(what_each_host_said_is_told_where_none_answers),
+		ENGINE_RUN_TEST(the_configuration_is_read_over_ssh_too),
+		ENGINE_RUN_TEST(an_older_tool_there_is_asked_in_its_way),
+		ENGINE_RUN_TEST(corosync_is_asked_by_its_tools_where_no_helper_is),
 		cmocka_unit_test(a_helper_without_a_path_is_looked_for),
-		cmocka_unit_test(corosync_is_asked_by_the_helper_where_there_is_one),
+		ENGINE_RUN_TEST(corosync_is_asked_by_the_helper_where_there_is_one),
 		cmocka_unit_test_setup_teardown(a_stream_on_the_next_host_gets_time_to_start,
 						io_run_setup_read_only, io_run_teardown),
-		cmocka_unit_test(a_dead_cluster_keeps_no_other_waiting),
+		ENGINE_RUN_TEST(a_dead_cluster_keeps_no_other_waiting),
 	};
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
 }

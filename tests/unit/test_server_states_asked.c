@@ -3,10 +3,7 @@
 
 /* When HAProxies are asked why servers are out of use, and how long an answer is told. */
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -14,160 +11,67 @@
 #include "engine/list.h"
 #include "model/cluster.h"
 #include "model/server_state.h"
-#include "support/fake_io.h"
+#include "support/fake_engine.h"
 #include "support/recorded.h"
-#include "support/serve.h"
 #include "support/test.h"
 
-/* A HAProxy that says what is in two files, and notes what it was asked. */
-static char folder[] = "/tmp/holter-states-XXXXXX";
-
-static const char *in_folder(const char *name)
-{
-	static char path[256];
-	snprintf(path, sizeof(path), "%s/%s", folder, name);
-	return path;
-}
-
-static void write_file(const char *name, const char *text)
-{
-	char part[256];
-	snprintf(part, sizeof(part), "%s", in_folder("part"));
-	FILE *out = fopen(part, "w");
-	assert_non_null(out);
-	fputs(text, out);
-	assert_int_equal(fclose(out), 0);
-	assert_int_equal(rename(part, in_folder(name)), 0);
-}
-
-static void serve_files(int fd, unsigned number)
-{
-	(void)number;
-	char line[128];
-	char text[4096];
-	if (!serve_read(fd, "\n", line, sizeof(line)))
-		return;
-	bool states = strstr(line, "servers state") != NULL;
-	FILE *file = fopen(in_folder(states ? "states" : "stat"), "r");
-	size_t len = file == NULL ? 0 : fread(text, 1, sizeof(text), file);
-	serve_write(fd, text, len);
-	if (file != NULL)
-		fclose(file);
-	if (states)
-		fclose(fopen(in_folder("asked"), "w"));
-}
-
+/* Without addresses, the states would be queried for those. */
 #define STAT(one, two) \
-	"Name: HAProxy\nPid: 1\n\n# pxname,svname,status,type,\nweb,s1," one ",2,\nweb,s2," two \
-	",2,\nweb,BACKEND,UP,1,\n\n"
+	"Name: HAProxy\nPid: 1\n\n# pxname,svname,status,type,addr,\n" \
+	"web,s1," one ",2,192.0.2.1:80,\nweb,s2," two ",2,192.0.2.2:80,\nweb,BACKEND,UP,1,,\n\n"
 #define STATES(one, two) "1\n# be_name srv_name srv_admin_state\nweb s1 " one "\nweb s2 " two "\n\n"
 
-struct run {
-	qb_loop_t *loop;
-	struct engine *engine;
-	const char *wanted[2]; /* the reasons that are waited for; NULL: none is told */
-	const char *always; /* that the first server has all the time, or NULL */
-	bool timed_out;
-};
+#define QUERY    "show servers state"
+#define QUERY_MS 5
 
-static const char *live_reason(const struct cluster *cluster, size_t server,
-			       char reason[static SERVER_REASON_SIZE])
-{
-	const struct cluster_proxy *proxy = &cluster->proxies[server];
-	server_reason(proxy->row, proxy->state, reason);
-	return proxy->state == NULL ? NULL : reason;
-}
+#define BY_OPERATOR "set by an operator"
+#define UNKNOWN     "(unknown)"
 
-static void changed(void *user)
+static void assert_reason(const struct fake_engine *fake, size_t server, const char *expected)
 {
-	struct run *run = user;
-	const struct cluster *cluster = engine_world(run->engine).cluster;
-	if (cluster == NULL || cluster->proxy_count < 3)
-		return;
-	bool done = true;
 	char reason[SERVER_REASON_SIZE];
-	for (size_t i = 0; i < 2; i++) {
-		const char *told = live_reason(cluster, i, reason);
-		done = done && (told == NULL) == (run->wanted[i] == NULL) &&
-		       (told == NULL || strcmp(told, run->wanted[i]) == 0);
-	}
-	const char *first = live_reason(cluster, 0, reason);
-	if (run->always != NULL && (first == NULL || strcmp(first, run->always) != 0))
-		fail_msg("the reason of the first flickers: %s", first == NULL ? "none" : first);
-	if (done)
-		qb_loop_stop(run->loop);
+	const struct cluster_proxy *proxy = &engine_world(fake->engine).cluster->proxies[server];
+	server_reason(proxy->row, proxy->state, reason);
+	assert_string_equal(proxy->state == NULL ? UNKNOWN : reason, expected);
 }
 
-static void watchdog(void *user)
+/* Advances to the next poll of the statistics. The states take QUERY_MS longer. */
+static void next_poll(struct fake_engine *fake, const char *statistics, const char *states)
 {
-	struct run *run = user;
-	run->timed_out = true;
-	qb_loop_stop(run->loop);
+	fake_io_reply(fake->io, "show stat", (struct fake_reply){ .output = statistics });
+	fake_io_reply(fake->io, QUERY, (struct fake_reply){ states, .delay_ms = QUERY_MS });
+	fake_io_await(fake->io, "show stat");
 }
 
-static void wait_for(struct run *run, const char *one, const char *two)
+static void assert_answer(struct fake_engine *fake, const char *one, const char *two)
 {
-	qb_loop_timer_handle timer;
-	run->wanted[0] = one;
-	run->wanted[1] = two;
-	qb_loop_timer_add(run->loop, QB_LOOP_LOW, UINT64_C(20000000000), run, watchdog, &timer);
-	qb_loop_run(run->loop);
-	assert_false(run->timed_out);
-	qb_loop_timer_del(run->loop, timer);
+	fake_io_advance(fake->io, QUERY_MS);
+	assert_reason(fake, 0, one);
+	assert_reason(fake, 1, two);
 }
 
-static void it_is_asked_while_a_server_is_out_of_use_and_does_not_flicker(UNUSED void **state)
+static void it_is_asked_while_a_server_is_out_of_use_and_does_not_flicker(void **state)
 {
-	struct server server;
-	struct error err;
-	assert_non_null(mkdtemp(folder));
-	write_file("stat", STAT("UP", "UP"));
-	write_file("states", STATES("1", "1"));
-	serve_unix(&server, in_folder("s"), serve_files);
+	struct fake_engine *fake = *state;
+	fake_engine_add(fake, SECTION_HAPROXY, "lb=unix:/run/lb.sock");
+	fake_engine_start(fake);
+	next_poll(fake, STAT("UP", "UP"), STATES("1", "1"));
+	assert_answer(fake, UNKNOWN, UNKNOWN);
+	assert_int_equal(fake_io_count(fake->io, QUERY), 0);
 
-	struct run run = { .loop = qb_loop_create() };
-	struct io *io = io_new(run.loop, true);
-	struct arena *arena = arena_new();
-	struct discovered item = { 0 };
-	assert_true(source_parse(arena_printf(arena, "lb=unix:%s", in_folder("s")), SECTION_HAPROXY,
-				 arena, &item.source, &err));
-	const struct discovery discovery = { .items = &item, .count = 1 };
-	const struct cluster_settings settings = { 0 };
-	const struct engine_options options = {
-		.interval_ms = 20, .timeout_ms = -1, .changed = changed, .user = &run
-	};
-	run.engine = engine_new(io, &settings, &discovery, &options);
-	engine_start(run.engine);
-	wait_for(&run, NULL, NULL);
-	assert_int_equal(access(in_folder("asked"), F_OK), -1);
-
-	write_file("states", STATES("1", "0"));
-	write_file("stat", STAT("MAINT", "UP"));
-	wait_for(&run, "set by an operator", "");
-	run.always = "set by an operator";
-	write_file("states", STATES("1", "5"));
-	write_file("stat", STAT("MAINT", "MAINT"));
-	wait_for(&run, "set by an operator", "disabled in the configuration or set by an operator");
-	run.always = NULL;
-	/* What was true before a question that failed is told no more; others out of use are asked about at once. */
-	write_file("states", "<html>\n\n");
-	write_file("stat", STAT("MAINT", "DRAIN"));
-	wait_for(&run, NULL, NULL);
-	write_file("states", STATES("1", "0"));
-	write_file("stat", STAT("MAINT", "UP"));
-	wait_for(&run, "set by an operator", "");
-	write_file("stat", STAT("UP", "UP"));
-	wait_for(&run, NULL, NULL);
-
-	engine_free(run.engine);
-	io_free(io);
-	qb_loop_destroy(run.loop);
-	arena_free(arena);
-	serve_stop(&server);
-	static const char *const files[] = { "stat", "states", "asked", "s" };
-	for (size_t i = 0; i < ARRAY_SIZE(files); i++)
-		unlink(in_folder(files[i]));
-	assert_int_equal(rmdir(folder), 0);
+	next_poll(fake, STAT("MAINT", "UP"), STATES("1", "0"));
+	assert_answer(fake, BY_OPERATOR, "");
+	next_poll(fake, STAT("MAINT", "MAINT"), STATES("1", "5"));
+	assert_reason(fake, 0, BY_OPERATOR);
+	assert_answer(fake, BY_OPERATOR, "disabled in the configuration or " BY_OPERATOR);
+	/* An unreadable response drops the reasons, but the next change is queried at once. */
+	next_poll(fake, STAT("MAINT", "DRAIN"), "<html>\n\n");
+	assert_answer(fake, UNKNOWN, UNKNOWN);
+	next_poll(fake, STAT("MAINT", "UP"), STATES("1", "0"));
+	assert_answer(fake, BY_OPERATOR, "");
+	next_poll(fake, STAT("UP", "UP"), STATES("1", "0"));
+	assert_answer(fake, UNKNOWN, UNKNOWN);
+	assert_int_equal(fake_io_count(fake->io, QUERY), 4);
 }
 
 /* The snapshot is of before the second source was added. */
@@ -212,7 +116,7 @@ static void a_source_that_a_snapshot_does_not_have_is_passed_over(UNUSED void **
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(it_is_asked_while_a_server_is_out_of_use_and_does_not_flicker),
+		FAKE_ENGINE_TEST(it_is_asked_while_a_server_is_out_of_use_and_does_not_flicker),
 		cmocka_unit_test(a_source_that_a_snapshot_does_not_have_is_passed_over),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -85,7 +85,8 @@ static struct terminal *open_terminal(void)
 	return term;
 }
 
-/* Reads what the terminal shows, until nothing more comes. */
+/* Reads what the terminal shows, until nothing more comes. Linux delivers all that was written
+ * before it fails a read with EAGAIN. */
 static void drain(struct fixture *f)
 {
 	char buffer[4096];
@@ -103,9 +104,6 @@ static void pump_all(struct fixture *f, struct terminal *term)
 		drain(f);
 	} while (state == TERM_PUMP_MORE);
 	assert_int_equal(state, TERM_PUMP_DONE);
-	struct pollfd p = { .fd = f->master, .events = POLLIN };
-	while (poll(&p, 1, 20) == 1 && (p.revents & POLLIN))
-		drain(f);
 }
 
 static bool has_seen(const struct fixture *f, const char *text)
@@ -267,7 +265,7 @@ static void type(const struct fixture *f, const struct terminal *term, const cha
 {
 	assert_int_equal(write(f->master, keys, strlen(keys)), (ssize_t)strlen(keys));
 	struct pollfd p = { .fd = term_fd_in(term), .events = POLLIN };
-	assert_int_equal(poll(&p, 1, 5000), 1);
+	assert_int_equal(poll(&p, 1, 120000), 1);
 }
 
 static void keys_are_read_in_every_form(void **state)
