@@ -7,14 +7,19 @@ import contextlib
 import os
 import re
 import shlex
-import signal
 import subprocess
 import xml.etree.ElementTree as ET
 
-from cases import Skip, Tests
+from cases import LONG_TIMEOUT, Skip, Tests
 from console import WELL, until
 
 TESTS = test = Tests()
+HERE = os.path.dirname(os.path.realpath(__file__))
+# Each of its operations appends to a file, and so waits while that is a FIFO without a reader.
+SLOW = ('<primitive id="slow" class="ocf" provider="pacemaker" type="Dummy">'
+        '<instance_attributes id="slow-p"><nvpair id="slow-p1" name="envfile" value="{}"/></instance_attributes>'
+        '<meta_attributes id="slow-m"><nvpair id="slow-m1" name="resource-stickiness" value="100"/></meta_attributes>'
+        '<operations><op id="slow-stop" name="stop" interval="0" timeout="180s"/></operations></primitive>')
 
 
 class Actor:
@@ -27,7 +32,7 @@ class Actor:
         self.state = lab.empty_folder()
 
     def words(self, *words):
-        return ["env", f"XDG_STATE_HOME={self.state}", self.lab.holter, "do", *words, *self.options]
+        return ["env", f"XDG_STATE_HOME={self.state}", self.lab.holter, "do", LONG_TIMEOUT, *words, *self.options]
 
     def do(self, *words, status=0):
         done = self.lab.run(self.node, *self.words(*words), timeout=180)
@@ -151,6 +156,32 @@ def dead_and_not_fenced(lab, node):
 
 
 @contextlib.contextmanager
+def slow_resource(lab):
+    """Runs the resource "slow", and yields its gate for `held`."""
+    gate = f"{lab.empty_folder()}/gate"
+    with restored(lab, "cibadmin --delete-all --force --xpath \"//rsc_location[@rsc='slow']\"", "cibadmin --delete --xpath \"//primitive[@id='slow']\""):
+        lab.out("node1", "cibadmin", "--create", "--scope=resources", "--xml-text", SLOW.format(gate))
+        lab.wait("stable")
+        yield gate
+    lab.run("node1", "crm_resource", "--refresh", "--resource=slow")
+    lab.wait("stable")
+
+
+@contextlib.contextmanager
+def held(gate):
+    """No operation of "slow" can finish meanwhile."""
+    os.remove(gate)
+    os.mkfifo(gate)
+    try:
+        yield
+    finally:
+        with open(os.open(gate, os.O_RDONLY | os.O_NONBLOCK), "rb") as fifo:
+            os.remove(gate)
+            os.set_blocking(fifo.fileno(), True)
+            fifo.read()
+
+
+@contextlib.contextmanager
 def sticky(lab):
     """Nothing goes back to where more room is."""
     option = ["crm_attribute", "--type=rsc_defaults", "--name=resource-stickiness"]
@@ -219,13 +250,16 @@ def a_move_a_standby_and_a_stop_come_out_as_predicted(lab):
 @test
 def the_loss_of_a_node_comes_out_as_predicted(lab):
     actor = Actor(lab)
-    try:
+    lab.move_dc_off("node3")
+    with restored(lab, "crm_attribute --name=stonith-action --delete"):
+        # A DC that misses the node before it hears of the fencing fences it again, and a reboot would bring it back.
+        lab.out("node1", "crm_attribute", "--name=stonith-action", "--update=off")
+        lab.wait("settled")
         as_predicted(lab, actor, "fence", "node3", "--off", "--yes=node3")
         root = ET.fromstring(lab.out("node1", "crm_mon", "-1", "--output-as=xml"))
         assert root.find("nodes/node[@name='node3']").get("online") == "false"
-    finally:
-        lab.do("boot", "node3")
-        lab.wait("node node3 online", "settled")
+    lab.do("boot", "node3")
+    lab.wait("node node3 online", "settled")
 
 
 @test
@@ -307,59 +341,50 @@ def a_move_to_a_node_in_standby_is_3_and_says_why(lab):
 @test
 def a_standby_whose_goal_is_killed_is_reported_as_different(lab):
     actor = Actor(lab)
-    slow = ('<primitive id="slow" class="ocf" provider="heartbeat" type="Delay"><instance_attributes id="slow-p">'
-            '<nvpair id="slow-p1" name="startdelay" value="0"/><nvpair id="slow-p2" name="stopdelay" value="6"/>'
-            '<nvpair id="slow-p3" name="mondelay" value="0"/></instance_attributes></primitive>')
-    with restored(lab, "crm_attribute --node=node2 --name=standby --delete", "cibadmin --delete --xpath \"//primitive[@id='slow']\""):
-        lab.out("node1", "cibadmin", "--create", "--scope=resources", "--xml-text", slow)
-        lab.out("node1", "cibadmin", "--create", "--scope=constraints", "--xml-text",
-                '<rsc_location id="slow-here" rsc="slow" node="node2" score="1000"/>')
-        lab.out("node1", "cibadmin", "--create", "--scope=constraints", "--xml-text",
-                '<rsc_location id="slow-there" rsc="slow" node="node3" score="500"/>')
+    lab.move_dc_off("node3")
+    with slow_resource(lab) as gate, restored(lab, "crm_attribute --node=node2 --name=standby --delete"):
+        for node, score in ("node2", 1000), ("node3", 500):
+            lab.out("node1", "cibadmin", "--create", "--scope=constraints", "--xml-text",
+                    f'<rsc_location id="slow-on-{node}" rsc="slow" node="{node}" score="{score}"/>')
+        lab.wait("resource slow node2", "settled")
+        # Once fenced it would come back, and all would be as expected in the end.
+        lab.do("fencing", "hold")
         try:
-            lab.wait("resource slow node2", "stable")
-            # Once fenced it would come back, and all would be as expected in the end.
-            lab.do("fencing", "hold")
-            run = actor.start("standby", "node2", "--yes", "--wait=15s")
-            shown = ""
-            while "verifying the result" not in shown:
-                line = run.stdout.readline()
-                assert line, shown
-                shown += line
-            lab.do("kill", "node3")
+            with held(gate):
+                run = actor.start("standby", "node2", "--yes", "--wait=15s")
+                shown = ""
+                while "verifying the result" not in shown:
+                    line = run.stdout.readline()
+                    assert line, shown
+                    shown += line
+                lab.do("kill", "node3")
             shown += run.communicate(timeout=150)[0]
             assert run.returncode == 3, f"exit {run.returncode}\n{shown}"
             assert "expected that" in shown and "node3" in shown.split("expected that", 1)[1], shown
+            lab.wait("node node3 unclean")
         finally:
             lab.do("fencing", "ok")
-            for name in ("slow-here", "slow-there"):
-                lab.run("node1", "cibadmin", "--delete", "--xpath", f"//rsc_location[@id='{name}']")
             lab.wait("node node3 online")
-    lab.wait("settled")
+    lab.forget_failures()
 
 
 def killed(lab, actor, step, *words):
-    """kill -9 of a command in this step. Returns what the journal has of it."""
-    run = actor.start(*words, "--yes")
-    shown = ""
-    while f"step {step} of" not in shown:
-        line = run.stdout.readline()
-        assert line, shown
-        shown += line
-    for pid, name in lab.ours("node1"):
-        if name == os.path.basename(lab.holter):
-            os.kill(pid, signal.SIGKILL)
-    run.communicate(timeout=60)
+    """kill -9 of a command as it announces this step. Returns what the journal has of it."""
+    done = lab.run(actor.node, "python3", f"{HERE}/kill_at.py", f"step {step} of", *actor.words(*words, "--yes"), timeout=180)
+    assert done.returncode == 0, done.stderr
     entry = actor.journal()[-1]
     assert entry["state"] == "begun", entry
-    # What was seen on its output may be a little behind.
     assert step - 2 <= entry["done"] < entry["total"], (step, entry)
     assert entry["undo"], entry
     return entry
 
 
 def killed_evacuation(lab, actor, step):
-    return killed(lab, actor, step, "evacuate", "node3")
+    """The cluster goes on without holter. If it were still moving, the next preview could be outdated before it is confirmed."""
+    lab.wait("stable", "checked")
+    entry = killed(lab, actor, step, "evacuate", "node3")
+    lab.wait("stable")
+    return entry
 
 
 def same(found, wanted):
@@ -393,38 +418,41 @@ def an_evacuation_that_is_killed_is_ended_by_doing_it_again(lab):
 TOLD = r"done( and verified|, but not everywhere: 10\.77\.0\.100 is on node[23])"
 
 
+def see_preview(console):
+    """Waits until the action can be confirmed. The buttons are drawn last, so half a frame does not count."""
+    console.see(r"\[ Do it", lost="is computing")
+
+
 @contextlib.contextmanager
 def offered(lab, actor, entry):
     """The console that finds it, with its question open."""
-    with lab.console("node1", environment=[f"XDG_STATE_HOME={actor.state}"]) as console:
+    with lab.console("node1", LONG_TIMEOUT, environment=[f"XDG_STATE_HOME={actor.state}"]) as console:
         console.see("An action was interrupted")
         console.see(f"evacuate node3: {entry['done']} of {entry['total']} steps completed")
         yield console
 
 
 def continue_evacuation(lab, actor, entry):
-    """The cluster goes on without holter, and can finish first. False if it has done so between the preview and the confirmation."""
-    finished = "node3 is already evacuated"
+    is_finished = evacuated(lab)
     with offered(lab, actor, entry) as console:
         console.keys("Tab", "Enter")
-        if finished in console.see(f"Type the name to confirm: node3|{finished}"):
+        if is_finished:
+            console.see("node3 is already evacuated")
             console.keys("Tab", "Tab", "Enter")
-            until("the entry to go", 20, lambda: not actor.journal())
-            return True
+            until("the entry to go", 60, lambda: not actor.journal())
+            return
+        console.see("Type the name to confirm: node3")
+        see_preview(console)
         console.keys("node3", "Tab", "Tab", "Enter")
-        if finished in console.see(f"{TOLD}|(Cannot run this action|not done): {finished}", 90):
-            return False
+        console.see(TOLD)
         same([entry["state"] for entry in actor.journal()], ["done"])
-        return True
 
 
 @test
 def a_killed_evacuation_is_offered_and_continued(lab):
-    for step in (2, 5, 6):
+    for step in (2, 5, 7):
         actor = Actor(lab)
-        entry = killed_evacuation(lab, actor, step)
-        if not continue_evacuation(lab, actor, entry):
-            assert continue_evacuation(lab, actor, entry)
+        continue_evacuation(lab, actor, killed_evacuation(lab, actor, step))
         assert evacuated(lab) and drained(lab)
         actor.do("restore", "node3", "--yes")
         lab.wait("stable")
@@ -436,13 +464,10 @@ def a_killed_evacuation_is_offered_and_taken_back(lab):
     for step in (1, 4, 7):
         actor = Actor(lab)
         entry = killed_evacuation(lab, actor, step)
-        # While the cluster still moves, what follows changes between the question and its answer, and is asked again.
-        lab.wait("stable")
         with offered(lab, actor, entry) as console:
             console.keys("Tab", "Tab", "Enter")
             console.see('undo "evacuate node3"')
-            # The buttons are drawn last. In half a frame, the line about the running preview is missing, too.
-            console.see(r"\[ Do it", lost="is computing")
+            see_preview(console)
             console.keys("Tab", "Enter")
             console.see(TOLD, 90)
         lab.wait("stable")
@@ -456,12 +481,12 @@ def a_killed_evacuation_is_offered_and_forgotten(lab):
     actor = Actor(lab)
     with offered(lab, actor, killed_evacuation(lab, actor, 6)) as console:
         console.keys("Tab", "Tab", "Tab", "Enter")
-        until("the entry to go", 20, lambda: not actor.journal())
+        until("the entry to go", 60, lambda: not actor.journal())
         console.lose("An action was interrupted")
     # It is left as it was: half of it done.
     actor.do("restore", "node3", "--yes")
     lab.wait("stable")
-    with lab.console("node1", environment=[f"XDG_STATE_HOME={actor.state}"]) as console:
+    with lab.console("node1", LONG_TIMEOUT, environment=[f"XDG_STATE_HOME={actor.state}"]) as console:
         console.see(WELL)
         assert "An action was interrupted" not in console.screen()
 
@@ -482,8 +507,9 @@ def what_was_drained_before_an_evacuation_stays_so(lab):
 
 @test
 def a_standby_by_keys_is_done_and_taken_back(lab):
+    lab.forget_failures()
     folder = lab.empty_folder()
-    with lab.console("node1", environment=[f"XDG_STATE_HOME={folder}"]) as console:
+    with lab.console("node1", LONG_TIMEOUT, environment=[f"XDG_STATE_HOME={folder}"]) as console:
         console.see(WELL)
         console.keys("2")
         console.see(r"node1 .*online")
@@ -491,6 +517,7 @@ def a_standby_by_keys_is_done_and_taken_back(lab):
         console.see("evacuate")
         console.keys("s")
         console.see("Type the name to confirm: node1")
+        see_preview(console)
         console.keys("node1", "Tab", "Tab", "Enter")
         console.see(TOLD, 90)
         standby = ("crm_attribute", "--node=node1", "--name=standby", "--query", "--quiet")
@@ -501,6 +528,7 @@ def a_standby_by_keys_is_done_and_taken_back(lab):
         console.keys("u")
         console.see('undo "put node1 in standby"')
         console.see("computed by Pacemaker's scheduler")
+        see_preview(console)
         console.keys("Tab", "Enter")
         console.see(TOLD, 90)
         console.keys("Enter")
@@ -517,9 +545,11 @@ def what_somebody_else_changed_meanwhile_is_told_before_one_acts(lab):
     def preview(console):
         console.keys(":standby node3", "Enter")
         console.see("Type the name to confirm: node3")
+        see_preview(console)
 
+    lab.forget_failures()
     with (restored(lab, "crm_attribute --type=crm_config --name=cluster-recheck-interval --delete",
-                   "crm_attribute --node=node3 --name=standby --delete"), lab.console("node1", lines=90) as console):
+                   "crm_attribute --node=node3 --name=standby --delete"), lab.console("node1", LONG_TIMEOUT, lines=90) as console):
         console.see(WELL)
         console.keys("2")
         console.see(r"FLAGS +COROSYNC")  # only the view of the nodes has both

@@ -5,7 +5,9 @@
 
 import signal
 
-# The crashes of holter during the current test, which is then not retried.
+# For tests whose subject is holter's result, not its timing. A later --timeout overrides it.
+LONG_TIMEOUT = "--timeout=90s"
+# The crashes of holter during the current test, which then fails.
 CRASHES = []
 
 

@@ -4,25 +4,19 @@
 
 import contextlib
 import json
-import os
 import shlex
-import threading
+import subprocess
 
-from acts import Actor, killed
-from cases import Tests
+from acts import Actor, held, killed, slow_resource
+from cases import LONG_TIMEOUT, Tests
 from console import until
-from services import NODES, holter, on, services
+from services import NODES, forget_state, holter, on, services
 from unit import write
 
 TESTS = test = Tests()
 
 RULE = ('<rsc_location id="room-one" rsc="mail"><rule id="room-one-rule" score="-INFINITY">'
         '<expression id="room-one-room" attribute="room" operation="ne" value="one"/></rule></rsc_location>')
-# Each of its operations appends to a file, and so waits while that is a FIFO without a reader.
-SLOW = ('<primitive id="slow" class="ocf" provider="pacemaker" type="Dummy">'
-        '<instance_attributes id="slow-p"><nvpair id="slow-p1" name="envfile" value="{}"/></instance_attributes>'
-        '<meta_attributes id="slow-m"><nvpair id="slow-m1" name="resource-stickiness" value="INFINITY"/></meta_attributes>'
-        '<operations><op id="slow-stop" name="stop" interval="0" timeout="180s"/></operations></primitive>')
 # Passes its health checks, and fails the requests of clients.
 FAILING = """import http.server, sys
 class Page(http.server.BaseHTTPRequestHandler):
@@ -38,8 +32,8 @@ class Page(http.server.BaseHTTPRequestHandler):
         pass
 http.server.ThreadingHTTPServer(("", 8080), Page).serve_forever()
 """
-REQUESTS = """import contextlib, urllib.request
-for _ in range(30):
+REQUESTS = """import contextlib, select, sys, urllib.request
+while not select.select([sys.stdin], [], [], 0.01)[0]:
     with contextlib.suppress(OSError):
         urllib.request.urlopen("http://10.77.0.100/shop", timeout=5)
 """
@@ -47,14 +41,14 @@ for _ in range(30):
 
 def problem(lab, what, wanted):
     """The first problem of a new snapshot that `wanted` accepts."""
-    def find():
-        problems = json.loads(holter(lab, "snapshot", "--format=json").stdout)["clusters"][0]["problems"]
-        return next(filter(wanted, problems), None)
-
-    return until(what, 90, find, 0.5)
+    problems = json.loads(holter(lab, "snapshot", "--format=json").stdout)["clusters"][0]["problems"]
+    found = next(filter(wanted, problems), None)
+    assert found, f"no problem has {what}: {json.dumps(problems, indent=1)}"
+    return found
 
 
 def do(lab, *words, status=0):
+    lab.wait("checked")
     done = holter(lab, "do", *words, "--yes")
     assert done.returncode == status, done.stdout + done.stderr
     return done.stdout + done.stderr
@@ -62,25 +56,24 @@ def do(lab, *words, status=0):
 
 @contextlib.contextmanager
 def clients(lab):
-    def ask():
-        while not ended.is_set():
-            lab.run("jump", "python3", "-c", REQUESTS)
+    """Sends requests without a break, and waits until web/node1 is failing them."""
+    def errors():
+        return sum(int(lab.stats(node).row("web", "node1")["hrsp_5xx"]) for node in NODES)
 
-    ended = threading.Event()
-    thread = threading.Thread(target=ask)
-    thread.start()
-    try:
+    before = errors()
+    with subprocess.Popen([*lab.inside("hub"), "python3", "-c", REQUESTS], stdin=subprocess.PIPE):
+        until("requests to fail", 90, lambda: errors() >= before + 30)
+        lab.wait("settled")
         yield
-    finally:
-        ended.set()
-        thread.join()
 
 
 @test
 def a_new_holter_names_the_change_behind_a_failure_and_reverts_it(lab):
-    lab.wait("settled")
+    forget_state(lab)
+    lab.forget_failures()
     lab.out("node2", "cibadmin", "--create", "--scope=constraints", f"--xml-text={RULE}")
     try:
+        lab.wait("resource-stopped mail", "stable")
         found = problem(lab, "the constraint as the cause", lambda each: each["subject"] == "mail" and each["change"])
         assert (found["change"]["kind"], found["change"]["name"]) == ("constraint", "room-one"), found
         assert found["change"]["by"].endswith("root via cibadmin on node2") and "room" in found["evidence"], found
@@ -95,35 +88,22 @@ def a_new_holter_names_the_change_behind_a_failure_and_reverts_it(lab):
 @test
 def the_ban_of_a_killed_move_is_cleared_unattended_but_not_an_operators(lab):
     def fix(status):
-        done = lab.run("node1", "env", f"XDG_STATE_HOME={actor.state}", lab.holter, "fix", f"leftover-constraint:{ban}", "--yes", timeout=180)
+        done = lab.run("node1", "env", f"XDG_STATE_HOME={actor.state}", lab.holter, "fix", f"leftover-constraint:{ban}", "--yes", LONG_TIMEOUT, timeout=180)
         assert done.returncode == status, done.stdout + done.stderr
         return done.stdout
 
-    actor, gate = Actor(lab), f"{lab.empty_folder()}/gate"
+    actor = Actor(lab)
     lab.wait("settled")
-    lab.out("node1", "cibadmin", "--create", "--scope=resources", f"--xml-text={SLOW.format(gate)}")
-    try:
-        node = until("slow to run", 30, lambda: [node for node, role in lab.running("slow") if role == "Started"])[0]
+    with slow_resource(lab) as gate:
+        (node, _), = lab.running("slow")
         ban = f"cli-ban-slow-on-{node}"
-        lab.wait("stable")
-        os.remove(gate)
-        os.mkfifo(gate)
-        try:
+        with held(gate):
             killed(lab, actor, 2, "move", "slow")
-        finally:
-            with open(gate, "r+b", buffering=0):
-                os.remove(gate)
-                lab.wait("stable")
+        lab.wait("stable")
         assert "holter added the constraint" in fix(0)
         assert ban not in lab.out("node1", "cibadmin", "--query", "--scope=constraints")
         lab.out("node1", "crm_resource", "--ban", "--resource=slow", f"--node={node}")
         assert "on purpose" in fix(4)
-    finally:
-        lab.run("node1", "crm_resource", "--clear", "--resource=slow")
-        lab.run("node1", "crm_resource", "--meta", "--resource=slow", "--set-parameter=target-role", "--parameter-value=Stopped")
-        lab.wait("stable")
-        lab.run("node1", "cibadmin", "--delete", '--xml-text=<primitive id="slow"/>')
-        lab.run("node1", "crm_resource", "--refresh", "--resource=slow")
     lab.wait("settled")
 
 
@@ -134,6 +114,7 @@ def set_database(lab, state):
 
 @test
 def a_failing_service_is_quoted_and_neither_verified_nor_forgotten(lab):
+    forget_state(lab)
     lab.wait("settled")
     with services(lab, "node1") as files:
         with open(f"{files}/http-server.py") as file:
@@ -153,6 +134,7 @@ def a_failing_service_is_quoted_and_neither_verified_nor_forgotten(lab):
             assert "has not been restarted" in left["text"], left
             write(f"{files}/http-server.py", working)
             do(lab, "service-restart", "web/node1")
+            lab.wait("server web/node1 DRAIN", "checked")
             problem(lab, "the end of the stopgap", lambda each: each["code"] == "stopgap-left" and each["command"] == "holter do server-ready web/node1")
             do(lab, "server-ready", "web/node1")
             assert "stopgap-left" not in holter(lab, "snapshot", "--format=json").stdout

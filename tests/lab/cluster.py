@@ -13,7 +13,7 @@ import tempfile
 
 import readings
 import walk
-from cases import Skip, note_crash
+from cases import LONG_TIMEOUT, Skip, note_crash
 from console import Console, until
 
 HERE = os.path.dirname(os.path.realpath(__file__))
@@ -86,7 +86,7 @@ class Lab:
 
     def snapshot(self, node, *options, environment=()):
         """The exit status and the first cluster of a JSON snapshot taken in a node."""
-        done = self.run(node, "env", *environment, self.holter, "snapshot", "--format=json", *options, timeout=60)
+        done = self.run(node, "env", *environment, self.holter, "snapshot", "--format=json", LONG_TIMEOUT, *options, timeout=180)
         try:
             document = json.loads(done.stdout)
         except ValueError:
@@ -120,6 +120,29 @@ class Lab:
         """(node, role) of each running instance."""
         return readings.CrmMon(self.out("node1", "crm_mon", "-1", "--output-as=xml")).running(resource)
 
+    def dc(self):
+        return readings.CrmMon(self.out("node1", "crm_mon", "-1", "--output-as=xml")).dc()
+
+    def move_dc_off(self, node):
+        """Restarts the node if it is the DC: the one that has joined last is not elected."""
+        self.wait("stable")
+        if self.dc() == node:
+            self.do("stop", node)
+            self.wait(f"node {node} offline", "stable")
+            self.do("boot", node)
+            self.wait("settled", "linked")
+
+    def forget_failures(self):
+        """Clears the failed actions and the fencing history of earlier tests."""
+        self.wait("stable")
+        self.out("node1", "crm_resource", "--cleanup")
+        self.out("node1", "stonith_admin", "--history=*", "--cleanup")
+        self.wait("settled", "linked")
+
+    def save(self, directory):
+        """Prints where the cluster's state was saved, or why it was not."""
+        subprocess.run([*self.tool, "save", directory])
+
     def empty_folder(self):
         """A new one that nodes see, too."""
         folder = tempfile.mkdtemp(dir=self.scratch)
@@ -127,7 +150,11 @@ class Lab:
         return folder
 
     def up(self, owner, nodes=3):
-        """Says whether the lab runs; `owner` whether it is to end with this process. Skip, where the machine cannot run one."""
+        """Says whether the lab runs; `owner` whether it is to end with this process. Skip, where the machine cannot run one.
+        holter has not run in it yet, so a second start hides nothing."""
+        return self.start(owner, nodes) or self.start(owner, nodes)
+
+    def start(self, owner, nodes):
         system = [f"--debian={self.debian}"] if self.debian else []
         options = ["--nodes", str(nodes)] + (["--owner", str(os.getpid())] if owner else [])
         done = subprocess.run(self.tool + system + ["up"] + options, stderr=subprocess.PIPE, text=True)
@@ -183,6 +210,6 @@ class Lab:
 
     def nothing_left(self, node):
         try:
-            until("no process of holter to be left", 15, lambda: not self.ours(node))
+            until("no process of holter to be left", 60, lambda: not self.ours(node))
         except AssertionError as error:
             raise AssertionError(f"{error}: {self.ours(node)}") from None

@@ -105,7 +105,7 @@ class Console:
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,
         )
-        until("tmux to start", 10, lambda: os.path.exists(f"{folder}/tmux"))
+        until("tmux to start", 60, lambda: os.path.exists(f"{folder}/tmux"))
         # tmux at times forgets to ask how its child ended, so a shell writes it down.
         status = f"{folder}/status"
         with open(status, "w"):
@@ -150,7 +150,7 @@ class Console:
             sent = "".join("\033[M" + "".join(chr(32 + n) for n in (button if end == "M" else 3, x, y)) for end in ends)
         self.keys("-H", *(f"{ord(c):x}" for c in sent))
 
-    def see(self, pattern, seconds=30, lost=None):
+    def see(self, pattern, seconds=90, lost=None):
         """Waits until a line of the screen fits the regular expression, and at that time none fits `lost`."""
         expression = re.compile(pattern)
 
@@ -166,7 +166,7 @@ class Console:
         except Timeout as timeout:
             raise Timeout(f"{timeout}; it shows:\n{self.written()}") from None
 
-    def lose(self, pattern, seconds=30):
+    def lose(self, pattern, seconds=90):
         """Waits until no line of the screen fits."""
         expression = re.compile(pattern)
         try:

@@ -9,8 +9,7 @@ import subprocess
 import time
 
 import acts
-import readings
-from cases import Tests
+from cases import LONG_TIMEOUT, Tests
 from console import PATIENCE, Console, until
 
 TESTS = test = Tests()
@@ -25,17 +24,18 @@ def without(text):
 
 
 class Operator:
-    def __init__(self, lab, hosts):
+    def __init__(self, lab, hosts, *options):
         self.lab = lab
         self.hosts = hosts
+        self.options = options
         self.state = lab.empty_folder()
 
     def command(self, line):
         words = [word.format(state=self.state) for word in line.split()]
-        return ["env", f"XDG_STATE_HOME={self.state}", self.lab.holter, *words, f"--host={self.hosts}"]
+        return ["env", f"XDG_STATE_HOME={self.state}", self.lab.holter, *words, f"--host={self.hosts}", *self.options]
 
     def run(self, line, status, *patterns):
-        done = self.lab.run("jump", *self.command(line), timeout=90 * PATIENCE)
+        done = self.lab.run("jump", *self.command(line), timeout=180 * PATIENCE)
         shown = done.stdout + done.stderr
         missing = [pattern for pattern in patterns if not re.search(pattern, shown)]
         assert done.returncode == status and not missing, f"{line} --host={self.hosts}: exit {done.returncode}, missing {missing}\n{shown}"
@@ -53,12 +53,12 @@ class Operator:
     def serve(self, line, pattern):
         fetch = "import urllib.request; print(urllib.request.urlopen('http://127.0.0.1:9665/metrics').read().decode())"
         with self.terminal(line):
-            until(f"{pattern} in the metrics", 30, lambda: re.search(pattern, self.lab.run("hub", "python3", "-c", fetch).stdout), 1)
+            until(f"{pattern} in the metrics", 90, lambda: re.search(pattern, self.lab.run("hub", "python3", "-c", fetch).stdout), 1)
 
     def record(self, line, pattern):
         report = [self.lab.holter, "report", f"--recordings={self.state}/recordings", "--format=json"]
         with self.terminal(line):
-            until(f"{pattern} in the recording", 30, lambda: re.search(pattern, self.lab.run("hub", *report).stdout), 1)
+            until(f"{pattern} in the recording", 90, lambda: re.search(pattern, self.lab.run("hub", *report).stdout), 1)
 
 
 JOB = 'job "pause" { stages = { "wait runs mail; limit 5s" } }\n'
@@ -103,9 +103,9 @@ def subcommands_with_host(holter):
     return {name for name in names if name != "help" and re.search(r"^  --host=", described(name), re.M)}
 
 
-def run_together(lab, hosts, rows):
+def run_together(lab, hosts, rows, *options):
     with concurrent.futures.ThreadPoolExecutor(3) as pool:
-        futures = [pool.submit(method, Operator(lab, hosts), *arguments) for method, *arguments in rows]
+        futures = [pool.submit(method, Operator(lab, hosts, *options), *arguments) for method, *arguments in rows]
     for future in futures:
         future.result()
 
@@ -114,7 +114,9 @@ def run_together(lab, hosts, rows):
 def powered_off(lab):
     lab.do("stop", "node3")
     try:
-        lab.wait("node node3 offline", "stable")
+        lab.wait("node node3 offline", "stable", *(f"server {backend}/node3 DOWN" for backend in ("web", "api", "database")))
+        # While its address is cached, a connection hangs instead of failing with "no route to host".
+        lab.out("hub", "ip", "neighbor", "flush", "to", "10.77.0.3")
         yield
     finally:
         lab.do("boot", "node3")
@@ -127,7 +129,7 @@ def crash_and_rejoin(lab):
     since = int(time.time())
     lab.do("kill", "node3")
     lab.wait(f"fenced node3 {since}", "node node3 online", "settled")
-    assert readings.CrmMon(lab.out("node1", "crm_mon", "-1", "--output-as=xml")).dc() in ("node1", "node2")
+    assert lab.dc() in ("node1", "node2")
 
 
 @test
@@ -135,18 +137,22 @@ def every_subcommand_works_with_a_dead_host(lab):
     covered = {line.split()[0] for _, line, *_ in READING + ACTING}
     differing = covered ^ subcommands_with_host(lab.holter)
     assert not differing, f"the table and the subcommands that take --host differ in {differing}"
-    operator = Operator(lab, FIRST)
+    operator = Operator(lab, FIRST, LONG_TIMEOUT)
     with open(f"{operator.state}/holter.conf", "w", encoding="utf-8") as file:
         file.write(JOB)
+    lab.forget_failures()
     crash_and_rejoin(lab)
     with powered_off(lab):
-        run_together(lab, FIRST, READING)
+        run_together(lab, FIRST, READING, LONG_TIMEOUT)
         for method, *arguments in ACTING:
+            lab.wait("stable")
             method(operator, *arguments)
 
 
 @test
 def a_host_that_only_ssh_has_lost_blocks_nothing_and_is_not_powered_on(lab):
+    """With the default timeouts, since they are what ends the wait for a silent host."""
+    lab.wait("settled", "linked")
     faults = (
         (LAST, "service node3 sshd stop", "service node3 sshd start"),
         (MIDDLE, "service node3 sshd pause", "service node3 sshd continue"),
@@ -175,9 +181,10 @@ def move_clean_up_and_stand_by(lab, do):
     with acts.restored(lab, "crm_resource --clear --resource=mail", "crm_attribute --node=node2 --name=standby --delete"):
         do(f"move mail {target}", "mail")
         assert list(acts.placement(lab)["mail"]) == [target]
+        lab.wait("stable")
         node, = acts.placement(lab)["batch"]
         lab.out(node, "crm_resource", "--fail", "--resource=batch", f"--node={node}")
-        until("batch to have failed", 30, lambda: fail_count(lab, node) > 0)
+        until("batch to have failed", 90, lambda: fail_count(lab, node) > 0)
         lab.wait("stable")
         do("cleanup batch", "batch")
         assert fail_count(lab, node) == 0
@@ -192,13 +199,15 @@ def the_console_and_do_act_while_a_node_is_powered_off(lab):
         console.keys(f":{line}", "Enter")
         console.see("computed by Pacemaker's scheduler")
         console.see(UNREAD)
+        acts.see_preview(console)
         console.keys(*((name, "Tab", "Tab", "Enter") if "Type the name" in console.screen() else ("y",)))
         console.see(r"\[ Close \]", 60)
         console.see(VERIFIED)
         console.keys("Enter")
         console.lose(r"\[ Close \]")
 
-    operator = Operator(lab, FIRST)
+    operator = Operator(lab, FIRST, LONG_TIMEOUT)
+    lab.forget_failures()
     with operator.terminal("console") as console:
         console.see(r"pacemaker.*node3.* (live|polling)")
         with powered_off(lab):

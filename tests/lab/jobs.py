@@ -13,13 +13,14 @@ import subprocess
 import threading
 import time
 
-from cases import Tests
+from cases import LONG_TIMEOUT, Tests
 from console import Console, answered, until
 
 TESTS = test = Tests()
 # These run only by name: each reboots three nodes, one after the other.
 BY_HAND = by_hand = Tests()
 HERE = os.path.dirname(os.path.realpath(__file__))
+BOOT_ID = "/proc/sys/kernel/random/boot_id"
 NODES = ("node1", "node2", "node3")
 ADDRESS = "http://10.77.0.100/"
 PATCH = "echo patched >>/var/log/patched; lab_reboot"
@@ -37,7 +38,8 @@ class Leader:
 
     def words(self, *words):
         inside = [] if self.host == "jump" else ["unshare", "--mount", f"{HERE}/node", "jump", "/run/lab-ssh"]
-        return [*self.lab.tool, "exec", self.host, *inside, "env", f"XDG_STATE_HOME={self.state}", self.lab.holter, "job", *words, *self.options]
+        return [*self.lab.tool, "exec", self.host, *inside, "env", f"XDG_STATE_HOME={self.state}", self.lab.holter, "job", *words, LONG_TIMEOUT,
+                *self.options]
 
     def start(self, *words):
         return subprocess.Popen(self.words(*words), stdout=subprocess.PIPE, stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL, text=True,
@@ -51,7 +53,7 @@ class Leader:
 
 
 def boots(lab):
-    return {node: lab.out(node, "cat", "/proc/sys/kernel/random/boot_id") for node in NODES}
+    return {node: lab.out(node, "cat", BOOT_ID) for node in NODES}
 
 
 def patched(lab, node):
@@ -148,6 +150,7 @@ def a_killed_holter_is_followed_by_another_and_nothing_is_done_twice(lab):
         host = "jump" if attempt % 2 == 0 else chance.choice(NODES)
         if host != "jump" and lab.run(host, "true").returncode != 0:
             host = "jump"
+        boot = lab.run(host, "cat", BOOT_ID).stdout
         process = Leader(lab, host).start(*words, "--yes")
         # The last attempts are not killed.
         with contextlib.suppress(subprocess.TimeoutExpired):
@@ -157,6 +160,8 @@ def a_killed_holter_is_followed_by_another_and_nothing_is_done_twice(lab):
         told.append(f"{host}: {' '.join(words)}: {process.communicate()[0]}")
         if process.returncode == 0:
             break
+        # It is resumed only if this test or its node's reboot has ended it.
+        assert process.returncode == -signal.SIGKILL or (host != "jump" and lab.run(host, "cat", BOOT_ID).stdout != boot), "\n".join(told)
         until("the node that is away to be back", 90, lambda: all(lab.run(node, "crm_mon", "-1").returncode == 0 for node in NODES))
         if recorded(lab):
             words = ["resume", f"--run={PATCH}"]

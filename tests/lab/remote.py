@@ -10,7 +10,7 @@ import signal
 import time
 
 import acts
-from cases import Tests
+from cases import LONG_TIMEOUT, Tests
 from console import Console, until
 from consoles import shown_when_told
 
@@ -48,7 +48,7 @@ def on_node(lab, node):
 
 
 def nothing_left(lab, nodes=NODES):
-    until("nothing of holter to be left on the jump host", 15, lambda: not at_jump(lab))
+    until("nothing of holter to be left on the jump host", 60, lambda: not at_jump(lab))
     for node in nodes:
         # After a cut the host learns that a connection is dead when it sends again, which it does less and less often.
         until(f"nothing of holter to be left on {node}", 90, lambda node=node: not on_node(lab, node))
@@ -247,9 +247,9 @@ def over_ssh_hostile_names_are_one_word(lab):
             f'cluster lab {{\n pacemaker = "ssh:node1"\n corosync = "ssh:node1"\n helper-path = "{quoted["helper"]}"\n'
             f' haproxy = {{ "lb=ssh:node1:{quoted["folder"]}/s.sock" }}\n}}\n'
         )
-    with console(lab, f"--config={configuration}") as shown:
+    with console(lab, f"--config={configuration}", LONG_TIMEOUT) as shown:
         shown.see(r"pacemaker.* (live|polling).*corosync.* live.*haproxy.* live")
-        assert any(name == "holter-corosync-watch" for _, name in lab.ours("node1")), lab.ours("node1")
+        until("the helper to run", 90, lambda: any(name == "holter-corosync-watch" for _, name in lab.ours("node1")))
     assert lab.run("node1", "ls", "/root/spoilt").returncode != 0
 
 
@@ -339,6 +339,7 @@ def over_ssh_a_node_is_confirmed_to_be_off(lab):
 @test
 def over_ssh_a_node_that_still_answers_is_not_confirmed_to_be_off(lab):
     """Its corosync hangs, and all that it runs goes on."""
+    lab.move_dc_off("node3")
     actor = actor_over_ssh(lab)
     since = str(int(time.time()))
     lab.do("fencing", "hold")

@@ -8,7 +8,7 @@ import os
 import re
 
 from acts import Actor, configuration, empty_sets_gone, restored
-from cases import Tests
+from cases import LONG_TIMEOUT, Tests
 
 TESTS = test = Tests()
 
@@ -16,6 +16,7 @@ TESTS = test = Tests()
 @test
 def read_only_refuses_what_acts(lab):
     actor = Actor(lab)
+    lab.wait("settled")
     before = configuration(lab)
     rows = lab.stats("node1").rows
     for words in (["standby", "node2"], ["move", "web"], ["fence", "node2"], ["server-maint", "node2"], ["evacuate", "node2"]):
@@ -39,12 +40,12 @@ def open_folder(lab):
 @test
 def who_is_not_in_haclient_is_told_what_is_missing_and_has_the_rest(lab):
     nobody = as_user("nobody", "nogroup", open_folder(lab))
-    refused = lab.run("node1", *nobody, lab.holter, "do", "standby", "node2", "--yes")
+    refused = lab.run("node1", *nobody, lab.holter, "do", LONG_TIMEOUT, "standby", "node2", "--yes")
     assert refused.returncode == 1, refused.stdout + refused.stderr
     assert "Pacemaker status is unavailable: " in refused.stderr, refused.stderr
     assert "haclient" in refused.stderr, refused.stderr
     # What may be read is read: the statistics by HTTP.
-    done = lab.run("node1", *nobody, lab.holter, "snapshot", "--format=json", "--haproxy=lb=http://127.0.0.1:8404/stats")
+    done = lab.run("node1", *nobody, lab.holter, "snapshot", LONG_TIMEOUT, "--format=json", "--haproxy=lb=http://127.0.0.1:8404/stats")
     code, cluster = done.returncode, json.loads(done.stdout)["clusters"][0]
     assert code == 2, done.stdout[:400] + done.stderr
     states = {source["name"]: (source["state"], source["error"]) for source in cluster["sources"]}
@@ -64,10 +65,10 @@ def an_acl_of_pacemaker_that_forbids_is_named(lab):
                 '<acl_target id="games"><role id="reader"/></acl_target></acls>')
         lab.out("node1", "crm_attribute", "--type=crm_config", "--name=enable-acl", "--update=true")
         lab.wait("stable")
-        shown = lab.run("node1", *games, lab.holter, "do", "standby", "node2", "--preview")
+        shown = lab.run("node1", *games, lab.holter, "do", LONG_TIMEOUT, "standby", "node2", "--preview")
         assert shown.returncode == 0, shown.stdout + shown.stderr
         assert "Effects (computed by Pacemaker's scheduler)" in shown.stdout, shown.stdout
-        done = lab.run("node1", *games, lab.holter, "do", "standby", "node2", "--yes")
+        done = lab.run("node1", *games, lab.holter, "do", LONG_TIMEOUT, "standby", "node2", "--yes")
         assert done.returncode == 2, done.stdout + done.stderr
         assert "Permission denied" in done.stderr and "ACLs" in done.stderr, done.stderr
         assert lab.run("node1", "crm_attribute", "--node=node2", "--name=standby", "--query", "--quiet").stdout.strip() != "on"
@@ -83,7 +84,7 @@ def a_socket_below_admin_and_a_file_are_named(lab):
                    " timeout connect 1s\n timeout client 1s\n timeout server 1s\nlisten lone\n bind 127.0.0.1:9999\n"
                    " server one 127.0.0.1:9998\n")
     lab.out("node1", "haproxy", "-D", "-f", f"{folder}/cfg")
-    alone = ["do", "--pacemaker=off", "--corosync=off"]
+    alone = ["do", LONG_TIMEOUT, "--pacemaker=off", "--corosync=off"]
     try:
         for level in ("user", "operator"):
             denied = lab.run("node1", lab.holter, *alone, f"--haproxy=unix:{folder}/{level}.sock", "server-maint", "one", "--yes")
@@ -144,7 +145,7 @@ class Sudo:
                      f"PATH={self.folder}/path:/usr/bin:/bin"]
 
     def run(self, *words, rules=True):
-        return self.lab.run("node1", *(self.mounted if rules else []), *self.user, self.lab.holter, *words)
+        return self.lab.run("node1", *(self.mounted if rules else []), *self.user, self.lab.holter, *words, LONG_TIMEOUT)
 
     def tool(self, *words):
         return self.lab.run("node1", *self.mounted, *self.user, *words)
@@ -185,6 +186,7 @@ def who_is_not_in_haclient_reads_by_sudo_and_acts_as_far_as_the_rules_go(lab):
         actor = Sudo(lab, program, "news", "nogroup", "news ALL = (root) NOPASSWD: HOLTER_READ, HOLTER_ACT")
         with restored(lab, "crm_attribute --node=node2 --name=standby --delete"):
             for words in (["standby", "node2"], ["unstandby", "node2"], ["server-drain", "web/node3"], ["server-ready", "web/node3"]):
+                lab.wait("stable")
                 done = actor.run("do", *words, "--yes")
                 assert done.returncode == 0, (program, words, done.stdout + done.stderr)
 
@@ -339,11 +341,11 @@ def the_roles_check_devices_containers_and_logs_on_the_host(lab):
 @test
 def missing_rights_are_unknown_and_name_the_group(lab):
     nobody = [*as_user("nobody", "nogroup", open_folder(lab)), lab.holter]
-    check = lab.run("node1", *nobody, "check")
+    check = lab.run("node1", *nobody, "check", LONG_TIMEOUT)
     assert check.returncode == 3 and check.stdout.startswith("CLUSTER UNKNOWN: permission denied") and "haclient" in check.stdout, check.stdout
-    shown = " ".join(lab.run("node1", *nobody, "snapshot").stdout.split())
+    shown = " ".join(lab.run("node1", *nobody, "snapshot", LONG_TIMEOUT).stdout.split())
     assert "or the sudo role HOLTER_READ" in shown and "CRITICAL" not in shown and "be reached" not in shown, shown
     # Without the sudo rules, HAProxy refuses a member.
-    member = lab.run("node1", *as_user("games", "haclient", open_folder(lab)), lab.holter, "snapshot", "--format=json")
+    member = lab.run("node1", *as_user("games", "haclient", open_folder(lab)), lab.holter, "snapshot", LONG_TIMEOUT, "--format=json")
     problems = json.loads(member.stdout)["clusters"][0]["problems"]
     assert [problem["severity"] for problem in problems if problem["code"] == "source-failed"] == ["unknown"], problems

@@ -11,7 +11,7 @@ import re
 import shutil
 import subprocess
 
-from cases import Skip, Tests
+from cases import LONG_TIMEOUT, Skip, Tests
 from console import until
 from interruptions import CLIENTS
 from rights import sudos
@@ -113,9 +113,7 @@ def services(lab, node, engine=None, sudo=None, container=("--name=web", "--netw
                 lab.out("jump", *on(node, "sh", f"{PLACE}/container", engine, *container))
             lab.wait(*(f"server web/{node} UP on {each}" for each in NODES))
             if not engine:
-                # A server that is still going up or down ("UP 1/3") would change a plan after its preview.
-                until(f"the checks of {node} to settle", 60,
-                      lambda: not any("/" in lab.stats(each).row(proxy, node)["status"] for each in NODES for proxy in ("web", "api", "database")))
+                lab.wait("checked")
             yield files
     finally:
         lab.do("service", node, "sshd", "start")
@@ -123,15 +121,25 @@ def services(lab, node, engine=None, sudo=None, container=("--name=web", "--netw
 
 
 def command(lab, *words, nodes=NODES, user=""):
-    """The command line of holter on the jump host, with these nodes. The timeout is long, because the machine may be busy."""
+    """The command line of holter on the jump host, with these nodes."""
     haproxies = [f"--haproxy={node}=ssh:{user}{node}:/run/haproxy/admin.sock" for node in nodes]
     hosts = ",".join(f"{user}{node}" for node in nodes)
     return [*lab.tool, "exec", "jump", "env", f"XDG_STATE_HOME={lab.scratch}/state", lab.holter, words[0], f"--pacemaker=ssh:{hosts}",
-            "--corosync=off", "--timeout=90s", *haproxies, *words[1:]]
+            "--corosync=off", LONG_TIMEOUT, *haproxies, *words[1:]]
 
 
 def holter(lab, *words, **more):
     return subprocess.run(command(lab, *words, **more), capture_output=True, text=True, stdin=subprocess.DEVNULL, timeout=600)
+
+
+def forget_state(lab):
+    """Removes the journal, stopgaps and notes that earlier tests have left on the jump host."""
+    shutil.rmtree(f"{lab.scratch}/state", ignore_errors=True)
+
+
+def wait_until_web_has_failed(lab):
+    until("systemd to give up", 90, lambda: lab.run("jump", *on("node1", "systemctl", "is-failed", "web")).returncode == 0)
+    lab.wait(*(f"server {backend}/node1 DOWN" for backend in ("web", "api", "database")))
 
 
 def note_owners(lab):
@@ -163,10 +171,10 @@ def a_service_that_systemd_no_longer_starts_is_named_with_its_reason_and_restart
         write(f"{files}/broken", "the disk is full")
         lab.run("jump", *on("node1", "systemctl", "kill", "-s", "KILL", "web"))
         until("the limit of starts", 60, lambda: "too quickly" in lab.run("jump", *on("node1", "journalctl", "--quiet", "--unit=web")).stdout)
-        lab.wait("server web/node1 DOWN on node1")
-        # The unit is known, not guessed, so there is a next step. A busy node may not answer in time.
-        until("the unit, its reason and the next step", 120, lambda: any(
-            "the disk is full): unit web on node1 failed" in text and step == "holter do service-restart web/node1" for text, step in problems_of(lab)))
+        wait_until_web_has_failed(lab)
+        # The unit is known, not guessed, so there is a next step.
+        found = problems_of(lab)
+        assert any("the disk is full): unit web on node1 failed" in text and step == "holter do service-restart web/node1" for text, step in found), found
         # A restart that does not help has failed, even if systemctl succeeds.
         done = holter(lab, "do", "service-restart", "web/node1", "--yes=node1", "--wait=8s")
         assert done.returncode != 0, done.stdout + done.stderr
@@ -186,20 +194,18 @@ def fix_restarts_a_dead_service_once_and_then_leaves_it_to_an_operator(lab):
         assert done.returncode == status, f"status {done.returncode}: {done.stdout}{done.stderr}"
         return done.stdout
 
-    def crash():
-        lab.run("jump", *on("node1", "systemctl", "kill", "-s", "KILL", "web"))
-        lab.wait(*(f"server web/node1 DOWN on {each}" for each in NODES))
-        until("systemd to give up", 60, lambda: lab.run("jump", *on("node1", "systemctl", "is-failed", "web")).returncode == 0)
-
+    forget_state(lab)
     with services(lab, "node1") as files:
         note_owners(lab)
         write(f"{files}/broken", "the license has expired")
-        crash()
+        lab.run("jump", *on("node1", "systemctl", "kill", "-s", "KILL", "web"))
+        wait_until_web_has_failed(lab)
         # This unit also serves the backend "database", so it has to be declared safe.
         undeclared = holter(lab, "fix", "server-down:web/node1", "--yes")
         assert undeclared.returncode == 4 and "may hold data" in undeclared.stdout, undeclared.stdout + undeclared.stderr
         shown = fix(4, "--wait=2s")
         assert shown.count("verifying the result") == 1 and "(manual): fix the error logged by web" in shown, shown
+        wait_until_web_has_failed(lab)
         shown = fix(4)
         assert "it failed within the last hour" in shown and "verifying the result" not in shown, shown
         os.unlink(f"{files}/broken")
@@ -332,10 +338,12 @@ def a_reader_gets_no_journal_by_naming_a_unit_or_container(lab):
     with services(lab, "node1"):
         lab.out("jump", *on("node1", "printf 'MESSAGE=ERROR the secret\\nCONTAINER_NAME=payroll\\n' | logger --journald"))
         start_unit(lab, "payroll", "ExecStart=/bin/sh -c 'echo ERROR the secret; exec sleep infinity'")
+        for match in ("CONTAINER_NAME=payroll", "--unit=payroll"):
+            until("the line to be logged", 60, lambda match=match: "the secret" in lab.out("jump", *on("node1", "journalctl", match)))
         for names in ("unit=payroll.service", "container=payroll", "unit=tripleo_none.service container=payroll",
                       "unit=tripleo_payroll.service container=payroll"):
             ask = f"/usr/libexec/holter/holter-service-ask '127.0.0.1:1 {names} lines=yes'"
-            until("root to get the journal", 30, lambda ask=ask: "the secret" in lab.out("jump", *on("node1", ask)))
+            assert "the secret" in lab.out("jump", *on("node1", ask)), names
             assert "the secret" not in lab.out("jump", *on("node1", f"SUDO_UID=1000 {ask}")), names
 
 
@@ -356,7 +364,10 @@ def restart_published(lab, engine, *network):
         # Once a unit runs the container, that unit is the server.
         lab.out("jump", *on("node1", engine, "stop", "shop-web-1"))
         start_unit(lab, "storefront", f"ExecStart={engine} start --attach shop-web-1")
-        until("a restart of the unit", 60, lambda: "systemctl restart -- storefront.service" in preview(lab)[0])
+        until("the container to run", 60, lambda: lab.out("jump", *started) != "0\n")
+        lab.wait("server web/node1 UP")
+        text, _ = preview(lab)
+        assert "systemctl restart -- storefront.service" in text, text
     forget_owners(lab)
 
 

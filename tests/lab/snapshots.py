@@ -67,7 +67,8 @@ def normal(cib):
 
 
 def agree(lab, node, options=(), instances=None, status=0, at=None):
-    """Takes snapshots, where told at another place, between two readings until nothing changed between these, and compares."""
+    """Takes snapshots, where told at another place, between two readings until nothing changed between these, and compares.
+    Only the readings decide which snapshot counts, never what holter reported."""
     names = {node: node} if instances is None else instances
     for _ in range(40):
         before = Reading(lab, node, names)
@@ -102,7 +103,7 @@ def snapshot_of_a_healthy_cluster(lab):
 
 @test
 def snapshot_on_a_node_that_is_not_the_dc(lab):
-    dc = readings.CrmMon(lab.out("node1", "crm_mon", "-1", "--output-as=xml")).dc()
+    dc = lab.dc()
     agree(lab, next(node for node in ("node1", "node2", "node3") if node != dc))
 
 

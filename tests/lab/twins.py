@@ -8,7 +8,7 @@ import contextlib
 import os
 import shlex
 
-from cases import Tests
+from cases import LONG_TIMEOUT, Tests
 from cluster import Lab
 from console import Console
 from operators import fail_batch
@@ -46,10 +46,10 @@ class Jump:
 
     def words(self, *words):
         start = f'cp {shlex.quote(self.folder)}/ssh_config /root/.ssh/config && exec "$@"'
-        return ["sh", "-c", start, "sh", "env", f"XDG_STATE_HOME={self.folder}", self.lab.holter, *words, f"--config={self.folder}/holter.conf"]
+        return ["sh", "-c", start, "sh", "env", f"XDG_STATE_HOME={self.folder}", self.lab.holter, *words, LONG_TIMEOUT, f"--config={self.folder}/holter.conf"]
 
     def run(self, *words, status=0):
-        done = self.lab.run("jump", *self.words(*words), timeout=120)
+        done = self.lab.run("jump", *self.words(*words), timeout=180)
         assert done.returncode == status, f"{' '.join(words)}: exit {done.returncode}\n{done.stdout}{done.stderr}"
         return " ".join((done.stdout + done.stderr).split())
 
@@ -96,7 +96,7 @@ def check_next_step(jump, sources, wanted):
 
 @test
 def nothing_runs_in_a_twin_cluster(lab):
-    lab.wait("settled")
+    lab.forget_failures()
     with twin_of(lab) as twin:
         jump = Jump(lab, twin)
         try:
@@ -112,6 +112,7 @@ def nothing_runs_in_a_twin_cluster(lab):
             lab.out("node1", "cibadmin", "--create", "--scope=constraints", pin)
             lab.wait("resource batch node2", "stable")
             fail_batch(lab)
+            lab.wait("stable")
             check_next_step(jump, PARTIAL, r"no verified host for node2: node2 is running Pacemaker in another cluster")
             check_next_step(jump, OWN, r"│.*pacemaker-controld")
             lab.out("node1", "cibadmin", "--delete", "--scope=constraints", pin)
@@ -127,6 +128,7 @@ def nothing_runs_in_a_twin_cluster(lab):
                 console.see(r"pacemaker prod2 failed", 60)
                 console.see(r"pacemaker prod2 failed.*host node1")
             assert not runs_pacemaker(lab) and runs_pacemaker(twin)
+            lab.wait("node node2 offline", "stable")
 
             # The first host is stopped from the start, and the next one is the twin's.
             jump.run("do", "standby", "node1", "--yes=node1", "--pacemaker=ssh:prod2,node1", status=1)
@@ -144,7 +146,8 @@ def nothing_runs_in_a_twin_cluster(lab):
 
             # Without that configuration, the name leads to the real node2, which proves it although nothing of the cluster runs there.
             lab.do("service", "node2", "corosync", "start")
-            lab.out("jump", "env", f"XDG_STATE_HOME={jump.folder}", lab.holter, "do", "pacemaker-start", "node2", "--yes", "--pacemaker=ssh:node1")
+            lab.out("jump", "env", f"XDG_STATE_HOME={jump.folder}", lab.holter, "do", "pacemaker-start", "node2", "--yes", "--pacemaker=ssh:node1",
+                    LONG_TIMEOUT)
             assert runs_pacemaker(lab) and not runs_pacemaker(twin)
         finally:
             lab.do("service", "node2", "corosync", "start")

@@ -7,8 +7,8 @@ import os
 import subprocess
 import sys
 
-from acts import Actor, configuration, drained, empty_sets_gone, killed, placement, restored
-from cases import Tests
+from acts import Actor, configuration, drained, empty_sets_gone, held, killed, placement, see_preview, slow_resource
+from cases import LONG_TIMEOUT, Tests
 from cluster import HERE
 from console import until
 
@@ -22,7 +22,7 @@ def both_haproxies(lab):
     relay = subprocess.Popen([sys.executable, f"{HERE}/relay.py", link, lab.socket("node3")], stdin=subprocess.DEVNULL,
                              stderr=subprocess.DEVNULL)
     try:
-        until("the relay", 10, lambda: os.path.exists(link))
+        until("the relay", 60, lambda: os.path.exists(link))
         yield ["--haproxy=lb1=unix:/run/haproxy/admin.sock", f"--haproxy=lb3=unix:{link}"]
     finally:
         relay.terminate()
@@ -40,11 +40,13 @@ def take_back(console, what):
 def an_evacuation_is_taken_back_in_every_haproxy(lab):
     """Also in that of the node itself, which starts when the node has left standby."""
     actor = Actor(lab)
+    lab.wait("settled")
     with both_haproxies(lab) as options:
         actor.options = options
         actor.do("evacuate", "node3", "--yes")
         assert drained(lab)
-        with lab.console("node1", *options, environment=[f"XDG_STATE_HOME={actor.state}"]) as console:
+        lab.wait("stable")
+        with lab.console("node1", LONG_TIMEOUT, *options, environment=[f"XDG_STATE_HOME={actor.state}"]) as console:
             console.see("^ holter  lab")
             console.see("haproxy:lb3 failed")
             console.see("node3 is in standby")  # Pacemaker has answered: before that nothing is taken back
@@ -60,29 +62,30 @@ def an_evacuation_is_taken_back_in_every_haproxy(lab):
         assert [entry["state"] for entry in actor.journal()] == ["undone", "done"]
 
 
-SLOW = ('<primitive id="slow" class="ocf" provider="heartbeat" type="Delay"><instance_attributes id="slow-p">'
-        '<nvpair id="slow-p1" name="startdelay" value="0"/><nvpair id="slow-p2" name="stopdelay" value="6"/>'
-        '<nvpair id="slow-p3" name="mondelay" value="0"/></instance_attributes></primitive>')
-
-
 @test
 def a_killed_restart_leaves_nothing_stopped(lab):
     """Whether it is continued or taken back."""
-    with restored(lab, "cibadmin --delete --xpath \"//primitive[@id='slow']\""):
-        lab.out("node1", "cibadmin", "--create", "--scope=resources", "--xml-text", SLOW)
-        lab.wait("stable")
+    with slow_resource(lab) as gate:
         before = configuration(lab)
         for keys, asked in ((("Tab", "Enter"), "Type the name to confirm: slow"), (("Tab", "Tab", "Enter"), 'undo "restart slow"')):
             actor = Actor(lab)
-            killed(lab, actor, 2, "restart", "slow")
-            with lab.console("node1", environment=[f"XDG_STATE_HOME={actor.state}"]) as console:
+            with contextlib.ExitStack() as stack:
+                stopping = stack.enter_context(contextlib.ExitStack())
+                stopping.enter_context(held(gate))
+                killed(lab, actor, 2, "restart", "slow")
+                until("slow to be stopping", 90, lambda: "Stopping" in lab.out("node1", "crm_mon", "-1"))
+                audit = actor.audit()
+                console = stack.enter_context(lab.console("node1", LONG_TIMEOUT, environment=[f"XDG_STATE_HOME={actor.state}"]))
                 console.see("An action was interrupted")
                 console.keys(*keys)
                 console.see(asked)
                 console.see("computed by Pacemaker|Type the name")
+                see_preview(console)
                 if "Type the name" in asked:
                     console.keys("slow", "Tab")
                 console.keys("Tab", "Enter")
+                until("the action to begin", 90, lambda: any("begun" in line for line in actor.audit()[len(audit):]))
+                stopping.close()
                 console.see("done and verified", 90)
             lab.wait("stable")
             assert placement(lab)["slow"]

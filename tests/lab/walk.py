@@ -12,6 +12,7 @@ import signal
 import time
 
 import readings
+from cases import LONG_TIMEOUT
 from console import WELL, Timeout, until
 
 SITUATIONS = []
@@ -153,28 +154,23 @@ class Walk:
                 raise AssertionError(f"critical, and should not be: {problem}")
         return {(problem["code"], problem["subject"]): problem for problem in cluster["problems"]}
 
-    def problem(self, severity, code, subject, seconds=SECONDS):
-        """Waits for a problem, which is returned."""
-        seen = {}
+    def problem(self, severity, code, subject, after=("stable",)):
+        """Returns a problem that one snapshot must have, once the lab meets the conditions `after`."""
+        self.lab.wait(*after)
+        seen = self.problems()
+        found = seen.get((code, subject))
+        assert found and found["severity"] == severity, f"no problem {severity} {code}:{subject} among:\n{listed(seen)}"
+        return found
 
-        def look():
-            nonlocal seen
-            seen = self.problems()
-            found = seen.get((code, subject))
-            return found if found and found["severity"] == severity else None
-
-        try:
-            return until(f"the problem {severity} {code}:{subject}", seconds, look, 0.2)
-        except Timeout as timeout:
-            raise Timeout(f"{timeout}; the problems are:\n{listed(seen)}") from None
-
-    def ended(self, code, subject, seconds=SECONDS):
-        """Waits until a problem no longer exists."""
-        until(f"the problem {code}:{subject} to end", seconds, lambda: (code, subject) not in self.problems(), 0.2)
+    def ended(self, code, subject):
+        """Once the cluster has recovered, one snapshot must not have the problem."""
+        self.lab.wait("settled")
+        seen = self.problems()
+        assert (code, subject) not in seen, f"{code}:{subject} has not ended:\n{listed(seen)}"
 
     def check(self, *options):
         """Exit status and line of a check that remembers."""
-        done = self.lab.run("node1", self.lab.holter, "check", f"--state={self.state}", *options)
+        done = self.lab.run("node1", self.lab.holter, "check", LONG_TIMEOUT, f"--state={self.state}", *options)
         return done.returncode, done.stdout
 
     # --- situations ----------------------------------------------------------------------------------------------------
@@ -188,19 +184,10 @@ class Walk:
 
     def calm(self):
         """Waits until all is well, as the lab and the program see it."""
-        self.lab.wait("settled")
-        left = {}
-
-        def look():
-            nonlocal left
-            # A node that corosync has lost for a moment may never tell its feature set again: an information.
-            left = {key: problem for key, problem in self.problems().items() if problem["severity"] != "info"}
-            return not left
-
-        try:
-            until("no problem to be left", SECONDS, look, 0.2)
-        except Timeout as timeout:
-            raise Timeout(f"{timeout}; there are:\n{listed(left)}") from None
+        self.lab.wait("settled", "linked")
+        # A node that corosync has lost for a moment may never tell its feature set again: an information.
+        left = {key: problem for key, problem in self.problems().items() if problem["severity"] != "info"}
+        assert not left, f"problems are left:\n{listed(left)}"
         # What was changed too often is a warning for ten minutes.
         self.console.see(rf"{WELL}|▲ WARNING  .*\b(web|api|database|static|node\d)\b")
         grave = [event for event in self.news() if event.severity == "critical"]
@@ -463,8 +450,9 @@ def walk_corosync_is_killed(walk, lab, cause):
         start.callback(lab.do, "service", "node1", "corosync", "start")
         lab.do("service", "node1", "corosync", "kill")
         walk.event("warning", r"source corosync failed: .*", "corosync")
-        walk.problem("critical", "corosync-down", "")
-        walk.problem("warning", "pacemaker-not-running-here", "")
+        until("Pacemaker to exit", SECONDS, lambda: lab.run("node1", "pidof", "pacemakerd", "pacemaker-based").returncode != 0)
+        walk.problem("critical", "corosync-down", "", after=())
+        walk.problem("warning", "pacemaker-not-running-here", "", after=())
         walk.console.see("CRITICAL.*corosync is not running on this host")
     walk.event("ok", r"source corosync is back", "corosync")
     walk.event("ok", r"source pacemaker is back", "pacemaker")
@@ -499,7 +487,7 @@ def walk_a_node_is_killed(walk, lab, cause):
     during = [("node-unclean", "critical", "node3"), ("fencing-pending", "warning", "node3")]
     during += [("votes-missing", "warning", ""), ("quorum-margin", "warning", "")]
     for code, severity, subject in during:
-        walk.problem(severity, code, subject)
+        walk.problem(severity, code, subject, after=["node node3 unclean"])
     cause.close()
     walk.event("warning", r"node3 was fenced \(reboot by node\d\)", "node3")
     walk.event("ok", r"node3 joined the cluster", "node3")
@@ -516,11 +504,9 @@ def last_fencing_client(lab, node):
 @situation(critical=["node-unclean", "node-offline", "link-all-down"], accident=True)
 def walk_a_node_is_fenced_and_stays_away(walk, lab, cause):
     """Which is no clean stop; only who has seen it go can tell the two apart."""
-    # Only a DC calls a node unclean, so it must be another node. The one that has joined last is not elected.
-    if readings.CrmMon(lab.out("node1", "crm_mon", "-1", "--output-as=xml")).dc() == "node3":
-        lab.do("stop", "node3")
-        lab.do("boot", "node3")
-        lab.wait("node node3 online")
+    # Only a DC calls a node unclean, so it must be another node.
+    if lab.dc() == "node3":
+        lab.move_dc_off("node3")
         walk.calm()
         walk.begin(walk.may_be_critical, walk.accident)
     # A DC that misses the node before it hears of the fencing fences it once more, and a reboot would bring it back.
