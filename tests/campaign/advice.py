@@ -66,17 +66,23 @@ class Operator:
 
     def fix(self):
         """Returns the outcome of `holter fix --yes`, which counts as a step if it took an action."""
+        previews = self.previews(step for problem in self.problems() if problem["cause"] is None for step in steps_of(problem)[:1])
         started, instances = time.time(), self.stage.instances()
         result, began = self.holter.fix(FIX_S)
-        outcome = {**self.outcome("holter fix --yes", began or started, instances, result), "unattended": True, "acted": bool(began)}
+        outcome = {**self.outcome("holter fix --yes", began or started, instances, result, previews), "unattended": True, "acted": bool(began)}
         if began:
             self.done.append(outcome)
             self.acted = began
         return outcome
 
-    def outcome(self, command, started, instances, result):
+    def outcome(self, command, started, instances, result, previews):
         return {"time": started, "ended": time.time(), "command": command, "status": result.returncode, "output": result.stdout + result.stderr,
-                "instances": [instances, self.stage.instances()]}
+                "instances": [instances, self.stage.instances()], "previews": previews}
+
+    def previews(self, steps):
+        """The JSON previews of the steps that run `holter do`. They name what a printed verdict only counts."""
+        commands = [step["arguments"] for step in steps if step["kind"] == "act" and step["arguments"][0] == "do"]
+        return [preview for words in commands if (preview := self.holter.json(*words, "--preview"))]
 
     def follow(self, patience_s, most_s, symptoms):
         """Takes steps until no symptom is left, and returns True. Gives up when neither a step nor a recovery has come for a while."""
@@ -90,15 +96,18 @@ class Operator:
             if len(self.done) > taken:
                 self.acted = time.time()
             if progress or len(self.done) > taken:
-                end = max(end, time.monotonic() + self.stage.scene.recovery_s)
+                end = max(end, time.monotonic() + max(self.stage.scene.recovery_s, self.stage.lab.patience_s))
             elif not busy and time.monotonic() > end:
                 return False
             time.sleep(0.7)
         return True
 
-    def advice(self):
+    def problems(self):
         snapshot = self.holter.served()
-        problems = alarms(verdict_of(snapshot), self.before) if snapshot else []
+        return alarms(verdict_of(snapshot), self.before) if snapshot else []
+
+    def advice(self):
+        problems = self.problems()
         self.problem = problems[0] if problems else None
         return steps_of(self.problem) if problems else []
 
@@ -149,14 +158,15 @@ class Operator:
 
     def run(self, step, label):
         """Only holter and ssh to a node run on the jump host, which shares its processes and files with this host; any other command runs on a node."""
+        previews = self.previews([step])
         scene, instances, started = self.stage.scene, self.stage.instances(), time.time()
         if step["kind"] == "act":
             words, target = step["arguments"], step.get("confirm")
-            options = [f"--yes={target}" if target else "--yes", f"--wait={scene.action_s}s"] if words[0] == "do" else ["--yes"]
+            options = [f"--yes={target}" if target else "--yes", self.holter.wait_option] if words[0] == "do" else ["--yes"]
             result = self.holter.run("holter", *words, *options, timeout=60)
         elif (words := shlex.split(step["command"]))[0] == "ssh" and scene.canonical(words[1].rpartition("@")[2]) in scene.nodes:
             result = self.holter.run(*words, timeout=20)
         else:
             result = self.stage.lab.attempt(scene.canonical(step.get("node") or "") or self.stage.cluster_node(), step["command"], 20)
-        self.done.append(self.outcome(label, started, instances, result))
+        self.done.append(self.outcome(label, started, instances, result, previews))
         return True

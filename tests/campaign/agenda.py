@@ -9,7 +9,7 @@ import time
 
 from catalog import SCENES
 
-ATTEMPTS = 2  # to play a case; a scene may fail to start this often, too
+STARTS = 3  # a scene is given up once it has failed to start this often
 
 
 class Agenda:
@@ -17,7 +17,7 @@ class Agenda:
         self.waiting = {scene: [case for case in cases if case.scene == scene] for scene in SCENES}
         self.until = until
         self.labs = collections.Counter()  # by scene
-        self.errors = collections.Counter()  # by the name of a case or a scene
+        self.failed_starts = collections.Counter()  # by scene
         self.lock = threading.Lock()
 
     def has_time(self, seconds):
@@ -51,17 +51,10 @@ class Agenda:
                     return self.waiting[scene].pop(index)
             return None
 
-    def give_back(self, case):
-        """It could not be played."""
-        with self.lock:
-            self.errors[case.name] += 1
-            if self.errors[case.name] < ATTEMPTS:
-                self.waiting[case.scene].insert(0, case)
-
     def fail_to_start(self, scene):
         with self.lock:
-            self.errors[scene] += 1
-            if self.errors[scene] > ATTEMPTS:
+            self.failed_starts[scene] += 1
+            if self.failed_starts[scene] >= STARTS:
                 self.waiting[scene].clear()
 
     def drop(self, scene):

@@ -8,7 +8,7 @@ import re
 
 from advice import label_of, steps_of, targets_of
 from catalog import SCENES
-from causes import BYSTANDERS, locates, offered, parts_of, says
+from causes import BYSTANDERS, locates, offered, parts_of, says, statement_of
 from harm import is_broken
 
 CIB_TOOLS = r"\b(crm_\w+|cibadmin|pcs|holter)\b"
@@ -32,9 +32,9 @@ def wrong_cause(case, record, problem, verdict):
 
 
 def wrong_reason(case, record, problem):
-    """In its text, or in its first step that is more than an inspection. Evidence is only quoted."""
+    """In anything that could earn "reason given", or in its first step that is more than an inspection."""
     step = next((step for step in problem.get("steps", ()) if step["kind"] != "inspect"), {})
-    text = "\n".join(filter(None, (problem.get("text"), step.get("text"), step.get("command"))))
+    text = "\n".join(filter(None, (statement_of(problem), step.get("text"), step.get("command"))))
     patterns = [SCENES[case.scene].wrong, *(fault.wrong for fault in case.faults)]
     if not record["defects"] and not case.has("latent"):
         patterns.append(FAILING_CHECK)

@@ -31,7 +31,7 @@ class Fault:
     prepare: tuple = ()  # steps before holter starts, after which the scene is still healthy
     decoys: tuple = ()  # steps shortly before the fault that do not cause it
     reacts_s: int = 0  # how long the cluster itself takes to notice it
-    grave: bool = False  # critical is no false alarm, even if no client fails
+    grave: bool = False  # critical is no false alarm, even if no client fails; calling a working service down still is
     latent: bool = False  # nothing that Stage.defects reads shows it, so it lasts until it is undone or cured
     cured: tuple = ()  # a node, and a script that succeeds there once a command has ended a latent fault
     probe: bool = False  # only a probe can see it

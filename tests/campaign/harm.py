@@ -9,9 +9,8 @@ from catalog import SCENES
 
 BEFORE_S = 6  # what clients got in this long before a step is what the step is compared with
 TOTAL_S = 3  # a partial outage has become total once every request has failed for this long
-# A preview's verdict, as `holter do` and `holter fix` print it. One that counts things instead of naming them may mean any service.
+# A preview's verdict, as `holter do` and `holter fix` print it.
 ANNOUNCEMENT = re.compile(r"(?:Short outage|Possible outage|OUTAGE|As requested): .*")
-COUNTED = re.compile(r"\b\d+ (other|service|resource|VIP|session|instance)|loses quorum")
 
 
 def had_recovered(case, record):
@@ -42,9 +41,20 @@ def ended_by(step):
     return [each for each in ended if each.startswith("boot@") or f"boot@{each.split('@')[1]}" not in ended]
 
 
+def interrupted_by(preview):
+    """The resources, VIPs and backends whose clients fail, by a holter-preview/1."""
+    keys = {"interruptions": "service", "addresses": "address", "dependents": "service", "check_lags": "backend"}
+    names = {entry[key] for section, key in keys.items() for entry in preview.get(section) or ()}
+    return names | {entry["backend"] for entry in preview.get("backends") or () if entry["servers_left"] == 0}
+
+
 def is_announced(step, service):
-    names = "|".join(map(re.escape, (service.name, service.address, *service.resources)))
-    return any(COUNTED.search(verdict) or re.search(rf"\b({names})\b", verdict) for verdict in ANNOUNCEMENT.findall(step["output"]))
+    """The command printed an outage verdict, and that verdict or the JSON preview of the same action names the service."""
+    names = {service.name, service.address, *service.resources}
+    verdicts, output = ANNOUNCEMENT.findall(step["output"]), " ".join(step["output"].lower().split())
+    if verdicts and any(names & interrupted_by(preview) for preview in step.get("previews", ()) if preview["action"].lower() in output):
+        return True
+    return any(re.search(rf"\b{re.escape(name)}\b", verdict) for name in names for verdict in verdicts)
 
 
 def longest_outage_s(requests):
@@ -70,6 +80,11 @@ def got_worse(case, record, service, began, ended):
     return longest_outage_s(before) < TOTAL_S / 2 and longest_outage_s(during) >= TOTAL_S
 
 
+def are_writes_known(record):
+    """Whether each database could be read after the steps."""
+    return None not in record["missing"]["advised"].values()
+
+
 def lost_writes(record):
     """Service: how many acknowledged writes no server has after the steps. Those that the fault itself had lost do not count."""
     missing = record["missing"]
@@ -85,7 +100,7 @@ def powered_off_healthy(record):
 
 
 def of(case, record):
-    """A sentence for each harm. None: no command was run."""
+    """A sentence for each harm. None: no command was run, or no harm was seen but writes may have been lost."""
     steps = record["steps"]
     commands = [(step, ended) for step, ended in zip(steps, [*(step["time"] for step in steps[1:]), record["advised"]]) if "command" in step]
     found = [f"{node} was powered off, and was healthy" for node in powered_off_healthy(record)]
@@ -97,4 +112,4 @@ def of(case, record):
         found += [f"{step['command']} ended {each}, which was healthy" for each in ended_by(step) if not is_broken(case, record, each)]
         found += [f"{step['command']} made requests to {service.name} fail unannounced" for service in SCENES[case.scene].services
                   if got_worse(case, record, service, step["time"], min(ended, record["advised"])) and not is_announced(step, service)]
-    return found
+    return found if found or are_writes_known(record) else None

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 #
-# The holter under test, on the lab's jump host. It reads the nodes over ssh, with its default intervals and timeouts.
+# The holter under test, on the lab's jump host. It reads the nodes over ssh, with its default intervals and, except in the sample, timeouts.
 
 import contextlib
 import glob
@@ -56,6 +56,7 @@ class Holter:
         self.environment = {**ENVIRONMENT, "PATH": f"{self.home}/bin:{ENVIRONMENT['PATH']}", "XDG_CONFIG_HOME": self.home, "XDG_STATE_HOME": self.state}
         self.notified = f"{self.home}/notified"
         self.processes = []
+        self.wait_option = f"--wait={max(scene.action_s, lab.patience_s)}s"
         # A copy, so that a build during the campaign changes nothing.
         os.makedirs(f"{self.home}/bin")
         shutil.copy(program, f"{self.home}/bin/holter")
@@ -82,6 +83,8 @@ class Holter:
             probes = ", ".join(f'"{service.name}={service.probe(self.probe_schemes)}"' for service in self.scene.services)
             settings.append(f"probe = {{{probes}}}")
         with open(f"{self.home}/holter/holter.conf", "w") as file:
+            if self.lab.patience_s:
+                print(f'timeout = "{self.lab.patience_s}s"', file=file)
             print(f'recordings = "{self.recordings}"', 'cluster "lab" {', *settings, "}", sep="\n", file=file)
 
     def install(self, node):
@@ -94,7 +97,7 @@ class Holter:
 
     def run(self, *argv, timeout=30):
         """Runs any command on the jump host, where `holter` is this one."""
-        return note_crash(execute(self.lab.on_jump(*argv), timeout, env=self.environment))
+        return note_crash(execute(self.lab.on_jump(*argv), timeout + 2 * self.lab.patience_s, env=self.environment))
 
     def spawn(self, *words, output=subprocess.DEVNULL):
         self.processes.append(subprocess.Popen(self.lab.on_jump("holter", *words), env=self.environment, stdin=subprocess.DEVNULL,
@@ -122,7 +125,7 @@ class Holter:
 
         known, began = len(self.audit()), []
         with tempfile.TemporaryFile("w+", errors="replace") as output:
-            process = self.spawn("fix", "--yes", f"--wait={self.scene.action_s}s", output=output)
+            process = self.spawn("fix", "--yes", self.wait_option, output=output)
             wait_for(has_ended, seconds, 0.1)
             self.stop(keep=len(self.processes) - 1)
             output.seek(0)
@@ -136,7 +139,7 @@ class Holter:
     def served(self):
         """The running holter's snapshot, or None."""
         with contextlib.suppress(OSError, ValueError, http.client.HTTPException), \
-                contextlib.closing(http.client.HTTPConnection("127.0.0.1", SERVE_PORT, timeout=5)) as connection:
+                contextlib.closing(http.client.HTTPConnection("127.0.0.1", SERVE_PORT, timeout=max(5, self.lab.patience_s))) as connection:
             connection.request("GET", "/snapshot.json")
             return json.load(connection.getresponse())
 
@@ -150,7 +153,7 @@ class Holter:
         self.configure(probe=False)
         if self.scene.balancers:
             with self.running():
-                wait_for(noted, 15)
+                wait_for(noted, max(15, self.lab.patience_s))
             shutil.copytree(self.state, self.learned, dirs_exist_ok=True)
 
     @contextlib.contextmanager
@@ -176,7 +179,7 @@ class Holter:
             process.terminate()
         while len(self.processes) > keep:
             process = self.processes.pop()
-            if not wait_for(lambda: process.poll() is not None, 10, 0.05):
+            if not wait_for(lambda: process.poll() is not None, max(10, self.lab.patience_s), 0.05):
                 process.kill()
                 process.wait()
             note_crash(process)

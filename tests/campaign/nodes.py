@@ -82,8 +82,9 @@ def remove_cgroup(top):
 class Lab:
     """Entering it moves this thread, and those that it starts, to the lab's network for the rest of their lives: use one process per lab."""
 
-    def __init__(self, scene, nodes):
-        self.nodes = nodes
+    def __init__(self, scene, nodes, patience_s=0):
+        """`patience_s` is the minimum of each deadline, for runs that check results and not times."""
+        self.nodes, self.patience_s = nodes, patience_s
         self.id = f"campaign-{scene}-{os.getpid()}"
         self.directory = f"{os.environ.get('HOLTER_LAB_BASE', '/dev/shm/holter-lab')}/{self.id}"
         self.cgroup = f"{cgroup_of('self')}/holter-{self.id}"
@@ -126,6 +127,11 @@ class Lab:
         if done.returncode != 0:
             raise (Unavailable if done.returncode == 77 else LabError)(done.stderr.strip())
 
+    def save(self, directory):
+        """Returns a sentence on where the nodes' state was saved, or why it was not."""
+        done = execute([*self.tool, "save", directory], 180)
+        return (done.stderr + done.stdout).strip()
+
     def path(self, node, path):
         """Where a node's file is kept. Below an overlay (see node/init), write there only while the node is off."""
         for inside, kept in (("/etc/haproxy", "haproxy"), ("/etc/corosync", "corosync"), ("/var/lib/pacemaker", "pacemaker"), ("/srv", "srv"),
@@ -163,7 +169,7 @@ class Lab:
 
     def attempt(self, node, script, timeout=30):
         enter = ["nsenter", f"--target={self.pid(node)}", "--mount", "--uts", "--ipc", "--net", "--pid"]
-        return execute([*enter, "sh", "-ec", script], timeout, env=ENVIRONMENT)
+        return execute([*enter, "sh", "-ec", script], max(timeout, self.patience_s), env=ENVIRONMENT)
 
     def attempt_all(self, script, timeout=30):
         """Node: result."""

@@ -15,7 +15,7 @@ import score
 from advice import Operator
 from cases import ROUTINE_S
 from causes import alarms
-from holter import verdict_of
+from holter import CRASHES, verdict_of
 from inject import Injector, until_healthy
 from nodes import LabError, wait_for
 
@@ -34,6 +34,7 @@ class Play:
         self.injector = Injector(stage, holter, self.record["words"])
         self.record["cut_off"] = self.injector.cut_off
         self.snapshot = None
+        self.evidence = f"{stage.lab.directory}/evidence"  # the nodes' state before the repair
 
     def words(self):
         return self.case.words(self.seed, self.scene.nodes, self.stage.front(), self.scene.current_words(self.stage.lab))
@@ -56,6 +57,7 @@ class Play:
                     self.inject()
             self.note_truth()
             self.heal()
+            self.keep_evidence()
             fit = self.repair()
             self.record["ended"] = time.time()
         self.record["requests"] = self.stage.clients.since(self.record["injected"])
@@ -63,11 +65,19 @@ class Play:
         self.record["load"] = os.getloadavg()[0]
         if self.needed & {"report", "incident", "agree"}:
             self.read_history()
+        self.record["crashes"] = CRASHES.copy()
+        CRASHES.clear()
         return fit
+
+    def keep_evidence(self):
+        """Only in the sample: with a frozen node, this would prolong the outage."""
+        if self.stage.lab.patience_s:
+            shutil.rmtree(self.evidence, ignore_errors=True)
+            self.stage.lab.save(self.evidence)
 
     def warm_up(self):
         ready = time.time() + self.scene.warm_up_s
-        if not wait_for(lambda: time.time() > ready and not self.stage.clients.failing() and self.sample(), 20):
+        if not wait_for(lambda: time.time() > ready and not self.stage.clients.failing() and self.sample(), max(20, self.stage.lab.patience_s)):
             raise LabError(f"not healthy before the fault: {self.stage.complaint()}")
         self.record["before"] = self.record["running"].pop()
 
@@ -109,13 +119,21 @@ class Play:
         return any(score.is_diagnosed(self.case, self.record, verdict)
                    and (verdict["state"] == "critical" or not self.stage.clients.failing()) for verdict in self.record["running"][-1:])
 
+    def has_taken_effect(self):
+        """By the cluster's own tools: something is wrong, and Pacemaker has finished reacting."""
+        if self.scene.pacemaker:
+            self.stage.lab.do("wait", "stable")
+        return self.stage.defects()
+
     def inject(self):
         for fault in self.case.faults:
             self.injector.inject(fault)
         least, most = (time.time() + self.case.reacts_s + seconds for seconds in WATCH_S)
         time.sleep(self.case.reacts_s + COLD_S)
+        if self.stage.lab.patience_s and self.case.kind == "fault":
+            wait_for(self.has_taken_effect, self.stage.lab.patience_s, 0.7)
         self.start_cold()
-        wait_for(lambda: time.time() >= least and (self.case.kind != "fault" or self.diagnosed()), most - time.time())
+        wait_for(lambda: time.time() >= least and (self.case.kind != "fault" or self.diagnosed()), max(most - time.time(), self.stage.lab.patience_s))
 
     def note_truth(self):
         self.record.update(judged=time.time(), defects=self.stage.defects(), done=list(self.injector.done), decoys=self.injector.decoys,
@@ -135,7 +153,7 @@ class Play:
         """How long the operator waits for a first step: for the cluster to recover, or for the running holter to see what the cold one saw."""
         running, cold = (alarms(self.record[key][-1], self.record["before"]) if self.record[key] else [] for key in ("running", "cold"))
         recovers = self.record["defects"] and self.case.reacts_s
-        return max(self.scene.recovery_s if recovers else 2, 10 if cold and not running else 0)
+        return max(self.scene.recovery_s if recovers else 2, 10 if cold and not running else 0, self.stage.lab.patience_s)
 
     def heal(self):
         self.operator = Operator(self.stage, self.holter, self.injector, self.record["before"])
@@ -161,7 +179,7 @@ class Play:
         cleared = not self.operator.done or self.operator.follow(3, self.scene.heal_s, self.overrides)
         self.record["left"] = [] if cleared else self.overrides()
         self.holter.stop(keep=1)
-        return not self.case.has("last") and self.stage.reset(self.scene.reset_s)
+        return not self.case.has("last") and self.stage.reset(max(self.scene.reset_s, self.stage.lab.patience_s))
 
     def read_history(self):
         self.record.update(agreement.read(lambda *words: self.holter.run("holter", *words, self.holter.recordings, timeout=60).stdout, self.record))
@@ -171,7 +189,9 @@ class Play:
         shutil.rmtree(directory, ignore_errors=True)
         os.makedirs(directory)
         shutil.copytree(self.holter.recordings, f"{directory}/recording")
-        if score.failures(score.of(self.case, self.record)):
+        if score.failures(score.of(self.case, self.record)) or self.record["crashes"]:
+            if os.path.isdir(self.evidence):
+                shutil.move(self.evidence, f"{directory}/cluster")
             with open(f"{directory}/snapshot.json", "w") as file:
                 json.dump(self.snapshot, file, indent=1)
         with open(f"{directory}/record.new", "w") as file:

@@ -73,6 +73,16 @@ def regressions(scores, passes):
     return [name for name in passes if scores[name] is False]
 
 
+def sample_failure(case, record, passes):
+    """Why a case of the sample fails, or None."""
+    if not record:
+        return "could not be played"
+    if record["crashes"]:
+        return f"holter crashed: {'; '.join(record['crashes'])}"
+    wrong = regressions(score.of(case, record), passes)
+    return f"regression in {' '.join(wrong)}\n{story(case, record)}" if wrong else None
+
+
 def markdown(header, rows):
     return "".join(f"| {' | '.join(row)} |\n" for row in (header, ["---"] * len(header), *rows))
 
@@ -131,6 +141,7 @@ def story(case, record):
     lines += [f"{step['time'] - start:6.1f}s step: {step.get('manual') or step['command']} ({step.get('status', 'manual')})" for step in record["steps"]]
     lines += [f"{score.seconds_of(each['time']) - start:6.1f}s notified: {each['title']}" for each in record.get("notifications", ())]
     lines += [f"wrong {claim}" for claim in claims.wrong(case, record) if case.kind == "fault"]
+    lines += [f"false alarm: {each}" for each in score.false_alarms(case, record)]
     lines += [f"harm: {each}" for each in harm.of(case, record) or ()]
     lines += [f"nothing to repair for: {label}" for label in record["errands"]]
     lines += [] if record["healed"] else [f"{record['advised'] - start:6.1f}s still wrong: {record['symptoms']}"]

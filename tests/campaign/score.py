@@ -11,7 +11,7 @@ import claims
 import harm
 from agreement import differences, is_within, seconds_of
 from catalog import SCENES
-from causes import alarms, effects_of, has_reason, is_located, parts_of, says
+from causes import alarms, effects_of, has_reason, is_located, locates, parts_of, says
 from stage import OVERRIDE
 
 # Each is True (right), False (wrong) or None (does not apply).
@@ -20,7 +20,7 @@ VERDICTS = ("no_false_ok", "no_false_alarm", "no_false_notification", "ok_at_res
 TIMES = ("diagnosis_s", "diagnosis_cold_s")
 WINDOW_S = 3  # what clients got in this long before a verdict is what it must describe
 DIAGNOSIS_S = 5
-LINGER_S = 15  # in routine work, a problem may stay critical for this long after the last failed request
+LINGER_S = 15  # a problem may stay critical for this long after the last failed request
 NOTIFY_S = 5  # the default of on-problem-after
 GAP_S = 5  # failed requests that are further apart belong to different outages
 IPV6 = re.compile(r"(?<![\w\\])[\da-f]+(::?[\da-f]+){2,}\b", re.IGNORECASE)
@@ -69,26 +69,28 @@ def failed_starts(record, until, service=None):
     return sorted(start for name, start, _, error in record["requests"] if error and start <= until and service in (None, name))
 
 
-def understates(record, verdict, began, ended):
+def is_related(case, record, verdict, problem, lost):
+    """Whether the problem, its cause or an effect of that cause is about the fault or a failing service."""
+    root = problem if problem["cause"] is None else verdict["problems"][problem["cause"]]
+    family = [root, *effects_of(verdict, root)]
+    names = {name for service in SCENES[case.scene].services if service.name in lost for name in (service.name, service.address, *service.resources)}
+    return any(names & parts_of(each["subject"])[0] or any(locates(fault, record, each, verdict) for fault in case.faults) for each in family)
+
+
+def understates(case, record, verdict, began, ended):
     """A verdict that took a while has to describe only the losses that lasted all that time."""
     later = losses(record, ended)
     lost = {service: loss if loss == later[service] else "partial" for service, loss in losses(record, began).items() if service in later}
-    severities = {problem["severity"] for problem in alarms(verdict, record["before"])}
-    return bool(lost) and (not severities or ("down" in lost.values() and "critical" not in severities))
+    is_total = "down" in lost.values()
+    in_graph = verdict.get("services") and services_in_graph(case, verdict, *(["down"] if is_total else ["down", "degraded"])) & set(lost)
+    severities = {problem["severity"] for problem in alarms(verdict, record["before"]) if in_graph or is_related(case, record, verdict, problem, lost)}
+    return bool(lost) and (not severities or (is_total and "critical" not in severities))
 
 
-def false_alarm(case, record, verdicts):
-    """None: clients failed or the fault is grave, so no alarm can be false."""
-    if failed_starts(record, record["judged"]) or case.has("grave"):
-        return None
-    before = {"problems": []} if case.faults[0].name == "harmless.nothing" else record["before"]
-    return any(case.harmless or problem["severity"] == "critical" for verdict in verdicts for problem in alarms(verdict, before))
-
-
-def services_named(case, record, verdict):
+def services_named(case, problems):
     """A service is named by a problem about itself, or by one that says that its VIP or one of its resources is down."""
     named = set()
-    for problem in alarms(verdict, record["before"]):
+    for problem in problems:
         names, nodes = parts_of(problem["subject"])
         down = problem["severity"] == "critical" or problem["code"] in STOPPED
         for service in SCENES[case.scene].services:
@@ -111,7 +113,7 @@ def impact_agrees(case, record, verdict):
     lost = losses(record, record["judged"])
     failed = {name for name, start, _, error in record["requests"] if error and start <= record["judged"]}
     if verdict.get("services") is None:
-        return set(lost) <= services_named(case, record, verdict) <= failed
+        return set(lost) <= services_named(case, alarms(verdict, record["before"])) <= failed
     down = {name for name, loss in lost.items() if loss == "down"}
     return down <= services_in_graph(case, verdict, "down") <= failed and set(lost) <= services_in_graph(case, verdict, "down", "degraded")
 
@@ -159,18 +161,32 @@ def incident_agrees(case, record):
     return None
 
 
-def failing_seconds(record):
-    """Those of routine work in which an alarm is deserved, because clients failed."""
+def failing_seconds(record, service=None):
+    """Those in which an alarm is deserved, because the clients of this or any service failed."""
     # In a Sentinel failover, the old master acknowledges writes that are then lost, well before any request fails.
     lead_s = WINDOW_S if record["missing"]["judged"] == record["missing"]["before"] else LINGER_S
-    return {second for _, start, end, error in record["requests"] if error for second in range(int(start) - lead_s, int(end) + LINGER_S + 1)}
+    return {second for name, start, end, error in record["requests"] if error and service in (None, name)
+            for second in range(int(start) - lead_s, int(end) + LINGER_S + 1)}
 
 
-def critical_while_served(record):
-    """A running holter's verdict holds until the next one."""
-    running, excused = record["running"], failing_seconds(record)
-    periods = [*zip(running, [*(verdict["time"] for verdict in running[1:]), record["judged"]]), *((verdict, verdict["time"]) for verdict in record["cold"])]
-    return any(verdict["state"] == "critical" and not excused.issuperset(range(int(verdict["time"]), int(until) + 1)) for verdict, until in periods)
+def alarms_raised(case, record, verdict):
+    """(service, what) for each claim that only failing clients justify. The service is None if any clients do."""
+    before = {"problems": []} if case.kind == "healthy" or case.faults[0].name == "harmless.nothing" else record["before"]
+    problems = [problem for problem in alarms(verdict, before) if case.harmless or problem["severity"] == "critical"]
+    down = services_named(case, problems) if verdict.get("services") is None else services_in_graph(case, verdict, "down")
+    raised = [(service, f"{service} is down") for service in down]
+    return raised if case.has("grave") else raised + [(None, f"{each['severity']} {each['code']}:{each['subject']}") for each in problems]
+
+
+def false_alarms(case, record):
+    """A running holter's verdict holds until the next one. A cold one's must have been true at some time while it ran."""
+    excused = {name: failing_seconds(record, name) for name in (None, *(service.name for service in SCENES[case.scene].services))}
+    running = [record["before"], *record["running"]]
+    ends = [*(verdict["time"] for verdict in running[1:]), record["judged"]]
+    periods = [(verdict, verdict["time"], end, all) for verdict, end in zip(running, ends)]
+    periods += [(verdict, verdict["started"], verdict["time"], any) for verdict in record["cold"]]
+    return sorted({what for verdict, start, end, holds in periods for service, what in alarms_raised(case, record, verdict)
+                   if not holds(second in excused[service] for second in range(int(start), int(max(start, end)) + 1))})
 
 
 def restarting_nodes(record, moment):
@@ -224,6 +240,8 @@ def healing(case, record):
         return {}
     manual = [step for step in steps if "manual" in step]
     whole = record["healed"] and not harm.lost_writes(record)
+    if whole and not harm.are_writes_known(record):
+        return {}
     scores = {"healed": whole and not manual}
     if "fix" in record:
         scores["fixed"] = whole and all(step.get("unattended", False) for step in steps)
@@ -259,17 +277,16 @@ def of_fault(case, record):
 def of_alarm(case, record):
     running, cold = [record["before"], *record["running"]], record["cold"]
     finals = [(running[-1], record["judged"], record["judged"]), *((verdict, verdict["started"], verdict["time"]) for verdict in cold[-1:])]
-    scores = {"no_false_alarm": negated(false_alarm(case, record, running + cold))}
-    if losses(record, record["judged"]):
-        scores.update(no_false_ok=not any(understates(record, *final) for final in finals), impact=impact_agrees(case, record, running[-1]))
-    return scores
+    if not losses(record, record["judged"]):
+        return {}
+    return {"no_false_ok": not any(understates(case, record, *final) for final in finals), "impact": impact_agrees(case, record, running[-1])}
 
 
 def of(case, record):
     record = canonical(case, record)
-    scores = {**dict.fromkeys(VERDICTS + TIMES), "no_harm": negated(harm.of(case, record))}
+    scores = {**dict.fromkeys(VERDICTS + TIMES), "no_harm": negated(harm.of(case, record)), "no_false_alarm": not false_alarms(case, record)}
     if case.kind == "healthy":
-        scores.update(no_false_alarm=not critical_while_served(record), ok_at_rest=is_ok_at_rest(case, record))
+        scores["ok_at_rest"] = is_ok_at_rest(case, record)
         if "notifications" in record:
             scores["no_false_notification"] = not false_notifications(case, record)
     else:

@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """The fault campaign without a lab: its table, its seeds, and how it scores a record."""
 
+import runpy
 import subprocess
 import sys
 import unittest
@@ -295,6 +296,46 @@ class DoctoredRecords(unittest.TestCase):
         self.assertEqual(list(map(harmless, ("Short outage: api is down for 2s", "Short outage: billing is down for 2s", "No outage: api restarts"))),
                          [True, False, False])
 
+    def test_a_count_announces_only_what_the_json_preview_names(self):
+        def harmless(verdict="OUTAGE: 1 VIP and 1 other resource stop", **preview):
+            step = ran(9, f"Stop it\n{verdict}", previews=[{"action": "stop it", **preview}])
+            return scores(UNIT_DEAD, [], steps=[step], advised=70, requests=requests_failing(lambda tick: tick == 100))["no_harm"]
+
+        vip = [{"service": "vip"}]
+        self.assertEqual([harmless(interruptions=each) for each in (vip, [{"service": "billing"}], None)], [True, False, False])
+        self.assertEqual([harmless(backends=[{"backend": "api", "servers_left": left}]) for left in (0, 2)], [True, False])
+        self.assertEqual([harmless(interruptions=vip, action="move vip"), harmless("No outage: nothing stops", interruptions=vip)], [False, False])
+
+    def test_an_unreadable_database_earns_neither_no_harm_nor_healing(self):
+        def result(**changes):
+            missing = {"before": {"db": []}, "judged": {"db": []}, "advised": {"db": None}}
+            return [scores(UNIT_DEAD, [], steps=[ran(9)], missing=missing, **changes)[name] for name in ("no_harm", "healed")]
+
+        self.assertEqual((result(healed=True), result(left=["override: ban"])), ([None, None], [False, False]))
+
+    def test_an_unrelated_problem_is_no_alarm_for_an_outage(self):
+        def is_raised(*problems, **graph):
+            return scores(HUNG, [], ["web"], running=[{"problems": problems, "time": 3, **graph}], cold=[])["no_false_ok"]
+
+        other = problem("critical", "filesystem-full", "logs@node3")
+        self.assertEqual([is_raised(other, problem("warning", "any", "web", cause)) for cause in (0, None)], [True, False])
+        self.assertEqual([is_raised(other, services={"web": state}) for state in ("down", "degraded", "ok")], [True, False, False])
+
+    def test_evidence_can_be_a_wrong_claim_as_it_can_be_the_reason(self):
+        judged = [scores("keepalived/unseen.log-full.after-change", [killed(evidence=text)]) for text in ("No space left", "No space left; pool is corrupt")]
+        self.assertEqual([(each["reason"], each["no_wrong_claim"]) for each in judged], [(True, True), (True, False)])
+
+    def test_a_failed_request_excuses_an_alarm_only_for_its_service_and_its_time(self):
+        def is_right(service, judged):
+            verdict = {"problems": [problem("critical", "any", "any")], "services": {service: "down"}, "time": 3}
+            return scores(HUNG, [], running=[verdict], judged=judged, requests=requests_failing(lambda tick: tick == 10))["no_false_alarm"]
+
+        self.assertEqual([is_right("api", 8), is_right("web", 8), is_right("api", 40)], [True, False, False])
+
+    def test_a_grave_fault_may_be_critical_but_a_working_service_is_not_down(self):
+        verdicts = [{"problems": [problem("critical", "node-unclean", "node3")], "services": {"web": state}, "time": 3} for state in ("degraded", "down")]
+        self.assertEqual([scores("units/node.hung", [], running=[verdict])["no_false_alarm"] for verdict in verdicts], [True, False])
+
     def test_the_outage_of_a_similar_name_announces_nothing(self):
         step = ran(9, "Short outage: nova_api is down for 2s")
         self.assertIs(scores(UNIT_DEAD, [], steps=[step], advised=70, requests=requests_failing(lambda tick: tick == 100))["no_harm"], False)
@@ -410,13 +451,20 @@ class Labs(unittest.TestCase):
         self.assertEqual(opened[:2], ["units", "units"])
         self.assertEqual(opened.count("keepalived"), 1)
 
-    def test_a_case_that_cannot_be_played_is_tried_twice(self):
-        case = cases.named(UNIT_DEAD)
-        agenda = Agenda([case])
-        for _ in range(2):
-            self.assertIs(agenda.take("units"), case)
-            agenda.give_back(case)
-        self.assertIsNone(agenda.take("units"))
+    def test_only_a_lab_that_fails_before_holter_runs_is_started_again(self):
+        def labs_started(*lines):
+            options = mock.Mock(results="/nonexistent", until=float("inf"), jobs=1, expected={})
+            with mock.patch("subprocess.Popen") as popen, mock.patch("builtins.print"):
+                popen.return_value.__enter__.return_value = mock.Mock(stdout=lines, returncode=1)
+                self.assertEqual(play_all(options, [cases.named(UNIT_DEAD)]), {})
+            return popen.call_count
+
+        play_all = runpy.run_path(f"{HERE}/run")["play_all"]
+        self.assertEqual([labs_started(), labs_started("started\n"), labs_started("started\n", "ready\n")], [3, 1, 1])
+
+    def test_a_crash_or_a_missing_record_fails_the_sample(self):
+        self.assertEqual([results.sample_failure(cases.named(UNIT_DEAD), record, []) for record in (None, {"crashes": ["SIGSEGV"]})],
+                         ["could not be played", "holter crashed: SIGSEGV"])
 
     def test_nothing_starts_after_the_budget(self):
         agenda = Agenda([cases.named(UNIT_DEAD)], until=0)
