@@ -63,7 +63,7 @@ def clients(lab):
     before = errors()
     with subprocess.Popen([*lab.inside("hub"), "python3", "-c", REQUESTS], stdin=subprocess.PIPE):
         until("requests to fail", 90, lambda: errors() >= before + 30)
-        lab.wait("settled")
+        lab.wait("server web/node1 UP", "checked")
         yield
 
 

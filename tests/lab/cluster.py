@@ -120,6 +120,9 @@ class Lab:
         """(node, role) of each running instance."""
         return readings.CrmMon(self.out("node1", "crm_mon", "-1", "--output-as=xml")).running(resource)
 
+    def fail_count(self, resource, node):
+        return int(self.out("node1", "crm_failcount", "--query", f"--resource={resource}", f"--node={node}", "--quiet"))
+
     def dc(self):
         return readings.CrmMon(self.out("node1", "crm_mon", "-1", "--output-as=xml")).dc()
 

@@ -42,8 +42,8 @@ class Operator:
         return shown
 
     @contextlib.contextmanager
-    def terminal(self, line):
-        with contextlib.closing(Console(self.lab.empty_folder(), self.lab.inside("jump") + self.command(line))) as console:
+    def terminal(self, line, lines=40):
+        with contextlib.closing(Console(self.lab.empty_folder(), self.lab.inside("jump") + self.command(line), lines=lines)) as console:
             yield console
 
     def watch(self, line, pattern):
@@ -172,10 +172,6 @@ def a_host_that_only_ssh_has_lost_blocks_nothing_and_is_not_powered_on(lab):
             lab.do(*repair.split())
 
 
-def fail_count(lab, node):
-    return int(lab.out("node1", "crm_failcount", "--query", "--resource=batch", f"--node={node}", "--quiet"))
-
-
 def move_clean_up_and_stand_by(lab, do):
     target = "node2" if "node1" in acts.placement(lab)["mail"] else "node1"
     with acts.restored(lab, "crm_resource --clear --resource=mail", "crm_attribute --node=node2 --name=standby --delete"):
@@ -184,10 +180,10 @@ def move_clean_up_and_stand_by(lab, do):
         lab.wait("stable")
         node, = acts.placement(lab)["batch"]
         lab.out(node, "crm_resource", "--fail", "--resource=batch", f"--node={node}")
-        until("batch to have failed", 90, lambda: fail_count(lab, node) > 0)
+        until("batch to have failed", 90, lambda: lab.fail_count("batch", node) > 0)
         lab.wait("stable")
         do("cleanup batch", "batch")
-        assert fail_count(lab, node) == 0
+        assert lab.fail_count("batch", node) == 0
         lab.wait("stable")
         do("standby node2", "node2")
         assert {node for nodes in acts.placement(lab).values() for node in nodes} == {"node1"}
@@ -196,6 +192,11 @@ def move_clean_up_and_stand_by(lab, do):
 @test
 def the_console_and_do_act_while_a_node_is_powered_off(lab):
     def in_console(line, name):
+        # Once the console shows this attribute, it has seen everything that came before.
+        lab.out("node1", "crm_attribute", "--node=node1", "--name=next", f"--update=for-{name}")
+        lab.wait("stable")
+        console.keys("2", "Home")
+        console.see(f"next.*for-{name}")
         console.keys(f":{line}", "Enter")
         console.see("computed by Pacemaker's scheduler")
         console.see(UNREAD)
@@ -208,9 +209,10 @@ def the_console_and_do_act_while_a_node_is_powered_off(lab):
 
     operator = Operator(lab, FIRST, LONG_TIMEOUT)
     lab.forget_failures()
-    with operator.terminal("console") as console:
+    with operator.terminal("console", lines=100) as console:
         console.see(r"pacemaker.*node3.* (live|polling)")
         with powered_off(lab):
             move_clean_up_and_stand_by(lab, lambda line, name: operator.run(f"do {line} --yes={name}", 0, UNREAD, VERIFIED))
             console.see("2/3 online")
-            move_clean_up_and_stand_by(lab, in_console)
+            with acts.restored(lab, "crm_attribute --node=node1 --name=next --delete"):
+                move_clean_up_and_stand_by(lab, in_console)

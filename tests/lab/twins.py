@@ -128,7 +128,7 @@ def nothing_runs_in_a_twin_cluster(lab):
                 console.see(r"pacemaker prod2 failed", 60)
                 console.see(r"pacemaker prod2 failed.*host node1")
             assert not runs_pacemaker(lab) and runs_pacemaker(twin)
-            lab.wait("node node2 offline", "stable")
+            lab.wait("stable")
 
             # The first host is stopped from the start, and the next one is the twin's.
             jump.run("do", "standby", "node1", "--yes=node1", "--pacemaker=ssh:prod2,node1", status=1)

@@ -13,6 +13,7 @@ from cluster import HERE
 from console import until
 
 TESTS = test = Tests()
+PENDING_STOP = "//lrm_rsc_op[@operation_key='slow_stop_0'][@op-status='-1']"
 
 
 @contextlib.contextmanager
@@ -73,7 +74,7 @@ def a_killed_restart_leaves_nothing_stopped(lab):
                 stopping = stack.enter_context(contextlib.ExitStack())
                 stopping.enter_context(held(gate))
                 killed(lab, actor, 2, "restart", "slow")
-                until("slow to be stopping", 90, lambda: "Stopping" in lab.out("node1", "crm_mon", "-1"))
+                until("slow to be stopping", 90, lambda: lab.run("node1", "cibadmin", "--query", f"--xpath={PENDING_STOP}").returncode == 0)
                 audit = actor.audit()
                 console = stack.enter_context(lab.console("node1", LONG_TIMEOUT, environment=[f"XDG_STATE_HOME={actor.state}"]))
                 console.see("An action was interrupted")
