@@ -93,7 +93,7 @@ class Console:
         """folder: an empty one, for the socket of tmux and such."""
         self.folder = folder
         self.tmux = ["tmux", "-S", f"{folder}/tmux", "-f", "/dev/null"]
-        environment = dict(os.environ, TERM="xterm-256color", LC_ALL="C.UTF-8")
+        self.environment = environment = dict(os.environ, TERM="xterm-256color", LC_ALL="C.UTF-8")
         environment.pop("TMUX", None)
         # How one console is left is nothing to the next.
         environment["XDG_STATE_HOME"] = f"{folder}/state"
@@ -182,6 +182,14 @@ class Console:
                 return file.read().strip()
 
         return int(until("the program to end", seconds, status))
+
+    def resize(self, columns, lines):
+        self._tmux("resize-window", "-x", str(columns), "-y", str(lines))
+
+    def reattach(self):
+        self._tmux("detach-client")
+        self.client.close()
+        self.client = Client(self.tmux, self.environment)
 
     def hang_up(self):
         """As when a terminal window is closed."""
