@@ -168,22 +168,24 @@ static size_t cause_find_attribute(const struct finder *f, size_t at)
 	return TIMELINE_NO_CAUSE;
 }
 
-/* "galera", or its container "galera-bundle-podman-0". */
-static bool cause_is_named_after_agent(const char *resource)
+/* The database whose agent a resource is named after, or NULL: "galera", or its container
+ * "galera-bundle-podman-0". */
+static const struct profile *cause_database(const char *resource)
 {
 	const struct profile *profile = profile_of_name(resource);
-	return profile_has(profile, PROFILE_DATA) &&
-	       profile_name_has_word(resource, profile->agents);
+	if (!profile_has(profile, PROFILE_DATA) ||
+	    !profile_name_has_word(resource, profile->agents))
+		return NULL;
+	return profile;
 }
 
-/* Whether a resource serves a backend. A log has only their names: "web" and "web", "galera" and
- * "be_mysql". */
-static bool cause_is_behind(const char *resource, const char *backend)
+/* Whether a resource, with its cause_database(), serves a backend. A log has only their names:
+ * "web" and "web", "galera" and "be_mysql". */
+static bool cause_is_behind(const char *resource, const struct profile *database,
+			    const char *backend)
 {
-	const struct profile *profile = profile_of_name(resource);
-	if (strcmp(resource, backend) == 0)
-		return true;
-	return cause_is_named_after_agent(resource) && profile == profile_of_name(backend);
+	return strcmp(resource, backend) == 0 ||
+	       (database != NULL && database == profile_of_name(backend));
 }
 
 #define KINDS_OF_ENDS      (KIND(STOP) | KIND(DEMOTE) | KIND(FAILURE))
@@ -201,7 +203,7 @@ static const char *cause_suspect_key(const struct timeline_event *event)
 		return SUSPECTED_STARTS;
 	if (!KIND_IN(event->kind, KINDS_OF_ENDS) || event->resource == NULL)
 		return NULL;
-	return cause_is_named_after_agent(event->resource) ? SUSPECTED_DATABASE : event->resource;
+	return cause_database(event->resource) != NULL ? SUSPECTED_DATABASE : event->resource;
 }
 
 /* Whether an event takes a server away: its node goes, or its resource there. */
@@ -213,7 +215,8 @@ static bool cause_takes_server(const struct timeline_event *event,
 		return false;
 	return (KIND_IN(event->kind, KINDS_LOSS) && event->host == NULL) ||
 	       (KIND_IN(event->kind, KINDS_OF_ENDS) && event->at_ms <= server->at_ms &&
-		event->resource != NULL && cause_is_behind(event->resource, server->backend));
+		event->resource != NULL &&
+		cause_is_behind(event->resource, cause_database(event->resource), server->backend));
 }
 
 /* The first event of one chain that is not too old. Call it for events in their order. */
@@ -320,6 +323,7 @@ static size_t cause_find_backend_state(const struct finder *f, size_t at, uint64
 static size_t cause_find_failed_requests(const struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
+	const struct profile *database = cause_database(event->subject);
 	size_t server = TIMELINE_NO_CAUSE;
 	for (size_t i = cause_first_near(f, at);
 	     event->failures.is_exact && cause_is_near(f, at, i); i++) {
@@ -327,7 +331,7 @@ static size_t cause_find_failed_requests(const struct finder *f, size_t at)
 		if (near->kind == TIMELINE_NODE_LOST)
 			return i;
 		if (server == TIMELINE_NO_CAUSE && near->kind == TIMELINE_SERVER_DOWN &&
-		    cause_is_behind(event->subject, near->backend))
+		    cause_is_behind(event->subject, database, near->backend))
 			server = i;
 	}
 	return server != TIMELINE_NO_CAUSE ? server : f->switchover[at];
