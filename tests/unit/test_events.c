@@ -215,6 +215,23 @@ static void flapping_is_news_once_and_ends_with_calm(void **state)
 	history_free(h);
 }
 
+static void a_burst_of_new_names_is_bounded_and_keeps_what_flaps(void **state)
+{
+	struct history *h = history_new();
+	bool first;
+	for (int i = 0; i < 5; i++)
+		history_flapped(h, "web1", 4, 60000, NOW, &first);
+	for (int i = 0; i < 30000; i++) {
+		char name[32];
+		snprintf(name, sizeof(name), "s%d", i);
+		history_flapped(h, name, 4, 60000, NOW + i, &first);
+	}
+	assert_in_range(h->flaps.count, 1, 10000);
+	assert_true(history_flapped(h, "web1", 4, 60000, NOW + 30000, &first));
+	assert_false(first);
+	history_free(h);
+}
+
 static void flapping_is_told_once_and_then_weighs_less(void **state)
 {
 	struct events *events = events_new();
@@ -319,6 +336,7 @@ int main(void)
 		cmocka_unit_test(what_three_balancers_say_is_said_once),
 		cmocka_unit_test(an_incident_keeps_its_parts_however_long_they_are),
 		cmocka_unit_test(flapping_is_news_once_and_ends_with_calm),
+		cmocka_unit_test(a_burst_of_new_names_is_bounded_and_keeps_what_flaps),
 		cmocka_unit_test(flapping_is_told_once_and_then_weighs_less),
 		cmocka_unit_test(what_is_lost_weighs_as_much_however_often),
 		cmocka_unit_test(the_ring_keeps_the_last_and_cuts_long_words),

@@ -93,6 +93,22 @@ static void a_problem_has_messages_for_begin_worse_and_end(void **state)
 	done(&stage);
 }
 
+static void only_the_latest_ended_problems_are_remembered(void **state)
+{
+	struct stage stage = make_stage();
+	char name[16];
+	struct problem items[] = { wrong("lasting", SEVERITY_WARNING),
+				   wrong(name, SEVERITY_WARNING) };
+	for (int i = 0; i < 1200; i++) {
+		snprintf(name, sizeof(name), "n%d", i);
+		pass(&stage, 1500, items, 2);
+	}
+	assert_string_equal(pass(&stage, 3000, items, 1), "end warning n1199");
+	assert_int_equal(stage.filter.count, 1 + 1000);
+	assert_string_equal(pass(&stage, 3000, items, 2), "begin warning n1199 again");
+	done(&stage);
+}
+
 static void a_problem_that_becomes_informational_has_ended(void **state)
 {
 	struct stage stage = make_stage();
@@ -381,6 +397,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_problem_has_messages_for_begin_worse_and_end),
+		cmocka_unit_test(only_the_latest_ended_problems_are_remembered),
 		cmocka_unit_test(a_problem_that_becomes_informational_has_ended),
 		cmocka_unit_test(a_fault_of_this_host_resolves_nothing),
 		cmocka_unit_test(effects_acknowledged_problems_and_infos_are_silent),

@@ -14,8 +14,9 @@
 #include "model/problem.h"
 #include "report/tables/words.h"
 
-/* How long a problem is remembered after its end was reported. */
-#define REMEMBER_MS INT64_C(3600000)
+/* How long problems are remembered after their end was reported, and how many. */
+#define REMEMBER_MS  INT64_C(3600000)
+#define REMEMBER_MAX 1000
 
 /* Requests that stopped failing this long ago are no news. */
 #define NEWS_MS 30000
@@ -231,6 +232,24 @@ static int64_t notification_filter_blind_since_ms(const struct look *look)
 	return INT64_MIN;
 }
 
+static void notification_filter_forget_oldest(struct notification_filter *filter)
+{
+	size_t ended = 0;
+	for (size_t i = 0; i < filter->count; i++)
+		ended += filter->problems[i].state == TOLD_ENDED;
+	size_t kept = 0;
+	for (size_t i = 0; i < filter->count; i++) {
+		struct notification_filter_problem *p = &filter->problems[i];
+		if (p->state == TOLD_ENDED && ended > REMEMBER_MAX) {
+			message_done(&p->message);
+			ended--;
+		} else {
+			filter->problems[kept++] = *p;
+		}
+	}
+	filter->count = kept;
+}
+
 void notification_filter_run(struct notification_filter *filter, const struct problems *problems,
 			     const char *done, bool whole, int64_t now_ms,
 			     void (*send)(void *user, const struct message *message), void *user)
@@ -252,6 +271,7 @@ void notification_filter_run(struct notification_filter *filter, const struct pr
 			message_done(&p->message);
 	}
 	filter->count = kept;
+	notification_filter_forget_oldest(filter);
 }
 
 static void notification_filter_shift(int64_t *time_ms, int64_t by_ms)

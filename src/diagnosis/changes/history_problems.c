@@ -94,14 +94,22 @@ bool history_was_reported(const struct history *history, const char *code, const
 	return since != NULL && since->told;
 }
 
-#define FLAPS_SWEPT_FROM 1024
+#define FLAPS_SWEPT_FROM   1024
+#define FLAPS_CROWDED_FROM 8192
 
-/* Forgets things that have been stable for a window, so that names that come and go do not pile up. */
-static void history_sweep_flaps(struct keyed *flaps, int64_t window_ms, int64_t now_ms)
+/* Each time the list doubles, forgets what has been stable for a window. If names come and go
+ * faster than that, the older half goes as well, except for what is flapping. */
+static void history_sweep_flaps(struct history *history, int64_t window_ms, int64_t now_ms)
 {
-	for (size_t i = 0; i < flaps->count; i++) {
+	struct keyed *flaps = &history->flaps;
+	const size_t count = flaps->count;
+	if (count < FLAPS_SWEPT_FROM || (count & (count - 1)) != 0)
+		return;
+	const bool is_crowded = count >= FLAPS_CROWDED_FROM && count >= 2 * history->proxy_count;
+	for (size_t i = 0; i < count; i++) {
 		const struct history_flap *flap = flaps->items[i];
-		if (now_ms - flap->last_ms > window_ms)
+		const bool is_stable = now_ms - flap->last_ms > window_ms;
+		if (is_stable || (is_crowded && i < count / 2 && !flap->told))
 			keyed_drop(flaps, i);
 	}
 	keyed_compact(flaps);
@@ -111,11 +119,9 @@ bool history_flapped(struct history *history, const char *thing, unsigned most, 
 		     int64_t now_ms, bool *first)
 {
 	struct keyed *flaps = &history->flaps;
-	bool doubled = (flaps->count & (flaps->count - 1)) == 0;
-	if (flaps->count >= FLAPS_SWEPT_FROM && doubled)
-		history_sweep_flaps(flaps, window_ms, now_ms);
 	struct history_flap *flap = keyed_find(flaps, thing);
 	if (flap == NULL) {
+		history_sweep_flaps(history, window_ms, now_ms);
 		flap = keyed_add(flaps, xstrdup(thing), sizeof(*flap));
 		flap->begun_ms = flap->last_ms = now_ms;
 	}
