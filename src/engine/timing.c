@@ -124,6 +124,8 @@ int64_t timing_nudge_ms(const struct timing *timing, int64_t took_ms, int64_t no
 {
 	bool quick = timing_is_quick_worth_it(timing) && timing->quick_took_ms >= 0;
 	int64_t pause = timing_pause_after(quick ? timing->quick_took_ms : took_ms);
+	if (timing->connected)
+		pause = MIN(pause, PROMPT_MS);
 	if (timing->confirms && !timing->untold && pause < CONFIRM_MS)
 		pause = CONFIRM_MS;
 	int64_t due = timing->ended_ms + pause;

@@ -102,6 +102,12 @@ static void the_pause_after_a_reading_grows_with_what_it_took(void **state)
 				 cases[i].pause_ms);
 }
 
+static void a_slow_login_does_not_delay_the_next_change(void **state)
+{
+	const struct timing timing = { .ended_ms = 1000, .connected = true };
+	assert_int_equal(timing_nudge_ms(&timing, 7000, 1000), 100);
+}
+
 static void changes_from_a_helper_are_confirmed_once_a_second(void **state)
 {
 	struct timing timing = { .ended_ms = 1000, .confirms = true };
@@ -261,6 +267,7 @@ int main(void)
 		cmocka_unit_test(where_changes_are_told_polling_is_a_net),
 		cmocka_unit_test(a_change_is_read_at_once_after_a_rest),
 		cmocka_unit_test(the_pause_after_a_reading_grows_with_what_it_took),
+		cmocka_unit_test(a_slow_login_does_not_delay_the_next_change),
 		cmocka_unit_test(changes_from_a_helper_are_confirmed_once_a_second),
 		cmocka_unit_test(a_change_of_a_large_cluster_is_read_quickly),
 		cmocka_unit_test(a_poll_of_a_large_cluster_is_quick_in_between),
