@@ -299,6 +299,13 @@ class ServiceOutages(Recorded):
                              network(100, "silent\n"), without_n1(200, "true"), network(210, REPORT), status(210, balanced("n1")))
         self.assertEqual(self.downtime(), [(20, False), (10, False)])
 
+    def test_the_loss_of_a_node_counts_from_its_silence_although_polls_time_out_first(self):
+        self.record_balanced(network(50, "silent\n"), (LOST, 53, HAPROXY, "timed out after 2s"), without_n1(60, "true"),
+                             network(70, REPORT), (BACK, 70, HAPROXY, ""), status(70, balanced("n1")))
+        self.assertEqual(self.downtime(), [(20, False)])
+        web = self.json("report", self.recording)["things"][0]
+        self.assertEqual((web["unknown_ms"], web["recorded_ms"] - web["up_ms"]), (0, 20000))
+
     def test_keepalived_takes_over_from_a_silent_host(self):
         def report(second, number, holds):
             addresses = f"address\t192.0.2.{number}\n" + "address\t192.0.2.5\n" * holds

@@ -84,22 +84,66 @@ static struct entry account_services_complete(struct account *account,
 	return entry;
 }
 
-/* An HAProxy that was known to hang takes a service down only when the VIP comes to it. */
-static int64_t account_services_began_ms(const struct account *account,
-					 const struct account_thing *thing,
-					 const struct sample_thing *sample)
+/* When the first of the signs that this sample confirms appeared; INT64_MAX: there is none. */
+static int64_t account_services_sign_ms(const struct account *account,
+					const struct account_thing *thing,
+					const struct sample_thing *sample)
 {
+	int64_t first_ms = INT64_MAX;
+	for (size_t i = 0; i < ACCOUNT_SIGNS; i++) {
+		const int64_t sign_ms = thing->signs_ms[i];
+		if ((thing->traits & sample->traits & SAMPLE_SIGN(i)) != 0 &&
+		    sign_ms > account->begun_ms && account->looked_ms - sign_ms <= SIGN_MS)
+			first_ms = MIN(first_ms, sign_ms);
+	}
+	return first_ms;
+}
+
+/* Whether a service is being watched, and is in no outage. */
+static bool account_services_may_be_up(const struct account_thing *thing)
+{
+	return thing->state == ACCOUNT_UP || thing->in_unknown;
+}
+
+/* Polls of a dead host time out before the cluster notices its loss. Takes back the periods of
+ * unknown state and the uptime that were counted since the sign. */
+static void account_services_rewind(struct account_thing *thing, int64_t sign_ms)
+{
+	if (sign_ms > thing->since_ms)
+		return;
+	int64_t up_ms = thing->since_ms - sign_ms;
+	for (; thing->unknown.count > 0; thing->unknown.count--) {
+		struct account_unknown *last = vec_last(&thing->unknown, sizeof(*last));
+		const int64_t from_ms = MAX(last->from_ms, sign_ms);
+		const int64_t to_ms = MIN(last->to_ms, thing->since_ms);
+		up_ms -= MAX(to_ms - from_ms, 0);
+		if (last->from_ms < sign_ms) {
+			last->to_ms = MIN(last->to_ms, sign_ms);
+			break;
+		}
+	}
+	thing->known_ms -= up_ms;
+	thing->up_ms -= up_ms;
+	thing->since_ms = sign_ms;
+	thing->in_unknown = false;
+}
+
+/* Sets the account's time to the beginning of the entry's state. An HAProxy that was known to hang
+ * takes a service down only when the VIP comes to it. */
+static void account_services_backdate(struct account *account, struct account_thing *thing,
+				      const struct entry *entry)
+{
+	const struct sample_thing *sample = entry->sample;
 	const int64_t at_ms = account->looked_ms;
 	int64_t since_ms = sample->since_ms > account->hung_ms ? sample->since_ms : at_ms;
 	if (sample->lasted_ms > 0)
 		since_ms = at_ms - sample->lasted_ms;
-	for (size_t i = 0;
-	     thing->state == ACCOUNT_UP && sample->state > ACCOUNT_UP && i < ACCOUNT_SIGNS; i++) {
-		if ((thing->traits & sample->traits & SAMPLE_SIGN(i)) != 0 &&
-		    thing->signs_ms[i] > account->begun_ms && at_ms - thing->signs_ms[i] <= SIGN_MS)
-			since_ms = MIN(since_ms, thing->signs_ms[i]);
+	if (account_services_may_be_up(thing) && entry->state > ACCOUNT_UP) {
+		const int64_t sign_ms = account_services_sign_ms(account, thing, sample);
+		account_services_rewind(thing, sign_ms);
+		since_ms = MIN(since_ms, sign_ms);
 	}
-	return since_ms > account->begun_ms ? MIN(since_ms, at_ms) : at_ms;
+	account_set_time(account, since_ms > account->begun_ms ? MIN(since_ms, at_ms) : at_ms, -1);
 }
 
 static void account_services_continue(struct account_outage *outage, const struct entry *entry,
@@ -208,8 +252,7 @@ account_services_note(struct account *account, struct account_thing *thing, stru
 	struct account_outage *outage = account_current_outage(account, ACCOUNT_SERVICE, name);
 	const bool begins = outage == NULL;
 	if (begins)
-		account_set_time(account, account_services_began_ms(account, thing, entry->sample),
-				 -1);
+		account_services_backdate(account, thing, entry);
 	else if (outage->is_only_late && entry->state <= ACCOUNT_UP)
 		account_services_retract_late(account, thing, outage->from_ms);
 	else
@@ -257,11 +300,13 @@ static void account_services_note_need(const struct account *account,
 		need->only_vip_ms = account->looked_ms;
 }
 
+/* A sign does not reach back across an outage or a gap in the recording. */
 static void account_services_remember(struct account_thing *thing,
-				      const struct sample_thing *sample, int64_t at_ms)
+				      const struct sample_thing *sample, int64_t at_ms,
+				      bool keeps_signs)
 {
 	for (size_t i = 0; i < ACCOUNT_SIGNS; i++) {
-		if ((thing->traits & SAMPLE_SIGN(i)) == 0 || thing->since_ms == at_ms)
+		if ((thing->traits & SAMPLE_SIGN(i)) == 0 || !keeps_signs)
 			thing->signs_ms[i] = at_ms;
 	}
 	thing->traits = sample->traits;
@@ -283,10 +328,11 @@ static void account_services_apply(struct account *account, struct account_thing
 {
 	struct entry entry = account_services_complete(account, service);
 	account_services_note_takeover(account, thing, service);
+	const bool keeps_signs = account_services_may_be_up(thing);
 	struct account_outage *outage = account_services_note(account, thing, &entry);
 	if (outage != NULL && (thing->traits & SAMPLE_STRAY_VIP) != 0)
 		outage->follows_stray = true;
-	account_services_remember(thing, service, account->looked_ms);
+	account_services_remember(thing, service, account->looked_ms, keeps_signs);
 	account_services_end_needs(account, thing);
 	for (size_t i = 0; i < service->fact_count; i++) {
 		const struct sample_fact *fact = &service->facts[i];
