@@ -202,6 +202,12 @@ class ServiceOutages(Recorded):
         service, = [thing for thing in self.json("report", self.recording)["things"] if thing["kind"] == "service"]
         self.assertEqual(service["unknown_ms"], 60000, service)
 
+    def test_an_outage_that_ends_unobserved_is_not_ongoing(self):
+        up, down = resource("app", "n1"), resource("app", None)
+        self.record(status(0, up), status(100, down), (LOST, 110, PACEMAKER, "timed out after 5s"), status(150, up), status(200, down))
+        app, = [thing for thing in self.json("report", self.recording)["things"] if thing["name"] == "app"]
+        self.assertEqual([outage["over"] for outage in app["interruptions"]], [True, False])
+
     def test_short_outages_in_a_row_are_one_incident(self):
         self.record(haproxy(0), *(record for second in (100, 110, 120) for record in (haproxy(second, frontend="STOP"), haproxy(second + 1))))
         self.assertEqual(self.incidents(), [(False, {"web": 3})])

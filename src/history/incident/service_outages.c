@@ -113,7 +113,7 @@ static void service_outages_add(struct incidents *incidents, const struct accoun
 		if (event == TIMELINE_NO_CAUSE)
 			continue;
 		/* The end of an earlier one was only not seen. */
-		const bool is_ongoing = o->open && o->to_ms >= service->seen_to_ms;
+		const bool is_ongoing = account_is_ongoing(service, o);
 		VEC_ADD(&incidents->missed, struct outage, .kind = ACCOUNT_SERVICE,
 			.name = service->name, .from_ms = o->from_ms,
 			.to_ms = is_ongoing ? CLOCK_UNKNOWN : o->to_ms,

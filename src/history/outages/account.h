@@ -102,6 +102,13 @@ struct account_thing {
 	bool partial; /* events are of some of its instances: only the states can confirm an outage */
 };
 
+/* Whether an outage lasts until the thing's data ends, and not merely until a gap in it. */
+static inline bool account_is_ongoing(const struct account_thing *thing,
+				      const struct account_outage *outage)
+{
+	return outage->open && outage->to_ms >= thing->seen_to_ms;
+}
+
 /* The reason for the cluster's present actions: the last action of a person, or the last failure. It counts until the
  * cluster pauses for too long. */
 struct account_trigger {

@@ -39,7 +39,7 @@ static void uptime_add_outages(struct vec *list, const struct account_thing *thi
 		VEC_ADD(list, struct uptime_period, .thing = thing, .from_ms = outage->from_ms,
 			.to_ms = outage->to_ms,
 			.how = outage->planned ? UPTIME_PLANNED : UPTIME_UNPLANNED,
-			.open = outage->open,
+			.open = account_is_ongoing(thing, outage),
 			/* The begin of a node's outage, or of the first state, is often unknown. */
 			.exactness =
 				words_exactness(MAX(outage->from_within_ms, 0), outage->at_most),

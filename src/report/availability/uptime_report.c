@@ -213,7 +213,7 @@ static void uptime_emit_interruptions(struct emitter *e, const struct account_th
 		emit_time(e, "to", outages[i].to_ms);
 		emit_number(e, "ms", outages[i].to_ms - outages[i].from_ms);
 		emit_truth(e, "planned", outages[i].planned);
-		emit_truth(e, "over", !outages[i].open);
+		emit_truth(e, "over", !account_is_ongoing(thing, &outages[i]));
 		emit_truth(e, "at_most", outages[i].at_most);
 		emit_number(e, "within_ms", outages[i].from_within_ms);
 		emit_text(e, "cause", outages[i].cause);
