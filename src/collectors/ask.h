@@ -54,7 +54,8 @@ const char *const *ask_as_root(const char *const *argv, struct arena *arena);
 	"find \"$b\" -maxdepth 1 -name \"holter-tool-*\" -user \"$(id -u)\" -mmin +10 " \
 	"-exec rm -rf {} + 2>/dev/null; " \
 	"d=\"$b/holter-tool-$$\"; " \
-	"trap 'rm -rf \"$d\"' EXIT; trap 'exit 1' HUP INT PIPE TERM; " \
+	"trap 'trap \"\" HUP INT PIPE TERM; rm -rf \"$d\"' EXIT; " \
+	"trap 'trap \"\" HUP INT PIPE TERM; rm -rf \"$d\"; exit 1' HUP INT PIPE TERM; " \
 	"mkdir \"$d\" || exit 1; "
 
 /* The same command for crm_simulate, which writes a copy of the whole CIB, and leaves it among the cluster's own files when
