@@ -345,9 +345,9 @@ static size_t segments_clean_up(const struct segments *segments, uint64_t room,
 		room + MIN(segments_sweep_index(segments), segments->max_bytes / SEGMENTS_KEPT);
 	if (!segments_list(segments->folder, &files, &err))
 		log_warning("%s", err.text);
+	int64_t *ages = segments_find_ages(segments, &files, now);
 	VEC_FOREACH (const struct segment_file, file, &files)
 		sum += file->size;
-	int64_t *ages = segments_find_ages(segments, &files, now);
 	for (size_t i = 0; i < files.count; i++) {
 		const struct segment_file *file = (const struct segment_file *)files.items + i;
 		bool old = ages[i] > segments->max_age_ms;
