@@ -10,6 +10,7 @@ import concurrent.futures
 import contextlib
 import csv
 import itertools
+import json
 import os
 import pathlib
 import re
@@ -220,7 +221,7 @@ class Live(Case):
         return port
 
     def sample_at_limit(self):
-        """HAProxy's rates are estimates, which fall just below the limit at times while clients wait."""
+        """A sample from after the rate has built up. The clients may be starved at any later moment."""
         sample = self.ask("show info;show stat")
         frontend = next(csv.DictReader(sample.partition("\n# ")[2].splitlines()))
         return sample if int(frontend["rate"]) >= 10 and re.search(r"(?m)^ConnRate: 1\d$", sample) else None
@@ -341,6 +342,13 @@ class Recorded(Case):
     def test_a_saved_answer_tells_what_clients_got_since_the_start(self):
         for _ in range(2):
             self.assertIn("web: 30 of 60 requests failed", self.snapshot("application-errors", "Name: HAProxy"))
+
+    def test_a_rate_that_is_one_short_is_at_its_limit(self):
+        for rate, expected in ((9, {"rate-limited", "haproxy-limited"}), (8, set())):
+            sample = (f"Name: HAProxy\nConnRate: {rate}\nConnRateLimit: 10\n\n"
+                      f"# pxname,svname,status,type,rate,rate_lim,\nweb,FRONTEND,OPEN,0,{rate},10,\n\n")
+            result = run("snapshot", "--format=json", "--pacemaker=off", "--corosync=off", "--haproxy=lb=file:-", stdin=sample)
+            self.assertEqual({problem["code"] for problem in json.loads(result.stdout)["clusters"][0]["problems"]}, expected)
 
     def test_a_table_without_its_time_leaves_that_open(self):
         self.assertIn("Problems: none ── checks skipped in this snapshot: HAProxy client errors (needs two samples)",

@@ -683,6 +683,11 @@ static bool lost_requests_is_quick_again(const struct served_way *way,
 	return recent_ms >= 0 && recent_ms < way->most / 2;
 }
 
+int64_t requests_saturated_rate(int64_t limit)
+{
+	return limit < 10 ? limit : limit - 1;
+}
+
 int64_t requests_level(const struct served_way *way, const struct served_side *side)
 {
 	const struct hap_row *row = side->proxy->row;
@@ -696,6 +701,8 @@ int64_t requests_level(const struct served_way *way, const struct served_side *s
 		return -1;
 	int64_t most = is_mean ? way->most : hap_number(row, way->limit);
 	int64_t level = hap_number(row, way->level);
+	if (way->level == HAP_RATE && level >= requests_saturated_rate(most))
+		level = MAX(level, most);
 	int64_t usual = 0;
 	if (way->usual != 0 && side->readings != NULL && side->readings->last.ms >= 0) {
 		usual = side->readings->last.of[way->usual];

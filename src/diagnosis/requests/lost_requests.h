@@ -102,6 +102,10 @@ enum severity requests_loss_severity(const struct served_loss *loss);
 /* For a way that one reading shows: the number that has reached its limit, or -1. */
 int64_t requests_level(const struct served_way *way, const struct served_side *side);
 
+/* The lowest rate that counts as being at this limit. HAProxy's rates are estimates, and are often
+ * one short while clients wait. Below 10 per second, one is too large a share to allow. */
+int64_t requests_saturated_rate(int64_t limit);
+
 /* The recent results of the requests to a frontend or backend. */
 struct requests_account {
 	int64_t span_ms; /* -1: there are no two readings yet */

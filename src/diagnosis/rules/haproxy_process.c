@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
@@ -110,8 +111,10 @@ static void haproxy_process_check_limit(struct rule_context *ctx,
 	const int64_t dropped = most > 0 && limit->limit == HAP_PROCESS_MAXSSLCONNS
 					? haproxy_process_count_dropped(ctx, source->instance, most)
 					: 0;
+	const int64_t least =
+		limit->limit == HAP_PROCESS_MAXSSLCONNS ? most : requests_saturated_rate(most);
 	struct problem *p =
-		most <= 0 || (now < most && dropped == 0) ? NULL : rules_add_source(ctx, source);
+		most <= 0 || (now < least && dropped == 0) ? NULL : rules_add_source(ctx, source);
 	if (p == NULL)
 		return;
 	p->of_clients = true;
