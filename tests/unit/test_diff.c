@@ -195,6 +195,23 @@ static void a_failure_is_told_once_with_its_reason(void **state)
 	expect_from_well(&p, "critical vip: vip blocked\n");
 }
 
+static void a_pending_start_does_not_repeat_the_failure(void **state)
+{
+	for (int call = 7; call <= 8; call++) {
+		struct plane stopped = plane_well();
+		struct plane starting = plane_well();
+		stopped.vip->role = PCMK_ROLE_STOPPED;
+		stopped.vip->node_count = 0;
+		builder_failure(stopped.b, "vip", "monitor", "ctl1", 7, 7)->call = 7;
+		starting.vip->role = PCMK_ROLE_STARTING;
+		starting.vip->failed = TRI_TRUE;
+		builder_failure(starting.b, "vip", "monitor", "ctl1", 7, 7)->call = call;
+		expect(compare(builder_join(stopped.b, NULL, 0), builder_join(starting.b, NULL, 0)),
+		       call == 7 ? ""
+				 : "critical vip: vip failed on ctl1 (monitor: not running)\n");
+	}
+}
+
 static void a_resource_on_two_nodes_is_critical(void **state)
 {
 	struct plane p = plane_well();
@@ -550,6 +567,7 @@ int main(void)
 		cmocka_unit_test(starts_and_stops_of_instances_name_the_node),
 		cmocka_unit_test(operations_under_way_are_no_news),
 		cmocka_unit_test(a_failure_is_told_once_with_its_reason),
+		cmocka_unit_test(a_pending_start_does_not_repeat_the_failure),
 		cmocka_unit_test(a_resource_on_two_nodes_is_critical),
 		cmocka_unit_test(a_lost_node_is_told_once),
 		cmocka_unit_test(a_node_that_leaves_does_not_join),

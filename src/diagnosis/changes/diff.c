@@ -353,6 +353,7 @@ void diff_end(struct diff *d)
 {
 	map_done(&d->told);
 	map_done(&d->failures);
+	map_done(&d->old_failures);
 	map_done(&d->leaf_keys);
 	map_done(&d->leaf_ids[0]);
 	map_done(&d->leaf_ids[1]);

@@ -31,6 +31,7 @@ struct diff {
 	struct arena *arena; /* scratch */
 	struct map told; /* what must not be told twice */
 	struct map failures; /* of now, by resource and node; made when it is needed */
+	struct map old_failures; /* of before; likewise */
 	size_t room; /* events that may still be told */
 	size_t more; /* that were not */
 	struct slices slices;
@@ -107,6 +108,9 @@ static inline bool diff_pacemaker(const struct diff *d)
 void diff_failures(struct diff *d);
 /* "monitor: not running, REASON" of the latest failure on the node, or NULL. */
 const char *diff_failure_words(struct diff *d, const char *resource, const char *node);
+
+/* Whether the latest failure there was listed before, too. */
+bool diff_failures_is_unchanged(struct diff *d, const char *resource, const char *node);
 
 /* Whether a failure there was told already; from now on it is. */
 bool diff_failure_told(struct diff *d, const char *resource, const char *node);

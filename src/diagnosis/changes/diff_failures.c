@@ -71,17 +71,29 @@ static enum severity diff_failures_severity(const struct pcmk_failure *f)
 	return same_text(f->task, "stop") ? SEVERITY_CRITICAL : SEVERITY_WARNING;
 }
 
-static void tell_new(struct diff *d)
+static bool diff_failures_is_old(struct diff *d, const struct pcmk_failure *f)
 {
 	const struct pacemaker *before = d->before->pacemaker;
+	if (d->old_failures.used == 0) {
+		for (size_t i = 0; i < before->failure_count; i++)
+			map_add(&d->old_failures, failure_key(d, &before->failures[i]), i);
+	}
+	return map_get(&d->old_failures, failure_key(d, f)) != MAP_NONE;
+}
+
+bool diff_failures_is_unchanged(struct diff *d, const char *resource, const char *node)
+{
+	const size_t i = map_get(failures_by_place(d), place_key(d, resource, node));
+	return i != MAP_NONE && diff_failures_is_old(d, &d->now->pacemaker->failures[i]);
+}
+
+static void tell_new(struct diff *d)
+{
 	const struct pacemaker *now = d->now->pacemaker;
-	struct map known = { 0 };
-	for (size_t i = 0; i < before->failure_count; i++)
-		map_add(&known, failure_key(d, &before->failures[i]), i);
 	for (size_t i = 0; i < now->failure_count; i++) {
 		const struct pcmk_failure *f = &now->failures[i];
-		if (map_get(&known, failure_key(d, f)) != MAP_NONE ||
-		    diff_failure_told(d, resource_of(f), f->node) || !diff_room(d))
+		if (diff_failures_is_old(d, f) || diff_failure_told(d, resource_of(f), f->node) ||
+		    !diff_room(d))
 			continue;
 		const struct statement said =
 			diff_relabel(d, d->now,
@@ -93,7 +105,6 @@ static void tell_new(struct diff *d)
 		event_add_statement(d->out, EVENT_RESOURCE, diff_failures_severity(f),
 				    resource_of(f), &said);
 	}
-	map_done(&known);
 }
 
 static void tell_cleaned(struct diff *d)

@@ -258,7 +258,9 @@ static void diff_resources_add_changes(struct diff *d, const struct cluster_reso
 		diff_resources_add_implied(d, before, now);
 	else if (change.has_new_placement)
 		has_new_node = diff_resources_add_placement(d, before, now);
-	if (change.failed == TRI_TRUE)
+	/* A recovery goes from FAILED to Stopped, and to FAILED again while the start is pending. */
+	if (change.failed == TRI_TRUE &&
+	    (change_is_running(was) || !diff_failures_is_unchanged(d, id_of(is), place_of(is))))
 		tell_failed(d, now);
 	else if (change.failed == TRI_FALSE && !has_new_node && change_is_running(is) &&
 		 diff_room(d))
