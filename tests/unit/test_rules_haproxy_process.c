@@ -76,7 +76,8 @@ static void the_limit_that_a_process_has_reached_is_named(void **state)
 		{ 100, 5, 5, PROBLEM_HAPROXY_FULL, "maxconn is 100" },
 		{ 5, 50, 5, PROBLEM_HAPROXY_LIMITED, "maxconnrate" },
 		{ 5, 5, 50, PROBLEM_HAPROXY_LIMITED, "maxsessrate" },
-		{ 5, 49, 49, PROBLEM_HAPROXY_LIMITED, NULL },
+		{ 5, 49, 5, PROBLEM_HAPROXY_LIMITED, "maxconnrate" },
+		{ 5, 48, 48, PROBLEM_HAPROXY_LIMITED, NULL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct plane p = plane_new();
