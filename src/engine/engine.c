@@ -651,9 +651,14 @@ void engine_start(struct engine *engine)
 
 void engine_refresh(struct engine *engine)
 {
+	query_refresh(&engine->scheduler);
+	engine_refresh_sources(engine);
+}
+
+void engine_refresh_sources(struct engine *engine)
+{
 	if (engine->follower != NULL)
 		follower_refresh(engine->follower);
-	query_refresh(&engine->scheduler);
 	FOLLOW_UPS_CALL(engine, refresh, f->asked);
 	for (size_t i = 0; i < engine->pollers.count; i++)
 		poller_read(engine_poller(engine, i));

@@ -66,6 +66,9 @@ void engine_set_fault(struct engine *engine, enum own_task task, const char *rea
 /* Reads every source again now; what is being read goes on. */
 void engine_refresh(struct engine *engine);
 
+/* The same without the queries, whose answers a refresh would outdate. */
+void engine_refresh_sources(struct engine *engine);
+
 /* Reads Pacemaker's CIB again with the next status, also where that says that the configuration is the same. */
 void engine_read_cib(struct engine *engine);
 

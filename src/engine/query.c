@@ -444,7 +444,9 @@ void query_refresh(struct query_scheduler *scheduler)
 		query_wake_lane(&scheduler->lanes[id]);
 		query_wake_lane(&process_lanes[id]);
 		QUERY_FOREACH (struct query, query, &scheduler->lanes[id]) {
-			if (query->kind->is_refreshed)
+			/* Only an action needs an answer that began after the refresh. */
+			if (query->kind->is_refreshed &&
+			    (!query->is_running || query->kind->role == QUERY_FACTS))
 				query->repeat_ms = clock_mono_ms();
 		}
 	}

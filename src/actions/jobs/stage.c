@@ -39,8 +39,11 @@ bool stage_is_fresh(struct job_run *run)
 	int64_t now_ms = clock_mono_ms();
 	run->fresh = run->fresh || action_is_read_since(run->options.engine, run->entered_ms);
 	if (!run->fresh && now_ms - run->refreshed_ms >= REFRESH_MS) {
+		if (run->refreshed_ms == 0)
+			engine_refresh(run->options.engine);
+		else
+			engine_refresh_sources(run->options.engine);
 		run->refreshed_ms = now_ms;
-		engine_refresh(run->options.engine);
 	}
 	return run->fresh;
 }
