@@ -297,7 +297,7 @@ class FromTheConsole(Screen):
         self.press(terminal, b"\x03", b"member")
         self.press(terminal, b":jobs\r", b"Available jobs")
         os.write(terminal.master, b"\x03")
-        self.assertEqual(terminal.child.wait(60), 130)
+        self.assertEqual(terminal.end(), 130)
 
     def test_a_complaint_can_be_read(self):
         terminal = self.open()

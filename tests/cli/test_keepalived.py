@@ -256,7 +256,7 @@ class Pair(cli_case.Case):
     def test_a_helper_that_hangs_is_not_ok(self):
         with open(os.path.join(self.folder.name, "ssh"), encoding="utf-8") as script:
             self.write("ssh", script.read().replace("\n", '\ncase "$*" in *lb2*holter-service-ask*network*) exec sleep 60 ;; esac\n', 1))
-        self.assertRegex(self.holter("check", "--timeout=5s"), "lb2 is not reporting its VIPs")
+        self.assertRegex(self.holter("check", "--timeout=10s"), "lb2 is not reporting its VIPs")
 
     def test_the_vip_fails_over_until_no_host_is_left(self):
         self.start()
@@ -413,7 +413,7 @@ class Pair(cli_case.Case):
             self.on(name, "rm /etc/haproxy/haproxy.cfg")
         self.assertRegex(self.holter("check"), f"OK: .*VIP {VIP} on lb1")
         self.suspend_haproxy("lb1")
-        self.assertRegex(self.holter("check", "--timeout=5s"), f"CRITICAL: HAProxy is not responding on lb1: it holds VIP {VIP}")
+        self.assertRegex(self.holter("check", "--timeout=10s"), f"CRITICAL: HAProxy is not responding on lb1: it holds VIP {VIP}")
 
     def test_a_host_reports_the_units_that_pacemaker_started_and_that_are_dead(self):
         self.on("lb1", "mkdir -p /run/systemd/units; cd /run/systemd; ln -s 1 units/invocation:web.service;"

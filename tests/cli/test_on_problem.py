@@ -158,7 +158,7 @@ class OnProblem(test_serve.Service):
         wait_until(lambda: self.queued("node-standby") == 2)
         self.write("clock", "-365d")
         os.unlink(broken)
-        wait_until(lambda: "end" in self.sent("node-standby"), 60)
+        wait_until(lambda: "end" in self.sent("node-standby"))
         self.assertEqual(self.sent("node-standby"), ["begin", "end"])
 
     def test_a_hostile_name_stays_text(self):

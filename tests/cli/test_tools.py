@@ -97,7 +97,8 @@ class Tools(Case):
 
     def test_an_sbd_that_is_too_slow_is_no_lost_disk(self):
         self.with_sbd("exec sleep 600")
-        self.assertIn("/dev/null: slot is unknown", self.evidence("true", "true", default_timeouts=True))
+        self.stand_in("timeout", 'shift 3; [ "$1" = sbd ] && limit=0.1 || limit=600; exec /usr/bin/timeout $limit "$@"')
+        self.assertIn("/dev/null: slot is unknown", self.evidence("true", "true"))
         self.assertIn("source-silent", self.codes)
 
     def test_a_slot_is_named_where_it_keeps_pacemaker_from_starting(self):

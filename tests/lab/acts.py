@@ -258,6 +258,8 @@ def the_loss_of_a_node_comes_out_as_predicted(lab):
         as_predicted(lab, actor, "fence", "node3", "--off", "--yes=node3")
         root = ET.fromstring(lab.out("node1", "crm_mon", "-1", "--output-as=xml"))
         assert root.find("nodes/node[@name='node3']").get("online") == "false"
+        requested = [event.get("action") for event in root.iter("fence_event") if event.get("client").startswith("stonith_admin")]
+        assert "off" in requested, requested
     lab.do("boot", "node3")
     lab.wait("node node3 online", "settled")
 
@@ -450,7 +452,7 @@ def continue_evacuation(lab, actor, entry):
 
 @test
 def a_killed_evacuation_is_offered_and_continued(lab):
-    for step in (2, 5, 7):
+    for step in (2, 5, 6, 7):
         actor = Actor(lab)
         continue_evacuation(lab, actor, killed_evacuation(lab, actor, step))
         assert evacuated(lab) and drained(lab)

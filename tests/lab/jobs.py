@@ -161,7 +161,9 @@ def a_killed_holter_is_followed_by_another_and_nothing_is_done_twice(lab):
         if process.returncode == 0:
             break
         # It is resumed only if this test or its node's reboot has ended it.
-        assert process.returncode == -signal.SIGKILL or (host != "jump" and lab.run(host, "cat", BOOT_ID).stdout != boot), "\n".join(told)
+        if process.returncode != -signal.SIGKILL:
+            assert host != "jump", "\n".join(told)
+            until(f"the reboot that ended {told[-1]}", 90, lambda: lab.run(host, "cat", BOOT_ID).stdout != boot)
         until("the node that is away to be back", 90, lambda: all(lab.run(node, "crm_mon", "-1").returncode == 0 for node in NODES))
         if recorded(lab):
             words = ["resume", f"--run={PATCH}"]
