@@ -10,7 +10,6 @@
 #include <sys/param.h>
 
 #include "base/clock.h"
-#include "base/hash.h"
 #include "base/io/timer.h"
 #include "base/mem.h"
 #include "engine/fetch.h"
@@ -58,7 +57,7 @@ struct node_loss {
 	bool is_polled; /* no helper reports changes between two readings */
 
 	struct query_lane *turns;
-	uint64_t round;
+	uint64_t round; /* the key of the queries; a change and its undo each begin one */
 	int64_t begun_ms; /* when the round began; monotonic */
 	int64_t due_ms; /* monotonic: earliest time of the next question */
 	int64_t changed_ms; /* monotonic: when the key last changed */
@@ -188,6 +187,7 @@ static void node_loss_joined(void *asked, const struct cluster *cluster)
 	n->is_polled = source->status.polled[0] != '\0';
 	if (key != n->key) {
 		n->key = key;
+		n->round++;
 		n->begun_ms = n->changed_ms = clock_mono_ms();
 		if (!n->is_awaited)
 			n->restless_ms = n->paid_ms;
@@ -252,11 +252,6 @@ static void node_loss_ended(void *owner)
 	node_loss_continue(n);
 }
 
-static uint64_t node_loss_round_key(const struct node_loss *n)
-{
-	return hash_mix(n->key, n->round) | 1;
-}
-
 /* Publishes the answers once all are about the newest known cluster. They may include a change that no reading has
  * shown yet, so this first waits until a reading would have. */
 static void node_loss_end_round(struct node_loss *n)
@@ -264,7 +259,7 @@ static void node_loss_end_round(struct node_loss *n)
 	int64_t now_ms = clock_mono_ms();
 	int64_t answered_ms = 0;
 	QUERY_FOREACH (struct turn, turn, n->turns) {
-		if (turn->query.is_running || turn->query.answer_key != node_loss_round_key(n))
+		if (turn->query.is_running || turn->query.answer_key != n->round)
 			return;
 		answered_ms = MAX(answered_ms, turn->answered_ms);
 	}
@@ -292,7 +287,7 @@ static void node_loss_continue(void *data)
 	const int64_t rested_ms = MAX(n->due_ms, n->anew_ms);
 	query_hold(n->scheduler, QUERY_LOSS, MAX(calm_ms, rested_ms));
 	QUERY_FOREACH (struct turn, turn, n->turns)
-		query_want(&turn->query, node_loss_round_key(n));
+		query_want(&turn->query, n->round);
 }
 
 /* Runs a round that is too slow to run by itself. */

@@ -84,6 +84,9 @@ static uint64_t configuration_key(const struct cluster *cluster)
 		if (cluster->applications[i].writes && cluster->cib != NULL)
 			return hash_mix(key, cluster->cib->digest);
 	}
+	/* The status dates changes only to the second. */
+	if (cluster->cib != NULL)
+		key = hash_mix(key, cluster->cib->digest);
 	key = hash_text(hash_text(key, s->last_change.text), s->change_user);
 	key = hash_text(hash_text(key, s->change_client), s->change_origin);
 	key = hash_mix(hash_mix(key, (uint64_t)s->nodes_configured),
