@@ -84,9 +84,6 @@ static uint64_t configuration_key(const struct cluster *cluster)
 		if (cluster->applications[i].writes && cluster->cib != NULL)
 			return hash_mix(key, cluster->cib->digest);
 	}
-	/* The status dates changes only to the second. */
-	if (cluster->cib != NULL)
-		key = hash_mix(key, cluster->cib->digest);
 	key = hash_text(hash_text(key, s->last_change.text), s->change_user);
 	key = hash_text(hash_text(key, s->change_client), s->change_origin);
 	key = hash_mix(hash_mix(key, (uint64_t)s->nodes_configured),
@@ -142,6 +139,8 @@ uint64_t loss_key(const struct cluster *cluster)
 		key = add_node(key, cluster, &cluster->nodes[i]);
 	for (size_t i = 0; i < p->resource_count; i++) {
 		key = hash_mix(key, (uint64_t)p->resources[i].role);
+		/* The status dates changes only to the second, in which an undo can follow. */
+		key = hash_mix(key, (uint64_t)(uint8_t)p->resources[i].managed);
 		for (uint32_t n = 0; n < p->resources[i].node_count; n++)
 			key = hash_text(key, p->resources[i].nodes[n]);
 	}

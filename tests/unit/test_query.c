@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "model/loss.h"
 #include "model/node_tools.h"
@@ -266,15 +267,15 @@ static void an_action_waits_for_answers_that_began_after_it(void **state)
 	assert_null(fake_engine_snapshot(fake)->sources[1].server_states);
 }
 
-static void a_change_that_only_the_cib_shows_outdates_the_simulations(void **state)
+static void an_unmanage_in_the_same_second_outdates_the_simulations(void **state)
 {
 	struct fake_engine *fake = site(state, false, 0);
-	char changed[sizeof(cib)];
-	memcpy(changed, cib, sizeof(cib));
-	changed[strlen("<cib epoch='")] = '2';
+	const char *flag = strstr(status, "managed='true'");
+	const char *changed = arena_printf(fake->arena, "%.*smanaged='false'%s",
+					   (int)(flag - status), status, strchr(flag, ' '));
 	fake_engine_start(fake);
 	const uint64_t key = loss_key(engine_cluster(fake->engine));
-	fake_io_reply(fake->io, "cibadmin", (struct fake_reply){ .output = changed });
+	fake_io_reply(fake->io, "crm_mon", (struct fake_reply){ .output = changed });
 	engine_refresh(fake->engine);
 	fake_io_advance(fake->io, 0);
 	assert_int_not_equal(loss_key(engine_cluster(fake->engine)), key);
@@ -291,7 +292,7 @@ int main(void)
 		FAKE_ENGINE_TEST(an_hour_has_the_documented_load_despite_clock_steps),
 		FAKE_ENGINE_TEST(failures_and_blocked_mounts_back_off_until_an_answer),
 		FAKE_ENGINE_TEST(an_action_waits_for_answers_that_began_after_it),
-		FAKE_ENGINE_TEST(a_change_that_only_the_cib_shows_outdates_the_simulations),
+		FAKE_ENGINE_TEST(an_unmanage_in_the_same_second_outdates_the_simulations),
 		FAKE_ENGINE_TEST(simulations_take_turns_and_share_their_backoff),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
