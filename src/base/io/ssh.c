@@ -690,8 +690,6 @@ static void remote_stop(struct io_job *job UNUSED)
 static void judge_end(const struct remote *remote, struct outcome *outcome)
 {
 	const char *host = remote->link->host;
-	if (remote->session && outcome->unstarted)
-		outcome->is_own_fault = true;
 	if (remote->session && outcome->transport == TRANSPORT_OK &&
 	    outcome->exit_status == EXIT_SSH_FAILED) {
 		char reason[sizeof(outcome->reason) / 2];
@@ -699,6 +697,8 @@ static void judge_end(const struct remote *remote, struct outcome *outcome)
 		outcome->transport = TRANSPORT_FAILED;
 		snprintf(outcome->reason, sizeof(outcome->reason), "ssh %.100s: %s", host, reason);
 	}
+	if (remote->session && outcome->unstarted)
+		outcome->is_own_fault = true;
 }
 
 static void leave_session(struct remote *remote)
