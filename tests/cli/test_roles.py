@@ -95,8 +95,9 @@ class Roles(cli_case.Case):
         return [event["text"] for event in self.served()["events"] if event["subject"].split("/")[0] == backend]
 
     def see(self, backend, words):
-        """Until both HAProxys have shown it to the running holter, and the recording has it."""
-        wait_until(lambda: any(all(part in text for part in (words, *BALANCERS)) for text in self.live(backend))
+        """Until both HAProxys have shown it to the running holter, and the recording has it. They share an
+        event only if their checks agree, and a dying server resets one check and refuses the next."""
+        wait_until(lambda: all(any(words in text and name in text for text in self.live(backend)) for name in BALANCERS)
                    and any(backend in event["text"] and words in event["text"] for event in self.recorded("events")["events"]),
                    f"{backend}: {words}", pause=0.3)
 
@@ -116,6 +117,7 @@ class Roles(cli_case.Case):
         self.members["overlap", "b"].is_primary = True
         self.see("gap", "is down")
         self.see("overlap", "two primaries")
+        self.assert_one([text for text in self.live("overlap") if "two primaries" in text], "lb1, lb2|lb2, lb1")
         wait_until(lambda: any("two primaries" in event["text"] and "lb2" in event["text"] for event in self.recorded("events")["events"]),
                    "the slower HAProxy in the recording", pause=0.3)
         self.members["gap", "b"].is_primary = True
