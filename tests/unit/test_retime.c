@@ -379,6 +379,23 @@ static void test_the_index_is_rebuilt_after_a_removal(void **state)
 	}
 }
 
+/* The milliseconds of the two clocks do not begin together. */
+static void test_a_first_document_right_at_the_start_is_corrected(void **state)
+{
+	struct host h;
+	begin(&h, 0, 0);
+	stop(&h, true);
+	h.true_ms += SECOND;
+	h.error_ms = -YEAR;
+	const struct keeper_options options = { h.directory, "again", 1 << 30, 25 * HOUR };
+	h.keeper = keeper_open(&options, now(&h), NULL);
+	h.noticed_ms = ++h.error_ms;
+	poll_haproxy(&h);
+	step(&h, 0);
+	fail_and_step(&h, 0);
+	assert_outages(&h, 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -390,6 +407,7 @@ int main(void)
 		cmocka_unit_test(test_an_inexact_correction_undoes_a_long_error),
 		cmocka_unit_test(test_a_pause_moves_nothing),
 		cmocka_unit_test(test_corrections_of_drift_do_not_add_up),
+		cmocka_unit_test(test_a_first_document_right_at_the_start_is_corrected),
 		cmocka_unit_test(test_a_copy_invents_no_history),
 		cmocka_unit_test(test_the_index_is_rebuilt_after_a_removal),
 	};

@@ -254,8 +254,10 @@ static int64_t retime_correct_copy(struct retimer *r, const struct record *copy,
 		return original->corrected_ms;
 	const int64_t moved_ms = retime_correct(r, retime_current(r), copy->wall_ms);
 	int64_t ms = MAX(moved_ms, copy->wall_ms);
-	if (ms > begun_ms)
-		ms = MIN(MIN(moved_ms, copy->wall_ms), begun_ms);
+	/* A first document within the millisecond of the start looks like a copy. */
+	if (ms > begun_ms + JITTER_MS)
+		ms = MIN(moved_ms, copy->wall_ms);
+	ms = MIN(ms, begun_ms);
 	const int64_t mono_ms = record_time_of(copy).mono_ms - (begun_ms - ms);
 	*original = (struct original){ retime_current(r), { copy->wall_ms, mono_ms }, ms };
 	return ms;
