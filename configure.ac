@@ -71,6 +71,7 @@ AC_CHECK_FUNCS([posix_spawn_file_actions_addclosefrom_np])
 PKG_CHECK_MODULES([COROSYNC],
                   [libquorum libvotequorum libcmap libcfg >= 3.1.1 libcorosync_common libqb],
                   [have_corosync=yes], [have_corosync=no])
+AS_IF([test "$have_corosync" = yes], [AC_DEFINE([HAVE_COROSYNC], [1], [Define if corosync's headers are installed.])])
 AM_CONDITIONAL([COROSYNC_WATCH], [test "$have_corosync" = yes])
 PKG_CHECK_MODULES([PCMK_CIB], [pacemaker-cib pacemaker-fencing pacemaker glib-2.0],
                   [have_pcmk_cib=yes], [have_pcmk_cib=no])
@@ -87,6 +88,9 @@ CPPFLAGS=$saved_CPPFLAGS
 
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1], [have_cmocka=yes], [have_cmocka=no])
 AM_CONDITIONAL([UNIT_TESTS], [test "$have_cmocka" = yes])
+
+# The reader is named after `uname -m` on the nodes that can run it.
+AC_SUBST([MACHINE], [$($CC -dumpmachine | sed 's/-.*//; s/^powerpc/ppc/')])
 
 # Switches.
 AC_ARG_ENABLE([werror],

@@ -22,6 +22,7 @@
 static struct {
 	char self[PATH_MAX];
 	char bundle[PATH_MAX];
+	bool is_standalone;
 } own;
 
 static bool has_folder(const char *path, const char *folder)
@@ -57,8 +58,20 @@ void program_begin(void)
 	unsetenv(STARTED_BY);
 }
 
+void program_set_standalone(void)
+{
+	own.is_standalone = true;
+}
+
+bool program_is_standalone(void)
+{
+	return own.is_standalone;
+}
+
 const char *program_self(void)
 {
+	if (own.is_standalone)
+		return NULL;
 	if (own.self[0] == '\0') {
 		ssize_t len = readlink("/proc/self/exe", own.self, sizeof(own.self) - 1);
 		own.self[len > 0 ? len : 0] = '\0';
@@ -87,6 +100,19 @@ void program_data_folder(struct bytes *path, const char *name)
 		bytes_truncate(path, start);
 	}
 	bytes_printf(path, HOLTER_DATADIR "/%s", name);
+}
+
+const char *program_find_reader(const char *machine, struct arena *arena)
+{
+	/* The node receives the file that it names. */
+	if (machine[0] == '\0' || strpbrk(machine, "./") != NULL)
+		return NULL;
+	struct bytes path = { 0 };
+	program_data_folder(&path, "readers");
+	bytes_printf(&path, "/%s", machine);
+	const char *found = access(path.data, R_OK) == 0 ? arena_strdup(arena, path.data) : NULL;
+	bytes_done(&path);
+	return found;
 }
 
 void program_search_sbin(void)

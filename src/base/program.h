@@ -17,6 +17,14 @@ void program_begin(void);
 /* The file by which this program is started again, or NULL where nothing tells. */
 const char *program_self(void);
 
+/* For holter-reader, which runs from memory or a temporary file: nothing beside that file can be
+ * trusted, so program_self() is NULL from now on. */
+void program_set_standalone(void);
+bool program_is_standalone(void);
+
+/* The path of holter-reader for a node whose `uname -m` is `machine`, or NULL if there is none. */
+const char *program_find_reader(const char *machine, struct arena *arena);
+
 /* Copies `count` words and a list that ends with NULL into one such list. */
 const char *const *program_join_arguments(const char *const *first, size_t count,
 					  const char *const *more, struct arena *arena);

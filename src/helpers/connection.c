@@ -16,6 +16,7 @@
 #include <corosync/votequorum.h>
 
 #include "base/attr.h"
+#include "base/library.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "model/corosync_wire.h"
@@ -24,6 +25,53 @@ _Static_assert(READING_LINKS == CFG_MAX_LINKS, "as many links as corosync has");
 
 /* As it is used, with what each node adds to it. */
 #define TOKEN "runtime.config.totem.token"
+
+#define CFG_FUNCTIONS(F) \
+	F(corosync_cfg_, finalize) \
+	F(corosync_cfg_, get_node_addrs) \
+	F(corosync_cfg_, initialize) \
+	F(corosync_cfg_, local_get) \
+	F(corosync_cfg_, node_status_get)
+#define CMAP_FUNCTIONS(F) \
+	F(cmap_, dispatch) \
+	F(cmap_, fd_get) \
+	F(cmap_, finalize) \
+	F(cmap_, get_string) \
+	F(cmap_, get_uint32) \
+	F(cmap_, initialize) \
+	F(cmap_, initialize_map) \
+	F(cmap_, track_add)
+#define COMMON_FUNCTIONS(F) F(cs_, strerror)
+#define QUORUM_FUNCTIONS(F) \
+	F(quorum_, context_get) \
+	F(quorum_, dispatch) \
+	F(quorum_, fd_get) \
+	F(quorum_, finalize) \
+	F(quorum_, model_initialize) \
+	F(quorum_, trackstart)
+#define VOTEQUORUM_FUNCTIONS(F) \
+	F(votequorum_, dispatch) \
+	F(votequorum_, fd_get) \
+	F(votequorum_, finalize) \
+	F(votequorum_, getinfo) \
+	F(votequorum_, initialize) \
+	F(votequorum_, trackstart)
+
+static struct {
+	CFG_FUNCTIONS(LIBRARY_MEMBER)
+} libcfg;
+static struct {
+	CMAP_FUNCTIONS(LIBRARY_MEMBER)
+} libcmap;
+static struct {
+	COMMON_FUNCTIONS(LIBRARY_MEMBER)
+} libcommon;
+static struct {
+	QUORUM_FUNCTIONS(LIBRARY_MEMBER)
+} libquorum;
+static struct {
+	VOTEQUORUM_FUNCTIONS(LIBRARY_MEMBER)
+} libvotequorum;
 
 struct connection {
 	struct connection *self; /* what callbacks find us by: their context is const */
@@ -75,7 +123,7 @@ static void copy_text(char out[READING_NAME], const char *text)
 static struct connection *owner_of(quorum_handle_t handle)
 {
 	const void *context = NULL;
-	if (quorum_context_get(handle, &context) != CS_OK || context == NULL)
+	if (libquorum.context_get(handle, &context) != CS_OK || context == NULL)
 		return NULL;
 	struct connection *const *self = context;
 	return *self;
@@ -117,6 +165,20 @@ static void on_key(UNUSED cmap_handle_t handle, UNUSED cmap_track_handle_t track
 
 /* Opening and closing. */
 
+#define LOAD(file, FUNCTIONS, table, err) \
+	(library_load(file, (const char *const[]){ file, NULL }, \
+		      (const char *const[]){ FUNCTIONS(LIBRARY_SYMBOL) NULL }, table, \
+		      err) != NULL)
+
+bool connection_load_libraries(struct error *err)
+{
+	return LOAD("libcfg.so.7", CFG_FUNCTIONS, &libcfg, err) &&
+	       LOAD("libcmap.so.4", CMAP_FUNCTIONS, &libcmap, err) &&
+	       LOAD("libcorosync_common.so.4", COMMON_FUNCTIONS, &libcommon, err) &&
+	       LOAD("libquorum.so.5", QUORUM_FUNCTIONS, &libquorum, err) &&
+	       LOAD("libvotequorum.so.8", VOTEQUORUM_FUNCTIONS, &libvotequorum, err);
+}
+
 static cs_error_t open_quorum(struct connection *c)
 {
 	uint32_t type = QUORUM_FREE;
@@ -126,25 +188,26 @@ static cs_error_t open_quorum(struct connection *c)
 		.nodelist_notify_fn = on_nodelist,
 	};
 	void *data = &model;
-	cs_error_t rc = quorum_model_initialize(&c->quorum, QUORUM_MODEL_V1, data, &type, &c->self);
+	cs_error_t rc =
+		libquorum.model_initialize(&c->quorum, QUORUM_MODEL_V1, data, &type, &c->self);
 	if (rc != CS_OK) {
 		c->quorum = 0;
 		return rc;
 	}
 	c->has_provider = type != QUORUM_FREE;
-	return quorum_trackstart(c->quorum, CS_TRACK_CURRENT | CS_TRACK_CHANGES);
+	return libquorum.trackstart(c->quorum, CS_TRACK_CURRENT | CS_TRACK_CHANGES);
 }
 
 /* Its votes and states are asked for; its callbacks only wake us. */
 static cs_error_t open_votequorum(struct connection *c)
 {
 	votequorum_callbacks_t none = { NULL, NULL, NULL };
-	cs_error_t rc = votequorum_initialize(&c->votequorum, &none);
+	cs_error_t rc = libvotequorum.initialize(&c->votequorum, &none);
 	if (rc != CS_OK) {
 		c->votequorum = 0;
 		return rc;
 	}
-	return votequorum_trackstart(c->votequorum, 0, CS_TRACK_CHANGES);
+	return libvotequorum.trackstart(c->votequorum, 0, CS_TRACK_CHANGES);
 }
 
 static cs_error_t open_cmap(struct connection *c)
@@ -153,17 +216,17 @@ static cs_error_t open_cmap(struct connection *c)
 	static const char *const prefixes[] = { "nodelist.", "quorum.", "totem.cluster_name",
 						TOKEN };
 	cmap_track_handle_t track;
-	cs_error_t rc = cmap_initialize(&c->cmap);
+	cs_error_t rc = libcmap.initialize(&c->cmap);
 	if (rc != CS_OK) {
 		c->cmap = 0;
 		return rc;
 	}
 	for (size_t i = 0; i < ARRAY_SIZE(prefixes) && rc == CS_OK; i++)
-		rc = cmap_track_add(c->cmap, prefixes[i], changes | CMAP_TRACK_PREFIX, on_key, c,
-				    &track);
+		rc = libcmap.track_add(c->cmap, prefixes[i], changes | CMAP_TRACK_PREFIX, on_key, c,
+				       &track);
 	if (rc != CS_OK)
 		return rc;
-	rc = cmap_initialize_map(&c->stats, CMAP_MAP_STATS);
+	rc = libcmap.initialize_map(&c->stats, CMAP_MAP_STATS);
 	if (rc != CS_OK)
 		c->stats = 0;
 	return rc;
@@ -171,7 +234,7 @@ static cs_error_t open_cmap(struct connection *c)
 
 static cs_error_t open_cfg(struct connection *c)
 {
-	cs_error_t rc = corosync_cfg_initialize(&c->cfg, NULL);
+	cs_error_t rc = libcfg.initialize(&c->cfg, NULL);
 	if (rc != CS_OK)
 		c->cfg = 0;
 	return rc;
@@ -190,8 +253,10 @@ static void explain(cs_error_t rc, char *why, size_t size)
 		break;
 	case CS_ERR_TRY_AGAIN:
 	case CS_ERR_TIMEOUT:
-	case CS_ERR_BUSY: snprintf(why, size, "corosync is busy (%s)", cs_strerror(rc)); break;
-	default: snprintf(why, size, "cannot query corosync: %s", cs_strerror(rc));
+	case CS_ERR_BUSY:
+		snprintf(why, size, "corosync is busy (%s)", libcommon.strerror(rc));
+		break;
+	default: snprintf(why, size, "cannot query corosync: %s", libcommon.strerror(rc));
 	}
 }
 
@@ -223,15 +288,15 @@ void connection_close(struct connection *c)
 	if (c == NULL)
 		return;
 	if (c->votequorum != 0)
-		votequorum_finalize(c->votequorum);
+		libvotequorum.finalize(c->votequorum);
 	if (c->quorum != 0)
-		quorum_finalize(c->quorum);
+		libquorum.finalize(c->quorum);
 	if (c->cfg != 0)
-		corosync_cfg_finalize(c->cfg);
+		libcfg.finalize(c->cfg);
 	if (c->stats != 0)
-		cmap_finalize(c->stats);
+		libcmap.finalize(c->stats);
 	if (c->cmap != 0)
-		cmap_finalize(c->cmap);
+		libcmap.finalize(c->cmap);
 	reading_done(&c->nodelist);
 	free(c);
 }
@@ -240,22 +305,22 @@ size_t connection_fds(const struct connection *c, struct pollfd fds[CONNECTION_F
 {
 	size_t count = 0;
 	int fd;
-	if (quorum_fd_get(c->quorum, &fd) == CS_OK)
+	if (libquorum.fd_get(c->quorum, &fd) == CS_OK)
 		fds[count++] = (struct pollfd){ .fd = fd, .events = POLLIN };
-	if (c->votequorum != 0 && votequorum_fd_get(c->votequorum, &fd) == CS_OK)
+	if (c->votequorum != 0 && libvotequorum.fd_get(c->votequorum, &fd) == CS_OK)
 		fds[count++] = (struct pollfd){ .fd = fd, .events = POLLIN };
-	if (cmap_fd_get(c->cmap, &fd) == CS_OK)
+	if (libcmap.fd_get(c->cmap, &fd) == CS_OK)
 		fds[count++] = (struct pollfd){ .fd = fd, .events = POLLIN };
 	return count;
 }
 
 enum answer connection_dispatch(struct connection *c)
 {
-	enum answer answer = answer_of(quorum_dispatch(c->quorum, CS_DISPATCH_ALL));
+	enum answer answer = answer_of(libquorum.dispatch(c->quorum, CS_DISPATCH_ALL));
 	if (answer == ANSWER_OK && c->votequorum != 0)
-		answer = answer_of(votequorum_dispatch(c->votequorum, CS_DISPATCH_ALL));
+		answer = answer_of(libvotequorum.dispatch(c->votequorum, CS_DISPATCH_ALL));
 	if (answer == ANSWER_OK)
-		answer = answer_of(cmap_dispatch(c->cmap, CS_DISPATCH_ALL));
+		answer = answer_of(libcmap.dispatch(c->cmap, CS_DISPATCH_ALL));
 	return answer;
 }
 
@@ -265,7 +330,7 @@ enum answer connection_dispatch(struct connection *c)
 static enum answer get_text(struct connection *c, const char *key, char out[READING_NAME])
 {
 	char *value = NULL;
-	cs_error_t rc = cmap_get_string(c->cmap, key, &value);
+	cs_error_t rc = libcmap.get_string(c->cmap, key, &value);
 	if (rc == CS_OK && value != NULL)
 		copy_text(out, value);
 	free(value);
@@ -279,7 +344,7 @@ static enum answer read_place(struct connection *c, uint32_t place, bool *there)
 	struct reading_node node = { .member = -1, .reachable = -1, .votes = -1 };
 	*there = false;
 	snprintf(key, sizeof(key), "nodelist.node.%" PRIu32 ".nodeid", place);
-	cs_error_t rc = cmap_get_uint32(c->cmap, key, &node.id);
+	cs_error_t rc = libcmap.get_uint32(c->cmap, key, &node.id);
 	enum answer answer = optional(rc);
 	for (size_t i = 0; i < READING_LINKS && answer == ANSWER_OK; i++) {
 		snprintf(key, sizeof(key), "nodelist.node.%" PRIu32 ".ring%zu_addr", place, i);
@@ -314,13 +379,13 @@ static enum answer read_nodelist(struct connection *c)
 	if (answer == ANSWER_OK)
 		answer = get_text(c, "quorum.device.model", list->qdevice_model);
 	if (answer == ANSWER_OK)
-		answer = optional(cmap_get_uint32(c->cmap, TOKEN, &list->token_ms));
+		answer = optional(libcmap.get_uint32(c->cmap, TOKEN, &list->token_ms));
 	if (answer == ANSWER_OK)
-		answer = optional(cmap_get_uint32(c->cmap, "runtime.config.totem.consensus",
-						  &list->consensus_ms));
+		answer = optional(libcmap.get_uint32(c->cmap, "runtime.config.totem.consensus",
+						     &list->consensus_ms));
 	uint32_t votes;
 	if (answer == ANSWER_OK) {
-		cs_error_t rc = cmap_get_uint32(c->cmap, "quorum.device.votes", &votes);
+		cs_error_t rc = libcmap.get_uint32(c->cmap, "quorum.device.votes", &votes);
 		if (rc == CS_OK)
 			list->qdevice_expected = votes;
 		answer = optional(rc);
@@ -338,7 +403,7 @@ static enum answer read_addresses(struct connection *c, struct reading_node *nod
 	corosync_cfg_node_address_t found[READING_LINKS];
 	int count = 0;
 	memset(found, 0, sizeof(found));
-	cs_error_t rc = corosync_cfg_get_node_addrs(c->cfg, node->id, READING_LINKS, &count, found);
+	cs_error_t rc = libcfg.get_node_addrs(c->cfg, node->id, READING_LINKS, &count, found);
 	if (rc != CS_OK)
 		return optional(rc);
 	if (count > 0)
@@ -363,7 +428,7 @@ static enum answer read_measures(struct connection *c, const struct reading_node
 	uint32_t value = 0;
 	snprintf(key, sizeof(key), "stats.knet.node%" PRIu32 ".link%zu.down_count", node->id,
 		 number);
-	cs_error_t rc = cmap_get_uint32(c->stats, key, &value);
+	cs_error_t rc = libcmap.get_uint32(c->stats, key, &value);
 	if (rc == CS_OK)
 		link->down_count = value;
 	if (optional(rc) != ANSWER_OK)
@@ -373,12 +438,12 @@ static enum answer read_measures(struct connection *c, const struct reading_node
 	uint32_t samples = 0;
 	snprintf(key, sizeof(key), "stats.knet.node%" PRIu32 ".link%zu.latency_samples", node->id,
 		 number);
-	rc = cmap_get_uint32(c->stats, key, &samples);
+	rc = libcmap.get_uint32(c->stats, key, &samples);
 	if (rc != CS_OK || samples == 0)
 		return optional(rc);
 	snprintf(key, sizeof(key), "stats.knet.node%" PRIu32 ".link%zu.latency_ave", node->id,
 		 number);
-	rc = cmap_get_uint32(c->stats, key, &value);
+	rc = libcmap.get_uint32(c->stats, key, &value);
 	if (rc == CS_OK)
 		link->latency_us = value;
 	return optional(rc);
@@ -389,7 +454,7 @@ static enum answer read_links(struct connection *c, struct reading_node *node, b
 {
 	struct corosync_cfg_node_status_v1 status;
 	memset(&status, 0, sizeof(status));
-	cs_error_t rc = corosync_cfg_node_status_get(c->cfg, node->id, CFG_NODE_STATUS_V1, &status);
+	cs_error_t rc = libcfg.node_status_get(c->cfg, node->id, CFG_NODE_STATUS_V1, &status);
 	if (rc != CS_OK)
 		return optional(rc);
 	/* Over UDP no link is watched: "reachable" is membership said once more. */
@@ -420,7 +485,7 @@ static enum answer read_votes(struct connection *c, struct reading *r)
 {
 	struct votequorum_info info;
 	memset(&info, 0, sizeof(info));
-	cs_error_t rc = votequorum_getinfo(c->votequorum, 0, &info);
+	cs_error_t rc = libvotequorum.getinfo(c->votequorum, 0, &info);
 	if (rc != CS_OK)
 		return answer_of(rc);
 	r->expected_votes = info.node_expected_votes;
@@ -441,7 +506,7 @@ static enum answer read_votes(struct connection *c, struct reading *r)
 	}
 	for (size_t i = 0; i < r->node_count; i++) {
 		memset(&info, 0, sizeof(info));
-		rc = votequorum_getinfo(c->votequorum, r->nodes[i].id, &info);
+		rc = libvotequorum.getinfo(c->votequorum, r->nodes[i].id, &info);
 		if (rc == CS_OK) {
 			r->nodes[i].votes = info.node_votes;
 			r->nodes[i].flags = info.flags;
@@ -481,7 +546,7 @@ enum answer connection_read(struct connection *c, struct reading *r)
 		return ANSWER_AGAIN;
 	enum answer answer = c->nodelist_changed ? read_nodelist(c) : ANSWER_OK;
 	if (answer == ANSWER_OK)
-		answer = answer_of(corosync_cfg_local_get(c->cfg, &local));
+		answer = answer_of(libcfg.local_get(c->cfg, &local));
 	if (answer != ANSWER_OK)
 		return answer;
 

@@ -9,6 +9,7 @@
 #include <poll.h>
 #include <stddef.h>
 
+#include "base/error.h"
 #include "helpers/reading.h"
 
 struct connection;
@@ -21,6 +22,9 @@ enum answer {
 };
 
 #define CONNECTION_FDS 4
+
+/* Call this first. Fails if corosync is not installed, or is older than 3.1.1. */
+bool connection_load_libraries(struct error *err);
 
 /* Connects to what there is. ANSWER_OK gives a connection; otherwise `why` says in words what is wrong. */
 enum answer connection_open(struct connection **out, char *why, size_t size);

@@ -24,6 +24,7 @@
 #include "base/vec.h"
 #include "helpers/frame.h"
 #include "helpers/mounts_worker.h"
+#include "helpers/reader.h"
 #include "helpers/survey_worker.h"
 #include "helpers/worker.h"
 
@@ -75,23 +76,18 @@ static void holter_channel_finish(struct worker *worker, char code, const char *
 	worker->id = 0;
 }
 
-/* Returns if the query names no helper in this program's directory. */
+/* Returns if the query names no helper. */
 static void holter_channel_exec(char *query)
 {
-	const char *self = program_self();
-	const char *name = strsep(&query, "\t");
-	if (self == NULL || !text_has_prefix(name, "holter-") || strchr(name, '/') != NULL)
-		return;
 	struct arena *arena = arena_new();
 	struct vec argv = { 0 };
-	char *path = arena_printf(arena, "%.*s/%s", (int)(strrchr(self, '/') - self), self, name);
-	VEC_PUSH(&argv, char *, path);
+	VEC_PUSH(&argv, char *, strsep(&query, "\t"));
 	VEC_PUSH(&argv, char *, arena_strdup(arena, CHANNEL_REPEAT));
 	while (query != NULL)
 		VEC_PUSH(&argv, char *, strsep(&query, "\t"));
 	VEC_PUSH(&argv, char *, NULL);
 	signal(SIGCHLD, SIG_DFL);
-	execv(path, vec_give(&argv, sizeof(char *), arena));
+	reader_exec(vec_give(&argv, sizeof(char *), arena));
 	arena_free(arena);
 }
 
@@ -250,7 +246,7 @@ static enum channel_reply holter_channel_answer_ping(UNUSED void *user, UNUSED s
 	return CHANNEL_DONE;
 }
 
-int main(int argc, char **argv)
+int holter_channel_main(int argc, char **argv)
 {
 	const char *subject = worker_is_wanted(argc, argv) ? argv[2] : NULL;
 	program_begin();

@@ -21,6 +21,7 @@
 #include "helpers/as_root.h"
 #include "helpers/connection.h"
 #include "helpers/frame.h"
+#include "helpers/reader.h"
 #include "helpers/reading.h"
 #include "helpers/worker.h"
 #include "model/corosync_wire.h"
@@ -216,13 +217,18 @@ static enum channel_reply holter_corosync_answer(void *user, struct bytes *out)
 	return answer == ANSWER_OK ? CHANNEL_DONE : CHANNEL_DECLINED;
 }
 
-int main(int argc, char **argv)
+int holter_corosync_watch_main(int argc, char **argv)
 {
 	const bool repeats = argc == 2 && worker_is_wanted(argc, argv);
 	if (argc > 1 && !repeats) {
 		fprintf(stderr, "usage: %s\nholter starts this program to watch corosync.\n",
 			argv[0]);
 		return EXIT_FAILURE;
+	}
+	struct error err;
+	if (!connection_load_libraries(&err)) {
+		fprintf(stderr, "%s\n", err.text);
+		return READER_EXIT_UNAVAILABLE;
 	}
 	program_begin();
 	signal(SIGPIPE, SIG_IGN);

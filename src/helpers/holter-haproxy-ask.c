@@ -19,6 +19,7 @@
 #include "base/program.h"
 #include "helpers/as_root.h"
 #include "helpers/frame.h"
+#include "helpers/reader.h"
 #include "helpers/worker.h"
 #include "model/sudo_wire.h"
 
@@ -116,7 +117,7 @@ static int holter_haproxy_ask_once(int argc, char **argv)
 	return is_answered ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
-int main(int argc, char **argv)
+int holter_haproxy_ask_main(int argc, char **argv)
 {
 	const bool repeats = worker_is_wanted(argc, argv);
 	if (argc != (repeats ? 4 : 3) || argv[argc - 2][0] != '/' ||

@@ -13,11 +13,12 @@
 #include "base/program.h"
 #include "helpers/as_root.h"
 #include "helpers/network_answer.h"
+#include "helpers/reader.h"
 #include "helpers/service_answer.h"
 
 #define DEADLINE_S 30
 
-int main(int argc, char **argv)
+int holter_service_ask_main(int argc, char **argv)
 {
 	program_begin();
 	as_root_exit_if_noexec();

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The helpers that read a node. The node package has each as a program of its own, which contains
+ * no other: a sudo rule for one cannot reach the rest. holter-reader has them all. */
+
+#pragma once
+
+/* The exit status for a helper that is absent or lacks its libraries, as from a shell. */
+#define READER_EXIT_UNAVAILABLE 127
+
+int holter_channel_main(int argc, char **argv);
+int holter_corosync_watch_main(int argc, char **argv);
+int holter_haproxy_ask_main(int argc, char **argv);
+int holter_service_ask_main(int argc, char **argv);
+
+/* Replaces this process with the helper named argv[0]: in holter-reader from its own image, and
+ * otherwise from this program's directory. Returns on failure. */
+void reader_exec(char *const *argv);
