@@ -61,6 +61,8 @@ struct network_keys token_keys_read(const char *directory, struct arena *arena)
 		keys.count++;
 	}
 	closedir(files);
+	if (keys.count == 0)
+		keys.directory = NULL;
 	return keys;
 }
 

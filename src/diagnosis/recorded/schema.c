@@ -3,7 +3,7 @@
 
 #include "diagnosis/recorded/schema.h"
 
-#include "base/attr.h"
+#include "base/secret.h"
 #include "diagnosis/recorded/diagnosis.h"
 
 #define X(id, word) [id] = (word),
@@ -88,107 +88,122 @@ static const char *const risks[] = {
 	[RISK_OF_QUORUM] = "quorum",           [RISK_OF_NO_FAILOVER] = "no-failover",
 };
 
-/* OWNER is the struct of the current list. */
-#define MEMBER(key_, path, ...) \
-	{ \
-		.key = (key_), .offset = offsetof(OWNER, path), __VA_ARGS__ \
-	}
-#define WORDS(list)            .words = { list, ARRAY_SIZE(list) }
-#define FACT(key, type_, path) MEMBER(key, path, .type = SCHEMA_##type_, .is_fact = true)
-#define FACT_CHOICE(key, list, path) \
-	MEMBER(key, path, .type = SCHEMA_WORD, WORDS(list), .is_fact = true)
-#define DETAIL(key, type_, path) MEMBER(key, path, .type = SCHEMA_##type_)
-#define CHOICE(key, list, path)  MEMBER(key, path, .type = SCHEMA_WORD, WORDS(list))
-#define THING(key, type_, path)  MEMBER(key, path, .type = SCHEMA_##type_, WORDS(things))
+/* clang-format off */
+#define FACT(key, field)   { SCHEMA_LINE(key, field), .is_essential = true }
+#define DETAIL(key, field) { SCHEMA_LINE(key, field) }
+#define NAMES(key, names)  { SCHEMA_NAMES(key, names) }
+/* clang-format on */
+
+#define THING_FIELDS WORD(kind, things), NAME(name), TEXT(node), TEXT(proxy)
 
 /* NOLINTBEGIN(bugprone-macro-parentheses): `s` is part of a member designator */
 #define STATEMENT(s) \
-	DETAIL("noun", TEXT, s.kind), DETAIL("nouns", TEXT, s.kinds), \
-		DETAIL("name", TEXT, s.name), CHOICE("verb", verbs, s.verb), \
-		DETAIL("says", TEXT, s.state), DETAIL("say", TEXT, s.states), \
-		DETAIL("some", NUMBER, s.some), DETAIL("all", NUMBER, s.all), \
-		DETAIL("from", TEXT, s.from), DETAIL("place", TEXT, s.place), \
-		DETAIL("to-place", FLAG, s.to_place), DETAIL("quote", TEXT, s.reason), \
-		DETAIL("why", TEXT, s.why), DETAIL("whys", TEXT, s.whys), \
-		DETAIL("missed", NAMES, s.missed), DETAIL("is-down", FLAG, s.is_down), \
-		DETAIL("then", TEXT, s.then), DETAIL("either", FLAG, s.either), \
-		DETAIL("each", FLAG, s.each), DETAIL("and", NAMES, s.also), \
-		DETAIL("and-on", NAMES, s.also_on)
+	DETAIL("noun", NAME(s.kind)), DETAIL("nouns", NAME(s.kinds)), \
+		DETAIL("name", NAME(s.name)), DETAIL("verb", WORD(s.verb, verbs)), \
+		DETAIL("says", NAME(s.state)), DETAIL("say", NAME(s.states)), \
+		DETAIL("some", RANGE(s.some, 0, UINT32_MAX, 0)), \
+		DETAIL("all", RANGE(s.all, 0, UINT32_MAX, 0)), DETAIL("from", NAME(s.from)), \
+		DETAIL("place", NAME(s.place)), DETAIL("to-place", BOOL(s.to_place)), \
+		DETAIL("quote", NAME(s.reason)), DETAIL("why", NAME(s.why)), \
+		DETAIL("whys", NAME(s.whys)), NAMES("missed", s.missed), \
+		DETAIL("is-down", BOOL(s.is_down)), DETAIL("then", NAME(s.then)), \
+		DETAIL("either", BOOL(s.either)), DETAIL("each", BOOL(s.each)), \
+		NAMES("and", s.also), NAMES("and-on", s.also_on)
 /* NOLINTEND(bugprone-macro-parentheses) */
 
-#define OWNER struct diagnosis
-const struct schema_member schema_cluster[] = {
-	FACT_CHOICE("cluster", severities, verdict),
-	CHOICE("impact", impacts, impact.kind),
-	CHOICE("certainty", certainties, impact.certainty),
-	CHOICE("risk", risks, impact.risk),
-	DETAIL("hit", NAMES, impact.hit),
-	DETAIL("other", NAMES, impact.others),
-	DETAIL("unwritable", NAMES, impact.unwritable),
-	DETAIL("application", TEXT, application),
-	DETAIL("node", TEXT, impact.node),
-	DETAIL("address", TEXT, impact.address),
-	DETAIL("unread", COUNT, impact.unread),
-	DETAIL("hits-all", FLAG, impact.hits_all),
-	DETAIL("hits-more", FLAG, impact.hits_more),
-	DETAIL("is-named", FLAG, impact.is_named),
-	DETAIL("has-backends", FLAG, impact.has_backends),
-	DETAIL("servers-refuse", FLAG, impact.servers_refuse),
-	DETAIL("lacks-spare-node", FLAG, impact.lacks_spare_node),
-	STATEMENT(impact.cause),
-	{ .key = NULL },
-};
-#undef OWNER
-
-#define OWNER struct diagnosed_problem
-const struct schema_member schema_problem[] = {
-	FACT_CHOICE("problem", codes, problem.id),
-	FACT("subject", TEXT, problem.subject),
-	FACT_CHOICE("severity", severities, problem.severity),
-	FACT("below", COUNT, below),
-	FACT_CHOICE("reason", reasons, reason.kind),
-	DETAIL("reason-subject", TEXT, reason.subject),
-	CHOICE("meaning", meanings, problem.kind),
-	CHOICE("basis", bases, problem.basis),
-	THING("about", THING, problem.about),
-	THING("also", THINGS, problem.also),
-	THING("down", THINGS, problem.down),
-	DETAIL("breaks", TEXT, problem.service),
-	DETAIL("node", TEXT, problem.node),
-	DETAIL("haproxy", TEXT, problem.haproxy),
-	DETAIL("unit", TEXT, problem.unit),
-	FACT("stopped-hosts", COUNT, problem.stopped_hosts),
-	DETAIL("stopped-at-once", FLAG, problem.stopped_at_once),
-	DETAIL("is-departure-known", FLAG, problem.is_departure_known),
-	DETAIL("lacks-reason", FLAG, problem.lacks_reason),
-	DETAIL("of-clients", FLAG, problem.of_clients),
-	DETAIL("servers-refuse", FLAG, problem.servers_refuse),
-	DETAIL("still-runs", FLAG, problem.still_runs),
-	DETAIL("was-lost", FLAG, problem.was_lost),
-	FACT("over", FLAG, problem.over),
-	DETAIL("by-person", FLAG, problem.by_person),
-	DETAIL("under-way", FLAG, problem.under_way),
-	DETAIL("has-no-effect", FLAG, problem.has_no_effect),
+#define SCHEMA_OWNER struct diagnosed_problem
+static const struct schema_line problem_lines[] = {
+	FACT("subject", NAME(problem.subject)),
+	FACT("severity", WORD(problem.severity, severities)),
+	FACT("below", COUNT(below)),
+	FACT("reason", WORD(reason.kind, reasons)),
+	DETAIL("reason-subject", NAME(reason.subject)),
+	DETAIL("meaning", WORD(problem.kind, meanings)),
+	DETAIL("basis", WORD(problem.basis, bases)),
+	{ SCHEMA_LINE("about", WORD(problem.about.kind, things), NAME(problem.about.name),
+		      TEXT(problem.about.node), TEXT(problem.about.proxy)),
+	  .is_mandatory = true },
+	{ SCHEMA_LIST("also", problem.also.items, problem.also.count, THING_FIELDS) },
+	{ SCHEMA_LIST("down", problem.down.items, problem.down.count, THING_FIELDS) },
+	DETAIL("breaks", NAME(problem.service)),
+	DETAIL("node", NAME(problem.node)),
+	DETAIL("haproxy", NAME(problem.haproxy)),
+	DETAIL("unit", NAME(problem.unit)),
+	FACT("stopped-hosts", COUNT(problem.stopped_hosts)),
+	DETAIL("stopped-at-once", BOOL(problem.stopped_at_once)),
+	DETAIL("is-departure-known", BOOL(problem.is_departure_known)),
+	DETAIL("lacks-reason", BOOL(problem.lacks_reason)),
+	DETAIL("of-clients", BOOL(problem.of_clients)),
+	DETAIL("servers-refuse", BOOL(problem.servers_refuse)),
+	DETAIL("still-runs", BOOL(problem.still_runs)),
+	DETAIL("was-lost", BOOL(problem.was_lost)),
+	FACT("over", BOOL(problem.over)),
+	DETAIL("by-person", BOOL(problem.by_person)),
+	DETAIL("under-way", BOOL(problem.under_way)),
+	DETAIL("has-no-effect", BOOL(problem.has_no_effect)),
 	STATEMENT(problem.said),
-	DETAIL("brief", TEXT, problem.brief),
-	DETAIL("evidence", TEXT, problem.evidence),
-	DETAIL("since", TIME, problem.since_ms),
+	DETAIL("brief", NAME(problem.brief)),
+	DETAIL("evidence", NAME(problem.evidence)),
+	DETAIL("since", TIME(problem.since_ms)),
 	{ .key = NULL },
 };
-#undef OWNER
+#undef SCHEMA_OWNER
 
-#define OWNER struct diagnosed_service
-const struct schema_member schema_service[] = {
-	FACT("service", TEXT, name),
-	FACT_CHOICE("state", hop_states, state),
-	FACT_CHOICE("severity", severities, severity),
-	CHOICE("losing", severities, losing),
-	CHOICE("reach", reaches, reach),
-	FACT("probable", FLAG, probable),
-	CHOICE("hop", hop_kinds, root_kind),
-	DETAIL("name", TEXT, root_name),
-	CHOICE("fault", faults, root_fault),
-	FACT("cause", CAUSE, cause),
+#define SCHEMA_OWNER struct diagnosed_service
+static const struct schema_line service_lines[] = {
+	FACT("state", WORD(state, hop_states)),
+	FACT("severity", WORD(severity, severities)),
+	DETAIL("losing", WORD(losing, severities)),
+	DETAIL("reach", WORD(reach, reaches)),
+	FACT("probable", BOOL(probable)),
+	DETAIL("hop", WORD(root_kind, hop_kinds)),
+	DETAIL("name", NAME(root_name)),
+	DETAIL("fault", WORD(root_fault, faults)),
+	FACT("cause", NUMBER(cause)),
 	{ .key = NULL },
 };
-#undef OWNER
+#undef SCHEMA_OWNER
+
+static const struct diagnosed_problem blank_problem = {
+	.problem = { .hop = PATH_NONE,
+		     .evidence = "",
+		     .since_ms = CLOCK_UNKNOWN,
+		     .cause = PROBLEM_NO_CAUSE },
+};
+static const struct diagnosed_service blank_service = { .cause = PROBLEM_NO_CAUSE };
+
+#define SCHEMA_OWNER struct diagnosis
+static const struct schema_line cluster_lines[] = {
+	{ SCHEMA_LINE("cluster", WORD(verdict, severities)), .is_essential = true,
+	  .is_mandatory = true },
+	DETAIL("impact", WORD(impact.kind, impacts)),
+	DETAIL("certainty", WORD(impact.certainty, certainties)),
+	DETAIL("risk", WORD(impact.risk, risks)),
+	NAMES("hit", impact.hit),
+	NAMES("other", impact.others),
+	NAMES("unwritable", impact.unwritable),
+	DETAIL("application", NAME(application)),
+	DETAIL("node", NAME(impact.node)),
+	DETAIL("address", NAME(impact.address)),
+	DETAIL("unread", COUNT(impact.unread)),
+	DETAIL("hits-all", BOOL(impact.hits_all)),
+	DETAIL("hits-more", BOOL(impact.hits_more)),
+	DETAIL("is-named", BOOL(impact.is_named)),
+	DETAIL("has-backends", BOOL(impact.has_backends)),
+	DETAIL("servers-refuse", BOOL(impact.servers_refuse)),
+	DETAIL("lacks-spare-node", BOOL(impact.lacks_spare_node)),
+	STATEMENT(impact.cause),
+	{ SCHEMA_VEC("problem", problems, struct diagnosed_problem, WORD(problem.id, codes)),
+	  .lines = problem_lines, .blank = &blank_problem, .is_essential = true },
+	{ SCHEMA_VEC("service", services, struct diagnosed_service, NAME(name)),
+	  .lines = service_lines, .blank = &blank_service, .is_essential = true },
+	{ .key = NULL },
+};
+#undef SCHEMA_OWNER
+
+const struct schema schema_diagnosis = {
+	.title = "diagnosis",
+	.lines = cluster_lines,
+	.mask = secret_mask_output,
+	.is_strict = true,
+};

@@ -13,6 +13,7 @@
 
 #include "base/error.h"
 #include "model/saying.h"
+#include "model/units/holders.h"
 #include "model/units/stops.h"
 
 struct arena;
@@ -100,6 +101,7 @@ struct network_proxy {
 	const char *check_uri; /* of an HTTP check, without its query; or NULL */
 	int64_t check; /* bits of enum network_check */
 	enum network_route route;
+	int64_t routing; /* a digest of the rules and map entries that lead to it; 0: unknown */
 	const char *detour; /* the backend that an nbsrv() rule uses while this one is down */
 	struct names maps; /* the files in which use_backend looks up a name; not in documents */
 	int64_t response_ms; /* "timeout server" of an HTTP backend; 0 or less: unknown */
@@ -126,6 +128,48 @@ struct network_listener {
 	int64_t pid; /* of a suspended process that a signal to its unit would not reach; else 0 */
 	bool lacks_upstream; /* it has PROFILE_STREAMS, and no outgoing connection */
 	bool has_children; /* that process */
+};
+
+/* The clients that a wildcard accepts. */
+enum network_family { FAMILY_ANY = 0, FAMILY_IPV4, FAMILY_IPV6 };
+
+/* A listening TCP socket, or a port that a container publishes. */
+struct network_socket {
+	struct network_endpoint at;
+	enum network_family family;
+};
+
+/* What is left of a daemon that is down: its unit, else its container, else its first file. */
+enum daemon_setup {
+	SETUP_UNKNOWN = 0, /* also while it is running */
+	SETUP_REMAINS,
+	SETUP_DISABLED, /* its unit does not start at boot, which is normal under Pacemaker */
+	SETUP_REMOVED, /* or its unit is masked */
+};
+
+/* A program that listens, keepalived, or a unit or container that is down. Any text can be NULL.
+ * Paths are the host's, where the file is visible there. */
+struct network_daemon {
+	const char *program; /* "nginx"; for an interpreter, the script */
+	const char *unit; /* with its suffix */
+	struct names aliases; /* the unit's other names, and the socket unit that activates it */
+	const char *container;
+	const char *engine; /* "podman" or "docker" */
+	enum holder
+		holder; /* other than HOLDER_NONE: `unit` also runs other things, as xinetd does */
+	enum listener_state state;
+	enum daemon_setup setup;
+
+	bool is_clustered; /* Pacemaker is known to have started it */
+	const char *resource; /* from its agent's environment, without a clone's ":N" */
+	/* If an agent may have started it but `resource` is unknown, for comparison with the CIB: */
+	struct names pid_files; /* with /run for /var/run */
+	const char *directory; /* its working directory, such as PostgreSQL's pgdata */
+
+	struct names configs;
+	struct names logs;
+	const struct network_socket *sockets; /* none while it is down */
+	size_t socket_count;
 };
 
 /* The unit that listens on `from` had a connection to `to`. Of the addresses that are not HAProxy's, one is kept per port. */
@@ -231,6 +275,9 @@ struct network_facts {
 	size_t listener_count;
 	const struct network_call *calls;
 	size_t call_count;
+	const struct network_daemon *daemons;
+	size_t daemon_count;
+	bool has_all_sockets; /* nothing listens but `daemons`; false for an earlier release */
 
 	const struct network_probe *probes;
 	size_t probe_count;
@@ -262,6 +309,15 @@ bool facts_has_address(const struct names *addresses, const char *address);
 
 /* Whether a connection to this address and port arrives at an endpoint. */
 bool facts_accepts(const struct network_endpoint *endpoint, const char *address, int64_t port);
+
+/* The same for a socket, whose wildcard may cover only one family. */
+bool facts_socket_accepts(const struct network_socket *socket, const char *address, int64_t port);
+
+/* Appends "\ndaemon=...": the argument that makes a host report this daemon even if it is down. */
+void facts_append_recall(const struct network_daemon *daemon, struct bytes *out);
+
+/* Parses the value of that argument. False if it lacks fields. */
+bool facts_read_recall(const char *text, struct arena *arena, struct network_daemon *out);
 
 /* "MASTER", as keepalived writes it; "unknown". */
 const char *facts_state_name(enum vrrp_state state);
