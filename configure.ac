@@ -131,6 +131,7 @@ AS_IF([test "$with_sanitizers" != no], [
   SANITIZER_CFLAGS="$SANITIZER_CFLAGS -fno-omit-frame-pointer"
 ])
 AC_SUBST([SANITIZER_CFLAGS])
+AM_CONDITIONAL([SANITIZERS], [test "$with_sanitizers" != no])
 
 # The compiler writes what each object depends on into a file, which must exist before. automake starts three processes for each of a
 # thousand: most of what configure takes where programs start slowly.

@@ -3,14 +3,15 @@
 
 #include "model/units/container_events.h"
 
-#include <jansson.h>
-#include <signal.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
+#include "base/json_member.h"
+#include "base/num.h"
 #include "base/same.h"
 
-#define EXIT_BY_SIGTERM (128 + SIGTERM)
+#define EXIT_BY_SIGTERM "143"
 
 enum container_event {
 	CONTAINER_OTHER = 0,
@@ -19,10 +20,11 @@ enum container_event {
 	CONTAINER_RESTARTED, /* Docker logs it after its stop and its start */
 };
 
-static enum container_event container_events_classify(const json_t *event)
+static enum container_event container_events_classify(const char *line, size_t len,
+						      struct arena *arena)
 {
-	const char *docker = json_string_value(json_object_get(event, "Action"));
-	const char *podman = json_string_value(json_object_get(event, "Status"));
+	const char *docker = json_member(line, len, "Action", arena);
+	const char *podman = json_member(line, len, "Status", arena);
 	if (same_text(docker, "restart"))
 		return CONTAINER_RESTARTED;
 	if (same_text(podman, "restart"))
@@ -30,20 +32,23 @@ static enum container_event container_events_classify(const json_t *event)
 	if (same_text(docker, "stop"))
 		return CONTAINER_STOPPED;
 	/* podman 4 does not always log a stop, so its exits count: those that are clean, or by SIGTERM. It leaves out a code of 0. */
-	const json_int_t code = json_integer_value(json_object_get(event, "ContainerExitCode"));
-	if (same_text(podman, "died") && (code == 0 || code == EXIT_BY_SIGTERM))
+	const char *code = json_member(line, len, "ContainerExitCode", arena);
+	if (same_text(podman, "died") &&
+	    (code == NULL || same_text(code, "0") || same_text(code, EXIT_BY_SIGTERM)))
 		return CONTAINER_STOPPED;
 	return CONTAINER_OTHER;
 }
 
 /* Docker and podman 5 write "time":1798345200, podman 4 writes "Time":"2026-12-27T04:20:00.5Z". */
-static bool container_events_read_time(const json_t *event, int64_t *at_ms)
+static bool container_events_read_time(const char *line, size_t len, struct arena *arena,
+				       int64_t *at_ms)
 {
-	const char *text = json_string_value(json_object_get(event, "Time"));
+	const char *text = json_member(line, len, "Time", arena);
 	if (text != NULL)
 		return clock_parse(text, NULL, at_ms) && *at_ms > 0;
-	const json_int_t seconds = json_integer_value(json_object_get(event, "time"));
-	if (seconds <= 0 || seconds > CLOCK_END_MS / 1000)
+	int64_t seconds;
+	text = json_member(line, len, "time", arena);
+	if (text == NULL || !num_i64(text, 1, CLOCK_END_MS / 1000, &seconds))
 		return false;
 	*at_ms = seconds * 1000;
 	return true;
@@ -54,23 +59,23 @@ struct stops container_events_read_stops(const char *text)
 	struct stops stops = { .count = 0 };
 	struct stops before_last = stops;
 	bool is_restarting = false;
+	struct arena *arena = arena_new();
 	while (*text != '\0') {
 		const size_t len = strcspn(text, "\n");
-		json_t *event = json_loadb(text, len, 0, NULL);
 		int64_t at_ms;
-		switch (container_events_classify(event)) {
+		switch (container_events_classify(text, len, arena)) {
 		case CONTAINER_OTHER: is_restarting = false; break;
 		case CONTAINER_RESTARTING: is_restarting = true; break;
 		case CONTAINER_RESTARTED: stops = before_last; break;
 		case CONTAINER_STOPPED:
-			if (is_restarting || !container_events_read_time(event, &at_ms))
+			if (is_restarting || !container_events_read_time(text, len, arena, &at_ms))
 				break;
 			before_last = stops;
 			stops_add(&stops, at_ms);
 			break;
 		}
-		json_decref(event);
 		text += len + (text[len] == '\n');
 	}
+	arena_free(arena);
 	return stops;
 }
