@@ -56,6 +56,11 @@ class Image(Case):
         self.assertEqual(self.ask(shutil.copy(IMAGE, self.folder.name), "holter-cib-watch"), "1\t-")
         self.assertEqual(call(IMAGE, "holter-cib-watch").returncode, 127)
 
+    def test_an_old_corosync_is_left_to_its_tools(self):
+        subprocess.run(["cc", "-shared", "-o", f"{self.folder.name}/libcfg.so.7", self.write("empty.c", "")], check=True)
+        done = call(IMAGE, "holter-corosync-watch", env={**os.environ, "LD_LIBRARY_PATH": self.folder.name})
+        self.assertEqual((done.returncode, done.stdout), (127, ""))
+
     def test_an_installed_helper_is_no_other_under_any_name(self):
         for helper, purpose in ("holter-service-ask", "find the services"), ("holter-haproxy-ask", "query HAProxy"):
             for name in "holter-reader", "holter-channel":
