@@ -29,7 +29,7 @@ static struct token json_member_next(const char **rest, const char *end)
 	const char *start = at++;
 	*rest = at;
 	if (strchr(PUNCTUATION, *start) != NULL)
-		return (struct token){ .kind = *start };
+		return (struct token){ *start, start, 1 };
 	if (*start != '"') {
 		while (at < end && strchr(SPACE PUNCTUATION, *at) == NULL)
 			at++;
