@@ -269,3 +269,4 @@ int holter_channel_main(int argc, char **argv)
 	}
 	return EXIT_SUCCESS;
 }
+READER_DEFAULT_MAIN(holter_channel_main);

@@ -252,3 +252,4 @@ int holter_corosync_watch_main(int argc, char **argv)
 		wait_for_more(&w);
 	}
 }
+READER_DEFAULT_MAIN(holter_corosync_watch_main);

@@ -134,3 +134,4 @@ int holter_haproxy_ask_main(int argc, char **argv)
 	worker_run(holter_haproxy_answer, argv, DEADLINE_S);
 	return EXIT_SUCCESS;
 }
+READER_DEFAULT_MAIN(holter_haproxy_ask_main);

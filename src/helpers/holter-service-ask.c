@@ -37,3 +37,4 @@ int holter_service_ask_main(int argc, char **argv)
 		argv[0]);
 	return EXIT_FAILURE;
 }
+READER_DEFAULT_MAIN(holter_service_ask_main);

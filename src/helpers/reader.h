@@ -9,6 +9,9 @@
 /* The exit status for a helper that is absent or lacks its libraries, as from a shell. */
 #define READER_EXIT_UNAVAILABLE 127
 
+/* Makes a function main(), unless the program has another: holter-reader links the same objects. */
+#define READER_DEFAULT_MAIN(function) int main(int, char **) __attribute__((weak, alias(#function)))
+
 int holter_channel_main(int argc, char **argv);
 int holter_corosync_watch_main(int argc, char **argv);
 int holter_haproxy_ask_main(int argc, char **argv);
