@@ -3,7 +3,8 @@
 
 /* A channel answers a host's polls without starting a process for each.
  *
- * holter-channel sends an empty frame when it is ready, and then reads queries, one per line:
+ * holter-channel begins with its protocol's version in a frame. That is empty for version 1, the
+ * only one that holter uses. It then reads queries, one per line:
  *
  *   ID <tab> HELPER [<tab> ARGUMENT]...
  *

@@ -31,7 +31,6 @@ static const char script[] =
 		"[ -d \"${s%/*}\" ] && [ ! -e $s ] && grep -q '^Uid:.0' \"$p/status\" &&\n"
 		"[ \"$(mounts \"$p\")\" = \"$(mounts /proc/self)\" ] && echo haproxy home\n"
 	"done\n"
-	ASK_RUNS_NODE_SCRIPT " && echo node script\n"
 	"h=; for d; do [ -x \"$d/holter-service-ask\" ] && { h=$d; echo package; break; }; done\n"
 	"if [ \"$(id -u)\" -gt 0 ]; then\n"
 		"l=$(sudo -n -l 2>&1)\n"

@@ -27,7 +27,6 @@ struct arena;
 	X(ACCESS_RUNS_HAPROXY, "runs haproxy") \
 	X(ACCESS_HAPROXY_HOME, "haproxy home") \
 	X(ACCESS_RUNS_KEEPALIVED, "runs keepalived") \
-	X(ACCESS_NODE_SCRIPT, "node script") \
 	X(ACCESS_SUDOER, "sudoer") \
 	X(ACCESS_REQUIRETTY, "requiretty") \
 	X(ACCESS_NOEXEC, "noexec") \

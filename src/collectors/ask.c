@@ -9,32 +9,23 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/channel_wire.h"
-#include "collectors/node_script.h"
-#include "model/profile.h"
+#include "base/program.h"
 
 #define HELPER_MISSING "echo \"$n: not found\" >&2; exit 127"
 
-/* Does the job of holter-haproxy-ask. One line, for csh. */
+/* Does the job of holter-haproxy-ask with the host's own tools. In a socat address, punctuation
+ * can start a program. One line, for csh. */
 /* clang-format off */
-#define SOCKET_BY_PYTHON \
-	ASK_FIND_PYTHON " || { echo 'reading the socket with sudo needs python3 or holter-node' >&2; exit 127; }; " \
-	"exec sudo -n \"$p\" -ISc 'import _socket, sys; " \
-		"sys.excepthook = lambda t, e, b: print(sys.argv[1], e.args[-1], sep=\": \", file=sys.stderr); " \
-		"s = _socket.socket(_socket.AF_UNIX); s.settimeout(60); s.connect(sys.argv[1]); " \
-		"s.sendall(sys.argv[2].encode() + b\"\\n\"); " \
-		"sys.stdout.buffer.writelines(iter(lambda: s.recv(65536), b\"\"))' \"$@\""
-
-/* sudo logs its arguments, so the script is its input. */
-#define SERVICES_BY_PYTHON \
-	"s=; { " ASK_RUNS_NODE_SCRIPT " && " \
-		"{ [ \"$(id -u)\" = 0 ] || { s='sudo -n'; " ASK_IS_SUDOER "; }; }; } 2>/dev/null || { " HELPER_MISSING "; }; " \
-	"printf %s \"$HOLTER_SCRIPT\" | $s \"$p\" -IS - \"$@\""
+#define SOCKET_BY_TOOLS \
+	"l=$2; if command -v socat >/dev/null && [ -z \"$(printf %s \"$1\" | tr -d 'A-Za-z0-9/_.@-')\" ]; " \
+		"then set -- socat -t60 - \"UNIX-CONNECT:$1,shut-none\"; " \
+	"elif command -v ncat >/dev/null; then set -- ncat -U \"$1\"; " \
+	"elif nc -h 2>&1 | grep -q -e -U; then set -- nc -U \"$1\"; " \
+	"else echo 'reading the socket with sudo needs socat, nc or holter-node' >&2; exit 127; fi; " \
+	"s='sudo -n'; [ \"$(id -u)\" = 0 ] && s=; printf '%s\\n' \"$l\" | $s \"$@\""
 /* clang-format on */
 
-#define EXIT_NOT_FOUND 127
-
-/* Dialects. The script is sent only where it is needed: it is long, and csh rejects its newlines. */
-enum { BY_HELPER = 0, BY_SCRIPT };
+const char *const ask_helper_directories[] = { ASK_HELPER_DIRECTORIES, NULL };
 
 static size_t count_words(const char *const *argv)
 {
@@ -146,11 +137,20 @@ const char *const *ask_scheduler_what_if(const struct source *source, const char
 	return by_script(source, script, argv, arena);
 }
 
-/* Runs a helper, or the script `otherwise` if it is not installed. Without `by_sudo`, a helper looks
- * for a rule of its own when it needs root, which takes several runs of sudo. */
-static const char *const *ask_helper_or(const char *helper, bool by_sudo, const char *otherwise,
-					const char *const *words, size_t count, struct arena *arena)
+/* Runs a helper, or the script `otherwise` if it is neither installed nor sent. Without `by_sudo`,
+ * an installed one looks for a rule when it needs root, which takes several runs of sudo. */
+static void ask_helper_or(const char *helper, bool by_sudo, const char *otherwise,
+			  const char *const *words, size_t count, struct arena *arena,
+			  struct request *request)
 {
+	const char **call = arena_array(arena, count + 2, sizeof(*call));
+	call[0] = helper;
+	for (size_t i = 0; i < count; i++)
+		call[i + 1] = words[i];
+	if (strchr(helper, '/') != NULL) {
+		request->argv = call;
+		return;
+	}
 	const char *search = arena_printf(
 		arena,
 		"n=$1; a=$2; b=$3; c=$4; d=$5; shift 5; for f in \"$a\" \"$b\" \"$c\" \"$d\"; do "
@@ -158,23 +158,19 @@ static const char *const *ask_helper_or(const char *helper, bool by_sudo, const 
 		by_sudo ? "sudo -n " : "", otherwise);
 	const char *const by_search[] = { "sh",     "-c",   search,
 					  "holter", helper, ASK_HELPER_DIRECTORIES };
-	bool bare = strchr(helper, '/') == NULL;
-	size_t first = bare ? ARRAY_SIZE(by_search) : 1;
-	const char **argv = arena_array(arena, first + count + 1, sizeof(*argv));
-	memcpy(argv, bare ? by_search : &helper, first * sizeof(*argv));
-	if (count > 0)
-		memcpy(argv + first, words, count * sizeof(*argv));
-	return argv;
+	request->argv = program_join_arguments(by_search, ARRAY_SIZE(by_search), call + 1, arena);
+	request->reader = call;
 }
 
-const char *const *ask_helper_words(const char *helper, const char *const *words, size_t count,
-				    struct arena *arena)
+void ask_helper(const char *helper, const char *const *words, size_t count, struct arena *arena,
+		struct request *request)
 {
-	return ask_helper_or(helper, false, HELPER_MISSING, words, count, arena);
+	ask_helper_or(helper, false, HELPER_MISSING, words, count, arena, request);
 }
 
 /* The subject has one argument on each line. */
-static const char *const *ask_service_words(const struct source *source, struct arena *arena)
+static void ask_about_subject(const struct source *source, struct arena *arena,
+			      struct request *request)
 {
 	const char **words = NULL;
 	size_t count = 0;
@@ -183,25 +179,8 @@ static const char *const *ask_service_words(const struct source *source, struct 
 		words = arena_grow(arena, words, count, &cap, sizeof(*words));
 		words[count] = strsep(&rest, "\n");
 	}
-	/* The script has no profiles of its own. */
-	const bool needs_programs =
-		source->dialect == BY_SCRIPT && source->section == SECTION_NETWORK;
-	const struct profile *profile;
-	for (size_t i = 0; needs_programs && (profile = profile_at(i)) != NULL; i++) {
-		if (profile->agents == NULL || profile->programs == NULL)
-			continue;
-		words = arena_grow(arena, words, count, &cap, sizeof(*words));
-		words[count++] =
-			arena_printf(arena, "program=%s=%s", profile->name, profile->programs);
-	}
-	return ask_helper_or(source->helper, source->is_sudoer,
-			     source->dialect == BY_SCRIPT ? SERVICES_BY_PYTHON : HELPER_MISSING,
-			     words, count, arena);
-}
-
-const char *const *ask_helper(const struct source *source, struct arena *arena)
-{
-	return ask_helper_words(source->helper, NULL, 0, arena);
+	ask_helper_or(source->helper, source->is_sudoer, HELPER_MISSING, words, count, arena,
+		      request);
 }
 
 void ask_by_channel(struct request *request, const char *const *query)
@@ -229,11 +208,11 @@ void ask_socket(const struct source *source, const char *line, struct arena *are
 		/* The helper goes on as root where sudo allows that; what it is to ask is one word. */
 		const char *const words[] = { source->target,
 					      arena_strndup(arena, line, strcspn(line, "\n")) };
-		const char *otherwise = source->is_sudoer ? SOCKET_BY_PYTHON
-							  : ASK_IS_SUDOER " || { " HELPER_MISSING
-									  "; }; " SOCKET_BY_PYTHON;
-		request->argv = ask_helper_or(source->helper, source->is_sudoer, otherwise, words,
-					      ARRAY_SIZE(words), arena);
+		static const char if_allowed[] = "[ \"$(id -u)\" = 0 ] || " ASK_IS_SUDOER
+						 " || { " HELPER_MISSING "; }; " SOCKET_BY_TOOLS;
+		ask_helper_or(source->helper, source->is_sudoer,
+			      source->is_sudoer ? SOCKET_BY_TOOLS : if_allowed, words,
+			      ARRAY_SIZE(words), arena, request);
 		return;
 	}
 	request->kind = REQUEST_SOCKET;
@@ -265,20 +244,6 @@ size_t ask_service_helper(const struct source *source, enum request_kind kind, s
 	if (!source_is_live(source) || source->helper == NULL)
 		return error_set(err, "holter-service-ask is not installed");
 	request->kind = kind;
-	request->argv = ask_service_words(source, arena);
-	if (source->dialect == BY_SCRIPT) {
-		const char **env = arena_array(arena, 2, sizeof(*env));
-		env[0] = arena_printf(arena, "HOLTER_SCRIPT=%s", node_script);
-		request->env = env;
-	}
+	ask_about_subject(source, arena, request);
 	return 1;
-}
-
-int ask_service_next_dialect(const struct source *source, const struct outcome *outcomes,
-			     size_t count)
-{
-	const bool is_missing = count == 1 && outcomes[0].transport == TRANSPORT_OK &&
-				outcomes[0].exit_status == EXIT_NOT_FOUND;
-	return is_missing && source->kind == SOURCE_SSH && source->dialect == BY_HELPER ? BY_SCRIPT
-											: -1;
 }

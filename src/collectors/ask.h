@@ -34,16 +34,12 @@ const char *const *ask_as_root(const char *const *argv, struct arena *arena);
 #define ASK_HELPER_DIRECTORIES \
 	HOLTER_LIBEXECDIR, "/usr/local/libexec/holter", "/usr/libexec/holter", "/usr/lib/holter"
 
+/* The same, with NULL at the end. */
+extern const char *const ask_helper_directories[];
+
 /* Whether the login may run anything without a password. sudo mails a refused command to root,
  * but not a refused listing. */
 #define ASK_IS_SUDOER "{ sudo -n -l sh && sudo -n sh -c :; } >/dev/null 2>&1 </dev/null"
-
-/* Sets $p. RHEL 8 may have no other Python than the system's own. */
-#define ASK_FIND_PYTHON "p=$(command -v python3 || command -v /usr/libexec/platform-python)"
-
-/* Whether node_script.py can stand in for the node package on this host. */
-#define ASK_RUNS_NODE_SCRIPT \
-	ASK_FIND_PYTHON " && systemctl --quiet is-active pacemaker corosync pacemaker_remote"
 
 /* The beginning of a script of sh's. It makes a private folder, `$d`, which is removed however the script ends; one that was
  * killed leaves it, and the next takes it away. It is in memory where there is such a place, since what tools write there may
@@ -68,22 +64,15 @@ const char *const *ask_scheduler(const struct source *source, const char *const 
 const char *const *ask_scheduler_what_if(const struct source *source, const char *const *argv,
 					 struct arena *arena);
 
-/* How to run the source's helper, which is a path, or a bare name: that is looked for in the folders where an
- * installation puts it, and where it is in none of them the command ends as a shell's does that finds no program. */
-const char *const *ask_helper(const struct source *source, struct arena *arena);
-
-/* The same for any helper, with `count` words behind it. */
-const char *const *ask_helper_words(const char *helper, const char *const *words, size_t count,
-				    struct arena *arena);
+/* Fills in how to run a helper with `count` arguments, which are borrowed. `helper` is a path, or
+ * the name of one that is installed or sent. If it is neither, the exit status is 127. */
+void ask_helper(const char *helper, const char *const *words, size_t count, struct arena *arena,
+		struct request *request);
 
 /* Fills in how to run holter-service-ask as a command or stream, with the lines of the source's subject; or how to read its saved output.
  * Returns the number of requests, as a collector does. */
 size_t ask_service_helper(const struct source *source, enum request_kind kind, struct arena *arena,
 			  struct request *request, struct error *err);
-
-/* The `next_dialect` of these requests: a cluster node without the helper runs node_script.py. */
-int ask_service_next_dialect(const struct source *source, const struct outcome *outcomes,
-			     size_t count);
 
 /* Lets the host's channel answer a command that is polled (base/channel_wire.h). `query` has the
  * worker's name and arguments, and is borrowed. */

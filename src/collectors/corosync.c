@@ -45,7 +45,7 @@ static size_t corosync_request(const struct source *source, struct arena *arena,
 	case SOURCE_SSH:
 		if (source->helper != NULL && source->dialect == BY_HELPER) {
 			requests[0].kind = REQUEST_STREAM;
-			requests[0].argv = ask_helper(source, arena);
+			ask_helper(source->helper, NULL, 0, arena, &requests[0]);
 			return 1;
 		}
 		requests[0].kind = REQUEST_COMMAND;
@@ -74,7 +74,10 @@ static int corosync_next_dialect(const struct source *source, const struct outco
 			outcomes[0].exit_status == EXIT_NOT_EXECUTABLE);
 	bool is_crowded = count == 1 && outcomes[0].lacks_session;
 	bool helper = source->helper != NULL && source->dialect == BY_HELPER;
-	return source->kind == SOURCE_SSH && helper && (missing || is_crowded) ? BY_TOOLS : -1;
+	/* A local helper with a path was found or configured, so its failure is an error. */
+	const bool is_optional =
+		helper && (source->kind == SOURCE_SSH || strchr(source->helper, '/') == NULL);
+	return is_optional && (missing || is_crowded) ? BY_TOOLS : -1;
 }
 
 /* Takes the words of a tool that failed: on its standard error, of versions before 3.1 among its output,

@@ -4,31 +4,17 @@
 /* The network document of a host (model/network/facts.h), which holter-service-ask sends at each change. The source's subject has the helper's
  * arguments, one on each line. */
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/text.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "model/network/facts.h"
-#include "parsers/listening.h"
 
 static size_t network_request(const struct source *source, struct arena *arena,
 			      struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
 {
 	return ask_service_helper(source, REQUEST_STREAM, arena, &requests[0], err);
-}
-
-/* node_script.py has no parser for haproxy.cfg, and appends an excerpt to the document. */
-static void network_read_excerpt(const char *document, struct arena *arena,
-				 struct network_facts *facts)
-{
-	static const char end[] = "\nend\n";
-	const char *excerpt = text_or(strstr(document, end), end) + strlen(end);
-	if (*excerpt != '\0')
-		facts->proxies =
-			listening_read(excerpt, strlen(excerpt), arena, &facts->proxy_count);
 }
 
 static struct section *network_end(void *user, const struct outcome *outcomes, size_t count,
@@ -41,7 +27,6 @@ static struct section *network_end(void *user, const struct outcome *outcomes, s
 		struct network_facts *facts = arena_alloc(arena, sizeof(*facts));
 		if (facts_read(text_or(answer->text.data, ""), answer->text.len, arena, facts,
 			       err)) {
-			network_read_excerpt(text_or(answer->text.data, ""), arena, facts);
 			section = section_new(SECTION_NETWORK, arena);
 			section->data.network = facts;
 		} else {
@@ -58,7 +43,6 @@ const struct collector network_collector = {
 	.interval_ms = 5000,
 	.max_bytes = (size_t)4 * 1024 * 1024,
 	.request = network_request,
-	.next_dialect = ask_service_next_dialect,
 	.parse_begin = whole_answer_begin,
 	.parse_feed = whole_answer_feed,
 	.parse_end = network_end,

@@ -554,7 +554,7 @@ static bool pacemaker_watch(const struct source *source, struct arena *arena,
 		return false;
 	static const char *const env[] = { CIB_WIRE_STATUS_ASK "=1", NULL };
 	if (request != NULL) {
-		request->argv = ask_helper(source, arena);
+		ask_helper(source->helper, NULL, 0, arena, request);
 		request->env = env;
 	}
 	return true;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The units and containers behind the servers of HAProxy on one node. holter-service-ask or node_script.py finds them there.
+/* The units and containers behind the servers of HAProxy on one node. holter-service-ask finds them there.
  * The source's subject has its arguments, one on each line. */
 
 #include "parsers/services.h"
@@ -51,7 +51,6 @@ const struct collector services_collector = {
 	.timeout_ms = TIMEOUT_MS,
 	.max_bytes = MAX_BYTES,
 	.request = services_request,
-	.next_dialect = ask_service_next_dialect,
 	.parse_begin = whole_answer_begin,
 	.parse_feed = whole_answer_feed,
 	.parse_end = services_end,

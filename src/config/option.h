@@ -112,6 +112,9 @@ enum option_type {
 	X(OPT_READ_ONLY, "read-only", OPTION_SWITCH, NULL, \
 	  FOR_SCREEN | FOR_ACTION | FOR_FIX | FOR_JOB, true, "no", \
 	  "never make changes to the cluster") \
+	X(OPT_SEND_READER, "send-reader", OPTION_CHOICE, "yes|no", FOR_READING | FOR_REHEARSE, \
+	  true, "yes", \
+	  "send the node reader to hosts without the node package, and run it as root") \
 	X(OPT_DIALECT, "dialect", OPTION_CHOICE, "auto|pcs|crm|pacemaker", \
 	  FOR_CONSOLE | FOR_DEMO | FOR_REHEARSE | FOR_ACTION | FOR_FIX | FOR_JOB | FOR_REVIEW, \
 	  true, "auto", \

@@ -373,8 +373,9 @@ static void collect_add_servers(struct gathering *run, const struct haproxy *hap
 	}
 }
 
-/* Returns the command that prints when and why services of a node have failed. */
-static const char *const *collect_services_command(const struct gathering *run, const char *node)
+/* Fills in the command that prints when and why services of a node have failed. */
+static void collect_services_command(const struct gathering *run, const char *node,
+				     struct request *request)
 {
 	struct arena *arena = run->arena;
 	const char **words = arena_array(arena, run->servers.count + 2, sizeof(*words));
@@ -392,7 +393,7 @@ static const char *const *collect_services_command(const struct gathering *run, 
 					  &note->logs);
 		words[count++] = arena_take(arena, &text);
 	}
-	return ask_helper_words(SERVICES_HELPER, words, count, arena);
+	ask_helper(SERVICES_HELPER, words, count, arena, request);
 }
 
 static void collect_start_services(struct gathering *run)
@@ -402,7 +403,7 @@ static void collect_start_services(struct gathering *run)
 		struct question *question = &run->questions[i];
 		if (question->what != SERVICES || run->servers.count == 0)
 			continue;
-		question->request.argv = collect_services_command(run, question->node);
+		collect_services_command(run, question->node, &question->request);
 		collect_start(question);
 	}
 }

@@ -17,6 +17,7 @@
 #include "base/log.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "collectors/ask.h"
 #include "config/chosen.h"
 #include "engine/day_summary.h"
 #include "engine/discover.h"
@@ -186,9 +187,10 @@ static void fleet_raise_file_limit(size_t connections)
 			    connections);
 }
 
-/* Only the hosts of one cluster can be expected to be equally fast. */
-static void fleet_limit_logins(const struct settings *settings, struct io *io)
+static void fleet_configure_io(const struct settings *settings, struct io *io)
 {
+	io_use_readers(io, ask_helper_directories, settings_bool(settings, OPT_SEND_READER));
+	/* Only the hosts of one cluster can be expected to be equally fast. */
 	if (settings->cluster_count == 1)
 		io_set_login_wait(io,
 				  MAX(LOGIN_WAIT_MS, settings_ms(settings, OPT_TIMEOUT, 0) / 2));
@@ -205,7 +207,7 @@ struct fleet *fleet_new(struct io *io, const struct settings *settings,
 	fleet->settings = settings;
 	fleet->simulation = simulation;
 	fleet->held_ms = -1;
-	fleet_limit_logins(settings, io);
+	fleet_configure_io(settings, io);
 	if (simulation != NULL && simulation->past != NULL) {
 		/* A command that prints once does not wait for simulations. */
 		fleet->options.still = !options->once;
@@ -652,7 +654,7 @@ static bool fleet_uses_ssh(const struct settings *settings)
 
 void fleet_prepare_ssh(const struct settings *settings, struct io *io)
 {
-	fleet_limit_logins(settings, io);
+	fleet_configure_io(settings, io);
 	if (fleet_uses_ssh(settings))
 		io_allow_ssh(io);
 }

@@ -406,6 +406,8 @@ static void network_hosts_publish(void *user, struct snapshot *snapshot)
 	const struct network_hosts *all = user;
 	QUERY_FOREACH (const struct watched_host, host, all->hosts) {
 		snapshot_add_network(snapshot, host->source.name, host->source.host, host->shown);
+		snapshot->network[snapshot->network_count - 1].reader =
+			io_reader_state(all->scheduler->polling.io, host->source.host);
 		if (snapshot_failed_here(&host->query.status))
 			snapshot_set_fault(&snapshot->own_faults[OWN_POLL],
 					   host->query.status.reason);

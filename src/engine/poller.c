@@ -942,6 +942,7 @@ struct snapshot_source poller_source(const struct poller *poller)
 		.kind = source_kind_name(poller->source.kind),
 		.instance = poller->source.instance,
 		.host = poller->source.host,
+		.reader = io_reader_state(poller->options.io, poller->source.host),
 		.log = poller->source.log,
 		.section_kind = poller->source.section,
 		.section = poller->section == NULL ? NULL : section_ref(poller->section),

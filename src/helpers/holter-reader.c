@@ -14,6 +14,7 @@
 #include "base/attr.h"
 #include "base/program.h"
 #include "helpers/reader.h"
+#include "helpers/session_server.h"
 
 /* holter-cib-watch is not here: it works only with the Pacemaker release that it was built for. */
 static const struct {
@@ -26,6 +27,7 @@ static const struct {
 #endif
 	{ "holter-haproxy-ask", holter_haproxy_ask_main },
 	{ "holter-service-ask", holter_service_ask_main },
+	{ "holter-session", session_server_main },
 };
 
 int main(int argc, char **argv)

@@ -276,7 +276,7 @@ static bool same_sources(const struct snapshot_source *a, size_t a_count,
 		return false;
 	for (size_t i = 0; i < a_count; i++) {
 		if (!same_answer(&a[i], &b[i], counts) || a[i].host != b[i].host ||
-		    a[i].server_states != b[i].server_states ||
+		    a[i].reader != b[i].reader || a[i].server_states != b[i].server_states ||
 		    a[i].owes_certificates != b[i].owes_certificates ||
 		    (!counts && a[i].tables != b[i].tables) ||
 		    !stands_alike(&a[i].status, &b[i].status))

@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "base/attr.h"
+#include "base/reader_state.h"
 #include "model/logins.h"
 #include "model/simulated.h"
 
@@ -189,6 +190,7 @@ struct snapshot_source {
 	const char *host; /* that is asked over ssh now; otherwise NULL */
 	const char *
 		log; /* Pacemaker: the file that it is told to log to, "none"; NULL: nothing is known of it */
+	enum reader_state reader; /* of its host, in `sources` and `network` of a live snapshot */
 	enum section_kind section_kind;
 	struct section *section; /* a reference, or NULL where nothing was ever read */
 	struct fetch_status status;

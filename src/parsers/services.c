@@ -11,7 +11,6 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/tri.h"
-#include "model/units/error_text.h"
 #include "model/units/service_wire.h"
 
 #define SERVICES_MAX 1000
@@ -36,13 +35,6 @@ static void services_end_item(struct services_build *b)
 	if (b->items.count == 0)
 		return;
 	struct node_service *item = vec_last(&b->items, sizeof(*item));
-	/* node_script.py has no list of the units that only hold a port. */
-	if (item->found == SERVICE_LISTENS && item->container == NULL &&
-	    holder_of_unit(item->unit) != HOLDER_NONE) {
-		item->holder = holder_of_unit(item->unit);
-		item->held_by = item->unit;
-		item->unit = NULL;
-	}
 	struct service_words *const lists[WORDS_COUNT] = { &item->shares, &item->stops, &item->logs,
 							   &item->lines, &item->aliases };
 	for (size_t i = 0; i < WORDS_COUNT; i++) {
@@ -51,27 +43,9 @@ static void services_end_item(struct services_build *b)
 	}
 }
 
-#define REASON_SIZE 400
-#define LINE_SIZE   1000
-
-/* Keeps the last line of the highest rank. */
-static void services_read_logged(struct services_build *b, struct node_service *item,
-				 const char *line)
-{
-	char clean[REASON_SIZE];
-	const enum error_rank rank = error_text_rank(line);
-	if (rank != ERROR_RANK_NONE && rank >= error_text_rank(text_or(item->log_reason, "")))
-		item->log_reason = arena_strdup(
-			b->arena, text_one_line(line, strlen(line), clean, sizeof(clean)));
-}
-
 static void services_read_fact(struct services_build *b, struct node_service *item, const char *key,
 			       char *value)
 {
-	char clean[LINE_SIZE];
-	/* node_script.py does not mask secrets. */
-	if (strcmp(key, "line") == 0)
-		value = text_one_line(value, strlen(value), clean, sizeof(clean));
 	for (size_t i = 0; i < WORDS_COUNT; i++) {
 		if (strcmp(services_lists[i], key) == 0 && b->words[i].count < WORDS_MAX)
 			VEC_PUSH(&b->words[i], const char *, arena_strdup(b->arena, value));
@@ -94,8 +68,6 @@ static void services_read_fact(struct services_build *b, struct node_service *it
 		item->held_by = arena_strdup(b->arena, text_or(value, "an unknown unit"));
 	} else if (strcmp(key, "said") == 0) {
 		item->log_reason = arena_strdup(b->arena, value);
-	} else if (strcmp(key, "logged") == 0) {
-		services_read_logged(b, item, value);
 	} else if (strcmp(key, "since") == 0) {
 		num_i64(value, 0, CLOCK_END_MS, &item->since_ms);
 	} else if (strcmp(key, "stopped") == 0) {

@@ -98,7 +98,8 @@ MOVE = '<rsc_action action="move" resource="vip" source="n1" dest="n2" reason="s
 # The host lb1 has the address of the servers app1. An ssh stands in for its helpers, and keeps their questions in $LAB/asked.
 NAMED_HOST = rf"""#!/bin/sh
 case $* in
-*HOLTER_SCRIPT=* | *systemctl*restart*) exit 127 ;;
+*holter-loader*) exec {SOURCE}/tests/support/bin/ssh "$@" ;;
+*systemctl*restart*) exit 127 ;;
 *holter-service-ask*network*) ;;
 *holter-service-ask*) echo "$@" >>"$LAB/asked"; exit 127 ;;
 *) exec {SOURCE}/tests/support/bin/ssh "$@" ;;

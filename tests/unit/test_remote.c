@@ -117,13 +117,15 @@ static int status_of(char *const *argv)
 static void a_helper_without_a_path_is_looked_for(void **state)
 {
 	struct arena *arena = arena_new();
-	const struct source bare = { .kind = SOURCE_SSH, .helper = "helper" };
-	const struct source whole = { .kind = SOURCE_SSH, .helper = "/a/helper" };
-	assert_string_equal(ask_helper(&whole, arena)[0], "/a/helper");
-	assert_null(ask_helper(&whole, arena)[1]);
+	struct request request = { 0 };
+	ask_helper("/a/helper", NULL, 0, arena, &request);
+	assert_string_equal(request.argv[0], "/a/helper");
+	assert_null(request.argv[1]);
+	assert_null(request.reader);
 
 	char *words[32] = { NULL };
-	const char *const *argv = ask_helper(&bare, arena);
+	ask_helper("helper", NULL, 0, arena, &request);
+	const char *const *argv = request.argv;
 	size_t count = 0;
 	for (; argv[count] != NULL && count < ARRAY_SIZE(words) - 1; count++)
 		words[count] = arena_strdup(arena, argv[count]);

@@ -76,17 +76,6 @@ static void an_answer_is_read(UNUSED void **state)
 	section_unref(section);
 }
 
-static void raw_log_lines_are_masked(UNUSED void **state)
-{
-	static const char text[] = "holter-service 1\nservice 10.0.0.2:80\n"
-				   "line using mysql://nova:hush@db/nova\nend\n";
-	struct section *section = read_text(text, strlen(text));
-	const char *line = section->data.services->items[0].lines.items[0];
-	assert_non_null(strstr(line, "@db/nova"));
-	assert_null(strstr(line, "hush"));
-	section_unref(section);
-}
-
 /* An incomplete answer is refused. The seed is fixed. */
 static void damaged_answers_are_read_or_refused(UNUSED void **state)
 {
@@ -507,7 +496,6 @@ int main(void)
 		cmocka_unit_test(a_container_of_unknown_state_is_not_said_to_run),
 		cmocka_unit_test(a_node_is_evacuated_without_a_drain_at_level_user),
 		cmocka_unit_test(an_answer_is_read),
-		cmocka_unit_test(raw_log_lines_are_masked),
 		cmocka_unit_test(damaged_answers_are_read_or_refused),
 		cmocka_unit_test(the_reason_of_a_failure_is_found_in_the_log),
 		cmocka_unit_test(a_down_server_is_explained_by_its_unit_or_container),

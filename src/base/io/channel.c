@@ -7,6 +7,7 @@
 #include "base/io/list.h"
 
 #include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,8 +16,8 @@
 #include "base/clock.h"
 #include "base/io/io_job.h"
 #include "base/mem.h"
-#include "base/num.h"
 #include "base/same.h"
+#include "base/session_wire.h"
 
 /* From a host's first query: a one-shot command would gain nothing from a channel. */
 #define OPEN_AFTER_MS 3000
@@ -46,11 +47,6 @@ struct channel {
 	LIST_HEAD(channel_queries, channel_query) queries;
 };
 
-static const struct job_kind *channel_bypass_kind(const struct request *request)
-{
-	return request->host != NULL ? &remote_kind : &command_kind;
-}
-
 static void channel_forget(struct io_job *job)
 {
 	struct channel_query *query = job->state;
@@ -70,7 +66,7 @@ static void channel_bypass(struct io_job *job)
 		return;
 	}
 	job->outcome.was_sent = false;
-	job->kind = channel_bypass_kind(job->request);
+	job->kind = &session_kind;
 	job->kind->start(job);
 }
 
@@ -129,23 +125,21 @@ static void channel_take_reply(struct io_job *job, char code, const char *data, 
 static bool channel_on_frame(void *user, const char *data, size_t len)
 {
 	struct channel *channel = user;
-	channel->is_ready = true;
-	const char *tab = memchr(data, '\t', len);
-	const size_t digits = tab == NULL ? len : (size_t)(tab - data);
-	int64_t id;
-	if (digits + 2 > len || !num_i64_bytes(data, digits, 1, INT64_MAX, &id))
+	struct session_message reply;
+	channel->is_ready = channel->is_ready || len == 0;
+	if (!session_wire_read(data, len, &reply))
 		return true;
 	struct channel_query *query = LIST_FIRST(&channel->queries);
-	while (query != NULL && query->id != id)
+	while (query != NULL && query->id != reply.id)
 		query = LIST_NEXT(query, entry);
 	if (query != NULL)
-		channel_take_reply(query->job, data[digits + 1], data + digits + 2,
-				   len - digits - 2);
+		channel_take_reply(query->job, reply.code, reply.data, reply.len);
 	return true;
 }
 
 static struct channel *channel_for(struct io *io, const struct request *request)
 {
+	static const char *const reader[] = { CHANNEL_HELPER, NULL };
 	for (struct channel *channel = io->channels; channel != NULL; channel = channel->next) {
 		if (same_or_none(channel->host, request->host))
 			return channel;
@@ -154,6 +148,7 @@ static struct channel *channel_for(struct io *io, const struct request *request)
 	channel->host = request->host == NULL ? NULL : xstrdup(request->host);
 	channel->request = (struct request){ .kind = REQUEST_STREAM,
 					     .argv = request->channel,
+					     .reader = reader,
 					     .host = channel->host,
 					     .max_bytes = 2 * CHANNEL_PIECE_MAX };
 	channel->open_ms = clock_mono_ms() + OPEN_AFTER_MS;
@@ -170,8 +165,8 @@ static void channel_open_if_due(struct io *io, struct channel *channel)
 	if (channel->stream != NULL || clock_mono_ms() < channel->open_ms ||
 	    (is_remote && ssh_connection(io, channel->host) == 0))
 		return;
-	channel->stream = io_job_begin(io, is_remote ? &remote_kind : &stream_kind,
-				       &channel->request, &callbacks, channel, NULL);
+	channel->stream =
+		io_job_begin(io, &session_kind, &channel->request, &callbacks, channel, NULL);
 }
 
 static bool channel_send(struct channel *channel, const char *const *words)
@@ -181,14 +176,15 @@ static bool channel_send(struct channel *channel, const char *const *words)
 	for (; *words != NULL && strpbrk(*words, "\t\n") == NULL; words++)
 		bytes_printf(&line, "\t%s", *words);
 	bytes_append_string(&line, "\n");
-	const bool is_sent = *words == NULL && stream_send(channel->stream, line.data, line.len);
+	const bool is_sent = *words == NULL && line.len <= PIPE_BUF &&
+			     session_send(channel->stream, line.data, line.len);
 	bytes_done(&line);
 	return is_sent;
 }
 
 static bool channel_check(const struct request *request, struct error *err)
 {
-	return channel_bypass_kind(request)->check(request, err);
+	return session_kind.check(request, err);
 }
 
 static void channel_start(struct io_job *job)

@@ -5,7 +5,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +15,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/io/wait.h"
 #include "base/mem.h"
@@ -54,6 +54,8 @@ struct child {
 	bool outlives;
 	bool killed; /* by SIGKILL */
 	int in; /* -1: none */
+	struct bytes queued; /* for `in` */
+	struct watch sending; /* `in` while anything is queued, else .fd is -1 */
 	struct watch feed; /* its standard input while it is written, else .fd is -1 */
 	const char *left; /* what is yet to be written */
 	size_t left_len;
@@ -279,6 +281,7 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 				 .acts = request->effect != EFFECT_READ,
 				 .outlives = request->outlives,
 				 .in = -1,
+				 .sending = { .fd = -1 },
 				 .feed = { .fd = -1 },
 				 .left = request->payload,
 				 .left_len = request->payload_len,
@@ -309,9 +312,30 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 	return NULL;
 }
 
-bool child_send(struct child *child, const char *data, size_t len)
+static void child_flush(void *user, int fd, uint32_t events UNUSED)
 {
-	return len <= PIPE_BUF && write(child->in, data, len) == (ssize_t)len;
+	struct child *child = user;
+	const ssize_t count = TEMP_FAILURE_RETRY(write(fd, child->queued.data, child->queued.len));
+	if (count == -1 && errno == EAGAIN)
+		return;
+	if (count > 0 && (size_t)count < child->queued.len) {
+		bytes_consume(&child->queued, (size_t)count);
+		return;
+	}
+	bytes_done(&child->queued);
+	watch_del(child->io, &child->sending);
+}
+
+/* What is queued in one turn of the loop becomes one write, and so one packet. */
+void child_send(struct child *child, const char *data, size_t len)
+{
+	bytes_append(&child->queued, data, len);
+	if (child->sending.fd != -1)
+		return;
+	const int rc =
+		watch_add(child->io, &child->sending, child->in, EPOLLOUT, child_flush, child);
+	if (rc != 0)
+		die("cannot watch a pipe: %s", strerror(-rc));
 }
 
 bool child_exited(const struct child *child)
@@ -360,6 +384,8 @@ void child_release(struct child *child)
 	bool left_behind = child->exited && child->out.fd != -1 && !child->acts;
 	child->owner = NULL;
 	timer_stop(&child->timer);
+	watch_del(io, &child->sending);
+	bytes_done(&child->queued);
 	close_fd(&child->in);
 	watch_close(io, &child->feed);
 	watch_close(io, &child->out);

@@ -33,8 +33,8 @@ struct child_calls {
 struct child *child_start(struct io *io, const struct request *request, bool stream,
 			  const struct child_calls *calls, void *owner, struct error *err);
 
-/* Writes to a stream's input, all or nothing. False if that would block. */
-bool child_send(struct child *child, const char *data, size_t len);
+/* Queues input for a stream. It is dropped if the child has closed its input. */
+void child_send(struct child *child, const char *data, size_t len);
 
 /* Whether it has exited. */
 bool child_exited(const struct child *child);

@@ -52,18 +52,15 @@ void io_gate_pass(struct io_job *job, const char *host)
 	job->passed = *job->request;
 	job->passed.host = NULL;
 	job->request = &job->passed;
-	if (host == NULL) {
-		job->kind = job->passed.kind == REQUEST_STREAM ? &stream_kind : &command_kind;
-	} else if (strlen(host) < sizeof(job->passed_host)) {
-		snprintf(job->passed_host, sizeof(job->passed_host), "%s", host);
-		job->passed.host = job->passed_host;
-		job->kind = &remote_kind;
-	} else {
+	if (host != NULL && strlen(host) >= sizeof(job->passed_host)) {
 		io_job_fail_soon(job, "the host name is too long");
 		return;
 	}
-	if (job->passed.query != NULL)
-		job->kind = &channel_kind;
+	if (host != NULL) {
+		snprintf(job->passed_host, sizeof(job->passed_host), "%s", host);
+		job->passed.host = job->passed_host;
+	}
+	job->kind = job->passed.query != NULL ? &channel_kind : &session_kind;
 	job->kind->start(job);
 }
 

@@ -54,6 +54,22 @@ void io_allow_ssh(struct io *io)
 	io->allows_ssh = true;
 }
 
+void io_use_readers(struct io *io, const char *const *directories, bool may_send)
+{
+	io->helper_directories = directories;
+	io->sends_reader = may_send;
+}
+
+enum reader_state io_reader_state(const struct io *io, const char *host)
+{
+	return session_state(io, host);
+}
+
+const char *io_reader_detail(const struct io *io, const char *host)
+{
+	return session_detail(io, host);
+}
+
 void io_set_login_wait(struct io *io, int64_t ms)
 {
 	io->login_wait_ms = ms;
@@ -67,6 +83,7 @@ void io_free(struct io *io)
 	while (io->jobs != NULL)
 		io_job_cancel(io->jobs);
 	channel_free_all(io);
+	session_free_all(io);
 	ssh_free(io);
 	children_finish(io);
 	folder_free(io->folder);
@@ -112,6 +129,8 @@ struct io_job *io_start(struct io *io, const struct request *request,
 		return io_job_begin(io, &gate_kind, request, callbacks, user, err);
 	if (request->query != NULL)
 		return io_job_begin(io, &channel_kind, request, callbacks, user, err);
+	if (request->reader != NULL)
+		return io_job_begin(io, &session_kind, request, callbacks, user, err);
 	return io_job_begin(io, request->host != NULL ? &remote_kind : kinds[request->kind],
 			    request, callbacks, user, err);
 }

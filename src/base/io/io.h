@@ -15,6 +15,7 @@
 #include "base/error.h"
 #include "base/io/callbacks.h"
 #include "base/io/request.h"
+#include "base/reader_state.h"
 
 struct io;
 struct io_job;
@@ -32,6 +33,15 @@ bool io_may_act(const struct io *io, unsigned cluster);
 
 /* Requests that name a host fail until this is called. */
 void io_allow_ssh(struct io *io);
+
+/* Until this is called, a request's `reader` is ignored. `directories` is static, ends with NULL,
+ * and lists where a host may have the node package. If `may_send`, other hosts get the reader. */
+void io_use_readers(struct io *io, const char *const *directories, bool may_send);
+
+/* The last verdict on a host (NULL: this one), which the first request with a `reader` brings. The
+ * detail is the CPU for READER_NO_IMAGE, and otherwise an error message or "". */
+enum reader_state io_reader_state(const struct io *io, const char *host);
+const char *io_reader_detail(const struct io *io, const char *host);
 
 /* Cancels what still runs, waits for its children (a second for those that heed SIGTERM, then they are
  * killed) and frees the engine. Before qb_loop_destroy(). */

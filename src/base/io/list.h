@@ -9,6 +9,7 @@
 
 #include "base/error.h"
 #include "base/io/request.h"
+#include "base/reader_state.h"
 
 struct http;
 struct io;
@@ -21,8 +22,12 @@ extern const struct job_kind command_kind;
 /* A child that keeps running and prints frames: a decimal length, a newline, that many bytes. */
 extern const struct job_kind stream_kind;
 
-/* Writes to a running stream's input, all or nothing. False if that would block. */
+/* Queues input for a stream. False if it is not running. */
 bool stream_send(struct io_job *job, const char *data, size_t len);
+
+/* Passes the whole frames in a piece of output to the job, and keeps the rest in `buffer`. False:
+ * the job is freed. */
+bool stream_split(struct io_job *job, struct bytes *buffer, const char *data, size_t len);
 
 /* Checks a request of one of these two kinds. */
 bool command_check(const struct request *request, struct error *err);
@@ -49,6 +54,20 @@ extern const struct job_kind channel_kind;
 
 /* No job may be left. */
 void channel_free_all(struct io *io);
+
+/* A command or stream on any host. It runs in the host's session if it has a `reader` and holter
+ * can send one; otherwise it goes on as one of the kinds above. */
+extern const struct job_kind session_kind;
+
+/* stream_send() for a stream that began as that kind. */
+bool session_send(struct io_job *job, const char *data, size_t len);
+
+/* See io_reader_state(). */
+enum reader_state session_state(const struct io *io, const char *host);
+const char *session_detail(const struct io *io, const char *host);
+
+/* No job may be left. */
+void session_free_all(struct io *io);
 
 /* Requests that wait for their gate, and then go on as one of the other kinds. */
 extern const struct job_kind gate_kind;

@@ -52,6 +52,10 @@ struct request {
 	const char *const *query;
 	const char *const *channel;
 
+	/* COMMAND, STREAM: what runs instead of `argv`, as root, where holter has sent its reader
+	 * (base/session_wire.h): a helper's name or a program, and the arguments. Or NULL. */
+	const char *const *reader;
+
 	const char *host; /* COMMAND, STREAM, SOCKET: "[USER@]HOST" on which all this is, asked
 			   * over ssh; NULL: this one */
 

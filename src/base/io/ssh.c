@@ -20,6 +20,7 @@
 #include "base/io/ssh_words.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/ssh_error.h"
 #include "base/text.h"
 
@@ -264,6 +265,10 @@ static bool ssh_is_acting(const struct link *link)
 		const struct remote *remote = job->remote;
 		if (remote != NULL && remote->link == link && !remote->waits &&
 		    remote->asked->effect == EFFECT_ACT)
+			return true;
+		/* One that runs in the host's session. */
+		if (job->request->effect == EFFECT_ACT && job->outcome.was_sent &&
+		    same_text(job->request->host, link->host))
 			return true;
 	}
 	return false;

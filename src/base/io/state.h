@@ -21,6 +21,7 @@ struct http;
 struct io_job;
 struct job_kind;
 struct link;
+struct session;
 struct work;
 
 /* Most bytes of one read: a parser needs about a millisecond for them. */
@@ -57,6 +58,9 @@ struct io {
 		work_watch; /* of a descriptor that is always ready; unused while there is no work */
 	struct link *links; /* connections with other hosts */
 	struct channel *channels;
+	struct session *sessions;
+	const char *const *helper_directories; /* NULL before io_use_readers() */
+	bool sends_reader;
 	int64_t login_wait_ms; /* see io_set_login_wait(); 0: not set */
 	int64_t slowest_login_ms; /* 0: none has succeeded */
 	const struct job_kind *fake; /* in tests: replaces all transports, and all hosts are up */

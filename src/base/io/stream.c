@@ -75,18 +75,13 @@ static void fail_greeting(struct io_job *job)
 	io_job_fail(job, TRANSPORT_FAILED, "printed \"%s\" and exited", line);
 }
 
-static bool stream_output(void *owner, const char *data, size_t len)
+bool stream_split(struct io_job *job, struct bytes *buffer, const char *data, size_t len)
 {
-	struct io_job *job = owner;
-	struct stream *stream = job->state;
 	size_t at = 0;
-
-	if (!io_job_skip_greeting(job, &data, &len))
-		return true;
-	bytes_append(&stream->buffer, data, len);
+	bytes_append(buffer, data, len);
 	for (;;) {
-		const char *next = stream->buffer.data + at;
-		size_t left = stream->buffer.len - at;
+		const char *next = buffer->data + at;
+		size_t left = buffer->len - at;
 		size_t header_len = 0;
 		uint64_t frame_len = 0;
 		enum header header = read_header(next, left, &header_len, &frame_len);
@@ -105,10 +100,18 @@ static bool stream_output(void *owner, const char *data, size_t len)
 			return false;
 		at += header_len + (size_t)frame_len;
 	}
-	bytes_consume(&stream->buffer, at);
-	if (stream->buffer.len == 0 && stream->buffer.cap > KEEP_BUFFER)
-		bytes_done(&stream->buffer);
+	bytes_consume(buffer, at);
+	if (buffer->len == 0 && buffer->cap > KEEP_BUFFER)
+		bytes_done(buffer);
 	return true;
+}
+
+static bool stream_output(void *owner, const char *data, size_t len)
+{
+	struct io_job *job = owner;
+	struct stream *stream = job->state;
+	return !io_job_skip_greeting(job, &data, &len) ||
+	       stream_split(job, &stream->buffer, data, len);
 }
 
 static void stream_ended(void *owner)
@@ -139,8 +142,10 @@ static void stream_start(struct io_job *job)
 bool stream_send(struct io_job *job, const char *data, size_t len)
 {
 	const struct stream *stream = job->state;
-	return job->kind == &stream_kind && stream->child != NULL &&
-	       child_send(stream->child, data, len);
+	if (job->kind != &stream_kind || stream->child == NULL)
+		return false;
+	child_send(stream->child, data, len);
+	return true;
 }
 
 static void stream_stop(struct io_job *job)

@@ -294,9 +294,8 @@ static void checks_sources(struct checker *c)
 static void checks_services(struct checker *c)
 {
 	const bool *has = c->access->has;
-	const bool has_script = c->host->login != NULL && has[ACCESS_NODE_SCRIPT];
 	checks_begin(c, ABILITY_UNITS, NULL);
-	if (!checks_lacks_role(c, ACCESS_ROLE_READ) && !has_script)
+	if (!checks_lacks_role(c, ACCESS_ROLE_READ))
 		checks_need_package(c);
 	if (has[ACCESS_RUNS_HAPROXY] || has[ACCESS_RUNS_KEEPALIVED]) {
 		checks_begin(c, ABILITY_BALANCER, NULL);

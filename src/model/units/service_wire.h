@@ -63,7 +63,6 @@
  *   full PATH                     a file system is full, but it is not known to write there
  *   filtered yes                  in response to "unreached": it has been listening all the same
  *   firewall RULE                 blocks its port: inbound if "filtered", outbound if "detached"
- *   logged TEXT                   in place of "said", from node_script.py: each line since the failure
  *   line TEXT                     once for each of the last lines of its log, the newest last
  *   end                           last line: an answer without it was cut short
  */
