@@ -10,11 +10,5 @@
 /* Calls that were not seen for so long are forgotten. */
 #define CALLS_KEPT_DAYS 7
 
-enum calls_scope {
-	CALLS_TO_HAPROXY, /* quick: without a search of the processes' files */
-	CALLS_ALL,
-};
-
 /* Adds the present calls to a list of struct network_call, or renews their day there. New texts live in `arena`. */
-void calls_sample(const struct network_facts *facts, enum calls_scope scope, struct arena *arena,
-		  struct vec *calls);
+void calls_sample(const struct network_facts *facts, struct arena *arena, struct vec *calls);

@@ -9,6 +9,9 @@
 
 #include <stdbool.h>
 
+#include "base/vec.h"
+#include "model/network/facts.h"
+
 struct arena;
 struct bytes;
 
@@ -18,3 +21,15 @@ bool container_engine_is_up(const char *engine, struct arena *arena);
 /* As output_run() and output_run_text(). There is no output unless the engine, argv[0], is up. */
 bool container_engine_query(const char *const *argv, struct arena *arena, struct bytes *out);
 char *container_engine_query_text(const char *const *argv, struct arena *arena);
+
+struct container {
+	const char *id;
+	const char *name;
+	enum listener_state state; /* LISTENER_UNKNOWN unless it is down */
+};
+
+/* Appends all containers, also stopped ones. False if the engine is down or does not respond. */
+bool container_engine_list(const char *engine, struct arena *arena, struct vec *out);
+
+/* Whether the engine has been set up on this host, so that it may have containers. */
+bool container_engine_has_storage(const char *engine);

@@ -65,7 +65,7 @@ char daemons_state(pid_t pid)
 	return *state;
 }
 
-static int64_t daemons_started_ms(pid_t pid)
+int64_t daemons_started_ms(pid_t pid)
 {
 	char buffer[512];
 	struct timespec up;
@@ -131,8 +131,7 @@ static struct names daemons_read_command(pid_t pid, struct arena *arena)
 	struct vec words = { 0 };
 	for (const char *word; (word = strsep(&rest, OUTPUT_WORD_END)) != NULL && *word != '\0';)
 		VEC_PUSH(&words, const char *, word);
-	const size_t count = words.count;
-	return (struct names){ vec_give(&words, sizeof(const char *), arena), count };
+	return output_give_names(&words, arena);
 }
 
 static const char *daemons_find_config_id(const struct names *words)
@@ -175,8 +174,7 @@ struct names daemons_list_files(const struct names *words, struct arena *arena)
 		is_file = text_is_choice("-f|--use-file", word);
 		all_are = all_are || strcmp(word, "--") == 0;
 	}
-	size_t count = files.count;
-	return (struct names){ vec_give(&files, sizeof(const char *), arena), count };
+	return output_give_names(&files, arena);
 }
 
 /* Root trusts only what root has started. A setuid program gets that user too, and any name through a link. */
@@ -233,20 +231,6 @@ static int daemons_by_start(const void *a, const void *b)
 	if (llabs(x->started_ms - y->started_ms) > 5)
 		return x->started_ms < y->started_ms ? -1 : 1;
 	return x->pid - y->pid;
-}
-
-bool daemons_is_any_suspended(void)
-{
-	bool is_found = false;
-	int64_t pid;
-	DIR *proc = opendir("/proc");
-	if (proc == NULL)
-		return false;
-	for (const struct dirent *entry; !is_found && (entry = readdir(proc)) != NULL;)
-		is_found = num_i64(entry->d_name, 1, INT32_MAX, &pid) &&
-			   daemons_state((pid_t)pid) == 'T';
-	closedir(proc);
-	return is_found;
 }
 
 static bool daemons_is_dockerd(pid_t pid, struct arena *arena)

@@ -53,8 +53,8 @@ bool daemons_is_contained(pid_t pid, struct arena *arena);
 /* The configuration files in a command line of HAProxy or keepalived. */
 struct names daemons_list_files(const struct names *words, struct arena *arena);
 
-/* Whether any process of this host is in the state 'T'. */
-bool daemons_is_any_suspended(void);
+/* When a process started, by the wall clock. */
+int64_t daemons_started_ms(pid_t pid);
 
 /* Whether Docker's daemon is running in this network namespace. */
 bool daemons_has_dockerd(struct arena *arena);

@@ -7,12 +7,12 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "helpers/daemons.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
 #include "helpers/owner_cache.h"
+#include "helpers/unit_show.h"
 #include "helpers/upstream.h"
 #include "model/profile.h"
 
@@ -90,22 +90,21 @@ static const struct watched_listener *listener_watch_find(const struct listener_
 }
 
 /* False if the listener is neither a unit's own server nor a resource. */
-static bool listener_watch_identify(struct listener *listener, struct arena *arena,
+static bool listener_watch_identify(const struct listener *listener, struct arena *arena,
 				    struct watched_listener *out)
 {
 	const struct owner *owner = &listener->owner;
-	owner_examine(listener, arena);
 	if (owner->resource != NULL) {
 		out->report.name =
 			arena_strndup(arena, owner->resource, strcspn(owner->resource, ":"));
 		out->report.is_resource = true;
-	} else if (owner->unit != NULL && owner_is_service(owner)) {
+	} else if (owner->unit != NULL && owner->holder == HOLDER_NONE && owner_is_service(owner)) {
 		out->report.name = owner->unit;
 		out->is_container = owner->container != NULL;
 	} else {
 		return false;
 	}
-	out->pid = (pid_t)owner_find_process(listener, arena);
+	out->pid = (pid_t)owner_find_process(listener);
 	out->report.is_stateless = listener_watch_is_stateless(out->pid, arena);
 	return true;
 }
@@ -115,7 +114,7 @@ void listener_watch_search(struct listener_watch *watch)
 	struct listener_watch found = { .arena = NULL };
 	struct arena *scratch = arena_new();
 	struct vec listeners = { 0 };
-	const unsigned serial = owner_cache_list(&listeners);
+	owner_cache_list(&listeners);
 	VEC_FOREACH (struct listener, listener, &listeners) {
 		struct watched_listener item = { .pid = 0 };
 		if (!facts_read_endpoint(listener->address, scratch, &item.report.at) ||
@@ -124,8 +123,7 @@ void listener_watch_search(struct listener_watch *watch)
 		const struct watched_listener *known = listener_watch_find(watch, &item.report.at);
 		if (known != NULL && known->pid != 0 && daemons_state(known->pid) != 0)
 			listener_watch_add(&found, *known);
-		else if ((known != NULL || serial != watch->examined) &&
-			 listener_watch_identify(listener, scratch, &item))
+		else if (listener_watch_identify(listener, scratch, &item))
 			listener_watch_add(&found, item);
 	}
 	/* A unit may also be starting, and listen again soon, and a search may have run out of time. */
@@ -138,33 +136,23 @@ void listener_watch_search(struct listener_watch *watch)
 	arena_free(scratch);
 	vec_done(&watch->items);
 	arena_free(watch->arena);
-	found.examined = output_programs_are_late() ? 0 : serial;
 	*watch = found;
 }
 
 static void listener_watch_query(struct watched_listener *item, struct arena *arena)
 {
-	const char *const argv[] = { "systemctl",
-				     "show",
-				     "--property=ActiveState,SubState,LoadState,UnitFileState",
-				     "--",
-				     item->report.name,
-				     NULL };
-	const char *text = output_run_text(arena, argv);
+	const struct vec name = { .items = &item->report.name, .count = 1 };
+	const struct names units =
+		unit_show_run("ActiveState,SubState,LoadState,UnitFileState", &name, arena);
 	/* The sample has run out of time: the last state stays until the next one. */
-	if (*text == '\0' && output_programs_are_late())
+	if (units.count == 0 && output_programs_are_late())
 		return;
-	const char *active = output_find_value(arena, text, "ActiveState=");
+	const char *unit = units.count > 0 ? units.items[0] : "";
 	item->queried_ms = clock_mono_ms();
-	item->report.state = LISTENER_UNKNOWN;
-	if (same_text(active, "failed") || strstr(text, "SubState=auto-restart") != NULL)
-		item->report.state = LISTENER_FAILED;
-	else if (same_text(active, "inactive"))
-		item->report.state = LISTENER_STOPPED;
+	item->report.state = unit_show_state(unit, arena);
 	/* Some programs exit with an error when they are stopped. */
 	item->is_retired = item->report.state != LISTENER_UNKNOWN &&
-			   (strstr(text, "LoadState=loaded") == NULL ||
-			    strstr(text, "UnitFileState=disabled") != NULL);
+			   unit_show_setup(unit, arena) != SETUP_REMAINS;
 }
 
 static bool listener_watch_has_children(pid_t pid, struct arena *arena)
@@ -176,15 +164,6 @@ static bool listener_watch_has_children(pid_t pid, struct arena *arena)
 static bool listener_watch_may_be_replica(const struct watched_listener *item)
 {
 	return profile_has(profile_of_unit(item->report.name), PROFILE_STREAMS);
-}
-
-bool listener_watch_has_replica(const struct listener_watch *watch)
-{
-	VEC_FOREACH (const struct watched_listener, item, &watch->items) {
-		if (listener_watch_may_be_replica(item))
-			return true;
-	}
-	return false;
 }
 
 static void listener_watch_check_upstream(struct watched_listener *item, struct arena *arena)

@@ -16,7 +16,6 @@ struct arena;
 struct listener_watch {
 	struct arena *arena;
 	struct vec items;
-	unsigned examined; /* the serial number of the last list that was searched to its end */
 };
 
 /* Adds a unit that an earlier run has found, from "NAME,ADDRESS:PORT". False if the text is invalid. */
@@ -27,9 +26,6 @@ void listener_watch_recall_stateless(struct listener_watch *watch, const char *n
 
 /* Finds what is listening now. Units that are down stay, until they are disabled or removed. */
 void listener_watch_search(struct listener_watch *watch);
-
-/* Whether one has PROFILE_STREAMS, and so needs a search before the first report. */
-bool listener_watch_has_replica(const struct listener_watch *watch);
 
 /* Adds the listeners with their current states to the facts. Returns whether a process has exited, so that a search is due. */
 bool listener_watch_report(struct listener_watch *watch, struct arena *arena,

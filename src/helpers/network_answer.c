@@ -29,11 +29,13 @@
 #include "helpers/as_root.h"
 #include "helpers/calls.h"
 #include "helpers/conf_watch.h"
+#include "helpers/daemon_watch.h"
 #include "helpers/daemons.h"
 #include "helpers/dead_ends.h"
 #include "helpers/frame.h"
 #include "helpers/haproxy_check.h"
 #include "helpers/haproxy_unit.h"
+#include "helpers/host_path.h"
 #include "helpers/host_tools.h"
 #include "helpers/interface_watch.h"
 #include "helpers/keepalived_log.h"
@@ -71,6 +73,9 @@
  * one after 15s. */
 #define SAMPLE_LIMIT_MS      8000
 #define SAMPLE_VRRP_LIMIT_MS 1200
+
+/* A single check waits 5s for the first document. */
+#define SAMPLE_FIRST_LIMIT_MS 3000
 
 /* The longest wait for adverts before the first document. */
 #define LISTEN_MAX_MS 3500
@@ -120,10 +125,12 @@ struct network_watch {
 	struct arena *arena; /* of the calls */
 	struct vec calls;
 	struct interface_watch interfaces;
+	struct daemon_watch inventory;
 	struct listener_watch listeners;
 	struct program_watch programs;
 	struct vec key_ports; /* uint16_t: see network_keys.ports */
 	int64_t sampled_ms; /* monotonic, as all times below; 0: not yet */
+	int64_t begun_ms;
 	int64_t sample_pause_ms;
 	int64_t sample_took_ms;
 
@@ -175,6 +182,8 @@ static bool network_answer_read_arguments(struct network_watch *w)
 			w->socket = word + strlen("socket=");
 		else if (strcmp(word, "alone") == 0)
 			w->alone = true;
+		else if (text_has_prefix(word, "daemon="))
+			daemon_watch_recall(&w->inventory, word + strlen("daemon="));
 		else if (text_has_prefix(word, "stateless="))
 			listener_watch_recall_stateless(&w->listeners, word + strlen("stateless="));
 		else if (text_has_prefix(word, "call=") &&
@@ -185,6 +194,14 @@ static bool network_answer_read_arguments(struct network_watch *w)
 			return false;
 	}
 	return true;
+}
+
+static void network_answer_limit_sample(const struct network_watch *w)
+{
+	int64_t limit_ms = w->instance_count > 0 ? SAMPLE_VRRP_LIMIT_MS : SAMPLE_LIMIT_MS;
+	if (w->sampled_ms == 0)
+		limit_ms = w->begun_ms + SAMPLE_FIRST_LIMIT_MS - clock_mono_ms();
+	output_limit_programs(MAX(limit_ms, SAMPLE_VRRP_LIMIT_MS));
 }
 
 /* HAProxy. */
@@ -445,6 +462,25 @@ static void network_answer_watch_keepalived(struct network_watch *w,
 	conf_watch_load(watch, files->changed_ms);
 }
 
+/* Reads the file of a keepalived that is down, as its last process or its unit names it. */
+static void network_answer_recall_keepalived(struct network_watch *w, struct daemons_text *files)
+{
+	if (w->sampled_ms == 0) {
+		network_answer_limit_sample(w);
+		daemon_watch_refresh(&w->inventory, &w->daemons.keepalived);
+		output_limit_programs(0);
+	}
+	const struct network_daemon *last = daemon_watch_find(&w->inventory, "keepalived");
+	if (last == NULL)
+		return;
+	as_root(w->argc, w->argv);
+	if (last->setup == SETUP_REMAINS || last->state == LISTENER_FAILED)
+		w->expects_keepalived = true;
+	const struct daemon_process dead = { .root = "", .files = last->configs };
+	if (dead.files.count > 0 && host_path_may_parse(dead.files.items[0], w->search_arena))
+		daemons_read_keepalived(&dead, w->search_arena, files);
+}
+
 static void network_answer_search_keepalived(struct network_watch *w, const char *host)
 {
 	struct bytes text = { 0 };
@@ -452,6 +488,8 @@ static void network_answer_search_keepalived(struct network_watch *w, const char
 	const struct daemon_process *first = daemons_first_trusted(&w->daemons.keepalived);
 	if (first != NULL)
 		daemons_read_keepalived(first, w->search_arena, &files);
+	else
+		network_answer_recall_keepalived(w, &files);
 	if (first != NULL && text.len > 0)
 		network_answer_watch_keepalived(w, first, &files);
 	w->expects_keepalived =
@@ -543,11 +581,6 @@ static enum network_process network_answer_process(const struct network_watch *w
 
 /* The host. */
 
-static int network_answer_by_text(const void *a, const void *b)
-{
-	return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 /* False if it is no IP address. getnameinfo() would open a socket for each link-local one. */
 static bool network_answer_format_address(const struct sockaddr *address,
 					  char text[static NAMES_MAX])
@@ -572,9 +605,8 @@ static struct names network_answer_list_addresses(const struct ifaddrs *all, boo
 		    !address_key_is_local(key))
 			VEC_PUSH(&list, const char *, arena_strdup(arena, text));
 	}
-	vec_sort(&list, sizeof(const char *), network_answer_by_text);
-	size_t count = list.count;
-	return (struct names){ vec_give(&list, sizeof(const char *), arena), count };
+	vec_sort(&list, sizeof(const char *), output_by_text);
+	return output_give_names(&list, arena);
 }
 
 /* Containers' interfaces come and go, and have no IPv4 address on this side. */
@@ -599,8 +631,7 @@ static struct names network_answer_list_macs(const struct ifaddrs *all, struct a
 				      a[3], a[4], a[5]));
 	}
 	map_done(&addressed);
-	const size_t count = list.count;
-	return (struct names){ vec_give(&list, sizeof(const char *), arena), count };
+	return output_give_names(&list, arena);
 }
 
 static void network_answer_note_addresses(struct network_watch *w, const struct names *addresses)
@@ -754,38 +785,27 @@ static void network_answer_find_key_ports(struct network_watch *w, const struct 
 	vec_done(&listeners);
 }
 
-/* A single check waits for the first document, so that has only what is quick or urgent. The rest follows with the next tick. */
-static void network_answer_sample_first(struct network_watch *w, const struct network_facts *facts)
-{
-	const bool is_urgent = daemons_is_any_suspended();
-	if (is_urgent || listener_watch_has_replica(&w->listeners))
-		listener_watch_search(&w->listeners);
-	if (w->calls.count == 0)
-		calls_sample(facts, is_urgent ? CALLS_ALL : CALLS_TO_HAPROXY, w->arena, &w->calls);
-	w->sampled_ms = clock_mono_ms();
-	w->sample_pause_ms = TICK_MS;
-}
-
 static void network_answer_add_units(struct network_watch *w, struct arena *arena,
 				     struct network_facts *facts)
 {
 	const int64_t begun_ms = clock_mono_ms();
 	const int64_t pause_ms = MAX(w->sample_pause_ms, SAMPLE_COST * w->sample_took_ms);
-	output_limit_programs(w->instance_count > 0 ? SAMPLE_VRRP_LIMIT_MS : SAMPLE_LIMIT_MS);
-	if (w->sampled_ms == 0) {
-		network_answer_sample_first(w, facts);
-		network_answer_find_key_ports(w, &facts->keys, arena);
-	} else if (begun_ms - w->sampled_ms >= pause_ms) {
+	network_answer_limit_sample(w);
+	const bool has_changed = daemon_watch_refresh(&w->inventory, &w->daemons.keepalived);
+	if (owner_cache_needs_root())
+		as_root(w->argc, w->argv);
+	if (has_changed)
 		listener_watch_search(&w->listeners);
-		calls_sample(facts, CALLS_ALL, w->arena, &w->calls);
+	if (begun_ms - w->sampled_ms >= pause_ms) {
+		listener_watch_search(&w->listeners);
+		calls_sample(facts, w->arena, &w->calls);
 		network_answer_find_key_ports(w, &facts->keys, arena);
 		w->sampled_ms = clock_mono_ms();
 		w->sample_took_ms = w->sampled_ms - begun_ms;
 		w->sample_pause_ms =
 			MIN(MAX(w->sample_pause_ms * 5 / 4, SAMPLE_FIRST_MS), SAMPLE_LAST_MS);
 	}
-	if (owner_cache_lacks_groups())
-		as_root(w->argc, w->argv);
+	daemon_watch_report(&w->inventory, arena, facts);
 	if (listener_watch_report(&w->listeners, arena, facts))
 		w->sample_pause_ms = SAMPLE_FIRST_MS;
 	output_limit_programs(0);
@@ -857,6 +877,7 @@ void network_answer(int argc, char **argv)
 	w = (struct network_watch){ .argc = argc, .argv = argv, .arena = arena_new() };
 	w.lacks = host_tools_find_missing(w.arena);
 	w.adverts.fd = -1;
+	w.begun_ms = clock_mono_ms();
 	if (!network_answer_read_arguments(&w))
 		return;
 	interface_watch_begin(&w.interfaces);

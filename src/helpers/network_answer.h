@@ -7,6 +7,7 @@
  *   socket=PATH                 the stats socket of the HAProxy that holter reads on this host
  *   alone                       no other host is monitored, so the first document waits for their adverts
  *   call=FROM,TO,DAY            a call that was seen earlier; FROM and TO are ADDRESS:PORT
+ *   daemon=PROGRAM,UNIT,CONTAINER,FILE  a daemon that was running earlier; any part can be empty
  *   listener=UNIT,ADDRESS:PORT  a unit that was listening earlier
  *   stateless=UNIT              its program kept no data; follows its listener
  */

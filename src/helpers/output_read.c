@@ -5,6 +5,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -182,4 +183,25 @@ char *output_next_line(char **text)
 	if (*text == NULL || **text == '\0')
 		return NULL;
 	return strsep(text, "\n");
+}
+
+void output_glob(const char *pattern, struct arena *arena, struct vec *out)
+{
+	glob_t found;
+	if (glob(pattern, GLOB_BRACE, NULL, &found) != 0)
+		return;
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		VEC_PUSH(out, const char *, arena_strdup(arena, found.gl_pathv[i]));
+	globfree(&found);
+}
+
+int output_by_text(const void *a, const void *b)
+{
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+struct names output_give_names(struct vec *list, struct arena *arena)
+{
+	const size_t count = list->count;
+	return (struct names){ vec_give(list, sizeof(const char *), arena), count };
 }

@@ -11,6 +11,8 @@
 #include <sys/types.h>
 
 #include "base/bytes.h"
+#include "base/vec.h"
+#include "model/saying.h"
 
 struct arena;
 
@@ -53,3 +55,9 @@ const char *output_find_value(struct arena *arena, const char *text, const char 
 
 /* Returns the next line of a text, which is cut there; NULL: there is none. */
 char *output_next_line(char **text);
+
+/* For lists of const char *: appends the paths that match a pattern, which can have braces; compares
+ * two items; and moves a list into the arena. */
+void output_glob(const char *pattern, struct arena *arena, struct vec *out);
+int output_by_text(const void *a, const void *b);
+struct names output_give_names(struct vec *list, struct arena *arena);

@@ -5,8 +5,6 @@
 
 #include <ctype.h>
 #include <dirent.h>
-#include <limits.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -14,15 +12,20 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/map.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "helpers/container_engine.h"
+#include "helpers/daemons.h"
+#include "helpers/host_path.h"
 #include "helpers/output_read.h"
+#include "helpers/process.h"
 #include "helpers/published_ports.h"
 #include "helpers/socket_list.h"
 #include "helpers/unit_processes.h"
+#include "helpers/unit_show.h"
 #include "model/names.h"
 #include "model/profile_names.h"
 #include "model/units/services.h"
@@ -33,6 +36,11 @@
 static bool owner_has_suffix(const char *name, const char *suffix)
 {
 	return name != NULL && same_text(strrchr(name, '.'), suffix);
+}
+
+bool owner_is_unit(const char *name)
+{
+	return owner_has_suffix(name, ".service") || owner_has_suffix(name, ".socket");
 }
 
 /* Returns the unit or scope of a control group: the first part of the path that is no slice. What is below it belongs to
@@ -54,8 +62,7 @@ static enum holder owner_find_holder(const char *group, const char *unit)
 	if (text_has_prefix_of("/kubepods|/lxc", group) ||
 	    text_has_prefix_of("libpod|cri-containerd-|crio-|nerdctl-", text_or(unit, "")))
 		return HOLDER_ENGINE;
-	if (unit != NULL && !owner_has_suffix(unit, ".service") &&
-	    !owner_has_suffix(unit, ".socket"))
+	if (unit != NULL && !owner_is_unit(unit))
 		return HOLDER_LAUNCHER;
 	return holder_of_unit(unit);
 }
@@ -165,6 +172,9 @@ static const char *owner_container_id(const char *group, const char **engine)
 						{ "/libpod-", "podman" },
 						{ "/docker-", "docker" },
 						{ "/docker/", "docker" } };
+	/* A user's containers are unknown to root's engine, and Kubernetes restarts its own. */
+	if (text_has_prefix_of("/user.slice/|/kubepods", group))
+		return NULL;
 	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
 		const char *at = strstr(group, marks[i][0]);
 		const char *id = at == NULL ? "" : at + strlen(marks[i][0]);
@@ -178,10 +188,13 @@ static const char *owner_container_id(const char *group, const char **engine)
 /* A socket unit only passes the port on to its service. With Accept=yes there is no such service. */
 static const char *owner_follow_socket(struct arena *arena, const char *unit)
 {
-	const char *const argv[] = { "systemctl", "show", "--property=Triggers", "--", unit, NULL };
-	const char *service = output_find_value(arena, output_run_text(arena, argv), "Triggers=");
-	return owner_has_suffix(service, ".service") && strchr(service, '@') == NULL ? service
-										     : unit;
+	const char *const argv[] = { "systemctl", "show", "--property=Triggers,Accept",
+				     "--",        unit,   NULL };
+	const char *shown = output_run_text(arena, argv);
+	const char *service = output_find_value(arena, shown, "Triggers=");
+	if (!owner_has_suffix(service, ".service") || strstr(shown, "Accept=yes") != NULL)
+		return unit;
+	return service;
 }
 
 static void owner_identify_container(struct arena *arena, const char *id, struct owner *owner)
@@ -199,8 +212,7 @@ static void owner_identify(struct arena *arena, struct owner *owner)
 {
 	const char *engine;
 	const char *id = owner_container_id(owner->group, &engine);
-	/* A user's containers are unknown to root's engine, and Kubernetes restarts its own. */
-	if (id != NULL && !text_has_prefix_of("/user.slice/|/kubepods", owner->group)) {
+	if (id != NULL) {
 		owner->engine = engine;
 		owner_identify_container(arena, id, owner);
 		return;
@@ -211,7 +223,7 @@ static void owner_identify(struct arena *arena, struct owner *owner)
 	owner->holder = owner_find_holder(owner->group, owner->unit);
 }
 
-static struct owner owner_of_container(struct arena *arena, const char *engine, const char *name)
+static struct listener owner_of_container(struct arena *arena, const char *engine, const char *name)
 {
 	const char *const argv[] = {
 		engine, "inspect", "--type=container", "--format={{.State.Pid}}", "--", name, NULL
@@ -222,7 +234,9 @@ static struct owner owner_of_container(struct arena *arena, const char *engine, 
 			       .container = name,
 			       .engine = engine };
 	owner_identify_container(arena, NULL, &owner);
-	return owner;
+	struct listener listener = { .examined = true, .owner = owner };
+	num_i64(pid, 2, INT32_MAX, &listener.pid);
+	return listener;
 }
 
 bool owner_is_wildcard(const char *address)
@@ -237,16 +251,18 @@ static bool owner_is_same_address(const char *a, const char *b)
 }
 
 /* Gives a published port to its container, in place of the forwarder if there is one. */
-static void owner_publish(struct vec *listeners, const char *address, const struct owner *owner)
+static void owner_publish(struct vec *listeners, const struct listener *published)
 {
+	const struct owner *owner = &published->owner;
 	bool forwarded = false;
 	VEC_FOREACH (struct listener, listener, listeners) {
-		if (!owner_is_same_address(listener->address, address))
+		if (!owner_is_same_address(listener->address, published->address))
 			continue;
 		/* Any container of a pod may be the server. */
 		bool shared = listener->examined &&
 			      !same_text(listener->owner.container, owner->container);
 		listener->owner = *owner;
+		listener->pid = shared ? 0 : published->pid;
 		if (shared)
 			listener->owner = (struct owner){ .group = "",
 							  .unit = owner->engine,
@@ -254,21 +270,20 @@ static void owner_publish(struct vec *listeners, const char *address, const stru
 		listener->examined = true;
 		forwarded = true;
 	}
-	if (forwarded)
-		return;
-	struct listener *listener = vec_add(listeners, sizeof(*listener));
-	*listener = (struct listener){ .address = address, .examined = true, .owner = *owner };
+	if (!forwarded)
+		VEC_PUSH(listeners, struct listener, *published);
 }
 
 static void owner_add_published(struct arena *arena, const char *engine, struct vec *listeners)
 {
 	struct vec ports = { 0 };
-	struct owner owner = { .group = "" };
+	struct listener published = { .owner.group = "" };
 	published_ports_list(engine, arena, &ports);
 	VEC_FOREACH (const struct published_port, port, &ports) {
-		if (!same_text(owner.container, port->container))
-			owner = owner_of_container(arena, engine, port->container);
-		owner_publish(listeners, port->address, &owner);
+		if (!same_text(published.owner.container, port->container))
+			published = owner_of_container(arena, engine, port->container);
+		published.address = port->address;
+		owner_publish(listeners, &published);
 	}
 	vec_done(&ports);
 }
@@ -276,14 +291,25 @@ static void owner_add_published(struct arena *arena, const char *engine, struct 
 const char *owner_read_socket_group(const char *line, struct arena *arena)
 {
 	const char *group = strstr(line, " cgroup:/");
-	const char *pid = output_find_value(arena, line, "pid=");
 	if (group == NULL)
-		return pid == NULL ? NULL : owner_read_group(arena, pid);
+		return NULL;
 	group += strlen(" cgroup:");
 	return arena_strndup(arena, group, strcspn(group, " \n"));
 }
 
-/* Parses a line of ss: "LISTEN 0 128 127.0.0.1:8774 0.0.0.0:* users:((…,pid=7,…)) … cgroup:/system.slice/nginx.service". */
+/* "0.0.0.0%eth0:80" is bound to a device. */
+static char *owner_drop_device(char *address)
+{
+	char *device = strchr(address, '%');
+	const char *port = strrchr(address, ':');
+	if (device != NULL && port != NULL && port > device) {
+		port -= port[-1] == ']';
+		memmove(device, port, strlen(port) + 1);
+	}
+	return address;
+}
+
+/* Parses a line of ss: "LISTEN 0 128 127.0.0.1:8774 0.0.0.0:* ino:7 … cgroup:/system.slice/nginx.service". */
 static void owner_add_line(struct arena *arena, const char *line, struct vec *out)
 {
 	const char *address = line + strspn(line, " ");
@@ -296,7 +322,8 @@ static void owner_add_line(struct arena *arena, const char *line, struct vec *ou
 	if (*address == '\0')
 		return;
 	struct listener *listener = vec_add(out, sizeof(*listener));
-	listener->address = arena_strndup(arena, address, strcspn(address, " "));
+	listener->address = owner_drop_device(arena_strndup(arena, address, strcspn(address, " ")));
+	listener->is_ipv6_only = strstr(line, " v6only:1") != NULL;
 	listener->is_backlogged = columns[1] > columns[2];
 	listener->inode = output_find_value(arena, line, " ino:");
 	listener->owner.group = text_or(owner_read_socket_group(line, arena), "");
@@ -348,21 +375,108 @@ static void owner_find_clients(struct arena *arena, struct vec *listeners)
 	closedir(processes);
 }
 
-void owner_list(struct arena *arena, struct vec *out)
+/* A socket has the group that created it, which is systemd's or a socket unit's if it was passed
+ * on. Before Linux 5.8, and with version 1 of control groups, it has none. */
+static void owner_set_process(struct listener *listener, int64_t pid, struct arena *arena)
 {
-	static const char *const quick[] = { "ss", "-ltneH", "--cgroup", NULL };
-	static const char *const by_process[] = { "ss", "-ltnpeH", NULL };
+	const char *unit = owner_find_unit(arena, listener->owner.group);
+	listener->pid = pid;
+	if (unit == NULL || same_text(unit, "init.scope") || owner_has_suffix(unit, ".socket"))
+		listener->owner.group =
+			text_or(owner_read_group(arena, arena_printf(arena, "%d", (int)pid)), "");
+}
+
+static void owner_find_processes(struct vec *listeners, struct arena *arena)
+{
+	struct listener *all = listeners->items;
+	struct arena *scratch = arena_new();
+	struct map by_inode = { 0 };
+	struct vec processes = { 0 };
+	size_t left = 0;
+	for (size_t i = 0; i < listeners->count; i++)
+		left += all[i].inode != NULL && map_add(&by_inode, all[i].inode, i);
+	if (left > 0)
+		process_list(scratch, &processes);
+	VEC_FOREACH (const struct process, process, &processes) {
+		struct vec inodes = { 0 };
+		if (left > 0 && !(process->pid == 1 && same_text(process->name, "systemd")))
+			process_list_sockets(process->pid, scratch, &inodes);
+		VEC_FOREACH (const char *const, inode, &inodes) {
+			const size_t at = map_get(&by_inode, *inode);
+			if (at >= listeners->count || all[at].pid != 0)
+				continue;
+			owner_set_process(&all[at], process->pid, arena);
+			left--;
+		}
+		vec_done(&inodes);
+	}
+	vec_done(&processes);
+	map_done(&by_inode);
+	arena_free(scratch);
+}
+
+/* Finds the units of the sockets that only systemd has open: "[::]:9200 check.socket ...". */
+static void owner_find_socket_units(struct vec *listeners, struct arena *arena)
+{
+	static const char *const argv[] = { "systemctl", "list-sockets", "--no-legend", "--full",
+					    NULL };
+	const char *text = NULL;
+	VEC_FOREACH (struct listener, listener, listeners) {
+		const char *creator = owner_find_unit(arena, listener->owner.group);
+		if (listener->pid != 0 || (creator != NULL && strcmp(creator, "init.scope") != 0))
+			continue;
+		if (text == NULL)
+			text = output_run_text(arena, argv);
+		char *rest = arena_strdup(arena, text);
+		for (char *line; (line = output_next_line(&rest)) != NULL;) {
+			if (!owner_is_same_address(strsep(&line, " "), listener->address) ||
+			    line == NULL)
+				continue;
+			line += strspn(line, " ");
+			listener->owner.group =
+				arena_printf(arena, "/system.slice/%s", strsep(&line, " "));
+		}
+	}
+}
+
+/* One query names them all: a Kolla controller has dozens. */
+static void owner_name_docker_containers(struct vec *listeners, struct arena *arena)
+{
+	struct vec containers = { 0 };
+	bool is_listed = false;
+	VEC_FOREACH (struct listener, listener, listeners) {
+		const char *engine;
+		const char *id = owner_container_id(listener->owner.group, &engine);
+		if (id == NULL || strcmp(engine, "docker") != 0)
+			continue;
+		if (!is_listed)
+			container_engine_list(engine, arena, &containers);
+		is_listed = true;
+		VEC_FOREACH (const struct container, container, &containers) {
+			if (strncmp(container->id, id, OWNER_CONTAINER_ID) == 0)
+				listener->owner.container = container->name;
+		}
+	}
+	vec_done(&containers);
+}
+
+bool owner_list(struct arena *arena, struct vec *out)
+{
+	static const char *const with_groups[] = { "ss", "-ltneH", "--cgroup", NULL };
+	static const char *const plain[] = { "ss", "-ltneH", NULL };
 	struct bytes text = { 0 };
-	/* Before Linux 5.8, and with version 1 of control groups, ss prints no groups: root can find the processes. */
-	if (!socket_list_run(TCP_TABLE_LISTENING, quick, &text) ||
-	    strstr(text.data, " cgroup:/") == NULL) {
+	bool ok = socket_list_run(TCP_TABLE_LISTENING, with_groups, &text);
+	if (!ok) {
 		bytes_reset(&text);
-		output_run(by_process, &text);
+		ok = output_run(plain, &text);
 	}
 	char *rest = text.data;
 	for (char *line; (line = output_next_line(&rest)) != NULL;)
 		owner_add_line(arena, line, out);
 	bytes_done(&text);
+	owner_find_processes(out, arena);
+	owner_find_socket_units(out, arena);
+	owner_name_docker_containers(out, arena);
 	struct listener *all = out->items;
 	for (size_t i = 0; i < out->count; i++) {
 		size_t same = 0;
@@ -376,21 +490,72 @@ void owner_list(struct arena *arena, struct vec *out)
 	owner_add_published(arena, "docker", out);
 	owner_add_published(arena, "podman", out);
 	owner_find_clients(arena, out);
+	return ok;
 }
 
 void owner_examine(struct listener *listener, struct arena *arena)
 {
 	struct owner *owner = &listener->owner;
-	if (listener->examined || owner->unit == NULL || owner->engine != NULL)
+	if (listener->examined || owner->engine != NULL)
 		return;
 	listener->examined = true;
-	if (owner->holder == HOLDER_NONE && !owner_is_pacemaker(owner))
-		owner->holder = unit_processes_judge(
-			owner->unit, owner_processes(arena, owner->group), listener->inode, arena);
+	if (owner->unit != NULL && owner->holder == HOLDER_NONE && !owner_is_pacemaker(owner))
+		owner->holder = unit_processes_judge(owner->unit, owner->main_pid,
+						     owner_processes(arena, owner->group),
+						     listener->inode, arena);
 	/* su moves an agent's program out of Pacemaker's unit, into a session. */
-	if (owner->holder != HOLDER_NONE || owner_is_pacemaker(owner))
-		owner->resource = unit_processes_find_resource(owner_processes(arena, owner->group),
-							       listener->inode, arena);
+	if (owner->unit == NULL || owner->holder != HOLDER_NONE || owner_is_pacemaker(owner))
+		owner->resource = process_find_resource(listener->pid, arena);
+}
+
+static void owner_query_units(struct vec *listeners, struct arena *arena)
+{
+	struct vec names = { 0 };
+	VEC_FOREACH (const struct listener, listener, listeners) {
+		if (owner_is_unit(listener->owner.unit))
+			VEC_PUSH(&names, const char *, listener->owner.unit);
+	}
+	const struct names units = unit_show_run("MainPID,TriggeredBy,DropInPaths", &names, arena);
+	VEC_FOREACH (struct listener, listener, listeners) {
+		struct owner *owner = &listener->owner;
+		const char *unit = text_or(unit_show_find(&units, owner->unit, arena), "");
+		owner->aliases = unit_show_aliases(unit, arena);
+		owner->main_pid = unit_show_number(unit, "MainPID", arena);
+		/* The mount option hidepid hides it from users. */
+		if (daemons_state((pid_t)owner->main_pid) == 0)
+			owner->main_pid = 0;
+		owner->is_controlled = unit_show_is_controlled(unit);
+	}
+	vec_done(&names);
+}
+
+void owner_examine_all(struct vec *listeners, struct arena *arena)
+{
+	struct listener *all = listeners->items;
+	owner_query_units(listeners, arena);
+	for (size_t i = 0; i < listeners->count; i++) {
+		size_t same = 0;
+		while (all[same].pid != all[i].pid)
+			same++;
+		if (same < i && all[i].pid != 0) {
+			all[i].owner = all[same].owner;
+			all[i].examined = true;
+		}
+		owner_examine(&all[i], arena);
+	}
+}
+
+struct listener owner_of_process(int64_t pid, struct arena *arena)
+{
+	struct listener listener = { .owner.group = "" };
+	struct vec list = { .items = &listener, .count = 1 };
+	owner_set_process(&listener, pid, arena);
+	owner_identify(arena, &listener.owner);
+	owner_find_clients(arena, &list);
+	owner_query_units(&list, arena);
+	if (listener.owner.main_pid != pid)
+		owner_examine(&listener, arena);
+	return listener;
 }
 
 static struct listener *owner_match(const struct vec *listeners, const char *address)
@@ -425,20 +590,19 @@ const struct listener *owner_find(const struct vec *listeners, const char *addre
 	return listener;
 }
 
-int64_t owner_find_process(const struct listener *listener, struct arena *arena)
+int64_t owner_find_process(const struct listener *listener)
 {
 	const struct owner *owner = &listener->owner;
-	const int64_t pid = owner->group[0] == '\0'
-				    ? 0
-				    : unit_processes_find_pid(owner_processes(arena, owner->group),
-							      listener->inode, arena);
-	return pid != 0 || owner->unit == NULL ? pid : unit_processes_main(owner->unit, arena);
+	if (listener->pid != 0 || owner->holder != HOLDER_NONE || owner_is_pacemaker(owner))
+		return listener->pid;
+	return owner->main_pid;
 }
 
 bool owner_is_service(const struct owner *owner)
 {
-	return owner_is_known(owner) && owner->holder == HOLDER_NONE &&
-	       !owner_is_pacemaker(owner) &&
+	if (owner->holder != HOLDER_NONE && owner->holder != HOLDER_UNKNOWN)
+		return false;
+	return owner_is_known(owner) && !owner_is_pacemaker(owner) &&
 	       !profile_names_has_haproxy(text_or(owner->container, owner->unit));
 }
 
@@ -535,61 +699,6 @@ bool owner_guess(const char *proxy, struct arena *arena, struct owner *out)
 	return best > 0 || owner_guess_container(proxy, arena, out);
 }
 
-/* For finding a file of another mount namespace in this one: its device is mounted in both. Lines of mountinfo are "ID PARENT
- * MAJOR:MINOR FOLDER MOUNTPOINT …". */
-struct owner_mount {
-	char device[32];
-	char folder[PATH_MAX];
-	char point[PATH_MAX];
-};
-
-/* Returns a folder in the form that stands in front of a path: "" for the root. */
-static const char *owner_as_prefix(const char *folder)
-{
-	return strcmp(folder, "/") == 0 ? "" : folder;
-}
-
-static bool owner_is_below(const char *path, const char *folder)
-{
-	size_t len = strlen(owner_as_prefix(folder));
-	return strncmp(path, folder, len) == 0 && (path[len] == '/' || path[len] == '\0');
-}
-
-/* Finds the innermost mount of a process with this path: below its mountpoint, or below its folder on `device`. */
-static bool owner_find_mount(struct arena *arena, const char *pid, const char *path,
-			     const char *device, struct owner_mount *out)
-{
-	char *text = output_read_text(arena, arena_printf(arena, "/proc/%s/mountinfo", pid));
-	size_t best = 0;
-	for (char *line; (line = output_next_line(&text)) != NULL;) {
-		struct owner_mount mount;
-		if (sscanf(line, "%*s %*s %31s %4095s %4095s", mount.device, mount.folder,
-			   mount.point) != 3)
-			continue;
-		const char *place = device == NULL ? mount.point : mount.folder;
-		if (!owner_is_below(path, place) || strlen(place) < best ||
-		    (device != NULL && strcmp(device, mount.device) != 0))
-			continue;
-		best = strlen(place);
-		*out = mount;
-	}
-	return best > 0;
-}
-
-static const char *owner_host_path(struct arena *arena, const char *pid, const char *path)
-{
-	struct owner_mount there;
-	struct owner_mount here;
-	if (!owner_find_mount(arena, pid, path, NULL, &there))
-		return NULL;
-	const char *on_device = arena_printf(arena, "%s%s", owner_as_prefix(there.folder),
-					     path + strlen(owner_as_prefix(there.point)));
-	if (!owner_find_mount(arena, "self", on_device, there.device, &here))
-		return NULL;
-	return arena_printf(arena, "%s%s", owner_as_prefix(here.point),
-			    on_device + strlen(owner_as_prefix(here.folder)));
-}
-
 static bool owner_is_log(const char *path)
 {
 	size_t len = strlen(path);
@@ -601,18 +710,18 @@ static bool owner_is_log(const char *path)
 static size_t owner_add_logs(struct arena *arena, const char *pid, const char **out, size_t count,
 			     size_t most)
 {
-	DIR *files = opendir(arena_printf(arena, "/proc/%s/fd", pid));
-	if (files == NULL)
-		return count;
-	for (const struct dirent *entry; count < most && (entry = readdir(files)) != NULL;) {
-		char path[PATH_MAX];
-		ssize_t len = readlinkat(dirfd(files), entry->d_name, path, sizeof(path) - 1);
-		path[len < 0 ? 0 : len] = '\0';
-		const char *log = owner_is_log(path) ? owner_host_path(arena, pid, path) : NULL;
-		if (log != NULL && !text_is_among(out, count, log))
+	struct vec files = { 0 };
+	int64_t number = 0;
+	num_i64(pid, 1, INT32_MAX, &number);
+	process_list_files(number, arena, &files);
+	VEC_FOREACH (const struct process_file, file, &files) {
+		const char *log = owner_is_log(file->target)
+					  ? host_path_find(number, file->target, arena)
+					  : NULL;
+		if (log != NULL && count < most && !text_is_among(out, count, log))
 			out[count++] = log;
 	}
-	closedir(files);
+	vec_done(&files);
 	return count;
 }
 

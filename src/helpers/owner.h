@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds the unit or container of this node that owns a listening port. The control group of the socket shows it to any user,
- * without a search for the process. */
+/* Finds the process, unit, container and resource that own a listening port. The socket's control
+ * group shows the unit to any user; the rest takes root. */
 
 #pragma once
 
@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "base/vec.h"
+#include "model/saying.h"
 #include "model/units/holders.h"
 
 struct arena;
@@ -25,6 +26,10 @@ struct owner {
 	const char *resource; /* whose agent started it */
 	enum holder
 		holder; /* other than HOLDER_NONE: `unit`, which may be a scope, is not the server */
+	/* Of `unit`, after owner_examine_all(). */
+	struct names aliases;
+	int64_t main_pid;
+	bool is_controlled; /* Pacemaker has started it */
 };
 
 static inline bool owner_is_known(const struct owner *owner)
@@ -35,6 +40,8 @@ static inline bool owner_is_known(const struct owner *owner)
 struct listener {
 	const char *address; /* as ss prints it: "127.0.0.1:8774", "*:80" */
 	const char *inode; /* of the socket; NULL: unknown */
+	int64_t pid; /* the oldest process with it other than init, or a container's first; 0: unknown */
+	bool is_ipv6_only;
 	bool is_backlogged; /* its accept queue is full */
 	bool examined; /* owner_examine() has run */
 	struct owner owner;
@@ -43,23 +50,33 @@ struct listener {
 /* Whether ADDRESS:PORT stands for all addresses of the host. */
 bool owner_is_wildcard(const char *address);
 
-/* All listening and published TCP ports, as struct listener. Holders are recognized only by their names so far. */
-void owner_list(struct arena *arena, struct vec *out);
+/* All listening and published TCP ports, as struct listener. Holders are recognized only by their names so far.
+ * False if ss has failed. */
+bool owner_list(struct arena *arena, struct vec *out);
 
 /* Checks the processes of a listener's unit: whether the unit is the server, and whether an agent started it. */
 void owner_examine(struct listener *listener, struct arena *arena);
+
+/* The same for a whole list, with one query of systemd. */
+void owner_examine_all(struct vec *listeners, struct arena *arena);
+
+/* The examined owner of a process that need not listen. The result has no address. */
+struct listener owner_of_process(int64_t pid, struct arena *arena);
+
+/* Whether a name, which may be NULL, is that of a service or socket unit. */
+bool owner_is_unit(const char *name);
 
 /* The examined listener for ADDRESS:PORT; one on exactly that address is preferred to one on all. NULL: there is none. */
 const struct listener *owner_find(const struct vec *listeners, const char *address,
 				  struct arena *arena);
 
 /* The process with a listener's socket, or without root the main one of its unit; 0: unknown. */
-int64_t owner_find_process(const struct listener *listener, struct arena *arena);
+int64_t owner_find_process(const struct listener *listener);
 
-/* The control group of the socket in a line of ss, which has it or the socket's process; NULL: it has neither. */
+/* The control group of the socket in a line of ss, or NULL. */
 const char *owner_read_socket_group(const char *line, struct arena *arena);
 
-/* Whether the sockets of an owner are those of one service, and not of HAProxy, a login or Pacemaker. */
+/* Whether the sockets of an owner may be those of one service, and not of HAProxy, a login or Pacemaker. */
 bool owner_is_service(const struct owner *owner);
 
 /* Whether any process in the owner's control group runs as this user, as the workers of a web server may. */

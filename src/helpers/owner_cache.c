@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "helpers/daemons.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
 #include "helpers/socket_list.h"
@@ -19,43 +20,59 @@
 static struct {
 	struct arena *arena;
 	struct vec listeners;
-	unsigned serial;
+	bool is_complete;
 	uint64_t stamp; /* 0: unknown */
 	int64_t stamped_ms; /* monotonic: when that was new */
 	int64_t expires_ms;
 } cache;
 
+/* A socket can outlive its process, as in a reload of HAProxy. */
+static bool owner_cache_has_exited(void)
+{
+	VEC_FOREACH (const struct listener, listener, &cache.listeners) {
+		const pid_t pid = (pid_t)owner_find_process(listener);
+		if (pid != 0 && daemons_state(pid) == 0)
+			return true;
+	}
+	return false;
+}
+
 static void owner_cache_refresh(void)
 {
-	/* A single check waits for the first list, and has no second one. */
-	const uint64_t stamp = cache.arena == NULL ? 0 : socket_list_stamp(TCP_TABLE_LISTENING);
+	const uint64_t stamp = socket_list_stamp(TCP_TABLE_LISTENING);
 	const int64_t now_ms = clock_mono_ms();
-	if (stamp == 0 || stamp != cache.stamp)
+	if (stamp == 0 || stamp != cache.stamp || owner_cache_has_exited())
 		cache.stamped_ms = now_ms;
 	else if (now_ms < cache.expires_ms)
 		return;
 	arena_free(cache.arena);
 	cache.arena = arena_new();
-	cache.serial++;
 	cache.listeners.count = 0;
-	owner_list(cache.arena, &cache.listeners);
+	cache.is_complete = owner_list(cache.arena, &cache.listeners);
+	owner_examine_all(&cache.listeners, cache.arena);
 	cache.stamp = output_programs_are_late() ? 0 : stamp;
 	const bool is_settled = now_ms - cache.stamped_ms >= SETTLE_MS;
 	cache.expires_ms = clock_mono_ms() + (is_settled ? LIFE_MOST_MS : LIFE_LEAST_MS);
 }
 
-unsigned owner_cache_list(struct vec *out)
+void owner_cache_list(struct vec *out)
 {
 	owner_cache_refresh();
 	VEC_FOREACH (const struct listener, listener, &cache.listeners)
 		VEC_PUSH(out, struct listener, *listener);
-	return cache.serial;
 }
 
-bool owner_cache_lacks_groups(void)
+bool owner_cache_is_complete(void)
+{
+	return cache.is_complete;
+}
+
+bool owner_cache_needs_root(void)
 {
 	VEC_FOREACH (const struct listener, listener, &cache.listeners) {
-		if (listener->owner.group[0] == '\0')
+		const struct owner *owner = &listener->owner;
+		if (owner->group[0] == '\0' || owner->engine != NULL ||
+		    owner->holder == HOLDER_ENGINE || owner_is_pacemaker(owner))
 			return true;
 	}
 	return false;

@@ -10,10 +10,12 @@
 
 #include "base/vec.h"
 
-/* As owner_list(). The strings are valid until the next call. Returns the list's serial
- * number, which is never 0. */
-unsigned owner_cache_list(struct vec *out);
+/* As owner_list() and owner_examine_all(). The strings are valid until the next call. */
+void owner_cache_list(struct vec *out);
 
-/* Whether the last list has sockets, but no control group for one of them. With cgroup v1, only
- * root can find those of other users. */
-bool owner_cache_lacks_groups(void);
+/* Whether the last list has every socket. */
+bool owner_cache_is_complete(void);
+
+/* Whether it has one whose owner only root can identify: a container's, a resource's, or any with
+ * cgroup v1. */
+bool owner_cache_needs_root(void);

@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "helpers/output_read.h"
+#include "helpers/process.h"
 #include "model/profile.h"
 #include "model/profile_names.h"
 
@@ -32,31 +33,18 @@ struct unit_process {
 	bool listens;
 };
 
-static char *unit_processes_read_file(int64_t pid, const char *file, struct arena *arena)
-{
-	return output_read_text(arena, arena_printf(arena, "/proc/%" PRId64 "/%s", pid, file));
-}
-
-/* Parses /proc/PID/stat: "PID (NAME) STATE PARENT …", with the start time in field 22. False if the process is gone or hidden. */
 static bool unit_processes_read_one(int64_t pid, struct arena *arena, struct unit_process *out)
 {
-	char *stat = unit_processes_read_file(pid, "stat", arena);
-	const char *open = strchr(stat, '(');
-	char *rest = strrchr(stat, ')');
-	if (open == NULL || rest == NULL || rest[1] != ' ')
+	struct process process;
+	if (!process_read(pid, arena, &process))
 		return false;
-	*rest = '\0';
-	rest += 2;
-	*out = (struct unit_process){ .pid = pid, .name = open + 1, .program = open + 1 };
-	for (int field = 3; field <= 22 && rest != NULL; field++) {
-		const char *value = strsep(&rest, " ");
-		if (field == 4)
-			num_i64(value, 0, INT64_MAX, &out->parent);
-		else if (field == 22)
-			num_i64(value, 0, INT64_MAX, &out->started);
-	}
+	*out = (struct unit_process){ .pid = pid,
+				      .parent = process.parent,
+				      .started = process.started,
+				      .name = process.name,
+				      .program = process.name };
 	if (profile_names_is_interpreter(out->name))
-		out->program = unit_processes_read_file(pid, "cmdline", arena);
+		out->program = process_read_text(pid, "cmdline", arena);
 	return true;
 }
 
@@ -166,13 +154,14 @@ static bool unit_processes_serve_only(const struct vec *all, const struct unit_p
 	return true;
 }
 
-static enum holder unit_processes_decide(const char *unit, struct vec *all, const char *inode,
-					 struct arena *arena)
+static enum holder unit_processes_decide(const char *unit, int64_t main_pid, struct vec *all,
+					 const char *inode, struct arena *arena)
 {
 	const struct unit_process *first = all->items;
 	if (all->count == 1)
 		return holder_of_program(first->name);
-	int64_t main_pid = unit_processes_main(unit, arena);
+	if (main_pid == 0)
+		main_pid = unit_processes_main(unit, arena);
 	const struct unit_process *leader = unit_processes_find(all, main_pid);
 	if (leader != NULL && holder_of_program(leader->name) != HOLDER_NONE)
 		return holder_of_program(leader->name);
@@ -191,7 +180,7 @@ static enum holder unit_processes_decide(const char *unit, struct vec *all, cons
 	return unit_processes_serve_only(all, listener) ? HOLDER_NONE : HOLDER_LAUNCHER;
 }
 
-enum holder unit_processes_judge(const char *unit, char *pids, const char *inode,
+enum holder unit_processes_judge(const char *unit, int64_t main_pid, char *pids, const char *inode,
 				 struct arena *arena)
 {
 	struct vec all = { 0 };
@@ -200,38 +189,11 @@ enum holder unit_processes_judge(const char *unit, char *pids, const char *inode
 		return HOLDER_NONE;
 	unit_processes_read(pids, arena, &all);
 	/* The mount option hidepid hides them from users. */
-	enum holder holder =
-		all.count == 0 ? HOLDER_UNKNOWN : unit_processes_decide(unit, &all, inode, arena);
+	enum holder holder = all.count == 0
+				     ? HOLDER_UNKNOWN
+				     : unit_processes_decide(unit, main_pid, &all, inode, arena);
 	vec_done(&all);
 	return holder;
-}
-
-const char *unit_processes_find_resource(char *pids, const char *inode, struct arena *arena)
-{
-	static const char variable[] = "OCF_RESOURCE_INSTANCE=";
-	struct vec all = { 0 };
-	const char *resource = NULL;
-	unit_processes_read(pids, arena, &all);
-	const struct unit_process *listener = unit_processes_find_listener(&all, inode);
-	/* The variables end with NUL bytes, which are SUB here. */
-	char *rest =
-		listener == NULL ? NULL : unit_processes_read_file(listener->pid, "environ", arena);
-	for (const char *entry; resource == NULL && (entry = strsep(&rest, "\032")) != NULL;) {
-		if (text_has_prefix(entry, variable) && strpbrk(entry, " \n") == NULL)
-			resource = entry + strlen(variable);
-	}
-	vec_done(&all);
-	return resource;
-}
-
-int64_t unit_processes_find_pid(char *pids, const char *inode, struct arena *arena)
-{
-	struct vec all = { 0 };
-	unit_processes_read(pids, arena, &all);
-	const struct unit_process *listener = unit_processes_find_listener(&all, inode);
-	const int64_t pid = listener == NULL ? 0 : listener->pid;
-	vec_done(&all);
-	return pid;
 }
 
 int64_t unit_processes_main(const char *unit, struct arena *arena)
@@ -250,7 +212,7 @@ const char *unit_processes_find_config(const char *unit, struct arena *arena)
 		return NULL;
 	/* "[INTERPRETER [OPTION]...] PROGRAM FILE". After any other word, such as "docker", the
 	 * path may not be the host's. */
-	char *rest = unit_processes_read_file(unit_processes_main(unit, arena), "cmdline", arena);
+	char *rest = process_read_text(unit_processes_main(unit, arena), "cmdline", arena);
 	const char *word = strsep(&rest, "\032");
 	while (rest != NULL && (word[0] == '-' || profile_names_is_interpreter(basename(word))))
 		word = strsep(&rest, "\032");

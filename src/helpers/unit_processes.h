@@ -13,15 +13,9 @@
 struct arena;
 
 /* `pids`: the processes of the socket's control group, one on each line; the text is cut. `inode`: of the listening socket, or NULL.
- * Returns HOLDER_NONE if the unit is the server, or has no process to examine. */
-enum holder unit_processes_judge(const char *unit, char *pids, const char *inode,
+ * `main_pid`: 0 if unknown. Returns HOLDER_NONE if the unit is the server, or has no process to examine. */
+enum holder unit_processes_judge(const char *unit, int64_t main_pid, char *pids, const char *inode,
 				 struct arena *arena);
-
-/* The Pacemaker resource whose agent started the process with this socket, from its environment. Needs root; NULL: unknown. */
-const char *unit_processes_find_resource(char *pids, const char *inode, struct arena *arena);
-
-/* The oldest process with this socket. Needs root; 0: unknown. */
-int64_t unit_processes_find_pid(char *pids, const char *inode, struct arena *arena);
 
 /* The main process of a unit; 0: it has none. */
 int64_t unit_processes_main(const char *unit, struct arena *arena);

@@ -1,0 +1,235 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/daemon_files.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/arena.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "helpers/daemons.h"
+#include "helpers/host_path.h"
+#include "helpers/output_read.h"
+#include "helpers/process.h"
+#include "model/profile.h"
+#include "model/profile_names.h"
+
+#define PATHS_MAX 16
+
+/* The kernel cuts a process's name to this length. */
+#define NAME_LEN 15
+
+#define CIB_FILE "/var/lib/pacemaker/cib/cib.xml"
+#define CIB_MAX  ((size_t)4 << 20)
+
+/* A pid file that is so much older than its process was left by an earlier one with that ID. */
+#define STALE_MS 60000
+
+#define CONFIG_OPTIONS  "-f|-c|--config|--config-file|--config-dir|--defaults-file|--use-file"
+#define CONFIG_SUFFIXES ".conf|.cfg|.cnf|.ini|.toml|.yaml|.yml"
+
+static bool daemon_files_has_suffix(const char *suffixes, const char *path)
+{
+	return text_is_choice(suffixes, strrchr(path, '.'));
+}
+
+/* A worker may have lost its arguments, and HAProxy's is in a chroot. */
+static struct process daemon_files_find_master(struct process process, struct arena *arena)
+{
+	struct process parent = process;
+	while (!profile_names_is_interpreter(process.name) && process_ascend(&parent, arena) &&
+	       strcmp(parent.name, process.name) == 0)
+		process = parent;
+	return process;
+}
+
+/* Also splits "--option=VALUE", and titles such as "nginx: master process nginx -c FILE". */
+static struct names daemon_files_read_words(int64_t pid, struct arena *arena)
+{
+	char *rest = process_read_text(pid, "cmdline", arena);
+	const bool is_title = rest[strcspn(rest, " " OUTPUT_WORD_END)] == ' ';
+	const char *separators = is_title ? " =" OUTPUT_WORD_END : "=" OUTPUT_WORD_END;
+	struct vec words = { 0 };
+	for (const char *word; (word = strsep(&rest, separators)) != NULL;) {
+		if (*word != '\0')
+			VEC_PUSH(&words, const char *, word);
+	}
+	return output_give_names(&words, arena);
+}
+
+/* The host's path for a file that a process names, or else the process's own. NULL: it has none. */
+static const char *daemon_files_locate(int64_t pid, const char *word, struct arena *arena)
+{
+	struct stat info;
+	const char *path = word;
+	if (word[0] != '/') {
+		const char *directory = process_read_link(pid, "cwd", arena);
+		if (directory[0] != '/')
+			return NULL;
+		path = arena_printf(arena, "%s/%s", directory[1] == '\0' ? "" : directory, word);
+	}
+	const char *here = host_path_find(pid, path, arena);
+	if (here != NULL)
+		return stat(here, &info) == 0 ? here : NULL;
+	if (stat(arena_printf(arena, "/proc/%" PRId64 "/root%s", pid, path), &info) == 0)
+		return path;
+	return NULL;
+}
+
+static const char *daemon_files_name_program(const struct process *process,
+					     const struct names *words, struct arena *arena)
+{
+	const bool is_interpreter = profile_names_is_interpreter(process->name);
+	for (size_t i = is_interpreter; i < words->count; i++) {
+		const char *word = words->items[i];
+		if (word[0] == '-')
+			continue;
+		const bool is_full_name = strlen(process->name) == NAME_LEN &&
+					  text_has_prefix(basename(word), process->name);
+		if ((is_interpreter || is_full_name) &&
+		    daemon_files_locate(process->pid, word, arena) != NULL)
+			return basename(word);
+		if (is_interpreter)
+			break;
+	}
+	return process->name;
+}
+
+static void daemon_files_add(struct vec *paths, const char *path)
+{
+	if (path != NULL && paths->count < PATHS_MAX &&
+	    !text_is_among(paths->items, paths->count, path))
+		VEC_PUSH(paths, const char *, path);
+}
+
+/* Databases also name their journals *.log, but do not open them for appending. */
+static bool daemon_files_is_log(int64_t pid, const struct process_file *file, struct arena *arena)
+{
+	if (!daemon_files_has_suffix(".log|.err|.out", file->target) &&
+	    !text_is_choice("_log", strrchr(file->target, '_')))
+		return false;
+	const char *info =
+		process_read_text(pid, arena_printf(arena, "fdinfo/%" PRId64, file->fd), arena);
+	const char *flags = text_or(output_find_value(arena, info, "flags:"), "0");
+	return file->fd <= 2 || (strtoul(flags, NULL, 8) & O_APPEND) != 0;
+}
+
+static void daemon_files_add_open_logs(int64_t pid, struct arena *arena, struct vec *logs)
+{
+	struct vec files = { 0 };
+	process_list_files(pid, arena, &files);
+	VEC_FOREACH (const struct process_file, file, &files) {
+		if (daemon_files_is_log(pid, file, arena))
+			daemon_files_add(logs, daemon_files_locate(pid, file->target, arena));
+	}
+	vec_done(&files);
+}
+
+void daemon_files_describe(int64_t pid, struct arena *arena, struct network_daemon *daemon)
+{
+	struct process process;
+	if (!process_read(pid, arena, &process))
+		return;
+	const struct process master = daemon_files_find_master(process, arena);
+	const struct names words = daemon_files_read_words(master.pid, arena);
+	struct vec configs = { 0 };
+	struct vec logs = { 0 };
+	for (size_t i = 1; i < words.count; i++) {
+		const char *word = words.items[i];
+		if (daemon_files_has_suffix(".log", word))
+			daemon_files_add(&logs, daemon_files_locate(master.pid, word, arena));
+		else if (daemon_files_has_suffix(CONFIG_SUFFIXES, word) ||
+			 text_is_choice(CONFIG_OPTIONS, words.items[i - 1]))
+			daemon_files_add(&configs, daemon_files_locate(master.pid, word, arena));
+	}
+	daemon_files_add_open_logs(master.pid, arena, &logs);
+	vec_sort(&logs, sizeof(const char *), output_by_text);
+	daemon->program = daemon_files_name_program(&master, &words, arena);
+	daemon->configs = output_give_names(&configs, arena);
+	daemon->logs = output_give_names(&logs, arena);
+}
+
+/* Pid files. */
+
+/* Pacemaker writes each parameter on its own line: <nvpair id="..." name="pidfile" value="/a"/>. */
+static void daemon_files_list_parameters(struct arena *arena, struct vec *out)
+{
+	struct bytes cib = { 0 };
+	output_read_tail(CIB_FILE, CIB_MAX, &cib);
+	char *rest = cib.data;
+	for (const char *line; (line = output_next_line(&rest)) != NULL;) {
+		const char *value = strstr(line, " value=\"/");
+		if (value == NULL)
+			continue;
+		value = strchr(value, '/');
+		const char *path = arena_strndup(arena, value, strcspn(value, "\""));
+		const char *name = text_or(output_find_value(arena, line, " name=\""), "");
+		if (strstr(name, "pid") != NULL)
+			VEC_PUSH(out, const char *, path);
+		else if (text_has_prefix(name, "rundir"))
+			output_glob(arena_printf(arena, "%s/*.pid", path), arena, out);
+	}
+	bytes_done(&cib);
+}
+
+void daemon_files_list_pid_files(struct arena *arena, struct vec *out)
+{
+	output_glob("/run/{,*/,*/*/}*.pid", arena, out);
+	daemon_files_list_parameters(arena, out);
+}
+
+/* Whether `pid` is the process, its master, or a wrapper such as mysqld_safe. */
+static bool daemon_files_leads(int64_t pid, struct process process, struct arena *arena)
+{
+	const char *name = process.name;
+	while (process.pid != pid) {
+		if (!process_ascend(&process, arena))
+			return false;
+		if (strcmp(process.name, name) != 0 && !profile_is_wrapper(process.name))
+			return false;
+	}
+	return true;
+}
+
+static void daemon_files_match(const struct process *process, const struct vec *candidates,
+			       struct arena *arena, struct vec *out)
+{
+	VEC_FOREACH (const char *const, path, candidates) {
+		const char *text = output_read_text(arena, *path);
+		struct stat info;
+		int64_t pid;
+		if (!num_i64_bytes(text, strcspn(text, " \n"), 2, INT32_MAX, &pid) ||
+		    !daemon_files_leads(pid, *process, arena))
+			continue;
+		if (stat(*path, &info) == -1 ||
+		    info.st_mtime < (daemons_started_ms((pid_t)pid) - STALE_MS) / 1000)
+			continue;
+		daemon_files_add(
+			out, *path + (text_has_prefix(*path, "/var/run/") ? strlen("/var") : 0));
+	}
+}
+
+void daemon_files_match_pid_files(int64_t pid, const struct vec *candidates, struct arena *arena,
+				  struct network_daemon *daemon)
+{
+	struct process process;
+	struct vec own = { 0 };
+	struct vec matches = { 0 };
+	if (!process_read(pid, arena, &process))
+		return;
+	const char *directory = process_read_link(pid, "cwd", arena);
+	if (strlen(directory) > 1) {
+		daemon->directory = directory;
+		if (strpbrk(directory, "*?[{\\") == NULL)
+			output_glob(arena_printf(arena, "%s/*.pid", directory), arena, &own);
+	}
+	daemon_files_match(&process, candidates, arena, &matches);
+	daemon_files_match(&process, &own, arena, &matches);
+	vec_done(&own);
+	daemon->pid_files = output_give_names(&matches, arena);
+}

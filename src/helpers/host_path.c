@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/host_path.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/program.h"
+#include "base/same.h"
+#include "helpers/output_read.h"
+#include "helpers/process.h"
+
+/* For finding a file of another mount namespace in this one: its device is mounted in both. Lines of mountinfo are "ID PARENT
+ * MAJOR:MINOR DIRECTORY MOUNTPOINT …". */
+struct host_path_mount {
+	char device[32];
+	char directory[PATH_MAX];
+	char point[PATH_MAX];
+};
+
+/* Returns a directory in the form that stands in front of a path: "" for the root. */
+static const char *host_path_as_prefix(const char *directory)
+{
+	return strcmp(directory, "/") == 0 ? "" : directory;
+}
+
+static const char *host_path_rebase(const char *path, const char *from, const char *to,
+				    struct arena *arena)
+{
+	return arena_printf(arena, "%s%s", host_path_as_prefix(to),
+			    path + strlen(host_path_as_prefix(from)));
+}
+
+static bool host_path_is_below(const char *path, const char *directory)
+{
+	size_t len = strlen(host_path_as_prefix(directory));
+	return strncmp(path, directory, len) == 0 && (path[len] == '/' || path[len] == '\0');
+}
+
+/* Finds the innermost mount of a process with this path: below its mountpoint, or below its directory on `device`. */
+static bool host_path_find_mount(struct arena *arena, int64_t pid, const char *path,
+				 const char *device, struct host_path_mount *out)
+{
+	char *text = process_read_text(pid, "mountinfo", arena);
+	size_t best = 0;
+	for (char *line; (line = output_next_line(&text)) != NULL;) {
+		struct host_path_mount mount;
+		if (sscanf(line, "%*s %*s %31s %4095s %4095s", mount.device, mount.directory,
+			   mount.point) != 3)
+			continue;
+		const char *place = device == NULL ? mount.point : mount.directory;
+		if (!host_path_is_below(path, place) || strlen(place) < best ||
+		    (device != NULL && strcmp(device, mount.device) != 0))
+			continue;
+		best = strlen(place);
+		*out = mount;
+	}
+	return best > 0;
+}
+
+const char *host_path_find(int64_t pid, const char *path, struct arena *arena)
+{
+	struct host_path_mount there;
+	struct host_path_mount here;
+	const int64_t self = getpid();
+	if (same_text(process_read_link(pid, "ns/mnt", arena),
+		      process_read_link(self, "ns/mnt", arena)))
+		return path;
+	if (!host_path_find_mount(arena, pid, path, NULL, &there))
+		return NULL;
+	const char *on_device = host_path_rebase(path, there.point, there.directory, arena);
+	/* In a sandboxed unit, most files keep their paths, whatever other mounts lead to them. */
+	if (host_path_find_mount(arena, self, path, NULL, &here) &&
+	    same_text(here.device, there.device) &&
+	    same_text(host_path_rebase(path, here.point, here.directory, arena), on_device))
+		return path;
+	if (!host_path_find_mount(arena, self, on_device, there.device, &here))
+		return NULL;
+	return host_path_rebase(on_device, here.directory, here.point, arena);
+}
+
+/* Whoever can send the reader has all of root's rights anyway. */
+static bool host_path_is_restricted(void)
+{
+	return getenv("SUDO_UID") != NULL && !program_is_standalone();
+}
+
+static bool host_path_is_protected(const struct stat *info)
+{
+	return info->st_uid == 0 && (info->st_mode & (S_IWGRP | S_IWOTH)) == 0;
+}
+
+bool host_path_may_test(const char *path, struct arena *arena)
+{
+	if (path[0] != '/' || !host_path_is_restricted())
+		return path[0] == '/';
+	for (const char *end = path; (end = strchr(end + 1, '/')) != NULL;) {
+		struct stat info;
+		if (lstat(arena_strndup(arena, path, (size_t)(end - path)), &info) == -1)
+			return errno == ENOENT;
+		if (!host_path_is_protected(&info) || (info.st_mode & S_IXOTH) == 0)
+			return false;
+	}
+	return true;
+}
+
+bool host_path_may_parse(const char *path, struct arena *arena)
+{
+	struct stat info;
+	if (!host_path_may_test(path, arena) || lstat(path, &info) == -1)
+		return false;
+	if (!host_path_is_restricted())
+		return info.st_uid == 0 || info.st_uid == geteuid();
+	return host_path_is_protected(&info) && same_text(strrchr(path, '.'), ".conf");
+}

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Paths on this host: those of a container's files, and those that a caller may name. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct arena;
+
+/* Translates an absolute path from the mount namespace of a process to ours. NULL: its file system
+ * is not mounted here. */
+const char *host_path_find(int64_t pid, const char *path, struct arena *arena);
+
+/* A sudo rule may allow this program as root with any arguments. Its user may learn whether a file
+ * exists only if everyone can, and have it parsed only if it is one of root's *.conf files. */
+bool host_path_may_test(const char *path, struct arena *arena);
+bool host_path_may_parse(const char *path, struct arena *arena);

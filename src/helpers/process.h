@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Reads processes from /proc. Only root and a process's own user can see its open files and its
+ * environment. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/vec.h"
+
+struct arena;
+
+struct process {
+	int64_t pid;
+	int64_t parent;
+	int64_t started; /* clock ticks since boot */
+	const char *name; /* at most 15 characters */
+};
+
+struct process_file {
+	int64_t fd;
+	const char *target; /* a path, or "socket:[INODE]" */
+};
+
+/* False if the process is gone or hidden. */
+bool process_read(int64_t pid, struct arena *arena, struct process *out);
+
+/* Replaces a process with its parent. False if that is init, or unknown. */
+bool process_ascend(struct process *process, struct arena *arena);
+
+/* Appends all processes, as struct process: the oldest first, but init last. */
+void process_list(struct arena *arena, struct vec *out);
+
+/* A file and a link in /proc/PID; "" if it is unreadable. */
+char *process_read_text(int64_t pid, const char *name, struct arena *arena);
+const char *process_read_link(int64_t pid, const char *name, struct arena *arena);
+
+/* Appends the open files, as struct process_file; of a busy server, only the first thousands. */
+void process_list_files(int64_t pid, struct arena *arena, struct vec *out);
+
+/* Appends the inodes of the sockets among them, as const char *. */
+void process_list_sockets(int64_t pid, struct arena *arena, struct vec *out);
+
+/* The Pacemaker resource whose agent started the process or an ancestor; NULL: unknown. */
+const char *process_find_resource(int64_t pid, struct arena *arena);
