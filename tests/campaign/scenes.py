@@ -78,6 +78,9 @@ class Scene:
     def name_of(self, node):
         return self.names.get(node, node)
 
+    def socket_of(self, node):
+        return self.socket
+
     def canonical(self, text):
         """With the lab's name in place of each of the site's, in any domain."""
         for node, name in self.names.items():

@@ -57,7 +57,7 @@ class Stage:
     def haproxy(self, node, command):
         with socket.socket(socket.AF_UNIX) as connection:
             connection.settimeout(1)
-            connection.connect(f"/proc/{self.lab.pid(node)}/root{self.scene.socket}")
+            connection.connect(f"/proc/{self.lab.pid(node)}/root{self.scene.socket_of(node)}")
             connection.sendall(f"{command}\n".encode())
             return connection.makefile().read()
 

@@ -1,0 +1,271 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+#
+# A pure function from a seed to a site, and to what is done there. No name says anything about another one.
+
+import dataclasses
+import random
+from typing import Literal, Optional
+
+NODES = ("node1", "node2", "node3")
+WILDCARDS = ("0.0.0.0", "::")
+ByNode = dict[str, str]
+# How a daemon is started. `agent` is an OCF agent whose daemon inherits its environment; `anything` clears that, and has a pid file.
+Runner = Literal["unit", "container", "systemd", "service", "lsb", "agent", "anything", "podman", "bundle"]
+UNMANAGED: tuple[Runner, ...] = ("unit", "unit", "container")
+MANAGED: tuple[Runner, ...] = ("systemd", "systemd", "service", "lsb", "agent", "anything", "podman", "bundle")
+CONTAINERS = ("container", "podman", "bundle")
+# `fixed` is outside of Pacemaker. `single` and `group` run on one node at a time.
+Shape = Literal["fixed", "clone", "cloned-group", "single", "group"]
+
+
+@dataclasses.dataclass
+class Vip:
+    name: str  # of its resource or VRRP instance
+    address: str
+    network: int
+    home: str
+    is_tied: bool = False  # a colocation or a track_script keeps it with a running HAProxy
+
+
+@dataclasses.dataclass
+class Daemon:
+    program: Literal["haproxy", "keepalived", "application"]
+    runner: Runner
+    shape: Shape
+    names: ByNode  # of its unit, init script or container, on each node that can run it
+    config: str
+    home: str
+    resource: str = ""  # its primitive or bundle
+    group: str = ""
+    companion: str = ""  # the group's first member: its VIP, or a resource that listens nowhere
+    top: str = ""  # the outermost resource
+    after: str = ""  # the `top` that it is ordered after
+    vip: Optional[Vip] = None
+
+    @property
+    def moves(self) -> bool:
+        return self.shape in ("single", "group")
+
+    @property
+    def nodes(self) -> list[str]:
+        """Where it runs at first."""
+        return [self.home] if self.moves else list(self.names)
+
+    @property
+    def resources(self) -> set[str]:
+        return {self.resource, self.group, self.top} - {""}
+
+
+@dataclasses.dataclass
+class Service:
+    """One port of a daemon. Without `backends`, clients connect to the daemon's own VIP."""
+    name: str  # in the clients' log; the first HAProxy's name for it
+    daemon: Daemon
+    network: int
+    server_port: int
+    server_wildcard: str  # empty: the daemon binds its address
+    port: int
+    wildcard: str  # empty: HAProxy binds each of `addresses`
+    addresses: list[str]  # all VIPs that lead to it; each has clients
+    frontends: ByNode
+    backends: ByNode  # with its frontend's name, it is a `listen` section
+    servers: dict[str, ByNode]  # by HAProxy, then by the server's node
+
+    def server_address(self, node: str) -> str:
+        return self.daemon.vip.address if self.daemon.vip else f"10.77.{self.network}.{node[-1]}"
+
+    @property
+    def aliases(self) -> set[str]:
+        """What names it to an operator. A resource or a VIP does so only if HAProxy has no name for it."""
+        if self.backends:
+            return {*self.frontends.values(), *self.backends.values()}
+        return {*self.addresses, self.daemon.companion, *self.daemon.resources}
+
+
+@dataclasses.dataclass
+class Action:
+    """`holter do VERB [TARGET] [NODE]`. The node is `offset` places after the one that has the resource or VIP `anchor` at that time."""
+    verb: str
+    target: str = ""
+    anchor: str = ""
+    offset: int = 0
+
+
+@dataclasses.dataclass
+class Kill:
+    daemon: Daemon
+    node: str
+    is_monitored: bool  # Pacemaker notices, and bans it there. Otherwise its next monitor comes too late. Either way it stays dead.
+
+
+@dataclasses.dataclass
+class Plan:
+    seed: int
+    hostnames: ByNode
+    login_network: int
+    vips: list[Vip]  # those of HAProxy
+    haproxy: Daemon
+    keepalived: Optional[Daemon]
+    sockets: ByNode
+    level: str
+    applications: list[Daemon]
+    services: list[Service]
+    kill: Kill
+    actions: list[Action]
+
+    @property
+    def daemons(self) -> list[Daemon]:
+        return [*self.applications, self.haproxy, *([self.keepalived] if self.keepalived else [])]
+
+    @property
+    def all_vips(self) -> list[Vip]:
+        return self.vips + [daemon.vip for daemon in self.applications if daemon.vip]
+
+    def summary(self) -> str:
+        kinds = ", ".join(f"{daemon.runner} {daemon.shape}" for daemon in self.applications)
+        vips = ", ".join("tied" if vip.is_tied else "untied" for vip in self.vips)
+        return f"{'keepalived' if self.keepalived else 'Pacemaker'}; HAProxy: {self.haproxy.runner}, level {self.level}; VIPs: {vips}; daemons: {kinds}"
+
+
+class Generator:
+    def __init__(self, seed: int) -> None:
+        self.seed, self.random = seed, random.Random(seed)
+        self.used: set[str] = set()
+        self.ports = self.random.sample(range(12000, 30000), 30)
+        self.octets = self.random.sample(range(100, 200), 10)
+        self.has_pacemaker = seed % 4 != 0  # so that every batch has both kinds
+        self.names_differ, self.has_wildcard_frontends = self.chance(0.6), self.chance(0.4)
+        self.balancers = sorted(self.random.sample(NODES, self.random.choice((2, 3, 3))))
+        self.has_container = False
+
+    def chance(self, probability: float) -> bool:
+        return self.random.random() < probability
+
+    def name(self) -> str:
+        while True:
+            name = "".join(self.random.choice(letters) for letters in ("bdfgkmpvz", "aeiou", "jqxz", "aeiou", "bdfgkmpvz"))
+            if name not in self.used:
+                self.used.add(name)
+                return name
+
+    def names(self, nodes: list[str], may_differ: bool = True) -> ByNode:
+        common = self.name()
+        return {node: self.name() if may_differ and self.names_differ else common for node in nodes}
+
+    def vip(self, home: str, is_tied: bool = False) -> Vip:
+        network = self.random.randrange(2)
+        return Vip(self.name(), f"10.77.{network}.{self.octets.pop()}", network, home, is_tied)
+
+    def runner(self, is_managed: bool) -> Runner:
+        """At most one daemon has containers, which cost more CPU than the rest of a site."""
+        runner = self.random.choice([each for each in (MANAGED if is_managed else UNMANAGED) if not (self.has_container and each in CONTAINERS)])
+        self.has_container |= runner in CONTAINERS
+        return runner
+
+    def daemon(self, program: Literal["haproxy", "keepalived", "application"], runner: Runner, shape: Shape, nodes: list[str]) -> Daemon:
+        names = self.names(nodes, shape == "fixed")
+        config = f"{self.random.choice(('/etc', '/srv', '/var/lib'))}/{self.name()}/{self.name()}.conf"
+        if runner in ("unit", "systemd") and self.chance(0.4):
+            template = self.name()
+            names = {node: f"{template}@{name}" for node, name in names.items()}
+        elif program != "application" and runner in ("unit", "systemd") and self.chance(0.5):
+            names, config = dict.fromkeys(nodes, program), f"/etc/{program}/{program}.{'cfg' if program == 'haproxy' else 'conf'}"
+        daemon = Daemon(program, runner, shape, names, config, self.random.choice(nodes))
+        if shape != "fixed":
+            daemon.top = daemon.resource = names[daemon.home] if runner == "bundle" else self.name()
+        if shape in ("group", "cloned-group"):
+            daemon.top = daemon.group = self.name()
+            daemon.companion = self.name()
+        if shape in ("clone", "cloned-group") and runner != "bundle":
+            daemon.top = self.name()
+        return daemon
+
+    def application(self, is_managed: bool) -> Daemon:
+        runner = self.runner(is_managed)
+        if not is_managed:
+            return self.daemon("application", runner, "fixed", sorted(self.random.sample(NODES, self.random.randint(1, 3))))
+        shapes: list[Shape] = ["clone", "clone", "single"]
+        if runner != "bundle":
+            shapes += ["cloned-group", "group", "group"]
+        daemon = self.daemon("application", runner, self.random.choice(shapes), list(NODES))
+        # A wildcard frontend would listen on the group's VIP, too, and nothing could show whether it has clients there.
+        if daemon.shape == "group" and not self.has_wildcard_frontends:
+            daemon.vip = self.vip(daemon.home)
+            daemon.companion = daemon.vip.name
+        return daemon
+
+    def service(self, daemon: Daemon, vips: list[Vip], earlier: list[Service]) -> Service:
+        network, server_port = self.random.randrange(2), self.ports.pop()
+        server_wildcard = self.random.choice(WILDCARDS) if self.chance(0.35) else ""
+        taken = [each.server_port for each in earlier]
+        sharers = [each for each in earlier if each.daemon is not daemon and not each.server_wildcard and taken.count(each.server_port) == 1]
+        if sharers and not server_wildcard and self.chance(0.6):
+            network, server_port = 1 - sharers[0].network, sharers[0].server_port
+        wildcard = self.random.choice(WILDCARDS) if self.has_wildcard_frontends and self.chance(0.6) else ""
+        port = server_port if not (wildcard or server_wildcard or server_port in taken) and self.chance(0.5) else self.ports.pop()
+        unused = [vip for vip in vips if not any(vip.address in each.addresses for each in earlier)]
+        addresses = [vip.address for vip in (vips if wildcard or self.chance(0.2) else [self.random.choice(unused or vips)])]
+        backends = self.names(self.balancers)
+        frontends = backends if self.chance(0.4) else self.names(self.balancers)
+        names = {node: self.names(self.balancers) for node in (daemon.nodes if daemon.vip else daemon.names)}
+        servers = {balancer: {node: names[node][balancer] for node in names} for balancer in self.balancers}
+        return Service(backends[self.balancers[0]], daemon, network, server_port, server_wildcard, port, wildcard, addresses, frontends, backends, servers)
+
+    def services(self, applications: list[Daemon], vips: list[Vip]) -> list[Service]:
+        services: list[Service] = []
+        for daemon in applications:
+            if daemon.vip and len(services) >= len(vips):
+                port = self.ports.pop()
+                services.append(Service(daemon.group, daemon, daemon.vip.network, port, "", port, "", [daemon.vip.address], {}, {}, {}))
+                continue
+            for _ in range(self.random.choice((1, 1, 2))):
+                services.append(self.service(daemon, vips, services))
+        return services
+
+    def pacemaker_actions(self, daemons: list[Daemon], vips: list[Vip]) -> list[Action]:
+        choice = self.random.choice
+        managed = [daemon for daemon in daemons if daemon.top]
+        movable = [vip.name for vip in vips] + [daemon.top for daemon in managed if daemon.moves]
+        banned = choice(managed + [daemon for daemon in managed if daemon.program == "haproxy"] * 2)
+        moved = choice(movable)
+        actions = [Action("stop", choice([daemon.top for daemon in managed] + [choice(vips).name])),
+                   Action("ban", banned.top, banned.top if banned.moves else choice(vips).name, 0 if banned.moves else choice((0, 0, 1))),
+                   Action("move", moved, moved, 1),
+                   Action(choice(("standby", "evacuate")), "", choice(movable), choice((0, 0, 1)))]
+        del actions[self.random.randrange(3)]
+        return actions
+
+    def keepalived_actions(self, services: list[Service], vips: list[Vip]) -> list[Action]:
+        """holter has no stop, ban, move, standby or evacuate without Pacemaker."""
+        service, balancer = self.random.choice(services), vips[0].home
+        server = f"{service.backends[balancer]}/{self.random.choice(list(service.servers[balancer].values()))}"
+        return [Action("haproxy-restart", "", self.random.choice(vips).name, self.random.randrange(2)), Action("server-maint", server)]
+
+    def kill(self, daemons: list[Daemon], vips: list[Vip]) -> Kill:
+        daemon = self.random.choice(daemons)
+        node = vips[0].home if daemon.program != "application" and self.chance(0.8) else self.random.choice(daemon.nodes)
+        return Kill(daemon, node, daemon.shape == "clone" and daemon.runner not in CONTAINERS and self.chance(0.5))
+
+    def plan(self) -> Plan:
+        choice = self.random.choice
+        domain = choice(("", f".{self.name()}.test"))
+        hostnames = {node: self.name() + domain for node in NODES}
+        is_managed = self.has_pacemaker and self.chance(0.8)
+        haproxy = self.daemon("haproxy", self.runner(is_managed), "clone" if is_managed else "fixed", self.balancers)
+        keepalived = None if self.has_pacemaker else self.daemon("keepalived", "unit", "fixed", self.balancers)
+        vips = [self.vip(choice(self.balancers), (is_managed or not self.has_pacemaker) and self.chance(0.5)) for _ in range(choice((1, 2, 2)))]
+        directory = choice(("/run/haproxy", "/var/lib/haproxy", f"/run/{self.name()}", f"/srv/{self.name()}"))
+        sockets = {node: f"{directory}/{name}" for node, name in self.names(self.balancers).items()}
+        applications = [self.application(self.has_pacemaker and (number < 2 or self.chance(0.5))) for number in range(3)]
+        if self.has_pacemaker and self.chance(0.4):
+            applications[1].after = applications[0].top
+        services = self.services(applications, vips)
+        daemons = [*applications, haproxy, *([keepalived] if keepalived else [])]
+        actions = self.pacemaker_actions(daemons, vips) if self.has_pacemaker else self.keepalived_actions(services, vips)
+        return Plan(self.seed, hostnames, self.random.randrange(2), vips, haproxy, keepalived, sockets, choice(("admin", "admin", "admin", "operator", "user")),
+                    applications, services, self.kill(daemons, vips), actions)
+
+
+def of(seed: int) -> Plan:
+    return Generator(seed).plan()
