@@ -45,7 +45,7 @@ def beside_haproxy(name):
             f'<rsc_order id="haproxy-then-{name}" first="haproxy-clone" then="{name}" kind="Optional"/>')
 
 
-def document(resources, constraints, homes, names=None, properties=None):
+def document(resources, constraints, homes, names=None, properties=None, stickiness=100):
     """`homes` has the node that a resource starts on. Stickiness is higher, so it does not fail back. `names` is as in a Scene."""
     names = names or dict(zip(NODES, NODES))
     properties = {"cluster-name": "lab", "stonith-enabled": "true", "dc-deadtime": "2s", **(properties or {})}
@@ -58,5 +58,5 @@ def document(resources, constraints, homes, names=None, properties=None):
     return ('<cib admin_epoch="1" epoch="1" num_updates="0" validate-with="pacemaker-3.9"><configuration>'
             f'<crm_config>{attributes("cluster_property_set", "options", properties)}</crm_config><nodes>{nodes}</nodes>'
             f'<resources>{fencing}{"".join(resources)}</resources><constraints>{"".join(constraints)}{preferences}</constraints>'
-            f'<rsc_defaults>{attributes("meta_attributes", "defaults", {"resource-stickiness": 100})}</rsc_defaults>'
+            f'<rsc_defaults>{attributes("meta_attributes", "defaults", {"resource-stickiness": stickiness})}</rsc_defaults>'
             '</configuration><status/></cib>\n')

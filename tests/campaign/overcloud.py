@@ -247,10 +247,13 @@ def files(node):
     return {**common, "/etc/systemd/system/pacemaker_remote.service": lines("[Service]", "ExecStart=/usr/local/bin/pacemaker-remoted", "Restart=on-failure")}
 
 
+def seeded_galera():
+    return f"{pcs.cached('overcloud', 'mariadb-server galera-4', SEED_GALERA)}/mysql"
+
+
 def prepare():
     """Returns pacemaker-remoted and a data directory for Galera. The first call needs the host's network."""
-    return (f"{pcs.cached('remoted', 'pacemaker', UNPACK_REMOTED)}/usr/sbin/pacemaker-remoted",
-            f"{pcs.cached('overcloud', 'mariadb-server galera-4', SEED_GALERA)}/mysql")
+    return f"{pcs.cached('remoted', 'pacemaker', UNPACK_REMOTED)}/usr/sbin/pacemaker-remoted", seeded_galera()
 
 
 def install(lab):

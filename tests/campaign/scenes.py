@@ -43,8 +43,9 @@ class Scene:
     vip = VIP  # its node is {front}
     vip_home = "node1"  # without Pacemaker: where it is before each case, or None
     balancers = NODES  # where HAProxy runs
-    socket = "/run/haproxy/admin.sock"
+    socket = "/run/haproxy/admin.sock"  # empty: there is none, and `defects` must check the servers
     pacemaker = True
+    fencing = True
     homes = {}  # Pacemaker resource: the node that it runs on before each case
     promoted = 0  # how many instances are promoted
     words = {}  # what the placeholders of the fault table stand for
@@ -109,10 +110,14 @@ class Scene:
         """A new process has the configured state, and no counters of the last case."""
         lab.attempt(node, "exec systemctl kill --kill-whom=main --signal=USR2 haproxy")
 
+    def watched_units(self, node):
+        """Includes those that Pacemaker starts."""
+        return (*self.units(node), "haproxy")
+
     def instances(self, lab, node):
         """What runs on a node. Name: a value that a restart changes."""
         found = {}
-        for name in (*self.units(node), "haproxy"):
+        for name in self.watched_units(node):
             with contextlib.suppress(OSError):
                 found[name] = os.readlink(f"/proc/{lab.pid(node)}/root/run/systemd/units/invocation:{name}.service")
         return found

@@ -218,8 +218,8 @@ def is_ok_at_rest(case, record):
         return all(says(SCENES[case.scene].tolerated, record, each) for each in effects_of(verdict, problem) or [problem])
 
     def is_ok(verdict):
-        deserved = (is_deserved(problem, verdict) for problem in alarms(verdict, {"problems": []}) if problem["cause"] is None)
-        return verdict["state"] == "ok" or (verdict["state"] == "warning" and all(deserved))
+        deserved = [is_deserved(problem, verdict) for problem in alarms(verdict, {"problems": []}) if problem["cause"] is None]
+        return verdict["state"] == "ok" or (verdict["state"] != "critical" and bool(deserved) and all(deserved))
 
     running = [record["before"], *record["running"]]
     at_rest = [[verdict for verdict in running if verdict["time"] <= moment][-1] for moment in record["rests"]]

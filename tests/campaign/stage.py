@@ -84,7 +84,7 @@ class Stage:
             units = self.scene.units(node)
             states = self.lab.attempt(node, f"exec systemctl is-active {' '.join(units)}", 3).stdout.split() or ["unknown"] * len(units)
             found += [f"{unit} on {node} is {state}" for unit, state in zip(units, states) if state != "active"]
-            found += self.haproxy_defects(node) if node in self.scene.balancers else []
+            found += self.haproxy_defects(node) if node in self.scene.balancers and self.scene.socket else []
         return found + (self.pacemaker_defects() if self.scene.pacemaker else []) + self.scene.defects(self.lab)
 
     def haproxy_defects(self, node):
@@ -108,7 +108,7 @@ class Stage:
         if status is None:
             return ["no quorum"]
         options = status.find("summary/cluster_options")
-        normal = {"stonith-enabled": "true", "maintenance-mode": "false", "stop-all-resources": "false"}
+        normal = {"stonith-enabled": str(self.scene.fencing).lower(), "maintenance-mode": "false", "stop-all-resources": "false"}
         found = [f"{OVERRIDE}{name}" for name, value in normal.items() if options.get(name, value) != value]
         found += [f"{OVERRIDE}{ban.get('id')}" for ban in status.iterfind("bans/ban") if not re.fullmatch(self.scene.bans, ban.get("id"))]
         for node in status.iterfind("nodes/node"):

@@ -1,15 +1,17 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 #
-# usage: overcloud-api.py ADDRESS PORT DATABASE-ADDRESS   Stands in for an OpenStack API: each request but the health check needs the database.
-# It has no handler for SIGINT, and so leaves a traceback in its log when it is stopped.
+# usage: overcloud-api.py ADDRESS PORT DATABASE-ADDRESS [LOG]   Stands in for an OpenStack API: GET / needs the database, /missing/* does not
+# exist, and all else is a health check. It has no handler for SIGINT, and so leaves a traceback in its log when it is stopped.
 
 import socketserver
 import sys
 
 import pymysql
 
-address, port, database_address = sys.argv[1:]
+address, port, database_address = sys.argv[1:4]
+if sys.argv[4:]:
+    sys.stderr = open(sys.argv[4], "a")
 
 
 def query():
@@ -22,12 +24,18 @@ def query():
     return b"200 OK"
 
 
+def status_of(request):
+    if request.startswith(b"GET / "):
+        return query()
+    return b"404 Not Found" if request.startswith(b"GET /missing/") else b"200 OK"
+
+
 class Handler(socketserver.StreamRequestHandler):
     def handle(self):
-        is_check = self.rfile.readline().split()[:2] != [b"GET", b"/"]
+        request = self.rfile.readline()
         while self.rfile.readline().strip():
             pass
-        self.wfile.write(b"HTTP/1.1 %s\r\nContent-Length: 0\r\nConnection: close\r\n\r\n" % (b"200 OK" if is_check else query()))
+        self.wfile.write(b"HTTP/1.1 %s\r\nContent-Length: 0\r\nConnection: close\r\n\r\n" % status_of(request))
 
 
 class Server(socketserver.ThreadingTCPServer):

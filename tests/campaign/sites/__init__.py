@@ -7,7 +7,7 @@
 import dataclasses
 
 from faults import Fault
-from inject import cut_off
+from inject import cut_off, edit, until_healthy
 from scenes import Scene
 
 
@@ -38,6 +38,13 @@ def fault(name, about, reason, steps, **options):
 
 def after_change(original, *harmless):
     return dataclasses.replace(original, name=f"{original.name}.after-change", decoys=harmless)
+
+
+def with_socket(original):
+    """For a site without a stats socket: the operator has added one, as `holter doctor` advises."""
+    add = edit("{balancers}", "/etc/haproxy/haproxy.cfg", f"/^global/a\\  stats socket {Scene.socket} mode 600 level admin",
+               f"rm -f {Scene.socket}; systemctl reload haproxy")
+    return dataclasses.replace(original, prepare=(add, until_healthy(), *original.prepare))
 
 
 def while_cut_off(original, place):
