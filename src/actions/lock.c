@@ -81,14 +81,18 @@ static bool lock_has_cluster(const struct engine *engine)
 	return false;
 }
 
-/* Returns the DC if it must be locked instead of taking the lease, else NULL. Later versions of Pacemaker start a DC election whenever
- * cibadmin changes the status section. */
+bool action_lock_uses_lease(const struct pacemaker *pacemaker)
+{
+	const char *version = pacemaker->summary.dc_version;
+	return version != NULL && strverscmp(version, "2.1.6") < 0;
+}
+
+/* Returns the DC if it must be locked instead of taking the lease, else NULL. */
 static const char *lock_find_dc(const struct engine *engine)
 {
 	const struct cluster *cluster = engine_cluster(engine);
 	const struct pacemaker *pacemaker = cluster == NULL ? NULL : cluster->pacemaker;
-	if (pacemaker == NULL || (pacemaker->summary.dc_version != NULL &&
-				  strverscmp(pacemaker->summary.dc_version, "2.1.6") < 0))
+	if (pacemaker == NULL || action_lock_uses_lease(pacemaker))
 		return NULL;
 	return pacemaker->summary.dc;
 }

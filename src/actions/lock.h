@@ -16,7 +16,11 @@
 struct action_lock;
 struct engine;
 struct io;
+struct pacemaker;
 struct plan;
+
+/* False for the versions that start a DC election whenever cibadmin changes the status section. */
+bool action_lock_uses_lease(const struct pacemaker *pacemaker);
 
 /* The callbacks are called from the loop, and must not free the lock. */
 struct action_lock_options {

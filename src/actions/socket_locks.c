@@ -15,22 +15,29 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/vec.h"
+#include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/source.h"
+#include "engine/engine.h"
+#include "model/snapshot.h"
 
-#define EXIT_BUSY     75
 #define START_WAIT_MS ((int64_t)10000)
 
 /* Prints a frame that identifies the directory, and an empty one once it is locked. The timeout frees the lock of a host that lost its
  * network while it held it. One line, as csh needs it. */
-#define SCRIPT \
-	"exec 9<\"$1\" || exit 1; " \
-	"d=$(uname -n)/$(cat /proc/sys/kernel/random/boot_id)/$(stat -Lc %d/%i \"$1\"); " \
-	"printf '%s\\n%s' ${#d} \"$d\"; flock -n -E 75 9 || exit; echo 0; exec timeout 900 cat"
+static const char lock_script[] =
+	"exec 9<\"$1\" || exit 1; "
+	"d=$(uname -n)/$(cat /proc/sys/kernel/random/boot_id)/$(stat -Lc %d/%i \"$1\"); "
+	"printf '%s\\n%s' ${#d} \"$d\"; flock -n -E 75 9 || exit; echo 0; exec timeout 900 cat";
+
+/* Runs that script, through sudo if the login cannot open the directory. Every login and every
+ * release must lock the same inode, so there is no other place to fall back to. */
+static const char start_script[] = "s=; [ -r \"$1\" ] || { " ASK_IS_SUDOER
+				   " && s='sudo -n'; }; exec $s sh -c \"$2\" sh \"$1\"";
 
 struct socket_lock {
 	struct socket_locks *all;
-	const char *argv[6];
+	const char *path;
 	struct request request;
 	struct io_job *job;
 	const char *directory; /* its identity; NULL: not known yet */
@@ -48,13 +55,28 @@ struct socket_locks {
 	void *user;
 };
 
+const char *const *socket_locks_command(const char *directory, struct arena *arena)
+{
+	const char *const argv[] = { "sh", "-c", start_script, "sh", directory, lock_script, NULL };
+	return arena_copy(arena, argv, ARRAY_SIZE(argv), sizeof(*argv));
+}
+
+const char *socket_locks_directory(const struct source *source, struct arena *arena)
+{
+	if (source == NULL || !source_has_socket_file(source))
+		return NULL;
+	return dirname(arena_strdup(arena, source->target));
+}
+
 static struct socket_lock *socket_locks_push(struct socket_locks *locks, const char *directory)
 {
 	struct socket_lock *lock = arena_alloc(locks->arena, sizeof(*lock));
 	*lock = (struct socket_lock){
 		.all = locks,
-		.argv = { "sh", "-c", SCRIPT, "sh", directory, NULL },
-		.request = { .kind = REQUEST_STREAM, .argv = lock->argv, .max_bytes = 1024 },
+		.path = directory,
+		.request = { .kind = REQUEST_STREAM,
+			     .argv = socket_locks_command(directory, locks->arena),
+			     .max_bytes = 1024 },
 	};
 	VEC_PUSH(&locks->items, struct socket_lock *, lock);
 	return lock;
@@ -62,23 +84,35 @@ static struct socket_lock *socket_locks_push(struct socket_locks *locks, const c
 
 void socket_locks_add_node(struct socket_locks *locks, const char *node, struct io_gate *gate)
 {
-	struct socket_lock *lock = socket_locks_push(locks, "/var/lib/pacemaker");
+	struct socket_lock *lock = socket_locks_push(locks, SOCKET_LOCKS_DC_DIRECTORY);
 	lock->request.node = arena_strdup(locks->arena, node);
 	lock->request.gate = gate;
 }
 
 static void socket_locks_add(struct socket_locks *locks, const struct source *source)
 {
-	if (source == NULL || !source_has_socket_file(source))
+	const char *directory = socket_locks_directory(source, locks->arena);
+	if (directory == NULL)
 		return;
-	const char *directory = dirname(arena_strdup(locks->arena, source->target));
 	VEC_FOREACH (struct socket_lock *, known, &locks->items) {
 		if (same_or_none((*known)->request.host, source->host) &&
-		    strcmp((*known)->argv[4], directory) == 0)
+		    strcmp((*known)->path, directory) == 0)
 			return;
 	}
 	socket_locks_push(locks, directory)->request.host =
 		arena_strdup(locks->arena, source->host);
+}
+
+/* A restart on one load balancer is safe only while nobody restarts its partner. */
+static void socket_locks_add_balancers(struct socket_locks *locks, const struct engine *engine)
+{
+	const struct snapshot *snapshot = engine_world(engine).snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_HAPROXY && source->status.state == FETCH_OK)
+			socket_locks_add(locks,
+					 engine_source(engine, SECTION_HAPROXY, source->instance));
+	}
 }
 
 struct socket_locks *socket_locks_new(struct io *io, const struct engine *engine,
@@ -95,6 +129,8 @@ struct socket_locks *socket_locks_new(struct io *io, const struct engine *engine
 	VEC_FOREACH (const struct step, step, &plan->steps) {
 		if (step->kind == STEP_SOCKET)
 			socket_locks_add(locks, action_source(step, engine));
+		else if (step->kind == STEP_TOOL && step->from_here)
+			socket_locks_add_balancers(locks, engine);
 	}
 	return locks;
 }
@@ -160,9 +196,10 @@ static void socket_lock_on_exit(void *user, const struct outcome *outcome)
 	lock->job = NULL;
 	if (lock->held)
 		return;
-	if (outcome->exit_status != EXIT_BUSY && lock->request.node != NULL)
+	if (outcome->exit_status != SOCKET_LOCKS_BUSY && lock->request.node != NULL)
 		collector_outcome_check(outcome, 0, &locks->node_failure);
-	if (outcome->exit_status != EXIT_BUSY || socket_locks_hold(locks, lock->directory)) {
+	if (outcome->exit_status != SOCKET_LOCKS_BUSY ||
+	    socket_locks_hold(locks, lock->directory)) {
 		socket_locks_advance(locks);
 		return;
 	}

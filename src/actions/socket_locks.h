@@ -8,18 +8,31 @@
 
 #include "actions/lock_attempt.h"
 
+struct arena;
 struct engine;
 struct io;
 struct io_gate;
 struct plan;
 struct socket_locks;
+struct source;
 
-/* For the HAProxys that the plan sends commands to. The plan is borrowed for the call. */
+#define SOCKET_LOCKS_DC_DIRECTORY "/var/lib/pacemaker"
+#define SOCKET_LOCKS_BUSY         75
+
+/* The command that locks a directory, which is borrowed, until its input ends. It exits with
+ * SOCKET_LOCKS_BUSY if another process has the lock. */
+const char *const *socket_locks_command(const char *directory, struct arena *arena);
+
+/* The directory to lock for a HAProxy; NULL if it has none, or `source` is NULL. */
+const char *socket_locks_directory(const struct source *source, struct arena *arena);
+
+/* For the HAProxys that the plan sends commands to, or all that respond if it acts on a host's
+ * daemons. The plan is borrowed for the call. */
 struct socket_locks *socket_locks_new(struct io *io, const struct engine *engine,
 				      const struct plan *plan, lock_attempt_fn attempted,
 				      void *user);
 
-/* Adds Pacemaker's state directory on this node, which only root and haclient can open. If it cannot be locked, `attempted` gets the
+/* Adds Pacemaker's state directory on this node, which takes root, sudo or haclient. If it cannot be locked, `attempted` gets the
  * reason along with LOCK_TAKEN. */
 void socket_locks_add_node(struct socket_locks *locks, const char *node, struct io_gate *gate);
 
