@@ -63,8 +63,9 @@ class Holter:
         for helper in glob.glob(f"{os.path.dirname(program)}/holter-*"):
             if os.path.isfile(helper) and os.access(helper, os.X_OK):
                 shutil.copy(helper, f"{self.home}/bin")
-        if os.path.isdir(catalog := f"{os.path.dirname(program)}/messages"):  # an installed holter finds its own
-            shutil.copytree(catalog, f"{self.home}/bin/messages")
+        for name in "messages", "readers":
+            if os.path.isdir(data := f"{os.path.dirname(program)}/{name}"):  # an installed holter finds its own
+                shutil.copytree(data, f"{self.home}/bin/{name}")
         os.mkdir(f"{self.home}/holter")
         described = re.search(r".*\n.*\n\s*# probe =", self.run("holter", "--print-config").stdout)
         self.probe_schemes = re.findall(r"(\w+)://", described[0]) if described else []

@@ -152,6 +152,15 @@ class Lab:
         for path in f"{self.directory}/ssh/known_hosts", f"/proc/{self.jump.pid}/root/root/.ssh/known_hosts":
             prepend(path, "".join(f"{name}," for name in text.split()))
 
+    def add_sudoer(self, user):
+        """Before the nodes boot. The first such user becomes the default of ssh on the jump host."""
+        for node in self.nodes:
+            self.write(node, f"/srv/logins/{user}", f"{user} ALL=(ALL) NOPASSWD:ALL\n")
+            # This replaces the lab's SetEnv, which leaves a login without its home directory.
+            self.write(node, "/etc/systemd/system/lab-sshd.service", SSHD.rstrip() + " -o SetEnv=LANG=C\n")
+        with open(f"/proc/{self.jump.pid}/root/root/.ssh/config", "a") as file:
+            print("User", user, file=file)
+
     def pid(self, node):
         """None: the node is off."""
         with contextlib.suppress(OSError, ValueError), open(f"{self.directory}/nodes/{node}/pid") as file:

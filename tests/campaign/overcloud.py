@@ -8,7 +8,6 @@ import os
 import subprocess
 
 import pcs
-from nodes import SSHD
 
 CONTROLLERS = {"node1": "controller-0", "node2": "controller-1", "node3": "controller-2"}
 NAMES = {**CONTROLLERS, "node4": "compute-0"}
@@ -36,9 +35,6 @@ def log_options(name):
 # The undercloud cannot log in on internalapi, where the nodes' own names point.
 BOOT = f"""mount --bind /srv/bin /usr/local/bin
 chmod +x /usr/local/bin/*
-grep -q ^heat-admin: /etc/passwd || useradd --home-dir=/srv/heat-admin --create-home --shell=/bin/sh --password='*' heat-admin
-chmod 755 /run/lab-ssh
-chmod 440 /etc/sudoers.d/heat-admin
 iptables -A INPUT -s 10.77.1.254 -p tcp --dport 22 -j REJECT
 mkdir -p /var/log/containers/stdouts /var/log/pacemaker/bundles
 for name in mysql redis $(ls {GENERATED} | grep rabbitmq); do
@@ -239,9 +235,7 @@ def rabbitmq_files(node):
 
 
 def files(node):
-    common = {"/srv/boot": BOOT, "/etc/sudoers.d/heat-admin": "heat-admin ALL=(ALL) NOPASSWD:ALL\n"}
-    # This replaces the lab's SetEnv, which leaves a login without its home directory.
-    common["/etc/systemd/system/lab-sshd.service"] = SSHD.rstrip() + " -o SetEnv=LANG=C\n"
+    common = {"/srv/boot": BOOT}
     if node in CONTROLLERS:
         return {**common, **controller_files(node)}
     return {**common, "/etc/systemd/system/pacemaker_remote.service": lines("[Service]", "ExecStart=/usr/local/bin/pacemaker-remoted", "Restart=on-failure")}

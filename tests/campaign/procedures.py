@@ -12,6 +12,7 @@ import time
 import inject
 from nodes import LabError, wait_for
 from overcloud import CONTROLLERS, PUBLIC_VIP, REDIS_VIP
+from parity import Parity, parity
 from pcs import has_failed
 from sites import pair, tripleo
 
@@ -151,11 +152,11 @@ def standby(operator):
     operator.await_health()
 
 
-def patch_nodes(operator, nodes, sudo):
+def patch_nodes(operator, nodes):
     """Returns the job's phases. A node cannot reboot itself in the lab, so the job's command asks for it with a file."""
     lab, reboots = operator.lab, {}
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        job = pool.submit(operator.run, "job", "patch", "--yes", f"--run={sudo}touch /run/reboot-required", timeout=2000)
+        job = pool.submit(operator.run, "job", "patch", "--yes", "--run=sudo touch /run/reboot-required", timeout=2000)
         while concurrent.futures.wait([job], 0.5).not_done:
             for node in nodes:
                 if os.path.exists(f"/proc/{lab.pid(node)}/root/run/reboot-required"):
@@ -169,14 +170,14 @@ def patch_nodes(operator, nodes, sudo):
 
 
 def patch(operator):
-    phases = patch_nodes(operator, CONTROLLERS, "sudo ")
+    phases = patch_nodes(operator, CONTROLLERS)
     expect(any("level user, which cannot drain" in prediction for *_, prediction in phases), "the preview says what the socket's level cannot do")
     operator.compare(phases)
     expect(operator.stage.missing_writes()["mysql"] == [], "Galera has every acknowledged write")
 
 
 def patch_pair(operator):
-    phases = patch_nodes(operator, pair.NAMES, "")
+    phases = patch_nodes(operator, pair.NAMES)
     predicted = {name for _, name, prediction in phases if "Short outage" in prediction}
     expect(operator.compare(phases) == predicted, f"each predicted outage happens: {predicted}")
 
@@ -213,10 +214,12 @@ def rabbitmq(operator):
 
 
 def scene_for(names):
-    if "patch-pair" in names:
-        expect(len(names) == 1, "patch-pair runs alone, because it has another scene")
-        return pair.SCENE
+    for name, scene in ("patch-pair", pair.SCENE), ("parity", Parity()):
+        if name in names:
+            expect(len(names) == 1, f"{name} runs alone, because it has another scene")
+            return scene
     return tripleo.WithRabbitmq() if "rabbitmq" in names else tripleo.SCENE
 
 
-ALL = {procedure.__name__.replace("_", "-"): procedure for procedure in (move, promote, restart, cleanup, standby, patch, patch_pair, recover, rabbitmq)}
+ALL = {procedure.__name__.replace("_", "-"): procedure
+       for procedure in (move, promote, restart, cleanup, standby, patch, patch_pair, recover, rabbitmq, parity)}

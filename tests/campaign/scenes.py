@@ -40,6 +40,8 @@ class Scene:
     nodes = NODES  # the lab's names, which steps and expected answers use
     names = {}  # node: what the site calls it. The part before a dot is its host name.
     hosts = ()  # holter's --host. Without any, each source is configured.
+    login = "root"  # the user in the jump host's ssh configuration. Any other has full sudo rights.
+    node_package = True
     vip = VIP  # its node is {front}
     vip_home = "node1"  # without Pacemaker: where it is before each case, or None
     balancers = NODES  # where HAProxy runs

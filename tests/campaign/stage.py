@@ -25,6 +25,8 @@ class Stage:
         self.sections = {}  # of the healthy CIB
         self.moved = set()  # resources that `tidy` has sent home with a constraint
         lab.add_hosts(scene.etc_hosts())
+        if scene.login != "root":
+            lab.add_sudoer(scene.login)
         for node in lab.nodes:
             # A longer token than the lab's: corosync then needs less CPU, and a busy host loses no node.
             with open(lab.path(node, "/etc/corosync/corosync.conf")) as file:

@@ -59,6 +59,7 @@ class Tripleo(Site):
                 (f"ip-{INTERNAL_VIP}", "galera", "galera-bundle"), interval=0.5, timeout=3),
         Service("redis", REDIS_VIP, 6379, Ledger(clients.redis_write, f"{REDIS_CLI} smembers written"), (f"ip-{REDIS_VIP}", "redis-bundle"), interval=0.4))
     names, nodes, balancers = overcloud.NAMES, tuple(overcloud.NAMES), tuple(CONTROLLERS)
+    login = "heat-admin"
     hosts = [f"heat-admin@{name}.ctlplane" for name in CONTROLLERS.values()]
     socket = "/var/lib/haproxy/stats"
     promoted = 4
