@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/hash.h"
 #include "base/io/io.h"
 #include "base/mem.h"
 #include "base/text.h"
@@ -94,6 +95,12 @@ struct query_lane *certificate_ends_new(struct joiner *joiner, struct query_sche
 
 void certificate_ends_add(struct query_lane *ends, size_t index, const struct source *source)
 {
+	QUERY_FOREACH (struct certificate_source, replaced, ends) {
+		if (replaced->index == index) {
+			query_remove(&replaced->query);
+			break;
+		}
+	}
 	/* Over ssh a single reading would wait for one more connection. */
 	if (source->section != SECTION_HAPROXY || !ask_is_socket(source) ||
 	    (ends->scheduler->polling.once && source->kind == SOURCE_SSH))
@@ -103,28 +110,34 @@ void certificate_ends_add(struct query_lane *ends, size_t index, const struct so
 	added->source = *source;
 }
 
-/* Whether HAProxy answers and counts TLS sessions, so that it may have certificates. */
-static bool certificate_ends_can_ask(const struct certificate_source *from,
+/* 0 unless HAProxy responds and counts TLS sessions, so that it may have certificates. It changes
+ * with each reload, even in a container, where the PID can stay the same. */
+static uint64_t certificate_ends_key(const struct certificate_source *from,
 				     const struct snapshot *snapshot)
 {
 	if (from->index >= snapshot->source_count)
-		return false;
+		return 0;
 	const struct snapshot_source *source = &snapshot->sources[from->index];
 	if (source->section == NULL || source->status.state != FETCH_OK)
-		return false;
+		return 0;
 	const struct haproxy *haproxy = source->section->data.haproxy;
+	const struct hap_info *info = haproxy->info;
+	const uint64_t process =
+		info == NULL || info->processes > 1
+			? 0
+			: hash_mix((uint64_t)info->pid, (uint64_t)info->start_time_s);
 	for (size_t i = 0; i < haproxy->row_count; i++) {
 		if (haproxy->rows[i].type == HAP_FRONTEND)
-			return haproxy->rows[i].numbers[HAP_TLS_SESSIONS] >= 0;
+			return haproxy->rows[i].numbers[HAP_TLS_SESSIONS] >= 0 ? process | 1 : 0;
 	}
-	return false;
+	return 0;
 }
 
 static void certificate_ends_follow(void *user, const struct snapshot *snapshot)
 {
 	const struct query_lane *ends = user;
 	QUERY_FOREACH (struct certificate_source, from, ends)
-		query_want(&from->query, certificate_ends_can_ask(from, snapshot));
+		query_want(&from->query, certificate_ends_key(from, snapshot));
 }
 
 /* Stores the expired certificate in the history of the HAProxy process, where the rules find it. */

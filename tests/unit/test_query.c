@@ -281,6 +281,19 @@ static void an_unmanage_in_the_same_second_outdates_the_simulations(void **state
 	assert_int_not_equal(loss_key(engine_cluster(fake->engine)), key);
 }
 
+static void certificates_are_read_again_after_a_reload(void **state)
+{
+	struct fake_engine *fake = site(state, false, 0);
+	const char *reloaded =
+		arena_printf(fake->arena, "Name: HAProxy\nPid: 2%s", strchr(statistics, '\n'));
+	fake_engine_start(fake);
+	fake_io_advance(fake->io, 10000);
+	assert_int_equal(fake_io_count(fake->io, "show ssl cert"), 1);
+	fake_io_reply(fake->io, "show stat", (struct fake_reply){ .output = reloaded });
+	fake_io_advance(fake->io, 10000);
+	assert_int_equal(fake_io_count(fake->io, "show ssl cert"), 2);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -293,6 +306,7 @@ int main(void)
 		FAKE_ENGINE_TEST(failures_and_blocked_mounts_back_off_until_an_answer),
 		FAKE_ENGINE_TEST(an_action_waits_for_answers_that_began_after_it),
 		FAKE_ENGINE_TEST(an_unmanage_in_the_same_second_outdates_the_simulations),
+		FAKE_ENGINE_TEST(certificates_are_read_again_after_a_reload),
 		FAKE_ENGINE_TEST(simulations_take_turns_and_share_their_backoff),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
