@@ -174,8 +174,15 @@ void as_root(int argc, char **argv)
 	for (int i = 1; i <= argc; i++)
 		words[i] = argv[i];
 	words[0] = strrchr(self, '/') + 1;
-	as_root_run(words);
-	as_root_by_own_rule(self, words + 1);
+	/* A site's own rule may allow a socket that a role would refuse. */
+	const char *socket = text_or(rights_find_socket(words), "");
+	if (socket[0] == '/' && !rights_is_haproxy_directory(socket)) {
+		as_root_by_own_rule(self, words + 1);
+		as_root_run(words);
+	} else {
+		as_root_run(words);
+		as_root_by_own_rule(self, words + 1);
+	}
 	arena_free(arena);
 }
 

@@ -78,8 +78,7 @@ int64_t daemons_started_ms(pid_t pid)
 	return booted_ms + ticks * 1000 / sysconf(_SC_CLK_TCK);
 }
 
-/* Whether a file of a process in /proc is known to be another one than ours. */
-static bool daemons_differs(pid_t pid, const char *name, struct arena *arena)
+bool daemons_differs(pid_t pid, const char *name, struct arena *arena)
 {
 	struct stat ours;
 	struct stat theirs;
@@ -201,26 +200,40 @@ const struct daemon_process *daemons_first_trusted(const struct vec *processes)
 	return NULL;
 }
 
-static void daemons_add(pid_t pid, const char *program, struct arena *arena, struct vec *list)
+bool daemons_describe(pid_t pid, const char *program, struct arena *arena,
+		      struct daemon_process *out)
 {
 	/* The owner of /proc/PID is root for any process that is not dumpable. */
 	const char *status =
 		output_read_text(arena, arena_printf(arena, "/proc/%d/status", (int)pid));
 	int64_t uid;
 	if (!num_i64(output_find_value(arena, status, "\nUid:"), 0, UINT32_MAX, &uid) ||
-	    (geteuid() == 0 && uid >= FIRST_ORDINARY_UID) || daemons_state(pid) == 0 ||
-	    daemons_differs(pid, "net/dev", arena))
-		return;
+	    daemons_state(pid) == 0)
+		return false;
 	const struct names words = daemons_read_command(pid, arena);
 	if (daemons_is_validating(program, &words))
-		return;
+		return false;
 	bool apart = daemons_differs(pid, "ns/mnt", arena);
-	VEC_ADD(list, struct daemon_process, .pid = pid, .uid = (uid_t)uid,
+	*out = (struct daemon_process){
+		.pid = pid,
+		.uid = (uid_t)uid,
 		.untrusted = !daemons_is_trusted(pid, (uid_t)uid, program, arena),
 		.started_ms = daemons_started_ms(pid),
 		.root = apart ? arena_printf(arena, "/proc/%d/root", (int)pid) : "",
-		.files = daemons_list_files(&words, arena), .knows_files = true,
-		.config_id = daemons_find_config_id(&words));
+		.files = daemons_list_files(&words, arena),
+		.knows_files = true,
+		.config_id = daemons_find_config_id(&words),
+	};
+	return true;
+}
+
+static void daemons_add(pid_t pid, const char *program, struct arena *arena, struct vec *list)
+{
+	struct daemon_process process;
+	if (!daemons_differs(pid, "net/dev", arena) &&
+	    daemons_describe(pid, program, arena, &process) &&
+	    (geteuid() != 0 || process.uid < FIRST_ORDINARY_UID))
+		VEC_PUSH(list, struct daemon_process, process);
 }
 
 static int daemons_by_start(const void *a, const void *b)
@@ -231,6 +244,27 @@ static int daemons_by_start(const void *a, const void *b)
 	if (llabs(x->started_ms - y->started_ms) > 5)
 		return x->started_ms < y->started_ms ? -1 : 1;
 	return x->pid - y->pid;
+}
+
+struct vec daemons_list_haproxy(struct arena *arena)
+{
+	struct vec list = { 0 };
+	DIR *proc = opendir("/proc");
+	if (proc == NULL)
+		return list;
+	for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
+		struct daemon_process process;
+		char name[32];
+		int64_t pid;
+		if (num_i64(entry->d_name, 1, INT32_MAX, &pid) &&
+		    daemons_read_proc((pid_t)pid, "comm", name, sizeof(name)) &&
+		    strcmp(name, "haproxy\n") == 0 &&
+		    daemons_describe((pid_t)pid, "haproxy", arena, &process))
+			VEC_PUSH(&list, struct daemon_process, process);
+	}
+	closedir(proc);
+	vec_sort(&list, sizeof(struct daemon_process), daemons_by_start);
+	return list;
 }
 
 static bool daemons_is_dockerd(pid_t pid, struct arena *arena)
@@ -329,9 +363,8 @@ void daemons_done(struct daemons *daemons)
 	vec_done(&daemons->keepalived);
 }
 
-/* The path under which we find a file of a process. */
-static const char *daemons_path(const struct daemon_process *process, const char *path,
-				struct arena *arena)
+const char *daemons_path(const struct daemon_process *process, const char *path,
+			 struct arena *arena)
 {
 	if (path[0] == '/')
 		return arena_printf(arena, "%s%s", process->root, path);

@@ -38,6 +38,20 @@ struct daemons {
 bool daemons_find(bool is_routine, struct arena *arena, struct daemons *out);
 void daemons_done(struct daemons *daemons);
 
+/* The HAProxy processes of all users and namespaces: struct daemon_process, the oldest first. */
+struct vec daemons_list_haproxy(struct arena *arena);
+
+/* False if the process has exited, or only validates a configuration. */
+bool daemons_describe(pid_t pid, const char *program, struct arena *arena,
+		      struct daemon_process *out);
+
+/* Whether a file of a process in /proc is known to be another one than ours. */
+bool daemons_differs(pid_t pid, const char *name, struct arena *arena);
+
+/* The path under which we find a file of a process. */
+const char *daemons_path(const struct daemon_process *process, const char *path,
+			 struct arena *arena);
+
 /* The oldest process that is trusted, or NULL. */
 const struct daemon_process *daemons_first_trusted(const struct vec *processes);
 

@@ -3,7 +3,7 @@
 
 /* Sends one line to HAProxy's stats socket, and prints the answer: "holter-haproxy-ask /run/haproxy/admin.sock 'show info'". If
  * the socket refuses this user, continues as root, provided that the sudoers file allows exactly this. helpers/rights/rights.c has the
- * allowed lines; this program checks none. */
+ * allowed lines; this program checks none. With "page" for the socket, see helpers/stats_page.h. */
 
 #include <errno.h>
 #include <signal.h>
@@ -11,8 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
-#include <sys/socket.h>
-#include <sys/un.h>
+#include <sysexits.h>
 #include <unistd.h>
 
 #include "base/bytes.h"
@@ -20,68 +19,57 @@
 #include "helpers/as_root.h"
 #include "helpers/frame.h"
 #include "helpers/reader.h"
+#include "helpers/rights/rights.h"
+#include "helpers/stats_page.h"
+#include "helpers/stats_socket.h"
 #include "helpers/worker.h"
+#include "model/page_wire.h"
 #include "model/sudo_wire.h"
 
 /* The program that started this one may have no right to end it when it runs as root. */
 #define DEADLINE_S 60
 
-/* Just above what holter accepts. */
-#define RESPONSE_MAX ((size_t)65 << 20)
-
 static int holter_haproxy_connect(const char *path)
 {
-	struct sockaddr_un address = { .sun_family = AF_UNIX };
-	if (strlen(path) >= sizeof(address.sun_path)) {
-		errno = ENAMETOOLONG;
-		return -1;
-	}
-	memcpy(address.sun_path, path, strlen(path) + 1);
-	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-	if (fd != -1 && connect(fd, (const struct sockaddr *)&address, sizeof(address)) == -1) {
-		int error = errno;
-		close(fd);
-		errno = error;
-		return -1;
-	}
-	return fd;
+	if (getenv(RIGHTS_BY_ROLE) != NULL && !rights_is_haproxy_directory(path))
+		return stats_socket_connect_verified(path);
+	return stats_socket_connect(path);
 }
 
-/* False with errno. The write side stays open: old versions of HAProxy end the conversation when it closes. */
-static bool holter_haproxy_send(int fd, const char *line)
+/* `user` is the argv of "--repeat page LINE". */
+static enum channel_reply holter_haproxy_answer_page(void *user, struct bytes *out)
 {
-	struct bytes text = { 0 };
-	bytes_printf(&text, "%s\n", line);
-	bool sent = send(fd, text.data, text.len, MSG_NOSIGNAL) == (ssize_t)text.len;
-	bytes_done(&text);
-	return sent;
+	char **argv = user;
+	struct error err;
+	worker_as_root(4, argv);
+	if (stats_page_ask(argv[3], out, &err))
+		return CHANNEL_DONE;
+	bytes_reset(out);
+	bytes_printf(out, PAGE_WIRE_ERROR "%s\n", err.text);
+	return CHANNEL_FAILED;
 }
 
-/* Sends the line, appends the response and closes `fd`, which may be -1. False with errno. */
-static bool holter_haproxy_converse(int fd, const char *line, struct bytes *out)
+static int holter_haproxy_ask_page_once(int argc, char **argv)
 {
-	char piece[65536];
-	if (fd == -1)
-		return false;
-	ssize_t n = holter_haproxy_send(fd, line) ? 1 : -1;
-	while (n > 0 && (n = TEMP_FAILURE_RETRY(read(fd, piece, sizeof(piece)))) > 0) {
-		bytes_append(out, piece, (size_t)n);
-		if (out->len > RESPONSE_MAX) {
-			errno = EMSGSIZE;
-			n = -1;
-		}
-	}
-	const int error = errno;
-	close(fd);
-	errno = error;
-	return n == 0;
+	struct bytes response = { 0 };
+	struct error err;
+	alarm(DEADLINE_S);
+	as_root(argc, argv);
+	const bool is_answered = stats_page_ask(argv[2], &response, &err);
+	if (is_answered)
+		frame_write(response.data, response.len);
+	else
+		fprintf(stderr, PAGE_WIRE_ERROR "%s\n", err.text);
+	bytes_done(&response);
+	/* as_root() would take EXIT_FAILURE for sudo's refusal, and continue without root. */
+	return is_answered ? EXIT_SUCCESS : EX_UNAVAILABLE;
 }
 
 /* `user` is the argv of "--repeat SOCKET LINE". A site's own sudo rule may allow only single queries. */
 static enum channel_reply holter_haproxy_answer(void *user, struct bytes *out)
 {
 	char **argv = user;
-	if (holter_haproxy_converse(holter_haproxy_connect(argv[2]), argv[3], out))
+	if (stats_socket_converse(holter_haproxy_connect(argv[2]), argv[3], out))
 		return CHANNEL_DONE;
 	const int error = errno;
 	if (error == EACCES) {
@@ -104,7 +92,7 @@ static int holter_haproxy_ask_once(int argc, char **argv)
 			fputs(SUDO_WIRE_TTY "\n", stderr);
 		errno = EACCES;
 	}
-	const bool is_answered = holter_haproxy_converse(fd, argv[2], &response);
+	const bool is_answered = stats_socket_converse(fd, argv[2], &response);
 	if (is_answered)
 		frame_write(response.data, response.len);
 	else
@@ -120,7 +108,8 @@ static int holter_haproxy_ask_once(int argc, char **argv)
 int holter_haproxy_ask_main(int argc, char **argv)
 {
 	const bool repeats = worker_is_wanted(argc, argv);
-	if (argc != (repeats ? 4 : 3) || argv[argc - 2][0] != '/' ||
+	const bool is_page = argc > 2 && strcmp(argv[argc - 2], PAGE_WIRE_TARGET) == 0;
+	if (argc != (repeats ? 4 : 3) || (!is_page && argv[argc - 2][0] != '/') ||
 	    strpbrk(argv[argc - 1], "\r\n") != NULL) {
 		fprintf(stderr,
 			"usage: %s SOCKET LINE\nholter starts this program to query HAProxy.\n",
@@ -130,8 +119,9 @@ int holter_haproxy_ask_main(int argc, char **argv)
 	program_begin();
 	prctl(PR_SET_PDEATHSIG, SIGTERM);
 	if (!repeats)
-		return holter_haproxy_ask_once(argc, argv);
-	worker_run(holter_haproxy_answer, argv, DEADLINE_S);
+		return is_page ? holter_haproxy_ask_page_once(argc, argv)
+			       : holter_haproxy_ask_once(argc, argv);
+	worker_run(is_page ? holter_haproxy_answer_page : holter_haproxy_answer, argv, DEADLINE_S);
 	return EXIT_SUCCESS;
 }
 READER_DEFAULT_MAIN(holter_haproxy_ask_main);

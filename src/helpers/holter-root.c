@@ -122,6 +122,7 @@ int main(int argc, char **argv)
 		return EXIT_FAILURE;
 	}
 	setenv("PATH", AS_ROOT_PATH, 1);
+	setenv(RIGHTS_BY_ROLE, "1", 1);
 	/* holter-cib-watch would not mask its status. */
 	unsetenv(CIB_WIRE_STATUS_ASK);
 	const char *refusal = holter_root_refusal(holter_root_role(self),

@@ -48,6 +48,7 @@
 #include "helpers/token_keys.h"
 #include "model/names.h"
 #include "model/network/keepalived.h"
+#include "model/page_wire.h"
 #include "model/tri.h"
 #include "parsers/haproxy_conf.h"
 #include "parsers/listening.h"
@@ -218,14 +219,20 @@ static bool network_answer_is_socket(const char *asked, const char *root, const 
 	return strcmp(asked, path) == 0;
 }
 
+/* Without a socket to tell them apart, any HAProxy is ours. */
+static bool network_answer_takes_any(const struct network_watch *w)
+{
+	return same_text(w->socket, PAGE_WIRE_TARGET);
+}
+
 static bool network_answer_has_socket(const struct network_watch *w,
 				      const struct daemon_process *process, struct arena *arena)
 {
 	struct bytes text = { 0 };
 	struct daemons_text files = { .text = &text };
 	struct haproxy_conf *conf = haproxy_conf_new(arena, NULL, 0);
-	bool has = false;
 	daemons_read_haproxy(process, arena, &files);
+	bool has = network_answer_takes_any(w) && text.len > 0;
 	char *rest = text.data;
 	for (const char *line; !has && (line = output_next_line(&rest)) != NULL;) {
 		const char *words[HAPROXY_CONF_WORDS + 1];
@@ -430,7 +437,8 @@ static void network_answer_search_haproxy(struct network_watch *w, struct arena 
 
 	int64_t loaded_ms = 0;
 	VEC_FOREACH (const struct daemon_process, process, &w->daemons.haproxy) {
-		if (process->files.count > 0 && strcmp(process->files.items[0], h->file) == 0) {
+		if (network_answer_takes_any(w) ||
+		    (process->files.count > 0 && strcmp(process->files.items[0], h->file) == 0)) {
 			h->worker = process->pid;
 			loaded_ms = process->started_ms;
 		}
@@ -707,6 +715,12 @@ static void network_answer_add_haproxy(const struct network_watch *w, struct are
 	const struct watch_haproxy *h = &w->haproxy;
 	facts->proxies = h->proxies;
 	facts->proxy_count = h->proxy_count;
+	if (network_answer_takes_any(w)) {
+		const struct vec *all = &w->daemons.haproxy;
+		const struct daemon_process *newest =
+			all->count == 0 ? NULL : vec_last(all, sizeof(*newest));
+		facts->haproxy = network_answer_process(w, newest == NULL ? 0 : newest->pid, arena);
+	}
 	/* A dead container leaves only its socket. */
 	if (w->socket != NULL && w->daemons.haproxy.count == 0 && access(w->socket, W_OK) == 0)
 		facts->haproxy = network_answer_process(w, 0, arena);

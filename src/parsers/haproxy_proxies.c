@@ -25,8 +25,7 @@ struct proxies_reader {
 	struct map named; /* defaults sections by name */
 };
 
-/* Whether a word begins a section that is no proxy. */
-static bool haproxy_proxies_is_section(const char *word)
+bool haproxy_proxies_is_section(const char *word)
 {
 	return text_is_choice(
 		"global|userlist|peers|resolvers|mailers|cache|program|http-errors|ring|"

@@ -43,6 +43,9 @@ struct haproxy_proxies {
 	size_t count;
 };
 
+/* Whether a word begins a section that is no proxy. */
+bool haproxy_proxies_is_section(const char *word);
+
 /* Skips all other sections. Accepts any text. */
 struct haproxy_proxies haproxy_proxies_read(const char *text, size_t len, struct arena *arena);
 

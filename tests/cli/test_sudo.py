@@ -162,7 +162,7 @@ class Sudo(Do):
                      "holter-haproxy-ask /run/haproxy/admin.sock set server a/b state maint;shutdown frontend c",
                      'cibadmin --modify --xpath=/cib/status --xml-text=<status other="1"/>',
                      'cibadmin --modify --xpath=/cib/status --xml-text=<status holter-lock="" other="1"/>',
-                     "holter-haproxy-ask /run/other.sock set server a/b state maint"):
+                     "holter-haproxy-ask page set server a/b state maint"):
             self.assertFalse(allows("HOLTER_ACT", call), call)
 
     def test_installed_rules_and_units_have_the_paths_of_this_build(self):

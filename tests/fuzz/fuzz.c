@@ -59,6 +59,7 @@
 #include "model/world.h"
 #include "parsers/corosync_conf.h"
 #include "parsers/detect/detect.h"
+#include "parsers/haproxy_stats.h"
 #include "parsers/listening.h"
 #include "parsers/machine.h"
 #include "parsers/simulate.h"
@@ -440,6 +441,10 @@ static void feed_network(const char *data, size_t len)
 		keepalived_read_log(text, instances, facts.instance_count, arena);
 		facts.instances = instances;
 		facts.proxies = listening_read(data, len, arena, &facts.proxy_count);
+		struct haproxy_stats stats = haproxy_stats_read(text, &(struct bytes){ 0 }, arena);
+		haproxy_stats_add_addresses(&stats, text, &written);
+		haproxy_stats_read_body(text, &written);
+		haproxy_stats_done(&stats);
 	}
 	facts_write(&facts, &written);
 	bytes_done(&written);

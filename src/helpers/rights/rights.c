@@ -24,10 +24,10 @@ static const struct {
 	const char *arguments;
 } rules[] = {
 	{ RIGHTS_STATUS, "holter-haproxy-ask",
-	  "(--repeat )?/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+ show (info; show "
+	  "(--repeat )?(page|(/\\.?[^ ./][^ /]*)+) show (info; show "
 	  "stat|servers state|table; show resolvers|cli level|cli sockets)" },
 	{ RIGHTS_STATUS, "holter-haproxy-ask",
-	  "/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+ show ssl cert( [^ ;]+(;show ssl cert [^ "
+	  "(page|(/\\.?[^ ./][^ /]*)+) show ssl cert( [^ ;]+(;show ssl cert [^ "
 	  ";]+)*)?" },
 	{ RIGHTS_STATUS, "holter-corosync-watch", "--repeat" },
 	{ RIGHTS_STATUS, "corosync-quorumtool", "-s" },
@@ -100,13 +100,13 @@ static const struct {
 	{ RIGHTS_ACT, "stonith_admin", "--(reboot|fence|confirm)=[^ ]+" },
 	{ RIGHTS_ACT, "stonith_admin", "--cleanup --history=[^ ]+" },
 	{ RIGHTS_ACT, "holter-haproxy-ask",
-	  "/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+ set server [^ ;]+ (state|health|weight) "
+	  "(/\\.?[^ ./][^ /]*)+ set server [^ ;]+ (state|health|weight) "
 	  "[a-z0-9%]+(;get weight [^ ;]+)?" },
 	{ RIGHTS_ACT, "holter-haproxy-ask",
-	  "/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+ set server [^ ;]+ state drain;set server "
+	  "(/\\.?[^ ./][^ /]*)+ set server [^ ;]+ state drain;set server "
 	  "[^ ;]+ health down;set server [^ ;]+ state ready" },
 	{ RIGHTS_ACT, "holter-haproxy-ask",
-	  "/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+ (shutdown sessions "
+	  "(/\\.?[^ ./][^ /]*)+ (shutdown sessions "
 	  "server|(enable|disable) frontend) [^ ;]+" },
 	{ RIGHTS_ACT, "systemctl",
 	  "(reset-failed|start|restart) -- "
@@ -171,6 +171,18 @@ static bool rights_join(const char *const *words, struct bytes *out)
 	return true;
 }
 
+bool rights_is_haproxy_directory(const char *socket)
+{
+	return rights_fit("/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+", socket);
+}
+
+const char *rights_find_socket(const char *const *words)
+{
+	if (strcmp(words[0], "holter-haproxy-ask") != 0 || words[1] == NULL)
+		return NULL;
+	return words[1][0] == '-' ? words[2] : words[1];
+}
+
 bool rights_is_bundle_container(const char *name)
 {
 	return rights_fit(".+-(docker|podman|rkt)-[0-9]+", name);
@@ -191,6 +203,8 @@ enum rights rights_for(const char *const *words)
 	enum rights found = RIGHTS_NONE;
 	bool possible = words[0] != NULL && rights_join(words + 1, &text) &&
 			!rights_names_closed_container(words[0], text.data);
+	/* With a blank, the rest of a path would pass for the start of the line. */
+	possible = possible && strchr(text_or(rights_find_socket(words), ""), ' ') == NULL;
 	for (size_t i = 0; possible && found == RIGHTS_NONE && i < ARRAY_SIZE(rules); i++) {
 		if (strcmp(rules[i].program, words[0]) == 0 &&
 		    rights_fit(rules[i].arguments, text.data))

@@ -39,6 +39,15 @@ bool rights_is_reduced(const char *const *words);
 /* Returns what a role runs for an allowed command. */
 char **rights_reduce(const char *const *words, struct arena *arena);
 
+/* holter-root sets this variable. holter-haproxy-ask then verifies its socket at each connection. */
+#define RIGHTS_BY_ROLE "HOLTER_BY_ROLE"
+
+/* Whether a socket is in a directory of HAProxy's packages, and so needs no verification. */
+bool rights_is_haproxy_directory(const char *socket);
+
+/* The socket in a command of holter-haproxy-ask, or NULL. */
+const char *rights_find_socket(const char *const *words);
+
 /* Whether Pacemaker gives this name to the containers of a bundle: "galera-bundle-podman-0". */
 bool rights_is_bundle_container(const char *name);
 

@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/haproxy_process.h"
+
+#include <dirent.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "helpers/output_read.h"
+#include "model/network/tcp_table.h"
+
+#define PROC_FILE_MAX ((size_t)16 << 20)
+
+static const char *haproxy_process_file(const struct haproxy_process *process, const char *name)
+{
+	return arena_printf(process->arena, "/proc/%d/%s", (int)process->pid, name);
+}
+
+/* Maps the inodes of its sockets, in decimal, to their creators: root, or the allowed user. */
+static struct map haproxy_process_list_sockets(const struct haproxy_process *process, uid_t allowed)
+{
+	struct map inodes = { 0 };
+	DIR *fds = opendir(haproxy_process_file(process, "fd"));
+	if (fds == NULL)
+		return inodes;
+	for (const struct dirent *entry; (entry = readdir(fds)) != NULL;) {
+		char link[sizeof("socket:")] = "";
+		struct stat info;
+		if (readlinkat(dirfd(fds), entry->d_name, link, sizeof(link) - 1) > 0 &&
+		    strcmp(link, "socket:") == 0 &&
+		    fstatat(dirfd(fds), entry->d_name, &info, 0) == 0 && S_ISSOCK(info.st_mode) &&
+		    (info.st_uid == 0 || info.st_uid == allowed))
+			map_add(&inodes,
+				arena_printf(process->arena, "%ju", (uintmax_t)info.st_ino),
+				info.st_uid);
+	}
+	closedir(fds);
+	return inodes;
+}
+
+static void haproxy_process_find_ports(struct haproxy_process *process, const struct map *inodes)
+{
+	struct vec all = { 0 };
+	tcp_table_read(TCP_TABLE_LISTENING, &all);
+	VEC_FOREACH (const struct tcp_table_socket, one, &all) {
+		if (map_get(inodes, arena_printf(process->arena, "%" PRIu32, one->inode)) !=
+		    MAP_NONE)
+			VEC_PUSH(&process->ports, struct tcp_table_socket, *one);
+	}
+	vec_done(&all);
+}
+
+/* A socket's name can contain a forged line of the table, which then lists an inode twice. */
+static void haproxy_process_find_paths(struct haproxy_process *process, const struct map *inodes)
+{
+	struct bytes table = { 0 };
+	struct map lines = { 0 };
+	bool is_forged = false;
+	output_read_tail(haproxy_process_file(process, "net/unix"), PROC_FILE_MAX, &table);
+	char *rest = table.data;
+	for (const char *line; (line = output_next_line(&rest)) != NULL;) {
+		char flags[9];
+		char inode[21];
+		int path = 0;
+		/* Num RefCount Protocol Flags Type St Inode Path */
+		if (sscanf(line, "%*s %*s %*s %8s %*s %*s %20s %n", flags, inode, &path) != 2 ||
+		    map_get(inodes, inode) == MAP_NONE)
+			continue;
+		is_forged |= !map_add(&lines, arena_strdup(process->arena, inode), 0);
+		if (strcmp(flags, "00010000") != 0)
+			continue;
+		process->starter = (uid_t)map_get(inodes, inode);
+		VEC_PUSH(&process->paths, const char *, arena_strdup(process->arena, line + path));
+	}
+	if (is_forged)
+		process->paths.count = 0;
+	map_done(&lines);
+	bytes_done(&table);
+}
+
+/* A worker in a chroot cannot see its own configuration. */
+static void haproxy_process_leave_chroot(struct haproxy_process *process)
+{
+	char root[2];
+	int64_t parent;
+	const char *status =
+		output_read_text(process->arena, haproxy_process_file(process, "status"));
+	if (readlink(haproxy_process_file(process, "root"), root, sizeof(root)) <= 1 ||
+	    !num_i64(output_find_value(process->arena, status, "\nPPid:"), 1, INT32_MAX, &parent))
+		return;
+	process->view.pid = (pid_t)parent;
+	if (process->view.root[0] != '\0')
+		process->view.root = arena_printf(process->arena, "/proc/%d/root", (int)parent);
+}
+
+static void haproxy_process_read_config(struct haproxy_process *process)
+{
+	struct bytes environment = { 0 };
+	struct bytes text = { 0 };
+	struct daemons_text files = { .text = &text };
+	haproxy_process_leave_chroot(process);
+	daemons_read_haproxy(&process->view, process->arena, &files);
+	output_read_tail(haproxy_process_file(process, "environ"), PROC_FILE_MAX, &environment);
+	process->stats = haproxy_stats_read(text_or(text.data, ""), &environment, process->arena);
+	process->has_config = text.len > 0 && !files.denied && !files.is_cut;
+	process->has_draft = files.changed_ms > process->started_ms;
+	arena_adopt(process->arena, environment.data, environment.len);
+	bytes_done(&text);
+}
+
+bool haproxy_process_inspect(pid_t pid, struct haproxy_process *out)
+{
+	*out = (struct haproxy_process){ .arena = arena_new(), .pid = pid };
+	if (!daemons_describe(pid, "haproxy", out->arena, &out->view) || out->view.files.count == 0)
+		return false;
+	out->started_ms = out->view.started_ms;
+	/* Without a user namespace, only root can create a container. Its image can name any user. */
+	if (daemons_differs(pid, "ns/user", out->arena))
+		return false;
+	const bool is_in_container = daemons_differs(pid, "ns/pid", out->arena);
+	struct map inodes =
+		haproxy_process_list_sockets(out, is_in_container ? out->view.uid : geteuid());
+	haproxy_process_find_ports(out, &inodes);
+	haproxy_process_find_paths(out, &inodes);
+	map_done(&inodes);
+	if (out->ports.count + out->paths.count == 0)
+		return false;
+	haproxy_process_read_config(out);
+	return true;
+}
+
+void haproxy_process_done(struct haproxy_process *process)
+{
+	vec_done(&process->ports);
+	vec_done(&process->paths);
+	haproxy_stats_done(&process->stats);
+	arena_free(process->arena);
+	*process = (struct haproxy_process){ 0 };
+}
+
+/* HAProxy binds "PATH.PID.tmp", and renames it. */
+static bool haproxy_process_has_bound(const struct haproxy_process *process, const char *socket)
+{
+	VEC_FOREACH (const char *const, name, &process->paths) {
+		if (!text_has_prefix(*name, socket))
+			continue;
+		const char *suffix = *name + strlen(socket);
+		if (*suffix == '.' &&
+		    strcmp(suffix + 1 + strspn(suffix + 1, "0123456789"), ".tmp") == 0)
+			return true;
+	}
+	return false;
+}
+
+const char *haproxy_process_locate(const struct haproxy_process *process, const char *socket,
+				   struct arena *arena)
+{
+	struct stat info;
+	if (!haproxy_process_has_bound(process, socket))
+		return NULL;
+	/* A container's link to /run would lead to ours. */
+	if (text_has_prefix(socket, "/var/run/") &&
+	    lstat(daemons_path(&process->view, "/var/run", arena), &info) == 0 &&
+	    S_ISLNK(info.st_mode))
+		socket += strlen("/var");
+	return daemons_path(&process->view, socket, arena);
+}

@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/stats_socket.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "helpers/haproxy_process.h"
+
+/* Just above what holter accepts. */
+#define RESPONSE_MAX ((size_t)65 << 20)
+
+int stats_socket_connect(const char *path)
+{
+	struct sockaddr_un address = { .sun_family = AF_UNIX };
+	if (strlen(path) >= sizeof(address.sun_path)) {
+		errno = ENAMETOOLONG;
+		return -1;
+	}
+	memcpy(address.sun_path, path, strlen(path) + 1);
+	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	if (fd != -1 && connect(fd, (const struct sockaddr *)&address, sizeof(address)) == -1) {
+		int error = errno;
+		close(fd);
+		errno = error;
+		return -1;
+	}
+	return fd;
+}
+
+/* A socket file that has passed the check. An inode number alone can be reused. */
+struct verified_socket {
+	struct stat file;
+	uid_t starter;
+};
+
+static bool stats_socket_is_same(const struct stat *a, const struct stat *b)
+{
+	return S_ISSOCK(a->st_mode) && a->st_dev == b->st_dev && a->st_ino == b->st_ino &&
+	       a->st_ctim.tv_sec == b->st_ctim.tv_sec && a->st_ctim.tv_nsec == b->st_ctim.tv_nsec;
+}
+
+/* Sets `out` if the file is one of this process's stats sockets. */
+static void stats_socket_search(pid_t pid, const struct stat *file, struct verified_socket *out)
+{
+	struct haproxy_process process;
+	haproxy_process_inspect(pid, &process);
+	VEC_FOREACH (const char *const, socket, &process.stats.sockets) {
+		struct stat declared;
+		const char *path = haproxy_process_locate(&process, *socket, process.arena);
+		if (path != NULL && lstat(path, &declared) == 0 &&
+		    stats_socket_is_same(&declared, file))
+			*out = (struct verified_socket){ declared, process.starter };
+	}
+	haproxy_process_done(&process);
+}
+
+/* `handle` is an O_PATH descriptor, or -1. */
+static bool stats_socket_verify(int handle, struct verified_socket *last)
+{
+	struct stat file = { 0 };
+	if (handle != -1 && fstat(handle, &file) == 0 && stats_socket_is_same(&file, &last->file))
+		return true;
+	struct arena *arena = arena_new();
+	struct vec processes = daemons_list_haproxy(arena);
+	const int error = processes.count == 0 ? ECONNREFUSED : EACCES;
+	VEC_FOREACH (const struct daemon_process, process, &processes)
+		stats_socket_search(process->pid, &file, last);
+	vec_done(&processes);
+	arena_free(arena);
+	errno = error;
+	return stats_socket_is_same(&file, &last->file);
+}
+
+/* Through the handle, because the path may lead elsewhere by now. */
+static int stats_socket_connect_handle(int handle, uid_t starter)
+{
+	char path[32];
+	struct ucred peer;
+	socklen_t size = sizeof(peer);
+	snprintf(path, sizeof(path), "/proc/self/fd/%d", handle);
+	const int fd = stats_socket_connect(path);
+	if (fd == -1)
+		return -1;
+	if (starter == 0 ||
+	    (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 && peer.uid == starter))
+		return fd;
+	close(fd);
+	errno = EACCES;
+	return -1;
+}
+
+static int stats_socket_try(const char *path)
+{
+	static struct verified_socket last;
+	const int handle = open(path, O_PATH | O_CLOEXEC);
+	const int fd = stats_socket_verify(handle, &last)
+			       ? stats_socket_connect_handle(handle, last.starter)
+			       : -1;
+	const int error = errno;
+	if (handle != -1)
+		close(handle);
+	errno = error;
+	return fd;
+}
+
+int stats_socket_connect_verified(const char *path)
+{
+	const int fd = stats_socket_try(path);
+	/* A reload may have replaced the file during the check. */
+	return fd == -1 ? stats_socket_try(path) : fd;
+}
+
+/* False with errno. The write side stays open: old versions of HAProxy end the conversation when it closes. */
+static bool stats_socket_send(int fd, const char *line)
+{
+	struct bytes text = { 0 };
+	bytes_printf(&text, "%s\n", line);
+	bool sent = send(fd, text.data, text.len, MSG_NOSIGNAL) == (ssize_t)text.len;
+	bytes_done(&text);
+	return sent;
+}
+
+bool stats_socket_converse(int fd, const char *line, struct bytes *out)
+{
+	char piece[65536];
+	if (fd == -1)
+		return false;
+	ssize_t n = stats_socket_send(fd, line) ? 1 : -1;
+	while (n > 0 && (n = TEMP_FAILURE_RETRY(read(fd, piece, sizeof(piece)))) > 0) {
+		bytes_append(out, piece, (size_t)n);
+		if (out->len > RESPONSE_MAX) {
+			errno = EMSGSIZE;
+			n = -1;
+		}
+	}
+	const int error = errno;
+	close(fd);
+	errno = error;
+	return n == 0;
+}

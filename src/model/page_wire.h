@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* How holter and the node reader refer to an HAProxy for which no stats socket was found. */
+
+#pragma once
+
+/* In place of a socket's path, for holter-haproxy-ask and holter-service-ask. */
+#define PAGE_WIRE_TARGET "page"
+
+/* Begins each error of holter-haproxy-ask for that target. Only the next two have a fixed text. */
+#define PAGE_WIRE_ERROR     "page: "
+#define PAGE_WIRE_STOPPED   "HAProxy is not running"
+#define PAGE_WIRE_ELSEWHERE "its stats page is bound to an address that this host does not hold"
