@@ -98,6 +98,11 @@ bool action_request(const struct step *step, const struct source *source, struct
 			out->argv = ask_with_rights(source, step->argv + 2, arena);
 		return true;
 	}
+	if (!tool && source->is_page)
+		return error_set(err,
+				 "this needs a stats socket, and none was found for %s; run "
+				 "\"holter doctor\" for the fix",
+				 source->name);
 	if (!tool && ask_is_socket(source)) {
 		const char *question = step->question == NULL ? "" : step->question;
 		const struct source admin = source_for_actions(source);

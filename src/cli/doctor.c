@@ -125,8 +125,9 @@ static void doctor_ask_host(const struct doctor *doctor, struct doctor_host *hos
 		is_node |= source->kind == SOURCE_LOCAL || source->kind == SOURCE_UNIX;
 		if (source->section == SECTION_PACEMAKER)
 			host->has_live_pacemaker = source_is_live(source);
-		host->levels[i].is_socket =
-			source->section == SECTION_HAPROXY && ask_is_socket(source);
+		host->levels[i].is_socket = source->section == SECTION_HAPROXY &&
+					    ask_is_socket(source) && !source->is_page;
+		host->levels[i].is_page = source->is_page;
 		if (host->levels[i].is_socket && polled->section != NULL)
 			doctor_ask_haproxy(doctor, host, &host->levels[i], source);
 	}

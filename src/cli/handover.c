@@ -254,8 +254,9 @@ static void handover_add_past(struct handover *handover, const struct settings *
 	past_outages_done(&outages);
 	for (size_t i = 0; i < past->silence_count; i++) {
 		const struct past_silence *silence = &past->silences[i];
-		handover_silence(handover, silence->source, silence->reason, silence->from_ms,
-				 silence->to_ms);
+		if (!silence->is_harmless)
+			handover_silence(handover, silence->source, silence->reason,
+					 silence->from_ms, silence->to_ms);
 	}
 }
 

@@ -199,6 +199,14 @@ static void record_save_diagnosis(struct recorded_cluster *cluster, const struct
 	cluster->judged = wc->history->note_turn;
 }
 
+static enum record_off record_classify_off(const struct fetch_status *status)
+{
+	if (!snapshot_lacks_stats(status))
+		return RECORD_OFF_RETIRED;
+	return status->failure == FAILURE_NO_STATS ? RECORD_OFF_NO_STATS
+						   : RECORD_OFF_PAGE_ELSEWHERE;
+}
+
 static void record_save_status(struct keeper *keeper, enum recording_form form,
 			       const struct snapshot_source *source)
 {
@@ -220,6 +228,8 @@ static void record_save_status(struct keeper *keeper, enum recording_form form,
 		keeper_lost(keeper, now, form, source->name, "its data is stale");
 	else if (status->state == FETCH_OK)
 		keeper_back(keeper, now, form, source->name);
+	else if (status->state == FETCH_OFF && form == RECORDING_HAPROXY)
+		keeper_off(keeper, now, source->name, record_classify_off(status), status->reason);
 }
 
 /* Records which sources fail and which respond, and the diagnosis. */

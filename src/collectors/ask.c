@@ -202,7 +202,8 @@ bool ask_is_socket(const struct source *source)
 void ask_socket(const struct source *source, const char *line, struct arena *arena,
 		struct request *request)
 {
-	if (source->sudo && source->helper != NULL && source_has_socket_file(source)) {
+	if (source->is_page ||
+	    (source->sudo && source->helper != NULL && source_has_socket_file(source))) {
 		request->kind = REQUEST_COMMAND;
 		request->effect = EFFECT_READ;
 		/* The helper goes on as root where sudo allows that; what it is to ask is one word. */

@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "model/page_wire.h"
 #include "model/sudo_wire.h"
 
 /* CRM_EX_USAGE, and what versions before 2.0 end with. */
@@ -76,6 +77,16 @@ static enum fetch_failure collector_classify_exit(int status, const char *words)
 	return FAILURE_OTHER;
 }
 
+static enum fetch_failure collector_classify_page(const struct outcome *o)
+{
+	if (o->exit_status <= 0 || o->exit_status == EXIT_SSH_FAILED)
+		return FAILURE_OTHER;
+	if (strstr(o->stderr_text, PAGE_WIRE_STOPPED) != NULL)
+		return FAILURE_NO_LISTENER;
+	return strstr(o->stderr_text, PAGE_WIRE_ELSEWHERE) != NULL ? FAILURE_PAGE_ELSEWHERE
+								   : FAILURE_NO_STATS;
+}
+
 enum fetch_failure collector_classify(const struct source *source, const struct request *request,
 				      const struct outcome *o)
 {
@@ -96,6 +107,8 @@ enum fetch_failure collector_classify(const struct source *source, const struct 
 		return FAILURE_SSH;
 	if (request->kind != REQUEST_COMMAND || o->transport != TRANSPORT_OK)
 		return FAILURE_OTHER;
+	if (source->is_page && source->section == SECTION_HAPROXY)
+		return collector_classify_page(o);
 	const enum fetch_failure failure = collector_classify_exit(o->exit_status, o->stderr_text);
 	/* A user's own command needs other permissions than the cluster's. */
 	if (source->kind == SOURCE_EXEC)

@@ -18,6 +18,7 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
+#include "model/page_wire.h"
 #include "parsers/haproxy_readings.h"
 #include "parsers/haproxy_table.h"
 
@@ -363,6 +364,23 @@ static bool check_http(const struct parser *p, const struct outcome *outcome, st
 	return true;
 }
 
+/* A helper that is missing, or too old for pages, does not give a reason of its own. */
+static bool haproxy_check_page(const struct parser *p, const struct outcome *outcome,
+			       struct error *err)
+{
+	char reason[256] = "reading a stats page needs sudo or a current holter-node";
+	if (!p->source->is_page || outcome->transport != TRANSPORT_OK || outcome->exit_status <= 0)
+		return true;
+	const char *given = strstr(outcome->stderr_text, PAGE_WIRE_ERROR);
+	if (given != NULL) {
+		given += strlen(PAGE_WIRE_ERROR);
+		text_one_line(given, strcspn(given, "\n"), reason, sizeof(reason));
+	}
+	if (strcmp(reason, PAGE_WIRE_STOPPED) == 0)
+		return error_set(err, "%s", reason);
+	return error_set(err, "no stats socket was found, and %s", reason);
+}
+
 /* "root@north1:~# ", with which a terminal's text ends. */
 static bool is_prompt(const struct csv_record *record)
 {
@@ -413,6 +431,7 @@ static struct section *finish(struct parser *p)
 	struct haproxy *haproxy = arena_alloc(p->arena, sizeof(*haproxy));
 	haproxy->info = p->info;
 	haproxy_table_end(&p->table, haproxy);
+	haproxy->is_level_user = p->source->is_page;
 	/* Another process begins with its configuration. */
 	if (haproxy->idle_key != 0 && p->info != NULL)
 		haproxy->idle_key = hash_mix(haproxy->idle_key, (uint64_t)p->info->pid);
@@ -420,6 +439,9 @@ static struct section *finish(struct parser *p)
 	struct section *section = section_new(SECTION_HAPROXY, p->arena);
 	section->taken_wall_ms = -1;
 	section->data.haproxy = haproxy;
+	if (p->source->is_page)
+		section_note(section,
+			     "read-only, because no stats socket was found; see \"holter doctor\"");
 	if (p->headless)
 		section_note(section, "no_header");
 	if (p->table.non_numbers > 0)
@@ -440,7 +462,8 @@ static struct section *haproxy_parse_end(void *parser, const struct outcome *out
 	struct section *section = NULL;
 	if (outcomes != NULL) {
 		assert(count == 1);
-		if (collector_outcome_check(&outcomes[0], 0, err) &&
+		if (haproxy_check_page(p, &outcomes[0], err) &&
+		    collector_outcome_check(&outcomes[0], 0, err) &&
 		    check_http(p, &outcomes[0], err) && take_rest(p, err) &&
 		    check_content(p, err) && haproxy_readings_end(&p->readings, &p->table, err)) {
 			section = finish(p);

@@ -29,6 +29,8 @@ static struct section *network_end(void *user, const struct outcome *outcomes, s
 			       err)) {
 			section = section_new(SECTION_NETWORK, arena);
 			section->data.network = facts;
+			section->is_balancer =
+				facts->instance_count > 0 || facts->haproxy != PROCESS_UNKNOWN;
 		} else {
 			arena_free(arena);
 		}

@@ -453,7 +453,7 @@ void source_set_host(struct source *source, const char *const *host, struct io_g
 
 bool source_has_socket_file(const struct source *source)
 {
-	return source->kind == SOURCE_UNIX ||
+	return (source->kind == SOURCE_UNIX && !source->is_page) ||
 	       (source->kind == SOURCE_SSH && source->target != NULL && source->target[0] == '/');
 }
 
@@ -477,8 +477,9 @@ const char *source_socket_address(const struct source *source, struct arena *are
 
 const char *source_ssh_spec(const struct source *source, struct arena *arena)
 {
-	return arena_printf(arena, "ssh:%s:%s%s", source->host,
-			    source_has_socket_file(source) ? "" : "tcp:", source->target);
+	return arena_printf(
+		arena, "ssh:%s:%s%s", source->host,
+		source_has_socket_file(source) || source->is_page ? "" : "tcp:", source->target);
 }
 
 const char *source_kind_name(enum source_kind kind)

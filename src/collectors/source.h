@@ -58,6 +58,7 @@ struct source {
 	/* HAProxy: the path of its socket at level admin, if `target` has a lower level; or NULL.
 	 * It needs sudo, which a login that only polls may lack. */
 	const char *admin_socket;
+	bool is_page; /* UNIX, SSH: no socket was found, so the helper reads HAProxy's stats page */
 	bool is_sudoer; /* SSH: the login is known to have unrestricted sudo */
 	const char *user; /* HTTP, from the configuration */
 	const char *password;

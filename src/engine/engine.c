@@ -4,8 +4,10 @@
 #include "engine/engine.h"
 
 #include <assert.h>
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/clock.h"
 #include "base/hash.h"
@@ -26,6 +28,7 @@
 #include "engine/poller.h"
 #include "engine/probes.h"
 #include "engine/recall.h"
+#include "engine/succession.h"
 #include "engine/survey.h"
 #include "model/cib.h"
 #include "model/day.h"
@@ -45,6 +48,7 @@ struct engine {
 	bool has_news; /* in snapshots that are not joined yet */
 
 	struct vec pollers; /* struct poller *: one for each source of a snapshot */
+	struct vec found_here; /* const struct haproxy_here *: discovered.here of each poller */
 
 	struct follower *follower; /* replaces pollers and follow-ups, or NULL */
 
@@ -288,29 +292,37 @@ static void engine_add_mounts(struct engine *engine, const struct source *pacema
 		engine_add_follow_up(engine, &mounts_follow_up, engine->mounts);
 }
 
-/* The index for a new poller: that of the placeholder that a survey has put there under this name, or the end. */
-static size_t engine_find_slot(const struct engine *engine, const struct source *source)
+/* The index for a new poller: that of the one that it replaces, or the end. */
+static size_t engine_find_slot(const struct engine *engine, const struct discovered *item)
 {
-	for (size_t i = 0; source->surveyed && i < engine->pollers.count; i++) {
+	const struct source *source = &item->source;
+	for (size_t i = 0; i < engine->pollers.count; i++) {
 		const struct source *known = poller_get_source(engine_poller(engine, i));
-		if (known->surveyed && known->kind == SOURCE_OFF &&
-		    same_text(known->name, source->name))
+		if (!same_text(known->name, source->name) ||
+		    !same_or_none(known->host, source->host))
+			continue;
+		if (source->surveyed ? known->surveyed
+				     : item->here != NULL && known->kind == SOURCE_OFF)
 			return i;
 	}
 	return engine->pollers.count;
 }
 
-static void engine_set_poller(struct engine *engine, size_t index, struct poller *poller)
+static void engine_set_poller(struct engine *engine, size_t index, struct poller *poller,
+			      const struct haproxy_here *here)
 {
 	if (index == engine->pollers.count) {
 		VEC_PUSH(&engine->pollers, struct poller *, poller);
+		VEC_PUSH(&engine->found_here, const struct haproxy_here *, here);
 		return;
 	}
 	poller_free(engine_poller(engine, index));
 	((struct poller **)engine->pollers.items)[index] = poller;
+	((const struct haproxy_here **)engine->found_here.items)[index] = here;
 }
 
-static struct poller *engine_add_poller(struct engine *engine, const struct discovered *found)
+static struct poller *engine_put_poller(struct engine *engine, size_t index,
+					const struct discovered *found)
 {
 	struct discovered gated = *found;
 	const struct discovered *item = &gated;
@@ -322,17 +334,16 @@ static struct poller *engine_add_poller(struct engine *engine, const struct disc
 	if (item->source.section == SECTION_PACEMAKER && !item->expected)
 		cib_poller_init(&engine->cib, &item->source, &engine->scheduler);
 	struct poller *poller = poller_new(item, &engine->scheduler.polling);
-	const size_t index = engine_find_slot(engine, &item->source);
 	node_hosts_follow(engine->scheduler.polling.gate, poller_get_source(poller));
 	if (engine->network != NULL) {
 		haproxy_asked_add(engine->server_states, index, &item->source);
-		network_hosts_add(engine->network, &item->source);
+		network_hosts_add(engine->network, item);
 	}
 	if (!engine_is_tapped(engine))
 		certificate_ends_add(engine->certificate_ends, index, &item->source);
 	if (engine->tables != NULL)
 		haproxy_asked_add(engine->tables, index, &item->source);
-	engine_set_poller(engine, index, poller);
+	engine_set_poller(engine, index, poller, item->here);
 	if (item->source.section == SECTION_PACEMAKER)
 		cib_poller_set_status(&engine->cib, poller);
 	if (item->source.cib != NULL)
@@ -350,6 +361,11 @@ static struct poller *engine_add_poller(struct engine *engine, const struct disc
 	if (engine->notifier == NULL && !engine->options.once)
 		engine->notifier = notifier_new(poller, engine->scheduler.polling.io);
 	return poller;
+}
+
+static struct poller *engine_add_poller(struct engine *engine, const struct discovered *item)
+{
+	return engine_put_poller(engine, engine_find_slot(engine, item), item);
 }
 
 /* Whether this machine is a node, and asked with its own tools. */
@@ -581,6 +597,7 @@ void engine_free(struct engine *engine)
 	snapshot_unref(engine->snapshot);
 	follower_free(engine->follower);
 	vec_done(&engine->pollers);
+	vec_done(&engine->found_here);
 	vec_done(&engine->follow_ups);
 	free(engine);
 }
@@ -751,14 +768,95 @@ static void engine_find_again(struct engine *engine, const struct discovery *dis
 	}
 }
 
+/* A new search of this host, as succession.h applies it. */
+struct engine_search {
+	struct engine *engine;
+	const struct discovery *discovery;
+	bool is_borrowed; /* a poller has its strings */
+};
+
+/* `index` is that of the predecessor, whose name stays; or SIZE_MAX. */
+static void engine_replace_here(void *user, size_t index, const struct haproxy_here *found)
+{
+	struct engine_search *search = user;
+	struct engine *engine = search->engine;
+	for (size_t i = 0; i < search->discovery->count; i++) {
+		struct discovered item = search->discovery->items[i];
+		if (item.here != found || engine_has_source(engine, &item))
+			continue;
+		if (index == SIZE_MAX) {
+			index = engine_find_slot(engine, &item);
+		} else {
+			const struct source *old = poller_get_source(engine_poller(engine, index));
+			item.source.name = old->name;
+			item.source.instance = old->instance;
+		}
+		poller_read(engine_put_poller(engine, index, &item));
+		engine_poller_changed(engine);
+		search->is_borrowed = true;
+	}
+}
+
+static void engine_add_here(void *user, const struct haproxy_here *found)
+{
+	engine_replace_here(user, SIZE_MAX, found);
+}
+
+static void engine_retire_here(void *user, size_t index)
+{
+	struct engine *engine = ((const struct engine_search *)user)->engine;
+	const struct source *old = poller_get_source(engine_poller(engine, index));
+	const struct discovered item = {
+		.source = { .kind = SOURCE_OFF,
+			    .section = SECTION_HAPROXY,
+			    .name = old->name,
+			    .instance = old->instance,
+			    .spec = "off" },
+		.reason = SUCCESSION_RETIRED,
+	};
+	engine_put_poller(engine, index, &item);
+	engine_poller_changed(engine);
+}
+
+static bool engine_update_here(struct engine *engine, const struct discovery *discovery)
+{
+	static const struct succession_ops ops = { engine_add_here, engine_replace_here,
+						   engine_retire_here };
+	const struct haproxy_here *const *here = engine->found_here.items;
+	struct succession_source *known = xcalloc(engine->pollers.count + 1, sizeof(*known));
+	for (size_t i = 0; i < engine->pollers.count; i++) {
+		if (here[i] == NULL)
+			continue;
+		const char *file = here[i]->origin.file;
+		known[i] = (struct succession_source){
+			.spec = here[i]->spec,
+			.origin = here[i]->origin,
+			.is_failing =
+				poller_status(engine_poller(engine, i))->state == FETCH_FAILED,
+			.is_file_removed =
+				file != NULL && access(file, F_OK) == -1 && errno == ENOENT,
+		};
+	}
+	const struct succession succession = { .known = known,
+					       .known_count = engine->pollers.count,
+					       .found = discovery->haproxy,
+					       .found_count = discovery->haproxy_count,
+					       .keeps_one = true };
+	struct engine_search search = { .engine = engine, .discovery = discovery };
+	succession_run(&succession, &ops, &search);
+	free(known);
+	return search.is_borrowed;
+}
+
 bool engine_add(struct engine *engine, const struct discovery *discovery)
 {
-	bool added = false;
 	if (engine->follower != NULL)
 		return false;
 	engine_find_again(engine, discovery);
+	bool added = engine_update_here(engine, discovery);
 	for (size_t i = 0; i < discovery->count; i++) {
-		if (engine_has_source(engine, &discovery->items[i]))
+		if (discovery->items[i].here != NULL ||
+		    engine_has_source(engine, &discovery->items[i]))
 			continue;
 		poller_read(engine_add_poller(engine, &discovery->items[i]));
 		engine_poller_changed(engine);

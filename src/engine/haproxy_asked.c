@@ -77,6 +77,12 @@ struct haproxy_asked *haproxy_asked_new(enum section_kind section,
 
 void haproxy_asked_add(struct haproxy_asked *asked, size_t index, const struct source *source)
 {
+	QUERY_FOREACH (struct item, replaced, asked->items) {
+		if (replaced->index == index) {
+			query_remove(&replaced->query);
+			break;
+		}
+	}
 	if (source->section != SECTION_HAPROXY || !ask_is_socket(source))
 		return;
 	struct source socket = *source;

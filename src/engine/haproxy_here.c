@@ -19,6 +19,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "model/page_wire.h"
 #include "parsers/haproxy_conf.h"
 
 #define ENVIRONMENT_MAX ((size_t)1 << 20)
@@ -155,6 +156,7 @@ struct candidate {
 	struct stats_socket socket;
 	const char *path;
 	bool open; /* we may connect to it */
+	bool is_listening;
 	bool is_absent; /* its path does not exist, so sudo cannot open it either */
 	bool is_enclosed; /* in a container of another host, which has no lasting path to it */
 };
@@ -169,7 +171,8 @@ struct instance {
 	bool same_network;
 	struct haproxy_conf *conf;
 	struct vec candidates; /* of struct candidate */
-	size_t files; /* number of files that were read */
+	struct vec files; /* const char *: those that were read */
+	bool has_socket; /* they declare one, or may */
 	bool remote; /* on another host */
 	const char *unread; /* why a file in its working directory could not be read, or NULL */
 };
@@ -178,6 +181,39 @@ static void haproxy_here_add(struct instance *in, const char *spec, const char *
 			     const char *failure)
 {
 	VEC_ADD(in->found, struct haproxy_here, .spec = spec, .what = what, .failure = failure);
+}
+
+bool haproxy_here_is_page(const char *spec)
+{
+	return same_text(spec, PAGE_WIRE_TARGET);
+}
+
+bool haproxy_here_has_sockets(const struct haproxy_here *all, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (!haproxy_here_is_page(all[i].spec))
+			return true;
+	}
+	return false;
+}
+
+/* A path through /proc would change with each reload. */
+static struct haproxy_origin haproxy_here_origin(const struct instance *in, const char *path)
+{
+	if (in->process == NULL || !text_has_prefix(path, in->process))
+		return (struct haproxy_origin){ path, in->apart };
+	return (struct haproxy_origin){ path + strlen(in->process), true };
+}
+
+static void haproxy_here_add_page(struct instance *in, const struct vec *files)
+{
+	if (in->has_socket)
+		return;
+	if (files->count == 0)
+		haproxy_here_add(in, PAGE_WIRE_TARGET, NULL, NULL);
+	VEC_FOREACH (const char *const, file, files)
+		VEC_ADD(in->found, struct haproxy_here, .spec = PAGE_WIRE_TARGET,
+			.origin = haproxy_here_origin(in, *file));
 }
 
 /* Returns the target of a symbolic link, or NULL. */
@@ -311,7 +347,10 @@ static bool haproxy_here_read_line(struct instance *in, const char *path, const 
 	const char *words[HAPROXY_CONF_WORDS + 1];
 	size_t count = haproxy_conf_line(in->conf, line, words);
 	*out = (struct candidate){ .path = path };
-	return haproxy_here_parse_socket(words, count, in->folder, in->arena, &out->socket);
+	if (!haproxy_here_parse_socket(words, count, in->folder, in->arena, &out->socket))
+		return false;
+	in->has_socket = true;
+	return true;
 }
 
 static void haproxy_here_read_file(struct instance *in, const char *path)
@@ -328,6 +367,7 @@ static void haproxy_here_read_file(struct instance *in, const char *path)
 		const char *why =
 			arena_printf(in->arena, "cannot read %s: %s", path, strerror(errno));
 		bool absent = errno == ENOENT || errno == ENOTDIR || in->apart;
+		in->has_socket |= !absent;
 		if (!absent && in->process != NULL && text_has_prefix(path, in->process))
 			in->unread = why;
 		else if (!absent)
@@ -335,7 +375,7 @@ static void haproxy_here_read_file(struct instance *in, const char *path)
 				.denied = denied);
 		return;
 	}
-	in->files++;
+	VEC_PUSH(&in->files, const char *, path);
 	while (getline(&line, &size, file) != -1) {
 		struct candidate candidate;
 		if (!haproxy_here_read_line(in, path, line, &candidate))
@@ -345,6 +385,7 @@ static void haproxy_here_read_file(struct instance *in, const char *path)
 		const char *socket = haproxy_here_socket_path(&candidate);
 		candidate.is_absent =
 			socket != NULL && access(socket, F_OK) == -1 && errno == ENOENT;
+		candidate.is_listening = socket != NULL && access(socket, F_OK) == 0;
 		if (candidate.open || !in->apart)
 			VEC_PUSH(&in->candidates, struct candidate, candidate);
 	}
@@ -436,7 +477,8 @@ static void haproxy_here_add_best(struct instance *in, const char *process)
 		why = ": it is neither a path nor ADDRESS:PORT";
 	VEC_ADD(in->found, struct haproxy_here, .spec = best->socket.spec,
 		.admin_socket = haproxy_here_find_admin_socket(in, best),
-		.what = best->socket.address,
+		.what = best->socket.address, .origin = haproxy_here_origin(in, best->path),
+		.is_listening = best->is_listening,
 		.failure = arena_printf(in->arena, "cannot connect to the stats socket of %s%s",
 					best->path, why));
 }
@@ -590,9 +632,14 @@ static void haproxy_here_read_process(struct instance *in, const char *proc)
 			     ? haproxy_here_readlink(in->arena, in->process, "cwd")
 			     : haproxy_conf_variable(in->conf, "PWD");
 	haproxy_here_read_command_line(in);
-	if (in->files == 0 && !haproxy_here_add_listening(in) && in->unread != NULL)
+	if (in->files.count == 0 && !haproxy_here_add_listening(in) && in->unread != NULL)
 		haproxy_here_add(in, NULL, in->process, in->unread);
 	haproxy_here_add_sockets(in);
+	/* Unlike its namespace, any user can see this. */
+	if (haproxy_here_is_same_file(arena_printf(in->arena, "%s/net/dev", in->process),
+				      arena_printf(in->arena, "%s/self/net/dev", proc)))
+		haproxy_here_add_page(in, &in->files);
+	vec_done(&in->files);
 	haproxy_conf_free(in->conf);
 	vec_done(&in->candidates);
 	bytes_done(&environment);
@@ -617,6 +664,9 @@ size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena
 		in.conf = haproxy_conf_new(arena, NULL, 0);
 		haproxy_here_read_file(&in, file);
 		haproxy_here_add_sockets(&in);
+		if (in.files.count > 0)
+			haproxy_here_add_page(&in, &in.files);
+		vec_done(&in.files);
 		haproxy_conf_free(in.conf);
 		vec_done(&in.candidates);
 	}
@@ -644,6 +694,8 @@ static bool haproxy_here_locate_reported(const struct instance *in,
 					 struct candidate *candidate)
 {
 	candidate->open = text_is_among(report->open.items, report->open.count, path);
+	candidate->is_listening =
+		text_is_among(report->listening.items, report->listening.count, path);
 	candidate->is_absent = text_is_among(report->absent.items, report->absent.count, path);
 	if (candidate->open || !in->apart)
 		return true;
@@ -693,12 +745,14 @@ void haproxy_here_find_reported(const struct haproxy_report *report, struct aren
 		haproxy_here_read_reported_line(&in, report, line);
 	haproxy_here_add_sockets(&in);
 	const char *const *bound = report->bound.items;
-	if (!report->has_files && report->bound.count == 1)
+	if (report->files.count == 0 && report->bound.count == 1)
 		haproxy_here_add(&in, arena_printf(arena, "unix:%s", bound[0]), NULL, NULL);
 	else if (report->denied != NULL && !report->apart)
 		VEC_ADD(found, struct haproxy_here, .what = report->denied, .denied = true,
 			.failure = arena_printf(arena, "cannot read %s: %s", report->denied,
 						strerror(EACCES)));
+	else if (report->is_default ? report->files.count > 0 : report->same_network)
+		haproxy_here_add_page(&in, &report->files);
 	haproxy_conf_free(in.conf);
 	vec_done(&in.candidates);
 }

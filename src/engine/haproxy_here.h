@@ -13,13 +13,28 @@
 
 struct arena;
 
+/* The file that declares a socket. */
+struct haproxy_origin {
+	const char *file; /* as HAProxy sees it; NULL: unknown */
+	bool is_apart; /* in another mount namespace */
+};
+
+/* An HAProxy without any socket has the spec PAGE_WIRE_TARGET, once for each of its files. */
 struct haproxy_here {
 	const char *spec; /* our SPEC for its socket; NULL: it has none that can be asked */
 	const char *admin_socket; /* see struct source */
 	const char *what; /* the address or file that this is about */
 	const char *failure; /* the error if it cannot be asked; without a spec with the reason */
 	bool denied; /* the failure is that this user cannot read the file */
+	struct haproxy_origin origin;
+	bool is_listening; /* as far as can be seen, the running process has this socket */
 };
+
+/* NULL is fine. */
+bool haproxy_here_is_page(const char *spec);
+
+/* Whether any of them has a socket, or may have one. */
+bool haproxy_here_has_sockets(const struct haproxy_here *all, size_t count);
 
 /* Finds those of a configuration file (NULL or absent: none) and of the processes below `proc`. Takes one socket of each
  * HAProxy, since all would give the same answers: the first with most rights among those that we may open. With several
@@ -43,10 +58,12 @@ struct haproxy_report {
 	const char *folder; /* where it was started, or NULL */
 	bool apart; /* the process has a mount namespace of its own */
 	bool same_network; /* it has the network namespace of the host */
-	bool has_files; /* a configuration file was read */
+	bool is_default; /* it is the default file, and no process */
+	struct vec files; /* const char *: the configuration files that were read */
 	const char *denied; /* a configuration file that the user cannot read, or NULL */
 	struct bytes environment; /* as in /proc/PID/environ; empty: unknown */
 	struct vec lines; /* struct haproxy_report_line: those that can matter for stats sockets */
+	struct vec listening; /* const char *: all listening sockets */
 	struct vec open; /* const char *: listening sockets that the user may connect to */
 	struct vec bound; /* const char *: those among them that this process has bound */
 	struct vec absent; /* const char *: listening sockets whose paths do not exist there */

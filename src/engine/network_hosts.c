@@ -33,6 +33,7 @@
 struct watched_host {
 	struct query query;
 	struct source source;
+	bool has_keepalived; /* known even if it cannot report */
 	const char *arguments; /* those that are its own */
 	const char *notes_path; /* of its calls; NULL: they are not kept */
 	char *notes; /* what that file has */
@@ -282,14 +283,20 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 	return host;
 }
 
-/* Restarts the helper of a node that was watched before its HAProxy was found. NULL: there is none. */
-static struct watched_host *network_hosts_take_over(struct network_hosts *all, const char *login)
+/* Restarts the helper of a host that was watched before this HAProxy was found, or with the socket
+ * that it had before. NULL: there is none. */
+static struct watched_host *network_hosts_take_over(struct network_hosts *all,
+						    const struct source *haproxy)
 {
 	QUERY_FOREACH (struct watched_host, host, all->hosts) {
-		if (host->arguments != NULL || !same_text(host->source.host, login))
+		if (!same_or_none(host->source.host, haproxy->host) ||
+		    !source_is_live(&host->source) ||
+		    (host->arguments != NULL && !same_text(host->query.target, haproxy->instance)))
 			continue;
-		struct watched_host *renewed =
-			network_hosts_watch(all, host->query.target, &host->source);
+		/* This host has the name of its HAProxy. */
+		const char *name = haproxy->host == NULL ? haproxy->instance : host->query.target;
+		struct watched_host *renewed = network_hosts_watch(all, name, &host->source);
+		renewed->source.name = arena_printf(all->arena, NETWORK_PREFIX "%s", name);
 		renewed->notes_path = host->notes_path;
 		query_remove(&host->query);
 		return renewed;
@@ -297,21 +304,35 @@ static struct watched_host *network_hosts_take_over(struct network_hosts *all, c
 	return NULL;
 }
 
-void network_hosts_add(struct network_hosts *all, const struct source *source)
+static void network_hosts_add_haproxy(struct network_hosts *all, const struct discovered *item)
 {
-	if (source->section != SECTION_HAPROXY ||
-	    (source->kind != SOURCE_UNIX && source->kind != SOURCE_SSH) ||
-	    strchr(source->target, '\n') != NULL)
-		return;
+	const struct source *source = &item->source;
 	struct watched_host *host =
 		network_hosts_add_login(all, source->instance, source->host, true);
-	if (host == NULL && source->surveyed)
-		host = network_hosts_take_over(all, source->host);
+	if (host == NULL && (source->surveyed || item->here != NULL))
+		host = network_hosts_take_over(all, source);
 	if (host == NULL)
 		return;
 	host->source.is_sudoer = source->is_sudoer;
-	if (source_has_socket_file(source))
+	if (source_has_socket_file(source) || source->is_page)
 		host->arguments = arena_printf(all->arena, "\nsocket=%s", source->target);
+}
+
+void network_hosts_add(struct network_hosts *all, const struct discovered *item)
+{
+	const struct source *source = &item->source;
+	struct utsname here;
+	if (source->section != SECTION_HAPROXY)
+		return;
+	if ((source->kind == SOURCE_UNIX || source->kind == SOURCE_SSH) &&
+	    strchr(source->target, '\n') == NULL)
+		network_hosts_add_haproxy(all, item);
+	else if (item->has_keepalived && uname(&here) == 0)
+		network_hosts_add_login(all, text_or(source->instance, here.nodename), source->host,
+					true);
+	QUERY_FOREACH (struct watched_host, host, all->hosts)
+		host->has_keepalived |=
+			item->has_keepalived && same_or_none(host->source.host, source->host);
 }
 
 static void network_hosts_add_list(struct network_hosts *all, const char *const *logins,

@@ -9,6 +9,7 @@
 
 #include "collectors/source.h"
 #include "config/cluster.h"
+#include "engine/discover.h"
 #include "engine/follow_up.h"
 
 extern const struct follow_up_kind network_hosts_follow_up;
@@ -19,8 +20,8 @@ struct network_hosts;
 struct network_hosts *network_hosts_new(const struct cluster_settings *cluster, const char *helper,
 					bool here, struct query_scheduler *scheduler);
 
-/* Adds the host of a source, if that is a HAProxy's UNIX socket. */
-void network_hosts_add(struct network_hosts *hosts, const struct source *source);
+/* Adds the host of an HAProxy source if holter can log in to it, and it has HAProxy or keepalived. */
+void network_hosts_add(struct network_hosts *hosts, const struct discovered *item);
 
 /* Whether a host has reported a change since the last call, such as a HAProxy that has started. `hosts` may be NULL. */
 bool network_hosts_take_change(struct network_hosts *hosts);

@@ -280,6 +280,17 @@ static void poller_count_stopped(struct poller *poller, enum fetch_failure failu
 		poller->status.stopped_at_once = is_stopped;
 }
 
+/* An HAProxy without statistics has not failed, and its older ones will not be updated. */
+static void poller_drop_stats(struct poller *poller)
+{
+	section_unref(poller->section);
+	poller->section = NULL;
+	poller->source.last = NULL;
+	poller->status.state = FETCH_OFF;
+	poller->status.changed_ms = CLOCK_UNKNOWN;
+	poller->status.confirmed_ms = CLOCK_UNKNOWN;
+}
+
 /* Reports that the last attempt failed. Older data stays. */
 static void poller_fail(struct poller *poller, const char *reason, enum fetch_failure failure)
 {
@@ -294,6 +305,8 @@ static void poller_fail(struct poller *poller, const char *reason, enum fetch_fa
 	poller->status.state = FETCH_FAILED;
 	poller->status.failure = failure;
 	poller->status.failures++;
+	if (failure == FAILURE_NO_STATS || failure == FAILURE_PAGE_ELSEWHERE)
+		poller_drop_stats(poller);
 	poller->was_disconnected = poller->source.kind == SOURCE_SSH &&
 				   !io_host_is_up(poller->options.io, poller->source.host);
 	poller_set_reason(poller, reason);

@@ -17,12 +17,13 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "engine/haproxy_here.h"
+#include "engine/succession.h"
 #include "engine/survey_report.h"
 #include "model/bundle.h"
 
 #define ANSWER_MAX ((size_t)4 << 20)
 
-/* Sources are never removed, so sockets whose paths keep changing must not add them forever. */
+/* A retired source keeps its place, so instances that come and go must not add them forever. */
 #define SOCKETS_MAX 64
 
 /* Only root can look into a container. */
@@ -47,11 +48,14 @@ struct survey_host {
 	bool reported;
 	bool has_pacemaker;
 	bool has_corosync;
+	bool has_keepalived;
 	bool has_pcs_0_10;
 	enum dialect dialect;
 
-	struct vec sockets; /* const char *: the paths and addresses that are read */
-	struct vec unreadable; /* const char *: what else was found beside them */
+	struct vec sources; /* struct succession_source */
+	struct vec instances; /* const char *: their names */
+	struct arena *argv_arena;
+	struct vec unreadable; /* const char *: the names of what else was found */
 	struct error trouble; /* why none is read, as last passed on */
 };
 
@@ -95,10 +99,9 @@ static struct survey_host *survey_get_host(struct survey *survey, const char *na
 	return host;
 }
 
-/* The source that stands for a host's HAProxy while none is read. */
-static struct source survey_placeholder(const struct survey_host *host)
+/* The source that stands for an HAProxy that is not read. */
+static struct source survey_placeholder(const struct survey_host *host, const char *instance)
 {
-	const char *instance = host_name(host->name);
 	return (struct source){
 		.kind = SOURCE_OFF,
 		.section = SECTION_HAPROXY,
@@ -114,112 +117,238 @@ static struct source survey_placeholder(const struct survey_host *host)
 static void survey_note_trouble(struct survey_host *host, struct discovered item)
 {
 	const struct survey_options *options = &host->survey->options;
-	if (host->sockets.count > 0 || strcmp(host->trouble.text, item.reason) == 0)
+	if (host->sources.count > 0 || strcmp(host->trouble.text, item.reason) == 0)
 		return;
 	error_set(&host->trouble, "%s", item.reason);
-	item.source = survey_placeholder(host);
+	item.source = survey_placeholder(host, host_name(host->name));
+	item.has_keepalived = host->has_keepalived;
 	options->found(options->user, &item);
 }
 
-/* The file name of a path, or a whole ADDRESS:PORT. */
-static const char *survey_socket_name(const char *socket)
+/* Whether its queries run as root in a reader that holter has sent. */
+static bool survey_has_reader(const struct survey_host *host)
 {
-	const char *slash = strrchr(socket, '/');
-	return slash == NULL ? socket : slash + 1;
+	return io_reader_state(host->survey->scheduler->polling.io, host->name) == READER_SENT;
 }
 
-/* The first HAProxy of a host has the host's name, further ones also that of their socket. */
-static const char *survey_name_instance(const struct survey_host *host, const char *socket)
+static bool survey_has_socket(const struct survey_host *host)
 {
-	const char *const *known = host->sockets.items;
-	const char *own = survey_socket_name(socket);
-	size_t same = 1;
-	if (host->sockets.count == 0)
-		return host_name(host->name);
-	for (size_t i = 1; i < host->sockets.count; i++)
-		same += strcmp(survey_socket_name(known[i]), own) == 0;
-	const char *name = arena_printf(host->survey->arena, "%s-%s", host_name(host->name), own);
-	return same == 1 ? name : arena_printf(host->survey->arena, "%s#%zu", name, same);
+	VEC_FOREACH (const struct succession_source, source, &host->sources) {
+		if (source->spec != NULL && !haproxy_here_is_page(source->spec))
+			return true;
+	}
+	return false;
 }
 
-/* `socket` is a path or ADDRESS:PORT. `admin_socket` may be NULL. */
-static void survey_add_socket(struct survey_host *host, const char *socket,
-			      const char *admin_socket)
+static bool survey_reports_socket(const struct survey_report *report)
 {
+	for (size_t i = 0; i < report->haproxy_count; i++) {
+		if (report->haproxy[i].spec != NULL &&
+		    !haproxy_here_is_page(report->haproxy[i].spec))
+			return true;
+	}
+	return false;
+}
+
+static struct succession_source *survey_source(const struct survey_host *host, size_t index)
+{
+	return (struct succession_source *)host->sources.items + index;
+}
+
+static const char *survey_instance(const struct survey_host *host, size_t index)
+{
+	return ((const char *const *)host->instances.items)[index];
+}
+
+/* A path, ADDRESS:PORT, or the page. */
+static const char *survey_target(const char *spec)
+{
+	return haproxy_here_is_page(spec) ? spec : strchr(spec, ':') + 1;
+}
+
+/* The place of a retired source of that name, or a new one. False if the name is in use. */
+static bool survey_claim_name(struct survey_host *host, const char *instance, size_t *index)
+{
+	for (*index = 0; *index < host->sources.count; ++*index) {
+		if (strcmp(survey_instance(host, *index), instance) == 0)
+			return survey_source(host, *index)->spec == NULL;
+	}
+	vec_add(&host->sources, sizeof(struct succession_source));
+	VEC_PUSH(&host->instances, const char *, instance);
+	return true;
+}
+
+static void survey_set_source(void *user, size_t index, const struct haproxy_here *found)
+{
+	struct survey_host *host = user;
 	const struct survey *survey = host->survey;
-	if (text_is_among(host->sockets.items, host->sockets.count, socket) ||
-	    host->sockets.count == SOCKETS_MAX || !text_is_clean(socket))
-		return;
-	const char *instance = survey_name_instance(host, socket);
+	const char *instance = survey_instance(host, index);
+	const char *spec = arena_strdup(survey->arena, found->spec);
+	const bool is_sudoer = host->sudo == SUDO_WORKS || survey_has_reader(host);
+	*survey_source(host, index) = (struct succession_source){
+		.spec = spec,
+		.origin = { arena_strdup(survey->arena, found->origin.file),
+			    found->origin.is_apart },
+	};
 	struct discovered item = {
+		.has_keepalived = host->has_keepalived,
 		.source = {
 			.kind = SOURCE_SSH,
 			.section = SECTION_HAPROXY,
 			.name = arena_printf(survey->arena, "haproxy:%s", instance),
 			.instance = instance,
-			.target = arena_strdup(survey->arena, socket),
-			.admin_socket = arena_strdup(survey->arena, admin_socket),
+			.target = survey_target(spec),
+			.is_page = haproxy_here_is_page(spec),
+			.admin_socket = arena_strdup(survey->arena, found->admin_socket),
 			.hosts = &host->name,
 			.host_count = 1,
 			.host = host->name,
 			.surveyed = true,
 			.gate = survey->scheduler->polling.gate,
 			.helper = HAPROXY_HELPER,
-			.sudo = host->sudo == SUDO_WORKS,
-			.is_sudoer = host->sudo == SUDO_WORKS,
+			.sudo = haproxy_here_is_page(spec) || is_sudoer,
+			.is_sudoer = is_sudoer,
 		},
 	};
 	item.source.spec = source_ssh_spec(&item.source, survey->arena);
-	VEC_PUSH(&host->sockets, const char *, item.source.target);
 	survey->options.found(survey->options.user, &item);
 }
 
-/* A HAProxy that cannot be read beside one that can. */
-static void survey_add_unreadable(struct survey_host *host, const struct haproxy_here *haproxy)
+/* The first HAProxy of a host has the host's name, further ones also that of their socket. */
+static void survey_add_source(void *user, const struct haproxy_here *found)
+{
+	struct survey_host *host = user;
+	struct arena *arena = host->survey->arena;
+	const char *target = survey_target(found->spec);
+	const char *slash = strrchr(target, '/');
+	const char *own = slash == NULL ? target : slash + 1;
+	const char *name = host_name(host->name);
+	size_t index;
+	if (host->sources.count == SOCKETS_MAX)
+		return;
+	for (size_t same = 1; !survey_claim_name(host, name, &index); same++) {
+		name = arena_printf(arena, "%s-%s", host_name(host->name), own);
+		if (same > 1)
+			name = arena_printf(arena, "%s#%zu", name, same);
+	}
+	survey_set_source(host, index, found);
+}
+
+static void survey_turn_off(const struct survey_host *host, const char *instance,
+			    const char *reason)
+{
+	const struct survey_options *options = &host->survey->options;
+	const struct discovered item = { .source = survey_placeholder(host, instance),
+					 .reason = reason };
+	options->found(options->user, &item);
+}
+
+static void survey_retire_source(void *user, size_t index)
+{
+	const struct survey_host *host = user;
+	*survey_source(host, index) = (struct succession_source){ .spec = NULL };
+	survey_turn_off(host, survey_instance(host, index), SUCCESSION_RETIRED);
+}
+
+static void survey_update_sources(struct survey_host *host, const struct survey_report *report,
+				  struct arena *arena)
+{
+	static const struct succession_ops ops = { survey_add_source, survey_set_source,
+						   survey_retire_source };
+	struct vec found = { 0 };
+	for (size_t i = 0; i < report->haproxy_count; i++) {
+		if (text_is_clean(text_or(report->haproxy[i].spec, "")))
+			VEC_PUSH(&found, struct haproxy_here, report->haproxy[i]);
+	}
+	if (report->volume_socket != NULL && text_is_clean(report->volume_socket) &&
+	    !survey_has_socket(host) && !survey_reports_socket(report))
+		VEC_ADD(&found, struct haproxy_here, .is_listening = true,
+			.spec = arena_printf(arena, "unix:%s", report->volume_socket));
+
+	/* A copy, because the callbacks change the list. */
+	struct succession_source *known = arena_array(arena, host->sources.count, sizeof(*known));
+	for (size_t i = 0; i < host->sources.count; i++) {
+		known[i] = *survey_source(host, i);
+		known[i].is_file_removed =
+			known[i].origin.file != NULL &&
+			text_is_among(report->removed.items, report->removed.count,
+				      known[i].origin.file);
+	}
+	const struct succession succession = {
+		.known = known,
+		.known_count = host->sources.count,
+		.found = found.items,
+		.found_count = found.count,
+		.keeps_one = host->has_keepalived || host->has_pacemaker,
+	};
+	succession_run(&succession, &ops, host);
+	vec_done(&found);
+}
+
+/* HAProxy instances that cannot be read, beside one that can. */
+static void survey_update_unreadable(struct survey_host *host, const struct survey_report *report,
+				     struct arena *arena)
 {
 	const struct survey *survey = host->survey;
-	if (text_is_among(host->unreadable.items, host->unreadable.count, haproxy->what) ||
-	    host->unreadable.count == SOCKETS_MAX)
-		return;
-	VEC_PUSH(&host->unreadable, const char *, arena_strdup(survey->arena, haproxy->what));
-	struct discovered item = { .source = survey_placeholder(host),
-				   .reason = haproxy->failure,
-				   .expected = true,
-				   .denied = haproxy->denied };
-	item.source.instance =
-		arena_printf(survey->arena, "%s:%s", item.source.instance, haproxy->what);
-	item.source.name = arena_printf(survey->arena, "haproxy:%s", item.source.instance);
-	survey->options.found(survey->options.user, &item);
+	struct vec current = { 0 };
+	for (size_t i = 0; i < report->haproxy_count; i++) {
+		const struct haproxy_here *found = &report->haproxy[i];
+		if (found->spec != NULL)
+			continue;
+		const char *name = arena_printf(arena, "%s:%s", host_name(host->name), found->what);
+		VEC_PUSH(&current, const char *, name);
+		if (text_is_among(host->unreadable.items, host->unreadable.count, name) ||
+		    host->unreadable.count == SOCKETS_MAX)
+			continue;
+		const struct discovered item = {
+			.source = survey_placeholder(host, arena_strdup(survey->arena, name)),
+			.reason = found->failure,
+			.expected = true,
+			.denied = found->denied,
+		};
+		VEC_PUSH(&host->unreadable, const char *, item.source.instance);
+		survey->options.found(survey->options.user, &item);
+	}
+	/* An emptied entry still counts toward the limit. */
+	VEC_FOREACH (const char *, name, &host->unreadable) {
+		if (**name == '\0' || text_is_among(current.items, current.count, *name))
+			continue;
+		survey_turn_off(host, *name, "no longer found");
+		*name = "";
+	}
+	vec_done(&current);
+}
+
+/* Why a host has no source. */
+static struct discovered survey_explain(const struct survey_host *host,
+					const struct survey_report *report)
+{
+	for (size_t i = 0; i < report->haproxy_count; i++) {
+		const struct haproxy_here *found = &report->haproxy[i];
+		if (found->failure != NULL)
+			return (struct discovered){ .reason = found->failure,
+						    .expected = true,
+						    .denied = found->denied };
+	}
+	if (report->has_hidden && host->survey->volumes.count > 0)
+		return (struct discovered){ .reason = "HAProxy is running in a container; finding "
+						      "its stats socket needs root or sudo",
+					    .expected = true,
+					    .denied = true };
+	if (host->has_keepalived)
+		return (struct discovered){ .reason = "that host has keepalived, but no HAProxy" };
+	return (struct discovered){ .reason = "no HAProxy was found on that host" };
 }
 
 static void survey_take_haproxy(struct survey_host *host, const struct survey_report *report)
 {
-	const struct haproxy_here *all = report->haproxy;
-	for (size_t i = 0; i < report->haproxy_count; i++) {
-		if (all[i].spec != NULL)
-			survey_add_socket(host, strchr(all[i].spec, ':') + 1, all[i].admin_socket);
-	}
-	if (host->sockets.count == 0 && report->volume_socket != NULL)
-		survey_add_socket(host, report->volume_socket, NULL);
-	if (report->haproxy_count == 0 && report->has_hidden && host->survey->volumes.count > 0)
-		survey_note_trouble(
-			host,
-			(struct discovered){ .reason = "HAProxy is running in a container; finding "
-						       "its stats socket needs root or sudo",
-					     .expected = true,
-					     .denied = true });
-	else if (report->haproxy_count == 0)
-		survey_note_trouble(
-			host, (struct discovered){
-				      .reason = "no stats socket is configured on that host" });
-	else if (all[0].spec == NULL)
-		survey_note_trouble(host, (struct discovered){ .reason = all[0].failure,
-							       .expected = true,
-							       .denied = all[0].denied });
-	for (size_t i = 0; host->sockets.count > 0 && i < report->haproxy_count; i++) {
-		if (all[i].spec == NULL)
-			survey_add_unreadable(host, &all[i]);
-	}
+	struct arena *arena = arena_new();
+	survey_update_sources(host, report, arena);
+	if (host->sources.count == 0)
+		survey_note_trouble(host, survey_explain(host, report));
+	else
+		survey_update_unreadable(host, report, arena);
+	arena_free(arena);
 }
 
 /* Readers of HAProxy alone turn the other sources off. */
@@ -276,6 +405,7 @@ static void survey_take_report(struct survey_host *host, const struct survey_rep
 	host->reported = true;
 	host->has_pacemaker = report->has_pacemaker;
 	host->has_corosync = report->has_corosync;
+	host->has_keepalived = report->has_keepalived;
 	host->has_pcs_0_10 = report->has_pcs_0_10;
 	host->dialect = report->dialect;
 	if (host->is_listed && host->survey->finds_haproxy)
@@ -310,23 +440,20 @@ static void survey_ended(void *owner)
 	query_want(&host->query,
 		   (host->is_listed && host->survey->finds_haproxy) || !host->reported);
 	query_set_interval(&host->query,
-			   host->sockets.count > 0 ? kind->interval_ms : kind->retry_ms);
+			   survey_has_socket(host) ? kind->interval_ms : kind->retry_ms);
 	survey_end_wait(host, host->is_current ? NULL : host->query.status.reason);
 }
 
 static bool survey_needs_root(const struct survey_report *report)
 {
-	for (size_t i = 0; i < report->haproxy_count; i++) {
-		if (report->haproxy[i].spec != NULL)
-			return false;
-	}
-	return report->has_hidden || report->volume_socket != NULL;
+	return !survey_reports_socket(report) &&
+	       (report->has_hidden || report->volume_socket != NULL);
 }
 
 /* Whether the CIB has named volumes since a query that found no socket. */
 static bool survey_lacks_volumes(const struct survey_host *host)
 {
-	return host->is_listed && host->reported && host->sockets.count == 0 &&
+	return host->is_listed && host->reported && !survey_has_socket(host) &&
 	       host->volume_count < host->survey->volumes.count;
 }
 
@@ -334,7 +461,8 @@ static bool survey_lacks_volumes(const struct survey_host *host)
 static bool survey_switch_sudo(struct survey_host *host, const struct outcome *outcome,
 			       const struct survey_report *report)
 {
-	if (host->sudo == SUDO_UNTRIED && report != NULL && survey_needs_root(report)) {
+	if (host->sudo == SUDO_UNTRIED && report != NULL && survey_needs_root(report) &&
+	    !survey_has_reader(host)) {
 		host->sudo = SUDO_TRYING;
 		return true;
 	}
@@ -371,6 +499,21 @@ static void survey_on_answer(void *user, const struct outcome *outcome)
 	arena_free(arena);
 }
 
+/* Has the script check whether the files of failing sources still exist. */
+static void survey_add_files(struct survey_host *host)
+{
+	arena_free(host->argv_arena);
+	host->argv_arena = arena_new();
+	VEC_FOREACH (const struct succession_source, source, &host->sources) {
+		if (!source->is_failing || source->origin.file == NULL)
+			continue;
+		VEC_PUSH(&host->argv, const char *,
+			 arena_printf(host->argv_arena, "file=%s", source->origin.file));
+		/* The channel does not watch these. */
+		host->is_current = false;
+	}
+}
+
 /* sudo logs its arguments, so it gets the script as input. */
 static void survey_prepare(struct survey_host *host)
 {
@@ -388,6 +531,7 @@ static void survey_prepare(struct survey_host *host)
 		VEC_PUSH(&host->argv, const char *, "all");
 		VEC_FOREACH (const char *const, volume, &survey->volumes)
 			VEC_PUSH(&host->argv, const char *, *volume);
+		survey_add_files(host);
 	}
 	VEC_PUSH(&host->argv, const char *, NULL);
 	const bool is_routine = host->is_current && host->volume_count == survey->volumes.count;
@@ -396,6 +540,7 @@ static void survey_prepare(struct survey_host *host)
 	host->is_own_fault = false;
 	host->volume_count = survey->volumes.count;
 	host->request.argv = host->argv.items;
+	host->request.reader = as_root ? NULL : host->argv.items;
 	host->request.payload = as_root ? survey_report_script : NULL;
 	host->request.payload_len = as_root ? strlen(survey_report_script) : 0;
 	bytes_reset(&host->answer);
@@ -436,7 +581,9 @@ struct survey *survey_new(const struct survey_options *options, struct query_sch
 		arena_array(survey->arena, survey->hosts.count, sizeof(*survey->placeholders));
 	VEC_FOREACH (struct survey_host *, host, &survey->hosts)
 		survey->placeholders[survey->placeholder_count++] =
-			(struct discovered){ .source = survey_placeholder(*host), .pending = true };
+			(struct discovered){ .source = survey_placeholder(*host,
+									  host_name((*host)->name)),
+					     .pending = true };
 	return survey;
 }
 
@@ -482,11 +629,31 @@ static void survey_follow_bundles(struct survey *survey, const struct cib *cib)
 	}
 }
 
+/* A socket that begins to fail may have moved. */
+static void survey_follow_source(const struct survey *survey, const struct snapshot_source *polled)
+{
+	const bool is_failing = polled->status.state == FETCH_FAILED;
+	VEC_FOREACH (struct survey_host *const, each, &survey->hosts) {
+		struct survey_host *host = *each;
+		/* A source borrows both names. */
+		for (size_t i = 0; host->name == polled->host && i < host->sources.count; i++) {
+			struct succession_source *source = survey_source(host, i);
+			if (survey_instance(host, i) != polled->instance)
+				continue;
+			if (is_failing && !source->is_failing)
+				query_repeat(&host->query, 0);
+			source->is_failing = is_failing;
+		}
+	}
+}
+
 /* The dialect is that of the first host from which Pacemaker is read. */
 static void survey_follow(void *asked, const struct snapshot *snapshot)
 {
 	struct survey *survey = asked;
 	const struct source *pacemaker = &survey->options.cluster->pacemaker;
+	for (size_t i = 0; !survey->scheduler->polling.once && i < snapshot->source_count; i++)
+		survey_follow_source(survey, &snapshot->sources[i]);
 	if (survey->finds_haproxy && snapshot->cib != NULL)
 		survey_follow_bundles(survey, snapshot->cib->data.cib);
 	if (!survey->options.finds_dialect || survey->node != NULL ||
@@ -509,7 +676,9 @@ void survey_free(struct survey *survey)
 		struct survey_host *host = *each;
 		bytes_done(&host->answer);
 		vec_done(&host->argv);
-		vec_done(&host->sockets);
+		arena_free(host->argv_arena);
+		vec_done(&host->sources);
+		vec_done(&host->instances);
 		vec_done(&host->unreadable);
 	}
 	vec_done(&survey->hosts);

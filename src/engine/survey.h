@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Asks hosts what they have (survey_report.h). For a cluster with `host` this is what `auto` means: it finds every HAProxy, now and when
- * one is started later, and notices that no host has Pacemaker or corosync. For commands it finds the dialect of the nodes.
+ * one is started or changed later (succession.h), and notices that no host has Pacemaker or corosync. For commands it finds the dialect of the nodes.
  *
  * Each query passes the cluster's gate, and so does every request to a HAProxy that it finds: a host of another cluster contributes
  * nothing. */
@@ -20,7 +20,7 @@ struct survey;
 struct survey_options {
 	const struct cluster_settings *cluster;
 	bool finds_dialect;
-	/* A HAProxy, or why a host has none. It replaces an OFF source of the same name. Its strings live as long as the survey. */
+	/* A HAProxy, or why a host has none. It replaces the source of the same name and host. Its strings live as long as the survey. */
 	void (*found)(void *user, const struct discovered *item);
 	/* No reachable host has Pacemaker, or corosync. */
 	void (*absent)(void *user, enum section_kind section, const char *reason);

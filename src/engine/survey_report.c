@@ -49,6 +49,7 @@ const char survey_report_script[] =
 	"t=$(command -v \"${m}pcs\") && for e in \"${t%/*}\"/../lib*/python3*/*-packages/pcs-0.10.*; do "
 		"[ -e \"$e\" ] && echo has pcs-0.10; done; "
 	"[ -n \"$1\" ] || { echo end yes; exit 0; }; "
+	"{ [ -s /etc/keepalived/keepalived.conf ] || grep -qx keepalived /proc/[0-9]*/comm; } && echo has keepalived; "
 	"one() { if [ -f \"$r$1\" ] && [ -r \"$r$1\" ]; then printf 'file %s\\n' \"$1\"; "
 		"grep -aE '^[[:space:]]*(stats[[:space:]]+socket|(pre|re|un)?setenv|[.](if|elif|else|endif))' \"$r$1\" | "
 		"sed 's/^/line /'; "
@@ -66,7 +67,7 @@ const char survey_report_script[] =
 	"contained() { for o in $(outside \"$1\"); do [ \"$o\" -ef \"$r$1\" ] && break; o=; done; "
 		"printf 'contained %s %s\\n' \"$1\" \"$o\"; }; "
 	"sockets() { awk '$4 == \"00010000\" && $8 ~ /^[/]/ { print $8 }' \"$p/net/unix\" | while read -r n; do "
-		"case $n in *.[0-9]*.tmp) s=${n%.*.tmp};; *) s=$n;; esac; "
+		"case $n in *.[0-9]*.tmp) s=${n%.*.tmp}; printf 'listening %s\\n' \"$s\";; *) s=$n;; esac; "
 		"[ \"$n\" = \"$s\" ] || { LC_ALL=C ls -d \"$r$s\" 2>&1 | grep -q 'No such file' && printf 'absent %s\\n' \"$s\"; }; "
 		"[ -S \"$r$s\" ] && { [ \"$s\" -ef \"$r$s\" ] || { o=; contained \"$s\"; }; }; "
 		"[ -r \"$s\" ] && [ -w \"$s\" ] && [ \"$s\" -ef \"$r$s\" ] || continue; printf 'open %s\\n' \"$s\"; "
@@ -78,7 +79,7 @@ const char survey_report_script[] =
 		"[ -e \"$p/root\" ] || echo hidden yes; "
 		"n=$(readlink \"$p/ns/mnt\") && { [ \"$n\" = \"$(readlink /proc/self/ns/mnt)\" ] || "
 			"{ r=$p/root; echo apart yes; }; }; "
-		"[ \"$(readlink \"$p/ns/net\")\" = \"$(readlink /proc/self/ns/net)\" ] && echo network same; "
+		"[ \"$p/net/dev\" -ef /proc/self/net/dev ] && echo network same; "
 		"case $(readlink \"$p/root\") in /|'') d=$(readlink \"$p/cwd\");; "
 			"*) d=$(tr '\\000' '\\n' <\"$p/environ\" | sed -n 's/^PWD=//p');; esac; "
 		"l=$(tr '\\000' '\\n' <\"$p/cmdline\" | { o=; while read -r w; do case $o in "
@@ -87,7 +88,9 @@ const char survey_report_script[] =
 		"{ tr '\\000' '\\n' <\"$p/environ\" | sed 's/^/variable /'; printf '%s\\n' \"$l\"; } | needed; "
 		"sockets; "
 	"done; shift; "
-	"for v; do for s in \"$v\"/admin* \"$v\"/stats* \"$v\"/haproxy.sock; do "
+	"for v; do case $v in file=*) LC_ALL=C ls -d -- \"${v#*=}\" 2>&1 | grep -q 'No such file' && "
+		"printf 'removed %s\\n' \"${v#*=}\"; continue;; esac; "
+		"for s in \"$v\"/admin* \"$v\"/stats* \"$v\"/haproxy.sock; do "
 		"[ -S \"$s\" ] && printf 'volume %s\\n' \"$s\"; done; done; echo end yes";
 /* clang-format on */
 
@@ -99,6 +102,7 @@ struct survey_parser {
 	bool ended;
 	struct haproxy_report haproxy; /* the one that is being read */
 	const char *file; /* of its lines, or NULL */
+	struct vec removed; /* const char * */
 	struct vec found; /* struct haproxy_here */
 };
 
@@ -107,6 +111,8 @@ static void survey_report_end_haproxy(struct survey_parser *p)
 	haproxy_here_find_reported(&p->haproxy, p->arena, &p->found);
 	bytes_done(&p->haproxy.environment);
 	vec_done(&p->haproxy.lines);
+	vec_done(&p->haproxy.files);
+	vec_done(&p->haproxy.listening);
 	vec_done(&p->haproxy.open);
 	vec_done(&p->haproxy.bound);
 	vec_done(&p->haproxy.absent);
@@ -119,6 +125,7 @@ static void survey_report_read_tool(struct survey_parser *p, const char *name)
 {
 	p->report->has_pacemaker |= strcmp(name, "pacemaker") == 0;
 	p->report->has_corosync |= strcmp(name, "corosync") == 0;
+	p->report->has_keepalived |= strcmp(name, "keepalived") == 0;
 	p->has_pcs |= strcmp(name, "pcs") == 0;
 	p->report->has_pcs_0_10 |= strcmp(name, "pcs-0.10") == 0;
 	p->has_crm |= strcmp(name, "crm") == 0;
@@ -142,6 +149,11 @@ static void survey_report_read_fact(struct survey_parser *p, const char *key, co
 		survey_report_read_tool(p, value);
 	} else if (strcmp(key, "haproxy") == 0) {
 		survey_report_end_haproxy(p);
+		haproxy->is_default = strcmp(value, "default") == 0;
+	} else if (strcmp(key, "removed") == 0) {
+		VEC_PUSH(&p->removed, const char *, value);
+	} else if (strcmp(key, "listening") == 0) {
+		VEC_PUSH(&haproxy->listening, const char *, value);
 	} else if (strcmp(key, "hidden") == 0) {
 		p->report->has_hidden = true;
 	} else if (strcmp(key, "volume") == 0 && value[0] == '/') {
@@ -158,7 +170,7 @@ static void survey_report_read_fact(struct survey_parser *p, const char *key, co
 		bytes_append(&haproxy->environment, value, strlen(value) + 1);
 	} else if (strcmp(key, "file") == 0) {
 		p->file = value;
-		haproxy->has_files = true;
+		VEC_PUSH(&haproxy->files, const char *, value);
 	} else if (strcmp(key, "line") == 0 && p->file != NULL) {
 		VEC_ADD(&haproxy->lines, struct haproxy_report_line, p->file, value);
 	} else if (strcmp(key, "denied") == 0) {
@@ -184,6 +196,8 @@ bool survey_report_parse(const char *text, size_t len, struct arena *arena,
 			survey_report_read_fact(&p, key, line);
 	}
 	survey_report_end_haproxy(&p);
+	out->removed.count = p.removed.count;
+	out->removed.items = vec_give(&p.removed, sizeof(const char *), arena);
 	out->haproxy_count = p.found.count;
 	out->haproxy = vec_give(&p.found, sizeof(*out->haproxy), arena);
 	if (p.has_pcs != p.has_crm)

@@ -9,12 +9,13 @@
 #include <stddef.h>
 
 #include "config/dialect.h"
+#include "model/saying.h"
 
 struct arena;
 struct haproxy_here;
 
 /* For `sh -c`. It looks for HAProxy only if its first argument is not empty. The others are
- * volumes that may have the stats socket of a container. */
+ * volumes that may have the stats socket of a container, and "file=PATH" for each known file. */
 extern const char survey_report_script[];
 
 /* The part of the script that withholds variables: an awk program for the facts of one HAProxy, with its environment first. */
@@ -23,12 +24,14 @@ extern const char survey_report_filter[];
 struct survey_report {
 	bool has_pacemaker;
 	bool has_corosync;
+	bool has_keepalived; /* running or configured */
 	bool has_pcs_0_10;
 	enum dialect dialect; /* Pacemaker's unless exactly one of pcs and crmsh is installed */
 	const struct haproxy_here *haproxy; /* the same socket may occur twice */
 	size_t haproxy_count;
 	bool has_hidden; /* a HAProxy process that this user cannot inspect */
 	const char *volume_socket; /* in one of the volumes, even if its HAProxy is dead; or NULL */
+	struct names removed; /* the known files that no longer exist */
 };
 
 /* Parses the script's output into `arena`. False if it is incomplete. */

@@ -296,13 +296,28 @@ static bool same_addresses(const struct snapshot *a, const struct snapshot *b)
 	return true;
 }
 
+/* Whether a host has HAProxy or keepalived, even if no statistics show it. */
+static bool snapshot_has_balancer_host(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		if (snapshot_lacks_stats(&snapshot->sources[i].status))
+			return true;
+	}
+	for (size_t i = 0; i < snapshot->network_count; i++) {
+		const struct section *report = snapshot->network[i].section;
+		if (report != NULL && report->is_balancer)
+			return true;
+	}
+	return false;
+}
+
 bool snapshot_has_source(const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		if (snapshot->sources[i].status.state != FETCH_OFF)
 			return true;
 	}
-	return false;
+	return snapshot_has_balancer_host(snapshot);
 }
 
 size_t snapshot_instances(const struct snapshot *snapshot)
@@ -392,7 +407,7 @@ bool snapshot_is_haproxy_only(const struct snapshot *snapshot)
 		if (source->section_kind != SECTION_HAPROXY && source->status.state != FETCH_OFF)
 			return false;
 	}
-	return snapshot_haproxy(snapshot, &first) != NULL;
+	return snapshot_haproxy(snapshot, &first) != NULL || snapshot_has_balancer_host(snapshot);
 }
 
 bool snapshot_is_silent(const struct snapshot_source *source)

@@ -95,6 +95,7 @@ struct section {
 		const struct node_services *services;
 		const struct mounts *mounts;
 	} data;
+	bool is_balancer; /* NETWORK: the host has HAProxy or keepalived */
 	struct section *
 		whole; /* a reference: of what this one took over what was not asked for; else NULL */
 	struct section *
@@ -142,6 +143,9 @@ enum fetch_failure {
 	FAILURE_SUDO_NOEXEC, /* sudoers has noexec, so a role's program cannot run its command */
 	FAILURE_NO_SESSION, /* sshd's MaxSessions leaves no room; the reason names the host */
 	FAILURE_OWN_HOST, /* holter's own host could not make the request */
+	/* These two go with FETCH_OFF. HAProxy has no stats socket, and: */
+	FAILURE_NO_STATS, /* no stats page that can be read */
+	FAILURE_PAGE_ELSEWHERE, /* its stats page is on a VIP that its host does not hold */
 };
 
 /* Whether a default in sudoers is in the way, whatever the user's rules are. */
@@ -400,6 +404,13 @@ static inline bool snapshot_was_denied(const struct fetch_status *status)
 	return status->state == FETCH_FAILED && snapshot_is_denial(status->failure);
 }
 
+/* Whether an HAProxy is there, but offers no statistics. */
+static inline bool snapshot_lacks_stats(const struct fetch_status *status)
+{
+	return status->state == FETCH_OFF &&
+	       (status->failure == FAILURE_NO_STATS || status->failure == FAILURE_PAGE_ELSEWHERE);
+}
+
 /* `reason` is NULL if there is no fault. Returns whether that is a change. */
 bool snapshot_set_fault(struct own_fault *fault, const char *reason);
 
@@ -418,5 +429,5 @@ static inline bool snapshot_cannot_poll(const struct snapshot *snapshot)
 /* Milliseconds since the data was last known to be true, or -1 where there is none. */
 int64_t fetch_age_ms(const struct fetch_status *status, int64_t now_wall_ms);
 
-/* Whether a HAProxy was read, and Pacemaker and corosync are off, not merely failing. */
+/* Whether a load balancer was found, and Pacemaker and corosync are off, not merely failing. */
 bool snapshot_is_haproxy_only(const struct snapshot *snapshot);

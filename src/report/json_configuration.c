@@ -6,6 +6,7 @@
 #include "base/arena.h"
 #include "model/application.h"
 #include "model/cib.h"
+#include "model/network/network.h"
 #include "model/remedy.h"
 #include "report/json_elements.h"
 
@@ -70,6 +71,22 @@ static void emit_vip(struct emitter *e, const struct cluster *cluster,
 	emit_close(e);
 }
 
+static void json_configuration_emit_hosts(struct emitter *e, const struct network *network)
+{
+	for (size_t i = json_list(e, "hosts"); json_next(e, &i, network->host_count);) {
+		const struct network_host *host = &network->hosts[i];
+		emit_text(e, "name", host->name);
+		emit_text(e, "haproxy", facts_process_word(host->facts->haproxy));
+		emit_text(e, "keepalived", facts_process_word(host->facts->keepalived));
+		emit_open(e, "vips", '[', true);
+		for (size_t k = 0; k < network->vip_count; k++) {
+			if (facts_has_address(&host->facts->addresses, network->vips[k].address))
+				emit_text(e, NULL, network->vips[k].address);
+		}
+		emit_close(e);
+	}
+}
+
 void emit_joined(struct emitter *e, const struct cluster *cluster)
 {
 	const struct cluster_unjoined *u = &cluster->unjoined;
@@ -81,6 +98,8 @@ void emit_joined(struct emitter *e, const struct cluster *cluster)
 		emit_text(e, "node", node_name(cluster, instance->node));
 		emit_text(e, "resource", resource_key(cluster, instance->resource));
 	}
+	if (network_of(cluster)->host_count > 0)
+		json_configuration_emit_hosts(e, network_of(cluster));
 	emit_open(e, "unjoined", '{', true);
 	emit_number(e, "servers", (int64_t)u->servers);
 	emit_number(e, "services", (int64_t)u->services);

@@ -526,7 +526,7 @@ static void draw(const struct world *world, void *state, struct surface *surface
 	const struct world_cluster *wc = view_cluster(world);
 	bool empty = wc == NULL || wc->cluster == NULL ||
 		     (wc->cluster->pacemaker == NULL && wc->cluster->corosync == NULL &&
-		      wc->cluster->proxy_count == 0);
+		      wc->cluster->proxy_count == 0 && !snapshot_is_haproxy_only(wc->snapshot));
 	if (!empty)
 		prepare_focus(o, wc, world->now_ms);
 	if (!empty && world->past != NULL)

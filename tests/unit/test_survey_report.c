@@ -42,6 +42,9 @@ static void the_open_socket_with_the_most_rights_is_taken(UNUSED void **state)
 	assert_found(DEFAULT SOCKETS "open /run/a\nopen /run/b\n" END, "unix:/run/b; ");
 	assert_found(DEFAULT SOCKETS "absent /run/b\n" END, "unix:/run/a; ");
 	assert_found("haproxy default\n" END, "");
+	assert_found(DEFAULT END, "page; ");
+	assert_found(PROCESS "network same\nfile /a.cfg\n" END, "page; ");
+	assert_found(PROCESS "file /a.cfg\n" END, "");
 }
 
 static void a_port_is_used_if_there_is_no_path(UNUSED void **state)
@@ -127,7 +130,8 @@ static void a_damaged_report_is_refused_or_has_only_sockets(UNUSED void **state)
 		for (size_t i = 0; i < report.haproxy_count; i++) {
 			const struct haproxy_here *found = &report.haproxy[i];
 			if (found->spec != NULL)
-				assert_true(text_has_prefix(found->spec, "unix:/") ||
+				assert_true(haproxy_here_is_page(found->spec) ||
+					    text_has_prefix(found->spec, "unix:/") ||
 					    text_has_prefix(found->spec, "tcp:"));
 			else
 				assert_true(found->what != NULL && found->failure != NULL);

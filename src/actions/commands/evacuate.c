@@ -75,12 +75,13 @@ static bool evacuate_warn_of_level(const struct cluster *cluster, struct plan *p
 			VEC_PUSH(&backends, const char *, server->row->proxy);
 	}
 	if (read_only > 0)
-		plan_warn(plan,
-			  "HAProxy's socket is at level user, which cannot drain servers: when "
-			  "they stop, their sessions are dropped, and requests to %s can fail "
-			  "until the health checks notice",
-			  saying_list(&(struct names){ backends.items, backends.count },
-				      BACKENDS_NAMED, plan->arena));
+		plan_warn(
+			plan,
+			"HAProxy's socket is missing or at level user, so nothing is drained: when "
+			"the servers stop, their sessions are dropped, and requests to %s can fail "
+			"until the health checks notice",
+			saying_list(&(struct names){ backends.items, backends.count },
+				    BACKENDS_NAMED, plan->arena));
 	map_done(&seen);
 	vec_done(&backends);
 	return read_only == node->server_count;

@@ -141,7 +141,7 @@ static void service_warn_of_clients(struct plan *plan, const struct cluster_prox
 	plan->risk = RISK_STOPS;
 	plan_warn(plan,
 		  "%s stays in rotation, so requests may fail during the restart: the socket of "
-		  "HAProxy %s is at level user",
+		  "HAProxy %s is missing or at level user",
 		  name, server->instance);
 }
 

@@ -261,6 +261,9 @@ static void checks_haproxy(struct checker *c, const struct snapshot_source *sour
 		return;
 	if (socket->is_socket)
 		checks_haproxy_action(c, socket);
+	else if (socket->is_page)
+		checks_need_admin_socket(c, "no stats socket was found",
+					 (struct admin_socket){ 0 });
 	else
 		checks_fail(c, "this source is not a stats socket");
 }

@@ -67,6 +67,7 @@ struct doctor_check {
 
 /* What a HAProxy has reported about its stats sockets. */
 struct socket_level {
+	bool is_page; /* see struct source */
 	bool is_socket; /* otherwise it was not asked */
 	bool by_sudo; /* actions need it */
 	const char *polled; /* the source's address */

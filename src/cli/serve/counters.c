@@ -136,7 +136,9 @@ static void counters_on_changed(void *user)
 	const struct snapshot *snapshot = fleet_world(counted->fleet).clusters[0].snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind != SECTION_HAPROXY || source->status.state != FETCH_FAILED)
+		if (source->section_kind != SECTION_HAPROXY ||
+		    (source->status.state != FETCH_FAILED &&
+		     !snapshot_lacks_stats(&source->status)))
 			continue;
 		uint16_t number = counters_source_number(counted, source->name);
 		if (number == 0 || ((bool *)counted->lost.items)[number])

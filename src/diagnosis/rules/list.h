@@ -34,6 +34,11 @@
 	  PROBLEM_UNREAD, "PARTIAL DATA", \
 	  "Pacemaker's status is available, but its configuration is not. Problems that show " \
 	  "only in the configuration are not detected.") \
+	X(rule_no_stats_socket, PROBLEM_NO_STATS_SOCKET, SEVERITY_UNKNOWN, PROBLEM_UNREAD, \
+	  "NO STATS", \
+	  "HAProxy has neither a stats socket nor a readable stats page, so its backends are " \
+	  "not checked. This is only informational if the page is read on the host that " \
+	  "holds its VIP.") \
 	X(rule_source_empty, PROBLEM_SOURCE_EMPTY, SEVERITY_UNKNOWN, PROBLEM_UNREAD, "NO DATA", \
 	  "A source responds but returns no usable data. This never counts as OK.") \
 	X(rule_rows_malformed, PROBLEM_ROWS_MALFORMED, SEVERITY_WARNING, PROBLEM_DOUBT, \

@@ -42,7 +42,7 @@ static const struct snapshot_source *sources_all_failed(const struct snapshot *s
 	*count = 0;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->status.state == FETCH_OFF)
+		if (source->status.state == FETCH_OFF && !snapshot_lacks_stats(&source->status))
 			continue;
 		if (!sources_has_failed(source))
 			return NULL;
@@ -289,6 +289,28 @@ void rule_source_failed(struct rule_context *ctx)
 			sources_relate_haproxy(ctx, p->hop, source);
 			sources_name_vips(ctx, p, i);
 		}
+	}
+}
+
+void rule_no_stats_socket(struct rule_context *ctx)
+{
+	const struct snapshot *snapshot = ctx->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (!snapshot_lacks_stats(&source->status))
+			continue;
+		struct problem *p = rules_add_source(ctx, source);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){ .name = source->name,
+					      .verb = VERB_CANNOT,
+					      .state = "be read",
+					      .why = sources_reason(source),
+					      .then = "run \"holter doctor\" for the fix" };
+		p->evidence = sources_state_evidence(ctx, source);
+		if (source->status.failure == FAILURE_PAGE_ELSEWHERE &&
+		    ctx->cluster->instance_count > 0)
+			grade_note(p, GRADE_HARMLESS);
 	}
 }
 

@@ -22,6 +22,7 @@
 #include "config/follow.h"
 #include "engine/following/link.h"
 #include "history/recording/normalize.h"
+#include "history/recording/record.h"
 #include "history/recording/stream.h"
 #include "history/timeline/state_read.h"
 #include "model/pacemaker.h"
@@ -194,6 +195,18 @@ static void follower_fail(struct fetch_status *status, const char *reason)
 		 reason);
 }
 
+static void follower_take_loss(struct fetch_status *status, const char *lost)
+{
+	const enum record_off off = record_parse_off(lost);
+	follower_fail(status, lost + strlen(record_off_prefix(off)));
+	if (off == RECORD_NOT_OFF)
+		return;
+	status->state = FETCH_OFF;
+	if (off != RECORD_OFF_RETIRED)
+		status->failure =
+			off == RECORD_OFF_NO_STATS ? FAILURE_NO_STATS : FAILURE_PAGE_ELSEWHERE;
+}
+
 static void follower_update_status(const struct follower *follower, struct shown_source *shown,
 				   const char *silence)
 {
@@ -209,6 +222,7 @@ static void follower_update_status(const struct follower *follower, struct shown
 		ended = silence = NULL;
 	if (stream == NULL && follower->caught_up > 0) {
 		status->state = FETCH_OFF;
+		status->failure = FAILURE_OTHER;
 		snprintf(status->reason, sizeof(status->reason), "not recorded");
 	} else if (silence != NULL && link_own_fault(follower->link) != NULL) {
 		follower_fail(status, link_own_fault(follower->link));
@@ -225,7 +239,7 @@ static void follower_update_status(const struct follower *follower, struct shown
 	} else if (source.awaited) {
 		follower_fail(status, "the recorder has just started");
 	} else if (source.lost != NULL) {
-		follower_fail(status, source.lost);
+		follower_take_loss(status, source.lost);
 	} else if (shown->error.text[0] != '\0') {
 		follower_fail(status, shown->error.text);
 	} else if (shown->section == NULL) {
@@ -282,7 +296,9 @@ static struct snapshot_source follower_snapshot_source(const struct follower *fo
 		.instance = shown->source.instance,
 		.host = one ? follower->options.cluster->follow->host : NULL,
 		.section_kind = shown->source.section,
-		.section = shown->section == NULL ? NULL : section_ref(shown->section),
+		.section = shown->section == NULL || snapshot_lacks_stats(&shown->status)
+				   ? NULL
+				   : section_ref(shown->section),
 		.status = shown->status,
 	};
 }
@@ -302,7 +318,8 @@ struct snapshot *follower_snapshot(const struct follower *follower)
 			continue;
 		}
 		/* A HAProxy that was removed is not missing. */
-		bool gone = i >= FIRST_HAPROXY && shown->status.state == FETCH_OFF;
+		bool gone = i >= FIRST_HAPROXY && shown->status.state == FETCH_OFF &&
+			    !snapshot_lacks_stats(&shown->status);
 		if (i != CIB && i != MOUNTS && !gone)
 			snapshot->sources[snapshot->source_count++] =
 				follower_snapshot_source(follower, shown);

@@ -112,6 +112,11 @@ static struct source replay_make_source(struct replay *replay, size_t index)
 	const struct scene_source *from = &replay->scene->sources[index];
 	struct source source = from->source;
 	struct error err;
+	if (scene_is_off(from)) {
+		source.kind = SOURCE_OFF;
+		source.off_reason = from->silence->reason;
+		return source;
+	}
 	if (from->document == SCENE_NONE)
 		return source;
 	const char *name = arena_printf(replay->arena, "source-%zu", index);

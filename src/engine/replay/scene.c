@@ -602,6 +602,11 @@ static bool scene_is_unrecorded(const struct scene *scene)
 	       gap->to_ms != INT64_MAX;
 }
 
+bool scene_is_off(const struct scene_source *source)
+{
+	return source->silence != NULL && source->silence->is_off;
+}
+
 const char *scene_why_silent(const struct scene *scene, const struct scene_source *source)
 {
 	if (source->silence != NULL)
@@ -632,6 +637,8 @@ bool scene_read_diagnosis(const struct scene *scene, struct bytes *text, enum se
 static struct fetch_status scene_source_status(const struct scene *scene,
 					       const struct scene_source *from)
 {
+	if (scene_is_off(from))
+		return scene_status(NULL, CLOCK_UNKNOWN, from->silence->reason);
 	const char *reason =
 		from->error.text[0] != '\0' ? from->error.text : from->source.off_reason;
 	struct fetch_status status =
@@ -668,7 +675,7 @@ struct snapshot *scene_snapshot(const struct scene *scene, uint64_t seq)
 			.kind = source_kind_name(from->source.kind),
 			.instance = from->source.instance,
 			.section_kind = from->source.section,
-			.section = scene_section_ref(from->section),
+			.section = scene_is_off(from) ? NULL : scene_section_ref(from->section),
 			.status = scene_source_status(scene, from),
 		};
 	}

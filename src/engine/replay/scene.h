@@ -81,6 +81,9 @@ int64_t scene_confirmed_ms(const struct scene *scene, const struct scene_source 
 /* Why the state of a source is unknown at the moment: it did not answer, or nothing was recorded. NULL: it is known. */
 const char *scene_why_silent(const struct scene *scene, const struct scene_source *source);
 
+/* Whether its last document is void at the moment. Its silence has the reason. */
+bool scene_is_off(const struct scene_source *source);
+
 /* Appends the recorded diagnosis of the moment, and sets its verdict. False if there is none that
  * this build can read. */
 bool scene_read_diagnosis(const struct scene *scene, struct bytes *text, enum severity *verdict);

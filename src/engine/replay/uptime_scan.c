@@ -324,7 +324,7 @@ void uptime_scan_note_silences(const struct past *past, int64_t from_ms, int64_t
 {
 	for (size_t i = 0; i < past->silence_count; i++) {
 		const struct past_silence *silence = &past->silences[i];
-		if (silence->source == NULL || silence->from_ms >= to_ms ||
+		if (silence->source == NULL || silence->is_harmless || silence->from_ms >= to_ms ||
 		    silence->to_ms <= from_ms)
 			continue;
 		struct account_unknown *silent = vec_add(&account->silent, sizeof(*silent));

@@ -64,6 +64,8 @@ struct past_silence {
 	int64_t to_ms; /* INT64_MAX: it has not ended */
 	const char *source; /* as in documents; NULL: all sources */
 	const char *reason; /* why it did not answer, or NULL */
+	bool is_off; /* an HAProxy that has not failed, but has no statistics any more */
+	bool is_harmless; /* then: it is retired or on standby, so nothing is missing */
 	bool is_late; /* it did not respond in time, and did not refuse */
 	int64_t late_ms; /* then: for how long before `from_ms`, if that is known; else 0 */
 };

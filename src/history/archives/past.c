@@ -137,6 +137,11 @@ static void past_find_span(struct past *past, int64_t recorded_until_ms)
 			past->from_ms = document->at_ms;
 		past->until_ms = document->at_ms;
 	}
+	/* A site without statistics has only its hosts' reports. */
+	for (size_t i = 0; past->from_ms == CLOCK_UNKNOWN && i < past->silence_count; i++) {
+		if (past->silences[i].is_off)
+			past->from_ms = past->until_ms = past->silences[i].from_ms;
+	}
 	if (past->from_ms != CLOCK_UNKNOWN && recorded_until_ms > past->until_ms)
 		past->until_ms = recorded_until_ms;
 }
@@ -176,10 +181,10 @@ struct past *past_make(const struct past_store *store, void *state, struct past_
 	opened->past.watched = store->watched;
 	opened->past.cluster = list->cluster;
 	opened->past.folder = list->folder;
-	past_find_span(&opened->past, list->until_ms);
 	vec_sort(&list->silences, sizeof(struct past_silence), past_compare_beginnings);
 	opened->past.silence_count = list->silences.count;
 	opened->past.silences = vec_give(&list->silences, sizeof(struct past_silence), list->arena);
+	past_find_span(&opened->past, list->until_ms);
 	opened->past.note_count = list->notes.count;
 	opened->past.notes = vec_give(&list->notes, sizeof(const char *), list->arena);
 	return &opened->past;

@@ -270,6 +270,15 @@ static void recording_mark_answering(struct recording *recording, struct past_li
 	voice->reason = NULL;
 }
 
+/* A source that has failed and then turns out to be retired has two silences. */
+static void recording_mark_lost(struct recording *recording, struct past_list *list,
+				struct voice *voice, int64_t at_ms, const char *reason)
+{
+	if (voice->reason != NULL && record_parse_off(voice->reason) != record_parse_off(reason))
+		recording_mark_answering(recording, list, voice, at_ms);
+	recording_mark_silent(voice, at_ms, reason);
+}
+
 /* A copy of a value in the text of a BEGIN, or NULL. */
 static const char *recording_copy_value(const struct bytes *about, const char *name,
 					struct arena *arena)
@@ -375,8 +384,8 @@ static void recording_add_note(struct recording *recording, struct past_list *li
 	    num_i64(recording_read_text(reader, index, list->arena), 0, at_ms, &by_ms))
 		recording_read_gap(recording, list, at_ms - by_ms, at_ms);
 	else if (record->kind == RECORD_LOST && voice != NULL)
-		recording_mark_silent(voice, at_ms,
-				      recording_read_text(reader, index, list->arena));
+		recording_mark_lost(recording, list, voice, at_ms,
+				    recording_read_text(reader, index, list->arena));
 	else if (record->kind == RECORD_BACK && voice != NULL)
 		recording_mark_answering(recording, list, voice, at_ms);
 }

@@ -32,6 +32,9 @@ void store_add_silence(struct past_list *list, int64_t from_ms, int64_t to_ms, c
 					  .to_ms = to_ms,
 					  .source = arena_strdup(list->arena, source),
 					  .reason = arena_strdup(list->arena, reason) };
+	const enum record_off off = record_parse_off(reason);
+	silence->is_off = off != RECORD_NOT_OFF;
+	silence->is_harmless = silence->is_off && off != RECORD_OFF_NO_STATS;
 	silence->is_late = reason != NULL && record_is_late(reason, &silence->late_ms);
 }
 

@@ -37,6 +37,7 @@ struct kept_source {
 	struct operations_memory operations;
 	struct fencings_memory fencings;
 	bool lost;
+	enum record_off off; /* if it is lost */
 };
 
 /* A time in which nothing can be written. The writer still gets each document, so the segment that ends the gap has the current ones. */
@@ -361,18 +362,36 @@ void keeper_set_addresses(struct keeper *keeper, const char *name,
 				    states);
 }
 
-void keeper_lost(struct keeper *keeper, struct record_time now, enum recording_form form,
-		 const char *name, const char *reason)
+static void keeper_note_lost(struct keeper *keeper, struct record_time now,
+			     struct kept_source *source, enum record_off off, const char *reason)
 {
-	struct kept_source *source = keeper_find_source(keeper, form, name);
-	if (source->lost || !keeper_prepare_source(keeper, now, source))
+	if ((source->lost && source->off == off) || !keeper_prepare_source(keeper, now, source))
 		return;
+	source->off = off;
 	reason = reason[0] == '\0' ? "no response" : reason;
 	writer_note(keeper->writer, now, RECORD_LOST, source->number, reason, strlen(reason),
 		    &keeper->out);
 	source->lost = true;
 	keeper_flush(keeper);
 	keeper->unsynced = true;
+}
+
+void keeper_lost(struct keeper *keeper, struct record_time now, enum recording_form form,
+		 const char *name, const char *reason)
+{
+	keeper_note_lost(keeper, now, keeper_find_source(keeper, form, name), RECORD_NOT_OFF,
+			 reason);
+}
+
+void keeper_off(struct keeper *keeper, struct record_time now, const char *name,
+		enum record_off off, const char *reason)
+{
+	char text[512];
+	struct kept_source *source = keeper_find_source(keeper, RECORDING_HAPROXY, name);
+	if (off == RECORD_OFF_RETIRED && source->number == 0)
+		return;
+	snprintf(text, sizeof(text), "%s%s", record_off_prefix(off), reason);
+	keeper_note_lost(keeper, now, source, off, text);
 }
 
 void keeper_late(struct keeper *keeper, struct record_time now, enum recording_form form,

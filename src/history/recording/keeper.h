@@ -42,6 +42,10 @@ void keeper_lost(struct keeper *keeper, struct record_time now, enum recording_f
 void keeper_late(struct keeper *keeper, struct record_time now, enum recording_form form,
 		 const char *name, int64_t silent_ms);
 
+/* An HAProxy is off. One that was never recorded cannot be retired. */
+void keeper_off(struct keeper *keeper, struct record_time now, const char *name,
+		enum record_off off, const char *reason);
+
 /* A lost source answers again, with the same document. */
 void keeper_back(struct keeper *keeper, struct record_time now, enum recording_form form,
 		 const char *name);

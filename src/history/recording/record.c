@@ -181,6 +181,27 @@ size_t record_count_stopped(const char *text, bool *is_truncated)
 	return count;
 }
 
+const char *record_off_prefix(enum record_off off)
+{
+	static const char *const prefixes[RECORD_OFF_COUNT] = {
+		[RECORD_NOT_OFF] = "",
+		[RECORD_OFF_RETIRED] = "(retired) ",
+		[RECORD_OFF_NO_STATS] = "(no statistics) ",
+		[RECORD_OFF_PAGE_ELSEWHERE] = "(standby) ",
+	};
+	return prefixes[off];
+}
+
+enum record_off record_parse_off(const char *text)
+{
+	for (enum record_off off = RECORD_OFF_RETIRED; text != NULL && off < RECORD_OFF_COUNT;
+	     off++) {
+		if (text_has_prefix(text, record_off_prefix(off)))
+			return off;
+	}
+	return RECORD_NOT_OFF;
+}
+
 bool record_is_late(const char *text, int64_t *late_ms)
 {
 	int64_t seconds;

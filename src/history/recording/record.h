@@ -34,6 +34,19 @@
 /* A record of kind RECORD_LOST begins with this and a number of seconds if the source has not responded for that long. */
 #define RECORD_LOST_LATE "timed out after "
 
+/* A record of kind RECORD_LOST can also say that an HAProxy is off, and its last document void. */
+enum record_off {
+	RECORD_NOT_OFF = 0,
+	RECORD_OFF_RETIRED,
+	RECORD_OFF_NO_STATS,
+	RECORD_OFF_PAGE_ELSEWHERE,
+	RECORD_OFF_COUNT
+};
+
+/* What precedes the reason in such a record, and the reverse. `text` may be NULL. */
+const char *record_off_prefix(enum record_off off);
+enum record_off record_parse_off(const char *text);
+
 /* Bytes before a record's payload. */
 #define RECORD_HEAD_SIZE 48
 

@@ -484,6 +484,7 @@ struct stream_source stream_source(const struct stream *stream, size_t index)
 		.said_ms = source->said_ms,
 		.lost = source->lost,
 		.awaited = !source->named,
-		.gone = !source->named && stream->seen_ms - stream->begun_ms > RECORDING_START_MS,
+		.gone = record_parse_off(source->lost) == RECORD_OFF_RETIRED ||
+			(!source->named && stream->seen_ms - stream->begun_ms > RECORDING_START_MS),
 	};
 }

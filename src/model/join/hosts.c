@@ -233,18 +233,22 @@ static void make_nodes(struct cluster_join *join)
 	map_done(&nodes);
 }
 
-/* With keepalived, the load balancers are nodes as well: a VIP is on one of them. */
+/* With keepalived, the load balancers are nodes as well: a VIP is on one of them. Without
+ * statistics, they are all that is known. */
 static void join_hosts_add_balancers(struct cluster_join *join)
 {
 	const struct snapshot *snapshot = join->cluster->snapshot;
+	size_t first = 0;
+	const bool has_stats = snapshot_haproxy(snapshot, &first) != NULL;
 	bool has_keepalived = false;
 	for (size_t i = 0; i < snapshot->network_count; i++) {
 		const struct section *section = snapshot->network[i].section;
-		if (section == NULL || section->data.network->instance_count == 0 ||
-		    section->data.network->host == NULL)
+		const struct network_facts *facts = section == NULL ? NULL : section->data.network;
+		if (facts == NULL || facts->host == NULL)
 			continue;
-		add_named_host(join, section->data.network->host);
-		has_keepalived = true;
+		if (facts->instance_count > 0 || (!has_stats && facts->haproxy != PROCESS_UNKNOWN))
+			add_named_host(join, facts->host);
+		has_keepalived |= facts->instance_count > 0;
 	}
 	/* One that is lost has named itself earlier. */
 	const struct haproxy *haproxy;

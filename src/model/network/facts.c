@@ -95,6 +95,11 @@ bool facts_socket_accepts(const struct network_socket *socket, const char *addre
 	return (strchr(address, '.') != NULL) == (socket->family == FAMILY_IPV4);
 }
 
+const char *facts_process_word(enum network_process process)
+{
+	return process_words[process];
+}
+
 bool facts_read_endpoint(const char *text, struct arena *arena, struct network_endpoint *out)
 {
 	char key[ADDRESS_KEY_SIZE];

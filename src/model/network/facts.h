@@ -26,6 +26,8 @@ enum network_process {
 	PROCESS_STOPPED,
 };
 
+const char *facts_process_word(enum network_process process); /* "running" */
+
 enum vrrp_state { VRRP_UNKNOWN = 0, VRRP_BACKUP, VRRP_MASTER, VRRP_FAULT };
 
 /* The last trouble that keepalived logged about an instance. */

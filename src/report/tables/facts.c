@@ -507,7 +507,38 @@ static void facts_add_vips(struct facts *facts, const struct cluster *cluster)
 		}
 	}
 	if (facts->text.len > 0)
-		add(facts, LAYER_HAPROXY, "VIP", mark);
+		add(facts, cluster->instance_count > 0 ? LAYER_HAPROXY : LAYER_NONE, "VIP", mark);
+}
+
+/* "HAProxy running on lb1, lb2" */
+static void facts_append_daemon(struct facts *facts, const struct network *network, bool is_haproxy,
+				enum network_process state)
+{
+	size_t count = 0;
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		if ((is_haproxy ? host->facts->haproxy : host->facts->keepalived) != state)
+			continue;
+		next_part(facts, count == 0 ? "; " : ", ");
+		if (count++ == 0)
+			bytes_printf(&facts->text, "%s %s on ",
+				     is_haproxy ? "HAProxy" : "keepalived",
+				     facts_process_word(state));
+		bytes_append_string(&facts->text, host->name);
+	}
+}
+
+/* Only where neither statistics nor resources show them. */
+static void facts_add_daemons(struct facts *facts, const struct cluster *cluster)
+{
+	if (cluster->instance_count > 0 || cluster->pacemaker != NULL)
+		return;
+	for (enum network_process state = PROCESS_STOPPED; state > PROCESS_UNKNOWN; state--) {
+		facts_append_daemon(facts, network_of(cluster), true, state);
+		facts_append_daemon(facts, network_of(cluster), false, state);
+	}
+	if (facts->text.len > 0)
+		add(facts, LAYER_NONE, "daemons", MARK_OK);
 }
 
 /* Servers of which nothing tells the node. Where only HAProxy is read its servers make the nodes. */
@@ -824,6 +855,7 @@ size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fa
 	add_nodes(&facts, cluster, wc->history);
 	add_resources(&facts, cluster);
 	facts_add_vips(&facts, cluster);
+	facts_add_daemons(&facts, cluster);
 	add_haproxy(&facts, cluster, wc->history, wc->problems == NULL ? NULL : wc->problems->path);
 	add_unjoined(&facts, cluster);
 	add_quorum(&facts, cluster);

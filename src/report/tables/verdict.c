@@ -64,7 +64,10 @@ static const char *state_words(const struct snapshot_source *source, int64_t now
 	switch (status->state) {
 	case FETCH_NEVER: snprintf(out, size, "reading…"); break;
 	/* "corosync off" would be read as a daemon that has stopped. */
-	case FETCH_OFF: snprintf(out, size, "not monitored"); break;
+	case FETCH_OFF:
+		snprintf(out, size, "%s",
+			 snapshot_lacks_stats(status) ? "no socket" : "not monitored");
+		break;
 	case FETCH_FAILED:
 		if (age_ms >= 0)
 			snprintf(out, size, "%s, data %s old", failed, age);
@@ -464,7 +467,7 @@ const struct statement *verdict_lost_saying(const struct world_cluster *wc, int6
 	const struct snapshot_source *first = NULL;
 	for (size_t i = 0; i < wc->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &wc->snapshot->sources[i];
-		asked += source->status.state != FETCH_OFF;
+		asked += source->status.state != FETCH_OFF || snapshot_lacks_stats(&source->status);
 		seen = seen || source->section != NULL;
 		if (!source_is_lost(source, now_ms))
 			continue;
