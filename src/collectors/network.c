@@ -9,12 +9,22 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
+#include "model/inventory/inventory.h"
 #include "model/network/facts.h"
 
 static size_t network_request(const struct source *source, struct arena *arena,
 			      struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
 {
 	return ask_service_helper(source, REQUEST_STREAM, arena, &requests[0], err);
+}
+
+static const struct inventory *network_read_inventory(const struct bytes *text, struct arena *arena)
+{
+	struct inventory inventory;
+	struct error err;
+	if (!inventory_read(text->data, text->len, arena, &inventory, &err))
+		return NULL;
+	return arena_copy(arena, &inventory, 1, sizeof(inventory));
 }
 
 static struct section *network_end(void *user, const struct outcome *outcomes, size_t count,
@@ -31,6 +41,7 @@ static struct section *network_end(void *user, const struct outcome *outcomes, s
 			section->data.network = facts;
 			section->is_balancer =
 				facts->instance_count > 0 || facts->haproxy != PROCESS_UNKNOWN;
+			facts->inventory = network_read_inventory(&answer->text, arena);
 		} else {
 			arena_free(arena);
 		}

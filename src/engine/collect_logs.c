@@ -28,10 +28,12 @@
 #include "engine/fleet.h"
 #include "engine/list.h"
 #include "engine/node_hosts.h"
-#include "engine/stored/service_notes.h"
+#include "engine/stored/inventory_file.h"
 #include "history/archives/past.h"
 #include "model/haproxy.h"
+#include "model/inventory/recall.h"
 #include "model/snapshot.h"
+#include "model/units/services.h"
 
 /* Limit for one answer, in bytes. */
 #define ANSWER_MAX ((size_t)256 * 1024 * 1024)
@@ -208,7 +210,7 @@ struct gathering {
 	struct vec tables; /* struct table */
 	struct vec servers; /* const char *: "ADDRESS:PORT server=BACKEND/SERVER proxy=BACKEND" */
 	bool is_pacemaker_off;
-	struct service_notes *notes; /* NULL: HAProxy is not read */
+	struct inventory_file *inventory; /* NULL: HAProxy is not read */
 	bool services_asked;
 };
 
@@ -385,12 +387,11 @@ static void collect_services_command(const struct gathering *run, const char *no
 	/* Each node gets all servers, and finds out which are its own. */
 	VEC_FOREACH (const char *const, server, &run->servers) {
 		const char *address = arena_strndup(arena, *server, strcspn(*server, " "));
-		const struct service_note *note = service_notes_find(run->notes, node, address);
 		struct bytes text = { 0 };
 		bytes_append_string(&text, *server);
-		if (note != NULL)
-			service_ask_words(&text, note->unit, note->container, note->engine,
-					  &note->logs);
+		inventory_recall_listener(
+			inventory_find_listener(inventory_file_get(run->inventory), node, address),
+			&text);
 		words[count++] = arena_take(arena, &text);
 	}
 	ask_helper(SERVICES_HELPER, words, count, arena, request);
@@ -513,7 +514,7 @@ static void collect_start_haproxy(struct gathering *run, const struct settings *
 		.changed = collect_check_done,
 		.user = run,
 	};
-	run->notes = service_notes_new(cluster_settings_name(cluster));
+	run->inventory = inventory_file_open(cluster_settings_name(cluster));
 	run->balancers = *cluster;
 	run->balancers.pacemaker.kind = SOURCE_OFF;
 	run->balancers.corosync.kind = SOURCE_OFF;
@@ -579,7 +580,7 @@ static struct past *collect_end(struct gathering *run)
 		collect_add_table(table, gathered);
 	vec_done(&run->tables);
 	vec_done(&run->servers);
-	service_notes_free(run->notes);
+	inventory_file_close(run->inventory);
 	free(run->questions);
 	return past_gathered(gathered);
 }

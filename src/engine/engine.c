@@ -28,6 +28,7 @@
 #include "engine/poller.h"
 #include "engine/probes.h"
 #include "engine/recall.h"
+#include "engine/stored/inventory_file.h"
 #include "engine/succession.h"
 #include "engine/survey.h"
 #include "model/cib.h"
@@ -63,6 +64,7 @@ struct engine {
 	struct addresses_asked *addresses; /* NULL: no live Pacemaker or corosync */
 	struct questions *questions; /* NULL: no source to ask */
 	struct network_hosts *network; /* NULL: a tap wants only the sources themselves */
+	struct inventory_file *inventory; /* NULL like `network` */
 	struct services_asked *services; /* NULL: not needed */
 	struct opinions *tools; /* NULL: the nodes cannot be queried */
 	struct mounts_asked *mounts; /* NULL: not needed, or the nodes cannot be queried */
@@ -410,6 +412,7 @@ static void engine_add_services(struct engine *engine, const struct discovery *d
 	struct services_options services = {
 		.cluster = engine->settings,
 		.joiner = engine->joiner,
+		.inventory = engine->inventory,
 		.helper = discovery->service_helper,
 		.here = engine_is_served_here(discovery),
 		.live = engine_is_live(discovery),
@@ -424,12 +427,29 @@ static void engine_add_services(struct engine *engine, const struct discovery *d
 			     services_new(&services, &engine->scheduler));
 }
 
+/* Saved files may be of any cluster, a demo leaves no state, and a replay has its own inventory. */
+static void engine_add_inventory(struct engine *engine, const struct discovery *discovery)
+{
+	const struct cluster_settings *c = engine->settings;
+	bool is_live = engine_is_live(discovery) || c->host_count > 0;
+	for (size_t i = 0; i < c->haproxy_count; i++)
+		is_live |= c->haproxy[i].surveyed || c->haproxy[i].kind == SOURCE_AUTO ||
+			   c->haproxy[i].kind == SOURCE_UNIX;
+	is_live = is_live && c->services == NULL && c->network_count == 0 && !clock_stands();
+	engine->inventory = inventory_file_open(is_live ? cluster_settings_name(c) : NULL);
+	if (is_live)
+		engine_add_follow_up(engine, &inventory_follow_up,
+				     inventory_watch_new(engine->inventory, &engine->scheduler));
+}
+
 static void engine_add_network(struct engine *engine, const struct discovery *discovery)
 {
 	if (engine_is_tapped(engine))
 		return;
-	engine->network = network_hosts_new(engine->settings, discovery->service_helper,
-					    engine_is_asked_here(discovery), &engine->scheduler);
+	engine_add_inventory(engine, discovery);
+	engine->network =
+		network_hosts_new(engine->settings, engine->inventory, discovery->service_helper,
+				  engine_is_asked_here(discovery), &engine->scheduler);
 	engine_add_follow_up(engine, &network_hosts_follow_up, engine->network);
 	engine_add_follow_up(engine, &usage_follow_up,
 			     usage_new(engine->settings, &engine->scheduler.polling.tap,
@@ -584,6 +604,7 @@ void engine_free(struct engine *engine)
 		return;
 	query_done(&engine->scheduler);
 	FOLLOW_UPS_CALL(engine, free, f->asked);
+	inventory_file_close(engine->inventory);
 	notifier_free(engine->notifier);
 	for (size_t i = 0; i < engine->pollers.count; i++)
 		poller_free(engine_poller(engine, i));

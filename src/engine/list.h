@@ -53,6 +53,13 @@ struct query_lane *certificate_ends_new(struct joiner *joiner, struct query_sche
 /* Adds the source with this index in the snapshots, if it is a HAProxy socket. Its strings are borrowed. */
 void certificate_ends_add(struct query_lane *ends, size_t index, const struct source *source);
 
+/* Keeps the inventory up to date, and publishes it as a network document. The file is borrowed. */
+extern const struct follow_up_kind inventory_follow_up;
+struct inventory_file;
+struct inventory_watch;
+struct inventory_watch *inventory_watch_new(struct inventory_file *file,
+					    struct query_scheduler *scheduler);
+
 /* Publishes the backends that have had neither a server nor a client, as a network document. */
 extern const struct follow_up_kind usage_follow_up;
 struct usage;
@@ -139,8 +146,7 @@ struct saved_cibs *saved_cibs_new(const struct source *pacemaker,
 void saved_cibs_free(struct saved_cibs *saved); /* NULL is fine */
 
 /* Finds out which unit or container serves each server of HAProxy. Asks the nodes that can be reached: rarely, and
- * again while a server is down there. Notes the listening services, because a stopped one cannot be found
- * (engine/stored/service_notes.h). */
+ * again while a server is down there. Adds the listening services to the inventory. */
 extern const struct follow_up_kind services_follow_up;
 extern const struct follow_up_kind services_noting_follow_up; /* for services_options.all */
 struct services_asked;
@@ -154,6 +160,7 @@ struct services_asked;
 struct services_options {
 	const struct cluster_settings *cluster;
 	const struct joiner *joiner;
+	struct inventory_file *inventory;
 	const char *helper; /* its path on this host; NULL: it is not installed */
 	bool here; /* ask this host with its own tools */
 	bool all; /* only note all that listens on the hosts, whether or not it is a server */

@@ -3,7 +3,6 @@
 
 #include "engine/network_hosts.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/utsname.h>
@@ -13,14 +12,14 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/host.h"
-#include "base/log.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "engine/list.h"
-#include "engine/stored/state.h"
+#include "engine/stored/inventory_file.h"
 #include "model/cluster.h"
+#include "model/inventory/recall.h"
 #include "model/network/network.h"
 
 /* Each host takes a connection and a process. Those with a HAProxy have this limit to themselves. */
@@ -35,14 +34,13 @@ struct watched_host {
 	struct source source;
 	bool has_keepalived; /* known even if it cannot report */
 	const char *arguments; /* those that are its own */
-	const char *notes_path; /* of its calls; NULL: they are not kept */
-	char *notes; /* what that file has */
 	struct section *shown; /* a reference; NULL: it has not reported */
 	bool is_overdue; /* its first report is */
 };
 
 struct network_hosts {
 	const struct cluster_settings *cluster;
+	const struct inventory_file *inventory;
 	const char *helper;
 	bool here;
 	struct query_scheduler *scheduler;
@@ -68,33 +66,6 @@ static struct section *network_hosts_current(const struct watched_host *host)
 	return silent ? NULL : section;
 }
 
-/* A unit that cannot connect any more shows no calls, and one that is down has no port, so both are kept between runs. */
-static void network_hosts_save_calls(struct watched_host *host, const struct network_facts *facts)
-{
-	struct bytes text = { 0 };
-	struct error err;
-	if (host->notes_path == NULL || facts->call_count + facts->listener_count == 0)
-		return;
-	struct vec units = { 0 };
-	for (size_t i = 0; i < facts->listener_count; i++) {
-		if (!facts->listeners[i].is_resource)
-			VEC_ADD(&units, struct network_listener, .name = facts->listeners[i].name,
-				.at = facts->listeners[i].at,
-				.is_stateless = facts->listeners[i].is_stateless);
-	}
-	facts_write(&(struct network_facts){ .listeners = units.items,
-					     .listener_count = units.count,
-					     .calls = facts->calls,
-					     .call_count = facts->call_count },
-		    &text);
-	vec_done(&units);
-	if (!same_text(text.data, host->notes) &&
-	    !state_write_text(host->notes_path, text.data, text.len, &err))
-		log_debug("cannot save the connections between services: %s", err.text);
-	free(host->notes);
-	host->notes = text.data;
-}
-
 static void network_hosts_show(const struct network_hosts *all, struct watched_host *host,
 			       struct section *section)
 {
@@ -102,7 +73,6 @@ static void network_hosts_show(const struct network_hosts *all, struct watched_h
 	const struct network_facts *facts = section->data.network;
 	section_unref(host->shown);
 	host->shown = section_ref(section);
-	network_hosts_save_calls(host, facts);
 	if (tap->document == NULL)
 		return;
 	struct bytes text = { 0 };
@@ -157,7 +127,6 @@ static void network_hosts_release(void *owner)
 {
 	const struct watched_host *host = owner;
 	section_unref(host->shown);
-	free(host->notes);
 }
 
 static struct watched_host *network_hosts_watch(const struct network_hosts *all, const char *name,
@@ -169,7 +138,8 @@ static struct watched_host *network_hosts_watch(const struct network_hosts *all,
 	return host;
 }
 
-struct network_hosts *network_hosts_new(const struct cluster_settings *cluster, const char *helper,
+struct network_hosts *network_hosts_new(const struct cluster_settings *cluster,
+					const struct inventory_file *inventory, const char *helper,
 					bool here, struct query_scheduler *scheduler)
 {
 	static const struct query_ops ops = { .prepare = network_hosts_prepare,
@@ -179,6 +149,7 @@ struct network_hosts *network_hosts_new(const struct cluster_settings *cluster, 
 	static const struct network_facts silent = { .is_silent = true };
 	struct network_hosts *all = xcalloc(1, sizeof(*all));
 	*all = (struct network_hosts){ .cluster = cluster,
+				       .inventory = inventory,
 				       .helper = helper,
 				       .here = here,
 				       .scheduler = scheduler,
@@ -200,30 +171,6 @@ static void network_hosts_free(void *user)
 	free(all);
 }
 
-static void network_hosts_append_calls(struct watched_host *host, struct arena *arena,
-				       struct bytes *out)
-{
-	struct bytes text = { 0 };
-	struct network_facts noted;
-	struct error err;
-	bool ok = host->notes_path != NULL && state_read_text(host->notes_path, &text, &err) &&
-		  text.len > 0 && facts_read(text.data, text.len, arena, &noted, &err);
-	for (size_t i = 0; ok && i < noted.call_count; i++) {
-		const struct network_call *call = &noted.calls[i];
-		bytes_printf(out, "\ncall=%s:%" PRId64 ",%s:%" PRId64 ",%" PRId64,
-			     call->from.address, call->from.port, call->to.address, call->to.port,
-			     call->day);
-	}
-	for (size_t i = 0; ok && i < noted.listener_count; i++) {
-		const struct network_listener *unit = &noted.listeners[i];
-		bytes_printf(out, "\nlistener=%s,%s:%" PRId64, unit->name, unit->at.address,
-			     unit->at.port);
-		if (unit->is_stateless)
-			bytes_printf(out, "\nstateless=%s", unit->name);
-	}
-	host->notes = text.data;
-}
-
 static void network_hosts_prepare(void *owner)
 {
 	struct watched_host *host = owner;
@@ -233,7 +180,7 @@ static void network_hosts_prepare(void *owner)
 		return;
 	bytes_printf(&subject, "network%s%s", text_or(host->arguments, ""),
 		     all->hosts->count == 1 ? "\nalone" : "");
-	network_hosts_append_calls(host, all->arena, &subject);
+	inventory_recall_host(inventory_file_get(all->inventory), host->query.target, &subject);
 	host->source.subject = arena_take(all->arena, &subject);
 	query_set_source(&host->query, &host->source, false);
 }
@@ -242,7 +189,6 @@ static void network_hosts_prepare(void *owner)
 static struct watched_host *network_hosts_add_login(struct network_hosts *all, const char *name,
 						    const char *login, bool is_balancer)
 {
-	struct error err;
 	QUERY_FOREACH (const struct watched_host, host, all->hosts) {
 		const char *known = host->source.host;
 		if (known == NULL || login == NULL
@@ -275,12 +221,7 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 		.host = hosts[0],
 		.helper = login == NULL ? all->helper : SERVICES_HELPER,
 	};
-	struct watched_host *host = network_hosts_watch(all, name, &source);
-	host->notes_path = state_path(
-		"calls-",
-		arena_printf(all->arena, "%s@%s", cluster_settings_name(all->cluster), name),
-		all->arena, &err);
-	return host;
+	return network_hosts_watch(all, name, &source);
 }
 
 /* Restarts the helper of a host that was watched before this HAProxy was found, or with the socket
@@ -297,7 +238,6 @@ static struct watched_host *network_hosts_take_over(struct network_hosts *all,
 		const char *name = haproxy->host == NULL ? haproxy->instance : host->query.target;
 		struct watched_host *renewed = network_hosts_watch(all, name, &host->source);
 		renewed->source.name = arena_printf(all->arena, NETWORK_PREFIX "%s", name);
-		renewed->notes_path = host->notes_path;
 		query_remove(&host->query);
 		return renewed;
 	}
@@ -388,6 +328,9 @@ static void network_hosts_joined(void *user, const struct cluster *cluster)
 	struct network_hosts *all = user;
 	if (!all->has_nodes && cluster->vip_count > 0 &&
 	    (cluster->counts.resources.unwatched > 0 || cluster->application_count > 0))
+		network_hosts_add_nodes(all);
+	/* Only the nodes can tell which resources are behind the servers. */
+	if (!all->has_nodes && cluster->pacemaker != NULL && cluster->counts.haproxy.servers > 0)
 		network_hosts_add_nodes(all);
 }
 

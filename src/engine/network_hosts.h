@@ -14,10 +14,12 @@
 
 extern const struct follow_up_kind network_hosts_follow_up;
 
+struct inventory_file;
 struct network_hosts;
 
 /* `helper` is the path of holter-service-ask on this host, or NULL. `here`: this host is a node. All is borrowed. */
-struct network_hosts *network_hosts_new(const struct cluster_settings *cluster, const char *helper,
+struct network_hosts *network_hosts_new(const struct cluster_settings *cluster,
+					const struct inventory_file *inventory, const char *helper,
 					bool here, struct query_scheduler *scheduler);
 
 /* Adds the host of an HAProxy source if holter can log in to it, and it has HAProxy or keepalived. */

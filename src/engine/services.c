@@ -22,8 +22,10 @@
 #include "diagnosis/causes/causes.h"
 #include "engine/joiner.h"
 #include "engine/node_hosts.h"
-#include "engine/stored/service_notes.h"
+#include "engine/stored/inventory_file.h"
 #include "model/cluster.h"
+#include "model/inventory/recall.h"
+#include "model/inventory/update.h"
 #include "model/network/network.h"
 #include "model/profile.h"
 #include "model/roles.h"
@@ -63,7 +65,6 @@ struct services_asked {
 	const char *wanted; /* the server or backend that a command is about; NULL: there is none */
 	struct query_scheduler *scheduler;
 	struct arena *arena;
-	struct service_notes *notes;
 	struct query_lane *nodes;
 	bool is_listed; /* `nodes` was made for the current value of `wanted` */
 	struct arena *suspects_arena;
@@ -84,7 +85,6 @@ static void services_release(void *owner)
 static void services_free(void *user)
 {
 	struct services_asked *asked = user;
-	service_notes_free(asked->notes);
 	arena_free(asked->suspects_arena);
 	arena_free(asked->arena);
 	free(asked);
@@ -160,7 +160,6 @@ struct services_asked *services_new(const struct services_options *options,
 	asked->nodes = query_open_lane(scheduler, options->all ? QUERY_LISTENERS : QUERY_SERVICES,
 				       &ops, asked);
 	asked->arena = arena_new();
-	asked->notes = service_notes_new(cluster_settings_name(options->cluster));
 	if (!options->all)
 		return asked;
 	const char *const *host;
@@ -267,7 +266,7 @@ static bool services_begin_line(struct services_question *question, const char *
 
 /* `name` helps to guess the unit, and may be NULL. */
 static void services_append_port(const struct services_asked *asked, const struct hap_row *row,
-				 const struct service_note *note, const char *name,
+				 const struct inventory_item *known, const char *name,
 				 struct bytes *out)
 {
 	if (row->state == HAP_STATE_DOWN)
@@ -277,41 +276,19 @@ static void services_append_port(const struct services_asked *asked, const struc
 	else if (row->state != HAP_STATE_DOWN && services_is_suspect(asked, row))
 		bytes_printf(out, " ago=%d", SUSPECTED_S);
 	service_ask_word(out, "proxy", name);
-	if (note != NULL)
-		service_ask_words(out, note->unit, note->container, note->engine, &note->logs);
+	inventory_recall_listener(known, out);
 }
 
-/* A note may date from before the host reported its name. */
-static const struct service_note *services_find_note(const struct services_asked *asked,
-						     const struct cluster *cluster,
-						     const char *name, const char *address)
+/* It may date from before the host reported its name. */
+static const struct inventory_item *services_recall(const struct services_asked *asked,
+						    const struct cluster_node *node,
+						    const char *address)
 {
-	const struct cluster_node *node = cluster_node_find(cluster, name);
-	const struct service_note *note = service_notes_find(asked->notes, name, address);
-	for (size_t i = 0; note == NULL && node != NULL && i < node->alias_count; i++)
-		note = service_notes_find(asked->notes, node->aliases[i], address);
-	return note;
-}
-
-/* A check port is known only once a server is down, which may be too late for a note. The host's
- * network report remembers all of its units. */
-static struct service_note services_recall_checker(const struct services_asked *asked,
-						   const struct cluster *cluster, const char *node,
-						   const char *address, struct arena *arena)
-{
-	const struct service_note *note = services_find_note(asked, cluster, node, address);
-	const struct network *network = network_of(cluster);
-	const struct network_host *host = FIND_BY(network->hosts, network->host_count, name, node);
-	struct network_endpoint at;
-	if (note != NULL)
-		return *note;
-	const bool is_known = host != NULL && facts_read_endpoint(address, arena, &at);
-	for (size_t i = 0; is_known && i < host->facts->listener_count; i++) {
-		const struct network_listener *listener = &host->facts->listeners[i];
-		if (!listener->is_resource && facts_accepts(&listener->at, at.address, at.port))
-			return (struct service_note){ .unit = listener->name };
-	}
-	return (struct service_note){ .unit = NULL };
+	const struct inventory *inventory = inventory_file_get(asked->options.inventory);
+	const struct inventory_item *item = inventory_find_listener(inventory, node->name, address);
+	for (size_t i = 0; item == NULL && i < node->alias_count; i++)
+		item = inventory_find_listener(inventory, node->aliases[i], address);
+	return item;
 }
 
 static void services_append_server(const struct services_asked *asked,
@@ -322,7 +299,7 @@ static void services_append_server(const struct services_asked *asked,
 	const struct hap_row *row = server->row;
 	const struct cluster_service *backend =
 		server->service == 0 ? NULL : &cluster->services[server->service - 1];
-	const char *node = cluster->nodes[server->node].name;
+	const struct cluster_node *node = &cluster->nodes[server->node];
 	const char *own = row->texts[HAP_ADDR];
 	const char *checked = service_check_address(server, question->arena);
 	struct bytes *out = &question->text;
@@ -334,7 +311,7 @@ static void services_append_server(const struct services_asked *asked,
 				   : arena_strndup(question->arena, units, strcspn(units, "|"));
 	if (!services_begin_line(question, own))
 		return;
-	services_append_port(asked, row, services_find_note(asked, cluster, node, own), name, out);
+	services_append_port(asked, row, services_recall(asked, node, own), name, out);
 	if (backend != NULL && backend->is_http && services_is_suspect(asked, row))
 		service_ask_word(out, "http", "yes");
 	if (server->is_detached)
@@ -343,10 +320,8 @@ static void services_append_server(const struct services_asked *asked,
 		const struct profile *profile = backend == NULL ? NULL : backend->profile;
 		if (!services_begin_line(question, checked))
 			return;
-		const struct service_note note =
-			services_recall_checker(asked, cluster, node, checked, question->arena);
-		services_append_port(asked, row, &note, profile == NULL ? NULL : profile->checker,
-				     out);
+		services_append_port(asked, row, services_recall(asked, node, checked),
+				     profile == NULL ? NULL : profile->checker, out);
 	}
 	/* Without the server's state, the check may have another port. */
 	if (server->state != NULL && triage_fails_to_connect(row))
@@ -421,8 +396,13 @@ static void services_ended(void *owner)
 	    node_hosts_find(asked->scheduler->polling.gate, node->name, &host) &&
 	    !same_text(host, node->host))
 		node->host = arena_strdup(asked->arena, host);
-	service_notes_take(asked->notes, node->name, node->query.answer->data.services,
-			   clock_wall_ms());
+	struct inventory_file *file = asked->options.inventory;
+	struct arena *arena = arena_new();
+	const struct inventory next = inventory_update_services(
+		inventory_file_get(file), node->name, node->query.answer->data.services,
+		clock_wall_ms(), arena);
+	inventory_file_set(file, &next, clock_wall_ms());
+	arena_free(arena);
 }
 
 /* At socket level "user", the servers' addresses come after the statistics. */

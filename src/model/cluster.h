@@ -22,6 +22,7 @@
 #include "model/server_state.h"
 #include "model/snapshot.h"
 
+struct links;
 struct network;
 struct profile;
 
@@ -116,14 +117,13 @@ static inline bool cluster_is_down(const struct cluster_proxy *server)
 	return server->mark != MARK_OK && server->row->state == HAP_STATE_DOWN;
 }
 
-/* A backend and what Pacemaker runs behind it: the resource of the backend's name, or the only one whose
- * name or agent is the same but for the usual decorations ("galera-clone", "systemd:openstack-keystone",
- * "nova_api" for nova-api), else the only one that listens on the port of all its servers and is on a node of
- * theirs (a parameter of the CIB, or the port that its agent is known for). What runs on one node at a time is not behind
- * servers that are up on several, unless an alias says so. A clone's or bundle's instances are found as the clone or bundle. */
+/* A backend and what Pacemaker runs behind it: the resource that its servers are linked to
+ * (model/inventory/links.h), or else the one that names and ports suggest (join/services.c). A
+ * clone's or bundle's instances are found as the clone or bundle. */
 struct cluster_service {
 	const char *name;
 	const char *backend;
+	const char *shared_name; /* what the first HAProxy with the same service calls it */
 	const char *instance;
 	size_t resource; /* index into cluster.resources, or CLUSTER_NONE */
 	size_t first_server; /* its servers are proxies first_server … first_server + servers_total - 1 */
@@ -146,6 +146,8 @@ struct cluster_service {
 	const char *detour; /* while it is down: the backend that haproxy.cfg uses instead */
 	uint32_t detour_server; /* one of its own that works there: index into proxies, plus 1 */
 	uint32_t servers_wanted; /* as declared; 0: all */
+	uint8_t resource_basis; /* enum basis */
+	bool has_several_resources; /* its servers differ in that, so `resource` is CLUSTER_NONE */
 	bool is_http; /* its mode, whatever its check speaks */
 	bool is_database; /* others are likely to fail with it */
 	bool is_checked_by_string; /* its role check is a "tcp-check expect" */
@@ -322,6 +324,7 @@ struct cluster {
 	const struct application *applications; /* what it is for, in the CIB's order */
 	size_t application_count;
 	const struct network *network; /* NULL: no host or probe reports; see network_of() */
+	const struct links *links; /* NULL: no host reports or is remembered */
 	const struct cluster_tie *ties;
 	size_t tie_count;
 	const struct cluster_ban *bans;

@@ -126,6 +126,23 @@ int profile_names_rate_unit(const char *backend, const char *unit)
 	return profile_names_extends(backend, own) ? 1 : 0;
 }
 
+const char *profile_names_daemon_of(const char *backend, size_t n, char buffer[static NAMES_MAX])
+{
+	static const char *const endings[] = { "", "_api", "_server" };
+	char plain[NAMES_MAX];
+	const char *stem = profile_names_synonym(profile_names_plain(backend, NAME_OF_UNIT, plain));
+	if (stem == NULL || n >= ARRAY_SIZE(endings))
+		return NULL;
+	return snprintf(buffer, NAMES_MAX, "%s%s", stem, endings[n]) < NAMES_MAX ? buffer : NULL;
+}
+
+const char *profile_names_web_server_of(const char *backend, size_t n)
+{
+	static const char *const servers[] = { "apache", "apache2", "httpd" };
+	static const char wsgi[] = "aodh|barbican|gnocchi|horizon|keystone|panko|placement";
+	return n < ARRAY_SIZE(servers) && profile_name_has_word(backend, wsgi) ? servers[n] : NULL;
+}
+
 const char *profile_names_container_unit(const char *container, size_t n, struct arena *arena)
 {
 	if (n >= ARRAY_SIZE(container_units))

@@ -50,3 +50,6 @@ void emit_joined(struct emitter *e, const struct cluster *cluster);
 /* The keys "haproxy_processes" and "malformed_rows". */
 void emit_processes(struct emitter *e, const struct snapshot *snapshot);
 void emit_malformed(struct emitter *e, const struct snapshot *snapshot);
+
+/* Writes "inventory", if any host reports or is remembered. */
+void json_inventory_emit(struct emitter *e, const struct cluster *cluster);

@@ -147,7 +147,7 @@ class Holter:
     def learn(self):
         """Lets holter note which unit serves each server, as one that has been installed for a while has. Each case starts with these notes."""
         def noted():
-            with contextlib.suppress(OSError), open(f"{self.state}/holter/services-lab") as file:
+            with contextlib.suppress(OSError), open(f"{self.state}/holter/inventory-lab") as file:
                 return file.read().count(f"{self.scene.words.get('unit', '')}.service") >= len(NODES)
 
         os.mkdir(self.learned)

@@ -144,7 +144,7 @@ def wait_until_web_has_failed(lab):
 
 def note_owners(lab):
     """Records the cluster until holter has noted which unit listens at the address of the service."""
-    notes = f"{lab.scratch}/state/holter/services-local"
+    notes = f"{lab.scratch}/state/holter/inventory-local"
     recorder = subprocess.Popen(command(lab, "record", f"--recordings={lab.empty_folder()}"), stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     try:
         until("a note of unit web", 120, lambda: os.path.exists(notes) and "web.service" in open(notes).read())
@@ -261,7 +261,7 @@ def preview(lab):
 
 def forget_owners(lab):
     with contextlib.suppress(FileNotFoundError):
-        os.unlink(f"{lab.scratch}/state/holter/services-local")
+        os.unlink(f"{lab.scratch}/state/holter/inventory-local")
 
 
 def start_unit(lab, name, settings):

@@ -21,8 +21,8 @@ int state_folder_make(void **state)
 int state_folder_remove(void **state)
 {
 	static const char *const names[] = {
-		"audit.log",          "journal-lab",  "journal-lab.lock",  "journal-a%2Fb",
-		"journal-a%2Fb.lock", "services-lab", "services-lab.lock",
+		"audit.log",          "journal-lab",   "journal-lab.lock",   "journal-a%2Fb",
+		"journal-a%2Fb.lock", "inventory-lab", "inventory-lab.lock",
 	};
 	char path[128];
 	(void)state;

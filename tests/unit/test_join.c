@@ -316,7 +316,8 @@ static void services_find_their_resource_or_none(void **state)
 		{ "be_keystone", "p_keystone" }, /* a group's member is itself */
 		{ "nova_api", "one" }, /* by agent */
 		{ "httpd", NULL }, /* two resources have this agent */
-		{ "keystone_public", NULL }, /* not the same name */
+		{ "keystone_public", "p_keystone" }, /* one of its endpoints */
+		{ "nova_metadata", NULL }, /* not the same name */
 		{ "grp", "grp" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++)

@@ -11,12 +11,12 @@
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "diagnosis/rules/problems.h"
-#include "engine/stored/service_notes.h"
+#include "engine/stored/inventory_file.h"
+#include "model/inventory/update.h"
 #include "model/units/restartable.h"
 #include "model/units/services.h"
 #include "support/builder.h"
 #include "support/recorded.h"
-#include "support/state_folder.h"
 #include "support/test.h"
 
 #define LISTENS           "found listens\n"
@@ -265,16 +265,22 @@ static void only_a_successor_replaces_a_note(UNUSED void **state)
 		{ "192.0.2.1:80", UNIT("debug.service"), "apache2.service" },
 		{ "192.0.2.1:80", UNIT("nginx.service") "successor yes\n", "nginx.service" },
 	};
-	struct service_notes *notes = service_notes_new("lab");
+	struct inventory_file *file = inventory_file_open(NULL);
+	struct arena *arena = arena_new();
 	for (size_t i = 0; i < ARRAY_SIZE(steps); i++) {
 		struct section *section = read_report(steps[i].address, steps[i].report);
-		service_notes_take(notes, "oak", section->data.services,
-				   BUILDER_NOW_MS + (int64_t)i);
-		const struct service_note *note = service_notes_find(notes, "oak", "192.0.2.1:80");
-		assert_string_equal(note == NULL ? "" : note->unit, text_or(steps[i].noted, ""));
+		const struct inventory next =
+			inventory_update_services(inventory_file_get(file), "oak",
+						  section->data.services, BUILDER_NOW_MS, arena);
+		inventory_file_set(file, &next, BUILDER_NOW_MS);
+		const struct inventory_item *item =
+			inventory_find_listener(inventory_file_get(file), "oak", "192.0.2.1:80");
+		assert_string_equal(item == NULL ? "" : item->daemon.unit,
+				    text_or(steps[i].noted, ""));
 		section_unref(section);
 	}
-	service_notes_free(notes);
+	arena_free(arena);
+	inventory_file_close(file);
 }
 
 int main(void)
@@ -284,8 +290,7 @@ int main(void)
 		cmocka_unit_test(what_an_agent_manages_is_refused),
 		cmocka_unit_test(a_holder_or_an_intruder_is_refused),
 		cmocka_unit_test(without_the_status_a_cluster_node_is_refused),
-		cmocka_unit_test_setup_teardown(only_a_successor_replaces_a_note, state_folder_make,
-						state_folder_remove),
+		cmocka_unit_test(only_a_successor_replaces_a_note),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

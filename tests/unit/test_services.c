@@ -17,7 +17,6 @@
 #include "base/bytes.h"
 #include "collectors/collector.h"
 #include "diagnosis/rules/problems.h"
-#include "engine/stored/service_notes.h"
 #include "engine/stored/state.h"
 #include "helpers/failure_reason.h"
 #include "model/tri.h"
@@ -273,29 +272,6 @@ static void the_command_for_a_log_quotes_its_name(UNUSED void **state)
 	cluster_free(cluster);
 }
 
-/* Else one of two consoles would lose the other's notes. */
-static void notes_are_written_by_one_console_at_a_time(UNUSED void **state)
-{
-	struct error err;
-	int lock;
-	struct arena *arena = arena_new();
-	struct section *section = read_ctl2();
-	const struct node_services *services = section->data.services;
-	const char *path = state_path("services-", "lab", arena, &err);
-	struct service_notes *notes = service_notes_new("lab");
-	assert_true(state_hold(path, &lock));
-	service_notes_take(notes, "ctl2", services, BUILDER_NOW_MS);
-	assert_int_equal(state_stamp("services-", "lab"), 0);
-	state_unlock(lock);
-	service_notes_take(notes, "ctl2", services, BUILDER_NOW_MS);
-	struct service_notes *others = service_notes_new("lab");
-	assert_non_null(service_notes_find(others, "ctl2", "10.0.0.2:5000"));
-	service_notes_free(others);
-	service_notes_free(notes);
-	section_unref(section);
-	arena_free(arena);
-}
-
 /* The steps to restart the service behind a server: "run WORD|WORD…" and "say INSTANCE|LINE", as in the other files of
  * expected steps. */
 static void add_steps(const struct plan *plan, struct bytes *out)
@@ -500,8 +476,6 @@ int main(void)
 		cmocka_unit_test(the_reason_of_a_failure_is_found_in_the_log),
 		cmocka_unit_test(a_down_server_is_explained_by_its_unit_or_container),
 		cmocka_unit_test(the_command_for_a_log_quotes_its_name),
-		cmocka_unit_test_setup_teardown(notes_are_written_by_one_console_at_a_time,
-						state_folder_make, state_folder_remove),
 		cmocka_unit_test(a_restart_is_proved_by_checks),
 		cmocka_unit_test(a_restart_at_level_user_leaves_the_server_in_rotation),
 		cmocka_unit_test_setup_teardown(

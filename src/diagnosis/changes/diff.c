@@ -328,7 +328,7 @@ static void diff_links(struct diff *d)
 static void (*const steps[])(struct diff *d) = {
 	diff_sources,  diff_quorum,    diff_summary,   diff_nodes,     diff_links,
 	diff_fencing,  diff_tickets,   diff_bans,      diff_resources, diff_resources_gone,
-	diff_failures, diff_instances, diff_pair_rows, diff_rows,
+	diff_failures, diff_instances, diff_pair_rows, diff_rows,      diff_inventory,
 };
 
 static void take_step(void *work, size_t step)

@@ -119,3 +119,6 @@ bool diff_failure_told(struct diff *d, const char *resource, const char *node);
 void diff_instances(struct diff *d);
 void diff_pair_rows(struct diff *d);
 void diff_rows(struct diff *d);
+
+/* diff_inventory.c */
+void diff_inventory(struct diff *d);

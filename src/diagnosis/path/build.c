@@ -184,18 +184,23 @@ static void build_find_copies(struct path_builder *b)
 {
 	const struct cluster *c = b->cluster;
 	struct map last = { 0 };
+	struct map names = { 0 };
 	for (size_t i = 0, service = 0, row = 0; i < c->instance_count; i++)
 		build_match_frontends(b, i, &service, &row);
 	for (size_t i = 0; i < c->service_count; i++) {
 		b->copies[i].next = CLUSTER_NONE;
+		b->copies[i].first = i;
 		if (c->instance_count == 1)
 			continue;
-		const size_t before = map_get(&last, c->services[i].backend);
-		b->copies[i].follows = before != MAP_NONE;
-		if (before != MAP_NONE)
+		const size_t before = map_get(&last, c->services[i].shared_name);
+		b->copies[i].follows = !map_add(&names, c->services[i].backend, i);
+		if (before != MAP_NONE) {
 			b->copies[before].next = i;
-		map_set(&last, c->services[i].backend, i);
+			b->copies[i].first = b->copies[before].first;
+		}
+		map_set(&last, c->services[i].shared_name, i);
 	}
+	map_done(&names);
 	map_done(&last);
 }
 
@@ -303,8 +308,8 @@ static bool build_may_be_local(const struct path_builder *b, size_t first)
 static uint32_t build_add_vip_route(struct path_builder *b, uint32_t service,
 				    const struct path_entry *entry)
 {
-	const size_t first = path_hop(b->path, service)->at;
-	const char *name = b->cluster->services[first].backend;
+	const size_t first = b->copies[path_hop(b->path, service)->at].first;
+	const char *name = path_hop(b->path, service)->name;
 	const uint32_t holder = path_hop(b->path, entry->vip)->node;
 	const size_t node = holder == PATH_NONE ? CLUSTER_NONE : holder;
 	const size_t copy = node == CLUSTER_NONE ? CLUSTER_NONE : build_find_copy(b, first, node);
@@ -393,12 +398,14 @@ static const struct path_copy *build_find_binding(const struct path_builder *b, 
 	return &b->copies[first];
 }
 
-static void build_add_service(struct path_builder *b, size_t first)
+/* Scripts know a service by each of its names, so each gets a hop, with the same routes. */
+static void build_add_service(struct path_builder *b, size_t named)
 {
-	const struct cluster_service *s = &b->cluster->services[first];
-	if (b->copies[first].follows || s->servers_total == 0 || build_is_unused(b, first))
+	const struct cluster_service *s = &b->cluster->services[named];
+	const size_t first = b->copies[named].first;
+	if (b->copies[named].follows || s->servers_total == 0 || build_is_unused(b, first))
 		return;
-	const uint32_t service = path_add(b->path, HOP_SERVICE, s->backend, first, CLUSTER_NONE);
+	const uint32_t service = path_add(b->path, HOP_SERVICE, s->backend, named, CLUSTER_NONE);
 	const bool is_shared = b->path->entries.count > 0 && build_is_shared(b, first);
 	const struct path_copy *copy = is_shared ? build_find_binding(b, first) : NULL;
 	if (is_shared && copy->is_bound) {

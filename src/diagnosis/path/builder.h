@@ -25,7 +25,8 @@ struct path_copy {
 	size_t instance; /* index into cluster.instances */
 	size_t frontend; /* the row of the frontend that leads to it, or CLUSTER_NONE */
 	size_t next; /* the same backend in the next HAProxy: index into cluster.services, or CLUSTER_NONE */
-	bool follows; /* it is not the first */
+	size_t first; /* of that chain */
+	bool follows; /* an earlier one has its name */
 	bool is_bound; /* its frontend reports addresses, and none is a wildcard */
 };
 

@@ -16,6 +16,7 @@
 #include "diagnosis/path/builder.h"
 #include "diagnosis/path/impact.h"
 #include "model/application.h"
+#include "model/inventory/links.h"
 #include "model/network/facts.h"
 #include "model/roles.h"
 #include "model/units/services.h"
@@ -280,7 +281,7 @@ static uint32_t path_haproxy_add_unit(struct path_builder *b, size_t row)
 	return hop;
 }
 
-static uint32_t path_haproxy_add_server(struct path_builder *b, size_t row, size_t resource)
+static uint32_t path_haproxy_add_server(struct path_builder *b, size_t row)
 {
 	const struct cluster_proxy *server = &b->cluster->proxies[row];
 	const uint32_t hop = path_add(b->path, HOP_SERVER, server->row->name, row, server->node);
@@ -295,11 +296,15 @@ static uint32_t path_haproxy_add_server(struct path_builder *b, size_t row, size
 	}
 	if (fault != FAULT_DOWN)
 		return hop;
+	const size_t resource = links_resource_of(b->cluster, server);
 	/* Standby stops only what Pacemaker runs. */
 	const uint32_t node = path_add_node(b, server->node);
 	if (node != PATH_NONE &&
 	    (resource != CLUSTER_NONE || path_hop(b->path, node)->fault != FAULT_STANDBY))
 		path_need(b->path, hop, LINK_CAUSE, node);
+	/* A resource that all servers share is the backend's cause. */
+	if (b->cluster->services[server->service - 1].has_several_resources)
+		path_need(b->path, hop, LINK_CAUSE, path_add_resource(b, resource));
 	path_need(b->path, hop, LINK_CAUSE, path_haproxy_add_unit(b, row));
 	return hop;
 }
@@ -340,8 +345,7 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 	if (path_haproxy_judge_limit(b, b->copies[service].instance) == FAULT_FULL)
 		path_hop(b->path, hop)->reach = REACH_FULL;
 	if (s->detour_server != 0)
-		path_need(b->path, hop, LINK_ANY,
-			  path_haproxy_add_server(b, s->detour_server - 1, s->resource));
+		path_need(b->path, hop, LINK_ANY, path_haproxy_add_server(b, s->detour_server - 1));
 	else if (c->proxies[s->backend_row].row->state == HAP_STATE_DOWN || roles_is_on_fallback(s))
 		path_hop(b->path, hop)->fault = FAULT_DOWN;
 	const bool has_servers_up = s->servers_up + s->servers_no_check > 0;
@@ -353,8 +357,7 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 			continue;
 		/* A free slot of a server-template is no server. */
 		if (!has_servers_up || !hap_has_no_address(c->proxies[i].row))
-			path_need(b->path, hop, LINK_ANY,
-				  path_haproxy_add_server(b, i, s->resource));
+			path_need(b->path, hop, LINK_ANY, path_haproxy_add_server(b, i));
 	}
 	path_need(b->path, hop, LINK_CAUSE, path_add_resource(b, s->resource));
 	if (path_hop(b->path, hop)->fault == FAULT_DOWN)
@@ -391,7 +394,7 @@ void path_add_idle(struct path_builder *b)
 		path_add_backend(b, i, c->instances[instance].node);
 		for (size_t k = s->first_server; k < s->first_server + s->servers_total; k++) {
 			if (path_server(b->path, k) == PATH_NONE && cluster_is_down(&c->proxies[k]))
-				path_haproxy_add_server(b, k, s->resource);
+				path_haproxy_add_server(b, k);
 		}
 	}
 	path_haproxy_add_full(b);

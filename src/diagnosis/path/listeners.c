@@ -7,6 +7,7 @@
 #include "base/same.h"
 #include "diagnosis/path/builder.h"
 #include "model/application.h"
+#include "model/inventory/links.h"
 #include "model/names.h"
 #include "model/network/network.h"
 #include "model/profile.h"
@@ -63,6 +64,21 @@ static bool listeners_link_servers(struct path_builder *b, struct path_listener 
 		path_need(b->path, i, LINK_ALL, listeners_get_hop(b->path, broken));
 	}
 	return is_found;
+}
+
+/* A server at a VIP is on no host that holter could query, so only this report explains it. */
+static void listeners_link_vip_servers(struct path_builder *b, struct path_listener *broken)
+{
+	const struct cluster *c = b->cluster;
+	for (size_t i = 0; i < c->odd_proxy_count; i++) {
+		const uint32_t hop = path_server(b->path, c->odd_proxies[i]);
+		if (hop == PATH_NONE || path_hop(b->path, hop)->fault != FAULT_DOWN)
+			continue;
+		const struct server_link link = links_of_server(c, &c->proxies[c->odd_proxies[i]]);
+		if (link.is_vip && link.owner != NULL && link.host->facts == broken->host->facts &&
+		    same_text(link.owner->daemon->unit, broken->listener->name))
+			path_need(b->path, hop, LINK_CAUSE, listeners_get_hop(b->path, broken));
+	}
 }
 
 /* Whether a connection of a host leads to a unit of this name, on any host. */
@@ -192,6 +208,7 @@ static void listeners_add_broken(struct path_builder *b, const struct network_ho
 		broken.resource = resource;
 		listeners_link_resource(b, &broken);
 	}
+	listeners_link_vip_servers(b, &broken);
 	listeners_link_callers(b, &broken);
 	if (broken.hop != PATH_NONE || broken.resource != CLUSTER_NONE ||
 	    listeners_is_manager(b->cluster, &broken))

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/hash.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/impact.h"
@@ -18,6 +19,7 @@
 #include "diagnosis/rules/server_facts.h"
 #include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/inventory/links.h"
 #include "model/network/managers.h"
 #include "model/profile.h"
 #include "model/roles.h"
@@ -285,13 +287,46 @@ static void backends_add_purpose(struct rule_context *ctx, size_t row, struct pr
 	p->said.why = p->said.why == NULL ? words : rules_words(ctx, words, "; ", p->said.why);
 }
 
+/* Identifies why a server is down: the daemon that is gone, or else only its own address. */
+static uint64_t backends_hash_loss(const struct cluster *c, const struct cluster_proxy *server)
+{
+	struct server_link link = links_of_server(c, server);
+	if (links_is_missing(link.listener) ||
+	    (links_of_check(c, server, &link) && links_is_missing(link.listener)))
+		return hash_mix(0, (uintptr_t)link.owner);
+	return hash_text(hash_text(0, c->services[server->service - 1].shared_name),
+			 server->row->texts[HAP_ADDR]);
+}
+
+/* One daemon can serve several backends, and one backend have several names. Their problems meet at
+ * a hop for what they have lost, where the first one stands for the others. */
+static void backends_relate_loss(struct rule_context *ctx, const struct problem *p,
+				 const struct cluster_service *s)
+{
+	if (ctx->cluster->links == NULL)
+		return;
+	uint64_t sum = 0;
+	SERVICE_FOREACH_SERVER (server, ctx->cluster, s) {
+		if (cluster_is_down(server) && server->standby == STANDBY_NONE)
+			sum += backends_hash_loss(ctx->cluster, server);
+	}
+	if (sum == 0)
+		return;
+	const uint32_t loss = hops_get(ctx, HOP_UNIT, rules_text(ctx, "%" PRIx64, sum));
+	hops_attach(ctx, p, loss);
+	path_relate(ctx->path, p->hop, SERVED_BY, loss);
+}
+
 /* A backend has one problem, and a hop in each HAProxy. */
 static void backends_grade_down(struct rule_context *ctx)
 {
 	for (size_t i = 0; ctx->run.added > 0 && i < ctx->cluster->service_count; i++) {
 		struct problem *p = rules_added(ctx, ctx->cluster->services[i].backend);
-		if (p != NULL)
-			grade_by_hop(p, ctx->path, path_backend(ctx->path, i));
+		if (p == NULL)
+			continue;
+		grade_by_hop(p, ctx->path, path_backend(ctx->path, i));
+		if (same_text(p->haproxy, ctx->cluster->services[i].instance))
+			backends_relate_loss(ctx, p, &ctx->cluster->services[i]);
 	}
 }
 
@@ -501,6 +536,7 @@ static void backends_add_degraded(struct rule_context *ctx, const struct cluster
 		path_hop(ctx->path, p->hop)->relations = 0;
 	if (most->count == 1 && down.is_explained)
 		proxy_views_relate_server(ctx, p->hop, down.first);
+	backends_relate_loss(ctx, p, s);
 }
 
 void rule_backend_degraded(struct rule_context *ctx)

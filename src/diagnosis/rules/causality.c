@@ -217,6 +217,12 @@ static const struct causation {
 	  0 },
 };
 
+/* For backends that have lost the same daemons, if even the path shows no cause. */
+static const struct causation same_loss = { { PROBLEM_BACKEND_DOWN, PROBLEM_BACKEND_DEGRADED },
+					    SERVED_BY,
+					    { PROBLEM_BACKEND_DOWN, PROBLEM_BACKEND_DEGRADED },
+					    0 };
+
 /* Which of the problems at a hop report its fault. */
 static const uint8_t reporters[FAULT_COUNT][CODES_MAX] = {
 	[FAULT_SOME_ERRORS] = { PROBLEM_PROBE_FAILED, PROBLEM_DATABASE_REFUSES },
@@ -474,6 +480,7 @@ void causality_follow_path(struct rule_context *ctx)
 		struct problem *p = &ctx->items[i];
 		causality_assign_symptom(ctx, p, map_get(&ctx->hops.breaks, p->about.proxy));
 	}
+	causality_apply(ctx, &same_loss);
 	/* Its basis or its own cause may have kept a cause less severe. */
 	for (size_t i = 0; i < ctx->count; i++) {
 		struct problem *p = &ctx->items[i];

@@ -164,7 +164,7 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 					  saying_list(&callers, NAMED_MAX, ctx->arena));
 	else if (profile_of_manager(first->listener->name) != NULL)
 		p->said.why = "automatic failover depends on it";
-	else
+	else if (state == LISTENER_SUSPENDED)
 		p->said.why = "connections are accepted but get no response";
 	p->evidence =
 		rules_words(ctx, first->host->name, ": ", first->listener->name,

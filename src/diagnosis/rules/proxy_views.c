@@ -11,6 +11,8 @@
 #include "base/same.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/wording/unchecked.h"
+#include "model/bundle.h"
+#include "model/inventory/links.h"
 #include "model/placement/place.h"
 
 /* Instances that a text names before it only counts. */
@@ -200,16 +202,24 @@ static struct thing proxy_views_thing(struct rule_context *ctx, const struct clu
 static const char *proxy_views_find_stopped(const struct rule_context *ctx, size_t row)
 {
 	const struct cluster *c = ctx->cluster;
-	const size_t service = proxy_views_service(ctx, row);
-	const size_t resource =
-		service == CLUSTER_NONE ? CLUSTER_NONE : c->services[service].resource;
-	const size_t node = c->proxies[row].node;
-	if (resource == CLUSTER_NONE || node == CLUSTER_NONE || !ctx->pacemaker_now)
+	const size_t resource = links_resource_of(c, &c->proxies[row]);
+	if (resource == CLUSTER_NONE || !ctx->pacemaker_now)
 		return NULL;
 	const char *id = c->resources[resource].pcmk->id;
 	if (!hops_has(ctx, HOP_RESOURCE, id, ANY_RESOURCE_DOWN))
 		return NULL;
-	return placement_role(c, resource, c->nodes[node].name) == PCMK_ROLE_STOPPED ? id : NULL;
+	const struct server_link link = links_of_server(c, &c->proxies[row]);
+	if (link.node == CLUSTER_NONE)
+		return NULL;
+	/* A failed instance keeps its role, and so does a cloned group that has lost a member. */
+	const char *node = c->nodes[link.node].name;
+	if (link.leaf != CLUSTER_NONE) {
+		const struct pcmk_resource *leaf = c->resources[link.leaf].pcmk;
+		if (links_is_missing(link.listener) || leaf->failed == TRI_TRUE ||
+		    !bundle_is_on(c, leaf, node))
+			return id;
+	}
+	return placement_role(c, resource, node) == PCMK_ROLE_STOPPED ? id : NULL;
 }
 
 struct problem *proxy_views_add_proxy(struct rule_context *ctx, const struct cluster_proxy *proxy)

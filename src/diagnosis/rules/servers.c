@@ -14,6 +14,7 @@
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/server_facts.h"
+#include "model/inventory/links.h"
 #include "model/placement/place.h"
 #include "model/roles.h"
 #include "model/saying.h"
@@ -200,14 +201,12 @@ void rule_server_started(struct rule_context *ctx)
 	size_t count = ctx->pacemaker_now ? ctx->haproxy.down.count : 0;
 	for (size_t i; slices_next(&ctx->slices, count, &i);) {
 		const struct sighting *s = &ctx->haproxy.down.items[i];
-		size_t service = proxy_views_service(ctx, s->row);
+		size_t resource = links_resource_of(c, &c->proxies[s->row]);
 		size_t node = c->proxies[s->row].node;
-		if (service == CLUSTER_NONE || node == CLUSTER_NONE ||
-		    c->services[service].resource == CLUSTER_NONE ||
+		if (resource == CLUSTER_NONE || node == CLUSTER_NONE ||
 		    hops_node_has(ctx, node, ANY_NODE_LOSS) ||
 		    c->proxies[s->row].standby != STANDBY_NONE)
 			continue;
-		size_t resource = c->services[service].resource;
 		enum pcmk_role role = placement_role(ctx->cluster, resource, c->nodes[node].name);
 		if (role != PCMK_ROLE_STARTED && role != PCMK_ROLE_PROMOTED &&
 		    role != PCMK_ROLE_UNPROMOTED)

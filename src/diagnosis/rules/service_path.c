@@ -7,10 +7,12 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/build.h"
+#include "diagnosis/path/census.h"
 #include "diagnosis/path/impact.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/rules/causality.h"
 #include "model/daemon.h"
+#include "model/inventory/links.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
 #include "model/saying.h"
@@ -84,6 +86,44 @@ static bool service_path_does_primary_serve(const struct rule_context *ctx, size
 	return is_used;
 }
 
+/* Whether a resource runs some of a backend's servers, and other resources run the rest. */
+static bool service_path_is_one_of_several(const struct cluster *c, const struct cluster_service *s,
+					   size_t resource)
+{
+	for (size_t i = 0; s->has_several_resources && i < s->servers_total; i++) {
+		if (links_resource_of(c, &c->proxies[s->first_server + i]) == resource)
+			return true;
+	}
+	return false;
+}
+
+/* Whether a leaf is behind backends, or is their HAProxy, and all of them are still served. */
+static bool service_path_do_peers_serve(const struct rule_context *ctx, size_t leaf)
+{
+	const struct cluster *c = ctx->cluster;
+	const size_t unit = pcmk_unit(ctx->pacemaker, leaf);
+	const bool is_balancer = c->links != NULL && c->balancer_count > 0 &&
+				 pcmk_unit(ctx->pacemaker, c->balancers[0]) == unit;
+	bool is_used = false;
+	bool needs_peer = false;
+	if (cluster_is_promotable(c, unit) || ctx->pacemaker->resources[leaf].blocked == TRI_TRUE)
+		return false;
+	for (size_t i = 0; i < c->service_count; i++) {
+		const bool is_sole = is_balancer || c->services[i].resource == unit;
+		if (!is_sole && !service_path_is_one_of_several(c, &c->services[i], unit))
+			continue;
+		const uint32_t service = path_service(ctx->path, c->services[i].backend);
+		if (service == PATH_NONE)
+			continue;
+		const enum hop_state state = path_hop(ctx->path, service)->state;
+		if (state == HOP_DOWN || state == HOP_UNKNOWN)
+			return false;
+		is_used = true;
+		needs_peer |= is_sole;
+	}
+	return needs_peer ? census_take_peers(c, leaf).serves : is_used;
+}
+
 /* The node that has the address of a VIP resource that is down, or NULL. */
 static const char *service_path_find_stray_vip(const struct rule_context *ctx, size_t leaf)
 {
@@ -103,7 +143,7 @@ void service_path_grade_resource(struct rule_context *ctx, struct problem *p, si
 		if (r->role == PCMK_ROLE_PROMOTED || r->blocked == TRI_TRUE ||
 		    !service_path_does_primary_serve(ctx, unit))
 			return;
-	} else {
+	} else if (!service_path_do_peers_serve(ctx, leaf)) {
 		const bool is_held =
 			network_of(ctx->cluster)->vip_count > 0 && cib_is_address_agent(r->agent);
 		const char *node = is_held ? service_path_find_stray_vip(ctx, leaf) : NULL;

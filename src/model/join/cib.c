@@ -8,9 +8,11 @@
 #include <strings.h>
 
 #include "base/arena.h"
+#include "base/find_text.h"
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/join/steps.h"
+#include "model/network/network.h"
 #include "model/profile_names.h"
 
 bool join_cib_nodes(struct cluster_join *join)
@@ -153,6 +155,20 @@ static bool join_cib_mentions_haproxy(struct cluster_join *join, const struct cl
 		profile_names_has_haproxy(cib_value(&r->cib->parameters, "image")));
 }
 
+/* The node whose host reports about an instance, or CLUSTER_NONE. */
+static size_t join_cib_find_reporter(const struct cluster_join *join, const char *instance)
+{
+	const struct snapshot *snapshot = join->cluster->snapshot;
+	const char *wanted = arena_printf(join->scratch, NETWORK_PREFIX "%s", instance);
+	const struct snapshot_source *source =
+		FIND_BY(snapshot->network, snapshot->network_count, name, wanted);
+	/* Without a membership, a VIP can be a node, too. */
+	if (source == NULL || source->section == NULL || join->host_count > 0)
+		return CLUSTER_NONE;
+	const struct network_facts *facts = source->section->data.network;
+	return join_node_of_host(join, facts->host, &facts->addresses);
+}
+
 /* The node of an instance: its own word, else its name or address. */
 static size_t instance_node(struct cluster_join *join, const struct haproxy *haproxy,
 			    const char *name)
@@ -253,11 +269,13 @@ bool join_instances(struct cluster_join *join)
 		struct cluster_instance *instance = &instances[cluster->instance_count++];
 		instance->name = s->instance == NULL ? s->name : s->instance;
 		instance->resource = CLUSTER_NONE;
-		instance->node = instance_node(join, haproxy, instance->name);
+		instance->node = join_cib_find_reporter(join, instance->name);
+		if (instance->node == CLUSTER_NONE)
+			instance->node = instance_node(join, haproxy, instance->name);
 		if (instance->node != CLUSTER_NONE)
 			instance_resource(join, instance);
 	}
-	cluster->instances = instances;
+	cluster->instances = join->instances = instances;
 	cluster->balancers = join->haproxy_leaves;
 	cluster->balancer_count = join->haproxy_leaf_count;
 	return false;

@@ -67,15 +67,6 @@ static bool is_free_slot(const struct haproxy *haproxy, size_t i)
 }
 
 /* A VIP moves, and so identifies no host. */
-static bool hosts_is_vip(const struct network_facts *facts, const char *address)
-{
-	for (size_t i = 0; i < facts->instance_count; i++) {
-		if (facts_has_address(&facts->instances[i].addresses, address))
-			return true;
-	}
-	return false;
-}
-
 static void hosts_index_report(struct cluster_join *join, const struct network_facts *facts,
 			       size_t source)
 {
@@ -83,7 +74,7 @@ static void hosts_index_report(struct cluster_join *join, const struct network_f
 		char key[ADDRESS_KEY_SIZE];
 		const char *address = facts->addresses.items[i];
 		/* Several hosts may have the address of a container bridge. */
-		if (address_key(address, key) && !hosts_is_vip(facts, address) &&
+		if (address_key(address, key) && network_find_vrrp(facts, address) == NULL &&
 		    !map_add(&join->host_reports, arena_strdup(join->scratch, key), source))
 			map_set(&join->host_reports, key, MAP_NONE);
 	}

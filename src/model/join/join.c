@@ -52,14 +52,45 @@ static bool join_network(struct cluster_join *join)
 
 /* Each step uses the results of those before it. */
 static bool (*const steps[])(struct cluster_join *join) = {
-	join_hosts,        join_nodes,         join_cib_nodes,   join_addresses,
-	join_resources,    join_history,       join_fail_counts, join_placed,
-	join_proxies,      join_node_servers,  join_backends,    join_service_resources,
-	join_services,     join_configuration, join_vips,        join_leaves,
-	join_instances,    join_ports,         join_unjoined,    join_ties,
-	join_locations,    join_room,          join_set_results, join_bundles,
-	join_applications, join_network,       join_profiles,    join_purposes,
-	join_standbys,     join_replicated,
+	join_hosts,
+	join_nodes,
+	join_cib_nodes,
+	join_addresses,
+	join_reported_addresses,
+	join_resources,
+	join_history,
+	join_fail_counts,
+	join_placed,
+	join_proxies,
+	join_node_servers,
+	join_backends,
+	join_service_resources,
+	join_services,
+	join_configuration,
+	join_vips,
+	join_leaves,
+	join_instances,
+	join_ports,
+	join_ties,
+	join_locations,
+	join_room,
+	join_set_results,
+	join_bundles,
+	join_applications,
+	join_network,
+	join_listeners_hosts,
+	join_listeners,
+	join_owners_index,
+	join_owners,
+	join_linked_services,
+	join_linked_instances,
+	join_twins,
+	join_twins_recall,
+	join_unjoined,
+	join_profiles,
+	join_purposes,
+	join_standbys,
+	join_replicated,
 };
 
 /* Uses the first source of Pacemaker, and the first of corosync, that was ever read. */
@@ -151,6 +182,12 @@ static void join_free(struct cluster_join *join)
 	map_done(&join->host_keys);
 	map_done(&join->host_reports);
 	map_done(&join->cib_hosts);
+	map_done(&join->node_reported);
+	map_done(&join->owner_texts);
+	map_done(&join->twins);
+	vec_done(&join->backend_names);
+	vec_done(&join->owners);
+	vec_done(&join->owner_keys);
 	applications_done(&join->applications);
 	arena_free(join->scratch);
 	free(join);

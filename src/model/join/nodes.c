@@ -12,8 +12,11 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/num.h"
+#include "base/same.h"
+#include "model/inventory/inventory.h"
 #include "model/join/steps.h"
 #include "model/names.h"
+#include "model/network/network.h"
 #include "model/profile_names.h"
 
 static const char *pcmk_name(const struct pcmk_node *node)
@@ -334,4 +337,61 @@ bool join_addresses(struct cluster_join *join)
 		}
 	}
 	return join->cursor < cluster->node_count;
+}
+
+size_t join_node_of_host(const struct cluster_join *join, const char *name,
+			 const struct names *addresses)
+{
+	const size_t named = name_index_find(&join->node_names, name);
+	for (size_t i = 0; named == NAME_NONE && i < addresses->count; i++) {
+		char key[ADDRESS_KEY_SIZE];
+		if (address_key(addresses->items[i], key) &&
+		    map_get(&join->node_addresses, key) < join->cluster->node_count)
+			return map_get(&join->node_addresses, key);
+	}
+	return named;
+}
+
+/* A VIP moves, and so identifies no node. */
+static void join_nodes_claim_own(struct cluster_join *join, const struct network_facts *facts,
+				 bool *has_claimed)
+{
+	const size_t node = join_node_of_host(join, facts->host, &facts->addresses);
+	if (node == CLUSTER_NONE || has_claimed[node])
+		return;
+	has_claimed[node] = true;
+	for (size_t i = 0; i < facts->addresses.count; i++) {
+		const char *address = facts->addresses.items[i];
+		char key[ADDRESS_KEY_SIZE];
+		if (address_key(address, key) &&
+		    map_get(&join->virtual_addresses, key) == MAP_NONE &&
+		    network_find_vrrp(facts, address) == NULL)
+			claim(&join->node_reported, join->scratch, address, node);
+	}
+}
+
+bool join_reported_addresses(struct cluster_join *join)
+{
+	const struct cluster *c = join->cluster;
+	const struct inventory *inventory = inventory_of(c->snapshot);
+	/* Only the CIB tells Pacemaker's VIPs apart. hosts.c handles clusters without Pacemaker. */
+	if (c->cib == NULL)
+		return false;
+	bool *has_claimed = arena_array(join->scratch, c->node_count, sizeof(*has_claimed));
+	for (size_t i = 0; i < c->snapshot->network_count; i++) {
+		const struct section *section = c->snapshot->network[i].section;
+		if (section != NULL)
+			join_nodes_claim_own(join, section->data.network, has_claimed);
+	}
+	INVENTORY_FOREACH(item, inventory)
+	{
+		if (item->kind == INVENTORY_HOST && item->presence != PRESENCE_RETIRED &&
+		    same_text(item->cluster, c->name))
+			join_nodes_claim_own(
+				join,
+				&(struct network_facts){ .host = item->host,
+							 .addresses = item->addresses },
+				has_claimed);
+	}
+	return false;
 }

@@ -104,10 +104,13 @@ static size_t place(struct cluster_join *join, struct cluster_proxy *server)
 	char host[NAMES_MAX];
 	char key[ADDRESS_KEY_SIZE];
 	/* A server may be called like another host than the one that reports its address. */
-	if (join->host_count > 0 && join->cluster->snapshot->network_count > 0 &&
-	    address_host(row->texts[HAP_ADDR], host, sizeof(host)) && address_key(host, key) &&
-	    map_get(&join->host_reports, key) != MAP_NONE)
-		return join_node_of_address(join, key);
+	if (join->host_reports.used + join->node_reported.used > 0 &&
+	    address_host(row->texts[HAP_ADDR], host, sizeof(host)) && address_key(host, key)) {
+		if (map_get(&join->host_reports, key) != MAP_NONE)
+			return join_node_of_address(join, key);
+		if (map_get(&join->node_reported, key) < join->cluster->node_count)
+			return map_get(&join->node_reported, key);
+	}
 	if (node != NAME_NONE)
 		return node;
 
@@ -203,8 +206,10 @@ static void add_backend(struct cluster_join *join, const struct hap_row *row, co
 	struct cluster_service service = {
 		.name = row->proxy,
 		.backend = row->proxy,
+		.shared_name = row->proxy,
 		.instance = instance,
 		.resource = CLUSTER_NONE,
+		.resource_basis = BASIS_INFERRED,
 		.first_server = at,
 		.backend_row = at,
 	};

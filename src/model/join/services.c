@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Which Pacemaker resource serves a backend. The backends are few and the resources many, so that the
+/* Which Pacemaker resource serves a backend, by names and ports; linked.c has the last word.
+ * The backends are few and the resources many, so that the
  * backends are put into a table and the resources are walked once. */
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/num.h"
@@ -15,6 +17,31 @@
 #include "model/profile_agents.h"
 #include "model/profile_names.h"
 
+/* A plain name that the resource of a group may have. */
+struct backend_name {
+	size_t group;
+	enum match_grade grade; /* the best that it can give */
+	uint32_t next; /* with the same text, plus 1; 0: none */
+};
+
+static void services_add_name(struct cluster_join *join, size_t group, const char *name,
+			      enum match_grade grade)
+{
+	const uint32_t next = join_link(&join->backends_plain, arena_strdup(join->scratch, name),
+					join->backend_names.count);
+	VEC_ADD(&join->backend_names, struct backend_name, group, grade, next);
+}
+
+static void services_add_similar_names(struct cluster_join *join, size_t group, const char *backend)
+{
+	char buffer[NAMES_MAX];
+	const char *name;
+	for (size_t n = 0; (name = profile_names_daemon_of(backend, n, buffer)) != NULL; n++)
+		services_add_name(join, group, name, MATCH_SIMILAR);
+	for (size_t n = 0; (name = profile_names_web_server_of(backend, n)) != NULL; n++)
+		services_add_name(join, group, name, MATCH_WEB_SERVER);
+}
+
 /* A new group for the backends of a name, in both tables. */
 static size_t add_group(struct cluster_join *join, const char *backend)
 {
@@ -22,18 +49,14 @@ static size_t add_group(struct cluster_join *join, const char *backend)
 	size_t group = join->group_count++;
 	join->groups[group] = (struct backend_group){
 		.first_service = CLUSTER_NONE,
-		.plain_next = MAP_NONE,
 		.resource = CLUSTER_NONE,
 	};
 	map_add(&join->backends_exact, backend, group);
 	const char *name = profile_names_plain(backend, NAME_OF_BACKEND, buffer);
 	if (name == NULL)
 		return group;
-	size_t same = map_get(&join->backends_plain, name);
-	join->groups[group].plain_next = same;
-	if (same == MAP_NONE)
-		name = arena_strdup(join->scratch, name);
-	map_set(&join->backends_plain, name, group);
+	services_add_name(join, group, name, MATCH_NAME);
+	services_add_similar_names(join, group, name);
 	return group;
 }
 
@@ -75,15 +98,16 @@ static void offer(struct cluster_join *join, size_t group, enum match_grade grad
 	}
 }
 
-/* Offers to this group and to the next ones of the same plain name. */
-static void offer_all(struct cluster_join *join, size_t group, enum match_grade grade,
+/* Offers to all groups of a plain name. */
+static void offer_all(struct cluster_join *join, size_t name, enum match_grade grade,
 		      size_t resource)
 {
-	for (; group != MAP_NONE; group = join->groups[group].plain_next)
-		offer(join, group, grade, resource);
+	const struct backend_name *names = join->backend_names.items;
+	for (; name != MAP_NONE; name = (size_t)names[name].next - 1)
+		offer(join, names[name].group, MIN(grade, names[name].grade), resource);
 }
 
-/* The first group of backends that are called like a resource of this name, or MAP_NONE. */
+/* The backend_name that fits a resource of this name, or MAP_NONE. */
 static size_t join_group_named(const struct cluster_join *join, const char *resource)
 {
 	char buffer[NAMES_MAX];
@@ -233,6 +257,8 @@ bool join_services(struct cluster_join *join)
 			if (group->grade == MATCH_ALIAS ||
 			    !join_is_contradicted(join, service, group->resource))
 				service->resource = group->resource;
+			if (group->grade == MATCH_ALIAS)
+				service->resource_basis = BASIS_DECLARED;
 		}
 	}
 	return false;

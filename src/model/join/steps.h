@@ -11,9 +11,11 @@
 
 #include "base/map.h"
 #include "base/memo.h"
+#include "base/vec.h"
 #include "model/applications/find.h"
 #include "model/cluster.h"
 #include "model/names.h"
+#include "model/saying.h"
 
 /* Items that a step handles before it looks at the clock again: some tens of microseconds. */
 #define JOIN_SLICE 128
@@ -21,15 +23,27 @@
 #define JOIN_NONE UINT32_MAX
 
 /* What has a Pacemaker resource for a backend of this name. */
-enum match_grade { MATCH_NONE = 0, MATCH_AGENT, MATCH_NAME, MATCH_EXACT, MATCH_ALIAS };
+enum match_grade {
+	MATCH_NONE = 0,
+	MATCH_WEB_SERVER,
+	MATCH_SIMILAR,
+	MATCH_AGENT,
+	MATCH_NAME,
+	MATCH_EXACT,
+	MATCH_ALIAS
+};
 
 /* The backends of one name, in all instances. */
 struct backend_group {
 	size_t first_service; /* chained by service_next */
-	size_t plain_next; /* the next group of the same plain name, or MAP_NONE */
 	enum match_grade grade;
 	size_t resource;
 	bool ambiguous;
+};
+
+struct join_owner {
+	struct link_owner *owner;
+	int score; /* of the best resource so far */
 };
 
 /* Servers of one backend, seen so far, without a row of another kind between. */
@@ -59,6 +73,7 @@ struct cluster_join {
 	struct memo nodes_seen; /* Pacemaker's names of nodes to these */
 	struct map node_addresses; /* of corosync: keys of addresses to nodes */
 	struct map node_claims; /* of attributes and names that are addresses */
+	struct map node_reported; /* of what their hosts report, or last did */
 	struct map node_resolved; /* of what their names resolve to */
 	struct map virtual_addresses; /* keys of those that resources of the CIB bring along */
 
@@ -101,7 +116,8 @@ struct cluster_join {
 	uint32_t *service_on_node; /* per node: the service (plus 1) that last counted it */
 	size_t *service_next;
 	struct map backends_exact; /* names to groups */
-	struct map backends_plain; /* names without decorations to groups */
+	struct map backends_plain; /* names without decorations to the last of these: */
+	struct vec backend_names; /* struct backend_name of services.c */
 	struct backend_group *groups;
 	size_t group_count;
 	const struct network_host *conf_host; /* of the HAProxy whose backends are being profiled */
@@ -112,7 +128,7 @@ struct cluster_join {
 
 	struct join_agent {
 		const struct profile *profile; /* or NULL */
-		size_t group; /* the first of its plain name, or MAP_NONE */
+		size_t group; /* its plain name in backend_names, or MAP_NONE */
 		int port; /* where its service listens if nothing is said, or -1 */
 		bool is_haproxy;
 		bool mentions_haproxy;
@@ -180,6 +196,13 @@ struct cluster_join {
 
 	struct application_search applications;
 
+	struct cluster_instance *instances; /* the cluster's */
+	struct links *links; /* likewise */
+	struct vec owners; /* struct join_owner */
+	struct vec owner_keys; /* struct owner_key of owners.c */
+	struct map owner_texts; /* to the last of those */
+	struct map twins; /* the hashes of a backend's addresses to the first service with them */
+
 	size_t cib_next; /* the resource of the CIB that is likely to be the next one's */
 	struct map cib_hosts; /* remote and guest nodes to the CIB's resource that connects them */
 };
@@ -200,6 +223,7 @@ bool join_hosts(struct cluster_join *join);
 /* nodes.c */
 bool join_nodes(struct cluster_join *join);
 bool join_addresses(struct cluster_join *join);
+bool join_reported_addresses(struct cluster_join *join);
 
 /* The node that Pacemaker calls so, or MAP_NONE: as cluster->names has it. */
 size_t join_node_named(struct cluster_join *join, const char *name);
@@ -207,6 +231,10 @@ size_t join_node_named(struct cluster_join *join, const char *name);
 /* The node of an address that is no local one, by its key: corosync's word, then the node's own, then what its name
  * resolves to. CLUSTER_NONE: nobody's, or not one node's alone. */
 size_t join_node_of_address(const struct cluster_join *join, const char *key);
+
+/* The node that a host is, by its name or else by its addresses; or CLUSTER_NONE. */
+size_t join_node_of_host(const struct cluster_join *join, const char *name,
+			 const struct names *addresses);
 
 /* resources.c */
 bool join_resources(struct cluster_join *join);
@@ -252,6 +280,22 @@ bool join_locations(struct cluster_join *join);
 
 /* placed.c: free capacity by utilization. */
 bool join_room(struct cluster_join *join);
+
+/* listeners.c */
+bool join_listeners_hosts(struct cluster_join *join);
+bool join_listeners(struct cluster_join *join);
+
+/* owners.c */
+bool join_owners_index(struct cluster_join *join);
+bool join_owners(struct cluster_join *join);
+
+/* linked.c */
+bool join_linked_services(struct cluster_join *join);
+bool join_linked_instances(struct cluster_join *join);
+
+/* twins.c */
+bool join_twins(struct cluster_join *join);
+bool join_twins_recall(struct cluster_join *join);
 
 /* profiles.c */
 bool join_profiles(struct cluster_join *join);

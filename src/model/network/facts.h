@@ -18,6 +18,7 @@
 
 struct arena;
 struct bytes;
+struct inventory;
 
 enum network_process {
 	PROCESS_UNKNOWN = 0, /* or not configured */
@@ -285,6 +286,7 @@ struct network_facts {
 	size_t probe_count;
 	const struct network_need *needs; /* declared ones */
 	size_t need_count;
+	const struct inventory *inventory; /* if the document is one (model/inventory), else NULL */
 	/* Failing backends in which no server has ever worked, and that lack clients or server lines. */
 	struct names idle_backends;
 };

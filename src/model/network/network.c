@@ -43,14 +43,21 @@ static const struct network_facts *network_current_facts(const struct snapshot_s
 }
 
 static size_t network_find_node(const struct cluster *cluster, const char *instance,
-				const char *host)
+				const struct network_facts *facts)
 {
 	const struct cluster_instance *read =
 		FIND_BY(cluster->instances, cluster->instance_count, name, instance);
 	if (read != NULL && read->node != CLUSTER_NONE)
 		return read->node;
 	for (size_t i = 0; i < cluster->node_count; i++) {
-		if (host_is_same(cluster->nodes[i].name, host))
+		if (host_is_same(cluster->nodes[i].name, facts->host))
+			return i;
+	}
+	/* A node need not be named after its host. */
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		const struct coro_node *coro = cluster->nodes[i].coro;
+		if (coro != NULL && coro->address_count > 0 &&
+		    facts_has_address(&facts->addresses, coro->addresses[0]))
 			return i;
 	}
 	return CLUSTER_NONE;
@@ -111,7 +118,7 @@ static void network_add_hosts(struct network_join *join)
 		}
 		if (network_has_host(join->network, facts))
 			continue;
-		size_t node = network_find_node(cluster, instance, facts->host);
+		size_t node = network_find_node(cluster, instance, facts);
 		/* In a cluster that has been stopped, the reports are newer than the last status. */
 		if (network_is_lost(cluster, node) &&
 		    daemon_find_stopped_pacemaker(snapshot) == NULL)
@@ -137,8 +144,8 @@ static bool network_is_held(const struct network_join *join, const char *address
 	return address_key(address, key) && map_get(&join->holders, key) != MAP_NONE;
 }
 
-static const struct vrrp_instance *network_find_vrrp(const struct network_facts *facts,
-						     const char *address)
+const struct vrrp_instance *network_find_vrrp(const struct network_facts *facts,
+					      const char *address)
 {
 	for (size_t i = 0; i < facts->instance_count; i++) {
 		if (facts_has_address(&facts->instances[i].addresses, address))

@@ -88,6 +88,10 @@ const struct network *network_of(const struct cluster *cluster);
 
 const struct network_vip *network_find_vip(const struct cluster *cluster, const char *address);
 
+/* The instance of a host's keepalived that has an address, or NULL. */
+const struct vrrp_instance *network_find_vrrp(const struct network_facts *facts,
+					      const char *address);
+
 /* The name of its first holder, else the address of the host that advertises it; or NULL. */
 const char *network_holder_name(const struct network_vip *vip);
 

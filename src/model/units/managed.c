@@ -140,34 +140,38 @@ static bool managed_shares_program(const char *agent, const char *unit)
 	       text_has_prefix_of(text_or(profile->helpers, ""), unit);
 }
 
-static bool managed_by_agent(const struct cluster_resource *r, const char *type,
-			     const struct node_service *service, const char *node)
+static enum basis managed_by_agent(const struct cluster_resource *r, const char *type,
+				   const struct node_service *service, const char *node)
 {
 	if (service->container != NULL && managed_agent_starts(r, type, service->container))
-		return true;
+		return BASIS_OBSERVED;
 	if (profile_names_is_sap_unit(service->unit) && managed_is_sap_instance(r, service->unit))
-		return true;
+		return BASIS_OBSERVED;
 	if (managed_has_unit_parameter(r, service))
-		return true;
+		return BASIS_OBSERVED;
 	/* A probe adopts a program that its unit has started, and starting the idle unit would run a second copy. Only a unit
 	 * that is listening while the resource is elsewhere is independent of it. */
-	return (managed_shares_program(r->pcmk->agent, service->unit) ||
-		managed_names_service(type, service)) &&
-	       (service->found != SERVICE_LISTENS || pcmk_is_on(r->pcmk, node));
+	if ((managed_shares_program(r->pcmk->agent, service->unit) ||
+	     managed_names_service(type, service)) &&
+	    (service->found != SERVICE_LISTENS || pcmk_is_on(r->pcmk, node)))
+		return BASIS_INFERRED;
+	return BASIS_UNKNOWN;
 }
 
-static bool managed_by(const struct cluster_resource *r, const struct node_service *service,
-		       const char *node)
+enum basis managed_by(const struct cluster_resource *r, const struct node_service *service,
+		      const char *node)
 {
 	const char *unit = managed_unit_type(r);
 	const char *type = managed_ocf_type(r);
 	if (same_text(r->pcmk->id, text_or(service->resource, "")))
-		return true;
+		return BASIS_OBSERVED;
 	if (unit == NULL)
-		return type != NULL && managed_by_agent(r, type, service, node);
+		return type == NULL ? BASIS_UNKNOWN : managed_by_agent(r, type, service, node);
 	if (service->unit != NULL)
-		return managed_names_service(unit, service);
-	return service->container != NULL && managed_unit_starts(unit, service->container);
+		return managed_names_service(unit, service) ? BASIS_OBSERVED : BASIS_UNKNOWN;
+	if (service->container != NULL && managed_unit_starts(unit, service->container))
+		return BASIS_INFERRED;
+	return BASIS_UNKNOWN;
 }
 
 size_t managed_find(const struct cluster *cluster, const struct node_service *service,
@@ -176,7 +180,7 @@ size_t managed_find(const struct cluster *cluster, const struct node_service *se
 	size_t elsewhere = CLUSTER_NONE;
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct cluster_resource *r = &cluster->resources[i];
-		if (!pcmk_is_leaf(r->pcmk) || !managed_by(r, service, node))
+		if (!pcmk_is_leaf(r->pcmk) || managed_by(r, service, node) == BASIS_UNKNOWN)
 			continue;
 		if (pcmk_is_on(r->pcmk, node))
 			return i;

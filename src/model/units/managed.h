@@ -8,8 +8,15 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "model/basis.h"
+
 struct cluster;
+struct cluster_resource;
 struct node_service;
+
+/* How it is known that a primitive manages the service on this node. BASIS_UNKNOWN: it does not. */
+enum basis managed_by(const struct cluster_resource *r, const struct node_service *service,
+		      const char *node);
 
 /* Returns the primitive that manages the service on this node, or would if Pacemaker placed it there; of a clone, the node's
  * instance if it has one. CLUSTER_NONE: there is none. */

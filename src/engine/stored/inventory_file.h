@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A cluster's inventory, kept in the state file "inventory-CLUSTER". Several holters can share the
+ * file: each merges it with its own state before it writes. */
+
+#pragma once
+
+#include "model/inventory/inventory.h"
+
+struct inventory_file;
+
+/* Reads the user's file, and the recorder's if that is permitted. A damaged one counts as empty.
+ * With a NULL cluster, nothing is read or written. */
+struct inventory_file *inventory_file_open(const char *cluster);
+void inventory_file_close(struct inventory_file *file); /* NULL is fine */
+
+/* Both are valid until the next inventory_file_set(). */
+const struct inventory *inventory_file_get(const struct inventory_file *file);
+const char *inventory_file_text(const struct inventory_file *file);
+
+/* Copies the next state, and saves it if it differs. While another holter is writing, the next call
+ * does that. Returns whether it differs. */
+bool inventory_file_set(struct inventory_file *file, const struct inventory *next, int64_t now_ms);
