@@ -147,8 +147,9 @@ class Host(SshdCase):
 
         first = self.haproxy("stats socket /run/a")
         second = self.haproxy("stats socket /run/b", "/run/b.cfg", 8081)
+        log = f"{self.folder.name}/log"
         recordings = f"{self.folder.name}/recordings"
-        self.spawn(*holter_argv("record", *REMOTE, f"--recordings={recordings}", "--interval=200ms"))
+        self.spawn(*holter_argv("record", *REMOTE, f"--recordings={recordings}", "--interval=200ms", f"--log-file={log}"))
         self.spawn(*holter_argv("serve", *LOCAL, "--haproxy=off", f"--recordings={recordings}", "--listen=127.0.0.1:9000"))
         await_state({"haproxy:localhost": "ok", "haproxy:localhost-b": "ok"}, "web8081")
         os.unlink("/run/b.cfg")
@@ -161,8 +162,12 @@ class Host(SshdCase):
         self.assertRegex(cli_case.run("replay", f"{recordings}/local").stdout, "haproxy:localhost-b +off")
         self.stop(first)
         await_state({"haproxy:localhost": "failed"}, "HAProxy is not running")
-        self.haproxy("")
+        first = self.haproxy("")
         await_state({"haproxy:localhost": "off"}, "no-stats-socket")
+        self.haproxy("stats socket /run/added", port=8084)
+        self.stop(first)
+        wait_until(lambda: "/run/added" in read(log))
+        await_state({"haproxy:localhost": "ok"}, "web8084")
 
 
 if __name__ == "__main__":

@@ -168,11 +168,35 @@ static void hidden_servers_and_unrecognized_states_are_reported(void **state)
 	}
 }
 
+static void a_page_on_a_vip_is_a_notice_only_while_another_host_is_read(void **state)
+{
+	for (size_t holders = 0; holders <= 1; holders++) {
+		struct builder *b = builder_new();
+		for (size_t i = 0; i <= holders; i++) {
+			builder_haproxy(b, i == 0 ? "standby" : "holder");
+			builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+		}
+		struct snapshot *snapshot = builder_snapshot(b);
+		struct snapshot_source *standby = &snapshot->sources[0];
+		section_unref(standby->section);
+		standby->section = NULL;
+		standby->status.state = FETCH_OFF;
+		standby->status.failure = FAILURE_PAGE_ELSEWHERE;
+		struct judged judged = judge_snapshot(snapshot);
+		assert_judged(&judged, PROBLEM_NO_STATS_SOCKET,
+			      holders > 0 ? SEVERITY_INFO : SEVERITY_UNKNOWN, "holter doctor");
+		assert_int_equal(judged.problems->verdict,
+				 holders > 0 ? SEVERITY_OK : SEVERITY_UNKNOWN);
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_failed_source_has_the_advice_for_its_kind_of_failure),
 		cmocka_unit_test(an_ambiguous_error_is_a_denial_if_pacemaker_denies_access_too),
+		cmocka_unit_test(a_page_on_a_vip_is_a_notice_only_while_another_host_is_read),
 		cmocka_unit_test(an_unread_configuration_is_a_problem),
 		cmocka_unit_test(a_haproxy_that_never_responded_is_explained_by_its_node),
 		cmocka_unit_test(a_source_without_any_state_is_unknown),

@@ -282,7 +282,8 @@ static struct problem *ordered(struct rule_context *ctx)
 static enum severity verdict(const struct rule_context *ctx)
 {
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
-	bool read = false;
+	/* A site with only keepalived has nothing but its hosts' reports. */
+	bool read = snapshot_is_haproxy_only(snapshot) && snapshot_awaited(snapshot) == NULL;
 	for (size_t i = 0; i < snapshot->source_count; i++)
 		read = read || snapshot->sources[i].section != NULL;
 

@@ -309,8 +309,10 @@ void rule_no_stats_socket(struct rule_context *ctx)
 					      .then = "run \"holter doctor\" for the fix" };
 		p->evidence = sources_state_evidence(ctx, source);
 		if (source->status.failure == FAILURE_PAGE_ELSEWHERE &&
-		    ctx->cluster->instance_count > 0)
+		    ctx->cluster->instance_count > 0) {
+			grade_set_basis(p, BASIS_OBSERVED);
 			grade_note(p, GRADE_HARMLESS);
+		}
 	}
 }
 
