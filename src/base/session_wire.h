@@ -26,8 +26,7 @@
 
 enum session_code {
 	/* From holter. */
-	SESSION_RUN =
-		'r', /* NICE [NAME=VALUE]... PROGRAM [ARGUMENT]..., each with a NUL after it */
+	SESSION_RUN = 'r', /* NICE [NAME=VALUE]... PROGRAM [ARGUMENT]..., each NUL-terminated */
 	SESSION_INPUT = 'i',
 	SESSION_INPUT_END = 'z',
 	SESSION_CANCEL = 'c',

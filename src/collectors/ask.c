@@ -21,6 +21,8 @@
 		"then set -- socat -t60 - \"UNIX-CONNECT:$1,shut-none\"; " \
 	"elif command -v ncat >/dev/null; then set -- ncat -U \"$1\"; " \
 	"elif nc -h 2>&1 | grep -q -e -U; then set -- nc -U \"$1\"; " \
+	"elif curl -V 2>&1 | grep -qw telnet; " \
+		"then set -- curl -q -sS --noproxy '*' --unix-socket \"$1\" telnet://localhost; " \
 	"else echo 'reading the socket with sudo needs socat, nc or holter-node' >&2; exit 127; fi; " \
 	"s='sudo -n'; [ \"$(id -u)\" = 0 ] && s=; printf '%s\\n' \"$l\" | $s \"$@\""
 /* clang-format on */

@@ -137,6 +137,12 @@ class Bare(sshd_case.SshdCase):
         self.assert_reads("--config=" + self.write("conf", "send-reader = no\n"), vip=False)
         self.assertEqual(self.sendings(), 0)
 
+    def test_under_sudos_noexec_curl_reads_the_socket(self):
+        self.need("curl")
+        self.boot(mounts="for tool in socat ncat nc; do [ ! -e /bin/$tool ] || mount --bind /dev/null /bin/$tool; done")
+        self.set_sudoers(f"Defaults noexec\n{FULL}")
+        self.assert_reads(vip=False)
+
     def test_a_role_or_a_default_of_sudo_runs_no_sent_code(self):
         self.boot()
         os.chmod(sshd_case.SOCKET, 0o666)
@@ -144,9 +150,8 @@ class Bare(sshd_case.SshdCase):
             self.set_sudoers(sudoers)
             self.assert_reads(vip=False)
             self.assertEqual(self.sendings(), 0)
-        for sudoers in f"Defaults noexec\n{FULL}", "member ALL = ALL\n":
-            self.set_sudoers(sudoers)
-            self.assert_reads(vip=False)
+        self.set_sudoers("member ALL = ALL\n")
+        self.assert_reads(vip=False)
 
     def test_two_sessions_still_read_haproxy(self):
         self.need("socat")

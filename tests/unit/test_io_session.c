@@ -155,20 +155,20 @@ static void a_reader_that_keeps_exiting_is_given_up(void **state)
 	assert_int_equal(io_reader_state(run->io, NULL), READER_FAILED);
 }
 
-static void a_hung_reader_is_replaced(void **state)
+static void a_hung_reader_is_always_replaced(void **state)
 {
-	struct request request = in_session("true");
-	struct typed_answer answer = { 0 };
-	assert_false(falls_back(*state));
-	const struct request parent = in_session("echo $PPID");
-	answer = answer_to(*state, &parent);
-	kill(printed_pid(&answer), SIGSTOP);
-	typed_answer_done(&answer);
+	struct request request = in_session("echo $PPID");
 	request.timeout_ms = 6000;
-	for (int round = 0; round < 2; round++)
+	for (int round = 0; round < 4; round++) {
+		assert_false(falls_back(*state));
+		struct typed_answer answer = answer_to(*state, &request);
+		kill(printed_pid(&answer), SIGSTOP);
+		typed_answer_done(&answer);
+		/* Only at the second timeout is a heartbeat overdue. */
 		io_run_time_out(*state, &request);
-	run_until_idle(*state);
-	assert_false(falls_back(*state));
+		io_run_time_out(*state, &request);
+		run_until_idle(*state);
+	}
 }
 
 static void each_obstacle_has_its_state_and_is_not_retried_at_once(void **state)
@@ -279,7 +279,7 @@ int main(void)
 		TEST(a_command_keeps_its_input_output_and_status),
 		TEST(a_deadline_ends_the_whole_command_but_no_other),
 		TEST(a_reader_that_keeps_exiting_is_given_up),
-		TEST(a_hung_reader_is_replaced),
+		TEST(a_hung_reader_is_always_replaced),
 		TEST(each_obstacle_has_its_state_and_is_not_retried_at_once),
 		TEST(sending_can_be_turned_off),
 		TEST(a_read_only_cluster_gets_no_action),

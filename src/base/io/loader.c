@@ -10,11 +10,13 @@
 #include "base/program.h"
 #include "base/session_wire.h"
 
+/* Exit statuses of the scripts. */
 enum {
 	EXIT_INSTALLED = 80,
 	EXIT_SUDO_NOEXEC = 81,
 	EXIT_NO_DIRECTORY = 82,
 	EXIT_NO_SPACE = 83,
+	EXIT_TIMED_OUT = 124,
 	EXIT_CANNOT_RUN = 126,
 };
 
@@ -77,7 +79,7 @@ enum reader_state loader_verdict(enum loader_stage stage, const struct outcome *
 {
 	if (outcome->lacks_session)
 		return READER_NO_SESSION;
-	if (outcome->transport != TRANSPORT_OK)
+	if (outcome->transport != TRANSPORT_OK || outcome->exit_status == EXIT_TIMED_OUT)
 		return READER_FAILED;
 	if (stage == LOADER_LOGIN && outcome->exit_status == EXIT_INSTALLED)
 		return READER_INSTALLED;

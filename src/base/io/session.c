@@ -249,9 +249,14 @@ static bool session_is_end_transient(struct session *session, const struct outco
 	if (end->is_own_fault || end->exit_status == EXIT_SSH_FAILED ||
 	    session_connection(session) == 0)
 		return true;
+	if (session->stage != LOADER_DONE)
+		return false;
+	/* A host that has stalled needs its reader most. */
+	if (end->transport == TRANSPORT_TIMEOUT)
+		return true;
 	if (clock_mono_ms() - session->judged_ms >= VERDICT_MS)
 		session->exits = 0;
-	return session->stage == LOADER_DONE && ++session->exits < EXITS_MAX;
+	return ++session->exits < EXITS_MAX;
 }
 
 static void session_on_end(void *user, const struct outcome *end)
@@ -261,6 +266,8 @@ static void session_on_end(void *user, const struct outcome *end)
 	ssh_reason(end->stderr_text, errors, sizeof(errors));
 	if (session_is_end_transient(session, end))
 		session->connection = 0;
+	else if (end->lacks_session && session->state == READER_INSTALLED)
+		session_judge(session, READER_INSTALLED, "");
 	else
 		session_judge(session, loader_verdict(session->stage, end),
 			      end->transport == TRANSPORT_OK ? errors : end->reason);
