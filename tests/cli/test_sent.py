@@ -69,6 +69,22 @@ class Bare(sshd_case.SshdCase):
         self.assert_reads(vip=True)
         self.assertEqual(self.sendings(), 1)
 
+    def test_the_image_passes_sudos_pty_and_input_log(self):
+        self.boot()
+        self.set_sudoers(f"Defaults use_pty, log_input, log_output, iolog_dir={self.folder.name}/io\n{FULL}")
+        self.assert_reads(vip=True)
+
+    def test_a_refusal_is_not_repeated_at_each_poll(self):
+        self.boot()
+        self.set_sudoers("member ALL = ALL\n")
+        os.chmod(sshd_case.SOCKET, 0o666)
+        self.record()
+        wait_until(lambda: self.log("holter").count("network:localhost: ") > 0, lambda: self.log("holter"), self.holter)
+        before = self.log("sudo")
+        wait_until(lambda: self.log("holter").count("network:localhost: ") > 1, lambda: self.log("holter"), self.holter)
+        self.assertIn("password is required", before)
+        self.assertEqual(self.log("sudo"), before)
+
     def test_any_login_shell_with_noisy_startup_files(self):
         self.boot()
         self.addCleanup(self.set_shell, "/bin/sh")

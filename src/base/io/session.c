@@ -307,8 +307,8 @@ static void session_take_greeting(struct session *session, const char *greeting)
 	log_info("started the node reader on %s", text_or(session->request.host, "this host"));
 	session->stage = LOADER_DONE;
 	session_judge(session, READER_SENT, "");
-	TAILQ_FOREACH(own, &session->jobs, entry)
-	session_run(own);
+	TAILQ_FOREACH (own, &session->jobs, entry)
+		session_run(own);
 }
 
 static void session_take_loader_frame(struct session *session, const char *frame, size_t len)
@@ -317,8 +317,8 @@ static void session_take_loader_frame(struct session *session, const char *frame
 	char text[64];
 	snprintf(text, sizeof(text), "%.*s", (int)len, frame);
 	session->stream->doing = "starting the node reader";
-	TAILQ_FOREACH(own, &session->jobs, entry)
-	own->job->doing = session->stream->doing;
+	TAILQ_FOREACH (own, &session->jobs, entry)
+		own->job->doing = session->stream->doing;
 	if (session->stage == LOADER_LOGIN)
 		session_send_image(session, text);
 	else if (session->stage == LOADER_SUDO)
