@@ -289,7 +289,8 @@ bool daemon_watch_refresh(struct daemon_watch *watch, const struct vec *keepaliv
 		return false;
 	}
 	const int64_t cpu_ms = daemon_watch_cpu_ms();
-	watch->is_complete = daemon_watch_search(watch, first);
+	const bool is_current = watch->is_complete && !has_changed;
+	watch->is_complete = daemon_watch_search(watch, first) || is_current;
 	watch->stamp = stamp;
 	watch->paid_ms = MAX(watch->paid_ms, now_ms) + (daemon_watch_cpu_ms() - cpu_ms) * CPU_PARTS;
 	if (has_changed || watch->pause_ms == 0)

@@ -28,6 +28,7 @@ struct watched_listener {
 	struct network_listener report;
 	pid_t pid; /* 0: unknown, or it has exited */
 	bool is_container;
+	bool is_activated; /* a socket unit is listening for it, so it needs no process */
 	bool is_retired;
 	bool had_upstream; /* at the last sample */
 	int64_t sampled_ms; /* monotonic */
@@ -100,6 +101,7 @@ static bool listener_watch_identify(const struct listener *listener, struct aren
 		out->report.is_resource = true;
 	} else if (owner->unit != NULL && owner->holder == HOLDER_NONE && owner_is_service(owner)) {
 		out->report.name = owner->unit;
+		out->is_activated = owner_has_socket_unit(owner);
 		out->is_container = owner->container != NULL;
 	} else {
 		return false;
@@ -127,7 +129,8 @@ void listener_watch_search(struct listener_watch *watch)
 			listener_watch_add(&found, item);
 	}
 	/* A unit may also be starting, and listen again soon, and a search may have run out of time. */
-	VEC_FOREACH (const struct watched_listener, item, &watch->items) {
+	VEC_FOREACH (struct watched_listener, item, &watch->items) {
+		item->is_activated = false;
 		if ((!item->report.is_resource || item->pid != 0) && !item->is_retired &&
 		    listener_watch_find(&found, &item->report.at) == NULL)
 			listener_watch_add(&found, *item);
@@ -189,7 +192,8 @@ static bool listener_watch_check(struct watched_listener *item, struct arena *ar
 	report->has_children = report->pid != 0 && listener_watch_has_children(item->pid, arena);
 	if (state == 'T') {
 		report->state = LISTENER_SUSPENDED;
-	} else if (state != '\0' || report->is_resource || owner_unit_runs(report->name, arena)) {
+	} else if (state != '\0' || report->is_resource || item->is_activated ||
+		   owner_unit_runs(report->name, arena)) {
 		report->state = item->pid == 0 ? LISTENER_UNKNOWN : LISTENER_RUNNING;
 		item->queried_ms = 0;
 	} else if (item->queried_ms == 0 || clock_mono_ms() - item->queried_ms >= QUERY_MS) {

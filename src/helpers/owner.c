@@ -43,6 +43,15 @@ bool owner_is_unit(const char *name)
 	return owner_has_suffix(name, ".service") || owner_has_suffix(name, ".socket");
 }
 
+bool owner_has_socket_unit(const struct owner *owner)
+{
+	for (size_t i = 0; i < owner->aliases.count; i++) {
+		if (owner_has_suffix(owner->aliases.items[i], ".socket"))
+			return true;
+	}
+	return owner_has_suffix(owner->unit, ".socket");
+}
+
 /* Returns the unit or scope of a control group: the first part of the path that is no slice. What is below it belongs to
  * another manager, such as a user's or a container's, whose units this host's systemctl does not know. NULL: there is none. */
 static const char *owner_find_unit(struct arena *arena, const char *group)

@@ -66,6 +66,9 @@ struct listener owner_of_process(int64_t pid, struct arena *arena);
 /* Whether a name, which may be NULL, is that of a service or socket unit. */
 bool owner_is_unit(const char *name);
 
+/* Whether systemd starts it on demand; known after owner_examine_all(). */
+bool owner_has_socket_unit(const struct owner *owner);
+
 /* The examined listener for ADDRESS:PORT; one on exactly that address is preferred to one on all. NULL: there is none. */
 const struct listener *owner_find(const struct vec *listeners, const char *address,
 				  struct arena *arena);

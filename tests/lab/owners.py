@@ -4,6 +4,7 @@
 # The daemons in a node's network document, with a real systemd and real container engines.
 
 import shutil
+import subprocess
 
 from cases import Skip, Tests
 from console import until
@@ -37,7 +38,9 @@ def await_success(lab, script):
 
 
 def first_document(lab, *words):
-    return sh(lab, f"/usr/libexec/holter/holter-service-ask network {' '.join(words)} </dev/null").replace("\t", " ")
+    command = [*lab.tool, "exec", "jump", *on("node1", "/usr/libexec/holter/holter-service-ask", "network", *words)]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as reader:
+        return reader.stdout.read(int(reader.stdout.readline())).decode().replace("\t", " ")
 
 
 def expect(document, *lines):
@@ -58,6 +61,7 @@ def the_first_document_has_each_kind_of_unit_running_or_not(lab):
         expect(document, "socket 127.0.0.1 7004 any", "unit late.service none", "alias lazy.socket")
         expect(document, "socket * 7005 ipv4", "unit xinetd.service launcher")
         expect(document, "unit vrrp.service none", "keepalived failed", "config /run/vrrp.conf")
+        assert "listener late.service 127.0.0.1 7004 unknown" in document, document
         assert {"vip 192.0.2.200", "expects-keepalived", "all-sockets"} <= set(document.splitlines()), document
 
         sh(lab, "systemctl start late; systemctl stop maria; systemctl disable --now xinetd; systemctl kill -s KILL shop@7001")
