@@ -1,7 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""What `holter serve` on a jump host costs an idle node of the campaign's scene `units`, beside `watch crm_mon -1`. Needs root.
+"""What holter on a jump host costs in the campaign's scene `units`. Needs root.
+
+    bench_footprint.py [--quick] [cold_check] [idle]
+
+cold_check: the time of a first `holter check`, beside `ssh node sudo pcs status`.
+idle: what `holter serve` costs an idle node, beside `watch crm_mon -1`. --quick leaves out the logins with the node package, which take longer to settle.
 
 All logins watch the same nodes at once. Each has its own sshd, whose control group counts the CPU time, and whose descendants the kernel reports.
 The programs that they ran are listed on standard error.
@@ -12,7 +17,9 @@ import collections
 import contextlib
 import json
 import os
+import shutil
 import socket
+import statistics
 import struct
 import subprocess
 import sys
@@ -30,13 +37,17 @@ from nodes import SSHD, Lab, LabError, Unavailable, wait_for  # noqa: E402
 from stage import Stage  # noqa: E402
 
 # holter surveys a node and samples its sockets more often at first, and confirms Pacemaker's status every 180s.
-WARM_UP_S = int(os.environ.get("HOLTER_BENCH_WARM_UP_S", "120"))
-IDLE_S = int(os.environ.get("HOLTER_BENCH_IDLE_S", "180"))
+IS_QUICK = "--quick" in sys.argv
+WARM_UP_S = int(os.environ.get("HOLTER_BENCH_WARM_UP_S", 70 if IS_QUICK else 120))
+IDLE_S = int(os.environ.get("HOLTER_BENCH_IDLE_S", 60 if IS_QUICK else 180))
 MOST_TASKS, MOST_PERCENT = 20, 0.3
+MOST_PERCENT_SENT = 1
+CHECK_ROUNDS = 9
 
 Login = collections.namedtuple("Login", "user title port has_package")
 WATCH = Login("watcher", "`watch crm_mon -1`", 2200, False)
-LOGINS = (Login("member", "haclient", 2201, True), Login("reader", "HOLTER_READ", 2202, True), Login("sudoer", "sudo, no node package", 2203, False))
+SUDOER = Login("sudoer", "sudo, no node package", 2203, False)
+LOGINS = (SUDOER,) if IS_QUICK else (Login("member", "haclient", 2201, True), Login("reader", "HOLTER_READ", 2202, True), SUDOER)
 USERS = """chmod 755 /run/lab-ssh
 for user in watcher member reader sudoer; do useradd --home-dir=/ --shell=/bin/sh --password='*' $user; done
 gpasswd --members=watcher,member haclient
@@ -104,11 +115,15 @@ def unread_sources(login):
         return [source for source in json.load(page)["clusters"][0]["sources"] if source["state"] not in ("ok", "off")]
 
 
+def host_option(lab, login):
+    return "--host=" + ",".join(f"{login.user}@{node}" for node in lab.nodes)
+
+
 def watch(lab, holter, tasks):
     """Returns each login's tasks and sudo calls a minute and percent of a core, each on the node where it is highest."""
     for login in LOGINS:
         holter.environment["XDG_STATE_HOME"] = f"{holter.state}/{login.user}"
-        holter.spawn("serve", f"--listen=127.0.0.1:{login.port}", "--host=" + ",".join(f"{login.user}@{node}" for node in lab.nodes))
+        holter.spawn("serve", f"--listen=127.0.0.1:{login.port}", host_option(lab, login))
     holter.processes.append(subprocess.Popen(lab.on_jump("ssh", "-tt", f"{WATCH.user}@node1", "TERM=xterm watch /usr/sbin/crm_mon -1"),
                                              stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
     time.sleep(WARM_UP_S)
@@ -132,7 +147,51 @@ def describe(cost):
     return "{:.0f} processes and threads, {:.1f} sudo calls a minute; {:.2f}% of a core".format(*cost)
 
 
-def bench(scene):
+def idle(lab, holter, tasks):
+    costs = watch(lab, holter, tasks)
+    for login in LOGINS:
+        started, sudo, percent = costs[login]
+        if login.has_package:
+            limit, is_met = f"at most {MOST_TASKS} and {MOST_PERCENT}%", started <= MOST_TASKS and percent <= MOST_PERCENT
+        else:
+            limit, is_met = f"no sudo, at most {MOST_PERCENT_SENT}%", sudo == 0 and percent <= MOST_PERCENT_SENT
+        measure.row(f"an idle node, {login.title}", f"{WATCH.title}: {describe(costs[WATCH])}", describe(costs[login]),
+                    f"{percent / costs[WATCH][2]:.2f}; {limit}", is_met)
+
+
+def run_cold(lab, holter, tasks, *argv):
+    """Returns the elapsed milliseconds, and the tasks, sudo calls and milliseconds of CPU on all nodes together."""
+    def used():
+        return [sum(column) for column in zip(*(totals(lab, tasks, node, SUDOER) for node in lab.nodes))]
+
+    shutil.rmtree(holter.state, ignore_errors=True)
+    before, began = used(), time.perf_counter()
+    done = holter.run(*argv, timeout=120)
+    elapsed_s = time.perf_counter() - began
+    if done.returncode != 0:
+        raise LabError(f"{argv} exited with {done.returncode}: {done.stdout}{done.stderr}")
+    started, sudo, cpu_us = (now - then for now, then in zip(used(), before))
+    return elapsed_s * 1000, started, sudo, cpu_us / 1000
+
+
+def describe_runs(runs):
+    return "{:.0f}ms; on the nodes, {:.0f} processes, {:.0f} sudo calls and {:.0f}ms of CPU".format(*map(statistics.median, zip(*runs)))
+
+
+def cold_check(lab, holter, tasks):
+    what = f"a cold `holter check` of three nodes, {SUDOER.title}"
+    if not os.path.exists("/usr/sbin/pcs"):
+        measure.skip(what, "pcs is not installed")
+        return
+    ours, theirs = [], []
+    for _ in range(CHECK_ROUNDS):
+        ours.append(run_cold(lab, holter, tasks, "holter", "check", host_option(lab, SUDOER)))
+        theirs.append(run_cold(lab, holter, tasks, "ssh", f"{SUDOER.user}@node1", "sudo", "pcs", "status"))
+    ratio = statistics.median(one[0] / other[0] for one, other in zip(ours, theirs))
+    measure.row(what, f"`ssh node sudo pcs status`: {describe_runs(theirs)}", describe_runs(ours), f"{ratio:.2f}", ratio < 1)
+
+
+def bench(scene, measures):
     scene.check_host()
     tasks = Tasks()
     with Lab(scene.name, scene.nodes) as lab:
@@ -144,19 +203,23 @@ def bench(scene):
         if not wait_for(lambda: not stage.defects(), scene.start_s, 2):
             raise LabError(f"the scene did not start: {stage.complaint()}")
         try:
-            costs = watch(lab, holter, tasks)
+            for one in measures:
+                one(lab, holter, tasks)
         finally:
             holter.stop()
-    for login in LOGINS:
-        started, _, percent = costs[login]
-        measure.row(f"an idle node, {login.title}", f"{WATCH.title}: {describe(costs[WATCH])}",
-                    describe(costs[login]), f"at most {MOST_TASKS} and {MOST_PERCENT}%" if login.has_package else "",
-                    not login.has_package or (started <= MOST_TASKS and percent <= MOST_PERCENT))
+
+
+def main():
+    measures = {one.__name__: one for one in (cold_check, idle)}
+    names = set(sys.argv[1:]) - {"--quick"} or set(measures)
+    if names - set(measures):
+        sys.exit(__doc__)
+    try:
+        bench(SCENES["units"], [one for name, one in measures.items() if name in names])
+    except Unavailable as reason:
+        measure.skip("holter on a jump host", reason)
+    sys.exit(bool(measure.missed))
 
 
 if __name__ == "__main__":
-    try:
-        bench(SCENES["units"])
-    except Unavailable as reason:
-        measure.skip("an idle node", reason)
-    sys.exit(bool(measure.missed))
+    main()
