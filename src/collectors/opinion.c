@@ -31,10 +31,7 @@
 /* Quorum lost is exit status 2. */
 #define QUORUMTOOL_MAX_STATUS 2
 
-/* The root element alone, of this node's copy. */
-static const char *const cibadmin[] = {
-	"cibadmin", "--query", "--local", "--xpath", "/cib", "--no-children", NULL,
-};
+static const char *const cibadmin[] = { CIB_WIRE_ROOT_COMMAND, NULL };
 static const char *const quorumtool[] = { "corosync-quorumtool", "-s", NULL };
 
 static const char *const cib_query[] = { CIB_HELPER, NULL };

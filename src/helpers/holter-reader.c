@@ -13,15 +13,16 @@
 
 #include "base/attr.h"
 #include "base/program.h"
+#include "helpers/cib_follow.h"
 #include "helpers/reader.h"
 #include "helpers/session_server.h"
 
-/* holter-cib-watch is not here: it works only with the Pacemaker release that it was built for. */
 static const struct {
 	const char *name;
 	int (*run)(int argc, char **argv);
 } helpers[] = {
 	{ "holter-channel", holter_channel_main },
+	{ "holter-cib-watch", cib_follow_main },
 #ifdef HAVE_COROSYNC
 	{ "holter-corosync-watch", holter_corosync_watch_main },
 #endif

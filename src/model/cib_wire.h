@@ -42,6 +42,9 @@
 #define CIB_WIRE_STATUS_ASK   "HOLTER_CIB_STATUS"
 #define CIB_WIRE_ONCE         "--once"
 
+/* Prints the root element of this node's copy of the CIB, as the helper does for a channel. */
+#define CIB_WIRE_ROOT_COMMAND "cibadmin", "--query", "--local", "--xpath", "/cib", "--no-children"
+
 /* A status is read in one go, which a key must not wait for: about 2,400 resources take 4 ms. */
 #define CIB_WIRE_STATUS_MAX 1572864
 
