@@ -51,8 +51,8 @@ static const char *const fact_names[FACT_COUNT] = {
 /* clang-format off */
 const char identity_script[] =
 	"exec 2>/dev/null; PATH=$PATH:/usr/sbin:/sbin; "
-	"echo \"boot $(cat /proc/sys/kernel/random/boot_id)$(readlink /proc/self/ns/uts)\"; "
-	"echo \"machine $(cat /etc/machine-id)\"; echo \"hostname $(uname -n)\"; "
+	"b=; read -r b </proc/sys/kernel/random/boot_id; echo \"boot $b$(readlink /proc/self/ns/uts)\"; "
+	"m=; read -r m </etc/machine-id; echo \"machine $m\"; echo \"hostname $(uname -n)\"; "
 	"set -- $SSH_CONNECTION; echo \"client $1 $2\"; echo \"server $3 $4\"; "
 	"n=$(timeout 5 crm_node --name) && echo \"node $n\"; "
 	"up() { grep -q \"[@/]cib_ro\" /proc/net/unix; }; up && echo running yes; "
@@ -69,15 +69,18 @@ const char identity_script[] =
 		"$1 == \"cluster_name\" { print \"corosync\", $2 } "
 		"$1 == \"name\" { n = $2 } "
 		"$1 ~ /^ring[0-7]_addr$/ { a[++c] = $2 } "
-		"/[}]/ { for (i = 1; i <= c; i++) print \"ring\", a[i], (n == \"\" ? a[1] : n); c = 0; n = \"\" }' "
+		"/[}]/ { for (i = 1; i <= c; i++) print (a[i] ~ /^[0-9.]+$/ ? \"ring\" : \"lookup\"), "
+			"a[i], (n == \"\" ? a[1] : n); c = 0; n = \"\" }' "
 		"/etc/corosync/corosync.conf | { while read -r k a n; do "
-		"if [ \"$k\" = corosync ]; then echo \"$k $a\"; else "
+		"[ \"$k\" = lookup ] || { echo \"$k $a $n\"; continue; }; "
 		"timeout 3 getent ahosts \"$a\" | while read -r r t _; do "
-		"[ \"$t\" = STREAM ] && echo \"ring $r $n\"; done & fi; done; wait; }; "
-	"ip -o address show | awk '$3 ~ /^inet/ { sub(/[/].*/, \"\", $4); print \"address\", $4 }'; "
-	"ip -o link show | awk '{ for (i = 1; i < NF; i++) if ($i ~ /^link[/](ether|infiniband)$/) print \"mac\", $(i + 1) }'; "
-	"ip neighbor show | awk '$2 == \"dev\" { print \"neighbor\", $1, ($4 == \"lladdr\" ? $5 : \"\") }'; "
-	"ip route show default | awk '$2 == \"via\" { print \"gateway\", $3 }'; "
+		"[ \"$t\" = STREAM ] && echo \"ring $r $n\"; done & done; wait; }; "
+	"{ ip -o address show; ip -o link show; ip neighbor show; ip route show default; } | awk '"
+		"$2 == \"via\" { print \"gateway\", $3 } "
+		"$1 ~ /^(default|nexthop)$/ { next } "
+		"$3 ~ /^inet/ && $1 ~ /^[0-9]+:$/ { sub(/[/].*/, \"\", $4); print \"address\", $4; next } "
+		"$2 == \"dev\" { print \"neighbor\", $1, ($4 == \"lladdr\" ? $5 : \"\"); next } "
+		"{ for (i = 1; i < NF; i++) if ($i ~ /^link[/](ether|infiniband)$/) print \"mac\", $(i + 1) }'; "
 	"echo end yes";
 /* clang-format on */
 
