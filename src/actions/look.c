@@ -64,7 +64,7 @@ static bool look_make_request(struct look *look, const char *node, const char *c
 			.kind = SOURCE_SSH,
 			.sudo = logins_need_sudo(logins, node, LOGIN_READS, argv[0]),
 		};
-		look->request.argv = ask_with_rights(&there, argv, look->arena);
+		ask_read(&there, argv, look->arena, &look->request);
 		look->request.node = arena_strdup(look->arena, node);
 	}
 	look->request.timeout_ms = TIMEOUT_MS;

@@ -10,7 +10,6 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/text.h"
-#include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "model/names.h"
@@ -32,9 +31,7 @@ static size_t addresses_request(const struct source *source, struct arena *arena
 	argv[0] = "getent";
 	argv[1] = "ahosts";
 	argv[2] = source->subject;
-	if (!ask_tool(source, argv, arena, &requests[0], err))
-		return 0;
-	/* Whoever asks is answered. */
+	requests[0].kind = REQUEST_COMMAND;
 	requests[0].argv = argv;
 	return 1;
 }

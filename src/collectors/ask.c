@@ -72,12 +72,19 @@ const char *const *ask_with_rights(const struct source *source, const char *cons
 	return words;
 }
 
-bool ask_tool(const struct source *source, const char *const *argv, struct arena *arena,
-	      struct request *request, struct error *err)
+void ask_read(const struct source *source, const char *const *argv, struct arena *arena,
+	      struct request *request)
 {
 	request->kind = REQUEST_COMMAND;
 	request->effect = EFFECT_READ;
 	request->argv = ask_with_rights(source, argv, arena);
+	request->reader = source->sudo && source_is_live(source) ? argv : NULL;
+}
+
+bool ask_tool(const struct source *source, const char *const *argv, struct arena *arena,
+	      struct request *request, struct error *err)
+{
+	ask_read(source, argv, arena, request);
 	if (source_is_live(source) || source_way(source) != SIZE_MAX)
 		return true;
 	if (source->kind != SOURCE_CIB && source->no_cib != NULL)
@@ -106,11 +113,12 @@ static const char *const *ask_script(const char *script, const char *const *argv
 	return words;
 }
 
-const char *const *ask_as_root(const char *const *argv, struct arena *arena)
+void ask_as_root(struct request *request, struct arena *arena)
 {
-	return ask_script("id -nG | grep -qwE 'root|haclient' || { " ASK_IS_SUDOER
-			  " && exec sudo -n \"$@\"; }; exec \"$@\"",
-			  argv, arena);
+	request->reader = request->argv;
+	request->argv = ask_script("id -nG | grep -qwE 'root|haclient' || { " ASK_IS_SUDOER
+				   " && exec sudo -n \"$@\"; }; exec \"$@\"",
+				   request->argv, arena);
 }
 
 /* Behind this script, which finds the command in its arguments. */

@@ -26,9 +26,14 @@ bool ask_tool(const struct source *source, const char *const *argv, struct arena
 const char *const *ask_with_rights(const struct source *source, const char *const *argv,
 				   struct arena *arena);
 
-/* A command that reads the cluster's files or logs on another host. It runs as root if the login is
- * not in the group haclient, but has unrestricted sudo. */
-const char *const *ask_as_root(const char *const *argv, struct arena *arena);
+/* Fills in such a command that only reads. A sent reader takes the place of sudo, but never of a
+ * run without it: that is how holter learns whether actions and printed commands need sudo. */
+void ask_read(const struct source *source, const char *const *argv, struct arena *arena,
+	      struct request *request);
+
+/* For a request that reads the cluster's files or logs on another host. It runs in the sent reader,
+ * or else with sudo if that is unrestricted and the login is not in the group haclient. */
+void ask_as_root(struct request *request, struct arena *arena);
 
 /* Where an installation puts helpers. */
 #define ASK_HELPER_DIRECTORIES \

@@ -40,18 +40,14 @@ static size_t cib_request(const struct source *source, struct arena *arena,
 	r->max_bytes = MAX_BYTES;
 	switch (source->kind) {
 	case SOURCE_LOCAL:
-	case SOURCE_SSH:
-		r->kind = REQUEST_COMMAND;
-		r->argv = ask_with_rights(source, argv, arena);
-		return 1;
+	case SOURCE_SSH: ask_read(source, argv, arena, r); return 1;
 	case SOURCE_EXEC:
 		if (source_way(source) == SIZE_MAX)
 			return error_set(err,
 					 "the command for '%s' does not contain crm_mon, so holter "
 					 "cannot derive a cibadmin command from it",
 					 source->name);
-		r->kind = REQUEST_COMMAND;
-		r->argv = ask_with_rights(source, argv, arena);
+		ask_read(source, argv, arena, r);
 		return 1;
 	case SOURCE_CIB:
 		r->kind = REQUEST_FILE;

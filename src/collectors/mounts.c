@@ -43,6 +43,7 @@ static size_t mounts_request(const struct source *source, struct arena *arena,
 				 source_kind_name(source->kind));
 	requests[0].kind = REQUEST_COMMAND;
 	requests[0].argv = probe_command(source->subject, source->sudo, arena);
+	requests[0].reader = probe_command(source->subject, false, arena);
 	requests[0].configured_only = true;
 	ask_by_channel(&requests[0], mounts_query(source->subject, arena));
 	return 1;

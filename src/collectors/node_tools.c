@@ -16,7 +16,6 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "model/node_tools.h"
@@ -92,11 +91,12 @@ struct build {
 };
 
 /* sudo should allow no shell, so the script runs each tool by sudo. Its other arguments are MariaDB's sockets, from the subject. */
-static const char *const *node_tools_command(const struct source *source, struct arena *arena)
+static const char *const *node_tools_command(const struct source *source, bool by_sudo,
+					     struct arena *arena)
 {
 	const char *timed =
 		arena_printf(arena, "b=%" PRId64 "; %s", source->timeout_ms / 1000, script);
-	const char *const first[] = { "sh", "-c", timed, "holter", source->sudo ? "sudo" : "" };
+	const char *const first[] = { "sh", "-c", timed, "holter", by_sudo ? "sudo" : "" };
 	struct vec words = { 0 };
 	for (size_t i = 0; i < ARRAY_SIZE(first); i++)
 		VEC_PUSH(&words, const char *, first[i]);
@@ -112,10 +112,10 @@ static size_t node_tools_request(const struct source *source, struct arena *aren
 	if (!source_is_live(source))
 		return error_set(err, "cannot run node tools on '%s'",
 				 source_kind_name(source->kind));
-	const char *const *argv = node_tools_command(source, arena);
-	if (!ask_tool(source, argv, arena, &requests[0], err))
-		return 0;
-	requests[0].argv = argv;
+	requests[0].kind = REQUEST_COMMAND;
+	requests[0].argv = node_tools_command(source, source->sudo, arena);
+	if (source->sudo)
+		requests[0].reader = node_tools_command(source, false, arena);
 	return 1;
 }
 

@@ -78,9 +78,11 @@ static size_t opinion_request(const struct source *source, struct arena *arena,
 	}
 	requests[OF_PACEMAKER].kind = REQUEST_COMMAND;
 	requests[OF_PACEMAKER].argv = ask_with_rights(source, cibadmin, arena);
+	requests[OF_PACEMAKER].reader = cibadmin;
 	ask_by_channel(&requests[OF_PACEMAKER], cib_query);
 	requests[OF_COROSYNC].kind = REQUEST_COMMAND;
 	requests[OF_COROSYNC].argv = ask_with_rights(source, quorumtool, arena);
+	requests[OF_COROSYNC].reader = quorumtool;
 	ask_by_channel(&requests[OF_COROSYNC], corosync_query);
 	requests[OF_CONF].kind = REQUEST_COMMAND;
 	requests[OF_CONF].argv = corosync_test;

@@ -334,8 +334,7 @@ static void collect_start(struct question *question)
 		question->run->open++;
 }
 
-static const char *const *collect_command(const struct gathering *run, enum what what,
-					  const char *host)
+static struct request collect_request(const struct gathering *run, enum what what, const char *host)
 {
 	const struct source tools = { .kind = SOURCE_LOCAL, .sudo = run->sudo };
 	const char *const *given = questions[what].argv;
@@ -348,12 +347,15 @@ static const char *const *collect_command(const struct gathering *run, enum what
 			arena_printf(run->arena, "%s%" PRId64, given[1], run->since_ms / 1000);
 	for (size_t i = 2; i < ARRAY_SIZE(questions[what].argv) && given[i] != NULL; i++)
 		argv[count++] = given[i];
+	struct request request = request_in_background(argv, run->timeout_ms, ANSWER_MAX);
 	/* Every user may read corosync.conf and the lists of packages. No sudo role allows tar. */
 	if (what >= COROSYNC)
-		return argv;
+		return request;
 	if (run->sudo && what != INPUTS)
-		return ask_with_rights(&tools, argv, run->arena);
-	return host == NULL ? argv : ask_as_root(argv, run->arena);
+		ask_read(&tools, argv, run->arena, &request);
+	else if (host != NULL)
+		ask_as_root(&request, run->arena);
+	return request;
 }
 
 /* Adds the servers of a HAProxy, to ask the nodes about the services behind them. Several HAProxys have the same servers. */
@@ -424,8 +426,7 @@ static void collect_add_host(struct gathering *run, const char *host, const char
 		struct question *question = &run->questions[run->count++];
 		*question =
 			(struct question){ .run = run, .what = what, .host = host, .node = node };
-		question->request = request_in_background(collect_command(run, what, host),
-							  run->timeout_ms, ANSWER_MAX);
+		question->request = collect_request(run, what, host);
 		question->request.host = host;
 		question->request.gate = run->gate;
 	}

@@ -92,6 +92,7 @@ struct fact {
 struct identity {
 	struct arena *arena;
 	struct vec facts[FACT_COUNT]; /* struct fact */
+	const char *environment[2];
 };
 
 static void identity_add_line(struct identity *identity, char *line)
@@ -204,6 +205,19 @@ bool identity_claims(const struct identity *identity, const char *node)
 bool identity_is_same(const struct identity *a, const struct identity *b)
 {
 	return identity_share(a, b, FACT_BOOT) == TRI_TRUE;
+}
+
+const char *const *identity_environment(struct identity *identity)
+{
+	const struct fact *client = identity_find(identity, FACT_CLIENT, NULL);
+	const struct fact *server = identity_find(identity, FACT_SERVER, NULL);
+	if (client == NULL || client->value == NULL || server == NULL || server->value == NULL)
+		return NULL;
+	if (identity->environment[0] == NULL)
+		identity->environment[0] =
+			arena_printf(identity->arena, "SSH_CONNECTION=%s %s %s %s", client->key,
+				     client->value, server->key, server->value);
+	return identity->environment;
 }
 
 /* Writes one end of a connection as the kernel lists it: the address in 32-bit words of this machine's byte order, and the port. */

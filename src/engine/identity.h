@@ -34,6 +34,10 @@ bool identity_claims(const struct identity *identity, const char *node);
 /* Whether both are of one machine in one boot. */
 bool identity_is_same(const struct identity *a, const struct identity *b);
 
+/* What sshd had set for the script, to repeat it on the same connection behind sudo, which clears
+ * the environment. It lasts as long as the identity. NULL: it did not come over ssh. */
+const char *const *identity_environment(struct identity *identity);
+
 /* Whether the ssh connection that fetched the identity is among these lines of /proc/net/tcp or tcp6: then no proxy, jump host or
  * address translation is in between. */
 bool identity_is_connected(const struct identity *identity, const char *sockets);

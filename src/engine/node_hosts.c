@@ -168,6 +168,12 @@ static bool node_hosts_is_asked(struct node_host *host, int64_t since_ms)
 	if (host->asked_ms >= 0 && host->asked_ms >= since_ms &&
 	    (host->failure.text[0] != '\0' || node_hosts_is_connected(host)))
 		return true;
+	/* The first query of a connection must send no reader: the host may be a stranger. */
+	const bool has_reader = host->name != NULL && node_hosts_is_connected(host) &&
+				io_reader_state(host->all->io, host->name) == READER_SENT &&
+				host->admitted;
+	host->request.reader = has_reader ? query_argv : NULL;
+	host->request.env = has_reader ? identity_environment(host->identity) : NULL;
 	host->asked_ms = clock_mono_ms();
 	host->job = io_start(host->all->io, &host->request, &callbacks, host, &host->failure);
 	return host->job == NULL;

@@ -58,7 +58,7 @@ static void saved_cibs_send(struct saved_cibs *saved, const char *const *argv, s
 	saved->request = request_in_background(arena_copy(saved->arena, argv, count, sizeof(*argv)),
 					       0, (size_t)BYTES_MOST);
 	if (saved->source.host != NULL)
-		saved->request.argv = ask_as_root(saved->request.argv, saved->arena);
+		ask_as_root(&saved->request, saved->arena);
 	saved->request.host = saved->source.host;
 	saved->request.gate = saved->source.gate;
 	saved->request.answer = answer;

@@ -143,6 +143,13 @@ def over_ssh_a_change_is_told(lab):
 
 
 @test
+def over_ssh_the_sent_reader_reports_changes(lab):
+    with console(lab, *sources("node1"), "--interval=60s") as shown:
+        shown_when_told(shown, lab)
+        assert any(words[:2] == ["crm_mon", "--interval=1"] for _, words in processes("pid", lab.pid("node1")))
+
+
+@test
 def over_ssh_nothing_stays_when_the_console_is_killed(lab):
     with console(lab, *sources("node1"), f"--haproxy=ssh:node1:{SOCKET}") as shown:
         shown.see(r"pacemaker.* (live|polling).*corosync.* live.*haproxy.* live")
