@@ -20,10 +20,11 @@
 #include "diagnosis/review/review.h"
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/sentence.h"
-#include "diagnosis/wording/unchecked.h"
+#include "diagnosis/wording/unread.h"
 #include "engine/read_once.h"
 #include "model/world.h"
 #include "report/json_elements.h"
+#include "report/json_unchecked.h"
 
 #define TIMEOUT_MS 10000
 
@@ -277,6 +278,15 @@ static void check_append_sentence(struct bytes *line, const struct statement *st
 	bytes_printf(line, " (%s)", code);
 }
 
+static void check_append_unchecked(struct bytes *line, const char *unchecked)
+{
+	if (unchecked == NULL)
+		return;
+	bytes_append_string(line, " (");
+	check_append_text(line, unchecked);
+	bytes_append_string(line, ")");
+}
+
 static void check_append_cluster(struct bytes *line, const struct world_cluster *wc,
 				 const struct verdict *verdict, bool named)
 {
@@ -295,8 +305,7 @@ static void check_append_cluster(struct bytes *line, const struct world_cluster 
 		const char *unchecked =
 			counted_unchecked(wc->cluster, wc->problems, verdict->arena);
 		counted_cluster(line, wc->cluster);
-		if (unchecked != NULL)
-			bytes_printf(line, " (%s)", unchecked);
+		check_append_unchecked(line, unchecked);
 		return;
 	}
 	for (size_t i = 0; i < verdict->sentence_count; i++) {
@@ -316,6 +325,7 @@ static void check_append_cluster(struct bytes *line, const struct world_cluster 
 	}
 	if (verdict->more > 0)
 		bytes_printf(line, "; %zu more", verdict->more);
+	check_append_unchecked(line, unread_describe(wc->cluster, verdict->arena));
 }
 
 /* For many clusters: groups that are down, the worst clusters outside of them, and the number of the others. */
@@ -415,9 +425,7 @@ static void check_emit_cluster(struct emitter *e, const struct world_cluster *wc
 			  check_status_name(check_grade(rules, wc->problems, problem)));
 		emit_problem(e, problem);
 	}
-	const char *unchecked[UNCHECKED_PART_COUNT];
-	emit_texts(e, "not_checked", unchecked,
-		   unchecked_keys(wc->cluster, wc->problems, unchecked));
+	json_unchecked_emit(e, wc->cluster, wc->problems);
 	emit_open(e, "figures", '{', false);
 	for (size_t i = 0; i < FIGURES; i++)
 		emit_number(e, figures[i].label, figures[i].value);

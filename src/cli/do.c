@@ -405,7 +405,8 @@ static bool do_awaits_host(const struct doing *d)
 		return false;
 	const struct cluster *cluster = engine_cluster(engine);
 	const struct network *network = network_of(cluster);
-	const int64_t limit_ms = network->unreported.count > 0 ? HOST_LOGIN_MS : HOST_WAIT_MS;
+	const int64_t limit_ms =
+		network->unreported.count > network->unread_count ? HOST_LOGIN_MS : HOST_WAIT_MS;
 	/* A preview reads only once. */
 	if (settings_bool(d->settings, OPT_PREVIEW) ? fleet_is_settled(d->fleet)
 						    : clock_mono_ms() - d->began_ms > limit_ms)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* `holter doctor`: polls each host separately, as any other command would, and then asks what its
- * login may do. */
+/* `holter doctor`: polls each host separately, as any other command would, and then tries the node
+ * reader, the action lock and the login's sudo rights. */
 
 #include "cli/list.h"
 
@@ -10,8 +10,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/lock.h"
+#include "actions/socket_locks.h"
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/io/io.h"
 #include "base/program.h"
 #include "base/text.h"
 #include "cli/doctor/by_host.h"
@@ -19,12 +22,18 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "config/settings.h"
+#include "engine/discover.h"
+#include "engine/list.h"
 #include "engine/read_once.h"
 #include "engine/stored/state.h"
 #include "model/tri.h"
+#include "parsers/services.h"
 
 #define TIMEOUT_MS 20000
-#define ANSWER_MAX 65536
+#define ANSWER_MAX ((size_t)4 << 20)
+
+/* The log of a quiet unit may have been rotated away. */
+#define LOGS_TRIED 8
 
 struct doctor {
 	struct read_once *reading;
@@ -33,11 +42,12 @@ struct doctor {
 };
 
 struct doctor_query {
+	const struct doctor *doctor;
 	struct request request;
 	struct bytes answer;
 	struct arena *arena;
 	struct doctor_host *host;
-	struct socket_level *socket; /* NULL in a query for the login's access */
+	struct socket_level *socket; /* NULL unless a HAProxy is queried */
 };
 
 static void doctor_on_level(void *user, const struct outcome *outcome)
@@ -84,9 +94,11 @@ static void doctor_ask(const struct doctor *doctor, struct doctor_host *host,
 	request.timeout_ms = doctor->timeout_ms;
 	request.max_bytes = ANSWER_MAX;
 	request.answer = &query->answer;
-	*query = (struct doctor_query){
-		.request = request, .arena = doctor->arena, .host = host, .socket = socket
-	};
+	*query = (struct doctor_query){ .doctor = doctor,
+					.request = request,
+					.arena = doctor->arena,
+					.host = host,
+					.socket = socket };
 	read_once_ask(doctor->reading, &query->request, done, query);
 }
 
@@ -112,6 +124,103 @@ static const char *doctor_helper_directory(const struct doctor_host *host, struc
 	return dirname(arena_strdup(arena, program_self()));
 }
 
+static void doctor_run_reader(const struct doctor *doctor, struct doctor_host *host,
+			      const char *const *words, size_t count,
+			      void (*done)(void *query, const struct outcome *outcome))
+{
+	struct request request = { 0 };
+	const char *helper = SERVICES_HELPER;
+	if (host->login == NULL)
+		helper = text_or(discover_here(doctor->arena).service_helper, helper);
+	ask_helper(helper, words, count, doctor->arena, &request);
+	doctor_ask(doctor, host, NULL, request, done);
+}
+
+/* Returns the reader's response, which is empty if it has failed. */
+static struct node_services doctor_take_services(struct doctor_query *query,
+						 const struct outcome *outcome)
+{
+	struct node_services services;
+	struct error err;
+	char *text = arena_strdup(query->arena, arena_take(query->arena, &query->answer));
+	if (collector_outcome_check(outcome, 0, &err) &&
+	    services_read(text, query->arena, &services, &err))
+		return services;
+	query->host->reader.error = arena_strdup(query->arena, err.text);
+	return (struct node_services){ .count = 0 };
+}
+
+static void doctor_on_logs(void *user, const struct outcome *outcome)
+{
+	struct doctor_query *query = user;
+	const struct node_services services = doctor_take_services(query, outcome);
+	for (size_t i = 0; i < services.count; i++)
+		query->host->reader.has_log |= services.items[i].lines.count > 0;
+}
+
+static void doctor_on_units(void *user, const struct outcome *outcome)
+{
+	struct doctor_query *query = user;
+	struct reader_trial *reader = &query->host->reader;
+	const struct node_services services = doctor_take_services(query, outcome);
+	const char *owners[LOGS_TRIED];
+	const char *words[LOGS_TRIED];
+	size_t count = 0;
+	for (size_t i = 0; i < services.count; i++) {
+		const struct node_service *service = &services.items[i];
+		const char *owner = text_or(service->container, service->unit);
+		if (owner == NULL || service->pacemaker)
+			continue;
+		reader->has_units = true;
+		reader->has_containers |= service->container != NULL;
+		if (count == LOGS_TRIED || text_is_among(owners, count, owner))
+			continue;
+		owners[count] = owner;
+		words[count++] = service_ask_log(service, query->arena);
+	}
+	if (count > 0)
+		doctor_run_reader(query->doctor, query->host, words, count, doctor_on_logs);
+}
+
+static void doctor_note_reader(const struct doctor *doctor, struct doctor_host *host)
+{
+	const struct io *io = read_once_io(doctor->reading);
+	if (host->login != NULL) {
+		host->reader.state = io_reader_state(io, host->login);
+		host->reader.detail = io_reader_detail(io, host->login);
+	} else if (host->access != NULL && host->access->has[ACCESS_PACKAGE]) {
+		host->reader.state = READER_INSTALLED;
+	}
+}
+
+static void doctor_on_lock(void *user, const struct outcome *outcome)
+{
+	struct doctor_query *query = user;
+	struct error err;
+	bytes_done(&query->answer);
+	query->host->lock.was_tried = true;
+	if (outcome->exit_status != SOCKET_LOCKS_BUSY && !collector_outcome_check(outcome, 0, &err))
+		query->host->lock.error = arena_strdup(query->arena, err.text);
+}
+
+/* Takes the lock that an action on this source would take, and releases it at once. */
+static void doctor_try_lock(const struct doctor *doctor, struct doctor_host *host,
+			    const struct source *source, const struct section *section)
+{
+	const char *directory = NULL;
+	if (source->section == SECTION_PACEMAKER && source_is_live(source)) {
+		host->lock.is_lease = action_lock_uses_lease(section->data.pacemaker);
+		directory = SOCKET_LOCKS_DC_DIRECTORY;
+	} else if (source->section == SECTION_HAPROXY) {
+		directory = socket_locks_directory(source, doctor->arena);
+	}
+	if (directory == NULL || host->lock.is_lease || host->is_read_only)
+		return;
+	const struct request request = { .argv = socket_locks_command(directory, doctor->arena),
+					 .payload = "" };
+	doctor_ask(doctor, host, NULL, request, doctor_on_lock);
+}
+
 static void doctor_ask_host(const struct doctor *doctor, struct doctor_host *host, size_t index)
 {
 	const struct snapshot *snapshot = host->snapshot;
@@ -130,12 +239,15 @@ static void doctor_ask_host(const struct doctor *doctor, struct doctor_host *hos
 		host->levels[i].is_page = source->is_page;
 		if (host->levels[i].is_socket && polled->section != NULL)
 			doctor_ask_haproxy(doctor, host, &host->levels[i], source);
+		if (polled->section != NULL)
+			doctor_try_lock(doctor, host, source, polled->section);
 	}
-	if (is_node)
-		doctor_ask(
-			doctor, host, NULL,
-			access_request(doctor_helper_directory(host, doctor->arena), doctor->arena),
-			doctor_on_access);
+	if (!is_node)
+		return;
+	doctor_run_reader(doctor, host, (const char *const[]){ "all" }, 1, doctor_on_units);
+	doctor_ask(doctor, host, NULL,
+		   access_request(doctor_helper_directory(host, doctor->arena), doctor->arena),
+		   doctor_on_access);
 }
 
 static bool doctor_finds_haproxy(const struct cluster_settings *cluster)
@@ -170,6 +282,7 @@ static int doctor_examine(const struct doctor *doctor, const struct settings *sp
 
 	int status = EXIT_SUCCESS;
 	for (size_t i = 0; i < count; i++) {
+		doctor_note_reader(doctor, &hosts[i]);
 		checks_run(&hosts[i], doctor->arena);
 		if (!doctor_reads_all(&hosts[i]))
 			status = EXIT_NOT_READ;

@@ -22,7 +22,7 @@ static const char script[] =
 	"{\n"
 	"echo \"uid $(id -u)\"; echo \"user $(id -un)\"\n"
 	"sudo -V >/dev/null && echo has sudo\n"
-	"for t in apt dnf zypper; do command -v $t >/dev/null && echo \"has $t\"; done\n"
+	"for t in apt dnf zypper crm_mon; do (PATH=$PATH:/usr/sbin; command -v $t) >/dev/null && echo \"has $t\"; done\n"
 	"for t in haproxy keepalived; do grep -qx $t /proc/[0-9]*/comm && echo \"runs $t\"; done\n"
 	/* HAProxy must start as root, and see the host's directory. */
 	"mounts() { awk '$5 ~ \"^/(var(/lib(/haproxy)?)?)?$\" { print $3, $4, $5, $6 }' \"$1/mountinfo\"; }\n"

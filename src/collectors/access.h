@@ -21,6 +21,7 @@ struct arena;
 #define ACCESS_FACTS(X) \
 	X(ACCESS_PACKAGE, "package") \
 	X(ACCESS_HAS_SUDO, "has sudo") \
+	X(ACCESS_HAS_PACEMAKER, "has crm_mon") \
 	X(ACCESS_HAS_APT, "has apt") \
 	X(ACCESS_HAS_DNF, "has dnf") \
 	X(ACCESS_HAS_ZYPPER, "has zypper") \

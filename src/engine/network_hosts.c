@@ -87,11 +87,62 @@ static bool network_hosts_lacks_session(const struct watched_host *host)
 	       host->query.status.failure == FAILURE_NO_SESSION;
 }
 
+static bool network_hosts_is_unread(const struct watched_host *host)
+{
+	return host->shown != NULL && host->shown->data.network->unread != READER_UNKNOWN;
+}
+
+/* Why a host has no report, as a document. It is empty if the host may merely be slow or down. */
+static struct network_facts network_hosts_explain(const struct watched_host *host)
+{
+	struct io *io = host->query.scheduler->polling.io;
+	const struct fetch_status *status = &host->query.status;
+	const char *login = host->source.host;
+	const enum reader_state state =
+		login == NULL ? READER_INSTALLED : io_reader_state(io, login);
+	struct network_facts why = { .expects_keepalived = host->has_keepalived };
+	if (status->state != FETCH_FAILED || !source_is_live(&host->source) ||
+	    network_hosts_lacks_session(host))
+		return why;
+	if (reader_state_is_missing(state)) {
+		why.unread = state;
+		why.unread_detail = io_reader_detail(io, login);
+	} else if (status->failure == FAILURE_OTHER &&
+		   (host->shown == NULL || network_hosts_is_unread(host))) {
+		why.unread = state == READER_SENT ? READER_FAILED : state;
+		why.unread_detail = status->reason;
+	}
+	return why;
+}
+
+/* Shows that document in place of the report, so that recordings and followers have it. False if
+ * it is empty. */
+static bool network_hosts_show_unread(struct network_hosts *all, struct watched_host *host)
+{
+	struct network_facts why = network_hosts_explain(host);
+	if (why.unread == READER_UNKNOWN)
+		return false;
+	const struct network_facts *shown = host->shown == NULL ? NULL : host->shown->data.network;
+	if (shown != NULL && shown->unread == why.unread &&
+	    shown->expects_keepalived == why.expects_keepalived)
+		return true;
+	struct section *section = section_new(SECTION_NETWORK, arena_new());
+	why.unread_detail = arena_strdup(section->arena, why.unread_detail);
+	section->data.network = arena_copy(section->arena, &why, 1, sizeof(why));
+	network_hosts_show(all, host, section);
+	section_unref(section);
+	query_publish(all->scheduler);
+	return true;
+}
+
 /* Publishes what is new. Heartbeats are not. */
 static void network_hosts_update(struct watched_host *host)
 {
 	struct network_hosts *all = host->query.context;
 	struct section *section = network_hosts_current(host);
+	if (section == NULL &&
+	    (network_hosts_show_unread(all, host) || network_hosts_is_unread(host)))
+		return;
 	if (section == NULL &&
 	    (host->shown != NULL || host->is_overdue || network_hosts_lacks_session(host)))
 		section = all->silence;

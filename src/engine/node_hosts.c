@@ -22,6 +22,7 @@
 #include "collectors/collector.h"
 #include "engine/identity.h"
 #include "engine/query_kinds.h"
+#include "model/network/facts.h"
 #include "model/tri.h"
 #include "model/units/services.h"
 
@@ -627,6 +628,12 @@ static int8_t node_hosts_is_root(const struct snapshot *snapshot, const char *ho
 		const struct snapshot_source *units = &snapshot->services[i];
 		if (units->section != NULL && same_text(units->host, host))
 			return units->section->data.services->root;
+	}
+	for (size_t i = 0; i < snapshot->network_count; i++) {
+		const struct snapshot_source *report = &snapshot->network[i];
+		if (report->section != NULL && same_text(report->host, host) &&
+		    report->section->data.network->needs_sudo)
+			return TRI_FALSE;
 	}
 	return TRI_UNKNOWN;
 }

@@ -357,6 +357,11 @@ static void read_once_on_answer(void *user, const struct outcome *outcome)
 	main_loop_stop(&further->reading->loop);
 }
 
+const struct io *read_once_io(const struct read_once *reading)
+{
+	return reading->loop.io;
+}
+
 void read_once_ask(struct read_once *reading, const struct request *request,
 		   void (*done)(void *user, const struct outcome *outcome), void *user)
 {

@@ -12,6 +12,7 @@
 #include "model/world.h"
 
 struct simulation;
+struct io;
 struct outcome;
 struct read_once;
 struct request;
@@ -52,6 +53,9 @@ struct world read_once_world(const struct read_once *reading);
 /* How a source of that cluster was read, such as with sudo. NULL if it is off. */
 const struct source *read_once_source(const struct read_once *reading, size_t cluster,
 				      const struct snapshot_source *source);
+
+/* For the state of its connections. */
+const struct io *read_once_io(const struct read_once *reading);
 
 /* Starts one more request over the connections that are open. `done` has been called when
  * read_once_wait() returns. That also invalidates read_once_world(). */

@@ -75,6 +75,11 @@ static bool as_root_try(char *const *words)
 	return status == 0;
 }
 
+bool as_root_is_login(void)
+{
+	return geteuid() == 0 && getenv("SUDO_UID") == NULL && getenv("SUDO_USER") == NULL;
+}
+
 bool as_root_needs_tty(void)
 {
 	return needs_tty;

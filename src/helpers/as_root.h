@@ -25,6 +25,9 @@ void as_root_run(const char *const *words);
  * which is also sudo's refusal: the caller must be able to continue even if the program has run. */
 void as_root_by_own_rule(const char *program, const char *const *arguments);
 
+/* Whether the user who started this program is root without sudo. */
+bool as_root_is_login(void);
+
 /* Whether the last attempt failed because sudoers has requiretty. */
 bool as_root_needs_tty(void);
 

@@ -967,8 +967,7 @@ static void service_print_all(struct service_asked *asked, size_t count,
 			      const struct vec *listeners, struct arena *arena)
 {
 	printf("%s %d\nroot %s\n", SERVICE_WIRE_MAGIC, SERVICE_WIRE_VERSION,
-	       geteuid() == 0 && getenv("SUDO_UID") == NULL && getenv("SUDO_USER") == NULL ? "yes"
-											   : "no");
+	       as_root_is_login() ? "yes" : "no");
 	if (count == 0)
 		service_answer_ports(listeners, arena);
 	for (size_t i = 0; i < count; i++)

@@ -97,6 +97,10 @@ class Login:
             finally:
                 process.terminate()
 
+    def remembers(self, name):
+        """The JSON has a unit only once it is down, but the state directory has it before."""
+        return execute(["grep", "-rqF", name, f"{self.home}/holter"], DEADLINE_S).returncode == 0
+
     def view(self):
         """What its `holter serve` knows, as sorted lines."""
         try:
@@ -185,7 +189,8 @@ def parity(operator):
     with contextlib.ExitStack() as stack:
         for login in logins:
             stack.enter_context(login.running("serve", f"--listen=127.0.0.1:{PORTS[login.name]}"))
-        agree(logins, 'state: "ok"', r"not_checked: \[\]", '"unit", "shop@blue', '"unit", "api', '"vip", ')
+        agree(logins, 'state: "ok"', r"not_checked: \[\]", '"vip", ')
+        assert wait_for(lambda: all(login.remembers("shop@blue") for login in logins), DEADLINE_S)
         check_faults(logins, lab)
     operator.await_health()
     check_actions(logins, lab)

@@ -52,6 +52,12 @@ class Doctor(Do):
         self.assertNotIn("act-pacemaker", hosts["n2"])
         self.assertEqual(self.acts(), [])
 
+    def test_hosts_that_are_alike_are_printed_once(self):
+        self.put("bin/crm_mon", CRM_MON.replace("\n", "\n" + DENIED_ON_N2, 1), 0o755)
+        sources = "--pacemaker=ssh:n1,n2,n3", *(f"--haproxy={host}=ssh:{host}:{self.lab}/haproxy.sock" for host in ("n1", "n3"))
+        self.assertEqual([line for line in self.doctor(*sources).stdout.splitlines() if line[:1].isalpha()], ["n1 and n3, as ann", "n2, as ann"])
+        self.assertEqual(list(self.checks(*sources)), ["n1", "n2", "n3"])
+
     def test_requiretty_is_named_instead_of_a_role(self):
         self.refuse_sudo("sorry, you must have a tty to run sudo")
         self.assertEqual(self.denied_on_n2()["n2"]["read-pacemaker"]["reason"], "sudoers sets requiretty for ann")

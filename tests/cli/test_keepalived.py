@@ -250,8 +250,8 @@ class Pair(cli_case.Case):
         self.start()
         ssh = os.path.join(self.folder.name, "ssh")
         with open(ssh, encoding="utf-8") as script:
-            self.write("ssh", script.read().replace("\n", '\ncase "$*" in *lb2*holter-service-ask*) exit 127 ;; esac\n', 1))
-        self.assertRegex(self.holter("check"), f"VIP {VIP} on lb1.*keepalived on lb2 not checked")
+            self.write("ssh", script.read().replace("\n", '\ncase "$*" in *holter-loader*) ;; *lb2*holter-service-ask*) exit 127 ;; esac\n', 1))
+        self.assertRegex(self.holter("check"), f"VIP {VIP} on lb1.*VIPs and units on lb2 not checked: the node reader failed")
 
     def test_a_helper_that_hangs_is_not_ok(self):
         with open(os.path.join(self.folder.name, "ssh"), encoding="utf-8") as script:

@@ -206,6 +206,9 @@ class Lab:
                     words = file.read().split("\0")
             except OSError:
                 continue
+            # A sent reader runs from a deleted file with a random name.
+            if words[0] == "holter-reader" or words[1:2] == ["holter-session"]:
+                found.append((int(entry), words[1]))
             # What stands in for crm_mon below is one of the last two.
             if name in programs or words[:2] == ["sleep", "1000"] or words[0] == "yes":
                 found.append((int(entry), name))

@@ -79,7 +79,7 @@ def over_ssh_one_connection_serves_all_and_nothing_stays(lab):
         shown.see(r"pacemaker.* (live|polling).*corosync.* live.*haproxy.* live")
         # The day before is read by a process of its own, whose connection ends with it.
         until("one connection to be left", 60, lambda: len([words for _, words in at_jump(lab) if "-M" in words]) == 1)
-        assert on_node(lab, "node1")
+        until("one sent reader to be left", 60, lambda: [name for _, name in lab.ours("node1")].count("holter-session") == 1)
         shown.keys("q")
         assert shown.ended() == 0
 

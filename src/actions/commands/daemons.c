@@ -44,10 +44,13 @@ static const struct network_host *daemons_find_host(const struct command_input *
 	const struct network *network = network_of(input->cluster);
 	const struct network_host *host =
 		FIND_BY(network->hosts, network->host_count, name, input->values[0]);
-	if (host == NULL)
-		return error_null(err, "%s is not a load balancer that has reported to holter",
+	if (host != NULL)
+		return host;
+	if (FIND_BY(network->unread, network->unread_count, name, input->values[0]) != NULL)
+		return error_null(err, "the node reader is not running on %s; see holter doctor",
 				  input->values[0]);
-	return host;
+	return error_null(err, "%s is not a load balancer that has reported to holter",
+			  input->values[0]);
 }
 
 /* The instance of Pacemaker's HAProxy on the node, or CLUSTER_NONE. */
@@ -111,7 +114,8 @@ static bool daemons_needs_sudo(const struct cluster *cluster, const struct netwo
 	if (units != NULL && units->section != NULL)
 		return units->section->data.services->root == TRI_FALSE;
 	const char *login = text_or(host->login, "");
-	return strchr(login, '@') != NULL && !text_has_prefix(login, "root@");
+	return host->facts->needs_sudo ||
+	       (strchr(login, '@') != NULL && !text_has_prefix(login, "root@"));
 }
 
 /* Adds a step that runs a program on the host, as root or by sudo. */

@@ -9,7 +9,9 @@
 #include "base/arena.h"
 #include "base/shell.h"
 #include "base/text.h"
+#include "diagnosis/wording/unread.h"
 #include "model/cib.h"
+#include "model/network/facts.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
 
@@ -48,6 +50,8 @@ static void checks_begin(struct checker *c, enum ability ability, const char *in
 {
 	c->check = vec_add(&c->host->checks, sizeof(*c->check));
 	*c->check = (struct doctor_check){ .ability = ability,
+					   .title = checks_abilities[ability].title,
+					   .misses = checks_abilities[ability].misses,
 					   .instance = instance,
 					   .works = TRI_TRUE };
 }
@@ -152,7 +156,8 @@ static bool checks_lacks_role(struct checker *c, enum access_fact role)
 	checks_fail(c, arena_printf(c->arena, "%s does not have the sudo role %s", access->user,
 				    roles[role].name));
 	checks_need_roles(c);
-	c->check->warning = roles[role].warning;
+	if (access->has[ACCESS_HAS_PACEMAKER])
+		c->check->warning = roles[role].warning;
 	checks_add_sudoers(c, arena_printf(c->arena, "%s ALL = (root) NOPASSWD: %s", access->user,
 					   roles[role].name));
 	return true;
@@ -207,6 +212,8 @@ static void checks_pacemaker(struct checker *c, const struct snapshot_source *so
 		return;
 	checks_pacemaker_action(c, source, ABILITY_ACT_PACEMAKER, ACCESS_ROLE_ACT);
 	checks_pacemaker_action(c, source, ABILITY_JOBS, ACCESS_ROLE_JOB);
+	if (c->host->lock.is_lease)
+		checks_pacemaker_action(c, source, ABILITY_LOCK, ACCESS_ROLE_ACT);
 }
 
 /* A second socket, for root: raising the level of the present one would give all its users more. */
@@ -294,19 +301,93 @@ static void checks_sources(struct checker *c)
 				 (struct admin_socket){ 0 });
 }
 
-static void checks_services(struct checker *c)
+/* Whether the login has a role, and the node reader has responded. Otherwise the check fails. */
+static bool checks_has_reader(struct checker *c, enum access_fact role)
 {
-	const bool *has = c->access->has;
-	checks_begin(c, ABILITY_UNITS, NULL);
-	if (!checks_lacks_role(c, ACCESS_ROLE_READ))
-		checks_need_package(c);
-	if (has[ACCESS_RUNS_HAPROXY] || has[ACCESS_RUNS_KEEPALIVED]) {
-		checks_begin(c, ABILITY_BALANCER, NULL);
-		if (!checks_lacks_role(c, ACCESS_ROLE_READ))
+	const struct reader_trial *reader = &c->host->reader;
+	if (checks_lacks_role(c, role))
+		return false;
+	if (reader->error == NULL)
+		return true;
+	if (reader_state_is_missing(reader->state)) {
+		if (reader->state != READER_NO_SESSION && reader->state != READER_NO_SPACE)
 			checks_need_package(c);
+		checks_fail(c, unread_reason(reader->state, reader->detail, c->arena));
+		return false;
 	}
+	checks_fail(c, unread_reason(READER_FAILED, reader->error, c->arena));
+	if (c->host->login == NULL)
+		checks_need_package(c);
+	return false;
+}
+
+static void checks_units(struct checker *c)
+{
+	checks_begin(c, ABILITY_UNITS, NULL);
+	if (!checks_has_reader(c, ACCESS_ROLE_READ))
+		return;
+	if (!c->host->reader.has_units)
+		c->check->title = "run the node reader (no unit is listening, so no log was read)";
+	else if (!c->host->reader.has_log)
+		checks_doubt(c, "the logs of the listening units are empty or unreadable");
+}
+
+/* The host's report on its VIPs and daemons, or NULL. */
+static const struct network_facts *checks_find_report(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->network_count; i++) {
+		const struct section *section = snapshot->network[i].section;
+		if (section != NULL && section->data.network->host != NULL)
+			return section->data.network;
+	}
+	return NULL;
+}
+
+static void checks_balancer(struct checker *c)
+{
+	const bool has_haproxy = c->access->has[ACCESS_RUNS_HAPROXY];
+	const bool has_keepalived = c->access->has[ACCESS_RUNS_KEEPALIVED];
+	/* With HAProxy's source turned off, the host is not watched, so nothing was tried. */
+	if ((!has_haproxy && !has_keepalived) || c->host->snapshot->network_count == 0)
+		return;
+	checks_begin(c, ABILITY_BALANCER, NULL);
+	if (!has_haproxy)
+		c->check->title = "read keepalived";
+	if (!has_keepalived) {
+		c->check->title = "read haproxy.cfg";
+		c->check->misses = "edits, and a configuration that will not load";
+	}
+	if (!checks_has_reader(c, ACCESS_ROLE_READ))
+		return;
+	const struct network_facts *facts = checks_find_report(c->host->snapshot);
+	if (facts == NULL)
+		checks_fail(c, "the node reader did not report this host's VIPs and daemons");
+	else if (has_keepalived && facts->instance_count == 0)
+		checks_doubt(c, "keepalived is running, but no VRRP instance was found");
+}
+
+static void checks_restart(struct checker *c)
+{
+	const char *items[4] = { "units" };
+	struct names names = { items, 1 };
+	if (c->host->reader.has_containers)
+		items[names.count++] = "containers";
+	if (c->access->has[ACCESS_RUNS_HAPROXY])
+		items[names.count++] = "HAProxy";
+	if (c->access->has[ACCESS_RUNS_KEEPALIVED])
+		items[names.count++] = "keepalived";
 	if (checks_begin_action(c, ABILITY_RESTART, NULL))
-		checks_lacks_role(c, ACCESS_ROLE_ACT);
+		checks_has_reader(c, ACCESS_ROLE_ACT);
+	c->check->title =
+		arena_printf(c->arena, "restart %s", saying_list(&names, names.count, c->arena));
+}
+
+static void checks_lock(struct checker *c)
+{
+	const struct lock_trial *lock = &c->host->lock;
+	if (lock->was_tried && checks_begin_action(c, ABILITY_LOCK, NULL) && lock->error != NULL)
+		checks_fail(c, arena_printf(c->arena, "%s; actions still run, but can overlap",
+					    lock->error));
 }
 
 static void checks_failed_login(struct checker *c)
@@ -361,7 +442,10 @@ void checks_run(struct doctor_host *host, struct arena *arena)
 	}
 	checks_sources(&c);
 	if (host->access != NULL) {
-		checks_services(&c);
+		checks_units(&c);
+		checks_balancer(&c);
+		checks_restart(&c);
+		checks_lock(&c);
 	} else if (host->error != NULL) {
 		checks_begin(&c, ABILITY_UNITS, NULL);
 		checks_doubt(&c, arena_printf(arena, "cannot check this login's rights: %s",

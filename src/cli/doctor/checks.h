@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "base/reader_state.h"
 #include "base/vec.h"
 #include "cli/doctor/admin_socket.h"
 #include "collectors/access.h"
@@ -25,12 +26,14 @@
 	  "servers that are down, failing requests, and a hung HAProxy") \
 	X(ABILITY_UNITS, "read-units", false, "read units and their logs", \
 	  "why a service has failed, such as a full disk or an OOM kill") \
-	X(ABILITY_BALANCER, "read-balancer", false, "read keepalived and edits to haproxy.cfg", \
-	  "a backup that cannot take over the VIP, and a configuration that will not load") \
+	X(ABILITY_BALANCER, "read-balancer", false, "read keepalived and haproxy.cfg", \
+	  "a VIP that no host holds or two do, and a configuration that will not load") \
 	X(ABILITY_ACT_PACEMAKER, "act-pacemaker", true, "move, stop and clean up resources", NULL) \
 	X(ABILITY_JOBS, "act-jobs", true, "record a job's progress", NULL) \
 	X(ABILITY_ACT_HAPROXY, "act-haproxy", true, "drain and enable servers", NULL) \
-	X(ABILITY_RESTART, "act-restart", true, "restart HAProxy, keepalived and containers", NULL)
+	X(ABILITY_RESTART, "act-restart", true, "restart units", NULL) \
+	X(ABILITY_LOCK, "act-lock", true, "take the action lock, which keeps out other operators", \
+	  NULL)
 
 enum ability {
 #define X(ability, ...) ability,
@@ -56,6 +59,8 @@ enum fix_place {
 
 struct doctor_check {
 	enum ability ability;
+	const char *title; /* these two are the ability's, unless the host lacks some software */
+	const char *misses;
 	const char *instance; /* of HAProxy, or NULL */
 	int8_t works; /* TRI_... */
 	const char *reason; /* NULL if it works */
@@ -76,12 +81,30 @@ struct socket_level {
 	struct admin_socket admin;
 };
 
+/* What came of running the node reader, and of reading logs with it. */
+struct reader_trial {
+	enum reader_state state;
+	const char *detail; /* of that state */
+	const char *error; /* NULL: it has responded */
+	bool has_units; /* it found a unit or container that listens on a port */
+	bool has_containers;
+	bool has_log; /* it returned a line of theirs */
+};
+
+struct lock_trial {
+	bool is_lease; /* trying that would write to the CIB */
+	bool was_tried;
+	const char *error; /* NULL: each directory could be locked */
+};
+
 struct doctor_host {
 	const char *login; /* NULL: this machine */
 	struct snapshot *snapshot; /* a reference: as read from this host alone */
 	struct socket_level *levels; /* one for each of its sources */
 	const struct access *access; /* NULL: the query failed, or this machine is no node */
 	const char *error; /* of that query, or NULL */
+	struct reader_trial reader; /* valid with `access` */
+	struct lock_trial lock;
 	bool lacks_session; /* sshd refused a session for that query */
 	bool is_read_only; /* by holter.conf */
 	bool has_live_pacemaker; /* its source is no file or custom command */

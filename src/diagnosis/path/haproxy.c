@@ -115,7 +115,8 @@ static bool path_haproxy_is_cut_off(const struct snapshot *s, const struct snaps
 	for (size_t i = 0; i < s->network_count; i++) {
 		const struct snapshot_source *report = &s->network[i];
 		const char *colon = strchr(report->name, ':');
-		if (report->section == NULL)
+		if (report->section == NULL ||
+		    report->section->data.network->unread != READER_UNKNOWN)
 			continue;
 		if (same_text(report->host, haproxy->host))
 			return true;

@@ -11,6 +11,7 @@
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
+#include "diagnosis/wording/unread.h"
 #include "model/mounts/mounts.h"
 #include "model/network/network.h"
 #include "model/node_tools.h"
@@ -83,6 +84,16 @@ static void silence_check_vrrp(struct rule_context *ctx, const struct network_ho
 	}
 }
 
+/* A policy is no fault, and an installed reader may merely be older than this query. The status
+ * line names those. */
+static void silence_check_reader(struct rule_context *ctx, const struct network_unread *host)
+{
+	const enum reader_state state = host->facts->unread;
+	if (state == READER_FAILED || state == READER_NO_SPACE)
+		silence_add(ctx, host->name, "its VIPs and daemons",
+			    unread_reason(state, host->facts->unread_detail, ctx->arena));
+}
+
 void rule_source_silent(struct rule_context *ctx)
 {
 	const struct snapshot *s = ctx->cluster->snapshot;
@@ -97,6 +108,8 @@ void rule_source_silent(struct rule_context *ctx)
 					: "holter-service-ask has not responded");
 	}
 	const struct network *network = network_of(ctx->cluster);
+	for (size_t i = 0; i < network->unread_count; i++)
+		silence_check_reader(ctx, &network->unread[i]);
 	for (size_t i = 0; i < network->host_count; i++)
 		silence_check_vrrp(ctx, &network->hosts[i]);
 	for (size_t i = 0; s->mounts != NULL && i < s->mounts->data.mounts->count; i++) {

@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/text.h"
 #include "diagnosis/wording/unchecked.h"
+#include "diagnosis/wording/unread.h"
 #include "model/network/network.h"
 #include "model/saying.h"
 
@@ -120,9 +121,17 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 #define HOSTS_NAMED 3
 
 static const char *const part_names[UNCHECKED_PART_COUNT] = {
-	"Pacemaker",   "corosync",      "HAProxy",  "file systems",   "keepalived",
-	"haproxy.cfg", "open requests", "standbys", "database writes"
+	"Pacemaker",   "corosync",      "HAProxy",  "file systems",    "keepalived",
+	"haproxy.cfg", "open requests", "standbys", "database writes", "units"
 };
+
+/* Whether unread_describe() says all that there is to say about a part. */
+static bool counted_is_explained(const struct cluster *cluster, enum unchecked_part part)
+{
+	const struct network *network = network_of(cluster);
+	return part == UNCHECKED_UNITS ||
+	       (part == UNCHECKED_KEEPALIVED && network->unread_count == network->unreported.count);
+}
 
 const char *counted_unchecked(const struct cluster *cluster, const struct problems *problems,
 			      struct arena *arena)
@@ -132,7 +141,7 @@ const char *counted_unchecked(const struct cluster *cluster, const struct proble
 	struct names names = { items, 0 };
 	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {
 		const char *name = part_names[part];
-		if (!found.parts[part])
+		if (!found.parts[part] || counted_is_explained(cluster, part))
 			continue;
 		if (part == UNCHECKED_KEEPALIVED)
 			name = arena_printf(
@@ -146,9 +155,11 @@ const char *counted_unchecked(const struct cluster *cluster, const struct proble
 					    found.other_haproxies + cluster->instance_count);
 		items[names.count++] = name;
 	}
+	const char *unread = unread_describe(cluster, arena);
 	if (names.count == 0)
-		return NULL;
-	return arena_printf(arena, "%s not checked", saying_list(&names, names.count, arena));
+		return unread;
+	return arena_printf(arena, "%s%s%s not checked", text_or(unread, ""),
+			    unread == NULL ? "" : "; ", saying_list(&names, names.count, arena));
 }
 
 const char *counted_unchecked_of_all(const struct world *world, struct arena *arena)

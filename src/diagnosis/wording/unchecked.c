@@ -32,6 +32,10 @@ static bool unchecked_has_mount(const struct section *section)
 static bool unchecked_has_vrrp_host(const struct cluster *cluster)
 {
 	const struct network *network = network_of(cluster);
+	for (size_t i = 0; i < network->unread_count; i++) {
+		if (network->unread[i].facts->expects_keepalived)
+			return true;
+	}
 	if (network->host_count == 0)
 		return network->unreported.count > 1 && cluster->pacemaker == NULL;
 	for (size_t i = 0; network->unreported.count > 0 && i < network->vip_count; i++) {
@@ -99,6 +103,7 @@ struct unchecked unchecked_find(const struct cluster *cluster, const struct prob
 	found.parts[UNCHECKED_OPEN_REQUESTS] = problems != NULL && problems->has_open_requests;
 	found.parts[UNCHECKED_STANDBYS] = cluster->has_assumed_standbys;
 	found.parts[UNCHECKED_WRITES] = unchecked_has_database(cluster);
+	found.parts[UNCHECKED_UNITS] = network_of(cluster)->unread_count > 0;
 	if (cluster->instance_count == 0) {
 		found.parts[UNCHECKED_HAPROXY] = cluster->mentions_haproxy;
 	} else {
@@ -113,8 +118,8 @@ size_t unchecked_keys(const struct cluster *cluster, const struct problems *prob
 		      const char *keys[static UNCHECKED_PART_COUNT])
 {
 	static const char *const all[UNCHECKED_PART_COUNT] = {
-		"pacemaker",    "corosync",      "haproxy",  "filesystems",    "keepalived",
-		"haproxy-conf", "open-requests", "standbys", "database-writes"
+		"pacemaker",    "corosync",      "haproxy",  "filesystems",     "keepalived",
+		"haproxy-conf", "open-requests", "standbys", "database-writes", "units"
 	};
 	const struct unchecked found = unchecked_find(cluster, problems);
 	size_t count = 0;

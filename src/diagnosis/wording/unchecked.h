@@ -21,6 +21,7 @@ enum unchecked_part {
 	UNCHECKED_OPEN_REQUESTS,
 	UNCHECKED_STANDBYS, /* a dead one may fail a role check just as a working one does */
 	UNCHECKED_WRITES, /* no health check, monitor or probe shows a lock or a quota */
+	UNCHECKED_UNITS, /* and all else that takes the node reader */
 	UNCHECKED_PART_COUNT
 };
 

@@ -34,6 +34,16 @@ static const char *const program_words[] = { "haproxy", "keepalived" };
 static const char *const family_words[] = { "any", "ipv4", "ipv6" };
 static const char *const setup_words[] = { "unknown", "remains", "disabled", "removed" };
 static const char *const holder_words[] = { "none", "engine", "session", "launcher", "unknown" };
+static const char *const reader_words[] = { "unknown",         "installed",   "sent",
+					    "disabled",        "no-image",    "no-sudo",
+					    "sudo-requiretty", "sudo-noexec", "exec-denied",
+					    "no-space",        "no-session",  "failed" };
+_Static_assert(ARRAY_SIZE(reader_words) == READER_FAILED + 1, "each state has its word");
+
+const char *facts_reader_word(enum reader_state state)
+{
+	return reader_words[state];
+}
 
 const char *facts_haproxy_unit(const struct network_facts *facts)
 {
@@ -247,6 +257,8 @@ static const struct schema_line host_lines[] = {
 	{ SCHEMA_NAMES("mac", macs) },
 	{ SCHEMA_NAMES("more-conf", more_confs) },
 	{ SCHEMA_FLAG("silent", is_silent) },
+	{ SCHEMA_LINE("unread", WORD(unread, reader_words), TEXT(unread_detail)) },
+	{ SCHEMA_FLAG("needs-sudo", needs_sudo) },
 	{ SCHEMA_FLAG("expects-keepalived", expects_keepalived) },
 	{ SCHEMA_FLAG("keepalived-draft", has_keepalived_draft) },
 	{ SCHEMA_FLAG("log-late", is_log_late) },

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "base/reader_state.h"
 #include "model/saying.h"
 #include "model/units/holders.h"
 #include "model/units/stops.h"
@@ -236,6 +237,11 @@ struct network_facts {
 	const char *
 		host; /* its own name; NULL: the document is of no host, or the host did not respond */
 	bool is_silent; /* no `host`, although it has reported before, or its helper is running */
+	/* Unless READER_UNKNOWN, holter has written this document in place of the host's, because
+	 * the node reader is missing or has failed. It has only `expects_keepalived` besides. */
+	enum reader_state unread;
+	const char *unread_detail; /* the host's error or CPU, or NULL */
+	bool needs_sudo; /* the login is known not to be root */
 	struct names addresses; /* of its interfaces, except the loopback */
 	struct names macs; /* of those that have an IPv4 address */
 	struct names
@@ -325,6 +331,9 @@ bool facts_read_recall(const char *text, struct arena *arena, struct network_dae
 
 /* "MASTER", as keepalived writes it; "unknown". */
 const char *facts_state_name(enum vrrp_state state);
+
+/* "sent", "no-sudo" */
+const char *facts_reader_word(enum reader_state state);
 
 /* "suspended" */
 const char *facts_listener_word(enum listener_state state);

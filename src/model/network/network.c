@@ -104,7 +104,10 @@ static void network_add_hosts(struct network_join *join)
 		arena_array(join->arena, snapshot->network_count, sizeof(*hosts));
 	const char **unreported =
 		arena_array(join->arena, snapshot->network_count, sizeof(*unreported));
+	struct network_unread *unread =
+		arena_array(join->arena, snapshot->network_count, sizeof(*unread));
 	join->network->hosts = hosts;
+	join->network->unread = unread;
 	join->network->unreported.items = unreported;
 	for (size_t i = 0; i < snapshot->network_count; i++) {
 		const struct snapshot_source *source = &snapshot->network[i];
@@ -112,6 +115,9 @@ static void network_add_hosts(struct network_join *join)
 		if (!text_has_prefix(source->name, NETWORK_PREFIX))
 			continue;
 		const char *instance = source->name + strlen(NETWORK_PREFIX);
+		if (facts != NULL && facts->unread != READER_UNKNOWN)
+			unread[join->network->unread_count++] =
+				(struct network_unread){ instance, facts };
 		if (facts == NULL || facts->host == NULL) {
 			unreported[join->network->unreported.count++] = instance;
 			continue;

@@ -65,11 +65,19 @@ struct network_vip {
 	struct names frontends; /* that listen on it according to haproxy.cfg, also by a wildcard */
 };
 
+/* A host on which the node reader does not run. */
+struct network_unread {
+	const char *name;
+	const struct network_facts *facts; /* `unread` says why */
+};
+
 struct network {
 	const struct network_host *hosts;
 	size_t host_count;
 	struct names
 		unreported; /* hosts that were queried and have not, such as for lack of the helper */
+	const struct network_unread *unread; /* those of them for which the cause is known */
+	size_t unread_count;
 	bool has_all_nodes; /* each member of the Pacemaker cluster is among the hosts */
 	const struct network_vip *vips;
 	size_t vip_count;

@@ -18,6 +18,7 @@
 #include "diagnosis/wording/first_problem.h"
 #include "diagnosis/wording/impact.h"
 #include "diagnosis/wording/sentence.h"
+#include "diagnosis/wording/unread.h"
 #include "model/day.h"
 #include "model/problem.h"
 #include "report/tables/words.h"
@@ -245,6 +246,7 @@ struct verdict verdict_of(const struct world_cluster *wc, struct arena *arena)
 		counted_problems(&text, problems, NULL);
 		verdict.text = arena_strdup(arena, text.data);
 		verdict.worst = &problems->items[0];
+		verdict.unread = unread_describe(wc->cluster, arena);
 		bytes_done(&text);
 	}
 	return verdict;
@@ -290,6 +292,16 @@ static struct headline verdict_words(const struct verdict *verdict, const struct
 	return brief;
 }
 
+/* It gets only the columns that the problems leave. */
+static const char *verdict_unread(const struct verdict *verdict, int columns, struct arena *arena)
+{
+	static const char brief[] = " · VIPs and units not checked";
+	if (verdict->unread == NULL || text_width(brief) > columns)
+		return "";
+	const char *whole = arena_printf(arena, " · %s", verdict->unread);
+	return text_width(whole) <= columns ? whole : brief;
+}
+
 const char *verdict_line(const struct verdict *verdict, const struct problems *problems,
 			 int columns, struct arena *arena)
 {
@@ -306,7 +318,9 @@ const char *verdict_line(const struct verdict *verdict, const struct problems *p
 	/* A count of lesser problems cuts no name. */
 	if (problems->lines[verdict->worst->severity] == 1 && words.is_cut && !alone.is_cut)
 		return arena_printf(arena, "%s  %s", verdict->word, alone.text);
-	return arena_printf(arena, "%s  %s%s", verdict->word, words.text, others);
+	columns -= text_width(words.text) + text_width(others);
+	return arena_printf(arena, "%s  %s%s%s", verdict->word, words.text, others,
+			    verdict_unread(verdict, columns, arena));
 }
 
 /* So many clusters are named. */

@@ -30,6 +30,7 @@ struct verdict {
 	const struct problem *worst; /* that is wrong; NULL: nothing, or not known yet */
 	const char *
 		earlier; /* the end of `text` if that says when users were hit before a calm moment; or NULL */
+	const char *unread; /* with `worst`: what holter cannot see on some hosts; or NULL */
 	bool is_explained; /* the reason and the impact of `worst` are right below, so verdict_line() leaves them out */
 };
 

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/wording/unread.h"
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/text.h"
+#include "model/network/network.h"
+
+#define HOSTS_NAMED 3
+
+const char *unread_reason(enum reader_state state, const char *detail, struct arena *arena)
+{
+	const bool has_detail = detail != NULL && detail[0] != '\0';
+	switch (state) {
+	case READER_DISABLED: return "send-reader is off";
+	case READER_NO_IMAGE:
+		return arena_printf(arena, "holter has no node reader for %s",
+				    has_detail ? detail : "that CPU");
+	case READER_NO_SUDO: return "no node package, and no full sudo rights";
+	case READER_SUDO_TTY: return "sudoers sets requiretty";
+	case READER_SUDO_NOEXEC: return "sudoers sets noexec";
+	case READER_EXEC_DENIED: return "noexec or a security policy blocks the node reader";
+	case READER_NO_SPACE: return "no disk space for the node reader";
+	case READER_NO_SESSION: return "sshd's MaxSessions is too low";
+	case READER_UNKNOWN:
+	case READER_INSTALLED:
+	case READER_SENT:
+	case READER_FAILED: break;
+	}
+	if (!has_detail)
+		return "the node reader failed";
+	return arena_printf(arena, "the node reader failed (%s)", detail);
+}
+
+static void unread_append_clause(struct bytes *out, const struct network *network,
+				 enum reader_state state, bool has_keepalived, struct arena *arena)
+{
+	const char **items = arena_array(arena, network->unread_count, sizeof(*items));
+	struct names hosts = { items, 0 };
+	const char *detail = NULL;
+	for (size_t i = 0; i < network->unread_count; i++) {
+		const struct network_facts *facts = network->unread[i].facts;
+		if (facts->unread != state || facts->expects_keepalived != has_keepalived)
+			continue;
+		items[hosts.count++] = network->unread[i].name;
+		detail = text_or(detail, facts->unread_detail);
+	}
+	if (hosts.count > 0)
+		bytes_printf(out, "%s%s and units on %s not checked: %s", out->len > 0 ? "; " : "",
+			     has_keepalived ? "keepalived" : "VIPs",
+			     saying_list(&hosts, HOSTS_NAMED, arena),
+			     unread_reason(state, detail, arena));
+}
+
+const char *unread_describe(const struct cluster *cluster, struct arena *arena)
+{
+	struct bytes text = { 0 };
+	if (cluster == NULL || network_of(cluster)->unread_count == 0)
+		return NULL;
+	for (enum reader_state state = READER_FAILED; state != READER_UNKNOWN; state--) {
+		unread_append_clause(&text, network_of(cluster), state, true, arena);
+		unread_append_clause(&text, network_of(cluster), state, false, arena);
+	}
+	return arena_take(arena, &text);
+}
