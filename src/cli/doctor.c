@@ -21,13 +21,14 @@
 #include "cli/doctor/results.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
+#include "collectors/list.h"
 #include "config/settings.h"
 #include "engine/discover.h"
 #include "engine/list.h"
 #include "engine/read_once.h"
 #include "engine/stored/state.h"
 #include "model/tri.h"
-#include "parsers/services.h"
+#include "model/units/services.h"
 
 #define TIMEOUT_MS 20000
 #define ANSWER_MAX ((size_t)4 << 20)
@@ -136,38 +137,39 @@ static void doctor_run_reader(const struct doctor *doctor, struct doctor_host *h
 	doctor_ask(doctor, host, NULL, request, done);
 }
 
-/* Returns the reader's response, which is empty if it has failed. */
-static struct node_services doctor_take_services(struct doctor_query *query,
-						 const struct outcome *outcome)
+/* Returns the reader's response, or NULL if it has failed. */
+static struct section *doctor_take_services(struct doctor_query *query,
+					    const struct outcome *outcome)
 {
-	struct node_services services;
+	static const struct source source = { .kind = SOURCE_FILE, .section = SECTION_SERVICES };
 	struct error err;
-	char *text = arena_strdup(query->arena, arena_take(query->arena, &query->answer));
-	if (collector_outcome_check(outcome, 0, &err) &&
-	    services_read(text, query->arena, &services, &err))
-		return services;
-	query->host->reader.error = arena_strdup(query->arena, err.text);
-	return (struct node_services){ .count = 0 };
+	const char *text = arena_take(query->arena, &query->answer);
+	struct section *section = collector_parse(collector_for(SECTION_SERVICES), &source, text,
+						  strlen(text), outcome, &err);
+	if (section == NULL)
+		query->host->reader.error = arena_strdup(query->arena, err.text);
+	return section;
 }
 
 static void doctor_on_logs(void *user, const struct outcome *outcome)
 {
 	struct doctor_query *query = user;
-	const struct node_services services = doctor_take_services(query, outcome);
-	for (size_t i = 0; i < services.count; i++)
-		query->host->reader.has_log |= services.items[i].lines.count > 0;
+	struct section *section = doctor_take_services(query, outcome);
+	for (size_t i = 0; section != NULL && i < section->data.services->count; i++)
+		query->host->reader.has_log |= section->data.services->items[i].lines.count > 0;
+	section_unref(section);
 }
 
 static void doctor_on_units(void *user, const struct outcome *outcome)
 {
 	struct doctor_query *query = user;
 	struct reader_trial *reader = &query->host->reader;
-	const struct node_services services = doctor_take_services(query, outcome);
+	struct section *section = doctor_take_services(query, outcome);
 	const char *owners[LOGS_TRIED];
 	const char *words[LOGS_TRIED];
 	size_t count = 0;
-	for (size_t i = 0; i < services.count; i++) {
-		const struct node_service *service = &services.items[i];
+	for (size_t i = 0; section != NULL && i < section->data.services->count; i++) {
+		const struct node_service *service = &section->data.services->items[i];
 		const char *owner = text_or(service->container, service->unit);
 		if (owner == NULL || service->pacemaker)
 			continue;
@@ -178,6 +180,7 @@ static void doctor_on_units(void *user, const struct outcome *outcome)
 		owners[count] = owner;
 		words[count++] = service_ask_log(service, query->arena);
 	}
+	section_unref(section);
 	if (count > 0)
 		doctor_run_reader(query->doctor, query->host, words, count, doctor_on_logs);
 }
