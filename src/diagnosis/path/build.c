@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/slices.h"
 #include "diagnosis/path/builder.h"
+#include "model/inventory/vips.h"
 #include "model/names.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
@@ -204,6 +205,30 @@ static void build_find_copies(struct path_builder *b)
 	map_done(&last);
 }
 
+static void build_find_carried(struct path_builder *b)
+{
+	const struct cluster *c = b->cluster;
+	const struct path_entry *entries = b->path->entries.items;
+	if (c->links == NULL)
+		return;
+	b->carried = arena_array(b->scratch, b->path->entries.count, sizeof(*b->carried));
+	for (size_t i = 0; i < b->path->entries.count; i++) {
+		const char *address = path_hop(b->path, entries[i].vip)->name;
+		const uint32_t resource = path_needed(b->path, entries[i].vip, HOP_RESOURCE);
+		/* A wildcard does not prove that a VIP which was disabled still has clients. */
+		if (path_has_fault(b->path, resource, FAULT_DISABLED) &&
+		    !vips_has(c, address, VIP_BOUND))
+			continue;
+		const struct vip_services all = vips_find_services(c, address, b->scratch);
+		for (size_t k = 0; k < all.count; k++) {
+			if (all.items[k].is_certain && all.items[k].service != CLUSTER_NONE)
+				map_add(&b->carried[i],
+					c->services[all.items[k].service].shared_name, 0);
+		}
+		map_give(&b->carried[i], b->scratch);
+	}
+}
+
 static void build_find_replicated(struct path_builder *b)
 {
 	const struct cluster *c = b->cluster;
@@ -244,6 +269,7 @@ static struct path_builder *build_begin(const struct cluster *cluster,
 			entry->haproxy = path_add_holder(b, node);
 	}
 	build_find_copies(b);
+	build_find_carried(b);
 	build_find_replicated(b);
 	return b;
 }
@@ -398,6 +424,36 @@ static const struct path_copy *build_find_binding(const struct path_builder *b, 
 	return &b->copies[first];
 }
 
+/* Each VIP is needed, as for a bound frontend. False if the sockets show none. */
+static bool build_add_observed_routes(struct path_builder *b, uint32_t service, size_t first)
+{
+	const struct path_entry *entries = b->path->entries.items;
+	for (size_t i = 0; b->carried != NULL && i < b->path->entries.count; i++) {
+		if (map_get(&b->carried[i], b->cluster->services[first].shared_name) != MAP_NONE)
+			path_need(b->path, service, LINK_ALL,
+				  build_add_vip_route(b, service, &entries[i]));
+	}
+	return path_hop(b->path, service)->first_link != PATH_NONE;
+}
+
+static void build_add_vip_routes(struct path_builder *b, uint32_t service, size_t first)
+{
+	if (build_add_observed_routes(b, service, first))
+		return;
+	const struct path_copy *copy = build_find_binding(b, first);
+	if (copy->is_bound) {
+		build_add_bound_routes(b, service, copy->frontend);
+		return;
+	}
+	VEC_FOREACH (const struct path_entry, entry, &b->path->entries) {
+		const uint32_t route = build_add_vip_route(b, service, entry);
+		if (entry->inferred)
+			path_need_probably(b->path, service, LINK_ANY, route);
+		else
+			path_need(b->path, service, LINK_ANY, route);
+	}
+}
+
 /* Scripts know a service by each of its names, so each gets a hop, with the same routes. */
 static void build_add_service(struct path_builder *b, size_t named)
 {
@@ -406,19 +462,8 @@ static void build_add_service(struct path_builder *b, size_t named)
 	if (b->copies[named].follows || s->servers_total == 0 || build_is_unused(b, first))
 		return;
 	const uint32_t service = path_add(b->path, HOP_SERVICE, s->backend, named, CLUSTER_NONE);
-	const bool is_shared = b->path->entries.count > 0 && build_is_shared(b, first);
-	const struct path_copy *copy = is_shared ? build_find_binding(b, first) : NULL;
-	if (is_shared && copy->is_bound) {
-		build_add_bound_routes(b, service, copy->frontend);
-	} else if (is_shared) {
-		VEC_FOREACH (const struct path_entry, entry, &b->path->entries) {
-			const uint32_t route = build_add_vip_route(b, service, entry);
-			if (entry->inferred)
-				path_need_probably(b->path, service, LINK_ANY, route);
-			else
-				path_need(b->path, service, LINK_ANY, route);
-		}
-	}
+	if (b->path->entries.count > 0 && build_is_shared(b, first))
+		build_add_vip_routes(b, service, first);
 
 	/* Without a VIP, clients may use any HAProxy. One outside of the cluster has its own addresses in any case. */
 	const bool has_vip = path_hop(b->path, service)->first_link != PATH_NONE;
@@ -441,7 +486,8 @@ void path_build_step(struct path_builder *b, struct slices *slices)
 		const size_t vip = i - c->service_count;
 		if (i < c->service_count)
 			build_add_service(b, i);
-		else if (!b->is_entry[vip] && !c->vips[vip].again)
+		else if (!c->vips[vip].again &&
+			 (!b->is_entry[vip] || vips_has(c, c->vips[vip].address, VIP_CLAIMED)))
 			path_add_direct_service(b, vip);
 	}
 }

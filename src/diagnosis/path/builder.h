@@ -44,6 +44,8 @@ struct path_builder {
 	uint32_t *instance_hops;
 
 	struct map entry_keys; /* to an index into path.entries, by address_key() */
+	/* Per entry: the shared names of the backends that sockets show behind it; or NULL. */
+	struct map *carried;
 	struct map replicated; /* the master_ip of an application to its index */
 	struct vec watched; /* uint32_t: resources from path_build_watch() */
 	bool *is_entry; /* per cluster.vips */

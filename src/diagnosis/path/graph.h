@@ -96,6 +96,7 @@ struct network_listener;
 	  "waiting for its synchronous standby") \
 	X(FAULT_WRONG_NODE, "wrong-node", HOP_DOWN, false, VERB_IS_NOT, "on the primary") \
 	X(FAULT_UNREACHABLE, "unreachable", HOP_DOWN, false, VERB_IS, "unreachable") \
+	X(FAULT_UNSERVED, "unserved", HOP_DOWN, false, VERB_IS, "without a listener") \
 	X(FAULT_UNHELD, "unheld", HOP_DOWN, false, VERB_IS_NOT, "held by any host") \
 	X(FAULT_SHARED, "shared", HOP_DEGRADED, false, VERB_IS, "held by several hosts") \
 	X(FAULT_LOST, "lost", HOP_DOWN, false, VERB_IS, "lost") \

@@ -12,6 +12,7 @@
 #include "base/same.h"
 #include "diagnosis/path/builder.h"
 #include "diagnosis/path/needs.h"
+#include "model/inventory/vips.h"
 #include "model/names.h"
 
 static enum hop_fault network_holding_fault(const struct network_vip *vip)
@@ -28,8 +29,10 @@ static enum hop_fault network_holding_fault(const struct network_vip *vip)
 }
 
 /* Whether a VIP that is not Pacemaker's leads to HAProxy. Without haproxy.cfg, that is what keepalived is there for. */
-static bool network_is_entry(const struct network_vip *vip)
+static bool network_is_entry(const struct cluster *c, const struct network_vip *vip)
 {
+	if (vips_has(c, vip->address, VIP_BOUND | VIP_COVERED))
+		return vips_leads_to_haproxy(c, vip->address);
 	bool has_conf = false;
 	for (size_t i = 0; i < vip->member_count; i++)
 		has_conf = has_conf || vip->members[i].host->facts->proxy_count > 0;
@@ -113,14 +116,16 @@ void path_add_network_entries(struct path_builder *b)
 			struct hop *hop = path_hop(b->path, path_add_vip(b, vip->vip));
 			if (hop->node != PATH_NONE && hop->fault <= FAULT_UNMANAGED)
 				hop->fault = fault;
-		} else if (network_is_entry(vip) && address_key(vip->address, key) &&
+		} else if (network_is_entry(b->cluster, vip) && address_key(vip->address, key) &&
 			   map_add(&b->entry_keys, arena_strdup(b->scratch, key),
 				   b->path->entries.count)) {
 			const uint32_t hop =
 				path_add(b->path, HOP_VIP, vip->address, CLUSTER_NONE,
 					 vip->holder == NULL ? CLUSTER_NONE : vip->holder->node);
 			path_hop(b->path, hop)->fault = fault;
-			path_add_entry(b, hop, vip->frontends.count == 0);
+			path_add_entry(b, hop,
+				       vip->frontends.count == 0 &&
+					       !vips_leads_to_haproxy(b->cluster, vip->address));
 		} else if (fault == FAULT_UNHELD) {
 			/* It may have clients that holter does not know of. */
 			const uint32_t hop = path_add(b->path, HOP_VIP, vip->address, CLUSTER_NONE,

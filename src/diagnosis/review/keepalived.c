@@ -102,26 +102,13 @@ void keepalived_check_differs(struct review *review)
 	keepalived_check_saved(review, keepalived_compare_members);
 }
 
-/* The highest priority of the other members; -1: there is none. */
-static int64_t keepalived_best_other(const struct network_vip *vip,
-				     const struct network_member *own)
-{
-	int64_t best = -1;
-	for (size_t n = 0; n < vip->member_count; n++) {
-		const struct network_member *m = &vip->members[n];
-		if (m != own && m->vrrp != NULL && m->vrrp->priority > best)
-			best = m->vrrp->priority;
-	}
-	return best;
-}
-
 /* True if it has added a finding. */
 static bool keepalived_check_member(struct review *review, const struct network_vip *vip,
 				    const struct network_member *member)
 {
 	const struct vrrp_instance *v = member->vrrp;
 	const char *host = member->host->name;
-	int64_t other = v->weight > 0 ? keepalived_best_other(vip, member) : -1;
+	int64_t other = v->weight > 0 ? network_rival_priority(vip, member) : -1;
 	struct finding *finding;
 	if (v->ignored != NULL) {
 		finding = review_add(review, vip->address, "keepalived on %s ignores the check %s",

@@ -284,7 +284,7 @@ static int links_rate_haproxy(const struct link_listener *listener)
 	return 1 + (listener->item == NULL) + 2 * is_ours;
 }
 
-static const struct link_listener *links_find_haproxy(const struct link_host *host)
+const struct link_listener *links_find_haproxy(const struct link_host *host)
 {
 	const struct link_listener *best = NULL;
 	int best_rating = 0;

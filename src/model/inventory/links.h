@@ -36,6 +36,8 @@ struct link_host {
 	const struct network_facts *facts; /* NULL: it is only remembered */
 	struct link_listener *listeners; /* sorted by port */
 	size_t listener_count;
+	const struct link_owner
+		*haproxy; /* the one that holter reads, also if it is dead; or NULL */
 };
 
 /* A daemon on a host. Its listeners share one owner, so pointers can be compared. */
@@ -61,7 +63,7 @@ struct links {
 	size_t host_count;
 	const struct link_host **node_hosts; /* for each node, or NULL */
 	struct map addresses; /* address_key() to hosts; MAP_NONE if several have it */
-	struct map vips; /* address_key() of each VIP */
+	struct map vips; /* address_key() of each VIP to bits of enum vip_trait (vips.h) */
 };
 
 struct server_link {
@@ -106,6 +108,9 @@ bool links_of_check(const struct cluster *cluster, const struct cluster_proxy *s
 
 /* What runs an HAProxy, also one that has never responded. */
 struct server_link links_of_instance(const struct cluster *cluster, const char *instance);
+
+/* A listener of link_host.haproxy; NULL if the host has no HAProxy, or several that fit. */
+const struct link_listener *links_find_haproxy(const struct link_host *host);
 
 /* What accepts a connection on a host, or last did; or NULL. `host` may be NULL. */
 const struct link_listener *links_find_listener(const struct link_host *host, const char *address,

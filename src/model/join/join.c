@@ -84,6 +84,7 @@ static bool (*const steps[])(struct cluster_join *join) = {
 	join_owners,
 	join_linked_services,
 	join_linked_instances,
+	join_vip_traits,
 	join_twins,
 	join_twins_recall,
 	join_unjoined,

@@ -293,6 +293,9 @@ bool join_owners(struct cluster_join *join);
 bool join_linked_services(struct cluster_join *join);
 bool join_linked_instances(struct cluster_join *join);
 
+/* vip_traits.c */
+bool join_vip_traits(struct cluster_join *join);
+
 /* twins.c */
 bool join_twins(struct cluster_join *join);
 bool join_twins_recall(struct cluster_join *join);

@@ -163,6 +163,10 @@ bool facts_read_recall(const char *text, struct arena *arena, struct network_dae
 static const struct schema_line instance_lines[] = {
 	{ SCHEMA_NAMES("vip", addresses) },
 	{ SCHEMA_NAMES("peer", peers) },
+	{ SCHEMA_LINE("sync-group", TEXT(group)) },
+	{ SCHEMA_LINE("drop-setting", TEXT(drop_setting)) },
+	{ SCHEMA_FLAG("dropping", is_dropping) },
+	{ SCHEMA_FLAG("lacks-interface", lacks_interface) },
 	{ SCHEMA_LINE("state", WORD(state, state_words), WORD(trouble, trouble_words), TEXT(script),
 		      TRI(heard), TEXT(advertiser)),
 	  .is_mandatory = true },

@@ -54,13 +54,19 @@ struct vrrp_instance {
 	bool nopreempt;
 	struct names addresses; /* without prefix length */
 	struct names peers; /* unicast_peer */
-	/* These two are not in a document. */
+	const char *group; /* its vrrp_sync_group */
+	const char
+		*drop_setting; /* makes the master drop packets for the addresses: "vrrp_strict" */
+	/* These three are not in a document. */
+	const char *drop_table; /* keepalived's own in nftables */
 	struct names programs; /* of the tracked scripts */
 	const char *ignored; /* a check that keepalived drops: it is not defined above its use */
 
 	enum vrrp_state state; /* from the log */
 	enum vrrp_trouble trouble;
 	const char *script; /* of VRRP_SCRIPT_FAILED */
+	bool lacks_interface; /* with VRRP_INTERFACE_DOWN: the host has none of that name */
+	bool is_dropping; /* the firewall has keepalived's drop rule for its first address */
 	/* Whether another host advertises this router ID (TRI_*), and its address. Only root can listen, and does so on a backup. */
 	int8_t heard;
 	const char *advertiser;

@@ -408,9 +408,7 @@ static void network_add_vips(struct network_join *join)
 	network->vips = vec_give(&join->vips, sizeof(struct network_vip), join->arena);
 }
 
-/* The backend that gets the connections to an address, or NULL. `address` NULL: a host name, so that only the port can tell. */
-static const char *network_find_backend(const struct network *network, const char *address,
-					int64_t port)
+const char *network_find_backend(const struct network *network, const char *address, int64_t port)
 {
 	const char *found = NULL;
 	for (size_t i = 0; i < network->host_count && found == NULL; i++) {
@@ -636,6 +634,55 @@ const struct network_vip *network_find_vip(const struct cluster *cluster, const 
 			return &network->vips[i];
 	}
 	return NULL;
+}
+
+static bool network_has_own_fault(const struct vrrp_instance *vrrp)
+{
+	return vrrp->trouble == VRRP_SCRIPT_FAILED || vrrp->trouble == VRRP_INTERFACE_DOWN;
+}
+
+const struct vrrp_instance *network_find_faulty(const struct network_member *member)
+{
+	const struct network_facts *facts = member->host->facts;
+	for (size_t i = 0; !network_has_own_fault(member->vrrp) && i < facts->instance_count; i++) {
+		const struct vrrp_instance *other = &facts->instances[i];
+		if (same_text(other->group, member->vrrp->group) && network_has_own_fault(other))
+			return other;
+	}
+	return member->vrrp;
+}
+
+int64_t network_rival_priority(const struct network_vip *vip, const struct network_member *own)
+{
+	int64_t best = -1;
+	for (size_t i = 0; i < vip->member_count; i++) {
+		const struct network_member *m = &vip->members[i];
+		if (m != own && m->vrrp != NULL && m->vrrp->priority > best)
+			best = m->vrrp->priority;
+	}
+	return best;
+}
+
+static const struct network_daemon *network_find_keepalived(const struct network_host *host)
+{
+	return FIND_BY(host->facts->daemons, host->facts->daemon_count, program, "keepalived");
+}
+
+const char *network_keepalived_unit(const struct network_host *host)
+{
+	const struct network_daemon *daemon = network_find_keepalived(host);
+	if (daemon == NULL || daemon->unit == NULL || daemon->holder != HOLDER_NONE ||
+	    same_text(daemon->unit, "keepalived.service"))
+		return "keepalived";
+	return daemon->unit;
+}
+
+const char *network_keepalived_conf(const struct network_host *host)
+{
+	const struct network_daemon *daemon = network_find_keepalived(host);
+	if (daemon == NULL || daemon->configs.count == 0)
+		return "/etc/keepalived/keepalived.conf";
+	return daemon->configs.items[0];
 }
 
 const char *network_holder_name(const struct network_vip *vip)

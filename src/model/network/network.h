@@ -100,6 +100,16 @@ const struct network_vip *network_find_vip(const struct cluster *cluster, const 
 const struct vrrp_instance *network_find_vrrp(const struct network_facts *facts,
 					      const char *address);
 
+/* The instance whose trouble puts a member in FAULT: its own, or another of its sync group. */
+const struct vrrp_instance *network_find_faulty(const struct network_member *member);
+
+/* The highest priority of a VIP's other members; -1: there is none. */
+int64_t network_rival_priority(const struct network_vip *vip, const struct network_member *own);
+
+/* The unit and the file of a host's keepalived, or else the usual ones. */
+const char *network_keepalived_unit(const struct network_host *host);
+const char *network_keepalived_conf(const struct network_host *host);
+
 /* The name of its first holder, else the address of the host that advertises it; or NULL. */
 const char *network_holder_name(const struct network_vip *vip);
 
@@ -112,6 +122,10 @@ struct network_endpoint network_url_endpoint(const char *url, struct arena *aren
 /* The first probe of a service that fails, if only intermittently; or NULL. */
 const struct network_probe *network_find_failed_probe(const struct network *network,
 						      const char *service);
+
+/* The backend that gets the connections to an address, or NULL. Without `address`, as for a host
+ * name, only the port counts. */
+const char *network_find_backend(const struct network *network, const char *address, int64_t port);
 
 /* The first address on which haproxy.cfg accepts the clients of a backend, or NULL. */
 const struct network_endpoint *network_find_bind(const struct network *network,

@@ -5,6 +5,7 @@
 
 #include "base/num.h"
 #include "model/cluster.h"
+#include "model/inventory/vips.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
 #include "model/placement/question.h"
@@ -202,13 +203,19 @@ static bool colocation_is_kept_with(const struct cluster *cluster, size_t resour
 	       colocation_is_tied_to(cluster, other, whole);
 }
 
+bool placement_is_kept_with_haproxy(const struct cluster *cluster, const struct cluster_vip *vip)
+{
+	for (size_t i = 0; vip->resource != CLUSTER_NONE && i < cluster->balancer_count; i++) {
+		if (colocation_is_kept_with(cluster, vip->resource, cluster->balancers[i]))
+			return true;
+	}
+	return false;
+}
+
 bool placement_leads_to_haproxy(const struct cluster *cluster, const struct cluster_vip *vip)
 {
-	bool leads = vip->proxy_count > 0;
-	for (size_t i = 0; !leads && vip->resource != CLUSTER_NONE && i < cluster->balancer_count;
-	     i++)
-		leads = colocation_is_kept_with(cluster, vip->resource, cluster->balancers[i]);
-	return leads;
+	return vip->proxy_count > 0 || vips_leads_to_haproxy(cluster, vip->address) ||
+	       placement_is_kept_with_haproxy(cluster, vip);
 }
 
 static bool colocation_is_false(const struct cluster_resource *group, const char *name)

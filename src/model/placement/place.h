@@ -130,6 +130,9 @@ struct place_circle {
 /* Whether a stopped leaf waits for itself through others, so that none of them ever starts. */
 bool placement_find_circle(const struct cluster *cluster, size_t leaf, struct place_circle *circle);
 
+/* Whether a group or a mandatory colocation keeps a VIP and HAProxy together. */
+bool placement_is_kept_with_haproxy(const struct cluster *cluster, const struct cluster_vip *vip);
+
 /* Whether an address is known to lead to a HAProxy of the cluster, and not for example to a file server: a frontend listens on it, or a
  * group or constraint keeps it with HAProxy. */
 bool placement_leads_to_haproxy(const struct cluster *cluster, const struct cluster_vip *vip);
