@@ -32,6 +32,11 @@ APIS = {"cinder": ("openstack-cinder-api", 8776, "http"), "glance_api": ("openst
         "keystone_public": ("httpd", 5000, "http"), "neutron": ("neutron-server", 9696, "tcp"), "nova_novncproxy": ("openstack-nova-novncproxy", 6080, "tcp"),
         "nova_osapi": (NOVA, 8774, "http")}
 HTTPD, SSL_CONF, CLUSTERCHECK = "/usr/sbin/apache2 -f /etc/httpd/conf/httpd.conf", "/etc/httpd/conf.d/ssl.conf", "/etc/sysconfig/clustercheck"
+# The agents find a promoted instance only if root's shell is bash.
+BOOT = """usermod --shell=/bin/bash root
+install -d -o daemon /var/log/{httpd,nova,glance,cinder,neutron}
+install -d -o redis /var/log/redis
+"""
 
 
 def log_of(name: str) -> str:
@@ -134,7 +139,7 @@ class Mitaka(Site):
         me = internal(node)
         return {
             **unit_files(me), "/etc/haproxy/haproxy.cfg": haproxy_cfg(), "/var/lib/pacemaker/cib/cib.xml": cib_xml(),
-            "/srv/boot": _galera.BOOT + lines("install -d -o daemon /var/log/{httpd,nova,glance,cinder,neutron}", "install -d -o redis /var/log/redis"),
+            "/srv/boot": _galera.BOOT + BOOT,
             "/etc/corosync/corosync.conf": pcs.corosync_conf("tripleo_cluster", {name: name for name in NAMES.values()}, "token: 10000"),
             "/etc/my.cnf": _galera.config(node, internal), CLUSTERCHECK: "MYSQL_USERNAME=clustercheck\n",
             "/etc/xinetd.d/galera-monitor": lines("service galera-monitor", "{", "type = UNLISTED", "port = 9200", "socket_type = stream", "wait = no",
