@@ -77,6 +77,13 @@ class Trial:
             return self.stage.haproxy(node, "show stat")
         return ""
 
+    def daemons_listen(self, node: str) -> bool:
+        """Most ways to start a daemon do not wait for that."""
+        running = self.lab.run(node, "exec ps -eww -o args=").splitlines()
+        if command_of(self.plan.haproxy) in running and not self.statistics(node):
+            return False
+        return all(is_listening(each.server_address(node), each.server_port) for each in self.plan.services if command_of(each.daemon) in running)
+
     def checks_have_caught_up(self) -> bool:
         rows = {(node, row["# pxname"], row["svname"]): row["status"]
                 for node in self.scene.balancers for row in csv.DictReader(self.statistics(node).splitlines())}
@@ -91,6 +98,7 @@ class Trial:
     def settle(self) -> None:
         if self.scene.pacemaker:
             self.wait(lambda: self.lab.attempt(NODES[0], IS_IDLE).returncode == 0, "Pacemaker is idle")
+        self.wait(lambda: all(map(self.daemons_listen, NODES)), "each running daemon listens")
         self.wait(self.checks_have_caught_up, "the health checks have caught up")
 
     def reset(self) -> None:
