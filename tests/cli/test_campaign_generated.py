@@ -79,6 +79,9 @@ class Plans(unittest.TestCase):
         self.assertTrue(any(one.daemon is other.daemon for one, other in pairs))
         self.assertTrue(any(one.server_port == other.server_port for one, other in pairs))
 
+    def test_some_seed_takes_haproxy_from_under_an_untied_vip(self):
+        self.assertTrue(any(plan.Action("ban", site.haproxy.top, vip.name) in site.actions for site in PLANS for vip in site.vips if not vip.is_tied))
+
     def test_no_two_sockets_conflict_and_each_vip_has_clients(self):
         for site in PLANS:
             sockets = [(each.server_wildcard or each.server_address("node1"), each.server_port) for each in site.services]

@@ -233,6 +233,10 @@ class Generator:
                    Action("ban", banned.top, banned.top if banned.moves else choice(vips).name, 0 if banned.moves else choice((0, 0, 1))),
                    Action("move", moved, moved, 1),
                    Action(choice(("standby", "evacuate")), "", choice(movable), choice((0, 0, 1)))]
+        # Chance alone too rarely takes HAProxy from under a VIP that stays, which is a total outage in which nothing moves.
+        untied = [vip for vip in vips if not vip.is_tied]
+        if untied and managed[-1].program == "haproxy" and self.seed % 2:
+            actions[1] = Action("ban", managed[-1].top, untied[0].name)
         del actions[self.random.randrange(3)]
         return actions
 
