@@ -431,13 +431,17 @@ static void engine_add_services(struct engine *engine, const struct discovery *d
 static void engine_add_inventory(struct engine *engine, const struct discovery *discovery)
 {
 	const struct cluster_settings *c = engine->settings;
-	bool is_live = engine_is_live(discovery) || c->host_count > 0;
-	for (size_t i = 0; i < c->haproxy_count; i++)
-		is_live |= c->haproxy[i].surveyed || c->haproxy[i].kind == SOURCE_AUTO ||
-			   c->haproxy[i].kind == SOURCE_UNIX;
-	is_live = is_live && c->services == NULL && c->network_count == 0 && !clock_stands();
+	bool has_hosts = engine_is_live(discovery) || c->host_count > 0;
+	bool has_counters = false;
+	for (size_t i = 0; i < c->haproxy_count; i++) {
+		const enum source_kind kind = c->haproxy[i].kind;
+		has_hosts |= c->haproxy[i].surveyed || kind == SOURCE_AUTO || kind == SOURCE_UNIX;
+		has_counters |= kind != SOURCE_FILE && kind != SOURCE_OFF;
+	}
+	const bool is_live = (has_hosts || has_counters) && c->services == NULL &&
+			     c->network_count == 0 && !clock_stands();
 	engine->inventory = inventory_file_open(is_live ? cluster_settings_name(c) : NULL);
-	if (is_live)
+	if (is_live && has_hosts)
 		engine_add_follow_up(engine, &inventory_follow_up,
 				     inventory_watch_new(engine->inventory, &engine->scheduler));
 }
@@ -452,8 +456,7 @@ static void engine_add_network(struct engine *engine, const struct discovery *di
 				  engine_is_asked_here(discovery), &engine->scheduler);
 	engine_add_follow_up(engine, &network_hosts_follow_up, engine->network);
 	engine_add_follow_up(engine, &usage_follow_up,
-			     usage_new(engine->settings, &engine->scheduler.polling.tap,
-				       !engine->options.brief));
+			     usage_new(engine->inventory, &engine->scheduler.polling.tap));
 	engine->probes = probes_new(engine->settings, &engine->scheduler);
 	if (engine->probes != NULL)
 		engine_add_follow_up(engine, &probes_follow_up, engine->probes);

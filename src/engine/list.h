@@ -60,11 +60,10 @@ struct inventory_watch;
 struct inventory_watch *inventory_watch_new(struct inventory_file *file,
 					    struct query_scheduler *scheduler);
 
-/* Publishes the backends that have had neither a server nor a client, as a network document. */
+/* Publishes the backends that are down and not in demand, as a network document. */
 extern const struct follow_up_kind usage_follow_up;
 struct usage;
-struct usage *usage_new(const struct cluster_settings *cluster, const struct document_hook *tap,
-			bool saves);
+struct usage *usage_new(struct inventory_file *inventory, const struct document_hook *tap);
 
 /* Checks whether another HAProxy of this machine listens on the same port as one that is read, and notes that in the joiner's history. */
 extern const struct follow_up_kind rivals_follow_up;

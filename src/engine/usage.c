@@ -1,117 +1,215 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds the idle backends. A reload resets HAProxy's counters, so the names of those that have had
- * a server are kept in the state file "backends-CLUSTER", one per line. Recordings have no
- * counters, and get the result as a document. */
+/* Follows the demand for each backend, and keeps it in the inventory. Recordings have no counters,
+ * so the idle backends are published as a document. */
 
 #include "engine/list.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
-#include "base/log.h"
+#include "base/clock.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/vec.h"
 #include "collectors/collector.h"
-#include "engine/stored/state.h"
-#include "model/haproxy.h"
+#include "engine/stored/inventory_file.h"
+#include "model/inventory/demand.h"
 #include "model/network/network.h"
-#include "model/roles.h"
+
+/* Failing requests change a demand at each poll. */
+#define SAVE_MS CLOCK_MINUTE_MS
+
+/* A backend that no HAProxy lists is forgotten after this long. */
+#define KEPT_MS (7 * CLOCK_DAY_MS)
+
+/* The others leave room in the inventory, and are remembered only until holter exits. */
+#define SAVED_MAX (INVENTORY_ITEMS_MAX / 4)
+
+struct usage_backend {
+	char *name; /* as in the inventory */
+	struct demand demand;
+	int64_t seen_ms;
+	bool is_unsaved;
+};
 
 struct usage {
-	struct arena *arena;
+	struct inventory_file *inventory;
 	struct document_hook tap;
-	const char *path; /* NULL: nothing is saved */
-	struct map served; /* the backends that have had a server */
-	struct bytes lines; /* the same, as in the file */
-	struct map failed; /* the backends in which a check or a connection has failed */
+	struct vec backends; /* struct usage_backend */
+	struct map names; /* to their indexes */
+	int64_t save_due_ms; /* monotonic */
 	char *text; /* of `section` */
 	struct section *section; /* NULL: no backend has been idle */
 };
 
 /* One pass over all HAProxys. */
 struct usage_pass {
+	struct arena *arena;
+	int64_t site_ms;
 	struct map busy; /* the backends that are not idle in one of them */
 	struct vec candidates; /* const char * */
 };
 
-static void usage_add_served(struct usage *usage, const char *backend)
+static struct usage_backend *usage_find(const struct usage *usage, const char *name)
 {
-	if (*backend == '\0' || map_get(&usage->served, backend) != MAP_NONE)
-		return;
-	map_add(&usage->served, arena_strdup(usage->arena, backend), 0);
-	bytes_printf(&usage->lines, "%s\n", backend);
+	const size_t at = map_get(&usage->names, name);
+	return at == MAP_NONE ? NULL : (struct usage_backend *)usage->backends.items + at;
 }
 
-static void usage_load(struct usage *usage)
+static struct usage_backend *usage_add(struct usage *usage, const char *name, struct demand demand,
+				       int64_t seen_ms)
 {
-	struct bytes text = { 0 };
-	struct error err;
-	if (usage->path != NULL && !state_read_text(usage->path, &text, &err))
-		log_debug("cannot read the backends in use: %s", err.text);
-	for (char *rest = text.data, *name; (name = strsep(&rest, "\r\n")) != NULL;)
-		usage_add_served(usage, name);
-	bytes_done(&text);
+	struct usage_backend *backend = vec_push(&usage->backends, sizeof(*backend));
+	*backend = (struct usage_backend){ .name = xstrdup(name),
+					   .demand = demand,
+					   .seen_ms = seen_ms };
+	map_add(&usage->names, backend->name, usage->backends.count - 1);
+	return backend;
+}
+
+struct usage *usage_new(struct inventory_file *inventory, const struct document_hook *tap)
+{
+	struct usage *usage = xcalloc(1, sizeof(*usage));
+	usage->inventory = inventory;
+	usage->tap = *tap;
+	INVENTORY_FOREACH(item, inventory_file_get(inventory))
+	{
+		if (item->kind == INVENTORY_BACKEND && item->presence != PRESENCE_RETIRED)
+			usage_add(usage, item->name, item->demand, item->seen_ms);
+	}
+	return usage;
+}
+
+static void usage_put(struct inventory_draft *draft, const struct usage_backend *backend,
+		      int64_t now_ms)
+{
+	inventory_put(draft,
+		      &(struct inventory_item){ .kind = INVENTORY_BACKEND,
+						.host = "",
+						.name = arena_strdup(draft->arena, backend->name),
+						.presence = PRESENCE_PRESENT,
+						.seen_ms = backend->seen_ms,
+						.changed_ms = now_ms,
+						.demand = backend->demand });
 }
 
 static void usage_save(struct usage *usage)
 {
-	struct error err;
-	/* Another process may have added names. */
-	usage_load(usage);
-	if (usage->path != NULL &&
-	    !state_write_text(usage->path, usage->lines.data, usage->lines.len, &err))
-		log_debug("cannot save the backends in use: %s", err.text);
+	if (usage->backends.count == 0)
+		return;
+	const int64_t now_ms = clock_wall_ms();
+	struct arena *arena = arena_new();
+	struct inventory_draft draft = inventory_begin(inventory_file_get(usage->inventory), arena);
+	struct usage_backend *backends = usage->backends.items;
+	size_t kept = 0;
+	map_done(&usage->names);
+	for (size_t i = 0; i < usage->backends.count; i++) {
+		if (now_ms - backends[i].seen_ms > KEPT_MS) {
+			free(backends[i].name);
+			continue;
+		}
+		if (backends[i].is_unsaved && kept < SAVED_MAX)
+			usage_put(&draft, &backends[i], now_ms);
+		backends[i].is_unsaved = false;
+		map_add(&usage->names, backends[i].name, kept);
+		backends[kept++] = backends[i];
+	}
+	usage->backends.count = kept;
+	const struct inventory next = inventory_end(&draft, now_ms);
+	inventory_file_set(usage->inventory, &next, now_ms);
+	arena_free(arena);
 }
 
-struct usage *usage_new(const struct cluster_settings *cluster, const struct document_hook *tap,
-			bool saves)
+static bool usage_is_idle(struct usage *usage, const struct snapshot_source *source,
+			  const struct demand_reading *reading, struct arena *arena)
 {
-	struct usage *usage = xcalloc(1, sizeof(*usage));
-	struct error err;
-	usage->arena = arena_new();
-	usage->tap = *tap;
-	/* The demo has no hosts, and leaves no state. */
-	if (cluster->services == NULL)
-		usage->path =
-			state_path("backends-", cluster_settings_name(cluster), usage->arena, &err);
-	usage_load(usage);
-	if (!saves)
-		usage->path = NULL;
-	return usage;
+	const struct demand none = { 0 };
+	/* A file may be of any cluster. */
+	if (same_text(source->kind, "file"))
+		return demand_update(&(struct demand){ 0 }, reading) &&
+		       reading->row->numbers[HAP_STOT] == 0;
+	const char *name = arena_printf(arena, "%s %s", source->instance, reading->row->proxy);
+	struct usage_backend *backend = usage_find(usage, name);
+	if (backend == NULL) {
+		const struct usage_backend *imported = usage_find(usage, reading->row->proxy);
+		backend = usage_add(usage, name, imported == NULL ? none : imported->demand, 0);
+	}
+	const struct demand before = backend->demand;
+	const bool is_idle = demand_update(&backend->demand, reading);
+	backend->is_unsaved |= !demand_is_same(&before, &backend->demand);
+	backend->seen_ms = reading->at_ms;
+	return is_idle;
 }
 
-/* `is_live`: the statistics are not from a file, which may be of any cluster. */
-static void usage_read_haproxy(struct usage *usage, const struct haproxy *haproxy, bool is_live,
-			       struct usage_pass *pass)
+/* The report of an HAProxy's own host, or else any with a haproxy.cfg; or NULL. */
+static const struct network_facts *usage_find_facts(const struct snapshot *snapshot,
+						    const struct snapshot_source *haproxy,
+						    bool *is_own)
 {
-	bool has_served = false;
-	bool has_failed = false;
+	const struct network_facts *found = NULL;
+	*is_own = false;
+	for (size_t i = 0; i < snapshot->network_count && !*is_own; i++) {
+		const struct snapshot_source *host = &snapshot->network[i];
+		if (host->section == NULL || host->section->data.network->proxy_count == 0)
+			continue;
+		found = host->section->data.network;
+		*is_own = same_or_none(host->host, haproxy->host);
+	}
+	return found;
+}
+
+static void usage_read_haproxy(struct usage *usage, const struct snapshot *snapshot,
+			       const struct snapshot_source *source, struct usage_pass *pass)
+{
+	const struct haproxy *haproxy = source->section->data.haproxy;
+	bool is_own;
+	const struct network_facts *facts = usage_find_facts(snapshot, source, &is_own);
+	struct map routed = { 0 };
+	for (size_t i = 0; facts != NULL && i < facts->proxy_count; i++) {
+		if (facts->proxies[i].route != ROUTE_DEFAULT || facts->proxies[i].routing != 0)
+			map_add(&routed, facts->proxies[i].name, i);
+	}
 	for (size_t i = 0; i < haproxy->row_count; i++) {
 		const struct hap_row *row = &haproxy->rows[i];
-		if (row->type == HAP_SERVER && !has_served) {
-			has_served = roles_passes(row) || haproxy_has_fallen(row);
-			has_failed |= row->state == HAP_STATE_DOWN;
-		}
 		if (row->type != HAP_BACKEND)
 			continue;
-		const bool has_servers = i > 0 && row[-1].type == HAP_SERVER;
-		has_failed |= is_live && row->numbers[HAP_ECON] > 0;
-		if (has_served && is_live)
-			usage_add_served(usage, row->proxy);
-		else if (has_served || (has_servers && row->numbers[HAP_STOT] != 0))
-			map_add(&pass->busy, row->proxy, 0);
-		else if (has_failed && map_get(&usage->failed, row->proxy) == MAP_NONE)
-			map_add(&usage->failed, arena_strdup(usage->arena, row->proxy), 0);
-		if (map_get(&usage->failed, row->proxy) != MAP_NONE)
+		struct demand_reading reading = { .haproxy = haproxy,
+						  .row = row,
+						  .at_ms = source->section->taken_wall_ms,
+						  .site_ms = pass->site_ms };
+		const size_t at = map_get(&routed, row->proxy);
+		if (facts != NULL && at != MAP_NONE) {
+			reading.route = facts->proxies[at].route;
+			reading.routing = is_own ? facts->proxies[at].routing : 0;
+		}
+		if (usage_is_idle(usage, source, &reading, pass->arena))
 			VEC_PUSH(&pass->candidates, const char *, row->proxy);
-		has_served = has_failed = false;
+		else if (i > 0 && row[-1].type == HAP_SERVER)
+			map_add(&pass->busy, row->proxy, 0);
 	}
+	map_done(&routed);
+}
+
+/* A stats page is a backend without servers, and its visitors are no clients. */
+static int64_t usage_find_last_request(const struct snapshot *snapshot)
+{
+	const struct haproxy *haproxy;
+	int64_t last_ms = 0;
+	for (size_t i = 0; (haproxy = snapshot_haproxy(snapshot, &i)) != NULL; i++) {
+		const int64_t at_ms = snapshot->sources[i].section->taken_wall_ms;
+		for (size_t k = 1; k < haproxy->row_count; k++) {
+			const struct hap_row *row = &haproxy->rows[k];
+			if (row->type == HAP_BACKEND && row[-1].type == HAP_SERVER)
+				last_ms = MAX(last_ms, demand_last_request_ms(row, at_ms));
+		}
+	}
+	return last_ms;
 }
 
 static void usage_set_idle(struct usage *usage, struct names idle)
@@ -139,17 +237,13 @@ static void usage_set_idle(struct usage *usage, struct names idle)
 static void usage_publish(void *user, struct snapshot *snapshot)
 {
 	struct usage *usage = user;
-	struct usage_pass pass = { 0 };
+	struct usage_pass pass = { .arena = arena_new(),
+				   .site_ms = usage_find_last_request(snapshot) };
 	struct vec idle = { 0 };
-	const size_t saved = usage->lines.len;
-	const struct haproxy *haproxy;
-	for (size_t i = 0; (haproxy = snapshot_haproxy(snapshot, &i)) != NULL; i++)
-		usage_read_haproxy(usage, haproxy, !same_text(snapshot->sources[i].kind, "file"),
-				   &pass);
-	if (usage->lines.len > saved)
-		usage_save(usage);
+	for (size_t i = 0; snapshot_haproxy(snapshot, &i) != NULL; i++)
+		usage_read_haproxy(usage, snapshot, &snapshot->sources[i], &pass);
 	VEC_FOREACH (const char *const, name, &pass.candidates) {
-		if (map_get(&usage->served, *name) == MAP_NONE && map_add(&pass.busy, *name, 0))
+		if (map_add(&pass.busy, *name, 0))
 			VEC_PUSH(&idle, const char *, *name);
 	}
 	if (idle.count > 0 || usage->section != NULL) {
@@ -159,6 +253,16 @@ static void usage_publish(void *user, struct snapshot *snapshot)
 	vec_done(&idle);
 	vec_done(&pass.candidates);
 	map_done(&pass.busy);
+	arena_free(pass.arena);
+}
+
+static void usage_tick(void *user, const struct cluster *cluster)
+{
+	struct usage *usage = user;
+	if (cluster == NULL || clock_mono_ms() < usage->save_due_ms)
+		return;
+	usage->save_due_ms = clock_mono_ms() + SAVE_MS;
+	usage_save(usage);
 }
 
 static void usage_free(void *user)
@@ -166,11 +270,16 @@ static void usage_free(void *user)
 	struct usage *usage = user;
 	section_unref(usage->section);
 	free(usage->text);
-	bytes_done(&usage->lines);
-	map_done(&usage->served);
-	map_done(&usage->failed);
-	arena_free(usage->arena);
+	usage_save(usage);
+	VEC_FOREACH (struct usage_backend, backend, &usage->backends)
+		free(backend->name);
+	vec_done(&usage->backends);
+	map_done(&usage->names);
 	free(usage);
 }
 
-const struct follow_up_kind usage_follow_up = { .publish = usage_publish, .free = usage_free };
+const struct follow_up_kind usage_follow_up = {
+	.publish = usage_publish,
+	.tick = usage_tick,
+	.free = usage_free,
+};

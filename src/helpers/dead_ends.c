@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/map.h"
 #include "helpers/output_read.h"
+#include "parsers/listening.h"
 
 #define DEAD_ENDS_MAX 8
 
@@ -26,15 +27,20 @@ static bool dead_ends_is_host_or_path(const char *key)
 
 /* Each line is "KEY VALUE". */
 static void dead_ends_read_map(char *text, const struct map *backends,
-			       struct network_dead_end entry, struct arena *arena, struct vec *out)
+			       struct network_proxy *proxies, struct network_dead_end entry,
+			       struct arena *arena, struct vec *out)
 {
-	for (char *line; out->count < DEAD_ENDS_MAX && (line = strsep(&text, "\n")) != NULL;) {
+	for (char *line; (line = strsep(&text, "\n")) != NULL;) {
 		char *rest = NULL;
 		const char *key = strtok_r(line, BLANKS, &rest);
 		const char *value = strtok_r(NULL, BLANKS, &rest);
 		entry.line++;
-		if (key == NULL || value == NULL || key[0] == '#' ||
-		    map_get(backends, value) != MAP_NONE)
+		if (key == NULL || value == NULL || key[0] == '#')
+			continue;
+		const size_t at = map_get(backends, value);
+		if (at != MAP_NONE)
+			proxies[at].routing = listening_add_to_digest(proxies[at].routing, key);
+		if (at != MAP_NONE || out->count == DEAD_ENDS_MAX)
 			continue;
 		entry.key = dead_ends_is_host_or_path(key) ? arena_strdup(arena, key) : NULL;
 		entry.backend = arena_printf(arena, "%.64s", value);
@@ -50,12 +56,15 @@ static bool dead_ends_is_readable(const char *path)
 	       (size_t)info.st_size <= MAP_SIZE_MAX;
 }
 
-void dead_ends_find(const struct network_proxy *proxies, size_t count, const char *root,
+void dead_ends_find(struct network_proxy *proxies, size_t count, const char *root,
 		    struct arena *arena, struct vec *out)
 {
 	struct map backends = { 0 };
-	for (size_t i = 0; i < count; i++)
-		map_add(&backends, proxies[i].name, i);
+	for (size_t i = 0; i < count; i++) {
+		/* A frontend may have its backend's name. */
+		if (!map_add(&backends, proxies[i].name, i) && proxies[i].routing != 0)
+			map_set(&backends, proxies[i].name, i);
+	}
 	for (size_t i = 0; i < count; i++) {
 		for (size_t k = 0; k < proxies[i].maps.count; k++) {
 			const struct network_dead_end entry = { .frontend = proxies[i].name,
@@ -64,7 +73,8 @@ void dead_ends_find(const struct network_proxy *proxies, size_t count, const cha
 			struct bytes text = { 0 };
 			if (entry.file[0] == '/' && dead_ends_is_readable(path) &&
 			    output_read_tail(path, MAP_SIZE_MAX, &text))
-				dead_ends_read_map(text.data, &backends, entry, arena, out);
+				dead_ends_read_map(text.data, &backends, proxies, entry, arena,
+						   out);
 			bytes_done(&text);
 		}
 	}

@@ -10,6 +10,7 @@
 
 struct arena;
 
-/* Appends a struct network_dead_end for each of the first few. `root` precedes each map's path. */
-void dead_ends_find(const struct network_proxy *proxies, size_t count, const char *root,
+/* Appends a struct network_dead_end for each of the first few, and adds all other entries to their
+ * backend's `routing`. `root` precedes each map's path. */
+void dead_ends_find(struct network_proxy *proxies, size_t count, const char *root,
 		    struct arena *arena, struct vec *out);

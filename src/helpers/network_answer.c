@@ -101,7 +101,8 @@ struct watch_haproxy {
 	bool is_tried; /* `haproxy -c` runs at most once for it */
 	bool is_judged; /* HAProxy has loaded or checked it */
 	const char *error;
-	const struct network_proxy *proxies;
+	const struct network_proxy *parsed;
+	struct network_proxy *proxies; /* the same, with the maps in their `routing` */
 	size_t proxy_count;
 	bool logs_requests;
 	bool sets_no_limit;
@@ -371,7 +372,8 @@ static void network_answer_load_haproxy(struct network_watch *w,
 					     .root = "",
 					     .files = network_answer_copy_names(&master->files,
 										arena) };
-	now.proxies = listening_read(text_or(text.data, ""), text.len, arena, &now.proxy_count);
+	now.parsed = listening_read(text_or(text.data, ""), text.len, arena, &now.proxy_count);
+	now.proxies = arena_copy(arena, now.parsed, now.proxy_count, sizeof(*now.proxies));
 	now.logs_requests = host_tools_logs_requests(text_or(text.data, ""));
 	now.sets_no_limit = text.len > 0 && !files.denied && !files.is_cut &&
 			    strstr(text.data, "maxconnrate") == NULL &&
@@ -433,6 +435,8 @@ static void network_answer_search_haproxy(struct network_watch *w, struct arena 
 		network_answer_load_haproxy(w, &master, files.changed_ms);
 	}
 
+	for (size_t i = 0; i < h->proxy_count; i++)
+		h->proxies[i].routing = h->parsed[i].routing;
 	dead_ends_find(h->proxies, h->proxy_count, master.root, w->search_arena, &w->dead_ends);
 
 	int64_t loaded_ms = 0;

@@ -29,9 +29,9 @@
 	X(BECAUSE_COMPLEMENT, "the servers that fail its check are up in another backend") \
 	X(BECAUSE_ODD_BACKUP, "its backup servers are configured unlike the others") \
 	X(BECAUSE_BACKUPS_FAIL, "its backup servers return only errors") \
-	X(BECAUSE_EMPTY_DEFAULT, "it is a default backend, and has never had a server") \
+	X(BECAUSE_EMPTY_DEFAULT, "it is a default backend, and has had no server lately") \
 	X(BECAUSE_NO_ROUTE, "no rule in haproxy.cfg leads to it") \
-	X(BECAUSE_IDLE, "it has had neither a server nor a client")
+	X(BECAUSE_IDLE, "no requests are arriving for it")
 
 #define X(id, ...) id,
 enum purpose { PURPOSES(X) PURPOSE_COUNT };

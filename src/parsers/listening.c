@@ -8,6 +8,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/hash.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/num.h"
@@ -167,13 +168,29 @@ static void listening_read_binds(struct network_proxy *proxy, const struct hapro
 /* The backends that rules lead to. */
 struct listening_routes {
 	struct map named; /* to the best enum network_route */
+	struct map local; /* the same, from frontends that only this host can reach */
+	struct map digests; /* of the rules that name them */
 	struct map shared; /* those that several rules name */
 	bool has_rule;
 	bool is_dynamic; /* a rule computes the name, or an agent or script may use any backend */
 };
 
-static void listening_note_route(struct listening_routes *routes, const char *line,
-				 struct arena *arena)
+int64_t listening_add_to_digest(int64_t digest, const char *rule)
+{
+	return (int64_t)(((uint64_t)digest + hash_text(0, rule) % UINT16_MAX) % UINT16_MAX) + 1;
+}
+
+static bool listening_is_local(const struct haproxy_proxy *frontend)
+{
+	for (size_t i = 0; i < frontend->bind_count; i++) {
+		if (!text_has_prefix_of("127.|localhost:|::1:|[::1]:", frontend->binds[i].address))
+			return false;
+	}
+	return frontend->bind_count > 0;
+}
+
+static void listening_note_route(struct listening_routes *routes, struct map *named,
+				 const char *line, struct arena *arena)
 {
 	if (text_has_prefix(line, "filter spoe") || strstr(line, " lua.") != NULL)
 		routes->is_dynamic = true;
@@ -183,14 +200,16 @@ static void listening_note_route(struct listening_routes *routes, const char *li
 	const char *target = strchr(line, ' ') + 1;
 	const size_t len = strcspn(target, " ");
 	const char *name = arena_strndup(arena, target, len);
-	if (map_get(&routes->named, name) != MAP_NONE)
+	const int64_t digest = (int64_t)map_add_or_get(&routes->digests, name, 0);
+	map_set(&routes->digests, name, (size_t)listening_add_to_digest(digest, line));
+	if (digest != 0)
 		map_add(&routes->shared, name, 0);
 	if (strpbrk(name, "%$") != NULL || len == 0)
 		routes->is_dynamic = true;
 	else if (target[len] == '\0')
-		map_set(&routes->named, name, ROUTE_DEFAULT);
+		map_set(named, name, ROUTE_DEFAULT);
 	else
-		map_add(&routes->named, name, ROUTE_CONDITIONAL);
+		map_add(named, name, ROUTE_CONDITIONAL);
 }
 
 static struct listening_routes listening_read_routes(const struct haproxy_proxies *all,
@@ -198,16 +217,21 @@ static struct listening_routes listening_read_routes(const struct haproxy_proxie
 {
 	struct listening_routes routes = { 0 };
 	for (size_t i = 0; i < all->count; i++) {
+		struct map *named =
+			listening_is_local(&all->items[i]) ? &routes.local : &routes.named;
 		for (size_t k = 0; k < all->items[i].line_count; k++)
-			listening_note_route(&routes, all->items[i].lines[k], arena);
+			listening_note_route(&routes, named, all->items[i].lines[k], arena);
 	}
 	return routes;
 }
 
+/* If clients have a route to a backend, one from the loopback address is only a side door. */
 static enum network_route listening_route(const struct listening_routes *routes,
 					  const char *backend)
 {
-	const size_t named = map_get(&routes->named, backend);
+	size_t named = map_get(&routes->named, backend);
+	if (named == MAP_NONE)
+		named = map_get(&routes->local, backend);
 	if (named != MAP_NONE)
 		return (enum network_route)named;
 	if (routes->is_dynamic)
@@ -288,8 +312,10 @@ const struct network_proxy *listening_read(const char *text, size_t len, struct 
 		proxy->idle_ms = from->is_http ? -1 : listening_idle_ms(&settings);
 		if (strcmp(from->kind, "frontend") != 0)
 			proxy->backend = NULL;
-		if (strcmp(from->kind, "backend") == 0)
+		if (strcmp(from->kind, "backend") == 0) {
 			proxy->route = listening_route(&routes, from->name);
+			proxy->routing = (int64_t)map_add_or_get(&routes.digests, from->name, 1);
+		}
 		if (from->is_http && from->servers > 0)
 			proxy->response_ms = settings.server_ms;
 		proxy->maps = listening_read_maps(from, arena);
@@ -298,6 +324,8 @@ const struct network_proxy *listening_read(const char *text, size_t len, struct 
 	listening_add_detours(&all, &routes, proxies, *count, arena);
 	free(inherited);
 	map_done(&routes.shared);
+	map_done(&routes.digests);
+	map_done(&routes.local);
 	map_done(&routes.named);
 	return proxies;
 }

@@ -215,7 +215,8 @@ class Kept(Screen):
         self.balancer.stats = "# pxname,svname,status,weight,type,\nshop,n1,UP,1,2,\nshop,BACKEND,UP,1,1,\n"
         for _ in self.versions("backends-local"):
             self.run_holter("check", *self.sources)
-            self.assertEqual(self.get("state/holter/backends-local"), "app\nweb\nshop\n")
+            items = [line.split("\t") for line in self.get("state/holter/inventory-local").splitlines()]
+            self.assertEqual({item[3].split()[-1] for item in items if item[:2] == ["item", "backend"]}, {"app", "web", "shop"})
 
     def test_a_message_that_waits_is_sent(self):
         for _ in self.versions("messages-local"):

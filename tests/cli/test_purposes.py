@@ -91,16 +91,36 @@ class Live(cli_case.Case):
         self.purposes = {service["name"]: service["purpose"] for service in cluster["services"]}
         return [(problem["severity"], problem["text"]) for problem in cluster["problems"] if problem["severity"] != "info"]
 
-    def test_a_backend_is_unused_only_until_it_has_had_a_server(self):
-        self.assertEqual(self.snapshot(), [])
-        self.assertEqual(self.purposes, {"unknown": "pool", "orders": "primary", "extra": "unused"})
+    def serve_extra(self, requests):
+        """Starts the server of `extra`, sends it requests, and lets holter see that."""
+        self.write("paths.map", "/orders orders\n/extra extra\n")
+        self.tell(f"add map {self.directory}/paths.map /extra extra")
         self.tell(f"add acl {self.directory}/passing {self.ports[0]}/extra")
         self.await_status("extra,a", "UP")
+        self.request("/extra", requests)
         self.assertEqual(self.snapshot(), [])
-        self.restart_haproxy()
+
+    def assert_extra_is_an_outage(self):
         severity, text = self.snapshot()[0]
         self.assertEqual(severity, "critical")
         self.assertIn("extra is down", text)
+
+    def test_a_backend_that_was_used_once_is_unused_until_a_request_fails(self):
+        self.assertEqual(self.snapshot(), [])
+        self.assertEqual(self.purposes, {"unknown": "pool", "orders": "primary", "extra": "unused"})
+        self.serve_extra(3)
+        self.restart_haproxy()
+        self.assertEqual(self.snapshot(), [])
+        self.request("/extra", 1)
+        self.assert_extra_is_an_outage()
+
+    def test_steady_traffic_is_demand_until_the_routing_changes(self):
+        self.serve_extra(50)
+        self.restart_haproxy()
+        self.assert_extra_is_an_outage()
+        self.write("paths.map", "/orders orders\n/extra orders\n")
+        self.restart_haproxy()
+        self.assertEqual(self.snapshot(), [])
 
     def test_a_map_entry_that_names_no_backend(self):
         self.write("paths.map", "# shop\r\n/orders\torders\r\n\r\n/shop shpo\r\n")

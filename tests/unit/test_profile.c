@@ -325,6 +325,35 @@ static void only_an_optional_backend_can_be_unused(void **state)
 	}
 }
 
+static struct network_proxy read_first_backend(const char *frontends)
+{
+	struct arena *arena = arena_new();
+	const char *text = arena_printf(arena, "backend a\n%s", frontends);
+	size_t count;
+	const struct network_proxy first = *listening_read(text, strlen(text), arena, &count);
+	arena_free(arena);
+	return first;
+}
+
+static void a_loopback_frontend_counts_only_without_another_route(void **state)
+{
+#define SIDE_DOOR "frontend side\n bind 127.0.0.1:81\n default_backend a\n"
+	assert_int_equal(read_first_backend(SIDE_DOOR).route, ROUTE_DEFAULT);
+	assert_int_equal(
+		read_first_backend(SIDE_DOOR "frontend f\n bind :80\n use_backend a if x\n").route,
+		ROUTE_CONDITIONAL);
+}
+
+static void only_its_own_rules_change_the_routing_of_a_backend(void **state)
+{
+	const int64_t routing = read_first_backend("frontend f\n use_backend a if x\n").routing;
+	assert_int_equal(
+		read_first_backend("frontend f\n use_backend a if x\n default_backend b\n").routing,
+		routing);
+	assert_int_not_equal(read_first_backend("frontend f\n use_backend a if y\n").routing,
+			     routing);
+}
+
 static void rules_show_how_requests_get_to_each_backend(void **state)
 {
 	static const char text[] =
@@ -1130,6 +1159,8 @@ int main(void)
 		cmocka_unit_test(a_file_that_is_not_loaded_makes_nothing_critical),
 		cmocka_unit_test(a_port_or_name_is_only_an_inference),
 		cmocka_unit_test(only_an_optional_backend_can_be_unused),
+		cmocka_unit_test(a_loopback_frontend_counts_only_without_another_route),
+		cmocka_unit_test(only_its_own_rules_change_the_routing_of_a_backend),
 		cmocka_unit_test(rules_show_how_requests_get_to_each_backend),
 		cmocka_unit_test(a_sorry_page_does_not_serve_but_a_peer_does),
 		cmocka_unit_test(an_odd_backup_that_passes_its_check_is_no_outage),

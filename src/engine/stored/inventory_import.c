@@ -106,12 +106,30 @@ static void inventory_import_calls(struct inventory_draft *draft, const char *pa
 	bytes_done(&text);
 }
 
+/* The file names the backends that have had a server, one per line. */
+static void inventory_import_backends(struct inventory_draft *draft, const char *path)
+{
+	struct inventory_item item = { .kind = INVENTORY_BACKEND,
+				       .host = "",
+				       .demand = demand_presume(clock_wall_ms()) };
+	struct bytes text = { 0 };
+	struct error err;
+	char *rest =
+		state_read_text(path, &text, &err) ? arena_strdup(draft->arena, text.data) : NULL;
+	while ((item.name = strsep(&rest, "\r\n")) != NULL) {
+		if (*item.name != '\0')
+			inventory_import_item(draft, item, clock_wall_ms());
+	}
+	bytes_done(&text);
+}
+
 void inventory_import(struct inventory_draft *draft, const char *directory, const char *cluster)
 {
 	struct arena *arena = draft->arena;
 	const char *prefix = arena_printf(arena, "calls-%s%%40", cluster);
 	struct fields host = { 0 };
 	inventory_import_notes(draft, arena_printf(arena, "%s/services-%s", directory, cluster));
+	inventory_import_backends(draft, arena_printf(arena, "%s/backends-%s", directory, cluster));
 	DIR *dir = opendir(directory);
 	if (dir == NULL)
 		return;

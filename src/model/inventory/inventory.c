@@ -22,8 +22,8 @@
 
 #define RETIRED_KEPT_MS (7 * CLOCK_DAY_MS)
 
-static const char *const kind_words[] = { "other",  "host", "vip", "listener",
-					  "daemon", "call", "twin" };
+static const char *const kind_words[] = { "other",  "host", "vip",  "listener",
+					  "daemon", "call", "twin", "backend" };
 static const char *const presence_words[] = { "unknown", "present", "missing", "retired" };
 static const char *const family_words[] = { "any", "ipv4", "ipv6" };
 static const char *const holder_words[HOLDER_COUNT] = { "none", "engine", "session", "launcher",
@@ -53,6 +53,12 @@ static const struct schema_line item_lines[] = {
 	{ SCHEMA_LINE("item-call", TEXT(call.from.address), NUMBER(call.from.port),
 		      NAME(call.to.address), NUMBER(call.to.port), COUNT(call.day)) },
 	{ SCHEMA_LINE("item-twin", TEXT(shared_name)) },
+	{ SCHEMA_LINE("item-worked", RANGE(demand.worked_ms, 0, CLOCK_END_MS, 0)) },
+	{ SCHEMA_LINE("item-request-gap", COUNT(demand.gap_ms)) },
+	{ SCHEMA_LINE("item-routing", COUNT(demand.routing), TIME(demand.routed_ms)) },
+	{ SCHEMA_LINE("item-refused", COUNT(demand.refused)) },
+	{ SCHEMA_LINE("item-down", BOOL(demand.is_down), TIME(demand.wanted_ms),
+		      BOOL(demand.has_failed)) },
 	{ .key = NULL },
 };
 #undef SCHEMA_OWNER

@@ -11,6 +11,7 @@
 
 #include "base/map.h"
 #include "base/vec.h"
+#include "model/inventory/demand.h"
 #include "model/network/facts.h"
 
 struct snapshot;
@@ -28,6 +29,7 @@ enum inventory_kind {
 	INVENTORY_DAEMON, /* one without sockets: keepalived */
 	INVENTORY_CALL,
 	INVENTORY_TWIN, /* a backend that another HAProxy has under another name */
+	INVENTORY_BACKEND, /* "INSTANCE BACKEND", or only "BACKEND" if it was imported */
 };
 
 enum presence {
@@ -60,6 +62,7 @@ struct inventory_item {
 	bool is_stateless;
 
 	struct network_call call;
+	struct demand demand; /* of a backend */
 	const char *shared_name; /* of a twin: see cluster_service */
 };
 
