@@ -52,9 +52,9 @@ class Image(Case):
             self.assertRegex(reply, "^1\t1.*No such file")
 
     def test_it_runs_nothing_from_its_directory(self):
-        os.chmod(self.write("holter-cib-watch", "#!/bin/sh\nprintf '1\\n0'\n"), 0o755)
-        self.assertEqual(self.ask(shutil.copy(IMAGE, self.folder.name), "holter-cib-watch"), "1\t-")
-        self.assertEqual(call(IMAGE, "holter-cib-watch").returncode, 127)
+        os.chmod(self.write("holter-sudo", "#!/bin/sh\nprintf '1\\n0'\n"), 0o755)
+        self.assertEqual(self.ask(shutil.copy(IMAGE, self.folder.name), "holter-sudo"), "1\t-")
+        self.assertEqual(call(IMAGE, "holter-sudo").returncode, 127)
 
     def test_an_old_corosync_is_left_to_its_tools(self):
         subprocess.run(["cc", "-shared", "-o", f"{self.folder.name}/libcfg.so.7", self.write("empty.c", "")], check=True)
