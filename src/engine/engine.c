@@ -456,7 +456,8 @@ static void engine_add_network(struct engine *engine, const struct discovery *di
 				  engine_is_asked_here(discovery), &engine->scheduler);
 	engine_add_follow_up(engine, &network_hosts_follow_up, engine->network);
 	engine_add_follow_up(engine, &usage_follow_up,
-			     usage_new(engine->inventory, &engine->scheduler.polling.tap));
+			     usage_new(engine->inventory, &engine->scheduler.polling.tap,
+				       !engine->options.brief));
 	engine->probes = probes_new(engine->settings, &engine->scheduler);
 	if (engine->probes != NULL)
 		engine_add_follow_up(engine, &probes_follow_up, engine->probes);

@@ -63,7 +63,8 @@ struct inventory_watch *inventory_watch_new(struct inventory_file *file,
 /* Publishes the backends that are down and not in demand, as a network document. */
 extern const struct follow_up_kind usage_follow_up;
 struct usage;
-struct usage *usage_new(struct inventory_file *inventory, const struct document_hook *tap);
+struct usage *usage_new(struct inventory_file *inventory, const struct document_hook *tap,
+			bool saves);
 
 /* Checks whether another HAProxy of this machine listens on the same port as one that is read, and notes that in the joiner's history. */
 extern const struct follow_up_kind rivals_follow_up;

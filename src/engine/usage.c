@@ -39,7 +39,7 @@ struct usage_backend {
 };
 
 struct usage {
-	struct inventory_file *inventory;
+	struct inventory_file *inventory; /* NULL: nothing is saved */
 	struct document_hook tap;
 	struct vec backends; /* struct usage_backend */
 	struct map names; /* to their indexes */
@@ -73,10 +73,11 @@ static struct usage_backend *usage_add(struct usage *usage, const char *name, st
 	return backend;
 }
 
-struct usage *usage_new(struct inventory_file *inventory, const struct document_hook *tap)
+struct usage *usage_new(struct inventory_file *inventory, const struct document_hook *tap,
+			bool saves)
 {
 	struct usage *usage = xcalloc(1, sizeof(*usage));
-	usage->inventory = inventory;
+	usage->inventory = saves ? inventory : NULL;
 	usage->tap = *tap;
 	INVENTORY_FOREACH(item, inventory_file_get(inventory))
 	{
@@ -101,7 +102,7 @@ static void usage_put(struct inventory_draft *draft, const struct usage_backend 
 
 static void usage_save(struct usage *usage)
 {
-	if (usage->backends.count == 0)
+	if (usage->inventory == NULL || usage->backends.count == 0)
 		return;
 	const int64_t now_ms = clock_wall_ms();
 	struct arena *arena = arena_new();
