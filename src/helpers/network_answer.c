@@ -32,6 +32,7 @@
 #include "helpers/daemon_watch.h"
 #include "helpers/daemons.h"
 #include "helpers/dead_ends.h"
+#include "helpers/drop_rule.h"
 #include "helpers/frame.h"
 #include "helpers/haproxy_check.h"
 #include "helpers/haproxy_unit.h"
@@ -145,6 +146,8 @@ struct network_watch {
 	struct vec dead_ends; /* struct network_dead_end, with strings in search_arena */
 	struct keepalived_log log;
 	int64_t keepalived_changed_ms; /* of its files, wall clock */
+
+	int64_t drops_read_ms; /* when instances[].is_dropping was set */
 
 	bool expects_keepalived;
 	struct watch_haproxy haproxy;
@@ -675,6 +678,21 @@ static bool network_answer_holds(const struct network_facts *facts, const struct
 	       facts_has_address(&facts->addresses, v->addresses.items[0]);
 }
 
+/* The rule comes with the address, and outlasts its setting until keepalived is reloaded. */
+static void network_answer_read_drops(struct network_watch *w, struct vrrp_instance *reported,
+				      struct arena *arena, const struct network_facts *facts)
+{
+	if (w->drops_read_ms > MAX(w->searched_ms, w->moved_ms))
+		return;
+	w->drops_read_ms = clock_mono_ms() + 1;
+	for (size_t i = 0; i < w->instance_count; i++) {
+		struct vrrp_instance *v = &w->instances[i];
+		v->is_dropping = (v->drop_setting != NULL || facts->has_keepalived_draft) &&
+				 network_answer_holds(facts, v) && drop_rule_exists(v, arena);
+		reported[i].is_dropping = v->is_dropping;
+	}
+}
+
 static void network_answer_add_vrrp(struct network_watch *w, const struct ifaddrs *interfaces,
 				    struct arena *arena, struct network_facts *facts)
 {
@@ -688,6 +706,7 @@ static void network_answer_add_vrrp(struct network_watch *w, const struct ifaddr
 	struct vrrp_instance *all =
 		arena_copy(arena, w->instances, w->instance_count, sizeof(*all));
 	network_answer_read_log(w, all, arena, facts);
+	network_answer_read_drops(w, all, arena, facts);
 	for (size_t n = 0; n < w->instance_count; n++) {
 		struct vrrp_instance *v = &all[n];
 		/* The former master may have advertised until we took over. */
@@ -696,6 +715,7 @@ static void network_answer_add_vrrp(struct network_watch *w, const struct ifaddr
 		if (!network_answer_is_up(interfaces, v->interface)) {
 			v->state = VRRP_FAULT;
 			v->trouble = VRRP_INTERFACE_DOWN;
+			v->lacks_interface = if_nametoindex(v->interface) == 0;
 			v->heard = TRI_UNKNOWN;
 		} else if (holds && v->heard == TRI_FALSE) {
 			v->heard = TRI_UNKNOWN;

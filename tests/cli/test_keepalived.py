@@ -425,6 +425,24 @@ class Pair(cli_case.Case):
         self.start(weight=-1)
         self.assertRegex(self.holter("review", "--format=json"), "keepalived-no-failover")
 
+    def test_the_drop_rule_of_strict_mode_is_an_outage(self):
+        self.start(template=KEEPALIVED.replace("vrrp_version 3", "vrrp_version 3\nvrrp_strict\nnftables edge"))
+        self.assertRegex(self.holter("check"), f"CRITICAL: VIP {VIP} is unreachable on lb1.*because of vrrp_strict")
+        self.assertRegex(self.holter("review", "--format=json"), "keepalived-drops-clients")
+        self.on("lb1", "sed -i /vrrp_strict/d /etc/keepalived/keepalived.conf")
+        self.assertRegex(self.holter("check"), "CRITICAL.*because of its previous configuration")
+
+    def test_a_setting_without_its_drop_rule_is_no_outage(self):
+        self.start()
+        self.on("lb1", "sed -i '/priority/a no_accept' /etc/keepalived/keepalived.conf")
+        self.assertRegex(self.holter("check"), "CLUSTER OK")
+
+    def test_an_interface_that_does_not_exist(self):
+        conf = self.write("conf", KEEPALIVED.format(router=51, priority=100, weight=0, vip=VIP).replace("eth0", "bond7"))
+        for name in self.pids:
+            self.on(name, f"cp {conf} /etc/keepalived/keepalived.conf")
+        self.assertRegex(self.holter("check"), "CRITICAL.*interface bond7 does not exist on lb1")
+
     def test_a_script_that_is_not_installed(self):
         self.start(template=KEEPALIVED.replace("/bin/sh", "/usr/local/bin/check"))
         self.assertIn("Disabling track script alive", self.on("lb1", "cat /run/log"))

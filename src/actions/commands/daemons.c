@@ -367,7 +367,11 @@ static bool daemons_plan_keepalived_restart(const struct command_input *input, s
 		plan_warn(plan, "%s leaves %s, and its open connections are dropped", vip->address,
 			  host->name);
 	}
-	daemons_add_systemctl(input, plan, "restart", "keepalived");
+	const char *unit = network_keepalived_unit(host);
+	const char *suffix = strrchr(unit, '.');
+	if (suffix != NULL)
+		unit = arena_strndup(plan->arena, unit, (size_t)(suffix - unit));
+	daemons_add_systemctl(input, plan, "restart", unit);
 	return true;
 }
 

@@ -253,6 +253,7 @@ static struct path_builder *build_begin(const struct cluster *cluster,
 		.resource_hops = arena_array(scratch, cluster->resource_count, sizeof(uint32_t)),
 		.vip_hops = arena_array(scratch, cluster->vip_count, sizeof(uint32_t)),
 		.holder_hops = arena_array(scratch, cluster->node_count, sizeof(uint32_t)),
+		.lacks_backend = arena_array(scratch, cluster->node_count, sizeof(bool)),
 		.instance_hops = arena_array(scratch, cluster->instance_count, sizeof(uint32_t)),
 	};
 	b->path->knows_resources = b->pacemaker != NULL && cluster->resource_count > 0;
@@ -356,6 +357,7 @@ static uint32_t build_add_vip_route(struct path_builder *b, uint32_t service,
 		path_hop(b->path, missing)->fault = FAULT_MISSING;
 		path_hop(b->path, missing)->suspected = build_may_be_local(b, first);
 		path_need(b->path, route, LINK_ALL, missing);
+		b->lacks_backend[node] = true;
 	}
 	return route;
 }

@@ -50,6 +50,7 @@ struct path_builder {
 	struct vec watched; /* uint32_t: resources from path_build_watch() */
 	bool *is_entry; /* per cluster.vips */
 	struct path_copy *copies; /* per cluster.services */
+	bool *lacks_backend; /* per node: a route has found one missing in its HAProxy */
 	struct path_balancer *balancers; /* per node */
 	size_t *instance_sources; /* per instance: index into snapshot.sources */
 	struct vec

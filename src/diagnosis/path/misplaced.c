@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds the VIPs that Pacemaker runs on a node without their HAProxy, or on two nodes at once. */
+/* Finds the VIPs that are on a host that does not serve them, or that Pacemaker runs twice. */
 
 #include "base/arena.h"
 #include "diagnosis/path/builder.h"
 #include "model/cib.h"
+#include "model/inventory/vips.h"
 #include "model/names.h"
 #include "model/network/network.h"
 #include "model/profile_agents.h"
@@ -159,8 +160,74 @@ static void misplaced_find_twins(struct path_builder *b)
 	map_done(&owners);
 }
 
+static bool misplaced_is_served_elsewhere(const struct links *links, const char *address,
+					  int64_t port)
+{
+	for (size_t i = 0; i < links->host_count; i++) {
+		if (vips_would_serve(&links->hosts[i], address, port) == TRI_TRUE)
+			return true;
+	}
+	return false;
+}
+
+/* Whether the holder listens on none of a VIP's ports. NAT needs no socket, so another host must
+ * show that there should be one. An HAProxy with the bind line has paused it, or is starting. */
+static bool misplaced_is_unserved(const struct path_builder *b, const struct network_vip *vip)
+{
+	const struct cluster *c = b->cluster;
+	const struct link_host *host = links_find_host(c, vip->holder->name);
+	const struct network holder = { .hosts = vip->holder, .host_count = 1 };
+	const struct vip_services all = vips_find_services(c, vip->address, b->scratch);
+	bool is_expected = false;
+	for (size_t i = 0; i < all.count; i++) {
+		const int64_t port = all.items[i].port;
+		if (all.items[i].service == CLUSTER_NONE)
+			continue;
+		if (vips_would_serve(host, vip->address, port) != TRI_FALSE ||
+		    (vip->holder->facts->haproxy == PROCESS_RUNNING &&
+		     network_find_backend(&holder, vip->address, port) != NULL))
+			return false;
+		is_expected |= misplaced_is_served_elsewhere(c->links, vip->address, port);
+	}
+	return is_expected;
+}
+
+/* Whether a route already breaks behind the VIP, at a hop that says more. */
+static bool misplaced_is_explained(const struct path_builder *b, const struct path_entry *entry,
+				   const struct network_host *holder)
+{
+	if (network_is_haproxy_down(holder))
+		return true;
+	return entry->haproxy != PATH_NONE &&
+	       (path_hop(b->path, entry->haproxy)->fault > FAULT_UNMANAGED ||
+		b->lacks_backend[path_hop(b->path, entry->haproxy)->node]);
+}
+
+static void misplaced_judge_holder(struct path_builder *b, const struct path_entry *entry)
+{
+	const struct cluster *c = b->cluster;
+	struct hop *hop = path_hop(b->path, entry->vip);
+	const struct network_vip *vip = network_find_vip(c, hop->name);
+	if (vip == NULL || vip->holding != HOLDING_ONE || !vips_leads_to_haproxy(c, vip->address))
+		return;
+	const struct vrrp_instance *vrrp = network_find_vrrp(vip->holder->facts, vip->address);
+	if (vrrp != NULL && vrrp->is_dropping) {
+		const struct link_owner *haproxy = links_find_host(c, vip->holder->name)->haproxy;
+		hop->fault = FAULT_UNREACHABLE;
+		/* The packets for a published port are forwarded, and bypass the rule. */
+		hop->suspected = haproxy != NULL && haproxy->daemon->container != NULL &&
+				 !vips_has(c, vip->address, VIP_BOUND);
+	} else if ((vip->keepalived || (hop->node == vip->holder->node && c->under_way == 0)) &&
+		   !misplaced_is_explained(b, entry, vip->holder) &&
+		   misplaced_is_unserved(b, vip)) {
+		hop->fault = FAULT_UNSERVED;
+	}
+}
+
 void path_find_misplaced(struct path_builder *b)
 {
+	VEC_FOREACH (const struct path_entry, entry, &b->path->entries)
+		misplaced_judge_holder(b, entry);
 	if (b->pacemaker == NULL || b->cluster->cib == NULL ||
 	    b->cluster->snapshot->cib_status.state != FETCH_OK)
 		return;

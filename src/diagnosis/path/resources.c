@@ -10,8 +10,8 @@
 #include "diagnosis/path/census.h"
 #include "model/application.h"
 #include "model/bundle.h"
+#include "model/inventory/dead.h"
 #include "model/mounts/mounts.h"
-#include "model/network/dead.h"
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/placement/dlm.h"
@@ -296,7 +296,11 @@ static void resources_mark_unwritable(struct path_builder *b, const struct mount
 static void resources_mark_dead(struct path_builder *b, const struct network_host *host)
 {
 	for (struct dead_resource dead = { .next = 0 }; dead_find_next(b->cluster, host, &dead);) {
-		struct hop *hop = resources_find_running(b, dead.leaf, host->node);
+		/* A clone or bundle is down with its only instance. */
+		const size_t unit = pcmk_unit(b->pacemaker, dead.leaf);
+		if (cluster_is_promotable(b->cluster, unit))
+			continue;
+		struct hop *hop = resources_find_running(b, unit, host->node);
 		if (hop != NULL)
 			hop->fault = FAULT_FAILED;
 	}

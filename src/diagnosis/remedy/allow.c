@@ -144,6 +144,9 @@ static enum remedy_allow allow_judge_keepalived(const struct remedy_finder *f,
 	const struct network_facts *facts = host->facts;
 	if (facts->keepalived != PROCESS_STOPPED)
 		return facts->keepalived == PROCESS_SUSPENDED ? ALLOW_YES : DENY_NOT_FAILED;
+	const struct network_daemon *daemon = network_find_keepalived(host);
+	if (daemon != NULL && daemon->state == LISTENER_FAILED)
+		return ALLOW_YES;
 	for (size_t i = 0; i < facts->instance_count; i++) {
 		const struct names *vips = &facts->instances[i].addresses;
 		if (vips->count > 0 && facts_has_address(&facts->addresses, vips->items[0]))

@@ -14,8 +14,6 @@
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
 
-#define KEEPALIVED_CONF "/etc/keepalived/keepalived.conf"
-
 /* Reloads one HAProxy, or with NULL each one that responds. */
 static void balancers_put_reloads(struct remedy_finder *f, const char *instance)
 {
@@ -113,8 +111,10 @@ void remedy_for_unreachable_cluster(struct remedy_finder *f)
 void remedy_for_down_haproxy(struct remedy_finder *f)
 {
 	const struct network_host *host = network_find_host(f->cluster, f->problem->about.name);
-	if (host != NULL)
-		balancers_put_haproxy_restart(f, host);
+	if (host == NULL)
+		return;
+	balancers_put_haproxy_restart(f, host);
+	remedy_put_vip_moves(f, host->node, REMEDY_RISK_STOPS);
 }
 
 void remedy_for_hung_haproxy(struct remedy_finder *f)
@@ -220,18 +220,25 @@ static void balancers_put_member_repair(struct remedy_finder *f, const struct ne
 	balancers_put_interference(f, host, EDIT_KEEPALIVED);
 	if (network_is_haproxy_down(host))
 		balancers_put_haproxy_restart(f, host);
-	if (keepalived == PROCESS_STOPPED || keepalived == PROCESS_SUSPENDED) {
+	const struct vrrp_instance *faulty = network_find_faulty(m);
+	if (faulty->lacks_interface)
+		remedy_repair(f, MANUAL_FIX_FILE, network_keepalived_conf(host), host->name,
+			      "correct interface %s in %s on %s, or create it",
+			      text_or(faulty->interface, "?"), network_keepalived_conf(host),
+			      host->name);
+	if (keepalived == PROCESS_STOPPED || keepalived == PROCESS_SUSPENDED ||
+	    faulty->lacks_interface) {
 		struct remedy_step *step = remedy_do(f, DO_KEEPALIVED_RESTART, host->name);
 		if (balancers_serves(m) || balancers_would_preempt(f->cluster, host))
 			step->risk = REMEDY_RISK_STOPS;
-	} else if (m->vrrp->state == VRRP_FAULT && m->vrrp->trouble == VRRP_INTERFACE_DOWN) {
+	} else if (m->vrrp->state == VRRP_FAULT && faulty->trouble == VRRP_INTERFACE_DOWN) {
 		remedy_repair(f, MANUAL_REPAIR_LINK, host->name, host->name, "bring up %s on %s",
-			      text_or(m->vrrp->interface, "the VRRP interface"), host->name);
+			      text_or(faulty->interface, "the VRRP interface"), host->name);
 	} else if (m->vrrp->state == VRRP_FAULT && !network_is_haproxy_down(host) &&
 		   !loses_haproxy) {
-		remedy_repair(f, MANUAL_FIX_FILE, KEEPALIVED_CONF, host->name,
+		remedy_repair(f, MANUAL_FIX_FILE, network_keepalived_conf(host), host->name,
 			      "fix track script %s or what it checks on %s",
-			      text_or(m->vrrp->script, "?"), host->name);
+			      text_or(faulty->script, "?"), host->name);
 	}
 }
 
@@ -267,7 +274,8 @@ static void balancers_put_vrrp_repair(struct remedy_finder *f, const struct netw
 		return;
 	remedy_put_inspections(f);
 	if (balancers_holders_differ(vip))
-		remedy_repair(f, MANUAL_FIX_FILE, KEEPALIVED_CONF, NULL,
+		remedy_repair(f, MANUAL_FIX_FILE, network_keepalived_conf(vip->members[0].host),
+			      NULL,
 			      "make virtual_router_id and auth_pass the same on all "
 			      "hosts, and reload keepalived");
 	else
@@ -363,9 +371,13 @@ void remedy_for_vip_without_haproxy(struct remedy_finder *f)
 {
 	const struct cluster *c = f->cluster;
 	const struct cluster_vip *vip = FIND_BY(c->vips, c->vip_count, id, f->problem->about.name);
-	if (vip == NULL || c->balancer_count == 0 ||
-	    placement_role(c, pcmk_unit(c->pacemaker, c->balancers[0]), NULL) == PCMK_ROLE_STOPPED)
+	if (vip == NULL ||
+	    (c->balancer_count > 0 && placement_role(c, pcmk_unit(c->pacemaker, c->balancers[0]),
+						     NULL) == PCMK_ROLE_STOPPED))
 		return;
-	remedy_put_vip_moves(f, vip->node, REMEDY_RISK_LOW);
+	/* An HAProxy that only lacks a bind line is serving the node's other VIPs. */
+	const struct network_host *host = network_host_of_node(c, vip->node);
+	if (host == NULL || host->facts->haproxy != PROCESS_RUNNING)
+		remedy_put_vip_moves(f, vip->node, REMEDY_RISK_LOW);
 	remedy_put_advice(f);
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "diagnosis/review/list.h"
+#include "model/inventory/vips.h"
 #include "model/network/network.h"
 
 static bool keepalived_has_all(const struct names *some, const struct names *others)
@@ -154,13 +155,57 @@ static void keepalived_check_members(struct review *review, const struct network
 	}
 }
 
+/* Whether a VIP leads to HAProxy, and stands for its instance. */
+static bool keepalived_is_haproxys(const struct cluster *c, const struct network_vip *vip)
+{
+	return vip->frontends.count > 0 && keepalived_first_member(vip) != NULL &&
+	       (vips_has(c, vip->address, VIP_BOUND) || !vips_has(c, vip->address, VIP_CLAIMED));
+}
+
 void keepalived_check_tracking(struct review *review)
 {
 	const struct network *network = network_of(review->cluster);
 	for (size_t i = 0; i < network->vip_count; i++) {
 		const struct network_vip *vip = &network->vips[i];
-		if (vip->frontends.count > 0 && keepalived_first_member(vip) != NULL)
+		if (keepalived_is_haproxys(review->cluster, vip))
 			keepalived_check_members(review, vip);
 	}
 	keepalived_check_saved(review, keepalived_check_members);
+}
+
+static void keepalived_check_accept(struct review *review, const struct network_vip *vip)
+{
+	const struct network_member *found = NULL;
+	for (size_t i = 0; i < vip->member_count; i++) {
+		const struct network_member *m = &vip->members[i];
+		if (m->vrrp == NULL || m->vrrp->drop_setting == NULL)
+			continue;
+		/* Not every build of keepalived adds the rule. */
+		if (m->holds && !m->vrrp->is_dropping)
+			return;
+		if (found == NULL)
+			found = m;
+	}
+	if (found == NULL)
+		return;
+	const struct vrrp_instance *v = found->vrrp;
+	struct finding *finding = review_add(
+		review, vip->address, "%s makes keepalived on %s drop the packets for VIP %s",
+		v->drop_setting, found->host->name, vip->address);
+	finding->evidence = review_text(review, "keepalived.conf: vrrp_instance %s", v->name);
+	finding->remedy =
+		review_text(review, "remove %s, then restart keepalived", v->drop_setting);
+	/* A saved file that tracks no daemon may be a router's, which only forwards. */
+	if (vip->frontends.count == 0 && v->tracked == 0)
+		finding->severity = SEVERITY_INFO;
+}
+
+void keepalived_check_drops(struct review *review)
+{
+	const struct network *network = network_of(review->cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		if (keepalived_is_haproxys(review->cluster, &network->vips[i]))
+			keepalived_check_accept(review, &network->vips[i]);
+	}
+	keepalived_check_saved(review, keepalived_check_accept);
 }

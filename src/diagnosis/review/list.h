@@ -229,6 +229,12 @@
 	X(keepalived_check_tracking, "keepalived-no-failover", SEVERITY_WARNING, \
 	  "if HAProxy fails on the master, the VIP stays there and clients get no connection", \
 	  "keepalived.conf(5)", .is_balancing = true) \
+	X(keepalived_check_drops, "keepalived-drops-clients", SEVERITY_WARNING, \
+	  "the master has the VIP, but connections to it time out", "keepalived.conf(5), accept", \
+	  .is_balancing = true) \
+	X(vip_colocation_check, "vip-not-colocated", SEVERITY_WARNING, \
+	  "if HAProxy stops on its node, the VIP stays there and clients get no connection", \
+	  "Pacemaker Explained: constraints, colocation") \
 	X(check_timeout_missing, "timeout-missing", SEVERITY_WARNING, \
 	  "dead connections pile up until HAProxy cannot accept new ones", \
 	  "HAProxy: configuration.txt, timeout client", .is_balancing = true) \

@@ -11,6 +11,7 @@
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/rules/vip.h"
 #include "model/network/network.h"
 #include "model/remedy.h"
 
@@ -387,6 +388,7 @@ static void broken_hops_check_proxied(struct rule_context *ctx)
 
 void rule_vip_unreachable(struct rule_context *ctx)
 {
+	vip_report_dropped(ctx);
 	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
 		const uint32_t root = path_root_cause(ctx->path, *service);
 		const uint32_t vip = path_needed(ctx->path, *service, HOP_VIP);

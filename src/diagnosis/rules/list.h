@@ -267,8 +267,8 @@
 	  .is_leftover = true) \
 	X(rule_vip_without_proxy, PROBLEM_VIP_WITHOUT_PROXY, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO HAPROXY", \
-	  "A VIP is on a node without HAProxy, although a constraint or group in the CIB ties it " \
-	  "to HAProxy.") \
+	  "A VIP of HAProxy is on a host where HAProxy is not running, or is not listening on " \
+	  "it.") \
 	X(rule_haproxy_not_responding, PROBLEM_HAPROXY_NOT_RESPONDING, SEVERITY_CRITICAL, \
 	  PROBLEM_LOSS, "HAPROXY HUNG", \
 	  "The HAProxy on the node that holds a VIP is not responding on its socket, so it is " \
@@ -292,8 +292,9 @@
 	  "haproxy.cfg has changed and haproxy -c rejects it. Reloads fail, and HAProxy would " \
 	  "not start again.") \
 	X(rule_haproxy_down, PROBLEM_HAPROXY_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, "NO HAPROXY", \
-	  "HAProxy is stopped or not responding on a host with keepalived. This is a warning if " \
-	  "another host holds the VIP.") \
+	  "HAProxy is stopped or not responding on a host with keepalived, or is stopped " \
+	  "behind a Pacemaker VIP without being a resource. This is a warning if another host " \
+	  "holds the VIP.") \
 	X(rule_vip_unheld, PROBLEM_VIP_UNHELD, SEVERITY_CRITICAL, PROBLEM_LOSS, "VIP DOWN", \
 	  "No host has a VIP: keepalived is stopped or in FAULT everywhere, the address was " \
 	  "removed behind Pacemaker's back, or HAProxy listens on an address that no resource " \
@@ -499,7 +500,7 @@
 	X(rule_vip_unreachable, PROBLEM_VIP_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO ROUTE", \
 	  "A host has the VIP of a service, but a probe's connections do not reach it, or do not " \
-	  "reach its HAProxy.") \
+	  "reach its HAProxy; or keepalived drops its packets (vrrp_strict, no_accept).") \
 	X(rule_database_refuses, PROBLEM_DATABASE_REFUSES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "LOGIN REFUSED", \
 	  "A service is failing, and has logged that its database refuses its login.") \

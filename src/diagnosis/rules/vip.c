@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Virtual addresses: on a node without HAProxy, or on two nodes at once. */
+/* VIPs on a host that does not serve them, or on two nodes at once. */
+
+#include "diagnosis/rules/vip.h"
+
+#include <inttypes.h>
 
 #include "base/arena.h"
 #include "base/text.h"
@@ -10,6 +14,140 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/cib.h"
+#include "model/network/network.h"
+#include "model/placement/place.h"
+
+/* keepalived may start HAProxy only when it becomes master, and a host reports that later. */
+#define LISTEN_MS 3000
+
+static const char *vip_why_keepalived_stays(struct rule_context *ctx, const struct network_vip *vip,
+					    const struct network_member *holder)
+{
+	const struct vrrp_instance *vrrp = holder->vrrp;
+	const int64_t rival = network_rival_priority(vip, holder);
+	if (vrrp->tracked == 0)
+		return "keepalived does not track HAProxy";
+	if (vrrp->weight > 0 && vrrp->nopreempt)
+		return "with nopreempt, a lower priority does not move the VIP";
+	if (vrrp->weight <= 0 || rival < 0 || vrrp->priority - vrrp->weight < rival)
+		return NULL;
+	return rules_text(ctx,
+			  "weight %" PRId64 " is too small to move the VIP (priorities %" PRId64
+			  " and %" PRId64 ")",
+			  vrrp->weight, vrrp->priority, rival);
+}
+
+const char *vip_why_stays(struct rule_context *ctx, const struct network_vip *vip)
+{
+	const struct cluster *c = ctx->cluster;
+	for (size_t i = 0; vip != NULL && i < vip->member_count; i++) {
+		if (vip->members[i].holds && vip->members[i].vrrp != NULL)
+			return vip_why_keepalived_stays(ctx, vip, &vip->members[i]);
+	}
+	if (vip == NULL || vip->vip == CLUSTER_NONE ||
+	    placement_is_kept_with_haproxy(c, &c->vips[vip->vip]))
+		return NULL;
+	if (c->balancer_count == 0)
+		return "the VIP stays because Pacemaker does not manage HAProxy";
+	return "no mandatory colocation moves the VIP to a running HAProxy";
+}
+
+void vip_share_fault(struct rule_context *ctx, const struct problem *p, const char *fault)
+{
+	hops_relate(ctx, p->hop, IN_GROUP, HOP_OTHER, fault);
+	hops_attach(ctx, p, hops_get(ctx, HOP_OTHER, fault));
+}
+
+/* Adds the problem of a VIP's own hop. */
+static struct problem *vip_add_held(struct rule_context *ctx, const struct network_vip *vip,
+				    uint32_t hop)
+{
+	struct problem *p = vip->vip == CLUSTER_NONE ? rules_add(ctx, THING_VIP, vip->address)
+						     : rules_add(ctx, THING_RESOURCE,
+								 ctx->cluster->vips[vip->vip].id);
+	if (p == NULL)
+		return NULL;
+	p->node = vip->holder->name;
+	p->said = (struct statement){
+		.kind = "VIP", .name = vip->address, .verb = VERB_IS, .place = p->node
+	};
+	grade_by_hop(p, ctx->path, hop);
+	hops_attach(ctx, p, hop);
+	return p;
+}
+
+static void vip_add_dropped(struct rule_context *ctx, const struct network_vip *vip, uint32_t hop)
+{
+	const struct vrrp_instance *vrrp = network_find_vrrp(vip->holder->facts, vip->address);
+	const char *file = network_keepalived_conf(vip->holder);
+	struct problem *p = vip_add_held(ctx, vip, hop);
+	if (p == NULL)
+		return;
+	p->said.state = "unreachable";
+	if (path_hop(ctx->path, hop)->suspected) {
+		grade_set_basis(p, BASIS_INFERRED);
+		p->said.state = "probably unreachable";
+	}
+	p->said.why = rules_words(ctx, "keepalived drops its packets because of ",
+				  text_or(vrrp->drop_setting, "its previous configuration"));
+	p->evidence = rules_words(ctx, p->node,
+				  ": the firewall has the drop rule of vrrp_instance ", vrrp->name);
+	if (vrrp->drop_setting != NULL)
+		remedy_add(&p->steps, ctx->arena,
+			   remedy_manual(MANUAL_FIX_FILE, file, p->node,
+					 rules_words(ctx, "remove ", vrrp->drop_setting, " from ",
+						     file, " on all hosts")));
+	/* The backups first, or the VIP moves to the same rule. */
+	for (size_t i = 0; i < 2 * vip->member_count; i++) {
+		const struct network_member *m = &vip->members[i % vip->member_count];
+		if (m->holds == (i < vip->member_count) ||
+		    m->host->facts->keepalived != PROCESS_RUNNING)
+			continue;
+		struct remedy_step restart =
+			REMEDY_DO(ctx->arena, DO_KEEPALIVED_RESTART, m->host->name);
+		restart.risk = REMEDY_RISK_STOPS;
+		remedy_add(&p->steps, ctx->arena, restart);
+	}
+	vip_share_fault(ctx, p, text_or(vrrp->drop_setting, file));
+}
+
+void vip_report_dropped(struct rule_context *ctx)
+{
+	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
+		const struct hop *hop = path_hop(ctx->path, entry->vip);
+		if (hop->fault == FAULT_UNREACHABLE)
+			vip_add_dropped(ctx, network_find_vip(ctx->cluster, hop->name), entry->vip);
+	}
+}
+
+static void vip_add_unserved(struct rule_context *ctx, const struct network_vip *vip, uint32_t hop)
+{
+	const struct network_host *host = vip->holder;
+	struct problem *p =
+		rules_settles(ctx, vip->address, LISTEN_MS) ? vip_add_held(ctx, vip, hop) : NULL;
+	if (p == NULL)
+		return;
+	p->evidence = rules_words(ctx, host->name,
+				  ": no socket listens on the ports that other hosts have for ",
+				  vip->address);
+	if (host->facts->haproxy == PROCESS_RUNNING) {
+		p->said.why = "HAProxy is not listening on it there";
+		p->advice.then = rules_ask(ctx, rules_words(ctx, "bind ", vip->address,
+							    " in haproxy.cfg on ", host->name,
+							    ", and reload it"));
+	} else {
+		p->said.why = "HAProxy is not running there";
+		p->said.then = vip_why_stays(ctx, vip);
+		p->advice.then = rules_ask(ctx, rules_words(ctx, "start HAProxy on ", host->name,
+							    ", or keep the VIP off that host"));
+	}
+	if (vip->keepalived)
+		p->advice.first = rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl",
+					    "stop", network_keepalived_unit(host));
+	if (host->haproxy != NULL)
+		hops_attach(ctx, p, hops_get(ctx, HOP_HAPROXY, host->haproxy->instance));
+	vip_share_fault(ctx, p, rules_words(ctx, "haproxy@", host->name));
+}
 
 /* What says that a VIP is HAProxy's. */
 static const char *vip_tie_words(struct rule_context *ctx, const struct path_misplaced *found)
@@ -22,6 +160,8 @@ static const char *vip_tie_words(struct rule_context *ctx, const struct path_mis
 	if (vip->proxy_count > 0)
 		return rules_words(ctx, "frontend ",
 				   ctx->cluster->proxies[vip->proxies[0]].row->proxy);
+	if (!placement_is_kept_with_haproxy(ctx->cluster, vip))
+		return "no colocation, although HAProxy listens on it";
 	if (all[vip->resource].parent < 0)
 		return "a colocation";
 	return rules_words(ctx, "group ", resource_facts_id(&all[all[vip->resource].parent]));
@@ -47,6 +187,7 @@ static void vip_add_without_proxy(struct rule_context *ctx, const struct path_mi
 				      .place = node,
 				      .why = "HAProxy is not running there" };
 	p->node = node;
+	p->said.then = vip_why_stays(ctx, network_find_vip(c, vip->address));
 	if (found->inferred) {
 		grade_set_basis(p, BASIS_INFERRED);
 		p->said.then = "its clients probably need HAProxy";
@@ -66,6 +207,12 @@ void rule_vip_without_proxy(struct rule_context *ctx)
 	VEC_FOREACH (const struct path_misplaced, found, &ctx->path->misplaced) {
 		if (found->twin == CLUSTER_NONE)
 			vip_add_without_proxy(ctx, found);
+	}
+	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
+		const struct hop *hop = path_hop(ctx->path, entry->vip);
+		if (hop->fault == FAULT_UNSERVED)
+			vip_add_unserved(ctx, network_find_vip(ctx->cluster, hop->name),
+					 entry->vip);
 	}
 }
 

@@ -16,7 +16,9 @@
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
-#include "model/network/dead.h"
+#include "diagnosis/rules/vip.h"
+#include "model/inventory/dead.h"
+#include "model/inventory/vips.h"
 #include "model/network/network.h"
 #include "model/saying.h"
 #include "model/units/stateful.h"
@@ -32,7 +34,8 @@
 static const struct remedy_step *vip_holders_log_step(struct rule_context *ctx,
 						      const struct network_host *host)
 {
-	return rules_look_on(ctx, host->login, "journalctl", "-u", "keepalived", "-n", "30");
+	return rules_look_on(ctx, host->login, "journalctl", "-u", network_keepalived_unit(host),
+			     "-n", "30");
 }
 
 /* "lb1: holds it, keepalived MASTER priority=101; lb2: keepalived FAULT priority=100" */
@@ -79,6 +82,10 @@ static const char *vip_holders_why_unable(struct rule_context *ctx, const struct
 	const char *host = m->host->name;
 	if (m->vrrp == NULL)
 		return NULL;
+	const struct vrrp_instance *faulty = network_find_faulty(m);
+	if (faulty->lacks_interface)
+		return rules_words(ctx, "keepalived's interface ", text_or(faulty->interface, "?"),
+				   " does not exist on ", host);
 	if (m->host->facts->keepalived == PROCESS_STOPPED)
 		return rules_words(ctx, "keepalived is not running on ", host);
 	if (m->host->facts->keepalived == PROCESS_SUSPENDED)
@@ -89,10 +96,10 @@ static const char *vip_holders_why_unable(struct rule_context *ctx, const struct
 	const char *detail = "";
 	if (network_is_haproxy_down(m->host))
 		detail = " (HAProxy is down)";
-	else if (m->vrrp->trouble == VRRP_SCRIPT_FAILED)
-		detail = rules_words(ctx, " (script ", text_or(m->vrrp->script, "?"), " failed)");
-	else if (m->vrrp->trouble == VRRP_INTERFACE_DOWN)
-		detail = rules_words(ctx, " (", text_or(m->vrrp->interface, "its interface"),
+	else if (faulty->trouble == VRRP_SCRIPT_FAILED)
+		detail = rules_words(ctx, " (script ", text_or(faulty->script, "?"), " failed)");
+	else if (faulty->trouble == VRRP_INTERFACE_DOWN)
+		detail = rules_words(ctx, " (", text_or(faulty->interface, "its interface"),
 				     " is down)");
 	return rules_words(ctx, "keepalived is in FAULT on ", host, detail);
 }
@@ -103,11 +110,23 @@ static const struct remedy_step *vip_holders_repair(struct rule_context *ctx,
 	if (host->facts->keepalived == PROCESS_STOPPED ||
 	    host->facts->keepalived == PROCESS_SUSPENDED)
 		return rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl", "restart",
-				 "keepalived");
+				 network_keepalived_unit(host));
 	if (network_is_haproxy_down(host))
 		return rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl", "restart",
 				 facts_haproxy_unit(host->facts));
 	return vip_holders_log_step(ctx, host);
+}
+
+/* A key for vip_share_fault(): a dead keepalived, a script or an interface affects many VIPs. */
+static const char *vip_holders_fault_key(struct rule_context *ctx, const struct network_member *m)
+{
+	const char *part = "";
+	if (m->vrrp != NULL && m->host->facts->keepalived == PROCESS_RUNNING) {
+		const struct vrrp_instance *faulty = network_find_faulty(m);
+		part = faulty->trouble == VRRP_INTERFACE_DOWN ? faulty->interface : faulty->script;
+		part = text_or(part, text_or(faulty->group, faulty->name));
+	}
+	return rules_words(ctx, "keepalived@", m->host->name, "/", part, "\n");
 }
 
 /* A keepalived in FAULT may be waiting for its HAProxy. */
@@ -178,8 +197,12 @@ static void vip_holders_add_abandoned(struct rule_context *ctx, const struct net
 	}
 	if (p->advice.first == NULL)
 		p->advice.first = vip_holders_log_step(ctx, vip->members[0].host);
-	for (size_t i = 0; i < vip->member_count; i++)
+	const char *faults = "";
+	for (size_t i = 0; i < vip->member_count; i++) {
 		vip_holders_relate(ctx, p->hop, &vip->members[i]);
+		faults = rules_words(ctx, faults, vip_holders_fault_key(ctx, &vip->members[i]));
+	}
+	vip_share_fault(ctx, p, faults);
 }
 
 static void vip_holders_add_draft(struct rule_context *ctx, const struct network_vip *vip)
@@ -241,8 +264,10 @@ static void vip_holders_explain_shared(struct rule_context *ctx, const struct ne
 	for (size_t i = 0; vip->keepalived && i < 2; i++) {
 		p->said.why = vip_holders_why_both(ctx, holders[i], holders[1 - i]);
 		p->advice.first = vip_holders_repair(ctx, holders[i]->host);
-		if (p->said.why != NULL)
+		if (p->said.why != NULL) {
+			vip_share_fault(ctx, p, vip_holders_fault_key(ctx, holders[i]));
 			return;
+		}
 	}
 	if (vip->keepalived) {
 		p->said.why = "each is master, so VRRP adverts are probably blocked";
@@ -297,17 +322,6 @@ void rule_vip_shared(struct rule_context *ctx)
 	}
 }
 
-static const char *vip_holders_why_stays(const struct vrrp_instance *vrrp)
-{
-	if (vrrp == NULL)
-		return NULL;
-	if (vrrp->tracked == 0)
-		return "keepalived does not track HAProxy";
-	if (vrrp->weight > 0 && vrrp->nopreempt)
-		return "with nopreempt, a lower priority does not move the VIP";
-	return NULL;
-}
-
 static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct network_vip *vip,
 					 const struct network_member *m)
 {
@@ -330,10 +344,13 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 	if (m->holds) {
 		grade_by_hop(p, ctx->path, p->hop);
 		p->said.why = rules_words(ctx, "it holds VIP ", vip->address);
-		p->said.then = vip_holders_why_stays(m->vrrp);
-		p->advice.then = rules_if(ctx, "or move the VIP away with",
-					  rules_run(ctx, REMEDY_RISK_STOPS, host->login,
-						    "systemctl", "stop", "keepalived"));
+		p->said.then = vip_why_stays(ctx, vip);
+		hops_attach_holder(ctx, p, host->node);
+		if (vip->keepalived)
+			p->advice.then =
+				rules_if(ctx, "or move the VIP away with",
+					 rules_run(ctx, REMEDY_RISK_STOPS, host->login, "systemctl",
+						   "stop", network_keepalived_unit(host)));
 	} else {
 		p->kind = PROBLEM_RISK;
 	}
@@ -343,7 +360,9 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 static bool vip_holders_leads_to_haproxy(const struct rule_context *ctx,
 					 const struct network_vip *vip)
 {
-	if (vip->frontends.count > 0)
+	if (vips_has(ctx->cluster, vip->address, VIP_BOUND | VIP_COVERED))
+		return vips_leads_to_haproxy(ctx->cluster, vip->address);
+	if (vip->keepalived && vip->frontends.count > 0)
 		return true;
 	if (ctx->cluster->service_count == 0)
 		return false;
@@ -354,16 +373,25 @@ static bool vip_holders_leads_to_haproxy(const struct rule_context *ctx,
 	return false;
 }
 
+/* Behind a VIP of Pacemaker, other rules report an HAProxy that hangs or is a resource. */
+static bool vip_holders_lacks_haproxy(const struct cluster *c, const struct network_vip *vip,
+				      const struct network_host *host)
+{
+	return network_is_haproxy_down(host) &&
+	       (vip->keepalived ||
+		(c->balancer_count == 0 && host->facts->haproxy == PROCESS_STOPPED));
+}
+
 /* A host has one problem. The first pass is for those that hold a VIP. */
 void rule_haproxy_down(struct rule_context *ctx)
 {
 	const struct network *network = network_of(ctx->cluster);
 	for (size_t i = 0; i < 2 * network->vip_count; i++) {
 		const struct network_vip *vip = &network->vips[i % network->vip_count];
-		for (size_t k = 0; vip->keepalived && k < vip->member_count; k++) {
+		for (size_t k = 0; k < vip->member_count; k++) {
 			const struct network_member *m = &vip->members[k];
 			if (m->holds == (i < network->vip_count) &&
-			    network_is_haproxy_down(m->host) &&
+			    vip_holders_lacks_haproxy(ctx->cluster, vip, m->host) &&
 			    vip_holders_leads_to_haproxy(ctx, vip))
 				vip_holders_add_haproxy_down(ctx, vip, m);
 		}
@@ -393,6 +421,7 @@ void rule_vrrp_fault(struct rule_context *ctx)
 				p->said.then = "its holder is unknown";
 			p->advice.first = vip_holders_repair(ctx, m->host);
 			vip_holders_relate(ctx, p->hop, m);
+			vip_share_fault(ctx, p, vip_holders_fault_key(ctx, m));
 		}
 	}
 }

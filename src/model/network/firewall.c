@@ -11,6 +11,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/names.h"
+#include "model/network/facts.h"
 
 /* Cuts the next word off a rule; "" at its end. A comment is one word, in quotes. */
 static char *firewall_next_word(char **rest)
@@ -104,4 +105,47 @@ const char *firewall_find_rule(const char *saved, enum firewall_direction direct
 			return rule;
 	}
 	return NULL;
+}
+
+/* keepalived names the address, or else an ipset that has all those of its masters. */
+static bool firewall_is_vip_rule(char *rule, const char *address)
+{
+	if (text_is_choice("-m set --match-set keepalived dst -j DROP|"
+			   "-m set --match-set keepalived6 dst -j DROP",
+			   rule))
+		return true;
+	if (!same_text(firewall_next_word(&rule), "-d"))
+		return false;
+	char *destination = firewall_next_word(&rule);
+	return same_text(rule, "-j DROP") &&
+	       facts_is_same_address(strsep(&destination, "/"), address);
+}
+
+static bool firewall_may_accept_tcp(char *rule)
+{
+	while (*rule != '\0') {
+		const char *word = firewall_next_word(&rule);
+		if (same_text(word, "!"))
+			firewall_next_word(&rule);
+		else if (same_text(word, "-p") && !same_text(firewall_next_word(&rule), "tcp"))
+			return false;
+		else if (text_is_choice("-j|-g", word))
+			return !text_is_choice("DROP|REJECT|LOG", firewall_next_word(&rule));
+	}
+	return false;
+}
+
+bool firewall_drops_vip(const char *saved, const char *address, struct arena *arena)
+{
+	static const char mark[] = "-A INPUT ";
+	char *rest = arena_strdup(arena, strstr(saved, "*filter\n"));
+	for (char *line; (line = strsep(&rest, "\n")) != NULL && !same_text(line, "COMMIT");) {
+		if (!text_has_prefix(line, mark))
+			continue;
+		if (firewall_is_vip_rule(arena_strdup(arena, line + strlen(mark)), address))
+			return true;
+		if (firewall_may_accept_tcp(line + strlen(mark)))
+			break;
+	}
+	return false;
 }

@@ -29,6 +29,7 @@
 #define DEFAULT_ADVERT_MS 1000
 #define PASSWORD_LEN      8
 #define WEIGHT_MAX        254
+#define OWNER_PRIORITY    255
 
 /* The words between two braces or line ends. */
 struct conf_statement {
@@ -51,6 +52,13 @@ struct conf_definition {
 	const char *program; /* or NULL */
 };
 
+/* What decides whether a master accepts packets for its addresses, in an instance or globally. */
+struct conf_accept {
+	int8_t is_strict; /* TRI_*, as the next two */
+	int8_t is_version_3;
+	int8_t accepts;
+};
+
 struct conf_reader {
 	struct arena *arena;
 	const char *id;
@@ -60,6 +68,9 @@ struct conf_reader {
 	struct conf_statement blocks[2]; /* the outermost two that are open */
 	size_t depth;
 	struct vec instances;
+	struct vec accepts; /* struct conf_accept, for each of them */
+	struct conf_accept global;
+	const char *table; /* in nftables */
 	struct vec addresses; /* const char *, of the open instance */
 	struct vec peers;
 	bool starts_as_master; /* the open instance */
@@ -103,6 +114,7 @@ static void keepalived_begin_block(struct conf_reader *r)
 	VEC_ADD(&r->instances, struct vrrp_instance, .name = keepalived_word(&r->blocks[0], 1),
 		.router_id = -1, .priority = DEFAULT_PRIORITY, .advert_ms = DEFAULT_ADVERT_MS,
 		.password_digest = -1, .heard = TRI_UNKNOWN);
+	VEC_ADD(&r->accepts, struct conf_accept, TRI_UNKNOWN, TRI_UNKNOWN, TRI_UNKNOWN);
 	r->starts_as_master = false;
 }
 
@@ -133,6 +145,24 @@ static int64_t keepalived_find_weight(const struct conf_statement *s)
 	return -1;
 }
 
+static void keepalived_read_accept(struct conf_accept *accept, const char *key, const char *value)
+{
+	if (text_is_choice("strict_mode|vrrp_strict", key))
+		accept->is_strict = tri_of(!text_is_choice("off|false|no", value));
+	else if (text_is_choice("version|vrrp_version", key))
+		accept->is_version_3 = tri_of(strcmp(value, "3") == 0);
+	else if (text_is_choice("accept|no_accept", key))
+		accept->accepts = tri_of(strcmp(key, "accept") == 0);
+}
+
+static void keepalived_read_global(struct conf_reader *r, const struct conf_statement *s)
+{
+	if (strcmp(s->words[0], "nftables") == 0 && s->count > 1)
+		r->table = s->words[1];
+	else if (text_has_prefix(s->words[0], "vrrp_"))
+		keepalived_read_accept(&r->global, s->words[0], keepalived_word(s, 1));
+}
+
 static void keepalived_read_setting(struct conf_reader *r, struct vrrp_instance *instance,
 				    const struct conf_statement *s)
 {
@@ -151,6 +181,9 @@ static void keepalived_read_setting(struct conf_reader *r, struct vrrp_instance 
 		instance->nopreempt = true;
 	else if (strcmp(key, "state") == 0)
 		r->starts_as_master = strcmp(value, "MASTER") == 0;
+	else if (!text_has_prefix(key, "vrrp_"))
+		keepalived_read_accept(vec_last(&r->accepts, sizeof(struct conf_accept)), key,
+				       value);
 }
 
 static void keepalived_add_address(struct conf_reader *r, struct vec *list, const char *word)
@@ -209,6 +242,8 @@ static void keepalived_end_statement(struct conf_reader *r, struct conf_statemen
 		keepalived_read_inner(r, s);
 	else if (keepalived_is_in(r, definition_blocks))
 		keepalived_read_definition(r, s);
+	else if (r->depth == 1 && keepalived_is_in(r, "global_defs"))
+		keepalived_read_global(r, s);
 	r->last = *s;
 	s->count = 0;
 }
@@ -325,29 +360,54 @@ static void keepalived_add_trackers(const struct conf_reader *r, struct vrrp_ins
 	bool faults = keepalived_track(r, instance->name, instance, &programs);
 	if (strcmp(group, instance->name) != 0)
 		faults = keepalived_track(r, group, instance, &programs) || faults;
+	if (at != MAP_NONE && group[0] != '\0')
+		instance->group = group;
 	if (faults)
 		instance->weight = 0;
 	instance->programs.count = programs.count;
 	instance->programs.items = vec_give(&programs, sizeof(const char *), r->arena);
 }
 
+/* Strict mode overrides "accept" in VRRP version 2. IPv6 always uses version 3. */
+static const char *keepalived_find_drop_setting(const struct conf_reader *r,
+						const struct vrrp_instance *instance,
+						const struct conf_accept *own)
+{
+	if (instance->priority == OWNER_PRIORITY || instance->addresses.count == 0)
+		return NULL;
+	if (own->accepts == TRI_FALSE)
+		return "no_accept";
+	const struct conf_accept *versioned = own->is_version_3 == TRI_UNKNOWN ? &r->global : own;
+	if (own->accepts == TRI_TRUE && (versioned->is_version_3 == TRI_TRUE ||
+					 strchr(instance->addresses.items[0], ':') != NULL))
+		return NULL;
+	if (own->is_strict != TRI_UNKNOWN)
+		return own->is_strict == TRI_TRUE ? "strict_mode" : NULL;
+	return r->global.is_strict == TRI_TRUE ? "vrrp_strict" : NULL;
+}
+
 struct vrrp_instance *keepalived_read_conf(const char *text, const char *id, struct arena *arena,
 					   size_t *count)
 {
-	struct conf_reader r = { .arena = arena, .id = id };
+	struct conf_reader r = { .arena = arena, .id = id, .table = "keepalived" };
 	keepalived_define(&r, "_INSTANCE", id);
 	for (char *rest = arena_strdup(arena, text); rest != NULL;)
 		keepalived_read_conf_line(&r, strsep(&rest, "\n"));
 	while (r.depth > 0)
 		keepalived_end_block(&r);
-	VEC_FOREACH (struct vrrp_instance, instance, &r.instances)
+	const struct conf_accept *accept = r.accepts.items;
+	VEC_FOREACH (struct vrrp_instance, instance, &r.instances) {
 		keepalived_add_trackers(&r, instance);
+		instance->drop_setting = keepalived_find_drop_setting(&r, instance, accept++);
+		instance->drop_table = r.table;
+	}
 
 	map_done(&r.variables);
 	map_done(&r.defined);
 	map_done(&r.last_trackers);
 	map_done(&r.groups);
 	vec_done(&r.values);
+	vec_done(&r.accepts);
 	vec_done(&r.addresses);
 	vec_done(&r.peers);
 	vec_done(&r.trackers);
@@ -417,10 +477,21 @@ static void keepalived_read_event(struct vrrp_instance *instance, const char *re
 		instance->trouble = VRRP_NOT_HEARD;
 }
 
+/* "VRRP_Group(all) Syncing instances to FAULT state". A backup logs no line of its own for that. */
+static void keepalived_read_sync(struct log_reader *r, const char *group, const char *state)
+{
+	for (size_t i = 0; i < r->count; i++) {
+		if (same_text(r->instances[i].group, group))
+			keepalived_read_event(&r->instances[i],
+					      arena_printf(r->arena, "Entering %s", state));
+	}
+}
+
 /* Instances and scripts are named in parentheses: "(shop) Entering FAULT STATE", before 2.0 "VRRP_Instance(shop) …". */
 static void keepalived_read_log_line(struct log_reader *r, const char *line)
 {
 	static const char script[] = "VRRP_Script";
+	static const char syncing[] = ") Syncing instances to ";
 	if (strstr(line, "Starting Keepalived") != NULL)
 		keepalived_forget(r);
 	const char *open = strchr(line, '(');
@@ -434,7 +505,9 @@ static void keepalived_read_log_line(struct log_reader *r, const char *line)
 		return;
 	}
 	struct vrrp_instance *instance = FIND_BY(r->instances, r->count, name, name);
-	if (instance != NULL)
+	if (text_has_prefix(close, syncing))
+		keepalived_read_sync(r, name, close + strlen(syncing));
+	else if (instance != NULL)
 		keepalived_read_event(instance, close + 1);
 }
 

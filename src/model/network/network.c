@@ -663,7 +663,7 @@ int64_t network_rival_priority(const struct network_vip *vip, const struct netwo
 	return best;
 }
 
-static const struct network_daemon *network_find_keepalived(const struct network_host *host)
+const struct network_daemon *network_find_keepalived(const struct network_host *host)
 {
 	return FIND_BY(host->facts->daemons, host->facts->daemon_count, program, "keepalived");
 }

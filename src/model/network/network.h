@@ -106,7 +106,10 @@ const struct vrrp_instance *network_find_faulty(const struct network_member *mem
 /* The highest priority of a VIP's other members; -1: there is none. */
 int64_t network_rival_priority(const struct network_vip *vip, const struct network_member *own);
 
-/* The unit and the file of a host's keepalived, or else the usual ones. */
+/* A host's keepalived, also if it is down; or NULL. */
+const struct network_daemon *network_find_keepalived(const struct network_host *host);
+
+/* Its unit and its file, or else the usual ones. */
 const char *network_keepalived_unit(const struct network_host *host);
 const char *network_keepalived_conf(const struct network_host *host);
 

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "model/network/dead.h"
+#include "model/inventory/dead.h"
 
 #include <string.h>
 
 #include "base/find_text.h"
 #include "base/text.h"
 #include "model/cluster.h"
+#include "model/inventory/vips.h"
 #include "model/network/network.h"
 #include "model/profile.h"
 #include "model/tri.h"
@@ -51,6 +52,53 @@ static const char *dead_find_program(const struct cluster_resource *r,
 	return absence != NULL && absence->since_ms - START_MS > r->since_ms ? profile->name : NULL;
 }
 
+/* Only a port that clients or HAProxy use counts: a resource may open others for a moment. */
+static bool dead_is_listener_gone(const struct cluster *cluster,
+				  const struct link_listener *listener)
+{
+	const struct link_owner *owner = listener->owner;
+	const struct network_endpoint *at = &listener->socket.at;
+	if (!links_is_missing(listener) || owner->leaf == CLUSTER_NONE || owner->is_leaf_inferred ||
+	    owner == owner->host->haproxy ||
+	    !(listener->is_used || vips_has(cluster, at->address, VIP_CLAIMED)))
+		return false;
+	if (links_is_down(owner))
+		return true;
+	return inventory_find_daemon(owner->host->facts, owner->daemon) == NULL &&
+	       vips_would_serve(owner->host, at->address, at->port) == TRI_FALSE;
+}
+
+static bool dead_has_lost_listener(const struct cluster *cluster, const struct link_host *host)
+{
+	for (size_t i = 0; host != NULL && i < host->listener_count; i++) {
+		if (dead_is_listener_gone(cluster, &host->listeners[i]))
+			return true;
+	}
+	return false;
+}
+
+/* The daemon of a resource of any class, if it has listened since its start and is gone. */
+static const char *dead_find_listener(const struct cluster *cluster, const struct link_host *host,
+				      size_t leaf)
+{
+	const struct cluster_resource *r = &cluster->resources[leaf];
+	const char *name = NULL;
+	if (r->since_ms < 0 ||
+	    (r->pcmk->role != PCMK_ROLE_STARTED && r->pcmk->role != PCMK_ROLE_PROMOTED))
+		return NULL;
+	for (size_t i = 0; i < host->listener_count; i++) {
+		const struct link_listener *listener = &host->listeners[i];
+		if (listener->owner->leaf != leaf)
+			continue;
+		if (listener->item == NULL)
+			return NULL;
+		if (dead_is_listener_gone(cluster, listener) &&
+		    listener->item->seen_ms - 2 * START_MS > r->since_ms)
+			name = text_or(listener->owner->daemon->program, "its daemon");
+	}
+	return name;
+}
+
 static bool dead_is_haproxy_gone(const struct network_host *host)
 {
 	return host->facts->haproxy == PROCESS_STOPPED && network_is_haproxy_down(host);
@@ -86,8 +134,10 @@ bool dead_find_next(const struct cluster *cluster, const struct network_host *ho
 {
 	const struct network_facts *facts = host->facts;
 	const bool lacks_haproxy = dead_is_haproxy_gone(host);
-	if (host->node == CLUSTER_NONE ||
-	    (facts->dead_units.count + facts->absence_count == 0 && !lacks_haproxy))
+	const struct link_host *linked = links_host_of_node(cluster, host->node);
+	const bool lacks_listener = dead_has_lost_listener(cluster, linked);
+	if (host->node == CLUSTER_NONE || (facts->dead_units.count + facts->absence_count == 0 &&
+					   !lacks_haproxy && !lacks_listener))
 		return false;
 	const struct cluster_node *node = &cluster->nodes[host->node];
 	while (dead->next < node->instances) {
@@ -105,6 +155,8 @@ bool dead_find_next(const struct cluster *cluster, const struct network_host *ho
 			dead->program = dead_find_program(r, facts);
 		if (dead->is_haproxy)
 			dead->program = "HAProxy";
+		if (lacks_listener && dead->unit == NULL && dead->program == NULL)
+			dead->program = dead_find_listener(cluster, linked, dead->leaf);
 		if (dead->unit != NULL || dead->program != NULL)
 			return true;
 	}
