@@ -100,18 +100,29 @@ static void haproxy_process_leave_chroot(struct haproxy_process *process)
 		process->view.root = arena_printf(process->arena, "/proc/%d/root", (int)parent);
 }
 
+/* With the NUL after each variable, which output_read_tail() replaces. */
+static struct bytes haproxy_process_read_environment(const struct haproxy_process *process)
+{
+	struct bytes text = { 0 };
+	output_read_tail(haproxy_process_file(process, "environ"), PROC_FILE_MAX, &text);
+	for (size_t i = 0; i < text.len; i++) {
+		if (text.data[i] == OUTPUT_WORD_END[0])
+			text.data[i] = '\0';
+	}
+	return text;
+}
+
 static void haproxy_process_read_config(struct haproxy_process *process)
 {
-	struct bytes environment = { 0 };
+	struct bytes environment = haproxy_process_read_environment(process);
 	struct bytes text = { 0 };
 	struct daemons_text files = { .text = &text };
 	haproxy_process_leave_chroot(process);
 	daemons_read_haproxy(&process->view, process->arena, &files);
-	output_read_tail(haproxy_process_file(process, "environ"), PROC_FILE_MAX, &environment);
 	process->stats = haproxy_stats_read(text_or(text.data, ""), &environment, process->arena);
 	process->has_config = text.len > 0 && !files.denied && !files.is_cut;
 	process->has_draft = files.changed_ms > process->started_ms;
-	arena_adopt(process->arena, environment.data, environment.len);
+	bytes_done(&environment);
 	bytes_done(&text);
 }
 

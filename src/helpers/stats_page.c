@@ -32,6 +32,9 @@
 #define HTTP_OK           200
 #define HTTP_UNAUTHORIZED 401
 
+/* In the body of HAProxy's own 401. */
+#define CHALLENGE "You need a valid user and password to access this content."
+
 union page_address {
 	struct sockaddr any;
 	struct sockaddr_in v4;
@@ -201,11 +204,10 @@ static bool stats_page_read(const struct haproxy_process *process, const struct 
 			    struct error *err)
 {
 	struct bytes response = { 0 };
-	int status = HTTP_UNAUTHORIZED;
-	/* If HAProxy has not loaded this page yet, it passes the request to a server. */
-	if (process->has_draft && page->login != NULL)
-		status = stats_page_get(page, listener, NULL, &response);
-	if (status == HTTP_UNAUTHORIZED)
+	/* If the request could reach a server, the password waits until HAProxy asks for it. */
+	const bool waits = page->login != NULL && (process->has_draft || page->is_conditional);
+	int status = stats_page_get(page, listener, waits ? NULL : page->login, &response);
+	if (waits && status == HTTP_UNAUTHORIZED && strstr(response.data, CHALLENGE) != NULL)
 		status = stats_page_get(page, listener, page->login, &response);
 	const bool ok = stats_page_check_status(status, listener->port, err) &&
 			(stats_page_put_response(process, response.data, out) ||

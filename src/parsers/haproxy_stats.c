@@ -30,6 +30,8 @@ struct stats_proxy {
 	struct stats_settings settings;
 	bool has_stats_line;
 	bool has_clients;
+	bool has_routes; /* use_backend */
+	const char *userlist; /* the first that an ACL names, or NULL */
 	struct vec binds; /* struct haproxy_page, without the settings */
 };
 
@@ -39,6 +41,9 @@ struct stats_reader {
 	struct vec proxies; /* struct stats_proxy, including "defaults" */
 	struct map defaults; /* by name; "" is the last one */
 	struct map backends;
+	struct map userlists; /* by name, to an index into `logins` */
+	struct vec logins; /* const char * */
+	const char *userlist; /* the one that is being read, or NULL */
 	bool is_in_proxy;
 };
 
@@ -127,12 +132,38 @@ static void haproxy_stats_read_server(struct stats_reader *r, const char *backen
 			      at.port));
 }
 
+/* "http_auth(LIST)" or "http_auth_group(LIST)" */
+static const char *haproxy_stats_find_userlist(const char *const *words, struct arena *arena)
+{
+	for (; *words != NULL; words++) {
+		if (!text_has_prefix_of("http_auth(|http_auth_group(", *words))
+			continue;
+		const char *name = strchr(*words, '(') + 1;
+		return arena_strndup(arena, name, strcspn(name, ")"));
+	}
+	return NULL;
+}
+
+/* "user NAME OPTION VALUE...". Keeps a list's first user whose password is not hashed. */
+static void haproxy_stats_read_user(struct stats_reader *r, const char *const *words, size_t count)
+{
+	for (size_t i = 2; i + 1 < count; i += 2) {
+		if (strcmp(words[i], "insecure-password") == 0 &&
+		    map_add(&r->userlists, r->userlist, r->logins.count))
+			VEC_PUSH(&r->logins, const char *,
+				 arena_printf(r->arena, "%s:%s", words[1], words[i + 1]));
+	}
+}
+
 static void haproxy_stats_read_proxy_line(struct stats_reader *r, const char *const *words,
 					  size_t count)
 {
 	struct stats_proxy *proxy = vec_last(&r->proxies, sizeof(*proxy));
 	proxy->has_clients |=
 		text_is_choice("server|server-template|use_backend|default_backend", words[0]);
+	proxy->has_routes |= strcmp(words[0], "use_backend") == 0;
+	if (proxy->userlist == NULL)
+		proxy->userlist = haproxy_stats_find_userlist(words, r->arena);
 	if (strcmp(words[0], "bind") == 0)
 		haproxy_stats_read_bind(r, words + 1, count - 1);
 	else if (strcmp(words[0], "mode") == 0)
@@ -156,14 +187,22 @@ static void haproxy_stats_read_sockets(struct stats_reader *r, const char *list)
 	}
 }
 
+static void haproxy_stats_begin_section(struct stats_reader *r, const char *const *words)
+{
+	r->is_in_proxy = false;
+	r->userlist = strcmp(words[0], "userlist") == 0 ? words[1] : NULL;
+}
+
 static void haproxy_stats_read_line(struct stats_reader *r, const char *const *words, size_t count)
 {
 	if (text_is_choice("defaults|frontend|backend|listen", words[0]))
 		haproxy_stats_begin_proxy(r, words, count);
 	else if (haproxy_proxies_is_section(words[0]))
-		r->is_in_proxy = false;
+		haproxy_stats_begin_section(r, words);
 	else if (r->is_in_proxy && count > 1)
 		haproxy_stats_read_proxy_line(r, words, count);
+	else if (r->userlist != NULL && strcmp(words[0], "user") == 0)
+		haproxy_stats_read_user(r, words, count);
 	else if (count > 2 && strcmp(words[0], "stats") == 0 && strcmp(words[1], "socket") == 0)
 		haproxy_stats_read_sockets(r, words[2]);
 }
@@ -172,6 +211,16 @@ static void haproxy_stats_read_line(struct stats_reader *r, const char *const *w
 static bool haproxy_stats_has_page(const struct stats_proxy *proxy)
 {
 	return proxy != NULL && proxy->settings.is_http && proxy->settings.uri != NULL;
+}
+
+/* In a proxy with clients, a userlist may hold their accounts, which are not ours to use. */
+static const char *haproxy_stats_find_login(const struct stats_reader *r,
+					    const struct stats_proxy *proxy)
+{
+	if (proxy->settings.login != NULL || proxy->userlist == NULL || proxy->has_clients)
+		return proxy->settings.login;
+	const size_t at = map_get(&r->userlists, proxy->userlist);
+	return at == MAP_NONE ? NULL : ((const char *const *)r->logins.items)[at];
 }
 
 static void haproxy_stats_add_pages(struct stats_reader *r, bool has_clients)
@@ -184,7 +233,8 @@ static void haproxy_stats_add_pages(struct stats_reader *r, bool has_clients)
 			continue;
 		VEC_FOREACH (struct haproxy_page, page, &proxy->binds) {
 			page->uri = owner->settings.uri;
-			page->login = owner->settings.login;
+			page->login = haproxy_stats_find_login(r, owner);
+			page->is_conditional = owner != proxy && proxy->has_routes;
 			page->is_scoped = owner->settings.is_scoped;
 			VEC_PUSH(&r->stats.pages, struct haproxy_page, *page);
 		}
@@ -212,6 +262,8 @@ struct haproxy_stats haproxy_stats_read(const char *text, const struct bytes *en
 	vec_done(&r.proxies);
 	map_done(&r.defaults);
 	map_done(&r.backends);
+	map_done(&r.userlists);
+	vec_done(&r.logins);
 	return r.stats;
 }
 

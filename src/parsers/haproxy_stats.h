@@ -24,6 +24,7 @@ struct haproxy_page {
 	bool is_transparent;
 	bool accepts_proxy;
 	bool is_scoped; /* it omits some proxies */
+	bool is_conditional; /* a use_backend rule may send the request to a server instead */
 };
 
 struct haproxy_stats {

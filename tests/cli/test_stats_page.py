@@ -18,6 +18,17 @@ from sshd_case import SSHD, SUDOERS, SshdCase, read
 CONFIG = "/etc/haproxy/haproxy.cfg"
 STAT = "show info; show stat"
 PAGE = "listen stats\n bind {}\n stats uri /\n stats auth admin:hunter2\n"
+USERLIST = "userlist ops\n user a insecure-password b\nlisten stats\n bind :1993\n stats http-request auth unless { http_auth(ops) }"
+# The application requires a login of its own, and returns 418 if it gets any.
+ROUTED = """frontend front
+ bind :1993
+ use_backend app if { path_beg %s }
+ default_backend stats
+backend stats
+ stats auth admin:hunter2
+backend app
+ http-request return status 418 if { req.hdr(authorization) -m found }
+ http-request return status 401"""
 LOCAL = "--pacemaker=off", "--corosync=off"
 REMOTE = "--host=root@localhost", *LOCAL
 
@@ -113,10 +124,19 @@ class Host(SshdCase):
                                 (PAGE.format("localhost:1993 accept-proxy"), "web8080,one,"),
                                 (PAGE.format(":1993") + " stats scope .", "stats scope"),
                                 (PAGE.format(":1993") + " http-request deny", "HTTP 403"),
+                                (USERLIST, "web8080,one,"),
+                                (ROUTED % "/app", "web8080,one,"),
+                                (ROUTED % "/", "HTTP 401"),
                                 ("defaults\n mode http\n stats enable", "web8080,one,")):
             haproxy = self.haproxy(lines)
             result = ask_by_role("page")
             self.assertIn(expected, result.stdout + result.stderr, lines)
+            self.stop(haproxy)
+
+    def test_a_password_or_a_socket_can_be_in_the_environment(self):
+        for lines, target in ('listen stats\n bind :1993\n stats auth "a:$VALUE"', "page"), ('stats socket "$VALUE"', "/run/value"):
+            haproxy = self.haproxy(lines, runner=("env", "VALUE=/run/value", "OTHER=1"))
+            self.assertIn("web8080,one,", ask_by_role(target).stdout)
             self.stop(haproxy)
 
     def test_a_role_reads_only_the_stats_sockets_of_an_haproxy_that_root_started(self):

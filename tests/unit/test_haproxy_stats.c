@@ -47,6 +47,18 @@ static void pages_are_found_as_haproxy_would_serve_them(UNUSED void **state)
 		     "*:2/d -;");
 }
 
+static void a_userlist_gives_a_login_only_to_a_proxy_without_clients(UNUSED void **state)
+{
+	assert_pages(HTTP " stats uri /\n"
+			  "listen a\n bind :1\n acl ok http_auth_group(ops) g\n"
+			  "listen b\n bind :2\n http-request auth unless { http_auth(hashed) }\n"
+			  "listen c\n bind :3\n acl ok http_auth(ops)\n server a b\n"
+			  "userlist hashed\n user h password x\n"
+			  "userlist ops\n user h password x\n user u groups g insecure-password p\n"
+			  " user v insecure-password q\n",
+		     "*:1/ u:p;*:2/ -;*:3/ -;");
+}
+
 static void assert_completed(const char *csv, const char *expected)
 {
 	struct arena *arena = arena_new();
@@ -121,6 +133,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(pages_are_found_as_haproxy_would_serve_them),
+		cmocka_unit_test(a_userlist_gives_a_login_only_to_a_proxy_without_clients),
 		cmocka_unit_test(only_missing_addresses_are_added),
 		cmocka_unit_test(a_chunked_body_needs_its_last_chunk),
 		cmocka_unit_test(damaged_input_gives_valid_pages_and_no_password),
