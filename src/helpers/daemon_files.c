@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/num.h"
@@ -16,6 +17,7 @@
 #include "helpers/host_path.h"
 #include "helpers/output_read.h"
 #include "helpers/process.h"
+#include "helpers/remote_mounts.h"
 #include "model/profile.h"
 #include "model/profile_names.h"
 
@@ -32,6 +34,7 @@
 
 #define CONFIG_OPTIONS  "-f|-c|--config|--config-file|--config-dir|--defaults-file|--use-file"
 #define CONFIG_SUFFIXES ".conf|.cfg|.cnf|.ini|.toml|.yaml|.yml"
+#define LOG_SUFFIXES    ".log|.err|.out"
 
 static bool daemon_files_has_suffix(const char *suffixes, const char *path)
 {
@@ -62,7 +65,14 @@ static struct names daemon_files_read_words(int64_t pid, struct arena *arena)
 	return output_give_names(&words, arena);
 }
 
-/* The host's path for a file that a process names, or else the process's own. NULL: it has none. */
+static bool daemon_files_is_remote(int64_t pid, const char *path, struct arena *arena)
+{
+	const struct remote_mounts mounts = remote_mounts_read(pid, arena);
+	return remote_mounts_contain(&mounts, path, arena);
+}
+
+/* The host's path for a file that a process names, or else the process's own. NULL: it has none.
+ * A remote file is not touched, so its suffix must show that the word is a file name. */
 static const char *daemon_files_locate(int64_t pid, const char *word, struct arena *arena)
 {
 	struct stat info;
@@ -74,6 +84,9 @@ static const char *daemon_files_locate(int64_t pid, const char *word, struct are
 		path = arena_printf(arena, "%s/%s", directory[1] == '\0' ? "" : directory, word);
 	}
 	const char *here = host_path_find(pid, path, arena);
+	if (daemon_files_is_remote(here == NULL ? pid : getpid(), text_or(here, path), arena))
+		return daemon_files_has_suffix(CONFIG_SUFFIXES "|" LOG_SUFFIXES, path) ? here
+										       : NULL;
 	if (here != NULL)
 		return stat(here, &info) == 0 ? here : NULL;
 	if (stat(arena_printf(arena, "/proc/%" PRId64 "/root%s", pid, path), &info) == 0)
@@ -110,7 +123,7 @@ static void daemon_files_add(struct vec *paths, const char *path)
 /* Databases also name their journals *.log, but do not open them for appending. */
 static bool daemon_files_is_log(int64_t pid, const struct process_file *file, struct arena *arena)
 {
-	if (!daemon_files_has_suffix(".log|.err|.out", file->target) &&
+	if (!daemon_files_has_suffix(LOG_SUFFIXES, file->target) &&
 	    !text_is_choice("_log", strrchr(file->target, '_')))
 		return false;
 	const char *info =
@@ -159,6 +172,7 @@ void daemon_files_describe(int64_t pid, struct arena *arena, struct network_daem
 /* Pacemaker writes each parameter on its own line: <nvpair id="..." name="pidfile" value="/a"/>. */
 static void daemon_files_list_parameters(struct arena *arena, struct vec *out)
 {
+	const struct remote_mounts mounts = remote_mounts_read(getpid(), arena);
 	struct bytes cib = { 0 };
 	output_read_tail(CIB_FILE, CIB_MAX, &cib);
 	char *rest = cib.data;
@@ -169,9 +183,13 @@ static void daemon_files_list_parameters(struct arena *arena, struct vec *out)
 		value = strchr(value, '/');
 		const char *path = arena_strndup(arena, value, strcspn(value, "\""));
 		const char *name = text_or(output_find_value(arena, line, " name=\""), "");
-		if (strstr(name, "pid") != NULL)
+		const bool is_file = strstr(name, "pid") != NULL;
+		if ((!is_file && !text_has_prefix(name, "rundir")) ||
+		    remote_mounts_contain(&mounts, path, arena))
+			continue;
+		if (is_file)
 			VEC_PUSH(out, const char *, path);
-		else if (text_has_prefix(name, "rundir"))
+		else
 			output_glob(arena_printf(arena, "%s/*.pid", path), arena, out);
 	}
 	bytes_done(&cib);
@@ -225,7 +243,8 @@ void daemon_files_match_pid_files(int64_t pid, const struct vec *candidates, str
 	const char *directory = process_read_link(pid, "cwd", arena);
 	if (strlen(directory) > 1) {
 		daemon->directory = directory;
-		if (strpbrk(directory, "*?[{\\") == NULL)
+		if (strpbrk(directory, "*?[{\\") == NULL &&
+		    !daemon_files_is_remote(getpid(), directory, arena))
 			output_glob(arena_printf(arena, "%s/*.pid", directory), arena, &own);
 	}
 	daemon_files_match(&process, candidates, arena, &matches);

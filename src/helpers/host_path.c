@@ -16,6 +16,7 @@
 #include "base/same.h"
 #include "helpers/output_read.h"
 #include "helpers/process.h"
+#include "helpers/remote_mounts.h"
 
 /* For finding a file of another mount namespace in this one: its device is mounted in both. Lines of mountinfo are "ID PARENT
  * MAJOR:MINOR DIRECTORY MOUNTPOINT …". */
@@ -99,8 +100,11 @@ static bool host_path_is_protected(const struct stat *info)
 
 bool host_path_may_test(const char *path, struct arena *arena)
 {
-	if (path[0] != '/' || !host_path_is_restricted())
-		return path[0] == '/';
+	const struct remote_mounts mounts = remote_mounts_read(getpid(), arena);
+	if (path[0] != '/' || remote_mounts_contain(&mounts, path, arena))
+		return false;
+	if (!host_path_is_restricted())
+		return true;
 	for (const char *end = path; (end = strchr(end + 1, '/')) != NULL;) {
 		struct stat info;
 		if (lstat(arena_strndup(arena, path, (size_t)(end - path)), &info) == -1)

@@ -15,6 +15,7 @@ struct arena;
 const char *host_path_find(int64_t pid, const char *path, struct arena *arena);
 
 /* A sudo rule may allow this program as root with any arguments. Its user may learn whether a file
- * exists only if everyone can, and have it parsed only if it is one of root's *.conf files. */
+ * exists only if everyone can, and have it parsed only if it is one of root's *.conf files.
+ * Both are false for a remote file, which could hang. */
 bool host_path_may_test(const char *path, struct arena *arena);
 bool host_path_may_parse(const char *path, struct arena *arena);

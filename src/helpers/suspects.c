@@ -21,6 +21,8 @@
 #include "base/text.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
+#include "helpers/process.h"
+#include "helpers/remote_mounts.h"
 #include "model/units/error_text.h"
 
 /* statvfs() on a network file system can hang. */
@@ -61,30 +63,47 @@ static bool suspects_writes_to(const struct open_files *files, dev_t device)
 	return false;
 }
 
+/* The device of an open regular file, or 0. Before Linux 4.11, there is only stat(), which can hang. */
+static dev_t suspects_find_device(DIR *directory, const char *fd,
+				  const struct remote_mounts *mounts, struct arena *arena)
+{
+	struct statx cached;
+	struct stat file;
+	if (statx(dirfd(directory), fd, AT_STATX_DONT_SYNC, STATX_TYPE, &cached) == 0)
+		return S_ISREG(cached.stx_mode)
+			       ? makedev(cached.stx_dev_major, cached.stx_dev_minor)
+			       : 0;
+	const char *path = process_read_link(mounts->pid, arena_printf(arena, "fd/%s", fd), arena);
+	if (path[0] != '/' || remote_mounts_contain(mounts, path, arena) ||
+	    fstatat(dirfd(directory), fd, &file, 0) == -1)
+		return 0;
+	return S_ISREG(file.st_mode) ? file.st_dev : 0;
+}
+
 /* The link in /proc/PID/fd has the mode in which the file was opened. */
-static void suspects_note_written(DIR *directory, const char *fd, struct open_files *files)
+static bool suspects_is_open_for_writing(DIR *directory, const char *fd)
 {
 	struct stat link;
-	struct statx file;
-	if (statx(dirfd(directory), fd, AT_STATX_DONT_SYNC, STATX_TYPE, &file) == -1 ||
-	    !S_ISREG(file.stx_mode) ||
-	    fstatat(dirfd(directory), fd, &link, AT_SYMLINK_NOFOLLOW) == -1)
-		return;
-	const dev_t device = makedev(file.stx_dev_major, file.stx_dev_minor);
-	if ((link.st_mode & S_IWUSR) != 0 && !suspects_writes_to(files, device))
-		VEC_PUSH(&files->written, dev_t, device);
+	return fstatat(dirfd(directory), fd, &link, AT_SYMLINK_NOFOLLOW) == 0 &&
+	       (link.st_mode & S_IWUSR) != 0;
 }
 
 static void suspects_read_process(const char *pid, struct open_files *files, struct arena *arena)
 {
 	DIR *directory = opendir(arena_printf(arena, "/proc/%s/fd", pid));
 	int64_t count = 0;
+	int64_t number = 0;
 	int64_t most;
 	if (directory == NULL)
 		return;
+	num_i64(pid, 1, INT32_MAX, &number);
+	const struct remote_mounts mounts = remote_mounts_read(number, arena);
 	for (const struct dirent *entry; (entry = readdir(directory)) != NULL;) {
 		count += entry->d_name[0] != '.';
-		suspects_note_written(directory, entry->d_name, files);
+		const dev_t device = suspects_find_device(directory, entry->d_name, &mounts, arena);
+		if (device != 0 && !suspects_writes_to(files, device) &&
+		    suspects_is_open_for_writing(directory, entry->d_name))
+			VEC_PUSH(&files->written, dev_t, device);
 	}
 	closedir(directory);
 	const char *limits = output_read_text(arena, arena_printf(arena, "/proc/%s/limits", pid));

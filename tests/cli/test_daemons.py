@@ -70,7 +70,7 @@ class Daemons(cli_case.Case):
 
     def watch(self, *words, **environment):
         """Starts a reader. Returns a function that waits for a complete document with a text."""
-        reader = subprocess.Popen([*self.enter, os.path.abspath(f"{BUILD}/holter-service-ask"), "network", *words],
+        reader = subprocess.Popen([*self.enter, "timeout", "-sKILL", "120", os.path.abspath(f"{BUILD}/holter-service-ask"), "network", *words],
                                   stdin=subprocess.PIPE, stdout=subprocess.PIPE, env={**ENVIRONMENT, **environment})
         self.addCleanup(reader.communicate)
 
@@ -108,6 +108,17 @@ class Daemons(cli_case.Case):
         document = self.watch()()
         self.assertEqual(daemon_with("socket * 80 ipv4", document)[1:-1], ["pid-file /run/a/a.pid"])
         self.assertEqual(daemon_with("socket * 81 ipv4", document)[1:-1], ["pid-file /mnt/b"])
+
+    @unittest.skipUnless(os.access("/dev/fuse", os.W_OK), "needs FUSE")
+    def test_a_hung_mount_does_not_block_the_document(self):
+        self.sh(f"""mkdir -p /mnt/nas /var/lib/pacemaker/cib; ln -s ../mnt/./nas /run/near; ln -s /run/near /run/far; ln -s loop /run/loop
+                    echo '<nvpair id="x" name="pidfile" value="/mnt/nas/pid"/>' >/var/lib/pacemaker/cib/cib.xml
+                    cd /mnt/nas; {self.server} at=0.0.0.0:80 -f /run/far/a.conf -f /run/loop -c sesame a=app >/run/a.pid; cd /
+                    exec 3<>/dev/fuse; mount -i -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0 unanswered /mnt/nas
+                    sleep infinity >/dev/null &""")
+        document = self.watch("daemon=keepalived,,,/mnt/nas/k.conf")()
+        self.assertEqual(set(daemon_with("server running", document)[1:-1]),
+                         {"pid-file /run/a.pid", "directory /mnt/nas", "config /run/far/a.conf", "log /mnt/nas/app.log"})
 
     @unittest.skipUnless(POSTGRESQL, "PostgreSQL is not installed")
     def test_postgresql_is_known_by_its_data_directory(self):

@@ -5,6 +5,7 @@
 
 import os
 import random
+import shutil
 import subprocess
 import sys
 import time
@@ -75,6 +76,13 @@ esac""")
                                       ("true", "oom-kill:task_memcg=/system.slice/cron.service,task=nginx", ("healthy oom",))):
             self.stand_in("journalctl", f"echo '{log}'")
             self.assertLessEqual(set(expected), set(self.ask_after(script, "10.0.0.2:80 down=yes ago=30")), script)
+
+    @unittest.skipUnless(shutil.which("strace"), "needs strace")
+    def test_a_written_file_system_is_found_on_a_kernel_without_statx(self):
+        reader = f"strace -o /dev/null -e inject=statx:error=ENOSYS {BUILD}/readers/{os.uname().machine} holter-service-ask"
+        script = f'head -c 64k /dev/zero >/mnt/a; exec 3>>/mnt/a; set -- env ASAN_OPTIONS=detect_leaks=0 {reader} "$2"'
+        self.stand_in("journalctl", "echo 'INFO up'")
+        self.assertIn("fault space /mnt", self.ask_after(script, "10.0.0.2:80 down=yes ago=30"))
 
     def test_a_full_file_system_is_ignored_only_if_it_is_read_only_for_the_host(self):
         protect = "mount -o remount,bind,ro /mnt"
