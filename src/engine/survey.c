@@ -285,6 +285,15 @@ static void survey_update_sources(struct survey_host *host, const struct survey_
 	vec_done(&found);
 }
 
+static bool survey_knows_file(const struct survey_host *host, const char *file)
+{
+	VEC_FOREACH (const struct succession_source, source, &host->sources) {
+		if (same_text(source->origin.file, file))
+			return true;
+	}
+	return false;
+}
+
 /* HAProxy instances that cannot be read, beside one that can. */
 static void survey_update_unreadable(struct survey_host *host, const struct survey_report *report,
 				     struct arena *arena)
@@ -293,7 +302,7 @@ static void survey_update_unreadable(struct survey_host *host, const struct surv
 	struct vec current = { 0 };
 	for (size_t i = 0; i < report->haproxy_count; i++) {
 		const struct haproxy_here *found = &report->haproxy[i];
-		if (found->spec != NULL)
+		if (found->spec != NULL || (found->denied && survey_knows_file(host, found->what)))
 			continue;
 		const char *name = arena_printf(arena, "%s:%s", host_name(host->name), found->what);
 		VEC_PUSH(&current, const char *, name);
@@ -502,8 +511,6 @@ static void survey_on_answer(void *user, const struct outcome *outcome)
 /* Has the script check whether the files of failing sources still exist. */
 static void survey_add_files(struct survey_host *host)
 {
-	arena_free(host->argv_arena);
-	host->argv_arena = arena_new();
 	VEC_FOREACH (const struct succession_source, source, &host->sources) {
 		if (!source->is_failing || source->origin.file == NULL)
 			continue;
@@ -514,6 +521,14 @@ static void survey_add_files(struct survey_host *host)
 	}
 }
 
+/* A login without full sudo may have a role, with which the package's helper finds the sockets. */
+static void survey_add_helpers(struct survey_host *host)
+{
+	for (const char *const *directory = ask_helper_directories; *directory != NULL; directory++)
+		VEC_PUSH(&host->argv, const char *,
+			 arena_printf(host->argv_arena, "helper=%s/" HAPROXY_HELPER, *directory));
+}
+
 /* sudo logs its arguments, so it gets the script as input. */
 static void survey_prepare(struct survey_host *host)
 {
@@ -522,6 +537,8 @@ static void survey_prepare(struct survey_host *host)
 		"[ \"$(id -u)\" -gt 0 ] && sudo -n -l sh >/dev/null && exec sudo -n sh -s \"$@\"";
 	const struct survey *survey = host->survey;
 	const bool as_root = host->sudo == SUDO_TRYING || host->sudo == SUDO_WORKS;
+	arena_free(host->argv_arena);
+	host->argv_arena = arena_new();
 	host->argv.count = 0;
 	VEC_PUSH(&host->argv, const char *, "sh");
 	VEC_PUSH(&host->argv, const char *, "-c");
@@ -532,6 +549,8 @@ static void survey_prepare(struct survey_host *host)
 		VEC_FOREACH (const char *const, volume, &survey->volumes)
 			VEC_PUSH(&host->argv, const char *, *volume);
 		survey_add_files(host);
+		if (host->sudo == SUDO_REFUSED)
+			survey_add_helpers(host);
 	}
 	VEC_PUSH(&host->argv, const char *, NULL);
 	const bool is_routine = host->is_current && host->volume_count == survey->volumes.count;

@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/text.h"
 #include "engine/haproxy_here.h"
+#include "model/page_wire.h"
 
 /* Variables may hold secrets. A line can only use those before it, so one pass from the end finds what sockets and conditions need: the
  * value (v), or merely that it is defined (d). The nameless variable says that the environment was readable. */
@@ -87,11 +88,13 @@ const char survey_report_script[] =
 			"-f) conf \"$w\"; o=;; --) conf \"$w\";; *) o=$w;; esac; done; printf 'directory %s\\n' \"$d\"; }); "
 		"{ tr '\\000' '\\n' <\"$p/environ\" | sed 's/^/variable /'; printf '%s\\n' \"$l\"; } | needed; "
 		"sockets; "
-	"done; shift; "
+	"done; shift; h=; "
 	"for v; do case $v in file=*) LC_ALL=C ls -d -- \"${v#*=}\" 2>&1 | grep -q 'No such file' && "
-		"printf 'removed %s\\n' \"${v#*=}\"; continue;; esac; "
+		"printf 'removed %s\\n' \"${v#*=}\"; continue;; "
+		"helper=*) [ -x \"$h\" ] || h=${v#*=}; continue;; esac; "
 		"for s in \"$v\"/admin* \"$v\"/stats* \"$v\"/haproxy.sock; do "
-		"[ -S \"$s\" ] && printf 'volume %s\\n' \"$s\"; done; done; echo end yes";
+		"[ -S \"$s\" ] && printf 'volume %s\\n' \"$s\"; done; done; "
+	"[ -x \"$h\" ] && \"$h\" " PAGE_WIRE_TARGET " " PAGE_WIRE_LOCATE " </dev/null; echo end yes";
 /* clang-format on */
 
 struct survey_parser {
@@ -104,6 +107,7 @@ struct survey_parser {
 	const char *file; /* of its lines, or NULL */
 	struct vec removed; /* const char * */
 	struct vec found; /* struct haproxy_here */
+	struct vec located; /* struct haproxy_here: what a sudo role has found */
 };
 
 static void survey_report_end_haproxy(struct survey_parser *p)
@@ -141,6 +145,51 @@ static void survey_report_read_contained(struct survey_parser *p, const char *va
 	VEC_ADD(&p->haproxy.contained, struct haproxy_report_socket, inside, outside);
 }
 
+/* "SOCKET FILE", where the file may be a container's. */
+static void survey_report_read_located(struct survey_parser *p, const char *value)
+{
+	char *file = arena_strdup(p->arena, value);
+	const char *socket = strsep(&file, " ");
+	if (file != NULL && socket[0] == '/')
+		VEC_ADD(&p->located, struct haproxy_here,
+			.spec = arena_printf(p->arena, "unix:%s", socket), .origin = { file, true },
+			.is_listening = true);
+}
+
+static bool survey_report_is_located(const struct survey_parser *p, const char *file)
+{
+	VEC_FOREACH (const struct haproxy_here, one, &p->located) {
+		if (strcmp(file, one->origin.file) == 0 ||
+		    text_has_prefix(file, arena_printf(p->arena, "%s/", one->origin.file)))
+			return true;
+	}
+	return false;
+}
+
+/* Beside a socket that the login has found, another path could lead to the same HAProxy. */
+static bool survey_report_needs_located(const struct survey_parser *p)
+{
+	VEC_FOREACH (const struct haproxy_here, one, &p->found) {
+		if (one->spec != NULL && !haproxy_here_is_page(one->spec))
+			return false;
+	}
+	return p->report->volume_socket == NULL;
+}
+
+/* The located sockets replace the errors about their files. */
+static void survey_report_take_located(struct survey_parser *p)
+{
+	struct vec all = { 0 };
+	VEC_FOREACH (const struct haproxy_here, one, &p->located)
+		VEC_PUSH(&all, struct haproxy_here, *one);
+	VEC_FOREACH (const struct haproxy_here, one, &p->found) {
+		if (!one->denied || !survey_report_is_located(p, one->what))
+			VEC_PUSH(&all, struct haproxy_here, *one);
+	}
+	vec_done(&p->found);
+	p->found = all;
+}
+
 static void survey_report_read_fact(struct survey_parser *p, const char *key, const char *value)
 {
 	struct haproxy_report *haproxy = &p->haproxy;
@@ -152,6 +201,8 @@ static void survey_report_read_fact(struct survey_parser *p, const char *key, co
 		haproxy->is_default = strcmp(value, "default") == 0;
 	} else if (strcmp(key, "removed") == 0) {
 		VEC_PUSH(&p->removed, const char *, value);
+	} else if (strcmp(key, "located") == 0) {
+		survey_report_read_located(p, value);
 	} else if (strcmp(key, "listening") == 0) {
 		VEC_PUSH(&haproxy->listening, const char *, value);
 	} else if (strcmp(key, "hidden") == 0) {
@@ -196,6 +247,9 @@ bool survey_report_parse(const char *text, size_t len, struct arena *arena,
 			survey_report_read_fact(&p, key, line);
 	}
 	survey_report_end_haproxy(&p);
+	if (survey_report_needs_located(&p))
+		survey_report_take_located(&p);
+	vec_done(&p.located);
 	out->removed.count = p.removed.count;
 	out->removed.items = vec_give(&p.removed, sizeof(const char *), arena);
 	out->haproxy_count = p.found.count;

@@ -15,7 +15,8 @@ struct arena;
 struct haproxy_here;
 
 /* For `sh -c`. It looks for HAProxy only if its first argument is not empty. The others are
- * volumes that may have the stats socket of a container, and "file=PATH" for each known file. */
+ * volumes that may have the stats socket of a container, "file=PATH" for each known file, and
+ * "helper=PATH" for each place where holter-haproxy-ask may be, to search with a sudo role. */
 extern const char survey_report_script[];
 
 /* The part of the script that withholds variables: an awk program for the facts of one HAProxy, with its environment first. */

@@ -330,6 +330,10 @@ static bool stats_page_respond(const struct haproxy_process *process, const char
 bool stats_page_ask(const char *line, struct bytes *out, struct error *err)
 {
 	static struct haproxy_process process; /* lives until we exit */
+	if (strcmp(line, PAGE_WIRE_LOCATE) == 0) {
+		stats_socket_locate_all(out);
+		return true;
+	}
 	struct arena *arena = arena_new();
 	const bool ok = stats_page_update(&process, arena, err) &&
 			stats_page_respond(&process, line, arena, out, err);

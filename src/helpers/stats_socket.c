@@ -13,7 +13,9 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/text.h"
 #include "helpers/haproxy_process.h"
+#include "helpers/host_path.h"
 
 /* Just above what holter accepts. */
 #define RESPONSE_MAX ((size_t)65 << 20)
@@ -117,6 +119,49 @@ int stats_socket_connect_verified(const char *path)
 	const int fd = stats_socket_try(path);
 	/* A reload may have replaced the file during the check. */
 	return fd == -1 ? stats_socket_try(path) : fd;
+}
+
+/* The host's path for the first socket that has one, or NULL. */
+static const char *stats_socket_find_on_host(const struct haproxy_process *process)
+{
+	VEC_FOREACH (const char *const, socket, &process->stats.sockets) {
+		struct stat theirs;
+		struct stat ours;
+		const char *inside = haproxy_process_locate(process, *socket, process->arena);
+		if (inside == NULL || lstat(inside, &theirs) == -1)
+			continue;
+		const char *path = host_path_find(
+			process->view.pid, inside + strlen(process->view.root), process->arena);
+		if (path != NULL && strpbrk(path, " \n") == NULL && lstat(path, &ours) == 0 &&
+		    stats_socket_is_same(&ours, &theirs))
+			return path;
+	}
+	return NULL;
+}
+
+static void stats_socket_locate(pid_t pid, struct bytes *out)
+{
+	struct haproxy_process process;
+	haproxy_process_inspect(pid, &process);
+	const char *path = stats_socket_find_on_host(&process);
+	const struct names *files = &process.view.files;
+	for (size_t i = 0; path != NULL && i < files->count; i++) {
+		if (text_is_clean(files->items[i]))
+			bytes_printf(out, "located %s %s\n", path, files->items[i]);
+	}
+	haproxy_process_done(&process);
+}
+
+void stats_socket_locate_all(struct bytes *out)
+{
+	struct arena *arena = arena_new();
+	struct vec processes = daemons_list_haproxy(arena);
+	VEC_FOREACH (const struct daemon_process, process, &processes) {
+		if (!daemons_differs(process->pid, "net/dev", arena))
+			stats_socket_locate(process->pid, out);
+	}
+	vec_done(&processes);
+	arena_free(arena);
 }
 
 /* False with errno. The write side stays open: old versions of HAProxy end the conversation when it closes. */

@@ -16,5 +16,8 @@ int stats_socket_connect(const char *path);
  * about any other path: it is EACCES, or ECONNREFUSED if no HAProxy is running. */
 int stats_socket_connect_verified(const char *path);
 
+/* Appends the response to PAGE_WIRE_LOCATE. */
+void stats_socket_locate_all(struct bytes *out);
+
 /* Sends `line` and a newline, appends the response and closes `fd`, which may be -1. */
 bool stats_socket_converse(int fd, const char *line, struct bytes *out);

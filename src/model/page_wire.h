@@ -8,6 +8,10 @@
 /* In place of a socket's path, for holter-haproxy-ask and holter-service-ask. */
 #define PAGE_WIRE_TARGET "page"
 
+/* A line for that target. The response is "located SOCKET FILE" for each configuration file or
+ * directory of an HAProxy whose socket has a path on the host. */
+#define PAGE_WIRE_LOCATE "locate"
+
 /* Begins each error of holter-haproxy-ask for that target. Only the next two have a fixed text. */
 #define PAGE_WIRE_ERROR     "page: "
 #define PAGE_WIRE_STOPPED   "HAProxy is not running"

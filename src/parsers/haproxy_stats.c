@@ -38,6 +38,7 @@ struct stats_proxy {
 struct stats_reader {
 	struct arena *arena;
 	struct haproxy_stats stats;
+	struct vec lesser_sockets; /* const char *: those below level admin */
 	struct vec proxies; /* struct stats_proxy, including "defaults" */
 	struct map defaults; /* by name; "" is the last one */
 	struct map backends;
@@ -176,14 +177,21 @@ static void haproxy_stats_read_proxy_line(struct stats_reader *r, const char *co
 		haproxy_stats_read_server(r, proxy->name, words[1], words[2]);
 }
 
-static void haproxy_stats_read_sockets(struct stats_reader *r, const char *list)
+/* "ADDRESS,ADDRESS OPTION..." */
+static void haproxy_stats_read_sockets(struct stats_reader *r, const char *const *words,
+				       size_t count)
 {
-	char *rest = arena_strdup(r->arena, list);
+	struct vec *sockets = &r->lesser_sockets;
+	for (size_t i = 1; i + 1 < count; i++) {
+		if (strcmp(words[i], "level") == 0 && strcmp(words[i + 1], "admin") == 0)
+			sockets = &r->stats.sockets;
+	}
+	char *rest = arena_strdup(r->arena, words[0]);
 	for (const char *one; (one = strsep(&rest, ",")) != NULL;) {
 		if (text_has_prefix_of("unix@|uxst@|stream+unix@", one))
-			VEC_PUSH(&r->stats.sockets, const char *, strchr(one, '@') + 1);
+			VEC_PUSH(sockets, const char *, strchr(one, '@') + 1);
 		else if (one[0] == '/')
-			VEC_PUSH(&r->stats.sockets, const char *, one);
+			VEC_PUSH(sockets, const char *, one);
 	}
 }
 
@@ -204,7 +212,7 @@ static void haproxy_stats_read_line(struct stats_reader *r, const char *const *w
 	else if (r->userlist != NULL && strcmp(words[0], "user") == 0)
 		haproxy_stats_read_user(r, words, count);
 	else if (count > 2 && strcmp(words[0], "stats") == 0 && strcmp(words[1], "socket") == 0)
-		haproxy_stats_read_sockets(r, words[2]);
+		haproxy_stats_read_sockets(r, words + 2, count - 2);
 }
 
 /* HAProxy ignores a page in TCP mode, and would pass the request to a server. */
@@ -256,7 +264,10 @@ struct haproxy_stats haproxy_stats_read(const char *text, const struct bytes *en
 	haproxy_conf_free(conf);
 	haproxy_stats_add_pages(&r, false);
 	haproxy_stats_add_pages(&r, true);
+	VEC_FOREACH (const char *const, socket, &r.lesser_sockets)
+		VEC_PUSH(&r.stats.sockets, const char *, *socket);
 
+	vec_done(&r.lesser_sockets);
 	VEC_FOREACH (struct stats_proxy, proxy, &r.proxies)
 		vec_done(&proxy->binds);
 	vec_done(&r.proxies);

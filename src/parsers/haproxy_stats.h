@@ -28,7 +28,7 @@ struct haproxy_page {
 };
 
 struct haproxy_stats {
-	struct vec sockets; /* const char *: paths, as written */
+	struct vec sockets; /* const char *: paths as written, those at level admin first */
 	/* struct haproxy_page. Those of proxies with clients come last: polls skew their counters. */
 	struct vec pages;
 	struct map servers; /* "BACKEND,SERVER" to an index into `addresses` */

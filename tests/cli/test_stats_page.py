@@ -159,6 +159,27 @@ class Host(SshdCase):
         for target in "/run/volume/s", "page":
             self.assertIn("Version:", ask_by_role(target).stdout, target)
 
+    def assert_a_role_drains(self):
+        self.put("/etc/sudoers", f"{SUDOERS}\nmember ALL = (root) NOPASSWD: HOLTER_ACT\n")
+        options = "--host=member@localhost", *LOCAL
+        self.assertEqual(instances(self.cluster("snapshot", *options)), {"haproxy:localhost": "ok"})
+        result = cli_case.run("do", "server-drain", "web8080/one", "--yes", *options)
+        self.assertIn(",DRAIN,", ask_by_role("page").stdout, result)
+
+    def test_a_role_finds_the_admin_socket_in_a_file_that_only_root_can_read(self):
+        self.haproxy("stats socket /run/low mode 600 level user\n stats socket /run/high mode 600 level admin")
+        os.chmod(CONFIG, 0o600)
+        self.addCleanup(os.unlink, CONFIG)
+        self.assert_a_role_drains()
+
+    def test_a_role_finds_the_volume_with_a_containers_socket(self):
+        pathlib.Path(CONFIG).unlink(missing_ok=True)
+        os.mkdir("/run/private", 0o700)
+        script = "mount --bind /run/private /var/lib && exec /usr/sbin/haproxy -db -f /var/lib/cfg"
+        self.addCleanup(wait_until, lambda: not accepts(8080))
+        self.haproxy("stats socket /var/lib/s level admin", "/run/private/cfg", runner=("unshare", "--mount", "--pid", "--kill-child", "sh", "-c", script))
+        self.assert_a_role_drains()
+
     def test_a_socket_is_replaced_or_retired_for_a_recorder_and_its_follower(self):
         def await_state(expected, backend):
             def follow():

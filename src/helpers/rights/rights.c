@@ -29,6 +29,7 @@ static const struct {
 	{ RIGHTS_STATUS, "holter-haproxy-ask",
 	  "(page|(/\\.?[^ ./][^ /]*)+) show ssl cert( [^ ;]+(;show ssl cert [^ "
 	  ";]+)*)?" },
+	{ RIGHTS_STATUS, "holter-haproxy-ask", "page locate" },
 	{ RIGHTS_STATUS, "holter-corosync-watch", "--repeat" },
 	{ RIGHTS_STATUS, "corosync-quorumtool", "-s" },
 	{ RIGHTS_STATUS, "corosync-cfgtool", "-s" },
