@@ -3,6 +3,7 @@
 
 #include "helpers/daemon_files.h"
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -22,6 +23,9 @@
 #include "model/profile_names.h"
 
 #define PATHS_MAX 16
+
+/* As in /run/resource-agents/app/app.pid. */
+#define RUN_DEPTH 2
 
 /* The kernel cuts a process's name to this length. */
 #define NAME_LEN 15
@@ -169,10 +173,31 @@ void daemon_files_describe(int64_t pid, struct arena *arena, struct network_daem
 
 /* Pid files. */
 
-/* Pacemaker writes each parameter on its own line: <nvpair id="..." name="pidfile" value="/a"/>. */
-static void daemon_files_list_parameters(struct arena *arena, struct vec *out)
+/* Appends the *.pid files down to `depth` subdirectories. glob() would enter remote mounts. */
+static void daemon_files_search(const struct remote_mounts *mounts, const char *directory,
+				int depth, struct arena *arena, struct vec *out)
 {
-	const struct remote_mounts mounts = remote_mounts_read(getpid(), arena);
+	DIR *entries = remote_mounts_contain(mounts, directory, arena) ? NULL : opendir(directory);
+	if (entries == NULL)
+		return;
+	for (const struct dirent *entry; (entry = readdir(entries)) != NULL;) {
+		const bool descends = entry->d_type == DT_DIR && depth > 0;
+		if (entry->d_name[0] == '.' ||
+		    (!descends && !daemon_files_has_suffix(".pid", entry->d_name)))
+			continue;
+		const char *path = arena_printf(arena, "%s/%s", directory, entry->d_name);
+		if (descends)
+			daemon_files_search(mounts, path, depth - 1, arena, out);
+		else if (!remote_mounts_contain(mounts, path, arena))
+			VEC_PUSH(out, const char *, path);
+	}
+	closedir(entries);
+}
+
+/* Pacemaker writes each parameter on its own line: <nvpair id="..." name="pidfile" value="/a"/>. */
+static void daemon_files_list_parameters(const struct remote_mounts *mounts, struct arena *arena,
+					 struct vec *out)
+{
 	struct bytes cib = { 0 };
 	output_read_tail(CIB_FILE, CIB_MAX, &cib);
 	char *rest = cib.data;
@@ -183,22 +208,19 @@ static void daemon_files_list_parameters(struct arena *arena, struct vec *out)
 		value = strchr(value, '/');
 		const char *path = arena_strndup(arena, value, strcspn(value, "\""));
 		const char *name = text_or(output_find_value(arena, line, " name=\""), "");
-		const bool is_file = strstr(name, "pid") != NULL;
-		if ((!is_file && !text_has_prefix(name, "rundir")) ||
-		    remote_mounts_contain(&mounts, path, arena))
-			continue;
-		if (is_file)
+		if (strstr(name, "pid") != NULL && !remote_mounts_contain(mounts, path, arena))
 			VEC_PUSH(out, const char *, path);
-		else
-			output_glob(arena_printf(arena, "%s/*.pid", path), arena, out);
+		else if (text_has_prefix(name, "rundir"))
+			daemon_files_search(mounts, path, 0, arena, out);
 	}
 	bytes_done(&cib);
 }
 
 void daemon_files_list_pid_files(struct arena *arena, struct vec *out)
 {
-	output_glob("/run/{,*/,*/*/}*.pid", arena, out);
-	daemon_files_list_parameters(arena, out);
+	const struct remote_mounts mounts = remote_mounts_read(getpid(), arena);
+	daemon_files_search(&mounts, "/run", RUN_DEPTH, arena, out);
+	daemon_files_list_parameters(&mounts, arena, out);
 }
 
 /* Whether `pid` is the process, its master, or a wrapper such as mysqld_safe. */
@@ -242,13 +264,13 @@ void daemon_files_match_pid_files(int64_t pid, const struct vec *candidates, str
 		return;
 	const char *directory = process_read_link(pid, "cwd", arena);
 	if (strlen(directory) > 1) {
+		const struct remote_mounts mounts = remote_mounts_read(getpid(), arena);
 		daemon->directory = directory;
-		if (strpbrk(directory, "*?[{\\") == NULL &&
-		    !daemon_files_is_remote(getpid(), directory, arena))
-			output_glob(arena_printf(arena, "%s/*.pid", directory), arena, &own);
+		daemon_files_search(&mounts, directory, 0, arena, &own);
 	}
 	daemon_files_match(&process, candidates, arena, &matches);
 	daemon_files_match(&process, &own, arena, &matches);
 	vec_done(&own);
+	vec_sort(&matches, sizeof(const char *), output_by_text);
 	daemon->pid_files = output_give_names(&matches, arena);
 }
