@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include "base/arena.h"
+#include "base/bytes.h"
 #include "base/mem.h"
 #include "bench/bench.h"
 #include "bench/big.h"
@@ -17,11 +19,16 @@
 #include "diagnosis/path/build.h"
 #include "diagnosis/rules/problems.h"
 #include "model/join/join.h"
+#include "model/network/facts.h"
 
 #define ROUNDS         21
 #define WHOLE_MS       20
 #define TURN_MS        2
 #define TURN_BUDGET_US 500
+
+/* As many hosts as holter watches. */
+#define HOSTS   16
+#define DAEMONS 100
 
 static int64_t cpu_us(void)
 {
@@ -163,6 +170,39 @@ static int64_t run_path(struct snapshot *snapshot)
 	return best_us;
 }
 
+/* A host on which one of the resources has the servers' port, beside other daemons. */
+static void add_report(struct snapshot *snapshot, int node)
+{
+	struct section *section = section_new(SECTION_NETWORK, arena_new());
+	struct network_facts *facts = arena_alloc(section->arena, sizeof(*facts));
+	struct bytes text = { 0 };
+	struct error err;
+	bytes_printf(&text, "holter-network\t1\nhost\tnode%03d\t\t\t\t\naddress\t10.0.0.%d\n", node,
+		     node + 1);
+	for (int i = 0; i < DAEMONS; i++)
+		bytes_printf(&text, "daemon\td\trunning\nresource\trsc%05d\nsocket\t*\t%d\tany\n",
+			     node * DAEMONS + i, 80 + i);
+	bytes_append_string(&text, "all-sockets\nend\n");
+	if (!facts_read(text.data, text.len, section->arena, facts, &err))
+		die("bench_join: %s", err.text);
+	section->data.network = facts;
+	snapshot_add_network(snapshot, arena_printf(section->arena, "network:%d", node), NULL,
+			     section);
+	section_unref(section);
+	bytes_done(&text);
+}
+
+static int64_t run_with_reports(struct snapshot *snapshot)
+{
+	struct measure best = WORST;
+	size_t problems;
+	for (int node = 0; node < HOSTS; node++)
+		add_report(snapshot, node);
+	for (int i = 0; i < ROUNDS; i++)
+		best = better(best, run(snapshot, &problems));
+	return best.whole_us;
+}
+
 int main(void)
 {
 	mem_keep();
@@ -173,6 +213,7 @@ int main(void)
 		best = better(best, run(snapshot, &problems));
 	bool good = run_changes(snapshot);
 	const int64_t path_us = run_path(snapshot);
+	const int64_t linked_us = run_with_reports(snapshot);
 	snapshot_unref(snapshot);
 	char what[128];
 	snprintf(what, sizeof(what), "join and judge 128x20000 with 20,000 servers, %zu problems",
@@ -180,5 +221,6 @@ int main(void)
 	good = bench_limit(what, (double)best.whole_us / 1e3, WHOLE_MS) && good;
 	bench_cost("its service path", (double)path_us / 1e3);
 	good = bench_limit("its longest turn", (double)best.turn_us / 1e3, TURN_MS) && good;
+	bench_cost("the same join with 16 hosts of 100 daemons", (double)linked_us / 1e3);
 	return good ? EXIT_SUCCESS : EXIT_FAILURE;
 }

@@ -244,6 +244,7 @@ static void backends_with_the_same_addresses_are_one_service(void **state)
 	assert_int_equal(judged_find(&j, "backend-down", "b")->cause,
 			 judged_index(&j, "backend-down", "a"));
 	assert_int_equal(judged_count_top(&j, SEVERITY_WARNING), 1);
+	assert_int_equal(j.problems->impact.hit.count, 1);
 	assert_int_not_equal(path_service(j.problems->path, "b"), PATH_NONE);
 	judged_done(&j);
 

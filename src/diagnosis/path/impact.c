@@ -67,6 +67,21 @@ bool path_impact_do_all_run(const struct path *path)
 	return path->knows_resources && path->moving_resources.count == 0;
 }
 
+const char *path_impact_shared_name(const struct path *path, const char *name)
+{
+	const uint32_t service = path_service(path, name);
+	if (service == PATH_NONE || path_hop(path, service)->at == PATH_NONE)
+		return name;
+	return path->cluster->services[path_hop(path, service)->at].shared_name;
+}
+
+bool path_impact_is_twin(const struct path *path, uint32_t service)
+{
+	const char *name = path_hop(path, service)->name;
+	const char *shared = path_impact_shared_name(path, name);
+	return !same_text(name, shared) && path_service(path, shared) != PATH_NONE;
+}
+
 struct names path_impact_down_entries(const struct path *path, struct arena *arena)
 {
 	struct impact_list down = { 0 };
@@ -123,6 +138,8 @@ struct impact path_impact_find_unreachable(const struct path *path, const struct
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
 		const enum reach reach = path_impact_reach(path, *service, down_vips);
+		if (path_impact_is_twin(path, *service))
+			continue;
 		all += hop->at != PATH_NONE;
 		if (reach == REACH_WELL)
 			continue;
@@ -157,7 +174,7 @@ struct impact path_impact_of_needs(const struct path *path, struct arena *arena)
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const uint32_t need = path_failed_need(path, *service);
 		if (need == PATH_NONE || path_hop(path, need)->state != HOP_DOWN ||
-		    (first != PATH_NONE && need != first))
+		    (first != PATH_NONE && need != first) || path_impact_is_twin(path, *service))
 			continue;
 		first = need;
 		path_impact_add_name(arena, &hit, path_hop(path, *service)->name);
@@ -212,6 +229,8 @@ struct impact path_impact_of_unchecked(const struct path *path, struct arena *ar
 	struct impact impact = { .kind = IMPACT_UNKNOWN };
 	struct impact_list hit = { 0 };
 	VEC_FOREACH (const uint32_t, service, &path->services) {
+		if (path_impact_is_twin(path, *service))
+			continue;
 		PATH_FOREACH_LINK (route, path, *service) {
 			if (path_impact_note_unchecked(
 				    path, path_needed(path, route->to, HOP_BACKEND), &impact)) {

@@ -63,3 +63,9 @@ bool path_impact_is_outage(const struct path *path, uint32_t hop);
 
 /* Whether a route to a service leads through the HAProxy of this name. */
 bool path_impact_passes(const struct path *path, uint32_t service, const char *haproxy);
+
+/* The one name for a service that its HAProxys name differently. Any other is returned as it is. */
+const char *path_impact_shared_name(const struct path *path, const char *name);
+
+/* Whether a service's hop repeats another one under such a name, so that an impact omits it. */
+bool path_impact_is_twin(const struct path *path, uint32_t service);

@@ -97,7 +97,7 @@ static void user_impact_add_down_hops(const struct rule_context *ctx, struct los
 		/* A service without HAProxy goes by its resources, and errors count as lost requests. */
 		if (hop->state == HOP_DOWN && hop->at != PATH_NONE &&
 		    path_hop(path, hop->root)->fault != FAULT_ERRORS)
-			user_impact_add_loss(ctx, losses, hop->name,
+			user_impact_add_loss(ctx, losses, path_impact_shared_name(path, hop->name),
 					     causality_explain(ctx, *service));
 	}
 }
@@ -113,7 +113,10 @@ static struct loss_list user_impact_find_losses(const struct rule_context *ctx,
 			continue;
 		if (!service_path_loses_requests(p) && p->about.kind != THING_CLUSTER &&
 		    !resource_facts_is_connection(ctx, subject_resource(&p->about)))
-			user_impact_add_loss(ctx, &losses, user_impact_lost_name(ctx, i), i);
+			user_impact_add_loss(
+				ctx, &losses,
+				path_impact_shared_name(ctx->path, user_impact_lost_name(ctx, i)),
+				i);
 	}
 	user_impact_add_down_hops(ctx, &losses);
 	return losses;
@@ -130,7 +133,7 @@ static struct names user_impact_find_backends(struct rule_context *ctx, bool are
 			continue;
 		const struct cluster_service *s =
 			&ctx->cluster->services[path_hop(ctx->path, backend)->at];
-		if ((s->servers_up > 0) == are_checked)
+		if ((s->servers_up > 0) == are_checked && !path_impact_is_twin(ctx->path, *service))
 			path_impact_add_name(ctx->arena, &names, s->name);
 	}
 	return path_impact_names(&names);
