@@ -126,14 +126,16 @@ int profile_names_rate_unit(const char *backend, const char *unit)
 	return profile_names_extends(backend, own) ? 1 : 0;
 }
 
-const char *profile_names_daemon_of(const char *backend, size_t n, char buffer[static NAMES_MAX])
+size_t profile_names_daemons_of(const char *backend, char names[static DAEMON_NAMES][NAMES_MAX])
 {
-	static const char *const endings[] = { "", "_api", "_server" };
+	static const char *const endings[DAEMON_NAMES] = { "_api", "_server", "" };
 	char plain[NAMES_MAX];
 	const char *stem = profile_names_synonym(profile_names_plain(backend, NAME_OF_UNIT, plain));
-	if (stem == NULL || n >= ARRAY_SIZE(endings))
-		return NULL;
-	return snprintf(buffer, NAMES_MAX, "%s%s", stem, endings[n]) < NAMES_MAX ? buffer : NULL;
+	if (stem == NULL || strlen(stem) + strlen("_server") >= NAMES_MAX)
+		return 0;
+	for (size_t i = 0; i < DAEMON_NAMES; i++)
+		stpcpy(stpcpy(names[i], stem), endings[i]);
+	return strcmp(stem, backend) == 0 ? DAEMON_NAMES - 1 : DAEMON_NAMES;
 }
 
 const char *profile_names_web_server_of(const char *backend, size_t n)

@@ -24,9 +24,12 @@ const char *profile_names_plain(const char *name, enum name_kind kind,
 /* How well the name of a unit or container fits that of a backend; 0: not at all. */
 int profile_names_rate_unit(const char *backend, const char *unit);
 
-/* The nth plain name that the daemon behind a backend may have, and the web server that may run it
- * if it has no daemon of its own. NULL after the last. */
-const char *profile_names_daemon_of(const char *backend, size_t n, char buffer[static NAMES_MAX]);
+#define DAEMON_NAMES 3
+
+/* Writes the other plain names that the daemon behind a backend may have. Returns their number. */
+size_t profile_names_daemons_of(const char *backend, char names[static DAEMON_NAMES][NAMES_MAX]);
+
+/* The nth web server that may run a backend without a daemon of its own; NULL after the last. */
 const char *profile_names_web_server_of(const char *backend, size_t n);
 
 /* The nth name that the unit of a container may have; NULL after the last. */

@@ -135,6 +135,7 @@ struct rule_context {
 	size_t uncounted_first; /* … and the index of the first */
 
 	struct path_builder *path_builder; /* until the path is complete */
+	uint8_t *resource_uses; /* see service_path.c; NULL until it is needed */
 	struct path *path; /* solved before the rules run */
 
 	bool starting;

@@ -86,42 +86,48 @@ static bool service_path_does_primary_serve(const struct rule_context *ctx, size
 	return is_used;
 }
 
-/* Whether a resource runs some of a backend's servers, and other resources run the rest. */
-static bool service_path_is_one_of_several(const struct cluster *c, const struct cluster_service *s,
-					   size_t resource)
+/* What a resource is to the services. */
+enum {
+	USE_ALL = 1, /* it runs all servers of a backend, or HAProxy */
+	USE_SOME = 2, /* it runs some, and other resources run the rest */
+	USE_UNSERVED = 4, /* such a service is not known to work */
+};
+
+static void service_path_note_uses(const struct rule_context *ctx, const struct cluster_service *s)
 {
+	const struct cluster *c = ctx->cluster;
+	const uint32_t service = path_service(ctx->path, s->backend);
+	if (service == PATH_NONE)
+		return;
+	const enum hop_state state = path_hop(ctx->path, service)->state;
+	const uint8_t unserved = state == HOP_DOWN || state == HOP_UNKNOWN ? USE_UNSERVED : 0;
+	if (s->resource != CLUSTER_NONE)
+		ctx->resource_uses[s->resource] |= USE_ALL | unserved;
+	if (c->links != NULL && c->balancer_count > 0)
+		ctx->resource_uses[pcmk_unit(ctx->pacemaker, c->balancers[0])] |=
+			USE_ALL | unserved;
 	for (size_t i = 0; s->has_several_resources && i < s->servers_total; i++) {
-		if (links_resource_of(c, &c->proxies[s->first_server + i]) == resource)
-			return true;
+		const size_t resource = links_resource_of(c, &c->proxies[s->first_server + i]);
+		if (resource != CLUSTER_NONE)
+			ctx->resource_uses[resource] |= USE_SOME | unserved;
 	}
-	return false;
 }
 
 /* Whether a leaf is behind backends, or is their HAProxy, and all of them are still served. */
-static bool service_path_do_peers_serve(const struct rule_context *ctx, size_t leaf)
+static bool service_path_do_peers_serve(struct rule_context *ctx, size_t leaf)
 {
 	const struct cluster *c = ctx->cluster;
 	const size_t unit = pcmk_unit(ctx->pacemaker, leaf);
-	const bool is_balancer = c->links != NULL && c->balancer_count > 0 &&
-				 pcmk_unit(ctx->pacemaker, c->balancers[0]) == unit;
-	bool is_used = false;
-	bool needs_peer = false;
-	if (cluster_is_promotable(c, unit) || ctx->pacemaker->resources[leaf].blocked == TRI_TRUE)
-		return false;
-	for (size_t i = 0; i < c->service_count; i++) {
-		const bool is_sole = is_balancer || c->services[i].resource == unit;
-		if (!is_sole && !service_path_is_one_of_several(c, &c->services[i], unit))
-			continue;
-		const uint32_t service = path_service(ctx->path, c->services[i].backend);
-		if (service == PATH_NONE)
-			continue;
-		const enum hop_state state = path_hop(ctx->path, service)->state;
-		if (state == HOP_DOWN || state == HOP_UNKNOWN)
-			return false;
-		is_used = true;
-		needs_peer |= is_sole;
+	if (ctx->resource_uses == NULL) {
+		ctx->resource_uses = arena_array(ctx->scratch, c->resource_count, 1);
+		for (size_t i = 0; i < c->service_count; i++)
+			service_path_note_uses(ctx, &c->services[i]);
 	}
-	return needs_peer ? census_take_peers(c, leaf).serves : is_used;
+	const uint8_t uses = ctx->resource_uses[unit];
+	if (uses == 0 || (uses & USE_UNSERVED) != 0 || cluster_is_promotable(c, unit) ||
+	    ctx->pacemaker->resources[leaf].blocked == TRI_TRUE)
+		return false;
+	return uses == USE_SOME || census_take_peers(c, leaf).serves;
 }
 
 /* The node that has the address of a VIP resource that is down, or NULL. */

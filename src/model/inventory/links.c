@@ -14,6 +14,7 @@
 #include "model/network/network.h"
 #include "model/profile.h"
 #include "model/profile_agents.h"
+#include "model/profile_names.h"
 
 const struct link_host *links_host_of_node(const struct cluster *cluster, size_t node)
 {
@@ -274,7 +275,8 @@ static int links_rate_haproxy(const struct link_listener *listener)
 {
 	const struct network_facts *facts = listener->owner->host->facts;
 	const struct network_daemon *daemon = listener->owner->daemon;
-	if (!profile_has(profile_of_unit(daemon->program), PROFILE_BALANCER) ||
+	if (!profile_names_has_haproxy(daemon->program) ||
+	    !profile_has(profile_of_unit(daemon->program), PROFILE_BALANCER) ||
 	    links_is_removed(listener))
 		return 0;
 	const bool is_ours = facts != NULL && links_is_bound_by(facts, &listener->socket.at);

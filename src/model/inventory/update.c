@@ -446,13 +446,17 @@ static void update_see_service(struct update *u, const char *host,
 	    holder_of_unit(service->unit) != HOLDER_NONE ||
 	    !facts_read_endpoint(service->address, u->arena, &socket.at))
 		return;
-	const struct inventory_item item =
-		inventory_make_listener(host, &socket, &daemon, u->arena);
+	struct inventory_item item = inventory_make_listener(host, &socket, &daemon, u->arena);
 	struct inventory_item *former = update_find_former(u, &item);
 	const bool is_other = former != NULL && update_is_other_server(former, &daemon);
 	if (is_other && !service->successor)
 		return;
-	/* The host's own report is more exact. */
+	/* The host's own report is more exact. A response repeats the query's address. */
+	if (former != NULL) {
+		item = is_other ? inventory_make_listener(host, &former->socket, &daemon, u->arena)
+				: *former;
+		item.daemon = daemon;
+	}
 	if (former == NULL || is_other || former->daemon.program == NULL)
 		update_see(u, item, PRESENCE_PRESENT);
 	else if (former->daemon.logs.count == 0)

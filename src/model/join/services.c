@@ -34,10 +34,10 @@ static void services_add_name(struct cluster_join *join, size_t group, const cha
 
 static void services_add_similar_names(struct cluster_join *join, size_t group, const char *backend)
 {
-	char buffer[NAMES_MAX];
+	char daemons[DAEMON_NAMES][NAMES_MAX];
 	const char *name;
-	for (size_t n = 0; (name = profile_names_daemon_of(backend, n, buffer)) != NULL; n++)
-		services_add_name(join, group, name, MATCH_SIMILAR);
+	for (size_t n = profile_names_daemons_of(backend, daemons); n-- > 0;)
+		services_add_name(join, group, daemons[n], MATCH_SIMILAR);
 	for (size_t n = 0; (name = profile_names_web_server_of(backend, n)) != NULL; n++)
 		services_add_name(join, group, name, MATCH_WEB_SERVER);
 }
