@@ -150,6 +150,7 @@ struct network_watch {
 	int64_t drops_read_ms; /* when instances[].is_dropping was set */
 
 	bool expects_keepalived;
+	bool is_keepalived_denied;
 	struct watch_haproxy haproxy;
 	struct watch_unit unit;
 	struct conf_watch confs[2]; /* by enum network_program */
@@ -520,8 +521,11 @@ static void network_answer_search_keepalived(struct network_watch *w, const char
 	w->keepalived_changed_ms = files.changed_ms;
 	w->instances = keepalived_read_conf(text_or(text.data, ""), id, w->search_arena,
 					    &w->instance_count);
+	const bool is_running = w->daemons.keepalived.count > 0;
+	const bool is_closed = access(keepalived_defaults[0], R_OK) == -1 && errno == EACCES;
+	w->is_keepalived_denied = text.len == 0 && geteuid() != 0 && (is_running || is_closed);
 	bytes_done(&text);
-	if (w->instance_count > 0 || w->daemons.keepalived.count > 0)
+	if (w->instance_count > 0 || is_running || is_closed)
 		as_root(w->argc, w->argv);
 	for (size_t i = 0; i < w->instance_count; i++)
 		adverts_listen(&w->adverts, &w->instances[i]);
@@ -697,6 +701,7 @@ static void network_answer_add_vrrp(struct network_watch *w, const struct ifaddr
 				    struct arena *arena, struct network_facts *facts)
 {
 	const struct vec *processes = &w->daemons.keepalived;
+	facts->is_keepalived_denied = w->is_keepalived_denied;
 	if (w->instance_count == 0)
 		return;
 	const struct daemon_process *newest =

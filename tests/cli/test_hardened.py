@@ -178,6 +178,12 @@ class Host(sshd_case.SshdCase):
         self.start(shutil.copy("/bin/sh", f"{self.folder.name}/pacemakerd"), stdin=subprocess.PIPE)
         self.assertTrue(is_read("127.0.0.1"))
 
+    def test_a_keepalived_conf_that_the_role_cannot_read_is_no_plain_ok(self):
+        self.boot()
+        self.put("/etc/keepalived/keepalived.conf", "")
+        os.chmod("/etc/keepalived/keepalived.conf", 0o600)
+        self.assertIn("(keepalived on localhost not checked: needs the sudo role HOLTER_READ)", cli_case.run("check", *self.options("member")).stdout)
+
     def test_haproxy_is_read_without_forwarding(self):
         self.boot("DisableForwarding yes\n")
         self.assertEqual([self.snapshot(user)[0] for user in ("root", "member")], ["ok", "ok"])

@@ -36,6 +36,10 @@ static bool unchecked_has_vrrp_host(const struct cluster *cluster)
 		if (network->unread[i].facts->expects_keepalived)
 			return true;
 	}
+	for (size_t i = 0; i < network->host_count; i++) {
+		if (network->hosts[i].facts->is_keepalived_denied)
+			return true;
+	}
 	if (network->host_count == 0)
 		return network->unreported.count > 1 && cluster->pacemaker == NULL;
 	for (size_t i = 0; network->unreported.count > 0 && i < network->vip_count; i++) {

@@ -54,14 +54,29 @@ static void unread_append_clause(struct bytes *out, const struct network *networ
 			     unread_reason(state, detail, arena));
 }
 
+static void unread_append_denied(struct bytes *out, const struct network *network,
+				 struct arena *arena)
+{
+	const char **items = arena_array(arena, network->host_count, sizeof(*items));
+	struct names hosts = { items, 0 };
+	for (size_t i = 0; i < network->host_count; i++) {
+		if (network->hosts[i].facts->is_keepalived_denied)
+			items[hosts.count++] = network->hosts[i].name;
+	}
+	if (hosts.count > 0)
+		bytes_printf(out, "keepalived on %s not checked: needs the sudo role HOLTER_READ",
+			     saying_list(&hosts, HOSTS_NAMED, arena));
+}
+
 const char *unread_describe(const struct cluster *cluster, struct arena *arena)
 {
 	struct bytes text = { 0 };
-	if (cluster == NULL || network_of(cluster)->unread_count == 0)
+	if (cluster == NULL)
 		return NULL;
+	unread_append_denied(&text, network_of(cluster), arena);
 	for (enum reader_state state = READER_FAILED; state != READER_UNKNOWN; state--) {
 		unread_append_clause(&text, network_of(cluster), state, true, arena);
 		unread_append_clause(&text, network_of(cluster), state, false, arena);
 	}
-	return arena_take(arena, &text);
+	return text.len == 0 ? NULL : arena_take(arena, &text);
 }

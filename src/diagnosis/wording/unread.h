@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The hosts on which the node reader does not run: what holter cannot see there, and why. */
+/* The hosts on which the node reader does not run, or lacks rights: what holter cannot see there, and why. */
 
 #pragma once
 

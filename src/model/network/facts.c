@@ -264,6 +264,7 @@ static const struct schema_line host_lines[] = {
 	{ SCHEMA_LINE("unread", WORD(unread, reader_words), TEXT(unread_detail)) },
 	{ SCHEMA_FLAG("needs-sudo", needs_sudo) },
 	{ SCHEMA_FLAG("expects-keepalived", expects_keepalived) },
+	{ SCHEMA_FLAG("keepalived-denied", is_keepalived_denied) },
 	{ SCHEMA_FLAG("keepalived-draft", has_keepalived_draft) },
 	{ SCHEMA_FLAG("log-late", is_log_late) },
 	{ SCHEMA_FLAG("needs-nonlocal-bind", needs_nonlocal_bind) },

@@ -255,6 +255,7 @@ struct network_facts {
 
 	enum network_process keepalived;
 	bool expects_keepalived; /* it starts at boot, or was seen running */
+	bool is_keepalived_denied; /* only root can read its configuration */
 	bool has_keepalived_draft; /* keepalived.conf has changed since its last known load */
 	bool is_log_late; /* so the states of the instances are unknown */
 	const struct vrrp_instance *instances;

@@ -295,7 +295,7 @@ static struct headline verdict_words(const struct verdict *verdict, const struct
 /* It gets only the columns that the problems leave. */
 static const char *verdict_unread(const struct verdict *verdict, int columns, struct arena *arena)
 {
-	static const char brief[] = " · VIPs and units not checked";
+	static const char brief[] = " · hosts not fully checked";
 	if (verdict->unread == NULL || text_width(brief) > columns)
 		return "";
 	const char *whole = arena_printf(arena, " · %s", verdict->unread);
