@@ -19,9 +19,13 @@
 #include "collectors/collector.h"
 #include "collectors/source.h"
 #include "engine/engine.h"
+#include "model/network/network.h"
 #include "model/snapshot.h"
 
 #define START_WAIT_MS ((int64_t)10000)
+
+/* For a load balancer without a stats socket. */
+#define HOST_DIRECTORY "/run/lock"
 
 /* Prints a frame that identifies the directory, and an empty one once it is locked. The timeout frees the lock of a host that lost its
  * network while it held it. One line, as csh needs it. */
@@ -63,6 +67,8 @@ const char *const *socket_locks_command(const char *directory, struct arena *are
 
 const char *socket_locks_directory(const struct source *source, struct arena *arena)
 {
+	if (source != NULL && source->is_page)
+		return HOST_DIRECTORY;
 	if (source == NULL || !source_has_socket_file(source))
 		return NULL;
 	return dirname(arena_strdup(arena, source->target));
@@ -89,29 +95,53 @@ void socket_locks_add_node(struct socket_locks *locks, const char *node, struct 
 	lock->request.gate = gate;
 }
 
-static void socket_locks_add(struct socket_locks *locks, const struct source *source)
+static void socket_locks_add_directory(struct socket_locks *locks, const char *host,
+				       const char *directory)
 {
-	const char *directory = socket_locks_directory(source, locks->arena);
-	if (directory == NULL)
-		return;
 	VEC_FOREACH (struct socket_lock *, known, &locks->items) {
-		if (same_or_none((*known)->request.host, source->host) &&
+		if (same_or_none((*known)->request.host, host) &&
 		    strcmp((*known)->path, directory) == 0)
 			return;
 	}
-	socket_locks_push(locks, directory)->request.host =
-		arena_strdup(locks->arena, source->host);
+	socket_locks_push(locks, directory)->request.host = arena_strdup(locks->arena, host);
 }
 
-/* A restart on one load balancer is safe only while nobody restarts its partner. */
+static void socket_locks_add(struct socket_locks *locks, const struct source *source)
+{
+	const char *directory = socket_locks_directory(source, locks->arena);
+	if (directory != NULL)
+		socket_locks_add_directory(locks, source->host, directory);
+}
+
+static bool socket_locks_is_reached(const struct fetch_status *status)
+{
+	if (status->state == FETCH_FAILED)
+		return status->failure != FAILURE_SSH && status->failure != FAILURE_LATE;
+	return status->state == FETCH_OK || status->state == FETCH_OFF;
+}
+
+/* A restart on one load balancer is safe only while nobody restarts its partner. A dead host must
+ * not delay it, so a host needs a sign of life: its HAProxy's poll, or its report, which can come
+ * after the plan. */
 static void socket_locks_add_balancers(struct socket_locks *locks, const struct engine *engine)
 {
 	const struct snapshot *snapshot = engine_world(engine).snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
-		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == SECTION_HAPROXY && source->status.state == FETCH_OK)
+		const struct snapshot_source *polled = &snapshot->sources[i];
+		if (polled->instance != NULL && socket_locks_is_reached(&polled->status))
 			socket_locks_add(locks,
-					 engine_source(engine, SECTION_HAPROXY, source->instance));
+					 engine_source(engine, SECTION_HAPROXY, polled->instance));
+	}
+	const struct cluster *cluster = engine_cluster(engine);
+	for (size_t i = 0; cluster != NULL && i < network_of(cluster)->host_count; i++) {
+		const struct network_host *host = &network_of(cluster)->hosts[i];
+		const struct source *source = NULL;
+		if (host->haproxy != NULL)
+			source = engine_source(engine, SECTION_HAPROXY, host->haproxy->instance);
+		if (source != NULL)
+			socket_locks_add(locks, source);
+		else if (host->facts->instance_count > 0)
+			socket_locks_add_directory(locks, host->login, HOST_DIRECTORY);
 	}
 }
 

@@ -26,7 +26,7 @@ const char *const *socket_locks_command(const char *directory, struct arena *are
 /* The directory to lock for a HAProxy; NULL if it has none, or `source` is NULL. */
 const char *socket_locks_directory(const struct source *source, struct arena *arena);
 
-/* For the HAProxys that the plan sends commands to, or all that respond if it acts on a host's
+/* For the HAProxys that the plan sends commands to, or all load balancers if it acts on a host's
  * daemons. The plan is borrowed for the call. */
 struct socket_locks *socket_locks_new(struct io *io, const struct engine *engine,
 				      const struct plan *plan, lock_attempt_fn attempted,

@@ -242,7 +242,7 @@ static void doctor_ask_host(const struct doctor *doctor, struct doctor_host *hos
 		host->levels[i].is_page = source->is_page;
 		if (host->levels[i].is_socket && polled->section != NULL)
 			doctor_ask_haproxy(doctor, host, &host->levels[i], source);
-		if (polled->section != NULL)
+		if (polled->section != NULL || source->is_page)
 			doctor_try_lock(doctor, host, source, polled->section);
 	}
 	if (!is_node)

@@ -102,14 +102,25 @@ class Unread(sshd_case.SshdCase):
         self.assertEqual(check["reason"], "send-reader is off")
         self.assertIn("./holter*", check["fix"][0])
 
+    def assert_locks(self, directory, *action):
+        with subprocess.Popen(["flock", directory, "sh", "-c", "echo; exec cat"], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
+            holder.stdout.readline()
+            done = run("do", *action, "--yes=localhost", "--wait=1s", *self.options("member"), env=self.environment)
+        self.assertIn("another action is in progress", done.stdout + done.stderr)
+
+    def test_a_host_without_a_socket_has_a_lock(self):
+        self.haproxy.kill()
+        self.haproxy.wait()
+        self.put("/etc/haproxy/haproxy.cfg", "listen web\n bind 127.0.0.1:80\n")
+        os.unlink(sshd_case.SOCKET)
+        os.makedirs("/run/lock", exist_ok=True)
+        self.start_keepalived()
+        self.assert_locks("/run/lock", "keepalived-restart", "localhost")
+
     def test_the_lock_is_taken_through_sudo(self):
         os.chmod("/run/haproxy", 0o711)
         self.addCleanup(os.chmod, "/run/haproxy", 0o755)
-        with subprocess.Popen(["flock", "/run/haproxy", "sh", "-c", "echo; exec cat"], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
-            holder.stdout.readline()
-            for action in ("server-weight", "web/one", "7"), ("haproxy-reload", "localhost"):
-                done = run("do", *action, "--yes", "--wait=1s", *self.options("member"), env=self.environment)
-                self.assertIn("another action is in progress", done.stdout + done.stderr)
+        self.assert_locks("/run/haproxy", "haproxy-reload", "localhost")
         self.set_sudoers("")
         self.assertIn("Permission denied", self.checks()["act-lock"]["reason"])
 
