@@ -183,17 +183,27 @@ def over_ssh_the_next_host_is_asked_when_one_is_lost(lab):
         lab.wait("node node3 online", "settled")
 
 
-@test
-def over_ssh_a_cut_link_is_stale_in_time_and_comes_back(lab):
-    with console(lab, *sources("node3")) as shown:
+def cut_and_restore(lab, option, noticed, seconds):
+    with console(lab, *sources("node3"), option) as shown:
         shown.see(r"pacemaker.* (live|polling).*corosync.* live")
         lab.do("link", "node3", "0", "down")
         try:
-            shown.see(r"pacemaker.* stale", 15)
+            shown.see(noticed, seconds)
         finally:
             lab.do("link", "node3", "0", "up")
         shown.see(r"pacemaker.* (live|polling).*corosync.* live", 90)
     lab.wait("link node3 0 up", "settled")
+
+
+@test
+def over_ssh_a_cut_link_is_stale_in_time_and_comes_back(lab):
+    cut_and_restore(lab, "--send-reader=no", r"pacemaker.* stale", 15)
+
+
+@test
+def over_ssh_a_cut_link_silences_the_sent_reader_until_it_comes_back(lab):
+    """That takes three heartbeats of 5s, unless a query that is under way times out first."""
+    cut_and_restore(lab, "--send-reader=yes", r"pacemaker node3 (stale|failed)", 20)
 
 
 @test

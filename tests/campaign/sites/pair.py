@@ -44,7 +44,7 @@ def hub_address(lab, verb, *words):
 class Pair(Site):
     name = "pair"
     template = "Clusters from Scratch, by ClusterLabs"
-    programs = ("/usr/sbin/pcs", "/usr/sbin/apache2", "/usr/bin/ping", "/usr/bin/curl", "/usr/sbin/iptables", "/usr/bin/dbus-daemon")
+    programs = ("/usr/sbin/pcs", "/usr/sbin/apache2ctl", "/usr/bin/ping", "/usr/bin/curl", "/usr/sbin/iptables", "/usr/bin/dbus-daemon")
     services = (Service("ClusterIP", VIP, 80, clients.http_request, ("ClusterIP", "addresses", "WebSite")),
                 Service("ClusterIP6", VIP6, 80, clients.http_request, ("ClusterIP6", "addresses", "WebSite")))
     names, nodes, balancers = NAMES, tuple(NAMES), ()
