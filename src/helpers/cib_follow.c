@@ -28,8 +28,9 @@
 #define BUSY_MS          2000
 #define BUSY_INTERVAL_MS 500
 
-/* Between queries while crm_mon is not running. */
-#define POLL_INTERVAL_MS 2000
+/* Between queries, which take 10ms of CPU each. A source is shown as live for 10s. */
+#define IDLE_INTERVAL_MS 9000
+#define POLL_INTERVAL_MS 2000 /* without crm_mon */
 
 #define MONITOR_RETRY_MS 60000
 #define MONITOR_NICE     10
@@ -176,7 +177,7 @@ static int64_t cib_follow_interval_ms(const struct follower *follower)
 		return CIB_WIRE_HEARTBEAT_MS;
 	if (follower->has_redrawn || follower->queried_ms < follower->busy_until_ms)
 		return BUSY_INTERVAL_MS;
-	return follower->monitor.pid == 0 ? POLL_INTERVAL_MS : CIB_WIRE_HEARTBEAT_MS;
+	return follower->monitor.pid == 0 ? POLL_INTERVAL_MS : IDLE_INTERVAL_MS;
 }
 
 static _Noreturn void cib_follow_run(void)

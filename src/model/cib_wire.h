@@ -48,5 +48,5 @@
 /* A status is read in one go, which a key must not wait for: about 2,400 resources take 4 ms. */
 #define CIB_WIRE_STATUS_MAX 1572864
 
-/* How often the helper says that it lives and sees. */
+/* How often the helper says that it lives and sees. A sent reader takes up to twice as long. */
 #define CIB_WIRE_HEARTBEAT_MS 5000
