@@ -114,8 +114,7 @@ static size_t node_tools_request(const struct source *source, struct arena *aren
 				 source_kind_name(source->kind));
 	requests[0].kind = REQUEST_COMMAND;
 	requests[0].argv = node_tools_command(source, source->sudo, arena);
-	if (source->sudo)
-		requests[0].reader = node_tools_command(source, false, arena);
+	requests[0].reader = node_tools_command(source, false, arena);
 	return 1;
 }
 
