@@ -11,6 +11,7 @@
 #include "collectors/list.h"
 #include "model/inventory/inventory.h"
 #include "model/network/facts.h"
+#include "model/traits/trait_documents.h"
 
 static size_t network_request(const struct source *source, struct arena *arena,
 			      struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
@@ -42,6 +43,7 @@ static struct section *network_end(void *user, const struct outcome *outcomes, s
 			section->is_balancer =
 				facts->instance_count > 0 || facts->haproxy != PROCESS_UNKNOWN;
 			facts->inventory = network_read_inventory(&answer->text, arena);
+			facts->differences = trait_documents_read_differences(&answer->text, arena);
 		} else {
 			arena_free(arena);
 		}

@@ -10,6 +10,7 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
+#include "model/traits/trait_documents.h"
 
 /* Seldom, since a unit that serves a port keeps it for weeks. */
 #define INTERVAL_MS ((int64_t)600000)
@@ -32,7 +33,9 @@ static struct section *services_end(void *user, const struct outcome *outcomes, 
 		struct node_services *services = arena_alloc(arena, sizeof(*services));
 		bytes_append(&answer->text, "", 0);
 		bytes_replace_nul(&answer->text);
-		if (services_read(answer->text.data, arena, services, err)) {
+		services->traits = trait_documents_read_traits(&answer->text, arena);
+		if (services->traits != NULL ||
+		    services_read(answer->text.data, arena, services, err)) {
 			section = section_new(SECTION_SERVICES, arena);
 			section->taken_wall_ms = -1;
 			section->data.services = services;

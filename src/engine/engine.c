@@ -420,6 +420,13 @@ static void engine_add_services(struct engine *engine, const struct discovery *d
 	};
 	engine->services = services_new(&services, &engine->scheduler);
 	engine_add_follow_up(engine, &services_follow_up, engine->services);
+	/* `status` has time for baselines, as it has for logs. `check` does not. */
+	const bool seeks_baselines = !options->once || options->explains_fencing;
+	if (!options->brief && !options->for_job && engine->settings->services == NULL &&
+	    engine->settings->network_count == 0)
+		engine_add_follow_up(
+			engine, &trait_watch_follow_up,
+			trait_watch_new(&services, seeks_baselines, &engine->scheduler));
 	if (!options->records)
 		return;
 	services.all = true;

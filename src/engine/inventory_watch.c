@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
@@ -26,6 +27,7 @@ struct inventory_watch {
 	struct query_scheduler *scheduler;
 	struct section *section; /* NULL: nothing has been published */
 	char *text; /* of `section` */
+	char *stored; /* the file's text, from which that was made */
 	uint64_t inputs; /* a hash of those of the last update */
 };
 
@@ -88,6 +90,22 @@ static void inventory_watch_renew(struct inventory_watch *watch, const char *tex
 		tap->document(tap->user, tap->cluster, &source, watch->section, text, strlen(text));
 }
 
+/* No join needs the baselines, which are most of the file and change with each restart. */
+static void inventory_watch_take(struct inventory_watch *watch, const struct inventory *stored)
+{
+	struct vec items = { 0 };
+	struct bytes text = { 0 };
+	for (size_t i = 0; i < stored->count; i++) {
+		if (stored->items[i].kind != INVENTORY_BASELINE)
+			VEC_PUSH(&items, struct inventory_item, stored->items[i]);
+	}
+	inventory_write(&(struct inventory){ items.items, items.count }, &text);
+	if (!same_text(text.data, watch->text))
+		inventory_watch_renew(watch, text.data);
+	bytes_done(&text);
+	vec_done(&items);
+}
+
 static void inventory_watch_publish(void *user, struct snapshot *snapshot)
 {
 	struct inventory_watch *watch = user;
@@ -96,8 +114,11 @@ static void inventory_watch_publish(void *user, struct snapshot *snapshot)
 	if (snapshot->seq == 1 ||
 	    (watch->section == NULL && inventory_file_get(watch->file)->count == 0))
 		return;
-	if (!same_text(text, watch->text))
-		inventory_watch_renew(watch, text);
+	if (!same_text(text, watch->stored)) {
+		free(watch->stored);
+		watch->stored = xstrdup(text);
+		inventory_watch_take(watch, inventory_file_get(watch->file));
+	}
 	snapshot_add_network(snapshot, INVENTORY_SOURCE, NULL, watch->section);
 }
 
@@ -106,6 +127,7 @@ static void inventory_watch_free(void *user)
 	struct inventory_watch *watch = user;
 	section_unref(watch->section);
 	free(watch->text);
+	free(watch->stored);
 	free(watch);
 }
 

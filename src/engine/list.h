@@ -182,3 +182,12 @@ void services_want(struct services_asked *asked, const char *word);
 
 /* Whether a command awaits an answer. NULL is fine. */
 bool services_are_wanted(const struct services_asked *asked);
+
+/* Queries the traits of the daemons on the service path. Keeps those of working daemons in the
+ * inventory, and publishes how a failing one differs, as a network document. */
+extern const struct follow_up_kind trait_watch_follow_up;
+struct trait_watch;
+
+/* Without `seeks_baselines`, a healthy site is not queried. */
+struct trait_watch *trait_watch_new(const struct services_options *options, bool seeks_baselines,
+				    struct query_scheduler *scheduler);

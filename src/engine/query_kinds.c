@@ -54,6 +54,10 @@ const struct query_kind query_kinds[QUERY_COUNT] = {
 		.retry_ms = SECONDS(10), .retry_max_ms = MINUTES(1), .is_refreshed = true },
 
 	[QUERY_SAVED_CIBS] = { "earlier configurations", QUERY_HISTORY, .timeout_ms = SECONDS(3) },
+	/* The host waits 2s for its files. Without a response, a problem only lacks differences. */
+	[QUERY_TRAITS] = { NULL, QUERY_HISTORY, .once_runs = 3, .running_max = 4, .cost = 5,
+		.timeout_ms = SECONDS(15), .once_timeout_ms = SECONDS(5),
+		.interval_ms = MINUTES(10), .retry_ms = SECONDS(30), .retry_max_ms = MINUTES(10) },
 	/* For each host, in `holter events`, which the next five run. */
 	[QUERY_HOST_LOGS] = { NULL, QUERY_HISTORY, .timeout_ms = SECONDS(20) },
 	[QUERY_EVENTS] = { NULL, QUERY_HISTORY,

@@ -15,6 +15,7 @@
 #include "helpers/network_answer.h"
 #include "helpers/reader.h"
 #include "helpers/service_answer.h"
+#include "helpers/trait_answer.h"
 
 #define DEADLINE_S 30
 
@@ -28,10 +29,12 @@ int holter_service_ask_main(int argc, char **argv)
 	if (argc > 1 && strcmp(argv[1], "network") == 0)
 		network_answer(argc, argv);
 	alarm(DEADLINE_S);
-	if (service_answer(argc, argv))
+	const bool wants_traits = argc > 1 && strcmp(argv[1], "traits") == 0;
+	if (wants_traits ? trait_answer(argc, argv) : service_answer(argc, argv))
 		return EXIT_SUCCESS;
 	fprintf(stderr,
-		"usage: %s all | network | ADDRESS:PORT...\nholter starts this program to find the "
+		"usage: %s all | network | traits key=KEY... | ADDRESS:PORT...\nholter starts this "
+		"program to find the "
 		"services "
 		"behind HAProxy's servers on this node.\n",
 		argv[0]);

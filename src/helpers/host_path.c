@@ -88,7 +88,7 @@ const char *host_path_find(int64_t pid, const char *path, struct arena *arena)
 }
 
 /* Whoever can send the reader has all of root's rights anyway. */
-static bool host_path_is_restricted(void)
+bool host_path_is_restricted(void)
 {
 	return getenv("SUDO_UID") != NULL && !program_is_standalone();
 }

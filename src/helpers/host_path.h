@@ -14,6 +14,9 @@ struct arena;
  * is not mounted here. */
 const char *host_path_find(int64_t pid, const char *path, struct arena *arena);
 
+/* Whether the caller may have no more than a sudo role. */
+bool host_path_is_restricted(void);
+
 /* A sudo rule may allow this program as root with any arguments. Its user may learn whether a file
  * exists only if everyone can, and have it parsed only if it is one of root's *.conf files.
  * Both are false for a remote file, which could hang. */

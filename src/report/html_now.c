@@ -134,6 +134,7 @@ static void html_now_put_worst(FILE *out, const struct world_cluster *wc,
 	html_path_of_outages(out, wc, arena);
 	html_now_put_row(out, NULL, "Now", recovery_words(wc, 0, now_ms, arena));
 	html_now_put_row(out, named, "Why", card.why);
+	html_now_put_row(out, NULL, "Differs", card.differs);
 	html_now_put_row(out, NULL, "Acknowledged", card.known);
 	html_now_put_next(out, &wc->problems->items[0], &card);
 	fputs("</dl>\n", out);

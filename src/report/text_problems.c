@@ -95,6 +95,8 @@ static void put_whole(struct sheet *sheet, const struct world_cluster *wc, size_
 		put_labelled(sheet, TEXT_MARGIN + 11, "now", recovery);
 	if (card.why != NULL)
 		put_labelled(sheet, TEXT_MARGIN + 11, "why", card.why);
+	if (card.differs != NULL)
+		put_labelled(sheet, TEXT_MARGIN + 11, "differs", card.differs);
 	if (problem->severity < SEVERITY_UNKNOWN)
 		return; /* worth knowing, and no more */
 	put_labelled(sheet, TEXT_MARGIN + 11, "evidence",

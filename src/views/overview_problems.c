@@ -295,6 +295,9 @@ static void add_next(struct overview_problems *state, size_t cause, int64_t now_
 	if (card.why != NULL)
 		page_pair(page, ROLE_DIM, LABEL_INDENT, "reason", ROLE_TEXT, WORDS_INDENT,
 			  card.why);
+	if (card.differs != NULL)
+		page_pair(page, ROLE_DIM, LABEL_INDENT, "differs", ROLE_TEXT, WORDS_INDENT,
+			  card.differs);
 	if (card.by != NULL)
 		page_pair(page, ROLE_DIM, LABEL_INDENT, "by", ROLE_TEXT, WORDS_INDENT, card.by);
 	if (card.command != NULL)

@@ -42,6 +42,12 @@ void causes_find_reasons(const struct causes *causes);
 /* Whether a problem is about a server, or all servers of a backend, that run but fail requests. */
 bool causes_wants_log(const struct problem *problem);
 
+/* differences.c: whether a problem is a root cause for which no rule has more than a symptom. */
+bool causes_wants_differences(const struct problem *problem);
+
+/* Gives such problems the differences that the snapshot has for them. */
+void causes_add_differences(const struct causes *causes);
+
 /* A question to a node about a failed resource, or a unit without a server. */
 struct inquiry {
 	const char *node;

@@ -5,6 +5,7 @@
 
 #include "base/secret.h"
 #include "diagnosis/recorded/diagnosis.h"
+#include "model/trait.h"
 
 #define X(id, word) [id] = (word),
 static const char *const codes[] = { PROBLEM_CODES(X) };
@@ -118,6 +119,9 @@ static const struct schema_line problem_lines[] = {
 	FACT("below", COUNT(below)),
 	FACT("reason", WORD(reason.kind, reasons)),
 	DETAIL("reason-subject", NAME(reason.subject)),
+	{ SCHEMA_LIST("difference", problem.differences, problem.difference_count,
+		      DIFFERENCE_FIELDS),
+	  .is_essential = true },
 	DETAIL("meaning", WORD(problem.kind, meanings)),
 	DETAIL("basis", WORD(problem.basis, bases)),
 	{ SCHEMA_LINE("about", WORD(problem.about.kind, things), NAME(problem.about.name),

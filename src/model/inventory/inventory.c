@@ -22,8 +22,8 @@
 
 #define RETIRED_KEPT_MS (7 * CLOCK_DAY_MS)
 
-static const char *const kind_words[] = { "other",  "host", "vip",  "listener",
-					  "daemon", "call", "twin", "backend" };
+static const char *const kind_words[] = { "other", "host", "vip",     "listener", "daemon",
+					  "call",  "twin", "backend", "baseline" };
 static const char *const presence_words[] = { "unknown", "present", "missing", "retired" };
 static const char *const family_words[] = { "any", "ipv4", "ipv6" };
 static const char *const holder_words[HOLDER_COUNT] = { "none", "engine", "session", "launcher",
@@ -59,6 +59,7 @@ static const struct schema_line item_lines[] = {
 	{ SCHEMA_LINE("item-refused", COUNT(demand.refused)) },
 	{ SCHEMA_LINE("item-down", BOOL(demand.is_down), TIME(demand.wanted_ms),
 		      BOOL(demand.has_failed)) },
+	{ SCHEMA_LIST("item-trait", traits.items, traits.count, TRAIT_FIELDS) },
 	{ .key = NULL },
 };
 #undef SCHEMA_OWNER

@@ -13,6 +13,7 @@
 #include "base/vec.h"
 #include "model/inventory/demand.h"
 #include "model/network/facts.h"
+#include "model/trait.h"
 
 struct snapshot;
 
@@ -30,6 +31,7 @@ enum inventory_kind {
 	INVENTORY_CALL,
 	INVENTORY_TWIN, /* a backend that another HAProxy has under another name */
 	INVENTORY_BACKEND, /* "INSTANCE BACKEND", or only "BACKEND" if it was imported */
+	INVENTORY_BASELINE, /* the traits of a daemon from when it worked */
 };
 
 enum presence {
@@ -64,6 +66,7 @@ struct inventory_item {
 	struct network_call call;
 	struct demand demand; /* of a backend */
 	const char *shared_name; /* of a twin: see cluster_service */
+	struct traits traits; /* of a baseline */
 };
 
 /* Sorted by host, kind and name. */

@@ -384,6 +384,8 @@ static enum presence update_judge_unseen(const struct update *u, const struct in
 		is_gone = u->now_ms - item->call.day * CLOCK_DAY_MS > CALL_KEPT_MS;
 	else if (item->kind == INVENTORY_TWIN && u->knows_twins && u->knows_servers)
 		is_gone = true;
+	else if (item->kind == INVENTORY_BASELINE)
+		is_gone = is_gone || age_ms > UNMONITORED_KEPT_MS;
 	return is_gone ? PRESENCE_RETIRED : item->presence;
 }
 

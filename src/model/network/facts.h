@@ -19,6 +19,7 @@
 
 struct arena;
 struct bytes;
+struct difference_report;
 struct inventory;
 
 enum network_process {
@@ -300,6 +301,7 @@ struct network_facts {
 	const struct network_need *needs; /* declared ones */
 	size_t need_count;
 	const struct inventory *inventory; /* if the document is one (model/inventory), else NULL */
+	const struct difference_report *differences; /* likewise (model/traits) */
 	/* Failing backends in which no server has ever worked, and that lack clients or server lines. */
 	struct names idle_backends;
 };

@@ -21,6 +21,7 @@ struct cluster_service;
 struct profile;
 struct snapshot;
 struct snapshot_source;
+struct trait_report;
 
 enum service_found {
 	SERVICE_UNKNOWN = 0,
@@ -75,6 +76,7 @@ struct node_services {
 	int8_t root; /* whether the asking user is root there */
 	const struct node_service *items;
 	size_t count;
+	const struct trait_report *traits; /* in place of the items, if it was queried; else NULL */
 };
 
 /* What a node has reported about an address or key, even if that is nothing; or NULL. */

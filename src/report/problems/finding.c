@@ -145,6 +145,7 @@ const char *finding_text(const struct world_cluster *wc, const struct problem *p
 	finding_add_line(&text, "impact", card.users, arena);
 	finding_add_line(&text, "ack", card.known, arena);
 	finding_add_line(&text, "reason", card.why, arena);
+	finding_add_line(&text, "differs", card.differs, arena);
 	finding_add_line(&text, "evidence", problem->evidence, arena);
 	finding_add_line(&text, "by", card.by, arena);
 	finding_add_line(&text, card.step, card.command, arena);

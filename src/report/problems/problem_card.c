@@ -14,6 +14,7 @@
 #include "model/problem.h"
 #include "model/reason.h"
 #include "model/remedy.h"
+#include "model/trait.h"
 #include "report/problems/author.h"
 #include "report/tables/words.h"
 
@@ -158,6 +159,8 @@ struct problem_card problem_card(const struct world_cluster *wc, size_t index, i
 		.users = index == 0 ? wc->problems->users : NULL,
 		.known = problem_card_known(problem, now_ms, arena),
 		.why = problem_card_why(wc, problem, arena),
+		.differs = trait_describe_differences(problem->differences,
+						      problem->difference_count, arena),
 		.by = problem_card_by(wc, index, arena),
 		.step = "",
 	};

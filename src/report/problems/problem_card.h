@@ -19,6 +19,7 @@ struct problem_card {
 	const char *users; /* what people lose, if anything; only for the first problem */
 	const char *known; /* who has acknowledged it */
 	const char *why; /* the reason in the nodes' logs, or that the cause is unknown */
+	const char *differs; /* what has changed at the broken hop, or is unlike its peers */
 	const char *by; /* the person whose work the command would undo */
 	const char *step; /* "next"; "undo" for a person's work; "": nothing to do */
 	bool undoes; /* the command undoes a person's work */

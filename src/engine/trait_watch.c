@@ -1,0 +1,400 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Queries the traits of the lineup's daemons, keeps baselines, and publishes the differences. */
+
+#include "engine/list.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/find_text.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "collectors/collector.h"
+#include "diagnosis/causes/causes.h"
+#include "diagnosis/causes/lineup.h"
+#include "engine/joiner.h"
+#include "engine/stored/inventory_file.h"
+#include "model/cluster.h"
+#include "model/network/network.h"
+#include "model/traits/contrast.h"
+#include "model/traits/trait_documents.h"
+#include "model/units/services.h"
+
+/* Checks and monitors take a while to notice a fault. Traits replace a baseline only if the daemon
+ * still works this much later. */
+#define CONFIRM_MS CLOCK_MINUTE_MS
+
+/* A baseline that has not changed is stored again this often, so that it does not expire. */
+#define RENEW_MS CLOCK_DAY_MS
+
+/* Most joins only bring new counters. Without other news, an update is due this often. */
+#define UPDATE_MS 30000
+
+/* The arguments become one command line. */
+#define QUESTION_MAX 32768
+
+/* The failing daemons of one problem that are compared. */
+#define COMPARED_MAX 8
+
+struct trait_watch_host {
+	struct query query;
+	const char *login; /* NULL: this host */
+	struct bytes question; /* the next one */
+	char *subject; /* the current or last one */
+	size_t daemon_count; /* in `question` */
+	bool has_problem;
+	bool has_peer; /* of a daemon with a problem */
+	bool has_baseline; /* a recent one */
+};
+
+struct trait_watch {
+	struct services_options options;
+	bool seeks_baselines;
+	struct query_scheduler *scheduler;
+	struct query_lane *hosts;
+	struct arena *arena; /* of the logins */
+	uint64_t inputs; /* a hash of those of the last update */
+	struct bytes text; /* the differences */
+	struct section *section; /* of `text`; NULL: there have never been any */
+};
+
+/* One pass over the lineup. */
+struct trait_update {
+	struct trait_watch *watch;
+	struct arena *arena;
+	struct lineup lineup;
+	struct inventory_draft inventory;
+	struct map asked; /* the hosts and keys in the questions */
+};
+
+/* The state is part of the key, so that a response from before a change is never used after it. */
+static const char *trait_watch_key(const struct trait_update *u, const struct lineup_member *m)
+{
+	return arena_printf(u->arena, "%s %.*s", m->works ? "working" : "failing",
+			    (int)strcspn(m->key, "\n"), m->key);
+}
+
+static const struct traits *trait_watch_current(const struct trait_update *u,
+						const struct lineup_member *m)
+{
+	const struct query *query = query_find(u->watch->hosts, m->host);
+	if (query == NULL || query->answer == NULL || query->status.state == FETCH_FAILED)
+		return NULL;
+	const struct trait_report *report = query->answer->data.services->traits;
+	if (report == NULL)
+		return NULL;
+	const struct trait_daemon *daemon =
+		FIND_BY(report->daemons, report->count, key, trait_watch_key(u, m));
+	return daemon == NULL ? NULL : &daemon->traits;
+}
+
+static const struct inventory_item *trait_watch_baseline(const struct trait_update *u,
+							 const struct lineup_member *m)
+{
+	const struct inventory_item like = { .kind = INVENTORY_BASELINE,
+					     .host = m->host,
+					     .name = m->key };
+	const struct inventory_item *item = inventory_find(&u->inventory, &like);
+	return item == NULL || item->presence == PRESENCE_RETIRED ? NULL : item;
+}
+
+/* Adds a daemon to its host's question. NULL if it is there already, or there is no room. */
+static struct bytes *trait_watch_ask(struct trait_update *u, const struct lineup_member *m)
+{
+	struct trait_watch_host *host = query_find(u->watch->hosts, m->host);
+	const char *key = trait_watch_key(u, m);
+	if (host == NULL || host->daemon_count == TRAIT_DAEMONS_MAX ||
+	    !map_add(&u->asked, arena_printf(u->arena, "%s %s", m->host, key), 0))
+		return NULL;
+	host->daemon_count++;
+	host->has_problem |= m->problems != 0;
+	bytes_printf(&host->question, "\nkey=%s", key);
+	facts_append_recall(&m->daemon, &host->question);
+	if (m->daemon.resource != NULL && strchr(m->daemon.resource, '\n') == NULL)
+		bytes_printf(&host->question, "\nresource=%s", m->daemon.resource);
+	return &host->question;
+}
+
+/* A dead daemon cannot show which files it uses. `peer`: the host of `known`, if that is another. */
+static void trait_watch_ask_files(const struct traits *known, const char *peer,
+				  struct bytes *question)
+{
+	for (size_t i = 0; question != NULL && i < known->count; i++) {
+		const char *path = known->items[i].name;
+		if (known->items[i].kind != TRAIT_FILE || strchr(path, '\n') != NULL ||
+		    question->len + strlen(path) > QUESTION_MAX ||
+		    (peer != NULL && strstr(path, peer) != NULL))
+			continue;
+		const bool has_content = trait_find(known, TRAIT_CONTENT, path) != NULL;
+		bytes_printf(question, "\n%s=%s", has_content ? "config" : "file", path);
+	}
+}
+
+static void trait_watch_compare(struct trait_update *u, const struct lineup_member *m,
+				struct vec *differences)
+{
+	const struct inventory_item *baseline = trait_watch_baseline(u, m);
+	struct bytes *question = trait_watch_ask(u, m);
+	struct contrast contrast = { .host = m->host,
+				     .daemon = inventory_daemon_name(&m->daemon),
+				     .now = trait_watch_current(u, m) };
+	struct map peers = { 0 }; /* each HAProxy lists them again */
+	if (baseline != NULL) {
+		contrast.baseline = &baseline->traits;
+		trait_watch_ask_files(contrast.baseline, NULL, question);
+	}
+	VEC_FOREACH (const struct lineup_member, peer, &u->lineup.members) {
+		if (peers.used == CONTRAST_PEERS_MAX || !lineup_is_peer(m, peer) ||
+		    !map_add(&peers, arena_printf(u->arena, "%s %s", peer->host, peer->key), 0))
+			continue;
+		struct trait_watch_host *host = query_find(u->watch->hosts, peer->host);
+		const struct traits *traits = trait_watch_current(u, peer);
+		if (host != NULL)
+			host->has_peer = true;
+		trait_watch_ask(u, peer);
+		if (trait_find(traits, TRAIT_STARTED, "") == NULL)
+			continue;
+		if (baseline == NULL && contrast.peer_count == 0 && same_text(peer->key, m->key))
+			trait_watch_ask_files(traits, peer->host, question);
+		contrast.has_own_port |= peer->port != m->port;
+		contrast.peers[contrast.peer_count++] = traits;
+	}
+	map_done(&peers);
+	contrast_find(&contrast, differences);
+}
+
+static struct problem_differences trait_watch_examine(struct trait_update *u, size_t index)
+{
+	const struct problem *problem = u->lineup.problems[index];
+	struct vec found = { 0 };
+	size_t compared = 0;
+	VEC_FOREACH (const struct lineup_member, m, &u->lineup.members) {
+		if (m->key != NULL && (m->problems >> index & 1) != 0 && compared++ < COMPARED_MAX)
+			trait_watch_compare(u, m, &found);
+	}
+	contrast_select(&found);
+	struct problem_differences result = { problem->code, problem->subject, NULL, found.count };
+	result.items = vec_give(&found, sizeof(struct difference), u->arena);
+	return result;
+}
+
+static void trait_watch_show(struct trait_watch *watch, const struct difference_report *report)
+{
+	static const struct source source = { .kind = SOURCE_LOCAL,
+					      .section = SECTION_NETWORK,
+					      .name = DIFFERENCES_SOURCE };
+	const struct document_hook *tap = &watch->scheduler->polling.tap;
+	struct bytes text = { 0 };
+	struct error err;
+	trait_documents_write_differences(report, &text);
+	const bool is_new = watch->section == NULL ? report->count > 0
+						   : !same_text(text.data, watch->text.data);
+	bytes_done(&watch->text);
+	watch->text = text;
+	if (!is_new)
+		return;
+	section_unref(watch->section);
+	watch->section = collector_parse(collector_for(SECTION_NETWORK), &source, text.data,
+					 text.len, NULL, &err);
+	if (tap->document != NULL && watch->section != NULL)
+		tap->document(tap->user, tap->cluster, &source, watch->section, text.data,
+			      text.len);
+	query_publish(watch->scheduler);
+}
+
+/* Returns whether it has stored a baseline of this working daemon. */
+static bool trait_watch_remember(struct trait_update *u, const struct lineup_member *m)
+{
+	struct trait_watch_host *host = query_find(u->watch->hosts, m->host);
+	const struct inventory_item *last = trait_watch_baseline(u, m);
+	const struct traits *now = trait_watch_current(u, m);
+	const int64_t now_ms = clock_wall_ms();
+	const bool is_recent = last != NULL && now_ms - last->seen_ms < RENEW_MS;
+	struct inventory_item next = { .kind = INVENTORY_BASELINE,
+				       .host = m->host,
+				       .name = m->key,
+				       .presence = PRESENCE_PRESENT,
+				       .seen_ms = now_ms,
+				       .changed_ms = now_ms };
+	if (host == NULL)
+		return false;
+	host->has_baseline |= is_recent;
+	if (trait_find(now, TRAIT_STARTED, "") == NULL)
+		return false;
+	/* Another holter may have stored a newer one. */
+	const int64_t age_ms = clock_mono_ms() - host->query.ended_ms;
+	if (is_recent && (age_ms < CONFIRM_MS || last->seen_ms > now_ms - age_ms))
+		return false;
+	const struct traits *former = last == NULL ? NULL : &last->traits;
+	if (!contrast_renew_baseline(former, now, u->arena, &next.traits) && is_recent)
+		return false;
+	inventory_put(&u->inventory, &next);
+	return true;
+}
+
+static void trait_watch_list_hosts(struct trait_watch *watch, const struct network *network)
+{
+	for (size_t i = 0; i < network->host_count; i++) {
+		struct trait_watch_host *host = query_get(watch->hosts, network->hosts[i].name);
+		if (!same_or_none(host->login, network->hosts[i].login))
+			host->login = arena_strdup(watch->arena, network->hosts[i].login);
+		bytes_reset(&host->question);
+		bytes_append_string(&host->question, "traits");
+		host->daemon_count = 0;
+		host->has_problem = host->has_peer = host->has_baseline = false;
+	}
+	query_sweep(watch->hosts);
+}
+
+static void trait_watch_want(const struct trait_watch *watch, struct trait_watch_host *host)
+{
+	const struct query_kind *kind = &query_kinds[QUERY_TRAITS];
+	const bool wants_baselines =
+		watch->seeks_baselines && !(watch->scheduler->polling.once && host->has_baseline);
+	uint64_t key = hash_text(host->has_peer, host->question.data) | 1;
+	if (host->daemon_count == 0 || !(host->has_problem || host->has_peer || wants_baselines))
+		key = 0;
+	query_set_interval(&host->query, host->has_problem ? kind->retry_ms : kind->interval_ms);
+	query_want(&host->query, key);
+}
+
+static void trait_watch_update(struct trait_watch *watch)
+{
+	const struct cluster *cluster = joiner_cluster(watch->options.joiner);
+	struct problem_differences found[LINEUP_PROBLEMS_MAX];
+	struct difference_report report = { found, 0 };
+	struct trait_update u = { .watch = watch, .arena = arena_new() };
+	bool has_stored = false;
+	u.lineup = lineup_find(cluster, joiner_problems(watch->options.joiner), u.arena);
+	u.inventory = inventory_begin(inventory_file_get(watch->options.inventory), u.arena);
+	trait_watch_list_hosts(watch, network_of(cluster));
+	for (size_t i = 0; i < u.lineup.problem_count; i++) {
+		found[report.count] = trait_watch_examine(&u, i);
+		report.count += found[report.count].count > 0;
+	}
+	trait_watch_show(watch, &report);
+	VEC_FOREACH (const struct lineup_member, m, &u.lineup.members) {
+		if (!watch->seeks_baselines || !m->works || m->key == NULL)
+			continue;
+		trait_watch_ask(&u, m);
+		has_stored = trait_watch_remember(&u, m) || has_stored;
+	}
+	QUERY_FOREACH (struct trait_watch_host, host, watch->hosts)
+		trait_watch_want(watch, host);
+	const struct inventory next = inventory_end(&u.inventory, clock_wall_ms());
+	if (has_stored)
+		inventory_file_set(watch->options.inventory, &next, clock_wall_ms());
+	map_done(&u.asked);
+	arena_free(u.arena);
+}
+
+static uint64_t trait_watch_hash_inputs(const struct cluster *cluster,
+					const struct problems *problems)
+{
+	const struct snapshot *snapshot = cluster->snapshot;
+	uint64_t hash = hash_mix((uint64_t)(clock_mono_ms() / UPDATE_MS), problems->count);
+	for (size_t i = 0; i < snapshot->network_count; i++)
+		hash = hash_mix(hash, (uintptr_t)snapshot->network[i].section);
+	for (size_t i = 0; i < snapshot->source_count; i++)
+		hash = hash_mix(hash, snapshot->sources[i].server_states != NULL);
+	for (size_t i = 0; i < problems->count && i < CAUSES_EXAMINED_MOST; i++) {
+		const struct problem *p = &problems->items[i];
+		hash = hash_mix(hash_text(hash + p->id, p->subject), causes_wants_differences(p));
+	}
+	hash = hash_mix(hash_mix(hash, cluster->proxy_count), cluster->odd_proxy_count);
+	return hash_mix(hash_mix(hash, cluster->first_unplaced), cluster->under_way);
+}
+
+static void trait_watch_follow(void *user, const struct cluster *cluster)
+{
+	struct trait_watch *watch = user;
+	const struct problems *problems = joiner_problems(watch->options.joiner);
+	if (cluster == NULL || problems == NULL)
+		return;
+	const uint64_t inputs = trait_watch_hash_inputs(cluster, problems);
+	if (inputs != watch->inputs)
+		trait_watch_update(watch);
+	watch->inputs = inputs;
+}
+
+static void trait_watch_prepare(void *owner)
+{
+	struct trait_watch_host *host = owner;
+	const struct trait_watch *watch = host->query.context;
+	free(host->subject);
+	host->subject = xstrdup(host->question.data);
+	struct source source = { .kind = SOURCE_LOCAL,
+				 .section = SECTION_SERVICES,
+				 .name = host->query.target,
+				 .spec = text_or(host->login, "local"),
+				 .helper = watch->options.helper,
+				 .subject = host->subject };
+	/* The host's own report has come over this login. */
+	if (host->login != NULL) {
+		source_set_host(&source, &host->login, NULL);
+		source.helper = SERVICES_HELPER;
+	}
+	query_set_source(&host->query, &source, false);
+}
+
+/* A problem can last for weeks, and each query of a hung mount may leave a process behind. */
+static void trait_watch_ended(void *owner)
+{
+	struct trait_watch_host *host = owner;
+	if (host->has_problem && host->query.is_routine)
+		query_back_off(&host->query);
+	trait_watch_update(host->query.context);
+}
+
+static void trait_watch_release(void *owner)
+{
+	struct trait_watch_host *host = owner;
+	bytes_done(&host->question);
+	free(host->subject);
+}
+
+struct trait_watch *trait_watch_new(const struct services_options *options, bool seeks_baselines,
+				    struct query_scheduler *scheduler)
+{
+	static const struct query_ops ops = { .prepare = trait_watch_prepare,
+					      .ended = trait_watch_ended,
+					      .release = trait_watch_release,
+					      .size = sizeof(struct trait_watch_host) };
+	struct trait_watch *watch = xcalloc(1, sizeof(*watch));
+	watch->options = *options;
+	watch->seeks_baselines = seeks_baselines;
+	watch->scheduler = scheduler;
+	watch->hosts = query_open_lane(scheduler, QUERY_TRAITS, &ops, watch);
+	watch->arena = arena_new();
+	return watch;
+}
+
+static void trait_watch_publish(void *user, struct snapshot *snapshot)
+{
+	const struct trait_watch *watch = user;
+	if (watch->section != NULL)
+		snapshot_add_network(snapshot, DIFFERENCES_SOURCE, NULL, watch->section);
+}
+
+static void trait_watch_free(void *user)
+{
+	struct trait_watch *watch = user;
+	section_unref(watch->section);
+	bytes_done(&watch->text);
+	arena_free(watch->arena);
+	free(watch);
+}
+
+const struct follow_up_kind trait_watch_follow_up = {
+	.publish = trait_watch_publish,
+	.joined = trait_watch_follow,
+	.tick = trait_watch_follow,
+	.free = trait_watch_free,
+};

@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/trait_answer.h"
+
+#include <fcntl.h>
+#include <grp.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <sys/prctl.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/num.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "helpers/as_root.h"
+#include "helpers/daemons.h"
+#include "helpers/host_path.h"
+#include "helpers/output_read.h"
+#include "helpers/owner.h"
+#include "helpers/trait_files.h"
+#include "helpers/trait_processes.h"
+#include "helpers/unit_show.h"
+#include "model/traits/trait_documents.h"
+
+#define PROGRAMS_MS 8000
+
+/* A worker that sleeps on one path for this long is stuck. */
+#define STUCK_MS 2000
+#define POLL_MS  20
+
+#define UNIT_PROPERTIES "MainPID,ExecStart,FragmentPath,DropInPaths,Environment,EnvironmentFiles"
+
+static bool trait_answer_read_argument(char *value, struct vec *targets, struct arena *arena)
+{
+	const char *word = strsep(&value, "=");
+	if (value == NULL)
+		return false;
+	if (same_text(word, "key"))
+		VEC_ADD(targets, struct trait_target, .arena = arena, .key = value);
+	if (targets->count == 0 || targets->count > TRAIT_DAEMONS_MAX)
+		return false;
+	struct trait_target *t = vec_last(targets, sizeof(*t));
+	if (same_text(word, "daemon"))
+		return facts_read_recall(value, arena, &t->daemon) && owner_is_name(t->daemon.unit);
+	if (same_text(word, "resource"))
+		t->daemon.resource = value;
+	else if (same_text(word, "config"))
+		VEC_PUSH(&t->configs, const char *, value);
+	else if (same_text(word, "file"))
+		VEC_PUSH(&t->files, const char *, value);
+	return true;
+}
+
+static void trait_answer_find_units(const struct vec *targets, struct arena *arena)
+{
+	struct vec names = { 0 };
+	VEC_FOREACH (const struct trait_target, t, targets) {
+		if (t->daemon.unit != NULL)
+			VEC_PUSH(&names, const char *, t->daemon.unit);
+	}
+	const struct names units = unit_show_run(UNIT_PROPERTIES, &names, arena);
+	VEC_FOREACH (struct trait_target, t, targets)
+		t->unit = text_or(unit_show_find(&units, t->daemon.unit, arena), "");
+	vec_done(&names);
+}
+
+/* The user of a sudo role can name any path, in the query or in a process of their own. So the
+ * kernel decides what they learn about it. */
+static bool trait_answer_drop_rights(void)
+{
+	int64_t uid;
+	int64_t gid;
+	if (geteuid() != 0 || !host_path_is_restricted())
+		return true;
+	return num_i64(text_or(getenv("SUDO_UID"), ""), 0, UINT32_MAX - 1, &uid) &&
+	       num_i64(text_or(getenv("SUDO_GID"), ""), 0, UINT32_MAX - 1, &gid) &&
+	       setgroups(0, NULL) == 0 && setgid((gid_t)gid) == 0 && setuid((uid_t)uid) == 0;
+}
+
+static void trait_answer_visit(const char *path)
+{
+	dprintf(STDOUT_FILENO, ">%.*s\n", (int)strcspn(path, "\n"), path);
+}
+
+static struct trait_daemon trait_answer_describe(const struct trait_target *t)
+{
+	return (struct trait_daemon){ t->key, { t->traits.items, t->traits.count } };
+}
+
+static void trait_answer_print(const struct trait_daemon *daemons, size_t count)
+{
+	struct bytes text = { 0 };
+	trait_documents_write_traits(&(struct trait_report){ daemons, count }, &text);
+	fputs(text.data, stdout);
+	fflush(stdout);
+	bytes_done(&text);
+}
+
+/* Prints a line ">PATH" before each file, and then the report. */
+static void trait_answer_work(struct trait_target *t)
+{
+	struct trait_files *files = trait_files_prepare(t);
+	if (!trait_answer_drop_rights())
+		return;
+	/* It still has what root has read in its memory. */
+	prctl(PR_SET_DUMPABLE, 0);
+	prctl(PR_SET_PDEATHSIG, SIGKILL);
+	trait_files_examine(files, trait_answer_visit);
+	const struct trait_daemon daemon = trait_answer_describe(t);
+	trait_answer_print(&daemon, 1);
+}
+
+/* Each daemon gets a worker, so a hung mount costs only the files of those that use it. */
+static struct output_job trait_answer_start_worker(struct trait_target *t)
+{
+	int ends[2];
+	if (pipe2(ends, O_CLOEXEC) == -1)
+		return (struct output_job){ .pid = 0 };
+	const pid_t pid = fork();
+	if (pid == 0) {
+		/* If it cannot be killed, it must not keep the ssh session open. */
+		for (int fd = STDIN_FILENO; fd <= STDERR_FILENO; fd++)
+			dup2(ends[1], fd);
+		trait_answer_work(t);
+		_exit(EXIT_SUCCESS);
+	}
+	close(ends[1]);
+	if (pid == -1)
+		close(ends[0]);
+	return (struct output_job){ .pid = MAX(pid, 0), .fd = ends[0] };
+}
+
+/* A worker that is only short of CPU time is waited for. */
+static void trait_answer_await(struct output_job *worker, int64_t started_ms)
+{
+	int64_t active_ms = started_ms;
+	bytes_append(&worker->text, "", 0);
+	output_continue(worker, clock_mono_ms() + POLL_MS);
+	do {
+		const size_t len = worker->text.len;
+		const char state = daemons_state(worker->pid);
+		if (output_continue(worker, clock_mono_ms() + POLL_MS))
+			return;
+		if (worker->text.len > len || (state != 'D' && state != 'S'))
+			active_ms = clock_mono_ms();
+	} while (clock_mono_ms() - active_ms < STUCK_MS);
+	kill(worker->pid, SIGKILL);
+}
+
+static struct trait_daemon trait_answer_collect(struct trait_target *t, struct output_job *worker,
+						int64_t started_ms)
+{
+	if (worker->pid == 0)
+		return trait_answer_describe(t);
+	trait_answer_await(worker, started_ms);
+	const char *path = "";
+	char *rest = arena_take(t->arena, &worker->text);
+	while (rest != NULL && *rest == '>')
+		path = strsep(&rest, "\n") + 1;
+	if (!worker->is_complete) {
+		close(worker->fd);
+		if (*path != '\0')
+			trait_target_add(t, TRAIT_FILE, path, TRAIT_HUNG);
+		return trait_answer_describe(t);
+	}
+	output_end(worker, NULL);
+	const struct bytes text = { .data = rest, .len = strlen(text_or(rest, "")) };
+	const struct trait_report *report = trait_documents_read_traits(&text, t->arena);
+	return report == NULL || report->count == 0 ? trait_answer_describe(t) : report->daemons[0];
+}
+
+static void trait_answer_examine(const struct vec *targets, struct arena *arena)
+{
+	struct trait_target *all = targets->items;
+	struct output_job *workers = arena_array(arena, targets->count, sizeof(*workers));
+	struct trait_daemon *daemons = arena_array(arena, targets->count, sizeof(*daemons));
+	output_limit_programs(PROGRAMS_MS);
+	trait_answer_find_units(targets, arena);
+	trait_processes_examine(targets, arena);
+	for (size_t i = 0; i < targets->count; i++)
+		workers[i] = trait_answer_start_worker(&all[i]);
+	const int64_t started_ms = clock_mono_ms();
+	for (size_t i = 0; i < targets->count; i++)
+		daemons[i] = trait_answer_collect(&all[i], &workers[i], started_ms);
+	trait_answer_print(daemons, targets->count);
+}
+
+bool trait_answer(int argc, char **argv)
+{
+	struct arena *arena = arena_new();
+	struct vec targets = { 0 };
+	bool ok = argc > 2;
+	for (int i = 2; ok && i < argc; i++)
+		ok = trait_answer_read_argument(arena_strdup(arena, argv[i]), &targets, arena);
+	if (ok) {
+		as_root(argc, argv);
+		trait_answer_examine(&targets, arena);
+	}
+	VEC_FOREACH (struct trait_target, t, &targets) {
+		vec_done(&t->configs);
+		vec_done(&t->files);
+		vec_done(&t->processes);
+		vec_done(&t->traits);
+	}
+	vec_done(&targets);
+	arena_free(arena);
+	return ok;
+}

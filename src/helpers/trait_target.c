@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/trait_target.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/hash.h"
+#include "base/num.h"
+#include "base/same.h"
+#include "helpers/output_read.h"
+#include "helpers/process.h"
+#include "helpers/unit_show.h"
+
+const char *trait_target_digest(uint64_t hash, struct arena *arena)
+{
+	return arena_printf(arena, "%03x", (unsigned)(hash_mix(hash, 0) >> 52));
+}
+
+const char *trait_target_name_id(const char *table, int64_t id, struct arena *arena)
+{
+	char *rest = output_read_text(arena, table);
+	for (char *line; (line = output_next_line(&rest)) != NULL;) {
+		const char *name = strsep(&line, ":");
+		int64_t found;
+		strsep(&line, ":");
+		if (line != NULL && num_i64(strsep(&line, ":"), id, id, &found))
+			return name;
+	}
+	return arena_printf(arena, "%" PRId64, id);
+}
+
+const char *trait_target_join(struct vec *list, struct arena *arena)
+{
+	const char **items = list->items;
+	struct bytes text = { 0 };
+	size_t count = 0;
+	vec_sort(list, sizeof(*items), output_by_text);
+	for (size_t i = 0; i < list->count; i++) {
+		if (count > 0 && same_text(items[i], items[count - 1]))
+			continue;
+		bytes_printf(&text, "%s%s", count > 0 ? ", " : "", items[i]);
+		items[count++] = items[i];
+	}
+	list->count = count;
+	return count == 0 ? TRAIT_NONE : arena_take(arena, &text);
+}
+
+struct names trait_target_command(const struct trait_target *target)
+{
+	struct vec words = { 0 };
+	/* Variables stay unexpanded, because reading their files could block. */
+	if (target->pid == 0)
+		return unit_show_command(target->unit, &(struct names){ NULL, 0 }, target->arena);
+	char *rest = process_read_text(target->pid, "cmdline", target->arena);
+	for (const char *word; (word = strsep(&rest, " " OUTPUT_WORD_END)) != NULL;) {
+		if (*word != '\0')
+			VEC_PUSH(&words, const char *, word);
+	}
+	return output_give_names(&words, target->arena);
+}

@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/traits/contrast.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/num.h"
+#include "base/same.h"
+#include "base/text.h"
+
+#define NEARLY_FULL_PERCENT 90
+
+static int64_t contrast_number(const struct trait *trait)
+{
+	int64_t number = 0;
+	num_i64(trait->value, 0, INT32_MAX, &number);
+	return number;
+}
+
+static bool contrast_is_gauge(enum trait_kind kind)
+{
+	return kind == TRAIT_SPACE || kind == TRAIT_INODES || kind == TRAIT_USAGE ||
+	       kind == TRAIT_PROCESSES;
+}
+
+/* A gauge always drifts, so it counts only once it has lost half of what the good one has left. */
+static bool contrast_is_worse(const struct trait *now, const struct trait *good)
+{
+	const int64_t is = contrast_number(now);
+	const int64_t was = contrast_number(good);
+	if (now->kind == TRAIT_PROCESSES)
+		return is * 2 <= was;
+	return is >= NEARLY_FULL_PERCENT && (100 - is) * 2 < 100 - was;
+}
+
+static bool contrast_has_changed(const struct trait *now, const struct trait *before)
+{
+	if (contrast_is_gauge(now->kind))
+		return contrast_is_worse(now, before);
+	if (now->kind == TRAIT_CONTENT && (*now->value == '\0' || *before->value == '\0'))
+		return now->modified_ms != before->modified_ms;
+	return !same_text(now->value, before->value);
+}
+
+static const char *contrast_shape(const struct trait *trait)
+{
+	return text_or(trait->shape, trait->value);
+}
+
+/* The peers' value, if they all have one, agree on it, and differ from `now`. Else NULL. */
+static const char *contrast_with_peers(const struct contrast *c, const struct trait *now)
+{
+	const struct trait *first = NULL;
+	/* It takes two peers to show that a file has nothing of its own host in it. */
+	if ((now->kind == TRAIT_CONTENT || now->kind == TRAIT_SETTING) && c->peer_count < 2)
+		return NULL;
+	if (now->kind == TRAIT_LISTENERS && c->has_own_port)
+		return NULL;
+	for (size_t i = 0; i < c->peer_count; i++) {
+		const struct trait *peer = trait_find(c->peers[i], now->kind, now->name);
+		if (peer == NULL || *peer->value == '\0' || *now->value == '\0')
+			return NULL;
+		if (first == NULL)
+			first = peer;
+		if (contrast_is_gauge(now->kind)) {
+			if (!contrast_is_worse(now, peer))
+				return NULL;
+		} else if (same_text(contrast_shape(peer), contrast_shape(now)) ||
+			   !same_text(contrast_shape(peer), contrast_shape(first))) {
+			return NULL;
+		}
+	}
+	return first == NULL ? NULL : contrast_shape(first);
+}
+
+void contrast_find(const struct contrast *c, struct vec *out)
+{
+	for (size_t i = 0; c->now != NULL && i < c->now->count; i++) {
+		const struct trait *now = &c->now->items[i];
+		if (now->kind == TRAIT_OTHER || now->kind == TRAIT_STARTED)
+			continue;
+		const struct trait *before = trait_find(c->baseline, now->kind, now->name);
+		struct difference d = { .host = c->host,
+					.daemon = c->daemon,
+					.kind = now->kind,
+					.name = now->name,
+					.value = now->value,
+					.on_peers = contrast_with_peers(c, now),
+					.modified_ms = now->modified_ms };
+		if (before != NULL && contrast_has_changed(now, before))
+			d.before = *before->value == '\0' ? "unknown" : before->value;
+		if (d.on_peers != NULL)
+			d.peer_count = c->peer_count;
+		if (d.before != NULL || d.on_peers != NULL)
+			VEC_PUSH(out, struct difference, d);
+	}
+}
+
+/* By name, a directory comes before its files. */
+static int contrast_by_rank(const void *first, const void *second)
+{
+	const struct difference *a = first;
+	const struct difference *b = second;
+	int order = (a->before == NULL) - (b->before == NULL);
+	if (order == 0)
+		order = (int)a->kind - (int)b->kind;
+	if (order == 0)
+		order = num_cmp(&b->modified_ms, &a->modified_ms);
+	if (order == 0)
+		order = strcmp(a->name, b->name);
+	return order != 0 ? order : strcmp(a->host, b->host);
+}
+
+/* The same on another host, or the same for a file as for its directory. */
+static bool contrast_is_repeated(const struct difference *d, const struct difference *shown,
+				 size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (shown[i].kind != d->kind || !text_has_prefix(d->name, shown[i].name))
+			continue;
+		const char next = d->name[strlen(shown[i].name)];
+		if (next == '\0' || (next == '/' && same_text(d->value, shown[i].value)))
+			return true;
+	}
+	return false;
+}
+
+void contrast_select(struct vec *differences)
+{
+	struct difference *all = differences->items;
+	size_t count = 0;
+	vec_sort(differences, sizeof(*all), contrast_by_rank);
+	for (size_t i = 0; i < differences->count && count < CONTRAST_SHOWN_MAX; i++) {
+		if ((all[i].before != NULL || all[0].before == NULL) &&
+		    !contrast_is_repeated(&all[i], all, count))
+			all[count++] = all[i];
+	}
+	differences->count = count;
+}
+
+/* A running daemon does not notice that its files have changed. Only its next start tests them. */
+static bool contrast_is_read_at_start(enum trait_kind kind)
+{
+	return kind == TRAIT_FILE || kind == TRAIT_CONTENT || kind == TRAIT_DROP_INS ||
+	       kind == TRAIT_SETTING;
+}
+
+bool contrast_renew_baseline(const struct traits *last, const struct traits *now,
+			     struct arena *arena, struct traits *out)
+{
+	const struct trait *started = trait_find(now, TRAIT_STARTED, "");
+	const struct trait *last_started = trait_find(last, TRAIT_STARTED, "");
+	*out = *now;
+	if (started == NULL || last_started == NULL || contrast_has_changed(started, last_started))
+		return true;
+	struct trait *next = arena_copy(arena, last->items, last->count, sizeof(*next));
+	bool differs = false;
+	for (size_t i = 0; i < last->count; i++) {
+		const struct trait *trait = trait_find(now, next[i].kind, next[i].name);
+		if (trait == NULL || contrast_is_read_at_start(trait->kind))
+			continue;
+		differs = differs || contrast_has_changed(trait, &next[i]) ||
+			  contrast_has_changed(&next[i], trait);
+		next[i] = *trait;
+	}
+	*out = (struct traits){ next, last->count };
+	return differs;
+}

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Compares a failing daemon with its baseline, which is its traits from when it worked, and with
+ * its healthy peers. Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+
+#include "base/vec.h"
+#include "model/trait.h"
+
+#define CONTRAST_PEERS_MAX 4
+#define CONTRAST_SHOWN_MAX 3
+
+struct contrast {
+	const char *host;
+	const char *daemon;
+	const struct traits *now; /* or NULL, as the next one */
+	const struct traits *baseline;
+	const struct traits *peers[CONTRAST_PEERS_MAX];
+	size_t peer_count;
+	bool has_own_port; /* HAProxy expects it on another port than a peer */
+};
+
+/* Appends struct difference, with borrowed strings. */
+void contrast_find(const struct contrast *contrast, struct vec *out);
+
+/* Keeps the most telling differences, each once. A daemon has worked in spite of what only
+ * distinguishes it from its peers, so that is dropped if anything has changed. */
+void contrast_select(struct vec *differences);
+
+/* The next baseline, from a working daemon's traits. `last` may be NULL. Returns whether it differs
+ * by more than ordinary drift. */
+bool contrast_renew_baseline(const struct traits *last, const struct traits *now,
+			     struct arena *arena, struct traits *out);

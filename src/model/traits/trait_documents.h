@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A host's response to `holter-service-ask traits`, and the differences that holter derives from
+ * such responses (doc/formats/holter-traits-1.md). Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+
+#include "model/trait.h"
+
+struct bytes;
+
+/* The most daemons of one host, and files of one daemon. */
+#define TRAIT_DAEMONS_MAX 64
+#define TRAIT_FILES_MAX   64
+
+struct trait_daemon {
+	const char *key; /* as in the query */
+	struct traits traits;
+};
+
+struct trait_report {
+	const struct trait_daemon *daemons;
+	size_t count;
+};
+
+/* Its source among a snapshot's network documents, which recordings and followers carry. */
+#define DIFFERENCES_SOURCE "differences"
+
+struct problem_differences {
+	const char *code;
+	const char *subject;
+	const struct difference *items;
+	size_t count;
+};
+
+struct difference_report {
+	const struct problem_differences *problems;
+	size_t count;
+};
+
+void trait_documents_write_traits(const struct trait_report *report, struct bytes *out);
+void trait_documents_write_differences(const struct difference_report *report, struct bytes *out);
+
+/* NULL if the text is another document, damaged or truncated. */
+const struct trait_report *trait_documents_read_traits(const struct bytes *text,
+						       struct arena *arena);
+const struct difference_report *trait_documents_read_differences(const struct bytes *text,
+								 struct arena *arena);

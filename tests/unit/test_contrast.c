@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Which traits count as different, whose are compared, and their documents. */
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/text.h"
+#include "diagnosis/causes/lineup.h"
+#include "model/traits/contrast.h"
+#include "model/traits/trait_documents.h"
+#include "support/judge.h"
+#include "support/site.h"
+#include "support/test.h"
+
+static struct arena *arena;
+
+/* A daemon in this run with one more trait. NULL without a value. */
+static const struct traits *make(const char *run, enum trait_kind kind, const char *value)
+{
+	const struct trait items[] = { { .kind = kind, .name = "/a", .value = value },
+				       { .kind = TRAIT_STARTED, .name = "", .value = run } };
+	const struct traits traits = { arena_copy(arena, items, 2, sizeof(*items)), 2 };
+	return value == NULL ? NULL : arena_copy(arena, &traits, 1, sizeof(traits));
+}
+
+static const char *describe(struct vec *found)
+{
+	contrast_select(found);
+	const char *text = trait_describe_differences(found->items, found->count, arena);
+	vec_done(found);
+	return text == NULL ? "" : text + strlen("d on n1: ");
+}
+
+static void drift_and_disagreeing_peers_are_no_difference(void **state)
+{
+	static const struct {
+		enum trait_kind kind;
+		const char *now, *before, *first, *second, *text;
+	} cases[] = {
+		{ TRAIT_FILE, "x", "y", "y", "y",
+		  "/a is x (y when it worked and on 2 healthy peers)" },
+		{ TRAIT_FILE, "x", "y", "z", NULL,
+		  "/a is x (y when it worked, z on its healthy peer)" },
+		{ TRAIT_FILE, "x", "x", "y", "z", "" },
+		{ TRAIT_FILE, "x", NULL, "y", "x", "" },
+		{ TRAIT_CONTENT, "1", "2", "3", "4", "/a has changed" },
+		{ TRAIT_CONTENT, "1", NULL, "2", "2", "/a differs from 2 healthy peers" },
+		{ TRAIT_CONTENT, "1", NULL, "2", NULL, "" },
+		{ TRAIT_CONTENT, "", "2", "2", "2", "" },
+		{ TRAIT_SPACE, "80", "10", "10", "10", "" },
+		{ TRAIT_SPACE, "95", "93", "10", "96", "" },
+		{ TRAIT_SPACE, "99", "93", NULL, NULL,
+		  "disk usage of /a is 99% (93% when it worked)" },
+		{ TRAIT_PROCESSES, "7", "9", "3", "3", "" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		const enum trait_kind kind = cases[i].kind;
+		struct contrast c = { .host = "n1",
+				      .daemon = "d",
+				      .now = make("1", kind, cases[i].now),
+				      .baseline = make("2", kind, cases[i].before),
+				      .peers = { make("3", kind, cases[i].first),
+						 make("3", kind, cases[i].second) } };
+		struct vec found = { 0 };
+		while (c.peers[c.peer_count] != NULL)
+			c.peer_count++;
+		contrast_find(&c, &found);
+		assert_string_equal(describe(&found), cases[i].text);
+	}
+}
+
+static void a_change_hides_what_is_older_or_implied(void **state)
+{
+	struct vec found = { 0 };
+	VEC_ADD(&found, struct difference, "n1", "d", TRAIT_USER, "", "a", NULL, "b", 2, 0);
+	VEC_ADD(&found, struct difference, "n1", "d", TRAIT_FILE, "/a/b", "missing", "x", NULL, 0,
+		0);
+	VEC_ADD(&found, struct difference, "n2", "d", TRAIT_FILE, "/a", "missing", "y", NULL, 0, 0);
+	VEC_ADD(&found, struct difference, "n1", "d", TRAIT_FILE, "/a", "missing", "y", NULL, 0, 0);
+	assert_string_equal(describe(&found), "/a is missing (y when it worked)");
+}
+
+static bool renews(enum trait_kind kind, const char *run, const char *value)
+{
+	struct traits next;
+	return contrast_renew_baseline(make("1", kind, "10"), make(run, kind, value), arena, &next);
+}
+
+static void only_a_restart_proves_a_file(void **state)
+{
+	assert_false(renews(TRAIT_CONTENT, "1", "11"));
+	assert_true(renews(TRAIT_CONTENT, "2", "11"));
+	assert_true(renews(TRAIT_LIMIT, "1", "11"));
+	assert_false(renews(TRAIT_SPACE, "1", "60"));
+	assert_true(renews(TRAIT_SPACE, "1", "95"));
+}
+
+static void damaged_documents_are_refused_or_usable(void **state)
+{
+	const struct trait_daemon daemon = { "a\tb", *make("1", TRAIT_SPACE, "99") };
+	const struct difference one = { "n1", "d", TRAIT_CONTENT, "/a\n", "1", "2", "3", 2, 1000 };
+	const struct problem_differences problem = { "server-down", "a/b", &one, 1 };
+	struct bytes texts[2] = { 0 };
+	unsigned seed = 1;
+	trait_documents_write_traits(&(struct trait_report){ &daemon, 1 }, &texts[0]);
+	trait_documents_write_differences(&(struct difference_report){ &problem, 1 }, &texts[1]);
+	assert_string_equal(trait_documents_read_traits(&texts[0], arena)->daemons->key, "a\tb");
+	assert_string_equal(
+		trait_documents_read_differences(&texts[1], arena)->problems->items->name, "/a\n");
+	for (int i = 0; i < 2000; i++) {
+		struct bytes copy = { .data = arena_strdup(arena, texts[i % 2].data),
+				      .len = texts[i % 2].len };
+		const size_t at = (size_t)rand_r(&seed) % (copy.len - 1);
+		copy.data[at] = "\t\n%9x-"[rand_r(&seed) % 7];
+		copy.len = strlen(copy.data);
+		const struct trait_report *traits = trait_documents_read_traits(&copy, arena);
+		const struct difference_report *found =
+			trait_documents_read_differences(&copy, arena);
+		assert_true(copy.len > at || (traits == NULL && found == NULL));
+		if (traits != NULL && traits->count > 0) {
+			const struct traits *read = &traits->daemons->traits;
+			struct vec none = { 0 };
+			contrast_find(&(struct contrast){ .now = read, .baseline = read }, &none);
+			assert_int_equal(none.count, 0);
+		}
+		if (found != NULL && found->count > 0 && found->problems->count > 0)
+			assert_non_null(
+				trait_describe_differences(found->problems->items, 1, arena));
+	}
+	bytes_done(&texts[0]);
+	bytes_done(&texts[1]);
+}
+
+static void a_failed_resource_is_compared_with_where_it_runs(void **state)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_cib(b, "<resources/>");
+	site_resource(b, NULL, "r", "systemd:web", "n2");
+	builder_failure(b, "r", "start", "n1", 5, 1)->last_change.ms = BUILDER_NOW_MS - 1000;
+	struct judged judged =
+		judge_snapshot(site_snapshot(b, "", SITE_UNIT("web.service", "* 80"), NULL));
+	const struct lineup lineup = lineup_find(judged.cluster, judged.problems, arena);
+	assert_int_equal(lineup.members.count, 2);
+	const struct lineup_member *running = lineup.members.items;
+	const struct lineup_member *failed = running + 1;
+	assert_string_equal(failed->host, "n1");
+	assert_string_equal(failed->key, "web.service");
+	assert_int_equal(failed->problems, 1);
+	assert_true(lineup_is_peer(failed, running));
+	assert_false(lineup_is_peer(running, failed));
+	judged_done(&judged);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(drift_and_disagreeing_peers_are_no_difference),
+		cmocka_unit_test(a_change_hides_what_is_older_or_implied),
+		cmocka_unit_test(only_a_restart_proves_a_file),
+		cmocka_unit_test(damaged_documents_are_refused_or_usable),
+		cmocka_unit_test(a_failed_resource_is_compared_with_where_it_runs),
+	};
+	arena = arena_new();
+	const int failed = cmocka_run_group_tests(tests, NULL, NULL);
+	arena_free(arena);
+	return failed;
+}
