@@ -47,11 +47,41 @@ static void lineup_add(struct lineup_search *s, const struct link_host *host,
 	VEC_PUSH(&s->lineup.members, struct lineup_member, member);
 }
 
+static bool lineup_is_running(const struct link_host *host, const struct network_daemon *daemon)
+{
+	const struct network_daemon *now = inventory_find_daemon(host->facts, daemon);
+	return now != NULL && now->socket_count > 0;
+}
+
+/* Links drop a daemon whose file or unit was deleted, but that may be the very difference. */
+static const struct network_daemon *lineup_find_retired(const struct lineup_search *s,
+							const struct link_host *host,
+							const struct lineup_member *member)
+{
+	const struct inventory *inventory = inventory_of(s->cluster->snapshot);
+	const struct inventory_item *last = NULL;
+	for (size_t i = 0; i < inventory->count; i++) {
+		const struct inventory_item *item = &inventory->items[i];
+		const bool fits = member->job == LINEUP_HAPROXY
+					  ? same_text(item->daemon.program, "haproxy")
+					  : item->socket.at.port == member->port;
+		if (fits && item->kind == INVENTORY_LISTENER && same_text(item->host, host->name) &&
+		    !lineup_is_running(host, &item->daemon) &&
+		    (last == NULL || item->seen_ms > last->seen_ms))
+			last = item;
+	}
+	return last == NULL ? NULL : &last->daemon;
+}
+
 static void lineup_add_link(struct lineup_search *s, const struct server_link *link,
 			    struct lineup_member member)
 {
 	member.is_down = member.is_down || link->owner == NULL || links_is_missing(link->listener);
-	lineup_add(s, link->host, link->owner == NULL ? NULL : link->owner->daemon, member);
+	if (link->owner != NULL)
+		lineup_add(s, link->host, link->owner->daemon, member);
+	else if (link->host != NULL && link->host->facts != NULL &&
+		 link->host->facts->has_all_sockets)
+		lineup_add(s, link->host, lineup_find_retired(s, link->host, &member), member);
 }
 
 static void lineup_add_server(struct lineup_search *s, const struct cluster_proxy *server)
