@@ -783,8 +783,7 @@ static void run_note_start(struct action_run *run)
 		return;
 	run->stopgaps = stopgap_notes_new(o->plan, &world);
 	if (!o->skips_proof)
-		run->proof = service_proof_new(engine_path(o->engine), o->plan, o->expected,
-					       o->expected_count);
+		run->proof = service_proof_new(engine_path(o->engine), o->plan, o->preview);
 }
 
 struct action_run *action_run_new(const struct action_options *options)

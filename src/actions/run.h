@@ -15,6 +15,7 @@
 #include "base/error.h"
 
 struct engine;
+struct preview;
 struct simulation;
 struct io;
 struct journal_entry;
@@ -61,6 +62,7 @@ struct action_options {
 	const struct journal_entry *continues;
 	/* the journal entry that this undoes, and that keeps the steps that failed; 0: none */
 	int64_t undo_of;
+	const struct preview *preview; /* or NULL */
 	bool skips_proof; /* services need not work afterwards (actions/service_proof.h) */
 	const char *refusal; /* the run only audits and reports this reason; NULL: it runs */
 

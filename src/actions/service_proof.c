@@ -9,6 +9,8 @@
 #include <sys/param.h>
 
 #include "actions/commands/plan.h"
+#include "actions/commands/servers.h"
+#include "actions/sandbox/preview.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/io/timer.h"
@@ -18,9 +20,11 @@
 #include "diagnosis/path/needs.h"
 #include "diagnosis/wording/sentence.h"
 #include "engine/engine.h"
+#include "model/inventory/links.h"
 #include "model/problem.h"
 
 #define READ_EACH_MS 500
+#define NAMED        3
 
 /* All sources show the result of an action within this time. */
 #define SETTLE_MS 3000
@@ -40,6 +44,7 @@ struct proven_service {
 	const char *name;
 	const char *server; /* that the action is about, or NULL: all */
 	bool is_target; /* the action is to make it work; otherwise it must only not break it */
+	bool recovers; /* the preview expects it to fail, and to come back */
 	struct responses base; /* when the sample began */
 	int64_t sampled_ms; /* monotonic; 0: it has not begun */
 	int64_t busy_ms; /* when Pacemaker last worked on it, counted from the start of the proof */
@@ -49,6 +54,8 @@ struct service_proof {
 	struct service_proof_options options;
 	struct arena *arena;
 	struct vec services; /* struct proven_service */
+	struct vec evacuated; /* const char *: nodes */
+	const char *lost; /* what the preview expects to stay down, as a note; or NULL */
 	struct timer timer;
 	int64_t begun_ms; /* monotonic */
 	const char *held; /* a service that an operator keeps down, and how; or NULL */
@@ -56,8 +63,8 @@ struct service_proof {
 
 /* Choosing the services. */
 
-static void service_proof_add(struct service_proof *proof, const char *name, const char *server,
-			      bool is_target)
+static struct proven_service *service_proof_add(struct service_proof *proof, const char *name,
+						const char *server, bool is_target)
 {
 	VEC_FOREACH (struct proven_service, known, &proof->services) {
 		if (strcmp(known->name, name) != 0)
@@ -65,10 +72,11 @@ static void service_proof_add(struct service_proof *proof, const char *name, con
 		known->is_target = known->is_target || is_target;
 		if (!same_or_none(known->server, server))
 			known->server = NULL;
-		return;
+		return known;
 	}
 	VEC_ADD(&proof->services, struct proven_service, .name = arena_strdup(proof->arena, name),
 		.server = arena_strdup(proof->arena, server), .is_target = is_target);
+	return vec_last(&proof->services, sizeof(struct proven_service));
 }
 
 /* Whether a hop is a resource with this id, or part of one. */
@@ -140,13 +148,38 @@ static bool service_proof_stops_any(const struct condition *previewed, size_t co
 	return false;
 }
 
-struct service_proof *service_proof_new(const struct path *path, const struct plan *plan,
-					const struct condition *previewed, size_t count)
+static void service_proof_add_outages(struct service_proof *proof, const struct interruption *items,
+				      size_t count)
 {
-	struct service_proof *proof = xcalloc(1, sizeof(*proof));
-	proof->arena = arena_new();
-	VEC_FOREACH (const struct condition, expected, &plan->expected)
-		service_proof_add_expected(proof, path, expected);
+	for (size_t i = 0; i < count; i++) {
+		if (!items[i].lasts)
+			service_proof_add(proof, items[i].service, NULL, false)->recovers = true;
+	}
+}
+
+static void service_proof_note_lost(struct service_proof *proof,
+				    const struct traffic_impact *traffic)
+{
+	const char **items = arena_array(proof->arena, traffic->count, sizeof(*items));
+	struct names lost = { items, 0 };
+	for (size_t i = 0; i < traffic->count; i++) {
+		if (traffic->outages[i].lasts && !traffic->outages[i].is_uncertain)
+			items[lost.count++] = traffic->outages[i].service;
+	}
+	if (lost.count > 0)
+		proof->lost = arena_printf(proof->arena, "this leaves %s down",
+					   saying_list(&lost, NAMED, proof->arena));
+}
+
+static void service_proof_add_previewed(struct service_proof *proof, const struct path *path,
+					const struct preview *preview)
+{
+	const struct condition *previewed = preview->expected.items;
+	size_t count = preview->passing ? 0 : preview->expected.count;
+	service_proof_add_outages(proof, preview->traffic.outages, preview->traffic.count);
+	service_proof_add_outages(proof, preview->traffic.direct, preview->traffic.direct_count);
+	if (!preview->passing)
+		service_proof_note_lost(proof, &preview->traffic);
 	/* The operator has confirmed what an action stops, and with it the outages. */
 	if (service_proof_stops_any(previewed, count))
 		count = 0;
@@ -157,7 +190,20 @@ struct service_proof *service_proof_new(const struct path *path, const struct pl
 		    condition_judge(path->cluster, &running) == TRI_FALSE)
 			service_proof_add_resource(proof, path, previewed[i].name, true);
 	}
-	if (proof->services.count > 0)
+}
+
+struct service_proof *service_proof_new(const struct path *path, const struct plan *plan,
+					const struct preview *preview)
+{
+	struct service_proof *proof = xcalloc(1, sizeof(*proof));
+	proof->arena = arena_new();
+	VEC_FOREACH (const struct condition, expected, &plan->expected)
+		service_proof_add_expected(proof, path, expected);
+	VEC_FOREACH (const char *, node, &plan->evacuated)
+		VEC_PUSH(&proof->evacuated, const char *, arena_strdup(proof->arena, *node));
+	if (preview != NULL)
+		service_proof_add_previewed(proof, path, preview);
+	if (proof->services.count + proof->evacuated.count > 0 || proof->lost != NULL)
 		return proof;
 	service_proof_free(proof);
 	return NULL;
@@ -169,6 +215,7 @@ void service_proof_free(struct service_proof *proof)
 		return;
 	timer_stop(&proof->timer);
 	vec_done(&proof->services);
+	vec_done(&proof->evacuated);
 	arena_free(proof->arena);
 	free(proof);
 }
@@ -297,6 +344,54 @@ static bool service_proof_may_come(const struct path *path, uint32_t service)
 	return kind == HOP_BACKEND || kind == HOP_SERVER || kind == HOP_UNIT || kind == HOP_PROBE;
 }
 
+/* Whether a service only looks up, because no health check has noticed that its resource has left. */
+static bool service_proof_is_stale(const struct cluster *c, const char *name)
+{
+	bool has_left = false;
+	for (size_t i = 0; i < c->service_count; i++) {
+		const struct cluster_service *s = &c->services[i];
+		if (!same_text(s->shared_name, name) || server_is_awaited(c, s->instance))
+			continue;
+		SERVICE_FOREACH_SERVER (server, c, s) {
+			if (!hap_gets_clients(server->row))
+				continue;
+			const struct server_link link = links_observe_server(c, server);
+			if (link.gap != GAP_LISTENER && !links_is_missing(link.listener))
+				return false;
+			/* A port that only a firewall rule forwards has no listener either. */
+			if (link.gap == GAP_LISTENER && !server->failing)
+				return false;
+			has_left = true;
+		}
+	}
+	return has_left;
+}
+
+static enum proof_verdict service_proof_wait(const struct service_proof *proof)
+{
+	return clock_mono_ms() - proof->begun_ms < proof->options.limit_ms ? PROOF_PENDING
+									   : PROOF_FAILS;
+}
+
+static enum proof_verdict service_proof_judge_evacuated(const struct service_proof *proof,
+							const struct cluster *c, const char **why)
+{
+	VEC_FOREACH (const char *, name, &proof->evacuated) {
+		const struct cluster_node *node = cluster_node_find(c, *name);
+		for (size_t i = 0; node != NULL && i < node->server_count; i++) {
+			const struct cluster_proxy *server = &c->proxies[node->servers[i]];
+			if (!hap_gets_clients(server->row) ||
+			    server_is_awaited(c, server->instance))
+				continue;
+			*why = arena_printf(
+				proof->arena, "%s/%s is still in rotation in HAProxy %s",
+				server->row->proxy, server->row->name, server->instance);
+			return service_proof_wait(proof);
+		}
+	}
+	return PROOF_WORKS;
+}
+
 static enum proof_verdict service_proof_judge(struct service_proof *proof, const struct path *path,
 					      struct proven_service *s, const char **why)
 {
@@ -312,7 +407,7 @@ static enum proof_verdict service_proof_judge(struct service_proof *proof, const
 			service_proof_note_held(proof, path, service);
 	}
 	if (broken != PATH_NONE) {
-		const bool may_come = service_proof_may_come(path, broken);
+		const bool may_come = s->recovers || service_proof_may_come(path, broken);
 		*why = arena_printf(proof->arena, "%s is %sdown: %s", s->name,
 				    s->is_target ? "still " : "",
 				    service_proof_cause(path, broken, proof->arena));
@@ -321,6 +416,10 @@ static enum proof_verdict service_proof_judge(struct service_proof *proof, const
 		const int64_t limit_ms =
 			may_come ? proof->options.limit_ms : s->busy_ms + SETTLE_MS;
 		return waited_ms < limit_ms ? PROOF_PENDING : PROOF_FAILS;
+	}
+	if (s->recovers && service_proof_is_stale(path->cluster, s->name)) {
+		*why = arena_printf(proof->arena, "no server of %s is listening", s->name);
+		return service_proof_wait(proof);
 	}
 	const uint32_t need =
 		s->is_target ? service_proof_find_need(path, service, false) : PATH_NONE;
@@ -350,9 +449,9 @@ static void service_proof_tick(void *user)
 	struct service_proof *proof = user;
 	const struct service_proof_options *o = &proof->options;
 	struct path *path = service_proof_copy_path(engine_path(o->engine));
-	enum proof_verdict worst = PROOF_WORKS;
 	const char *why = NULL;
-	proof->held = NULL;
+	enum proof_verdict worst = service_proof_judge_evacuated(proof, path->cluster, &why);
+	proof->held = proof->lost;
 	VEC_FOREACH (struct proven_service, service, &proof->services) {
 		if (worst == PROOF_FAILS)
 			break;

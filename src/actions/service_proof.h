@@ -6,21 +6,19 @@
 
 #pragma once
 
-#include <stddef.h>
 #include <stdint.h>
-
-#include "actions/commands/condition.h"
 
 struct engine;
 struct io;
 struct path;
 struct plan;
+struct preview;
 struct service_proof;
 
-/* Finds those services on the path as it is before the action. `previewed` are the places that the scheduler expects. Returns NULL
+/* Finds those services on the path as it is before the action. `preview` may be NULL. Returns NULL
  * if there are none. */
 struct service_proof *service_proof_new(const struct path *path, const struct plan *plan,
-					const struct condition *previewed, size_t count);
+					const struct preview *preview);
 
 struct service_proof_options {
 	struct io *io;

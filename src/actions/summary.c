@@ -14,6 +14,7 @@
 #include "base/text.h"
 
 #define LINE_SIZE 1024
+#define NAMED     3
 
 /* The parts of the line, which summary_join_parts() joins by "," and "and". */
 struct parts {
@@ -78,16 +79,16 @@ static void summary_find_outage(const struct plan *plan, const struct preview *p
 	size_t services = 0;
 	size_t frontends = 0;
 	VEC_FOREACH (const struct preview_backend, backend, &preview->backends)
-		services += backend->left == 0 && map_add(&counted, backend->backend, 0);
-	VEC_FOREACH (const struct preview_dependent, dependent, &preview->dependents)
-		services += !dependent->probable;
+		services += backend->left == 0 && !backend->is_idle &&
+			    traffic_find(&preview->traffic, backend->service) == NULL &&
+			    map_add(&counted, backend->service, 0);
 	map_done(&counted);
 	VEC_FOREACH (const struct step, step, &plan->steps)
 		frontends += step->change.kind == CHANGE_FRONTEND && !step->change.on;
 	size_t addresses = summary_count_addresses(preview, true);
 	size_t resources = summary_count_stops(preview, false) + preview->unrecovered;
 	summary_count_part(parts, plan, addresses, "VIP", "VIPs");
-	if (preview->no_balancer)
+	if (preview->no_balancer && preview->traffic.count == 0)
 		parts->items[parts->count++] = "all services";
 	else
 		summary_count_part(parts, plan, services, "service", "services");
@@ -110,8 +111,8 @@ static void summary_add_weaker(const struct plan *plan, const struct preview *pr
 	bool same = true;
 	for (size_t i = 0; i < preview->backends.count; i++) {
 		same = same && items[i].left == items[0].left && items[i].lost == items[0].lost;
-		if (map_add(&counted, items[i].backend, 0))
-			names[count++] = items[i].backend;
+		if (map_add(&counted, items[i].service, 0))
+			names[count++] = items[i].service;
 	}
 	map_done(&counted);
 	const char *whose = count > 2
@@ -164,23 +165,81 @@ static struct tally summary_count_changes(const struct preview *preview)
 	return tally;
 }
 
-/* An address of HAProxy takes all its services along, and so stands before the `longest` interruption. Two ranges and
- * the shorter interruptions would bury both; the list below has them. */
-static const char *summary_entry_first(const struct plan *plan, const struct forecast *f,
-				       const struct interruption *longest,
-				       const struct interruption *entry)
+const char *summary_outages(const struct preview *preview, size_t *at, size_t most,
+			    struct arena *arena)
 {
-	char entry_time[96];
-	char longest_time[96];
-	/* The count stands for all addresses. */
-	const char *who = (entry->is_vague || entry->bound.count > 0) && f->service_count > 1
-				  ? arena_printf(plan->arena, "%s%zu services are",
-						 f->is_vague ? "up to " : "", f->service_count)
-				  : arena_printf(plan->arena, "%s is", entry->title);
-	return arena_printf(plan->arena, "%s unreachable %s; %s %s %s", who,
-			    interruption_likely_time(entry, entry_time, sizeof(entry_time)),
-			    longest->title, interruption_verb(longest),
-			    interruption_likely_time(longest, longest_time, sizeof(longest_time)));
+	const struct traffic_impact *traffic = &preview->traffic;
+	const struct interruption *first = &traffic->outages[*at];
+	struct vec services = { 0 };
+	char time[96];
+	for (; *at < traffic->count && interruption_is_alike(first, &traffic->outages[*at]); ++*at)
+		VEC_PUSH(&services, const char *, traffic->outages[*at].service);
+	const char *who =
+		saying_list(&(struct names){ services.items, services.count }, most, arena);
+	const char *verb = services.count == 1 ? "is" : "are";
+	vec_done(&services);
+	if (first->lasts)
+		return arena_printf(arena, "%s %s be down", who,
+				    first->is_uncertain ? "may" : "will");
+	return arena_printf(arena, "%s %s down %s", who, first->is_uncertain ? "may be" : verb,
+			    interruption_likely_time(first, time, sizeof(time)));
+}
+
+/* The longest outage of services, and then the other services, or else a resource that is not on
+ * their routes. */
+static const char *summary_services(const struct plan *plan, const struct preview *preview)
+{
+	const struct traffic_impact *traffic = &preview->traffic;
+	size_t at = 0;
+	char time[96];
+	const char *text = summary_outages(preview, &at, NAMED, plan->arena);
+	const size_t others = traffic->count - at;
+	if (others > 0) {
+		const char *next = summary_outages(preview, &at, NAMED - 1, plan->arena);
+		if (at < traffic->count)
+			next = arena_printf(plan->arena, "%zu other services fail too", others);
+		return arena_printf(plan->arena, "%s; %s", text, next);
+	}
+	for (size_t i = 0; i < preview->forecast.count && !traffic->outages[0].lasts; i++) {
+		const struct interruption *item = &preview->forecast.items[i];
+		if (!item->lasts && map_get(&traffic->resources, item->service) == MAP_NONE)
+			return arena_printf(
+				plan->arena, "%s; %s%s %s %s", text,
+				traffic_find(traffic, item->service) == NULL ? "" : "resource ",
+				item->title, interruption_verb(item),
+				interruption_likely_time(item, time, sizeof(time)));
+	}
+	return text;
+}
+
+static bool summary_has_long(const struct interruption *items, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (!items[i].lasts && !interruption_is_short(&items[i]))
+			return true;
+	}
+	return false;
+}
+
+bool summary_takes_long(const struct preview *preview)
+{
+	return summary_has_long(preview->traffic.outages, preview->traffic.count) ||
+	       summary_has_long(preview->forecast.items, preview->forecast.count);
+}
+
+/* "requests to redis can fail", for the services that have no outage; or NULL. */
+static const char *summary_lags(const struct plan *plan, const struct preview *preview)
+{
+	const char **items = arena_array(plan->arena, preview->lags.count, sizeof(*items));
+	struct names names = { items, 0 };
+	for (size_t i = 0; i < preview->lags.count; i++) {
+		if (traffic_find(&preview->traffic, preview->lags.items[i].backend) == NULL)
+			items[names.count++] = preview->lags.items[i].backend;
+	}
+	if (names.count == 0)
+		return NULL;
+	return arena_printf(plan->arena, "requests to %s can fail",
+			    saying_list(&names, NAMED, plan->arena));
 }
 
 /* Appends the second of two interruptions to the `text` of the first, without repeating the verb. */
@@ -201,6 +260,8 @@ const char *summary_interruptions(const struct plan *plan, const struct preview 
 	char text[LINE_SIZE];
 	const struct forecast *f = &preview->forecast;
 	size_t first = 0;
+	if (preview->traffic.count > 0 && !preview->traffic.outages[0].lasts)
+		return summary_services(plan, preview);
 	while (first < f->count && f->items[first].lasts)
 		first++;
 	if (first == f->count)
@@ -211,10 +272,6 @@ const char *summary_interruptions(const struct plan *plan, const struct preview 
 		return arena_strdup(plan->arena, text);
 	if (others == 1)
 		return summary_add_second(plan, text, &f->items[first], &f->items[first + 1]);
-	for (size_t i = first + 1; i < f->count && !f->items[first].is_entry; i++) {
-		if (f->items[i].is_entry)
-			return summary_entry_first(plan, f, &f->items[first], &f->items[i]);
-	}
 	return arena_printf(plan->arena, "%s; %zu others recover sooner", text, others);
 }
 
@@ -246,7 +303,10 @@ static const char *summary_outage(const struct plan *plan, const struct preview 
 				  const struct parts *parts)
 {
 	bool one = parts->count == 1 && parts->things == 1;
-	return arena_printf(plan->arena, "OUTAGE: %s%s%s%s",
+	const bool has_services = preview->traffic.count > 0;
+	return arena_printf(plan->arena, "OUTAGE: %s%s%s%s%s%s",
+			    has_services ? summary_services(plan, preview) : "",
+			    has_services && (preview->ends_quorum || parts->count > 0) ? "; " : "",
 			    preview->ends_quorum ? "the cluster loses quorum" : "",
 			    preview->ends_quorum && parts->count > 0 ? ", " : "",
 			    summary_join_parts(parts, plan->arena),
@@ -264,7 +324,7 @@ static bool summary_has_pauses(const struct plan *plan, const struct preview *pr
 		if (step->trial_erased != NULL && tally.restarted > 0)
 			return true;
 	}
-	return summary_count_cut(plan) > 0 ||
+	return summary_count_cut(plan) > 0 || preview->traffic.count > 0 ||
 	       (preview->foreseen ? preview->forecast.count > 0
 				  : tally.restarted + tally.paused + tally.promoted > 0 ||
 					    summary_count_addresses(preview, false) > 0);
@@ -294,15 +354,19 @@ static const char *summary_calm(const struct plan *plan, const struct preview *p
 static const char *summary_label(const struct plan *plan, const struct preview *preview, bool meant,
 				 bool pauses)
 {
+	if (preview->traffic.doubt != NULL && (meant || (!pauses && preview->lags.count == 0)))
+		return "Impact unknown";
 	if (!meant && !pauses)
 		return preview->lags.count > 0 ? "Possible outage" : "No outage";
 	if (plan->supposed)
 		return "The cluster would recover";
-	return meant ? "As requested" : "Short outage";
+	if (meant && preview->traffic.count == 0)
+		return "As requested";
+	return summary_takes_long(preview) ? "Outage" : "Short outage";
 }
 
-const char *summary_text(const struct plan *plan, const struct preview *preview,
-			 enum severity *severity)
+static const char *summary_known(const struct plan *plan, const struct preview *preview,
+				 enum severity *severity)
 {
 	struct parts parts = { .count = 0 };
 	*severity = SEVERITY_WARNING;
@@ -310,14 +374,15 @@ const char *summary_text(const struct plan *plan, const struct preview *preview,
 		return arena_printf(plan->arena, "No preview, so the effects are unknown: %s",
 				    preview->error.text);
 	summary_find_outage(plan, preview, &parts);
-	if (preview->ends_quorum || parts.count > 0) {
+	if (preview->ends_quorum || parts.count > 0 ||
+	    (preview->traffic.count > 0 && preview->traffic.outages[0].lasts)) {
 		*severity = SEVERITY_CRITICAL;
 		return summary_outage(plan, preview, &parts);
 	}
 	bool meant = summary_count_stops(preview, true) > 0;
 	bool pauses = summary_has_pauses(plan, preview);
 	const char *interruptions = summary_interruptions(plan, preview);
-	const char *lags = check_lag_summary(&preview->lags, plan->arena);
+	const char *lags = summary_lags(plan, preview);
 	summary_find_changes(plan, preview, interruptions != NULL || (lags != NULL && !pauses),
 			     &parts);
 	if (lags != NULL && interruptions == NULL)
@@ -326,11 +391,28 @@ const char *summary_text(const struct plan *plan, const struct preview *preview,
 		parts.items[parts.count++] = lags;
 	if (parts.count == 0 && interruptions == NULL)
 		parts.items[parts.count++] = summary_calm(plan, preview);
-	if (!meant && !pauses && lags == NULL)
+	if (!meant && !pauses && lags == NULL && preview->traffic.doubt == NULL)
 		*severity = SEVERITY_OK;
 	return arena_printf(
 		plan->arena, "%s: %s%s%s%s", summary_label(plan, preview, meant, pauses),
 		text_or(interruptions, ""), interruptions == NULL || parts.count == 0 ? "" : "; ",
 		summary_join_parts(&parts, plan->arena),
 		preview->is_last ? "; one more node failure would then lose quorum" : "");
+}
+
+const char *summary_text(const struct plan *plan, const struct preview *preview,
+			 enum severity *severity)
+{
+	const char *text = summary_known(plan, preview, severity);
+	const struct names *unknown = &preview->traffic.unknown;
+	const char **items = arena_array(plan->arena, unknown->count, sizeof(*items));
+	struct names unnamed = { items, 0 };
+	for (size_t i = 0; i < unknown->count; i++) {
+		if (traffic_find(&preview->traffic, unknown->items[i]) == NULL)
+			items[unnamed.count++] = unknown->items[i];
+	}
+	if (unnamed.count == 0)
+		return text;
+	return arena_printf(plan->arena, "%s; %s may be affected", text,
+			    saying_list(&unnamed, NAMED, plan->arena));
 }

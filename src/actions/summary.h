@@ -5,8 +5,12 @@
 
 #pragma once
 
+#include <stdbool.h>
+#include <stddef.h>
+
 #include "model/severity.h"
 
+struct arena;
 struct plan;
 struct preview;
 
@@ -15,3 +19,11 @@ const char *summary_text(const struct plan *plan, const struct preview *preview,
 
 /* "web is down for about 4s (1s to 8s); 2 others recover sooner"; NULL: nothing is interrupted temporarily. */
 const char *summary_interruptions(const struct plan *plan, const struct preview *preview);
+
+/* Describes the outage `*at` together with the next ones that are as long, naming at most `most`:
+ * "api and web are down for about 4s". Advances `*at` past them. */
+const char *summary_outages(const struct preview *preview, size_t *at, size_t most,
+			    struct arena *arena);
+
+/* Whether an interruption that ends is not known to be short. */
+bool summary_takes_long(const struct preview *preview);

@@ -14,6 +14,7 @@
 #include "actions/run.h"
 #include "actions/sandbox/baseline.h"
 #include "actions/sandbox/preview.h"
+#include "actions/socket_level.h"
 #include "actions/sudo_note.h"
 #include "actions/text.h"
 #include "base/arena.h"
@@ -44,6 +45,7 @@ void task_free(struct task *task)
 	timer_stop(&task->timer);
 	action_lock_free(task->lock);
 	agent_query_free(task->query);
+	socket_level_free(task->levels);
 	preview_cancel(task->job);
 	baseline_free(task->options.baseline);
 	action_run_free(task->run);
@@ -132,6 +134,9 @@ bool task_command(struct task *task, const struct command_input *input, struct e
 	if (engine_cluster(task->options.engine) == NULL)
 		return error_set(err, "no cluster data yet");
 	task->plan = task_make_plan(task, err);
+	/* A job goes on to stop the host, and has warned of the requests that this costs. */
+	if (task->plan != NULL && task->plan->undrainable != NULL && !task->options.skips_proof)
+		return error_set(err, "%s", task->plan->undrainable);
 	return task->plan != NULL &&
 	       task_is_read(task->plan, engine_cluster(task->options.engine), err);
 }
@@ -292,6 +297,14 @@ static void task_agent_read(void *user)
 		task_preview(user);
 }
 
+static void task_levels_read(void *user, const struct error *refusal)
+{
+	if (refusal != NULL)
+		task_refuse(user, refusal);
+	else
+		task_start_preview(user);
+}
+
 void task_preview(struct task *task)
 {
 	while (task->plan->unread_agent != NULL) {
@@ -304,7 +317,13 @@ void task_preview(struct task *task)
 	}
 	task_refresh_lines(task);
 	task_set_stage(task, TASK_PREVIEWING);
-	task_start_preview(task);
+	socket_level_free(task->levels);
+	task->levels = NULL;
+	if (task->options.simulation == NULL)
+		task->levels = socket_level_check(task->options.io, task->options.engine,
+						  task->plan, task_levels_read, task);
+	if (task->levels == NULL)
+		task_start_preview(task);
 }
 
 /* Plans the confirmed action again on the current cluster. */
@@ -506,6 +525,7 @@ static void task_start_run(struct task *task, const char *refusal)
 		.wait_ms = task->options.wait_ms,
 		.continues = task->continues,
 		.undo_of = task->undo_of,
+		.preview = task->preview,
 		.skips_proof = task->options.skips_proof,
 		.refusal = arena_strdup(task->arena, refusal),
 		.progress = task_run_progress,

@@ -71,6 +71,7 @@ struct task {
 	struct plan *plan; /* NULL: none yet */
 	struct preview *preview; /* NULL: none yet */
 	struct agent_query *query; /* for plan.unread_agent, or NULL */
+	struct level_check *levels; /* or NULL */
 	struct error refusal;
 	struct preview_job *job;
 	struct action_lock *lock; /* from the confirmation on; NULL: none is needed */

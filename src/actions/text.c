@@ -280,8 +280,8 @@ static void text_add_backend(const struct plan *plan, const struct preview *prev
 		if (items[i].lost != backend->lost || items[i].left != backend->left)
 			continue;
 		before += i < at;
-		if (map_add_or_get(&named, items[i].backend, i) == i)
-			text_list_add(&list, items[i].backend);
+		if (map_add_or_get(&named, items[i].service, i) == i)
+			text_list_add(&list, items[i].service);
 		/* Only the first of them needs the whole list. */
 		if (before > 0 && list.count >= FOLD_FROM)
 			break;
@@ -433,12 +433,18 @@ const char *action_outcome_text(const struct action_result *result, struct arena
 	return result->kept == NULL ? text : arena_printf(arena, "%s; %s", text, result->kept);
 }
 
+static bool text_harms_clients(const struct preview *preview)
+{
+	return preview_stops(preview) || preview->traffic.count > 0 ||
+	       preview->traffic.doubt != NULL || summary_takes_long(preview);
+}
+
 enum risk action_risk(const struct plan *plan, const struct preview *preview)
 {
 	if (preview != NULL && preview->data_at_risk)
 		return RISK_DATA;
 	bool unsure = plan->warnings.count > 0 || (preview != NULL && !preview->ok);
-	bool stops = preview != NULL && !plan->supposed && preview_stops(preview);
+	bool stops = preview != NULL && !plan->supposed && text_harms_clients(preview);
 	bool misroutes = preview != NULL && plan->renews != NULL && preview->lags.count > 0;
 	return (unsure || stops || misroutes) && plan->risk == RISK_LOW ? RISK_STOPS : plan->risk;
 }
@@ -453,7 +459,24 @@ const char *action_sentence(const struct plan *plan)
 /* The longest interruptions have a line each, the others share one. */
 #define TIMED_MAX 5
 
-/* Adds the length of each service's interruption, unless the verdict has it already. */
+#define SERVICES_NAMED 24
+
+/* Lists the services, unless the verdict has named them all. */
+static void text_add_services(const struct plan *plan, const struct preview *preview,
+			      struct vec *lines)
+{
+	const struct traffic_impact *t = &preview->traffic;
+	/* A list spells out one more name rather than say "and 1 more". */
+	if (t->count < NAMED ||
+	    (t->count <= NAMED + 1 && interruption_is_alike(t->outages, &t->outages[t->count - 1])))
+		return;
+	text_add(plan, lines, SEVERITY_UNKNOWN, "Services");
+	for (size_t at = 0; at < preview->traffic.count;)
+		text_add(plan, lines, SEVERITY_INFO, "  %s",
+			 summary_outages(preview, &at, SERVICES_NAMED, plan->arena));
+}
+
+/* Adds the length of each resource's interruption, unless the verdict has it already. */
 static void text_add_interruptions(const struct plan *plan, const struct preview *preview,
 				   struct vec *lines)
 {
@@ -462,8 +485,9 @@ static void text_add_interruptions(const struct plan *plan, const struct preview
 	struct name_list shorter = { 0 };
 	char text[LINE_SIZE];
 	size_t timed = 0;
-	/* Services that stop for good are among the effects. */
-	if (summary_interruptions(plan, preview) == NULL || f->count < 2)
+	/* Resources that stop for good are among the effects. */
+	if (summary_interruptions(plan, preview) == NULL ||
+	    f->count < (preview->traffic.count > 0 ? 1 : 2))
 		return;
 	text_add(plan, lines, SEVERITY_UNKNOWN, "Downtime, longest first");
 	for (size_t i = 0; i < f->count; i++) {
@@ -591,6 +615,9 @@ void action_lines_in(const struct plan *plan, const struct preview *preview,
 		text_add(plan, lines, severity, "%s", summary);
 	}
 	at = text_set_part(lines, at, ACTION_VERDICT);
+	if (preview != NULL)
+		text_add_services(plan, preview, lines);
+	at = text_set_part(lines, at, ACTION_SERVICES);
 	if (preview != NULL)
 		text_add_interruptions(plan, preview, lines);
 	at = text_set_part(lines, at, ACTION_TIMES);

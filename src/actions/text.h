@@ -23,6 +23,7 @@ struct preview;
 /* The parts of the text, in order. */
 enum action_part {
 	ACTION_VERDICT = 0,
+	ACTION_SERVICES, /* all that fail */
 	ACTION_TIMES, /* the interruptions, which a dialog draws */
 	ACTION_WARNINGS,
 	ACTION_ADVICE, /* a way that costs clients less */

@@ -33,23 +33,39 @@ static void do_json_write_steps(struct emitter *e, const char *key, const struct
 	}
 }
 
+static void do_json_write_interruption(struct emitter *e, const struct interruption *item)
+{
+	bool timed = item->known && !item->lasts;
+	emit_text(e, "service", item->service);
+	emit_truth(e, "leader", tri_of(item->leader));
+	emit_truth(e, "lasts", tri_of(item->lasts));
+	emit_number(e, "least_ms", timed ? item->span.least_ms : -1);
+	emit_number(e, "likely_ms", timed ? item->span.likely_ms : -1);
+	emit_number(e, "most_ms", timed ? item->span.most_ms : -1);
+	emit_number(e, "limit_ms", item->lasts || item->is_unbounded ? -1 : item->span.most_ms);
+	emit_number(e, "after_ms", item->begin_ms);
+	emit_number(e, "times", item->count);
+}
+
 static void do_json_write_interruptions(struct emitter *e, const char *key,
 					const struct interruption *items, size_t count)
 {
-	for (size_t i = json_list(e, key); json_next(e, &i, count);) {
-		const struct interruption *item = &items[i];
-		bool timed = item->known && !item->lasts;
-		emit_text(e, "service", item->service);
-		emit_truth(e, "leader", tri_of(item->leader));
-		emit_truth(e, "lasts", tri_of(item->lasts));
-		emit_number(e, "least_ms", timed ? item->span.least_ms : -1);
-		emit_number(e, "likely_ms", timed ? item->span.likely_ms : -1);
-		emit_number(e, "most_ms", timed ? item->span.most_ms : -1);
-		emit_number(e, "limit_ms",
-			    item->lasts || item->is_unbounded ? -1 : item->span.most_ms);
-		emit_number(e, "after_ms", item->begin_ms);
-		emit_number(e, "times", item->count);
+	for (size_t i = json_list(e, key); json_next(e, &i, count);)
+		do_json_write_interruption(e, &items[i]);
+}
+
+static void do_json_write_services(struct emitter *e, const struct traffic_impact *t)
+{
+	for (size_t i = json_list(e, "services"); json_next(e, &i, t->count + t->direct_count);) {
+		const struct interruption *item =
+			i < t->count ? &t->outages[i] : &t->direct[i - t->count];
+		do_json_write_interruption(e, item);
+		emit_truth(e, "certain", tri_of(!item->is_uncertain));
 	}
+	emit_open(e, "impact_unknown", '[', false);
+	for (size_t i = 0; i < t->unknown.count; i++)
+		emit_text(e, NULL, t->unknown.items[i]);
+	emit_close(e);
 }
 
 static void do_json_write_foresight(struct emitter *e, const struct preview *preview)
@@ -113,6 +129,7 @@ static void do_json_write_traffic(struct emitter *e, const struct preview *previ
 		emit_text(e, "backend", backends[i].backend);
 		emit_number(e, "servers_lost", (int64_t)backends[i].lost);
 		emit_number(e, "servers_left", (int64_t)backends[i].left);
+		emit_truth(e, "idle", tri_of(backends[i].is_idle));
 	}
 	const struct preview_dependent *dependents = preview->dependents.items;
 	for (size_t i = json_list(e, "dependents"); json_next(e, &i, preview->dependents.count);) {
@@ -151,6 +168,7 @@ void do_write_json(const struct task *task, FILE *out)
 	emit_text(&e, "risk", risk_name(action_risk(plan, preview)));
 	emit_text(&e, "error", preview->ok ? NULL : preview->error.text);
 	emit_text(&e, "verdict", task->lines.count == 0 ? NULL : lines[0].text);
+	do_json_write_services(&e, &preview->traffic);
 	do_json_write_foresight(&e, preview);
 	emit_text(&e, "better",
 		  preview->better == NULL ? NULL

@@ -122,7 +122,12 @@ bool fix_guard_is_harmless(const struct task *task, const struct remedy_step *st
 		if (backend->left == 0)
 			return error_set(err, "backend %s loses its last server", backend->backend);
 	}
-	return fix_guard_check_changes(task, err);
+	if (!fix_guard_check_changes(task, err))
+		return false;
+	if (preview->traffic.count > 0 && preview->traffic.outages[0].lasts)
+		return error_set(err, "%s goes down", preview->traffic.outages[0].service);
+	return preview->traffic.doubt == NULL ||
+	       error_set(err, "its impact is unknown: %s", preview->traffic.doubt);
 }
 
 static bool fix_guard_check_journal(const struct journal *journal, const char *command,

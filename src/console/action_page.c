@@ -142,11 +142,6 @@ static void action_bars_write(const struct forecast *forecast, bool is_whole, st
 	if (forecast->count > SHOWN)
 		page_addf(page, ROLE_DIM, 2, "%zu more with shorter downtime",
 			  forecast->count - SHOWN);
-	if (forecast->services != NULL) {
-		char clean[SCRATCH_SIZE];
-		page_addf(page, ROLE_TEXT, 2, "Behind HAProxy: %s",
-			  text_clean(forecast->services, clean, sizeof(clean)));
-	}
 }
 
 /* Writes a sentence that needs two lines with one statement on each, where both fit. */
@@ -297,6 +292,8 @@ static void action_page_plan(const struct act_dialog *d, struct page *page, bool
 	const struct action_line *items = lines->items;
 	d->layer->dialog.folds = lines->count > 0 && items[lines->count - 1].part == ACTION_REST;
 	action_page_lines(lines, ACTION_VERDICT, ACTION_VERDICT, page);
+	if (d->layer->dialog.whole)
+		action_page_lines(lines, ACTION_SERVICES, ACTION_SERVICES, page);
 	if (preview != NULL)
 		action_bars_write(&preview->forecast, d->layer->dialog.whole, page);
 	if (preview != NULL && preview->forecast.count > 0 &&

@@ -1007,6 +1007,11 @@ bool engine_has_survey(const struct engine *engine)
 	return !query_is_awaited(&engine->scheduler, QUERY_SURVEY);
 }
 
+bool engine_has_network(const struct engine *engine)
+{
+	return !query_is_awaited(&engine->scheduler, QUERY_NETWORK);
+}
+
 enum dialect engine_dialect(const struct engine *engine)
 {
 	return survey_dialect(engine->survey, engine->options.dialect);

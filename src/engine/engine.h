@@ -120,6 +120,9 @@ bool engine_has_services(const struct engine *engine);
 /* True once the hosts have reported what they have installed (engine/survey.h), or failed to. */
 bool engine_has_survey(const struct engine *engine);
 
+/* The same for their addresses and listeners. */
+bool engine_has_network(const struct engine *engine);
+
 /* The dialect in which to show commands: the chosen one, else that of the nodes. Never DIALECT_AUTO. */
 enum dialect engine_dialect(const struct engine *engine);
 

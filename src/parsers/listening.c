@@ -23,6 +23,7 @@ struct listening_settings {
 	int64_t client_ms; /* -1: not set */
 	int64_t server_ms;
 	int64_t tunnel_ms;
+	bool never_retries;
 	bool asks_for_recovery; /* its tcp-check runs pg_is_in_recovery() */
 };
 
@@ -126,6 +127,12 @@ static void listening_read_line(struct listening_settings *s, const char *line, 
 	const char *last = blank + 1;
 	if (text_has_prefix(line, "default_backend "))
 		s->proxy.backend = last;
+	else if (text_has_prefix(line, "retries "))
+		s->never_retries = strcmp(last, "0") == 0;
+	else if (text_has_prefix(line, "option redispatch"))
+		s->proxy.redispatches = strcmp(last, "0") != 0;
+	else if (text_has_prefix(line, "no option redispatch"))
+		s->proxy.redispatches = false;
 	else if (text_has_prefix(line, "timeout client "))
 		s->client_ms = listening_timeout_ms(last);
 	else if (text_has_prefix(line, "timeout server "))
@@ -309,6 +316,7 @@ const struct network_proxy *listening_read(const char *text, size_t len, struct 
 		struct network_proxy *proxy = &proxies[(*count)++];
 		*proxy = settings.proxy;
 		proxy->name = from->name;
+		proxy->redispatches &= !settings.never_retries;
 		proxy->idle_ms = from->is_http ? -1 : listening_idle_ms(&settings);
 		if (strcmp(from->kind, "frontend") != 0)
 			proxy->backend = NULL;

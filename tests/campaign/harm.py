@@ -10,7 +10,7 @@ from catalog import SCENES
 BEFORE_S = 6  # what clients got in this long before a step is what the step is compared with
 TOTAL_S = 3  # a partial outage has become total once every request has failed for this long
 # A preview's verdict, as `holter do` and `holter fix` print it.
-ANNOUNCEMENT = re.compile(r"(?:Short outage|Possible outage|OUTAGE|As requested): .*")
+ANNOUNCEMENT = re.compile(r"(?:Short outage|Possible outage|Outage|OUTAGE|As requested): .*")
 
 
 def had_recovered(case, record):
@@ -43,7 +43,7 @@ def ended_by(step):
 
 def interrupted_by(preview):
     """The resources, VIPs and backends whose clients fail, by a holter-preview/1."""
-    keys = {"interruptions": "service", "addresses": "address", "dependents": "service", "check_lags": "backend"}
+    keys = {"services": "service", "interruptions": "service", "addresses": "address", "dependents": "service", "check_lags": "backend"}
     names = {entry[key] for section, key in keys.items() for entry in preview.get(section) or ()}
     return names | {entry["backend"] for entry in preview.get("backends") or () if entry["servers_left"] == 0}
 

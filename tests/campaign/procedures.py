@@ -178,7 +178,7 @@ def patch(operator):
 
 def patch_pair(operator):
     phases = patch_nodes(operator, pair.NAMES)
-    predicted = {name for _, name, prediction in phases if "Short outage" in prediction}
+    predicted = {name for _, name, prediction in phases if re.search("Short outage|Outage", prediction)}
     expect(operator.compare(phases) == predicted, f"each predicted outage happens: {predicted}")
 
 

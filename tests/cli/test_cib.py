@@ -208,6 +208,13 @@ class Places(OnCib):
         self.write(database(), schema="pacemaker-3.4")
         self.refused("CIB schema pacemaker-3.4 does not support the Promoted role", "ban", "sql-clone", "node1", "--lifetime=1h")
 
+    def test_the_head_of_an_ordering_chain_has_a_restart_preview(self):
+        clone = ('<clone id="{0}-clone">{1}<primitive id="{0}" class="systemd" type="{0}">'
+                 '<operations><op id="{0}-op" name="monitor" interval="9"/></operations></primitive></clone>')
+        self.write("".join(clone.format(name, meta(name, interleave=str(name != "a"))) for name in "abcd"),
+                   "".join(f'<rsc_order id="{first}{then}" first="{first}-clone" then="{then}-clone"/>' for first, then in ("ab", "bc", "cd")))
+        self.assertIn("d is down for", self.previewed("restart", "a-clone"))
+
     def test_bans_of_nodes_that_have_gone_are_cleared(self):
         gone = '<rsc_location id="cli-ban-address-on-{0}" rsc="address" role="Started" node="{0}" score="-INFINITY"/>'
         for words in (["address"], ["address", "old"]):

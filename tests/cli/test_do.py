@@ -416,6 +416,22 @@ class Haproxy(Do):
             self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
             self.assertIn("set server app/n1 state drain", result.stdout)
 
+    def test_a_socket_below_level_admin_is_refused_at_the_preview(self):
+        for self.balancer.level, command in ("user", "server-maint"), ("operator", "evacuate"):
+            self.refused(f"grants level {self.balancer.level}", command, "n1", "--preview")
+        self.assertEqual(self.do("standby", "n1", "--preview").returncode, 0)
+
+    def test_an_evacuation_is_not_verified_while_a_server_is_in_rotation(self):
+        self.balancer.stats = "# pxname,svname,scur,status,weight,type,mode,addr,\napp,n1,0,UP,1,2,tcp,,\napp,BACKEND,0,UP,1,1,tcp,,\n"
+        self.balancer.tell_state = lambda stream: stream.write("1\n# be_name srv_name srv_addr srv_admin_state srv_port\napp n1 192.0.2.1 0 80\n\n")
+        result = self.do("evacuate", "n1", "--yes=n1", "--wait=5s")
+        self.assertEqual(result.returncode, 3, result.stdout + result.stderr)
+        self.assertIn("app/n1 is still in rotation", result.stderr)
+
+    def test_a_failing_simulation_reports_its_own_error(self):
+        self.put("bin/crm_simulate", "#!/bin/sh\necho 'Schema validation of configuration is disabled' >&2; echo '<error>No way</error>'; exit 1\n", 0o755)
+        self.assertIn("crm_simulate: exit status 1: No way", self.do("standby", "n1", "--preview").stdout)
+
     def test_what_haproxy_says_no_to_is_2(self):
         self.balancer.answer = "Permission denied\n"
         result = self.do("server-maint", "app/n1", "--yes")

@@ -88,11 +88,10 @@ def a_socket_below_admin_and_a_file_are_named(lab):
     try:
         for level in ("user", "operator"):
             denied = lab.run("node1", lab.holter, *alone, f"--haproxy=unix:{folder}/{level}.sock", "server-maint", "one", "--yes")
-            assert denied.returncode == 2, denied.stdout + denied.stderr
+            assert denied.returncode == 1, denied.stdout + denied.stderr
             assert "the socket needs admin level" in denied.stderr, denied.stderr
-            # What may be looked at is shown all the same.
             shown = lab.run("node1", lab.holter, *alone, f"--haproxy=unix:{folder}/{level}.sock", "server-maint", "one", "--preview")
-            assert shown.returncode == 0 and "set server lone/one state maint" in shown.stdout, shown.stdout + shown.stderr
+            assert shown.returncode == 1 and f"grants level {level}" in shown.stderr, shown.stdout + shown.stderr
         # Whose mode or owner shuts one out.
         nobody = as_user("nobody", "nogroup", folder)
         shut = lab.run("node1", *nobody, lab.holter, *alone, f"--haproxy=unix:{folder}/admin.sock", "server-maint", "one", "--yes")

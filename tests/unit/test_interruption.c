@@ -496,7 +496,7 @@ static void the_time_of_a_fencing_is_learnt(void **state)
 }
 
 /* Several sockets of a frontend count once. */
-static void an_address_names_the_frontends_that_are_bound_to_it(void **state)
+static void an_address_with_frontends_leads_to_haproxy(void **state)
 {
 	static const char *const bound[][2] = { { "web", "192.0.2.1:80" },
 						{ "web", "192.0.2.1:443" },
@@ -514,7 +514,7 @@ static void an_address_names_the_frontends_that_are_bound_to_it(void **state)
 		builder_row(s.builder, HAP_LISTENER, bound[i][0], bound[i][1], "OPEN")
 			->texts[HAP_ADDR] = bound[i][1];
 	act(&s, WORK_STOP, "ip", IP, "n1", -1, -1);
-	assert_non_null(strstr(scene_end(&s), "ip (to web and api) is stopped afterward\n"));
+	assert_non_null(strstr(scene_end(&s), "ip (to HAProxy) is stopped afterward\n"));
 }
 
 int main(void)
@@ -536,7 +536,7 @@ int main(void)
 		cmocka_unit_test(requests_that_fail_in_haproxy_are_counted),
 		cmocka_unit_test(a_time_is_learnt_from_the_newest),
 		cmocka_unit_test(the_time_of_a_fencing_is_learnt),
-		cmocka_unit_test(an_address_names_the_frontends_that_are_bound_to_it),
+		cmocka_unit_test(an_address_with_frontends_leads_to_haproxy),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -19,6 +19,7 @@
 #include "model/bundle.h"
 #include "model/cib.h"
 #include "model/haproxy.h"
+#include "model/inventory/links.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
 #include "model/profile_agents.h"
@@ -65,15 +66,6 @@ static size_t daemons_find_resource(const struct command_input *input)
 	return CLUSTER_NONE;
 }
 
-/* False if Pacemaker runs HAProxy as something else than the unit "haproxy". */
-static bool daemons_is_haproxy_unit(const struct command_input *input)
-{
-	const size_t resource = daemons_find_resource(input);
-	return resource == CLUSTER_NONE ||
-	       text_is_choice("systemd:haproxy|service:haproxy",
-			      text_or(input->cluster->resources[resource].pcmk->agent, ""));
-}
-
 /* The bundle whose container is the node's HAProxy, or NULL. */
 static const struct cluster_resource *daemons_find_bundle(const struct command_input *input)
 {
@@ -83,6 +75,55 @@ static const struct cluster_resource *daemons_find_bundle(const struct command_i
 		return NULL;
 	const struct cluster_resource *bundle = &input->cluster->resources[replica.bundle];
 	return profile_agents_has(bundle->pcmk->bundle_type, AGENT_DOCKER_CLI) ? bundle : NULL;
+}
+
+/* What runs an HAProxy. Each member can be NULL. */
+struct haproxy_runner {
+	const char *unit; /* without ".service" */
+	const char *container;
+	const char *engine;
+};
+
+static struct haproxy_runner daemons_observe_runner(const struct cluster *c,
+						    const struct network_host *host,
+						    struct arena *arena)
+{
+	const struct link_owner *owner =
+		host->haproxy == NULL ? NULL : links_of_instance(c, host->haproxy->instance).owner;
+	struct haproxy_runner runner = { NULL };
+	if (owner == NULL)
+		return runner;
+	const struct network_daemon *daemon = owner->daemon;
+	const char *suffix = strrchr(text_or(daemon->unit, ""), '.');
+	if (daemon->holder == HOLDER_NONE && same_text(suffix, ".service") &&
+	    daemon->unit[0] != '-')
+		runner.unit = arena_strndup(arena, daemon->unit, (size_t)(suffix - daemon->unit));
+	if (text_is_choice("podman|docker", daemon->engine)) {
+		runner.container = daemon->container;
+		runner.engine = daemon->engine;
+	}
+	return runner;
+}
+
+/* As its host reports it, or else as Pacemaker is configured. */
+static struct haproxy_runner daemons_find_runner(const struct command_input *input,
+						 const struct network_host *host,
+						 struct arena *arena)
+{
+	const struct cluster *c = input->cluster;
+	const size_t resource = daemons_find_resource(input);
+	const struct cluster_resource *bundle = daemons_find_bundle(input);
+	struct haproxy_runner runner = daemons_observe_runner(c, host, arena);
+	if (runner.unit != NULL || runner.container != NULL)
+		return runner;
+	if (bundle != NULL) {
+		runner.container = c->resources[resource].pcmk->id;
+		runner.engine = bundle->pcmk->bundle_type;
+	} else if (resource == CLUSTER_NONE || text_is_choice("systemd:haproxy|service:haproxy",
+							      c->resources[resource].pcmk->agent)) {
+		runner.unit = facts_haproxy_unit(host->facts);
+	}
+	return runner;
 }
 
 static bool daemons_check_config(const struct network_host *host, struct error *err)
@@ -157,14 +198,13 @@ static struct step *daemons_add_systemctl(const struct command_input *input, str
 }
 
 static struct step *daemons_signal_container(const struct command_input *input, struct plan *plan,
-					     const struct cluster_resource *bundle,
+					     const struct haproxy_runner *runner,
 					     const char *signal)
 {
-	const char *container = input->cluster->resources[daemons_find_resource(input)].pcmk->id;
 	return DAEMONS_RUN(input, plan,
-			   arena_printf(plan->arena, "send SIG%s to %s", signal, container),
-			   bundle->pcmk->bundle_type, "kill",
-			   arena_printf(plan->arena, "--signal=%s", signal), "--", container);
+			   arena_printf(plan->arena, "send SIG%s to %s", signal, runner->container),
+			   runner->engine, "kill", arena_printf(plan->arena, "--signal=%s", signal),
+			   "--", runner->container);
 }
 
 /* A suspended HAProxy ignores systemd's stop until its timeout. Under Pacemaker that is a failed stop, for which the node is fenced. */
@@ -173,19 +213,18 @@ static void daemons_kill_suspended(const struct command_input *input, struct pla
 	const struct network_host *host = daemons_find_host(input, NULL);
 	if (host == NULL || host->facts->haproxy != PROCESS_SUSPENDED)
 		return;
-	const struct cluster_resource *bundle = daemons_find_bundle(input);
-	if (bundle != NULL) {
+	const struct haproxy_runner runner = daemons_find_runner(input, host, plan->arena);
+	if (runner.container != NULL) {
 		/* Otherwise the agent kills it, just before its stop times out. */
-		daemons_signal_container(input, plan, bundle, "KILL")->go_on = true;
+		daemons_signal_container(input, plan, &runner, "KILL")->go_on = true;
 		return;
 	}
-	if (!daemons_is_haproxy_unit(input)) {
+	if (runner.unit == NULL) {
 		plan_warn(plan, "HAProxy is suspended; if its stop times out, Pacemaker fences %s",
 			  host->name);
 		return;
 	}
-	DAEMONS_RUN(input, plan, "kill haproxy", "systemctl", "kill",
-		    facts_haproxy_unit(host->facts), "--signal=KILL");
+	DAEMONS_RUN(input, plan, "kill haproxy", "systemctl", "kill", runner.unit, "--signal=KILL");
 }
 
 static void daemons_expect_answer(struct plan *plan, const struct network_host *host)
@@ -290,8 +329,15 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 	else
 		plan_warn(plan, "HAProxy on %s is running, and its open connections are dropped",
 			  host->name);
-	daemons_add_systemctl(input, plan, "restart", facts_haproxy_unit(host->facts))
-		->undo_reason = "a restart cannot be undone";
+	const struct haproxy_runner runner = daemons_find_runner(input, host, plan->arena);
+	struct step *restart;
+	if (runner.unit != NULL)
+		restart = daemons_add_systemctl(input, plan, "restart", runner.unit);
+	else
+		restart = DAEMONS_RUN(input, plan, "restart HAProxy's container", runner.engine,
+				      "restart", "--", runner.container);
+	restart->undo_reason = "a restart cannot be undone";
+	plan->restarts_haproxy = plan->renews;
 	daemons_expect_answer(plan, host);
 	return true;
 }
@@ -304,18 +350,23 @@ static bool daemons_can_reload_haproxy(const struct command_input *input, struct
 	if (network_is_haproxy_down(host))
 		return error_set(err, "HAProxy on %s is not running; see haproxy-restart",
 				 host->name);
-	if (!daemons_is_haproxy_unit(input) && daemons_find_bundle(input) == NULL)
-		return error_set(err, "HAProxy on %s is not the unit haproxy; see haproxy-restart",
-				 host->name);
-	return true;
+	struct arena *arena = arena_new();
+	const struct haproxy_runner runner = daemons_find_runner(input, host, arena);
+	const bool is_known = runner.unit != NULL || runner.container != NULL;
+	arena_free(arena);
+	return is_known ||
+	       error_set(err, "HAProxy on %s has no known unit or container; see haproxy-restart",
+			 host->name);
 }
 
 /* SIGUSR2 reloads a master process, and the systemd wrapper of older versions. */
 static void daemons_reload_container(const struct command_input *input, struct plan *plan,
-				     const struct cluster_resource *bundle)
+				     const struct haproxy_runner *runner)
 {
-	const struct cib_storage *storage = bundle->cib == NULL ? NULL : bundle->cib->storage;
-	daemons_signal_container(input, plan, bundle, "USR2");
+	const struct cluster_resource *bundle = daemons_find_bundle(input);
+	const struct cib_storage *storage =
+		bundle == NULL || bundle->cib == NULL ? NULL : bundle->cib->storage;
+	daemons_signal_container(input, plan, runner, "USR2");
 	for (size_t i = 0; storage != NULL && i < storage->volume_count; i++) {
 		const struct cib_volume *volume = &storage->volumes[i];
 		if (profile_names_is_copied_volume(volume->target))
@@ -331,11 +382,11 @@ static bool daemons_plan_haproxy_reload(const struct command_input *input, struc
 {
 	const struct network_host *host = daemons_known_host(input);
 	plan->summary = arena_printf(plan->arena, "reload HAProxy on %s", host->name);
-	const struct cluster_resource *bundle = daemons_find_bundle(input);
-	if (bundle != NULL)
-		daemons_reload_container(input, plan, bundle);
+	const struct haproxy_runner runner = daemons_find_runner(input, host, plan->arena);
+	if (runner.container != NULL)
+		daemons_reload_container(input, plan, &runner);
 	else
-		daemons_add_systemctl(input, plan, "reload", facts_haproxy_unit(host->facts));
+		daemons_add_systemctl(input, plan, "reload", runner.unit);
 	daemons_expect_answer(plan, host);
 	daemons_note_new_process(input->cluster, plan, host);
 	plan_note_add(plan, "open connections finish in the old process; weights and limits that "
@@ -364,6 +415,7 @@ static bool daemons_plan_keepalived_restart(const struct command_input *input, s
 		    network_is_haproxy_down(host))
 			continue;
 		plan->risk = RISK_STOPS;
+		plan->restarts_keepalived = arena_strdup(plan->arena, host->name);
 		plan_warn(plan, "%s leaves %s, and its open connections are dropped", vip->address,
 			  host->name);
 	}

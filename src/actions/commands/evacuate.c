@@ -12,6 +12,7 @@
 #include "actions/commands/servers.h"
 #include "actions/commands/settings.h"
 #include "base/attr.h"
+#include "model/inventory/links.h"
 #include "model/saying.h"
 #include "model/tri.h"
 
@@ -71,6 +72,14 @@ static bool evacuate_warn_of_level(const struct cluster *cluster, struct plan *p
 		if (!server_is_read_only(cluster, server))
 			continue;
 		read_only++;
+		const struct server_link link = links_of_server(cluster, server);
+		if (hap_gets_clients(server->row) && link.gap == GAP_NONE &&
+		    link.resource == CLUSTER_NONE)
+			plan->undrainable = arena_printf(
+				plan->arena,
+				"%s/%s would stay in rotation, because the socket of HAProxy %s is "
+				"missing or at level user; use standby to move only the resources",
+				server->row->proxy, server->row->name, server->instance);
 		if (map_add(&seen, server->row->proxy, 0))
 			VEC_PUSH(&backends, const char *, server->row->proxy);
 	}
@@ -117,6 +126,7 @@ static bool plan_evacuate(const struct command_input *input, struct plan *plan, 
 	const struct condition idle = { .kind = CONDITION_NO_SESSIONS, .name = name };
 	const struct condition empty = { .kind = CONDITION_EMPTY, .name = name };
 	plan->summary = arena_printf(plan->arena, "evacuate %s", name);
+	VEC_PUSH(&plan->evacuated, const char *, name);
 	balancers_warn_unread(input->cluster, NULL, plan);
 	if (!drain_servers(input, plan, node, err))
 		return false;

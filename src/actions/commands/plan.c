@@ -22,6 +22,7 @@ void plan_free(struct plan *plan)
 	vec_done(&plan->steps);
 	vec_done(&plan->ends);
 	vec_done(&plan->expected);
+	vec_done(&plan->evacuated);
 	vec_done(&plan->notes);
 	vec_done(&plan->warnings);
 	arena_free(plan->arena);

@@ -132,6 +132,10 @@ struct plan {
 	const char *
 		lasting; /* what is so from then on, until a person ends it; NULL: nothing else than was asked */
 	const char *renews; /* the running HAProxy that a new process replaces, or NULL */
+	const char *restarts_haproxy; /* the same, if holter stops it first */
+	const char *restarts_keepalived; /* on this host, or NULL */
+	struct vec evacuated; /* const char *: nodes whose servers must leave the rotation */
+	const char *undrainable; /* why one of those cannot, or NULL */
 	bool cut_off; /* it has a warning that this node may be cut off from the others */
 	bool supposed; /* what if: its step is only tried, and there is nothing to do */
 	struct vec steps; /* of struct step */

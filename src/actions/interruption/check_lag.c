@@ -15,10 +15,8 @@
 #include "base/vec.h"
 #include "model/cluster.h"
 #include "model/placement/place.h"
-#include "model/saying.h"
 
-#define BACKENDS_NAMED 3
-#define DEFAULT_FALL   3
+#define DEFAULT_FALL 3
 
 /* What the plan's transitions do. */
 struct lag_facts {
@@ -101,7 +99,7 @@ static bool check_lag_keeps_server_out(const struct cluster *c, const struct clu
 static struct check_lag check_lag_measure(const struct cluster *c, const struct cluster_service *s,
 					  enum check_lag_cause cause, struct arena *arena)
 {
-	struct check_lag lag = { arena_strdup(arena, s->backend), cause, -1, -1 };
+	struct check_lag lag = { arena_strdup(arena, s->shared_name), cause, -1, -1 };
 	SERVICE_FOREACH_SERVER (server, c, s) {
 		lag.fall = MAX(lag.fall, server->row->numbers[HAP_CHECK_FALL]);
 		if (server->row->state == HAP_STATE_DOWN)
@@ -128,13 +126,13 @@ struct check_lags check_lag_find(const struct check_lag_input *input, struct are
 		if (s->purpose == PURPOSE_PRIMARY && s->is_checked_by_string &&
 		    s->resource != CLUSTER_NONE && facts.gains_replica[s->resource])
 			cause = LAG_ROLE_CHANGES;
-		else if (map_get(input->failing_over, s->backend) != MAP_NONE)
+		else if (map_get(input->failing_over, s->shared_name) != MAP_NONE)
 			cause = LAG_SERVER_STOPS;
 		else if (is_new && check_lag_keeps_server_out(cluster, s))
 			cause = LAG_NEW_HAPROXY;
 		else
 			continue;
-		if (map_add(&listed, s->backend, 0))
+		if (map_add(&listed, s->shared_name, 0))
 			VEC_PUSH(&found, struct check_lag,
 				 check_lag_measure(cluster, s, cause, arena));
 	}
@@ -148,18 +146,6 @@ int64_t check_lag_estimate_ms(const struct check_lag *lag)
 {
 	const int64_t checks = lag->fall > 0 ? MIN(lag->fall, INT32_MAX) : DEFAULT_FALL;
 	return checks * (MIN(MAX(lag->check_ms, 0), INT32_MAX) + FORECAST_CHECK_MS);
-}
-
-const char *check_lag_summary(const struct check_lags *lags, struct arena *arena)
-{
-	if (lags->count == 0)
-		return NULL;
-	const char **backends = arena_array(arena, lags->count, sizeof(*backends));
-	for (size_t i = 0; i < lags->count; i++)
-		backends[i] = lags->items[i].backend;
-	const struct names names = { backends, lags->count };
-	return arena_printf(arena, "requests to %s can fail",
-			    saying_list(&names, BACKENDS_NAMED, arena));
 }
 
 const char *check_lag_text(const struct check_lag *lag, struct arena *arena)

@@ -16,7 +16,7 @@ struct map;
 struct vec;
 
 enum check_lag_cause {
-	LAG_SERVER_STOPS, /* a server that may have all clients stops without being drained */
+	LAG_SERVER_STOPS, /* a server stops undrained, and its requests are not redispatched */
 	LAG_ROLE_CHANGES, /* a server has passed the check for the primary, and becomes a replica */
 	LAG_NEW_HAPROXY, /* a new process starts with all servers up */
 };
@@ -45,9 +45,6 @@ struct check_lags check_lag_find(const struct check_lag_input *input, struct are
 
 /* How long it lasts at HAProxy's default check interval. */
 int64_t check_lag_estimate_ms(const struct check_lag *lag);
-
-/* "requests to redis can fail"; NULL if there are none. */
-const char *check_lag_summary(const struct check_lags *lags, struct arena *arena);
 
 /* "redis: a new HAProxy process …" */
 const char *check_lag_text(const struct check_lag *lag, struct arena *arena);

@@ -14,25 +14,21 @@
 #include "base/find_text.h"
 #include "base/map.h"
 #include "base/num.h"
-#include "base/text.h"
 #include "model/cluster.h"
-#include "model/network/network.h"
 #include "model/placement/place.h"
-#include "model/profile_names.h"
-#include "model/saying.h"
-
-enum which { LEAST = 0, LIKELY, MOST, WHICH_COUNT };
 
 /* Time between two transitions of a plan: until holter sees the end of one and has taken the next step. */
 static const struct span between = { .least_ms = 200, .likely_ms = 700, .most_ms = 2000 };
 
-static int64_t forecast_span_at(const struct span *span, enum which which)
+static int64_t forecast_span_at(const struct span *span, enum pace pace)
 {
-	return which == LEAST ? span->least_ms : which == LIKELY ? span->likely_ms : span->most_ms;
+	return pace == PACE_LEAST    ? span->least_ms
+	       : pace == PACE_LIKELY ? span->likely_ms
+				     : span->most_ms;
 }
 
 static struct taking *forecast_estimate(const struct forecast_input *input,
-					const struct transition *t, enum which which,
+					const struct transition *t, enum pace pace,
 					struct arena *arena)
 {
 	struct taking *takings = arena_array(arena, t->count + 1, sizeof(*takings));
@@ -40,40 +36,36 @@ static struct taking *forecast_estimate(const struct forecast_input *input,
 		struct span span;
 		takings[i].guessed =
 			!durations_estimate(input->durations, &t->actions[i], t->fencing_ms, &span);
-		takings[i].ms = forecast_span_at(&span, which);
+		takings[i].ms = forecast_span_at(&span, pace);
 		if (input->fences && t->actions[i].work == WORK_FENCE)
-			takings[i].ms += forecast_span_at(&input->notice, which);
+			takings[i].ms += forecast_span_at(&input->notice, pace);
 	}
 	return takings;
 }
 
-/* Simulates all transitions with the least, likely or most durations. */
-static struct run_transition *forecast_run_all(const struct forecast_input *input, enum which which,
-					       struct arena *arena)
+struct run_transition *forecast_run_all(const struct forecast_input *input, enum pace pace,
+					struct arena *arena)
 {
 	struct run_transition *runs =
 		arena_array(arena, input->transition_count + 1, sizeof(*runs));
 	struct moment now = MOMENT_NOW;
-	now.ms = input->lost_count > 0 ? forecast_span_at(&input->notice, which) : 0;
+	now.ms = input->lost_count > 0 ? forecast_span_at(&input->notice, pace) : 0;
 	for (size_t i = 0; i < input->transition_count; i++) {
 		const struct transition *t = input->transitions[i];
 		struct course_step *steps = arena_array(arena, t->count + 1, sizeof(*steps));
-		now = course_run(t, forecast_estimate(input, t, which, arena), now, steps);
-		now.ms += forecast_span_at(&between, which);
+		now = course_run(t, forecast_estimate(input, t, pace, arena), now, steps);
+		now.ms += forecast_span_at(&between, pace);
 		runs[i] = (struct run_transition){ t, steps };
 	}
 	return runs;
 }
 
-/* Time until HAProxy uses a server again: if it has marked the server as down, `rise` checks must succeed first. */
-static int64_t forecast_checks_ms(const struct used_service *service, int64_t gap_ms,
-				  enum which which)
+int64_t forecast_checks_ms(int64_t fall, int64_t rise, int64_t gap_ms, enum pace pace)
 {
-	int64_t missed = which == MOST ? service->fall - 1 : service->fall;
-	if (service->rise <= 0 || which == LEAST || gap_ms < missed * FORECAST_CHECK_MS ||
-	    gap_ms == 0)
+	int64_t missed = pace == PACE_MOST ? fall - 1 : fall;
+	if (rise <= 0 || pace == PACE_LEAST || gap_ms < missed * FORECAST_CHECK_MS || gap_ms == 0)
 		return 0;
-	return service->rise * FORECAST_CHECK_MS - (which == LIKELY ? FORECAST_CHECK_MS / 2 : 0);
+	return rise * FORECAST_CHECK_MS - (pace == PACE_LIKELY ? FORECAST_CHECK_MS / 2 : 0);
 }
 
 /* Longer operations can make an interruption shorter, so the range is sorted here. */
@@ -121,104 +113,24 @@ static void forecast_await_promotion(const struct forecast_input *input, struct 
 	}
 }
 
-#define TITLE_NAMES 2
-
-/* Finds the services on a VIP, if haproxy.cfg has only listen sections. With a separate frontend,
- * its rules decide which backends are used. */
-static bool forecast_find_bound(const struct cluster *c, const char *address, struct arena *arena,
-				struct names *out)
-{
-	const struct network_vip *vip = network_find_vip(c, address);
-	if (vip == NULL || vip->holder == NULL || vip->holder->facts->proxy_count == 0)
-		return false;
-	const struct network_facts *facts = vip->holder->facts;
-	for (size_t i = 0; i < facts->proxy_count; i++) {
-		if (facts->proxies[i].bind_count == 0 || facts->proxies[i].backend != NULL ||
-		    facts->proxies[i].route != ROUTE_DEFAULT)
-			return false;
-	}
-	const char **items = arena_array(arena, vip->frontends.count, sizeof(*items));
-	*out = (struct names){ items, 0 };
-	for (size_t i = 0; i < vip->frontends.count; i++) {
-		if (!profile_names_is_stats(vip->frontends.items[i]))
-			items[out->count++] = arena_strdup(arena, vip->frontends.items[i]);
-	}
-	return true;
-}
-
-static const char *forecast_bound_title(const struct interruption *item, struct arena *arena)
-{
-	if (item->bound.count == 0)
-		return arena_printf(arena, "%s (VIP)", item->service);
-	if (item->bound.count > TITLE_NAMES)
-		return arena_printf(arena, "%s (to %zu services)", item->service,
-				    item->bound.count);
-	return arena_printf(arena, "%s (to %s)", item->service,
-			    saying_list(&item->bound, TITLE_NAMES, arena));
-}
-
-/* The id of an address names no service: its title has the frontends that are bound to it, as far as HAProxy tells.
- * Sets `is_entry`, `is_vague` and `bound`. */
 static const char *forecast_title(const struct cluster *c, const struct used_services *services,
-				  struct interruption *item, struct arena *arena)
+				  const char *id, struct arena *arena)
 {
-	const char *id = item->service;
 	const size_t at = map_get(&services->addresses, id);
 	if (at == MAP_NONE)
 		return id;
-	const struct cluster_vip *vip = &c->vips[at];
-	if (vip->proxy_count == 0 && forecast_find_bound(c, vip->address, arena, &item->bound)) {
-		item->is_entry = item->bound.count > 0;
-		return forecast_bound_title(item, arena);
-	}
-	item->is_entry = vip->proxy_count > 0 || placement_leads_to_haproxy(c, vip);
-	item->is_vague = item->is_entry && vip->proxy_count == 0;
-	if (vip->proxy_count == 0)
-		return arena_printf(arena, "%s (%s)", id, item->is_entry ? "to HAProxy" : "VIP");
-	const char **items = arena_array(arena, vip->proxy_count, sizeof(*items));
-	struct names names = { items, 0 };
-	for (size_t i = 0; i < vip->proxy_count; i++) {
-		items[names.count] = c->proxies[vip->proxies[i]].row->proxy;
-		names.count += !text_is_among(items, names.count, items[names.count]);
-	}
-	return arena_printf(arena, "%s (to %s)", id, saying_list(&names, TITLE_NAMES, arena));
+	return arena_printf(arena, "%s (%s)", id,
+			    placement_leads_to_haproxy(c, &c->vips[at]) ? "to HAProxy" : "VIP");
 }
 
-/* Names the services behind the interrupted addresses. Without `option socket-stats` or haproxy.cfg,
- * any service may be. */
-static void forecast_name_services(const struct cluster *c, struct forecast *forecast,
-				   struct arena *arena)
-{
-	struct map bound = { 0 };
-	forecast->is_vague = false;
-	for (size_t i = 0; i < forecast->count; i++) {
-		const struct interruption *item = &forecast->items[i];
-		forecast->is_vague |= item->is_vague;
-		for (size_t k = 0; k < item->bound.count; k++)
-			map_add(&bound, item->bound.items[k], 0);
-	}
-	const char **items = arena_array(arena, c->service_count, sizeof(*items));
-	struct names names = { items, 0 };
-	for (size_t i = 0;
-	     i < c->service_count && c->services[i].instance == c->services[0].instance; i++) {
-		/* HAProxy's own page of statistics has no servers. */
-		if (c->services[i].servers_total > 0 &&
-		    (forecast->is_vague || map_get(&bound, c->services[i].backend) != MAP_NONE))
-			items[names.count++] = c->services[i].name;
-	}
-	map_done(&bound);
-	if (!forecast->is_vague && names.count <= TITLE_NAMES)
-		names.count = 0;
-	forecast->services = names.count == 0 ? NULL : saying_list(&names, 3, arena);
-	forecast->service_count = names.count;
-}
-
-static int forecast_longest_first(const void *a, const void *b)
+int forecast_longest_first(const void *a, const void *b)
 {
 	const struct interruption *x = a;
 	const struct interruption *y = b;
 	if (x->lasts != y->lasts)
 		return x->lasts ? -1 : 1;
+	if (x->is_uncertain != y->is_uncertain)
+		return x->is_uncertain ? 1 : -1;
 	if (x->is_unbounded != y->is_unbounded)
 		return x->is_unbounded ? -1 : 1;
 	/* An unknown duration may be as long as its timeout. */
@@ -231,38 +143,37 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena, s
 {
 	struct arena *scratch = arena_new();
 	struct used_services services;
-	struct predicted *gaps[WHICH_COUNT];
+	struct predicted *gaps[PACE_COUNT];
 	struct vec items = { 0 };
 	struct vec order = { 0 };
 	service_find_used(&services, input->cluster, arena);
 	size_t count = services.services.count;
-	for (int which = LEAST; which < WHICH_COUNT; which++) {
+	for (int pace = PACE_LEAST; pace < PACE_COUNT; pace++) {
 		const struct run_transition *runs =
-			forecast_run_all(input, (enum which)which, scratch);
-		gaps[which] = arena_array(scratch, count + 1, sizeof(struct predicted));
+			forecast_run_all(input, (enum pace)pace, scratch);
+		gaps[pace] = arena_array(scratch, count + 1, sizeof(struct predicted));
 		predicted_find(input->cluster, &services, runs, input->transition_count,
-			       input->lost, input->lost_count, gaps[which]);
-		if (which == LIKELY)
+			       input->lost, input->lost_count, gaps[pace]);
+		if (pace == PACE_LIKELY)
 			order_describe(input->cluster, &services, runs, input->transition_count,
 				       arena, &order);
 	}
 	const struct used_service *all = services.services.items;
 	for (size_t i = 0; i < count; i++) {
-		if (gaps[LIKELY][i].count + gaps[MOST][i].count == 0)
+		if (gaps[PACE_LIKELY][i].count + gaps[PACE_MOST][i].count == 0)
 			continue;
-		for (int which = LEAST; which < WHICH_COUNT; which++)
-			gaps[which][i].total_ms += forecast_checks_ms(
-				&all[i], gaps[which][i].total_ms, (enum which)which);
+		for (int pace = PACE_LEAST; pace < PACE_COUNT; pace++)
+			gaps[pace][i].total_ms += forecast_checks_ms(
+				all[i].fall, all[i].rise, gaps[pace][i].total_ms, (enum pace)pace);
 		struct interruption *item = vec_push(&items, sizeof(*item));
-		*item = forecast_conclude(&all[i], &gaps[LEAST][i], &gaps[LIKELY][i],
-					  &gaps[MOST][i]);
+		*item = forecast_conclude(&all[i], &gaps[PACE_LEAST][i], &gaps[PACE_LIKELY][i],
+					  &gaps[PACE_MOST][i]);
 		forecast_await_promotion(input, item);
-		item->title = forecast_title(input->cluster, &services, item, arena);
+		item->title = forecast_title(input->cluster, &services, item->service, arena);
 	}
 	vec_sort(&items, sizeof(struct interruption), forecast_longest_first);
 	out->count = items.count;
 	out->items = vec_give(&items, sizeof(struct interruption), arena);
-	forecast_name_services(input->cluster, out, arena);
 	out->order_count = order.count;
 	out->order = vec_give(&order, sizeof(struct order_line), arena);
 	service_free_used(&services);
@@ -274,6 +185,18 @@ const struct interruption *forecast_find(const struct forecast *forecast, const 
 	return FIND_BY(forecast->items, forecast->count, service, service);
 }
 
+#define SHORT_MS   60000
+#define MINUTES_MS 120000
+
+bool interruption_is_short(const struct interruption *interruption)
+{
+	if (interruption->lasts || interruption->is_unbounded)
+		return false;
+	/* Operations rarely take as long as their timeouts. */
+	return interruption->known ? interruption->span.likely_ms < SHORT_MS
+				   : interruption->span.most_ms < MINUTES_MS;
+}
+
 /* A rounded time: whole seconds, from two minutes on whole minutes. */
 struct rounded_time {
 	int64_t number;
@@ -282,9 +205,28 @@ struct rounded_time {
 
 static struct rounded_time forecast_round(int64_t ms, int64_t rounding_ms)
 {
-	if (ms < 120000)
+	if (ms < MINUTES_MS)
 		return (struct rounded_time){ (ms + rounding_ms) / 1000, "s" };
 	return (struct rounded_time){ (ms + rounding_ms * 60) / 60000, "m" };
+}
+
+static struct rounded_time forecast_round_shown(const struct interruption *item)
+{
+	return item->known ? forecast_round(item->span.likely_ms, 500)
+			   : forecast_round(item->span.most_ms, 999);
+}
+
+bool interruption_is_alike(const struct interruption *a, const struct interruption *b)
+{
+	const struct rounded_time x = forecast_round_shown(a);
+	const struct rounded_time y = forecast_round_shown(b);
+	if (a->is_uncertain != b->is_uncertain)
+		return false;
+	if (a->lasts || b->lasts)
+		return a->lasts == b->lasts;
+	if (a->is_unbounded || b->is_unbounded)
+		return a->is_unbounded == b->is_unbounded;
+	return a->known == b->known && x.number == y.number && x.unit[0] == y.unit[0];
 }
 
 /* The duration without its range: "about 4s". */

@@ -16,6 +16,7 @@
 
 struct arena;
 struct cluster;
+struct run_transition;
 
 /* HAProxy's default for the time between two checks, which its statistics do not have. */
 #define FORECAST_CHECK_MS 2000
@@ -23,10 +24,9 @@ struct cluster;
 /* All interruptions of one service. */
 struct interruption {
 	const char *service;
-	const char *title; /* for people; an address has what it leads to: "vip (to web and api)" */
-	bool is_entry; /* it is an address by which clients reach HAProxy */
-	bool is_vague; /* … and HAProxy does not tell which services are behind it */
-	struct names bound; /* the services that haproxy.cfg binds to this address */
+	const char *title; /* "vip (to HAProxy)" */
+	bool is_uncertain; /* its clients may use only the VIPs that stay up */
+	bool is_inherited; /* from a service that it needs */
 	bool leader; /* only its leader is missing; other instances may serve readers */
 	struct span span; /* in total */
 	int64_t begin_ms; /* of the first interruption */
@@ -39,10 +39,6 @@ struct interruption {
 struct forecast {
 	const struct interruption *items; /* permanent ones first, then the longest first */
 	size_t count;
-	/* The services behind the addresses, if a title does not name them: "web and api"; or NULL. */
-	const char *services;
-	size_t service_count; /* of these */
-	bool is_vague; /* some of them may be behind other addresses */
 	const struct order_line *order;
 	size_t order_count;
 };
@@ -62,6 +58,26 @@ struct forecast_input {
 /* All of `out` lives in `arena`. */
 void forecast_compute(const struct forecast_input *input, struct arena *arena,
 		      struct forecast *out);
+
+/* Which durations a simulation takes. */
+enum pace { PACE_LEAST = 0, PACE_LIKELY, PACE_MOST, PACE_COUNT };
+
+/* The times of the actions of each transition. */
+struct run_transition *forecast_run_all(const struct forecast_input *input, enum pace pace,
+					struct arena *arena);
+
+/* How long HAProxy takes to use a server again after a gap: once `fall` checks have failed, `rise`
+ * must succeed. */
+int64_t forecast_checks_ms(int64_t fall, int64_t rise, int64_t gap_ms, enum pace pace);
+
+/* Compares two interruptions, for qsort(). */
+int forecast_longest_first(const void *a, const void *b);
+
+/* Whether it is known to end within seconds, and not minutes. */
+bool interruption_is_short(const struct interruption *interruption);
+
+/* Whether two are equally long once rounded, and equally certain. */
+bool interruption_is_alike(const struct interruption *a, const struct interruption *b);
 
 /* The interruption of a service, or NULL. */
 const struct interruption *forecast_find(const struct forecast *forecast, const char *service);

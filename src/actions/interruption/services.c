@@ -11,8 +11,7 @@
 #include "model/names.h"
 #include "model/profile_agents.h"
 
-/* Whether an agent serves the cluster, not people. */
-static bool service_is_for_cluster(const char *agent)
+bool service_is_for_cluster(const char *agent)
 {
 	if (text_has_prefix_of("stonith:|ocf:pacemaker:remote", agent))
 		return true;

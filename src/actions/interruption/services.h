@@ -48,3 +48,6 @@ struct used_services {
 void service_find_used(struct used_services *out, const struct cluster *cluster,
 		       struct arena *arena);
 void service_free_used(struct used_services *services);
+
+/* Whether an agent serves the cluster, not clients. */
+bool service_is_for_cluster(const char *agent);

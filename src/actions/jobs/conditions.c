@@ -21,6 +21,7 @@
 #include "diagnosis/path/haproxy.h"
 #include "model/cluster.h"
 #include "model/fencing.h"
+#include "model/inventory/links.h"
 #include "model/loss.h"
 #include "model/placement/pending.h"
 #include "model/placement/place.h"
@@ -158,11 +159,20 @@ JUDGE(conditions_judge_copies_elsewhere)
 	}
 }
 
-/* Whether the backend's resource runs on one node at a time: its server on the new node comes up after the move. */
-static bool conditions_moves(const struct cluster *c, const struct cluster_service *service)
+/* Whether a server's resource runs on one node at a time, so that another server comes up after a
+ * move. */
+static bool conditions_moves(const struct cluster *c, const struct cluster_proxy *server)
 {
-	return service->resource != CLUSTER_NONE &&
-	       c->resources[service->resource].pcmk->kind <= PCMK_GROUP;
+	const size_t resource = links_resource_of(c, server);
+	if (resource == CLUSTER_NONE || server->service == 0 ||
+	    c->services[server->service - 1].has_several_resources)
+		return false;
+	const struct pcmk_resource *r = c->resources[resource].pcmk;
+	const bool has_one_replica = r->kind == PCMK_BUNDLE &&
+				     pcmk_subtree_end(c->pacemaker, resource) > resource + 1 &&
+				     pcmk_subtree_end(c->pacemaker, resource + 1) ==
+					     pcmk_subtree_end(c->pacemaker, resource);
+	return r->kind <= PCMK_GROUP || has_one_replica;
 }
 
 JUDGE(conditions_judge_servers_elsewhere)
@@ -175,7 +185,8 @@ JUDGE(conditions_judge_servers_elsewhere)
 		size_t elsewhere = 0;
 		for (size_t s = 0; s < service->servers_total; s++) {
 			const struct cluster_proxy *proxy = &c->proxies[service->first_server + s];
-			here += hap_gets_clients(proxy->row) && proxy->node == at;
+			here += hap_gets_clients(proxy->row) && proxy->node == at &&
+				!conditions_moves(c, proxy);
 			/* Pacemaker promotes a replica; copies-elsewhere checks that it can. */
 			const bool takes_over =
 				proxy->standby == STANDBY_RESOURCE &&
@@ -187,8 +198,7 @@ JUDGE(conditions_judge_servers_elsewhere)
 				      path_does_serve(view->path, service->first_server + s) ==
 					      TRI_TRUE);
 		}
-		if (here > 0 && elsewhere == 0 && service->purpose != PURPOSE_UNUSED &&
-		    !conditions_moves(c, service)) {
+		if (here > 0 && elsewhere == 0 && service->purpose != PURPOSE_UNUSED) {
 			deny(out, "backend %s (HAProxy %s) has no active server except on %s",
 			     service->backend, service->instance, subject);
 			return;
@@ -350,7 +360,7 @@ JUDGE(conditions_judge_servers_up)
 		const struct cluster_proxy *proxy = &c->proxies[node->servers[i]];
 		/* Skip servers that a person disabled, and those whose resource may run on another node. */
 		if (proxy->row->state == HAP_STATE_MAINT || proxy->row->state == HAP_STATE_DRAIN ||
-		    (proxy->service > 0 && conditions_moves(c, &c->services[proxy->service - 1])))
+		    conditions_moves(c, proxy))
 			continue;
 		const char *trouble = conditions_server_trouble(view->path, node->servers[i]);
 		if (trouble != NULL) {

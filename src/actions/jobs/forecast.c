@@ -31,7 +31,7 @@
 
 /* Most interruptions that a verdict names, and that are listed after it if there are more. */
 #define VERDICT_NAMED 2
-#define LISTED        12
+#define LISTED        24
 
 /* The interruptions of a service by all nodes together. */
 struct sum {
@@ -123,6 +123,9 @@ const char *job_forecast_stop(const struct preview *preview, struct arena *arena
 			return arena_printf(arena, "%s stops and no other node takes it over",
 					    stop->resource);
 	}
+	if (preview->traffic.count > 0 && preview->traffic.outages[0].lasts)
+		return arena_printf(arena, "service %s goes down",
+				    preview->traffic.outages[0].service);
 	return NULL;
 }
 
@@ -148,12 +151,18 @@ static void job_forecast_add_times(struct job_forecast *f, const struct preview 
 
 /* A job shows only the verdict of a preview, so this adds the names that the verdict leaves out. */
 static const char *job_forecast_name_all(const struct job_forecast *f, const char *verdict,
-					 const struct forecast *forecast)
+					 const struct preview *preview)
 {
-	const char **services = arena_array(f->arena, forecast->count + 1, sizeof(*services));
+	const struct forecast *forecast = &preview->forecast;
+	const struct traffic_impact *traffic = &preview->traffic;
+	const char **services =
+		arena_array(f->arena, traffic->count + forecast->count + 1, sizeof(*services));
 	struct names names = { services, 0 };
+	for (size_t i = 0; i < traffic->count; i++)
+		services[names.count++] = traffic->outages[i].service;
 	for (size_t i = 0; i < forecast->count; i++) {
-		if (!forecast->items[i].lasts)
+		if (!forecast->items[i].lasts &&
+		    traffic_find(traffic, forecast->items[i].service) == NULL)
 			services[names.count++] = forecast->items[i].service;
 	}
 	if (names.count <= VERDICT_NAMED)
@@ -170,7 +179,13 @@ static void job_forecast_take_transition(const struct job_forecast *f, size_t at
 	const struct transition **all = f->tour->transitions.items;
 	then->transitions = (struct vec){ .items = &all[at], .count = 1 };
 	then->forecast = preview_foresee_part(f->tour, cluster, at, at + 1);
+	/* The tour does not drain, so the lags are those of the node's own preview. */
 	preview_foresee_lags(then, f->plan, cluster);
+	const struct forecast_input input = { .cluster = cluster,
+					      .transitions = all,
+					      .transition_count = at + 1,
+					      .durations = &f->tour->durations };
+	traffic_replace_outages(&then->traffic, engine_path(f->options.engine), &input, f->arena);
 }
 
 /* The node's outages in the tour, if they hit other services than in its own preview; else NULL. */
@@ -187,7 +202,7 @@ static const char *job_forecast_in_turn(const struct job_forecast *f, const stru
 		if (!then.forecast.items[i].lasts &&
 		    forecast_find(&alone->forecast, then.forecast.items[i].service) == NULL)
 			return job_forecast_name_all(f, summary_text(f->plan, &then, &severity),
-						     &then.forecast);
+						     &then);
 	}
 	return NULL;
 }
@@ -201,7 +216,7 @@ static const char *job_forecast_on_return(const struct job_forecast *f)
 		return NULL;
 	job_forecast_take_transition(f, 2 * turn + 1, &then);
 	const char *verdict = summary_text(f->tour_plan, &then, &severity);
-	return severity == SEVERITY_OK ? NULL : job_forecast_name_all(f, verdict, &then.forecast);
+	return severity == SEVERITY_OK ? NULL : job_forecast_name_all(f, verdict, &then);
 }
 
 /* Agents set promotion scores at run time, so no simulation knows where a primary will go. */
@@ -246,7 +261,7 @@ static void job_forecast_report_preview(struct job_forecast *f, const struct pre
 	const char *verdict = lines.count == 0 ? "no resources stop" : first->text;
 	const char *const *all = f->warnings.items;
 	const char *text = text_or(job_forecast_in_turn(f, preview),
-				   job_forecast_name_all(f, verdict, &preview->forecast));
+				   job_forecast_name_all(f, verdict, preview));
 	const struct job_foreseen foreseen = {
 		.node = f->node,
 		.known = true,
@@ -322,7 +337,7 @@ static void job_forecast_on_tour(void *user, struct preview *preview)
 {
 	struct job_forecast *f = user;
 	f->job = NULL;
-	preview_foresee(preview, f->tour_plan, engine_cluster(f->options.engine));
+	preview_foresee(preview, f->tour_plan, engine_path(f->options.engine));
 	if (preview->foreseen && preview->transitions.count == 2 * f->turns.used) {
 		f->tour = preview;
 		f->sums.count = 0;

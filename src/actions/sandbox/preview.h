@@ -14,6 +14,7 @@
 #include "actions/commands/plan.h"
 #include "actions/interruption/check_lag.h"
 #include "actions/interruption/forecast.h"
+#include "actions/sandbox/traffic.h"
 #include "base/error.h"
 #include "base/map.h"
 #include "base/vec.h"
@@ -45,10 +46,11 @@ struct preview_backend {
 	const char *instance;
 	const char *node; /* where that HAProxy runs; NULL: unknown */
 	const char *backend;
+	const char *service; /* the name that it shares with its twins */
 	size_t lost;
 	size_t left; /* in use afterwards */
 	bool on_backup; /* only backup servers are, and were not needed before */
-	bool fails_over; /* a server that may have all clients stops undrained; others are up */
+	bool is_idle; /* no VIP leads to this HAProxy, and others serve the clients */
 };
 
 /* A service that fails afterwards because it needs a backend that has no server left. */
@@ -104,6 +106,7 @@ struct preview {
 	struct vec others; /* struct other_node: the same plan for other nodes */
 	struct durations durations; /* as the CIB has them */
 	struct forecast forecast; /* by preview_judge(), too */
+	struct traffic_impact traffic; /* the same */
 	struct check_lags lags; /* the same */
 	struct vec
 		again; /* struct interruption: of what is interrupted once more when it is undone; the same */
@@ -167,17 +170,19 @@ void preview_add_expected(struct preview *preview, const struct condition *condi
 /* The condition for a resource or one of its instances; NULL if the plan does not change it, or `id` is NULL. */
 const struct condition *preview_find_expected(const struct preview *preview, const char *id);
 
+/* Whether a node is off afterward: by the plan, or because the scheduler has it fenced. */
+bool preview_loses_node(const struct preview *preview, const struct plan *plan, const char *node);
+
 /* Works out what a preview means for HAProxy's servers and for addresses, and the warnings; `cluster` is the newest. For
  * the receiver of a preview, which may have come after the cluster that it began with was replaced.
  * `judged` is its path with failed requests, or NULL. */
 void preview_judge(struct preview *preview, const struct plan *plan, const struct cluster *cluster,
 		   const struct path *judged);
 
-/* The part of that for how long each service is interrupted. */
-void preview_foresee(struct preview *preview, const struct plan *plan,
-		     const struct cluster *cluster);
+/* The part of that for which services and resources are interrupted, and for how long. */
+void preview_foresee(struct preview *preview, const struct plan *plan, const struct path *path);
 
-/* The part that sets `lags`, from the transitions and `backends`. */
+/* The part that sets `lags`, from the transitions and `traffic`. */
 void preview_foresee_lags(struct preview *preview, const struct plan *plan,
 			  const struct cluster *cluster);
 

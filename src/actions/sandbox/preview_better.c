@@ -145,11 +145,24 @@ static bool preview_better_prevents_more(const struct preview *confirmed,
 	return false;
 }
 
+/* Whether a service stays down that does not in `confirmed`. */
+static bool preview_better_loses_more(const struct preview *confirmed,
+				      const struct preview *preview)
+{
+	for (size_t i = 0; i < preview->traffic.count && preview->traffic.outages[i].lasts; i++) {
+		const struct interruption *known =
+			traffic_find(&confirmed->traffic, preview->traffic.outages[i].service);
+		if (known == NULL || !known->lasts)
+			return true;
+	}
+	return false;
+}
+
 static bool preview_better_risks_more(const struct preview *a, const struct preview *b)
 {
 	return a->ok != b->ok || (b->ends_quorum && !a->ends_quorum) ||
 	       (b->data_at_risk && !a->data_at_risk) ||
-	       (b->data_loss != NULL && a->data_loss == NULL) ||
+	       (b->data_loss != NULL && a->data_loss == NULL) || preview_better_loses_more(a, b) ||
 	       preview_better_empties_more(a, b) || preview_better_prevents_more(a, b) ||
 	       preview_better_fences_more(a, b) || preview_better_interrupts_more(a, b);
 }

@@ -6,6 +6,7 @@
 #include "actions/sandbox/preview.h"
 #include "base/arena.h"
 #include "base/text.h"
+#include "diagnosis/path/graph.h"
 #include "model/cluster.h"
 
 /* Corosync notices a lost member after its token timeout, and the others agree on that within 1.2 times as long: for
@@ -132,24 +133,18 @@ static bool preview_foresee_fences_member(const struct plan *plan, const struct 
 void preview_foresee_lags(struct preview *preview, const struct plan *plan,
 			  const struct cluster *cluster)
 {
-	struct map failing_over = { 0 };
-	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
-		if (backend->fails_over)
-			map_add(&failing_over, backend->backend, 0);
-	}
 	const struct check_lag_input input = {
 		.cluster = cluster,
 		.transitions = &preview->transitions,
-		.failing_over = &failing_over,
+		.failing_over = &preview->traffic.lagging,
 		.renews = plan->renews,
 	};
 	preview->lags = check_lag_find(&input, preview->arena);
-	map_done(&failing_over);
 }
 
-void preview_foresee(struct preview *preview, const struct plan *plan,
-		     const struct cluster *cluster)
+void preview_foresee(struct preview *preview, const struct plan *plan, const struct path *path)
 {
+	const struct cluster *cluster = path->cluster;
 	const struct transition *const *transitions = preview->transitions.items;
 	struct forecast_input input = {
 		.cluster = cluster,
@@ -172,29 +167,45 @@ void preview_foresee(struct preview *preview, const struct plan *plan,
 	preview->forecast = (struct forecast){ 0 };
 	if (preview->foreseen)
 		forecast_compute(&input, preview->arena, &preview->forecast);
+	else
+		input.transition_count = 0;
+	traffic_judge(preview, plan, path, &input);
+	preview_foresee_lags(preview, plan, cluster);
 	preview_foresee_return(preview, &input);
-	for (size_t i = 0; preview->foreseen && i < input.transition_count; i++)
+	for (size_t i = 0; i < input.transition_count; i++)
 		preview_foresee_warn_of_limits(preview, transitions[i]);
 	preview_find_better(preview, plan, &input);
 }
 
-bool preview_is_within(const struct preview *preview, int64_t limit_ms, struct error *err)
+static bool preview_foresee_check(const struct interruption *items, size_t count, int64_t limit_ms,
+				  struct error *err)
 {
 	char text[256];
+	for (size_t i = 0; i < count; i++) {
+		if (items[i].lasts || !items[i].known || items[i].span.most_ms > limit_ms)
+			return error_set(err, "%s",
+					 interruption_words(&items[i], text, sizeof(text)));
+	}
+	return true;
+}
+
+bool preview_is_within(const struct preview *preview, int64_t limit_ms, struct error *err)
+{
 	if (!preview->ok)
 		return error_set(err, "downtime is unknown: %s", preview->error.text);
 	if (!preview->foreseen)
 		return error_set(err, "downtime is unknown");
-	for (size_t i = 0; i < preview->forecast.count; i++) {
-		const struct interruption *item = &preview->forecast.items[i];
-		if (item->lasts || !item->known || item->span.most_ms > limit_ms)
-			return error_set(err, "%s", interruption_words(item, text, sizeof(text)));
-	}
+	if (!preview_foresee_check(preview->forecast.items, preview->forecast.count, limit_ms, err))
+		return false;
 	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
 		if (backend->left == 0)
 			return error_set(err, "service %s would have no servers left",
 					 backend->backend);
 	}
+	if (!preview_foresee_check(preview->traffic.outages, preview->traffic.count, limit_ms, err))
+		return false;
+	if (preview->traffic.doubt != NULL)
+		return error_set(err, "downtime is unknown: %s", preview->traffic.doubt);
 	for (size_t i = 0; i < preview->lags.count; i++) {
 		if (check_lag_estimate_ms(&preview->lags.items[i]) > limit_ms)
 			return error_set(err, "%s",

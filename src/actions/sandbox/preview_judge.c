@@ -10,12 +10,9 @@
 #include "actions/sandbox/preview.h"
 #include "base/arena.h"
 #include "base/attr.h"
-#include "base/find_text.h"
 #include "base/map.h"
 #include "base/text.h"
 #include "diagnosis/path/build.h"
-#include "diagnosis/path/haproxy.h"
-#include "diagnosis/path/needs.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
 #include "model/names.h"
@@ -31,315 +28,9 @@ static void warn(struct preview *preview, const char *fmt, ...)
 	*warning = arena_strdup(preview->arena, text);
 }
 
-/* What becomes of a resource on a node: -1 where some leaf of it is there now, and is not afterwards; 1 where one gets
- * there, and none was; else 0. */
-static int change_on_node(const struct preview *preview, const struct cluster *cluster,
-			  size_t resource, const char *node)
-{
-	uint16_t depth = cluster->resources[resource].pcmk->depth;
-	/* Replicas that restart can swap their hosts. */
-	const bool is_bundle = cluster->resources[resource].pcmk->kind == PCMK_BUNDLE;
-	bool was = false;
-	bool will = false;
-	for (size_t i = resource; i < cluster->resource_count; i++) {
-		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		if (i != resource && r->depth <= depth)
-			break;
-		if (!pcmk_is_leaf(r) || (is_bundle && bundle_is_support(cluster->pacemaker, i)))
-			continue;
-		const struct condition *c = preview_find_expected(preview, r->id);
-		bool here = bundle_is_on(cluster, r, node);
-		bool then = c == NULL ? here : place_set_has(&c->nodes, node);
-		if (here && !then && !is_bundle)
-			return -1;
-		was = was || here;
-		will = will || then;
-	}
-	return will - was;
-}
-
-static bool preview_judge_is_promoted(const struct preview *preview, const struct cluster *cluster,
-				      size_t resource, const char *node)
-{
-	for (size_t i = lookup_first_leaf(cluster, resource); i != CLUSTER_NONE;
-	     i = lookup_next_leaf(cluster, resource, i)) {
-		const struct condition *c =
-			preview_find_expected(preview, cluster->resources[i].pcmk->id);
-		if (c != NULL && place_set_has(&c->promoted, node))
-			return true;
-	}
-	return false;
-}
-
-/* How a step of the plan takes a server out of use. */
-enum taken {
-	TAKEN_NOT = 0,
-	TAKEN_ALONE, /* by its weight */
-	TAKEN_WITH_OTHERS, /* also the servers that follow it */
-};
-
-static enum taken how_taken_out(const struct plan *plan, const struct cluster_proxy *proxy)
-{
-	enum taken taken = TAKEN_NOT;
-	for (size_t i = 0; i < plan->steps.count; i++) {
-		const struct step *step = plan_step(plan, i);
-		if (step->idles == NULL || strcmp(step->instance, proxy->instance) != 0 ||
-		    !hap_is_called(proxy->row, step->idles))
-			continue;
-		if (step->change.kind != CHANGE_SERVER_WEIGHT)
-			return TAKEN_WITH_OTHERS;
-		taken = TAKEN_ALONE;
-	}
-	for (size_t i = 0; i < plan->expected.count; i++) {
-		const struct condition *c = plan_expected(plan, i);
-		bool out = c->kind == CONDITION_SERVER && c->state != HAP_STATE_UP;
-		bool light = c->kind == CONDITION_WEIGHT && c->number == 0;
-		if ((!out && !light) || strcmp(c->instance, proxy->instance) != 0 ||
-		    strcmp(c->place, proxy->row->proxy) != 0 ||
-		    strcmp(c->name, proxy->row->name) != 0)
-			continue;
-		if (out)
-			return TAKEN_WITH_OTHERS;
-		taken = TAKEN_ALONE;
-	}
-	return taken;
-}
-
 static bool is_loss(const struct step *step)
 {
 	return step->trial == TRIAL_FENCE || step->trial == TRIAL_REBOOT;
-}
-
-/* Whether a node is off afterwards: by the plan, or since the scheduler has it fenced, which it cannot without quorum. */
-static bool is_lost(const struct preview *preview, const struct plan *plan, const char *node)
-{
-	const struct preview_fencing *fencing = preview->fencing.items;
-	if (FIND_BY(fencing, preview->fencing.count, fencing.node, node) != NULL)
-		return true;
-	for (size_t i = 0; i < plan->steps.count; i++) {
-		const struct step *step = plan_step(plan, i);
-		if (is_loss(step) && strcmp(step->trial_node, node) == 0)
-			return true;
-	}
-	return false;
-}
-
-/* Whether the HAProxy of this name stops, or its node does. */
-static bool is_instance_lost(const struct preview *preview, const struct plan *plan,
-			     const struct cluster *cluster, const char *name)
-{
-	for (size_t i = 0; i < cluster->instance_count; i++) {
-		const struct cluster_instance *instance = &cluster->instances[i];
-		if (strcmp(instance->name, name) != 0 || instance->node == CLUSTER_NONE)
-			continue;
-		const char *node = cluster->nodes[instance->node].name;
-		return is_lost(preview, plan, node) ||
-		       (instance->resource != CLUSTER_NONE &&
-			change_on_node(preview, cluster, instance->resource, node) < 0);
-	}
-	return false;
-}
-
-/* What becomes of a server. */
-struct fate {
-	bool lost;
-	bool undrained; /* it stops, and HAProxy learns of that only from its checks */
-	bool spreads; /* to the servers that follow it ("track") */
-	bool won; /* what runs behind it gets to its node */
-};
-
-/* A server is lost where a step takes it out, and where what runs behind it leaves its node; where that gets to, one is won. */
-static struct fate judge_server(const struct preview *preview, const struct plan *plan,
-				const struct cluster *cluster,
-				const struct cluster_service *service,
-				const struct cluster_proxy *proxy)
-{
-	const char *node = proxy->node == CLUSTER_NONE ? NULL : cluster->nodes[proxy->node].name;
-	int change = node == NULL || service->resource == CLUSTER_NONE
-			     ? 0
-			     : change_on_node(preview, cluster, service->resource, node);
-	if (change == 0 && proxy->standby == STANDBY_RESOURCE && node != NULL &&
-	    service->resource != CLUSTER_NONE)
-		change = preview_judge_is_promoted(preview, cluster, service->resource, node);
-	enum taken taken = how_taken_out(plan, proxy);
-	bool fails = change < 0 || (node != NULL && is_lost(preview, plan, node));
-	return (struct fate){
-		.lost = fails || taken != TAKEN_NOT,
-		.undrained = fails && taken == TAKEN_NOT,
-		.spreads = fails || taken == TAKEN_WITH_OTHERS,
-		.won = change > 0,
-	};
-}
-
-/* "lb web/node1": a server among those of all HAProxys. */
-static const char *server_key(struct arena *arena, const char *instance, const char *name)
-{
-	return arena_printf(arena, "%s %s", instance, name);
-}
-
-/* Who follows a server goes with it, and so do its own followers: as often round as a chain is long. */
-static void judge_followers(const struct cluster *cluster, struct fate *fates)
-{
-	struct arena *arena = arena_new();
-	struct map known = { 0 };
-	size_t *followers = arena_array(arena, cluster->proxy_count, sizeof(*followers));
-	size_t count = 0;
-	for (size_t i = 0; i < cluster->proxy_count; i++) {
-		const char *followed = cluster->proxies[i].row->texts[HAP_TRACKED];
-		if (followed != NULL && followed[0] != '\0')
-			followers[count++] = i;
-	}
-	for (size_t i = 0; count > 0 && i < cluster->proxy_count; i++) {
-		const struct cluster_proxy *p = &cluster->proxies[i];
-		if (p->row->type == HAP_SERVER)
-			map_add(&known,
-				server_key(
-					arena, p->instance,
-					arena_printf(arena, "%s/%s", p->row->proxy, p->row->name)),
-				i);
-	}
-	bool more = count > 0;
-	while (more) {
-		more = false;
-		for (size_t i = 0; i < count; i++) {
-			const struct cluster_proxy *p = &cluster->proxies[followers[i]];
-			size_t at = map_get(
-				&known, server_key(arena, p->instance, p->row->texts[HAP_TRACKED]));
-			struct fate *fate = &fates[followers[i]];
-			if (at == MAP_NONE || !fates[at].spreads || fate->spreads)
-				continue;
-			fate->lost = fate->spreads = more = true;
-		}
-	}
-	map_done(&known);
-	arena_free(arena);
-}
-
-/* Whether a server can have all clients of its backend. If there are only backup servers, a stick
- * table may hold any of them. */
-static bool preview_judge_may_be_sole(const struct cluster_service *service,
-				      const struct hap_row *row)
-{
-	if (hap_is_backup(row))
-		return service->servers_serving == 0;
-	return service->servers_serving == 1 || service->is_database;
-}
-
-/* Backup servers get requests once no other server does. Returns whether it loses its last one. */
-static bool judge_service(struct preview *preview, const struct cluster *cluster,
-			  const struct cluster_service *service, const struct fate *fates,
-			  const struct path *judged)
-{
-	struct preview_backend found = { .instance = service->instance,
-					 .backend = service->backend };
-	size_t won = 0;
-	size_t active_lost = 0;
-	size_t active_left = 0;
-	for (size_t i = 0; i < service->servers_total; i++) {
-		const struct hap_row *row = cluster->proxies[service->first_server + i].row;
-		const struct fate *fate = &fates[service->first_server + i];
-		const bool serves = path_does_serve(judged, service->first_server + i) != TRI_FALSE;
-		if (fate->lost ? hap_gets_clients(row) : serves) {
-			*(fate->lost ? &found.lost : &found.left) += 1;
-			found.fails_over |=
-				fate->undrained && preview_judge_may_be_sole(service, row);
-			if (!hap_is_backup(row))
-				*(fate->lost ? &active_lost : &active_left) += 1;
-		} else if (row->state == HAP_STATE_DOWN && fate->won && !fate->lost) {
-			won++;
-		}
-	}
-	found.fails_over = found.fails_over && found.left > 0;
-	/* Who moves takes its traffic along. */
-	won = won < found.lost ? won : found.lost;
-	found.lost -= won;
-	found.left += won;
-	if (found.lost == 0)
-		return false;
-	found.on_backup = active_lost > won && active_left == 0 && found.left > won;
-	struct preview_backend *backend = vec_push(&preview->backends, sizeof(*backend));
-	*backend = found;
-	backend->instance = arena_strdup(preview->arena, found.instance);
-	backend->backend = arena_strdup(preview->arena, found.backend);
-	const struct cluster_instance *haproxy =
-		FIND_BY(cluster->instances, cluster->instance_count, name, found.instance);
-	if (haproxy != NULL && haproxy->node != CLUSTER_NONE)
-		backend->node = arena_strdup(preview->arena, cluster->nodes[haproxy->node].name);
-	return found.left == 0;
-}
-
-/* The path after the backends in `emptied` (size_t: cluster.services) have lost their last server.
- * Each service that goes down with one has FAULT_DOWN. If the plan `reroutes` clients, they may end
- * up in any HAProxy. */
-static struct path *preview_judge_break_path(const struct path *judged, const struct vec *emptied,
-					     bool reroutes)
-{
-	struct path *path = path_copy(judged);
-	VEC_FOREACH (const size_t, at, emptied) {
-		/* A copy lacks the hops that are on no route. */
-		if (path_backend(judged, *at) < path->hops.count)
-			path_hop(path, path_backend(judged, *at))->fault = FAULT_DOWN;
-	}
-	path_solve(path);
-	VEC_FOREACH (const size_t, at, emptied) {
-		const uint32_t service = path_service(path, path->cluster->services[*at].backend);
-		if (service == PATH_NONE || path_hop(path, service)->fault == FAULT_DOWN ||
-		    (!reroutes && path_hop(path, service)->state != HOP_DOWN))
-			continue;
-		path_hop(path, service)->fault = FAULT_DOWN;
-		if (path_is_database(path, service))
-			path_suppose_needs(path, service);
-	}
-	path_solve(path);
-	return path;
-}
-
-static void preview_judge_dependents(struct preview *preview, const struct path *path)
-{
-	VEC_FOREACH (const uint32_t, service, &path->services) {
-		const struct hop *hop = path_hop(path, *service);
-		const uint32_t need = path_failed_need(path, *service);
-		if (need != PATH_NONE && hop->fault != FAULT_DOWN &&
-		    path_hop(path, need)->fault == FAULT_DOWN)
-			VEC_ADD(&preview->dependents, struct preview_dependent,
-				arena_strdup(preview->arena, hop->name),
-				arena_strdup(preview->arena, path_hop(path, need)->name),
-				hop->probable);
-	}
-}
-
-static void judge_services(struct preview *preview, const struct plan *plan,
-			   const struct cluster *cluster, const struct path *judged)
-{
-	struct arena *arena = arena_new();
-	struct fate *fates = arena_array(arena, cluster->proxy_count, sizeof(*fates));
-	for (size_t i = 0; i < cluster->service_count; i++) {
-		const struct cluster_service *service = &cluster->services[i];
-		size_t first = service->first_server;
-		for (size_t k = first; k < first + service->servers_total; k++)
-			fates[k] =
-				judge_server(preview, plan, cluster, service, &cluster->proxies[k]);
-	}
-	judge_followers(cluster, fates);
-	/* Of several that Pacemaker runs, one that alone was read tells what the others have, too: its address moves to them. */
-	bool succeeded = cluster->instance_count == 1 && preview->balancers.count > 0 &&
-			 !preview->no_balancer;
-	bool reroutes = preview->addresses.count > 0;
-	struct vec emptied = { 0 };
-	for (size_t i = 0; i < cluster->service_count; i++) {
-		if (!succeeded &&
-		    is_instance_lost(preview, plan, cluster, cluster->services[i].instance))
-			reroutes = true;
-		else if (judge_service(preview, cluster, &cluster->services[i], fates, judged))
-			VEC_PUSH(&emptied, size_t, i);
-	}
-	if (emptied.count > 0) {
-		struct path *after = preview_judge_break_path(judged, &emptied, reroutes);
-		preview_judge_dependents(preview, after);
-		path_free(after);
-	}
-	vec_done(&emptied);
-	arena_free(arena);
 }
 
 /* A HAProxy that stops takes all its frontends along. */
@@ -465,7 +156,7 @@ static void judge_unmanaged(struct preview *preview, const struct plan *plan,
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		bool counts = pcmk_is_leaf(r) && r->managed == TRI_FALSE && pcmk_is_running(r);
 		for (size_t n = 0; counts && n < r->node_count; n++)
-			preview->unrecovered += is_lost(preview, plan, r->nodes[n]);
+			preview->unrecovered += preview_loses_node(preview, plan, r->nodes[n]);
 	}
 	if (preview->unrecovered == 0)
 		return;
@@ -513,7 +204,7 @@ static void judge_quorum(struct preview *preview, const struct plan *plan,
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
 		if (node->coro != NULL && node->coro->member == TRI_TRUE &&
-		    is_lost(preview, plan, node->name))
+		    preview_loses_node(preview, plan, node->name))
 			lost += node->coro->votes > 0 ? node->coro->votes : 1;
 	}
 	if (coro == NULL || lost == 0 || coro->total_votes < 0 || coro->quorum < 0)
@@ -705,6 +396,17 @@ static void preview_judge_support(struct preview *preview, const struct cluster 
 	}
 }
 
+static void preview_judge_traffic(struct preview *preview)
+{
+	if (preview->traffic.doubt != NULL)
+		warn(preview, "impact unknown: %s", preview->traffic.doubt);
+	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
+		if (backend->left == 0 && backend->is_idle)
+			warn(preview, "%s will be down if its VIP moves to %s", backend->service,
+			     backend->node);
+	}
+}
+
 void preview_judge(struct preview *preview, const struct plan *plan, const struct cluster *cluster,
 		   const struct path *judged)
 {
@@ -712,10 +414,6 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	judge_leaders(preview, plan, cluster);
 	judge_balancers(preview, cluster);
 	judge_addresses(preview, cluster);
-	struct path *built =
-		judged == NULL && cluster->service_count > 0 ? path_build(cluster) : NULL;
-	judge_services(preview, plan, cluster, built != NULL ? built : judged);
-	path_free(built);
 	judge_places(preview, plan, cluster);
 	preview_judge_prevented(preview, plan, cluster);
 	/* Warns if the scheduler does not move what the plan is to move. */
@@ -732,6 +430,8 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	lock_table_judge(preview, cluster);
 	if (!plan->supposed)
 		left_behind_judge(preview, plan, cluster);
-	preview_foresee_lags(preview, plan, cluster);
-	preview_foresee(preview, plan, cluster);
+	struct path *built = judged == NULL ? path_build(cluster) : NULL;
+	preview_foresee(preview, plan, judged == NULL ? built : judged);
+	path_free(built);
+	preview_judge_traffic(preview);
 }

@@ -215,20 +215,11 @@ bool sandbox_load_file(struct sandbox *sandbox, const char *path, struct error *
 	return ok;
 }
 
-static void first_line(const char *text, char *out, size_t size)
-{
-	char line[OUTCOME_STDERR_SIZE];
-	while (*text == '\n')
-		text++;
-	snprintf(line, sizeof(line), "%.*s", (int)strcspn(text, "\n"), text);
-	text_clean(line, out, size);
-}
-
 /* Why the tool failed, in its own words where it has some. */
-static bool check_outcome(const struct outcome *outcome, struct error *err)
+static bool check_outcome(const struct tool *tool, const struct outcome *outcome, struct error *err)
 {
 	char words[256];
-	first_line(outcome->stderr_text, words, sizeof(words));
+	tool_scheduler_error(tool, outcome, words, sizeof(words));
 	const char *colon = words[0] == '\0' ? "" : ": ";
 	if (outcome->transport != TRANSPORT_OK)
 		return error_set(err, SIMULATE ": %s", outcome->reason);
@@ -319,14 +310,30 @@ static void finish(struct sandbox *sandbox, bool ok)
 	sandbox->done(sandbox->done_user, &result);
 }
 
+/* If an order blocks the start of a clone, the graph still has its monitors, and crm_simulate fails
+ * over them. That run had nothing to do. */
+static bool sandbox_is_blocked(struct sandbox *sandbox, const struct outcome *outcome)
+{
+	static const char failure[] = "Transition failed";
+	unsigned actions = 0;
+	struct error err;
+	return sandbox->settling && outcome->transport == TRANSPORT_OK &&
+	       outcome->exit_status > 0 &&
+	       (strstr(tool_output(&sandbox->tool), failure) != NULL ||
+		strstr(outcome->stderr_text, failure) != NULL) &&
+	       take_actions(sandbox, &actions, &err) && actions == 0;
+}
+
 static void on_done(void *user, const struct outcome *outcome)
 {
 	struct sandbox *sandbox = user;
 	struct sandbox_result *result = &sandbox->result;
 	unsigned actions = 0;
-	if (!check_outcome(outcome, &result->error) ||
-	    !take_actions(sandbox, &actions, &result->error) ||
-	    !take_next(sandbox, &result->error)) {
+	if (sandbox_is_blocked(sandbox, outcome)) {
+		folder_remove(sandbox->folder, TOOL_NEXT);
+	} else if (!check_outcome(&sandbox->tool, outcome, &result->error) ||
+		   !take_actions(sandbox, &actions, &result->error) ||
+		   !take_next(sandbox, &result->error)) {
 		folder_remove(sandbox->folder, TOOL_NEXT);
 		finish(sandbox, false);
 		return;

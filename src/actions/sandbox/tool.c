@@ -214,9 +214,39 @@ bool tool_check(const struct tool *tool, const struct outcome *outcome, struct e
 	return false;
 }
 
+char *tool_scheduler_error(const struct tool *tool, const struct outcome *outcome, char *out,
+			   size_t size)
+{
+	static const char tag[] = "<error>";
+	const char *text = strstr(tool_output(tool), tag);
+	if (text != NULL) {
+		text += strlen(tag);
+		text_one_line(text, strcspn(text, "<"), out, size);
+		return out;
+	}
+	/* holter causes this warning itself, by turning validation off. */
+	for (text = outcome->stderr_text; *text != '\0';) {
+		text += strspn(text, "\n");
+		const size_t len = strcspn(text, "\n");
+		text_one_line(text, len, out, size);
+		if (strstr(out, "Schema validation of configuration is disabled") == NULL)
+			return out;
+		text += len;
+	}
+	out[0] = '\0';
+	return out;
+}
+
 bool tool_check_scheduler(const struct tool *tool, const struct outcome *outcome, struct error *err)
 {
-	return tool_check(tool, outcome, err) || error_prefix(err, "crm_simulate");
+	char words[256];
+	if (tool_check(tool, outcome, err))
+		return true;
+	if (outcome->transport == TRANSPORT_OK && outcome->exit_status > 0 &&
+	    strstr(tool_output(tool), "<error>") != NULL)
+		error_set(err, "exit status %d: %s", outcome->exit_status,
+			  tool_scheduler_error(tool, outcome, words, sizeof(words)));
+	return error_prefix(err, "crm_simulate");
 }
 
 const char *tool_output(const struct tool *tool)

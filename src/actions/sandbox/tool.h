@@ -89,3 +89,7 @@ const char *const *tool_graph_words(struct tool *tool, bool settles, struct aren
 
 /* Takes TOOL_GRAPH out of the folder. NULL: it cannot be read, and the log says why. */
 const struct transition *tool_graph_take(struct folder *folder, struct arena *arena);
+
+/* Why crm_simulate has failed, as one clean line; "" if it gives no reason. Returns `out`. */
+char *tool_scheduler_error(const struct tool *tool, const struct outcome *outcome, char *out,
+			   size_t size);

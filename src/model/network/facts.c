@@ -177,6 +177,7 @@ static const struct schema_line instance_lines[] = {
 #define SCHEMA_OWNER struct network_proxy
 static const struct schema_line proxy_lines[] = {
 	{ SCHEMA_LINE("response-timeout", COUNT(response_ms)) },
+	{ SCHEMA_FLAG("redispatch", redispatches) },
 	{ SCHEMA_LINE("detour", TEXT(detour)) },
 	{ SCHEMA_LINE("route", WORD(route, route_words)) },
 	{ SCHEMA_LINE("routing", RANGE(routing, INT64_MIN, INT64_MAX, 0)) },

@@ -112,6 +112,7 @@ struct network_proxy {
 	const char *check_uri; /* of an HTTP check, without its query; or NULL */
 	int64_t check; /* bits of enum network_check */
 	enum network_route route;
+	bool redispatches; /* it is known to retry a failed connection on another server */
 	int64_t routing; /* a digest of the rules and map entries that lead to it; 0: unknown */
 	const char *detour; /* the backend that an nbsrv() rule uses while this one is down */
 	struct names maps; /* the files in which use_backend looks up a name; not in documents */

@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/sandbox/blind_spots.h"
+
+#include <string.h>
+
+#include "actions/commands/lookup.h"
+#include "actions/commands/plan.h"
+#include "actions/interruption/services.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/graph.h"
+#include "model/network/network.h"
+#include "model/tri.h"
+
+static const char *const gap_reasons[] = {
+	[GAP_NONE] = "a resource that stops may control its unit or container",
+	[GAP_ADDRESS] = "HAProxy reports no address",
+	[GAP_HOST] = "its host is unknown",
+	[GAP_REPORT] = "its host has not reported its sockets",
+	[GAP_LISTENER] = "its host reports no such socket",
+	[GAP_OWNER] = "its process has no known unit or container",
+	[GAP_RESOURCE] = "no single resource matches its process",
+};
+
+static bool blind_spots_is_balancer(const struct wiring *w, const struct track *track)
+{
+	for (size_t i = 0; i < w->cluster->balancer_count; i++) {
+		if (schedule_first(&w->schedule, w->cluster->balancers[i]) ==
+		    schedule_first(&w->schedule, track->leaf))
+			return true;
+	}
+	return false;
+}
+
+static bool blind_spots_may_serve(const struct wiring *w, const struct track *track)
+{
+	if (track->leaf == CLUSTER_NONE)
+		return false;
+	const struct pcmk_resource *r = w->cluster->resources[track->leaf].pcmk;
+	return r->failed != TRI_TRUE && !cib_is_address_agent(r->agent) &&
+	       !service_is_for_cluster(text_or(r->agent, "")) && !blind_spots_is_balancer(w, track);
+}
+
+static int blind_spots_by_host(const void *a, const void *b)
+{
+	const struct track *const *x = a;
+	const struct track *const *y = b;
+	return strcmp((*x)->host, (*y)->host);
+}
+
+void blind_spots_init(struct blind_spots *spots, const struct wiring *w, struct arena *arena)
+{
+	*spots = (struct blind_spots){ .w = w, .arena = arena };
+	VEC_FOREACH (const struct track *, track, &w->schedule.tracks) {
+		if ((*track)->stops && blind_spots_may_serve(w, *track))
+			VEC_PUSH(&spots->stops, const struct track *, *track);
+	}
+	vec_sort(&spots->stops, sizeof(const struct track *), blind_spots_by_host);
+	const struct track *const *stops = spots->stops.items;
+	for (size_t i = 0; i < spots->stops.count; i++)
+		map_add(&spots->hosts, stops[i]->host, i);
+}
+
+void blind_spots_add(struct blind_spots *spots, const char *service, const char *fmt, ...)
+{
+	char text[512];
+	if (!map_add(&spots->listed, service, 0))
+		return;
+	VEC_PUSH(&spots->services, const char *, arena_strdup(spots->arena, service));
+	if (spots->reason != NULL)
+		return;
+	TEXT_FORMAT(text, fmt);
+	spots->reason = arena_strdup(spots->arena, text);
+}
+
+/* Whether something stops that may run the daemon of a link without a resource. */
+static bool blind_spots_may_stop(const struct blind_spots *spots, const struct server_link *link,
+				 const char *host)
+{
+	const struct cluster *c = spots->w->cluster;
+	const struct track *const *stops = spots->stops.items;
+	if (host == NULL)
+		return spots->stops.count > 0 && link->host == NULL &&
+		       (link->gap == GAP_ADDRESS || !network_of(c)->has_all_nodes);
+	for (size_t i = map_get(&spots->hosts, host);
+	     i < spots->stops.count && same_text(stops[i]->host, host); i++) {
+		if (link->gap != GAP_NONE || link->owner == NULL ||
+		    links_may_run(c, lookup_outermost(c, stops[i]->leaf), link->owner))
+			return true;
+	}
+	return false;
+}
+
+static void blind_spots_check_haproxy(struct blind_spots *spots,
+				      const struct cluster_service *backend, bool is_routed)
+{
+	const struct wiring *w = spots->w;
+	const struct wired_haproxy *haproxy = wiring_haproxy_of(w, backend);
+	const struct track *track = schedule_find(&w->schedule, haproxy->leaf, haproxy->host);
+	if (haproxy->host == NULL)
+		return;
+	if (!is_routed &&
+	    ((track != NULL && track->stops) || !wiring_is_running(w, haproxy, TICK_RESTARTING)))
+		blind_spots_add(spots, backend->shared_name,
+				"holter could not see whether clients use HAProxy on %s",
+				haproxy->host);
+	if (w->cluster->balancer_count > 0 || map_get(&spots->hosts, haproxy->host) == MAP_NONE)
+		return;
+	const struct server_link link = links_of_instance(w->cluster, haproxy->name);
+	if (blind_spots_may_stop(spots, &link, haproxy->host))
+		blind_spots_add(spots, backend->shared_name,
+				"holter could not see what runs HAProxy on %s (%s)", haproxy->host,
+				gap_reasons[link.gap]);
+}
+
+void blind_spots_check_backend(struct blind_spots *spots, const struct cluster_service *backend,
+			       bool is_routed)
+{
+	const struct wiring *w = spots->w;
+	const size_t last = w->schedule.ticks.count - 1;
+	WIRING_FOREACH_SERVER (server, w, backend) {
+		const struct hap_row *row = server->proxy->row;
+		if (row->state == HAP_STATE_NO_CHECK && server->serves &&
+		    server->taken == TAKEN_NOT && wiring_is_alive(w, server, TICK_BEFORE) &&
+		    !wiring_is_alive(w, server, last))
+			blind_spots_add(
+				spots, backend->shared_name,
+				"server %s/%s stops, but stays in rotation without a health check",
+				row->proxy, row->name);
+		if (server->leaf == CLUSTER_NONE && server->serves &&
+		    !wiring_is_lost(w, server, last) &&
+		    blind_spots_may_stop(spots, &server->link, server->host))
+			blind_spots_add(spots, backend->shared_name,
+					"holter could not see what runs server %s/%s (%s)",
+					row->proxy, row->name, gap_reasons[server->link.gap]);
+	}
+	blind_spots_check_haproxy(spots, backend, is_routed);
+}
+
+/* A leaf on a VIP's host that may accept its clients, and stops; or CLUSTER_NONE. */
+static size_t blind_spots_find_listener(const struct wiring *w, const struct cluster_vip *vip)
+{
+	const struct cluster *c = w->cluster;
+	const struct link_host *host = links_host_of_node(c, vip->node);
+	const char *node = c->nodes[vip->node].name;
+	for (size_t i = 0; host == NULL && i < c->balancer_count; i++) {
+		const struct track *track = schedule_find(&w->schedule, c->balancers[i], node);
+		if (track != NULL && track->stops)
+			return track->leaf;
+	}
+	for (size_t i = 0; host != NULL && i < host->listener_count; i++) {
+		const struct link_listener *l = &host->listeners[i];
+		const struct track *track = schedule_find(&w->schedule, l->owner->leaf, node);
+		if (track != NULL && track->stops && !l->is_used &&
+		    facts_socket_accepts(&l->socket, vip->address, l->socket.at.port))
+			return track->leaf;
+	}
+	return CLUSTER_NONE;
+}
+
+void blind_spots_check_vips(struct blind_spots *spots)
+{
+	const struct wiring *w = spots->w;
+	const struct cluster *c = w->cluster;
+	bool *is_routed = arena_array(w->arena, c->vip_count, sizeof(*is_routed));
+	VEC_FOREACH (const struct path_entry, entry, &w->path->entries) {
+		if (path_hop(w->path, entry->vip)->at != PATH_NONE)
+			is_routed[path_hop(w->path, entry->vip)->at] = c->service_count > 0;
+	}
+	for (size_t i = 0; i < c->vip_count; i++) {
+		const struct cluster_vip *vip = &c->vips[i];
+		if (is_routed[i] || vip->again || vip->node == CLUSTER_NONE)
+			continue;
+		const char *node = c->nodes[vip->node].name;
+		const struct track *track = schedule_find(&w->schedule, vip->resource, node);
+		if (track == NULL || track->stops)
+			continue;
+		const size_t leaf = blind_spots_find_listener(w, vip);
+		if (leaf != CLUSTER_NONE)
+			blind_spots_add(spots, vip->id,
+					"%s stays on %s, where its clients may need %s", vip->id,
+					node, c->resources[leaf].pcmk->id);
+	}
+}
+
+const char *blind_spots_end(struct blind_spots *spots, struct names *services)
+{
+	services->count = spots->services.count;
+	services->items = vec_give(&spots->services, sizeof(const char *), spots->arena);
+	vec_done(&spots->stops);
+	map_done(&spots->hosts);
+	map_done(&spots->listed);
+	return spots->reason;
+}

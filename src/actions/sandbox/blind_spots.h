@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds where an action stops something that may be on a service's path, although no link shows
+ * it. Such an action is not harmless just because no outage was found. Pure. */
+
+#pragma once
+
+#include "actions/sandbox/wiring.h"
+#include "base/attr.h"
+
+struct blind_spots {
+	const struct wiring *w;
+	struct arena *arena; /* of the result */
+	struct vec stops; /* const struct track *: what stops and may listen, sorted by host */
+	struct map hosts; /* to the first of their stops */
+	struct vec services; /* const char * */
+	struct map listed;
+	const char *reason; /* the first */
+};
+
+void blind_spots_init(struct blind_spots *spots, const struct wiring *w, struct arena *arena);
+
+void blind_spots_add(struct blind_spots *spots, const char *service, const char *fmt, ...)
+	PRINTF_LIKE(3, 4);
+
+/* Checks a backend that has clients. `is_routed`: it is known how they reach its HAProxy. */
+void blind_spots_check_backend(struct blind_spots *spots, const struct cluster_service *backend,
+			       bool is_routed);
+
+/* Checks the VIPs that lead to no known backend. */
+void blind_spots_check_vips(struct blind_spots *spots);
+
+/* Returns the reason for the first of `services`, or NULL if there are none. */
+const char *blind_spots_end(struct blind_spots *spots, struct names *services);

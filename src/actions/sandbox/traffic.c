@@ -1,0 +1,607 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/sandbox/traffic.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "actions/sandbox/blind_spots.h"
+#include "actions/sandbox/preview.h"
+#include "actions/sandbox/wiring.h"
+#include "base/same.h"
+#include "diagnosis/path/needs.h"
+#include "model/names.h"
+#include "model/network/network.h"
+#include "model/tri.h"
+
+/* A service's backend in one HAProxy. */
+struct twin {
+	const struct cluster_service *backend;
+	const struct wired_haproxy *haproxy;
+	struct twin *next;
+	bool is_used; /* clients get there at some tick */
+	bool is_used_last;
+	bool is_idle; /* in the end, other HAProxys serve all clients */
+};
+
+/* How some clients reach a service. */
+struct entrance {
+	uint32_t vip; /* its hop; PATH_NONE: by any HAProxy's own address */
+	bool is_certain;
+	bool is_closed; /* the plan disables its frontend */
+	int64_t port; /* on which the VIP's holder is seen to listen, or 0 */
+	const char *address;
+};
+
+struct judged_service {
+	const char *name;
+	struct twin *twins;
+	struct vec entrances; /* struct entrance: those that work before the action */
+	struct vec ticks; /* size_t, sorted: where its state can change */
+	struct vec stopping; /* size_t: the leaves on its routes that change */
+};
+
+struct judge {
+	struct wiring w;
+	struct blind_spots blind;
+	struct arena *arena; /* of the result */
+	size_t first; /* earlier outages are ignored */
+	size_t last;
+	struct twin *twins; /* per cluster.services */
+	struct vec outages; /* struct interruption */
+	struct traffic_impact out;
+};
+
+/* One service at one tick. */
+
+static bool traffic_has_server(const struct judge *j, const struct twin *twin, size_t tick)
+{
+	WIRING_FOREACH_SERVER (server, &j->w, twin->backend) {
+		if (wiring_serves(&j->w, server, tick))
+			return true;
+	}
+	return false;
+}
+
+static bool traffic_use(const struct judge *j, struct twin *twin, size_t tick)
+{
+	twin->is_used = true;
+	twin->is_used_last |= tick == j->last;
+	return traffic_has_server(j, twin, tick);
+}
+
+/* The HAProxys of a site have the same servers, so any stands in for one that is not read. */
+static bool traffic_try_any(const struct judge *j, const struct judged_service *s, bool stands_in,
+			    size_t tick)
+{
+	bool works = false;
+	for (struct twin *twin = s->twins; twin != NULL; twin = twin->next) {
+		if (stands_in || wiring_is_running(&j->w, twin->haproxy, tick))
+			works |= traffic_use(j, twin, tick) && twin->haproxy->is_readable;
+	}
+	return works;
+}
+
+static bool traffic_try(struct judge *j, const struct judged_service *s, const struct entrance *e,
+			size_t tick)
+{
+	if (e->is_closed && tick != TICK_BEFORE)
+		return false;
+	if (e->vip == PATH_NONE)
+		return traffic_try_any(j, s, false, tick);
+	const char *host = wiring_holder(&j->w, e->vip, tick);
+	if (host == NULL)
+		return false;
+	for (struct twin *twin = s->twins; twin != NULL; twin = twin->next) {
+		if (twin->haproxy->is_readable && same_text(twin->haproxy->host, host))
+			return wiring_is_running(&j->w, twin->haproxy, tick) &&
+			       (e->port == 0 ||
+				!wiring_refuses(&j->w, host, e->address, e->port)) &&
+			       traffic_use(j, twin, tick);
+	}
+	/* Its HAProxy lacks this backend. */
+	for (size_t i = 0; i < j->w.cluster->instance_count; i++) {
+		if (j->w.haproxys[i].is_readable && same_text(j->w.haproxys[i].host, host))
+			return false;
+	}
+	const int8_t has_haproxy = wiring_has_haproxy(&j->w, host, tick);
+	if (has_haproxy == TRI_UNKNOWN && host[0] != '\0' &&
+	    !same_text(host, wiring_holder(&j->w, e->vip, TICK_BEFORE)))
+		blind_spots_add(&j->blind, s->name,
+				"holter could not see whether HAProxy runs on %s", host);
+	return has_haproxy != TRI_FALSE && traffic_try_any(j, s, true, tick);
+}
+
+/* Whether some of its clients fail: TRI_*. */
+static int8_t traffic_fails(struct judge *j, const struct judged_service *s, size_t tick)
+{
+	size_t broken = 0;
+	bool is_certain = false;
+	VEC_FOREACH (const struct entrance, e, &s->entrances) {
+		if (traffic_try(j, s, e, tick))
+			continue;
+		broken++;
+		is_certain |= e->is_certain;
+	}
+	if (broken == 0)
+		return TRI_FALSE;
+	return is_certain || broken == s->entrances.count ? TRI_TRUE : TRI_UNKNOWN;
+}
+
+/* Its entrances and ticks. */
+
+static bool traffic_closes(const struct judge *j, uint32_t route)
+{
+	const uint32_t hop = path_needed(j->w.path, route, HOP_FRONTEND);
+	if (hop == PATH_NONE)
+		return false;
+	const struct cluster_proxy *frontend = &j->w.cluster->proxies[path_hop(j->w.path, hop)->at];
+	VEC_FOREACH (const struct step, step, &j->w.plan->steps) {
+		if (step_change_is(&step->change, CHANGE_FRONTEND, frontend->row->proxy, NULL) &&
+		    !step->change.on && same_text(step->instance, frontend->instance))
+			return true;
+	}
+	return false;
+}
+
+static void traffic_add_entrance(struct judge *j, struct judged_service *s, struct entrance e)
+{
+	const struct cluster *c = j->w.cluster;
+	if (!traffic_try(j, s, &e, TICK_BEFORE))
+		return;
+	if (e.vip != PATH_NONE && path_hop(j->w.path, e.vip)->at != PATH_NONE) {
+		const struct network_endpoint *bind = network_find_bind(network_of(c), s->name);
+		const char *holder = wiring_holder(&j->w, e.vip, TICK_BEFORE);
+		e.address = c->vips[path_hop(j->w.path, e.vip)->at].address;
+		if (bind != NULL &&
+		    links_find_listener(links_find_host(c, holder), e.address, bind->port) !=
+			    NULL &&
+		    !wiring_refuses(&j->w, holder, e.address, bind->port))
+			e.port = bind->port;
+	}
+	VEC_PUSH(&s->entrances, struct entrance, e);
+}
+
+/* Returns whether a VIP leads to it. */
+static bool traffic_find_entrances(struct judge *j, struct judged_service *s, uint32_t service)
+{
+	const struct path *path = j->w.path;
+	const bool knows_binds = links_have_all_confs(j->w.cluster);
+	bool has_vip = false;
+	bool is_closed = true;
+	PATH_FOREACH_LINK (link, path, service) {
+		if (path_hop(path, link->to)->kind != HOP_ROUTE)
+			continue;
+		const struct entrance e = {
+			.vip = path_needed(path, link->to, HOP_VIP),
+			.is_certain = !link->inferred && (link->kind == LINK_ALL || knows_binds),
+			.is_closed = traffic_closes(j, link->to),
+		};
+		is_closed &= e.is_closed;
+		has_vip |= e.vip != PATH_NONE;
+		if (e.vip != PATH_NONE && path_hop(path, link->to)->state != HOP_DOWN)
+			traffic_add_entrance(j, s, e);
+	}
+	if (has_vip || path_hop(path, service)->state == HOP_DOWN)
+		return has_vip;
+	traffic_add_entrance(
+		j, s,
+		(struct entrance){ .vip = PATH_NONE, .is_certain = true, .is_closed = is_closed });
+	/* An HAProxy on no known host may be the cluster's own, read through a VIP. */
+	VEC_FOREACH (const struct path_entry, entry, &path->entries) {
+		if (s->twins->haproxy->host == NULL &&
+		    path->cluster->unjoined.instances == path->cluster->instance_count)
+			traffic_add_entrance(j, s, (struct entrance){ .vip = entry->vip });
+	}
+	return false;
+}
+
+static void traffic_watch_track(struct judged_service *s, const struct track *track)
+{
+	for (const struct track_change *change = track == NULL ? NULL : track->latest;
+	     change != NULL && change->tick != TICK_BEFORE; change = change->earlier) {
+		VEC_PUSH(&s->ticks, size_t, change->tick);
+		if (track->leaf != CLUSTER_NONE)
+			VEC_PUSH(&s->stopping, size_t, track->leaf);
+	}
+}
+
+static void traffic_watch(const struct judge *j, struct judged_service *s, size_t leaf,
+			  const char *host)
+{
+	traffic_watch_track(s, schedule_find(&j->w.schedule, leaf, host));
+	traffic_watch_track(s, schedule_find(&j->w.schedule, CLUSTER_NONE, host));
+}
+
+/* Watches a VIP, and a leaf wherever that goes. */
+static void traffic_follow(const struct judge *j, struct judged_service *s, size_t vip, size_t leaf)
+{
+	for (const struct track *t = schedule_first(&j->w.schedule, vip); t != NULL; t = t->next) {
+		traffic_watch_track(s, t);
+		traffic_watch(j, s, leaf, t->host);
+	}
+}
+
+static int traffic_by_tick(const void *a, const void *b)
+{
+	const size_t *x = a;
+	const size_t *y = b;
+	return (*x > *y) - (*x < *y);
+}
+
+static void traffic_find_ticks(const struct judge *j, struct judged_service *s)
+{
+	const struct cluster *c = j->w.cluster;
+	VEC_PUSH(&s->ticks, size_t, TICK_RESTARTING);
+	VEC_PUSH(&s->ticks, size_t, TICK_RESTARTED);
+	VEC_PUSH(&s->ticks, size_t, j->last);
+	VEC_FOREACH (const struct entrance, e, &s->entrances) {
+		if (e->vip != PATH_NONE)
+			traffic_follow(j, s, wiring_vip_leaf(&j->w, e->vip),
+				       c->balancer_count > 0 ? c->balancers[0] : CLUSTER_NONE);
+	}
+	for (const struct twin *twin = s->twins; twin != NULL; twin = twin->next) {
+		traffic_watch(j, s, twin->haproxy->leaf, twin->haproxy->host);
+		WIRING_FOREACH_SERVER (server, &j->w, twin->backend) {
+			traffic_watch(j, s, server->leaf, server->host);
+			if (server->check_leaf != CLUSTER_NONE)
+				traffic_watch(j, s, server->check_leaf, server->host);
+			if (server->tracked != NULL)
+				traffic_watch(j, s, server->tracked->leaf, server->tracked->host);
+			if (server->vip != NULL)
+				traffic_follow(j, s, server->vip->resource, server->leaf);
+		}
+	}
+	vec_sort(&s->ticks, sizeof(size_t), traffic_by_tick);
+	size_t *ticks = s->ticks.items;
+	size_t count = 1;
+	for (size_t i = 1; i < s->ticks.count; i++) {
+		if (ticks[i] != ticks[count - 1])
+			ticks[count++] = ticks[i];
+	}
+	s->ticks.count = count;
+}
+
+/* Its outage. */
+
+static void traffic_add_gap(const struct judge *j, const struct judged_service *s, size_t from,
+			    size_t to, struct interruption *outage)
+{
+	const struct tick *begin = schedule_tick(&j->w.schedule, from);
+	const struct tick *end = schedule_tick(&j->w.schedule, to);
+	const int64_t likely_ms = end->at.likely_ms - begin->at.likely_ms;
+	struct span gap = { MAX(MIN(end->at.least_ms - begin->at.least_ms, likely_ms), 0),
+			    likely_ms, MAX(end->at.most_ms - begin->at.most_ms, likely_ms) };
+	if (from < j->first || (gap.most_ms == 0 && !end->is_untimed))
+		return;
+	if (!traffic_has_server(j, s->twins, to - 1) && s->twins->backend->servers_total > 0) {
+		const int64_t *row =
+			j->w.servers[s->twins->backend->first_server].proxy->row->numbers;
+		const int64_t fall = row[HAP_CHECK_FALL];
+		const int64_t rise = row[HAP_CHECK_RISE];
+		gap.likely_ms += forecast_checks_ms(fall, rise, gap.likely_ms, PACE_LIKELY);
+		gap.most_ms += forecast_checks_ms(fall, rise, gap.most_ms, PACE_MOST);
+	}
+	if (outage->count++ == 0)
+		outage->begin_ms = begin->at.likely_ms;
+	outage->span.least_ms += gap.least_ms;
+	outage->span.likely_ms += gap.likely_ms;
+	outage->span.most_ms += gap.most_ms;
+	outage->is_unbounded |= end->is_untimed;
+	outage->known &= !end->is_untimed && end->guessed_ms <= begin->at.most_ms;
+}
+
+static struct interruption traffic_replay(struct judge *j, const struct judged_service *s)
+{
+	struct interruption outage = {
+		.service = s->name, .title = s->name, .known = true, .is_uncertain = true
+	};
+	size_t since = TICK_BEFORE;
+	VEC_FOREACH (const size_t, tick, &s->ticks) {
+		const int8_t fails = traffic_fails(j, s, *tick);
+		outage.is_uncertain &= fails != TRI_TRUE;
+		if (fails != TRI_FALSE && since == TICK_BEFORE) {
+			since = *tick;
+		} else if (fails == TRI_FALSE && since != TICK_BEFORE) {
+			traffic_add_gap(j, s, since, *tick, &outage);
+			since = TICK_BEFORE;
+		}
+	}
+	outage.lasts = since != TICK_BEFORE && j->first == TICK_BEFORE;
+	if (outage.lasts && outage.count++ == 0)
+		outage.begin_ms = schedule_tick(&j->w.schedule, since)->at.likely_ms;
+	return outage;
+}
+
+/* Whether clients fail if this server stops while it is in rotation. HAProxy cannot redispatch
+ * from a server that has all clients; among backups, a stick table may hold any. */
+static bool traffic_is_exposed(const struct cluster_service *backend,
+			       const struct network_proxy *conf, const struct hap_row *row)
+{
+	if (hap_is_backup(row))
+		return backend->servers_serving == 0;
+	return backend->servers_serving == 1 || backend->is_database || conf == NULL ||
+	       !conf->redispatches;
+}
+
+/* Whether a server stops without a drain, while others could have served its clients. */
+static bool traffic_lags(const struct judge *j, const struct judged_service *s,
+			 const struct twin *twin)
+{
+	const struct cluster_service *backend = twin->backend;
+	const size_t *end = vec_end(&s->ticks, sizeof(*end));
+	WIRING_FOREACH_SERVER (server, &j->w, backend) {
+		const size_t *tick = s->ticks.items;
+		if (!server->serves || server->taken != TAKEN_NOT ||
+		    !wiring_is_alive(&j->w, server, TICK_BEFORE))
+			continue;
+		while (tick < end && wiring_is_alive(&j->w, server, *tick))
+			tick++;
+		if (tick == end || !traffic_has_server(j, twin, *tick))
+			continue;
+		const struct network_proxy *conf =
+			network_find_proxy(j->w.cluster, backend->instance, backend->backend);
+		if (traffic_is_exposed(backend, conf, server->proxy->row))
+			return true;
+	}
+	return false;
+}
+
+static void traffic_add_outage(struct judge *j, const struct interruption *outage)
+{
+	map_add(&j->out.places, outage->service, j->outages.count);
+	VEC_PUSH(&j->outages, struct interruption, *outage);
+}
+
+static void traffic_note_resources(struct judge *j, const struct judged_service *s)
+{
+	VEC_FOREACH (const size_t, leaf, &s->stopping) {
+		const struct pcmk_resource *all = j->w.cluster->pacemaker->resources;
+		for (int32_t i = (int32_t)*leaf; i >= 0; i = all[i].parent) {
+			const char *id = all[i].id;
+			/* Later members of a group are down for longer, and may have other clients. */
+			if (all[i].kind == PCMK_GROUP &&
+			    *leaf + 1 != pcmk_subtree_end(j->w.cluster->pacemaker, (size_t)i))
+				break;
+			if (id != NULL && name_find_instance(&j->out.resources, id) == MAP_NONE)
+				map_add(&j->out.resources,
+					arena_strndup(j->arena, id, name_base_len(id)), 0);
+		}
+	}
+}
+
+static void traffic_judge_service(struct judge *j, struct twin *twins)
+{
+	const uint32_t hop = path_service(j->w.path, twins->backend->backend);
+	if (hop == PATH_NONE || path_hop(j->w.path, hop)->at == PATH_NONE)
+		return;
+	struct judged_service s = { .name = arena_strdup(j->arena, twins->backend->shared_name),
+				    .twins = twins };
+	const bool has_vip = traffic_find_entrances(j, &s, hop);
+	traffic_find_ticks(j, &s);
+	const struct interruption outage = traffic_replay(j, &s);
+	if (outage.count > 0) {
+		traffic_add_outage(j, &outage);
+		traffic_note_resources(j, &s);
+	}
+	for (struct twin *twin = twins; twin != NULL && !outage.lasts; twin = twin->next) {
+		twin->is_idle = has_vip && s.entrances.count > 0 && !twin->is_used_last &&
+				twin->haproxy->host != NULL;
+		if (!twin->is_used)
+			continue;
+		if (traffic_lags(j, &s, twin))
+			map_add(&j->out.lagging, s.name, 0);
+		blind_spots_check_backend(&j->blind, twin->backend, has_vip || outage.count > 0);
+	}
+	vec_done(&s.entrances);
+	vec_done(&s.ticks);
+	vec_done(&s.stopping);
+}
+
+/* All services. */
+
+static const char *traffic_name(const struct path *path, uint32_t service)
+{
+	const struct hop *hop = path_hop(path, service);
+	return hop->at == PATH_NONE ? hop->name : path->cluster->services[hop->at].shared_name;
+}
+
+/* Gives a service the outage of one that it is known to need. Returns whether that is new. */
+static bool traffic_inherit(struct judge *j, uint32_t service)
+{
+	const struct path *path = j->w.path;
+	const char *name = traffic_name(path, service);
+	const size_t own = map_get(&j->out.places, name);
+	struct interruption *all = j->outages.items;
+	PATH_FOREACH_LINK (link, path, service) {
+		if (path_hop(path, link->to)->kind != HOP_SERVICE || link->kind != LINK_ALL ||
+		    link->inferred)
+			continue;
+		const size_t needed = map_get(&j->out.places, traffic_name(path, link->to));
+		if (needed == MAP_NONE || (own != MAP_NONE && all[own].lasts >= all[needed].lasts))
+			continue;
+		struct interruption outage = all[needed];
+		outage.service = outage.title = arena_strdup(j->arena, name);
+		outage.is_inherited = true;
+		if (own == MAP_NONE)
+			traffic_add_outage(j, &outage);
+		else
+			all[own] = outage;
+		return true;
+	}
+	return false;
+}
+
+static void traffic_judge_services(struct judge *j)
+{
+	const struct cluster *c = j->w.cluster;
+	struct map firsts = { 0 };
+	j->twins = arena_array(j->w.arena, c->service_count, sizeof(*j->twins));
+	for (size_t i = c->service_count; i-- > 0;) {
+		const size_t next = map_get(&firsts, c->services[i].shared_name);
+		j->twins[i] = (struct twin){ .backend = &c->services[i],
+					     .haproxy = wiring_haproxy_of(&j->w, &c->services[i]),
+					     .next = next == MAP_NONE ? NULL : &j->twins[next] };
+		map_set(&firsts, c->services[i].shared_name, i);
+	}
+	for (size_t i = 0; i < c->service_count; i++) {
+		if (map_get(&firsts, c->services[i].shared_name) == i)
+			traffic_judge_service(j, &j->twins[i]);
+	}
+	map_done(&firsts);
+	for (bool spreads = j->outages.count > 0; spreads;) {
+		spreads = false;
+		VEC_FOREACH (const uint32_t, service, &j->w.path->services)
+			spreads |= traffic_inherit(j, *service);
+	}
+}
+
+static void traffic_run(struct judge *j)
+{
+	struct traffic_impact *out = &j->out;
+	j->last = j->w.schedule.ticks.count - 1;
+	wiring_connect(&j->w);
+	blind_spots_init(&j->blind, &j->w, j->arena);
+	traffic_judge_services(j);
+	blind_spots_check_vips(&j->blind);
+	out->doubt = blind_spots_end(&j->blind, &out->unknown);
+	vec_sort(&j->outages, sizeof(*out->outages), forecast_longest_first);
+	out->count = j->outages.count;
+	out->outages = vec_give(&j->outages, sizeof(*out->outages), j->arena);
+	for (size_t i = 0; i < out->count; i++)
+		map_set(&out->places, out->outages[i].service, i);
+	map_give(&out->places, j->arena);
+	map_give(&out->lagging, j->arena);
+	map_give(&out->resources, j->arena);
+}
+
+/* Backup servers get requests once no other server does. */
+static void traffic_count_servers(const struct judge *j, const struct twin *twin,
+				  struct preview *preview)
+{
+	struct preview_backend found = { .is_idle = twin->is_idle };
+	size_t won = 0;
+	size_t active_lost = 0;
+	size_t active_left = 0;
+	WIRING_FOREACH_SERVER (server, &j->w, twin->backend) {
+		const struct hap_row *row = server->proxy->row;
+		if (server->taken != TAKEN_NOT || wiring_is_lost(&j->w, server, j->last)) {
+			const bool was_used = hap_gets_clients(row) &&
+					      (server->taken != TAKEN_NOT ||
+					       wiring_is_alive(&j->w, server, TICK_BEFORE));
+			found.lost += was_used;
+			active_lost += was_used && !hap_is_backup(row);
+		} else if (server->serves) {
+			found.left++;
+			active_left += !hap_is_backup(row);
+		} else {
+			won += wiring_serves(&j->w, server, j->last);
+		}
+	}
+	if (won >= found.lost)
+		return;
+	found.on_backup = active_lost > won && active_left == 0 && found.left > 0;
+	found.lost -= won;
+	found.left += won;
+	found.instance = arena_strdup(j->arena, twin->backend->instance);
+	found.node = arena_strdup(j->arena, twin->haproxy->host);
+	found.backend = arena_strdup(j->arena, twin->backend->backend);
+	found.service = arena_strdup(j->arena, twin->backend->shared_name);
+	VEC_PUSH(&preview->backends, struct preview_backend, found);
+}
+
+/* Unlike traffic_inherit(), this also supposes that applications need their database. */
+static void traffic_find_dependents(const struct judge *j, struct preview *preview)
+{
+	struct path *path = path_copy(j->w.path);
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct interruption *outage =
+			traffic_find(&j->out, traffic_name(path, *service));
+		if (outage == NULL || !outage->lasts || outage->is_inherited)
+			continue;
+		path_hop(path, *service)->fault = FAULT_DOWN;
+		if (path_is_database(path, *service))
+			path_suppose_needs(path, *service);
+	}
+	path_solve(path);
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		const uint32_t need = path_failed_need(path, *service);
+		if (need != PATH_NONE && hop->fault != FAULT_DOWN &&
+		    path_hop(path, need)->fault == FAULT_DOWN)
+			VEC_ADD(&preview->dependents, struct preview_dependent,
+				arena_strdup(j->arena, hop->name),
+				arena_strdup(j->arena, path_hop(path, need)->name), hop->probable);
+	}
+	path_free(path);
+}
+
+static void traffic_find_direct(struct judge *j, const struct forecast *forecast)
+{
+	struct vec found = { 0 };
+	for (size_t i = 0; i < forecast->count; i++) {
+		const char *name = forecast->items[i].service;
+		const uint32_t hop = path_service(j->w.path, name);
+		if (hop != PATH_NONE && path_hop(j->w.path, hop)->at == PATH_NONE &&
+		    traffic_find(&j->out, name) == NULL)
+			VEC_PUSH(&found, struct interruption, forecast->items[i]);
+	}
+	j->out.direct_count = found.count;
+	j->out.direct = vec_give(&found, sizeof(*j->out.direct), j->arena);
+}
+
+void traffic_judge(struct preview *preview, const struct plan *plan, const struct path *path,
+		   const struct forecast_input *input)
+{
+	const struct cluster *c = input->cluster;
+	struct judge j = { .w = { .cluster = c, .path = path, .plan = plan, .arena = arena_new() },
+			   .arena = preview->arena };
+	schedule_init(&j.w.schedule, input, preview, j.w.arena);
+	for (size_t i = 0; i < c->node_count; i++) {
+		if (preview_loses_node(preview, plan, c->nodes[i].name))
+			schedule_lose(&j.w.schedule, c->nodes[i].name);
+	}
+	traffic_run(&j);
+	/* If only one of Pacemaker's HAProxys is read, it stands for the one that takes over. */
+	const bool stands_in =
+		c->instance_count == 1 && preview->balancers.count > 0 && !preview->no_balancer;
+	for (size_t i = 0; i < c->service_count; i++) {
+		if (stands_in || wiring_is_running(&j.w, j.twins[i].haproxy, j.last))
+			traffic_count_servers(&j, &j.twins[i], preview);
+	}
+	if (j.out.count > 0 && j.out.outages[0].lasts)
+		traffic_find_dependents(&j, preview);
+	traffic_find_direct(&j, &preview->forecast);
+	preview->traffic = j.out;
+	schedule_done(&j.w.schedule);
+	arena_free(j.w.arena);
+}
+
+void traffic_replace_outages(struct traffic_impact *traffic, const struct path *path,
+			     const struct forecast_input *input, struct arena *arena)
+{
+	static const struct plan none;
+	struct judge j = {
+		.w = { .cluster = input->cluster,
+		       .path = path,
+		       .plan = &none,
+		       .arena = arena_new() },
+		.arena = arena,
+	};
+	schedule_init(&j.w.schedule, input, NULL, j.w.arena);
+	j.first = j.w.schedule.last_begins;
+	traffic_run(&j);
+	schedule_done(&j.w.schedule);
+	arena_free(j.w.arena);
+	traffic->outages = j.out.outages;
+	traffic->count = j.out.count;
+	traffic->places = j.out.places;
+	traffic->resources = j.out.resources;
+}
+
+const struct interruption *traffic_find(const struct traffic_impact *traffic, const char *service)
+{
+	const size_t at = map_get(&traffic->places, service);
+	return at == MAP_NONE ? NULL : &traffic->outages[at];
+}

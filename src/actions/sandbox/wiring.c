@@ -1,0 +1,311 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/sandbox/wiring.h"
+
+#include <string.h>
+
+#include "actions/commands/plan.h"
+#include "actions/commands/servers.h"
+#include "base/same.h"
+#include "diagnosis/path/haproxy.h"
+#include "model/names.h"
+#include "model/network/network.h"
+#include "model/tri.h"
+
+/* HAProxy rejects a loop of "track", but a saved file can have one. */
+#define TRACKED_MAX 64
+
+/* `host` may be NULL. */
+static const char *wiring_name_host(const struct cluster *c, size_t node,
+				    const struct network_host *host)
+{
+	if (node == CLUSTER_NONE && host != NULL)
+		node = host->node;
+	if (node != CLUSTER_NONE)
+		return c->nodes[node].name;
+	return host == NULL ? NULL : host->name;
+}
+
+/* Of a group, the last member starts last and stops first. */
+static size_t wiring_leaf_of(const struct cluster *c, const struct server_link *link)
+{
+	if (link->leaf != CLUSTER_NONE || link->resource == CLUSTER_NONE)
+		return link->leaf;
+	return pcmk_subtree_end(c->pacemaker, link->resource) - 1;
+}
+
+static const struct cluster_vip *wiring_find_vip(const struct cluster *c, const struct map *vips,
+						 const struct hap_row *server)
+{
+	char address[NAMES_MAX];
+	char key[ADDRESS_KEY_SIZE];
+	if (!address_host(server->texts[HAP_ADDR], address, sizeof(address)) ||
+	    !address_key(address, key))
+		return NULL;
+	const size_t at = map_get(vips, key);
+	return at == MAP_NONE ? NULL : &c->vips[at];
+}
+
+static struct wired_server wiring_link_server(const struct wiring *w, const struct map *vips,
+					      size_t row)
+{
+	const struct cluster *c = w->cluster;
+	struct server_link check;
+	struct wired_server server = {
+		.proxy = &c->proxies[row],
+		.link = links_of_server(c, &c->proxies[row]),
+		.vip = wiring_find_vip(c, vips, c->proxies[row].row),
+		.check_leaf = CLUSTER_NONE,
+		.needs = STATE_STARTED,
+		.serves = path_does_serve(w->path, row) != TRI_FALSE,
+	};
+	server.host =
+		wiring_name_host(c, server.vip != NULL ? server.vip->node : server.link.node, NULL);
+	server.leaf = wiring_leaf_of(c, &server.link);
+	if (server.vip == NULL && links_of_check(c, server.proxy, &check))
+		server.check_leaf = check.leaf;
+	/* A server that works without its supposed resource is not run by it. */
+	if (server.proxy->row->state == HAP_STATE_UP &&
+	    schedule_state(&w->schedule, server.leaf, server.host, TICK_BEFORE) == STATE_STOPPED)
+		server.leaf = CLUSTER_NONE;
+	if (server.host == NULL)
+		server.leaf = CLUSTER_NONE;
+	return server;
+}
+
+/* If only promoted instances pass the health check, it is a check for that role. */
+static void wiring_find_role(const struct wiring *w, const struct cluster_service *backend)
+{
+	bool has_primary = false;
+	WIRING_FOREACH_SERVER (server, w, backend) {
+		if (!server->serves || server->leaf == CLUSTER_NONE)
+			continue;
+		if (schedule_state(&w->schedule, server->leaf, server->host, TICK_BEFORE) !=
+		    STATE_PROMOTED)
+			return;
+		has_primary = true;
+	}
+	WIRING_FOREACH_SERVER (server, w, backend) {
+		if (has_primary && server->leaf != CLUSTER_NONE)
+			server->needs = STATE_PROMOTED;
+	}
+}
+
+/* `name` is "BACKEND/SERVER", or NULL. */
+static struct wired_server *wiring_find_server(const struct wiring *w, const struct map *servers,
+					       const char *instance, const char *name)
+{
+	if (name == NULL)
+		return NULL;
+	const size_t row = map_get(servers, arena_printf(w->arena, "%s %s", instance, name));
+	return row == MAP_NONE ? NULL : &w->servers[row];
+}
+
+static void wiring_take_out(struct wired_server *server, bool by_weight)
+{
+	if (server != NULL && server->taken != TAKEN_WITH_OTHERS)
+		server->taken = by_weight ? TAKEN_ALONE : TAKEN_WITH_OTHERS;
+}
+
+static void wiring_note_restart(const struct wiring *w, const struct step_change *restart)
+{
+	for (size_t i = 0; i < w->cluster->proxy_count; i++) {
+		struct wired_server *server = &w->servers[i];
+		const struct link_owner *owner = server->link.owner;
+		const bool is_its =
+			owner != NULL && (same_text(owner->daemon->unit, restart->name) ||
+					  same_text(owner->daemon->container, restart->name));
+		/* The steps before a restart drain its servers, and those after it restore them. */
+		server->is_restarted |= server->taken != TAKEN_NOT ||
+					(is_its && same_text(server->host, restart->thing));
+	}
+}
+
+static void wiring_read_plan(const struct wiring *w, const struct map *servers)
+{
+	VEC_FOREACH (const struct step, step, &w->plan->steps) {
+		wiring_take_out(wiring_find_server(w, servers, step->instance, step->idles),
+				step->change.kind == CHANGE_SERVER_WEIGHT);
+		if (step->change.kind == CHANGE_SERVICE)
+			wiring_note_restart(w, &step->change);
+	}
+	VEC_FOREACH (const struct condition, c, &w->plan->expected) {
+		const bool by_weight = c->kind == CONDITION_WEIGHT && c->number == 0;
+		if (!by_weight && (c->kind != CONDITION_SERVER || c->state == HAP_STATE_UP))
+			continue;
+		const char *name = arena_printf(w->arena, "%s/%s", c->place, c->name);
+		wiring_take_out(wiring_find_server(w, servers, c->instance, name), by_weight);
+	}
+}
+
+static void wiring_connect_servers(struct wiring *w)
+{
+	const struct cluster *c = w->cluster;
+	struct map vips = { 0 };
+	struct map servers = { 0 };
+	for (size_t i = 0; i < c->vip_count; i++) {
+		char key[ADDRESS_KEY_SIZE];
+		if (c->vips[i].resource != CLUSTER_NONE && address_key(c->vips[i].address, key))
+			map_add(&vips, arena_strdup(w->arena, key), i);
+	}
+	w->servers = arena_array(w->arena, c->proxy_count, sizeof(*w->servers));
+	for (size_t i = 0; i < c->proxy_count; i++) {
+		const struct cluster_proxy *p = &c->proxies[i];
+		if (p->row->type != HAP_SERVER)
+			continue;
+		w->servers[i] = wiring_link_server(w, &vips, i);
+		map_add(&servers,
+			arena_printf(w->arena, "%s %s/%s", p->instance, p->row->proxy,
+				     p->row->name),
+			i);
+	}
+	for (size_t i = 0; i < c->proxy_count; i++)
+		w->servers[i].tracked = wiring_find_server(w, &servers, c->proxies[i].instance,
+							   c->proxies[i].row->texts[HAP_TRACKED]);
+	for (size_t i = 0; i < c->service_count; i++)
+		wiring_find_role(w, &c->services[i]);
+	wiring_read_plan(w, &servers);
+	map_done(&servers);
+	map_done(&vips);
+}
+
+void wiring_connect(struct wiring *w)
+{
+	const struct cluster *c = w->cluster;
+	wiring_connect_servers(w);
+	w->haproxys = arena_array(w->arena, c->instance_count, sizeof(*w->haproxys));
+	for (size_t i = 0; i < c->instance_count; i++) {
+		const struct cluster_instance *read = &c->instances[i];
+		w->haproxys[i] = (struct wired_haproxy){
+			.name = read->name,
+			.host = wiring_name_host(c, read->node, network_find_host(c, read->name)),
+			.leaf = read->node == CLUSTER_NONE ? CLUSTER_NONE : read->resource,
+			.is_readable = !server_is_awaited(c, read->name),
+		};
+	}
+}
+
+bool wiring_refuses(const struct wiring *w, const char *host, const char *address, int64_t port)
+{
+	const struct link_host *known = links_find_host(w->cluster, host);
+	const struct link_listener *listener = links_find_listener(known, address, port);
+	return known != NULL && known->facts != NULL && known->facts->has_all_sockets &&
+	       (listener == NULL || links_is_missing(listener));
+}
+
+bool wiring_is_alive(const struct wiring *w, const struct wired_server *server, size_t tick)
+{
+	const char *host = server->host;
+	if (server->is_restarted && tick == TICK_RESTARTING)
+		return false;
+	if (server->vip != NULL) {
+		host = schedule_holder(&w->schedule, server->vip->resource, tick);
+		if (host == NULL)
+			return false;
+		if (server->link.gap == GAP_NONE && server->leaf == CLUSTER_NONE)
+			return !wiring_refuses(
+				w, host, server->vip->address,
+				names_address_port(server->proxy->row->texts[HAP_ADDR]));
+	}
+	const struct link_listener *sharer = server->link.listener;
+	while (sharer != NULL && (sharer = links_next_sharer(sharer)) != NULL) {
+		if (schedule_state(&w->schedule, sharer->owner->leaf, host, tick) >= server->needs)
+			return true;
+	}
+	return schedule_state(&w->schedule, server->leaf, host, tick) >= server->needs;
+}
+
+static bool wiring_passes_check(const struct wiring *w, const struct wired_server *server,
+				size_t tick)
+{
+	return wiring_is_alive(w, server, tick) &&
+	       (server->check_leaf == CLUSTER_NONE ||
+		schedule_state(&w->schedule, server->check_leaf, server->host, tick) !=
+			STATE_STOPPED);
+}
+
+bool wiring_is_lost(const struct wiring *w, const struct wired_server *server, size_t tick)
+{
+	if (tick == TICK_BEFORE)
+		return false;
+	if (server->taken == TAKEN_ALONE)
+		return true;
+	for (int i = 0; server != NULL && i < TRACKED_MAX; i++, server = server->tracked) {
+		if ((server->taken == TAKEN_WITH_OTHERS && !server->is_restarted) ||
+		    !wiring_passes_check(w, server, tick))
+			return true;
+	}
+	return false;
+}
+
+bool wiring_serves(const struct wiring *w, const struct wired_server *server, size_t tick)
+{
+	if (server->serves)
+		return !wiring_is_lost(w, server, tick);
+	/* A passive server comes up once its resource arrives. */
+	return tick != TICK_BEFORE && server->proxy->row->state == HAP_STATE_DOWN &&
+	       !wiring_passes_check(w, server, TICK_BEFORE) && !wiring_is_lost(w, server, tick) &&
+	       (server->proxy->state == NULL || !server_is_drained(server->proxy->state));
+}
+
+const struct wired_haproxy *wiring_haproxy_of(const struct wiring *w,
+					      const struct cluster_service *backend)
+{
+	const struct wired_haproxy *haproxy = w->haproxys;
+	while (strcmp(haproxy->name, backend->instance) != 0)
+		haproxy++;
+	return haproxy;
+}
+
+bool wiring_is_running(const struct wiring *w, const struct wired_haproxy *haproxy, size_t tick)
+{
+	if (tick == TICK_RESTARTING && same_text(w->plan->restarts_haproxy, haproxy->name))
+		return false;
+	return schedule_state(&w->schedule, haproxy->leaf, haproxy->host, tick) != STATE_STOPPED;
+}
+
+int8_t wiring_has_haproxy(const struct wiring *w, const char *host, size_t tick)
+{
+	const struct cluster *c = w->cluster;
+	const struct link_host *known = links_find_host(c, host);
+	if (host[0] == '\0')
+		return TRI_UNKNOWN;
+	for (size_t i = 0; i < c->balancer_count; i++) {
+		if (schedule_state(&w->schedule, c->balancers[i], host, tick) != STATE_STOPPED)
+			return TRI_TRUE;
+	}
+	if (c->balancer_count > 0)
+		return TRI_FALSE;
+	if (known == NULL || known->facts == NULL || !known->facts->has_all_sockets)
+		return TRI_UNKNOWN;
+	const struct link_listener *listener = links_of_instance(c, host).listener;
+	return tri_of(listener != NULL && listener->item == NULL &&
+		      listener->owner->state != LISTENER_SUSPENDED);
+}
+
+size_t wiring_vip_leaf(const struct wiring *w, uint32_t vip)
+{
+	const uint32_t resource = path_needed(w->path, vip, HOP_RESOURCE);
+	if (path_hop(w->path, vip)->at != PATH_NONE)
+		return w->cluster->vips[path_hop(w->path, vip)->at].resource;
+	return resource == PATH_NONE ? CLUSTER_NONE : path_hop(w->path, resource)->at;
+}
+
+const char *wiring_holder(const struct wiring *w, uint32_t vip, size_t tick)
+{
+	const size_t leaf = wiring_vip_leaf(w, vip);
+	if (leaf != CLUSTER_NONE)
+		return schedule_holder(&w->schedule, leaf, tick);
+	const struct network_vip *seen = network_find_vip(w->cluster, path_hop(w->path, vip)->name);
+	if (seen == NULL || seen->holder == NULL)
+		return "";
+	if (tick == TICK_RESTARTING && seen->keepalived &&
+	    same_text(w->plan->restarts_keepalived, seen->holder->name))
+		return NULL;
+	const char *host = wiring_name_host(w->cluster, CLUSTER_NONE, seen->holder);
+	if (schedule_state(&w->schedule, CLUSTER_NONE, host, tick) != STATE_STOPPED)
+		return host;
+	/* A backup takes over from a lost host, at a time that is not simulated. */
+	return seen->member_count > 1 && tick == w->schedule.ticks.count - 1 ? "" : NULL;
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Ties servers, HAProxys and VIPs to a schedule by their links, and so answers whether each works
+ * at a tick. Pure. */
+
+#pragma once
+
+#include "actions/sandbox/schedule.h"
+#include "model/inventory/links.h"
+
+struct path;
+struct plan;
+
+/* How a plan takes a server out of rotation. */
+enum taken {
+	TAKEN_NOT = 0,
+	TAKEN_ALONE, /* by its weight */
+	TAKEN_WITH_OTHERS, /* also the servers that track it */
+};
+
+/* Leaves are indices into cluster.resources, or CLUSTER_NONE. */
+struct wired_server {
+	const struct cluster_proxy *proxy;
+	struct server_link link;
+	const char *host; /* NULL: unknown */
+	const struct cluster_vip *vip; /* its address, or NULL */
+	size_t leaf; /* that runs it */
+	size_t check_leaf; /* that responds to its health check */
+	enum run_state needs; /* of `leaf` */
+	const struct wired_server *tracked; /* or NULL */
+	enum taken taken;
+	bool serves; /* before the action */
+	bool is_restarted; /* by the plan itself */
+};
+
+struct wired_haproxy {
+	const char *name;
+	const char *host; /* NULL: unknown */
+	size_t leaf;
+	bool is_readable;
+};
+
+struct wiring {
+	const struct cluster *cluster;
+	const struct path *path;
+	const struct plan *plan;
+	struct arena *arena;
+	struct schedule schedule;
+	struct wired_server *servers; /* per cluster.proxies */
+	struct wired_haproxy *haproxys; /* per cluster.instances */
+};
+
+#define WIRING_FOREACH_SERVER(server, w, s) \
+	for (struct wired_server *server = &(w)->servers[(s)->first_server]; \
+	     server < &(w)->servers[(s)->first_server + (s)->servers_total]; server++)
+
+/* Sets `servers` and `haproxys` from the other members. */
+void wiring_connect(struct wiring *w);
+
+/* Whether the daemon behind a server accepts requests. */
+bool wiring_is_alive(const struct wiring *w, const struct wired_server *server, size_t tick);
+
+/* Whether a server that was in rotation has left it, or will once its health check notices. */
+bool wiring_is_lost(const struct wiring *w, const struct wired_server *server, size_t tick);
+
+/* Whether a server gets clients and serves them. */
+bool wiring_serves(const struct wiring *w, const struct wired_server *server, size_t tick);
+
+const struct wired_haproxy *wiring_haproxy_of(const struct wiring *w,
+					      const struct cluster_service *backend);
+bool wiring_is_running(const struct wiring *w, const struct wired_haproxy *haproxy, size_t tick);
+
+/* Whether a host on which holter reads no HAProxy runs one: TRI_*. */
+int8_t wiring_has_haproxy(const struct wiring *w, const char *host, size_t tick);
+
+/* Whether a host is known to have no listener for an address and port. */
+bool wiring_refuses(const struct wiring *w, const char *host, const char *address, int64_t port);
+
+/* The resource of a VIP's hop, or CLUSTER_NONE. */
+size_t wiring_vip_leaf(const struct wiring *w, uint32_t vip);
+
+/* The host that holds a VIP's hop. NULL: none; "": it is unknown. */
+const char *wiring_holder(const struct wiring *w, uint32_t vip, size_t tick);

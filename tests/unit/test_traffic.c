@@ -1,0 +1,282 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Which services an action takes down, at a site whose names say nothing. */
+
+#include "actions/commands/command.h"
+#include "actions/sandbox/preview.h"
+#include "actions/summary.h"
+#include "actions/text.h"
+#include "base/mem.h"
+#include "base/text.h"
+#include "parsers/listening.h"
+#include "support/site.h"
+#include "support/test.h"
+
+#define VIP(id, address) \
+	"<primitive id='" id "' class='ocf' provider='heartbeat' type='IPaddr2'>" \
+	"<instance_attributes id='a'><nvpair id='p' name='ip' value='" address "'/>" \
+	"</instance_attributes></primitive>"
+
+/* The VIP "ip" is on n1, and not tied to HAProxy, which is the clone of "h". The backend is "shop"
+ * on n1 and "store" on n2. Its servers are the resource "r". */
+struct site {
+	bool is_single; /* "r" runs only on n1 */
+	bool is_at_vip; /* the only server is at the VIP "own" */
+	bool redispatches;
+	bool hides_owner; /* of the servers' sockets */
+	bool has_one_haproxy;
+	const char *runner; /* of an HAProxy outside Pacemaker, as lines of a report */
+};
+
+static struct arena *arena;
+static struct cluster *cluster;
+static struct preview *preview;
+static struct plan *plan;
+
+static const char *report(const struct site *site, bool is_first)
+{
+	const char *haproxy =
+		arena_printf(arena,
+			     "proxy %s   0 -1\nbind 10.0.0.9 80\n%sdaemon haproxy "
+			     "running\n%ssocket 10.0.0.9 80 any\n",
+			     is_first ? "shop" : "store", site->redispatches ? "redispatch\n" : "",
+			     text_or(site->runner, "unit p.service none\n"));
+	const char *server =
+		site->hides_owner ? SITE_DAEMON("", "* 81") : SITE_UNIT("q.service", "* 81");
+	return arena_printf(arena, "%s%s%s", is_first ? "address 10.0.0.9\naddress 10.0.0.8\n" : "",
+			    is_first || !site->has_one_haproxy ? haproxy : "",
+			    is_first || !site->is_single ? server : "");
+}
+
+static void add_clone(struct builder *b, const char *id, const char *agent)
+{
+	struct pcmk_resource *clone =
+		builder_resource(b, NULL, PCMK_CLONE, arena_printf(arena, "%s-clone", id), NULL);
+	site_resource(b, clone, id, agent, "n1");
+	site_resource(b, clone, id, agent, "n2");
+}
+
+static void add_haproxy(struct builder *b, const struct site *site, const char *name,
+			const char *backend)
+{
+	builder_haproxy(b, name);
+	builder_row(b, HAP_FRONTEND, backend, "FRONTEND", "OPEN");
+	if (site->is_at_vip)
+		site_backend(b, backend, "10.0.0.8:81", NULL);
+	else
+		site_backend(b, backend, "10.0.0.1:81",
+			     site->is_single ? "!10.0.0.2:81" : "10.0.0.2:81");
+}
+
+static void end(void)
+{
+	preview_free(preview);
+	plan_free(plan);
+	cluster_free(cluster);
+}
+
+static void begin(struct site site)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	end();
+	builder_cib(b, "<resources>" VIP("ip", "10.0.0.9") VIP("own", "10.0.0.8") "</resources>");
+	site_resource(b, NULL, "ip", "ocf:heartbeat:IPaddr2", "n1");
+	site_resource(b, NULL, "own", "ocf:heartbeat:IPaddr2", "n1");
+	add_clone(b, "other", "systemd:other");
+	if (site.runner == NULL)
+		add_clone(b, "h", "systemd:p");
+	if (site.is_single)
+		site_resource(b, NULL, "r", "systemd:q", "n1");
+	else
+		add_clone(b, "r", "systemd:q");
+	add_haproxy(b, &site, "lb1", "shop");
+	if (!site.has_one_haproxy)
+		add_haproxy(b, &site, "lb2", "store");
+	cluster = site_join(b, report(&site, true), report(&site, false), NULL);
+	preview = xcalloc(1, sizeof(*preview));
+	preview->arena = preview->durations.arena = arena_new();
+	preview->ok = true;
+	plan = xcalloc(1, sizeof(*plan));
+	plan->arena = arena_new();
+}
+
+/* The resource ends up on only this node, or with NULL, on none. */
+static void place(const char *id, const char *node)
+{
+	const struct condition placed = { .name = id,
+					  .nodes = { .names = arena_copy(arena, &node, 1,
+									 sizeof(node)),
+						     .count = node != NULL } };
+	preview_add_expected(preview, &placed);
+}
+
+/* Returns the command line of its first step. */
+static const char *plan_command(const char *name, const char *target)
+{
+	struct error err;
+	const struct command_input input = { .cluster = cluster,
+					     .command = command_find(name, &err),
+					     .values = { target } };
+	plan_free(plan);
+	plan = command_plan(&input, &err);
+	if (plan == NULL)
+		fail_msg("%s", err.text);
+	return arena_strdup(arena,
+			    step_command_text(plan_step(plan, 0), err.text, sizeof(err.text)));
+}
+
+static const char *verdict(void)
+{
+	enum severity severity;
+	preview_judge(preview, plan, cluster, NULL);
+	return summary_text(plan, preview, &severity);
+}
+
+#define UNIT  "unit x@1.service none\n"
+#define BRIEF "Outage: shop is down for an unknown time"
+#define DOWN  "OUTAGE: shop will be down"
+#define CALM  "No outage: nothing starts, stops or moves"
+
+static void a_placement_decides_who_is_served(void **state)
+{
+	static const struct {
+		struct site site;
+		const char *resource;
+		const char *node;
+		const char *verdict;
+	} rows[] = {
+		{ { 0 }, "ip", "n2", BRIEF },
+		{ { 0 }, "ip", NULL, DOWN "; 1 VIP stops" },
+		{ { .has_one_haproxy = true, .runner = UNIT }, "ip", "n2", DOWN },
+		{ { 0 }, "h", "n2", DOWN },
+		{ { 0 }, "h", "n1", CALM },
+		{ { 0 }, "other", "n2", CALM },
+		{ { 0 }, "r", NULL, DOWN "; 1 resource stops" },
+		{ { 0 },
+		  "r",
+		  "n2",
+		  "Possible outage: requests to shop can fail until HAProxy's health checks catch "
+		  "up" },
+		{ { .redispatches = true },
+		  "r",
+		  "n2",
+		  "No outage: HAProxy keeps 1 of 2 servers for shop" },
+		{ { .is_single = true }, "r", "n2", BRIEF },
+		{ { .is_at_vip = true }, "own", "n2", BRIEF },
+		{ { .is_at_vip = true, .is_single = true }, "own", "n2", DOWN },
+		{ { .is_at_vip = true }, "r", "n1", CALM },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		begin(rows[i].site);
+		place(rows[i].resource, rows[i].node);
+		assert_string_equal(arena_printf(arena, "%zu %s", i, verdict()),
+				    arena_printf(arena, "%zu %s", i, rows[i].verdict));
+	}
+}
+
+static void a_missing_link_is_stated(void **state)
+{
+	begin((struct site){ .hides_owner = true });
+	place("other", "n2");
+	assert_true(text_has_prefix(verdict(), "Impact unknown: "));
+	assert_string_equal(preview->traffic.doubt, "holter could not see what runs server shop/s1 "
+						    "(its process has no known unit or container)");
+	assert_int_equal(action_risk(plan, preview), RISK_STOPS);
+	assert_false(preview_is_within(preview, INT64_MAX, NULL));
+}
+
+static void assert_restart(int64_t start_ms, const char *expected)
+{
+	static const uint32_t first = 0;
+	static const struct transition_action actions[] = {
+		{ WORK_STOP, "r", "systemd:q", "n1", .timeout_ms = 900000 },
+		{ WORK_START, "r", "systemd:q", "n1", 900000, .after = &first, .after_count = 1 },
+	};
+	static const struct transition restart = { actions, 2, 0, -1 };
+	begin((struct site){ .is_single = true });
+	for (size_t i = 0; i < ARRAY_SIZE(actions); i++)
+		durations_add(&preview->durations,
+			      &(struct done_operation){ .resource = "r",
+							.agent = "systemd:q",
+							.node = "n1",
+							.work = actions[i].work,
+							.took_ms = i == 0 ? 10 : start_ms });
+	VEC_PUSH(&preview->transitions, const struct transition *, &restart);
+	assert_string_equal(verdict(), expected);
+	assert_int_equal(action_risk(plan, preview), RISK_STOPS);
+}
+
+static void minutes_are_not_short(void **state)
+{
+	assert_restart(180000, "Outage: shop is down for about 3m");
+	assert_restart(8000, "Short outage: shop is down for about 8s");
+}
+
+static void an_evacuation_drains_and_a_passive_server_takes_over(void **state)
+{
+	for (int is_single = 0; is_single <= 1; is_single++) {
+		begin((struct site){ .is_single = is_single });
+		plan_command("evacuate", "n1");
+		place("r", "n2");
+		assert_string_equal(verdict(),
+				    is_single ? BRIEF
+					      : "No outage: HAProxy keeps 1 of 2 servers for shop");
+	}
+}
+
+static void only_the_haproxy_with_the_vip_has_clients(void **state)
+{
+	begin((struct site){ .runner = UNIT });
+	plan_command("haproxy-restart", "n1");
+	assert_string_equal(verdict(), BRIEF);
+	begin((struct site){ .runner = UNIT });
+	plan_command("haproxy-restart", "n2");
+	assert_string_equal(verdict(), "No outage: the service restarts on n2");
+	begin((struct site){ .is_single = true });
+	plan_command("server-maint", "store/s1");
+	assert_true(text_has_prefix(verdict(), "No outage"));
+	assert_string_equal(*(const char **)preview->warnings.items,
+			    "shop will be down if its VIP moves to n2");
+}
+
+static void commands_use_the_observed_unit_or_container(void **state)
+{
+	begin((struct site){ .runner = "container c podman\n" });
+	assert_string_equal(plan_command("haproxy-restart", "n1"), "podman restart -- c");
+	begin((struct site){ .runner = UNIT "container c podman\n" });
+	assert_string_equal(plan_command("haproxy-restart", "n1"),
+			    "systemctl restart -- x@1.service");
+	assert_string_equal(plan_command("haproxy-reload", "n1"), "podman kill --signal=USR2 -- c");
+	begin((struct site){ 0 });
+	assert_string_equal(plan_command("haproxy-reload", "n1"), "systemctl reload -- p.service");
+}
+
+static void redispatch_needs_the_option_and_a_retry(void **state)
+{
+	static const char conf[] = "defaults\n option redispatch\nbackend a\nbackend b\n retries "
+				   "0\nbackend c\n no option redispatch\ndefaults\nbackend d\n";
+	size_t count;
+	const struct network_proxy *proxies = listening_read(conf, sizeof(conf) - 1, arena, &count);
+	assert_int_equal(count, 4);
+	for (size_t i = 0; i < count; i++)
+		assert_int_equal(proxies[i].redispatches, i == 0);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_placement_decides_who_is_served),
+		cmocka_unit_test(a_missing_link_is_stated),
+		cmocka_unit_test(minutes_are_not_short),
+		cmocka_unit_test(an_evacuation_drains_and_a_passive_server_takes_over),
+		cmocka_unit_test(only_the_haproxy_with_the_vip_has_clients),
+		cmocka_unit_test(commands_use_the_observed_unit_or_container),
+		cmocka_unit_test(redispatch_needs_the_option_and_a_retry),
+	};
+	arena = arena_new();
+	const int failed = cmocka_run_group_tests(tests, NULL, NULL);
+	end();
+	arena_free(arena);
+	return failed;
+}
