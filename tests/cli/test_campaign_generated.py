@@ -156,6 +156,7 @@ class Previews(unittest.TestCase):
 
     def test_exact_previews_pass(self):
         self.assertEqual(self.errors("No outage", backends=[{"backend": "shop", "servers_left": 1}]), [])
+        self.assertEqual(self.errors("No outage", backends=[{"backend": "shop", "servers_left": 0, "idle": True}]), [])
         self.assertEqual(self.errors("Possible outage", ["shop"], **self.LAG), [])
         self.assertEqual(self.errors("OUTAGE", ["mail"], ["shop"], services=[{"service": "mail", "lasts": False}], **self.EMPTY), [])
 

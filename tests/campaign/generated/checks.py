@@ -111,7 +111,7 @@ def predicted(plan: Plan, preview: Json) -> tuple[set[str], set[str]]:
 
     claims = [(each["service"], each["lasts"]) for each in entries("services") + entries("interruptions")]
     claims += [(each["address"], each["to"] is None) for each in entries("addresses")]
-    claims += [(each["backend"], True) for each in entries("backends") if each["servers_left"] == 0]
+    claims += [(each["backend"], True) for each in entries("backends") if each["servers_left"] == 0 and not each.get("idle")]
     claims += [(each["service"], True) for each in entries("dependents")]
     claims += [(each["backend"], False) for each in entries("check_lags")]
     named = [(service.name, lasts) for service in plan.services for name, lasts in claims if name in service.aliases]
@@ -130,7 +130,7 @@ def preview_result(plan: Plan, action: Json) -> Result:
     errors += listed("failed, but not named", failed - named) + listed("named, but served", named - failed)
     errors += listed("stayed down, but called brief", (down_in(action) & named) - lasting)
     errors += listed("recovered, but called down", (lasting & failed) - failed_in(action, "settled"))
-    if not failed and preview["verdict"].startswith(("OUTAGE", "Short outage", "Possible outage")):
+    if not failed and preview["verdict"].startswith(("OUTAGE", "Outage", "Short outage", "Possible outage")):
         errors.append(f"no request failed after: {preview['verdict']}")
     if preview["error"]:
         errors.append(f"no preview: {preview['error']}")
