@@ -529,7 +529,8 @@ static void text_add_warnings(const struct plan *plan, const struct preview *pre
 			      struct vec *lines)
 {
 	size_t warnings = preview == NULL ? 0 : preview->warnings.count;
-	if (plan->warnings.count + warnings > 0 || plan->unread != NULL)
+	const char *doubt = preview == NULL ? NULL : preview->traffic.doubt;
+	if (plan->warnings.count + warnings > 0 || doubt != NULL || plan->unread != NULL)
 		text_add(plan, lines, SEVERITY_UNKNOWN, "Warnings");
 	for (size_t i = 0; i < plan->warnings.count; i++)
 		text_add(plan, lines, SEVERITY_WARNING, "  %s", plan_warning(plan, i));
@@ -537,6 +538,8 @@ static void text_add_warnings(const struct plan *plan, const struct preview *pre
 		const char *const *items = preview->warnings.items;
 		text_add(plan, lines, SEVERITY_WARNING, "  %s", items[i]);
 	}
+	if (doubt != NULL)
+		text_add(plan, lines, SEVERITY_WARNING, "  impact unknown: %s", doubt);
 	if (plan->unread != NULL)
 		text_add(plan, lines, SEVERITY_WARNING, "  could not read %s", plan->unread);
 }

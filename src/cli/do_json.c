@@ -179,6 +179,10 @@ void do_write_json(const struct task *task, FILE *out)
 		emit_text(&e, NULL, plan_warning(plan, i));
 	VEC_FOREACH (const char *const, warning, &preview->warnings)
 		emit_text(&e, NULL, *warning);
+	if (preview->traffic.doubt != NULL)
+		emit_text(
+			&e, NULL,
+			arena_printf(preview->arena, "impact unknown: %s", preview->traffic.doubt));
 	emit_close(&e);
 	emit_text(&e, "dialect", dialect_name(action_equivalents(task->options.engine).dialect));
 	do_json_write_steps(&e, "steps", task, plan->steps.items, plan->steps.count);

@@ -250,10 +250,10 @@ class Bundles(Case):
         self.assertEqual(re.findall(r"(n\d): .*redis-bundle will fail over again", shown), ["n1"])
 
     def test_a_restarted_bundle_gets_a_primary_again(self):
-        for name in "redis", "galera":
+        for name, service in ("redis", "redis"), ("galera", "mysql"):
             preview = json.loads(self.with_haproxy(f"do restart {name} --format=json"))
             duration = r"up to \dm" if promotes_at_once() else "an unknown time"
-            self.assertRegex(preview["verdict"], f"^Short outage: {name}-bundle accepts no writes for {duration}")
+            self.assertRegex(preview["verdict"], f"^Outage: {service} is down for {duration}")
             self.assertEqual([(each["lasts"], each["limit_ms"] is not None) for each in preview["interruptions"]], [(False, promotes_at_once())])
             self.assertEqual(preview["backends"], [])
 

@@ -499,7 +499,12 @@ class Terminal(Do):
         status, shown = self.talk(["standby", "n1"], ("type the name n1: ", "n1", None))
         self.assertEqual(status, 0, shown)
 
+    def test_draining_the_last_server_needs_its_name(self):
+        preview = json.loads(self.do("server-drain", "n1", "--preview", "--format=json").stdout)
+        self.assertEqual((preview["risk"], [(each["service"], each["lasts"]) for each in preview["services"]]), ("stops", [("app", True)]))
+
     def test_what_stops_nothing_is_asked_about(self):
+        self.balancer.peers = "app,n2,1,UP,40,2,\n"
         status, shown = self.talk(["server-drain", "n1"], ("[y/N] ", "", None))
         self.assertEqual(status, 1, shown)
         self.assertEqual(self.balancer.lines, [])

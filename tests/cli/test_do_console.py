@@ -135,6 +135,7 @@ class Console(Screen):
         self.press(terminal, b":standby n1\r", b"n1 is already in standby")
 
     def test_what_others_did_since_an_undo_was_offered_is_told_before_it_is_done(self):
+        self.balancer.peers = "app,n2,1,UP,40,2,\n"
         terminal = self.open()
         self.press(terminal, b":server-drain app/n1\r", b"Do it")
         self.press(terminal, b"\t\r", b"done and verified")

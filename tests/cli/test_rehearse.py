@@ -141,8 +141,8 @@ class Rehearsal(Rehearsing):
         terminal.resize(80, 24)
         self.press(terminal, b":standby controller-0\r", b"Galera keeps running", b"standby drops them")
         screen = terminal.screen()
-        self.assertRegex(screen, r"│ Short outage: 10 services are unreachable for about \d+s;( redis-bundle +│\n │| +│\n │ redis-bundle) "
-                                 r"accepts no writes for about \d+s; requests to mysql and redis can fail +│")
+        self.assertRegex(screen, r"│ Short outage: redis is down for about \d+s; cinder, glance_api and 7 more +│\n"
+                                 r" │ are down for about \d+s; requests to mysql can fail +│")
         self.assertIn("│ ▲ Galera keeps running; if its other nodes fail too", screen)
         self.assertIn("│ Recommended: evacuate controller-0 instead (sessions finish, same outage)", screen)
         self.assertNotIn("more line", screen)
@@ -151,8 +151,7 @@ class Rehearsal(Rehearsing):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for(b"controller-0", b"um-policy", b"loss of any one")
-        self.press(terminal, b":standby controller-0\r", b"[ Evacuate instead: drain, then standby ]", b"(to 9 services)", b"(to redis)",
-                   b": 10 services are unreachable", b"Behind HAProxy: keystone_public")
+        self.press(terminal, b":standby controller-0\r", b"[ Evacuate instead: drain, then standby ]", b"(to HAProxy)", b"glance_api and 7 more")
         self.press(terminal, b"\x1b[Z\r", b"show all steps", b"Type the name")
         self.press(terminal, b"+", b"drain servers in HAProxy controller-0")
 

@@ -256,6 +256,8 @@ static void job_forecast_report_preview(struct job_forecast *f, const struct pre
 		job_forecast_keep_warning(f, plan_warning(f->plan, i));
 	VEC_FOREACH (const char *, warning, &preview->warnings)
 		job_forecast_keep_warning(f, *warning);
+	if (preview->traffic.doubt != NULL)
+		job_forecast_keep_warning(f, JOB_IMPACT_UNKNOWN);
 	action_lines(f->plan, preview, &lines);
 	const struct action_line *first = lines.items;
 	const char *verdict = lines.count == 0 ? "no resources stop" : first->text;

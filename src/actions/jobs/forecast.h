@@ -56,3 +56,8 @@ bool job_forecast_has(const char *const *known, size_t count, const char *warnin
 
 /* A sentence about the interruptions by all nodes together; NULL: there are none, or nothing is known. In the arena. */
 const char *job_forecast_total(const struct job_forecast *forecast, struct arena *arena);
+
+/* The warning for an unknown impact. It names no server, so that one confirmation covers a job
+ * wherever the resources are by then. */
+#define JOB_IMPACT_UNKNOWN \
+	"impact unknown: services may need what stops; holter do --preview shows why"

@@ -64,6 +64,8 @@ static const char *stage_do_find_warning(const struct job_run *run)
 		if (!stage_do_is_known(run, *warning))
 			return *warning;
 	}
+	if (preview->traffic.doubt != NULL && !stage_do_is_known(run, JOB_IMPACT_UNKNOWN))
+		return arena_printf(run->arena, "impact unknown: %s", preview->traffic.doubt);
 	return NULL;
 }
 

@@ -396,10 +396,8 @@ static void preview_judge_support(struct preview *preview, const struct cluster 
 	}
 }
 
-static void preview_judge_traffic(struct preview *preview)
+static void preview_judge_idle(struct preview *preview)
 {
-	if (preview->traffic.doubt != NULL)
-		warn(preview, "impact unknown: %s", preview->traffic.doubt);
 	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
 		if (backend->left == 0 && backend->is_idle)
 			warn(preview, "%s will be down if its VIP moves to %s", backend->service,
@@ -433,5 +431,5 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	struct path *built = judged == NULL ? path_build(cluster) : NULL;
 	preview_foresee(preview, plan, judged == NULL ? built : judged);
 	path_free(built);
-	preview_judge_traffic(preview);
+	preview_judge_idle(preview);
 }

@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/network/facts.h"
+#include "model/profile_names.h"
 
 #define VIP_PREFIX "ip-" /* TripleO names a VIP's resource after its address */
 
@@ -102,6 +103,30 @@ void demo_hosts_update(struct demo *demo)
 	arena_free(arena);
 }
 
+/* The APIs run in units of their own, outside Pacemaker. */
+static void demo_hosts_add_daemons(struct network_facts *facts, struct arena *arena)
+{
+	const struct network_proxy *proxies = balancer_configuration(arena);
+	struct network_daemon *daemons =
+		arena_array(arena, balancer_service_count(), sizeof(*daemons));
+	facts->daemons = daemons;
+	for (size_t i = 0; i < balancer_service_count(); i++) {
+		if (balancer_service(i)->resource != NULL ||
+		    profile_names_is_stats(proxies[i].name))
+			continue;
+		struct network_socket *sockets =
+			arena_array(arena, MEMBERSHIP_LINKS, sizeof(*sockets));
+		for (size_t link = 0; link < MEMBERSHIP_LINKS; link++)
+			sockets[link].at = (struct network_endpoint){ facts->addresses.items[link],
+								      proxies[i].binds[0].port };
+		daemons[facts->daemon_count++] = (struct network_daemon){
+			.unit = arena_printf(arena, DEMO_UNIT, proxies[i].name),
+			.sockets = sockets,
+			.socket_count = MEMBERSHIP_LINKS,
+		};
+	}
+}
+
 static void demo_hosts_write_network(const struct demo *demo, size_t node, struct bytes *out)
 {
 	struct arena *arena = arena_new();
@@ -109,6 +134,7 @@ static void demo_hosts_write_network(const struct demo *demo, size_t node, struc
 	if (!facts.is_silent) {
 		facts.host = demo->nodes[node].name;
 		facts.addresses = demo_hosts_addresses(demo, node, arena);
+		demo_hosts_add_daemons(&facts, arena);
 	}
 	if (demo->hosts[node].silence[0] == '\0') {
 		facts.haproxy = PROCESS_RUNNING;

@@ -21,8 +21,6 @@
 
 /* The containers behind the servers of the demo's HAProxy, as TripleO names them. What Pacemaker runs is not among them. */
 
-#define DEMO_UNIT "tripleo_%s.service"
-
 /* The end of its log, as services of OpenStack write it, and the line that says why it fails. */
 static void demo_service_append_log(const struct demo *demo, const char *name, bool failed,
 				    struct bytes *out)

@@ -18,6 +18,8 @@
 #include "cli/demo/story.h"
 #include "collectors/collector.h"
 
+#define DEMO_UNIT "tripleo_%s.service" /* of a backend */
+
 struct folder;
 
 #define DEMO_SERVICES_MAX 32
