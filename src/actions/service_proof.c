@@ -148,11 +148,12 @@ static bool service_proof_stops_any(const struct condition *previewed, size_t co
 	return false;
 }
 
-static void service_proof_add_outages(struct service_proof *proof, const struct interruption *items,
-				      size_t count)
+static void service_proof_add_outages(struct service_proof *proof, const struct path *path,
+				      const struct interruption *items, size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
-		if (!items[i].lasts)
+		const uint32_t hop = path_service(path, items[i].service);
+		if (!items[i].lasts && hop != PATH_NONE && path_hop(path, hop)->state != HOP_DOWN)
 			service_proof_add(proof, items[i].service, NULL, false)->recovers = true;
 	}
 }
@@ -176,8 +177,9 @@ static void service_proof_add_previewed(struct service_proof *proof, const struc
 {
 	const struct condition *previewed = preview->expected.items;
 	size_t count = preview->passing ? 0 : preview->expected.count;
-	service_proof_add_outages(proof, preview->traffic.outages, preview->traffic.count);
-	service_proof_add_outages(proof, preview->traffic.direct, preview->traffic.direct_count);
+	service_proof_add_outages(proof, path, preview->traffic.outages, preview->traffic.count);
+	service_proof_add_outages(proof, path, preview->traffic.direct,
+				  preview->traffic.direct_count);
 	if (!preview->passing)
 		service_proof_note_lost(proof, &preview->traffic);
 	/* The operator has confirmed what an action stops, and with it the outages. */

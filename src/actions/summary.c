@@ -80,7 +80,7 @@ static void summary_find_outage(const struct plan *plan, const struct preview *p
 	size_t frontends = 0;
 	VEC_FOREACH (const struct preview_backend, backend, &preview->backends)
 		services += backend->left == 0 && !backend->is_idle &&
-			    traffic_find(&preview->traffic, backend->service) == NULL &&
+			    preview_find_outage(&preview->traffic, backend->service) == NULL &&
 			    map_add(&counted, backend->service, 0);
 	map_done(&counted);
 	VEC_FOREACH (const struct step, step, &plan->steps)
@@ -203,11 +203,12 @@ static const char *summary_services(const struct plan *plan, const struct previe
 	for (size_t i = 0; i < preview->forecast.count && !traffic->outages[0].lasts; i++) {
 		const struct interruption *item = &preview->forecast.items[i];
 		if (!item->lasts && map_get(&traffic->resources, item->service) == MAP_NONE)
-			return arena_printf(
-				plan->arena, "%s; %s%s %s %s", text,
-				traffic_find(traffic, item->service) == NULL ? "" : "resource ",
-				item->title, interruption_verb(item),
-				interruption_likely_time(item, time, sizeof(time)));
+			return arena_printf(plan->arena, "%s; %s%s %s %s", text,
+					    preview_find_outage(traffic, item->service) == NULL
+						    ? ""
+						    : "resource ",
+					    item->title, interruption_verb(item),
+					    interruption_likely_time(item, time, sizeof(time)));
 	}
 	return text;
 }
@@ -233,7 +234,7 @@ static const char *summary_lags(const struct plan *plan, const struct preview *p
 	const char **items = arena_array(plan->arena, preview->lags.count, sizeof(*items));
 	struct names names = { items, 0 };
 	for (size_t i = 0; i < preview->lags.count; i++) {
-		if (traffic_find(&preview->traffic, preview->lags.items[i].backend) == NULL)
+		if (preview_find_outage(&preview->traffic, preview->lags.items[i].backend) == NULL)
 			items[names.count++] = preview->lags.items[i].backend;
 	}
 	if (names.count == 0)
@@ -408,7 +409,7 @@ const char *summary_text(const struct plan *plan, const struct preview *preview,
 	const char **items = arena_array(plan->arena, unknown->count, sizeof(*items));
 	struct names unnamed = { items, 0 };
 	for (size_t i = 0; i < unknown->count; i++) {
-		if (traffic_find(&preview->traffic, unknown->items[i]) == NULL)
+		if (preview_find_outage(&preview->traffic, unknown->items[i]) == NULL)
 			items[unnamed.count++] = unknown->items[i];
 	}
 	if (unnamed.count == 0)

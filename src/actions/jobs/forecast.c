@@ -11,6 +11,7 @@
 #include "actions/jobs/job.h"
 #include "actions/jobs/values.h"
 #include "actions/sandbox/preview.h"
+#include "actions/sandbox/traffic.h"
 #include "actions/summary.h"
 #include "actions/text.h"
 #include "base/arena.h"
@@ -162,7 +163,7 @@ static const char *job_forecast_name_all(const struct job_forecast *f, const cha
 		services[names.count++] = traffic->outages[i].service;
 	for (size_t i = 0; i < forecast->count; i++) {
 		if (!forecast->items[i].lasts &&
-		    traffic_find(traffic, forecast->items[i].service) == NULL)
+		    preview_find_outage(traffic, forecast->items[i].service) == NULL)
 			services[names.count++] = forecast->items[i].service;
 	}
 	if (names.count <= VERDICT_NAMED)

@@ -14,7 +14,6 @@
 #include "actions/commands/plan.h"
 #include "actions/interruption/check_lag.h"
 #include "actions/interruption/forecast.h"
-#include "actions/sandbox/traffic.h"
 #include "base/error.h"
 #include "base/map.h"
 #include "base/vec.h"
@@ -76,6 +75,27 @@ struct preview_address {
 	const char *from; /* a node, or NULL: it was on none */
 	const char *to; /* NULL: it is on none afterwards */
 };
+
+/* What clients lose (traffic.h). Twin backends are one service, under their shared name. */
+struct traffic_impact {
+	const struct interruption *outages; /* lasting ones first, then the longest */
+	size_t count;
+	struct map places; /* their services, to their indices */
+	const struct interruption *direct; /* resources whose clients use their own VIP */
+	size_t direct_count;
+	struct map lagging; /* services that send requests to a server after it has stopped */
+	struct map resources; /* the IDs of what stops on the routes of `outages` */
+	struct names unknown; /* the services that may fail, too */
+	const char *doubt; /* why the impact is incomplete, or NULL */
+};
+
+/* The outage of a service, or NULL. */
+static inline const struct interruption *preview_find_outage(const struct traffic_impact *traffic,
+							     const char *service)
+{
+	const size_t at = map_get(&traffic->places, service);
+	return at == MAP_NONE ? NULL : &traffic->outages[at];
+}
 
 struct preview {
 	struct arena *arena;

@@ -150,8 +150,8 @@ static bool preview_better_loses_more(const struct preview *confirmed,
 				      const struct preview *preview)
 {
 	for (size_t i = 0; i < preview->traffic.count && preview->traffic.outages[i].lasts; i++) {
-		const struct interruption *known =
-			traffic_find(&confirmed->traffic, preview->traffic.outages[i].service);
+		const struct interruption *known = preview_find_outage(
+			&confirmed->traffic, preview->traffic.outages[i].service);
 		if (known == NULL || !known->lasts)
 			return true;
 	}

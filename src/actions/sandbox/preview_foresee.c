@@ -4,6 +4,7 @@
 /* Predicts how long a plan interrupts each service, from the scheduler's transitions. */
 
 #include "actions/sandbox/preview.h"
+#include "actions/sandbox/traffic.h"
 #include "base/arena.h"
 #include "base/text.h"
 #include "diagnosis/path/graph.h"

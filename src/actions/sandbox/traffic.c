@@ -7,7 +7,6 @@
 #include <sys/param.h>
 
 #include "actions/sandbox/blind_spots.h"
-#include "actions/sandbox/preview.h"
 #include "actions/sandbox/wiring.h"
 #include "base/same.h"
 #include "diagnosis/path/needs.h"
@@ -517,7 +516,7 @@ static void traffic_find_dependents(const struct judge *j, struct preview *previ
 	struct path *path = path_copy(j->w.path);
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct interruption *outage =
-			traffic_find(&j->out, traffic_name(path, *service));
+			preview_find_outage(&j->out, traffic_name(path, *service));
 		if (outage == NULL || !outage->lasts || outage->is_inherited)
 			continue;
 		path_hop(path, *service)->fault = FAULT_DOWN;
@@ -544,7 +543,7 @@ static void traffic_find_direct(struct judge *j, const struct forecast *forecast
 		const char *name = forecast->items[i].service;
 		const uint32_t hop = path_service(j->w.path, name);
 		if (hop != PATH_NONE && path_hop(j->w.path, hop)->at == PATH_NONE &&
-		    traffic_find(&j->out, name) == NULL)
+		    preview_find_outage(&j->out, name) == NULL)
 			VEC_PUSH(&found, struct interruption, forecast->items[i]);
 	}
 	j->out.direct_count = found.count;
@@ -598,10 +597,4 @@ void traffic_replace_outages(struct traffic_impact *traffic, const struct path *
 	traffic->count = j.out.count;
 	traffic->places = j.out.places;
 	traffic->resources = j.out.resources;
-}
-
-const struct interruption *traffic_find(const struct traffic_impact *traffic, const char *service)
-{
-	const size_t at = map_get(&traffic->places, service);
-	return at == MAP_NONE ? NULL : &traffic->outages[at];
 }
