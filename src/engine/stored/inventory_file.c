@@ -107,6 +107,12 @@ void inventory_file_close(struct inventory_file *file)
 	free(file);
 }
 
+void inventory_file_detach(struct inventory_file *file)
+{
+	free(file->path);
+	file->path = NULL;
+}
+
 const struct inventory *inventory_file_get(const struct inventory_file *file)
 {
 	return &file->inventory;

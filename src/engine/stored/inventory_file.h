@@ -15,6 +15,9 @@ struct inventory_file;
 struct inventory_file *inventory_file_open(const char *cluster);
 void inventory_file_close(struct inventory_file *file); /* NULL is fine */
 
+/* From now on, changes stay in memory. */
+void inventory_file_detach(struct inventory_file *file);
+
 /* Both are valid until the next inventory_file_set(). */
 const struct inventory *inventory_file_get(const struct inventory_file *file);
 const char *inventory_file_text(const struct inventory_file *file);
