@@ -27,7 +27,7 @@
 #define KEEPALIVED "daemon keepalived running\nconfig /run/k.conf\n"
 #define VRRP       "address 10.0.0.9\nvrrp v eth0 1 100 1000 -1 0 0 0\nvip 10.0.0.9\n"
 
-enum { HAS_SERVER = 1, HAS_RESOURCE = 2, LACKS_NODE = 4 };
+enum { HAS_SERVER = 1, HAS_RESOURCE = 2, LACKS_NODE = 4, HAS_DOWN_SERVER = 8 };
 
 static struct arena *arena;
 
@@ -39,6 +39,8 @@ static struct cluster *join(unsigned has, const char *n2, const struct inventory
 		site_resource(b, NULL, "r", "systemd:web", "n2");
 	builder_haproxy(b, "lb1");
 	site_backend(b, "a", (has & HAS_SERVER) != 0 ? "10.0.0.2:80" : "10.0.0.1:80", NULL);
+	if ((has & HAS_DOWN_SERVER) != 0)
+		site_backend(b, "b", "!10.0.0.2:80", NULL);
 	return site_join(b, "", n2, known);
 }
 
@@ -83,6 +85,8 @@ static void what_is_gone_is_missing_or_retired(void **state)
 		  "missing: " },
 		{ HAS_SERVER, 0, WEB, SITE_DOWN("web.service", "remains"), "*:80", "missing: " },
 		{ HAS_RESOURCE, HAS_RESOURCE, WEB, SITE_DOWN("web.service", "disabled"), "*:80",
+		  "missing: " },
+		{ HAS_RESOURCE, HAS_SERVER, WEB, SITE_DOWN("web.service", "remains"), "*:80",
 		  "missing: " },
 		{ HAS_SERVER, 0, WEB, NULL, "*:80", "unknown: " },
 		{ HAS_SERVER, 0, WEB, SITE_DOWN("web.service", "disabled"), "*:80", retired },
@@ -132,21 +136,31 @@ static void a_host_is_reminded_until_retirement(void **state)
 
 static void an_intruder_is_linked_but_not_remembered(void **state)
 {
-	static const char *const rows[][2] = {
-		{ SITE_UNIT("new.service", "* 80") SITE_DOWN("web.service", "remains"),
-		  "web.service" },
-		{ SITE_UNIT("new.service", "* 80") SITE_DOWN("web.service", "disabled"),
-		  "new.service" },
+	static const struct {
+		unsigned had;
+		unsigned has;
+		const char *setup; /* of the former owner */
+		const char *remembered;
+	} rows[] = {
+		{ HAS_SERVER, HAS_SERVER, "remains", "web.service" },
+		{ HAS_RESOURCE, HAS_SERVER, "remains", "web.service" },
+		{ HAS_SERVER, HAS_DOWN_SERVER, "disabled", "web.service" },
+		{ HAS_SERVER, HAS_SERVER, "disabled", "new.service" },
+		{ HAS_RESOURCE, HAS_SERVER, "disabled", "new.service" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct inventory known = learn(HAS_SERVER, WEB);
-		struct cluster *c = join(HAS_SERVER, rows[i][0], &known);
-		assert_string_equal(links_of_server(c, &c->proxies[0]).owner->daemon->unit,
-				    "new.service");
+		struct inventory known = learn(rows[i].had, WEB);
+		const char *report = arena_printf(
+			arena, SITE_UNIT("new.service", "* 80") SITE_DOWN("web.service", "%s"),
+			rows[i].setup);
+		struct cluster *c = join(rows[i].has, report, &known);
+		assert_string_equal(
+			links_of_server(c, &c->proxies[c->proxy_count - 2]).owner->daemon->unit,
+			"new.service");
 		site_learn(&known, c, 1, arena);
 		assert_string_equal(
 			inventory_find_listener(&known, "n2", "10.0.0.2:80")->daemon.unit,
-			rows[i][1]);
+			rows[i].remembered);
 	}
 }
 

@@ -56,6 +56,7 @@ struct link_listener {
 	const struct link_owner *owner;
 	const struct inventory_item *item; /* if it is only remembered, else NULL */
 	bool is_used; /* a server or a health check leads to it */
+	bool is_serving; /* such a server is not DOWN */
 };
 
 struct links {

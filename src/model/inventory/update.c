@@ -110,18 +110,21 @@ static bool update_is_deleted(const struct update *u, const struct inventory_ite
 	       cluster_resource_first(u->cluster, item->resource) == CLUSTER_NONE;
 }
 
-/* An intruder on a server's port must not replace the memory that exposes it. */
+/* An intruder on a server's port must not replace the memory that exposes it. A successor passes
+ * the health check, and the former owner has made way. */
 static bool update_is_intruder(const struct update *u, const struct link_listener *listener,
 			       const struct inventory_item *former)
 {
 	const struct link_owner *owner = listener->owner;
 	if (!update_is_other_server(former, owner->daemon) || owner->leaf != CLUSTER_NONE ||
-	    update_is_deleted(u, former) || !(listener->is_used || former->is_used))
+	    !(listener->is_used || former->is_used || !u->knows_servers))
 		return false;
+	if (!listener->is_serving || (former->resource != NULL && !update_is_deleted(u, former)))
+		return true;
 	const struct network_daemon *now =
 		inventory_find_daemon(owner->host->facts, &former->daemon);
-	if (now == NULL || former->resource != NULL)
-		return true;
+	if (now == NULL)
+		return former->resource == NULL || former->daemon.unit != NULL;
 	return now->socket_count == 0 && now->setup != SETUP_DISABLED &&
 	       now->setup != SETUP_REMOVED;
 }
@@ -190,8 +193,11 @@ static void update_miss_listener(struct update *u, const struct link_listener *l
 	if (item == NULL || item->is_seen || item->presence == PRESENCE_RETIRED)
 		return;
 	item->is_used |= listener->is_used;
+	/* An enabled unit is still the server after Pacemaker has given it up. */
+	const bool stands_alone =
+		listener->is_used && item->daemon.unit != NULL && owner->setup == SETUP_REMAINS;
 	if (links_is_removed(listener) ||
-	    (owner->leaf == CLUSTER_NONE && update_is_deleted(u, item))) {
+	    (owner->leaf == CLUSTER_NONE && !stands_alone && update_is_deleted(u, item))) {
 		update_set(u, item, PRESENCE_RETIRED);
 		return;
 	}

@@ -9,11 +9,13 @@
 #include "model/inventory/links.h"
 #include "model/join/steps.h"
 
-static void linked_mark_used(const struct link_listener *listener)
+static void linked_mark_used(const struct link_listener *listener,
+			     const struct cluster_proxy *server)
 {
 	for (; listener != NULL; listener = links_next_sharer(listener)) {
 		struct link_listener *all = listener->owner->host->listeners;
 		all[listener - all].is_used = true;
+		all[listener - all].is_serving |= !cluster_is_down(server);
 	}
 }
 
@@ -27,9 +29,9 @@ static void linked_set_service(struct cluster_join *join, struct cluster_service
 	SERVICE_FOREACH_SERVER (server, c, s) {
 		const struct server_link link = links_observe_server(c, server);
 		struct server_link check;
-		linked_mark_used(link.listener);
+		linked_mark_used(link.listener, server);
 		if (links_of_check(c, server, &check))
-			linked_mark_used(check.listener);
+			linked_mark_used(check.listener, server);
 		if (link.resource == CLUSTER_NONE) {
 			/* A backup may be a sorry page. */
 			if (link.gap == GAP_NONE && !hap_is_backup(server->row))
