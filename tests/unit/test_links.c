@@ -197,6 +197,18 @@ static void a_killed_daemon_is_one_warning(void **state)
 	}
 }
 
+static void a_stopped_launcher_is_named(void **state)
+{
+	struct inventory known = { .count = 0 };
+	const char *up = SITE_DAEMON("unit xinetd.service launcher\n", "* 80");
+	site_learn(&known, site_join(build_pair(BY_SYSTEMD, false), up, up, NULL), 0, arena);
+	struct judged j = judge_snapshot(
+		site_snapshot(build_pair(BY_SYSTEMD, true), up,
+			      "daemon d stopped\nunit xinetd.service launcher\n", &known));
+	assert_judged(&j, PROBLEM_SERVER_DOWN, SEVERITY_WARNING, "xinetd.service on n2");
+	judged_done(&j);
+}
+
 static struct builder *build_at_vip(const char *address)
 {
 	struct builder *b = begin(VIP_CIB);
@@ -221,6 +233,9 @@ static void a_server_at_a_vip_is_explained_by_its_holder(void **state)
 
 	struct cluster *c = site_join(build_at_vip("!10.0.0.9:80"), "", "", &known);
 	assert_link(c, 0, "n2 q.service - remembered -");
+	cluster_free(c);
+	c = site_join(build_at_vip("!10.0.0.9:80"), "address 10.0.0.9\n", "", &known);
+	assert_link(c, 0, "n1 - - - no-listener");
 	cluster_free(c);
 }
 
@@ -252,6 +267,11 @@ static void backends_with_the_same_addresses_are_one_service(void **state)
 	site_learn(&known, site_join(build_twins(), n1, LISTEN("b", "80"), NULL), 0, arena);
 	struct cluster *c = site_join(build_twins(), n1, NULL, &known);
 	assert_string_equal(c->services[1].shared_name, "a");
+	cluster_free(c);
+	struct builder *both = build_twins();
+	site_backend(both, "a", "10.0.0.7:81", NULL);
+	c = site_join(both, n1, NULL, &known);
+	assert_string_equal(c->services[1].shared_name, "b");
 	cluster_free(c);
 	c = site_join(build_twins(), n1, LISTEN("b", "81"), &known);
 	assert_string_equal(c->services[1].shared_name, "b");
@@ -313,6 +333,7 @@ int main(void)
 		cmocka_unit_test(a_killed_daemon_is_one_warning),
 		cmocka_unit_test(a_server_at_a_vip_is_explained_by_its_holder),
 		cmocka_unit_test(backends_with_the_same_addresses_are_one_service),
+		cmocka_unit_test(a_stopped_launcher_is_named),
 		cmocka_unit_test(names_are_the_fallback),
 		cmocka_unit_test(a_resource_that_leaves_no_trace_keeps_its_name),
 	};

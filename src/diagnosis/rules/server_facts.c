@@ -11,6 +11,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/rules/proxy_views.h"
+#include "model/inventory/links.h"
 #include "model/names.h"
 #include "model/network/network.h"
 #include "model/profile.h"
@@ -144,9 +145,27 @@ static void server_facts_add_cause(struct rule_context *ctx, struct problem *pro
 				    : rules_words(ctx, problem->said.why, "; ", words);
 }
 
+/* A unit such as xinetd is not the server, so its host does not name it for a closed port. */
+static void server_facts_add_launcher(struct rule_context *ctx, struct problem *problem,
+				      const struct cluster_proxy *server)
+{
+	struct server_link link = links_of_server(ctx->cluster, server);
+	if (!links_is_missing(link.listener))
+		links_of_check(ctx->cluster, server, &link);
+	if (!links_is_missing(link.listener) || !links_is_down(link.owner) ||
+	    link.owner->daemon->holder != HOLDER_LAUNCHER || link.owner->daemon->unit == NULL)
+		return;
+	server_facts_add_cause(ctx, problem,
+			       rules_words(ctx, "the port was last served by ",
+					   link.owner->daemon->unit, " on ",
+					   link.owner->host->name));
+}
+
 void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, size_t row)
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
+	if (ctx->cluster->links != NULL)
+		server_facts_add_launcher(ctx, problem, server);
 	/* A unit that serves other HAProxys is not at fault. */
 	if (server->node == CLUSTER_NONE ||
 	    services_source(ctx->cluster->snapshot, ctx->cluster->nodes[server->node].name) ==

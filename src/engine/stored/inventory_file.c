@@ -134,9 +134,9 @@ static void inventory_file_save(struct inventory_file *file, int64_t now_ms)
 	inventory_file_merge(&draft, file->path, now_ms);
 	const struct inventory merged = inventory_end(&draft, now_ms);
 	inventory_file_take(file, &merged);
-	if (!state_write_text(file->path, file->text, strlen(file->text), &err))
+	file->is_unsaved = !state_write_text(file->path, file->text, strlen(file->text), &err);
+	if (file->is_unsaved)
 		log_debug("cannot save the inventory: %s", err.text);
-	file->is_unsaved = false;
 	arena_free(arena);
 	state_unlock(lock);
 }

@@ -5,6 +5,7 @@
 
 #include <dirent.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
@@ -90,18 +91,22 @@ static void inventory_import_calls(struct inventory_draft *draft, const char *pa
 	struct bytes text = { 0 };
 	struct network_facts facts;
 	struct error err;
+	struct stat info;
+	if (stat(path, &info) != 0)
+		return;
+	const int64_t seen_ms = (int64_t)info.st_mtime * 1000;
 	const bool ok = state_read_text(path, &text, &err) && text.len > 0 &&
 			facts_read(text.data, text.len, arena, &facts, &err);
 	for (size_t i = 0; ok && i < facts.call_count; i++)
 		inventory_import_item(draft, inventory_make_call(host, &facts.calls[i], arena),
-				      clock_wall_ms());
+				      seen_ms);
 	for (size_t i = 0; ok && i < facts.listener_count; i++) {
 		const struct network_listener *unit = &facts.listeners[i];
 		struct inventory_item item = inventory_make_listener(
 			host, &(struct network_socket){ .at = unit->at },
 			&(struct network_daemon){ .unit = unit->name }, arena);
 		item.is_stateless = unit->is_stateless;
-		inventory_import_item(draft, item, clock_wall_ms());
+		inventory_import_item(draft, item, seen_ms);
 	}
 	bytes_done(&text);
 }

@@ -203,6 +203,10 @@ static struct server_link links_observe_port(const struct cluster *cluster,
 	const struct link_listener *listener = links_find_listener(host, address, port);
 	if (listener == NULL && is_vip)
 		listener = links_recall_vip(cluster->links, address, port);
+	/* A resource follows the VIP, but another host's unit says nothing about its holder. */
+	if (host != NULL && listener != NULL && listener->owner->host != host &&
+	    listener->owner->leaf == CLUSTER_NONE)
+		listener = NULL;
 	if (host == NULL && listener != NULL)
 		host = listener->owner->host;
 	if (host != NULL)

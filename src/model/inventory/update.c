@@ -15,6 +15,7 @@
 #include "model/inventory/links.h"
 #include "model/names.h"
 #include "model/network/network.h"
+#include "model/units/managed.h"
 #include "model/units/services.h"
 
 /* What nothing expects may only be restarting for this long. */
@@ -368,8 +369,11 @@ static enum presence update_judge_daemon(const struct update *u, const struct in
 	if (now == NULL)
 		return item->presence;
 	/* Pacemaker's units are always disabled. */
-	const bool is_disabled = now->setup == SETUP_DISABLED && now->state != LISTENER_FAILED &&
-				 !item->daemon.is_clustered && u->cluster->pacemaker == NULL;
+	const bool is_disabled =
+		now->setup == SETUP_DISABLED && now->state != LISTENER_FAILED &&
+		(u->knows_cib || !item->daemon.is_clustered) &&
+		managed_find(u->cluster, &(struct node_service){ .unit = now->unit }, item->host) ==
+			CLUSTER_NONE;
 	return now->setup == SETUP_REMOVED || is_disabled ? PRESENCE_RETIRED : PRESENCE_MISSING;
 }
 

@@ -112,12 +112,18 @@ bool join_twins(struct cluster_join *join)
 	return true;
 }
 
+static const char *twins_key(const struct cluster_join *join, size_t service, const char *name)
+{
+	return arena_printf(join->scratch, "%s\n%s", join->services[service].instance, name);
+}
+
 /* A lost host no longer reports its haproxy.cfg, so its backends keep the twins that they had. */
 bool join_twins_recall(struct cluster_join *join)
 {
 	const struct cluster *c = join->cluster;
 	const struct inventory *inventory = inventory_of(c->snapshot);
 	struct map twins = { 0 };
+	struct map taken = { 0 }; /* one HAProxy never has a service twice */
 	INVENTORY_FOREACH(item, inventory)
 	{
 		if (item->kind == INVENTORY_TWIN && item->presence != PRESENCE_RETIRED &&
@@ -125,12 +131,17 @@ bool join_twins_recall(struct cluster_join *join)
 			map_add(&twins, item->name, (size_t)(item - inventory->items));
 	}
 	if (twins.used > 0 && !links_have_all_confs(c)) {
+		for (size_t i = 0; i < join->service_count; i++)
+			map_add(&taken, twins_key(join, i, join->services[i].shared_name), 0);
 		for (size_t i = 0; i < join->service_count; i++) {
 			const size_t at = map_get(&twins, join->services[i].shared_name);
-			if (at != MAP_NONE)
+			if (at != MAP_NONE &&
+			    map_add(&taken, twins_key(join, i, inventory->items[at].shared_name),
+				    0))
 				join->services[i].shared_name = inventory->items[at].shared_name;
 		}
 	}
 	map_done(&twins);
+	map_done(&taken);
 	return false;
 }
