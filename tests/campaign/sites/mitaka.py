@@ -61,7 +61,9 @@ def haproxy_cfg() -> str:
           for name, (_, port, mode) in APIS.items()),
         listen("mysql", [INTERNAL_VIP], 3306, "option tcpka", "option httpchk", "stick on dst", "stick-table type ip size 1000", "timeout client 90m",
                "timeout server 90m", options="backup on-marked-down shutdown-sessions port 9200 "),
-        listen("redis", [REDIS_VIP], 6379, "balance first", "option tcp-check", r"tcp-check send info\ replication\r\n",
+        # The template sends QUIT last, so that a replica's check fails only by its timeout. The
+        # reload that ends a case would then send writes to a replica for 12s.
+        listen("redis", [REDIS_VIP], 6379, "balance first", "option tcp-check", r"tcp-check send info\ replication\r\nQUIT\r\n",
                "tcp-check expect string role:master")))
 
 
