@@ -73,7 +73,8 @@ def keepalived_files(node: str) -> dict[str, str]:
 class Osa(BalancedSite):
     name = "osa"
     template = "OpenStack-Ansible's roles haproxy_server and galera_server, with Let's Encrypt"
-    programs = (*_galera.PROGRAMS, "/usr/sbin/keepalived", "/usr/bin/ping", "/usr/bin/curl", "/usr/bin/sudo", "/usr/sbin/iptables", "/usr/bin/dbus-daemon")
+    programs = (*_galera.PROGRAMS, "/usr/sbin/keepalived", "/usr/bin/ping", "/usr/bin/curl", "/usr/bin/sudo", "/usr/sbin/iptables", "/usr/bin/dbus-daemon",
+                "/usr/bin/socat")
     names = {node: f"infra{node[-1]}" for node in NODES}
     services = (Service(f"{KEYSTONE}-front-1", VIP, 5000, HTTPS, (f"{KEYSTONE}-back",), interval=0.4, timeout=4),
                 Service(f"{NOVA}-front-2", SECOND_VIP, 8774, http_request, (f"{NOVA}-back",), interval=0.4, timeout=4),
@@ -123,8 +124,10 @@ class Osa(BalancedSite):
 
 SCENE = Osa()
 CHECKS_S = 9
-# certbot stays up for several of holter's polls, as it does while it waits for the validation.
+# The role's pre-hook lets HAProxy find the server before the first challenge arrives. certbot then
+# stays up for several of holter's polls, as it does while it waits for the validation.
 RENEWAL = [run("node1", "systemd-run --quiet --collect --unit=certbot python3 -S /srv/ports.py /srv/certbot.conf"),
+           until("{all}", f"echo show stat | socat unix-connect:{SCENE.socket} stdio | grep -q '^certbot-back,BACKEND,.*,UP,'"),
            until("node2", f"curl --silent --fail --fail-early --rate 30/m 'http://{VIP}{CHALLENGE}[1-3]'"), systemctl("node1", "stop certbot"),
            run("{all}", f"cp /srv/renewed.pem {PEM}; systemctl reload haproxy")]
 PLAYBOOK = [step for node, name in SCENE.names.items() for step in (
