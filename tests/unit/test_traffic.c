@@ -175,6 +175,20 @@ static void a_placement_decides_who_is_served(void **state)
 	}
 }
 
+static void a_vip_is_listed_only_if_no_backend_stands_for_it(void **state)
+{
+	static const struct transition_action actions[] = {
+		{ WORK_STOP, "ip", "ocf:heartbeat:IPaddr2", "n1", .timeout_ms = 20000 },
+		{ WORK_STOP, "own", "ocf:heartbeat:IPaddr2", "n1", .timeout_ms = 20000 },
+	};
+	static const struct transition stop = { actions, 2, 0, -1 };
+	begin((struct site){ 0 });
+	VEC_PUSH(&preview->transitions, const struct transition *, &stop);
+	verdict();
+	assert_int_equal(preview->traffic.direct_count, 1);
+	assert_string_equal(preview->traffic.direct[0].service, "own");
+}
+
 static void a_missing_link_is_stated(void **state)
 {
 	begin((struct site){ .hides_owner = true });
@@ -267,6 +281,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_placement_decides_who_is_served),
+		cmocka_unit_test(a_vip_is_listed_only_if_no_backend_stands_for_it),
 		cmocka_unit_test(a_missing_link_is_stated),
 		cmocka_unit_test(minutes_are_not_short),
 		cmocka_unit_test(an_evacuation_drains_and_a_passive_server_takes_over),

@@ -10,6 +10,7 @@
 #include "actions/sandbox/wiring.h"
 #include "base/same.h"
 #include "diagnosis/path/needs.h"
+#include "model/inventory/vips.h"
 #include "model/names.h"
 #include "model/network/network.h"
 #include "model/tri.h"
@@ -536,6 +537,19 @@ static void traffic_find_dependents(const struct judge *j, struct preview *previ
 	path_free(path);
 }
 
+/* Whether a service is only a VIP in front of backends, which are judged by themselves. */
+static bool traffic_is_entrance(const struct path *path, uint32_t service)
+{
+	const struct cluster *c = path->cluster;
+	PATH_FOREACH_LINK (link, path, service) {
+		const struct hop *hop = path_hop(path, link->to);
+		if (hop->kind == HOP_VIP &&
+		    (!vips_leads_to_haproxy(c, hop->name) || vips_has(c, hop->name, VIP_CLAIMED)))
+			return false;
+	}
+	return c->service_count > 0 && path_needed(path, service, HOP_VIP) != PATH_NONE;
+}
+
 static void traffic_find_direct(struct judge *j, const struct forecast *forecast)
 {
 	struct vec found = { 0 };
@@ -543,6 +557,7 @@ static void traffic_find_direct(struct judge *j, const struct forecast *forecast
 		const char *name = forecast->items[i].service;
 		const uint32_t hop = path_service(j->w.path, name);
 		if (hop != PATH_NONE && path_hop(j->w.path, hop)->at == PATH_NONE &&
+		    !traffic_is_entrance(j->w.path, hop) &&
 		    preview_find_outage(&j->out, name) == NULL)
 			VEC_PUSH(&found, struct interruption, forecast->items[i]);
 	}

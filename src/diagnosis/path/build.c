@@ -481,6 +481,17 @@ static void build_add_service(struct path_builder *b, size_t named)
 	}
 }
 
+/* A VIP that only sockets link to HAProxy may have other clients, and scripts know its row. */
+static bool build_is_own_service(const struct path_builder *b, size_t at)
+{
+	const struct cluster *c = b->cluster;
+	const struct cluster_vip *vip = &c->vips[at];
+	if (vip->again)
+		return false;
+	return !b->is_entry[at] || vips_has(c, vip->address, VIP_CLAIMED) ||
+	       (vip->proxy_count == 0 && !placement_is_kept_with_haproxy(c, vip));
+}
+
 void path_build_step(struct path_builder *b, struct slices *slices)
 {
 	const struct cluster *c = b->cluster;
@@ -488,8 +499,7 @@ void path_build_step(struct path_builder *b, struct slices *slices)
 		const size_t vip = i - c->service_count;
 		if (i < c->service_count)
 			build_add_service(b, i);
-		else if (!c->vips[vip].again &&
-			 (!b->is_entry[vip] || vips_has(c, c->vips[vip].address, VIP_CLAIMED)))
+		else if (build_is_own_service(b, vip))
 			path_add_direct_service(b, vip);
 	}
 }

@@ -116,7 +116,10 @@ static void misplaced_add_alone(struct path_builder *b, size_t vip, const struct
 
 	/* The routes through an entry need its HAProxy already. */
 	const uint32_t service = path_service(b->path, whole);
-	if (!b->is_entry[vip] && service != PATH_NONE && !found.inferred)
+	if (service == PATH_NONE || found.inferred ||
+	    (b->is_entry[vip] && path_hop(b->path, service)->at != PATH_NONE))
+		return;
+	if (tie != MAP_NONE || !vips_has(c, c->vips[vip].address, VIP_CLAIMED))
 		path_need(b->path, service, LINK_ALL, found.hop);
 }
 
