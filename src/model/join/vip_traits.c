@@ -66,19 +66,49 @@ static void vip_traits_cover(struct cluster_join *join, const struct link_host *
 	}
 }
 
+static bool vip_traits_is_same_server(const struct link_listener *a, const struct link_listener *b)
+{
+	return a->owner == b->owner && a->socket.at.port == b->socket.at.port;
+}
+
+static bool vip_traits_is_host_address(const struct links *links, const char *address)
+{
+	char key[ADDRESS_KEY_SIZE];
+	return address_key(address, key) && !address_key_is_local(key) &&
+	       map_get(&links->vips, key) == MAP_NONE &&
+	       map_get(&links->addresses, key) != MAP_NONE;
+}
+
+/* BIND and dnsmasq bind each address of their host in turn, which says no more than a wildcard.
+ * `first` begins the listeners that a daemon has on one port. */
+static bool vip_traits_binds_all(const struct links *links, const struct link_listener *first)
+{
+	const struct link_host *host = first->owner->host;
+	const struct link_listener *end = host->listeners + host->listener_count;
+	for (const struct link_listener *at = first;
+	     at < end && vip_traits_is_same_server(first, at); at++) {
+		if (vip_traits_is_host_address(links, at->socket.at.address))
+			return true;
+	}
+	return false;
+}
+
 static void vip_traits_read_sockets(struct cluster_join *join, const struct link_host *host)
 {
 	const struct cluster *c = join->cluster;
 	bool has_covered[FAMILY_IPV6 + 1] = { false };
 	/* A keepalived pair with a single VIP has it for all of its daemons. */
 	const bool is_for_all = c->vip_count == 0 && join->links->vips.used == 1;
+	bool binds_all = false;
 	for (size_t i = 0; i < host->listener_count; i++) {
 		const struct link_listener *listener = &host->listeners[i];
 		const struct network_socket *socket = &listener->socket;
+		if (i == 0 || !vip_traits_is_same_server(listener - 1, listener))
+			binds_all = vip_traits_binds_all(join->links, listener);
 		if (!vips_is_expected(listener))
 			continue;
 		if (listener->owner != host->haproxy) {
-			if (!is_for_all)
+			if (!is_for_all && !binds_all)
 				vip_traits_set(join->links, socket->at.address, VIP_CLAIMED, true);
 		} else if (!same_text(socket->at.address, "*")) {
 			vip_traits_set(join->links, socket->at.address, VIP_BOUND, true);
