@@ -127,6 +127,8 @@ static void sockets_give_the_routes_under_either_manager(void **state)
 		{ HAPROXY_FOR("*", "ipv6"), "10.0.0.6:81", "" },
 		{ HAPROXY("*"), B ":81", A },
 		{ HAPROXY("*") SITE_UNIT("z.service", B " 82"), "10.0.0.6:81", A },
+		{ HAPROXY("*") SITE_UNIT("z.service", B " 82") "socket 127.0.0.1 82 any\n",
+		  "10.0.0.6:81", A },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		assert_routes(site_snapshot(add_balancers(begin_pacemaker(""), 2, rows[i][1]),
@@ -152,6 +154,31 @@ static void a_wildcard_does_not_take_a_vip_that_constraints_keep_elsewhere(void 
 					    HOLDS(A) HAPROXY("*"), HOLDS(B), NULL),
 			      A);
 	}
+}
+
+#define NAME_SERVER(own) \
+	SITE_UNIT("named.service", own " 53") "socket " A " 53 any\nsocket " B " 53 any\n"
+
+static void a_daemon_that_binds_every_address_hides_no_outage(void **state)
+{
+	const char *n1 = BACKUP(A) BACKUP(B) HAPROXY("*");
+	const char *n2 = HOST("n2", "running", "stopped") MASTER(A) MASTER(B) CONF("*")
+		NAME_SERVER("10.0.0.2");
+	assert_outage(judge_without_lb2(site_snapshot(build_keepalived(2), n1, n2, NULL)),
+		      PROBLEM_HAPROXY_DOWN, "it holds VIP", "do haproxy-restart n2 (low)");
+}
+
+static void an_untied_vip_keeps_its_service_row(void **state)
+{
+	struct builder *b = add_clone(begin_pacemaker(WITH("a", "k")), NULL);
+	struct judged j = judge_snapshot(site_snapshot(add_balancers(b, 1, "10.0.0.6:81"),
+						       HOLDS(A) HAPROXY("*"), HOLDS(B), NULL));
+	const struct path *path = j.problems->path;
+	assert_int_equal(path_service(path, "a"), PATH_NONE);
+	assert_int_not_equal(path_service(path, "b"), PATH_NONE);
+	assert_int_equal(path_hop(path, path_service(path, "b"))->state, HOP_DOWN);
+	assert_int_equal(judged_count_top(&j, SEVERITY_WARNING), 1);
+	judged_done(&j);
 }
 
 static void the_sockets_of_a_dead_haproxy_are_remembered(void **state)
@@ -200,8 +227,16 @@ static void a_holder_without_a_listener_is_an_outage(void **state)
 	assert_outage(
 		judge_snapshot(site_snapshot(build_keepalived(1), BACKUP(A) BACKUP(B) HAPROXY("*"),
 					     MASTER(A) MASTER(B), NULL)),
+		PROBLEM_VIP_WITHOUT_PROXY, "HAProxy is not running there", "run-command; other");
+}
+
+static void moving_a_vip_away_from_another_daemon_interrupts_it(void **state)
+{
+	const char *n2 = HOLDS(B) SITE_UNIT("z.service", B " 82");
+	assert_outage(
+		judge_snapshot(site_snapshot(build_pacemaker(1), HOLDS(A) HAPROXY(B), n2, NULL)),
 		PROBLEM_VIP_WITHOUT_PROXY, "HAProxy is not running there",
-		"run-command; other");
+		"do move b (stops); other");
 }
 
 static struct builder *build_application(int64_t started_s)
@@ -274,8 +309,23 @@ static void a_wrong_interface_is_fixed_before_the_restart(void **state)
 				      "FAULT interface ") "lacks-interface\nexpects-"
 							  "keepalived\ndaemon keepalived failed\n"),
 		      PROBLEM_VIP_UNHELD, "interface eth0 does not exist on n1",
-		      "fix-file; do keepalived-restart n1 (unattended); fix-file; do "
-		      "keepalived-restart n2 (unattended)");
+		      "fix-file; do keepalived-restart n1 (low); fix-file; do "
+		      "keepalived-restart n2 (low)");
+}
+
+#define FAILED "expects-keepalived\ndaemon keepalived failed\n"
+
+static void a_failed_keepalived_restarts_unattended_only_if_its_vips_are_down(void **state)
+{
+	assert_outage(
+		judge_both("stopped", BACKUP(A) FAILED), PROBLEM_VIP_UNHELD, "keepalived",
+		"do keepalived-restart n1 (unattended); do keepalived-restart n2 (unattended)");
+
+	/* The silent n2 may be serving, and would be preempted. */
+	const char *n1 = HOST("n1", "stopped", "running") BACKUP(A) FAILED HAPROXY("*");
+	struct judged j = judge_snapshot(site_snapshot(build_keepalived(2), n1, NULL, NULL));
+	assert_steps(judge_first(&j, PROBLEM_VRRP_FAULT), "do keepalived-restart n1 (low)");
+	judged_done(&j);
 }
 
 /* As keepalived 2.2.7 behaves. */
@@ -341,14 +391,18 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(sockets_give_the_routes_under_either_manager),
 		cmocka_unit_test(a_wildcard_does_not_take_a_vip_that_constraints_keep_elsewhere),
+		cmocka_unit_test(a_daemon_that_binds_every_address_hides_no_outage),
+		cmocka_unit_test(an_untied_vip_keeps_its_service_row),
 		cmocka_unit_test(the_sockets_of_a_dead_haproxy_are_remembered),
 		cmocka_unit_test(a_dead_haproxy_says_why_its_vip_stays),
 		cmocka_unit_test(a_holder_without_a_listener_is_an_outage),
 		cmocka_unit_test(
 			a_resource_whose_listener_has_gone_is_dead_unless_it_was_restarted),
+		cmocka_unit_test(moving_a_vip_away_from_another_daemon_interrupts_it),
 		cmocka_unit_test(a_killed_keepalived_is_one_cause_for_all_vips),
 		cmocka_unit_test(a_sync_group_has_one_fault),
 		cmocka_unit_test(a_wrong_interface_is_fixed_before_the_restart),
+		cmocka_unit_test(a_failed_keepalived_restarts_unattended_only_if_its_vips_are_down),
 		cmocka_unit_test(settings_that_drop_packets),
 		cmocka_unit_test(an_iptables_rule_counts_if_no_connection_bypasses_it),
 		cmocka_unit_test(a_review_warns_only_of_a_vip_that_cannot_follow),

@@ -134,6 +134,23 @@ static enum remedy_allow allow_judge_move(const struct remedy_finder *f,
 	return DENY_NOT_FAILED;
 }
 
+/* Whether starting keepalived can only help. A unit also fails on an unfinished edit or a slow
+ * stop, and may then preempt a working holder or become a second master. */
+static bool allow_are_vips_waiting(const struct cluster *cluster, const struct network_host *host)
+{
+	const struct network *network = network_of(cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		for (size_t k = 0; k < vip->member_count; k++) {
+			const struct network_member *m = &vip->members[k];
+			if (m->host == host && m->vrrp != NULL &&
+			    (vip->holding != HOLDING_NONE || m->vrrp->lacks_interface))
+				return false;
+		}
+	}
+	return true;
+}
+
 /* keepalived removes its addresses unless it is killed. */
 static enum remedy_allow allow_judge_keepalived(const struct remedy_finder *f,
 						const struct remedy_step *step)
@@ -145,7 +162,8 @@ static enum remedy_allow allow_judge_keepalived(const struct remedy_finder *f,
 	if (facts->keepalived != PROCESS_STOPPED)
 		return facts->keepalived == PROCESS_SUSPENDED ? ALLOW_YES : DENY_NOT_FAILED;
 	const struct network_daemon *daemon = network_find_keepalived(host);
-	if (daemon != NULL && daemon->state == LISTENER_FAILED)
+	if (daemon != NULL && daemon->state == LISTENER_FAILED &&
+	    allow_are_vips_waiting(f->cluster, host))
 		return ALLOW_YES;
 	for (size_t i = 0; i < facts->instance_count; i++) {
 		const struct names *vips = &facts->instances[i].addresses;

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "diagnosis/remedy/finder.h"
 #include "model/application.h"
+#include "model/inventory/vips.h"
 #include "model/mounts/mounts.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
@@ -326,6 +327,7 @@ void remedy_put_vip_moves(struct remedy_finder *f, size_t node, enum remedy_risk
 		const struct pcmk_resource *r = c->resources[top].pcmk;
 		struct remedy_step *step = remedy_do(f, DO_MOVE, r->id);
 		step->text = remedy_text(f, "move %s away from %s", r->id, c->nodes[node].name);
-		step->risk = risk;
+		/* Another daemon may be serving on it there. */
+		step->risk = vips_has(c, vip->address, VIP_CLAIMED) ? REMEDY_RISK_STOPS : risk;
 	}
 }
