@@ -211,8 +211,9 @@ class Places(OnCib):
     def test_the_head_of_an_ordering_chain_has_a_restart_preview(self):
         clone = ('<clone id="{0}-clone">{1}<primitive id="{0}" class="systemd" type="{0}">'
                  '<operations><op id="{0}-op" name="monitor" interval="9"/></operations></primitive></clone>')
-        self.write("".join(clone.format(name, meta(name, interleave=str(name != "a"))) for name in "abcd"),
-                   "".join(f'<rsc_order id="{first}{then}" first="{first}-clone" then="{then}-clone"/>' for first, then in ("ab", "bc", "cd")))
+        orders = [f'<rsc_order id="{x}{y}" first="{x}-clone" then="{y}-clone"/>' for x, y in ("ab", "bc", "cd", "de")]
+        ties = [f'<rsc_colocation id="{y}{x}" rsc="{y}-clone" with-rsc="{x}-clone" score="INFINITY"/>' for x, y in ("cd", "de")]
+        self.write("".join(clone.format(name, meta(name, interleave=str(name > "b"))) for name in "abcde"), "".join(orders + ties))
         self.assertIn("d is down for", self.previewed("restart", "a-clone"))
 
     def test_bans_of_nodes_that_have_gone_are_cleared(self):

@@ -4,6 +4,7 @@
 /* Which services an action takes down, at a site whose names say nothing. */
 
 #include "actions/commands/command.h"
+#include "actions/jobs/forecast.h"
 #include "actions/sandbox/preview.h"
 #include "actions/summary.h"
 #include "actions/text.h"
@@ -239,6 +240,14 @@ static void an_evacuation_drains_and_a_passive_server_takes_over(void **state)
 	}
 }
 
+static void a_job_notices_a_service_that_stays_down(void **state)
+{
+	begin((struct site){ 0 });
+	place("h", "n2");
+	verdict();
+	assert_string_equal(job_forecast_stop(preview, arena), "service shop goes down");
+}
+
 static void only_the_haproxy_with_the_vip_has_clients(void **state)
 {
 	begin((struct site){ .runner = UNIT });
@@ -285,6 +294,7 @@ int main(void)
 		cmocka_unit_test(a_missing_link_is_stated),
 		cmocka_unit_test(minutes_are_not_short),
 		cmocka_unit_test(an_evacuation_drains_and_a_passive_server_takes_over),
+		cmocka_unit_test(a_job_notices_a_service_that_stays_down),
 		cmocka_unit_test(only_the_haproxy_with_the_vip_has_clients),
 		cmocka_unit_test(commands_use_the_observed_unit_or_container),
 		cmocka_unit_test(redispatch_needs_the_option_and_a_retry),
