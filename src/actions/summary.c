@@ -165,10 +165,9 @@ static struct tally summary_count_changes(const struct preview *preview)
 	return tally;
 }
 
-const char *summary_outages(const struct preview *preview, size_t *at, size_t most,
+const char *summary_outages(const struct traffic_impact *traffic, size_t *at, size_t most,
 			    struct arena *arena)
 {
-	const struct traffic_impact *traffic = &preview->traffic;
 	const struct interruption *first = &traffic->outages[*at];
 	struct vec services = { 0 };
 	char time[96];
@@ -177,11 +176,12 @@ const char *summary_outages(const struct preview *preview, size_t *at, size_t mo
 	const char *who =
 		saying_list(&(struct names){ services.items, services.count }, most, arena);
 	const char *verb = services.count == 1 ? "is" : "are";
+	const char *state = first->is_partial ? "partly down" : "down";
 	vec_done(&services);
 	if (first->lasts)
-		return arena_printf(arena, "%s %s be down", who,
-				    first->is_uncertain ? "may" : "will");
-	return arena_printf(arena, "%s %s down %s", who, first->is_uncertain ? "may be" : verb,
+		return arena_printf(arena, "%s %s be %s", who, first->is_uncertain ? "may" : "will",
+				    state);
+	return arena_printf(arena, "%s %s %s %s", who, first->is_uncertain ? "may be" : verb, state,
 			    interruption_likely_time(first, time, sizeof(time)));
 }
 
@@ -192,10 +192,10 @@ static const char *summary_services(const struct plan *plan, const struct previe
 	const struct traffic_impact *traffic = &preview->traffic;
 	size_t at = 0;
 	char time[96];
-	const char *text = summary_outages(preview, &at, NAMED, plan->arena);
+	const char *text = summary_outages(traffic, &at, NAMED, plan->arena);
 	const size_t others = traffic->count - at;
 	if (others > 0) {
-		const char *next = summary_outages(preview, &at, NAMED - 1, plan->arena);
+		const char *next = summary_outages(traffic, &at, NAMED - 1, plan->arena);
 		if (at < traffic->count)
 			next = arena_printf(plan->arena, "%zu other services fail too", others);
 		return arena_printf(plan->arena, "%s; %s", text, next);

@@ -13,6 +13,7 @@
 struct arena;
 struct plan;
 struct preview;
+struct traffic_impact;
 
 const char *summary_text(const struct plan *plan, const struct preview *preview,
 			 enum severity *severity);
@@ -22,7 +23,7 @@ const char *summary_interruptions(const struct plan *plan, const struct preview 
 
 /* Describes the outage `*at` together with the next ones that are as long, naming at most `most`:
  * "api and web are down for about 4s". Advances `*at` past them. */
-const char *summary_outages(const struct preview *preview, size_t *at, size_t most,
+const char *summary_outages(const struct traffic_impact *traffic, size_t *at, size_t most,
 			    struct arena *arena);
 
 /* Whether an interruption that ends is not known to be short. */

@@ -120,7 +120,8 @@ static void text_add_folded(const struct plan *plan, const struct equivalents *i
 }
 
 /* The most names in one line. */
-#define NAMED 3
+#define NAMED          3
+#define SERVICES_NAMED 24
 
 /* Several names for one line: "6 stop: a, b, c and 3 more". */
 struct name_list {
@@ -325,12 +326,32 @@ static void text_add_dependents(const struct plan *plan, const struct preview *p
 		text_add(plan, lines, SEVERITY_CRITICAL, "  will fail without %s: %s", needs, who);
 }
 
+/* Beside an outage of its whole service, a server that stops is a detail. */
+static void text_add_lags(const struct plan *plan, const struct preview *preview, struct vec *lines,
+			  struct vec *single)
+{
+	size_t count = 0;
+	for (size_t i = 0; i < preview->lags.count; i++) {
+		const struct check_lag *lag = &preview->lags.items[i];
+		const bool is_detail = lag->cause == LAG_SERVER_STOPS &&
+				       preview_find_outage(&preview->traffic, lag->backend) != NULL;
+		count += !is_detail;
+		text_add(plan, is_detail || count > NAMED ? single : lines, SEVERITY_WARNING,
+			 "  %s", check_lag_text(lag, plan->arena));
+	}
+	if (count > NAMED)
+		text_add(plan, lines, SEVERITY_WARNING, "  and %zu more", count - NAMED);
+}
+
 static void text_add_traffic(const struct plan *plan, const struct preview *preview,
 			     struct vec *lines, struct vec *single)
 {
 	if (preview->backends.count + preview->addresses.count + preview->balancers.count > 0 ||
-	    preview->lags.count > 0)
+	    preview->lags.count + preview->traffic.count > 0)
 		text_add(plan, lines, SEVERITY_UNKNOWN, "Traffic impact");
+	if (preview->traffic.count > 0)
+		text_add(plan, lines, SEVERITY_INFO, "  %zu service%s down", preview->traffic.count,
+			 preview->traffic.count == 1 ? " goes" : "s go");
 	text_add_addresses(plan, preview, true, lines, single);
 	text_add_addresses(plan, preview, false, lines, single);
 	VEC_FOREACH (const struct preview_balancer, balancer, &preview->balancers)
@@ -338,9 +359,7 @@ static void text_add_traffic(const struct plan *plan, const struct preview *prev
 			 "  HAProxy on %s stops, including all its frontends", balancer->node);
 	for (size_t i = 0; i < preview->backends.count; i++)
 		text_add_backend(plan, preview, i, lines, single);
-	for (size_t i = 0; i < preview->lags.count; i++)
-		text_add(plan, i < NAMED ? lines : single, SEVERITY_WARNING, "  %s",
-			 check_lag_text(&preview->lags.items[i], plan->arena));
+	text_add_lags(plan, preview, lines, single);
 	text_add_dependents(plan, preview, false, lines);
 	text_add_dependents(plan, preview, true, lines);
 }
@@ -354,6 +373,9 @@ static void text_add_again(const struct plan *plan, const struct preview *previe
 	if (preview->back_skipped)
 		text_add(plan, lines, SEVERITY_INFO,
 			 "  downtime during the undo is unknown: too many actions to simulate");
+	for (size_t at = 0; at < preview->undo_traffic.count;)
+		text_add(plan, lines, SEVERITY_INFO, "  during the undo, %s",
+			 summary_outages(&preview->undo_traffic, &at, SERVICES_NAMED, plan->arena));
 	for (size_t i = 0; i < preview->again.count && i < NAMED; i++)
 		text_add(plan, lines, SEVERITY_INFO, "  during the undo, %s",
 			 interruption_words(&again[i], text, sizeof(text)));
@@ -459,8 +481,6 @@ const char *action_sentence(const struct plan *plan)
 /* The longest interruptions have a line each, the others share one. */
 #define TIMED_MAX 5
 
-#define SERVICES_NAMED 24
-
 /* Lists the services, unless the verdict has named them all. */
 static void text_add_services(const struct plan *plan, const struct preview *preview,
 			      struct vec *lines)
@@ -473,7 +493,7 @@ static void text_add_services(const struct plan *plan, const struct preview *pre
 	text_add(plan, lines, SEVERITY_UNKNOWN, "Services");
 	for (size_t at = 0; at < preview->traffic.count;)
 		text_add(plan, lines, SEVERITY_INFO, "  %s",
-			 summary_outages(preview, &at, SERVICES_NAMED, plan->arena));
+			 summary_outages(t, &at, SERVICES_NAMED, plan->arena));
 }
 
 /* Adds the length of each resource's interruption, unless the verdict has it already. */

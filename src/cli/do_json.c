@@ -61,6 +61,7 @@ static void do_json_write_services(struct emitter *e, const struct traffic_impac
 			i < t->count ? &t->outages[i] : &t->direct[i - t->count];
 		do_json_write_interruption(e, item);
 		emit_truth(e, "certain", tri_of(!item->is_uncertain));
+		emit_truth(e, "partial", tri_of(item->is_partial));
 	}
 	emit_open(e, "impact_unknown", '[', false);
 	for (size_t i = 0; i < t->unknown.count; i++)

@@ -81,7 +81,7 @@ class Operator:
     def do_as_predicted(self, command, target):
         begun = time.time()
         verdict = self.do(command, target).splitlines()[1]
-        downtimes = [line for _, line in self.lines if re.match("  .* (is down|are down|accepts no writes) for", line)]
+        downtimes = [line for _, line in self.lines if re.match("  .* (is down|are down|partly down|accepts no writes) for", line)]
         self.compare([(begun, command, " ".join([verdict, *downtimes]))])
 
     def compare(self, phases):

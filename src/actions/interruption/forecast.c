@@ -220,7 +220,7 @@ bool interruption_is_alike(const struct interruption *a, const struct interrupti
 {
 	const struct rounded_time x = forecast_round_shown(a);
 	const struct rounded_time y = forecast_round_shown(b);
-	if (a->is_uncertain != b->is_uncertain)
+	if (a->is_uncertain != b->is_uncertain || a->is_partial != b->is_partial)
 		return false;
 	if (a->lasts || b->lasts)
 		return a->lasts == b->lasts;

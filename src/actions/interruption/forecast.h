@@ -26,6 +26,7 @@ struct interruption {
 	const char *service;
 	const char *title; /* "vip (to HAProxy)" */
 	bool is_uncertain; /* its clients may use only the VIPs that stay up */
+	bool is_partial; /* one of its VIPs keeps working */
 	bool is_inherited; /* from a service that it needs */
 	bool leader; /* only its leader is missing; other instances may serve readers */
 	struct span span; /* in total */

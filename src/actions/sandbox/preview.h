@@ -127,6 +127,7 @@ struct preview {
 	struct durations durations; /* as the CIB has them */
 	struct forecast forecast; /* by preview_judge(), too */
 	struct traffic_impact traffic; /* the same */
+	struct traffic_impact undo_traffic; /* only its outages */
 	struct check_lags lags; /* the same */
 	struct vec
 		again; /* struct interruption: of what is interrupted once more when it is undone; the same */

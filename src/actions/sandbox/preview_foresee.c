@@ -98,7 +98,8 @@ struct forecast preview_foresee_part(struct preview *preview, const struct clust
 }
 
 /* Finds the further interruptions by the undo: each move is an interruption of its own. */
-static void preview_foresee_return(struct preview *preview, const struct forecast_input *there)
+static void preview_foresee_return(struct preview *preview, const struct path *path,
+				   const struct forecast_input *there)
 {
 	struct forecast_input both = *there;
 	struct forecast all = { 0 };
@@ -113,6 +114,7 @@ static void preview_foresee_return(struct preview *preview, const struct forecas
 	both.transitions = transitions;
 	forecast_compute(&both, preview->arena, &all);
 	preview_foresee_subtract(&all, &preview->forecast, &preview->again);
+	traffic_replace_outages(&preview->undo_traffic, path, &both, preview->arena);
 }
 
 /* Whether the plan fences a working member. Corosync has to notice only the loss of such a node. */
@@ -172,7 +174,7 @@ void preview_foresee(struct preview *preview, const struct plan *plan, const str
 		input.transition_count = 0;
 	traffic_judge(preview, plan, path, &input);
 	preview_foresee_lags(preview, plan, cluster);
-	preview_foresee_return(preview, &input);
+	preview_foresee_return(preview, path, &input);
 	for (size_t i = 0; i < input.transition_count; i++)
 		preview_foresee_warn_of_limits(preview, transitions[i]);
 	preview_find_better(preview, plan, &input);

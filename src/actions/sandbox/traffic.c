@@ -113,8 +113,9 @@ static bool traffic_try(struct judge *j, const struct judged_service *s, const s
 	return has_haproxy != TRI_FALSE && traffic_try_any(j, s, true, tick);
 }
 
-/* Whether some of its clients fail: TRI_*. */
-static int8_t traffic_fails(struct judge *j, const struct judged_service *s, size_t tick)
+/* Whether some of its clients fail: TRI_*. Clears `is_partial` if all of them may. */
+static int8_t traffic_fails(struct judge *j, const struct judged_service *s, size_t tick,
+			    bool *is_partial)
 {
 	size_t broken = 0;
 	bool is_certain = false;
@@ -126,6 +127,7 @@ static int8_t traffic_fails(struct judge *j, const struct judged_service *s, siz
 	}
 	if (broken == 0)
 		return TRI_FALSE;
+	*is_partial &= is_certain && broken < s->entrances.count;
 	return is_certain || broken == s->entrances.count ? TRI_TRUE : TRI_UNKNOWN;
 }
 
@@ -295,11 +297,15 @@ static void traffic_add_gap(const struct judge *j, const struct judged_service *
 static struct interruption traffic_replay(struct judge *j, const struct judged_service *s)
 {
 	struct interruption outage = {
-		.service = s->name, .title = s->name, .known = true, .is_uncertain = true
+		.service = s->name,
+		.title = s->name,
+		.known = true,
+		.is_uncertain = true,
+		.is_partial = true,
 	};
 	size_t since = TICK_BEFORE;
 	VEC_FOREACH (const size_t, tick, &s->ticks) {
-		const int8_t fails = traffic_fails(j, s, *tick);
+		const int8_t fails = traffic_fails(j, s, *tick, &outage.is_partial);
 		outage.is_uncertain &= fails != TRI_TRUE;
 		if (fails != TRI_FALSE && since == TICK_BEFORE) {
 			since = *tick;
@@ -424,6 +430,8 @@ static bool traffic_inherit(struct judge *j, uint32_t service)
 		struct interruption outage = all[needed];
 		outage.service = outage.title = arena_strdup(j->arena, name);
 		outage.is_inherited = true;
+		outage.is_uncertain |= outage.is_partial;
+		outage.is_partial = false;
 		if (own == MAP_NONE)
 			traffic_add_outage(j, &outage);
 		else
