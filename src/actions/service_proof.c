@@ -44,7 +44,7 @@ struct proven_service {
 	const char *name;
 	const char *server; /* that the action is about, or NULL: all */
 	bool is_target; /* the action is to make it work; otherwise it must only not break it */
-	bool recovers; /* the preview expects it to fail, and to come back */
+	bool recovers; /* the preview says that it can fail, but not for good */
 	struct responses base; /* when the sample began */
 	int64_t sampled_ms; /* monotonic; 0: it has not begun */
 	int64_t busy_ms; /* when Pacemaker last worked on it, counted from the start of the proof */
@@ -148,14 +148,30 @@ static bool service_proof_stops_any(const struct condition *previewed, size_t co
 	return false;
 }
 
-static void service_proof_add_outages(struct service_proof *proof, const struct path *path,
-				      const struct interruption *items, size_t count)
+static void service_proof_add_affected(struct service_proof *proof, const struct path *path,
+				       const struct traffic_impact *traffic, const char *name)
 {
-	for (size_t i = 0; i < count; i++) {
-		const uint32_t hop = path_service(path, items[i].service);
-		if (!items[i].lasts && hop != PATH_NONE && path_hop(path, hop)->state != HOP_DOWN)
-			service_proof_add(proof, items[i].service, NULL, false)->recovers = true;
+	const struct interruption *outage = preview_find_outage(traffic, name);
+	const uint32_t hop = path_service(path, name);
+	if ((outage == NULL || !outage->lasts) && hop != PATH_NONE &&
+	    path_hop(path, hop)->state != HOP_DOWN)
+		service_proof_add(proof, name, NULL, false)->recovers = true;
+}
+
+static void service_proof_add_traffic(struct service_proof *proof, const struct path *path,
+				      const struct preview *preview)
+{
+	const struct traffic_impact *t = &preview->traffic;
+	for (size_t i = 0; i < t->count; i++)
+		service_proof_add_affected(proof, path, t, t->outages[i].service);
+	for (size_t i = 0; i < t->direct_count; i++) {
+		if (!t->direct[i].lasts)
+			service_proof_add_affected(proof, path, t, t->direct[i].service);
 	}
+	for (size_t i = 0; i < t->unknown.count; i++)
+		service_proof_add_affected(proof, path, t, t->unknown.items[i]);
+	for (size_t i = 0; i < preview->lags.count; i++)
+		service_proof_add_affected(proof, path, t, preview->lags.items[i].backend);
 }
 
 static void service_proof_note_lost(struct service_proof *proof,
@@ -177,9 +193,7 @@ static void service_proof_add_previewed(struct service_proof *proof, const struc
 {
 	const struct condition *previewed = preview->expected.items;
 	size_t count = preview->passing ? 0 : preview->expected.count;
-	service_proof_add_outages(proof, path, preview->traffic.outages, preview->traffic.count);
-	service_proof_add_outages(proof, path, preview->traffic.direct,
-				  preview->traffic.direct_count);
+	service_proof_add_traffic(proof, path, preview);
 	if (!preview->passing)
 		service_proof_note_lost(proof, &preview->traffic);
 	/* The operator has confirmed what an action stops, and with it the outages. */
@@ -231,8 +245,11 @@ static struct responses service_proof_count(const struct cluster *c, const struc
 	struct responses sum = { 0 };
 	for (size_t i = 0; i < c->proxy_count; i++) {
 		const struct hap_row *row = c->proxies[i].row;
+		const uint32_t backend = c->proxies[i].service;
+		const bool is_twin =
+			backend > 0 && same_text(c->services[backend - 1].shared_name, s->name);
 		if (row->type != HAP_SERVER || row->numbers[HAP_HRSP_5XX] < 0 ||
-		    !same_text(row->proxy, s->name) ||
+		    !(is_twin || same_text(row->proxy, s->name)) ||
 		    (s->server != NULL && !same_text(row->name, s->server)))
 			continue;
 		const int64_t errors = row->numbers[HAP_HRSP_5XX];
@@ -302,7 +319,9 @@ static enum proof_verdict service_proof_sample(const struct service_proof *proof
 					       const char **why)
 {
 	const struct responses now = service_proof_count(path->cluster, s);
-	const uint32_t need = service_proof_find_need(path, path_service(path, s->name), true);
+	const uint32_t need =
+		s->is_target ? service_proof_find_need(path, path_service(path, s->name), true)
+			     : PATH_NONE;
 	if (s->sampled_ms == 0) {
 		s->sampled_ms = clock_mono_ms();
 		s->base = now;
@@ -311,6 +330,9 @@ static enum proof_verdict service_proof_sample(const struct service_proof *proof
 	const int64_t good = now.good - s->base.good;
 	if (!now.is_http || (now.failed == 0 && need == PATH_NONE) ||
 	    (failed <= 0 && good >= SAMPLE_LEAST))
+		return PROOF_WORKS;
+	/* A server that has stopped fails its share until the health checks notice. */
+	if (!s->is_target && good > 0)
 		return PROOF_WORKS;
 	if (clock_mono_ms() - s->sampled_ms < SAMPLE_MS)
 		return PROOF_PENDING;
@@ -422,6 +444,10 @@ static enum proof_verdict service_proof_judge(struct service_proof *proof, const
 	if (s->recovers && service_proof_is_stale(path->cluster, s->name)) {
 		*why = arena_printf(proof->arena, "no server of %s is listening", s->name);
 		return service_proof_wait(proof);
+	}
+	if (s->recovers && !s->is_target) {
+		const enum proof_verdict verdict = service_proof_sample(proof, path, s, why);
+		return verdict == PROOF_FAILS ? service_proof_wait(proof) : verdict;
 	}
 	const uint32_t need =
 		s->is_target ? service_proof_find_need(path, service, false) : PATH_NONE;

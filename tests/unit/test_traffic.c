@@ -267,10 +267,13 @@ static void commands_use_the_observed_unit_or_container(void **state)
 {
 	begin((struct site){ .runner = "container c podman\n" });
 	assert_string_equal(plan_command("haproxy-restart", "n1"), "podman restart -- c");
+	assert_string_equal(plan_command("haproxy-reload", "n1"), "podman kill --signal=USR2 -- c");
+	assert_int_equal(action_risk(plan, NULL), RISK_STOPS);
 	begin((struct site){ .runner = UNIT "container c podman\n" });
 	assert_string_equal(plan_command("haproxy-restart", "n1"),
 			    "systemctl restart -- x@1.service");
-	assert_string_equal(plan_command("haproxy-reload", "n1"), "podman kill --signal=USR2 -- c");
+	assert_string_equal(plan_command("haproxy-reload", "n1"),
+			    "systemctl reload -- x@1.service");
 	begin((struct site){ 0 });
 	assert_string_equal(plan_command("haproxy-reload", "n1"), "systemctl reload -- p.service");
 }

@@ -367,6 +367,11 @@ static void daemons_reload_container(const struct command_input *input, struct p
 	const struct cib_storage *storage =
 		bundle == NULL || bundle->cib == NULL ? NULL : bundle->cib->storage;
 	daemons_signal_container(input, plan, runner, "USR2");
+	if (bundle == NULL)
+		plan_warn(plan,
+			  "SIGUSR2 reloads only an HAProxy master (-W); any other main process of "
+			  "%s ignores it or exits",
+			  runner->container);
 	for (size_t i = 0; storage != NULL && i < storage->volume_count; i++) {
 		const struct cib_volume *volume = &storage->volumes[i];
 		if (profile_names_is_copied_volume(volume->target))
@@ -383,7 +388,7 @@ static bool daemons_plan_haproxy_reload(const struct command_input *input, struc
 	const struct network_host *host = daemons_known_host(input);
 	plan->summary = arena_printf(plan->arena, "reload HAProxy on %s", host->name);
 	const struct haproxy_runner runner = daemons_find_runner(input, host, plan->arena);
-	if (runner.container != NULL)
+	if (runner.container != NULL && (runner.unit == NULL || daemons_find_bundle(input) != NULL))
 		daemons_reload_container(input, plan, &runner);
 	else
 		daemons_add_systemctl(input, plan, "reload", runner.unit);

@@ -125,8 +125,9 @@ const char *job_forecast_stop(const struct preview *preview, struct arena *arena
 					    stop->resource);
 	}
 	if (preview->traffic.count > 0 && preview->traffic.outages[0].lasts)
-		return arena_printf(arena, "service %s goes down",
-				    preview->traffic.outages[0].service);
+		return arena_printf(arena, "service %s %s down",
+				    preview->traffic.outages[0].service,
+				    preview->traffic.outages[0].is_uncertain ? "may go" : "goes");
 	return NULL;
 }
 

@@ -74,21 +74,25 @@ static struct wired_server wiring_link_server(const struct wiring *w, const stru
 	return server;
 }
 
-/* If only promoted instances pass the health check, it is a check for that role. */
+/* If the instances of only one role pass the health check, it is a check for that role. */
 static void wiring_find_role(const struct wiring *w, const struct cluster_service *backend)
 {
 	bool has_primary = false;
+	bool has_other = false;
+	bool rejects_primary = false;
 	WIRING_FOREACH_SERVER (server, w, backend) {
-		if (!server->serves || server->leaf == CLUSTER_NONE)
+		if (server->leaf == CLUSTER_NONE)
 			continue;
-		if (schedule_state(&w->schedule, server->leaf, server->host, TICK_BEFORE) !=
-		    STATE_PROMOTED)
-			return;
-		has_primary = true;
+		const bool is_primary = schedule_state(&w->schedule, server->leaf, server->host,
+						       TICK_BEFORE) == STATE_PROMOTED;
+		has_primary |= is_primary && server->serves;
+		has_other |= !is_primary && server->serves;
+		rejects_primary |= is_primary && server->proxy->row->state == HAP_STATE_DOWN;
 	}
 	WIRING_FOREACH_SERVER (server, w, backend) {
-		if (has_primary && server->leaf != CLUSTER_NONE)
+		if (has_primary && !has_other && server->leaf != CLUSTER_NONE)
 			server->needs = STATE_PROMOTED;
+		server->needs_replica = rejects_primary && has_other && !has_primary;
 	}
 }
 
@@ -219,6 +223,9 @@ bool wiring_is_alive(const struct wiring *w, const struct wired_server *server, 
 static bool wiring_passes_check(const struct wiring *w, const struct wired_server *server,
 				size_t tick)
 {
+	if (server->needs_replica &&
+	    schedule_state(&w->schedule, server->leaf, server->host, tick) == STATE_PROMOTED)
+		return false;
 	return wiring_is_alive(w, server, tick) &&
 	       (server->check_leaf == CLUSTER_NONE ||
 		schedule_state(&w->schedule, server->check_leaf, server->host, tick) !=
@@ -292,6 +299,19 @@ size_t wiring_vip_leaf(const struct wiring *w, uint32_t vip)
 	return resource == PATH_NONE ? CLUSTER_NONE : path_hop(w->path, resource)->at;
 }
 
+/* Its name, if its keepalived would keep a VIP. What that tracks is taken to be HAProxy. */
+static const char *wiring_find_fit(const struct wiring *w, const struct network_host *host,
+				   const char *address, size_t tick)
+{
+	const char *name = wiring_name_host(w->cluster, CLUSTER_NONE, host);
+	const struct vrrp_instance *vrrp = network_find_vrrp(host->facts, address);
+	if (vrrp != NULL && vrrp->tracked > 0 && w->cluster->balancer_count > 0 &&
+	    wiring_has_haproxy(w, name, tick) == TRI_FALSE)
+		return NULL;
+	return schedule_state(&w->schedule, CLUSTER_NONE, name, tick) == STATE_STOPPED ? NULL
+										       : name;
+}
+
 const char *wiring_holder(const struct wiring *w, uint32_t vip, size_t tick)
 {
 	const size_t leaf = wiring_vip_leaf(w, vip);
@@ -303,9 +323,11 @@ const char *wiring_holder(const struct wiring *w, uint32_t vip, size_t tick)
 	if (tick == TICK_RESTARTING && seen->keepalived &&
 	    same_text(w->plan->restarts_keepalived, seen->holder->name))
 		return NULL;
-	const char *host = wiring_name_host(w->cluster, CLUSTER_NONE, seen->holder);
-	if (schedule_state(&w->schedule, CLUSTER_NONE, host, tick) != STATE_STOPPED)
+	const char *host = wiring_find_fit(w, seen->holder, seen->address, tick);
+	/* A backup takes over at a time that is not simulated. */
+	if (tick < w->schedule.ticks.count - 1)
 		return host;
-	/* A backup takes over from a lost host, at a time that is not simulated. */
-	return seen->member_count > 1 && tick == w->schedule.ticks.count - 1 ? "" : NULL;
+	for (size_t i = 0; host == NULL && i < seen->member_count; i++)
+		host = wiring_find_fit(w, seen->members[i].host, seen->address, tick);
+	return host;
 }

@@ -30,6 +30,7 @@ struct wired_server {
 	enum run_state needs; /* of `leaf` */
 	const struct wired_server *tracked; /* or NULL */
 	enum taken taken;
+	bool needs_replica; /* it fails its check once it is promoted */
 	bool serves; /* before the action */
 	bool is_restarted; /* by the plan itself */
 };
