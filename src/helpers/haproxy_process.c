@@ -12,8 +12,11 @@
 
 #include "base/arena.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
+#include "helpers/host_path.h"
 #include "helpers/output_read.h"
+#include "helpers/process.h"
 #include "model/network/tcp_table.h"
 
 #define PROC_FILE_MAX ((size_t)16 << 20)
@@ -95,6 +98,11 @@ static void haproxy_process_leave_chroot(struct haproxy_process *process)
 	if (readlink(haproxy_process_file(process, "root"), root, sizeof(root)) <= 1 ||
 	    !num_i64(output_find_value(process->arena, status, "\nPPid:"), 1, INT32_MAX, &parent))
 		return;
+	/* The parent of a container's first process has the host's files. */
+	if (daemons_differs(process->pid, "ns/pid", process->arena) &&
+	    !same_text(process_read_link(process->pid, "ns/mnt", process->arena),
+		       process_read_link(parent, "ns/mnt", process->arena)))
+		return;
 	process->view.pid = (pid_t)parent;
 	if (process->view.root[0] != '\0')
 		process->view.root = arena_printf(process->arena, "/proc/%d/root", (int)parent);
@@ -171,15 +179,13 @@ static bool haproxy_process_has_bound(const struct haproxy_process *process, con
 }
 
 const char *haproxy_process_locate(const struct haproxy_process *process, const char *socket,
-				   struct arena *arena)
+				   struct arena *arena, struct stat *file)
 {
-	struct stat info;
 	if (!haproxy_process_has_bound(process, socket))
 		return NULL;
-	/* A container's link to /run would lead to ours. */
-	if (text_has_prefix(socket, "/var/run/") &&
-	    lstat(daemons_path(&process->view, "/var/run", arena), &info) == 0 &&
-	    S_ISLNK(info.st_mode))
-		socket += strlen("/var");
-	return daemons_path(&process->view, socket, arena);
+	if (socket[0] != '/')
+		socket = arena_printf(arena, "%s/%s",
+				      process_read_link(process->view.pid, "cwd", arena), socket);
+	const char *path = host_path_resolve(process->view.root, socket, arena, file);
+	return path == NULL ? NULL : daemons_path(&process->view, path, arena);
 }

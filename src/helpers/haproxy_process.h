@@ -12,6 +12,8 @@
 #include "helpers/daemons.h"
 #include "parsers/haproxy_stats.h"
 
+struct stat;
+
 struct haproxy_process {
 	struct arena *arena;
 	pid_t pid;
@@ -29,6 +31,7 @@ struct haproxy_process {
 bool haproxy_process_inspect(pid_t pid, struct haproxy_process *out);
 void haproxy_process_done(struct haproxy_process *process);
 
-/* Our path to one of `stats.sockets`; NULL: the process is not listening there. */
+/* Our path to one of `stats.sockets`; NULL: the process is not listening there. Trust only
+ * `file`: a container can redirect the path at any time. */
 const char *haproxy_process_locate(const struct haproxy_process *process, const char *socket,
-				   struct arena *arena);
+				   struct arena *arena, struct stat *file);

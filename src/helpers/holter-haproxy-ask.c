@@ -31,9 +31,11 @@
 
 static int holter_haproxy_connect(const char *path)
 {
-	if (getenv(RIGHTS_BY_ROLE) != NULL && !rights_is_haproxy_directory(path))
-		return stats_socket_connect_verified(path);
-	return stats_socket_connect(path);
+	if (getenv(RIGHTS_BY_ROLE) == NULL)
+		return stats_socket_connect(path);
+	if (rights_is_haproxy_directory(path))
+		return stats_socket_connect_in_place(path);
+	return stats_socket_connect_verified(path);
 }
 
 /* `user` is the argv of "--repeat page LINE". */

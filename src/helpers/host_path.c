@@ -4,6 +4,7 @@
 #include "helpers/host_path.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,9 +15,13 @@
 #include "base/arena.h"
 #include "base/program.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "helpers/output_read.h"
 #include "helpers/process.h"
 #include "helpers/remote_mounts.h"
+
+/* Of links and ".." in one path. */
+#define DETOURS_MAX 40
 
 /* For finding a file of another mount namespace in this one: its device is mounted in both. Lines of mountinfo are "ID PARENT
  * MAJOR:MINOR DIRECTORY MOUNTPOINT …". */
@@ -85,6 +90,50 @@ const char *host_path_find(int64_t pid, const char *path, struct arena *arena)
 	if (!host_path_find_mount(arena, self, on_device, there.device, &here))
 		return NULL;
 	return host_path_rebase(on_device, here.directory, here.point, arena);
+}
+
+/* Moves `*fd` down the path, one name at a time, so that a link cannot be swapped in. At a link or
+ * "..", stops and returns an equivalent path. Otherwise returns NULL; `*fd` is -1 after a failure. */
+static const char *host_path_descend(int *fd, const char *path, struct arena *arena)
+{
+	const char *parent = "";
+	const char *here = "";
+	char *rest = arena_strdup(arena, path);
+	for (const char *name; *fd != -1 && (name = strsep(&rest, "/")) != NULL;) {
+		char link[PATH_MAX] = "";
+		if (*name == '\0' || strcmp(name, ".") == 0)
+			continue;
+		if (strcmp(name, "..") == 0)
+			return arena_printf(arena, "%s/%s", parent, text_or(rest, ""));
+		if (rest != NULL && readlinkat(*fd, name, link, sizeof(link) - 1) > 0) {
+			if (link[0] == '/')
+				return arena_printf(arena, "%s/%s", link, rest);
+			return arena_printf(arena, "%s/%s/%s", here, link, rest);
+		}
+		const int next = openat(*fd, name, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+		close(*fd);
+		*fd = next;
+		parent = here;
+		here = arena_printf(arena, "%s/%s", here, name);
+	}
+	return NULL;
+}
+
+const char *host_path_resolve(const char *root, const char *path, struct arena *arena,
+			      struct stat *out)
+{
+	for (int i = 0; i < DETOURS_MAX && strlen(path) < PATH_MAX; i++) {
+		int fd = open(arena_printf(arena, "%s/", root), O_PATH | O_CLOEXEC);
+		const char *detour = host_path_descend(&fd, path, arena);
+		if (fd == -1)
+			return NULL;
+		const bool ok = fstat(fd, out) == 0;
+		close(fd);
+		if (detour == NULL)
+			return ok ? path : NULL;
+		path = detour;
+	}
+	return NULL;
 }
 
 /* Whoever can send the reader has all of root's rights anyway. */

@@ -9,10 +9,16 @@
 #include <stdint.h>
 
 struct arena;
+struct stat;
 
 /* Translates an absolute path from the mount namespace of a process to ours. NULL: its file system
  * is not mounted here. */
 const char *host_path_find(int64_t pid, const char *path, struct arena *arena);
+
+/* As lstat(2) after chroot(2) to `root`, where "" is ours. Below /proc/PID/root, the kernel would
+ * follow an absolute link out of the container. Returns the path without links, or NULL. */
+const char *host_path_resolve(const char *root, const char *path, struct arena *arena,
+			      struct stat *out);
 
 /* Whether the caller may have no more than a sudo role. */
 bool host_path_is_restricted(void);

@@ -9,6 +9,7 @@
 #include <inttypes.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/time.h>
 #include <sys/utsname.h>
 #include <unistd.h>
@@ -315,7 +316,8 @@ static bool stats_page_respond(const struct haproxy_process *process, const char
 			       struct arena *arena, struct bytes *out, struct error *err)
 {
 	VEC_FOREACH (const char *const, socket, &process->stats.sockets) {
-		const char *path = haproxy_process_locate(process, *socket, arena);
+		struct stat file;
+		const char *path = haproxy_process_locate(process, *socket, arena, &file);
 		if (path != NULL &&
 		    stats_socket_converse(stats_socket_connect_verified(path), line, out))
 			return true;

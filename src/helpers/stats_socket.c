@@ -57,8 +57,7 @@ static void stats_socket_search(pid_t pid, const struct stat *file, struct verif
 	haproxy_process_inspect(pid, &process);
 	VEC_FOREACH (const char *const, socket, &process.stats.sockets) {
 		struct stat declared;
-		const char *path = haproxy_process_locate(&process, *socket, process.arena);
-		if (path != NULL && lstat(path, &declared) == 0 &&
+		if (haproxy_process_locate(&process, *socket, process.arena, &declared) != NULL &&
 		    stats_socket_is_same(&declared, file))
 			*out = (struct verified_socket){ declared, process.starter };
 	}
@@ -121,14 +120,30 @@ int stats_socket_connect_verified(const char *path)
 	return fd == -1 ? stats_socket_try(path) : fd;
 }
 
+int stats_socket_connect_in_place(const char *path)
+{
+	struct stat file;
+	const int handle = open(path, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+	if (handle == -1)
+		return -1;
+	const int fd = fstat(handle, &file) == 0 && !S_ISLNK(file.st_mode)
+			       ? stats_socket_connect_handle(handle, 0)
+			       : stats_socket_connect_verified(path);
+	const int error = errno;
+	close(handle);
+	errno = error;
+	return fd;
+}
+
 /* The host's path for the first socket that has one, or NULL. */
 static const char *stats_socket_find_on_host(const struct haproxy_process *process)
 {
 	VEC_FOREACH (const char *const, socket, &process->stats.sockets) {
 		struct stat theirs;
 		struct stat ours;
-		const char *inside = haproxy_process_locate(process, *socket, process->arena);
-		if (inside == NULL || lstat(inside, &theirs) == -1)
+		const char *inside =
+			haproxy_process_locate(process, *socket, process->arena, &theirs);
+		if (inside == NULL)
 			continue;
 		const char *path = host_path_find(
 			process->view.pid, inside + strlen(process->view.root), process->arena);

@@ -159,6 +159,27 @@ class Host(SshdCase):
         for target in "/run/volume/s", "page":
             self.assertIn("Version:", ask_by_role(target).stdout, target)
 
+    def test_a_containers_links_lead_a_role_to_no_socket_of_the_host(self):
+        for directory in "/run/shared/lb", "/run/foreign":
+            os.makedirs(directory)
+        script = 'mount --bind /run/shared /var/lib && mount -t tmpfs tmpfs /run/foreign && exec "$@"'
+        self.addCleanup(wait_until, lambda: not accepts(8080))
+        self.haproxy("stats socket /var/lib/lb/s", runner=("unshare", "--mount", "--pid", "--kill-child", "sh", "-c", script, "sh"))
+        self.haproxy("frontend foreign\n bind /run/foreign/s", "/run/foreign/cfg", 8081)
+        os.rename("/run/shared/lb", "/run/shared/moved")
+        os.symlink("/run/foreign/s", "/run/haproxy/link")
+        self.addCleanup(os.unlink, "/run/haproxy/link")
+        for link, target, expected in (("/run/foreign", "/run/foreign/s", "Permission denied"),
+                                       ("moved", "/run/haproxy/link", "Permission denied"),
+                                       ("lb", "/run/shared/moved/s", "Permission denied"),
+                                       ("/var/lib/moved", "/run/shared/moved/s", "web8080,one,"),
+                                       ("../../../var/./lib/moved", "/run/shared/moved/s", "web8080,one,")):
+            with self.subTest(link):
+                os.symlink(link, "/run/shared/lb")
+                result = ask_by_role(target)
+                os.unlink("/run/shared/lb")
+                self.assertIn(expected, result.stdout + result.stderr)
+
     def assert_a_role_drains(self):
         self.put("/etc/sudoers", f"{SUDOERS}\nmember ALL = (root) NOPASSWD: HOLTER_ACT\n")
         options = "--host=member@localhost", *LOCAL
