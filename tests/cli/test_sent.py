@@ -10,6 +10,7 @@ import pathlib
 import shutil
 import signal
 import subprocess
+import tempfile
 
 import cli_case
 import sshd_case
@@ -51,8 +52,8 @@ class Bare(sshd_case.SshdCase):
         self.assertEqual([path for directory in DIRECTORIES for path in glob.glob(f"{directory}/holter.????????")], [])
 
     def assert_reads(self, *options, vip, user="member"):
-        """HAProxy's socket is root's, and only the reader finds the VIP."""
-        result = cli_case.run("snapshot", "--format=json", *self.options(user), *options)
+        """HAProxy's socket is root's, and only the reader finds the VIP, unless an earlier run has remembered it."""
+        result = cli_case.run("snapshot", "--format=json", *self.options(user), *options, env={"HOME": tempfile.mkdtemp(dir=self.folder.name)})
         source = next(source for source in json.loads(result.stdout)["clusters"][0]["sources"] if source["name"] == "haproxy:localhost")
         self.assertEqual((source["state"], VIP in result.stdout), ("ok", vip), source)
 
