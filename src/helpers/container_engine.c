@@ -7,10 +7,22 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
 #include "helpers/daemons.h"
 #include "helpers/output_read.h"
+
+#define LISTING_FORMAT "--format={{.ID}}|{{.Names}}|{{.Status}}|{{.Ports}}"
+
+/* Live until the process exits. */
+static struct container_listing {
+	const char *engine;
+	bool has_begun;
+	struct output_job job;
+	bool ok;
+	struct bytes text;
+} listings[] = { { .engine = "docker" }, { .engine = "podman" } };
 
 bool container_engine_is_up(const char *engine, struct arena *arena)
 {
@@ -42,25 +54,61 @@ static enum listener_state container_engine_read_status(const char *status)
 	return LISTENER_UNKNOWN;
 }
 
+static void container_engine_begin(struct container_listing *listing, struct arena *arena)
+{
+	const char *const argv[] = { listing->engine, "ps",           "--all",
+				     "--no-trunc",    LISTING_FORMAT, NULL };
+	listing->has_begun = true;
+	if (!output_programs_are_late() && container_engine_is_up(listing->engine, arena))
+		output_begin(&listing->job, argv);
+}
+
+void container_engine_forget_lists(void)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(listings); i++) {
+		output_end(&listings[i].job, NULL);
+		bytes_reset(&listings[i].text);
+		listings[i].has_begun = listings[i].ok = false;
+	}
+}
+
+void container_engine_begin_lists(struct arena *arena)
+{
+	container_engine_forget_lists();
+	for (size_t i = 0; i < ARRAY_SIZE(listings); i++)
+		container_engine_begin(&listings[i], arena);
+}
+
+static void container_engine_add_line(char *line, struct vec *out)
+{
+	const char *id = strsep(&line, "|");
+	char *names = strsep(&line, "|");
+	const char *status = strsep(&line, "|");
+	if (line == NULL)
+		return;
+	/* podman also lists the ports of a stopped container. */
+	const char *ports = text_has_prefix(status, "Up") ? line : "";
+	/* Docker adds a name such as "web/db" for each link to it. */
+	for (const char *name; (name = strsep(&names, ",")) != NULL;) {
+		if (strchr(name, '/') == NULL)
+			VEC_ADD(out, struct container, id, name,
+				container_engine_read_status(status), ports);
+	}
+}
+
 bool container_engine_list(const char *engine, struct arena *arena, struct vec *out)
 {
-	const char *const argv[] = {
-		engine, "ps", "--all", "--no-trunc", "--format={{.ID}} {{.Names}} {{.Status}}", NULL
-	};
-	struct bytes text = { 0 };
-	const bool ok = container_engine_query(argv, arena, &text);
-	char *rest = arena_take(arena, &text);
-	for (char *line; ok && (line = output_next_line(&rest)) != NULL;) {
-		const char *id = strsep(&line, " ");
-		char *names = strsep(&line, " ");
-		/* Docker adds a name such as "web/db" for each link to it. */
-		for (const char *name; line != NULL && (name = strsep(&names, ",")) != NULL;) {
-			if (strchr(name, '/') == NULL)
-				VEC_ADD(out, struct container, id, name,
-					container_engine_read_status(line));
-		}
-	}
-	return ok;
+	struct container_listing *listing = &listings[strcmp(engine, "docker") == 0 ? 0 : 1];
+	if (!listing->has_begun)
+		container_engine_begin(listing, arena);
+	if (listing->job.pid != 0)
+		listing->ok = output_finish(&listing->job, &listing->text);
+	if (!listing->ok)
+		return false;
+	char *rest = arena_strdup(arena, listing->text.data);
+	for (char *line; (line = output_next_line(&rest)) != NULL;)
+		container_engine_add_line(line, out);
+	return true;
 }
 
 bool container_engine_has_storage(const char *engine)

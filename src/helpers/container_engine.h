@@ -26,10 +26,16 @@ struct container {
 	const char *id;
 	const char *name;
 	enum listener_state state; /* LISTENER_UNKNOWN unless it is down */
+	const char *ports; /* "0.0.0.0:8080->80/tcp, 443/tcp"; "" unless it is running */
 };
 
-/* Appends all containers, also stopped ones. False if the engine is down or does not respond. */
+/* Appends all containers, also stopped ones. False if the engine is down or does not respond.
+ * A listing is the slowest part of a search, so it is reused until one of the next two is called. */
 bool container_engine_list(const char *engine, struct arena *arena, struct vec *out);
+void container_engine_forget_lists(void);
+
+/* Starts new listings, which run while the caller does other work. */
+void container_engine_begin_lists(struct arena *arena);
 
 /* Whether the engine has been set up on this host, so that it may have containers. */
 bool container_engine_has_storage(const char *engine);

@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/hash.h"
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -34,6 +35,26 @@ struct remains {
 	struct vec containers[ARRAY_SIZE(engines)]; /* struct container */
 	bool is_listed[ARRAY_SIZE(engines)];
 };
+
+uint64_t daemon_remains_stamp(void)
+{
+	static const char *const directories[] = {
+		"/run/systemd/units", /* has a link for each active unit */
+		"/run/systemd/generator", /* is replaced by daemon-reload */
+		"/run/libpod/exits",
+		"/run/docker/containerd",
+		"/var/lib/containers/storage/overlay-containers",
+		"/var/lib/docker/containers",
+	};
+	uint64_t stamp = 0;
+	for (size_t i = 0; i < ARRAY_SIZE(directories); i++) {
+		struct stat info;
+		if (stat(directories[i], &info) == 0)
+			stamp = hash_mix(hash_mix(stamp, (uint64_t)info.st_mtim.tv_sec),
+					 (uint64_t)info.st_mtim.tv_nsec);
+	}
+	return stamp;
+}
 
 static const char *daemon_remains_file(const struct network_daemon *daemon)
 {

@@ -6,11 +6,15 @@
 #pragma once
 
 #include <stdbool.h>
+#include <stdint.h>
 
 #include "base/vec.h"
 #include "model/network/facts.h"
 
 struct arena;
+
+/* Changes when a unit or a container starts, stops or is removed. Runs no program. */
+uint64_t daemon_remains_stamp(void);
 
 /* Both lists have struct network_daemon, and `daemons` the running ones. Appends those of
  * `remembered` that are gone, then other units and containers that have stopped or failed. Returns

@@ -16,6 +16,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "helpers/container_engine.h"
 #include "helpers/daemon_files.h"
 #include "helpers/daemon_remains.h"
 #include "helpers/daemons.h"
@@ -32,6 +33,11 @@
 #define PAUSE_GROWTH     3
 #define PAUSE_MISSING_MS 20000
 #define PAUSE_LAST_MS    300000
+
+/* From this pause on, a routine search needs a sign that a unit or a container has changed. Some
+ * changes leave none, such as `systemctl reset-failed`, so the list also has a maximum age. */
+#define PAUSE_SETTLED_MS 60000
+#define AGE_MAX_MS       600000
 
 /* Where ports open and close all the time, searches get this fraction of a core, after a burst. */
 #define CPU_PARTS    100
@@ -223,6 +229,7 @@ static bool daemon_watch_search(struct daemon_watch *watch, const struct daemon_
 	struct daemon_search s = { .arena = arena_new() };
 	struct daemon_watch found = { .arena = NULL };
 	struct vec listeners = { 0 };
+	container_engine_forget_lists();
 	owner_cache_list(&listeners);
 	VEC_FOREACH (const struct listener, listener, &listeners)
 		daemon_watch_add_socket(&s, listener);
@@ -273,6 +280,16 @@ static int64_t daemon_watch_cpu_ms(void)
 	return ticks * 1000 / sysconf(_SC_CLK_TCK);
 }
 
+static bool daemon_watch_is_due(const struct daemon_watch *watch, int64_t now_ms)
+{
+	if (now_ms < watch->due_ms)
+		return false;
+	if (!watch->is_complete || watch->pause_ms < PAUSE_SETTLED_MS)
+		return true;
+	return now_ms - watch->searched_ms >= AGE_MAX_MS ||
+	       daemon_remains_stamp() != watch->remains_stamp;
+}
+
 bool daemon_watch_refresh(struct daemon_watch *watch, const struct vec *keepalived)
 {
 	const struct daemon_process *first = daemons_first_trusted(keepalived);
@@ -282,7 +299,7 @@ bool daemon_watch_refresh(struct daemon_watch *watch, const struct vec *keepaliv
 	const bool has_changed =
 		stamp != watch->stamp || (watch->is_complete && daemon_watch_has_exited(watch));
 	const int64_t now_ms = clock_mono_ms();
-	if (!has_changed && now_ms < watch->due_ms)
+	if (!has_changed && !daemon_watch_is_due(watch, now_ms))
 		return false;
 	if (watch->paid_ms - now_ms > CPU_BURST_MS * CPU_PARTS) {
 		watch->is_complete = watch->is_complete && stamp == watch->stamp;
@@ -290,6 +307,8 @@ bool daemon_watch_refresh(struct daemon_watch *watch, const struct vec *keepaliv
 	}
 	const int64_t cpu_ms = daemon_watch_cpu_ms();
 	const bool is_current = watch->is_complete && !has_changed;
+	watch->remains_stamp = daemon_remains_stamp();
+	watch->searched_ms = now_ms;
 	watch->is_complete = daemon_watch_search(watch, first) || is_current;
 	watch->stamp = stamp;
 	watch->paid_ms = MAX(watch->paid_ms, now_ms) + (daemon_watch_cpu_ms() - cpu_ms) * CPU_PARTS;

@@ -21,6 +21,8 @@ struct daemon_watch {
 	struct vec pids; /* int64_t: of each running one, or 0 */
 	size_t remembered; /* how many of `daemons` were recalled or seen running */
 	uint64_t stamp; /* of the sockets and keepalived at the last search */
+	uint64_t remains_stamp; /* daemon_remains_stamp() at that time */
+	int64_t searched_ms; /* monotonic */
 	bool is_complete;
 	int64_t due_ms; /* of the next routine search, monotonic; 0: there was none yet */
 	int64_t pause_ms;

@@ -124,14 +124,20 @@ bool output_end(struct output_job *job, struct bytes *out)
 	return status == 0;
 }
 
+bool output_finish(struct output_job *job, struct bytes *out)
+{
+	bytes_append(out, "", 0);
+	if (job->pid != 0)
+		output_continue(job, programs_deadline_ms);
+	return output_end(job, out);
+}
+
 bool output_run(const char *const *argv, struct bytes *out)
 {
-	struct output_job job;
-	bytes_append(out, "", 0);
-	if (output_programs_are_late() || !output_begin(&job, argv))
-		return false;
-	output_continue(&job, programs_deadline_ms);
-	return output_end(&job, out);
+	struct output_job job = { .pid = 0 };
+	if (!output_programs_are_late())
+		output_begin(&job, argv);
+	return output_finish(&job, out);
 }
 
 bool output_read_tail(const char *path, size_t most, struct bytes *out)

@@ -39,6 +39,9 @@ bool output_continue(struct output_job *job, int64_t deadline_ms);
 /* Kills the program unless its output is complete, and appends that to `out`, which may be NULL. */
 bool output_end(struct output_job *job, struct bytes *out);
 
+/* Waits for the rest of the output as output_run() does, and ends the job. */
+bool output_finish(struct output_job *job, struct bytes *out);
+
 /* Gives all programs that are run from now on this much time together: later ones are killed, or not started. 0 ends the limit. */
 void output_limit_programs(int64_t limit_ms);
 bool output_programs_are_late(void);

@@ -474,6 +474,7 @@ bool owner_list(struct arena *arena, struct vec *out)
 	static const char *const with_groups[] = { "ss", "-ltneH", "--cgroup", NULL };
 	static const char *const plain[] = { "ss", "-ltneH", NULL };
 	struct bytes text = { 0 };
+	container_engine_begin_lists(arena);
 	bool ok = socket_list_run(TCP_TABLE_LISTENING, with_groups, &text);
 	if (!ok) {
 		bytes_reset(&text);

@@ -9,7 +9,6 @@
 #include "base/arena.h"
 #include "base/num.h"
 #include "helpers/container_engine.h"
-#include "helpers/output_read.h"
 
 /* Media servers publish thousands of ports in one range. */
 #define PUBLISHED_RANGE_MAX 256
@@ -43,15 +42,16 @@ static void published_ports_add(char *mapping, const char *container, struct are
 
 void published_ports_list(const char *engine, struct arena *arena, struct vec *out)
 {
-	const char *const argv[] = { engine, "ps", "--format={{.Names}} {{.Ports}}", NULL };
-	char *text = container_engine_query_text(argv, arena);
-	for (char *line; (line = output_next_line(&text)) != NULL;) {
-		const char *container = strsep(&line, " ");
+	struct vec containers = { 0 };
+	container_engine_list(engine, arena, &containers);
+	VEC_FOREACH (const struct container, container, &containers) {
 		/* A pod's ports are listed for each of its containers, including the one that only keeps its namespaces. */
-		const char *last_part = strrchr(container, '-');
+		const char *last_part = strrchr(container->name, '-');
 		if (last_part != NULL && strcmp(last_part, "-infra") == 0)
 			continue;
-		for (char *mapping; (mapping = strsep(&line, ", ")) != NULL;)
-			published_ports_add(mapping, container, arena, out);
+		char *rest = arena_strdup(arena, container->ports);
+		for (char *mapping; (mapping = strsep(&rest, ", ")) != NULL;)
+			published_ports_add(mapping, container->name, arena, out);
 	}
+	vec_done(&containers);
 }

@@ -92,6 +92,17 @@ class Daemons(cli_case.Case):
         self.assertEqual(daemon_with("resource c", document)[3:], ["socket 127.0.0.2 84 any"])
         self.assertEqual([line.split()[1:5] for line in document.splitlines() if line.startswith("call ")], [["127.0.0.2", "84", "127.0.0.1", "82"]])
 
+    def test_one_listing_has_the_published_ports_and_the_stopped_containers(self):
+        podman = self.write("podman", """#!/bin/sh
+[ $1 = ps ] || exit
+echo "$$|web-$$|Up 2 hours|0.0.0.0:80->80/tcp"
+echo "0|old-$$|Exited (1) 2 days ago|0.0.0.0:81->80/tcp"
+""")
+        self.sh(f"mkdir /run/libpod; install {podman} /mnt")
+        document = self.watch(PATH=f"/mnt:{ENVIRONMENT['PATH']}")()
+        self.assertRegex(document, r"(?s)container old-(\d+)\b.*container web-\1\b")
+        self.assertEqual([line for line in document.splitlines() if line.startswith("socket ")], ["socket * 80 ipv4"])
+
     def test_files_have_the_hosts_paths_and_other_arguments_stay_secret(self):
         self.sh(f"""mkdir /run/app; touch /run/app/a.ini
                     TOKEN=sesame unshare -m sh -ec 'mount --bind /run/app /mnt

@@ -224,9 +224,10 @@ esac""")
         self.start_dockerd()
         self.listen("/system.slice/docker.service", "/system.slice/docker.service", "/system.slice/docker.service")
         self.stand_in("docker", """[ "$1" = ps ] || exit
-echo 'shop-web-1 443/tcp, 0.0.0.0:7000->80/tcp, :::7000->80/tcp, 0.0.0.0:7001->53/udp'
-echo 'media 10.0.0.2:8000-8002->80-82/tcp'
-echo 'pod-a 0.0.0.0:7002->80/tcp'; echo 'pod-b 0.0.0.0:7002->80/tcp'""")
+echo '1|shop-web-1|Up 2 hours|443/tcp, 0.0.0.0:7000->80/tcp, :::7000->80/tcp, 0.0.0.0:7001->53/udp'
+echo '2|old|Exited (0) 2 days ago|0.0.0.0:7000->80/tcp'
+echo '3|media|Up 2 hours|10.0.0.2:8000-8002->80-82/tcp'
+echo '4|pod-a|Up 2 hours|0.0.0.0:7002->80/tcp'; echo '5|pod-b|Up 2 hours|0.0.0.0:7002->80/tcp'""")
         answer = self.ask("10.0.0.2:7000 unit=docker.service", "10.0.0.2:7001", "10.0.0.2:7002", "10.0.0.2:8002", "10.0.0.3:8002")
         self.assertEqual(answer["10.0.0.2:7000"][:3], ["found listens", "container shop-web-1", "engine docker"])
         self.assertEqual(answer["10.0.0.2:7001"], ["held engine docker.service"])
@@ -239,8 +240,8 @@ echo 'pod-a 0.0.0.0:7002->80/tcp'; echo 'pod-b 0.0.0.0:7002->80/tcp'""")
         self.listen("/system.slice/docker.service")
         chance = random.Random(61)
         parts = ["0.0.0.0", ":", "::", "[", "]", "-", "->", "/tcp", ", ", " ", "1", "80", "65535", "99999999999999999999", "%s"]
-        lines = "\n".join("x " + "".join(chance.choices(parts, k=chance.randrange(12))) for _ in range(500))
-        self.stand_in("docker", f"[ $1 = ps ] || exit\ncat <<'END'\n{lines}\ngood 0.0.0.0:7000->80/tcp\nEND")
+        lines = "\n".join(chance.choice(["", "0|x|", "0|x|Up|", "0|x|Up|"]) + "".join(chance.choices(parts, k=chance.randrange(12))) for _ in range(500))
+        self.stand_in("docker", f"[ $1 = ps ] || exit\ncat <<'END'\n{lines}\n1|good|Up 2 hours|0.0.0.0:7000->80/tcp\nEND")
         self.assertIn("container good", self.ask("10.0.0.2:7000")["10.0.0.2:7000"])
 
     def test_an_intruder_is_reported_with_the_expected_unit(self):
