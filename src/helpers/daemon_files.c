@@ -13,6 +13,7 @@
 
 #include "base/arena.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "helpers/daemons.h"
 #include "helpers/host_path.h"
@@ -75,8 +76,30 @@ static bool daemon_files_is_remote(int64_t pid, const char *path, struct arena *
 	return remote_mounts_contain(&mounts, path, arena);
 }
 
+/* Whether the user of a sudo role may have chosen its arguments. In a user namespace, that user's
+ * processes can have other IDs. */
+static bool daemon_files_is_callers(int64_t pid, struct arena *arena)
+{
+	if (!host_path_is_restricted())
+		return false;
+	/* In this order, a process that exits meanwhile counts as the caller's. */
+	if (daemons_differs((pid_t)pid, "ns/user", arena))
+		return true;
+	const char *uid =
+		output_find_value(arena, process_read_text(pid, "status", arena), "\nUid:");
+	return uid == NULL || same_text(uid, getenv("SUDO_UID"));
+}
+
+/* For a file that must not be touched, the suffix has to show that a word is a file name. */
+static const char *daemon_files_guess(const char *path)
+{
+	return path != NULL && daemon_files_has_suffix(CONFIG_SUFFIXES "|" LOG_SUFFIXES, path)
+		       ? path
+		       : NULL;
+}
+
 /* The host's path for a file that a process names, or else the process's own. NULL: it has none.
- * A remote file is not touched, so its suffix must show that the word is a file name. */
+ * A remote file could hang, and a role must not learn whether a private one exists. */
 static const char *daemon_files_locate(int64_t pid, const char *word, struct arena *arena)
 {
 	struct stat info;
@@ -88,9 +111,13 @@ static const char *daemon_files_locate(int64_t pid, const char *word, struct are
 		path = arena_printf(arena, "%s/%s", directory[1] == '\0' ? "" : directory, word);
 	}
 	const char *here = host_path_find(pid, path, arena);
+	if (daemon_files_is_callers(pid, arena)) {
+		if (here == NULL || !host_path_may_test(here, arena))
+			return daemon_files_guess(text_or(here, path));
+		return lstat(here, &info) == 0 ? here : NULL;
+	}
 	if (daemon_files_is_remote(here == NULL ? pid : getpid(), text_or(here, path), arena))
-		return daemon_files_has_suffix(CONFIG_SUFFIXES "|" LOG_SUFFIXES, path) ? here
-										       : NULL;
+		return daemon_files_guess(here);
 	if (here != NULL)
 		return stat(here, &info) == 0 ? here : NULL;
 	if (stat(arena_printf(arena, "/proc/%" PRId64 "/root%s", pid, path), &info) == 0)

@@ -162,6 +162,12 @@ echo "0|old-$$|Exited (1) 2 days ago|0.0.0.0:81->80/tcp"
         for document in wait("keepalived stopped"), self.watch("daemon=keepalived,,,/mnt/pod.conf")():
             self.assertLessEqual({"vip 192.0.2.100", "expects-keepalived", "setup remains"}, set(document.splitlines()))
 
+    def test_a_roles_own_listener_reveals_no_private_file(self):
+        self.sh(f"""cd /mnt; mkdir -m 700 private; touch public private/a private/a.conf; ln -s private/absent link
+                    setpriv --ruid=1 {self.server} at=0.0.0.0:80 -f public -f absent -f link -f private/a private/a.conf private/absent.conf""")
+        self.assertEqual([line for line in self.watch(SUDO_UID="1")().splitlines() if line.startswith("config ")],
+                         [f"config /mnt/{name}" for name in ("public", "link", "private/a.conf", "private/absent.conf")])
+
     def test_a_sudo_role_can_recall_only_roots_public_files(self):
         conf = self.write("conf", KEEPALIVED)
         self.sh(f"""cd /mnt; mkdir -m 700 private; ln -s private link
