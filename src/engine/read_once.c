@@ -7,10 +7,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/clock_stamp.h"
 #include "base/hash.h"
 #include "base/io/main_loop.h"
@@ -97,6 +99,26 @@ static void read_once_read_counts(void *user)
 		engine_read_counts(fleet_engine(reading->fleet, i));
 }
 
+/* The time since the last HAProxy responded, spent waiting for other sources, counts as a pause. */
+static int64_t read_once_pause_ms(const struct read_once *reading)
+{
+	const struct world world = fleet_world(reading->fleet);
+	int64_t age_ms = COUNTED_MS;
+	for (size_t i = 0; i < world.count; i++) {
+		const struct snapshot *snapshot = world.clusters[i].snapshot;
+		for (size_t k = 0; k < snapshot->source_count; k++) {
+			const struct snapshot_source *source = &snapshot->sources[k];
+			const struct fetch_status *status = &source->status;
+			if (source->section_kind != SECTION_HAPROXY || status->state != FETCH_OK)
+				continue;
+			/* A reading is dated by its request, which may have waited for ssh. */
+			const int64_t responded_ms = status->confirmed_ms + status->took_ms;
+			age_ms = MIN(age_ms, clock_wall_ms() - responded_ms);
+		}
+	}
+	return COUNTED_MS - MAX(age_ms, 0);
+}
+
 /* Schedules another reading of the counters if one is needed, and returns true until it has begun. */
 static bool read_once_wait_for_counts(struct read_once *reading)
 {
@@ -115,8 +137,8 @@ static bool read_once_wait_for_counts(struct read_once *reading)
 	}
 	reading->recounts = lacks ? reading->recounts - 1 : 0;
 	if (lacks)
-		timer_start(reading->loop.io, &reading->recount, COUNTED_MS, read_once_read_counts,
-			    reading);
+		timer_start(reading->loop.io, &reading->recount, read_once_pause_ms(reading),
+			    read_once_read_counts, reading);
 	return lacks;
 }
 
