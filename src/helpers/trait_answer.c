@@ -34,6 +34,9 @@
 #define STUCK_MS 2000
 #define POLL_MS  20
 
+/* Each worker is watched for this long, since it may have progressed while others were awaited. */
+#define WATCHED_MS 250
+
 #define UNIT_PROPERTIES "MainPID,ExecStart,FragmentPath,DropInPaths,Environment,EnvironmentFiles"
 
 static bool trait_answer_read_argument(char *value, struct vec *targets, struct arena *arena)
@@ -139,7 +142,7 @@ static struct output_job trait_answer_start_worker(struct trait_target *t)
 /* A worker that is only short of CPU time is waited for. */
 static void trait_answer_await(struct output_job *worker, int64_t started_ms)
 {
-	int64_t active_ms = started_ms;
+	int64_t active_ms = MAX(started_ms, clock_mono_ms() - STUCK_MS + WATCHED_MS);
 	bytes_append(&worker->text, "", 0);
 	output_continue(worker, clock_mono_ms() + POLL_MS);
 	do {

@@ -36,6 +36,9 @@
 #define VOLATILE_SUFFIXES    ".pid|.lock|.sock"
 #define CONTAINER_LAYERS     "/var/lib/containers/storage/overlay|/var/lib/docker/overlay"
 
+/* Begins the name of a file that only a container has. */
+#define INSIDE_PREFIX "container:"
+
 #define DATA_SUFFIXES    ".log|.err|.out|.db|.sqlite|.state"
 #define CONTENT_SUFFIXES ".conf|.cfg|.cnf|.ini|.yaml|.yml|.toml|.map|.pem|.crt|.key"
 
@@ -167,6 +170,14 @@ static void trait_files_find_by_name(struct trait_files *f, const char *name)
 			FILE_CONFIG_DIRECTORY);
 }
 
+/* Queues a file by its name in an earlier report. */
+static void trait_files_expect(struct trait_files *f, const char *name, enum file_role role)
+{
+	if (text_has_prefix(name, INSIDE_PREFIX "/"))
+		name = arena_printf(f->arena, "%s%s", f->root, name + strlen(INSIDE_PREFIX));
+	trait_files_queue(f, name, role, true);
+}
+
 struct trait_files *trait_files_prepare(struct trait_target *t)
 {
 	struct trait_files *f = arena_alloc(t->arena, sizeof(*f));
@@ -184,9 +195,9 @@ struct trait_files *trait_files_prepare(struct trait_target *t)
 	for (size_t i = 0; i < t->users.count; i++)
 		trait_files_find_by_name(f, t->users.items[i]);
 	VEC_FOREACH (const char *const, path, &t->configs)
-		trait_files_queue(f, *path, FILE_CONTENT, true);
+		trait_files_expect(f, *path, FILE_CONTENT);
 	VEC_FOREACH (const char *const, path, &t->files)
-		trait_files_queue(f, *path, FILE_DATA, true);
+		trait_files_expect(f, *path, FILE_DATA);
 	return f;
 }
 
@@ -200,7 +211,7 @@ static bool trait_files_is_inside(const struct trait_files *f, const char *path)
 static const char *trait_files_name(const struct trait_files *f, const char *path)
 {
 	if (trait_files_is_inside(f, path))
-		return arena_printf(f->arena, "container:%s", path + strlen(f->root));
+		return arena_printf(f->arena, INSIDE_PREFIX "%s", path + strlen(f->root));
 	return path;
 }
 
@@ -316,7 +327,9 @@ static void trait_files_examine_one(struct trait_files *f, const struct trait_fi
 	const char *name = trait_files_name(f, file->path);
 	struct stat info;
 	if (stat(file->path, &info) == -1) {
-		if (file->is_expected && (errno == ENOENT || errno == ENOTDIR))
+		/* A container's files are visible only while it runs. */
+		if (file->is_expected && (errno == ENOENT || errno == ENOTDIR) &&
+		    (!trait_files_is_inside(f, file->path) || stat(f->root, &info) == 0))
 			trait_target_add(f->target, TRAIT_FILE, name, TRAIT_MISSING);
 		return;
 	}
@@ -346,7 +359,7 @@ void trait_files_examine(struct trait_files *f, void (*visit)(const char *path))
 {
 	for (size_t i = 0; i < f->count && f->reported < TRAIT_FILES_MAX; i++) {
 		const struct trait_file *file = &f->queue[i];
-		visit(file->is_expected ? file->path : "");
+		visit(file->is_expected ? trait_files_name(f, file->path) : "");
 		trait_files_examine_one(f, file);
 	}
 }

@@ -45,6 +45,16 @@ static bool trait_processes_has(const struct trait_target *t, int64_t pid)
 	return false;
 }
 
+/* "PATH", "-fPATH" or "--file=PATH". A substring match would let a sudo role spell out the
+ * arguments of a process that is hidden from its user. */
+static bool trait_processes_names_file(const char *word, const char *path)
+{
+	const char *found = strchr(word, '/');
+	if (found != NULL && text_has_prefix(found, path))
+		return found[strlen(path)] == '\0' || found[strlen(path)] == '/';
+	return same_text(word, path) || same_text(word, basename(path));
+}
+
 static bool trait_processes_runs_program(const struct trait_target *t,
 					 const struct process *process)
 {
@@ -64,8 +74,7 @@ static bool trait_processes_runs_program(const struct trait_target *t,
 		return true;
 	const char *config = daemon->configs.items[0];
 	for (size_t i = 1; i < words.count; i++) {
-		if (strstr(words.items[i], config) != NULL ||
-		    same_text(words.items[i], basename(config)))
+		if (trait_processes_names_file(words.items[i], config))
 			return true;
 	}
 	return false;

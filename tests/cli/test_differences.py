@@ -243,6 +243,17 @@ class Reader(Site):
         self.assertRegex(report, "trait content /mnt/web/a.conf [0-9a-f]{3} ")
         self.assertNotIn("sesame", report)
 
+    def test_part_of_an_argument_finds_no_process(self):
+        self.sh("n1", "deploy web 8000")
+        found = ["trait started" in self.traits(f"daemon=web,,,{file}") for file in ("/mnt/web/a.conf", "/ses", "--password=")]
+        self.assertEqual(found, [True, False, False])
+
+    def test_a_containers_file_is_missing_only_while_it_runs(self):
+        words = "daemon=web,,, config=container:/mnt/gone"
+        self.assertNotIn("gone", self.traits(words))
+        self.sh("n1", "deploy web 8000")
+        self.assertIn("trait file container:/mnt/gone missing", self.traits(words))
+
     def test_a_dead_unit_has_its_files_but_not_pacemakers_drop_in(self):
         os.chmod(self.write("systemctl", f"#!/bin/sh\ncat <<'END'\n{UNIT}END\n"), 0o755)
         self.sh("n1", "cd /mnt; echo a | tee api api.ini api.service limit.conf")
