@@ -100,6 +100,19 @@ static void only_a_restart_proves_a_file(void **state)
 	assert_true(renews(TRAIT_SPACE, "1", "95"));
 }
 
+static void an_incomplete_baseline_is_completed_without_a_restart(void **state)
+{
+	const struct traits *now = make("1", TRAIT_FILE, "x");
+	const struct traits *hung = make("1", TRAIT_FILE, TRAIT_HUNG);
+	struct traits next;
+	assert_true(contrast_renew_baseline(make("1", TRAIT_LIMIT, "9"), now, arena, &next));
+	assert_int_equal(next.count, 3);
+	assert_true(contrast_renew_baseline(hung, now, arena, &next));
+	assert_string_equal(trait_find(&next, TRAIT_FILE, "/a")->value, "x");
+	assert_false(contrast_renew_baseline(now, hung, arena, &next));
+	assert_false(contrast_renew_baseline(hung, hung, arena, &next));
+}
+
 static void damaged_documents_are_refused_or_usable(void **state)
 {
 	const struct trait_daemon daemon = { "a\tb", *make("1", TRAIT_SPACE, "99") };
@@ -162,6 +175,7 @@ int main(void)
 		cmocka_unit_test(drift_and_disagreeing_peers_are_no_difference),
 		cmocka_unit_test(a_change_hides_what_is_older_or_implied),
 		cmocka_unit_test(only_a_restart_proves_a_file),
+		cmocka_unit_test(an_incomplete_baseline_is_completed_without_a_restart),
 		cmocka_unit_test(damaged_documents_are_refused_or_usable),
 		cmocka_unit_test(a_failed_resource_is_compared_with_where_it_runs),
 	};

@@ -147,6 +147,20 @@ static bool contrast_is_read_at_start(enum trait_kind kind)
 	       kind == TRAIT_SETTING;
 }
 
+/* Adds the kinds that could not be examined when the baseline was taken. Returns whether it did. */
+static bool contrast_fill_gaps(struct vec *baseline, const struct traits *now)
+{
+	bool has_kind[TRAIT_KIND_COUNT] = { false };
+	const size_t count = baseline->count;
+	VEC_FOREACH (const struct trait, trait, baseline)
+		has_kind[trait->kind] = true;
+	for (size_t i = 0; i < now->count; i++) {
+		if (!has_kind[now->items[i].kind] && !same_text(now->items[i].value, TRAIT_HUNG))
+			VEC_PUSH(baseline, struct trait, now->items[i]);
+	}
+	return baseline->count > count;
+}
+
 bool contrast_renew_baseline(const struct traits *last, const struct traits *now,
 			     struct arena *arena, struct traits *out)
 {
@@ -155,16 +169,20 @@ bool contrast_renew_baseline(const struct traits *last, const struct traits *now
 	*out = *now;
 	if (started == NULL || last_started == NULL || contrast_has_changed(started, last_started))
 		return true;
-	struct trait *next = arena_copy(arena, last->items, last->count, sizeof(*next));
+	struct vec next = { 0 };
 	bool differs = false;
 	for (size_t i = 0; i < last->count; i++) {
-		const struct trait *trait = trait_find(now, next[i].kind, next[i].name);
+		const struct trait *old = &last->items[i];
+		const struct trait *trait = trait_find(now, old->kind, old->name);
 		if (trait == NULL || contrast_is_read_at_start(trait->kind))
-			continue;
-		differs = differs || contrast_has_changed(trait, &next[i]) ||
-			  contrast_has_changed(&next[i], trait);
-		next[i] = *trait;
+			trait = old;
+		else if (contrast_has_changed(trait, old) || contrast_has_changed(old, trait))
+			differs = true;
+		if (!same_text(trait->value, TRAIT_HUNG))
+			VEC_PUSH(&next, struct trait, *trait);
 	}
-	*out = (struct traits){ next, last->count };
+	differs = contrast_fill_gaps(&next, now) || differs;
+	out->count = next.count;
+	out->items = vec_give(&next, sizeof(struct trait), arena);
 	return differs;
 }
