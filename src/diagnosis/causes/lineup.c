@@ -16,10 +16,16 @@
 
 #define MEMBERS_MAX 1024
 
+/* On a large site, these totals leave room for what fails. */
+#define WORKING_SERVERS_MAX 512
+#define SERVERS_MAX         768
+#define RUNNING_MAX         960
+
 struct lineup_search {
 	const struct cluster *cluster;
 	struct arena *arena;
 	struct lineup lineup;
+	bool *is_called; /* by port, on any address */
 };
 
 static const char *lineup_key(const struct network_daemon *daemon, struct arena *arena)
@@ -138,6 +144,17 @@ static void lineup_add_resource(struct lineup_search *s, size_t leaf, const char
 		(struct lineup_member){ .job = LINEUP_RESOURCE, .group = id, .is_down = is_down });
 }
 
+static bool *lineup_find_called_ports(const struct network *network, struct arena *arena)
+{
+	bool *is_called = arena_array(arena, UINT16_MAX + 1, sizeof(*is_called));
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_facts *facts = network->hosts[i].facts;
+		for (size_t k = 0; k < facts->call_count; k++)
+			is_called[(uint16_t)facts->calls[k].to.port] = true;
+	}
+	return is_called;
+}
+
 static bool lineup_is_called(const struct network *network, const struct network_socket *socket)
 {
 	for (size_t i = 0; i < network->host_count; i++) {
@@ -181,7 +198,7 @@ static void lineup_add_host(struct lineup_search *s, const struct network_host *
 	}
 	for (size_t i = 0; host != NULL && i < host->listener_count; i++) {
 		const struct link_listener *listener = &host->listeners[i];
-		if (!listener->is_used &&
+		if (!listener->is_used && s->is_called[(uint16_t)listener->socket.at.port] &&
 		    lineup_is_called(network_of(s->cluster), &listener->socket))
 			lineup_add_unit(s, host, listener->owner->daemon, listener->owner->state);
 	}
@@ -285,13 +302,16 @@ struct lineup lineup_find(const struct cluster *cluster, const struct problems *
 	struct vec *members = &s.lineup.members;
 	if (cluster->links == NULL || network->host_count == 0)
 		return s.lineup;
+	s.is_called = lineup_find_called_ports(network, arena);
 	for (size_t i = 0; i < network->host_count; i++)
 		lineup_add_host(&s, &network->hosts[i]);
-	for (size_t i = 0; i < cluster->proxy_count && members->count < MEMBERS_MAX / 2; i++) {
-		if (cluster->proxies[i].row->type == HAP_SERVER)
-			lineup_add_server(&s, &cluster->proxies[i]);
+	for (size_t i = 0; i < cluster->proxy_count && members->count < SERVERS_MAX; i++) {
+		const struct cluster_proxy *p = &cluster->proxies[i];
+		if (p->row->type == HAP_SERVER &&
+		    (members->count < WORKING_SERVERS_MAX || cluster_is_down(p) || p->failing))
+			lineup_add_server(&s, p);
 	}
-	for (size_t i = 0; i < cluster->first_unplaced && members->count < MEMBERS_MAX; i++) {
+	for (size_t i = 0; i < cluster->first_unplaced && members->count < RUNNING_MAX; i++) {
 		const struct pcmk_resource *r = cluster->resources[cluster->placed[i]].pcmk;
 		if (r->node_count == 1 && !pcmk_is_under_way(r))
 			lineup_add_resource(&s, cluster->placed[i], r->nodes[0],
