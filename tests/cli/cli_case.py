@@ -117,7 +117,7 @@ def holter_argv(*args):
 def run(*args, stdin="", env=None, timeout=DEADLINE, default_timeouts=False):
     """`default_timeouts` is for tests of holter's own limits."""
     argv = [HOLTER, *args] if default_timeouts else holter_argv(*args)
-    environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "HOME": "/nonexistent"}
+    environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "HOME": "/proc/nonexistent"}
     environment.update(env or {})
     return subprocess.run(argv, input=stdin, capture_output=True, text=True, env=environment, timeout=timeout, check=False)
 

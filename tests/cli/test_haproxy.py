@@ -188,7 +188,7 @@ class Acting(unittest.TestCase):
         return subprocess.run(holter_argv("do", f"--pacemaker={pacemaker}", "--corosync=off", f"--haproxy=lb=unix:{self.folder}/socket",
                                           *words), capture_output=True, text=True, timeout=DEADLINE, stdin=subprocess.DEVNULL, check=False,
                               env={"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "XDG_STATE_HOME": f"{self.folder}/state",
-                                   "HOME": "/nonexistent"})
+                                   "HOME": "/proc/nonexistent"})
 
     def done(self, *words):
         result = self.do(*words, "--yes")

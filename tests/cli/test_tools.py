@@ -79,7 +79,7 @@ class Tools(Case):
         script = f"""mount -t overlay -o lowerdir={folder}/etc:/etc none /etc && mknod -m 660 {folder}/disk b 7 250 || exit 99
             "$@" >{folder}/root; exec setpriv --reuid=65534 --regid=65534 --clear-groups "$@" """
         done = subprocess.run(["unshare", "--mount", "sh", "-c", script, "sh", *argv], capture_output=True, text=True, timeout=DEADLINE,
-                              check=False, env={"PATH": f"{folder}:{os.environ['PATH']}", "LC_ALL": "C.UTF-8", "HOME": "/nonexistent"})
+                              check=False, env={"PATH": f"{folder}:{os.environ['PATH']}", "LC_ALL": "C.UTF-8", "HOME": "/proc/nonexistent"})
         if done.returncode == 99 or "unshare failed" in done.stderr:
             self.skipTest("no disk can be made here: " + done.stderr.strip())
         with open(f"{folder}/root", encoding="utf-8") as said:
