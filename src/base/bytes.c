@@ -87,21 +87,40 @@ void bytes_append_quoted(struct bytes *bytes, const char *word)
 	bytes_append_string(bytes, "'");
 }
 
+static void bytes_append_double_quoted(struct bytes *bytes, const char *word)
+{
+	bytes_append_string(bytes, "\"");
+	for (const char *s = word; *s != '\0'; s++) {
+		if (strchr("\"\\$`", *s) != NULL)
+			bytes_append_string(bytes, "\\");
+		bytes_append(bytes, s, 1);
+	}
+	bytes_append_string(bytes, "\"");
+}
+
 void bytes_append_remote(struct bytes *bytes, const char *const *words, size_t count)
 {
 	struct bytes there = { 0 };
 	bool plain = true;
+	bool has_quote = false;
 	for (size_t i = 0; i < count; i++) {
 		size_t before = there.len;
-		bytes_append_quoted(&there, words[i]);
+		/* Escaping a single quote twice takes 13 characters. */
+		if (strchr(words[i], '\'') != NULL) {
+			has_quote = true;
+			bytes_append_double_quoted(&there, words[i]);
+		} else {
+			bytes_append_quoted(&there, words[i]);
+		}
 		plain = plain && strcmp(there.data + before, words[i]) == 0;
 		if (i + 1 < count)
 			bytes_append_string(&there, " ");
 	}
+	/* An interactive shell expands '!' within double quotes. */
 	if (plain)
 		bytes_append(bytes, there.data, there.len);
-	else if (strpbrk(there.data, "\"\\$`!") == NULL)
-		bytes_printf(bytes, "\"%s\"", there.data);
+	else if (strpbrk(there.data, has_quote ? "!" : "\"\\$`!") == NULL)
+		bytes_append_double_quoted(bytes, there.data);
 	else
 		bytes_append_quoted(bytes, there.data);
 	bytes_done(&there);

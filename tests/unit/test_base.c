@@ -422,6 +422,9 @@ static void words_for_another_host_are_read_by_two_shells(void **state)
 	} cases[] = {
 		{ "web", "grep web log" },
 		{ " web/", "\"grep ' web/' log\"" },
+		{ "like 'a%'", "\"grep \\\"like 'a%'\\\" log\"" },
+		{ "'$a", "\"grep \\\"'\\\\\\$a\\\" log\"" },
+		{ "'!", "'grep \"'\\''!\" log'" },
 		{ "a$b", "'grep '\\''a$b'\\'' log'" },
 		{ "a`b", "'grep '\\''a`b'\\'' log'" },
 	};
