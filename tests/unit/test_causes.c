@@ -470,6 +470,19 @@ static void a_failure_that_only_the_helper_has_reported_does_not_excuse_a_change
 	}
 }
 
+static void an_order_is_not_blamed_for_its_first_resource(void **state)
+{
+	const struct configuration none = { .inside = NULL };
+	struct configuration order = { .constraints = "<rsc_order id='o' first='app' then='b'/>" };
+	expect_blame(none, order, APP_STOPPED, 0, NULL, NULL);
+	order.constraints = "<rsc_order id='o'><resource_set id='s'><resource_ref id='app'/>"
+			    "<resource_ref id='b'/></resource_set></rsc_order>";
+	expect_blame(none, order, APP_STOPPED, 0, NULL, NULL);
+	order.constraints = "<rsc_order id='o' first='b' then='app'/>";
+	expect_blame(none, order, APP_STOPPED, 0, "constraint o was added",
+		     "holter do delete-constraint o");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -486,6 +499,7 @@ int main(void)
 		cmocka_unit_test(a_ban_is_kept_while_haproxy_is_broken_there),
 		cmocka_unit_test(
 			a_failure_that_only_the_helper_has_reported_does_not_excuse_a_change),
+		cmocka_unit_test(an_order_is_not_blamed_for_its_first_resource),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1109,6 +1109,25 @@ static void a_clone_may_depend_on_the_leader_of_another(void **state)
 			      "true", 2));
 }
 
+static void a_clone_is_an_effect_of_the_start_that_it_waits_for(void **state)
+{
+	struct plane p = plane_new();
+	builder_run(p.b, builder_resource(p.b, NULL, PCMK_PRIMITIVE, "app", "ocf:a:b"),
+		    PCMK_ROLE_STARTING, "node1");
+	for (size_t i = 0; i < 3; i++)
+		plane_stop(p.galera[i]);
+	builder_cib(
+		p.b,
+		"<constraints><rsc_order id='o' first='app' then='galera-clone'/></constraints>");
+	struct judged judged = judged_build(p.b);
+	const struct problem *clone = judged_find(&judged, "resource-stopped", "galera-clone");
+	assert_non_null(strstr(clone->text, "galera-clone is down: app is still starting"));
+	assert_null(problem_command(clone));
+	assert_int_not_equal(clone->cause, PROBLEM_NO_CAUSE);
+	assert_true(judged_find(&judged, "resource-stopped", "app")->under_way);
+	judged_done(&judged);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1155,6 +1174,7 @@ int main(void)
 		cmocka_unit_test(a_clone_that_another_one_keeps_off_is_not_missed),
 		cmocka_unit_test(a_resource_that_needs_a_failed_instance_is_an_effect),
 		cmocka_unit_test(a_clone_may_depend_on_the_leader_of_another),
+		cmocka_unit_test(a_clone_is_an_effect_of_the_start_that_it_waits_for),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

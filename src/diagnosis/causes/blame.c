@@ -12,6 +12,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/causes/revert.h"
@@ -193,6 +194,25 @@ static bool blame_constraint_names(const struct suspects *s, const struct old_va
 	return false;
 }
 
+/* An order cannot hold back the resource that it begins with. */
+static bool blame_is_only_first(const struct suspects *s, const struct old_value *f)
+{
+	const struct cib *cib = s->cluster->cib;
+	const struct cib_constraint *c =
+		FIND_BY(cib->constraints, cib->constraint_count, id, f->name);
+	if (c == NULL || c->kind != CIB_ORDER)
+		return false;
+	for (size_t i = 0; i < c->set_count; i++) {
+		if (i == 0 && c->sets[i].sequential == TRI_FALSE)
+			continue;
+		for (size_t k = i == 0 ? 1 : 0; k < c->sets[i].resource_count; k++) {
+			if (blame_is_placed_with(s, c->sets[i].resources[k]))
+				return false;
+		}
+	}
+	return !blame_is_placed_with(s, c->with);
+}
+
 #define PLACING_METAS \
 	"clone-max|clone-node-max|clone-min|promoted-max|promoted-node-max|master-max|promotable|" \
 	"globally-unique|requires|allow-unhealthy-nodes"
@@ -266,7 +286,8 @@ static bool blame_can_misplace(const struct suspects *s, const struct old_value 
 	switch (f->kind) {
 	/* DRBD's fencing constraint is the effect of a fault, and protects the data. */
 	case OLD_VALUE_CONSTRAINT:
-		return !cib_is_drbd_fence(f->name) && blame_constraint_names(s, f);
+		return !cib_is_drbd_fence(f->name) && blame_constraint_names(s, f) &&
+		       !blame_is_only_first(s, f);
 	case OLD_VALUE_META:
 		return text_is_choice(PLACING_METAS, f->name) && blame_is_placed_with(s, f->owner);
 	case OLD_VALUE_DEFAULT: return text_is_choice(PLACING_METAS, f->name);
