@@ -171,6 +171,25 @@ static void a_clock_that_was_set_back_prolongs_nothing(void **state)
 	assert_int_equal(pass(16 * MINUTE, NO_REQUESTS), MINUTE);
 }
 
+static void a_server_that_never_worked_is_missed_only_under_demand(void **state)
+{
+	struct hap_row rows[] = { { .type = HAP_SERVER, .state = HAP_STATE_DOWN },
+				  site.rows[SERVER],
+				  site.rows[BACKEND] };
+	site.haproxy.rows = rows;
+	site.haproxy.row_count = 3;
+	site.reading.row = &rows[2];
+	assert_true(demand_update(&site.demand, &site.reading));
+
+	struct demand busy = demand_presume(site.reading.at_ms);
+	assert_false(demand_update(&busy, &site.reading));
+	site.reading.route = ROUTE_DEFAULT;
+	assert_false(demand_update(&site.demand, &site.reading));
+	site.reading.route = ROUTE_CONDITIONAL;
+	rows[0].numbers[HAP_CHKFAIL] = 3;
+	assert_false(demand_update(&site.demand, &site.reading));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -186,6 +205,8 @@ int main(void)
 		cmocka_unit_test_setup(a_default_route_needs_no_traffic, set_up),
 		cmocka_unit_test_setup(presumed_demand_ends_without_requests, set_up),
 		cmocka_unit_test_setup(a_clock_that_was_set_back_prolongs_nothing, set_up),
+		cmocka_unit_test_setup(a_server_that_never_worked_is_missed_only_under_demand,
+				       set_up),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1151,6 +1151,23 @@ static void redis_cli_gets_the_address_and_port(void **state)
 		     "-p SENTINEL_PORT sentinel");
 }
 
+static void one_server_is_enough_for_an_idle_backend(void **state)
+{
+	for (int is_idle = 0; is_idle <= 1; is_idle++) {
+		struct building to = begin_site();
+		add_backend(&to, &(struct backend){ HEALTH, .results = "Ucc" }, "x", 7000);
+		bytes_append_string(&to.document, "route\tconditional\n");
+		struct snapshot *snapshot = end_site(&to);
+		remedies_add_network(snapshot, "usage", is_idle ? "idle-backend\tx\n" : "");
+		struct judged judged = judge_snapshot(snapshot);
+		assert_no_problem(&judged, "backend-unused");
+		assert_int_equal(judged.problems->items[0].severity,
+				 is_idle ? SEVERITY_INFO : SEVERITY_WARNING);
+		judged_done(&judged);
+		arena_free(to.arena);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1195,6 +1212,7 @@ int main(void)
 		cmocka_unit_test(a_host_that_was_never_up_may_be_retired),
 		cmocka_unit_test(patronictl_gets_the_file_of_this_cluster),
 		cmocka_unit_test(redis_cli_gets_the_address_and_port),
+		cmocka_unit_test(one_server_is_enough_for_an_idle_backend),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -138,6 +138,25 @@ static bool demand_lasts(const struct demand *demand, const struct demand_readin
 	       MAX(least_ms, STEADY_REQUESTS * demand->gap_ms);
 }
 
+/* Whether a working backend is one whose servers run only when they are needed, as certbot's do:
+ * it has no steady traffic, and those that are down have never worked. */
+static bool demand_is_occasional(const struct demand *demand, const struct demand_reading *reading)
+{
+	const struct hap_row *row = reading->row;
+	bool has_down = false;
+	if (reading->route != ROUTE_CONDITIONAL || demand->gap_ms != 0 ||
+	    row->numbers[HAP_STOT] >= STEADY_REQUESTS)
+		return false;
+	while (row > reading->haproxy->rows && (--row)->type == HAP_SERVER) {
+		if (row->state != HAP_STATE_DOWN)
+			continue;
+		if (haproxy_has_fallen(row) || row->numbers[HAP_STOT] > 0)
+			return false;
+		has_down = true;
+	}
+	return has_down;
+}
+
 /* A stored record may be damaged, or from before the clock was set back. */
 static void demand_clamp(struct demand *demand, int64_t now_ms)
 {
@@ -161,6 +180,7 @@ bool demand_is_same(const struct demand *a, const struct demand *b)
 	       a->is_down == b->is_down;
 }
 
+/* A backend that is only partly down can be idle, too. */
 bool demand_update(struct demand *demand, const struct demand_reading *reading)
 {
 	const struct demand_servers servers = demand_read_servers(reading);
@@ -173,7 +193,7 @@ bool demand_update(struct demand *demand, const struct demand_reading *reading)
 		demand_note_work(demand, reading->at_ms);
 		demand->refused = servers.refused;
 		demand->is_down = demand->has_failed = false;
-		return false;
+		return demand_is_occasional(demand, reading);
 	}
 	if (!demand->is_down) {
 		if (!servers.fail && !refuses)

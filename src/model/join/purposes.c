@@ -34,9 +34,19 @@ static void purposes_index(struct cluster_join *join)
 	}
 }
 
+static bool purposes_has_working_server(const struct cluster *c, const struct cluster_service *s)
+{
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		if (hap_gets_clients(server->row) && roles_passes(server->row))
+			return true;
+	}
+	return false;
+}
+
 bool join_purposes_is_idle(const struct cluster_join *join, const struct cluster_service *s)
 {
-	return s->servers_total > 0 && map_get(&join->idle_backends, s->backend) != MAP_NONE;
+	return s->servers_total > 0 && map_get(&join->idle_backends, s->backend) != MAP_NONE &&
+	       !purposes_has_working_server(join->cluster, s);
 }
 
 /* A backend with working servers stays a service: its rule may have been removed by mistake. */
@@ -44,11 +54,7 @@ static bool purposes_is_retired(const struct cluster *c, const struct cluster_se
 {
 	if (s->route != ROUTE_NONE || c->proxies[s->backend_row].row->numbers[HAP_STOT] > 0)
 		return false;
-	SERVICE_FOREACH_SERVER (server, c, s) {
-		if (hap_gets_clients(server->row) && roles_passes(server->row))
-			return false;
-	}
-	return true;
+	return !purposes_has_working_server(c, s);
 }
 
 /* A default backend or a primary is needed even before its first client comes, and a backend with a
@@ -140,6 +146,10 @@ static void purposes_resolve(const struct cluster_join *join, struct cluster_ser
 			purposes_set(s, PURPOSE_FALLBACK, BASIS_OBSERVED, BECAUSE_BACKUPS_FAIL);
 		else
 			purposes_set(s, PURPOSE_FALLBACK, BASIS_INFERRED, BECAUSE_ODD_BACKUP);
+	} else if (s->purpose == PURPOSE_POOL && purposes_is_optional(s) &&
+		   s->servers_serving > 0 && map_get(&join->idle_backends, s->backend) == IDLE) {
+		/* The servers that are down have never worked, and no traffic needs them. */
+		s->servers_wanted = 1;
 	}
 }
 
