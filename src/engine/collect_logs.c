@@ -515,7 +515,7 @@ static void collect_start_haproxy(struct gathering *run, const struct settings *
 		.changed = collect_check_done,
 		.user = run,
 	};
-	run->inventory = inventory_file_open(cluster_settings_name(cluster));
+	run->inventory = inventory_file_open_site(cluster);
 	run->balancers = *cluster;
 	run->balancers.pacemaker.kind = SOURCE_OFF;
 	run->balancers.corosync.kind = SOURCE_OFF;

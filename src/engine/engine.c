@@ -447,7 +447,7 @@ static void engine_add_inventory(struct engine *engine, const struct discovery *
 	}
 	const bool is_live = (has_hosts || has_counters) && c->services == NULL &&
 			     c->network_count == 0 && !clock_stands();
-	engine->inventory = inventory_file_open(is_live ? cluster_settings_name(c) : NULL);
+	engine->inventory = is_live ? inventory_file_open_site(c) : inventory_file_open(NULL);
 	/* A preview leaves nothing behind. */
 	if (engine->options.acts && engine->options.once)
 		inventory_file_detach(engine->inventory);

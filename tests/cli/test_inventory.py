@@ -43,6 +43,16 @@ class Inventory(Do):
         self.assertEqual(presence(), ["retired"])
         self.assertEqual(self.link("snapshot", *self.sources), (None, None, "no-listener"))
 
+    def test_sites_with_other_hosts_share_nothing(self):
+        def unit(hosts):
+            return self.link("snapshot", f"--host={hosts}", *self.sources)[0]
+
+        self.report(RUNNING)
+        self.assertEqual(unit("lb1,lb2"), "q.service")
+        self.report(FAILED)
+        self.assertIsNone(unit("lb3,lb4"))
+        self.assertEqual(unit("ada@lb2,lb1"), "q.service")
+
     def test_a_follower_has_the_recorders_links(self):
         recordings = f"--recordings={self.lab}/recordings"
         remembered = ("q.service", "remembered", None)

@@ -3,15 +3,19 @@
 
 #include "engine/stored/inventory_file.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/hash.h"
+#include "base/host.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "config/cluster.h"
 #include "engine/stored/inventory_import.h"
 #include "engine/stored/state.h"
 
@@ -69,15 +73,16 @@ static bool inventory_file_merge(struct inventory_draft *draft, const char *path
 }
 
 static void inventory_file_load(struct inventory_draft *draft, const char *directory,
-				const char *cluster)
+				const char *cluster, const char *released)
 {
 	const char *name = state_file_name(cluster, draft->arena);
 	const char *path = arena_printf(draft->arena, "%s/" FILE_PREFIX "%s", directory, name);
 	if (!inventory_file_merge(draft, path, clock_wall_ms()))
-		inventory_import(draft, directory, name);
+		inventory_import(draft, directory, state_file_name(released, draft->arena));
 }
 
-struct inventory_file *inventory_file_open(const char *cluster)
+/* `released`: the name in the files that earlier releases have left for this user. */
+static struct inventory_file *inventory_file_new(const char *cluster, const char *released)
 {
 	struct inventory_file *file = xcalloc(1, sizeof(*file));
 	struct arena *arena = arena_new();
@@ -88,12 +93,42 @@ struct inventory_file *inventory_file_open(const char *cluster)
 		file->path = xstrdup(path);
 		inventory_file_load(&draft,
 				    arena_strndup(arena, path, (size_t)(strrchr(path, '/') - path)),
-				    cluster);
+				    cluster, released);
 	}
 	if (cluster != NULL)
-		inventory_file_load(&draft, RECORDER_DIRECTORY, cluster);
+		inventory_file_load(&draft, RECORDER_DIRECTORY, cluster, cluster);
 	const struct inventory loaded = inventory_end(&draft, clock_wall_ms());
 	inventory_file_take(file, &loaded);
+	arena_free(arena);
+	return file;
+}
+
+struct inventory_file *inventory_file_open(const char *cluster)
+{
+	return inventory_file_new(cluster, cluster);
+}
+
+/* Neither the order of the hosts nor the login makes another site. */
+static uint32_t inventory_file_hash_hosts(const struct cluster_value *lists, struct arena *arena)
+{
+	uint32_t sum = 0;
+	for (size_t i = 0; i < lists->count; i++) {
+		char *rest = arena_strdup(arena, lists->items[i]);
+		for (const char *host; (host = strsep(&rest, ", ")) != NULL;)
+			sum += hash_bytes(host_name(host), strlen(host_name(host)));
+	}
+	return sum;
+}
+
+struct inventory_file *inventory_file_open_site(const struct cluster_settings *site)
+{
+	if (site->name != NULL || site->config == NULL ||
+	    site->config->values[CLUSTER_HOST].count == 0)
+		return inventory_file_open(cluster_settings_name(site));
+	struct arena *arena = arena_new();
+	const uint32_t hash = inventory_file_hash_hosts(&site->config->values[CLUSTER_HOST], arena);
+	struct inventory_file *file =
+		inventory_file_new(arena_printf(arena, "hosts-%08" PRIx32, hash), CLUSTER_UNNAMED);
 	arena_free(arena);
 	return file;
 }

@@ -8,11 +8,15 @@
 
 #include "model/inventory/inventory.h"
 
+struct cluster_settings;
 struct inventory_file;
 
 /* Reads the user's file, and the recorder's if that is permitted. A damaged one counts as empty.
  * With a NULL cluster, nothing is read or written. */
 struct inventory_file *inventory_file_open(const char *cluster);
+
+/* The same by a cluster's settings. Without a configured name, `host` tells sites apart. */
+struct inventory_file *inventory_file_open_site(const struct cluster_settings *site);
 void inventory_file_close(struct inventory_file *file); /* NULL is fine */
 
 /* From now on, changes stay in memory. */
