@@ -64,7 +64,7 @@ static void each_resource_class_is_linked(void **state)
 		{ "systemd:q", "x", "y", "unit z.service none\n", "n1 z.service - observed -" },
 		{ "systemd:q", "x", "y", "", "n1 d web inferred no-owner" },
 		{ "ocf:heartbeat:Filesystem", "directory", "/srv", "clustered\ndirectory /srv\n",
-		  "n1 d web inferred no-resource" },
+		  "n1 d web inferred unproven-resource" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct builder *b = begin(
@@ -303,9 +303,9 @@ static void a_resource_that_leaves_no_trace_keeps_its_name(void **state)
 {
 	static const char *const rows[][3] = {
 		{ "ocf:site:q", SITE_UNIT("z.service", "* 80"),
-		  "n1 z.service web inferred no-resource" },
+		  "n1 z.service web inferred unproven-resource" },
 		{ "systemd:q", SITE_DAEMON("container z docker\n", "* 80"),
-		  "n1 z web inferred no-resource" },
+		  "n1 z web inferred unproven-resource" },
 		{ "ocf:heartbeat:Dummy", SITE_UNIT("z.service", "* 80"),
 		  "n1 z.service - observed -" },
 		{ "ocf:site:q",

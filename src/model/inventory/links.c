@@ -363,7 +363,9 @@ const char *links_basis_word(enum link_basis basis)
 
 const char *links_gap_word(enum link_gap gap)
 {
-	static const char *const words[] = { NULL,          "no-address", "no-host",    "no-report",
-					     "no-listener", "no-owner",   "no-resource" };
+	static const char *const words[] = {
+		NULL,          "no-address", "no-host",          "no-report",
+		"no-listener", "no-owner",   "unproven-resource"
+	};
 	return words[gap];
 }
