@@ -114,8 +114,12 @@ static void a_vrrp_fault_is_repaired_by_its_cause(void **state)
 {
 	static const struct row rows[] = {
 		{ HEALTHY("lb1") LOWER FAULT("interface"), "repair-link lb1; !fix-file" },
-		{ HEALTHY("lb1") LOWER FAULT("script"), "fix-file /etc/keepalived/keepalived.conf "
-							"on lb1; !repair-link; !haproxy-restart" },
+		{ HEALTHY("lb1") LOWER FAULT("script"), "other on lb1; !fix-file" },
+		{ HEALTHY("lb1")
+			  LOWER FAULT("script") "edit\tkeepalived\t/k.conf\t1\t1\tvrrp_script "
+						"a\tscript b\tscript c\n",
+		  "fix-file /etc/keepalived/keepalived.conf "
+		  "on lb1; !repair-link; !haproxy-restart" },
 		{ HOST("lb1", "running", "stopped", "") LOWER FAULT("script"),
 		  "haproxy-restart lb1; !fix-file; !keepalived-restart" },
 		{ HEALTHY("lb1") LOWER FAULT("script") STOPS("haproxy"),

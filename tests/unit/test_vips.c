@@ -299,7 +299,7 @@ static void a_sync_group_has_one_fault(void **state)
 	assert_outage(
 		judge_both("running", VRRP(A, "100", "FAULT none ") "sync-group g\n" VRRP(
 					      B, "100", "FAULT script ping") "sync-group g\n"),
-		PROBLEM_VIP_UNHELD, "script ping failed", "fix-file; fix-file");
+		PROBLEM_VIP_UNHELD, "script ping failed", "other; other");
 }
 
 static void a_wrong_interface_is_fixed_before_the_restart(void **state)
@@ -386,6 +386,24 @@ static void a_review_warns_only_of_a_vip_that_cannot_follow(void **state)
 	assert_int_equal(count_uncolocated("", HAPROXY("*")), 0);
 }
 
+static void a_lost_vip_replaces_the_guess_why_traffic_stopped(void **state)
+{
+	struct builder *b = begin_pacemaker("");
+	builder_operation(b, builder_history(b, "a", "n1", 0, 3), "start", 1, 0)->last_change.ms =
+		BUILDER_NOW_MS - 20000;
+	builder_haproxy(b, "lb1")->node = "n1";
+	builder_row(b, HAP_SERVER, "web", "s", "UP");
+	int64_t *numbers = builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP")->numbers;
+	numbers[HAP_SCUR] = 0;
+	numbers[HAP_STOT] = 6000;
+	numbers[HAP_LASTSESS] = 21;
+	struct judged j = judge_snapshot(site_snapshot(b, HAPROXY(A), HOLDS(B), NULL));
+	const struct problem *p = judged_find(&j, "traffic-stopped", "web");
+	assert_int_not_equal(p->cause, PROBLEM_NO_CAUSE);
+	assert_string_equal(p->text, "backend web is no longer getting requests");
+	judged_done(&j);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -406,6 +424,7 @@ int main(void)
 		cmocka_unit_test(settings_that_drop_packets),
 		cmocka_unit_test(an_iptables_rule_counts_if_no_connection_bypasses_it),
 		cmocka_unit_test(a_review_warns_only_of_a_vip_that_cannot_follow),
+		cmocka_unit_test(a_lost_vip_replaces_the_guess_why_traffic_stopped),
 	};
 	arena = arena_new();
 	const int failed = cmocka_run_group_tests(tests, NULL, NULL);

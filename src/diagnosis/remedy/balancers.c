@@ -209,6 +209,22 @@ void remedy_for_closed_frontend(struct remedy_finder *f)
 	}
 }
 
+/* A failing script is usually right, so keepalived.conf is a suspect only after an edit. */
+static void balancers_put_script_repair(struct remedy_finder *f, const struct network_host *host,
+					const char *script)
+{
+	for (size_t i = 0; i < host->facts->edit_count; i++) {
+		const struct network_edit *edit = &host->facts->edits[i];
+		if (edit->program != EDIT_KEEPALIVED || (edit->was == NULL && edit->is == NULL))
+			continue;
+		remedy_repair(f, MANUAL_FIX_FILE, network_keepalived_conf(host), host->name,
+			      "fix track script %s or what it checks on %s", script, host->name);
+		return;
+	}
+	remedy_repair(f, MANUAL_OTHER, NULL, host->name,
+		      "run track script %s on %s, and fix what makes it fail", script, host->name);
+}
+
 /* Repairs what keeps a host from taking or releasing a VIP of keepalived. */
 static void balancers_put_member_repair(struct remedy_finder *f, const struct network_member *m)
 {
@@ -236,9 +252,7 @@ static void balancers_put_member_repair(struct remedy_finder *f, const struct ne
 			      text_or(faulty->interface, "the VRRP interface"), host->name);
 	} else if (m->vrrp->state == VRRP_FAULT && !network_is_haproxy_down(host) &&
 		   !loses_haproxy) {
-		remedy_repair(f, MANUAL_FIX_FILE, network_keepalived_conf(host), host->name,
-			      "fix track script %s or what it checks on %s",
-			      text_or(faulty->script, "?"), host->name);
+		balancers_put_script_repair(f, host, text_or(faulty->script, "?"));
 	}
 }
 

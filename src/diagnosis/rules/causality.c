@@ -490,5 +490,10 @@ void causality_follow_path(struct rule_context *ctx)
 		struct problem *p = &ctx->items[i];
 		if (p->cause != PROBLEM_NO_CAUSE && ctx->items[p->cause].severity < p->severity)
 			p->cause = PROBLEM_NO_CAUSE;
+		/* A known cause replaces the rule's guess from timing. */
+		if (p->cause != PROBLEM_NO_CAUSE && p->id == PROBLEM_TRAFFIC_STOPPED) {
+			p->said.why = NULL;
+			p->advice.first = p->advice.then = NULL;
+		}
 	}
 }
