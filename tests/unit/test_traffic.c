@@ -3,14 +3,20 @@
 
 /* Which services an action takes down, at a site whose names say nothing. */
 
+#include <string.h>
+
 #include "actions/commands/command.h"
 #include "actions/jobs/forecast.h"
 #include "actions/sandbox/preview.h"
 #include "actions/summary.h"
+#include "actions/task.h"
 #include "actions/text.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "cli/fix_guard.h"
+#include "model/problem.h"
 #include "parsers/listening.h"
+#include "support/fake_engine.h"
 #include "support/site.h"
 #include "support/test.h"
 
@@ -27,6 +33,7 @@ struct site {
 	bool redispatches;
 	bool hides_owner; /* of the servers' sockets */
 	bool has_one_haproxy;
+	const char *calls; /* the address at which the server on n1 connects to "other" */
 	const char *runner; /* of an HAProxy outside Pacemaker, as lines of a report */
 };
 
@@ -45,6 +52,10 @@ static const char *report(const struct site *site, bool is_first)
 			     text_or(site->runner, "unit p.service none\n"));
 	const char *server =
 		site->hides_owner ? SITE_DAEMON("", "* 81") : SITE_UNIT("q.service", "* 81");
+	if (site->calls != NULL)
+		server = arena_printf(arena, "%s" SITE_UNIT("other.service", "* 82"), server);
+	if (site->calls != NULL && is_first)
+		server = arena_printf(arena, "%scall * 81 %s 82 1\n", server, site->calls);
 	return arena_printf(arena, "%s%s%s", is_first ? "address 10.0.0.9\naddress 10.0.0.8\n" : "",
 			    is_first || !site->has_one_haproxy ? haproxy : "",
 			    is_first || !site->is_single ? server : "");
@@ -201,6 +212,60 @@ static void a_missing_link_is_stated(void **state)
 	assert_false(preview_is_within(preview, INT64_MAX, NULL));
 }
 
+static void a_service_is_named_if_it_loses_what_it_calls(void **state)
+{
+	static const struct {
+		const char *address;
+		const char *resource;
+		const char *node;
+		bool is_named;
+		bool is_unknown;
+	} rows[] = {
+		{ "10.0.0.2", "other", NULL, true, true },
+		{ "10.0.0.2", "other", "n1", false, false },
+		{ "127.0.0.1", "other", "n2", true, true },
+		{ "127.0.0.1", "other", "n1", false, false },
+		{ "10.0.0.8", "other", "n2", true, true },
+		{ "10.0.0.8", "own", NULL, true, true },
+		{ "10.0.0.8", "own", "n2", true, false },
+		{ "192.0.2.1", "other", NULL, false, false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		begin((struct site){ .calls = rows[i].address });
+		place(rows[i].resource, rows[i].node);
+		const char *text = verdict();
+		if ((strstr(text, "shop may be affected") != NULL) != rows[i].is_named ||
+		    (preview->traffic.doubt != NULL) != rows[i].is_unknown)
+			fail_msg("row %zu: %s (%s)", i, text, text_or(preview->traffic.doubt, ""));
+	}
+}
+
+static void a_drained_server_needs_nothing(void **state)
+{
+	begin((struct site){ .calls = "127.0.0.1" });
+	plan_command("evacuate", "n1");
+	place("other", "n2");
+	assert_string_equal(verdict(), "No outage: HAProxy keeps 1 of 2 servers for shop");
+}
+
+static void fix_refuses_an_unknown_impact(void **state)
+{
+	struct fake_engine *fake = *state;
+	struct error err;
+	fake_engine_start(fake);
+	for (int hides_owner = 0; hides_owner <= 1; hides_owner++) {
+		begin((struct site){ .hides_owner = hides_owner });
+		place("other", "n2");
+		verdict();
+		const struct task task = { .options.engine = fake->engine,
+					   .plan = plan,
+					   .preview = preview };
+		assert_int_equal(fix_guard_is_harmless(&task, &(struct remedy_step){ 0 }, &err),
+				 !hides_owner);
+	}
+	assert_true(text_has_prefix(err.text, "its impact is unknown: "));
+}
+
 static void assert_restart(int64_t start_ms, const char *expected)
 {
 	static const uint32_t first = 0;
@@ -295,6 +360,9 @@ int main(void)
 		cmocka_unit_test(a_placement_decides_who_is_served),
 		cmocka_unit_test(a_vip_is_listed_only_if_no_backend_stands_for_it),
 		cmocka_unit_test(a_missing_link_is_stated),
+		cmocka_unit_test(a_service_is_named_if_it_loses_what_it_calls),
+		cmocka_unit_test(a_drained_server_needs_nothing),
+		FAKE_ENGINE_TEST(fix_refuses_an_unknown_impact),
 		cmocka_unit_test(minutes_are_not_short),
 		cmocka_unit_test(an_evacuation_drains_and_a_passive_server_takes_over),
 		cmocka_unit_test(a_job_notices_a_service_that_stays_down),

@@ -8,6 +8,7 @@
 #include "actions/commands/lookup.h"
 #include "actions/commands/plan.h"
 #include "actions/interruption/services.h"
+#include "actions/sandbox/callees.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/graph.h"
@@ -61,14 +62,19 @@ void blind_spots_init(struct blind_spots *spots, const struct wiring *w, struct 
 	const struct track *const *stops = spots->stops.items;
 	for (size_t i = 0; i < spots->stops.count; i++)
 		map_add(&spots->hosts, stops[i]->host, i);
+	spots->losses = callees_find_losses(w, &spots->hosts);
+}
+
+void blind_spots_name(struct blind_spots *spots, const char *service)
+{
+	if (map_add(&spots->listed, service, 0))
+		VEC_PUSH(&spots->services, const char *, arena_strdup(spots->arena, service));
 }
 
 void blind_spots_add(struct blind_spots *spots, const char *service, const char *fmt, ...)
 {
 	char text[512];
-	if (!map_add(&spots->listed, service, 0))
-		return;
-	VEC_PUSH(&spots->services, const char *, arena_strdup(spots->arena, service));
+	blind_spots_name(spots, service);
 	if (spots->reason != NULL)
 		return;
 	TEXT_FORMAT(text, fmt);
@@ -115,6 +121,28 @@ static void blind_spots_check_haproxy(struct blind_spots *spots,
 				gap_reasons[link.gap]);
 }
 
+static void blind_spots_check_calls(struct blind_spots *spots, const char *service,
+				    const struct wired_server *server)
+{
+	const struct hap_row *row = server->proxy->row;
+	if (server->link.listener == NULL)
+		return;
+	for (const struct callee_loss *loss =
+		     spots->losses[server->link.host - spots->w->cluster->links->hosts];
+	     loss != NULL; loss = loss->next) {
+		if (!callees_affects(spots->w, loss, server))
+			continue;
+		if (loss->is_move)
+			blind_spots_name(spots, service);
+		else
+			blind_spots_add(spots, service,
+					"server %s/%s may lose its connection to %s (%s port %d)",
+					row->proxy, row->name,
+					text_or(loss->resource, "an unknown resource"),
+					loss->call->to.address, (int)loss->call->to.port);
+	}
+}
+
 void blind_spots_check_backend(struct blind_spots *spots, const struct cluster_service *backend,
 			       bool is_routed)
 {
@@ -135,6 +163,7 @@ void blind_spots_check_backend(struct blind_spots *spots, const struct cluster_s
 			blind_spots_add(spots, backend->shared_name,
 					"holter could not see what runs server %s/%s (%s)",
 					row->proxy, row->name, gap_reasons[server->link.gap]);
+		blind_spots_check_calls(spots, backend->shared_name, server);
 	}
 	blind_spots_check_haproxy(spots, backend, is_routed);
 }

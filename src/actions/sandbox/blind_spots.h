@@ -14,12 +14,16 @@ struct blind_spots {
 	struct arena *arena; /* of the result */
 	struct vec stops; /* const struct track *: what stops and may listen, sorted by host */
 	struct map hosts; /* to the first of their stops */
+	const struct callee_loss **losses; /* per links.hosts */
 	struct vec services; /* const char * */
 	struct map listed;
 	const char *reason; /* the first */
 };
 
 void blind_spots_init(struct blind_spots *spots, const struct wiring *w, struct arena *arena);
+
+/* Names a service that may share a predicted outage. That leaves the downtime known. */
+void blind_spots_name(struct blind_spots *spots, const char *service);
 
 void blind_spots_add(struct blind_spots *spots, const char *service, const char *fmt, ...)
 	PRINTF_LIKE(3, 4);
@@ -31,5 +35,5 @@ void blind_spots_check_backend(struct blind_spots *spots, const struct cluster_s
 /* Checks the VIPs that lead to no known backend. */
 void blind_spots_check_vips(struct blind_spots *spots);
 
-/* Returns the reason for the first of `services`, or NULL if there are none. */
+/* Returns the first reason that was added, or NULL. */
 const char *blind_spots_end(struct blind_spots *spots, struct names *services);

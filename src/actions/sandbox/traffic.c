@@ -46,6 +46,8 @@ struct judge {
 	struct wiring w;
 	struct blind_spots blind;
 	struct arena *arena; /* of the result */
+	const struct forecast *forecast; /* or NULL */
+	struct map direct; /* the services of out.direct, to their indices */
 	size_t first; /* earlier outages are ignored */
 	size_t last;
 	struct twin *twins; /* per cluster.services */
@@ -413,6 +415,63 @@ static const char *traffic_name(const struct path *path, uint32_t service)
 	return hop->at == PATH_NONE ? hop->name : path->cluster->services[hop->at].shared_name;
 }
 
+/* Whether a service is only a VIP in front of backends, which are judged by themselves. */
+static bool traffic_is_entrance(const struct path *path, uint32_t service)
+{
+	const struct cluster *c = path->cluster;
+	PATH_FOREACH_LINK (link, path, service) {
+		const struct hop *hop = path_hop(path, link->to);
+		if (hop->kind == HOP_VIP &&
+		    (!vips_leads_to_haproxy(c, hop->name) || vips_has(c, hop->name, VIP_CLAIMED)))
+			return false;
+	}
+	return c->service_count > 0 && path_needed(path, service, HOP_VIP) != PATH_NONE;
+}
+
+static void traffic_find_direct(struct judge *j)
+{
+	const struct forecast *forecast = j->forecast;
+	struct vec found = { 0 };
+	for (size_t i = 0; forecast != NULL && i < forecast->count; i++) {
+		const char *name = forecast->items[i].service;
+		const uint32_t hop = path_service(j->w.path, name);
+		if (hop != PATH_NONE && path_hop(j->w.path, hop)->at == PATH_NONE &&
+		    !traffic_is_entrance(j->w.path, hop) && map_add(&j->direct, name, found.count))
+			VEC_PUSH(&found, struct interruption, forecast->items[i]);
+	}
+	j->out.direct_count = found.count;
+	j->out.direct = vec_give(&found, sizeof(*j->out.direct), j->arena);
+}
+
+/* The outage of a hop that a service needs, or NULL. */
+static const struct interruption *traffic_find_needed(const struct judge *j, uint32_t hop)
+{
+	const struct interruption *all = j->outages.items;
+	if (path_hop(j->w.path, hop)->kind != HOP_SERVICE)
+		return NULL;
+	const char *name = traffic_name(j->w.path, hop);
+	const size_t at = map_get(&j->out.places, name);
+	if (at != MAP_NONE)
+		return &all[at];
+	const size_t direct = map_get(&j->direct, name);
+	return direct == MAP_NONE ? NULL : &j->out.direct[direct];
+}
+
+/* Names a service that is seen to call an interrupted one. For a lasting outage, see
+ * traffic_find_dependents(). */
+static void traffic_name_caller(struct judge *j, uint32_t service)
+{
+	const char *name = traffic_name(j->w.path, service);
+	if (map_get(&j->out.places, name) != MAP_NONE ||
+	    path_hop(j->w.path, service)->state == HOP_DOWN)
+		return;
+	PATH_FOREACH_LINK (link, j->w.path, service) {
+		const struct interruption *needed = traffic_find_needed(j, link->to);
+		if (link->inferred && needed != NULL && !needed->lasts)
+			blind_spots_name(&j->blind, name);
+	}
+}
+
 /* Gives a service the outage of one that it is known to need. Returns whether that is new. */
 static bool traffic_inherit(struct judge *j, uint32_t service)
 {
@@ -420,18 +479,19 @@ static bool traffic_inherit(struct judge *j, uint32_t service)
 	const char *name = traffic_name(path, service);
 	const size_t own = map_get(&j->out.places, name);
 	struct interruption *all = j->outages.items;
+	if (map_get(&j->direct, name) != MAP_NONE)
+		return false;
 	PATH_FOREACH_LINK (link, path, service) {
-		if (path_hop(path, link->to)->kind != HOP_SERVICE || link->kind != LINK_ALL ||
-		    link->inferred)
+		if (link->kind != LINK_ALL || link->inferred)
 			continue;
-		const size_t needed = map_get(&j->out.places, traffic_name(path, link->to));
-		if (needed == MAP_NONE || (own != MAP_NONE && all[own].lasts >= all[needed].lasts))
+		const struct interruption *needed = traffic_find_needed(j, link->to);
+		if (needed == NULL || (own != MAP_NONE && all[own].lasts >= needed->lasts))
 			continue;
-		struct interruption outage = all[needed];
+		struct interruption outage = *needed;
 		outage.service = outage.title = arena_strdup(j->arena, name);
 		outage.is_inherited = true;
-		outage.is_uncertain |= outage.is_partial;
-		outage.is_partial = false;
+		outage.is_uncertain |= outage.is_partial || outage.leader;
+		outage.is_partial = outage.leader = false;
 		if (own == MAP_NONE)
 			traffic_add_outage(j, &outage);
 		else
@@ -458,11 +518,19 @@ static void traffic_judge_services(struct judge *j)
 			traffic_judge_service(j, &j->twins[i]);
 	}
 	map_done(&firsts);
-	for (bool spreads = j->outages.count > 0; spreads;) {
+}
+
+static void traffic_follow_needs(struct judge *j)
+{
+	traffic_find_direct(j);
+	for (bool spreads = true; spreads;) {
 		spreads = false;
 		VEC_FOREACH (const uint32_t, service, &j->w.path->services)
 			spreads |= traffic_inherit(j, *service);
 	}
+	VEC_FOREACH (const uint32_t, service, &j->w.path->services)
+		traffic_name_caller(j, *service);
+	map_done(&j->direct);
 }
 
 static void traffic_run(struct judge *j)
@@ -472,6 +540,7 @@ static void traffic_run(struct judge *j)
 	wiring_connect(&j->w);
 	blind_spots_init(&j->blind, &j->w, j->arena);
 	traffic_judge_services(j);
+	traffic_follow_needs(j);
 	blind_spots_check_vips(&j->blind);
 	out->doubt = blind_spots_end(&j->blind, &out->unknown);
 	vec_sort(&j->outages, sizeof(*out->outages), forecast_longest_first);
@@ -545,39 +614,12 @@ static void traffic_find_dependents(const struct judge *j, struct preview *previ
 	path_free(path);
 }
 
-/* Whether a service is only a VIP in front of backends, which are judged by themselves. */
-static bool traffic_is_entrance(const struct path *path, uint32_t service)
-{
-	const struct cluster *c = path->cluster;
-	PATH_FOREACH_LINK (link, path, service) {
-		const struct hop *hop = path_hop(path, link->to);
-		if (hop->kind == HOP_VIP &&
-		    (!vips_leads_to_haproxy(c, hop->name) || vips_has(c, hop->name, VIP_CLAIMED)))
-			return false;
-	}
-	return c->service_count > 0 && path_needed(path, service, HOP_VIP) != PATH_NONE;
-}
-
-static void traffic_find_direct(struct judge *j, const struct forecast *forecast)
-{
-	struct vec found = { 0 };
-	for (size_t i = 0; i < forecast->count; i++) {
-		const char *name = forecast->items[i].service;
-		const uint32_t hop = path_service(j->w.path, name);
-		if (hop != PATH_NONE && path_hop(j->w.path, hop)->at == PATH_NONE &&
-		    !traffic_is_entrance(j->w.path, hop) &&
-		    preview_find_outage(&j->out, name) == NULL)
-			VEC_PUSH(&found, struct interruption, forecast->items[i]);
-	}
-	j->out.direct_count = found.count;
-	j->out.direct = vec_give(&found, sizeof(*j->out.direct), j->arena);
-}
-
 void traffic_judge(struct preview *preview, const struct plan *plan, const struct path *path,
 		   const struct forecast_input *input)
 {
 	const struct cluster *c = input->cluster;
 	struct judge j = { .w = { .cluster = c, .path = path, .plan = plan, .arena = arena_new() },
+			   .forecast = &preview->forecast,
 			   .arena = preview->arena };
 	schedule_init(&j.w.schedule, input, preview, j.w.arena);
 	for (size_t i = 0; i < c->node_count; i++) {
@@ -594,7 +636,6 @@ void traffic_judge(struct preview *preview, const struct plan *plan, const struc
 	}
 	if (j.out.count > 0 && j.out.outages[0].lasts)
 		traffic_find_dependents(&j, preview);
-	traffic_find_direct(&j, &preview->forecast);
 	preview->traffic = j.out;
 	schedule_done(&j.w.schedule);
 	arena_free(j.w.arena);
