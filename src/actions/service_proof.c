@@ -5,7 +5,6 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include "actions/commands/plan.h"
@@ -45,6 +44,7 @@ struct proven_service {
 	const char *server; /* that the action is about, or NULL: all */
 	bool is_target; /* the action is to make it work; otherwise it must only not break it */
 	bool recovers; /* the preview says that it can fail, but not for good */
+	struct vec backends; /* const struct cluster_service *, during one tick */
 	struct responses base; /* when the sample began */
 	int64_t sampled_ms; /* monotonic; 0: it has not begun */
 	int64_t busy_ms; /* when Pacemaker last worked on it, counted from the start of the proof */
@@ -54,6 +54,7 @@ struct service_proof {
 	struct service_proof_options options;
 	struct arena *arena;
 	struct vec services; /* struct proven_service */
+	struct map names; /* of the services, to their indices */
 	struct vec evacuated; /* const char *: nodes */
 	const char *lost; /* what the preview expects to stay down, as a note; or NULL */
 	struct timer timer;
@@ -63,18 +64,27 @@ struct service_proof {
 
 /* Choosing the services. */
 
+static struct proven_service *service_proof_find(const struct service_proof *proof,
+						 const char *name)
+{
+	struct proven_service *all = proof->services.items;
+	const size_t at = map_get(&proof->names, name);
+	return at == MAP_NONE ? NULL : &all[at];
+}
+
 static struct proven_service *service_proof_add(struct service_proof *proof, const char *name,
 						const char *server, bool is_target)
 {
-	VEC_FOREACH (struct proven_service, known, &proof->services) {
-		if (strcmp(known->name, name) != 0)
-			continue;
+	struct proven_service *known = service_proof_find(proof, name);
+	if (known != NULL) {
 		known->is_target = known->is_target || is_target;
 		if (!same_or_none(known->server, server))
 			known->server = NULL;
 		return known;
 	}
-	VEC_ADD(&proof->services, struct proven_service, .name = arena_strdup(proof->arena, name),
+	name = arena_strdup(proof->arena, name);
+	map_add(&proof->names, name, proof->services.count);
+	VEC_ADD(&proof->services, struct proven_service, .name = name,
 		.server = arena_strdup(proof->arena, server), .is_target = is_target);
 	return vec_last(&proof->services, sizeof(struct proven_service));
 }
@@ -230,6 +240,9 @@ void service_proof_free(struct service_proof *proof)
 	if (proof == NULL)
 		return;
 	timer_stop(&proof->timer);
+	VEC_FOREACH (struct proven_service, service, &proof->services)
+		vec_done(&service->backends);
+	map_done(&proof->names);
 	vec_done(&proof->services);
 	vec_done(&proof->evacuated);
 	arena_free(proof->arena);
@@ -240,22 +253,36 @@ void service_proof_free(struct service_proof *proof)
 
 enum proof_verdict { PROOF_WORKS, PROOF_PENDING, PROOF_FAILS };
 
+/* A backend belongs to a service by its own name, or by the one that it shares with its twins. */
+static void service_proof_find_backends(struct service_proof *proof, const struct cluster *c)
+{
+	VEC_FOREACH (struct proven_service, service, &proof->services)
+		service->backends.count = 0;
+	for (size_t i = 0; i < c->service_count; i++) {
+		const struct cluster_service *backend = &c->services[i];
+		struct proven_service *own = service_proof_find(proof, backend->backend);
+		struct proven_service *shared = service_proof_find(proof, backend->shared_name);
+		if (own != NULL)
+			VEC_PUSH(&own->backends, const struct cluster_service *, backend);
+		if (shared != NULL && shared != own)
+			VEC_PUSH(&shared->backends, const struct cluster_service *, backend);
+	}
+}
+
 static struct responses service_proof_count(const struct cluster *c, const struct proven_service *s)
 {
 	struct responses sum = { 0 };
-	for (size_t i = 0; i < c->proxy_count; i++) {
-		const struct hap_row *row = c->proxies[i].row;
-		const uint32_t backend = c->proxies[i].service;
-		const bool is_twin =
-			backend > 0 && same_text(c->services[backend - 1].shared_name, s->name);
-		if (row->type != HAP_SERVER || row->numbers[HAP_HRSP_5XX] < 0 ||
-		    !(is_twin || same_text(row->proxy, s->name)) ||
-		    (s->server != NULL && !same_text(row->name, s->server)))
-			continue;
-		const int64_t errors = row->numbers[HAP_HRSP_5XX];
-		sum.failed += errors + hap_unanswered(row);
-		sum.good += hap_answered(row) - errors;
-		sum.is_http = true;
+	VEC_FOREACH (const struct cluster_service *, backend, &s->backends) {
+		SERVICE_FOREACH_SERVER (server, c, *backend) {
+			const struct hap_row *row = server->row;
+			if (row->numbers[HAP_HRSP_5XX] < 0 ||
+			    (s->server != NULL && !same_text(row->name, s->server)))
+				continue;
+			const int64_t errors = row->numbers[HAP_HRSP_5XX];
+			sum.failed += errors + hap_unanswered(row);
+			sum.good += hap_answered(row) - errors;
+			sum.is_http = true;
+		}
 	}
 	return sum;
 }
@@ -369,14 +396,13 @@ static bool service_proof_may_come(const struct path *path, uint32_t service)
 }
 
 /* Whether a service only looks up, because no health check has noticed that its resource has left. */
-static bool service_proof_is_stale(const struct cluster *c, const char *name)
+static bool service_proof_is_stale(const struct cluster *c, const struct proven_service *s)
 {
 	bool has_left = false;
-	for (size_t i = 0; i < c->service_count; i++) {
-		const struct cluster_service *s = &c->services[i];
-		if (!same_text(s->shared_name, name) || server_is_awaited(c, s->instance))
+	VEC_FOREACH (const struct cluster_service *, backend, &s->backends) {
+		if (server_is_awaited(c, (*backend)->instance))
 			continue;
-		SERVICE_FOREACH_SERVER (server, c, s) {
+		SERVICE_FOREACH_SERVER (server, c, *backend) {
 			if (!hap_gets_clients(server->row))
 				continue;
 			const struct server_link link = links_observe_server(c, server);
@@ -441,7 +467,7 @@ static enum proof_verdict service_proof_judge(struct service_proof *proof, const
 			may_come ? proof->options.limit_ms : s->busy_ms + SETTLE_MS;
 		return waited_ms < limit_ms ? PROOF_PENDING : PROOF_FAILS;
 	}
-	if (s->recovers && service_proof_is_stale(path->cluster, s->name)) {
+	if (s->recovers && service_proof_is_stale(path->cluster, s)) {
 		*why = arena_printf(proof->arena, "no server of %s is listening", s->name);
 		return service_proof_wait(proof);
 	}
@@ -480,6 +506,7 @@ static void service_proof_tick(void *user)
 	const char *why = NULL;
 	enum proof_verdict worst = service_proof_judge_evacuated(proof, path->cluster, &why);
 	proof->held = proof->lost;
+	service_proof_find_backends(proof, path->cluster);
 	VEC_FOREACH (struct proven_service, service, &proof->services) {
 		if (worst == PROOF_FAILS)
 			break;

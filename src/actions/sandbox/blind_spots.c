@@ -114,11 +114,10 @@ static void blind_spots_check_haproxy(struct blind_spots *spots,
 				haproxy->host);
 	if (w->cluster->balancer_count > 0 || map_get(&spots->hosts, haproxy->host) == MAP_NONE)
 		return;
-	const struct server_link link = links_of_instance(w->cluster, haproxy->name);
-	if (blind_spots_may_stop(spots, &link, haproxy->host))
+	if (blind_spots_may_stop(spots, &haproxy->link, haproxy->host))
 		blind_spots_add(spots, backend->shared_name,
 				"holter could not see what runs HAProxy on %s (%s)", haproxy->host,
-				gap_reasons[link.gap]);
+				gap_reasons[haproxy->link.gap]);
 }
 
 static void blind_spots_check_calls(struct blind_spots *spots, const char *service,

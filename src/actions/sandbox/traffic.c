@@ -50,6 +50,7 @@ struct judge {
 	struct map direct; /* the services of out.direct, to their indices */
 	size_t first; /* earlier outages are ignored */
 	size_t last;
+	bool knows_binds;
 	struct twin *twins; /* per cluster.services */
 	struct vec outages; /* struct interruption */
 	struct traffic_impact out;
@@ -138,15 +139,8 @@ static int8_t traffic_fails(struct judge *j, const struct judged_service *s, siz
 static bool traffic_closes(const struct judge *j, uint32_t route)
 {
 	const uint32_t hop = path_needed(j->w.path, route, HOP_FRONTEND);
-	if (hop == PATH_NONE)
-		return false;
-	const struct cluster_proxy *frontend = &j->w.cluster->proxies[path_hop(j->w.path, hop)->at];
-	VEC_FOREACH (const struct step, step, &j->w.plan->steps) {
-		if (step_change_is(&step->change, CHANGE_FRONTEND, frontend->row->proxy, NULL) &&
-		    !step->change.on && same_text(step->instance, frontend->instance))
-			return true;
-	}
-	return false;
+	return hop != PATH_NONE &&
+	       wiring_closes(&j->w, &j->w.cluster->proxies[path_hop(j->w.path, hop)->at]);
 }
 
 static void traffic_add_entrance(struct judge *j, struct judged_service *s, struct entrance e)
@@ -155,14 +149,13 @@ static void traffic_add_entrance(struct judge *j, struct judged_service *s, stru
 	if (!traffic_try(j, s, &e, TICK_BEFORE))
 		return;
 	if (e.vip != PATH_NONE && path_hop(j->w.path, e.vip)->at != PATH_NONE) {
-		const struct network_endpoint *bind = network_find_bind(network_of(c), s->name);
+		const int64_t port = (int64_t)map_get(&j->w.ports, s->name);
 		const char *holder = wiring_holder(&j->w, e.vip, TICK_BEFORE);
 		e.address = c->vips[path_hop(j->w.path, e.vip)->at].address;
-		if (bind != NULL &&
-		    links_find_listener(links_find_host(c, holder), e.address, bind->port) !=
-			    NULL &&
-		    !wiring_refuses(&j->w, holder, e.address, bind->port))
-			e.port = bind->port;
+		if (port > 0 &&
+		    links_find_listener(links_find_host(c, holder), e.address, port) != NULL &&
+		    !wiring_refuses(&j->w, holder, e.address, port))
+			e.port = port;
 	}
 	VEC_PUSH(&s->entrances, struct entrance, e);
 }
@@ -171,7 +164,6 @@ static void traffic_add_entrance(struct judge *j, struct judged_service *s, stru
 static bool traffic_find_entrances(struct judge *j, struct judged_service *s, uint32_t service)
 {
 	const struct path *path = j->w.path;
-	const bool knows_binds = links_have_all_confs(j->w.cluster);
 	bool has_vip = false;
 	bool is_closed = true;
 	PATH_FOREACH_LINK (link, path, service) {
@@ -179,7 +171,7 @@ static bool traffic_find_entrances(struct judge *j, struct judged_service *s, ui
 			continue;
 		const struct entrance e = {
 			.vip = path_needed(path, link->to, HOP_VIP),
-			.is_certain = !link->inferred && (link->kind == LINK_ALL || knows_binds),
+			.is_certain = !link->inferred && (link->kind == LINK_ALL || j->knows_binds),
 			.is_closed = traffic_closes(j, link->to),
 		};
 		is_closed &= e.is_closed;
@@ -349,7 +341,7 @@ static bool traffic_lags(const struct judge *j, const struct judged_service *s,
 		if (tick == end || !traffic_has_server(j, twin, *tick))
 			continue;
 		const struct network_proxy *conf =
-			network_find_proxy(j->w.cluster, backend->instance, backend->backend);
+			wiring_find_conf(twin->haproxy, backend->backend);
 		if (traffic_is_exposed(backend, conf, server->proxy->row))
 			return true;
 	}
@@ -537,6 +529,7 @@ static void traffic_run(struct judge *j)
 {
 	struct traffic_impact *out = &j->out;
 	j->last = j->w.schedule.ticks.count - 1;
+	j->knows_binds = links_have_all_confs(j->w.cluster);
 	wiring_connect(&j->w);
 	blind_spots_init(&j->blind, &j->w, j->arena);
 	traffic_judge_services(j);

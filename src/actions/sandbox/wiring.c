@@ -8,6 +8,7 @@
 #include "actions/commands/plan.h"
 #include "actions/commands/servers.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/path/haproxy.h"
 #include "model/names.h"
 #include "model/network/network.h"
@@ -174,6 +175,56 @@ static void wiring_connect_servers(struct wiring *w)
 	map_done(&vips);
 }
 
+static void wiring_index_confs(const struct wiring *w, struct wired_haproxy *haproxy)
+{
+	const struct network_host *host = network_find_host(w->cluster, haproxy->name);
+	if (host == NULL)
+		return;
+	haproxy->confs = host->facts->proxies;
+	for (size_t i = 0; i < host->facts->proxy_count; i++)
+		map_add(&haproxy->conf_names, haproxy->confs[i].name, i);
+	map_give(&haproxy->conf_names, w->arena);
+}
+
+static void wiring_index_ports(struct wiring *w)
+{
+	const struct network *network = network_of(w->cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_facts *facts = network->hosts[i].facts;
+		for (size_t k = 0; k < facts->proxy_count; k++) {
+			const struct network_proxy *proxy = &facts->proxies[k];
+			if (proxy->bind_count > 0)
+				map_add(&w->ports, text_or(proxy->backend, proxy->name),
+					(uint16_t)proxy->binds->port);
+		}
+	}
+	map_give(&w->ports, w->arena);
+}
+
+static void wiring_index_closed(struct wiring *w)
+{
+	VEC_FOREACH (const struct step, step, &w->plan->steps) {
+		if (step->change.kind == CHANGE_FRONTEND && !step->change.on)
+			map_add(&w->closed,
+				arena_printf(w->arena, "%s %s", step->instance, step->change.thing),
+				0);
+	}
+	map_give(&w->closed, w->arena);
+}
+
+static void wiring_index_hosts(struct wiring *w)
+{
+	const struct links *links = w->cluster->links;
+	if (links == NULL)
+		return;
+	w->runs_haproxy = arena_array(w->arena, links->host_count, sizeof(*w->runs_haproxy));
+	for (size_t i = 0; i < links->host_count; i++) {
+		const struct link_listener *listener = links_find_haproxy(&links->hosts[i]);
+		w->runs_haproxy[i] = listener != NULL && listener->item == NULL &&
+				     listener->owner->state != LISTENER_SUSPENDED;
+	}
+}
+
 void wiring_connect(struct wiring *w)
 {
 	const struct cluster *c = w->cluster;
@@ -186,8 +237,25 @@ void wiring_connect(struct wiring *w)
 			.host = wiring_name_host(c, read->node, network_find_host(c, read->name)),
 			.leaf = read->node == CLUSTER_NONE ? CLUSTER_NONE : read->resource,
 			.is_readable = !server_is_awaited(c, read->name),
+			.link = links_of_instance(c, read->name),
 		};
+		wiring_index_confs(w, &w->haproxys[i]);
 	}
+	wiring_index_ports(w);
+	wiring_index_closed(w);
+	wiring_index_hosts(w);
+}
+
+const struct network_proxy *wiring_find_conf(const struct wired_haproxy *haproxy, const char *name)
+{
+	const size_t at = map_get(&haproxy->conf_names, name);
+	return at == MAP_NONE ? NULL : &haproxy->confs[at];
+}
+
+bool wiring_closes(const struct wiring *w, const struct cluster_proxy *frontend)
+{
+	const char *key = arena_printf(w->arena, "%s %s", frontend->instance, frontend->row->proxy);
+	return map_get(&w->closed, key) != MAP_NONE;
 }
 
 bool wiring_refuses(const struct wiring *w, const char *host, const char *address, int64_t port)
@@ -286,9 +354,7 @@ int8_t wiring_has_haproxy(const struct wiring *w, const char *host, size_t tick)
 		return TRI_FALSE;
 	if (known == NULL || known->facts == NULL || !known->facts->has_all_sockets)
 		return TRI_UNKNOWN;
-	const struct link_listener *listener = links_of_instance(c, host).listener;
-	return tri_of(listener != NULL && listener->item == NULL &&
-		      listener->owner->state != LISTENER_SUSPENDED);
+	return tri_of(w->runs_haproxy[known - c->links->hosts]);
 }
 
 size_t wiring_vip_leaf(const struct wiring *w, uint32_t vip)

@@ -40,6 +40,9 @@ struct wired_haproxy {
 	const char *host; /* NULL: unknown */
 	size_t leaf;
 	bool is_readable;
+	struct server_link link;
+	const struct network_proxy *confs; /* the sections of its haproxy.cfg */
+	struct map conf_names; /* to their indices */
 };
 
 struct wiring {
@@ -50,13 +53,16 @@ struct wiring {
 	struct schedule schedule;
 	struct wired_server *servers; /* per cluster.proxies */
 	struct wired_haproxy *haproxys; /* per cluster.instances */
+	bool *runs_haproxy; /* per links.hosts, before the action */
+	struct map ports; /* backends, to the first port that leads to them */
+	struct map closed; /* "INSTANCE FRONTEND" of each that the plan disables */
 };
 
 #define WIRING_FOREACH_SERVER(server, w, s) \
 	for (struct wired_server *server = &(w)->servers[(s)->first_server]; \
 	     server < &(w)->servers[(s)->first_server + (s)->servers_total]; server++)
 
-/* Sets `servers` and `haproxys` from the other members. */
+/* Sets the members after `schedule` from the others. */
 void wiring_connect(struct wiring *w);
 
 /* Whether the daemon behind a server accepts requests. */
@@ -71,6 +77,12 @@ bool wiring_serves(const struct wiring *w, const struct wired_server *server, si
 const struct wired_haproxy *wiring_haproxy_of(const struct wiring *w,
 					      const struct cluster_service *backend);
 bool wiring_is_running(const struct wiring *w, const struct wired_haproxy *haproxy, size_t tick);
+
+/* A section of its haproxy.cfg, or NULL. */
+const struct network_proxy *wiring_find_conf(const struct wired_haproxy *haproxy, const char *name);
+
+/* Whether the plan disables a frontend. */
+bool wiring_closes(const struct wiring *w, const struct cluster_proxy *frontend);
 
 /* Whether a host on which holter reads no HAProxy runs one: TRI_*. */
 int8_t wiring_has_haproxy(const struct wiring *w, const char *host, size_t tick);
