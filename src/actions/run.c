@@ -39,6 +39,9 @@ typedef bool (*journal_write_fn)(struct action_run *run, bool *busy, struct erro
 /* Called after the write; `err` is NULL if it worked. */
 typedef void (*journal_written_fn)(struct action_run *run, const struct error *err);
 
+/* How long a stop is waited for while the cluster makes no progress. */
+#define STOP_STALL_MS ((int64_t)120000)
+
 struct action_run {
 	struct action_options options;
 	struct arena *arena;
@@ -725,7 +728,10 @@ static void run_next_step(void *data)
 	if (step->kind == STEP_WAIT) {
 		const struct condition **one = arena_array(run->arena, 1, sizeof(*one));
 		one[0] = &step->until;
-		if (step->limit_ms == 0)
+		/* Going on early would cancel a restart, so --wait does not cut its stop short. */
+		if (step->limit_ms == 0 && step->until.kind == CONDITION_STOPPED)
+			run_start_verification(run, one, 1, STOP_STALL_MS, false);
+		else if (step->limit_ms == 0)
 			run_start_verification(run, one, 1, run_limit_ms(run),
 					       run->options.wait_ms >= 0);
 		else

@@ -21,7 +21,7 @@
 #include "model/placement/bond.h"
 #include "model/tri.h"
 
-#define STOP_LIMIT_MS ((int64_t)120000)
+#define PROBE_LIMIT_MS ((int64_t)120000)
 
 #define TARGET_ROLE "target-role"
 #define MAINTENANCE "maintenance"
@@ -142,8 +142,8 @@ static size_t add_interrupted(const struct command_input *input, struct plan *pl
 static void await_stop(struct plan *plan, const char *id)
 {
 	const struct condition stopped = { .kind = CONDITION_STOPPED, .name = id };
-	struct step *step = plan_wait(plan, arena_printf(plan->arena, "wait for %s to stop", id),
-				      &stopped, STOP_LIMIT_MS);
+	struct step *step =
+		plan_wait(plan, arena_printf(plan->arena, "wait for %s to stop", id), &stopped, 0);
 	step->go_on = step->needed = true;
 }
 
@@ -500,7 +500,7 @@ static void resource_await_probe(struct plan *plan, const struct condition *unti
 	struct step *wait = plan_wait(plan,
 				      arena_printf(plan->arena, "wait until %s",
 						   condition_text(until, text, sizeof(text))),
-				      until, STOP_LIMIT_MS);
+				      until, PROBE_LIMIT_MS);
 	wait->go_on = wait->needed = true;
 }
 
