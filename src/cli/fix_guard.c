@@ -124,7 +124,9 @@ bool fix_guard_is_harmless(const struct task *task, const struct remedy_step *st
 	}
 	if (!fix_guard_check_changes(task, err))
 		return false;
-	if (preview->traffic.count > 0 && preview->traffic.outages[0].lasts)
+	/* The daemon of a dead server may still serve another backend on another port. */
+	if (preview->traffic.count > 0 &&
+	    (preview->traffic.outages[0].lasts || step->goal == GOAL_SERVER_UP))
 		return error_set(err, "%s goes down", preview->traffic.outages[0].service);
 	return preview->traffic.doubt == NULL ||
 	       error_set(err, "its impact is unknown: %s", preview->traffic.doubt);

@@ -59,6 +59,20 @@ class ServiceProof(Do):
         done = self.ready_without_vip("Started")
         self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
 
+    def test_an_evacuation_that_cannot_drain_is_refused(self):
+        """At level user, only the servers' state has their addresses."""
+        self.use_named_host()
+        unit = "all-sockets\ndaemon\tapp\trunning\nunit\tapp.service\tnone\nsocket\t*\t81\tany\nend"
+        self.put("network", self.get("network").replace("lb1", "n1").replace("end", unit))
+        self.balancer.level = "user"
+        self.balancer.stats = "# pxname,svname,status,weight,type,addr,mode,\napp,n1,UP,1,2,,http,\napp,BACKEND,UP,1,1,,http,\n"
+        self.balancer.tell_state = lambda stream: stream.write("1\n# be_name srv_name srv_addr srv_admin_state srv_port\napp n1 192.0.2.1 0 81\n\n")
+        done = run("do", "evacuate", "n1", "--yes=n1", "--pacemaker=local", "--corosync=off", f"--haproxy=n1=ssh:n1:{self.lab}/haproxy.sock",
+                   env=self.environment)
+        self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
+        self.assertIn("app/n1 would stay in rotation", done.stderr)
+        self.assertEqual((self.acts(), self.balancer.lines), ([], []))
+
 
 if __name__ == "__main__":
     main()

@@ -14,7 +14,8 @@
 #include "base/mem.h"
 #include "base/text.h"
 #include "cli/fix_guard.h"
-#include "model/problem.h"
+#include "diagnosis/path/build.h"
+#include "model/remedy.h"
 #include "parsers/listening.h"
 #include "support/fake_engine.h"
 #include "support/site.h"
@@ -53,7 +54,8 @@ static const char *report(const struct site *site, bool is_first)
 	const char *server =
 		site->hides_owner ? SITE_DAEMON("", "* 81") : SITE_UNIT("q.service", "* 81");
 	if (site->calls != NULL)
-		server = arena_printf(arena, "%s" SITE_UNIT("other.service", "* 82"), server);
+		server = arena_printf(arena, "%s" SITE_UNIT("other.service", "%s 82"), server,
+				      site->calls);
 	if (site->calls != NULL && is_first)
 		server = arena_printf(arena, "%scall * 81 %s 82 1\n", server, site->calls);
 	return arena_printf(arena, "%s%s%s", is_first ? "address 10.0.0.9\naddress 10.0.0.8\n" : "",
@@ -201,6 +203,20 @@ static void a_vip_is_listed_only_if_no_backend_stands_for_it(void **state)
 	assert_string_equal(preview->traffic.direct[0].service, "own");
 }
 
+static void a_declared_need_shares_the_outage_of_a_resource(void **state)
+{
+	static const struct transition_action action = { WORK_STOP, "own", "ocf:heartbeat:IPaddr2",
+							 "n1", .timeout_ms = 20000 };
+	static const struct transition stop = { &action, 1, 0, -1 };
+	begin((struct site){ 0 });
+	struct path *path = path_build(cluster);
+	path_need(path, path_service(path, "shop"), LINK_ALL, path_service(path, "own"));
+	VEC_PUSH(&preview->transitions, const struct transition *, &stop);
+	preview_judge(preview, plan, cluster, path);
+	path_free(path);
+	assert_string_equal(job_forecast_stop(preview, arena), "service shop goes down");
+}
+
 static void a_missing_link_is_stated(void **state)
 {
 	begin((struct site){ .hides_owner = true });
@@ -234,7 +250,7 @@ static void a_service_is_named_if_it_loses_what_it_calls(void **state)
 		begin((struct site){ .calls = rows[i].address });
 		place(rows[i].resource, rows[i].node);
 		const char *text = verdict();
-		if ((strstr(text, "shop may be affected") != NULL) != rows[i].is_named ||
+		if ((strstr(text, "; shop ") != NULL) != rows[i].is_named ||
 		    (preview->traffic.doubt != NULL) != rows[i].is_unknown)
 			fail_msg("row %zu: %s (%s)", i, text, text_or(preview->traffic.doubt, ""));
 	}
@@ -264,6 +280,22 @@ static void fix_refuses_an_unknown_impact(void **state)
 				 !hides_owner);
 	}
 	assert_true(text_has_prefix(err.text, "its impact is unknown: "));
+}
+
+static void fix_interrupts_no_service_for_one_server(void **state)
+{
+	struct fake_engine *fake = *state;
+	struct error err;
+	fake_engine_start(fake);
+	begin((struct site){ .is_single = true });
+	place("r", "n2");
+	verdict();
+	const struct task task = { .options.engine = fake->engine,
+				   .plan = plan,
+				   .preview = preview };
+	assert_false(fix_guard_is_harmless(&task, &(struct remedy_step){ .goal = GOAL_SERVER_UP },
+					   &err));
+	assert_string_equal(err.text, "shop goes down");
 }
 
 static void assert_restart(int64_t start_ms, const char *expected)
@@ -359,10 +391,12 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_placement_decides_who_is_served),
 		cmocka_unit_test(a_vip_is_listed_only_if_no_backend_stands_for_it),
+		cmocka_unit_test(a_declared_need_shares_the_outage_of_a_resource),
 		cmocka_unit_test(a_missing_link_is_stated),
 		cmocka_unit_test(a_service_is_named_if_it_loses_what_it_calls),
 		cmocka_unit_test(a_drained_server_needs_nothing),
 		FAKE_ENGINE_TEST(fix_refuses_an_unknown_impact),
+		FAKE_ENGINE_TEST(fix_interrupts_no_service_for_one_server),
 		cmocka_unit_test(minutes_are_not_short),
 		cmocka_unit_test(an_evacuation_drains_and_a_passive_server_takes_over),
 		cmocka_unit_test(a_job_notices_a_service_that_stays_down),
