@@ -34,6 +34,8 @@ struct site {
 	bool redispatches;
 	bool hides_owner; /* of the servers' sockets */
 	bool has_one_haproxy;
+	bool wants_replica; /* "r" is promoted on n2, where its server is DOWN */
+	const char *vrrp; /* lines of a report, if keepalived has the VIP in place of "ip" */
 	const char *calls; /* the address at which the server on n1 connects to "other" */
 	const char *runner; /* of an HAProxy outside Pacemaker, as lines of a report */
 };
@@ -58,17 +60,19 @@ static const char *report(const struct site *site, bool is_first)
 				      site->calls);
 	if (site->calls != NULL && is_first)
 		server = arena_printf(arena, "%scall * 81 %s 82 1\n", server, site->calls);
-	return arena_printf(arena, "%s%s%s", is_first ? "address 10.0.0.9\naddress 10.0.0.8\n" : "",
-			    is_first || !site->has_one_haproxy ? haproxy : "",
-			    is_first || !site->is_single ? server : "");
+	return arena_printf(
+		arena, "%s%s%s%s", is_first ? "address 10.0.0.9\naddress 10.0.0.8\n" : "",
+		text_or(site->vrrp, ""), is_first || !site->has_one_haproxy ? haproxy : "",
+		is_first || !site->is_single ? server : "");
 }
 
-static void add_clone(struct builder *b, const char *id, const char *agent)
+/* Returns the instance on n2. */
+static struct pcmk_resource *add_clone(struct builder *b, const char *id, const char *agent)
 {
 	struct pcmk_resource *clone =
 		builder_resource(b, NULL, PCMK_CLONE, arena_printf(arena, "%s-clone", id), NULL);
 	site_resource(b, clone, id, agent, "n1");
-	site_resource(b, clone, id, agent, "n2");
+	return site_resource(b, clone, id, agent, "n2");
 }
 
 static void add_haproxy(struct builder *b, const struct site *site, const char *name,
@@ -80,7 +84,8 @@ static void add_haproxy(struct builder *b, const struct site *site, const char *
 		site_backend(b, backend, "10.0.0.8:81", NULL);
 	else
 		site_backend(b, backend, "10.0.0.1:81",
-			     site->is_single ? "!10.0.0.2:81" : "10.0.0.2:81");
+			     site->is_single || site->wants_replica ? "!10.0.0.2:81"
+								    : "10.0.0.2:81");
 }
 
 static void end(void)
@@ -94,14 +99,19 @@ static void begin(struct site site)
 {
 	struct builder *b = builder_members("n1", "n2", NULL);
 	end();
-	builder_cib(b, "<resources>" VIP("ip", "10.0.0.9") VIP("own", "10.0.0.8") "</resources>");
-	site_resource(b, NULL, "ip", "ocf:heartbeat:IPaddr2", "n1");
+	builder_cib(b, arena_printf(arena, "<resources>%s%s</resources>",
+				    site.vrrp == NULL ? VIP("ip", "10.0.0.9") : "",
+				    VIP("own", "10.0.0.8")));
+	if (site.vrrp == NULL)
+		site_resource(b, NULL, "ip", "ocf:heartbeat:IPaddr2", "n1");
 	site_resource(b, NULL, "own", "ocf:heartbeat:IPaddr2", "n1");
 	add_clone(b, "other", "systemd:other");
 	if (site.runner == NULL)
 		add_clone(b, "h", "systemd:p");
 	if (site.is_single)
 		site_resource(b, NULL, "r", "systemd:q", "n1");
+	else if (site.wants_replica)
+		add_clone(b, "r", "systemd:q")->role = PCMK_ROLE_PROMOTED;
 	else
 		add_clone(b, "r", "systemd:q");
 	add_haproxy(b, &site, "lb1", "shop");
@@ -152,6 +162,8 @@ static const char *verdict(void)
 #define DOWN  "OUTAGE: shop will be down"
 #define CALM  "No outage: nothing starts, stops or moves"
 
+#define VRRP(tracked) "vrrp v eth0 1 100 1000 -1 " tracked " 0 0\nvip 10.0.0.9\n"
+
 static void a_placement_decides_who_is_served(void **state)
 {
 	static const struct {
@@ -165,6 +177,8 @@ static void a_placement_decides_who_is_served(void **state)
 		{ { .has_one_haproxy = true, .runner = UNIT }, "ip", "n2", DOWN },
 		{ { 0 }, "h", "n2", DOWN },
 		{ { 0 }, "h", "n1", CALM },
+		{ { .vrrp = VRRP("0") }, "h", "n2", DOWN },
+		{ { .vrrp = VRRP("1") }, "h", "n2", BRIEF },
 		{ { 0 }, "other", "n2", CALM },
 		{ { 0 }, "r", NULL, DOWN "; 1 resource stops" },
 		{ { 0 },
@@ -215,6 +229,16 @@ static void a_declared_need_shares_the_outage_of_a_resource(void **state)
 	preview_judge(preview, plan, cluster, path);
 	path_free(path);
 	assert_string_equal(job_forecast_stop(preview, arena), "service shop goes down");
+}
+
+static void a_pool_of_replicas_ends_with_the_last_promotion(void **state)
+{
+	static const char *nodes[] = { "n1" };
+	const struct place_set n1 = { .names = nodes, .count = 1 };
+	begin((struct site){ .wants_replica = true });
+	preview_add_expected(preview,
+			     &(struct condition){ .name = "r", .nodes = n1, .promoted = n1 });
+	assert_string_equal(verdict(), DOWN);
 }
 
 static void a_missing_link_is_stated(void **state)
@@ -392,6 +416,7 @@ int main(void)
 		cmocka_unit_test(a_placement_decides_who_is_served),
 		cmocka_unit_test(a_vip_is_listed_only_if_no_backend_stands_for_it),
 		cmocka_unit_test(a_declared_need_shares_the_outage_of_a_resource),
+		cmocka_unit_test(a_pool_of_replicas_ends_with_the_last_promotion),
 		cmocka_unit_test(a_missing_link_is_stated),
 		cmocka_unit_test(a_service_is_named_if_it_loses_what_it_calls),
 		cmocka_unit_test(a_drained_server_needs_nothing),
