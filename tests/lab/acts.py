@@ -425,6 +425,14 @@ def see_preview(console):
     console.see(r"\[ Do it", lost="is computing")
 
 
+def confirm_return(console, node):
+    """A node's return needs its name if what moves back may affect a service. That depends on where earlier tests left the resources."""
+    see_preview(console)
+    if "Type the name" in console.screen():
+        console.keys(node, "Tab")
+    console.keys("Tab", "Enter")
+
+
 @contextlib.contextmanager
 def offered(lab, actor, entry):
     """The console that finds it, with its question open."""
@@ -469,8 +477,7 @@ def a_killed_evacuation_is_offered_and_taken_back(lab):
         with offered(lab, actor, entry) as console:
             console.keys("Tab", "Tab", "Enter")
             console.see('undo "evacuate node3"')
-            see_preview(console)
-            console.keys("Tab", "Enter")
+            confirm_return(console, "node3")
             console.see(TOLD, 90)
         lab.wait("stable")
         until("its servers to be in use", 30, lambda: not drained(lab))
@@ -530,8 +537,7 @@ def a_standby_by_keys_is_done_and_taken_back(lab):
         console.keys("u")
         console.see('undo "put node1 in standby"')
         console.see("computed by Pacemaker's scheduler")
-        see_preview(console)
-        console.keys("Tab", "Enter")
+        confirm_return(console, "node1")
         console.see(TOLD, 90)
         console.keys("Enter")
         console.lose(r"\[ Close \]")
