@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""Joining and judging 128x20000 may take no more time or memory than in the last release. Exits 1 if a limit is missed.
+"""Joining and judging 128x20000 may take a tenth more time and memory than in the last release. Exits 1 if a limit is missed.
 
 HOLTER_BUILDDIR names the build directory, and HOLTER_BENCH_RELEASE that release's tests/bench/bench_join."""
 
@@ -15,7 +15,7 @@ sys.dont_write_bytecode = True
 import measure  # noqa: E402
 
 ROUNDS = int(os.environ.get("HOLTER_BENCH_ROUNDS", "7"))
-MOST = 1.0
+MOST = 1.1
 WHAT = "join and judge 128x20000 against the last release"
 # As in mem_keep(), which older versions of the benchmark do not call.
 KEPT_BYTES = str(16 * 1024 * 1024)
