@@ -655,7 +655,7 @@ class Both(Verdicts):
             status = state(1, CUT + ran("web", 1)) + state(2, refused("web", 2, "no licence") if here == "UP" else ran("web", 2))
             line = run("check", "--corosync=off", f"--pacemaker=cib:{self.write('cib.xml', cib(status, clone.replace('{}', leads)))}",
                        f"--haproxy=lb=file:{self.write('stats.csv', rows.format(here, here))}").stdout.split(" | ")[0]
-            self.assertEqual(line, f"CLUSTER CRITICAL: {words}")
+            self.assertEqual(line, f"CLUSTER {'WARNING' if here == 'UP' else 'CRITICAL'}: {words}")
 
 
 class Servers(Verdicts):
