@@ -294,6 +294,11 @@ class Keys:
     def press(self, terminal, keys, *seen):
         terminal.press(keys, *seen)
 
+    def preview(self, terminal, keys, *seen):
+        """Opens an action's dialog, and waits for its preview: until then, it ignores a confirmation."""
+        terminal.press(keys, *seen, b"Do it")
+        terminal.read_until(lambda _: "is computing" not in terminal.screen())
+
 
 class Screen(Keys, Do):
     """The console on that cluster."""

@@ -137,10 +137,10 @@ class Console(Screen):
     def test_what_others_did_since_an_undo_was_offered_is_told_before_it_is_done(self):
         self.balancer.peers = "app,n2,1,UP,40,2,\n"
         terminal = self.open()
-        self.press(terminal, b":server-drain app/n1\r", b"Do it")
+        self.preview(terminal, b":server-drain app/n1\r")
         self.press(terminal, b"\t\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
-        self.press(terminal, b"u", b'undo "', b"Do it")
+        self.preview(terminal, b"u", b'undo "')
         self.balancer.state = "MAINT"
         terminal.wait_for(b"in maintenance")  # the event, beside the dialog: what was read is known by now
         self.press(terminal, b"\t\r", b"new: this has been changed since")
@@ -297,7 +297,7 @@ class Elsewhere(Screen):
         terminal = self.open("--pacemaker=off", f"--haproxy=unix:{self.lab}/one/admin.sock")
         self.press(terminal, b"u", f"this action ran against {self.lab}/two/admin.sock, not {self.lab}/one".encode())
         terminal = self.open("--pacemaker=off", f"--haproxy=unix:{self.lab}/two/admin.sock")
-        self.press(terminal, b"u", b'undo "', b"Do it")
+        self.preview(terminal, b"u", b'undo "')
         terminal.type(b"\t\r")
         terminal.read_until(lambda _: balancers["two"].state == "UP")
         self.assertEqual(balancers["one"].lines, ["set server app/n1 state drain"])

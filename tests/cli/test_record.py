@@ -132,6 +132,7 @@ class Record(do_case.Do):
 
     def test_several_at_once_lose_nothing(self):
         """Two operators, and a console beside them."""
+        self.balancer.peers = "app,n2,1,UP,40,2,\n"
         terminal = test_console.Terminal("console", "--pacemaker=local", "--corosync=off",
                                          f"--haproxy=lb=unix:{self.lab}/haproxy.sock", env=self.environment)
         self.addCleanup(terminal.close)
@@ -146,6 +147,7 @@ class Record(do_case.Do):
         for thread in threads:
             thread.start()
         terminal.press(b":server-health app/n1 stopping\r", b"Do it")
+        terminal.read_until(lambda _: "is computing" not in terminal.screen())
         terminal.press(b"\t\r", b"done and verified")
         for thread in threads:
             thread.join()

@@ -22,12 +22,12 @@ class Undo(Screen):
         self.assertEqual(self.do("server-drain", "app/n1", "--yes").returncode, 0)
         self.balancer.answer = "No such server."
         terminal = self.open()
-        self.press(terminal, b"u", b'undo "', b"Do it")
+        self.preview(terminal, b"u", b'undo "')
         self.press(terminal, b"\t\r", b"failed: ", b"No such server.")
         self.assertEqual(self.states(), ["done", "stopped"])
         self.press(terminal, b"\r", b"ctions")
         self.balancer.answer = ""
-        self.press(terminal, b"u", b'undo "', b"Do it")
+        self.preview(terminal, b"u", b'undo "')
         self.press(terminal, b"\t\r", b"done and verified")
         self.assertEqual(self.states(), ["undone", "stopped", "done"])
         self.assertEqual(self.balancer.state, "UP")
@@ -38,7 +38,7 @@ class Undo(Screen):
         self.balancer.answer = "No such server."
         terminal = self.open()
         for _ in range(2):
-            self.press(terminal, b"u", b'undo "server-drain', b"Do it")
+            self.preview(terminal, b"u", b'undo "server-drain')
             self.press(terminal, b"\t\r", b"failed: ", b"No such server.")
             self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b'undo "put n1 in standby"')
@@ -114,7 +114,7 @@ class Undo(Screen):
         self.assertEqual(self.states(), ["stopped"])
         self.assertEqual(self.acts(), [])
         self.press(terminal, b"\r", b"ctions")
-        self.press(terminal, b"u", b'undo "evacuate n1"', b"Do it")
+        self.preview(terminal, b"u", b'undo "evacuate n1"')
         self.press(terminal, b"\t\r", b"done and verified")
         self.assertEqual(self.balancer.lines, ["set server app/n1 state drain", "set server app/n1 state ready"])
 
