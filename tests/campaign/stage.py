@@ -116,7 +116,8 @@ class Stage:
         for node in status.iterfind("nodes/node"):
             found += [f"{OVERRIDE}{node.get('name')} is in {mode}" for mode in ("standby", "maintenance") if node.get(mode) == "true"]
             found += [f"{node.get('name')} is offline"] if node.get("online") != "true" else []
-        resources = status.findall("resources//resource")
+        # A clone with fewer instances than nodes can list the probe of another node as a stopped orphan.
+        resources = [item for item in status.iterfind("resources//resource") if (item.get("orphaned"), item.get("active")) != ("true", "false")]
         for resource in resources:
             if resource.get("role") not in ("Started", "Promoted", "Unpromoted") or resource.get("failed") == "true" or resource.get("pending"):
                 found.append(f"{resource.get('id')} is not running")
