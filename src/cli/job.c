@@ -290,6 +290,7 @@ static void job_start_run(struct leading *l)
 		.cluster = engine_world(l->engine).name,
 		.known = known,
 		.known_count = known_count,
+		.accepts_doubt = settings_bool(l->settings, OPT_JOB_YES),
 		.progress = job_print,
 		.asked = job_on_question,
 		.done = job_ended,

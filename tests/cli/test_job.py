@@ -113,16 +113,16 @@ class OfTheConfiguration(Do):
         self.assertIn("to continue: holter job resume", result.stderr)
         self.assertEqual([call for call in self.acts() if "standby" in call], [])
 
-    def test_an_unknown_impact_needs_a_confirmation(self):
+    def test_yes_covers_an_unknown_impact(self):
         """The resource that leaves n1 may run the server there."""
         for tool in ("bin/crm_mon", "bin/cibadmin"):
             self.put(tool, self.get(tool).replace("IPaddr2", "custom"), 0o755)
         self.put("conf", 'job "release" { stages = {"do standby n1"} }\n')
         self.haproxy = f"lb=unix:{self.lab}/haproxy.sock"
         result = self.do("release", "--yes")
-        self.assertEqual(result.returncode, 1, result.stdout + result.stderr)
+        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         self.assertIn("impact unknown: holter could not see what runs server app/n1", result.stdout)
-        self.assertEqual([call for call in self.acts() if call.startswith("crm_attribute")], [])
+        self.assertTrue(os.path.exists(f"{self.lab}/standby"))
 
     def test_a_job_that_is_stopped_during_a_preview_runs_no_command(self):
         self.put("conf", 'job "release" { stages = {"do standby n1"} }\n')

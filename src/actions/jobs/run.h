@@ -41,6 +41,7 @@ struct job_run_options {
 	/* Warnings that a person has confirmed before the job began: they need no further question. Strings are borrowed. */
 	const char *const *known;
 	size_t known_count;
+	bool accepts_doubt; /* an unknown impact is only reported */
 
 	/* Called from the loop. `progress`: a progress message. `asked`: a question, to be answered by job_run_answer(); tasks for a person
 	 * that end by a condition come by `progress`. `done`: called once at the end; the owner frees the run, but not from inside the

@@ -64,7 +64,8 @@ static const char *stage_do_find_warning(const struct job_run *run)
 		if (!stage_do_is_known(run, *warning))
 			return *warning;
 	}
-	if (preview->traffic.doubt != NULL && !stage_do_is_known(run, JOB_IMPACT_UNKNOWN))
+	if (preview->traffic.doubt != NULL && !run->options.accepts_doubt &&
+	    !stage_do_is_known(run, JOB_IMPACT_UNKNOWN))
 		return arena_printf(run->arena, "impact unknown: %s", preview->traffic.doubt);
 	return NULL;
 }
@@ -94,6 +95,8 @@ static void stage_do_task_changed(void *user)
 	stage_report(run, "%s: %s", run->task->plan->summary,
 		     run->task->lines.count == 0 ? "" : lines[0].text);
 	if (why == NULL) {
+		if (run->task->preview->traffic.doubt != NULL)
+			stage_report(run, "impact unknown: %s", run->task->preview->traffic.doubt);
 		task_run(run->task);
 		return;
 	}

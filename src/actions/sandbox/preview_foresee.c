@@ -207,8 +207,6 @@ bool preview_is_within(const struct preview *preview, int64_t limit_ms, struct e
 	}
 	if (!preview_foresee_check(preview->traffic.outages, preview->traffic.count, limit_ms, err))
 		return false;
-	if (preview->traffic.doubt != NULL)
-		return error_set(err, "downtime is unknown: %s", preview->traffic.doubt);
 	for (size_t i = 0; i < preview->lags.count; i++) {
 		if (check_lag_estimate_ms(&preview->lags.items[i]) > limit_ms)
 			return error_set(err, "%s",
