@@ -263,18 +263,30 @@ static bool daemon_files_leads(int64_t pid, struct process process, struct arena
 	return true;
 }
 
+/* Any user can put a link among the candidates, and root must not open its target. */
+static bool daemon_files_read_pid(const char *path, int64_t *pid, struct stat *info)
+{
+	char text[16] = "";
+	if (lstat(path, info) == -1 || !S_ISREG(info->st_mode))
+		return false;
+	const int fd = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+	if (fd == -1)
+		return false;
+	const ssize_t len = read(fd, text, sizeof(text) - 1);
+	close(fd);
+	return len > 0 && num_i64_bytes(text, strcspn(text, " \n"), 2, INT32_MAX, pid);
+}
+
 static void daemon_files_match(const struct process *process, const struct vec *candidates,
 			       struct arena *arena, struct vec *out)
 {
 	VEC_FOREACH (const char *const, path, candidates) {
-		const char *text = output_read_text(arena, *path);
 		struct stat info;
 		int64_t pid;
-		if (!num_i64_bytes(text, strcspn(text, " \n"), 2, INT32_MAX, &pid) ||
+		if (!daemon_files_read_pid(*path, &pid, &info) ||
 		    !daemon_files_leads(pid, *process, arena))
 			continue;
-		if (stat(*path, &info) == -1 ||
-		    info.st_mtime < (daemons_started_ms((pid_t)pid) - STALE_MS) / 1000)
+		if (info.st_mtime < (daemons_started_ms((pid_t)pid) - STALE_MS) / 1000)
 			continue;
 		daemon_files_add(
 			out, *path + (text_has_prefix(*path, "/var/run/") ? strlen("/var") : 0));

@@ -115,7 +115,7 @@ echo "0|old-$$|Exited (1) 2 days ago|0.0.0.0:81->80/tcp"
         self.sh(f"""mkdir -p /run/a /var/lib/pacemaker/cib
                     echo '<nvpair id="x" name="pidfile" value="/mnt/b"/>' >/var/lib/pacemaker/cib/cib.xml
                     {self.server} at=0.0.0.0:80 | tee /run/old.pid >/run/a/a.pid; touch -d yesterday /run/old.pid
-                    {self.server} at=0.0.0.0:81 >/mnt/b""")
+                    {self.server} at=0.0.0.0:81 >/mnt/b; ln -s /mnt/b /run/link.pid""")
         document = self.watch()()
         self.assertEqual(daemon_with("socket * 80 ipv4", document)[1:-1], ["pid-file /run/a/a.pid"])
         self.assertEqual(daemon_with("socket * 81 ipv4", document)[1:-1], ["pid-file /mnt/b"])
