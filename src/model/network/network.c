@@ -96,6 +96,17 @@ static void network_add_keys(struct map *keys, const struct names *addresses, st
 	}
 }
 
+static struct map network_index_proxies(const struct network_facts *facts, struct arena *arena)
+{
+	struct map proxies = { 0 };
+	for (size_t i = 0; i < facts->proxy_count; i++) {
+		if (facts->proxies[i].name != NULL)
+			map_add(&proxies, facts->proxies[i].name, i);
+	}
+	map_give(&proxies, arena);
+	return proxies;
+}
+
 static void network_add_hosts(struct network_join *join)
 {
 	const struct cluster *cluster = join->cluster;
@@ -138,6 +149,7 @@ static void network_add_hosts(struct network_join *join)
 			.haproxy = FIND_BY(snapshot->sources, snapshot->source_count, instance,
 					   instance),
 			.facts = facts,
+			.proxies = network_index_proxies(facts, join->arena),
 		};
 		network_add_keys(&join->holders, &facts->addresses, join->arena);
 		network_add_keys(&join->loopbacks, &facts->loopback, join->arena);
@@ -733,7 +745,8 @@ const struct network_proxy *network_find_proxy(const struct cluster *cluster, co
 	const struct network_host *host = network_find_host(cluster, instance);
 	if (host == NULL)
 		return NULL;
-	return FIND_BY(host->facts->proxies, host->facts->proxy_count, name, name);
+	const size_t at = map_get(&host->proxies, name);
+	return at == MAP_NONE ? NULL : &host->facts->proxies[at];
 }
 
 /* One more heartbeat arrives after packets to a host have stopped getting through, and then TCP

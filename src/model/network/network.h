@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/map.h"
 #include "model/basis.h"
 #include "model/network/facts.h"
 
@@ -33,6 +34,7 @@ struct network_host {
 	const struct snapshot_source
 		*haproxy; /* its HAProxy; NULL: none is configured for holter */
 	const struct network_facts *facts;
+	struct map proxies; /* by name, to their indexes in `facts` */
 	int64_t heard_ms; /* its last heartbeat; 0: unknown */
 };
 
