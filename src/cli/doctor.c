@@ -212,7 +212,8 @@ static void doctor_try_lock(const struct doctor *doctor, struct doctor_host *hos
 {
 	const char *directory = NULL;
 	if (source->section == SECTION_PACEMAKER && source_is_live(source)) {
-		host->lock.is_lease = action_lock_uses_lease(section->data.pacemaker);
+		host->lock.is_lease =
+			section != NULL && action_lock_uses_lease(section->data.pacemaker);
 		directory = SOCKET_LOCKS_DC_DIRECTORY;
 	} else if (source->section == SECTION_HAPROXY) {
 		directory = socket_locks_directory(source, doctor->arena);
