@@ -421,6 +421,9 @@ static bool holter_cib_patch_copy(struct watch *w, xmlNode *patch)
 	const xmlNode *target = xml_node_child(version, "target");
 	if (source == NULL || target == NULL)
 		return false;
+	/* A joining node gets the DC's CIB, which can have the same version as its own. */
+	if (holter_cib_compare_versions(source, target) >= 0)
+		return false;
 	/* The copy was made after this change, and has it already. */
 	if (holter_cib_compare_versions(w->copy, target) >= 0)
 		return true;

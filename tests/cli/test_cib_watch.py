@@ -206,6 +206,16 @@ class Following(unittest.TestCase):
             self.tell(fifo, b"")
             self.assertEqual(watch.status(), self.whole(self.now))
 
+    def test_a_replacement_with_the_same_version_is_not_missed(self):
+        cluster, watch = self.begin("cib/trouble.xml")
+        cluster.root.find(".//lrm_resources").clear()
+        cluster.write(self.next)
+        patchset = self.difference()
+        os.rename(self.next, self.now)
+        with open(self.changes, "w") as fifo:
+            self.tell(fifo, patchset)
+            self.assertEqual(watch.status(), self.whole(self.now))
+
     def test_failures_of_all_kinds(self):
         self.follow("cib/trouble.xml")
 
