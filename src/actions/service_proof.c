@@ -44,6 +44,8 @@ struct proven_service {
 	const char *server; /* that the action is about, or NULL: all */
 	bool is_target; /* the action is to make it work; otherwise it must only not break it */
 	bool recovers; /* the preview says that it can fail, but not for good */
+	bool has_traffic; /* just before the action, or since */
+	bool is_base_fresh; /* `base` was read after the action */
 	struct vec backends; /* const struct cluster_service *, during one tick */
 	struct responses base; /* when the sample began */
 	int64_t sampled_ms; /* monotonic; 0: it has not begun */
@@ -218,6 +220,40 @@ static void service_proof_add_previewed(struct service_proof *proof, const struc
 	}
 }
 
+/* A backend belongs to a service by its own name, or by the one that it shares with its twins. */
+static void service_proof_find_backends(struct service_proof *proof, const struct cluster *c)
+{
+	VEC_FOREACH (struct proven_service, service, &proof->services)
+		service->backends.count = 0;
+	for (size_t i = 0; i < c->service_count; i++) {
+		const struct cluster_service *backend = &c->services[i];
+		struct proven_service *own = service_proof_find(proof, backend->backend);
+		struct proven_service *shared = service_proof_find(proof, backend->shared_name);
+		if (own != NULL)
+			VEC_PUSH(&own->backends, const struct cluster_service *, backend);
+		if (shared != NULL && shared != own)
+			VEC_PUSH(&shared->backends, const struct cluster_service *, backend);
+	}
+}
+
+static bool service_proof_has_traffic(const struct cluster *c,
+				      const struct cluster_service *backend)
+{
+	if (backend->backend_row == CLUSTER_NONE)
+		return false;
+	const int64_t *numbers = c->proxies[backend->backend_row].row->numbers;
+	return numbers[HAP_RATE] > 0 ||
+	       (numbers[HAP_LASTSESS] >= 0 && numbers[HAP_LASTSESS] <= SAMPLE_MS / 1000);
+}
+
+static void service_proof_note_traffic(struct service_proof *proof, const struct cluster *c)
+{
+	VEC_FOREACH (struct proven_service, service, &proof->services) {
+		VEC_FOREACH (const struct cluster_service *, backend, &service->backends)
+			service->has_traffic |= service_proof_has_traffic(c, *backend);
+	}
+}
+
 struct service_proof *service_proof_new(const struct path *path, const struct plan *plan,
 					const struct preview *preview)
 {
@@ -229,6 +265,8 @@ struct service_proof *service_proof_new(const struct path *path, const struct pl
 		VEC_PUSH(&proof->evacuated, const char *, arena_strdup(proof->arena, *node));
 	if (preview != NULL)
 		service_proof_add_previewed(proof, path, preview);
+	service_proof_find_backends(proof, path->cluster);
+	service_proof_note_traffic(proof, path->cluster);
 	if (proof->services.count + proof->evacuated.count > 0 || proof->lost != NULL)
 		return proof;
 	service_proof_free(proof);
@@ -252,22 +290,6 @@ void service_proof_free(struct service_proof *proof)
 /* Checking them. */
 
 enum proof_verdict { PROOF_WORKS, PROOF_PENDING, PROOF_FAILS };
-
-/* A backend belongs to a service by its own name, or by the one that it shares with its twins. */
-static void service_proof_find_backends(struct service_proof *proof, const struct cluster *c)
-{
-	VEC_FOREACH (struct proven_service, service, &proof->services)
-		service->backends.count = 0;
-	for (size_t i = 0; i < c->service_count; i++) {
-		const struct cluster_service *backend = &c->services[i];
-		struct proven_service *own = service_proof_find(proof, backend->backend);
-		struct proven_service *shared = service_proof_find(proof, backend->shared_name);
-		if (own != NULL)
-			VEC_PUSH(&own->backends, const struct cluster_service *, backend);
-		if (shared != NULL && shared != own)
-			VEC_PUSH(&shared->backends, const struct cluster_service *, backend);
-	}
-}
 
 static struct responses service_proof_count(const struct cluster *c, const struct proven_service *s)
 {
@@ -340,6 +362,18 @@ static void service_proof_note_held(struct service_proof *proof, const struct pa
 			     service_proof_cause(path, service, proof->arena));
 }
 
+static enum proof_verdict service_proof_wait(const struct service_proof *proof)
+{
+	return clock_mono_ms() - proof->begun_ms < proof->options.limit_ms ? PROOF_PENDING
+									   : PROOF_FAILS;
+}
+
+static void service_proof_begin_sample(struct proven_service *s, struct responses now)
+{
+	s->sampled_ms = clock_mono_ms();
+	s->base = now;
+}
+
 /* Watches the responses, unless there is no reason for doubt. */
 static enum proof_verdict service_proof_sample(const struct service_proof *proof,
 					       const struct path *path, struct proven_service *s,
@@ -350,16 +384,17 @@ static enum proof_verdict service_proof_sample(const struct service_proof *proof
 		s->is_target ? service_proof_find_need(path, path_service(path, s->name), true)
 			     : PATH_NONE;
 	if (s->sampled_ms == 0) {
-		s->sampled_ms = clock_mono_ms();
-		s->base = now;
+		service_proof_begin_sample(s, now);
+	} else if (s->recovers && !s->is_base_fresh && now.good != s->base.good) {
+		/* The first reading can be older than the action, and so can these successes. */
+		s->is_base_fresh = true;
+		service_proof_begin_sample(s, now);
 	}
 	const int64_t failed = now.failed - s->base.failed;
 	const int64_t good = now.good - s->base.good;
-	if (!now.is_http || (now.failed == 0 && need == PATH_NONE) ||
-	    (failed <= 0 && good >= SAMPLE_LEAST))
-		return PROOF_WORKS;
-	/* A server that has stopped fails its share until the health checks notice. */
-	if (!s->is_target && good > 0)
+	const bool is_in_doubt = (s->recovers && s->has_traffic) ||
+				 (s->is_target && now.failed != 0) || need != PATH_NONE;
+	if (!now.is_http || !is_in_doubt || (failed <= 0 && good >= SAMPLE_LEAST))
 		return PROOF_WORKS;
 	if (clock_mono_ms() - s->sampled_ms < SAMPLE_MS)
 		return PROOF_PENDING;
@@ -379,7 +414,12 @@ static enum proof_verdict service_proof_sample(const struct service_proof *proof
 		*why = arena_printf(proof->arena, "%s; it probably needs %s, which is down: %s",
 				    *why, path_hop(path, need)->name,
 				    service_proof_cause(path, need, proof->arena));
-	return PROOF_FAILS;
+	if (!s->recovers || need != PATH_NONE)
+		return PROOF_FAILS;
+	/* A stopped server fails its share until the health checks notice, so count anew. */
+	if (good > 0)
+		service_proof_begin_sample(s, now);
+	return service_proof_wait(proof);
 }
 
 /* Whether a service that is down may come up by itself. */
@@ -415,12 +455,6 @@ static bool service_proof_is_stale(const struct cluster *c, const struct proven_
 		}
 	}
 	return has_left;
-}
-
-static enum proof_verdict service_proof_wait(const struct service_proof *proof)
-{
-	return clock_mono_ms() - proof->begun_ms < proof->options.limit_ms ? PROOF_PENDING
-									   : PROOF_FAILS;
 }
 
 static enum proof_verdict service_proof_judge_evacuated(const struct service_proof *proof,
@@ -471,10 +505,8 @@ static enum proof_verdict service_proof_judge(struct service_proof *proof, const
 		*why = arena_printf(proof->arena, "no server of %s is listening", s->name);
 		return service_proof_wait(proof);
 	}
-	if (s->recovers && !s->is_target) {
-		const enum proof_verdict verdict = service_proof_sample(proof, path, s, why);
-		return verdict == PROOF_FAILS ? service_proof_wait(proof) : verdict;
-	}
+	if (s->recovers && !s->is_target)
+		return service_proof_sample(proof, path, s, why);
 	const uint32_t need =
 		s->is_target ? service_proof_find_need(path, service, false) : PATH_NONE;
 	if (need == PATH_NONE || !path_is_database(path, need) || service_proof_is_held(path, need))
@@ -507,6 +539,7 @@ static void service_proof_tick(void *user)
 	enum proof_verdict worst = service_proof_judge_evacuated(proof, path->cluster, &why);
 	proof->held = proof->lost;
 	service_proof_find_backends(proof, path->cluster);
+	service_proof_note_traffic(proof, path->cluster);
 	VEC_FOREACH (struct proven_service, service, &proof->services) {
 		if (worst == PROOF_FAILS)
 			break;

@@ -22,20 +22,25 @@ static void on_done(void *user, const char *why, const char *held)
 	result = arena_strdup(fake->arena, text_or(why, "verified"));
 }
 
-/* For two seconds. */
-static void serve(struct fake_engine *fake, const char *status, int errors)
+/* Reports these totals for two seconds. */
+static void report(struct fake_engine *fake, const char *status, int good, int errors, int rate)
 {
 	const char *stat =
 		arena_printf(fake->arena,
 			     "Name: HAProxy\nPid: 1\n\n# "
-			     "pxname,svname,status,type,addr,stot,hrsp_2xx,hrsp_5xx,\n"
-			     "web,s1,%s,2,192.0.2.1:80,%d,9,%d,\nweb,BACKEND,%s,1,,9,9,0,\n\n",
-			     status, 9 + errors, errors, status);
+			     "pxname,svname,status,type,addr,stot,hrsp_2xx,hrsp_5xx,rate,\n"
+			     "web,s1,%s,2,192.0.2.1:80,%d,%d,%d,,\nweb,BACKEND,%s,1,,9,9,0,%d,\n\n",
+			     status, good + errors, good, errors, status, rate);
 	fake_io_reply(fake->io, "show stat", (struct fake_reply){ .output = stat });
 	fake_io_advance(fake->io, 2000);
 }
 
-static void interrupt(struct fake_engine *fake)
+static void serve(struct fake_engine *fake, const char *status, int errors)
+{
+	report(fake, status, 9, errors, errors > 0);
+}
+
+static void begin(struct fake_engine *fake, const char *status, int errors, int rate)
 {
 	static const struct interruption outage = { .service = "web", .count = 1 };
 	static const struct preview preview = { .traffic = { .outages = &outage, .count = 1 } };
@@ -46,11 +51,17 @@ static void interrupt(struct fake_engine *fake)
 	serve(fake, "UP", 0);
 	proof = service_proof_new(engine_path(fake->engine), &plan, &preview);
 	assert_non_null(proof);
-	serve(fake, "DOWN", 0);
+	report(fake, status, 9, errors, rate);
 	result = "pending";
 	service_proof_start(proof,
 			    &(struct service_proof_options){ fake_io_get(fake->io), fake->engine,
 							     LIMIT_MS, on_done, fake });
+	fake_io_advance(fake->io, 1);
+}
+
+static void interrupt(struct fake_engine *fake)
+{
+	begin(fake, "DOWN", 0, 0);
 	fake_io_advance(fake->io, LIMIT_MS / 2);
 	assert_string_equal(result, "pending");
 }
@@ -85,12 +96,49 @@ static void a_service_that_returns_only_errors_fails(void **state)
 	assert_result("web has failed ");
 }
 
+static void successes_from_before_the_action_prove_nothing(void **state)
+{
+	begin(*state, "UP", 0, 5);
+	for (int i = 0; i < LIMIT_MS / 1000; i++)
+		report(*state, "UP", 500, 10 * i, 5);
+	assert_result("web has failed ");
+}
+
+static void most_responses_must_succeed(void **state)
+{
+	begin(*state, "UP", 1, 5);
+	for (int i = 1; i < LIMIT_MS / 1000; i++)
+		report(*state, "UP", 9 + 3 * i, 10 * i, 5);
+	assert_result("web has failed ");
+}
+
+static void failures_may_last_until_the_health_checks_notice(void **state)
+{
+	begin(*state, "UP", 0, 5);
+	for (int i = 1; i <= 4; i++)
+		report(*state, "UP", 9 + 5 * i, 5 * i, 5);
+	assert_string_equal(result, "pending");
+	for (int i = 1; i <= 3; i++)
+		report(*state, "UP", 29 + 10 * i, 20, 5);
+	assert_result("verified");
+}
+
+static void an_idle_service_is_verified_at_once(void **state)
+{
+	begin(*state, "UP", 1, 0);
+	assert_result("verified");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		FAKE_ENGINE_TEST(a_service_that_returns_is_verified),
 		FAKE_ENGINE_TEST(a_service_that_stays_down_fails),
 		FAKE_ENGINE_TEST(a_service_that_returns_only_errors_fails),
+		FAKE_ENGINE_TEST(successes_from_before_the_action_prove_nothing),
+		FAKE_ENGINE_TEST(most_responses_must_succeed),
+		FAKE_ENGINE_TEST(failures_may_last_until_the_health_checks_notice),
+		FAKE_ENGINE_TEST(an_idle_service_is_verified_at_once),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
