@@ -34,6 +34,7 @@ struct site {
 	bool redispatches;
 	bool hides_owner; /* of the servers' sockets */
 	bool has_one_haproxy;
+	bool has_plain_callee; /* "other" is a unit outside Pacemaker */
 	bool wants_replica; /* "r" is promoted on n2, where its server is DOWN */
 	const char *vrrp; /* lines of a report, if keepalived has the VIP in place of "ip" */
 	const char *calls; /* the address at which the server on n1 connects to "other" */
@@ -105,7 +106,8 @@ static void begin(struct site site)
 	if (site.vrrp == NULL)
 		site_resource(b, NULL, "ip", "ocf:heartbeat:IPaddr2", "n1");
 	site_resource(b, NULL, "own", "ocf:heartbeat:IPaddr2", "n1");
-	add_clone(b, "other", "systemd:other");
+	if (!site.has_plain_callee)
+		add_clone(b, "other", "systemd:other");
 	if (site.runner == NULL)
 		add_clone(b, "h", "systemd:p");
 	if (site.is_single)
@@ -410,6 +412,20 @@ static void redispatch_needs_the_option_and_a_retry(void **state)
 		assert_int_equal(proxies[i].redispatches, i == 0);
 }
 
+static void a_plain_unit_is_lost_with_its_host(void **state)
+{
+	const struct site site = { .has_plain_callee = true, .calls = "10.0.0.2", .runner = UNIT };
+	begin(site);
+	plan_command("standby", "n2");
+	verdict();
+	assert_null(preview->traffic.doubt);
+	begin(site);
+	plan_command("fence", "n2");
+	verdict();
+	assert_string_equal(text_or(preview->traffic.doubt, ""),
+			    "server shop/s1 may lose its connection to n2 (10.0.0.2 port 82)");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -428,6 +444,7 @@ int main(void)
 		cmocka_unit_test(only_the_haproxy_with_the_vip_has_clients),
 		cmocka_unit_test(commands_use_the_observed_unit_or_container),
 		cmocka_unit_test(redispatch_needs_the_option_and_a_retry),
+		cmocka_unit_test(a_plain_unit_is_lost_with_its_host),
 	};
 	arena = arena_new();
 	const int failed = cmocka_run_group_tests(tests, NULL, NULL);

@@ -123,6 +123,19 @@ static void callees_watch(const struct wiring *w, const struct callee *callee, s
 	}
 }
 
+/* A daemon outside Pacemaker has no track of its own, but stops with its host. */
+static void callees_watch_host(const struct wiring *w, const struct callee *callee,
+			       const struct callee_loss **list)
+{
+	if (callee->owner->leaf != CLUSTER_NONE || callee->vip != CLUSTER_NONE)
+		return;
+	const struct callee_loss loss = { .call = callee->call,
+					  .tick = w->schedule.ticks.count - 1,
+					  .resource = callee->host };
+	if (schedule_state(&w->schedule, CLUSTER_NONE, callee->host, loss.tick) == STATE_STOPPED)
+		callees_add(w, loss, list);
+}
+
 static bool callees_has_unknown_resource(const struct link_owner *owner)
 {
 	const struct network_daemon *daemon = owner->daemon;
@@ -144,6 +157,7 @@ callees_check_host(const struct wiring *w, const struct link_host *host, const s
 		    map_get(stopping, callee.host) != MAP_NONE)
 			callees_add(w, (struct callee_loss){ .call = callee.call, .tick = last },
 				    &list);
+		callees_watch_host(w, &callee, &list);
 		callees_watch(w, &callee, callee.vip, &list);
 		callees_watch(w, &callee, callee.owner->leaf, &list);
 	}
