@@ -404,6 +404,15 @@ static void a_lost_vip_replaces_the_guess_why_traffic_stopped(void **state)
 	judged_done(&j);
 }
 
+static void a_move_interrupts_a_daemon_that_also_binds_a_host_address(void **state)
+{
+	const char *n2 = HOLDS(B) SITE_UNIT("z.service", B " 82") "socket 10.0.0.2 82 any\n";
+	assert_outage(
+		judge_snapshot(site_snapshot(build_pacemaker(1), HOLDS(A) HAPROXY(B), n2, NULL)),
+		PROBLEM_VIP_WITHOUT_PROXY, "HAProxy is not running there",
+		"do move b (stops); other");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -425,6 +434,7 @@ int main(void)
 		cmocka_unit_test(an_iptables_rule_counts_if_no_connection_bypasses_it),
 		cmocka_unit_test(a_review_warns_only_of_a_vip_that_cannot_follow),
 		cmocka_unit_test(a_lost_vip_replaces_the_guess_why_traffic_stopped),
+		cmocka_unit_test(a_move_interrupts_a_daemon_that_also_binds_a_host_address),
 	};
 	arena = arena_new();
 	const int failed = cmocka_run_group_tests(tests, NULL, NULL);

@@ -311,6 +311,19 @@ static bool resources_runs_only_on(const struct cluster *c, size_t top, const ch
 	return true;
 }
 
+/* Whether a daemon other than HAProxy may be serving on a VIP. */
+static bool resources_is_vip_shared(const struct remedy_finder *f, const char *address)
+{
+	if (vips_has(f->cluster, address, VIP_CLAIMED))
+		return true;
+	const struct vip_services services = vips_find_services(f->cluster, address, f->scratch);
+	for (size_t i = 0; i < services.count; i++) {
+		if (services.items[i].service == CLUSTER_NONE)
+			return true;
+	}
+	return false;
+}
+
 void remedy_put_vip_moves(struct remedy_finder *f, size_t node, enum remedy_risk risk)
 {
 	const struct cluster *c = f->cluster;
@@ -327,7 +340,6 @@ void remedy_put_vip_moves(struct remedy_finder *f, size_t node, enum remedy_risk
 		const struct pcmk_resource *r = c->resources[top].pcmk;
 		struct remedy_step *step = remedy_do(f, DO_MOVE, r->id);
 		step->text = remedy_text(f, "move %s away from %s", r->id, c->nodes[node].name);
-		/* Another daemon may be serving on it there. */
-		step->risk = vips_has(c, vip->address, VIP_CLAIMED) ? REMEDY_RISK_STOPS : risk;
+		step->risk = resources_is_vip_shared(f, vip->address) ? REMEDY_RISK_STOPS : risk;
 	}
 }
