@@ -90,7 +90,7 @@ static struct haproxy_runner daemons_observe_runner(const struct cluster *c,
 {
 	const struct link_owner *owner =
 		host->haproxy == NULL ? NULL : links_of_instance(c, host->haproxy->instance).owner;
-	struct haproxy_runner runner = { NULL };
+	struct haproxy_runner runner = { 0 };
 	if (owner == NULL)
 		return runner;
 	const struct network_daemon *daemon = owner->daemon;

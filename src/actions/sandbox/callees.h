@@ -11,7 +11,7 @@
 struct callee_loss {
 	const struct network_call *call;
 	size_t tick;
-	const char *resource; /* its ID; NULL if a resource that stops only may run the callee */
+	const char *resource; /* its ID or its host; NULL if a stopping resource only may run it */
 	bool is_move; /* it comes back with its VIP, whose downtime is predicted */
 	const struct callee_loss *next;
 };
