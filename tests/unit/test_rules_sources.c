@@ -178,6 +178,7 @@ static void a_page_on_a_vip_is_a_notice_only_while_another_host_is_read(void **s
 		}
 		struct snapshot *snapshot = builder_snapshot(b);
 		struct snapshot_source *standby = &snapshot->sources[0];
+		standby->name = "haproxy:standby"; /* the builder's is in the section */
 		section_unref(standby->section);
 		standby->section = NULL;
 		standby->status.state = FETCH_OFF;
