@@ -88,7 +88,7 @@ class Host(SshdCase):
             self.assertEqual([(host["name"], host["haproxy"]) for host in cluster["hosts"]], [("localhost", "running")])
             self.assertEqual(problems(cluster)["no-stats-socket"]["severity"], "unknown")
         self.assertRegex(cli_case.run("check", *REMOTE).stdout, "UNKNOWN: .*no stats socket.*holter doctor")
-        self.assertIn("stats socket", cli_case.run("do", "server-drain", "web8080/one", "--yes", *REMOTE).stderr)
+        self.assertIn("stats socket", cli_case.run("do", "server-drain", "web8080/one", "--yes", *REMOTE, env={"HOME": self.folder.name}).stderr)
         self.stop(haproxy)
         self.assertRegex(cli_case.run("check", *REMOTE).stdout, "CRITICAL: .*HAProxy is not running")
 
@@ -108,7 +108,7 @@ class Host(SshdCase):
             self.assertEqual(instances(cluster), {"haproxy:localhost": "ok"}, cluster["sources"])
             self.assertIn("192.0.2.7:81", json.dumps(cluster))
             self.assertNotRegex(json.dumps(cluster) + read(log), "hunter2|" + base64.b64encode(b"admin:hunter2").decode())
-        self.assertIn("needs a stats socket", cli_case.run("do", "server-drain", "web8080/one", "--yes", *REMOTE).stderr)
+        self.assertIn("needs a stats socket", cli_case.run("do", "server-drain", "web8080/one", "--yes", *REMOTE, env={"HOME": self.folder.name}).stderr)
         self.assertIn("no stats socket", cli_case.run("doctor", *REMOTE).stdout)
 
     def test_a_page_is_read_without_the_node_package(self):
@@ -184,7 +184,7 @@ class Host(SshdCase):
         self.put("/etc/sudoers", f"{SUDOERS}\nmember ALL = (root) NOPASSWD: HOLTER_ACT\n")
         options = "--host=member@localhost", *LOCAL
         self.assertEqual(instances(self.cluster("snapshot", *options)), {"haproxy:localhost": "ok"})
-        result = cli_case.run("do", "server-drain", "web8080/one", "--yes", *options)
+        result = cli_case.run("do", "server-drain", "web8080/one", "--yes", *options, env={"HOME": self.folder.name})
         self.assertIn(",DRAIN,", ask_by_role("page").stdout, result)
 
     def test_a_role_finds_the_admin_socket_in_a_file_that_only_root_can_read(self):
