@@ -97,7 +97,7 @@ class Rehearsed(do_case.Rehearsing):
         called = run_script(path, self.folder, "crm_attribute", "crm_resource")
         self.assertEqual(called[0], "crm_attribute\t--node=node1\t--name=standby\t--update=on\t--lifetime=forever")
         self.assertIn("--parameter-value=Stopped", called[1])
-        self.assertTrue(called[2].startswith("crm_resource\t--wait\t--timeout="), called)
+        self.assertEqual(called[2], "crm_resource\t--wait")
         self.assertEqual(len(called), 4, called)
 
 
