@@ -117,7 +117,9 @@ class ReadOnly(do_case.Do):
         programs = set(re.findall(r" command (\S+)", self.get("log")))
         self.assertIn("crm_mon", programs)
         # It starts itself to read the day before, and is read-only there too.
-        self.assertLessEqual(programs, {HOLTER, "sudo", "crm_mon", "cibadmin", "crm_simulate", "crm_resource", "tail", "journalctl", "sh"})
+        # The node reader describes this host's daemons, and has no way to act.
+        reader = f"{os.path.dirname(HOLTER)}/holter-service-ask"
+        self.assertLessEqual(programs, {HOLTER, reader, "sudo", "crm_mon", "cibadmin", "crm_simulate", "crm_resource", "tail", "journalctl", "sh"})
         run = list(self.run_by_shells())
         self.assertTrue(run or "sh" not in programs, "a shell ran unseen")
         folder = re.compile(FOLDER.format(re.escape(self.lab)))
