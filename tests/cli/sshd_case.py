@@ -56,6 +56,9 @@ class SshdCase(Case):
     def setUpClass(cls):
         helpers = [path for path in glob.glob(f"{BUILD}/holter-*") if os.path.isfile(path) and os.access(path, os.X_OK)]
         subprocess.run(["sh", "-ec", HOST, "sh", *helpers], check=True)
+        # holter would prefer the copy that scripts/demo installs, which no sudo role names.
+        if os.path.isdir(f"{BUILD}/installed/libexec"):
+            subprocess.run(["mount", "-t", "tmpfs", "tmpfs", f"{BUILD}/installed/libexec"], check=True)
         pathlib.Path("/etc/haproxy/haproxy.cfg").write_text(HAPROXY)
 
     def log(self, name):
