@@ -208,6 +208,13 @@ class Do(unittest.TestCase):
             "XDG_STATE_HOME": f"{self.lab}/state", "SSH_CLIENT": "10.0.0.9 5022 22", "HOME": "/nonexistent",
         }
 
+    def store_jobs(self):
+        """Makes the CIB keep a job's state. A job that does not find it there stops."""
+        keeps = 'case $3 in --xml-text=*holter-job*) echo "${3#*=}" >"$LAB/job.new"; mv "$LAB/job.new" "$LAB/job" ;; esac'
+        with_job = self.get("bin/cibadmin").replace("<crm_config/>", '<crm_config>$(cat "$LAB/job")</crm_config>')
+        self.put("bin/cibadmin", with_job.replace("case $1 in\n", f"{keeps}\ncase $1 in\n"), 0o755)
+        self.put("job")
+
     def use_ssh(self):
         """A stand-in for it, whose hosts are all this one."""
         stand_in = os.path.join(SOURCE, "tests", "support", "bin")

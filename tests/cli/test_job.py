@@ -115,6 +115,7 @@ class OfTheConfiguration(Do):
 
     def test_yes_covers_an_unknown_impact(self):
         """The resource that leaves n1 may run the server there."""
+        self.store_jobs()
         for tool in ("bin/crm_mon", "bin/cibadmin"):
             self.put(tool, self.get(tool).replace("IPaddr2", "custom"), 0o755)
         self.put("conf", 'job "release" { stages = {"do standby n1"} }\n')

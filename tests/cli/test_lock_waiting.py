@@ -44,11 +44,7 @@ class Job(HeldElsewhere):
         return holter_argv("job", *words, f"--config={self.lab}/conf", "--pacemaker=local", "--corosync=off", "--haproxy=off")
 
     def test_a_job_says_what_it_is_waiting_for_and_can_be_interrupted(self):
-        # The job's state is kept in the CIB.
-        keeps = 'case $3 in --xml-text=*holter-job*) echo "${3#*=}" >"$LAB/job.new"; mv "$LAB/job.new" "$LAB/job" ;; esac'
-        with_job = self.get("bin/cibadmin").replace("<crm_config/>", '<crm_config>$(cat "$LAB/job")</crm_config>')
-        self.put("bin/cibadmin", with_job.replace("case $1 in\n", f"{keeps}\ncase $1 in\n"), 0o755)
-        self.put("job")
+        self.store_jobs()
         self.put("conf", 'job "release" { stages = {"do standby n1"} }\n')
         job = self.start("bob", "release", "--yes")
         self.read_until(job, "waiting for another action (move by ann@jump)")
