@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "console/screen.h"
 #include "diagnosis/changes/events.h"
+#include "diagnosis/incidents/group_similar.h"
 #include "diagnosis/rules/problems.h"
 #include "report/problems/author.h"
 #include "report/problems/followed.h"

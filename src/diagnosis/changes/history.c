@@ -18,6 +18,7 @@
 #include "base/vec.h"
 #include "diagnosis/changes/process.h"
 #include "model/cluster.h"
+#include "model/live_incident.h"
 
 /* An instance of HAProxy in the cluster that is observed. */
 struct seen_instance {
@@ -696,6 +697,7 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 /* The end of an acknowledgement does not move: a person has chosen it by the wall clock. */
 void history_clock_set(struct history *history, int64_t by_ms)
 {
+	live_incidents_clock_set(history->incidents, by_ms);
 	history_shift(&history->observed_ms, by_ms);
 	history_shift(&history->judged_ms, by_ms);
 	nodes_set_clock(&history->nodes, by_ms);

@@ -28,6 +28,7 @@
 #include "model/series.h"
 
 struct cluster;
+struct live_incidents;
 struct problems;
 
 #define HISTORY_DOWNS 8
@@ -148,6 +149,7 @@ struct history {
 	/* For a single reading: has only the acknowledgements, and HAProxy's earlier counters. All other rules work as
 	 * without a history. */
 	bool single;
+	bool is_continuous; /* a running holter keeps it, so the next look is seconds away */
 	uint64_t turn; /* number of observations */
 	uint64_t note_turn;
 	int64_t observed_ms; /* the last one, -1: none */
@@ -165,6 +167,7 @@ struct history {
 	struct vec reasons; /* struct history_reason: those that were read last */
 	struct bytes diagnosis; /* in a replay: the recorded one (diagnosis/rules/restore.h) */
 	struct vec losses; /* struct history_loss, in a replay without one */
+	struct live_incidents *incidents; /* a reference to the last ones, or NULL */
 	struct keyed since; /* struct history_since */
 	struct keyed acks; /* struct history_ack */
 	struct keyed flaps; /* struct history_flap */

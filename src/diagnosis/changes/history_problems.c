@@ -8,7 +8,7 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
-#include "model/problem.h"
+#include "model/live_incident.h"
 
 static void history_ack_done(struct history_ack *ack)
 {
@@ -22,6 +22,7 @@ void history_problems_done(struct history *history)
 	for (size_t i = 0; i < history->acks.count; i++)
 		history_ack_done(history->acks.items[i]);
 	keyed_done(&history->acks);
+	live_incidents_unref(history->incidents);
 	keyed_done(&history->since);
 	keyed_done(&history->flaps);
 }
@@ -51,6 +52,8 @@ struct history_since *history_add_since(struct history *history, const char *cod
 
 void history_note(struct history *history, const struct problems *problems, int64_t now_ms)
 {
+	live_incidents_unref(history->incidents);
+	history->incidents = live_incidents_ref(problems->incidents);
 	history->note_turn++;
 	/* A finding that one rule holds back and another one reports counts as reported. */
 	for (size_t i = 0; i < problems->held_count; i++)

@@ -59,7 +59,7 @@ unsigned rules_rank(const struct problem *problem)
 		return lowest + 1;
 	/* A lost replica comes before the warnings that are only risks. */
 	if (problem->id == PROBLEM_RESOURCE_STOPPED && problem->severity == SEVERITY_WARNING &&
-	    problem->still_runs && grade_has(problem, GRADE_SERVED))
+	    problem->still_runs && problem_has_fact(problem, GRADE_SERVED))
 		return lowest + 3;
 	return lowest + (problem->basis == BASIS_INFERRED && problem->kind == PROBLEM_LOSS ? 3 : 2);
 }

@@ -29,9 +29,9 @@ void grade_begin(struct problem *p, const struct problem_rule *rule)
 
 static enum severity grade_ceiling(const struct problem *p)
 {
-	if (grade_has(p, GRADE_HARMLESS))
+	if (problem_has_fact(p, GRADE_HARMLESS))
 		return SEVERITY_INFO;
-	if (grade_has(p, GRADE_UNCHECKED))
+	if (problem_has_fact(p, GRADE_UNCHECKED))
 		return SEVERITY_UNKNOWN;
 	return SEVERITY_WARNING;
 }
@@ -67,7 +67,7 @@ static void grade_raise(struct problem *all, size_t cause, enum severity severit
 {
 	for (; cause != PROBLEM_NO_CAUSE; cause = all[cause].cause) {
 		struct problem *p = &all[cause];
-		if (!is_loss && grade_has(p, GRADE_PLANNED))
+		if (!is_loss && problem_has_fact(p, GRADE_PLANNED))
 			severity = MIN(severity, SEVERITY_WARNING);
 		grade_set(p, MAX(p->severity, severity));
 		severity = p->severity;

@@ -13,20 +13,6 @@
 #include "diagnosis/path/graph.h"
 #include "diagnosis/rules/rule.h"
 
-enum grade_fact {
-	/* These make a problem a warning, unless it turns out to cause something worse. */
-	GRADE_PLANNED = 1 << 0, /* an operator did it, or it waits for an operator's decision */
-	GRADE_IN_TRANSITION = 1 << 1, /* the cluster is starting, stopping or moving it */
-	GRADE_SERVED = 1 << 2, /* clients do not need it, or something else serves them */
-	GRADE_PARTIAL = 1 << 3, /* only some of the attempts fail */
-	GRADE_IGNORED = 1 << 4, /* the cluster is configured to ignore it */
-	GRADE_UNCONFIRMED = 1 << 5, /* the sources do not show whether it does harm */
-	GRADE_RECOVERED = 1 << 6,
-
-	GRADE_HARMLESS = 1 << 7, /* it is so by design, or needs no action: a notice */
-	GRADE_UNCHECKED = 1 << 8, /* holter is not able or allowed to check it: unknown */
-};
-
 /* Whether a rule reports outages. Only the path makes these critical: by grade_by_hop(), or as
  * the cause of a service that is down. */
 bool grade_is_outage(const struct problem_rule *rule);
@@ -38,11 +24,6 @@ void grade_begin(struct problem *p, const struct problem_rule *rule);
 void grade_note(struct problem *p, enum grade_fact fact);
 void grade_set_basis(struct problem *p, enum basis basis);
 void grade_by_hop(struct problem *p, const struct path *path, uint32_t hop);
-
-static inline bool grade_has(const struct problem *p, unsigned any_of_facts)
-{
-	return (p->facts & any_of_facts) != 0;
-}
 
 /* The severity of a solved hop's state. */
 enum severity grade_hop(const struct hop *hop);

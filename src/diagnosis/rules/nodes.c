@@ -519,12 +519,12 @@ static const struct remedy_step *nodes_offline_step(struct rule_context *ctx,
 						    const struct cluster_node *node)
 {
 	/* Another start would end like the last one. */
-	if (grade_has(p, GRADE_PLANNED) && nodes_went_soon(ctx, node))
+	if (problem_has_fact(p, GRADE_PLANNED) && nodes_went_soon(ctx, node))
 		return rules_look_on(ctx, node->name, "systemctl", "status", "pacemaker");
 	if (node->pcmk == NULL || ctx->pacemaker == NULL)
 		return rules_look_on(ctx, node->name, "systemctl", "status", "corosync",
 				     "pacemaker");
-	if (grade_has(p, GRADE_PLANNED))
+	if (problem_has_fact(p, GRADE_PLANNED))
 		return nodes_start_step(ctx, node->name);
 	if (nodes_fencing_stage(ctx, node->name) == FENCING_PENDING)
 		return rules_look(ctx, "stonith_admin", "--history", node->name, "--verbose");
@@ -544,7 +544,7 @@ static const char *nodes_way_back(struct rule_context *ctx, const struct cluster
 	if (node->pcmk == NULL || p->advice.first == NULL ||
 	    liveness_is_heard(ctx->cluster, node->name))
 		return NULL;
-	if (grade_has(p, GRADE_PLANNED))
+	if (problem_has_fact(p, GRADE_PLANNED))
 		return rules_text(ctx, "if %s does not respond, power it on", node->name);
 	/* A node that is being fenced again is not starting yet. */
 	if (nodes_fencing_stage(ctx, node->name) == FENCING_PENDING ||
@@ -617,7 +617,7 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 		p->evidence = nodes_evidence(ctx, node);
 	}
 	p->advice.first = nodes_offline_step(ctx, p, node);
-	if (grade_has(p, GRADE_PLANNED) && nodes_went_soon(ctx, node)) {
+	if (problem_has_fact(p, GRADE_PLANNED) && nodes_went_soon(ctx, node)) {
 		p->advice.then =
 			rules_if(ctx, "once the cause is fixed", nodes_start_step(ctx, node->name));
 	} else {

@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "diagnosis/causes/causes.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/incidents/tracker.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/remedy/find.h"
 #include "diagnosis/rules/causality.h"
@@ -479,6 +480,8 @@ struct problems *problems_end(struct rule_context *ctx)
 	problems->count = ctx->count;
 	problems->verdict = verdict(ctx);
 	const bool is_recorded = restore_diagnosis(ctx, problems);
+	if (is_recorded)
+		items = ctx->items;
 	/* Causes and steps go by what is down in this partition. */
 	path_doubt_unseen(ctx->path);
 	problems->path = ctx->path;
@@ -487,7 +490,6 @@ struct problems *problems_end(struct rule_context *ctx)
 	problems->users = impact_sentence(&problems->impact, problems->arena);
 	problems->application_since_ms = problems_date_applications(ctx, problems->items);
 	problems_find_leftovers(problems, problems->arena);
-	group_similar_find(problems, problems->arena);
 	problems->held = ctx->held;
 	problems->held_count = ctx->held_count;
 	problems->skipped = ctx->skipped;
@@ -495,6 +497,11 @@ struct problems *problems_end(struct rule_context *ctx)
 	problems->uncounted_first = ctx->uncounted_first;
 	problems->uncounted = ctx->uncounted;
 	problems->has_open_requests = problems_has_open_requests(ctx);
+	if (ctx->history == NULL)
+		tracker_update(problems, items, NULL, false, ctx->now_ms);
+	else
+		tracker_update(problems, items, ctx->history->incidents,
+			       ctx->history->is_continuous, ctx->now_ms);
 	judgement_free(ctx);
 	return problems;
 }
@@ -512,6 +519,7 @@ void problems_free(struct problems *problems)
 {
 	if (problems == NULL)
 		return;
+	live_incidents_unref(problems->incidents);
 	path_free(problems->path);
 	arena_free(problems->arena);
 	free(problems);

@@ -38,9 +38,6 @@ void problems_cancel(struct rule_context *context);
 struct arena;
 void problems_find_leftovers(struct problems *problems, struct arena *arena);
 
-/* Finds problems that one line can report; runs in each check, too. */
-void group_similar_find(struct problems *problems, struct arena *arena);
-
 void problems_free(struct problems *problems); /* NULL is fine */
 
 /* The table, `count` rows. */

@@ -155,7 +155,7 @@ static void rules_sbd_explain_node(struct rule_context *ctx, struct problem *p)
 	if (found.slot == NULL)
 		return;
 	if (rules_is_without_pacemaker(ctx, node) &&
-	    grade_has(p, GRADE_PLANNED | GRADE_UNCONFIRMED)) {
+	    problem_has_fact(p, GRADE_PLANNED | GRADE_UNCONFIRMED)) {
 		rules_sbd_name_message(ctx, p, &found);
 		rules_sbd_offer_clear(ctx, p, &found, false);
 		return;

@@ -3,12 +3,14 @@
 
 /* Finds similar problems, so that one line reports them all: when a node is lost, each of its 13 servers is down. */
 
+#include "diagnosis/incidents/group_similar.h"
+
 #include <string.h>
 
 #include "base/arena.h"
 #include "base/same.h"
-#include "diagnosis/rules/problems.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/problem.h"
 
 /* One line for this many problems is easier to read than all of them. If they have one reason, two are enough. */
 #define GROUP_LEAST              3
@@ -30,7 +32,7 @@ struct met {
 
 static enum likeness group_similar_compare(const struct problem *a, const struct problem *b)
 {
-	bool same = a->severity == b->severity && a->id == b->id &&
+	bool same = a->severity == b->severity && a->id == b->id && a->incident == b->incident &&
 		    (a->acked_until_ms > 0) == (b->acked_until_ms > 0);
 	return same ? sentence_compare(&a->said, &b->said) : UNLIKE;
 }

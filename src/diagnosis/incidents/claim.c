@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/incidents/claim.h"
+
+#include "base/same.h"
+#include "diagnosis/incidents/fault_place.h"
+#include "diagnosis/path/graph.h"
+
+/* Bounds the search for what a service needs. Links can form cycles. */
+#define LINKS_DEEP 8
+#define HOPS_TRIED 2000
+
+bool claim_is_same_place(const struct fault_place *a, const struct fault_place *b)
+{
+	if (a->depth == DEPTH_SETUP || b->depth == DEPTH_SETUP)
+		return false;
+	if (a->depth == DEPTH_VIEW || a->depth == DEPTH_CLUSTER)
+		return b->depth == a->depth;
+	if (a->depth >= DEPTH_HOST && b->depth >= DEPTH_HOST)
+		return same_text(a->at.node, b->at.node);
+	if (a->at.kind == THING_NODE || a->at.kind == THING_CLUSTER)
+		return a->depth == DEPTH_FRONT && b->depth == DEPTH_FRONT &&
+		       fault_place_overlaps(&a->at, &b->at);
+	return fault_place_overlaps(&a->at, &b->at);
+}
+
+static bool claim_is_hop_of(const struct path *path, const struct hop *hop, const struct thing *at)
+{
+	struct thing thing = { .kind = THING_RESOURCE, .name = hop->name };
+	if (hop->kind == HOP_SERVICE)
+		thing.proxy = hop->name;
+	else if (hop->kind != HOP_RESOURCE)
+		return false;
+	thing = fault_place_whole(path, &thing);
+	return fault_place_overlaps(&thing, at);
+}
+
+static bool claim_search(const struct path *path, uint32_t hop, const struct thing *at,
+			 unsigned depth, unsigned *tried)
+{
+	if (hop == PATH_NONE || depth > LINKS_DEEP || ++*tried > HOPS_TRIED)
+		return false;
+	if (claim_is_hop_of(path, path_hop(path, hop), at))
+		return true;
+	PATH_FOREACH_LINK (link, path, hop) {
+		if (claim_search(path, link->to, at, depth + 1, tried))
+			return true;
+	}
+	return false;
+}
+
+/* Whether a thing needs the incident's place, or has failed because of it before. */
+static bool claim_reaches(const struct path *path, const struct live_incident *incident,
+			  const struct thing *at)
+{
+	unsigned tried = 0;
+	for (size_t i = 0; i < incident->touched.count; i++) {
+		if (fault_place_overlaps(&incident->touched.items[i], at))
+			return true;
+	}
+	if (at->kind != THING_BACKEND)
+		return false;
+	for (size_t i = 0; i < incident->toll_count; i++) {
+		if (same_text(incident->tolls[i].service, at->name))
+			return true;
+	}
+	return claim_search(path, path_service(path, at->name), &incident->place.at, 0, &tried);
+}
+
+/* What follows from a fault within seconds, also on other nodes. */
+static bool claim_spreads_to(const struct path *path, const struct live_incident *incident,
+			     const struct fault_place *other)
+{
+	const struct fault_place *own = &incident->place;
+	const bool is_elsewhere = own->at.node != NULL && other->at.node != NULL &&
+				  !same_text(own->at.node, other->at.node);
+	if (own->depth == DEPTH_CLUSTER)
+		return true;
+	if (other->depth == DEPTH_MARGIN)
+		return own->depth >= DEPTH_FRONT;
+	if (own->depth >= DEPTH_HOST)
+		return other->depth < DEPTH_HOST &&
+		       (!is_elsewhere || other->is_passing || other->depth == DEPTH_CLIENTS);
+	if (own->depth == DEPTH_FRONT) {
+		if (other->depth == DEPTH_CLIENTS)
+			return other->at.node == NULL;
+		if (other->depth == DEPTH_VIEW)
+			return same_text(own->at.node, other->at.node);
+		if (other->depth == DEPTH_FRONT)
+			return !is_elsewhere || other->is_passing;
+		return other->is_passing && claim_reaches(path, incident, &other->at);
+	}
+	if (is_elsewhere && !other->is_passing && other->depth != DEPTH_CLIENTS)
+		return false;
+	return claim_reaches(path, incident, &other->at);
+}
+
+bool claim_explains(const struct path *path, const struct live_incident *incident,
+		    const struct fault_place *other, bool is_timely)
+{
+	const struct fault_place *own = &incident->place;
+	if (own->depth == DEPTH_SETUP || other->depth == DEPTH_SETUP)
+		return false;
+	/* Something new never hides in a standing risk. */
+	if (own->is_standing && !other->is_standing && !is_timely)
+		return false;
+	if (claim_is_same_place(own, other))
+		return true;
+	if (other->is_primary || (other->is_standing && other->depth != DEPTH_MARGIN))
+		return false;
+	if (own->depth >= DEPTH_HOST && !own->is_standing &&
+	    same_text(own->at.node, other->at.node))
+		return own->depth == DEPTH_NODE || other->depth <= DEPTH_SERVERS || is_timely;
+	return is_timely && claim_spreads_to(path, incident, other);
+}

@@ -1,0 +1,199 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/incidents/fault_place.h"
+
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/impact.h"
+#include "model/bundle.h"
+#include "model/cluster.h"
+#include "model/reason.h"
+
+struct thing fault_place_whole(const struct path *path, const struct thing *thing)
+{
+	const struct cluster *c = path->cluster;
+	struct thing whole = { thing->kind, text_or(thing->name, ""), bundle_host(c, thing->node),
+			       NULL };
+	struct replica replica;
+	const size_t resource = cluster_resource_first(c, subject_resource(thing));
+	if (thing->proxy != NULL) {
+		whole.kind = THING_BACKEND;
+		whole.name = path_impact_shared_name(path, thing->proxy);
+		if (thing->kind != THING_SERVER)
+			whole.node = NULL;
+	} else if (resource != CLUSTER_NONE) {
+		size_t top = resource;
+		while (c->pacemaker->resources[top].parent >= 0)
+			top = (size_t)c->pacemaker->resources[top].parent;
+		whole.kind = THING_RESOURCE;
+		whole.name = text_or(c->pacemaker->resources[top].id, whole.name);
+	} else if (thing->kind == THING_NODE && bundle_replica_of_node(c, thing->name, &replica)) {
+		whole.kind = THING_RESOURCE;
+		whole.name = text_or(c->pacemaker->resources[replica.bundle].id, whole.name);
+		whole.node = replica.host;
+	} else if (thing->kind == THING_NODE) {
+		whole.node = thing->name;
+	}
+	return whole;
+}
+
+/* Whether a resource is HAProxy, or a VIP in front of it. */
+static bool fault_place_is_front(const struct path *path, const struct problem *p)
+{
+	const struct cluster *c = path->cluster;
+	const size_t first = cluster_resource_first(c, subject_resource(&p->about));
+	if (first == CLUSTER_NONE)
+		return false;
+	const size_t unit = pcmk_unit(c->pacemaker, first);
+	VEC_FOREACH (const struct path_entry, entry, &path->entries) {
+		const uint32_t resource = path_needed(path, entry->vip, HOP_RESOURCE);
+		if (resource != PATH_NONE && path_hop(path, resource)->at == unit)
+			return true;
+	}
+	return c->balancer_count > 0 && pcmk_unit(c->pacemaker, c->balancers[0]) == unit;
+}
+
+static enum fault_depth fault_place_depth_by_subject(const struct path *path,
+						     const struct problem *p,
+						     const struct thing *whole)
+{
+	switch (whole->kind) {
+	case THING_CLUSTER: return DEPTH_CLUSTER;
+	case THING_NODE: return DEPTH_NODE;
+	case THING_SOURCE: return DEPTH_VIEW;
+	case THING_BACKEND: return p->about.kind == THING_FRONTEND ? DEPTH_FRONT : DEPTH_SERVERS;
+	case THING_HAPROXY:
+	case THING_CERTIFICATE:
+	case THING_VIP: return DEPTH_FRONT;
+	default: return fault_place_is_front(path, p) ? DEPTH_FRONT : DEPTH_DAEMON;
+	}
+}
+
+/* The subject decides, except for the codes that it says too little about. */
+static enum fault_depth fault_place_depth(const struct path *path, const struct problem *p,
+					  const struct thing *whole)
+{
+	switch (p->id) {
+	case PROBLEM_CLOCK_DIFFERS:
+	case PROBLEM_FEATURE_SET_MIXED:
+	case PROBLEM_FILESYSTEM_NEARLY_FULL:
+	case PROBLEM_HOLTER_CANNOT_NOTIFY:
+	case PROBLEM_HOLTER_CANNOT_RECORD:
+	case PROBLEM_JOB:
+	case PROBLEM_MAINTENANCE_MODE:
+	case PROBLEM_NODE_MAINTENANCE:
+	case PROBLEM_NO_STATS_SOCKET:
+	case PROBLEM_STONITH_DISABLED: return DEPTH_SETUP;
+	case PROBLEM_NODE_LOSS_NOT_SURVIVED:
+	case PROBLEM_NODE_NOT_FENCEABLE:
+	case PROBLEM_NO_DC:
+	case PROBLEM_QDEVICE_LOST:
+	case PROBLEM_QUORUM_MARGIN:
+	case PROBLEM_VIEWS_DIFFER:
+	case PROBLEM_VOTES_MISSING: return DEPTH_MARGIN;
+	case PROBLEM_PROBE_FAILED:
+	case PROBLEM_QUEUE_GROWING:
+	case PROBLEM_SERVER_FAILS_REQUESTS:
+	case PROBLEM_SERVER_OUTLIER:
+	case PROBLEM_TRAFFIC_STOPPED: return DEPTH_CLIENTS;
+	case PROBLEM_HAPROXY_CONF_INVALID:
+	case PROBLEM_HAPROXY_DOWN:
+	case PROBLEM_STOPPED_REPEATEDLY:
+	case PROBLEM_VRRP_FAULT: return DEPTH_FRONT;
+	case PROBLEM_DATABASE_REFUSES:
+	case PROBLEM_PROCESS_SUSPENDED:
+	case PROBLEM_UNIT_DOWN: return DEPTH_DAEMON;
+	case PROBLEM_MEMBERSHIP_DIFFERS:
+	case PROBLEM_NODE_SERVERS_DOWN:
+	case PROBLEM_NODE_UNSTABLE: return DEPTH_HOST;
+	case PROBLEM_LINK_ALL_DOWN: return DEPTH_NODE;
+	case PROBLEM_COROSYNC_DOWN:
+	case PROBLEM_PACEMAKER_NOT_RUNNING_HERE: return DEPTH_CLUSTER;
+	default: break;
+	}
+	if (p->kind == PROBLEM_UNREAD)
+		return p->stopped_hosts > 0 ? DEPTH_CLUSTER : DEPTH_VIEW;
+	return p->of_clients ? DEPTH_CLIENTS : fault_place_depth_by_subject(path, p, whole);
+}
+
+/* The node of all that a backend or a clone has lost, or NULL. */
+static const char *fault_place_only_node(const struct problems *problems, size_t root)
+{
+	const struct cluster *c = problems->path->cluster;
+	const char *only = bundle_host(c, problems->items[root].node);
+	if (only != NULL)
+		return only;
+	for (size_t i = root + 1, end = problem_effects_end(problems, root); i < end; i++) {
+		const struct problem *effect = &problems->items[i];
+		const char *node = bundle_host(c, effect->about.node);
+		if (node == NULL || effect->of_clients || effect->severity == SEVERITY_INFO)
+			continue;
+		if (only != NULL && !same_text(only, node))
+			return NULL;
+		only = node;
+	}
+	return only;
+}
+
+/* An error or a refused login is not among these, since it can come from what a daemon needs. */
+static bool fault_place_is_own_reason(enum reason_kind kind)
+{
+	switch (kind) {
+	case REASON_CONFIG:
+	case REASON_DISK_FULL:
+	case REASON_FILE_LIMIT:
+	case REASON_KEPT_STOPPED:
+	case REASON_KILLED:
+	case REASON_NO_INODES:
+	case REASON_NO_MEMORY:
+	case REASON_PORT_TAKEN:
+	case REASON_STORAGE: return true;
+	default: return false;
+	}
+}
+
+static bool fault_place_is_lost_node(const struct cluster *c, const struct problem *p)
+{
+	const struct cluster_node *node = cluster_node_find(c, subject_node(&p->about));
+	if (node == NULL || node->pcmk == NULL)
+		return false;
+	return p->id == PROBLEM_NODE_UNCLEAN && node->pcmk->online == TRI_FALSE;
+}
+
+struct fault_place fault_place_of(const struct problems *problems, size_t root)
+{
+	const struct path *path = problems->path;
+	const struct problem *p = &problems->items[root];
+	const enum reason_kind reason = p->reason == NULL ? REASON_UNKNOWN : p->reason->kind;
+	struct fault_place place = { .at = fault_place_whole(path, &p->about) };
+	place.depth = fault_place_depth(path, p, &place.at);
+	if (place.at.node == NULL && place.depth != DEPTH_CLUSTER)
+		place.at.node = fault_place_only_node(problems, root);
+	place.is_standing = place.depth == DEPTH_SETUP || problem_has_fact(p, GRADE_PLANNED) ||
+			    p->id == PROBLEM_NODE_LOSS_NOT_SURVIVED ||
+			    p->id == PROBLEM_NODE_NOT_FENCEABLE ||
+			    p->id == PROBLEM_FAILED_ACTION_OLD;
+	place.is_passing = p->over || reason == REASON_STARTING ||
+			   problem_has_fact(p, GRADE_IN_TRANSITION) ||
+			   p->id == PROBLEM_NODE_RECOVERING || p->id == PROBLEM_CLUSTER_STARTING;
+	place.is_explained =
+		(reason != REASON_UNKNOWN && reason != REASON_STARTING) || p->change != NULL;
+	place.is_primary = fault_place_is_own_reason(reason) ||
+			   p->id == PROBLEM_PROCESS_SUSPENDED ||
+			   p->id == PROBLEM_HAPROXY_CONF_INVALID;
+	place.is_lost_node =
+		place.depth == DEPTH_NODE && fault_place_is_lost_node(path->cluster, p);
+	return place;
+}
+
+bool fault_place_overlaps(const struct thing *a, const struct thing *b)
+{
+	return a->kind == b->kind && same_text(a->name, b->name) &&
+	       (a->node == NULL || b->node == NULL || same_text(a->node, b->node));
+}
+
+unsigned fault_place_strength(const struct fault_place *place)
+{
+	return 3U * place->depth + (place->is_passing ? 0U : 1U + place->is_explained);
+}

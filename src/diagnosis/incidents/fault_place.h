@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Locates a root cause on the path, whatever its code. */
+
+#pragma once
+
+#include "model/live_incident.h"
+
+struct cluster;
+
+/* The place of problems->items[root]. Its effects can narrow that down to a node. */
+struct fault_place fault_place_of(const struct problems *problems, size_t root);
+
+/* The whole that a thing is part of: a server's service, or an instance's clone, group or bundle. */
+struct thing fault_place_whole(const struct path *path, const struct thing *thing);
+
+/* Whether they are the same thing, and not on different nodes. */
+bool fault_place_overlaps(const struct thing *a, const struct thing *b);
+
+/* The higher, the better an explanation. */
+unsigned fault_place_strength(const struct fault_place *place);

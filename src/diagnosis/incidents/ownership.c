@@ -1,0 +1,273 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Decides which incident owns each root cause. */
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "diagnosis/incidents/claim.h"
+#include "diagnosis/incidents/fault_place.h"
+#include "diagnosis/incidents/update.h"
+
+/* Only so many incidents are asked whether they explain something, to keep the cost linear. */
+#define CLAIMANTS_MAX 64
+
+static int ownership_compare_roots(const void *left, const void *right)
+{
+	const struct incident_root *a = left;
+	const struct incident_root *b = right;
+	const int stronger =
+		(int)fault_place_strength(&b->place) - (int)fault_place_strength(&a->place);
+	return stronger != 0 ? stronger : (a->index > b->index) - (a->index < b->index);
+}
+
+/* The best explanations come first, so that they can claim the rest. */
+static struct incident_root *ownership_find_roots(const struct incident_update *update,
+						  size_t *count)
+{
+	const struct problems *problems = update->problems;
+	struct incident_root *roots =
+		arena_array_raw(update->scratch, problems->count, sizeof(*roots));
+	*count = 0;
+	for (size_t i = 0; i < problems->count; i++) {
+		const struct problem *p = &problems->items[i];
+		if (p->cause != PROBLEM_NO_CAUSE || p->severity <= SEVERITY_INFO)
+			continue;
+		roots[(*count)++] = (struct incident_root){
+			.index = i,
+			.problem = p,
+			.key = arena_printf(update->scratch, "%s:%s", p->code, p->subject),
+			.place = fault_place_of(problems, i),
+		};
+	}
+	qsort(roots, *count, sizeof(*roots), ownership_compare_roots);
+	return roots;
+}
+
+static void ownership_add(struct incident_update *update, struct incident_draft *draft,
+			  struct incident_root *root)
+{
+	root->next = NULL;
+	if (draft->first == NULL)
+		draft->first = root;
+	else
+		draft->last->next = root;
+	draft->last = root;
+	update->owners[root->index] = draft;
+}
+
+static struct incident_draft *ownership_open(struct incident_update *update,
+					     const struct incident_root *root)
+{
+	const bool is_witnessed = update->before != NULL;
+	struct incident_draft *draft = &update->drafts[update->count++];
+	*draft = (struct incident_draft){ .is_new = true };
+	draft->it = (struct live_incident){
+		.id = root->key,
+		.phase = LIVE_STANDING,
+		.cause = *root->problem,
+		.place = root->place,
+		.began_ms = root->problem->since_ms,
+		.seen_ms = update->now_ms,
+		.ended_ms = -1,
+		.active_ms = is_witnessed ? update->now_ms : -1,
+		.cause_gone_ms = -1,
+		.better_ms = -1,
+		.empty_ms = -1,
+	};
+	if (!is_witnessed)
+		return draft;
+	draft->it.id =
+		arena_printf(update->scratch, "%s@%" PRId64, root->key, update->now_ms / 1000);
+	if (draft->it.began_ms < 0)
+		draft->it.began_ms = update->now_ms;
+	return draft;
+}
+
+static bool ownership_is_timely(const struct incident_update *update,
+				const struct incident_draft *draft)
+{
+	return incident_is_within(update, draft->it.active_ms, INCIDENT_SPREAD_MS);
+}
+
+static bool ownership_claims(const struct incident_update *update,
+			     const struct incident_draft *draft, const struct incident_root *root)
+{
+	const struct live_incident *it = &draft->it;
+	if (it->merged_into != NULL)
+		return false;
+	if (it->phase != LIVE_OVER)
+		return claim_explains(update->problems->path, it, &root->place,
+				      ownership_is_timely(update, draft));
+	return update->is_continuous && !it->place.is_standing && !root->place.is_standing &&
+	       incident_is_within(update, it->ended_ms, INCIDENT_REOPEN_MS) &&
+	       claim_is_same_place(&it->place, &root->place);
+}
+
+/* Whether a root stays where it was. An incident that has no better one always keeps it. */
+static bool ownership_keeps(const struct incident_update *update,
+			    const struct incident_draft *draft, const struct incident_root *root)
+{
+	if (draft->first == NULL || draft->it.cause_gone_ms >= 0 ||
+	    root->place.depth <= DEPTH_MARGIN)
+		return true;
+	return root->problem->id == draft->first->problem->id ||
+	       ownership_claims(update, draft, root);
+}
+
+static struct incident_draft *ownership_find_claimant(const struct incident_update *update,
+						      const struct incident_root *root)
+{
+	struct incident_draft *best = NULL;
+	for (size_t i = 0; i < MIN(update->count, CLAIMANTS_MAX); i++) {
+		struct incident_draft *draft = &update->drafts[i];
+		if (!ownership_claims(update, draft, root))
+			continue;
+		if (draft->it.phase != LIVE_OVER &&
+		    claim_is_same_place(&draft->it.place, &root->place))
+			return draft;
+		if (best == NULL || (best->it.phase == LIVE_OVER && draft->it.phase != LIVE_OVER))
+			best = draft;
+	}
+	return best;
+}
+
+/* The same finding at several places at once is one fault, as when a deployment breaks them all. */
+static bool ownership_began_with(const struct incident_update *update,
+				 const struct incident_draft *alike,
+				 const struct incident_root *root)
+{
+	if (alike == NULL)
+		return false;
+	return alike->is_new || root->place.is_standing ||
+	       incident_is_within(update, alike->it.seen_ms, INCIDENT_CONFIRM_MS);
+}
+
+static void ownership_assign_roots(struct incident_update *update, struct incident_root *roots,
+				   size_t count)
+{
+	const struct problems *problems = update->problems;
+	struct incident_draft **lines =
+		arena_array(update->scratch, problems->count, sizeof(struct incident_draft *));
+	struct map former = { 0 };
+	for (size_t i = 0; i < update->count; i++) {
+		for (size_t k = 0; k < update->drafts[i].it.members.count; k++)
+			map_add(&former, update->drafts[i].it.members.items[k], i);
+	}
+	for (struct incident_root *root = roots; root < roots + count; root++) {
+		const size_t was = map_get(&former, root->key);
+		const size_t line = MIN(problem_group_leader(problems, root->index), root->index);
+		struct incident_draft *draft = NULL;
+		if (was != MAP_NONE && ownership_keeps(update, &update->drafts[was], root))
+			draft = &update->drafts[was];
+		else if (ownership_began_with(update, lines[line], root))
+			draft = lines[line];
+		else
+			draft = ownership_find_claimant(update, root);
+		if (draft == NULL)
+			draft = ownership_open(update, root);
+		ownership_add(update, draft, root);
+		lines[line] = draft;
+	}
+	map_done(&former);
+}
+
+/* Whether the rules now list the cause of `part` below a problem of `whole`. */
+static bool ownership_has_become_effect(const struct incident_update *update,
+					const struct incident_draft *whole,
+					const struct incident_draft *part)
+{
+	const struct problems *problems = update->problems;
+	const struct problem *cause = &part->it.cause;
+	for (const struct incident_root *root = whole->first; root != NULL; root = root->next) {
+		const size_t end = problem_effects_end(problems, root->index);
+		for (size_t i = root->index + 1; i < end; i++) {
+			if (problems->items[i].id == cause->id &&
+			    same_text(problems->items[i].subject, cause->subject))
+				return true;
+		}
+	}
+	return false;
+}
+
+static bool ownership_began_together(const struct incident_draft *a, const struct incident_draft *b)
+{
+	return llabs(a->it.seen_ms - b->it.seen_ms) < INCIDENT_SPREAD_MS;
+}
+
+static bool ownership_is_part(const struct incident_update *update,
+			      const struct incident_draft *whole, const struct incident_draft *part)
+{
+	if (whole == part || whole->first == NULL || part->is_new || part->it.phase == LIVE_OVER)
+		return false;
+	if (part->first == NULL && ownership_has_become_effect(update, whole, part))
+		return true;
+	if (!ownership_is_timely(update, whole) || part->it.active_ms < 0 ||
+	    fault_place_strength(&whole->it.place) < fault_place_strength(&part->it.place))
+		return false;
+	return (ownership_began_together(whole, part) || part->first == NULL) &&
+	       claim_explains(update->problems->path, &whole->it, &part->it.place, true);
+}
+
+/* A better explanation continues the incident of its first symptom. */
+static void ownership_inherit(struct incident_draft *whole, struct incident_draft *part)
+{
+	const struct incident_draft heir = *whole;
+	whole->is_new = false;
+	whole->it.id = part->it.id;
+	whole->it.seen_ms = part->it.seen_ms;
+	whole->it.began_ms = part->it.began_ms;
+	whole->it.relapses = part->it.relapses;
+	part->is_new = heir.is_new;
+	part->it.id = heir.it.id;
+	part->it.seen_ms = heir.it.seen_ms;
+	part->it.began_ms = heir.it.began_ms;
+}
+
+static void ownership_merge(struct incident_update *update, struct incident_draft *whole,
+			    struct incident_draft *part)
+{
+	const struct fault_place *place = &part->it.place;
+	const bool was_symptom = ownership_began_together(whole, part) ||
+				 (!place->is_primary && !place->is_standing);
+	if (was_symptom && (whole->is_new || part->it.seen_ms < whole->it.seen_ms))
+		ownership_inherit(whole, part);
+	for (struct incident_root *root = part->first, *next; root != NULL; root = next) {
+		next = root->next;
+		ownership_add(update, whole, root);
+	}
+	if (was_symptom) {
+		tolls_merge(&whole->it, &part->it, update->scratch);
+		whole->it.severity = severity_worse(whole->it.severity, part->it.severity);
+		whole->it.peak = severity_worse(whole->it.peak, part->it.peak);
+	}
+	part->first = part->last = NULL;
+	part->it.merged_into = whole->it.id;
+	part->it.phase = LIVE_OVER;
+	part->it.severity = SEVERITY_OK;
+	part->it.ended_ms = update->now_ms;
+}
+
+void ownership_assign(struct incident_update *update)
+{
+	size_t root_count;
+	struct incident_root *roots = ownership_find_roots(update, &root_count);
+	update->count = update->before == NULL ? 0 : update->before->count;
+	update->drafts = arena_array_raw(update->scratch, update->count + root_count,
+					 sizeof(*update->drafts));
+	update->owners = arena_array(update->scratch, update->problems->count,
+				     sizeof(struct incident_draft *));
+	for (size_t i = 0; i < update->count; i++)
+		update->drafts[i] = (struct incident_draft){ .it = update->before->items[i] };
+	ownership_assign_roots(update, roots, root_count);
+	for (size_t i = 0; i < update->count; i++) {
+		for (size_t k = 0; k < MIN(update->count, CLAIMANTS_MAX); k++) {
+			if (ownership_is_part(update, &update->drafts[i], &update->drafts[k]))
+				ownership_merge(update, &update->drafts[i], &update->drafts[k]);
+		}
+	}
+}

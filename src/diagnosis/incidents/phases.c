@@ -1,0 +1,200 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The course of one incident. A better explanation or a worse state shows at once. An improvement
+ * shows once it has lasted. */
+
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/incidents/claim.h"
+#include "diagnosis/incidents/fault_place.h"
+#include "diagnosis/incidents/update.h"
+#include "diagnosis/path/graph.h"
+#include "model/cluster.h"
+
+/* After a node or the cluster is back, its daemons get this long to start. */
+#define BOOT_MS 60000
+
+/* An incident ends no sooner after its last problem, by the number of its relapses. */
+static const int64_t quiet_ms[] = { 1500, 20000, INCIDENT_REOPEN_MS };
+
+static bool phases_is_cause(const struct live_incident *it, const struct incident_root *root)
+{
+	return root->problem->id == it->cause.id &&
+	       same_text(root->problem->subject, it->cause.subject);
+}
+
+/* The cause stays the lead until something explains more. NULL without a problem. */
+static const struct incident_root *phases_choose_lead(const struct incident_draft *draft)
+{
+	const struct incident_root *lead = draft->first;
+	for (const struct incident_root *root = lead; root != NULL; root = root->next) {
+		const unsigned strength =
+			fault_place_strength(&root->place) + phases_is_cause(&draft->it, root);
+		if (strength >
+		    fault_place_strength(&lead->place) + phases_is_cause(&draft->it, lead))
+			lead = root;
+	}
+	return lead;
+}
+
+/* Whether the lead takes the place of the cause, which may be an earlier state of itself. */
+static bool phases_is_new_cause(const struct incident_update *update,
+				const struct incident_draft *draft,
+				const struct incident_root *lead)
+{
+	const struct live_incident *it = &draft->it;
+	const struct fault_place *place = &lead->place;
+	const int64_t aftermath_ms = it->place.depth >= DEPTH_HOST ? BOOT_MS : INCIDENT_SPREAD_MS;
+	if (draft->is_new || !update->is_continuous || place->is_primary ||
+	    it->place.depth <= DEPTH_MARGIN)
+		return true;
+	if (it->cause_gone_ms >= 0 && !incident_is_within(update, it->active_ms, aftermath_ms))
+		return true;
+	if (place->is_passing && !it->place.is_passing &&
+	    (it->place.is_explained || it->place.depth >= DEPTH_FRONT || lead->problem->over))
+		return place->depth >= DEPTH_HOST && place->depth > it->place.depth;
+	return phases_is_cause(it, lead) || place->depth >= it->place.depth;
+}
+
+/* Codes of equal rank can alternate from poll to poll, as timeouts and errors do. */
+static bool phases_is_rewording(const struct incident_update *update,
+				const struct live_incident *it, const struct incident_root *lead)
+{
+	if (!update->is_continuous || phases_is_cause(it, lead) ||
+	    lead->problem->severity > it->severity || lead->place.depth != it->place.depth ||
+	    it->place.depth >= DEPTH_NODE || lead->place.is_explained > it->place.is_explained)
+		return false;
+	return it->cause_gone_ms < 0 ||
+	       incident_is_within(update, it->cause_gone_ms, INCIDENT_CONFIRM_MS);
+}
+
+static void phases_set_cause(const struct incident_update *update, struct live_incident *it,
+			     const struct incident_root *lead)
+{
+	const struct problems *problems = update->problems;
+	const struct problem known = it->cause;
+	const struct fault_place was = it->place;
+	if (!phases_is_cause(it, lead) && update->before != NULL)
+		it->active_ms = update->now_ms;
+	it->cause = *lead->problem;
+	it->place = lead->place;
+	it->cause_gone_ms = -1;
+	const size_t line = MIN(problem_group_leader(problems, lead->index), lead->index);
+	it->cause.said = *problem_statement(problems, line);
+	it->cause.text = text_or(problem_group_words(problems, line), it->cause.text);
+	if (!claim_is_same_place(&was, &it->place))
+		return;
+	it->place.is_lost_node |= was.is_lost_node && it->cause.id == PROBLEM_NODE_OFFLINE;
+	/* A host that stops answering takes its reason along, but the reason still holds. */
+	if (was.is_explained && !it->place.is_explained) {
+		it->place.is_explained = true;
+		it->cause.reason = known.reason;
+		it->cause.said.why = text_or(known.said.why, it->cause.said.why);
+	}
+}
+
+static void phases_explain(const struct incident_update *update, struct incident_draft *draft)
+{
+	struct live_incident *it = &draft->it;
+	const struct incident_root *lead = phases_choose_lead(draft);
+	it->lead = lead == NULL ? PROBLEM_NO_CAUSE : lead->index;
+	it->is_waiting = lead == NULL || !phases_is_new_cause(update, draft, lead);
+	if (!it->is_waiting && !phases_is_rewording(update, it, lead))
+		phases_set_cause(update, it, lead);
+	else if (it->cause_gone_ms < 0)
+		it->active_ms = it->cause_gone_ms = update->now_ms;
+
+	const bool is_reacting = update->problems->path->cluster->under_way > 0 &&
+				 incident_is_within(update, it->active_ms, INCIDENT_SPREAD_MS);
+	if (update->before != NULL && (is_reacting || (draft->down.count > 0 && !it->is_waiting)))
+		it->active_ms = update->now_ms;
+}
+
+static enum live_phase phases_observe(const struct incident_draft *draft)
+{
+	const struct live_incident *it = &draft->it;
+	if (draft->does_harm)
+		return LIVE_FAILING;
+	if (it->is_waiting || it->place.is_passing)
+		return LIVE_RECOVERING;
+	return it->place.is_standing ? LIVE_STANDING : LIVE_CONTAINED;
+}
+
+static enum severity phases_worst(const struct incident_draft *draft)
+{
+	enum severity worst = MIN(draft->it.severity, SEVERITY_WARNING);
+	for (const struct incident_root *root = draft->first; root != NULL; root = root->next)
+		worst = root == draft->first ? root->problem->severity
+					     : severity_worse(worst, root->problem->severity);
+	return worst;
+}
+
+/* Whether an incident without a problem has been quiet for long enough. */
+static bool phases_is_quiet(const struct incident_update *update, const struct live_incident *it)
+{
+	return !incident_is_within(update, it->empty_ms,
+				   quiet_ms[MIN(it->relapses, ARRAY_SIZE(quiet_ms) - 1)]);
+}
+
+static void phases_note_time(const struct incident_update *update, int64_t *since_ms, bool holds)
+{
+	if (!holds)
+		*since_ms = -1;
+	else if (*since_ms < 0)
+		*since_ms = update->now_ms;
+}
+
+static void phases_grade(const struct incident_update *update, struct incident_draft *draft)
+{
+	struct live_incident *it = &draft->it;
+	const enum live_phase phase = phases_observe(draft);
+	const enum severity severity = phases_worst(draft);
+	const bool is_empty = draft->first == NULL;
+	/* A single reading cannot wait, and a setting does not flap. */
+	const bool is_immediate = !update->is_continuous || it->phase == LIVE_STANDING;
+	phases_note_time(update, &it->empty_ms, is_empty);
+	phases_note_time(update, &it->better_ms,
+			 is_empty || phase < it->phase || severity < it->severity);
+	const bool is_confirmed =
+		is_immediate || (!incident_is_within(update, it->better_ms, INCIDENT_CONFIRM_MS) &&
+				 !incident_is_within(update, it->empty_ms, quiet_ms[0]));
+	if (is_empty && is_confirmed && (is_immediate || phases_is_quiet(update, it))) {
+		it->phase = LIVE_OVER;
+		it->severity = SEVERITY_OK;
+		it->ended_ms = it->empty_ms;
+		it->better_ms = -1;
+		return;
+	}
+	it->phase = is_confirmed ? phase : MAX(it->phase, phase);
+	it->severity = is_confirmed ? severity : severity_worse(it->severity, severity);
+	it->peak = severity_worse(it->peak, it->severity);
+	if (is_confirmed && !is_empty)
+		it->better_ms = -1;
+}
+
+void phases_advance(struct incident_update *update, struct incident_draft *draft)
+{
+	struct live_incident *it = &draft->it;
+	if (it->phase == LIVE_OVER && draft->first != NULL) {
+		it->phase = LIVE_RECOVERING;
+		it->relapses++;
+		it->ended_ms = -1;
+		it->active_ms = update->now_ms;
+		phases_set_cause(update, it, draft->first);
+	}
+	it->lead = PROBLEM_NO_CAUSE;
+	if (it->phase != LIVE_OVER) {
+		phases_explain(update, draft);
+		phases_grade(update, draft);
+	}
+	if (draft->down.count + draft->failing.count > 0 || it->phase != LIVE_FAILING) {
+		it->down = (struct names){ draft->down.items, draft->down.count };
+		it->failing = (struct names){ draft->failing.items, draft->failing.count };
+	}
+	if (it->phase != LIVE_OVER && (it->better_ms >= 0 || it->cause_gone_ms >= 0))
+		update->after->is_settling = true;
+}

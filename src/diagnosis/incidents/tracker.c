@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/incidents/tracker.h"
+
+#include <stdlib.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "diagnosis/incidents/fault_place.h"
+#include "diagnosis/incidents/group_similar.h"
+#include "diagnosis/incidents/update.h"
+
+/* Of the incidents that are over, so many are kept, for at most a day. */
+#define ENDED_KEPT 16
+
+#define TOUCHED_MAX 64
+
+/* Numbers the problems by the current order of the drafts. Returns whether a line spans two. */
+static bool tracker_number(const struct incident_update *update)
+{
+	const struct problems *problems = update->problems;
+	bool is_split = false;
+	for (size_t n = 0; n < update->count; n++) {
+		for (const struct incident_root *root = update->drafts[n].first; root != NULL;
+		     root = root->next) {
+			const size_t end = problem_effects_end(problems, root->index);
+			const size_t leader = problem_group_leader(problems, root->index);
+			for (size_t i = root->index; i < end; i++)
+				update->items[i].incident = (uint32_t)n + 1;
+			if (leader != PROBLEM_NO_CAUSE &&
+			    update->owners[leader] != update->owners[root->index])
+				is_split = true;
+		}
+	}
+	return is_split;
+}
+
+static void tracker_touch(struct things *touched, struct thing at, struct arena *arena)
+{
+	for (size_t i = 0; i < touched->count; i++) {
+		if (fault_place_overlaps(&touched->items[i], &at))
+			return;
+	}
+	subject_add_thing(touched, at, arena);
+}
+
+/* Remembers what the rules have traced to the cause, since that can outlast it. */
+static void tracker_note_effects(const struct incident_update *update, struct live_incident *it)
+{
+	const struct problems *problems = update->problems;
+	if (it->lead == PROBLEM_NO_CAUSE || it->is_waiting)
+		return;
+	const size_t end = problem_effects_end(problems, it->lead);
+	it->touched.cap = it->touched.count; /* adding one must copy the last state's array */
+	for (size_t i = it->lead;
+	     i < end && i < it->lead + TOUCHED_MAX && it->touched.count < TOUCHED_MAX; i++)
+		tracker_touch(&it->touched,
+			      fault_place_whole(problems->path, &problems->items[i].about),
+			      update->scratch);
+}
+
+static void tracker_list_roots(const struct incident_update *update, struct incident_draft *draft)
+{
+	struct live_incident *it = &draft->it;
+	size_t count = 0;
+	for (const struct incident_root *root = draft->first; root != NULL; root = root->next)
+		count++;
+	size_t *roots = arena_array(update->scratch, count, sizeof(*roots));
+	const char **keys = arena_array(update->scratch, count, sizeof(*keys));
+	size_t next = 1;
+	it->is_acked = it->is_acked || count > 0;
+	for (const struct incident_root *root = draft->first; root != NULL; root = root->next) {
+		const size_t at = root->index == it->lead ? 0 : next++;
+		roots[at] = root->index;
+		keys[at] = root->key;
+		it->is_acked = it->is_acked && root->problem->acked_until_ms > update->now_ms;
+	}
+	it->roots = roots;
+	it->root_count = count;
+	/* A problem that misses one poll returns to the same incident. */
+	if (count > 0 || it->phase == LIVE_OVER)
+		it->members = (struct names){ keys, count };
+}
+
+/* A restart now would interrupt what is recovering by itself. */
+static void tracker_advise_waiting(const struct incident_update *update,
+				   const struct live_incident *it)
+{
+	for (size_t i = 0; it->is_waiting && i < it->root_count; i++) {
+		struct problem *p = &update->items[it->roots[i]];
+		if (problem_with_steps(p)->steps.count > 0 && p->steps.items[0].kind == REMEDY_WAIT)
+			continue;
+		p->on_demand = NULL;
+		p->advice = (struct advice){ 0 };
+		p->steps = (struct remedy){ 0 };
+		remedy_add(&p->steps, update->problems->arena,
+			   remedy_wait(GOAL_PROBLEM_GONE, NULL,
+				       "wait: the cause is gone, and this should follow"));
+	}
+}
+
+/* Failing clients come first, then other faults, then what holter cannot see, then standing risks. */
+static int tracker_rank(const struct live_incident *it)
+{
+	int group = 2;
+	if (it->phase == LIVE_OVER)
+		return 0;
+	if (it->phase == LIVE_FAILING)
+		group = 3;
+	else if (it->phase == LIVE_STANDING)
+		group = 0;
+	else if (it->place.depth == DEPTH_VIEW && it->severity < SEVERITY_CRITICAL)
+		group = 1;
+	return group * SEVERITY_COUNT + (int)it->severity;
+}
+
+static int tracker_compare(const void *left, const void *right)
+{
+	const struct incident_draft *a = left;
+	const struct incident_draft *b = right;
+	const int64_t differences[] = {
+		tracker_rank(&b->it) - tracker_rank(&a->it),
+		b->it.ended_ms - a->it.ended_ms,
+		a->it.is_acked - b->it.is_acked,
+		(int64_t)b->it.toll_count - (int64_t)a->it.toll_count,
+		b->it.seen_ms - a->it.seen_ms,
+		(a->it.lead > b->it.lead) - (a->it.lead < b->it.lead),
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(differences); i++) {
+		if (differences[i] != 0)
+			return differences[i] < 0 ? -1 : 1;
+	}
+	return 0;
+}
+
+static bool tracker_is_kept(const struct incident_update *update,
+			    const struct incident_draft *draft)
+{
+	const struct live_incidents *all = update->after;
+	if (draft->it.phase != LIVE_OVER)
+		return true;
+	return !draft->is_new && all->count - all->open_count < ENDED_KEPT &&
+	       incident_is_within(update, draft->it.ended_ms, CLOCK_DAY_MS);
+}
+
+static void tracker_publish(struct incident_update *update, struct problems *problems)
+{
+	struct live_incidents *all = update->after;
+	qsort(update->drafts, update->count, sizeof(*update->drafts), tracker_compare);
+	tracker_number(update);
+	all->updated_ms = update->now_ms;
+	all->items = arena_array_raw(all->arena, update->count, sizeof(*all->items));
+	for (size_t i = 0; i < update->count; i++) {
+		if (!tracker_is_kept(update, &update->drafts[i]))
+			continue;
+		struct live_incident *it = &all->items[all->count++];
+		*it = update->drafts[i].it;
+		live_incident_detach(it, all->arena);
+		tracker_advise_waiting(update, it);
+		all->open_count += it->phase != LIVE_OVER;
+		problems->verdict = severity_worse(problems->verdict, it->severity);
+	}
+	problems->incidents = all;
+}
+
+void tracker_update(struct problems *problems, struct problem *items,
+		    const struct live_incidents *before, bool is_continuous, int64_t now_ms)
+{
+	struct incident_update update = {
+		.problems = problems,
+		.items = items,
+		.before = before,
+		.after = live_incidents_new(),
+		.is_continuous = is_continuous,
+		.now_ms = now_ms,
+		.scratch = arena_new(),
+	};
+	group_similar_find(problems, problems->arena);
+	ownership_assign(&update);
+	if (tracker_number(&update))
+		group_similar_find(problems, problems->arena);
+	tolls_count(&update);
+	for (size_t i = 0; i < update.count; i++) {
+		phases_advance(&update, &update.drafts[i]);
+		tracker_list_roots(&update, &update.drafts[i]);
+		tracker_note_effects(&update, &update.drafts[i].it);
+	}
+	tracker_publish(&update, problems);
+	arena_free(update.scratch);
+}

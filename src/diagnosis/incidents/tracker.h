@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Turns the problems of one moment into incidents. A pure function of the last incidents, the new
+ * problems and the time. */
+
+#pragma once
+
+#include "model/live_incident.h"
+
+/* Sets the incidents, lines and verdict of `problems`, and the incident of each of its `items`. An aftermath
+ * gets a wait for its steps. `before` is NULL at the first look. Unless `is_continuous`, the next look
+ * may be minutes away, so nothing waits for confirmation. */
+void tracker_update(struct problems *problems, struct problem *items,
+		    const struct live_incidents *before, bool is_continuous, int64_t now_ms);

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* One update of the incidents, as the files of this directory share it. */
+
+#pragma once
+
+#include "base/map.h"
+#include "model/live_incident.h"
+
+/* An improvement shows once it has lasted this long. */
+#define INCIDENT_CONFIRM_MS 4000
+
+/* Effects can show this long before or after their cause: a health check needs several intervals. */
+#define INCIDENT_SPREAD_MS 15000
+
+/* A fault that returns within this time reopens its incident. */
+#define INCIDENT_REOPEN_MS 60000
+
+/* A problem that is no effect of another one, and more than a notice. */
+struct incident_root {
+	size_t index; /* into the problems */
+	const struct problem *problem;
+	const char *key; /* as in live_incident.members */
+	struct fault_place place;
+	struct incident_root *next; /* of the same incident */
+};
+
+struct incident_services {
+	const char **items;
+	size_t count;
+	size_t cap;
+};
+
+/* An incident while it is updated. It borrows from its last state and from the problems. */
+struct incident_draft {
+	struct live_incident it;
+	bool is_new;
+	struct incident_root *first; /* the best explanation */
+	struct incident_root *last;
+	struct incident_services down; /* right now */
+	struct incident_services failing;
+	bool does_harm;
+};
+
+struct incident_update {
+	const struct problems *problems;
+	struct problem *items; /* the same as problems->items */
+	const struct live_incidents *before; /* NULL: this is the first look */
+	struct live_incidents *after;
+	bool is_continuous;
+	int64_t now_ms;
+	struct arena *scratch;
+	struct incident_draft *drafts;
+	size_t count;
+	struct incident_draft **owners; /* per problem, for a root; else NULL */
+};
+
+/* False for an unknown time. */
+static inline bool incident_is_within(const struct incident_update *update, int64_t since_ms,
+				      int64_t span_ms)
+{
+	return since_ms >= 0 && update->now_ms - since_ms < span_ms;
+}
+
+/* ownership.c: gives each root to an incident, which may be a new one, and merges incidents. */
+void ownership_assign(struct incident_update *update);
+
+/* tolls.c: finds the services that each incident hits, and adds up what it has cost them. */
+void tolls_count(struct incident_update *update);
+void tolls_merge(struct live_incident *into, const struct live_incident *from, struct arena *arena);
+
+/* phases.c: chooses an incident's explanation, phase and severity. */
+void phases_advance(struct incident_update *update, struct incident_draft *draft);

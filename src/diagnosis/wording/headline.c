@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/wording/headline.h"
+
+#include <inttypes.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/wording/sentence.h"
+
+static struct statement headline_cause(const struct live_incident *incident)
+{
+	struct statement said = incident->cause.said;
+	if (incident->place.is_lost_node)
+		return (struct statement){ .name = incident->place.at.node,
+					   .also = said.also,
+					   .verb = VERB_WAS,
+					   .state = "lost" };
+	said.reason = said.why = said.whys = said.then = NULL;
+	said.missed = (struct names){ 0 };
+	return said;
+}
+
+struct statement headline_subject(const struct live_incident *incident)
+{
+	const struct statement cause = headline_cause(incident);
+	if (incident->phase != LIVE_RECOVERING || incident->place.is_passing)
+		return cause;
+	struct statement said = { .name = "the cluster", .verb = VERB_IS, .state = "recovering" };
+	if (incident->place.depth == DEPTH_CLUSTER || cause.name == NULL)
+		return said;
+	said.kind = cause.kind;
+	said.kinds = cause.kinds;
+	said.name = cause.name;
+	said.also = cause.also;
+	if (incident->place.depth == DEPTH_NODE)
+		said.state = "back and recovering";
+	return said;
+}
+
+const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,
+			    struct arena *arena)
+{
+	const size_t count = incident->down.count + incident->failing.count;
+	const bool is_wide = incident->place.depth >= DEPTH_HOST;
+	if (incident->phase == LIVE_CONTAINED && is_wide && all->are_all_served)
+		return "all services are up";
+	if (count == 0)
+		return NULL;
+	if (incident->toll_count > 1 || (is_wide && all->service_count > 1))
+		return arena_printf(arena, "%zu of %zu services failing", count,
+				    MAX(count, all->service_count));
+	const char *service =
+		incident->down.count > 0 ? incident->down.items[0] : incident->failing.items[0];
+	if (same_text(service, incident->place.at.name) ||
+	    same_text(service, incident->cause.said.name))
+		return NULL;
+	return arena_printf(arena, "%s is failing", service);
+}
+
+const char *headline_text(const struct live_incidents *all, const struct live_incident *incident,
+			  struct arena *arena)
+{
+	const struct statement said = headline_subject(incident);
+	const char *subject = sentence_head(&said, arena);
+	const char *impact = headline_impact(all, incident, arena);
+	return impact == NULL ? subject : arena_printf(arena, "%s; %s", subject, impact);
+}
+
+static struct statement headline_in_past(struct statement said, struct arena *arena)
+{
+	static const struct {
+		enum verb verb;
+		const char *words;
+	} past[VERB_COUNT] = {
+		[VERB_IS] = { VERB_WAS, "" },
+		[VERB_IS_NOT] = { VERB_WAS, "not " },
+		[VERB_HAS] = { VERB_HAD, "" },
+		[VERB_DOES_NOT] = { VERB_NONE, "did not " },
+		[VERB_CANNOT] = { VERB_NONE, "could not " },
+		[VERB_KEEPS] = { VERB_NONE, "kept " },
+		[VERB_RUNS] = { VERB_NONE, "ran " },
+	};
+	const char *words = past[said.verb].words;
+	if (words == NULL)
+		return said;
+	if (said.also.count > 0)
+		said.state = text_or(said.states, said.state);
+	said.verb = past[said.verb].verb;
+	said.state = arena_printf(arena, "%s%s", words, text_or(said.state, ""));
+	said.states = NULL;
+	return said;
+}
+
+static void headline_add_tolls(struct bytes *out, const struct live_incident *incident)
+{
+	const bool is_one = incident->toll_count == 1;
+	struct live_toll sum = { .was_down = true };
+	for (size_t i = 0; i < incident->toll_count; i++) {
+		sum.was_down = sum.was_down && incident->tolls[i].was_down;
+		sum.failing_ms = MAX(sum.failing_ms, incident->tolls[i].failing_ms);
+		sum.failed_requests += incident->tolls[i].failed_requests;
+	}
+	if (is_one)
+		bytes_printf(out, "; %s was", incident->tolls[0].service);
+	else
+		bytes_printf(out, "; %zu services were", incident->toll_count);
+	bytes_printf(out, " %s for %s%s", sum.was_down ? "down" : "failing", is_one ? "" : "up to ",
+		     CLOCK_DURATION(MAX((sum.failing_ms + 500) / 1000, 1) * 1000));
+	if (sum.failed_requests > 0)
+		bytes_printf(out, "; %" PRId64 " request%s failed", sum.failed_requests,
+			     sum.failed_requests == 1 ? "" : "s");
+}
+
+const char *headline_summary(const struct live_incident *incident, struct arena *arena)
+{
+	const struct statement said = headline_in_past(headline_cause(incident), arena);
+	struct bytes out = { 0 };
+	bytes_append_string(&out, sentence_head(&said, arena));
+	if (incident->toll_count > 0)
+		headline_add_tolls(&out, incident);
+	else if (incident->began_ms >= 0 && incident->ended_ms >= incident->began_ms + 1000)
+		bytes_printf(
+			&out, "; over after %s",
+			CLOCK_DURATION((incident->ended_ms - incident->began_ms) / 1000 * 1000));
+	return arena_take(arena, &out);
+}

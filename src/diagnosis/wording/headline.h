@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A live incident in words, the same for every output. */
+
+#pragma once
+
+#include "model/live_incident.h"
+
+/* What broke, without the reason: "controller-1 was lost". Once the cause is gone, what is recovering. */
+struct statement headline_subject(const struct live_incident *incident);
+
+/* Who is affected, in words that only change with the phase: "11 of 13 services failing"; or NULL. */
+const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,
+			    struct arena *arena);
+
+/* Both in one line. */
+const char *headline_text(const struct live_incidents *all, const struct live_incident *incident,
+			  struct arena *arena);
+
+/* In the past tense: "controller-1 was lost; 11 services were down for 8s". */
+const char *headline_summary(const struct live_incident *incident, struct arena *arena);

@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/live_incident.h"
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "model/reason.h"
+
+struct live_incidents *live_incidents_new(void)
+{
+	struct arena *arena = arena_new();
+	struct live_incidents *all = arena_alloc(arena, sizeof(*all));
+	all->arena = arena;
+	return live_incidents_ref(all);
+}
+
+struct live_incidents *live_incidents_ref(struct live_incidents *all)
+{
+	if (all != NULL)
+		all->references++;
+	return all;
+}
+
+void live_incidents_unref(struct live_incidents *all)
+{
+	if (all != NULL && --all->references == 0)
+		arena_free(all->arena);
+}
+
+void live_incidents_clock_set(struct live_incidents *all, int64_t by_ms)
+{
+	if (all == NULL)
+		return;
+	all->updated_ms += by_ms;
+	for (size_t i = 0; i < all->count; i++) {
+		struct live_incident *it = &all->items[i];
+		int64_t *const times[] = { &it->began_ms,  &it->seen_ms,       &it->ended_ms,
+					   &it->active_ms, &it->cause_gone_ms, &it->better_ms,
+					   &it->empty_ms,  &it->cause.since_ms };
+		for (size_t k = 0; k < ARRAY_SIZE(times); k++) {
+			if (*times[k] >= 0)
+				*times[k] += by_ms;
+		}
+	}
+}
+
+static struct names live_incident_copy_names(struct names names, struct arena *arena)
+{
+	const char **items = arena_array(arena, names.count, sizeof(*items));
+	for (size_t i = 0; i < names.count; i++)
+		items[i] = arena_strdup(arena, names.items[i]);
+	return (struct names){ items, names.count };
+}
+
+static struct thing live_incident_copy_thing(struct thing thing, struct arena *arena)
+{
+	thing.name = arena_strdup(arena, thing.name);
+	thing.node = arena_strdup(arena, thing.node);
+	thing.proxy = arena_strdup(arena, thing.proxy);
+	return thing;
+}
+
+static struct statement live_incident_copy_statement(struct statement said, struct arena *arena)
+{
+	const char **const texts[] = { &said.kind,   &said.kinds, &said.name,  &said.state,
+				       &said.states, &said.from,  &said.place, &said.reason,
+				       &said.why,    &said.whys,  &said.then };
+	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
+		*texts[i] = arena_strdup(arena, *texts[i]);
+	said.missed = live_incident_copy_names(said.missed, arena);
+	said.also = live_incident_copy_names(said.also, arena);
+	said.also_on = live_incident_copy_names(said.also_on, arena);
+	return said;
+}
+
+static const struct reason *live_incident_copy_reason(const struct reason *reason,
+						      struct arena *arena)
+{
+	if (reason == NULL)
+		return NULL;
+	const struct reason copy = {
+		.kind = reason->kind,
+		.subject = arena_strdup(arena, reason->subject),
+		.text = arena_strdup(arena, reason->text),
+		.node = arena_strdup(arena, reason->node),
+		.name = arena_strdup(arena, reason->name),
+		.log_line = arena_strdup(arena, reason->log_line),
+		.healthy = reason->healthy,
+	};
+	return arena_copy(arena, &copy, 1, sizeof(copy));
+}
+
+static struct problem live_incident_copy_cause(const struct problem *p, struct arena *arena)
+{
+	return (struct problem){
+		.severity = p->severity,
+		.id = p->id,
+		.about = live_incident_copy_thing(p->about, arena),
+		.service = arena_strdup(arena, p->service),
+		.node = arena_strdup(arena, p->node),
+		.code = problem_code_name(p->id),
+		.subject = arena_strdup(arena, p->subject),
+		.kind = p->kind,
+		.hop = UINT32_MAX,
+		.said = live_incident_copy_statement(p->said, arena),
+		.text = arena_strdup(arena, p->text),
+		.brief = arena_strdup(arena, p->brief),
+		.evidence = arena_strdup(arena, p->evidence),
+		.reason = live_incident_copy_reason(p->reason, arena),
+		.since_ms = p->since_ms,
+		.of_clients = p->of_clients,
+		.over = p->over,
+		.by_person = p->by_person,
+		.basis = p->basis,
+		.cause = PROBLEM_NO_CAUSE,
+	};
+}
+
+void live_incident_detach(struct live_incident *incident, struct arena *arena)
+{
+	const struct things touched = incident->touched;
+	incident->id = arena_strdup(arena, incident->id);
+	incident->merged_into = arena_strdup(arena, incident->merged_into);
+	incident->cause = live_incident_copy_cause(&incident->cause, arena);
+	incident->place.at = live_incident_copy_thing(incident->place.at, arena);
+	incident->roots = arena_copy(arena, incident->roots, incident->root_count, sizeof(size_t));
+	incident->down = live_incident_copy_names(incident->down, arena);
+	incident->failing = live_incident_copy_names(incident->failing, arena);
+	incident->members = live_incident_copy_names(incident->members, arena);
+	incident->tolls =
+		arena_copy(arena, incident->tolls, incident->toll_count, sizeof(struct live_toll));
+	for (size_t i = 0; i < incident->toll_count; i++)
+		incident->tolls[i].service = arena_strdup(arena, incident->tolls[i].service);
+	incident->touched = (struct things){ 0 };
+	for (size_t i = 0; i < touched.count; i++)
+		subject_add_thing(&incident->touched,
+				  live_incident_copy_thing(touched.items[i], arena), arena);
+}
+
+static const struct live_incidents *live_incident_list(const struct problems *problems)
+{
+	static const struct live_incidents none;
+	return problems == NULL || problems->incidents == NULL ? &none : problems->incidents;
+}
+
+const struct live_incident *live_incident_first(const struct problems *problems)
+{
+	const struct live_incidents *all = live_incident_list(problems);
+	return all->open_count > 0 ? &all->items[0] : NULL;
+}
+
+const struct live_incident *live_incident_last_ended(const struct problems *problems)
+{
+	const struct live_incidents *all = live_incident_list(problems);
+	for (size_t i = all->open_count; i < all->count; i++) {
+		const struct live_incident *incident = &all->items[i];
+		if (incident->merged_into == NULL &&
+		    (!incident->place.is_standing || incident->toll_count > 0))
+			return incident;
+	}
+	return NULL;
+}
+
+const struct live_incident *live_incident_find(const struct problems *problems, const char *id)
+{
+	const struct live_incidents *all = live_incident_list(problems);
+	for (size_t i = 0; i < all->count; i++) {
+		if (same_text(all->items[i].id, id))
+			return &all->items[i];
+	}
+	return NULL;
+}
+
+const struct live_incident *live_incident_of(const struct problems *problems,
+					     const struct problem *problem)
+{
+	return problem->incident == 0 ? NULL : &problems->incidents->items[problem->incident - 1];
+}
+
+const char *live_incident_phase_word(enum live_phase phase)
+{
+#define X(id, word) [id] = (word),
+	static const char *const words[LIVE_PHASE_COUNT] = { LIVE_PHASES(X) };
+#undef X
+	return words[phase];
+}

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A live incident is what is wrong at one place, from the first symptom until recovery. It keeps
+ * its identity while problems come and go below it. diagnosis/incidents/tracker.h finds them. */
+
+#pragma once
+
+#include "model/problem.h"
+
+/* X(enumerator, word in JSON and in files), from good to bad. */
+#define LIVE_PHASES(X) \
+	X(LIVE_OVER, "over") \
+	X(LIVE_STANDING, "standing") /* a risk or planned work; nothing has broken */ \
+	X(LIVE_RECOVERING, "recovering") /* the cause is gone, but not its aftermath */ \
+	X(LIVE_CONTAINED, "contained") /* the cause remains; no client is known to fail */ \
+	X(LIVE_FAILING, "failing")
+
+/* How deep a problem lies. A deeper one is the better explanation. */
+#define FAULT_DEPTHS(X) \
+	X(DEPTH_SETUP, "setup") /* how the site or holter is set up; it explains nothing */ \
+	X(DEPTH_VIEW, "view") /* holter cannot read something */ \
+	X(DEPTH_MARGIN, "margin") /* the next failure would not be survived */ \
+	X(DEPTH_CLIENTS, "clients") /* requests or probes fail */ \
+	X(DEPTH_SERVERS, "servers") /* health checks fail */ \
+	X(DEPTH_FRONT, "front") /* a VIP or an HAProxy */ \
+	X(DEPTH_DAEMON, "daemon") /* a resource, a unit or its storage */ \
+	X(DEPTH_HOST, "host") /* much of what runs on one node */ \
+	X(DEPTH_NODE, "node") /* its membership */ \
+	X(DEPTH_CLUSTER, "cluster")
+
+#define X(id, word) id,
+enum live_phase { LIVE_PHASES(X) LIVE_PHASE_COUNT };
+enum fault_depth { FAULT_DEPTHS(X) FAULT_DEPTH_COUNT };
+#undef X
+
+/* Where a root cause lies, whatever its code. */
+struct fault_place {
+	enum fault_depth depth;
+	/* A whole clone, group or bundle, a service (THING_BACKEND), a node, and so on. Its node is
+	 * the only one that has the fault, or NULL. */
+	struct thing at;
+	bool is_standing; /* a risk or planned work */
+	bool is_explained; /* its reason or the change behind it is known */
+	bool is_primary; /* it failed by itself, and not for lack of something else */
+	bool is_passing; /* it is starting, moving or over */
+	bool is_lost_node;
+};
+
+/* What an incident has cost one service. */
+struct live_toll {
+	const char *service;
+	bool was_down; /* else only some of its requests failed */
+	bool is_failing; /* at the last update */
+	int64_t failing_ms;
+	int64_t failed_requests; /* 0: none were counted */
+	int64_t counted; /* the service's running total of those at the last update */
+};
+
+/* Times are wall clock, or -1. */
+struct live_incident {
+	const char *id; /* "node-unclean:node2@1798761600": its first problem, and when if known */
+	const char *merged_into; /* the id of the one that it turned out to be part of, or NULL */
+	enum live_phase phase;
+	enum severity severity; /* SEVERITY_OK once it is over */
+	enum severity peak;
+	unsigned relapses; /* how often it came back shortly after it had ended */
+
+	/* The best explanation so far, which may be no current problem. This copy has no steps, hop or
+	 * change, and its `said` covers all problems that share its line. */
+	struct problem cause;
+	struct fault_place place;
+
+	/* Indices into the problems that it was found with. There may be none for a few seconds. */
+	size_t lead; /* whose steps and evidence apply, or PROBLEM_NO_CAUSE */
+	const size_t *roots; /* all that are no effect of another problem; `lead` is the first */
+	size_t root_count;
+	bool is_acked; /* all of these are acknowledged */
+	bool is_waiting; /* only aftermath is left, so the step is to wait */
+
+	struct names down; /* services, while it is failing */
+	struct names failing; /* services that lose some requests, or are probably down */
+	struct live_toll *tolls; /* of each service that was among those */
+	size_t toll_count;
+
+	int64_t began_ms; /* -1: before holter looked */
+	int64_t seen_ms; /* for the first time */
+	int64_t ended_ms;
+
+	/* The rest is the tracker's memory. */
+	struct names members; /* "CODE:SUBJECT" of each root */
+	struct things touched; /* the places of its effects so far */
+	int64_t active_ms; /* when its cause last changed or did harm */
+	int64_t cause_gone_ms;
+	int64_t better_ms; /* since when it has been better than `phase` and `severity` say */
+	int64_t empty_ms; /* since when it has had no problem */
+};
+
+/* Shared by the problems and the history. It borrows nothing. */
+struct live_incidents {
+	struct arena *arena;
+	unsigned references;
+	/* The open ones by impact, so the first is the headline; then those that ended last. */
+	struct live_incident *items;
+	size_t count;
+	size_t open_count;
+	size_t service_count; /* of the site */
+	bool are_all_served; /* each of them is known to be up, and loses no request */
+	bool is_settling; /* time alone can change one */
+	int64_t updated_ms;
+};
+
+struct live_incidents *live_incidents_new(void);
+struct live_incidents *live_incidents_ref(struct live_incidents *all); /* NULL is fine */
+void live_incidents_unref(struct live_incidents *all); /* NULL is fine */
+
+/* Shifts all times after the wall clock was set by this much. `all` may be NULL. */
+void live_incidents_clock_set(struct live_incidents *all, int64_t by_ms);
+
+/* Replaces all that an incident borrows with copies in the arena. */
+void live_incident_detach(struct live_incident *incident, struct arena *arena);
+
+/* Each returns NULL if there is none. `problems` may be NULL. */
+const struct live_incident *live_incident_first(const struct problems *problems);
+const struct live_incident *live_incident_last_ended(const struct problems *problems);
+const struct live_incident *live_incident_find(const struct problems *problems, const char *id);
+const struct live_incident *live_incident_of(const struct problems *problems,
+					     const struct problem *problem);
+
+const char *live_incident_phase_word(enum live_phase phase);
