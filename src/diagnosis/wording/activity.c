@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/wording/activity.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/text.h"
+#include "diagnosis/wording/sentence.h"
+
+#define X(id, name, noun, doing) [id] = { (noun), (doing) },
+static const struct {
+	const char *noun;
+	const char *doing;
+} tasks[] = { AWAITED_TASKS(X) };
+#undef X
+
+/* "40s, usually 55s", with the parts that are known; or NULL. */
+static const char *activity_timing(const struct awaited_action *action, struct arena *arena)
+{
+	const char *waited = CLOCK_DURATION(action->waited_ms / 1000 * 1000);
+	const char *usual = CLOCK_DURATION((action->usual_ms + 500) / 1000 * 1000);
+	if (action->waited_ms < 1000)
+		return action->usual_ms < 1000 ? NULL : arena_printf(arena, "usually %s", usual);
+	if (action->usual_ms < 0)
+		return arena_printf(arena, "for %s", waited);
+	return arena_printf(arena, "%s, usually %s", waited,
+			    action->usual_ms < 1000 ? "under 1s" : usual);
+}
+
+struct statement activity_statement(const struct running_transition *transition,
+				    struct arena *arena)
+{
+	const struct awaited_action *action = &transition->awaited;
+	struct statement said = { .name = "Pacemaker",
+				  .verb = VERB_IS,
+				  .state = tasks[action->task].doing };
+	if (transition->total > 1)
+		said.then = arena_printf(arena, "%zu of about %zu actions done", transition->done,
+					 transition->total);
+	if (action->task == AWAITED_NOTHING)
+		return said;
+	said.reason = activity_timing(action, arena);
+	if (action->is_retry) {
+		said.verb = VERB_KEEPS;
+		said.state = arena_printf(arena, "trying to %s %s",
+					  running_transition_task_name(action->task), action->node);
+		return said;
+	}
+	said.state = arena_printf(arena, "%s%s %s", action->is_overdue ? "stuck " : "", said.state,
+				  text_or(action->label, action->node));
+	if (action->resource != NULL)
+		said.place = action->node;
+	return said;
+}
+
+const char *activity_of_problem(const struct problems *problems, size_t root, struct arena *arena)
+{
+	if (running_transition_of(problems, root) == NULL)
+		return NULL;
+	const struct statement said = activity_statement(problems->transition, arena);
+	return sentence_whole(&said, arena);
+}
+
+const char *activity_of_incident(const struct problems *problems,
+				 const struct live_incident *incident, struct arena *arena)
+{
+	const char *text = NULL;
+	for (size_t i = 0; i < incident->root_count && text == NULL; i++)
+		text = activity_of_problem(problems, incident->roots[i], arena);
+	return text;
+}
+
+const char *activity_action_name(const struct awaited_action *action, struct arena *arena)
+{
+	if (action->task == AWAITED_NOTHING)
+		return NULL;
+	return arena_printf(arena, "the %s of %s", tasks[action->task].noun,
+			    text_or(action->label, action->node));
+}
+
+const char *activity_trigger(const struct transition_trigger *trigger, struct arena *arena)
+{
+	switch (trigger->kind) {
+	case TRIGGER_CHANGE: return "the configuration was changed";
+	case TRIGGER_FAILURE:
+		return arena_printf(arena, "%s failed on %s", trigger->resource, trigger->node);
+	case TRIGGER_STANDBY: return arena_printf(arena, "%s went into standby", trigger->node);
+	case TRIGGER_NODE_JOINED: return arena_printf(arena, "%s came back", trigger->node);
+	case TRIGGER_NODE_LEFT: return arena_printf(arena, "%s left the cluster", trigger->node);
+	default: return NULL;
+	}
+}
