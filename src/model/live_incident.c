@@ -138,7 +138,7 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 				  live_incident_copy_thing(touched.items[i], arena), arena);
 }
 
-static const struct live_incidents *live_incident_list(const struct problems *problems)
+const struct live_incidents *live_incident_list(const struct problems *problems)
 {
 	static const struct live_incidents none;
 	return problems == NULL || problems->incidents == NULL ? &none : problems->incidents;

@@ -120,6 +120,9 @@ void live_incidents_clock_set(struct live_incidents *all, int64_t by_ms);
 /* Replaces all that an incident borrows with copies in the arena. */
 void live_incident_detach(struct live_incident *incident, struct arena *arena);
 
+/* Never NULL, even if `problems` is. */
+const struct live_incidents *live_incident_list(const struct problems *problems);
+
 /* Each returns NULL if there is none. `problems` may be NULL. */
 const struct live_incident *live_incident_first(const struct problems *problems);
 const struct live_incident *live_incident_last_ended(const struct problems *problems);
