@@ -174,22 +174,6 @@ static void demo_started(void *user, const struct error *err)
 		demo_await_event(simulation, simulation->event_every_ms / 3);
 }
 
-static void demo_make_cluster(struct demo_simulation *simulation)
-{
-	const struct demo_sources *sources = demo_sources(simulation->demo);
-	simulation->cluster = (struct cluster_settings){
-		.name = "overcloud",
-		.pacemaker = sources->pacemaker,
-		.corosync = sources->corosync,
-		.haproxy = arena_copy(simulation->arena, sources->haproxy, DEMO_NODES,
-				      sizeof(*sources->haproxy)),
-		.haproxy_count = DEMO_NODES,
-		.network = sources->network,
-		.network_count = DEMO_NODES,
-		.services = sources->pacemaker.inputs,
-	};
-}
-
 static void demo_do_manual_step(void *user, const struct remedy_step *step)
 {
 	const struct demo_simulation *simulation = user;
@@ -218,7 +202,7 @@ static bool demo_begin(void *user, struct io *io, void (*news)(void *news_user),
 	simulation->demo = demo_new(io, &options, err);
 	if (simulation->demo == NULL)
 		return false;
-	demo_make_cluster(simulation);
+	simulation->cluster = demo_settings(simulation->demo);
 	demo_start(simulation->demo, demo_started, simulation);
 	return true;
 }

@@ -208,6 +208,20 @@ const struct demo_sources *demo_sources(const struct demo *demo)
 	return &demo->sources;
 }
 
+struct cluster_settings demo_settings(struct demo *demo)
+{
+	return (struct cluster_settings){
+		.name = "overcloud",
+		.pacemaker = demo->sources.pacemaker,
+		.corosync = demo->sources.corosync,
+		.haproxy = demo->sources.haproxy,
+		.haproxy_count = DEMO_NODES,
+		.network = demo->sources.network,
+		.network_count = DEMO_NODES,
+		.services = demo->sources.pacemaker.inputs,
+	};
+}
+
 const char *demo_scheduler_error(const struct demo *demo)
 {
 	return demo->has_scheduler ? NULL : demo->scheduler_error.text;

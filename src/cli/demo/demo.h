@@ -18,6 +18,7 @@
 #include "cli/demo/options.h"
 #include "cli/demo/sources.h"
 #include "cli/demo/story.h"
+#include "config/cluster.h"
 
 struct demo;
 struct io;
@@ -39,6 +40,9 @@ void demo_free(struct demo *demo);
 
 /* Valid until demo_free(). */
 const struct demo_sources *demo_sources(const struct demo *demo);
+
+/* The cluster that has those sources. */
+struct cluster_settings demo_settings(struct demo *demo);
 
 /* Time has passed: moves sessions and counters, carries the present event on, and writes the files of
  * HAProxy and corosync again. `now_ms`: wall clock; one that steps back is taken as no time. */

@@ -1,0 +1,216 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Watches the demo with a whole engine on the fake clock, as an operator watches the console.
+ * WATCH_SEED=N prints the timeline of that seed instead. */
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "cli/demo/demo.h"
+#include "diagnosis/changes/events.h"
+#include "diagnosis/wording/headline.h"
+#include "engine/engine.h"
+#include "report/problems/problem_card.h"
+#include "support/io_run.h"
+#include "support/stage.h"
+#include "support/test.h"
+
+#define EVENT_S 45
+#define EVENTS  13
+
+struct watcher {
+	struct stage *stage;
+	struct arena *arena;
+	struct cluster_settings settings;
+	struct discovery discovery;
+	struct engine *engine;
+	struct bytes timeline;
+	size_t changes; /* of the demo, that the engine was told of */
+	uint64_t last_event;
+	const char *headline; /* as a gist */
+	const char *details;
+	unsigned headlines;
+};
+
+static void ignore_change(UNUSED void *user)
+{
+}
+
+static bool is_quiet(void *user)
+{
+	const struct stage *stage = user;
+	return io_pending(stage->run->io) == 0;
+}
+
+/* Children take no time on the fake clock. */
+static void finish_work(struct stage *stage)
+{
+	for (io_run_advance(stage->run, 0); !is_quiet(stage); io_run_advance(stage->run, 0))
+		run_until(stage->run, is_quiet, stage);
+}
+
+/* A line without its figures, whose changes are no news. Digits in names stay. */
+static const char *gist_of(const char *text, struct arena *arena)
+{
+	struct bytes gist = { 0 };
+	for (const char *s = text; *s != '\0';) {
+		const char c = *s++;
+		bytes_append(&gist, &c, 1);
+		if (c == ' ' || c == '(')
+			s += strspn(s, "0123456789");
+	}
+	return text_or(arena_take(arena, &gist), "");
+}
+
+static void note(struct watcher *watcher, const char *label, const char *text)
+{
+	const int64_t second = (watcher->stage->now_ms - STAGE_START_MS) / 1000;
+	while (*text != '\0') {
+		const int len = (int)strcspn(text, "\n");
+		bytes_printf(&watcher->timeline, "%3" PRId64 " %s %.*s\n", second, label, len,
+			     text);
+		text += len + (text[len] == '\n');
+	}
+}
+
+/* Returns whether the text differs from the last one by more than figures. */
+static bool note_change(struct watcher *watcher, const char *label, const char *text,
+			const char **last)
+{
+	const char *gist = gist_of(text, watcher->arena);
+	if (same_text(gist, *last))
+		return false;
+	*last = gist;
+	note(watcher, label, text);
+	return true;
+}
+
+static const char *describe_headline(const struct problems *problems, struct arena *arena)
+{
+	const struct live_incident *first = live_incident_first(problems);
+	if (first == NULL)
+		return "ok";
+	return arena_printf(arena, "%s %s", severity_name(problems->verdict),
+			    headline_text(problems->incidents, first, arena));
+}
+
+static const char *describe_roots(const struct world_cluster *wc, struct arena *arena)
+{
+	const struct live_incidents *all = wc->problems->incidents;
+	struct bytes out = { 0 };
+	for (size_t i = 0; i < all->open_count; i++) {
+		const struct live_incident *incident = &all->items[i];
+		bytes_printf(&out, "[%s] %s\n", live_incident_phase_word(incident->phase),
+			     incident->id);
+		for (size_t k = 0; k < incident->root_count; k++) {
+			const struct problem *p = &wc->problems->items[incident->roots[k]];
+			bytes_printf(&out, "  %s %s: %s\n", severity_name(p->severity), p->code,
+				     p->text);
+		}
+		if (incident->lead == PROBLEM_NO_CAUSE)
+			continue;
+		const struct problem_card card =
+			problem_card(wc, incident->lead, clock_wall_ms(), arena);
+		bytes_printf(&out, "    why: %s | next: %s | %s\n", text_or(card.why, "-"),
+			     text_or(card.command, "-"), text_or(card.otherwise, "-"));
+	}
+	return text_or(arena_take(arena, &out), "");
+}
+
+static void look(struct watcher *watcher)
+{
+	const struct world_cluster wc = engine_world(watcher->engine);
+	note(watcher, "DEMO", text_or(watcher->stage->said.data, ""));
+	bytes_reset(&watcher->stage->said);
+	for (size_t i = events_count(wc.events); i-- > 0;) {
+		const struct event *event = events_newest(wc.events, i);
+		if (event->number > watcher->last_event)
+			note(watcher, "event", event->text);
+	}
+	watcher->last_event = wc.events->last_number;
+	watcher->headlines +=
+		note_change(watcher, "HEADLINE", describe_headline(wc.problems, watcher->arena),
+			    &watcher->headline);
+	note_change(watcher, " ", describe_roots(&wc, watcher->arena), &watcher->details);
+}
+
+static void watch_for(struct watcher *watcher, int seconds)
+{
+	struct stage *stage = watcher->stage;
+	for (int i = 0; i < seconds; i++) {
+		demo_tick(stage->demo, stage->now_ms += 1000);
+		finish_work(stage);
+		if (watcher->changes != stage->changes)
+			engine_refresh(watcher->engine);
+		watcher->changes = stage->changes;
+		finish_work(stage);
+		io_run_advance(stage->run, 1000);
+		engine_tick(watcher->engine);
+		finish_work(stage);
+		look(watcher);
+	}
+}
+
+static void watch_begin(struct watcher *watcher, struct stage *stage, uint64_t seed)
+{
+	/* A job's engine simulates no node losses, which would take most of the time. */
+	const struct engine_options options = {
+		.interval_ms = -1, .timeout_ms = -1, .for_job = true, .changed = ignore_change
+	};
+	struct clock_fake *clock = &stage->run->clock;
+	clock->wall_ahead_us = (STAGE_START_MS + 1000) * 1000 - clock->mono_us;
+	demo_free(stage->demo);
+	stage_open(stage, seed);
+	stage_start(stage);
+	*watcher = (struct watcher){ .stage = stage,
+				     .arena = arena_new(),
+				     .settings = demo_settings(stage->demo),
+				     .headline = "ok" };
+	const struct discover_places places = discover_here(watcher->arena);
+	watcher->discovery = discover(&watcher->settings, &places, watcher->arena);
+	watcher->engine =
+		engine_new(stage->run->io, &watcher->settings, &watcher->discovery, &options);
+	engine_start(watcher->engine);
+	watch_for(watcher, EVENT_S / 3);
+}
+
+static void watch_end(struct watcher *watcher)
+{
+	engine_free(watcher->engine);
+	bytes_done(&watcher->timeline);
+	arena_free(watcher->arena);
+}
+
+static void watch_story(struct watcher *watcher)
+{
+	for (int i = 0; i < EVENTS; i++) {
+		demo_event(watcher->stage->demo, watcher->stage->now_ms + 1000);
+		watch_for(watcher, EVENT_S);
+	}
+}
+
+static void print_timeline(void **state)
+{
+	struct watcher watcher;
+	watch_begin(&watcher, *state, strtoull(getenv("WATCH_SEED"), NULL, 10));
+	watch_story(&watcher);
+	printf("%s%u headlines in %d events\n", watcher.timeline.data, watcher.headlines, EVENTS);
+	watch_end(&watcher);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, stage_set_up, stage_tear_down)
+
+int main(void)
+{
+	if (!stage_is_possible())
+		return 77;
+	setenv("XDG_STATE_HOME", "/proc/none", 1);
+	const struct CMUnitTest printing[] = { TEST(print_timeline) };
+	return cmocka_run_group_tests(printing, NULL, NULL);
+}
