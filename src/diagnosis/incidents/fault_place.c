@@ -177,6 +177,7 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 	place.is_passing = p->over || reason == REASON_STARTING ||
 			   problem_has_fact(p, GRADE_IN_TRANSITION) ||
 			   p->id == PROBLEM_NODE_RECOVERING || p->id == PROBLEM_CLUSTER_STARTING;
+	place.is_passing = place.is_passing && !place.is_standing;
 	place.is_explained =
 		(reason != REASON_UNKNOWN && reason != REASON_STARTING) || p->change != NULL;
 	place.is_primary = fault_place_is_own_reason(reason) ||

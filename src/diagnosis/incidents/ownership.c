@@ -103,9 +103,12 @@ static bool ownership_claims(const struct incident_update *update,
 	if (it->phase != LIVE_OVER)
 		return claim_explains(update->problems->path, it, &root->place,
 				      ownership_is_timely(update, draft));
-	return update->is_continuous && !it->place.is_standing && !root->place.is_standing &&
-	       incident_is_within(update, it->ended_ms, INCIDENT_REOPEN_MS) &&
-	       claim_is_same_place(&it->place, &root->place);
+	if (!update->is_continuous || it->place.is_standing || root->place.is_standing)
+		return false;
+	if (claim_is_same_place(&it->place, &root->place))
+		return incident_is_within(update, it->ended_ms, INCIDENT_REOPEN_MS);
+	return incident_is_within(update, it->ended_ms, INCIDENT_SPREAD_MS) &&
+	       claim_explains(update->problems->path, it, &root->place, root->place.is_passing);
 }
 
 /* Whether a root stays where it was. An incident that has no better one always keeps it. */
@@ -228,12 +231,22 @@ static void ownership_inherit(struct incident_draft *whole, struct incident_draf
 	part->it.began_ms = heir.it.began_ms;
 }
 
+/* Otherwise it was an earlier fault, which the new one only masks. A daemon's fault can take
+ * minutes to show, but the loss of a node cannot. */
+static bool ownership_was_symptom(const struct incident_draft *whole,
+				  const struct incident_draft *part)
+{
+	const struct fault_place *place = &part->it.place;
+	if (ownership_began_together(whole, part))
+		return true;
+	return whole->it.place.depth < DEPTH_NODE && !part->it.is_waiting && !place->is_standing &&
+	       !place->is_passing;
+}
+
 static void ownership_merge(struct incident_update *update, struct incident_draft *whole,
 			    struct incident_draft *part)
 {
-	const struct fault_place *place = &part->it.place;
-	const bool was_symptom = ownership_began_together(whole, part) ||
-				 (!place->is_primary && !place->is_standing);
+	const bool was_symptom = ownership_was_symptom(whole, part);
 	if (was_symptom && (whole->is_new || part->it.seen_ms < whole->it.seen_ms))
 		ownership_inherit(whole, part);
 	for (struct incident_root *root = part->first, *next; root != NULL; root = next) {

@@ -52,10 +52,12 @@ static bool phases_is_new_cause(const struct incident_update *update,
 	if (draft->is_new || !update->is_continuous || place->is_primary ||
 	    it->place.depth <= DEPTH_MARGIN)
 		return true;
+	if (lead->problem->over && !it->cause.over && !place->is_standing)
+		return false;
 	if (it->cause_gone_ms >= 0 && !incident_is_within(update, it->active_ms, aftermath_ms))
 		return true;
 	if (place->is_passing && !it->place.is_passing &&
-	    (it->place.is_explained || it->place.depth >= DEPTH_FRONT || lead->problem->over))
+	    (it->place.is_explained || it->place.depth >= DEPTH_FRONT))
 		return place->depth >= DEPTH_HOST && place->depth > it->place.depth;
 	return phases_is_cause(it, lead) || place->depth >= it->place.depth;
 }
@@ -176,16 +178,25 @@ static void phases_grade(const struct incident_update *update, struct incident_d
 		it->better_ms = -1;
 }
 
+/* The fault is back, or its aftermath came late. */
+static void phases_reopen(const struct incident_update *update, struct live_incident *it,
+			  const struct incident_root *root)
+{
+	it->phase = LIVE_RECOVERING;
+	it->ended_ms = -1;
+	if (root->place.is_passing || !claim_is_same_place(&it->place, &root->place))
+		return;
+	it->relapses++;
+	it->active_ms = update->now_ms;
+	it->place = root->place; /* the last reason may not be this one's */
+	phases_set_cause(update, it, root);
+}
+
 void phases_advance(struct incident_update *update, struct incident_draft *draft)
 {
 	struct live_incident *it = &draft->it;
-	if (it->phase == LIVE_OVER && draft->first != NULL) {
-		it->phase = LIVE_RECOVERING;
-		it->relapses++;
-		it->ended_ms = -1;
-		it->active_ms = update->now_ms;
-		phases_set_cause(update, it, draft->first);
-	}
+	if (it->phase == LIVE_OVER && draft->first != NULL)
+		phases_reopen(update, it, draft->first);
 	it->lead = PROBLEM_NO_CAUSE;
 	if (it->phase != LIVE_OVER) {
 		phases_explain(update, draft);

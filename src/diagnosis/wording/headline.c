@@ -13,14 +13,54 @@
 #include "base/text.h"
 #include "diagnosis/wording/sentence.h"
 
+static bool headline_is_resource_failure(enum problem_code code)
+{
+	return code == PROBLEM_RESOURCE_FAILED || code == PROBLEM_FAILED_ACTION ||
+	       code == PROBLEM_FAILED_ACTION_OLD;
+}
+
+/* Some faults pass through several codes within seconds. These words are true of them all. The
+ * state is NULL for any other fault. */
+static struct statement headline_generalize(const struct live_incident *incident)
+{
+	const struct fault_place *place = &incident->place;
+	const struct problem *cause = &incident->cause;
+	const bool is_single = cause->said.also.count + cause->said.also_on.count == 0;
+	struct statement said = { .name = place->at.name, .place = place->at.node };
+	if (place->is_lost_node)
+		return (struct statement){ .name = place->at.node,
+					   .also = cause->said.also,
+					   .verb = VERB_WAS,
+					   .state = "lost" };
+	if (is_single && place->at.node != NULL && headline_is_resource_failure(cause->id)) {
+		said.name = text_or(cause->said.name, said.name);
+		said.verb = VERB_FAILED;
+		said.state = "";
+	}
+	if (place->at.kind != THING_BACKEND || place->depth > DEPTH_SERVERS || place->is_standing ||
+	    cause->over)
+		return said;
+	said.verb = VERB_IS;
+	if (is_single && place->at.node != NULL && cause->id != PROBLEM_BACKEND_DOWN &&
+	    (cause->kind != PROBLEM_RISK || cause->id == PROBLEM_SERVER_FLAPPING))
+		said.state = "unhealthy";
+	else if (cause->of_clients && cause->kind == PROBLEM_LOSS)
+		said = (struct statement){ .name = is_single ? said.name : "more than one service",
+					   .verb = VERB_IS,
+					   .state = "failing requests" };
+	return said;
+}
+
+bool headline_is_general(const struct live_incident *incident)
+{
+	return headline_generalize(incident).state != NULL;
+}
+
 static struct statement headline_cause(const struct live_incident *incident)
 {
 	struct statement said = incident->cause.said;
-	if (incident->place.is_lost_node)
-		return (struct statement){ .name = incident->place.at.node,
-					   .also = said.also,
-					   .verb = VERB_WAS,
-					   .state = "lost" };
+	if (headline_is_general(incident))
+		return headline_generalize(incident);
 	said.reason = said.why = said.whys = said.then = NULL;
 	said.missed = (struct names){ 0 };
 	return said;
@@ -52,7 +92,7 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 		return "all services are up";
 	if (count == 0)
 		return NULL;
-	if (incident->toll_count > 1 || (is_wide && all->service_count > 1))
+	if (all->service_count > 1)
 		return arena_printf(arena, "%zu of %zu services failing", count,
 				    MAX(count, all->service_count));
 	const char *service =

@@ -10,6 +10,9 @@
 /* What broke, without the reason: "controller-1 was lost". Once the cause is gone, what is recovering. */
 struct statement headline_subject(const struct live_incident *incident);
 
+/* Whether that is more general than the cause's own statement, which is then worth showing too. */
+bool headline_is_general(const struct live_incident *incident);
+
 /* Who is affected, in words that only change with the phase: "11 of 13 services failing"; or NULL. */
 const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,
 			    struct arena *arena);

@@ -1,0 +1,276 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The tracker alone: chosen problems on the path of a healthy site, one look each second. */
+
+#include "support/test.h"
+
+#include "base/arena.h"
+#include "base/mem.h"
+#include "diagnosis/incidents/tracker.h"
+#include "diagnosis/path/build.h"
+#include "diagnosis/rules/problems.h"
+#include "diagnosis/wording/headline.h"
+#include "model/reason.h"
+#include "support/scenes.h"
+
+static struct scene scene;
+static struct problems *problems;
+static int64_t now_ms;
+static bool is_continuous;
+
+static struct problem make(enum problem_code id, struct thing about)
+{
+	const struct problem_rule *rule = problem_rule_of(id);
+	return (struct problem){
+		.id = id,
+		.code = problem_code_name(id),
+		.subject = about.name,
+		.about = about,
+		.severity = rule->severity,
+		.kind = rule->kind,
+		.said = { .name = about.name, .verb = VERB_IS, .state = problem_code_name(id) },
+		.text = "",
+		.since_ms = -1,
+		.cause = PROBLEM_NO_CAUSE,
+	};
+}
+
+static struct problem on_node(enum problem_code id, const char *node)
+{
+	return make(id, (struct thing){ THING_NODE, node, NULL, NULL });
+}
+
+static struct problem server_down(const char *backend, const char *node)
+{
+	const char *name = arena_printf(scene.arena, "%s/%s", backend, node);
+	return make(PROBLEM_SERVER_DOWN, (struct thing){ THING_SERVER, name, node, backend });
+}
+
+static struct problem errors(const char *backend)
+{
+	struct problem p = make(PROBLEM_APPLICATION_ERRORS,
+				(struct thing){ THING_BACKEND, backend, NULL, backend });
+	p.of_clients = true;
+	return p;
+}
+
+static struct problem because(struct problem p, enum reason_kind kind)
+{
+	p.reason = arena_copy(scene.arena, &(struct reason){ .kind = kind }, 1, sizeof(*p.reason));
+	p.said.why = reason_kind_word(kind);
+	return p;
+}
+
+static struct problem effect(struct problem p)
+{
+	p.cause = 0;
+	return p;
+}
+
+static void look(int seconds, const struct problem *found, size_t count)
+{
+	while (seconds-- > 0) {
+		struct problems *next = xcalloc(1, sizeof(*next));
+		next->arena = arena_new();
+		struct problem *items = arena_copy(next->arena, found, count, sizeof(*found));
+		next->items = items;
+		next->count = count;
+		next->path = path_build(scene.cluster);
+		now_ms += 1000;
+		tracker_update(next, items, problems == NULL ? NULL : problems->incidents,
+			       is_continuous, now_ms);
+		problems_free(problems);
+		problems = next;
+	}
+}
+
+#define SEE(seconds, ...) \
+	look(seconds, (struct problem[]){ __VA_ARGS__ }, \
+	     ARRAY_SIZE(((struct problem[]){ __VA_ARGS__ })))
+#define CALM(seconds) look(seconds, NULL, 0)
+
+static const struct live_incident *only(void)
+{
+	assert_int_equal(problems->incidents->open_count, 1);
+	return live_incident_first(problems);
+}
+
+static const char *only_id(void)
+{
+	return arena_strdup(scene.arena, only()->id);
+}
+
+static const char *headline(void)
+{
+	return headline_text(problems->incidents, live_incident_first(problems), scene.arena);
+}
+
+static int set_up(void **state)
+{
+	scene_healthy(&scene);
+	if (scene.arena == NULL)
+		scene.arena = arena_new();
+	now_ms = INT64_C(1800000000000);
+	is_continuous = true;
+	CALM(1);
+	return 0;
+}
+
+static int tear_down(void **state)
+{
+	problems_free(problems);
+	problems = NULL;
+	scene_done(&scene);
+	return 0;
+}
+
+static void a_node_loss_keeps_the_identity_of_its_first_symptom(void **state)
+{
+	SEE(2, server_down("neutron", "ctl2"));
+	const char *id = only_id();
+	SEE(5, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"), server_down("neutron", "ctl2"));
+	assert_string_equal(only()->id, id);
+	assert_int_equal(only()->cause.id, PROBLEM_NODE_UNCLEAN);
+	SEE(100, on_node(PROBLEM_NODE_OFFLINE, "ctl2"));
+	SEE(30, server_down("nova_osapi", "ctl2"));
+	assert_string_equal(only()->id, id);
+	assert_string_equal(headline(), "ctl2 is back and recovering");
+	assert_int_equal(problems->items[0].steps.items[0].kind, REMEDY_WAIT);
+	CALM(5);
+	assert_int_equal(problems->incidents->count, 1);
+	assert_string_equal(live_incident_last_ended(problems)->id, id);
+}
+
+static void an_aftermath_that_stays_gets_its_own_steps(void **state)
+{
+	SEE(5, on_node(PROBLEM_NODE_OFFLINE, "ctl2"));
+	SEE(59, server_down("neutron", "ctl2"));
+	assert_true(only()->is_waiting);
+	SEE(3, server_down("neutron", "ctl2"));
+	assert_false(only()->is_waiting);
+	assert_string_equal(headline(), "neutron is unhealthy on ctl2");
+}
+
+static void a_second_fault_is_a_second_incident_at_once(void **state)
+{
+	const struct problem lost = on_node(PROBLEM_NODE_OFFLINE, "ctl2");
+	SEE(1, lost, server_down("neutron", "ctl1"));
+	assert_int_equal(problems->incidents->open_count, 2);
+	SEE(60, lost);
+	SEE(1, lost, errors("nova_osapi"));
+	assert_int_equal(problems->incidents->open_count, 2);
+	assert_int_equal(live_incident_first(problems)->cause.id, PROBLEM_APPLICATION_ERRORS);
+}
+
+static void a_returning_node_does_not_explain_a_full_disk(void **state)
+{
+	SEE(5, on_node(PROBLEM_NODE_OFFLINE, "ctl2"));
+	SEE(1, because(server_down("neutron", "ctl2"), REASON_DISK_FULL));
+	assert_false(live_incident_of(problems, &problems->items[0])->is_waiting);
+}
+
+static void a_node_loss_does_not_continue_an_old_fault(void **state)
+{
+	SEE(120, server_down("neutron", "ctl2"));
+	const char *id = only_id();
+	SEE(1, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"), effect(server_down("neutron", "ctl2")));
+	assert_string_not_equal(only()->id, id);
+	assert_string_equal(live_incident_find(problems, id)->merged_into, only()->id);
+}
+
+static void a_known_reason_is_kept(void **state)
+{
+	SEE(1, because(server_down("neutron", "ctl2"), REASON_DISK_FULL));
+	SEE(120, server_down("neutron", "ctl2"));
+	assert_int_equal(only()->cause.reason->kind, REASON_DISK_FULL);
+	SEE(1, because(server_down("neutron", "ctl2"), REASON_CONFIG));
+	assert_int_equal(only()->cause.reason->kind, REASON_CONFIG);
+}
+
+static void only_an_improvement_waits(void **state)
+{
+	SEE(1, server_down("neutron", "ctl2"));
+	SEE(1, errors("neutron"), server_down("neutron", "ctl2"));
+	assert_int_equal(only()->severity, SEVERITY_CRITICAL);
+	CALM(3);
+	assert_int_equal(problems->verdict, SEVERITY_CRITICAL);
+	assert_true(problems->incidents->is_settling);
+	CALM(2);
+	assert_int_equal(problems->verdict, SEVERITY_OK);
+	assert_false(problems->incidents->is_settling);
+}
+
+static void a_single_reading_does_not_wait(void **state)
+{
+	is_continuous = false;
+	SEE(1, errors("neutron"));
+	CALM(1);
+	assert_null(live_incident_first(problems));
+}
+
+static void a_flapping_fault_is_one_incident(void **state)
+{
+	SEE(5, server_down("neutron", "ctl2"));
+	const char *id = only_id();
+	CALM(10);
+	for (int i = 0; i < 5; i++) {
+		SEE(5, server_down("neutron", "ctl2"));
+		CALM(10);
+		assert_string_equal(only()->id, id);
+	}
+	CALM(120);
+	SEE(1, server_down("neutron", "ctl2"));
+	assert_string_not_equal(only()->id, id);
+}
+
+static void a_standing_risk_hides_nothing(void **state)
+{
+	const struct problem risk = make(PROBLEM_STONITH_DISABLED, (struct thing){ .name = "" });
+	SEE(1, risk);
+	assert_int_equal(only()->phase, LIVE_STANDING);
+	SEE(1, risk, server_down("neutron", "ctl2"));
+	assert_int_equal(problems->incidents->open_count, 2);
+	assert_int_equal(live_incident_first(problems)->lead, 1);
+}
+
+static void losing_sight_of_hosts_is_one_incident(void **state)
+{
+	const struct thing first = { THING_SOURCE, "haproxy:ctl1", "ctl1", NULL };
+	const struct thing second = { THING_SOURCE, "haproxy:ctl2", "ctl2", NULL };
+	SEE(30, make(PROBLEM_SOURCE_STALE, first));
+	const char *id = only_id();
+	SEE(30, make(PROBLEM_SOURCE_FAILED, first), make(PROBLEM_SOURCE_STALE, second));
+	assert_string_equal(only()->id, id);
+}
+
+static void a_clock_step_prolongs_nothing(void **state)
+{
+	SEE(1, errors("neutron"));
+	CALM(1);
+	now_ms -= 3600000;
+	live_incidents_clock_set(problems->incidents, -3600000);
+	CALM(4);
+	assert_null(live_incident_first(problems));
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(a_node_loss_keeps_the_identity_of_its_first_symptom),
+		TEST(an_aftermath_that_stays_gets_its_own_steps),
+		TEST(a_second_fault_is_a_second_incident_at_once),
+		TEST(a_returning_node_does_not_explain_a_full_disk),
+		TEST(a_node_loss_does_not_continue_an_old_fault),
+		TEST(a_known_reason_is_kept),
+		TEST(only_an_improvement_waits),
+		TEST(a_single_reading_does_not_wait),
+		TEST(a_flapping_fault_is_one_incident),
+		TEST(a_standing_risk_hides_nothing),
+		TEST(losing_sight_of_hosts_is_one_incident),
+		TEST(a_clock_step_prolongs_nothing),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
