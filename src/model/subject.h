@@ -29,7 +29,8 @@ struct arena;
 	X(SUBJECT_LINK, "link", "corosync node, link and peer") \
 	X(SUBJECT_BAN, "constraint", "id and node") \
 	X(SUBJECT_TICKET, "ticket", "pcmk_ticket.id") \
-	X(SUBJECT_HOP, "hop", "the URL of a probe, or the address of a VIP on no known node")
+	X(SUBJECT_HOP, "hop", "the URL of a probe, or the address of a VIP on no known node") \
+	X(SUBJECT_INCIDENT, "incident", "live_incident.id")
 
 #define X(id, ...) id,
 enum subject_kind {

@@ -139,6 +139,15 @@ const char *sentence_head(const struct statement *saying, struct arena *arena)
 	return sentence_make(saying, &head, arena);
 }
 
+const char *sentence_head_within(const struct statement *saying, int columns, struct arena *arena)
+{
+	struct form head = { 0, NAMED_MOST };
+	const char *words = sentence_make(saying, &head, arena);
+	while (text_width(words) > columns && --head.named > 0)
+		words = sentence_make(saying, &head, arena);
+	return words;
+}
+
 const char *sentence_rest(const struct statement *saying, struct arena *arena)
 {
 	struct form rest = { PARTS_ALL & ~(unsigned)PART_REASON, NAMED_MOST };

@@ -25,6 +25,9 @@ const char *sentence_within(const struct statement *saying, int columns, struct 
 /* The shortest statement: "node3 is unclean". */
 const char *sentence_head(const struct statement *saying, struct arena *arena);
 
+/* The same with shorter lists, if it does not fit. No name is cut, so it can still be longer. */
+const char *sentence_head_within(const struct statement *saying, int columns, struct arena *arena);
+
 /* The rest of the whole sentence: "it must be fenced; down: web-ip and batch"; "" if there is none. */
 const char *sentence_rest(const struct statement *saying, struct arena *arena);
 

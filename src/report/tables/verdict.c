@@ -8,15 +8,13 @@
 #include <sys/param.h>
 
 #include "base/attr.h"
-#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/host.h"
 #include "base/text.h"
 #include "base/zone.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/wording/counted.h"
-#include "diagnosis/wording/first_problem.h"
-#include "diagnosis/wording/impact.h"
+#include "diagnosis/wording/item.h"
 #include "diagnosis/wording/sentence.h"
 #include "diagnosis/wording/unread.h"
 #include "model/day.h"
@@ -109,16 +107,6 @@ const char *source_words(const struct snapshot_source *source, int64_t now_ms, c
 	return out;
 }
 
-/* NULL: none. */
-static const struct application *shaken(const struct world_cluster *wc)
-{
-	for (size_t a = 0; wc->cluster != NULL && a < wc->cluster->application_count; a++) {
-		if (words_application_is_shaken(wc, &wc->cluster->applications[a]))
-			return &wc->cluster->applications[a];
-	}
-	return NULL;
-}
-
 enum mark verdict_mark(const struct world_cluster *wc)
 {
 	if (wc == NULL || !snapshot_has_source(wc->snapshot))
@@ -128,8 +116,6 @@ enum mark verdict_mark(const struct world_cluster *wc)
 	const enum mark mark = mark_of_severity(wc->problems->verdict);
 	if (wc->problems->verdict > SEVERITY_INFO)
 		return mark;
-	if (shaken(wc) != NULL)
-		return MARK_WARNING;
 	return world_awaited(wc) != NULL ? MARK_BUSY : mark;
 }
 
@@ -183,13 +169,6 @@ static void verdict_judge_calm_past(const struct world_cluster *wc, struct arena
 /* What is known where nothing is wrong. */
 static void judge_calm(const struct world_cluster *wc, struct arena *arena, struct verdict *verdict)
 {
-	const struct application *application = shaken(wc);
-	if (application != NULL) {
-		verdict->word = "WARNING";
-		verdict->text = arena_printf(arena, "%s, just now: %s", application->title,
-					     application->text);
-		return;
-	}
 	const struct snapshot_source *awaited = world_awaited(wc);
 	if (awaited == NULL) {
 		/* Below stands which checks fail: that is something, and nobody misses anything yet. */
@@ -241,55 +220,12 @@ struct verdict verdict_of(const struct world_cluster *wc, struct arena *arena)
 	};
 	if (problems->verdict <= SEVERITY_INFO) {
 		judge_calm(wc, arena, &verdict);
-	} else if (problems->count > 0) {
-		struct bytes text = { 0 };
-		counted_problems(&text, problems, NULL);
-		verdict.text = arena_strdup(arena, text.data);
-		verdict.worst = &problems->items[0];
+	} else if (item_first(problems).cause != NULL) {
+		verdict.text = item_counts(problems, NULL, arena);
+		verdict.worst = problems->count > 0 ? &problems->items[0] : NULL;
 		verdict.unread = unread_describe(wc->cluster, arena);
-		bytes_done(&text);
 	}
 	return verdict;
-}
-
-struct headline {
-	const char *text;
-	bool is_cut; /* even the shortest statement had to be shortened */
-};
-
-/* What is worst; of several that are alike what is said of them all. */
-static struct headline verdict_headline(const struct statement *said, int columns,
-					struct arena *arena)
-{
-	const char *text = sentence_within(said, columns, arena);
-	return (struct headline){ text, text_width(text) < text_width(sentence_head(said, arena)) };
-}
-
-/* The worst problem, and what it does to people: that is the next question, and worth more than the reason. */
-static struct headline verdict_words(const struct verdict *verdict, const struct problems *problems,
-				     int columns, struct arena *arena)
-{
-	const struct statement *said =
-		problem_statement(problems, (size_t)(verdict->worst - problems->items));
-	if (verdict->is_explained)
-		return verdict_headline(said, MIN(columns, text_width(sentence_head(said, arena))),
-					arena);
-	const struct headline words = verdict_headline(said, columns, arena);
-	const char *users = verdict->worst == problems->items ? problems->users : NULL;
-	/* "Every service is up" is not worth more than what a forgotten maintenance mode risks. */
-	const bool is_unwatched = verdict->worst->id == PROBLEM_MAINTENANCE_MODE;
-	if (users != NULL && text_width(words.text) + 2 + text_width(users) > columns)
-		users = is_unwatched ? NULL
-				     : text_or(impact_short(&problems->impact, arena), users);
-	if (users == NULL)
-		return words;
-	const int room = columns - 2 - text_width(users);
-	const struct statement beside = first_problem_statement(problems, arena);
-	struct headline brief = verdict_headline(&beside, room, arena);
-	if (text_width(brief.text) > room)
-		return words;
-	brief.text = arena_printf(arena, "%s; %s", brief.text, users);
-	return brief;
 }
 
 /* It gets only the columns that the problems leave. */
@@ -305,22 +241,17 @@ static const char *verdict_unread(const struct verdict *verdict, int columns, st
 const char *verdict_line(const struct verdict *verdict, const struct problems *problems,
 			 int columns, struct arena *arena)
 {
-	if (verdict->worst == NULL)
+	const struct item first = item_first(problems);
+	if (verdict->worst == NULL && (first.cause == NULL || problems->count > 0))
 		return arena_printf(arena, "%s  %s", verdict->word, verdict->text);
-	struct bytes counts = { 0 };
-	counted_problems(&counts, problems, verdict->worst);
-	const char *others = counts.len == 0 ? "" : arena_printf(arena, " · %s", counts.data);
-	bytes_done(&counts);
-	columns -= text_width(verdict->word) + 2;
-	const struct headline words =
-		verdict_words(verdict, problems, columns - text_width(others), arena);
-	const struct headline alone = verdict_words(verdict, problems, columns, arena);
-	/* A count of lesser problems cuts no name. */
-	if (problems->lines[verdict->worst->severity] == 1 && words.is_cut && !alone.is_cut)
-		return arena_printf(arena, "%s  %s", verdict->word, alone.text);
-	columns -= text_width(words.text) + text_width(others);
-	return arena_printf(arena, "%s  %s%s%s", verdict->word, words.text, others,
-			    verdict_unread(verdict, columns, arena));
+	const char *line =
+		arena_printf(arena, "%s  %s", verdict->word,
+			     item_headline(&first, columns - text_width(verdict->word) - 2, arena));
+	const char *others = item_counts(problems, &first, arena);
+	if (others[0] != '\0' && text_width(line) + 3 + text_width(others) <= columns)
+		line = arena_printf(arena, "%s · %s", line, others);
+	return arena_printf(arena, "%s%s", line,
+			    verdict_unread(verdict, columns - text_width(line), arena));
 }
 
 /* So many clusters are named. */

@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/wording/item.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/wording/headline.h"
+#include "diagnosis/wording/sentence.h"
+
+struct item item_of_incident(const struct problems *problems, const struct live_incident *incident)
+{
+	const struct problem *cause = &incident->cause;
+	const struct problem *lead =
+		incident->lead == PROBLEM_NO_CAUSE ? NULL : &problems->items[incident->lead];
+	const bool is_current = lead != NULL && !incident->is_waiting && lead->id == cause->id &&
+				same_text(lead->subject, cause->subject);
+	return (struct item){
+		.problems = problems,
+		.incident = incident,
+		.cause = is_current ? lead : cause,
+		.lead = incident->lead,
+		.severity = incident->severity,
+		.since_ms = incident->began_ms >= 0 ? incident->began_ms : cause->since_ms,
+		.is_current = is_current,
+		.is_acked = incident->is_acked,
+		.is_standing = incident->phase == LIVE_STANDING,
+		.is_recovering = incident->phase == LIVE_RECOVERING && !incident->place.is_passing,
+	};
+}
+
+struct item item_of_problem(const struct problems *problems, size_t index)
+{
+	const struct problem *problem = &problems->items[index];
+	return (struct item){ .problems = problems,
+			      .cause = problem,
+			      .lead = index,
+			      .severity = problem->severity,
+			      .since_ms = problem->since_ms,
+			      .is_current = true,
+			      .is_acked = problem->acked_until_ms > 0,
+			      .is_alone = true };
+}
+
+static struct item item_find_notice(const struct problems *problems, size_t from)
+{
+	for (size_t i = from; problems != NULL && i < problems->count; i++) {
+		const struct problem *p = &problems->items[i];
+		if (p->incident != 0 || p->cause != PROBLEM_NO_CAUSE ||
+		    problem_shares_line(problems, i))
+			continue;
+		struct item notice = item_of_problem(problems, i);
+		notice.is_alone = false;
+		return notice;
+	}
+	return (struct item){ .lead = PROBLEM_NO_CAUSE, .since_ms = -1 };
+}
+
+struct item item_first(const struct problems *problems)
+{
+	const struct live_incident *first = live_incident_first(problems);
+	return first != NULL ? item_of_incident(problems, first) : item_find_notice(problems, 0);
+}
+
+struct item item_next(const struct item *item)
+{
+	const struct live_incidents *all = item->problems->incidents;
+	if (item->incident == NULL)
+		return item_find_notice(item->problems, item->lead + 1);
+	if (item->incident + 1 < all->items + all->open_count)
+		return item_of_incident(item->problems, item->incident + 1);
+	return item_find_notice(item->problems, 0);
+}
+
+struct statement item_statement(const struct item *item)
+{
+	if (item->is_alone)
+		return item->cause->said;
+	if (item->incident == NULL)
+		return *problem_statement(item->problems, item->lead);
+	if (item->is_recovering)
+		return headline_subject(item->incident);
+	struct statement said = item->incident->cause.said;
+	if (!item->is_current) {
+		said.missed = (struct names){ 0 };
+		said.then = NULL;
+	}
+	return said;
+}
+
+struct statement item_subject(const struct item *item)
+{
+	return item->incident == NULL ? item_statement(item) : headline_subject(item->incident);
+}
+
+static const char *item_drop_words(const char *text, int columns, struct arena *arena)
+{
+	if (text_width(text) <= columns)
+		return text;
+	size_t kept = strcspn(text, " ");
+	while (text[kept] != '\0') {
+		const size_t end = kept + 1 + strcspn(text + kept + 1, " ");
+		if (text_width(arena_strndup(arena, text, end)) + text_width(" …") > columns)
+			break;
+		kept = end;
+	}
+	return arena_printf(arena, "%.*s …", (int)kept, text);
+}
+
+const char *item_headline(const struct item *item, int columns, struct arena *arena)
+{
+	const struct statement said = item_subject(item);
+	const struct live_incidents *all = item->problems->incidents;
+	if (item->incident != NULL) {
+		const char *whole = headline_text(all, item->incident, arena);
+		if (text_width(whole) <= columns)
+			return whole;
+		const char *impact = headline_impact(all, item->incident, arena);
+		const int room = impact == NULL ? 0 : columns - text_width(impact) - 2;
+		const char *brief = sentence_head_within(&said, room, arena);
+		if (impact != NULL && text_width(brief) <= room)
+			return arena_printf(arena, "%s; %s", brief, impact);
+	}
+	return item_drop_words(sentence_head_within(&said, columns, arena), columns, arena);
+}
+
+const char *item_counts(const struct problems *problems, const struct item *shown,
+			struct arena *arena)
+{
+	static const struct {
+		enum severity severity;
+		const char *one;
+		const char *many;
+	} words[] = {
+		{ SEVERITY_CRITICAL, "critical", "critical" },
+		{ SEVERITY_WARNING, "warning", "warnings" },
+		{ SEVERITY_UNKNOWN, "unknown", "unknown" },
+	};
+	size_t counts[SEVERITY_COUNT] = { 0 };
+	struct bytes out = { 0 };
+	ITEM_FOREACH (item, problems)
+		counts[item.severity]++;
+	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
+		const bool is_shown = shown != NULL && shown->severity == words[i].severity;
+		const size_t count = counts[words[i].severity] - is_shown;
+		if (count > 0)
+			bytes_printf(&out, "%s%zu %s%s", out.len == 0 ? "" : ", ", count,
+				     is_shown ? "more " : "",
+				     count == 1 ? words[i].one : words[i].many);
+	}
+	return arena_take(arena, &out);
+}
