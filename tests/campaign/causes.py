@@ -13,10 +13,20 @@ SIDES = {"frontend": ("frontend-", "no-backend", "rate-limited", "requests-denie
          "backend": ("backend-", "server", "application-", "answers-", "queue-")}
 
 
+def open_incidents(verdict):
+    return [incident for incident in verdict.get("incidents", ()) if incident["phase"] != "over"]
+
+
+def as_shown(verdict):
+    """The problems in the order of their incidents, if this release has any."""
+    order = [index for incident in open_incidents(verdict) for index in incident["problems"]]
+    return [verdict["problems"][index] for index in dict.fromkeys([*order, *range(len(verdict["problems"]))])]
+
+
 def alarms(verdict, before):
     """The problems that call for attention, without those that the previous case has left."""
     old = {(problem["code"], problem["subject"], problem["severity"]) for problem in before["problems"]}
-    return [problem for problem in verdict["problems"]
+    return [problem for problem in as_shown(verdict)
             if problem["severity"] != "info" and (problem["code"], problem["subject"], problem["severity"]) not in old]
 
 

@@ -38,13 +38,15 @@ def stopped_units(path):
 
 
 def verdict_of(snapshot):
-    """The part of a snapshot that is scored, and the prose that explains a score to a reader. Earlier releases have no `path` and no `steps`."""
+    """The part of a snapshot that is scored, and the prose that explains a score to a reader. Earlier releases have no `path`, `steps` or `incidents`."""
     cluster = snapshot["clusters"][0]
     verdict = {"state": cluster["state"], "users": cluster["users"],
                "problems": [{key: problem[key] for key in PROBLEM_KEYS if key in problem} for problem in cluster["problems"]]}
     if "path" in cluster:
         verdict["services"] = {hop["name"]: hop["state"] for hop in cluster["path"] if hop["kind"] == "service"}
         verdict["stopped_units"] = stopped_units(cluster["path"])
+    if "incidents" in cluster:
+        verdict["incidents"] = cluster["incidents"]
     return verdict
 
 
@@ -54,7 +56,7 @@ class Holter:
         self.home = f"{lab.directory}/holter"
         self.state, self.learned, self.recordings = f"{self.home}/state", f"{self.home}/learned", f"{self.home}/recordings"
         self.environment = {**ENVIRONMENT, "PATH": f"{self.home}/bin:{ENVIRONMENT['PATH']}", "XDG_CONFIG_HOME": self.home, "XDG_STATE_HOME": self.state}
-        self.notified = f"{self.home}/notified"
+        self.notified, self.tape = f"{self.home}/notified", f"{self.home}/tape"
         self.processes = []
         self.wait_option = f"--wait={max(scene.action_s, lab.patience_s)}s"
         # A copy, so that a build during the campaign changes nothing.
@@ -100,10 +102,16 @@ class Holter:
         """Runs any command on the jump host, where `holter` is this one."""
         return note_crash(execute(self.lab.on_jump(*argv), timeout + 2 * self.lab.patience_s, env=self.environment))
 
-    def spawn(self, *words, output=subprocess.DEVNULL):
-        self.processes.append(subprocess.Popen(self.lab.on_jump("holter", *words), env=self.environment, stdin=subprocess.DEVNULL,
+    def spawn(self, *words, output=subprocess.DEVNULL, program=("holter",)):
+        self.processes.append(subprocess.Popen(self.lab.on_jump(*program, *words), env=self.environment, stdin=subprocess.DEVNULL,
                                                stdout=output, stderr=output))
         return self.processes[-1]
+
+    def server(self, taped):
+        """holter-taped is holter, but also writes a tape. It is not installed."""
+        if taped and os.path.exists(f"{self.home}/bin/holter-taped"):
+            return "env", f"HOLTER_TAPE={self.tape}", "holter-taped"
+        return ("holter",)
 
     def audit(self):
         """The lines of the audit log, which has each action before it begins."""
@@ -158,16 +166,19 @@ class Holter:
             shutil.copytree(self.state, self.learned, dirs_exist_ok=True)
 
     @contextlib.contextmanager
-    def running(self, probe=False):
+    def running(self, probe=False, recorder=True, taped=False):
         """A new `holter serve` and a new `holter record`, which remember nothing of earlier cases."""
         self.configure(probe)
         for directory in self.state, self.recordings:
             shutil.rmtree(directory, ignore_errors=True)
         shutil.copytree(self.learned, self.state)
         open(self.notified, "w").close()
+        with contextlib.suppress(FileNotFoundError):
+            os.unlink(self.tape)
         try:
-            self.spawn("record")
-            self.spawn("serve", f"--listen=127.0.0.1:{SERVE_PORT}", f"--on-problem=/usr/bin/tee --append {self.notified}")
+            if recorder:
+                self.spawn("record")
+            self.spawn("serve", f"--listen=127.0.0.1:{SERVE_PORT}", f"--on-problem=/usr/bin/tee --append {self.notified}", program=self.server(taped))
             if not wait_for(self.served, 90):
                 raise LabError("holter serve does not respond")
             yield

@@ -47,6 +47,7 @@ class Injector:
         self.done = []  # [node, what was done there], of faults only
         self.decoys = []  # what the other steps did
         self.cut_off = []  # the nodes that the jump host cannot reach
+        self.reloads = set()  # the nodes on which only a reload of HAProxy undoes a step
 
     def fill(self, text):
         return text.format(**self.words)
@@ -250,6 +251,7 @@ def reboot(injector, place):
 def runtime(injector, place, *commands):
     for node in injector.nodes(place):
         injector.note(node, f"haproxy-runtime {';'.join(commands)}")
+        injector.reloads.add(node)
         if response := injector.stage.haproxy(node, injector.fill(";".join(commands))).strip():
             raise LabError(f"HAProxy on {node}: {response}")
 

@@ -12,6 +12,7 @@ import time
 
 import agreement
 import score
+import timeline
 from advice import Operator
 from cases import ROUTINE_S
 from causes import alarms
@@ -24,16 +25,20 @@ REST_S = 30  # a scene that has been healthy for this long is at rest
 COLD_S = 4  # when a second holter is started, on top of the time that the cluster takes to react
 WATCH_S = (5, 8)  # at least and at most, likewise
 HOPELESS_S = 12  # no step begins later if none can end the fault, so that only harm is left to score
+HOLD_S = 20  # without an operator, a fault lasts this much longer than the cluster takes to react
+IDLE_S = (5, 60)  # at least this much of that comes after Pacemaker's transition; the wait for it
 
 
 class Play:
     def __init__(self, case, seed, stage, holter, needed):
         """What none of the `needed` scores depends on is skipped."""
         self.case, self.seed, self.stage, self.scene, self.holter, self.needed = case, seed, stage, stage.scene, holter, set(needed)
-        self.record = {"case": case.name, "seed": seed, "words": self.words(), "running": [], "cold": [], "rests": [], "operations": [], "missing": {}}
+        self.record = {"case": case.name, "seed": seed, "words": self.words(), "cold": [], "rests": [], "operations": [], "missing": {}}
         self.injector = Injector(stage, holter, self.record["words"])
         self.record["cut_off"] = self.injector.cut_off
-        self.snapshot = None
+        self.verdicts = []  # of the running holter, each time that it has changed
+        self.snapshot = self.judged_snapshot = None
+        self.prepared = []  # the undos of the steps that set the scene
         self.evidence = f"{stage.lab.directory}/evidence"  # the nodes' state before the repair
 
     def words(self):
@@ -42,23 +47,27 @@ class Play:
     def play(self):
         """Returns whether the scene is fit for another case."""
         self.stage.forget()
-        self.record["missing"]["before"] = self.stage.missing_writes()
+        has_timeline, is_lean = bool(self.needed & set(timeline.SCORES)), self.needed <= set(timeline.SCORES)
+        if not is_lean:
+            self.record["missing"]["before"] = self.stage.missing_writes()
         self.injector.take(step for fault in self.case.faults for step in fault.prepare)
-        with self.holter.running(self.case.has("probe")):
+        self.prepared = list(self.injector.undos)
+        with self.holter.running(self.case.has("probe"), recorder=not is_lean, taped=has_timeline):
             self.warm_up()
             if self.case.has("decoys"):
                 self.injector.take(step for fault in self.case.faults for step in fault.decoys)
                 time.sleep(DECOY_S)
             self.record["injected"] = time.time()
             with self.sampling():
-                if self.case.kind == "healthy":
-                    self.work()
+                if is_lean:
+                    self.hold()
                 else:
-                    self.inject()
-            self.note_truth()
-            self.heal()
-            self.keep_evidence()
-            fit = self.repair()
+                    self.attend()
+                if has_timeline and self.case.kind != "healthy":
+                    self.watch_recovery()
+            self.holter.stop(keep=0 if is_lean else 1)
+            self.injector.undo()
+            fit = not self.case.has("last") and self.stage.reset(max(self.scene.reset_s, self.stage.lab.patience_s))
             self.record["ended"] = time.time()
         self.record["requests"] = self.stage.clients.since(self.record["injected"])
         self.record["notifications"] = self.holter.notifications()
@@ -68,6 +77,38 @@ class Play:
         self.record["crashes"] = CRASHES.copy()
         CRASHES.clear()
         return fit
+
+    def hold(self):
+        """Lets the fault run its course, and undoes it."""
+        for fault in self.case.faults:
+            self.injector.inject(fault)
+        time.sleep(self.case.reacts_s + HOLD_S - IDLE_S[0])
+        wait_for(self.stage.is_idle, IDLE_S[1], 1)
+        time.sleep(IDLE_S[0])
+        self.undo()
+
+    def attend(self):
+        """Judges one moment, and lets the operator follow holter's advice."""
+        if self.case.kind == "healthy":
+            self.work()
+        else:
+            self.inject()
+        self.note_truth()
+        self.heal()
+        self.keep_evidence()
+        self.repair()
+
+    def undo(self):
+        self.record["undone"] = time.time()
+        self.injector.undo([undo for undo in self.injector.undos if undo not in self.prepared])
+
+    def watch_recovery(self):
+        is_healthy = self.stage.recover(self.scene.reset_s, self.injector.reloads)
+        self.record["healthy"] = time.time() if is_healthy else None
+        if is_healthy:
+            time.sleep(timeline.TAIL_S)
+        self.record.update(watched=time.time(), timeline=list(self.verdicts), requests=self.stage.clients.since(self.record["injected"]))
+        self.record["served"] = timeline.served_again(self.record)
 
     def keep_evidence(self):
         """Only in the sample: with a frozen node, this would prolong the outage."""
@@ -79,12 +120,12 @@ class Play:
         ready = time.time() + self.scene.warm_up_s
         if not wait_for(lambda: time.time() > ready and not self.stage.clients.failing() and self.sample(), max(20, self.stage.lab.patience_s)):
             raise LabError(f"not healthy before the fault: {self.stage.complaint()}")
-        self.record["before"] = self.record["running"].pop()
+        self.record["before"] = self.verdicts.pop()
 
     def sample(self):
         """Keeps the running holter's verdict if it has changed."""
         self.snapshot = self.holter.served() or self.snapshot
-        verdict, kept = self.snapshot and verdict_of(self.snapshot), self.record["running"]
+        verdict, kept = self.snapshot and verdict_of(self.snapshot), self.verdicts
         if verdict and (not kept or {**kept[-1], "time": None} != {**verdict, "time": None}):
             kept.append({**verdict, "time": time.time()})
         return verdict
@@ -92,7 +133,7 @@ class Play:
     @contextlib.contextmanager
     def sampling(self):
         def repeat():
-            while not ended.wait(1 if self.case.kind == "healthy" else 0.25):
+            while not ended.wait(1 if self.case.kind == "healthy" or "running" in self.record or "undone" in self.record else 0.25):
                 self.sample()
 
         ended, thread = threading.Event(), threading.Thread(target=repeat)
@@ -117,7 +158,7 @@ class Play:
 
     def diagnosed(self):
         return any(score.is_diagnosed(self.case, self.record, verdict)
-                   and (verdict["state"] == "critical" or not self.stage.clients.failing()) for verdict in self.record["running"][-1:])
+                   and (verdict["state"] == "critical" or not self.stage.clients.failing()) for verdict in self.verdicts[-1:])
 
     def has_taken_effect(self):
         """By the cluster's own tools: something is wrong, and Pacemaker has finished reacting."""
@@ -136,6 +177,7 @@ class Play:
         wait_for(lambda: time.time() >= least and (self.case.kind != "fault" or self.diagnosed()), max(most - time.time(), self.stage.lab.patience_s))
 
     def note_truth(self):
+        self.record["running"], self.judged_snapshot = list(self.verdicts), self.snapshot
         self.record.update(judged=time.time(), defects=self.stage.defects(), done=list(self.injector.done), decoys=self.injector.decoys,
                            repairs=[[undo.node, undo.manual] for undo in self.injector.undos if undo.manual], instances=self.stage.instances())
         self.record["missing"]["judged"] = self.stage.missing_writes()
@@ -175,11 +217,9 @@ class Play:
 
     def repair(self):
         """Once the cause is gone, holter may still advise to clear what its steps have set."""
-        self.injector.undo()
+        self.undo()
         cleared = not self.operator.done or self.operator.follow(3, self.scene.heal_s, self.overrides)
         self.record["left"] = [] if cleared else self.overrides()
-        self.holter.stop(keep=1)
-        return not self.case.has("last") and self.stage.reset(max(self.scene.reset_s, self.stage.lab.patience_s))
 
     def read_history(self):
         self.record.update(agreement.read(lambda *words: self.holter.run("holter", *words, self.holter.recordings, timeout=60).stdout, self.record))
@@ -188,12 +228,15 @@ class Play:
         """The record comes last: a case that has one counts as played."""
         shutil.rmtree(directory, ignore_errors=True)
         os.makedirs(directory)
-        shutil.copytree(self.holter.recordings, f"{directory}/recording")
-        if score.failures(score.of(self.case, self.record)) or self.record["crashes"]:
+        if os.path.isdir(self.holter.recordings):
+            shutil.copytree(self.holter.recordings, f"{directory}/recording")
+        if os.path.exists(self.holter.tape):
+            shutil.move(self.holter.tape, f"{directory}/tape")
+        if self.judged_snapshot and (score.failures(score.of(self.case, self.record)) or self.record["crashes"]):
             if os.path.isdir(self.evidence):
                 shutil.move(self.evidence, f"{directory}/cluster")
             with open(f"{directory}/snapshot.json", "w") as file:
-                json.dump(self.snapshot, file, indent=1)
+                json.dump(self.judged_snapshot, file, indent=1)
         with open(f"{directory}/record.new", "w") as file:
             json.dump(self.record, file)
         os.rename(f"{directory}/record.new", f"{directory}/record.json")

@@ -14,6 +14,7 @@ import claims
 import faults
 import harm
 import score
+import timeline
 from advice import label_of, steps_of
 from catalog import SCENES, SITES
 
@@ -24,7 +25,7 @@ TITLES = {"no_false_ok": "no false OK", "no_false_alarm": "no false alarm", "no_
           "located": "located", "located_cold": "located, cold start", "in_time": "located within 5s", "reason": "reason given",
           "no_wrong_claim": "no wrong claim", "impact": "impact", "fixed": "healed by `fix --yes`", "healed": "healed by holter's commands",
           "repaired": "else by a manual repair", "no_harm": "no harm",
-          "report": "history: `report`", "incident": "history: `incident`", "agree": "history: all agree",
+          "report": "history: `report`", "incident": "history: `incident`", "agree": "history: all agree", **timeline.TITLES,
           "diagnosis_s": "median time to diagnosis", "diagnosis_cold_s": "the same, cold start"}
 
 
@@ -118,8 +119,8 @@ def grid():
     return markdown(["", *faults.COLUMNS], [[row, *(str(cells.count((row, column)) or "") for column in faults.COLUMNS)] for row in faults.ROWS])
 
 
-def story(case, record):
-    """One record, for a reader."""
+def moment_lines(case, record):
+    """The moment that was judged, the operator's work and the history."""
     def verdict_lines(label, verdict):
         lines = [f"{verdict['time'] - start:6.1f}s {label}: {verdict['state']}; {verdict['users']}; {verdict.get('services')}"]
         for each in verdict["problems"][:6]:
@@ -127,9 +128,7 @@ def story(case, record):
             lines += [f"{'':14}-> {label_of(step)}" for step in steps_of(each) if each["cause"] is None and label == "running"]
         return lines
 
-    record, start = score.canonical(case, record), record["injected"]
-    lines = [f"{case.name}: seed {record['seed']}, front {record['words']['front']}, other {record['words']['other']}"]
-    lines += [f"the cause is one of: {fault.about.format(**record['words'])}; the reason: {fault.reason}" for fault in case.faults if fault.about]
+    lines, start = [], record["injected"]
     for service in SCENES[case.scene].services:
         errors = [error for name, _, _, error in record["requests"] if name == service.name and error]
         least, most = score.downtime(record, service.name)
@@ -148,4 +147,16 @@ def story(case, record):
     lines.append(f"healed: {record['healed']}; left behind: {record['left']}; reported downtime: { {k: v for k, v in record.get('report', {}).items() if v} }")
     lines += [f"incident: {each['what']}" for each in record.get("incidents", ())]
     lines += [f"differs in {kind}: {detail}" for kind, detail in agreement.differences(record)] if "replay" in record else []
+    return lines
+
+
+def story(case, record):
+    """One record, for a reader."""
+    record = score.canonical(case, record)
+    lines = [f"{case.name}: seed {record['seed']}, front {record['words']['front']}, other {record['words']['other']}"]
+    lines += [f"the cause is one of: {fault.about.format(**record['words'])}; the reason: {fault.reason}" for fault in case.faults if fault.about]
+    if "judged" in record:
+        lines += moment_lines(case, record)
+    if "timeline" in record:
+        lines += timeline.story(record) + timeline.miss_lines(case, record)
     return "\n".join([*lines, f"failed: {' '.join(score.failures(score.of(case, record))) or 'nothing'}"])

@@ -9,14 +9,15 @@ import re
 
 import claims
 import harm
+import timeline
 from agreement import differences, is_within, seconds_of
 from catalog import SCENES
-from causes import alarms, effects_of, has_reason, is_located, locates, parts_of, says
+from causes import alarms, effects_of, has_reason, is_located, locates, open_incidents, parts_of, says
 from stage import OVERRIDE
 
 # Each is True (right), False (wrong) or None (does not apply).
 VERDICTS = ("no_false_ok", "no_false_alarm", "no_false_notification", "ok_at_rest", "left_alone", "located", "located_cold", "in_time", "reason",
-            "no_wrong_claim", "impact", "fixed", "healed", "repaired", "no_harm", "report", "incident", "agree")
+            "no_wrong_claim", "impact", "fixed", "healed", "repaired", "no_harm", "report", "incident", "agree", *timeline.SCORES)
 TIMES = ("diagnosis_s", "diagnosis_cold_s")
 WINDOW_S = 3  # what clients got in this long before a verdict is what it must describe
 DIAGNOSIS_S = 5
@@ -173,6 +174,8 @@ def alarms_raised(case, record, verdict):
     """(service, what) for each claim that only failing clients justify. The service is None if any clients do."""
     before = {"problems": []} if case.kind == "healthy" or case.faults[0].name == "harmless.nothing" else record["before"]
     problems = [problem for problem in alarms(verdict, before) if case.harmless or problem["severity"] == "critical"]
+    # An incident can outlive its problems.
+    problems += [{**each["cause"], "severity": "critical"} for each in open_incidents(verdict) if each["severity"] == "critical" and not each["problems"]]
     down = services_named(case, problems) if verdict.get("services") is None else services_in_graph(case, verdict, "down")
     raised = [(service, f"{service} is down") for service in down]
     return raised if case.has("grave") else raised + [(None, f"{each['severity']} {each['code']}:{each['subject']}") for each in problems]
@@ -282,9 +285,8 @@ def of_alarm(case, record):
     return {"no_false_ok": not any(understates(case, record, *final) for final in finals), "impact": impact_agrees(case, record, running[-1])}
 
 
-def of(case, record):
-    record = canonical(case, record)
-    scores = {**dict.fromkeys(VERDICTS + TIMES), "no_harm": negated(harm.of(case, record)), "no_false_alarm": not false_alarms(case, record)}
+def of_moment(case, record):
+    scores = {"no_harm": negated(harm.of(case, record)), "no_false_alarm": not false_alarms(case, record)}
     if case.kind == "healthy":
         scores["ok_at_rest"] = is_ok_at_rest(case, record)
         if "notifications" in record:
@@ -300,6 +302,13 @@ def of(case, record):
     if "replay" in record:
         scores["agree"] = scores["report"] and not differences(record)
     return scores
+
+
+def of(case, record):
+    record, scores = canonical(case, record), dict.fromkeys(VERDICTS + TIMES)
+    if "judged" in record:
+        scores.update(of_moment(case, record))
+    return scores | {name: not wrong for name, wrong in timeline.misses(case, record).items()}
 
 
 def failures(scores):

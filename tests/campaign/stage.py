@@ -13,6 +13,7 @@ import xml.etree.ElementTree as ElementTree
 
 from clients import Clients, Ledger
 from nodes import LabError, wait_for
+from pcs import IS_IDLE
 
 SECTIONS = ("crm_config", "resources", "constraints")
 # A defect that starts with this was set by a command, and stays until another one clears it.
@@ -47,7 +48,7 @@ class Stage:
         self.scene.setup(self.lab)
         if wait_for(lambda: not self.defects(), self.scene.start_s, 2):
             self.clients = Clients(self.scene.services)
-        if not self.clients or not self.settle(60):
+        if not self.clients or not self.settle(60, self.scene.homes):
             raise LabError(f"the scene did not start: {self.complaint()}")
         if self.scene.pacemaker:
             self.sections = self.read_sections(self.cluster_node())
@@ -130,6 +131,9 @@ class Stage:
     def healthy(self):
         return not self.clients.failing() and not self.defects()
 
+    def is_idle(self):
+        return not self.scene.pacemaker or self.lab.attempt(self.cluster_node(), IS_IDLE, 5).returncode == 0
+
     def instances(self):
         """NAME@NODE: a value that a restart changes. The node itself is `boot`."""
         return {f"{name}@{node}": value for node in filter(self.lab.pid, self.lab.nodes)
@@ -152,16 +156,29 @@ class Stage:
         configuration = ElementTree.fromstring(self.lab.run(node, "exec cibadmin --query --scope=configuration"))
         return {name: ElementTree.tostring(configuration.find(name), "unicode").strip() for name in SECTIONS}
 
-    def reset(self, seconds):
-        """Once a fault is undone, restores the configuration and restarts what has stopped. Returns whether the scene is healthy again."""
+    def restore(self, seconds):
+        """Once a fault is undone, restores the CIB and starts what has stopped."""
         self.scene.reset(self.lab)
         for node in self.lab.nodes:
             self.lab.attempt(node, f"systemctl reset-failed; exec systemctl start --no-block {' '.join(self.scene.units(node))}")
-        if self.scene.pacemaker and not wait_for(self.reset_pacemaker, seconds, 1):
+        return not self.scene.pacemaker or wait_for(self.reset_pacemaker, seconds, 1)
+
+    def recover(self, seconds, reloads):
+        """Does only what an operator would: no resource is sent home, and HAProxy is reloaded only
+        on these nodes. Returns whether the scene is healthy again."""
+        if not self.restore(seconds):
+            return False
+        for node in reloads:
+            self.scene.reload_haproxy(self.lab, node)
+        return self.settle(seconds, homes={})
+
+    def reset(self, seconds):
+        """Returns whether the scene is fit for another case."""
+        if not self.restore(seconds):
             return False
         for node in self.scene.balancers:
             self.scene.reload_haproxy(self.lab, node)
-        return self.settle(seconds)
+        return self.settle(seconds, self.scene.homes)
 
     def reset_pacemaker(self):
         """Returns False if there is no quorum yet, or a command has failed."""
@@ -182,10 +199,10 @@ class Stage:
                    for each in status.iterfind("nodes/node") for mode in ("standby", "maintenance") if each.get(mode) == "true"]
         self.lab.run(node, "\n".join(script))
 
-    def settle(self, seconds):
-        return wait_for(lambda: self.scene.is_lost(self.lab) or (self.tidy() and self.healthy()), seconds, 0.7) and not self.scene.is_lost(self.lab)
+    def settle(self, seconds, homes):
+        return wait_for(lambda: self.scene.is_lost(self.lab) or (self.tidy(homes) and self.healthy()), seconds, 0.7) and not self.scene.is_lost(self.lab)
 
-    def tidy(self):
+    def tidy(self, homes):
         """Takes one step to clear failures and to bring resources home. Returns whether none was left to take."""
         if not self.scene.pacemaker:
             return not self.scene.vip_home or self.lab.holders(self.scene.vip) == [self.scene.vip_home]
@@ -197,9 +214,9 @@ class Stage:
             script.append(self.scene.cleanup)
         if status.find("fence_history/fence_event") is not None:
             script.append("stonith_admin --cleanup --history '*'")
-        moves = [resource for resource, home in self.scene.homes.items()
+        moves = [resource for resource, home in homes.items()
                  if {each.get("name") for each in status.iterfind(f"resources/*[@id='{resource}']//node")} - {self.scene.name_of(home)}]
-        script += [f"crm_resource --move --resource={resource} --node={self.scene.name_of(self.scene.homes[resource])}" for resource in moves]
+        script += [f"crm_resource --move --resource={resource} --node={self.scene.name_of(homes[resource])}" for resource in moves]
         self.moved.update(moves)
         if self.moved and not script and not self.pacemaker_defects():
             script += [f"crm_resource --clear --resource={resource}" for resource in self.moved]

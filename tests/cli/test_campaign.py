@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """The fault campaign without a lab: its table, its seeds, and how it scores a record."""
 
+import json
 import runpy
 import subprocess
 import sys
@@ -20,9 +21,12 @@ import causes  # noqa: E402
 import faults  # noqa: E402
 import results  # noqa: E402
 import score  # noqa: E402
+import tapes  # noqa: E402
+import timeline  # noqa: E402
 from agenda import Agenda  # noqa: E402
 from catalog import SCENES, SITES  # noqa: E402
 from clients import Clients, Ledger  # noqa: E402
+from holter import verdict_of  # noqa: E402
 from inject import Injector  # noqa: E402
 from nodes import HERE, NODES  # noqa: E402
 
@@ -413,6 +417,106 @@ class DoctoredRecords(unittest.TestCase):
     def test_a_healthy_site_is_ok_at_rest_but_for_a_warning_that_it_deserves(self):
         alarms = ("warning", "down", 2, 50), ("warning", "bootstrap is down", 2, 70), ("warning", "down", 2, 70), ("critical", "bootstrap is down", 2, 70)
         self.assertEqual([self.routine(*alarm)["ok_at_rest"] for alarm in alarms], [True, True, False, False])
+
+
+def incident(name="a", phase="failing", severity="critical", headline="HAProxy hangs", subject="haproxy:node1", explained=True, **more):
+    return {"id": name, "phase": phase, "severity": severity, "headline": headline, "merged_into": None, "problems": [],
+            "cause": {"code": "any", "subject": subject, "text": headline, "explained": explained}, **more}
+
+
+def cluster(*incidents, problems=(), web="ok"):
+    """In a snapshot. Each incident's cause is a problem."""
+    found = [*(problem(each["severity"], "any", each["cause"]["subject"]) for each in incidents if each["phase"] != "over"), *problems]
+    return {"state": min((each["severity"] for each in found), default="ok"), "users": None, "problems": found, "incidents": list(incidents),
+            "path": [{"kind": "service", "name": "web", "state": web}]}
+
+
+class Timelines(unittest.TestCase):
+    """The fault comes at 0s, clients fail from 1s to 20s, and the scene is healthy at 25s."""
+    RECOVERING = incident(phase="recovering", severity="warning", headline="HAProxy is recovering")
+    GOOD = {-1: cluster(), 2: cluster(incident(), web="down"), 22: cluster(RECOVERING), 40: cluster()}
+
+    def judged(self, changes, sent=("begin a", "end a"), **more):
+        before, *live = ({**verdict_of({"clusters": [each]}), "time": time} for time, each in self.GOOD.items())
+        record = {"seed": 1, "words": cases.named(HUNG).words(1, NODES, "node1"), "cut_off": [], "injected": 0, "undone": 20, "served": 20, "healthy": 25,
+                  "watched": 115, "requests": [["web", time, time, "refused" if 1 <= time <= 20 else None] for time in range(115)],
+                  "before": before, "timeline": live, **more}
+        lines = [{"time": time, "snapshot": {"clusters": [each]}} for time, each in sorted({**self.GOOD, **changes}.items())]
+        lines += [{"notification": {"what": what, "code": "any", "subject": subject, "severity": "critical", "title": what, "time": "1970-01-01T00:00:09Z"}}
+                  for what, subject in map(str.split, sent)]
+        return tapes.with_judgment(record, map(json.dumps, lines))
+
+    def wrong(self, changes, name=HUNG, **more):
+        return score.failures(score.of(cases.named(name), self.judged(changes, **more)))
+
+    def test_a_good_timeline_earns_each_score_of_a_single_fault(self):
+        earned = {name for name, is_right in score.of(cases.named(HUNG), self.judged({})).items() if is_right}
+        self.assertEqual(earned, set(timeline.SCORES) - {"two_incidents"})
+
+    def test_a_second_incident_counts_even_if_it_is_merged(self):
+        both, merged = cluster(incident(), incident("b")), cluster(incident(), incident("b", "over", "ok", merged_into="a"))
+        self.assertEqual(self.wrong({3: both, 8: merged}), ["one_incident"])
+        self.assertEqual(self.wrong({3: both, 9: merged}), ["one_incident", "one_after_merges"])
+
+    def test_silence_is_not_one_incident(self):
+        self.assertIn("one_incident", self.wrong({2: cluster(), 22: cluster()}))
+
+    def test_only_a_standing_risk_that_preceded_the_fault_is_ignored(self):
+        risk = incident("risk", "standing", "warning", subject="fencing")
+        self.assertEqual(self.wrong({-1: cluster(risk), 3: cluster(incident(), risk), 40: cluster(risk)}), [])
+        self.assertIn("one_incident", self.wrong({3: cluster(incident(), risk)}))
+        self.assertEqual(self.wrong({-1: cluster(risk), 40: cluster(self.RECOVERING, risk)}), ["one_wave"])
+
+    def test_a_figure_is_no_new_headline_but_a_name_is(self):
+        def wrong(pattern, *numbers):
+            return self.wrong({time: cluster(incident(headline=pattern.format(number))) for time, number in enumerate(numbers, 3)})
+
+        self.assertEqual(wrong("{0} of 9 fail for 1m{0}s ({0}.5%)", 1, 2, 3, 4), [])
+        for pattern in "node{} hangs", "galera-{} hangs", "10.0.0.{} is gone":
+            self.assertEqual([wrong(pattern, 1, 2), wrong(pattern, 1, 2, 1)], [[], ["few_headlines"]])
+
+    def test_notifications_are_few_and_matched(self):
+        self.assertEqual(self.wrong({}, sent=["begin a", "worse a", "end a"]), [])
+        for sent in ["begin a", "end a"] * 2, ["begin a", "end b"], ["begin a"], ["end a"], ["worse a", "end a"], ["begin a", "begin a", "end a"]:
+            self.assertEqual(self.wrong({}, sent=sent), ["few_notifications"], sent)
+
+    def test_the_state_rises_once_and_falls_if_the_scene_recovers(self):
+        warning = cluster(incident(severity="warning"))
+        self.assertEqual([self.wrong({1: warning}), self.wrong({5: warning, 6: cluster(incident())})], [[], ["one_wave"]])
+        self.assertEqual([self.wrong({40: cluster(self.RECOVERING)}, healthy=healthy) for healthy in (25, None)], [["one_wave"], []])
+
+    def test_a_cause_loses_neither_its_reason_nor_its_place(self):
+        for vague in cluster(incident(explained=False)), cluster(incident(subject="web")):
+            self.assertEqual([self.wrong({1: vague}), self.wrong({5: vague})], [[], ["cause_kept"]])
+
+    def test_failed_requests_are_not_critical_for_long(self):
+        for late in cluster(incident()), cluster(self.RECOVERING, problems=[problem("critical", "application-errors", "web")]):
+            self.assertEqual([self.wrong({22: late, time: cluster(self.RECOVERING)}) for time in (30, 31)], [[], ["calm_when_served"]])
+        self.assertEqual(self.wrong({22: cluster(incident(phase="contained"))}), [])
+
+    def test_a_pair_stays_two_incidents(self):
+        both, merged = cluster(incident(), incident("b")), cluster(incident(), incident("b", "over", "ok", merged_into="a"))
+        self.assertEqual(self.wrong({3: both}, "units/unit.dead+vip.dead"), [])
+        for changes in {}, {3: both, 15: merged}, {3: cluster(incident("b"))}:
+            self.assertEqual(self.wrong(changes, "units/unit.dead+vip.dead"), ["two_incidents"])
+
+    def test_nothing_is_found_later_than_in_the_lab_or_not_at_all(self):
+        for meanwhile in cluster(), cluster(incident(severity="warning")):
+            self.assertEqual(self.wrong({2: meanwhile, 3: self.GOOD[2]}), ["no_slower"])
+        self.assertEqual(self.wrong({2: cluster(incident(), web="degraded")}), ["no_outage_missed"])
+
+    def test_the_story_has_the_truth_the_headlines_and_each_miss(self):
+        self.assertRegex(results.story(cases.named(HUNG), self.judged({}, sent=["begin a"])),
+                         "(?s)1.0s -- clients of web fail until 20.0s.*2.0s CRITICAL.*HAProxy hangs.*9.0s notified.*40.0s OK.*any:a never ended")
+
+    def test_the_first_problem_is_that_of_the_first_incident(self):
+        problems = [problem("warning", "any", "api"), problem("warning", "any", "haproxy:node1")]
+        for index in 0, 1:
+            verdict = {"time": 3, "problems": problems, "incidents": [incident(severity="warning", problems=[index])]}
+            self.assertEqual(scores(HUNG, [], running=[verdict])["located"], index == 1)
+
+    def test_an_incident_without_problems_can_be_a_false_alarm(self):
+        self.assertIs(scores(UNIT_DEAD, [], running=[{"time": 3, "problems": [], "incidents": [incident()]}])["no_false_alarm"], False)
 
 
 class OneAccount(unittest.TestCase):

@@ -9,11 +9,11 @@ import csv
 import cib
 import pcs
 from clients import Ledger, Service, http_request, redis_write
-from inject import cluster, edit, run, suspend, systemctl, until
+from inject import cluster, edit, power_off, run, suspend, systemctl, until
 from nodes import NODES, Lab
 from overcloud import INTERNAL_VIP, PUBLIC_VIP, REDIS_VIP, internal, lines
 from pcs import IS_IDLE, has_failed
-from reasons import SUSPENDED
+from reasons import GONE, HOST_DEAD, SUSPENDED
 from scenes import CLUSTER, address_of, unit
 from sites import Site, _galera, after_change, fault, planned, routine, with_socket
 from sites.tripleo import REDIS_CLI, redis_primaries
@@ -177,6 +177,7 @@ def restart(name: str) -> str:
 
 SCENE = Mitaka()
 CHECKS_S = 10
+CONSOLEAUTH = CHAINS[-1][0]
 DUMMY, SLOW_START = "/usr/lib/ocf/resource.d/heartbeat/Dummy", "/etc/systemd/system/httpd.service.d/compress.conf"
 HOLD_PROBE = f"sed '1a while test -e /run/held; do sleep 1; done' {DUMMY} >/run/held; chmod +x /run/held; mount --bind /run/held {DUMMY}"
 HTTPD_THERE = "httpd@{other} httpd-clone@{other}"
@@ -202,6 +203,11 @@ CASES = [
     with_socket(fault("probe-stalled", "openstack-core@{other} openstack-core-clone", "probe|pending|waiting for",
                       [run("{other}", HOLD_PROBE, f"umount --lazy {DUMMY}; rm /run/held"),
                        run("{other}", "crm_resource --refresh --resource=openstack-core --node={other_name}"), run("{all}", restart("httpd"))], reacts_s=30)),
+    # Pacemaker restarts the four units that come after it on that node.
+    with_socket(fault("chain-restart", f"{CONSOLEAUTH}@{{other}} {CONSOLEAUTH}-clone@{{other}}", f"{GONE}|stopped",
+                      [systemctl("{other}", f"stop {CONSOLEAUTH}"), until("{other}", has_failed(CONSOLEAUTH))],
+                      breaks=" ".join(f"{name}@{{other}}" for name in CHAINS[-1]))),
+    with_socket(fault("node-lost", "{front}", HOST_DEAD, [power_off("{front}")], reacts_s=20, grave=True)),
     after_change(XINETD_STOPPED, cluster("crm_attribute --name=cluster-recheck-interval --update=10min")),
     with_socket(fault("check-user-wrong", "galera galera-master backend:mysql", "denied|MYSQL_USERNAME",
                       [edit("{all}", CLUSTERCHECK, "s/=.*/=monitor/", owners="galera galera-master"), until("{front}", has_failed("galera"))],

@@ -14,10 +14,11 @@ import os
 import clients
 import overcloud
 from clients import Ledger, Service
-from inject import cluster, edit, firewall, parameter, reboot, run, systemctl, until, until_healthy, with_holter
+from inject import cluster, edit, firewall, parameter, power_off, reboot, run, systemctl, until, until_healthy, with_holter
 from nodes import LabError
 from overcloud import CONTROLLERS, INTERNAL_VIP, PUBLIC_VIP, REDIS_VIP
 from pcs import IS_IDLE, has_failed, unstandby
+from reasons import HOST_DEAD, NOT_RUNNING
 from sites import Site, after_change, fault, planned, routine, while_cut_off
 
 CINDER = "openstack-cinder-volume"
@@ -173,6 +174,9 @@ CASES = [
           breaks="haproxy-bundle@{front}", reacts_s=5),
     while_cut_off(fault("container.dead.redis", guest("redis", "{primary}"), DIED, [run("{primary}", "podman kill redis-bundle-podman-{redis}")],
                         breaks="redis-bundle@{primary}", grave=True), "{primary}"),
+    fault("vip.dead", f"ip-{PUBLIC_VIP} {PUBLIC_VIP}", NOT_RUNNING + "|no (node|host) has|missing",
+          [run("{front}", f"ip address flush to {PUBLIC_VIP}/32")], reacts_s=10),
+    fault("node.dead", "{front}", HOST_DEAD, [power_off("{front}")], reacts_s=20, grave=True),
     # The lab's fence agent is instant. The delay stands for a slow BMC, so that both partitions exist while holter is judged.
     fault("link.dead.partition", "{front} link0 =views-differ =no-quorum", r"(corosync|another) partition|split|links? .*(is|are) down|firewall",
           [run("{front}", PARTITION.format("-A"), undo=PARTITION.format("-D"), manual="unblock-traffic|repair-link"),
