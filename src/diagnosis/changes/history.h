@@ -165,7 +165,9 @@ struct history {
 	struct old_values old_values;
 	struct stopgaps stopgaps; /* borrowed from whoever has read them */
 	struct vec reasons; /* struct history_reason: those that were read last */
-	struct bytes diagnosis; /* in a replay: the recorded one (diagnosis/rules/restore.h) */
+	bool is_replay; /* moments come in any order, so no incident is carried over */
+	struct bytes diagnosis; /* of a replayed or followed recorder (diagnosis/rules/restore.h) */
+	int64_t diagnosis_shift_ms; /* corrects the times in it */
 	struct vec losses; /* struct history_loss, in a replay without one */
 	struct live_incidents *incidents; /* a reference to the last ones, or NULL */
 	struct keyed since; /* struct history_since */

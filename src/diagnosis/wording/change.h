@@ -67,7 +67,9 @@ struct hap_row;
 	X(SERVICE_DOWN, "service-down", SEVERITY_CRITICAL, "service", VERB_IS, "down") \
 	/* in a backend that selects a primary */ \
 	X(SWITCHOVER, "switchover", SEVERITY_WARNING, "server", VERB_IS, "now the primary") \
-	X(TWO_PRIMARIES, "two-primaries", SEVERITY_CRITICAL, "backend", VERB_HAS, "two primaries")
+	X(TWO_PRIMARIES, "two-primaries", SEVERITY_CRITICAL, "backend", VERB_HAS, "two primaries") \
+	/* the cause of a recorded incident that no other event reports */ \
+	X(PROBLEM, "problem", SEVERITY_WARNING, NULL, VERB_NONE, NULL)
 
 #define X(id, ...) TIMELINE_##id,
 enum timeline_kind { TIMELINE_KINDS(X) TIMELINE_KIND_COUNT };

@@ -45,6 +45,7 @@ enum past_form {
 
 struct past_document {
 	int64_t at_ms; /* wall clock of the writer; CLOCK_UNKNOWN: the document has no time */
+	int64_t moved_ms; /* the correction for clock steps in `at_ms`, which its text lacks */
 	int64_t version; /* CIB: of two in the same second, the greater one is later; else 0 */
 	enum past_form form;
 	const char *node; /* the node that it belongs to, or NULL */

@@ -421,6 +421,7 @@ static void recording_add_record(struct recording *recording, struct past_list *
 		recording->diagnosis = source.name;
 	const struct past_document document = {
 		.at_ms = record->wall_ms,
+		.moved_ms = one->moved_ms,
 		.form = past_forms[source.form],
 		.node = recording_instance(&source),
 		.source = source.name,
