@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Decides which requests ask the same thing, although they come from different runs. */
+
+#pragma once
+
+#include "base/io/request.h"
+
+struct arena;
+
+/* One line, without the times, paths and hints that differ between runs. */
+const char *question_of(const struct request *request, struct arena *arena);
+
+/* Whether holter runs itself with this subcommand. */
+bool question_runs_holter(const struct request *request, const char *subcommand);
