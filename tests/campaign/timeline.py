@@ -145,7 +145,7 @@ def check_calm(record: Json) -> Iterator[str]:
     for verdict, until in periods(record):
         blamed = [f"{each['code']}:{each['subject']}" for each in verdict["problems"]
                   if each["severity"] == "critical" and each["code"].startswith(REQUEST_CODES)]
-        blamed += [each["headline"] for each in open_incidents(verdict) if (each["severity"], each["phase"]) == ("critical", "failing")]
+        blamed += [each["headline"] for each in open_incidents(verdict) if each["severity"] == "critical" and (each["down"] or each["failing"])]
         if not blamed:
             continue
         for moment in (*(start for start, _ in failed if verdict["time"] < start < until), until):

@@ -420,7 +420,7 @@ class DoctoredRecords(unittest.TestCase):
 
 
 def incident(name="a", phase="failing", severity="critical", headline="HAProxy hangs", subject="haproxy:node1", explained=True, **more):
-    return {"id": name, "phase": phase, "severity": severity, "headline": headline, "merged_into": None, "problems": [],
+    return {"id": name, "phase": phase, "severity": severity, "headline": headline, "merged_into": None, "problems": [], "down": [], "failing": [],
             "cause": {"code": "any", "subject": subject, "text": headline, "explained": explained}, **more}
 
 
@@ -490,7 +490,7 @@ class Timelines(unittest.TestCase):
             self.assertEqual([self.wrong({1: vague}), self.wrong({5: vague})], [[], ["cause_kept"]])
 
     def test_failed_requests_are_not_critical_for_long(self):
-        for late in cluster(incident()), cluster(self.RECOVERING, problems=[problem("critical", "application-errors", "web")]):
+        for late in cluster(incident(failing=["web"])), cluster(self.RECOVERING, problems=[problem("critical", "application-errors", "web")]):
             self.assertEqual([self.wrong({22: late, time: cluster(self.RECOVERING)}) for time in (30, 31)], [[], ["calm_when_served"]])
         self.assertEqual(self.wrong({22: cluster(incident(phase="contained"))}), [])
 
