@@ -77,6 +77,10 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 				  !same_text(own->at.node, other->at.node);
 	if (own->depth == DEPTH_CLUSTER)
 		return true;
+	/* A host that falls silent while its servers fail is one fault, whichever shows first. */
+	if ((own->depth == DEPTH_VIEW || other->depth == DEPTH_VIEW) &&
+	    same_text(own->at.node, other->at.node))
+		return true;
 	if (other->depth == DEPTH_MARGIN)
 		return own->depth >= DEPTH_FRONT;
 	if (own->depth >= DEPTH_HOST)
@@ -85,8 +89,6 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 	if (own->depth == DEPTH_FRONT) {
 		if (other->depth == DEPTH_CLIENTS)
 			return other->at.node == NULL;
-		if (other->depth == DEPTH_VIEW)
-			return same_text(own->at.node, other->at.node);
 		if (other->depth == DEPTH_FRONT)
 			return !is_elsewhere || other->is_passing;
 		return other->is_passing && claim_reaches(path, incident, &other->at);

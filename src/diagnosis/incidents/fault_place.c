@@ -153,11 +153,22 @@ static bool fault_place_is_own_reason(enum reason_kind kind)
 	}
 }
 
+/* This is never an aftermath to wait out. */
+static bool fault_place_endangers_data(const struct problem *p)
+{
+	return p->severity == SEVERITY_CRITICAL &&
+	       (p->id == PROBLEM_TWO_WRITERS || p->id == PROBLEM_TWO_PRIMARIES ||
+		p->id == PROBLEM_RESOURCE_MULTIPLE_ACTIVE);
+}
+
 static bool fault_place_is_lost_node(const struct cluster *c, const struct problem *p)
 {
 	const struct cluster_node *node = cluster_node_find(c, subject_node(&p->about));
 	if (node == NULL || node->pcmk == NULL)
 		return false;
+	if (p->id == PROBLEM_LINK_ALL_DOWN && c->corosync != NULL)
+		return node->coro != corosync_local_node(c->corosync) &&
+		       node->pcmk->shutdown != TRI_TRUE;
 	return p->id == PROBLEM_NODE_UNCLEAN && node->pcmk->online == TRI_FALSE;
 }
 
@@ -182,7 +193,7 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 		(reason != REASON_UNKNOWN && reason != REASON_STARTING) || p->change != NULL;
 	place.is_primary = fault_place_is_own_reason(reason) ||
 			   p->id == PROBLEM_PROCESS_SUSPENDED ||
-			   p->id == PROBLEM_HAPROXY_CONF_INVALID;
+			   p->id == PROBLEM_HAPROXY_CONF_INVALID || fault_place_endangers_data(p);
 	place.is_lost_node =
 		place.depth == DEPTH_NODE && fault_place_is_lost_node(path->cluster, p);
 	return place;

@@ -150,6 +150,22 @@ static bool ownership_began_with(const struct incident_update *update,
 	       incident_is_within(update, alike->it.seen_ms, INCIDENT_CONFIRM_MS);
 }
 
+/* When a cause goes, its effects become roots. Its incident must be able to claim them. */
+static void ownership_note_vanished(struct incident_update *update,
+				    const struct incident_root *roots, size_t count)
+{
+	struct map present = { 0 };
+	for (size_t i = 0; i < count; i++)
+		map_add(&present, roots[i].key, i);
+	for (size_t i = 0; update->is_continuous && i < update->count; i++) {
+		struct live_incident *it = &update->drafts[i].it;
+		if (it->members.count > 0 && it->cause_gone_ms < 0 &&
+		    map_get(&present, it->members.items[0]) == MAP_NONE)
+			it->active_ms = update->now_ms;
+	}
+	map_done(&present);
+}
+
 static void ownership_assign_roots(struct incident_update *update, struct incident_root *roots,
 				   size_t count)
 {
@@ -161,6 +177,7 @@ static void ownership_assign_roots(struct incident_update *update, struct incide
 		for (size_t k = 0; k < update->drafts[i].it.members.count; k++)
 			map_add(&former, update->drafts[i].it.members.items[k], i);
 	}
+	ownership_note_vanished(update, roots, count);
 	for (struct incident_root *root = roots; root < roots + count; root++) {
 		const size_t was = map_get(&former, root->key);
 		const size_t line = MIN(problem_group_leader(problems, root->index), root->index);

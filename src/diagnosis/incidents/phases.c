@@ -62,13 +62,19 @@ static bool phases_is_new_cause(const struct incident_update *update,
 	return phases_is_cause(it, lead) || place->depth >= it->place.depth;
 }
 
-/* Codes of equal rank can alternate from poll to poll, as timeouts and errors do. */
+/* Whether the lead only puts the same trouble in other words. Symptoms follow each other quickly at
+ * the start of a fault, and codes of equal rank can alternate, as timeouts and errors do. */
 static bool phases_is_rewording(const struct incident_update *update,
 				const struct live_incident *it, const struct incident_root *lead)
 {
+	const struct fault_place *place = &lead->place;
 	if (!update->is_continuous || phases_is_cause(it, lead) ||
-	    lead->problem->severity > it->severity || lead->place.depth != it->place.depth ||
-	    it->place.depth >= DEPTH_NODE || lead->place.is_explained > it->place.is_explained)
+	    lead->problem->severity > it->severity || place->is_primary ||
+	    place->depth >= DEPTH_NODE)
+		return false;
+	const bool is_symptom = it->place.depth == DEPTH_VIEW || place->depth == DEPTH_HOST;
+	if (!is_symptom &&
+	    (place->depth != it->place.depth || place->is_explained > it->place.is_explained))
 		return false;
 	return it->cause_gone_ms < 0 ||
 	       incident_is_within(update, it->cause_gone_ms, INCIDENT_CONFIRM_MS);
@@ -156,8 +162,9 @@ static void phases_grade(const struct incident_update *update, struct incident_d
 	const enum live_phase phase = phases_observe(draft);
 	const enum severity severity = phases_worst(draft);
 	const bool is_empty = draft->first == NULL;
-	/* A single reading cannot wait, and a setting does not flap. */
-	const bool is_immediate = !update->is_continuous || it->phase == LIVE_STANDING;
+	/* A single reading cannot wait, and a setting without effects has no aftermath. */
+	const bool is_immediate =
+		!update->is_continuous || (it->phase == LIVE_STANDING && it->touched.count <= 1);
 	phases_note_time(update, &it->empty_ms, is_empty);
 	phases_note_time(update, &it->better_ms,
 			 is_empty || phase < it->phase || severity < it->severity);
