@@ -21,6 +21,9 @@
  * repeated counters would look like a pause in traffic. */
 #define WAIT_MS 2500
 
+/* Requests that begin this close together are answered in their taped order. */
+#define JITTER_MS 100
+
 __typeof__(io_start) __wrap_io_start;
 __typeof__(io_gate_pass) __wrap_io_gate_pass;
 __typeof__(io_host_connection) __wrap_io_host_connection;
@@ -62,7 +65,8 @@ static struct player_track *player_get_track(const char *question)
 }
 
 /* Takes the unplayed call that began closest to now, unless that is further off than `wait_ms`. */
-static const struct tape_call *player_take_current(struct player_track *track, int64_t wait_ms)
+static const struct tape_call *player_take_current(struct player_track *track,
+						   const struct request *request, int64_t wait_ms)
 {
 	const int64_t now_ms = clock_mono_ms();
 	const struct tape_call *const *calls = track->calls.items;
@@ -71,29 +75,36 @@ static const struct tape_call *player_take_current(struct player_track *track, i
 		const struct tape_call *call = calls[i];
 		if (call->began_ms > now_ms + wait_ms)
 			break;
-		if (call->ended_ms < now_ms - (call->is_done ? WAIT_MS : 0))
+		if (call->ended_ms < now_ms - (call->is_done ? WAIT_MS : 0) ||
+		    !question_is_covered(request, &call->request))
 			continue;
 		if (best != NULL &&
 		    llabs(call->began_ms - now_ms) >= llabs(best->began_ms - now_ms))
 			break;
 		best = call;
 		track->next = i + 1;
+		if (call->began_ms >= now_ms - JITTER_MS)
+			break;
 	}
 	return best;
 }
 
 /* The last call that has begun, unless its host has been lost since it responded. */
-static const struct tape_call *player_find_last(const struct player_track *track, const char *host)
+static const struct tape_call *player_find_last(const struct player_track *track,
+						const struct request *request)
 {
+	const char *host = request->host;
 	const int64_t now_ms = clock_mono_ms();
 	const struct tape_call *last = NULL;
 	VEC_FOREACH (const struct tape_call *const, call, &track->calls) {
 		if ((*call)->began_ms <= now_ms && ((*call)->is_done || (*call)->ended_ms > now_ms))
 			last = *call;
 	}
+	if (last == NULL || !question_is_covered(request, &last->request))
+		return NULL;
 	const bool is_lost =
 		host != NULL && tape_host_at(player.tape, host, now_ms)->connection == 0;
-	return last != NULL && is_lost && last->outcome.transport == TRANSPORT_OK ? NULL : last;
+	return is_lost && last->outcome.transport == TRANSPORT_OK ? NULL : last;
 }
 
 /* A stream that is joined late begins with its newest document. */
@@ -114,17 +125,18 @@ static size_t player_find_first_frame(const struct tape_call *call)
 static const char *player_choose(struct player_answer *answer, struct player_track *track,
 				 const struct request *request)
 {
-	answer->call = player_take_current(track, WAIT_MS);
+	answer->call = player_take_current(track, request, WAIT_MS);
 	if (answer->call != NULL)
 		return "current";
-	answer->call = player_find_last(track, request->host);
+	answer->call = player_find_last(track, request);
 	if (answer->call != NULL) {
 		if (request->kind != REQUEST_STREAM && answer->call->ended_ms <= clock_mono_ms())
 			answer->shift_ms = clock_mono_ms() - answer->call->began_ms;
 		return "old";
 	}
-	answer->call = player_take_current(
-		track, request->kind == REQUEST_STREAM ? CLOCK_DAY_MS : request->timeout_ms);
+	answer->call = player_take_current(track, request,
+					   request->kind == REQUEST_STREAM ? CLOCK_DAY_MS
+									   : request->timeout_ms);
 	return answer->call != NULL ? "delayed" : "unknown";
 }
 

@@ -11,6 +11,9 @@
 /* A script is known by its beginning, so that most edits leave the tapes valid. */
 #define SCRIPT_HEAD 60
 
+/* Marks a quick poll of crm_mon. Timing decides which polls are quick. */
+#define QUICK_OPTION "--exclude="
+
 static const char *question_program(const char *path)
 {
 	const char *slash = strrchr(path, '/');
@@ -22,6 +25,20 @@ bool question_runs_holter(const struct request *request, const char *subcommand)
 	const char *const *argv = request->argv;
 	return argv != NULL && text_has_prefix(question_program(argv[0]), "holter") &&
 	       same_text(argv[1], subcommand);
+}
+
+static bool question_is_quick(const struct request *request)
+{
+	for (size_t i = 0; request->argv != NULL && request->argv[i] != NULL; i++) {
+		if (text_has_prefix(request->argv[i], QUICK_OPTION))
+			return true;
+	}
+	return false;
+}
+
+bool question_is_covered(const struct request *request, const struct request *taped)
+{
+	return question_is_quick(request) || !question_is_quick(taped);
 }
 
 static void question_add(struct bytes *out, const char *word, size_t len)
@@ -66,6 +83,8 @@ static void question_add_command(struct bytes *out, const struct request *reques
 		return;
 	}
 	for (size_t i = 1; words[i] != NULL; i++) {
+		if (text_has_prefix(words[i], QUICK_OPTION))
+			continue;
 		const bool is_script = same_text(words[i - 1], "-c");
 		question_add(out, words[i],
 			     is_script ? strnlen(words[i], SCRIPT_HEAD) : strlen(words[i]));

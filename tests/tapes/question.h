@@ -12,5 +12,8 @@ struct arena;
 /* One line, without the times, paths and hints that differ between runs. */
 const char *question_of(const struct request *request, struct arena *arena);
 
+/* Of two requests with one question, whether the taped one has asked for all that is needed. */
+bool question_is_covered(const struct request *request, const struct request *taped);
+
 /* Whether holter runs itself with this subcommand. */
 bool question_runs_holter(const struct request *request, const char *subcommand);
