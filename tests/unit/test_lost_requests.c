@@ -168,7 +168,7 @@ static void test_slow_connections_end_before_their_average_does(UNUSED void **st
 		numbers[HAP_REQ_TOT] = numbers[HAP_STOT] = polls[i].connections;
 		numbers[HAP_CTIME] = polls[i].mean_ms;
 		const struct served_counts now = requests_count(side.proxy, SERVERS, 0);
-		requests_note_delay(&shop.readings, &now, true);
+		requests_note_delay(&shop.readings, &now, false, true);
 		shop_read(&shop, 2000 * (int64_t)(i + 1), true);
 		assert_int_equal(
 			requests_level(requests_way_find(PROBLEM_CONNECTIONS_SLOW), &side) > 0,
@@ -493,7 +493,8 @@ static void test_refused_connections_were_not_accepted(void **state)
 {
 	struct shop shop;
 	shop_open(&shop);
-	const struct served_side side = { &shop.proxies[SERVERS], SERVERS, &shop.readings, 0 };
+	const struct served_side side = { &shop.proxies[SERVERS], SERVERS, &shop.readings, 0,
+					  NULL };
 	shop.rows[SERVERS].numbers[HAP_HRSP_5XX] = -1;
 	count(&shop, SERVERS, HAP_BOUT, 1000);
 	shop_read(&shop, 0, true);

@@ -87,7 +87,7 @@ struct backend {
 static void backend_read(struct backend *b, int64_t ms, bool comparable)
 {
 	const struct served_counts counts = requests_count(&b->proxies[1], 1, ms);
-	requests_note_delay(&b->readings, &counts, comparable);
+	requests_note_delay(&b->readings, &counts, false, comparable);
 	requests_add(&b->readings, &counts, comparable);
 }
 

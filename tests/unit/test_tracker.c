@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/mem.h"
+#include "diagnosis/changes/history.h"
 #include "diagnosis/incidents/tracker.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/rules/problems.h"
@@ -78,8 +79,11 @@ static void look(int seconds, const struct problem *found, size_t count)
 		next->count = count;
 		next->path = path_build(scene.cluster);
 		now_ms += 1000;
-		tracker_update(next, items, problems == NULL ? NULL : problems->incidents,
-			       is_continuous, now_ms);
+		const struct history history = { .is_continuous = is_continuous,
+						 .incidents = problems == NULL
+								      ? NULL
+								      : problems->incidents };
+		tracker_update(next, items, &history, now_ms);
 		problems_free(problems);
 		problems = next;
 	}

@@ -17,6 +17,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/changes/process.h"
+#include "diagnosis/requests/episode.h"
 #include "model/cluster.h"
 #include "model/live_incident.h"
 
@@ -61,6 +62,7 @@ static void history_row_done(struct history_row *row)
 {
 	free(row->downs);
 	free(row->served);
+	vec_done(&row->course.episodes);
 	free(row->peer);
 	free(row->sessions);
 	free(row->rates);
@@ -84,6 +86,9 @@ static void history_row_copy(struct keyed *rows, const struct history_row *row)
 	copy->name = key + (row->name - row->key);
 	copy->served = history_copy_bytes(row->served, sizeof(*row->served));
 	copy->downs = history_copy_bytes(row->downs, HISTORY_DOWNS * sizeof(*row->downs));
+	copy->course.episodes = (struct vec){ 0 };
+	VEC_FOREACH (const struct episode, episode, &row->course.episodes)
+		VEC_PUSH(&copy->course.episodes, struct episode, *episode);
 	copy->peer = NULL;
 	copy->sessions = history_copy_bytes(row->sessions, sizeof(*row->sessions));
 	copy->rates = history_copy_bytes(row->rates, sizeof(*row->rates));
@@ -92,6 +97,7 @@ static void history_row_copy(struct keyed *rows, const struct history_row *row)
 struct history *history_copy_rows(const struct history *history)
 {
 	struct history *copy = history_new();
+	copy->is_continuous = history->is_continuous;
 	for (size_t i = 0; i < history->rows.count; i++)
 		history_row_copy(&copy->rows, history->rows.items[i]);
 	for (size_t i = 0; i < history->nodes.members.count; i++) {
@@ -493,27 +499,46 @@ static void history_note_rate(struct history_row *row, const struct served_readi
 		row->was_busy && span_ms > 0 ? history_rate(0, sessions, span_ms) : 0;
 }
 
+/* After a restart of HAProxy, pools take this long to reopen their connections, which stay open. */
+#define REFILL_MS 10000
+
+static bool history_is_refilling(const struct hap_row *row, const struct seen_instance *seen)
+{
+	return row->numbers[HAP_HRSP_5XX] < 0 && seen->kept->reloaded_ms >= 0 &&
+	       seen->read_ms - seen->kept->reloaded_ms < REFILL_MS;
+}
+
 /* `rows` is the place of the history of this proxy, behind that of its servers. */
-static void history_read_served(struct history_row *const *rows, const struct cluster_proxy *proxy,
-				size_t in_front, const struct seen_instance *seen)
+static void history_read_served(const struct history *history, struct history_row *const *rows,
+				const struct cluster_proxy *proxy, size_t in_front,
+				const struct seen_instance *seen)
 {
 	struct served_readings *served = history_row_served(*rows);
 	const struct served_counts counts = requests_count(proxy, in_front, seen->read_ms);
+	const struct served_counts before = served->last;
+	const size_t servers = requests_count_servers(proxy, in_front);
 	bool again =
 		seen->is_same_moment && counts.of[SERVED_BEGUN] == served->last.of[SERVED_BEGUN];
 	if (seen->reloaded)
 		history_note_rate(*rows, served);
 	(*rows)->was_busy = proxy->row->numbers[HAP_RATE] > 0 || (*rows)->session_rate > 0;
-	history_read_peers(rows, proxy, requests_count_servers(proxy, in_front), seen);
+	history_read_peers(rows, proxy, servers, seen);
 	if (seen->saved_uptime_ms >= 0)
 		served->first = served->next;
-	requests_note_delay(served, &counts, seen->comparable && !again);
+	requests_note_delay(served, &counts, proxy->row->numbers[HAP_QCUR] > 0,
+			    seen->comparable && !again);
 	requests_add(served, &counts, seen->comparable && !again);
 	if (requests_span_ms(served) < 0)
 		requests_note_start(served, clock_span_ms(seen->signs.is.uptime_s));
 	if (seen->saved_uptime_ms >= 0 && requests_span_ms(served) < 0)
 		requests_count_from_start(served, seen->saved_uptime_ms);
-	for (size_t i = requests_count_servers(proxy, in_front); i > 0; i--)
+	for (size_t i = servers; i > 0 && history_is_refilling(proxy->row, seen); i--)
+		rows[-(ptrdiff_t)i]->silence.ms = -1;
+	if (history->is_continuous) {
+		courses_add(history, rows, proxy, servers, &before);
+		return;
+	}
+	for (size_t i = servers; i > 0; i--)
 		requests_add_server(served, &rows[-(ptrdiff_t)i]->silence, proxy[-(ptrdiff_t)i].row,
 				    seen->comparable);
 }
@@ -531,7 +556,8 @@ static void history_rows_read(struct observation *o)
 		history_row_read(o->history->by_proxy[i], proxy->row, seen, o->moment.now_ms);
 		if (proxy->row->type != HAP_FRONTEND && proxy->row->type != HAP_BACKEND)
 			continue;
-		history_read_served(&o->history->by_proxy[i], proxy, i - seen->first, seen);
+		history_read_served(o->history, &o->history->by_proxy[i], proxy, i - seen->first,
+				    seen);
 	}
 }
 
@@ -559,7 +585,13 @@ const struct history_row *history_proxy(const struct history *history,
 	if (index < history->proxy_count &&
 	    history_is_row(history->by_proxy[index], instance, proxy->row))
 		return history->by_proxy[index];
-	char *key = history_row_key(instance, proxy->row);
+	return history_row_find(history, instance, proxy->row);
+}
+
+const struct history_row *history_row_find(const struct history *history, const char *instance,
+					   const struct hap_row *as)
+{
+	char *key = history_row_key(instance, as);
 	const struct history_row *row = keyed_find(&history->rows, key);
 	free(key);
 	return row;
@@ -570,10 +602,12 @@ struct served_side history_side(const struct history *history, const struct clus
 {
 	const struct history_row *row =
 		history == NULL ? NULL : history_proxy(history, cluster, index);
+	const bool is_followed = row != NULL && row->served != NULL && history->is_continuous;
 	return (struct served_side){
 		.proxy = &cluster->proxies[index],
 		.servers = requests_count_servers(&cluster->proxies[index], index),
 		.readings = row == NULL ? NULL : row->served,
+		.episodes = is_followed ? &row->course.episodes : NULL,
 	};
 }
 

@@ -21,6 +21,7 @@
 #include "diagnosis/changes/old_values.h"
 #include "diagnosis/changes/stopgap.h"
 #include "diagnosis/requests/counts.h"
+#include "diagnosis/requests/course.h"
 #include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/requests/peers.h"
 #include "diagnosis/requests/stability.h"
@@ -63,6 +64,8 @@ struct history_row {
 		int64_t errors; /* 5xx */
 	} answers[2];
 	struct served_readings *served; /* of a frontend or backend; NULL: not read yet */
+	struct course course; /* likewise, in a continuous history; it is not saved */
+	struct course_server trail; /* the same of a server */
 	struct served_silence silence; /* of a server */
 	struct stability stability; /* of a server; it is not saved */
 	struct peer_readings *peer; /* of a server; NULL: it has not been compared with others */
@@ -222,6 +225,10 @@ bool history_was_reported(const struct history *history, const char *code, const
 const struct history_row *history_proxy(const struct history *history,
 					const struct cluster *cluster, size_t index);
 
+/* The history of the row with the type and names of `as`, or NULL. */
+const struct history_row *history_row_find(const struct history *history, const char *instance,
+					   const struct hap_row *as);
+
 /* A frontend or backend of the cluster, with the readings of its counters. `history` may be NULL. */
 struct served_side history_side(const struct history *history, const struct cluster *cluster,
 				size_t index);
@@ -274,6 +281,17 @@ void history_certificate_ended(struct history *history, const char *instance, co
 			       int64_t ended_ms);
 void history_rival(struct history *history, const char *instance, int64_t pid, int port);
 struct history_instance *history_instance_add(struct history *history, const char *name);
+
+/* courses.c keeps the course of failed requests in a continuous history. */
+
+/* Adds the last reading of a frontend or backend. `rows` points to its history, which follows that
+ * of its servers. `before` is the previous reading. */
+void courses_add(const struct history *history, struct history_row *const *rows,
+		 const struct cluster_proxy *proxy, size_t servers,
+		 const struct served_counts *before);
+
+/* The failed requests of a backend in all HAProxys. `history` may be NULL. */
+struct course_tally courses_count_failed(const struct history *history, const char *backend);
 
 /* file.c */
 

@@ -6,9 +6,12 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
-#include "base/same.h"
+#include "diagnosis/changes/history.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/impact.h"
+
+/* So many failed requests charge a degraded service to its incident, even without a problem. */
+#define UNREPORTED_LEAST 3
 
 /* Makes an incident's tolls writable, with room for `more`, and indexes them by service. */
 static struct map tolls_open(struct live_incident *it, size_t more, struct arena *arena)
@@ -52,7 +55,8 @@ static void tolls_add_time(const struct incident_update *update, struct incident
 	const int64_t elapsed_ms =
 		update->before == NULL ? 0 : MAX(update->now_ms - update->before->updated_ms, 0);
 	struct map index =
-		tolls_open(it, draft->down.count + draft->failing.count, update->scratch);
+		tolls_open(it, draft->down.count + draft->failing.count + draft->grazed.count,
+			   update->scratch);
 	for (size_t i = 0; i < it->toll_count; i++) {
 		if (it->tolls[i].is_failing)
 			it->tolls[i].failing_ms += elapsed_ms;
@@ -64,21 +68,110 @@ static void tolls_add_time(const struct incident_update *update, struct incident
 	}
 	for (size_t i = 0; i < draft->failing.count; i++)
 		tolls_get(it, &index, draft->failing.items[i])->is_failing = true;
+	for (size_t i = 0; i < draft->grazed.count; i++)
+		tolls_get(it, &index, draft->grazed.items[i]);
 	map_done(&index);
 }
 
-static void tolls_charge_service(struct incident_update *update, const struct hop *service)
+/* Whether requests that fail now can be due to an incident that has no failing service. */
+static bool tolls_is_recent(const struct incident_update *update,
+			    const struct incident_draft *draft)
 {
-	const size_t root = map_get(&update->problems->path->service_causes, service->name);
+	const struct live_incident *it = &draft->it;
+	return draft->is_new || it->phase == LIVE_FAILING || it->phase == LIVE_RECOVERING ||
+	       incident_is_within(update, MAX(it->active_ms, it->ended_ms), INCIDENT_SPREAD_MS);
+}
+
+static const char *tolls_name(const struct path *path, uint32_t service)
+{
+	const char *name = path_hop(path, service)->name;
+	return path_impact_is_twin(path, service) ? path_impact_shared_name(path, name) : name;
+}
+
+static void tolls_list(struct incident_services *list, const char *name, struct arena *arena)
+{
+	list->items = arena_grow(arena, list->items, list->count, &list->cap, sizeof(*list->items));
+	list->items[list->count++] = name;
+}
+
+/* Backends that share their servers are one service, which is listed once in `charged`. */
+static void tolls_charge_service(struct incident_update *update, uint32_t index,
+				 struct map *charged)
+{
+	const struct path *path = update->problems->path;
+	const struct hop *service = path_hop(path, index);
+	const size_t root = map_get(&path->service_causes, service->name);
 	struct incident_draft *draft = root == MAP_NONE ? NULL : update->owners[root];
-	if (draft == NULL)
+	if (draft == NULL || service->mark == MARK_UNKNOWN)
 		return;
-	const bool is_down = service->state == HOP_DOWN && !service->probable;
-	struct incident_services *list = is_down ? &draft->down : &draft->failing;
-	list->items = arena_grow(update->scratch, list->items, list->count, &list->cap,
-				 sizeof(*list->items));
-	list->items[list->count++] = service->name;
-	draft->does_harm = true;
+	const char *name = tolls_name(path, index);
+	if (path_impact_is_hit(service)) {
+		const bool is_down = service->state == HOP_DOWN && !service->probable;
+		draft->does_harm = true;
+		if (map_add(charged, name, 0))
+			tolls_list(is_down ? &draft->down : &draft->failing, name, update->scratch);
+	} else if (tolls_is_recent(update, draft) &&
+		   courses_count_failed(update->history, service->name).recent >=
+			   UNREPORTED_LEAST) {
+		tolls_list(&draft->grazed, name, update->scratch);
+	}
+}
+
+/* The failed requests of one service, and the toll that gets the new ones. */
+struct toll_account {
+	struct course_tally failed;
+	int64_t counted; /* by any incident */
+	struct live_toll *payer; /* or NULL */
+};
+
+static void tolls_find_payers(const struct incident_update *update, struct toll_account *accounts)
+{
+	for (size_t i = 0; i < update->count; i++) {
+		const struct incident_draft *draft = &update->drafts[i];
+		for (size_t k = 0; draft->it.merged_into == NULL && k < draft->it.toll_count; k++) {
+			struct live_toll *toll = &draft->it.tolls[k];
+			const uint32_t service =
+				path_service(update->problems->path, toll->service);
+			if (service == PATH_NONE)
+				continue;
+			struct toll_account *account = &accounts[service];
+			/* The totals begin again with each run of holter. */
+			if (toll->counted > account->failed.total)
+				toll->counted = 0;
+			account->counted = MAX(account->counted, toll->counted);
+			if (toll->is_failing ||
+			    (account->payer == NULL && tolls_is_recent(update, draft)))
+				account->payer = toll;
+		}
+	}
+}
+
+/* Each request is counted once. A toll begins with those that failed before its diagnosis. */
+static void tolls_add_requests(const struct incident_update *update)
+{
+	const struct path *path = update->problems->path;
+	struct toll_account *accounts =
+		arena_array(update->scratch, path->hops.count, sizeof(*accounts));
+	VEC_FOREACH (const uint32_t, index, &path->services) {
+		const struct course_tally failed =
+			courses_count_failed(update->history, path_hop(path, *index)->name);
+		if (failed.total == 0)
+			continue;
+		struct course_tally *sum =
+			&accounts[path_service(path, tolls_name(path, *index))].failed;
+		sum->total += failed.total;
+		sum->recent += failed.recent;
+	}
+	tolls_find_payers(update, accounts);
+	VEC_FOREACH (const uint32_t, index, &path->services) {
+		const struct toll_account *account = &accounts[*index];
+		struct live_toll *toll = account->payer;
+		if (toll == NULL)
+			continue;
+		const int64_t uncounted = account->failed.total - account->counted;
+		toll->failed_requests += MIN(uncounted, account->failed.recent);
+		toll->counted = account->failed.total;
+	}
 }
 
 /* A resource can be down, or a certificate expired, without a service that shows it. */
@@ -97,18 +190,18 @@ void tolls_count(struct incident_update *update)
 {
 	const struct path *path = update->problems->path;
 	struct live_incidents *all = update->after;
-	all->are_all_served = path->services.count > 0;
+	struct map charged = { 0 };
+	bool has_tolls = false;
+	all->are_all_served = path->services.count > 0 && !path_impact_is_in_doubt(path);
 	VEC_FOREACH (const uint32_t, index, &path->services) {
 		const struct hop *service = path_hop(path, *index);
-		const bool is_hit = service->state == HOP_DOWN || service->losing != SEVERITY_OK;
-		if (path_impact_is_twin(path, *index))
-			continue;
-		all->service_count++;
-		if (is_hit || service->state == HOP_UNKNOWN || service->mark == MARK_UNKNOWN)
+		all->service_count += !path_impact_is_twin(path, *index);
+		if (path_impact_is_hit(service) || service->state == HOP_UNKNOWN ||
+		    service->mark == MARK_UNKNOWN)
 			all->are_all_served = false;
-		if (is_hit && service->mark != MARK_UNKNOWN)
-			tolls_charge_service(update, service);
+		tolls_charge_service(update, *index, &charged);
 	}
+	map_done(&charged);
 	for (size_t i = 0; i < update->count; i++) {
 		struct incident_draft *draft = &update->drafts[i];
 		for (const struct incident_root *root = draft->first; root != NULL;
@@ -117,5 +210,8 @@ void tolls_count(struct incident_update *update)
 				draft->does_harm || tolls_has_loss(update->problems, root->index);
 		all->are_all_served = all->are_all_served && !draft->does_harm;
 		tolls_add_time(update, draft);
+		has_tolls = has_tolls || draft->it.toll_count > 0;
 	}
+	if (has_tolls && update->is_continuous)
+		tolls_add_requests(update);
 }

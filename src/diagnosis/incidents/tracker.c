@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "diagnosis/changes/history.h"
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/group_similar.h"
 #include "diagnosis/incidents/update.h"
@@ -164,15 +165,16 @@ static void tracker_publish(struct incident_update *update, struct problems *pro
 	problems->incidents = all;
 }
 
-void tracker_update(struct problems *problems, struct problem *items,
-		    const struct live_incidents *before, bool is_continuous, int64_t now_ms)
+void tracker_update(struct problems *problems, struct problem *items, const struct history *history,
+		    int64_t now_ms)
 {
 	struct incident_update update = {
 		.problems = problems,
 		.items = items,
-		.before = before,
+		.history = history,
+		.before = history == NULL ? NULL : history->incidents,
 		.after = live_incidents_new(),
-		.is_continuous = is_continuous,
+		.is_continuous = history != NULL && history->is_continuous,
 		.now_ms = now_ms,
 		.scratch = arena_new(),
 	};

@@ -8,8 +8,10 @@
 
 #include "model/live_incident.h"
 
+struct history;
+
 /* Sets the incidents, lines and verdict of `problems`, and the incident of each of its `items`. An aftermath
- * gets a wait for its steps. `before` is NULL at the first look. Unless `is_continuous`, the next look
+ * gets a wait for its steps. `history` may be NULL. Unless it is continuous, the next look
  * may be minutes away, so nothing waits for confirmation. */
-void tracker_update(struct problems *problems, struct problem *items,
-		    const struct live_incidents *before, bool is_continuous, int64_t now_ms);
+void tracker_update(struct problems *problems, struct problem *items, const struct history *history,
+		    int64_t now_ms);

@@ -40,12 +40,14 @@ struct incident_draft {
 	struct incident_root *last;
 	struct incident_services down; /* right now */
 	struct incident_services failing;
+	struct incident_services grazed; /* they have lost too few requests for a problem */
 	bool does_harm;
 };
 
 struct incident_update {
 	const struct problems *problems;
 	struct problem *items; /* the same as problems->items */
+	const struct history *history; /* or NULL */
 	const struct live_incidents *before; /* NULL: this is the first look */
 	struct live_incidents *after;
 	bool is_continuous;

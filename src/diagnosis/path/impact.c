@@ -326,3 +326,51 @@ bool path_impact_passes(const struct path *path, uint32_t service, const char *h
 	}
 	return false;
 }
+
+/* Whether a test holds for one of the servers that get the clients of a service. */
+static bool path_impact_has_server(const struct path *path, uint32_t service,
+				   bool (*test)(const struct path *path, const struct hop *server))
+{
+	PATH_FOREACH_LINK (route, path, service) {
+		const uint32_t backend = path_needed(path, route->to, HOP_BACKEND);
+		if (backend == PATH_NONE)
+			continue;
+		PATH_FOREACH_LINK (link, path, backend) {
+			const struct hop *hop = path_hop(path, link->to);
+			if (hop->kind != HOP_SERVER || !test(path, hop))
+				continue;
+			const struct cluster_proxy *server = &path->cluster->proxies[hop->at];
+			if (!server->spare && hap_gets_clients(server->row))
+				return true;
+		}
+	}
+	return false;
+}
+
+static bool path_impact_is_suspended(const struct path *path, const struct hop *server)
+{
+	return server->state == HOP_DOWN && path_has_fault(path, server->root, FAULT_SUSPENDED);
+}
+
+bool path_impact_uses_suspended(const struct path *path, uint32_t service)
+{
+	return path_impact_has_server(path, service, path_impact_is_suspended);
+}
+
+static bool path_impact_is_suspect(const struct path *path, const struct hop *server)
+{
+	const struct cluster *c = path->cluster;
+	const struct pcmk_node *node =
+		server->node == PATH_NONE ? NULL : c->nodes[server->node].pcmk;
+	return server->state >= HOP_DEGRADED || c->proxies[server->at].failing ||
+	       (node != NULL && node->unclean == TRI_TRUE && node->online == TRI_FALSE);
+}
+
+bool path_impact_is_in_doubt(const struct path *path)
+{
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		if (path_impact_has_server(path, *service, path_impact_is_suspect))
+			return true;
+	}
+	return false;
+}

@@ -69,3 +69,16 @@ const char *path_impact_shared_name(const struct path *path, const char *name);
 
 /* Whether a service's hop repeats another one under such a name, so that an impact omits it. */
 bool path_impact_is_twin(const struct path *path, uint32_t service);
+
+/* Whether clients of a service are known to fail. */
+static inline bool path_impact_is_hit(const struct hop *service)
+{
+	return service->state == HOP_DOWN || service->losing != SEVERITY_OK;
+}
+
+/* Whether HAProxy sends clients of a service to a server whose process is suspended. */
+bool path_impact_uses_suspended(const struct path *path, uint32_t service);
+
+/* Whether some requests may be failing, although no counter shows it yet: a server that gets
+ * clients is an outlier, fails its checks, or is on a lost node. */
+bool path_impact_is_in_doubt(const struct path *path);

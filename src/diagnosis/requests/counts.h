@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "model/cluster.h"
+#include "model/severity.h"
 
 /* X(enumerator, whose, column). Files keep this order: add new ones at the end. */
 #define SERVED_COUNTS(X) \
@@ -98,6 +99,7 @@ struct served_loss {
 	int64_t span_ms;
 	int64_t usual; /* the loss per 1000 requests before that */
 	bool is_total; /* no request has succeeded in this time */
+	enum severity peak; /* of its episode so far (episode.h) */
 };
 
 /* The responses since they became far slower than before. */
@@ -130,6 +132,8 @@ struct served_readings {
 	bool is_stalled; /* a server keeps taking requests, and has not responded for a while */
 	struct served_delay delay;
 	int64_t quick_connects; /* since the last poll at which connecting was slow */
+	int64_t quick_responses; /* likewise */
+	int64_t unqueued; /* requests since the last poll that saw a queue */
 };
 
 /* The last moment at which a server answered well, or had nothing to answer. */

@@ -11,6 +11,7 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/requests/episode.h"
 #include "diagnosis/requests/peers.h"
 #include "model/names.h"
 #include "model/profile.h"
@@ -25,6 +26,7 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_UNCONNECTED, SERVED_SERVERS_LEFT },
 		.but = { SERVED_SERVERS_UNCONNECTED, SERVED_LEFT },
 		.fate = SERVED_REFUSED,
+		.can_be_late = true,
 		.why = "they timed out in the queue",
 		.step = "raise the servers' maxconn if they have capacity, or find out why they "
 			"are slow",
@@ -63,6 +65,8 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_SERVERS_UNCONNECTED },
 		.but = { SERVED_QUEUES_FULL },
 		.fate = SERVED_FAILED,
+		.is_of_server = true,
+		.can_be_late = true,
 		.why = "a server is not accepting connections",
 	},
 	{
@@ -72,6 +76,8 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_UNANSWERED },
 		.but = { SERVED_CUT },
 		.fate = SERVED_FAILED,
+		.is_of_server = true,
+		.can_be_late = true,
 		.why = "a server timed out or sent an invalid response",
 	},
 	{
@@ -79,6 +85,7 @@ static const struct served_way ways[] = {
 		.type = HAP_BACKEND,
 		.lost = { SERVED_SERVERS_ERRORS },
 		.fate = SERVED_FAILED,
+		.is_of_server = true,
 		.why = "the application is returning 5xx",
 	},
 	{
@@ -87,6 +94,8 @@ static const struct served_way ways[] = {
 		.of = SERVED_OF_HTTP,
 		.lost = { SERVED_CUT },
 		.fate = SERVED_CUT_OFF,
+		.is_of_server = true,
+		.can_be_late = true,
 		.why = "a server truncated its responses",
 	},
 	{
@@ -211,6 +220,8 @@ static const struct served_way ways[] = {
 		.of = SERVED_OF_HTTP,
 		.lost = { SERVED_LEFT },
 		.fate = SERVED_GIVEN_UP,
+		.is_of_server = true,
+		.can_be_late = true,
 		.least = 20,
 		.percent = 10,
 		.times = 5,
@@ -222,6 +233,7 @@ static const struct served_way ways[] = {
 		.type = HAP_BACKEND,
 		.lost = { SERVED_RETRIED },
 		.fate = SERVED_DELAYED,
+		.is_of_server = true,
 		.least = 20,
 		.percent = 5,
 		.why = "a server refuses or ignores the first attempt, which adds latency",
@@ -274,6 +286,22 @@ const struct served_way *requests_way_find(enum problem_code code)
 	for (size_t i = 0; i < ARRAY_SIZE(ways); i++) {
 		if (ways[i].code == code)
 			return &ways[i];
+	}
+	return NULL;
+}
+
+const struct served_way *requests_way_at(size_t index)
+{
+	return index < ARRAY_SIZE(ways) ? &ways[index] : NULL;
+}
+
+struct episode *requests_find_episode(const struct served_side *side, const struct served_way *way)
+{
+	if (side->episodes == NULL)
+		return NULL;
+	VEC_FOREACH (struct episode, episode, side->episodes) {
+		if (episode->code == way->code)
+			return episode;
 	}
 	return NULL;
 }
@@ -377,6 +405,8 @@ static struct served_loss lost_requests_count_hanging(const struct served_side *
 	bool tcp = numbers[HAP_HRSP_5XX] < 0;
 	if (silent.lost == 0)
 		return silent;
+	/* A server counts each attempt to connect, and its backend only the request. */
+	silent.lost = MIN(silent.lost, MAX(silent.all, 0));
 	silent.is_total = silent.lost >= TOTAL_LEAST &&
 			  last->ms - side->readings->success.ms >= SERVED_PAUSE_MS;
 	/* The requests of the last second are not counted as lost yet. */
@@ -426,9 +456,8 @@ static bool lost_requests_is_ordinary(const struct served_way *way,
 				  (usual_rate >= 0 && rate >= usual_rate / 2));
 }
 
-/* The loss between the first and the last reading. */
-static struct served_loss lost_requests_count(const struct served_way *way,
-					      const struct served_side *side)
+struct served_loss requests_count_between(const struct served_way *way,
+					  const struct served_side *side)
 {
 	struct served_loss loss = { 0 };
 	const struct served_readings *readings = side->readings;
@@ -447,10 +476,23 @@ static struct served_loss lost_requests_count(const struct served_way *way,
 	if (way->of == SERVED_ASTRAY)
 		lost = MIN(lost, side->astray);
 	if (way->of == SERVED_MUTE)
-		lost = lost_requests_count_mute(side, lost);
-	loss.lost = lost < 0 ? 0 : MIN(lost, loss.all);
+		lost = lost_requests_applies(way, side) ? lost_requests_count_mute(side, lost) : 0;
+	loss.lost = MAX(lost, 0);
 	if (before > 0 && requests >= USUAL_LEAST)
 		loss.usual = MIN(before, requests) * 1000 / requests;
+	return loss;
+}
+
+static struct served_loss lost_requests_count(const struct served_way *way,
+					      const struct served_side *side)
+{
+	struct served_loss loss = requests_count_between(way, side);
+	loss.lost = MIN(loss.lost, loss.all);
+	if (side->episodes != NULL)
+		loss = episode_current(requests_find_episode(side, way), loss);
+	/* An episode of a frontend includes the errors of its backends. */
+	if (way->of == SERVED_ASTRAY)
+		loss.peak = SEVERITY_OK;
 	return loss;
 }
 
@@ -491,8 +533,9 @@ static struct served_loss lost_requests_count_total(const struct served_way *way
 		return none;
 	struct served_readings since = *readings;
 	since.first = readings->success;
-	struct served_loss loss = lost_requests_count(
-		way, &(struct served_side){ side->proxy, side->servers, &since, SERVED_MOST });
+	struct served_loss loss =
+		lost_requests_count(way, &(struct served_side){ side->proxy, side->servers, &since,
+								SERVED_MOST, side->episodes });
 	loss.is_total = loss.lost >= TOTAL_LEAST && loss.lost * 10 >= loss.all * 9 &&
 			(way->least == 0 || lost_requests_replace_successes(way, readings, &loss));
 	return loss.is_total ? loss : none;
@@ -547,7 +590,7 @@ int64_t requests_loss_stopped_ms(const struct served_way *way,
 #define DELAY_TIMES 10
 
 #define QUICK_CONNECT_MS 500
-#define QUICK_CONNECTS   10
+#define QUICK_LEAST      10
 
 /* One stall keeps HAProxy's average high for hundreds of connections. It changes only when one ends. */
 static void lost_requests_note_connects(struct served_readings *readings, const int64_t *now)
@@ -564,14 +607,19 @@ static void lost_requests_note_connects(struct served_readings *readings, const 
 }
 
 void requests_note_delay(struct served_readings *readings, const struct served_counts *now,
-			 bool comparable)
+			 bool has_queue, bool comparable)
 {
 	const struct served_counts *last = &readings->last;
 	struct served_delay *delay = &readings->delay;
 	if (comparable && last->ms >= 0)
 		lost_requests_note_connects(readings, now->of);
 	else
-		readings->quick_connects = 0;
+		readings->quick_connects = readings->quick_responses = 0;
+	const int64_t requests = MAX(now->of[SERVED_REQUESTS] - last->of[SERVED_REQUESTS], 0);
+	if (comparable && last->ms >= 0 && !has_queue)
+		readings->unqueued = MIN(readings->unqueued + requests, SERVED_MOST);
+	else
+		readings->unqueued = 0;
 	if (!comparable || last->ms < 0 || now->of[SERVED_ERRORS] < 0) {
 		*delay = (struct served_delay){ 0 };
 		return;
@@ -580,6 +628,8 @@ void requests_note_delay(struct served_readings *readings, const struct served_c
 					     now->of[SERVED_MEAN_MS], now->of[SERVED_REQUESTS]);
 	if (ms < 0)
 		return;
+	readings->quick_responses =
+		ms < DELAY_MS / 2 ? MIN(readings->quick_responses + requests, SERVED_MOST) : 0;
 	if (delay->requests == 0)
 		delay->before_ms = last->of[SERVED_MEAN_MS];
 	if (ms < DELAY_MS || ms / DELAY_TIMES < delay->before_ms ||
@@ -587,7 +637,7 @@ void requests_note_delay(struct served_readings *readings, const struct served_c
 		*delay = (struct served_delay){ 0 };
 		return;
 	}
-	delay->requests += now->of[SERVED_REQUESTS] - last->of[SERVED_REQUESTS];
+	delay->requests += requests;
 	delay->ms = ms;
 }
 
@@ -612,6 +662,8 @@ void requests_loss_add(struct served_loss *loss, const struct served_loss *other
 {
 	if (other->all > 0)
 		loss->is_total = other->is_total && (loss->all == 0 || loss->is_total);
+	if (other->all > loss->all)
+		loss->peak = other->peak;
 	loss->lost += other->lost;
 	loss->all += other->all;
 	loss->span_ms = MAX(other->span_ms, loss->span_ms);
@@ -621,7 +673,7 @@ void requests_loss_add(struct served_loss *loss, const struct served_loss *other
 /* For a service with few users this many are enough, if they are half of all. */
 #define LOST_LEAST_OF_FEW 3
 
-enum severity requests_loss_severity(const struct served_loss *loss)
+static enum severity lost_requests_grade(const struct served_loss *loss)
 {
 	if (loss->is_total)
 		return SEVERITY_CRITICAL;
@@ -638,6 +690,14 @@ enum severity requests_loss_severity(const struct served_loss *loss)
 		loss->lost * 20 < loss->all &&
 		(loss->lost * 1000 < 2 * loss->usual * loss->all || loss->span_ms > SERVED_OLD_MS);
 	return usual ? SEVERITY_OK : SEVERITY_WARNING;
+}
+
+/* A steady loss near a limit would keep crossing it, so it holds its peak down to a quarter. */
+enum severity requests_loss_severity(const struct served_loss *loss)
+{
+	struct served_loss fourfold = *loss;
+	fourfold.lost *= 4;
+	return MAX(lost_requests_grade(loss), MIN(loss->peak, lost_requests_grade(&fourfold)));
 }
 
 /* HAProxy's averages do not change while there are no requests. */
@@ -678,7 +738,13 @@ static bool lost_requests_is_quick_again(const struct served_way *way,
 					 const struct served_side *side)
 {
 	if (way->level == HAP_CTIME)
-		return side->readings != NULL && side->readings->quick_connects >= QUICK_CONNECTS;
+		return side->readings != NULL && side->readings->quick_connects >= QUICK_LEAST;
+	/* A periodic check still reports what was slow between its runs. */
+	if (side->episodes != NULL && way->level == HAP_QTIME)
+		return side->readings->unqueued >= QUICK_LEAST;
+	if (side->episodes != NULL && way->level == HAP_RTIME &&
+	    side->readings->quick_responses >= QUICK_LEAST)
+		return true;
 	const int64_t recent_ms = way->level == HAP_RTIME ? lost_requests_recent_ms(side) : -1;
 	return recent_ms >= 0 && recent_ms < way->most / 2;
 }
@@ -752,6 +818,23 @@ int64_t requests_astray(const struct served_side *sides, size_t count)
 	return errors > 0 ? errors : 0;
 }
 
+/* Narrows an account to the requests that its current losses are a share of. */
+static void lost_requests_find_period(const struct served_side *side,
+				      struct requests_account *account)
+{
+	struct served_loss longest = { 0 };
+	VEC_FOREACH (const struct episode, episode, side->episodes) {
+		const struct served_way *way = requests_way_find(episode->code);
+		const struct served_loss loss = lost_requests_count_window(way, side);
+		if (way->least == 0 && loss.lost > 0 && loss.span_ms > longest.span_ms)
+			longest = loss;
+	}
+	if (longest.lost == 0)
+		return;
+	account->span_ms = longest.span_ms;
+	account->all = longest.all;
+}
+
 struct requests_account requests_account(const struct served_side *side)
 {
 	struct requests_account account = { .span_ms = -1 };
@@ -766,6 +849,8 @@ struct requests_account requests_account(const struct served_side *side)
 		account.failed = lost_requests_errors(side->readings);
 		return account;
 	}
+	if (side->episodes != NULL)
+		lost_requests_find_period(side, &account);
 	for (size_t i = 0; i < ARRAY_SIZE(ways); i++) {
 		const struct served_way *way = &ways[i];
 		if (way->type != HAP_BACKEND || way->least > 0)

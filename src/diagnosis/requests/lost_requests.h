@@ -9,10 +9,13 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/vec.h"
 #include "diagnosis/requests/counts.h"
 #include "model/cluster.h"
 #include "model/problem.h"
 #include "model/severity.h"
+
+struct episode;
 
 /* The longest list of counters. SERVED_REQUESTS ends a shorter one. */
 #define SERVED_TERMS 4
@@ -52,6 +55,8 @@ struct served_way {
 	enum requests_count lost[SERVED_TERMS];
 	enum requests_count but[SERVED_TERMS];
 	enum served_fate fate; /* of these requests */
+	bool is_of_server; /* HAProxy also counts them for the server that had them */
+	bool can_be_late; /* they may be counted at a timeout, after the fault has ended */
 	/* Or ordinary up to a point: fewer, a smaller share, or a share that is not so many times the usual one. None of these
 	 * is among the requests of requests_account() that got no answer. */
 	int64_t least;
@@ -68,6 +73,7 @@ struct served_way {
 };
 
 const struct served_way *requests_way_find(enum problem_code code); /* or NULL */
+const struct served_way *requests_way_at(size_t index); /* NULL after the last one */
 
 /* A frontend or backend with its readings. */
 struct served_side {
@@ -75,9 +81,19 @@ struct served_side {
 	size_t servers; /* of a backend: their rows come before it */
 	const struct served_readings *readings; /* NULL: there are none */
 	int64_t astray; /* requests_astray() of its HAProxy */
+	const struct vec *episodes; /* struct episode; NULL: no running holter follows them */
 };
 
-/* The loss in a way that is counted: since the last success if that is all requests, else in the last minute or two. */
+/* NULL if the side has lost no request in this way, or is not followed. */
+struct episode *requests_find_episode(const struct served_side *side, const struct served_way *way);
+
+/* The growth of a way's counters from the first to the last reading. A TCP session is counted
+ * before it fails, so `lost` can exceed `all`. */
+struct served_loss requests_count_between(const struct served_way *way,
+					  const struct served_side *side);
+
+/* The loss in a way that is counted: since the last success if that is all requests, else in the
+ * last minute or two. Episodes that are over do not count. */
 struct served_loss requests_count_loss(const struct served_way *way,
 				       const struct served_side *side);
 
@@ -91,7 +107,7 @@ bool requests_are_undecided(const struct served_side *side);
 
 /* Notes whether the responses since the last reading were far slower than before. Call it before requests_add(). */
 void requests_note_delay(struct served_readings *readings, const struct served_counts *now,
-			 bool comparable);
+			 bool has_queue, bool comparable);
 
 /* Adds the loss of clients of the same name in another HAProxy. */
 void requests_loss_add(struct served_loss *loss, const struct served_loss *other);

@@ -198,13 +198,25 @@ static bool peers_has_many(const struct peer_readings *r, enum peer_fault fault)
 	       bad * 100 >= limits[fault].percent * (r->last.requests - r->base.requests);
 }
 
+/* How many good responses show that a server has recovered: fewer if nearly all were bad. Errors
+ * end sooner only with their episode (peers_write_off()). */
+static int64_t peers_count_proof(const struct peer_readings *r)
+{
+	for (enum peer_fault fault = PEER_SLOW; fault < PEER_FAULT_COUNT; fault++) {
+		const int64_t bad = r->last.bad[fault] - r->base.bad[fault];
+		if (bad >= IN_A_ROW_LEAST && bad * 5 >= (r->bad_requests - r->base.requests) * 4)
+			return IN_A_ROW_LEAST;
+	}
+	return REQUESTS_LEAST;
+}
+
 /* Whether the bad responses since the baseline may still be going on. */
 static bool peers_may_continue(const struct peer_readings *r)
 {
 	if (r->bad_ms == 0)
 		return r->last.requests - r->next.requests < REQUESTS_LEAST &&
 		       r->last.ms - r->base.ms < WINDOW_MS;
-	return r->last.requests - r->bad_requests < REQUESTS_LEAST &&
+	return r->last.requests - r->bad_requests < peers_count_proof(r) &&
 	       r->last.ms - r->bad_ms < WINDOW_MS;
 }
 
@@ -246,6 +258,14 @@ void peers_add(const struct peer_group *group, int64_t ms, bool comparable)
 			r->next = r->last;
 		}
 	}
+}
+
+void peers_write_off(struct peer_readings *r, bool is_unused)
+{
+	r->base.bad[PEER_ERRORS] = r->next.bad[PEER_ERRORS] = r->last.bad[PEER_ERRORS];
+	r->base.bad[PEER_ABORTED] = r->next.bad[PEER_ABORTED] = r->last.bad[PEER_ABORTED];
+	if (is_unused)
+		r->base = r->next = r->last;
 }
 
 void peers_shift(struct peer_readings *readings, int64_t by_ms)

@@ -61,6 +61,9 @@ bool peers_are_comparable(const struct cluster_proxy *backend, size_t count);
 /* Adds a reading. `comparable`: it is of the same process as the last one. */
 void peers_add(const struct peer_group *group, int64_t ms, bool comparable);
 
+/* Forgets a server's errors and aborts so far; with `is_unused`, all of its requests. */
+void peers_write_off(struct peer_readings *readings, bool is_unused);
+
 /* Adjusts the times after the wall clock was set. */
 void peers_shift(struct peer_readings *readings, int64_t by_ms);
 

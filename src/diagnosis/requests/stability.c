@@ -134,7 +134,10 @@ static void stability_count_lapses(struct stability *s, const struct hap_row *ro
 				   !stability_is_failing(row);
 	const bool is_bad = has_failures || passes_slowly ||
 			    now->failed_checks > last->failed_checks || now->downs > last->downs;
-	const bool has_worked = !s->was_bad || passes_slowly || answered >= MAX(failed, 1);
+	/* A server that rejects one check after another is on its way down. */
+	const bool rejects = same_text(row->texts[HAP_CHECK_STATUS], "L7STS");
+	const bool has_worked =
+		!s->was_bad || passes_slowly || (!rejects && answered >= MAX(failed, 1));
 
 	s->series_ms = stability_later(s->series_ms, elapsed_ms);
 	s->calm_ms = stability_later(s->calm_ms, elapsed_ms);

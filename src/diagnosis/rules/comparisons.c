@@ -20,6 +20,7 @@
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
+#include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/sentence.h"
 #include "diagnosis/wording/unchecked.h"
 #include "model/names.h"
@@ -43,10 +44,8 @@ static struct problem *comparisons_add_server(struct rule_context *ctx, size_t r
 	p->said = (struct statement){
 		.kind = "server", .name = p->subject, .verb = VERB_IS, .state = state
 	};
-	p->evidence = rules_text(
-		ctx, "%s hrsp_4xx=%" PRId64 " cli_abrt=%" PRId64 " rtime=%" PRId64,
-		proxy_views_error_counters(ctx, server), server->row->numbers[HAP_HRSP_4XX],
-		server->row->numbers[HAP_CLI_ABRT], server->row->numbers[HAP_RTIME]);
+	p->evidence = rules_text(ctx, "haproxy:%s: %s scur=%" PRId64, server->instance, subject,
+				 MAX(server->row->numbers[HAP_SCUR], 0));
 	p->advice.first = rules_note(ctx, "sends new requests to its peers",
 				     rules_do(ctx, DO_SERVER_DRAIN, p->subject));
 	p->advice.then = rules_ask(ctx, "then check the server's own log");
@@ -62,9 +61,21 @@ static void comparisons_add_outlier(struct rule_context *ctx, size_t row, int64_
 		[PEER_REJECTED] = "returning far more 4xx than its peers",
 		[PEER_ABORTED] = "losing far more clients than its peers",
 	};
+	static const char *const fates[PEER_FAULT_COUNT] = {
+		[PEER_ERRORS] = "failed",
+		[PEER_SLOW] = "slow",
+		[PEER_REJECTED] = "returned 4xx",
+		[PEER_ABORTED] = "aborted",
+	};
 	struct problem *p = comparisons_add_server(ctx, row, states[f->fault]);
 	if (p == NULL)
 		return;
+	if (f->bad > 0)
+		p->evidence = proxy_views_evidence(ctx, &ctx->cluster->proxies[row],
+						   fates[f->fault], f->bad, f->requests);
+	/* Slow responses arrive, unlike those of a server that is backed up. */
+	if (f->fault != PEER_SLOW || f->bad == 0)
+		service_path_mark_losing(ctx, p, SEVERITY_WARNING);
 	p->said.why = f->fault == PEER_SLOW
 			      ? rules_words(ctx, "its responses take ", CLOCK_DURATION(slow_ms))
 			      : rules_text(ctx,
@@ -76,12 +87,10 @@ static void comparisons_add_outlier(struct rule_context *ctx, size_t row, int64_
 static const char *comparisons_lapse_evidence(struct rule_context *ctx, size_t row)
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
-	const int64_t *numbers = server->row->numbers;
-	return rules_text(ctx,
-			  "%s wretr=%" PRId64 " chkfail=%" PRId64 " chkdown=%" PRId64
-			  " check_duration=%" PRId64,
-			  proxy_views_error_counters(ctx, server), numbers[HAP_WRETR],
-			  numbers[HAP_CHKFAIL], numbers[HAP_CHKDOWN], numbers[HAP_CHECK_DURATION]);
+	const struct stability *series = unstable_find(ctx->acks, ctx->cluster, row);
+	return rules_text(ctx, "haproxy:%s: %s/%s lapses=%u downs=%u in %s", server->instance,
+			  server->row->proxy, server->row->name, series->lapses, series->downs,
+			  CLOCK_DURATION(series->series_ms));
 }
 
 /* One that keeps going down is left to the rule on flapping. */
@@ -666,11 +675,7 @@ void rule_idle_timeout(struct rule_context *ctx)
 			.why = rules_words(ctx, "HAProxy's timeout is ",
 					   CLOCK_DURATION(proxy->idle_ms)),
 		};
-		p->evidence = rules_text(
-			ctx,
-			"haproxy:%s: %s cli_abrt=%" PRId64 " srv_abrt=%" PRId64 " ttime=%" PRId64,
-			side->proxy->instance, row->proxy, row->numbers[HAP_CLI_ABRT],
-			row->numbers[HAP_SRV_ABRT], row->numbers[HAP_TTIME]);
+		p->evidence = proxy_views_evidence(ctx, side->proxy, "aborted", cut, all);
 		p->advice.then = rules_ask(
 			ctx, "if clients keep a connection pool, raise timeout client and timeout "
 			     "server above its idle time");

@@ -48,7 +48,20 @@ size_t rules_first(const struct rule_context *ctx, enum problem_code code)
 									       : first;
 }
 
-unsigned rules_rank(const struct problem *problem)
+static bool context_is_standing_risk(const struct problem *problem)
+{
+	switch (problem->id) {
+	case PROBLEM_CLOCK_DIFFERS:
+	case PROBLEM_FEATURE_SET_MIXED:
+	case PROBLEM_FILESYSTEM_NEARLY_FULL:
+	case PROBLEM_NODE_LOSS_NOT_SURVIVED:
+	case PROBLEM_NODE_NOT_FENCEABLE:
+	case PROBLEM_STONITH_DISABLED: return problem->severity == SEVERITY_WARNING;
+	default: return false;
+	}
+}
+
+unsigned rules_rank(const struct problem *problem, bool fails_clients)
 {
 	const unsigned lowest = RULES_RANKS_EACH * problem->severity;
 	if (problem->over)
@@ -57,11 +70,14 @@ unsigned rules_rank(const struct problem *problem)
 	    problem_is_own_fault(problem) ||
 	    (problem->id == PROBLEM_SOURCE_FAILED && problem->haproxy != NULL))
 		return lowest + 1;
-	/* A lost replica comes before the warnings that are only risks. */
+	/* Among critical problems, the rules' order puts a cause before an outage that it may explain. */
+	if ((fails_clients && problem->severity == SEVERITY_WARNING) ||
+	    (problem->basis == BASIS_INFERRED && problem->kind == PROBLEM_LOSS))
+		return lowest + 5;
 	if (problem->id == PROBLEM_RESOURCE_STOPPED && problem->severity == SEVERITY_WARNING &&
 	    problem->still_runs && problem_has_fact(problem, GRADE_SERVED))
-		return lowest + 3;
-	return lowest + (problem->basis == BASIS_INFERRED && problem->kind == PROBLEM_LOSS ? 3 : 2);
+		return lowest + 4;
+	return lowest + (context_is_standing_risk(problem) ? 2 : 3);
 }
 
 size_t rules_root(const struct rule_context *ctx, size_t problem)

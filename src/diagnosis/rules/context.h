@@ -188,10 +188,10 @@ static inline bool rules_has(const struct rule_context *ctx, enum problem_code c
 	return rules_first(ctx, code) != PROBLEM_NO_CAUSE;
 }
 
-/* Problems of a higher rank are listed first. With the same severity, a probable outage comes
- * before a fault, a lack of data, and what is over. */
-unsigned rules_rank(const struct problem *problem);
-#define RULES_RANKS_EACH 4
+/* Problems of a higher rank are listed first. With the same severity, failing clients come before
+ * a lost replica, another fault, a standing risk, a lack of data, and what is over. */
+unsigned rules_rank(const struct problem *problem, bool fails_clients);
+#define RULES_RANKS_EACH 6
 #define RULES_RANK_COUNT (RULES_RANKS_EACH * SEVERITY_COUNT)
 
 /* The problem at the end of a chain of causes; PROBLEM_NO_CAUSE has none. */

@@ -328,6 +328,13 @@ static struct tried haproxy_process_count_tried(const struct rule_context *ctx, 
 	return tried;
 }
 
+static bool haproxy_process_is_cleared(const struct rule_context *ctx, size_t server)
+{
+	const struct history_row *kept =
+		ctx->history == NULL ? NULL : history_proxy(ctx->history, ctx->cluster, server);
+	return kept != NULL && kept->trail.is_cleared;
+}
+
 static bool haproxy_process_nearly_all_failed(const struct tried *tried)
 {
 	return tried->all > 0 && tried->failed >= tried->all - tried->all / 10;
@@ -339,7 +346,8 @@ static bool haproxy_process_is_failing_server(const struct rule_context *ctx, si
 	const struct hap_row *row = ctx->cluster->proxies[at].row;
 	if (!ctx->cluster->proxies[at].has_errors || row->type != HAP_SERVER)
 		return false;
-	if (!hap_gets_clients(row) || requests_queue_was_full(row))
+	if (!hap_gets_clients(row) || requests_queue_was_full(row) ||
+	    haproxy_process_is_cleared(ctx, at))
 		return false;
 	const struct tried tried = haproxy_process_count_tried(ctx, at);
 	return tried.all >= TRIED_LEAST && haproxy_process_nearly_all_failed(&tried);
@@ -362,7 +370,9 @@ static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t 
 		.whys = checked ? "their health checks pass, so they stay in rotation"
 				: "they have no health check, so they stay in rotation",
 	};
-	p->evidence = proxy_views_error_counters(ctx, &ctx->cluster->proxies[at]);
+	const struct tried tried = haproxy_process_count_tried(ctx, at);
+	p->evidence = proxy_views_evidence(ctx, &ctx->cluster->proxies[at], "failed", tried.failed,
+					   tried.all);
 	p->advice.then = rules_ask(
 		ctx, checked ? "check the server's own log; \"option httpchk\" on a URL that "
 			       "exercises the application would detect this"
@@ -372,24 +382,24 @@ static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t 
 /* Describes a backend whose users get only errors: each server that gets requests fails them. NULL: one works, or there were
  * too few requests, as for a backend that only announces that all is closed. */
 static const char *haproxy_process_unnoticed(const struct rule_context *ctx, size_t first,
-					     size_t backend)
+					     size_t backend, struct tried *sum)
 {
-	int64_t all = 0;
 	bool checked = false;
 	for (size_t i = first; i < backend; i++) {
 		const struct hap_row *server = ctx->cluster->proxies[i].row;
 		if (!hap_gets_clients(server))
 			continue;
 		const struct tried tried = haproxy_process_count_tried(ctx, i);
-		if (requests_queue_was_full(server) ||
+		if (requests_queue_was_full(server) || haproxy_process_is_cleared(ctx, i) ||
 		    (tried.all > 0 && !haproxy_process_nearly_all_failed(&tried)))
 			return NULL;
-		all += tried.all > 0 ? tried.all : 0;
+		sum->all += MAX(tried.all, 0);
+		sum->failed += tried.failed;
 		checked = checked || (tried.all > 0 && server->state != HAP_STATE_NO_CHECK);
 	}
-	return all < TRIED_LEAST ? NULL
-	       : checked         ? "all of its servers are failing, yet pass their health checks"
-				 : "all of its servers are failing and have no health check";
+	return sum->all < TRIED_LEAST ? NULL
+	       : checked ? "all of its servers are failing, yet pass their health checks"
+			 : "all of its servers are failing and have no health check";
 }
 
 /* A backend's row follows those of its servers. */
@@ -406,7 +416,8 @@ static void haproxy_process_check_backend(struct rule_context *ctx, size_t backe
 		with_errors++;
 	if (with_errors == backend)
 		return;
-	const char *why = haproxy_process_unnoticed(ctx, first, backend);
+	struct tried sum = { 0 };
+	const char *why = haproxy_process_unnoticed(ctx, first, backend, &sum);
 	struct problem *p = why == NULL ? NULL : proxy_views_add_row(ctx, backend);
 	if (p == NULL)
 		return;
@@ -415,7 +426,7 @@ static void haproxy_process_check_backend(struct rule_context *ctx, size_t backe
 				      .verb = VERB_IS,
 				      .state = "failing nearly every request",
 				      .why = why };
-	p->evidence = proxy_views_error_counters(ctx, &all[backend]);
+	p->evidence = proxy_views_evidence(ctx, &all[backend], "failed", sum.failed, sum.all);
 	service_path_count_loss(ctx, p, &(struct served_loss){ .is_total = true });
 }
 

@@ -178,6 +178,17 @@ static size_t history_flapping_downs(const struct rule_context *ctx, const struc
 /* A server that flapped is no longer a warning once it has been up for this long. */
 #define STABLE_MS (2 * CLOCK_MINUTE_MS)
 
+/* A running holter knows its pace: it has stopped once it has missed two turns. Failures that are
+ * more than a minute apart are separate incidents. */
+static bool history_is_out_of_step(const struct rule_context *ctx, const struct history_row *row)
+{
+	if (!ctx->history->is_continuous || row->down_count < 3)
+		return false;
+	const int64_t *last = &row->downs[row->down_count - 1];
+	const int64_t pace_ms = MAX(last[0] - last[-1], last[-1] - last[-2]);
+	return pace_ms > CLOCK_MINUTE_MS || ctx->now_ms - *last > 2 * pace_ms + SERVED_PAUSE_MS;
+}
+
 static bool history_is_stable(const struct rule_context *ctx, const struct history_row *row)
 {
 	return row->state == HAP_STATE_UP &&
@@ -211,6 +222,8 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 	if (history_is_stable(ctx, row)) {
 		grade_note(p, GRADE_HARMLESS);
 		p->said.reason = "now stable";
+	} else if (up && history_is_out_of_step(ctx, row)) {
+		grade_note(p, GRADE_HARMLESS);
 	}
 	map_add(&ctx->run.servers, subject, i);
 }

@@ -12,6 +12,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/requests/episode.h"
 #include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
@@ -153,6 +154,7 @@ static void lost_requests_add_silent(struct rule_context *ctx, const struct serv
 struct loss_end {
 	int64_t ms; /* CLOCK_UNKNOWN: the loss continues */
 	bool may_still_fail; /* requests, in another way */
+	bool will_last; /* no health check is about to end it */
 };
 
 /* The backend of a side if it selects a role, else NULL. Its row follows those of its servers. */
@@ -264,7 +266,8 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 			   lost_requests_span_words(ctx, loss->span_ms)));
 	if (p == NULL)
 		return;
-	p->evidence = proxy_views_error_counters(ctx, side->proxy);
+	p->evidence = proxy_views_evidence(ctx, side->proxy, requests_fate_words(way->fate),
+					   loss->lost, loss->all);
 	if (way->of == SERVED_WITHOUT_SERVERS && lost_requests_excuse_strays(ctx, side, p))
 		return;
 	p->said.some = loss->lost;
@@ -280,6 +283,8 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 		p->said.then =
 			end.may_still_fail ? "this has stopped" : "requests are succeeding again";
 	}
+	if (!end.will_last && !loss->is_total)
+		grade_note(p, GRADE_PARTIAL);
 	service_path_count_loss(ctx, p, loss);
 	size_t row = (size_t)(side->proxy - ctx->cluster->proxies);
 	for (size_t i = 1; i <= side->servers; i++)
@@ -374,10 +379,8 @@ void rule_tls_refused(struct rule_context *ctx)
 				lost_requests_span_words(ctx, requests_span_ms(side->readings))),
 			.why = "certificate rejected, or no common TLS version",
 		};
-		p->evidence =
-			rules_text(ctx, "haproxy:%s: %s/FRONTEND ssl_failed_handshake=%" PRId64,
-				   side->proxy->instance, p->subject,
-				   side->proxy->row->numbers[HAP_TLS_FAILURES]);
+		p->evidence = proxy_views_evidence(ctx, side->proxy, "handshakes failed", failed,
+						   failed + good);
 		p->advice.then = rules_ask(ctx, "to find out which: openssl s_client -connect "
 						"ADDRESS:443 -servername NAME");
 	}
@@ -443,6 +446,41 @@ static void lost_requests_replay(struct rule_context *ctx, const struct served_w
 	map_done(&wanted);
 }
 
+/* Whether only servers that HAProxy is about to drop lose requests, and others will remain. */
+static bool lost_requests_is_failing_over(const struct served_way *way,
+					  const struct served_side *side)
+{
+	const struct episode *episode = requests_find_episode(side, way);
+	for (size_t i = 1; episode != NULL && episode->is_leaving && i <= side->servers; i++) {
+		const struct hap_row *server = side->proxy[-(ptrdiff_t)i].row;
+		if (hap_gets_clients(server) && !hap_is_turning(server))
+			return true;
+	}
+	return false;
+}
+
+/* Only a periodic check reports a loss that is over. A running holter has it in its incident. */
+static void lost_requests_note_end(const struct rule_context *ctx, const struct served_side *side,
+				   const struct served_loss *loss, bool has_failed_over,
+				   struct loss_end *end)
+{
+	const struct served_way *way = requests_way_find(ctx->rule->id);
+	const bool is_failure = ctx->rule->kind == PROBLEM_LOSS && way->of != SERVED_HANGING;
+	end->will_last = end->will_last || !lost_requests_is_failing_over(way, side);
+	if (side->episodes != NULL)
+		end->ms = CLOCK_UNKNOWN;
+	if (end->ms == CLOCK_UNKNOWN)
+		return;
+	int64_t ms = requests_loss_stopped_ms(way, side->readings, loss);
+	if (has_failed_over)
+		ms = side->readings->last.ms - side->readings->quiet[way->lost[0]].ms;
+	if (is_failure && requests_has_recovered(side->readings, loss))
+		ms = side->readings->calm_ms;
+	else
+		end->may_still_fail = true;
+	end->ms = ms == CLOCK_UNKNOWN ? ms : MAX(end->ms, ms);
+}
+
 /* Adds up the losses of a name in all HAProxys that serve it. */
 void rule_requests_lost(struct rule_context *ctx)
 {
@@ -460,30 +498,22 @@ void rule_requests_lost(struct rule_context *ctx)
 	struct served_loss *losses =
 		arena_array(ctx->scratch, ctx->haproxy.side_count, sizeof(*losses));
 	struct loss_end *ends = arena_array(ctx->scratch, ctx->haproxy.side_count, sizeof(*ends));
-	const bool is_failure = ctx->rule->kind == PROBLEM_LOSS && way->of != SERVED_HANGING;
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
 		const struct served_side *side = &ctx->haproxy.sides[i];
 		if (side->proxy->row->type != way->type ||
 		    proxy_views_is_outdated(ctx, side->proxy))
 			continue;
 		struct served_loss loss = requests_count_loss(way, side);
-		const bool has_failed_over = loss.lost > 0 && lost_requests_has_failed_over(
-								      ctx, way, side, loss.span_ms);
+		const bool has_failed_over =
+			loss.lost > 0 && side->episodes == NULL &&
+			lost_requests_has_failed_over(ctx, way, side, loss.span_ms);
 		loss.is_total = loss.is_total && !has_failed_over;
 		size_t first = loss.all == 0 ? i
 					     : map_add_or_get(&ctx->run.servers,
 							      side->proxy->row->proxy, i);
 		requests_loss_add(&losses[first], &loss);
-		if (loss.lost == 0 || ends[first].ms == CLOCK_UNKNOWN)
-			continue;
-		int64_t ms = requests_loss_stopped_ms(way, side->readings, &loss);
-		if (has_failed_over)
-			ms = side->readings->last.ms - side->readings->quiet[way->lost[0]].ms;
-		if (is_failure && requests_has_recovered(side->readings, &loss))
-			ms = side->readings->calm_ms;
-		else
-			ends[first].may_still_fail = true;
-		ends[first].ms = ms == CLOCK_UNKNOWN ? ms : MAX(ends[first].ms, ms);
+		if (loss.lost > 0)
+			lost_requests_note_end(ctx, side, &loss, has_failed_over, &ends[first]);
 	}
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++)
 		lost_requests_add_loss(ctx, way, &ctx->haproxy.sides[i], &losses[i], ends[i]);

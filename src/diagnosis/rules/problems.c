@@ -261,8 +261,9 @@ static struct problem *ordered(struct rule_context *ctx)
 	};
 	size_t root = ctx->count; /* the parent of all that nothing explains */
 	unsigned *ranks = arena_array(ctx->scratch, ctx->count, sizeof(*ranks));
+	const bool *fails_clients = service_path_find_harmful(ctx);
 	for (size_t i = 0; i < ctx->count; i++)
-		ranks[i] = rules_rank(&ctx->items[i]);
+		ranks[i] = rules_rank(&ctx->items[i], fails_clients[i]);
 	for (unsigned rank = 0; rank < RULES_RANK_COUNT; rank++) {
 		for (size_t i = ctx->count; i-- > 0;) {
 			if (ranks[i] != rank)
@@ -485,9 +486,6 @@ struct problems *problems_end(struct rule_context *ctx)
 	/* Causes and steps go by what is down in this partition. */
 	path_doubt_unseen(ctx->path);
 	problems->path = ctx->path;
-	if (ctx->count > 0 && !is_recorded)
-		problems->impact = user_impact_find(ctx, &problems->items[0]);
-	problems->users = impact_sentence(&problems->impact, problems->arena);
 	problems->application_since_ms = problems_date_applications(ctx, problems->items);
 	problems_find_leftovers(problems, problems->arena);
 	problems->held = ctx->held;
@@ -497,11 +495,10 @@ struct problems *problems_end(struct rule_context *ctx)
 	problems->uncounted_first = ctx->uncounted_first;
 	problems->uncounted = ctx->uncounted;
 	problems->has_open_requests = problems_has_open_requests(ctx);
-	if (ctx->history == NULL)
-		tracker_update(problems, items, NULL, false, ctx->now_ms);
-	else
-		tracker_update(problems, items, ctx->history->incidents,
-			       ctx->history->is_continuous, ctx->now_ms);
+	tracker_update(problems, items, ctx->history, ctx->now_ms);
+	if (ctx->count > 0 && !is_recorded)
+		problems->impact = user_impact_find(ctx, problems);
+	problems->users = impact_sentence(&problems->impact, problems->arena);
 	judgement_free(ctx);
 	return problems;
 }

@@ -5,6 +5,7 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/find_text.h"
@@ -160,15 +161,11 @@ bool proxy_views_is_balancer_on(const struct cluster *c, size_t node)
 	return false;
 }
 
-const char *proxy_views_error_counters(struct rule_context *ctx, const struct cluster_proxy *proxy)
+const char *proxy_views_evidence(struct rule_context *ctx, const struct cluster_proxy *proxy,
+				 const char *what, int64_t some, int64_t all)
 {
-	const struct hap_row *row = proxy->row;
-	return rules_text(ctx,
-			  "haproxy:%s: %s/%s econ=%" PRId64 " eresp=%" PRId64 " hrsp_5xx=%" PRId64
-			  " stot=%" PRId64,
-			  proxy->instance, row->proxy, row->name, row->numbers[HAP_ECON],
-			  row->numbers[HAP_ERESP], row->numbers[HAP_HRSP_5XX],
-			  row->numbers[HAP_STOT]);
+	return rules_text(ctx, "haproxy:%s: %s/%s %" PRId64 " of %" PRId64 " %s", proxy->instance,
+			  proxy->row->proxy, proxy->row->name, some, MAX(some, all), what);
 }
 
 const char *proxy_views_server_subject(struct rule_context *ctx, const struct hap_row *row)

@@ -41,8 +41,9 @@ const char *proxy_views_only_here(struct rule_context *ctx);
 /* Whether Pacemaker runs a HAProxy on a node. */
 bool proxy_views_is_balancer_on(const struct cluster *c, size_t node);
 
-/* The evidence for failed requests: the counters of a row's errors and sessions. */
-const char *proxy_views_error_counters(struct rule_context *ctx, const struct cluster_proxy *proxy);
+/* The evidence for failed requests: "haproxy:lb1: web/node2 12 of 40 failed" */
+const char *proxy_views_evidence(struct rule_context *ctx, const struct cluster_proxy *proxy,
+				 const char *what, int64_t some, int64_t all);
 
 /* "backend/server" of a row. */
 const char *proxy_views_server_subject(struct rule_context *ctx, const struct hap_row *row);

@@ -192,9 +192,8 @@ uint32_t service_path_hop_of(struct rule_context *ctx, const struct problem *p)
 	return hops_get(ctx, HOP_BACKEND, text_or(p->about.proxy, p->subject));
 }
 
-/* Notes that the service or other proxy of a problem loses requests, and returns its hop. */
-static uint32_t service_path_mark_losing(struct rule_context *ctx, const struct problem *p,
-					 enum severity severity)
+uint32_t service_path_mark_losing(struct rule_context *ctx, const struct problem *p,
+				  enum severity severity)
 {
 	const uint32_t loser = service_path_hop_of(ctx, p);
 	struct hop *hop = path_hop(ctx->path, loser);
@@ -450,6 +449,11 @@ static void service_path_rate(struct rule_context *ctx, uint32_t service)
 	    (path_hop(ctx->path, hop->via)->kind != HOP_ROUTE ||
 	     path_hop(ctx->path, hop->root)->fault == FAULT_SUSPENDED))
 		hop->losing = (uint8_t)severity_worse(hop->losing, grade_hop(hop));
+	if (hop->state == HOP_DEGRADED && hop->losing == SEVERITY_OK &&
+	    path_impact_uses_suspended(ctx->path, service)) {
+		hop->losing = SEVERITY_WARNING;
+		VEC_PUSH(&ctx->path->losing, uint32_t, service);
+	}
 	/* An outdated status proves no outage. */
 	const bool is_unsure = hop->reach == REACH_UNSURE || hop->reach == REACH_UNSEEN ||
 			       (hop->state == HOP_DOWN && !ctx->pacemaker_now &&
@@ -523,24 +527,71 @@ void service_path_conclude(struct rule_context *ctx)
 	service_path_name_services(ctx);
 }
 
-void service_path_note_causes(struct rule_context *ctx, const size_t *places)
+/* The problem at which a service breaks, or else the first one on the way there. */
+static size_t service_path_explain(const struct rule_context *ctx, uint32_t service)
 {
-	struct path *path = ctx->path;
-	VEC_FOREACH (const uint32_t, service, &path->services) {
-		const struct hop *hop = path_hop(path, *service);
-		if (hop->state < HOP_DEGRADED || hop->name == NULL)
-			continue;
-		size_t problem = map_get(&ctx->hops.breaks, hop->name);
-		if (problem == MAP_NONE)
-			problem = causality_explain(ctx, *service);
-		if (problem != PROBLEM_NO_CAUSE)
-			map_add(&path->service_causes, hop->name, places[rules_root(ctx, problem)]);
-	}
-	/* Failed requests break no hop but the service's own. */
+	size_t problem = map_get(&ctx->hops.breaks, path_hop(ctx->path, service)->name);
+	if (problem != MAP_NONE)
+		return problem;
+	problem = causality_explain(ctx, service);
+	for (uint32_t hop = service; hop != PATH_NONE && problem == PROBLEM_NO_CAUSE;
+	     hop = path_hop(ctx->path, hop)->via)
+		problem = causality_problem_of(ctx, hop);
+	return problem;
+}
+
+/* Adds the problems about proxies that have no cause yet: those of failed requests, or all. */
+static void service_path_add_own_causes(const struct rule_context *ctx, struct map *causes,
+					bool is_any)
+{
 	for (size_t i = 0; i < ctx->count; i++) {
 		const struct problem *p = &ctx->items[i];
-		if (p->about.proxy != NULL && p->severity >= SEVERITY_WARNING &&
-		    service_path_loses_requests(p))
-			map_add(&path->service_causes, p->about.proxy, places[rules_root(ctx, i)]);
+		if (p->about.proxy != NULL && p->severity >= SEVERITY_WARNING && !p->over &&
+		    (is_any || service_path_loses_requests(p) || p->id == PROBLEM_SERVER_OUTLIER))
+			map_add(causes, p->about.proxy, rules_root(ctx, i));
 	}
+}
+
+/* From the name of each service that is not well to its root problem. */
+static struct map service_path_find_causes(const struct rule_context *ctx)
+{
+	struct map causes = { 0 };
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		const struct hop *hop = path_hop(ctx->path, *service);
+		if (hop->state < HOP_DEGRADED || hop->name == NULL)
+			continue;
+		const size_t root = rules_root(ctx, service_path_explain(ctx, *service));
+		if (root != PROBLEM_NO_CAUSE)
+			map_add(&causes, hop->name, root);
+	}
+	/* Failed requests break no hop but the service's own. */
+	service_path_add_own_causes(ctx, &causes, false);
+	service_path_add_own_causes(ctx, &causes, true);
+	return causes;
+}
+
+const bool *service_path_find_harmful(struct rule_context *ctx)
+{
+	bool *is_harmful = arena_array(ctx->scratch, ctx->count, sizeof(*is_harmful));
+	struct map causes = service_path_find_causes(ctx);
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		const struct hop *hop = path_hop(ctx->path, *service);
+		const size_t root = map_get(&causes, hop->name);
+		if (root != MAP_NONE && path_impact_is_hit(hop))
+			is_harmful[root] = true;
+	}
+	map_done(&causes);
+	return is_harmful;
+}
+
+void service_path_note_causes(struct rule_context *ctx, const size_t *places)
+{
+	struct map causes = service_path_find_causes(ctx);
+	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
+		const char *name = path_hop(ctx->path, *service)->name;
+		const size_t root = map_get(&causes, name);
+		if (root != MAP_NONE)
+			map_add(&ctx->path->service_causes, name, places[root]);
+	}
+	map_done(&causes);
 }

@@ -24,6 +24,10 @@ void service_path_grade_resource(struct rule_context *ctx, struct problem *probl
 /* The hop that has the failed requests of a problem's proxy: its service, if it is one. */
 uint32_t service_path_hop_of(struct rule_context *ctx, const struct problem *problem);
 
+/* Notes that the service or other proxy of a problem loses requests, and returns its hop. */
+uint32_t service_path_mark_losing(struct rule_context *ctx, const struct problem *problem,
+				  enum severity severity);
+
 /* Gives the path the failed requests that a problem has counted. The path then grades it. */
 void service_path_count_loss(struct rule_context *ctx, struct problem *problem,
 			     const struct served_loss *loss);
@@ -38,6 +42,9 @@ static inline bool service_path_loses_requests(const struct problem *problem)
 /* Two parts of service_path_conclude(). The first returns whether the path has changed. */
 bool service_path_mark_all_errors(struct rule_context *ctx);
 void service_path_rate_backends(struct rule_context *ctx);
+
+/* For each problem, whether it is the root cause of a service that is down or loses requests. */
+const bool *service_path_find_harmful(struct rule_context *ctx);
 
 /* Fills path.service_causes. `places` has the final index of each problem. */
 void service_path_note_causes(struct rule_context *ctx, const size_t *places);

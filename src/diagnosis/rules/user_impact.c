@@ -15,6 +15,7 @@
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/unchecked.h"
+#include "model/live_incident.h"
 #include "model/snapshot.h"
 
 #define NAMED_MAX 8
@@ -235,7 +236,7 @@ static struct impact user_impact_without_losses(struct rule_context *ctx,
 			.application = &c->applications[path_hop(ctx->path, worst->hop)->at]
 		};
 	struct impact impact = path_impact_of_unchecked(ctx->path, ctx->arena);
-	if (impact.kind != IMPACT_UNKNOWN)
+	if (impact.kind != IMPACT_UNKNOWN || path_impact_is_in_doubt(ctx->path))
 		return impact;
 	impact.kind = is_unwatched ? IMPACT_UNWATCHED : IMPACT_ALL_UP;
 	impact.others = user_impact_find_backends(ctx, false);
@@ -322,7 +323,7 @@ static bool user_impact_do_clients_suffer(const struct rule_context *ctx)
 		    (p->of_clients || service_path_loses_requests(p)))
 			return true;
 	}
-	return false;
+	return ctx->path->losing.count > 0;
 }
 
 /* The services that are up and lose requests. */
@@ -405,7 +406,7 @@ static struct impact user_impact_of_losses(struct rule_context *ctx, const struc
 	return impact;
 }
 
-struct impact user_impact_find(struct rule_context *ctx, const struct problem *worst)
+static struct impact user_impact_of_problem(struct rule_context *ctx, const struct problem *worst)
 {
 	const struct impact unknown = { .kind = IMPACT_UNKNOWN };
 	struct impact impact = path_impact_of_partition(ctx->path);
@@ -432,4 +433,16 @@ struct impact user_impact_find(struct rule_context *ctx, const struct problem *w
 	if (user_impact_do_clients_suffer(ctx))
 		return user_impact_of_requests(ctx, worst, &failing);
 	return user_impact_without_losses(ctx, worst);
+}
+
+struct impact user_impact_find(struct rule_context *ctx, const struct problems *problems)
+{
+	const struct live_incident *first = live_incident_first(problems);
+	const size_t lead = first == NULL || first->lead == PROBLEM_NO_CAUSE ? 0 : first->lead;
+	const struct impact impact = user_impact_of_problem(ctx, &problems->items[lead]);
+	/* The recovery is not confirmed yet. */
+	if (impact.kind == IMPACT_ALL_UP && first != NULL &&
+	    first->down.count + first->failing.count > 0)
+		return (struct impact){ .kind = IMPACT_UNKNOWN };
+	return impact;
 }

@@ -7,5 +7,5 @@
 
 #include "diagnosis/rules/context.h"
 
-/* `worst`: the first problem. */
-struct impact user_impact_find(struct rule_context *ctx, const struct problem *worst);
+/* Describes the first incident. There must be a problem. */
+struct impact user_impact_find(struct rule_context *ctx, const struct problems *problems);

@@ -237,7 +237,8 @@ static void metrics_own_put_loss_stops(struct metrics *m, const struct world_clu
 static void metrics_own_put_served_proxy(struct metrics *m, const struct world_cluster *wc,
 					 size_t proxy)
 {
-	const struct served_side side = history_side(wc->history, wc->cluster, proxy);
+	struct served_side side = history_side(wc->history, wc->cluster, proxy);
+	side.episodes = NULL; /* a scrape must also see a burst that is over */
 	const struct requests_account account = requests_account(&side);
 	const struct hap_row *row = side.proxy->row;
 	/* HAProxy counts some requests twice: as failed and as cut. */

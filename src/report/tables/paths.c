@@ -361,7 +361,7 @@ static struct paths_traffic paths_sum_traffic(const struct world_cluster *wc, si
 
 CELL_IS(paths_get_rate, cell_count(paths_sum_traffic(wc, row).rate))
 
-/* The share of the requests of the last minute or two. */
+/* The share of the requests of the last minute or two, or since a recovery. */
 CELL(paths_get_errors)
 {
 	const struct paths_traffic traffic = paths_sum_traffic(wc, row);

@@ -190,7 +190,7 @@ CELL(service_nodes)
 			       .plain = list.text != NULL ? list.text : "" };
 }
 
-/* Of the requests of the last minute or two. */
+/* Of the requests of the last minute or two, or since a recovery. */
 CELL(service_answered)
 {
 	const struct served_side side =

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/changes/history.h"
+
+#include <sys/param.h>
+
+/* Whether requests have stopped coming, and another HAProxy has served some since. */
+static bool courses_has_moved(const struct history *history, const struct served_side *side)
+{
+	const int64_t idle_ms = course_deserted_ms(side->readings);
+	for (size_t i = 0; idle_ms > 0 && i < history->instances.count; i++) {
+		const struct history_instance *instance = history->instances.items[i];
+		const struct history_row *other =
+			history_row_find(history, instance->name, side->proxy->row);
+		if (other != NULL && other->served != NULL && other->served != side->readings &&
+		    other->served->success.ms > other->served->first.ms &&
+		    other->served->success.ms > side->readings->last.ms - idle_ms)
+			return true;
+	}
+	return false;
+}
+
+void courses_add(const struct history *history, struct history_row *const *rows,
+		 const struct cluster_proxy *proxy, size_t servers,
+		 const struct served_counts *before)
+{
+	struct history_row *own = *rows;
+	const struct served_side side = { proxy, servers, own->served, SERVED_MOST,
+					  &own->course.episodes };
+	const int64_t elapsed_ms =
+		requests_span_ms(own->served) < 0 ? -1 : own->served->last.ms - before->ms;
+	struct course_poll poll = { .before = before,
+				    .has_moved = courses_has_moved(history, &side) };
+	for (size_t i = 0; i < servers; i++) {
+		struct history_row *server = (rows - servers)[i];
+		course_add_server(&poll, &server->trail, (proxy - servers)[i].row, elapsed_ms);
+		requests_add_server(own->served, &server->silence, (proxy - servers)[i].row,
+				    elapsed_ms >= 0 && hap_gets_clients((proxy - servers)[i].row) &&
+					    !server->trail.keeps_up && !poll.has_moved);
+	}
+	const bool has_recovered = course_add(&own->course, &side, &poll);
+	for (size_t i = 0; i < servers; i++) {
+		struct history_row *server = (rows - servers)[i];
+		const bool is_unused =
+			poll.has_moved || !hap_gets_clients((proxy - servers)[i].row);
+		server->trail.is_cleared = server->trail.is_cleared || has_recovered;
+		if (server->peer != NULL && (has_recovered || is_unused))
+			peers_write_off(server->peer, is_unused);
+	}
+}
+
+struct course_tally courses_count_failed(const struct history *history, const char *backend)
+{
+	const struct hap_row as = { .type = HAP_BACKEND, .proxy = backend, .name = "BACKEND" };
+	struct course_tally sum = { 0 };
+	for (size_t i = 0; history != NULL && i < history->instances.count; i++) {
+		const struct history_instance *instance = history->instances.items[i];
+		const struct history_row *row = history_row_find(history, instance->name, &as);
+		if (row == NULL)
+			continue;
+		sum.total = MIN(sum.total + row->course.failed.total, SERVED_MOST);
+		sum.recent = MIN(sum.recent + row->course.failed.recent, SERVED_MOST);
+	}
+	return sum;
+}

@@ -1,0 +1,297 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Failed requests in a running holter: one backend of three servers, in two HAProxys. */
+
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "diagnosis/changes/history.h"
+#include "model/live_incident.h"
+#include "support/built.h"
+#include "support/plane.h"
+#include "support/test.h"
+
+#define SERVERS 3
+#define POLL_MS 1800
+
+/* What happens in each poll. */
+struct traffic {
+	size_t haproxy; /* that gets the requests */
+	int percent[SERVERS]; /* of them fail */
+	const char *status; /* of the first server; NULL: "UP" */
+	bool hangs; /* the first server */
+	int timeouts; /* of its open requests */
+};
+
+struct counters {
+	int64_t good;
+	int64_t errors;
+	int64_t open;
+	int64_t timeouts;
+};
+
+static struct {
+	struct history *history;
+	struct counters counters[2][SERVERS];
+	int rate; /* requests to each server in a poll */
+	unsigned seed;
+	int64_t polls;
+	int64_t failed;
+	struct built built;
+} watch;
+
+static void serve(const struct traffic *traffic)
+{
+	struct counters *servers = watch.counters[traffic->haproxy];
+	const bool is_down = traffic->status != NULL && traffic->status[0] == 'D';
+	const int64_t timeouts = MIN(traffic->timeouts, servers[0].open);
+	servers[0].open += (traffic->hangs ? watch.rate : 0) - timeouts;
+	servers[0].timeouts += timeouts;
+	watch.failed += timeouts;
+	for (size_t i = is_down || traffic->hangs; i < SERVERS; i++) {
+		for (int n = 0; n < watch.rate; n++) {
+			const bool fails = rand_r(&watch.seed) % 100 < traffic->percent[i];
+			servers[i].errors += fails;
+			servers[i].good += !fails;
+			watch.failed += fails;
+		}
+	}
+}
+
+static void add_counters(struct hap_row *row, const struct counters *c, size_t count)
+{
+	struct counters sum = { 0 };
+	const bool is_backend = row->type == HAP_BACKEND;
+	for (size_t i = 0; i < count; i++)
+		sum = (struct counters){ sum.good + c[i].good, sum.errors + c[i].errors,
+					 sum.open + c[i].open, sum.timeouts + c[i].timeouts };
+	row->numbers[HAP_STOT] = sum.good + sum.errors + sum.open + sum.timeouts;
+	row->numbers[HAP_HRSP_2XX] = row->numbers[HAP_BOUT] = sum.good;
+	row->numbers[HAP_HRSP_5XX] = sum.errors + (is_backend ? sum.timeouts : 0);
+	row->numbers[HAP_REQ_TOT] = sum.good + row->numbers[HAP_HRSP_5XX];
+	row->numbers[HAP_ERESP] = sum.timeouts;
+	row->numbers[HAP_SCUR] = sum.open;
+	row->numbers[HAP_LASTSESS] = row->numbers[HAP_RATE] = 0;
+}
+
+/* Returns the severity of the problems about requests. */
+static enum severity poll_once(const struct traffic *traffic)
+{
+	static const char *const names[SERVERS] = { "a", "b", "c" };
+	if (watch.polls++ > 0)
+		built_done(&watch.built);
+	serve(traffic);
+	struct builder *b = builder_new();
+	for (size_t n = 0; n < 2; n++) {
+		builder_haproxy(b, n == 0 ? "lb1" : "lb2")->uptime_s += watch.polls * 2;
+		for (size_t i = 0; i < SERVERS; i++) {
+			const char *status =
+				i == 0 && traffic->status != NULL ? traffic->status : "UP";
+			struct hap_row *row = builder_row(b, HAP_SERVER, "api", names[i], status);
+			row->texts[HAP_CHECK_STATUS] = status == traffic->status ? "L7STS" : "L7OK";
+			add_counters(row, &watch.counters[n][i], 1);
+		}
+		add_counters(builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP"), watch.counters[n],
+			     SERVERS);
+	}
+	watch.built = built_new(b);
+	const int64_t now_ms = BUILDER_NOW_MS + watch.polls * POLL_MS;
+	for (size_t n = 0; n < 2; n++)
+		watch.built.snapshot->sources[n].status.confirmed_ms = now_ms;
+	history_observe(watch.history, watch.built.cluster, now_ms);
+	watch.built.problems = problems_judge(watch.built.cluster, watch.history, now_ms, NULL);
+	history_note(watch.history, watch.built.problems, now_ms);
+
+	enum severity worst = SEVERITY_OK;
+	for (size_t i = 0; i < watch.built.problems->count; i++) {
+		const struct problem *p = &watch.built.problems->items[i];
+		assert_true(p->said.some <= p->said.all);
+		if (p->of_clients || p->id == PROBLEM_SERVER_OUTLIER ||
+		    p->id == PROBLEM_SERVER_FAILS_REQUESTS)
+			worst = severity_worse(worst, p->severity);
+	}
+	return worst;
+}
+
+/* Returns the worst severity in these polls. */
+static enum severity play(int polls, struct traffic traffic)
+{
+	enum severity worst = SEVERITY_OK;
+	while (polls-- > 0)
+		worst = severity_worse(worst, poll_once(&traffic));
+	return worst;
+}
+
+#define PLAY(polls, ...) play(polls, (struct traffic){ __VA_ARGS__ })
+#define ALL(share)       .percent = { share, share, share }
+
+static void begin(int rate, unsigned seed)
+{
+	memset(&watch, 0, sizeof(watch));
+	watch.history = history_new();
+	watch.history->is_continuous = true;
+	watch.rate = rate;
+	watch.seed = seed;
+	PLAY(20, ALL(0));
+}
+
+static void end(void)
+{
+	built_done(&watch.built);
+	history_free(watch.history);
+}
+
+static void assert_all_were_counted(size_t incidents)
+{
+	const struct live_incidents *all = watch.built.problems->incidents;
+	int64_t counted = 0;
+	assert_int_equal(all->count, incidents);
+	for (size_t i = 0; i < all->count; i++) {
+		assert_int_equal(all->items[i].toll_count, 1);
+		counted += all->items[i].tolls[0].failed_requests;
+	}
+	assert_int_equal(counted, watch.failed);
+}
+
+static void an_outage_ends_with_the_first_good_poll(void **state)
+{
+	begin(2, 1);
+	for (size_t outages = 1; outages <= 2; outages++) {
+		assert_int_equal(PLAY(100, ALL(100)), SEVERITY_CRITICAL);
+		assert_int_equal(PLAY(1, ALL(0)), SEVERITY_OK);
+		const struct served_side side =
+			history_side(watch.history, watch.built.cluster, SERVERS);
+		assert_int_equal(requests_account(&side).failed, 0);
+		assert_int_equal(PLAY(80, ALL(0)), SEVERITY_OK);
+		assert_all_were_counted(outages);
+	}
+	end();
+}
+
+static void a_periodic_check_reports_what_has_ended(void **state)
+{
+	begin(2, 1);
+	watch.history->is_continuous = false;
+	PLAY(10, ALL(100));
+	PLAY(5, ALL(0));
+	assert_int_equal(PLAY(1, ALL(0)), SEVERITY_WARNING);
+	end();
+}
+
+static void a_burst_between_two_polls_is_seen(void **state)
+{
+	begin(20, 1);
+	assert_int_equal(PLAY(1, ALL(50)), SEVERITY_WARNING);
+	assert_int_equal(PLAY(10, ALL(0)), SEVERITY_OK);
+	assert_all_were_counted(1);
+	end();
+}
+
+static void stray_errors_do_not_keep_an_outage_alive(void **state)
+{
+	begin(300, 1);
+	PLAY(10, .percent = { 1 });
+	assert_int_equal(PLAY(10, ALL(100)), SEVERITY_CRITICAL);
+	assert_int_equal(PLAY(80, .percent = { 1 }), SEVERITY_OK);
+	end();
+}
+
+static void a_steady_partial_failure_does_not_flap(void **state)
+{
+	for (unsigned seed = 1; seed <= 12; seed++) {
+		const int share = 10 + 10 * (int)(seed % 3);
+		enum severity before = SEVERITY_OK;
+		begin(2 + (int)seed % 2, seed);
+		for (int i = 0; i < 150; i++) {
+			const enum severity now = PLAY(1, ALL(share));
+			if (now < before)
+				fail_msg("seed %u, poll %d", seed, i);
+			before = now;
+		}
+		assert_true(before >= SEVERITY_WARNING);
+		end();
+	}
+}
+
+static void repeated_bursts_are_one_problem(void **state)
+{
+	begin(10, 1);
+	for (int burst = 0; burst < 6; burst++) {
+		PLAY(2, ALL(100));
+		PLAY(2, ALL(0));
+		assert_int_equal(PLAY(1, ALL(0)), burst == 0 ? SEVERITY_OK : SEVERITY_CRITICAL);
+	}
+	end();
+}
+
+static void a_server_on_its_way_down_is_one_warning(void **state)
+{
+	begin(2, 1);
+	assert_int_equal(PLAY(12, .percent = { 100 }, .status = "UP 2/3"), SEVERITY_WARNING);
+	assert_false(watch.built.problems->incidents->are_all_served);
+	assert_int_equal(PLAY(5, .status = "DOWN"), SEVERITY_OK);
+	assert_true(watch.built.problems->incidents->are_all_served);
+	assert_int_equal(PLAY(80, ALL(0)), SEVERITY_OK);
+	assert_all_were_counted(1);
+	end();
+}
+
+static void failing_checks_put_the_service_in_doubt(void **state)
+{
+	begin(2, 1);
+	assert_true(watch.built.problems->incidents->are_all_served);
+	PLAY(1, .status = "UP 2/3");
+	assert_false(watch.built.problems->incidents->are_all_served);
+	end();
+}
+
+static void a_loss_ends_when_another_haproxy_serves_the_clients(void **state)
+{
+	begin(3, 1);
+	PLAY(10, ALL(100));
+	PLAY(1, .haproxy = 1);
+	assert_int_equal(PLAY(80, .haproxy = 1), SEVERITY_OK);
+	assert_all_were_counted(1);
+	end();
+}
+
+static void clients_that_give_up_are_no_recovery(void **state)
+{
+	begin(3, 1);
+	PLAY(10, ALL(100));
+	watch.rate = 0;
+	PLAY(10, ALL(0));
+	assert_int_equal(PLAY(1, ALL(0)), SEVERITY_CRITICAL);
+	end();
+}
+
+static void stragglers_count_only_toward_their_incident(void **state)
+{
+	begin(5, 1);
+	assert_int_equal(PLAY(8, .hangs = true), SEVERITY_CRITICAL);
+	PLAY(10, .hangs = true, .timeouts = 5);
+	assert_int_equal(PLAY(1, .hangs = true, .timeouts = 5), SEVERITY_CRITICAL);
+	PLAY(1, .timeouts = 5);
+	assert_int_equal(PLAY(80, .timeouts = 5), SEVERITY_OK);
+	assert_all_were_counted(1);
+	end();
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(an_outage_ends_with_the_first_good_poll),
+		cmocka_unit_test(a_periodic_check_reports_what_has_ended),
+		cmocka_unit_test(a_burst_between_two_polls_is_seen),
+		cmocka_unit_test(stray_errors_do_not_keep_an_outage_alive),
+		cmocka_unit_test(a_steady_partial_failure_does_not_flap),
+		cmocka_unit_test(repeated_bursts_are_one_problem),
+		cmocka_unit_test(a_server_on_its_way_down_is_one_warning),
+		cmocka_unit_test(failing_checks_put_the_service_in_doubt),
+		cmocka_unit_test(a_loss_ends_when_another_haproxy_serves_the_clients),
+		cmocka_unit_test(clients_that_give_up_are_no_recovery),
+		cmocka_unit_test(stragglers_count_only_toward_their_incident),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
