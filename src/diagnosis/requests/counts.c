@@ -373,8 +373,7 @@ void requests_add_server(struct served_readings *backend, struct served_silence 
 	int64_t waiting = MIN(more - answered, open);
 	int64_t span_ms = now.ms - silence->ms;
 	struct served_loss *silent = &backend->silent;
-	if (!comparable || silence->ms < 0 || waiting <= 0 || answered > more / 10 ||
-	    !hap_gets_clients(server)) {
+	if (!comparable || silence->ms < 0 || waiting <= 0 || answered > more / 10) {
 		*silence = now;
 		return;
 	}
