@@ -191,6 +191,22 @@ static void the_first_backup_has_all_sessions(void **state UNUSED)
 }
 
 /* Sessions of a service that came in a time. */
+static void database_clients_stay_with_their_new_server(void **state UNUSED)
+{
+	struct balancer *balancer = balancer_new(1, 0, names, addresses);
+	balancer_set_fault(balancer, service_named("mysql"), 0, FAULT_REFUSED);
+	balancer_run(balancer, 10);
+	balancer_set_fault(balancer, service_named("mysql"), 0, FAULT_NONE);
+	balancer_run(balancer, 10);
+	struct section *section = read_section(balancer);
+	const struct hap_row *writer = row_of(section, "mysql", "ctl1");
+	assert_int_equal(row_of(section, "mysql", "ctl0")->state, HAP_STATE_UP);
+	assert_int_equal(row_of(section, "mysql", "ctl0")->numbers[HAP_SCUR], 0);
+	assert_in_range(writer->numbers[HAP_SCUR], 1, writer->numbers[HAP_STOT]);
+	section_unref(section);
+	balancer_free(balancer);
+}
+
 static int64_t sessions_in(struct balancer *balancer, int64_t seconds)
 {
 	int64_t before;
@@ -376,6 +392,7 @@ int main(void)
 			a_server_goes_down_after_five_failed_checks_and_up_after_two_good_ones),
 		cmocka_unit_test(a_backend_is_down_when_all_its_servers_are),
 		cmocka_unit_test(the_first_backup_has_all_sessions),
+		cmocka_unit_test(database_clients_stay_with_their_new_server),
 		cmocka_unit_test(a_day_in_one_piece_has_the_sessions_of_a_day),
 		cmocka_unit_test(clients_follow_the_vips),
 		cmocka_unit_test(a_new_process_forgets_a_drain_and_finds_the_replicas),

@@ -15,7 +15,7 @@
 #include "model/network/facts.h"
 
 #define UPTIME_AT_START_S (12 * 86400 + 4 * 3600 + 37 * 60)
-#define RETRIES           3 /* of a connection, before another server is tried */
+#define RETRIES           3 /* of a connection, before the request fails */
 #define LONG_S            600 /* what is longer passes in steps of … */
 #define STEP_S            30
 
@@ -171,20 +171,17 @@ static bool can_serve(const struct balancer_server *server)
 	return server->up && (server->fault == FAULT_NONE || server->fault == FAULT_UNAVAILABLE);
 }
 
-/* The server that gets the next session: round robin over those that count as up, or the first of them
- * where they are backups or the algorithm says so. `sound` leaves out those that refuse connections and
- * are not known to be down yet. NULL: none. */
-static struct balancer_server *choose(struct balancer_proxy *proxy, bool sound)
+/* The server that gets the next session, or NULL. The database's clients stay with theirs, as with
+ * TripleO's "stick on dst". */
+static struct balancer_server *choose(struct balancer_proxy *proxy)
 {
-	bool first = proxy->spec->backup || proxy->spec->algorithm[0] == 'f';
+	const unsigned from = proxy->spec->algorithm[0] == 'f' ? 0 : proxy->turn;
 	for (unsigned i = 0; i < BALANCER_NODES; i++) {
-		unsigned at = first ? i : (proxy->turn + i) % BALANCER_NODES;
-		struct balancer_server *server = &proxy->servers[at];
-		if (!balancer_in_use(server) || (sound && !can_serve(server)))
+		const unsigned at = (from + i) % BALANCER_NODES;
+		if (!balancer_in_use(&proxy->servers[at]))
 			continue;
-		if (!first)
-			proxy->turn = at + 1;
-		return server;
+		proxy->turn = proxy->spec->backup ? at : at + 1;
+		return &proxy->servers[at];
 	}
 	return NULL;
 }
@@ -223,16 +220,15 @@ static int response_class(struct balancer *balancer, const struct balancer_serve
 static void run_session(struct balancer *balancer, struct balancer_proxy *proxy)
 {
 	const struct balancer_spec *spec = proxy->spec;
-	struct balancer_server *server = choose(proxy, false);
+	struct balancer_server *server = choose(proxy);
 	if (server != NULL && !can_serve(server)) {
-		/* Its checks have not failed often enough yet: the connection fails, and is tried again. */
+		/* It is not DOWN yet. Without "option redispatch", each retry goes there, too. */
+		count_session(balancer, &server->counts, 0, 0);
 		server->counts.econ++;
 		server->counts.wretr += RETRIES;
-		server->counts.wredis++;
 		proxy->back.econ++;
 		proxy->back.wretr += RETRIES;
-		proxy->back.wredis++;
-		server = choose(proxy, true);
+		server = NULL;
 	}
 	int64_t in = about(&balancer->random, spec->bytes_in);
 	int64_t out = about(&balancer->random, spec->bytes_out);
@@ -270,7 +266,7 @@ static void move_sessions(struct balancer *balancer, const struct balancer_proxy
 			  struct balancer_counts *counts, bool open)
 {
 	int64_t target = open ? counts->rate * proxy->spec->duration_ms : 0;
-	int64_t slowness = proxy->spec->duration_ms / 4000;
+	int64_t slowness = proxy->spec->duration_ms / 1000;
 	if (slowness < 1 || !open)
 		slowness = 1;
 	counts->scur_milli += (target - counts->scur_milli) / slowness;

@@ -57,7 +57,7 @@ enum balancer_check { CHECK_NONE = 0, CHECK_HTTP, CHECK_TCP, CHECK_CONVERSATION 
 struct balancer_spec {
 	struct balancer_service service;
 	bool http; /* mode http */
-	bool backup; /* all servers are backups: the first one that is up gets all sessions */
+	bool backup; /* all servers are backups: one at a time gets all sessions */
 	bool needs_database;
 	bool servers; /* false: only HAProxy's own statistics page */
 	enum balancer_check check;
@@ -74,7 +74,7 @@ struct balancer_spec {
 /* HAProxy's counters of a frontend, a backend and a server. Totals only grow. */
 struct balancer_counts {
 	int64_t scur_milli, smax, rate, rate_max;
-	int64_t stot, bin, bout, econ, wretr, wredis, connect;
+	int64_t stot, bin, bout, econ, wretr, connect;
 	int64_t responses[5]; /* 2xx to 5xx at 1 to 4; 1xx at 0 */
 	int64_t aborts;
 	int64_t last_session_s; /* uptime at the last session, or -1 */

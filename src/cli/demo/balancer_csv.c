@@ -225,7 +225,7 @@ static void put_counts(struct row *row, const struct balancer *balancer,
 		return;
 	put(row, COLUMN_ECON, counts->econ);
 	put(row, COLUMN_WRETR, counts->wretr);
-	put(row, COLUMN_WREDIS, counts->wredis);
+	put(row, COLUMN_WREDIS, 0);
 	put(row, COLUMN_LBTOT, counts->stot);
 	put(row, COLUMN_CLI_ABRT, counts->aborts);
 	put(row, COLUMN_CONNECT, counts->connect);

@@ -505,6 +505,7 @@ static void begin_order(struct demo *demo)
 	}
 	demo->working = true;
 	demo->acted_ms = demo->now_ms;
+	demo->pending.task = NULL;
 	demo->carry = carry_start(demo->sandbox, demo->order, carried, demo, &err);
 	if (demo->carry == NULL)
 		end_order(demo, err.text);

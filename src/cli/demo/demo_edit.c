@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/same.h"
@@ -17,6 +18,8 @@
 
 /* What crm_simulate writes into the operations that it invents. */
 #define ORIGIN_SIMULATED "crm_simulate"
+
+#define PENDING_KEY "2:2:0:00000000-0000-0000-0000-000000000001"
 
 /* That of the dc-version in demo_cib.xml. */
 #define FEATURE_SET "3.16.1"
@@ -198,6 +201,35 @@ static void demo_edit_add_keys(struct xml_element *operation, const char *resour
 	snprintf(key, sizeof(key), "1:1:%s:00000000-0000-0000-0000-000000000000",
 		 text_or(xml_edit_get(operation, "rc-code"), "0"));
 	xml_edit_set(operation, "transition-key", key);
+}
+
+bool demo_edit_add_pending(const struct demo *demo, struct bytes *text, struct error *err)
+{
+	const struct demo_pending *pending = &demo->pending;
+	if (pending->task == NULL)
+		return true;
+	struct xml_edit *cib = xml_edit_parse(text_or(text->data, ""), text->len, err);
+	if (cib == NULL)
+		return false;
+	char id[2 * STORY_NAME_SIZE];
+	snprintf(id, sizeof(id), "%s_last_0", pending->resource);
+	const struct xml_element *state = demo_edit_find_state(cib, pending->node);
+	struct xml_element *last = state == NULL ? NULL : xml_edit_by_id(state, "lrm_rsc_op", id);
+	if (last != NULL) {
+		xml_edit_set(last, "operation", pending->task);
+		demo_edit_add_keys(last, pending->resource);
+		xml_edit_set(last, "transition-key", PENDING_KEY);
+		xml_edit_set(last, "transition-magic", "-1:193;" PENDING_KEY);
+		xml_edit_set(last, "call-id", "-1");
+		xml_edit_set(last, "op-status", "-1");
+		xml_edit_set(last, "rc-code", "193");
+		xml_edit_set(last, "exec-time", "0");
+		set_number(last, "last-rc-change", demo->acted_ms / 1000);
+		bytes_reset(text);
+		xml_edit_write(cib, text);
+	}
+	xml_edit_free(cib);
+	return true;
 }
 
 /* The scheduler's simulation gives each operation the real time, no duration and its own words for a

@@ -21,9 +21,7 @@
 
 _Static_assert(DEMO_NODES == BALANCER_NODES, "a server on each controller");
 
-/* The workload of the replica with this name on a controller, or NULL. */
-static const struct pcmk_resource *demo_hosts_find(const struct demo *demo, size_t node,
-						   const char *name)
+const struct pcmk_resource *demo_hosts_find(const struct demo *demo, size_t node, const char *name)
 {
 	const struct pacemaker *pacemaker = demo->status->data.pacemaker;
 	for (size_t i = 0; i < pacemaker->resource_count; i++) {

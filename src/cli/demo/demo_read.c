@@ -17,6 +17,7 @@
 #include "collectors/list.h"
 #include "model/bundle.h"
 #include "model/pacemaker.h"
+#include "model/reason.h"
 #include "model/units/service_wire.h"
 
 /* The containers behind the servers of the demo's HAProxy, as TripleO names them. What Pacemaker runs is not among them. */
@@ -39,6 +40,26 @@ static void demo_service_append_log(const struct demo *demo, const char *name, b
 		bytes_printf(out, "said CRITICAL %s %s\n", name, why);
 }
 
+/* No fault of the story lies in a host. */
+static void demo_service_append_suspects(bool has_logged_error, struct bytes *out)
+{
+	for (enum reason_suspect i = 0; i < SUSPECT_COUNT; i++) {
+		if (i != SUSPECT_LOG || !has_logged_error)
+			bytes_printf(out, "healthy %s\n", reason_suspect_word(i));
+	}
+}
+
+/* The agents log nothing beyond their exit reasons. */
+static void demo_service_append_failures(const struct pacemaker *pacemaker, struct bytes *out)
+{
+	for (size_t i = 0; i < pacemaker->failure_count; i++) {
+		const struct pcmk_failure *failure = &pacemaker->failures[i];
+		bytes_printf(out, "service resource:%s@%" PRId64 "\nhealthy %s\n",
+			     text_or(failure->resource, ""), failure->last_change.ms / 1000,
+			     reason_suspect_word(SUSPECT_LOG));
+	}
+}
+
 static void demo_service_append(const struct demo *demo, size_t service, size_t node,
 				struct bytes *out)
 {
@@ -47,6 +68,7 @@ static void demo_service_append(const struct demo *demo, size_t service, size_t 
 	if (!balancer_address(demo->hosts[node].balancer, service, node, address, sizeof(address)))
 		return;
 	bytes_printf(out, "service %s\nfound listens\n", address);
+	demo_service_append_suspects(demo->server_failed[service][node], out);
 	if (what->resource != NULL) {
 		bytes_printf(out, "pacemaker yes\ncontainer %s-bundle-podman-%zu\n", what->resource,
 			     node);
@@ -66,6 +88,7 @@ void demo_services_write(const struct demo *demo, size_t node, struct bytes *out
 	bytes_printf(out, "%s %d\nroot yes\n", SERVICE_WIRE_MAGIC, SERVICE_WIRE_VERSION);
 	for (size_t s = 0; s < balancer_service_count(); s++)
 		demo_service_append(demo, s, node, out);
+	demo_service_append_failures(demo->status->data.pacemaker, out);
 	bytes_append_string(out, "end\n");
 }
 
@@ -95,6 +118,7 @@ bool demo_read(struct demo *demo, struct error *err)
 	struct section *section = NULL;
 	if (whole_file_read(sandbox_cib_path(demo->sandbox), pacemaker_collector.max_bytes, &text,
 			    err) &&
+	    demo_edit_add_pending(demo, &text, err) &&
 	    folder_write(sandbox_folder(demo->sandbox), DEMO_CIB, text_or(text.data, ""), text.len,
 			 err))
 		section = collector_parse(&pacemaker_collector, source, text_or(text.data, ""),

@@ -4,10 +4,12 @@
 #include "cli/demo/demo_state.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "model/pacemaker.h"
 
 #define CRITICAL SEVERITY_CRITICAL
 #define WARNING  SEVERITY_WARNING
@@ -37,8 +39,8 @@ static const struct demo_step node_lost_begins[] = {
 static const struct demo_step node_lost_ends[] = {
 	{ 0, ACT_RAISE_NODE, INFO, "{node}", "{node} rejoined the cluster" },
 	{ 3, ACT_SETTLE, INFO, "{node}", "{node} started its resources" },
-	{ 6, ACT_READY_NODE, INFO, NULL, NULL },
-	{ 0, ACT_SETTLE, INFO, "galera", "galera is in sync and promoted on {node}" },
+	{ 0, ACT_READY_NODE, INFO, NULL, NULL },
+	{ 6, ACT_SETTLE, INFO, "galera", "galera is in sync and promoted on {node}" },
 };
 static const struct demo_step server_begins[] = {
 	{ 0, ACT_SERVER_FAIL, WARNING, "{service}/{node}", "{service} on {node} is returning 503" },
@@ -53,8 +55,8 @@ static const struct demo_step standby_begins[] = {
 static const struct demo_step standby_ends[] = {
 	{ 0, ACT_UNSTANDBY, INFO, "{node}", "an operator took {node} out of standby" },
 	{ 2, ACT_SETTLE, INFO, "{node}", "{node} started its resources" },
-	{ 6, ACT_READY_NODE, INFO, NULL, NULL },
-	{ 0, ACT_SETTLE, INFO, "galera", "galera is in sync and promoted on {node}" },
+	{ 0, ACT_READY_NODE, INFO, NULL, NULL },
+	{ 6, ACT_SETTLE, INFO, "galera", "galera is in sync and promoted on {node}" },
 };
 static const struct demo_step ban_begins[] = {
 	{ 0, ACT_BAN, INFO, "{resource}", "an operator moved {resource} away from {node}" },
@@ -180,15 +182,42 @@ static void set_standby(struct demo *demo, bool standby)
 		demo_edit_ready(demo, cib, demo->event.node, false);
 }
 
+static void demo_script_await(struct demo *demo, const char *task, const char *resource,
+			      const char *node)
+{
+	demo->pending = (struct demo_pending){ .task = task, .resource = resource };
+	snprintf(demo->pending.node, sizeof(demo->pending.node), "%s", node);
+}
+
+static void demo_script_await_recovery(struct demo *demo)
+{
+	const struct story_event *event = &demo->event;
+	const struct pcmk_resource *leaf = demo_hosts_find(demo, event->node, event->resource);
+	const bool is_promoted = leaf != NULL && leaf->role == PCMK_ROLE_PROMOTED;
+	demo_script_await(demo, is_promoted ? "demote" : "stop", event->resource,
+			  demo_script_executor(demo));
+}
+
+/* Galera fetches what it has missed during its promotion. */
+static void demo_script_await_join(struct demo *demo)
+{
+	const struct pcmk_resource *galera = demo_hosts_find(demo, demo->event.node, "galera");
+	if (galera != NULL && galera->role == PCMK_ROLE_UNPROMOTED)
+		demo_script_await(demo, "promote", "galera", galera->nodes[0]);
+}
+
 bool demo_act(struct demo *demo, const struct demo_step *step, sandbox_done_fn ended,
 	      struct error *err)
 {
 	const struct story_event *event = &demo->event;
 	struct xml_edit *cib = sandbox_cib(demo->sandbox);
+	demo->pending.task = NULL;
 	switch (step->act) {
 	case ACT_SETTLE:
 		return demo->has_scheduler && sandbox_settle(demo->sandbox, ended, demo, err);
-	case ACT_FAIL: return inject(demo, SANDBOX_OPERATION, ended, err);
+	case ACT_FAIL:
+		demo_script_await_recovery(demo);
+		return inject(demo, SANDBOX_OPERATION, ended, err);
 	case ACT_LOSE_NODE:
 		set_member(demo, false);
 		return inject(demo, SANDBOX_NODE_FAIL, ended, err);
@@ -198,7 +227,10 @@ bool demo_act(struct demo *demo, const struct demo_step *step, sandbox_done_fn e
 	case ACT_CLEAN_UP:
 		demo_edit_clean_up(cib, demo_script_executor(demo), event->resource);
 		break;
-	case ACT_READY_NODE: demo_edit_ready(demo, cib, event->node, true); break;
+	case ACT_READY_NODE:
+		demo_edit_ready(demo, cib, event->node, true);
+		demo_script_await_join(demo);
+		break;
 	case ACT_STANDBY: set_standby(demo, true); break;
 	case ACT_UNSTANDBY: set_standby(demo, false); break;
 	case ACT_BAN: demo_edit_ban(demo, cib, event->node, event->resource, true); break;

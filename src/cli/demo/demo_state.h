@@ -27,6 +27,7 @@ struct folder;
 struct arena;
 struct carry;
 struct demo;
+struct pcmk_resource;
 struct step;
 struct section;
 struct xml_edit;
@@ -38,7 +39,7 @@ enum demo_act {
 	ACT_CLEAN_UP, /* the failure is taken out of the history */
 	ACT_LOSE_NODE,
 	ACT_RAISE_NODE,
-	ACT_READY_NODE, /* its agents set their promotion scores */
+	ACT_READY_NODE, /* its agents set their promotion scores, and Galera begins to join */
 	ACT_STANDBY,
 	ACT_UNSTANDBY,
 	ACT_BAN,
@@ -68,6 +69,13 @@ struct demo_script {
 struct demo_host {
 	struct balancer *balancer;
 	char silence[32]; /* why its HAProxy cannot be read; "": it is running */
+};
+
+/* The operation that Pacemaker is waiting for between two steps. */
+struct demo_pending {
+	const char *task; /* NULL: none */
+	const char *resource;
+	char node[STORY_NAME_SIZE]; /* whose history has it */
 };
 
 struct demo {
@@ -100,6 +108,7 @@ struct demo {
 	struct demo_script script;
 	size_t step; /* the next one, script.count: none */
 	struct story_event event;
+	struct demo_pending pending;
 	int64_t due_ms; /* when the next step may begin */
 	bool working; /* a step is under way */
 	bool waiting; /* another event is due: what is under way ends without delays */
@@ -139,8 +148,15 @@ void demo_edit_ban(const struct demo *demo, struct xml_edit *cib, size_t node, c
 		   bool ban);
 void demo_edit_clean_up(struct xml_edit *cib, const char *node, const char *resource);
 
+/* Records demo->pending in the text of a CIB. The sandbox's own CIB must not have it, because
+ * crm_simulate never completes a pending operation. */
+bool demo_edit_add_pending(const struct demo *demo, struct bytes *text, struct error *err);
+
 /* demo_hosts.c: makes each HAProxy agree with the members, the resources and the story. */
 void demo_hosts_update(struct demo *demo);
+
+/* The workload of the replica with this name on a controller, or NULL. */
+const struct pcmk_resource *demo_hosts_find(const struct demo *demo, size_t node, const char *name);
 
 /* Writes what each controller reports: HAProxy's statistics, its network document and its services.
  * A file is named by one of these prefixes and the node. */
