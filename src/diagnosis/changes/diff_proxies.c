@@ -12,6 +12,9 @@
 #include "diagnosis/changes/process.h"
 #include "diagnosis/wording/role_change.h"
 
+/* A source that has failed is polled again within this time. */
+#define RETRY_S 30
+
 /* One instance, before and now. */
 struct diff_instance {
 	const char *name;
@@ -22,6 +25,7 @@ struct diff_instance {
 	bool *found; /* per row before: it still exists */
 	struct process_signs signs;
 	struct role_tally tally; /* of the current backend */
+	bool was_unreadable; /* at the last poll, so `before` is older */
 	bool reloaded;
 	bool another; /* of several processes another one has answered (nbproc): its counters are its own */
 	bool several; /* there are other instances, so a text names this one */
@@ -70,18 +74,28 @@ static struct process_id diff_proxies_process(const struct haproxy *haproxy)
 			    : (struct process_id){ info->pid, info->uptime_s };
 }
 
+/* A reload keeps the socket open. One that comes back with a new process was down. */
+static const char *diff_proxies_renewal_words(const struct diff_instance *in)
+{
+	const int64_t uptime_s = in->signs.is.uptime_s;
+	if (!in->was_unreadable)
+		return "reloaded";
+	return uptime_s >= 0 && uptime_s <= RETRY_S ? "restarted" : "reloaded or restarted";
+}
+
 static void diff_proxies_check_reload(struct diff *d, struct diff_instance *in)
 {
 	in->signs.was = diff_proxies_process(in->before);
 	in->signs.is = diff_proxies_process(in->now);
 	in->reloaded = !in->another && process_is_another(&in->signs);
-	if (in->reloaded)
-		event_set_place(event_add_statement(d->out, EVENT_PROXY, SEVERITY_INFO, in->name,
-						    &(struct statement){ .name = "HAProxy",
-									 .state = "reloaded",
-									 .place = in->name,
-									 .why = "counters reset" }),
-				in->name);
+	if (!in->reloaded)
+		return;
+	const struct statement said = { .name = "HAProxy",
+					.state = diff_proxies_renewal_words(in),
+					.place = in->name,
+					.why = "counters reset" };
+	event_set_place(event_add_statement(d->out, EVENT_PROXY, SEVERITY_INFO, in->name, &said),
+			in->name);
 }
 
 static struct statement diff_proxies_describe_state(struct diff *d, const struct diff_instance *in,
@@ -248,11 +262,9 @@ void diff_rows(struct diff *d)
 }
 
 /* The former data of a source's instance. NULL: there is none, or it is the very same section. */
-static const struct haproxy *diff_proxies_find_before(const struct diff *d, size_t source)
+static const struct haproxy *diff_proxies_find_before(const struct snapshot_source *old,
+						      const struct snapshot_source *now)
 {
-	const struct snapshot_source *now = &d->now->snapshot->sources[source];
-	const struct snapshot_source *old =
-		snapshot_source_find(d->before->snapshot, now->name, source);
 	if (old == NULL || old->section == NULL || old->section == now->section ||
 	    old->section->kind != SECTION_HAPROXY || old->section->data.haproxy->row_count == 0)
 		return NULL;
@@ -266,7 +278,9 @@ void diff_instances(struct diff *d)
 	size_t rows = 0;
 	for (size_t i = 0; (now = snapshot_haproxy(d->now->snapshot, &i)) != NULL; i++) {
 		const struct snapshot_source *source = &d->now->snapshot->sources[i];
-		const struct haproxy *before = diff_proxies_find_before(d, i);
+		const struct snapshot_source *old =
+			snapshot_source_find(d->before->snapshot, source->name, i);
+		const struct haproxy *before = diff_proxies_find_before(old, source);
 		if (now->row_count == 0)
 			continue;
 		d->instances = arena_grow(d->arena, d->instances, d->instance_count, &cap,
@@ -274,6 +288,7 @@ void diff_instances(struct diff *d)
 		d->instances[d->instance_count++] = (struct diff_instance){
 			.name = text_or(source->instance, source->name),
 			.before = before,
+			.was_unreadable = old != NULL && old->status.state == FETCH_FAILED,
 			.now = now,
 			.first = rows,
 			.pairs = arena_array(d->arena, now->row_count, sizeof(struct hap_row *)),

@@ -93,16 +93,24 @@ static void tell_started(struct diff *d, const struct cluster_resource *r)
 		tell(d, r, promoted ? TIMELINE_PROMOTE : TIMELINE_START, place_of(r->pcmk));
 }
 
+/* What goes down with its node does not flap; the node may. */
+static bool diff_resources_has_host(const struct diff *d, const char *place)
+{
+	return diff_node_serves(d->now, bundle_host(d->before, place));
+}
+
 /* `now` is the leaf as it is now, or NULL where only its other instances are left. */
 static void tell_stopped(struct diff *d, const struct cluster_resource *before,
 			 const struct pcmk_resource *now)
 {
 	const char *place = place_of(before->pcmk);
-	bool meant = (now != NULL && pcmk_is_disabled(now)) ||
-		     !diff_node_serves(d->now, bundle_host(d->before, place)) ||
+	bool meant = (now != NULL && pcmk_is_disabled(now)) || !diff_resources_has_host(d, place) ||
 		     d->now->pacemaker->summary.stop_all_resources == TRI_TRUE;
 	struct event *event = diff_room(d) ? tell(d, before, TIMELINE_STOP, place) : NULL;
-	if (event != NULL && !meant)
+	if (event == NULL)
+		return;
+	event->change = diff_resources_has_host(d, place);
+	if (!meant)
 		event->severity = SEVERITY_WARNING;
 }
 
@@ -184,7 +192,7 @@ static void tell_failed(struct diff *d, const struct cluster_resource *now)
 				     .place = place,
 				     .reason = place == NULL ? NULL
 							     : diff_failure_words(d, id, place) })
-		->change = true;
+		->change = diff_resources_has_host(d, place);
 }
 
 /* What is told of a whole clone or group, though each leaf of it says so: the outermost one's name, or NULL

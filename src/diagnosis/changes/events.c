@@ -520,11 +520,12 @@ static void event_check_flapping(struct events *events, struct event *event,
 {
 	if (!event->change || history == NULL || event_is_probed_again(events, event))
 		return;
+	/* Each HAProxy has its own view, and the replicas of a bundle share a subject. */
 	char thing[EVENT_SUBJECT_SIZE + EVENT_INSTANCE_SIZE + 2];
 	bool proxy = event->kind == EVENT_PROXY;
 	snprintf(thing, sizeof(thing), "%c%s %s",
 		 event_is_placing(event) ? 'a' + EVENT_RESOURCE : 'a' + (int)event->kind,
-		 event->subject, proxy ? event->place : "");
+		 event->subject, proxy ? event->place : event->guest);
 	bool first;
 	if (!history_flapped(history, thing, FLAP_CHANGES, FLAP_WINDOW_MS, now_ms, &first))
 		return;
