@@ -34,17 +34,47 @@ const char *app_text(const struct app *a, const char *format, ...)
 	return arena_strdup(a->arena, text);
 }
 
+/* In a bundle, an application's tools and users exist only in the container. Returns no words if
+ * that cannot be entered. */
+static struct names app_words_on(const struct app *a, const struct app_node *n,
+				 const char *const *words, size_t count)
+{
+	struct replica replica;
+	if (n->guest == NULL)
+		return (struct names){ words, count };
+	if (!bundle_replica_of_node(a->cluster, n->guest->name, &replica) ||
+	    replica.container == CLUSTER_NONE || replica.host == NULL)
+		return (struct names){ 0 };
+	const struct pcmk_resource *container = a->cluster->resources[replica.container].pcmk;
+	if (!text_is_choice("ocf:heartbeat:podman|ocf:heartbeat:docker", container->agent))
+		return (struct names){ 0 };
+	const char *const enter[] = { strrchr(container->agent, ':') + 1, "exec", container->id };
+	const char **all = arena_array(a->arena, ARRAY_SIZE(enter) + count, sizeof(*all));
+	memcpy(all, enter, sizeof(enter));
+	memcpy(all + ARRAY_SIZE(enter), words, count * sizeof(*words));
+	return (struct names){ all, ARRAY_SIZE(enter) + count };
+}
+
+const struct remedy_step *app_look_at(const struct app *a, const struct app_node *n,
+				      const char *const *words, size_t count)
+{
+	const struct names all = app_words_on(a, n, words, count);
+	return all.count == 0 ? NULL : advice_look(a->arena, n->node->name, all.items, all.count);
+}
+
 const struct remedy_step *app_look_as(const struct app *a, const struct app_node *n,
 				      const char *user, const char *line)
 {
-	return app_look(a, n->node->name, "su", "-", user, "-c", line);
+	return app_look_at(a, n, REMEDY_WORDS("su", "-", user, "-c", line));
 }
 
 const struct remedy_step *app_run_as(const struct app *a, const struct app_node *n,
 				     const char *user, const char *line)
 {
-	return advice_run(a->arena, REMEDY_RISK_DATA, n->node->name,
-			  REMEDY_WORDS("su", "-", user, "-c", line));
+	const struct names all = app_words_on(a, n, REMEDY_WORDS("su", "-", user, "-c", line));
+	if (all.count == 0)
+		return NULL;
+	return advice_run(a->arena, REMEDY_RISK_DATA, n->node->name, all.items, all.count);
 }
 
 void app_show_with_words(struct app *a, const char *const *words, size_t count)

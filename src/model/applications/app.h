@@ -149,6 +149,10 @@ void app_show_with_words(struct app *a, const char *const *words, size_t count);
 	app_show_with_words((a), (const char *const[]){ __VA_ARGS__ }, \
 			    ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
 
+/* A step that runs a tool where a copy is: on its node, or in its bundle's container. May be NULL. */
+const struct remedy_step *app_look_at(const struct app *a, const struct app_node *n,
+				      const char *const *words, size_t count);
+
 /* Steps in which a user runs a command line on a node: one that only reads, or one that replaces
  * data. NULL if `user` or `line` is NULL. */
 const struct remedy_step *app_look_as(const struct app *a, const struct app_node *n,

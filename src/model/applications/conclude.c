@@ -336,13 +336,11 @@ static bool conclude_began_with_operation(const struct app_node *n)
 	}
 }
 
-/* The command that shows a copy. Within a bundle, its tool is only in the container. */
+/* The command that shows a copy. */
 static const struct remedy_step *conclude_show(const struct app *a, const struct app_node *n)
 {
 	const struct remedy_step *step =
-		a->shows == NULL || n == NULL || n->guest != NULL
-			? NULL
-			: advice_look(a->arena, n->node->name, a->shows, a->shows_count);
+		a->shows == NULL || n == NULL ? NULL : app_look_at(a, n, a->shows, a->shows_count);
 	return step == NULL ? app_look(a, NULL, "crm_mon", "-1", "-A") : step;
 }
 
