@@ -26,6 +26,7 @@ struct node_service;
 	X(REASON_ACCESS_RULE, "access-rule") \
 	X(REASON_HOST_BLOCKED, "host-blocked") \
 	X(REASON_READ_ONLY, "read-only") \
+	X(REASON_NOT_READY, "not-ready") /* Galera runs, but its check says not to use it */ \
 	X(REASON_LOCKED, "locked") \
 	X(REASON_DETACHED, "not-replicating") \
 	X(REASON_ERROR, "error") \

@@ -195,6 +195,44 @@ static void watch_story(struct watcher *watcher)
 	}
 }
 
+/* One fault, its repair, and the time that any aftermath would take to show. */
+static void watch_fault(struct watcher *watcher, enum story_kind kind)
+{
+	assert_true(demo_incident(watcher->stage->demo, kind));
+	watch_for(watcher, EVENT_S);
+	demo_incident_end(watcher->stage->demo);
+	watch_for(watcher, EVENT_S);
+}
+
+static void expect(const struct watcher *watcher, bool holds, const char *what)
+{
+	if (holds)
+		return;
+	fputs(watcher->timeline.data, stderr);
+	fail_msg("wrong in the timeline above: %s", what);
+}
+
+static void assert_seen(const struct watcher *watcher, const char *text)
+{
+	expect(watcher, strstr(watcher->timeline.data, text) != NULL, text);
+}
+
+static void assert_never(const struct watcher *watcher, const char *text)
+{
+	expect(watcher, strstr(watcher->timeline.data, text) == NULL, text);
+}
+
+static void a_failed_galera_member_explains_its_server(void **state)
+{
+	struct watcher watcher;
+	watch_begin(&watcher, *state, 5);
+	watch_fault(&watcher, STORY_PROMOTED);
+	assert_seen(&watcher, "event server mysql/controller-");
+	assert_seen(&watcher, "resource-failed: galera");
+	assert_never(&watcher, "backend-degraded");
+	watch_end(&watcher);
+}
+
 static void print_timeline(void **state)
 {
 	struct watcher watcher;
@@ -212,5 +250,10 @@ int main(void)
 		return 77;
 	setenv("XDG_STATE_HOME", "/proc/none", 1);
 	const struct CMUnitTest printing[] = { TEST(print_timeline) };
-	return cmocka_run_group_tests(printing, NULL, NULL);
+	if (getenv("WATCH_SEED") != NULL)
+		return cmocka_run_group_tests(printing, NULL, NULL);
+	const struct CMUnitTest tests[] = {
+		TEST(a_failed_galera_member_explains_its_server),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

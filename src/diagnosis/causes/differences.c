@@ -17,6 +17,7 @@ bool causes_wants_differences(const struct problem *p)
 		return false;
 	switch (p->reason == NULL ? REASON_UNKNOWN : p->reason->kind) {
 	case REASON_UNKNOWN:
+	case REASON_NOT_READY:
 	case REASON_ERROR:
 	case REASON_KILLED:
 	case REASON_NO_LISTENER:

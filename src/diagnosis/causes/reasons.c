@@ -235,7 +235,7 @@ static bool reasons_is_open(const struct problem *p)
 		return true;
 	return reasons_is_of_node(p) &&
 	       (p->reason->kind == REASON_UNKNOWN || p->reason->kind == REASON_UNREACHABLE ||
-		p->reason->kind == REASON_FILTERED);
+		p->reason->kind == REASON_FILTERED || p->reason->kind == REASON_STARTING);
 }
 
 static void reasons_add_evidence(struct problem *p, struct arena *arena)

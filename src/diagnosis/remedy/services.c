@@ -190,6 +190,9 @@ static bool services_is_late(const struct cluster *c, const struct cluster_proxy
 	const char *check = server->row->texts[HAP_CHECK_STATUS];
 	if (server->service == 0 || c->services[server->service - 1].servers_up == 0)
 		return false;
+	/* A Redis replica never sends the text that the check waits for. */
+	if (server->standby != STANDBY_NONE)
+		return false;
 	return text_is_choice("L4TOUT|L6TOUT|L7TOUT", check) ||
 	       (server->row->state == HAP_STATE_DOWN && text_is_choice("L6OK|L7OK", check));
 }
@@ -364,6 +367,14 @@ static void services_put_repair(struct remedy_finder *f, const struct faulty_ser
 {
 	const struct reason *reason = &server->reason;
 	const struct node_service *unit = reason->unit;
+	/* Other reasons, such as lost packets, can let a single check pass. */
+	if ((reason->kind == REASON_STARTING || reason->kind == REASON_ERROR) &&
+	    triage_is_returning(f->cluster, server->proxy, f->now_ms)) {
+		remedy_await(f, GOAL_SERVER_UP, server->name, "wait until HAProxy marks %s UP",
+			     server->name);
+		remedy_put_log(f, reason);
+		return;
+	}
 	/* The rule may be the end of an allowlist, without which the port is open to everybody. */
 	if ((reason->kind == REASON_FILTERED || reason->kind == REASON_DETACHED) &&
 	    reason->subject != NULL)

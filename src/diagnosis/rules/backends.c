@@ -256,6 +256,10 @@ static void backends_blame_read_only(struct rule_context *ctx, struct problem *p
 		return;
 	const struct statement said = path_statement(ctx->path, root);
 	p->said.why = sentence_head(&said, ctx->arena);
+	if (p->reason == NULL || p->reason->kind == REASON_UNKNOWN) {
+		const struct reason reason = { .kind = REASON_NOT_READY, .name = said.name };
+		p->reason = arena_copy(ctx->arena, &reason, 1, sizeof(reason));
+	}
 	rules_concern(ctx, p, THING_RESOURCE,
 		      resource_facts_id(&ctx->pacemaker->resources[path_hop(ctx->path, root)->at]));
 }
@@ -372,7 +376,7 @@ void rule_backend_down(struct rule_context *ctx)
 /* Servers of a service that are down and should not be. */
 struct down_servers {
 	size_t count;
-	size_t first; /* row of the first */
+	size_t first; /* row of the first that nothing explains, or else of the first */
 	bool is_explained; /* each of them */
 };
 
@@ -388,7 +392,10 @@ static struct down_servers backends_count_down(const struct rule_context *ctx, s
 			continue;
 		if (down.count++ == 0)
 			down.first = i;
-		down.is_explained = down.is_explained && proxy_views_is_explained(ctx, i);
+		if (down.is_explained && !proxy_views_is_explained(ctx, i)) {
+			down.is_explained = false;
+			down.first = i;
+		}
 	}
 	return down;
 }
@@ -536,6 +543,8 @@ static void backends_add_degraded(struct rule_context *ctx, const struct cluster
 		path_hop(ctx->path, p->hop)->relations = 0;
 	if (most->count == 1 && down.is_explained)
 		proxy_views_relate_server(ctx, p->hop, down.first);
+	if (down.count == 1 && !down.is_explained)
+		proxy_views_relate_return(ctx, p->hop, down.first);
 	backends_relate_loss(ctx, p, s);
 }
 

@@ -15,6 +15,7 @@
 #include "model/bundle.h"
 #include "model/inventory/links.h"
 #include "model/placement/place.h"
+#include "model/units/triage.h"
 
 /* Instances that a text names before it only counts. */
 #define INSTANCES_NAMED 3
@@ -195,6 +196,16 @@ static struct thing proxy_views_thing(struct rule_context *ctx, const struct clu
 	return thing;
 }
 
+static bool proxy_views_has_failed_on(const struct cluster *c, size_t resource, const char *node)
+{
+	for (size_t i = resource, end = pcmk_subtree_end(c->pacemaker, resource); i < end; i++) {
+		const struct pcmk_resource *leaf = c->resources[i].pcmk;
+		if (pcmk_is_leaf(leaf) && leaf->failed == TRI_TRUE && bundle_is_on(c, leaf, node))
+			return true;
+	}
+	return false;
+}
+
 /* The resource behind a server, if it has a problem and does not run on its node; else NULL. */
 static const char *proxy_views_find_stopped(const struct rule_context *ctx, size_t row)
 {
@@ -216,6 +227,10 @@ static const char *proxy_views_find_stopped(const struct rule_context *ctx, size
 		    !bundle_is_on(c, leaf, node))
 			return id;
 	}
+	/* The listener may be unknown, or belong to the container around what has failed. */
+	if ((link.leaf == CLUSTER_NONE || bundle_is_support(c->pacemaker, link.leaf)) &&
+	    proxy_views_has_failed_on(c, resource, node))
+		return id;
 	return placement_role(c, resource, node) == PCMK_ROLE_STOPPED ? id : NULL;
 }
 
@@ -249,14 +264,6 @@ void proxy_views_concern_server(struct rule_context *ctx, struct problem *p, siz
 			  ctx->arena);
 }
 
-/* Whether a server that is down passes its checks again: HAProxy waits for some in a row. */
-static bool proxy_views_is_coming_up(const struct hap_row *row)
-{
-	const char *status = row->texts[HAP_CHECK_STATUS];
-	size_t len = status == NULL ? 0 : strlen(status);
-	return row->state == HAP_STATE_DOWN && len > 2 && strcmp(status + len - 2, "OK") == 0;
-}
-
 const char *proxy_views_check_words(struct rule_context *ctx, const struct hap_row *row)
 {
 	const char *status = row->texts[HAP_CHECK_STATUS];
@@ -268,7 +275,7 @@ const char *proxy_views_check_words(struct rule_context *ctx, const struct hap_r
 	    row->texts[HAP_LAST_AGT] != NULL) {
 		status = row->texts[HAP_AGENT_STATUS];
 		words = row->texts[HAP_LAST_AGT];
-	} else if (proxy_views_is_coming_up(row)) {
+	} else if (triage_is_rising(row)) {
 		return "health checks are passing again";
 	}
 	/* A response without a reason phrase leaves only HAProxy's "Layer7 wrong status". */
@@ -331,6 +338,25 @@ void proxy_views_relate_server(struct rule_context *ctx, uint32_t hop, size_t ro
 		hops_relate(ctx, hop, NEEDS, HOP_SERVER,
 			    proxy_views_server_subject(ctx, server->row));
 	hops_relate(ctx, hop, NEEDS, HOP_RESOURCE, proxy_views_find_stopped(ctx, row));
+}
+
+void proxy_views_relate_return(struct rule_context *ctx, uint32_t hop, size_t row)
+{
+	const struct cluster *c = ctx->cluster;
+	const struct cluster_proxy *server = &c->proxies[row];
+	if (server->node == CLUSTER_NONE || !triage_is_returning(c, server, ctx->now_ms))
+		return;
+	const char *node = c->nodes[server->node].name;
+	hops_relate(ctx, hop, RECOVERS_WITH, HOP_NODE, node);
+	const size_t resource = links_resource_of(c, server);
+	if (resource == CLUSTER_NONE)
+		return;
+	for (size_t i = resource, end = pcmk_subtree_end(c->pacemaker, resource); i < end; i++) {
+		const struct pcmk_resource *leaf = c->resources[i].pcmk;
+		if (leaf->id != NULL && leaf->node_count == 1 && bundle_is_on(c, leaf, node))
+			path_relate(ctx->path, hop, RECOVERS_WITH,
+				    hops_get_instance(ctx, leaf->id, leaf->nodes[0]));
+	}
 }
 
 size_t proxy_views_free_slots(const struct rule_context *ctx, const char *backend)

@@ -71,6 +71,9 @@ bool proxy_views_is_explained(const struct rule_context *ctx, size_t row);
 /* Relates a hop to a server, and to what that needs. */
 void proxy_views_relate_server(struct rule_context *ctx, uint32_t hop, size_t row);
 
+/* If a DOWN server is on its way back, relates a hop to the node and instance that it returns with. */
+void proxy_views_relate_return(struct rule_context *ctx, uint32_t hop, size_t row);
+
 /* The service that a server's row belongs to, or CLUSTER_NONE. */
 size_t proxy_views_service(const struct rule_context *ctx, size_t row);
 

@@ -223,6 +223,12 @@ static void sources_relate_haproxy(struct rule_context *ctx, uint32_t hop,
 	if ((c->pacemaker == NULL && c->corosync == NULL) ||
 	    (pcmk != NULL && pcmk->unclean == TRI_TRUE))
 		hops_relate(ctx, hop, NEEDS, HOP_NODE, c->nodes[node].name);
+	for (size_t i = 0; i < c->balancer_count; i++) {
+		const struct pcmk_resource *haproxy = c->resources[c->balancers[i]].pcmk;
+		if (haproxy->failed == TRI_TRUE && pcmk_is_on(haproxy, c->nodes[node].name))
+			path_relate(ctx->path, hop, RUNS_IN,
+				    hops_get_instance(ctx, haproxy->id, c->nodes[node].name));
+	}
 	if (c->balancer_count == 0 || proxy_views_is_balancer_on(c, node))
 		return;
 	hops_relate(ctx, hop, NEEDS, HOP_NODE, c->nodes[node].name);

@@ -322,7 +322,8 @@ static void standbys_find_by_resource(const struct cluster_join *join,
 		if ((is_replica || is_idle) && follows == TRI_TRUE)
 			server->standby = STANDBY_RESOURCE;
 		else if (server->standby == STANDBY_ASSUMED &&
-			 (here == PCMK_ROLE_PROMOTED || here == PCMK_ROLE_STOPPED))
+			 (here == PCMK_ROLE_STOPPED ||
+			  (here == PCMK_ROLE_PROMOTED && !standbys_is_taking_role(s, server->row))))
 			server->standby = STANDBY_NONE;
 	}
 }

@@ -4,11 +4,13 @@
 #include "model/units/triage.h"
 
 #include <signal.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/bundle.h"
 #include "model/cluster.h"
 #include "model/profile.h"
 #include "model/snapshot.h"
@@ -17,6 +19,9 @@
 
 /* A shell or container engine adds this to the signal that has ended its child. */
 #define EXIT_SIGNALED 128
+
+/* A start shows in HAProxy within this time: its default check interval, a poll, and rounding. */
+#define FIRST_CHECK_MS 4000
 
 static bool triage_conclude(struct reason *reason, enum reason_kind kind, const char *text)
 {
@@ -227,6 +232,42 @@ static struct reason triage_report(const struct cluster *cluster,
 	return reason;
 }
 
+bool triage_is_rising(const struct hap_row *row)
+{
+	return row->state == HAP_STATE_DOWN &&
+	       strstr(text_or(row->status, ""), "(agent)") == NULL &&
+	       text_is_choice("L4OK|L6OK|L7OK", row->texts[HAP_CHECK_STATUS]);
+}
+
+static bool triage_is_starting(const struct cluster_resource *leaf, int64_t now_ms)
+{
+	if (leaf->pcmk->role == PCMK_ROLE_STARTING || leaf->pcmk->role == PCMK_ROLE_PROMOTING)
+		return true;
+	return leaf->pcmk->failed != TRI_TRUE && !pcmk_is_under_way(leaf->pcmk) &&
+	       leaf->since_ms > 0 && llabs(now_ms - leaf->since_ms) < FIRST_CHECK_MS;
+}
+
+bool triage_is_returning(const struct cluster *cluster, const struct cluster_proxy *server,
+			 int64_t now_ms)
+{
+	if (triage_is_rising(server->row))
+		return true;
+	if (server->row->state != HAP_STATE_DOWN || server->service == 0 ||
+	    server->node == CLUSTER_NONE)
+		return false;
+	const size_t resource = cluster->services[server->service - 1].resource;
+	if (resource == CLUSTER_NONE || !snapshot_is_current(cluster->snapshot, SECTION_PACEMAKER))
+		return false;
+	const size_t end = pcmk_subtree_end(cluster->pacemaker, resource);
+	for (size_t i = resource; i < end; i++) {
+		const struct cluster_resource *leaf = &cluster->resources[i];
+		if (pcmk_is_leaf(leaf->pcmk) && triage_is_starting(leaf, now_ms) &&
+		    bundle_is_on(cluster, leaf->pcmk, cluster->nodes[server->node].name))
+			return true;
+	}
+	return false;
+}
+
 struct reason triage_server(const struct cluster *cluster, const struct cluster_proxy *server,
 			    int64_t now_ms, struct arena *arena)
 {
@@ -249,5 +290,10 @@ struct reason triage_server(const struct cluster *cluster, const struct cluster_
 		reason.log_line = NULL;
 		triage_conclude(&reason, checked, NULL);
 	}
+	if ((reason.kind == REASON_UNKNOWN || reason.kind == REASON_NO_LISTENER) &&
+	    triage_is_returning(cluster, server, now_ms))
+		triage_conclude(&reason, REASON_STARTING,
+				triage_is_rising(server->row) ? "health checks are passing again"
+							      : "its resource is starting");
 	return reason;
 }

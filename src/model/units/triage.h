@@ -30,3 +30,11 @@ const struct node_service *triage_find_checker(const struct cluster *cluster,
 
 /* The fix if MySQL rejects the login of "option mysql-check", else NULL. */
 const char *triage_check_login_fix(const struct hap_row *row);
+
+/* Whether a DOWN server has passed its last check. HAProxy waits for several in a row. */
+bool triage_is_rising(const struct hap_row *row);
+
+/* Whether a DOWN server is rising, or Pacemaker is starting or promoting its resource there, or has
+ * just done so. */
+bool triage_is_returning(const struct cluster *cluster, const struct cluster_proxy *server,
+			 int64_t now_ms);
