@@ -30,6 +30,7 @@
 #include "console/screen_state.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
+#include "model/live_incident.h"
 #include "model/problem.h"
 #include "model/remedy.h"
 #include "model/tool.h"
@@ -60,6 +61,10 @@ static const struct problem *next_step_problem(const struct world *world,
 	if (wc == NULL || wc->problems == NULL || selected == NULL)
 		return NULL;
 	const struct problem *p = finding_worst_problem(wc, selected, false);
+	const struct live_incident *incident = p == NULL ? NULL : live_incident_of(wc->problems, p);
+	/* The step of an effect would interrupt the recovery. */
+	if (incident != NULL && incident->is_waiting)
+		p = problem_with_steps(&wc->problems->items[incident->lead]);
 	while (p != NULL && p->steps.count == 0 && p->cause != PROBLEM_NO_CAUSE)
 		p = problem_with_steps(&wc->problems->items[p->cause]);
 	if (p != NULL && p->steps.count == 0)
@@ -288,7 +293,10 @@ void next_step_begin(struct console_actions *act, const struct world *world,
 	const struct engine *engine = display_engine(act->display, world->current);
 	const struct problem *problem = next_step_problem(world, selected);
 	if (problem == NULL) {
-		screen_message(act->screen, "no next step: select a problem first");
+		const bool is_incident = selected != NULL && selected->kind == SUBJECT_INCIDENT;
+		screen_message(act->screen, "no next step: %s",
+			       is_incident ? "nothing is left to do for this incident"
+					   : "select a problem first");
 		return;
 	}
 	if (act->sequence_engine != engine)

@@ -35,7 +35,7 @@ static const char *screen_frame_leftover_age(const struct verdict *verdict,
 					     const struct world_cluster *wc, int64_t now_ms,
 					     struct arena *arena)
 {
-	const struct problem *worst = verdict->worst;
+	const struct problem *worst = verdict->first.cause;
 	if (worst == NULL || wc == NULL)
 		return "";
 	const struct problems *problems = wc->problems;
@@ -59,7 +59,7 @@ static void screen_frame_verdict(const struct world *world, const struct world_c
 {
 	const bool of_all = view->several;
 	struct verdict verdict = verdict_of(wc, arena);
-	const bool is_sum = of_all && verdict.worst == NULL;
+	const bool is_sum = of_all && verdict.first.cause == NULL;
 	if (is_sum)
 		verdict = verdict_of_all(world, arena);
 	verdict.is_explained = view == views[view_find("overview")];
@@ -70,13 +70,12 @@ static void screen_frame_verdict(const struct world *world, const struct world_c
 	const char *when = world->past != NULL ? "WAS " : "";
 	if (!is_sum && world->count > 1 && wc != NULL && wc->name != NULL)
 		when = arena_printf(arena, "%s: %s", wc->name, when);
-	const struct problems *problems = wc == NULL ? NULL : wc->problems;
 	const char *age = screen_frame_leftover_age(&verdict, wc, world->now_ms, arena);
 	width -= VERDICT_MARGIN + text_width(when) + text_width(age);
 	chrome->verdict = verdict.mark;
 	chrome->verdict_warning = verdict.earlier;
-	chrome->verdict_text = arena_printf(arena, "%s%s%s", when,
-					    verdict_line(&verdict, problems, width, arena), age);
+	chrome->verdict_text =
+		arena_printf(arena, "%s%s%s", when, verdict_line(&verdict, width, arena), age);
 }
 
 void screen_frame(const struct world *world, const struct view *view, struct arena *arena,

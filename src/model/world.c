@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "model/live_incident.h"
 #include "model/problem.h"
 
 bool world_turns_critical(const struct world_moment *moments, size_t at)
@@ -20,8 +21,8 @@ enum severity world_severity(const struct world_cluster *wc)
 
 static int64_t since_ms(const struct world_cluster *wc)
 {
-	return wc->problems == NULL || wc->problems->count == 0 ? -1
-								: wc->problems->items[0].since_ms;
+	const struct live_incident *first = live_incident_first(wc->problems);
+	return first == NULL ? -1 : first->began_ms;
 }
 
 /* The newest first. */

@@ -15,6 +15,7 @@
 #include "model/names.h"
 #include "model/problem.h"
 #include "report/html.h"
+#include "report/problems/followed.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
 #include "report/text_table.h"
@@ -204,30 +205,31 @@ static struct html_links *html_links_narrow(const struct html_links *links, stru
 }
 
 const struct html_links *html_links_of_problem(const struct html_links *links,
-					       const struct problems *problems, size_t index,
-					       struct arena *arena)
+					       const struct item *item, struct arena *arena)
 {
 	if (links == NULL)
 		return NULL;
 	struct html_links *narrow = html_links_narrow(links, arena);
-	html_links_allow_problem(narrow, &problems->items[index]);
-	if (problem_group_words(problems, index) != NULL) {
-		for (size_t i = index; (i = problem_group_next(problems, i)) != PROBLEM_NO_CAUSE;)
-			html_links_allow_problem(narrow, &problems->items[i]);
+	html_links_allow_problem(narrow, item->cause);
+	ITEM_FOREACH_ROOT (root, item) {
+		if (item_covers(item, root))
+			html_links_allow_problem(narrow, &item->problems->items[root]);
 	}
 	map_give(&narrow->named, arena);
 	return narrow;
 }
 
 const struct html_links *html_links_of_effects(const struct html_links *links,
-					       const struct problems *problems, size_t cause,
-					       struct arena *arena)
+					       const struct item *item, struct arena *arena)
 {
 	if (links == NULL)
 		return NULL;
 	struct html_links *narrow = html_links_narrow(links, arena);
-	for (size_t i = cause + 1, end = problem_effects_end(problems, cause); i < end; i++)
-		html_links_allow_problem(narrow, &problems->items[i]);
+	ITEM_FOREACH_ROOT (root, item) {
+		const size_t end = problem_effects_end(item->problems, root);
+		for (size_t i = followed_begin(item, root); i < end; i++)
+			html_links_allow_problem(narrow, &item->problems->items[i]);
+	}
 	map_give(&narrow->named, arena);
 	return narrow;
 }

@@ -11,6 +11,7 @@
 #include <stdio.h>
 
 #include "base/map.h"
+#include "diagnosis/wording/item.h"
 #include "model/world.h"
 
 struct arena;
@@ -54,14 +55,12 @@ struct html_links {
 struct html_links *html_links_make(const struct world_cluster *wc, size_t page, bool served,
 				   struct arena *arena);
 
-/* The links for the sentence of a problem and of the others on its line, for those of its effects, and for that of an event: they
+/* The links for the sentence of an item, for those of its effects, and for that of an event: they
  * also cover the things that these concern and whose names are ordinary words. NULL for NULL. */
 const struct html_links *html_links_of_problem(const struct html_links *links,
-					       const struct problems *problems, size_t index,
-					       struct arena *arena);
+					       const struct item *item, struct arena *arena);
 const struct html_links *html_links_of_effects(const struct html_links *links,
-					       const struct problems *problems, size_t cause,
-					       struct arena *arena);
+					       const struct item *item, struct arena *arena);
 const struct html_links *html_links_of_event(const struct html_links *links,
 					     const struct event *event, struct arena *arena);
 

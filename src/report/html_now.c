@@ -5,18 +5,16 @@
 
 #include "report/html_parts.h"
 
-#include <string.h>
+#include <limits.h>
 
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "diagnosis/wording/counted.h"
-#include "diagnosis/wording/first_problem.h"
-#include "diagnosis/wording/sentence.h"
+#include "diagnosis/wording/item_impact.h"
 #include "model/problem.h"
 #include "report/html.h"
 #include "report/html_links.h"
 #include "report/problems/problem_card.h"
-#include "report/problems/recovery.h"
 #include "report/tables/verdict.h"
 #include "report/tables/words.h"
 
@@ -40,44 +38,49 @@ static void html_now_put_sentence(FILE *out, const struct html_links *links, con
 	fputs("<p class=\"what\" role=\"heading\" aria-level=\"2\"><strong>", out);
 	html_linked(out, links, head);
 	fputs("</strong>", out);
-	if (rest[0] == ':' || rest[0] == ';')
-		fprintf(out, "<span class=\"joint\">%c </span>", *rest++);
+	if (rest[0] != '\0')
+		fputs("<span class=\"joint\">: </span> ", out);
 	html_linked(out, links, rest);
 	fputs("</p>\n", out);
 }
 
 /* "✗ CRITICAL for 3 min" */
-static void html_now_put_verdict(FILE *out, const struct verdict *verdict, int64_t now_ms)
+static void html_now_put_verdict(FILE *out, const struct verdict *verdict, int64_t now_ms,
+				 struct arena *arena)
 {
-	int64_t since_ms = verdict->worst == NULL ? CLOCK_UNKNOWN : verdict->worst->since_ms;
+	int64_t since_ms = verdict->first.cause == NULL ? CLOCK_UNKNOWN : verdict->first.since_ms;
 	fprintf(out, "<p class=\"verdict %s\"><strong>%s ", html_class(verdict->mark),
 		mark_glyph(verdict->mark, false));
-	html_between(out, "", verdict->word, "</strong>");
+	html_between(out, "", verdict_state(verdict, arena), "</strong>");
 	if (since_ms != CLOCK_UNKNOWN && now_ms - since_ms >= 1000)
 		fprintf(out, " <span class=\"dim\">for %s</span>", CLOCK_AGO(now_ms - since_ms));
 	fputs("</p>\n", out);
 }
 
-/* Writes the problems from one on that are at least as grave, without consequences and those that another problem includes. Returns
- * how many had no room. */
-static size_t html_now_put_others(FILE *out, const struct problems *problems, size_t first,
-				  enum severity least, const struct html_links *links,
-				  struct arena *arena)
+/* Writes the items from one on that are at least as severe. Returns how many had no room. */
+static size_t html_now_put_others(FILE *out, struct item item, enum severity least,
+				  const struct html_links *links, struct arena *arena)
 {
 	size_t count = 0;
-	for (size_t i = first; i < problems->count; i++) {
-		const struct problem *problem = &problems->items[i];
-		if (problem->cause != PROBLEM_NO_CAUSE || problem_shares_line(problems, i) ||
-		    problem->severity < least || count++ >= OTHERS_MOST)
+	for (; item.cause != NULL; item = item_next(&item)) {
+		if (item.severity < least || count++ >= OTHERS_MOST)
 			continue;
 		fputs(count == 1 ? "<ul class=\"others\">\n<li>" : "<li>", out);
-		html_mark(out, mark_of_severity(problem->severity));
-		html_linked(out, html_links_of_problem(links, problems, i, arena),
-			    sentence_whole(problem_statement(problems, i), arena));
+		html_mark(out, mark_of_severity(item.severity));
+		html_linked(out, html_links_of_problem(links, &item, arena),
+			    item_text(&item, arena));
 		fputs("</li>\n", out);
 	}
 	fputs(count > 0 ? "</ul>\n" : "", out);
 	return count > OTHERS_MOST ? count - OTHERS_MOST : 0;
+}
+
+static void html_now_put_last_incident(FILE *out, const struct problems *problems,
+				       struct arena *arena)
+{
+	const struct live_incident *last = item_last_incident(problems);
+	if (last != NULL)
+		html_between(out, "<p>Last incident: ", item_summary(last, arena), "</p>\n");
 }
 
 /* If nothing is wrong: writes what is worth knowing, and how many things are OK. */
@@ -87,8 +90,8 @@ static void html_now_put_calm(FILE *out, const struct verdict *verdict,
 {
 	struct bytes counts = { 0 };
 	html_now_put_sentence(out, NULL, verdict->text, "");
-	if (wc->problems != NULL)
-		html_now_put_others(out, wc->problems, 0, SEVERITY_INFO, links, arena);
+	html_now_put_last_incident(out, wc->problems, arena);
+	html_now_put_others(out, item_first(wc->problems), SEVERITY_INFO, links, arena);
 	if (!snapshot_has_source(wc->snapshot))
 		bytes_append_string(&counts, VERDICT_NO_SOURCE);
 	else if (wc->cluster != NULL)
@@ -100,8 +103,7 @@ static void html_now_put_calm(FILE *out, const struct verdict *verdict,
 
 /* Writes the next step: a command, words, or both. For a change that may be a colleague's planned work, that is the
  * author and the way to undo it. */
-static void html_now_put_next(FILE *out, const struct problem *problem,
-			      const struct problem_card *card)
+static void html_now_put_next(FILE *out, const struct problem_card *card)
 {
 	html_now_put_row(out, NULL, "By", card->by);
 	if (card->command == NULL && card->otherwise == NULL)
@@ -112,7 +114,7 @@ static void html_now_put_next(FILE *out, const struct problem *problem,
 	if (card->note != NULL)
 		html_between(out, " <span class=\"dim\">", card->note, "</span>");
 	if (card->otherwise != NULL) {
-		const char *command = problem_otherwise_command(problem);
+		const char *command = card->otherwise_command;
 		html_between(out, "<div>", card->otherwise, command == NULL ? "" : ": ");
 		if (command != NULL)
 			html_command(out, command);
@@ -124,19 +126,19 @@ static void html_now_put_next(FILE *out, const struct problem *problem,
 static void html_now_put_worst(FILE *out, const struct world_cluster *wc,
 			       const struct html_links *links, int64_t now_ms, struct arena *arena)
 {
-	const struct problem_card card = problem_card(wc, 0, now_ms, arena);
-	const struct statement statement = first_problem_statement(wc->problems, arena);
-	const char *head = sentence_head(&statement, arena);
-	const struct html_links *named = html_links_of_problem(links, wc->problems, 0, arena);
-	html_now_put_sentence(out, named, head, sentence_whole(&statement, arena) + strlen(head));
+	const struct item first = item_first(wc->problems);
+	const struct problem_card card = problem_card(wc, &first, now_ms, arena);
+	const struct html_links *named = html_links_of_problem(links, &first, arena);
+	html_now_put_sentence(out, named, item_headline(&first, INT_MAX, arena),
+			      item_detail(&first, &card.said, arena));
 	fputs("<dl>\n", out);
-	html_now_put_row(out, named, "Impact", first_problem_impact(wc->problems, arena));
-	html_path_of_outages(out, wc, arena);
-	html_now_put_row(out, NULL, "Now", recovery_words(wc, 0, now_ms, arena));
 	html_now_put_row(out, named, "Why", card.why);
 	html_now_put_row(out, NULL, "Differs", card.differs);
+	html_now_put_row(out, named, "Impact", item_impact_beside_path(&first, arena));
+	html_path_of_outages(out, wc, arena);
+	html_now_put_row(out, NULL, "Cluster", card.cluster);
 	html_now_put_row(out, NULL, "Acknowledged", card.known);
-	html_now_put_next(out, &wc->problems->items[0], &card);
+	html_now_put_next(out, &card);
 	fputs("</dl>\n", out);
 }
 
@@ -171,14 +173,16 @@ void html_now(FILE *out, const struct world_cluster *wc, const struct html_links
 	const struct verdict verdict = verdict_of(wc, arena);
 	html_now_put_lost_sources(out, wc, now_ms, arena);
 	fprintf(out, "<section class=\"now %s\">\n", html_class(verdict.mark));
-	html_now_put_verdict(out, &verdict, now_ms);
-	if (verdict.worst == NULL) {
+	html_now_put_verdict(out, &verdict, now_ms, arena);
+	if (verdict.first.cause == NULL) {
 		html_now_put_calm(out, &verdict, wc, links, arena);
 	} else {
 		html_now_put_worst(out, wc, links, now_ms, arena);
-		size_t more =
-			html_now_put_others(out, wc->problems, 1, SEVERITY_UNKNOWN, links, arena);
-		html_now_put_details_link(out, wc->problems, more, details);
+		size_t more = html_now_put_others(out, item_next(&verdict.first), SEVERITY_UNKNOWN,
+						  links, arena);
+		html_now_put_last_incident(out, wc->problems, arena);
+		if (wc->problems->count > 0)
+			html_now_put_details_link(out, wc->problems, more, details);
 	}
 	fputs("</section>\n", out);
 }
@@ -189,18 +193,17 @@ void html_now_several(FILE *out, const struct world *world, size_t worst, const 
 	const struct world_cluster *wc = &world->clusters[worst];
 	const struct verdict verdict = verdict_of(wc, arena);
 	const struct verdict all = verdict_of_all(world, arena);
-	const bool calm = verdict.worst == NULL && all.mark == verdict.mark;
+	const bool calm = verdict.first.cause == NULL && all.mark == verdict.mark;
 	fprintf(out, "<section class=\"now %s\">\n", html_class(verdict.mark));
-	html_now_put_verdict(out, calm ? &all : &verdict, world->now_ms);
+	html_now_put_verdict(out, calm ? &all : &verdict, world->now_ms, arena);
 	if (!calm) {
 		fprintf(out, "<p class=\"whose\">Cluster <a href=\"%s\">", place);
 		html_between(out, "", wc->name, "</a></p>\n");
 	}
 	html_now_put_lost_sources(out, wc, world->now_ms, arena);
-	if (verdict.worst != NULL)
+	if (verdict.first.cause != NULL)
 		html_now_put_worst(out, wc, NULL, world->now_ms, arena);
 	else
-		html_now_put_sentence(out, NULL, verdict.text,
-				      calm ? arena_printf(arena, ": %s", all.text) : "");
+		html_now_put_sentence(out, NULL, verdict.text, calm ? all.text : "");
 	fputs("</section>\n", out);
 }

@@ -6,6 +6,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "diagnosis/path/graph.h"
+#include "diagnosis/wording/item.h"
 #include "model/problem.h"
 #include "report/html.h"
 #include "report/html_parts.h"
@@ -66,7 +67,7 @@ void html_path_of_outages(FILE *out, const struct world_cluster *wc, struct aren
 	const struct path *path = problems->path;
 	if (path == NULL)
 		return;
-	const char *first = problems->items[0].service;
+	const char *first = item_first(problems).cause->service;
 	const char **names = arena_array(arena, path->services.count + 1, sizeof(*names));
 	size_t count = 0;
 	if (html_path_exists(wc, first, arena))

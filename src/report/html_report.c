@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "base/zone.h"
+#include "diagnosis/wording/headline.h"
 #include "model/problem.h"
 #include "report/html_links.h"
 #include "report/html_parts.h"
@@ -118,8 +119,8 @@ static void html_report_put_problem(FILE *out, const struct world_cluster *wc,
 				    struct arena *arena)
 {
 	const struct problem *problem = &wc->problems->items[index];
-	html_report_put_sentence(out, html_links_of_problem(links, wc->problems, index, arena),
-				 problem, now_ms);
+	const struct item item = item_of_problem(wc->problems, index);
+	html_report_put_sentence(out, html_links_of_problem(links, &item, arena), problem, now_ms);
 	if (problem->severity < SEVERITY_UNKNOWN)
 		return;
 	if (problem_command(problem) != NULL) {
@@ -141,8 +142,9 @@ static void html_report_put_consequences(FILE *out, const struct problems *probl
 					 struct arena *arena)
 {
 	struct effect_line followed[FOLLOWED_MAX];
-	const size_t count = followed_problems(problems, cause, arena, followed);
-	const struct html_links *named = html_links_of_effects(links, problems, cause, arena);
+	const struct item item = item_of_problem(problems, cause);
+	const size_t count = followed_problems(&item, arena, followed);
+	const struct html_links *named = html_links_of_effects(links, &item, arena);
 	size_t shown_count = 0;
 	for (size_t i = 0; i < count; i++) {
 		if (followed_repeats(&followed[i], &problems->items[cause]))
@@ -156,6 +158,34 @@ static void html_report_put_consequences(FILE *out, const struct problems *probl
 	fputs(shown_count > 0 ? "</ul>" : "", out);
 }
 
+/* Writes the roots of an item, below its headline if there are several. Returns how many problems that
+ * covers, and stops after `most`. */
+static size_t html_report_put_item(FILE *out, const struct world_cluster *wc,
+				   const struct html_links *links, const struct item *item,
+				   size_t most, int64_t now_ms, struct arena *arena)
+{
+	const bool has_headline =
+		item->incident != NULL && (item->incident->root_count > 1 || !item->is_current);
+	size_t count = 0;
+	if (has_headline) {
+		fputs("<li>", out);
+		html_mark(out, mark_of_severity(item->severity));
+		html_between(out, "", headline_text(wc->problems->incidents, item->incident, arena),
+			     "<ul>\n");
+	}
+	ITEM_FOREACH_ROOT (root, item) {
+		if (count >= most)
+			break;
+		fputs("<li>", out);
+		html_report_put_problem(out, wc, links, root, now_ms, arena);
+		html_report_put_consequences(out, wc->problems, links, root, arena);
+		fputs("</li>\n", out);
+		count += problem_effects_end(wc->problems, root) - root;
+	}
+	fputs(has_headline ? "</ul></li>\n" : "", out);
+	return count;
+}
+
 static void html_report_put_problems(FILE *out, const struct world_cluster *wc,
 				     const struct html_links *links, const char *place,
 				     int64_t now_ms, struct arena *arena)
@@ -164,17 +194,15 @@ static void html_report_put_problems(FILE *out, const struct world_cluster *wc,
 	if (problems == NULL || problems->count == 0)
 		return;
 	fprintf(out, "<section id=\"%s\"><h2>Problems</h2>\n<ul>\n", place);
-	for (size_t i = 0; i < problems->count && i < PROBLEMS_MOST;
-	     i = problem_effects_end(problems, i)) {
-		fputs("<li>", out);
-		html_report_put_problem(out, wc, links, i, now_ms, arena);
-		html_report_put_consequences(out, problems, links, i, arena);
-		fputs("</li>\n", out);
+	size_t listed = 0;
+	ITEM_FOREACH (item, problems) {
+		if (listed < PROBLEMS_MOST)
+			listed += html_report_put_item(out, wc, links, &item,
+						       PROBLEMS_MOST - listed, now_ms, arena);
 	}
 	fputs("</ul>\n", out);
-	if (problems->count > PROBLEMS_MOST)
-		fprintf(out, "<p class=\"dim\">and %zu more</p>\n",
-			problems->count - PROBLEMS_MOST);
+	if (problems->count > listed)
+		fprintf(out, "<p class=\"dim\">and %zu more</p>\n", problems->count - listed);
 	fputs("</section>\n", out);
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What is wrong, grave first, each with what says so and the next command; consequences are folded under
+/* The incidents and notices, each with what says so and the next command; consequences are folded under
  * their cause, and what is alike is told by one line, as in the console. Of very many the first are told whole and the others counted by
  * rule. */
 
@@ -10,11 +10,10 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "diagnosis/wording/counted.h"
+#include "base/text.h"
 #include "report/problems/author.h"
 #include "report/problems/followed.h"
 #include "report/problems/problem_card.h"
-#include "report/problems/recovery.h"
 #include "report/tables/words.h"
 #include "report/text_sections.h"
 #include "report/text_table.h"
@@ -28,25 +27,27 @@
 
 static void put_labelled(struct sheet *sheet, int indent, const char *label, const char *text)
 {
+	if (text == NULL)
+		return;
 	sheet_label(sheet, indent, label, indent + LABEL_WIDTH);
 	sheet_line(sheet, indent + LABEL_WIDTH, "%s", text);
 }
 
 /* "✗ critical  ctl3 is unclean … (for 3 min) · ack by ann until 21:15". No line is broken within the age. */
-static void put_line(struct sheet *sheet, const struct problem *problem, int indent, int64_t now_ms)
+static void put_line(struct sheet *sheet, const struct item *item, int indent, int64_t now_ms)
 {
 	struct arena *arena = arena_new();
 	struct bytes text = { 0 };
 	char age[48];
-	const char *known = problem_card_known(problem, now_ms, arena);
-	problem_card_age(problem, now_ms, age, sizeof(age));
-	bytes_append_string(&text, problem->text);
+	const char *known = problem_card_known(item, now_ms, arena);
+	problem_card_age(item, now_ms, age, sizeof(age));
+	bytes_append_string(&text, item_text(item, arena));
 	for (const char *p = age; *p != '\0'; p++)
 		bytes_append(&text, p > age && *p == ' ' ? "\u00A0" : p,
 			     p > age && *p == ' ' ? 2 : 1);
 	if (known != NULL)
 		bytes_printf(&text, " %s %s", sheet->ascii ? "-" : "·", known);
-	sheet_severity(sheet, indent, problem->severity);
+	sheet_severity(sheet, indent, item->severity);
 	sheet_line(sheet, indent + 11, "%s", text.data);
 	bytes_done(&text);
 	arena_free(arena);
@@ -69,43 +70,53 @@ static void text_put_author(struct sheet *sheet, struct author author, struct ar
 	text_put_command(sheet, "", author.command);
 }
 
-static void text_put_next(struct sheet *sheet, const struct problem *problem,
-			  const struct problem_card *card, struct arena *arena)
+static void text_put_next(struct sheet *sheet, const struct problem_card *card, struct arena *arena)
 {
 	text_put_command(sheet, card->step, card->command);
 	if (card->otherwise == NULL)
 		return;
 	put_labelled(sheet, TEXT_MARGIN + 11, card->command == NULL ? card->step : "",
-		     problem_otherwise_command(problem) == NULL
-			     ? card->otherwise
-			     : arena_printf(arena, "%s:", card->otherwise));
-	text_put_command(sheet, "", problem_otherwise_command(problem));
+		     card->otherwise_command == NULL ? card->otherwise
+						     : arena_printf(arena, "%s:", card->otherwise));
+	text_put_command(sheet, "", card->otherwise_command);
 }
 
-static void put_whole(struct sheet *sheet, const struct world_cluster *wc, size_t cause,
+/* Lists the subjects of a line for several problems, since a report cannot be expanded. */
+static void text_problems_put_group(struct sheet *sheet, const struct item *item)
+{
+	struct bytes names = { 0 };
+	size_t count = 0;
+	ITEM_FOREACH_ROOT (root, item) {
+		if (item_covers(item, root) && count++ < GROUP_LISTED_MAX)
+			bytes_printf(&names, "%s ", item->problems->items[root].subject);
+	}
+	if (count > GROUP_LISTED_MAX)
+		bytes_printf(&names, "and %zu more ", count - GROUP_LISTED_MAX);
+	bytes_printf(&names, "[%s]", item->cause->code);
+	put_labelled(sheet, TEXT_MARGIN + 11, "affects", names.data);
+	bytes_done(&names);
+}
+
+static void put_whole(struct sheet *sheet, const struct world_cluster *wc, const struct item *item,
 		      int64_t now_ms, struct arena *arena)
 {
-	const struct problem *problem = &wc->problems->items[cause];
-	const struct problem_card card = problem_card(wc, cause, now_ms, arena);
-	const char *recovery = recovery_words(wc, cause, now_ms, arena);
-	put_line(sheet, problem, TEXT_MARGIN, now_ms);
-	if (card.users != NULL)
-		put_labelled(sheet, TEXT_MARGIN + 11, "impact", card.users);
-	if (recovery != NULL)
-		put_labelled(sheet, TEXT_MARGIN + 11, "now", recovery);
-	if (card.why != NULL)
-		put_labelled(sheet, TEXT_MARGIN + 11, "why", card.why);
-	if (card.differs != NULL)
-		put_labelled(sheet, TEXT_MARGIN + 11, "differs", card.differs);
-	if (problem->severity < SEVERITY_UNKNOWN)
+	const struct problem_card card = problem_card(wc, item, now_ms, arena);
+	put_line(sheet, item, TEXT_MARGIN, now_ms);
+	if (item_is_group(item))
+		text_problems_put_group(sheet, item);
+	put_labelled(sheet, TEXT_MARGIN + 11, "why", card.why);
+	put_labelled(sheet, TEXT_MARGIN + 11, "differs", card.differs);
+	put_labelled(sheet, TEXT_MARGIN + 11, "impact", card.users);
+	put_labelled(sheet, TEXT_MARGIN + 11, "cluster", item_activity(item, arena));
+	if (item->severity < SEVERITY_UNKNOWN)
 		return; /* worth knowing, and no more */
-	put_labelled(sheet, TEXT_MARGIN + 11, "evidence",
-		     arena_printf(arena, "%s [%s]",
-				  problem->evidence == NULL ? "" : problem->evidence,
-				  problem->code));
+	if (item->is_current && !item_is_group(item))
+		put_labelled(sheet, TEXT_MARGIN + 11, "evidence",
+			     arena_printf(arena, "%s [%s]", text_or(item->cause->evidence, ""),
+					  item->cause->code));
 	if (card.by != NULL)
-		text_put_author(sheet, author_find(wc, cause, arena), arena);
-	text_put_next(sheet, problem, &card, arena);
+		text_put_author(sheet, author_find(wc, item->lead, arena), arena);
+	text_put_next(sheet, &card, arena);
 }
 
 /* More rules than there are; what is beyond counts with the last. */
@@ -149,31 +160,35 @@ static void put_counts(struct sheet *sheet, const struct code_counts *counts, in
 	bytes_done(&text);
 }
 
-static void put_heading(struct sheet *sheet, const struct problems *problems)
+static void put_heading(struct sheet *sheet, const struct problems *problems, struct arena *arena)
 {
-	struct bytes text = { 0 };
-	counted_problems(&text, problems, NULL);
-	if (text.len == 0 && problems->count > 0)
+	const char *counts = item_counts(problems, NULL, arena);
+	if (counts[0] == '\0' && problems->count > 0)
 		sheet_heading(sheet, "Notices: %zu", problems->lines[SEVERITY_INFO]);
 	else
-		sheet_heading(sheet, "Problems: %s", text.len > 0 ? text.data : "none");
-	bytes_done(&text);
+		sheet_heading(sheet, "Problems: %s", counts[0] != '\0' ? counts : "none");
 }
 
-/* A problem with its consequences, from `cause` up to `end`. */
-static void put_family(struct sheet *sheet, const struct world_cluster *wc, size_t cause,
-		       size_t end, int64_t now_ms, struct arena *arena)
+/* An item with its other roots and all effects. Those of a line for several are only counted. */
+static void put_family(struct sheet *sheet, const struct world_cluster *wc, const struct item *item,
+		       int64_t now_ms, struct arena *arena)
 {
 	const struct problems *problems = wc->problems;
 	struct code_counts more = { 0 };
-	put_whole(sheet, wc, cause, now_ms, arena);
-	for (size_t i = cause + 1, shown = 0; i < end; i++) {
-		if (followed_is_folded(problems, i))
-			continue;
-		if (shown++ < CONSEQUENCES_WHOLE)
-			put_line(sheet, &problems->items[i], TEXT_MARGIN + 11, now_ms);
-		else
-			count_code(&more, problems->items[i].code);
+	size_t shown = 0;
+	put_whole(sheet, wc, item, now_ms, arena);
+	ITEM_FOREACH_ROOT (root, item) {
+		const bool is_counted = item_is_group(item) && item_covers(item, root);
+		const size_t end = problem_effects_end(problems, root);
+		for (size_t i = followed_begin(item, root); i < end; i++) {
+			const struct item effect = item_of_problem(problems, i);
+			if (followed_is_folded(problems, i))
+				continue;
+			if (!is_counted && shown++ < CONSEQUENCES_WHOLE)
+				put_line(sheet, &effect, TEXT_MARGIN + 11, now_ms);
+			else
+				count_code(&more, effect.cause->code);
+		}
 	}
 	put_counts(sheet, &more, TEXT_MARGIN + 13);
 }
@@ -206,58 +221,23 @@ static void count_family(const struct problems *problems, size_t first, size_t e
 		count_code(more, problems->items[i].code);
 }
 
-/* Prints one line for a group of similar problems, with their subjects, since a report cannot be expanded. Marks them in `told`. */
-static void text_problems_put_group(struct sheet *sheet, const struct problems *problems,
-				    size_t cause, const char *words, bool *told)
-{
-	const struct problem *problem = &problems->items[cause];
-	size_t count = problem_group_size(problems, cause);
-	size_t at = cause;
-	struct code_counts follow = { 0 };
-	struct bytes names = { 0 };
-	for (size_t i = 0; i < count; i++, at = problem_group_next(problems, at)) {
-		told[at] = true;
-		if (i < GROUP_LISTED_MAX)
-			bytes_printf(&names, "%s%s", i > 0 ? " " : "", problems->items[at].subject);
-		count_family(problems, at + 1, problem_effects_end(problems, at), &follow);
-	}
-	if (count > GROUP_LISTED_MAX)
-		bytes_printf(&names, " and %zu more", count - GROUP_LISTED_MAX);
-	bytes_printf(&names, " [%s]", problem->code);
-	sheet_severity(sheet, TEXT_MARGIN, problem->severity);
-	sheet_line(sheet, TEXT_MARGIN + 11, "%s", words);
-	put_labelled(sheet, TEXT_MARGIN + 11, "affects", names.data);
-	if (cause == 0 && problems->users != NULL)
-		put_labelled(sheet, TEXT_MARGIN + 11, "impact", problems->users);
-	text_put_command(sheet, "next", problem_command(problem));
-	put_counts(sheet, &follow, TEXT_MARGIN + 13);
-	bytes_done(&names);
-}
-
 static void put_all(struct sheet *sheet, const struct world_cluster *wc, int64_t now_ms,
 		    struct arena *arena)
 {
 	const struct problems *problems = wc->problems;
 	struct code_counts causes = { 0 };
 	struct code_counts more = { 0 };
-	bool *told = arena_array(arena, problems->count, sizeof(*told));
 	size_t whole = 0;
-	size_t end;
-	for (size_t i = 0; i < problems->count; i = end) {
-		end = problem_effects_end(problems, i);
-		if (told[i])
+	ITEM_FOREACH (item, problems) {
+		if (whole < CAUSES_WHOLE &&
+		    (item_is_group(&item) ||
+		     count_code(&causes, item.cause->code) <= SAME_RULE_WHOLE)) {
+			put_family(sheet, wc, &item, now_ms, arena);
+			whole++;
 			continue;
-		const char *words = whole < CAUSES_WHOLE ? problem_group_words(problems, i) : NULL;
-		if (words != NULL) {
-			text_problems_put_group(sheet, problems, i, words, told);
-			whole++;
-		} else if (whole < CAUSES_WHOLE &&
-			   count_code(&causes, problems->items[i].code) <= SAME_RULE_WHOLE) {
-			put_family(sheet, wc, i, end, now_ms, arena);
-			whole++;
-		} else {
-			count_family(problems, i, end, &more);
 		}
+		ITEM_FOREACH_ROOT (root, &item)
+			count_family(problems, root, problem_effects_end(problems, root), &more);
 	}
 	put_counts(sheet, &more, TEXT_MARGIN);
 }
@@ -267,7 +247,7 @@ void text_problems(struct sheet *sheet, const struct world_cluster *wc, int64_t 
 	if (wc->problems == NULL)
 		return;
 	struct arena *arena = arena_new();
-	put_heading(sheet, wc->problems);
+	put_heading(sheet, wc->problems, arena);
 	put_all(sheet, wc, now_ms, arena);
 	put_skipped(sheet, wc->problems);
 	arena_free(arena);

@@ -50,6 +50,7 @@ static void details_make_subject(struct details *d, const struct subject *subjec
 		return;
 	case SUBJECT_HOP:
 	case SUBJECT_PATH: details_hops(d, subject); return;
+	case SUBJECT_INCIDENT: details_incident(d, subject); return;
 	default: details_other(d, subject); return;
 	}
 	details_gone(d, subject);

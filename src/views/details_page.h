@@ -162,6 +162,7 @@ void details_traffic(struct details *d, size_t index); /* details_traffic.c */
 void details_node(struct details *d, const struct cluster_node *node); /* details_node.c */
 void details_proxy(struct details *d, size_t index); /* details_proxy.c */
 void details_hops(struct details *d, const struct subject *subject); /* details_hops.c */
+void details_incident(struct details *d, const struct subject *subject); /* details_incident.c */
 void details_other(struct details *d, const struct subject *subject); /* details_other.c */
 
 /* The id that tools know a resource by: a replica has but a number, and is asked for as its bundle. May be NULL. */

@@ -280,7 +280,8 @@ static void find_selected(struct overview *o, const struct world_cluster *wc, in
 	*out = things.count > 0 ? *(const struct subject *)things.items
 				: (struct subject){ .kind = SUBJECT_NONE };
 	/* The page of the whole cluster says what stands here already. */
-	if (out->kind == SUBJECT_PROBLEM || out->kind == SUBJECT_CLUSTER)
+	if (out->kind == SUBJECT_PROBLEM || out->kind == SUBJECT_INCIDENT ||
+	    out->kind == SUBJECT_CLUSTER)
 		out->kind = SUBJECT_NONE;
 	vec_done(&things);
 }

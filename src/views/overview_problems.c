@@ -13,13 +13,11 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/text.h"
-#include "diagnosis/wording/first_problem.h"
+#include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
 #include "report/problems/followed.h"
 #include "report/problems/problem_card.h"
-#include "report/problems/recovery.h"
 #include "report/tables/list.h"
-#include "report/tables/verdict.h"
 #include "report/tables/words.h"
 #include "ui/keymap.h"
 #include "views/parts.h"
@@ -32,78 +30,102 @@
 #define FRAME_LEAST  6 /* lines from which the frame is worth the one that it takes */
 #define MORE_WIDTH   22 /* of "; press + for 123 more" */
 
+struct overview_row {
+	struct item item;
+	size_t head; /* the row that it was unfolded from, or its own */
+	bool is_unfolded;
+	bool is_over; /* the summary of the last incident */
+};
+
 void overview_problems_done(struct overview_problems *state)
 {
 	list_done(&state->list);
 	keyset_done(&state->unfolded);
 	page_done(&state->page);
-	free(state->causes);
+	free(state->rows);
 	free(state->lines);
 	*state = (struct overview_problems){ 0 };
 }
 
-static bool is_unfolded(const struct overview_problems *state, const struct world_cluster *wc,
-			size_t cause)
+static const char *overview_problems_item_key(const struct item *item, char *scratch)
 {
-	char scratch[SCRATCH_SIZE];
-	return !keyset_is_empty(&state->unfolded) &&
-	       keyset_has(&state->unfolded, problems_table.key(wc, cause, scratch));
+	if (item->incident == NULL)
+		subject_problem_key(item->cause->code, item->cause->subject, scratch, SCRATCH_SIZE);
+	else
+		snprintf(scratch, SCRATCH_SIZE, "incident %s", item->incident->id);
+	return scratch;
 }
-
-/* Whether a cause has a line: else that of another one tells it. */
-static bool has_line(const struct overview_problems *state, const struct world_cluster *wc,
-		     size_t cause)
-{
-	size_t by = problem_group_leader(wc->problems, cause);
-	return by == PROBLEM_NO_CAUSE || is_unfolded(state, wc, by);
-}
-
-struct causes_of {
-	const struct overview_problems *state;
-	const struct world_cluster *wc;
-};
 
 static const char *cause_key(const void *user, size_t row, char *scratch)
 {
-	const struct causes_of *of = user;
-	return problems_table.key(of->wc, of->state->causes[row], scratch);
+	const struct overview_problems *state = user;
+	return overview_problems_item_key(&state->rows[row].item, scratch);
+}
+
+static void overview_problems_push(struct overview_problems *state, struct overview_row row)
+{
+	if (state->count + 2 > state->capacity) {
+		state->capacity = 2 * state->count + 2;
+		state->rows = xreallocarray(state->rows, state->capacity, sizeof(*state->rows));
+		state->lines = xreallocarray(state->lines, state->capacity, sizeof(size_t));
+	}
+	state->rows[state->count++] = row;
+}
+
+/* An unfolded item has a row for each root, so that each one's steps can be reached. */
+static void overview_problems_push_item(struct overview_problems *state, const struct item *item)
+{
+	char scratch[SCRATCH_SIZE];
+	struct overview_row row = { .item = *item, .head = state->count };
+	row.is_unfolded = !keyset_is_empty(&state->unfolded) &&
+			  keyset_has(&state->unfolded, overview_problems_item_key(item, scratch));
+	row.item.is_alone = row.is_unfolded && item->is_current;
+	overview_problems_push(state, row);
+	if (!row.is_unfolded)
+		return;
+	ITEM_FOREACH_ROOT (root, item) {
+		row.item = item_of_problem(item->problems, root);
+		row.item.is_first = false;
+		if (root != item->lead || !item->is_current)
+			overview_problems_push(state, row);
+	}
 }
 
 static void find_causes(struct overview_problems *state, const struct world_cluster *wc)
 {
-	const struct problems *problems = wc->problems;
-	size_t total = problems == NULL ? 0 : problems->count;
-	if (total + 1 > state->capacity) {
-		state->capacity = total + 1;
-		state->causes = xreallocarray(state->causes, state->capacity, sizeof(size_t));
-		state->lines = xreallocarray(state->lines, state->capacity, sizeof(size_t));
-	}
+	const struct live_incident *last = item_last_incident(wc->problems);
+	struct item item = item_first(wc->problems);
 	state->count = 0;
-	for (size_t i = 0; i < total; i++) {
-		if (problems->items[i].cause == PROBLEM_NO_CAUSE && has_line(state, wc, i))
-			state->causes[state->count++] = i;
-	}
-	const struct causes_of of = { state, wc };
-	const struct list_rows rows = { .count = state->count, .key = cause_key, .user = &of };
+	for (; item.incident != NULL; item = item_next(&item))
+		overview_problems_push_item(state, &item);
+	if (last != NULL)
+		overview_problems_push(
+			state, (struct overview_row){ .item = item_of_incident(wc->problems, last),
+						      .head = state->count,
+						      .is_over = true });
+	for (; item.cause != NULL; item = item_next(&item))
+		overview_problems_push_item(state, &item);
+	const struct list_rows rows = { .count = state->count, .key = cause_key, .user = state };
 	list_follow(&state->list, &rows);
 }
 
-/* Whether a problem is only about a further failure, while the first one is about something that has happened. */
-static bool overview_problems_is_hypothetical(const struct problems *problems, size_t index)
+/* A risk gets only one line below something that has happened. */
+static bool overview_problems_is_quiet(const struct overview_problems *state,
+				       const struct item *item)
 {
-	const enum problem_code id = problems->items[index].id;
-	return (id == PROBLEM_NODE_LOSS_NOT_SURVIVED || id == PROBLEM_QUORUM_MARGIN) &&
-	       problems->items[0].id != id;
+	if (item->incident == NULL || item->is_first)
+		return false;
+	return item->incident->place.depth == DEPTH_MARGIN ||
+	       (item->is_standing && !state->rows[0].item.is_standing);
 }
 
-/* Only the first problem and those that are as severe stand out. */
-static enum role headline_role(const struct problems *problems, size_t index)
+/* Only the first item and those that are as severe stand out. */
+static enum role headline_role(const struct overview_problems *state, const struct item *item)
 {
-	const struct problem *problem = &problems->items[index];
-	if (problem->acked_until_ms > 0 || overview_problems_is_hypothetical(problems, index))
+	const enum severity first = state->rows[0].item.severity;
+	if (item->is_acked || (overview_problems_is_quiet(state, item) && item->severity <= first))
 		return ROLE_DIM;
-	const bool is_lesser = problem->severity < problems->items[0].severity;
-	return is_lesser || problem->severity == SEVERITY_INFO ? ROLE_TEXT : ROLE_STRONG;
+	return item->severity < first || item->severity == SEVERITY_INFO ? ROLE_TEXT : ROLE_STRONG;
 }
 
 static enum role sign_role(enum severity severity)
@@ -111,73 +133,47 @@ static enum role sign_role(enum severity severity)
 	return role_of_sign(mark_of_severity(severity));
 }
 
-/* How old it is, what follows from it and who knows of it: behind the headline, as far as there is room. */
-static void add_notes(struct bytes *text, const struct problem *problem, size_t folded,
-		      const struct statement *recovery, int room, int64_t now_ms,
-		      struct arena *arena)
-{
-	char since[48];
-	const char *follow = followed_note(folded, arena);
-	/* Where it is but the age that does not fit, the line does without: it would end in "(for 17" or break there. Since
-	 * when it is mended says enough, too. */
-	problem_card_age(problem, now_ms, since, sizeof(since));
-	if (recovery == NULL && text_width(since) + text_width(follow) <= room)
-		bytes_append_string(text, since);
-	bytes_append_string(text, follow);
-	if (recovery != NULL) {
-		const char *whole = sentence_whole(recovery, arena);
-		bool fits = text_width(follow) + 3 + text_width(whole) <= room;
-		bytes_printf(text, " · %s", fits ? whole : sentence_head(recovery, arena));
-	}
-	const char *known = problem_card_known(problem, now_ms, arena);
-	if (known != NULL)
-		bytes_printf(text, " · %s", known);
-}
-
-/* "✗ ctl3 is unclean (for 3 min)", and where it is `open` all else that the sentence says below it. */
-static void add_line(struct page *page, const struct problems *problems, size_t index, int indent,
-		     size_t folded, const struct statement *recovery, bool open, int64_t now_ms,
+/* "✗ ctl3 is UNCLEAN (for 3m) (+2 effects)". Returns whether that has all of the statement. */
+static bool add_line(struct overview_problems *state, const struct item *item,
+		     const struct statement *said, int indent, size_t folded, int64_t now_ms,
 		     bool ascii)
 {
+	struct page *page = &state->page;
 	struct arena *arena = arena_new();
-	struct bytes text = { 0 };
-	const struct problem *problem = &problems->items[index];
-	const bool has_impact = open && index == 0 && problem_group_size(problems, 0) == 1;
-	const struct statement said =
-		has_impact ? first_problem_statement(problems, arena) : problem->said;
-	const char *rest = sentence_rest(&said, arena);
-	bytes_append_string(&text, sentence_head(&said, arena));
-	/* What fits is not taken apart; of what is critical the headline stands out alone, with its reason in brackets. */
-	const char *sentence = sentence_whole(&said, arena);
-	int mended = recovery == NULL ? 0 : text_width(sentence_whole(recovery, arena)) + 3;
-	bool fits = text_width(sentence) + mended <= page->width - indent;
-	if (fits && (problem->severity < SEVERITY_CRITICAL || rest[0] == '\0' || rest[0] == '(')) {
-		bytes_reset(&text);
-		bytes_append_string(&text, sentence);
-		rest = "";
-	}
-	add_notes(&text, problem, folded, recovery, page->width - indent - text_width(text.data),
-		  now_ms, arena);
-	page_pair(page, sign_role(problem->severity), indent - 2,
-		  mark_glyph(mark_of_severity(problem->severity), ascii),
-		  headline_role(problems, index), indent, text.data);
-	/* It names what is down: no page cuts that. */
-	bool cut = page->cut;
-	page_cut(page, false);
-	if (open && rest[0] != '\0')
-		page_add(page, ROLE_TEXT, indent, rest);
-	page_cut(page, cut);
-	bytes_done(&text);
+	char age[48];
+	const char *follow = followed_note(folded, arena);
+	const char *known = problem_card_known(item, now_ms, arena);
+	const char *whole = sentence_whole(said, arena);
+	const int room = page->width - indent - text_width(follow) -
+			 text_width(problem_card_age(item, now_ms, age, sizeof(age)));
+	/* What is critical stands out alone. Only an incident must show its age. */
+	const int spare = item->incident == NULL ? text_width(age) : 0;
+	const bool is_whole =
+		text_width(whole) <= room + spare && item->severity < SEVERITY_CRITICAL;
+	const char *words = is_whole ? whole : sentence_head(said, arena);
+	/* The line would end in "(for 17", or break there. */
+	const bool has_age = text_width(words) <= room ||
+			     (!page->cut && text_width(words) > page->width - indent);
+	page_pair(page, sign_role(item->severity), indent - 2,
+		  mark_glyph(mark_of_severity(item->severity), ascii), headline_role(state, item),
+		  indent,
+		  arena_printf(arena, "%s%s%s%s%s", words, has_age ? age : "", follow,
+			       known == NULL ? "" : " · ", text_or(known, "")));
 	arena_free(arena);
+	return is_whole;
 }
 
-/* How many lines more a cause could have: unfolded it has those, too, that only say it again. */
-static size_t count_effects(const struct overview_problems *state, const struct world_cluster *wc,
-			    size_t cause)
+/* How many problems are below an item. Unfolded, that includes those that only repeat it. */
+static size_t count_effects(const struct overview_row *row)
 {
-	const struct problems *problems = wc->problems;
-	return is_unfolded(state, wc, cause) ? problem_effects_end(problems, cause) - cause - 1
-					     : followed_count(problems, cause);
+	struct item whole = row->item;
+	size_t count = 0;
+	if (!row->is_unfolded)
+		return followed_count(&whole);
+	whole.is_alone = false;
+	ITEM_FOREACH_ROOT (root, &whole)
+		count += problem_effects_end(whole.problems, root) - followed_begin(&whole, root);
+	return count;
 }
 
 /* What it costs in one line, and what else shows it: as much as there is room for, and how many more there are. */
@@ -228,22 +224,20 @@ static void add_kinds(struct page *page, const struct effect_line *followed, siz
 }
 
 /* What follows, the same of several things as one. */
-static void add_consequences(struct page *page, const struct problems *problems, size_t cause,
-			     bool ascii)
+static void add_consequences(struct page *page, const struct item *item, bool ascii)
 {
 	struct effect_line followed[FOLLOWED_MAX];
 	char key[KEY_NAME_SIZE];
 	struct arena *arena = arena_new();
-	size_t all = followed_problems(problems, cause, arena, followed);
-	size_t total = followed_count(problems, cause);
+	size_t all = followed_problems(item, arena, followed);
+	size_t total = followed_count(item);
 	size_t count = 0;
 	for (size_t i = 0; i < all; i++) {
-		if (!followed_repeats(&followed[i], &problems->items[cause]))
+		if (!followed_repeats(&followed[i], item->cause))
 			followed[count++] = followed[i];
 	}
 	/* Who is cut off sees no one else's servers: that is no loss yet, and would look like one. */
-	if (count > 0 && problems->users != NULL &&
-	    problems->items[cause].id == PROBLEM_NO_QUORUM) {
+	if (count > 0 && item->problems->users != NULL && item->cause->id == PROBLEM_NO_QUORUM) {
 		page_pair(page, ROLE_DIM, LABEL_INDENT, "effects", ROLE_DIM, WORDS_INDENT,
 			  arena_printf(arena, "press %s for %zu effect%s, as seen from here",
 				       binding_key_label(BINDING_UNFOLD, key), total,
@@ -256,17 +250,17 @@ static void add_consequences(struct page *page, const struct problems *problems,
 }
 
 /* What else a person can do, or all that there is to do. Its command is never broken, so that it can be copied. */
-static void add_otherwise(struct page *page, const struct problem *problem, const char *label)
+static void add_otherwise(struct page *page, const struct problem_card *card, struct arena *arena)
 {
-	struct arena *arena = arena_new();
-	const char *whole = problem_otherwise_words(problem, arena);
-	bool fits = problem_otherwise_command(problem) == NULL ||
-		    text_width(whole) <= page->width - WORDS_INDENT;
-	const char *words = fits ? whole : arena_printf(arena, "%s:", PROBLEM_OTHERWISE(problem));
-	page_pair(page, ROLE_DIM, LABEL_INDENT, label, ROLE_TEXT, WORDS_INDENT, words);
+	const char *command = card->otherwise_command;
+	const char *whole = command == NULL
+				    ? card->otherwise
+				    : arena_printf(arena, "%s: %s", card->otherwise, command);
+	const bool fits = command == NULL || text_width(whole) <= page->width - WORDS_INDENT;
+	page_pair(page, ROLE_DIM, LABEL_INDENT, card->command == NULL ? card->step : "", ROLE_TEXT,
+		  WORDS_INDENT, fits ? whole : arena_printf(arena, "%s:", card->otherwise));
 	if (!fits)
-		page_add(page, ROLE_KEY, WORDS_INDENT, problem_otherwise_command(problem));
-	arena_free(arena);
+		page_add(page, ROLE_KEY, WORDS_INDENT, command);
 }
 
 /* A note that has no room behind the command stands above it: below, a condition would be read too late. */
@@ -285,128 +279,128 @@ static void overview_problems_add_command(struct page *page, const struct proble
 	page_add(page, role, WORDS_INDENT, card->command);
 }
 
-/* What to do next, that of the selected problem first. What may be a colleague's planned work says whose, before how to undo it. */
-static void add_next(struct overview_problems *state, size_t cause, int64_t now_ms)
+/* Adds a text unless it is NULL or empty. Returns the label for a further text of that kind. */
+static const char *overview_problems_add_answer(struct page *page, const char *label,
+						enum role role, const char *text)
 {
-	struct page *page = &state->page;
-	struct arena *arena = arena_new();
-	const struct problem_card card = problem_card(state->wc, cause, now_ms, arena);
-	const bool first = state->causes[state->list.cursor] == cause;
-	if (card.why != NULL)
-		page_pair(page, ROLE_DIM, LABEL_INDENT, "reason", ROLE_TEXT, WORDS_INDENT,
-			  card.why);
-	if (card.differs != NULL)
-		page_pair(page, ROLE_DIM, LABEL_INDENT, "differs", ROLE_TEXT, WORDS_INDENT,
-			  card.differs);
-	if (card.by != NULL)
-		page_pair(page, ROLE_DIM, LABEL_INDENT, "by", ROLE_TEXT, WORDS_INDENT, card.by);
-	if (card.command != NULL)
-		overview_problems_add_command(page, &card, first ? ROLE_COMMAND : ROLE_KEY);
-	if (card.otherwise != NULL)
-		add_otherwise(page, &state->wc->problems->items[cause],
-			      card.command == NULL ? card.step : "");
-	arena_free(arena);
+	if (text == NULL || text[0] == '\0')
+		return label;
+	page_pair(page, ROLE_DIM, LABEL_INDENT, label, role, WORDS_INDENT, text);
+	return "";
 }
 
-/* No page cuts that: its end may say where to look. */
-static void add_users(struct page *page, const char *users)
+/* Why, and who is affected. `rest` has the parts of the statement that its line has left out. No page cuts these or the impact. */
+static void overview_problems_add_why(struct page *page, const struct item *item,
+				      const struct problem_card *card, struct statement rest,
+				      struct arena *arena)
 {
-	bool cut = page->cut;
+	const struct statement impact = { .state = item_impact_beside_path(item, arena),
+					  .missed = rest.missed,
+					  .is_down = rest.is_down };
+	const bool cut = page->cut;
+	const char *label = "why";
+	rest.missed.count = 0;
 	page_cut(page, false);
-	page_pair(page, ROLE_DIM, LABEL_INDENT, "impact", ROLE_STRONG, WORDS_INDENT, users);
+	if (rest.why != NULL || rest.reason != NULL)
+		label = overview_problems_add_answer(page, label, ROLE_TEXT,
+						     sentence_rest(&rest, arena));
+	else if (rest.then != NULL)
+		page_add(page, ROLE_TEXT, TEXT_INDENT, rest.then);
+	page_cut(page, cut);
+	overview_problems_add_answer(page, label, ROLE_TEXT, card->why);
+	overview_problems_add_answer(page, "differs", ROLE_TEXT, card->differs);
+	page_cut(page, false);
+	overview_problems_add_answer(page, "impact", ROLE_STRONG, sentence_whole(&impact, arena));
 	page_cut(page, cut);
 }
 
-/* Adds the impact of the first problem, and the path of a service that it takes down. */
-static void overview_problems_add_impact(struct page *page, const struct world_cluster *wc,
-					 bool ascii)
-{
-	const struct problems *problems = wc->problems;
-	struct arena *arena = arena_new();
-	const char *impact = first_problem_impact(problems, arena);
-	if (impact != NULL)
-		add_users(page, impact);
-	arena_free(arena);
-	path_row_add(page, wc,
-		     &(struct path_row){ .service = first_problem_service(problems),
-					 .label_indent = LABEL_INDENT,
-					 .indent = WORDS_INDENT,
-					 .one_line = true,
-					 .ascii = ascii });
-}
-
-/* Adds one line for a group of similar problems. */
-static void overview_problems_add_group(struct overview_problems *state, size_t cause,
-					const char *words, bool open, int64_t now_ms, bool ascii)
+/* What may be a colleague's planned work says whose, before how to undo it. */
+static void overview_problems_add_card(struct overview_problems *state, size_t row, int64_t now_ms,
+				       bool ascii)
 {
 	struct page *page = &state->page;
-	const struct problem *problem = &state->wc->problems->items[cause];
+	struct arena *arena = arena_new();
+	const struct item *item = &state->rows[row].item;
+	const struct problem_card card = problem_card(state->wc, item, now_ms, arena);
+	const bool is_whole = add_line(state, item, &card.said, TEXT_INDENT, 0, now_ms, ascii);
+	overview_problems_add_why(page, item, &card, is_whole ? (struct statement){ 0 } : card.said,
+				  arena);
+	if (item->is_first)
+		path_row_add(page, state->wc,
+			     &(struct path_row){ .service = item_impact_service(item),
+						 .label_indent = LABEL_INDENT,
+						 .indent = WORDS_INDENT,
+						 .one_line = true,
+						 .ascii = ascii });
+	overview_problems_add_answer(page, "cluster", ROLE_TEXT, card.cluster);
+	overview_problems_add_answer(page, "by", ROLE_TEXT, card.by);
+	if (card.command != NULL)
+		overview_problems_add_command(page, &card,
+					      row == state->list.cursor ? ROLE_COMMAND : ROLE_KEY);
+	if (card.otherwise != NULL)
+		add_otherwise(page, &card, arena);
+	if (!state->rows[row].is_unfolded)
+		add_consequences(page, item, ascii);
+	arena_free(arena);
+}
+
+/* The problems of a group have their own, which unfolding shows. */
+static void overview_problems_add_evidence(struct overview_problems *state, const struct item *item)
+{
+	struct page *page = &state->page;
+	const size_t lines = page->count;
 	const char *key = binding_key_label(BINDING_UNFOLD, (char[KEY_NAME_SIZE]){ 0 });
-	page_pair(page, sign_role(problem->severity), 0,
-		  mark_glyph(mark_of_severity(problem->severity), ascii),
-		  headline_role(state->wc->problems, cause), TEXT_INDENT, words);
-	if (!open)
-		return;
-	if (cause == 0)
-		overview_problems_add_impact(page, state->wc, ascii);
-	add_next(state, cause, now_ms);
-	page_pair(page, ROLE_KEY, LABEL_INDENT, key, ROLE_DIM, LABEL_INDENT + text_width(key) + 1,
-		  "lists them individually");
+	if (item_is_group(item)) {
+		page_pair(page, ROLE_KEY, LABEL_INDENT, key, ROLE_DIM,
+			  LABEL_INDENT + text_width(key) + 1, "lists them individually");
+	} else if (!state->unproved && item->is_current) {
+		overview_problems_add_answer(page, "evidence", ROLE_DIM, item->cause->evidence);
+		state->proofs += page->count - lines;
+	}
 }
 
-static void add_problem(struct overview_problems *state, const struct problems *problems,
-			size_t cause, bool open, int64_t now_ms, bool ascii)
+static void overview_problems_add_summary(struct page *page, const struct live_incident *incident,
+					  bool ascii)
 {
-	struct page *page = &state->page;
-	const struct problem *problem = &problems->items[cause];
-	size_t end = problem_effects_end(problems, cause);
 	struct arena *arena = arena_new();
-	bool each = is_unfolded(state, state->wc, cause);
-	const char *words = each ? NULL : problem_group_words(problems, cause);
-	if (words != NULL)
-		overview_problems_add_group(state, cause, words, open, now_ms, ascii);
-	else
-		add_line(page, problems, cause, TEXT_INDENT,
-			 open || each ? 0 : followed_count(problems, cause),
-			 state->recovering ? recovery_statement(state->wc, cause, now_ms, arena)
-					   : NULL,
-			 open, now_ms, ascii);
+	page_pair(page, ROLE_DIM, 0, mark_glyph(MARK_OK, ascii), ROLE_TEXT, TEXT_INDENT,
+		  item_summary(incident, arena));
 	arena_free(arena);
-	if (words != NULL || (!open && !each))
-		return;
-	if (open && cause == 0)
-		overview_problems_add_impact(page, state->wc, ascii);
-	if (open)
-		add_next(state, cause, now_ms);
-	if (!each)
-		add_consequences(page, problems, cause, ascii);
-	size_t lines = page->count;
-	if (open && !state->unproved && problem->evidence != NULL && problem->evidence[0] != '\0')
-		page_pair(page, ROLE_DIM, LABEL_INDENT, "evidence", ROLE_DIM, WORDS_INDENT,
-			  problem->evidence);
-	state->proofs += page->count - lines;
-	for (size_t i = cause + 1; each && i < end; i++)
-		add_line(page, problems, i, TEXT_INDENT + 4, 0, NULL, false, now_ms, ascii);
 }
 
-/* Adds the problem in a row of the list. */
-static void overview_problems_add_row(struct overview_problems *state, size_t row, bool open,
+static void overview_problems_add_row(struct overview_problems *state, size_t at, bool open,
 				      int64_t now_ms, bool ascii)
 {
-	state->lines[row] = state->page.count;
-	add_problem(state, state->wc->problems, state->causes[row], open, now_ms, ascii);
-	if (row == 0 && state->framed)
+	const struct overview_row *row = &state->rows[at];
+	const struct item *item = &row->item;
+	state->lines[at] = state->page.count;
+	if (row->is_over) {
+		overview_problems_add_summary(&state->page, item->incident, ascii);
+	} else if (open) {
+		overview_problems_add_card(state, at, now_ms, ascii);
+		overview_problems_add_evidence(state, item);
+	} else {
+		const struct statement said = item_statement(item);
+		add_line(state, item, &said, TEXT_INDENT,
+			 row->is_unfolded ? 0 : followed_count(item), now_ms, ascii);
+	}
+	const size_t end = item->is_alone ? problem_effects_end(item->problems, item->lead) : 0;
+	for (size_t i = item->lead + 1; i < end; i++) {
+		const struct item effect = item_of_problem(item->problems, i);
+		add_line(state, &effect, &effect.cause->said, TEXT_INDENT + 4, 0, now_ms, ascii);
+	}
+	if (at == 0 && state->framed)
 		page_gap(&state->page);
 }
 
 /* Every problem, each with what belongs to it. False where that is more than `room` lines, even without what proves them. */
-static bool make_open_page(struct overview_problems *state, const struct problems *problems,
-			   int width, int room, int64_t now_ms, bool ascii)
+static bool make_open_page(struct overview_problems *state, int width, int room, int64_t now_ms,
+			   bool ascii)
 {
 	page_begin(&state->page, width);
 	state->proofs = 0;
 	for (size_t i = 0; i < state->count; i++) {
-		const bool is_quiet = overview_problems_is_hypothetical(problems, state->causes[i]);
+		const bool is_quiet = overview_problems_is_quiet(state, &state->rows[i].item);
 		const bool open = !is_quiet || i == state->list.cursor;
 		page_cut(&state->page, !open);
 		overview_problems_add_row(state, i, open, now_ms, ascii);
@@ -418,12 +412,11 @@ static bool make_open_page(struct overview_problems *state, const struct problem
 }
 
 /* The same with proofs as far as there is room for them: what stands below is worth more, where all else leaves it its place. */
-static bool make_fitting_page(struct overview_problems *state, const struct problems *problems,
-			      int width, int room, int64_t now_ms, bool ascii)
+static bool make_fitting_page(struct overview_problems *state, int width, int room, int64_t now_ms,
+			      bool ascii)
 {
 	/* Each has a line at least. */
-	if (state->count > (size_t)room ||
-	    !make_open_page(state, problems, width, room, now_ms, ascii))
+	if (state->count > (size_t)room || !make_open_page(state, width, room, now_ms, ascii))
 		return false;
 	int lines = (int)state->page.count;
 	int unproved = lines - (int)state->proofs;
@@ -431,7 +424,7 @@ static bool make_fitting_page(struct overview_problems *state, const struct prob
 	if (lines <= beside || (unproved > beside && lines <= room))
 		return true;
 	state->unproved = true;
-	make_open_page(state, problems, width, room, now_ms, ascii);
+	make_open_page(state, width, room, now_ms, ascii);
 	state->unproved = false;
 	return true;
 }
@@ -470,40 +463,32 @@ static void scroll(struct overview_problems *state, int height)
 		state->page.top = begin;
 }
 
-/* "Problems: 1" does not go with a verdict that nothing is wrong. */
-static const char *heading_word(const struct problems *problems)
-{
-	for (size_t i = 0; i < problems->count; i++) {
-		if (problems->items[i].severity > SEVERITY_INFO)
-			return "Problems";
-	}
-	return "Notices";
-}
-
 static void draw_heading(const struct overview_problems *state, const struct world_cluster *wc,
 			 struct surface *surface, struct rect rect)
 {
 	char title[96];
-	size_t causes = 0;
+	/* Notices are counted only if there is nothing else. */
+	const bool has_incident = item_first(wc->problems).severity > SEVERITY_INFO;
+	const char *word = has_incident ? "Problems" : "Notices";
+	size_t count = 0;
 	size_t effects = 0;
-	for (size_t i = 0; wc->problems != NULL && i < wc->problems->count; i++) {
-		if (wc->problems->items[i].cause != PROBLEM_NO_CAUSE)
+	for (size_t i = 0; i < state->count; i++) {
+		const struct overview_row *row = &state->rows[i];
+		if (row->head != i || row->is_over ||
+		    (has_incident && row->item.severity <= SEVERITY_INFO))
 			continue;
-		causes += !problem_shares_line(wc->problems, i);
-		effects += count_effects(state, wc, i);
+		count++;
+		effects += count_effects(row);
 	}
 	if (wc->problems == NULL)
 		snprintf(title, sizeof(title), "Problems: not checked yet");
-	else if (state->count == 0 && verdict_mark(wc) >= MARK_WARNING)
-		/* What has just begun is in the verdict, and may be over in a moment. */
-		snprintf(title, sizeof(title), "Problems: pending");
-	else if (state->count == 0)
+	else if (count == 0)
 		snprintf(title, sizeof(title), "Problems: none");
 	else if (effects > 0)
-		snprintf(title, sizeof(title), "%s: %zu, with %zu effect%s",
-			 heading_word(wc->problems), causes, effects, effects == 1 ? "" : "s");
+		snprintf(title, sizeof(title), "%s: %zu, with %zu effect%s", word, count, effects,
+			 effects == 1 ? "" : "s");
 	else
-		snprintf(title, sizeof(title), "%s: %zu", heading_word(wc->problems), causes);
+		snprintf(title, sizeof(title), "%s: %zu", word, count);
 	struct arena *arena = arena_new();
 	/* Below a list of clusters: the name above it is that of another one. */
 	const struct world *world = wc->world;
@@ -519,7 +504,7 @@ static void draw_heading(const struct overview_problems *state, const struct wor
 static void overview_problems_draw_frame(const struct overview_problems *state,
 					 struct surface *surface, struct rect rect)
 {
-	const enum role role = role_of_severity(state->wc->problems->items[0].severity);
+	const enum role role = role_of_severity(state->rows[0].item.severity);
 	const struct rect clip = { rect.x - 1, rect.y, rect.width + 2, state->seen.height + 1 };
 	const int right = clip.x + clip.width - 1;
 	if (state->page.top >= state->lines[1])
@@ -542,11 +527,10 @@ int overview_problems_draw(struct overview_problems *state, const struct world_c
 			   int64_t now_ms, struct surface *surface, struct rect rect)
 {
 	state->wc = wc;
-	state->recovering = recovery_is_active(wc);
 	find_causes(state, wc);
 	const struct rect outside = rect;
 	state->framed = state->count > 0 && rect.height >= FRAME_LEAST &&
-			wc->problems->items[0].severity > SEVERITY_INFO;
+			state->rows[0].item.severity > SEVERITY_INFO;
 	if (state->framed) {
 		rect.x++;
 		rect.width -= 2;
@@ -556,7 +540,7 @@ int overview_problems_draw(struct overview_problems *state, const struct world_c
 		return 1;
 	int room = rect.height - 1;
 	int width = rect.width;
-	if (!make_fitting_page(state, wc->problems, width, room, now_ms, surface->ascii))
+	if (!make_fitting_page(state, width, room, now_ms, surface->ascii))
 		make_short_page(state, width, room, now_ms, surface->ascii);
 	int height = state->page.count < (size_t)room ? (int)state->page.count : room;
 	scroll(state, height);
@@ -591,8 +575,13 @@ void overview_problems_selected(struct overview_problems *state, const struct wo
 {
 	find_causes(state, wc);
 	*out = (struct subject){ .kind = SUBJECT_NONE };
-	if (state->count > 0)
-		table_subject(&problems_table, wc, state->causes[state->list.cursor], out);
+	if (state->count == 0)
+		return;
+	const struct item *item = &state->rows[state->list.cursor].item;
+	if (item->lead == PROBLEM_NO_CAUSE)
+		subject_set(out, SUBJECT_INCIDENT, item->incident->id);
+	else
+		table_subject(&problems_table, wc, item->lead, out);
 }
 
 /* A second click on a problem opens it. */
@@ -612,29 +601,23 @@ static enum view_result click(struct overview_problems *state, const struct list
 	return VIEW_DONE;
 }
 
-/* In its place: of the selected line, or where another one would tell it of that. */
-static void unfold(struct overview_problems *state, const struct world_cluster *wc, bool all)
+static void unfold(struct overview_problems *state, bool all)
 {
 	char scratch[SCRATCH_SIZE];
-	if (state->count == 0)
-		return;
-	size_t cause = state->causes[state->list.cursor];
-	size_t by = problem_group_leader(wc->problems, cause);
-	if (!all && by != PROBLEM_NO_CAUSE)
-		cause = by;
-	keyset_put(&state->unfolded, problems_table.key(wc, cause, scratch), all);
+	if (state->count > 0)
+		keyset_put(&state->unfolded,
+			   cause_key(state, state->rows[state->list.cursor].head, scratch), all);
 }
 
 enum view_result overview_problems_key(struct overview_problems *state,
 				       const struct world_cluster *wc, const struct key *key)
 {
 	find_causes(state, wc);
-	const struct causes_of of = { state, wc };
-	const struct list_rows rows = { .count = state->count, .key = cause_key, .user = &of };
+	const struct list_rows rows = { .count = state->count, .key = cause_key, .user = state };
 	if (key->kind == KEY_MOUSE_CLICK)
 		return click(state, &rows, key);
 	if (key_binding(key) == BINDING_UNFOLD || key_binding(key) == BINDING_FOLD) {
-		unfold(state, wc, key_binding(key) == BINDING_UNFOLD);
+		unfold(state, key_binding(key) == BINDING_UNFOLD);
 		return VIEW_DONE;
 	}
 	return list_key(&state->list, &rows, state->page.height, key) ? VIEW_DONE : VIEW_IGNORED;

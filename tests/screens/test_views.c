@@ -296,7 +296,7 @@ static void lines_in_special_cases(void **state)
 		{ scene_failing, "corosync", 120, 40, LINE_ANY, "▲ DISCONNECTED" },
 		{ scene_failing, "corosync", 120, 40, LINE_ANY, "✗ DISCONNECTED" },
 		{ scene_failing, "overview", 39, 10, LINE_ANY, "needs 40x10, has 39x10" },
-		{ scene_failing, "overview", 40, 10, 2, "✗ CRITICAL  ctl3 is UNCLEAN" },
+		{ scene_failing, "overview", 40, 10, 2, "✗ CRITICAL  ctl3 was lost" },
 	};
 	struct shown *f = *state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {

@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "console/wall/board.h"
+#include "model/live_incident.h"
 #include "report/tables/groups.h"
 #include "support/shown.h"
 #include "support/surface_dump.h"
@@ -136,11 +137,10 @@ static void the_order_is_that_of_attention(void **state)
 	assert_int_equal(m->order[1], 900);
 	assert_int_equal(m->order[2], 700);
 	assert_int_equal(m->order[3], 0);
-	struct problem newest = m->shown.w.problems->items[0];
+	struct live_incident newest = *live_incident_first(m->shown.w.problems);
 	struct problems other = *m->shown.w.problems;
-	newest.since_ms++;
-	other.items = &newest;
-	other.count = 1;
+	newest.began_ms++;
+	other.incidents = &(struct live_incidents){ .items = &newest, .count = 1, .open_count = 1 };
 	m->clusters[900].problems = &other;
 	world_sort(m->clusters, CLUSTERS, m->order);
 	assert_int_equal(m->order[0], 900);

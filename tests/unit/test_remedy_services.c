@@ -687,7 +687,8 @@ static void an_unknown_cause_says_what_was_ruled_out_and_where_to_look(void **st
 	const struct world_cluster wc = { .snapshot = judged.cluster->snapshot,
 					  .cluster = judged.cluster,
 					  .problems = judged.problems };
-	assert_string_equal(problem_card(&wc, 0, BUILDER_NOW_MS, arena).why,
+	const struct item first = item_first(wc.problems);
+	assert_string_equal(problem_card(&wc, &first, BUILDER_NOW_MS, arena).why,
 			    "cause unknown for web on oak; no fault found in: disk space, log");
 	assert_mentions(problem_otherwise_command(judged.problems->items), "--unit=web.service");
 	judged_done(&judged);

@@ -126,8 +126,9 @@ static void effects_on_users_are_listed_first(void **state)
 						 .said = effects[i].said,
 						 .cause = 0 };
 	const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
+	const struct item first = item_first(&problems);
 	struct effect_line followed[FOLLOWED_MAX];
-	assert_int_equal(followed_problems(&problems, 0, arena, followed), 4);
+	assert_int_equal(followed_problems(&first, arena, followed), 4);
 	assert_string_equal(followed[0].brief, "vip is down");
 	assert_string_equal(followed[1].words, "services api and web have lost 1 server");
 	assert_int_equal(followed[1].count, 2);
@@ -168,20 +169,21 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 			    .reason = "start: timed out" } },
 	};
 	const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
+	const struct item first = item_first(&problems);
 	struct effect_line followed[FOLLOWED_MAX];
-	assert_int_equal(followed_problems(&problems, 0, arena, followed), 2);
+	assert_int_equal(followed_problems(&first, arena, followed), 2);
 	assert_true(followed_repeats(&followed[0], &items[0]));
 	assert_false(followed_repeats(&followed[1], &items[0]));
-	assert_int_equal(followed_count(&problems, 0), 1);
+	assert_int_equal(followed_count(&first), 1);
 
 	/* The problem of a node includes all of its servers. */
 	items[0].id = PROBLEM_NODE_SERVERS_DOWN;
 	items[1].id = PROBLEM_SERVER_DOWN;
 	items[1].kind = PROBLEM_SIGN;
-	assert_int_equal(followed_problems(&problems, 0, arena, followed), 2);
+	assert_int_equal(followed_problems(&first, arena, followed), 2);
 	assert_false(followed_repeats(&followed[0], &items[0]));
 	assert_true(followed_repeats(&followed[1], &items[0]));
-	assert_int_equal(followed_count(&problems, 0), 1);
+	assert_int_equal(followed_count(&first), 1);
 	arena_free(arena);
 }
 
@@ -201,20 +203,19 @@ static void the_verdict_is_of_the_view(void **state)
 	const struct world world = { .clusters = clusters, .count = 3 };
 	const struct verdict all = verdict_of_all(&world, arena);
 	assert_int_equal(all.mark, MARK_CRITICAL);
-	assert_string_equal(verdict_line(&all, &well, 80, arena),
-			    "CRITICAL  2 of 3 clusters: b and c");
+	assert_string_equal(verdict_line(&all, 80, arena), "CRITICAL  2 of 3 clusters: b and c");
 	assert_int_equal(verdict_others(&world), 2);
 	const struct verdict one = verdict_of(&clusters[1], arena);
-	assert_string_equal(verdict_line(&one, &bad, 30, arena), "CRITICAL  ctl2 is unclean");
-	struct problems felt = bad;
-	felt.users = "clients cannot reach vip";
-	assert_string_equal(verdict_line(&one, &felt, 100, arena),
-			    "CRITICAL  ctl2 is unclean: waiting for Pacemaker to fence it; clients "
-			    "cannot reach vip");
+	assert_string_equal(verdict_line(&one, 30, arena), "CRITICAL  ctl2 is unclean");
+	bad.users = "clients cannot reach vip";
+	assert_string_equal(
+		verdict_line(&one, 100, arena),
+		"CRITICAL  ctl2 is unclean · waiting for Pacemaker to fence it · clients "
+		"cannot reach vip");
 	/* The words after a "but" are not left out. */
-	felt.users = "every service is up, but on fewer nodes";
-	assert_string_equal(verdict_line(&one, &felt, 110, arena),
-			    "CRITICAL  ctl2 is unclean: waiting for Pacemaker to fence it; every "
+	bad.users = "every service is up, but on fewer nodes";
+	assert_string_equal(verdict_line(&one, 110, arena),
+			    "CRITICAL  ctl2 is unclean · waiting for Pacemaker to fence it · every "
 			    "service is up, but on fewer nodes");
 	arena_free(arena);
 }
@@ -549,8 +550,6 @@ static void a_line_for_several_problems_unfolds_in_its_place(void **state)
 	struct shown *f = *state;
 	scene_done(&f->w);
 	scene_leftovers(&f->w); /* one action has failed on ctl2 for each of 40 resources */
-	shown_press(f, "j");
-	shown_press(f, "j");
 	assert_true(shown_has(f, LINE_ANY, "lists them individually"));
 	shown_press(f, "+");
 	assert_false(shown_has(f, LINE_ANY, "lists them individually"));
@@ -586,7 +585,8 @@ static void the_overview_names_what_is_down_once(void **state)
 	show_lab(f, "node-unclean", 120, 40);
 	assert_true(shown_has(f, LINE_ANY, "┌ Problems: 1"));
 	assert_true(shown_has(f, LINE_ANY, "│>✗ node3 is UNCLEAN"));
-	assert_true(shown_has(f, LINE_ANY, "fencing in progress; web-cache is down"));
+	assert_true(shown_has(f, LINE_ANY, "; web-cache is down"));
+	assert_true(shown_has(f, LINE_ANY, "cluster  fencing in progress"));
 	assert_true(shown_has(f, LINE_ANY, "path     ✗ web-ip down"));
 	assert_true(shown_has(f, LINE_ANY, " Nodes ──"));
 	assert_true(shown_has(f, LINE_ANY, "SERVERS UP  SESSIONS  QUEUE"));
@@ -629,7 +629,7 @@ static void an_unchecked_server_on_a_stopped_node_is_taken_out_first(void **stat
 			      "systemctl start pacemaker"));
 	assert_false(shown_has(f, LINE_ANY, "(if unintended)"));
 	shown_press(f, "4");
-	assert_true(shown_has(f, 2, "; requests to static may be failing"));
+	assert_true(shown_has(f, 2, " · requests to static may be failing"));
 	assert_string_equal(shown_cell(f, "static", "SERVERS UP"), "at most 2/3");
 }
 
@@ -684,7 +684,7 @@ static void what_still_runs_without_quorum_is_said_to_stop(void **state)
 	show_lab(*state, "no-quorum", 80, 24);
 	assert_true(shown_has(*state, LINE_ANY, "4 of 11 instances running but due to stop"));
 	shown_press(*state, "2");
-	assert_true(shown_has(*state, 2, "node1 has no quorum; stopping services"));
+	assert_true(shown_has(*state, 2, "node1 has no quorum · stopping services"));
 }
 
 /* The resource of a database without a replica runs, and its page begins with that sign. */

@@ -12,6 +12,7 @@
 #include "console/wall/board.h"
 #include "console/wall/tiles.h"
 #include "model/day.h"
+#include "model/live_incident.h"
 #include "report/tables/tile.h"
 #include "support/built.h"
 #include "support/plane.h"
@@ -104,7 +105,7 @@ static void each_situation_has_its_problem_and_its_cost(void **state)
 		{ "node-unclean", 80, { "NODE3 LOST", "ALL SERVICES DOWN?" }, NULL },
 		{ "node-unclean",
 		  120,
-		  { "NODE3 IS UNCLEAN", "ALL 4 SERVICES MAY BE DOWN" },
+		  { "NODE3 WAS LOST", "ALL 4 SERVICES MAY BE DOWN" },
 		  "--verbose\n          wait until node3 is fenced" },
 		{ "no-quorum", 80, { "NODE1: NO QUORUM", "OUTAGE? SEE NODE2" }, NULL },
 		{ "no-quorum",
@@ -170,13 +171,7 @@ static void narrow_letters_keep_a_long_name(void **state)
 {
 	struct scene scene;
 	scene_lab(&scene, "failed-blocked");
-	struct problem item = scene.problems->items[0];
-	struct problems renamed = *scene.problems;
-	item.said.name = "billing-job";
-	renamed.items = &item;
-	renamed.count = 1;
-	renamed.groups = NULL;
-	scene.wc.problems = &renamed;
+	scene.problems->incidents->items[0].cause.said.name = "billing-job";
 	assert_wall(&scene.world, 80, (const char *[]){ "BILLING-JOB FAILED", NULL }, NULL);
 	scene_done(&scene);
 }
@@ -190,13 +185,7 @@ static void the_last_spare_node_is_missed_in_block_letters(void **state)
 	plane_stop(p.galera[2]);
 	struct built built = built_new(p.b);
 	built_judge(&built);
-	struct problem item = built.problems->items[0];
-	struct problems renamed = *built.problems;
-	item.said.name = "controller-2";
-	renamed.items = &item;
-	renamed.count = 1;
-	renamed.groups = NULL;
-	built.wc.problems = &renamed;
+	built.problems->incidents->items[0].cause.said.name = "controller-2";
 	built.wc.name = "qas";
 	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
 	assert_wall(&world, 80, (const char *[]){ "CONTROLLER-2 DOWN", "UP, NO REDUNDANCY", NULL },
@@ -242,6 +231,15 @@ static void a_second_problem_has_block_letters_before_the_tiles_get_room(void **
 	scene_lab(&other, "link-down");
 	struct problem items[] = { scene.problems->items[0], other.problems->items[0] };
 	struct problems both = *scene.problems;
+	static const size_t roots[] = { 0, 1 };
+	struct live_incident two[] = { *live_incident_first(scene.problems),
+				       *live_incident_first(other.problems) };
+	for (size_t i = 0; i < ARRAY_SIZE(two); i++) {
+		two[i].lead = i;
+		two[i].roots = &roots[i];
+		two[i].root_count = 1;
+	}
+	both.incidents = &(struct live_incidents){ .items = two, .count = 2, .open_count = 2 };
 	both.items = items;
 	both.count = ARRAY_SIZE(items);
 	both.groups = NULL;

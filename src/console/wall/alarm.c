@@ -4,29 +4,22 @@
 #include "console/wall/alarm.h"
 
 #include <stdlib.h>
-#include <string.h>
 
+#include "base/map.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "base/vec.h"
-#include "model/problem.h"
-#include "model/severity.h"
+#include "model/live_incident.h"
 
-/* Beyond so many nothing rings any more: there is nobody left who does not look. */
-#define REMEMBERED_MAX 1000
-
-struct remembered {
-	size_t cluster;
-	const char *code; /* of the table of rules */
-	char *subject;
-	int64_t seen_ms;
+struct alarm_cluster {
+	struct live_incidents *incidents; /* a reference to those of the last look */
+	struct map rung; /* by id; borrows from them */
+	bool is_seen; /* all of its sources have responded */
 };
 
 struct alarm {
-	struct vec known; /* of struct remembered */
-	bool *is_seen; /* of each cluster: it was looked at before */
-	size_t seen_count;
+	struct vec clusters; /* of struct alarm_cluster */
 	unsigned listing; /* of the world that was seen last */
-	size_t next; /* of the known: what is likely to be looked for next, as problems keep their order */
 };
 
 struct alarm *alarm_new(void)
@@ -34,115 +27,64 @@ struct alarm *alarm_new(void)
 	return xcalloc(1, sizeof(struct alarm));
 }
 
+static void alarm_forget(struct alarm *alarm)
+{
+	VEC_FOREACH (struct alarm_cluster, known, &alarm->clusters) {
+		map_done(&known->rung);
+		live_incidents_unref(known->incidents);
+	}
+	vec_done(&alarm->clusters);
+}
+
 void alarm_free(struct alarm *alarm)
 {
 	if (alarm == NULL)
 		return;
-	struct remembered *known = alarm->known.items;
-	for (size_t i = 0; i < alarm->known.count; i++)
-		free(known[i].subject);
-	vec_done(&alarm->known);
-	free(alarm->is_seen);
+	alarm_forget(alarm);
 	free(alarm);
 }
 
-size_t alarm_count(const struct alarm *alarm)
+/* Returns whether an incident is critical and has not rung yet. One that has ended can still relapse. */
+static bool alarm_update(struct alarm_cluster *known, struct live_incidents *all)
 {
-	return alarm->known.count;
-}
-
-/* Forgets what has been away long enough to be news when it comes back. */
-static void forget(struct alarm *alarm, int64_t now_ms)
-{
-	struct remembered *known = alarm->known.items;
-	size_t kept = 0;
-	for (size_t i = 0; i < alarm->known.count; i++) {
-		if (now_ms - known[i].seen_ms > ALARM_QUIET_MS)
-			free(known[i].subject);
-		else
-			known[kept++] = known[i];
-	}
-	alarm->known.count = kept;
-}
-
-static struct remembered *find(struct alarm *alarm, size_t cluster, const struct problem *problem)
-{
-	struct remembered *known = alarm->known.items;
-	for (size_t n = 0; n < alarm->known.count; n++) {
-		size_t i = (alarm->next + n) % alarm->known.count;
-		if (known[i].cluster == cluster &&
-		    strcmp(known[i].subject, problem->subject) == 0 &&
-		    strcmp(known[i].code, problem->code) == 0) {
-			alarm->next = i + 1;
-			return &known[i];
-		}
-	}
-	return NULL;
-}
-
-/* Notes that a problem is there. True where it was not known. */
-static bool note(struct alarm *alarm, size_t cluster, const struct problem *problem, int64_t now_ms)
-{
-	struct remembered *known = find(alarm, cluster, problem);
-	if (known != NULL) {
-		known->seen_ms = now_ms;
-		return false;
-	}
-	if (alarm->known.count == REMEMBERED_MAX)
-		return false;
-	struct remembered *new = vec_add(&alarm->known, sizeof(*new));
-	*new = (struct remembered){ cluster, problem->code, xstrdup(problem->subject), now_ms };
-	return true;
-}
-
-static bool is_alarming(const struct problem *problem)
-{
-	return problem->severity == SEVERITY_CRITICAL && problem->cause == PROBLEM_NO_CAUSE &&
-	       problem->acked_until_ms == 0;
-}
-
-/* True where something is new in a cluster that was seen before. */
-static bool look_at(struct alarm *alarm, size_t cluster, const struct world_cluster *wc,
-		    int64_t now_ms)
-{
-	const struct problems *problems = wc->problems;
+	struct map rung = { 0 };
 	bool is_new = false;
-	for (size_t i = 0; i < problems->count; i++) {
-		if (is_alarming(&problems->items[i]))
-			is_new = note(alarm, cluster, &problems->items[i], now_ms) || is_new;
+	for (size_t i = 0; i < all->count; i++) {
+		const struct live_incident *it = &all->items[i];
+		if (!it->is_acked && map_get(&known->rung, it->id) != MAP_NONE)
+			map_set(&rung, text_or(it->merged_into, it->id), i);
 	}
-	/* Until each source has answered, more and more of what was there comes to light. */
-	bool was_seen = alarm->is_seen[cluster];
-	alarm->is_seen[cluster] = was_seen || world_awaited(wc) == NULL;
-	return is_new && was_seen;
+	for (size_t i = 0; i < all->open_count; i++) {
+		const struct live_incident *it = &all->items[i];
+		if (it->severity == SEVERITY_CRITICAL && !it->is_acked && map_add(&rung, it->id, i))
+			is_new = true;
+	}
+	live_incidents_ref(all);
+	live_incidents_unref(known->incidents);
+	map_done(&known->rung);
+	known->incidents = all;
+	known->rung = rung;
+	return is_new;
 }
 
-/* A list of clusters is another: their places say nothing any more. */
-static void begin_anew(struct alarm *alarm, const struct world *world)
-{
-	struct remembered *known = alarm->known.items;
-	for (size_t i = 0; i < alarm->known.count; i++)
-		free(known[i].subject);
-	alarm->known.count = 0;
-	alarm->seen_count = 0;
-	alarm->listing = world->listing;
-}
-
-size_t alarm_look(struct alarm *alarm, const struct world *world, int64_t now_ms)
+size_t alarm_look(struct alarm *alarm, const struct world *world)
 {
 	size_t found = ALARM_NONE;
+	/* In another list of clusters, their positions mean nothing. */
 	if (world->listing != alarm->listing)
-		begin_anew(alarm, world);
-	forget(alarm, now_ms);
-	if (world->count > alarm->seen_count) {
-		alarm->is_seen = xreallocarray(alarm->is_seen, world->count, sizeof(bool));
-		for (; alarm->seen_count < world->count; alarm->seen_count++)
-			alarm->is_seen[alarm->seen_count] = false;
-	}
+		alarm_forget(alarm);
+	alarm->listing = world->listing;
+	while (alarm->clusters.count < world->count)
+		VEC_PUSH(&alarm->clusters, struct alarm_cluster, (struct alarm_cluster){ 0 });
 	for (size_t i = 0; i < world->count; i++) {
 		const struct world_cluster *wc = &world->clusters[i];
-		if (wc->problems != NULL && look_at(alarm, i, wc, now_ms) && found == ALARM_NONE)
+		struct alarm_cluster *known = (struct alarm_cluster *)alarm->clusters.items + i;
+		if (wc->problems == NULL)
+			continue;
+		if (alarm_update(known, wc->problems->incidents) && known->is_seen &&
+		    found == ALARM_NONE)
 			found = i;
+		known->is_seen = known->is_seen || world_awaited(wc) == NULL;
 	}
 	return found;
 }

@@ -198,7 +198,7 @@ static void draw(UNUSED const struct wall_page *page, const struct picture *pict
 const struct wall_page clusters_page = {
 	.name = "clusters",
 	.title = "Clusters",
-	.help = "One tile per cluster: its name, status, worst problem and that problem's age. "
+	.help = "One tile per cluster: its name, status, first incident and that incident's age. "
 		"With many clusters, the healthy ones are counted per site.",
 	.of_all = true,
 	.is_wanted = is_wanted,

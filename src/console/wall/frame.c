@@ -37,8 +37,7 @@ struct header {
 	enum mark lost_mark;
 	/* In the place of the clock, while something is wrong: the cluster, its gravest problem, or "1 OF 9"; else NULL. */
 	const char *aside;
-	const struct problems
-		*problems; /* if `aside` is the short form of the first of these; else NULL */
+	struct item first; /* has a `cause` if `aside` is its short form */
 	const char *plain; /* replaces `text` where that has no block letters; or NULL */
 	bool is_of_all;
 	bool is_known; /* somebody has acknowledged all that is as grave as the verdict */
@@ -59,12 +58,9 @@ static void count_acks(const struct problems *problems, struct header *header, s
 {
 	size_t acked = 0;
 	size_t open = 0; /* as grave as the verdict */
-	for (size_t i = 0; problems != NULL && i < problems->count; i++) {
-		const struct problem *problem = &problems->items[i];
-		if (problem->cause != PROBLEM_NO_CAUSE)
-			continue;
-		acked += problem->acked_until_ms > 0;
-		open += problem->acked_until_ms == 0 && problem->severity == problems->verdict;
+	ITEM_FOREACH (item, problems) {
+		acked += item.is_acked;
+		open += !item.is_acked && item.severity == item.problems->verdict;
 	}
 	if (acked > 0)
 		bytes_printf(text, ", %zu acknowledged", acked);
@@ -75,6 +71,27 @@ static void count_acks(const struct problems *problems, struct header *header, s
 static const char *frame_header_name(const struct world_cluster *wc)
 {
 	return wc->name == NULL || strcmp(wc->name, "local") == 0 ? "" : wc->name;
+}
+
+static void frame_header_add_item(struct header *header, const struct item *first,
+				  const struct world_cluster *wc, const struct wall_page *page,
+				  struct arena *arena)
+{
+	const struct statement subject = item_subject(first);
+	const struct problem_rule *rule = problem_rule_of(first->cause->id);
+	/* The other pages have no list of problems, and a narrow wall has no room for a short form beside the verdict. */
+	if (page != &front_page)
+		header->plain =
+			arena_printf(arena, "%s: %s", header->text, sentence_head(&subject, arena));
+	if (rule == NULL || header->is_known)
+		return;
+	/* The first page has it in block letters itself, and a lesser one would seem to be as severe as the verdict. */
+	if (page == &front_page || first->severity < wc->problems->verdict) {
+		header->aside = frame_header_name(wc);
+		return;
+	}
+	header->aside = first->is_recovering ? "RECOVERING" : rule->brief;
+	header->first = *first;
 }
 
 static struct header header_of_cluster(const struct picture *picture, const struct wall_page *page)
@@ -97,18 +114,9 @@ static struct header header_of_cluster(const struct picture *picture, const stru
 		header.is_known = false;
 	}
 	header.text = arena_strdup(picture->arena, text.data);
-	/* The other pages have no list of problems, and a narrow wall has no room for a short form beside the verdict. */
-	if (verdict.worst != NULL && page != &front_page)
-		header.plain = arena_printf(picture->arena, "%s: %s", header.text,
-					    sentence_head(&verdict.worst->said, picture->arena));
-	const struct problem_rule *rule =
-		verdict.worst == NULL ? NULL : problem_rule_of(verdict.worst->id);
-	/* The first page has the problem in block letters itself. */
-	if (wc != NULL && rule != NULL && !header.is_known)
-		header.aside = page == &front_page ? frame_header_name(wc) : rule->brief;
-	if (wc != NULL && header.aside != NULL && page != &front_page)
-		header.problems = wc->problems;
 	bytes_done(&text);
+	if (wc != NULL && verdict.first.cause != NULL)
+		frame_header_add_item(&header, &verdict.first, wc, page, picture->arena);
 	return header;
 }
 
@@ -289,10 +297,10 @@ static void draw_verdict(const struct header *header, const struct picture *pict
 	/* The title has the time, too: what failed is worth more. */
 	clock_local(picture->world->now_ms, CLOCK_MINUTES, time, sizeof(time));
 	const int room = inside - taken - SPACE_MARGIN;
-	const char *named = header->problems == NULL
+	const char *named = header->first.cause == NULL
 				    ? NULL
-				    : service_letters_choose(header->problems, 0, room,
-							     surface->ascii, picture->arena);
+				    : service_letters_choose(&header->first, room, surface->ascii,
+							     picture->arena);
 	if (bigtext_squeeze(&aside, text_or(named, text_or(header->aside, time)), room, rect.height,
 			    surface->ascii)) {
 		int width = aside.width + 2 * SPACE_MARGIN;

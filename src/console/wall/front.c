@@ -12,6 +12,7 @@
 #include "base/attr.h"
 #include "console/wall/list.h"
 #include "console/wall/tiles.h"
+#include "diagnosis/wording/item.h"
 #include "ui/spacing.h"
 #include "views/parts.h"
 
@@ -19,6 +20,7 @@
 #define MANY          4 /* … where there are so many problems */
 #define LEFT_PERCENT  58
 #define TROUBLE_SHARE 2 /* of the height, for problems where there are many */
+#define SUMMARY_FROM  6 /* lines of a page that has room for the last incident */
 #define EVENTS_LEAST  3
 #define NAMED_HEIGHT  6 /* lines of a node's tile with block letters */
 #define USERS_ROOM \
@@ -36,6 +38,7 @@ enum front_part {
 
 /* What there is to show, and the lines each part gets; 0: it finds no room. */
 struct front {
+	const struct live_incident *last; /* its summary has the first line; or NULL */
 	struct rect left; /* problems, and events where all is beside them */
 	struct rect right; /* width 0: everything stands in one column */
 	int offered; /* lines for problems … */
@@ -127,9 +130,22 @@ static int front_troubles_room(const struct front *front, int troubles, int even
 	return MAX(share, wanted <= rect.height ? wanted : rect.height - nodes);
 }
 
+/* Takes lines from the top of a rectangle, and a gap where something was taken. */
+static void take(struct rect *rect, int lines)
+{
+	if (lines <= 0)
+		return;
+	rect->y += lines + 1;
+	rect->height -= lines + 1;
+}
+
 static struct front lay_out(const struct picture *picture, struct rect rect)
 {
-	struct front front = { .left = rect };
+	const struct world_cluster *wc = picture_cluster(picture);
+	const struct live_incident *last =
+		wc == NULL || rect.height < SUMMARY_FROM ? NULL : item_last_incident(wc->problems);
+	take(&rect, last == NULL ? 0 : 1);
+	struct front front = { .last = last, .left = rect };
 	int troubles = troubles_count(picture);
 	int events = ticker_count(picture) > 0 ? EVENTS_LEAST : 0;
 	for (int i = 0; i < FRONT_EVENTS; i++) {
@@ -159,15 +175,6 @@ static struct front lay_out(const struct picture *picture, struct rect rect)
 	}
 	share_tiles(&front, rect.width, room);
 	return front;
-}
-
-/* Takes lines from the top of a rectangle, and a gap where something was taken. */
-static void take(struct rect *rect, int lines)
-{
-	if (lines <= 0)
-		return;
-	rect->y += lines + 1;
-	rect->height -= lines + 1;
 }
 
 static void draw_tiles(const struct front *front, const struct picture *picture,
@@ -212,12 +219,15 @@ static void draw(UNUSED const struct wall_page *page, const struct picture *pict
 	bool beside = front.right.width > 0;
 	struct rect left = front.left;
 	struct rect right = front.right;
+	if (front.last != NULL)
+		surface_cut(surface, rect, rect.x, rect.y, rect.width, ROLE_TEXT,
+			    item_summary(front.last, picture->arena));
 	if (troubles_count(picture) > 0) {
 		struct rect troubles = { left.x, left.y, left.width, front.offered };
 		troubles_draw(picture, surface, troubles);
 		take(&left, front.troubles);
 	} else if (is_empty(&front)) {
-		draw_nothing(picture, surface, rect);
+		draw_nothing(picture, surface, left);
 		return;
 	}
 	draw_tiles(&front, picture, surface, beside ? &right : &left);

@@ -7,8 +7,8 @@
 
 #include "console/wall/page.h"
 
-/* The problems of a cluster in plain words: causes, each with the number of what follows from it, the worst
- * first, those that somebody has acknowledged last and dimmed. The first are told in block letters too, as many
+/* The incidents and notices of a cluster, each with the number of its effects, in their
+ * order, but those that somebody has acknowledged last and dimmed. The first are told in block letters too, as many
  * as there is room for. How many there are: */
 int troubles_count(const struct picture *picture);
 

@@ -8,7 +8,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "diagnosis/rules/problems.h"
-#include "model/problem.h"
+#include "diagnosis/wording/item.h"
 #include "ui/bigtext.h"
 
 #define LINES_LEAST 4 /* of block letters; ASCII needs one more */
@@ -25,15 +25,16 @@ static const char *service_letters_state(const struct problem *problem,
 	return problem->kind == PROBLEM_RISK ? "AT RISK" : "DEGRADED";
 }
 
-const char *service_letters_choose(const struct problems *problems, size_t index, int width,
-				   bool ascii, struct arena *arena)
+const char *service_letters_choose(const struct item *item, int width, bool ascii,
+				   struct arena *arena)
 {
-	const struct problem *problem = &problems->items[index];
+	const struct problem *problem = item->cause;
 	const struct problem_rule *rule = problem_rule_of(problem->id);
 	const char *name = problem->about.proxy;
-	const size_t others = problem_group_size(problems, index) - 1;
+	const size_t others = item_statement(item).also.count;
 	const bool is_backend = problem->about.kind == THING_BACKEND;
-	if (rule == NULL || name == NULL || (!is_backend && problem->about.kind != THING_SERVER))
+	if (item->is_recovering || rule == NULL || name == NULL ||
+	    (!is_backend && problem->about.kind != THING_SERVER))
 		return NULL;
 	/* Several that are down have their own form, and a second headline with their names. */
 	if (others > 0 && rule->brief_plural != NULL)

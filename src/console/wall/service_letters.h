@@ -9,9 +9,9 @@
 #include <stddef.h>
 
 struct arena;
-struct problems;
+struct item;
 
-/* Returns the longest form that fits into one line of block letters in `width` columns. NULL: none does, or the problem with this
- * index is not about a backend or one of its servers. */
-const char *service_letters_choose(const struct problems *problems, size_t index, int width,
-				   bool ascii, struct arena *arena);
+/* Returns the longest form that fits into one line of block letters in `width` columns. NULL: none does, or the item
+ * is not about a backend or one of its servers. */
+const char *service_letters_choose(const struct item *item, int width, bool ascii,
+				   struct arena *arena);

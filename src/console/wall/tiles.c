@@ -442,12 +442,11 @@ static const char *with_age(const struct tile *tile, const char *text,
 static void tiles_add_step(struct tile *tile, const struct world_cluster *wc,
 			   const struct picture *picture)
 {
-	const struct problem *worst =
-		tile->brief == NULL ? NULL : verdict_of(wc, picture->arena).worst;
-	if (worst == NULL)
+	if (tile->brief == NULL)
 		return;
-	const struct problem_card card = problem_card(wc, (size_t)(worst - wc->problems->items),
-						      picture->world->now_ms, picture->arena);
+	const struct item first = item_first(wc->problems);
+	const struct problem_card card =
+		problem_card(wc, &first, picture->world->now_ms, picture->arena);
 	tile->step = card.step;
 	tile->next = text_or(card.command, card.otherwise);
 	tile->next_is_command = card.command != NULL;

@@ -13,6 +13,7 @@
 #include "console/wall/service_letters.h"
 #include "diagnosis/rules/problems.h"
 #include "diagnosis/wording/impact.h"
+#include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/day.h"
 #include "report/problems/followed.h"
@@ -40,7 +41,7 @@
 #define AIRY_LINES 3 /* of capitals between empty lines */
 
 struct trouble {
-	const struct problem *problem;
+	struct item item;
 	const struct statement *said; /* of it, or of all that its line tells */
 	size_t follow; /* effects that it has */
 	struct bigtext big; /* height 0: no block letters */
@@ -57,6 +58,7 @@ struct trouble {
 	const char *step; /* "next" or "undo" … */
 	const char *next; /* … and what to do, in a line below; NULL: no room, or nobody knows */
 	const char *note; /* behind a command: "(if unintended)"; or NULL */
+	bool is_command; /* `next` is one */
 	int next_lines;
 	const char *advice; /* below a command: what to look for, or to do then; or NULL */
 	int advice_lines;
@@ -72,11 +74,6 @@ struct plan {
 	int height;
 };
 
-static bool is_acked(const struct problem *problem)
-{
-	return problem->acked_until_ms > 0;
-}
-
 static const struct problems *problems_of(const struct picture *picture)
 {
 	const struct world_cluster *wc = picture_cluster(picture);
@@ -85,27 +82,24 @@ static const struct problems *problems_of(const struct picture *picture)
 
 int troubles_count(const struct picture *picture)
 {
-	const struct problems *problems = problems_of(picture);
 	int count = 0;
-	for (size_t i = 0; problems != NULL && i < problems->count; i++)
-		count += problems->items[i].cause == PROBLEM_NO_CAUSE &&
-			 !problem_shares_line(problems, i);
+	ITEM_FOREACH (item, problems_of(picture))
+		count++;
 	return count;
 }
 
-/* Adds the causes that are acknowledged, or those that are not. */
-static size_t collect(const struct problems *problems, bool acked, struct trouble *out)
+/* Adds the items that are acknowledged, or those that are not. */
+static size_t collect(const struct problems *problems, bool acked, struct trouble *out,
+		      struct arena *arena)
 {
 	size_t count = 0;
-	for (size_t i = 0; i < problems->count; i++) {
-		const struct problem *problem = &problems->items[i];
-		if (problem->cause != PROBLEM_NO_CAUSE || is_acked(problem) != acked ||
-		    problem_shares_line(problems, i))
+	ITEM_FOREACH (item, problems) {
+		if (item.is_acked != acked)
 			continue;
-		out[count].said = problem_statement(problems, i);
-		for (size_t k = i; k != PROBLEM_NO_CAUSE; k = problem_group_next(problems, k))
-			out[count].follow += followed_count(problems, k);
-		out[count++].problem = problem;
+		const struct statement said = item_statement(&item);
+		out[count].said = arena_copy(arena, &said, 1, sizeof(said));
+		out[count].follow = followed_count(&item);
+		out[count++].item = item;
 	}
 	return count;
 }
@@ -155,7 +149,7 @@ static const char *troubles_aged_form(const struct trouble *trouble,
 				      const struct problem_rule *rule,
 				      const struct picture *picture, int width)
 {
-	const struct problem *problem = trouble->problem;
+	const struct problem *problem = trouble->item.cause;
 	const int64_t now_ms = picture->world->now_ms;
 	const int64_t age_ms =
 		problem->since_ms != CLOCK_UNKNOWN
@@ -180,25 +174,26 @@ static const char *troubles_aged_form(const struct trouble *trouble,
 static const char *troubles_own_form(const struct trouble *trouble, const struct picture *picture,
 				     int width)
 {
-	const struct problems *problems = problems_of(picture);
+	const struct impact *impact = item_impact(&trouble->item);
 	/* Only the second headline of a wide wall has room to say that the services are down. */
-	if (problems != NULL && trouble->problem == problems->items && width >= WIDE_ROOM) {
-		const char *cause = impact_letters_choose(&problems->impact, picture->arena).cause;
+	if (impact != NULL && width >= WIDE_ROOM) {
+		const char *cause = impact_letters_choose(impact, picture->arena).cause;
 		if (cause != NULL)
 			return cause;
 	}
-	return trouble->said->also.count == 0 ? trouble->problem->brief : NULL;
+	return trouble->said->also.count == 0 ? trouble->item.cause->brief : NULL;
 }
 
-/* The short form with the affected service; or NULL. */
-static const char *troubles_service_form(const struct trouble *trouble,
-					 const struct picture *picture, int width)
+/* The short forms of the rules would say that it is still broken. */
+static bool troubles_enlarge_recovery(struct trouble *trouble, const struct picture *picture,
+				      int width, int lines)
 {
-	const struct problems *problems = problems_of(picture);
-	if (problems == NULL)
-		return NULL;
-	return service_letters_choose(problems, (size_t)(trouble->problem - problems->items), width,
-				      picture->ascii, picture->arena);
+	const char *named =
+		trouble->said->also.count > 0
+			? NULL
+			: arena_printf(picture->arena, "%s RECOVERING", trouble->said->name);
+	return bigtext_squeeze(&trouble->big, named, width, lines, picture->ascii) ||
+	       bigtext_squeeze(&trouble->big, "RECOVERING", width, lines, picture->ascii);
 }
 
 /* Tries narrow letters for a name that is too long for the short form: "CONTROLLER-1 LOST". */
@@ -225,9 +220,12 @@ static bool troubles_squeeze_name(struct trouble *trouble, const struct problem_
 static bool make_big(struct trouble *trouble, const struct picture *picture, int width, int lines,
 		     int most)
 {
-	const char *head = sentence_head(trouble->said, picture->arena);
-	const struct problem_rule *rule = problem_rule_of(trouble->problem->id);
+	const struct statement subject = item_subject(&trouble->item);
+	const char *head = sentence_head(&subject, picture->arena);
+	const struct problem_rule *rule = problem_rule_of(trouble->item.cause->id);
 	int room = width - SPACE_SIGN;
+	if (trouble->item.is_recovering)
+		return troubles_enlarge_recovery(trouble, picture, room, lines);
 	const char *aged = rule == NULL ? NULL : troubles_aged_form(trouble, rule, picture, room);
 	if (bigtext_squeeze(&trouble->big, aged, room, lines, picture->ascii))
 		return true;
@@ -237,8 +235,10 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 	if (bigtext_squeeze(&trouble->big, troubles_own_form(trouble, picture, room), room, lines,
 			    picture->ascii))
 		return true;
-	if (bigtext_squeeze(&trouble->big, troubles_service_form(trouble, picture, room), room,
-			    lines, picture->ascii))
+	if (bigtext_squeeze(
+		    &trouble->big,
+		    service_letters_choose(&trouble->item, room, picture->ascii, picture->arena),
+		    room, lines, picture->ascii))
 		return true;
 	const char *plain = troubles_short_form(trouble, rule, room, picture->arena);
 	if (plain == rule->brief && troubles_squeeze_name(trouble, rule, picture, room, lines))
@@ -253,9 +253,9 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 }
 
 /* Whether a problem is grave enough for block letters, and nobody has acknowledged it. */
-static bool troubles_is_loud(const struct problem *problem)
+static bool troubles_is_loud(const struct item *item)
 {
-	return !is_acked(problem) && problem->severity >= SEVERITY_UNKNOWN;
+	return !item->is_acked && item->severity >= SEVERITY_UNKNOWN;
 }
 
 /* Gives block letters to the first problem. Returns the lines that are left to spare. */
@@ -266,7 +266,7 @@ static int troubles_enlarge_first(const struct plan *plan, const struct picture 
 	int lines = MIN(spare - 1, first_room(height));
 	/* Below it there is to be a line for the next step. */
 	int most = spare - 2 >= BIG_BOTH ? MAX(lines, BIG_BOTH) : lines;
-	if (spare > BIG_LEAST && troubles_is_loud(first->problem))
+	if (spare > BIG_LEAST && troubles_is_loud(&first->item))
 		make_big(first, picture, width, lines, most);
 	return spare - big_lines(first);
 }
@@ -278,7 +278,7 @@ static int troubles_enlarge_others(const struct plan *plan, const struct picture
 	for (int i = 1; i < plan->count && spare > BIG_LEAST; i++) {
 		struct trouble *trouble = &plan->items[i];
 		int lines = MIN(spare - 1, plan->items[i - 1].big.height);
-		if (!troubles_is_loud(trouble->problem) ||
+		if (!troubles_is_loud(&trouble->item) ||
 		    !make_big(trouble, picture, width, lines, lines))
 			break;
 		spare -= big_lines(trouble);
@@ -286,13 +286,11 @@ static int troubles_enlarge_others(const struct plan *plan, const struct picture
 	return spare;
 }
 
-/* What the gravest problem costs people, where that is known. */
-static const char *users_of(const struct plan *plan, const struct picture *picture)
+/* What the first one costs people, where that is known. */
+static const char *users_of(const struct plan *plan)
 {
-	const struct problems *problems = problems_of(picture);
-	const struct problem *problem = plan->items[0].problem;
-	bool is_gravest = problems != NULL && problem == problems->items;
-	return is_gravest && !is_acked(problem) ? problems->users : NULL;
+	const struct item *item = &plan->items[0].item;
+	return item_impact(item) != NULL && !item->is_acked ? item->problems->users : NULL;
 }
 
 /* It is read from afar, too, below the headline and no larger: in all words, else in short, else in capitals. Needs a line for the next
@@ -301,7 +299,7 @@ static int choose_users(const struct plan *plan, const struct picture *picture, 
 			int spare)
 {
 	struct trouble *trouble = &plan->items[0];
-	const char *users = users_of(plan, picture);
+	const char *users = users_of(plan);
 	int room = spare - 1;
 	const struct problems *problems = problems_of(picture);
 	if (problems == NULL || users == NULL || trouble->big.height == 0 || room < AIRY_LINES)
@@ -337,7 +335,7 @@ static int choose_rest(const struct plan *plan, const struct picture *picture, i
 	for (int i = 0; i < plan->count && spare > BIG_LEAST; i++) {
 		struct trouble *trouble = &plan->items[i];
 		int most = trouble->big.height * 2 / 3;
-		const char *rest = sentence_rest(trouble->said, picture->arena);
+		const char *rest = item_detail(&trouble->item, trouble->said, picture->arena);
 		if (trouble->big.height > 0 && trouble->whole && trouble->users == NULL &&
 		    bigtext_fit(&trouble->rest, rest, width - SPACE_SIGN,
 				spare - 1 < most ? spare - 1 : most, REST_LINES, picture->ascii))
@@ -349,8 +347,8 @@ static int choose_rest(const struct plan *plan, const struct picture *picture, i
 /* "for 3 min"; "": its beginning is not known. */
 static const char *troubles_age(const struct trouble *trouble, const struct picture *picture)
 {
-	int64_t since_ms = trouble->problem->since_ms;
-	int64_t least_ms = verdict_least_age(picture_cluster(picture), trouble->problem,
+	int64_t since_ms = trouble->item.since_ms;
+	int64_t least_ms = verdict_least_age(picture_cluster(picture), trouble->item.cause,
 					     picture->world->now_ms);
 	if (least_ms >= 0)
 		return arena_printf(picture->arena, "at least %s", CLOCK_AGO(least_ms));
@@ -382,12 +380,11 @@ static const char *trouble_text(const struct trouble *trouble, const struct pict
 				int width)
 {
 	struct arena *arena = picture->arena;
-	const struct problem *problem = trouble->problem;
 	const char *text = sentence_whole(trouble->said, arena);
-	if (is_acked(problem))
-		text = arena_printf(arena, "%s: %s",
-				    problem_card_known(problem, picture->world->now_ms, arena),
-				    text);
+	if (trouble->item.is_acked)
+		text = arena_printf(
+			arena, "%s: %s",
+			problem_card_known(&trouble->item, picture->world->now_ms, arena), text);
 	return troubles_add_effects(trouble, text, picture, width);
 }
 
@@ -396,7 +393,7 @@ static void choose_text(const struct plan *plan, const struct picture *picture, 
 {
 	for (int i = 0; i < plan->count; i++) {
 		struct trouble *trouble = &plan->items[i];
-		const char *rest = sentence_rest(trouble->said, picture->arena);
+		const char *rest = item_detail(&trouble->item, trouble->said, picture->arena);
 		bool has_second = trouble->rest.height > 0 || trouble->users != NULL;
 		if (trouble->big.height == 0 || !trouble->whole || has_second || rest[0] == '\0')
 			continue;
@@ -424,7 +421,7 @@ static int troubles_add_cost(const struct plan *plan, const struct picture *pict
 			     int spare)
 {
 	struct trouble *trouble = &plan->items[0];
-	const char *users = users_of(plan, picture);
+	const char *users = users_of(plan);
 	const struct problems *problems = problems_of(picture);
 	if (spare <= 0 || problems == NULL || users == NULL || trouble->users_whole)
 		return 0;
@@ -443,7 +440,7 @@ static void troubles_append_cost(const struct plan *plan, const struct picture *
 {
 	struct trouble *trouble = &plan->items[0];
 	struct arena *arena = picture->arena;
-	const char *users = users_of(plan, picture);
+	const char *users = users_of(plan);
 	const struct problems *problems = problems_of(picture);
 	if (problems == NULL || users == NULL || trouble->users_whole || trouble->cost != NULL)
 		return;
@@ -465,12 +462,12 @@ static int add_next(const struct plan *plan, const struct picture *picture, int 
 {
 	const struct world_cluster *wc = picture_cluster(picture);
 	struct trouble *trouble = &plan->items[0];
-	if (spare <= 0 || is_acked(trouble->problem))
+	if (spare <= 0 || trouble->item.is_acked)
 		return 0;
 	const struct problem_card card =
-		problem_card(wc, (size_t)(trouble->problem - wc->problems->items),
-			     picture->world->now_ms, picture->arena);
+		problem_card(wc, &trouble->item, picture->world->now_ms, picture->arena);
 	trouble->step = card.step;
+	trouble->is_command = card.command != NULL;
 	trouble->next = text_or(card.command, card.otherwise);
 	if (trouble->next == NULL)
 		return 0;
@@ -490,10 +487,12 @@ static int troubles_add_advice(const struct plan *plan, const struct picture *pi
 			       int spare)
 {
 	struct trouble *trouble = &plan->items[0];
-	if (trouble->next == NULL || problem_command(trouble->problem) == NULL ||
-	    PROBLEM_OTHERWISE(trouble->problem) == NULL)
+	if (!trouble->is_command)
 		return 0;
-	const char *advice = problem_otherwise_words(trouble->problem, picture->arena);
+	const struct problem *lead = &trouble->item.problems->items[trouble->item.lead];
+	if (PROBLEM_OTHERWISE(lead) == NULL)
+		return 0;
+	const char *advice = problem_otherwise_words(lead, picture->arena);
 	const int lines = troubles_step_lines(advice, NULL, width);
 	if (lines > MIN(spare, LINES_EACH))
 		return 0;
@@ -561,12 +560,12 @@ static struct plan make_plan(const struct picture *picture, int width, int heigh
 	if (problems == NULL || plan.count == 0)
 		return plan;
 	plan.items = arena_array(picture->arena, (size_t)plan.count, sizeof(*plan.items));
-	size_t open = collect(problems, false, plan.items);
-	collect(problems, true, plan.items + open);
+	size_t open = collect(problems, false, plan.items, picture->arena);
+	collect(problems, true, plan.items + open, picture->arena);
 	for (int i = 0; i < plan.count; i++) {
 		plan.items[i].lines = 1;
 		plan.items[i].text = trouble_text(&plan.items[i], picture, width);
-		plan.items[i].is_sentence = !is_acked(plan.items[i].problem);
+		plan.items[i].is_sentence = !plan.items[i].item.is_acked;
 	}
 	int spare = height - plan.count;
 	if (spare <= first_room(height)) {
@@ -633,7 +632,6 @@ static int draw_second(const struct trouble *trouble, struct surface *surface, s
 static void draw_plain(const struct trouble *trouble, const struct picture *picture, enum role role,
 		       struct surface *surface, struct rect rect)
 {
-	const struct problem *problem = trouble->problem;
 	struct page page = { 0 };
 	/* What stands in block letters above it need not be loud. */
 	bool is_said = trouble->big.height > 0 && role == ROLE_CRITICAL;
@@ -643,7 +641,7 @@ static void draw_plain(const struct trouble *trouble, const struct picture *pict
 	page_draw(&page, surface, rect);
 	if (trouble->big.height == 0)
 		surface_text(surface, rect, rect.x, rect.y, 1, role,
-			     mark_glyph(mark_of_severity(problem->severity), surface->ascii));
+			     mark_glyph(mark_of_severity(trouble->item.severity), surface->ascii));
 	page_done(&page);
 }
 
@@ -662,8 +660,8 @@ static int troubles_draw_steps(const struct trouble *trouble, enum role role,
 	page_cut(&page, trouble->next_lines == 1);
 	if (trouble->next != NULL)
 		page_pair(&page, ROLE_DIM, SPACE_SIGN, trouble->step,
-			  problem_command(trouble->problem) == NULL ? ROLE_TEXT : ROLE_COMMAND,
-			  SPACE_SIGN + STEP_WIDTH, trouble->next);
+			  trouble->is_command ? ROLE_COMMAND : ROLE_TEXT, SPACE_SIGN + STEP_WIDTH,
+			  trouble->next);
 	if (trouble->note != NULL)
 		page_tail(&page, ROLE_DIM, trouble->note);
 	page_limit(&page, (size_t)rect.height);
@@ -681,7 +679,7 @@ static void draw_more(const struct plan *plan, struct surface *surface, struct r
 	int more = plan->count - plan->shown;
 	int critical = 0;
 	for (int i = plan->shown; i < plan->count; i++)
-		critical += plan->items[i].problem->severity == SEVERITY_CRITICAL;
+		critical += plan->items[i].item.severity == SEVERITY_CRITICAL;
 	if (critical > 0)
 		surface_printf(surface, rect, rect.x + SPACE_SIGN, y, ROLE_CRITICAL,
 			       "+%d more, %d critical", more, critical);
@@ -699,11 +697,10 @@ static bool is_gone(const struct picture *picture)
 }
 
 /* What somebody knows of is dimmed, and what is old; not that it is old. */
-static enum role trouble_role(const struct problem *problem, bool gone)
+static enum role trouble_role(const struct item *item, bool gone)
 {
-	bool old = gone && problem->id != PROBLEM_CLUSTER_UNREACHABLE;
-	return old || is_acked(problem) ? ROLE_DIM
-					: role_of_sign(mark_of_severity(problem->severity));
+	bool old = gone && item->cause->id != PROBLEM_CLUSTER_UNREACHABLE;
+	return old || item->is_acked ? ROLE_DIM : role_of_sign(mark_of_severity(item->severity));
 }
 
 void troubles_draw(const struct picture *picture, struct surface *surface, struct rect rect)
@@ -713,7 +710,7 @@ void troubles_draw(const struct picture *picture, struct surface *surface, struc
 	int y = rect.y;
 	for (int i = 0; i < plan.shown; i++) {
 		const struct trouble *trouble = &plan.items[i];
-		enum role role = trouble_role(trouble->problem, gone);
+		enum role role = trouble_role(&trouble->item, gone);
 		y += draw_big(&trouble->big, surface, rect, y, role);
 		y += draw_second(trouble, surface, rect, y, role);
 		draw_plain(trouble, picture, role, surface,

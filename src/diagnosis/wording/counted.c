@@ -7,7 +7,6 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/text.h"
 #include "diagnosis/wording/unchecked.h"
 #include "diagnosis/wording/unread.h"
@@ -181,28 +180,4 @@ const char *counted_unchecked_of_all(const struct world *world, struct arena *ar
 			       : arena_printf(arena, "%s, %s in %zu", text, name, counts[part]);
 	}
 	return text;
-}
-
-void counted_problems(struct bytes *out, const struct problems *problems,
-		      const struct problem *told)
-{
-	static const struct {
-		enum severity severity;
-		const char *one;
-		const char *many;
-	} words[] = {
-		{ SEVERITY_CRITICAL, "critical", "critical" },
-		{ SEVERITY_WARNING, "warning", "warnings" },
-		{ SEVERITY_UNKNOWN, "unknown", "unknown" },
-	};
-	bool first = true;
-	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
-		bool more = told != NULL && told->severity == words[i].severity;
-		size_t count = problems->lines[words[i].severity] - more;
-		if (count == 0)
-			continue;
-		bytes_printf(out, "%s%zu %s%s", first ? "" : ", ", count, more ? "more " : "",
-			     count == 1 ? words[i].one : words[i].many);
-		first = false;
-	}
 }

@@ -30,8 +30,3 @@ const char *counted_unchecked(const struct cluster *cluster, const struct proble
 
 /* The same for several clusters: "corosync not checked in 2, HAProxy in 1". */
 const char *counted_unchecked_of_all(const struct world *world, struct arena *arena);
-
-/* Appends "2 critical, 1 warning": the lines of the problems, without effects and informational ones; nothing if there are
- * none. `told` is not counted, since it is shown beside the others: "1 more critical"; may be NULL. */
-void counted_problems(struct bytes *out, const struct problems *problems,
-		      const struct problem *told);

@@ -8,8 +8,10 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/wording/activity.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
 
@@ -28,6 +30,7 @@ struct item item_of_incident(const struct problems *problems, const struct live_
 		.severity = incident->severity,
 		.since_ms = incident->began_ms >= 0 ? incident->began_ms : cause->since_ms,
 		.is_current = is_current,
+		.is_first = incident == live_incident_first(problems),
 		.is_acked = incident->is_acked,
 		.is_standing = incident->phase == LIVE_STANDING,
 		.is_recovering = incident->phase == LIVE_RECOVERING && !incident->place.is_passing,
@@ -37,12 +40,14 @@ struct item item_of_incident(const struct problems *problems, const struct live_
 struct item item_of_problem(const struct problems *problems, size_t index)
 {
 	const struct problem *problem = &problems->items[index];
+	const struct live_incident *first = live_incident_first(problems);
 	return (struct item){ .problems = problems,
 			      .cause = problem,
 			      .lead = index,
 			      .severity = problem->severity,
 			      .since_ms = problem->since_ms,
 			      .is_current = true,
+			      .is_first = index == (first == NULL ? 0 : first->lead),
 			      .is_acked = problem->acked_until_ms > 0,
 			      .is_alone = true };
 }
@@ -77,6 +82,55 @@ struct item item_next(const struct item *item)
 	return item_find_notice(item->problems, 0);
 }
 
+const struct live_incident *item_last_incident(const struct problems *problems)
+{
+	const struct live_incident *first = live_incident_first(problems);
+	if (first != NULL && first->phase != LIVE_STANDING)
+		return NULL;
+	return live_incident_last_ended(problems);
+}
+
+const char *item_summary(const struct live_incident *incident, struct arena *arena)
+{
+	const bool is_recent =
+		incident->began_ms >= 0 && incident->ended_ms - incident->began_ms < CLOCK_HOUR_MS;
+	return arena_printf(
+		arena, "%s%s %s", is_recent ? "" : "until ",
+		CLOCK_LOCAL(is_recent ? incident->began_ms : incident->ended_ms, CLOCK_MINUTES),
+		headline_summary(incident, arena));
+}
+
+size_t item_next_root(const struct item *item, size_t root, size_t visited)
+{
+	if (item->is_alone)
+		return PROBLEM_NO_CAUSE;
+	if (item->incident != NULL)
+		return visited < item->incident->root_count ? item->incident->roots[visited]
+							    : PROBLEM_NO_CAUSE;
+	return item_is_group(item) ? problem_group_next(item->problems, root) : PROBLEM_NO_CAUSE;
+}
+
+bool item_is_group(const struct item *item)
+{
+	return item->is_current && !item->is_alone &&
+	       problem_group_size(item->problems, item->lead) > 1;
+}
+
+bool item_covers(const struct item *item, size_t root)
+{
+	const struct problem_group *groups = item->problems->groups;
+	if (item_is_group(item))
+		return groups[root].first == groups[item->lead].first;
+	return item->is_current && root == item->lead;
+}
+
+const char *item_activity(const struct item *item, struct arena *arena)
+{
+	if (item->incident == NULL)
+		return activity_of_problem(item->problems, item->lead, arena);
+	return activity_of_incident(item->problems, item->incident, arena);
+}
+
 struct statement item_statement(const struct item *item)
 {
 	if (item->is_alone)
@@ -93,9 +147,27 @@ struct statement item_statement(const struct item *item)
 	return said;
 }
 
+const char *item_text(const struct item *item, struct arena *arena)
+{
+	if (item->incident == NULL && !item_is_group(item))
+		return item->cause->text;
+	const struct statement said = item_statement(item);
+	return sentence_whole(&said, arena);
+}
+
 struct statement item_subject(const struct item *item)
 {
 	return item->incident == NULL ? item_statement(item) : headline_subject(item->incident);
+}
+
+const char *item_detail(const struct item *item, const struct statement *said, struct arena *arena)
+{
+	const struct live_incident *incident = item->incident;
+	/* Of a node or a resource, the two would begin with nearly the same words. */
+	if (incident != NULL && !item->is_recovering && incident->place.at.kind == THING_BACKEND &&
+	    headline_is_general(incident))
+		return sentence_whole(said, arena);
+	return sentence_rest(said, arena);
 }
 
 static const char *item_drop_words(const char *text, int columns, struct arena *arena)

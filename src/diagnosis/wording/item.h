@@ -15,10 +15,11 @@ struct item {
 	enum severity severity;
 	int64_t since_ms; /* or -1 */
 	bool is_current; /* `lead` is the cause */
+	bool is_first; /* `problems->impact` is about it */
 	bool is_acked;
 	bool is_standing;
 	bool is_recovering; /* the cause is gone, so its words no longer apply */
-	bool is_alone; /* it does not stand for similar problems */
+	bool is_alone; /* it stands for no root but `lead` */
 };
 
 /* Without another item, the result has no `cause`. `problems` may be NULL. */
@@ -31,11 +32,36 @@ struct item item_next(const struct item *item);
 struct item item_of_incident(const struct problems *problems, const struct live_incident *incident);
 struct item item_of_problem(const struct problems *problems, size_t index);
 
+/* The incident that ended last, as long as only standing risks are open; or NULL. */
+const struct live_incident *item_last_incident(const struct problems *problems);
+
+/* "22:42 controller-1 was lost; 11 services were down for 8s" */
+const char *item_summary(const struct live_incident *incident, struct arena *arena);
+
+/* Visits the index of each of its root causes, `lead` first. */
+#define ITEM_FOREACH_ROOT(root, item) \
+	for (size_t visited = 1, root = (item)->lead; (root) != PROBLEM_NO_CAUSE; \
+	     (root) = item_next_root(item, root, visited++))
+size_t item_next_root(const struct item *item, size_t root, size_t visited);
+
+/* Whether its statement covers a root. The others are folded below it. */
+bool item_covers(const struct item *item, size_t root);
+
+/* Whether its statement covers several. */
+bool item_is_group(const struct item *item);
+
+/* What Pacemaker is doing about it, unless its statement says so; or NULL. */
+const char *item_activity(const struct item *item, struct arena *arena);
+
 /* What is wrong and why, for all problems that share its line. */
 struct statement item_statement(const struct item *item);
+const char *item_text(const struct item *item, struct arena *arena);
 
 /* What broke, as the headline says it. */
 struct statement item_subject(const struct item *item);
+
+/* What `said`, which is its statement or a part of it, adds to its subject; or "". */
+const char *item_detail(const struct item *item, const struct statement *said, struct arena *arena);
 
 /* Its headline. To fit, it loses names of a list, the impact, and then words, but never part of one. */
 const char *item_headline(const struct item *item, int columns, struct arena *arena);

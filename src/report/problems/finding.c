@@ -69,6 +69,15 @@ static const struct problem *finding_first_of_path(const struct world_cluster *w
 	return found;
 }
 
+/* The index of a problem, or of an incident's lead. Beyond the last one if there is none. */
+static size_t finding_index(const struct world_cluster *wc, const struct subject *subject)
+{
+	if (subject->kind == SUBJECT_PROBLEM)
+		return table_find_subject(&problems_table, wc, subject);
+	const struct live_incident *incident = live_incident_find(wc->problems, subject->key);
+	return incident == NULL ? PROBLEM_NO_CAUSE : incident->lead;
+}
+
 const struct problem *finding_worst_problem(const struct world_cluster *wc,
 					    const struct subject *subject, bool command)
 {
@@ -79,8 +88,8 @@ const struct problem *finding_worst_problem(const struct world_cluster *wc,
 		return NULL;
 	if (subject->kind == SUBJECT_PATH)
 		return finding_first_of_path(wc, subject->key, command);
-	if (subject->kind == SUBJECT_PROBLEM) {
-		size_t row = table_find_subject(&problems_table, wc, subject);
+	if (subject->kind == SUBJECT_PROBLEM || subject->kind == SUBJECT_INCIDENT) {
+		const size_t row = finding_index(wc, subject);
 		if (row >= problems->count)
 			return NULL;
 		found = problem_with_steps(&problems->items[row]);
@@ -138,7 +147,8 @@ const char *finding_text(const struct world_cluster *wc, const struct problem *p
 	const struct problems *problems = wc->problems;
 	const struct stamp since = { .ms = problem->since_ms };
 	const size_t index = (size_t)(problem - problems->items);
-	const struct problem_card card = problem_card(wc, index, now_ms, arena);
+	const struct item item = item_of_problem(problems, index);
+	const struct problem_card card = problem_card(wc, &item, now_ms, arena);
 	finding_add_sentence(&text, "", problem, arena);
 	finding_add_line(&text, "cluster", wc->name, arena);
 	finding_add_line(&text, "since", stamp_words(&since, now_ms, when, sizeof(when)), arena);

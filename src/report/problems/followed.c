@@ -102,23 +102,37 @@ bool followed_is_folded(const struct problems *problems, size_t effect)
 {
 	const struct problem *p = &problems->items[effect];
 	return p->id == PROBLEM_RESOURCE_FAILED && p->kind == PROBLEM_SIGN &&
+	       p->cause != PROBLEM_NO_CAUSE &&
 	       problems->items[p->cause].id == PROBLEM_RESOURCE_FAILED;
 }
 
-size_t followed_problems(const struct problems *problems, size_t cause, struct arena *arena,
-			 struct effect_line out[FOLLOWED_MAX])
+size_t followed_begin(const struct item *item, size_t root)
 {
-	struct effect_group groups[FOLLOWED_MAX];
-	size_t count = 0;
-	size_t end = problem_effects_end(problems, cause);
-	/* If there are too many kinds, those that people notice come first. */
-	for (int felt = 1; felt >= 0; felt--) {
-		for (size_t i = cause + 1; i < end; i++) {
-			if ((problems->items[i].kind <= PROBLEM_LESS) == (felt == 1) &&
+	return item_covers(item, root) ? root + 1 : root;
+}
+
+static size_t followed_add_all(struct effect_group groups[FOLLOWED_MAX], size_t count,
+			       const struct item *item, bool felt, struct arena *arena)
+{
+	const struct problems *problems = item->problems;
+	ITEM_FOREACH_ROOT (root, item) {
+		const size_t end = problem_effects_end(problems, root);
+		for (size_t i = followed_begin(item, root); i < end; i++) {
+			if ((problems->items[i].kind <= PROBLEM_LESS) == felt &&
 			    !followed_is_folded(problems, i))
 				count = followed_add(groups, count, &problems->items[i], arena);
 		}
 	}
+	return count;
+}
+
+size_t followed_problems(const struct item *item, struct arena *arena,
+			 struct effect_line out[FOLLOWED_MAX])
+{
+	struct effect_group groups[FOLLOWED_MAX];
+	/* If there are too many kinds, those that people notice come first. */
+	size_t count = followed_add_all(groups, 0, item, true, arena);
+	count = followed_add_all(groups, count, item, false, arena);
 	for (size_t i = 1; i < count; i++) {
 		struct effect_group group = groups[i];
 		size_t at = i;
@@ -131,17 +145,20 @@ size_t followed_problems(const struct problems *problems, size_t cause, struct a
 	return count;
 }
 
-size_t followed_count(const struct problems *problems, size_t cause)
+size_t followed_count(const struct item *item)
 {
-	const struct problem *problem = &problems->items[cause];
+	const struct problem *problem = item->cause;
 	size_t left = 0;
-	for (size_t i = cause + 1, end = problem_effects_end(problems, cause); i < end; i++)
-		left += !followed_is_folded(problems, i);
+	ITEM_FOREACH_ROOT (root, item) {
+		const size_t end = problem_effects_end(item->problems, root);
+		for (size_t i = followed_begin(item, root); i < end; i++)
+			left += !followed_is_folded(item->problems, i);
+	}
 	if (left == 0 || !followed_can_include(problem))
 		return left;
 	struct effect_line followed[FOLLOWED_MAX];
 	struct arena *arena = arena_new();
-	size_t count = followed_problems(problems, cause, arena, followed);
+	size_t count = followed_problems(item, arena, followed);
 	for (size_t i = 0; i < count; i++)
 		left -= followed_repeats(&followed[i], problem) ? followed[i].count : 0;
 	arena_free(arena);

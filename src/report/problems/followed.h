@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The effects of a problem, the most important first: what stops or gets weaker, then what only reports the same from another layer. Equal
+/* What is folded below an item, its other roots and all effects, the most important first: what stops or gets weaker, then what only reports the same from another layer. Equal
  * effects on several things share a line. */
 
 #pragma once
@@ -10,7 +10,7 @@
 #include <stddef.h>
 
 #include "base/arena.h"
-#include "model/problem.h"
+#include "diagnosis/wording/item.h"
 
 /* More kinds than any screen shows. */
 #define FOLLOWED_MAX 12
@@ -23,8 +23,11 @@ struct effect_line {
 	const char *brief; /* the same without names and reasons */
 };
 
+/* Where the problems below an item begin, for one of its roots. They last until problem_effects_end(). */
+size_t followed_begin(const struct item *item, size_t root);
+
 /* Returns the number of lines; problems beyond them are left out. */
-size_t followed_problems(const struct problems *problems, size_t cause, struct arena *arena,
+size_t followed_problems(const struct item *item, struct arena *arena,
 			 struct effect_line out[FOLLOWED_MAX]);
 
 /* Whether summaries omit an effect: a part of a replica that has failed with its container. */
@@ -34,8 +37,8 @@ bool followed_is_folded(const struct problems *problems, size_t effect);
  * needs no line below that of its resource. */
 bool followed_repeats(const struct effect_line *followed, const struct problem *cause);
 
-/* The number of effects of a problem, without those that only repeat it. */
-size_t followed_count(const struct problems *problems, size_t cause);
+/* The number of problems below an item, without those that only repeat it. */
+size_t followed_count(const struct item *item);
 
 /* " (+3 effects)", for the end of a line that does not show them; "" for none. */
 const char *followed_note(size_t count, struct arena *arena);

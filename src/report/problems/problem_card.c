@@ -11,6 +11,10 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/events.h"
+#include "diagnosis/path/graph.h"
+#include "diagnosis/wording/activity.h"
+#include "diagnosis/wording/headline.h"
+#include "diagnosis/wording/item_impact.h"
 #include "model/problem.h"
 #include "model/reason.h"
 #include "model/remedy.h"
@@ -21,12 +25,14 @@
 /* An event this much older than a problem is of an earlier one. */
 #define BEGIN_MS INT64_C(600000)
 
-const char *problem_card_known(const struct problem *problem, int64_t now_ms, struct arena *arena)
+const char *problem_card_known(const struct item *item, int64_t now_ms, struct arena *arena)
 {
 	struct bytes words = { 0 };
-	if (problem->acked_until_ms <= 0)
+	if (!item->is_acked)
 		return NULL;
-	problem_ack_words(problem, now_ms, &words);
+	if (item->lead == PROBLEM_NO_CAUSE)
+		return "acknowledged";
+	problem_ack_words(&item->problems->items[item->lead], now_ms, &words);
 	return arena_take(arena, &words);
 }
 
@@ -151,41 +157,104 @@ static const char *problem_card_note(const struct world_cluster *wc, const struc
 	return note == NULL ? NULL : arena_printf(arena, "(%s)", note);
 }
 
-struct problem_card problem_card(const struct world_cluster *wc, size_t index, int64_t now_ms,
-				 struct arena *arena)
+/* Whether a change, the incident or the path explains what the examination of a host does not. */
+static bool problem_card_is_explained(const struct item *item)
 {
-	const struct problem *problem = problem_with_steps(&wc->problems->items[index]);
+	const struct path *path = item->problems->path;
+	const struct live_incident *incident = item->incident;
+	if (incident == NULL)
+		incident = live_incident_of(item->problems, item->cause);
+	if (item->cause->change != NULL ||
+	    (incident != NULL && (incident->place.is_explained || incident->is_waiting)))
+		return true;
+	const char *backend = item->cause->about.proxy;
+	const uint32_t service =
+		path == NULL || backend == NULL ? PATH_NONE : path_service(path, backend);
+	const uint32_t root = service == PATH_NONE ? PATH_NONE : path_root_cause(path, service);
+	return root != PATH_NONE && path_hop(path, root)->fault == FAULT_READ_ONLY;
+}
+
+static const char *problem_card_explain(const struct world_cluster *wc, const struct item *item,
+					struct arena *arena)
+{
+	if (item->is_recovering)
+		return headline_summary(item->incident, arena);
+	const char *logged = problem_card_why(wc, item->cause, arena);
+	/* Saved files and recordings have no hosts to examine. */
+	if (logged != NULL || wc->snapshot->service_count == 0 || problem_card_is_explained(item))
+		return logged;
+	return reason_unknown_text(item->cause->reason, arena);
+}
+
+static void problem_card_add_steps(struct problem_card *card, const struct world_cluster *wc,
+				   size_t lead, struct arena *arena)
+{
+	if (lead == PROBLEM_NO_CAUSE) {
+		card->step = "next";
+		card->otherwise = "wait: no fault is left, and holter is confirming the recovery";
+		return;
+	}
+	const struct problem *problem = &wc->problems->items[lead];
+	if (problem_command(problem) == NULL && PROBLEM_OTHERWISE(problem) == NULL)
+		return;
+	card->undoes = problem_card_undoes(problem, card->by);
+	card->step = card->undoes ? "undo" : "next";
+	card->note = problem_card_note(wc, problem, card->undoes, arena);
+	card->command = problem_command(problem);
+	card->otherwise = arena_strdup(arena, PROBLEM_OTHERWISE(problem));
+	card->otherwise_command = problem_otherwise_command(problem);
+}
+
+/* The statement of a lost node goes on with the state of its fencing, so only the timing is missing. */
+static void problem_card_move_fencing(struct problem_card *card, const struct item *item,
+				      struct arena *arena)
+{
+	const struct running_transition *transition = item->problems->transition;
+	const char *timing = NULL;
+	if (transition != NULL && transition->awaited.resource == NULL &&
+	    same_text(transition->awaited.node, item->cause->about.name))
+		timing = activity_statement(transition, arena).reason;
+	if (item->is_current)
+		card->cluster =
+			text_or(card->said.also.count > 0 ? card->said.whys : NULL, card->said.why);
+	if (item->is_current && timing != NULL)
+		card->cluster = arena_printf(arena, "%s (%s)", card->cluster, timing);
+	card->said.why = card->said.whys = NULL;
+}
+
+struct problem_card problem_card(const struct world_cluster *wc, const struct item *item,
+				 int64_t now_ms, struct arena *arena)
+{
+	const struct problem *cause = problem_with_steps(item->cause);
 	struct problem_card card = {
-		.users = index == 0 ? wc->problems->users : NULL,
-		.known = problem_card_known(problem, now_ms, arena),
-		.why = problem_card_why(wc, problem, arena),
-		.differs = trait_describe_differences(problem->differences,
-						      problem->difference_count, arena),
-		.by = problem_card_by(wc, index, arena),
+		.said = item_impact_statement(item, arena),
+		.users = item_impact_text(item, arena),
+		.cluster = item_activity(item, arena),
+		.known = problem_card_known(item, now_ms, arena),
+		.why = problem_card_explain(wc, item, arena),
+		.differs = trait_describe_differences(cause->differences, cause->difference_count,
+						      arena),
+		.by = item->lead == PROBLEM_NO_CAUSE ? NULL
+						     : problem_card_by(wc, item->lead, arena),
 		.step = "",
 	};
-	/* Saved files and recordings have no hosts to examine. */
-	if (card.why == NULL && wc->snapshot->service_count > 0)
-		card.why = reason_unknown_text(problem->reason, arena);
-	if (clock_stands() ||
-	    (problem_command(problem) == NULL && PROBLEM_OTHERWISE(problem) == NULL))
-		return card;
-	const bool undoes = problem_card_undoes(problem, card.by);
-	card.undoes = undoes;
-	card.step = undoes ? "undo" : "next";
-	card.note = problem_card_note(wc, problem, undoes, arena);
-	card.command = problem_command(problem);
-	card.otherwise = arena_strdup(arena, PROBLEM_OTHERWISE(problem));
+	if (cause->id == PROBLEM_NODE_UNCLEAN && card.said.why != NULL && item->incident != NULL &&
+	    item->incident->place.is_lost_node)
+		problem_card_move_fencing(&card, item, arena);
+	if (!clock_stands())
+		problem_card_add_steps(&card, wc, item->lead, arena);
 	return card;
 }
 
-char *problem_card_age(const struct problem *problem, int64_t now_ms, char *out, size_t size)
+char *problem_card_age(const struct item *item, int64_t now_ms, char *out, size_t size)
 {
-	int64_t age_ms = problem->since_ms == CLOCK_UNKNOWN ? 0 : now_ms - problem->since_ms;
+	int64_t age_ms = item->since_ms == CLOCK_UNKNOWN ? 0 : now_ms - item->since_ms;
 	out[0] = '\0';
 	if (age_ms < 1000)
 		return out;
-	if (problem->over)
+	if (item->is_recovering)
+		snprintf(out, size, " (began %s %s)", CLOCK_AGO(age_ms), clock_ago_word());
+	else if (item->cause->over)
 		snprintf(out, size, " (%s %s)", CLOCK_AGO(age_ms), clock_ago_word());
 	else
 		snprintf(out, size, " (for %s)", CLOCK_AGO(age_ms));

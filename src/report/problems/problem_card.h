@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The details below the headline of a problem, the same for every output. The words are chosen here once; an output only places them. */
+/* The details below the headline of an item, the same for every output. The words are chosen here once; an output only places them. */
 
 #pragma once
 
@@ -9,23 +9,25 @@
 #include <stdint.h>
 
 #include "base/arena.h"
+#include "diagnosis/wording/item.h"
 #include "model/world.h"
-
-struct problem;
-struct remedy_step;
 
 /* NULL: there is nothing to show. Texts live as long as the problems and the arena. */
 struct problem_card {
-	const char *users; /* what people lose, if anything; only for the first problem */
+	struct statement said; /* without what `users` and `cluster` say */
+	const char *users; /* who is affected */
+	const char *cluster; /* what Pacemaker is doing, or has to do */
 	const char *known; /* who has acknowledged it */
-	const char *why; /* the reason in the nodes' logs, or that the cause is unknown */
+	const char *
+		why; /* the reason in the nodes' logs, what it recovers from, or that the cause is unknown */
 	const char *differs; /* what has changed at the broken hop, or is unlike its peers */
 	const char *by; /* the person whose work the command would undo */
 	const char *step; /* "next"; "undo" for a person's work; "": nothing to do */
 	bool undoes; /* the command undoes a person's work */
 	const char *command;
 	const char *note; /* after the command: "(if unintended)" */
-	const char *otherwise; /* other steps, or the only ones: see problem_otherwise_words() */
+	const char *otherwise; /* other steps, or the only ones */
+	const char *otherwise_command; /* that they lead up to */
 };
 
 /* Where a command is to be typed, if the cluster is read over ssh or several are shown: "on node1". Returns `out`; NULL: here, or
@@ -33,16 +35,16 @@ struct problem_card {
 const char *problem_card_place(const struct world_cluster *wc, const struct remedy_step *step,
 			       char *out, size_t size);
 
-/* The card of the problem with this index. A past state has no step, since nobody can change it any more. */
-struct problem_card problem_card(const struct world_cluster *wc, size_t index, int64_t now_ms,
-				 struct arena *arena);
+/* A past state has no step, since nobody can change it any more. */
+struct problem_card problem_card(const struct world_cluster *wc, const struct item *item,
+				 int64_t now_ms, struct arena *arena);
 
 /* The label of that problem's command: "undo" for a person's work, else "next". */
 const char *problem_card_step(const struct world_cluster *wc, size_t index, struct arena *arena);
 
 /* "ack by ann until 21:15"; NULL: nobody has acknowledged it. */
-const char *problem_card_known(const struct problem *problem, int64_t now_ms, struct arena *arena);
+const char *problem_card_known(const struct item *item, int64_t now_ms, struct arena *arena);
 
 /* " (for 3 min)"; " (3 min ago)" if it is over, and " (3 min before)" in a past state; "" if it has just begun, or the time is not known.
  * Returns `out`. */
-char *problem_card_age(const struct problem *problem, int64_t now_ms, char *out, size_t size);
+char *problem_card_age(const struct item *item, int64_t now_ms, char *out, size_t size);

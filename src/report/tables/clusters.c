@@ -7,7 +7,6 @@
 #include <stdio.h>
 
 #include "base/attr.h"
-#include "diagnosis/wording/sentence.h"
 #include "model/problem.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
@@ -143,7 +142,7 @@ CELL(get_problem)
 	const struct verdict verdict = verdict_of(cluster_at(wc, row), arena);
 	scratch[0] = '\0';
 	cell_append(scratch, SCRATCH_SIZE, "",
-		    verdict.worst != NULL ? verdict.worst->text : verdict.text);
+		    verdict.first.cause != NULL ? item_text(&verdict.first, arena) : verdict.text);
 	arena_free(arena);
 	return cell_text(scratch);
 }
@@ -167,7 +166,7 @@ static const struct column columns[] = {
 	{ "labels", "LABELS", 24, 40, 0, 6, ALIGN_LIST, get_labels, NULL },
 };
 
-/* A problem in whole clauses. */
+/* The headline, where the whole sentence does not fit. */
 static const char *shorter(const struct world_cluster *wc, size_t row, size_t column, int width,
 			   char *scratch)
 {
@@ -176,11 +175,10 @@ static const char *shorter(const struct world_cluster *wc, size_t row, size_t co
 	struct arena *arena = arena_new();
 	const struct verdict verdict = verdict_of(cluster_at(wc, row), arena);
 	scratch[0] = '\0';
-	if (verdict.worst != NULL)
-		cell_append(scratch, SCRATCH_SIZE, "",
-			    sentence_within(&verdict.worst->said, width, arena));
+	if (verdict.first.cause != NULL)
+		cell_append(scratch, SCRATCH_SIZE, "", item_headline(&verdict.first, width, arena));
 	arena_free(arena);
-	return verdict.worst != NULL ? scratch : NULL;
+	return verdict.first.cause != NULL ? scratch : NULL;
 }
 
 const struct table clusters_table = {

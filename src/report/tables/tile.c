@@ -10,6 +10,7 @@
 #include "base/map.h"
 #include "base/text.h"
 #include "diagnosis/wording/impact.h"
+#include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/placement/place.h"
 #include "model/problem.h"
@@ -236,18 +237,19 @@ struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct 
 			     .word = verdict.word,
 			     .text = verdict.text,
 			     .since_ms = CLOCK_UNKNOWN };
-	if (verdict.worst == NULL)
+	const struct item *first = &verdict.first;
+	if (first->cause == NULL)
 		return tile;
-	/* The statement includes similar problems. */
-	const struct statement *said =
-		problem_statement(wc->problems, (size_t)(verdict.worst - wc->problems->items));
-	const struct problem_rule *rule = problem_rule_of(verdict.worst->id);
-	tile.brief = rule == NULL ? NULL : rule->brief;
-	const char *users = wc->problems->users;
-	tile.text = tile_add_users(sentence_whole(said, arena), users, arena);
-	users = users == NULL ? NULL : text_or(impact_short(&wc->problems->impact, arena), users);
-	tile.thought = tile_add_users(sentence_head(said, arena), users, arena);
-	tile.since_ms = verdict.worst->since_ms;
-	tile.impact = &wc->problems->impact;
+	const struct statement subject = item_subject(first);
+	const struct problem_rule *rule = problem_rule_of(first->cause->id);
+	const char *users = item_impact_text(first, arena);
+	if (rule != NULL)
+		tile.brief = first->is_recovering ? "RECOVERING" : rule->brief;
+	tile.since_ms = first->since_ms;
+	tile.text = tile_add_users(item_text(first, arena), users, arena);
+	tile.impact = item_impact(first);
+	if (tile.impact != NULL)
+		users = text_or(impact_short(tile.impact, arena), users);
+	tile.thought = tile_add_users(sentence_head(&subject, arena), users, arena);
 	return tile;
 }

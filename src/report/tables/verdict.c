@@ -14,7 +14,9 @@
 #include "base/zone.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/wording/counted.h"
-#include "diagnosis/wording/item.h"
+#include "diagnosis/wording/headline.h"
+#include "diagnosis/wording/impact.h"
+#include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
 #include "diagnosis/wording/unread.h"
 #include "model/day.h"
@@ -107,6 +109,16 @@ const char *source_words(const struct snapshot_source *source, int64_t now_ms, c
 	return out;
 }
 
+/* An application that is no incident yet, but not OK either; or NULL. */
+static const struct application *verdict_find_held(const struct world_cluster *wc)
+{
+	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->application_count; i++) {
+		if (words_application_is_held(wc, &wc->cluster->applications[i]))
+			return &wc->cluster->applications[i];
+	}
+	return NULL;
+}
+
 enum mark verdict_mark(const struct world_cluster *wc)
 {
 	if (wc == NULL || !snapshot_has_source(wc->snapshot))
@@ -116,7 +128,7 @@ enum mark verdict_mark(const struct world_cluster *wc)
 	const enum mark mark = mark_of_severity(wc->problems->verdict);
 	if (wc->problems->verdict > SEVERITY_INFO)
 		return mark;
-	return world_awaited(wc) != NULL ? MARK_BUSY : mark;
+	return world_awaited(wc) != NULL || verdict_find_held(wc) != NULL ? MARK_BUSY : mark;
 }
 
 /* When users were hit in the day before this moment; NULL: never. */
@@ -169,6 +181,12 @@ static void verdict_judge_calm_past(const struct world_cluster *wc, struct arena
 /* What is known where nothing is wrong. */
 static void judge_calm(const struct world_cluster *wc, struct arena *arena, struct verdict *verdict)
 {
+	const struct application *held = verdict_find_held(wc);
+	if (held != NULL) {
+		verdict->word = "CHECKING";
+		verdict->text = arena_printf(arena, "%s: %s", held->title, held->text);
+		return;
+	}
 	const struct snapshot_source *awaited = world_awaited(wc);
 	if (awaited == NULL) {
 		/* Below stands which checks fail: that is something, and nobody misses anything yet. */
@@ -222,7 +240,7 @@ struct verdict verdict_of(const struct world_cluster *wc, struct arena *arena)
 		judge_calm(wc, arena, &verdict);
 	} else if (item_first(problems).cause != NULL) {
 		verdict.text = item_counts(problems, NULL, arena);
-		verdict.worst = problems->count > 0 ? &problems->items[0] : NULL;
+		verdict.first = item_first(problems);
 		verdict.unread = unread_describe(wc->cluster, arena);
 	}
 	return verdict;
@@ -238,18 +256,72 @@ static const char *verdict_unread(const struct verdict *verdict, int columns, st
 	return text_width(whole) <= columns ? whole : brief;
 }
 
-const char *verdict_line(const struct verdict *verdict, const struct problems *problems,
-			 int columns, struct arena *arena)
+const char *verdict_state(const struct verdict *verdict, struct arena *arena)
 {
-	const struct item first = item_first(problems);
-	if (verdict->worst == NULL && (first.cause == NULL || problems->count > 0))
+	const struct item *first = &verdict->first;
+	if (first->cause == NULL || first->severity >= first->problems->verdict)
+		return verdict->word;
+	struct item worst = *first;
+	while (worst.cause != NULL && worst.severity < first->problems->verdict)
+		worst = item_next(&worst);
+	if (worst.cause == NULL)
+		return verdict->word;
+	return arena_printf(arena, "%s %s, %s", verdict->word,
+			    worst.is_standing ? "risk" : "elsewhere",
+			    verdict_word(first->severity));
+}
+
+/* Appends a part whole or not at all. It may be NULL or empty. */
+static const char *verdict_append(const char *line, const char *part, int columns,
+				  struct arena *arena)
+{
+	if (part == NULL || part[0] == '\0')
+		return line;
+	const char *longer = arena_printf(arena, "%s · %s", line, part);
+	return text_width(longer) <= columns ? longer : line;
+}
+
+/* The impact for a headline that has none, in short if the columns require it; or NULL. */
+static const char *verdict_impact(const struct item *item, int columns, struct arena *arena)
+{
+	const struct impact *impact = item_impact(item);
+	if (impact == NULL ||
+	    (item->incident != NULL &&
+	     headline_impact(item->problems->incidents, item->incident, arena) != NULL))
+		return NULL;
+	const char *users = item->problems->users;
+	if (text_width(users) > columns)
+		users = impact_short(impact, arena);
+	return users != NULL && text_width(users) <= columns ? users : NULL;
+}
+
+/* Adds what a card would say. The impact is worth more than the reason, except for a standing risk. */
+static const char *verdict_explain(const char *line, const struct item *item, int columns,
+				   struct arena *arena)
+{
+	const int dot = text_width(" · ");
+	const char *impact = verdict_impact(item, columns - text_width(line) - dot, arena);
+	const int kept = impact == NULL || item->is_standing ? 0 : text_width(impact) + dot;
+	const struct statement said =
+		impact == NULL ? item_statement(item) : item_impact_statement(item, arena);
+	line = verdict_append(line, item_detail(item, &said, arena), columns - kept, arena);
+	return verdict_append(line, impact, columns, arena);
+}
+
+const char *verdict_line(const struct verdict *verdict, int columns, struct arena *arena)
+{
+	const struct item *first = &verdict->first;
+	if (first->cause == NULL)
 		return arena_printf(arena, "%s  %s", verdict->word, verdict->text);
+	const char *state = verdict_state(verdict, arena);
+	const char *others = item_counts(first->problems, first, arena);
+	const int kept = others[0] == '\0' ? 0 : text_width(" · ") + text_width(others);
 	const char *line =
-		arena_printf(arena, "%s  %s", verdict->word,
-			     item_headline(&first, columns - text_width(verdict->word) - 2, arena));
-	const char *others = item_counts(problems, &first, arena);
-	if (others[0] != '\0' && text_width(line) + 3 + text_width(others) <= columns)
-		line = arena_printf(arena, "%s · %s", line, others);
+		arena_printf(arena, "%s  %s", state,
+			     item_headline(first, columns - text_width(state) - 2, arena));
+	if (!verdict->is_explained)
+		line = verdict_explain(line, first, columns - kept, arena);
+	line = verdict_append(line, others, columns, arena);
 	return arena_printf(arena, "%s%s", line,
 			    verdict_unread(verdict, columns - text_width(line), arena));
 }
@@ -283,7 +355,7 @@ struct verdict verdict_of_all(const struct world *world, struct arena *arena)
 			names[all.count++] = world->clusters[i].name;
 	}
 	bool well = mark_severity(worst.mark) < SEVERITY_INFO;
-	worst.worst = NULL;
+	worst.first.cause = NULL;
 	worst.text = well && all.count == world->count
 			     ? arena_printf(arena, "all %zu clusters", world->count)
 			     : arena_printf(arena, "%zu of %zu clusters: %s", all.count,
@@ -318,9 +390,10 @@ const char *verdict_other(const struct world *world, struct arena *arena)
 		return NULL;
 	const struct world_cluster *wc = &world->clusters[other];
 	const struct verdict verdict = verdict_of(wc, arena);
-	return verdict.worst == NULL ? NULL
-				     : arena_printf(arena, "%s: %s", wc->name,
-						    sentence_head(&verdict.worst->said, arena));
+	if (verdict.first.cause == NULL)
+		return NULL;
+	const struct statement said = item_subject(&verdict.first);
+	return arena_printf(arena, "%s: %s", wc->name, sentence_head(&said, arena));
 }
 
 bool source_is_lost(const struct snapshot_source *source, int64_t now_ms)
@@ -342,23 +415,24 @@ static bool is_lost_with_worst(const struct problems *problems,
 		return false;
 	while (problems->items[at].cause != PROBLEM_NO_CAUSE)
 		at = problems->items[at].cause;
-	return at == 0 && problems->items[0].id != PROBLEM_SOURCE_FAILED;
+	const struct item first = item_first(problems);
+	return first.is_current && at == first.lead && first.cause->id != PROBLEM_SOURCE_FAILED;
 }
 
 /* Else a second fault would be looked for, where there is none. Pacemaker says that HAProxy does not run there, unless it is the
  * cluster or the node that cannot be reached. */
-static struct statement say_lost_with_worst(const struct problem *worst,
-					    const struct snapshot_source *source, int64_t now_ms,
-					    struct arena *arena)
+static struct statement say_lost_with_worst(struct item first, const struct snapshot_source *source,
+					    int64_t now_ms, struct arena *arena)
 {
 	char age[32];
 	int64_t age_ms = fetch_age_ms(&source->status, now_ms);
+	const bool is_unreachable = first.cause->id == PROBLEM_CLUSTER_UNREACHABLE ||
+				    first.cause->id == PROBLEM_NODE_UNCLEAN ||
+				    (first.incident != NULL && first.incident->place.is_lost_node);
 	struct statement said = { .name = source->name,
 				  .verb = VERB_DOES_NOT,
-				  .state = worst->id == PROBLEM_CLUSTER_UNREACHABLE ||
-							   worst->id == PROBLEM_NODE_UNCLEAN
-						   ? "respond because of the first problem"
-						   : "respond because HAProxy is stopped" };
+				  .state = is_unreachable ? "respond because of the first problem"
+							  : "respond because HAProxy is stopped" };
 	if (age_ms >= 0)
 		said.reason = arena_printf(arena, "data %s old",
 					   clock_duration(age_ms / 1000 * 1000, age, sizeof(age)));
@@ -445,7 +519,7 @@ const struct statement *verdict_lost_saying(const struct world_cluster *wc, int6
 		return said;
 	}
 	*said = lost == 1 && lost < asked && is_lost_with_worst(wc->problems, first)
-			? say_lost_with_worst(&wc->problems->items[0], first, now_ms, arena)
+			? say_lost_with_worst(item_first(wc->problems), first, now_ms, arena)
 			: say_lost(first, lost, asked, seen, now_ms, arena);
 	return said;
 }

@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "base/arena.h"
+#include "diagnosis/wording/item.h"
 #include "model/saying.h"
 #include "model/world.h"
 #include "report/tables/table.h"
@@ -27,11 +28,11 @@ struct verdict {
 	enum mark mark;
 	const char *word; /* "CRITICAL", "OK", "READING" … */
 	const char *text; /* "2 critical, 1 warning", "no problems" … */
-	const struct problem *worst; /* that is wrong; NULL: nothing, or not known yet */
+	struct item first; /* without a `cause` if nothing is known to be wrong */
 	const char *
 		earlier; /* the end of `text` if that says when users were hit before a calm moment; or NULL */
-	const char *unread; /* with `worst`: what holter cannot see on some hosts; or NULL */
-	bool is_explained; /* the reason and the impact of `worst` are right below, so verdict_line() leaves them out */
+	const char *unread; /* with `first`: what holter cannot see on some hosts; or NULL */
+	bool is_explained; /* the reason and the impact of `first` are right below, so verdict_line() leaves them out */
 };
 
 /* The verdict on a cluster. Not to know is not to be well: while a source has not answered yet it is no OK.
@@ -47,9 +48,11 @@ enum mark verdict_mark(const struct world_cluster *wc);
 /* The first of the clusters with the highest severity; NULL: there is none. */
 const struct world_cluster *verdict_worst_cluster(const struct world *world);
 
-/* The verdict in one line that is never cut: "CRITICAL  ctl2 is UNCLEAN · 1 more critical, 2 warnings". */
-const char *verdict_line(const struct verdict *verdict, const struct problems *problems,
-			 int columns, struct arena *arena);
+/* The state in front of the headline. If something else is more severe, it has both: "CRITICAL risk, WARNING". */
+const char *verdict_state(const struct verdict *verdict, struct arena *arena);
+
+/* The verdict in one line that is never cut: "CRITICAL  ctl2 was lost · 1 more critical, 2 warnings". */
+const char *verdict_line(const struct verdict *verdict, int columns, struct arena *arena);
 
 /* That on all clusters of a world: "CRITICAL  3 of 8 clusters: berlin, bonn and ulm". */
 struct verdict verdict_of_all(const struct world *world, struct arena *arena);
@@ -57,7 +60,7 @@ struct verdict verdict_of_all(const struct world *world, struct arena *arena);
 /* How many clusters beside the current one are critical. */
 size_t verdict_others(const struct world *world);
 
-/* What is worst in the only one of these: "site6: node3 is unclean". NULL where there is none, or more. */
+/* What broke in the only one of these: "site6: node3 was lost". NULL where there is none, or more. */
 const char *verdict_other(const struct world *world, struct arena *arena);
 
 /* What is late or lost of a cluster's sources, and why the first is: "NO SOURCE IS RESPONDING: all data shown may be stale.

@@ -152,7 +152,7 @@ enum mark words_node_mark(const struct world_cluster *wc, const struct cluster_n
 	return mark;
 }
 
-bool words_application_is_shaken(const struct world_cluster *wc, const struct application *a)
+bool words_application_is_held(const struct world_cluster *wc, const struct application *a)
 {
 	const struct problems *problems = wc->problems;
 	bool is_down = problems != NULL && application_severity(a) == SEVERITY_CRITICAL;
@@ -200,8 +200,8 @@ enum mark words_application_mark(const struct world_cluster *wc, const struct ap
 {
 	if (words_application_is_read_only(wc, a))
 		return MARK_CRITICAL;
-	return words_application_is_shaken(wc, a) ? MARK_WARNING
-						  : mark_of_severity(application_severity(a));
+	return words_application_is_held(wc, a) ? MARK_WARNING
+						: mark_of_severity(application_severity(a));
 }
 
 bool words_node_lacks_quorum(const struct cluster *cluster, const struct cluster_node *node)

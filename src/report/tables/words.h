@@ -39,9 +39,6 @@ enum mark node_pacemaker_mark(const struct cluster *cluster, const struct cluste
 /* node_mark(), but CRITICAL instead of WARNING if a critical problem is about the node. */
 enum mark words_node_mark(const struct world_cluster *wc, const struct cluster_node *node);
 
-/* Whether an application is down, but perhaps only moves: not for long enough to be a problem. */
-bool words_application_is_shaken(const struct world_cluster *wc, const struct application *a);
-
 /* The state of an application in a word, which is "OK" for all that is well. */
 const char *words_application_state(const struct world_cluster *wc, const struct application *a);
 
@@ -249,3 +246,6 @@ const char *problem_otherwise_words(const struct problem *problem, struct arena 
 
 /* Whether resources still run on a side without quorum, and Pacemaker has to stop all of them. */
 bool words_resources_must_stop(const struct cluster *cluster);
+
+/* Whether it is down, but the rules are still waiting to see if that is only a takeover. */
+bool words_application_is_held(const struct world_cluster *wc, const struct application *a);

@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/wording/item_impact.h"
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/map.h"
+#include "base/same.h"
+#include "diagnosis/path/graph.h"
+#include "diagnosis/wording/impact.h"
+#include "model/cluster.h"
+#include "model/problem.h"
+
+static void item_impact_add_names(struct map *set, const struct names *names)
+{
+	for (size_t i = 0; i < names->count; i++)
+		map_set(set, names->items[i], i);
+}
+
+static struct names item_impact_subtract(const struct names *names, const struct map *set,
+					 struct arena *arena)
+{
+	const char **rest = arena_array(arena, names->count, sizeof(*rest));
+	size_t count = 0;
+	for (size_t i = 0; i < names->count; i++) {
+		if (map_get(set, names->items[i]) == MAP_NONE)
+			rest[count++] = names->items[i];
+	}
+	return (struct names){ rest, count };
+}
+
+/* The impact names a VIP by its resource or by its address. */
+static void item_impact_add_vips(struct map *set, const struct problems *problems)
+{
+	item_impact_add_names(set, &problems->impact.others);
+	for (size_t i = 0; problems->path != NULL && i < problems->path->cluster->vip_count; i++) {
+		const struct cluster_vip *vip = &problems->path->cluster->vips[i];
+		if (vip->id != NULL && map_get(set, vip->address) != MAP_NONE)
+			map_set(set, vip->id, i);
+	}
+}
+
+const struct impact *item_impact(const struct item *item)
+{
+	const struct problems *problems = item->problems;
+	if (!item->is_first || item->lead == PROBLEM_NO_CAUSE || problems->users == NULL)
+		return NULL;
+	/* The incident has not confirmed that yet. */
+	if (item->incident != NULL &&
+	    item->incident->down.count + item->incident->failing.count > 0 &&
+	    problems->impact.kind == IMPACT_ALL_UP)
+		return NULL;
+	return &problems->impact;
+}
+
+static void item_impact_append(struct bytes *out, const struct item *item,
+			       const struct names *services, const char *state, struct arena *arena)
+{
+	if (services->count == 0 ||
+	    (services->count == 1 && same_text(services->items[0], item->cause->said.name)))
+		return;
+	bytes_printf(out, "%s%s %s %s", out->len > 0 ? "; " : "", impact_names(services, arena),
+		     services->count == 1 ? "is" : "are", state);
+}
+
+const char *item_impact_text(const struct item *item, struct arena *arena)
+{
+	struct bytes out = { 0 };
+	if (item_impact(item) != NULL)
+		return item->problems->users;
+	if (item->incident == NULL || item_statement(item).missed.count > 0)
+		return NULL;
+	item_impact_append(&out, item, &item->incident->down, "down", arena);
+	item_impact_append(&out, item, &item->incident->failing, "failing", arena);
+	return out.len == 0 ? NULL : arena_take(arena, &out);
+}
+
+struct statement item_impact_statement(const struct item *item, struct arena *arena)
+{
+	const struct impact *impact = item_impact(item);
+	struct statement said = item_statement(item);
+	struct map named = { 0 };
+	if (impact == NULL)
+		return said;
+	item_impact_add_names(&named, &impact->hit);
+	item_impact_add_names(&named, &impact->unwritable);
+	if (impact->kind == IMPACT_VIP_DOWN)
+		item_impact_add_vips(&named, item->problems);
+	said.missed = item_impact_subtract(&said.missed, &named, arena);
+	map_done(&named);
+	/* It lists the dependents, too. */
+	if (impact->kind == IMPACT_DEPENDENTS && item->cause->service != NULL)
+		said.then = NULL;
+	/* The same for the databases that have lost their primary with a node. */
+	if (impact->unwritable.count > 0 && item->cause->id == PROBLEM_NODE_UNCLEAN)
+		said.then = NULL;
+	return said;
+}
+
+/* Whether the headline is about several services, and these are all that are hit. */
+static bool item_impact_names_all(const struct item *item, struct arena *arena)
+{
+	const struct statement said = item_statement(item);
+	const struct names *hit = &item->problems->impact.hit;
+	struct map named = { 0 };
+	if (said.name == NULL || hit->count < 2 || hit->count != said.also.count + 1)
+		return false;
+	map_set(&named, said.name, 0);
+	item_impact_add_names(&named, &said.also);
+	const size_t others = item_impact_subtract(hit, &named, arena).count;
+	map_done(&named);
+	return others == 0;
+}
+
+const char *item_impact_service(const struct item *item)
+{
+	const struct impact *impact = item_impact(item);
+	if (item->lead == PROBLEM_NO_CAUSE)
+		return NULL;
+	const char *service = item->problems->items[item->lead].service;
+	if (service == NULL && impact != NULL && impact->kind == IMPACT_VIP_DOWN &&
+	    impact->hit.count > 0)
+		return impact->hit.items[0];
+	return service;
+}
+
+const char *item_impact_beside_path(const struct item *item, struct arena *arena)
+{
+	const struct impact *impact = item_impact(item);
+	const enum impact_kind kind = impact == NULL ? IMPACT_UNKNOWN : impact->kind;
+	if ((kind == IMPACT_DEPENDENTS || kind == IMPACT_UNREACHABLE) &&
+	    item_impact_service(item) != NULL)
+		return impact_without_cause(impact, arena);
+	if (kind == IMPACT_BACKEND_DOWN && item_impact_names_all(item, arena))
+		return impact_backend_down(impact, "these services", arena);
+	return item_impact_text(item, arena);
+}

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Who is affected by an item. Its statement and its impact together name nothing twice. */
+
+#pragma once
+
+#include "diagnosis/wording/item.h"
+
+/* The impact that the rules have found, if it is known and about this item; else NULL. */
+const struct impact *item_impact(const struct item *item);
+
+/* That as a sentence, or else the services that its incident lists. NULL: unknown. */
+const char *item_impact_text(const struct item *item, struct arena *arena);
+
+/* The same without what its statement and the path of its service show. */
+const char *item_impact_beside_path(const struct item *item, struct arena *arena);
+
+/* Its statement, without the affected services that the impact names. */
+struct statement item_impact_statement(const struct item *item, struct arena *arena);
+
+/* The service whose path shows it best, or NULL. */
+const char *item_impact_service(const struct item *item);

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The summary of a live incident: its cause, its times, and what it has cost each service. */
+
+#include <inttypes.h>
+#include <sys/param.h>
+
+#include "base/clock.h"
+#include "diagnosis/wording/headline.h"
+#include "report/tables/list.h"
+#include "views/details_page.h"
+
+static void details_incident_add_time(struct details *d, const char *label, int64_t wall_ms)
+{
+	if (wall_ms >= 0)
+		details_row(d, label, ROLE_TEXT, CLOCK_LOCAL(wall_ms, CLOCK_STAMP));
+}
+
+static void details_incident_add_times(struct details *d, const struct live_incident *incident)
+{
+	const int64_t end_ms = incident->phase == LIVE_OVER ? incident->ended_ms : d->now_ms;
+	const bool is_dated = incident->began_ms >= 0;
+	const int64_t begin_ms = is_dated ? incident->began_ms : incident->seen_ms;
+	char span[32];
+	details_section(d, "Times", "as seen by holter");
+	details_incident_add_time(d, is_dated ? "began" : "first seen", begin_ms);
+	details_incident_add_time(d, "ended", incident->ended_ms);
+	details_rowf(d, "duration", ROLE_TEXT, "%s%s", is_dated ? "" : "at least ",
+		     details_age(MAX(end_ms - begin_ms, 0), span, sizeof(span)));
+	if (incident->relapses > 0)
+		details_rowf(d, "relapses", ROLE_TEXT, "%u", incident->relapses);
+}
+
+static void details_incident_add_toll(struct details *d, const struct live_toll *toll)
+{
+	const char *requests = "";
+	if (toll->failed_requests > 0)
+		requests =
+			arena_printf(d->arena, "; %" PRId64 " request%s failed",
+				     toll->failed_requests, toll->failed_requests == 1 ? "" : "s");
+	details_rowf(d, toll->service, ROLE_TEXT, "%s for %s%s%s",
+		     toll->was_down ? "down" : "failing",
+		     CLOCK_DURATION(MAX((toll->failing_ms + 500) / 1000, 1) * 1000),
+		     toll->is_failing ? " so far" : "", requests);
+	details_link(d, SUBJECT_PATH, toll->service);
+}
+
+void details_incident(struct details *d, const struct subject *subject)
+{
+	const struct problems *problems = d->wc->problems;
+	const struct live_incident *incident = live_incident_find(problems, subject->key);
+	if (incident != NULL && incident->merged_into != NULL)
+		incident = live_incident_find(problems, incident->merged_into);
+	if (incident == NULL) {
+		details_gone(d, subject);
+		return;
+	}
+	details_title(d, mark_of_severity(incident->severity), "Incident", "%s",
+		      live_incident_phase_word(incident->phase));
+	details_row(d, "summary", ROLE_STRONG,
+		    incident->phase == LIVE_OVER
+			    ? headline_summary(incident, d->arena)
+			    : headline_text(problems->incidents, incident, d->arena));
+	details_row(d, "cause", ROLE_TEXT, incident->cause.text);
+	details_row(d, "evidence", ROLE_TEXT, incident->cause.evidence);
+	details_row(d, "peak severity", ROLE_TEXT, severity_name(incident->peak));
+	for (size_t i = 0; i < incident->root_count; i++) {
+		const struct problem *root = &problems->items[incident->roots[i]];
+		details_marked(d, mark_of_severity(root->severity), i == 0 ? "problems" : "",
+			       root->text);
+		details_link_row(d, &problems_table, incident->roots[i]);
+	}
+	details_incident_add_times(d, incident);
+	details_section(d, "Impact", "as seen by holter");
+	for (size_t i = 0; i < incident->toll_count; i++)
+		details_incident_add_toll(d, &incident->tolls[i]);
+	if (incident->toll_count == 0)
+		details_say(d, ROLE_DIM, "No service was seen to fail.");
+}

@@ -1,0 +1,244 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* One incident on every screen, from the fault to its summary. */
+
+#include <limits.h>
+#include <locale.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/bytes.h"
+#include "base/text.h"
+#include "console/wall/board.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/wording/headline.h"
+#include "model/reason.h"
+#include "report/html_parts.h"
+#include "report/problems/followed.h"
+#include "report/problems/problem_card.h"
+#include "report/tables/verdict.h"
+#include "support/shown.h"
+#include "support/surface_dump.h"
+#include "support/test.h"
+
+static struct shown shown;
+static struct arena *arena;
+
+static int set_up(void **state)
+{
+	arena = arena_new();
+	shown.screen = screen_new(120, 40, false);
+	scene_healthy(&shown.w);
+	shown.w.history->is_continuous = true;
+	scene_lose_node(&shown.w);
+	return 0;
+}
+
+static int tear_down(void **state)
+{
+	screen_free(shown.screen);
+	scene_done(&shown.w);
+	arena_free(arena);
+	return 0;
+}
+
+static void pass(int seconds)
+{
+	shown.w.world.now_ms += seconds * INT64_C(1000);
+	scene_judge(&shown.w);
+}
+
+static void bring_node_back(void)
+{
+	struct scene other;
+	scene_healthy(&other);
+	struct cluster *cluster = other.cluster;
+	struct snapshot *snapshot = other.snapshot;
+	other.cluster = shown.w.cluster;
+	other.snapshot = shown.w.snapshot;
+	shown.w.cluster = cluster;
+	shown.w.snapshot = snapshot;
+	pass(1);
+	scene_done(&other);
+}
+
+static const char *status_line(int columns)
+{
+	struct verdict verdict = verdict_of(&shown.w.wc, arena);
+	verdict.is_explained = true;
+	return verdict_line(&verdict, columns, arena);
+}
+
+static const char *dump(const struct surface *surface)
+{
+	struct bytes text = { 0 };
+	surface_dump(surface, &text);
+	return arena_take(arena, &text);
+}
+
+/* Returns where the part is. */
+static const char *assert_has(const char *text, const char *part)
+{
+	const char *found = strstr(text, part);
+	if (found == NULL)
+		fail_msg("no \"%s\" in:\n%s", part, text);
+	return found;
+}
+
+static const char *console(void)
+{
+	return dump(screen_draw(shown.screen, &shown.w.world));
+}
+
+static void assert_everywhere(const char *part)
+{
+	static const struct board_options options = { .page_ms = 0 };
+	struct board *board = board_new(&options, 120, 40);
+	bool rings;
+	char *html = NULL;
+	size_t size;
+	FILE *out = open_memstream(&html, &size);
+	html_now(out, &shown.w.wc, NULL, shown.w.world.now_ms, "details", arena);
+	fclose(out);
+	assert_has(console(), part);
+	assert_has(html, part);
+	assert_has(dump(board_draw(board, &shown.w.world, 0, &rings)), part);
+	free(html);
+	board_free(board);
+}
+
+static void the_headline_loses_only_whole_words(void **state)
+{
+	const struct item first = item_first(shown.w.problems);
+	const char *whole = headline_text(shown.w.problems->incidents, first.incident, arena);
+	assert_string_equal(item_headline(&first, text_width(whole), arena), whole);
+	assert_string_equal(status_line(23), "CRITICAL  ctl3 was lost");
+	assert_string_equal(status_line(22), "CRITICAL  ctl3 was …");
+	assert_string_equal(status_line(12), "CRITICAL  ctl3 …");
+}
+
+static void the_card_answers_in_order(void **state)
+{
+	pass(2);
+	const char *at = assert_has(console(), "ctl3 is UNCLEAN (for 2s)");
+	at = assert_has(at, "  impact  ");
+	at = assert_has(at, "  cluster  ");
+	assert_has(at, "  next  ");
+}
+
+static void an_incident_without_a_problem_says_to_wait(void **state)
+{
+	bring_node_back();
+	assert_int_equal(item_first(shown.w.problems).lead, PROBLEM_NO_CAUSE);
+	assert_has(status_line(INT_MAX), "CRITICAL  ctl3 was lost");
+	assert_everywhere("wait: no fault is left");
+	shown_press(&shown, "+");
+	assert_has(console(), "Problems: 1 ");
+	shown_press(&shown, "Enter");
+	assert_has(console(), "peak severity");
+}
+
+static void the_summary_follows_the_end(void **state)
+{
+	bring_node_back();
+	pass(5);
+	assert_has(status_line(INT_MAX), "OK  no problems");
+	struct live_incident *last = shown.w.problems->incidents->items;
+	struct live_toll toll = {
+		.service = "nova_api", .was_down = true, .failing_ms = 8000, .failed_requests = 31
+	};
+	last->tolls = &toll;
+	last->toll_count = 1;
+	assert_everywhere(" ctl3 was lost; nova_api was down for 8s");
+	shown_press(&shown, "Enter");
+	const char *at = assert_has(console(), "ctl3 is UNCLEAN");
+	at = assert_has(at, "ended");
+	assert_has(at, "down for 8s; 31 requests failed");
+}
+
+/* A warning with two roots, and a critical risk that the rules have put first. */
+static struct problems *make_two(void)
+{
+	static const size_t roots[] = { 1, 2, 0 };
+	static const struct reason unknown = { .kind = REASON_UNKNOWN };
+	static const char *const names[] = { "fencing", "web", "api" };
+	struct problem *items = arena_array(arena, 3, sizeof(*items));
+	for (size_t i = 0; i < 3; i++)
+		items[i] = (struct problem){
+			.id = PROBLEM_UNIT_DOWN,
+			.subject = names[i],
+			.said = { .name = names[i], .verb = VERB_IS, .state = "off" },
+			.reason = &unknown,
+			.incident = i == 0 ? 2 : 1,
+			.cause = PROBLEM_NO_CAUSE
+		};
+	const struct live_incident two[] = {
+		{ .phase = LIVE_CONTAINED,
+		  .severity = SEVERITY_WARNING,
+		  .cause = items[1],
+		  .lead = 1,
+		  .roots = roots,
+		  .root_count = 2 },
+		{ .phase = LIVE_STANDING,
+		  .severity = SEVERITY_CRITICAL,
+		  .cause = items[0],
+		  .roots = roots + 2,
+		  .root_count = 1 },
+	};
+	const struct live_incidents all = { .items = arena_copy(arena, two, 2, sizeof(*two)),
+					    .count = 2,
+					    .open_count = 2 };
+	const struct problems problems = { .items = items,
+					   .count = 3,
+					   .verdict = SEVERITY_CRITICAL,
+					   .incidents = arena_copy(arena, &all, 1, sizeof(all)) };
+	return arena_copy(arena, &problems, 1, sizeof(problems));
+}
+
+static void a_standing_risk_neither_hides_a_warning_nor_makes_it_critical(void **state)
+{
+	shown.w.wc.problems = make_two();
+	assert_string_equal(status_line(80), "CRITICAL risk, WARNING  web is off · 1 critical");
+	assert_string_equal(status_line(40), "CRITICAL risk, WARNING  web is off");
+}
+
+static void other_roots_are_folded_and_not_counted(void **state)
+{
+	const struct item first = item_first(make_two());
+	struct effect_line lines[FOLLOWED_MAX];
+	assert_string_equal(item_counts(first.problems, NULL, arena), "1 critical, 1 warning");
+	assert_int_equal(followed_problems(&first, arena, lines), 1);
+	assert_string_equal(lines[0].words, "api is off");
+}
+
+static void a_known_cause_is_never_called_unknown(void **state)
+{
+	const struct snapshot examined = { .service_count = 1 };
+	const struct world_cluster wc = { .snapshot = &examined, .problems = make_two() };
+	const struct item first = item_first(wc.problems);
+	assert_string_equal(problem_card(&wc, &first, 0, arena).why, "cause unknown");
+	wc.problems->incidents->items[0].place.is_explained = true;
+	assert_null(problem_card(&wc, &first, 0, arena).why);
+}
+
+int main(void)
+{
+	static const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(the_headline_loses_only_whole_words, set_up,
+						tear_down),
+		cmocka_unit_test_setup_teardown(the_card_answers_in_order, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(an_incident_without_a_problem_says_to_wait, set_up,
+						tear_down),
+		cmocka_unit_test_setup_teardown(the_summary_follows_the_end, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			a_standing_risk_neither_hides_a_warning_nor_makes_it_critical, set_up,
+			tear_down),
+		cmocka_unit_test_setup_teardown(other_roots_are_folded_and_not_counted, set_up,
+						tear_down),
+		cmocka_unit_test_setup_teardown(a_known_cause_is_never_called_unknown, set_up,
+						tear_down),
+	};
+	setlocale(LC_ALL, "C.UTF-8");
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
