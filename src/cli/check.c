@@ -22,6 +22,7 @@
 #include "diagnosis/wording/sentence.h"
 #include "diagnosis/wording/unread.h"
 #include "engine/read_once.h"
+#include "model/live_incident.h"
 #include "model/world.h"
 #include "report/json_elements.h"
 #include "report/json_unchecked.h"
@@ -48,6 +49,7 @@ struct alike {
 struct verdict {
 	enum check_status status;
 	struct alike sentences[SENTENCES_MOST];
+	const struct problem *lead; /* of the first sentence, whatever its grade; or NULL */
 	size_t sentence_count;
 	size_t more;
 	struct arena *arena;
@@ -133,19 +135,37 @@ static void check_add_problem(struct verdict *verdict, const struct problem *pro
 	alike->statements[alike->count++] = &problem->said;
 }
 
-/* Adds the problems of one grade, in their order. Worse grades must be added first. */
+/* Adds the problems of one grade, in the order of their incidents. Worse grades must come first. */
 static void check_add_grade(struct verdict *verdict, const struct check_rules *rules,
-			    const struct problems *problems, enum check_status grade)
+			    const struct problems *problems, const size_t *order,
+			    enum check_status grade)
 {
 	for (size_t i = 0; i < problems->count; i++) {
-		const struct problem *problem = &problems->items[i];
+		const struct problem *problem = &problems->items[order[i]];
 		if (check_grade(rules, problems, problem) != grade)
 			continue;
 		if (verdict->status == CHECK_OK)
 			verdict->status = grade;
-		if (!check_is_consequence(rules, problems, problem))
+		if (!check_is_consequence(rules, problems, problem) && problem != verdict->lead)
 			check_add_problem(verdict, problem, grade);
 	}
+}
+
+/* The first incident leads even if a standing risk is more severe, but not if an option has
+ * regraded anything: the user's own order then applies. */
+static const struct problem *check_find_lead(const struct check_rules *rules,
+					     const struct problems *problems)
+{
+	const struct live_incident *first = live_incident_first(problems);
+	if (first == NULL || first->lead == PROBLEM_NO_CAUSE)
+		return NULL;
+	for (size_t i = 0; i < problems->count; i++) {
+		const struct problem *p = &problems->items[i];
+		const enum severity grade = check_rules_grade(rules, problems, p);
+		if (grade > p->severity || (grade < p->severity && i == first->lead))
+			return NULL;
+	}
+	return &problems->items[first->lead];
 }
 
 static struct verdict check_judge(const struct world_cluster *wc, const struct check_rules *rules,
@@ -156,8 +176,13 @@ static struct verdict check_judge(const struct world_cluster *wc, const struct c
 		verdict.status = CHECK_UNKNOWN;
 		return verdict;
 	}
+	const size_t *order = live_incident_order(wc->problems, arena);
+	verdict.lead = check_find_lead(rules, wc->problems);
+	if (verdict.lead != NULL)
+		check_add_problem(&verdict, verdict.lead,
+				  check_severity_status(verdict.lead->severity));
 	for (size_t i = 0; worst_first[i] != CHECK_OK; i++)
-		check_add_grade(&verdict, rules, wc->problems, worst_first[i]);
+		check_add_grade(&verdict, rules, wc->problems, order, worst_first[i]);
 	return verdict;
 }
 

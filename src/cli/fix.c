@@ -22,6 +22,7 @@
 #include "cli/typed_answer.h"
 #include "config/follow.h"
 #include "config/settings.h"
+#include "diagnosis/incidents/tracker.h"
 #include "diagnosis/remedy/allow.h"
 #include "diagnosis/remedy/sequence.h"
 #include "engine/read_once.h"
@@ -46,6 +47,9 @@ enum fix_status {
 
 /* How long an unattended run waits for another one. */
 #define TURN_MS INT64_C(900000)
+
+/* A returning node gets a minute after Pacemaker's last action, which --wait alone would cut short. */
+#define AFTERMATH_MS INT64_C(60000)
 
 #define READ_TRIES 3
 
@@ -72,6 +76,9 @@ struct fixing {
 
 	struct read_once *reading; /* or NULL */
 	const struct world_cluster *now; /* of that reading */
+	const size_t *order; /* of its problems, by incident */
+	bool *is_aftermath; /* for each of its root causes: it should pass by itself */
+	struct live_incidents *incidents; /* followed across all readings; or NULL */
 	const char *cluster_name;
 
 	struct remedy_sequence sequence;
@@ -131,12 +138,36 @@ static bool fix_lacks_units(const struct cluster *cluster)
 	return false;
 }
 
+static void fix_track_incidents(struct fixing *f)
+{
+	const struct problems *problems = f->now->problems;
+	struct live_incidents *all = tracker_follow(problems, f->incidents, clock_wall_ms());
+	live_incidents_unref(f->incidents);
+	f->incidents = all;
+	f->order = live_incident_order(problems, all->arena);
+	f->is_aftermath = arena_array(all->arena, problems->count, sizeof(bool));
+	for (size_t n = 0; n < all->open_count; n++) {
+		const struct live_incident *incident = &all->items[n];
+		for (size_t i = 0; incident->is_waiting && i < incident->root_count; i++) {
+			const struct problem *p = &problems->items[incident->roots[i]];
+			/* Pacemaker keeps a past failure until it is cleaned up. */
+			f->is_aftermath[incident->roots[i]] = !p->over || p->of_clients;
+		}
+	}
+}
+
+static bool fix_is_aftermath(const struct fixing *f, const struct problem *root)
+{
+	return f->is_aftermath[root - f->now->problems->items];
+}
+
 /* A reading gives a node only seconds to report its units. Without them, a busy node would get no restart. */
 static void fix_read(struct fixing *f)
 {
 	fix_read_once(f);
 	for (size_t tries = 1; tries < READ_TRIES && fix_lacks_units(f->now->cluster); tries++)
 		fix_read_once(f);
+	fix_track_incidents(f);
 }
 
 static const struct problem *fix_root(const struct problems *problems, const struct problem *p)
@@ -207,16 +238,22 @@ static void fix_leave(struct fixing *f, uint64_t key, enum fix_status status)
 	VEC_ADD(&f->left, struct fix_left, key, status);
 }
 
-/* The root cause of the worst wanted problem that has not been left, or NULL. */
+/* The root cause of the first wanted problem that has not been left, or NULL. An aftermath is last. */
 static const struct problem *fix_choose(const struct fixing *f)
 {
 	const struct problems *problems = f->now->problems;
+	const struct problem *aftermath = NULL;
 	for (size_t i = 0; i < problems->count; i++) {
-		const struct problem *root = fix_root(problems, &problems->items[i]);
-		if (fix_is_wanted(f, &problems->items[i]) && fix_find_left(f, root) == NULL)
+		const struct problem *p = &problems->items[f->order[i]];
+		const struct problem *root = fix_root(problems, p);
+		if (!fix_is_wanted(f, p) || fix_find_left(f, root) != NULL)
+			continue;
+		if (!fix_is_aftermath(f, root))
 			return problem_with_steps(root);
+		if (aftermath == NULL)
+			aftermath = problem_with_steps(root);
 	}
-	return NULL;
+	return aftermath;
 }
 
 static const struct problem *fix_find(const struct fixing *f, uint64_t key)
@@ -397,6 +434,23 @@ static bool fix_has_action(const struct problem *p)
 	return false;
 }
 
+/* Waits until an aftermath is gone, or there is something to do. */
+static void fix_await_recovery(struct fixing *f, uint64_t problem)
+{
+	const int64_t end_ms =
+		clock_mono_ms() + AFTERMATH_MS + settings_ms(f->settings, OPT_WAIT, -1);
+	fix_say("Waiting: the cause is gone, and this should follow");
+	while (clock_mono_ms() < end_ms) {
+		fix_release(f);
+		sleep(1);
+		fix_read(f);
+		const struct problem *next = fix_choose(f);
+		if (next == NULL || !fix_is_aftermath(f, next) || fix_find(f, problem) == NULL)
+			return;
+	}
+	fix_leave(f, problem, FIX_PERSISTS);
+}
+
 /* Takes the next step of a problem. An inspection is only shown. */
 static void fix_take_turn(struct fixing *f, const struct problem *p)
 {
@@ -404,6 +458,10 @@ static void fix_take_turn(struct fixing *f, const struct problem *p)
 	if (f->announced != fix_key(p))
 		fix_print_problem(p);
 	f->announced = fix_key(p);
+	if (fix_is_aftermath(f, p)) {
+		fix_await_recovery(f, fix_key(p));
+		return;
+	}
 	if (next == p->steps.count) {
 		fix_say("holter has no further step for this problem");
 		fix_leave(f, fix_key(p), fix_has_action(p) ? FIX_PERSISTS : FIX_NEEDS_OPERATOR);
@@ -461,8 +519,8 @@ static int fix_preview(struct fixing *f)
 	const struct problems *problems = f->now->problems;
 	struct map listed = { 0 };
 	for (size_t at = 0; at < problems->count; at++) {
-		const struct problem *root = fix_root(problems, &problems->items[at]);
-		if (!fix_is_wanted(f, &problems->items[at]) ||
+		const struct problem *root = fix_root(problems, &problems->items[f->order[at]]);
+		if (!fix_is_wanted(f, &problems->items[f->order[at]]) ||
 		    !map_add(&listed, arena_printf(f->arena, "%s:%s", root->code, root->subject),
 			     0))
 			continue;
@@ -526,7 +584,7 @@ static bool fix_check_settings(const struct fixing *f, struct error *err)
 	return true;
 }
 
-/* on-problem starts a run for each problem at once. They take turns, so that each sees what the others have done. */
+/* on-problem starts a run for each incident at once. They take turns, so that each sees what the others have done. */
 static bool fix_await_turn(struct fixing *f, struct error *err)
 {
 	const char *cluster = text_or(f->settings->clusters[0].name, "");
@@ -560,6 +618,7 @@ int fix_main(const struct settings *settings)
 	fix_release(&f);
 	if (f.lock != -1)
 		close(f.lock);
+	live_incidents_unref(f.incidents);
 	sequence_done(&f.sequence);
 	vec_done(&f.followed);
 	vec_done(&f.left);

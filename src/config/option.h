@@ -280,10 +280,10 @@ enum option_type {
 	  "serve other hosts without TLS; anyone on the network path can then read the pages and " \
 	  "the password") \
 	X(OPT_ON_PROBLEM, "on-problem", OPTION_TEXT, "COMMAND", FOR_SERVE, true, NULL, \
-	  "command to run when a problem appears, worsens or clears; it receives the problem in " \
+	  "command to run when an incident begins, worsens or ends; it receives the details in " \
 	  "HOLTER_… variables and as JSON") \
 	X(OPT_ON_PROBLEM_AFTER, "on-problem-after", OPTION_DURATION, "DURATION", FOR_SERVE, true, \
-	  "5s", "how long a problem must persist before on-problem runs") \
+	  "5s", "how long a change must persist before on-problem runs") \
 	X(OPT_LOG_FILE, "log-file", OPTION_PATH, "FILE", FOR_ALL, true, NULL, \
 	  "append holter's log to this file") \
 	X(OPT_PRINT_CONFIG, "print-config", OPTION_SWITCH, NULL, FOR_ALL, false, "no", \

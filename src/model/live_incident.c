@@ -132,6 +132,13 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 		arena_copy(arena, incident->tolls, incident->toll_count, sizeof(struct live_toll));
 	for (size_t i = 0; i < incident->toll_count; i++)
 		incident->tolls[i].service = arena_strdup(arena, incident->tolls[i].service);
+	incident->stages = arena_copy(arena, incident->stages, incident->stage_count,
+				      sizeof(struct live_stage));
+	for (size_t i = 0; i < incident->stage_count; i++) {
+		struct live_stage *stage = &incident->stages[i];
+		stage->subject = arena_strdup(arena, stage->subject);
+		stage->place.at = live_incident_copy_thing(stage->place.at, arena);
+	}
 	incident->touched = (struct things){ 0 };
 	for (size_t i = 0; i < touched.count; i++)
 		subject_add_thing(&incident->touched,
@@ -176,6 +183,26 @@ const struct live_incident *live_incident_of(const struct problems *problems,
 					     const struct problem *problem)
 {
 	return problem->incident == 0 ? NULL : &problems->incidents->items[problem->incident - 1];
+}
+
+const size_t *live_incident_order(const struct problems *problems, struct arena *arena)
+{
+	const struct live_incidents *all = live_incident_list(problems);
+	size_t *order = arena_array(arena, problems->count, sizeof(*order));
+	size_t count = 0;
+	for (size_t n = 0; n < all->open_count; n++) {
+		for (size_t k = 0; k < all->items[n].root_count; k++) {
+			const size_t root = all->items[n].roots[k];
+			for (size_t i = root, end = problem_effects_end(problems, root); i < end;
+			     i++)
+				order[count++] = i;
+		}
+	}
+	for (size_t i = 0; i < problems->count; i++) {
+		if (problems->items[i].incident == 0)
+			order[count++] = i;
+	}
+	return order;
 }
 
 const char *live_incident_phase_word(enum live_phase phase)

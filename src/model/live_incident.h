@@ -57,6 +57,15 @@ struct live_toll {
 	int64_t counted; /* the service's running total of those at the last update */
 };
 
+/* A problem that has been an incident's cause, and how bad the incident was when it last was. */
+struct live_stage {
+	enum problem_code code;
+	const char *subject;
+	struct fault_place place;
+	enum severity severity;
+	size_t harm; /* grows with the number of services that are hit */
+};
+
 /* Times are wall clock, or -1. */
 struct live_incident {
 	const char *id; /* "node-unclean:node2@1798761600": its first problem, and when if known */
@@ -90,6 +99,8 @@ struct live_incident {
 	/* The rest is the tracker's memory. */
 	struct names members; /* "CODE:SUBJECT" of each root */
 	struct things touched; /* the places of its effects so far */
+	struct live_stage *stages; /* whose acknowledgments apply, the latest first */
+	size_t stage_count;
 	int64_t active_ms; /* when its cause last changed or did harm */
 	int64_t cause_gone_ms;
 	int64_t better_ms; /* since when it has been better than `phase` and `severity` say */
@@ -129,5 +140,8 @@ const struct live_incident *live_incident_last_ended(const struct problems *prob
 const struct live_incident *live_incident_find(const struct problems *problems, const char *id);
 const struct live_incident *live_incident_of(const struct problems *problems,
 					     const struct problem *problem);
+
+/* The indices of all problems: each incident's causes with their effects, then the notices. */
+const size_t *live_incident_order(const struct problems *problems, struct arena *arena);
 
 const char *live_incident_phase_word(enum live_phase phase);

@@ -7,7 +7,7 @@
 
 #include "cli/serve/messenger.h"
 #include "model/cluster.h"
-#include "model/problem.h"
+#include "model/live_incident.h"
 #include "model/world.h"
 #include "support/fake_io.h"
 #include "support/test.h"
@@ -43,7 +43,21 @@ static void report(size_t count)
 	static const struct problem items[] = { OFFLINE("oak"), OFFLINE("elm"), OFFLINE("yew") };
 	static struct snapshot snapshot;
 	static struct cluster cluster = { .snapshot = &snapshot };
-	const struct problems problems = { .items = items, .count = count };
+	static const size_t roots[] = { 0, 1, 2 };
+	struct live_incident open[3];
+	for (size_t i = 0; i < count; i++)
+		open[i] = (struct live_incident){
+			.id = items[i].subject,
+			.phase = LIVE_CONTAINED,
+			.cause = items[i],
+			.lead = i,
+			.roots = &roots[i],
+			.root_count = 1,
+		};
+	struct live_incidents incidents = { .items = open, .count = count, .open_count = count };
+	const struct problems problems = { .items = items,
+					   .count = count,
+					   .incidents = &incidents };
 	const struct world_cluster wc = { .snapshot = &snapshot,
 					  .cluster = &cluster,
 					  .problems = &problems };

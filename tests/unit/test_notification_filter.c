@@ -1,351 +1,410 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The messages of on-problem, and the file in which they are kept. A change has to last for a second. */
+/* The messages of on-problem, from the real tracker, and the file in which they are kept. */
+
+#include "support/tracked.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/arena.h"
-#include "base/attr.h"
 #include "base/bytes.h"
 #include "cli/serve/messages_file.h"
-#include "cli/serve/notification_filter.h"
-#include "model/problem.h"
-#include "support/test.h"
+#include "model/cluster.h"
 
-#define START_MS INT64_C(1790000000000)
+#define OFFLINE stopped("ctl2")
+#define UNCLEAN on_node(PROBLEM_NODE_UNCLEAN, "ctl2")
+#define NEUTRON server_down("neutron", "ctl2")
 
-struct stage {
-	struct notification_filter filter;
-	int64_t now_ms;
-	bool part; /* not every source was read */
-	struct bytes said;
-};
+static struct notification_filter filter;
+static struct waiting_list waiting;
+static struct snapshot snapshot;
+static struct bytes said;
+static struct message last;
 
 static void say(void *user, const struct message *message)
 {
-	struct stage *stage = user;
-	bytes_printf(&stage->said, "%s%s %s %s", stage->said.len > 0 ? ", " : "",
+	bytes_printf(&said, "%s%s %s %s:%s%s", said.len > 0 ? ", " : "",
 		     message_kind_name(message->kind), severity_name(message->severity),
-		     message->texts[MESSAGE_SUBJECT]);
-	if (message->again)
-		bytes_append_string(&stage->said, " again");
+		     message->texts[MESSAGE_CODE], message->texts[MESSAGE_SUBJECT],
+		     message->again ? " again" : "");
+	message_done(&last);
+	last = message_copy(message);
 }
 
-static struct stage make_stage(void)
+/* The messages since the last call. */
+#define assert_sent(wanted) \
+	do { \
+		assert_string_equal(said.len == 0 ? "" : said.data, wanted); \
+		bytes_reset(&said); \
+	} while (0)
+
+static void notify(void)
 {
-	return (struct stage){ .filter = { .cluster = "lab", .settle_ms = 1000 },
-			       .now_ms = START_MS };
+	struct cluster cluster = { .snapshot = &snapshot };
+	const struct world_cluster wc = { .cluster = &cluster, .problems = problems };
+	problems->users = "web is down";
+	notification_filter_run(&filter, &wc, now_ms, say, NULL);
 }
 
-static void done(struct stage *stage)
+static int start(void **state)
 {
-	notification_filter_done(&stage->filter);
-	bytes_done(&stage->said);
+	filter = (struct notification_filter){ .cluster = "lab", .settle_ms = 5000 };
+	snapshot.source_count = 0;
+	after_look = notify;
+	return set_up(state);
 }
 
-static struct problem wrong(const char *subject, enum severity severity)
+static int stop(void **state)
 {
-	return (struct problem){
-		.severity = severity,
-		.id = PROBLEM_NODE_OFFLINE,
-		.about = { .kind = THING_NODE, .name = subject },
-		.code = "node-offline",
-		.subject = subject,
-		.text = "a node is offline",
-		.since_ms = -1,
-		.cause = PROBLEM_NO_CAUSE,
-	};
+	notification_filter_done(&filter);
+	messages_file_waiting_done(&waiting);
+	message_done(&last);
+	bytes_done(&said);
+	return tear_down(state);
 }
 
-/* Runs the filter each half second for this time with these problems. Returns the messages. */
-static const char *pass(struct stage *stage, int64_t ms, const struct problem *items, size_t count)
+static struct problem stopped(const char *node)
 {
-	const struct problems problems = { .items = items, .count = count };
-	bytes_reset(&stage->said);
-	bytes_append_string(&stage->said, "");
-	for (int64_t end = stage->now_ms + ms; stage->now_ms < end;) {
-		stage->now_ms += 500;
-		notification_filter_run(&stage->filter, &problems, NULL, !stage->part,
-					stage->now_ms, say, stage);
-	}
-	return stage->said.data;
-}
-
-static void a_problem_has_messages_for_begin_worse_and_end(void **state)
-{
-	struct stage stage = make_stage();
-	struct problem p = wrong("n1", SEVERITY_WARNING);
-	assert_string_equal(pass(&stage, 1000, &p, 1), "");
-	assert_string_equal(pass(&stage, 60000, &p, 1), "begin warning n1");
-	p.severity = SEVERITY_CRITICAL;
-	assert_string_equal(pass(&stage, 60000, &p, 1), "worse critical n1");
-	/* A message with this severity was sent before. */
+	struct problem p = on_node(PROBLEM_NODE_OFFLINE, node);
 	p.severity = SEVERITY_WARNING;
-	assert_string_equal(pass(&stage, 60000, &p, 1), "");
-	p.severity = SEVERITY_CRITICAL;
-	assert_string_equal(pass(&stage, 60000, &p, 1), "");
-	assert_string_equal(pass(&stage, 60000, NULL, 0), "end critical n1");
-	assert_string_equal(pass(&stage, 7200000, NULL, 0), "");
-	assert_int_equal(stage.filter.count, 0);
-	done(&stage);
+	return p;
 }
 
-static void only_the_latest_ended_problems_are_remembered(void **state)
+static struct problem unread(enum problem_code id, const char *source)
 {
-	struct stage stage = make_stage();
-	char name[16];
-	struct problem items[] = { wrong("lasting", SEVERITY_WARNING),
-				   wrong(name, SEVERITY_WARNING) };
-	for (int i = 0; i < 1200; i++) {
-		snprintf(name, sizeof(name), "n%d", i);
-		pass(&stage, 1500, items, 2);
-	}
-	assert_string_equal(pass(&stage, 3000, items, 1), "end warning n1199");
-	assert_int_equal(stage.filter.count, 1 + 1000);
-	assert_string_equal(pass(&stage, 3000, items, 2), "begin warning n1199 again");
-	done(&stage);
+	return make(id, (struct thing){ .kind = source[0] == '\0' ? THING_CLUSTER : THING_SOURCE,
+					.name = source });
 }
 
-static void a_problem_that_becomes_informational_has_ended(void **state)
-{
-	struct stage stage = make_stage();
-	struct problem dead = wrong("n1", SEVERITY_WARNING);
-	struct problem standby = wrong("n1", SEVERITY_INFO);
-	assert_string_equal(pass(&stage, 30000, &dead, 1), "begin warning n1");
-	assert_string_equal(pass(&stage, 4000000, &standby, 1), "end warning n1");
-	assert_string_equal(pass(&stage, 30000, &dead, 1), "begin warning n1");
-	done(&stage);
-}
-
-static void a_fault_of_this_host_resolves_nothing(void **state)
-{
-	struct stage stage = make_stage();
-	struct problem earlier = wrong("n1", SEVERITY_CRITICAL);
-	struct problem items[] = { wrong("holter", SEVERITY_UNKNOWN),
-				   wrong("n2", SEVERITY_WARNING) };
-	items[0].id = PROBLEM_HOLTER_CANNOT_POLL;
-	assert_string_equal(pass(&stage, 30000, &earlier, 1), "begin critical n1");
-	assert_string_equal(pass(&stage, 30000, items, 2),
-			    "begin unknown holter, begin warning n2");
-	assert_string_equal(pass(&stage, 30000, items, 1), "end warning n2");
-	assert_string_equal(pass(&stage, 30000, NULL, 0), "end critical n1, end unknown holter");
-	done(&stage);
-}
-
-static void effects_acknowledged_problems_and_infos_are_silent(void **state)
-{
-	struct stage stage = make_stage();
-	struct problem items[] = { wrong("n1", SEVERITY_CRITICAL), wrong("n2", SEVERITY_CRITICAL),
-				   wrong("n3", SEVERITY_CRITICAL), wrong("n4", SEVERITY_INFO) };
-	items[1].cause = 0;
-	items[2].acked_until_ms = START_MS + 60000;
-	assert_string_equal(pass(&stage, 30000, items, 4), "begin critical n1");
-	/* The acknowledgement of n3 has expired. */
-	assert_string_equal(pass(&stage, 60000, items, 4), "begin critical n3");
-	/* Its cause is over, but the problem is not. */
-	items[1].cause = PROBLEM_NO_CAUSE;
-	assert_string_equal(pass(&stage, 30000, &items[1], 2),
-			    "begin critical n2, end critical n1");
-	/* A person who got a message about the beginning gets one about the end, even after an acknowledgement. */
-	items[1].acked_until_ms = stage.now_ms + 3600000;
-	assert_string_equal(pass(&stage, 5000, &items[1], 2), "");
-	assert_string_equal(pass(&stage, 5000, NULL, 0), "end critical n3, end critical n2");
-	done(&stage);
-}
-
-static void failed_requests_that_outlast_their_cause_are_no_news(void **state)
-{
-	static const struct {
-		int64_t ago_ms;
-		bool over;
-		const char *sent;
-	} rows[] = {
-		{ 10000, true, "begin warning web" },
-		{ 40000, true, "" },
-		{ 40000, false, "begin warning web" },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct stage stage = make_stage();
-		struct problem p = wrong("web", SEVERITY_WARNING);
-		p.of_clients = true;
-		p.over = rows[i].over;
-		p.since_ms = START_MS - rows[i].ago_ms;
-		assert_string_equal(pass(&stage, 60000, &p, 1), rows[i].sent);
-		done(&stage);
-	}
-}
-
-static void a_problem_that_comes_and_goes_is_reported_once(void **state)
-{
-	struct stage stage = make_stage();
-	const struct problem p = wrong("n1", SEVERITY_WARNING);
-	assert_string_equal(pass(&stage, 3000, &p, 1), "begin warning n1");
-	for (int i = 0; i < 100; i++) {
-		assert_string_equal(pass(&stage, 500 + i % 3 * 500, NULL, 0), "");
-		assert_string_equal(pass(&stage, 1500, &p, 1), "");
-	}
-	assert_string_equal(pass(&stage, 119500, NULL, 0), "");
-	assert_string_equal(pass(&stage, 10000, NULL, 0), "end warning n1");
-	/* The problem comes back within the hour: this is reported as "again", and then its end only after a long time
-	 * without it. */
-	assert_string_equal(pass(&stage, 3000, &p, 1), "begin warning n1 again");
-	for (int i = 0; i < 20; i++) {
-		assert_string_equal(pass(&stage, 60000, NULL, 0), "");
-		assert_string_equal(pass(&stage, 30000, &p, 1), "");
-	}
-	done(&stage);
-}
-
-static void a_problem_of_short_appearances_is_reported(void **state)
-{
-	struct stage stage = make_stage();
-	const struct problem p = wrong("n1", SEVERITY_WARNING);
-	assert_string_equal(pass(&stage, 500, &p, 1), "");
-	assert_string_equal(pass(&stage, 500, NULL, 0), "");
-	assert_string_equal(pass(&stage, 500, &p, 1), "begin warning n1");
-	done(&stage);
-}
-
-/* A clock that was wrong at the start of the host is often corrected soon after. */
-static void a_clock_that_is_set_hides_nothing_and_hurries_nothing(void **state)
-{
-	const struct problem p = wrong("n1", SEVERITY_WARNING);
-	for (int64_t by_ms = -3600000; by_ms <= 3600000; by_ms += 7200000) {
-		struct stage stage = make_stage();
-		assert_string_equal(pass(&stage, 500, &p, 1), "");
-		notification_filter_clock_set(&stage.filter, by_ms);
-		stage.now_ms += by_ms;
-		assert_string_equal(pass(&stage, 500, &p, 1), "");
-		assert_string_equal(pass(&stage, 500, &p, 1), "begin warning n1");
-		assert_string_equal(pass(&stage, 500, NULL, 0), "");
-		notification_filter_clock_set(&stage.filter, by_ms);
-		stage.now_ms += by_ms;
-		assert_string_equal(pass(&stage, 500, NULL, 0), "");
-		assert_string_equal(pass(&stage, 500, NULL, 0), "end warning n1");
-		done(&stage);
-	}
-}
-
-static char *save(const struct notification_filter *filter, const struct waiting_list *waiting,
-		  size_t *len)
+static char *save(size_t *len)
 {
 	char *text;
 	FILE *out = open_memstream(&text, len);
 	assert_non_null(out);
-	messages_save(filter, waiting, out);
+	messages_save(&filter, &waiting, out);
 	fclose(out);
 	return text;
 }
 
+static bool load(const char *text, size_t len)
+{
+	struct error err;
+	notification_filter_done(&filter);
+	messages_file_waiting_done(&waiting);
+	problems_free(problems);
+	problems = NULL;
+	return messages_load(text, len, &filter, &waiting, &err);
+}
+
+static void restart(void)
+{
+	size_t len;
+	char *text = save(&len);
+	assert_true(load(text, len));
+	free(text);
+}
+
+static void an_incident_begins_gets_worse_and_ends(void **state)
+{
+	SEE(5, OFFLINE);
+	assert_sent("");
+	SEE(55, OFFLINE);
+	assert_sent("begin warning node-offline:ctl2");
+	SEE(20, UNCLEAN);
+	assert_sent("worse critical node-offline:ctl2");
+	assert_string_equal(last.texts[MESSAGE_CAUSE], "node-unclean:ctl2");
+	SEE(20, OFFLINE);
+	SEE(20, UNCLEAN);
+	CALM(5);
+	assert_sent("");
+	CALM(1);
+	assert_sent("end critical node-offline:ctl2");
+	assert_non_null(strstr(last.texts[MESSAGE_TEXT], "; over after 2m"));
+	CALM(3600);
+	assert_int_equal(filter.count, 0);
+}
+
+static void a_changing_cause_does_not_restart_the_delay(void **state)
+{
+	SEE(2, NEUTRON);
+	SEE(2, on_node(PROBLEM_LINK_ALL_DOWN, "ctl2"), NEUTRON);
+	SEE(2, UNCLEAN, effect(NEUTRON));
+	assert_sent("begin critical node-unclean:ctl2");
+	SEE(60, OFFLINE);
+	SEE(20, on_node(PROBLEM_NODE_RECOVERING, "ctl2"));
+	SEE(20, NEUTRON);
+	assert_sent("");
+	CALM(6);
+	assert_sent("end critical node-unclean:ctl2");
+}
+
+static void blips_are_silent_while_their_incident_stays_open(void **state)
+{
+	for (int i = 0; i < 5; i++) {
+		SEE(4, UNCLEAN);
+		CALM(15);
+	}
+	assert_sent("");
+	SEE(10, OFFLINE);
+	SEE(4, UNCLEAN);
+	SEE(10, OFFLINE);
+	assert_sent("begin warning node-offline:ctl2");
+}
+
+static void short_gaps_do_not_restart_the_delay(void **state)
+{
+	SEE(2, OFFLINE);
+	CALM(3);
+	SEE(1, OFFLINE);
+	assert_sent("begin warning node-offline:ctl2");
+}
+
+static void a_critical_risk_that_becomes_an_outage_is_worse(void **state)
+{
+	struct problem p = UNCLEAN;
+	p.kind = PROBLEM_RISK;
+	SEE(60, p);
+	p.kind = PROBLEM_LOSS;
+	SEE(60, p);
+	assert_sent("begin critical node-unclean:ctl2, worse critical node-unclean:ctl2");
+}
+
+static void an_outage_after_a_long_lull_is_news(void **state)
+{
+	SEE(10, UNCLEAN);
+	SEE(700, OFFLINE);
+	SEE(6, UNCLEAN);
+	assert_sent("begin critical node-unclean:ctl2, worse critical node-unclean:ctl2");
+}
+
+static void merged_incidents_get_worse_once_and_end_together(void **state)
+{
+	const struct problem nova = server_down("nova_osapi", "ctl2");
+	SEE(5, NEUTRON);
+	SEE(6, NEUTRON, nova);
+	assert_sent("begin warning server-down:neutron/ctl2, begin warning "
+		    "server-down:nova_osapi/ctl2");
+	SEE(60, UNCLEAN, effect(NEUTRON), effect(nova));
+	assert_sent("worse critical server-down:neutron/ctl2");
+	CALM(6);
+	assert_sent(
+		"end critical server-down:neutron/ctl2, end warning server-down:nova_osapi/ctl2");
+}
+
+static void a_masked_fault_is_not_resolved_and_hides_no_new_one(void **state)
+{
+	SEE(120, NEUTRON);
+	SEE(60, OFFLINE, effect(NEUTRON));
+	SEE(60, OFFLINE);
+	restart();
+	SEE(120, OFFLINE);
+	assert_sent("begin warning server-down:neutron/ctl2, begin warning node-offline:ctl2");
+	CALM(6);
+	assert_sent("end warning server-down:neutron/ctl2, end warning node-offline:ctl2");
+}
+
+static void lost_sight_is_one_incident_and_resolves_nothing(void **state)
+{
+	SEE(60, NEUTRON);
+	SEE(20, unread(PROBLEM_SOURCE_STALE, "haproxy:a"));
+	SEE(900, unread(PROBLEM_SOURCE_FAILED, "haproxy:a"),
+	    unread(PROBLEM_SOURCE_FAILED, "haproxy:b"));
+	assert_sent("begin warning server-down:neutron/ctl2, begin warning source-stale:haproxy:a");
+	CALM(2);
+	SEE(60, NEUTRON);
+	assert_sent("end warning source-stale:haproxy:a");
+	CALM(6);
+	assert_sent("end warning server-down:neutron/ctl2");
+	assert_null(strstr(last.texts[MESSAGE_TEXT], "over after"));
+}
+
+static void a_fault_that_outlasts_a_source_can_end_without_it(void **state)
+{
+	const struct problem failed = unread(PROBLEM_SOURCE_FAILED, "haproxy:a");
+	SEE(60, OFFLINE);
+	SEE(400, OFFLINE, failed);
+	bytes_reset(&said);
+	SEE(6, failed);
+	assert_sent("end warning node-offline:ctl2");
+}
+
+static void a_fault_of_this_host_resolves_nothing_earlier(void **state)
+{
+	const struct problem blind = unread(PROBLEM_HOLTER_CANNOT_POLL, "");
+	SEE(30, UNCLEAN);
+	SEE(400, UNCLEAN, blind);
+	SEE(30, blind, stopped("ctl3"));
+	bytes_reset(&said);
+	SEE(30, blind);
+	assert_sent("end warning node-offline:ctl3");
+	CALM(30);
+	assert_sent("end critical node-unclean:ctl2, end unknown holter-cannot-poll:");
+}
+
+static void a_problem_that_becomes_informational_has_ended(void **state)
+{
+	struct problem p = OFFLINE;
+	SEE(30, p);
+	p.severity = SEVERITY_INFO;
+	SEE(30, p);
+	assert_sent("begin warning node-offline:ctl2, end warning node-offline:ctl2");
+}
+
+static void an_acknowledgment_silences_all_but_the_end(void **state)
+{
+	history_acknowledge(acks, "node-unclean", "ctl2", now_ms + 60000, "anna", now_ms);
+	SEE(30, UNCLEAN);
+	SEE(30, OFFLINE);
+	assert_sent("");
+	SEE(30, OFFLINE);
+	history_acknowledge(acks, "node-unclean", "ctl2", now_ms + 60000, "anna", now_ms);
+	SEE(30, UNCLEAN);
+	CALM(6);
+	assert_sent("begin warning node-offline:ctl2, end warning node-offline:ctl2");
+}
+
+static void requests_that_no_longer_fail_are_no_news(void **state)
+{
+	struct problem p = errors("nova_osapi");
+	SEE(3, p);
+	p.over = true;
+	SEE(60, p);
+	assert_sent("");
+}
+
+static void a_fault_that_keeps_returning_is_reported_twice(void **state)
+{
+	for (int i = 0; i < 10; i++) {
+		CALM(i % 2 == 0 ? 20 : 240);
+		SEE(2, NEUTRON);
+		SEE(20, OFFLINE, effect(NEUTRON));
+	}
+	CALM(600);
+	assert_sent("begin warning node-offline:ctl2, end warning node-offline:ctl2, "
+		    "begin warning node-offline:ctl2 again");
+	CALM(1);
+	assert_sent("end warning node-offline:ctl2");
+}
+
+static void only_the_latest_ended_alerts_are_remembered(void **state)
+{
+	struct problem many[1100];
+	for (size_t i = 0; i < ARRAY_SIZE(many); i++) {
+		many[i] = stopped(arena_printf(scene.arena, "n%zu", i));
+		many[i].said.state = many[i].subject;
+	}
+	look(6, many, ARRAY_SIZE(many));
+	SEE(6, many[0]);
+	assert_int_equal(filter.count, 1 + 1000);
+	bytes_reset(&said);
+	SEE(6, many[0], many[1099]);
+	assert_sent("begin warning node-offline:n1099 again");
+}
+
+static void set_clock(int64_t by_ms)
+{
+	notification_filter_clock_set(&filter, by_ms);
+	live_incidents_clock_set(problems->incidents, by_ms);
+	now_ms += by_ms;
+}
+
+static void a_clock_step_hides_nothing_and_hurries_nothing(void **state)
+{
+	for (int64_t by_ms = -3600000; by_ms <= 3600000; by_ms += 7200000) {
+		SEE(1, OFFLINE);
+		set_clock(by_ms);
+		SEE(4, OFFLINE);
+		assert_sent("");
+		SEE(1, OFFLINE);
+		CALM(1);
+		set_clock(by_ms);
+		CALM(4);
+		assert_sent("begin warning node-offline:ctl2");
+		CALM(1);
+		assert_sent("end warning node-offline:ctl2");
+		assert_true(load("", 0));
+	}
+}
+
 static void a_restart_repeats_no_message_and_loses_none(void **state)
 {
-	struct stage before = make_stage();
-	struct stage stage = make_stage();
-	struct waiting_list waiting = { 0 };
-	struct error err;
-	const struct problem items[] = { wrong("n\t1%\n", SEVERITY_WARNING),
-					 wrong("n2", SEVERITY_CRITICAL) };
-	pass(&before, 5000, items, 2);
-	struct message message = message_copy(&before.filter.problems[0].message);
-	messages_waiting_add(&waiting, &message, 3);
-	size_t len;
-	char *text = save(&before.filter, &waiting, &len);
-	messages_file_waiting_done(&waiting);
-
-	assert_true(messages_load(text, len, &stage.filter, &waiting, &err));
+	static struct snapshot_source never_read = { .status.state = FETCH_FAILED };
+	SEE(6, UNCLEAN, stopped("n\t1%\n"));
+	SEE(60, OFFLINE, stopped("n\t1%\n"));
+	bytes_reset(&said);
+	messages_waiting_add(&waiting, &last, 3);
+	restart();
 	assert_int_equal(waiting.count, 1);
 	assert_int_equal(waiting.items[0].failures, 3);
 	assert_string_equal(waiting.items[0].message.texts[MESSAGE_SUBJECT], "n\t1%\n");
-	/* If a source was not read, it is unknown whether the problem is over. */
-	stage.now_ms = before.now_ms + 60000;
-	stage.part = true;
-	assert_string_equal(pass(&stage, 60000, items, 1), "");
-	stage.part = false;
-	assert_string_equal(pass(&stage, 60000, items, 1), "end critical n2");
-	free(text);
-	messages_file_waiting_done(&waiting);
-	done(&before);
-	done(&stage);
+	snapshot.sources = &never_read;
+	snapshot.source_count = 1;
+	SEE(120, OFFLINE);
+	assert_sent("");
+	snapshot.source_count = 0;
+	SEE(61, OFFLINE);
+	assert_sent("end warning node-offline:n\t1%\n");
+	CALM(6);
+	assert_sent("end critical node-unclean:ctl2");
 }
 
-static void only_the_worst_problem_has_the_effect_on_users(void **state)
+static void a_code_that_changes_during_a_restart_resolves_nothing(void **state)
 {
-	struct stage stage = make_stage();
-	const struct problem items[] = { wrong("n1", SEVERITY_CRITICAL),
-					 wrong("n2", SEVERITY_WARNING) };
-	const struct problems problems = { .items = items, .count = 2, .users = "web is down" };
-	const struct problems none = { 0 };
-	const struct notification_filter_problem *told = NULL;
-	for (int i = 0; i < 2; i++, stage.now_ms += 5000)
-		notification_filter_run(&stage.filter, &problems, "Pacemaker is working on it",
-					true, stage.now_ms, say, &stage);
-	told = stage.filter.problems;
-	assert_string_equal(told[0].message.texts[MESSAGE_USERS], "web is down");
-	assert_string_equal(told[1].message.texts[MESSAGE_USERS], "");
-	assert_string_equal(told[0].message.texts[MESSAGE_NOW], "Pacemaker is working on it");
-	assert_string_equal(told[1].message.texts[MESSAGE_NOW], "");
-	for (int i = 0; i < 2; i++, stage.now_ms += 5000)
-		notification_filter_run(&stage.filter, &none, NULL, true, stage.now_ms, say,
-					&stage);
-	assert_string_equal(stage.said.data, "begin critical n1, begin warning n2, "
-					     "end critical n1, end warning n2");
-	assert_string_equal(stage.filter.problems[0].message.texts[MESSAGE_USERS], "");
-	done(&stage);
+	SEE(6, UNCLEAN);
+	restart();
+	SEE(120, OFFLINE);
+	assert_sent("begin critical node-unclean:ctl2, begin warning node-offline:ctl2");
+	CALM(6);
+	assert_sent("end critical node-unclean:ctl2, end warning node-offline:ctl2");
 }
 
-/* Messages of the older version had no text about users. */
-static void a_file_of_an_older_version_is_read(void **state)
+static void each_problem_of_an_earlier_release_gets_its_end(void **state)
 {
 	static const char text[] =
 		"holter-messages\t1\n"
-		"told\t1\t0\t5\t-1\t0\t4\t0\t-1\t5\tlab\tnode-offline\tn1\tn1 is "
-		"offline\tpacemaker\tcrm_mon -1\n"
-		"end\t1\n";
-	struct stage stage = make_stage();
-	struct waiting_list waiting = { 0 };
-	struct error err;
-	if (!messages_load(text, strlen(text), &stage.filter, &waiting, &err))
-		fail_msg("%s", err.text);
-	assert_int_equal(stage.filter.count, 1);
-	const struct message *message = &stage.filter.problems[0].message;
-	assert_string_equal(message->texts[MESSAGE_COMMAND], "crm_mon -1");
-	assert_string_equal(message->texts[MESSAGE_USERS], "");
-	done(&stage);
+		"told\t1\t0\t5\t-1\t0\t3\t0\t-1\t5\tlab\tnode-offline\tctl2\tt\te\tc\n"
+		"told\t1\t1\t5\t-1\t0\t3\t0\t-1\t5\tlab\tserver-down\tneutron/ctl2\tt\te\tcrm_mon\n"
+		"end\t2\n";
+	assert_true(load(text, strlen(text)));
+	SEE(120, OFFLINE, effect(NEUTRON));
+	assert_sent("");
+	CALM(6);
+	assert_sent("end warning node-offline:ctl2, end warning server-down:neutron/ctl2");
+	assert_string_equal(last.texts[MESSAGE_COMMAND], "crm_mon");
+}
+
+static void the_overall_impact_belongs_to_the_first_incident(void **state)
+{
+	SEE(30, UNCLEAN);
+	assert_string_equal(last.texts[MESSAGE_USERS], "web is down");
+	SEE(30, UNCLEAN, server_down("neutron", "ctl1"));
+	assert_string_equal(last.texts[MESSAGE_USERS], "");
+	SEE(30, server_down("neutron", "ctl1"));
+	assert_int_equal(last.kind, MESSAGE_END);
+	assert_string_equal(last.texts[MESSAGE_USERS], "");
 }
 
 static void a_damaged_file_is_loaded_as_far_as_it_is_valid(void **state)
 {
-	struct stage before = make_stage();
-	const struct problem items[] = { wrong("n1", SEVERITY_WARNING),
-					 wrong("n2", SEVERITY_CRITICAL) };
-	struct waiting_list waiting = { 0 };
-	struct error err;
-	pass(&before, 5000, items, 2);
 	size_t len;
-	char *text = save(&before.filter, &waiting, &len);
+	SEE(6, UNCLEAN, server_down("neutron", "ctl1"));
+	char *text = save(&len);
 	for (size_t cut = 0; cut < len; cut++) {
-		struct stage stage = make_stage();
-		assert_int_equal(messages_load(text, cut, &stage.filter, &waiting, &err), cut == 0);
-		assert_in_range(stage.filter.count, 0, 2);
-		done(&stage);
+		assert_int_equal(load(text, cut), cut == 0);
+		assert_in_range(filter.count, 0, 2);
 	}
-	/* Any byte can be damaged. */
 	srand(1);
 	for (size_t i = 0; len > 0 && i < 3000; i++) {
-		struct stage stage = make_stage();
-		size_t at = (size_t)rand() % len;
-		char good = text[at];
+		const size_t at = (size_t)rand() % len;
+		const char good = text[at];
 		text[at] = (char)(rand() % 256);
-		messages_load(text, len, &stage.filter, &waiting, &err);
+		load(text, len);
+		SEE(1, UNCLEAN);
 		text[at] = good;
-		messages_file_waiting_done(&waiting);
-		done(&stage);
 	}
 	free(text);
-	done(&before);
 }
 
 static void the_command_gets_all_texts_of_a_message(void **state)
@@ -360,11 +419,13 @@ static void the_command_gets_all_texts_of_a_message(void **state)
 		[MESSAGE_USERS] = "only web is affected",
 		[MESSAGE_NOW] = "Pacemaker is fencing it",
 		[MESSAGE_NEXT] = "wait until bring the node back",
+		[MESSAGE_INCIDENT] = "node-offline:n1@5",
+		[MESSAGE_CAUSE] = "node-unclean:n1",
 	};
 	struct message message = { .kind = MESSAGE_WORSE,
 				   .severity = SEVERITY_CRITICAL,
 				   .since_ms = -1,
-				   .at_ms = START_MS };
+				   .at_ms = INT64_C(1790000000000) };
 	for (enum message_text i = 0; i < MESSAGE_TEXT_COUNT; i++)
 		message_set(&message, i, texts[i]);
 	static const char *const wanted[] = {
@@ -377,6 +438,8 @@ static void the_command_gets_all_texts_of_a_message(void **state)
 		"HOLTER_USERS=only web is affected",
 		"HOLTER_NOW=Pacemaker is fencing it",
 		"HOLTER_NEXT=wait until bring the node back",
+		"HOLTER_INCIDENT=node-offline:n1@5",
+		"HOLTER_CAUSE=node-unclean:n1",
 		"HOLTER_WHAT=worse",
 		"HOLTER_SEVERITY=critical",
 		"HOLTER_AGAIN=no",
@@ -396,20 +459,50 @@ static void the_command_gets_all_texts_of_a_message(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_problem_has_messages_for_begin_worse_and_end),
-		cmocka_unit_test(only_the_latest_ended_problems_are_remembered),
-		cmocka_unit_test(a_problem_that_becomes_informational_has_ended),
-		cmocka_unit_test(a_fault_of_this_host_resolves_nothing),
-		cmocka_unit_test(effects_acknowledged_problems_and_infos_are_silent),
-		cmocka_unit_test(failed_requests_that_outlast_their_cause_are_no_news),
-		cmocka_unit_test(a_problem_that_comes_and_goes_is_reported_once),
-		cmocka_unit_test(a_problem_of_short_appearances_is_reported),
-		cmocka_unit_test(a_clock_that_is_set_hides_nothing_and_hurries_nothing),
-		cmocka_unit_test(a_restart_repeats_no_message_and_loses_none),
-		cmocka_unit_test(only_the_worst_problem_has_the_effect_on_users),
-		cmocka_unit_test(a_file_of_an_older_version_is_read),
-		cmocka_unit_test(a_damaged_file_is_loaded_as_far_as_it_is_valid),
-		cmocka_unit_test(the_command_gets_all_texts_of_a_message),
+		cmocka_unit_test_setup_teardown(an_outage_after_a_long_lull_is_news, start, stop),
+		cmocka_unit_test_setup_teardown(an_incident_begins_gets_worse_and_ends, start,
+						stop),
+		cmocka_unit_test_setup_teardown(a_changing_cause_does_not_restart_the_delay, start,
+						stop),
+		cmocka_unit_test_setup_teardown(blips_are_silent_while_their_incident_stays_open,
+						start, stop),
+		cmocka_unit_test_setup_teardown(short_gaps_do_not_restart_the_delay, start, stop),
+		cmocka_unit_test_setup_teardown(a_critical_risk_that_becomes_an_outage_is_worse,
+						start, stop),
+		cmocka_unit_test_setup_teardown(merged_incidents_get_worse_once_and_end_together,
+						start, stop),
+		cmocka_unit_test_setup_teardown(a_masked_fault_is_not_resolved_and_hides_no_new_one,
+						start, stop),
+		cmocka_unit_test_setup_teardown(lost_sight_is_one_incident_and_resolves_nothing,
+						start, stop),
+		cmocka_unit_test_setup_teardown(a_fault_that_outlasts_a_source_can_end_without_it,
+						start, stop),
+		cmocka_unit_test_setup_teardown(a_fault_of_this_host_resolves_nothing_earlier,
+						start, stop),
+		cmocka_unit_test_setup_teardown(a_problem_that_becomes_informational_has_ended,
+						start, stop),
+		cmocka_unit_test_setup_teardown(an_acknowledgment_silences_all_but_the_end, start,
+						stop),
+		cmocka_unit_test_setup_teardown(requests_that_no_longer_fail_are_no_news, start,
+						stop),
+		cmocka_unit_test_setup_teardown(a_fault_that_keeps_returning_is_reported_twice,
+						start, stop),
+		cmocka_unit_test_setup_teardown(only_the_latest_ended_alerts_are_remembered, start,
+						stop),
+		cmocka_unit_test_setup_teardown(a_clock_step_hides_nothing_and_hurries_nothing,
+						start, stop),
+		cmocka_unit_test_setup_teardown(a_restart_repeats_no_message_and_loses_none, start,
+						stop),
+		cmocka_unit_test_setup_teardown(
+			a_code_that_changes_during_a_restart_resolves_nothing, start, stop),
+		cmocka_unit_test_setup_teardown(each_problem_of_an_earlier_release_gets_its_end,
+						start, stop),
+		cmocka_unit_test_setup_teardown(the_overall_impact_belongs_to_the_first_incident,
+						start, stop),
+		cmocka_unit_test_setup_teardown(a_damaged_file_is_loaded_as_far_as_it_is_valid,
+						start, stop),
+		cmocka_unit_test_setup_teardown(the_command_gets_all_texts_of_a_message, start,
+						stop),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,98 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The tracker alone: chosen problems on the path of a healthy site, one look each second. */
+#include "support/tracked.h"
 
-#include "support/test.h"
-
-#include "base/arena.h"
-#include "base/mem.h"
-#include "diagnosis/changes/history.h"
-#include "diagnosis/incidents/tracker.h"
-#include "diagnosis/path/build.h"
-#include "diagnosis/rules/problems.h"
 #include "diagnosis/wording/headline.h"
-#include "model/reason.h"
-#include "support/scenes.h"
-
-static struct scene scene;
-static struct problems *problems;
-static int64_t now_ms;
-static bool is_continuous;
-
-static struct problem make(enum problem_code id, struct thing about)
-{
-	const struct problem_rule *rule = problem_rule_of(id);
-	return (struct problem){
-		.id = id,
-		.code = problem_code_name(id),
-		.subject = about.name,
-		.about = about,
-		.severity = rule->severity,
-		.kind = rule->kind,
-		.said = { .name = about.name, .verb = VERB_IS, .state = problem_code_name(id) },
-		.text = "",
-		.since_ms = -1,
-		.cause = PROBLEM_NO_CAUSE,
-	};
-}
-
-static struct problem on_node(enum problem_code id, const char *node)
-{
-	return make(id, (struct thing){ THING_NODE, node, NULL, NULL });
-}
-
-static struct problem server_down(const char *backend, const char *node)
-{
-	const char *name = arena_printf(scene.arena, "%s/%s", backend, node);
-	return make(PROBLEM_SERVER_DOWN, (struct thing){ THING_SERVER, name, node, backend });
-}
-
-static struct problem errors(const char *backend)
-{
-	struct problem p = make(PROBLEM_APPLICATION_ERRORS,
-				(struct thing){ THING_BACKEND, backend, NULL, backend });
-	p.of_clients = true;
-	return p;
-}
-
-static struct problem because(struct problem p, enum reason_kind kind)
-{
-	p.reason = arena_copy(scene.arena, &(struct reason){ .kind = kind }, 1, sizeof(*p.reason));
-	p.said.why = reason_kind_word(kind);
-	return p;
-}
-
-static struct problem effect(struct problem p)
-{
-	p.cause = 0;
-	return p;
-}
-
-static void look(int seconds, const struct problem *found, size_t count)
-{
-	while (seconds-- > 0) {
-		struct problems *next = xcalloc(1, sizeof(*next));
-		next->arena = arena_new();
-		struct problem *items = arena_copy(next->arena, found, count, sizeof(*found));
-		next->items = items;
-		next->count = count;
-		next->path = path_build(scene.cluster);
-		now_ms += 1000;
-		const struct history history = { .is_continuous = is_continuous,
-						 .incidents = problems == NULL
-								      ? NULL
-								      : problems->incidents };
-		tracker_update(next, items, &history, now_ms);
-		problems_free(problems);
-		problems = next;
-	}
-}
-
-#define SEE(seconds, ...) \
-	look(seconds, (struct problem[]){ __VA_ARGS__ }, \
-	     ARRAY_SIZE(((struct problem[]){ __VA_ARGS__ })))
-#define CALM(seconds) look(seconds, NULL, 0)
 
 static const struct live_incident *only(void)
 {
@@ -108,25 +19,6 @@ static const char *only_id(void)
 static const char *headline(void)
 {
 	return headline_text(problems->incidents, live_incident_first(problems), scene.arena);
-}
-
-static int set_up(void **state)
-{
-	scene_healthy(&scene);
-	if (scene.arena == NULL)
-		scene.arena = arena_new();
-	now_ms = INT64_C(1800000000000);
-	is_continuous = true;
-	CALM(1);
-	return 0;
-}
-
-static int tear_down(void **state)
-{
-	problems_free(problems);
-	problems = NULL;
-	scene_done(&scene);
-	return 0;
 }
 
 static void a_node_loss_keeps_the_identity_of_its_first_symptom(void **state)

@@ -32,6 +32,8 @@ static const struct {
 	[MESSAGE_USERS] = { "HOLTER_USERS", "users" },
 	[MESSAGE_NOW] = { "HOLTER_NOW", "now" },
 	[MESSAGE_NEXT] = { "HOLTER_NEXT", "next" },
+	[MESSAGE_INCIDENT] = { "HOLTER_INCIDENT", "incident" },
+	[MESSAGE_CAUSE] = { "HOLTER_CAUSE", "cause" },
 };
 _Static_assert(ARRAY_SIZE(names) == MESSAGE_TEXT_COUNT, "each text has its names");
 

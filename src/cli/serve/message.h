@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A message about a problem, and the forms in which the command of on-problem gets it. */
+/* A message about an incident, and the forms in which the command of on-problem gets it. */
 
 #pragma once
 
@@ -17,14 +17,16 @@ enum message_kind { MESSAGE_BEGIN = 0, MESSAGE_WORSE, MESSAGE_END, MESSAGE_KIND_
 
 enum message_text {
 	MESSAGE_CLUSTER = 0,
-	MESSAGE_CODE,
+	MESSAGE_CODE, /* this and the subject stay those of the first message */
 	MESSAGE_SUBJECT,
 	MESSAGE_TEXT,
 	MESSAGE_EVIDENCE,
 	MESSAGE_COMMAND,
-	MESSAGE_USERS, /* effect of the gravest problem on users … */
+	MESSAGE_USERS, /* effect on users … */
 	MESSAGE_NOW, /* … and the cluster's reaction at that time */
 	MESSAGE_NEXT, /* the next step, if the command is not all of it */
+	MESSAGE_INCIDENT, /* its current id */
+	MESSAGE_CAUSE, /* "CODE:SUBJECT" of its current cause */
 	MESSAGE_TEXT_COUNT
 };
 

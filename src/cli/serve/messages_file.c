@@ -18,6 +18,8 @@
 #define NUMBERS 5
 #define FIELDS  (NUMBERS + MESSAGE_USERS)
 
+#define RETURNS_FLAPPING 2
+
 void messages_waiting_add(struct waiting_list *list, struct message *message, unsigned failures)
 {
 	list->items = xreallocarray(list->items, list->count + 1, sizeof(*list->items));
@@ -60,12 +62,13 @@ void messages_save(const struct notification_filter *filter, const struct waitin
 	size_t lines = waiting->count;
 	fputs(TITLE "\n", out);
 	for (size_t i = 0; i < filter->count; i++) {
-		const struct notification_filter_problem *p = &filter->problems[i];
-		if (p->state == TOLD_NOT_YET)
+		const struct alert *alert = &filter->alerts[i];
+		if (alert->state == ALERT_PENDING)
 			continue;
-		fprintf(out, "told\t%d\t%u\t%" PRId64 "\t%" PRId64, (int)p->state, p->returns,
-			p->back_ms, p->gone_ms);
-		messages_file_put_message(out, &p->message);
+		fprintf(out, "told\t%d\t%d\t%" PRId64 "\t%" PRId64, (int)alert->state,
+			alert->is_flapping ? RETURNS_FLAPPING : 0, alert->present_ms,
+			alert->gone_ms);
+		messages_file_put_message(out, &alert->message);
 		lines++;
 	}
 	for (size_t i = 0; i < waiting->count; i++) {
@@ -116,17 +119,21 @@ static bool messages_file_read_message(const struct fields *line, size_t first, 
 static bool messages_file_read_reported(const struct fields *line,
 					struct notification_filter *filter)
 {
-	static const int64_t most[] = { TOLD_STATE_COUNT - 1, 2, INT64_MAX / 2, INT64_MAX / 2 };
+	static const int64_t most[] = { ALERT_STATE_COUNT - 1, RETURNS_FLAPPING, INT64_MAX / 2,
+					INT64_MAX / 2 };
 	int64_t n[ARRAY_SIZE(most)];
 	struct message message;
-	if (!messages_file_numbers(line, 1, most, n, ARRAY_SIZE(n)) || n[0] <= TOLD_NOT_YET ||
+	if (!messages_file_numbers(line, 1, most, n, ARRAY_SIZE(n)) || n[0] <= ALERT_PENDING ||
 	    n[1] < 0 || !messages_file_read_message(line, 1 + ARRAY_SIZE(n), &message))
 		return false;
-	struct notification_filter_problem *p = notification_filter_add(filter, &message);
-	p->state = (enum notification_filter_state)n[0];
-	p->returns = (unsigned)n[1];
-	p->back_ms = n[2];
-	p->gone_ms = n[3];
+	struct alert *alert = notification_filter_add(filter, &message);
+	alert->state = (enum alert_state)n[0];
+	alert->is_flapping = n[1] == RETURNS_FLAPPING;
+	alert->present_ms = n[2];
+	alert->gone_ms = n[3];
+	alert->harm = ALERT_OUTAGE; /* not stored, and a restart must not repeat a message */
+	alert->is_restored = true;
+	alert->has_gaps = true;
 	return true;
 }
 

@@ -9,8 +9,9 @@
  *   waits FAILURES MESSAGE
  *   end COUNT                               of the lines between the first and this one
  *
- * MESSAGE is KIND SEVERITY AGAIN SINCE AT CLUSTER CODE SUBJECT TEXT EVIDENCE COMMAND USERS NOW NEXT; older files end
- * before USERS. A later version may add other lines and more fields at the end of one; both are passed over. */
+ * MESSAGE is KIND SEVERITY AGAIN SINCE AT CLUSTER CODE SUBJECT TEXT EVIDENCE COMMAND USERS NOW NEXT
+ * INCIDENT CAUSE; older files lack some of the last five.
+ * A later version may add other lines and more fields at the end of one; both are passed over. */
 
 #pragma once
 

@@ -19,9 +19,7 @@
 #include "cli/serve/messages_file.h"
 #include "cli/serve/notification_filter.h"
 #include "engine/stored/state.h"
-#include "model/problem.h"
 #include "model/world.h"
-#include "report/problems/recovery.h"
 
 /* Time limit of the command. */
 #define TIMEOUT_MS 30000
@@ -310,27 +308,13 @@ static void messenger_add_message(void *user, const struct message *message)
 	messages_waiting_add(&m->waiting, &copy, 0);
 }
 
-static bool messenger_is_whole(const struct snapshot *snapshot)
-{
-	for (size_t i = 0; i < snapshot->source_count; i++) {
-		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->status.state != FETCH_OFF && source->section == NULL)
-			return false;
-	}
-	return true;
-}
-
 static void messenger_queue_changes(struct messenger *m, const struct world_cluster *wc,
 				    int64_t now_ms)
 {
 	m->filter.cluster = text_or(wc->name, m->cluster);
 	notification_filter_clock_set(&m->filter, clock_was_set(&m->ahead_ms));
-	struct arena *arena = arena_new();
-	const char *done = wc->problems->count == 0 ? NULL : recovery_words(wc, 0, now_ms, arena);
-	notification_filter_run(&m->filter, wc->problems, done,
-				messenger_is_whole(wc->cluster->snapshot), now_ms,
-				messenger_add_message, m);
-	arena_free(arena);
+	if (notification_filter_run(&m->filter, wc, now_ms, messenger_add_message, m))
+		m->changed = true;
 }
 
 void messenger_run(struct messenger *m, const struct world_cluster *wc, int64_t now_ms)

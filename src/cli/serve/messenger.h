@@ -2,8 +2,8 @@
 /* Copyright The holter authors */
 
 /* A messenger runs the on-problem command for each message of a cluster, and retries with growing
- * pauses, also after a restart. Messages about one problem keep their order. Those about other
- * problems wait neither for a retry nor for a command that hangs. */
+ * pauses, also after a restart. Messages about one incident keep their order. Those about other
+ * incidents wait neither for a retry nor for a command that hangs. */
 
 #pragma once
 
@@ -25,7 +25,7 @@ void messenger_free(struct messenger *m); /* NULL is fine */
 
 const char *messenger_cluster(const struct messenger *m);
 
-/* Compares the current problems with the reported ones, and sends the messages that are due; call it each second. */
+/* Compares the current incidents with the reported ones, and sends the messages that are due; call it each second. */
 void messenger_run(struct messenger *m, const struct world_cluster *wc, int64_t now_ms);
 
 /* Why a queued message could not be sent, or NULL if none has failed. */

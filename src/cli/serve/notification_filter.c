@@ -4,288 +4,353 @@
 #include "cli/serve/notification_filter.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
-#include "base/hash.h"
 #include "base/mem.h"
-#include "model/problem.h"
+#include "base/text.h"
+#include "diagnosis/wording/activity.h"
+#include "diagnosis/wording/headline.h"
+#include "model/world.h"
 #include "report/tables/words.h"
 
-/* How long problems are remembered after their end was reported, and how many. */
-#define REMEMBER_MS  INT64_C(3600000)
+/* How long alerts are remembered after their end, and how many. */
+#define REMEMBER_MS  CLOCK_HOUR_MS
 #define REMEMBER_MAX 1000
 
-/* Requests that stopped failing this long ago are no news. */
-#define NEWS_MS 30000
+/* Longer waits for an end, as multiples of settle_ms. After a restart, rules need several polls. */
+#define RESTORED_WAIT 12
+#define FLAPPING_WAIT 120
 
-/* How long a problem must be gone before its end is reported, as a multiple of settle_ms, by how often it came back. */
-static const int64_t gone_for[] = { 1, 12, 120 };
+#define FLAPPING_RELAPSES 2
 
-#define RETURNS_MOST (ARRAY_SIZE(gone_for) - 1)
+/* The alerts of one open incident. */
+struct coverage {
+	size_t reporter; /* the index of the one that reports its changes, plus 1; 0: none */
+	bool has_ended_before;
+};
 
 struct look {
 	struct notification_filter *filter;
 	const struct problems *problems;
-	const char *done; /* the cluster's reaction to the first problem, or NULL */
+	struct alert_index index;
+	struct coverage *coverage;
+	bool has_new_cause;
 	int64_t now_ms;
 	void (*send)(void *user, const struct message *message);
 	void *user;
 };
 
-static uint32_t notification_filter_hash(const char *code, const char *subject)
-{
-	return hash_bytes(code, strlen(code)) * 31 + hash_bytes(subject, strlen(subject));
-}
-
-struct notification_filter_problem *notification_filter_add(struct notification_filter *filter,
-							    struct message *message)
+struct alert *notification_filter_add(struct notification_filter *filter, struct message *message)
 {
 	if (filter->count == filter->cap) {
 		filter->cap = filter->cap == 0 ? 16 : filter->cap * 2;
-		filter->problems =
-			xreallocarray(filter->problems, filter->cap, sizeof(*filter->problems));
+		filter->alerts =
+			xreallocarray(filter->alerts, filter->cap, sizeof(*filter->alerts));
 	}
-	struct notification_filter_problem *p = &filter->problems[filter->count++];
-	*p = (struct notification_filter_problem){
-		.message = *message,
-		.gone_ms = -1,
-		.worse_ms = -1,
-		.key = notification_filter_hash(message->texts[MESSAGE_CODE],
-						message->texts[MESSAGE_SUBJECT]),
-	};
+	struct alert *alert = &filter->alerts[filter->count++];
+	*alert = (struct alert){ .message = *message,
+				 .severity = message->severity,
+				 .as_bad_ms = -1,
+				 .gone_ms = -1,
+				 .worse_ms = -1,
+				 .hidden_ms = -1 };
 	*message = (struct message){ 0 };
-	return p;
+	return alert;
 }
 
 void notification_filter_done(struct notification_filter *filter)
 {
 	for (size_t i = 0; i < filter->count; i++)
-		message_done(&filter->problems[i].message);
-	free(filter->problems);
-	filter->problems = NULL;
+		message_done(&filter->alerts[i].message);
+	free(filter->alerts);
+	filter->alerts = NULL;
 	filter->count = 0;
 	filter->cap = 0;
 }
 
-static struct notification_filter_problem *
-notification_filter_find(const struct notification_filter *filter, const struct problem *problem)
+static bool notification_filter_has_lasted(const struct look *look, int64_t since_ms, int64_t times)
 {
-	uint32_t key = notification_filter_hash(problem->code, problem->subject);
-	for (size_t i = 0; i < filter->count; i++) {
-		char *const *texts = filter->problems[i].message.texts;
-		if (filter->problems[i].key == key &&
-		    strcmp(texts[MESSAGE_CODE], problem->code) == 0 &&
-		    strcmp(texts[MESSAGE_SUBJECT], problem->subject) == 0)
-			return &filter->problems[i];
-	}
-	return NULL;
+	return since_ms >= 0 && look->now_ms - since_ms >= look->filter->settle_ms * times;
 }
 
-/* Adds a problem that was not reported yet. */
-static struct notification_filter_problem *notification_filter_begin(const struct look *look,
-								     const struct problem *problem)
+/* The worst root cause that is worth a message now, or NULL. Unlike the incident's severity, this
+ * does not wait for an improvement to be confirmed. */
+static const struct problem *notification_filter_find_news(const struct look *look,
+							   const struct live_incident *incident)
+{
+	const struct problem *worst = NULL;
+	for (size_t i = 0; i < incident->root_count; i++) {
+		const struct problem *p = &look->problems->items[incident->roots[i]];
+		/* A message about the failing command would only arrive once it is no longer true. */
+		if (p->id == PROBLEM_HOLTER_CANNOT_NOTIFY || p->acked_until_ms > look->now_ms ||
+		    (p->of_clients && p->over))
+			continue;
+		if (worst == NULL || p->severity > worst->severity)
+			worst = p;
+	}
+	return worst;
+}
+
+static enum alert_harm notification_filter_harm(const struct live_incident *incident)
+{
+	if (incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
+	    incident->better_ms < 0)
+		return ALERT_OUTAGE;
+	return incident->place.depth == DEPTH_VIEW ? ALERT_LOST_SIGHT : ALERT_FAULT;
+}
+
+static bool notification_filter_exceeds(enum severity severity, enum alert_harm harm,
+					const struct alert *alert)
+{
+	if (severity != alert->severity)
+		return severity > alert->severity;
+	return harm > alert->harm;
+}
+
+static void notification_filter_describe(const struct look *look, struct alert *alert,
+					 const struct live_incident *incident,
+					 const struct problem *news)
+{
+	const struct problems *problems = look->problems;
+	struct arena *arena = look->index.arena;
+	struct message *message = &alert->message;
+	const struct problem *lead = &problems->items[incident->lead];
+	const struct problem *cause = &incident->cause;
+	if (lead->acked_until_ms > look->now_ms)
+		cause = lead = news;
+	if (alert->state == ALERT_PENDING) {
+		message_set(message, MESSAGE_CODE, cause->code);
+		message_set(message, MESSAGE_SUBJECT, cause->subject);
+		message->since_ms = incident->began_ms;
+	}
+	const char *impact = headline_impact(problems->incidents, incident, arena);
+	const char *text = cause->text;
+	if (impact != NULL)
+		text = arena_printf(arena, "%s; %s", text, impact);
+	if (incident == live_incident_first(problems))
+		impact = text_or(problems->users, impact);
+	message_set(message, MESSAGE_TEXT, text);
+	message_set(message, MESSAGE_EVIDENCE, cause->evidence);
+	message_set(message, MESSAGE_COMMAND, problem_command(lead));
+	message_set(message, MESSAGE_NEXT, problem_otherwise_words(lead, arena));
+	message_set(message, MESSAGE_USERS, impact);
+	message_set(message, MESSAGE_NOW, activity_of_incident(problems, incident, arena));
+	message->severity = severity_worse(message->severity, news->severity);
+	alert->severity = news->severity;
+	alert->harm = notification_filter_harm(incident);
+}
+
+static void notification_filter_send(const struct look *look, struct alert *alert,
+				     enum message_kind kind)
+{
+	alert->state = kind == MESSAGE_END ? ALERT_ENDED : ALERT_BEGUN;
+	alert->worse_ms = -1;
+	alert->message.kind = kind;
+	alert->message.at_ms = look->now_ms;
+	alert->message.again = alert->is_flapping && kind != MESSAGE_END;
+	look->send(look->user, &alert->message);
+}
+
+static void notification_filter_note_absence(const struct look *look, struct alert *alert)
+{
+	/* The clock may have been set back. */
+	if (alert->gone_ms < 0 || alert->gone_ms > look->now_ms)
+		alert->gone_ms = look->now_ms;
+}
+
+static void notification_filter_note_presence(const struct look *look, struct alert *alert,
+					      const struct live_incident *incident)
+{
+	if (alert->gone_ms >= 0) {
+		alert->present_ms = look->now_ms;
+		alert->is_flapping |= incident->relapses >= FLAPPING_RELAPSES;
+	} else if (notification_filter_has_lasted(look, alert->present_ms, FLAPPING_WAIT)) {
+		alert->is_flapping = false;
+	}
+	alert->gone_ms = -1;
+}
+
+/* `incident` is over, or NULL. Its summary is taken at once, since few that are over are kept. */
+static void notification_filter_await_end(const struct look *look, struct alert *alert,
+					  const struct live_incident *incident)
+{
+	const bool is_hidden = alert_is_hidden(alert, &look->index);
+	alert->worse_ms = -1;
+	alert->has_gaps |= is_hidden;
+	if (is_hidden)
+		alert->hidden_ms = look->now_ms;
+	if (incident != NULL) {
+		const struct live_incident undated = { .cause = incident->cause,
+						       .place = incident->place,
+						       .began_ms = -1 };
+		message_set(
+			&alert->message, MESSAGE_TEXT,
+			headline_summary(alert->has_gaps ? &undated : incident, look->index.arena));
+	}
+	const int64_t wait = alert->is_restored ? RESTORED_WAIT : 1;
+	if (is_hidden ||
+	    (alert->hidden_ms >= 0 &&
+	     !notification_filter_has_lasted(look, alert->hidden_ms, wait)) ||
+	    !notification_filter_has_lasted(look, alert->gone_ms,
+					    alert->is_flapping ? FLAPPING_WAIT : wait))
+		return;
+	message_set(&alert->message, MESSAGE_USERS, "");
+	message_set(&alert->message, MESSAGE_NOW, "");
+	notification_filter_send(look, alert, MESSAGE_END);
+}
+
+/* Matches an alert with its incident. Of several, the one that has told the worst reports on. */
+static void notification_filter_match(struct look *look, size_t at)
+{
+	struct alert *alerts = look->filter->alerts;
+	struct alert *alert = &alerts[at];
+	const struct live_incident *incident = alert_find_incident(alert, &look->index);
+	if (incident == NULL || incident->phase == LIVE_OVER) {
+		notification_filter_note_absence(look, alert);
+		if (alert->state == ALERT_BEGUN)
+			notification_filter_await_end(look, alert, incident);
+		return;
+	}
+	struct coverage *coverage = &look->coverage[incident - look->problems->incidents->items];
+	if (alert->state == ALERT_ENDED) {
+		coverage->has_ended_before = true;
+		return;
+	}
+	if (alert_follow(alert, incident, look->index.arena) && alert->state == ALERT_BEGUN)
+		look->has_new_cause = true;
+	/* A pending alert expires unless it is chosen and has news. */
+	if (alert->state == ALERT_PENDING || incident->root_count == 0)
+		notification_filter_note_absence(look, alert);
+	else
+		notification_filter_note_presence(look, alert, incident);
+	if (alert->is_merged)
+		return;
+	if (coverage->reporter == 0 || notification_filter_exceeds(alert->severity, alert->harm,
+								   &alerts[coverage->reporter - 1]))
+		coverage->reporter = at + 1;
+}
+
+static struct alert *notification_filter_open(const struct look *look,
+					      const struct live_incident *incident)
 {
 	struct message message = { .since_ms = -1 };
 	for (enum message_text i = 0; i < MESSAGE_TEXT_COUNT; i++)
 		message_set(&message, i, "");
 	message_set(&message, MESSAGE_CLUSTER, look->filter->cluster);
-	message_set(&message, MESSAGE_CODE, problem->code);
-	message_set(&message, MESSAGE_SUBJECT, problem->subject);
-	struct notification_filter_problem *p = notification_filter_add(look->filter, &message);
-	p->back_ms = look->now_ms;
-	return p;
+	struct alert *alert = notification_filter_add(look->filter, &message);
+	alert->present_ms = look->now_ms;
+	alert_follow(alert, incident, look->index.arena);
+	return alert;
 }
 
-static void notification_filter_send(const struct look *look, struct notification_filter_problem *p,
-				     enum message_kind kind)
+/* An incident can stay open for days. After a long lull, its next outage is news again. */
+static void notification_filter_note_lull(const struct look *look, struct alert *alert,
+					  const struct live_incident *incident)
 {
-	p->message.kind = kind;
-	p->message.at_ms = look->now_ms;
-	p->message.again = p->returns > 0 && kind != MESSAGE_END;
-	look->send(look->user, &p->message);
+	if (alert->as_bad_ms < 0 || alert->severity < SEVERITY_CRITICAL ||
+	    incident->severity == SEVERITY_CRITICAL)
+		alert->as_bad_ms = look->now_ms;
+	else if (notification_filter_has_lasted(look, alert->as_bad_ms, FLAPPING_WAIT))
+		alert->severity = SEVERITY_WARNING;
 }
 
-static bool notification_filter_has_lasted(const struct look *look, int64_t since_ms, int64_t times)
+static void notification_filter_report_worse(const struct look *look, struct alert *alert,
+					     const struct live_incident *incident,
+					     const struct problem *news)
 {
-	return look->now_ms - since_ms >= look->filter->settle_ms * times;
-}
-
-static void notification_filter_handle_return(const struct look *look,
-					      struct notification_filter_problem *p)
-{
-	/* A problem that was not reported yet may be gone for a moment: it has not come back then. */
-	if (p->state != TOLD_NOT_YET) {
-		p->returns += p->returns < RETURNS_MOST;
-		p->back_ms = look->now_ms;
-	}
-	if (p->state == TOLD_ENDED) {
-		p->returns = RETURNS_MOST;
-		p->state = TOLD_NOT_YET;
-	}
-	p->gone_ms = -1;
-}
-
-/* Updates the message of a current problem, and sends it if it is due. */
-static void notification_filter_update(const struct look *look,
-				       struct notification_filter_problem *p,
-				       const struct problem *problem)
-{
-	struct message *message = &p->message;
-	message_set(message, MESSAGE_TEXT, problem->text);
-	message_set(message, MESSAGE_EVIDENCE, problem->evidence);
-	message_set(message, MESSAGE_COMMAND, problem_command(problem));
-	struct arena *arena = arena_new();
-	message_set(message, MESSAGE_NEXT, problem_otherwise_words(problem, arena));
-	arena_free(arena);
-	const bool first = problem == look->problems->items;
-	message_set(message, MESSAGE_USERS, first ? look->problems->users : NULL);
-	message_set(message, MESSAGE_NOW, first ? look->done : NULL);
-	if (problem->since_ms >= 0)
-		message->since_ms = problem->since_ms;
-	if (p->state == TOLD_NOT_YET) {
-		message->severity = problem->severity;
-		if (!notification_filter_has_lasted(look, p->back_ms, 1))
-			return;
-		p->state = TOLD_BEGUN;
-		notification_filter_send(look, p, MESSAGE_BEGIN);
-	} else if (problem->severity <= message->severity) {
-		p->worse_ms = -1;
-	} else if (p->worse_ms == -1 && look->filter->settle_ms > 0) {
-		p->worse_ms = look->now_ms;
-	} else if (notification_filter_has_lasted(look, p->worse_ms, 1)) {
-		message->severity = problem->severity;
-		p->worse_ms = -1;
-		notification_filter_send(look, p, MESSAGE_WORSE);
-	}
-}
-
-static bool notification_filter_is_silent(const struct look *look, const struct problem *problem)
-{
-	if (problem->cause != PROBLEM_NO_CAUSE || problem->acked_until_ms > look->now_ms)
-		return true;
-	/* Failed requests are listed for a minute or two, so they can outlast their cause. */
-	return problem->of_clients && problem->over && problem->since_ms >= 0 &&
-	       look->now_ms - problem->since_ms > NEWS_MS;
-}
-
-static void notification_filter_check(const struct look *look, const struct problem *problem)
-{
-	/* A message about the failing command would only arrive once it is no longer true. */
-	if (problem->severity < SEVERITY_UNKNOWN || problem->id == PROBLEM_HOLTER_CANNOT_NOTIFY)
+	const enum alert_harm harm = notification_filter_harm(incident);
+	if (!notification_filter_exceeds(incident->severity, harm, alert))
+		alert->worse_ms = -1;
+	else if (alert->worse_ms < 0)
+		alert->worse_ms = look->now_ms;
+	if (news == NULL || !notification_filter_exceeds(news->severity, harm, alert) ||
+	    !notification_filter_has_lasted(look, alert->worse_ms, 1))
 		return;
-	struct notification_filter_problem *p = notification_filter_find(look->filter, problem);
-	const bool silent = notification_filter_is_silent(look, problem);
-	if (p == NULL && silent)
+	notification_filter_describe(look, alert, incident, news);
+	notification_filter_send(look, alert, MESSAGE_WORSE);
+}
+
+static void notification_filter_report(const struct look *look,
+				       const struct live_incident *incident,
+				       const struct coverage *coverage)
+{
+	const struct problem *news = notification_filter_find_news(look, incident);
+	struct alert *alert =
+		coverage->reporter == 0 ? NULL : &look->filter->alerts[coverage->reporter - 1];
+	if (alert != NULL && alert->state == ALERT_BEGUN) {
+		notification_filter_note_lull(look, alert, incident);
+		notification_filter_report_worse(look, alert, incident, news);
 		return;
-	if (p == NULL)
-		p = notification_filter_begin(look, problem);
-	p->there = true;
-	p->seen = true;
-	if (p->gone_ms != -1)
-		notification_filter_handle_return(look, p);
-	else if (p->returns > 0 &&
-		 notification_filter_has_lasted(look, p->back_ms, gone_for[RETURNS_MOST]))
-		p->returns = 0;
-	if (!silent)
-		notification_filter_update(look, p, problem);
-	else if (p->state == TOLD_NOT_YET)
-		p->back_ms = look->now_ms;
-}
-
-/* Handles a problem that is gone. Returns false if it can be forgotten. */
-static bool notification_filter_check_gone(const struct look *look,
-					   struct notification_filter_problem *p)
-{
-	/* The clock may have been set back. */
-	if (p->gone_ms == -1 || p->gone_ms > look->now_ms)
-		p->gone_ms = look->now_ms;
-	if (p->state == TOLD_ENDED)
-		return look->now_ms - p->gone_ms < REMEMBER_MS;
-	if (!notification_filter_has_lasted(look, p->gone_ms, gone_for[p->returns]))
-		return true;
-	if (p->state == TOLD_NOT_YET)
-		return false;
-	p->state = TOLD_ENDED;
-	message_set(&p->message, MESSAGE_USERS, ""); /* this and the next are no longer true */
-	message_set(&p->message, MESSAGE_NOW, "");
-	notification_filter_send(look, p, MESSAGE_END);
-	return true;
-}
-
-/* Since when holter has been unable to poll, or INT64_MIN. A problem from before may only be out of
- * sight. A later one was found despite the fault, so its end is real. */
-static int64_t notification_filter_blind_since_ms(const struct look *look)
-{
-	for (size_t i = 0; i < look->problems->count; i++) {
-		const struct problem *problem = &look->problems->items[i];
-		if (problem->id != PROBLEM_HOLTER_CANNOT_POLL ||
-		    notification_filter_is_silent(look, problem))
-			continue;
-		const struct notification_filter_problem *p =
-			notification_filter_find(look->filter, problem);
-		if (p != NULL)
-			return p->back_ms;
 	}
-	return INT64_MIN;
+	if (news == NULL)
+		return;
+	if (alert == NULL)
+		alert = notification_filter_open(look, incident);
+	alert->gone_ms = -1;
+	if (!notification_filter_has_lasted(look, alert->present_ms, 1))
+		return;
+	alert->is_flapping = coverage->has_ended_before;
+	notification_filter_describe(look, alert, incident, news);
+	notification_filter_send(look, alert, MESSAGE_BEGIN);
 }
 
-static void notification_filter_forget_oldest(struct notification_filter *filter)
+static void notification_filter_forget(const struct look *look)
 {
+	struct notification_filter *filter = look->filter;
 	size_t ended = 0;
-	for (size_t i = 0; i < filter->count; i++)
-		ended += filter->problems[i].state == TOLD_ENDED;
 	size_t kept = 0;
+	for (size_t i = 0; i < filter->count; i++)
+		ended += filter->alerts[i].state == ALERT_ENDED;
 	for (size_t i = 0; i < filter->count; i++) {
-		struct notification_filter_problem *p = &filter->problems[i];
-		if (p->state == TOLD_ENDED && ended > REMEMBER_MAX) {
-			message_done(&p->message);
-			ended--;
-		} else {
-			filter->problems[kept++] = *p;
-		}
+		struct alert *alert = &filter->alerts[i];
+		bool is_obsolete = false;
+		if (alert->state == ALERT_PENDING)
+			is_obsolete = notification_filter_has_lasted(look, alert->gone_ms, 1);
+		else if (alert->state == ALERT_ENDED)
+			is_obsolete = ended-- > REMEMBER_MAX ||
+				      look->now_ms - alert->gone_ms >= REMEMBER_MS;
+		if (is_obsolete)
+			message_done(&alert->message);
+		else
+			filter->alerts[kept++] = *alert;
 	}
 	filter->count = kept;
 }
 
-void notification_filter_run(struct notification_filter *filter, const struct problems *problems,
-			     const char *done, bool whole, int64_t now_ms,
+bool notification_filter_run(struct notification_filter *filter, const struct world_cluster *wc,
+			     int64_t now_ms,
 			     void (*send)(void *user, const struct message *message), void *user)
 {
-	const struct look look = { filter, problems, done, now_ms, send, user };
+	const struct live_incidents *all = live_incident_list(wc->problems);
+	struct look look = {
+		.filter = filter,
+		.problems = wc->problems,
+		.index = alert_index_make(wc),
+		.now_ms = now_ms,
+		.send = send,
+		.user = user,
+	};
+	look.coverage = arena_array(look.index.arena, all->open_count, sizeof(*look.coverage));
 	for (size_t i = 0; i < filter->count; i++)
-		filter->problems[i].there = false;
-	for (size_t i = 0; i < problems->count; i++)
-		notification_filter_check(&look, &problems->items[i]);
-	const int64_t blind_since_ms = notification_filter_blind_since_ms(&look);
-	size_t kept = 0;
-	for (size_t i = 0; i < filter->count; i++) {
-		struct notification_filter_problem *p = &filter->problems[i];
-		const bool is_unknown =
-			(!p->seen && !whole) || (p->gone_ms == -1 && p->back_ms < blind_since_ms);
-		if (p->there || is_unknown || notification_filter_check_gone(&look, p))
-			filter->problems[kept++] = *p;
-		else
-			message_done(&p->message);
-	}
-	filter->count = kept;
-	notification_filter_forget_oldest(filter);
-}
-
-static void notification_filter_shift(int64_t *time_ms, int64_t by_ms)
-{
-	if (*time_ms >= 0 && *time_ms < CLOCK_END_MS)
-		*time_ms += by_ms;
+		notification_filter_match(&look, i);
+	for (size_t i = 0; i < all->open_count; i++)
+		notification_filter_report(&look, &all->items[i], &look.coverage[i]);
+	notification_filter_forget(&look);
+	alert_index_done(&look.index);
+	return look.has_new_cause;
 }
 
 void notification_filter_clock_set(struct notification_filter *filter, int64_t by_ms)
 {
 	for (size_t i = 0; i < filter->count; i++) {
-		struct notification_filter_problem *p = &filter->problems[i];
-		notification_filter_shift(&p->back_ms, by_ms);
-		notification_filter_shift(&p->gone_ms, by_ms);
-		notification_filter_shift(&p->worse_ms, by_ms);
+		struct alert *alert = &filter->alerts[i];
+		int64_t *const times[] = { &alert->present_ms, &alert->gone_ms, &alert->worse_ms,
+					   &alert->as_bad_ms, &alert->hidden_ms };
+		for (size_t k = 0; k < ARRAY_SIZE(times); k++) {
+			if (*times[k] >= 0 && *times[k] < CLOCK_END_MS)
+				*times[k] += by_ms;
+		}
 	}
 }

@@ -70,12 +70,10 @@ static void tracker_list_roots(const struct incident_update *update, struct inci
 	size_t *roots = arena_array(update->scratch, count, sizeof(*roots));
 	const char **keys = arena_array(update->scratch, count, sizeof(*keys));
 	size_t next = 1;
-	it->is_acked = it->is_acked || count > 0;
 	for (const struct incident_root *root = draft->first; root != NULL; root = root->next) {
 		const size_t at = root->index == it->lead ? 0 : next++;
 		roots[at] = root->index;
 		keys[at] = root->key;
-		it->is_acked = it->is_acked && root->problem->acked_until_ms > update->now_ms;
 	}
 	it->roots = roots;
 	it->root_count = count;
@@ -186,8 +184,27 @@ void tracker_update(struct problems *problems, struct problem *items, const stru
 	for (size_t i = 0; i < update.count; i++) {
 		phases_advance(&update, &update.drafts[i]);
 		tracker_list_roots(&update, &update.drafts[i]);
+		acknowledgment_follow(&update, &update.drafts[i]);
 		tracker_note_effects(&update, &update.drafts[i].it);
 	}
 	tracker_publish(&update, problems);
 	arena_free(update.scratch);
+}
+
+struct live_incidents *tracker_follow(const struct problems *problems,
+				      struct live_incidents *before, int64_t now_ms)
+{
+	struct problems copy = *problems;
+	copy.arena = arena_new();
+	struct problem *items =
+		arena_copy(copy.arena, problems->items, problems->count, sizeof(*items));
+	copy.items = items;
+	for (size_t i = 0; i < copy.count; i++) {
+		items[i].incident = 0;
+		items[i].on_demand = NULL; /* its finder only knows the originals */
+	}
+	tracker_update(&copy, items,
+		       &(struct history){ .incidents = before, .is_continuous = true }, now_ms);
+	arena_free(copy.arena);
+	return copy.incidents;
 }

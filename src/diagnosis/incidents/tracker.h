@@ -15,3 +15,8 @@ struct history;
  * may be minutes away, so nothing waits for confirmation. */
 void tracker_update(struct problems *problems, struct problem *items, const struct history *history,
 		    int64_t now_ms);
+
+/* For a command that takes single readings in a row: returns a reference to the incidents that
+ * watching would have found, and leaves `problems` as they are. `before` may be NULL. */
+struct live_incidents *tracker_follow(const struct problems *problems,
+				      struct live_incidents *before, int64_t now_ms);

@@ -72,5 +72,8 @@ void ownership_assign(struct incident_update *update);
 void tolls_count(struct incident_update *update);
 void tolls_merge(struct live_incident *into, const struct live_incident *from, struct arena *arena);
 
+/* acknowledgment.c: extends acknowledgments to an incident's other problems, and sets `is_acked`. */
+void acknowledgment_follow(const struct incident_update *update, struct incident_draft *draft);
+
 /* phases.c: chooses an incident's explanation, phase and severity. */
 void phases_advance(struct incident_update *update, struct incident_draft *draft);

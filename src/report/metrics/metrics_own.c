@@ -12,6 +12,7 @@
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
 #include "model/fencing.h"
+#include "model/live_incident.h"
 #include "model/loss.h"
 #include "model/problem.h"
 #include "report/metrics/metric_family.h"
@@ -93,6 +94,22 @@ static void metrics_own_put_texts(struct metrics *m, const struct world_cluster 
 			metrics_put(m, 1,
 				    METRIC_LABELS({ "code", p->code }, { "subject", p->subject },
 						  { "text", p->text }));
+	}
+}
+
+/* No label changes with the cause, so an alert's "for" is not restarted. */
+static void metrics_own_put_incidents(struct metrics *m, const struct world_cluster *wc)
+{
+	const struct live_incidents *all = live_incident_list(wc->problems);
+	size_t counts[LIVE_PHASE_COUNT][2] = { 0 };
+	for (size_t i = 0; i < all->open_count; i++)
+		counts[all->items[i].phase][all->items[i].is_acked]++;
+	for (enum live_phase phase = LIVE_STANDING;
+	     wc->problems != NULL && phase < LIVE_PHASE_COUNT; phase++) {
+		for (size_t is_acked = 0; is_acked <= 1; is_acked++)
+			metrics_put(m, (double)counts[phase][is_acked],
+				    METRIC_LABELS({ "phase", live_incident_phase_word(phase) },
+						  { "acknowledged", is_acked ? "true" : "false" }));
 	}
 }
 
@@ -337,6 +354,7 @@ void metrics_own(struct metrics *m)
 		  metrics_own_put_labels },
 		{ "holter_cluster_state", "Whether the cluster is in this state: 1 or 0",
 		  metrics_own_put_state },
+		{ "holter_incidents", "Open incidents by phase", metrics_own_put_incidents },
 		{ "holter_problems", "Problems by severity", metrics_own_put_counts },
 		{ "holter_problem", "A problem; always 1", metrics_own_put_problems },
 		{ "holter_problem_text", "A problem's description; always 1",

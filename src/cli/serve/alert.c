@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "cli/serve/alert.h"
+
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/hash.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "model/cluster.h"
+#include "model/world.h"
+
+/* What is still found this long after a source was lost does not depend on fresh data from it. */
+#define OUTLAST_MS 300000
+
+static const char *alert_key(const char *code, const char *subject, struct arena *arena)
+{
+	return arena_printf(arena, "%s:%s", code, subject);
+}
+
+static bool alert_is_all_read(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->status.state != FETCH_OFF && source->section == NULL)
+			return false;
+	}
+	return true;
+}
+
+struct alert_index alert_index_make(const struct world_cluster *wc)
+{
+	const struct live_incidents *all = live_incident_list(wc->problems);
+	struct alert_index index = {
+		.problems = wc->problems,
+		.arena = arena_new(),
+		.is_whole = alert_is_all_read(wc->cluster->snapshot),
+	};
+	for (size_t i = 0; i < all->count; i++) {
+		const struct live_incident *incident = &all->items[i];
+		map_add(&index.ids, incident->id, i);
+		if (incident->phase > LIVE_STANDING && incident->cause.subject[0] != '\0')
+			map_add(&index.subjects, incident->cause.subject, i);
+	}
+	for (size_t i = 0; i < wc->problems->count; i++) {
+		const struct problem *p = &wc->problems->items[i];
+		const struct live_incident *incident = live_incident_of(wc->problems, p);
+		if (incident == NULL || p->severity <= SEVERITY_INFO)
+			continue;
+		map_add(p->cause == PROBLEM_NO_CAUSE ? &index.roots : &index.related,
+			alert_key(p->code, p->subject, index.arena), p->incident - 1);
+		if (p->kind == PROBLEM_UNREAD && p->acked_until_ms == 0 && !incident->is_acked)
+			VEC_ADD(&index.unread, size_t, i);
+	}
+	return index;
+}
+
+void alert_index_done(struct alert_index *index)
+{
+	map_done(&index->ids);
+	map_done(&index->roots);
+	map_done(&index->related);
+	map_done(&index->subjects);
+	vec_done(&index->unread);
+	arena_free(index->arena);
+}
+
+/* Tries two keys, each of which may be NULL. */
+static const struct live_incident *alert_look_up(const struct alert_index *index,
+						 const struct map *map, const char *key,
+						 const char *other)
+{
+	size_t at = map_get(map, key);
+	if (at == MAP_NONE)
+		at = map_get(map, other);
+	return at == MAP_NONE ? NULL : &index->problems->incidents->items[at];
+}
+
+static const struct live_incident *alert_find_by_id(struct alert *alert,
+						    const struct alert_index *index)
+{
+	const char *id = alert->message.texts[MESSAGE_INCIDENT];
+	for (size_t merges = 0; merges < index->ids.used; merges++) {
+		const struct live_incident *incident = alert_look_up(index, &index->ids, id, NULL);
+		if (incident == NULL || incident->merged_into == NULL)
+			return incident;
+		alert->is_merged = true;
+		id = incident->merged_into;
+	}
+	return NULL;
+}
+
+const struct live_incident *alert_find_incident(struct alert *alert, struct alert_index *index)
+{
+	char *const *texts = alert->message.texts;
+	const char *first = alert_key(texts[MESSAGE_CODE], texts[MESSAGE_SUBJECT], index->arena);
+	const struct live_incident *known = alert_find_by_id(alert, index);
+	const bool is_open = known != NULL && known->phase != LIVE_OVER;
+	/* Receivers pair messages by code and subject, so a namesake must not end before it. */
+	if (is_open && alert->state == ALERT_BEGUN)
+		map_add(&index->related, first, map_get(&index->ids, known->id));
+	if (is_open && !alert->is_merged)
+		return known;
+
+	const char *last = is_open ? NULL : texts[MESSAGE_CAUSE];
+	const struct live_incident *found = alert_look_up(index, &index->roots, last, first);
+	if (found != NULL) {
+		alert->is_merged = false;
+		return found;
+	}
+	if (is_open || alert->state != ALERT_BEGUN)
+		return known;
+
+	found = alert_look_up(index, &index->related, last, first);
+	/* The code may have changed while holter was not running. */
+	if (found == NULL && alert->is_restored)
+		found = alert_look_up(index, &index->subjects, texts[MESSAGE_SUBJECT], NULL);
+	if (found == NULL)
+		return known;
+	alert->is_merged = true;
+	return found;
+}
+
+static uint64_t alert_hash_node(const struct live_incident *incident)
+{
+	return hash_text(0, text_or(incident->place.at.node, ""));
+}
+
+bool alert_follow(struct alert *alert, const struct live_incident *incident, struct arena *arena)
+{
+	struct message *message = &alert->message;
+	const char *cause = alert_key(incident->cause.code, incident->cause.subject, arena);
+	const bool is_new_cause = !same_text(cause, message->texts[MESSAGE_CAUSE]);
+	if (alert->state == ALERT_BEGUN && alert->gone_ms >= 0 &&
+	    !same_text(incident->id, message->texts[MESSAGE_INCIDENT]))
+		alert->has_gaps = true;
+	alert->is_restored = false;
+	alert->node = alert_hash_node(incident);
+	message_set(message, MESSAGE_INCIDENT, incident->id);
+	message_set(message, MESSAGE_CAUSE, cause);
+	return is_new_cause;
+}
+
+static bool alert_is_hidden_by(const struct alert *alert, const struct problem *unread,
+			       const struct live_incident *incident)
+{
+	const int64_t blind_ms = MAX(unread->since_ms, incident->began_ms);
+	/* A later fault was found without that source, so its end is real. */
+	if (blind_ms <= alert->present_ms)
+		return false;
+	if (unread->about.kind == THING_CLUSTER)
+		return true;
+	if (incident->place.depth != DEPTH_VIEW && incident->place.at.node != NULL &&
+	    alert_hash_node(incident) != alert->node)
+		return false;
+	return alert->gone_ms - blind_ms < OUTLAST_MS;
+}
+
+bool alert_is_hidden(const struct alert *alert, const struct alert_index *index)
+{
+	VEC_FOREACH (const size_t, at, &index->unread) {
+		const struct problem *unread = &index->problems->items[*at];
+		if (alert_is_hidden_by(alert, unread, live_incident_of(index->problems, unread)))
+			return true;
+	}
+	return alert->is_restored && !index->is_whole;
+}
