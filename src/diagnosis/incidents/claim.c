@@ -111,8 +111,9 @@ bool claim_explains(const struct path *path, const struct live_incident *inciden
 		return true;
 	if (other->is_primary || (other->is_standing && other->depth != DEPTH_MARGIN))
 		return false;
-	if (own->depth >= DEPTH_HOST && !own->is_standing &&
-	    same_text(own->at.node, other->at.node))
+	if (own->depth >= DEPTH_NODE && other->depth == DEPTH_MARGIN && !own->is_standing)
+		return true;
+	if (own->depth >= DEPTH_HOST && same_text(own->at.node, other->at.node))
 		return own->depth == DEPTH_NODE || other->depth <= DEPTH_SERVERS || is_timely;
 	return is_timely && claim_spreads_to(path, incident, other);
 }

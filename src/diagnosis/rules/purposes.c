@@ -17,6 +17,7 @@
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/server_facts.h"
 #include "diagnosis/rules/service_path.h"
+#include "model/bundle.h"
 #include "model/network/manager_steps.h"
 #include "model/network/network.h"
 #include "model/profile.h"
@@ -111,6 +112,26 @@ static void purposes_check_failing(struct rule_context *ctx, const struct cluste
 					"lower fall or timeout check shortens this");
 }
 
+/* Whether Pacemaker is starting one of the servers that claim to be the primary. Redis does claim
+ * that, until its agent demotes it at the end of the start. */
+static bool purposes_is_primary_starting(const struct cluster *c, const struct cluster_service *s)
+{
+	if (s->resource == CLUSTER_NONE || c->under_way == 0)
+		return false;
+	const size_t end = pcmk_subtree_end(c->pacemaker, s->resource);
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		if (!purposes_is_primary(server) || server->node == CLUSTER_NONE)
+			continue;
+		for (size_t i = s->resource; i < end; i++) {
+			const struct pcmk_resource *leaf = &c->pacemaker->resources[i];
+			if (leaf->role == PCMK_ROLE_STARTING &&
+			    bundle_is_on(c, leaf, c->nodes[server->node].name))
+				return true;
+		}
+	}
+	return false;
+}
+
 static void purposes_check_primaries(struct rule_context *ctx, const struct cluster_service *s)
 {
 	const struct profile_manager *manager = roles_manager(s);
@@ -121,6 +142,15 @@ static void purposes_check_primaries(struct rule_context *ctx, const struct clus
 	if (p == NULL)
 		return;
 	p->said.why = "each passes the health check for the primary, so their data will diverge";
+	if (up.count == 2 && purposes_is_primary_starting(ctx->cluster, s)) {
+		grade_note(p, GRADE_IN_TRANSITION);
+		p->said.why =
+			"one is still starting, and will lose any writes when it becomes a replica";
+		p->advice.then =
+			advice_keep(ctx->arena, remedy_wait(GOAL_PROBLEM_GONE, NULL,
+							    "wait until Pacemaker has started it"));
+		return;
+	}
 	if (s->purpose_basis < BASIS_OBSERVED) {
 		grade_set_basis(p, BASIS_INFERRED);
 		p->said.verb = VERB_HAS;
