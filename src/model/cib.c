@@ -124,6 +124,18 @@ bool cib_is_drbd_fence(const char *id)
 	return id != NULL && text_has_prefix(id, "drbd-fence-by-handler");
 }
 
+size_t cib_promoted_max(const struct cib_resource *r)
+{
+	int64_t most;
+	if (r == NULL)
+		return 1;
+	const char *max =
+		r->kind == CIB_BUNDLE ? r->promoted_max : cib_value(&r->meta, "promoted-max");
+	if (max == NULL)
+		max = cib_value(&r->meta, "master-max");
+	return num_i64(max, 0, INT32_MAX, &most) ? (size_t)most : 1;
+}
+
 bool cib_is_mandatory(const char *kind)
 {
 	return kind == NULL || value_same(kind, "Mandatory") || value_score(kind) != 0;

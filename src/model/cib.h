@@ -324,6 +324,9 @@ bool cib_is_setting(const struct cib_resource *r, const char *name);
 /* After what time a resource's failures are forgotten, or -1: never, or that is not known. NULL is fine. */
 int64_t cib_failure_timeout_ms(const struct cib_resource *r);
 
+/* How many instances of a promotable clone or bundle should be promoted. NULL is fine. */
+size_t cib_promoted_max(const struct cib_resource *r);
+
 /* Whether an order must be kept, by its kind or by the score that it has in old CIBs. NULL is fine. */
 bool cib_is_mandatory(const char *kind);
 

@@ -10,6 +10,8 @@ static bool running_transition_concerns(const struct running_transition *t, cons
 	const char *resource = subject_resource(&p->about);
 	if (p->severity < SEVERITY_WARNING)
 		return false;
+	if (t->awaited.resource == NULL && same_text(subject_node(&p->about), t->awaited.node))
+		return true;
 	if (resource != NULL)
 		return map_get(&t->resources, resource) != MAP_NONE ||
 		       same_text(resource, t->trigger.resource);

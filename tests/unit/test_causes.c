@@ -483,6 +483,21 @@ static void an_order_is_not_blamed_for_its_first_resource(void **state)
 		     "holter do delete-constraint o");
 }
 
+static void a_constraint_that_cannot_stop_a_resource_is_not_blamed(void **state)
+{
+	static const char *const harmless[] = {
+		"<rsc_order id='o' first='b' then='app' kind='Optional'/>",
+		"<rsc_order id='o' first='b' then='app' kind='Serialize'/>",
+		"<rsc_colocation id='o' rsc='app' with-rsc='b' score='100'/>",
+		"<rsc_colocation id='o' rsc='b' with-rsc='app' score='INFINITY'/>",
+		"<rsc_location id='o' rsc='app' node='node1' score='INFINITY'/>",
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(harmless); i++)
+		expect_blame((struct configuration){ 0 },
+			     (struct configuration){ .constraints = harmless[i] }, APP_STOPPED, 0,
+			     NULL, NULL);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -500,6 +515,7 @@ int main(void)
 		cmocka_unit_test(
 			a_failure_that_only_the_helper_has_reported_does_not_excuse_a_change),
 		cmocka_unit_test(an_order_is_not_blamed_for_its_first_resource),
+		cmocka_unit_test(a_constraint_that_cannot_stop_a_resource_is_not_blamed),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -18,6 +18,7 @@
 #include "diagnosis/causes/revert.h"
 #include "diagnosis/causes/words.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/path/census.h"
 #include "model/application.h"
 #include "model/cib_option.h"
 #include "model/cluster.h"
@@ -195,13 +196,8 @@ static bool blame_constraint_names(const struct suspects *s, const struct old_va
 }
 
 /* An order cannot hold back the resource that it begins with. */
-static bool blame_is_only_first(const struct suspects *s, const struct old_value *f)
+static bool blame_is_only_first(const struct suspects *s, const struct cib_constraint *c)
 {
-	const struct cib *cib = s->cluster->cib;
-	const struct cib_constraint *c =
-		FIND_BY(cib->constraints, cib->constraint_count, id, f->name);
-	if (c == NULL || c->kind != CIB_ORDER)
-		return false;
 	for (size_t i = 0; i < c->set_count; i++) {
 		if (i == 0 && c->sets[i].sequential == TRI_FALSE)
 			continue;
@@ -211,6 +207,39 @@ static bool blame_is_only_first(const struct suspects *s, const struct old_value
 		}
 	}
 	return !blame_is_placed_with(s, c->with);
+}
+
+/* Whether all that an order waits for has happened. */
+static bool blame_is_order_met(const struct cluster *cluster, const struct cib_constraint *order)
+{
+	const size_t first = cluster_resource_first(cluster, order->resource);
+	if (first == CLUSTER_NONE ||
+	    !text_is_choice("start|promote", text_or(order->role, "start")))
+		return false;
+	const struct census census = census_take(cluster, first);
+	return census.serves && census.running == census.count;
+}
+
+/* Whether a constraint cannot be what keeps the problem's resource down. */
+static bool blame_is_no_obstacle(const struct suspects *s, const struct old_value *f)
+{
+	const struct cib *cib = s->cluster->cib;
+	const struct cib_constraint *c =
+		FIND_BY(cib->constraints, cib->constraint_count, id, f->name);
+	if (c == NULL)
+		return false;
+	if (c->kind == CIB_ORDER)
+		return !cib_is_mandatory(c->score) || blame_is_only_first(s, c) ||
+		       blame_is_order_met(s->cluster, c);
+	/* A mere preference can misplace a VIP, and an edit can have removed a permission. */
+	if (s->problem->id == PROBLEM_VIP_ON_REPLICA ||
+	    s->problem->id == PROBLEM_VIP_WITHOUT_PROXY || f->was != NULL || c->set_count > 0 ||
+	    value_score(c->score) <= 0)
+		return false;
+	if (c->kind == CIB_COLOCATION)
+		return pcmk_infinity(c->score) == 0 ||
+		       (blame_is_placed_with(s, c->with) && !blame_is_placed_with(s, c->resource));
+	return c->kind == CIB_LOCATION && c->discovery == NULL;
 }
 
 #define PLACING_METAS \
@@ -251,13 +280,15 @@ static bool blame_is_held_back(const struct application_node *replica)
 /* Whether a problem can be the scheduler's decision, unlike a full disk or a broken replication link. */
 static bool blame_is_of_placement(const struct suspects *s)
 {
+	if (s->problem->under_way)
+		return false;
 	/* Reverting a change of placement could promote the stale replica. */
 	if (blame_has_replica(s, blame_is_stale))
 		return false;
 	switch (s->problem->id) {
 	case PROBLEM_DATA_UNPROTECTED:
 	case PROBLEM_REPLICATION_DEGRADED: return blame_has_replica(s, blame_is_held_back);
-	case PROBLEM_RESOURCE_STOPPED: return !s->problem->under_way;
+	case PROBLEM_RESOURCE_STOPPED:
 	case PROBLEM_RESOURCE_NOT_PROMOTED:
 	case PROBLEM_PROMOTED_TOO_FEW:
 	case PROBLEM_APPLICATION_DOWN:
@@ -287,7 +318,7 @@ static bool blame_can_misplace(const struct suspects *s, const struct old_value 
 	/* DRBD's fencing constraint is the effect of a fault, and protects the data. */
 	case OLD_VALUE_CONSTRAINT:
 		return !cib_is_drbd_fence(f->name) && blame_constraint_names(s, f) &&
-		       !blame_is_only_first(s, f);
+		       !blame_is_no_obstacle(s, f);
 	case OLD_VALUE_META:
 		return text_is_choice(PLACING_METAS, f->name) && blame_is_placed_with(s, f->owner);
 	case OLD_VALUE_DEFAULT: return text_is_choice(PLACING_METAS, f->name);

@@ -177,8 +177,12 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 	const struct path *path = problems->path;
 	const struct problem *p = &problems->items[root];
 	const enum reason_kind reason = p->reason == NULL ? REASON_UNKNOWN : p->reason->kind;
-	struct fault_place place = { .at = fault_place_whole(path, &p->about) };
-	place.depth = fault_place_depth(path, p, &place.at);
+	/* A transition has no place but that of the first thing that waits for it. */
+	const bool is_transition = p->id == PROBLEM_TRANSITION_RUNNING &&
+				   problem_effects_end(problems, root) > root + 1;
+	const struct problem *located = is_transition ? p + 1 : p;
+	struct fault_place place = { .at = fault_place_whole(path, &located->about) };
+	place.depth = fault_place_depth(path, located, &place.at);
 	if (place.at.node == NULL && place.depth != DEPTH_CLUSTER)
 		place.at.node = fault_place_only_node(problems, root);
 	place.is_standing = place.depth == DEPTH_SETUP || problem_has_fact(p, GRADE_PLANNED) ||

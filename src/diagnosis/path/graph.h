@@ -139,6 +139,7 @@ enum relation {
 	SERVED_BY = 1 << 14,
 	TRACKS = 1 << 15, /* a server */
 	ENABLES = 1 << 16, /* the reverse of FOLLOWS, between starts */
+	TRIGGERED_BY = 1 << 17, /* what has started the transition that it waits for */
 };
 
 /* An item of a circular list. A list is the index of its last item plus 1, or 0 if it is empty. */

@@ -328,9 +328,17 @@ static void find_adopt_steps(struct remedy_finder *f, size_t root)
 	if (effect != PROBLEM_NO_CAUSE)
 		find_complete(f, effect, p);
 	f->problem = p;
-	remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for its resources to start");
-	for (size_t i = 0; effect != PROBLEM_NO_CAUSE && i < f->problems[effect].steps.count; i++)
-		remedy_put(f, f->problems[effect].steps.items[i]);
+	if (p->steps.count == 0)
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for its resources to start");
+	if (effect == PROBLEM_NO_CAUSE)
+		return;
+	const struct problem *worst = &f->problems[effect];
+	/* The scheduler's scores say nothing about a resource whose turn has not come. */
+	if (worst->about.kind == THING_RESOURCE && worst->steps.count == 1 &&
+	    worst->steps.items[0].kind != REMEDY_ACT)
+		return;
+	for (size_t i = 0; i < worst->steps.count; i++)
+		remedy_put(f, worst->steps.items[i]);
 }
 
 static void find_with_root(struct remedy_finder *f, size_t problem)

@@ -191,7 +191,8 @@ void remedy_for_stopped_resource(struct remedy_finder *f)
 	} else if (p->under_way && f->advice.count == 0) {
 		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for Pacemaker to start %s",
 			     p->subject);
-	} else if (resource != CLUSTER_NONE && !remedy_advises_change(f) && !p->still_runs) {
+	} else if (resource != CLUSTER_NONE && !remedy_advises_change(f) && !p->still_runs &&
+		   !p->under_way) {
 		resources_put_ban_removal(f, resource);
 		remedy_put_advice(f);
 	}

@@ -364,6 +364,17 @@ void causality_follow_relations(struct rule_context *ctx)
 		causality_apply(ctx, &causations[i]);
 }
 
+void causality_follow_triggers(struct rule_context *ctx)
+{
+	static const struct causation triggers = { { ANY_UNFINISHED },
+						   TRIGGERED_BY,
+						   { PROBLEM_RESOURCE_FAILED, ANY_FAILED_ACTION,
+						     ANY_NODE_EMPTIED, PROBLEM_NODE_RECOVERING,
+						     PROBLEM_TRANSITION_RUNNING },
+						   RAISES };
+	causality_apply(ctx, &triggers);
+}
+
 /* Causes along the path. */
 
 size_t causality_problem_of(const struct rule_context *ctx, uint32_t index)

@@ -11,6 +11,9 @@
 /* Finds the causes on related hops, after all rules. */
 void causality_follow_relations(struct rule_context *ctx);
 
+/* Lists what still has no cause below the trigger of the transition that it waits for. */
+void causality_follow_triggers(struct rule_context *ctx);
+
 /* Finds those along the path when that is final, and makes the root cause of an outage critical. */
 void causality_follow_path(struct rule_context *ctx);
 

@@ -16,6 +16,7 @@
 #include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/rules/grade.h"
 #include "diagnosis/rules/rule.h"
+#include "diagnosis/transition/work.h"
 #include "model/advice.h"
 #include "model/cluster.h"
 #include "model/placement/recovery.h"
@@ -143,6 +144,7 @@ struct rule_context {
 	bool corosync_now;
 	bool haproxy_now; /* each HAProxy that was read answers */
 
+	struct pacemaker_work work;
 	struct rule_hops hops;
 	struct rule_impact impact;
 	struct rule_resources resources;
@@ -311,6 +313,12 @@ void booth_explain_tickets(struct rule_context *ctx);
 
 /* Adds resources that are down, and that Pacemaker does not start because it does not manage them. */
 void kept_stopped_find_left_down(struct rule_context *ctx);
+
+/* Finds out what Pacemaker is doing; before the rules. */
+void waiting_prepare(struct rule_context *ctx);
+
+/* The unit of a problem that only waits for Pacemaker, without a fault of its own; else NULL. */
+const struct unit_work *waiting_unit(const struct rule_context *ctx, const struct problem *p);
 
 /* Relates each resource that is being moved to the node that it has left, and to a failure in its
  * group. Runs after all rules. */

@@ -535,8 +535,13 @@
 	  "A server is still out of rotation after holter took it out for a fault or for an " \
 	  "action that did not finish. Only the user and host that did so know of this.") \
 	X(rule_node_recovering, PROBLEM_NODE_RECOVERING, SEVERITY_WARNING, PROBLEM_RISK, \
-	  "RECOVERING", \
-	  "A fenced node has rejoined in the last minute, and not everything is running again.") \
+	  "RECOVERING", "A node has rejoined the cluster, and not everything is running again.") \
+	X(rule_transition_running, PROBLEM_TRANSITION_RUNNING, SEVERITY_WARNING, PROBLEM_RISK, \
+	  "STARTING", \
+	  "Resources are waiting for Pacemaker to start or promote them. It is stuck once an " \
+	  "action has outlasted its timeout, or both a minute and three times its usual " \
+	  "duration.", \
+	  .needs_causes = true) \
 	X(rule_node_pending_long, PROBLEM_NODE_PENDING_LONG, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "NODE STUCK", \
 	  "A node has been joining the cluster for several minutes. Before Pacemaker 2.1.7, " \

@@ -478,6 +478,8 @@ const char *no_node_follows_words(struct rule_context *ctx, size_t needed)
 		[PCMK_ROLE_STARTING] = " is still starting",
 		[PCMK_ROLE_STOPPING] = " is still stopping",
 		[PCMK_ROLE_MIGRATING] = " is still moving",
+		[PCMK_ROLE_PROMOTING] = " is still being promoted",
+		[PCMK_ROLE_DEMOTING] = " is still being demoted",
 	};
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[needed];
 	return rules_words(ctx, resource_facts_id(r),

@@ -377,6 +377,14 @@ static void problems_find_steps(struct rule_context *ctx)
 		remedy_find_steps(ctx->remedies, i);
 }
 
+static void problems_try_last_rules(struct rule_context *ctx)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(rules); i++) {
+		if (rules[i].needs_causes)
+			try_rule(ctx, &rules[i]);
+	}
+}
+
 /* What comes before the rules; each is a step, as a rule is. */
 static void (*const preparations[])(struct rule_context *ctx) = {
 	resource_facts_prepare_leaves,
@@ -387,23 +395,16 @@ static void (*const preparations[])(struct rule_context *ctx) = {
 	lost_requests_prepare,
 	service_path_prepare,
 	hops_prepare,
+	waiting_prepare,
 };
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *ctx) = {
-	dependencies_relate,
-	guests_relate,
-	transitions_relate_moves,
-	causality_follow_relations,
-	service_path_conclude,
-	sbd_explain_slots,
-	booth_explain_tickets,
-	down_resources_name_missed,
-	nodes_protect_clients,
-	problems_locate,
-	remember,
-	problems_add_causes,
-	problems_find_steps,
+	dependencies_relate,        guests_relate,           transitions_relate_moves,
+	causality_follow_relations, problems_try_last_rules, service_path_conclude,
+	sbd_explain_slots,          booth_explain_tickets,   down_resources_name_missed,
+	nodes_protect_clients,      problems_locate,         remember,
+	problems_add_causes,        problems_find_steps,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))
@@ -414,10 +415,10 @@ static void take_step(void *work, size_t step)
 	struct rule_context *ctx = work;
 	if (step < ARRAY_SIZE(preparations))
 		preparations[step](ctx);
-	else if (step < RULES_END)
-		try_rule(ctx, &rules[step - ARRAY_SIZE(preparations)]);
-	else
+	else if (step >= RULES_END)
 		conclusions[step - RULES_END](ctx);
+	else if (!rules[step - ARRAY_SIZE(preparations)].needs_causes)
+		try_rule(ctx, &rules[step - ARRAY_SIZE(preparations)]);
 }
 
 bool problems_step(struct rule_context *ctx, int64_t budget_us)
@@ -486,6 +487,7 @@ struct problems *problems_end(struct rule_context *ctx)
 	/* Causes and steps go by what is down in this partition. */
 	path_doubt_unseen(ctx->path);
 	problems->path = ctx->path;
+	problems->transition = ctx->work.transition;
 	problems->application_since_ms = problems_date_applications(ctx, problems->items);
 	problems_find_leftovers(problems, problems->arena);
 	problems->held = ctx->held;

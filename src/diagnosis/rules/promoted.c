@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
@@ -81,18 +80,9 @@ static struct promotion_counts promoted_count_leaders(const struct rule_context 
 	return leaders;
 }
 
-/* The number of instances that should be promoted: "Pacemaker Explained", promotable clones. */
 static size_t promoted_wanted_leaders(const struct rule_context *ctx, size_t unit)
 {
-	const struct cib_resource *cib = resource_facts_cib(ctx, unit);
-	int64_t most;
-	if (cib == NULL)
-		return 1;
-	const char *max =
-		cib->kind == CIB_BUNDLE ? cib->promoted_max : cib_value(&cib->meta, "promoted-max");
-	if (max == NULL)
-		max = cib_value(&cib->meta, "master-max");
-	return num_i64(max, 0, INT32_MAX, &most) ? (size_t)most : 1;
+	return cib_promoted_max(resource_facts_cib(ctx, unit));
 }
 
 static const struct pcmk_failure *promoted_promotion_failure(const struct rule_context *ctx,

@@ -6,8 +6,6 @@
  * instance on some node have none because somebody wanted it so. Without an operation history every node counts, except in an
  * opt-in cluster (symmetric-cluster=false). */
 
-#include <sys/param.h>
-
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/same.h"
@@ -22,6 +20,7 @@
 #include "diagnosis/rules/no_node.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/service_path.h"
+#include "diagnosis/transition/awaited.h"
 #include "model/bundle.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
@@ -478,18 +477,6 @@ static const struct {
 	[PCMK_ROLE_MIGRATING] = { "migrate_to", "migration" },
 };
 
-/* The timeout of an operation, set for the resource or for all; -1: for neither. */
-static int64_t stopped_timeout_ms(const struct cib *cib, const struct cib_resource *r,
-				  const char *task)
-{
-	for (size_t i = 0; r != NULL && i < r->operation_count; i++) {
-		const struct cib_operation *op = &r->operations[i];
-		if (same_text(op->name, task) && op->timeout_ms >= 0)
-			return op->timeout_ms;
-	}
-	return cib == NULL ? -1 : value_ms(cib_value(&cib->operation_defaults, "timeout"), -1);
-}
-
 /* Reports an operation that hangs, or whose end was not recorded. False: it has only begun, or its start is not known. */
 static bool stopped_add_lasting(struct rule_context *ctx, size_t i)
 {
@@ -499,7 +486,7 @@ static bool stopped_add_lasting(struct rule_context *ctx, size_t i)
 		r->since_ms < 0 || ctx->status_ms < 0 ? -1 : ctx->status_ms - r->since_ms;
 	if (noun == NULL || lasts_ms <= MOVE_MS ||
 	    lasts_ms / 2 <=
-		    stopped_timeout_ms(ctx->cluster->cib, r->cib, moves[r->pcmk->role].task))
+		    awaited_timeout_ms(ctx->cluster->cib, r->cib, moves[r->pcmk->role].task))
 		return false;
 	struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_unit_id(ctx, i));
 	if (p == NULL)
@@ -523,10 +510,11 @@ static bool stopped_add_lasting(struct rule_context *ctx, size_t i)
 
 /* Reports the start of a resource that was reported down, or that others wait for: it may
  * fail. */
-static void stopped_add_starting(struct rule_context *ctx, size_t i, const struct map *awaited)
+static void stopped_add_starting(struct rule_context *ctx, size_t i)
 {
 	const char *id = resource_facts_unit_id(ctx, i);
-	if (map_get(awaited, id) == MAP_NONE &&
+	const struct unit_work *work = work_unfinished(&ctx->work, id);
+	if ((work == NULL || !work->is_awaited) &&
 	    (ctx->history == NULL || !rules_was_reported(ctx, ctx->rule->id, id)))
 		return;
 	struct problem *p = rules_add(ctx, THING_RESOURCE, id);
@@ -595,121 +583,15 @@ static void stopped_add_lost(struct rule_context *ctx, size_t n)
 	}
 }
 
-/* Where a chain of orders has got to, seen from a resource that is still stopped. */
-struct turn {
-	size_t starting; /* an earlier leaf, or CLUSTER_NONE */
-	int64_t changed_ms; /* its own stop, or the last start of an earlier resource */
-	bool is_blocked; /* an earlier resource is down, and Pacemaker will not start it */
-	size_t visits;
-};
-
-/* Bounds the search through sets and loops. */
-#define TURN_VISITS_MAX 64
-
-/* Whether neither a failure nor the configuration keeps a resource stopped. */
-static bool stopped_is_startable(const struct rule_context *ctx, size_t resource)
+static void stopped_explain_turn(struct rule_context *ctx, struct problem *p)
 {
-	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	const size_t end = pcmk_subtree_end(ctx->pacemaker, resource);
-	size_t first = CLUSTER_NONE;
-	for (size_t i = resource; i < end; i++) {
-		if (!pcmk_is_leaf(&all[i]))
-			continue;
-		if (!resource_facts_is_wanted(ctx, i) ||
-		    resource_facts_failure(ctx, all[i].id, NULL) != NULL)
-			return false;
-		first = MIN(first, i);
-	}
-	for (size_t n = 0; first != CLUSTER_NONE && n < ctx->cluster->node_count; n++) {
-		const enum place_reason reason =
-			place_judge(ctx->cluster, first, n, PLACE_RUNNING).reason;
-		if (reason == PLACE_OPEN || reason == PLACE_WAITS || reason == PLACE_FOLLOWS)
-			return true;
-	}
-	return false;
-}
-
-/* When a part of a resource last started or stopped; negative: unknown. */
-static int64_t stopped_changed_ms(const struct rule_context *ctx, size_t resource)
-{
-	int64_t last_ms = -1;
-	for (size_t i = resource, end = pcmk_subtree_end(ctx->pacemaker, resource); i < end; i++)
-		last_ms = MAX(last_ms, ctx->cluster->resources[i].since_ms);
-	return last_ms;
-}
-
-static void stopped_find_turn(const struct rule_context *ctx, size_t resource, struct turn *turn);
-
-static void stopped_visit_first(const struct rule_context *ctx, const char *id, enum pcmk_role role,
-				struct turn *turn)
-{
-	const size_t first = cluster_resource_first(ctx->cluster, id);
-	if (first == CLUSTER_NONE || ++turn->visits > TURN_VISITS_MAX) {
-		turn->is_blocked = true;
+	const struct unit_work *unit = waiting_unit(ctx, p);
+	if (unit == NULL || p->under_way || problem_has_fact(p, GRADE_IN_TRANSITION))
 		return;
-	}
-	const size_t starting = stopped_find_starting(ctx, first);
-	if (starting != CLUSTER_NONE)
-		turn->starting = starting;
-	else if (stopped_inspect_unit(ctx, first, first).running == 0)
-		stopped_find_turn(ctx, first, turn);
-	else if (role == PCMK_ROLE_PROMOTED && census_take(ctx->cluster, first).promoted == 0)
-		turn->is_blocked = true;
-	else
-		turn->changed_ms = MAX(turn->changed_ms, stopped_changed_ms(ctx, first));
-}
-
-static void stopped_find_turn(const struct rule_context *ctx, size_t resource, struct turn *turn)
-{
-	const struct cluster *c = ctx->cluster;
-	turn->is_blocked |= !stopped_is_startable(ctx, resource);
-	for (size_t i = map_get(&c->ties_of, c->resources[resource].pcmk->id) + 1; i != 0;
-	     i = c->ties[i - 1].next) {
-		const struct cluster_tie *tie = &c->ties[i - 1];
-		for (size_t k = 0; !tie->apart && k < tie->with_count && !turn->is_blocked; k++)
-			stopped_visit_first(ctx, tie->with[k], tie->role, turn);
-	}
-}
-
-/* When the latest pending start began; negative: there is none, or its time is unknown. */
-static int64_t stopped_last_start_ms(const struct rule_context *ctx)
-{
-	int64_t last_ms = -1;
-	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
-		const struct cluster_resource *r =
-			&ctx->cluster->resources[ctx->resources.abnormal[k]];
-		if (r->pcmk->role == PCMK_ROLE_STARTING)
-			last_ms = MAX(last_ms, r->since_ms);
-	}
-	return last_ms;
-}
-
-/* Explains those problems from `from` on whose resources only wait their turn. Adds the IDs of the
- * units that they wait for to `awaited`. */
-static void stopped_explain_turns(struct rule_context *ctx, size_t from, struct map *awaited)
-{
-	const int64_t last_ms = stopped_last_start_ms(ctx);
-	for (size_t i = from; ctx->cluster->under_way > 0 && i < ctx->count; i++) {
-		struct problem *p = &ctx->items[i];
-		const size_t resource = cluster_resource_first(ctx->cluster, p->subject);
-		if (resource == CLUSTER_NONE || p->still_runs || p->said.why != NULL ||
-		    p->said.reason != NULL)
-			continue;
-		struct turn turn = { .starting = CLUSTER_NONE,
-				     .changed_ms = stopped_changed_ms(ctx, resource) };
-		stopped_find_turn(ctx, resource, &turn);
-		if (turn.is_blocked || turn.visits == 0)
-			continue;
-		if (turn.starting != CLUSTER_NONE) {
-			stopped_describe_wait(ctx, p, turn.starting);
-			map_add(awaited, resource_facts_unit_id(ctx, turn.starting), 0);
-		} else if (last_ms >= 0 && turn.changed_ms >= last_ms - RECOVERY_MS) {
-			/* Pacemaker limits the number of actions that run at once. */
-			p->said.why = "Pacemaker is still starting other resources";
-			p->under_way = true;
-			p->advice.first = NULL;
-		}
-	}
+	p->said.reason = p->said.whys = NULL;
+	p->said.why = "waiting for Pacemaker";
+	if (unit->behind != NULL)
+		stopped_describe_wait(ctx, p, (size_t)(unit->behind - ctx->pacemaker->resources));
 }
 
 void rule_resource_stopped(struct rule_context *ctx)
@@ -742,15 +624,14 @@ void rule_resource_stopped(struct rule_context *ctx)
 			stopped_add_unit(ctx, &partial, node);
 		done = pcmk_subtree_end(ctx->pacemaker, unit);
 	}
-	struct map awaited = { 0 };
-	stopped_explain_turns(ctx, from, &awaited);
+	for (size_t i = from; i < ctx->count; i++)
+		stopped_explain_turn(ctx, &ctx->items[i]);
 	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
 		if (!stopped_add_lasting(ctx, ctx->resources.abnormal[k]) &&
 		    ctx->pacemaker->resources[ctx->resources.abnormal[k]].role ==
 			    PCMK_ROLE_STARTING)
-			stopped_add_starting(ctx, ctx->resources.abnormal[k], &awaited);
+			stopped_add_starting(ctx, ctx->resources.abnormal[k]);
 	}
-	map_done(&awaited);
 	size_t added = ctx->count;
 	interrupted_report(ctx);
 	for (; added < ctx->count; added++)

@@ -8,14 +8,14 @@
 
 #include "base/clock.h"
 #include "base/same.h"
-#include "diagnosis/changes/history.h"
 #include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/transition/trigger.h"
 
-/* Between two operations of a transition, none is pending for at most this long. */
-#define PAUSE_MS INT64_C(5000)
+/* Two times that are this close describe the same event. */
+#define MOMENT_MS INT64_C(5000)
 
 /* A stop that is older belongs to an earlier transition, and so does a fencing. */
 #define TRANSITION_MS INT64_C(600000)
@@ -55,20 +55,6 @@ static struct departure transitions_find_operation(const struct rule_context *ct
 	return last;
 }
 
-/* Whether Pacemaker is working, or has just stopped or started a member that the resource comes after in its group. */
-static bool transitions_is_under_way(const struct rule_context *ctx, size_t resource)
-{
-	const int64_t since_ms = ctx->status_ms - PAUSE_MS;
-	if (ctx->cluster->under_way > 0)
-		return true;
-	for (size_t i = resource_facts_first_member(ctx, resource); i < resource; i++) {
-		if (transitions_find_operation(ctx, i, "stop", since_ms).node != NULL ||
-		    transitions_find_operation(ctx, i, "start", since_ms).node != NULL)
-			return true;
-	}
-	return false;
-}
-
 static struct departure transitions_find_departure(const struct rule_context *ctx, size_t resource)
 {
 	const struct departure start = transitions_find_operation(ctx, resource, "start", 0);
@@ -76,7 +62,7 @@ static struct departure transitions_find_departure(const struct rule_context *ct
 	if (start.node != NULL && ctx->pacemaker->resources[resource].role != PCMK_ROLE_STARTING &&
 	    transitions_find_operation(ctx, resource, "stop", start.ms).node == NULL)
 		return (struct departure){ start.node, ctx->status_ms };
-	const int64_t span_ms = transitions_is_under_way(ctx, resource) ? TRANSITION_MS : PAUSE_MS;
+	const int64_t span_ms = ctx->work.transition != NULL ? TRANSITION_MS : MOMENT_MS;
 	return transitions_find_operation(ctx, resource, "stop", ctx->status_ms - span_ms);
 }
 
@@ -138,25 +124,7 @@ void transitions_relate_moves(struct rule_context *ctx)
 	}
 }
 
-/* A node that has rejoined after it was fenced. */
-
-/* When it rejoined, as far as that is known: Pacemaker drops the operations of a fenced node. */
-static int64_t transitions_rejoined_ms(const struct rule_context *ctx, const char *node,
-				       int64_t fenced_ms)
-{
-	const int64_t seen_ms =
-		ctx->history == NULL ? -1 : nodes_came_ms(&ctx->history->nodes, node);
-	if (seen_ms >= fenced_ms)
-		return seen_ms;
-	int64_t first_ms = INT64_MAX;
-	for (size_t h = 0; h < ctx->pacemaker->history_count; h++) {
-		const struct pcmk_history *history = &ctx->pacemaker->history[h];
-		for (size_t i = 0; same_text(history->node, node) && i < history->operation_count;
-		     i++)
-			first_ms = MIN(first_ms, history->operations[i].last_change.ms);
-	}
-	return first_ms == INT64_MAX ? fenced_ms : MAX(first_ms, fenced_ms);
-}
+/* A node that has rejoined. */
 
 /* Whether an application lacks its copy on a node, and will get it back without an operator. */
 static bool transitions_lacks_copy(const struct rule_context *ctx, const struct problem *p,
@@ -183,15 +151,22 @@ static bool transitions_was_stopped(const struct rule_context *ctx, const struct
 	const int64_t down_ms = rules_since_ms(ctx, p->id, p->subject);
 	/* A pending start has replaced the record of any stop. */
 	if (ctx->pacemaker->resources[resource].role == PCMK_ROLE_STARTING && down_ms >= 0 &&
-	    down_ms <= pcmk_fenced_ms(ctx->pacemaker, fenced, INT64_MAX) + PAUSE_MS)
+	    down_ms <= pcmk_fenced_ms(ctx->pacemaker, fenced, INT64_MAX) + MOMENT_MS)
 		return false;
-	return stopped_ms >= 0 && stopped_ms + PAUSE_MS >= down_ms;
+	return stopped_ms >= 0 && stopped_ms + MOMENT_MS >= down_ms;
 }
+
+struct comeback {
+	const char *node;
+	int64_t fenced_ms; /* -1: it was not fenced lately */
+	bool is_recent;
+};
 
 /* Whether a problem is one that the loss of a node leaves behind until all has started again. */
 static bool transitions_fits_loss(const struct rule_context *ctx, const struct problem *p,
-				  const char *node)
+				  const struct comeback *back)
 {
+	const char *node = back->node;
 	switch (p->id) {
 	case PROBLEM_NODE_PENDING:
 	case PROBLEM_NODE_SERVERS_DOWN:
@@ -206,7 +181,8 @@ static bool transitions_fits_loss(const struct rule_context *ctx, const struct p
 	default: return false;
 	}
 	const size_t resource = cluster_resource_first(ctx->cluster, p->about.name);
-	if (resource == CLUSTER_NONE)
+	/* A fencing erases what ran on the node, so the transition cannot tell what was lost. */
+	if (resource == CLUSTER_NONE || back->fenced_ms < 0 || !back->is_recent)
 		return false;
 	const size_t end = pcmk_subtree_end(ctx->pacemaker, resource);
 	for (size_t i = resource; i < end; i++) {
@@ -220,69 +196,69 @@ static bool transitions_fits_loss(const struct rule_context *ctx, const struct p
 }
 
 static bool transitions_is_aftermath(const struct rule_context *ctx, const struct problem *p,
-				     const char *node)
+				     const struct comeback *back)
 {
-	return !p->over && transitions_fits_loss(ctx, p, node) &&
+	return !p->over && transitions_fits_loss(ctx, p, back) &&
 	       causality_predict(ctx, p) == PROBLEM_NO_CAUSE;
 }
 
-/* Whether Pacemaker is working on the node, or has yet to start a clone instance. */
-static bool transitions_is_starting(const struct rule_context *ctx, const struct cluster_node *node)
+static void transitions_describe_comeback(struct rule_context *ctx, struct problem *p,
+					  const struct comeback *back)
 {
-	if (rules_is_joining(ctx, node))
-		return true;
-	for (size_t i = 0; i < node->instances; i++) {
-		const size_t leaf = ctx->cluster->placed[node->first_placed + i];
-		if (ctx->pacemaker->resources[leaf].role == PCMK_ROLE_STARTING)
-			return true;
-	}
-	for (size_t i = 0; i < ctx->held_count; i++) {
-		if (ctx->held[i].id == PROBLEM_RESOURCE_STOPPED ||
-		    ctx->held[i].id == PROBLEM_RESOURCE_NOT_PROMOTED)
-			return true;
-	}
-	return false;
-}
-
-static void transitions_check_node(struct rule_context *ctx, const struct cluster_node *node,
-				   int64_t fenced_ms)
-{
-	if (ctx->status_ms - transitions_rejoined_ms(ctx, node->name, fenced_ms) > RECOVERY_MS)
+	if (back->fenced_ms < 0) {
+		p->said = (struct statement){ .name = back->node,
+					      .verb = VERB_IS,
+					      .state = "back and recovering" };
+		p->evidence = rules_words(ctx, "pacemaker: ", back->node, " has rejoined");
 		return;
-	size_t first = 0;
-	while (first < ctx->count && !transitions_is_aftermath(ctx, &ctx->items[first], node->name))
-		first++;
-	struct problem *p = first < ctx->count || transitions_is_starting(ctx, node)
-				    ? rules_add(ctx, THING_NODE, node->name)
-				    : NULL;
-	if (p == NULL)
-		return;
-	p->said = (struct statement){ .name = node->name,
+	}
+	p->said = (struct statement){ .name = back->node,
 				      .verb = VERB_WAS,
 				      .state = "fenced and is still recovering",
 				      .states = "fenced and are still recovering" };
-	p->evidence = rules_words(ctx, "pacemaker: ", node->name, " was fenced ",
-				  CLOCK_DURATION(MAX(ctx->status_ms - fenced_ms, 0)),
+	p->evidence = rules_words(ctx, "pacemaker: ", back->node, " was fenced ",
+				  CLOCK_DURATION(MAX(ctx->status_ms - back->fenced_ms, 0)),
 				  " ago, and has rejoined");
-	p->advice.first = rules_look(ctx, "stonith_admin", "--history", node->name, "--verbose");
-	p->since_ms = fenced_ms;
+	p->advice.first = rules_look(ctx, "stonith_admin", "--history", back->node, "--verbose");
+	p->since_ms = back->fenced_ms;
+}
+
+static void transitions_check_node(struct rule_context *ctx, const struct cluster_node *node)
+{
+	const struct running_transition *t = ctx->work.transition;
+	const bool is_trigger = t != NULL && t->trigger.kind == TRIGGER_NODE_JOINED &&
+				same_text(t->trigger.node, node->name);
+	const int64_t came_ms = trigger_rejoined_ms(&ctx->work, node);
+	const int64_t fenced_ms = pcmk_fenced_ms(ctx->pacemaker, node->name, INT64_MAX);
+	const struct comeback back = {
+		.node = node->name,
+		.fenced_ms = fenced_ms >= ctx->status_ms - TRANSITION_MS ? fenced_ms : -1,
+		.is_recent = came_ms >= 0 && ctx->status_ms - came_ms <= RECOVERY_MS,
+	};
+	if (!is_trigger && !back.is_recent)
+		return;
+	size_t first = 0;
+	while (first < ctx->count && !transitions_is_aftermath(ctx, &ctx->items[first], &back))
+		first++;
+	if (first == ctx->count && !is_trigger && !rules_is_joining(ctx, node))
+		return;
+	struct problem *p = rules_add(ctx, THING_NODE, node->name);
+	if (p == NULL)
+		return;
+	transitions_describe_comeback(ctx, p, &back);
 	for (size_t i = first; i < ctx->count; i++) {
-		if (transitions_is_aftermath(ctx, &ctx->items[i], node->name))
+		if (transitions_is_aftermath(ctx, &ctx->items[i], &back))
 			hops_attach(ctx, p, ctx->items[i].hop);
 	}
 }
 
 void rule_node_recovering(struct rule_context *ctx)
 {
-	if (!ctx->pacemaker_now || ctx->starting || ctx->status_ms < 0 ||
-	    ctx->pacemaker->fencing_count == 0)
+	if (!ctx->pacemaker_now || ctx->starting || ctx->status_ms < 0)
 		return;
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
 		const struct cluster_node *node = &ctx->cluster->nodes[i];
-		const struct pcmk_fencing *fenced = pcmk_last_fenced(ctx->pacemaker, node->name);
-		if (fenced != NULL && fenced->completed.ms >= ctx->status_ms - TRANSITION_MS &&
-		    node->pcmk != NULL && !hops_node_has(ctx, i, ANY_NODE_LOSS) &&
-		    !hops_node_has(ctx, i, PROBLEM_NODE_STANDBY))
-			transitions_check_node(ctx, node, fenced->completed.ms);
+		if (node->pcmk != NULL && !hops_node_has(ctx, i, ANY_NODE_EMPTIED))
+			transitions_check_node(ctx, node);
 	}
 }

@@ -40,7 +40,7 @@ bool sample_cause_read(const struct diagnosis *diagnosis, const struct diagnosed
 		return false;
 	const struct problem *root = diagnosis_problem(diagnosis, service->cause);
 	/* A stop or start that is under way says nothing about why it began. */
-	if (root->severity < SEVERITY_WARNING ||
+	if (root->severity < SEVERITY_WARNING || root->id == PROBLEM_TRANSITION_RUNNING ||
 	    (root->id == PROBLEM_RESOURCE_STOPPED && root->under_way))
 		return false;
 	out->problem = arena_printf(arena, "%s:%s", problem_code_name(root->id), root->subject);

@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/transition/trigger.h"
+
+#include <sys/param.h>
+
+#include "base/same.h"
+#include "diagnosis/changes/history.h"
+#include "model/bundle.h"
+
+/* A node that was fenced earlier than this has not just rebooted. */
+#define REBOOT_MS 600000
+
+/* holter notices a change up to this long after its first effect. */
+#define NOTICED_MS 5000
+
+static bool trigger_is_member_here(const struct cluster_node *node)
+{
+	return node->pcmk != NULL && node->pcmk->type == PCMK_NODE_MEMBER &&
+	       (node->pcmk->online == TRI_TRUE || node->pcmk->pending == TRI_TRUE);
+}
+
+static int64_t trigger_came_ms(const struct pacemaker_work *work, const struct cluster_node *node)
+{
+	const int64_t seen_ms =
+		work->history == NULL ? -1 : nodes_came_ms(&work->history->nodes, node->name);
+	return MAX(seen_ms, node->cib == NULL ? -1 : node->cib->came_ms);
+}
+
+/* Pacemaker drops the operations of a fenced node, so the first one follows its return. */
+static int64_t trigger_first_operation_ms(const struct pacemaker *pacemaker, const char *node)
+{
+	int64_t first_ms = INT64_MAX;
+	for (size_t h = 0; h < pacemaker->history_count; h++) {
+		const struct pcmk_history *history = &pacemaker->history[h];
+		for (size_t i = 0; same_text(history->node, node) && i < history->operation_count;
+		     i++)
+			first_ms = MIN(first_ms, history->operations[i].last_change.ms);
+	}
+	return first_ms == INT64_MAX ? -1 : first_ms;
+}
+
+int64_t trigger_rejoined_ms(const struct pacemaker_work *work, const struct cluster_node *node)
+{
+	const struct cluster *c = work->cluster;
+	const int64_t came_ms = trigger_came_ms(work, node);
+	const int64_t fenced_ms = pcmk_fenced_ms(c->pacemaker, node->name, INT64_MAX);
+	if (fenced_ms >= 0 && fenced_ms + REBOOT_MS >= work->now_ms) {
+		if (came_ms >= fenced_ms)
+			return came_ms;
+		const int64_t first_ms = trigger_first_operation_ms(c->pacemaker, node->name);
+		return MAX(first_ms, fenced_ms);
+	}
+	for (size_t n = 0; came_ms >= 0 && trigger_is_member_here(node) && n < c->node_count; n++) {
+		if (trigger_is_member_here(&c->nodes[n]) &&
+		    trigger_came_ms(work, &c->nodes[n]) < came_ms - WORK_GAP_MS)
+			return came_ms;
+	}
+	return -1;
+}
+
+/* The last change of a node's state. `at_ms` gets its time, or -1. */
+static enum trigger_kind trigger_of_node(const struct pacemaker_work *work,
+					 const struct cluster_node *node, int64_t *at_ms)
+{
+	const struct awaited_action *awaited = &work->transition->awaited;
+	const struct history *history = work->history;
+	*at_ms = history == NULL ? -1 : nodes_changed_ms(&history->nodes, node->name);
+	if (!trigger_is_member_here(node)) {
+		const int64_t fenced_ms =
+			pcmk_fenced_ms(work->cluster->pacemaker, node->name, INT64_MAX);
+		*at_ms = MAX(*at_ms, fenced_ms);
+		return TRIGGER_NODE_LEFT;
+	}
+	if (node->pcmk->standby == TRI_TRUE && node->pcmk->pending != TRI_TRUE) {
+		if (awaited->task == AWAITED_STOP && same_text(awaited->node, node->name))
+			*at_ms = work->now_ms;
+		else if (node->done != NULL && same_text(node->done->task, "stop"))
+			*at_ms = MAX(*at_ms, pcmk_done_ms(node->done));
+		return TRIGGER_STANDBY;
+	}
+	*at_ms = trigger_rejoined_ms(work, node);
+	if (history != NULL &&
+	    history_was_reported(history, problem_code_name(PROBLEM_NODE_RECOVERING), node->name))
+		*at_ms = MAX(*at_ms, work->transition->began_ms - WORK_GAP_MS);
+	return TRIGGER_NODE_JOINED;
+}
+
+void trigger_find_node(struct pacemaker_work *work)
+{
+	struct running_transition *t = work->transition;
+	int64_t last_ms = -1;
+	for (size_t n = 0; n < work->cluster->node_count; n++) {
+		const struct cluster_node *node = &work->cluster->nodes[n];
+		int64_t at_ms;
+		if (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER)
+			continue;
+		const enum trigger_kind kind = trigger_of_node(work, node, &at_ms);
+		if (kind == TRIGGER_NODE_LEFT && same_text(t->awaited.node, node->name))
+			at_ms = work->now_ms;
+		if (at_ms <= last_ms || !work_includes(work, at_ms))
+			continue;
+		last_ms = at_ms;
+		t->trigger = (struct transition_trigger){ .kind = kind, .node = node->name };
+	}
+	if (t->trigger.kind == TRIGGER_NODE_JOINED || t->trigger.kind == TRIGGER_NODE_LEFT)
+		work->acted_ms = MAX(work->acted_ms, last_ms);
+}
+
+void trigger_find_other(struct pacemaker_work *work)
+{
+	struct running_transition *t = work->transition;
+	if (t->trigger.kind != TRIGGER_UNKNOWN)
+		return;
+	for (size_t i = 0; i < work->cluster->resource_count; i++) {
+		const struct pcmk_failure *failure = work->units[i].failure;
+		if (failure == NULL || !work_is_left(&work->units[i]))
+			continue;
+		t->trigger =
+			(struct transition_trigger){ TRIGGER_FAILURE, failure->resource,
+						     bundle_host(work->cluster, failure->node) };
+		return;
+	}
+	const struct history *history = work->history;
+	for (size_t i = 0; history != NULL && i < old_values_count(&history->old_values); i++) {
+		const struct old_value *change = old_values_at(&history->old_values, i);
+		if (change->kind != OLD_VALUE_RUNTIME && change->kind != OLD_VALUE_FILE &&
+		    work_includes(work, change->at_ms) && change->at_ms <= t->began_ms + NOTICED_MS)
+			t->trigger.kind = TRIGGER_CHANGE;
+	}
+}

@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The running transition, and the problems that wait for it. */
+
+#include "diagnosis/changes/history.h"
+#include "diagnosis/wording/activity.h"
+#include "support/plane.h"
+#include "support/test.h"
+
+#define NOW BUILDER_NOW_MS
+
+/* `took_ms` -1: it is pending. */
+static void record(struct builder *b, const char *id, const char *node, const char *task,
+		   int64_t ago_ms, int64_t took_ms)
+{
+	struct pcmk_operation *op = builder_operation(b, builder_history(b, id, node, 0, 3), task,
+						      took_ms < 0 ? -1 : 20, took_ms < 0 ? 193 : 0);
+	op->last_change.ms = NOW - ago_ms;
+	op->exec_ms = took_ms;
+}
+
+/* Returns the second instance, which is stopped. */
+static struct pcmk_resource *add_clone(struct builder *b, const char *id, const char *leaf,
+				       bool runs_on_n1)
+{
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, id, NULL);
+	struct pcmk_resource *first = builder_resource(b, clone, PCMK_PRIMITIVE, leaf, "ocf:a:b");
+	if (runs_on_n1)
+		builder_run(b, first, PCMK_ROLE_STARTED, "n1");
+	return builder_resource(b, clone, PCMK_PRIMITIVE, leaf, "ocf:a:b");
+}
+
+/* api and web start after db, which began to start on both nodes so long ago.
+ * That took 20s on n1, and `took_ms` on n2. */
+static struct builder *build_chain(int64_t ago_ms, int64_t took_ms)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_run(b, add_clone(b, "db-clone", "db", true),
+		    took_ms < 0 ? PCMK_ROLE_STARTING : PCMK_ROLE_STARTED, "n2");
+	add_clone(b, "api-clone", "api", false);
+	add_clone(b, "web-clone", "web", false);
+	record(b, "db", "n1", "start", ago_ms, 20000);
+	record(b, "db", "n2", "start", ago_ms, took_ms);
+	builder_cib(b, "<constraints><rsc_order id='a' first='db-clone' then='api-clone'/>"
+		       "<rsc_order id='w' first='db-clone' then='web-clone'/></constraints>");
+	return b;
+}
+
+/* Checks that the first problem explains all stopped resources, and returns it. */
+static const struct problem *expect_story(const struct judged *judged, const char *code,
+					  const char *activity)
+{
+	const struct problems *problems = judged->problems;
+	const size_t end = problem_effects_end(problems, 0);
+	assert_true(problems->count > 0);
+	assert_string_equal(problems->items[0].code, code);
+	for (size_t i = end; i < problems->count; i++)
+		assert_int_not_equal(problems->items[i].id, PROBLEM_RESOURCE_STOPPED);
+	const char *text =
+		activity_of_incident(problems, live_incident_first(problems), problems->arena);
+	assert_non_null(text);
+	assert_string_equal(text, activity);
+	return problem_with_steps(&problems->items[0]);
+}
+
+#define STARTING "Pacemaker is starting db on n2 (25s, usually 20s); 1 of about 6 actions done"
+
+static void a_chain_that_is_starting_is_one_outage(void **state)
+{
+	struct judged judged = judged_build(build_chain(25000, -1));
+	const struct problem *p = expect_story(&judged, "transition-running", STARTING);
+	assert_int_equal(p->severity, SEVERITY_CRITICAL);
+	assert_string_equal(p->steps.items[0].text, "wait for the start of db on n2");
+	assert_true(live_incident_first(judged.problems)->place.is_passing);
+	judged_done(&judged);
+}
+
+static void a_pause_is_bridged_but_ends(void **state)
+{
+	struct judged judged = judged_build(build_chain(25000, 22000));
+	expect_story(&judged, "transition-running",
+		     "Pacemaker is between two actions; 2 of about 6 actions done");
+	judged_done(&judged);
+
+	judged = judged_build(build_chain(40000, 22000));
+	assert_null(judged.problems->transition);
+	assert_no_cause(judged_find(&judged, "resource-stopped", "api-clone"));
+	judged_done(&judged);
+}
+
+static void an_overdue_action_gets_the_step(void **state)
+{
+	struct judged judged = judged_build(build_chain(120000, -1));
+	const struct problem *p = expect_story(&judged, "transition-running",
+					       "Pacemaker is stuck starting db on n2 (2m, usually "
+					       "20s); 1 of about 6 actions done");
+	assert_string_equal(problem_command(p), "ssh n2 grep db " PCMK_LOG);
+	assert_false(live_incident_first(judged.problems)->place.is_passing);
+	judged_done(&judged);
+}
+
+static void a_lost_probe_stalls_the_starts(void **state)
+{
+	struct builder *b = build_chain(180000, 20000);
+	record(b, "api", "n1", "probe", 180000, -1);
+	struct judged judged = judged_build(b);
+	expect_story(&judged, "transition-running",
+		     "Pacemaker is stuck probing api on n1 (for 3m); 2 of about 6 actions done");
+	judged_done(&judged);
+}
+
+static void what_will_not_start_keeps_its_own_step(void **state)
+{
+	struct builder *b = build_chain(25000, -1);
+	builder_resource(b, NULL, PCMK_PRIMITIVE, "mail", "ocf:a:b");
+	builder_ban(b, "ban1", "web-clone", "n1");
+	builder_ban(b, "ban2", "web-clone", "n2");
+	struct judged judged = judged_build(b);
+	assert_no_cause(judged_find(&judged, "resource-stopped", "mail"));
+	assert_false(judged_find(&judged, "resource-stopped", "web-clone")->under_way);
+	assert_int_equal(judged.problems->transition->total, 4);
+	judged_done(&judged);
+}
+
+static void only_a_failure_upstream_is_the_trigger(void **state)
+{
+	for (int is_needed = 0; is_needed <= 1; is_needed++) {
+		struct builder *b = build_chain(25000, 22000);
+		builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "mail", "ocf:a:b"),
+			    PCMK_ROLE_STARTED, "n1");
+		builder_failure(b, is_needed ? "db" : "mail", "monitor", "n1", 18, 7)
+			->last_change.ms = NOW - 30000;
+		struct judged judged = judged_build(b);
+		const struct problem *p = &judged.problems->items[0];
+		assert_string_equal(p->subject, is_needed ? "db@n1" : "");
+		assert_int_equal(p->steps.items[0].kind, REMEDY_WAIT);
+		assert_int_equal(judged.problems->transition->trigger.kind,
+				 is_needed ? TRIGGER_FAILURE : TRIGGER_UNKNOWN);
+		judged_done(&judged);
+	}
+}
+
+static void a_node_that_is_back_without_a_fencing_is_the_cause(void **state)
+{
+	struct history *history = history_new();
+	nodes_history_add(&history->nodes, "n2")->came_ms = NOW - 30000;
+	struct judged judged = { .cluster = builder_join(build_chain(25000, -1), NULL, 0) };
+	judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
+	const struct problem *p = expect_story(&judged, "node-recovering", STARTING);
+	assert_int_equal(p->steps.count, 1);
+	assert_int_equal(p->steps.items[0].kind, REMEDY_WAIT);
+	judged_done(&judged);
+	history_free(history);
+}
+
+static void a_fencing_is_awaited_and_tried_again(void **state)
+{
+	for (int is_retry = 0; is_retry <= 1; is_retry++) {
+		struct plane p = plane_new();
+		p.nodes[2]->online = TRI_FALSE;
+		p.nodes[2]->unclean = TRI_TRUE;
+		builder_fencing(p.b, "node3", "pending");
+		builder_fencing(p.b, "node3", "failed")->completed.ms =
+			NOW - (is_retry ? 30000 : 86400000);
+		struct judged judged = judged_build(p.b);
+		expect_story(&judged, "node-unclean",
+			     is_retry ? "Pacemaker keeps trying to fence node3"
+				      : "Pacemaker is fencing node3");
+		judged_done(&judged);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_chain_that_is_starting_is_one_outage),
+		cmocka_unit_test(a_pause_is_bridged_but_ends),
+		cmocka_unit_test(an_overdue_action_gets_the_step),
+		cmocka_unit_test(a_lost_probe_stalls_the_starts),
+		cmocka_unit_test(what_will_not_start_keeps_its_own_step),
+		cmocka_unit_test(only_a_failure_upstream_is_the_trigger),
+		cmocka_unit_test(a_node_that_is_back_without_a_fencing_is_the_cause),
+		cmocka_unit_test(a_fencing_is_awaited_and_tried_again),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
