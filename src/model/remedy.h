@@ -57,6 +57,7 @@ struct cluster_proxy;
 	X(GOAL_NODE_UP, "node-up") /* a node: it responds, with or without Pacemaker */ \
 	X(GOAL_NODE_ONLINE, "node-online") /* a node: Pacemaker runs on it */ \
 	X(GOAL_NODE_FENCED, "node-fenced") /* a node: it is no longer UNCLEAN */ \
+	X(GOAL_TRANSITION_OVER, "transition-over") /* or stuck: the problem no longer waits */ \
 	X(GOAL_RESOURCE_RUNNING, "resource-running") /* a resource */ \
 	X(GOAL_SERVER_UP, "server-up") /* BACKEND/SERVER: it is UP in every HAProxy */ \
 	X(GOAL_PORT_FREE, "port-free") /* BACKEND/SERVER: no other unit listens on its port */ \

@@ -28,6 +28,7 @@
 	X(TRIGGER_CHANGE, "change") /* of the configuration */ \
 	X(TRIGGER_FAILURE, "failure") \
 	X(TRIGGER_STANDBY, "standby") \
+	X(TRIGGER_NODE_RESUMED, "node-resumed") /* after a standby or maintenance */ \
 	X(TRIGGER_NODE_JOINED, "node-joined") \
 	X(TRIGGER_NODE_LEFT, "node-left")
 

@@ -26,7 +26,7 @@ from readers import corosync, haproxy, pacemaker  # noqa: E402
 
 SEVERITIES = ["ok", "info", "unknown", "warning", "critical"]
 # What is not read from a document, by those who look at it.
-FRAME = {"name", "state", "demo", "labels", "sources", "problems", "incidents", "rules_skipped", "users", "path", "applications"}
+FRAME = {"name", "state", "demo", "labels", "sources", "problems", "incidents", "transition", "rules_skipped", "users", "path", "applications"}
 # These are not listed as skipped where only HAProxy is monitored.
 PACEMAKER_RULES = {"node-pending-long", "resource-looping", "views-differ", "operation-pending-long", "node-loss-not-survived"}
 AT_ONCE = 40  # clusters in one run

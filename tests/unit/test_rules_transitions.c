@@ -39,7 +39,7 @@ static void a_standby_is_the_cause_of_what_it_moves(void **state)
 	/* Clients fail meanwhile, but `holter fix --yes` must not end the evacuation. */
 	const struct problem *standby = judged_find(&judged, "node-standby", "n1");
 	assert_int_equal(standby->severity, SEVERITY_CRITICAL);
-	assert_steps(standby, "do unstandby n1 (low)");
+	assert_steps(standby, "wait; do unstandby n1 (low)");
 	judged_done(&judged);
 
 	/* They had stopped long before. */

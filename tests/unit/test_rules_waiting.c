@@ -4,6 +4,7 @@
 /* The running transition, and the problems that wait for it. */
 
 #include "diagnosis/changes/history.h"
+#include "diagnosis/remedy/sequence.h"
 #include "diagnosis/wording/activity.h"
 #include "support/plane.h"
 #include "support/test.h"
@@ -36,6 +37,7 @@ static struct pcmk_resource *add_clone(struct builder *b, const char *id, const 
 static struct builder *build_chain(int64_t ago_ms, int64_t took_ms)
 {
 	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_pacemaker(b)->stonith_enabled = TRI_FALSE;
 	builder_run(b, add_clone(b, "db-clone", "db", true),
 		    took_ms < 0 ? PCMK_ROLE_STARTING : PCMK_ROLE_STARTED, "n2");
 	add_clone(b, "api-clone", "api", false);
@@ -72,6 +74,7 @@ static void a_chain_that_is_starting_is_one_outage(void **state)
 	const struct problem *p = expect_story(&judged, "transition-running", STARTING);
 	assert_int_equal(p->severity, SEVERITY_CRITICAL);
 	assert_string_equal(p->steps.items[0].text, "wait for the start of db on n2");
+	assert_int_equal(sequence_judge_goal(judged.cluster, p, GOAL_TRANSITION_OVER, NULL), TRI_FALSE);
 	assert_true(live_incident_first(judged.problems)->place.is_passing);
 	judged_done(&judged);
 }
@@ -96,6 +99,7 @@ static void an_overdue_action_gets_the_step(void **state)
 					       "Pacemaker is stuck starting db on n2 (2m, usually "
 					       "20s); 1 of about 6 actions done");
 	assert_string_equal(problem_command(p), "ssh n2 grep db " PCMK_LOG);
+	assert_int_equal(sequence_judge_goal(judged.cluster, p, GOAL_TRANSITION_OVER, NULL), TRI_TRUE);
 	assert_false(live_incident_first(judged.problems)->place.is_passing);
 	judged_done(&judged);
 }

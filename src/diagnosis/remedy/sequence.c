@@ -199,6 +199,10 @@ int8_t sequence_judge_goal(const struct cluster *cluster, const struct problem *
 		return TRI_TRUE;
 	if (goal == GOAL_PROBLEM_GONE)
 		return tri_of(problem->over);
+	if (goal == GOAL_TRANSITION_OVER) {
+		const struct remedy *steps = &problem_with_steps(problem)->steps;
+		return tri_of(steps->count == 0 || steps->items[0].goal != goal);
+	}
 	return sequence_judge_state(cluster, goal, subject);
 }
 

@@ -106,7 +106,7 @@ static const struct remedy_step *waiting_find_step(struct rule_context *ctx)
 {
 	const struct awaited_action *action = &ctx->work.transition->awaited;
 	if (!action->is_overdue)
-		return advice_keep(ctx->arena, remedy_wait(GOAL_PROBLEM_GONE, NULL,
+		return advice_keep(ctx->arena, remedy_wait(GOAL_TRANSITION_OVER, NULL,
 							   rules_words(ctx, "wait for ",
 								       waiting_action_words(ctx))));
 	if (action->resource == NULL)

@@ -170,7 +170,7 @@ static bool backlog_follows_node(const struct pacemaker_work *work, size_t unit)
 {
 	const struct pcmk_resource *r = work->cluster->resources[unit].pcmk;
 	const enum trigger_kind trigger = work->transition->trigger.kind;
-	if (trigger == TRIGGER_NODE_JOINED)
+	if (work_has_gained_node(work))
 		return !pcmk_is_leaf(r) && work->units[unit].is_up;
 	if (trigger != TRIGGER_NODE_LEFT || work->history == NULL || r->id == NULL)
 		return false;

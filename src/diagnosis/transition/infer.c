@@ -61,13 +61,23 @@ static bool infer_is_saved_cib(const struct snapshot *snapshot)
 	return false;
 }
 
-static bool infer_may_be_pausing(const struct pacemaker_work *work)
+static bool infer_is_active(const struct pacemaker_work *work, int64_t pause_ms)
 {
-	/* On a node that has joined, a database waits for a monitor to allow its promotion. */
-	const int64_t pause_ms =
-		work->transition->trigger.kind == TRIGGER_NODE_JOINED ? WORK_GAP_MS : PAUSE_MS;
+	if (work->transition->awaited.task != AWAITED_NOTHING)
+		return true;
 	return work->acted_ms >= 0 && work->now_ms - work->acted_ms < pause_ms &&
 	       !infer_is_saved_cib(work->cluster->snapshot);
+}
+
+/* On a node that is back, the probes leave no record, and a database waits for a monitor to allow
+ * its promotion. */
+static int64_t infer_longest_pause_ms(const struct pacemaker_work *work)
+{
+	for (size_t i = 0; work_has_gained_node(work) && i < work->cluster->resource_count; i++) {
+		if (work->units[i].is_up && work_is_left(&work->units[i]))
+			return WORK_GAP_MS;
+	}
+	return PAUSE_MS;
 }
 
 /* The action that an instance has completed in this transition, or NULL. */
@@ -148,11 +158,11 @@ static bool infer_describe(struct pacemaker_work *work)
 	for (unsigned gaps = 0; gaps < GAPS_MAX && infer_extend(work); gaps++)
 		;
 	trigger_find_node(work);
-	if (t->awaited.task == AWAITED_NOTHING && !infer_may_be_pausing(work))
+	if (!infer_is_active(work, WORK_GAP_MS))
 		return false;
 	infer_mark_units(work);
 	backlog_find(work);
-	if (t->total == 0 && t->awaited.task <= AWAITED_MONITOR)
+	if ((t->total == 0 && t->awaited.task <= AWAITED_MONITOR) || !infer_is_active(work, infer_longest_pause_ms(work)))
 		return false;
 	trigger_find_other(work);
 	for (size_t h = 0; h < pacemaker->history_count; h++)

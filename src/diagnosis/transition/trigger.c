@@ -8,6 +8,7 @@
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
 #include "model/bundle.h"
+#include "model/placement/place.h"
 
 /* A node that was fenced earlier than this has not just rebooted. */
 #define REBOOT_MS 600000
@@ -80,11 +81,15 @@ static enum trigger_kind trigger_of_node(const struct pacemaker_work *work,
 			*at_ms = MAX(*at_ms, pcmk_done_ms(node->done));
 		return TRIGGER_STANDBY;
 	}
-	*at_ms = trigger_rejoined_ms(work, node);
-	if (history != NULL &&
-	    history_was_reported(history, problem_code_name(PROBLEM_NODE_RECOVERING), node->name))
-		*at_ms = MAX(*at_ms, work->transition->began_ms - WORK_GAP_MS);
-	return TRIGGER_NODE_JOINED;
+	const int64_t came_ms = trigger_rejoined_ms(work, node);
+	if (work_includes(work, came_ms) || (history != NULL &&
+	    history_was_reported(history, problem_code_name(PROBLEM_NODE_RECOVERING), node->name))) {
+		*at_ms = MAX(MAX(*at_ms, came_ms), work->transition->began_ms - WORK_GAP_MS);
+		return TRIGGER_NODE_JOINED;
+	}
+	if (!placement_is_open(work->cluster, node->pcmk, CLUSTER_NONE))
+		*at_ms = -1;
+	return TRIGGER_NODE_RESUMED;
 }
 
 void trigger_find_node(struct pacemaker_work *work)
@@ -104,8 +109,7 @@ void trigger_find_node(struct pacemaker_work *work)
 		last_ms = at_ms;
 		t->trigger = (struct transition_trigger){ .kind = kind, .node = node->name };
 	}
-	if (t->trigger.kind == TRIGGER_NODE_JOINED || t->trigger.kind == TRIGGER_NODE_LEFT)
-		work->acted_ms = MAX(work->acted_ms, last_ms);
+	work->acted_ms = MAX(work->acted_ms, last_ms);
 }
 
 void trigger_find_other(struct pacemaker_work *work)

@@ -7,7 +7,7 @@
 
 #include "diagnosis/transition/work.h"
 
-/* Sets the trigger if a node has come, left or gone into standby. */
+/* Sets the trigger if a node has changed its state. */
 void trigger_find_node(struct pacemaker_work *work);
 
 /* Otherwise, once the backlog is known: a failure that it follows from, or a change. */

@@ -53,6 +53,12 @@ static inline bool work_is_left(const struct unit_work *unit)
 	return unit->is_busy || unit->starts + unit->promotions > 0;
 }
 
+static inline bool work_has_gained_node(const struct pacemaker_work *work)
+{
+	const enum trigger_kind trigger = work->transition->trigger.kind;
+	return trigger == TRIGGER_NODE_JOINED || trigger == TRIGGER_NODE_RESUMED;
+}
+
 /* The unit of a resource if Pacemaker has not finished with it, else NULL. `id` may be NULL. */
 const struct unit_work *work_unfinished(const struct pacemaker_work *work, const char *id);
 
