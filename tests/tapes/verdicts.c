@@ -125,7 +125,8 @@ static json_t *verdicts_write_snapshot(const struct world *world)
 
 static json_t *verdicts_make_cluster(const struct world *world)
 {
-	static const char *const keys[] = { "state", "users", "incidents", "problems", "path" };
+	static const char *const keys[] = { "state",    "users", "incidents",
+					    "problems", "path",  "transition" };
 	const struct problems *problems = world->clusters[0].problems;
 	json_t *snapshot = verdicts_write_snapshot(world);
 	const json_t *whole = json_array_get(json_object_get(snapshot, "clusters"), 0);

@@ -74,7 +74,8 @@ static void a_chain_that_is_starting_is_one_outage(void **state)
 	const struct problem *p = expect_story(&judged, "transition-running", STARTING);
 	assert_int_equal(p->severity, SEVERITY_CRITICAL);
 	assert_string_equal(p->steps.items[0].text, "wait for the start of db on n2");
-	assert_int_equal(sequence_judge_goal(judged.cluster, p, GOAL_TRANSITION_OVER, NULL), TRI_FALSE);
+	assert_int_equal(sequence_judge_goal(judged.cluster, p, GOAL_TRANSITION_OVER, NULL),
+			 TRI_FALSE);
 	assert_true(live_incident_first(judged.problems)->place.is_passing);
 	judged_done(&judged);
 }
@@ -99,7 +100,8 @@ static void an_overdue_action_gets_the_step(void **state)
 					       "Pacemaker is stuck starting db on n2 (2m, usually "
 					       "20s); 1 of about 6 actions done");
 	assert_string_equal(problem_command(p), "ssh n2 grep db " PCMK_LOG);
-	assert_int_equal(sequence_judge_goal(judged.cluster, p, GOAL_TRANSITION_OVER, NULL), TRI_TRUE);
+	assert_int_equal(sequence_judge_goal(judged.cluster, p, GOAL_TRANSITION_OVER, NULL),
+			 TRI_TRUE);
 	assert_false(live_incident_first(judged.problems)->place.is_passing);
 	judged_done(&judged);
 }

@@ -82,7 +82,7 @@ static int64_t infer_longest_pause_ms(const struct pacemaker_work *work)
 
 /* The action that an instance has completed in this transition, or NULL. */
 static const struct pcmk_operation *infer_completed(const struct pacemaker_work *work,
-						   const struct pcmk_history *history)
+						    const struct pcmk_history *history)
 {
 	const struct pcmk_operation *last = NULL;
 	for (size_t i = 0; i < history->operation_count; i++) {
@@ -162,7 +162,8 @@ static bool infer_describe(struct pacemaker_work *work)
 		return false;
 	infer_mark_units(work);
 	backlog_find(work);
-	if ((t->total == 0 && t->awaited.task <= AWAITED_MONITOR) || !infer_is_active(work, infer_longest_pause_ms(work)))
+	if ((t->total == 0 && t->awaited.task <= AWAITED_MONITOR) ||
+	    !infer_is_active(work, infer_longest_pause_ms(work)))
 		return false;
 	trigger_find_other(work);
 	for (size_t h = 0; h < pacemaker->history_count; h++)

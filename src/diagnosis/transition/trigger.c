@@ -82,8 +82,10 @@ static enum trigger_kind trigger_of_node(const struct pacemaker_work *work,
 		return TRIGGER_STANDBY;
 	}
 	const int64_t came_ms = trigger_rejoined_ms(work, node);
-	if (work_includes(work, came_ms) || (history != NULL &&
-	    history_was_reported(history, problem_code_name(PROBLEM_NODE_RECOVERING), node->name))) {
+	if (work_includes(work, came_ms) ||
+	    (history != NULL &&
+	     history_was_reported(history, problem_code_name(PROBLEM_NODE_RECOVERING),
+				  node->name))) {
 		*at_ms = MAX(MAX(*at_ms, came_ms), work->transition->began_ms - WORK_GAP_MS);
 		return TRIGGER_NODE_JOINED;
 	}

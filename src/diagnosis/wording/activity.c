@@ -86,7 +86,8 @@ const char *activity_trigger(const struct transition_trigger *trigger, struct ar
 	case TRIGGER_FAILURE:
 		return arena_printf(arena, "%s failed on %s", trigger->resource, trigger->node);
 	case TRIGGER_STANDBY: return arena_printf(arena, "%s went into standby", trigger->node);
-	case TRIGGER_NODE_RESUMED: return arena_printf(arena, "%s is in service again", trigger->node);
+	case TRIGGER_NODE_RESUMED:
+		return arena_printf(arena, "%s is in service again", trigger->node);
 	case TRIGGER_NODE_JOINED: return arena_printf(arena, "%s came back", trigger->node);
 	case TRIGGER_NODE_LEFT: return arena_printf(arena, "%s left the cluster", trigger->node);
 	default: return NULL;
