@@ -88,10 +88,8 @@ void rule_operation_pending_long(struct rule_context *ctx)
 			continue;
 		left--;
 		const char *subject = resource_facts_instance(ctx, i);
-		if (!rules_lasts(ctx, subject, ctx->limits->operation_pending_ms)) {
-			rules_hold_for_resource(ctx, r->id);
+		if (!rules_lasts(ctx, subject, ctx->limits->operation_pending_ms))
 			continue;
-		}
 		struct problem *p = resource_facts_add_leaf(ctx, i);
 		if (p == NULL)
 			continue;

@@ -114,7 +114,8 @@ static uint32_t backlog_count_starts(const struct cluster *c, size_t unit,
 		first = MIN(first, is_replica ? replica.container : i);
 	}
 	for (size_t n = 0; first != CLUSTER_NONE && unplaced > 0 && n < c->node_count; n++) {
-		if (backlog_will_open(c, first, n, needs)) {
+		if (!placement_is_full(c, first, &c->nodes[n]) &&
+		    backlog_will_open(c, first, n, needs)) {
 			unplaced--;
 			starts++;
 		}
@@ -180,6 +181,19 @@ static bool backlog_follows_node(const struct pacemaker_work *work, size_t unit)
 	       work_includes(work, history_since_ms(work->history, problem_code_name(code), r->id));
 }
 
+/* What had stopped long before the resource that it needs has a reason of its own. */
+static bool backlog_was_down_before(const struct pacemaker_work *work, size_t unit)
+{
+	const struct cluster *c = work->cluster;
+	const struct unit_work *own = &work->units[unit];
+	int64_t stopped_ms = -1;
+	if (own->is_busy || own->behind == NULL || own->behind->role != PCMK_ROLE_STOPPING)
+		return false;
+	for (size_t i = unit, end = pcmk_subtree_end(c->pacemaker, unit); i < end; i++)
+		stopped_ms = MAX(stopped_ms, c->resources[i].since_ms);
+	return stopped_ms >= 0 && !work_includes(work, stopped_ms);
+}
+
 static void backlog_judge(struct pacemaker_work *work, size_t unit, unsigned depth)
 {
 	struct unit_work *own = &work->units[unit];
@@ -189,7 +203,8 @@ static void backlog_judge(struct pacemaker_work *work, size_t unit, unsigned dep
 	backlog_note_running(work, unit);
 	const struct needs needs = backlog_find_needs(work, unit, depth);
 	own->is_judged = true;
-	if (needs.are_blocked || !(own->is_involved || backlog_follows_node(work, unit)))
+	if (needs.are_blocked || backlog_was_down_before(work, unit) ||
+	    !(own->is_involved || backlog_follows_node(work, unit)))
 		return;
 	own->starts = backlog_count_starts(work->cluster, unit, &needs);
 	own->promotions = own->is_up ? backlog_count_promotions(work->cluster, unit) : 0;

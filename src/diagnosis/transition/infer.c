@@ -114,12 +114,14 @@ static void infer_mark_units(struct pacemaker_work *work)
 }
 
 /* A record that the next action will replace does not count, or the progress would go backward. */
-static void infer_count_done(struct pacemaker_work *work, const struct pcmk_history *history)
+static void infer_count_done(struct pacemaker_work *work, const struct pcmk_history *history,
+			     int64_t from_ms)
 {
 	const struct cluster *c = work->cluster;
 	const struct pcmk_operation *op = infer_completed(work, history);
 	const size_t leaf = cluster_resource_first(c, history->resource);
-	if (op == NULL || leaf == CLUSTER_NONE || bundle_is_support(c->pacemaker, leaf))
+	if (op == NULL || pcmk_done_ms(op) < from_ms || leaf == CLUSTER_NONE ||
+	    bundle_is_support(c->pacemaker, leaf))
 		return;
 	const struct unit_work *unit = work_unit(work, leaf);
 	if (same_text(op->task, "stop")) {
@@ -166,8 +168,13 @@ static bool infer_describe(struct pacemaker_work *work)
 	    !infer_is_active(work, infer_longest_pause_ms(work)))
 		return false;
 	trigger_find_other(work);
+	/* The recovery from a node's loss is no part of its return. */
+	int64_t from_ms = -1;
+	if (t->trigger.kind == TRIGGER_NODE_JOINED)
+		from_ms = trigger_rejoined_ms(work,
+					      cluster_node_find(work->cluster, t->trigger.node));
 	for (size_t h = 0; h < pacemaker->history_count; h++)
-		infer_count_done(work, &pacemaker->history[h]);
+		infer_count_done(work, &pacemaker->history[h], from_ms);
 	infer_list_resources(work);
 	return true;
 }
