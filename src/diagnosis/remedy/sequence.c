@@ -185,6 +185,7 @@ int8_t sequence_judge_state(const struct cluster *cluster, enum remedy_goal goal
 	case GOAL_SERVER_UP:
 	case GOAL_PORT_FREE: return sequence_judge_server(cluster, goal, subject);
 	case GOAL_CONFIG_VALID: return sequence_judge_config(cluster, subject);
+	case GOAL_TRANSITION_OVER:
 	case GOAL_PROBLEM_GONE:
 	case GOAL_NONE:
 	case REMEDY_GOAL_COUNT: break;
