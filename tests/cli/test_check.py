@@ -58,6 +58,15 @@ class Check(Case):
     def test_the_line_names_the_problem_and_its_code(self):
         self.assertRegex(self.lab("node-unclean").stdout, r"node3 is UNCLEAN.*\(node-unclean\)")
 
+    def test_a_fault_comes_before_a_standing_risk(self):
+        status = self.write("unfenced.xml", STATUS.replace('stonith-enabled="true"', 'stonith-enabled="false"'))
+        stats = self.write("stats.csv", "# pxname,svname,status,weight,type,\nweb,a,UP,1,2,\nweb,b,DOWN,1,2,\nweb,BACKEND,UP,1,1,\n")
+        for args, first in (([], "web"), (["--critical=stonith-disabled"], "fencing"), (["--only=stonith-disabled"], "fencing")):
+            with self.subTest(args):
+                line = run("check", f"--pacemaker=file:{status}", "--corosync=off", f"--haproxy=lb=file:{stats}", *args).stdout
+                self.assertEqual(re.search("web|fencing", line)[0], first, line)
+                self.assertEqual(line.count("(stonith-disabled)"), 1)
+
     def test_performance_data_are_the_counts(self):
         line = self.lab("healthy").stdout
         self.assertIn("'nodes_online'=3;;;0;3", line)

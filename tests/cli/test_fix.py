@@ -166,6 +166,19 @@ class Fix(Do):
         self.fix(4, "--yes", "--wait=1s")
         self.assertEqual([line for line in self.acts() if line.startswith("stonith_admin")], [])
 
+    def test_it_waits_for_the_aftermath_of_a_lost_node(self):
+        def node_returns():
+            self.balancer.more = "app,FRONTEND,0,PAUSED,,0,\n"
+            self.put("bin/crm_mon", healthy, 0o755)
+
+        def frontend_opens():
+            self.balancer.more = ""
+
+        healthy = self.get("bin/crm_mon")
+        self.put("bin/crm_mon", healthy.replace("</nodes>", '<node name="n3" id="3" online="false" unclean="true" type="member"/></nodes>'), 0o755)
+        status, shown = self.talk(["--wait=1s"], ("Done? ", "y", node_returns), ("Waiting: the cause is gone", "", frontend_opens))
+        self.assertEqual((status, self.acts(), self.balancer.lines), (0, [], []), shown)
+
     def test_it_asks_on_a_terminal(self):
         self.fail_monitor()
         status, shown = self.talk([], ("[y/N] ", "n", None))

@@ -90,6 +90,20 @@ class OnProblem(test_serve.Service):
         self.assertIn("n1", begin["command"])
         self.assertEqual(len(self.lines("told")), len(set(self.lines("told"))))
 
+    def test_an_incident_keeps_its_code_across_a_new_cause_and_a_restart(self):
+        node = '<node name="n2" id="2" online="false" unclean="{}" expected_up="true" resources_running="0" type="member"/></nodes>'
+        unclean, offline = (STATUS.replace("</nodes>", node.format(flag)) for flag in ("true", "false"))
+        process = self.start(status=unclean)
+        wait_until(lambda: self.sent("node-unclean") and not self.queued(""))
+        self.write("status.xml", offline)
+        wait_until(lambda: any(line.endswith("node-offline:n2") for line in self.lines(QUEUE)))
+        self.end(process)
+        self.start(status=offline)
+        wait_until(lambda: 'holter_incidents{phase="contained",acknowledged="false"} 1' in self.ask("/metrics")[2])
+        self.write("status.xml", STATUS)
+        wait_until(lambda: "end" in self.sent("node-unclean"))
+        self.assertEqual(self.lines("told"), ["begin node-unclean n2", "end node-unclean n2"])
+
     def test_what_the_command_did_not_take_is_told_after_a_restart(self):
         broken = self.write("broken", "")
         process = self.start()
