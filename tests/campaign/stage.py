@@ -46,12 +46,21 @@ class Stage:
 
     def start(self):
         self.scene.setup(self.lab)
-        if wait_for(lambda: not self.defects(), self.scene.start_s, 2):
+        if wait_for(self.advance_start, self.scene.start_s, 2):
             self.clients = Clients(self.scene.services)
         if not self.clients or not self.settle(60, self.scene.homes):
             raise LabError(f"the scene did not start: {self.complaint()}")
         if self.scene.pacemaker:
             self.sections = self.read_sections(self.cluster_node())
+
+    def advance_start(self):
+        """Returns whether everything is up. On a busy host, Pacemaker can take a queued start of a
+        unit for a failed one, and tries again only after a cleanup."""
+        if not self.defects():
+            return True
+        if self.is_idle():
+            self.tidy(homes={})
+        return False
 
     def complaint(self):
         errors = {f"{service}: {error}" for service, _, _, error in self.clients.log[-20:] if error} if self.clients else ()

@@ -29,6 +29,7 @@ from clients import Clients, Ledger  # noqa: E402
 from holter import verdict_of  # noqa: E402
 from inject import Injector  # noqa: E402
 from nodes import HERE, NODES  # noqa: E402
+from stage import Stage  # noqa: E402
 
 UNIT_DEAD, HUNG, RELOAD = "units/unit.dead", "units/haproxy.hung", "units/harmless.reload"
 
@@ -569,6 +570,11 @@ class Labs(unittest.TestCase):
     def test_a_crash_or_a_missing_record_fails_the_sample(self):
         self.assertEqual([results.sample_failure(cases.named(UNIT_DEAD), record, []) for record in (None, {"crashes": ["SIGSEGV"]})],
                          ["could not be played", "holter crashed: SIGSEGV"])
+
+    def test_a_start_is_cleaned_up_only_when_it_has_stalled(self):
+        for defects, is_idle, expected in ([], True, (True, False)), (["down"], False, (False, False)), (["down"], True, (False, True)):
+            stage = mock.Mock(**{"defects.return_value": defects, "is_idle.return_value": is_idle})
+            self.assertEqual((Stage.advance_start(stage), stage.tidy.called), expected)
 
     def test_nothing_starts_after_the_budget(self):
         agenda = Agenda([cases.named(UNIT_DEAD)], until=0)
