@@ -21,6 +21,7 @@ import tempfile
 import threading
 import time
 import unittest
+import urllib.request
 from collections import namedtuple
 
 import cli_case
@@ -208,7 +209,7 @@ class Live(Case):
         return process
 
     def start(self, situation):
-        servers = [Server(kind) for kind in situation.servers]
+        servers = self.servers = [Server(kind) for kind in situation.servers]
         for server in servers:
             self.addCleanup(server.server_close)
             self.addCleanup(server.shutdown)
@@ -291,6 +292,33 @@ class Live(Case):
             while concurrent.futures.wait([check], 0.1).not_done:
                 send()
         self.assertIn("server b accepts them but has stopped responding", check.result())
+
+    def watch(self):
+        """Starts `holter serve`, and returns a function that gets its view of the cluster."""
+        argv = cli_case.holter_argv("serve", "--listen=127.0.0.1:0", "--interval=200ms", "--pacemaker=off", "--corosync=off",
+                                    f"--haproxy=lb=unix:{self.folder}/socket")
+        process = subprocess.Popen(argv, stdout=subprocess.PIPE, text=True, env={"PATH": os.environ["PATH"], "HOME": self.folder})
+        self.addCleanup(process.communicate)
+        self.addCleanup(process.terminate)
+        url = process.stdout.readline().split()[-1] + "snapshot.json"
+
+        def look():
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=DEADLINE) as response:
+                return json.load(response)["clusters"][0]
+        return look
+
+    def test_failed_requests_end_with_their_incident(self):
+        port = self.start(Situation(WEB + "server a 127.0.0.1:{1} check", ["works"], 0, 0, None))
+        look = self.watch()
+        with traffic(port, 1, pause=0.05):
+            wait_until(lambda: look()["state"] == "ok", "the first poll")
+            self.servers[0].kind = "fails"
+            wait_until(lambda: look()["state"] == "critical", "the outage")
+            self.servers[0].kind = "works"
+            wait_until(lambda: look()["state"] == "ok", "the recovery")
+        failed = list(csv.DictReader(self.ask("show stat").splitlines()))[-1]["hrsp_5xx"]
+        [incident] = look()["incidents"]
+        self.assertIn(f"; {failed} requests failed", incident["summary"])
 
     def put_back(self, kind, database):
         """Puts keystone's only server back while a client keeps asking. Its health check passes, whatever its requests get."""

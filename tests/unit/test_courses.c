@@ -84,7 +84,9 @@ static enum severity poll_once(const struct traffic *traffic)
 	serve(traffic);
 	struct builder *b = builder_new();
 	for (size_t n = 0; n < 2; n++) {
-		builder_haproxy(b, n == 0 ? "lb1" : "lb2")->uptime_s += watch.polls * 2;
+		struct hap_info *info = builder_haproxy(b, n == 0 ? "lb1" : "lb2");
+		info->uptime_s += watch.polls * 2;
+		info->idle_percent = 90;
 		for (size_t i = 0; i < SERVERS; i++) {
 			const char *status =
 				i == 0 && traffic->status != NULL ? traffic->status : "UP";

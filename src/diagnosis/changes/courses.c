@@ -21,6 +21,20 @@ static bool courses_has_moved(const struct history *history, const struct served
 	return false;
 }
 
+/* After a restart of HAProxy or the return of a VIP, pools reopen their connections. Those stay
+ * open, as if the servers were not responding. */
+#define REFILL_MS 10000
+
+static bool courses_note_refill(struct history_row *own, const struct course_poll *poll, int64_t elapsed_ms)
+{
+	const int64_t *now = own->served->last.of;
+	if (poll->has_moved || (elapsed_ms < 0 && poll->before->ms >= 0))
+		own->course.refill_ms = REFILL_MS;
+	else if (now[SERVED_OPEN] > 0 || now[SERVED_BEGUN] > poll->before->of[SERVED_BEGUN])
+		own->course.refill_ms = MAX(own->course.refill_ms - MAX(elapsed_ms, 0), 0);
+	return now[SERVED_ERRORS] < 0 && own->course.refill_ms > 0;
+}
+
 void courses_add(const struct history *history, struct history_row *const *rows,
 		 const struct cluster_proxy *proxy, size_t servers,
 		 const struct served_counts *before)
@@ -32,19 +46,25 @@ void courses_add(const struct history *history, struct history_row *const *rows,
 		requests_span_ms(own->served) < 0 ? -1 : own->served->last.ms - before->ms;
 	struct course_poll poll = { .before = before,
 				    .has_moved = courses_has_moved(history, &side) };
+	const bool is_refilling = courses_note_refill(own, &poll, elapsed_ms);
+	const bool can_hang = elapsed_ms >= 0 && !poll.has_moved && !is_refilling;
 	for (size_t i = 0; i < servers; i++) {
 		struct history_row *server = (rows - servers)[i];
-		course_add_server(&poll, &server->trail, (proxy - servers)[i].row, elapsed_ms);
-		requests_add_server(own->served, &server->silence, (proxy - servers)[i].row,
-				    elapsed_ms >= 0 && hap_gets_clients((proxy - servers)[i].row) &&
-					    !server->trail.keeps_up && !poll.has_moved);
+		const struct hap_row *row = (proxy - servers)[i].row;
+		course_add_server(&poll, &server->trail, row, elapsed_ms);
+		requests_add_server(own->served, &server->silence, row,
+				    can_hang && hap_gets_clients(row) && !server->trail.keeps_up);
 	}
+	const int64_t stragglers = own->course.stragglers;
 	const bool has_recovered = course_add(&own->course, &side, &poll);
 	for (size_t i = 0; i < servers; i++) {
 		struct history_row *server = (rows - servers)[i];
 		const bool is_unused =
 			poll.has_moved || !hap_gets_clients((proxy - servers)[i].row);
 		server->trail.is_cleared = server->trail.is_cleared || has_recovered;
+		/* The timeouts of stragglers are no new lapses. */
+		if (has_recovered && own->course.stragglers < stragglers && server->trail.keeps_up)
+			server->stability.lapses = MIN(server->stability.lapses, 1);
 		if (server->peer != NULL && (has_recovered || is_unused))
 			peers_write_off(server->peer, is_unused);
 	}

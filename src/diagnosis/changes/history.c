@@ -499,15 +499,6 @@ static void history_note_rate(struct history_row *row, const struct served_readi
 		row->was_busy && span_ms > 0 ? history_rate(0, sessions, span_ms) : 0;
 }
 
-/* After a restart of HAProxy, pools take this long to reopen their connections, which stay open. */
-#define REFILL_MS 10000
-
-static bool history_is_refilling(const struct hap_row *row, const struct seen_instance *seen)
-{
-	return row->numbers[HAP_HRSP_5XX] < 0 && seen->kept->reloaded_ms >= 0 &&
-	       seen->read_ms - seen->kept->reloaded_ms < REFILL_MS;
-}
-
 /* `rows` is the place of the history of this proxy, behind that of its servers. */
 static void history_read_served(const struct history *history, struct history_row *const *rows,
 				const struct cluster_proxy *proxy, size_t in_front,
@@ -532,8 +523,6 @@ static void history_read_served(const struct history *history, struct history_ro
 		requests_note_start(served, clock_span_ms(seen->signs.is.uptime_s));
 	if (seen->saved_uptime_ms >= 0 && requests_span_ms(served) < 0)
 		requests_count_from_start(served, seen->saved_uptime_ms);
-	for (size_t i = servers; i > 0 && history_is_refilling(proxy->row, seen); i--)
-		rows[-(ptrdiff_t)i]->silence.ms = -1;
 	if (history->is_continuous) {
 		courses_add(history, rows, proxy, servers, &before);
 		return;

@@ -80,5 +80,5 @@ static inline bool path_impact_is_hit(const struct hop *service)
 bool path_impact_uses_suspended(const struct path *path, uint32_t service);
 
 /* Whether some requests may be failing, although no counter shows it yet: a server that gets
- * clients is an outlier, fails its checks, or is on a lost node. */
+ * clients is an outlier, fails its checks, or is on a lost node; or their HAProxy is unreadable. */
 bool path_impact_is_in_doubt(const struct path *path);

@@ -30,6 +30,7 @@ struct course_tally {
 struct course {
 	struct vec episodes; /* struct episode, for each way that has lost a request */
 	int64_t stragglers; /* open requests that were caught in a fault, and may yet time out */
+	int64_t refill_ms; /* for which new TCP sessions may still be those of pools that reconnect */
 	struct course_tally failed;
 	int64_t series_ms; /* since the first of `failed.recent` */
 	int64_t clean_ms; /* since the last */
