@@ -9,6 +9,7 @@ tests/fixtures/served, and judged everywhere; HOLTER_RECORD=FOLDER records it an
 import concurrent.futures
 import contextlib
 import csv
+import http.client
 import itertools
 import json
 import os
@@ -21,7 +22,6 @@ import tempfile
 import threading
 import time
 import unittest
-import urllib.request
 from collections import namedtuple
 
 import cli_case
@@ -300,11 +300,15 @@ class Live(Case):
         process = subprocess.Popen(argv, stdout=subprocess.PIPE, text=True, env={"PATH": os.environ["PATH"], "HOME": self.folder})
         self.addCleanup(process.communicate)
         self.addCleanup(process.terminate)
-        url = process.stdout.readline().split()[-1] + "snapshot.json"
+        address = process.stdout.readline().split("/")[2]
 
         def look():
-            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=DEADLINE) as response:
-                return json.load(response)["clusters"][0]
+            with contextlib.closing(http.client.HTTPConnection(address, timeout=DEADLINE)) as connection:
+                connection.request("GET", "/snapshot.json")
+                response = connection.getresponse()
+                return response.status == 200 and json.load(response)["clusters"][0]
+
+        wait_until(look, "holter to serve")
         return look
 
     def test_failed_requests_end_with_their_incident(self):

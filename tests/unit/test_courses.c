@@ -258,6 +258,17 @@ static void a_loss_ends_when_another_haproxy_serves_the_clients(void **state)
 	end();
 }
 
+static void a_quiet_haproxy_borrows_the_evidence_of_a_busy_one(void **state)
+{
+	begin(3, 1);
+	for (int i = 0; i < 10; i++) {
+		watch.counters[1][i % SERVERS].errors++;
+		PLAY(1, ALL(100));
+	}
+	assert_int_equal(PLAY(40, ALL(0)), SEVERITY_OK);
+	end();
+}
+
 static void clients_that_give_up_are_no_recovery(void **state)
 {
 	begin(3, 1);
@@ -292,6 +303,7 @@ int main(void)
 		cmocka_unit_test(a_server_on_its_way_down_is_one_warning),
 		cmocka_unit_test(failing_checks_put_the_service_in_doubt),
 		cmocka_unit_test(a_loss_ends_when_another_haproxy_serves_the_clients),
+		cmocka_unit_test(a_quiet_haproxy_borrows_the_evidence_of_a_busy_one),
 		cmocka_unit_test(clients_that_give_up_are_no_recovery),
 		cmocka_unit_test(stragglers_count_only_toward_their_incident),
 	};

@@ -20,6 +20,7 @@
 #include "helpers/token_keys.h"
 #include "history/outages/account.h"
 #include "model/join/join.h"
+#include "model/live_incident.h"
 #include "model/loss.h"
 #include "model/network/network.h"
 #include "model/remedy.h"
@@ -195,6 +196,7 @@ static void a_suspended_server_is_down_whatever_its_check_says(void **state)
 	struct judged judged = judge_api("UP", N1, N2 UNIT("app", "5000", "suspended"));
 	assert_first(&judged, "process-suspended", "api/n2", SEVERITY_WARNING);
 	assert_int_equal(state_of(&judged, "api"), HOP_DEGRADED);
+	assert_int_equal(live_incident_first(judged.problems)->failing.count, 1);
 	assert_planned(&judged, "unit-resume", "n2", NULL,
 		       "systemctl kill --signal=CONT -- app.service");
 	judged_done(&judged);

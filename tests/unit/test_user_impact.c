@@ -117,11 +117,25 @@ static void an_unchecked_server_on_an_offline_node_degrades_its_service(void **s
 	judged_done(&judged);
 }
 
+static void a_standing_risk_hides_no_failing_server(void **state)
+{
+	struct plane p = plane_new();
+	builder_pacemaker(p.b)->stonith_enabled = TRI_FALSE;
+	p.servers[0]->numbers[HAP_STOT] = p.servers[0]->numbers[HAP_ECON] = 100;
+	p.servers[1]->numbers[HAP_STOT] = 100;
+	struct judged judged = judged_build(p.b);
+	assert_int_equal(judged.problems->items[0].id, PROBLEM_SERVER_FAILS_REQUESTS);
+	assert_int_equal(judged.problems->items[1].id, PROBLEM_STONITH_DISABLED);
+	assert_int_equal(judged.problems->impact.kind, IMPACT_REQUESTS_FAIL);
+	judged_done(&judged);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_fence_device_is_not_lost_with_its_node),
 		cmocka_unit_test(the_impact_is_unknown_while_a_haproxy_does_not_answer),
+		cmocka_unit_test(a_standing_risk_hides_no_failing_server),
 		cmocka_unit_test(a_failed_vip_is_down_for_its_clients),
 		cmocka_unit_test(a_resource_without_a_service_is_on_the_path_while_it_is_down),
 		cmocka_unit_test(a_clone_without_a_primary_is_down_because_of_the_lost_node),

@@ -5,6 +5,8 @@
 
 #include <sys/param.h>
 
+#include "diagnosis/requests/episode.h"
+
 /* Whether requests have stopped coming, and another HAProxy has served some since. */
 static bool courses_has_moved(const struct history *history, const struct served_side *side)
 {
@@ -21,11 +23,35 @@ static bool courses_has_moved(const struct history *history, const struct served
 	return false;
 }
 
+/* The polls of two HAProxys are up to this far apart. */
+#define POLLS_APART_MS 2000
+
+/* A HAProxy with few requests takes long to see an end, so it borrows the evidence of another. */
+static bool courses_has_passed_elsewhere(const struct history *history,
+					 const struct served_side *side,
+					 const struct served_way *way, int64_t failed_ms)
+{
+	for (size_t i = 0; way->is_of_server && i < history->instances.count; i++) {
+		const struct history_instance *instance = history->instances.items[i];
+		const struct history_row *other =
+			history_row_find(history, instance->name, side->proxy->row);
+		if (other == NULL)
+			continue;
+		const struct episode *e = requests_find_episode(
+			&(struct served_side){ .episodes = &other->course.episodes }, way);
+		if (e != NULL && !e->is_open && e->was_reported && episode_has_passed(e) &&
+		    failed_ms <= other->served->last.ms - e->calm.span_ms + POLLS_APART_MS)
+			return true;
+	}
+	return false;
+}
+
 /* After a restart of HAProxy or the return of a VIP, pools reopen their connections. Those stay
  * open, as if the servers were not responding. */
 #define REFILL_MS 10000
 
-static bool courses_note_refill(struct history_row *own, const struct course_poll *poll, int64_t elapsed_ms)
+static bool courses_note_refill(struct history_row *own, const struct course_poll *poll,
+				int64_t elapsed_ms)
 {
 	const int64_t *now = own->served->last.of;
 	if (poll->has_moved || (elapsed_ms < 0 && poll->before->ms >= 0))
@@ -55,6 +81,11 @@ void courses_add(const struct history *history, struct history_row *const *rows,
 		requests_add_server(own->served, &server->silence, row,
 				    can_hang && hap_gets_clients(row) && !server->trail.keeps_up);
 	}
+	VEC_FOREACH (struct episode, e, &own->course.episodes)
+		e->has_passed_elsewhere =
+			e->is_open &&
+			courses_has_passed_elsewhere(history, &side, requests_way_find(e->code),
+						     before->ms - e->calm.span_ms);
 	const int64_t stragglers = own->course.stragglers;
 	const bool has_recovered = course_add(&own->course, &side, &poll);
 	for (size_t i = 0; i < servers; i++) {

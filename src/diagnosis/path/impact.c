@@ -369,7 +369,8 @@ static bool path_impact_is_suspect(const struct path *path, const struct hop *se
 static bool path_impact_has_lost_sight(const struct path *path, uint32_t service)
 {
 	PATH_FOREACH_LINK (route, path, service) {
-		if (path_has_fault(path, path_needed(path, route->to, HOP_HAPROXY), FAULT_UNREADABLE))
+		if (path_has_fault(path, path_needed(path, route->to, HOP_HAPROXY),
+				   FAULT_UNREADABLE))
 			return true;
 	}
 	return false;
@@ -378,7 +379,8 @@ static bool path_impact_has_lost_sight(const struct path *path, uint32_t service
 bool path_impact_is_in_doubt(const struct path *path)
 {
 	VEC_FOREACH (const uint32_t, service, &path->services) {
-		if (path_impact_has_lost_sight(path, *service) || path_impact_has_server(path, *service, path_impact_is_suspect))
+		if (path_impact_has_lost_sight(path, *service) ||
+		    path_impact_has_server(path, *service, path_impact_is_suspect))
 			return true;
 	}
 	return false;

@@ -97,7 +97,7 @@ static bool course_is_cause_gone(const struct course_step *step, const struct se
 				 const struct episode *e)
 {
 	const struct course_poll *poll = step->poll;
-	if (poll->has_moved)
+	if (poll->has_moved || (e->has_passed_elsewhere && e->calm.span_ms > 0))
 		return true;
 	if (!poll->has_server)
 		return false;

@@ -16,6 +16,7 @@ struct episode {
 	bool is_open;
 	bool has_success; /* during `calm` */
 	bool is_leaving; /* the servers to blame are failing their checks */
+	bool has_passed_elsewhere; /* another HAProxy had it for as long, and has seen it end */
 	bool was_reported; /* an earlier one was, so `since` applies */
 	enum severity peak;
 	struct served_loss bad; /* until its last bad poll; older requests weigh less */

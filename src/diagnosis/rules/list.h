@@ -573,8 +573,8 @@
 	  "A resource operation has been pending for several minutes.", .of_pacemaker = true) \
 	X(rule_server_flapping, PROBLEM_SERVER_FLAPPING, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "FLAPPING", \
-	  "A server goes down repeatedly. This is only informational once it has been up for two " \
-	  "minutes.") \
+	  "A server goes down repeatedly. This is only informational once it has stopped doing " \
+	  "so.") \
 	X(rule_queue_growing, PROBLEM_QUEUE_GROWING, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "QUEUE GROWING", "A backend or server queue is growing with each poll.") \
 	X(rule_drain_lost, PROBLEM_DRAIN_LOST, SEVERITY_WARNING, PROBLEM_RISK, "DRAIN LOST", \

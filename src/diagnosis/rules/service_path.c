@@ -4,6 +4,7 @@
 #include "diagnosis/rules/service_path.h"
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/build.h"
@@ -527,10 +528,33 @@ void service_path_conclude(struct rule_context *ctx)
 	service_path_name_services(ctx);
 }
 
+/* The failure of the HAProxy that has a service's VIP, or PROBLEM_NO_CAUSE. The path goes on to its
+ * whole clone, which may have lost another instance for another reason. */
+static size_t service_path_find_failed_holder(const struct rule_context *ctx, uint32_t service)
+{
+	const struct path *path = ctx->path;
+	const uint32_t holder = path_find_on_chain(path, service, HOP_HAPROXY);
+	if (!path_has_fault(path, holder, FAULT_FAILED))
+		return PROBLEM_NO_CAUSE;
+	const uint32_t clone = path_needed(path, holder, HOP_RESOURCE);
+	if (clone == PATH_NONE)
+		return PROBLEM_NO_CAUSE;
+	PATH_FOREACH_ITEM (item, path, path_hop(path, clone)->problems) {
+		const struct problem *p = &ctx->items[item->value];
+		if (p->id == PROBLEM_RESOURCE_FAILED &&
+		    same_text(p->about.node, path_node_name(path, holder)))
+			return item->value;
+	}
+	return PROBLEM_NO_CAUSE;
+}
+
 /* The problem at which a service breaks, or else the first one on the way there. */
 static size_t service_path_explain(const struct rule_context *ctx, uint32_t service)
 {
-	size_t problem = map_get(&ctx->hops.breaks, path_hop(ctx->path, service)->name);
+	size_t problem = service_path_find_failed_holder(ctx, service);
+	if (problem != PROBLEM_NO_CAUSE)
+		return problem;
+	problem = map_get(&ctx->hops.breaks, path_hop(ctx->path, service)->name);
 	if (problem != MAP_NONE)
 		return problem;
 	problem = causality_explain(ctx, service);
