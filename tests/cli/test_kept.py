@@ -103,7 +103,7 @@ class Kept(Screen):
         self.put("state/holter/console", "holter-console 2 more\nview resources\n")
         terminal = test_console.Terminal("console", f"--config={self.lab}/two.conf", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"QUORUM", b"node3 is UNCLEAN")
+        terminal.wait_for(b"QUORUM", b"node3 was lost")
         terminal.type(b"q")
         terminal.end()
         self.assertIn("\ncluster healthy\nview resources\n", self.get("state/holter/console"))

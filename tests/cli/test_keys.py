@@ -176,7 +176,7 @@ class Keys(unittest.TestCase):
         console.see(r"✗ south +CRITICAL")
         console.keys("g", "Enter")
         console.see(r"holter +south.* \d\d:\d\d:\d\d E[SD]T")
-        console.see(r"^ ✗ south: CRITICAL +node3 is UNCLEAN")
+        console.see(r"^ ✗ south: CRITICAL +node3 was lost")
         console.keys("0")
         console.see(r"▲ north +WARNING")
         console.keys("G", "Enter")

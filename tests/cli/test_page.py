@@ -124,7 +124,7 @@ class Page(Written):
         self.assertRegex(self.page, r"(?is)^<!doctype html>.*Nodes.*</html>\s*$")
 
     def test_what_is_wrong_comes_first_with_its_next_command(self):
-        self.assertRegex(self.page, r"(?s)CRITICAL.*node3</a> is UNCLEAN.*<code>stonith_admin.*<h2>Nodes.*<h2>Resources.*<h2>HAProxy.*<h2>Quorum")
+        self.assertRegex(self.page, r"(?s)CRITICAL.*node3</a> was lost.*<code>stonith_admin.*<h2>Nodes.*<h2>Resources.*<h2>HAProxy.*<h2>Quorum")
 
     def test_of_several_clusters_the_first_thing_is_how_each_stands(self):
         config = self.write("two.conf", "".join(f"""cluster {name} {{ pacemaker = "file:{path}"
@@ -158,8 +158,9 @@ class Page(Written):
 
     def test_the_first_screen_says_what_is_wrong_whom_it_hits_and_what_is_done(self):
         self.assertRegex(self.first_screen("node-unclean"),
-                         "^✗ CRITICAL .*node3 is UNCLEAN : fencing in progress; web-cache is down "
-                         "Impact web, api, database and static may be unreachable: VIP web-ip is down Paths ✗ web-ip .* Next stonith_admin ")
+                         "^✗ CRITICAL .*node3 was lost : web-cache is down "
+                         "Impact web, api, database and static may be unreachable: VIP web-ip is down Paths ✗ web-ip .* "
+                         "Cluster fencing in progress.* Next stonith_admin ")
 
     def test_each_service_that_is_down_has_its_path(self):
         rows = "".join(f"{name},a,{state},1,2,\n{name},BACKEND,{state},1,1,\n" for name, state in (("web", "DOWN"), ("api", "UP"), ("shop", "DOWN")))

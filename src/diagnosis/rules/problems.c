@@ -500,6 +500,9 @@ struct problems *problems_end(struct rule_context *ctx)
 	tracker_update(problems, items, ctx->history, ctx->now_ms);
 	if (ctx->count > 0 && !is_recorded)
 		problems->impact = user_impact_find(ctx, problems);
+	/* The path takes a server without a health check to be up, even on an offline node. */
+	if (problems->impact.kind == IMPACT_UNCHECKED)
+		problems->incidents->are_all_served = false;
 	problems->users = impact_sentence(&problems->impact, problems->arena);
 	judgement_free(ctx);
 	return problems;
