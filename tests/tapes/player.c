@@ -24,6 +24,9 @@
 /* Requests that begin this close together are answered in their taped order. */
 #define JITTER_MS 100
 
+/* A poll that is early waits once, and is then in step with the tape. A late one stays late. */
+#define LATE_WEIGHT 2
+
 __typeof__(io_start) __wrap_io_start;
 __typeof__(io_gate_pass) __wrap_io_gate_pass;
 __typeof__(io_host_connection) __wrap_io_host_connection;
@@ -78,8 +81,8 @@ static const struct tape_call *player_take_current(struct player_track *track,
 		if (call->ended_ms < now_ms - (call->is_done ? WAIT_MS : 0) ||
 		    !question_is_covered(request, &call->request))
 			continue;
-		if (best != NULL &&
-		    llabs(call->began_ms - now_ms) >= llabs(best->began_ms - now_ms))
+		const int64_t early_ms = call->began_ms - now_ms;
+		if (best != NULL && early_ms >= (now_ms - best->began_ms) * LATE_WEIGHT)
 			break;
 		best = call;
 		track->next = i + 1;
