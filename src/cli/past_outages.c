@@ -14,13 +14,18 @@
 #include "engine/replay/scene.h"
 #include "engine/replay/uptime_scan.h"
 #include "history/archives/past.h"
+#include "history/incident/attach.h"
 #include "history/index/index_counters.h"
 #include "history/index/index_events.h"
+#include "history/index/index_incidents.h"
 #include "history/index/index_transitions.h"
 #include "history/outages/account_causes.h"
 
 /* So few periods are indexed in a moment. */
 #define QUIET_PERIODS 4
+
+/* A running recorder writes each minute. */
+#define UNRECORDED_MS (2 * CLOCK_MINUTE_MS)
 
 static void past_outages_show_progress(size_t done, size_t all)
 {
@@ -107,8 +112,22 @@ static void past_outages_add_failures(struct past_outages *outages)
 	}
 }
 
-/* `recorded`: the outages of services, if a recording has them; else NULL. */
-static struct past_outages past_outages_make(struct past *past, const struct account *recorded,
+static void past_outages_read_ledger(struct past_outages *outages,
+				     const struct recording_index *index, int64_t since_ms)
+{
+	if (index->past == NULL)
+		return;
+	index_incidents_read(index, &outages->ledger);
+	/* The logs of a live cluster go on after its recorder has stopped. */
+	if (index != &outages->index && outages->to_ms - index->past->until_ms > UNRECORDED_MS)
+		ledger_note(&outages->ledger, index->past->until_ms, NULL);
+	since_ms = MAX(since_ms, index->past->from_ms);
+	ledger_end(&outages->ledger, since_ms, outages->to_ms);
+	attach_add_events(outages->timeline, &outages->ledger, since_ms);
+}
+
+/* `recorded`: a recording of the same time, for its incidents and services; or NULL. */
+static struct past_outages past_outages_make(struct past *past, const struct past_outages *recorded,
 					     const struct cluster_settings *cluster,
 					     const struct timeline_span *span, int64_t now_ms)
 {
@@ -119,13 +138,15 @@ static struct past_outages past_outages_make(struct past *past, const struct acc
 	const int64_t end_ms = past->watched && past->from_ms != CLOCK_UNKNOWN
 				       ? past_outages_read_index(&outages, past, cluster, span)
 				       : past_outages_scan(&outages, past, cluster, span);
-	const struct account *services = recorded == NULL ? &outages.account : recorded;
+	const struct account *services = recorded == NULL ? &outages.account : &recorded->account;
 	account_causes_assign(&outages.account);
 	cluster_stops_add_events(outages.timeline, &outages.account);
 	incidents_add_service_events(outages.timeline, services);
+	past_outages_read_ledger(&outages, recorded == NULL ? &outages.index : &recorded->index,
+				 span->since_ms);
 	outages.incidents =
 		incidents_make(outages.timeline, now_ms == CLOCK_UNKNOWN ? end_ms : outages.to_ms,
-			       &outages.account, services);
+			       &outages.account, services, &outages.ledger);
 	account_correct(&outages.account, &outages.incidents.account, span->since_ms);
 	past_outages_add_failures(&outages);
 	account_causes_assign(&outages.account);
@@ -149,10 +170,10 @@ struct past_outages past_outages_read_live(struct past *past, struct past *recor
 	struct past_outages recorded = past_outages_read(recording, cluster, span, CLOCK_UNKNOWN);
 	incidents_done(&recorded.incidents);
 	timeline_free(recorded.timeline);
-	index_done(&recorded.index);
-	struct past_outages outages =
-		past_outages_make(past, &recorded.account, cluster, span, now_ms);
+	ledger_done(&recorded.ledger);
+	struct past_outages outages = past_outages_make(past, &recorded, cluster, span, now_ms);
 	outages.recorded = recorded.account;
+	outages.index = recorded.index;
 	return outages;
 }
 
@@ -174,8 +195,8 @@ struct past_outages past_outages_read_events(struct past *past,
 	struct past_outages outages = { .from_ms = span->since_ms };
 	outages.timeline = timeline_make(past, span, clock_shown_zone(), NULL);
 	outages.to_ms = timeline_end_ms(outages.timeline, clock_wall_ms());
-	outages.incidents =
-		incidents_make(outages.timeline, outages.to_ms, &outages.account, &outages.account);
+	outages.incidents = incidents_make(outages.timeline, outages.to_ms, &outages.account,
+					   &outages.account, &outages.ledger);
 	if (!outages.timeline->has_removals || outages.incidents.count == 0)
 		return outages;
 	/* Only the states show which of these incidents a removal has ended. */
@@ -189,6 +210,7 @@ void past_outages_done(struct past_outages *outages)
 	timeline_free(outages->timeline);
 	account_done(&outages->account);
 	account_done(&outages->recorded);
+	ledger_done(&outages->ledger);
 	index_done(&outages->index);
 }
 

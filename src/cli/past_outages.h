@@ -11,6 +11,7 @@
 #include "history/incident/incidents.h"
 #include "history/index/index.h"
 #include "history/outages/account.h"
+#include "history/outages/ledger.h"
 #include "history/timeline/timeline.h"
 
 struct cluster_settings;
@@ -18,7 +19,8 @@ struct past;
 struct settings;
 
 struct past_outages {
-	struct recording_index index; /* empty unless the past is a recording */
+	struct recording_index index; /* empty without a recording */
+	struct ledger ledger; /* likewise */
 	struct timeline *timeline;
 	struct incidents incidents;
 	struct account

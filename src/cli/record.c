@@ -29,6 +29,7 @@
 #include "diagnosis/changes/history.h"
 #include "diagnosis/recorded/pace.h"
 #include "engine/fleet.h"
+#include "engine/replay/resume.h"
 #include "engine/source_log.h"
 #include "engine/stored/recordings.h"
 #include "history/recording/cib.h"
@@ -430,6 +431,15 @@ static void record_plan_indexing(struct recorder *recorder, size_t index)
 	vec_done(&files);
 }
 
+static void record_resume(struct recorder *recorder, size_t index)
+{
+	const char *folder = recordings_path(recorder->settings, fleet_name(recorder->fleet, index),
+					     recorder->arena, NULL);
+	if (folder != NULL)
+		fleet_history(recorder->fleet, index)->incidents =
+			resume_incidents(folder, clock_wall_ms());
+}
+
 int record_run(const struct settings *settings)
 {
 	struct error err;
@@ -463,6 +473,7 @@ int record_run(const struct settings *settings)
 			.is_named = settings->clusters[i].name != NULL,
 			.has_cib = true,
 		};
+		record_resume(&recorder, i);
 		record_plan_indexing(&recorder, i);
 	}
 	if (ok) {

@@ -16,6 +16,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/vec.h"
+#include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
 #include "engine/cib_poller.h"
 #include "engine/day_summary.h"
@@ -182,6 +183,14 @@ static void engine_publish_faults(const struct engine *engine, struct snapshot *
 	}
 }
 
+/* Returns whether a followed recorder has a new diagnosis. */
+static bool engine_follow_diagnosis(struct engine *engine)
+{
+	struct history *history = engine->follower == NULL ? NULL : joiner_history(engine->joiner);
+	return history != NULL && follower_copy_diagnosis(engine->follower, &history->diagnosis,
+							  &history->diagnosis_shift_ms);
+}
+
 static void engine_publish(struct engine *engine)
 {
 	struct snapshot *snapshot = engine->follower != NULL ? follower_snapshot(engine->follower)
@@ -201,9 +210,12 @@ static void engine_publish(struct engine *engine)
 	query_list_unanswered(&engine->scheduler, snapshot);
 	node_hosts_publish(engine_gate(engine), snapshot);
 	snapshot->is_job_orphaned = !clock_stands() && engine_is_job_orphaned(snapshot);
-	bool same = engine->snapshot != NULL && snapshot_same_data(engine->snapshot, snapshot);
+	const bool is_rejudged = engine_follow_diagnosis(engine);
+	bool same = !is_rejudged && engine->snapshot != NULL &&
+		    snapshot_same_data(engine->snapshot, snapshot);
 	snapshot->data_seq = same ? engine->snapshot->data_seq : snapshot->seq;
-	engine->has_news = engine->has_news || (!same && engine_is_news(engine, snapshot));
+	engine->has_news =
+		engine->has_news || is_rejudged || (!same && engine_is_news(engine, snapshot));
 	snapshot_unref(engine->snapshot);
 	engine->snapshot = snapshot;
 	FOLLOW_UPS_CALL(engine, follow, f->asked, snapshot);

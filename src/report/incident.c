@@ -16,6 +16,7 @@
 #include "history/incident/client_errors.h"
 #include "history/incident/fold.h"
 #include "history/incident/incidents.h"
+#include "history/outages/ledger.h"
 #include "history/timeline/timeline.h"
 #include "model/cluster_log.h"
 #include "model/profile_names.h"
@@ -224,11 +225,13 @@ static void incident_put_evidence(struct paper *paper, const struct incident_rep
 	const char *raw = main->raw.line;
 	char line[LOG_QUOTE_MAX];
 	paper_part(paper, "Evidence", NULL);
+	if (incident->recorded != NULL)
+		paper_line(paper, 0, "recorded as %s", incident->recorded->id);
 	if (raw != NULL)
 		paper_line(paper, 0, "%s:%u", t->sources[main->source], main->raw.number)->code =
 			paper_text(paper, "%s",
 				   secret_mask_line(raw, strlen(raw), line, sizeof(line)));
-	else
+	else if (main->kind != TIMELINE_PROBLEM)
 		paper_line(paper, 0, "%s: %s", t->sources[main->source], main->text);
 	for (size_t i = 0; i < incident->why_count; i++) {
 		const struct timeline_clue *clue = incident->why[i].clue;
@@ -534,6 +537,17 @@ static void incident_emit_failed(struct emitter *e, const struct incident_report
 	emit_close(e);
 }
 
+static void incident_emit_recorded(struct emitter *e, const struct ledger_entry *entry)
+{
+	static const struct ledger_entry none;
+	if (entry == NULL)
+		entry = &none;
+	emit_text(e, "id", entry->id);
+	emit_text(e, "code", entry->code);
+	emit_text(e, "subject", entry->subject);
+	emit_text(e, "summary", entry->summary);
+}
+
 static void incident_emit(struct emitter *e, const struct incident_report *report,
 			  const struct incident *incident)
 {
@@ -542,6 +556,7 @@ static void incident_emit(struct emitter *e, const struct incident_report *repor
 	char words[WORDS_SIZE];
 	emit_open(e, NULL, '{', false);
 	emit_text(e, "event", t->events[incident->main].id);
+	incident_emit_recorded(e, incident->recorded);
 	emit_time(e, "from", incident->from_ms);
 	emit_time(e, "to", incident->to_ms);
 	emit_truth(e, "over", incident->to_ms != CLOCK_UNKNOWN);

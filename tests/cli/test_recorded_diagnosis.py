@@ -36,7 +36,7 @@ def closed(second):
     return (DOCUMENT, second, 2, OK + "service\tweb\nstate\tdown\n")
 
 
-class RecordedDiagnosis(Service):
+class Diagnosed(Service):
     def setUp(self):
         super().setUp()
         self.recording = os.path.join(self.folder.name, "local")
@@ -64,6 +64,8 @@ class RecordedDiagnosis(Service):
         self.assertEqual([(each["ms"] // 1000, each["cause"]) for incident in listed["incidents"] for each in incident["missed"]], found)
         return found
 
+
+class RecordedDiagnosis(Diagnosed):
     def test_a_killed_recorder_leaves_a_problem_that_only_counters_show(self):
         stats = self.write("stats.csv", "# pxname,svname,scur,slim,status,type,\nweb,FRONTEND,97,100,OPEN,0,\n")
         self.assertIn("[sessions-near-limit]", cli_case.run("snapshot", f"--haproxy=file:{stats}").stdout)

@@ -40,10 +40,13 @@
 #include "config/theme_file.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/recorded/diagnosis.h"
+#include "diagnosis/recorded/stored.h"
 #include "diagnosis/review/review.h"
 #include "diagnosis/rules/problems.h"
+#include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
 #include "history/archives/past.h"
+#include "history/outages/ledger.h"
 #include "history/recording/cib.h"
 #include "history/recording/normalize.h"
 #include "history/recording/reader.h"
@@ -462,6 +465,12 @@ static void feed_diagnosis(const char *data, size_t len)
 			sentence_whole(&diagnosis_problem(&diagnosis, i)->said, arena);
 		diagnosis_done(&diagnosis);
 	}
+	struct live_incidents *all = stored_read(&text);
+	for (size_t i = 0; all != NULL && i < all->count; i++) {
+		headline_text(all, &all->items[i], arena);
+		ledger_describe(&all->items[i], arena);
+	}
+	live_incidents_unref(all);
 	bytes_done(&text);
 	arena_free(arena);
 }

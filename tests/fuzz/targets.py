@@ -46,7 +46,7 @@ TARGETS = [
     Target("detect", "detect", ["saved/*", "corosync-conf/*", "machine/*", "lab/why/journal*"], ["parsers/detect/detect.c"], 80),
     Target("machine", "machine", ["machine/*"], ["parsers/machine.c", "parsers/haproxy_proxies.c", "parsers/haproxy_conf.c"], 70),
     Target("network", "network-files", ["network/*"], ["model/network/facts.c", "model/network/keepalived.c", "parsers/listening.c"], 50),
-    Target("diagnosis", "diagnosis", ["diagnosis/*"], ["diagnosis/recorded/diagnosis_read.c"], 60),
+    Target("diagnosis", "diagnosis", ["diagnosis/*"], ["diagnosis/recorded/diagnosis_read.c", "diagnosis/recorded/stored.c"], 60),
     Target("simulate", "simulate", ["simulate/*"], ["parsers/simulate.c"], 90),
     Target("transition", "transition", ["transition/*"], ["actions/interruption/transition.c", "actions/interruption/course.c"], 95),
     Target("why", "why", ["lab/why/why-*"], ["collectors/why.c"], 54),

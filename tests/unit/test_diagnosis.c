@@ -11,12 +11,15 @@
 #include "diagnosis/recorded/diagnosis.h"
 #include "diagnosis/recorded/pace.h"
 #include "diagnosis/recorded/schema.h"
+#include "diagnosis/recorded/stored.h"
 #include "diagnosis/rules/problems.h"
+#include "diagnosis/wording/headline.h"
 #include "support/scenes.h"
 #include "support/test.h"
 
 static struct problems *replay(struct scene *w, const char *text)
 {
+	w->history->is_replay = true;
 	bytes_reset(&w->history->diagnosis);
 	bytes_append_string(&w->history->diagnosis, text);
 	return problems_judge(w->cluster, w->history, w->world.now_ms, NULL);
@@ -36,6 +39,24 @@ static bool is_readable(const char *text)
 	return ok;
 }
 
+static void assert_same_incidents(const struct live_incidents *shown,
+				  const struct live_incidents *wanted, struct arena *arena)
+{
+	assert_int_equal(shown->open_count, wanted->open_count);
+	assert_int_equal(shown->count, wanted->count);
+	for (size_t i = 0; i < wanted->count; i++) {
+		const struct live_incident *a = &shown->items[i], *b = &wanted->items[i];
+		assert_string_equal(a->id, b->id);
+		assert_string_equal(a->cause.text, b->cause.text);
+		assert_string_equal(headline_text(shown, a, arena),
+				    headline_text(wanted, b, arena));
+		assert_string_equal(headline_summary(a, arena), headline_summary(b, arena));
+		assert_int_equal(a->phase, b->phase);
+		assert_int_equal(a->lead, b->lead);
+		assert_int_equal(a->root_count, b->root_count);
+	}
+}
+
 /* Replays the diagnosis of `live` on the documents of `on`. */
 static void assert_replayed(const struct scene *live, struct scene *on)
 {
@@ -47,12 +68,14 @@ static void assert_replayed(const struct scene *live, struct scene *on)
 	assert_int_equal(shown->verdict, wanted->verdict);
 	assert_string_equal(text_or(shown->users, ""), text_or(wanted->users, ""));
 	assert_int_equal(shown->count, wanted->count);
+	assert_same_incidents(shown->incidents, wanted->incidents, shown->arena);
 	assert_memory_equal(shown->lines, wanted->lines, sizeof(shown->lines));
 	for (size_t i = 0; i < wanted->count; i++) {
 		const struct problem *a = &shown->items[i], *b = &wanted->items[i];
 		assert_string_equal(a->code, b->code);
 		assert_string_equal(a->text, b->text);
 		assert_int_equal(a->cause, b->cause);
+		assert_int_equal(a->incident, b->incident);
 		if (live == on)
 			assert_string_equal(text_or(problem_command(a), ""),
 					    text_or(problem_command(b), ""));
@@ -139,6 +162,13 @@ static void a_document_with_random_damage_is_refused_or_consistent(void **state)
 		for (size_t k = 0; k < shown->count; k++)
 			assert_true(shown->items[k].cause == PROBLEM_NO_CAUSE ||
 				    shown->items[k].cause < k);
+		for (size_t k = 0; k < shown->incidents->count; k++) {
+			const struct live_incident *it = &shown->incidents->items[k];
+			assert_int_equal(it->phase != LIVE_OVER, k < shown->incidents->open_count);
+			assert_non_null(headline_text(shown->incidents, it, shown->arena));
+			for (size_t n = 0; n < it->root_count; n++)
+				assert_int_equal(shown->items[it->roots[n]].incident, k + 1);
+		}
 		problems_free(shown);
 	}
 	assert_in_range(accepted, 1, 499);
@@ -168,6 +198,66 @@ static void figures_are_recorded_rarely_and_facts_at_once(void **state)
 	pace_done(&pace);
 }
 
+static struct problems *track(struct history *history, const struct scene *on, int64_t now_ms)
+{
+	history->is_continuous = true;
+	history_observe(history, on->cluster, now_ms);
+	struct problems *problems = problems_judge(on->cluster, history, now_ms, NULL);
+	history_note(history, problems, now_ms);
+	return problems;
+}
+
+/* One history is kept in memory, and the incidents of the other pass through text at each step. */
+static void stored_incidents_continue_as_if_they_were_kept(void **state)
+{
+	static const char *const names[] = { "healthy",      "http-down",    "http-all-down",
+					     "node-unclean", "node-offline", "failed-start" };
+	struct scene scenes[ARRAY_SIZE(names)];
+	struct history *kept = history_new(), *stored = history_new();
+	unsigned seed = 103;
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
+		scene_lab(&scenes[i], names[i]);
+	int64_t now_ms = scenes[0].world.now_ms;
+	for (size_t step = 0, at = 0; step < 200; step++) {
+		struct bytes text = { 0 };
+		if (rand_r(&seed) % 3 == 0)
+			at = (size_t)rand_r(&seed) % ARRAY_SIZE(names);
+		now_ms += rand_r(&seed) % 9000;
+		struct problems *wanted = track(kept, &scenes[at], now_ms);
+		struct problems *shown = track(stored, &scenes[at], now_ms);
+		assert_same_incidents(shown->incidents, wanted->incidents, shown->arena);
+		stored_write(stored->incidents, STORED_MEMORY, &text);
+		live_incidents_unref(stored->incidents);
+		stored->incidents = stored_read(&text);
+		assert_non_null(stored->incidents);
+		problems_free(shown);
+		problems_free(wanted);
+		bytes_done(&text);
+	}
+	history_free(kept);
+	history_free(stored);
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
+		scene_done(&scenes[i]);
+}
+
+static void the_memory_of_the_tracker_is_no_change_and_has_no_secret(void **state)
+{
+	struct scene w;
+	struct pace pace = { 0 };
+	scene_lab(&w, "http-down");
+	struct live_incidents *all = w.problems->incidents;
+	all->items[0].cause.said.why = "password=tulip";
+	assert_true(pace_update(&pace, w.problems, true, 0));
+	assert_non_null(strstr(pace.document.data, "password="));
+	assert_null(strstr(pace.document.data, "tulip"));
+	all->items[0].active_ms = all->updated_ms += CLOCK_DAY_MS;
+	assert_false(pace_update(&pace, w.problems, true, CLOCK_DAY_MS));
+	all->items[0].phase = LIVE_RECOVERING;
+	assert_true(pace_update(&pace, w.problems, true, CLOCK_DAY_MS));
+	pace_done(&pace);
+	scene_done(&w);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -175,6 +265,8 @@ int main(void)
 		cmocka_unit_test(unknown_keys_are_skipped_and_wrong_values_refused),
 		cmocka_unit_test(a_document_with_random_damage_is_refused_or_consistent),
 		cmocka_unit_test(figures_are_recorded_rarely_and_facts_at_once),
+		cmocka_unit_test(stored_incidents_continue_as_if_they_were_kept),
+		cmocka_unit_test(the_memory_of_the_tracker_is_no_change_and_has_no_secret),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -18,6 +18,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/recorded/stored.h"
 
 #define TITLE   "holter-history"
 #define VERSION "1"
@@ -251,6 +252,15 @@ static void file_save_clocks(struct writing *w, const struct clock_stamp *item)
 	CLOCKS(PUT)
 }
 
+static void file_save_incidents(struct writing *w, const struct live_incidents *incidents)
+{
+	struct bytes text = { 0 };
+	stored_write(incidents, STORED_MEMORY, &text);
+	for (char *rest = text.data; rest != NULL && *rest != '\0';)
+		file_begin_line(w, strsep(&rest, "\n"));
+	bytes_done(&text);
+}
+
 bool file_history_save(const struct history *history, const char *cluster, FILE *out)
 {
 	const struct keyed *rows = &history->rows;
@@ -260,6 +270,7 @@ bool file_history_save(const struct history *history, const char *cluster, FILE 
 	/* A single reading does not need these. */
 	if (!history->single) {
 		file_save_findings(&w, history);
+		file_save_incidents(&w, history->incidents);
 		file_save_clocks(&w, &history->saved);
 		file_save_nodes(&w, &history->nodes);
 		for (size_t i = 0; i < rows->count; i++)
@@ -286,6 +297,7 @@ struct reading {
 	struct fields line; /* the current one */
 	int64_t numbers[PEER_NUMBERS]; /* numbers of the line: no line has more */
 	struct history_row *row; /* the last one */
+	struct bytes incidents; /* their lines */
 	bool wanted; /* the lines belong to the cluster that is asked for */
 	size_t lines; /* read for it */
 	size_t number; /* of the current line in the file */
@@ -548,6 +560,11 @@ static void file_read_line(struct reading *r, const char *line, size_t len)
 	const char *tab = memchr(line, '\t', len);
 	size_t word = tab == NULL ? len : (size_t)(tab - line);
 	r->lines++;
+	if (len >= strlen(STORED_KEY) && memcmp(line, STORED_KEY, strlen(STORED_KEY)) == 0) {
+		bytes_append(&r->incidents, line, len);
+		bytes_append_string(&r->incidents, "\n");
+		return;
+	}
 	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++) {
 		if (strlen(kinds[i].name) != word || memcmp(line, kinds[i].name, word) != 0)
 			continue;
@@ -610,6 +627,9 @@ bool file_history_load(const char *data, size_t len, const char *cluster, struct
 	if (r.wanted)
 		file_report_damage(&r, "is the last line of a truncated section");
 	fields_done(&r.line);
+	/* Unreadable ones are no damage: they may have a problem code of a later release. */
+	r.history->incidents = stored_read(&r.incidents);
+	bytes_done(&r.incidents);
 	*out = r.history;
 	return !r.damaged;
 }

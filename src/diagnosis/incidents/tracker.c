@@ -83,8 +83,7 @@ static void tracker_list_roots(const struct incident_update *update, struct inci
 }
 
 /* A restart now would interrupt what is recovering by itself. */
-static void tracker_advise_waiting(const struct incident_update *update,
-				   const struct live_incident *it)
+void tracker_advise_waiting(const struct incident_update *update, const struct live_incident *it)
 {
 	for (size_t i = 0; it->is_waiting && i < it->root_count; i++) {
 		struct problem *p = &update->items[it->roots[i]];

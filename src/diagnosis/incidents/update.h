@@ -65,6 +65,9 @@ static inline bool incident_is_within(const struct incident_update *update, int6
 	return since_ms >= 0 && update->now_ms - since_ms < span_ms;
 }
 
+/* tracker.c: replaces the steps of an aftermath with a wait. */
+void tracker_advise_waiting(const struct incident_update *update, const struct live_incident *it);
+
 /* ownership.c: gives each root to an incident, which may be a new one, and merges incidents. */
 void ownership_assign(struct incident_update *update);
 

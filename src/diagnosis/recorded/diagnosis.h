@@ -34,7 +34,7 @@ struct diagnosed_service {
 };
 
 struct diagnosis {
-	enum severity verdict;
+	enum severity verdict; /* without a problem, an incident can be worse */
 	struct impact impact; /* without its application */
 	const char *application; /* the title of that, or NULL */
 	struct vec problems; /* struct diagnosed_problem, in the order of struct problems */
@@ -46,7 +46,7 @@ enum diagnosis_detail {
 	DIAGNOSIS_WHOLE,
 };
 
-/* Appends the document, with secrets masked. */
+/* Appends the document, with secrets masked. stored_read() reads its incidents. */
 void diagnosis_write(const struct problems *problems, enum diagnosis_detail detail,
 		     struct bytes *out);
 

@@ -4,6 +4,7 @@
 #include "base/bytes.h"
 #include "diagnosis/recorded/diagnosis.h"
 #include "diagnosis/recorded/schema.h"
+#include "diagnosis/recorded/stored.h"
 #include "model/application.h"
 
 static void diagnosis_write_add_service(const struct path *path, const struct hop *hop,
@@ -31,6 +32,9 @@ void diagnosis_write(const struct problems *problems, enum diagnosis_detail deta
 		     struct bytes *out)
 {
 	struct diagnosis cluster = { .verdict = problems->verdict, .impact = problems->impact };
+	/* An incident outlives its problems, but every release refuses an alarm without one. */
+	if (problems->count == 0 && cluster.verdict >= SEVERITY_WARNING)
+		cluster.verdict = SEVERITY_OK;
 	if (problems->impact.application != NULL)
 		cluster.application = problems->impact.application->title;
 	for (size_t i = 0; i < problems->count; i++) {
@@ -49,5 +53,6 @@ void diagnosis_write(const struct problems *problems, enum diagnosis_detail deta
 	schema.is_brief = detail == DIAGNOSIS_FACTS;
 	bytes_append_string(out, SCHEMA_HEAD);
 	schema_write(&schema, &cluster, out);
+	stored_write(problems->incidents, schema.is_brief ? STORED_FACTS : STORED_STORY, out);
 	diagnosis_done(&cluster);
 }

@@ -12,6 +12,8 @@ static const char *const codes[] = { PROBLEM_CODES(X) };
 static const char *const reasons[] = { REASON_KINDS(X) };
 static const char *const hop_kinds[] = { HOP_KINDS(X) };
 static const char *const hop_states[] = { HOP_STATES(X) };
+static const char *const phases[] = { LIVE_PHASES(X) };
+static const char *const depths[] = { FAULT_DEPTHS(X) };
 #undef X
 
 #define X(id, word, ...) [id] = (word),
@@ -208,6 +210,79 @@ static const struct schema_line cluster_lines[] = {
 const struct schema schema_diagnosis = {
 	.title = "diagnosis",
 	.lines = cluster_lines,
+	.mask = secret_mask_output,
+	.is_strict = true,
+};
+
+/* Keeps sums from overflowing. */
+#define TOLL_MAX ((int64_t)1 << 44)
+
+#define SCHEMA_OWNER struct stored_incident
+static const struct schema_line incident_lines[] = {
+	FACT("phase", WORD(it.phase, phases)),
+	FACT("severity", WORD(it.severity, severities)),
+	FACT("peak", WORD(it.peak, severities)),
+	FACT("merged-into", NAME(it.merged_into)),
+	FACT("relapses", COUNT(it.relapses)),
+	FACT("is-waiting", BOOL(it.is_waiting)),
+	FACT("depth", WORD(it.place.depth, depths)),
+	{ SCHEMA_LINE("at", WORD(it.place.at.kind, things), NAME(it.place.at.name),
+		      TEXT(it.place.at.node)),
+	  .is_mandatory = true },
+	FACT("is-standing", BOOL(it.place.is_standing)),
+	FACT("is-explained", BOOL(it.place.is_explained)),
+	DETAIL("is-primary", BOOL(it.place.is_primary)),
+	FACT("is-passing", BOOL(it.place.is_passing)),
+	FACT("is-lost-node", BOOL(it.place.is_lost_node)),
+	{ SCHEMA_NAMES("member", it.members), .is_essential = true },
+	{ SCHEMA_NAMES("down", it.down), .is_essential = true },
+	{ SCHEMA_NAMES("failing", it.failing), .is_essential = true },
+	{ SCHEMA_LIST("toll", it.tolls, it.toll_count, NAME(service), BOOL(was_down),
+		      BOOL(is_failing), RANGE(failing_ms, 0, TOLL_MAX, 0),
+		      RANGE(failed_requests, 0, TOLL_MAX, 0), RANGE(counted, -1, TOLL_MAX, 0)) },
+	{ SCHEMA_LIST("touched", it.touched.items, it.touched.count, THING_FIELDS) },
+	DETAIL("began", TIME(it.began_ms)),
+	DETAIL("seen", TIME(it.seen_ms)),
+	DETAIL("ended", TIME(it.ended_ms)),
+	DETAIL("active", TIME(it.active_ms)),
+	DETAIL("cause-gone", TIME(it.cause_gone_ms)),
+	DETAIL("better", TIME(it.better_ms)),
+	DETAIL("empty", TIME(it.empty_ms)),
+	DETAIL("reason-text", NAME(reason.text)),
+	DETAIL("reason-node", NAME(reason.node)),
+	DETAIL("reason-name", NAME(reason.name)),
+	{ SCHEMA_LIST("cause", causes, cause_count, WORD(problem.id, codes)),
+	  .lines = problem_lines, .blank = &blank_problem, .is_essential = true },
+	{ .key = NULL },
+};
+#undef SCHEMA_OWNER
+
+static const struct stored_incident blank_incident = {
+	.it = { .lead = PROBLEM_NO_CAUSE,
+		.began_ms = CLOCK_UNKNOWN,
+		.seen_ms = CLOCK_UNKNOWN,
+		.ended_ms = CLOCK_UNKNOWN,
+		.active_ms = CLOCK_UNKNOWN,
+		.cause_gone_ms = CLOCK_UNKNOWN,
+		.better_ms = CLOCK_UNKNOWN,
+		.empty_ms = CLOCK_UNKNOWN },
+};
+
+#define SCHEMA_OWNER struct stored_list
+static const struct schema_line list_lines[] = {
+	FACT("services", COUNT(all.service_count)),
+	FACT("all-served", BOOL(all.are_all_served)),
+	DETAIL("updated", TIME(all.updated_ms)),
+	{ SCHEMA_LIST("incident", items, count, NAME(it.id)), .lines = incident_lines,
+	  .blank = &blank_incident, .is_essential = true },
+	{ .key = NULL },
+};
+#undef SCHEMA_OWNER
+
+const struct schema schema_incidents = {
+	.title = "list of incidents",
+	.lines = list_lines,
+	.end = "end",
 	.mask = secret_mask_output,
 	.is_strict = true,
 };

@@ -7,8 +7,26 @@
 #pragma once
 
 #include "base/schema.h"
+#include "diagnosis/recorded/diagnosis.h"
+#include "model/live_incident.h"
 
 #define SCHEMA_HEAD "holter-diagnosis 1\n"
 
 /* Of struct diagnosis. Its essential lines are DIAGNOSIS_FACTS. */
 extern const struct schema schema_diagnosis;
+
+struct stored_incident {
+	struct live_incident it; /* without its cause and its problems */
+	struct reason reason; /* the texts that a stored problem lacks */
+	struct diagnosed_problem *causes; /* exactly one: as a list, it has a problem's lines */
+	size_t cause_count;
+};
+
+struct stored_list {
+	struct live_incidents all; /* without its items */
+	struct stored_incident *items;
+	size_t count;
+};
+
+/* Of struct stored_list. Its essential lines are STORED_FACTS. */
+extern const struct schema schema_incidents;

@@ -497,7 +497,10 @@ struct problems *problems_end(struct rule_context *ctx)
 	problems->uncounted_first = ctx->uncounted_first;
 	problems->uncounted = ctx->uncounted;
 	problems->has_open_requests = problems_has_open_requests(ctx);
-	tracker_update(problems, items, ctx->history, ctx->now_ms);
+	const bool is_first_look = is_recorded || ctx->history == NULL || ctx->history->is_replay;
+	tracker_update(problems, items, is_first_look ? NULL : ctx->history, ctx->now_ms);
+	if (is_recorded)
+		restore_incidents(ctx, problems);
 	if (ctx->count > 0 && !is_recorded)
 		problems->impact = user_impact_find(ctx, problems);
 	/* The path takes a server without a health check to be up, even on an offline node. */

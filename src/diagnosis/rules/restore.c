@@ -8,7 +8,9 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/incidents/adopt.h"
 #include "diagnosis/recorded/diagnosis.h"
+#include "diagnosis/recorded/stored.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/sentence.h"
@@ -26,12 +28,26 @@ static struct problem restore_problem(struct rule_context *ctx,
 	struct problem p = recorded->problem;
 	p.code = problem_code_name(p.id);
 	p.text = sentence_whole(&p.said, ctx->arena);
-	p.since_ms = MIN(p.since_ms, ctx->now_ms);
+	if (p.since_ms >= 0)
+		p.since_ms = MIN(p.since_ms + ctx->acks->diagnosis_shift_ms, ctx->now_ms);
 	p.hop = hops_lookup(ctx, hops_kind_of(&p.about), p.about.name);
 	if (recorded->reason.kind != REASON_UNKNOWN)
 		p.reason = arena_copy(ctx->arena, &recorded->reason, 1, sizeof(*p.reason));
+	const struct history_ack *ack = history_ack(ctx->acks, p.code, p.subject, ctx->now_ms);
+	if (ack != NULL) {
+		p.acked_until_ms = ack->until_ms;
+		p.acked_by = arena_strdup(ctx->arena, ack->by);
+	}
 	if (twin == NULL)
 		return p;
+	/* A follower's own figures are newer. */
+	if (!ctx->acks->is_replay && twin->severity == p.severity && p.said.all > 0 &&
+	    twin->said.all > 0) {
+		p.said = twin->said;
+		p.text = twin->text;
+		p.evidence = twin->evidence;
+	}
+	p.facts = twin->facts;
 	p.hop = twin->hop;
 	p.aliases = twin->aliases;
 	p.alias_count = twin->alias_count;
@@ -62,8 +78,15 @@ static void restore_problems(struct rule_context *ctx, const struct diagnosis *d
 	map_done(&twins);
 }
 
-/* Copies the recorded problems, with the simulated ones as the last of the warnings. */
-static void restore_merge_simulated(struct rule_context *ctx, struct problems *problems)
+/* Whether only this process can find a problem: a recorder neither simulates nor notifies. */
+static bool restore_is_local(const struct problem *p)
+{
+	return p->cause == PROBLEM_NO_CAUSE && p->severity == SEVERITY_WARNING &&
+	       (p->id == PROBLEM_NODE_LOSS_NOT_SURVIVED || p->id == PROBLEM_HOLTER_CANNOT_NOTIFY);
+}
+
+/* Copies the recorded problems, with the local ones as the last of the warnings. */
+static void restore_merge_local(struct rule_context *ctx, struct problems *problems)
 {
 	struct problem *items =
 		arena_array(ctx->arena, ctx->count + problems->count, sizeof(*items));
@@ -77,8 +100,7 @@ static void restore_merge_simulated(struct rule_context *ctx, struct problems *p
 	}
 	for (size_t i = 0; i < problems->count; i++) {
 		const struct problem *p = &problems->items[i];
-		if (p->id != PROBLEM_NODE_LOSS_NOT_SURVIVED || p->cause != PROBLEM_NO_CAUSE ||
-		    p->severity != SEVERITY_WARNING)
+		if (!restore_is_local(p))
 			continue;
 		items[next + added] = *problem_with_steps(p);
 		items[next + added++].on_demand = NULL;
@@ -171,10 +193,25 @@ bool restore_diagnosis(struct rule_context *ctx, struct problems *problems)
 	problems->verdict = diagnosis.verdict;
 	problems->impact = restore_impact(ctx->cluster, &diagnosis);
 	restore_problems(ctx, &diagnosis, problems);
-	restore_merge_simulated(ctx, problems);
+	restore_merge_local(ctx, problems);
 	restore_services(ctx, &diagnosis);
 	/* The recorder had the counters. */
 	ctx->skipped_count = ctx->uncounted = 0;
 	diagnosis_done(&diagnosis);
 	return true;
+}
+
+void restore_incidents(struct rule_context *ctx, struct problems *problems)
+{
+	struct live_incidents *recorded = stored_read(&ctx->acks->diagnosis);
+	if (recorded == NULL)
+		return;
+	live_incidents_clock_set(recorded, ctx->acks->diagnosis_shift_ms);
+	/* An acknowledgment also covers the seconds after the last problem. */
+	for (size_t i = 0; i < recorded->open_count; i++) {
+		const struct problem *cause = &recorded->items[i].cause;
+		recorded->items[i].is_acked =
+			history_ack(ctx->acks, cause->code, cause->subject, ctx->now_ms) != NULL;
+	}
+	adopt_recorded(problems, ctx->items, recorded, ctx->now_ms);
 }

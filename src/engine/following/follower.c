@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/io/work.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "base/zone.h"
@@ -20,6 +21,7 @@
 #include "collectors/document.h"
 #include "config/cluster.h"
 #include "config/follow.h"
+#include "diagnosis/recorded/stored.h"
 #include "engine/following/link.h"
 #include "history/recording/normalize.h"
 #include "history/recording/record.h"
@@ -74,6 +76,7 @@ struct follower {
 	struct link *counts;
 	/* struct shown_source: Pacemaker, corosync, the CIB, the file systems, then each HAProxy */
 	struct vec sources;
+	struct bytes diagnosis; /* the recorder's, if it is current and has incidents */
 	struct parsing parsing;
 	struct work *work; /* NULL: nothing is to be parsed */
 	int64_t ahead_ms; /* how far our clock is ahead of the recorder's */
@@ -264,6 +267,44 @@ static void follower_name_host(struct follower *follower)
 		 "this console only follows the cluster; to make changes, log in to %s", clean);
 }
 
+/* Whether the recorder is running, and this side does not describe the cluster in its own way. */
+static bool follower_takes_diagnosis(const struct follower *follower)
+{
+	const struct cluster_settings *own = follower->options.cluster;
+	return !follower->silent && follower->caught_up > 0 &&
+	       stream_end_reason(follower->stream) == NULL && !stream_is_idle(follower->stream) &&
+	       own->alias_count + own->purpose_count + own->application_count == 0;
+}
+
+static void follower_read_diagnosis(struct follower *follower)
+{
+	bytes_done(&follower->diagnosis);
+	if (!follower_takes_diagnosis(follower))
+		return;
+	for (size_t i = 0; i < stream_source_count(follower->stream); i++) {
+		const struct stream_source source = stream_source(follower->stream, i);
+		if (source.form == RECORDING_DIAGNOSIS && source.version > 0 && !source.awaited &&
+		    !source.gone && follower->diagnosis.len == 0)
+			stream_text(follower->stream, i, &follower->diagnosis);
+	}
+	stream_trim(follower->stream);
+	struct live_incidents *incidents = stored_read(&follower->diagnosis);
+	if (incidents == NULL)
+		bytes_done(&follower->diagnosis);
+	live_incidents_unref(incidents);
+}
+
+bool follower_copy_diagnosis(const struct follower *follower, struct bytes *copy, int64_t *shift_ms)
+{
+	*shift_ms = follower->ahead_ms;
+	if (same_or_none(copy->data, follower->diagnosis.data))
+		return false;
+	bytes_done(copy);
+	if (follower->diagnosis.len > 0)
+		bytes_append(copy, follower->diagnosis.data, follower->diagnosis.len);
+	return true;
+}
+
 /* Sets the status of each source, and publishes them. */
 static void follower_update(struct follower *follower)
 {
@@ -272,6 +313,7 @@ static void follower_update(struct follower *follower)
 	VEC_FOREACH (struct shown_source, shown, &follower->sources)
 		follower_update_status(follower, shown, silence);
 	follower->silent = silence != NULL;
+	follower_read_diagnosis(follower);
 	follower_name_host(follower);
 	follower->options.changed(follower->options.user);
 }
@@ -555,6 +597,7 @@ void follower_free(struct follower *follower)
 	VEC_FOREACH (struct shown_source, shown, &follower->sources)
 		section_unref(shown->section);
 	vec_done(&follower->sources);
+	bytes_done(&follower->diagnosis);
 	stream_free(follower->stream);
 	arena_free(follower->arena);
 	free(follower);

@@ -10,6 +10,7 @@
 
 #include "model/snapshot.h"
 
+struct bytes;
 struct cluster_settings;
 struct follower;
 struct io;
@@ -45,6 +46,11 @@ bool follower_is_answered(const struct follower *follower);
 
 /* A new snapshot with the sources and the configuration. */
 struct snapshot *follower_snapshot(const struct follower *follower);
+
+/* Updates a copy of the recorder's diagnosis, and returns whether it has changed. It is empty while
+ * the rules on this side must judge. `shift_ms` gets the difference between the clocks. */
+bool follower_copy_diagnosis(const struct follower *follower, struct bytes *copy,
+			     int64_t *shift_ms);
 
 /* Why holter cannot act on the cluster from here, and which host to log in to instead. Valid until the loop runs again. */
 const char *follower_no_action(const struct follower *follower);

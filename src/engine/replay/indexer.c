@@ -17,6 +17,7 @@
 #include "history/index/index_counters.h"
 #include "history/index/index_events.h"
 #include "history/index/index_file.h"
+#include "history/index/index_incidents.h"
 #include "history/index/index_transitions.h"
 #include "history/recording/segments.h"
 #include "history/timeline/reported.h"
@@ -125,6 +126,7 @@ static void indexer_build(struct indexer *x, struct index_period *period)
 	period->parts[INDEX_EVENTS] = index_events_write(said, mark, unreadable, period);
 	period->parts[INDEX_COUNTERS] =
 		index_counters_write(x->past, period, uptime_scan_cluster(x->scan));
+	period->parts[INDEX_INCIDENTS] = index_incidents_write(x->past, period);
 	if (said->assumed.is_used)
 		bytes_append_string(&period->parts[INDEX_ZONE], said->assumed.zone->name);
 	if (x->files.folder == NULL || indexer_has_damage(x))

@@ -405,8 +405,11 @@ static struct history *replay_history(void *user)
 	struct history *known = scan_take_history(scan);
 	scan_free(scan);
 	enum severity verdict;
-	if (scene_read_diagnosis(replay->scene, &known->diagnosis, &verdict))
+	if (scene_read_diagnosis(replay->scene, &known->diagnosis, &verdict)) {
+		known->diagnosis_shift_ms =
+			replay->past->documents[replay->scene->diagnosis].moved_ms;
 		return known;
+	}
 	struct loss_search search = { known, replay->at_ms };
 	const struct numbers_taker taker = { .failed = replay_note_loss, .user = &search };
 	past_read_numbers(replay->past, replay->at_ms, replay->at_ms + RECORDED_MS, &taker);

@@ -89,6 +89,7 @@ struct scan *scan_new(const struct past *past, const struct cluster_settings *cl
 	scan->scene = scene_new(past, cluster->zone);
 	scan->scene->states_only = true;
 	scan->history = history_new();
+	scan->history->is_replay = true;
 	scan->events = events_new();
 	scan->times = scan_moments_find(past, from_ms, to_ms);
 	scan->to_ms = to_ms;

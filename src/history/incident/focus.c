@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "history/incident/incidents.h"
+#include "history/outages/ledger.h"
 #include "history/timeline/timeline.h"
 #include "model/names.h"
 
@@ -57,6 +58,10 @@ bool focus_has_incident(const struct focus *focus, const struct incidents *incid
 {
 	bool resource = focus->resource == NULL;
 	bool node = focus->node == NULL;
+	if (incident->recorded != NULL) {
+		resource = resource || focus_is_resource(incident->recorded->name, focus->resource);
+		node = node || same_text(incident->recorded->node, focus->node);
+	}
 	INCIDENT_EVENTS(incidents, incident, at)
 	{
 		resource = resource || focus_has_resource(focus, &incidents->timeline->events[at]);

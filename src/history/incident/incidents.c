@@ -14,6 +14,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "history/incident/attach.h"
 #include "history/timeline/sorted.h"
 #include "history/timeline/timeline.h"
 #include "model/profile_names.h"
@@ -45,7 +46,9 @@ struct episode {
 	enum severity severity;
 	enum severity shown;
 	bool missed; /* something was unavailable for long, or still is */
+	bool has_outage; /* however short */
 	size_t root;
+	size_t entry; /* in the ledger, or ATTACH_NONE */
 	size_t incident;
 };
 
@@ -60,6 +63,8 @@ struct finder {
 	const struct timeline *timeline;
 	struct incidents *incidents;
 	const struct account *services; /* the states of their paths */
+	const struct ledger *ledger;
+	size_t *recorded; /* by its entries: the incident plus 1, or 0 */
 	/* By backend: of the events so far, the one that keeps it or a server down for longest. */
 	struct map weakened;
 	struct episode *episodes; /* one for each event; only those of roots are used */
@@ -97,20 +102,10 @@ static int incident_rank(const struct timeline_event *event)
 
 /* Lower ranks can be effects of planned work, which takes servers and links down. */
 #define RANK_OF_TROUBLE 3
+/* A node was fenced, or worse. */
+#define RANK_OF_FENCING 7
 /* Requests that fail while every server is up. */
 #define RANK_OF_FAILURES 2
-
-static bool incident_is_work(const struct timeline_event *root)
-{
-	switch (root->kind) {
-	case TIMELINE_CONFIGURATION:
-	case TIMELINE_NODE_LEFT:
-	case TIMELINE_SERVER_MAINTENANCE:
-	case TIMELINE_SERVER_DRAIN: return true;
-	case TIMELINE_PACEMAKER_STOPPED: return root->detail == NULL;
-	default: return false;
-	}
-}
 
 /* The backend that an event takes down, or takes a server from; else NULL. */
 static const char *incident_weakened_backend(const struct timeline_event *event)
@@ -157,9 +152,10 @@ static bool incident_are_failures_explained(const struct finder *f, size_t at)
 static int incident_rank_in_story(const struct timeline_event *event,
 				  const struct timeline_event *root)
 {
-	if (incident_is_work(root) && event->kind == TIMELINE_QUORUM_LOST)
+	if (timeline_event_is_work(root) && event->kind == TIMELINE_QUORUM_LOST)
 		return 0;
-	if (incident_is_work(root) && event->kind == TIMELINE_BACKEND_DOWN)
+	if (timeline_event_is_work(root) &&
+	    (event->kind == TIMELINE_BACKEND_DOWN || (event->traits & TIMELINE_CHECK_LAG) != 0))
 		return RANK_OF_FAILURES;
 	return incident_rank(event);
 }
@@ -183,7 +179,8 @@ static void incident_make_episodes(struct finder *f)
 			end_ms = event->at_ms + event->failures.span_ms;
 		}
 		if (event->failures.is_exact && event->failures.lost_ms >= ACCOUNT_FAILURES_MS)
-			episode->missed = episode->missed || incident_is_work(&t->events[root]);
+			episode->missed =
+				episode->missed || timeline_event_is_work(&t->events[root]);
 		episode->missed = episode->missed || timeline_event_stops_cluster(event);
 		episode->root = root;
 		if (episode->from_ms == INT64_MAX)
@@ -260,7 +257,10 @@ void incidents_add_service_events(struct timeline *timeline, const struct accoun
 		VEC_FOREACH (const struct account_outage, outage, &service->outages) {
 			if (!incident_lacks_event(timeline, states, outage))
 				continue;
+			const bool is_lag = outage->at_most && !outage->open &&
+					    outage->to_ms - outage->from_ms < PLANNED_MS;
 			VEC_ADD(&added, struct timeline_event, .at_ms = outage->from_ms,
+				.traits = is_lag ? TIMELINE_CHECK_LAG : 0,
 				.began_ms = outage->from_ms, .within_ms = CLOCKS_MS / 2,
 				.kind = TIMELINE_SERVICE_DOWN, .severity = SEVERITY_CRITICAL,
 				.subject = service->name, .text = outage->cause, .source_count = 1,
@@ -361,6 +361,7 @@ static void incident_add_outages(struct finder *f)
 	VEC_FOREACH (const struct outage, outage, &f->incidents->missed) {
 		struct episode *episode = &f->episodes[f->incidents->stories.roots[outage->event]];
 		int64_t ms = outage->lost_ms;
+		episode->has_outage = true;
 		episode->missed = episode->missed || (ms >= PLANNED_MS && !f->timeline->partial) ||
 				  (ms >= NOTICED_MS && outage->kind == ACCOUNT_SERVICE);
 		/* An outage begins with a stop, whose event is at its end. */
@@ -369,11 +370,34 @@ static void incident_add_outages(struct finder *f)
 	}
 }
 
+static void incident_attach_episodes(struct finder *f)
+{
+	size_t *entries = attach_stories(f->timeline, &f->incidents->stories, f->ledger);
+	for (size_t i = 0; i < f->timeline->count; i++) {
+		struct episode *episode = &f->episodes[i];
+		/* In an incident, failures that an outage explains would count a second time. */
+		const bool is_counted = f->timeline->events[i].kind == TIMELINE_CLIENTS_FAILED &&
+					episode->rank == 0;
+		episode->entry = is_counted ? ATTACH_NONE : entries[i];
+		if (episode->entry != ATTACH_NONE)
+			episode->from_ms =
+				MIN(episode->from_ms, ledger_at(f->ledger, entries[i])->from_ms);
+	}
+	free(entries);
+}
+
+/* Where a recorder saw no incident there is none, unless harm was done between its polls. */
 static bool incident_is_trouble(const struct finder *f, const struct episode *episode)
 {
-	bool is_work = incident_is_work(&f->timeline->events[episode->root]);
-	return episode->from_ms != INT64_MAX &&
-	       (episode->missed || episode->rank >= (is_work ? RANK_OF_TROUBLE : 1));
+	const struct timeline_event *root = &f->timeline->events[episode->root];
+	if (episode->from_ms == INT64_MAX)
+		return false;
+	if (episode->entry != ATTACH_NONE || episode->missed)
+		return true;
+	if (episode->rank < (timeline_event_is_work(root) ? RANK_OF_TROUBLE : 1))
+		return false;
+	return !ledger_covers(f->ledger, root->at_ms) || episode->has_outage ||
+	       episode->rank >= RANK_OF_FENCING || root->failures.lost_ms >= ACCOUNT_FAILURES_MS;
 }
 
 static int incident_by_beginning(const void *a, const void *b)
@@ -423,7 +447,7 @@ static bool incident_has_same_cause(const struct timeline_event *a, const struct
 {
 	bool wide_a = incident_is_of_node(a) || incident_is_of_proxy(a);
 	bool wide_b = incident_is_of_node(b) || incident_is_of_proxy(b);
-	if (incident_is_work(a) != incident_is_work(b))
+	if (timeline_event_is_work(a) != timeline_event_is_work(b))
 		return false;
 	/* They are counted by the minute, and services fail together with the database that they need. */
 	if (a->kind == TIMELINE_CLIENTS_FAILED || b->kind == TIMELINE_CLIENTS_FAILED)
@@ -482,7 +506,7 @@ static struct grouped *incident_find_ongoing(const struct finder *f, const struc
 {
 	const struct account_thing *service =
 		account_find(f->services, ACCOUNT_SERVICE, incident_weakened_backend(root));
-	if (service == NULL || incident_is_work(root))
+	if (service == NULL || timeline_event_is_work(root))
 		return NULL;
 	ACCOUNT_FOREACH_DURING (outage, &service->outages, root->at_ms, root->at_ms) {
 		const size_t down =
@@ -496,12 +520,23 @@ static struct grouped *incident_find_ongoing(const struct finder *f, const struc
 	return NULL;
 }
 
+/* The incident that an episode continues, or NULL. Time decides only if no recorder has. */
+static struct grouped *incident_find_group(const struct finder *f, const struct vec *open,
+					   const struct episode *episode)
+{
+	if (episode->entry != ATTACH_NONE) {
+		const size_t number = f->recorded[episode->entry];
+		return number == 0 ? NULL : (struct grouped *)open->items + number - 1;
+	}
+	struct grouped *of = incident_find_open(f, open, episode);
+	return of != NULL ? of
+			  : incident_find_ongoing(f, open, &f->timeline->events[episode->root]);
+}
+
 static void incident_add_episode(struct finder *f, struct vec *open, struct episode *episode)
 {
 	struct vec *found = &f->incidents->found;
-	struct grouped *of = incident_find_open(f, open, episode);
-	if (of == NULL)
-		of = incident_find_ongoing(f, open, &f->timeline->events[episode->root]);
+	struct grouped *of = incident_find_group(f, open, episode);
 	if (of == NULL) {
 		VEC_ADD(found, struct incident, .from_ms = episode->from_ms, .main = episode->root,
 			.planned = true);
@@ -511,6 +546,10 @@ static void incident_add_episode(struct finder *f, struct vec *open, struct epis
 	}
 	episode->incident = (size_t)(of - (struct grouped *)open->items);
 	struct incident *incident = (struct incident *)found->items + episode->incident;
+	if (episode->entry != ATTACH_NONE) {
+		f->recorded[episode->entry] = episode->incident + 1;
+		incident->recorded = ledger_at(f->ledger, episode->entry);
+	}
 	if (episode->rank > of->rank) {
 		of->rank = episode->rank;
 		incident->main = episode->root;
@@ -522,7 +561,7 @@ static void incident_add_episode(struct finder *f, struct vec *open, struct epis
 	incident->severity = severity_worse(incident->severity, episode->severity);
 	incident->shown = severity_worse(incident->shown, episode->shown);
 	incident->planned = incident->planned &&
-			    incident_is_work(&f->timeline->events[episode->root]) &&
+			    timeline_event_is_work(&f->timeline->events[episode->root]) &&
 			    episode->rank < RANK_OF_TROUBLE;
 }
 
@@ -567,6 +606,20 @@ static void incident_assign_events(struct finder *f)
 	}
 	f->incidents->of = of;
 	f->incidents->next = next;
+}
+
+/* The recorder knows better than the events how bad it was, and when it was over. */
+static void incident_apply_recorded(struct incident *incident)
+{
+	const struct ledger_entry *entry = incident->recorded;
+	if (entry == NULL)
+		return;
+	incident->shown = entry->peak;
+	incident->severity = MAX(entry->peak, SEVERITY_WARNING);
+	if (!entry->is_cut || entry->to_ms == CLOCK_UNKNOWN)
+		incident->to_ms = entry->to_ms;
+	else if (incident->to_ms != CLOCK_UNKNOWN)
+		incident->to_ms = MAX(incident->to_ms, entry->to_ms);
 }
 
 static int incident_by_kind(const struct outage *x, const struct outage *y)
@@ -660,6 +713,8 @@ void incidents_assign_outages(struct incidents *incidents)
 		if (items[i].to_ms == CLOCK_UNKNOWN)
 			incident->to_ms = CLOCK_UNKNOWN;
 	}
+	VEC_FOREACH (struct incident, incident, &incidents->found)
+		incident_apply_recorded(incident);
 }
 
 static void incident_add_reason(struct incident *incident, struct incident_reason reason)
@@ -805,6 +860,23 @@ static void incident_find_later_reason(const struct finder *f, struct incident *
 	}
 }
 
+/* The recorded cause replaces the main event's sentence, and with it the reasons stated there. */
+static void incident_explain_recorded(struct incident *incident, const struct timeline_event *main)
+{
+	const struct incident told = *incident;
+	const char *why = incident->recorded->why;
+	incident->why_count = 0;
+	if (why != NULL)
+		incident_add_reason(incident, (struct incident_reason){ why, NULL, true });
+	for (size_t i = 0; i < told.why_count; i++) {
+		struct incident_reason reason = told.why[i];
+		reason.is_stated =
+			reason.is_stated && why != NULL && main->kind != TIMELINE_CONFIGURATION;
+		if (!reason.is_stated || reason.clue != NULL)
+			incident_add_reason(incident, reason);
+	}
+}
+
 static void incident_explain(const struct finder *f, struct incident *incident)
 {
 	const struct timeline_event *main = &f->timeline->events[incident->main];
@@ -819,6 +891,8 @@ static void incident_explain(const struct finder *f, struct incident *incident)
 		incident_add_reason(incident, (struct incident_reason){ .text = change->text });
 	incident_find_clues(f, incident);
 	incident_find_later_reason(f, incident);
+	if (incident->recorded != NULL)
+		incident_explain_recorded(incident, main);
 	/* Nothing went wrong, and a person typed a command for it. */
 	if (incident->severity == SEVERITY_OK && incident->why_count > 0 &&
 	    incident->why[0].clue != NULL && incident->why[0].clue->kind == CLUE_COMMAND)
@@ -845,7 +919,8 @@ static void incident_explain_outages(struct incidents *incidents)
 }
 
 struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
-				const struct account *states, const struct account *services)
+				const struct account *states, const struct account *services,
+				const struct ledger *ledger)
 {
 	struct incidents incidents = { .timeline = timeline,
 				       .stories = story_make_all(timeline),
@@ -855,6 +930,8 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 		.timeline = timeline,
 		.incidents = &incidents,
 		.services = services,
+		.ledger = ledger,
+		.recorded = arena_array(incidents.arena, ledger->entries.count, sizeof(size_t)),
 		.episodes = xcalloc(timeline->count, sizeof(*f.episodes)),
 	};
 	still_missing_find(timeline, &states->removals, incidents.back);
@@ -866,6 +943,7 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 	incident_make_episodes(&f);
 	incident_add_outages(&f);
 	incident_mark_services(&f);
+	incident_attach_episodes(&f);
 	incident_group(&f);
 	incident_assign_events(&f);
 	incidents_assign_outages(&incidents);

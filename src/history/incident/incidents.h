@@ -17,6 +17,8 @@
 #include "model/severity.h"
 
 struct arena;
+struct ledger;
+struct ledger_entry;
 struct timeline;
 struct timeline_event;
 
@@ -49,6 +51,7 @@ struct incident_reason {
 };
 
 struct incident {
+	const struct ledger_entry *recorded; /* NULL: it was put together from events */
 	int64_t from_ms;
 	int64_t to_ms; /* when everything was back; CLOCK_UNKNOWN: it is not over */
 	enum severity severity; /* for scripts */
@@ -93,9 +96,11 @@ void cluster_stops_find_ends(const struct timeline *timeline, const struct accou
 			     int64_t *back);
 
 /* Finds the incidents. `now_ms` is when the timeline ends. `states`: the outages that the states of the same time show. `services`: the
- * same, or those of a recording of that time, which knows the services better. Both are borrowed. Ends with incidents_done(). */
+ * same, or those of a recording of that time, which knows the services better. Each entry of
+ * `ledger` becomes one incident, after attach_add_events(). All are borrowed. Ends with incidents_done(). */
 struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
-				const struct account *states, const struct account *services);
+				const struct account *states, const struct account *services,
+				const struct ledger *ledger);
 void incidents_done(struct incidents *incidents);
 
 /* Gives each of `missed` to the incident of its event, and merges those of one thing. */

@@ -7,8 +7,12 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/num.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "history/incident/incidents.h"
+#include "history/outages/ledger.h"
+#include "history/timeline/sorted.h"
 #include "history/timeline/timeline.h"
 
 /* Clocks of nodes differ by this much. */
@@ -16,6 +20,38 @@
 /* The event that explains an outage is usually this close to its start: monitors lag. */
 #define BEFORE_MS 5000
 #define AFTER_MS  60000
+/* So many earlier incidents are searched for one that is still open. */
+#define RECORDED_TRIED 64
+
+static int service_outages_compare_starts(const void *a, const void *b)
+{
+	return num_cmp(&((const struct incident *)a)->from_ms,
+		       &((const struct incident *)b)->from_ms);
+}
+
+/* The main event of the incident that the recorder blamed for an outage: the last one to begin
+ * before it, or else the first one after. TIMELINE_NO_CAUSE if there is none. */
+static size_t service_outages_find_recorded(const struct incidents *incidents, const char *service,
+					    const struct account_outage *outage)
+{
+	const struct incident last = { .from_ms = MIN(outage->to_ms + BEFORE_MS,
+						      outage->from_ms + AFTER_MS) };
+	const size_t end = sorted_find(&last, incidents->items, incidents->count, sizeof(last),
+				       service_outages_compare_starts);
+	size_t found = TIMELINE_NO_CAUSE;
+	for (size_t i = end; i-- > 0 && end - i <= RECORDED_TRIED;) {
+		const struct incident *incident = &incidents->items[i];
+		const struct ledger_entry *entry = incident->recorded;
+		if (entry == NULL || incident->planned != outage->planned ||
+		    ledger_until_ms(entry) <= outage->from_ms ||
+		    !text_is_among(entry->services.items, entry->services.count, service))
+			continue;
+		found = incident->main;
+		if (incident->from_ms <= outage->from_ms + BEFORE_MS)
+			break;
+	}
+	return found;
+}
 
 /* The event of an incident that took a thing down during an outage; or TIMELINE_NO_CAUSE. */
 static size_t service_outages_find_shared(const struct incidents *incidents, enum account_kind kind,
@@ -64,6 +100,9 @@ static size_t service_outages_find_event(const struct incidents *incidents,
 					 const struct account_thing *service,
 					 const struct account_outage *outage)
 {
+	const size_t recorded = service_outages_find_recorded(incidents, service->name, outage);
+	if (recorded != TIMELINE_NO_CAUSE)
+		return recorded;
 	/* A move that ends the outage of a hung HAProxy is not its incident. */
 	if (outage->is_unlogged && !outage->of_vip)
 		return service_outages_find_near(incidents, service->name, outage);

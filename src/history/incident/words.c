@@ -16,6 +16,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "history/outages/ledger.h"
 #include "history/timeline/timeline.h"
 #include "model/profile_names.h"
 
@@ -59,9 +60,21 @@ static void words_add_other_losses(const struct incidents *incidents,
 	map_done(&lost);
 }
 
+/* `why` may be NULL. */
+static char *words_recorded(const char *what, const char *why, char *out, size_t size)
+{
+	out[0] = '\0';
+	words_add(out, size, "%s", what);
+	if (why != NULL)
+		words_add(out, size, " (%s)", why);
+	return out;
+}
+
 char *incident_what(const struct incidents *incidents, const struct incident *incident, char *out,
 		    size_t size)
 {
+	if (incident->recorded != NULL)
+		return words_recorded(incident->recorded->what, incident->recorded->why, out, size);
 	story_part(incidents->timeline, &incidents->stories, incident->main, STORY_ROOT, out, size);
 	words_add_other_losses(incidents, incident, out, size);
 	return out;
@@ -70,6 +83,8 @@ char *incident_what(const struct incidents *incidents, const struct incident *in
 char *incident_headline(const struct incidents *incidents, const struct incident *incident,
 			char *out, size_t size)
 {
+	if (incident->recorded != NULL)
+		return words_recorded(incident->recorded->what, NULL, out, size);
 	story_part(incidents->timeline, &incidents->stories, incident->main, STORY_HEADLINE, out,
 		   size);
 	words_add_other_losses(incidents, incident, out, size);
@@ -276,7 +291,9 @@ char *incident_explanation(const struct incidents *incidents, const struct incid
 	const struct timeline_event *main = &incidents->timeline->events[incident->main];
 	char why[1024];
 	out[0] = '\0';
-	words_add(out, size, "%s", text_or(main->explanation, ""));
+	const char *stated =
+		incident->recorded != NULL ? incident->recorded->why : main->explanation;
+	words_add(out, size, "%s", text_or(stated, ""));
 	if (incident_why(incidents, incident, why, sizeof(why))[0] != '\0')
 		words_add(out, size, "%s%s", out[0] == '\0' ? "" : ": ", why);
 	incident_drop_full_stop(out);
@@ -288,7 +305,13 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 {
 	char why[1024];
 	char missed[1024];
-	incident_what(incidents, incident, out, size);
+	const struct ledger_entry *entry = incident->recorded;
+	/* Outages have the figures of the availability report, which are more exact than polls. */
+	if (entry != NULL && entry->summary != NULL && entry->services.count > 0 &&
+	    incident->outage_count == 0)
+		words_recorded(entry->summary, entry->why, out, size);
+	else
+		incident_what(incidents, incident, out, size);
 	if (incident_why(incidents, incident, why, sizeof(why))[0] != '\0')
 		words_add(out, size, ": %s", why);
 	incident_drop_full_stop(out);

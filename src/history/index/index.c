@@ -96,6 +96,15 @@ static uint64_t index_hash_start(const struct vec *lasts, const struct silences 
 	return sum;
 }
 
+static size_t index_find_diagnosis(const struct past *past, const struct vec *lasts)
+{
+	VEC_FOREACH (const struct past_document *const, last, lasts) {
+		if ((*last)->form == PAST_DIAGNOSIS)
+			return (size_t)(*last - past->documents);
+	}
+	return SIZE_MAX;
+}
+
 /* Gives each period its documents, and adds the state at its start to its inputs. */
 static void index_assign_documents(const struct recording_index *index)
 {
@@ -109,6 +118,7 @@ static void index_assign_documents(const struct recording_index *index)
 		past_silences_move(silences, period->from_ms);
 		period->inputs += index_hash_start(&lasts, silences);
 		period->first_document = next;
+		period->diagnosis = index_find_diagnosis(past, &lasts);
 		while (next < past->document_count && past->documents[next].at_ms < period->to_ms)
 			index_note_last(&lasts, &past->documents[next++]);
 		period->document_count = next - period->first_document;

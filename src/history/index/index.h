@@ -22,6 +22,7 @@ enum index_part {
 	INDEX_TRANSITIONS,
 	INDEX_EVENTS,
 	INDEX_COUNTERS,
+	INDEX_INCIDENTS,
 	INDEX_PART_COUNT
 };
 
@@ -30,6 +31,7 @@ struct index_period {
 	int64_t to_ms; /* not included */
 	size_t first_document;
 	size_t document_count;
+	size_t diagnosis; /* the document that holds at its start, or SIZE_MAX */
 	uint64_t inputs; /* a hash of all that was recorded for it */
 	struct bytes parts[INDEX_PART_COUNT];
 };

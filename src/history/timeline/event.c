@@ -25,3 +25,15 @@ bool timeline_event_quotes(const struct timeline_event *event, const struct time
 	}
 	return false;
 }
+
+bool timeline_event_is_work(const struct timeline_event *event)
+{
+	switch (event->kind) {
+	case TIMELINE_CONFIGURATION:
+	case TIMELINE_NODE_LEFT:
+	case TIMELINE_SERVER_MAINTENANCE:
+	case TIMELINE_SERVER_DRAIN: return true;
+	case TIMELINE_PACEMAKER_STOPPED: return event->detail == NULL;
+	default: return false;
+	}
+}

@@ -34,6 +34,7 @@ enum timeline_trait {
 	TIMELINE_SUPPORT = 1 << 15, /* a replica's container, connection or guest comes or goes */
 	TIMELINE_ALL_NODES =
 		1 << 16, /* PACEMAKER_STOPPED: of the whole cluster; it has no `node` */
+	TIMELINE_CHECK_LAG = 1 << 17, /* SERVICE_DOWN: at most for the moment that checks take */
 };
 
 /* Requests to a service that failed within some time. */
@@ -96,6 +97,9 @@ static inline bool timeline_event_stops_cluster(const struct timeline_event *eve
 {
 	return (event->traits & TIMELINE_ALL_NODES) != 0;
 }
+
+/* Whether an operator did it. */
+bool timeline_event_is_work(const struct timeline_event *event);
 
 /* Whether two events differ in nothing but their times and sources. */
 bool timeline_event_repeats(const struct timeline_event *a, const struct timeline_event *b);

@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/incidents/adopt.h"
+
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/vec.h"
+#include "diagnosis/incidents/group_similar.h"
+#include "diagnosis/incidents/update.h"
+
+static const char *adopt_key(const struct problem *p, struct arena *arena)
+{
+	return arena_printf(arena, "%s:%s", p->code, p->subject);
+}
+
+static void adopt_add_open(struct live_incidents *all, const struct live_incident *it,
+			   struct map *owners)
+{
+	for (size_t i = 0; i < it->members.count; i++)
+		map_add(owners, it->members.items[i], all->count);
+	all->items[all->count++] = *it;
+	all->open_count = all->count;
+}
+
+/* Adds the open ones of `own` that `all` lacks. Returns the index of each member's incident. */
+static struct map adopt_merge(struct live_incidents *all, const struct live_incidents *own)
+{
+	const struct live_incidents recorded = *all;
+	struct map owners = { 0 };
+	all->items = arena_array(all->arena, all->count + own->open_count, sizeof(*all->items));
+	all->count = 0;
+	for (size_t i = 0; i < recorded.open_count; i++)
+		adopt_add_open(all, &recorded.items[i], &owners);
+	for (size_t i = 0; i < own->open_count; i++) {
+		struct live_incident it = own->items[i];
+		if (it.root_count == 0)
+			continue;
+		const size_t owner = map_get(&owners, it.members.items[0]);
+		for (size_t k = 0; owner != MAP_NONE && k < it.members.count; k++)
+			map_add(&owners, it.members.items[k], owner);
+		if (owner != MAP_NONE)
+			continue;
+		live_incident_detach(&it, all->arena);
+		adopt_add_open(all, &it, &owners);
+	}
+	for (size_t i = recorded.open_count; i < recorded.count; i++)
+		all->items[all->count++] = recorded.items[i];
+	return owners;
+}
+
+/* Numbers the problems, and returns the roots of each open incident. */
+static struct vec *adopt_number(const struct incident_update *update, const struct map *owners)
+{
+	struct vec *roots = arena_array(update->scratch, update->after->open_count, sizeof(*roots));
+	for (size_t i = 0; i < update->problems->count; i++) {
+		struct problem *p = &update->items[i];
+		if (p->cause != PROBLEM_NO_CAUSE) {
+			p->incident = update->items[p->cause].incident;
+			continue;
+		}
+		const size_t owner = map_get(owners, adopt_key(p, update->scratch));
+		p->incident = 0;
+		if (owner == MAP_NONE || p->severity <= SEVERITY_INFO)
+			continue;
+		p->incident = (uint32_t)owner + 1;
+		VEC_PUSH(&roots[owner], size_t, i);
+	}
+	return roots;
+}
+
+/* The first member is the lead. */
+static void adopt_set_roots(const struct incident_update *update, struct live_incident *it,
+			    struct vec *found)
+{
+	it->root_count = found->count;
+	size_t *roots = vec_give(found, sizeof(*roots), update->after->arena);
+	it->roots = roots;
+	it->lead = PROBLEM_NO_CAUSE;
+	if (it->root_count > 0)
+		it->is_acked = true;
+	for (size_t i = 0; i < it->root_count; i++) {
+		const size_t root = roots[i];
+		const struct problem *p = &update->items[root];
+		it->is_acked = it->is_acked && p->acked_until_ms > update->now_ms;
+		if (same_text(adopt_key(p, update->scratch), it->members.items[0])) {
+			roots[i] = roots[0];
+			roots[0] = root;
+		}
+		it->lead = roots[0];
+	}
+}
+
+void adopt_recorded(struct problems *problems, struct problem *items,
+		    struct live_incidents *recorded, int64_t now_ms)
+{
+	const struct incident_update update = { .problems = problems,
+						.items = items,
+						.after = recorded,
+						.now_ms = now_ms,
+						.scratch = arena_new() };
+	struct map owners = adopt_merge(recorded, problems->incidents);
+	struct vec *roots = adopt_number(&update, &owners);
+	for (size_t i = 0; i < recorded->open_count; i++) {
+		struct live_incident *it = &recorded->items[i];
+		adopt_set_roots(&update, it, &roots[i]);
+		tracker_advise_waiting(&update, it);
+		problems->verdict = severity_worse(problems->verdict, it->severity);
+	}
+	group_similar_find(problems, problems->arena);
+	map_done(&owners);
+	arena_free(update.scratch);
+	live_incidents_unref(problems->incidents);
+	recorded->updated_ms = now_ms;
+	problems->incidents = recorded;
+}
+
+void adopt_after_restart(struct live_incidents *all, int64_t written_ms, int64_t stopped_ms,
+			 int64_t now_ms)
+{
+	all->updated_ms = now_ms - MAX(stopped_ms - written_ms, 0);
+	for (size_t i = 0; i < all->open_count; i++)
+		all->items[i].empty_ms = all->items[i].better_ms = stopped_ms;
+}

@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/recorded/stored.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/error.h"
+#include "base/text.h"
+#include "diagnosis/recorded/schema.h"
+#include "diagnosis/wording/sentence.h"
+
+/* One that ended this long before the latest has been recorded as over, and cannot reopen. */
+#define RECENT_MS (2 * CLOCK_MINUTE_MS)
+
+/* Leaves out what changes while nothing happens. */
+static void stored_drop_memory(struct live_incident *it, struct arena *arena)
+{
+	it->active_ms = it->cause_gone_ms = it->better_ms = it->empty_ms = CLOCK_UNKNOWN;
+	it->tolls = arena_copy(arena, it->tolls, it->toll_count, sizeof(*it->tolls));
+	for (size_t i = 0; i < it->toll_count; i++)
+		it->tolls[i].counted = 0;
+}
+
+static struct stored_incident stored_pack(const struct live_incident *it, struct arena *arena)
+{
+	struct diagnosed_problem *cause = arena_alloc(arena, sizeof(*cause));
+	cause->problem = it->cause;
+	if (it->cause.reason != NULL)
+		cause->reason = *it->cause.reason;
+	return (struct stored_incident){ *it, cause->reason, cause, 1 };
+}
+
+static struct stored_list stored_pack_all(const struct live_incidents *all,
+					  enum stored_detail detail, struct arena *arena)
+{
+	struct stored_list list = { .all = *all };
+	const struct live_incident *shown =
+		live_incident_last_ended(&(struct problems){ .incidents = &list.all });
+	list.items = arena_array(arena, all->count, sizeof(*list.items));
+	for (size_t i = 0; i < all->count; i++) {
+		const struct live_incident *it = &all->items[i];
+		if (detail == STORED_MEMORY || i < all->open_count || it == shown ||
+		    all->items[all->open_count].ended_ms - it->ended_ms < RECENT_MS)
+			list.items[list.count++] = stored_pack(it, arena);
+	}
+	if (detail == STORED_MEMORY)
+		return list;
+	list.all.updated_ms = CLOCK_UNKNOWN;
+	for (size_t i = 0; i < list.count; i++)
+		stored_drop_memory(&list.items[i].it, arena);
+	return list;
+}
+
+/* Copies the lines that begin with `from`, and replaces that with `to`. */
+static void stored_replace_keys(const struct bytes *text, const char *from, const char *to,
+				struct bytes *out)
+{
+	for (size_t at = 0, len; at < text->len; at += len) {
+		const char *line = text->data + at;
+		const char *end = memchr(line, '\n', text->len - at);
+		len = end == NULL ? text->len - at : (size_t)(end - line) + 1;
+		if (!text_has_prefix(line, from))
+			continue;
+		bytes_append_string(out, to);
+		bytes_append(out, line + strlen(from), len - strlen(from));
+	}
+}
+
+void stored_write(const struct live_incidents *all, enum stored_detail detail, struct bytes *out)
+{
+	if (all == NULL)
+		return;
+	struct arena *arena = arena_new();
+	const struct stored_list list = stored_pack_all(all, detail, arena);
+	struct schema schema = schema_incidents;
+	struct bytes lines = { 0 };
+	schema.is_brief = detail == STORED_FACTS;
+	schema_write(&schema, &list, &lines);
+	stored_replace_keys(&lines, "", STORED_KEY, out);
+	bytes_done(&lines);
+	arena_free(arena);
+}
+
+static bool stored_is_complete(const struct stored_incident *item)
+{
+	const struct live_incident *it = &item->it;
+	if (item->cause_count != 1 || item->causes->problem.subject == NULL ||
+	    item->causes->problem.about.name == NULL || it->place.at.name == NULL ||
+	    it->seen_ms < 0)
+		return false;
+	if (it->place.is_lost_node && it->place.at.node == NULL)
+		return false;
+	if (it->phase == LIVE_OVER)
+		return it->ended_ms >= 0 && it->severity == SEVERITY_OK;
+	return it->ended_ms < 0 && it->merged_into == NULL && it->severity > SEVERITY_INFO;
+}
+
+static bool stored_unpack_all(const struct stored_list *list, struct live_incidents *all)
+{
+	all->items = arena_array(all->arena, list->count, sizeof(*all->items));
+	for (size_t i = 0; i < list->count; i++) {
+		struct stored_incident *item = &list->items[i];
+		const bool is_open = item->it.phase != LIVE_OVER;
+		if (!stored_is_complete(item) || (is_open && all->open_count < i))
+			return false;
+		struct live_incident *it = &all->items[all->count++];
+		*it = item->it;
+		it->cause = item->causes->problem;
+		it->cause.text = sentence_whole(&it->cause.said, all->arena);
+		item->reason.kind = item->causes->reason.kind;
+		item->reason.subject = item->causes->reason.subject;
+		if (item->reason.kind != REASON_UNKNOWN)
+			it->cause.reason = &item->reason;
+		live_incident_detach(it, all->arena);
+		all->open_count += is_open;
+	}
+	return true;
+}
+
+struct live_incidents *stored_read(const struct bytes *text)
+{
+	struct error ignored;
+	struct bytes lines = { 0 };
+	struct arena *scratch = arena_new();
+	struct live_incidents *all = live_incidents_new();
+	struct stored_list list = { .all = *all };
+	stored_replace_keys(text, STORED_KEY, "", &lines);
+	bool ok = schema_read(&schema_incidents, lines.data, lines.len, scratch, &list, &ignored);
+	*all = list.all;
+	ok = ok && stored_unpack_all(&list, all);
+	arena_free(scratch);
+	bytes_done(&lines);
+	if (ok)
+		return all;
+	live_incidents_unref(all);
+	return NULL;
+}

@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "engine/replay/resume.h"
+
+#include "diagnosis/incidents/adopt.h"
+#include "diagnosis/recorded/stored.h"
+#include "history/archives/past.h"
+#include "history/recording/segments.h"
+
+#define PAUSE_MAX_MS CLOCK_HOUR_MS
+
+/* A recorder can end before its first diagnosis, and the new one has begun a segment, too. */
+#define SEGMENTS_TRIED 4
+
+/* False if the segment has no diagnosis. */
+static bool resume_read(const struct past *past, int64_t now_ms, struct live_incidents **out)
+{
+	struct error ignored;
+	struct bytes text = { 0 };
+	size_t end = past->document_count;
+	while (end > 0 && past->documents[end - 1].form != PAST_DIAGNOSIS)
+		end--;
+	if (end == 0)
+		return false;
+	const struct past_document *last = &past->documents[end - 1];
+	const int64_t pause_ms = now_ms - past->until_ms;
+	if (pause_ms >= 0 && pause_ms <= PAUSE_MAX_MS && past_read(past, end - 1, &text, &ignored))
+		*out = stored_read(&text);
+	live_incidents_clock_set(*out, last->moved_ms);
+	if (*out != NULL)
+		adopt_after_restart(*out, last->at_ms, past->until_ms, now_ms);
+	bytes_done(&text);
+	return true;
+}
+
+struct live_incidents *resume_incidents(const char *folder, int64_t now_ms)
+{
+	struct error ignored;
+	struct vec files = { 0 };
+	struct live_incidents *all = NULL;
+	bool is_done = !segments_list(folder, &files, &ignored);
+	for (size_t i = 1; !is_done && i <= files.count && i <= SEGMENTS_TRIED; i++) {
+		const struct segment_file *items = files.items;
+		struct bytes path = { 0 };
+		bytes_printf(&path, "%s/%s", folder, items[files.count - i].name);
+		struct past *past = past_open(path.data, &ignored);
+		is_done = past != NULL && resume_read(past, now_ms, &all);
+		past_free(past);
+		bytes_done(&path);
+	}
+	vec_done(&files);
+	if (all != NULL && all->open_count > 0)
+		return all;
+	live_incidents_unref(all);
+	return NULL;
+}

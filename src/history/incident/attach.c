@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/incident/attach.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "history/timeline/story.h"
+#include "history/timeline/timeline.h"
+#include "model/profile_names.h"
+
+/* A problem follows its event within this time. */
+#define LAG_MS 15000
+/* The same for events that are counted by the minute, or take time to do harm. */
+#define SLOW_LAG_MS 60000
+/* Clocks of nodes differ by this much. */
+#define CLOCKS_MS 2000
+/* A story is compared with so many incidents, the latest open ones, to keep the cost linear. */
+#define CANDIDATES_MAX 64
+
+/* What an event has in common with an incident. */
+enum bond { BOND_NONE, BOND_TIME, BOND_EFFECT, BOND_PLACE, BOND_SUBJECT, BOND_COUNT };
+
+static bool attach_is_among(struct names names, const struct timeline_event *event)
+{
+	const char *const own[] = { event->subject, event->resource, event->unit, event->backend };
+	for (size_t i = 0; i < ARRAY_SIZE(own); i++) {
+		if (own[i] != NULL && text_is_among(names.items, names.count, own[i]))
+			return true;
+	}
+	return false;
+}
+
+/* The node of a proxy's event is only where it was reported. */
+static bool attach_is_on_node(const struct timeline_event *event, const char *node)
+{
+	if (event->backend != NULL)
+		return event->server != NULL && profile_names_has_node(event->server, node);
+	return same_text(timeline_event_place(event), node) || same_text(event->peer, node);
+}
+
+static enum bond attach_find_bond(const struct ledger_entry *entry,
+				  const struct timeline_event *event)
+{
+	const bool is_here = entry->node == NULL || attach_is_on_node(event, entry->node);
+	const bool is_named = attach_is_among((struct names){ &entry->name, 1 }, event);
+	/* What happens while holter cannot see is another matter. */
+	if (entry->depth == DEPTH_VIEW)
+		return attach_is_among(entry->services, event) ? BOND_EFFECT : BOND_NONE;
+	if (same_text(event->subject, entry->subject))
+		return BOND_SUBJECT;
+	if (is_named && is_here)
+		return BOND_PLACE;
+	if (is_named || (is_here && entry->depth >= DEPTH_HOST) ||
+	    attach_is_among(entry->touched, event) || attach_is_among(entry->services, event))
+		return BOND_EFFECT;
+	const bool is_timely = llabs(event->at_ms - entry->from_ms) <= LAG_MS;
+	return is_timely && event->severity >= SEVERITY_WARNING ? BOND_TIME : BOND_NONE;
+}
+
+/* Planned work can lead to an incident, but is no part of one that had begun before. */
+static bool attach_is_in_time(const struct ledger_entry *entry, const struct timeline_event *root)
+{
+	if (timeline_event_is_work(root))
+		return root->at_ms - root->within_ms <= entry->from_ms + CLOCKS_MS;
+	return root->kind == TIMELINE_CLIENTS_FAILED || root->at_ms >= entry->from_ms - LAG_MS ||
+	       attach_find_bond(entry, root) >= BOND_PLACE;
+}
+
+/* The higher, the better a story fits; 0: not at all. Only what it took down counts. */
+static unsigned attach_score(const struct timeline *t, const struct stories *stories, size_t root,
+			     const struct ledger_entry *entry)
+{
+	const struct timeline_event *first = &t->events[root];
+	enum bond best = BOND_NONE;
+	if (!attach_is_in_time(entry, first))
+		return 0;
+	for (size_t at = root; at != TIMELINE_NO_CAUSE;
+	     at = at == root ? stories->first[root] : stories->next[at]) {
+		const struct timeline_event *event = &t->events[at];
+		const bool is_loss =
+			event->severity >= SEVERITY_WARNING ||
+			KIND_IN(event->kind, KIND(STOP) | KIND(DEMOTE) | KIND(PACEMAKER_STOPPED));
+		const enum bond bond = is_loss ? attach_find_bond(entry, event) : BOND_NONE;
+		if (!timeline_event_is_work(first) ||
+		    (bond > BOND_TIME && event->at_ms >= entry->from_ms - LAG_MS))
+			best = MAX(best, bond);
+	}
+	return best == BOND_NONE ? 0 : attach_find_bond(entry, first) * BOND_COUNT + best;
+}
+
+/* The entries that the next events can belong to. */
+struct candidates {
+	size_t items[CANDIDATES_MAX];
+	size_t count;
+	size_t next; /* in the ledger */
+};
+
+static void attach_advance(struct candidates *open, const struct ledger *ledger, int64_t at_ms)
+{
+	size_t kept = 0;
+	for (size_t i = 0; i < open->count; i++) {
+		if (ledger_until_ms(ledger_at(ledger, open->items[i])) + CLOCKS_MS >= at_ms)
+			open->items[kept++] = open->items[i];
+	}
+	open->count = kept;
+	for (; open->next < ledger->entries.count; open->next++) {
+		const struct ledger_entry *entry = ledger_at(ledger, open->next);
+		if (entry->from_ms - SLOW_LAG_MS > at_ms)
+			return;
+		if (ledger_until_ms(entry) + CLOCKS_MS < at_ms)
+			continue;
+		if (open->count == CANDIDATES_MAX)
+			memmove(open->items, open->items + 1, --open->count * sizeof(*open->items));
+		open->items[open->count++] = open->next;
+	}
+}
+
+/* Of those that fit equally well, the last one that has begun. */
+static size_t attach_choose(const struct timeline *t, const struct stories *stories, size_t root,
+			    const struct ledger *ledger, const struct candidates *open)
+{
+	size_t best = ATTACH_NONE;
+	unsigned best_score = 0;
+	for (size_t i = 0; i < open->count; i++) {
+		const struct ledger_entry *entry = ledger_at(ledger, open->items[i]);
+		const unsigned score = attach_score(t, stories, root, entry);
+		const bool has_begun = entry->from_ms <= t->events[root].at_ms + CLOCKS_MS;
+		if (score > best_score || (score > 0 && score == best_score && has_begun)) {
+			best = open->items[i];
+			best_score = score;
+		}
+	}
+	return best;
+}
+
+size_t *attach_stories(const struct timeline *timeline, const struct stories *stories,
+		       const struct ledger *ledger)
+{
+	size_t *entries = xcalloc(timeline->count, sizeof(*entries));
+	struct candidates open = { .count = 0 };
+	for (size_t i = 0; i < timeline->count; i++) {
+		const struct timeline_event *event = &timeline->events[i];
+		attach_advance(&open, ledger, event->at_ms);
+		if (event->kind == TIMELINE_PROBLEM)
+			entries[i] = event->entry;
+		else if (stories->roots[i] == i)
+			entries[i] = attach_choose(timeline, stories, i, ledger, &open);
+		else
+			entries[i] = ATTACH_NONE;
+	}
+	return entries;
+}
+
+void attach_add_events(struct timeline *timeline, const struct ledger *ledger, int64_t since_ms)
+{
+	if (ledger->entries.count == 0)
+		return;
+	struct stories stories = story_make_all(timeline);
+	size_t *entries = attach_stories(timeline, &stories, ledger);
+	bool *has_story = xcalloc(ledger->entries.count, sizeof(*has_story));
+	struct vec added = { 0 };
+	/* Failed requests are only a symptom. */
+	for (size_t i = 0; i < timeline->count; i++) {
+		if (entries[i] != ATTACH_NONE &&
+		    timeline->events[i].kind != TIMELINE_CLIENTS_FAILED)
+			has_story[entries[i]] = true;
+	}
+	for (size_t i = 0; i < ledger->entries.count; i++) {
+		const struct ledger_entry *entry = ledger_at(ledger, i);
+		const int64_t at_ms = MAX(entry->from_ms, since_ms);
+		if (!has_story[i])
+			VEC_ADD(&added, struct timeline_event, .at_ms = at_ms, .began_ms = at_ms,
+				.kind = TIMELINE_PROBLEM,
+				.severity = MAX(entry->peak, SEVERITY_WARNING), .node = entry->node,
+				.subject = entry->subject, .text = entry->what, .source_count = 1,
+				.entry = i, .cause = TIMELINE_NO_CAUSE);
+	}
+	story_done_all(&stories);
+	timeline_insert(timeline, added.items, added.count);
+	vec_done(&added);
+	free(has_story);
+	free(entries);
+}

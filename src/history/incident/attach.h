@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Attaches the stories of a timeline to the recorded incidents, by what both are about. Pure. */
+
+#pragma once
+
+#include "history/outages/ledger.h"
+
+struct stories;
+struct timeline;
+
+#define ATTACH_NONE ((size_t)-1)
+
+/* By the root of each story: its entry in the ledger, or ATTACH_NONE. The caller frees it. */
+size_t *attach_stories(const struct timeline *timeline, const struct stories *stories,
+		       const struct ledger *ledger);
+
+/* Adds an event for each entry that has no story, at `since_ms` at the earliest. */
+void attach_add_events(struct timeline *timeline, const struct ledger *ledger, int64_t since_ms);

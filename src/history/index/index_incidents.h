@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The part of the index with the incidents of each diagnosis. */
+
+#pragma once
+
+#include "history/index/index.h"
+
+struct ledger;
+
+struct bytes index_incidents_write(const struct past *past, const struct index_period *period);
+
+/* Notes each diagnosis in the ledger, which then borrows from the index. */
+void index_incidents_read(const struct recording_index *index, struct ledger *ledger);

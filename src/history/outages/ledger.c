@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/outages/ledger.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "diagnosis/wording/headline.h"
+
+/* An id from a first look has no time, so a later recorder can use it for another incident. The
+ * time at which it was seen tells them apart, but a clock step leaves an error in that. */
+#define SEEN_WITHIN_MS 5000
+
+/* A fault that is this much older than the one that absorbed it was no symptom of that. */
+#define SYMPTOM_MS 15000
+
+struct ledger_entry ledger_describe(const struct live_incident *incident, struct arena *arena)
+{
+	const struct live_incident bare = { .cause = incident->cause,
+					    .place = incident->place,
+					    .began_ms = CLOCK_UNKNOWN };
+	const struct statement *said = &incident->cause.said;
+	const char **touched = arena_array(arena, incident->touched.count, sizeof(*touched));
+	const char **services = arena_array(arena, incident->toll_count, sizeof(*services));
+	for (size_t i = 0; i < incident->touched.count; i++)
+		touched[i] = incident->touched.items[i].name;
+	for (size_t i = 0; i < incident->toll_count; i++)
+		services[i] = incident->tolls[i].service;
+	return (struct ledger_entry){
+		.id = incident->id,
+		.merged_into = incident->merged_into,
+		.code = incident->cause.code,
+		.subject = incident->cause.subject,
+		.what = headline_summary(&bare, arena),
+		/* That of a lost node is only the state of its fencing. */
+		.why = incident->place.is_lost_node ? NULL : text_or(said->why, said->reason),
+		.summary = incident->phase == LIVE_OVER ? headline_summary(incident, arena) : NULL,
+		.name = incident->place.at.name,
+		.node = incident->place.at.node,
+		.touched = { touched, incident->touched.count },
+		.services = { services, incident->toll_count },
+		.depth = incident->place.depth,
+		.peak = incident->peak,
+		.is_standing = incident->place.is_standing,
+		.seen_ms = incident->seen_ms,
+		.from_ms = incident->began_ms < 0 ? incident->seen_ms : incident->began_ms,
+		.to_ms = incident->ended_ms,
+	};
+}
+
+/* MAP_NONE if it is new. */
+static size_t ledger_find(const struct ledger *ledger, const struct ledger_entry *entry,
+			  int64_t at_ms)
+{
+	const size_t index = map_get(&ledger->latest, entry->id);
+	if (index == MAP_NONE)
+		return MAP_NONE;
+	const struct ledger_entry *known = ledger_at(ledger, index);
+	const bool continues = entry->to_ms != CLOCK_UNKNOWN || known->to_ms == at_ms ||
+			       llabs(known->seen_ms - entry->seen_ms) < SEEN_WITHIN_MS;
+	return continues ? index : MAP_NONE;
+}
+
+static void ledger_update(struct ledger *ledger, const struct ledger_entry *entry, int64_t at_ms)
+{
+	size_t index = ledger_find(ledger, entry, at_ms);
+	/* A fault ends when only a risk or planned work is left of it. */
+	if (entry->is_standing) {
+		if (index != MAP_NONE)
+			ledger_at(ledger, index)->is_cut = false;
+		return;
+	}
+	if (index == MAP_NONE) {
+		index = ledger->entries.count;
+		vec_add(&ledger->entries, sizeof(*entry));
+		map_set(&ledger->latest, entry->id, index);
+	}
+	*ledger_at(ledger, index) = *entry;
+	if (entry->to_ms == CLOCK_UNKNOWN)
+		VEC_PUSH(&ledger->open, size_t, index);
+}
+
+void ledger_note(struct ledger *ledger, int64_t at_ms, const struct vec *entries)
+{
+	bool has_sight = entries != NULL;
+	VEC_FOREACH (const size_t, index, &ledger->open) {
+		ledger_at(ledger, *index)->to_ms = at_ms;
+		ledger_at(ledger, *index)->is_cut = true;
+	}
+	ledger->open.count = 0;
+	for (size_t i = 0; entries != NULL && i < entries->count; i++) {
+		const struct ledger_entry *entry = (const struct ledger_entry *)entries->items + i;
+		ledger_update(ledger, entry, at_ms);
+		if (entry->depth == DEPTH_VIEW && entry->to_ms == CLOCK_UNKNOWN)
+			has_sight = false;
+	}
+	if (has_sight != (ledger->watched.count % 2 == 1))
+		VEC_PUSH(&ledger->watched, int64_t, at_ms);
+}
+
+static bool ledger_is_part(const struct ledger *ledger, const struct ledger_entry *entry)
+{
+	if (entry->merged_into == NULL)
+		return false;
+	const size_t whole = map_get(&ledger->latest, entry->merged_into);
+	const int64_t whole_ms =
+		whole == MAP_NONE ? entry->to_ms : ledger_at(ledger, whole)->seen_ms;
+	return whole_ms - entry->seen_ms < SYMPTOM_MS;
+}
+
+static int ledger_compare(const void *left, const void *right)
+{
+	const struct ledger_entry *a = left;
+	const struct ledger_entry *b = right;
+	return a->from_ms != b->from_ms ? num_cmp(&a->from_ms, &b->from_ms) : strcmp(a->id, b->id);
+}
+
+void ledger_end(struct ledger *ledger, int64_t from_ms, int64_t to_ms)
+{
+	struct vec kept = { 0 };
+	VEC_FOREACH (struct ledger_entry, entry, &ledger->entries) {
+		if (ledger_is_part(ledger, entry) || entry->from_ms > to_ms ||
+		    ledger_until_ms(entry) < from_ms)
+			continue;
+		entry->from_ms = MIN(entry->from_ms, ledger_until_ms(entry));
+		if (entry->to_ms > to_ms) {
+			entry->to_ms = CLOCK_UNKNOWN;
+			entry->summary = NULL;
+		}
+		VEC_PUSH(&kept, struct ledger_entry, *entry);
+	}
+	vec_sort(&kept, sizeof(struct ledger_entry), ledger_compare);
+	vec_done(&ledger->entries);
+	ledger->entries = kept;
+}
+
+bool ledger_covers(const struct ledger *ledger, int64_t at_ms)
+{
+	const int64_t *turns = ledger->watched.items;
+	size_t passed = 0;
+	for (size_t end = ledger->watched.count; passed < end;) {
+		const size_t middle = passed + (end - passed) / 2;
+		if (turns[middle] <= at_ms)
+			passed = middle + 1;
+		else
+			end = middle;
+	}
+	return passed % 2 == 1;
+}
+
+void ledger_done(struct ledger *ledger)
+{
+	vec_done(&ledger->entries);
+	vec_done(&ledger->watched);
+	vec_done(&ledger->open);
+	map_done(&ledger->latest);
+	arena_free(ledger->arena);
+}

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The incidents that recorders have tracked, each once and in its last state. Pure. */
+
+#pragma once
+
+#include "base/clock.h"
+#include "base/map.h"
+#include "base/vec.h"
+#include "model/live_incident.h"
+
+struct ledger_entry {
+	const char *id;
+	const char *merged_into; /* or NULL */
+	const char *code; /* of its cause */
+	const char *subject;
+	const char *what; /* "node2 was lost" */
+	const char *why; /* or NULL */
+	const char *summary; /* `what` with its cost; NULL until it is over */
+	const char *name; /* of its place */
+	const char *node; /* or NULL */
+	struct names touched; /* the places of its effects */
+	struct names services; /* whose clients it hit */
+	enum fault_depth depth;
+	enum severity peak;
+	bool is_standing;
+	bool is_cut; /* `to_ms` is only where the recording of it ends */
+	int64_t seen_ms;
+	int64_t from_ms;
+	int64_t to_ms; /* CLOCK_UNKNOWN: it is not over */
+};
+
+/* Zero-initialize it. It borrows the texts of its entries. */
+struct ledger {
+	struct vec entries; /* struct ledger_entry; by time after ledger_end() */
+	struct vec watched; /* int64_t: when a recorder gained and lost full sight, in turn */
+	struct vec open; /* size_t: the entries of the last moment that were not over */
+	struct map latest; /* by id */
+	struct arena *arena; /* for the lists of names, or NULL */
+};
+
+/* It borrows from the incident and the arena. */
+struct ledger_entry ledger_describe(const struct live_incident *incident, struct arena *arena);
+
+/* Adds the next diagnosis, with its incidents (struct ledger_entry); NULL if it has no list. */
+void ledger_note(struct ledger *ledger, int64_t at_ms, const struct vec *entries);
+
+/* Keeps the entries of a span that are no part of another. */
+void ledger_end(struct ledger *ledger, int64_t from_ms, int64_t to_ms);
+
+/* Whether a recorder would have seen an incident that began then. */
+bool ledger_covers(const struct ledger *ledger, int64_t at_ms);
+
+void ledger_done(struct ledger *ledger);
+
+static inline struct ledger_entry *ledger_at(const struct ledger *ledger, size_t index)
+{
+	return (struct ledger_entry *)ledger->entries.items + index;
+}
+
+static inline int64_t ledger_until_ms(const struct ledger_entry *entry)
+{
+	return entry->to_ms < 0 ? CLOCK_END_MS : entry->to_ms;
+}

@@ -1,0 +1,148 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""The recorder's incidents are those of replay, incident, handover and a follower."""
+
+import contextlib
+import json
+import os
+import subprocess
+
+import cli_case
+from cli_case import holter_argv, wait_until
+from test_recorded_diagnosis import DOCUMENT, OK, Diagnosed, down, haproxy
+from test_replay import BEGIN
+
+
+def incident(name, began, ended=None, *lines, depth="daemon"):
+    state = ["phase contained", "severity warning"] if ended is None else [f"ended {(BEGIN + ended) * 1000}"]
+    return [f"incident unit-down:{name}", *state, "peak warning", f"depth {depth}", f"at backend {name} ", f"member unit-down:{name}",
+            f"seen {(BEGIN + began) * 1000}", *lines,
+            "cause unit-down", f"subject {name}", f"about backend {name}  {name}", f"name {name}", "verb is", "says frozen"]
+
+
+def tracked(second, *incidents, diagnosis=OK):
+    return (DOCUMENT, second, 2, diagnosis + "".join(f"live {line}\n".replace(" ", "\t") for line in [*sum(incidents, []), "end"]))
+
+
+class Incidents(Diagnosed):
+    def listed(self, *words):
+        return json.loads(cli_case.run("incident", self.recording, "--format=json", *words).stdout or "{}").get("incidents", [])
+
+    def time(self, second):
+        return None if second is None else self.at(second).split("=")[1]
+
+    def assert_listed(self, *wanted, words=()):
+        self.assertEqual([(each["subject"], each["from"], each["to"]) for each in self.listed(*words)],
+                         [(name, self.time(began), self.time(ended)) for name, began, ended in wanted])
+
+
+class Stored(Incidents):
+    def test_one_that_no_event_shows_is_listed_with_its_summary(self):
+        self.record(tracked(0), tracked(100, incident("web", 100)), tracked(134, incident("web", 100, 130, "toll web 0 0 30000 12 0")))
+        self.assert_listed(("web", 100, 130))
+        summary = self.listed()[0]["summary"]
+        self.assertEqual(summary, "web was frozen; web was failing for 30s; 12 requests failed")
+        for command in "incident", "handover":
+            self.assertEqual(" ".join(cli_case.run(command, self.recording).stdout.split()).count(summary), 1, command)
+        self.assertIn("web was frozen", cli_case.run("incident", self.recording, self.time(110), "--format=html").stdout)
+
+    def test_a_replay_shows_it_and_remembers_nothing(self):
+        self.record(tracked(0), tracked(100, incident("shop", 90), diagnosis=down(0)[3]), tracked(130, incident("shop", 90)),
+                    tracked(134, incident("shop", 90, 130)))
+        shown = [json.loads(self.replay(self.at(second), "--format=json"))["clusters"][0]["incidents"] for second in (134, 110, 99, 131)]
+        self.assertEqual([[(each["phase"], each["cause"]["text"], each["problems"]) for each in moment] for moment in shown],
+                         [[("over", "shop is frozen", [])], [("contained", "shop is frozen", [0])], [], [("contained", "shop is frozen", [])]])
+
+    def test_an_outage_goes_to_the_one_that_was_blamed_with_the_figure_of_the_report(self):
+        toll = "toll web 1 0 28000 0 0"
+        self.record(tracked(0), tracked(99, incident("mail", 99)), haproxy(100, "DOWN"),
+                    tracked(100, incident("shop", 100, None, toll), incident("mail", 99), diagnosis=down(0)[3]),
+                    haproxy(130), tracked(130, incident("mail", 99), incident("shop", 100, 130, toll)))
+        self.assert_listed(("mail", 99, None), ("shop", 100, 130))
+        self.assertEqual([len(each["missed"]) for each in self.listed()], [0, 1])
+        self.assertEqual(self.outages(), [(30, "shop is stopped")])
+
+    def test_a_merged_symptom_is_not_listed_but_an_older_fault_is(self):
+        merged = "merged-into unit-down:db"
+        self.record(tracked(10, incident("old", 10)), tracked(101, incident("db", 100), incident("app", 101), incident("old", 10)),
+                    tracked(105, incident("db", 100), incident("app", 101, 105, merged), incident("old", 10, 105, merged)))
+        self.assert_listed(("old", 10, 105), ("db", 100, None))
+
+    def test_a_standing_risk_is_none_and_ends_a_fault(self):
+        risk = incident("risk", 0, None, "is-standing 1")
+        self.record(tracked(0, risk), tracked(50, incident("db", 50), risk), tracked(80, incident("db", 50, None, "is-standing 1"), risk))
+        self.assert_listed(("db", 50, 80))
+
+    def test_a_relapse_is_the_same_one_and_a_reused_id_is_not(self):
+        self.record(tracked(10, incident("db", 10)), tracked(24, incident("db", 10, 20)), tracked(40, incident("db", 10)), tracked(70, incident("db", 10, 50)))
+        self.record(tracked(9000, incident("db", 9000)), start=9000, end=9100)
+        self.assert_listed(("db", 10, 50), ("db", 9000, None))
+
+    def test_it_holds_across_periods_and_spans(self):
+        self.record(tracked(100, incident("db", 100)), tracked(60104, incident("db", 100, 60100)), end=61000)
+        self.assert_listed(("db", 100, 60100))
+        self.assert_listed(("db", 100, 60100), words=["--since=" + self.time(50000)])
+        self.assert_listed(words=["--since=" + self.time(60500)])
+
+    def test_events_decide_for_an_earlier_release_and_for_planned_work(self):
+        self.record(haproxy(100, "DOWN"), haproxy(130))
+        self.record(tracked(310), haproxy(400, "MAINT"), tracked(400, diagnosis=OK + "service\tweb\nstate\tdown\n"), haproxy(430), tracked(430),
+                    start=310, end=500)
+        self.assertEqual([(each["id"], each["planned"]) for each in self.listed()], [(None, False), (None, True)])
+
+
+class Live(Incidents):
+    def set_down(self, *servers):
+        rows = "# pxname,svname,status,weight,act,type,\n"
+        for backend, names in ("web", "ab"), ("mail", "c"):
+            rows += "".join(f"{backend},{name},{'DOWN' if name in servers else 'UP'},1,1,2,\n" for name in names)
+            rows += f"{backend},BACKEND,{'DOWN' if set(names) <= set(servers) else 'UP'},1,1,1,\n"
+        path = os.path.join(self.folder.name, "stats.csv")
+        os.replace(self.write("new.csv", rows), path)
+        self.source = f"--haproxy=file:{path}"
+
+    @contextlib.contextmanager
+    def recorder(self):
+        with subprocess.Popen(holter_argv("record", f"--recordings={self.folder.name}", self.source, "--interval=500ms"),
+                              env={"PATH": os.environ["PATH"], "HOME": self.folder.name}, stderr=subprocess.DEVNULL) as process:
+            try:
+                yield
+            finally:
+                process.terminate()
+
+    def wait_for(self, *over):
+        wait_until(lambda: tuple(each["over"] for each in self.listed() if each["id"]) == over)
+
+    def test_two_faults_are_two_incidents_across_a_restart(self):
+        self.set_down("a")
+        with self.recorder():
+            self.wait_for(False)
+            self.set_down("a", "c")
+            self.wait_for(False, False)
+        ids = [each["id"] for each in self.listed()]
+        self.set_down("c")
+        with self.recorder():
+            self.wait_for(True, False)
+            self.set_down()
+            self.wait_for(True, True)
+        shown = {each["id"]: each for each in json.loads(self.replay("--format=json"))["clusters"][0]["incidents"]}
+        self.assertEqual([(each["id"], each["code"], each["summary"]) for each in self.listed()],
+                         [(name, shown[name]["cause"]["code"], shown[name]["summary"]) for name in ids])
+
+    def test_periodic_checks_keep_the_identity(self):
+        state = os.path.join(self.folder.name, "state")
+
+        def check(*servers):
+            self.set_down(*servers)
+            status = cli_case.run("check", self.source, f"--state={state}").returncode
+            with open(state) as file:
+                return status, [line.split()[2] for line in file if line.startswith("live\tincident\t")]
+        self.assertEqual(check(), (0, []))
+        status, ids = check("a")
+        self.assertEqual((status, len(ids)), (1, 1))
+        self.assertEqual([check("a", "b"), check()], [(2, ids), (0, ids)])
+
+
+if __name__ == "__main__":
+    cli_case.main()
