@@ -81,6 +81,20 @@ class Follow(Followed):
         self.assertEqual(check.returncode, 1, check)
         self.assertIn("app", check.stdout)
 
+    def test_a_late_follower_has_the_incidents_of_the_recorder(self):
+        def incidents(*args):
+            return json.loads(self.run_holter(*args, "--format=json").stdout)["clusters"][0]["incidents"]
+
+        def recorded():
+            return incidents("replay", self.folder_of_recordings)
+        self.record()
+        wait_until(lambda: '"code": "' in self.run_holter("incident", self.folder_of_recordings, "--format=json").stdout)
+        self.write("stats.csv", CSV.replace("DOWN", "UP"))
+        wait_until(lambda: any(each["summary"] for each in recorded()))
+        url = f"http://{self.hand_out()}/local"
+        read = self.gather(url)
+        wait_until(lambda: read()["incidents"] == recorded() == incidents("snapshot", f"--follow={url}"))
+
     def test_tz_applies_only_to_a_status_that_is_not_in_utc(self):
         now = int(time.time())
 
