@@ -82,18 +82,18 @@ class Follow(Followed):
         self.assertIn("app", check.stdout)
 
     def test_a_late_follower_has_the_incidents_of_the_recorder(self):
-        def incidents(*args):
-            return json.loads(self.run_holter(*args, "--format=json").stdout)["clusters"][0]["incidents"]
+        def told(owner):
+            return [(each["id"], each["summary"]) for each in owner.get("incidents", []) if each["summary"]]
 
         def recorded():
-            return incidents("replay", self.folder_of_recordings)
+            return json.loads(self.run_holter("incident", self.folder_of_recordings, "--format=json").stdout or "{}")
         self.record()
-        wait_until(lambda: '"code": "' in self.run_holter("incident", self.folder_of_recordings, "--format=json").stdout)
-        self.write("stats.csv", CSV.replace("DOWN", "UP"))
-        wait_until(lambda: any(each["summary"] for each in recorded()))
+        wait_until(lambda: recorded().get("incidents"))
+        os.replace(self.write("new.csv", CSV.replace("DOWN", "UP")), os.path.join(self.folder.name, "stats.csv"))
+        wanted = wait_until(lambda: told(recorded()))
         url = f"http://{self.hand_out()}/local"
-        read = self.gather(url)
-        wait_until(lambda: read()["incidents"] == recorded() == incidents("snapshot", f"--follow={url}"))
+        self.assertEqual(told(self.gather(url)()), wanted)
+        self.assertEqual(told(json.loads(self.run_holter("snapshot", "--format=json", f"--follow={url}").stdout)["clusters"][0]), wanted)
 
     def test_tz_applies_only_to_a_status_that_is_not_in_utc(self):
         now = int(time.time())

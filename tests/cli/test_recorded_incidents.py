@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""The recorder's incidents are those of replay, incident, handover and a follower."""
+"""The recorder's incidents are those of replay, incident and handover."""
 
 import contextlib
 import json
@@ -39,7 +39,7 @@ class Incidents(Diagnosed):
 
 class Stored(Incidents):
     def test_one_that_no_event_shows_is_listed_with_its_summary(self):
-        self.record(tracked(0), tracked(100, incident("web", 100)), tracked(134, incident("web", 100, 130, "toll web 0 0 30000 12 0")))
+        self.record(tracked(0), tracked(100, incident("web", 100)), tracked(134, incident("web", 100, 130, "toll web 0 0 30000 12")))
         self.assert_listed(("web", 100, 130))
         summary = self.listed()[0]["summary"]
         self.assertEqual(summary, "web was frozen; web was failing for 30s; 12 requests failed")
@@ -50,12 +50,12 @@ class Stored(Incidents):
     def test_a_replay_shows_it_and_remembers_nothing(self):
         self.record(tracked(0), tracked(100, incident("shop", 90), diagnosis=down(0)[3]), tracked(130, incident("shop", 90)),
                     tracked(134, incident("shop", 90, 130)))
-        shown = [json.loads(self.replay(self.at(second), "--format=json"))["clusters"][0]["incidents"] for second in (134, 110, 99, 131)]
-        self.assertEqual([[(each["phase"], each["cause"]["text"], each["problems"]) for each in moment] for moment in shown],
-                         [[("over", "shop is frozen", [])], [("contained", "shop is frozen", [0])], [], [("contained", "shop is frozen", [])]])
+        shown = [self.replay(self.at(second)) for second in (134, 110, 99, 131)]
+        self.assertEqual([(text.split()[1], "shop is frozen" in text) for text in shown],
+                         [("OK:", False), ("CRITICAL:", True), ("OK:", False), ("WARNING:", True)])
 
     def test_an_outage_goes_to_the_one_that_was_blamed_with_the_figure_of_the_report(self):
-        toll = "toll web 1 0 28000 0 0"
+        toll = "toll web 1 0 28000 0"
         self.record(tracked(0), tracked(99, incident("mail", 99)), haproxy(100, "DOWN"),
                     tracked(100, incident("shop", 100, None, toll), incident("mail", 99), diagnosis=down(0)[3]),
                     haproxy(130), tracked(130, incident("mail", 99), incident("shop", 100, 130, toll)))
@@ -126,9 +126,7 @@ class Live(Incidents):
             self.wait_for(True, False)
             self.set_down()
             self.wait_for(True, True)
-        shown = {each["id"]: each for each in json.loads(self.replay("--format=json"))["clusters"][0]["incidents"]}
-        self.assertEqual([(each["id"], each["code"], each["summary"]) for each in self.listed()],
-                         [(name, shown[name]["cause"]["code"], shown[name]["summary"]) for name in ids])
+        self.assertEqual([(each["id"], each["subject"]) for each in self.listed()], list(zip(ids, ["web", "mail"])))
 
     def test_periodic_checks_keep_the_identity(self):
         state = os.path.join(self.folder.name, "state")

@@ -239,7 +239,7 @@ static const struct schema_line incident_lines[] = {
 	{ SCHEMA_NAMES("failing", it.failing), .is_essential = true },
 	{ SCHEMA_LIST("toll", it.tolls, it.toll_count, NAME(service), BOOL(was_down),
 		      BOOL(is_failing), RANGE(failing_ms, 0, TOLL_MAX, 0),
-		      RANGE(failed_requests, 0, TOLL_MAX, 0), RANGE(counted, -1, TOLL_MAX, 0)) },
+		      RANGE(failed_requests, 0, TOLL_MAX, 0)) },
 	{ SCHEMA_LIST("touched", it.touched.items, it.touched.count, THING_FIELDS) },
 	DETAIL("began", TIME(it.began_ms)),
 	DETAIL("seen", TIME(it.seen_ms)),

@@ -17,12 +17,9 @@
 #define RECENT_MS (2 * CLOCK_MINUTE_MS)
 
 /* Leaves out what changes while nothing happens. */
-static void stored_drop_memory(struct live_incident *it, struct arena *arena)
+static void stored_drop_memory(struct live_incident *it)
 {
 	it->active_ms = it->cause_gone_ms = it->better_ms = it->empty_ms = CLOCK_UNKNOWN;
-	it->tolls = arena_copy(arena, it->tolls, it->toll_count, sizeof(*it->tolls));
-	for (size_t i = 0; i < it->toll_count; i++)
-		it->tolls[i].counted = 0;
 }
 
 static struct stored_incident stored_pack(const struct live_incident *it, struct arena *arena)
@@ -51,7 +48,7 @@ static struct stored_list stored_pack_all(const struct live_incidents *all,
 		return list;
 	list.all.updated_ms = CLOCK_UNKNOWN;
 	for (size_t i = 0; i < list.count; i++)
-		stored_drop_memory(&list.items[i].it, arena);
+		stored_drop_memory(&list.items[i].it);
 	return list;
 }
 

@@ -85,8 +85,9 @@ static bool restore_is_local(const struct problem *p)
 	       (p->id == PROBLEM_NODE_LOSS_NOT_SURVIVED || p->id == PROBLEM_HOLTER_CANNOT_NOTIFY);
 }
 
-/* Copies the recorded problems, with the local ones as the last of the warnings. */
-static void restore_merge_local(struct rule_context *ctx, struct problems *problems)
+/* Copies the recorded problems, with the local ones as the last of the warnings. Returns the
+ * position of these. */
+static size_t restore_merge_local(struct rule_context *ctx, struct problems *problems)
 {
 	struct problem *items =
 		arena_array(ctx->arena, ctx->count + problems->count, sizeof(*items));
@@ -98,6 +99,7 @@ static void restore_merge_local(struct rule_context *ctx, struct problems *probl
 			break;
 		items[next] = *p;
 	}
+	const size_t position = next;
 	for (size_t i = 0; i < problems->count; i++) {
 		const struct problem *p = &problems->items[i];
 		if (!restore_is_local(p))
@@ -113,6 +115,7 @@ static void restore_merge_local(struct rule_context *ctx, struct problems *probl
 	}
 	problems->items = ctx->items = items;
 	problems->count = ctx->count += added;
+	return position;
 }
 
 static struct impact restore_impact(const struct cluster *cluster,
@@ -181,8 +184,20 @@ static void restore_services(struct rule_context *ctx, const struct diagnosis *d
 		restore_service(ctx->path, *service, at == MAP_NONE ? &healthy : &services[at]);
 	}
 	service_path_rate_backends(ctx);
-	map_done(&ctx->path->service_causes);
 	map_done(&listed);
+}
+
+/* `first_local`: where problems were inserted among the recorded ones. */
+static void restore_service_causes(struct rule_context *ctx, const struct diagnosis *diagnosis,
+				   size_t first_local)
+{
+	const size_t added = ctx->count - diagnosis->problems.count;
+	map_done(&ctx->path->service_causes);
+	VEC_FOREACH (const struct diagnosed_service, service, &diagnosis->services) {
+		if (service->cause != PROBLEM_NO_CAUSE)
+			map_add(&ctx->path->service_causes, service->name,
+				service->cause + (service->cause < first_local ? 0 : added));
+	}
 }
 
 bool restore_diagnosis(struct rule_context *ctx, struct problems *problems)
@@ -193,8 +208,9 @@ bool restore_diagnosis(struct rule_context *ctx, struct problems *problems)
 	problems->verdict = diagnosis.verdict;
 	problems->impact = restore_impact(ctx->cluster, &diagnosis);
 	restore_problems(ctx, &diagnosis, problems);
-	restore_merge_local(ctx, problems);
+	const size_t first_local = restore_merge_local(ctx, problems);
 	restore_services(ctx, &diagnosis);
+	restore_service_causes(ctx, &diagnosis, first_local);
 	/* The recorder had the counters. */
 	ctx->skipped_count = ctx->uncounted = 0;
 	diagnosis_done(&diagnosis);
