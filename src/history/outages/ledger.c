@@ -80,7 +80,11 @@ static void ledger_update(struct ledger *ledger, const struct ledger_entry *entr
 		vec_add(&ledger->entries, sizeof(*entry));
 		map_set(&ledger->latest, entry->id, index);
 	}
-	*ledger_at(ledger, index) = *entry;
+	struct ledger_entry *kept = ledger_at(ledger, index);
+	*kept = *entry;
+	/* A diagnosis is dated by the document that led to it, with which the recording may end. */
+	kept->from_ms = MIN(kept->from_ms, at_ms);
+	kept->to_ms = MIN(kept->to_ms, at_ms);
 	if (entry->to_ms == CLOCK_UNKNOWN)
 		VEC_PUSH(&ledger->open, size_t, index);
 }
