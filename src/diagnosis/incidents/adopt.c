@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/vec.h"
+#include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/group_similar.h"
 #include "diagnosis/incidents/update.h"
 
@@ -79,12 +80,9 @@ static void adopt_set_roots(const struct incident_update *update, struct live_in
 	size_t *roots = vec_give(found, sizeof(*roots), update->after->arena);
 	it->roots = roots;
 	it->lead = PROBLEM_NO_CAUSE;
-	if (it->root_count > 0)
-		it->is_acked = true;
 	for (size_t i = 0; i < it->root_count; i++) {
 		const size_t root = roots[i];
 		const struct problem *p = &update->items[root];
-		it->is_acked = it->is_acked && p->acked_until_ms > update->now_ms;
 		if (same_text(adopt_key(p, update->scratch), it->members.items[0])) {
 			roots[i] = roots[0];
 			roots[0] = root;
@@ -93,11 +91,29 @@ static void adopt_set_roots(const struct incident_update *update, struct live_in
 	}
 }
 
+/* Acknowledgments are made on this side. */
+static void adopt_acknowledge(const struct incident_update *update, struct live_incident *it)
+{
+	struct incident_draft draft = { .it = *it };
+	struct incident_root *roots = arena_array(update->scratch, it->root_count, sizeof(*roots));
+	for (size_t i = it->root_count; i-- > 0;) {
+		const size_t index = it->roots[i];
+		roots[i] = (struct incident_root){ .index = index,
+						   .problem = &update->items[index],
+						   .place = fault_place_of(update->problems, index),
+						   .next = draft.first };
+		draft.first = &roots[i];
+	}
+	acknowledgment_follow(update, &draft);
+	it->is_acked = draft.it.is_acked;
+}
+
 void adopt_recorded(struct problems *problems, struct problem *items,
-		    struct live_incidents *recorded, int64_t now_ms)
+		    struct live_incidents *recorded, const struct history *history, int64_t now_ms)
 {
 	const struct incident_update update = { .problems = problems,
 						.items = items,
+						.history = history,
 						.after = recorded,
 						.now_ms = now_ms,
 						.scratch = arena_new() };
@@ -106,6 +122,7 @@ void adopt_recorded(struct problems *problems, struct problem *items,
 	for (size_t i = 0; i < recorded->open_count; i++) {
 		struct live_incident *it = &recorded->items[i];
 		adopt_set_roots(&update, it, &roots[i]);
+		adopt_acknowledge(&update, it);
 		tracker_advise_waiting(&update, it);
 		problems->verdict = severity_worse(problems->verdict, it->severity);
 	}

@@ -229,5 +229,5 @@ void restore_incidents(struct rule_context *ctx, struct problems *problems)
 		recorded->items[i].is_acked =
 			history_ack(ctx->acks, cause->code, cause->subject, ctx->now_ms) != NULL;
 	}
-	adopt_recorded(problems, ctx->items, recorded, ctx->now_ms);
+	adopt_recorded(problems, ctx->items, recorded, ctx->acks, ctx->now_ms);
 }
