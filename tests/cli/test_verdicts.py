@@ -295,7 +295,8 @@ class Roots(Verdicts):
         first = status.partition("</node_state>")[0].replace('value="0"', 'value="1"').replace(CUT, CUT + starting) + "</node_state>"
         text = cib(first + state(2, ran("ping", 2, 0, "stop", kind)), ping + WEB, rule).replace("<cib ", '<cib execution-date="1797753600" ')
         problems = {problem["subject"]: problem for problem in json.loads(self.advise(text))["clusters"][0]["problems"]}
-        self.assertEqual((problems["ping"]["severity"], problems["web"]["cause"]), ("warning", None))
+        self.assertEqual((problems["ping"]["severity"], problems["web"]["cause"]), ("warning", 0))
+        self.assertEqual(next(iter(problems.values()))["code"], "transition-running")
 
     def advise(self, text):
         return run("snapshot", "--format=json", "--corosync=off", "--haproxy=off", f"--pacemaker=cib:{self.write('advised.xml', text)}").stdout

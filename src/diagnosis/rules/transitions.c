@@ -237,6 +237,9 @@ static void transitions_check_node(struct rule_context *ctx, const struct cluste
 	};
 	if (!is_trigger && !back.is_recent)
 		return;
+	/* A node that is merely joining is no problem, unless holter knows that it was gone. */
+	if (back.fenced_ms < 0 && ctx->history == NULL && rules_is_joining(ctx, node))
+		return;
 	size_t first = 0;
 	while (first < ctx->count && !transitions_is_aftermath(ctx, &ctx->items[first], &back))
 		first++;
