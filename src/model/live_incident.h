@@ -86,6 +86,7 @@ struct live_incident {
 	size_t root_count;
 	bool is_acked; /* all of these are acknowledged */
 	bool is_waiting; /* only aftermath is left, so the step is to wait */
+	bool is_cause_over; /* clients have kept failing in that aftermath */
 
 	struct names down; /* services, while it is failing */
 	struct names failing; /* services that lose some requests, or are probably down */

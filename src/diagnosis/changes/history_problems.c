@@ -63,7 +63,7 @@ void history_note(struct history *history, const struct problems *problems, int6
 		history_add_since(history, problems->items[i].code, problems->items[i].subject,
 				  now_ms, true);
 	history->judged_ms = now_ms;
-	history->was_alarmed = problems->verdict != SEVERITY_OK;
+	history->was_alarmed = problems->count > 0 && problems->items[0].severity > SEVERITY_INFO;
 
 	for (size_t i = 0; i < history->since.count; i++) {
 		const struct history_since *since = history->since.items[i];

@@ -6,6 +6,7 @@
 #include "base/same.h"
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/path/graph.h"
+#include "model/cluster.h"
 
 /* Bounds the search for what a service needs. Links can form cycles. */
 #define LINKS_DEEP 8
@@ -50,15 +51,22 @@ static bool claim_search(const struct path *path, uint32_t hop, const struct thi
 	return false;
 }
 
+static bool claim_has_touched(const struct live_incident *incident, const struct thing *at)
+{
+	for (size_t i = 0; i < incident->touched.count; i++) {
+		if (fault_place_overlaps(&incident->touched.items[i], at))
+			return true;
+	}
+	return false;
+}
+
 /* Whether a thing needs the incident's place, or has failed because of it before. */
 static bool claim_reaches(const struct path *path, const struct live_incident *incident,
 			  const struct thing *at)
 {
 	unsigned tried = 0;
-	for (size_t i = 0; i < incident->touched.count; i++) {
-		if (fault_place_overlaps(&incident->touched.items[i], at))
-			return true;
-	}
+	if (claim_has_touched(incident, at))
+		return true;
 	if (at->kind != THING_BACKEND)
 		return false;
 	for (size_t i = 0; i < incident->toll_count; i++) {
@@ -89,9 +97,12 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 	if (own->depth == DEPTH_FRONT) {
 		if (other->depth == DEPTH_CLIENTS)
 			return other->at.node == NULL;
+		if (other->depth == DEPTH_VIEW)
+			return path->cluster->under_way > 0; /* Pacemaker may restart them all */
 		if (other->depth == DEPTH_FRONT)
 			return !is_elsewhere || other->is_passing;
-		return other->is_passing && claim_reaches(path, incident, &other->at);
+		return claim_has_touched(incident, &other->at) ||
+		       (other->is_passing && claim_reaches(path, incident, &other->at));
 	}
 	if (is_elsewhere && !other->is_passing && other->depth != DEPTH_CLIENTS)
 		return false;

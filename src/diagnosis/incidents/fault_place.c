@@ -189,7 +189,7 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 			    p->id == PROBLEM_NODE_LOSS_NOT_SURVIVED ||
 			    p->id == PROBLEM_NODE_NOT_FENCEABLE ||
 			    p->id == PROBLEM_FAILED_ACTION_OLD;
-	place.is_passing = p->over || reason == REASON_STARTING ||
+	place.is_passing = (p->over && p->of_clients) || reason == REASON_STARTING ||
 			   problem_has_fact(p, GRADE_IN_TRANSITION) ||
 			   p->id == PROBLEM_NODE_RECOVERING || p->id == PROBLEM_CLUSTER_STARTING;
 	place.is_passing = place.is_passing && !place.is_standing;

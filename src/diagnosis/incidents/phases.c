@@ -27,15 +27,26 @@ static bool phases_is_cause(const struct live_incident *it, const struct inciden
 	       same_text(root->problem->subject, it->cause.subject);
 }
 
-/* The cause stays the lead until something explains more. NULL without a problem. */
+/* By depth, then by severity, then by what is known. Among equals, the cause stays the lead. */
+static bool phases_leads(const struct live_incident *it, const struct incident_root *root,
+			 const struct incident_root *other)
+{
+	const unsigned strength = fault_place_strength(&root->place);
+	if (root->place.depth == other->place.depth &&
+	    root->place.is_passing == other->place.is_passing &&
+	    root->problem->severity != other->problem->severity)
+		return root->problem->severity > other->problem->severity;
+	if (strength != fault_place_strength(&other->place))
+		return strength > fault_place_strength(&other->place);
+	return phases_is_cause(it, root);
+}
+
+/* NULL without a problem. */
 static const struct incident_root *phases_choose_lead(const struct incident_draft *draft)
 {
 	const struct incident_root *lead = draft->first;
 	for (const struct incident_root *root = lead; root != NULL; root = root->next) {
-		const unsigned strength =
-			fault_place_strength(&root->place) + phases_is_cause(&draft->it, root);
-		if (strength >
-		    fault_place_strength(&lead->place) + phases_is_cause(&draft->it, lead))
+		if (phases_leads(&draft->it, root, lead))
 			lead = root;
 	}
 	return lead;
@@ -52,8 +63,6 @@ static bool phases_is_new_cause(const struct incident_update *update,
 	if (draft->is_new || !update->is_continuous || place->is_primary ||
 	    it->place.depth <= DEPTH_MARGIN)
 		return true;
-	if (lead->problem->over && !it->cause.over && !place->is_standing)
-		return false;
 	if (it->cause_gone_ms >= 0 && !incident_is_within(update, it->active_ms, aftermath_ms))
 		return true;
 	if (place->is_passing && !it->place.is_passing &&
@@ -69,7 +78,7 @@ static bool phases_is_rewording(const struct incident_update *update,
 {
 	const struct fault_place *place = &lead->place;
 	if (!update->is_continuous || phases_is_cause(it, lead) ||
-	    lead->problem->severity > it->severity || place->is_primary ||
+	    lead->problem->severity > it->cause.severity || place->is_primary ||
 	    place->depth >= DEPTH_NODE)
 		return false;
 	const bool is_symptom = it->place.depth == DEPTH_VIEW || place->depth == DEPTH_HOST;
@@ -78,6 +87,22 @@ static bool phases_is_rewording(const struct incident_update *update,
 		return false;
 	return it->cause_gone_ms < 0 ||
 	       incident_is_within(update, it->cause_gone_ms, INCIDENT_CONFIRM_MS);
+}
+
+/* Servers return one at a time. Meanwhile the outage remains the story, though those that are still
+ * down keep their steps. */
+static bool phases_is_ebbing(const struct incident_update *update, const struct live_incident *it,
+			     const struct incident_root *lead)
+{
+	if (!update->is_continuous || lead->place.depth != DEPTH_SERVERS ||
+	    it->place.depth < DEPTH_SERVERS || lead->place.is_standing)
+		return false;
+	const bool has_shrunk = it->place.at.node == NULL && lead->place.at.node != NULL;
+	if (!has_shrunk &&
+	    (phases_is_cause(it, lead) || lead->problem->severity >= it->cause.severity))
+		return false;
+	return it->cause_gone_ms < 0 ||
+	       incident_is_within(update, it->cause_gone_ms, INCIDENT_SPREAD_MS);
 }
 
 static void phases_set_cause(const struct incident_update *update, struct live_incident *it,
@@ -111,10 +136,16 @@ static void phases_explain(const struct incident_update *update, struct incident
 	const struct incident_root *lead = phases_choose_lead(draft);
 	it->lead = lead == NULL ? PROBLEM_NO_CAUSE : lead->index;
 	it->is_waiting = lead == NULL || !phases_is_new_cause(update, draft, lead);
-	if (!it->is_waiting && !phases_is_rewording(update, it, lead))
+	draft->is_ebbing = !it->is_waiting && phases_is_ebbing(update, it, lead);
+	if (!it->is_waiting && !draft->is_ebbing && !phases_is_rewording(update, it, lead))
 		phases_set_cause(update, it, lead);
 	else if (it->cause_gone_ms < 0)
 		it->active_ms = it->cause_gone_ms = update->now_ms;
+	if (!it->is_waiting)
+		it->is_cause_over = false;
+	else if (draft->does_harm &&
+		 !incident_is_within(update, it->cause_gone_ms, INCIDENT_CONFIRM_MS))
+		it->is_cause_over = true;
 
 	const bool is_reacting = update->problems->path->cluster->under_way > 0 &&
 				 incident_is_within(update, it->active_ms, INCIDENT_SPREAD_MS);
@@ -127,7 +158,9 @@ static enum live_phase phases_observe(const struct incident_draft *draft)
 	const struct live_incident *it = &draft->it;
 	if (draft->does_harm)
 		return LIVE_FAILING;
-	if (it->is_waiting || it->place.is_passing)
+	if (draft->first == NULL && it->phase == LIVE_STANDING)
+		return LIVE_STANDING;
+	if (it->is_waiting || draft->is_ebbing || it->place.is_passing)
 		return LIVE_RECOVERING;
 	return it->place.is_standing ? LIVE_STANDING : LIVE_CONTAINED;
 }

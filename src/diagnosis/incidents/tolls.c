@@ -6,6 +6,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/impact.h"
@@ -117,6 +118,39 @@ static void tolls_charge_service(struct incident_update *update, uint32_t index,
 	}
 }
 
+/* The node that neither corosync nor holter hears, while Pacemaker has yet to notice; or NULL. */
+static const char *tolls_find_silent_node(const struct incident_draft *draft)
+{
+	const struct incident_root *lost = draft->first;
+	if (lost == NULL || lost->problem->id != PROBLEM_LINK_ALL_DOWN)
+		return NULL;
+	for (const struct incident_root *root = lost; root != NULL; root = root->next) {
+		if (root->place.depth == DEPTH_VIEW &&
+		    same_text(root->place.at.node, lost->place.at.node))
+			return lost->place.at.node;
+	}
+	return NULL;
+}
+
+/* The path shows that node's VIPs as up until the token has timed out, which can take 20s. */
+static void tolls_charge_silent_node(struct incident_update *update, struct incident_draft *draft,
+				     struct map *charged)
+{
+	const struct path *path = update->problems->path;
+	const char *node = tolls_find_silent_node(draft);
+	if (node == NULL)
+		return;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const uint32_t vip = path_impact_only_vip(path, *service);
+		const char *name = tolls_name(path, *service);
+		if (vip == PATH_NONE || !same_text(path_node_name(path, vip), node) ||
+		    !map_add(charged, name, 0))
+			continue;
+		tolls_list(&draft->failing, name, update->scratch);
+		draft->does_harm = true;
+	}
+}
+
 /* The failed requests of one service, and the toll that gets the new ones. */
 struct toll_account {
 	struct course_tally failed;
@@ -201,6 +235,8 @@ void tolls_count(struct incident_update *update)
 			all->are_all_served = false;
 		tolls_charge_service(update, *index, &charged);
 	}
+	for (size_t i = 0; i < update->count; i++)
+		tolls_charge_silent_node(update, &update->drafts[i], &charged);
 	map_done(&charged);
 	for (size_t i = 0; i < update->count; i++) {
 		struct incident_draft *draft = &update->drafts[i];

@@ -11,6 +11,7 @@
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/group_similar.h"
 #include "diagnosis/incidents/update.h"
+#include "model/reason.h"
 
 /* Of the incidents that are over, so many are kept, for at most a day. */
 #define ENDED_KEPT 16
@@ -87,7 +88,10 @@ void tracker_advise_waiting(const struct incident_update *update, const struct l
 {
 	for (size_t i = 0; it->is_waiting && i < it->root_count; i++) {
 		struct problem *p = &update->items[it->roots[i]];
-		if (problem_with_steps(p)->steps.count > 0 && p->steps.items[0].kind == REMEDY_WAIT)
+		problem_with_steps(p);
+		if (p->reason != NULL && p->reason->kind == REASON_UNKNOWN)
+			p->reason = NULL;
+		if (p->steps.count > 0 && p->steps.items[0].kind == REMEDY_WAIT)
 			continue;
 		p->on_demand = NULL;
 		p->advice = (struct advice){ 0 };

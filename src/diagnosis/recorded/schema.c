@@ -225,6 +225,7 @@ static const struct schema_line incident_lines[] = {
 	FACT("merged-into", NAME(it.merged_into)),
 	FACT("relapses", COUNT(it.relapses)),
 	FACT("is-waiting", BOOL(it.is_waiting)),
+	FACT("is-cause-over", BOOL(it.is_cause_over)),
 	FACT("depth", WORD(it.place.depth, depths)),
 	{ SCHEMA_LINE("at", WORD(it.place.at.kind, things), NAME(it.place.at.name),
 		      TEXT(it.place.at.node)),

@@ -246,7 +246,10 @@ static bool comparisons_is_current(const struct rule_context *ctx, const char *i
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	const struct snapshot_source *source =
 		FIND_BY(snapshot->sources, snapshot->source_count, instance, instance);
-	return source != NULL && source->status.state == FETCH_OK;
+	/* Its host reports a suspended HAProxy before the next poll of it times out. */
+	const struct network_host *host = network_find_host(ctx->cluster, instance);
+	return source != NULL && source->status.state == FETCH_OK &&
+	       (host == NULL || host->facts->haproxy != PROCESS_SUSPENDED);
 }
 
 /* What the other HAProxys report of the servers that are down in some. */

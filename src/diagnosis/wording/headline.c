@@ -15,8 +15,20 @@
 
 static bool headline_is_resource_failure(enum problem_code code)
 {
-	return code == PROBLEM_RESOURCE_FAILED || code == PROBLEM_FAILED_ACTION ||
-	       code == PROBLEM_FAILED_ACTION_OLD;
+	return code == PROBLEM_RESOURCE_DEAD || code == PROBLEM_RESOURCE_FAILED ||
+	       code == PROBLEM_FAILED_ACTION || code == PROBLEM_FAILED_ACTION_OLD;
+}
+
+/* Whether the cause only says that some of a service's requests or health checks fail. */
+static bool headline_is_symptom(const struct live_incident *incident)
+{
+	switch (incident->cause.id) {
+	case PROBLEM_BACKEND_DEGRADED:
+	case PROBLEM_SERVER_DOWN:
+	case PROBLEM_SERVER_DOWN_BUT_STARTED:
+	case PROBLEM_SERVER_FLAPPING: return true;
+	default: return incident->place.depth == DEPTH_CLIENTS && !incident->cause.over;
+	}
 }
 
 /* Some faults pass through several codes within seconds. These words are true of them all. The
@@ -37,17 +49,18 @@ static struct statement headline_generalize(const struct live_incident *incident
 		said.verb = VERB_FAILED;
 		said.state = "";
 	}
-	if (place->at.kind != THING_BACKEND || place->depth > DEPTH_SERVERS || place->is_standing ||
-	    cause->over)
+	if (place->at.kind != THING_BACKEND || place->is_standing || !headline_is_symptom(incident))
 		return said;
+	const bool is_outage =
+		incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL;
 	said.verb = VERB_IS;
-	if (is_single && place->at.node != NULL && cause->id != PROBLEM_BACKEND_DOWN &&
-	    (cause->kind != PROBLEM_RISK || cause->id == PROBLEM_SERVER_FLAPPING))
+	if (is_single && place->at.node != NULL && !is_outage) {
 		said.state = "unhealthy";
-	else if (cause->of_clients && cause->kind == PROBLEM_LOSS)
-		said = (struct statement){ .name = is_single ? said.name : "more than one service",
-					   .verb = VERB_IS,
-					   .state = "failing requests" };
+	} else if (is_outage || (cause->of_clients && cause->kind == PROBLEM_LOSS)) {
+		said.name = is_single ? said.name : "more than one service";
+		said.state = "failing requests";
+		said.place = NULL;
+	}
 	return said;
 }
 
@@ -69,7 +82,8 @@ static struct statement headline_cause(const struct live_incident *incident)
 struct statement headline_subject(const struct live_incident *incident)
 {
 	const struct statement cause = headline_cause(incident);
-	if (incident->phase != LIVE_RECOVERING || incident->place.is_passing)
+	const bool is_outdated = incident->is_cause_over && cause.verb != VERB_FAILED;
+	if ((incident->phase != LIVE_RECOVERING && !is_outdated) || incident->place.is_passing)
 		return cause;
 	struct statement said = { .name = "the cluster", .verb = VERB_IS, .state = "recovering" };
 	if (incident->place.depth == DEPTH_CLUSTER || cause.name == NULL)
@@ -137,36 +151,51 @@ static struct statement headline_in_past(struct statement said, struct arena *ar
 	return said;
 }
 
-static void headline_add_tolls(struct bytes *out, const struct live_incident *incident)
+/* The longest time and all requests. `count` gets the number of services that were seen to fail. */
+static struct live_toll headline_sum_tolls(const struct live_incident *incident, size_t *count)
 {
-	const bool is_one = incident->toll_count == 1;
 	struct live_toll sum = { .was_down = true };
+	*count = 0;
 	for (size_t i = 0; i < incident->toll_count; i++) {
-		sum.was_down = sum.was_down && incident->tolls[i].was_down;
-		sum.failing_ms = MAX(sum.failing_ms, incident->tolls[i].failing_ms);
-		sum.failed_requests += incident->tolls[i].failed_requests;
+		const struct live_toll *toll = &incident->tolls[i];
+		sum.failed_requests += toll->failed_requests;
+		if (toll->failing_ms == 0 && !toll->was_down)
+			continue;
+		++*count;
+		sum.service = toll->service;
+		sum.was_down = sum.was_down && toll->was_down;
+		sum.failing_ms = MAX(sum.failing_ms, toll->failing_ms);
 	}
-	if (is_one)
-		bytes_printf(out, "; %s was", incident->tolls[0].service);
-	else
-		bytes_printf(out, "; %zu services were", incident->toll_count);
-	bytes_printf(out, " %s for %s%s", sum.was_down ? "down" : "failing", is_one ? "" : "up to ",
-		     CLOCK_DURATION(MAX((sum.failing_ms + 500) / 1000, 1) * 1000));
-	if (sum.failed_requests > 0)
-		bytes_printf(out, "; %" PRId64 " request%s failed", sum.failed_requests,
-			     sum.failed_requests == 1 ? "" : "s");
+	return sum;
+}
+
+static void headline_add_duration(struct bytes *out, const char *words, int64_t ms)
+{
+	bytes_printf(out, "%s %s", words, CLOCK_DURATION(MAX((ms + 500) / 1000, 1) * 1000));
 }
 
 const char *headline_summary(const struct live_incident *incident, struct arena *arena)
 {
 	const struct statement said = headline_in_past(headline_cause(incident), arena);
+	size_t count;
+	const struct live_toll sum = headline_sum_tolls(incident, &count);
+	const char *state = sum.was_down ? "down" : "failing";
+	const bool is_named = same_text(sum.service, said.name) &&
+			      incident->place.depth <= DEPTH_SERVERS && said.verb == VERB_WAS &&
+			      said.place == NULL;
 	struct bytes out = { 0 };
 	bytes_append_string(&out, sentence_head(&said, arena));
-	if (incident->toll_count > 0)
-		headline_add_tolls(&out, incident);
+	if (count > 1)
+		bytes_printf(&out, "; %zu services were %s", count, state);
+	else if (count == 1 && !is_named)
+		bytes_printf(&out, "; %s was %s", sum.service, state);
+	if (count > 0)
+		headline_add_duration(&out, count == 1 ? " for" : " for up to", sum.failing_ms);
 	else if (incident->began_ms >= 0 && incident->ended_ms >= incident->began_ms + 1000)
-		bytes_printf(
-			&out, "; over after %s",
-			CLOCK_DURATION((incident->ended_ms - incident->began_ms) / 1000 * 1000));
+		headline_add_duration(&out, "; over after",
+				      incident->ended_ms - incident->began_ms);
+	if (sum.failed_requests > 0)
+		bytes_printf(&out, "; %" PRId64 " request%s failed", sum.failed_requests,
+			     sum.failed_requests == 1 ? "" : "s");
 	return arena_take(arena, &out);
 }
