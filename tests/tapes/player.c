@@ -15,6 +15,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "engine/timing.h"
 #include "tapes/question.h"
 
 /* A request waits this long for the next taped one. It is more than HAProxy's interval, because
@@ -33,6 +34,8 @@ __typeof__(io_host_connection) __wrap_io_host_connection;
 __typeof__(io_host_is_up) __wrap_io_host_is_up;
 __typeof__(io_reader_state) __wrap_io_reader_state;
 __typeof__(io_reader_detail) __wrap_io_reader_detail;
+__typeof__(timing_take) __real_timing_take, __wrap_timing_take;
+__typeof__(timing_nudge_ms) __real_timing_nudge_ms, __wrap_timing_nudge_ms;
 FILE *__real_fopen(const char *path, const char *mode);
 FILE *__wrap_fopen(const char *path, const char *mode);
 
@@ -57,6 +60,7 @@ static struct {
 	struct arena *arena;
 	struct vec tracks; /* struct player_track */
 	struct map questions; /* to indices of tracks */
+	const struct tape_call *ending; /* whose callback is running, or NULL */
 } player;
 
 static struct player_track *player_get_track(const char *question)
@@ -176,7 +180,9 @@ static void player_continue(void *user)
 	const size_t bytes = job->outcome.bytes;
 	job->outcome = call->outcome;
 	job->outcome.bytes = bytes;
+	player.ending = call;
 	io_job_end(job);
+	player.ending = NULL;
 }
 
 static void player_find_answer(struct player_answer *answer, const struct request *request)
@@ -265,6 +271,22 @@ enum reader_state __wrap_io_reader_state(UNUSED const struct io *io, const char 
 const char *__wrap_io_reader_detail(UNUSED const struct io *io, const char *host)
 {
 	return tape_host_at(player.tape, host, clock_mono_ms())->detail;
+}
+
+/* The pause after crm_mon is a multiple of its duration. If that included the wait for the tape,
+ * each poll would multiply the drift. */
+void __wrap_timing_take(struct timing *timing, bool quick, int64_t took_ms, int64_t now_ms)
+{
+	if (timing->has_quick && player.ending != NULL)
+		took_ms = player.ending->ended_ms - player.ending->began_ms;
+	__real_timing_take(timing, quick, took_ms, now_ms);
+}
+
+int64_t __wrap_timing_nudge_ms(const struct timing *timing, int64_t took_ms, int64_t now_ms)
+{
+	if (timing->has_quick && took_ms >= 0)
+		took_ms = timing->owes_whole ? timing->quick_took_ms : timing->whole_took_ms;
+	return __real_timing_nudge_ms(timing, took_ms, now_ms);
 }
 
 /* For the ARP table, which probes read. */
