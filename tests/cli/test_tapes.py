@@ -65,6 +65,9 @@ class Faults(TapeCase):
     def test_node_loss(self):
         self.check("node-loss")  # tripleo/node.dead
 
+    def test_database_outage(self):
+        self.check("database-outage")  # mitaka/xinetd-stopped
+
     def test_single_server(self):
         self.check("server")  # tripleo/container.dead.galera
 

@@ -75,6 +75,16 @@ static void a_node_loss_does_not_continue_an_old_fault(void **state)
 	assert_string_equal(live_incident_find(problems, id)->merged_into, only()->id);
 }
 
+static void a_risk_that_remains_does_not_keep_a_node_loss_open(void **state)
+{
+	const struct problem risk = on_node(PROBLEM_NODE_LOSS_NOT_SURVIVED, "ctl1");
+	SEE(30, on_node(PROBLEM_NODE_OFFLINE, "ctl2"), risk);
+	const char *id = only_id();
+	SEE(15, risk);
+	assert_string_equal(live_incident_last_ended(problems)->id, id);
+	assert_int_equal(only()->phase, LIVE_STANDING);
+}
+
 static void a_known_reason_is_kept(void **state)
 {
 	SEE(1, because(server_down("neutron", "ctl2"), REASON_DISK_FULL));
@@ -160,6 +170,7 @@ int main(void)
 		TEST(a_second_fault_is_a_second_incident_at_once),
 		TEST(a_returning_node_does_not_explain_a_full_disk),
 		TEST(a_node_loss_does_not_continue_an_old_fault),
+		TEST(a_risk_that_remains_does_not_keep_a_node_loss_open),
 		TEST(a_known_reason_is_kept),
 		TEST(only_an_improvement_waits),
 		TEST(a_single_reading_does_not_wait),

@@ -9,6 +9,7 @@
 #include "model/bundle.h"
 #include "model/cluster.h"
 #include "model/reason.h"
+#include "model/running_transition.h"
 
 struct thing fault_place_whole(const struct path *path, const struct thing *thing)
 {
@@ -172,6 +173,32 @@ static bool fault_place_is_lost_node(const struct cluster *c, const struct probl
 	return p->id == PROBLEM_NODE_UNCLEAN && node->pcmk->online == TRI_FALSE;
 }
 
+/* Whether the running transition has yet to finish the resource behind a service. */
+static bool fault_place_is_restarting(const struct problems *problems, const char *name)
+{
+	const struct path *path = problems->path;
+	const struct running_transition *transition = problems->transition;
+	const uint32_t service = path_service(path, name);
+	if (transition == NULL || transition->awaited.is_overdue || service == PATH_NONE ||
+	    path_hop(path, service)->at == PATH_NONE)
+		return false;
+	const size_t resource = path->cluster->services[path_hop(path, service)->at].resource;
+	return resource != CLUSTER_NONE &&
+	       map_get(&transition->resources, path->cluster->resources[resource].pcmk->id) !=
+		       MAP_NONE;
+}
+
+static bool fault_place_is_passing(const struct problems *problems, const struct problem *p,
+				   const struct fault_place *place)
+{
+	if (p->id == PROBLEM_NODE_RECOVERING || p->id == PROBLEM_CLUSTER_STARTING ||
+	    problem_has_fact(p, GRADE_IN_TRANSITION))
+		return true;
+	if ((p->over && p->of_clients) || (p->reason != NULL && p->reason->kind == REASON_STARTING))
+		return true;
+	return !place->is_primary && fault_place_is_restarting(problems, p->about.proxy);
+}
+
 struct fault_place fault_place_of(const struct problems *problems, size_t root)
 {
 	const struct path *path = problems->path;
@@ -189,15 +216,12 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 			    p->id == PROBLEM_NODE_LOSS_NOT_SURVIVED ||
 			    p->id == PROBLEM_NODE_NOT_FENCEABLE ||
 			    p->id == PROBLEM_FAILED_ACTION_OLD;
-	place.is_passing = (p->over && p->of_clients) || reason == REASON_STARTING ||
-			   problem_has_fact(p, GRADE_IN_TRANSITION) ||
-			   p->id == PROBLEM_NODE_RECOVERING || p->id == PROBLEM_CLUSTER_STARTING;
-	place.is_passing = place.is_passing && !place.is_standing;
 	place.is_explained =
 		(reason != REASON_UNKNOWN && reason != REASON_STARTING) || p->change != NULL;
 	place.is_primary = fault_place_is_own_reason(reason) ||
 			   p->id == PROBLEM_PROCESS_SUSPENDED ||
 			   p->id == PROBLEM_HAPROXY_CONF_INVALID || fault_place_endangers_data(p);
+	place.is_passing = !place.is_standing && fault_place_is_passing(problems, p, &place);
 	place.is_lost_node =
 		place.depth == DEPTH_NODE && fault_place_is_lost_node(path->cluster, p);
 	return place;

@@ -12,6 +12,7 @@
 #include "diagnosis/incidents/claim.h"
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/update.h"
+#include "model/running_transition.h"
 
 /* Only so many incidents are asked whether they explain something, to keep the cost linear. */
 #define CLAIMANTS_MAX 64
@@ -94,12 +95,27 @@ static bool ownership_is_timely(const struct incident_update *update,
 	return incident_is_within(update, draft->it.active_ms, INCIDENT_SPREAD_MS);
 }
 
+/* A risk that remains after a fault is gone would keep that incident open forever. */
+static bool ownership_is_lasting_risk(const struct incident_update *update,
+				      const struct incident_draft *draft,
+				      const struct incident_root *root)
+{
+	const struct live_incident *it = &draft->it;
+	return root->place.is_standing && root->place.depth == DEPTH_MARGIN &&
+	       draft->first == NULL && it->cause_gone_ms >= 0 &&
+	       !incident_is_within(update, it->active_ms, INCIDENT_CONFIRM_MS);
+}
+
 static bool ownership_claims(const struct incident_update *update,
 			     const struct incident_draft *draft, const struct incident_root *root)
 {
 	const struct live_incident *it = &draft->it;
-	if (it->merged_into != NULL)
+	if (it->merged_into != NULL || ownership_is_lasting_risk(update, draft, root))
 		return false;
+	/* What Pacemaker restarts belongs to the fault that it is recovering from. */
+	if (root->place.is_passing && draft->first != NULL &&
+	    running_transition_of(update->problems, draft->first->index) != NULL)
+		return true;
 	if (it->phase != LIVE_OVER)
 		return claim_explains(update->problems->path, it, &root->place,
 				      ownership_is_timely(update, draft));
@@ -115,7 +131,9 @@ static bool ownership_claims(const struct incident_update *update,
 static bool ownership_keeps(const struct incident_update *update,
 			    const struct incident_draft *draft, const struct incident_root *root)
 {
-	if (draft->first == NULL || draft->it.cause_gone_ms >= 0 ||
+	if (ownership_is_lasting_risk(update, draft, root))
+		return false;
+	if (draft->first == NULL || (draft->it.cause_gone_ms >= 0 && !root->place.is_primary) ||
 	    root->place.depth <= DEPTH_MARGIN)
 		return true;
 	return root->problem->id == draft->first->problem->id ||

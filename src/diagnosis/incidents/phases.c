@@ -12,8 +12,7 @@
 #include "diagnosis/incidents/claim.h"
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/update.h"
-#include "diagnosis/path/graph.h"
-#include "model/cluster.h"
+#include "model/running_transition.h"
 
 /* After a node or the cluster is back, its daemons get this long to start. */
 #define BOOT_MS 60000
@@ -62,6 +61,10 @@ static bool phases_is_new_cause(const struct incident_update *update,
 	const int64_t aftermath_ms = it->place.depth >= DEPTH_HOST ? BOOT_MS : INCIDENT_SPREAD_MS;
 	if (draft->is_new || !update->is_continuous || place->is_primary ||
 	    it->place.depth <= DEPTH_MARGIN)
+		return true;
+	const struct running_transition *transition =
+		running_transition_of(update->problems, lead->index);
+	if (transition != NULL && transition->awaited.is_overdue)
 		return true;
 	if (it->cause_gone_ms >= 0 && !incident_is_within(update, it->active_ms, aftermath_ms))
 		return true;
@@ -130,6 +133,23 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	}
 }
 
+/* Whether more effects are to be expected. Nearly everything is behind a node or a VIP, so their
+ * steady outage must not count: it would hide every second fault. */
+static bool phases_is_spreading(const struct incident_update *update,
+				const struct incident_draft *draft)
+{
+	const struct live_incident *it = &draft->it;
+	const struct running_transition *transition = update->problems->transition;
+	const bool is_wide = it->place.depth >= DEPTH_HOST || it->place.depth == DEPTH_FRONT;
+	if (transition != NULL && !transition->awaited.is_overdue &&
+	    incident_is_within(update, it->active_ms, INCIDENT_SPREAD_MS))
+		return true;
+	if (it->is_waiting)
+		return false;
+	return is_wide ? draft->down.count != it->down.count && it->better_ms < 0
+		       : draft->down.count > 0;
+}
+
 static void phases_explain(const struct incident_update *update, struct incident_draft *draft)
 {
 	struct live_incident *it = &draft->it;
@@ -146,10 +166,7 @@ static void phases_explain(const struct incident_update *update, struct incident
 	else if (draft->does_harm &&
 		 !incident_is_within(update, it->cause_gone_ms, INCIDENT_CONFIRM_MS))
 		it->is_cause_over = true;
-
-	const bool is_reacting = update->problems->path->cluster->under_way > 0 &&
-				 incident_is_within(update, it->active_ms, INCIDENT_SPREAD_MS);
-	if (update->before != NULL && (is_reacting || (draft->down.count > 0 && !it->is_waiting)))
+	if (update->before != NULL && phases_is_spreading(update, draft))
 		it->active_ms = update->now_ms;
 }
 

@@ -132,6 +132,17 @@ static const char *tolls_find_silent_node(const struct incident_draft *draft)
 	return NULL;
 }
 
+static bool tolls_has_vip_on(const struct path *path, uint32_t service, const char *node)
+{
+	PATH_FOREACH_LINK (route, path, service) {
+		const uint32_t vip = path_needed(path, route->to, HOP_VIP);
+		if (vip != PATH_NONE && !route->inferred &&
+		    same_text(path_node_name(path, vip), node))
+			return true;
+	}
+	return false;
+}
+
 /* The path shows that node's VIPs as up until the token has timed out, which can take 20s. */
 static void tolls_charge_silent_node(struct incident_update *update, struct incident_draft *draft,
 				     struct map *charged)
@@ -141,10 +152,8 @@ static void tolls_charge_silent_node(struct incident_update *update, struct inci
 	if (node == NULL)
 		return;
 	VEC_FOREACH (const uint32_t, service, &path->services) {
-		const uint32_t vip = path_impact_only_vip(path, *service);
 		const char *name = tolls_name(path, *service);
-		if (vip == PATH_NONE || !same_text(path_node_name(path, vip), node) ||
-		    !map_add(charged, name, 0))
+		if (!tolls_has_vip_on(path, *service, node) || !map_add(charged, name, 0))
 			continue;
 		tolls_list(&draft->failing, name, update->scratch);
 		draft->does_harm = true;

@@ -343,6 +343,11 @@ static bool comparisons_is_shared_and_down(const struct rule_context *ctx, size_
 	const char *status = text_or(server->row->texts[HAP_CHECK_STATUS], "");
 	char host[NAMES_MAX];
 	char key[ADDRESS_KEY_SIZE];
+	/* It has answered its role check, and its role may have just changed. */
+	if (server->service != 0 && text_is_choice("L7RSP|L7STS", status) &&
+	    ctx->cluster->services[server->service - 1].purpose == PURPOSE_PRIMARY &&
+	    ctx->cluster->under_way > 0)
+		return false;
 	return server->standby != STANDBY_RESOURCE &&
 	       address_host(server->row->texts[HAP_ADDR], host, sizeof(host)) &&
 	       address_key(host, key) && !address_key_is_local(key) && status[0] != '\0' &&
