@@ -232,6 +232,32 @@ static void a_frontend_was_full_if_its_peak_has_just_reached_the_limit(void **st
 	}
 }
 
+static void failed_handshakes_end_once_others_succeed(void **state)
+{
+	static const struct {
+		bool is_continuous;
+		int64_t failed, good;
+		enum severity severity;
+	} rows[] = {
+		{ true, 0, 30, SEVERITY_OK },
+		{ true, 0, 0, SEVERITY_CRITICAL },
+		{ true, 10, 30, SEVERITY_WARNING },
+		{ false, 0, 30, SEVERITY_WARNING },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct shop s = { 0 };
+		shop_open(&s);
+		s.history->is_continuous = rows[i].is_continuous;
+		s.numbers[FRONTEND][HAP_TLS_FAILURES] += 40;
+		shop_poll(&s, 10);
+		s.numbers[FRONTEND][HAP_TLS_FAILURES] += rows[i].failed;
+		s.numbers[FRONTEND][HAP_TLS_SESSIONS] += rows[i].good;
+		shop_poll(&s, 6);
+		assert_judged(&s.judged, PROBLEM_TLS_REFUSED, rows[i].severity, "handshakes");
+		shop_close(&s);
+	}
+}
+
 /* Another load balancer that only checks the port fails a handshake each time. */
 static void failed_handshakes_count_if_they_are_many_and_unusual(void **state)
 {
@@ -342,6 +368,7 @@ int main(void)
 		cmocka_unit_test(a_server_that_alone_is_bad_is_the_root_cause),
 		cmocka_unit_test(servers_that_have_stopped_responding_are_named_or_counted),
 		cmocka_unit_test(a_frontend_was_full_if_its_peak_has_just_reached_the_limit),
+		cmocka_unit_test(failed_handshakes_end_once_others_succeed),
 		cmocka_unit_test(failed_handshakes_count_if_they_are_many_and_unusual),
 		cmocka_unit_test(connections_that_are_cut_after_as_long_as_the_timeout_were_idle),
 		cmocka_unit_test(traffic_that_does_not_return_after_a_reload_is_an_outage),

@@ -334,6 +334,21 @@ void rule_frontend_was_full(struct rule_context *ctx)
 /* … and a problem has this many times as many. Another balancer that only checks the port causes the usual ones. */
 #define TLS_TIMES 5
 
+/* A pause is an end once so many handshakes would have failed in it. */
+#define TLS_SPARED_LEAST 10
+
+/* Only a periodic check reports failures that are over. */
+static bool lost_requests_tls_has_recovered(const struct served_side *side)
+{
+	const struct served_readings *readings = side->readings;
+	const int64_t calm_ms = readings->quiet[SERVED_TLS_FAILED].ms;
+	const bool has_success = readings->quiet[SERVED_TLS].ms < calm_ms;
+	if (side->episodes == NULL || calm_ms < SERVED_PAUSE_MS || !has_success)
+		return false;
+	return (double)requests_more(readings, SERVED_TLS_FAILED) * (double)calm_ms >=
+	       TLS_SPARED_LEAST * (double)(requests_span_ms(readings) - calm_ms);
+}
+
 static bool lost_requests_tls_fails_anew(const struct rule_context *ctx,
 					 const struct served_side *side)
 {
@@ -358,7 +373,8 @@ void rule_tls_refused(struct rule_context *ctx)
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
 		const struct served_side *side = &ctx->haproxy.sides[i];
 		if (side->proxy->row->type != HAP_FRONTEND ||
-		    !lost_requests_tls_fails_anew(ctx, side))
+		    !lost_requests_tls_fails_anew(ctx, side) ||
+		    lost_requests_tls_has_recovered(side))
 			continue;
 		struct problem *p = proxy_views_add_proxy(ctx, side->proxy);
 		if (p == NULL)
