@@ -15,7 +15,7 @@
 #include "console/last_activity.h"
 #include "console/palette.h"
 #include "console/screen_parts.h"
-#include "model/problem.h"
+#include "model/live_incident.h"
 #include "model/world.h"
 #include "report/problems/about.h"
 #include "report/problems/finding.h"
@@ -127,6 +127,24 @@ static bool screen_may_act(const struct screen *screen, const struct world *worl
 								  selected ? &subject : NULL));
 }
 
+/* The selected problem, or the cause of an open incident, which may be between two relapses. */
+static bool screen_find_ack_target(const struct screen *screen, const struct world *world,
+				   struct subject *out)
+{
+	const struct world_cluster *wc = view_cluster(world);
+	if (screen->actor == NULL || world->past != NULL || !screen_selected(screen, world, out))
+		return false;
+	if (out->kind != SUBJECT_INCIDENT || wc == NULL)
+		return out->kind == SUBJECT_PROBLEM;
+	const struct live_incident *incident = live_incident_find(wc->problems, out->key);
+	if (incident == NULL || incident->phase == LIVE_OVER)
+		return false;
+	out->kind = SUBJECT_PROBLEM;
+	subject_problem_key(incident->cause.code, incident->cause.subject, out->key,
+			    sizeof(out->key));
+	return true;
+}
+
 /* Whether a key's action is possible now. */
 static bool screen_is_possible(const struct screen *screen, const struct world *world,
 			       enum binding binding)
@@ -137,8 +155,7 @@ static bool screen_is_possible(const struct screen *screen, const struct world *
 	if (binding == BINDING_DETAILS || binding == BINDING_LOGS)
 		return screen_selected(screen, world, &subject);
 	if (binding == BINDING_ACKNOWLEDGE)
-		return screen->actor != NULL && world->past == NULL &&
-		       screen_selected(screen, world, &subject) && subject.kind == SUBJECT_PROBLEM;
+		return screen_find_ack_target(screen, world, &subject);
 	if (binding == BINDING_COPY)
 		return screen_selected(screen, world, &subject) &&
 		       subject.kind == SUBJECT_PROBLEM &&
@@ -447,8 +464,7 @@ static void screen_acknowledge(struct screen *screen, const struct world *world)
 {
 	char line[SUBJECT_KEY_SIZE + 8];
 	struct subject subject;
-	if (!screen_is_possible(screen, world, BINDING_ACKNOWLEDGE) ||
-	    !screen_selected(screen, world, &subject)) {
+	if (!screen_find_ack_target(screen, world, &subject)) {
 		screen_message(screen, "select a problem to acknowledge it");
 		return;
 	}

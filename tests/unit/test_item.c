@@ -10,6 +10,7 @@
 
 #include "base/bytes.h"
 #include "base/text.h"
+#include "console/actor.h"
 #include "console/wall/board.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/wording/headline.h"
@@ -139,6 +140,22 @@ static void an_incident_without_a_problem_says_to_wait(void **state)
 	assert_has(console(), "peak severity");
 }
 
+static void an_incident_without_a_problem_can_be_acknowledged(void **state)
+{
+	static const struct actor actor = { 0 };
+	screen_set_actor(shown.screen, &actor);
+	bring_node_back();
+	assert_has(console(), "wait: no fault is left");
+	shown_press(&shown, "A");
+	assert_has(console(), "ack node-unclean:ctl3");
+
+	const int64_t now_ms = shown.w.world.now_ms;
+	assert_false(item_first(shown.w.problems).is_acked);
+	history_acknowledge(shown.w.history, "node-unclean", "ctl3", now_ms + 60000, "ann", now_ms);
+	pass(1);
+	assert_true(item_first(shown.w.problems).is_acked);
+}
+
 static void the_summary_follows_the_end(void **state)
 {
 	bring_node_back();
@@ -155,6 +172,11 @@ static void the_summary_follows_the_end(void **state)
 	const char *at = assert_has(console(), "ctl3 is UNCLEAN");
 	at = assert_has(at, "ended");
 	assert_has(at, "down for 8s; 31 requests failed");
+
+	shown_press(&shown, "Esc");
+	toll = (struct live_toll){ .service = "nova_api", .failed_requests = 3 };
+	shown_press(&shown, "Enter");
+	assert_has(console(), "degraded; 3 requests failed");
 }
 
 /* A warning with two roots, and a critical risk that the rules have put first. */
@@ -230,6 +252,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(the_card_answers_in_order, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(an_incident_without_a_problem_says_to_wait, set_up,
 						tear_down),
+		cmocka_unit_test_setup_teardown(an_incident_without_a_problem_can_be_acknowledged,
+						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(the_summary_follows_the_end, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_standing_risk_neither_hides_a_warning_nor_makes_it_critical, set_up,

@@ -99,8 +99,13 @@ void acknowledgment_follow(const struct incident_update *update, struct incident
 	acknowledgment_note_stage(update, draft);
 	for (size_t i = 0; update->history != NULL && i < it->stage_count; i++)
 		acknowledgment_spread(update, draft, &it->stages[i]);
-	if (draft->first == NULL)
+	/* An acknowledgment also covers the time after the last problem. */
+	if (draft->first == NULL) {
+		if (it->phase != LIVE_OVER && update->history != NULL)
+			it->is_acked |= history_ack(update->history, it->cause.code,
+						    it->cause.subject, update->now_ms) != NULL;
 		return;
+	}
 	it->is_acked = true;
 	for (const struct incident_root *root = draft->first; root != NULL; root = root->next)
 		it->is_acked = it->is_acked && root->problem->acked_until_ms > update->now_ms;

@@ -223,11 +223,5 @@ void restore_incidents(struct rule_context *ctx, struct problems *problems)
 	if (recorded == NULL)
 		return;
 	live_incidents_clock_set(recorded, ctx->acks->diagnosis_shift_ms);
-	/* An acknowledgment also covers the seconds after the last problem. */
-	for (size_t i = 0; i < recorded->open_count; i++) {
-		const struct problem *cause = &recorded->items[i].cause;
-		recorded->items[i].is_acked =
-			history_ack(ctx->acks, cause->code, cause->subject, ctx->now_ms) != NULL;
-	}
 	adopt_recorded(problems, ctx->items, recorded, ctx->acks, ctx->now_ms);
 }
