@@ -12,6 +12,8 @@ from console import Timeout, until
 from interruptions import SHORTEST
 
 AGREE_S = 30
+# Flapping can be a warning for ten minutes, and an incident that has relapsed ends a minute later.
+INCIDENTS_END_S = 690
 
 
 def until_none(what, seconds, find_faults):
@@ -102,7 +104,14 @@ def usage_returns(host, first):
                lambda: [f"{name}: {now}, at first {first[name]}" for name, now in host.usage().items() if now != first[name]])
 
 
+def open_incidents(cluster):
+    if cluster is None:
+        return ["no data"]
+    return [each["headline"] for each in cluster["incidents"] if each["phase"] not in ("over", "standing")]
+
+
 def report_agrees(host, since, clients):
+    until_none("the recorded incidents to end", INCIDENTS_END_S, lambda: open_incidents(host.recorded()))
     done = host.run("report", host.recording, "--format=json", time.strftime("--since=%Y-%m-%dT%H:%M:%SZ", time.gmtime(since)))
     assert done.returncode == 0, done.stderr
     report = json.loads(done.stdout)

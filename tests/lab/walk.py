@@ -25,7 +25,7 @@ FOLDED = "▸"
 SECONDS = 60
 MOVING = {"resource-stopped", "resource-not-promoted"}
 # A cause is as severe as its effects.
-CAUSES_OF_MOVES = {"node-standby", "node-offline", "node-recovering"}
+CAUSES_OF_MOVES = {"node-standby", "node-offline", "node-recovering", "transition-running"}
 LATE_SECONDS = 17  # three heartbeats of a helper, and the tick that looks
 
 
@@ -189,7 +189,7 @@ class Walk:
         left = {key: problem for key, problem in self.problems().items() if problem["severity"] != "info"}
         assert not left, f"problems are left:\n{listed(left)}"
         # What was changed too often is a warning for ten minutes.
-        self.console.see(rf"{WELL}|▲ WARNING  .*\b(web|api|database|static|node\d)\b")
+        self.console.see(rf"{WELL}|▲ WARNING  (?!.*recovering).*\b(web|api|database|static|node\d)\b")
         grave = [event for event in self.news() if event.severity == "critical"]
         assert self.accident or not grave, f"events are critical, and should not be: {grave}"
         # crm_mon was asked behind each status that the CIB's helper told, and said the same.
@@ -434,7 +434,6 @@ def walk_corosync_hangs(walk, lab, cause):
         pause.callback(lab.do, "service", "node1", "corosync", "continue")
         lab.do("service", "node1", "corosync", "pause")
         walk.event("warning", r"source corosync does not respond in time", "corosync", seconds=LATE_SECONDS)
-        # The status line has the disabled fencing, which ranks above a late source.
         walk.console.see(r"corosync stale \d+s")
     walk.event("ok", r"source corosync is back", "corosync")
     lab.wait("settled")
@@ -531,7 +530,11 @@ def walk_a_node_is_fenced_and_stays_away(walk, lab, cause):
         assert text.startswith("node3 is offline: it was fenced or stopped"), text
     status, line = walk.check("--only=node-offline")
     assert status == 2 and "node3 was fenced and has not rejoined yet" in line, line
-    walk.console.see("CRITICAL.*node3 was fenced and has not rejoined yet")
+    walk.console.see("CRITICAL +node3 was (lost|fenced)")
+    walk.console.keys("1")
+    walk.console.see("✗ node3 was fenced and has not rejoined yet")
+    walk.console.keys("7")
+    walk.console.see("newest first")
     cause.close()
     walk.event("ok", r"node3 joined the cluster", "node3")
     walk.ended("node-offline", "node3")
