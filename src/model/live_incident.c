@@ -162,8 +162,9 @@ const struct live_incident *live_incident_last_ended(const struct problems *prob
 	const struct live_incidents *all = live_incident_list(problems);
 	for (size_t i = all->open_count; i < all->count; i++) {
 		const struct live_incident *incident = &all->items[i];
-		if (incident->merged_into == NULL &&
-		    (!incident->place.is_standing || incident->toll_count > 0))
+		/* A fault that Pacemaker has recovered from stands until it is cleaned up. */
+		const bool was_fault = !incident->place.is_standing || incident->cause.over;
+		if (incident->merged_into == NULL && (was_fault || incident->toll_count > 0))
 			return incident;
 	}
 	return NULL;

@@ -194,6 +194,8 @@ static bool fault_place_is_passing(const struct problems *problems, const struct
 	if (p->id == PROBLEM_NODE_RECOVERING || p->id == PROBLEM_CLUSTER_STARTING ||
 	    problem_has_fact(p, GRADE_IN_TRANSITION))
 		return true;
+	if (p->id == PROBLEM_RESOURCE_STOPPED && p->under_way)
+		return true;
 	if ((p->over && p->of_clients) || (p->reason != NULL && p->reason->kind == REASON_STARTING))
 		return true;
 	return !place->is_primary && fault_place_is_restarting(problems, p->about.proxy);
