@@ -12,7 +12,7 @@ import subprocess
 import tempfile
 import unittest
 
-from cli_case import Case, have_scheduler, main, run
+from cli_case import SOURCE, Case, have_scheduler, main, run
 
 
 def pairs(kind, owner, **values):
@@ -263,6 +263,12 @@ class Bundles(Case):
         for command in "cleanup redis", "node-cleanup":
             self.assertRegex(self.preview(f"{command} {host}", cib)["steps"][0]["command"], "--cleanup .*--node=redis-bundle-0")
         self.assertNotIn("redis-bundle-0", str(self.preview(f"cleanup redis {'n2' if host == 'n1' else 'n1'}", cib)["steps"]))
+
+    def test_an_application_is_inspected_in_its_container(self):
+        cib = pathlib.Path(SOURCE, "src/cli/demo/demo_cib.xml").read_text()
+        shown = self.holter("snapshot --format=json", cib).stdout
+        self.assertIn("ssh controller-0 podman exec redis-bundle-podman-0 redis-cli ", shown)
+        self.assertNotRegex(shown, r"ssh \S+-bundle-\d")
 
     def test_a_new_haproxy_matters_only_where_a_vip_is(self):
         self.assertIn("redis: a new HAProxy process can use a server that is down", self.with_haproxy("do restart lb"))

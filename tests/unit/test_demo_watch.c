@@ -23,6 +23,7 @@
 
 #define EVENT_S 45
 #define EVENTS  13
+#define FAULT_S 30
 
 struct watcher {
 	struct stage *stage;
@@ -195,15 +196,6 @@ static void watch_story(struct watcher *watcher)
 	}
 }
 
-/* One fault, its repair, and the time that any aftermath would take to show. */
-static void watch_fault(struct watcher *watcher, enum story_kind kind)
-{
-	assert_true(demo_incident(watcher->stage->demo, kind));
-	watch_for(watcher, EVENT_S);
-	demo_incident_end(watcher->stage->demo);
-	watch_for(watcher, EVENT_S);
-}
-
 static void expect(const struct watcher *watcher, bool holds, const char *what)
 {
 	if (holds)
@@ -222,6 +214,19 @@ static void assert_never(const struct watcher *watcher, const char *text)
 	expect(watcher, strstr(watcher->timeline.data, text) == NULL, text);
 }
 
+/* One fault and its repair. */
+static void watch_fault(struct watcher *watcher, enum story_kind kind)
+{
+	watcher->headlines = 0;
+	assert_true(demo_incident(watcher->stage->demo, kind));
+	watch_for(watcher, FAULT_S);
+	demo_incident_end(watcher->stage->demo);
+	watch_for(watcher, FAULT_S);
+	expect(watcher, same_text(watcher->headline, "ok"), "the last headline");
+	expect(watcher, watcher->headlines <= 5, "more than four headlines before ok");
+	assert_never(watcher, "cause unknown");
+}
+
 static void a_failed_galera_member_explains_its_server(void **state)
 {
 	struct watcher watcher;
@@ -230,6 +235,54 @@ static void a_failed_galera_member_explains_its_server(void **state)
 	assert_seen(&watcher, "event server mysql/controller-");
 	assert_seen(&watcher, "resource-failed: galera");
 	assert_never(&watcher, "backend-degraded");
+	watch_end(&watcher);
+}
+
+static void a_failed_server_is_one_warning(void **state)
+{
+	struct watcher watcher;
+	watch_begin(&watcher, *state, 1);
+	watch_fault(&watcher, STORY_SERVER);
+	assert_seen(&watcher, "HEADLINE warning");
+	assert_seen(&watcher, "wait until HAProxy marks");
+	assert_never(&watcher, "critical");
+	assert_never(&watcher, "CPU load");
+	watch_end(&watcher);
+}
+
+static void a_read_only_galera_is_a_known_cause(void **state)
+{
+	struct watcher watcher;
+	watch_begin(&watcher, *state, 1);
+	watch_fault(&watcher, STORY_DATABASE);
+	assert_seen(&watcher, "Galera is read-only");
+	assert_never(&watcher, "service-restart");
+	watch_end(&watcher);
+}
+
+static void a_lost_node_recovers_without_flapping(void **state)
+{
+	struct watcher watcher;
+	watch_begin(&watcher, *state, 1);
+	watch_fault(&watcher, STORY_NODE_LOST);
+	watch_fault(&watcher, STORY_NODE_LOST);
+	assert_seen(&watcher, "HAProxy restarted");
+	assert_never(&watcher, "HAProxy reloaded");
+	assert_never(&watcher, "flapping");
+	assert_never(&watcher, "node-unstable");
+	watch_end(&watcher);
+}
+
+static void the_story_has_at_most_two_headlines_per_event(void **state)
+{
+	struct watcher watcher;
+	watch_begin(&watcher, *state, 1);
+	watch_story(&watcher);
+	expect(&watcher, watcher.headlines >= EVENTS && watcher.headlines <= 2 * EVENTS,
+	       "the number of headlines");
+	assert_never(&watcher, "answers-stopped");
+	assert_never(&watcher, "source-failed");
+	assert_never(&watcher, "not examined");
 	watch_end(&watcher);
 }
 
@@ -254,6 +307,10 @@ int main(void)
 		return cmocka_run_group_tests(printing, NULL, NULL);
 	const struct CMUnitTest tests[] = {
 		TEST(a_failed_galera_member_explains_its_server),
+TEST(a_failed_server_is_one_warning),
+TEST(a_read_only_galera_is_a_known_cause),
+TEST(a_lost_node_recovers_without_flapping),
+TEST(the_story_has_at_most_two_headlines_per_event),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
