@@ -15,6 +15,7 @@
 #include "cli/demo/demo.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/wording/headline.h"
+#include "diagnosis/wording/item.h"
 #include "engine/engine.h"
 #include "report/problems/problem_card.h"
 #include "support/io_run.h"
@@ -114,10 +115,8 @@ static const char *describe_roots(const struct world_cluster *wc, struct arena *
 			bytes_printf(&out, "  %s %s: %s\n", severity_name(p->severity), p->code,
 				     p->text);
 		}
-		if (incident->lead == PROBLEM_NO_CAUSE)
-			continue;
-		const struct problem_card card =
-			problem_card(wc, incident->lead, clock_wall_ms(), arena);
+		const struct item item = item_of_incident(wc->problems, incident);
+		const struct problem_card card = problem_card(wc, &item, clock_wall_ms(), arena);
 		bytes_printf(&out, "    why: %s | next: %s | %s\n", text_or(card.why, "-"),
 			     text_or(card.command, "-"), text_or(card.otherwise, "-"));
 	}
@@ -268,6 +267,7 @@ static void a_lost_node_recovers_without_flapping(void **state)
 	watch_fault(&watcher, STORY_NODE_LOST);
 	assert_seen(&watcher, "HAProxy restarted");
 	assert_never(&watcher, "HAProxy reloaded");
+	assert_never(&watcher, "is offline on");
 	assert_never(&watcher, "flapping");
 	assert_never(&watcher, "node-unstable");
 	watch_end(&watcher);
@@ -280,8 +280,10 @@ static void the_story_has_at_most_two_headlines_per_event(void **state)
 	watch_story(&watcher);
 	expect(&watcher, watcher.headlines >= EVENTS && watcher.headlines <= 2 * EVENTS,
 	       "the number of headlines");
+	/* A second fault, while a node is away. */
+	assert_seen(&watcher, "HEADLINE critical haproxy-bundle-podman-0");
 	assert_never(&watcher, "answers-stopped");
-	assert_never(&watcher, "source-failed");
+	assert_never(&watcher, " source-failed");
 	assert_never(&watcher, "not examined");
 	watch_end(&watcher);
 }
@@ -307,10 +309,10 @@ int main(void)
 		return cmocka_run_group_tests(printing, NULL, NULL);
 	const struct CMUnitTest tests[] = {
 		TEST(a_failed_galera_member_explains_its_server),
-TEST(a_failed_server_is_one_warning),
-TEST(a_read_only_galera_is_a_known_cause),
-TEST(a_lost_node_recovers_without_flapping),
-TEST(the_story_has_at_most_two_headlines_per_event),
+		TEST(a_failed_server_is_one_warning),
+		TEST(a_read_only_galera_is_a_known_cause),
+		TEST(a_lost_node_recovers_without_flapping),
+		TEST(the_story_has_at_most_two_headlines_per_event),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -188,6 +188,7 @@ static void guests_explain_by_host(struct rule_context *ctx, struct problem *p, 
 	if (hosts.vacant == 1) {
 		p->node = hosts.last_vacant;
 		guests_name_replica(ctx, p);
+		hops_relate(ctx, p->hop, RECOVERS_WITH, HOP_NODE, p->node);
 	}
 	if (hosts.is_any_open || causality_predict(ctx, p) != PROBLEM_NO_CAUSE ||
 	    resource_facts_failure(ctx, r->id, NULL) != NULL)

@@ -534,16 +534,18 @@ static size_t service_path_find_failed_holder(const struct rule_context *ctx, ui
 {
 	const struct path *path = ctx->path;
 	const uint32_t holder = path_find_on_chain(path, service, HOP_HAPROXY);
-	if (!path_has_fault(path, holder, FAULT_FAILED))
-		return PROBLEM_NO_CAUSE;
-	const uint32_t clone = path_needed(path, holder, HOP_RESOURCE);
-	if (clone == PATH_NONE)
-		return PROBLEM_NO_CAUSE;
-	PATH_FOREACH_ITEM (item, path, path_hop(path, clone)->problems) {
-		const struct problem *p = &ctx->items[item->value];
-		if (p->id == PROBLEM_RESOURCE_FAILED &&
-		    same_text(p->about.node, path_node_name(path, holder)))
-			return item->value;
+	const struct cluster *c = ctx->cluster;
+	const char *node = holder == PATH_NONE ? NULL : path_node_name(path, holder);
+	for (size_t i = 0; node != NULL && i < c->balancer_count; i++) {
+		const struct pcmk_resource *leaf = c->resources[c->balancers[i]].pcmk;
+		const uint32_t hop = hops_lookup(ctx, HOP_RESOURCE, leaf->id);
+		if (leaf->failed != TRI_TRUE || hop == PATH_NONE)
+			continue;
+		PATH_FOREACH_ITEM (item, path, path_hop(path, hop)->problems) {
+			const struct problem *p = &ctx->items[item->value];
+			if (p->id == PROBLEM_RESOURCE_FAILED && same_text(p->node, node))
+				return item->value;
+		}
 	}
 	return PROBLEM_NO_CAUSE;
 }
