@@ -25,6 +25,7 @@
 struct links;
 struct network;
 struct profile;
+struct roster;
 
 #define CLUSTER_NONE ((size_t)-1)
 
@@ -325,6 +326,7 @@ struct cluster {
 	size_t application_count;
 	const struct network *network; /* NULL: no host or probe reports; see network_of() */
 	const struct links *links; /* NULL: no host reports or is remembered */
+	const struct roster *roster; /* NULL: no database or broker reports; see roster_of() */
 	const struct cluster_tie *ties;
 	size_t tie_count;
 	const struct cluster_ban *bans;
