@@ -13,7 +13,9 @@ from nodes import CACHE, ENVIRONMENT, LabError, execute
 
 # For a quick first start. All nodes see this host's load, for which Pacemaker would run one action at a time.
 LAB_PROPERTIES = "property set dc-deadtime=5s load-threshold=10000% node-action-limit=16 --force"
-IS_IDLE = "crmadmin --status=$(crmadmin --quiet --dc_lookup 2>&1) | grep -q S_IDLE"
+# crmadmin can spin forever, and a timeout of Lab.attempt does not reach into the node.
+CRMADMIN = "timeout --signal=KILL 10 crmadmin"
+IS_IDLE = f"{CRMADMIN} --status=$({CRMADMIN} --quiet --dc_lookup 2>&1) | grep -q S_IDLE"
 
 
 def cached(name, packages, script):
