@@ -103,6 +103,13 @@ def says(pattern, record, problem):
     return re.search(pattern.format(**record["words"]), statement_of(problem), re.IGNORECASE) if pattern else None
 
 
+def is_ok(tolerated: str, record: dict, verdict: dict) -> bool:
+    """Apart from warnings that match this pattern."""
+    deserved = [all(says(tolerated, record, each) for each in effects_of(verdict, problem) or [problem])
+                for problem in alarms(verdict, {"problems": []}) if problem["cause"] is None]
+    return verdict["state"] == "ok" or (verdict["state"] != "critical" and bool(deserved) and all(deserved))
+
+
 def is_located(case, record, verdict):
     return all(any(locates(fault, record, problem, verdict) for problem in offered(case, record, verdict)) for fault in case.faults)
 

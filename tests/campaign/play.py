@@ -12,6 +12,7 @@ import time
 
 import agreement
 import score
+import spot
 import timeline
 from advice import Operator
 from cases import ROUTINE_S
@@ -26,6 +27,7 @@ COLD_S = 4  # when a second holter is started, on top of the time that the clust
 WATCH_S = (5, 8)  # at least and at most, likewise
 HOPELESS_S = 12  # no step begins later if none can end the fault, so that only harm is left to score
 HOLD_S = 20  # without an operator, a fault lasts this much longer than the cluster takes to react
+CONFIRM_S = 2  # `spot` watches a right answer for this long
 IDLE_S = (5, 60)  # at least this much of that comes after Pacemaker's transition; the wait for it
 
 
@@ -48,27 +50,33 @@ class Play:
         """Returns whether the scene is fit for another case."""
         self.stage.forget()
         has_timeline, is_lean = bool(self.needed & set(timeline.SCORES)), self.needed <= set(timeline.SCORES)
+        is_spot = self.needed <= set(spot.SCORES)
+        has_recorder = not (is_lean or is_spot)
         if not is_lean:
             self.record["missing"]["before"] = self.stage.missing_writes()
         self.injector.take(step for fault in self.case.faults for step in fault.prepare)
         self.prepared = list(self.injector.undos)
-        with self.holter.running(self.case.has("probe"), recorder=not is_lean, taped=has_timeline):
+        with self.holter.running(self.case.has("probe"), recorder=has_recorder, taped=has_timeline or is_spot):
             self.warm_up()
             if self.case.has("decoys"):
                 self.injector.take(step for fault in self.case.faults for step in fault.decoys)
                 time.sleep(DECOY_S)
             self.record["injected"] = time.time()
             with self.sampling():
-                if is_lean:
+                if is_spot:
+                    self.await_reason()
+                elif is_lean:
                     self.hold()
                 else:
                     self.attend()
                 if has_timeline and self.case.kind != "healthy":
                     self.watch_recovery()
-            self.holter.stop(keep=0 if is_lean else 1)
+            self.holter.stop(keep=int(has_recorder))
             self.injector.undo()
             fit = not self.case.has("last") and self.stage.reset(max(self.scene.reset_s, self.stage.lab.patience_s))
             self.record["ended"] = time.time()
+        if is_spot:
+            self.record["missing"]["ended"] = self.stage.missing_writes()
         self.record["requests"] = self.stage.clients.since(self.record["injected"])
         self.record["notifications"] = self.holter.notifications()
         self.record["load"] = os.getloadavg()[0]
@@ -77,6 +85,17 @@ class Play:
         self.record["crashes"] = CRASHES.copy()
         CRASHES.clear()
         return fit
+
+    def await_reason(self) -> None:
+        for fault in self.case.faults:
+            self.injector.inject(fault)
+        self.record["in_place"] = time.time()
+        if self.case.harmless:
+            time.sleep(WATCH_S[0])
+        elif wait_for(lambda: any(score.is_diagnosed(self.case, self.record, verdict) for verdict in self.verdicts[-1:]), spot.LIMIT_S):
+            time.sleep(CONFIRM_S)
+        self.judged_snapshot = self.snapshot
+        self.record.update(watched=time.time(), timeline=list(self.verdicts), defects=self.stage.defects())
 
     def hold(self):
         """Lets the fault run its course, and undoes it."""

@@ -14,6 +14,7 @@ import claims
 import faults
 import harm
 import score
+import spot
 import timeline
 from advice import label_of, steps_of
 from catalog import SCENES, SITES
@@ -25,8 +26,8 @@ TITLES = {"no_false_ok": "no false OK", "no_false_alarm": "no false alarm", "no_
           "located": "located", "located_cold": "located, cold start", "in_time": "located within 5s", "reason": "reason given",
           "no_wrong_claim": "no wrong claim", "impact": "impact", "fixed": "healed by `fix --yes`", "healed": "healed by holter's commands",
           "repaired": "else by a manual repair", "no_harm": "no harm",
-          "report": "history: `report`", "incident": "history: `incident`", "agree": "history: all agree", **timeline.TITLES,
-          "diagnosis_s": "median time to diagnosis", "diagnosis_cold_s": "the same, cold start"}
+          "report": "history: `report`", "incident": "history: `incident`", "agree": "history: all agree", **timeline.TITLES, **spot.TITLES,
+          "diagnosis_s": "median time to diagnosis", "diagnosis_cold_s": "the same, cold start", "explained_s": "median time to the reason"}
 
 
 def record_of(directory, case):
@@ -158,5 +159,5 @@ def story(case, record):
     if "judged" in record:
         lines += moment_lines(case, record)
     if "timeline" in record:
-        lines += timeline.story(record) + timeline.miss_lines(case, record)
+        lines += timeline.story(record) + timeline.miss_lines(case, record) + spot.lines(case, record)
     return "\n".join([*lines, f"failed: {' '.join(score.failures(score.of(case, record))) or 'nothing'}"])

@@ -42,6 +42,7 @@ class Scene:
     hosts = ()  # holter's --host. Without any, each source is configured.
     login = "root"  # the user in the jump host's ssh configuration. Any other has full sudo rights.
     node_package = True
+    database_login = False  # only where `holter doctor` prints that setting
     vip = VIP  # its node is {front}
     vip_home = "node1"  # without Pacemaker: where it is before each case, or None
     balancers = NODES  # where HAProxy runs

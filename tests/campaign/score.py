@@ -9,16 +9,17 @@ import re
 
 import claims
 import harm
+import spot
 import timeline
 from agreement import differences, is_within, seconds_of
 from catalog import SCENES
-from causes import alarms, effects_of, has_reason, is_located, locates, open_incidents, parts_of, says
+from causes import alarms, effects_of, has_reason, is_located, is_ok, locates, open_incidents, parts_of, says
 from stage import OVERRIDE
 
 # Each is True (right), False (wrong) or None (does not apply).
 VERDICTS = ("no_false_ok", "no_false_alarm", "no_false_notification", "ok_at_rest", "left_alone", "located", "located_cold", "in_time", "reason",
-            "no_wrong_claim", "impact", "fixed", "healed", "repaired", "no_harm", "report", "incident", "agree", *timeline.SCORES)
-TIMES = ("diagnosis_s", "diagnosis_cold_s")
+            "no_wrong_claim", "impact", "fixed", "healed", "repaired", "no_harm", "report", "incident", "agree", *timeline.SCORES, *spot.SCORES)
+TIMES = ("diagnosis_s", "diagnosis_cold_s", "explained_s")
 WINDOW_S = 3  # what clients got in this long before a verdict is what it must describe
 DIAGNOSIS_S = 5
 LINGER_S = 15  # a problem may stay critical for this long after the last failed request
@@ -217,16 +218,9 @@ def false_notifications(case, record):
 
 
 def is_ok_at_rest(case, record):
-    def is_deserved(problem, verdict):
-        return all(says(SCENES[case.scene].tolerated, record, each) for each in effects_of(verdict, problem) or [problem])
-
-    def is_ok(verdict):
-        deserved = [is_deserved(problem, verdict) for problem in alarms(verdict, {"problems": []}) if problem["cause"] is None]
-        return verdict["state"] == "ok" or (verdict["state"] != "critical" and bool(deserved) and all(deserved))
-
     running = [record["before"], *record["running"]]
     at_rest = [[verdict for verdict in running if verdict["time"] <= moment][-1] for moment in record["rests"]]
-    return all(map(is_ok, at_rest + record["cold"]))
+    return all(is_ok(SCENES[case.scene].tolerated, record, verdict) for verdict in at_rest + record["cold"])
 
 
 def is_left_alone(record):
@@ -308,7 +302,7 @@ def of(case, record):
     record, scores = canonical(case, record), dict.fromkeys(VERDICTS + TIMES)
     if "judged" in record:
         scores.update(of_moment(case, record))
-    return scores | {name: not wrong for name, wrong in timeline.misses(case, record).items()}
+    return scores | spot.scores(case, record) | {name: not wrong for name, wrong in timeline.misses(case, record).items()}
 
 
 def failures(scores):

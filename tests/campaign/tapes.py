@@ -9,6 +9,7 @@ from typing import Iterable
 
 import results
 import score
+import spot
 import timeline
 from cases import Case
 from holter import verdict_of
@@ -16,7 +17,7 @@ from nodes import LabError, execute
 from timeline import Json
 
 JUDGE_S = 600
-TRUTH = ("seed", "words", "cut_off", "requests", "injected", "undone", "served", "healthy", "watched")
+TRUTH = ("seed", "words", "cut_off", "requests", "injected", "in_place", "undone", "served", "healthy", "watched")
 
 
 def with_judgment(record: Json, lines: Iterable[str]) -> Json:
@@ -30,7 +31,7 @@ def with_judgment(record: Json, lines: Iterable[str]) -> Json:
     earlier = [verdict for verdict in verdicts if verdict["time"] <= record["injected"]]
     if not earlier:
         raise LabError("no verdict precedes the fault")
-    return {**{key: record[key] for key in TRUTH}, "before": earlier[-1], "notifications": notifications,
+    return {**{key: record[key] for key in TRUTH if key in record}, "before": earlier[-1], "notifications": notifications,
             "timeline": [{**earlier[-1], "time": record["injected"]}, *verdicts[len(earlier):]],
             "baseline": {key: record[key] for key in ("before", "timeline")}}
 
@@ -38,7 +39,7 @@ def with_judgment(record: Json, lines: Iterable[str]) -> Json:
 def judge_case(judge: str, directory: str, case: Case) -> Json | None:
     """None: its timeline has not been played."""
     record = results.record_of(directory, case)
-    if not record or "timeline" not in record:
+    if not record or "timeline" not in record or (case.harmless and "in_place" not in record):
         return None
     done = execute([judge, f"{directory}/{case.name}/tape"], JUDGE_S)
     if done.returncode != 0:
@@ -50,14 +51,14 @@ def rejudge(judge: str, directory: str, chosen: list[Case], jobs: int, with_stor
     """Prints each miss, and the table. Fails if a tape cannot be judged."""
     played, scores = [], {}
     with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
-        pending = [(case, pool.submit(judge_case, judge, directory, case)) for case in chosen if case.kind == "fault"]
+        pending = [(case, pool.submit(judge_case, judge, directory, case)) for case in chosen if case.kind in ("fault", "harmless")]
         while pending:  # a judgment is large, so none is kept
             case, job = pending.pop(0)
             try:
                 if not (record := job.result()):
                     continue
                 scores[case.name] = score.of(case, record)
-                lines = (timeline.story(record) if with_stories else []) + (timeline.miss_lines(case, record) or ["right"])
+                lines = (timeline.story(record) if with_stories else []) + (spot.lines(case, record) or timeline.miss_lines(case, record) or ["right"])
             except LabError as error:
                 lines = [f"cannot be judged: {error}"]
             played.append(case)

@@ -183,8 +183,8 @@ def check_outages(record: Json, baseline: Json) -> Iterator[str]:
 
 
 def misses(case: Case, record: Json) -> dict[str, list[str]]:
-    """What is wrong, by each score that applies."""
-    if case.kind != "fault" or "timeline" not in record:
+    """What is wrong, by each score that applies. None does unless the recovery was watched."""
+    if case.kind != "fault" or "healthy" not in record:
         return {}
     checks, has_incidents = {}, "incidents" in record["before"]
     is_single = len(case.faults) == 1 and not record["cut_off"]
@@ -227,8 +227,9 @@ def client_events(record: Json) -> Iterator[tuple[float, str]]:
 
 def story(record: Json) -> list[str]:
     """The truth, and each change of the state, the root causes (! if critical) and the incidents."""
-    marks = {"undone": "the fault is undone", "served": "clients are served again", "healthy": "the scene is healthy", "watched": "the end"}
-    events = [*client_events(record), *((record[key], f"-- {text}") for key, text in marks.items() if record[key])]
+    marks = {"in_place": "the last step is done", "undone": "the fault is undone", "served": "clients are served again",
+             "healthy": "the scene is healthy", "watched": "the end"}
+    events = [*client_events(record), *((record[key], f"-- {text}") for key, text in marks.items() if record.get(key))]
     shown = [(verdict["time"], verdict_text(record, verdict)) for verdict in record["timeline"]]
     events += [next(same) for _, same in itertools.groupby(shown, lambda event: FIGURE.sub("N", event[1]))]
     events += [(seconds_of(message["time"]), f"notified: {message['title']}") for message in notifications(record)]

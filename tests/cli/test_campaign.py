@@ -80,7 +80,7 @@ class Table(unittest.TestCase):
         for site in SITES:
             kinds = [case.kind for case in cases.of_scene(site, 1)]
             self.assertTrue(SCENES[site].template, site)
-            self.assertEqual(set(kinds), {"healthy", "planned", "fault"}, site)
+            self.assertEqual(set(kinds) - {"harmless"}, {"healthy", "planned", "fault"}, site)
             self.assertGreaterEqual(kinds.count("fault"), 8, site)
 
     def test_a_seed_decides_the_pairs_the_order_and_the_nodes(self):
@@ -518,6 +518,28 @@ class Timelines(unittest.TestCase):
 
     def test_an_incident_without_problems_can_be_a_false_alarm(self):
         self.assertIs(scores(UNIT_DEAD, [], running=[{"time": 3, "problems": [], "incidents": [incident()]}])["no_false_alarm"], False)
+
+
+class Spots(unittest.TestCase):
+    """The injection takes from 0s to 2s."""
+
+    def scores(self, name, changes):
+        case = cases.named(name)
+        record = {"words": case.words(1, NODES, "node1"), "cut_off": [], "injected": 0, "in_place": 2, "watched": 20, "before": {}, "timeline": []}
+        lines = [json.dumps({"time": time, "snapshot": {"clusters": [cluster(problems=each)]}}) for time, each in {-1: [], **changes}.items()]
+        return {name: value for name, value in score.of(case, tapes.with_judgment(record, lines)).items() if value is not None}
+
+    def test_the_place_and_the_reason_come_in_time_and_stay(self):
+        right = problem("critical", "any", "haproxy:node1", text="it is suspended")
+        self.assertEqual(self.scores(HUNG, {17: [right], 19: [right]}), {"explained": True, "explained_s": 15})
+        self.assertEqual(self.scores(HUNG, {18: [right]}), {"explained": False, "explained_s": 16})
+        for changes in {}, {3: [{**right, "text": "it is down"}]}, {3: [{**right, "subject": "haproxy:node2"}]}, {3: [right], 4: []}:
+            self.assertEqual(self.scores(HUNG, changes), {"explained": False}, changes)
+
+    def test_a_harmless_event_has_no_warning_even_before_it(self):
+        self.assertEqual(self.scores(RELOAD, {}), {"quiet": True})
+        for time in -1, 3:
+            self.assertEqual(self.scores(RELOAD, {time: [problem("warning", "any", "web")], 4: []}), {"quiet": False})
 
 
 class OneAccount(unittest.TestCase):

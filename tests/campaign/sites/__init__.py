@@ -29,6 +29,11 @@ def routine(*operations):
     return Fault("healthy.routine", [], "", list(operations))
 
 
+def harmless(name: str, steps: list) -> Fault:
+    """Its steps leave nothing to undo, so that they can be part of a routine."""
+    return Fault(f"harmless.{name}", [], "", steps)
+
+
 def planned(name, steps, **options):
     return Fault(f"planned.{name}", [], "", steps, **options)
 
