@@ -40,6 +40,19 @@ static const char *const reader_words[] = { "unknown",         "installed",   "s
 					    "no-space",        "no-session",  "failed" };
 _Static_assert(ARRAY_SIZE(reader_words) == READER_FAILED + 1, "each state has its word");
 
+static const char *const unwritable_words[] = { "unknown", "full", "no-inodes", "read-only" };
+
+#define X(id, word) word,
+static const char *const access_words[] = { STORE_ACCESSES(X) };
+static const char *const role_words[] = { STORE_ROLES(X) };
+static const char *const condition_words[] = { STORE_CONDITIONS(X) };
+#undef X
+
+const char *facts_unwritable_word(enum unwritable reason)
+{
+	return unwritable_words[reason];
+}
+
 const char *facts_reader_word(enum reader_state state)
 {
 	return reader_words[state];
@@ -207,9 +220,25 @@ static const struct schema_line daemon_lines[] = {
 	{ SCHEMA_LINE("directory", TEXT(directory)) },
 	{ SCHEMA_NAMES("config", configs) },
 	{ SCHEMA_NAMES("log", logs) },
+	{ SCHEMA_LINE("unwritable", TEXT(unwritable_mount), WORD(unwritable, unwritable_words),
+		      BOOL(is_only_log_unwritable)) },
 	{ SCHEMA_LIST("socket", sockets, socket_count, NAME(at.address), NUMBER(at.port),
 		      WORD(family, family_words)),
 	  .is_unlimited = true },
+	{ .key = NULL },
+};
+#undef SCHEMA_OWNER
+
+#define SCHEMA_OWNER struct store_report
+static const struct schema_line store_lines[] = {
+	{ SCHEMA_LINE("upstream", TEXT(upstream)) },
+	{ SCHEMA_LINE("lag-seconds", COUNT(lag.seconds)) },
+	{ SCHEMA_LINE("lag-bytes", RANGE(lag.bytes, 0, INT64_MAX, 0)) },
+	{ SCHEMA_LIST("condition", conditions, condition_count, WORD(kind, condition_words),
+		      TEXT(subject), RANGE(figure, 0, INT64_MAX, 0),
+		      RANGE(session, 0, INT64_MAX, 0), TEXT(user)) },
+	{ SCHEMA_LIST("follower", followers, follower_count, NAME(address), COUNT(port),
+		      COUNT(lag.seconds), RANGE(lag.bytes, 0, INT64_MAX, 0)) },
 	{ .key = NULL },
 };
 #undef SCHEMA_OWNER
@@ -305,6 +334,9 @@ static const struct schema_line host_lines[] = {
 	{ SCHEMA_FLAG("all-sockets", has_all_sockets) },
 	{ SCHEMA_LIST("daemon", daemons, daemon_count, TEXT(program), WORD(state, listener_words)),
 	  .lines = daemon_lines },
+	{ SCHEMA_LIST("store", stores, store_count, NAME(profile), NAME(address), COUNT(port),
+		      WORD(access, access_words), WORD(role, role_words)),
+	  .lines = store_lines },
 	{ SCHEMA_LIST("probe", probes, probe_count, NAME(url), TEXT(service), TRI(works),
 		      TEXT(reason)),
 	  .lines = probe_lines, .is_unlimited = true },

@@ -14,6 +14,7 @@
 #include "base/error.h"
 #include "base/reader_state.h"
 #include "model/saying.h"
+#include "model/stores/store.h"
 #include "model/units/holders.h"
 #include "model/units/stops.h"
 
@@ -159,6 +160,14 @@ enum daemon_setup {
 	SETUP_REMOVED, /* or its unit is masked */
 };
 
+/* Why a file system refuses a daemon's writes. */
+enum unwritable {
+	UNWRITABLE_UNKNOWN = 0,
+	UNWRITABLE_FULL,
+	UNWRITABLE_NO_INODES,
+	UNWRITABLE_READ_ONLY
+};
+
 /* A program that listens, keepalived, or a unit or container that is down. Any text can be NULL.
  * Paths are the host's, where the file is visible there. */
 struct network_daemon {
@@ -182,6 +191,10 @@ struct network_daemon {
 	struct names logs;
 	const struct network_socket *sockets; /* none while it is down */
 	size_t socket_count;
+
+	const char *unwritable_mount; /* the mount point under files that it writes, or NULL */
+	enum unwritable unwritable;
+	bool is_only_log_unwritable; /* it has nothing but logs there */
 };
 
 /* The unit that listens on `from` had a connection to `to`. Of the addresses that are not HAProxy's, one is kept per port. */
@@ -296,6 +309,8 @@ struct network_facts {
 	const struct network_daemon *daemons;
 	size_t daemon_count;
 	bool has_all_sockets; /* nothing listens but `daemons`; false for an earlier release */
+	const struct store_report *stores;
+	size_t store_count;
 
 	const struct network_probe *probes;
 	size_t probe_count;
@@ -347,3 +362,6 @@ const char *facts_reader_word(enum reader_state state);
 
 /* "suspended" */
 const char *facts_listener_word(enum listener_state state);
+
+/* "full", "no-inodes", "read-only" */
+const char *facts_unwritable_word(enum unwritable reason);

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* An asker queries one kind of database or broker. Each server has a process of its own, which
+ * calls the asker every few seconds, so an asker can block. Its queries are fixed and read-only. */
+
+#pragma once
+
+#include <stddef.h>
+
+#include "helpers/stores/link.h"
+#include "helpers/stores/target.h"
+#include "model/stores/store.h"
+
+struct arena;
+
+/* One poll of one server. */
+struct store_poll {
+	const struct store_target *target;
+	struct store_link *link; /* as the last poll left it, with a new deadline */
+	void *memory; /* store_asker.memory_size bytes: zeros at first, and kept between polls */
+	struct arena *arena; /* of this poll and its report */
+	struct store_report report; /* with its profile, address and port */
+};
+
+struct store_asker {
+	size_t memory_size;
+	/* Fills in the report, and returns its `access`. */
+	enum store_access (*ask)(struct store_poll *poll);
+};
+
+/* Both append to the report. Their strings must last as long as the arena. */
+void asker_add_condition(struct store_poll *poll, struct store_condition condition);
+void asker_add_follower(struct store_poll *poll, struct store_follower follower);
+
+/* Rounds down to two significant digits, so that a report changes less often. */
+int64_t asker_round(int64_t figure);

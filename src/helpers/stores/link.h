@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The one connection to a server. All calls of a poll share a deadline. Any failure closes the
+ * connection and sets errno: ETIMEDOUT at the deadline, and ECONNRESET if the server has closed. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <sys/types.h>
+
+#include "helpers/stores/target.h"
+
+struct arena;
+
+/* A poll reads no more than this in all. */
+#define LINK_READ_MAX ((size_t)1 << 20)
+
+struct store_link {
+	int fd; /* -1: closed */
+	int64_t deadline_ms; /* monotonic */
+	size_t received; /* in this poll */
+	size_t begin; /* of what is unread in `buffer` */
+	size_t end;
+	char buffer[8192];
+};
+
+/* Starts a poll. Closes a kept connection if the server has closed it. */
+void link_begin(struct store_link *link, int64_t limit_ms);
+
+bool link_is_open(const struct store_link *link);
+void link_close(struct store_link *link);
+
+/* Both replace an open connection. This one connects from the server's network namespace, and to
+ * the loopback address for a wildcard. */
+bool link_open_tcp(struct store_link *link, const struct store_target *target,
+		   const struct network_socket *socket);
+
+/* The server sees `uid` as its peer. Fails with EPERM if that takes root, or if the socket is not
+ * the server's. */
+bool link_open_unix(struct store_link *link, const struct store_target *target, const char *path,
+		    uid_t uid);
+
+bool link_send(struct store_link *link, const void *data, size_t len);
+
+/* Reads exactly `len` bytes. */
+bool link_read(struct store_link *link, void *out, size_t len);
+
+/* The same into the arena, with a NUL after them; NULL on failure. `len` can be untrusted. */
+char *link_take(struct store_link *link, size_t len, struct arena *arena);
+
+/* Reads a line, and drops its "\n" or "\r\n"; NULL on failure. */
+char *link_take_line(struct store_link *link, struct arena *arena);
