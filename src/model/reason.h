@@ -42,7 +42,17 @@ struct node_service;
 	X(REASON_PACKET_LOSS, "packet-loss") \
 	X(REASON_BAD_LINK, "link-unstable") \
 	X(REASON_STALLED, "host-stalled") \
-	X(REASON_UNREACHABLE, "unreachable")
+	X(REASON_UNREACHABLE, "unreachable") \
+	X(REASON_REJECTING, "rejecting-queries") \
+	X(REASON_PARTITIONED, "partitioned") \
+	X(REASON_DONOR, "donor") \
+	X(REASON_FLOW_CONTROL, "flow-control") \
+	X(REASON_CONNECTIONS_FULL, "connections-full") \
+	X(REASON_MEMORY_ALARM, "memory-alarm") \
+	X(REASON_DISK_ALARM, "disk-alarm") \
+	X(REASON_CANNOT_SAVE, "cannot-save") \
+	X(REASON_WRONG_ROLE, "wrong-role") \
+	X(REASON_LAGGING, "lagging")
 
 /* What is examined on a failing host, the most conclusive first: X(enumerator, word on the wire and
  * in JSON, label, the reason if it is at fault). */

@@ -101,7 +101,10 @@ struct network_listener;
 	X(FAULT_SHARED, "shared", HOP_DEGRADED, false, VERB_IS, "held by several hosts") \
 	X(FAULT_LOST, "lost", HOP_DOWN, false, VERB_IS, "lost") \
 	X(FAULT_OFFLINE, "offline", HOP_DOWN, false, VERB_IS, "offline") \
-	X(FAULT_STANDBY, "standby", HOP_DOWN, true, VERB_IS, "in standby")
+	X(FAULT_STANDBY, "standby", HOP_DOWN, true, VERB_IS, "in standby") \
+	X(FAULT_NO_WRITES, "no-writes", HOP_DOWN, false, VERB_IS_NOT, "accepting writes") \
+	X(FAULT_SLOW_WRITES, "slow-writes", HOP_DEGRADED, false, VERB_IS, "delaying writes") \
+	X(FAULT_NO_DISK, "no-disk", HOP_DOWN, false, VERB_IS, "unable to write its files")
 
 /* How a hop depends on another one. X(enumerator, word in JSON) */
 #define LINK_KINDS(X) \
@@ -233,6 +236,7 @@ struct path {
 	struct vec entries; /* struct path_entry */
 	struct vec misplaced; /* struct path_misplaced */
 	struct vec listeners; /* struct path_listener */
+	struct vec ailments; /* struct ailment (ailments.h) */
 	/* uint32_t: the primitives, clones and bundles that Pacemaker reports as down, and is not starting or stopping */
 	struct vec down_resources;
 	struct vec moving_resources; /* uint32_t: those that it is starting or stopping */

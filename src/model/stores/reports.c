@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/stores/reports.h"
+
+#include <sys/param.h>
+
+#include "base/host.h"
+#include "base/same.h"
+#include "model/bundle.h"
+#include "model/inventory/links.h"
+#include "model/names.h"
+#include "model/profile.h"
+
+#define BEHIND_SECONDS 5
+#define BEHIND_BYTES   (16 << 20)
+
+bool reports_next(const struct cluster *cluster, struct hosted_store *store)
+{
+	const struct network *network = network_of(cluster);
+	size_t host = 0;
+	size_t next = 0;
+	if (store->host != NULL) {
+		host = (size_t)(store->host - network->hosts);
+		next = (size_t)(store->report - store->host->facts->stores) + 1;
+	}
+	for (; host < network->host_count; host++, next = 0) {
+		const struct network_facts *facts = network->hosts[host].facts;
+		if (next < facts->store_count) {
+			*store = (struct hosted_store){ &network->hosts[host],
+							&facts->stores[next] };
+			return true;
+		}
+	}
+	return false;
+}
+
+const struct link_owner *reports_owner(const struct cluster *cluster, struct hosted_store store)
+{
+	const struct link_host *host = links_find_host(cluster, store.host->name);
+	for (size_t i = 0; host != NULL && i < host->listener_count; i++) {
+		const struct link_listener *listener = &host->listeners[i];
+		if (listener->item == NULL && listener->socket.at.port == store.report->port &&
+		    same_text(listener->socket.at.address, store.report->address))
+			return listener->owner;
+	}
+	return NULL;
+}
+
+struct hosted_store reports_of_server(const struct cluster *cluster,
+				      const struct cluster_proxy *server)
+{
+	const char *endpoint = server->row->texts[HAP_ADDR];
+	const struct server_link link = links_observe_server(cluster, server);
+	const int64_t port = names_address_port(endpoint);
+	char address[NAMES_MAX];
+	if (link.host == NULL || !address_host(endpoint, address, sizeof(address)))
+		return (struct hosted_store){ 0 };
+	REPORTS_FOREACH (store, cluster) {
+		const struct network_endpoint at = { store.report->address, store.report->port };
+		if (store.host->facts != link.host->facts || at.port != port)
+			continue;
+		/* A report names only one of the daemon's addresses. */
+		const struct link_owner *owner = reports_owner(cluster, store);
+		if (owner != NULL ? owner == link.owner : facts_accepts(&at, address, port))
+			return store;
+	}
+	return (struct hosted_store){ 0 };
+}
+
+static bool reports_fits_agent(const struct cluster *cluster, size_t unit,
+			       const struct store_report *report)
+{
+	const size_t end = pcmk_subtree_end(cluster->pacemaker, unit);
+	for (size_t i = unit; i < end; i++) {
+		const struct profile *profile = profile_of_agent(cluster->resources[i].pcmk->agent);
+		if (profile != NULL && same_text(profile->name, report->profile))
+			return true;
+	}
+	return false;
+}
+
+/* Without a link to its resource, a host's only server of the agent's kind counts. */
+struct hosted_store reports_of_resource(const struct cluster *cluster, size_t resource,
+					const char *node)
+{
+	struct hosted_store fitting = { 0 };
+	size_t count = 0;
+	if (resource == CLUSTER_NONE || node == NULL)
+		return fitting;
+	const size_t unit = pcmk_unit(cluster->pacemaker, resource);
+	const char *host = bundle_host(cluster, node);
+	REPORTS_FOREACH (store, cluster) {
+		if (!host_is_same(store.host->name, host))
+			continue;
+		const struct link_owner *owner = reports_owner(cluster, store);
+		if (owner != NULL && owner->leaf != CLUSTER_NONE) {
+			if (pcmk_unit(cluster->pacemaker, owner->leaf) == unit)
+				return store;
+		} else if (reports_fits_agent(cluster, unit, store.report)) {
+			fitting = store;
+			count++;
+		}
+	}
+	return count == 1 ? fitting : (struct hosted_store){ 0 };
+}
+
+struct hosted_store reports_of_application(const struct cluster *cluster,
+					   const struct application *application, const char *node)
+{
+	if (application->service == NULL)
+		return reports_of_resource(cluster, application->unit, node);
+	SERVICE_FOREACH_SERVER (server, cluster, application->service) {
+		if (server->node != CLUSTER_NONE &&
+		    same_text(cluster->nodes[server->node].name, node))
+			return reports_of_server(cluster, server);
+	}
+	return (struct hosted_store){ 0 };
+}
+
+/* PostgreSQL does not know on which port a follower listens. */
+static bool reports_is_follower(struct hosted_store replica, const struct store_report *primary,
+				const struct store_follower *follower)
+{
+	return same_text(replica.report->profile, primary->profile) &&
+	       replica.report->port == (follower->port > 0 ? follower->port : primary->port) &&
+	       facts_has_address(&replica.host->facts->addresses, follower->address);
+}
+
+struct store_lag reports_lag(const struct cluster *cluster, struct hosted_store replica)
+{
+	if (replica.report == NULL)
+		return (struct store_lag){ 0 };
+	struct store_lag lag = replica.report->lag;
+	REPORTS_FOREACH (primary, cluster) {
+		for (size_t i = 0; i < primary.report->follower_count; i++) {
+			const struct store_follower *follower = &primary.report->followers[i];
+			if (primary.report == replica.report ||
+			    !reports_is_follower(replica, primary.report, follower))
+				continue;
+			lag.seconds = MAX(lag.seconds, follower->lag.seconds);
+			lag.bytes = MAX(lag.bytes, follower->lag.bytes);
+		}
+	}
+	return lag;
+}
+
+bool reports_is_behind(struct store_lag lag)
+{
+	return lag.seconds >= BEHIND_SECONDS || lag.bytes >= BEHIND_BYTES;
+}
+
+const struct store_condition *reports_condition(const struct store_report *report,
+						enum store_condition_kind kind)
+{
+	for (size_t i = 0; report != NULL && i < report->condition_count; i++) {
+		if (report->conditions[i].kind == kind)
+			return &report->conditions[i];
+	}
+	return NULL;
+}
+
+const char *reports_label(const struct store_report *report)
+{
+	const bool is_mysql =
+		same_text(report->profile, profile_with(PROFILE_MYSQL_PROTOCOL)->name);
+	return is_mysql && report->role == STORE_MEMBER ? "Galera" : report->profile;
+}
