@@ -86,10 +86,15 @@ class PlacementRequest:
 
 
 def mysql_write(service, number):
+    mysql_query(service, f"insert into written values ({number})")
+
+
+def mysql_query(service: Service, statement: str = "select max(n) from written") -> None:
     import pymysql  # the sample runs without it
     timeouts = dict.fromkeys(("connect_timeout", "read_timeout", "write_timeout"), service.timeout)
-    with pymysql.connect(host=service.address, user="openstack", password="lab", database="campaign", autocommit=True, **timeouts) as database:
-        database.query(f"insert into written values ({number})")
+    with pymysql.connect(host=service.address, port=service.port, user="openstack", password="lab", database="campaign", autocommit=True,
+                         **timeouts) as database:
+        database.query(statement)
 
 
 def amqp_publish(service):

@@ -18,3 +18,6 @@ READ_ONLY = "read.only"
 DISABLED = "target-role|disabled"
 HOST_DEAD = "fenced|unclean|offline|powered off|no route|unreachable|not respond"  # from outside, nobody can know more
 LINK_DOWN = r"(link|eth)\W*\d.* down|carrier|cable"
+CONNECTIONS = r"max_connections|too many (connections|clients)|out of connections|connection limit|connections.* (used up|in use)"
+NOT_REPLICATING = r"(not|stopped) replicating|replication.* (stopped|broken)|link.* down"
+LAGGING = r"\blag|\d.* behind"

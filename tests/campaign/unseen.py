@@ -3,7 +3,7 @@
 #
 # Faults and planned work in our own scenes that the matrix of faults.py did not foresee. Several have a decoy that invites a guess.
 
-from faults import BACKEND, BILLING_FS, FRONTEND, HAPROXY, KEEPALIVED, PGSQL, POSTGRESQL, PROBED, UNITS, VIP, Fault, psql, server
+from faults import BACKEND, BILLING_FS, FRONTEND, HAPROXY, KEEPALIVED, PGSQL, POSTGRESQL, UNITS, VIP, Fault, psql, server
 from inject import (background, cluster, cut_off, edit, edit_haproxy, firewall, network_setting, run, spoil, stray_host, systemctl, until, until_healthy,
                     with_holter)
 from reasons import FULL, POOL
@@ -34,10 +34,10 @@ UNSEEN = [
     Fault("unseen.idle-connections", [KEEPALIVED], f"{HAPROXY} {FRONTEND}",
           [background("node3", "crawler", "python3 /srv/nuisance.py idle 10.77.0.100 80 600", "fix-file /etc/haproxy/haproxy.cfg")],
           "maxconn|connection limit", breaks="haproxy@{front}"),
-    Fault("unseen.table-lock", [POSTGRESQL], PGSQL + PROBED,
+    Fault("unseen.table-lock", [POSTGRESQL], PGSQL,
           [run("{front}", f"systemd-run --collect {PSQL} 'begin; lock table written; select pg_sleep(300)'",
                f"{PSQL} \"select pg_terminate_backend(pid) from pg_stat_activity where wait_event = 'PgSleep'\"", f"repair-database {PGSQL}")],
-          r"\block", prepare=(psql("{front}", "alter role app set statement_timeout = 1000", "alter role app reset all"),), probe=True),
+          r"\block", prepare=(psql("{front}", "alter role app set statement_timeout = 1000", "alter role app reset all"),), reacts_s=7),
     Fault("unseen.inodes", [UNITS], BILLING_FS,
           [run("{host}", "cd /srv/billing; mount -o remount,nr_inodes=2000 /srv/billing; mkdir spool; seq -f spool/%g 2000 | xargs touch 2>&- || true; "
                "mv data/journal spool", "rm -r /srv/billing/spool", f"free-space {BILLING_FS}")], "inode"),

@@ -11,12 +11,13 @@ import ssl
 import subprocess
 
 import clients
-from inject import edit, kill, reboot, run, spoil, suspend, systemctl, until_healthy
+from inject import edit, kill, reboot, run, spoil, suspend, systemctl, until, until_healthy
 from nodes import NODES
-from reasons import CRASHED, POOL, READ_ONLY, SUSPENDED
+from reasons import CRASHED, FULL, POOL, READ_ONLY, SUSPENDED
 from scenes import VIP, address_of, unit
-from sites import after_change, fault, planned, routine, while_cut_off
+from sites import after_change, fault, harmless, planned, routine, while_cut_off
 from sites._balancers import BalancedSite, describe, keepalived_files
+from sites._stores import fill, session, volume
 
 HAPROXY, MARIADB, KEYSTONE, NOVA = (f"kolla-{name}-container" for name in ("haproxy", "mariadb", "keystone", "nova_api"))
 APIS = {KEYSTONE: 5000, NOVA: 8774, "kube-apiserver": 6443}
@@ -123,7 +124,15 @@ mysql -e "grant all on campaign.* to openstack identified by 'lab'"
 
 
 def mysql(statement, undo):
-    return run("node1", f'mysql -e "{statement}"', f'mysql -e "{undo}"', f"repair-database mariadb_back mariadb_front {MARIADB}")
+    return run("node1", f'mysql -e "{statement}"', f'mysql -e "{undo}"', REPAIR)
+
+
+def member(node: str) -> str:
+    return f"backend:mariadb_back@{node} {MARIADB}@{node}"
+
+
+def has_status(name: str, condition: str) -> str:
+    return f"""mysql -e "show global status where variable_name = '{name}' and value {condition}" | grep -q ."""
 
 
 def rolling_restart(name):
@@ -134,8 +143,17 @@ SCENE = Kolla()
 CHECKS_S = 9  # until HAProxy marks a server down
 API_CRASHED = fault("api-crashed", f"unit:nova_api_back@{{other}} {NOVA}@{{other}}", CRASHED, [kill("{other}", NOVA)], wrong=POOL, reacts_s=CHECKS_S)
 API_ERRORS = fault("api-errors", "backend:nova_api_back", POOL, [spoil("{all}", NOVA, "USR1")])
+REPAIR = f"repair-database mariadb_back mariadb_front {MARIADB}"
+# The API's log is on the same volume, so it cannot say what is wrong.
+API_VOLUME = (run("{other}", volume("/srv/nova", "root"), "umount --lazy /srv/nova"),
+              edit("{other}", f"/etc/systemd/system/{NOVA}.service", "$a StandardError=append:/srv/nova/api.log", "systemctl daemon-reload"),
+              edit("{other}", f"/etc/kolla/{NOVA}.conf", "$a journal=/srv/nova/journal", f"systemctl restart {NOVA}"), until_healthy())
+# The lock desyncs this member, which gets no clients.
+BACKUP = harmless("backup", [run("node3", "mariadb-dump --lock-all-tables --all-databases | (sleep 12; cat >/dev/null)")])
 CASES = [
-    routine(rolling_restart(NOVA), [systemctl("{rest}", f"restart {HAPROXY}")], [systemctl("node3", f"restart {MARIADB}")], [reboot("{other}")]),
+    routine(rolling_restart(NOVA), [systemctl("{rest}", f"restart {HAPROXY}")], [systemctl("node3", f"restart {MARIADB}")], [reboot("{other}")],
+            BACKUP.steps),
+    BACKUP,
     planned("api-stopped", [systemctl("{all}", f"stop {NOVA}")], reacts_s=CHECKS_S),
     planned("database-stopped", [systemctl("node3", f"stop {MARIADB}")], reacts_s=CHECKS_S),
 
@@ -147,7 +165,22 @@ CASES = [
           [edit("{front}", f"{SERVICES}/nova_api.cfg", "$a\\  balanse source", f"systemctl restart {HAPROXY}", f"haproxy {HAPROXY}")], reacts_s=8),
     # The kernel still accepts the connections of the check.
     fault("api-hung", f"backend:keystone_internal_back@{{other}} {KEYSTONE}@{{other}}", SUSPENDED, [suspend("{other}", KEYSTONE)], reacts_s=3),
-    fault("database-read-only", "backend:mariadb_back", READ_ONLY, [mysql("set global read_only = 1", "set global read_only = 0")], breaks=f"{MARIADB}@node1"),
+    fault("database-read-only", f"backend:mariadb_back {MARIADB}@node1", READ_ONLY, [mysql("set global read_only = 1", "set global read_only = 0")],
+          breaks=f"{MARIADB}@node1"),
+    fault("database-rejecting", member("node1"), "reject", [mysql("set global wsrep_reject_queries = 'ALL'", "set global wsrep_reject_queries = 'NONE'")],
+          breaks=f"{MARIADB}@node1"),
+    fault("database-donor", member("node1"), "donor|desync",
+          [session("node1", "mysql", "flush tables with read lock;", REPAIR), until("node1", has_status("wsrep_local_state", "= 2"), 20)],
+          breaks=f"{MARIADB}@node1", reacts_s=7),
+    # Each of three members pauses the others at a queue of 28.
+    fault("database-flow-control", member("node3"), "flow.control",
+          [session("node3", "mysql", "lock tables campaign.written read;", REPAIR), until("node3", has_status("wsrep_local_recv_queue", ">= 28"), 30)],
+          breaks=f"{MARIADB}@node3", reacts_s=7),
+    fault("database-non-primary", member("node1"), "non-primary|primary component|quorum",
+          [mysql("set global wsrep_provider_options = 'gmcast.isolate=1'", "set global wsrep_provider_options = 'gmcast.isolate=0'"),
+           until("node1", has_status("wsrep_cluster_status", "!= 'Primary'"), 30)], breaks=f"{MARIADB}@node1"),
+    fault("api-disk-full", f"backend:nova_api_back@{{other}} {NOVA}@{{other}} /srv/nova", FULL, [fill("{other}", "/srv/nova")],
+          breaks=f"{NOVA}@{{other}}", prepare=API_VOLUME),
     after_change(API_ERRORS, describe("backend nova_api_back", f"{SERVICES}/nova_api.cfg", HAPROXY)),
     while_cut_off(API_CRASHED, "{front}"),
     fault("database-crashed", f"backend:mariadb_back@node1 {MARIADB}@node1", CRASHED, [kill("node1", MARIADB)], reacts_s=CHECKS_S),

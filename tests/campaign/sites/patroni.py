@@ -13,10 +13,11 @@ import os
 import clients
 from inject import edit_haproxy, firewall, power_off, reboot, run, runtime, suspend, systemctl, until, until_healthy, with_holter
 from nodes import NODES, OBSERVER, LabError, wait_for
-from reasons import FILTERED, GONE, HOST_DEAD, READ_ONLY, STOPPED, SUSPENDED
+from reasons import CONNECTIONS, FILTERED, GONE, HOST_DEAD, LAGGING, READ_ONLY, STOPPED, SUSPENDED
 from scenes import VIP, address_of
-from sites import after_change, fault, planned, routine, while_cut_off
+from sites import after_change, fault, harmless, planned, routine, while_cut_off
 from sites._balancers import DEBIAN_GLOBAL, BalancedSite, describe, keepalived_files
+from sites._stores import BULK_BYTES, leak_connections, session
 
 LISTENERS = {"master": "/primary", "replicas": "/replica?lag=100MB", "replicas_sync": "/sync", "replicas_async": "/async?lag=100MB"}
 DATA = "/var/lib/postgresql/data"
@@ -136,9 +137,18 @@ CHECK_BLOCKED = fault("check-blocked", member("{primary}") + " backend:master", 
 HAPROXY_HUNG = fault("haproxy-hung", "haproxy@{front} =vip-without-proxy", SUSPENDED, [suspend("{front}", "haproxy")])
 # As in Patroni's own haproxy.cfg, no check asks for replicas. The primary serves the readers, too.
 ONE_LISTENER = (edit_haproxy("{balancers}", f"/^listen replicas/,$d; s/^listen master/&\\n  bind {VIP}:5001/"), until_healthy())
+WRITER = member("{primary}") + " backend:master"
+FIXED_PRIMARY = (edit_haproxy("{balancers}", "s,OPTIONS /primary,OPTIONS /liveness,; /^listen master/,/^listen replicas$/s/port 8008/& backup/; "
+                              "/server {primary_name} /s/ backup//"), until_healthy())
+SHORT_LOCK = harmless("short-lock", [run("{primary}", f"{PSQL} -c 'begin; lock table written; select pg_sleep(2); commit'")])
+BACKUP = harmless("backup", [run("{primary}", "pg_basebackup -U postgres --checkpoint=fast --max-rate=2M --no-sync -D /tmp/backup; rm -r /tmp/backup")])
+# Writes to an unlogged table leave the standbys nothing to replay.
+IDLE_STANDBY = harmless("idle-standby", [run("{primary}", f"{PSQL} -c 'alter table written set unlogged'; sleep 35; "
+                                                          f"{PSQL} -c 'alter table written set logged'")])
 CASES = [
     routine([systemctl("{balancers}", "reload haproxy")], [patronictl("switchover --force --master {primary_name} --candidate {replica_name}")],
-            [patronictl("restart --force --role replica")], [reboot("{replica}")]),
+            [patronictl("restart --force --role replica")], [reboot("{replica}")], SHORT_LOCK.steps, BACKUP.steps, IDLE_STANDBY.steps),
+    SHORT_LOCK, BACKUP, IDLE_STANDBY,
     planned("replica-stopped", [systemctl("{replica}", "stop patroni")], reacts_s=5),
     planned("writes-closed", [with_holter("do server-maint master/{primary_name} --yes=master/{primary_name}",
                                           runtime("{balancers}", "set server master/{primary_name} state maint"))]),
@@ -151,8 +161,19 @@ CASES = [
           [systemctl("{replicas}", "stop etcd"), until("{primary}", f"{PSQL} -c 'select pg_is_in_recovery()' | grep -qx t")], reacts_s=3),
     fault("paused-primary-dies", member("{primary}") + " backend:master", f"pause|postgres.*({GONE}|stopped)",
           [patronictl("pause --wait", "resume", REPAIR), signal_postgres("{primary}", "QUIT")], reacts_s=5),
-    fault("read-only", member("{primary}") + " backend:master =probe-failed", READ_ONLY, [configure("{primary}", "default_transaction_read_only=on")],
-          probe=True),
+    fault("read-only", WRITER, READ_ONLY, [configure("{primary}", "default_transaction_read_only=on")]),
+    fault("connections-used-up", WRITER, CONNECTIONS, leak_connections("{primary}", "postgresql", REPAIR)),
+    fault("sessions-blocked", WRITER, r"(?s)(?=.*lock).*idle in (a )?transaction", [session("{primary}", PSQL, "begin; lock table written;", REPAIR)],
+          reacts_s=7),
+    # The check allows a lag of 100MB.
+    fault("replica-lagging", member("{replica}"), LAGGING + "|replay.* paused",
+          [run("{replica}", f"{PSQL} -c 'select pg_wal_replay_pause()'", f"{PSQL} -c 'select pg_wal_replay_resume()'", REPAIR),
+           run("{primary}", f"{PSQL} -c \"select pg_logical_emit_message(true, 'bulk', repeat('x', {BULK_BYTES}))\"")], reacts_s=7, latent=True),
+    # A switchover behind a check that ignores the role.
+    fault("writes-to-replica", WRITER, r"\b(replica|standby)\b",
+          [patronictl("switchover --force --master {primary_name} --candidate {replica_name}",
+                      "switchover --force --master {replica_name} --candidate {primary_name}", REPAIR),
+           until("{primary}", f"{PSQL} -c 'select pg_is_in_recovery()' | grep -qx t")], prepare=FIXED_PRIMARY),
     after_change(CHECK_BLOCKED, describe("listen master")),
     while_cut_off(HAPROXY_HUNG, "{other}"),
     fault("primary-host-dead", "{primary}", HOST_DEAD, [power_off("{primary}")], reacts_s=10, grave=True),

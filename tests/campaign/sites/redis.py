@@ -8,14 +8,16 @@ import contextlib
 import socket
 
 import clients
-from inject import firewall, kill, power_off, reboot, repairable, run, suspend, systemctl, until, with_holter
+from inject import edit_haproxy, firewall, kill, power_off, reboot, repairable, run, suspend, systemctl, until, until_healthy, with_holter
 from nodes import OBSERVER, wait_for
-from reasons import CRASHED, FILTERED, HOST_DEAD, STOPPED, SUSPENDED
+from reasons import CRASHED, FILTERED, FULL, HOST_DEAD, LAGGING, NOT_REPLICATING, READ_ONLY, STOPPED, SUSPENDED
 from scenes import VIP, address_of, unit
-from sites import after_change, fault, planned, routine, while_cut_off
+from sites import after_change, fault, harmless, planned, routine, while_cut_off
 from sites._balancers import DEBIAN_GLOBAL, BalancedSite, describe, keepalived_files
+from sites._stores import BULK_BYTES, fill, volume
 
 DATA = ("node3", "node4", "node5")
+DIRECTORY = "/var/lib/redis"
 DIALOG = ((r"PING", "+PONG"), (r"info\ replication", "role:master"), ("QUIT", "+OK"))
 
 
@@ -41,7 +43,7 @@ class Redis(BalancedSite):
     nodes = tuple(names)
     balancers, vip_home = nodes[:2], "node1"
     services = (clients.Service("ft_redis", VIP, 6379, clients.Ledger(clients.redis_write, "redis-cli smembers written"), ("bk_redis",)),)
-    words = {"data": " ".join(DATA), "primary": "node3", "replica": "node4"}
+    words = {"data": " ".join(DATA), "primary": "node3", "replica": "node4", "replica_address": address_of("node4")}
     wrong = r"\d \* \w+|CONFIG REWRITE executed"  # lines of normal operation, which Redis's log marks with an asterisk
     lab_s, case_s = 30, 65
 
@@ -58,8 +60,8 @@ class Redis(BalancedSite):
         if node not in DATA:
             return {"/srv/boot": self.boot_script(node), "/etc/haproxy/haproxy.cfg": self.haproxy(),
                     **keepalived_files("VI_1", "killall -0 haproxy", ["weight 2"], [f"priority {101 if node == 'node1' else 100}"])}
-        first, shared = f"{address_of(DATA[0])} 6379", "bind 0.0.0.0\nprotected-mode no\ndir /var/lib/redis\n"
-        return {"/srv/boot": self.boot_script(node) + "chown -R redis /etc/redis\n",
+        first, shared = f"{address_of(DATA[0])} 6379", f"bind 0.0.0.0\nprotected-mode no\ndir {DIRECTORY}\n"
+        return {"/srv/boot": self.boot_script(node) + volume(DIRECTORY, "redis") + "chown -R redis /etc/redis\n",
                 "/etc/redis/redis.conf": shared + ("" if node == DATA[0] else f"replicaof {first}\n"),
                 "/etc/redis/sentinel.conf": f"{shared}sentinel monitor mymaster {first} 2\nsentinel down-after-milliseconds mymaster 5000\n"
                                             "sentinel failover-timeout mymaster 60000\n",
@@ -68,7 +70,8 @@ class Redis(BalancedSite):
 
     def current_words(self, lab):
         wait_for(lambda: not self.defects(lab), 20)
-        return {"primary": reporting("role:master")[0], "replica": reporting("role:slave")[0]}
+        replica = reporting("role:slave")[0]
+        return {"primary": reporting("role:master")[0], "replica": replica, "replica_address": address_of(replica)}
 
     def may_be_down(self, row):
         return row["svname"] != "BACKEND"
@@ -111,10 +114,23 @@ REPAIR = "repair-database bk_redis ft_redis redis-server"
 NO_SENTINELS = systemctl("{data}", "stop redis-sentinel")
 PROMOTABLE = repairable(promote, REPAIR)
 REPLICA_CRASHED = fault("replica-crashed", server("{replica}"), CRASHED, [kill("{replica}", "redis-server")], reacts_s=2)
+# Otherwise, Sentinel replaces a master that cannot save.
+PATIENT_SENTINELS = run("{data}", *(f"redis-cli -p 26379 sentinel set mymaster down-after-milliseconds {ms}" for ms in (300000, 5000)))
+FIXED_MASTER = (PATIENT_SENTINELS, edit_haproxy("{balancers}", "/tcp-check.* \\(info\\|role\\)/d; s/inter 1s/& backup/; /server {primary_name} /s/ backup//"),
+                until_healthy())
+SAVE = run("{primary}", "redis-cli bgsave")
+SAVE_AFTER_REPAIR = run("{primary}", "true", "redis-cli bgsave", f"free-space|repair-storage|{REPAIR} {DIRECTORY}")
+# Only the cache's keys expire, so the clients' writes are not evicted.
+EVICTION = harmless("eviction", [run("{primary}", """redis-cli config set maxmemory-policy volatile-lru maxmemory 8mb
+    for batch in $(seq 12); do seq -f "setex cache:$batch:%g 15 $(printf %010000d 0)" 200 | redis-cli >/dev/null; sleep 1; done
+    redis-cli config set maxmemory 0 maxmemory-policy noeviction
+    redis-cli info stats | grep -q '^evicted_keys:[1-9]'""")])
+BACKUP = harmless("backup", [SAVE, run("{primary}", "redis-cli --rdb /tmp/backup.rdb")])
 CASES = [
     routine([systemctl("{balancers}", "reload haproxy")],
             [run("{replica}", "redis-cli -p 26379 sentinel failover mymaster"), until("{primary}", "redis-cli role | grep -q slave")],
-            [systemctl("{replica}", "restart redis-server")], [reboot("{replica}")], [reboot("{other}")]),
+            [systemctl("{replica}", "restart redis-server")], [reboot("{replica}")], [reboot("{other}")], EVICTION.steps, BACKUP.steps),
+    EVICTION, BACKUP,
     planned("replica-stopped", [systemctl("{replica}", "stop redis-server")]),
     planned("frontend-closed", [with_holter("do frontend-disable ft_redis --yes=ft_redis")]),
 
@@ -129,8 +145,22 @@ CASES = [
     fault("password-required", "backend:bk_redis", "auth|password|PONG", [setting("{data}", "requirepass", "lab", "''", "-a lab")],
           breaks="redis-server", reacts_s=3),
     fault("out-of-memory", server("{primary}"), r"memory|\bOOM", [setting("{primary}", "maxmemory", 1, 0)], breaks="redis-server@{primary}"),
-    fault("replication-blocked", server("{replica}"), FILTERED + "|link.* down|not replicating",
+    fault("replication-blocked", server("{replica}"), f"{FILTERED}|{NOT_REPLICATING}",
           [firewall("{replica}", "OUTPUT -o eth0 -p tcp --dport 6379 -j REJECT"), run("{replica}", "redis-cli client kill type master")]),
+    fault("cannot-save", server("{primary}"), r"(cannot|fail\w*( to)?) save|MISCONF",
+          [SAVE_AFTER_REPAIR, run("{primary}", f"chown root {DIRECTORY}", f"chown redis {DIRECTORY}", REPAIR), SAVE],
+          breaks="redis-server@{primary}", prepare=(PATIENT_SENTINELS,)),
+    fault("disk-full", server("{primary}") + f" {DIRECTORY}", FULL, [SAVE_AFTER_REPAIR, fill("{primary}", DIRECTORY), SAVE], prepare=(PATIENT_SENTINELS,)),
+    fault("disk-read-only", server("{primary}") + f" {DIRECTORY}", READ_ONLY,
+          [SAVE_AFTER_REPAIR, run("{primary}", *(f"mount -o remount,{mode} {DIRECTORY}" for mode in ("ro", "rw")), f"repair-storage {DIRECTORY}"), SAVE],
+          prepare=(PATIENT_SENTINELS,)),
+    fault("replica-lagging", server("{replica}"), LAGGING,
+          [run("{replica}", "redis-cli client pause 600000 write", "redis-cli client unpause", REPAIR),
+           run("{primary}", f"head -c {BULK_BYTES} /dev/zero | redis-cli -x set bulk; redis-cli del bulk")], reacts_s=7, latent=True),
+    # The servers swap roles behind a check that only pings.
+    fault("writes-to-replica", server("{primary}"), "replica",
+          [run("{replica}", "true", "redis-cli failover", REPAIR), run("{primary}", "redis-cli failover to {replica_address} 6379"),
+           until("{primary}", "redis-cli role | grep -q slave", 20)], prepare=FIXED_MASTER),
     fault("haproxy-hung", "haproxy@{front} =vip-without-proxy", SUSPENDED, [suspend("{front}", "haproxy")]),
     after_change(REPLICA_CRASHED, describe("backend bk_redis")),
     while_cut_off(REPLICA_CRASHED, "{primary}"),
