@@ -7,6 +7,9 @@
 #include "base/same.h"
 #include "model/reason.h"
 
+/* The hosts report within this time what a backend is for, or that it is unused. */
+#define LEARNING_MS 15000
+
 struct live_incidents *live_incidents_new(void)
 {
 	struct arena *arena = arena_new();
@@ -151,6 +154,12 @@ const struct live_incidents *live_incident_list(const struct problems *problems)
 	return problems == NULL || problems->incidents == NULL ? &none : problems->incidents;
 }
 
+bool live_incident_is_withdrawn(const struct live_incident *incident)
+{
+	return incident->is_from_start && incident->phase == LIVE_OVER &&
+	       incident->ended_ms - incident->seen_ms < LEARNING_MS;
+}
+
 const struct live_incident *live_incident_first(const struct problems *problems)
 {
 	const struct live_incidents *all = live_incident_list(problems);
@@ -164,7 +173,8 @@ const struct live_incident *live_incident_last_ended(const struct problems *prob
 		const struct live_incident *incident = &all->items[i];
 		/* A fault that Pacemaker has recovered from stands until it is cleaned up. */
 		const bool was_fault = !incident->place.is_standing || incident->cause.over;
-		if (incident->merged_into == NULL && (was_fault || incident->toll_count > 0))
+		if (incident->merged_into == NULL && !live_incident_is_withdrawn(incident) &&
+		    (was_fault || incident->toll_count > 0))
 			return incident;
 	}
 	return NULL;

@@ -93,6 +93,7 @@ struct live_incident {
 	struct live_toll *tolls; /* of each service that was among those */
 	size_t toll_count;
 
+	bool is_from_start; /* holter's first look found it */
 	int64_t began_ms; /* -1: before holter looked */
 	int64_t seen_ms; /* for the first time */
 	int64_t ended_ms;
@@ -144,5 +145,8 @@ const struct live_incident *live_incident_of(const struct problems *problems,
 
 /* The indices of all problems: each incident's causes with their effects, then the notices. */
 const size_t *live_incident_order(const struct problems *problems, struct arena *arena);
+
+/* Whether it ended while holter was still learning the site, so that it may never have been one. */
+bool live_incident_is_withdrawn(const struct live_incident *incident);
 
 const char *live_incident_phase_word(enum live_phase phase);

@@ -74,6 +74,11 @@ class Stored(Incidents):
         self.record(tracked(0, risk), tracked(50, incident("db", 50), risk), tracked(80, incident("db", 50, None, "is-standing 1"), risk))
         self.assert_listed(("db", 50, 80))
 
+    def test_a_first_impression_that_does_not_last_is_none(self):
+        self.record(tracked(1, incident("db", 1, None, "is-from-start 1"), incident("web", 1, None, "is-from-start 1")),
+                    tracked(64, incident("db", 1, 60, "is-from-start 1"), incident("web", 1, 3, "is-from-start 1")))
+        self.assert_listed(("db", 1, 60))
+
     def test_a_relapse_is_the_same_one_and_a_reused_id_is_not(self):
         self.record(tracked(10, incident("db", 10)), tracked(24, incident("db", 10, 20)), tracked(40, incident("db", 10)), tracked(70, incident("db", 10, 50)))
         self.record(tracked(9000, incident("db", 9000)), start=9000, end=9100)
@@ -115,8 +120,10 @@ class Live(Incidents):
         wait_until(lambda: tuple(each["over"] for each in self.listed() if each["id"]) == over)
 
     def test_two_faults_are_two_incidents_across_a_restart(self):
-        self.set_down("a")
+        self.set_down()
         with self.recorder():
+            wait_until(lambda: "web" in cli_case.run("report", self.recording).stdout)
+            self.set_down("a")
             self.wait_for(False)
             self.set_down("a", "c")
             self.wait_for(False, False)

@@ -78,6 +78,7 @@ class Rehearsal(Rehearsing):
 
     def test_the_undo_of_a_move_is_previewed_as_a_move(self):
         terminal = self.open(self.CIB)
+        terminal.wait_for(b"can fence it")  # the CIB was read, too
         self.press(terminal, b":move web node3\r", b"Type the name")
         self.press(terminal, b"web\r", b"done and verified")
         # The result is not followed by the forecast, or by a button for the constraint that is gone.

@@ -120,13 +120,15 @@ class Roles(cli_case.Case):
         self.assert_one([text for text in self.live("overlap") if "two primaries" in text], "lb1, lb2|lb2, lb1")
         wait_until(lambda: any("two primaries" in event["text"] and "lb2" in event["text"] for event in self.recorded("events")["events"]),
                    "the slower HAProxy in the recording", pause=0.3)
+        wait_until(lambda: any(each["code"] == "two-writers" for each in self.recorded("incident")["incidents"]), "the recorder's incident", pause=0.3)
         self.members["gap", "b"].is_primary = True
         self.members["overlap", "a"].is_primary = False
         for backend, meanwhile in ("gap", "no primary"), ("overlap", "two primaries"):
             self.see(backend, "switchover")
             for texts in self.live(backend), self.stories(backend):
                 self.assert_one(texts, rf"{backend}/b is now the primary.*switchover from a, {meanwhile} for .*\ds")
-        self.assert_one([incident["what"] for incident in self.recorded("incident")["incidents"]], "switchover")
+        self.assertEqual(sorted((each["code"], each["subject"]) for each in self.recorded("incident")["incidents"]),
+                         [("backend-down", "gap"), ("two-writers", "overlap")])
 
         self.members["crash", "a"].stop()
         self.see("crash", "backend crash is down")
@@ -140,10 +142,11 @@ class Roles(cli_case.Case):
 
     def test_two_primaries_are_an_incident_until_one_steps_down(self):
         def incidents():
-            return [(each["severity"], "split has two primaries" in each["what"], bool(each["to"])) for each in self.recorded("incident")["incidents"]]
+            return [(each["severity"], "sending writes to a and b" in each["what"], bool(each["to"])) for each in self.recorded("incident")["incidents"]]
 
         self.members["split", "b"].is_primary = True
         self.see("split", "two primaries")
+        wait_until(lambda: any(is_recorded for _, is_recorded, _ in incidents()), "the recorder's incident", pause=0.3)
         self.assertEqual(incidents(), [("critical", True, False)])
         self.members["split", "b"].is_primary = False
         self.see("split", "a is the only primary again")

@@ -107,29 +107,6 @@ struct history *history_copy_rows(const struct history *history)
 	return copy;
 }
 
-/* Returns the key of a row. Behind its NUL are the three names, each with a NUL. The caller frees it. */
-static char *history_row_key(const char *instance, const struct hap_row *row)
-{
-	const char *names[] = { instance, text_or(row->proxy, ""), text_or(row->name, "") };
-	size_t total = 0;
-	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
-		total += strlen(names[i]) + 1;
-	char *key = xcalloc(2 * total + 1, 1);
-	char *at = key;
-	char *copy = key + total + 1;
-	*at++ = (char)('a' + (int)row->type);
-	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
-		size_t len = strlen(names[i]);
-		memcpy(at, names[i], len);
-		memcpy(copy, names[i], len + 1);
-		at += len;
-		copy += len + 1;
-		if (i + 1 < ARRAY_SIZE(names))
-			*at++ = KEY_GAP;
-	}
-	return key;
-}
-
 struct history_row *history_row_add(struct history *history, const char *instance,
 				    const struct hap_row *as)
 {
@@ -575,15 +552,6 @@ const struct history_row *history_proxy(const struct history *history,
 	    history_is_row(history->by_proxy[index], instance, proxy->row))
 		return history->by_proxy[index];
 	return history_row_find(history, instance, proxy->row);
-}
-
-const struct history_row *history_row_find(const struct history *history, const char *instance,
-					   const struct hap_row *as)
-{
-	char *key = history_row_key(instance, as);
-	const struct history_row *row = keyed_find(&history->rows, key);
-	free(key);
-	return row;
 }
 
 struct served_side history_side(const struct history *history, const struct cluster *cluster,

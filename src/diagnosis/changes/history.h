@@ -229,6 +229,9 @@ const struct history_row *history_proxy(const struct history *history,
 const struct history_row *history_row_find(const struct history *history, const char *instance,
 					   const struct hap_row *as);
 
+/* The key of a row. Behind its NUL are the three names, each with a NUL. The caller frees it. */
+char *history_row_key(const char *instance, const struct hap_row *row);
+
 /* A frontend or backend of the cluster, with the readings of its counters. `history` may be NULL. */
 struct served_side history_side(const struct history *history, const struct cluster *cluster,
 				size_t index);

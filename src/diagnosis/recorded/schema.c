@@ -224,6 +224,7 @@ static const struct schema_line incident_lines[] = {
 	FACT("peak", WORD(it.peak, severities)),
 	FACT("merged-into", NAME(it.merged_into)),
 	FACT("relapses", COUNT(it.relapses)),
+	DETAIL("is-from-start", BOOL(it.is_from_start)),
 	FACT("is-waiting", BOOL(it.is_waiting)),
 	FACT("is-cause-over", BOOL(it.is_cause_over)),
 	FACT("depth", WORD(it.place.depth, depths)),

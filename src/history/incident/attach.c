@@ -54,7 +54,8 @@ static enum bond attach_find_bond(const struct ledger_entry *entry,
 		return attach_is_among(entry->services, event) ? BOND_EFFECT : BOND_NONE;
 	if (same_text(event->subject, entry->subject))
 		return BOND_SUBJECT;
-	if (is_named && is_here)
+	if ((is_named && is_here) ||
+	    (entry->depth == DEPTH_CLUSTER && timeline_event_stops_cluster(event)))
 		return BOND_PLACE;
 	if (is_named || (is_here && entry->depth >= DEPTH_HOST) ||
 	    attach_is_among(entry->touched, event) || attach_is_among(entry->services, event))

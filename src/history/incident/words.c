@@ -60,6 +60,12 @@ static void words_add_other_losses(const struct incidents *incidents,
 	map_done(&lost);
 }
 
+/* Planned work is named for what was done, not for its symptom. */
+static bool words_are_recorded(const struct incident *incident)
+{
+	return incident->recorded != NULL && !incident->planned;
+}
+
 /* `why` may be NULL. */
 static char *words_recorded(const char *what, const char *why, char *out, size_t size)
 {
@@ -73,7 +79,7 @@ static char *words_recorded(const char *what, const char *why, char *out, size_t
 char *incident_what(const struct incidents *incidents, const struct incident *incident, char *out,
 		    size_t size)
 {
-	if (incident->recorded != NULL)
+	if (words_are_recorded(incident))
 		return words_recorded(incident->recorded->what, incident->recorded->why, out, size);
 	story_part(incidents->timeline, &incidents->stories, incident->main, STORY_ROOT, out, size);
 	words_add_other_losses(incidents, incident, out, size);
@@ -83,7 +89,7 @@ char *incident_what(const struct incidents *incidents, const struct incident *in
 char *incident_headline(const struct incidents *incidents, const struct incident *incident,
 			char *out, size_t size)
 {
-	if (incident->recorded != NULL)
+	if (words_are_recorded(incident))
 		return words_recorded(incident->recorded->what, NULL, out, size);
 	story_part(incidents->timeline, &incidents->stories, incident->main, STORY_HEADLINE, out,
 		   size);

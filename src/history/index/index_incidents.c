@@ -34,6 +34,7 @@ static void index_incidents_code(struct codec *c, struct ledger_entry *e, struct
 	e->services = index_incidents_code_names(c, e->services, arena);
 	e->depth = (enum fault_depth)codec_number(c, e->depth, 0, FAULT_DEPTH_COUNT - 1);
 	e->peak = (enum severity)codec_number(c, e->peak, 0, SEVERITY_COUNT - 1);
+	e->is_withdrawn = codec_flag(c, e->is_withdrawn);
 	e->is_standing = codec_flag(c, e->is_standing);
 	e->seen_ms = codec_number(c, e->seen_ms, 0, CLOCK_END_MS);
 	e->from_ms = codec_number(c, e->from_ms, 0, CLOCK_END_MS);

@@ -47,6 +47,7 @@ struct ledger_entry ledger_describe(const struct live_incident *incident, struct
 		.depth = incident->place.depth,
 		.peak = incident->peak,
 		.is_standing = incident->place.is_standing,
+		.is_withdrawn = live_incident_is_withdrawn(incident),
 		.seen_ms = incident->seen_ms,
 		.from_ms = incident->began_ms < 0 ? incident->seen_ms : incident->began_ms,
 		.to_ms = incident->ended_ms,
@@ -128,8 +129,8 @@ void ledger_end(struct ledger *ledger, int64_t from_ms, int64_t to_ms)
 {
 	struct vec kept = { 0 };
 	VEC_FOREACH (struct ledger_entry, entry, &ledger->entries) {
-		if (ledger_is_part(ledger, entry) || entry->from_ms > to_ms ||
-		    ledger_until_ms(entry) < from_ms)
+		if (entry->is_withdrawn || ledger_is_part(ledger, entry) ||
+		    entry->from_ms > to_ms || ledger_until_ms(entry) < from_ms)
 			continue;
 		entry->from_ms = MIN(entry->from_ms, ledger_until_ms(entry));
 		if (entry->to_ms > to_ms) {

@@ -24,6 +24,7 @@ struct ledger_entry {
 	struct names services; /* whose clients it hit */
 	enum fault_depth depth;
 	enum severity peak;
+	bool is_withdrawn;
 	bool is_standing;
 	bool is_cut; /* `to_ms` is only where the recording of it ends */
 	int64_t seen_ms;
