@@ -55,7 +55,6 @@ struct history *history_new(void)
  * looked up by name. */
 
 /* Separates the parts of a row's key. */
-#define KEY_GAP '\x1f'
 
 /* Frees what a row owns besides its key. */
 static void history_row_done(struct history_row *row)

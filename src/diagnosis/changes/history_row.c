@@ -11,6 +11,8 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 
+#define KEY_GAP '\x1f'
+
 char *history_row_key(const char *instance, const struct hap_row *row)
 {
 	const char *names[] = { instance, text_or(row->proxy, ""), text_or(row->name, "") };
