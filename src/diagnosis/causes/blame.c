@@ -413,6 +413,8 @@ static bool blame_is_explained(const struct suspects *s)
 	const struct reason *reason = s->problem->reason;
 	if (reason == NULL)
 		return s->problem->id == PROBLEM_PROCESS_SUSPENDED;
+	if (s->problem->id == PROBLEM_DATABASE_IMPAIRED || s->problem->id == PROBLEM_REPLICA_BEHIND)
+		return reason->kind != REASON_WRONG_ROLE;
 	switch (reason->kind) {
 	case REASON_DISK_FULL:
 	case REASON_NO_INODES:

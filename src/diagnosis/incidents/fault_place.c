@@ -91,6 +91,7 @@ static enum fault_depth fault_place_depth(const struct path *path, const struct 
 	case PROBLEM_NO_DC:
 	case PROBLEM_QDEVICE_LOST:
 	case PROBLEM_QUORUM_MARGIN:
+	case PROBLEM_REPLICA_BEHIND:
 	case PROBLEM_VIEWS_DIFFER:
 	case PROBLEM_VOTES_MISSING: return DEPTH_MARGIN;
 	case PROBLEM_PROBE_FAILED:
@@ -102,6 +103,8 @@ static enum fault_depth fault_place_depth(const struct path *path, const struct 
 	case PROBLEM_HAPROXY_DOWN:
 	case PROBLEM_STOPPED_REPEATEDLY:
 	case PROBLEM_VRRP_FAULT: return DEPTH_FRONT;
+	case PROBLEM_DAEMON_CANNOT_WRITE:
+	case PROBLEM_DATABASE_IMPAIRED:
 	case PROBLEM_DATABASE_REFUSES:
 	case PROBLEM_PROCESS_SUSPENDED:
 	case PROBLEM_UNIT_DOWN: return DEPTH_DAEMON;
@@ -141,11 +144,14 @@ static const char *fault_place_only_node(const struct problems *problems, size_t
 static bool fault_place_is_own_reason(enum reason_kind kind)
 {
 	switch (kind) {
+	case REASON_CANNOT_SAVE:
 	case REASON_CONFIG:
+	case REASON_DISK_ALARM:
 	case REASON_DISK_FULL:
 	case REASON_FILE_LIMIT:
 	case REASON_KEPT_STOPPED:
 	case REASON_KILLED:
+	case REASON_MEMORY_ALARM:
 	case REASON_NO_INODES:
 	case REASON_NO_MEMORY:
 	case REASON_PORT_TAKEN:

@@ -517,6 +517,7 @@ struct path *path_build_end(struct path_builder *b)
 	path_find_misplaced(b);
 	path_link_network(b);
 	path_link_listeners(b);
+	path_link_ailments(b);
 	path_follow_constraints(b);
 	path_correct_resources(b);
 	path_add_applications(b);

@@ -44,6 +44,7 @@ void path_free(struct path *path)
 	vec_done(&path->entries);
 	vec_done(&path->misplaced);
 	vec_done(&path->listeners);
+	vec_done(&path->ailments);
 	vec_done(&path->down_resources);
 	vec_done(&path->moving_resources);
 	map_done(&path->service_names);
@@ -375,6 +376,9 @@ struct statement path_statement(const struct path *path, uint32_t index)
 				  .state = faults[hop->fault].predicate };
 	if (hop->kind == HOP_HAPROXY)
 		said.name = "HAProxy";
+	if (hop->fault == FAULT_NO_WRITES || hop->fault == FAULT_SLOW_WRITES ||
+	    hop->fault == FAULT_NO_DISK)
+		said.kind = NULL;
 	if (hop->kind == HOP_HAPROXY || hop->kind == HOP_FRONTEND || hop->kind == HOP_UNIT ||
 	    hop->fault == FAULT_MISSING)
 		said.place = path_node_name(path, index);

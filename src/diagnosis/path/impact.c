@@ -189,8 +189,10 @@ struct impact path_impact_of_needs(const struct path *path, struct arena *arena)
 	impact.cause = (struct statement){ .name = path_hop(path, first)->name,
 					   .verb = VERB_IS,
 					   .state = "down" };
-	if (path_hop(path, root)->kind == HOP_RESOURCE)
+	if (path_hop(path, root)->kind == HOP_RESOURCE ||
+	    path_has_fault(path, root, FAULT_NO_WRITES))
 		impact.cause = path_statement(path, root);
+	impact.cause.place = NULL;
 	return impact;
 }
 

@@ -8,6 +8,10 @@
 uint32_t path_failed_need(const struct path *path, uint32_t service)
 {
 	uint32_t need = PATH_NONE;
+	/* A broker that it calls directly is no service. */
+	if (path_hop(path, service)->at != PATH_NONE &&
+	    path_has_fault(path, path_hop(path, service)->via, FAULT_NO_WRITES))
+		return path_hop(path, service)->via;
 	for (uint32_t hop = path_hop(path, service)->via; hop != PATH_NONE;
 	     hop = path_hop(path, hop)->via) {
 		if (path_hop(path, hop)->kind == HOP_SERVICE)

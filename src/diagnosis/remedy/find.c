@@ -67,6 +67,10 @@ static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
 	[PROBLEM_ANSWERS_WITHHELD] = remedy_for_haproxy_setting,
 	[PROBLEM_QUEUE_FULL] = remedy_for_haproxy_setting,
 
+	[PROBLEM_DATABASE_IMPAIRED] = remedy_put_advice,
+	[PROBLEM_DAEMON_CANNOT_WRITE] = remedy_put_advice,
+	[PROBLEM_REPLICA_BEHIND] = remedy_put_advice,
+	[PROBLEM_TWO_PRIMARIES] = remedy_put_advice,
 	[PROBLEM_UNIT_DOWN] = remedy_for_down_unit,
 	[PROBLEM_SERVER_MAINT] = remedy_for_idle_server,
 	[PROBLEM_SERVER_DRAIN] = remedy_for_idle_server,
@@ -295,7 +299,9 @@ static void find_complete(struct remedy_finder *f, size_t problem, const struct 
 		return;
 	f->is_found[problem] = true;
 	p->on_demand = NULL;
-	if (find_is_dependent(f, p) && root->steps.count > 0) {
+	const bool is_symptom = p != root && (root->id == PROBLEM_DATABASE_IMPAIRED ||
+					      root->id == PROBLEM_DAEMON_CANNOT_WRITE);
+	if ((is_symptom || find_is_dependent(f, p)) && root->steps.count > 0) {
 		for (size_t i = 0; i < root->steps.count; i++)
 			remedy_put(f, root->steps.items[i]);
 	} else {

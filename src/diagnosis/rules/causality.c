@@ -12,6 +12,7 @@
 #define ANY_WAITING     PROBLEM_RESOURCE_STOPPED, PROBLEM_RESOURCE_NOT_PROMOTED
 #define ANY_IDLE_SERVER PROBLEM_SERVER_MAINT, PROBLEM_SERVER_DRAIN
 #define ANY_SYMPTOM     ANY_LOST_REQUESTS, ANY_SLOW_REQUESTS, PROBLEM_PROBE_FAILED
+#define ANY_AILMENT     PROBLEM_DATABASE_IMPAIRED, PROBLEM_DAEMON_CANNOT_WRITE
 #define ANY_VIP_ASTRAY  PROBLEM_VIP_UNHELD, PROBLEM_VIP_UNREACHABLE, PROBLEM_VIP_ON_REPLICA
 #define ANY_VIP_FAULT \
 	ANY_VIP_ASTRAY, PROBLEM_VIP_SHARED, PROBLEM_VIP_WITHOUT_PROXY, PROBLEM_VRRP_FAULT
@@ -66,6 +67,18 @@ static const struct causation {
 	  0 },
 	{ { PROBLEM_VIEWS_DIFFER }, SELF, { PROBLEM_VIEWS_DIFFER }, 0 },
 	{ { PROBLEM_VIEWS_DIFFER }, NAMED, { ANY_NODE_LOSS }, RAISES },
+
+	/* What a running daemon reports. */
+	{ { PROBLEM_DATABASE_IMPAIRED, PROBLEM_REPLICA_BEHIND },
+	  FOLLOWS,
+	  { PROBLEM_NO_QUORUM, PROBLEM_NODE_UNCLEAN },
+	  RAISES },
+	{ { PROBLEM_REPLICA_BEHIND }, SELF, { ANY_AILMENT }, 0 },
+	{ { PROBLEM_REPLICA_BEHIND }, FOLLOWS_PRIMARY, { ANY_REPLICA_LOSS }, 0 },
+	{ { PROBLEM_RESOURCE_FAILED, PROBLEM_RESOURCE_LOOPING, PROBLEM_FAILED_ACTION },
+	  NEEDS,
+	  { ANY_AILMENT },
+	  RAISES },
 
 	/* Resources that have failed, are stopped, or have no primary. */
 	{ { PROBLEM_RESOURCE_FAILED }, RUNS_IN, { ANY_RESOURCE_DOWN }, CAPS | SHARES_STEPS },
@@ -172,6 +185,7 @@ static const struct causation {
 	{ { PROBLEM_NODE_UNSTABLE }, SELF, { ANY_NODE_EMPTIED }, 0 },
 	{ { PROBLEM_BACKEND_DOWN }, NEEDS, { PROBLEM_SERVER_UNREACHABLE }, RAISES },
 	{ { ANY_SERVER_LOSS }, SELF | NEEDS, { PROBLEM_SERVER_UNREACHABLE, ANY_RESOURCE_DOWN }, 0 },
+	{ { ANY_SERVER_LOSS }, SELF | NEEDS, { ANY_AILMENT }, CAPS },
 	{ { ANY_SERVER_LOSS, PROBLEM_SERVER_OUTLIER }, ON_NODE, { ANY_NODE_SERVERS }, 0 },
 	{ { PROBLEM_BACKEND_DEGRADED },
 	  RECOVERS_WITH,
@@ -196,6 +210,7 @@ static const struct causation {
 	  NEEDS,
 	  { PROBLEM_DATABASE_REFUSES },
 	  RAISES },
+	{ { ANY_SYMPTOM, PROBLEM_SERVER_FAILS_REQUESTS }, NEEDS, { ANY_AILMENT }, RAISES },
 
 	/* Indirect causes, for what has no closer one. */
 	{ { PROBLEM_NODE_PENDING, ANY_NODE_SERVERS, PROBLEM_MEMBERSHIP_DIFFERS, ANY_SILENT_SOURCE,
@@ -234,7 +249,8 @@ static const struct causation same_loss = { { PROBLEM_BACKEND_DOWN, PROBLEM_BACK
 
 /* Which of the problems at a hop report its fault. */
 static const uint8_t reporters[FAULT_COUNT][CODES_MAX] = {
-	[FAULT_SOME_ERRORS] = { PROBLEM_PROBE_FAILED, PROBLEM_DATABASE_REFUSES },
+	[FAULT_SOME_ERRORS] = { PROBLEM_PROBE_FAILED, PROBLEM_DATABASE_REFUSES,
+				PROBLEM_DATABASE_IMPAIRED },
 	[FAULT_ERRORS] = { PROBLEM_DATABASE_REFUSES },
 	[FAULT_UNMANAGED] = { ANY_RESOURCE_DOWN, PROBLEM_TARGET_ROLE_STOPPED },
 	[FAULT_NOT_RESPONDING] = { PROBLEM_HAPROXY_NOT_RESPONDING, PROBLEM_HAPROXY_DOWN },
@@ -262,6 +278,9 @@ static const uint8_t reporters[FAULT_COUNT][CODES_MAX] = {
 	[FAULT_LOST] = { ANY_NODE_LOSS },
 	[FAULT_OFFLINE] = { ANY_NODE_LOSS },
 	[FAULT_STANDBY] = { PROBLEM_NODE_STANDBY },
+	[FAULT_NO_WRITES] = { ANY_AILMENT },
+	[FAULT_SLOW_WRITES] = { ANY_AILMENT },
+	[FAULT_NO_DISK] = { ANY_AILMENT },
 };
 
 static bool causality_fits(const struct rule_context *ctx, const struct problem *p, size_t cause,
@@ -478,7 +497,8 @@ static void causality_assign_symptom(struct rule_context *ctx, struct problem *p
 	if (root == PROBLEM_NO_CAUSE || !(p->of_clients || hops_is_among(symptoms, p->id)))
 		return;
 	/* Behind the servers, a fault can have any symptom. In front of them, it only loses requests. */
-	if (hops_is_among(CODES(PROBLEM_PROCESS_SUSPENDED, PROBLEM_UNIT_DOWN), ctx->items[root].id))
+	if (hops_is_among(CODES(PROBLEM_PROCESS_SUSPENDED, PROBLEM_UNIT_DOWN, ANY_AILMENT),
+			  ctx->items[root].id))
 		causality_assign(ctx, p, root, RAISES);
 	else if (p->kind == PROBLEM_LOSS)
 		causality_assign(ctx, p, root, 0);

@@ -171,9 +171,10 @@
 	  "that is only waiting for a ticket or for a disabled " \
 	  "resource.", \
 	  .brief_state = "DOWN", .brief_plural = "RESOURCES DOWN") \
-	X(rule_application_class, PROBLEM_TWO_PRIMARIES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	X(rule_two_primaries, PROBLEM_TWO_PRIMARIES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "TWO PRIMARIES", \
-	  "Two nodes are primary for the same database or storage. Their data will diverge.", \
+	  "Two nodes are primary for the same database or storage. Their data will diverge. " \
+	  "This is a warning if only the server itself says so, and it gets no writes.", \
 	  .is_hazard = true) \
 	X(rule_application_class, PROBLEM_APPLICATION_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "DATA OFFLINE", "A database or storage is not available on any node.") \
@@ -181,6 +182,20 @@
 	  "I/O BLOCKED", \
 	  "A shared file system (GFS2, OCFS2) is mounted but blocked on all nodes: its locks are " \
 	  "waiting for quorum or for a lost node to be fenced.") \
+	X(rule_ailments, PROBLEM_DATABASE_IMPAIRED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	  "DB IMPAIRED", \
+	  "A database or broker is running, but reports that it refuses or delays its clients: " \
+	  "it " \
+	  "is read-only, partitioned, locked, or out of memory, space or connections. This is a " \
+	  "warning if the server gets no such clients, fewer than 3 sessions wait for a lock, or " \
+	  "flow control pauses it less than 80% of the time. A Galera donor is a warning if it " \
+	  "gets writes, or after two hours.") \
+	X(rule_ailments, PROBLEM_REPLICA_BEHIND, SEVERITY_WARNING, PROBLEM_RISK, "REPLICA LAGS", \
+	  "A replica has stopped replicating, or stays at least 5 seconds or 16 MiB behind.") \
+	X(rule_ailments, PROBLEM_DAEMON_CANNOT_WRITE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	  "CANNOT WRITE", \
+	  "A daemon that a service uses has files on a full or read-only file system. This is a " \
+	  "warning unless requests fail, or they are the data of a database that gets writes.") \
 	X(rule_filesystem_full, PROBLEM_FILESYSTEM_FULL, SEVERITY_CRITICAL, PROBLEM_DOUBT, \
 	  "DISK FULL", "A file system that the cluster mounts is out of space or inodes.") \
 	X(rule_filesystem_read_only, PROBLEM_FILESYSTEM_READ_ONLY, SEVERITY_CRITICAL, \

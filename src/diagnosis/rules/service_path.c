@@ -7,6 +7,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/path/ailments.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/path/census.h"
 #include "diagnosis/path/impact.h"
@@ -345,6 +346,17 @@ static int64_t *service_path_find_onsets(struct rule_context *ctx)
 	return onsets;
 }
 
+/* The hop of a database or broker that fails its clients, or PATH_NONE. A cache does not count. */
+static uint32_t service_path_find_ailing(const struct path *path)
+{
+	VEC_FOREACH (const struct ailment, a, &path->ailments) {
+		if (a->is_grave && path_has_fault(path, a->hop, FAULT_NO_WRITES) &&
+		    !reports_has(a->store.report, PROFILE_IN_MEMORY))
+			return a->hop;
+	}
+	return PATH_NONE;
+}
+
 /* Clients of a database notice its failure before the health checks do, by up to this much. */
 #define CHECK_LAG_MS 30000
 
@@ -360,8 +372,14 @@ static bool service_path_blame_database(struct rule_context *ctx)
 			database = *service;
 	}
 	if (database == PATH_NONE)
+		database = service_path_find_ailing(path);
+	if (database == PATH_NONE)
 		return false;
-	const int64_t *onsets = service_path_find_onsets(ctx);
+	int64_t *onsets = service_path_find_onsets(ctx);
+	const size_t impaired = hops_at(ctx, database, CODES(PROBLEM_DATABASE_IMPAIRED));
+	if (impaired != PROBLEM_NO_CAUSE)
+		onsets[database] = rules_since_ms(ctx, PROBLEM_DATABASE_IMPAIRED,
+						  ctx->items[impaired].subject);
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		if (service_path_fails_inside(path, *service) &&
 		    !path_is_database(path, *service) &&
@@ -450,8 +468,12 @@ static void service_path_rate(struct rule_context *ctx, uint32_t service)
 	    (path_hop(ctx->path, hop->via)->kind != HOP_ROUTE ||
 	     path_hop(ctx->path, hop->root)->fault == FAULT_SUSPENDED))
 		hop->losing = (uint8_t)severity_worse(hop->losing, grade_hop(hop));
+	const struct hop *root = path_hop(ctx->path, hop->root);
+	const bool is_ailing = root->kind == HOP_UNIT && root->losing != SEVERITY_OK;
+	if (hop->state == HOP_DOWN && is_ailing)
+		hop->losing = (uint8_t)severity_worse(hop->losing, grade_hop(hop));
 	if (hop->state == HOP_DEGRADED && hop->losing == SEVERITY_OK &&
-	    path_impact_uses_suspended(ctx->path, service)) {
+	    (is_ailing || path_impact_uses_suspended(ctx->path, service))) {
 		hop->losing = SEVERITY_WARNING;
 		VEC_PUSH(&ctx->path->losing, uint32_t, service);
 	}

@@ -46,6 +46,8 @@ static void user_impact_add_loss(const struct rule_context *ctx, struct loss_lis
 static const char *user_impact_lost_name(const struct rule_context *ctx, size_t problem)
 {
 	const char *subject = ctx->items[problem].subject;
+	if (ctx->items[problem].id == PROBLEM_DATABASE_IMPAIRED)
+		return text_or(subject_resource(&ctx->items[problem].about), subject);
 	const size_t first = cluster_resource_first(ctx->cluster, subject);
 	const char *unit = first == CLUSTER_NONE ? subject : resource_facts_unit_id(ctx, first);
 	return hops_on(ctx, HOP_APPLICATION, unit, ANY_APPLICATION) == problem ? unit : subject;

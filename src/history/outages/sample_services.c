@@ -421,7 +421,8 @@ static struct path *sample_services_build_path(const struct cluster *cluster, bo
 	bool changed = false;
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const uint32_t root = path_root_cause(path, *service);
-		if (!is_recorded || path_hop(path, root)->fault != FAULT_READ_ONLY)
+		const enum hop_fault fault = path_hop(path, root)->fault;
+		if (!is_recorded || (fault != FAULT_READ_ONLY && fault != FAULT_NO_WRITES))
 			continue;
 		path_weaken_inferred_needs(path, *service);
 		changed = true;

@@ -160,9 +160,17 @@ const struct store_condition *reports_condition(const struct store_report *repor
 	return NULL;
 }
 
+bool reports_has(const struct store_report *report, enum profile_trait trait)
+{
+	for (size_t i = 0; report != NULL && profile_at(i) != NULL; i++) {
+		if (same_text(profile_at(i)->name, report->profile))
+			return profile_has(profile_at(i), trait);
+	}
+	return false;
+}
+
 const char *reports_label(const struct store_report *report)
 {
-	const bool is_mysql =
-		same_text(report->profile, profile_with(PROFILE_MYSQL_PROTOCOL)->name);
+	const bool is_mysql = reports_has(report, PROFILE_MYSQL_PROTOCOL);
 	return is_mysql && report->role == STORE_MEMBER ? "Galera" : report->profile;
 }

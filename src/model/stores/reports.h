@@ -8,6 +8,7 @@
 
 #include "model/cluster.h"
 #include "model/network/network.h"
+#include "model/profile.h"
 #include "model/stores/store.h"
 
 struct link_owner;
@@ -46,6 +47,9 @@ bool reports_is_behind(struct store_lag lag);
 /* NULL if it does not have this condition. `report` may be NULL. */
 const struct store_condition *reports_condition(const struct store_report *report,
 						enum store_condition_kind kind);
+
+/* Whether its profile has a trait. `report` may be NULL. */
+bool reports_has(const struct store_report *report, enum profile_trait trait);
 
 /* "Galera" for a member of one, else the name of its profile. */
 const char *reports_label(const struct store_report *report);

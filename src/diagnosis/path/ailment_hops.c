@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Gives each ailment a hop, and links what depends on its daemon. */
+
+#include "base/arena.h"
+#include "diagnosis/path/ailments.h"
+#include "diagnosis/path/builder.h"
+
+struct ailment_hops {
+	struct path_builder *builder;
+	struct vec duties;
+	size_t *hit; /* per cluster.services: how many of its active servers fail */
+	bool *is_hit; /* per cluster.proxies */
+};
+
+static void ailment_hops_link_resource(struct path_builder *b, const struct ailment *a,
+				       bool is_whole)
+{
+	if (a->leaf == CLUSTER_NONE || !a->hits_clients)
+		return;
+	const uint32_t resource = b->resource_hops[pcmk_unit(b->pacemaker, a->leaf)] - 1;
+	if (resource != PATH_NONE &&
+	    (is_whole || path_hop(b->path, resource)->node == a->store.host->node))
+		path_need(b->path, resource, LINK_ALL, a->hop);
+}
+
+/* Returns whether this was the last active server of its backend that worked. */
+static bool ailment_hops_count_hit(struct ailment_hops *all, size_t row)
+{
+	const struct cluster *c = all->builder->cluster;
+	const size_t service = c->proxies[row].service - 1;
+	size_t active = 0;
+	if (all->is_hit[row] || !duties_is_active(&c->proxies[row]))
+		return false;
+	all->is_hit[row] = true;
+	SERVICE_FOREACH_SERVER (server, c, &c->services[service])
+		active += duties_is_active(server);
+	return ++all->hit[service] == active;
+}
+
+static void ailment_hops_link_server(struct ailment_hops *all, const struct ailment *a, size_t row)
+{
+	struct path *path = all->builder->path;
+	const struct cluster_proxy *server = &path->cluster->proxies[row];
+	const struct cluster_service *s = &path->cluster->services[server->service - 1];
+	const uint32_t backend = path_backend(path, server->service - 1);
+	const uint32_t hop = path_server(path, row);
+	const bool is_declining = duties_is_declining(server);
+	if (hop == PATH_NONE || (!is_declining && !hap_gets_clients(server->row)) ||
+	    (s->purpose == PURPOSE_REPLICAS && ailments_has(a, AILS_WRITERS)))
+		return;
+	path_need(path, hop, a->hits_clients && !is_declining ? LINK_ALL : LINK_CAUSE, a->hop);
+	if (!a->hits_clients)
+		return;
+	if (is_declining && path_has_fault(path, backend, FAULT_DOWN)) {
+		/* The health check has turned a delay into an outage. */
+		if (!path_is_observed_down(path, a->hop))
+			path_hop(path, a->hop)->fault = FAULT_NO_WRITES;
+		path_need(path, backend, LINK_CAUSE, a->hop);
+		ailment_hops_link_resource(all->builder, a, true);
+	} else if (ailment_hops_count_hit(all, row)) {
+		/* Its backups are no help while the checks pass. */
+		path_need(path, backend, LINK_ALL, a->hop);
+	}
+}
+
+static void ailment_hops_add(struct ailment_hops *all, const struct duty *duty, struct ailment *a)
+{
+	struct path *path = all->builder->path;
+	const bool spreads = ailments_has(a, AILS_ALL_MEMBERS);
+	a->hop = path_add(path, HOP_UNIT, ailments_name(a), a->server, a->store.host->node);
+	path_hop(path, a->hop)->fault = a->kind->fault;
+	path_hop(path, a->hop)->suspected = duty->is_inferred;
+	if (a->kind->fault == FAULT_NONE)
+		return;
+	ailment_hops_link_resource(all->builder, a, spreads);
+	VEC_FOREACH (const struct duty, peer, &all->duties) {
+		if (peer != duty && !(spreads && duties_are_peers(path->cluster, duty, peer)))
+			continue;
+		VEC_FOREACH (const size_t, row, &peer->servers)
+			ailment_hops_link_server(all, a, *row);
+		VEC_FOREACH (const uint32_t, service, &peer->callers) {
+			const struct path_link *last =
+				path_link_at(path, path_hop(path, *service)->last_link);
+			if (a->hits_clients && (last == NULL || last->to != a->hop))
+				path_need_probably(path, *service, LINK_CAUSE, a->hop);
+		}
+	}
+}
+
+void path_link_ailments(struct path_builder *b)
+{
+	struct ailment_hops all = { .builder = b, .duties = duties_find(b) };
+	struct vec *ailments = &b->path->ailments;
+	if (all.duties.count == 0)
+		return;
+	all.hit = arena_array(b->scratch, b->cluster->service_count, sizeof(*all.hit));
+	all.is_hit = arena_array(b->scratch, b->cluster->proxy_count, sizeof(*all.is_hit));
+	VEC_FOREACH (const struct duty, duty, &all.duties) {
+		const size_t first = ailments->count;
+		ailments_find(b->cluster, &all.duties, duty, ailments);
+		for (size_t i = first; i < ailments->count; i++)
+			ailment_hops_add(&all, duty, (struct ailment *)ailments->items + i);
+	}
+	duties_done(&all.duties);
+}

@@ -1,0 +1,339 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/path/ailments.h"
+
+#include <sys/param.h>
+
+#include "base/attr.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/census.h"
+#include "model/inventory/links.h"
+#include "model/mounts/mounts.h"
+#include "model/profile.h"
+
+#define PAUSED_PERCENT   80
+#define WAITING_SESSIONS 3
+
+/* The first one that a server has counts, so a lock precedes the connections that pile up. */
+static const struct ailment_kind conditions[] = {
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_NON_PRIMARY,
+	  .reason = REASON_PARTITIONED,
+	  .fault = FAULT_NO_WRITES,
+	  .traits = AILS_WITH_PEERS | AILS_IN_SWITCHOVER },
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_REJECTING,
+	  .reason = REASON_REJECTING,
+	  .fault = FAULT_NO_WRITES },
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_DISK_ALARM,
+	  .reason = REASON_DISK_ALARM,
+	  .fault = FAULT_NO_WRITES,
+	  .traits = AILS_ALL_MEMBERS | AILS_FOR_DISK,
+	  .state = "blocking publishers" },
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_MEMORY_ALARM,
+	  .reason = REASON_MEMORY_ALARM,
+	  .fault = FAULT_NO_WRITES,
+	  .traits = AILS_ALL_MEMBERS,
+	  .state = "blocking publishers" },
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_PARTITIONED,
+	  .reason = REASON_PARTITIONED,
+	  .fault = FAULT_SOME_ERRORS,
+	  .traits = AILS_WITH_PEERS },
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_READ_ONLY,
+	  .reason = REASON_READ_ONLY,
+	  .fault = FAULT_NO_WRITES,
+	  .traits = AILS_WRITERS | AILS_IN_SWITCHOVER },
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_CANNOT_SAVE,
+	  .reason = REASON_CANNOT_SAVE,
+	  .fault = FAULT_NO_WRITES,
+	  .traits = AILS_WRITERS | AILS_FOR_DISK },
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_OUT_OF_MEMORY,
+	  .reason = REASON_NO_MEMORY,
+	  .fault = FAULT_NO_WRITES,
+	  .traits = AILS_WRITERS },
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_THROTTLING,
+	  .reason = REASON_FLOW_CONTROL,
+	  .fault = FAULT_SLOW_WRITES,
+	  .traits = AILS_WRITERS | AILS_ALL_MEMBERS | AILS_WITH_PEERS,
+	  .state = "pausing writes",
+	  .cause = "flow control for the member",
+	  .grave_from = PAUSED_PERCENT },
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_FLOW_CONTROL,
+	  .reason = REASON_FLOW_CONTROL,
+	  .fault = FAULT_SLOW_WRITES,
+	  .traits = AILS_WRITERS | AILS_WITH_PEERS | AILS_IN_SWITCHOVER,
+	  .grave_from = PAUSED_PERCENT },
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_BLOCKED,
+	  .reason = REASON_LOCKED,
+	  .fault = FAULT_SLOW_WRITES,
+	  .grave_from = WAITING_SESSIONS },
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_CONNECTIONS_FULL,
+	  .reason = REASON_CONNECTIONS_FULL,
+	  .fault = FAULT_NO_WRITES },
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_DONOR,
+	  .reason = REASON_DONOR,
+	  .fault = FAULT_SLOW_WRITES,
+	  .traits = AILS_WRITERS | AILS_IN_SWITCHOVER | AILS_IN_BACKUP,
+	  .state = "a donor or desynced",
+	  .grave_from = INT64_MAX },
+	{ .code = PROBLEM_DATABASE_IMPAIRED,
+	  .condition = STORE_SAVE_FAILING,
+	  .reason = REASON_CANNOT_SAVE,
+	  .traits = AILS_FOR_DISK },
+};
+
+static const struct ailment_kind misdirected = { .code = PROBLEM_DATABASE_IMPAIRED,
+						 .reason = REASON_WRONG_ROLE,
+						 .fault = FAULT_NO_WRITES,
+						 .traits = AILS_WRITERS | AILS_IN_SWITCHOVER,
+						 .state = "getting writes as a read-only replica" };
+static const struct ailment_kind second_primary = { .code = PROBLEM_TWO_PRIMARIES,
+						    .reason = REASON_WRONG_ROLE,
+						    .traits = AILS_IN_SWITCHOVER,
+						    .state = "a second primary" };
+static const struct ailment_kind detached = { .code = PROBLEM_REPLICA_BEHIND,
+					      .condition = STORE_REPLICATION_STOPPED,
+					      .reason = REASON_DETACHED,
+					      .traits = AILS_IN_SWITCHOVER | AILS_WITH_PEERS };
+static const struct ailment_kind lagging = { .code = PROBLEM_REPLICA_BEHIND,
+					     .reason = REASON_LAGGING,
+					     .traits = AILS_IN_SWITCHOVER,
+					     .state = "lagging" };
+
+/* Here the state is that of the file system. */
+static const struct ailment_kind disks[] = {
+	[UNWRITABLE_UNKNOWN] = { .code = PROBLEM_DAEMON_CANNOT_WRITE,
+				 .reason = REASON_STORAGE,
+				 .fault = FAULT_NO_DISK,
+				 .traits = AILS_WRITERS | AILS_FOR_DISK,
+				 .state = "not writable" },
+	[UNWRITABLE_FULL] = { .code = PROBLEM_DAEMON_CANNOT_WRITE,
+			      .reason = REASON_DISK_FULL,
+			      .fault = FAULT_NO_DISK,
+			      .traits = AILS_WRITERS | AILS_FOR_DISK,
+			      .state = "full" },
+	[UNWRITABLE_NO_INODES] = { .code = PROBLEM_DAEMON_CANNOT_WRITE,
+				   .reason = REASON_NO_INODES,
+				   .fault = FAULT_NO_DISK,
+				   .traits = AILS_WRITERS | AILS_FOR_DISK,
+				   .state = "out of inodes" },
+	[UNWRITABLE_READ_ONLY] = { .code = PROBLEM_DAEMON_CANNOT_WRITE,
+				   .reason = REASON_STORAGE,
+				   .fault = FAULT_NO_DISK,
+				   .traits = AILS_WRITERS | AILS_FOR_DISK,
+				   .state = "read-only" },
+};
+
+/* What the servers of a database have among them. */
+struct ailments_peers {
+	size_t first;
+	const struct duty *primary; /* another one that accepts writes, or NULL */
+	int64_t paused_percent;
+	bool has_source; /* one may be the primary, writable or not */
+	bool has_writer;
+	bool has_throttler;
+};
+
+static struct ailments_peers ailments_survey(const struct cluster *c, const struct vec *duties,
+					     const struct duty *duty)
+{
+	const struct duty *all = duties->items;
+	struct ailments_peers peers = { .first = (size_t)(duty - all) };
+	for (size_t i = 0; duty->store.report != NULL && i < duties->count; i++) {
+		const struct store_report *report = all[i].store.report;
+		if (all[i].level == DUTY_NONE || !duties_are_peers(c, duty, &all[i]))
+			continue;
+		const struct store_condition *pause = reports_condition(report, STORE_FLOW_CONTROL);
+		if (pause != NULL)
+			peers.paused_percent = MAX(peers.paused_percent, pause->figure);
+		peers.first = MIN(peers.first, i);
+		peers.has_writer |= all[i].level == DUTY_WRITER;
+		peers.has_throttler |= reports_condition(report, STORE_THROTTLING) != NULL;
+		if (&all[i] == duty)
+			continue;
+		peers.has_source |= report->role != STORE_REPLICA || duties_is_writable(report);
+		if (report->role == STORE_PRIMARY && duties_is_writable(report) &&
+		    (peers.primary == NULL || all[i].level == DUTY_WRITER))
+			peers.primary = &all[i];
+	}
+	return peers;
+}
+
+static bool ailments_is_expected(const struct duty *duty, const struct ailments_peers *peers,
+				 enum store_condition_kind condition)
+{
+	if (condition == STORE_FLOW_CONTROL)
+		return peers->has_throttler;
+	if (condition != STORE_READ_ONLY)
+		return false;
+	return duty->level <
+	       (duty->store.report->role == STORE_MEMBER ? DUTY_STANDBY : DUTY_WRITER);
+}
+
+static const struct ailment_kind *ailments_judge_service(const struct duty *duty,
+							 const struct ailments_peers *peers)
+{
+	const struct store_report *report = duty->store.report;
+	if (duty->level == DUTY_WRITER && report->role == STORE_REPLICA &&
+	    !duties_is_writable(report))
+		return &misdirected;
+	for (size_t i = 0; i < ARRAY_SIZE(conditions); i++) {
+		if (reports_condition(report, conditions[i].condition) != NULL &&
+		    !ailments_is_expected(duty, peers, conditions[i].condition))
+			return &conditions[i];
+	}
+	return NULL;
+}
+
+/* Whether another problem says that a replica has lost its primary, or the connection to it. */
+static bool ailments_is_loss_known(const struct cluster *c, const struct duty *replica,
+				   const struct ailments_peers *peers)
+{
+	if (replica->is_unpromoted && !census_take_peers(c, replica->leaf).serves)
+		return true;
+	VEC_FOREACH (const size_t, row, &replica->servers) {
+		if (c->proxies[*row].is_detached)
+			return true;
+		SERVICE_FOREACH_SERVER (server, c, &c->services[c->proxies[*row].service - 1]) {
+			if (!peers->has_source && server != &c->proxies[*row] &&
+			    cluster_is_down(server) && server->standby == STANDBY_NONE)
+				return true;
+		}
+	}
+	return false;
+}
+
+/* If both get writes, HAProxy's checks or Pacemaker show that. */
+static bool ailments_is_second_primary(const struct cluster *c, const struct duty *duty,
+				       const struct duty *other)
+{
+	if (other == NULL || other->level != DUTY_WRITER || duty->level == DUTY_WRITER ||
+	    !duties_is_writable(duty->store.report))
+		return false;
+	return duty->is_unpromoted ||
+	       (duty->server != CLUSTER_NONE &&
+		purpose_selects_role(c->services[c->proxies[duty->server].service - 1].purpose));
+}
+
+static const struct ailment_kind *ailments_judge_replication(const struct cluster *c,
+							     const struct duty *duty,
+							     const struct ailments_peers *peers)
+{
+	const struct store_report *report = duty->store.report;
+	if (report->role == STORE_PRIMARY)
+		return ailments_is_second_primary(c, duty, peers->primary) ? &second_primary : NULL;
+	const bool is_stopped = reports_condition(report, STORE_REPLICATION_STOPPED) != NULL;
+	if ((!is_stopped && !reports_is_behind(reports_lag(c, duty->store))) ||
+	    ailments_is_loss_known(c, duty, peers))
+		return NULL;
+	return is_stopped ? &detached : &lagging;
+}
+
+/* A file system that the cluster mounts has its own problems. */
+static const struct ailment_kind *ailments_judge_disk(const struct cluster *c,
+						      const struct duty *duty)
+{
+	const struct section *section = c->snapshot->mounts;
+	if (duty->owner == NULL || duty->owner->daemon->unwritable_mount == NULL)
+		return NULL;
+	const struct network_daemon *daemon = duty->owner->daemon;
+	for (size_t i = 0; section != NULL && i < section->data.mounts->count; i++) {
+		const struct mount *mount = &section->data.mounts->items[i];
+		if (mounts_is_unwritable(mount) && same_text(mount->node, duty->store.host->name) &&
+		    same_text(mount->directory, daemon->unwritable_mount))
+			return NULL;
+	}
+	return &disks[daemon->unwritable];
+}
+
+static bool ailments_hits_clients(const struct ailment *a, const struct duty *duty,
+				  const struct ailments_peers *peers)
+{
+	if (a->kind->fault == FAULT_NONE)
+		return false;
+	/* Any other daemon may serve without writing. */
+	if (a->kind->fault == FAULT_NO_DISK &&
+	    (a->daemon->is_only_log_unwritable || !reports_has(a->store.report, PROFILE_DATABASE)))
+		return false;
+	if (ailments_has(a, AILS_ALL_MEMBERS))
+		return peers->has_writer;
+	return duty->level == DUTY_WRITER || (duty->has_clients && !ailments_has(a, AILS_WRITERS));
+}
+
+static void ailments_add(const struct ailment_kind *kind, const struct duty *duty,
+			 const struct ailments_peers *peers, struct vec *out)
+{
+	if (kind == NULL ||
+	    (duty->is_changing &&
+	     (kind->traits & (AILS_IN_SWITCHOVER | AILS_IN_BACKUP)) == AILS_IN_SWITCHOVER))
+		return;
+	struct ailment a = {
+		.kind = kind,
+		.store = duty->store,
+		.daemon = duty->owner == NULL ? NULL : duty->owner->daemon,
+		.primary = peers->primary == NULL ? NULL : peers->primary->store.host->name,
+		.database = peers->first,
+		.leaf = duty->leaf,
+		.server = duty->server,
+		.hop = PATH_NONE,
+	};
+	if (kind->condition != STORE_CONDITION_UNKNOWN)
+		a.condition = reports_condition(duty->store.report, kind->condition);
+	int64_t figure = a.condition == NULL ? 0 : a.condition->figure;
+	if (kind->reason == REASON_FLOW_CONTROL)
+		figure = peers->paused_percent;
+	a.hits_clients = ailments_hits_clients(&a, duty, peers);
+	a.is_grave = a.hits_clients && !duty->is_inferred &&
+		     (figure >= kind->grave_from ||
+		      reports_condition(duty->store.report, STORE_CONNECTIONS_FULL) != NULL);
+	VEC_PUSH(out, struct ailment, a);
+}
+
+void ailments_find(const struct cluster *c, const struct vec *duties, const struct duty *duty,
+		   struct vec *out)
+{
+	if (duty->level == DUTY_NONE)
+		return;
+	const struct ailments_peers peers = ailments_survey(c, duties, duty);
+	const struct ailment_kind *service = NULL;
+	if (duty->store.report != NULL) {
+		service = ailments_judge_service(duty, &peers);
+		ailments_add(service, duty, &peers, out);
+		if (service != &misdirected)
+			ailments_add(ailments_judge_replication(c, duty, &peers), duty, &peers,
+				     out);
+	}
+	if (service == NULL || (service->traits & AILS_FOR_DISK) == 0)
+		ailments_add(ailments_judge_disk(c, duty), duty, &peers, out);
+}
+
+const char *ailments_name(const struct ailment *a)
+{
+	if (a->store.report != NULL)
+		return reports_label(a->store.report);
+	return text_or(a->daemon->container, text_or(a->daemon->program, "a daemon"));
+}
+
+const char *ailments_mount(const struct ailment *a)
+{
+	return a->daemon != NULL && ailments_has(a, AILS_FOR_DISK) ? a->daemon->unwritable_mount
+								   : NULL;
+}
+
+const char *ailments_mount_state(const struct ailment *a)
+{
+	return disks[a->daemon->unwritable].state;
+}

@@ -1,0 +1,337 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/remedy/cures.h"
+
+#include <inttypes.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/ailments.h"
+
+#define ARGUMENTS_MAX 5
+#define WORDS_MAX     20
+
+enum cure_form {
+	CURE_LOOK,
+	CURE_RUN,
+	CURE_OPEN, /* it lets a server accept writes, so there must be no other primary */
+	CURE_END_SESSION, /* its argument is followed by the session's ID in parentheses */
+	CURE_ASK,
+};
+
+/* Each row that fits is a step. Its text follows "on HOST, ". */
+static const struct cure {
+	enum reason_kind reason;
+	enum cure_form form;
+	const char *profile; /* NULL: any */
+	const char *text;
+	const char *arguments[ARGUMENTS_MAX]; /* for the application's client */
+} cures[] = {
+	{ REASON_READ_ONLY,
+	  CURE_OPEN,
+	  "MySQL",
+	  "turn off read_only, unless it is meant to be a replica",
+	  { "SET GLOBAL read_only = OFF" } },
+	{ REASON_READ_ONLY,
+	  CURE_OPEN,
+	  "PostgreSQL",
+	  "turn off default_transaction_read_only",
+	  { "ALTER SYSTEM SET default_transaction_read_only = off", "-c",
+	    "SELECT pg_reload_conf()" } },
+	{ REASON_REJECTING,
+	  CURE_RUN,
+	  "MySQL",
+	  "accept queries again",
+	  { "SET GLOBAL wsrep_reject_queries = NONE" } },
+	{ REASON_REJECTING,
+	  CURE_LOOK,
+	  "Redis",
+	  "show how many replicas are connected",
+	  { "info", "replication" } },
+
+	{ REASON_PARTITIONED,
+	  CURE_LOOK,
+	  "MySQL",
+	  "show the members that it sees",
+	  { "SHOW STATUS LIKE \"wsrep%\"" } },
+	{ REASON_PARTITIONED,
+	  CURE_ASK,
+	  "MySQL",
+	  "restore the connection to the other members; bootstrap only if none of them is Primary",
+	  { 0 } },
+	{ REASON_PARTITIONED, CURE_LOOK, "RabbitMQ", "show the partitions", { "cluster_status" } },
+	{ REASON_PARTITIONED,
+	  CURE_ASK,
+	  "RabbitMQ",
+	  "restore the connection to the other members, then restart those on the side whose "
+	  "changes can be lost",
+	  { 0 } },
+
+	{ REASON_DONOR,
+	  CURE_LOOK,
+	  "MySQL",
+	  "look for a backup or a state transfer",
+	  { "SHOW PROCESSLIST" } },
+	{ REASON_DONOR,
+	  CURE_ASK,
+	  "MySQL",
+	  "let it finish; if there is none, release the read lock or turn off wsrep_desync",
+	  { 0 } },
+	{ REASON_FLOW_CONTROL,
+	  CURE_LOOK,
+	  "MySQL",
+	  "show what replication is waiting for",
+	  { "SHOW PROCESSLIST" } },
+	{ REASON_FLOW_CONTROL,
+	  CURE_ASK,
+	  "MySQL",
+	  "end the lock or load that is delaying replication",
+	  { 0 } },
+
+	{ REASON_CONNECTIONS_FULL,
+	  CURE_LOOK,
+	  "MySQL",
+	  "show who has the connections",
+	  { "SHOW PROCESSLIST" } },
+	{ REASON_CONNECTIONS_FULL,
+	  CURE_LOOK,
+	  "PostgreSQL",
+	  "show who has the connections",
+	  { "SELECT usename, client_addr, state, count(*) FROM pg_stat_activity GROUP BY 1, 2, "
+	    "3" } },
+	{ REASON_CONNECTIONS_FULL,
+	  CURE_ASK,
+	  NULL,
+	  "close the unneeded connections, or raise the limit",
+	  { 0 } },
+
+	{ REASON_LOCKED, CURE_LOOK, "MySQL", "show the sessions", { "SHOW PROCESSLIST" } },
+	{ REASON_LOCKED,
+	  CURE_LOOK,
+	  "PostgreSQL",
+	  "show who is blocking whom",
+	  { "SELECT pid, pg_blocking_pids(pid), usename, state, xact_start FROM "
+	    "pg_stat_activity" } },
+	{ REASON_LOCKED,
+	  CURE_END_SESSION,
+	  "PostgreSQL",
+	  "end the blocking session, which rolls back its transaction",
+	  { "SELECT pg_terminate_backend" } },
+	{ REASON_LOCKED, CURE_ASK, NULL, "end the transaction that holds the lock", { 0 } },
+
+	{ REASON_MEMORY_ALARM,
+	  CURE_LOOK,
+	  "RabbitMQ",
+	  "show the memory use and its limit",
+	  { "status" } },
+	{ REASON_MEMORY_ALARM,
+	  CURE_ASK,
+	  "RabbitMQ",
+	  "drain the longest queues, or raise vm_memory_high_watermark",
+	  { 0 } },
+	{ REASON_DISK_ALARM,
+	  CURE_LOOK,
+	  "RabbitMQ",
+	  "show the free space and its limit",
+	  { "status" } },
+	{ REASON_DISK_ALARM,
+	  CURE_ASK,
+	  "RabbitMQ",
+	  "free up space in the data directory, or lower disk_free_limit",
+	  { 0 } },
+
+	{ REASON_NO_MEMORY, CURE_LOOK, "Redis", "show the memory use", { "info", "memory" } },
+	{ REASON_NO_MEMORY, CURE_ASK, "Redis", "raise maxmemory, or delete unneeded keys", { 0 } },
+	{ REASON_CANNOT_SAVE,
+	  CURE_LOOK,
+	  "Redis",
+	  "show the data directory",
+	  { "config", "get", "dir" } },
+	{ REASON_CANNOT_SAVE,
+	  CURE_ASK,
+	  "Redis",
+	  "check the space and permissions of the data directory; a restart would lose the unsaved "
+	  "data",
+	  { 0 } },
+	{ REASON_CANNOT_SAVE, CURE_RUN, "Redis", "save again", { "bgsave" } },
+
+	{ REASON_DETACHED,
+	  CURE_ASK,
+	  NULL,
+	  "fix what has stopped replication, and resume it",
+	  { 0 } },
+	{ REASON_LAGGING,
+	  CURE_ASK,
+	  NULL,
+	  "check for paused replay, locks and a slow disk or link; do not promote it meanwhile",
+	  { 0 } },
+};
+
+/* The first step for anything about replication or roles. */
+static const struct cure replication_looks[] = {
+	{ .profile = "MySQL", .arguments = { "SHOW SLAVE STATUS", "--vertical" } },
+	{ .profile = "PostgreSQL",
+	  .arguments = { "SELECT pg_is_in_recovery(), pg_last_wal_receive_lsn(), "
+			 "pg_last_wal_replay_lsn()" } },
+	{ .profile = "Redis", .arguments = { "info", "replication" } },
+};
+
+struct cure_line {
+	const char *words[WORDS_MAX];
+	size_t count;
+};
+
+static void cures_append(struct cure_line *line, const char *const *words, size_t count)
+{
+	for (size_t i = 0; i < count && words[i] != NULL; i++)
+		line->words[line->count++] = words[i];
+}
+
+#define APPEND(line, ...) cures_append((line), REMEDY_WORDS(__VA_ARGS__))
+
+/* The command that reaches a server from its host, up to the statement. */
+static struct cure_line cures_client(const struct ailment *a, struct arena *arena)
+{
+	const struct store_report *report = a->store.report;
+	const struct network_daemon *daemon =
+		a->daemon == NULL ? &(struct network_daemon){ 0 } : a->daemon;
+	const char *port = arena_printf(arena, "%" PRId64, report->port);
+	const char *address = same_text(report->address, "*") ? "127.0.0.1" : report->address;
+	const bool is_postgresql = same_text(report->profile, "PostgreSQL");
+	struct cure_line line = { .count = 0 };
+	if (daemon->container != NULL && text_is_choice("podman|docker", daemon->engine))
+		APPEND(&line, daemon->engine, "exec",
+		       is_postgresql ? "--user=postgres" : "--user=root", daemon->container);
+	else if (is_postgresql)
+		APPEND(&line, "runuser", "--user=postgres", "--");
+
+	if (is_postgresql) {
+		APPEND(&line, "psql", "-p", port, "-c");
+	} else if (reports_has(report, PROFILE_MYSQL_PROTOCOL)) {
+		APPEND(&line, same_text(daemon->program, "mariadbd") ? "mariadb" : "mysql");
+		/* Only the default socket lets root in without a password. */
+		if (report->port != profile_with(PROFILE_MYSQL_PROTOCOL)->ports[0])
+			APPEND(&line, "-h", address, "-P", port);
+		APPEND(&line, "-e");
+	} else if (same_text(report->profile, "Redis")) {
+		APPEND(&line,
+		       same_text(daemon->program, "valkey-server") ? "valkey-cli" : "redis-cli",
+		       "-h", address, "-p", port);
+	} else {
+		APPEND(&line, "rabbitmqctl");
+	}
+	return line;
+}
+
+static struct remedy_step cures_ask(const struct ailment *a, const char *text, struct arena *arena)
+{
+	const char *host = a->store.host->name;
+	struct remedy_step step = remedy_manual(MANUAL_REPAIR_DATABASE, ailments_name(a), host,
+						arena_printf(arena, "on %s, %s", host, text));
+	step.goal = GOAL_PROBLEM_GONE;
+	return step;
+}
+
+static struct remedy_step cures_command(const struct ailment *a, const struct cure *cure,
+					struct arena *arena)
+{
+	const char *host = a->store.host->name;
+	const char *text = arena_printf(arena, "on %s, %s", host,
+					text_or(cure->text, "show the state of replication"));
+	struct cure_line line = cures_client(a, arena);
+	if (cure->form == CURE_END_SESSION)
+		APPEND(&line, arena_printf(arena, "%s(%" PRId64 ")", cure->arguments[0],
+					   a->condition->session));
+	else
+		cures_append(&line, cure->arguments, ARGUMENTS_MAX);
+	if (cure->form == CURE_LOOK)
+		return remedy_inspect(arena, host, text, line.words, line.count);
+	return remedy_run(arena,
+			  cure->form == CURE_END_SESSION ? REMEDY_RISK_DATA : REMEDY_RISK_STOPS,
+			  host, text, line.words, line.count);
+}
+
+static bool cures_fits(const struct ailment *a, const struct cure *cure)
+{
+	if (cure->reason != a->kind->reason ||
+	    (cure->profile != NULL && !same_text(cure->profile, a->store.report->profile)))
+		return false;
+	if (cure->form == CURE_END_SESSION)
+		return a->condition->session > 0;
+	return cure->form != CURE_OPEN || a->primary == NULL;
+}
+
+static void cures_add_disk(const struct ailment *a, struct remedy *steps, struct arena *arena)
+{
+	const char *host = a->store.host->name;
+	const char *mount = ailments_mount(a);
+	const enum unwritable state = a->daemon->unwritable;
+	struct remedy_step repair;
+	if (state == UNWRITABLE_FULL || state == UNWRITABLE_NO_INODES) {
+		remedy_add(steps, arena,
+			   REMEDY_LOOK(arena, host,
+				       arena_printf(arena, "show what is filling %s on %s", mount,
+						    host),
+				       "du", "-x", state == UNWRITABLE_FULL ? "-ah" : "--inodes",
+				       "--max-depth=2", "--", mount));
+		repair = remedy_manual(
+			MANUAL_FREE_SPACE, mount, host,
+			arena_printf(arena, "free up space in %s on %s", mount, host));
+	} else {
+		remedy_add(steps, arena,
+			   REMEDY_LOOK(arena, host,
+				       arena_printf(arena, "look for I/O errors on %s", host),
+				       "journalctl", "--dmesg", "--priority=warning",
+				       "--lines=30"));
+		repair = remedy_manual(MANUAL_REPAIR_STORAGE, mount, host,
+				       arena_printf(arena,
+						    "repair %s on %s, and remount it read-write",
+						    mount, host));
+	}
+	repair.goal = GOAL_PROBLEM_GONE;
+	remedy_add(steps, arena, repair);
+}
+
+/* NULL unless a server has the wrong role. */
+static const char *cures_role_text(const struct ailment *a, struct arena *arena)
+{
+	const enum reason_kind reason = a->kind->reason;
+	if (a->kind->code == PROBLEM_TWO_PRIMARIES)
+		return arena_printf(
+			arena,
+			"save any data that only this server has, then make it a replica of %s",
+			a->primary);
+	if (a->primary != NULL && (reason == REASON_WRONG_ROLE || reason == REASON_READ_ONLY))
+		return arena_printf(
+			arena,
+			"leave the server read-only, and send its clients to the primary on %s",
+			a->primary);
+	if (reason == REASON_WRONG_ROLE)
+		return "send the clients to the primary; promote this replica only if that one "
+		       "cannot return";
+	return NULL;
+}
+
+void cures_add(const struct ailment *a, struct remedy *steps, struct arena *arena)
+{
+	if (ailments_mount(a) != NULL)
+		cures_add_disk(a, steps, arena);
+	if (a->store.report == NULL)
+		return;
+	const char *role_text = cures_role_text(a, arena);
+	for (size_t i = 0; i < ARRAY_SIZE(replication_looks); i++) {
+		if ((role_text != NULL || a->kind->code == PROBLEM_REPLICA_BEHIND) &&
+		    same_text(replication_looks[i].profile, a->store.report->profile))
+			remedy_add(steps, arena, cures_command(a, &replication_looks[i], arena));
+	}
+	if (role_text != NULL)
+		remedy_add(steps, arena, cures_ask(a, role_text, arena));
+	for (const struct cure *cure = cures; cure < cures + ARRAY_SIZE(cures); cure++) {
+		if (cures_fits(a, cure))
+			remedy_add(steps, arena,
+				   cure->form == CURE_ASK ? cures_ask(a, cure->text, arena)
+							  : cures_command(a, cure, arena));
+	}
+}

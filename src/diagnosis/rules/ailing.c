@@ -1,0 +1,326 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Reports the ailments on the path (diagnosis/path/ailments.h). */
+
+#include <inttypes.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/path/ailments.h"
+#include "diagnosis/remedy/cures.h"
+#include "diagnosis/rules/hops.h"
+#include "diagnosis/rules/list.h"
+#include "diagnosis/rules/proxy_views.h"
+#include "diagnosis/rules/resource_facts.h"
+#include "model/bundle.h"
+#include "model/stores/condition_text.h"
+#include "model/units/services.h"
+
+#define NAMED_MAX 3
+
+/* Within this time, each host has queried its databases again. */
+#define SETTLE_MS 5000
+
+/* A member that is desynced for longer has probably been forgotten. */
+#define BACKUP_MS (120 * CLOCK_MINUTE_MS)
+
+/* The ailments that make one statement. */
+struct ailing_group {
+	const struct ailment *lead; /* the worst */
+	const struct ailment **items;
+	size_t count;
+	struct names hosts;
+	struct names daemons;
+};
+
+static bool ailing_are_alike(const struct ailment *a, const struct ailment *b)
+{
+	if (a->kind != b->kind)
+		return false;
+	if (a->kind->code == PROBLEM_DAEMON_CANNOT_WRITE)
+		return a->store.host == b->store.host &&
+		       same_text(ailments_mount(a), ailments_mount(b));
+	return a->database == b->database;
+}
+
+static struct ailing_group ailing_gather(struct rule_context *ctx, size_t first, bool *is_taken)
+{
+	const struct ailment *all = ctx->path->ailments.items;
+	const size_t count = ctx->path->ailments.count;
+	const char **hosts = arena_array(ctx->arena, count, sizeof(*hosts));
+	const char **daemons = arena_array(ctx->arena, count, sizeof(*daemons));
+	struct ailing_group group = {
+		.lead = &all[first],
+		.items = arena_array(ctx->scratch, count, sizeof(const struct ailment *)),
+		.hosts.items = hosts,
+		.daemons.items = daemons,
+	};
+	for (size_t i = first; i < count; i++) {
+		const struct ailment *a = &all[i];
+		if (!ailing_are_alike(a, &all[first]))
+			continue;
+		is_taken[i] = true;
+		group.items[group.count++] = a;
+		if (!text_is_among(hosts, group.hosts.count, a->store.host->name))
+			hosts[group.hosts.count++] = a->store.host->name;
+		if (!text_is_among(daemons, group.daemons.count, ailments_name(a)))
+			daemons[group.daemons.count++] = ailments_name(a);
+		if (a->hits_clients + a->is_grave > group.lead->hits_clients + group.lead->is_grave)
+			group.lead = a;
+	}
+	return group;
+}
+
+static const char *ailing_resource(struct rule_context *ctx, const struct ailment *a)
+{
+	if (a->leaf == CLUSTER_NONE)
+		return NULL;
+	return resource_facts_base(ctx, ctx->pacemaker->resources[a->leaf].id);
+}
+
+/* What an operator knows the daemon as: a backend, a resource or a unit. */
+static const char *ailing_whole(struct rule_context *ctx, const struct ailment *a)
+{
+	if (a->server != CLUSTER_NONE)
+		return ctx->cluster->proxies[a->server].row->proxy;
+	if (a->leaf != CLUSTER_NONE)
+		return ailing_resource(ctx, a);
+	if (a->daemon == NULL || a->daemon->unit == NULL)
+		return ailments_name(a);
+	return service_name(&(struct node_service){ .unit = a->daemon->unit }, ctx->arena);
+}
+
+static const char *ailing_part(struct rule_context *ctx, const struct ailment *a)
+{
+	if (a->server != CLUSTER_NONE)
+		return proxy_views_server_subject(ctx, ctx->cluster->proxies[a->server].row);
+	return rules_words(ctx, ailing_whole(ctx, a), "@", a->store.host->name);
+}
+
+/* A report can be older than a switchover, and those of several hosts arrive one by one. */
+static bool ailing_is_confirmed(struct rule_context *ctx, const struct ailing_group *group)
+{
+	const struct ailment *lead = group->lead;
+	const char *whole = ailing_whole(ctx, lead);
+	/* Unlike the subject, this stays the same as hosts join the group. */
+	const char *key = rules_words(ctx, whole, " ", reason_kind_word(lead->kind->reason));
+	bool is_confirmed = lead->hits_clients ? !ailments_has(lead, AILS_IN_SWITCHOVER)
+					       : ailments_has(lead, AILS_IN_BACKUP);
+	is_confirmed |= ctx->history == NULL || rules_was_reported(ctx, ctx->rule->id, whole);
+	for (size_t i = 0; i < group->count && !is_confirmed; i++)
+		is_confirmed =
+			rules_was_reported(ctx, ctx->rule->id, ailing_part(ctx, group->items[i]));
+	return is_confirmed || rules_settles(ctx, key, SETTLE_MS);
+}
+
+static struct problem *ailing_add_problem(struct rule_context *ctx,
+					  const struct ailing_group *group)
+{
+	const struct ailment *a = group->lead;
+	const char *whole = ailing_whole(ctx, a);
+	const char *host = a->store.host->name;
+	const bool is_whole = group->hosts.count > 1 && rules_added(ctx, whole) == NULL;
+	if (a->server != CLUSTER_NONE) {
+		const size_t backend =
+			ctx->cluster->services[proxy_views_service(ctx, a->server)].backend_row;
+		return proxy_views_add_row(ctx, is_whole ? backend : a->server);
+	}
+	if (a->leaf != CLUSTER_NONE)
+		return is_whole ? rules_add(ctx, THING_RESOURCE, whole)
+				: rules_add_on_node(ctx, whole, host);
+	return rules_add_about(ctx, is_whole ? whole : ailing_part(ctx, a),
+			       (struct thing){ .kind = THING_NODE, .name = host });
+}
+
+static const char *ailing_detail(struct rule_context *ctx, const struct ailment *a)
+{
+	if (ailments_mount(a) != NULL)
+		return rules_words(ctx, ailments_mount(a), " is ", ailments_mount_state(a));
+	if (a->condition != NULL)
+		return condition_text_detail(a->condition, ctx->arena);
+	if (a->kind->reason == REASON_LAGGING)
+		return rules_words(
+			ctx, condition_text_lag(reports_lag(ctx->cluster, a->store), ctx->arena),
+			" behind");
+	return a->primary == NULL ? NULL : rules_words(ctx, "the primary is ", a->primary);
+}
+
+static struct statement ailing_state(struct rule_context *ctx, const struct ailing_group *group)
+{
+	const struct ailment *a = group->lead;
+	const char *label = condition_text_label(a->kind->condition);
+	struct statement said = { .name = group->daemons.items[0],
+				  .also = { group->daemons.items + 1, group->daemons.count - 1 },
+				  .verb = VERB_IS,
+				  .state = text_or(a->kind->state, label) };
+	if (ailments_has(a, AILS_ALL_MEMBERS)) {
+		said.why = rules_words(ctx, text_or(a->kind->cause, label), " on ",
+				       saying_list(&group->hosts, NAMED_MAX, ctx->arena));
+		said.then = ailing_detail(ctx, a);
+		return said;
+	}
+	said.place = group->hosts.items[0];
+	said.also_on = (struct names){ group->hosts.items + 1, group->hosts.count - 1 };
+	/* Each side of a partition names the other. */
+	if (group->hosts.count == 1 || a->kind->reason != REASON_PARTITIONED)
+		said.why = ailing_detail(ctx, a);
+	if (a->kind->code == PROBLEM_DAEMON_CANNOT_WRITE)
+		said.state = group->count == 1 && a->daemon->is_only_log_unwritable
+				     ? "unable to log"
+				     : "unable to write";
+	return said;
+}
+
+static void ailing_add_reason(struct rule_context *ctx, struct problem *p,
+			      const struct ailing_group *group)
+{
+	const struct ailment *a = group->lead;
+	const char *host = a->store.host->name;
+	const char *detail = ailing_detail(ctx, a);
+	const struct reason reason = { .kind = a->kind->reason,
+				       .subject = ailments_mount(a),
+				       .node = group->hosts.count == 1 ? host : NULL,
+				       .name = ailments_name(a) };
+	p->reason = arena_copy(ctx->arena, &reason, 1, sizeof(reason));
+	p->evidence = rules_words(ctx, host, ": ", reason.name);
+	if (a->store.report != NULL)
+		p->evidence =
+			rules_text(ctx, "%s port=%" PRId64, p->evidence, a->store.report->port);
+	p->evidence = rules_words(ctx, p->evidence, " state=", reason_kind_word(reason.kind));
+	if (detail != NULL)
+		p->evidence = rules_words(ctx, p->evidence, " (", detail, ")");
+}
+
+static void ailing_grade(struct rule_context *ctx, struct problem *p, const struct ailment *a)
+{
+	if (a->hits_clients) {
+		struct hop *hop = path_hop(ctx->path, a->hop);
+		hop->losing = a->is_grave ? SEVERITY_CRITICAL : SEVERITY_WARNING;
+		if (hop->state != HOP_DOWN)
+			p->kind = PROBLEM_LESS;
+		grade_by_hop(p, ctx->path, a->hop);
+		return;
+	}
+	const int64_t since_ms = rules_since_ms(ctx, p->id, p->subject);
+	const bool is_backup = ailments_has(a, AILS_IN_BACKUP) &&
+			       (since_ms <= 0 || ctx->now_ms - since_ms < BACKUP_MS);
+	p->kind = PROBLEM_RISK;
+	grade_note(p, is_backup ? GRADE_HARMLESS : GRADE_SERVED);
+}
+
+/* Whether a service is that of an ailing daemon, calls it, or needs its service. */
+static bool ailing_is_needed(const struct path *path, uint32_t service, const struct ailment *a)
+{
+	const uint32_t own =
+		a->server == CLUSTER_NONE
+			? PATH_NONE
+			: path_service(path, path->cluster->proxies[a->server].row->proxy);
+	PATH_FOREACH_LINK (link, path, service) {
+		if (a->hits_clients &&
+		    (link->to == own || path_root_cause(path, link->to) == a->hop))
+			return true;
+	}
+	return service == own &&
+	       (a->hits_clients ||
+		(a->kind->fault == FAULT_NO_DISK && !a->daemon->is_only_log_unwritable &&
+		 duties_is_active(&path->cluster->proxies[a->server])));
+}
+
+/* Slow requests break no hop, and a daemon that only delays them is not down. */
+static void ailing_relate_services(struct rule_context *ctx, const struct ailment *a)
+{
+	struct path *path = ctx->path;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		const struct hop *root = path_hop(path, hop->root);
+		if (!ailing_is_needed(path, *service, a))
+			continue;
+		if (root->kind == HOP_PROBE)
+			path_relate(path,
+				    hops_get(ctx, HOP_BACKEND,
+					     network_of(ctx->cluster)->probes[root->at].service),
+				    NEEDS, a->hop);
+		else if (hop->state != HOP_DOWN)
+			path_relate(path, hops_get(ctx, HOP_BACKEND, hop->name), NEEDS, a->hop);
+	}
+}
+
+static void ailing_relate_peers(struct rule_context *ctx, const struct problem *p)
+{
+	hops_relate(ctx, p->hop, FOLLOWS, HOP_CLUSTER, "");
+	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
+		if (hops_node_has(ctx, i, PROBLEM_NODE_UNCLEAN))
+			path_relate(ctx->path, p->hop, FOLLOWS, hops_node(ctx, i));
+	}
+}
+
+static void ailing_attach(struct rule_context *ctx, struct problem *p, const struct ailment *a)
+{
+	const char *resource = ailing_resource(ctx, a);
+	const char *host = a->store.host->name;
+	rules_concern(ctx, p, THING_NODE, host);
+	hops_attach(ctx, p, a->hop);
+	ailing_relate_services(ctx, a);
+	if (a->server != CLUSTER_NONE && duties_is_declining(&ctx->cluster->proxies[a->server]))
+		hops_attach(ctx, p, hops_get(ctx, HOP_SERVER, ailing_part(ctx, a)));
+	if (resource == NULL)
+		return;
+	hops_relate(ctx, p->hop, FOLLOWS_PRIMARY, HOP_APPLICATION, resource);
+	/* What merely delays writes fails no monitor. */
+	if (path_hop(ctx->path, a->hop)->state != HOP_DOWN)
+		return;
+	const char *guest = bundle_guest(ctx->cluster, pcmk_unit(ctx->pacemaker, a->leaf), host);
+	path_relate(ctx->path, hops_get_instance(ctx, resource, text_or(guest, host)), NEEDS,
+		    a->hop);
+}
+
+static void ailing_report(struct rule_context *ctx, const struct ailing_group *group)
+{
+	struct problem *p = ailing_add_problem(ctx, group);
+	if (p == NULL)
+		return;
+	p->said = ailing_state(ctx, group);
+	ailing_add_reason(ctx, p, group);
+	ailing_grade(ctx, p, group->lead);
+	if (p->about.kind != THING_RESOURCE)
+		rules_concern(ctx, p, THING_RESOURCE, ailing_resource(ctx, group->lead));
+	if (ailments_has(group->lead, AILS_WITH_PEERS))
+		ailing_relate_peers(ctx, p);
+	cures_add(group->lead, &p->steps, ctx->arena);
+	for (size_t i = 0; i < group->count; i++) {
+		ailing_attach(ctx, p, group->items[i]);
+		if (group->items[i]->store.host != group->lead->store.host)
+			cures_add(group->items[i], &p->steps, ctx->arena);
+	}
+}
+
+void rule_ailments(struct rule_context *ctx)
+{
+	const struct ailment *all = ctx->path->ailments.items;
+	bool *is_taken = arena_array(ctx->scratch, ctx->path->ailments.count, sizeof(*is_taken));
+	bool has_changed = false;
+	for (size_t i = 0; i < ctx->path->ailments.count; i++) {
+		if (is_taken[i] || all[i].kind->code != ctx->rule->id)
+			continue;
+		const struct ailing_group group = ailing_gather(ctx, i, is_taken);
+		if (ailing_is_confirmed(ctx, &group)) {
+			ailing_report(ctx, &group);
+			continue;
+		}
+		for (size_t k = 0; k < group.count; k++)
+			path_hop(ctx->path, group.items[k]->hop)->fault = FAULT_NONE;
+		has_changed = true;
+	}
+	if (has_changed)
+		path_solve(ctx->path);
+}
+
+void rule_two_primaries(struct rule_context *ctx)
+{
+	rule_application_class(ctx);
+	if (ctx->run.added == 0)
+		rule_ailments(ctx);
+}
