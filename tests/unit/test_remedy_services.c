@@ -138,7 +138,8 @@ static void a_former_redis_primary_is_never_just_started(void **state)
 		add_redis_failover(b, "lb2", (seen_by & 2) != 0 ? "UP" : "DOWN");
 		assert_site(b, UNIT("80", "noted", "redis-server", "inactive dead"),
 			    about_oak(PROBLEM_SERVER_DOWN),
-			    "repair-database web on oak; service-restart web/oak");
+			    seen_by == 0 ? "repair-database web on oak; service-restart web/oak"
+					 : "repair-database web on oak; !service-restart");
 	}
 }
 
@@ -155,9 +156,8 @@ static void redis_is_just_started_only_if_haproxy_saw_it_as_a_replica(void **sta
 		oak->numbers[HAP_CHKFAIL] = 1;
 		oak->numbers[HAP_LASTCHG] = was_reloaded ? 30 : 600;
 		assert_site(b, units, about_oak(PROBLEM_SERVER_DOWN),
-			    was_reloaded
-				    ? "repair-database web on oak; service-restart web/oak (data)"
-				    : "service-restart web/oak (stops); !repair-database");
+			    was_reloaded ? "repair-database web on oak; !service-restart"
+					 : "service-restart web/oak (stops); !repair-database");
 	}
 }
 

@@ -17,6 +17,7 @@
 #include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/inventory/former_primary.h"
 #include "model/tri.h"
 #include "model/units/restartable.h"
 #include "model/units/services.h"
@@ -377,7 +378,7 @@ static void service_warn_of_data_loss(const struct cluster *cluster, struct plan
 			  "if %s returns as the primary, its replicas lose whatever it has not "
 			  "saved; promote a replica first",
 			  target->node->name);
-	else if (stateful == STATEFUL_SECOND_PRIMARY)
+	else if (former_primary_is_server(cluster, target->server))
 		plan_warn(plan,
 			  "if %s returns as a second primary, the writes that it gets are lost; "
 			  "make sure that it is configured to start as a replica",

@@ -13,6 +13,7 @@
 #include "base/attr.h"
 #include "base/text.h"
 #include "model/cluster.h"
+#include "model/inventory/former_primary.h"
 #include "model/units/restartable.h"
 
 #define RESTART_STEADY_MS ((int64_t)5000)
@@ -116,6 +117,11 @@ static bool restart_check(const struct cluster *cluster, const char *backend, co
 					 "cannot drain the servers of %s: the socket of HAProxy %s "
 					 "needs admin level",
 					 backend, server->instance);
+		if (former_primary_is_server(cluster, server))
+			return error_set(
+				err,
+				"%s/%s may return as a second primary: start it as a replica first",
+				backend, server->row->name);
 		const struct restartable restartable = restartable_judge(cluster, server);
 		if (restartable.answer != RESTARTABLE_UNREPORTED &&
 		    !restartable_check(cluster, server, &restartable, err))

@@ -22,7 +22,7 @@ static const struct ailment_kind conditions[] = {
 	  .condition = STORE_NON_PRIMARY,
 	  .reason = REASON_PARTITIONED,
 	  .fault = FAULT_NO_WRITES,
-	  .traits = AILS_WITH_PEERS | AILS_IN_SWITCHOVER },
+	  .traits = AILS_WITH_PEERS },
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_REJECTING,
 	  .reason = REASON_REJECTING,
@@ -143,15 +143,28 @@ struct ailments_peers {
 	const struct duty *primary; /* another one that accepts writes, or NULL */
 	int64_t paused_percent;
 	bool has_source; /* one may be the primary, writable or not */
+	bool is_complete; /* every host has reported */
 	bool has_writer;
 	bool has_throttler;
 };
+
+static bool ailments_are_all_reported(const struct cluster *c, const struct duty *duty)
+{
+	if (duty->server == CLUSTER_NONE)
+		return network_of(c)->unreported.count == 0;
+	SERVICE_FOREACH_SERVER (server, c, &c->services[c->proxies[duty->server].service - 1]) {
+		if (network_host_of_node(c, server->node) == NULL)
+			return false;
+	}
+	return true;
+}
 
 static struct ailments_peers ailments_survey(const struct cluster *c, const struct vec *duties,
 					     const struct duty *duty)
 {
 	const struct duty *all = duties->items;
 	struct ailments_peers peers = { .first = (size_t)(duty - all) };
+	peers.is_complete = ailments_are_all_reported(c, duty);
 	for (size_t i = 0; duty->store.report != NULL && i < duties->count; i++) {
 		const struct store_report *report = all[i].store.report;
 		if (all[i].level == DUTY_NONE || !duties_are_peers(c, duty, &all[i]))
@@ -273,12 +286,16 @@ static bool ailments_hits_clients(const struct ailment *a, const struct duty *du
 	return duty->level == DUTY_WRITER || (duty->has_clients && !ailments_has(a, AILS_WRITERS));
 }
 
+bool ailments_may_pass(const struct ailment *a)
+{
+	return ailments_has(a, AILS_IN_SWITCHOVER) &&
+	       (a->kind->condition != STORE_READ_ONLY || a->store.report->role != STORE_MEMBER);
+}
+
 static void ailments_add(const struct ailment_kind *kind, const struct duty *duty,
 			 const struct ailments_peers *peers, struct vec *out)
 {
-	if (kind == NULL ||
-	    (duty->is_changing &&
-	     (kind->traits & (AILS_IN_SWITCHOVER | AILS_IN_BACKUP)) == AILS_IN_SWITCHOVER))
+	if (kind == NULL)
 		return;
 	struct ailment a = {
 		.kind = kind,
@@ -290,11 +307,17 @@ static void ailments_add(const struct ailment_kind *kind, const struct duty *dut
 		.server = duty->server,
 		.hop = PATH_NONE,
 	};
+	if (duty->is_changing && ailments_may_pass(&a) && !ailments_has(&a, AILS_IN_BACKUP))
+		return;
 	if (kind->condition != STORE_CONDITION_UNKNOWN)
 		a.condition = reports_condition(duty->store.report, kind->condition);
 	int64_t figure = a.condition == NULL ? 0 : a.condition->figure;
 	if (kind->reason == REASON_FLOW_CONTROL)
 		figure = peers->paused_percent;
+	const enum store_role role =
+		a.store.report == NULL ? STORE_ROLE_UNKNOWN : a.store.report->role;
+	a.may_write = role == STORE_MEMBER ||
+		      (role == STORE_PRIMARY && peers->is_complete && !peers->has_source);
 	a.hits_clients = ailments_hits_clients(&a, duty, peers);
 	a.is_grave = a.hits_clients && !duty->is_inferred &&
 		     (figure >= kind->grave_from ||

@@ -42,6 +42,7 @@ struct ailment {
 	uint32_t hop;
 	bool hits_clients;
 	bool is_grave;
+	bool may_write; /* that is known not to make it a second primary */
 };
 
 /* Appends the ailments of a daemon, at most one for each problem code. They have no hops yet. */
@@ -52,6 +53,9 @@ static inline bool ailments_has(const struct ailment *ailment, enum ailment_trai
 {
 	return (ailment->kind->traits & trait) != 0;
 }
+
+/* Whether a change of roles may explain it. Galera's members have no roles to be read-only in. */
+bool ailments_may_pass(const struct ailment *ailment);
 
 /* "Galera", or the program of another daemon. */
 const char *ailments_name(const struct ailment *ailment);

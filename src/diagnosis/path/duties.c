@@ -37,6 +37,18 @@ static bool duties_may_be_replica(const struct store_report *report)
 	       !duties_is_writable(report);
 }
 
+/* An upstream that is a host name says too little to rule a source out. */
+static bool duties_may_replicate(const struct duty *copy, const struct duty *source)
+{
+	const struct store_report *report = copy->store.report;
+	char key[ADDRESS_KEY_SIZE];
+	if (report->role == STORE_MEMBER)
+		return source->store.report->role == STORE_MEMBER;
+	return report->role == STORE_REPLICA &&
+	       (report->upstream == NULL || !address_key(report->upstream, key) ||
+		facts_has_address(&source->store.host->facts->addresses, report->upstream));
+}
+
 bool duties_are_peers(const struct cluster *c, const struct duty *a, const struct duty *b)
 {
 	if (a->store.report == NULL || b->store.report == NULL)
@@ -46,7 +58,8 @@ bool duties_are_peers(const struct cluster *c, const struct duty *a, const struc
 	if (a->leaf != CLUSTER_NONE && b->leaf != CLUSTER_NONE)
 		return pcmk_unit(c->pacemaker, a->leaf) == pcmk_unit(c->pacemaker, b->leaf);
 	if (a->servers.count == 0 || b->servers.count == 0)
-		return a->store.report->port == b->store.report->port;
+		return a->store.report->port == b->store.report->port &&
+		       (a == b || duties_may_replicate(a, b) || duties_may_replicate(b, a));
 	VEC_FOREACH (const size_t, one, &a->servers) {
 		VEC_FOREACH (const size_t, other, &b->servers) {
 			if (c->proxies[*one].service == c->proxies[*other].service)

@@ -16,7 +16,7 @@
 enum cure_form {
 	CURE_LOOK,
 	CURE_RUN,
-	CURE_OPEN, /* it lets a server accept writes, so there must be no other primary */
+	CURE_OPEN, /* it changes the setting that the condition names, and so lets writes in */
 	CURE_END_SESSION, /* its argument is followed by the session's ID in parentheses */
 	CURE_ASK,
 };
@@ -32,7 +32,7 @@ static const struct cure {
 	{ REASON_READ_ONLY,
 	  CURE_OPEN,
 	  "MySQL",
-	  "turn off read_only, unless it is meant to be a replica",
+	  "turn off read_only",
 	  { "SET GLOBAL read_only = OFF" } },
 	{ REASON_READ_ONLY,
 	  CURE_OPEN,
@@ -40,8 +40,13 @@ static const struct cure {
 	  "turn off default_transaction_read_only",
 	  { "ALTER SYSTEM SET default_transaction_read_only = off", "-c",
 	    "SELECT pg_reload_conf()" } },
+	{ REASON_READ_ONLY,
+	  CURE_ASK,
+	  NULL,
+	  "turn off read-only mode, unless another server is the primary",
+	  { 0 } },
 	{ REASON_REJECTING,
-	  CURE_RUN,
+	  CURE_OPEN,
 	  "MySQL",
 	  "accept queries again",
 	  { "SET GLOBAL wsrep_reject_queries = NONE" } },
@@ -50,6 +55,11 @@ static const struct cure {
 	  "Redis",
 	  "show how many replicas are connected",
 	  { "info", "replication" } },
+	{ REASON_REJECTING,
+	  CURE_ASK,
+	  NULL,
+	  "find out from its log why it is not ready for clients",
+	  { 0 } },
 
 	{ REASON_PARTITIONED,
 	  CURE_LOOK,
@@ -119,7 +129,11 @@ static const struct cure {
 	  "PostgreSQL",
 	  "end the blocking session, which rolls back its transaction",
 	  { "SELECT pg_terminate_backend" } },
-	{ REASON_LOCKED, CURE_ASK, NULL, "end the transaction that holds the lock", { 0 } },
+	{ REASON_LOCKED,
+	  CURE_ASK,
+	  NULL,
+	  "end the blocking transaction, or restore the standby that commits wait for",
+	  { 0 } },
 
 	{ REASON_MEMORY_ALARM,
 	  CURE_LOOK,
@@ -260,7 +274,10 @@ static bool cures_fits(const struct ailment *a, const struct cure *cure)
 		return false;
 	if (cure->form == CURE_END_SESSION)
 		return a->condition->session > 0;
-	return cure->form != CURE_OPEN || a->primary == NULL;
+	if (cure->form != CURE_OPEN)
+		return true;
+	return a->may_write && a->condition->subject != NULL &&
+	       text_has_word(cure->arguments[0], a->condition->subject);
 }
 
 static void cures_add_disk(const struct ailment *a, struct remedy *steps, struct arena *arena)

@@ -10,6 +10,7 @@
 #include "diagnosis/remedy/allow.h"
 #include "diagnosis/remedy/finder.h"
 #include "diagnosis/remedy/inspection.h"
+#include "model/inventory/former_primary.h"
 #include "model/units/stateful.h"
 
 /* The remedy for each kind of root cause. A problem that is not here keeps its rule's advice, unless it is about a service. */
@@ -205,6 +206,31 @@ static void find_assess_act(struct remedy_finder *f, const struct problem *root,
 	step->allow = allow_judge(f, root, step);
 }
 
+/* Leaves the start of a possible former primary to the operator, whichever rule has advised it. */
+static void find_guard_start(struct remedy_finder *f, struct remedy_step *step)
+{
+	const struct cluster *c = f->cluster;
+	const char *name;
+	const char *node;
+	if (step->server != NULL && former_primary_is_server(c, step->server)) {
+		name = step->server->row->proxy;
+		node = c->nodes[step->server->node].name;
+	} else if (step->action == DO_UNIT_START) {
+		name = step->words.items[step->words.count - 1];
+		node = step->target;
+		if (!former_primary_is_unit(c, node, name))
+			return;
+	} else {
+		return;
+	}
+	*step = remedy_manual(MANUAL_REPAIR_DATABASE, name, node,
+			      remedy_text(f,
+					  "make sure that %s on %s is configured as a replica, and "
+					  "only then start it: it may have been the primary",
+					  name, node));
+	step->goal = GOAL_PROBLEM_GONE;
+}
+
 /* An action is repeated only after an operator has done something. */
 static void find_drop_repeated(struct remedy *steps)
 {
@@ -309,6 +335,8 @@ static void find_complete(struct remedy_finder *f, size_t problem, const struct 
 		find_remedy(f);
 	}
 	inspection_drop_useless(f->cluster, p);
+	for (size_t i = 0; i < p->steps.count; i++)
+		find_guard_start(f, &p->steps.items[i]);
 	find_drop_repeated(&p->steps);
 	for (size_t i = 0; i < p->steps.count; i++) {
 		if (p->steps.items[i].kind == REMEDY_ACT)

@@ -115,12 +115,6 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 				       "if %s was the primary, promote a replica first: after a "
 				       "restart, the replicas would copy its old data",
 				       server->node));
-	else if (server->stateful == STATEFUL_SECOND_PRIMARY)
-		remedy_ask(f, MANUAL_REPAIR_DATABASE, server->proxy->row->proxy, server->node,
-			   remedy_text(f,
-				       "make sure that %s is configured to start as a replica: it "
-				       "may have been the primary",
-				       server->node));
 	struct remedy_step *step = remedy_do(f, DO_SERVICE_RESTART, server->name);
 	step->text =
 		remedy_text(f, "%s %s on %s", is_stopped ? "start" : "restart",

@@ -107,8 +107,8 @@ static bool ailing_is_confirmed(struct rule_context *ctx, const struct ailing_gr
 	const char *whole = ailing_whole(ctx, lead);
 	/* Unlike the subject, this stays the same as hosts join the group. */
 	const char *key = rules_words(ctx, whole, " ", reason_kind_word(lead->kind->reason));
-	bool is_confirmed = lead->hits_clients ? !ailments_has(lead, AILS_IN_SWITCHOVER)
-					       : ailments_has(lead, AILS_IN_BACKUP);
+	bool is_confirmed =
+		lead->hits_clients ? !ailments_may_pass(lead) : ailments_has(lead, AILS_IN_BACKUP);
 	is_confirmed |= ctx->history == NULL || rules_was_reported(ctx, ctx->rule->id, whole);
 	for (size_t i = 0; i < group->count && !is_confirmed; i++)
 		is_confirmed =
@@ -248,8 +248,16 @@ static void ailing_relate_services(struct rule_context *ctx, const struct ailmen
 	}
 }
 
-static void ailing_relate_peers(struct rule_context *ctx, const struct problem *p)
+static void ailing_relate_peers(struct rule_context *ctx, const struct problem *p,
+				const struct ailment *a)
 {
+	/* If no session blocks them, commits may be waiting for a standby. */
+	const bool awaits_standby =
+		a->kind->condition == STORE_BLOCKED && a->condition->session == 0;
+	if (!awaits_standby && !ailments_has(a, AILS_WITH_PEERS))
+		return;
+	if (awaits_standby || a->kind->code == PROBLEM_REPLICA_BEHIND)
+		hops_relate(ctx, p->hop, FOLLOWS, HOP_RESOURCE, ailing_resource(ctx, a));
 	hops_relate(ctx, p->hop, FOLLOWS, HOP_CLUSTER, "");
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
 		if (hops_node_has(ctx, i, PROBLEM_NODE_UNCLEAN))
@@ -264,8 +272,6 @@ static void ailing_attach(struct rule_context *ctx, struct problem *p, const str
 	rules_concern(ctx, p, THING_NODE, host);
 	hops_attach(ctx, p, a->hop);
 	ailing_relate_services(ctx, a);
-	if (a->server != CLUSTER_NONE && duties_is_declining(&ctx->cluster->proxies[a->server]))
-		hops_attach(ctx, p, hops_get(ctx, HOP_SERVER, ailing_part(ctx, a)));
 	if (resource == NULL)
 		return;
 	hops_relate(ctx, p->hop, FOLLOWS_PRIMARY, HOP_APPLICATION, resource);
@@ -287,8 +293,7 @@ static void ailing_report(struct rule_context *ctx, const struct ailing_group *g
 	ailing_grade(ctx, p, group->lead);
 	if (p->about.kind != THING_RESOURCE)
 		rules_concern(ctx, p, THING_RESOURCE, ailing_resource(ctx, group->lead));
-	if (ailments_has(group->lead, AILS_WITH_PEERS))
-		ailing_relate_peers(ctx, p);
+	ailing_relate_peers(ctx, p, group->lead);
 	cures_add(group->lead, &p->steps, ctx->arena);
 	for (size_t i = 0; i < group->count; i++) {
 		ailing_attach(ctx, p, group->items[i]);

@@ -191,7 +191,7 @@
 	  "flow control pauses it less than 80% of the time. A Galera donor is a warning if it " \
 	  "gets writes, or after two hours.") \
 	X(rule_ailments, PROBLEM_REPLICA_BEHIND, SEVERITY_WARNING, PROBLEM_RISK, "REPLICA LAGS", \
-	  "A replica has stopped replicating, or stays at least 5 seconds or 16 MiB behind.") \
+	  "A replica has stopped replicating, or stays at least 4 seconds or 16 MiB behind.") \
 	X(rule_ailments, PROBLEM_DAEMON_CANNOT_WRITE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "CANNOT WRITE", \
 	  "A daemon that a service uses has files on a full or read-only file system. This is a " \

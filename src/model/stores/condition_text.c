@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/size.h"
 #include "base/text.h"
 
@@ -59,6 +60,8 @@ const char *condition_text_detail(const struct store_condition *condition, struc
 	const int64_t figure = condition->figure;
 	if (condition->kind == STORE_PARTITIONED && subject != NULL)
 		return arena_printf(arena, "cut off from %s", subject);
+	if (same_text(subject, "read_only"))
+		return NULL;
 	if (figure <= 0)
 		return subject;
 	switch (condition->kind) {

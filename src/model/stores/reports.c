@@ -12,7 +12,7 @@
 #include "model/names.h"
 #include "model/profile.h"
 
-#define BEHIND_SECONDS 5
+#define BEHIND_SECONDS 4
 #define BEHIND_BYTES   (16 << 20)
 
 bool reports_next(const struct cluster *cluster, struct hosted_store *store)

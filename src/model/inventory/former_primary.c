@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/inventory/former_primary.h"
+
+#include "base/same.h"
+#include "model/stores/reports.h"
+#include "model/units/services.h"
+#include "model/units/stateful.h"
+
+static bool former_primary_is_successor(const struct store_report *report)
+{
+	return report != NULL && report->role == STORE_PRIMARY &&
+	       reports_condition(report, STORE_READ_ONLY) == NULL;
+}
+
+bool former_primary_is_server(const struct cluster *c, const struct cluster_proxy *server)
+{
+	const enum stateful stateful = stateful_judge_server(c, server);
+	if (stateful < STATEFUL_YES || stateful == STATEFUL_SECOND_PRIMARY)
+		return stateful == STATEFUL_SECOND_PRIMARY;
+	/* Patroni decides the role before it starts its server. */
+	const struct node_service *unit = service_behind(c, server);
+	if (!service_is_down(unit) || profile_child_of_unit(unit->unit) != NULL)
+		return false;
+	const struct cluster_service *s = &c->services[server->service - 1];
+	/* For a check by string, stateful_judge_server() knows the role in which it stopped. */
+	const bool selects_primary = s->purpose == PURPOSE_PRIMARY && !s->is_checked_by_string;
+	SERVICE_FOREACH_SERVER (other, c, s) {
+		const bool stands_in = hap_is_backup(other->row) && !other->spare &&
+				       !hap_is_backup(server->row) &&
+				       s->purpose != PURPOSE_REPLICAS;
+		if (other != server && (selects_primary || stands_in) &&
+		    former_primary_is_successor(reports_of_server(c, other).report))
+			return true;
+	}
+	return false;
+}
+
+bool former_primary_is_unit(const struct cluster *c, const char *host, const char *unit)
+{
+	const struct profile *profile = profile_of_unit(unit);
+	if (profile == NULL || profile_of_manager(unit) != NULL ||
+	    stateful_is_declared_safe(c, unit))
+		return false;
+	REPORTS_FOREACH (store, c) {
+		if (same_text(store.report->profile, profile->name) &&
+		    !same_text(store.host->name, host) && former_primary_is_successor(store.report))
+			return true;
+	}
+	return false;
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Whether a database that is down may come back as a primary beside its successor. Only its own
+ * configuration decides that, so no step or job starts it. Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+
+struct cluster;
+struct cluster_proxy;
+
+bool former_primary_is_server(const struct cluster *cluster, const struct cluster_proxy *server);
+
+/* The same for a unit that clients reach without HAProxy. */
+bool former_primary_is_unit(const struct cluster *cluster, const char *host, const char *unit);

@@ -1,0 +1,422 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Databases that are running and do not work, from their hosts' reports to problems and steps. */
+
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/text.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/path/graph.h"
+#include "model/reason.h"
+#include "support/judge.h"
+#include "support/next_steps.h"
+#include "support/remedies.h"
+#include "support/site.h"
+#include "support/test.h"
+
+#define STORE(lines, profile, port, role) \
+	SITE_DAEMON(lines, "* " port) "store " profile " * " port " checked " role "\n"
+#define MYSQL(role)          STORE("", "MySQL", "3306", role)
+#define GALERA               MYSQL("member")
+#define REDIS(role)          STORE("", "Redis", "6379", role)
+#define PG_WITH(lines, role) STORE("resource pg\n" lines, "PostgreSQL", "5432", role)
+#define PG(role)             PG_WITH("", role)
+#define RABBIT               STORE("container mq podman\n", "RabbitMQ", "5672", "member")
+#define CALLS_RABBIT         "call * 5000 10.0.0.1 5672 20000\n"
+#define API(lines)           SITE_DAEMON(lines, "* 5000")
+
+#define HAS(kind, subject, figure) "condition " kind " " subject " " figure " 0 \n"
+#define IS(kind)                   HAS(kind, "", "0")
+#define READ_ONLY                  HAS("read-only", "read_only", "0")
+
+static struct builder *api_new(bool is_up)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_haproxy(b, "lb1");
+	for (int i = 0; i < 2; i++) {
+		struct hap_row *row = builder_row(b, HAP_SERVER, "api", i == 0 ? "n1" : "n2",
+						  is_up ? "UP" : "DOWN");
+		row->texts[HAP_ADDR] = i == 0 ? "10.0.0.1:5000" : "10.0.0.2:5000";
+		row->texts[HAP_CHECK_STATUS] = is_up ? "L7OK" : "L7STS";
+	}
+	builder_row(b, HAP_BACKEND, "api", "BACKEND", is_up ? "UP" : "DOWN");
+	return b;
+}
+
+/* n2 is the backup of n1. The first `down` of them fail their checks. */
+static struct builder *add_pair(struct builder *b, const char *first, const char *second, int down)
+{
+	for (int i = 0; i < 2; i++) {
+		struct hap_row *row = builder_row(b, HAP_SERVER, "db", i == 0 ? "n1" : "n2",
+						  i < down ? "DOWN" : "UP");
+		row->texts[HAP_ADDR] = i == 0 ? first : second;
+		row->numbers[HAP_BCK] = i;
+		row->numbers[HAP_SCUR] = 0;
+	}
+	builder_row(b, HAP_BACKEND, "db", "BACKEND", down == 2 ? "DOWN" : "UP");
+	return b;
+}
+
+static struct builder *mysql_new(int down)
+{
+	return add_pair(api_new(down < 2), "10.0.0.1:3306", "10.0.0.2:3306", down);
+}
+
+static struct builder *mysql_site(void)
+{
+	return mysql_new(0);
+}
+
+static struct builder *redis_site(void)
+{
+	return add_pair(api_new(true), "10.0.0.1:6379", "10.0.0.2:6379", 0);
+}
+
+static struct builder *api_site(void)
+{
+	return api_new(true);
+}
+
+static struct builder *pool_site(void)
+{
+	struct builder *b = api_new(true);
+	site_backend(b, "reports", "10.0.0.1:3306", "10.0.0.2:3306");
+	return b;
+}
+
+/* PostgreSQL behind only a VIP. */
+static struct builder *pg_new(enum pcmk_role first)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "pg-clone", NULL);
+	clone->promotable = TRI_TRUE;
+	builder_run(b, site_resource(b, clone, "pg", "ocf:site:db", NULL), first, "n1");
+	builder_run(b, site_resource(b, clone, "pg", "ocf:site:db", NULL), PCMK_ROLE_UNPROMOTED,
+		    "n2");
+	site_resource(b, NULL, "vip", "ocf:heartbeat:IPaddr2", "n1");
+	site_resource(b, NULL, "fence", "stonith:fence_xvm", "n1");
+	builder_cib(b,
+		    "<resources><master id='pg-clone'>"
+		    "<primitive id='pg' class='ocf' provider='site' type='db'/></master>"
+		    "<primitive id='fence' class='stonith' type='fence_xvm'/>"
+		    "<primitive id='vip' class='ocf' provider='heartbeat' type='IPaddr2'>"
+		    "<instance_attributes id='a'><nvpair id='ip' name='ip' value='10.0.0.1'/>"
+		    "</instance_attributes></primitive></resources><constraints>"
+		    "<rsc_colocation id='c' rsc='vip' with-rsc='pg-clone' with-rsc-role='Master' "
+		    "score='INFINITY'/></constraints>");
+	return b;
+}
+
+static struct builder *pg_site(void)
+{
+	return pg_new(PCMK_ROLE_PROMOTED);
+}
+
+static struct judged judge(struct builder *b, const char *n1, const char *n2)
+{
+	struct judged judged = judge_snapshot(site_snapshot(b, n1, n2, NULL));
+	assert_next_steps(judged.cluster, judged.problems);
+	return judged;
+}
+
+/* The root causes above a notice, as "SEVERITY SUBJECT REASON: TEXT". None has a step for holter. */
+static void assert_roots(const struct judged *judged, const char *expected)
+{
+	struct bytes text = { 0 };
+	for (size_t i = 0; i < judged->problems->count; i++) {
+		const struct problem *p = problem_with_steps(&judged->problems->items[i]);
+		for (size_t k = 0; k < p->steps.count; k++)
+			assert_int_not_equal(p->steps.items[k].kind, REMEDY_ACT);
+		if (p->cause != PROBLEM_NO_CAUSE || p->severity < SEVERITY_WARNING)
+			continue;
+		assert_true(p->steps.count > 0);
+		bytes_printf(&text, "%s %s %s: %s", severity_name(p->severity), p->subject,
+			     p->reason == NULL ? p->code : reason_kind_word(p->reason->kind),
+			     p->text);
+	}
+	assert_string_equal(text_or(text.data, ""), expected);
+	bytes_done(&text);
+}
+
+static enum hop_state state_of(const struct judged *judged, const char *service)
+{
+	const struct path *path = judged->problems->path;
+	return path_hop(path, path_service(path, service))->state;
+}
+
+struct situation {
+	struct builder *(*site)(void);
+	const char *n1;
+	const char *n2;
+	const char *expected;
+};
+
+static void assert_situations(const struct situation *rows, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		struct judged judged = judge(rows[i].site(), rows[i].n1, rows[i].n2);
+		assert_roots(&judged, rows[i].expected);
+		judged_done(&judged);
+	}
+}
+
+static void galera_is_judged_by_who_gets_the_writes(void **state)
+{
+	static const struct situation rows[] = {
+		{ mysql_site, GALERA READ_ONLY, GALERA READ_ONLY,
+		  "critical db read-only: Galera is read-only on n1 and n2" },
+		{ mysql_site, GALERA, GALERA READ_ONLY,
+		  "warning db/n2 read-only: Galera is read-only on n2" },
+		{ mysql_site, GALERA IS("rejecting-queries"), GALERA,
+		  "critical db/n1 rejecting-queries: Galera is rejecting queries on n1" },
+		{ mysql_site, GALERA HAS("non-primary", "", "1"), GALERA,
+		  "critical db/n1 partitioned: Galera is non-Primary on n1: cluster size 1" },
+		{ mysql_site, GALERA IS("donor"), GALERA,
+		  "warning db/n1 donor: Galera is a donor or desynced on n1" },
+		{ mysql_site, GALERA HAS("flow-control", "", "100"), GALERA IS("throttling"),
+		  "critical db/n2 flow-control: Galera is pausing writes: flow control for the "
+		  "member on n2" },
+		{ mysql_site, GALERA HAS("flow-control", "", "50"), NULL,
+		  "warning db/n1 flow-control: Galera is paused by flow control on n1: 50% of the "
+		  "time" },
+		{ mysql_site, GALERA HAS("connections-full", "max_connections", "20"), GALERA,
+		  "critical db/n1 connections-full: Galera is out of connections on n1: "
+		  "max_connections is 20" },
+	};
+	assert_situations(rows, ARRAY_SIZE(rows));
+}
+
+static void a_replica_that_falls_behind_is_a_warning(void **state)
+{
+	static const struct situation rows[] = {
+		{ mysql_site, MYSQL("primary"),
+		  MYSQL("replica") READ_ONLY HAS("replication-stopped", "SQL", "1062"),
+		  "warning db/n2 not-replicating: MySQL is not replicating on n2: SQL: error "
+		  "1062" },
+		{ mysql_site, MYSQL("primary"), MYSQL("replica") "lag-seconds 32\n",
+		  "warning db/n2 lagging: MySQL is lagging on n2: 32s behind" },
+		{ redis_site, REDIS("primary"), REDIS("replica") IS("replication-stopped"),
+		  "warning db/n2 not-replicating: Redis is not replicating on n2" },
+		{ redis_site, REDIS("primary") "follower 10.0.0.2 6379 16 0\n", REDIS("replica"),
+		  "warning db/n2 lagging: Redis is lagging on n2: 16s behind" },
+		{ pg_site, PG("primary") "follower 10.0.0.2 0 8 64\n", PG("replica"),
+		  "warning pg@n2 lagging: PostgreSQL is lagging on n2: 8s behind" },
+	};
+	assert_situations(rows, ARRAY_SIZE(rows));
+}
+
+static void an_alarm_on_any_member_blocks_all_publishers(void **state)
+{
+	static const struct situation rows[] = {
+		{ api_site, RABBIT CALLS_RABBIT, RABBIT IS("disk-alarm"),
+		  "critical RabbitMQ@n2 disk-alarm: RabbitMQ is blocking publishers: disk alarm on "
+		  "n2" },
+		{ api_site, RABBIT IS("memory-alarm") CALLS_RABBIT, RABBIT,
+		  "critical RabbitMQ@n1 memory-alarm: RabbitMQ is blocking publishers: memory "
+		  "alarm on n1" },
+		{ api_site, RABBIT HAS("partitioned", "rabbit@n2", "1") CALLS_RABBIT,
+		  RABBIT HAS("partitioned", "rabbit@n1", "1"),
+		  "critical RabbitMQ partitioned: RabbitMQ is partitioned on n1 and n2" },
+	};
+	assert_situations(rows, ARRAY_SIZE(rows));
+}
+
+static void redis_fails_its_writers(void **state)
+{
+	static const struct situation rows[] = {
+		{ redis_site, REDIS("primary") IS("out-of-memory"), REDIS("replica"),
+		  "critical db/n1 out-of-memory: Redis is out of memory on n1" },
+		{ redis_site, REDIS("primary") IS("cannot-save"), REDIS("replica"),
+		  "critical db/n1 cannot-save: Redis is unable to save on n1" },
+		{ redis_site, REDIS("primary") IS("save-failing"), REDIS("replica"),
+		  "warning db/n1 cannot-save: Redis is failing to save on n1" },
+		{ redis_site, REDIS("replica"), REDIS("primary"),
+		  "critical db/n1 wrong-role: Redis is getting writes as a read-only replica on "
+		  "n1: the primary is n2" },
+	};
+	assert_situations(rows, ARRAY_SIZE(rows));
+}
+
+static void postgresql_is_judged_without_haproxy(void **state)
+{
+	static const struct situation rows[] = {
+		{ pg_site, PG("primary") IS("connections-full"), PG("replica"),
+		  "critical pg@n1 connections-full: PostgreSQL is out of connections on n1" },
+		{ pg_site, PG("primary") "condition sessions-blocked active 4 77 app\n",
+		  PG("replica"),
+		  "critical pg@n1 locked: PostgreSQL is blocked by a lock on n1: 4 waiting for "
+		  "session 77 of app, active" },
+		{ pg_site, PG("primary") HAS("sessions-blocked", "", "1"), PG("replica"),
+		  "warning pg@n1 locked: PostgreSQL is blocked by a lock on n1: 1 waiting" },
+		{ pg_site, PG("primary") IS("read-only"), PG("replica") IS("read-only"),
+		  "critical pg@n1 read-only: PostgreSQL is read-only on n1" },
+		{ pg_site, PG("replica"), PG("replica"),
+		  "critical pg@n1 wrong-role: PostgreSQL is getting writes as a read-only replica "
+		  "on n1" },
+		{ pg_site, PG("primary"), PG("primary"),
+		  "warning pg@n2 wrong-role: PostgreSQL is a second primary on n2: the primary is "
+		  "n1" },
+	};
+	assert_situations(rows, ARRAY_SIZE(rows));
+}
+
+static void a_full_disk_is_critical_under_the_data_of_a_writer(void **state)
+{
+	static const struct situation rows[] = {
+		{ pg_site, PG_WITH("unwritable /srv full 0\n", "primary"), PG("replica"),
+		  "critical pg@n1 disk-full: PostgreSQL is unable to write on n1: /srv is full" },
+		{ pg_site, PG_WITH("unwritable /var/log full 1\n", "primary"), PG("replica"),
+		  "warning pg@n1 disk-full: PostgreSQL is unable to log on n1: /var/log is full" },
+		{ api_site, API("unwritable /srv read-only 0\n"), API(""),
+		  "warning api/n1 storage-error: d is unable to write on n1: /srv is read-only" },
+		{ redis_site,
+		  STORE("unwritable /srv no-inodes 0\n", "Redis", "6379", "primary")
+			  IS("cannot-save"),
+		  REDIS("replica"),
+		  "critical db/n1 cannot-save: Redis is unable to save on n1: /srv is out of "
+		  "inodes" },
+	};
+	assert_situations(rows, ARRAY_SIZE(rows));
+}
+
+static void ordinary_life_is_quiet(void **state)
+{
+	static const struct situation rows[] = {
+		{ mysql_site, GALERA, GALERA IS("donor"), "" },
+		{ mysql_site, GALERA IS("of-a-later-release"), NULL, "" },
+		{ mysql_site, MYSQL("primary"), MYSQL("replica") READ_ONLY "lag-seconds 2\n", "" },
+		{ mysql_site, MYSQL("replica"), MYSQL("replica"), "" },
+		{ pool_site, MYSQL("replica") READ_ONLY, MYSQL("unknown") READ_ONLY, "" },
+		{ redis_site, REDIS("primary"), REDIS("primary"), "" },
+		{ pg_site, PG("primary"), PG("replica") IS("read-only"), "" },
+		{ api_site, RABBIT IS("disk-alarm"), REDIS("primary") IS("out-of-memory"), "" },
+		{ api_site, SITE_DAEMON("unwritable / full 0\n", "* 22"), "", "" },
+	};
+	assert_situations(rows, ARRAY_SIZE(rows));
+}
+
+static void a_donor_that_its_check_takes_out_is_a_notice(void **state)
+{
+	struct judged judged = judge(mysql_new(1), GALERA IS("donor"), GALERA);
+	assert_roots(&judged, "");
+	assert_judged(&judged, PROBLEM_DATABASE_IMPAIRED, SEVERITY_INFO, "donor");
+	judged_done(&judged);
+}
+
+static void failing_apis_are_effects_and_share_the_steps(void **state)
+{
+	struct judged judged = judge(api_new(false), RABBIT CALLS_RABBIT, RABBIT IS("disk-alarm"));
+	assert_roots(&judged, "critical RabbitMQ@n2 disk-alarm: RabbitMQ is blocking publishers: "
+			      "disk alarm on n2; api is probably failing as a result");
+	assert_string_equal(problem_command(judged_find(&judged, "backend-down", "api")),
+			    "ssh n2 podman exec --user=root mq rabbitmqctl status");
+	judged_done(&judged);
+	judged = judge(mysql_new(2), GALERA READ_ONLY, GALERA READ_ONLY);
+	assert_roots(&judged, "critical db read-only: Galera is read-only on n1 and n2; api is "
+			      "probably failing as a result");
+	judged_done(&judged);
+}
+
+static void a_service_is_down_with_its_writer(void **state)
+{
+	struct judged judged = judge(mysql_site(), GALERA READ_ONLY, GALERA);
+	assert_int_equal(state_of(&judged, "db"), HOP_DOWN);
+	judged_done(&judged);
+	judged = judge(pg_site(), PG("primary") IS("read-only"), PG("replica"));
+	assert_int_equal(state_of(&judged, "vip"), HOP_DOWN);
+	judged_done(&judged);
+}
+
+static void a_failed_monitor_is_an_effect(void **state)
+{
+	struct builder *b = pg_site();
+	builder_failure(b, "pg", "monitor", "n1", 10, 1);
+	struct judged judged = judge(b, PG("primary") IS("connections-full"), PG("replica"));
+	assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), 1);
+	assert_int_equal(problem_effects_end(judged.problems, 0), 2);
+	judged_done(&judged);
+}
+
+static void a_replica_without_a_primary_is_not_blamed(void **state)
+{
+	struct judged judged = judge(pg_new(PCMK_ROLE_UNPROMOTED), PG("replica"),
+				     PG("replica") IS("replication-stopped"));
+	assert_no_problem(&judged, "replica-behind");
+	judged_done(&judged);
+}
+
+static void a_report_from_before_a_switchover_is_waited_out(void **state)
+{
+	struct history *history = history_new();
+	struct judged judged = { 0 };
+	for (int s = 0; s <= 10; s += 2) {
+		const char *n1 = s == 0 ? REDIS("primary") : REDIS("replica");
+		judge_poll(&judged, history,
+			   site_snapshot(redis_site(), n1, REDIS("primary"), NULL), s);
+		assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), s >= 8);
+		assert_int_equal(state_of(&judged, "db"), s >= 8 ? HOP_DOWN : HOP_OK);
+	}
+	judged_done(&judged);
+	history_free(history);
+}
+
+static void no_command_makes_a_second_server_writable(void **state)
+{
+	static const char *const rows[][2] = {
+		{ MYSQL("replica") READ_ONLY, "run-command; repair-database" },
+		{ MYSQL("primary"), "inspect; repair-database" },
+		{ MYSQL("unknown"), "repair-database" },
+		{ NULL, "repair-database" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct judged judged = judge(mysql_site(), MYSQL("primary") READ_ONLY, rows[i][0]);
+		assert_steps(judge_first(&judged, PROBLEM_DATABASE_IMPAIRED), rows[i][1]);
+		judged_done(&judged);
+	}
+}
+
+static void no_step_starts_a_former_primary(void **state)
+{
+	static const char *const rows[][2] = {
+		{ MYSQL("primary"), "repair-database" },
+		{ GALERA, "do service-restart db/n1 (stops)" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct snapshot *snapshot = site_snapshot(mysql_new(1), "", rows[i][0], NULL);
+		remedies_add_units(snapshot, "n1",
+				   "service 10.0.0.1:3306\nfound noted\nunit "
+				   "mariadb.service\nstate inactive dead\n");
+		struct judged judged = judge_snapshot(snapshot);
+		assert_steps(judge_first(&judged, PROBLEM_SERVER_DOWN), rows[i][1]);
+		judged_done(&judged);
+	}
+	struct judged judged = judge(
+		api_site(),
+		"listener mariadb.service * 3306 stopped 0 0 0\ncall * 5000 10.0.0.1 3306 20000\n",
+		MYSQL("primary"));
+	assert_steps(judge_first(&judged, PROBLEM_UNIT_DOWN), "repair-database");
+	judged_done(&judged);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(galera_is_judged_by_who_gets_the_writes),
+		cmocka_unit_test(a_replica_that_falls_behind_is_a_warning),
+		cmocka_unit_test(an_alarm_on_any_member_blocks_all_publishers),
+		cmocka_unit_test(redis_fails_its_writers),
+		cmocka_unit_test(postgresql_is_judged_without_haproxy),
+		cmocka_unit_test(a_full_disk_is_critical_under_the_data_of_a_writer),
+		cmocka_unit_test(ordinary_life_is_quiet),
+		cmocka_unit_test(a_donor_that_its_check_takes_out_is_a_notice),
+		cmocka_unit_test(failing_apis_are_effects_and_share_the_steps),
+		cmocka_unit_test(a_service_is_down_with_its_writer),
+		cmocka_unit_test(a_failed_monitor_is_an_effect),
+		cmocka_unit_test(a_replica_without_a_primary_is_not_blamed),
+		cmocka_unit_test(a_report_from_before_a_switchover_is_waited_out),
+		cmocka_unit_test(no_command_makes_a_second_server_writable),
+		cmocka_unit_test(no_step_starts_a_former_primary),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
