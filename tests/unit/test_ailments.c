@@ -33,7 +33,7 @@
 static struct builder *api_new(bool is_up)
 {
 	struct builder *b = builder_members("n1", "n2", NULL);
-	builder_haproxy(b, "lb1");
+	builder_haproxy(b, "lb1")->idle_percent = 100;
 	for (int i = 0; i < 2; i++) {
 		struct hap_row *row = builder_row(b, HAP_SERVER, "api", i == 0 ? "n1" : "n2",
 						  is_up ? "UP" : "DOWN");
@@ -354,7 +354,9 @@ static void a_report_from_before_a_switchover_is_waited_out(void **state)
 		const char *n1 = s == 0 ? REDIS("primary") : REDIS("replica");
 		judge_poll(&judged, history,
 			   site_snapshot(redis_site(), n1, REDIS("primary"), NULL), s);
-		assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), s >= 8);
+		assert_roots(&judged, s < 8 ? ""
+					    : "critical db/n1 wrong-role: Redis is getting writes "
+					      "as a read-only replica on n1: the primary is n2");
 		assert_int_equal(state_of(&judged, "db"), s >= 8 ? HOP_DOWN : HOP_OK);
 	}
 	judged_done(&judged);

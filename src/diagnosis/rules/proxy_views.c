@@ -235,6 +235,23 @@ static const char *proxy_views_find_stopped(const struct rule_context *ctx, size
 	return placement_role(c, resource, node) == PCMK_ROLE_STOPPED ? id : NULL;
 }
 
+/* The hop of the reported ailment because of which a server fails its check, or PATH_NONE. */
+static uint32_t proxy_views_find_ailment(const struct rule_context *ctx, size_t row)
+{
+	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
+	VEC_FOREACH (const struct ailment, a, &ctx->path->ailments) {
+		if (a->server == CLUSTER_NONE || path_has_fault(ctx->path, a->hop, FAULT_NONE) ||
+		    !duties_is_declining(server))
+			continue;
+		/* It has a row in each HAProxy. */
+		const struct cluster_proxy *ailing = &ctx->cluster->proxies[a->server];
+		if (ailing->node == server->node &&
+		    same_text(ailing->row->texts[HAP_ADDR], server->row->texts[HAP_ADDR]))
+			return a->hop;
+	}
+	return PATH_NONE;
+}
+
 struct problem *proxy_views_add_proxy(struct rule_context *ctx, const struct cluster_proxy *proxy)
 {
 	if (proxy_views_is_outdated(ctx, proxy))
@@ -247,9 +264,9 @@ struct problem *proxy_views_add_proxy(struct rule_context *ctx, const struct clu
 	if (p == NULL)
 		return NULL;
 	p->haproxy = proxy->instance;
+	path_relate(ctx->path, p->hop, RUNS_IN, proxy_views_find_ailment(ctx, row));
 	if (about.kind == THING_SERVER)
 		hops_relate(ctx, p->hop, NEEDS, HOP_RESOURCE, proxy_views_find_stopped(ctx, row));
-	path_relate(ctx->path, hop, RUNS_IN, proxy_views_find_ailment(ctx, row));
 	else if (about.kind != THING_BACKEND)
 		hops_relate(ctx, p->hop, PART_OF, HOP_HAPROXY, proxy->instance);
 	return p;
@@ -325,23 +342,6 @@ bool proxy_views_is_unreachable(const struct rule_context *ctx, size_t row)
 			PROBLEM_SERVER_UNREACHABLE);
 }
 
-/* The hop of the reported ailment because of which a server fails its check, or PATH_NONE. */
-static uint32_t proxy_views_find_ailment(const struct rule_context *ctx, size_t row)
-{
-	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
-	VEC_FOREACH (const struct ailment, a, &ctx->path->ailments) {
-		if (a->server == CLUSTER_NONE || path_has_fault(ctx->path, a->hop, FAULT_NONE) ||
-		    !duties_is_declining(server))
-			continue;
-		/* It has a row in each HAProxy. */
-		const struct cluster_proxy *ailing = &ctx->cluster->proxies[a->server];
-		if (ailing->node == server->node &&
-		    same_text(ailing->row->texts[HAP_ADDR], server->row->texts[HAP_ADDR]))
-			return a->hop;
-	}
-	return PATH_NONE;
-}
-
 bool proxy_views_is_explained(const struct rule_context *ctx, size_t row)
 {
 	return hops_node_has(ctx, ctx->cluster->proxies[row].node, ANY_NODE_EMPTIED,
@@ -358,6 +358,7 @@ void proxy_views_relate_server(struct rule_context *ctx, uint32_t hop, size_t ro
 		hops_relate(ctx, hop, NEEDS, HOP_SERVER,
 			    proxy_views_server_subject(ctx, server->row));
 	hops_relate(ctx, hop, NEEDS, HOP_RESOURCE, proxy_views_find_stopped(ctx, row));
+	path_relate(ctx->path, hop, RUNS_IN, proxy_views_find_ailment(ctx, row));
 }
 
 void proxy_views_relate_return(struct rule_context *ctx, uint32_t hop, size_t row)
