@@ -54,8 +54,6 @@ struct history *history_new(void)
 /* The rows and processes of HAProxy. Most rows have the index that they had the last time, so that only the others are
  * looked up by name. */
 
-/* Separates the parts of a row's key. */
-
 /* Frees what a row owns besides its key. */
 static void history_row_done(struct history_row *row)
 {

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 
+/* Separates the parts of a row's key. */
 #define KEY_GAP '\x1f'
 
 char *history_row_key(const char *instance, const struct hap_row *row)

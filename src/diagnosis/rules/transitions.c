@@ -223,6 +223,12 @@ static void transitions_describe_comeback(struct rule_context *ctx, struct probl
 	p->since_ms = back->fenced_ms;
 }
 
+static bool transitions_was_missed(const struct rule_context *ctx, const char *node)
+{
+	return ctx->history != NULL && (rules_was_reported(ctx, PROBLEM_NODE_OFFLINE, node) ||
+					rules_was_reported(ctx, PROBLEM_NODE_RECOVERING, node));
+}
+
 static void transitions_check_node(struct rule_context *ctx, const struct cluster_node *node)
 {
 	const struct running_transition *t = ctx->work.transition;
@@ -238,7 +244,8 @@ static void transitions_check_node(struct rule_context *ctx, const struct cluste
 	if (!is_trigger && !back.is_recent)
 		return;
 	/* A node that is merely joining is no problem, unless holter knows that it was gone. */
-	if (back.fenced_ms < 0 && ctx->history == NULL && rules_is_joining(ctx, node))
+	if (back.fenced_ms < 0 && !transitions_was_missed(ctx, node->name) &&
+	    rules_is_joining(ctx, node))
 		return;
 	size_t first = 0;
 	while (first < ctx->count && !transitions_is_aftermath(ctx, &ctx->items[first], &back))
