@@ -242,11 +242,13 @@ static void only_late_connections_point_to_the_link(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct site s;
 		site_begin(&s);
+		/* A server that rejects two checks in a row is going down, not unstable. */
+		const int failing = strcmp(rows[i].check, "L7STS") == 0 ? 1 : 2;
 		for (int poll = 0; poll < 3; poll++) {
 			for (size_t k = 0; k < BACKENDS; k++) {
 				s.of[k][2].failed_checks++;
 				s.of[k][2].connect_ms += rows[i].rise_ms;
-				s.of[k][2].check = poll < 2 ? rows[i].check : "L7OK";
+				s.of[k][2].check = poll < failing ? rows[i].check : "L7OK";
 			}
 			site_poll(&s, 3);
 		}

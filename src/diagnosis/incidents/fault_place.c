@@ -126,7 +126,8 @@ static const char *fault_place_only_node(const struct problems *problems, size_t
 {
 	const struct cluster *c = problems->path->cluster;
 	const char *only = bundle_host(c, problems->items[root].node);
-	if (only != NULL)
+	/* The last server of a backend may only be taking over from another node. */
+	if (only != NULL || problems->items[root].id == PROBLEM_BACKEND_DOWN)
 		return only;
 	for (size_t i = root + 1, end = problem_effects_end(problems, root); i < end; i++) {
 		const struct problem *effect = &problems->items[i];

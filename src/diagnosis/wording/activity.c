@@ -35,7 +35,8 @@ struct statement activity_statement(const struct running_transition *transition,
 	struct statement said = { .name = "Pacemaker",
 				  .verb = VERB_IS,
 				  .state = tasks[action->task].doing };
-	if (transition->total > 1)
+	/* The recovery is not known before the fencing has ended. */
+	if (transition->total > 1 && action->task != AWAITED_FENCE)
 		said.then = arena_printf(arena, "%zu of about %zu actions done", transition->done,
 					 transition->total);
 	if (action->task == AWAITED_NOTHING)
