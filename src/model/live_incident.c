@@ -113,6 +113,7 @@ static struct problem live_incident_copy_cause(const struct problem *p, struct a
 		.reason = live_incident_copy_reason(p->reason, arena),
 		.since_ms = p->since_ms,
 		.of_clients = p->of_clients,
+		.still_runs = p->still_runs,
 		.over = p->over,
 		.by_person = p->by_person,
 		.basis = p->basis,

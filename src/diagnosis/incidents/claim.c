@@ -26,6 +26,11 @@ bool claim_is_same_place(const struct fault_place *a, const struct fault_place *
 	return fault_place_overlaps(&a->at, &b->at);
 }
 
+bool claim_is_same_resource(const struct fault_place *a, const struct fault_place *b)
+{
+	return a->at.kind == THING_RESOURCE && subject_thing_is(&b->at, THING_RESOURCE, a->at.name);
+}
+
 static bool claim_is_hop_of(const struct path *path, const struct hop *hop, const struct thing *at)
 {
 	struct thing thing = { .kind = THING_RESOURCE, .name = hop->name };
@@ -118,7 +123,7 @@ bool claim_explains(const struct path *path, const struct live_incident *inciden
 	/* Something new never hides in a standing risk. */
 	if (own->is_standing && !other->is_standing && !is_timely)
 		return false;
-	if (claim_is_same_place(own, other))
+	if (claim_is_same_place(own, other) || (is_timely && claim_is_same_resource(own, other)))
 		return true;
 	if (other->is_primary || (other->is_standing && other->depth != DEPTH_MARGIN))
 		return false;

@@ -78,7 +78,6 @@ static enum fault_depth fault_place_depth(const struct path *path, const struct 
 	switch (p->id) {
 	case PROBLEM_CLOCK_DIFFERS:
 	case PROBLEM_FEATURE_SET_MIXED:
-	case PROBLEM_FILESYSTEM_NEARLY_FULL:
 	case PROBLEM_HOLTER_CANNOT_NOTIFY:
 	case PROBLEM_HOLTER_CANNOT_RECORD:
 	case PROBLEM_JOB:
@@ -117,7 +116,7 @@ static enum fault_depth fault_place_depth(const struct path *path, const struct 
 	default: break;
 	}
 	if (p->kind == PROBLEM_UNREAD)
-		return p->stopped_hosts > 0 ? DEPTH_CLUSTER : DEPTH_VIEW;
+		return DEPTH_VIEW;
 	return p->of_clients ? DEPTH_CLIENTS : fault_place_depth_by_subject(path, p, whole);
 }
 
@@ -139,6 +138,16 @@ static const char *fault_place_only_node(const struct problems *problems, size_t
 		only = node;
 	}
 	return only;
+}
+
+/* Whether the hosts answer, and say that the cluster is not running. */
+static bool fault_place_has_stopped_daemons(const struct problems *problems, size_t root)
+{
+	for (size_t i = root, end = problem_effects_end(problems, root); i < end; i++) {
+		if (problems->items[i].stopped_hosts > 0)
+			return true;
+	}
+	return false;
 }
 
 /* An error or a refused login is not among these, since it can come from what a daemon needs. */
@@ -219,12 +228,14 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 	const struct problem *located = is_transition ? p + 1 : p;
 	struct fault_place place = { .at = fault_place_whole(path, &located->about) };
 	place.depth = fault_place_depth(path, located, &place.at);
+	if (p->id == PROBLEM_CLUSTER_UNREACHABLE && fault_place_has_stopped_daemons(problems, root))
+		place.depth = DEPTH_CLUSTER;
 	if (place.at.node == NULL && place.depth != DEPTH_CLUSTER)
 		place.at.node = fault_place_only_node(problems, root);
-	place.is_standing = place.depth == DEPTH_SETUP || problem_has_fact(p, GRADE_PLANNED) ||
-			    p->id == PROBLEM_NODE_LOSS_NOT_SURVIVED ||
-			    p->id == PROBLEM_NODE_NOT_FENCEABLE ||
-			    p->id == PROBLEM_FAILED_ACTION_OLD;
+	place.is_standing =
+		place.depth == DEPTH_SETUP || problem_has_fact(p, GRADE_PLANNED) ||
+		p->id == PROBLEM_NODE_LOSS_NOT_SURVIVED || p->id == PROBLEM_NODE_NOT_FENCEABLE ||
+		p->id == PROBLEM_FAILED_ACTION_OLD || p->id == PROBLEM_FILESYSTEM_NEARLY_FULL;
 	place.is_explained =
 		(reason != REASON_UNKNOWN && reason != REASON_STARTING) || p->change != NULL;
 	place.is_primary = fault_place_is_own_reason(reason) ||

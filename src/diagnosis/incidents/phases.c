@@ -122,7 +122,7 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	const size_t line = MIN(problem_group_leader(problems, lead->index), lead->index);
 	it->cause.said = *problem_statement(problems, line);
 	it->cause.text = text_or(problem_group_words(problems, line), it->cause.text);
-	if (!claim_is_same_place(&was, &it->place))
+	if (!claim_is_same_place(&was, &it->place) && !claim_is_same_resource(&was, &it->place))
 		return;
 	it->place.is_lost_node |= was.is_lost_node && it->cause.id == PROBLEM_NODE_OFFLINE;
 	/* A host that stops answering takes its reason along, but the reason still holds. */
@@ -198,6 +198,17 @@ static bool phases_is_quiet(const struct incident_update *update, const struct l
 				   quiet_ms[MIN(it->relapses, ARRAY_SIZE(quiet_ms) - 1)]);
 }
 
+/* A setting without effects has no aftermath. A partial loss of requests ends only after many have
+ * succeeded, which is confirmation enough. */
+static bool phases_needs_no_confirmation(const struct incident_draft *draft)
+{
+	const struct live_incident *it = &draft->it;
+	if (it->phase == LIVE_STANDING)
+		return it->touched.count <= 1;
+	return draft->first == NULL && it->cause.of_clients && it->failing.count > 0 &&
+	       it->down.count == 0 && it->relapses == 0;
+}
+
 static void phases_note_time(const struct incident_update *update, int64_t *since_ms, bool holds)
 {
 	if (!holds)
@@ -212,9 +223,7 @@ static void phases_grade(const struct incident_update *update, struct incident_d
 	const enum live_phase phase = phases_observe(draft);
 	const enum severity severity = phases_worst(draft);
 	const bool is_empty = draft->first == NULL;
-	/* A single reading cannot wait, and a setting without effects has no aftermath. */
-	const bool is_immediate =
-		!update->is_continuous || (it->phase == LIVE_STANDING && it->touched.count <= 1);
+	const bool is_immediate = !update->is_continuous || phases_needs_no_confirmation(draft);
 	phases_note_time(update, &it->empty_ms, is_empty);
 	phases_note_time(update, &it->better_ms,
 			 is_empty || phase < it->phase || severity < it->severity);

@@ -31,6 +31,15 @@ static bool headline_is_symptom(const struct live_incident *incident)
 	}
 }
 
+/* Whether holter has seen a resource go down that Pacemaker now tries on one node after another. */
+static bool headline_is_wandering(const struct live_incident *incident)
+{
+	const struct problem *cause = &incident->cause;
+	return (cause->id == PROBLEM_RESOURCE_FAILED || cause->id == PROBLEM_RESOURCE_STOPPED) &&
+	       !incident->is_from_start && cause->about.node == NULL && !cause->still_runs &&
+	       incident->down.count > 0;
+}
+
 /* Some faults pass through several codes within seconds. These words are true of them all. The
  * state is NULL for any other fault. */
 static struct statement headline_generalize(const struct live_incident *incident)
@@ -44,6 +53,10 @@ static struct statement headline_generalize(const struct live_incident *incident
 					   .also = cause->said.also,
 					   .verb = VERB_WAS,
 					   .state = "lost" };
+	if (is_single && headline_is_wandering(incident))
+		return (struct statement){ .name = text_or(cause->said.name, said.name),
+					   .verb = VERB_IS,
+					   .state = "down" };
 	if (is_single && place->at.node != NULL && headline_is_resource_failure(cause->id)) {
 		said.name = text_or(cause->said.name, said.name);
 		said.verb = VERB_FAILED;
@@ -79,11 +92,20 @@ static struct statement headline_cause(const struct live_incident *incident)
 	return said;
 }
 
+bool headline_is_recovery(const struct live_incident *incident)
+{
+	if (incident->place.is_passing)
+		return false;
+	/* "Failed" stays true, and so does "down" while Pacemaker is only trying again. */
+	const bool is_still_true =
+		headline_is_resource_failure(incident->cause.id) || headline_is_wandering(incident);
+	return incident->phase == LIVE_RECOVERING || (incident->is_cause_over && !is_still_true);
+}
+
 struct statement headline_subject(const struct live_incident *incident)
 {
 	const struct statement cause = headline_cause(incident);
-	const bool is_outdated = incident->is_cause_over && cause.verb != VERB_FAILED;
-	if ((incident->phase != LIVE_RECOVERING && !is_outdated) || incident->place.is_passing)
+	if (!headline_is_recovery(incident))
 		return cause;
 	struct statement said = { .name = "the cluster", .verb = VERB_IS, .state = "recovering" };
 	if (incident->place.depth == DEPTH_CLUSTER || cause.name == NULL)

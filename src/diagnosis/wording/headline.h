@@ -10,7 +10,10 @@
 /* What broke, without the reason: "controller-1 was lost". Once the cause is gone, what is recovering. */
 struct statement headline_subject(const struct live_incident *incident);
 
-/* Whether that is more general than the cause's own statement, which is then worth showing too. */
+/* Whether it is the latter. */
+bool headline_is_recovery(const struct live_incident *incident);
+
+/* Whether the subject is more general than the cause's own statement, which is then worth showing too. */
 bool headline_is_general(const struct live_incident *incident);
 
 /* Who is affected, in words that only change with the phase: "11 of 13 services failing"; or NULL. */

@@ -33,7 +33,7 @@ struct item item_of_incident(const struct problems *problems, const struct live_
 		.is_first = incident == live_incident_first(problems),
 		.is_acked = incident->is_acked,
 		.is_standing = incident->phase == LIVE_STANDING,
-		.is_recovering = incident->phase == LIVE_RECOVERING && !incident->place.is_passing,
+		.is_recovering = headline_is_recovery(incident),
 	};
 }
 

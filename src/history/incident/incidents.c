@@ -870,6 +870,10 @@ static void incident_explain_recorded(struct incident *incident, const struct ti
 		incident_add_reason(incident, (struct incident_reason){ why, NULL, true });
 	for (size_t i = 0; i < told.why_count; i++) {
 		struct incident_reason reason = told.why[i];
+		/* What happened to a backend does not explain its node. */
+		if (reason.is_stated && main->backend != NULL &&
+		    incident->recorded->depth >= DEPTH_NODE)
+			continue;
 		reason.is_stated =
 			reason.is_stated && why != NULL && main->kind != TIMELINE_CONFIGURATION;
 		if (!reason.is_stated || reason.clue != NULL)
