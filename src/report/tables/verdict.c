@@ -301,7 +301,10 @@ static const char *verdict_explain(const char *line, const struct item *item, in
 {
 	const int dot = text_width(" · ");
 	const char *impact = verdict_impact(item, columns - text_width(line) - dot, arena);
-	const int kept = impact == NULL || item->is_standing ? 0 : text_width(impact) + dot;
+	const enum impact_kind kind = item->problems->impact.kind;
+	const bool is_mere_risk =
+		item->is_standing && (kind == IMPACT_ALL_UP || kind == IMPACT_UNWATCHED);
+	const int kept = impact == NULL || is_mere_risk ? 0 : text_width(impact) + dot;
 	const struct statement said =
 		impact == NULL ? item_statement(item) : item_impact_statement(item, arena);
 	line = verdict_append(line, item_detail(item, &said, arena), columns - kept, arena);
