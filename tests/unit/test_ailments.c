@@ -3,11 +3,13 @@
 
 /* Databases that are running and do not work, from their hosts' reports to problems and steps. */
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
+#include "model/mounts/mounts.h"
 #include "model/reason.h"
 #include "support/judge.h"
 #include "support/next_steps.h"
@@ -318,6 +320,48 @@ static void failing_apis_are_effects_and_share_the_steps(void **state)
 	judged_done(&judged);
 }
 
+static void a_lock_explains_failed_checks_of_those_who_call(void **state)
+{
+	struct judged judged = judge(
+		api_new(false),
+		PG("primary") HAS("sessions-blocked", "", "1") "call * 5000 10.0.0.1 5432 20000\n",
+		"");
+	assert_cause(&judged, judged_find(&judged, "backend-down", "api"), "database-impaired",
+		     "PostgreSQL@n1");
+	judged_done(&judged);
+}
+
+static void a_file_system_of_the_cluster_is_reported_once(void **state)
+{
+	struct builder *b = api_site();
+	site_resource(b, NULL, "fs", "ocf:heartbeat:Filesystem", "n1");
+	struct snapshot *snapshot =
+		site_snapshot(b, API("unwritable /srv read-only 0\n"), "", NULL);
+	static struct mount mount = {
+		.resource = "fs", .node = "n1", .directory = "/srv", .facts = { .read_only = true }
+	};
+	static const struct mounts mounts = { .items = &mount, .count = 1 };
+	snapshot->mounts = section_new(SECTION_MOUNTS, arena_new());
+	snapshot->mounts->data.mounts = &mounts;
+	struct judged judged = judge_snapshot(snapshot);
+	assert_judged(&judged, PROBLEM_FILESYSTEM_READ_ONLY, SEVERITY_CRITICAL, "/srv");
+	assert_no_problem(&judged, "daemon-cannot-write");
+	judged_done(&judged);
+}
+
+static void a_replica_that_stops_at_a_node_loss_is_part_of_that_incident(void **state)
+{
+	struct builder *b = mysql_site();
+	struct pcmk_node *lost = builder_node(b, "n3", "3", PCMK_NODE_MEMBER);
+	lost->online = TRI_FALSE;
+	lost->unclean = TRI_TRUE;
+	struct judged judged =
+		judge(b, MYSQL("primary"), MYSQL("replica") IS("replication-stopped"));
+	assert_int_equal(judged_find(&judged, "replica-behind", "db/n2")->incident,
+			 judged_find(&judged, "node-unclean", "n3")->incident);
+	judged_done(&judged);
+}
+
 static void a_service_is_down_with_its_writer(void **state)
 {
 	struct judged judged = judge(mysql_site(), GALERA READ_ONLY, GALERA);
@@ -413,6 +457,9 @@ int main(void)
 		cmocka_unit_test(ordinary_life_is_quiet),
 		cmocka_unit_test(a_donor_that_its_check_takes_out_is_a_notice),
 		cmocka_unit_test(failing_apis_are_effects_and_share_the_steps),
+		cmocka_unit_test(a_lock_explains_failed_checks_of_those_who_call),
+		cmocka_unit_test(a_file_system_of_the_cluster_is_reported_once),
+		cmocka_unit_test(a_replica_that_stops_at_a_node_loss_is_part_of_that_incident),
 		cmocka_unit_test(a_service_is_down_with_its_writer),
 		cmocka_unit_test(a_failed_monitor_is_an_effect),
 		cmocka_unit_test(a_replica_without_a_primary_is_not_blamed),

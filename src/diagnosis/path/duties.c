@@ -57,16 +57,17 @@ bool duties_are_peers(const struct cluster *c, const struct duty *a, const struc
 		return false;
 	if (a->leaf != CLUSTER_NONE && b->leaf != CLUSTER_NONE)
 		return pcmk_unit(c->pacemaker, a->leaf) == pcmk_unit(c->pacemaker, b->leaf);
-	if (a->servers.count == 0 || b->servers.count == 0)
-		return a->store.report->port == b->store.report->port &&
-		       (a == b || duties_may_replicate(a, b) || duties_may_replicate(b, a));
 	VEC_FOREACH (const size_t, one, &a->servers) {
 		VEC_FOREACH (const size_t, other, &b->servers) {
 			if (c->proxies[*one].service == c->proxies[*other].service)
 				return true;
 		}
 	}
-	return false;
+	/* Members behind different backends are different clusters. */
+	if (a->servers.count > 0 && b->servers.count > 0 && a->store.report->role == STORE_MEMBER)
+		return false;
+	return a->store.report->port == b->store.report->port &&
+	       (a == b || duties_may_replicate(a, b) || duties_may_replicate(b, a));
 }
 
 static void duties_add(struct vec *all, struct hosted_store store, const struct link_owner *owner)

@@ -7,7 +7,7 @@
 
 #include "diagnosis/path/graph.h"
 
-/* The service that a service needs and fails because of, at the end of the chain; or PATH_NONE. */
+/* The service or broker that a service fails because of, at the end of the chain; or PATH_NONE. */
 uint32_t path_failed_need(const struct path *path, uint32_t service);
 
 /* Whether a hop is a VIP that a node still has, although its resource is down. `hop` may be PATH_NONE. */

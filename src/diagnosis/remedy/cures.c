@@ -260,11 +260,15 @@ static struct remedy_step cures_command(const struct ailment *a, const struct cu
 					   a->condition->session));
 	else
 		cures_append(&line, cure->arguments, ARGUMENTS_MAX);
-	if (cure->form == CURE_LOOK)
-		return remedy_inspect(arena, host, text, line.words, line.count);
-	return remedy_run(arena,
-			  cure->form == CURE_END_SESSION ? REMEDY_RISK_DATA : REMEDY_RISK_STOPS,
-			  host, text, line.words, line.count);
+	const enum remedy_risk risk =
+		cure->form == CURE_END_SESSION ? REMEDY_RISK_DATA : REMEDY_RISK_STOPS;
+	struct remedy_step step =
+		cure->form == CURE_LOOK
+			? remedy_inspect(arena, host, text, line.words, line.count)
+			: remedy_run(arena, risk, host, text, line.words, line.count);
+	if (same_text(a->store.report->profile, "Redis"))
+		step.note = "add --askpass if it has a password";
+	return step;
 }
 
 static bool cures_fits(const struct ailment *a, const struct cure *cure)

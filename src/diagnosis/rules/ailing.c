@@ -15,6 +15,7 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/rules/service_path.h"
 #include "model/bundle.h"
 #include "model/stores/condition_text.h"
 #include "model/units/services.h"
@@ -238,13 +239,13 @@ static void ailing_relate_services(struct rule_context *ctx, const struct ailmen
 		const struct hop *root = path_hop(path, hop->root);
 		if (!ailing_is_needed(path, *service, a))
 			continue;
+		const char *name = hop->name;
 		if (root->kind == HOP_PROBE)
-			path_relate(path,
-				    hops_get(ctx, HOP_BACKEND,
-					     network_of(ctx->cluster)->probes[root->at].service),
-				    NEEDS, a->hop);
-		else if (hop->state != HOP_DOWN)
-			path_relate(path, hops_get(ctx, HOP_BACKEND, hop->name), NEEDS, a->hop);
+			name = network_of(ctx->cluster)->probes[root->at].service;
+		else if (hop->state == HOP_DOWN &&
+			 !(a->hits_clients && service_path_fails_inside(path, *service)))
+			continue;
+		path_relate(path, hops_get(ctx, HOP_BACKEND, name), NEEDS, a->hop);
 	}
 }
 

@@ -166,7 +166,7 @@ static size_t down_resources_unnamed_cause(const struct rule_context *ctx, size_
 	    map_get(&ctx->impact.named_down, p->subject) != MAP_NONE)
 		return PROBLEM_NO_CAUSE;
 	size_t root = rules_root(ctx, i);
-	/* Its dependents are named as such, and its own backend goes without saying. */
+	/* Its statement and its impact name the backends. */
 	if (ctx->items[root].id == PROBLEM_DATABASE_IMPAIRED && p->id == PROBLEM_BACKEND_DOWN)
 		return PROBLEM_NO_CAUSE;
 	return strcmp(ctx->items[root].subject, p->subject) == 0 ? PROBLEM_NO_CAUSE : root;

@@ -306,8 +306,7 @@ static bool service_path_rejects_checks(const struct path *path, uint32_t backen
 	return false;
 }
 
-/* Whether a service fails as one does that lacks its database: clients reach it, it runs, and it returns errors. */
-static bool service_path_fails_inside(const struct path *path, uint32_t service)
+bool service_path_fails_inside(const struct path *path, uint32_t service)
 {
 	const struct hop *root = path_hop(path, path_root_cause(path, service));
 	const uint32_t backend = path_find_on_chain(path, service, HOP_BACKEND);

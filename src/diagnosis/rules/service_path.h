@@ -39,6 +39,10 @@ static inline bool service_path_loses_requests(const struct problem *problem)
 	       (problem->of_clients || problem->about.kind == THING_SERVER);
 }
 
+/* Whether a service fails as one does that lacks its database: clients reach it, it runs, and it
+ * returns errors. */
+bool service_path_fails_inside(const struct path *path, uint32_t service);
+
 /* Two parts of service_path_conclude(). The first returns whether the path has changed. */
 bool service_path_mark_all_errors(struct rule_context *ctx);
 void service_path_rate_backends(struct rule_context *ctx);
