@@ -115,6 +115,8 @@ enum option_type {
 	X(OPT_SEND_READER, "send-reader", OPTION_CHOICE, "yes|no", FOR_READING | FOR_REHEARSE, \
 	  true, "yes", \
 	  "send the node reader to hosts without the node package, and run it as root") \
+	X(OPT_DATABASE_LOGIN, "database-login", OPTION_CHOICE, "yes|no", FOR_READING, true, "no", \
+	  "let the node reader check databases and RabbitMQ with the credentials on their hosts") \
 	X(OPT_DIALECT, "dialect", OPTION_CHOICE, "auto|pcs|crm|pacemaker", \
 	  FOR_CONSOLE | FOR_DEMO | FOR_REHEARSE | FOR_ACTION | FOR_FIX | FOR_JOB | FOR_REVIEW, \
 	  true, "auto", \

@@ -476,6 +476,8 @@ static void engine_add_network(struct engine *engine, const struct discovery *di
 	engine->network =
 		network_hosts_new(engine->settings, engine->inventory, discovery->service_helper,
 				  engine_is_asked_here(discovery), &engine->scheduler);
+	if (engine->options.database_login)
+		network_hosts_allow_database_login(engine->network);
 	engine_add_follow_up(engine, &network_hosts_follow_up, engine->network);
 	engine_add_follow_up(engine, &usage_follow_up,
 			     usage_new(engine->inventory, &engine->scheduler.polling.tap,

@@ -38,6 +38,7 @@ struct engine_options {
 	bool brief; /* only until one of them is done: what the loss of a node would do interests nobody */
 	bool for_job; /* node losses are not simulated: a job has its own previews */
 	enum dialect dialect; /* in which commands are shown; a fleet sets it */
+	bool database_login; /* that setting; a fleet sets it */
 	bool records; /* it diagnoses despite its tap, but simulates no node losses */
 	/* Called from the loop when the world of this engine is another: a source's state changed, or a join
 	 * is done. */

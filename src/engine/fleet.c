@@ -203,6 +203,7 @@ struct fleet *fleet_new(struct io *io, const struct settings *settings,
 	fleet->io = io;
 	fleet->options = *options;
 	fleet->options.dialect = dialect_parse(settings_text(settings, OPT_DIALECT));
+	fleet->options.database_login = settings_bool(settings, OPT_DATABASE_LOGIN);
 	fleet->options.query_timeout_ms = settings_ms(settings, OPT_TIMEOUT, 0);
 	fleet->settings = settings;
 	fleet->simulation = simulation;

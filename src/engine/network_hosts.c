@@ -43,6 +43,7 @@ struct network_hosts {
 	const struct inventory_file *inventory;
 	const char *helper;
 	bool here;
+	bool database_login;
 	struct query_scheduler *scheduler;
 	struct arena *arena;
 	struct query_lane *hosts;
@@ -213,6 +214,11 @@ struct network_hosts *network_hosts_new(const struct cluster_settings *cluster,
 	return all;
 }
 
+void network_hosts_allow_database_login(struct network_hosts *all)
+{
+	all->database_login = true;
+}
+
 static void network_hosts_free(void *user)
 {
 	struct network_hosts *all = user;
@@ -231,6 +237,8 @@ static void network_hosts_prepare(void *owner)
 		return;
 	bytes_printf(&subject, "network%s%s", text_or(host->arguments, ""),
 		     all->hosts->count == 1 ? "\nalone" : "");
+	if (all->database_login)
+		bytes_append_string(&subject, "\ndatabase-login");
 	inventory_recall_host(inventory_file_get(all->inventory), host->query.target, &subject);
 	host->source.subject = arena_take(all->arena, &subject);
 	query_set_source(&host->query, &host->source, false);

@@ -22,6 +22,9 @@ struct network_hosts *network_hosts_new(const struct cluster_settings *cluster,
 					const struct inventory_file *inventory, const char *helper,
 					bool here, struct query_scheduler *scheduler);
 
+/* Lets the hosts use their own credentials to ask databases. Call it before any host is added. */
+void network_hosts_allow_database_login(struct network_hosts *hosts);
+
 /* Adds the host of an HAProxy source if holter can log in to it, and it has HAProxy or keepalived. */
 void network_hosts_add(struct network_hosts *hosts, const struct discovered *item);
 

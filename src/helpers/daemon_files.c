@@ -152,7 +152,7 @@ static void daemon_files_add(struct vec *paths, const char *path)
 }
 
 /* Databases also name their journals *.log, but do not open them for appending. */
-static bool daemon_files_is_log(int64_t pid, const struct process_file *file, struct arena *arena)
+bool daemon_files_is_log(int64_t pid, const struct process_file *file, struct arena *arena)
 {
 	if (!daemon_files_has_suffix(LOG_SUFFIXES, file->target) &&
 	    !text_is_choice("_log", strrchr(file->target, '_')))
@@ -174,6 +174,23 @@ static void daemon_files_add_open_logs(int64_t pid, struct arena *arena, struct 
 	vec_done(&files);
 }
 
+static bool daemon_files_is_config(const struct names *words, size_t i)
+{
+	return daemon_files_has_suffix(CONFIG_SUFFIXES, words->items[i]) ||
+	       text_is_choice(CONFIG_OPTIONS, words->items[i - 1]);
+}
+
+struct names daemon_files_name_configs(int64_t pid, struct arena *arena)
+{
+	const struct names words = daemon_files_read_words(pid, arena);
+	struct vec configs = { 0 };
+	for (size_t i = 1; i < words.count; i++) {
+		if (daemon_files_is_config(&words, i))
+			daemon_files_add(&configs, words.items[i]);
+	}
+	return output_give_names(&configs, arena);
+}
+
 void daemon_files_describe(int64_t pid, struct arena *arena, struct network_daemon *daemon)
 {
 	struct process process;
@@ -187,8 +204,7 @@ void daemon_files_describe(int64_t pid, struct arena *arena, struct network_daem
 		const char *word = words.items[i];
 		if (daemon_files_has_suffix(".log", word))
 			daemon_files_add(&logs, daemon_files_locate(master.pid, word, arena));
-		else if (daemon_files_has_suffix(CONFIG_SUFFIXES, word) ||
-			 text_is_choice(CONFIG_OPTIONS, words.items[i - 1]))
+		else if (daemon_files_is_config(&words, i))
 			daemon_files_add(&configs, daemon_files_locate(master.pid, word, arena));
 	}
 	daemon_files_add_open_logs(master.pid, arena, &logs);

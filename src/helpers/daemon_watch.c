@@ -20,6 +20,7 @@
 #include "helpers/daemon_files.h"
 #include "helpers/daemon_remains.h"
 #include "helpers/daemons.h"
+#include "helpers/disk_watch.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
 #include "helpers/owner_cache.h"
@@ -121,12 +122,8 @@ static const struct daemon_sighting *daemon_watch_find_sighting(const struct dae
 static void daemon_watch_add_socket(struct daemon_search *s, const struct listener *listener)
 {
 	struct daemon_sighting one = { .pid = owner_find_process(listener) };
-	if (!facts_read_endpoint(listener->address, s->arena, &one.socket.at))
+	if (!owner_read_socket(listener, s->arena, &one.socket))
 		return;
-	if (text_has_prefix(listener->address, "0.0.0.0:"))
-		one.socket.family = FAMILY_IPV4;
-	else if (listener->is_ipv6_only && owner_is_wildcard(listener->address))
-		one.socket.family = FAMILY_IPV6;
 	const struct daemon_sighting *sibling = daemon_watch_find_sighting(s, one.pid);
 	one.daemon = sibling != NULL ? sibling->daemon : daemon_watch_describe(s, listener);
 	VEC_PUSH(&s->sightings, struct daemon_sighting, one);
@@ -331,8 +328,8 @@ const struct network_daemon *daemon_watch_find(const struct daemon_watch *watch,
 	return NULL;
 }
 
-void daemon_watch_report(const struct daemon_watch *watch, struct arena *arena,
-			 struct network_facts *facts)
+void daemon_watch_report(const struct daemon_watch *watch, const struct disk_watch *disks,
+			 struct arena *arena, struct network_facts *facts)
 {
 	const int64_t *pids = watch->pids.items;
 	struct network_daemon *all =
@@ -340,6 +337,7 @@ void daemon_watch_report(const struct daemon_watch *watch, struct arena *arena,
 	for (size_t i = 0; i < watch->pids.count; i++) {
 		if (pids[i] != 0 && daemons_state((pid_t)pids[i]) == 'T')
 			all[i].state = LISTENER_SUSPENDED;
+		disk_watch_report(disks, pids[i], &all[i]);
 	}
 	qsort(all, watch->daemons.count, sizeof(*all), daemon_watch_by_identity);
 	facts->daemons = all;

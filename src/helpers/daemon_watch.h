@@ -13,6 +13,7 @@
 #include "model/network/facts.h"
 
 struct arena;
+struct disk_watch;
 
 /* Zero-initialize it. */
 struct daemon_watch {
@@ -41,5 +42,5 @@ const struct network_daemon *daemon_watch_find(const struct daemon_watch *watch,
 					       const char *program);
 
 /* The facts are valid until the next refresh. */
-void daemon_watch_report(const struct daemon_watch *watch, struct arena *arena,
-			 struct network_facts *facts);
+void daemon_watch_report(const struct daemon_watch *watch, const struct disk_watch *disks,
+			 struct arena *arena, struct network_facts *facts);

@@ -23,9 +23,7 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "helpers/output_read.h"
-
-/* UID_MIN of login.defs(5). */
-#define FIRST_ORDINARY_UID 1000
+#include "helpers/process.h"
 
 /* Routine searches examine a new process this many times, and then once in this many. */
 #define RECHECK_SEARCHES 12
@@ -124,7 +122,7 @@ bool daemons_is_contained(pid_t pid, struct arena *arena)
 	return strstr(groups, "/libpod") != NULL || strstr(groups, "/docker") != NULL;
 }
 
-static struct names daemons_read_command(pid_t pid, struct arena *arena)
+struct names daemons_read_command(pid_t pid, struct arena *arena)
 {
 	char *rest = output_read_text(arena, arena_printf(arena, "/proc/%d/cmdline", (int)pid));
 	struct vec words = { 0 };
@@ -203,12 +201,9 @@ const struct daemon_process *daemons_first_trusted(const struct vec *processes)
 bool daemons_describe(pid_t pid, const char *program, struct arena *arena,
 		      struct daemon_process *out)
 {
-	/* The owner of /proc/PID is root for any process that is not dumpable. */
-	const char *status =
-		output_read_text(arena, arena_printf(arena, "/proc/%d/status", (int)pid));
-	int64_t uid;
-	if (!num_i64(output_find_value(arena, status, "\nUid:"), 0, UINT32_MAX, &uid) ||
-	    daemons_state(pid) == 0)
+	uid_t uid;
+	gid_t gid;
+	if (!process_read_user(pid, arena, &uid, &gid) || daemons_state(pid) == 0)
 		return false;
 	const struct names words = daemons_read_command(pid, arena);
 	if (daemons_is_validating(program, &words))
@@ -216,8 +211,8 @@ bool daemons_describe(pid_t pid, const char *program, struct arena *arena,
 	bool apart = daemons_differs(pid, "ns/mnt", arena);
 	*out = (struct daemon_process){
 		.pid = pid,
-		.uid = (uid_t)uid,
-		.untrusted = !daemons_is_trusted(pid, (uid_t)uid, program, arena),
+		.uid = uid,
+		.untrusted = !daemons_is_trusted(pid, uid, program, arena),
 		.started_ms = daemons_started_ms(pid),
 		.root = apart ? arena_printf(arena, "/proc/%d/root", (int)pid) : "",
 		.files = daemons_list_files(&words, arena),
@@ -232,7 +227,7 @@ static void daemons_add(pid_t pid, const char *program, struct arena *arena, str
 	struct daemon_process process;
 	if (!daemons_differs(pid, "net/dev", arena) &&
 	    daemons_describe(pid, program, arena, &process) &&
-	    (geteuid() != 0 || process.uid < FIRST_ORDINARY_UID))
+	    (geteuid() != 0 || process.uid < DAEMONS_FIRST_ORDINARY_UID))
 		VEC_PUSH(list, struct daemon_process, process);
 }
 

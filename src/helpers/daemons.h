@@ -14,6 +14,9 @@
 struct arena;
 struct bytes;
 
+/* UID_MIN of login.defs(5). */
+#define DAEMONS_FIRST_ORDINARY_UID 1000
+
 struct daemon_process {
 	pid_t pid;
 	uid_t uid;
@@ -63,6 +66,9 @@ bool daemons_is_suspended(pid_t pid, struct arena *arena);
 
 /* Whether a container engine has started a process. Any user can see that. */
 bool daemons_is_contained(pid_t pid, struct arena *arena);
+
+/* The words of a command line, up to the first empty one. */
+struct names daemons_read_command(pid_t pid, struct arena *arena);
 
 /* The configuration files in a command line of HAProxy or keepalived. */
 struct names daemons_list_files(const struct names *words, struct arena *arena);

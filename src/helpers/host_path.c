@@ -26,10 +26,17 @@
 /* For finding a file of another mount namespace in this one: its device is mounted in both. Lines of mountinfo are "ID PARENT
  * MAJOR:MINOR DIRECTORY MOUNTPOINT …". */
 struct host_path_mount {
+	char id[16];
 	char device[32];
 	char directory[PATH_MAX];
 	char point[PATH_MAX];
 };
+
+static bool host_path_read_mount(const char *line, struct host_path_mount *out)
+{
+	return sscanf(line, "%15s %*s %31s %4095s %4095s", out->id, out->device, out->directory,
+		      out->point) == 4;
+}
 
 /* Returns a directory in the form that stands in front of a path: "" for the root. */
 static const char *host_path_as_prefix(const char *directory)
@@ -58,8 +65,7 @@ static bool host_path_find_mount(struct arena *arena, int64_t pid, const char *p
 	size_t best = 0;
 	for (char *line; (line = output_next_line(&text)) != NULL;) {
 		struct host_path_mount mount;
-		if (sscanf(line, "%*s %*s %31s %4095s %4095s", mount.device, mount.directory,
-			   mount.point) != 3)
+		if (!host_path_read_mount(line, &mount))
 			continue;
 		const char *place = device == NULL ? mount.point : mount.directory;
 		if (!host_path_is_below(path, place) || strlen(place) < best ||
@@ -92,6 +98,39 @@ const char *host_path_find(int64_t pid, const char *path, struct arena *arena)
 	return host_path_rebase(on_device, here.directory, here.point, arena);
 }
 
+const char *host_path_find_mount_id(int64_t pid, const char *path, struct arena *arena)
+{
+	struct host_path_mount mount;
+	return host_path_find_mount(arena, pid, path, NULL, &mount) ? arena_strdup(arena, mount.id)
+								    : NULL;
+}
+
+/* The type follows " - ". */
+static bool host_path_has_local_mount(int64_t pid, const char *id, struct arena *arena,
+				      struct host_path_mount *out)
+{
+	char *text = process_read_text(pid, "mountinfo", arena);
+	for (const char *line; (line = output_next_line(&text)) != NULL;) {
+		const char *type = strstr(line, " - ");
+		if (type != NULL && host_path_read_mount(line, out) && same_text(out->id, id))
+			return !remote_mounts_has_type(type + strlen(" - "));
+	}
+	return false;
+}
+
+const char *host_path_find_local_mount(int64_t pid, const char *id, struct arena *arena)
+{
+	struct host_path_mount there;
+	struct host_path_mount here;
+	if (host_path_has_local_mount(getpid(), id, arena, &here))
+		return arena_strdup(arena, here.point);
+	if (!host_path_has_local_mount(pid, id, arena, &there))
+		return NULL;
+	if (host_path_find_mount(arena, getpid(), there.directory, there.device, &here))
+		return arena_strdup(arena, here.point);
+	return arena_strdup(arena, there.point);
+}
+
 /* Moves `*fd` down the path, one name at a time, so that a link cannot be swapped in. At a link or
  * "..", stops and returns an equivalent path. Otherwise returns NULL; `*fd` is -1 after a failure. */
 static const char *host_path_descend(int *fd, const char *path, struct arena *arena)
@@ -119,21 +158,37 @@ static const char *host_path_descend(int *fd, const char *path, struct arena *ar
 	return NULL;
 }
 
+/* Returns an O_PATH descriptor or -1, and replaces `*path` with one that has no links. */
+static int host_path_walk(const char *root, const char **path, struct arena *arena)
+{
+	for (int i = 0; i < DETOURS_MAX && strlen(*path) < PATH_MAX; i++) {
+		int fd = open(arena_printf(arena, "%s/", root), O_PATH | O_CLOEXEC);
+		const char *detour = host_path_descend(&fd, *path, arena);
+		if (fd == -1 || detour == NULL)
+			return fd;
+		close(fd);
+		*path = detour;
+	}
+	errno = ELOOP;
+	return -1;
+}
+
 const char *host_path_resolve(const char *root, const char *path, struct arena *arena,
 			      struct stat *out)
 {
-	for (int i = 0; i < DETOURS_MAX && strlen(path) < PATH_MAX; i++) {
-		int fd = open(arena_printf(arena, "%s/", root), O_PATH | O_CLOEXEC);
-		const char *detour = host_path_descend(&fd, path, arena);
-		if (fd == -1)
-			return NULL;
-		const bool ok = fstat(fd, out) == 0;
-		close(fd);
-		if (detour == NULL)
-			return ok ? path : NULL;
-		path = detour;
-	}
-	return NULL;
+	const int fd = host_path_walk(root, &path, arena);
+	if (fd == -1)
+		return NULL;
+	const bool ok = fstat(fd, out) == 0;
+	close(fd);
+	return ok ? path : NULL;
+}
+
+int host_path_open(const char *root, const char *path, struct arena *arena)
+{
+	/* The slash makes it follow a link in the last name too. */
+	const char *followed = arena_printf(arena, "%s/", path);
+	return host_path_walk(root, &followed, arena);
 }
 
 /* Whoever can send the reader has all of root's rights anyway. */

@@ -20,6 +20,15 @@ const char *host_path_find(int64_t pid, const char *path, struct arena *arena);
 const char *host_path_resolve(const char *root, const char *path, struct arena *arena,
 			      struct stat *out);
 
+/* Likewise, as open(2) with O_PATH. */
+int host_path_open(const char *root, const char *path, struct arena *arena);
+
+/* The ID of the mount under a path of a process, as in /proc/PID/mountinfo; or NULL. */
+const char *host_path_find_mount_id(int64_t pid, const char *path, struct arena *arena);
+
+/* Where we have that mount's file system, or else the process. NULL: it is remote or detached. */
+const char *host_path_find_local_mount(int64_t pid, const char *id, struct arena *arena);
+
 /* Whether the caller may have no more than a sudo role. */
 bool host_path_is_restricted(void);
 

@@ -32,6 +32,7 @@
 #include "helpers/daemon_watch.h"
 #include "helpers/daemons.h"
 #include "helpers/dead_ends.h"
+#include "helpers/disk_watch.h"
 #include "helpers/drop_rule.h"
 #include "helpers/frame.h"
 #include "helpers/haproxy_check.h"
@@ -46,6 +47,8 @@
 #include "helpers/owner_cache.h"
 #include "helpers/program_watch.h"
 #include "helpers/stop_requests.h"
+#include "helpers/stores/servers.h"
+#include "helpers/stores/store_watch.h"
 #include "helpers/token_keys.h"
 #include "model/names.h"
 #include "model/network/keepalived.h"
@@ -78,6 +81,7 @@
 
 /* A single check waits 5s for the first document. */
 #define SAMPLE_FIRST_LIMIT_MS 3000
+#define STORES_FIRST_LIMIT_MS 3500
 
 /* The longest wait for adverts before the first document. */
 #define LISTEN_MAX_MS 3500
@@ -131,6 +135,8 @@ struct network_watch {
 	struct daemon_watch inventory;
 	struct listener_watch listeners;
 	struct program_watch programs;
+	struct store_watch stores;
+	struct disk_watch disks;
 	struct vec key_ports; /* uint16_t: see network_keys.ports */
 	int64_t sampled_ms; /* monotonic, as all times below; 0: not yet */
 	int64_t begun_ms;
@@ -188,6 +194,8 @@ static bool network_answer_read_arguments(struct network_watch *w)
 			w->socket = word + strlen("socket=");
 		else if (strcmp(word, "alone") == 0)
 			w->alone = true;
+		else if (strcmp(word, "database-login") == 0)
+			w->stores.may_log_in = true;
 		else if (text_has_prefix(word, "daemon="))
 			daemon_watch_recall(&w->inventory, word + strlen("daemon="));
 		else if (text_has_prefix(word, "stateless="))
@@ -828,6 +836,16 @@ static void network_answer_find_key_ports(struct network_watch *w, const struct 
 	vec_done(&listeners);
 }
 
+static void network_answer_search_stores(struct network_watch *w)
+{
+	const struct vec *listeners = owner_cache_last_list();
+	if (listeners == NULL)
+		return;
+	if (servers_need_root(listeners))
+		as_root(w->argc, w->argv);
+	store_watch_search(&w->stores, listeners);
+}
+
 static void network_answer_add_units(struct network_watch *w, struct arena *arena,
 				     struct network_facts *facts)
 {
@@ -837,6 +855,10 @@ static void network_answer_add_units(struct network_watch *w, struct arena *aren
 	const bool has_changed = daemon_watch_refresh(&w->inventory, &w->daemons.keepalived);
 	if (owner_cache_needs_root())
 		as_root(w->argc, w->argv);
+	const bool is_first = w->sampled_ms == 0;
+	if (w->inventory.searched_ms >= begun_ms)
+		network_answer_search_stores(w);
+	store_watch_refresh(&w->stores, 0);
 	if (has_changed)
 		listener_watch_search(&w->listeners);
 	if (begun_ms - w->sampled_ms >= pause_ms) {
@@ -848,10 +870,14 @@ static void network_answer_add_units(struct network_watch *w, struct arena *aren
 		w->sample_pause_ms =
 			MIN(MAX(w->sample_pause_ms * 5 / 4, SAMPLE_FIRST_MS), SAMPLE_LAST_MS);
 	}
-	daemon_watch_report(&w->inventory, arena, facts);
 	if (listener_watch_report(&w->listeners, arena, facts))
 		w->sample_pause_ms = SAMPLE_FIRST_MS;
 	output_limit_programs(0);
+	if (is_first)
+		store_watch_refresh(&w->stores, w->begun_ms + STORES_FIRST_LIMIT_MS);
+	store_watch_report(&w->stores, arena, facts);
+	disk_watch_refresh(&w->disks, &w->inventory.pids, &w->stores);
+	daemon_watch_report(&w->inventory, &w->disks, arena, facts);
 	facts->keys.ports = w->key_ports.items;
 	facts->keys.port_count = w->key_ports.count;
 	facts->calls = w->calls.items;

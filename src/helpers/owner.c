@@ -27,6 +27,7 @@
 #include "helpers/unit_processes.h"
 #include "helpers/unit_show.h"
 #include "model/names.h"
+#include "model/network/facts.h"
 #include "model/profile_names.h"
 #include "model/units/services.h"
 
@@ -251,6 +252,17 @@ static struct listener owner_of_container(struct arena *arena, const char *engin
 bool owner_is_wildcard(const char *address)
 {
 	return text_has_prefix_of("*:|0.0.0.0:|[::]:|:::", address);
+}
+
+bool owner_read_socket(const struct listener *listener, struct arena *arena,
+		       struct network_socket *out)
+{
+	out->family = FAMILY_ANY;
+	if (text_has_prefix(listener->address, "0.0.0.0:"))
+		out->family = FAMILY_IPV4;
+	else if (listener->is_ipv6_only && owner_is_wildcard(listener->address))
+		out->family = FAMILY_IPV6;
+	return facts_read_endpoint(listener->address, arena, &out->at);
 }
 
 static bool owner_is_same_address(const char *a, const char *b)

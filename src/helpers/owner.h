@@ -15,6 +15,7 @@
 #include "model/units/holders.h"
 
 struct arena;
+struct network_socket;
 
 /* Members are NULL if unknown. */
 struct owner {
@@ -49,6 +50,10 @@ struct listener {
 
 /* Whether ADDRESS:PORT stands for all addresses of the host. */
 bool owner_is_wildcard(const char *address);
+
+/* False if the listener has no IP address. */
+bool owner_read_socket(const struct listener *listener, struct arena *arena,
+		       struct network_socket *out);
 
 /* All listening and published TCP ports, as struct listener. Holders are recognized only by their names so far.
  * False if ss has failed. */

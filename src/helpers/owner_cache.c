@@ -62,6 +62,11 @@ void owner_cache_list(struct vec *out)
 		VEC_PUSH(out, struct listener, *listener);
 }
 
+const struct vec *owner_cache_last_list(void)
+{
+	return cache.is_complete ? &cache.listeners : NULL;
+}
+
 bool owner_cache_is_complete(void)
 {
 	return cache.is_complete;

@@ -19,3 +19,6 @@ bool owner_cache_is_complete(void);
 /* Whether it has one whose owner only root can identify: a container's, a resource's, or any with
  * cgroup v1. */
 bool owner_cache_needs_root(void);
+
+/* The last list, without a search, and valid until the next one. NULL if ss failed or was late. */
+const struct vec *owner_cache_last_list(void);

@@ -58,6 +58,19 @@ bool process_read(int64_t pid, struct arena *arena, struct process *out)
 	return true;
 }
 
+bool process_read_user(int64_t pid, struct arena *arena, uid_t *uid, gid_t *gid)
+{
+	const char *status = process_read_text(pid, "status", arena);
+	int64_t user;
+	int64_t group;
+	if (!num_i64(output_find_value(arena, status, "\nUid:"), 0, UINT32_MAX, &user) ||
+	    !num_i64(output_find_value(arena, status, "\nGid:"), 0, UINT32_MAX, &group))
+		return false;
+	*uid = (uid_t)user;
+	*gid = (gid_t)group;
+	return true;
+}
+
 bool process_ascend(struct process *process, struct arena *arena)
 {
 	return process->parent > 1 && process_read(process->parent, arena, process);

@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <sys/types.h>
 
 #include "base/vec.h"
 
@@ -27,6 +28,9 @@ struct process_file {
 
 /* False if the process is gone or hidden. */
 bool process_read(int64_t pid, struct arena *arena, struct process *out);
+
+/* Its real user and group. The owner of /proc/PID is root for any process that is not dumpable. */
+bool process_read_user(int64_t pid, struct arena *arena, uid_t *uid, gid_t *gid);
 
 /* Replaces a process with its parent. False if that is init, or unknown. */
 bool process_ascend(struct process *process, struct arena *arena);

@@ -20,6 +20,11 @@
 /* The kernel's limit: path_resolution(7). */
 #define LINKS_MAX 40
 
+bool remote_mounts_has_type(const char *type)
+{
+	return text_has_prefix_of(REMOTE_TYPES, type);
+}
+
 struct remote_mounts remote_mounts_read(int64_t pid, struct arena *arena)
 {
 	struct vec points = { 0 };
@@ -27,7 +32,7 @@ struct remote_mounts remote_mounts_read(int64_t pid, struct arena *arena)
 	if (table == NULL)
 		return (struct remote_mounts){ .pid = pid };
 	for (const struct mntent *mount; (mount = getmntent(table)) != NULL;) {
-		if (text_has_prefix_of(REMOTE_TYPES, mount->mnt_type))
+		if (remote_mounts_has_type(mount->mnt_type))
 			VEC_PUSH(&points, const char *, arena_strdup(arena, mount->mnt_dir));
 	}
 	endmntent(table);

@@ -23,3 +23,6 @@ struct remote_mounts remote_mounts_read(int64_t pid, struct arena *arena);
 /* Whether an absolute path of that process enters one, also through links. Touches none of them. */
 bool remote_mounts_contain(const struct remote_mounts *mounts, const char *path,
 			   struct arena *arena);
+
+/* Whether a type of file system, such as "nfs4", is one of them. */
+bool remote_mounts_has_type(const char *type);

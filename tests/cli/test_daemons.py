@@ -5,16 +5,13 @@
 
 import glob
 import os
-import shutil
-import subprocess
 import sys
 import unittest
 
 import cli_case
-from cli_case import BUILD, wait_until
+import reader_case
+from reader_case import ENVIRONMENT
 
-APART = ["unshare", "--net", "--mount", "--pid", "--cgroup", "--fork", "--kill-child", "--mount-proc"]
-ENVIRONMENT = {"PATH": f"{os.environ['PATH']}:/usr/sbin:/sbin", "LC_ALL": "C.UTF-8"}
 POSTGRESQL = [os.path.dirname(path) for path in glob.glob("/usr/lib/postgresql/*/bin/initdb")]
 
 # Detaches once it is listening, and prints its process ID.
@@ -46,39 +43,10 @@ def daemon_with(line, document):
     return [line for line in found if line != "end"]
 
 
-class Daemons(cli_case.Case):
+class Daemons(reader_case.Case):
     def setUp(self):
         super().setUp()
-        if os.geteuid() != 0 or subprocess.run([*APART, "true"], check=False).returncode != 0:
-            self.skipTest("no namespaces")
-        self.need("ss", "ip")
-        script = ("for d in /run /mnt /var/lib /etc/keepalived; do [ ! -d $d ] || mount -t tmpfs -o mode=755 none $d; done;"
-                  "ip link set lo up; echo ready; cat; :")
-        host = subprocess.Popen([*APART, "bash", "-ec", script], stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=ENVIRONMENT)
-        self.addCleanup(host.communicate)
-        self.assertEqual(host.stdout.readline(), b"ready\n")
-        with open(f"/proc/{host.pid}/task/{host.pid}/children", encoding="ascii") as children:
-            self.enter = ["nsenter", "--all", "--target", children.read().strip()]
         self.server = f"{sys.executable} -S {self.write('server', SERVER)}"
-
-    def need(self, *programs):
-        if not all(shutil.which(program, path=ENVIRONMENT["PATH"]) for program in programs):
-            self.skipTest(f"needs {programs}")
-
-    def sh(self, script):
-        return subprocess.check_output([*self.enter, "sh", "-ec", script], env=ENVIRONMENT, stdin=subprocess.DEVNULL, text=True)
-
-    def watch(self, *words, **environment):
-        """Starts a reader. Returns a function that waits for a complete document with a text."""
-        reader = subprocess.Popen([*self.enter, "timeout", "-sKILL", "120", os.path.abspath(f"{BUILD}/holter-service-ask"), "network", *words],
-                                  stdin=subprocess.PIPE, stdout=subprocess.PIPE, env={**ENVIRONMENT, **environment})
-        self.addCleanup(reader.communicate)
-
-        def read(text):
-            document = reader.stdout.read(int(reader.stdout.readline())).decode().replace("\t", " ")
-            return "\nall-sockets\n" in document and text in document and document
-
-        return lambda text="": wait_until(lambda: read(text), text, pause=0)
 
     def test_each_socket_and_connection_leads_to_its_resource(self):
         self.sh(f"""OCF_RESOURCE_INSTANCE=a:1 {self.server} at=0.0.0.0:80 at=:::81 dual=:::82 at=::1:83 at=127.0.0.1:84 at=0.0.0.0:85 device=lo

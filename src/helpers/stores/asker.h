@@ -9,6 +9,7 @@
 #include <stddef.h>
 
 #include "helpers/stores/link.h"
+#include "helpers/stores/list.h"
 #include "helpers/stores/target.h"
 #include "model/stores/store.h"
 
@@ -21,6 +22,8 @@ struct store_poll {
 	void *memory; /* store_asker.memory_size bytes: zeros at first, and kept between polls */
 	struct arena *arena; /* of this poll and its report */
 	struct store_report report; /* with its profile, address and port */
+	struct store_condition *conditions; /* these two are private */
+	struct store_follower *followers;
 };
 
 struct store_asker {
@@ -29,7 +32,13 @@ struct store_asker {
 	enum store_access (*ask)(struct store_poll *poll);
 };
 
-/* Both append to the report. Their strings must last as long as the arena. */
+#define X(name, ...) extern const struct store_asker name;
+STORE_KINDS(X)
+#undef X
+
+#define ASKER_LIST_MAX 64
+
+/* Both append to the report, up to that limit. Their strings must last as long as the arena. */
 void asker_add_condition(struct store_poll *poll, struct store_condition condition);
 void asker_add_follower(struct store_poll *poll, struct store_follower follower);
 

@@ -20,6 +20,7 @@ struct arena;
 
 struct store_link {
 	int fd; /* -1: closed */
+	int abandoned; /* one that has timed out, until the server closes it too; 0: none */
 	int64_t deadline_ms; /* monotonic */
 	size_t received; /* in this poll */
 	size_t begin; /* of what is unread in `buffer` */
@@ -33,8 +34,7 @@ void link_begin(struct store_link *link, int64_t limit_ms);
 bool link_is_open(const struct store_link *link);
 void link_close(struct store_link *link);
 
-/* Both replace an open connection. This one connects from the server's network namespace, and to
- * the loopback address for a wildcard. */
+/* Both replace an open connection. This one connects to the loopback address for a wildcard. */
 bool link_open_tcp(struct store_link *link, const struct store_target *target,
 		   const struct network_socket *socket);
 

@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <sys/types.h>
 
+#include "helpers/process.h"
 #include "model/network/facts.h"
 
 struct arena;
@@ -26,7 +27,16 @@ struct store_target {
 	const struct network_socket *sockets; /* TCP; at least one, and the one for clients first */
 	size_t socket_count;
 	bool may_log_in; /* with a secret: the setting database-login */
+	struct process_file listener; /* its descriptor for clients; zeros: unknown */
 };
+
+/* False once it is known to have closed that socket. A connection could then reach a stranger, or
+ * make systemd start the server again. */
+bool target_is_listening(const struct store_target *target);
+
+/* Puts the server's working directory in front of a relative path. */
+const char *target_absolute(const struct store_target *target, const char *path,
+			    struct arena *arena);
 
 /* Reads a regular file of up to 1 MiB inside the server's root, with the server's own rights. Use
  * it for any path that the server names. NULL with errno if that fails. */

@@ -10,6 +10,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* The directories in which a node notes denied logins: root's, and a user's, before the user ID. */
+#define STORE_DENIALS      "/run/holter-denied"
+#define STORE_USER_DENIALS "/tmp/holter-denied-"
+
 /* In all of these tables: X(enumerator, word in documents, JSON and metrics). */
 #define STORE_ACCESSES(X) \
 	X(STORE_NOT_ASKED, "not-asked") /* not yet, or it is starting */ \

@@ -1,0 +1,309 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Asks Redis or Valkey for INFO. Only after a failed save, a PING shows whether it refuses writes. */
+
+#include <errno.h>
+#include <inttypes.h>
+#include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/num.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "helpers/process.h"
+#include "helpers/stores/asker.h"
+#include "helpers/stores/redis_conf.h"
+
+/* A full server hovers just below maxmemory, and each client's buffers take it over. */
+#define BUFFERS_BYTES  INT64_C(131072)
+#define REFUSAL_AGE_MS 10000
+
+/* A full synchronization begins after 5s by default, and the link is down until then. */
+#define LINK_DOWN_S INT64_C(7)
+
+/* A replica acknowledges its offset every second. */
+#define LAG_MIN_S 3
+
+#define OFFSETS   128
+#define VALUE_MAX 255
+
+struct redis_memory {
+	int64_t refusals; /* of writes, for lack of memory */
+	int64_t refused_ms; /* monotonic, as all times: when that number last rose; 0: never */
+	int64_t link_down_ms; /* 0: it is up */
+	size_t polls;
+	struct redis_offset {
+		int64_t at_ms;
+		int64_t bytes;
+	} offsets[OFFSETS]; /* a ring: the replication offset at each poll */
+};
+
+/* The value after `key`, which includes its separators; NULL if there is none. */
+static const char *redis_find(const char *text, const char *key, struct arena *arena)
+{
+	const char *at = strstr(text, key);
+	if (at == NULL)
+		return NULL;
+	at += strlen(key);
+	return arena_strndup(arena, at, MIN(strcspn(at, ",\r\n"), VALUE_MAX));
+}
+
+/* 0 if it is missing or negative. */
+static int64_t redis_number(const char *text, const char *key)
+{
+	int64_t number = 0;
+	const char *at = strstr(text, key);
+	if (at != NULL) {
+		at += strlen(key);
+		num_i64_bytes(at, strcspn(at, ",\r\n"), 0, INT64_MAX, &number);
+	}
+	return number;
+}
+
+/* Returns a bulk reply's contents, or else the reply's line with its type. NULL: there was none. */
+static char *redis_call(struct store_poll *poll, const char *request)
+{
+	int64_t len;
+	if (!link_send(poll->link, request, strlen(request)))
+		return NULL;
+	char *line = link_take_line(poll->link, poll->arena);
+	if (line == NULL || line[0] != '$' || !num_i64(line + 1, 0, INT32_MAX, &len))
+		return line;
+	return link_take(poll->link, (size_t)len + strlen("\r\n"), poll->arena);
+}
+
+static bool redis_can_evict(const char *info, const char *policy)
+{
+	if (!text_has_prefix(policy, "volatile-"))
+		return strcmp(policy, "noeviction") != 0;
+	for (const char *at = info; (at = strstr(at, ",expires=")) != NULL; at++) {
+		if (redis_number(at, ",expires=") > 0)
+			return true;
+	}
+	return false;
+}
+
+static void redis_check_memory(struct store_poll *poll, const char *info)
+{
+	struct redis_memory *memory = poll->memory;
+	const char *policy = text_or(redis_find(info, "\nmaxmemory_policy:", poll->arena), "");
+	const int64_t limit = redis_number(info, "\nmaxmemory:");
+	const int64_t used = redis_number(info, "\nused_memory:") -
+			     redis_number(info, "\nmem_not_counted_for_evict:");
+	const int64_t refusals = redis_number(info, "\nerrorstat_OOM:count=");
+	if (memory->polls > 0 && refusals > memory->refusals)
+		memory->refused_ms = clock_mono_ms();
+	memory->refusals = refusals;
+	/* A replica ignores the limit. */
+	if (limit == 0 || poll->report.role == STORE_REPLICA || redis_can_evict(info, policy))
+		return;
+	int64_t margin = refusals > 0 ? BUFFERS_BYTES : 0;
+	if (memory->refused_ms != 0 && clock_mono_ms() - memory->refused_ms < REFUSAL_AGE_MS)
+		margin = MAX(margin, limit / 10);
+	if (used > limit - margin)
+		asker_add_condition(poll, (struct store_condition){ .kind = STORE_OUT_OF_MEMORY,
+								    .subject = policy,
+								    .figure = limit });
+}
+
+/* False if the server has not responded. */
+static bool redis_check_saving(struct store_poll *poll, const char *info)
+{
+	struct store_condition failure = { .kind = STORE_SAVE_FAILING };
+	if (strstr(info, "\naof_enabled:1") != NULL &&
+	    strstr(info, "\naof_last_write_status:err") != NULL)
+		failure.subject = "AOF";
+	else if (strstr(info, "\nrdb_last_bgsave_status:err") != NULL)
+		failure.subject = "RDB";
+	else
+		return true;
+	const char *reply = redis_call(poll, "PING\r\n");
+	if (reply == NULL)
+		return false;
+	if (text_has_prefix(reply, "-MISCONF"))
+		failure.kind = STORE_CANNOT_SAVE;
+	asker_add_condition(poll, failure);
+	return true;
+}
+
+static void redis_check_link(struct store_poll *poll, const char *info)
+{
+	struct redis_memory *memory = poll->memory;
+	if (strstr(info, "\nmaster_link_status:down") == NULL ||
+	    redis_number(info, "\nmaster_sync_in_progress:") > 0) {
+		memory->link_down_ms = 0;
+		return;
+	}
+	/* For a link that was never up, Redis reports -1, or before 6.2 the seconds since 1970. */
+	if (memory->link_down_ms == 0)
+		memory->link_down_ms = clock_mono_ms();
+	const int64_t down_s = redis_number(info, "\nmaster_link_down_since_seconds:");
+	if ((down_s >= LINK_DOWN_S && down_s <= redis_number(info, "\nuptime_in_seconds:")) ||
+	    clock_mono_ms() - memory->link_down_ms >= LINK_DOWN_S * 1000)
+		asker_add_condition(poll,
+				    (struct store_condition){ .kind = STORE_REPLICATION_STOPPED,
+							      .subject = "link" });
+}
+
+/* Redis's own "lag" is only the age of the last acknowledgment, which a stalled replica can still
+ * send. So this also finds the oldest poll whose offset the replica has not reached. */
+static struct store_lag redis_find_lag(const struct redis_memory *memory, const char *line,
+				       int64_t written)
+{
+	const int64_t offset = redis_number(line, ",offset=");
+	int64_t seconds = redis_number(line, ",lag=");
+	/* The offset is 0 until the replica has loaded its first copy. */
+	if (strstr(line, ",state=online") == NULL || offset >= written ||
+	    (offset == 0 && seconds < LAG_MIN_S))
+		return (struct store_lag){ 0 };
+	for (size_t age = 1; age <= MIN(memory->polls, OFFSETS); age++) {
+		const struct redis_offset *past = &memory->offsets[(memory->polls - age) % OFFSETS];
+		if (past->bytes <= offset || past->bytes > written)
+			break;
+		seconds = MAX(seconds, (clock_mono_ms() - past->at_ms) / 1000);
+	}
+	if (seconds < LAG_MIN_S)
+		return (struct store_lag){ 0 };
+	return (struct store_lag){ asker_round(seconds), asker_round(written - offset) };
+}
+
+/* "slave0:ip=10.0.0.2,port=6379,state=online,offset=1442,lag=1". Cuts `info` into lines. */
+static void redis_add_followers(struct store_poll *poll, char *info)
+{
+	struct redis_memory *memory = poll->memory;
+	const int64_t written = redis_number(info, "\nmaster_repl_offset:");
+	for (const char *line; (line = strsep(&info, "\n")) != NULL;) {
+		if (!text_has_prefix(line, "slave") || strstr(line, ":ip=") == NULL)
+			continue;
+		asker_add_follower(poll, (struct store_follower){
+						 .address = redis_find(line, ":ip=", poll->arena),
+						 .port = redis_number(line, ",port="),
+						 .lag = redis_find_lag(memory, line, written),
+					 });
+	}
+	memory->offsets[memory->polls++ % OFFSETS] =
+		(struct redis_offset){ clock_mono_ms(), written };
+}
+
+static void redis_add_full(struct store_poll *poll, int64_t limit)
+{
+	asker_add_condition(poll, (struct store_condition){ .kind = STORE_CONNECTIONS_FULL,
+							    .subject = "maxclients",
+							    .figure = limit });
+}
+
+static enum store_access redis_read_info(struct store_poll *poll, char *info)
+{
+	const char *role = redis_find(info, "\nrole:", poll->arena);
+	const int64_t clients_max = redis_number(info, "\nmaxclients:");
+	if (redis_number(info, "\nloading:") > 0)
+		return STORE_NOT_ASKED;
+	if (!redis_check_saving(poll, info))
+		return STORE_NO_RESPONSE;
+	if (same_text(role, "master"))
+		poll->report.role = STORE_PRIMARY;
+	else if (same_text(role, "slave"))
+		poll->report.role = STORE_REPLICA;
+	poll->report.upstream = redis_find(info, "\nmaster_host:", poll->arena);
+	if (clients_max > 0 && redis_number(info, "\nconnected_clients:") >= clients_max)
+		redis_add_full(poll, clients_max);
+	redis_check_memory(poll, info);
+	redis_check_link(poll, info);
+	redis_add_followers(poll, info);
+	return STORE_CHECKED;
+}
+
+/* For any reply but the expected one. `reply` may be NULL. */
+static enum store_access redis_give_up(struct store_poll *poll, const char *reply)
+{
+	const struct redis_memory *memory = poll->memory;
+	/* A TLS port just closes the connection. */
+	if (reply == NULL)
+		return errno == ECONNRESET && memory->polls == 0 ? STORE_UNSUPPORTED
+								 : STORE_NO_RESPONSE;
+	link_close(poll->link);
+	if (text_has_prefix(reply, "-ERR max number of clients")) {
+		redis_add_full(poll, 0);
+		return STORE_PARTLY_CHECKED;
+	}
+	return text_has_prefix(reply, "-BUSY") ? STORE_NO_RESPONSE : STORE_UNSUPPORTED;
+}
+
+static enum store_access redis_take_reply(struct store_poll *poll, char *reply)
+{
+	if (reply == NULL || strstr(reply, "\nrole:") == NULL)
+		return redis_give_up(poll, reply);
+	return redis_read_info(poll, reply);
+}
+
+/* The Unix socket has neither TLS nor protected mode. */
+static bool redis_connect(struct store_poll *poll)
+{
+	const struct store_target *target = poll->target;
+	const struct network_socket *socket = &target->sockets[0];
+	if (target->unix_sockets.count > 0 &&
+	    link_open_unix(poll->link, target, target->unix_sockets.items[0], geteuid()))
+		return true;
+	for (size_t i = 1; i < target->socket_count; i++) {
+		if (facts_socket_accepts(&target->sockets[i], "127.0.0.1", socket->at.port))
+			socket = &target->sockets[i];
+	}
+	return link_open_tcp(poll->link, target, socket);
+}
+
+static enum store_access redis_ask_with_password(struct store_poll *poll)
+{
+	const struct store_target *target = poll->target;
+	if (!target->may_log_in)
+		return STORE_NEEDS_LOGIN;
+	const char *password = redis_conf_find_password(target, poll->arena);
+	if (password == NULL)
+		return geteuid() == 0 || geteuid() == target->uid ? STORE_NO_CREDENTIALS
+								  : STORE_NEEDS_ROOT;
+	if (target_was_denied(target, "default", password))
+		return STORE_LOGIN_DENIED;
+	if (!redis_connect(poll))
+		return STORE_NO_RESPONSE;
+	const char *reply =
+		redis_call(poll, arena_printf(poll->arena, "*2\r\n$4\r\nAUTH\r\n$%zu\r\n%s\r\n",
+					      strlen(password), password));
+	if (same_text(reply, "+OK"))
+		return redis_take_reply(poll, redis_call(poll, "INFO\r\n"));
+	const enum store_access access = redis_give_up(poll, reply);
+	if (reply == NULL || access != STORE_UNSUPPORTED)
+		return access;
+	target_note_denial(target, "default", password);
+	return STORE_LOGIN_DENIED;
+}
+
+/* Stands for the user of a query without a password, which each start of the server gets once. */
+static const char *redis_name_guest(const struct store_poll *poll)
+{
+	struct process process = { 0 };
+	process_read(poll->target->pid, poll->arena, &process);
+	return arena_printf(poll->arena, "guest-%" PRId64, process.started);
+}
+
+static enum store_access redis_ask(struct store_poll *poll)
+{
+	if (link_is_open(poll->link))
+		return redis_take_reply(poll, redis_call(poll, "INFO\r\n"));
+	const char *guest = redis_name_guest(poll);
+	if (target_was_denied(poll->target, guest, ""))
+		return redis_ask_with_password(poll);
+	if (!redis_connect(poll))
+		return STORE_NO_RESPONSE;
+	char *reply = redis_call(poll, "INFO\r\n");
+	if (reply == NULL || !text_has_prefix_of("-NOAUTH|-NOPERM", reply))
+		return redis_take_reply(poll, reply);
+	link_close(poll->link);
+	target_note_denial(poll->target, guest, "");
+	return redis_ask_with_password(poll);
+}
+
+const struct store_asker redis_asker = { .memory_size = sizeof(struct redis_memory),
+					 .ask = redis_ask };

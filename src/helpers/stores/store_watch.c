@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/stores/store_watch.h"
+
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/hash.h"
+#include "base/num.h"
+#include "helpers/stores/store_worker.h"
+#include "model/profile.h"
+
+/* Each one takes a process. */
+#define SERVERS_MAX 32
+
+struct watched_store {
+	struct store_server server; /* zeros: it is gone, and only its worker is left */
+	pid_t worker; /* 0: none */
+	int fd; /* of that worker */
+	bool is_restarting; /* that worker was told to exit, and the report is still good */
+	int64_t due_ms; /* monotonic: no worker starts before this */
+	struct arena *arena; /* of the report */
+	const struct store_report *report; /* or NULL */
+};
+
+static uint64_t store_watch_stamp(const struct store_server *server)
+{
+	uint64_t stamp = 0;
+	for (size_t i = 0; i < server->socket_count; i++)
+		stamp += hash_text((uint64_t)server->sockets[i].at.port,
+				   server->sockets[i].at.address);
+	return stamp;
+}
+
+/* Moves the item's server out of `found`. A worker knows only the sockets that it started with. */
+static void store_watch_update(struct watched_store *item, const struct vec *found)
+{
+	struct store_server now = { 0 };
+	VEC_FOREACH (struct store_server, server, found) {
+		if (server->pid == item->server.pid) {
+			now = *server;
+			server->kind = NULL;
+		}
+	}
+	if (item->worker != 0 && store_watch_stamp(&now) != store_watch_stamp(&item->server)) {
+		shutdown(item->fd, SHUT_WR);
+		item->is_restarting = true;
+	}
+	item->server = now;
+}
+
+void store_watch_search(struct store_watch *watch, const struct vec *listeners)
+{
+	struct arena *arena = arena_new();
+	struct vec found = { 0 };
+	struct vec items = { 0 };
+	servers_find(listeners, arena, &found);
+	VEC_FOREACH (struct watched_store, item, &watch->items) {
+		store_watch_update(item, &found);
+		if (item->server.kind != NULL || item->worker != 0)
+			VEC_PUSH(&items, struct watched_store, *item);
+		else
+			arena_free(item->arena);
+	}
+	VEC_FOREACH (const struct store_server, server, &found) {
+		if (server->kind != NULL && items.count < SERVERS_MAX)
+			VEC_ADD(&items, struct watched_store, .server = *server);
+	}
+	vec_done(&found);
+	vec_done(&watch->items);
+	arena_free(watch->arena);
+	watch->items = items;
+	watch->arena = arena;
+}
+
+static void store_watch_reap(struct watched_store *item)
+{
+	if (waitpid(item->worker, NULL, WNOHANG) == 0)
+		return;
+	close(item->fd);
+	if (!item->is_restarting) {
+		item->report = NULL;
+		item->due_ms = clock_mono_ms() + STORE_WORKER_POLL_MS;
+	}
+	item->worker = 0;
+	item->is_restarting = false;
+}
+
+static void store_watch_receive(struct watched_store *item)
+{
+	static char packet[STORE_WORKER_PACKET_MAX];
+	ssize_t len;
+	while ((len = recv(item->fd, packet, sizeof(packet), MSG_DONTWAIT)) > 0) {
+		struct network_facts facts;
+		struct error err;
+		arena_free(item->arena);
+		item->arena = arena_new();
+		item->report = facts_read(packet, (size_t)len, item->arena, &facts, &err)
+				       ? facts.stores
+				       : NULL;
+	}
+	if (len == 0)
+		store_watch_reap(item);
+}
+
+void store_watch_refresh(struct store_watch *watch, int64_t deadline_ms)
+{
+	VEC_FOREACH (struct watched_store, item, &watch->items) {
+		if (item->worker == 0 && item->server.kind != NULL &&
+		    clock_mono_ms() >= item->due_ms)
+			item->worker =
+				store_worker_start(&item->server, watch->may_log_in, &item->fd);
+	}
+	VEC_FOREACH (struct watched_store, item, &watch->items) {
+		struct pollfd input = { .fd = item->fd, .events = POLLIN };
+		if (item->worker == 0)
+			continue;
+		const int64_t left_ms = deadline_ms - clock_mono_ms();
+		if (item->report == NULL && left_ms > 0)
+			poll(&input, 1, (int)left_ms);
+		store_watch_receive(item);
+	}
+}
+
+static int store_watch_by_port(const void *a, const void *b)
+{
+	const struct store_report *x = a;
+	const struct store_report *y = b;
+	return x->port != y->port ? num_cmp(&x->port, &y->port) : strcmp(x->address, y->address);
+}
+
+void store_watch_report(const struct store_watch *watch, struct arena *arena,
+			struct network_facts *facts)
+{
+	struct store_report *all = arena_array(arena, watch->items.count, sizeof(*all));
+	size_t count = 0;
+	VEC_FOREACH (const struct watched_store, item, &watch->items) {
+		if (item->server.kind != NULL)
+			all[count++] = item->report != NULL
+					       ? *item->report
+					       : store_worker_blank_report(&item->server);
+	}
+	qsort(all, count, sizeof(*all), store_watch_by_port);
+	facts->stores = all;
+	facts->store_count = count;
+}
+
+static bool store_watch_fails_to_save(const struct store_report *report)
+{
+	for (size_t i = 0; report != NULL && i < report->condition_count; i++) {
+		const enum store_condition_kind kind = report->conditions[i].kind;
+		if (kind == STORE_CANNOT_SAVE || kind == STORE_SAVE_FAILING)
+			return true;
+	}
+	return false;
+}
+
+bool store_watch_needs_directory(const struct store_watch *watch, int64_t pid)
+{
+	VEC_FOREACH (const struct watched_store, item, &watch->items) {
+		if (item->server.kind == NULL || item->server.pid != pid)
+			continue;
+		/* A cache may never write. */
+		return !profile_has(profile_of_name(item->server.kind->profile),
+				    PROFILE_IN_MEMORY) ||
+		       store_watch_fails_to_save(item->report);
+	}
+	return false;
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Keeps a worker for each database and broker on this host, and collects their reports
+ * (network_facts.stores) without waiting for any server. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/vec.h"
+#include "model/network/facts.h"
+
+struct arena;
+
+/* Zero-initialize it. */
+struct store_watch {
+	bool may_log_in; /* see store_target */
+	struct arena *arena; /* of the last search */
+	struct vec items;
+};
+
+/* Updates the list of servers from examined listeners, as struct listener. */
+void store_watch_search(struct store_watch *watch, const struct vec *listeners);
+
+/* Starts workers and takes their reports. Waits for a first report until a monotonic deadline. */
+void store_watch_refresh(struct store_watch *watch, int64_t deadline_ms);
+
+/* The facts are valid until the next search or refresh. */
+void store_watch_report(const struct store_watch *watch, struct arena *arena,
+			struct network_facts *facts);
+
+/* Whether a process is a server that must be able to write to its working directory. */
+bool store_watch_needs_directory(const struct store_watch *watch, int64_t pid);

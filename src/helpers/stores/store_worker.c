@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/stores/store_worker.h"
+
+#include <fcntl.h>
+#include <grp.h>
+#include <poll.h>
+#include <sched.h>
+#include <stdlib.h>
+#include <sys/param.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/same.h"
+#include "helpers/daemons.h"
+#include "helpers/process.h"
+
+#define DEADLINE_MS 2000
+
+/* For what has no deadline, such as a file on a hung mount. */
+#define WATCHDOG_S 10
+
+/* Each attempt may add a line to the log of a server that wants TLS. */
+#define PAUSE_UNSUPPORTED_MS 300000
+
+/* Some servers open their Unix socket only after their port. */
+#define DESCRIBED_POLLS 2
+
+struct store_worker {
+	const struct store_server *server;
+	bool may_log_in;
+	int fd;
+	struct arena *arena;
+	struct store_target target;
+	struct store_link link;
+	void *memory; /* the asker's */
+	int64_t polls;
+	enum store_access access; /* of the last one */
+	struct bytes sent;
+};
+
+struct store_report store_worker_blank_report(const struct store_server *server)
+{
+	return (struct store_report){ .profile = server->kind->profile,
+				      .address = server->sockets[0].at.address,
+				      .port = server->sockets[0].at.port };
+}
+
+/* An inherited pipe would keep holter's session open, and a socket another worker alive. */
+static void store_worker_close_inherited(const struct store_worker *w)
+{
+	struct vec files = { 0 };
+	process_list_files(getpid(), w->arena, &files);
+	VEC_FOREACH (const struct process_file, file, &files) {
+		if (file->fd > STDERR_FILENO && file->fd != w->fd)
+			close((int)file->fd);
+	}
+	vec_done(&files);
+	const int null = open("/dev/null", O_RDWR | O_CLOEXEC);
+	if (null == -1)
+		_exit(EXIT_FAILURE);
+	for (int fd = STDIN_FILENO; fd <= STDERR_FILENO; fd++)
+		dup2(null, fd);
+	close(null);
+}
+
+static bool store_worker_enter_network(const struct store_worker *w)
+{
+	const int fd = open(arena_printf(w->arena, "/proc/%d/ns/net", (int)w->server->pid),
+			    O_RDONLY | O_CLOEXEC);
+	if (fd == -1)
+		return false;
+	const bool ok = setns(fd, CLONE_NEWNET) == 0;
+	close(fd);
+	return ok;
+}
+
+static void store_worker_send(struct store_worker *w, const struct store_report *report)
+{
+	struct bytes text = { 0 };
+	facts_write(&(struct network_facts){ .stores = report, .store_count = 1 }, &text);
+	if (!same_text(text.data, w->sent.data))
+		send(w->fd, text.data, MIN(text.len, STORE_WORKER_PACKET_MAX), MSG_NOSIGNAL);
+	bytes_done(&w->sent);
+	w->sent = text;
+}
+
+/* Returns the pause before the next poll. */
+static int store_worker_ask(struct store_worker *w)
+{
+	const struct store_report blank = store_worker_blank_report(w->server);
+	struct store_poll poll = { .target = &w->target,
+				   .link = &w->link,
+				   .memory = w->memory,
+				   .arena = arena_new(),
+				   .report = blank };
+	link_begin(&w->link, DEADLINE_MS);
+	if (!daemons_is_suspended(w->target.pid, poll.arena))
+		poll.report.access = w->server->kind->asker->ask(&poll);
+	if (w->server->is_published) {
+		poll.report.address = blank.address;
+		poll.report.port = blank.port;
+	}
+	const bool is_repeated = poll.report.access == w->access;
+	w->access = poll.report.access;
+	/* One slow response must not end a problem. */
+	if (w->access != STORE_NO_RESPONSE || is_repeated || w->polls == 0)
+		store_worker_send(w, &poll.report);
+	arena_free(poll.arena);
+	w->polls++;
+	if (w->access == STORE_UNSUPPORTED && is_repeated)
+		return PAUSE_UNSUPPORTED_MS;
+	return STORE_WORKER_POLL_MS;
+}
+
+static bool store_worker_has_target(struct store_worker *w)
+{
+	if (w->polls < DESCRIBED_POLLS && !servers_describe(w->server, w->arena, &w->target))
+		return false;
+	w->target.may_log_in = w->may_log_in;
+	return daemons_state(w->target.pid) != 0 && target_is_listening(&w->target);
+}
+
+static void store_worker_run(struct store_worker *w)
+{
+	struct pollfd parent = { .fd = w->fd, .events = POLLIN };
+	store_worker_close_inherited(w);
+	/* Root's groups would add to the server's rights in target_read_file(). */
+	setgroups(0, NULL);
+	if (w->server->is_published && !store_worker_enter_network(w))
+		return;
+	w->memory = arena_alloc(w->arena, w->server->kind->asker->memory_size);
+	for (int pause_ms = 0; poll(&parent, 1, pause_ms) <= 0 && store_worker_has_target(w);) {
+		alarm(WATCHDOG_S);
+		pause_ms = store_worker_ask(w);
+		alarm(0);
+	}
+	link_close(&w->link);
+}
+
+pid_t store_worker_start(const struct store_server *server, bool may_log_in, int *fd)
+{
+	int ends[2];
+	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends) == -1)
+		return 0;
+	const pid_t pid = fork();
+	if (pid == 0) {
+		store_worker_run(&(struct store_worker){ .server = server,
+							 .may_log_in = may_log_in,
+							 .fd = ends[1],
+							 .arena = arena_new(),
+							 .link.fd = -1 });
+		_exit(EXIT_SUCCESS);
+	}
+	close(ends[1]);
+	if (pid == -1) {
+		close(ends[0]);
+		return 0;
+	}
+	*fd = ends[0];
+	return pid;
+}
