@@ -10,7 +10,7 @@ import re
 BYSTANDERS = ("backend-margin", "backend-was-down", "node-loss-not-survived", "probe-failed", "traffic-stopped", "vip-without-proxy")
 # A frontend and its backend have the same name, so the beginning of the code tells them apart. Other codes may be about either.
 SIDES = {"frontend": ("frontend-", "no-backend", "rate-limited", "requests-denied", "connections-denied"),
-         "backend": ("backend-", "server", "application-", "answers-", "queue-")}
+         "backend": ("backend-", "server", "application-", "answers-", "queue-", "database-", "replica-", "daemon-")}
 
 
 def open_incidents(verdict):
