@@ -97,16 +97,39 @@ def mysql_query(service: Service, statement: str = "select max(n) from written")
         database.query(statement)
 
 
-def amqp_publish(service):
-    import amqp  # only the control tier needs it
+@contextlib.contextmanager
+def amqp_channel(service, address):
+    import amqp  # only the scenes with a broker need it
     timeouts = dict.fromkeys(("connect_timeout", "read_timeout", "write_timeout"), service.timeout)
-    connection = amqp.Connection(f"{service.address}:{service.port}", confirm_publish=True, **timeouts)
+    connection = amqp.Connection(f"{address}:{service.port}", confirm_publish=True, **timeouts)
     try:
         connection.connect()
-        connection.channel().basic_publish(amqp.Message("x"), "amq.fanout", timeout=service.timeout, confirm_timeout=service.timeout)
+        yield connection.channel()
         connection.close()
     finally:
         connection.collect()
+
+
+def amqp_publish(service, body="x", exchange="amq.fanout", key=""):
+    import amqp
+    with amqp_channel(service, service.address) as channel:
+        channel.basic_publish(amqp.Message(body), exchange, key, timeout=service.timeout, confirm_timeout=service.timeout)
+
+
+class AmqpDelivery:
+    """A confirmed message must reach a consumer on each of these brokers in turn."""
+
+    def __init__(self, *brokers):
+        self.brokers, self.numbers = brokers, itertools.count()
+
+    def __call__(self, service):
+        number = next(self.numbers)
+        with amqp_channel(service, self.brokers[number % len(self.brokers)]) as consumer:
+            queue = consumer.queue_declare(exclusive=True).queue
+            amqp_publish(service, str(number), "", queue)
+            message = consumer.basic_get(queue, no_ack=True)
+        if message is None or int(message.body) != number:
+            raise OSError("a confirmed message was not delivered")
 
 
 def redis_write(service, number):

@@ -16,6 +16,9 @@ GENERATED = "/var/lib/config-data/puppet-generated"
 HAPROXY_CFG = f"{GENERATED}/haproxy/etc/haproxy/haproxy.cfg"
 BASE_IMAGE = "undercloud.ctlplane:8787/tripleo/base:current"
 UNIT_CONTAINERS = ("keystone", "clustercheck")
+MESSAGING_CONTAINERS = ("rabbitmq", "nova_api")
+COOKIE = "/var/lib/rabbitmq/.erlang.cookie"
+WRITE_COOKIE = f"echo lab >{COOKIE}; chown rabbitmq {COOKIE}; chmod 400 {COOKIE}\n"
 HOSTS = "".join(f"10.77.1.{node[-1]} {name}.localdomain {name}\n10.77.1.{node[-1]} {name}.internalapi.localdomain {name}.internalapi\n"
                 f"10.77.0.{node[-1]} {name}.ctlplane.localdomain {name}.ctlplane\n" for node, name in NAMES.items())
 
@@ -57,9 +60,11 @@ for name in group alternatives pam.d security login.defs ld.so.cache nsswitch.co
 sed 's/:x:/:*:/; /^root:/s,/sh$,/bash,' /etc/passwd >etc/passwd
 tar -c . | podman import --quiet --change='ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin' - {BASE_IMAGE}
 podman tag {BASE_IMAGE} {' '.join(map(image, ('haproxy', 'mariadb', 'redis', 'rabbitmq', 'cinder-volume')))}
-for name in {' '.join(UNIT_CONTAINERS)}; do
+for name in $(ls /etc/systemd/system | sed -n 's/^tripleo_\\(.*\\).service$/\\1/p'); do
+    volumes=--volume=/var/lib/mysql:/var/lib/mysql
+    [ $name != rabbitmq ] || volumes="-v /var/lib/$name:/var/lib/$name -v /var/log/containers/$name:/var/log/$name -v /etc/hosts:/etc/hosts:ro"
     podman create --name=$name --network=host --conmon-pidfile=/run/$name.pid --label=managed_by=tripleo-Controller {log_options('$name')} \\
-        --stop-signal=INT --volume=/var/lib/mysql:/var/lib/mysql --volume={GENERATED}/$name:/var/lib/kolla/config_files/src:ro {BASE_IMAGE} kolla_start
+        --stop-signal=INT $volumes --volume={GENERATED}/$name:/var/lib/kolla/config_files/src:ro {BASE_IMAGE} kolla_start
 done
 """
 KOLLA_START = "#!/bin/sh\ncp -R /var/lib/kolla/config_files/src/. / && . /run_command\n"
@@ -81,10 +86,11 @@ rm mysql/galera.cache
 """
 
 
-def haproxy_cfg():
-    def servers(port, options):
-        return "\n".join(f"  server {name}.internalapi.localdomain {internal(node)}:{port} {options}" for node, name in CONTROLLERS.items())
+def servers(port, options):
+    return "\n".join(f"  server {name}.internalapi.localdomain {internal(node)}:{port} {options}" for node, name in CONTROLLERS.items())
 
+
+def haproxy_cfg():
     return rf"""global
   daemon
   group haproxy
@@ -191,11 +197,19 @@ def cib(*more):
 
 def supervised(command):
     """Does the job of the images' dumb-init: the first process of a container ignores a signal that it does not handle."""
-    return f"trap 'kill $!' TERM\n{command} &\nwait || wait\n"
+    return f"trap 'kill $!' INT TERM\n{command} &\nwait || wait\n"
 
 
 def lines(*each):
     return "\n".join((*each, ""))
+
+
+def container_units(names):
+    return {f"/etc/systemd/system/tripleo_{name}.service": lines(
+        "[Unit]", f"Description={name} container", "Wants=deploy.service", "After=deploy.service",
+        "[Service]", "Type=forking", "Restart=always", "KillMode=none",
+        f"PIDFile=/run/{name}.pid", f"ExecStart=/usr/bin/podman start {name}", f"ExecStop=/usr/bin/podman stop -t 10 {name}", "TimeoutStopSec=90")
+        for name in names}
 
 
 def controller_files(node):
@@ -206,11 +220,7 @@ def controller_files(node):
                 "clustercheck": "exec python3 /usr/local/bin/clustercheck.py"}
     return {
         **{f"{GENERATED}/{service}/run_command": command for service, command in commands.items()},
-        **{f"/etc/systemd/system/tripleo_{name}.service": lines(
-            "[Unit]", f"Description={name} container", "Wants=deploy.service", "After=deploy.service",
-            "[Service]", "Type=forking", "Restart=always", "KillMode=none",
-            f"PIDFile=/run/{name}.pid", f"ExecStart=/usr/bin/podman start {name}", f"ExecStop=/usr/bin/podman stop -t 10 {name}", "TimeoutStopSec=90")
-           for name in UNIT_CONTAINERS},
+        **container_units(UNIT_CONTAINERS),
         HAPROXY_CFG: haproxy_cfg(), "/srv/bin/kolla_start": KOLLA_START, "/srv/deploy": DEPLOY, "/var/lib/pacemaker/cib/cib.xml": cib(),
         f"{GENERATED}/mysql/etc/my.cnf": lines("[client-server]", "socket=/var/lib/mysql/mysql.sock", "[mysqld]", *GALERA, f"bind-address={me}",
                                                f"wsrep_node_address={me}", f"wsrep_cluster_address=gcomm://{','.join(map(internal, CONTROLLERS))}"),
@@ -223,15 +233,28 @@ def controller_files(node):
                                                     "ExecStart=/bin/sh -e /srv/deploy")}
 
 
-def rabbitmq_files(node):
-    cookie = "/var/lib/rabbitmq/.erlang.cookie"
+def broker_files(node, command, *settings):
     frugal = "+S 1 +SDio 1 +sbwt none +sbwtdcpu none +sbwtdio none"
-    return {"/var/lib/pacemaker/cib/cib.xml": cib(*rabbitmq_commands()),
-            f"{GENERATED}/rabbitmq/run_command": f"echo lab >{cookie}; chown rabbitmq {cookie}; chmod 400 {cookie}\n{supervised('pacemaker-remoted')}",
-            f"{GENERATED}/rabbitmq/etc/rabbitmq/rabbitmq.conf": lines(f"listeners.tcp.1 = {internal(node)}:5672"),
+    return {f"{GENERATED}/rabbitmq/run_command": WRITE_COOKIE + supervised(command),
+            f"{GENERATED}/rabbitmq/etc/rabbitmq/rabbitmq.conf": lines(f"listeners.tcp.1 = {internal(node)}:5672", *settings),
             f"{GENERATED}/rabbitmq/etc/rabbitmq/rabbitmq-env.conf": lines(
                 "RABBITMQ_SCHEDULER_BIND_TYPE=u",  # by default, all three brokers would be bound to the first CPU
                 f"RABBITMQ_NODENAME=rabbit@{CONTROLLERS[node]}", f'RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="{frugal}"', f'RABBITMQ_CTL_ERL_ARGS="{frugal}"')}
+
+
+def rabbitmq_files(node):
+    return {"/var/lib/pacemaker/cib/cib.xml": cib(*rabbitmq_commands()), **broker_files(node, "pacemaker-remoted")}
+
+
+def messaging_files(node):
+    """RabbitMQ without Pacemaker, and an API that needs it. As in TripleO, no HAProxy is between them."""
+    server = "env -C /var/lib/rabbitmq HOME=/var/lib/rabbitmq setpriv --reuid=rabbitmq --regid=rabbitmq --clear-groups /usr/lib/rabbitmq/bin/rabbitmq-server"
+    peers = [f"cluster_formation.classic_config.nodes.{each[-1]} = rabbit@{name}" for each, name in CONTROLLERS.items()]
+    nova = lines("listen nova_osapi", f"  bind {PUBLIC_VIP}:8774 transparent", "  mode http", "  option httpchk", "  option httplog",
+                 servers(8774, "check fall 5 inter 2000 rise 2"))
+    return {**container_units(MESSAGING_CONTAINERS), HAPROXY_CFG: haproxy_cfg() + nova,
+            **broker_files(node, server, "loopback_users = none", "cluster_partition_handling = ignore", *peers),
+            f"{GENERATED}/nova_api/run_command": f"exec python3 /usr/local/bin/rpc-api.py {internal(node)} 8774"}
 
 
 def files(node):
@@ -256,7 +279,7 @@ def install(lab):
     for node in NAMES:
         lab.write(node, "/etc/pacemaker/authkey", key)
         # The hosts have no configuration of their own for what runs in containers, or not at all.
-        script = f"rm -f ../haproxy/haproxy.cfg; mkdir -p bin; cp {remoted} overcloud-api.py clustercheck.py bin; "
+        script = f"rm -f ../haproxy/haproxy.cfg; mkdir -p bin; cp {remoted} overcloud-api.py rpc-api.py clustercheck.py bin; "
         script += f"cp -a {database} ." if node in CONTROLLERS else "rm -f ../corosync/corosync.conf ../pacemaker/cib/cib.xml"
         subprocess.run(["sh", "-ec", script], cwd=lab.path(node, "/srv"), check=True)
     # The agent would start a cluster on each member that has this flag.

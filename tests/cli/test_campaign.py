@@ -77,7 +77,7 @@ class Table(unittest.TestCase):
                 self.assertFalse(causes.says(fault.reason, {"words": case.words(1, NODES, "node1")}, symptom), case.name)
 
     def test_each_site_has_a_template_and_all_kinds_of_case(self):
-        for site in SITES:
+        for site in (name for name in SITES if not SCENES[name].is_variant):
             kinds = [case.kind for case in cases.of_scene(site, 1)]
             self.assertTrue(SCENES[site].template, site)
             self.assertEqual(set(kinds) - {"harmless"}, {"healthy", "planned", "fault"}, site)

@@ -13,6 +13,7 @@ from scenes import Scene
 
 class Site(Scene):
     template = ""  # what it follows
+    is_variant = False  # of another site, with only the cases for what it adds
     login, node_package = "deploy", False
     vip_home = None
     warm_up_s = 6  # holter has to find its sources first
