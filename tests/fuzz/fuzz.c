@@ -45,6 +45,8 @@
 #include "diagnosis/rules/problems.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
+#include "helpers/stores/erlang_term.h"
+#include "helpers/stores/rabbitmq_state.h"
 #include "history/archives/past.h"
 #include "history/outages/ledger.h"
 #include "history/recording/cib.h"
@@ -741,6 +743,22 @@ static void feed_recorded_cib(const char *data, size_t len)
 	bytes_done(&told);
 }
 
+/* As a reply, and as a log. */
+static void feed_rabbitmq(const char *data, size_t len)
+{
+	struct arena *arena = arena_new();
+	struct rabbitmq_state state = { 0 };
+	struct erlang_reply reply;
+	if (erlang_term_read_reply(data, len, arena, &reply)) {
+		rabbitmq_state_read_alarms(&state, reply.atoms, "rabbit@localhost");
+		rabbitmq_state_read_partitions(&state, reply.atoms);
+	}
+	char *rest = arena_strndup(arena, data, len);
+	for (const char *line; (line = strsep(&rest, "\n")) != NULL;)
+		rabbitmq_state_read_line(&state, line, 0);
+	arena_free(arena);
+}
+
 /* As a log, as a journal, as an exit reason to mask, and as the log's path, which comes from a file on the node. */
 static void feed_logs(const char *data, size_t len)
 {
@@ -781,6 +799,7 @@ static const struct {
 	{ "messages", feed_messages },
 	{ "events", feed_events },
 	{ "recorded-cib", feed_recorded_cib },
+	{ "rabbitmq", feed_rabbitmq },
 	{ "logs", feed_logs },
 	{ "corosync-conf", feed_corosync_conf },
 	{ "machine", feed_machine },

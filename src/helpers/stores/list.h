@@ -6,5 +6,7 @@
 #pragma once
 
 #define STORE_KINDS(X) \
+	X(rabbitmq_asker, .profile = "RabbitMQ", .programs = "beam|beam.smp", .required = "rabbit", \
+	  .peer_ports = "15671|15672|15691|15692|25672") \
 	X(redis_asker, .profile = "Redis", .programs = "keydb-server|redis-server|valkey-server", \
 	  .excluded = "--sentinel|[sentinel]")

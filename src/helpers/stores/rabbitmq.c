@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Gets RabbitMQ's alarms and partitions with the Erlang cookie if that is allowed, and else from its
+ * log. Its own tools start an Erlang VM, and one page of its metrics costs it over 20ms. */
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/num.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "helpers/stores/asker.h"
+#include "helpers/stores/erlang.h"
+#include "helpers/stores/rabbitmq_log.h"
+
+/* The distribution port is the clients' plus an offset. TripleO lets it pick from a range. */
+enum { PORT_OFFSET = 20000, PORT_FIRST = 25672, PORT_LAST = 25683 };
+
+/* So many holters can query a broker at the same moment. */
+#define NODE_NAMES 4
+
+/* The broker may log each handshake that it does not understand. */
+#define MISUNDERSTOOD_PAUSE_MS (10 * 60 * 1000)
+
+struct rabbitmq_memory {
+	struct rabbitmq_log log;
+	int64_t next_login_ms; /* monotonic */
+};
+
+static const char *rabbitmq_find_option(const struct store_target *target, const char *name)
+{
+	for (size_t i = 1; i < target->arguments.count; i++) {
+		if (same_text(target->arguments.items[i - 1], name))
+			return target->arguments.items[i];
+	}
+	return NULL;
+}
+
+/* NULL if it is unknown, or takes TLS. */
+static const struct network_socket *rabbitmq_find_distribution(const struct store_poll *poll)
+{
+	const struct store_target *target = poll->target;
+	int64_t expected = target->sockets[0].at.port + PORT_OFFSET;
+	if (strstr(text_or(rabbitmq_find_option(target, "-proto_dist"), ""), "tls") != NULL)
+		return NULL;
+	const char *configured = target_getenv(target, "RABBITMQ_DIST_PORT", poll->arena);
+	if (configured != NULL)
+		num_i64(configured, 1, UINT16_MAX, &expected);
+	for (size_t i = 0; i < target->socket_count; i++) {
+		const int64_t port = target->sockets[i].at.port;
+		if (port == expected || (port >= PORT_FIRST && port <= PORT_LAST))
+			return &target->sockets[i];
+	}
+	return NULL;
+}
+
+static const char *rabbitmq_find_cookie(const struct store_target *target, struct arena *arena)
+{
+	const char *given = text_or(target_getenv(target, "RABBITMQ_ERLANG_COOKIE", arena),
+				    rabbitmq_find_option(target, "-setcookie"));
+	const char *home = rabbitmq_find_option(target, "-home");
+	if (given != NULL || home == NULL)
+		return given;
+	char *text =
+		target_read_file(target, arena_printf(arena, "%s/.erlang.cookie", home), arena);
+	return strsep(&text, "\r\n");
+}
+
+static enum erlang_login rabbitmq_connect(struct store_poll *poll,
+					  const struct network_socket *socket, const char *cookie,
+					  struct erlang_session *session)
+{
+	enum erlang_login login = ERLANG_NAME_IN_USE;
+	for (int i = 1; i <= NODE_NAMES && login == ERLANG_NAME_IN_USE; i++) {
+		if (!link_open_tcp(poll->link, poll->target, socket))
+			return ERLANG_TIMED_OUT;
+		session->name = arena_printf(poll->arena, "holter%d@localhost", i);
+		login = erlang_log_in(session, cookie);
+	}
+	return login;
+}
+
+/* Returns STORE_CHECKED, or what prevents the login. */
+static enum store_access rabbitmq_log_in(struct store_poll *poll, struct erlang_session *session)
+{
+	const struct store_target *target = poll->target;
+	struct rabbitmq_memory *memory = poll->memory;
+	if (!target->may_log_in)
+		return STORE_NEEDS_LOGIN;
+	const struct network_socket *socket = rabbitmq_find_distribution(poll);
+	if (socket == NULL || clock_mono_ms() < memory->next_login_ms)
+		return STORE_UNSUPPORTED;
+	const char *cookie = rabbitmq_find_cookie(target, poll->arena);
+	if (cookie == NULL)
+		return STORE_NO_CREDENTIALS;
+	if (target_was_denied(target, "", cookie))
+		return STORE_LOGIN_DENIED;
+	switch (rabbitmq_connect(poll, socket, cookie, session)) {
+	case ERLANG_ACCEPTED: return STORE_CHECKED;
+	case ERLANG_DENIED: target_note_denial(target, "", cookie); return STORE_LOGIN_DENIED;
+	case ERLANG_NOT_UNDERSTOOD:
+		memory->next_login_ms = clock_mono_ms() + MISUNDERSTOOD_PAUSE_MS;
+		return STORE_UNSUPPORTED;
+	default: return STORE_NO_RESPONSE;
+	}
+}
+
+static enum store_access rabbitmq_query(struct store_poll *poll, struct rabbitmq_state *state)
+{
+	struct erlang_session session = { .link = poll->link, .arena = poll->arena };
+	struct names atoms;
+	const enum store_access access = rabbitmq_log_in(poll, &session);
+	if (access != STORE_CHECKED)
+		return access;
+	if (!erlang_call(&session, "rabbit_alarm", "get_alarms", &atoms))
+		return STORE_NO_RESPONSE;
+	rabbitmq_state_read_alarms(state, atoms, session.peer);
+	/* The node monitor can be busy for seconds after it has lost a peer. */
+	if (erlang_call(&session, "rabbit_node_monitor", "partitions", &atoms))
+		rabbitmq_state_read_partitions(state, atoms);
+	return STORE_CHECKED;
+}
+
+static int rabbitmq_by_name(const void *a, const void *b)
+{
+	return strcmp(a, b);
+}
+
+static void rabbitmq_report_partition(struct store_poll *poll, struct rabbitmq_state *state)
+{
+	struct bytes peers = { 0 };
+	qsort(state->peers, state->peer_count, sizeof(state->peers[0]), rabbitmq_by_name);
+	for (size_t i = 0; i < state->peer_count; i++)
+		bytes_printf(&peers, "%s%s", i > 0 ? ", " : "", state->peers[i]);
+	asker_add_condition(poll,
+			    (struct store_condition){ .kind = STORE_PARTITIONED,
+						      .subject = arena_take(poll->arena, &peers),
+						      .figure = (int64_t)state->peer_count });
+}
+
+static enum store_access rabbitmq_report(struct store_poll *poll, struct rabbitmq_state *state)
+{
+	if (state->coverage == RABBITMQ_STOPPED)
+		return STORE_NOT_ASKED;
+	poll->report.role = STORE_MEMBER;
+	if (state->has_memory_alarm)
+		asker_add_condition(poll, (struct store_condition){ .kind = STORE_MEMORY_ALARM });
+	if (state->has_disk_alarm)
+		asker_add_condition(poll, (struct store_condition){ .kind = STORE_DISK_ALARM });
+	if (state->peer_count > 0)
+		rabbitmq_report_partition(poll, state);
+	return state->coverage == RABBITMQ_COMPLETE ? STORE_CHECKED : STORE_PARTLY_CHECKED;
+}
+
+static enum store_access rabbitmq_ask(struct store_poll *poll)
+{
+	struct rabbitmq_memory *memory = poll->memory;
+	struct rabbitmq_state state = { 0 };
+	if (geteuid() != 0 && geteuid() != poll->target->uid)
+		return STORE_NEEDS_ROOT;
+	const enum store_access access = rabbitmq_query(poll, &state);
+	link_close(poll->link); /* which frees our node's name */
+	if (access == STORE_CHECKED || access == STORE_NO_RESPONSE) {
+		rabbitmq_log_close(&memory->log);
+	} else {
+		rabbitmq_log_follow(&memory->log, poll->target, poll->arena);
+		state = memory->log.state;
+	}
+	return state.coverage == RABBITMQ_UNKNOWN ? access : rabbitmq_report(poll, &state);
+}
+
+const struct store_asker rabbitmq_asker = { sizeof(struct rabbitmq_memory), rabbitmq_ask };

@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/stores/rabbitmq_log.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "helpers/daemons.h"
+#include "helpers/process.h"
+#include "helpers/stores/target.h"
+
+#define LINE_MAX_LEN 1024
+
+/* A search reads a link for each of the broker's connections. */
+#define SEARCH_INTERVAL_MS 30000
+
+static void rabbitmq_log_forget(struct rabbitmq_log *log)
+{
+	log->state = (struct rabbitmq_state){ 0 };
+}
+
+/* Reads the whole lines from `offset` on. */
+static void rabbitmq_log_read(struct rabbitmq_log *log, int fd)
+{
+	const off_t size = lseek(fd, 0, SEEK_END);
+	struct bytes line = { 0 };
+	char block[16384];
+	if (size - log->offset > RABBITMQ_LOG_MAX) {
+		log->offset = size - RABBITMQ_LOG_MAX;
+		rabbitmq_log_forget(log);
+	}
+	for (off_t at = log->offset; at < size;) {
+		const ssize_t got = pread(fd, block, sizeof(block), at);
+		if (got <= 0)
+			break;
+		const char *rest = block;
+		size_t len = (size_t)got;
+		at += got;
+		while (bytes_take_line(&line, LINE_MAX_LEN, &rest, &len)) {
+			if (line.len > 0)
+				rabbitmq_state_read_line(&log->state, line.data, log->started_ms);
+			bytes_reset(&line);
+			log->offset = at - (off_t)len;
+		}
+	}
+	bytes_done(&line);
+}
+
+/* Whether a file has what has been read so far. */
+static bool rabbitmq_log_continues(const struct rabbitmq_log *log, int fd)
+{
+	char head[sizeof(log->head)];
+	return lseek(fd, 0, SEEK_END) >= log->offset &&
+	       pread(fd, head, sizeof(head), 0) == (ssize_t)sizeof(head) &&
+	       memcmp(head, log->head, sizeof(head)) == 0;
+}
+
+static const char *rabbitmq_log_fd_path(pid_t pid, int64_t fd, struct arena *arena)
+{
+	return arena_printf(arena, "/proc/%d/fd/%" PRId64, (int)pid, fd);
+}
+
+/* The broker's user controls the path, so root opens nothing but a regular file of that user. */
+static int rabbitmq_log_open(const struct store_target *target, const char *path,
+			     struct arena *arena)
+{
+	struct stat info;
+	int fd = -1;
+	const int handle = open(path, O_PATH | O_CLOEXEC);
+	if (handle == -1)
+		return -1;
+	if (fstat(handle, &info) == 0 && S_ISREG(info.st_mode) && info.st_uid == target->uid)
+		fd = open(rabbitmq_log_fd_path(getpid(), handle, arena), O_RDONLY | O_CLOEXEC);
+	close(handle);
+	return fd;
+}
+
+/* After logrotate's copytruncate, the lines since the last poll are only in the copy. */
+static void rabbitmq_log_read_copy(struct rabbitmq_log *log, const struct store_target *target,
+				   struct arena *arena)
+{
+	const char *path =
+		process_read_link(getpid(), arena_printf(arena, "fd/%d", log->fd), arena);
+	const int copy =
+		rabbitmq_log_open(target, arena_printf(arena, "%s%s.1", target->root, path), arena);
+	if (copy != -1 && rabbitmq_log_continues(log, copy))
+		rabbitmq_log_read(log, copy);
+	else
+		rabbitmq_log_forget(log);
+	if (copy != -1)
+		close(copy);
+}
+
+static void rabbitmq_log_catch_up(struct rabbitmq_log *log, const struct store_target *target,
+				  struct arena *arena)
+{
+	if (log->offset > 0 && !rabbitmq_log_continues(log, log->fd)) {
+		rabbitmq_log_read_copy(log, target, arena);
+		log->offset = 0;
+	}
+	if (log->offset > 0 ||
+	    pread(log->fd, log->head, sizeof(log->head), 0) == (ssize_t)sizeof(log->head))
+		rabbitmq_log_read(log, log->fd);
+}
+
+/* The broker's descriptor for rabbit@HOST.log, or else for its only log; -1: none. Standard output
+ * gets only the first lines of a start. A rotated file stays open until the next message. */
+static int64_t rabbitmq_log_search(pid_t pid, struct arena *arena)
+{
+	struct vec files = { 0 };
+	int64_t found = -1;
+	size_t count = 0;
+	process_list_files(pid, arena, &files);
+	VEC_FOREACH (const struct process_file, file, &files) {
+		const char *name = basename(file->target);
+		if (file->fd <= STDERR_FILENO || strstr(name, ".log") == NULL ||
+		    strstr(name, "upgrade.log") != NULL)
+			continue;
+		if (strchr(name, '@') != NULL) {
+			found = file->fd;
+			break;
+		}
+		found = ++count == 1 ? file->fd : -1;
+	}
+	vec_done(&files);
+	return found;
+}
+
+static bool rabbitmq_log_is_current(const struct rabbitmq_log *log, pid_t pid, struct arena *arena)
+{
+	struct stat ours;
+	struct stat theirs;
+	return log->is_open && fstat(log->fd, &ours) == 0 &&
+	       stat(rabbitmq_log_fd_path(pid, log->broker_fd, arena), &theirs) == 0 &&
+	       ours.st_dev == theirs.st_dev && ours.st_ino == theirs.st_ino;
+}
+
+/* Finishes the old file, and opens the one that the broker has now. */
+static void rabbitmq_log_switch(struct rabbitmq_log *log, const struct store_target *target,
+				struct arena *arena)
+{
+	log->broker_fd = rabbitmq_log_search(target->pid, arena);
+	if (rabbitmq_log_is_current(log, target->pid, arena))
+		return;
+	if (log->is_open) {
+		rabbitmq_log_catch_up(log, target, arena);
+		close(log->fd);
+	}
+	log->fd = rabbitmq_log_open(
+		target, rabbitmq_log_fd_path(target->pid, log->broker_fd, arena), arena);
+	log->is_open = log->fd != -1;
+	log->offset = 0;
+	log->started_ms = daemons_started_ms(target->pid);
+	if (!log->is_open) {
+		rabbitmq_log_forget(log);
+		log->next_search_ms = clock_mono_ms() + SEARCH_INTERVAL_MS;
+	}
+}
+
+static bool rabbitmq_log_is_full(int fd)
+{
+	struct statvfs space;
+	return fstatvfs(fd, &space) == 0 && space.f_blocks > 0 && space.f_bavail == 0;
+}
+
+void rabbitmq_log_follow(struct rabbitmq_log *log, const struct store_target *target,
+			 struct arena *arena)
+{
+	if (!rabbitmq_log_is_current(log, target->pid, arena) &&
+	    clock_mono_ms() >= log->next_search_ms)
+		rabbitmq_log_switch(log, target, arena);
+	if (!log->is_open)
+		return;
+	/* A full disk loses lines, but the alarm that preceded it is worth keeping until it ends. */
+	const bool is_full = rabbitmq_log_is_full(log->fd);
+	if (log->was_full && !is_full)
+		rabbitmq_log_forget(log);
+	log->was_full = is_full;
+	rabbitmq_log_catch_up(log, target, arena);
+	if (is_full && log->state.coverage == RABBITMQ_COMPLETE)
+		log->state.coverage = RABBITMQ_PARTIAL;
+}
+
+void rabbitmq_log_close(struct rabbitmq_log *log)
+{
+	if (log->is_open)
+		close(log->fd);
+	*log = (struct rabbitmq_log){ 0 };
+}

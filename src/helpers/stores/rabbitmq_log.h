@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Follows the log file that a broker has open, across rotations. Wherever lines may be missing, it
+ * forgets the state, because one of them may have cleared an alarm. */
+
+#pragma once
+
+#include <sys/types.h>
+
+#include "helpers/stores/rabbitmq_state.h"
+
+struct arena;
+struct store_target;
+
+/* One poll reads no more than this of a file, from its end. */
+#define RABBITMQ_LOG_MAX ((off_t)16 << 20)
+
+/* Zero it to begin. */
+struct rabbitmq_log {
+	struct rabbitmq_state state;
+	bool is_open;
+	bool was_full; /* its file system, at the last poll */
+	int fd;
+	int64_t broker_fd; /* the same file in the broker */
+	off_t offset; /* of the next line */
+	char head[32]; /* the first line's time, which identifies the content */
+	int64_t started_ms;
+	int64_t next_search_ms; /* monotonic */
+};
+
+/* Brings `state` up to date. */
+void rabbitmq_log_follow(struct rabbitmq_log *log, const struct store_target *target,
+			 struct arena *arena);
+
+/* Leaves it zeroed. */
+void rabbitmq_log_close(struct rabbitmq_log *log);
