@@ -16,6 +16,7 @@
 #include "console/palette.h"
 #include "console/screen_parts.h"
 #include "model/live_incident.h"
+#include "model/stores/roster.h"
 #include "model/world.h"
 #include "report/problems/about.h"
 #include "report/problems/finding.h"
@@ -328,8 +329,7 @@ static void screen_update_tabs(struct screen *screen, const struct world *world)
 		trail_here(&screen->trail)->view = view_find("overview");
 	screen_lead_to_worst(screen, world);
 	screen->is_haproxy_only = wc != NULL && snapshot_is_haproxy_only(wc->snapshot);
-	screen->has_applications =
-		wc != NULL && wc->cluster != NULL && wc->cluster->application_count > 0;
+	screen->has_applications = wc != NULL && roster_has_any(wc->cluster);
 }
 
 const struct surface *screen_draw(struct screen *screen, const struct world *world)

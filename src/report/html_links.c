@@ -30,10 +30,12 @@ static bool html_links_is_server(const struct world_cluster *wc, size_t row)
 	return wc->cluster->proxies[proxies_row_index(wc, row)].row->type == HAP_SERVER;
 }
 
-/* The parts of an application have no details of their own. */
+/* Neither the parts of an application nor the databases that follow the last one have details. */
 static bool html_links_is_application(const struct world_cluster *wc, size_t row)
 {
-	return applications_table.depth(wc, row) == 0;
+	const struct cluster *c = wc->cluster;
+	return applications_table.depth(wc, row) == 0 && c->application_count > 0 &&
+	       row <= c->applications[c->application_count - 1].first_row;
 }
 
 static const struct html_links_kind {

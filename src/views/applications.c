@@ -3,6 +3,7 @@
 
 /* The view of applications: each database and storage with its nodes, and details of the selected row. */
 
+#include "model/stores/roster.h"
 #include "report/tables/list.h"
 #include "views/details.h"
 #include "views/list.h"
@@ -18,7 +19,7 @@ static void applications_draw(const struct world *world, void *state, struct sur
 {
 	const struct world_cluster *wc = view_cluster(world);
 	if (wc == NULL || wc->cluster == NULL ||
-	    (wc->cluster->pacemaker == NULL && wc->cluster->application_count == 0)) {
+	    (wc->cluster->pacemaker == NULL && !roster_has_any(wc->cluster))) {
 		parts_missing(wc, SECTION_PACEMAKER, surface, rect);
 		return;
 	}

@@ -21,6 +21,7 @@
 #include "model/tri.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
+#include "report/tables/words_store.h"
 #include "views/details_page.h"
 #include "views/parts.h"
 
@@ -413,6 +414,26 @@ static void add_applications(struct details *d, const char *node)
 	}
 }
 
+/* Those that belong to no application. */
+static void details_node_add_stores(struct details *d, const char *node)
+{
+	const struct roster *roster = roster_of(d->cluster);
+	size_t shown = 0;
+	for (size_t i = 0; i < roster->other_count; i++) {
+		const struct roster_group *group = &roster->others[i];
+		for (size_t k = 0; k < group->count; k++) {
+			const struct roster_member *member = &group->members[k];
+			if (strcmp(member->node, node) != 0)
+				continue;
+			if (shown++ == 0)
+				details_section(d, "Databases", NULL);
+			details_marked(
+				d, words_store_of_member(d->wc, member).mark, "",
+				arena_printf(d->arena, "%s: %s", group->title, member->text));
+		}
+	}
+}
+
 static void add_fencing(struct details *d, const char *node)
 {
 	const struct pacemaker *p = d->cluster->pacemaker;
@@ -466,6 +487,7 @@ void details_node(struct details *d, const struct cluster_node *node)
 		      is_plain_host ? "" : node_state_word(d->cluster, node));
 	details_problems_of(d, concern_of_node(d->wc, node, d->arena));
 	add_applications(d, node->name);
+	details_node_add_stores(d, node->name);
 	if (is_plain_host)
 		add_servers(d, node);
 	else

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "model/mounts/mounts.h"
 #include "model/remedy.h"
+#include "model/stores/roster.h"
 #include "model/tri.h"
 #include "report/tables/words.h"
 #include "views/configuration.h"
@@ -257,10 +258,13 @@ static void add_application(struct details *d, size_t index)
 			const struct application_node *part = &a->nodes[n];
 			if (part->role == APPLICATION_NONE)
 				continue;
-			details_rowf(d, part->node, ROLE_TEXT, "%s%s%s%s%s",
+			const struct roster_member *member = roster_find(cluster, a, part->node);
+			details_rowf(d, part->node, ROLE_TEXT, "%s%s%s%s%s%s%s",
 				     application_role_word(part->role),
 				     part->site == NULL ? "" : ", site ", text_or(part->site, ""),
-				     part->sync == NULL ? "" : ", ", text_or(part->sync, ""));
+				     part->sync == NULL ? "" : ", ", text_or(part->sync, ""),
+				     member == NULL ? "" : "; server: ",
+				     member == NULL ? "" : member->text);
 			details_link(d, SUBJECT_NODE, part->node);
 		}
 		details_command(d, d->has_command ? "also" : "next", a->advice.first);

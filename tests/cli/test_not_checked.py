@@ -56,7 +56,7 @@ class NotChecked(Case):
             cluster = json.loads(run(command, "--format=json", *sources).stdout)["clusters"][0]
             self.assertEqual(cluster["not_checked"], ["corosync", "haproxy"])
 
-    def test_database_writes_are_never_covered(self):
+    def test_database_writes_are_not_covered_without_a_report(self):
         for port in 5432, 6379:
             stats = self.write("stats.csv", f"# pxname,svname,status,type,addr,mode\nshop,a,UP,2,192.0.2.1:{port},tcp\nshop,BACKEND,UP,1,,tcp\n")
             sources = "--pacemaker=off", "--corosync=off", f"--haproxy=file:{stats}"

@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "cli/demo/demo.h"
 #include "diagnosis/changes/events.h"
+#include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/item.h"
 #include "engine/engine.h"
@@ -253,8 +254,11 @@ static void a_read_only_galera_is_a_known_cause(void **state)
 {
 	struct watcher watcher;
 	watch_begin(&watcher, *state, 1);
+	const struct world_cluster wc = engine_world(watcher.engine);
+	assert_null(counted_unchecked(wc.cluster, wc.problems, watcher.arena));
 	watch_fault(&watcher, STORY_DATABASE);
 	assert_seen(&watcher, "Galera is read-only");
+	assert_never(&watcher, "read-only or not synced");
 	assert_never(&watcher, "service-restart");
 	watch_end(&watcher);
 }

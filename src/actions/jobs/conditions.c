@@ -26,6 +26,7 @@
 #include "model/placement/pending.h"
 #include "model/placement/place.h"
 #include "model/remedy.h"
+#include "model/stores/roster.h"
 #include "model/tri.h"
 
 /* A condition has a name and at most one more word. */
@@ -304,6 +305,9 @@ JUDGE(conditions_judge_copies_in_sync)
 	for (size_t i = 0; i < c->application_count && out->holds != TRI_FALSE; i++) {
 		const struct application *a = &c->applications[i];
 		const struct application_node *on = application_on(a, subject);
+		const char *staleness = roster_staleness(roster_find(c, a, subject));
+		if (staleness != NULL && on->copy == COPY_READY)
+			deny(out, "the %s replica on %s is %s", a->title, subject, staleness);
 		if (on == NULL || on->copy == COPY_NONE || on->copy == COPY_SERVES ||
 		    on->copy == COPY_READY || on->copy == COPY_SPARE)
 			continue;

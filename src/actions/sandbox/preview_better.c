@@ -16,6 +16,7 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/names.h"
+#include "model/stores/roster.h"
 
 /* Compares a second preview of a plan with the one that was confirmed. */
 
@@ -301,7 +302,8 @@ static bool preview_better_promotes_stale(const struct cluster *cluster,
 				action->resource);
 		const struct application_node *part =
 			a == NULL ? NULL : application_on(a, action->node);
-		if (part != NULL && !part->current)
+		if (part != NULL && (!part->current ||
+				     roster_staleness(roster_find(cluster, a, part->node)) != NULL))
 			return true;
 	}
 	return false;

@@ -11,11 +11,13 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/map.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/build.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
 #include "model/names.h"
+#include "model/stores/roster.h"
 #include "model/tri.h"
 
 static void warn(struct preview *preview, const char *fmt, ...) PRINTF_LIKE(2, 3);
@@ -324,39 +326,75 @@ static void judge_leader(struct preview *preview, const struct application *a,
 /* `replaces`: the present primary is demoted or lost. Without that, only a replica that is known to lack data counts: after a
  * crash, none can prove that it is current. */
 static void preview_judge_promotion(struct preview *preview, const struct application *a,
-				    const char *node, bool replaces)
+				    const struct application_node *part, bool replaces)
 {
-	const struct application_node *part = application_on(a, node);
-	if (part == NULL || part->current || (!part->out_of_sync && !replaces) ||
-	    preview->data_loss != NULL)
+	if ((!part->out_of_sync && !replaces) || preview->data_loss != NULL)
 		return;
 	preview->data_at_risk = true;
 	preview->data_loss = arena_printf(
 		preview->arena,
 		"%s is promoted on %s, whose data may be stale; writes that it missed are lost",
-		a->title, node);
+		a->title, part->node);
 	if (!replaces)
 		warn(preview, "%s would serve stale data: %s", a->title,
 		     text_or(part->note, "it is not in sync"));
 }
 
 /* A promotion counts even if a later step of the plan reverts it. */
+static bool preview_judge_promotes(const struct preview *preview, const struct application *a,
+				   const struct condition *end, const char *node)
+{
+	VEC_FOREACH (const struct preview_change, change, &preview->changes) {
+		const struct simulated_action *action = &change->action;
+		if (!action->blocked && strcmp(action->action, "promote") == 0 &&
+		    same_text(text_or(change->to_host, action->to), node) &&
+		    name_is_of(action->resource, a->resource))
+			return true;
+	}
+	return place_set_has(&end->promoted, node);
+}
+
 static void preview_judge_promotions(struct preview *preview, const struct application *a,
 				     const struct place_set *now, const struct condition *end)
 {
 	bool replaces = false;
 	for (size_t i = 0; i < now->count; i++)
 		replaces = replaces || !place_set_has(&end->promoted, now->names[i]);
-	for (size_t i = 0; i < end->promoted.count; i++) {
-		if (!place_set_has(now, end->promoted.names[i]))
-			preview_judge_promotion(preview, a, end->promoted.names[i], replaces);
+	for (size_t i = 0; i < a->node_count; i++) {
+		const char *node = a->nodes[i].node;
+		if (!a->nodes[i].current && !place_set_has(now, node) &&
+		    preview_judge_promotes(preview, a, end, node))
+			preview_judge_promotion(preview, a, &a->nodes[i], replaces);
 	}
-	VEC_FOREACH (const struct preview_change, change, &preview->changes) {
-		const struct simulated_action *action = &change->action;
-		const char *to = text_or(change->to_host, action->to);
-		if (!action->blocked && to != NULL && strcmp(action->action, "promote") == 0 &&
-		    name_is_of(action->resource, a->resource) && !place_set_has(now, to))
-			preview_judge_promotion(preview, a, to, replaces);
+}
+
+/* Agents promote a replica whose own server knows that it lacks data. Once the primary is gone, no
+ * replica is replicating, so only a lag counts. */
+static void preview_judge_replicas(struct preview *preview, const struct cluster *cluster,
+				   const struct application *a, const struct place_set *now,
+				   const struct condition *end)
+{
+	const struct roster_group *group = roster_group_of(cluster, a);
+	bool is_served = false;
+	for (size_t i = 0; i < a->part_count; i++)
+		is_served = is_served || a->nodes[a->parts[i]].copy == COPY_SERVES;
+	for (size_t i = 0; i < group->count; i++) {
+		const struct roster_member *replica = &group->members[i];
+		if (place_set_has(now, replica->node) ||
+		    !preview_judge_promotes(preview, a, end, replica->node))
+			continue;
+		const char *staleness = roster_staleness(replica);
+		if (staleness == NULL || (!is_served && !replica->is_behind)) {
+			if (replica->lag_text != NULL)
+				warn(preview, "%s is promoted on %s, which is %s", a->title,
+				     replica->node, replica->lag_text);
+			continue;
+		}
+		preview->data_at_risk = true;
+		preview->data_loss = arena_printf(
+			preview->arena,
+			"%s is promoted on %s, which is %s; writes that it missed may be lost",
+			a->title, replica->node, staleness);
 	}
 }
 
@@ -369,9 +407,13 @@ void preview_judge_applications(struct preview *preview, const struct cluster *c
 		const struct condition *c = preview_find_expected(preview, a->resource);
 		struct place_set nodes;
 		struct place_set promoted;
-		if (c == NULL || a->takeover == TAKEOVER_NONE)
+		if (c == NULL)
 			continue;
 		placement_of(cluster, a->resource, preview->arena, &nodes, &promoted);
+		if (!a->equals)
+			preview_judge_replicas(preview, cluster, a, &promoted, c);
+		if (a->takeover == TAKEOVER_NONE)
+			continue;
 		if (a->equals)
 			judge_members(preview, a, promoted.count > 0 ? &promoted : &nodes,
 				      promoted.count > 0 ? &c->promoted : &c->nodes);

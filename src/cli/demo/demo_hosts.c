@@ -10,11 +10,13 @@
 
 #include "actions/commands/plan.h"
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/files/private_folder.h"
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/network/facts.h"
+#include "model/profile.h"
 #include "model/profile_names.h"
 
 #define VIP_PREFIX "ip-" /* TripleO names a VIP's resource after its address */
@@ -101,26 +103,79 @@ void demo_hosts_update(struct demo *demo)
 	arena_free(arena);
 }
 
+/* A socket on each of the controller's own addresses. */
+static const struct network_socket *demo_hosts_listen(const struct network_facts *facts,
+						      int64_t port, struct arena *arena)
+{
+	struct network_socket *sockets = arena_array(arena, MEMBERSHIP_LINKS, sizeof(*sockets));
+	for (size_t link = 0; link < MEMBERSHIP_LINKS; link++)
+		sockets[link].at = (struct network_endpoint){ facts->addresses.items[link], port };
+	return sockets;
+}
+
 /* The APIs run in units of their own, outside Pacemaker. */
-static void demo_hosts_add_daemons(struct network_facts *facts, struct arena *arena)
+static void demo_hosts_add_apis(struct network_facts *facts, struct network_daemon *daemons,
+				struct arena *arena)
 {
 	const struct network_proxy *proxies = balancer_configuration(arena);
-	struct network_daemon *daemons =
-		arena_array(arena, balancer_service_count(), sizeof(*daemons));
-	facts->daemons = daemons;
 	for (size_t i = 0; i < balancer_service_count(); i++) {
 		if (balancer_service(i)->resource != NULL ||
 		    profile_names_is_stats(proxies[i].name))
 			continue;
-		struct network_socket *sockets =
-			arena_array(arena, MEMBERSHIP_LINKS, sizeof(*sockets));
-		for (size_t link = 0; link < MEMBERSHIP_LINKS; link++)
-			sockets[link].at = (struct network_endpoint){ facts->addresses.items[link],
-								      proxies[i].binds[0].port };
 		daemons[facts->daemon_count++] = (struct network_daemon){
 			.unit = arena_printf(arena, DEMO_UNIT, proxies[i].name),
-			.sockets = sockets,
+			.sockets = demo_hosts_listen(facts, proxies[i].binds[0].port, arena),
 			.socket_count = MEMBERSHIP_LINKS,
+		};
+	}
+}
+
+/* Redis has the role that Pacemaker gave it. */
+static enum store_role demo_hosts_store_role(const struct pcmk_resource *leaf)
+{
+	if (!profile_has(profile_of_agent(leaf->agent), PROFILE_STREAMS))
+		return STORE_MEMBER;
+	return leaf->role == PCMK_ROLE_PROMOTED ? STORE_PRIMARY : STORE_REPLICA;
+}
+
+static void demo_hosts_add_daemons(const struct demo *demo, size_t node,
+				   struct network_facts *facts, struct arena *arena)
+{
+	static const char *const resources[] = { "galera", "rabbitmq", "redis" };
+	static const struct store_condition read_only = { .kind = STORE_READ_ONLY,
+							  .subject = "read_only" };
+	struct store_report *stores = arena_array(arena, ARRAY_SIZE(resources), sizeof(*stores));
+	struct network_daemon *daemons = arena_array(
+		arena, balancer_service_count() + ARRAY_SIZE(resources), sizeof(*daemons));
+	facts->stores = stores;
+	facts->daemons = daemons;
+	demo_hosts_add_apis(facts, daemons, arena);
+	for (size_t i = 0; i < ARRAY_SIZE(resources); i++) {
+		const struct pcmk_resource *leaf = demo_hosts_find(demo, node, resources[i]);
+		const struct profile *profile = leaf == NULL ? NULL : profile_of_agent(leaf->agent);
+		if (profile == NULL || leaf->failed == TRI_TRUE)
+			continue;
+		/* The galera agent starts the server only when it is promoted. */
+		const bool is_galera = profile_has(profile, PROFILE_MYSQL_PROTOCOL);
+		if (is_galera && leaf->role != PCMK_ROLE_PROMOTED)
+			continue;
+		daemons[facts->daemon_count++] = (struct network_daemon){
+			.container =
+				arena_printf(arena, "%s-bundle-podman-%zu", resources[i], node),
+			.engine = "podman",
+			.is_clustered = true,
+			.resource = resources[i],
+			.sockets = demo_hosts_listen(facts, profile->ports[0], arena),
+			.socket_count = MEMBERSHIP_LINKS,
+		};
+		stores[facts->store_count++] = (struct store_report){
+			.profile = profile->name,
+			.address = facts->addresses.items[0],
+			.port = profile->ports[0],
+			.access = STORE_CHECKED,
+			.role = demo_hosts_store_role(leaf),
+			.conditions = &read_only,
+			.condition_count = is_galera && demo->read_only,
 		};
 	}
 }
@@ -132,7 +187,7 @@ static void demo_hosts_write_network(const struct demo *demo, size_t node, struc
 	if (!facts.is_silent) {
 		facts.host = demo->nodes[node].name;
 		facts.addresses = demo_hosts_addresses(demo, node, arena);
-		demo_hosts_add_daemons(&facts, arena);
+		demo_hosts_add_daemons(demo, node, &facts, arena);
 	}
 	if (demo->hosts[node].silence[0] == '\0') {
 		facts.haproxy = PROCESS_RUNNING;

@@ -43,6 +43,10 @@ struct ailment {
 	bool hits_clients;
 	bool is_grave;
 	bool may_write; /* that is known not to make it a second primary */
+
+	/* Set once it is reported as a problem. */
+	enum mark mark;
+	const char *summary; /* "disk alarm on db1 and db2" */
 };
 
 /* Appends the ailments of a daemon, at most one for each problem code. They have no hops yet. */

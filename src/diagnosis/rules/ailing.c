@@ -284,6 +284,22 @@ static void ailing_attach(struct rule_context *ctx, struct problem *p, const str
 		    a->hop);
 }
 
+static void ailing_summarize(struct rule_context *ctx, const struct problem *p,
+			     const struct ailing_group *group)
+{
+	struct ailment *all = ctx->path->ailments.items;
+	const struct store_condition *condition = group->lead->condition;
+	const char *state =
+		condition == NULL ? p->said.state : condition_text_label(condition->kind);
+	const char *summary =
+		rules_words(ctx, state, " on ", saying_list(&group->hosts, NAMED_MAX, ctx->arena));
+	for (size_t i = 0; i < group->count; i++) {
+		struct ailment *a = &all[group->items[i] - all];
+		a->mark = mark_of_severity(p->severity);
+		a->summary = summary;
+	}
+}
+
 static void ailing_report(struct rule_context *ctx, const struct ailing_group *group)
 {
 	struct problem *p = ailing_add_problem(ctx, group);
@@ -292,6 +308,7 @@ static void ailing_report(struct rule_context *ctx, const struct ailing_group *g
 	p->said = ailing_state(ctx, group);
 	ailing_add_reason(ctx, p, group);
 	ailing_grade(ctx, p, group->lead);
+	ailing_summarize(ctx, p, group);
 	if (p->about.kind != THING_RESOURCE)
 		rules_concern(ctx, p, THING_RESOURCE, ailing_resource(ctx, group->lead));
 	ailing_relate_peers(ctx, p, group->lead);

@@ -120,8 +120,8 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 #define HOSTS_NAMED 3
 
 static const char *const part_names[UNCHECKED_PART_COUNT] = {
-	"Pacemaker",   "corosync",      "HAProxy",  "file systems",    "keepalived",
-	"haproxy.cfg", "open requests", "standbys", "database writes", "units"
+	"Pacemaker",     "corosync", "HAProxy",         "file systems", "keepalived", "haproxy.cfg",
+	"open requests", "standbys", "database writes", "units",        "RabbitMQ"
 };
 
 /* Whether unread_describe() says all that there is to say about a part. */
@@ -140,7 +140,8 @@ const char *counted_unchecked(const struct cluster *cluster, const struct proble
 	struct names names = { items, 0 };
 	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {
 		const char *name = part_names[part];
-		if (!found.parts[part] || counted_is_explained(cluster, part))
+		if (!found.parts[part] || found.has_reason[part] ||
+		    counted_is_explained(cluster, part))
 			continue;
 		if (part == UNCHECKED_KEEPALIVED)
 			name = arena_printf(

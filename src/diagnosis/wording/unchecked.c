@@ -10,6 +10,7 @@
 #include "model/pacemaker.h"
 #include "model/problem.h"
 #include "model/profile.h"
+#include "model/stores/roster.h"
 
 size_t unchecked_count_haproxies(const struct cluster *cluster)
 {
@@ -75,23 +76,68 @@ static bool unchecked_reads_idle(const struct cluster *cluster)
 	return has_vip;
 }
 
-static bool unchecked_has_database(const struct cluster *cluster)
+/* A server that is down has nothing to report. */
+static bool unchecked_lacks_server(const struct cluster *cluster, const struct cluster_service *s)
 {
-	for (size_t i = 0; i < cluster->service_count; i++) {
-		const struct cluster_service *s = &cluster->services[i];
-		if (s->is_database ||
-		    (!s->is_http && profile_has(s->profile, PROFILE_SINGLE_WRITER)))
-			return true;
-	}
-	for (size_t i = 0; i < cluster->application_count; i++) {
-		const size_t leaf =
-			cluster_resource_first(cluster, cluster->applications[i].resource);
-		if (leaf != CLUSTER_NONE &&
-		    profile_has(profile_of_agent(cluster->resources[leaf].pcmk->agent),
-				PROFILE_DATABASE))
+	if (cluster->roster == NULL)
+		return true;
+	SERVICE_FOREACH_SERVER (server, cluster, s) {
+		const enum hap_state state = server->row->state;
+		if (state != HAP_STATE_DOWN && state != HAP_STATE_MAINT &&
+		    reports_of_server(cluster, server).report == NULL)
 			return true;
 	}
 	return false;
+}
+
+static bool unchecked_lacks_part(const struct cluster *cluster, const struct application *a)
+{
+	for (size_t i = 0; i < a->part_count; i++) {
+		const struct application_node *part = &a->nodes[a->parts[i]];
+		if (application_copy_mark(part->copy) == MARK_OK &&
+		    roster_find(cluster, a, part->node) == NULL)
+			return true;
+	}
+	return cluster->roster == NULL;
+}
+
+/* Finds the databases and brokers that run, and of which no host has a report. */
+static void unchecked_find_unreported(const struct cluster *cluster, bool *parts)
+{
+	const bool reads_hosts = network_of(cluster)->host_count > 0;
+	for (size_t i = 0; i < cluster->service_count && !parts[UNCHECKED_WRITES]; i++) {
+		const struct cluster_service *s = &cluster->services[i];
+		if (s->is_database ||
+		    (!s->is_http && profile_has(s->profile, PROFILE_SINGLE_WRITER)))
+			parts[UNCHECKED_WRITES] = unchecked_lacks_server(cluster, s);
+	}
+	for (size_t i = 0; i < cluster->application_count; i++) {
+		const struct application *a = &cluster->applications[i];
+		const size_t leaf = cluster_resource_first(cluster, a->resource);
+		if (leaf == CLUSTER_NONE || !unchecked_lacks_part(cluster, a))
+			continue;
+		const struct profile *profile =
+			profile_of_agent(cluster->resources[leaf].pcmk->agent);
+		if (profile_has(profile, PROFILE_DATABASE) ||
+		    (reads_hosts && profile_has(profile, PROFILE_SINGLE_WRITER)))
+			parts[UNCHECKED_WRITES] = true;
+		else if (reads_hosts && a->agent == AGENT_RABBITMQ)
+			parts[UNCHECKED_RABBITMQ] = true;
+	}
+}
+
+static void unchecked_find_stores(const struct cluster *cluster, struct unchecked *found)
+{
+	unchecked_find_unreported(cluster, found->parts);
+	REPORTS_FOREACH (store, cluster) {
+		if (store.report->access == STORE_CHECKED)
+			continue;
+		const bool is_broker = profile_of_name(store.report->profile) ==
+				       profile_of_unit("rabbitmq-server");
+		const enum unchecked_part part = is_broker ? UNCHECKED_RABBITMQ : UNCHECKED_WRITES;
+		if (!found->parts[part])
+			found->parts[part] = found->has_reason[part] = true;
+	}
 }
 
 struct unchecked unchecked_find(const struct cluster *cluster, const struct problems *problems)
@@ -106,7 +152,7 @@ struct unchecked unchecked_find(const struct cluster *cluster, const struct prob
 	found.parts[UNCHECKED_HAPROXY_CONF] = unchecked_has_draft(cluster);
 	found.parts[UNCHECKED_OPEN_REQUESTS] = problems != NULL && problems->has_open_requests;
 	found.parts[UNCHECKED_STANDBYS] = cluster->has_assumed_standbys;
-	found.parts[UNCHECKED_WRITES] = unchecked_has_database(cluster);
+	unchecked_find_stores(cluster, &found);
 	found.parts[UNCHECKED_UNITS] = network_of(cluster)->unread_count > 0;
 	if (cluster->instance_count == 0) {
 		found.parts[UNCHECKED_HAPROXY] = cluster->mentions_haproxy;
@@ -122,8 +168,9 @@ size_t unchecked_keys(const struct cluster *cluster, const struct problems *prob
 		      const char *keys[static UNCHECKED_PART_COUNT])
 {
 	static const char *const all[UNCHECKED_PART_COUNT] = {
-		"pacemaker",    "corosync",      "haproxy",  "filesystems",     "keepalived",
-		"haproxy-conf", "open-requests", "standbys", "database-writes", "units"
+		"pacemaker",       "corosync",     "haproxy",       "filesystems",
+		"keepalived",      "haproxy-conf", "open-requests", "standbys",
+		"database-writes", "units",        "rabbitmq"
 	};
 	const struct unchecked found = unchecked_find(cluster, problems);
 	size_t count = 0;

@@ -20,13 +20,15 @@ enum unchecked_part {
 	UNCHECKED_HAPROXY_CONF,
 	UNCHECKED_OPEN_REQUESTS,
 	UNCHECKED_STANDBYS, /* a dead one may fail a role check just as a working one does */
-	UNCHECKED_WRITES, /* no health check, monitor or probe shows a lock or a quota */
+	UNCHECKED_WRITES, /* only a database itself knows whether it accepts them */
 	UNCHECKED_UNITS, /* and all else that takes the node reader */
+	UNCHECKED_RABBITMQ,
 	UNCHECKED_PART_COUNT
 };
 
 struct unchecked {
 	bool parts[UNCHECKED_PART_COUNT];
+	bool has_reason[UNCHECKED_PART_COUNT]; /* each such server's report says why */
 	size_t other_haproxies; /* if only some HAProxy instances are monitored: how many are not; else 0 */
 	bool reads_idle; /* the monitored ones get no clients: the VIPs are on other nodes */
 };

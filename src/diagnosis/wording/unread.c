@@ -6,9 +6,13 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "model/network/network.h"
+#include "model/stores/reports.h"
+#include "model/stores/store_words.h"
 
-#define HOSTS_NAMED 3
+#define HOSTS_NAMED    3
+#define PRODUCTS_NAMED 4
 
 const char *unread_reason(enum reader_state state, const char *detail, struct arena *arena)
 {
@@ -68,6 +72,25 @@ static void unread_append_denied(struct bytes *out, const struct network *networ
 			     saying_list(&hosts, HOSTS_NAMED, arena));
 }
 
+static void unread_append_stores(struct bytes *out, const struct cluster *cluster,
+				 enum store_access access, struct arena *arena)
+{
+	struct map seen = { 0 };
+	struct vec labels = { 0 };
+	REPORTS_FOREACH (store, cluster) {
+		if (store.report->access == access && map_add(&seen, store.report->profile, 0))
+			*(const char **)vec_push(&labels, sizeof(const char *)) =
+				reports_label(store.report);
+	}
+	const struct names names = { labels.items, labels.count };
+	if (names.count > 0)
+		bytes_printf(out, "%s%s %s", out->len > 0 ? "; " : "",
+			     saying_list(&names, PRODUCTS_NAMED, arena),
+			     store_words_coverage(access));
+	vec_done(&labels);
+	map_done(&seen);
+}
+
 const char *unread_describe(const struct cluster *cluster, struct arena *arena)
 {
 	struct bytes text = { 0 };
@@ -77,6 +100,10 @@ const char *unread_describe(const struct cluster *cluster, struct arena *arena)
 	for (enum reader_state state = READER_FAILED; state != READER_UNKNOWN; state--) {
 		unread_append_clause(&text, network_of(cluster), state, true, arena);
 		unread_append_clause(&text, network_of(cluster), state, false, arena);
+	}
+	for (enum store_access access = 0; access < STORE_ACCESS_COUNT; access++) {
+		if (access != STORE_CHECKED)
+			unread_append_stores(&text, cluster, access, arena);
 	}
 	return text.len == 0 ? NULL : arena_take(arena, &text);
 }

@@ -14,5 +14,5 @@ struct cluster;
 const char *unread_reason(enum reader_state state, const char *detail, struct arena *arena);
 
 /* "keepalived and units on lb1 and lb2 not checked: send-reader is off", with a clause for each
- * cause. NULL if there is no such host, or `cluster` is NULL. */
+ * cause, and likewise for databases. NULL if there is none, or `cluster` is NULL. */
 const char *unread_describe(const struct cluster *cluster, struct arena *arena);

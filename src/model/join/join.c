@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "model/join/steps.h"
 #include "model/network/network.h"
+#include "model/stores/roster.h"
 
 /* Copies the results of earlier steps into the cluster: later steps only read them. */
 static bool join_set_results(struct cluster_join *join)
@@ -41,6 +42,12 @@ static bool join_applications(struct cluster_join *join)
 			join->resources[cluster->applications[i].unit].application =
 				(uint32_t)i + 1;
 	}
+	return false;
+}
+
+static bool join_roster(struct cluster_join *join)
+{
+	join->cluster->roster = roster_join(join->cluster);
 	return false;
 }
 
@@ -92,6 +99,7 @@ static bool (*const steps[])(struct cluster_join *join) = {
 	join_purposes,
 	join_standbys,
 	join_replicated,
+	join_roster,
 };
 
 /* Uses the first source of Pacemaker, and the first of corosync, that was ever read. */

@@ -8,30 +8,57 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/text.h"
 #include "model/problem.h"
+#include "model/stores/store_words.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
 #include "report/tables/words.h"
+#include "report/tables/words_store.h"
 
-/* A row: an application, or one of its nodes. */
+/* A row: an application or one of its nodes, or else a group of the roster or one of its members. */
 struct place {
-	const struct application *application;
+	const struct application *application; /* NULL: it has `group` */
 	const struct application_node *node; /* NULL: the application itself */
+	const struct roster_group *group;
+	const struct roster_member *member; /* what the node's server reports, or NULL */
 };
+
+static size_t applications_count_known(const struct cluster *cluster)
+{
+	if (cluster->application_count == 0)
+		return 0;
+	const struct application *last = &cluster->applications[cluster->application_count - 1];
+	return last->first_row + 1 + last->part_count;
+}
 
 static size_t applications_count(const struct world_cluster *wc)
 {
-	if (wc->cluster == NULL || wc->cluster->application_count == 0)
+	if (wc->cluster == NULL)
 		return 0;
-	const struct application *last =
-		&wc->cluster->applications[wc->cluster->application_count - 1];
-	return last->first_row + 1 + last->part_count;
+	const struct roster *roster = roster_of(wc->cluster);
+	size_t count = applications_count_known(wc->cluster);
+	for (size_t i = 0; i < roster->other_count; i++)
+		count += 1 + roster->others[i].count;
+	return count;
+}
+
+static struct place applications_find_other(const struct roster *roster, size_t row)
+{
+	const struct roster_group *group = roster->others;
+	for (; row > group->count; group++)
+		row -= 1 + group->count;
+	return (struct place){ .group = group,
+			       .member = row == 0 ? NULL : &group->members[row - 1] };
 }
 
 static struct place applications_find_place(const struct world_cluster *wc, size_t row)
 {
 	assert(row < applications_count(wc));
+	const size_t known = applications_count_known(wc->cluster);
+	if (row >= known)
+		return applications_find_other(roster_of(wc->cluster), row - known);
 	const struct application *all = wc->cluster->applications;
 	size_t low = 0;
 	size_t high = wc->cluster->application_count;
@@ -43,27 +70,53 @@ static struct place applications_find_place(const struct world_cluster *wc, size
 			high = middle;
 	}
 	const struct application *a = &all[low];
-	size_t at = row - a->first_row;
-	return (struct place){ a, at == 0 ? NULL : &a->nodes[a->parts[at - 1]] };
+	if (row == a->first_row)
+		return (struct place){ .application = a };
+	const struct application_node *node = &a->nodes[a->parts[row - a->first_row - 1]];
+	return (struct place){ .application = a,
+			       .node = node,
+			       .member = roster_find(wc->cluster, a, node->node) };
+}
+
+/* NULL for a heading. */
+static const char *applications_node_name(struct place place)
+{
+	if (place.member != NULL)
+		return place.member->node;
+	return place.node == NULL ? NULL : place.node->node;
 }
 
 static const char *applications_key(const struct world_cluster *wc, size_t row, char *scratch)
 {
 	const struct place place = applications_find_place(wc, row);
-	if (place.node == NULL)
-		return place.application->resource;
-	snprintf(scratch, SCRATCH_SIZE, "%s@%s", place.application->resource, place.node->node);
+	const char *node = applications_node_name(place);
+	if (node == NULL)
+		return place.group != NULL ? place.group->key : place.application->resource;
+	if (place.group != NULL)
+		snprintf(scratch, SCRATCH_SIZE, "%s@%s/%s", place.group->key, node,
+			 place.member->store.report->address);
+	else
+		snprintf(scratch, SCRATCH_SIZE, "%s@%s", place.application->resource, node);
 	return scratch;
 }
 
 static int applications_depth(const struct world_cluster *wc, size_t row)
 {
-	return applications_find_place(wc, row).node != NULL;
+	return applications_node_name(applications_find_place(wc, row)) != NULL;
 }
 
 static void applications_subject(const struct world_cluster *wc, size_t row, struct subject *out)
 {
 	const struct place place = applications_find_place(wc, row);
+	if (place.group != NULL) {
+		const struct roster_member *member = place.member;
+		if (member == NULL)
+			member = words_store_of_group(wc, place.group).member;
+		*out = (struct subject){ .kind = SUBJECT_NONE };
+		if (member->store.host->node != CLUSTER_NONE)
+			subject_set(out, SUBJECT_NODE, member->node);
+		return;
+	}
 	size_t unit = place.application->unit;
 	const struct cluster_service *service = place.application->service;
 	char key[SCRATCH_SIZE];
@@ -81,21 +134,32 @@ static void applications_subject(const struct world_cluster *wc, size_t row, str
 static enum mark applications_mark(const struct world_cluster *wc, size_t row)
 {
 	const struct place place = applications_find_place(wc, row);
-	return place.node != NULL ? application_copy_mark(place.node->copy)
-				  : words_application_mark(wc, place.application);
+	if (place.node != NULL)
+		return words_store_part_mark(wc, place.node, place.member);
+	if (place.member != NULL)
+		return words_store_of_member(wc, place.member).mark;
+	if (place.group != NULL)
+		return words_store_of_group(wc, place.group).mark;
+	return words_application_mark(wc, place.application);
 }
 
 CELL(applications_get_name)
 {
 	const struct place place = applications_find_place(wc, row);
-	return cell_text(place.node == NULL ? place.application->title : place.node->node);
+	const char *title = place.group != NULL ? place.group->title : place.application->title;
+	return cell_text(text_or(applications_node_name(place), title));
 }
 
 CELL(applications_get_role)
 {
 	const struct place place = applications_find_place(wc, row);
-	return cell_text(place.node == NULL ? words_application_state(wc, place.application)
-					    : application_role_word(place.node->role));
+	if (place.node != NULL)
+		return cell_text(application_role_word(place.node->role));
+	if (place.member != NULL)
+		return cell_text(store_words_role(place.member->store.report->role));
+	if (place.group != NULL)
+		return cell_text(words_store_of_group(wc, place.group).state);
+	return cell_text(words_application_state(wc, place.application));
 }
 
 CELL(applications_get_site)
@@ -113,15 +177,26 @@ CELL(applications_get_sync)
 CELL(applications_get_takeover)
 {
 	const struct place place = applications_find_place(wc, row);
-	return cell_text(place.node == NULL ? application_takeover_word(place.application->takeover)
-					    : NULL);
+	if (place.node != NULL || place.group != NULL)
+		return cell_text(NULL);
+	return cell_text(application_takeover_word(place.application->takeover));
 }
 
 CELL(applications_get_text)
 {
 	const struct place place = applications_find_place(wc, row);
-	return cell_text(place.node == NULL ? words_application_text(wc, place.application)
-					    : place.node->note);
+	const char *note = place.node == NULL ? NULL : place.node->note;
+	if (place.member != NULL && note != NULL) {
+		snprintf(scratch, SCRATCH_SIZE, "%s; %s", note, place.member->text);
+		return cell_text(scratch);
+	}
+	if (place.member != NULL)
+		return cell_text(place.member->text);
+	if (place.node != NULL)
+		return cell_text(note);
+	if (place.group != NULL)
+		return cell_text(words_store_of_group(wc, place.group).text);
+	return cell_text(words_application_text(wc, place.application));
 }
 
 /* The begin of the present state: from the sources, else when its problem was first seen. */
@@ -129,7 +204,7 @@ CELL(applications_get_since)
 {
 	const struct place place = applications_find_place(wc, row);
 	const struct application *a = place.application;
-	if (place.node != NULL)
+	if (place.node != NULL || a == NULL)
 		return cell_none();
 	struct stamp since = { .ms = a->since_ms };
 	if (since.ms < 0 && wc->problems != NULL && wc->problems->application_since_ms != NULL)

@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
 #include "diagnosis/wording/counted.h"
@@ -830,11 +831,9 @@ static void add_applications(struct facts *facts, const struct world_cluster *wc
 				continue;
 			if (strcmp(a->title, a->label) != 0)
 				bytes_printf(&facts->text, "%s: ", a->name);
-			const bool is_read_only = words_application_is_read_only(wc, a);
-			bytes_append_string(&facts->text, is_read_only
-								  ? words_application_text(wc, a)
-								  : a->state);
-			if (a->why != NULL && !is_read_only) {
+			const char *fault = words_application_fault(wc, a);
+			bytes_append_string(&facts->text, text_or(fault, a->state));
+			if (a->why != NULL && fault == NULL) {
 				next_part(facts, ": ");
 				bytes_append_string(&facts->text, a->why);
 			}

@@ -11,12 +11,14 @@
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
 #include "model/problem.h"
 #include "model/roles.h"
 #include "model/world.h"
 #include "report/tables/cell.h"
+#include "report/tables/words_store.h"
 
 struct state {
 	const char *word;
@@ -163,7 +165,8 @@ bool words_application_is_held(const struct world_cluster *wc, const struct appl
 	return false;
 }
 
-bool words_application_is_read_only(const struct world_cluster *wc, const struct application *a)
+static bool words_application_is_read_only(const struct world_cluster *wc,
+					   const struct application *a)
 {
 	const struct problems *problems = wc->problems;
 	if (problems == NULL || !a->equals || a->class != APPLICATION_HEALTHY)
@@ -184,22 +187,42 @@ bool words_application_is_read_only(const struct world_cluster *wc, const struct
 	return false;
 }
 
+/* A fault that Pacemaker misses: one that the servers report, or else that the path infers. */
+static struct store_standing words_application_find_fault(const struct world_cluster *wc,
+							  const struct application *a)
+{
+	const struct store_standing reported =
+		words_store_of_group(wc, roster_group_of(wc->cluster, a));
+	if (reported.text != NULL && mark_severity(reported.mark) > application_severity(a))
+		return reported;
+	if (words_application_is_read_only(wc, a))
+		return (struct store_standing){ .mark = MARK_CRITICAL,
+						.state = path_fault_word(FAULT_READ_ONLY),
+						.text = "probably read-only or not synced" };
+	return (struct store_standing){ 0 };
+}
+
+const char *words_application_fault(const struct world_cluster *wc, const struct application *a)
+{
+	return words_application_find_fault(wc, a).text;
+}
+
 const char *words_application_text(const struct world_cluster *wc, const struct application *a)
 {
-	return words_application_is_read_only(wc, a) ? "probably read-only or not synced" : a->text;
+	return text_or(words_application_fault(wc, a), a->text);
 }
 
 const char *words_application_state(const struct world_cluster *wc, const struct application *a)
 {
-	if (words_application_is_read_only(wc, a))
-		return path_fault_word(FAULT_READ_ONLY);
-	return a->class == APPLICATION_HEALTHY ? "OK" : application_class_word(a->class);
+	return text_or(words_application_find_fault(wc, a).state,
+		       a->class == APPLICATION_HEALTHY ? "OK" : application_class_word(a->class));
 }
 
 enum mark words_application_mark(const struct world_cluster *wc, const struct application *a)
 {
-	if (words_application_is_read_only(wc, a))
-		return MARK_CRITICAL;
+	const enum mark fault = words_application_find_fault(wc, a).mark;
+	if (fault != MARK_NONE)
+		return fault;
 	return words_application_is_held(wc, a) ? MARK_WARNING
 						: mark_of_severity(application_severity(a));
 }

@@ -42,8 +42,8 @@ enum mark words_node_mark(const struct world_cluster *wc, const struct cluster_n
 /* The state of an application in a word, which is "OK" for all that is well. */
 const char *words_application_state(const struct world_cluster *wc, const struct application *a);
 
-/* Whether an application is healthy according to Pacemaker, but the service path has found it read-only. */
-bool words_application_is_read_only(const struct world_cluster *wc, const struct application *a);
+/* A fault that is worse than what Pacemaker knows: "disk alarm on db1". NULL if there is none. */
+const char *words_application_fault(const struct world_cluster *wc, const struct application *a);
 
 /* The state of an application and its reason, as a sentence without its subject. */
 const char *words_application_text(const struct world_cluster *wc, const struct application *a);

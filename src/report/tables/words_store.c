@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/tables/words_store.h"
+
+#include "diagnosis/path/ailments.h"
+
+/* Its worst ailment that is a problem, or NULL. */
+static const struct ailment *words_store_find_ailment(const struct problems *problems,
+						      const struct store_report *report)
+{
+	const struct ailment *worst = NULL;
+	if (problems == NULL || problems->path == NULL)
+		return NULL;
+	VEC_FOREACH (const struct ailment, ailment, &problems->path->ailments) {
+		if (ailment->store.report == report && ailment->mark >= MARK_WARNING &&
+		    (worst == NULL || ailment->mark > worst->mark))
+			worst = ailment;
+	}
+	return worst;
+}
+
+struct store_standing words_store_of_member(const struct world_cluster *wc,
+					    const struct roster_member *member)
+{
+	const struct store_report *report = member->store.report;
+	const struct ailment *ailment = words_store_find_ailment(wc->problems, report);
+	if (ailment != NULL) {
+		const char *state =
+			ailment->kind->condition == STORE_READ_ONLY ? "read-only" : "impaired";
+		return (struct store_standing){ member, ailment->mark, state, ailment->summary };
+	}
+	if (report->access == STORE_PARTLY_CHECKED)
+		return (struct store_standing){ member, MARK_INFO, "partly checked", NULL };
+	if (report->access != STORE_CHECKED)
+		return (struct store_standing){ member, MARK_INFO, "not checked", NULL };
+	/* No rule judges a server that no service needs, so it may well be broken. */
+	const size_t usual =
+		report->role == STORE_REPLICA && reports_condition(report, STORE_READ_ONLY) != NULL;
+	if (report->condition_count > usual || member->is_behind)
+		return (struct store_standing){ member, MARK_INFO, "running", NULL };
+	return (struct store_standing){ member, MARK_OK, "OK", NULL };
+}
+
+struct store_standing words_store_of_group(const struct world_cluster *wc,
+					   const struct roster_group *group)
+{
+	struct store_standing worst = { 0 };
+	for (size_t i = 0; i < group->count; i++) {
+		const struct store_standing standing =
+			words_store_of_member(wc, &group->members[i]);
+		if (standing.mark > worst.mark)
+			worst = standing;
+	}
+	return worst;
+}
+
+enum mark words_store_part_mark(const struct world_cluster *wc, const struct application_node *part,
+				const struct roster_member *member)
+{
+	const struct ailment *ailment =
+		member == NULL ? NULL
+			       : words_store_find_ailment(wc->problems, member->store.report);
+	return ailment != NULL ? ailment->mark : application_copy_mark(part->copy);
+}

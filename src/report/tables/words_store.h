@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* How a database or broker stands, by its own report and what the path has made of it. */
+
+#pragma once
+
+#include "model/stores/roster.h"
+#include "model/world.h"
+
+struct store_standing {
+	const struct roster_member *member; /* of a group: the worst one; NULL if it is empty */
+	enum mark mark;
+	const char *state; /* "OK", "not checked", "impaired" */
+	const char *text; /* "disk alarm on db1"; NULL: nothing is wrong */
+};
+
+struct store_standing words_store_of_member(const struct world_cluster *wc,
+					    const struct roster_member *member);
+struct store_standing words_store_of_group(const struct world_cluster *wc,
+					   const struct roster_group *group);
+
+/* The worse of what Pacemaker or HAProxy and the server itself say. `member` may be NULL. */
+enum mark words_store_part_mark(const struct world_cluster *wc, const struct application_node *part,
+				const struct roster_member *member);
