@@ -82,6 +82,7 @@
 /* A single check waits 5s for the first document. */
 #define SAMPLE_FIRST_LIMIT_MS 3000
 #define STORES_FIRST_LIMIT_MS 3500
+#define STORES_LEAST_WAIT_MS  300
 
 /* The longest wait for adverts before the first document. */
 #define LISTEN_MAX_MS 3500
@@ -136,6 +137,7 @@ struct network_watch {
 	struct listener_watch listeners;
 	struct program_watch programs;
 	struct store_watch stores;
+	int64_t stores_searched_ms; /* inventory.searched_ms at that time */
 	struct disk_watch disks;
 	struct vec key_ports; /* uint16_t: see network_keys.ports */
 	int64_t sampled_ms; /* monotonic, as all times below; 0: not yet */
@@ -839,8 +841,9 @@ static void network_answer_find_key_ports(struct network_watch *w, const struct 
 static void network_answer_search_stores(struct network_watch *w)
 {
 	const struct vec *listeners = owner_cache_last_list();
-	if (listeners == NULL)
+	if (listeners == NULL || w->stores_searched_ms == w->inventory.searched_ms)
 		return;
+	w->stores_searched_ms = w->inventory.searched_ms;
 	if (servers_need_root(listeners))
 		as_root(w->argc, w->argv);
 	store_watch_search(&w->stores, listeners);
@@ -856,8 +859,7 @@ static void network_answer_add_units(struct network_watch *w, struct arena *aren
 	if (owner_cache_needs_root())
 		as_root(w->argc, w->argv);
 	const bool is_first = w->sampled_ms == 0;
-	if (w->inventory.searched_ms >= begun_ms)
-		network_answer_search_stores(w);
+	network_answer_search_stores(w);
 	store_watch_refresh(&w->stores, 0);
 	if (has_changed)
 		listener_watch_search(&w->listeners);
@@ -874,7 +876,8 @@ static void network_answer_add_units(struct network_watch *w, struct arena *aren
 		w->sample_pause_ms = SAMPLE_FIRST_MS;
 	output_limit_programs(0);
 	if (is_first)
-		store_watch_refresh(&w->stores, w->begun_ms + STORES_FIRST_LIMIT_MS);
+		store_watch_refresh(&w->stores, MAX(w->begun_ms + STORES_FIRST_LIMIT_MS,
+						    clock_mono_ms() + STORES_LEAST_WAIT_MS));
 	store_watch_report(&w->stores, arena, facts);
 	disk_watch_refresh(&w->disks, &w->inventory.pids, &w->stores);
 	daemon_watch_report(&w->inventory, &w->disks, arena, facts);
