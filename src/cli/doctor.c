@@ -263,10 +263,12 @@ static bool doctor_finds_haproxy(const struct cluster_settings *cluster)
 	return false;
 }
 
+/* Databases do not count: a site may choose not to let holter log in. */
 static bool doctor_reads_all(const struct doctor_host *host)
 {
 	VEC_FOREACH (const struct doctor_check, check, &host->checks) {
-		if (check->works != TRI_TRUE && !checks_abilities[check->ability].acts)
+		if (check->works != TRI_TRUE && !checks_abilities[check->ability].acts &&
+		    check->ability != ABILITY_DATABASE)
 			return false;
 	}
 	return host->checks.count > 0;
@@ -287,6 +289,8 @@ static int doctor_examine(const struct doctor *doctor, const struct settings *sp
 	int status = EXIT_SUCCESS;
 	for (size_t i = 0; i < count; i++) {
 		doctor_note_reader(doctor, &hosts[i]);
+		hosts[i].cluster = read_once_world(doctor->reading).clusters[i].cluster;
+		hosts[i].has_database_login = settings_bool(split, OPT_DATABASE_LOGIN);
 		checks_run(&hosts[i], doctor->arena);
 		if (!doctor_reads_all(&hosts[i]))
 			status = EXIT_NOT_READ;

@@ -79,6 +79,21 @@ echo "0|old-$$|Exited (1) 2 days ago|0.0.0.0:81->80/tcp"
         self.assertEqual(daemon_with("server running", document)[1:], ["config /run/app/a.ini", "log /run/app/app.log", "socket * 80 ipv4"])
         self.assertNotIn("sesame", document)
 
+    def test_a_full_file_system_is_reported_for_its_writers_by_the_hosts_name(self):
+        self.sh(f"""mkdir /run/disk; mount -t tmpfs -o size=1m,nr_inodes=8 none /run/disk; touch /run/disk/read
+                    OCF_RESOURCE_INSTANCE=data unshare -m sh -ec 'mount --bind /run/disk /mnt; {self.server} at=0.0.0.0:80 a=/mnt/a w=/mnt/b'
+                    OCF_RESOURCE_INSTANCE=log {self.server} at=0.0.0.0:81 a=/run/disk/c
+                    OCF_RESOURCE_INSTANCE=other {self.server} at=0.0.0.0:82 w=/mnt/d 7</run/disk/read""")
+        wait = self.watch()
+        self.assertNotIn("unwritable", wait())
+        self.sh("head -c 1m /dev/zero >/run/disk/big")
+        document = wait("unwritable")
+        self.assertIn("unwritable /run/disk full 0", daemon_with("resource data", document))
+        self.assertIn("unwritable /run/disk full 1", daemon_with("resource log", document))
+        self.assertEqual(document.count("unwritable"), 2)
+        self.sh("cd /run/disk; : >big; touch e f")
+        self.assertEqual(self.watch()("unwritable /run/disk no-inodes 0").count("unwritable"), 1)
+
     def test_pid_files_are_found_in_run_and_by_the_cib_unless_they_are_stale(self):
         self.sh(f"""mkdir -p /run/a /var/lib/pacemaker/cib
                     echo '<nvpair id="x" name="pidfile" value="/mnt/b"/>' >/var/lib/pacemaker/cib/cib.xml

@@ -4,6 +4,7 @@
 #include "cli/doctor/checks.h"
 
 #include <assert.h>
+#include <inttypes.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -13,6 +14,7 @@
 #include "model/cib.h"
 #include "model/network/facts.h"
 #include "model/pacemaker.h"
+#include "model/stores/reports.h"
 #include "model/tri.h"
 
 /* sudo reads its files in name order, and the last matching rule counts. */
@@ -366,6 +368,52 @@ static void checks_balancer(struct checker *c)
 		checks_doubt(c, "keepalived is running, but no VRRP instance was found");
 }
 
+static void checks_offer_login(struct checker *c)
+{
+	if (c->host->has_database_login)
+		return;
+	c->check->warning =
+		"The node reader then logs in with the credentials of the host's health check or "
+		"resource agent, or with the Erlang cookie. They stay on the host.";
+	checks_add_fix(c, FIX_HOLTER_CONF, "database-login = yes");
+}
+
+static void checks_database(struct checker *c, const struct store_report *report)
+{
+	checks_begin(c, ABILITY_DATABASE, NULL);
+	c->check->title = arena_printf(c->arena, "check %s on port %" PRId64, reports_label(report),
+				       report->port);
+	switch (report->access) {
+	case STORE_CHECKED: break;
+	case STORE_PARTLY_CHECKED:
+		checks_doubt(c, "only part of its state is visible");
+		/* The cookie shows what a broker's log lacks. No password adds to an SQL login. */
+		if (profile_of_name(report->profile) == profile_of_unit("rabbitmq-server"))
+			checks_offer_login(c);
+		break;
+	case STORE_NEEDS_LOGIN:
+		checks_fail(c, "it requires a login, and database-login is off");
+		checks_offer_login(c);
+		break;
+	case STORE_NO_CREDENTIALS:
+		checks_fail(c, "no credentials were found; holter-sources(7) lists the places");
+		break;
+	case STORE_LOGIN_DENIED:
+		checks_fail(c, "the login was denied; holter tries again when the credentials "
+			       "change, or after this fix");
+		checks_add_fix(c, FIX_AS_ROOT, "rm -rf " STORE_DENIALS " " STORE_USER_DENIALS "*");
+		break;
+	case STORE_NEEDS_ROOT:
+		if (!checks_lacks_role(c, ACCESS_ROLE_READ))
+			checks_fail(c, "the node reader is not running as root");
+		break;
+	case STORE_UNSUPPORTED:
+		checks_fail(c, "it accepts no connection or login that holter supports");
+		break;
+	default: checks_doubt(c, "it has not responded"); break;
+	}
+}
+
 static void checks_restart(struct checker *c)
 {
 	const char *items[4] = { "units" };
@@ -444,6 +492,8 @@ void checks_run(struct doctor_host *host, struct arena *arena)
 	if (host->access != NULL) {
 		checks_units(&c);
 		checks_balancer(&c);
+		REPORTS_FOREACH (store, host->cluster)
+			checks_database(&c, store.report);
 		checks_restart(&c);
 		checks_lock(&c);
 	} else if (host->error != NULL) {

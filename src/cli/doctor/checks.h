@@ -11,6 +11,8 @@
 #include "collectors/access.h"
 #include "model/snapshot.h"
 
+struct cluster;
+
 /* X(ability, its code in JSON, whether it changes anything, title, what is lost without it) */
 #define ABILITIES(X) \
 	X(ABILITY_LOGIN, "login", false, "log in", "every fault that only this host shows") \
@@ -28,6 +30,8 @@
 	  "why a service has failed, such as a full disk or an OOM kill") \
 	X(ABILITY_BALANCER, "read-balancer", false, "read keepalived and haproxy.cfg", \
 	  "a VIP that no host holds or two do, and a configuration that will not load") \
+	X(ABILITY_DATABASE, "read-database", false, "check a database", \
+	  "a server that passes its health check, but refuses or blocks writes") \
 	X(ABILITY_ACT_PACEMAKER, "act-pacemaker", true, "move, stop and clean up resources", NULL) \
 	X(ABILITY_JOBS, "act-jobs", true, "record a job's progress", NULL) \
 	X(ABILITY_ACT_HAPROXY, "act-haproxy", true, "drain and enable servers", NULL) \
@@ -53,6 +57,7 @@ enum fix_place {
 	FIX_HERE, /* commands for this user, on this machine */
 	FIX_HAPROXY_CFG, /* lines for its global section */
 	FIX_SSHD_CONFIG, /* lines that replace its settings */
+	FIX_HOLTER_CONF, /* lines for its top level, on this machine */
 };
 
 #define CHECK_FIXES_MAX 4
@@ -100,6 +105,7 @@ struct lock_trial {
 struct doctor_host {
 	const char *login; /* NULL: this machine */
 	struct snapshot *snapshot; /* a reference: as read from this host alone */
+	const struct cluster *cluster; /* likewise; valid only during checks_run() */
 	struct socket_level *levels; /* one for each of its sources */
 	const struct access *access; /* NULL: the query failed, or this machine is no node */
 	const char *error; /* of that query, or NULL */
@@ -107,6 +113,7 @@ struct doctor_host {
 	struct lock_trial lock;
 	bool lacks_session; /* sshd refused a session for that query */
 	bool is_read_only; /* by holter.conf */
+	bool has_database_login; /* likewise */
 	bool has_live_pacemaker; /* its source is no file or custom command */
 	bool finds_haproxy; /* its HAProxy source is `auto` */
 	struct vec checks; /* struct doctor_check */

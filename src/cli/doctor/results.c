@@ -25,6 +25,7 @@ static const struct {
 			      "Fix, in the global section of haproxy.cfg, then reload:" },
 	[FIX_SSHD_CONFIG] = { "sshd_config",
 			      "Fix, by changing this setting in sshd_config, then reload:" },
+	[FIX_HOLTER_CONF] = { "holter.conf", "Fix, at the top of holter.conf on this machine:" },
 };
 
 static const char *results_answer(int8_t works)
