@@ -83,7 +83,7 @@ class Holter:
     def configure(self, probe):
         settings = self.sources()
         if self.scene.database_login:
-            settings.append("database-login = true")
+            settings.append("database-login = yes")
         if probe and self.probe_schemes:
             probes = ", ".join(f'"{service.name}={service.probe(self.probe_schemes)}"' for service in self.scene.services)
             settings.append(f"probe = {{{probes}}}")
