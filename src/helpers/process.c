@@ -135,15 +135,40 @@ void process_list_sockets(int64_t pid, struct arena *arena, struct vec *out)
 	vec_done(&files);
 }
 
-const char *process_find_resource(int64_t pid, struct arena *arena)
+const char *process_find_variable(int64_t pid, const char *name, struct arena *arena)
 {
-	static const char variable[] = "OCF_RESOURCE_INSTANCE=";
+	const char *variable = arena_printf(arena, "%s=", name);
 	for (struct process process = { .parent = pid }; process_ascend(&process, arena);) {
 		char *rest = process_read_text(process.pid, "environ", arena);
 		for (const char *entry; (entry = strsep(&rest, OUTPUT_WORD_END)) != NULL;) {
-			if (text_has_prefix(entry, variable) && strpbrk(entry, " \n") == NULL)
+			if (text_has_prefix(entry, variable))
 				return entry + strlen(variable);
 		}
 	}
 	return NULL;
+}
+
+const char *process_find_resource(int64_t pid, struct arena *arena)
+{
+	const char *resource = process_find_variable(pid, "OCF_RESOURCE_INSTANCE", arena);
+	return resource != NULL && strpbrk(resource, " \n") == NULL ? resource : NULL;
+}
+
+void process_list_children(int64_t pid, struct arena *arena, struct vec *out)
+{
+	char *rest = process_read_text(pid, arena_printf(arena, "task/%" PRId64 "/children", pid),
+				       arena);
+	if (rest[0] != '\0') {
+		for (int64_t child; num_i64(strsep(&rest, " "), 1, INT32_MAX, &child);)
+			VEC_PUSH(out, int64_t, child);
+		return;
+	}
+	/* Not every kernel has that file. */
+	struct vec all = { 0 };
+	process_list(arena, &all);
+	VEC_FOREACH (const struct process, process, &all) {
+		if (process->parent == pid)
+			VEC_PUSH(out, int64_t, process->pid);
+	}
+	vec_done(&all);
 }

@@ -50,3 +50,9 @@ void process_list_sockets(int64_t pid, struct arena *arena, struct vec *out);
 
 /* The Pacemaker resource whose agent started the process or an ancestor; NULL: unknown. */
 const char *process_find_resource(int64_t pid, struct arena *arena);
+
+/* A variable in the environment of the process, or of the nearest ancestor that has it; or NULL. */
+const char *process_find_variable(int64_t pid, const char *name, struct arena *arena);
+
+/* Appends the children of a process that has one thread, as int64_t. */
+void process_list_children(int64_t pid, struct arena *arena, struct vec *out);

@@ -34,10 +34,13 @@ class Case(cli_case.Case):
     def sh(self, script):
         return subprocess.check_output([*self.enter, "sh", "-ec", script], env=ENVIRONMENT, stdin=subprocess.DEVNULL, text=True)
 
+    def start_reader(self, *words, **environment):
+        return subprocess.Popen([*self.enter, "timeout", "-sKILL", "120", os.path.abspath(f"{BUILD}/holter-service-ask"), "network", *words],
+                                stdin=subprocess.PIPE, stdout=subprocess.PIPE, env={**ENVIRONMENT, **environment})
+
     def watch(self, *words, **environment):
         """Starts a reader. Returns a function that waits for a complete document with a text."""
-        reader = subprocess.Popen([*self.enter, "timeout", "-sKILL", "120", os.path.abspath(f"{BUILD}/holter-service-ask"), "network", *words],
-                                  stdin=subprocess.PIPE, stdout=subprocess.PIPE, env={**ENVIRONMENT, **environment})
+        reader = self.start_reader(*words, **environment)
         self.addCleanup(reader.communicate)
 
         def read(text):

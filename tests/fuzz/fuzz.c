@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #include "actions/interruption/course.h"
@@ -47,6 +48,11 @@
 #include "diagnosis/wording/sentence.h"
 #include "helpers/stores/erlang_term.h"
 #include "helpers/stores/rabbitmq_state.h"
+#include "helpers/stores/link.h"
+#include "helpers/stores/mysql_logins.h"
+#include "helpers/stores/mysql_wire.h"
+#include "helpers/stores/postgresql_titles.h"
+#include "helpers/stores/postgresql_wire.h"
 #include "history/archives/past.h"
 #include "history/outages/ledger.h"
 #include "history/recording/cib.h"
@@ -715,6 +721,49 @@ static void feed_settled(const char *data, size_t len)
 	bytes_done(&out);
 }
 
+/* Opens a link on which a server has sent this and no more. Returns the server's end. */
+static int open_link(struct store_link *link, const char *data, size_t len)
+{
+	int ends[2];
+	if (socketpair(AF_UNIX, SOCK_STREAM, 0, ends) == -1)
+		die("cannot create a socket");
+	*link = (struct store_link){ .fd = ends[0] };
+	link_begin(link, 60000);
+	send(ends[1], data, len, MSG_DONTWAIT);
+	shutdown(ends[1], SHUT_WR);
+	return ends[1];
+}
+
+static void check_result(enum sql_outcome outcome, const struct sql_table *table)
+{
+	if (outcome == SQL_OK && table->count != (sql_count_rows(table) + 1) * table->width)
+		fail("a row is incomplete");
+}
+
+/* As a session of MariaDB and of PostgreSQL, as credentials, and as a process title. */
+static void feed_sql(const char *data, size_t len)
+{
+	struct arena *arena = arena_new();
+	struct store_link mysql;
+	struct store_link postgresql;
+	struct sql_table table;
+	const int servers[] = { open_link(&mysql, data, len), open_link(&postgresql, data, len) };
+	mysql_wire_log_in(&mysql, "user", "password", arena);
+	postgresql_wire_log_in(&postgresql, "user", arena);
+	for (int i = 0; i < 2; i++) {
+		check_result(mysql_wire_query(&mysql, "", arena, &table), &table);
+		check_result(postgresql_wire_query(&postgresql, "", arena, &table), &table);
+	}
+	mysql_wire_quit(&mysql);
+	postgresql_wire_quit(&postgresql);
+	close(servers[0]);
+	close(servers[1]);
+	mysql_logins_parse_options(arena_strndup(arena, data, len));
+	mysql_logins_parse_variables(arena_strndup(arena, data, len));
+	postgresql_titles_parse(arena_strndup(arena, data, len));
+	arena_free(arena);
+}
+
 static void feed_detect(const char *data, size_t len)
 {
 	struct error err;
@@ -793,6 +842,7 @@ static const struct {
 	{ "theme", feed_theme },
 	{ "history", feed_history },
 	{ "simulate", feed_simulate },
+	{ "sql", feed_sql },
 	{ "spec", feed_spec },
 	{ "status", feed_status },
 	{ "cib-status", feed_cib_status },

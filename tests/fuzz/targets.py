@@ -48,6 +48,7 @@ TARGETS = [
     Target("machine", "machine", ["machine/*"], ["parsers/machine.c", "parsers/haproxy_proxies.c", "parsers/haproxy_conf.c"], 70),
     Target("network", "network-files", ["network/*"], ["model/network/facts.c", "model/network/keepalived.c", "parsers/listening.c"], 50),
     Target("diagnosis", "diagnosis", ["diagnosis/*"], ["diagnosis/recorded/diagnosis_read.c", "diagnosis/recorded/stored.c"], 60),
+    Target("sql", "sql", ["sql/*"], ["helpers/stores/*sql_wire.c", "helpers/stores/mysql_logins.c"], 60),
     Target("simulate", "simulate", ["simulate/*"], ["parsers/simulate.c"], 90),
     Target("transition", "transition", ["transition/*"], ["actions/interruption/transition.c", "actions/interruption/course.c"], 95),
     Target("why", "why", ["lab/why/why-*"], ["collectors/why.c"], 54),

@@ -16,6 +16,15 @@ void asker_add_condition(struct store_poll *poll, struct store_condition conditi
 	report->conditions = poll->conditions;
 }
 
+void asker_report(struct store_poll *poll, enum store_condition_kind kind, const char *subject,
+		  int64_t figure)
+{
+	const struct store_condition condition = { .kind = kind,
+						   .subject = subject,
+						   .figure = figure };
+	asker_add_condition(poll, condition);
+}
+
 void asker_add_follower(struct store_poll *poll, struct store_follower follower)
 {
 	struct store_report *report = &poll->report;

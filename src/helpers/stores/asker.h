@@ -42,5 +42,9 @@ STORE_KINDS(X)
 void asker_add_condition(struct store_poll *poll, struct store_condition condition);
 void asker_add_follower(struct store_poll *poll, struct store_follower follower);
 
+/* Adds a condition that names no session. */
+void asker_report(struct store_poll *poll, enum store_condition_kind kind, const char *subject,
+		  int64_t figure);
+
 /* Rounds down to two significant digits, so that a report changes less often. */
 int64_t asker_round(int64_t figure);

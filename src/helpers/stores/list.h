@@ -8,5 +8,8 @@
 #define STORE_KINDS(X) \
 	X(rabbitmq_asker, .profile = "RabbitMQ", .programs = "beam|beam.smp", .required = "rabbit", \
 	  .peer_ports = "15671|15672|15691|15692|25672") \
+	X(mysql_asker, .profile = "MySQL", .programs = "mariadbd|mysqld", \
+	  .peer_ports = "4444|4567|4568") \
+	X(postgresql_asker, .profile = "PostgreSQL", .programs = "postgres|postmaster") \
 	X(redis_asker, .profile = "Redis", .programs = "keydb-server|redis-server|valkey-server", \
 	  .excluded = "--sentinel|[sentinel]")

@@ -8,50 +8,15 @@
 
 #include "base/bytes.h"
 #include "base/text.h"
+#include "model/network/mysql_protocol.h"
 
-/* A packet is its length in three little-endian bytes, a sequence number, and its body. */
-#define HEADER_SIZE 4
-#define BODY_MAX    1024
+#define BODY_MAX 1024
 
 #define ED25519_SIGNATURE_SIZE 64
 
-/* The first byte of a body. */
-enum {
-	PACKET_OK = 0x00,
-	PACKET_QUIT = 0x01,
-	PACKET_GREETING = 0x0a,
-	PACKET_AUTH_SWITCH = 0xfe,
-	PACKET_ERROR = 0xff,
-};
-
-enum {
-	ER_CON_COUNT_ERROR = 1040,
-	ER_HANDSHAKE_ERROR = 1043,
-	ER_HOST_IS_BLOCKED = 1129,
-	ER_NOT_SUPPORTED_AUTH_MODE = 1251,
-	ER_SECURE_TRANSPORT_REQUIRED = 3159,
-};
-
-static void mysql_write_packet(int sequence, const char *body, uint8_t len, struct bytes *out)
-{
-	const char header[HEADER_SIZE] = { (char)len, 0, 0, (char)sequence };
-	bytes_append(out, header, sizeof(header));
-	bytes_append(out, body, len);
-}
-
-/* The server treats an unknown user like one of its real accounts, which can have any plug-in.
- * Without CLIENT_PLUGIN_AUTH, that would be a handshake error. */
 void mysql_write_login(struct bytes *out)
 {
-	static const char login[] =
-		"\x01\x82\x08\0" /* LONG_PASSWORD, PROTOCOL_41, SECURE_CONNECTION, PLUGIN_AUTH */
-		"\0\0\0\x01" /* the largest packet */
-		"\x21" /* utf8 */
-		"\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0" /* reserved */
-		MYSQL_PROBE_USER "\0"
-		"\0" /* the length of the password */
-		"mysql_native_password";
-	mysql_write_packet(1, login, sizeof(login), out);
+	mysql_protocol_write_login(MYSQL_PROBE_USER, "", 0, out);
 }
 
 static enum mysql_verdict mysql_judge_error(int code)
@@ -70,10 +35,10 @@ static enum mysql_verdict mysql_switch_plugin(const char *plugin, int sequence, 
 {
 	static const char signature[ED25519_SIGNATURE_SIZE] = { 0 };
 	if (strcmp(plugin, "client_ed25519") == 0)
-		mysql_write_packet(sequence, signature, sizeof(signature), reply);
+		mysql_protocol_write_packet(sequence, signature, sizeof(signature), reply);
 	else if (text_is_choice("mysql_native_password|caching_sha2_password|sha256_password",
 				plugin))
-		mysql_write_packet(sequence, "", 0, reply);
+		mysql_protocol_write_packet(sequence, "", 0, reply);
 	else
 		return MYSQL_UNFINISHED;
 	return MYSQL_UNDECIDED;
@@ -83,22 +48,22 @@ static enum mysql_verdict mysql_switch_plugin(const char *plugin, int sequence, 
 static enum mysql_verdict mysql_read_packet(struct mysql_handshake *handshake,
 					    const uint8_t *packet, size_t len, struct bytes *reply)
 {
-	const uint8_t *body = packet + HEADER_SIZE;
+	const uint8_t *body = packet + MYSQL_HEADER_SIZE;
 	const uint8_t sequence = packet[3];
-	if (body[0] == PACKET_ERROR && len >= 3)
+	if (body[0] == MYSQL_PACKET_ERROR && len >= 3)
 		return mysql_judge_error(body[1] | body[2] << 8);
 	if (!handshake->is_greeted) {
-		if (body[0] != PACKET_GREETING || sequence != 0)
+		if (body[0] != MYSQL_PACKET_GREETING || sequence != 0)
 			return MYSQL_OTHER_PROTOCOL;
 		handshake->is_greeted = true;
 		mysql_write_login(reply);
 		return MYSQL_UNDECIDED;
 	}
-	if (body[0] == PACKET_AUTH_SWITCH && memchr(body, '\0', len) != NULL)
+	if (body[0] == MYSQL_PACKET_AUTH_SWITCH && memchr(body, '\0', len) != NULL)
 		return mysql_switch_plugin((const char *)body + 1, sequence + 1, reply);
-	if (body[0] != PACKET_OK)
+	if (body[0] != MYSQL_PACKET_OK)
 		return MYSQL_UNFINISHED;
-	mysql_write_packet(0, &(char){ PACKET_QUIT }, 1, reply);
+	mysql_protocol_write_packet(0, &(char){ MYSQL_PACKET_QUIT }, 1, reply);
 	return MYSQL_RESPONDS;
 }
 
@@ -106,14 +71,14 @@ enum mysql_verdict mysql_advance(struct mysql_handshake *handshake, const char *
 				 size_t len, struct bytes *reply)
 {
 	enum mysql_verdict verdict = MYSQL_UNDECIDED;
-	while (verdict == MYSQL_UNDECIDED && len - handshake->consumed >= HEADER_SIZE) {
+	while (verdict == MYSQL_UNDECIDED && len - handshake->consumed >= MYSQL_HEADER_SIZE) {
 		const uint8_t *packet = (const uint8_t *)response + handshake->consumed;
 		const size_t body_len = (size_t)(packet[0] | packet[1] << 8 | packet[2] << 16);
 		if (body_len == 0 || body_len > BODY_MAX)
 			return handshake->is_greeted ? MYSQL_UNFINISHED : MYSQL_OTHER_PROTOCOL;
-		if (len - handshake->consumed < HEADER_SIZE + body_len)
+		if (len - handshake->consumed < MYSQL_HEADER_SIZE + body_len)
 			break;
-		handshake->consumed += HEADER_SIZE + body_len;
+		handshake->consumed += MYSQL_HEADER_SIZE + body_len;
 		verdict = mysql_read_packet(handshake, packet, body_len, reply);
 	}
 	return verdict;

@@ -1,0 +1,353 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Asks MariaDB and Galera. A connection is cheap, so each poll has its own and no slot stays taken.
+ * It uses only the Unix socket, where max_connect_errors does not apply. */
+
+#include <errno.h>
+#include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include "base/attr.h"
+#include "base/clock.h"
+#include "base/hash.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "helpers/process.h"
+#include "helpers/stores/asker.h"
+#include "helpers/stores/mysql_logins.h"
+#include "helpers/stores/mysql_wire.h"
+#include "helpers/stores/trend.h"
+
+/* How soon a new privilege is noticed. */
+#define DENIED_QUERY_PAUSE_MS 600000
+
+/* The default of gcs.fc_limit. */
+#define GALERA_QUEUE_LIMIT 16
+
+/* Values of wsrep_local_state. */
+enum { GALERA_DONOR = 2, GALERA_SYNCED = 4 };
+
+/* Each can fail, since not every server has these variables. */
+static const char *const session_settings[] = {
+	"SET SESSION wsrep_sync_wait = 0",
+	"SET SESSION max_statement_time = 2",
+};
+
+/* A Galera member that rejects queries still allows SHOW, which also needs no privilege. */
+static const char variables_query[] =
+	"SHOW GLOBAL VARIABLES WHERE Variable_name IN ('version', 'max_connections', 'read_only', "
+	"'innodb_read_only', 'transaction_read_only', 'tx_read_only', 'wsrep_on', "
+	"'wsrep_reject_queries')";
+
+static const char status_query[] =
+	"SHOW GLOBAL STATUS WHERE Variable_name IN ('Threads_connected', 'wsrep_provider_name', "
+	"'wsrep_cluster_status', 'wsrep_cluster_size', 'wsrep_ready', 'wsrep_local_state', "
+	"'wsrep_local_recv_queue', 'wsrep_flow_control_paused_ns', 'wsrep_flow_control_sent', "
+	"'wsrep_flow_control_requested', 'Uptime')";
+
+struct mysql_memory {
+	bool has_just_started;
+	bool has_unsupported_login;
+	uint64_t user_hash;
+	int64_t max_connections;
+	int64_t replication_due_ms;
+	int64_t pauses_requested;
+	struct trend_refusal refusal;
+	struct trend_pauses pauses;
+	struct trend_state non_primary;
+	struct trend_state donor;
+	struct trend_state unready;
+	struct trend_state stopped;
+	struct trend_state lagging;
+};
+
+static const char *mysql_get_text(const struct sql_table *shown, const char *name)
+{
+	for (size_t row = 0; row < sql_count_rows(shown); row++) {
+		if (sql_cell_is(shown, row, "Variable_name", name))
+			return sql_get_text(shown, row, "Value");
+	}
+	return "";
+}
+
+static int64_t mysql_get_number(const struct sql_table *shown, const char *name)
+{
+	int64_t number = 0;
+	num_i64(mysql_get_text(shown, name), 0, INT64_MAX, &number);
+	return number;
+}
+
+static bool mysql_is_set(const struct sql_table *shown, const char *name)
+{
+	const char *value = mysql_get_text(shown, name);
+	return value[0] != '\0' && !text_is_choice("OFF|NONE|none|false", value);
+}
+
+static bool mysql_lasts(const struct mysql_memory *memory, struct trend_state *state, bool holds)
+{
+	return trend_lasts(state, holds) && !memory->has_just_started;
+}
+
+static void mysql_report_full(struct store_poll *poll)
+{
+	const struct mysql_memory *memory = poll->memory;
+	asker_report(poll, STORE_CONNECTIONS_FULL, "max_connections", memory->max_connections);
+}
+
+/* The setting that forbids writes, or NULL. */
+static const char *mysql_find_read_only(const struct sql_table *variables)
+{
+	static const char *const settings[] = { "read_only", "innodb_read_only",
+						"transaction_read_only", "tx_read_only" };
+	for (size_t i = 0; i < ARRAY_SIZE(settings); i++) {
+		if (mysql_is_set(variables, settings[i]))
+			return settings[i];
+	}
+	return NULL;
+}
+
+static bool mysql_requests_pause(const struct sql_table *status)
+{
+	if (mysql_get_text(status, "wsrep_flow_control_requested")[0] != '\0')
+		return mysql_is_set(status, "wsrep_flow_control_requested");
+	/* An older Galera does not say. */
+	return mysql_get_number(status, "wsrep_local_state") == GALERA_SYNCED &&
+	       mysql_get_number(status, "wsrep_local_recv_queue") > GALERA_QUEUE_LIMIT;
+}
+
+static void mysql_check_flow_control(struct store_poll *poll, const struct sql_table *status)
+{
+	struct mysql_memory *memory = poll->memory;
+	const int64_t paused_ms =
+		mysql_get_number(status, "wsrep_flow_control_paused_ns") / 1000000;
+	const int64_t percent = trend_measure_pauses(&memory->pauses, paused_ms, clock_mono_ms());
+	const int64_t requested = mysql_get_number(status, "wsrep_flow_control_sent");
+	if (percent > 0) {
+		asker_report(poll, STORE_FLOW_CONTROL, NULL, percent);
+		if (requested > memory->pauses_requested || mysql_requests_pause(status))
+			asker_report(poll, STORE_THROTTLING, NULL, 0);
+	}
+	memory->pauses_requested = requested;
+}
+
+static void mysql_check_galera(struct store_poll *poll, const struct sql_table *variables,
+			       const struct sql_table *status)
+{
+	struct mysql_memory *memory = poll->memory;
+	const bool is_primary =
+		strcmp(mysql_get_text(status, "wsrep_cluster_status"), "Primary") == 0;
+	const bool is_donor = mysql_get_number(status, "wsrep_local_state") == GALERA_DONOR;
+	const bool is_unready = is_primary && !mysql_is_set(status, "wsrep_ready");
+	poll->report.role = STORE_MEMBER;
+	if (mysql_lasts(memory, &memory->non_primary, !is_primary))
+		asker_report(poll, STORE_NON_PRIMARY, NULL,
+			     mysql_get_number(status, "wsrep_cluster_size"));
+	if (mysql_is_set(variables, "wsrep_reject_queries"))
+		asker_report(poll, STORE_REJECTING, "wsrep_reject_queries", 0);
+	else if (mysql_lasts(memory, &memory->unready, is_unready))
+		asker_report(poll, STORE_REJECTING, "wsrep_ready", 0);
+	if (mysql_lasts(memory, &memory->donor, is_donor))
+		asker_report(poll, STORE_DONOR, NULL, 0);
+	mysql_check_flow_control(poll, status);
+}
+
+/* The result has no subject if both threads work. */
+static struct store_condition mysql_find_stopped_thread(const struct sql_table *sources, size_t row)
+{
+	const int64_t io_error = sql_get_number(sources, row, "Last_IO_Errno");
+	const int64_t sql_error = sql_get_number(sources, row, "Last_SQL_Errno");
+	const bool receives = sql_cell_is(sources, row, "Slave_IO_Running", "Yes");
+	const bool applies = sql_cell_is(sources, row, "Slave_SQL_Running", "Yes");
+	struct store_condition stopped = { .kind = STORE_REPLICATION_STOPPED,
+					   .figure = sql_error != 0 ? sql_error : io_error };
+	if (!receives && !applies)
+		stopped.subject = "replication";
+	else if (!receives)
+		stopped.subject = "I/O thread";
+	else if (!applies)
+		stopped.subject = "SQL thread";
+	return stopped;
+}
+
+/* A promotion with RESET SLAVE leaves the former primary's row, without a position. */
+static bool mysql_is_reset(const struct sql_table *sources, size_t row)
+{
+	return sql_cell_is(sources, row, "Master_Log_File", "") &&
+	       sql_cell_is(sources, row, "Slave_IO_Running", "No") &&
+	       sql_cell_is(sources, row, "Slave_SQL_Running", "No");
+}
+
+static void mysql_check_sources(struct store_poll *poll, const struct sql_table *sources,
+				bool is_writable)
+{
+	struct mysql_memory *memory = poll->memory;
+	struct store_report *report = &poll->report;
+	struct store_condition stopped = { 0 };
+	int64_t lag_s = 0;
+	for (size_t row = 0; row < sql_count_rows(sources); row++) {
+		if (is_writable && mysql_is_reset(sources, row))
+			continue;
+		const int64_t late_s = sql_get_number(sources, row, "Seconds_Behind_Master") -
+				       sql_get_number(sources, row, "SQL_Delay");
+		lag_s = MAX(lag_s, late_s);
+		if (stopped.subject == NULL) {
+			stopped = mysql_find_stopped_thread(sources, row);
+			report->upstream = sql_get_text(sources, row, "Master_Host");
+		}
+	}
+	if (report->role != STORE_MEMBER)
+		report->role = report->upstream == NULL ? STORE_PRIMARY : STORE_REPLICA;
+	if (mysql_lasts(memory, &memory->stopped, stopped.subject != NULL))
+		asker_add_condition(poll, stopped);
+	/* The figure spikes for a moment when a long transaction arrives. */
+	if (mysql_lasts(memory, &memory->lagging, lag_s > 0) && lag_s >= TREND_LASTING_MS / 1000)
+		report->lag.seconds = asker_round(lag_s);
+}
+
+static enum store_access mysql_ask_replication(struct store_poll *poll,
+					       const struct sql_table *variables)
+{
+	struct mysql_memory *memory = poll->memory;
+	if (clock_mono_ms() < memory->replication_due_ms)
+		return STORE_PARTLY_CHECKED;
+	const bool is_mariadb = strstr(mysql_get_text(variables, "version"), "MariaDB") != NULL;
+	const char *query = is_mariadb ? "SHOW ALL SLAVES STATUS" : "SHOW SLAVE STATUS";
+	struct sql_table sources;
+	const enum sql_outcome outcome = mysql_wire_query(poll->link, query, poll->arena, &sources);
+	if (outcome == SQL_DENIED)
+		memory->replication_due_ms = clock_mono_ms() + DENIED_QUERY_PAUSE_MS;
+	if (outcome != SQL_OK)
+		return STORE_PARTLY_CHECKED;
+	mysql_check_sources(poll, &sources, mysql_find_read_only(variables) == NULL);
+	return STORE_CHECKED;
+}
+
+static enum store_access mysql_ask_state(struct store_poll *poll)
+{
+	struct mysql_memory *memory = poll->memory;
+	struct sql_table variables;
+	struct sql_table status;
+	for (size_t i = 0; i < ARRAY_SIZE(session_settings); i++)
+		mysql_wire_query(poll->link, session_settings[i], poll->arena, &status);
+	enum sql_outcome outcome =
+		mysql_wire_query(poll->link, variables_query, poll->arena, &variables);
+	if (outcome == SQL_OK)
+		outcome = mysql_wire_query(poll->link, status_query, poll->arena, &status);
+	if (outcome != SQL_OK)
+		return sql_to_access(outcome);
+	memory->has_just_started = mysql_get_number(&status, "Uptime") < TREND_LASTING_MS / 1000;
+	const char *read_only = mysql_find_read_only(&variables);
+	if (read_only != NULL)
+		asker_report(poll, STORE_READ_ONLY, read_only, 0);
+	/* The count includes this connection, which then has the administrator's extra slot. */
+	memory->max_connections = mysql_get_number(&variables, "max_connections");
+	if (mysql_get_number(&status, "Threads_connected") > memory->max_connections)
+		mysql_report_full(poll);
+	if (mysql_is_set(&variables, "wsrep_on") && mysql_is_set(&status, "wsrep_provider_name"))
+		mysql_check_galera(poll, &variables, &status);
+	return mysql_ask_replication(poll, &variables);
+}
+
+/* NULL if there is none. MySQL's X plug-in has another protocol. */
+static const char *mysql_find_socket(const struct store_target *target)
+{
+	for (size_t i = 0; i < target->unix_sockets.count; i++) {
+		if (strstr(target->unix_sockets.items[i], "mysqlx.") == NULL)
+			return target->unix_sockets.items[i];
+	}
+	return NULL;
+}
+
+static enum sql_outcome mysql_try_login(struct store_poll *poll, struct mysql_login login)
+{
+	struct mysql_memory *memory = poll->memory;
+	const struct store_target *target = poll->target;
+	if (target_was_denied(target, login.user, login.password))
+		return SQL_DENIED;
+	if (!link_open_unix(poll->link, target, mysql_find_socket(target), 0))
+		return sql_judge_connect_error(errno);
+	const enum sql_outcome outcome =
+		mysql_wire_log_in(poll->link, login.user, login.password, poll->arena);
+	if (outcome != SQL_DENIED && outcome != SQL_UNSUPPORTED)
+		return outcome;
+	if (outcome == SQL_UNSUPPORTED && login.password[0] != '\0')
+		memory->has_unsupported_login = true;
+	target_note_denial(target, login.user, login.password);
+	return SQL_DENIED;
+}
+
+/* Another user can have the privilege that the last one lacked. */
+static void mysql_note_user(struct mysql_memory *memory, const char *user)
+{
+	const uint64_t hash = hash_text(0, user);
+	if (hash != memory->user_hash)
+		memory->replication_due_ms = 0;
+	memory->user_hash = hash;
+}
+
+/* After SQL_DENIED, `denial` says what is missing. */
+static enum sql_outcome mysql_log_in(struct store_poll *poll, enum store_access *denial)
+{
+	struct mysql_memory *memory = poll->memory;
+	*denial = poll->target->may_log_in ? STORE_NO_CREDENTIALS : STORE_NEEDS_LOGIN;
+	enum sql_outcome outcome = mysql_try_login(poll, (struct mysql_login){ "root", "" });
+	if (outcome != SQL_DENIED)
+		return outcome;
+	struct vec logins = { 0 };
+	mysql_logins_find(poll->target, poll->arena, &logins);
+	VEC_FOREACH (const struct mysql_login, login, &logins) {
+		outcome = mysql_try_login(poll, *login);
+		if (outcome == SQL_OK)
+			mysql_note_user(memory, login->user);
+		if (outcome != SQL_DENIED)
+			break;
+		*denial = memory->has_unsupported_login ? STORE_UNSUPPORTED : STORE_LOGIN_DENIED;
+	}
+	vec_done(&logins);
+	return outcome;
+}
+
+static size_t mysql_count_sockets(const struct store_poll *poll)
+{
+	struct vec sockets = { 0 };
+	process_list_sockets(poll->target->pid, poll->arena, &sockets);
+	const size_t count = sockets.count;
+	vec_done(&sockets);
+	return count;
+}
+
+static enum sql_outcome mysql_connect(struct store_poll *poll, enum store_access *denial)
+{
+	struct mysql_memory *memory = poll->memory;
+	/* Counting is costly, so it begins only after a refusal. */
+	const size_t sockets = memory->refusal.at_ms == 0 ? 0 : mysql_count_sockets(poll);
+	if (trend_refusal_stands(&memory->refusal, sockets, clock_mono_ms()))
+		return SQL_FULL;
+	const enum sql_outcome outcome = mysql_log_in(poll, denial);
+	memory->refusal =
+		(struct trend_refusal){ outcome == SQL_FULL ? clock_mono_ms() : 0, sockets };
+	return outcome;
+}
+
+static enum store_access mysql_ask(struct store_poll *poll)
+{
+	if (geteuid() != 0)
+		return STORE_NEEDS_ROOT;
+	if (mysql_find_socket(poll->target) == NULL)
+		return STORE_UNSUPPORTED;
+	enum store_access denial = STORE_LOGIN_DENIED;
+	const enum sql_outcome outcome = mysql_connect(poll, &denial);
+	if (outcome == SQL_DENIED)
+		return denial;
+	if (outcome == SQL_FULL)
+		mysql_report_full(poll);
+	if (outcome != SQL_OK)
+		return sql_to_access(outcome);
+	const enum store_access access = mysql_ask_state(poll);
+	mysql_wire_quit(poll->link);
+	return access;
+}
+
+const struct store_asker mysql_asker = { sizeof(struct mysql_memory), mysql_ask };

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds the logins that a site's health check, resource agent or root uses for MariaDB. */
+
+#pragma once
+
+struct arena;
+struct store_target;
+struct vec;
+
+struct mysql_login {
+	const char *user; /* NULL: there is no login */
+	const char *password; /* "": none */
+};
+
+/* Appends them as struct mysql_login, the most privileged first; none unless `may_log_in`. */
+void mysql_logins_find(const struct store_target *target, struct arena *arena, struct vec *out);
+
+/* These parse an option file such as .my.cnf, and clustercheck's shell variables, in place. Nothing
+ * is included or expanded. */
+struct mysql_login mysql_logins_parse_options(char *text);
+struct mysql_login mysql_logins_parse_variables(char *text);
