@@ -3,6 +3,9 @@
 
 /* Databases that are running and do not work, from their hosts' reports to problems and steps. */
 
+#include <string.h>
+
+#include "actions/jobs/job.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -435,6 +438,13 @@ static void no_step_starts_a_former_primary(void **state)
 				   "mariadb.service\nstate inactive dead\n");
 		struct judged judged = judge_snapshot(snapshot);
 		assert_steps(judge_first(&judged, PROBLEM_SERVER_DOWN), rows[i][1]);
+		struct job_values values = { .arena = arena_new() };
+		struct error err = { 0 };
+		job_find("restart", NULL, 0, &err)
+			->begin(judged.cluster, REMEDY_WORDS("db"), &values, &err);
+		assert_int_equal(strstr(err.text, "second primary") != NULL, i == 0);
+		job_values_done(&values);
+		arena_free(values.arena);
 		judged_done(&judged);
 	}
 	struct judged judged = judge(
