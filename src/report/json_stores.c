@@ -3,7 +3,7 @@
 
 /* What each database and broker says about itself. */
 
-#include "model/stores/roster.h"
+#include "model/inventory/roster.h"
 #include "model/stores/store_words.h"
 #include "report/json.h"
 #include "report/json_elements.h"

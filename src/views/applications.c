@@ -3,7 +3,7 @@
 
 /* The view of applications: each database and storage with its nodes, and details of the selected row. */
 
-#include "model/stores/roster.h"
+#include "model/inventory/roster.h"
 #include "report/tables/list.h"
 #include "views/details.h"
 #include "views/list.h"

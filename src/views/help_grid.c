@@ -9,7 +9,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
-#include "model/stores/roster.h"
+#include "model/inventory/roster.h"
 #include "ui/keymap.h"
 #include "views/view.h"
 

@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
+#include "model/inventory/reports.h"
 #include "model/mounts/mounts.h"
 #include "model/reason.h"
 #include "support/judge.h"
@@ -365,6 +366,22 @@ static void a_replica_that_stops_at_a_node_loss_is_part_of_that_incident(void **
 	judged_done(&judged);
 }
 
+static void a_server_on_the_loopback_counts_only_if_it_is_used(void **state)
+{
+	for (int is_used = 0; is_used <= 1; is_used++) {
+		struct builder *b = api_site();
+		site_backend(b, "cache", is_used ? "127.0.0.1:6379" : "127.0.0.1:11211", NULL);
+		struct judged judged =
+			judge(b,
+			      SITE_DAEMON("", "127.0.0.1 6379") "store Redis 127.0.0.1 6379 "
+								"needs-login unknown\n",
+			      "");
+		assert_int_equal(reports_next(judged.cluster, &(struct hosted_store){ 0 }),
+				 is_used);
+		judged_done(&judged);
+	}
+}
+
 static void a_service_is_down_with_its_writer(void **state)
 {
 	struct judged judged = judge(mysql_site(), GALERA READ_ONLY, GALERA);
@@ -470,6 +487,7 @@ int main(void)
 		cmocka_unit_test(a_lock_explains_failed_checks_of_those_who_call),
 		cmocka_unit_test(a_file_system_of_the_cluster_is_reported_once),
 		cmocka_unit_test(a_replica_that_stops_at_a_node_loss_is_part_of_that_incident),
+		cmocka_unit_test(a_server_on_the_loopback_counts_only_if_it_is_used),
 		cmocka_unit_test(a_service_is_down_with_its_writer),
 		cmocka_unit_test(a_failed_monitor_is_an_effect),
 		cmocka_unit_test(a_replica_without_a_primary_is_not_blamed),

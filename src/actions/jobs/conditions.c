@@ -22,11 +22,11 @@
 #include "model/cluster.h"
 #include "model/fencing.h"
 #include "model/inventory/links.h"
+#include "model/inventory/roster.h"
 #include "model/loss.h"
 #include "model/placement/pending.h"
 #include "model/placement/place.h"
 #include "model/remedy.h"
-#include "model/stores/roster.h"
 #include "model/tri.h"
 
 /* A condition has a name and at most one more word. */

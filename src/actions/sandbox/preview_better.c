@@ -15,8 +15,8 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
+#include "model/inventory/roster.h"
 #include "model/names.h"
-#include "model/stores/roster.h"
 
 /* Compares a second preview of a plan with the one that was confirmed. */
 

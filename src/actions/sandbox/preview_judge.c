@@ -16,8 +16,8 @@
 #include "diagnosis/path/build.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
+#include "model/inventory/roster.h"
 #include "model/names.h"
-#include "model/stores/roster.h"
 #include "model/tri.h"
 
 static void warn(struct preview *preview, const char *fmt, ...) PRINTF_LIKE(2, 3);

@@ -7,7 +7,7 @@
 #pragma once
 
 #include "diagnosis/path/graph.h"
-#include "model/stores/reports.h"
+#include "model/inventory/reports.h"
 
 struct path_builder;
 

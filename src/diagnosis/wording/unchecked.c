@@ -5,12 +5,12 @@
 
 #include "model/application.h"
 #include "model/cluster.h"
+#include "model/inventory/roster.h"
 #include "model/mounts/mounts.h"
 #include "model/network/network.h"
 #include "model/pacemaker.h"
 #include "model/problem.h"
 #include "model/profile.h"
-#include "model/stores/roster.h"
 
 size_t unchecked_count_haproxies(const struct cluster *cluster)
 {

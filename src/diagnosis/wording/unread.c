@@ -7,8 +7,8 @@
 #include "base/bytes.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "model/inventory/reports.h"
 #include "model/network/network.h"
-#include "model/stores/reports.h"
 #include "model/stores/store_words.h"
 
 #define HOSTS_NAMED    3

@@ -4,7 +4,7 @@
 #include "model/inventory/former_primary.h"
 
 #include "base/same.h"
-#include "model/stores/reports.h"
+#include "model/inventory/reports.h"
 #include "model/units/services.h"
 #include "model/units/stateful.h"
 

@@ -10,9 +10,9 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "model/inventory/roster.h"
 #include "model/join/steps.h"
 #include "model/network/network.h"
-#include "model/stores/roster.h"
 
 /* Copies the results of earlier steps into the cluster: later steps only read them. */
 static bool join_set_results(struct cluster_join *join)

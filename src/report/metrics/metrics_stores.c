@@ -4,7 +4,7 @@
 /* What each database and broker says about itself. */
 
 #include "base/attr.h"
-#include "model/stores/roster.h"
+#include "model/inventory/roster.h"
 #include "model/stores/store_words.h"
 #include "report/metrics/metric_family.h"
 

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "model/stores/roster.h"
+#include "model/inventory/roster.h"
 #include "model/world.h"
 
 struct store_standing {

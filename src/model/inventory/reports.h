@@ -19,7 +19,8 @@ struct hosted_store {
 	const struct store_report *report;
 };
 
-/* Advances to the next report, or from { 0 } to the first. False after the last. */
+/* Advances to the next report, or from { 0 } to the first. False after the last. Skips a server
+ * on the loopback interface that no backend, resource or other daemon uses. */
 bool reports_next(const struct cluster *cluster, struct hosted_store *store);
 
 #define REPORTS_FOREACH(store, cluster) \

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "model/stores/roster.h"
+#include "model/inventory/roster.h"
 
 #include <inttypes.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "model/stores/reports.h"
+#include "model/inventory/reports.h"
 
 #include <sys/param.h>
 
@@ -15,7 +15,7 @@
 #define BEHIND_SECONDS 4
 #define BEHIND_BYTES   (16 << 20)
 
-bool reports_next(const struct cluster *cluster, struct hosted_store *store)
+static bool reports_advance(const struct cluster *cluster, struct hosted_store *store)
 {
 	const struct network *network = network_of(cluster);
 	size_t host = 0;
@@ -35,16 +35,47 @@ bool reports_next(const struct cluster *cluster, struct hosted_store *store)
 	return false;
 }
 
-const struct link_owner *reports_owner(const struct cluster *cluster, struct hosted_store store)
+static const struct link_listener *reports_find_listener(const struct cluster *cluster,
+							 struct hosted_store store)
 {
 	const struct link_host *host = links_find_host(cluster, store.host->name);
 	for (size_t i = 0; host != NULL && i < host->listener_count; i++) {
 		const struct link_listener *listener = &host->listeners[i];
 		if (listener->item == NULL && listener->socket.at.port == store.report->port &&
 		    same_text(listener->socket.at.address, store.report->address))
-			return listener->owner;
+			return listener;
 	}
 	return NULL;
+}
+
+const struct link_owner *reports_owner(const struct cluster *cluster, struct hosted_store store)
+{
+	const struct link_listener *listener = reports_find_listener(cluster, store);
+	return listener == NULL ? NULL : listener->owner;
+}
+
+static bool reports_is_private(const struct cluster *cluster, struct hosted_store store)
+{
+	const struct network_endpoint at = { store.report->address, store.report->port };
+	const struct network_facts *facts = store.host->facts;
+	char key[ADDRESS_KEY_SIZE];
+	if (!address_key(at.address, key) || !address_key_is_local(key))
+		return false;
+	for (size_t i = 0; i < facts->call_count; i++) {
+		if (facts_accepts(&at, facts->calls[i].to.address, facts->calls[i].to.port))
+			return false;
+	}
+	const struct link_listener *listener = reports_find_listener(cluster, store);
+	return listener == NULL || (!listener->is_used && listener->owner->leaf == CLUSTER_NONE);
+}
+
+bool reports_next(const struct cluster *cluster, struct hosted_store *store)
+{
+	while (reports_advance(cluster, store)) {
+		if (!reports_is_private(cluster, *store))
+			return true;
+	}
+	return false;
 }
 
 struct hosted_store reports_of_server(const struct cluster *cluster,

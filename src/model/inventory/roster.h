@@ -7,7 +7,7 @@
 
 #pragma once
 
-#include "model/stores/reports.h"
+#include "model/inventory/reports.h"
 
 struct roster_member {
 	const char *node;
