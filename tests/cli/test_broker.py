@@ -4,8 +4,8 @@
 """The node reader and a real RabbitMQ broker. One test covers it all, because a start takes many seconds."""
 
 import re
-import unittest
 
+import cli_case
 import reader_case
 from cli_case import wait_until
 
@@ -37,7 +37,7 @@ class Broker(reader_case.Case):
     def test_its_log_and_its_cookie_show_alarms_and_partitions(self):
         self.need(SERVER, "erl_call")
         self.sh(START)
-        wait_until(lambda: "Server startup complete" in self.log(), "the broker's start", 180, pause=1)
+        wait_until(lambda: "Server startup complete" in self.log(), "the broker's start", pause=1)
         by_log = self.watch()
         self.expect(by_log, "5672 checked member", [])
         self.call("vm_memory_monitor set_vm_memory_high_watermark [0.0001]")
@@ -68,4 +68,4 @@ class Broker(reader_case.Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    cli_case.main()
