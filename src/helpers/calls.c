@@ -12,10 +12,10 @@
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "helpers/output_read.h"
 #include "helpers/owner.h"
 #include "helpers/owner_cache.h"
-#include "helpers/process.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
 #include "helpers/socket_list.h"
 
 #define CALLS_MAX 256

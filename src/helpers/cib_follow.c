@@ -18,7 +18,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "helpers/frame.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 #include "helpers/worker.h"
 #include "model/cib_wire.h"
 

@@ -10,8 +10,8 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
-#include "helpers/daemons.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/daemons.h"
+#include "helpers/proc/output_read.h"
 
 #define LISTING_FORMAT "--format={{.ID}}|{{.Names}}|{{.Status}}|{{.Ports}}"
 

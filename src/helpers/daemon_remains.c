@@ -14,10 +14,10 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "helpers/container_engine.h"
-#include "helpers/daemons.h"
-#include "helpers/host_path.h"
 #include "helpers/host_tools.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/daemons.h"
+#include "helpers/proc/host_path.h"
+#include "helpers/proc/output_read.h"
 #include "helpers/unit_show.h"
 
 /* Of each kind: remembered daemons, units, and an engine's containers. */

@@ -9,7 +9,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/map.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 #include "parsers/listening.h"
 
 #define DEAD_ENDS_MAX 8

@@ -17,11 +17,11 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "helpers/daemon_files.h"
-#include "helpers/host_path.h"
-#include "helpers/output_read.h"
-#include "helpers/process.h"
-#include "helpers/remote_mounts.h"
-#include "helpers/stores/store_watch.h"
+#include "helpers/proc/host_path.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
+#include "helpers/proc/remote_mounts.h"
+#include "helpers/store_watch.h"
 
 #define CHECK_MS 4000
 

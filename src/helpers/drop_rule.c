@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 #include "model/network/firewall.h"
 
 /* From linux/netfilter/nf_tables.h, which the oldest supported headers lack. */

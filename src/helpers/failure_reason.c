@@ -10,7 +10,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/text.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 
 /* Returns the time at the beginning of a line, or -1. Without a time zone, it is local time. */
 static int64_t failure_reason_time(const char *line, int year)

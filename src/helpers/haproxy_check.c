@@ -18,8 +18,8 @@
 #include "base/confine.h"
 #include "base/secret.h"
 #include "base/text.h"
-#include "helpers/daemons.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/daemons.h"
+#include "helpers/proc/output_read.h"
 #include "parsers/sanitize/haproxy_cfg.h"
 
 #define OUTPUT_MAX       ((size_t)4 << 20)

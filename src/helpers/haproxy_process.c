@@ -14,9 +14,9 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "helpers/host_path.h"
-#include "helpers/output_read.h"
-#include "helpers/process.h"
+#include "helpers/proc/host_path.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
 #include "model/network/tcp_table.h"
 
 #define PROC_FILE_MAX ((size_t)16 << 20)

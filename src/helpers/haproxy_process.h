@@ -9,7 +9,7 @@
 
 #pragma once
 
-#include "helpers/daemons.h"
+#include "helpers/proc/daemons.h"
 #include "parsers/haproxy_stats.h"
 
 struct stat;

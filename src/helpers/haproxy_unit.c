@@ -11,10 +11,10 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/text.h"
-#include "helpers/daemons.h"
 #include "helpers/haproxy_check.h"
-#include "helpers/output_read.h"
 #include "helpers/owner.h"
+#include "helpers/proc/daemons.h"
+#include "helpers/proc/output_read.h"
 #include "helpers/unit_show.h"
 
 /* HAProxy retries a bind for two seconds, and systemd needs a moment to give up. */

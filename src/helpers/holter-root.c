@@ -18,7 +18,7 @@
 #include "base/text.h"
 #include "helpers/as_root.h"
 #include "helpers/masked.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 #include "helpers/rights/rights.h"
 #include "model/cib_wire.h"
 

@@ -10,7 +10,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
-#include "helpers/daemons.h"
+#include "helpers/proc/daemons.h"
 
 #define PAUSE_MS 2000
 #define BLOCK_MS 250

@@ -11,7 +11,7 @@
 
 #include "base/bytes.h"
 #include "base/vec.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 
 struct arena;
 

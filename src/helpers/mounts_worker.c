@@ -12,7 +12,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 
 static bool mounts_worker_measure(size_t index, const char *directory, struct bytes *out)
 {

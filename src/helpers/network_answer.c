@@ -30,25 +30,25 @@
 #include "helpers/calls.h"
 #include "helpers/conf_watch.h"
 #include "helpers/daemon_watch.h"
-#include "helpers/daemons.h"
 #include "helpers/dead_ends.h"
 #include "helpers/disk_watch.h"
 #include "helpers/drop_rule.h"
 #include "helpers/frame.h"
 #include "helpers/haproxy_check.h"
 #include "helpers/haproxy_unit.h"
-#include "helpers/host_path.h"
 #include "helpers/host_tools.h"
 #include "helpers/interface_watch.h"
 #include "helpers/keepalived_log.h"
 #include "helpers/listener_watch.h"
-#include "helpers/output_read.h"
 #include "helpers/owner.h"
 #include "helpers/owner_cache.h"
+#include "helpers/proc/daemons.h"
+#include "helpers/proc/host_path.h"
+#include "helpers/proc/output_read.h"
 #include "helpers/program_watch.h"
 #include "helpers/stop_requests.h"
-#include "helpers/stores/servers.h"
-#include "helpers/stores/store_watch.h"
+#include "helpers/store_servers.h"
+#include "helpers/store_watch.h"
 #include "helpers/token_keys.h"
 #include "model/names.h"
 #include "model/network/keepalived.h"
@@ -844,7 +844,7 @@ static void network_answer_search_stores(struct network_watch *w)
 	if (listeners == NULL || w->stores_searched_ms == w->inventory.searched_ms)
 		return;
 	w->stores_searched_ms = w->inventory.searched_ms;
-	if (servers_need_root(listeners))
+	if (store_servers_need_root(listeners))
 		as_root(w->argc, w->argv);
 	store_watch_search(&w->stores, listeners);
 }

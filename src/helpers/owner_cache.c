@@ -5,9 +5,9 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "helpers/daemons.h"
-#include "helpers/output_read.h"
 #include "helpers/owner.h"
+#include "helpers/proc/daemons.h"
+#include "helpers/proc/output_read.h"
 #include "helpers/socket_list.h"
 
 /* A container can bind its port before its engine lists it, so a list with new sockets is

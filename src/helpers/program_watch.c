@@ -13,8 +13,8 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/num.h"
-#include "helpers/output_read.h"
 #include "helpers/owner.h"
+#include "helpers/proc/output_read.h"
 #include "model/network/facts.h"
 #include "model/profile.h"
 

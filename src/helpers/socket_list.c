@@ -6,7 +6,7 @@
 #include "base/bytes.h"
 #include "base/hash.h"
 #include "base/vec.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 
 uint64_t socket_list_stamp(enum tcp_table_state state)
 {

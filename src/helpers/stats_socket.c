@@ -15,7 +15,7 @@
 #include "base/arena.h"
 #include "base/text.h"
 #include "helpers/haproxy_process.h"
-#include "helpers/host_path.h"
+#include "helpers/proc/host_path.h"
 
 /* Just above what holter accepts. */
 #define RESPONSE_MAX ((size_t)65 << 20)

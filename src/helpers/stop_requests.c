@@ -9,7 +9,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "helpers/container_engine.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 #include "model/units/container_events.h"
 
 /* A large journal can take long to search, and holter takes a host that is silent for 2.5s for lost. */

@@ -10,7 +10,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hash.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 
 /* The flags of a listening socket in /proc/net/unix. */
 #define LISTENING " 00010000 "

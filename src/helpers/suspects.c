@@ -19,10 +19,10 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "helpers/output_read.h"
 #include "helpers/owner.h"
-#include "helpers/process.h"
-#include "helpers/remote_mounts.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
+#include "helpers/proc/remote_mounts.h"
 #include "model/units/error_text.h"
 
 /* statvfs() on a network file system can hang. */

@@ -11,7 +11,7 @@
 #include "base/arena.h"
 #include "base/hash.h"
 #include "base/num.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 #include "model/profile.h"
 
 /* A key is 256 bits in Base64. Keystone may write into the directory, so nothing else gets a digest. */

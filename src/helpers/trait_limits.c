@@ -10,8 +10,8 @@
 #include "base/arena.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "helpers/output_read.h"
-#include "helpers/process.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
 
 /* Version 1 of control groups writes "no limit" as a number near 2^63. */
 #define UNLIMITED (INT64_C(1) << 56)

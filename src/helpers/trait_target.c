@@ -10,8 +10,8 @@
 #include "base/hash.h"
 #include "base/num.h"
 #include "base/same.h"
-#include "helpers/output_read.h"
-#include "helpers/process.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
 #include "helpers/unit_show.h"
 
 const char *trait_target_digest(uint64_t hash, struct arena *arena)

@@ -14,8 +14,8 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "helpers/output_read.h"
-#include "helpers/process.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
 #include "model/profile.h"
 #include "model/profile_names.h"
 

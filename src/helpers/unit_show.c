@@ -9,7 +9,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 
 struct names unit_show_run(const char *properties, const struct vec *names, struct arena *arena)
 {

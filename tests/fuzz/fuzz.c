@@ -46,13 +46,15 @@
 #include "diagnosis/rules/problems.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
+#include "helpers/stores/asker.h"
 #include "helpers/stores/erlang_term.h"
-#include "helpers/stores/rabbitmq_state.h"
 #include "helpers/stores/link.h"
 #include "helpers/stores/mysql_logins.h"
 #include "helpers/stores/mysql_wire.h"
 #include "helpers/stores/postgresql_titles.h"
 #include "helpers/stores/postgresql_wire.h"
+#include "helpers/stores/rabbitmq_state.h"
+#include "helpers/stores/redis_conf.h"
 #include "history/archives/past.h"
 #include "history/outages/ledger.h"
 #include "history/recording/cib.h"
@@ -764,6 +766,31 @@ static void feed_sql(const char *data, size_t len)
 	arena_free(arena);
 }
 
+static void ask_redis(const char *data, size_t len, void *memory, struct arena *arena)
+{
+	struct store_link link;
+	const int server = open_link(&link, data, len);
+	redis_asker.ask(&(struct store_poll){ .link = &link, .memory = memory, .arena = arena });
+	link_close(&link);
+	close(server);
+}
+
+/* As a reply, as the contents of the next one, and as a line of redis.conf. */
+static void feed_redis(const char *data, size_t len)
+{
+	struct arena *arena = arena_new();
+	void *memory = arena_alloc(arena, redis_asker.memory_size);
+	char *text = arena_strndup(arena, data, len);
+	const char *reply = arena_printf(arena, "$%zu\r\n%s\r\n-MISCONF\r\n", strlen(text), text);
+	ask_redis(data, len, memory, arena);
+	ask_redis(reply, strlen(reply), memory, arena);
+	for (size_t words = 1; redis_conf_next_word(&text) != NULL; words++) {
+		if (words > len)
+			fail("a line has more words than bytes");
+	}
+	arena_free(arena);
+}
+
 static void feed_detect(const char *data, size_t len)
 {
 	struct error err;
@@ -849,6 +876,7 @@ static const struct {
 	{ "messages", feed_messages },
 	{ "events", feed_events },
 	{ "recorded-cib", feed_recorded_cib },
+	{ "redis", feed_redis },
 	{ "rabbitmq", feed_rabbitmq },
 	{ "logs", feed_logs },
 	{ "corosync-conf", feed_corosync_conf },

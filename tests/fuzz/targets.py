@@ -44,6 +44,7 @@ TARGETS = [
            ["parsers/corosync_record.c", "parsers/corosync_build.c"], 91),
     Target("corosync-conf", "corosync-conf", ["corosync-conf/*"], ["parsers/corosync_conf.c"], 93),
     Target("rabbitmq", "rabbitmq", ["rabbitmq/*"], ["helpers/stores/rabbitmq_state.c", "helpers/stores/erlang_term.c"], 70),
+    Target("redis", "redis", ["redis/*"], ["helpers/stores/redis.c"], 50),
     Target("detect", "detect", ["saved/*", "corosync-conf/*", "machine/*", "lab/why/journal*"], ["parsers/detect/detect.c"], 80),
     Target("machine", "machine", ["machine/*"], ["parsers/machine.c", "parsers/haproxy_proxies.c", "parsers/haproxy_conf.c"], 70),
     Target("network", "network-files", ["network/*"], ["model/network/facts.c", "model/network/keepalived.c", "parsers/listening.c"], 50),

@@ -16,7 +16,7 @@
 #include "diagnosis/causes/causes.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 #include "helpers/token_keys.h"
 #include "history/outages/account.h"
 #include "model/join/join.h"

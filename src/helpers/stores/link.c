@@ -17,7 +17,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "helpers/host_path.h"
+#include "helpers/proc/host_path.h"
 
 bool link_is_open(const struct store_link *link)
 {

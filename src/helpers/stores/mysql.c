@@ -14,7 +14,7 @@
 #include "base/hash.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "helpers/process.h"
+#include "helpers/proc/process.h"
 #include "helpers/stores/asker.h"
 #include "helpers/stores/mysql_logins.h"
 #include "helpers/stores/mysql_wire.h"

@@ -8,7 +8,7 @@
 #include "base/attr.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "helpers/process.h"
+#include "helpers/proc/process.h"
 #include "helpers/stores/target.h"
 
 #define BLANKS " \t\r"

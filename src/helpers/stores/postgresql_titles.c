@@ -9,8 +9,8 @@
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "helpers/output_read.h"
-#include "helpers/process.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
 #include "helpers/stores/trend.h"
 
 /* Between two polls. One long wait has a deadlock check and a rare signal; a series of short waits

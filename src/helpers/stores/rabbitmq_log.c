@@ -12,8 +12,8 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "helpers/daemons.h"
-#include "helpers/process.h"
+#include "helpers/proc/daemons.h"
+#include "helpers/proc/process.h"
 #include "helpers/stores/target.h"
 
 #define LINE_MAX_LEN 1024

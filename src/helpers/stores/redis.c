@@ -14,7 +14,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "helpers/process.h"
+#include "helpers/proc/process.h"
 #include "helpers/stores/asker.h"
 #include "helpers/stores/redis_conf.h"
 

@@ -9,7 +9,7 @@
 #include "base/arena.h"
 #include "base/num.h"
 #include "base/same.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 
 /* Redis overwrites its arguments with a title, so its file has to be searched for. */
 #define USUAL_FILES "/etc/{redis*,valkey*,redis*/*,valkey*/*,keydb/*}.conf"

@@ -15,9 +15,9 @@
 #include "base/arena.h"
 #include "base/hash.h"
 #include "base/text.h"
-#include "helpers/host_path.h"
-#include "helpers/output_read.h"
-#include "helpers/process.h"
+#include "helpers/proc/host_path.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
 
 #define FILE_MAX ((off_t)1 << 20)
 

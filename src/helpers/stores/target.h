@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <sys/types.h>
 
-#include "helpers/process.h"
+#include "helpers/proc/process.h"
 #include "model/network/facts.h"
 
 struct arena;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "helpers/daemons.h"
+#include "helpers/proc/daemons.h"
 
 #include <ctype.h>
 #include <dirent.h>
@@ -22,8 +22,8 @@
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "helpers/output_read.h"
-#include "helpers/process.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
 
 /* Routine searches examine a new process this many times, and then once in this many. */
 #define RECHECK_SEARCHES 12

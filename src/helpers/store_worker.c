@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "helpers/stores/store_worker.h"
+#include "helpers/store_worker.h"
 
 #include <fcntl.h>
 #include <grp.h>
@@ -15,8 +15,8 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/same.h"
-#include "helpers/daemons.h"
-#include "helpers/process.h"
+#include "helpers/proc/daemons.h"
+#include "helpers/proc/process.h"
 
 #define DEADLINE_MS 2000
 
@@ -118,7 +118,7 @@ static int store_worker_ask(struct store_worker *w)
 
 static bool store_worker_has_target(struct store_worker *w)
 {
-	if (w->polls < DESCRIBED_POLLS && !servers_describe(w->server, w->arena, &w->target))
+	if (w->polls < DESCRIBED_POLLS && !store_servers_describe(w->server, w->arena, &w->target))
 		return false;
 	w->target.may_log_in = w->may_log_in;
 	return daemons_state(w->target.pid) != 0 && target_is_listening(&w->target);

@@ -32,11 +32,11 @@ struct store_server {
 
 /* Appends a struct store_server for each one that an ordinary user cannot have started.
  * `listeners`: examined ones, as struct listener. */
-void servers_find(const struct vec *listeners, struct arena *arena, struct vec *out);
+void store_servers_find(const struct vec *listeners, struct arena *arena, struct vec *out);
 
 /* Whether root would learn more about the databases among these listeners. */
-bool servers_need_root(const struct vec *listeners);
+bool store_servers_need_root(const struct vec *listeners);
 
 /* False if it has exited, or does not listen for clients. */
-bool servers_describe(const struct store_server *server, struct arena *arena,
-		      struct store_target *out);
+bool store_servers_describe(const struct store_server *server, struct arena *arena,
+			    struct store_target *out);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "helpers/host_path.h"
+#include "helpers/proc/host_path.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -16,9 +16,9 @@
 #include "base/program.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "helpers/output_read.h"
-#include "helpers/process.h"
-#include "helpers/remote_mounts.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
+#include "helpers/proc/remote_mounts.h"
 
 /* Of links and ".." in one path. */
 #define DETOURS_MAX 40

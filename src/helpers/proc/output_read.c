@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "helpers/stores/store_watch.h"
+#include "helpers/store_watch.h"
 
 #include <poll.h>
 #include <stdlib.h>
@@ -14,7 +14,7 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/num.h"
-#include "helpers/stores/store_worker.h"
+#include "helpers/store_worker.h"
 #include "model/profile.h"
 
 /* Each one takes a process. */
@@ -61,7 +61,7 @@ void store_watch_search(struct store_watch *watch, const struct vec *listeners)
 	struct arena *arena = arena_new();
 	struct vec found = { 0 };
 	struct vec items = { 0 };
-	servers_find(listeners, arena, &found);
+	store_servers_find(listeners, arena, &found);
 	VEC_FOREACH (struct watched_store, item, &watch->items) {
 		store_watch_update(item, &found);
 		if (item->server.kind != NULL || item->worker != 0)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "helpers/stores/servers.h"
+#include "helpers/store_servers.h"
 
 #include <arpa/inet.h>
 #include <inttypes.h>
@@ -17,10 +17,10 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "helpers/daemon_files.h"
-#include "helpers/daemons.h"
-#include "helpers/output_read.h"
 #include "helpers/owner.h"
-#include "helpers/process.h"
+#include "helpers/proc/daemons.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
 #include "model/profile.h"
 #include "model/units/services.h"
 
@@ -37,7 +37,7 @@ static const struct store_kind kinds[] = {
 #undef X
 };
 
-static bool servers_has_word(int64_t pid, const char *choices, struct arena *arena)
+static bool store_servers_has_word(int64_t pid, const char *choices, struct arena *arena)
 {
 	char *rest = process_read_text(pid, "cmdline", arena);
 	for (const char *word; (word = strsep(&rest, " " OUTPUT_WORD_END)) != NULL;) {
@@ -47,44 +47,46 @@ static bool servers_has_word(int64_t pid, const char *choices, struct arena *are
 	return false;
 }
 
-static const struct store_kind *servers_find_kind(int64_t pid, struct arena *arena)
+static const struct store_kind *store_servers_find_kind(int64_t pid, struct arena *arena)
 {
 	struct process process;
 	if (!process_read(pid, arena, &process))
 		return NULL;
 	for (const struct store_kind *kind = kinds; kind < kinds + ARRAY_SIZE(kinds); kind++) {
 		if (text_is_choice(kind->programs, process.name) &&
-		    (kind->required == NULL || servers_has_word(pid, kind->required, arena)) &&
-		    !servers_has_word(pid, kind->excluded, arena))
+		    (kind->required == NULL ||
+		     store_servers_has_word(pid, kind->required, arena)) &&
+		    !store_servers_has_word(pid, kind->excluded, arena))
 			return kind;
 	}
 	return NULL;
 }
 
 /* Sets the kind and the process: this one, or a descendant down to `depth`. */
-static bool servers_identify(int64_t pid, int depth, struct arena *arena, struct store_server *out)
+static bool store_servers_identify(int64_t pid, int depth, struct arena *arena,
+				   struct store_server *out)
 {
 	out->pid = (pid_t)pid;
-	out->kind = servers_find_kind(pid, arena);
+	out->kind = store_servers_find_kind(pid, arena);
 	if (out->kind != NULL || depth == 0)
 		return out->kind != NULL;
 	char *rest = process_read_text(pid, arena_printf(arena, "task/%" PRId64 "/children", pid),
 				       arena);
 	for (int64_t child; num_i64(strsep(&rest, " "), 2, INT32_MAX, &child);) {
-		if (servers_identify(child, depth - 1, arena, out))
+		if (store_servers_identify(child, depth - 1, arena, out))
 			return true;
 	}
 	return false;
 }
 
-static bool servers_has_data_unit(const struct owner *owner)
+static bool store_servers_has_data_unit(const struct owner *owner)
 {
 	return profile_has(profile_of_unit(owner->unit), PROFILE_DATA);
 }
 
 /* Anybody can choose a process's name and environment, and lend a socket to a setuid program. Only
  * root chooses its user and its control group. */
-static bool servers_is_trusted(pid_t pid, const struct owner *owner, struct arena *arena)
+static bool store_servers_is_trusted(pid_t pid, const struct owner *owner, struct arena *arena)
 {
 	struct stat program;
 	uid_t uid;
@@ -97,11 +99,12 @@ static bool servers_is_trusted(pid_t pid, const struct owner *owner, struct aren
 	if (uid < DAEMONS_FIRST_ORDINARY_UID || uid == geteuid())
 		return true;
 	return owner->engine != NULL || service_is_pacemaker_unit(owner->unit) ||
-	       servers_has_data_unit(owner);
+	       store_servers_has_data_unit(owner);
 }
 
 /* The usual port is the best guess for that of clients, and then the lowest. INT64_MAX: never. */
-static int64_t servers_rank(const struct store_kind *kind, const struct network_socket *socket)
+static int64_t store_servers_rank(const struct store_kind *kind,
+				  const struct network_socket *socket)
 {
 	char port[24];
 	snprintf(port, sizeof(port), "%" PRId64, socket->at.port);
@@ -117,20 +120,21 @@ static int64_t servers_rank(const struct store_kind *kind, const struct network_
 }
 
 /* Keeps the socket for clients at the front. Returns whether that is the new one. */
-static bool servers_add_socket(const struct store_kind *kind, struct network_socket socket,
-			       struct vec *sockets)
+static bool store_servers_add_socket(const struct store_kind *kind, struct network_socket socket,
+				     struct vec *sockets)
 {
 	VEC_PUSH(sockets, struct network_socket, socket);
 	struct network_socket *all = sockets->items;
-	if (sockets->count > 1 && servers_rank(kind, &socket) >= servers_rank(kind, &all[0]))
+	if (sockets->count > 1 &&
+	    store_servers_rank(kind, &socket) >= store_servers_rank(kind, &all[0]))
 		return false;
 	all[sockets->count - 1] = all[0];
 	all[0] = socket;
 	return true;
 }
 
-static void servers_add(const struct vec *listeners, const struct listener *first,
-			struct arena *arena, struct vec *out)
+static void store_servers_add(const struct vec *listeners, const struct listener *first,
+			      struct arena *arena, struct vec *out)
 {
 	const int64_t pid = owner_find_process(first);
 	struct store_server server = {
@@ -138,37 +142,37 @@ static void servers_add(const struct vec *listeners, const struct listener *firs
 			first->owner.engine != NULL && daemons_differs((pid_t)pid, "ns/net", arena),
 	};
 	struct vec sockets = { 0 };
-	if (!servers_identify(pid, server.is_published ? WRAPPERS_MAX : 0, arena, &server) ||
-	    !servers_is_trusted(server.pid, &first->owner, arena))
+	if (!store_servers_identify(pid, server.is_published ? WRAPPERS_MAX : 0, arena, &server) ||
+	    !store_servers_is_trusted(server.pid, &first->owner, arena))
 		return;
 	VEC_FOREACH (const struct listener, listener, listeners) {
 		struct network_socket socket;
 		if (owner_find_process(listener) == pid &&
 		    owner_read_socket(listener, arena, &socket))
-			servers_add_socket(server.kind, socket, &sockets);
+			store_servers_add_socket(server.kind, socket, &sockets);
 	}
 	server.socket_count = sockets.count;
 	server.sockets = vec_give(&sockets, sizeof(*server.sockets), arena);
-	if (server.socket_count > 0 && servers_rank(server.kind, server.sockets) != INT64_MAX)
+	if (server.socket_count > 0 && store_servers_rank(server.kind, server.sockets) != INT64_MAX)
 		VEC_PUSH(out, struct store_server, server);
 }
 
-void servers_find(const struct vec *listeners, struct arena *arena, struct vec *out)
+void store_servers_find(const struct vec *listeners, struct arena *arena, struct vec *out)
 {
 	struct map seen = { 0 };
 	VEC_FOREACH (const struct listener, listener, listeners) {
 		const int64_t pid = owner_find_process(listener);
 		const char *key = arena_printf(arena, "%" PRId64, pid);
 		if (pid != 0 && map_add(&seen, key, 0))
-			servers_add(listeners, listener, arena, out);
+			store_servers_add(listeners, listener, arena, out);
 	}
 	map_done(&seen);
 }
 
-bool servers_need_root(const struct vec *listeners)
+bool store_servers_need_root(const struct vec *listeners)
 {
 	VEC_FOREACH (const struct listener, listener, listeners) {
-		if (listener->pid == 0 && servers_has_data_unit(&listener->owner))
+		if (listener->pid == 0 && store_servers_has_data_unit(&listener->owner))
 			return true;
 	}
 	return false;
@@ -184,8 +188,8 @@ struct socket_search {
 	struct process_file listener; /* of the first of those */
 };
 
-static const struct process_file *servers_find_file(const struct socket_search *s,
-						    const char *inode)
+static const struct process_file *store_servers_find_file(const struct socket_search *s,
+							  const char *inode)
 {
 	const char *name = arena_printf(s->arena, "socket:[%s]", inode);
 	VEC_FOREACH (const struct process_file, file, &s->files) {
@@ -195,14 +199,14 @@ static const struct process_file *servers_find_file(const struct socket_search *
 	return NULL;
 }
 
-static FILE *servers_open_table(const struct socket_search *s, const char *name)
+static FILE *store_servers_open_table(const struct socket_search *s, const char *name)
 {
 	return fopen(arena_printf(s->arena, "/proc/%d/net/%s", (int)s->server->pid, name), "re");
 }
 
 /* The address is 32-bit words in hexadecimal, each in the host's byte order. */
-static struct network_socket servers_read_socket(const char *address, const char *port,
-						 struct arena *arena)
+static struct network_socket store_servers_read_socket(const char *address, const char *port,
+						       struct arena *arena)
 {
 	const size_t len = strlen(address);
 	uint32_t words[4] = { 0 };
@@ -215,9 +219,9 @@ static struct network_socket servers_read_socket(const char *address, const char
 					len == 8 ? FAMILY_IPV4 : FAMILY_ANY };
 }
 
-static void servers_list_tcp(struct socket_search *s, const char *name)
+static void store_servers_list_tcp(struct socket_search *s, const char *name)
 {
-	FILE *table = servers_open_table(s, name);
+	FILE *table = store_servers_open_table(s, name);
 	if (table == NULL)
 		return;
 	for (char line[256]; fgets(line, sizeof(line), table) != NULL;) {
@@ -231,19 +235,20 @@ static void servers_list_tcp(struct socket_search *s, const char *name)
 		/* The connections follow, and can be many. */
 		if (strcmp(state, TCP_LISTENING) != 0)
 			break;
-		const struct process_file *file = servers_find_file(s, inode);
+		const struct process_file *file = store_servers_find_file(s, inode);
 		if (file != NULL &&
-		    servers_add_socket(s->server->kind,
-				       servers_read_socket(address, port, s->arena), &s->sockets))
+		    store_servers_add_socket(s->server->kind,
+					     store_servers_read_socket(address, port, s->arena),
+					     &s->sockets))
 			s->listener = *file;
 	}
 	fclose(table);
 }
 
-static struct names servers_list_unix(const struct socket_search *s)
+static struct names store_servers_list_unix(const struct socket_search *s)
 {
 	struct vec paths = { 0 };
-	FILE *table = servers_open_table(s, "unix");
+	FILE *table = store_servers_open_table(s, "unix");
 	if (table == NULL)
 		return (struct names){ 0 };
 	for (char line[256]; fgets(line, sizeof(line), table) != NULL;) {
@@ -253,28 +258,28 @@ static struct names servers_list_unix(const struct socket_search *s)
 		if (sscanf(line, "%*s %*s %*s %8s %*s %*s %20s %108[^\n]", flags, inode, path) ==
 			    3 &&
 		    strcmp(flags, UNIX_LISTENING) == 0 && path[0] != '@' &&
-		    servers_find_file(s, inode) != NULL)
+		    store_servers_find_file(s, inode) != NULL)
 			VEC_PUSH(&paths, const char *, arena_strdup(s->arena, path));
 	}
 	fclose(table);
 	return output_give_names(&paths, s->arena);
 }
 
-bool servers_describe(const struct store_server *server, struct arena *arena,
-		      struct store_target *out)
+bool store_servers_describe(const struct store_server *server, struct arena *arena,
+			    struct store_target *out)
 {
 	struct socket_search s = { .server = server, .arena = arena };
 	process_list_files(server->pid, arena, &s.files);
 	const bool is_visible = s.files.count > 0;
-	servers_list_tcp(&s, "tcp");
-	servers_list_tcp(&s, "tcp6");
+	store_servers_list_tcp(&s, "tcp");
+	store_servers_list_tcp(&s, "tcp6");
 	*out = (struct store_target){
 		.pid = server->pid,
 		.root = is_visible ? arena_printf(arena, "/proc/%d/root", (int)server->pid) : "",
 		.directory = process_read_link(server->pid, "cwd", arena),
 		.arguments = daemons_read_command(server->pid, arena),
 		.configs = daemon_files_name_configs(server->pid, arena),
-		.unix_sockets = servers_list_unix(&s),
+		.unix_sockets = store_servers_list_unix(&s),
 		.sockets = server->sockets,
 		.socket_count = server->socket_count,
 		.listener = s.listener,
@@ -287,6 +292,6 @@ bool servers_describe(const struct store_server *server, struct arena *arena,
 	vec_done(&s.files);
 	if (out->socket_count == 0 || (is_visible && s.listener.target == NULL))
 		return false;
-	return servers_rank(server->kind, out->sockets) != INT64_MAX &&
+	return store_servers_rank(server->kind, out->sockets) != INT64_MAX &&
 	       process_read_user(server->pid, arena, &out->uid, &out->gid);
 }

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-#include "helpers/stores/servers.h"
+#include "helpers/store_servers.h"
 
 #define STORE_WORKER_POLL_MS    4000
 #define STORE_WORKER_PACKET_MAX 32768

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "helpers/process.h"
+#include "helpers/proc/process.h"
 
 #include <dirent.h>
 #include <inttypes.h>
@@ -12,7 +12,7 @@
 #include "base/arena.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "helpers/output_read.h"
+#include "helpers/proc/output_read.h"
 
 /* A server opens its listening sockets and logs before its clients' connections. */
 #define FILES_MAX 8192

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "helpers/remote_mounts.h"
+#include "helpers/proc/remote_mounts.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -11,8 +11,8 @@
 
 #include "base/arena.h"
 #include "base/text.h"
-#include "helpers/output_read.h"
-#include "helpers/process.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
 
 /* Prefixes, as of "nfs4" and "fuse.glusterfs". */
 #define REMOTE_TYPES "9p|afs|autofs|beegfs|ceph|cifs|fuse|gfs2|gpfs|lustre|nfs|ocfs2|smb|virtiofs"
