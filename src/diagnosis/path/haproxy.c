@@ -17,6 +17,7 @@
 #include "diagnosis/path/impact.h"
 #include "model/application.h"
 #include "model/inventory/links.h"
+#include "model/inventory/reports.h"
 #include "model/network/facts.h"
 #include "model/roles.h"
 #include "model/units/services.h"
@@ -326,6 +327,10 @@ static uint32_t path_haproxy_add_read_only(struct path_builder *b, const struct 
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
 		const struct hap_row *row = c->proxies[i].row;
 		if (row->state != HAP_STATE_DOWN || row->numbers[HAP_CHECK_CODE] != 503)
+			return PATH_NONE;
+		/* The server itself knows better. */
+		const struct store_report *report = reports_of_server(c, &c->proxies[i]).report;
+		if (report != NULL && report->access == STORE_CHECKED)
 			return PATH_NONE;
 	}
 	const uint32_t hop =
