@@ -12,9 +12,9 @@
 #include "base/text.h"
 #include "diagnosis/wording/unread.h"
 #include "model/cib.h"
+#include "model/inventory/reports.h"
 #include "model/network/facts.h"
 #include "model/pacemaker.h"
-#include "model/stores/reports.h"
 #include "model/tri.h"
 
 /* sudo reads its files in name order, and the last matching rule counts. */
