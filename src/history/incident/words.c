@@ -306,6 +306,18 @@ char *incident_explanation(const struct incidents *incidents, const struct incid
 	return out;
 }
 
+/* Whether the recorder saw services fail, and the availability report has none of them. */
+static bool words_lacks_recorded_outages(const struct incident *incident)
+{
+	const struct names *services = &incident->recorded->services;
+	for (size_t i = 0; i < incident->outage_count; i++) {
+		const struct outage *outage = &incident->outages[i];
+		if (text_is_among(services->items, services->count, outage->name))
+			return false;
+	}
+	return services->count > 0;
+}
+
 char *incident_line(const struct incidents *incidents, const struct incident *incident, char *out,
 		    size_t size)
 {
@@ -313,8 +325,7 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 	char missed[1024];
 	const struct ledger_entry *entry = incident->recorded;
 	/* Outages have the figures of the availability report, which are more exact than polls. */
-	if (entry != NULL && entry->summary != NULL && entry->services.count > 0 &&
-	    incident->outage_count == 0)
+	if (entry != NULL && entry->summary != NULL && words_lacks_recorded_outages(incident))
 		words_recorded(entry->summary, entry->why, out, size);
 	else
 		incident_what(incidents, incident, out, size);

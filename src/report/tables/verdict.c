@@ -189,12 +189,9 @@ static void judge_calm(const struct world_cluster *wc, struct arena *arena, stru
 	}
 	const struct snapshot_source *awaited = world_awaited(wc);
 	if (awaited == NULL) {
-		/* Below stands which checks fail: that is something, and nobody misses anything yet. */
+		/* Requests may already fail before the checks have decided. */
 		const bool fails = wc->cluster != NULL && wc->cluster->servers_failing > 0;
-		const bool is_partial = fails && wc->cluster->counts.haproxy.servers_no_check > 0;
-		verdict->text = is_partial ? "every checked service is up"
-				: fails    ? "every service is up"
-					   : "no problems";
+		verdict->text = fails ? "so far, but health checks are failing" : "no problems";
 		if (!fails && clock_stands())
 			verdict_judge_calm_past(wc, arena, verdict);
 		else
