@@ -78,7 +78,8 @@ class Mariadb(Stores):
         super().setUp()
         self.need("mariadbd", "mariadb-install-db")
         self.sh("mount -t tmpfs -o mode=755 none /etc/default")
-        self.sh(f"mariadb-install-db {self.OPTIONS} --datadir=/mnt/seed --skip-test-db 2>&1")
+        # A starting server deletes the temporary tables of any other in its tmpdir.
+        self.sh(f"mariadb-install-db {self.OPTIONS} --datadir=/mnt/seed --tmpdir=/mnt/seed --skip-test-db 2>&1")
 
     def client(self, port):
         return f"mariadb --no-defaults -NB -S /mnt/{port}/socket"
@@ -86,14 +87,14 @@ class Mariadb(Stores):
     def start(self, port, options="", prefix=""):
         self.sh(f"cp -a /mnt/seed /mnt/{port}")
         self.spawn(f"{prefix} mariadbd {self.OPTIONS} --datadir=/mnt/{port} --socket=/mnt/{port}/socket --pid-file=pid --port={port} "
-                   f"--server-id={port} --bind-address=127.0.0.1 --binlog-format=ROW {options} 2>/mnt/{port}/log")
+                   f"--tmpdir=/mnt/{port} --server-id={port} --bind-address=127.0.0.1 --binlog-format=ROW {options} 2>/mnt/{port}/log")
         wait_until(lambda: self.sh(f"{self.client(port)} -e 'select 1 from mysql.user' 2>/dev/null || :"), lambda: self.log(port), pause=0.2)
 
     def start_member(self, port, peer=""):
         if not os.path.exists(GALERA):
             self.skipTest("needs Galera")
         self.start(port, f"--wsrep-on --wsrep-provider={GALERA} --wsrep-cluster-address=gcomm://{peer} --wsrep-node-address=127.0.0.1:{port + 2000} "
-                         "--wsrep-sst-method=skip --wsrep-provider-options='gcache.size=4M;gcs.fc_limit=2'")
+                         "--wsrep-sst-receive-address=127.0.0.1:4444 --wsrep-provider-options='gcache.size=4M;gcs.fc_limit=2'")
 
     def test_a_galera_member(self):
         self.start_member(3306)
@@ -107,6 +108,7 @@ class Mariadb(Stores):
         self.expect(3306, "checked member")
 
     def test_flow_control_and_a_lost_quorum(self):
+        self.need("rsync")
         self.start_member(3306)
         self.start_member(3316, "127.0.0.1:5306")
         self.sql(3316, "create database d; create table d.t (n serial primary key)")
@@ -121,7 +123,7 @@ class Mariadb(Stores):
 
     def test_a_replica(self):
         self.start(3306, "--log-bin=bin")
-        self.sql(3306, "grant replication slave on *.* to copy; create database d; create table d.t (word char(20) primary key)")
+        self.sql(3306, "create user copy; grant replication slave on *.* to copy; create database d; create table d.t (word char(20) primary key)")
         for port, delay in ((3307, 0), (3308, 3600)):
             self.start(port)
             self.sql(port, f"change master to master_host = '127.0.0.1', master_user = 'copy', master_delay = {delay}; start slave")
