@@ -147,7 +147,7 @@ CASES = [
     fault("out-of-memory", server("{primary}"), r"memory|\bOOM", [setting("{primary}", "maxmemory", 1, 0)], breaks="redis-server@{primary}"),
     fault("replication-blocked", server("{replica}"), f"{FILTERED}|{NOT_REPLICATING}",
           [firewall("{replica}", "OUTPUT -o eth0 -p tcp --dport 6379 -j REJECT"), run("{replica}", "redis-cli client kill type master")]),
-    fault("cannot-save", server("{primary}"), r"(cannot|fail\w*( to)?) save|MISCONF",
+    fault("cannot-save", server("{primary}"), r"(cannot|unable to|fail\w*( to)?) save|MISCONF",
           [SAVE_AFTER_REPAIR, run("{primary}", f"chown root {DIRECTORY}", f"chown redis {DIRECTORY}", REPAIR), SAVE],
           breaks="redis-server@{primary}", prepare=(PATIENT_SENTINELS,)),
     fault("disk-full", server("{primary}") + f" {DIRECTORY}", FULL, [SAVE_AFTER_REPAIR, fill("{primary}", DIRECTORY), SAVE], prepare=(PATIENT_SENTINELS,)),
