@@ -114,8 +114,10 @@ REPAIR = "repair-database bk_redis ft_redis redis-server"
 NO_SENTINELS = systemctl("{data}", "stop redis-sentinel")
 PROMOTABLE = repairable(promote, REPAIR)
 REPLICA_CRASHED = fault("replica-crashed", server("{replica}"), CRASHED, [kill("{replica}", "redis-server")], reacts_s=2)
-# Otherwise, Sentinel replaces a master that cannot save.
-PATIENT_SENTINELS = run("{data}", *(f"redis-cli -p 26379 sentinel set mymaster down-after-milliseconds {ms}" for ms in (300000, 5000)))
+DOWN_AFTER = "redis-cli -p 26379 sentinel set mymaster down-after-milliseconds"
+HEARS_MASTER = "[ $(redis-cli -p 26379 sentinel master mymaster | grep -A 1 last-ok-ping-reply | tail -n 1) -lt 1500 ]"
+# Otherwise, Sentinel replaces a master that cannot save, even just after its repair.
+PATIENT_SENTINELS = run("{data}", f"{DOWN_AFTER} 300000", f"for try in $(seq 50); do {HEARS_MASTER} && break; sleep 0.2; done; {DOWN_AFTER} 5000")
 FIXED_MASTER = (PATIENT_SENTINELS, edit_haproxy("{balancers}", "/tcp-check.* \\(info\\|role\\)/d; s/inter 1s/& backup/; /server {primary_name} /s/ backup//"),
                 until_healthy())
 SAVE = run("{primary}", "redis-cli bgsave")
@@ -125,7 +127,7 @@ EVICTION = harmless("eviction", [run("{primary}", """redis-cli config set maxmem
     for batch in $(seq 12); do seq -f "setex cache:$batch:%g 15 $(printf %010000d 0)" 200 | redis-cli >/dev/null; sleep 1; done
     redis-cli config set maxmemory 0 maxmemory-policy noeviction
     redis-cli info stats | grep -q '^evicted_keys:[1-9]'""")])
-BACKUP = harmless("backup", [SAVE, run("{primary}", "redis-cli --rdb /tmp/backup.rdb")])
+BACKUP = harmless("backup", [SAVE, until("{primary}", f"redis-cli info | grep -q rdb_bgsave_in_progress:0 && cp {DIRECTORY}/dump.rdb /tmp")])
 CASES = [
     routine([systemctl("{balancers}", "reload haproxy")],
             [run("{replica}", "redis-cli -p 26379 sentinel failover mymaster"), until("{primary}", "redis-cli role | grep -q slave")],
