@@ -52,7 +52,8 @@ enum help_group help_group_of(enum option_id id)
 	if (row->commands == FOR_ALL || id == OPT_TIMEOUT || id == OPT_ASCII)
 		return HELP_GENERAL;
 	if (row->type == OPTION_SOURCE || row->commands == FOR_FOLLOWING || id == OPT_CLUSTER ||
-	    id == OPT_FILTER || id == OPT_GROUP_BY || id == OPT_SEND_READER)
+	    id == OPT_FILTER || id == OPT_GROUP_BY || id == OPT_SEND_READER ||
+	    id == OPT_DATABASE_LOGIN)
 		return HELP_CLUSTER;
 	return HELP_OWN;
 }
