@@ -825,8 +825,10 @@ static void lost_requests_find_period(const struct served_side *side,
 	struct served_loss longest = { 0 };
 	VEC_FOREACH (const struct episode, episode, side->episodes) {
 		const struct served_way *way = requests_way_find(episode->code);
+		if (way == NULL || way->least != 0)
+			continue;
 		const struct served_loss loss = lost_requests_count_window(way, side);
-		if (way->least == 0 && loss.lost > 0 && loss.span_ms > longest.span_ms)
+		if (loss.lost > 0 && loss.span_ms > longest.span_ms)
 			longest = loss;
 	}
 	if (longest.lost == 0)
