@@ -140,6 +140,7 @@ ONE_LISTENER = (edit_haproxy("{balancers}", f"/^listen replicas/,$d; s/^listen m
 WRITER = member("{primary}") + " backend:master"
 FIXED_PRIMARY = (edit_haproxy("{balancers}", "s,OPTIONS /primary,OPTIONS /liveness,; /^listen master/,/^listen replicas$/s/port 8008/& backup/; "
                               "/server {primary_name} /s/ backup//"), until_healthy())
+REPLAYER = f"""$({PSQL} -c "select pid from pg_stat_activity where backend_type = 'startup'")"""
 SHORT_LOCK = harmless("short-lock", [run("{primary}", f"{PSQL} -c 'begin; lock table written; select pg_sleep(2); commit'")])
 BACKUP = harmless("backup", [run("{primary}", "pg_basebackup -U postgres --checkpoint=fast --max-rate=2M --no-sync -D /tmp/backup; rm -r /tmp/backup")])
 # Writes to an unlogged table leave the standbys nothing to replay.
@@ -165,9 +166,9 @@ CASES = [
     fault("connections-used-up", WRITER, CONNECTIONS, leak_connections("{primary}", "postgresql", REPAIR)),
     fault("sessions-blocked", WRITER, r"(?s)(?=.*lock).*idle in (a )?transaction", [session("{primary}", PSQL, "begin; lock table written;", REPAIR)],
           reacts_s=7),
-    # The check allows a lag of 100MB.
-    fault("replica-lagging", member("{replica}"), LAGGING + "|replay.* paused",
-          [run("{replica}", f"{PSQL} -c 'select pg_wal_replay_pause()'", f"{PSQL} -c 'select pg_wal_replay_resume()'", REPAIR),
+    # The check allows a lag of 100MB. Patroni would undo pg_wal_replay_pause().
+    fault("replica-lagging", member("{replica}"), LAGGING,
+          [run("{replica}", f"kill -STOP {REPLAYER}", f"kill -CONT {REPLAYER}", REPAIR),
            run("{primary}", f"{PSQL} -c \"select pg_logical_emit_message(true, 'bulk', repeat('x', {BULK_BYTES}))\"")], reacts_s=7, latent=True),
     # A switchover behind a check that ignores the role.
     fault("writes-to-replica", WRITER, r"\b(replica|standby)\b",
