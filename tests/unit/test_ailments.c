@@ -179,7 +179,7 @@ static void galera_is_judged_by_who_gets_the_writes(void **state)
 		{ mysql_site, GALERA HAS("non-primary", "", "1"), GALERA,
 		  "critical db/n1 partitioned: Galera is non-Primary on n1: cluster size 1" },
 		{ mysql_site, GALERA IS("donor"), GALERA,
-		  "warning db/n1 donor: Galera is a donor or desynced on n1" },
+		  "critical db/n1 donor: Galera is a donor or desynced on n1" },
 		{ mysql_site, GALERA HAS("flow-control", "", "100"), GALERA IS("throttling"),
 		  "critical db/n2 flow-control: Galera is pausing writes: flow control for the "
 		  "member on n2" },

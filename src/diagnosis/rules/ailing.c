@@ -157,12 +157,9 @@ static struct statement ailing_state(struct rule_context *ctx, const struct aili
 				  .also = { group->daemons.items + 1, group->daemons.count - 1 },
 				  .verb = VERB_IS,
 				  .state = text_or(a->kind->state, label) };
-	if (ailments_has(a, AILS_ALL_MEMBERS)) {
-		said.why = rules_words(ctx, text_or(a->kind->cause, label), " on ",
-				       saying_list(&group->hosts, NAMED_MAX, ctx->arena));
-		said.then = ailing_detail(ctx, a);
-		return said;
-	}
+	/* Here the place is that of the cause, and a headline needs both. */
+	if (ailments_has(a, AILS_ALL_MEMBERS))
+		said.state = rules_words(ctx, said.state, ": ", text_or(a->kind->cause, label));
 	said.place = group->hosts.items[0];
 	said.also_on = (struct names){ group->hosts.items + 1, group->hosts.count - 1 };
 	/* Each side of a partition names the other. */
@@ -199,7 +196,8 @@ static void ailing_grade(struct rule_context *ctx, struct problem *p, const stru
 {
 	if (a->hits_clients) {
 		struct hop *hop = path_hop(ctx->path, a->hop);
-		hop->losing = a->is_grave ? SEVERITY_CRITICAL : SEVERITY_WARNING;
+		if (a->is_grave)
+			hop->losing = SEVERITY_CRITICAL;
 		if (hop->state != HOP_DOWN)
 			p->kind = PROBLEM_LESS;
 		grade_by_hop(p, ctx->path, a->hop);

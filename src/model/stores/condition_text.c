@@ -9,7 +9,6 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/same.h"
 #include "base/size.h"
 #include "base/text.h"
 
@@ -60,8 +59,13 @@ const char *condition_text_detail(const struct store_condition *condition, struc
 	const int64_t figure = condition->figure;
 	if (condition->kind == STORE_PARTITIONED && subject != NULL)
 		return arena_printf(arena, "cut off from %s", subject);
-	if (same_text(subject, "read_only"))
+	if (figure <= 0 && text_is_choice("read_only|replication", subject))
 		return NULL;
+	if (subject != NULL &&
+	    (condition->kind == STORE_CANNOT_SAVE || condition->kind == STORE_SAVE_FAILING))
+		return arena_printf(arena, "the last %s write failed", subject);
+	if (subject != NULL && figure <= 0 && condition->kind == STORE_REPLICATION_STOPPED)
+		return arena_printf(arena, "its %s is inactive", subject);
 	if (figure <= 0)
 		return subject;
 	switch (condition->kind) {
