@@ -6,8 +6,8 @@
 #pragma once
 
 #define STORE_KINDS(X) \
-	X(rabbitmq_asker, .profile = "RabbitMQ", .programs = "beam|beam.smp", .required = "rabbit", \
-	  .peer_ports = "15671|15672|15691|15692|25672") \
+	X(rabbitmq_asker, .profile = "RabbitMQ", .programs = "beam|beam.smp", \
+	  .required = "rabbit", .peer_ports = "15671|15672|15691|15692|25672") \
 	X(mysql_asker, .profile = "MySQL", .programs = "mariadbd|mysqld", \
 	  .peer_ports = "4444|4567|4568") \
 	X(postgresql_asker, .profile = "PostgreSQL", .programs = "postgres|postmaster") \
