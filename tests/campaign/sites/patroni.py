@@ -138,7 +138,7 @@ HAPROXY_HUNG = fault("haproxy-hung", "haproxy@{front} =vip-without-proxy", SUSPE
 # As in Patroni's own haproxy.cfg, no check asks for replicas. The primary serves the readers, too.
 ONE_LISTENER = (edit_haproxy("{balancers}", f"/^listen replicas/,$d; s/^listen master/&\\n  bind {VIP}:5001/"), until_healthy())
 WRITER = member("{primary}") + " backend:master"
-FIXED_PRIMARY = (edit_haproxy("{balancers}", "s,OPTIONS /primary,OPTIONS /liveness,; /^listen master/,/^listen replicas$/s/port 8008/& backup/; "
+FIXED_PRIMARY = (edit_haproxy("{balancers}", "s,OPTIONS /primary,OPTIONS /health,; /^listen master/,/^listen replicas$/s/port 8008/& backup/; "
                               "/server {primary_name} /s/ backup//"), until_healthy())
 REPLAYER = f"""$({PSQL} -c "select pid from pg_stat_activity where backend_type = 'startup'")"""
 SHORT_LOCK = harmless("short-lock", [run("{primary}", f"{PSQL} -c 'begin; lock table written; select pg_sleep(2); commit'")])
