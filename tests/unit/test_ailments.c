@@ -224,6 +224,10 @@ static void an_alarm_on_any_member_blocks_all_publishers(void **state)
 		{ api_site, RABBIT HAS("partitioned", "rabbit@n2", "1") CALLS_RABBIT,
 		  RABBIT HAS("partitioned", "rabbit@n1", "1"),
 		  "critical RabbitMQ partitioned: RabbitMQ is partitioned on n1 and n2" },
+		{ api_site, RABBIT HAS("partitioned", "r2", "1") CALLS_RABBIT,
+		  RABBIT HAS("partitioned", "r1,r3", "2"),
+		  "critical RabbitMQ@n2 partitioned: RabbitMQ is partitioned on n2: cut off from "
+		  "r1,r3" },
 	};
 	assert_situations(rows, ARRAY_SIZE(rows));
 }

@@ -141,6 +141,7 @@ struct ailments_peers {
 	size_t first;
 	const struct duty *primary; /* another one that accepts writes, or NULL */
 	int64_t paused_percent;
+	int64_t most_lost; /* members that one of them is cut off from */
 	bool has_source; /* one may be the primary, writable or not */
 	bool is_complete; /* every host has reported */
 	bool has_writer;
@@ -171,6 +172,9 @@ static struct ailments_peers ailments_survey(const struct cluster *c, const stru
 		const struct store_condition *pause = reports_condition(report, STORE_FLOW_CONTROL);
 		if (pause != NULL)
 			peers.paused_percent = MAX(peers.paused_percent, pause->figure);
+		const struct store_condition *split = reports_condition(report, STORE_PARTITIONED);
+		if (split != NULL)
+			peers.most_lost = MAX(peers.most_lost, split->figure);
 		peers.first = MIN(peers.first, i);
 		peers.has_writer |= all[i].level == DUTY_WRITER;
 		peers.has_throttler |= reports_condition(report, STORE_THROTTLING) != NULL;
@@ -189,6 +193,9 @@ static bool ailments_is_expected(const struct duty *duty, const struct ailments_
 {
 	if (condition == STORE_FLOW_CONTROL)
 		return peers->has_throttler;
+	/* Both sides report a partition, and the smaller one stands for it. */
+	if (condition == STORE_PARTITIONED)
+		return reports_condition(duty->store.report, condition)->figure < peers->most_lost;
 	if (condition != STORE_READ_ONLY)
 		return false;
 	return duty->level <
@@ -280,7 +287,7 @@ static bool ailments_hits_clients(const struct ailment *a, const struct duty *du
 	if (a->kind->fault == FAULT_NO_DISK &&
 	    (a->daemon->is_only_log_unwritable || !reports_has(a->store.report, PROFILE_DATABASE)))
 		return false;
-	if (ailments_has(a, AILS_ALL_MEMBERS))
+	if (ailments_has(a, AILS_ALL_MEMBERS) || a->kind->condition == STORE_PARTITIONED)
 		return peers->has_writer;
 	return duty->level == DUTY_WRITER || (duty->has_clients && !ailments_has(a, AILS_WRITERS));
 }
