@@ -200,9 +200,14 @@ static bool phases_is_quiet(const struct incident_update *update, const struct l
 
 /* A setting without effects has no aftermath. A partial loss of requests ends only after many have
  * succeeded, which is confirmation enough. */
-static bool phases_needs_no_confirmation(const struct incident_draft *draft)
+static bool phases_needs_no_confirmation(const struct incident_update *update,
+					 const struct incident_draft *draft)
 {
 	const struct live_incident *it = &draft->it;
+	/* A first impression that the hosts' reports have corrected. */
+	if (it->is_from_start && draft->first == NULL &&
+	    incident_is_within(update, it->seen_ms, INCIDENT_SPREAD_MS))
+		return true;
 	if (it->phase == LIVE_STANDING)
 		return it->touched.count <= 1;
 	return draft->first == NULL && it->cause.of_clients && it->failing.count > 0 &&
@@ -223,7 +228,8 @@ static void phases_grade(const struct incident_update *update, struct incident_d
 	const enum live_phase phase = phases_observe(draft);
 	const enum severity severity = phases_worst(draft);
 	const bool is_empty = draft->first == NULL;
-	const bool is_immediate = !update->is_continuous || phases_needs_no_confirmation(draft);
+	const bool is_immediate =
+		!update->is_continuous || phases_needs_no_confirmation(update, draft);
 	phases_note_time(update, &it->empty_ms, is_empty);
 	phases_note_time(update, &it->better_ms,
 			 is_empty || phase < it->phase || severity < it->severity);
