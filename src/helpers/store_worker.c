@@ -32,6 +32,7 @@
 struct store_worker {
 	const struct store_server *server;
 	bool may_log_in;
+	bool has_conditions; /* in its last response */
 	int fd;
 	struct arena *arena;
 	struct store_target target;
@@ -106,8 +107,10 @@ static int store_worker_ask(struct store_worker *w)
 	}
 	const bool is_repeated = poll.report.access == w->access;
 	w->access = poll.report.access;
-	/* One slow response must not end a problem. */
-	if (w->access != STORE_NO_RESPONSE || is_repeated || w->polls == 0)
+	if (w->access != STORE_NO_RESPONSE)
+		w->has_conditions = poll.report.condition_count > 0;
+	/* One slow response is no news, and a server that stops answering has not recovered. */
+	if (w->access != STORE_NO_RESPONSE || (is_repeated && !w->has_conditions) || w->polls == 0)
 		store_worker_send(w, &poll.report);
 	arena_free(poll.arena);
 	w->polls++;

@@ -53,6 +53,14 @@ class Redis(reader_case.Case):
         wait(HEALTHY)
         self.assertIn(f"connections_received:{connections + 1}\n", self.cli("info"))
 
+    def test_a_primary_without_its_required_replica_rejects_writes(self):
+        self.start("--min-replicas-to-write 1")
+        self.assertIn("NOREPLICAS", self.cli("set a b"))
+        wait = self.watch()
+        wait("condition rejecting-queries min-replicas-to-write")
+        self.cli("config set min-replicas-to-write 0")
+        wait(HEALTHY)
+
     def test_a_failed_save_comes_with_its_file_system(self):
         self.start()
         self.sh("mount -o remount,ro /mnt")

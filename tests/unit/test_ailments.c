@@ -179,7 +179,8 @@ static void galera_is_judged_by_who_gets_the_writes(void **state)
 		{ mysql_site, GALERA HAS("non-primary", "", "1"), GALERA,
 		  "critical db/n1 partitioned: Galera is non-Primary on n1: cluster size 1" },
 		{ mysql_site, GALERA IS("donor"), GALERA,
-		  "critical db/n1 donor: Galera is a donor or desynced on n1" },
+		  "warning db/n1 donor: Galera is a donor or desynced on n1" },
+		{ mysql_site, GALERA READ_ONLY, GALERA "upstream 10.9.0.1\n" READ_ONLY, "" },
 		{ mysql_site, GALERA HAS("flow-control", "", "100"), GALERA IS("throttling"),
 		  "critical db/n2 flow-control: Galera is pausing writes: flow control for the "
 		  "member on n2" },
@@ -450,6 +451,7 @@ static void no_step_starts_a_former_primary(void **state)
 {
 	static const char *const rows[][2] = {
 		{ MYSQL("primary"), "repair-database" },
+		{ MYSQL("replica") IS("replication-stopped"), "repair-database" },
 		{ GALERA, "do service-restart db/n1 (stops)" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
@@ -463,7 +465,7 @@ static void no_step_starts_a_former_primary(void **state)
 		struct error err = { 0 };
 		job_find("restart", NULL, 0, &err)
 			->begin(judged.cluster, REMEDY_WORDS("db"), &values, &err);
-		assert_int_equal(strstr(err.text, "second primary") != NULL, i == 0);
+		assert_int_equal(strstr(err.text, "second primary") != NULL, i < 2);
 		job_values_done(&values);
 		arena_free(values.arena);
 		judged_done(&judged);

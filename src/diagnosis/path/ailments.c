@@ -87,7 +87,8 @@ static const struct ailment_kind conditions[] = {
 	  .reason = REASON_DONOR,
 	  .fault = FAULT_SLOW_WRITES,
 	  .traits = AILS_WRITERS | AILS_IN_SWITCHOVER | AILS_IN_BACKUP,
-	  .state = "a donor or desynced" },
+	  .state = "a donor or desynced",
+	  .grave_from = INT64_MAX }, /* most state transfers do not block it */
 	{ .code = PROBLEM_DATABASE_IMPAIRED,
 	  .condition = STORE_SAVE_FAILING,
 	  .reason = REASON_CANNOT_SAVE,
@@ -143,7 +144,9 @@ struct ailments_peers {
 	int64_t paused_percent;
 	int64_t most_lost; /* members that one of them is cut off from */
 	bool has_source; /* one may be the primary, writable or not */
-	bool is_complete; /* every host has reported */
+	bool is_complete; /* every server has reported */
+	bool has_upstream; /* Galera replicates from another site */
+	bool has_rival; /* any other server of its kind accepts writes, peer or not */
 	bool has_writer;
 	bool has_throttler;
 };
@@ -153,7 +156,7 @@ static bool ailments_are_all_reported(const struct cluster *c, const struct duty
 	if (duty->server == CLUSTER_NONE)
 		return network_of(c)->unreported.count == 0;
 	SERVICE_FOREACH_SERVER (server, c, &c->services[c->proxies[duty->server].service - 1]) {
-		if (network_host_of_node(c, server->node) == NULL)
+		if (reports_of_server(c, server).report == NULL)
 			return false;
 	}
 	return true;
@@ -167,6 +170,10 @@ static struct ailments_peers ailments_survey(const struct cluster *c, const stru
 	peers.is_complete = ailments_are_all_reported(c, duty);
 	for (size_t i = 0; duty->store.report != NULL && i < duties->count; i++) {
 		const struct store_report *report = all[i].store.report;
+		/* Nothing links a promoted replica to its former primary anymore. */
+		peers.has_rival |= report != NULL && &all[i] != duty &&
+				   duties_is_writable(report) &&
+				   same_text(report->profile, duty->store.report->profile);
 		if (all[i].level == DUTY_NONE || !duties_are_peers(c, duty, &all[i]))
 			continue;
 		const struct store_condition *pause = reports_condition(report, STORE_FLOW_CONTROL);
@@ -176,6 +183,7 @@ static struct ailments_peers ailments_survey(const struct cluster *c, const stru
 		if (split != NULL)
 			peers.most_lost = MAX(peers.most_lost, split->figure);
 		peers.first = MIN(peers.first, i);
+		peers.has_upstream |= report->role == STORE_MEMBER && report->upstream != NULL;
 		peers.has_writer |= all[i].level == DUTY_WRITER;
 		peers.has_throttler |= reports_condition(report, STORE_THROTTLING) != NULL;
 		if (&all[i] == duty)
@@ -198,8 +206,9 @@ static bool ailments_is_expected(const struct duty *duty, const struct ailments_
 		return reports_condition(duty->store.report, condition)->figure < peers->most_lost;
 	if (condition != STORE_READ_ONLY)
 		return false;
-	return duty->level <
-	       (duty->store.report->role == STORE_MEMBER ? DUTY_STANDBY : DUTY_WRITER);
+	return peers->has_upstream ||
+	       duty->level <
+		       (duty->store.report->role == STORE_MEMBER ? DUTY_STANDBY : DUTY_WRITER);
 }
 
 static const struct ailment_kind *ailments_judge_service(const struct duty *duty,
@@ -322,8 +331,8 @@ static void ailments_add(const struct ailment_kind *kind, const struct duty *dut
 		figure = peers->paused_percent;
 	const enum store_role role =
 		a.store.report == NULL ? STORE_ROLE_UNKNOWN : a.store.report->role;
-	a.may_write = role == STORE_MEMBER ||
-		      (role == STORE_PRIMARY && peers->is_complete && !peers->has_source);
+	a.may_write = role == STORE_MEMBER || (role == STORE_PRIMARY && peers->is_complete &&
+					       !peers->has_source && !peers->has_rival);
 	a.hits_clients = ailments_hits_clients(&a, duty, peers);
 	a.is_grave = a.hits_clients && !duty->is_inferred &&
 		     (figure >= kind->grave_from ||

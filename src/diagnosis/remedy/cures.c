@@ -174,7 +174,7 @@ static const struct cure {
 	{ REASON_DETACHED,
 	  CURE_ASK,
 	  NULL,
-	  "fix what has stopped replication, and resume it",
+	  "unless it was promoted, fix what has stopped replication, and resume it",
 	  { 0 } },
 	{ REASON_LAGGING,
 	  CURE_ASK,

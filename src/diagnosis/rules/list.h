@@ -185,11 +185,11 @@
 	X(rule_ailments, PROBLEM_DATABASE_IMPAIRED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "DB IMPAIRED", \
 	  "A database or broker is running, but reports that it refuses or delays its clients: " \
-	  "it " \
-	  "is read-only, partitioned, locked, or out of memory, space or connections. This is a " \
+	  "it is read-only, partitioned, locked, or out of memory, space or connections. This is " \
+	  "a " \
 	  "warning if the server gets no such clients, fewer than 3 sessions wait for a lock, or " \
-	  "flow control pauses it less than 80% of the time. A Galera donor that gets no " \
-	  "writes is only informational for two hours.") \
+	  "flow control pauses it less than 80% of the time. So is a Galera donor; " \
+	  "one that gets no writes is only informational for two hours.") \
 	X(rule_ailments, PROBLEM_REPLICA_BEHIND, SEVERITY_WARNING, PROBLEM_RISK, "REPLICA LAGS", \
 	  "A replica has stopped replicating, or stays at least 4 seconds or 16 MiB behind.") \
 	X(rule_ailments, PROBLEM_DAEMON_CANNOT_WRITE, SEVERITY_CRITICAL, PROBLEM_LOSS, \

@@ -123,7 +123,7 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 			    struct arena *arena)
 {
 	const size_t count = incident->down.count + incident->failing.count;
-	const bool is_wide = incident->place.depth >= DEPTH_HOST;
+	const bool is_wide = incident->place.depth >= DEPTH_NODE;
 	if (incident->phase == LIVE_CONTAINED && is_wide && all->are_all_served)
 		return "all services are up";
 	if (count == 0)

@@ -211,6 +211,10 @@ static enum store_access redis_read_info(struct store_poll *poll, char *info)
 	poll->report.upstream = redis_find(info, "\nmaster_host:", poll->arena);
 	if (clients_max > 0 && redis_number(info, "\nconnected_clients:") >= clients_max)
 		redis_add_full(poll, clients_max);
+	/* INFO has this field only if that setting is on. */
+	if (poll->report.role == STORE_PRIMARY &&
+	    same_text(redis_find(info, "\nmin_slaves_good_slaves:", poll->arena), "0"))
+		asker_report(poll, STORE_REJECTING, "min-replicas-to-write", 0);
 	redis_check_memory(poll, info);
 	redis_check_link(poll, info);
 	redis_add_followers(poll, info);

@@ -10,8 +10,12 @@
 
 static bool former_primary_is_successor(const struct store_report *report)
 {
-	return report != NULL && report->role == STORE_PRIMARY &&
-	       reports_condition(report, STORE_READ_ONLY) == NULL;
+	if (report == NULL || reports_condition(report, STORE_READ_ONLY) != NULL)
+		return false;
+	/* STOP SLAVE alone promotes a writable replica, which then still names its source. */
+	return report->role == STORE_PRIMARY ||
+	       (report->role == STORE_REPLICA && reports_has(report, PROFILE_MYSQL_PROTOCOL) &&
+		reports_condition(report, STORE_REPLICATION_STOPPED) != NULL);
 }
 
 bool former_primary_is_server(const struct cluster *c, const struct cluster_proxy *server)
