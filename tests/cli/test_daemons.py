@@ -39,7 +39,7 @@ KEEPALIVED = "vrrp_instance shop {\ninterface eth0\nvirtual_router_id 7\nvirtual
 
 def daemon_with(line, document):
     """The lines of the only daemon that has this one."""
-    (found,) = [lines for part in document.split("\ndaemon ")[1:] if line in (lines := part.splitlines())]
+    (found,) = [lines for part in document.split("\nstore ")[0].split("\ndaemon ")[1:] if line in (lines := part.splitlines())]
     return [line for line in found if line != "end"]
 
 

@@ -29,9 +29,9 @@ class Followed(Service):
     def run_holter(self, *args):
         return cli_case.run(*args, env={"HOME": self.folder.name, "XDG_RUNTIME_DIR": self.runtime})
 
-    def record(self, status=STATUS):
+    def record(self, status=STATUS, stats=CSV):
         """Starts to record, and waits until each source has been heard."""
-        sources = [f"--pacemaker=file:{self.write('status.xml', status)}", f"--haproxy=lb=file:{self.write('stats.csv', CSV)}"]
+        sources = [f"--pacemaker=file:{self.write('status.xml', status)}", f"--haproxy=lb=file:{self.write('stats.csv', stats)}"]
         process = subprocess.Popen(holter_argv("record", "--interval=50ms", f"--recordings={self.folder_of_recordings}", *sources),
                                    stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
                                    env={"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "HOME": self.folder.name})
@@ -87,8 +87,10 @@ class Follow(Followed):
 
         def recorded():
             return json.loads(self.run_holter("incident", self.folder_of_recordings, "--format=json").stdout or "{}")
-        self.record()
-        wait_until(lambda: recorded().get("incidents"))
+        self.record(stats=CSV.replace("DOWN", "UP"))
+        wait_until(lambda: "app" in self.run_holter("report", self.folder_of_recordings).stdout)
+        os.replace(self.write("new.csv", CSV), os.path.join(self.folder.name, "stats.csv"))
+        wait_until(lambda: any(each["id"] for each in recorded().get("incidents", [])))
         os.replace(self.write("new.csv", CSV.replace("DOWN", "UP")), os.path.join(self.folder.name, "stats.csv"))
         wanted = wait_until(lambda: told(recorded()))
         url = f"http://{self.hand_out()}/local"

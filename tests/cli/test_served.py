@@ -267,9 +267,10 @@ class Live(Case):
         self.assertRegex(self.check(source), "^CLUSTER OK")
 
         def ask_and_check():
-            client = socket.create_connection(("127.0.0.1", port))
-            self.addCleanup(client.close)
-            client.sendall(b"GET / HTTP/1.1\r\nhost: shop\r\nconnection: close\r\n\r\n")
+            for _ in range(4):  # on a busy host, one for each check is too few for the rule's window
+                client = socket.create_connection(("127.0.0.1", port))
+                self.addCleanup(client.close)
+                client.sendall(b"GET / HTTP/1.1\r\nhost: shop\r\nconnection: close\r\n\r\n")
             return re.search(r"CRITICAL: web: \d+ of \d+ requests unanswered in the last \d+s; server b accepts them but has stopped responding",
                              self.check(source))
 

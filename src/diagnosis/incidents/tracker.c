@@ -126,7 +126,8 @@ static int tracker_compare(const void *left, const void *right)
 		b->it.ended_ms - a->it.ended_ms,
 		a->it.is_acked - b->it.is_acked,
 		(int64_t)b->it.toll_count - (int64_t)a->it.toll_count,
-		b->it.seen_ms - a->it.seen_ms,
+		/* Risks are found as the sources answer, so their age means little. */
+		a->it.phase == LIVE_STANDING ? 0 : b->it.seen_ms - a->it.seen_ms,
 		(a->it.lead > b->it.lead) - (a->it.lead < b->it.lead),
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(differences); i++) {
