@@ -4,6 +4,7 @@
 
 import ctypes
 import os
+import pathlib
 import re
 import shutil
 import signal
@@ -104,6 +105,11 @@ def wait_until(condition, what="", process=None, pause=0.01):
             raise AssertionError(f"{reason}: {what() if callable(what) else what}")
         if pause > 0:
             time.sleep(max(pause, min(waited / 10, 0.2)))
+
+
+def wait_for_diagnosis(recordings):
+    """Waits until a recorder has had its first look, so that it sees a later fault begin."""
+    wait_until(lambda: any(b"diagnosis " in segment.read_bytes() for segment in pathlib.Path(recordings).glob("*/*.rec")), "a diagnosis")
 
 
 def holter_argv(*args):

@@ -88,7 +88,7 @@ class Follow(Followed):
         def recorded():
             return json.loads(self.run_holter("incident", self.folder_of_recordings, "--format=json").stdout or "{}")
         self.record(stats=CSV.replace("DOWN", "UP"))
-        wait_until(lambda: "app" in self.run_holter("report", self.folder_of_recordings).stdout)
+        cli_case.wait_for_diagnosis(self.folder_of_recordings)
         os.replace(self.write("new.csv", CSV), os.path.join(self.folder.name, "stats.csv"))
         wait_until(lambda: any(each["id"] for each in recorded().get("incidents", [])))
         os.replace(self.write("new.csv", CSV.replace("DOWN", "UP")), os.path.join(self.folder.name, "stats.csv"))

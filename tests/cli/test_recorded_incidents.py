@@ -122,7 +122,7 @@ class Live(Incidents):
     def test_two_faults_are_two_incidents_across_a_restart(self):
         self.set_down()
         with self.recorder():
-            wait_until(lambda: "web" in cli_case.run("report", self.recording).stdout)
+            cli_case.wait_for_diagnosis(self.folder.name)
             self.set_down("a")
             self.wait_for(False)
             self.set_down("a", "c")
