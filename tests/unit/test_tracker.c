@@ -83,6 +83,14 @@ static void a_risk_that_remains_does_not_keep_a_node_loss_open(void **state)
 	SEE(15, risk);
 	assert_string_equal(live_incident_last_ended(problems)->id, id);
 	assert_int_equal(only()->phase, LIVE_STANDING);
+	assert_int_equal(problems->incidents->count, 2);
+}
+
+static void a_dead_link_leaves_the_services_in_doubt(void **state)
+{
+	assert_true(problems->incidents->are_all_served);
+	SEE(1, on_node(PROBLEM_LINK_ALL_DOWN, "ctl2"));
+	assert_false(problems->incidents->are_all_served);
 }
 
 static void a_known_reason_is_kept(void **state)
@@ -171,6 +179,7 @@ int main(void)
 		TEST(a_returning_node_does_not_explain_a_full_disk),
 		TEST(a_node_loss_does_not_continue_an_old_fault),
 		TEST(a_risk_that_remains_does_not_keep_a_node_loss_open),
+		TEST(a_dead_link_leaves_the_services_in_doubt),
 		TEST(a_known_reason_is_kept),
 		TEST(only_an_improvement_waits),
 		TEST(a_single_reading_does_not_wait),

@@ -127,7 +127,9 @@ static void notification_filter_describe(const struct look *look, struct alert *
 	}
 	const char *impact = headline_impact(problems->incidents, incident, arena);
 	const char *text = cause->text;
-	if (impact != NULL)
+	if (cause == &incident->cause && headline_is_recovery(incident))
+		text = headline_text(problems->incidents, incident, arena);
+	else if (impact != NULL)
 		text = arena_printf(arena, "%s; %s", text, impact);
 	if (incident == live_incident_first(problems))
 		impact = text_or(problems->users, impact);

@@ -193,8 +193,12 @@ static void ownership_assign_roots(struct incident_update *update, struct incide
 		arena_array(update->scratch, problems->count, sizeof(struct incident_draft *));
 	struct map former = { 0 };
 	for (size_t i = 0; i < update->count; i++) {
-		for (size_t k = 0; k < update->drafts[i].it.members.count; k++)
-			map_add(&former, update->drafts[i].it.members.items[k], i);
+		const struct live_incident *it = &update->drafts[i].it;
+		/* One without a problem still lists its last ones, which another may have by now. */
+		for (size_t k = 0; k < it->members.count; k++) {
+			if (!map_add(&former, it->members.items[k], i) && it->root_count > 0)
+				map_set(&former, it->members.items[k], i);
+		}
 	}
 	ownership_note_vanished(update, roots, count);
 	for (struct incident_root *root = roots; root < roots + count; root++) {

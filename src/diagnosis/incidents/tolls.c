@@ -118,11 +118,17 @@ static void tolls_charge_service(struct incident_update *update, uint32_t index,
 	}
 }
 
+/* Whether corosync has lost a node whose resources Pacemaker still reports as running. */
+static bool tolls_is_ahead_of_pacemaker(const struct incident_draft *draft)
+{
+	return draft->first != NULL && draft->first->problem->id == PROBLEM_LINK_ALL_DOWN;
+}
+
 /* The node that neither corosync nor holter hears, while Pacemaker has yet to notice; or NULL. */
 static const char *tolls_find_silent_node(const struct incident_draft *draft)
 {
 	const struct incident_root *lost = draft->first;
-	if (lost == NULL || lost->problem->id != PROBLEM_LINK_ALL_DOWN)
+	if (!tolls_is_ahead_of_pacemaker(draft))
 		return NULL;
 	for (const struct incident_root *root = lost; root != NULL; root = root->next) {
 		if (root->place.depth == DEPTH_VIEW &&
@@ -253,7 +259,8 @@ void tolls_count(struct incident_update *update)
 		     root = root->next)
 			draft->does_harm =
 				draft->does_harm || tolls_has_loss(update->problems, root->index);
-		all->are_all_served = all->are_all_served && !draft->does_harm;
+		all->are_all_served = all->are_all_served && !draft->does_harm &&
+				      !tolls_is_ahead_of_pacemaker(draft);
 		tolls_add_time(update, draft);
 		has_tolls = has_tolls || draft->it.toll_count > 0;
 	}

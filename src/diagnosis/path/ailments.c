@@ -170,9 +170,10 @@ static struct ailments_peers ailments_survey(const struct cluster *c, const stru
 	peers.is_complete = ailments_are_all_reported(c, duty);
 	for (size_t i = 0; duty->store.report != NULL && i < duties->count; i++) {
 		const struct store_report *report = all[i].store.report;
+		if (report == NULL)
+			continue;
 		/* Nothing links a promoted replica to its former primary anymore. */
-		peers.has_rival |= report != NULL && &all[i] != duty &&
-				   duties_is_writable(report) &&
+		peers.has_rival |= &all[i] != duty && duties_is_writable(report) &&
 				   same_text(report->profile, duty->store.report->profile);
 		if (all[i].level == DUTY_NONE || !duties_are_peers(c, duty, &all[i]))
 			continue;

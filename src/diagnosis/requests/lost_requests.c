@@ -742,7 +742,7 @@ static bool lost_requests_is_quick_again(const struct served_way *way,
 	/* A periodic check still reports what was slow between its runs. */
 	if (side->episodes != NULL && way->level == HAP_QTIME)
 		return side->readings->unqueued >= QUICK_LEAST;
-	if (side->episodes != NULL && way->level == HAP_RTIME &&
+	if (side->episodes != NULL && way->level == HAP_RTIME && side->readings != NULL &&
 	    side->readings->quick_responses >= QUICK_LEAST)
 		return true;
 	const int64_t recent_ms = way->level == HAP_RTIME ? lost_requests_recent_ms(side) : -1;

@@ -238,7 +238,8 @@ static struct impact user_impact_without_losses(struct rule_context *ctx,
 			.application = &c->applications[path_hop(ctx->path, worst->hop)->at]
 		};
 	struct impact impact = path_impact_of_unchecked(ctx->path, ctx->arena);
-	if (impact.kind != IMPACT_UNKNOWN || path_impact_is_in_doubt(ctx->path))
+	if (impact.kind != IMPACT_UNKNOWN || path_impact_is_in_doubt(ctx->path) ||
+	    worst->id == PROBLEM_LINK_ALL_DOWN)
 		return impact;
 	impact.kind = is_unwatched ? IMPACT_UNWATCHED : IMPACT_ALL_UP;
 	impact.others = user_impact_find_backends(ctx, false);

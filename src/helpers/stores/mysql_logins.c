@@ -61,7 +61,7 @@ static const char *mysql_logins_unquote_option(char *value)
 		value = mysql_logins_trim(strsep(&value, "#"));
 	char *out = value;
 	for (const char *at = value; *at != '\0' && *at != quote; at++) {
-		const char *escape = memchr(escapes, at[1], strlen(escapes));
+		const char *escape = at[1] == '\0' ? NULL : strchr(escapes, at[1]);
 		if (*at == '\\' && escape != NULL) {
 			*out++ = meanings[escape - escapes];
 			at++;
