@@ -137,6 +137,10 @@ static const char *fault_place_only_node(const struct problems *problems, size_t
 			return NULL;
 		only = node;
 	}
+	/* A lost standby has no problem of its own. */
+	const struct problem *p = &problems->items[root];
+	if (only == NULL && p->id == PROBLEM_BACKEND_DEGRADED && p->reason != NULL)
+		return p->reason->node;
 	return only;
 }
 

@@ -114,7 +114,9 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	const struct problems *problems = update->problems;
 	const struct problem known = it->cause;
 	const struct fault_place was = it->place;
-	if (!phases_is_cause(it, lead) && update->before != NULL)
+	const bool has_changed =
+		!phases_is_cause(it, lead) || lead->problem->severity != known.severity;
+	if (has_changed && update->before != NULL)
 		it->active_ms = update->now_ms;
 	it->cause = *lead->problem;
 	it->place = lead->place;
