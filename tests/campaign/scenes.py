@@ -154,7 +154,7 @@ podman run --detach --name=api --replace --network=host --privileged --pids-limi
         return (*CLUSTER, "web", "containers")
 
     def instances(self, lab, node):
-        api = lab.attempt(node, "exec pgrep --full /etc/api/api.conf", 3).stdout
+        api = lab.attempt(node, "exec pgrep --oldest --full 'app.py /etc/api/api.conf'", 3).stdout
         return {**super().instances(lab, node), **({"api": api} if api else {})}
 
     def files(self, node):
