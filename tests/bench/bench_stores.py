@@ -16,7 +16,7 @@ import measure  # noqa: E402
 
 WHAT = "asking Galera, PostgreSQL, RabbitMQ and Redis: reader and servers"
 MOST_PERCENT = 0.5
-SETTLE_S, IDLE_S, ASKED_S = 10, 20, 40
+SETTLE_S, IDLE_S, ASKED_S = 10, 60, 60  # whole minutes, so that each has the servers' periodic work
 APART = ["unshare", "--net", "--mount", "--pid", "--ipc", "--fork", "--kill-child", "--mount-proc"]
 GALERA = "/usr/lib/galera/libgalera_smm.so"
 RABBITMQ = "/usr/lib/rabbitmq/bin/rabbitmq-server"
