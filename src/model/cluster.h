@@ -17,6 +17,7 @@
 #include "model/cib.h"
 #include "model/corosync.h"
 #include "model/haproxy.h"
+#include "model/merged.h"
 #include "model/pacemaker.h"
 #include "model/purpose.h"
 #include "model/server_state.h"
@@ -45,6 +46,7 @@ struct cluster_node {
 	size_t servers_no_check; /* in use, and nobody checks them */
 	size_t servers_failing; /* see cluster_proxy.failing */
 	enum mark servers_mark; /* of the worst of them; MARK_NONE: it has none */
+	struct server_tally servers_once; /* the counts above have each HAProxy's copy */
 	size_t instances; /* leaf resources on it */
 	size_t instances_failed;
 	size_t failures_mild; /* of those that failed: they are only a warning */
@@ -108,6 +110,7 @@ struct cluster_proxy {
 	bool is_detached : 1; /* a standby whose host reports no connection to the primary */
 	bool is_timed : 1; /* a backend whose responses all take equally long, as long polls do */
 	bool has_errors : 1; /* it has counted 5xx responses or unanswered requests */
+	bool is_stale : 1; /* its HAProxy has stopped responding */
 	uint8_t mark : 4; /* hap_mark(), except for a standby */
 	uint8_t standby : 4; /* enum standby */
 };
@@ -309,6 +312,7 @@ struct cluster {
 	bool has_assumed_standbys;
 	const struct cluster_service *services;
 	size_t service_count;
+	struct merged merged;
 	const struct cluster_vip *vips; /* in the CIB's order */
 	size_t vip_count;
 	const struct cluster_instance *instances; /* in the order of their sources */

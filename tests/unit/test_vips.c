@@ -9,6 +9,7 @@
 #include "base/attr.h"
 #include "base/text.h"
 #include "diagnosis/path/graph.h"
+#include "diagnosis/path/vip_uses.h"
 #include "diagnosis/review/review.h"
 #include "model/inventory/vips.h"
 #include "model/network/firewall.h"
@@ -413,9 +414,36 @@ static void a_move_interrupts_a_daemon_that_also_binds_a_host_address(void **sta
 		"do move b (stops); other");
 }
 
+static void a_vip_is_labeled_with_as_many_services_as_fit(UNUSED void **state)
+{
+	struct builder *b = builder_members("n1", NULL);
+	builder_cib(b, "<resources>" IP("a", A) IP("b", B) "</resources>");
+	site_resource(b, NULL, "a", "ocf:heartbeat:IPaddr2", "n1");
+	site_resource(b, NULL, "b", "ocf:heartbeat:IPaddr2", "n1");
+	builder_haproxy(b, "lb")->node = "n1";
+	static const char *const names[] = { "keystone", "nova", "glance" };
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		builder_row(b, HAP_FRONTEND, names[i], "FRONTEND", "OPEN")->texts[HAP_ADDR] =
+			A ":80";
+		builder_row(b, HAP_SERVER, names[i], "n1", "UP");
+		builder_row(b, HAP_BACKEND, names[i], "BACKEND", "UP");
+	}
+	struct judged j = judge_snapshot(builder_snapshot(b));
+	const struct path *path = j.problems->path;
+	char label[64];
+	assert_string_equal(vip_uses_address(path, 0), A);
+	assert_string_equal(vip_uses_label(path, A, 22, label, sizeof(label)),
+			    "keystone, nova, glance");
+	assert_string_equal(vip_uses_label(path, A, 21, label, sizeof(label)), "keystone, nova +1");
+	assert_string_equal(vip_uses_label(path, A, 10, label, sizeof(label)), "3 services");
+	assert_string_equal(vip_uses_label(path, B, 22, label, sizeof(label)), "");
+	judged_done(&j);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_vip_is_labeled_with_as_many_services_as_fit),
 		cmocka_unit_test(sockets_give_the_routes_under_either_manager),
 		cmocka_unit_test(a_wildcard_does_not_take_a_vip_that_constraints_keep_elsewhere),
 		cmocka_unit_test(a_daemon_that_binds_every_address_hides_no_outage),

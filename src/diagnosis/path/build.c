@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/slices.h"
 #include "diagnosis/path/builder.h"
+#include "diagnosis/path/vip_uses.h"
 #include "model/inventory/vips.h"
 #include "model/names.h"
 #include "model/network/network.h"
@@ -523,6 +524,7 @@ struct path *path_build_end(struct path_builder *b)
 	path_add_applications(b);
 	path_add_watched(b);
 	path_add_idle(b);
+	vip_uses_find(path);
 	vec_done(&b->watched);
 	vec_done(&b->unexplained);
 	map_done(&b->entry_keys);

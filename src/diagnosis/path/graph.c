@@ -47,6 +47,11 @@ void path_free(struct path *path)
 	vec_done(&path->ailments);
 	vec_done(&path->down_resources);
 	vec_done(&path->moving_resources);
+	VEC_FOREACH (struct vec, names, &path->vip_uses.lists)
+		vec_done(names);
+	vec_done(&path->vip_uses.lists);
+	map_done(&path->vip_uses.by_address);
+	map_done(&path->vip_uses.by_resource);
 	map_done(&path->service_names);
 	map_done(&path->service_causes);
 	free(path);

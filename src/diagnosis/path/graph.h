@@ -243,6 +243,11 @@ struct path {
 	bool knows_resources; /* without Pacemaker's status, these two are empty */
 	struct vec losing; /* uint32_t: the services and other proxies that lose some requests */
 	struct path_partition partition;
+	struct {
+		struct vec lists; /* struct vec of names */
+		struct map by_address; /* to those */
+		struct map by_resource; /* ids to indices into cluster.vips */
+	} vip_uses; /* see vip_uses.h */
 	struct map service_names; /* to their hops */
 	struct map service_causes; /* from the rules: to the index of the problem at the root */
 };

@@ -99,6 +99,7 @@ static bool (*const steps[])(struct cluster_join *join) = {
 	join_purposes,
 	join_standbys,
 	join_replicated,
+	join_merge,
 	join_roster,
 };
 

@@ -254,7 +254,8 @@ static void add_odd(struct cluster_join *join, size_t at)
 	join->odd_proxies[cluster->odd_proxy_count++] = (uint32_t)at;
 }
 
-static void add_row(struct cluster_join *join, const struct hap_row *row, const char *instance)
+static void add_row(struct cluster_join *join, const struct hap_row *row, const char *instance,
+		    bool is_stale)
 {
 	enum mark mark = hap_mark(row);
 	const bool has_failed = row->numbers[HAP_ECON] > 0 || row->numbers[HAP_ERESP] > 0;
@@ -267,6 +268,7 @@ static void add_row(struct cluster_join *join, const struct hap_row *row, const 
 		.failing = row->type == HAP_SERVER && row->state == HAP_STATE_UP && mark != MARK_OK,
 		.has_errors =
 			row->numbers[HAP_HRSP_5XX] > 0 || (has_failed && hap_unanswered(row) > 0),
+		.is_stale = is_stale,
 		.mark = (uint8_t)mark,
 	};
 	join->cluster->servers_failing += join->proxies[at].failing;
@@ -295,6 +297,7 @@ bool join_proxies(struct cluster_join *join)
 		return false;
 	const struct snapshot_source *source = &join->cluster->snapshot->sources[join->source];
 	const char *instance = source->instance == NULL ? source->name : source->instance;
+	const bool is_stale = source->status.state == FETCH_FAILED || snapshot_is_silent(source);
 	if (join->cursor == 0) {
 		const char *host = haproxy->info == NULL ? NULL : haproxy->info->node;
 		join->instance_node = name_index_find(&join->node_names, host);
@@ -316,7 +319,7 @@ bool join_proxies(struct cluster_join *join)
 			PREFETCH(&next->numbers[HAP_BCK]);
 			PREFETCH(&next->numbers[HAP_HRSP_5XX]);
 		}
-		add_row(join, &haproxy->rows[join->cursor++], instance);
+		add_row(join, &haproxy->rows[join->cursor++], instance, is_stale);
 	}
 	if (join->cursor == haproxy->row_count) {
 		join->cursor = 0;

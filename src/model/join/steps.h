@@ -203,6 +203,13 @@ struct cluster_join {
 	struct map owner_texts; /* to the last of those */
 	struct map twins; /* the hashes of a backend's addresses to the first service with them */
 
+	struct merge_search {
+		struct merged_row *rows; /* the cluster's */
+		struct merged_copy *copies; /* likewise */
+		uint32_t *last; /* per row: its last copy so far */
+		uint32_t *next_service; /* per service: its next copy; 0: none */
+	} merge;
+
 	size_t cib_next; /* the resource of the CIB that is likely to be the next one's */
 	struct map cib_hosts; /* remote and guest nodes to the CIB's resource that connects them */
 };
@@ -314,6 +321,9 @@ bool join_replicated(struct cluster_join *join);
 
 /* standbys.c */
 bool join_standbys(struct cluster_join *join);
+
+/* merge.c */
+bool join_merge(struct cluster_join *join);
 
 /* colocation.c */
 bool join_ties(struct cluster_join *join);
