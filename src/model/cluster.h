@@ -17,7 +17,7 @@
 #include "model/cib.h"
 #include "model/corosync.h"
 #include "model/haproxy.h"
-#include "model/merged.h"
+#include "model/merged_row.h"
 #include "model/pacemaker.h"
 #include "model/purpose.h"
 #include "model/server_state.h"

@@ -3,8 +3,6 @@
 
 #include "model/merged.h"
 
-#include "model/cluster.h"
-
 enum server_use merged_server_use(const struct cluster_proxy *server)
 {
 	if (server->standby != STANDBY_NONE)

@@ -4,6 +4,7 @@
 /* Backends and servers, merged across HAProxy instances. */
 
 #include "base/attr.h"
+#include "model/merged.h"
 #include "support/builder.h"
 #include "support/recorded.h"
 #include "support/test.h"

@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "model/join/steps.h"
+#include "model/merged.h"
 
 static void merge_begin(struct cluster_join *join)
 {
