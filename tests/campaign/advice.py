@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 #
-# An operator who runs `holter fix --yes`, then follows the steps of holter's first problem, and does nothing else.
+# An operator who runs the inspections and `holter fix --yes`, then follows the steps of holter's first problem, and does nothing else.
 
+import concurrent.futures
 import re
 import shlex
 import time
@@ -16,6 +17,8 @@ FIX_S = 45  # then `holter fix` is interrupted
 MOST_ERRANDS = 2  # manual steps that find nothing to repair; without a limit, a list of all possible repairs would heal everything
 EFFECT_S = 5  # how long a step that is still listed holds up the next one, which is its fallback
 WAIT_S = 20  # the same for a step of the kind "wait"
+INSPECT_S = 15  # then an inspection is ended
+AT_ONCE = 4  # inspections
 # Releases without `steps` do not say which commands change something. Their manual steps are only prose, and are never done.
 CHANGES = re.compile(r"""holter\ do\b(?!.*--preview) | holter\ job\ (resume|stop|recover|restart)
     | systemctl\ (start|stop|restart|reload|reset-failed|kill) | (podman|docker)\ (start|restart|unpause) | ip\ (link\ set|address\ (add|del))
@@ -35,6 +38,11 @@ def steps_of(problem):
     if "steps" in problem:
         return [step for step in problem["steps"] if step["kind"] != "inspect" and step["task"] != "other"]
     return [step_of_command(command) for command in (problem["command"], problem["otherwise_command"]) if command and CHANGES.search(command)]
+
+
+def problems_judged(record):
+    """Those of the last verdicts of the running and the cold holter."""
+    return [problem for verdict in record["running"][-1:] + record["cold"][-1:] for problem in alarms(verdict, record["before"])]
 
 
 def label_of(step):
@@ -63,6 +71,17 @@ class Operator:
         self.acted = 0  # when the last step ended
         self.symptoms = set()  # when it last looked
         self.held = {}  # label: until when it holds up the later steps
+
+    def inspect(self, problems):
+        """Runs each of their inspections once. Without a terminal or input, none can page or prompt."""
+        def look(step):
+            result = self.paste(step, INSPECT_S)
+            return {"command": step["command"], "node": step.get("node"), "status": result.returncode, "output": result.stdout[-1000:],
+                    "errors": result.stderr[:2000]}
+
+        steps = {step["command"]: step for problem in problems for step in problem.get("steps", ()) if step["kind"] == "inspect" and step["command"]}
+        with concurrent.futures.ThreadPoolExecutor(AT_ONCE) as pool:
+            return list(pool.map(look, steps.values()))
 
     def fix(self):
         """Returns the outcome of `holter fix --yes`, which counts as a step if it took an action."""
@@ -156,17 +175,22 @@ class Operator:
         named = [node for node in self.stage.scene.nodes if node in self.stage.scene.canonical(command)]
         return not FENCES.search(command) or not any(map(self.stage.lab.pid, named))
 
+    def paste(self, step, seconds):
+        """Gives a step's line to a shell. Only holter and ssh run on the jump host, which shares its processes and files with this host."""
+        limited = ["timeout", "--kill-after=1", str(seconds), "sh", "-c", step["command"]]
+        if step["command"].split()[0] in ("ssh", "holter"):
+            return self.holter.run(*limited, timeout=seconds + 5)
+        node = self.stage.scene.canonical(step.get("node") or "") or self.stage.cluster_node()
+        return self.stage.lab.attempt(node, shlex.join(limited), seconds + 5)
+
     def run(self, step, label):
-        """Only holter and ssh to a node run on the jump host, which shares its processes and files with this host; any other command runs on a node."""
         previews = self.previews([step])
-        scene, instances, started = self.stage.scene, self.stage.instances(), time.time()
+        instances, started = self.stage.instances(), time.time()
         if step["kind"] == "act":
             words, target = step["arguments"], step.get("confirm")
             options = [f"--yes={target}" if target else "--yes", self.holter.wait_option] if words[0] == "do" else ["--yes"]
             result = self.holter.run("holter", *words, *options, timeout=60)
-        elif (words := shlex.split(step["command"]))[0] == "ssh" and scene.canonical(words[1].rpartition("@")[2]) in scene.nodes:
-            result = self.holter.run(*words, timeout=20)
         else:
-            result = self.stage.lab.attempt(scene.canonical(step.get("node") or "") or self.stage.cluster_node(), step["command"], 20)
+            result = self.paste(step, 20)
         self.done.append(self.outcome(label, started, instances, result, previews))
         return True

@@ -14,7 +14,7 @@ import agreement
 import score
 import spot
 import timeline
-from advice import Operator
+from advice import Operator, problems_judged
 from cases import ROUTINE_S
 from causes import alarms
 from holter import CRASHES, verdict_of
@@ -219,6 +219,8 @@ class Play:
     def heal(self):
         self.operator = Operator(self.stage, self.holter, self.injector, self.record["before"])
         self.record.update(steps=self.operator.done, errands=self.operator.errands)
+        if "steps_work" in self.needed:
+            self.record["inspections"] = self.operator.inspect(problems_judged(self.record))
         if self.needed & {"fixed", "left_alone"}:
             self.fix()
         most_s = self.scene.heal_s if all(map(self.injector.can_end, self.case.faults)) else HOPELESS_S

@@ -13,6 +13,7 @@ import agreement
 import claims
 import faults
 import harm
+import inspections
 import score
 import spot
 import timeline
@@ -24,7 +25,8 @@ KINDS = {"healthy": "Healthy", "planned": "Planned work", "harmless": "Harmless 
 TITLES = {"no_false_ok": "no false OK", "no_false_alarm": "no false alarm", "no_false_notification": "no false notification",
           "ok_at_rest": "OK at rest", "left_alone": "left alone by `fix --yes`",
           "located": "located", "located_cold": "located, cold start", "in_time": "located within 5s", "reason": "reason given",
-          "no_wrong_claim": "no wrong claim", "impact": "impact", "fixed": "healed by `fix --yes`", "healed": "healed by holter's commands",
+          "no_wrong_claim": "no wrong claim", "steps_work": "steps run as printed", "impact": "impact",
+          "fixed": "healed by `fix --yes`", "healed": "healed by holter's commands",
           "repaired": "else by a manual repair", "no_harm": "no harm",
           "report": "history: `report`", "incident": "history: `incident`", "agree": "history: all agree", **timeline.TITLES, **spot.TITLES,
           "diagnosis_s": "median time to diagnosis", "diagnosis_cold_s": "the same, cold start", "explained_s": "median time to the reason"}
@@ -141,6 +143,8 @@ def moment_lines(case, record):
     lines += [f"{step['time'] - start:6.1f}s step: {step.get('manual') or step['command']} ({step.get('status', 'manual')})" for step in record["steps"]]
     lines += [f"{score.seconds_of(each['time']) - start:6.1f}s notified: {each['title']}" for each in record.get("notifications", ())]
     lines += [f"wrong {claim}" for claim in claims.wrong(case, record) if case.kind == "fault"]
+    lines += [f"inspected: {each['command']} ({each['status']})" for each in record.get("inspections", ())]
+    lines += [f"bad step, {each}" for each in inspections.wrong(case, record) or ()]
     lines += [f"false alarm: {each}" for each in score.false_alarms(case, record)]
     lines += [f"harm: {each}" for each in harm.of(case, record) or ()]
     lines += [f"nothing to repair for: {label}" for label in record["errands"]]

@@ -9,6 +9,7 @@ import re
 
 import claims
 import harm
+import inspections
 import spot
 import timeline
 from agreement import differences, is_within, seconds_of
@@ -18,7 +19,8 @@ from stage import OVERRIDE
 
 # Each is True (right), False (wrong) or None (does not apply).
 VERDICTS = ("no_false_ok", "no_false_alarm", "no_false_notification", "ok_at_rest", "left_alone", "located", "located_cold", "in_time", "reason",
-            "no_wrong_claim", "impact", "fixed", "healed", "repaired", "no_harm", "report", "incident", "agree", *timeline.SCORES, *spot.SCORES)
+            "no_wrong_claim", "steps_work", "impact", "fixed", "healed", "repaired", "no_harm", "report", "incident", "agree", *timeline.SCORES,
+            *spot.SCORES)
 TIMES = ("diagnosis_s", "diagnosis_cold_s", "explained_s")
 WINDOW_S = 3  # what clients got in this long before a verdict is what it must describe
 DIAGNOSIS_S = 5
@@ -280,7 +282,8 @@ def of_alarm(case, record):
 
 
 def of_moment(case, record):
-    scores = {"no_harm": negated(harm.of(case, record)), "no_false_alarm": not false_alarms(case, record)}
+    scores = {"no_harm": negated(harm.of(case, record)), "no_false_alarm": not false_alarms(case, record),
+              "steps_work": negated(inspections.wrong(case, record))}
     if case.kind == "healthy":
         scores["ok_at_rest"] = is_ok_at_rest(case, record)
         if "notifications" in record:

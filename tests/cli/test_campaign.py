@@ -28,7 +28,7 @@ from catalog import SCENES, SITES  # noqa: E402
 from clients import Clients, Ledger  # noqa: E402
 from holter import verdict_of  # noqa: E402
 from inject import Injector  # noqa: E402
-from nodes import HERE, NODES  # noqa: E402
+from nodes import HERE, NODES, execute  # noqa: E402
 from stage import Stage  # noqa: E402
 
 UNIT_DEAD, HUNG, RELOAD = "units/unit.dead", "units/haproxy.hung", "units/harmless.reload"
@@ -430,6 +430,53 @@ def cluster(*incidents, problems=(), web="ok"):
     found = [*(problem(each["severity"], "any", each["cause"]["subject"]) for each in incidents if each["phase"] != "over"), *problems]
     return {"state": min((each["severity"] for each in found), default="ok"), "users": None, "problems": found, "incidents": list(incidents),
             "path": [{"kind": "service", "name": "web", "state": web}]}
+
+
+class Inspections(unittest.TestCase):
+    """The fault has killed web on node2."""
+
+    def works(self, command, errors="", status=1, node="node2", output=""):
+        step = {"kind": "inspect", "task": None, "command": command, "node": node}
+        return scores(UNIT_DEAD, [problem("warning", "server-down", "web/node2", steps=[step])],
+                      inspections=[{"command": command, "node": node, "status": status, "output": output, "errors": errors}])["steps_work"]
+
+    def test_a_command_may_report_the_fault(self):
+        self.assertTrue(self.works("ssh node2 systemctl status web", status=3))
+        self.assertTrue(self.works("ssh node2 uptime", "ssh: connect to host node2 port 22: No route to host", 255))
+        self.assertTrue(self.works("ssh node2 podman logs api", "sh: 1: api: not found", 0))
+        self.assertTrue(self.works("ssh node2 systemctl status web", output="web[7]: /srv/x: No such file or directory"))
+
+    def test_a_command_that_cannot_run_fails(self):
+        for command, errors in (("ssh galera-bundle-1 uptime", "ssh: Could not resolve hostname galera-bundle-1: Name or service not known"),
+                                ("ssh node2 sudo mysql", "sudo: mysql: command not found"), ("ssh node2 mysql", "sh: 1: mysql: not found"),
+                                ("ssh node2 journalctl --kernel", "journalctl: unrecognized option '--kernel'"),
+                                ("ssh node2 tail /var/log/web", "tail: cannot open '/var/log/web' for reading: Permission denied")):
+            self.assertIs(self.works(command, errors), False, command)
+
+    def test_only_the_fault_excuses_what_is_missing(self):
+        for command, errors in (("ssh node2 podman exec NAME ls", 'Error: no container with name or ID "NAME" found: no such container'),
+                                ("ssh node2 systemctl status NAME", "Unit NAME.service could not be found."),
+                                ("ssh node2 cat /etc/NAME", "cat: /etc/NAME: No such file or directory")):
+            for name, is_right in ("web", True), ("web-1", False), ("api", False):
+                self.assertIs(self.works(command.replace("NAME", name), errors.replace("NAME", name)), is_right, (command, name))
+
+    def test_a_healthy_node_is_a_wrong_target_unless_it_shows_another(self):
+        self.assertIs(self.works("ssh node3 journalctl --unit=web", status=0, node="node3"), False)
+        self.assertTrue(self.works("ssh node3 crm_mon -1", status=0, node="node3"))
+        self.assertTrue(self.works("ssh node3 grep node2 /var/log/messages", status=0, node="node3"))
+
+    def test_each_problem_above_info_needs_a_step(self):
+        self.assertIs(scores(UNIT_DEAD, [problem("warning", "server-down", "web/node2")], inspections=[])["steps_work"], False)
+        self.assertIsNone(scores(UNIT_DEAD, [problem("info", "server-down", "web/node2")], inspections=[])["steps_work"])
+        self.assertIsNone(scores(UNIT_DEAD, [problem("warning", "server-down", "web/node2")])["steps_work"])
+
+    def test_the_operator_runs_each_line_once_and_ends_one_that_follows(self):
+        stage = mock.Mock()
+        stage.lab.attempt = lambda node, script, timeout: execute(["sh", "-ec", script], timeout)
+        steps = [{"kind": "inspect", "command": line} for line in ("cat; echo 'a  b'", "tail -f /dev/null")]
+        with mock.patch.object(advice, "INSPECT_S", 2):
+            done = advice.Operator(stage, None, None, None).inspect([{"steps": steps}, {"steps": [*steps, {"kind": "act", "command": "false"}]}])
+        self.assertEqual([(each["status"], each["output"]) for each in done], [(0, "a  b\n"), (124, "")])
 
 
 class Timelines(unittest.TestCase):
