@@ -498,6 +498,19 @@ static void poller_skip_host(struct poller *poller)
 	poller_begin_full(poller);
 }
 
+/* Whether a section has caught its daemon between two steps that belong together. */
+static bool poller_is_torn(const struct poller *poller, const struct section *section)
+{
+	const struct section *last = poller->section;
+	if (section->kind == SECTION_PACEMAKER)
+		return last != NULL &&
+		       pcmk_has_erased_history(section->data.pacemaker, last->data.pacemaker);
+	/* In a reload, the old HAProxy reports closed frontends while the new one is serving them. */
+	return section->kind == SECTION_HAPROXY &&
+	       haproxy_has_begun_to_stop(section->data.haproxy,
+					 last == NULL ? NULL : last->data.haproxy);
+}
+
 static bool poller_must_repeat(const struct poller *poller, const struct section *section)
 {
 	if (poller->source.kind == SOURCE_FILE || poller->repeats == REPEATS_MAX)
@@ -505,12 +518,7 @@ static bool poller_must_repeat(const struct poller *poller, const struct section
 	/* Its data is old, and the stall would pass for the cost of a poll. */
 	if (!poller->options.once && fetch_is_overdue(poller->fetch))
 		return true;
-	if (section->kind != SECTION_HAPROXY)
-		return false;
-	/* In a reload, the old HAProxy reports closed frontends while the new one is serving them. */
-	const struct haproxy *before =
-		poller->section == NULL ? NULL : poller->section->data.haproxy;
-	return haproxy_has_begun_to_stop(section->data.haproxy, before);
+	return poller_is_torn(poller, section);
 }
 
 /* After a refusal, poller_on_ended() polls again. */
@@ -577,6 +585,10 @@ static bool poller_show_reported(struct poller *poller, struct section *reported
 
 void poller_report(struct poller *poller, struct section *reported)
 {
+	if (reported != NULL && poller_is_torn(poller, reported)) {
+		section_unref(reported);
+		reported = NULL;
+	}
 	bool shown = reported != NULL && poller_show_reported(poller, reported);
 	/* A recording contains only the source's own answers. */
 	poller->timing.confirms = shown && poller->options.tap.document == NULL;

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Which polls count as evidence against HAProxy. */
+/* Which polls count as evidence. */
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
@@ -124,6 +125,39 @@ static void a_poll_of_a_stopping_process_is_repeated(void **state)
 	}
 }
 
+#define NODE(name, running) \
+	"<node name=\"" name "\" online=\"true\" resources_running=\"" running "\"/>"
+#define HISTORY(node) "<node name=\"" node "\"><resource_history id=\"vip\"/></node>"
+#define STATUS(running, histories) \
+	"<pacemaker-result><summary><stack type=\"corosync\"/></summary><nodes>" NODE("n1", \
+										      running) \
+		NODE("n2", "0") "</nodes><resources/><node_history>" histories \
+				"</node_history><status code=\"0\"/></pacemaker-result>"
+
+static int32_t running_after_report(const char *frame)
+{
+	struct section *section =
+		collector_for(SECTION_PACEMAKER)->told(&rig.item.source, frame, strlen(frame));
+	assert_non_null(section);
+	poller_report(rig.poller, section);
+	return poller_section(rig.poller)->data.pacemaker->nodes[0].resources_running;
+}
+
+static void a_status_from_the_middle_of_a_join_is_not_shown(void **state)
+{
+	rig_begin(NULL, NULL);
+	setenv("FIRST_STATUS", STATUS("1", HISTORY("n1") HISTORY("n2")), 1);
+	assert_true(source_parse("exec:printenv FIRST_STATUS", SECTION_PACEMAKER, rig.arena,
+				 &rig.item.source, NULL));
+	start_poll(CLOCK_HOUR_MS, AMPLE_MS);
+	run_until(rig.run, is_answered, NULL);
+	assert_int_equal(running_after_report("status\n" STATUS("0", HISTORY("n2"))), 1);
+	/* A resource that has really stopped leaves its history. */
+	assert_int_equal(running_after_report("status\n" STATUS("0", HISTORY("n1") HISTORY("n2"))),
+			 0);
+	rig_end();
+}
+
 static void stale_data_counts_only_once_a_request_has_waited(void **state)
 {
 	rig_begin(INFO("0") STAT("OPEN"), NULL);
@@ -205,6 +239,7 @@ int main(void)
 {
 	static const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_poll_of_a_stopping_process_is_repeated),
+		cmocka_unit_test(a_status_from_the_middle_of_a_join_is_not_shown),
 		cmocka_unit_test(stale_data_counts_only_once_a_request_has_waited),
 		cmocka_unit_test(a_timeout_counts_only_if_holter_was_running),
 		cmocka_unit_test(a_timeout_does_not_count_while_ssh_is_connecting),
