@@ -201,6 +201,16 @@ static void a_suspended_server_is_down_whatever_its_check_says(void **state)
 		       "systemctl kill --signal=CONT -- app.service");
 	judged_done(&judged);
 
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_haproxy(b, "lb");
+	builder_row(b, HAP_SERVER, "api", "n1", "UP")->texts[HAP_ADDR] = "192.0.2.1:5000";
+	builder_row(b, HAP_SERVER, "api", "n2", "DOWN")->texts[HAP_ADDR] = "192.0.2.2:5000";
+	builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP");
+	judged = judge(builder_snapshot(b), N1, N2 UNIT("app", "5000", "suspended"), "");
+	assert_first(&judged, "process-suspended", "api/n2", SEVERITY_WARNING);
+	assert_int_equal(live_incident_first(judged.problems)->phase, LIVE_CONTAINED);
+	judged_done(&judged);
+
 	judged = judge_api("DOWN", N1,
 			   N2 UNIT("app", "5000", "suspended") UNIT("app", "9100", "suspended"));
 	assert_planned(&judged, "unit-resume", "n2", NULL,

@@ -228,13 +228,19 @@ static bool service_path_mark_errors(struct rule_context *ctx, const struct prob
 	    !(service_path_loses_requests(p) || fails_all || is_outlier))
 		return false;
 	const uint32_t service = path_service(ctx->path, p->about.proxy);
+	if (service != PATH_NONE && p->about.kind == THING_SERVER) {
+		const bool is_in_rotation =
+			service_path_mark_server(ctx->path, service, p->about.name,
+						 is_outlier ? FAULT_SOME_ERRORS : FAULT_ERRORS);
+		/* A broken server costs no request once its health check has taken it out. */
+		if (!is_outlier && (is_in_rotation || p->of_clients))
+			service_path_mark_losing(ctx, p, SEVERITY_WARNING);
+		return is_in_rotation;
+	}
 	if (!is_outlier)
 		service_path_mark_losing(ctx, p, SEVERITY_WARNING);
 	if (service == PATH_NONE)
 		return false;
-	if (p->about.kind == THING_SERVER)
-		return service_path_mark_server(ctx->path, service, p->about.name,
-						is_outlier ? FAULT_SOME_ERRORS : FAULT_ERRORS);
 	struct hop *hop = path_hop(ctx->path, service);
 	if (fails_all || (p->said.all > 0 && p->said.some * 100 >= p->said.all * DOWN_PERCENT))
 		hop->fault = FAULT_ERRORS;
