@@ -52,7 +52,7 @@ enum damage {
 	BACKEND_MISSING,
 	BACKEND_CUT_OFF, /* the HAProxy on one node reaches no server */
 	RESOURCE_DISABLED,
-	SERVER_DOWN,
+	ONE_SERVER_DOWN,
 	UNIT_FAILED, /* and so its server is down */
 	PROBE_FAILED,
 	KEEPALIVED_STOPPED, /* on one node, and in the FAULT state on the others */
@@ -97,7 +97,7 @@ static const struct {
 	[BACKEND_MISSING] = { HOP_BACKEND, PROBLEM_BACKEND_MISSING, false, true, false },
 	[BACKEND_CUT_OFF] = { HOP_BACKEND, PROBLEM_NONE, false, true, false },
 	[RESOURCE_DISABLED] = { HOP_RESOURCE, PROBLEM_TARGET_ROLE_STOPPED, false, false, false },
-	[SERVER_DOWN] = { HOP_SERVER, PROBLEM_NONE, false, false, true },
+	[ONE_SERVER_DOWN] = { HOP_SERVER, PROBLEM_NONE, false, false, true },
 	[UNIT_FAILED] = { HOP_UNIT, PROBLEM_NONE, false, false, true },
 	[PROBE_FAILED] = { HOP_PROBE, PROBLEM_PROBE_FAILED, false, false, false },
 	[KEEPALIVED_STOPPED] = { HOP_VIP, PROBLEM_VIP_UNHELD, true, false, false },
@@ -214,7 +214,7 @@ static void add_backend(struct builder *b, const struct topology *t, size_t n, s
 	for (size_t k = 0; k < t->node_count; k++) {
 		const bool fails =
 			is_down ||
-			(is_its && (is_hit(t, SERVER_DOWN, k) || is_hit(t, UNIT_FAILED, k)));
+			(is_its && (is_hit(t, ONE_SERVER_DOWN, k) || is_hit(t, UNIT_FAILED, k)));
 		struct hap_row *server =
 			builder_row(b, HAP_SERVER, services[s], nodes[k], fails ? "DOWN" : "UP");
 		server->texts[HAP_CHECK_STATUS] = rejects ? "L7STS" : "L4CON";
@@ -645,7 +645,7 @@ static void the_downtime_of_a_service_is_that_of_its_path(void **state)
 		{ HOLDER_LOST, 0, 60000, false },     { VIP_DISABLED, 0, 60000, true },
 		{ HAPROXY_STOPPED, 0, 60000, false }, { HAPROXY_STOPPED, 1, 0, false },
 		{ BACKEND_CUT_OFF, 0, 60000, false }, { BACKEND_CUT_OFF, 1, 0, false },
-		{ FRONTEND_CLOSED, 0, 60000, true },  { SERVER_DOWN, 0, 0, false },
+		{ FRONTEND_CLOSED, 0, 60000, true },  { ONE_SERVER_DOWN, 0, 0, false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct topology t = { .node_count = 3, .service_count = 2, .node = rows[i].node };
