@@ -233,7 +233,7 @@ static bool next_step_run_holter(struct console_actions *act, const struct world
 	char key[KEY_NAME_SIZE];
 	const char *const *words = step->words.items;
 	const size_t count = step->words.count;
-	if (step->action == DO_REVIEW)
+	if (step->action == DO_REVIEW || step->action == DO_DOCTOR)
 		return error_set(err, "holter cannot run this command here; press %s to copy it",
 				 binding_key_label(BINDING_COPY, key));
 	if (!remedy_is_operator_command(step->action))

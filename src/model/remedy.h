@@ -117,6 +117,7 @@ enum remedy_action {
 	DO_JOB_RESUME,
 	DO_JOB_SHOW,
 	DO_REVIEW,
+	DO_DOCTOR,
 	REMEDY_ACTION_COUNT
 };
 
@@ -154,7 +155,8 @@ struct remedy_step {
 	const char *goal_subject;
 	bool reads_requests; /* INSPECT: it shows nothing unless HAProxy logs them */
 	bool overrules; /* ACT: it reverts what an operator has set, perhaps on purpose */
-	const struct cluster_proxy *server; /* of service-restart; NULL: unknown */
+	const struct cluster_proxy *server; /* whose fault it addresses; NULL: none, or unknown */
+	const char *unit; /* that it starts on `node`, or NULL */
 	bool is_stateless; /* of unit-start and unit-resume: the unit is known to hold no data */
 	enum remedy_allow allow; /* ACT */
 	const struct remedy_step

@@ -102,6 +102,8 @@ static const struct action_row {
 	[DO_JOB_RESUME] = { "resume", "resume the job", "job", .risk = STOPS },
 	[DO_JOB_SHOW] = { NULL, "inspect the details", "job", .risk = REMEDY_RISK_NONE },
 	[DO_REVIEW] = { NULL, "inspect the details", "review", .risk = REMEDY_RISK_NONE },
+	[DO_DOCTOR] = { NULL, "test the access to each source", "doctor",
+			.risk = REMEDY_RISK_NONE },
 };
 
 bool remedy_is_operator_command(enum remedy_action action)

@@ -79,6 +79,7 @@ class Invariants(cli_case.Case):
         self.nothing_down_is_hidden(cluster, report, line)
         self.all_say_the_same(cluster, report, line)
         self.an_acknowledgement_covers_what_it_names(cluster, report)
+        self.assertEqual([p["text"] for p in report["problems"] if p["severity"] != "info" and not p["steps"]], [], "without a step")
         self.a_next_step_names_what_exists(cluster, report)
         self.a_next_step_ends_its_problem(cluster, report)
 

@@ -19,6 +19,8 @@ void assert_well_formed(const struct problems *problems)
 	for (size_t i = 0; i < problems->count; i++) {
 		const struct problem *p = &problems->items[i];
 		assert_non_null(p->subject);
+		if (p->severity != SEVERITY_INFO && problem_with_steps(p)->steps.count == 0)
+			fail_msg("%s:%s has no step", p->code, p->subject);
 		assert_true(p->text != NULL && p->text[0] != '\0');
 		assert_true(p->evidence != NULL && p->evidence[0] != '\0');
 		/* The parts are put together when the problem is drawn, long after the judgement. */

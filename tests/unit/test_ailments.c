@@ -435,7 +435,7 @@ static void a_report_from_before_a_switchover_is_waited_out(void **state)
 static void no_command_makes_a_second_server_writable(void **state)
 {
 	static const char *const rows[][2] = {
-		{ MYSQL("replica") READ_ONLY, "run-command; repair-database" },
+		{ MYSQL("replica") READ_ONLY, "run-command" },
 		{ MYSQL("primary"), "inspect; repair-database" },
 		{ MYSQL("unknown"), "repair-database" },
 		{ NULL, "repair-database" },

@@ -20,6 +20,7 @@
 #include "engine/engine.h"
 #include "report/problems/problem_card.h"
 #include "support/io_run.h"
+#include "support/plane.h"
 #include "support/stage.h"
 #include "support/test.h"
 
@@ -127,6 +128,7 @@ static const char *describe_roots(const struct world_cluster *wc, struct arena *
 static void look(struct watcher *watcher)
 {
 	const struct world_cluster wc = engine_world(watcher->engine);
+	assert_well_formed(wc.problems);
 	note(watcher, "DEMO", text_or(watcher->stage->said.data, ""));
 	bytes_reset(&watcher->stage->said);
 	for (size_t i = events_count(wc.events); i-- > 0;) {

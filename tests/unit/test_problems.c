@@ -153,7 +153,8 @@ static void a_daemon_that_hangs_is_looked_at(void **state)
 	struct judged judged = judged_build(b);
 	assert_string_equal(problem_command(judged_find(&judged, "source-failed", "pacemaker")),
 			    "systemctl status pacemaker");
-	assert_null(problem_command(judged_find(&judged, "source-failed", "corosync")));
+	assert_string_equal(problem_command(judged_find(&judged, "source-failed", "corosync")),
+			    "holter doctor");
 	judged_done(&judged);
 }
 

@@ -99,7 +99,7 @@ static void a_changed_limit_is_reloaded_by_each_haproxy_that_responds(void **sta
 	struct problem full = about(PROBLEM_FRONTEND_FULL, THING_FRONTEND, "shop");
 	assert_rows(full, rows, ARRAY_SIZE(rows));
 	full.over = true;
-	assert_rows(full, &(struct row){ HEALTHY("lb1"), "!" }, 1);
+	assert_rows(full, &(struct row){ HEALTHY("lb1"), "wait; !fix-file; !haproxy-reload" }, 1);
 }
 
 static void only_the_haproxy_with_a_closed_frontend_is_reloaded(void **state)
@@ -316,8 +316,8 @@ static void a_host_is_powered_on_only_if_nothing_of_it_responds(void **state)
 		const char *expected;
 	} rows[] = {
 		{ FAILURE_LATE, false, "power-on lb1; repair-link lb1" },
-		{ FAILURE_LATE, true, "!" },
-		{ FAILURE_DENIED, false, "!" },
+		{ FAILURE_LATE, true, "inspect; !power-on; !repair-link" },
+		{ FAILURE_DENIED, false, "inspect; !power-on; !repair-link" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct builder *b = builder_new();
@@ -465,7 +465,10 @@ static void a_vrrp_fault_is_repaired_only_on_its_own_host(void **state)
 {
 	struct problem fault = about(PROBLEM_VRRP_FAULT, THING_VIP, VIP);
 	fault.node = "lb2";
-	assert_rows(fault, &(struct row){ HEALTHY("lb1") LOWER FAULT("interface"), "!" }, 1);
+	assert_rows(fault,
+		    &(struct row){ HEALTHY("lb1") LOWER FAULT("interface"),
+				   "other; !repair-link; !keepalived" },
+		    1);
 }
 
 static void a_limit_from_the_socket_is_reloaded_away_but_not_unattended(void **state)

@@ -282,9 +282,33 @@ static void a_step_is_not_repeated_however_it_is_spelled(void **state)
 	arena_free(arena);
 }
 
+static void every_problem_above_a_notice_has_a_step(void **state)
+{
+	struct cluster *cluster = recorded_cluster(builder_snapshot(plane_new().b));
+	for (enum problem_code id = PROBLEM_NONE + 1; id < PROBLEM_CODE_COUNT; id++) {
+		for (enum thing_kind kind = THING_CLUSTER; kind <= THING_VIP; kind++) {
+			const struct problem problem = { .id = id,
+							 .severity = SEVERITY_WARNING,
+							 .about = { kind, "web", "node1", "web" } };
+			/* Every step begins with the empty text. */
+			assert_remedy(cluster, problem, "");
+		}
+	}
+	cluster_free(cluster);
+}
+
+static void an_effect_without_a_step_has_those_of_its_cause(void **state)
+{
+	struct cluster *cluster = recorded_cluster(builder_snapshot(plane_new().b));
+	assert_remedy_below(cluster, advising(CLEANUP, NULL), advising(NULL, NULL), "cleanup vip");
+	cluster_free(cluster);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(every_problem_above_a_notice_has_a_step),
+		cmocka_unit_test(an_effect_without_a_step_has_those_of_its_cause),
 		cmocka_unit_test(an_action_has_its_base_risk_and_its_node),
 		cmocka_unit_test(the_text_of_an_action_has_its_names),
 		cmocka_unit_test(

@@ -196,7 +196,8 @@ static void a_link_is_checked_only_if_nothing_else_explains_it(void **state)
 				      .about = { THING_LINK, "node3/link1", .node = "node3" } };
 	assert_remedy(cluster, link, "repair-link node3/link1 on node3; unblock-traffic");
 	assert_remedy(cluster, about_node3(PROBLEM_LINK_ALL_DOWN), "wait; repair-link");
-	assert_remedy_below(cluster, about_node3(PROBLEM_NODE_OFFLINE), link, "!");
+	assert_remedy_below(cluster, about_node3(PROBLEM_NODE_OFFLINE), link,
+			    "pacemaker-start node3; !repair-link node3/link1; !unblock-traffic");
 	cluster_free(cluster);
 }
 

@@ -293,6 +293,14 @@ static void running_units_that_all_fail_the_same_check_point_to_haproxy_cfg(void
 	arena_free(arena);
 }
 
+/* Both servers pass their checks. */
+static struct builder *site_with_errors(int64_t errors_of_oak)
+{
+	struct site site = site_new("UP", "L7OK", "UP");
+	site.oak->numbers[HAP_HRSP_5XX] = errors_of_oak;
+	return site.b;
+}
+
 static void working_servers_are_restarted_last_and_never_unattended(void **state)
 {
 	static const struct {
@@ -311,8 +319,75 @@ static void working_servers_are_restarted_last_and_never_unattended(void **state
 		{ PROBLEM_BACKEND_WAS_DOWN, "wait; !service-restart" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
-		assert_site(site_new("UP", "L7OK", "UP").b, RUNS, about_web(rows[i].id),
+		assert_site(site_with_errors(9), RUNS, about_web(rows[i].id), rows[i].expected);
+}
+
+static void a_server_without_errors_of_its_own_is_not_restarted(void **state)
+{
+	assert_site(site_with_errors(0), RUNS, about_web(PROBLEM_APPLICATION_ERRORS),
+		    "inspect on oak; !service-restart");
+	struct problem probe = about_web(PROBLEM_PROBE_FAILED);
+	probe.reason = &(struct reason){ .kind = REASON_UNKNOWN };
+	assert_site(site_with_errors(0), RUNS "said ERROR it broke\n", probe, "!service-restart");
+	assert_site(site_with_errors(9), RUNS "said ERROR it broke\n", probe, "service-restart");
+}
+
+static void a_failed_probe_restarts_only_servers_that_are_failing_now(void **state)
+{
+	struct snapshot *snapshot = builder_snapshot(site_with_errors(9));
+	remedies_add_units(snapshot, "oak", RUNS);
+	remedies_add_network(snapshot, NETWORK_PROBES, "probe\thttp://web/\tweb\t0\tHTTP 500\n");
+	struct cluster *cluster = recorded_cluster(snapshot);
+	const struct problem probe = about_web(PROBLEM_PROBE_FAILED);
+	struct problem errors = about_web(PROBLEM_APPLICATION_ERRORS);
+	assert_remedy(cluster, probe, "inspect on oak; !service-restart");
+	assert_remedy_below(cluster, errors, probe, "service-restart web/oak");
+	errors.over = true;
+	assert_remedy_below(cluster, errors, probe, "!service-restart");
+	cluster_free(cluster);
+}
+
+static void a_running_unit_that_cannot_reach_another_is_not_restarted(void **state)
+{
+	static const struct {
+		const char *units, *expected;
+	} rows[] = {
+		{ RUNS "said ERROR no connection to the database\n",
+		  "unblock-traffic web on oak; !service-restart; !fix-file" },
+		{ RUNS "said ERROR AMQP server on elm:5672 is unreachable\n", "!service-restart" },
+		{ RUNS "said ERROR connection pool is corrupt\n", "service-restart" },
+		{ FAILED "said ERROR no connection to the database\n", "service-restart" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		assert_site(site_new("DOWN", "L7STS", "UP").b, rows[i].units,
+			    about_oak(PROBLEM_SERVER_DOWN), rows[i].expected);
+		assert_site(site_with_errors(9), rows[i].units, about_oak(PROBLEM_SERVER_OUTLIER),
 			    rows[i].expected);
+	}
+}
+
+static void no_firewall_is_suspected_beside_another_reason(void **state)
+{
+	struct problem refused = about_web(PROBLEM_SERVERS_REFUSE);
+	refused.reason = &(struct reason){ .kind = REASON_BACKLOG, .name = "web" };
+	assert_site(site_with_errors(0), RUNS, refused, "!unblock-traffic");
+	refused.reason = &(struct reason){ .kind = REASON_FILTERED, .name = "web" };
+	assert_site(site_with_errors(0), RUNS, refused, "unblock-traffic");
+}
+
+static void a_unit_that_systemd_cannot_start_is_not_started(void **state)
+{
+	struct snapshot *snapshot = builder_snapshot(site_new("DOWN", "L4CON", "UP").b);
+	remedies_add_units(snapshot, "oak", STOPPED);
+	remedies_add_network(snapshot, "network:oak",
+			     "host\toak\tunknown\tunknown\t\t\ndaemon\tweb\tstopped\n"
+			     "unit\tweb.service\tnone\nsetup\tremoved\n");
+	struct cluster *cluster = recorded_cluster(snapshot);
+	assert_remedy(cluster, about_oak(PROBLEM_SERVER_DOWN),
+		      "fix-file web.service on oak; !service-restart");
+	cluster_free(cluster);
+	assert_site(site_new("DOWN", "L4CON", "UP").b, UNIT("80", "noted", "web@", "inactive dead"),
+		    about_oak(PROBLEM_SERVER_DOWN), "fix-file web@.service; !service-restart");
 }
 
 static void a_problem_that_is_over_or_minor_restarts_nothing(void **state)
@@ -321,7 +396,7 @@ static void a_problem_that_is_over_or_minor_restarts_nothing(void **state)
 	struct problem minor = over;
 	over.over = true;
 	minor.severity = SEVERITY_INFO;
-	assert_site(site_new("DOWN", "L4CON", "UP").b, FAILED, over, "!");
+	assert_site(site_new("DOWN", "L4CON", "UP").b, FAILED, over, "wait; !service-restart");
 	assert_site(site_new("DOWN", "L4CON", "UP").b, FAILED, minor, "!");
 }
 
@@ -506,7 +581,7 @@ static void a_resource_whose_probe_fails_is_restarted_unless_it_is_unmanaged(voi
 /* The site has a database too, which is up or down. */
 static struct cluster *with_database(const char *status, const char *probes)
 {
-	struct builder *b = site_new("UP", "L7OK", "UP").b;
+	struct builder *b = site_with_errors(9);
 	builder_row(b, HAP_SERVER, "mysql", "elm", status);
 	builder_row(b, HAP_BACKEND, "mysql", "BACKEND", status);
 	struct snapshot *snapshot = builder_snapshot(b);
@@ -746,6 +821,11 @@ static void a_listening_unit_is_restarted_only_if_its_response_is_at_fault(void 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_server_without_errors_of_its_own_is_not_restarted),
+		cmocka_unit_test(a_failed_probe_restarts_only_servers_that_are_failing_now),
+		cmocka_unit_test(a_running_unit_that_cannot_reach_another_is_not_restarted),
+		cmocka_unit_test(no_firewall_is_suspected_beside_another_reason),
+		cmocka_unit_test(a_unit_that_systemd_cannot_start_is_not_started),
 		cmocka_unit_test(a_logged_error_restarts_no_working_client_of_a_database),
 		cmocka_unit_test(an_outage_keeps_its_reason_while_a_server_is_still_down),
 		cmocka_unit_test(curl_is_not_advised_for_the_port_of_a_database),

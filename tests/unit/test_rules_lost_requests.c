@@ -353,7 +353,7 @@ static void a_limit_that_delays_clients_explains_a_failed_probe(void **state)
 	assert_mentions(
 		assert_judged(&s.judged, PROBLEM_RATE_LIMITED, SEVERITY_CRITICAL, "only 5 new")
 			->evidence,
-		"rate=5");
+		"has a rate of 5");
 	assert_cause(&s.judged, judged_find(&s.judged, "probe-failed", "shop"), "rate-limited",
 		     "shop");
 	shop_close(&s);

@@ -854,7 +854,8 @@ static void failures_without_a_resource_or_node_are_told(void **state)
 	assert_non_null(strstr(lost->text, "an operation failed on node2 (monitor: "));
 	assert_non_null(
 		strstr(lost->text, "; this version of Pacemaker does not report the resource"));
-	assert_null(problem_command(judged_find(&judged, "failed-action", "vip@?")));
+	assert_string_equal(problem_command(judged_find(&judged, "failed-action", "vip@?")),
+			    "crm_resource --why -r vip");
 	judged_done(&judged);
 }
 

@@ -24,11 +24,11 @@ static void a_failed_source_has_the_advice_for_its_kind_of_failure(void **state)
 		enum fetch_failure failure;
 		const char *text, *command;
 	} rows[] = {
-		{ PACEMAKER, FAILURE_DENIED, "haclient or the sudo role", NULL },
-		{ PACEMAKER, FAILURE_SUDO_DENIED, "sudo denied", NULL },
-		{ COROSYNC, FAILURE_DENIED, "haclient and install", NULL },
-		{ HAPROXY, FAILURE_DENIED, "owns the HAProxy socket", NULL },
-		{ COROSYNC, FAILURE_MAYBE_DENIED, "reason unknown", NULL },
+		{ PACEMAKER, FAILURE_DENIED, "haclient or the sudo role", "holter doctor" },
+		{ PACEMAKER, FAILURE_SUDO_DENIED, "sudo denied", "holter doctor" },
+		{ COROSYNC, FAILURE_DENIED, "haclient and install", "holter doctor" },
+		{ HAPROXY, FAILURE_DENIED, "owns the HAProxy socket", "holter doctor" },
+		{ COROSYNC, FAILURE_MAYBE_DENIED, "reason unknown", "holter doctor" },
 		{ PACEMAKER, FAILURE_LATE, "older data", "systemctl status pacemaker" },
 		{ COROSYNC, FAILURE_LATE, "older data", "systemctl status corosync" },
 	};

@@ -572,9 +572,7 @@ static void a_line_for_several_services_says_what_users_lose(void **state)
 	assert_false(shown_has(*state, 2, "in node1's HAProxy"));
 	assert_true(
 		shown_has(*state, LINE_ANY, "impact   these services are probably unavailable"));
-	assert_true(shown_has(
-		*state, LINE_ANY,
-		"this shows what is listening for server web/node1; Pacemaker reports no failure"));
+	assert_false(shown_has(*state, LINE_ANY, "firewall"));
 	assert_true(shown_has(*state, LINE_ANY, "next     ssh node1 ss -ltnp sport = :8080"));
 }
 

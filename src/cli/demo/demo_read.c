@@ -26,8 +26,7 @@
 static void demo_service_append_log(const struct demo *demo, const char *name, bool failed,
 				    struct bytes *out)
 {
-	static const char why[] =
-		"[-] Unhandled error: OperationalError: no connection to the database";
+	static const char why[] = "[-] Unhandled error: RuntimeError: can't start new thread";
 	for (int64_t age_s = 60; age_s >= 0; age_s -= 5) {
 		char when[32];
 		clock_local(demo->now_ms - age_s * 1000, CLOCK_STAMP, when, sizeof(when));

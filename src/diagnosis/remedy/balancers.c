@@ -245,6 +245,8 @@ static void balancers_put_member_repair(struct remedy_finder *f, const struct ne
 	if (keepalived == PROCESS_STOPPED || keepalived == PROCESS_SUSPENDED ||
 	    faulty->lacks_interface) {
 		struct remedy_step *step = remedy_do(f, DO_KEEPALIVED_RESTART, host->name);
+		const struct network_daemon *daemon = network_find_keepalived(host);
+		step->unit = daemon == NULL ? NULL : daemon->unit;
 		if (balancers_serves(m) || balancers_would_preempt(f->cluster, host))
 			step->risk = REMEDY_RISK_STOPS;
 	} else if (m->vrrp->state == VRRP_FAULT && faulty->trouble == VRRP_INTERFACE_DOWN) {

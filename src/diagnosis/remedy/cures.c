@@ -350,9 +350,13 @@ void cures_add(const struct ailment *a, struct remedy *steps, struct arena *aren
 	if (role_text != NULL)
 		remedy_add(steps, arena, cures_ask(a, role_text, arena));
 	for (const struct cure *cure = cures; cure < cures + ARRAY_SIZE(cures); cure++) {
-		if (cures_fits(a, cure))
-			remedy_add(steps, arena,
-				   cure->form == CURE_ASK ? cures_ask(a, cure->text, arena)
-							  : cures_command(a, cure, arena));
+		if (!cures_fits(a, cure))
+			continue;
+		remedy_add(steps, arena,
+			   cure->form == CURE_ASK ? cures_ask(a, cure->text, arena)
+						  : cures_command(a, cure, arena));
+		/* The remaining rows are for a setting that is unknown. */
+		if (cure->form == CURE_OPEN)
+			return;
 	}
 }

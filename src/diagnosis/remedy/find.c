@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/remedy/allow.h"
+#include "diagnosis/remedy/evidence.h"
 #include "diagnosis/remedy/finder.h"
 #include "diagnosis/remedy/inspection.h"
 #include "model/inventory/former_primary.h"
@@ -112,9 +113,7 @@ static void find_init(struct remedy_finder *f, struct problem *problems, size_t 
 						&f->cut_off_cap, sizeof(*f->cut_off));
 			f->cut_off[f->cut_off_count++] = p;
 		}
-		if (p->about.kind != THING_SERVER || p->over ||
-		    (p->id != PROBLEM_SERVER_FAILS_REQUESTS && p->id != PROBLEM_SERVER_OUTLIER &&
-		     p->id != PROBLEM_SERVER_FLAPPING))
+		if (!evidence_is_of_servers(p))
 			continue;
 		f->suspects = arena_grow(scratch, f->suspects, f->suspect_count, &f->suspect_cap,
 					 sizeof(*f->suspects));
@@ -212,6 +211,8 @@ static void find_guard_start(struct remedy_finder *f, struct remedy_step *step)
 	const struct cluster *c = f->cluster;
 	const char *name;
 	const char *node;
+	if (step->kind != REMEDY_ACT)
+		return;
 	if (step->server != NULL && former_primary_is_server(c, step->server)) {
 		name = step->server->row->proxy;
 		node = c->nodes[step->server->node].name;
@@ -318,6 +319,12 @@ static bool find_is_dependent(const struct remedy_finder *f, const struct proble
 	       path_failed_need(f->path, service) != PATH_NONE;
 }
 
+static void find_copy_steps(struct remedy_finder *f, const struct problem *from)
+{
+	for (size_t i = 0; i < from->steps.count; i++)
+		remedy_put(f, from->steps.items[i]);
+}
+
 static void find_complete(struct remedy_finder *f, size_t problem, const struct problem *root)
 {
 	struct problem *p = f->problem = &f->problems[problem];
@@ -328,13 +335,19 @@ static void find_complete(struct remedy_finder *f, size_t problem, const struct 
 	const bool is_symptom = p != root && (root->id == PROBLEM_DATABASE_IMPAIRED ||
 					      root->id == PROBLEM_DAEMON_CANNOT_WRITE);
 	if ((is_symptom || find_is_dependent(f, p)) && root->steps.count > 0) {
-		for (size_t i = 0; i < root->steps.count; i++)
-			remedy_put(f, root->steps.items[i]);
+		find_copy_steps(f, root);
 	} else {
 		f->advice = find_list_advice(&p->advice, f->scratch);
 		find_remedy(f);
+		evidence_check_steps(f);
 	}
 	inspection_drop_useless(f->cluster, p);
+	if (p->steps.count == 0 && p->severity != SEVERITY_INFO) {
+		if (p != root && root->steps.count > 0)
+			find_copy_steps(f, root);
+		else
+			remedy_put_fallback(f);
+	}
 	for (size_t i = 0; i < p->steps.count; i++)
 		find_guard_start(f, &p->steps.items[i]);
 	find_drop_repeated(&p->steps);
@@ -359,20 +372,19 @@ static void find_adopt_steps(struct remedy_finder *f, size_t root)
 		     f->problems[i].severity > f->problems[effect].severity))
 			effect = i;
 	}
-	if (effect != PROBLEM_NO_CAUSE)
-		find_complete(f, effect, p);
 	f->problem = p;
 	if (p->steps.count == 0)
 		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for its resources to start");
 	if (effect == PROBLEM_NO_CAUSE)
 		return;
+	find_complete(f, effect, p);
+	f->problem = p;
 	const struct problem *worst = &f->problems[effect];
 	/* The scheduler's scores say nothing about a resource whose turn has not come. */
 	if (worst->about.kind == THING_RESOURCE && worst->steps.count == 1 &&
 	    worst->steps.items[0].kind != REMEDY_ACT)
 		return;
-	for (size_t i = 0; i < worst->steps.count; i++)
-		remedy_put(f, worst->steps.items[i]);
+	find_copy_steps(f, worst);
 }
 
 static void find_with_root(struct remedy_finder *f, size_t problem)
@@ -396,4 +408,13 @@ void remedy_find_steps(struct remedy_finder *f, size_t problem)
 		find_with_root(f, problem);
 	else if (!f->is_found[problem])
 		p->on_demand = &f->on_demand;
+}
+
+void remedy_find_fallback(struct remedy_finder *f, struct problem *problem)
+{
+	if (problem->severity == SEVERITY_INFO)
+		return;
+	f->problem = problem;
+	remedy_put_fallback(f);
+	find_render(f, problem);
 }

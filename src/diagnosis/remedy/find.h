@@ -23,5 +23,8 @@ struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
 #define REMEDY_AT_ONCE 16
 void remedy_find_steps(struct remedy_finder *finder, size_t problem);
 
+/* Gives a problem that the rules have not found here, such as a recorder's, a step that changes nothing. */
+void remedy_find_fallback(struct remedy_finder *finder, struct problem *problem);
+
 /* The problems have moved to their final array, which lives as long as the arena and the path. */
 void remedy_find_end(struct remedy_finder *finder, struct problem *problems, size_t count);

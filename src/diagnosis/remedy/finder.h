@@ -31,7 +31,7 @@ struct remedy_finder {
 	int64_t now_ms;
 	struct problem *problems;
 	bool *is_found; /* per problem */
-	const struct problem **suspects; /* the problems of such servers */
+	const struct problem **suspects; /* see evidence_is_of_servers() */
 	size_t suspect_count;
 	size_t suspect_cap;
 	const struct problem **cut_off; /* those of HAProxys that cannot reach servers */
@@ -83,6 +83,9 @@ bool remedy_advises_change(const struct remedy_finder *f);
 
 /* TRI_TRUE if any source hears a host (model/network/liveness.h), else TRI_FALSE if ssh to it fails. */
 int8_t remedy_host_responds(const struct cluster *cluster, const char *name);
+
+/* fallback.c: adds at least one step. */
+void remedy_put_fallback(struct remedy_finder *f);
 
 /* reasons.c */
 

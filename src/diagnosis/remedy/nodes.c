@@ -27,8 +27,6 @@ static const struct cluster_node *nodes_find_member(const struct remedy_finder *
 /* From outside, a host that is off looks like one without a network. */
 static void nodes_put_power_on(struct remedy_finder *f, const char *node)
 {
-	if (liveness_is_heard(f->cluster, node))
-		return;
 	const char *text = remedy_text(
 		f, "if its console shows it off or hung, power on %s or reset it", node);
 	remedy_set_goal(remedy_ask(f, MANUAL_POWER_ON, node, node, text), GOAL_NODE_UP, node);

@@ -25,6 +25,7 @@ static void roles_put_manager_starts(struct remedy_finder *f, const struct clust
 		struct remedy_step *step = remedy_do(f, DO_UNIT_START, host, unit->name);
 		step->text = remedy_text(f, "start %s on %s", name, host);
 		step->node = host;
+		step->unit = unit->name;
 		step->risk = REMEDY_RISK_STOPS;
 		step->overrules = unit->state == LISTENER_STOPPED;
 	}

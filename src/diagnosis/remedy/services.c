@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/needs.h"
+#include "diagnosis/remedy/evidence.h"
 #include "diagnosis/remedy/finder.h"
 #include "model/advice.h"
 #include "model/haproxy.h"
@@ -121,6 +122,7 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 			    text_or(service_name(unit, f->scratch), server->name), server->node);
 	step->node = server->node;
 	step->server = server->proxy;
+	step->unit = unit->unit;
 	step->overrules = services_is_drained(server->proxy) ||
 			  services_is_node_in_maintenance(f->cluster, server->proxy->node);
 	if (hap_gets_clients(server->proxy->row))
@@ -326,6 +328,7 @@ static void services_put_checker_start(struct remedy_finder *f, const struct rea
 					      : remedy_put(f, *manual);
 	step->text = remedy_text(f, "start %s on %s", reason->name, reason->node);
 	step->node = reason->node;
+	step->unit = unit;
 	step->overrules = reason->kind == REASON_STOPPED;
 	/* Patroni responds to the check, and also runs the database. */
 	if (profile_has(service_profile(reason->unit), PROFILE_DATA))
@@ -344,6 +347,12 @@ static bool services_put_manual_fix(struct remedy_finder *f, const struct faulty
 	if (reason.kind == REASON_LOGIN && triage_check_login_fix(row) != NULL) {
 		remedy_ask(f, MANUAL_REPAIR_DATABASE, row->proxy, NULL,
 			   triage_check_login_fix(row));
+		return true;
+	}
+	if (evidence_points_to_peer(&reason)) {
+		remedy_repair(f, MANUAL_UNBLOCK, reason.name, reason.node,
+			      "check that %s on %s can reach the service named in its error",
+			      reason.name, reason.node);
 		return true;
 	}
 	if (services_is_mismatched(server))
@@ -407,6 +416,17 @@ static void services_put_repair(struct remedy_finder *f, const struct faulty_ser
 		services_put_database_repair(f, server->proxy->row->proxy, server->node);
 }
 
+/* Marks the steps from `first` on as following from the facts about one server. */
+static void services_attribute_steps(struct remedy_finder *f, size_t first,
+				     const struct cluster_proxy *server)
+{
+	struct remedy *steps = &f->problem->steps;
+	for (size_t i = first; i < steps->count; i++) {
+		if (steps->items[i].kind == REMEDY_MANUAL)
+			steps->items[i].server = server;
+	}
+}
+
 /* Restarts come first, so that none waits for an operator's work on another server. */
 static void services_put_repairs(struct remedy_finder *f, const struct faulty_servers *faulty)
 {
@@ -435,25 +455,11 @@ static void services_put_repairs(struct remedy_finder *f, const struct faulty_se
 				faulty->items[0].proxy->row->proxy));
 		return;
 	}
-	for (size_t i = 0; i < faulty->count; i++)
+	for (size_t i = 0; i < faulty->count; i++) {
+		const size_t first = f->problem->steps.count;
 		services_put_repair(f, &faulty->items[i]);
-}
-
-static enum remedy_suspicion services_suspicion(const struct remedy_finder *f,
-						const struct hap_row *row)
-{
-	for (size_t i = 0; i < f->suspect_count; i++) {
-		if (hap_is_called(row, f->suspects[i]->about.name))
-			return f->suspects[i]->id != PROBLEM_SERVER_FAILS_REQUESTS
-				       ? SUSPICION_OUTLIER
-				       : SUSPICION_FAILING;
+		services_attribute_steps(f, first, faulty->items[i].proxy);
 	}
-	for (size_t i = 0; i < f->problem->also.count; i++) {
-		const struct thing *thing = &f->problem->also.items[i];
-		if (thing->kind == THING_SERVER && hap_is_called(row, thing->name))
-			return SUSPICION_FAILING;
-	}
-	return SUSPICION_NONE;
 }
 
 /* The backend through which the clients of a service come, or PATH_NONE. */
@@ -501,7 +507,7 @@ static void services_survey_server(struct remedy_finder *f, uint32_t index,
 	}
 	if (!hap_gets_clients(proxy->row))
 		return;
-	const enum remedy_suspicion suspicion = services_suspicion(f, proxy->row);
+	const enum remedy_suspicion suspicion = evidence_suspicion(f, proxy->row);
 	if (suspicion == SUSPICION_FAILING || hop->fault == FAULT_ERRORS)
 		services_add_faulty(f, &s->faulty, proxy, false);
 	else if (suspicion != SUSPICION_NONE)
@@ -562,8 +568,7 @@ static void services_put_search(struct remedy_finder *f, const char *database,
 	const char *config = remedy_text(
 		f, "check the bind lines, rules and timeouts of %s in haproxy.cfg", name);
 	if (p->id == PROBLEM_PROBE_FAILED && !services_is_probe_accepted(f)) {
-		if (reason != REASON_NO_LISTENER)
-			services_put_entry_checks(f, name);
+		services_put_entry_checks(f, name);
 		if (reason != REASON_FILTERED)
 			remedy_put_config_fix(f, NULL, config);
 		return;
@@ -582,8 +587,7 @@ static void services_put_search(struct remedy_finder *f, const char *database,
 	if (services_find_failed_probe(f) == NULL)
 		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait to see whether it continues");
 	/* Servers that pass their checks are restarted only if nothing else can be at fault. */
-	const bool are_suspect = !is_of_network && database == NULL && p->change == NULL &&
-				 p->id != PROBLEM_BACKEND_WAS_DOWN;
+	const bool are_suspect = database == NULL && p->change == NULL;
 	for (size_t i = 0; are_suspect && i < working->count; i++) {
 		if (services_can_restart(&working->items[i]))
 			services_put_restart(f, &working->items[i]);
@@ -736,7 +740,8 @@ void remedy_for_service(struct remedy_finder *f)
 	/* A stopgap, such as a drain, comes last, unless it is all that holter can do. */
 	const bool has_stopgap =
 		remedy_advises_change(f) && f->advice.items[0].goal != GOAL_SERVER_UP;
-	const bool can_restart = services_can_restart(&survey.faulty.items[0]);
+	const bool can_restart = services_can_restart(&survey.faulty.items[0]) &&
+				 !evidence_points_to_peer(&survey.faulty.items[0].reason);
 	if (has_stopgap && !can_restart)
 		remedy_put(f, f->advice.items[0]);
 	services_put_repairs(f, &survey.faulty);

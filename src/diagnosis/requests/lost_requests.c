@@ -28,8 +28,7 @@ static const struct served_way ways[] = {
 		.fate = SERVED_REFUSED,
 		.can_be_late = true,
 		.why = "they timed out in the queue",
-		.step = "raise the servers' maxconn if they have capacity, or find out why they "
-			"are slow",
+		.step = REQUESTS_ASK_QUEUE,
 	},
 	{
 		.code = PROBLEM_QUEUE_FULL,
@@ -112,7 +111,6 @@ static const struct served_way ways[] = {
 		.of = SERVED_HANGING,
 		.fate = SERVED_WAITING,
 		.why = "the servers accept them but have stopped responding",
-		.step = "check the load on the servers and their database",
 	},
 	{
 		.code = PROBLEM_HAPROXY_ERRORS,
@@ -226,7 +224,6 @@ static const struct served_way ways[] = {
 		.percent = 10,
 		.times = 5,
 		.why = "clients gave up before the response arrived",
-		.step = "check the load on the servers and their database",
 	},
 	{
 		.code = PROBLEM_CONNECTIONS_RETRIED,
@@ -237,8 +234,6 @@ static const struct served_way ways[] = {
 		.least = 20,
 		.percent = 5,
 		.why = "a server refuses or ignores the first attempt, which adds latency",
-		.step = "run ss -ltn on the servers: the backlog is full if Recv-Q has reached "
-			"Send-Q",
 	},
 	{
 		.code = PROBLEM_RATE_LIMITED,
@@ -256,8 +251,7 @@ static const struct served_way ways[] = {
 		.most = 1000,
 		.around = { "clients are waiting ", " in the queue" },
 		.why = "the servers have reached maxconn",
-		.step = "raise the servers' maxconn if they have capacity, or find out why they "
-			"are slow",
+		.step = REQUESTS_ASK_QUEUE,
 	},
 	{
 		.code = PROBLEM_CONNECTIONS_SLOW,
@@ -266,8 +260,6 @@ static const struct served_way ways[] = {
 		.most = 1000,
 		.around = { "connecting to a server takes ", "" },
 		.why = "packet loss, or a server's backlog is full",
-		.step = "run ss -ltn on the servers: the backlog is full if Recv-Q has reached "
-			"Send-Q",
 	},
 	{
 		.code = PROBLEM_ANSWERS_SLOW,
@@ -277,7 +269,6 @@ static const struct served_way ways[] = {
 		.usual = SERVED_USUAL_MS,
 		.around = { "responses are taking ", "" },
 		.why = "the servers are slow",
-		.step = "check the load on the servers and their database",
 	},
 };
 

@@ -17,6 +17,9 @@
 
 struct episode;
 
+#define REQUESTS_ASK_QUEUE \
+	"raise the servers' maxconn if they have capacity, or find out why they are slow"
+
 /* The longest list of counters. SERVED_REQUESTS ends a shorter one. */
 #define SERVED_TERMS 4
 
@@ -69,7 +72,7 @@ struct served_way {
 	enum requests_count usual; /* a level below twice this is no problem; 0: any is */
 	const char *around[2]; /* the text before and after the number */
 	const char *why; /* why clients get no answer */
-	const char *step; /* what a person can do, if the log does not show it */
+	const char *step; /* what follows from these counters alone, or NULL */
 };
 
 const struct served_way *requests_way_find(enum problem_code code); /* or NULL */

@@ -122,33 +122,18 @@ static bool backends_all_refuse(const struct checks *reason)
 	return backends_checks_agree(reason) && reason->refused;
 }
 
-/* Servers that refuse connections while all resources run look like a contradiction. "": they do not, or the reason is known. */
-static const char *backends_refusal_hint(const struct rule_context *ctx, const struct problem *p,
-					 const struct checks *reason)
+/* To repeat a check that was refused shows nothing new, but its node can say what listens there. */
+static const struct remedy_step *backends_check_step(struct rule_context *ctx,
+						     const struct checks *reason)
 {
-	if (!backends_all_refuse(reason) || p->said.why != NULL || !ctx->pacemaker_now ||
-	    ctx->pacemaker == NULL || ctx->resources.abnormal_count > 0 ||
-	    ctx->pacemaker->failure_count > 0 ||
-	    ctx->cluster->counts.nodes.online != ctx->cluster->counts.nodes.total)
-		return "";
-	return "; Pacemaker reports no failure, so check the application and the firewall";
-}
-
-/* Says which server the command is about. To repeat a check that was refused shows nothing new; its node can say what listens there. */
-static void backends_offer_check(struct rule_context *ctx, struct problem *p,
-				 const struct checks *reason)
-{
+	if (reason->row == CLUSTER_NONE)
+		return NULL;
 	const struct cluster_proxy *server = &ctx->cluster->proxies[reason->row];
-	const char *port = server_facts_check_port(ctx, server);
-	const char *does = "this tests server ";
-	if (backends_all_refuse(reason) && server->node != CLUSTER_NONE && port != NULL) {
-		p->advice.first = rules_look_on(ctx, ctx->cluster->nodes[server->node].name, "ss",
-						"-ltnp", "sport", "=", rules_words(ctx, ":", port));
-		does = "this shows what is listening for server ";
-	}
-	p->advice.then =
-		rules_ask(ctx, rules_words(ctx, does, proxy_views_server_subject(ctx, server->row),
-					   backends_refusal_hint(ctx, p, reason)));
+	const struct remedy_step *check = server_facts_check_step(ctx, reason->row);
+	if (check == NULL || !backends_all_refuse(reason) || server->node == CLUSTER_NONE)
+		return check;
+	return rules_look_on(ctx, ctx->cluster->nodes[server->node].name, "ss", "-ltnp", "sport",
+			     "=", rules_words(ctx, ":", server_facts_check_port(ctx, server)));
 }
 
 /* Explains why a backend is down by the checks of its servers, if they agree, with a command to check the first. Backups
@@ -165,9 +150,7 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 			backends_add_reason(ctx, &reasons[all[i].row->numbers[HAP_BCK] > 0], i);
 	}
 	const struct checks *reason = &reasons[reasons[0].count == 0];
-	const struct remedy_step *check =
-		reason->row == CLUSTER_NONE ? NULL : server_facts_check_step(ctx, reason->row);
-	p->advice.first = check;
+	p->advice.first = backends_check_step(ctx, reason);
 	p->servers_refuse = backends_checks_agree(reason) && reason->weightless == 0 &&
 			    (reason->refused || reason->rejected);
 	if (backends_checks_agree(reason))
@@ -178,8 +161,6 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 		server_facts_add_unit(ctx, p, reason->row);
 		proxy_views_relate_server(ctx, p->hop, reason->row);
 	}
-	if (reason->weightless == 0 && check != NULL && p->advice.first == check)
-		backends_offer_check(ctx, p, reason);
 	if (reason->row != CLUSTER_NONE && p->advice.first == NULL)
 		p->advice.then = rules_ask(ctx, triage_check_login_fix(all[reason->row].row));
 	if (reason->weightless > 0) {

@@ -323,7 +323,7 @@ static void broken_hops_explain_blocked(struct rule_context *ctx, struct problem
 	};
 	p->evidence =
 		rules_words(ctx, "probe: ", probe->url, ": ", text_or(probe->reason, "failed"),
-			    "; haproxy on ", node, ": ", probe->service, " rate=0");
+			    "; haproxy on ", node, ": ", probe->service, " has no new sessions");
 	if (!network_is_probe_diverted(ctx->cluster, probe, ctx->scratch)) {
 		p->said.then = "probably filtered on the way";
 		broken_hops_ask_unblock(ctx, p, node);

@@ -25,6 +25,7 @@
 #include "diagnosis/wording/unchecked.h"
 #include "model/names.h"
 #include "model/network/network.h"
+#include "model/units/triage.h"
 
 #define NAMED_MAX 3
 
@@ -44,11 +45,10 @@ static struct problem *comparisons_add_server(struct rule_context *ctx, size_t r
 	p->said = (struct statement){
 		.kind = "server", .name = p->subject, .verb = VERB_IS, .state = state
 	};
-	p->evidence = rules_text(ctx, "haproxy:%s: %s scur=%" PRId64, server->instance, subject,
-				 MAX(server->row->numbers[HAP_SCUR], 0));
+	p->evidence = rules_text(ctx, "haproxy:%s: %s has %" PRId64 " open sessions",
+				 server->instance, subject, MAX(server->row->numbers[HAP_SCUR], 0));
 	p->advice.first = rules_note(ctx, "sends new requests to its peers",
 				     rules_do(ctx, DO_SERVER_DRAIN, p->subject));
-	p->advice.then = rules_ask(ctx, "then check the server's own log");
 	return p;
 }
 
@@ -88,9 +88,10 @@ static const char *comparisons_lapse_evidence(struct rule_context *ctx, size_t r
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
 	const struct stability *series = unstable_find(ctx->acks, ctx->cluster, row);
-	return rules_text(ctx, "haproxy:%s: %s/%s lapses=%u downs=%u in %s", server->instance,
-			  server->row->proxy, server->row->name, series->lapses, series->downs,
-			  CLOCK_DURATION(series->series_ms));
+	return rules_text(
+		ctx, "haproxy:%s: %s/%s failed or stalled %u times, and went down %u times, in %s",
+		server->instance, server->row->proxy, server->row->name, series->lapses,
+		series->downs, CLOCK_DURATION(series->series_ms));
 }
 
 /* One that keeps going down is left to the rule on flapping. */
@@ -108,7 +109,6 @@ static void comparisons_check_stability(struct rule_context *ctx, size_t row)
 	p->said.why = rules_text(ctx, "checks or connections failed or stalled %u times in %s",
 				 kept->stability.lapses, CLOCK_DURATION(kept->stability.series_ms));
 	p->evidence = comparisons_lapse_evidence(ctx, row);
-	p->advice.then = rules_ask(ctx, "then check its network and load");
 }
 
 static void comparisons_add_lagging(struct rule_context *ctx, size_t row)
@@ -222,7 +222,6 @@ static void comparisons_check_node(struct rule_context *ctx, size_t n)
 		p->evidence = comparisons_lapse_evidence(ctx, row);
 		p->haproxy = checked;
 		p->advice.first = rules_look_on(ctx, node->name, "uptime");
-		p->advice.then = rules_ask(ctx, "if its load is normal, check its network link");
 		return;
 	}
 }
@@ -402,7 +401,9 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 		.verb = VERB_CANNOT,
 		.state = rules_words(ctx, "reach ", servers),
 		.reason = proxy_views_check_words(ctx, server->row),
-		.why = rules_words(ctx, "check ", server->instance, "'s firewall and routes"),
+		.why = triage_fails_to_connect(server->row)
+			       ? "its connections are probably filtered"
+			       : NULL,
 		.then = rules_words(ctx, "up from ", others),
 	};
 	p->evidence =

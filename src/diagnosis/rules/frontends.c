@@ -10,6 +10,7 @@
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
+#include "diagnosis/rules/server_facts.h"
 
 static const char *frontends_row_kind(const struct hap_row *row)
 {
@@ -40,10 +41,7 @@ static void frontends_add_limit(struct rule_context *ctx, const struct sighting 
 	if (row->numbers[HAP_SLIM] > 0)
 		p->said.why = rules_text(ctx, "%" PRId64 " of %" PRId64 " sessions",
 					 row->numbers[HAP_SCUR], row->numbers[HAP_SLIM]);
-	p->evidence = rules_text(
-		ctx, "haproxy:%s: %s/%s status=\"%s\" scur=%" PRId64 " slim=%" PRId64,
-		ctx->cluster->proxies[s->row].instance, row->proxy, row->name,
-		text_or(row->status, "?"), row->numbers[HAP_SCUR], row->numbers[HAP_SLIM]);
+	p->evidence = server_facts_evidence(ctx, s->row);
 }
 
 void rule_frontend_full(struct rule_context *ctx)

@@ -8,6 +8,7 @@
 #include <sys/param.h>
 
 #include "base/attr.h"
+#include "base/clock.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/requests/lost_requests.h"
@@ -211,13 +212,20 @@ static struct problem *haproxy_process_add(struct rule_context *ctx, const char 
 	return p;
 }
 
-/* `key`: the counter's name in "show info". */
+/* `key`: the counter's name in "show info". Its value counts from the start, and so says nothing. */
+static const char *haproxy_process_tally_words(struct rule_context *ctx,
+					       const struct history_tally *tally, const char *key)
+{
+	return rules_words(ctx, key, " last increased ", CLOCK_AGO(ctx->now_ms - tally->grown_ms),
+			   " ", clock_ago_word());
+}
+
 static void haproxy_process_check_tally(struct rule_context *ctx, const char *name,
 					const struct history_tally *tally, const char *key)
 {
 	if (haproxy_process_has_grown(ctx, tally))
 		haproxy_process_add(ctx, name, tally->grown_ms,
-				    rules_text(ctx, "%s=%" PRId64, key, tally->count));
+				    haproxy_process_tally_words(ctx, tally, key));
 }
 
 static void haproxy_process_check_certificate(struct rule_context *ctx, const char *name,
@@ -285,7 +293,7 @@ static void haproxy_process_check_history(struct rule_context *ctx, const char *
 	    rules_lasts(ctx, name, UNRESOLVED_MS))
 		haproxy_process_add(
 			ctx, name, -1,
-			rules_text(ctx, "FailedResolutions=%" PRId64, kept->unresolved.count));
+			haproxy_process_tally_words(ctx, &kept->unresolved, "FailedResolutions"));
 }
 
 void rule_process_history(struct rule_context *ctx)
@@ -373,10 +381,9 @@ static void haproxy_process_add_failing_server(struct rule_context *ctx, size_t 
 	const struct tried tried = haproxy_process_count_tried(ctx, at);
 	p->evidence = proxy_views_evidence(ctx, &ctx->cluster->proxies[at], "failed", tried.failed,
 					   tried.all);
-	p->advice.then = rules_ask(
-		ctx, checked ? "check the server's own log; \"option httpchk\" on a URL that "
-			       "exercises the application would detect this"
-			     : "add \"check\" to the server line so that HAProxy detects this");
+	if (!checked)
+		p->advice.then = rules_ask(
+			ctx, "add \"check\" to the server line so that HAProxy detects this");
 }
 
 /* Describes a backend whose users get only errors: each server that gets requests fails them. NULL: one works, or there were

@@ -213,9 +213,10 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 				     " in the last ", CLOCK_DURATION(ctx->limits->flap_window_ms)),
 		.reason = up ? "now up" : proxy_views_check_words(ctx, proxy->row),
 	};
-	p->evidence = rules_text(ctx, "haproxy:%s: %s status=\"%s\" chkdown=%" PRId64,
+	p->evidence = rules_text(ctx, "haproxy:%s: %s status=\"%s\", last went down %s %s",
 				 proxy->instance, subject, text_or(proxy->row->status, "?"),
-				 proxy->row->numbers[HAP_CHKDOWN]);
+				 CLOCK_AGO(ctx->now_ms - row->downs[row->down_count - 1]),
+				 clock_ago_word());
 	p->since_ms = row->downs[row->down_count - downs];
 	if (history_is_stable(ctx, row)) {
 		grade_note(p, GRADE_HARMLESS);
@@ -303,9 +304,9 @@ void rule_queue_growing(struct rule_context *ctx)
 			.why = rules_text(ctx, "%" PRId64 " requests queued", row->queue),
 		};
 		p->evidence = rules_text(
-			ctx, "haproxy:%s: %s/%s qcur=%" PRId64 ", up in each of the last %u polls",
-			proxy->instance, proxy->row->proxy, proxy->row->name, row->queue,
-			row->queue_rising);
+			ctx, "haproxy:%s: the queue of %s/%s grew in each of the last %u polls",
+			proxy->instance, proxy->row->proxy, proxy->row->name, row->queue_rising);
+		p->advice.then = rules_ask(ctx, REQUESTS_ASK_QUEUE);
 	}
 }
 
@@ -331,6 +332,8 @@ void rule_drain_lost(struct rule_context *ctx)
 			rules_text(ctx, "haproxy:%s: %s status=\"%s\" after a reload",
 				   proxy->instance, p->subject, text_or(proxy->row->status, "?"));
 		p->since_ms = row->drain_lost_ms;
+		p->advice.then = rules_if(ctx, "if it should stay out of rotation",
+					  rules_do(ctx, DO_SERVER_DRAIN, p->subject));
 	}
 }
 

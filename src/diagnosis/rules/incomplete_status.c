@@ -49,6 +49,8 @@ void rule_servers_hidden(struct rule_context *ctx)
 		};
 		p->evidence = rules_text(ctx, "haproxy:%s: %s/BACKEND status=\"%s\"",
 					 service->instance, row->proxy, row->status);
+		p->advice.then = rules_ask(
+			ctx, "read the statistics without a filter, such as \";up\" in the URL");
 	}
 }
 

@@ -133,6 +133,7 @@ static void listeners_add_step(struct rule_context *ctx, struct problem *p,
 	if (is_risky)
 		step.risk = REMEDY_RISK_STOPS;
 	step.is_stateless = is_stateless;
+	step.unit = is_suspended ? NULL : listener->name;
 	step.overrules =
 		listener->state != LISTENER_FAILED ||
 		(node != NULL && (node->standby == TRI_TRUE || node->maintenance == TRI_TRUE));

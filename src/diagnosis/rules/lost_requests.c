@@ -80,6 +80,13 @@ static size_t lost_requests_node(const struct rule_context *ctx, const char *ins
 	return found == NULL ? CLUSTER_NONE : found->node;
 }
 
+/* Requests that are only slow or abandoned have no status to search for. */
+static bool lost_requests_shows_in_log(const struct served_way *way)
+{
+	return way->level == 0 && way->fate != SERVED_WAITING && way->fate != SERVED_GIVEN_UP &&
+	       way->fate != SERVED_DELAYED;
+}
+
 /* The command that finds these requests in HAProxy's log, which has the page, the server and the reason of each. */
 static const struct remedy_step *lost_requests_log_step(struct rule_context *ctx,
 							const struct served_way *way,
@@ -112,7 +119,7 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 		.name = row->proxy, .verb = VERB_COLON, .state = state, .why = way->why
 	};
 	p->advice.then = rules_ask(ctx, way->step);
-	if (way->step == NULL)
+	if (way->step == NULL && lost_requests_shows_in_log(way))
 		p->advice.first = lost_requests_log_step(ctx, way, side);
 	return p;
 }
@@ -319,9 +326,10 @@ void rule_frontend_was_full(struct rule_context *ctx)
 				lost_requests_span_words(ctx, requests_span_ms(side->readings))),
 			.why = rules_text(ctx, "all %" PRId64 " sessions were in use", limit),
 		};
-		p->evidence =
-			rules_text(ctx, "haproxy:%s: %s/FRONTEND smax=%" PRId64 " slim=%" PRId64,
-				   side->proxy->instance, p->subject, numbers[HAP_SMAX], limit);
+		p->evidence = rules_text(
+			ctx,
+			"haproxy:%s: the session peak of %s/FRONTEND rose to its limit, %" PRId64,
+			side->proxy->instance, p->subject, limit);
 		p->advice.first = proxy_views_clients_step(ctx, side->proxy->instance);
 		p->advice.then = rules_ask(
 			ctx, "if the traffic is legitimate, raise this frontend's maxconn");
@@ -579,8 +587,9 @@ void rule_clients_wait(struct rule_context *ctx)
 			grade_note(p, GRADE_HARMLESS);
 			p->said.why = "probably long polling, since all take equally long";
 		}
-		p->evidence = rules_text(ctx, "haproxy:%s: %s/%s %s=%" PRId64,
-					 ctx->haproxy.sides[i].proxy->instance, row->proxy,
-					 row->name, hap_number_column(way->level), level);
+		p->evidence = rules_words(ctx, "haproxy:", ctx->haproxy.sides[i].proxy->instance,
+					  ": ", row->proxy, "/", row->name,
+					  way->limit == 0 ? " has a recent average " : " has a ",
+					  hap_number_column(way->level), " of ", value);
 	}
 }

@@ -11,6 +11,7 @@
 #include "diagnosis/incidents/adopt.h"
 #include "diagnosis/recorded/diagnosis.h"
 #include "diagnosis/recorded/stored.h"
+#include "diagnosis/remedy/find.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/service_path.h"
 #include "diagnosis/wording/sentence.h"
@@ -38,8 +39,10 @@ static struct problem restore_problem(struct rule_context *ctx,
 		p.acked_until_ms = ack->until_ms;
 		p.acked_by = arena_strdup(ctx->arena, ack->by);
 	}
-	if (twin == NULL)
+	if (twin == NULL) {
+		remedy_find_fallback(ctx->remedies, &p);
 		return p;
+	}
 	/* A follower's own figures are newer. */
 	if (!ctx->acks->is_replay && twin->severity == p.severity && p.said.all > 0 &&
 	    twin->said.all > 0) {

@@ -127,7 +127,6 @@ static void servers_describe_refusal(struct rule_context *ctx, struct problem *p
 					      .state = rules_words(ctx, "refusing connections on ",
 								   ports) };
 	p->advice.first = rules_look_on(ctx, p->subject, "journalctl", "-t", "systemd", "-n", "20");
-	p->advice.then = rules_ask(ctx, "if it shows a stopped unit, restart that unit");
 }
 
 /* If a host runs several servers of a backend and one of them works, the host is not to blame. */
@@ -305,8 +304,6 @@ void rule_server_checks(struct rule_context *ctx)
 		};
 		p->evidence = server_facts_evidence(ctx, i);
 		p->advice.first = server_facts_check_step(ctx, i);
-		if (p->advice.first == NULL)
-			p->advice.then = rules_ask(ctx, "check the server's own log");
 	}
 }
 
@@ -337,6 +334,7 @@ void rule_server_standby(struct rule_context *ctx)
 			p->evidence =
 				rules_words(ctx, server_facts_evidence(ctx, at),
 					    "; pacemaker: ", c->nodes[n].name, " standby=true");
+			p->advice.first = rules_do(ctx, DO_SERVER_DRAIN, p->subject);
 		}
 	}
 }

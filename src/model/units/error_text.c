@@ -128,6 +128,17 @@ enum reason_kind error_text_kind(const char *message)
 	return REASON_UNKNOWN;
 }
 
+bool error_text_is_failed_connection(const char *message)
+{
+	static const char phrases[] =
+		"no connection to|lost connection to|server has gone away|DBConnectionError|"
+		"can't connect|cannot connect|could not connect|failed to connect|unable to "
+		"connect|"
+		"Connection refused|ECONNREFUSED|Connection timed out|No route to host|"
+		"is unreachable|Name or service not known|failure in name resolution";
+	return message != NULL && error_text_has(message, phrases, true);
+}
+
 static bool error_text_has_error_level(const char *line)
 {
 	return error_text_has(line, "ALERT|CRITICAL|ERROR|FATAL|PANIC|SEVERE|crit|emerg", false) ||

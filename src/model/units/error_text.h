@@ -22,6 +22,9 @@ enum error_rank error_text_rank(const char *line);
 /* What a message means. REASON_UNKNOWN for NULL and for any that is not well known. */
 enum reason_kind error_text_kind(const char *message);
 
+/* Whether a message, which may be NULL, says that a connection to another program has failed. */
+bool error_text_is_failed_connection(const char *message);
+
 /* Whether a line names an exception after a prefix. */
 bool error_text_has_exception(const char *line);
 

@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/remedy/evidence.h"
+
+#include <string.h>
+
+#include "base/same.h"
+#include "model/network/liveness.h"
+#include "model/network/network.h"
+#include "model/reason.h"
+#include "model/units/error_text.h"
+#include "model/units/services.h"
+#include "model/units/triage.h"
+
+/* Where a reason puts the fault, seen from the program that fails. */
+enum fault_site {
+	SITE_UNKNOWN,
+	SITE_PROGRAM, /* or its host */
+	SITE_NETWORK,
+	SITE_DATABASE, /* which is reachable, and rejects it */
+};
+
+/* What HAProxy's counters show of the servers of a backend. */
+enum server_sign { SIGN_NONE, SIGN_ERRORS, SIGN_DELAY };
+
+bool evidence_points_to_peer(const struct reason *reason)
+{
+	return reason != NULL && reason->kind == REASON_ERROR &&
+	       error_text_is_failed_connection(reason->log_line);
+}
+
+static enum fault_site evidence_site(const struct reason *reason)
+{
+	if (evidence_points_to_peer(reason))
+		return SITE_NETWORK;
+	switch (reason == NULL ? REASON_UNKNOWN : reason->kind) {
+	case REASON_UNKNOWN: return SITE_UNKNOWN;
+	case REASON_BAD_LINK:
+	case REASON_DETACHED:
+	case REASON_FILTERED:
+	case REASON_FORBIDDEN:
+	case REASON_PACKET_LOSS:
+	case REASON_PARTITIONED:
+	case REASON_UNREACHABLE: return SITE_NETWORK;
+	case REASON_ACCESS_RULE:
+	case REASON_HOST_BLOCKED:
+	case REASON_LOCKED:
+	case REASON_LOGIN:
+	case REASON_READ_ONLY: return SITE_DATABASE;
+	default: return SITE_PROGRAM;
+	}
+}
+
+static enum server_sign evidence_sign(const struct problem *p)
+{
+	switch (p->id) {
+	case PROBLEM_ANSWERS_CUT:
+	case PROBLEM_ANSWERS_MISSING:
+	case PROBLEM_APPLICATION_ERRORS:
+	case PROBLEM_SERVER_FAILS_REQUESTS:
+	case PROBLEM_SERVER_FLAPPING:
+	case PROBLEM_SERVER_OUTLIER: return SIGN_ERRORS;
+	case PROBLEM_ANSWERS_SLOW:
+	case PROBLEM_ANSWERS_STOPPED:
+	case PROBLEM_CLIENTS_LEAVE:
+	case PROBLEM_CONNECTIONS_CLOSED:
+	case PROBLEM_QUEUE_SLOW:
+	case PROBLEM_QUEUE_TIMEOUT: return SIGN_DELAY;
+	default: return SIGN_NONE;
+	}
+}
+
+bool evidence_is_of_servers(const struct problem *p)
+{
+	return !p->over && evidence_sign(p) != SIGN_NONE;
+}
+
+enum remedy_suspicion evidence_suspicion(const struct remedy_finder *f, const struct hap_row *row)
+{
+	for (size_t i = 0; i < f->suspect_count; i++) {
+		const struct problem *p = f->suspects[i];
+		if (p->about.kind == THING_SERVER && hap_is_called(row, p->about.name))
+			return p->id == PROBLEM_SERVER_FAILS_REQUESTS ? SUSPICION_FAILING
+								      : SUSPICION_OUTLIER;
+	}
+	for (size_t i = 0; i < f->problem->also.count; i++) {
+		const struct thing *thing = &f->problem->also.items[i];
+		if (thing->kind == THING_SERVER && hap_is_called(row, thing->name))
+			return SUSPICION_FAILING;
+	}
+	return SUSPICION_NONE;
+}
+
+static bool evidence_has_errors(const struct hap_row *row)
+{
+	return row->numbers[HAP_HRSP_5XX] > 0 || row->numbers[HAP_ERESP] > 0;
+}
+
+/* Whether the servers of a backend are failing or delaying requests now, and this one has a part. */
+static bool evidence_shares_failures(const struct remedy_finder *f, const struct hap_row *row)
+{
+	for (size_t i = 0; i < f->suspect_count; i++) {
+		const struct problem *p = f->suspects[i];
+		if (p->about.kind != THING_BACKEND || p->severity < SEVERITY_WARNING ||
+		    !same_text(p->about.proxy, row->proxy))
+			continue;
+		if (evidence_sign(p) == SIGN_ERRORS ? evidence_has_errors(row)
+						    : row->numbers[HAP_STOT] > 0)
+			return true;
+	}
+	return false;
+}
+
+static bool evidence_may_restart_help(const struct reason *reason)
+{
+	const enum fault_site site = evidence_site(reason);
+	return site == SITE_UNKNOWN || site == SITE_PROGRAM;
+}
+
+static bool evidence_supports_restart(const struct remedy_finder *f,
+				      const struct cluster_proxy *server)
+{
+	const struct node_service *unit = service_behind(f->cluster, server);
+	if (unit != NULL && service_is_down(unit))
+		return true;
+	const struct reason reason = triage_server(f->cluster, server, f->now_ms, f->scratch);
+	if (!evidence_may_restart_help(&reason))
+		return false;
+	/* A program also logs errors that no client notices. In TCP mode, HAProxy cannot count them. */
+	const bool is_unnoticed = reason.kind == REASON_ERROR &&
+				  server->row->numbers[HAP_HRSP_5XX] == 0 &&
+				  !evidence_has_errors(server->row);
+	if (reason.kind != REASON_UNKNOWN && !is_unnoticed)
+		return true;
+	return server->row->state == HAP_STATE_DOWN ||
+	       path_is_failing(f->path, (size_t)(server - f->cluster->proxies)) ||
+	       evidence_suspicion(f, server->row) != SUSPICION_NONE ||
+	       evidence_shares_failures(f, server->row);
+}
+
+/* Of several servers, each can have its own reason. */
+static bool evidence_supports_network_repair(const struct remedy_finder *f,
+					     const struct remedy_step *step)
+{
+	const enum fault_site site = evidence_site(f->problem->reason);
+	return step->server != NULL || site == SITE_UNKNOWN || site == SITE_NETWORK;
+}
+
+static bool evidence_supports(const struct remedy_finder *f, const struct remedy_step *step)
+{
+	if (step->action == DO_SERVICE_RESTART && step->server != NULL)
+		return evidence_supports_restart(f, step->server);
+	if (step->action == DO_RESTART)
+		return evidence_may_restart_help(f->problem->reason);
+	if (step->task == MANUAL_UNBLOCK || step->task == MANUAL_REPAIR_LINK)
+		return evidence_supports_network_repair(f, step);
+	if (step->task == MANUAL_POWER_ON)
+		return !liveness_is_heard(f->cluster, step->node);
+	return true;
+}
+
+/* A scope, a template, and a unit that is masked or has no file. */
+static bool evidence_is_unstartable(const struct cluster *c, const char *node, const char *unit)
+{
+	if (same_text(strrchr(unit, '.'), ".scope") || strstr(unit, "@.") != NULL)
+		return true;
+	const struct network *network = network_of(c);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_facts *facts = network->hosts[i].facts;
+		if (!same_text(network->hosts[i].name, node))
+			continue;
+		for (size_t k = 0; k < facts->daemon_count; k++) {
+			if (same_text(facts->daemons[k].unit, unit))
+				return facts->daemons[k].setup == SETUP_REMOVED;
+		}
+	}
+	return false;
+}
+
+static void evidence_check_start(struct remedy_finder *f, struct remedy_step *step)
+{
+	const char *unit = step->unit;
+	const char *node = step->node;
+	if (unit == NULL || !evidence_is_unstartable(f->cluster, node, unit))
+		return;
+	*step = remedy_manual(MANUAL_FIX_FILE, unit, node,
+			      remedy_text(f,
+					  "unmask or replace %s on %s, unless it is retired: "
+					  "systemd cannot start it",
+					  unit, node));
+	step->goal = GOAL_PROBLEM_GONE;
+}
+
+/* Short outputs show a rule's request in place of the steps, but it was made without the reason. */
+static void evidence_check_request(struct problem *p)
+{
+	const struct remedy_step *request = p->advice.then;
+	if (request == NULL || request->words.count > 0 || evidence_site(p->reason) == SITE_UNKNOWN)
+		return;
+	for (size_t i = 0; i < p->steps.count; i++) {
+		if (remedy_is_same(&p->steps.items[i], request))
+			return;
+	}
+	p->advice.then = NULL;
+}
+
+void evidence_check_steps(struct remedy_finder *f)
+{
+	struct remedy *steps = &f->problem->steps;
+	size_t kept = 0;
+	for (size_t i = 0; i < steps->count; i++) {
+		if (!evidence_supports(f, &steps->items[i]))
+			continue;
+		steps->items[kept] = steps->items[i];
+		evidence_check_start(f, &steps->items[kept++]);
+	}
+	steps->count = kept;
+	evidence_check_request(f->problem);
+}

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Every problem above a notice has a step. If nothing is known that would fix it, that is a wait or
+ * a closer look at its subject, and never a guess at a repair. */
+
+#include "base/text.h"
+#include "diagnosis/remedy/finder.h"
+#include "diagnosis/remedy/inspection.h"
+
+static void fallback_ask(struct remedy_finder *f, const char *text)
+{
+	const struct thing *about = &f->problem->about;
+	remedy_ask(f, MANUAL_OTHER, about->name, about->node, text)->goal = GOAL_PROBLEM_GONE;
+}
+
+/* The source that a problem is about, else the first one that is on; or NULL. */
+static const struct snapshot_source *fallback_find_source(const struct remedy_finder *f)
+{
+	const struct snapshot *snapshot = f->cluster->snapshot;
+	if (f->problem->about.kind == THING_SOURCE)
+		return snapshot_source_find(snapshot, f->problem->about.name, 0);
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		if (snapshot->sources[i].status.state != FETCH_OFF)
+			return &snapshot->sources[i];
+	}
+	return NULL;
+}
+
+static void fallback_for_source(struct remedy_finder *f)
+{
+	const struct snapshot_source *source = fallback_find_source(f);
+	if (source != NULL && text_is_choice("file|cib", source->kind)) {
+		fallback_ask(f, remedy_text(f, "give holter a complete, readable file for %s",
+					    source->name));
+		return;
+	}
+	if (source != NULL && source->status.state == FETCH_STALE)
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for %s to respond", source->name);
+	remedy_put(f, remedy_act(f->arena, DO_DOCTOR, NULL, 0));
+}
+
+static void fallback_for_resource(struct remedy_finder *f, const char *name)
+{
+	const struct remedy_step look = REMEDY_LOOK(f->arena, NULL, "show the scheduler's reasons",
+						    "crm_resource", "--why", "-r", name);
+	if (cluster_resource_first(f->cluster, name) != CLUSTER_NONE && remedy_is_valid(&look) &&
+	    inspection_is_useful(f->cluster, &look))
+		remedy_put(f, look);
+	else
+		fallback_ask(f, remedy_text(f, "look for %s in Pacemaker's log", name));
+}
+
+static void fallback_for_subject(struct remedy_finder *f)
+{
+	const struct thing *about = &f->problem->about;
+	const char *name = text_or(about->name, "");
+	switch (about->kind) {
+	case THING_SOURCE: fallback_for_source(f); return;
+	case THING_RESOURCE:
+	case THING_APPLICATION: fallback_for_resource(f, name); return;
+	case THING_SERVER:
+		fallback_ask(f, remedy_text(f, "check the service behind %s, and its log", name));
+		return;
+	case THING_BACKEND:
+		fallback_ask(f, remedy_text(f, "check the servers of %s, and their logs", name));
+		return;
+	case THING_HAPROXY:
+	case THING_CERTIFICATE:
+	case THING_FRONTEND:
+	case THING_LISTENER:
+		fallback_ask(f, remedy_text(f, "look for %s in HAProxy's log", name));
+		return;
+	case THING_VIP:
+		fallback_ask(f, remedy_text(f, "look for %s in the logs of its hosts", name));
+		return;
+	case THING_NODE:
+		fallback_ask(f, remedy_text(f, "check that %s is running, and read its log", name));
+		return;
+	case THING_LINK:
+	case THING_TICKET:
+		fallback_ask(f, remedy_text(f, "look for %s in the cluster's logs", name));
+		return;
+	case THING_CLUSTER: fallback_ask(f, "read the logs of Pacemaker and corosync"); return;
+	}
+}
+
+void remedy_put_fallback(struct remedy_finder *f)
+{
+	const struct problem *p = f->problem;
+	if (p->over)
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait to see whether it recurs");
+	else if (p->under_way)
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for Pacemaker to finish");
+	else if (p->kind == PROBLEM_UNREAD)
+		fallback_for_source(f);
+	else
+		fallback_for_subject(f);
+}
