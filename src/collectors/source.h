@@ -12,6 +12,8 @@
 #include "model/snapshot.h"
 
 struct arena;
+struct bytes;
+struct clients_question;
 struct fenced;
 struct io_gate;
 struct zone;
@@ -87,6 +89,10 @@ struct source {
 		inputs; /* CIB: a folder with scheduler inputs that were saved of this cluster, or NULL */
 	const struct fenced *fenced; /* CIB: of a sandbox: what was fenced there; NULL: not known */
 	bool fresh; /* FILE: this program writes it (demo), so it is as old as its reading */
+	/* The demo's HAProxy: appends the output for a question about clients. Otherwise NULL. */
+	void (*simulate)(const void *simulation, const struct clients_question *question,
+			 int64_t now_ms, struct bytes *out);
+	const void *simulation;
 	/* FILE, CIB: when it was made, where it is the last word of a past, which is never late; 0: it is none. */
 	int64_t made_ms;
 	const char *silent; /* … and why it did not answer any more then, or NULL: it did */

@@ -64,6 +64,7 @@ struct engine {
 	struct haproxy_asked *tables; /* NULL: no metrics are written */
 	struct addresses_asked *addresses; /* NULL: no live Pacemaker or corosync */
 	struct questions *questions; /* NULL: no source to ask */
+	struct client_watch *clients; /* NULL: the cluster is followed, or read only once */
 	struct network_hosts *network; /* NULL: a tap wants only the sources themselves */
 	struct inventory_file *inventory; /* NULL like `network` */
 	struct services_asked *services; /* NULL: not needed */
@@ -294,6 +295,23 @@ static void engine_add_questions(struct engine *engine, const struct poller *pac
 		engine->questions = questions_new(asked, &engine->scheduler, engine_shown_changed);
 		engine_add_follow_up(engine, &questions_follow_up, engine->questions);
 	}
+}
+
+static const struct source *engine_find_haproxy(void *user, const char *instance)
+{
+	return engine_source(user, SECTION_HAPROXY, instance);
+}
+
+static void engine_add_clients(struct engine *engine)
+{
+	const struct client_watch_options options = { .joiner = engine->joiner,
+						      .io_cluster = engine->io_cluster,
+						      .find_source = engine_find_haproxy,
+						      .changed = engine_shown_changed };
+	if (engine->options.once)
+		return;
+	engine->clients = client_watch_new(&options, &engine->scheduler);
+	engine_add_follow_up(engine, &client_watch_follow_up, engine->clients);
 }
 
 static void engine_add_mounts(struct engine *engine, const struct source *pacemaker)
@@ -572,6 +590,7 @@ static void engine_add_sources(struct engine *engine, const struct discovery *di
 		engine_add_follow_up(engine, &opinions_follow_up, engine->tools);
 	}
 	engine_add_services(engine, discovery);
+	engine_add_clients(engine);
 }
 
 struct engine *engine_new(struct io *io, const struct cluster_settings *cluster,
@@ -773,11 +792,14 @@ void engine_want(struct engine *engine, const struct need *needs, size_t count)
 {
 	struct need asked[NEEDS_MAX];
 	size_t asked_count = 0;
+	const char *clients = NULL;
 	assert(count <= NEEDS_MAX);
 	for (size_t i = 0; i < count; i++) {
 		enum section_kind kind = needs[i].kind;
-		if (kind != SECTION_PACEMAKER && kind != SECTION_COROSYNC &&
-		    kind != SECTION_HAPROXY)
+		if (kind == SECTION_CLIENTS)
+			clients = needs[i].subject;
+		else if (kind != SECTION_PACEMAKER && kind != SECTION_COROSYNC &&
+			 kind != SECTION_HAPROXY)
 			asked[asked_count++] = needs[i];
 	}
 	for (size_t i = 0; i < engine->pollers.count; i++) {
@@ -790,6 +812,7 @@ void engine_want(struct engine *engine, const struct need *needs, size_t count)
 	}
 	if (engine->questions != NULL)
 		questions_want(engine->questions, asked, asked_count);
+	client_watch_want(engine->clients, clients);
 }
 
 void engine_open(struct engine *engine, bool open)
@@ -1092,6 +1115,7 @@ struct world_cluster engine_world(const struct engine *engine)
 		world.no_action = follower_no_action(engine->follower);
 	if (engine->questions != NULL)
 		world.asked = questions_answers(engine->questions, &world.asked_count);
+	world.clients = client_watch_get(engine->clients);
 	world.name = world.cluster != NULL ? world.cluster->name
 					   : cluster_settings_name(engine->settings);
 	return world;

@@ -124,6 +124,27 @@ void questions_want(struct questions *questions, const struct need *needs, size_
 /* The answers, `*count` of them; valid until the loop runs again. */
 const struct asked *questions_answers(struct questions *questions, size_t *count);
 
+/* Asks each HAProxy that has a backend for its sessions, failed requests and stick tables, only while
+ * they are displayed. The answers bypass pollers and snapshots, so nothing records them. */
+extern const struct follow_up_kind client_watch_follow_up;
+struct client_watch;
+struct clients;
+
+/* The functions get the scheduler's `user`. */
+struct client_watch_options {
+	const struct joiner *joiner;
+	unsigned io_cluster; /* if it is read-only, nothing is asked */
+	const struct source *(*find_source)(void *user, const char *instance);
+	void (*changed)(void *user);
+};
+
+struct client_watch *client_watch_new(const struct client_watch_options *options,
+				      struct query_scheduler *scheduler);
+
+/* `subject` is that of a need for SECTION_CLIENTS, or NULL. For both, `watch` may be NULL. */
+void client_watch_want(struct client_watch *watch, const char *subject);
+const struct clients *client_watch_get(const struct client_watch *watch);
+
 /* Reads the recent versions of the CIB from the node of `pacemaker`, once, and notes their differences. The engine starts this when a
  * problem may be due to a change. */
 struct old_values;

@@ -52,6 +52,10 @@ const struct query_kind query_kinds[QUERY_COUNT] = {
 		.retry_ms = SECONDS(1), .retry_max_ms = MINUTES(1) },
 	[QUERY_DETAILS] = { NULL, QUERY_BACKGROUND, .running_max = 2, .cost = 2,
 		.retry_ms = SECONDS(10), .retry_max_ms = MINUTES(1), .is_refreshed = true },
+	/* A dump that reaches the size limit backs off like a failure. */
+	[QUERY_CLIENTS] = { NULL, QUERY_BACKGROUND, .running_max = 4, .cost = 10,
+		.timeout_ms = SECONDS(10), .is_refreshed = true,
+		.interval_ms = SECONDS(5), .retry_ms = SECONDS(15), .retry_max_ms = MINUTES(1) },
 
 	[QUERY_SAVED_CIBS] = { "earlier configurations", QUERY_HISTORY, .timeout_ms = SECONDS(3) },
 	/* The host waits 2s for its files. Without a response, a problem only lacks differences. */

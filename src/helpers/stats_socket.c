@@ -16,6 +16,7 @@
 #include "base/text.h"
 #include "helpers/haproxy_process.h"
 #include "helpers/proc/host_path.h"
+#include "model/clients_wire.h"
 
 /* Just above what holter accepts. */
 #define RESPONSE_MAX ((size_t)65 << 20)
@@ -192,12 +193,17 @@ static bool stats_socket_send(int fd, const char *line)
 bool stats_socket_converse(int fd, const char *line, struct bytes *out)
 {
 	char piece[65536];
+	const bool is_sampled = strcmp(line, CLIENTS_WIRE_SESSIONS) == 0 ||
+				text_has_prefix(line, CLIENTS_WIRE_TABLE);
 	if (fd == -1)
 		return false;
 	ssize_t n = stats_socket_send(fd, line) ? 1 : -1;
 	while (n > 0 && (n = TEMP_FAILURE_RETRY(read(fd, piece, sizeof(piece)))) > 0) {
 		bytes_append(out, piece, (size_t)n);
-		if (out->len > RESPONSE_MAX) {
+		if (is_sampled && out->len >= CLIENTS_WIRE_MAX) {
+			bytes_truncate(out, CLIENTS_WIRE_MAX);
+			n = 0;
+		} else if (out->len > RESPONSE_MAX) {
 			errno = EMSGSIZE;
 			n = -1;
 		}

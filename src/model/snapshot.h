@@ -64,6 +64,8 @@ enum section_kind {
 	SECTION_SERVICES,
 	/* The file systems that the cluster has mounted: model/mounts/mounts.h. */
 	SECTION_MOUNTS,
+	/* Only a need, about "SERVICE" or "SERVICE/SERVER" by its shared name: model/clients.h. */
+	SECTION_CLIENTS,
 	SECTION_KIND_COUNT
 };
 

@@ -12,12 +12,15 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/profile.h"
 #include "parsers/haproxy_proxies.h"
 
 /* The settings of a section that others inherit from "defaults". */
+#define LISTENING_TABLES_MAX 4 /* for one backend */
+
 struct listening_settings {
 	struct network_proxy proxy;
 	int64_t client_ms; /* -1: not set */
@@ -295,6 +298,80 @@ static void listening_add_detours(const struct haproxy_proxies *all,
 	map_done(&backends);
 }
 
+/* The table of a "stick" or "track-sc" rule, or NULL for any other line. */
+static const char *listening_find_table(const struct haproxy_proxy *from, const char *line,
+					struct arena *arena)
+{
+	static const char mark[] = " table ";
+	const bool tracks = text_has_prefix_of("tcp-request |http-request |http-response ", line) &&
+			    strstr(line, " track-sc") != NULL;
+	if (!tracks && !text_has_prefix(line, "stick "))
+		return NULL;
+	const char *name = strstr(line, mark);
+	if (name == NULL)
+		return from->name;
+	name += strlen(mark);
+	return arena_strndup(arena, name, strcspn(name, " "));
+}
+
+static void listening_add_table(struct network_proxy *proxy, const char *table, struct arena *arena)
+{
+	struct names *tables = &proxy->tables;
+	if (tables->count == LISTENING_TABLES_MAX || same_text(table, proxy->name) ||
+	    text_is_among(tables->items, tables->count, table))
+		return;
+	const char **items = arena_array(arena, tables->count + 1, sizeof(*items));
+	for (size_t i = 0; i < tables->count; i++)
+		items[i] = tables->items[i];
+	items[tables->count] = table;
+	*tables = (struct names){ items, tables->count + 1 };
+}
+
+/* Gives a section's tables to the backend of this name, if there is one. */
+static void listening_share_tables(const struct names *tables, const char *backend,
+				   const struct map *backends, struct network_proxy *proxies,
+				   struct arena *arena)
+{
+	const size_t at = map_get(backends, backend);
+	for (size_t i = 0; at != MAP_NONE && i < tables->count; i++)
+		listening_add_table(&proxies[at], tables->items[i], arena);
+}
+
+static void listening_read_tables(const struct haproxy_proxy *from, const struct map *backends,
+				  struct network_proxy *proxies, struct arena *arena)
+{
+	struct network_proxy used = { .name = "" };
+	for (size_t i = 0; i < from->line_count; i++) {
+		const char *table = listening_find_table(from, from->lines[i], arena);
+		if (table != NULL)
+			listening_add_table(&used, table, arena);
+	}
+	if (strcmp(from->kind, "frontend") != 0)
+		listening_share_tables(&used.tables, from->name, backends, proxies, arena);
+	for (size_t i = 0; used.tables.count > 0 && i < from->line_count; i++) {
+		if (!text_has_prefix_of("use_backend |default_backend ", from->lines[i]))
+			continue;
+		const char *target = strchr(from->lines[i], ' ') + 1;
+		listening_share_tables(&used.tables,
+				       arena_strndup(arena, target, strcspn(target, " ")), backends,
+				       proxies, arena);
+	}
+}
+
+/* A frontend may have the name of a backend. Lookups find the first, so that one gets the tables. */
+static void listening_add_tables(const struct haproxy_proxies *all, struct network_proxy *proxies,
+				 size_t count, struct arena *arena)
+{
+	struct map backends = { 0 };
+	for (size_t i = 0; i < count; i++)
+		map_add(&backends, proxies[i].name, i);
+	for (size_t i = 0; i < all->count; i++) {
+		if (strcmp(all->items[i].kind, "defaults") != 0)
+			listening_read_tables(&all->items[i], &backends, proxies, arena);
+	}
+	map_done(&backends);
+}
+
 const struct network_proxy *listening_read(const char *text, size_t len, struct arena *arena,
 					   size_t *count)
 {
@@ -330,6 +407,7 @@ const struct network_proxy *listening_read(const char *text, size_t len, struct 
 		listening_read_binds(proxy, from, arena);
 	}
 	listening_add_detours(&all, &routes, proxies, *count, arena);
+	listening_add_tables(&all, proxies, *count, arena);
 	free(inherited);
 	map_done(&routes.shared);
 	map_done(&routes.digests);

@@ -15,6 +15,7 @@
 struct state {
 	struct page page; /* first: it is the view's text */
 	struct subject subject;
+	char clients[SUBJECT_KEY_SIZE]; /* see details.clients; "": none */
 };
 
 static void open(void *state, const struct subject *subject)
@@ -142,7 +143,9 @@ static void draw(const struct world *world, void *state, struct surface *surface
 		.cluster = wc->cluster,
 		.now_ms = world->now_ms,
 		.ascii = surface->ascii,
+		.clients = s->clients,
 	};
+	s->clients[0] = '\0';
 	page_begin_wide(&s->page, rect.width);
 	make(&details, &s->subject);
 	details_missing(&details);
@@ -203,6 +206,8 @@ static size_t needs(const struct world *world, void *state, struct need needs[NE
 	if (s->subject.kind == SUBJECT_PROXY || s->subject.kind == SUBJECT_SERVICE ||
 	    s->subject.kind == SUBJECT_PATH)
 		needs[count++] = (struct need){ .kind = SECTION_HAPROXY, .subject = "" };
+	if (s->clients[0] != '\0' && world->past == NULL)
+		needs[count++] = (struct need){ .kind = SECTION_CLIENTS, .subject = s->clients };
 	const char *name = log_name(wc, &s->subject);
 	if (name != NULL) {
 		needs[count++] = (struct need){ .kind = SECTION_LOG, .subject = name };

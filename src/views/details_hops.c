@@ -3,6 +3,7 @@
 
 /* The page of a service: each hop of its path on a line that leads to its details and actions. */
 
+#include "base/same.h"
 #include "base/text.h"
 #include "model/day.h"
 #include "model/network/network.h"
@@ -220,6 +221,17 @@ static void details_hops_add_single(struct details *d, uint32_t service, uint32_
 	details_problems_of(d, concern_of_path(d->wc, service, d->arena));
 }
 
+/* NULL for a service without HAProxy. */
+static const struct cluster_service *details_hops_find_backend(const struct cluster *cluster,
+							       const char *name)
+{
+	for (size_t i = 0; i < cluster->service_count; i++) {
+		if (same_text(cluster->services[i].shared_name, name))
+			return &cluster->services[i];
+	}
+	return NULL;
+}
+
 void details_hops(struct details *d, const struct subject *subject)
 {
 	const uint32_t service = paths_find_service(d->wc, subject);
@@ -245,6 +257,7 @@ void details_hops(struct details *d, const struct subject *subject)
 		      paths_state_word(d->wc, service));
 	details_hops_add_path(&walk, service);
 	details_problems_of(d, concern_of_path(d->wc, service, d->arena));
+	details_clients(d, details_hops_find_backend(d->cluster, hop->name), NULL);
 	details_hops_add_other_routes(&walk, service);
 	details_hops_add_outages(d, hop->name);
 }

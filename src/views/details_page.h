@@ -29,6 +29,7 @@ struct details {
 	bool brief; /* beside the rows of another view: without what would have to be asked for it, or is not there */
 	enum mark mark; /* of its title */
 	bool has_command; /* only the first one is the command to run next */
+	char *clients; /* gets the subject whose clients the page shows: SUBJECT_KEY_SIZE bytes, or NULL */
 	bool in_card; /* rows stand below a headline, until the section ends */
 	bool told; /* the problems of the cluster stand above it */
 	/* Of a brief page: where the section began, and how many of its lines only say that there is nothing. */
@@ -133,6 +134,9 @@ void details_proxy_row(struct details *d, const char *label, size_t index);
 /* The same for a row that stands for its copies in these HAProxys. */
 void details_proxy_row_in(struct details *d, const char *label, size_t index,
 			  const char *instances);
+
+/* Failed requests, sessions and stick tables, on all HAProxy instances. `server` may be NULL. */
+void details_clients(struct details *d, const struct cluster_service *service, const char *server);
 
 /* What a backend is taken to be for, why, and how to override that. */
 void details_proxy_add_purpose(struct details *d, const struct cluster_service *s);

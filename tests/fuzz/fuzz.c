@@ -31,6 +31,7 @@
 #include "cli/findings.h"
 #include "cli/past_outages.h"
 #include "cli/serve/messages_file.h"
+#include "collectors/clients.h"
 #include "collectors/collector.h"
 #include "collectors/document.h"
 #include "collectors/list.h"
@@ -854,11 +855,36 @@ static void feed_logs(const char *data, size_t len)
 	arena_free(arena);
 }
 
+/* As each part, for the backend and for one server. */
+static void feed_clients(const char *data, size_t len)
+{
+	struct arena *arena = arena_new();
+	struct clients_answer answers[2 * (CLIENTS_TABLE + 1)] = { 0 };
+	for (size_t i = 0; i < ARRAY_SIZE(answers); i++) {
+		const struct clients_question question = { (enum clients_part)(i / 2),
+							   { "web", i % 2 ? "a" : NULL, 1 },
+							   "web" };
+		struct bytes text = { 0 };
+		bytes_append(&text, data, len);
+		clients_parse(&question, &text, arena, &answers[i]);
+		bytes_done(&text);
+	}
+	struct clients clients = { .answers = answers, .answer_count = ARRAY_SIZE(answers) };
+	clients_sum(&clients, arena);
+	for (size_t i = 0; i < clients.failure_count; i++) {
+		const char *request = clients.failures[i].request;
+		if (!text_is_clean(request) || strpbrk(request, "?#;@=%") != NULL)
+			fail("a request is not masked");
+	}
+	arena_free(arena);
+}
+
 static const struct {
 	const char *name;
 	void (*feed)(const char *data, size_t len);
 } others[] = {
 	{ "audit", feed_audit },
+	{ "clients", feed_clients },
 	{ "jobs", feed_jobs },
 	{ "detect", feed_detect },
 	{ "settled", feed_settled },

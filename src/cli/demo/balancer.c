@@ -216,11 +216,29 @@ static int response_class(struct balancer *balancer, const struct balancer_serve
 	return dice < 960 ? 1 : dice < 975 ? 2 : dice < 999 ? 3 : 4;
 }
 
+static void balancer_log_failure(const struct balancer *balancer, struct balancer_proxy *proxy,
+				 const struct balancer_server *server, int class)
+{
+	const bool is_unconnected = server == NULL || !can_serve(server);
+	if (!proxy->spec->servers || (!is_unconnected && (!proxy->spec->http || class < 3)))
+		return;
+	int status = class == 3 ? 404 : 500;
+	if (is_unconnected || server->fault == FAULT_UNAVAILABLE)
+		status = 503;
+	proxy->failures[proxy->failure_count++ % BALANCER_FAILURES] = (struct balancer_failure){
+		.uptime_s = balancer->uptime_s,
+		.node = server == NULL ? -1 : (int)(server - proxy->servers),
+		.status = proxy->spec->http ? status : 0,
+		.is_unconnected = is_unconnected,
+	};
+}
+
 /* One session from a client to a server, or to nobody. */
 static void run_session(struct balancer *balancer, struct balancer_proxy *proxy)
 {
 	const struct balancer_spec *spec = proxy->spec;
-	struct balancer_server *server = choose(proxy);
+	struct balancer_server *const chosen = choose(proxy);
+	struct balancer_server *server = chosen;
 	if (server != NULL && !can_serve(server)) {
 		/* It is not DOWN yet. Without "option redispatch", each retry goes there, too. */
 		count_session(balancer, &server->counts, 0, 0);
@@ -239,6 +257,7 @@ static void run_session(struct balancer *balancer, struct balancer_proxy *proxy)
 		class = 4;
 		out = spec->http ? 212 : 0; /* HAProxy's own page for 503 */
 	}
+	balancer_log_failure(balancer, proxy, chosen, class);
 	count_session(balancer, &proxy->front, in, out);
 	balancer->bytes_out_rate += out;
 	if (spec->http)
@@ -544,6 +563,7 @@ void balancer_restart(struct balancer *balancer)
 	for (size_t i = 0; i < balancer->proxy_count; i++) {
 		struct balancer_proxy *proxy = &balancer->proxies[i];
 		proxy->front = proxy->back = none;
+		proxy->failure_count = 0;
 		proxy->changed_s = proxy->downtime_s = proxy->downs = 0;
 		for (size_t node = 0; node < BALANCER_NODES; node++) {
 			const enum balancer_fault fault = proxy->servers[node].fault;

@@ -100,6 +100,16 @@ static inline bool balancer_in_use(const struct balancer_server *server)
 	return server->up && server->order == ORDER_READY;
 }
 
+#define BALANCER_FAILURES 128 /* that a proxy remembers */
+
+/* A request that HAProxy logs as failed. */
+struct balancer_failure {
+	int64_t uptime_s;
+	int node; /* of its server; -1: none was available */
+	int status; /* 0 in mode tcp */
+	bool is_unconnected;
+};
+
 struct balancer_proxy {
 	const struct balancer_spec *spec;
 	struct balancer_counts front;
@@ -112,6 +122,8 @@ struct balancer_proxy {
 	int64_t carry_milli; /* part of a session that is due */
 	int level; /* load of this service, 1000 is usual */
 	unsigned turn; /* round robin */
+	struct balancer_failure failures[BALANCER_FAILURES]; /* a ring */
+	size_t failure_count; /* of all time */
 	int share; /* percent of the service's clients, by the VIPs on this node */
 };
 
@@ -133,6 +145,7 @@ struct balancer {
 
 struct arena;
 struct bytes;
+struct clients_question;
 struct names;
 struct network_proxy;
 
@@ -178,3 +191,7 @@ void balancer_set_usual(struct balancer *balancer, int load);
 
 /* Appends "show info" and "show stat" with their empty lines. `now_ms`: wall clock, for Start_time_sec. */
 void balancer_write(const struct balancer *balancer, int64_t now_ms, struct bytes *out);
+
+/* Appends "show sess", "show table NAME" or the request log, as source.simulate does. */
+void balancer_write_clients(const void *simulation, const struct clients_question *question,
+			    int64_t now_ms, struct bytes *out);

@@ -141,6 +141,8 @@ static void demo_make_sources(struct demo *demo)
 			demo_file_source(demo, SECTION_HAPROXY, "haproxy:", DEMO_HAPROXY, node);
 		sources->haproxy[i].instance = node;
 		sources->haproxy[i].named = true;
+		sources->haproxy[i].simulate = balancer_write_clients;
+		sources->haproxy[i].simulation = demo->hosts[i].balancer;
 		sources->haproxy[i].absent = demo->hosts[i].silence;
 	}
 }

@@ -192,6 +192,7 @@ static const struct schema_line proxy_lines[] = {
 	{ SCHEMA_LINE("response-timeout", COUNT(response_ms)) },
 	{ SCHEMA_FLAG("redispatch", redispatches) },
 	{ SCHEMA_LINE("detour", TEXT(detour)) },
+	{ SCHEMA_NAMES("stick-table", tables) },
 	{ SCHEMA_LINE("route", WORD(route, route_words)) },
 	{ SCHEMA_LINE("routing", RANGE(routing, INT64_MIN, INT64_MAX, 0)) },
 	{ SCHEMA_LIST("bind", binds, bind_count, NAME(address), NUMBER(port)),

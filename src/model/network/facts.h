@@ -116,6 +116,7 @@ struct network_proxy {
 	bool redispatches; /* it is known to retry a failed connection on another server */
 	int64_t routing; /* a digest of the rules and map entries that lead to it; 0: unknown */
 	const char *detour; /* the backend that an nbsrv() rule uses while this one is down */
+	struct names tables; /* the stick tables that it or its frontends use, besides its own */
 	struct names maps; /* the files in which use_backend looks up a name; not in documents */
 	int64_t response_ms; /* "timeout server" of an HTTP backend; 0 or less: unknown */
 	int64_t idle_ms; /* the timeout that closes an idle TCP connection; -1: none */
