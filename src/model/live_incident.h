@@ -66,6 +66,15 @@ struct live_stage {
 	size_t harm; /* grows with the number of services that are hit */
 };
 
+/* How bad a problem was when it was acknowledged. */
+struct live_ack {
+	int64_t until_ms; /* identifies the acknowledgment */
+	bool is_ahead; /* it was given before the problem began, and has no limit */
+	enum severity severity;
+	size_t services; /* that the incident had hit */
+	bool is_outgrown;
+};
+
 /* Times are wall clock, or -1. */
 struct live_incident {
 	const char *id; /* "node-unclean:node2@1798761600": its first problem, and when if known */
@@ -103,6 +112,8 @@ struct live_incident {
 	struct things touched; /* the places of its effects so far */
 	struct live_stage *stages; /* whose acknowledgments apply, the latest first */
 	size_t stage_count;
+	struct live_ack *acks; /* of this user */
+	size_t ack_count;
 	int64_t active_ms; /* when its cause last changed or did harm */
 	int64_t cause_gone_ms;
 	int64_t better_ms; /* since when it has been better than `phase` and `severity` say */
@@ -145,6 +156,12 @@ const struct live_incident *live_incident_of(const struct problems *problems,
 
 /* The indices of all problems: each incident's causes with their effects, then the notices. */
 const size_t *live_incident_order(const struct problems *problems, struct arena *arena);
+
+/* The services that are down or failing. */
+static inline size_t live_incident_count_hit(const struct live_incident *incident)
+{
+	return incident->down.count + incident->failing.count;
+}
 
 /* Whether it ended while holter was still learning the site, so that it may never have been one. */
 bool live_incident_is_withdrawn(const struct live_incident *incident);

@@ -22,6 +22,7 @@ static int64_t now_ms;
 static bool is_continuous;
 static struct history *acks;
 static void (*after_look)(void); /* or NULL */
+static size_t services_hit; /* so many are down because of the first problem */
 
 static inline struct problem make(enum problem_code id, struct thing about)
 {
@@ -72,6 +73,18 @@ static inline struct problem effect(struct problem p)
 	return p;
 }
 
+static inline void break_services(struct path *path)
+{
+	const uint32_t *services = path->services.items;
+	assert_true(services_hit <= path->services.count);
+	for (size_t i = 0; i < services_hit; i++) {
+		struct hop *service = path_hop(path, services[i]);
+		service->state = HOP_DOWN;
+		service->mark = MARK_CRITICAL;
+		map_add(&path->service_causes, service->name, 0);
+	}
+}
+
 static inline void look(int seconds, const struct problem *found, size_t count)
 {
 	while (seconds-- > 0) {
@@ -80,7 +93,10 @@ static inline void look(int seconds, const struct problem *found, size_t count)
 		struct problem *items = arena_copy(next->arena, found, count, sizeof(*found));
 		next->items = items;
 		next->count = count;
-		next->path = path_build(scene.cluster);
+		struct path *path = path_build(scene.cluster);
+		if (count > 0)
+			break_services(path);
+		next->path = path;
 		now_ms += 1000;
 		for (size_t i = 0; i < count; i++) {
 			const struct history_ack *ack =
@@ -113,6 +129,7 @@ static inline int set_up(void **state)
 		scene.arena = arena_new();
 	now_ms = INT64_C(1800000000000);
 	is_continuous = true;
+	services_hit = 0;
 	acks = history_new();
 	CALM(1);
 	return 0;

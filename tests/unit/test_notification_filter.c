@@ -171,6 +171,63 @@ static void a_critical_risk_that_becomes_an_outage_is_worse(void **state)
 	assert_sent("begin critical node-unclean:ctl2, worse critical node-unclean:ctl2");
 }
 
+static void an_outage_that_spreads_is_worse_once(void **state)
+{
+	services_hit = 1;
+	SEE(30, UNCLEAN);
+	services_hit = 2;
+	SEE(3, UNCLEAN);
+	services_hit = 1;
+	SEE(30, UNCLEAN);
+	assert_sent("begin critical node-unclean:ctl2");
+	services_hit = 2;
+	SEE(6, UNCLEAN);
+	assert_sent("worse critical node-unclean:ctl2");
+	services_hit = 3;
+	SEE(30, UNCLEAN);
+	CALM(6);
+	assert_sent("end critical node-unclean:ctl2");
+}
+
+static void a_restart_does_not_take_an_outage_for_a_wider_one(void **state)
+{
+	services_hit = 2;
+	SEE(30, UNCLEAN);
+	restart();
+	SEE(30, UNCLEAN);
+	assert_sent("begin critical node-unclean:ctl2");
+}
+
+static struct problem failure(enum problem_code id)
+{
+	struct problem p = make(id, (struct thing){ THING_RESOURCE, "db", "ctl2", NULL });
+	p.over = id == PROBLEM_FAILED_ACTION_OLD;
+	p.severity = p.over ? SEVERITY_WARNING : SEVERITY_CRITICAL;
+	return p;
+}
+
+static void a_page_ends_with_the_recovery_and_not_with_the_cleanup(void **state)
+{
+	for (int i = 0; i < 2; i++) {
+		SEE(30, failure(PROBLEM_RESOURCE_FAILED));
+		SEE(30, failure(PROBLEM_FAILED_ACTION_OLD));
+		assert_sent("begin critical resource-failed:db, end critical resource-failed:db");
+		assert_non_null(strstr(last.texts[MESSAGE_TEXT], "over after"));
+		SEE(3700, failure(PROBLEM_FAILED_ACTION_OLD));
+	}
+	CALM(30);
+	assert_sent("");
+}
+
+static void a_failure_that_was_too_short_for_a_page_is_reported_until_its_cleanup(void **state)
+{
+	SEE(1, failure(PROBLEM_RESOURCE_FAILED));
+	SEE(600, failure(PROBLEM_FAILED_ACTION_OLD));
+	assert_sent("begin warning failed-action-old:db");
+	CALM(6);
+	assert_sent("end warning failed-action-old:db");
+}
+
 static void an_outage_after_a_long_lull_is_news(void **state)
 {
 	SEE(10, UNCLEAN);
@@ -274,16 +331,21 @@ static void requests_that_no_longer_fail_are_no_news(void **state)
 	assert_sent("");
 }
 
-static void a_fault_that_keeps_returning_is_reported_twice(void **state)
+static void only_a_fault_that_keeps_returning_ends_late(void **state)
 {
+	for (int i = 0; i < 2; i++) {
+		SEE(20, OFFLINE);
+		CALM(240);
+	}
+	assert_sent("begin warning node-offline:ctl2, end warning node-offline:ctl2, "
+		    "begin warning node-offline:ctl2 again, end warning node-offline:ctl2");
 	for (int i = 0; i < 10; i++) {
 		CALM(i % 2 == 0 ? 20 : 240);
 		SEE(2, NEUTRON);
 		SEE(20, OFFLINE, effect(NEUTRON));
 	}
 	CALM(600);
-	assert_sent("begin warning node-offline:ctl2, end warning node-offline:ctl2, "
-		    "begin warning node-offline:ctl2 again");
+	assert_sent("begin warning node-offline:ctl2 again");
 	CALM(1);
 	assert_sent("end warning node-offline:ctl2");
 }
@@ -485,8 +547,16 @@ int main(void)
 						stop),
 		cmocka_unit_test_setup_teardown(requests_that_no_longer_fail_are_no_news, start,
 						stop),
-		cmocka_unit_test_setup_teardown(a_fault_that_keeps_returning_is_reported_twice,
+		cmocka_unit_test_setup_teardown(an_outage_that_spreads_is_worse_once, start, stop),
+		cmocka_unit_test_setup_teardown(a_restart_does_not_take_an_outage_for_a_wider_one,
 						start, stop),
+		cmocka_unit_test_setup_teardown(
+			a_page_ends_with_the_recovery_and_not_with_the_cleanup, start, stop),
+		cmocka_unit_test_setup_teardown(
+			a_failure_that_was_too_short_for_a_page_is_reported_until_its_cleanup,
+			start, stop),
+		cmocka_unit_test_setup_teardown(only_a_fault_that_keeps_returning_ends_late, start,
+						stop),
 		cmocka_unit_test_setup_teardown(only_the_latest_ended_alerts_are_remembered, start,
 						stop),
 		cmocka_unit_test_setup_teardown(a_clock_step_hides_nothing_and_hurries_nothing,

@@ -30,13 +30,14 @@ struct alert {
 	enum alert_state state;
 	enum severity severity; /* this and `harm` are what the next message has to exceed */
 	enum alert_harm harm;
+	size_t services; /* how many were hit at the last message */
 	uint64_t node; /* a hash of the incident's node */
 	int64_t present_ms; /* since when, without a break */
 	int64_t gone_ms;
 	int64_t worse_ms; /* since when it has been worse than reported */
 	int64_t as_bad_ms; /* when it last was at least as bad as reported */
 	int64_t hidden_ms; /* when it was last out of sight */
-	bool is_flapping;
+	bool is_flapping; /* it keeps returning, so its end waits */
 	bool is_restored; /* from a file, and not seen since */
 	bool is_merged; /* into another incident, whose end is all that it reports */
 	bool has_gaps; /* the incident's durations cover only a part of it */

@@ -131,7 +131,9 @@ static bool messages_file_read_reported(const struct fields *line,
 	alert->is_flapping = n[1] == RETURNS_FLAPPING;
 	alert->present_ms = n[2];
 	alert->gone_ms = n[3];
-	alert->harm = ALERT_OUTAGE; /* not stored, and a restart must not repeat a message */
+	/* These are not stored, and a restart must not repeat a message. */
+	alert->harm = ALERT_OUTAGE;
+	alert->services = SIZE_MAX;
 	alert->is_restored = true;
 	alert->has_gaps = true;
 	return true;

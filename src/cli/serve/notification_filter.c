@@ -28,7 +28,7 @@
 /* The alerts of one open incident. */
 struct coverage {
 	size_t reporter; /* the index of the one that reports its changes, plus 1; 0: none */
-	bool has_ended_before;
+	unsigned ended; /* how many are remembered from earlier times */
 };
 
 struct look {
@@ -109,6 +109,27 @@ static bool notification_filter_exceeds(enum severity severity, enum alert_harm 
 	return harm > alert->harm;
 }
 
+/* Only a first message is followed up, since an outage often spreads one service at a time. */
+static bool notification_filter_has_spread(const struct alert *alert,
+					   const struct live_incident *incident)
+{
+	return alert->message.kind == MESSAGE_BEGIN &&
+	       notification_filter_harm(incident) == ALERT_OUTAGE &&
+	       live_incident_count_hit(incident) > alert->services;
+}
+
+/* Whether Pacemaker has recovered, and only the failed actions remain. Their cleanup can be days
+ * away, and must not keep a page open. */
+static bool notification_filter_is_recovered(const struct look *look,
+					     const struct live_incident *incident)
+{
+	for (size_t i = 0; i < incident->root_count; i++) {
+		if (!look->problems->items[incident->roots[i]].over)
+			return false;
+	}
+	return incident->phase == LIVE_STANDING && incident->cause.over;
+}
+
 static void notification_filter_describe(const struct look *look, struct alert *alert,
 					 const struct live_incident *incident,
 					 const struct problem *news)
@@ -142,6 +163,7 @@ static void notification_filter_describe(const struct look *look, struct alert *
 	message->severity = severity_worse(message->severity, news->severity);
 	alert->severity = news->severity;
 	alert->harm = notification_filter_harm(incident);
+	alert->services = live_incident_count_hit(incident);
 }
 
 static void notification_filter_send(const struct look *look, struct alert *alert,
@@ -151,7 +173,7 @@ static void notification_filter_send(const struct look *look, struct alert *aler
 	alert->worse_ms = -1;
 	alert->message.kind = kind;
 	alert->message.at_ms = look->now_ms;
-	alert->message.again = alert->is_flapping && kind != MESSAGE_END;
+	alert->message.again = (alert->message.again || alert->is_flapping) && kind != MESSAGE_END;
 	look->send(look->user, &alert->message);
 }
 
@@ -174,7 +196,7 @@ static void notification_filter_note_presence(const struct look *look, struct al
 	alert->gone_ms = -1;
 }
 
-/* `incident` is over, or NULL. Its summary is taken at once, since few that are over are kept. */
+/* `incident` is over, recovered or NULL. Its summary is taken at once, since few are kept. */
 static void notification_filter_await_end(const struct look *look, struct alert *alert,
 					  const struct live_incident *incident)
 {
@@ -184,12 +206,15 @@ static void notification_filter_await_end(const struct look *look, struct alert 
 	if (is_hidden)
 		alert->hidden_ms = look->now_ms;
 	if (incident != NULL) {
-		const struct live_incident undated = { .cause = incident->cause,
-						       .place = incident->place,
-						       .began_ms = -1 };
-		message_set(
-			&alert->message, MESSAGE_TEXT,
-			headline_summary(alert->has_gaps ? &undated : incident, look->index.arena));
+		struct live_incident told = *incident;
+		if (told.phase != LIVE_OVER)
+			told.ended_ms = alert->gone_ms;
+		if (alert->has_gaps) {
+			told.began_ms = -1;
+			told.toll_count = 0;
+		}
+		message_set(&alert->message, MESSAGE_TEXT,
+			    headline_summary(&told, look->index.arena));
 	}
 	const int64_t wait = alert->is_restored ? RESTORED_WAIT : 1;
 	if (is_hidden ||
@@ -209,7 +234,9 @@ static void notification_filter_match(struct look *look, size_t at)
 	struct alert *alerts = look->filter->alerts;
 	struct alert *alert = &alerts[at];
 	const struct live_incident *incident = alert_find_incident(alert, &look->index);
-	if (incident == NULL || incident->phase == LIVE_OVER) {
+	if (incident == NULL || incident->phase == LIVE_OVER ||
+	    (alert->message.severity == SEVERITY_CRITICAL &&
+	     notification_filter_is_recovered(look, incident))) {
 		notification_filter_note_absence(look, alert);
 		if (alert->state == ALERT_BEGUN)
 			notification_filter_await_end(look, alert, incident);
@@ -217,7 +244,7 @@ static void notification_filter_match(struct look *look, size_t at)
 	}
 	struct coverage *coverage = &look->coverage[incident - look->problems->incidents->items];
 	if (alert->state == ALERT_ENDED) {
-		coverage->has_ended_before = true;
+		coverage->ended++;
 		return;
 	}
 	if (alert_follow(alert, incident, look->index.arena) && alert->state == ALERT_BEGUN)
@@ -263,12 +290,15 @@ static void notification_filter_report_worse(const struct look *look, struct ale
 					     const struct problem *news)
 {
 	const enum alert_harm harm = notification_filter_harm(incident);
-	if (!notification_filter_exceeds(incident->severity, harm, alert))
+	const bool has_spread = notification_filter_has_spread(alert, incident);
+	if (!has_spread && !notification_filter_exceeds(incident->severity, harm, alert))
 		alert->worse_ms = -1;
 	else if (alert->worse_ms < 0)
 		alert->worse_ms = look->now_ms;
-	if (news == NULL || !notification_filter_exceeds(news->severity, harm, alert) ||
-	    !notification_filter_has_lasted(look, alert->worse_ms, 1))
+	if (news == NULL || !notification_filter_has_lasted(look, alert->worse_ms, 1))
+		return;
+	if (!notification_filter_exceeds(news->severity, harm, alert) &&
+	    !(has_spread && news->severity == SEVERITY_CRITICAL))
 		return;
 	notification_filter_describe(look, alert, incident, news);
 	notification_filter_send(look, alert, MESSAGE_WORSE);
@@ -288,12 +318,17 @@ static void notification_filter_report(const struct look *look,
 	}
 	if (news == NULL)
 		return;
+	/* The page has ended, or is about to. */
+	if (alert == NULL && incident->peak == SEVERITY_CRITICAL &&
+	    notification_filter_is_recovered(look, incident))
+		return;
 	if (alert == NULL)
 		alert = notification_filter_open(look, incident);
 	alert->gone_ms = -1;
 	if (!notification_filter_has_lasted(look, alert->present_ms, 1))
 		return;
-	alert->is_flapping = coverage->has_ended_before;
+	alert->message.again = coverage->ended > 0;
+	alert->is_flapping = coverage->ended >= FLAPPING_RELAPSES;
 	notification_filter_describe(look, alert, incident, news);
 	notification_filter_send(look, alert, MESSAGE_BEGIN);
 }
