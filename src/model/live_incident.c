@@ -143,6 +143,8 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 		stage->subject = arena_strdup(arena, stage->subject);
 		stage->place.at = live_incident_copy_thing(stage->place.at, arena);
 	}
+	incident->acks =
+		arena_copy(arena, incident->acks, incident->ack_count, sizeof(struct live_ack));
 	incident->touched = (struct things){ 0 };
 	for (size_t i = 0; i < touched.count; i++)
 		subject_add_thing(&incident->touched,

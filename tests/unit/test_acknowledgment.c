@@ -85,9 +85,84 @@ static void one_for_all_subjects_covers_only_its_code(void **state)
 	assert_false(is_acked(0));
 }
 
+static struct problem offline(enum severity severity)
+{
+	struct problem p = on_node(PROBLEM_NODE_OFFLINE, "ctl2");
+	p.severity = severity;
+	return p;
+}
+
+static void it_ends_when_the_same_problem_becomes_critical(void **state)
+{
+	SEE(30, offline(SEVERITY_WARNING));
+	acknowledge("node-offline", "ctl2", 3600000);
+	SEE(30, offline(SEVERITY_WARNING));
+	assert_true(is_acked(0));
+	SEE(1, offline(SEVERITY_CRITICAL));
+	assert_false(is_acked(0));
+	assert_int_equal(problems->items[0].acked_until_ms, 0);
+	SEE(30, offline(SEVERITY_WARNING));
+	SEE(2, server_down("neutron", "ctl2"));
+	assert_false(is_acked(0));
+	CALM(1);
+	assert_false(live_incident_first(problems)->is_acked);
+}
+
+static void it_ends_when_more_services_are_hit_and_can_be_renewed(void **state)
+{
+	services_hit = 2;
+	SEE(30, offline(SEVERITY_CRITICAL));
+	services_hit = 1;
+	acknowledge("node-offline", "ctl2", 3600000);
+	SEE(30, offline(SEVERITY_CRITICAL));
+	services_hit = 2;
+	SEE(30, offline(SEVERITY_CRITICAL));
+	assert_true(is_acked(0));
+	services_hit = 3;
+	SEE(1, offline(SEVERITY_CRITICAL));
+	assert_false(is_acked(0));
+	acknowledge("node-offline", "ctl2", 3600000);
+	SEE(30, offline(SEVERITY_CRITICAL));
+	assert_true(is_acked(0));
+}
+
+static void one_given_ahead_or_for_all_subjects_has_no_limit(void **state)
+{
+	acknowledge("node-offline", "ctl2", 100000);
+	SEE(30, offline(SEVERITY_WARNING));
+	SEE(30, offline(SEVERITY_CRITICAL));
+	assert_true(is_acked(0));
+	acknowledge("node-offline", NULL, 3600000);
+	SEE(30, offline(SEVERITY_CRITICAL));
+	services_hit = 3;
+	SEE(30, offline(SEVERITY_CRITICAL));
+	assert_true(is_acked(0));
+}
+
+static void a_new_holter_first_learns_how_bad_it_is(void **state)
+{
+	acknowledge("node-offline", "ctl2", 3600000);
+	problems_free(problems);
+	problems = NULL;
+	SEE(3, offline(SEVERITY_WARNING));
+	SEE(30, offline(SEVERITY_CRITICAL));
+	assert_true(is_acked(0));
+	services_hit = 1;
+	SEE(1, offline(SEVERITY_CRITICAL));
+	assert_false(is_acked(0));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(it_ends_when_the_same_problem_becomes_critical,
+						set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			it_ends_when_more_services_are_hit_and_can_be_renewed, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(one_given_ahead_or_for_all_subjects_has_no_limit,
+						set_up, tear_down),
+		cmocka_unit_test_setup_teardown(a_new_holter_first_learns_how_bad_it_is, set_up,
+						tear_down),
 		cmocka_unit_test_setup_teardown(it_follows_a_node_loss_to_its_end, set_up,
 						tear_down),
 		cmocka_unit_test_setup_teardown(it_expires_and_can_be_withdrawn, set_up, tear_down),

@@ -2,15 +2,108 @@
 /* Copyright The holter authors */
 
 /* An acknowledgment names one problem. It also covers what that problem turns into within its
- * incident, until the incident gets worse. */
+ * incident. Both last until the problem or the incident gets worse. */
+
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/update.h"
 
 #define STAGES_MAX 8
+
+/* One for all subjects mutes a rule, and does not show that anybody knows of this fault. */
+static bool acknowledgment_mutes_rule(const struct history_ack *ack, const char *subject)
+{
+	return ack != NULL && ack->subject == NULL && subject[0] != '\0';
+}
+
+static struct live_ack *acknowledgment_find(const struct live_incident *it, int64_t until_ms)
+{
+	for (size_t i = 0; i < it->ack_count; i++) {
+		if (it->acks[i].until_ms == until_ms)
+			return &it->acks[i];
+	}
+	return NULL;
+}
+
+/* The acknowledgment of a problem, unless there is none or the incident has outgrown it. */
+static const struct history_ack *acknowledgment_get(const struct incident_update *update,
+						    const struct live_incident *it,
+						    enum problem_code code, const char *subject)
+{
+	const struct history_ack *ack =
+		history_ack(update->history, problem_code_name(code), subject, update->now_ms);
+	const struct live_ack *known = ack == NULL ? NULL : acknowledgment_find(it, ack->until_ms);
+	return known != NULL && known->is_outgrown ? NULL : ack;
+}
+
+/* Scripts acknowledge ahead of their work, whose first symptom is rarely its worst. */
+static bool acknowledgment_is_ahead(const struct incident_update *update,
+				    const struct live_incident *it,
+				    const struct incident_root *root)
+{
+	const struct live_incidents *before = update->before;
+	for (size_t i = 0; before != NULL && i < before->open_count; i++) {
+		const struct names *members = &before->items[i].members;
+		if (text_is_among(members->items, members->count, root->key))
+			return false;
+	}
+	return before != NULL && !it->is_from_start;
+}
+
+/* `it->acks` must have room for one more. */
+static void acknowledgment_limit(const struct incident_update *update, struct live_incident *it,
+				 const struct incident_root *root)
+{
+	struct problem *p = &update->items[root->index];
+	struct live_ack *known = acknowledgment_find(it, p->acked_until_ms);
+	/* A holter that has just started needs several polls to see all of the impact. */
+	const bool is_learning = it->is_from_start && update->is_continuous &&
+				 incident_is_within(update, it->seen_ms, INCIDENT_SPREAD_MS);
+	if (known == NULL || is_learning) {
+		if (known == NULL)
+			known = &it->acks[it->ack_count++];
+		known->until_ms = p->acked_until_ms;
+		known->is_ahead = acknowledgment_is_ahead(update, it, root);
+		known->severity = severity_worse(known->severity, p->severity);
+		known->services = MAX(it->toll_count, live_incident_count_hit(it));
+	}
+	if (!known->is_ahead &&
+	    (p->severity > known->severity || live_incident_count_hit(it) > known->services))
+		known->is_outgrown = true;
+	if (known->is_outgrown) {
+		p->acked_until_ms = 0;
+		p->acked_by = NULL;
+	}
+}
+
+/* Notes how bad each acknowledged problem is at first, and takes back those that have got worse. */
+static void acknowledgment_limit_all(const struct incident_update *update,
+				     struct incident_draft *draft)
+{
+	struct live_incident *it = &draft->it;
+	struct live_ack *acks =
+		arena_array(update->scratch, it->ack_count + it->root_count, sizeof(*acks));
+	size_t count = 0;
+	for (size_t i = 0; i < it->ack_count && it->phase != LIVE_OVER; i++) {
+		if (it->acks[i].until_ms > update->now_ms)
+			acks[count++] = it->acks[i];
+	}
+	it->acks = acks;
+	it->ack_count = count;
+	for (const struct incident_root *root = draft->first; root != NULL; root = root->next) {
+		const struct problem *p = root->problem;
+		if (p->acked_until_ms != 0 &&
+		    !acknowledgment_mutes_rule(
+			    history_ack(update->history, p->code, p->subject, update->now_ms),
+			    p->subject))
+			acknowledgment_limit(update, it, root);
+	}
+}
 
 static bool acknowledgment_is_stage(const struct live_stage *stage, const struct problem *p)
 {
@@ -73,10 +166,9 @@ static void acknowledgment_spread(const struct incident_update *update,
 				  const struct incident_draft *draft,
 				  const struct live_stage *stage)
 {
-	const struct history_ack *ack = history_ack(update->history, problem_code_name(stage->code),
-						    stage->subject, update->now_ms);
-	/* One for all subjects mutes a rule, and does not show that anybody knows of this fault. */
-	if (ack == NULL || (ack->subject == NULL && stage->subject[0] != '\0'))
+	const struct history_ack *ack =
+		acknowledgment_get(update, &draft->it, stage->code, stage->subject);
+	if (ack == NULL || acknowledgment_mutes_rule(ack, stage->subject))
 		return;
 	bool is_present = false;
 	for (const struct incident_root *root = draft->first; root != NULL; root = root->next)
@@ -97,13 +189,15 @@ void acknowledgment_follow(const struct incident_update *update, struct incident
 {
 	struct live_incident *it = &draft->it;
 	acknowledgment_note_stage(update, draft);
+	if (update->history != NULL)
+		acknowledgment_limit_all(update, draft);
 	for (size_t i = 0; update->history != NULL && i < it->stage_count; i++)
 		acknowledgment_spread(update, draft, &it->stages[i]);
 	/* An acknowledgment also covers the time after the last problem. */
 	if (draft->first == NULL) {
 		if (it->phase != LIVE_OVER && update->history != NULL)
-			it->is_acked |= history_ack(update->history, it->cause.code,
-						    it->cause.subject, update->now_ms) != NULL;
+			it->is_acked |= acknowledgment_get(update, it, it->cause.id,
+							   it->cause.subject) != NULL;
 		return;
 	}
 	it->is_acked = true;

@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/vec.h"
+#include "diagnosis/changes/history.h"
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/group_similar.h"
 #include "diagnosis/incidents/update.h"
@@ -95,17 +96,28 @@ static void adopt_set_roots(const struct incident_update *update, struct live_in
 static void adopt_acknowledge(const struct incident_update *update, struct live_incident *it)
 {
 	struct incident_draft draft = { .it = *it };
+	const struct live_incident *known = live_incident_find(
+		&(struct problems){ .incidents = update->history->incidents }, it->id);
+	if (known != NULL) {
+		draft.it.acks = known->acks;
+		draft.it.ack_count = known->ack_count;
+	}
 	struct incident_root *roots = arena_array(update->scratch, it->root_count, sizeof(*roots));
 	for (size_t i = it->root_count; i-- > 0;) {
 		const size_t index = it->roots[i];
 		roots[i] = (struct incident_root){ .index = index,
 						   .problem = &update->items[index],
+						   .key = adopt_key(&update->items[index],
+								    update->scratch),
 						   .place = fault_place_of(update->problems, index),
 						   .next = draft.first };
 		draft.first = &roots[i];
 	}
 	acknowledgment_follow(update, &draft);
 	it->is_acked = draft.it.is_acked;
+	it->ack_count = draft.it.ack_count;
+	it->acks =
+		arena_copy(update->after->arena, draft.it.acks, it->ack_count, sizeof(*it->acks));
 }
 
 void adopt_recorded(struct problems *problems, struct problem *items,
@@ -114,7 +126,9 @@ void adopt_recorded(struct problems *problems, struct problem *items,
 	const struct incident_update update = { .problems = problems,
 						.items = items,
 						.history = history,
+						.before = history->incidents,
 						.after = recorded,
+						.is_continuous = history->is_continuous,
 						.now_ms = now_ms,
 						.scratch = arena_new() };
 	struct map owners = adopt_merge(recorded, problems->incidents);

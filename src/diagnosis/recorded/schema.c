@@ -247,6 +247,8 @@ static const struct schema_line incident_lines[] = {
 		      WORD(severity, severities), COUNT(harm), WORD(place.depth, depths),
 		      BOOL(place.is_standing), WORD(place.at.kind, things), NAME(place.at.name),
 		      TEXT(place.at.node)) },
+	{ SCHEMA_LIST("ack", it.acks, it.ack_count, TIME(until_ms), BOOL(is_ahead),
+		      WORD(severity, severities), COUNT(services), BOOL(is_outgrown)) },
 	DETAIL("began", TIME(it.began_ms)),
 	DETAIL("seen", TIME(it.seen_ms)),
 	DETAIL("ended", TIME(it.ended_ms)),

@@ -20,6 +20,7 @@
 static void stored_drop_memory(struct live_incident *it)
 {
 	it->active_ms = it->cause_gone_ms = it->better_ms = it->empty_ms = CLOCK_UNKNOWN;
+	it->ack_count = 0;
 }
 
 static struct stored_incident stored_pack(const struct live_incident *it, struct arena *arena)
