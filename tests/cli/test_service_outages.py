@@ -312,6 +312,13 @@ class ServiceOutages(Recorded):
         web = self.json("report", self.recording)["things"][0]
         self.assertEqual((web["unknown_ms"], web["recorded_ms"] - web["up_ms"]), (0, 20000))
 
+    def test_a_lost_holder_is_an_outage_although_no_status_shows_its_vip_down(self):
+        unlinked = "holter-diagnosis 1\ncluster\tcritical\nproblem\tlink-all-down\nsubject\tn1\nseverity\tcritical\nabout\tnode\tn1\t\t\n"
+        self.record_balanced((DOCUMENT, 0, DIAGNOSIS, OK), network(100, "silent\n"), (DOCUMENT, 104, DIAGNOSIS, unlinked),
+                             (LOST, 105, HAPROXY, "timed out after 5s"), status(124, balanced("n2")),
+                             network(124, REPORT.replace("n1", "n2"), OTHER_NETWORK))
+        self.assertEqual(self.downtime(), [(24, False)])
+
     def test_keepalived_takes_over_from_a_silent_host(self):
         def report(second, number, holds):
             addresses = f"address\t192.0.2.{number}\n" + "address\t192.0.2.5\n" * holds

@@ -23,6 +23,7 @@ struct sampler {
 	const struct diagnosis *diagnosis; /* or NULL */
 	struct map diagnosed; /* from names to its services */
 	bool has_unmatched; /* one of them is down, and not in the path */
+	struct map unlinked; /* its nodes whose corosync links are all down */
 	struct sample_hosts hosts;
 	struct arena *arena;
 	struct map down; /* the sample's resources that are not up */
@@ -329,6 +330,19 @@ static void sample_services_read_primary(const struct sampler *s, uint32_t backe
 			     failing, passing);
 }
 
+/* Pacemaker reports the VIP of a dead node as started until the token has timed out, and can move it
+ * before the next status. So the outage begins once neither corosync nor holter hears the node. */
+static void sample_services_read_lost_holder(const struct sampler *s, uint32_t vip)
+{
+	const char *node = path_node_name(s->path, vip);
+	if ((s->service->traits & SAMPLE_HOLDER_SILENT) == 0 || s->service->state > ACCOUNT_UP ||
+	    map_get(&s->unlinked, node) == MAP_NONE)
+		return;
+	s->service->state = ACCOUNT_DOWN;
+	s->service->traits |= SAMPLE_AT_MOST | SAMPLE_UNLOGGED;
+	s->service->cause = arena_printf(s->arena, "%.100s, which had its VIP, was lost", node);
+}
+
 /* Adds what the state of a service's hop does not show. */
 static void sample_services_read_routes(const struct sampler *s, uint32_t service)
 {
@@ -337,8 +351,11 @@ static void sample_services_read_routes(const struct sampler *s, uint32_t servic
 		const enum hop_kind kind = path_hop(path, link->to)->kind;
 		const uint32_t vip =
 			kind == HOP_VIP ? link->to : path_needed(path, link->to, HOP_VIP);
-		if (vip != PATH_NONE)
-			sample_hosts_read_vip(&s->hosts, vip, s->service);
+		if (vip == PATH_NONE)
+			continue;
+		sample_hosts_read_vip(&s->hosts, vip, s->service);
+		if (!link->inferred)
+			sample_services_read_lost_holder(s, vip);
 	}
 	sample_services_read_primary(
 		s, path_needed(path, path_needed(path, service, HOP_ROUTE), HOP_BACKEND));
@@ -447,6 +464,11 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 		    path_service(s.path, services[i].name) == PATH_NONE)
 			s.has_unmatched = true;
 	}
+	for (size_t i = 0; diagnosis != NULL && i < diagnosis->problems.count; i++) {
+		const struct problem *p = diagnosis_problem(diagnosis, i);
+		if (p->id == PROBLEM_LINK_ALL_DOWN)
+			map_add(&s.unlinked, p->subject, i);
+	}
 	s.hosts = sample_hosts_make(s.path);
 	if (sample_hosts_doubt_vips(&s.hosts))
 		path_solve(s.path);
@@ -473,6 +495,7 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 	vec_done(&s.needs);
 	map_done(&s.down);
 	map_done(&s.diagnosed);
+	map_done(&s.unlinked);
 	sample_hosts_done(&s.hosts);
 	path_free(s.path);
 }
