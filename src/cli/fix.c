@@ -26,6 +26,8 @@
 #include "diagnosis/remedy/allow.h"
 #include "diagnosis/remedy/sequence.h"
 #include "engine/read_once.h"
+#include "engine/replay/resume.h"
+#include "engine/stored/recordings.h"
 #include "engine/stored/state.h"
 #include "model/cluster.h"
 #include "model/problem.h"
@@ -50,6 +52,9 @@ enum fix_status {
 
 /* A returning node gets a minute after Pacemaker's last action, which --wait alone would cut short. */
 #define AFTERMATH_MS INT64_C(60000)
+
+/* A running recorder writes at least a mark each minute. */
+#define RECORDED_MS (2 * CLOCK_MINUTE_MS)
 
 #define READ_TRIES 3
 
@@ -526,6 +531,10 @@ static int fix_preview(struct fixing *f)
 			continue;
 		const struct problem *p = problem_with_steps(root);
 		fix_print_problem(p);
+		if (fix_is_aftermath(f, p)) {
+			fix_say("Wait: the cause is gone, and this should follow");
+			continue;
+		}
 		for (size_t i = 0; i < p->steps.count; i++) {
 			const struct remedy_step *step = &p->steps.items[i];
 			fix_print_step(&p->steps, i);
@@ -593,6 +602,15 @@ static bool fix_await_turn(struct fixing *f, struct error *err)
 	return f->lock != -1;
 }
 
+/* A single reading cannot tell an aftermath from a fault, but a recorder has seen the cause. */
+static void fix_resume_incidents(struct fixing *f)
+{
+	const char *folder = recordings_find(
+		f->settings, cluster_settings_name(&f->settings->clusters[0]), f->arena, NULL);
+	if (folder != NULL)
+		f->incidents = resume_incidents(folder, RECORDED_MS, clock_wall_ms());
+}
+
 static int fix_begin(struct fixing *f)
 {
 	struct error err;
@@ -601,6 +619,7 @@ static int fix_begin(struct fixing *f)
 	if (f->is_unattended && !settings_bool(f->settings, OPT_PREVIEW) &&
 	    !fix_await_turn(f, &err))
 		return error_tell(&err, FIX_REFUSED);
+	fix_resume_incidents(f);
 	fix_read(f);
 	fix_follow_named(f);
 	return settings_bool(f->settings, OPT_PREVIEW) ? fix_preview(f) : fix_walk(f);

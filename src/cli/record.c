@@ -431,13 +431,16 @@ static void record_plan_indexing(struct recorder *recorder, size_t index)
 	vec_done(&files);
 }
 
+/* After a longer pause, a fault may not be the same one. */
+#define RESUME_MS CLOCK_HOUR_MS
+
 static void record_resume(struct recorder *recorder, size_t index)
 {
 	const char *folder = recordings_path(recorder->settings, fleet_name(recorder->fleet, index),
 					     recorder->arena, NULL);
 	if (folder != NULL)
 		fleet_history(recorder->fleet, index)->incidents =
-			resume_incidents(folder, clock_wall_ms());
+			resume_incidents(folder, RESUME_MS, clock_wall_ms());
 }
 
 int record_run(const struct settings *settings)

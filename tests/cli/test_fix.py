@@ -6,7 +6,7 @@
 import json
 import subprocess
 
-from cli_case import DEADLINE, HOLTER, main
+from cli_case import DEADLINE, HOLTER, main, wait_until
 from do_case import MOVE, STATUS, TOOL, Do
 from test_clock_steps import YEAR, make_clock
 
@@ -177,6 +177,25 @@ class Fix(Do):
         healthy = self.get("bin/crm_mon")
         self.put("bin/crm_mon", healthy.replace("</nodes>", '<node name="n3" id="3" online="false" unclean="true" type="member"/></nodes>'), 0o755)
         status, shown = self.talk(["--wait=1s"], ("Done? ", "y", node_returns), ("Waiting: the cause is gone", "", frontend_opens))
+        self.assertEqual((status, self.acts(), self.balancer.lines), (0, [], []), shown)
+
+    def test_a_new_run_learns_of_an_aftermath_from_the_recorder(self):
+        def output(subcommand, *words):
+            return subprocess.run([HOLTER, subcommand, *words], capture_output=True, text=True, env=self.environment, timeout=DEADLINE, check=False).stdout
+
+        healthy = self.get("bin/crm_mon")
+        self.put("bin/crm_mon", healthy.replace("</nodes>", '<node name="n3" id="3" online="false" unclean="true" type="member"/></nodes>'), 0o755)
+        with subprocess.Popen([HOLTER, "record", *self.command()[2:]], env=self.environment, stderr=subprocess.DEVNULL) as recorder:
+            try:
+                wait_until(lambda: "n3 was lost" in output("incident"), "the recorded incident", recorder, pause=0.1)
+            finally:
+                recorder.terminate()
+        self.balancer.more = "app,FRONTEND,0,PAUSED,,0,\n"
+        self.put("bin/crm_mon", healthy, 0o755)
+        shown = self.fix(0, "--preview")
+        self.assertIn("Wait: the cause is gone", shown)
+        self.assertNotIn("Step 1", shown)
+        status, shown = self.talk(["--wait=1s"], ("Waiting: the cause is gone", "", lambda: setattr(self.balancer, "more", "")))
         self.assertEqual((status, self.acts(), self.balancer.lines), (0, [], []), shown)
 
     def test_it_asks_on_a_terminal(self):

@@ -8,13 +8,12 @@
 #include "history/archives/past.h"
 #include "history/recording/segments.h"
 
-#define PAUSE_MAX_MS CLOCK_HOUR_MS
-
 /* A recorder can end before its first diagnosis, and the new one has begun a segment, too. */
 #define SEGMENTS_TRIED 4
 
 /* False if the segment has no diagnosis. */
-static bool resume_read(const struct past *past, int64_t now_ms, struct live_incidents **out)
+static bool resume_read(const struct past *past, int64_t pause_max_ms, int64_t now_ms,
+			struct live_incidents **out)
 {
 	struct error ignored;
 	struct bytes text = { 0 };
@@ -25,7 +24,7 @@ static bool resume_read(const struct past *past, int64_t now_ms, struct live_inc
 		return false;
 	const struct past_document *last = &past->documents[end - 1];
 	const int64_t pause_ms = now_ms - past->until_ms;
-	if (pause_ms >= 0 && pause_ms <= PAUSE_MAX_MS && past_read(past, end - 1, &text, &ignored))
+	if (pause_ms >= 0 && pause_ms <= pause_max_ms && past_read(past, end - 1, &text, &ignored))
 		*out = stored_read(&text);
 	live_incidents_clock_set(*out, last->moved_ms);
 	if (*out != NULL)
@@ -34,7 +33,7 @@ static bool resume_read(const struct past *past, int64_t now_ms, struct live_inc
 	return true;
 }
 
-struct live_incidents *resume_incidents(const char *folder, int64_t now_ms)
+struct live_incidents *resume_incidents(const char *folder, int64_t pause_max_ms, int64_t now_ms)
 {
 	struct error ignored;
 	struct vec files = { 0 };
@@ -45,7 +44,7 @@ struct live_incidents *resume_incidents(const char *folder, int64_t now_ms)
 		struct bytes path = { 0 };
 		bytes_printf(&path, "%s/%s", folder, items[files.count - i].name);
 		struct past *past = past_open(path.data, &ignored);
-		is_done = past != NULL && resume_read(past, now_ms, &all);
+		is_done = past != NULL && resume_read(past, pause_max_ms, now_ms, &all);
 		past_free(past);
 		bytes_done(&path);
 	}

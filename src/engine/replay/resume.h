@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Lets a new recorder continue the incidents of the last one. */
+/* Lets a new process continue the incidents of a recorder. */
 
 #pragma once
 
@@ -10,5 +10,5 @@
 struct live_incidents;
 
 /* A reference to the incidents at the end of a recording, for history.incidents. NULL if none was
- * open, or the recording ended too long ago to take a fault for the same one. */
-struct live_incidents *resume_incidents(const char *folder, int64_t now_ms);
+ * open, or the recording ended more than `pause_max_ms` ago. */
+struct live_incidents *resume_incidents(const char *folder, int64_t pause_max_ms, int64_t now_ms);
