@@ -171,6 +171,9 @@ static void network_hosts_ended(void *owner)
 		status->state == FETCH_FAILED && status->failure == FAILURE_LATE &&
 		(login == NULL || io_host_is_up(host->query.scheduler->polling.io, login));
 	network_hosts_update(host);
+	/* It is no longer awaited. */
+	if (host->shown == NULL)
+		query_publish(host->query.scheduler);
 }
 
 static void network_hosts_prepare(void *owner);
@@ -431,6 +434,9 @@ static void network_hosts_publish(void *user, struct snapshot *snapshot)
 		snapshot_add_network(snapshot, host->source.name, host->source.host, host->shown);
 		snapshot->network[snapshot->network_count - 1].reader =
 			io_reader_state(all->scheduler->polling.io, host->source.host);
+		if (host->arguments != NULL && host->shown == NULL &&
+		    host->query.status.state == FETCH_NEVER && !all->scheduler->polling.once)
+			snapshot->awaits_hosts = true;
 		if (snapshot_failed_here(&host->query.status))
 			snapshot_set_fault(&snapshot->own_faults[OWN_POLL],
 					   host->query.status.reason);

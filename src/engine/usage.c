@@ -185,6 +185,8 @@ static void usage_read_haproxy(struct usage *usage, const struct snapshot *snaps
 						  .at_ms = source->section->taken_wall_ms,
 						  .site_ms = pass->site_ms };
 		const size_t at = map_get(&routed, row->proxy);
+		if (facts == NULL && snapshot->awaits_hosts)
+			reading.route = ROUTE_CONDITIONAL;
 		if (facts != NULL && at != MAP_NONE) {
 			reading.route = facts->proxies[at].route;
 			reading.routing = is_own ? facts->proxies[at].routing : 0;

@@ -304,6 +304,7 @@ struct snapshot {
 	/* What the hosts and the probes report. One without a section is unknown, and no failure. */
 	struct snapshot_source *network;
 	size_t network_count;
+	bool awaits_hosts; /* the first query of an HAProxy's host has not ended */
 	/* What tools say on the nodes that are asked; none where the cluster has nothing of which only they tell. */
 	struct snapshot_source *tools;
 	size_t tool_count;

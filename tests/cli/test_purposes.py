@@ -7,6 +7,8 @@ import concurrent.futures
 import http.client
 import json
 import os
+import pathlib
+import shutil
 import socket
 import subprocess
 import time
@@ -207,6 +209,17 @@ class Live(cli_case.Case):
         self.request("/orders", 150)
         self.request("/shop", 20)
         self.assertRegex(run("check", *self.sources, env=self.env).stdout, "^CLUSTER CRITICAL.*unknown")
+
+    def test_a_running_holter_raises_no_alarm_before_the_host_has_reported(self):
+        holter = shutil.copy(HOLTER, self.directory)
+        os.chmod(self.write("holter-service-ask", "#!/bin/sh\nexec cat >/dev/null\n"), 0o755)  # a host that has yet to report
+        self.tell("disable server orders/a")
+        sent = pathlib.Path(self.write("sent", ""))
+        server = self.spawn(holter, "serve", LONG_TIMEOUT, "--listen=127.0.0.1:0", f"--on-problem=tee -a {sent}", "--on-problem-after=1ms", *self.sources)
+        wait_until(lambda: "orders" in sent.read_text(encoding="utf-8"), "a notification", server)
+        self.tell("disable frontend web")
+        wait_until(lambda: "frontend-closed" in sent.read_text(encoding="utf-8"), "a later one", server)
+        self.assertNotIn("extra", sent.read_text(encoding="utf-8"))
 
     def test_a_report_omits_an_unused_backend(self):
         recordings = f"--recordings={self.directory}/recordings"

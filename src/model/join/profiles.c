@@ -276,6 +276,9 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 		s->purpose_basis = BASIS_INFERRED;
 
 	s->route = conf == NULL ? ROUTE_DEFAULT : (uint8_t)conf->route;
+	/* Until the hosts have reported, only its traffic makes a backend an outage. */
+	if (conf == NULL && c->snapshot->awaits_hosts)
+		s->route = ROUTE_CONDITIONAL;
 	/* The configuration that HAProxy has loaded may still have a rule. */
 	if (s->route == ROUTE_NONE && profiles_conf_basis(join) != BASIS_OBSERVED)
 		s->route = ROUTE_CONDITIONAL;
