@@ -54,6 +54,7 @@ struct transition_trigger {
 	enum trigger_kind kind;
 	const char *resource; /* or NULL */
 	const char *node; /* or NULL */
+	const char *by; /* the author of a change, or NULL */
 };
 
 struct running_transition {

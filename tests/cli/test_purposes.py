@@ -7,7 +7,6 @@ import concurrent.futures
 import http.client
 import json
 import os
-import pathlib
 import shutil
 import socket
 import subprocess
@@ -212,14 +211,15 @@ class Live(cli_case.Case):
 
     def test_a_running_holter_raises_no_alarm_before_the_host_has_reported(self):
         holter = shutil.copy(HOLTER, self.directory)
-        os.chmod(self.write("holter-service-ask", "#!/bin/sh\nexec cat >/dev/null\n"), 0o755)  # a host that has yet to report
+        os.chmod(self.write("holter-service-ask", "#!/bin/sh\nexec sleep 600\n"), 0o755)  # a host that has yet to report
         self.tell("disable server orders/a")
-        sent = pathlib.Path(self.write("sent", ""))
-        server = self.spawn(holter, "serve", LONG_TIMEOUT, "--listen=127.0.0.1:0", f"--on-problem=tee -a {sent}", "--on-problem-after=1ms", *self.sources)
-        wait_until(lambda: "orders" in sent.read_text(encoding="utf-8"), "a notification", server)
-        self.tell("disable frontend web")
-        wait_until(lambda: "frontend-closed" in sent.read_text(encoding="utf-8"), "a later one", server)
-        self.assertNotIn("extra", sent.read_text(encoding="utf-8"))
+        self.request("/orders", 1)
+        recorder = self.spawn(holter, "record", LONG_TIMEOUT, f"--recordings={self.directory}/recordings", *self.sources)
+
+        def replay():
+            return run("replay", f"{self.directory}/recordings/local", env=self.env).stdout
+        wait_until(lambda: "[backend-down]" in replay(), "the first diagnosis", recorder, pause=0.1)
+        self.assertRegex(replay(), r"backend orders is down(.|\n)*backend extra is down but probably unused")
 
     def test_a_report_omits_an_unused_backend(self):
         recordings = f"--recordings={self.directory}/recordings"

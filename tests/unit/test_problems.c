@@ -57,7 +57,7 @@ static void lost_node_explains_what_went_with_it(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *lost = judged_find(&judged, "node-unclean", "node1");
 	assert_int_equal(lost->severity, SEVERITY_CRITICAL);
-	assert_string_equal(problem_command(lost), "stonith_admin --history node1 --verbose");
+	assert_string_equal(PROBLEM_OTHERWISE(lost), "wait until node1 is fenced");
 	assert_non_null(strstr(lost->evidence, "node1 online=false unclean=true"));
 	static const char *const consequences[][2] = {
 		{ "resource-failed", "galera@node1" },

@@ -109,9 +109,7 @@ static void a_confirmation_of_a_fencing_has_a_condition(void **state)
 		const char *otherwise;
 		bool confirmed;
 	} cases[] = {
-		{ { "pending" },
-		  "wait until node2 is fenced, then find out why it was lost",
-		  false },
+		{ { "pending" }, "wait until node2 is fenced", false },
 		{ { "failed" },
 		  "once the device works again: holter do fence node2; or power off node2, VERIFY "
 		  "that it is off, then",

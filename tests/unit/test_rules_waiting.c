@@ -3,6 +3,9 @@
 
 /* The running transition, and the problems that wait for it. */
 
+#include <stdio.h>
+
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/remedy/sequence.h"
 #include "diagnosis/wording/activity.h"
@@ -34,7 +37,7 @@ static struct pcmk_resource *add_clone(struct builder *b, const char *id, const 
 
 /* api and web start after db, which began to start on both nodes so long ago.
  * That took 20s on n1, and `took_ms` on n2. */
-static struct builder *build_chain(int64_t ago_ms, int64_t took_ms)
+static struct builder *build_chain_status(int64_t ago_ms, int64_t took_ms)
 {
 	struct builder *b = builder_members("n1", "n2", NULL);
 	builder_pacemaker(b)->stonith_enabled = TRI_FALSE;
@@ -44,8 +47,17 @@ static struct builder *build_chain(int64_t ago_ms, int64_t took_ms)
 	add_clone(b, "web-clone", "web", false);
 	record(b, "db", "n1", "start", ago_ms, 20000);
 	record(b, "db", "n2", "start", ago_ms, took_ms);
-	builder_cib(b, "<constraints><rsc_order id='a' first='db-clone' then='api-clone'/>"
-		       "<rsc_order id='w' first='db-clone' then='web-clone'/></constraints>");
+	return b;
+}
+
+#define ORDERS \
+	"<rsc_order id='a' first='db-clone' then='api-clone'/>" \
+	"<rsc_order id='w' first='db-clone' then='web-clone'/>"
+
+static struct builder *build_chain(int64_t ago_ms, int64_t took_ms)
+{
+	struct builder *b = build_chain_status(ago_ms, took_ms);
+	builder_cib(b, "<constraints>" ORDERS "</constraints>");
 	return b;
 }
 
@@ -177,9 +189,122 @@ static void a_fencing_is_awaited_and_tried_again(void **state)
 	}
 }
 
+/* The chain, with a constraint that crm_resource has written last. */
+static struct cluster *join_changed_chain(const char *constraint)
+{
+	char cib[1024];
+	snprintf(cib, sizeof(cib),
+		 "<cib update-user='root' update-client='crm_resource' update-origin='n1'>"
+		 "<configuration><constraints>" ORDERS "%s</constraints></configuration></cib>",
+		 constraint);
+	struct builder *b = build_chain_status(25000, -1);
+	builder_cib(b, cib);
+	return builder_join(b, NULL, 0);
+}
+
+/* As after `holter do clear db-clone`. */
+static void a_change_is_named_with_its_author(void **state)
+{
+	struct history *history = history_new();
+	struct cluster *before = join_changed_chain(
+		"<rsc_location id='cli-ban' rsc='db-clone' node='n2' score='-INFINITY'/>");
+	struct judged judged = { .cluster = join_changed_chain("") };
+	old_values_compare(&history->old_values, before, judged.cluster, NOW - 25000);
+	judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
+	assert_string_equal(expect_story(&judged, "transition-running", STARTING)->said.why,
+			    "root via crm_resource on n1 changed db-clone");
+	assert_string_equal(judged.problems->transition->trigger.resource, "db-clone");
+	cluster_free(before);
+	judged_done(&judged);
+	history_free(history);
+}
+
+/* As after `holter do set-parameter`, which repairs it. */
+static void a_change_to_a_resource_that_is_down_counts_if_it_is_timely(void **state)
+{
+	static const struct {
+		int64_t ago_ms;
+		const char *why;
+	} cases[] = { { 26000, "db was changed" }, { 600000, "" }, { 3000, "" } };
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct history *history = history_new();
+		old_values_note(&history->old_values,
+				&(struct old_value){ .kind = OLD_VALUE_PARAMETER,
+						     .owner = "db",
+						     .name = "port",
+						     .is = "5432",
+						     .at_ms = NOW - cases[i].ago_ms,
+						     .was_failing = true });
+		struct judged judged = { .cluster = join_changed_chain("") };
+		judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
+		const struct problem *p = expect_story(&judged, "transition-running", STARTING);
+		assert_string_equal(text_or(p->said.why, ""), cases[i].why);
+		judged_done(&judged);
+		history_free(history);
+	}
+}
+
+/* As after `holter do standby n3`, which moves the chain to the other nodes. */
+static void a_standby_is_the_one_cause_of_what_it_moves(void **state)
+{
+	struct builder *b = build_chain(25000, -1);
+	builder_node(b, "n3", "3", PCMK_NODE_MEMBER)->standby = TRI_TRUE;
+	record(b, "db", "n3", "stop", 28000, 2000);
+	struct judged judged = judged_build(b);
+	const struct problem *p = expect_story(
+		&judged, "node-standby",
+		"Pacemaker is starting db on n2 (25s, usually 20s); 2 of about 7 actions done");
+	assert_int_equal(p->steps.items[0].kind, REMEDY_WAIT);
+	judged_done(&judged);
+}
+
+/* The first step for node3, which a running holter saw become UNCLEAN so long ago. `status` is that
+ * of its fencing, or NULL. */
+static void expect_first_step(const char *status, int64_t ago_ms, const char *cib,
+			      const char *wanted)
+{
+	struct plane p = plane_new();
+	struct history *history = history_new();
+	p.nodes[2]->online = TRI_FALSE;
+	p.nodes[2]->unclean = TRI_TRUE;
+	if (status != NULL)
+		builder_fencing(p.b, "node3", status)->completed.ms = NOW;
+	if (cib != NULL)
+		builder_cib(p.b, cib);
+	history->is_continuous = true;
+	history->judged_ms = NOW - ago_ms;
+	history_add_since(history, "node-unclean", "node3", NOW - ago_ms, true);
+	struct judged judged = { .cluster = builder_join(p.b, NULL, 0) };
+	judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
+	const struct problem *lost = problem_with_steps(&judged.problems->items[0]);
+	assert_string_equal(lost->code, "node-unclean");
+	assert_string_equal(lost->steps.items[0].text, wanted);
+	judged_done(&judged);
+	history_free(history);
+}
+
+static void the_step_is_to_wait_until_a_fencing_fails_or_is_overdue(void **state)
+{
+	static const char wait[] = "wait until node3 is fenced";
+	static const char look[] = "look for the cause";
+	static const char slow[] = "<crm_config><cluster_property_set id='o'>"
+				   "<nvpair id='t' name='stonith-timeout' value='300s'/>"
+				   "</cluster_property_set></crm_config>";
+	expect_first_step(NULL, 8000, NULL, wait);
+	expect_first_step("pending", 8000, NULL, wait);
+	expect_first_step("failed", 8000, NULL, look);
+	expect_first_step(NULL, 200000, NULL, look);
+	expect_first_step("pending", 200000, NULL, look);
+	expect_first_step("pending", 200000, slow, wait);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_change_is_named_with_its_author),
+		cmocka_unit_test(a_change_to_a_resource_that_is_down_counts_if_it_is_timely),
+		cmocka_unit_test(a_standby_is_the_one_cause_of_what_it_moves),
+		cmocka_unit_test(the_step_is_to_wait_until_a_fencing_fails_or_is_overdue),
 		cmocka_unit_test(a_chain_that_is_starting_is_one_outage),
 		cmocka_unit_test(a_pause_is_bridged_but_ends),
 		cmocka_unit_test(an_overdue_action_gets_the_step),

@@ -106,7 +106,7 @@ static void each_situation_has_its_problem_and_its_cost(void **state)
 		{ "node-unclean",
 		  120,
 		  { "NODE3 WAS LOST", "ALL 4 SERVICES MAY BE DOWN" },
-		  "--verbose\n          wait until node3 is fenced" },
+		  "wait until node3 is fenced" },
 		{ "no-quorum", 80, { "NODE1: NO QUORUM", "OUTAGE? SEE NODE2" }, NULL },
 		{ "no-quorum",
 		  120,

@@ -98,6 +98,16 @@ static bool old_values_merge(const struct old_value *last, struct old_value *nex
 	return true;
 }
 
+static void old_values_note_latest(struct old_values *old_values, const struct old_value *change)
+{
+	if (old_values->latest != NULL && change->at_ms < old_values->latest->at_ms)
+		return;
+	struct arena *arena = arena_new();
+	old_values->latest = old_values_copy(change, arena);
+	arena_free(old_values->latest_arena);
+	old_values->latest_arena = arena;
+}
+
 void old_values_note(struct old_values *old_values, const struct old_value *change)
 {
 	struct kept_former *last = old_values_find(old_values, change);
@@ -108,6 +118,7 @@ void old_values_note(struct old_values *old_values, const struct old_value *chan
 	     same_or_none(change->is, last->old_value->is)))
 		return;
 	old_values->is_new = true;
+	old_values_note_latest(old_values, change);
 	struct kept_former kept = { .arena = NULL };
 	if (last == NULL ? !change->was_failing : old_values_merge(last->old_value, &next)) {
 		kept.arena = arena_new();
@@ -124,6 +135,9 @@ void old_values_note(struct old_values *old_values, const struct old_value *chan
 
 void old_values_done(struct old_values *old_values)
 {
+	arena_free(old_values->latest_arena);
+	old_values->latest_arena = NULL;
+	old_values->latest = NULL;
 	VEC_FOREACH (struct kept_former, kept, &old_values->kept)
 		arena_free(kept->arena);
 	vec_done(&old_values->kept);

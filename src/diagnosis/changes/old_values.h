@@ -51,6 +51,9 @@ struct old_value {
 /* Zero-initialize it. */
 struct old_values {
 	struct vec kept; /* private; see old_values_at() */
+	struct old_value
+		*latest; /* the last change, even if it has left no value to keep; or NULL */
+	struct arena *latest_arena;
 	bool is_new; /* the rules have not run since the last change */
 };
 

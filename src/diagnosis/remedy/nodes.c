@@ -127,10 +127,11 @@ void remedy_for_unclean_node(struct remedy_finder *f)
 	const char *name = node->name;
 	const bool can_fence =
 		c->pacemaker->summary.stonith_enabled != TRI_FALSE && cluster_can_fence(c);
+	const bool is_awaited = f->problem->steps.count > 0; /* the rule has advised waiting */
 	const bool enables = nodes_put_device_start(f, name);
 	if (!enables)
 		remedy_put_inspections(f);
-	if (can_fence && (enables || !nodes_has_fencing_failed(c->pacemaker, name)))
+	if (can_fence && (enables || !(is_awaited || nodes_has_fencing_failed(c->pacemaker, name))))
 		remedy_await(f, GOAL_NODE_FENCED, name, "wait until %s is fenced", name);
 	if (can_fence) {
 		remedy_ask(f, MANUAL_REPAIR_FENCING, name, NULL,

@@ -16,6 +16,7 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/transition/awaited.h"
 #include "diagnosis/wording/impact.h"
 #include "model/cib.h"
 #include "model/fencing.h"
@@ -123,11 +124,22 @@ static void nodes_offer_way_out(struct rule_context *ctx, struct problem *p, con
 		nodes_offer_retry(ctx, p, node);
 	else if (stage > FENCING_FAILED)
 		nodes_offer_confirmation(ctx, p, node, "if fencing keeps failing, ");
-	else if (stage == FENCING_PENDING)
-		p->advice.then = rules_ask(
-			ctx,
-			rules_text(ctx, "wait until %s is fenced, then find out why it was lost",
-				   node));
+}
+
+/* Whether Pacemaker is at work on a fencing that has not failed, and is not overdue. Until the fencer
+ * lists one, only a holter that keeps watching can tell a fresh loss from one that is stuck. */
+static bool nodes_is_fencing_on_time(const struct rule_context *ctx, const char *node,
+				     enum fencing_stage stage)
+{
+	const struct history *history = ctx->history;
+	const bool is_watched = history != NULL && history->is_continuous;
+	if (stage != FENCING_PENDING && !(stage == FENCING_DUE && is_watched))
+		return false;
+	const int64_t seen_ms =
+		history == NULL
+			? -1
+			: history_seen_ms(history, problem_code_name(PROBLEM_NODE_UNCLEAN), node);
+	return seen_ms < 0 || !awaited_is_fencing_overdue(ctx->cluster->cib, ctx->now_ms - seen_ms);
 }
 
 /* The failure that gets or got a node fenced, or NULL. The problem then concerns its resource. */
@@ -212,6 +224,11 @@ static void nodes_describe_unclean(struct rule_context *ctx, struct problem *p,
 	};
 	p->under_way = stage == FENCING_PENDING;
 	p->advice.first = rules_look(ctx, "stonith_admin", "--history", node->name, "--verbose");
+	if (nodes_is_fencing_on_time(ctx, node->name, stage) &&
+	    nodes_condemned_until(ctx, node) == NULL)
+		remedy_add(&p->steps, ctx->arena,
+			   remedy_wait(GOAL_NODE_FENCED, node->name,
+				       rules_text(ctx, "wait until %s is fenced", node->name)));
 	if (away) {
 		struct names without_primary =
 			down_resources_primaries_lost_with(ctx, node, &p->also);
@@ -318,6 +335,7 @@ void nodes_mark_unfenceable(struct rule_context *ctx, const char *node, const ch
 	struct problem *p = &ctx->items[lost];
 	p->said.why = rules_words(ctx, "fencing is required, but ", why);
 	p->said.whys = NULL;
+	p->steps = (struct remedy){ 0 };
 	rules_concern_subject_of(ctx, p, cause);
 	if (cause != PROBLEM_NO_CAUSE && ctx->items[cause].advice.first != NULL)
 		p->advice.first = ctx->items[cause].advice.first;

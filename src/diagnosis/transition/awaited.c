@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "model/bundle.h"
 #include "model/placement/pending.h"
@@ -42,6 +43,24 @@ static bool awaited_is_overdue(const struct awaited_action *action)
 	if (action->timeout_ms > 0)
 		return action->waited_ms - QUEUE_MS > action->timeout_ms;
 	return action->usual_ms < 0 && action->waited_ms > UNKNOWN_LIMIT_MS;
+}
+
+/* -1 unless it is configured. */
+static int64_t awaited_fencing_timeout_ms(const struct cib *cib)
+{
+	if (cib == NULL)
+		return -1;
+	return value_ms(text_or(cib_value(&cib->properties, "fencing-timeout"),
+				cib_value(&cib->properties, "stonith-timeout")),
+			-1);
+}
+
+bool awaited_is_fencing_overdue(const struct cib *cib, int64_t waited_ms)
+{
+	const struct awaited_action fencing = { .waited_ms = waited_ms,
+						.usual_ms = -1,
+						.timeout_ms = awaited_fencing_timeout_ms(cib) };
+	return awaited_is_overdue(&fencing);
 }
 
 /* A fencing holds up everything, and a monitor hardly anything. */
@@ -167,7 +186,7 @@ static void awaited_add_fencing(struct pacemaker_work *work, const struct pcmk_f
 		.task = pacemaker_is_unfencing(fencing) ? AWAITED_UNFENCE : AWAITED_FENCE,
 		.node = fencing->target,
 		.usual_ms = -1,
-		.timeout_ms = -1,
+		.timeout_ms = awaited_fencing_timeout_ms(work->cluster->cib),
 		.is_retry =
 			last != NULL && last->outcome == PCMK_FENCING_FAILED &&
 			(last->completed.ms < 0 || last->completed.ms > work->now_ms - RETRY_MS),

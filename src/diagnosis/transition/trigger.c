@@ -5,6 +5,7 @@
 
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
 #include "model/bundle.h"
@@ -114,6 +115,21 @@ void trigger_find_node(struct pacemaker_work *work)
 	work->acted_ms = MAX(work->acted_ms, last_ms);
 }
 
+/* Makes a change the trigger if it came just before the transition. `change` may be NULL. */
+static void trigger_offer_change(struct pacemaker_work *work, const struct old_value *change)
+{
+	struct running_transition *t = work->transition;
+	if (change == NULL || change->kind == OLD_VALUE_RUNTIME || change->kind == OLD_VALUE_FILE ||
+	    !work_includes(work, change->at_ms) || change->at_ms > t->began_ms + NOTICED_MS)
+		return;
+	const char *resource = change->kind == OLD_VALUE_NODE_ATTRIBUTE ? NULL : change->owner;
+	t->trigger = (struct transition_trigger){
+		.kind = TRIGGER_CHANGE,
+		.resource = arena_strdup(work->arena, resource),
+		.by = arena_strdup(work->arena, change->by),
+	};
+}
+
 void trigger_find_other(struct pacemaker_work *work)
 {
 	struct running_transition *t = work->transition;
@@ -123,16 +139,17 @@ void trigger_find_other(struct pacemaker_work *work)
 		const struct pcmk_failure *failure = work->units[i].failure;
 		if (failure == NULL || !work_is_left(&work->units[i]))
 			continue;
-		t->trigger =
-			(struct transition_trigger){ TRIGGER_FAILURE, failure->resource,
-						     bundle_host(work->cluster, failure->node) };
+		t->trigger = (struct transition_trigger){ .kind = TRIGGER_FAILURE,
+							  .resource = failure->resource,
+							  .node = bundle_host(work->cluster,
+									      failure->node) };
 		return;
 	}
-	const struct history *history = work->history;
-	for (size_t i = 0; history != NULL && i < old_values_count(&history->old_values); i++) {
-		const struct old_value *change = old_values_at(&history->old_values, i);
-		if (change->kind != OLD_VALUE_RUNTIME && change->kind != OLD_VALUE_FILE &&
-		    work_includes(work, change->at_ms) && change->at_ms <= t->began_ms + NOTICED_MS)
-			t->trigger.kind = TRIGGER_CHANGE;
-	}
+	if (work->history == NULL)
+		return;
+	const struct old_values *changes = &work->history->old_values;
+	for (size_t i = 0; i < old_values_count(changes); i++)
+		trigger_offer_change(work, old_values_at(changes, i));
+	/* A change to a resource that is down, such as its start, is not among those. */
+	trigger_offer_change(work, changes->latest);
 }

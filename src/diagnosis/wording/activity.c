@@ -22,6 +22,10 @@ static const char *activity_timing(const struct awaited_action *action, struct a
 	const char *usual = CLOCK_DURATION((action->usual_ms + 500) / 1000 * 1000);
 	if (action->waited_ms < 1000)
 		return action->usual_ms < 1000 ? NULL : arena_printf(arena, "usually %s", usual);
+	/* Pacemaker records when a fencing ended, but not how long it took. */
+	if (action->resource == NULL && action->timeout_ms > 0)
+		return arena_printf(arena, "%s, timeout %s", waited,
+				    CLOCK_DURATION(action->timeout_ms));
 	if (action->usual_ms < 0)
 		return arena_printf(arena, "for %s", waited);
 	return arena_printf(arena, "%s, usually %s", waited,
@@ -82,8 +86,12 @@ const char *activity_action_name(const struct awaited_action *action, struct are
 
 const char *activity_trigger(const struct transition_trigger *trigger, struct arena *arena)
 {
+	const char *changed = text_or(trigger->resource, "the configuration");
 	switch (trigger->kind) {
-	case TRIGGER_CHANGE: return "the configuration was changed";
+	case TRIGGER_CHANGE:
+		if (trigger->by == NULL)
+			return arena_printf(arena, "%s was changed", changed);
+		return arena_printf(arena, "%s changed %s", trigger->by, changed);
 	case TRIGGER_FAILURE:
 		return arena_printf(arena, "%s failed on %s", trigger->resource, trigger->node);
 	case TRIGGER_STANDBY: return arena_printf(arena, "%s went into standby", trigger->node);
