@@ -160,7 +160,7 @@ class Page(Written):
         self.assertRegex(self.first_screen("node-unclean"),
                          "^✗ CRITICAL .*node3 was lost : web-cache is down "
                          "Impact web, api, database and static may be unreachable: VIP web-ip is down Paths ✗ web-ip .* "
-                         "Cluster fencing in progress.* Next stonith_admin ")
+                         "Cluster fencing in progress.* Next wait until node3 is fenced")
 
     def test_each_service_that_is_down_has_its_path(self):
         rows = "".join(f"{name},a,{state},1,2,\n{name},BACKEND,{state},1,1,\n" for name, state in (("web", "DOWN"), ("api", "UP"), ("shop", "DOWN")))
