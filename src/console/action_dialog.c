@@ -353,12 +353,19 @@ static void action_dialog_begin_instead(struct act_dialog *d, struct screen *scr
 	free(target);
 }
 
+static void action_dialog_dismiss_changes(const struct act_dialog *d)
+{
+	changes_by_others_dismiss(&d->act->others, d->act->display, d->task->options.engine);
+}
+
 static void action_dialog_pressed(void *user, struct screen *screen, const struct world *world,
 				  size_t button)
 {
 	struct act_dialog *d = user;
 	struct error err;
 	enum task_stage stage = d->task->stage;
+	if (stage == TASK_ASKING && button == BUTTON_GO)
+		action_dialog_dismiss_changes(d);
 	if (button == BUTTON_GO && action_dialog_has_arrived(d))
 		action_dialog_begin_instead(d, screen, world, "clear");
 	else if (stage == TASK_ASKING && button == BUTTON_BETTER)
@@ -379,6 +386,8 @@ static void action_dialog_closed(void *user)
 	struct act_dialog *d = user;
 	bool given_up = d->task->stage != TASK_RUNNING && d->task->stage != TASK_OVER;
 	d->layer = NULL;
+	if (given_up)
+		action_dialog_dismiss_changes(d);
 	if (given_up && !d->task->plan->supposed && action_dialog_can_be_done(d))
 		screen_message(d->act->screen, "%s: canceled", d->task->plan->summary);
 	if (d->task->stage != TASK_RUNNING)

@@ -4,6 +4,7 @@
 #include "console/changes_by_others.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "actions/text.h"
 #include "base/clock.h"
@@ -13,6 +14,9 @@
 #include "engine/engine.h"
 #include "model/cib.h"
 #include "model/cluster.h"
+
+/* The view is live, so by then the operator has been looking at the result. */
+#define WARNING_MS (2 * CLOCK_MINUTE_MS)
 
 static const struct cib *changes_by_others_cib(const struct cluster *cluster)
 {
@@ -115,6 +119,11 @@ void changes_by_others_check(struct changes_by_others *seen, struct display *dis
 		if (cluster == NULL || cluster->cib == NULL || engine == acting)
 			continue;
 		change_by_others_check(&others[i], cluster, own);
+		if (others[i].changed &&
+		    (anew || !before.changed || strcmp(others[i].last, before.last) != 0))
+			others[i].noticed_ms = clock_mono_ms();
+		else if (clock_mono_ms() - others[i].noticed_ms > WARNING_MS)
+			others[i].changed = false;
 		if (own && cluster->snapshot->cib->begun_mono_ms >= seen->changed_ms)
 			seen->changed = NULL;
 	}
@@ -124,6 +133,16 @@ void changes_by_others_note_own(struct changes_by_others *seen, const struct eng
 {
 	seen->changed = engine;
 	seen->changed_ms = clock_mono_ms();
+}
+
+void changes_by_others_dismiss(struct changes_by_others *seen, struct display *display,
+			       const struct engine *engine)
+{
+	struct change_by_others *others = seen->clusters.items;
+	for (size_t i = 0; i < seen->clusters.count; i++) {
+		if (display_engine(display, i) == engine)
+			others[i].changed = false;
+	}
 }
 
 char *changes_by_others_text(const struct changes_by_others *seen, struct display *display,

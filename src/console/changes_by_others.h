@@ -24,6 +24,7 @@ struct change_by_others {
 	int64_t epoch;
 	bool changed; /* by others, since the view was opened */
 	bool again; /* more than once: a CIB names only its last author */
+	int64_t noticed_ms; /* the last such change, monotonic; set by changes_by_others_check() */
 	char last[512]; /* author and time of the last change, cleaned */
 };
 
@@ -56,6 +57,10 @@ void changes_by_others_check(struct changes_by_others *seen, struct display *dis
 
 /* Call it when a step of this console has changed the engine's cluster. */
 void changes_by_others_note_own(struct changes_by_others *seen, const struct engine *engine);
+
+/* Call it when the operator has confirmed or canceled a dialog, and so has seen the warning. */
+void changes_by_others_dismiss(struct changes_by_others *seen, struct display *display,
+			       const struct engine *engine);
 
 /* Writes the warning for the cluster of an engine; "" if there is none. Returns `out`. */
 char *changes_by_others_text(const struct changes_by_others *seen, struct display *display,

@@ -219,6 +219,10 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
         change(terminal, 5)
         terminal.wait_for(changed + b", most recently:", b"ann (cibadmin on n2)")
         self.press(terminal, b"\x1b", b"canceled")
+        # One dialog has said it.
+        standby(terminal)
+        self.assertNotIn(changed, terminal.seen)
+        self.press(terminal, b"\x1b", b"canceled")
         # Who opens the view again sees the cluster as it is.
         self.press(terminal, b"3", b"RESOURCE")
         self.press(terminal, b"2", b"member")
