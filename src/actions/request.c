@@ -151,6 +151,18 @@ bool action_is_possible(const struct plan *plan, const struct engine *engine,
 	return true;
 }
 
+bool action_check_pages(const struct plan *plan, const struct engine *engine, struct error *err)
+{
+	VEC_FOREACH (const struct step, step, &plan->steps) {
+		const struct source *source =
+			step->kind == STEP_SOCKET ? action_source(step, engine) : NULL;
+		if (source != NULL && (source->is_page || source->kind == SOURCE_HTTP) &&
+		    !is_step_possible(step, engine, NULL, err))
+			return false;
+	}
+	return true;
+}
+
 /* The answer to a question, "20 (initial 40)", at the end of the words: cut off; the weight that is the share of what was
  * configured, as HAProxy computes it. */
 static bool take_weight(char *words, int64_t share, int64_t *number)

@@ -39,6 +39,10 @@ const struct source *action_source(const struct step *step, const struct engine 
 bool action_is_possible(const struct plan *plan, const struct engine *engine,
 			const struct simulation *simulation, struct error *err);
 
+/* False with `err` if the plan needs the socket of an HAProxy that is read from its stats page.
+ * Unlike action_is_possible(), this accepts saved files, on which a preview is still of use. */
+bool action_check_pages(const struct plan *plan, const struct engine *engine, struct error *err);
+
 /* Whether the step worked. False with `err`: the words of the tool or of HAProxy, with what is missing where it was not
  * permitted. True with words in `err`, which is "" otherwise: what a person should know nevertheless. Of a step with a
  * question `*number` is what it tells that is to hold. */

@@ -390,7 +390,7 @@ static void do_begin_task(struct doing *d)
 	};
 	d->baseline = NULL;
 	d->task = task_new(&options, engine_world(options.engine).name);
-	if (do_plan(d, &err))
+	if (do_plan(d, &err) && action_check_pages(d->task->plan, options.engine, &err))
 		task_preview(d->task);
 	else
 		do_refuse(d, "%s", err.text);
