@@ -221,6 +221,8 @@ def walk_a_reload_undoes_a_drain(walk, lab, cause):
     walk.event("info", r"HAProxy reloaded on .*: counters reset")
     walk.event("warning", r"server api/node3 is up: the reload cleared its drain or maintenance state", "api/node3")
     walk.ended("server-drain", "api/node3")
+    # Whoever has reloaded it gets 10s to set the state again.
+    until("an uptime of 10s", SECONDS, lambda: re.search(r"Uptime_sec: \d\d", readings.stats_ask(lab.socket("node1"), "show info")), pause=0.5)
     status, line = walk.check(*regraded)
     assert status == 1 and "(drain-lost)" in line and "(haproxy-reloaded)" in line, line
     # It is set again: nothing is lost any more.

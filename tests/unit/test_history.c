@@ -25,15 +25,17 @@ struct moment {
 	int64_t queue;
 	int64_t downs;
 	const char *status; /* of the server */
+	int64_t uptime_s;
 };
 
-static const struct moment calm = { 100, 1000, 0, 0, "UP" };
+static const struct moment calm = { 100, 1000, 0, 0, "UP", 600 };
 
 static struct cluster *haproxy_at(const struct moment *m, int64_t now_ms)
 {
 	struct builder *b = builder_new();
 	struct hap_info *info = builder_haproxy(b, "lb1");
 	info->pid = m->pid;
+	info->uptime_s = m->uptime_s;
 	struct hap_row *backend = builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP");
 	backend->numbers[HAP_QCUR] = m->queue;
 	struct hap_row *server = builder_row(b, HAP_SERVER, "api", "web1", m->status);
@@ -173,6 +175,20 @@ static void a_drain_that_a_reload_undid_is_told_until_it_is_back(void **state)
 	assert_false(has(h, &m, NOW + 65000, "drain-lost", "api/web1"));
 	m.status = "UP"; /* a person has ended it: no reload */
 	assert_false(has(h, &m, NOW + 70000, "drain-lost", "api/web1"));
+	history_free(h);
+}
+
+static void a_reload_has_time_to_restore_a_drain(void **state)
+{
+	struct history *h = history_new();
+	struct moment m = calm;
+	m.status = "DRAIN";
+	assert_false(has(h, &m, NOW, "drain-lost", "api/web1"));
+	m.status = "UP";
+	m.uptime_s = 0;
+	assert_false(has(h, &m, NOW + 1000, "drain-lost", "api/web1"));
+	m.uptime_s = 10;
+	assert_true(has(h, &m, NOW + 11000, "drain-lost", "api/web1"));
 	history_free(h);
 }
 
@@ -391,7 +407,7 @@ static struct history *lived(void)
 	struct history *h = history_new();
 	struct moment m = calm;
 	problems_free(pass(h, haproxy_at(&m, NOW), NOW));
-	m = (struct moment){ 101, 5, 3, 2, "DOWN" };
+	m = (struct moment){ 101, 5, 3, 2, "DOWN", 600 };
 	problems_free(pass(h, haproxy_at(&m, NOW + 5000), NOW + 5000));
 	m.downs = 4;
 	problems_free(pass(h, haproxy_at(&m, NOW + 9000), NOW + 9000));
@@ -425,7 +441,7 @@ static void a_file_gives_back_what_was_saved(void **state)
 	free(again);
 
 	/* It goes on where it was: the third fall makes it a flapping server. */
-	struct moment m = { 101, 6, 0, 5, "DOWN" };
+	struct moment m = { 101, 6, 0, 5, "DOWN", 600 };
 	assert_true(has(back, &m, NOW + 12000, "server-flapping", "api/web1"));
 	history_free(back);
 
@@ -578,6 +594,7 @@ int main(void)
 		cmocka_unit_test(a_reading_is_taken_in_once),
 		cmocka_unit_test(a_reload_is_told_for_a_while),
 		cmocka_unit_test(a_drain_that_a_reload_undid_is_told_until_it_is_back),
+		cmocka_unit_test(a_reload_has_time_to_restore_a_drain),
 		cmocka_unit_test(a_server_that_goes_down_again_and_again_flaps),
 		cmocka_unit_test(a_machine_that_flaps_in_several_backends_is_one_problem),
 		cmocka_unit_test(a_server_that_flaps_is_said_to_be_up_where_it_is),

@@ -310,13 +310,23 @@ void rule_queue_growing(struct rule_context *ctx)
 	}
 }
 
+/* The holter that reloads HAProxy, or a site's script, sets the states again within this time. */
+#define RESTORE_S 10
+
+static bool history_may_be_restored(const struct rule_context *ctx, const char *name)
+{
+	const struct history_instance *instance = history_instance(ctx->history, name);
+	return instance != NULL && instance->uptime_s >= 0 && instance->uptime_s < RESTORE_S;
+}
+
 void rule_drain_lost(struct rule_context *ctx)
 {
 	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
 		const struct cluster_proxy *proxy = &ctx->cluster->proxies[i];
 		const struct history_row *row = history_proxy(ctx->history, ctx->cluster, i);
 		if (proxy->row->type != HAP_SERVER || row == NULL || row->drain_lost_ms < 0 ||
-		    ctx->now_ms - row->drain_lost_ms >= ctx->limits->drain_lost_ms)
+		    ctx->now_ms - row->drain_lost_ms >= ctx->limits->drain_lost_ms ||
+		    history_may_be_restored(ctx, proxy->instance))
 			continue;
 		struct problem *p = proxy_views_add_proxy(ctx, proxy);
 		if (p == NULL)
