@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "actions/audit.h"
+#include "actions/commands/carry_over.h"
 #include "actions/commands/command.h"
 #include "actions/journal.h"
 #include "actions/preflight.h"
@@ -352,7 +353,7 @@ static void run_step_done(struct action_run *run)
 		run->acted_ms = clock_wall_ms();
 		run->acted_mono_ms = clock_mono_ms() + CLOCK_TICK_MS;
 	}
-	if (step->stay != NULL)
+	if (step->stay != NULL || step->carries_over)
 		VEC_PUSH(&run->learned, struct condition, step->until);
 	if (run->stopgaps != NULL)
 		stopgap_notes_step_done(run->stopgaps, run->options.cluster, run->step);
@@ -707,6 +708,19 @@ static void run_stay_tested(void *user, const char *why)
 	run_write_journal(run, run_update_entry, run_step_written);
 }
 
+static void run_carry_over(struct action_run *run, const struct step *step)
+{
+	const struct cluster *cluster = engine_cluster(run->options.engine);
+	const char *obstacle = cluster == NULL ? NULL : carry_over_find_obstacle(cluster, step);
+	if (obstacle == NULL) {
+		run_act(run, step);
+		return;
+	}
+	run_report(run, "skipped: %s", obstacle);
+	run->step++;
+	run_write_journal(run, run_update_entry, run_step_written);
+}
+
 static void run_next_step(void *data)
 {
 	struct action_run *run = data;
@@ -746,6 +760,8 @@ static void run_next_step(void *data)
 			.user = run,
 		};
 		run->would_move = would_move_new(&options);
+	} else if (step->carries_over) {
+		run_carry_over(run, step);
 	} else {
 		run_act(run, step);
 	}

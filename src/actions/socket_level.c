@@ -83,10 +83,11 @@ static void socket_level_query(struct level_check *check, struct io *io, const s
 	VEC_PUSH(&check->queries, struct level_query *, query);
 }
 
-/* A plan continues without a `go_on` step, and a user's own command may only read. */
+/* A plan continues without a `go_on` step, but must not promise to carry a setting over. A user's
+ * own command may only read. */
 static bool socket_level_matters(const struct step *step)
 {
-	return step->kind == STEP_SOCKET && !step->go_on &&
+	return step->kind == STEP_SOCKET && (!step->go_on || step->carries_over) &&
 	       (step->change.kind != CHANGE_OTHER || step->cuts > 0);
 }
 

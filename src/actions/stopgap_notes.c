@@ -226,6 +226,8 @@ struct stopgap_notes *stopgap_notes_new(const struct plan *plan, const struct wo
 	for (size_t i = 0; i < plan->steps.count; i++) {
 		const struct step *step = plan_step(plan, i);
 		const enum step_change_kind kind = step->change.kind;
+		if (step->carries_over)
+			continue;
 		if (kind == CHANGE_SERVER_STATE || kind == CHANGE_SERVER_WEIGHT)
 			stopgap_notes_add_server(notes, world, i);
 		else if (kind == CHANGE_SERVICE)

@@ -278,7 +278,7 @@ static bool task_query_agent(struct task *task)
 }
 
 /* Replaces a provisional plan. False if the command is refused now. */
-static bool task_plan_with_agent(struct task *task)
+static bool task_replace_plan(struct task *task)
 {
 	struct plan *plan = task_make_plan(task, &task->refusal);
 	task->lines.count = 0;
@@ -293,16 +293,23 @@ static bool task_plan_with_agent(struct task *task)
 
 static void task_agent_read(void *user)
 {
-	if (task_plan_with_agent(user))
+	if (task_replace_plan(user))
 		task_preview(user);
 }
 
 static void task_levels_read(void *user, const struct error *refusal)
 {
-	if (refusal != NULL)
-		task_refuse(user, refusal);
-	else
-		task_start_preview(user);
+	struct task *task = user;
+	if (refusal == NULL) {
+		task_start_preview(task);
+	} else if (task->plan->renews != NULL && !task->input.lacks_admin_level) {
+		/* A reload does not need the socket. The new plan warns of what it loses. */
+		task->input.lacks_admin_level = true;
+		if (task_replace_plan(task))
+			task_start_preview(task);
+	} else {
+		task_refuse(task, refusal);
+	}
 }
 
 void task_preview(struct task *task)
@@ -312,7 +319,7 @@ void task_preview(struct task *task)
 			task_set_stage(task, TASK_PREVIEWING);
 			return;
 		}
-		if (!task_plan_with_agent(task))
+		if (!task_replace_plan(task))
 			return;
 	}
 	task_refresh_lines(task);

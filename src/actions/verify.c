@@ -26,6 +26,7 @@
 /* The cluster is read every half second, or as often as its size allows. The scheduler is asked only after a while,
  * since most results come sooner. It must be idle twice: between two transitions it seems idle for a moment. */
 #define READ_EACH_MS 500
+#define HURRY_MS     50 /* for a new HAProxy process, whose drained servers are getting clients */
 #define ASK_AFTER_MS 4000
 #define ASK_EACH_MS  2000
 #define ASK_TIMEOUT  20000
@@ -357,7 +358,9 @@ static void verify_tick(void *data)
 	if (verification->can_ask && verification->job == NULL && (late || settles))
 		verify_ask_scheduler(verification);
 	engine_read_again(verification->options.engine);
-	verify_set_timer(verification, READ_EACH_MS);
+	const bool hurries = verification->options.count == 1 &&
+			     verification->options.conditions[0]->kind == CONDITION_RENEWED;
+	verify_set_timer(verification, hurries ? HURRY_MS : READ_EACH_MS);
 }
 
 struct verification *verify_new(const struct verify_options *options)

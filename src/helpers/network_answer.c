@@ -40,6 +40,7 @@
 #include "helpers/interface_watch.h"
 #include "helpers/keepalived_log.h"
 #include "helpers/listener_watch.h"
+#include "helpers/old_haproxy.h"
 #include "helpers/owner.h"
 #include "helpers/owner_cache.h"
 #include "helpers/proc/daemons.h"
@@ -160,6 +161,7 @@ struct network_watch {
 	bool expects_keepalived;
 	bool is_keepalived_denied;
 	struct watch_haproxy haproxy;
+	struct old_haproxy old;
 	struct watch_unit unit;
 	struct conf_watch confs[2]; /* by enum network_program */
 	struct watch_stops {
@@ -766,6 +768,8 @@ static void network_answer_add_haproxy(const struct network_watch *w, struct are
 	if (w->socket == NULL || (h->file == NULL && w->unit.found.name == NULL))
 		return;
 	facts->haproxy = network_answer_process(w, h->worker, arena);
+	facts->haproxy_pid = w->old.newest;
+	facts->old = w->old.found;
 	facts->haproxy_unit = w->unit.found.name;
 	facts->haproxy_failure = w->unit.failure;
 	facts->needs_nonlocal_bind = network_answer_needs_nonlocal_bind(w->unit.failure, arena);
@@ -779,6 +783,14 @@ static void network_answer_add_haproxy(const struct network_watch *w, struct are
 	facts->is_conf_unchecked = !h->is_judged;
 	facts->logs_no_requests = !h->logs_requests;
 	facts->sets_no_limit = h->sets_no_limit;
+}
+
+static void network_answer_watch_old_haproxy(struct network_watch *w)
+{
+	old_haproxy_refresh(&w->old, &w->daemons.any_haproxy,
+			    w->socket == NULL ? NULL : w->haproxy.file);
+	if (w->old.needs_root)
+		as_root(w->argc, w->argv);
 }
 
 static void network_answer_add_edits(const struct network_watch *w, struct arena *arena,
@@ -902,6 +914,7 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	network_answer_note_addresses(w, &facts.addresses);
 	network_answer_search_if_due(w, facts.host, arena);
 	network_answer_add_vrrp(w, interfaces, arena, &facts);
+	network_answer_watch_old_haproxy(w);
 	network_answer_add_haproxy(w, arena, &facts);
 	network_answer_add_edits(w, arena, &facts);
 	network_answer_add_stops(w, arena, &facts);

@@ -48,13 +48,23 @@ static void rate_text(int64_t number, char *buffer)
 		scaled(number, 1000, units, ARRAY_SIZE(units), buffer);
 }
 
+static void field_count_text(const struct field *field, char *buffer)
+{
+	if (field->extra > 0)
+		snprintf(buffer, FIELD_TEXT_SIZE, "%" PRId64 "+%" PRId32, field->number,
+			 field->extra);
+	else
+		snprintf(buffer, FIELD_TEXT_SIZE, "%" PRId64 "%s", field->number,
+			 field->extra < 0 ? "+?" : "");
+}
+
 const char *field_text(const struct field *field, char *buffer)
 {
 	static const char *const bytes[] = { " B", " KiB", " MiB", " GiB", " TiB", " PiB", " EiB" };
 	buffer[0] = '\0';
 	switch (field->type) {
 	case FIELD_TEXT: return field->text == NULL ? buffer : field->text;
-	case FIELD_COUNT: snprintf(buffer, FIELD_TEXT_SIZE, "%" PRId64, field->number); break;
+	case FIELD_COUNT: field_count_text(field, buffer); break;
 	case FIELD_BYTES: scaled(field->number, 1024, bytes, ARRAY_SIZE(bytes), buffer); break;
 	case FIELD_RATE: rate_text(field->number, buffer); break;
 	case FIELD_DURATION: clock_duration(field->number, buffer, FIELD_TEXT_SIZE); break;

@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "model/network/old_sessions.h"
 #include "model/tri.h"
 #include "report/json_elements.h"
 #include "report/tables/words.h"
@@ -155,6 +156,7 @@ void emit_proxy(struct emitter *e, const struct cluster *cluster, const struct c
 		emit_text(e, hap_text_json((enum hap_text)i), r->texts[i]);
 	for (int i = 0; i < HAP_NUMBER_COUNT; i++)
 		emit_proxy_number(e, (enum hap_number)i, r->numbers[i]);
+	emit_number(e, "old_sessions", old_sessions_count(cluster, proxy));
 	emit_server_state(e, proxy->state);
 }
 

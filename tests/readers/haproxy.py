@@ -177,6 +177,7 @@ def proxy(cells, hosts):
         **{key: words(cells.get(column, "")) or None for column, key in TEXTS.items()},
         **{key: number(cells.get(column)) for column, key in NUMBERS.items()},
         **dict.fromkeys(("admin_state", "initial_weight", "fqdn")),  # a socket's alone
+        "old_sessions": None,  # only a host reports them
     }
     for column, key in SECONDS.items():
         seconds = number(cells.get(column))

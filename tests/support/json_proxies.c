@@ -4,6 +4,7 @@
 #include "support/json_cluster.h"
 
 #include "base/attr.h"
+#include "model/network/old_sessions.h"
 #include "support/test.h"
 
 static void check_server_state(struct object *o, const struct server_state *state)
@@ -51,6 +52,7 @@ void check_proxies(struct object *cluster, const struct cluster *c)
 	json_t *proxies = take_array(cluster, "proxies", c->proxy_count);
 	for (size_t i = 0; i < c->proxy_count; i++) {
 		struct object o = object_of(json_array_get(proxies, i));
+		take_number(&o, "old_sessions", old_sessions_count(c, &c->proxies[i]));
 		check_server_state(&o, c->proxies[i].state);
 	}
 	check_services(take_array(cluster, "services", c->service_count), c);

@@ -87,6 +87,7 @@ static void put_condition(struct bytes *out, const struct condition *c)
 		[CONDITION_WEIGHT] = "weight",
 		[CONDITION_FRONTEND] = "?frontend",
 		[CONDITION_ANSWERS] = "answers",
+		[CONDITION_RENEWED] = "renewed",
 	};
 	const char *const about[] = { c->instance, c->place, c->name };
 	const char *kind = kinds[c->kind];

@@ -872,6 +872,57 @@ static void a_reload_can_send_clients_to_a_server_that_is_down(void **state)
 				      "health checks catch up");
 }
 
+/* `expected` is why the wait for a server's sessions continues, or NULL if it ends. */
+static void assert_wait(int64_t uptime_s, const char *address, const char *document,
+			const char *expected)
+{
+	struct builder *b = builder_new();
+	builder_haproxy(b, "lb1")->uptime_s = uptime_s;
+	struct hap_row *row = builder_row(b, HAP_SERVER, "shop", "a", "DRAIN");
+	row->numbers[HAP_SCUR] = 0;
+	row->texts[HAP_ADDR] = address;
+	builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP");
+	struct snapshot *snapshot = builder_snapshot(b);
+	snapshot->sources[0].kind = "unix";
+	add_document(snapshot, "network:lb1", document);
+	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
+	const struct condition idle = {
+		.kind = CONDITION_SERVER_IDLE, .instance = "lb1", .place = "shop", .name = "a"
+	};
+	char found[256];
+	assert_int_equal(condition_judge(cluster, &idle) == TRI_TRUE, expected == NULL);
+	if (expected != NULL)
+		assert_string_equal(condition_found(cluster, &idle, found, sizeof(found)),
+				    expected);
+	cluster_free(cluster);
+	snapshot_unref(snapshot);
+}
+
+static void a_drain_waits_for_old_processes(void **state)
+{
+	static const char unknown[] = "it is unknown whether an old process of HAProxy lb1 has any";
+	static const char counted[] = LB1 "haproxy-pid\t1\nold-haproxy\t1\t1\n"
+					  "old-peer\t10.0.0.1\t80\t2\n"
+					  "old-peer\t::ffff:10.0.0.1\t80\t1\n"
+					  "old-peer\t2001:db8::1\t80\t5\n";
+	assert_wait(600, "10.0.0.1:80", counted,
+		    "shop/a still has 3 in an old process of HAProxy lb1");
+	assert_wait(600, "[2001:db8::1]:80", counted,
+		    "shop/a still has 5 in an old process of HAProxy lb1");
+	assert_wait(600, "10.0.0.1:81", counted, NULL);
+	assert_wait(600, "unix", counted, unknown);
+	assert_wait(600, "10.0.0.1:0", counted, unknown);
+	assert_wait(600, "10.0.0.1:80", LB1 "haproxy-pid\t1\nold-haproxy\t1\t0\n", unknown);
+
+	assert_wait(2, "10.0.0.1:80", LB1 "haproxy-pid\t1\n", NULL);
+	/* The host has not noticed the reload yet, or HAProxy has another PID in its container. */
+	assert_wait(2, "10.0.0.1:80", LB1 "haproxy-pid\t99\n", unknown);
+	assert_wait(20, "10.0.0.1:80", LB1 "haproxy-pid\t99\n", NULL);
+	/* An earlier release does not look. */
+	assert_wait(20, "10.0.0.1:80", LB1, unknown);
+	assert_wait(600, "10.0.0.1:80", LB1, NULL);
+}
+
 /* HAProxy reports the service as up all the time. */
 static void an_outage_lasts_until_its_probe_works_again(void **state)
 {
@@ -1114,6 +1165,7 @@ int main(void)
 		cmocka_unit_test(needs_are_learned_from_connections),
 		cmocka_unit_test(a_hung_haproxy_is_restarted_once_its_configuration_is_valid),
 		cmocka_unit_test(a_reload_can_send_clients_to_a_server_that_is_down),
+		cmocka_unit_test(a_drain_waits_for_old_processes),
 		cmocka_unit_test(a_probe_that_fails_now_and_then_degrades_its_service),
 		cmocka_unit_test(a_refusal_that_haproxy_does_not_see_breaks_the_path_at_the_vip),
 		cmocka_unit_test(requests_that_do_not_reach_haproxy_are_lost_at_the_vip),

@@ -12,6 +12,7 @@
 #include "base/same.h"
 #include "model/bundle.h"
 #include "model/names.h"
+#include "model/network/old_sessions.h"
 #include "model/tri.h"
 
 /* Whether a resource has this id, whatever its instance's number. */
@@ -137,14 +138,25 @@ static int8_t equals(int8_t value, bool wanted)
 	return value == TRI_UNKNOWN ? TRI_UNKNOWN : tri_of((value == TRI_TRUE) == wanted);
 }
 
+static int8_t condition_judge_idle(const struct cluster *cluster,
+				   const struct cluster_proxy *server)
+{
+	const int64_t current = server->row->numbers[HAP_SCUR];
+	const int64_t old = old_sessions_to_add(cluster, server);
+	if (current > 0 || old > 0)
+		return TRI_FALSE;
+	return current < 0 || old < 0 ? TRI_UNKNOWN : TRI_TRUE;
+}
+
 static int8_t judge_sessions(const struct cluster *cluster, const struct cluster_node *node)
 {
 	int8_t none = TRI_TRUE;
 	for (size_t i = 0; i < node->server_count; i++) {
-		int64_t sessions = cluster->proxies[node->servers[i]].row->numbers[HAP_SCUR];
-		if (sessions > 0)
+		const int8_t is_idle =
+			condition_judge_idle(cluster, &cluster->proxies[node->servers[i]]);
+		if (is_idle == TRI_FALSE)
 			return TRI_FALSE;
-		if (sessions < 0)
+		if (is_idle == TRI_UNKNOWN)
 			none = TRI_UNKNOWN;
 	}
 	return none;
@@ -360,8 +372,8 @@ static int8_t judge_pacemaker(const struct cluster *cluster, const struct condit
 	}
 }
 
-static const struct cluster_proxy *proxy_of(const struct cluster *cluster,
-					    const struct condition *condition)
+const struct cluster_proxy *condition_find_row(const struct cluster *cluster,
+					       const struct condition *condition)
 {
 	bool frontend = condition->kind == CONDITION_FRONTEND;
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
@@ -402,6 +414,9 @@ static int8_t judge_server(const struct cluster *cluster, const struct cluster_p
 	/* A server that is down and drained says DOWN. */
 	if (condition->state == HAP_STATE_DRAIN && row->state == HAP_STATE_DOWN)
 		return TRI_TRUE;
+	/* One whose name does not resolve says MAINT. */
+	if (condition->state == HAP_STATE_DRAIN && row->state == HAP_STATE_MAINT)
+		return tri_of(server_given_state(cluster, proxy) == HAP_STATE_DRAIN);
 	return tri_of(row->state == condition->state);
 }
 
@@ -426,9 +441,7 @@ static int8_t judge_row(const struct cluster *cluster, const struct cluster_prox
 	const struct hap_row *row = proxy->row;
 	switch (condition->kind) {
 	case CONDITION_SERVER: return judge_server(cluster, proxy, condition);
-	case CONDITION_SERVER_IDLE:
-		return row->numbers[HAP_SCUR] < 0 ? TRI_UNKNOWN
-						  : tri_of(row->numbers[HAP_SCUR] == 0);
+	case CONDITION_SERVER_IDLE: return condition_judge_idle(cluster, proxy);
 	case CONDITION_WEIGHT: return judge_weight(proxy, condition->number);
 	default:
 		if (row->state == HAP_STATE_OPEN &&
@@ -456,13 +469,28 @@ static int8_t judge_answers(const struct snapshot *snapshot, const char *instanc
 	return TRI_UNKNOWN;
 }
 
+/* After a container's restart, the PID is the same again. */
+static int8_t condition_judge_renewed(const struct snapshot *snapshot, const struct condition *c)
+{
+	const struct snapshot_source *source =
+		FIND_BY(snapshot->sources, snapshot->source_count, instance, c->instance);
+	if (source == NULL || source->section == NULL ||
+	    source->section->data.haproxy->info == NULL)
+		return TRI_UNKNOWN;
+	const struct hap_info *info = source->section->data.haproxy->info;
+	return tri_of(info->stopping <= 0 &&
+		      (info->pid != c->number || info->uptime_s < c->uptime_s));
+}
+
 int8_t condition_judge(const struct cluster *cluster, const struct condition *condition)
 {
+	if (condition->kind == CONDITION_RENEWED)
+		return condition_judge_renewed(cluster->snapshot, condition);
 	if (condition->kind == CONDITION_ANSWERS)
 		return judge_answers(cluster->snapshot, condition->instance);
 	if (!is_of_row(condition->kind))
 		return judge_pacemaker(cluster, condition);
-	const struct cluster_proxy *proxy = proxy_of(cluster, condition);
+	const struct cluster_proxy *proxy = condition_find_row(cluster, condition);
 	return proxy == NULL ? TRI_UNKNOWN : judge_row(cluster, proxy, condition);
 }
 
@@ -555,7 +583,7 @@ static char *node_text(const struct condition *c, char *out, size_t size)
 bool condition_is_of_haproxy(const struct condition *c)
 {
 	return is_of_row(c->kind) || c->kind == CONDITION_NO_SESSIONS ||
-	       c->kind == CONDITION_ANSWERS;
+	       c->kind == CONDITION_ANSWERS || c->kind == CONDITION_RENEWED;
 }
 
 char *condition_text(const struct condition *c, char *out, size_t size)
@@ -604,6 +632,9 @@ char *condition_text(const struct condition *c, char *out, size_t size)
 		snprintf(out, size, "ticket %s is %sin standby", c->name, not_if(c->wanted));
 		break;
 	case CONDITION_ANSWERS: snprintf(out, size, "HAProxy %s is responding", c->instance); break;
+	case CONDITION_RENEWED:
+		snprintf(out, size, "HAProxy %s has a new process", c->instance);
+		break;
 	default: return node_text(c, out, size);
 	}
 	return out;
@@ -619,8 +650,6 @@ static char *row_found(const struct cluster_proxy *proxy, const struct condition
 	if (row != NULL && c->kind == CONDITION_WEIGHT && server_weight(proxy) >= 0)
 		snprintf(out, size, "%s%s%s has weight %lld", place, slash, c->name,
 			 (long long)server_weight(proxy));
-	else if (row != NULL && c->kind == CONDITION_SERVER_IDLE)
-		snprintf(out, size, "it has %lld", (long long)row->numbers[HAP_SCUR]);
 	else
 		snprintf(out, size, "%s%s%s is %s", place, slash, c->name,
 			 row == NULL           ? "missing"
@@ -676,22 +705,62 @@ static char *opposite_text(const struct condition *c, char *out, size_t size)
 	case CONDITION_STOPPED: other.kind = CONDITION_RUNNING; break;
 	case CONDITION_RUNNING: other.kind = CONDITION_STOPPED; break;
 	case CONDITION_NOT_UNCLEAN: snprintf(out, size, "%s is UNCLEAN", c->name); return out;
-	case CONDITION_NO_SESSIONS: snprintf(out, size, "they still have sessions"); return out;
 	case CONDITION_EMPTY: snprintf(out, size, "some are still running there"); return out;
 	case CONDITION_NO_FENCING_FAILURE:
 	case CONDITION_NO_FAILURE: snprintf(out, size, "at least one remains"); return out;
 	case CONDITION_FENCED: snprintf(out, size, "%s has not been fenced", c->name); return out;
+	case CONDITION_RENEWED: snprintf(out, size, "the old one is still serving"); return out;
 	case CONDITION_ANSWERS: snprintf(out, size, "it is not responding"); return out;
 	default: break;
 	}
 	return condition_text(&other, out, size);
 }
 
+/* NULL if the server has no sessions. */
+static char *condition_sessions_found(const struct cluster *cluster,
+				      const struct cluster_proxy *server, char *out, size_t size)
+{
+	const struct hap_row *row = server->row;
+	const int64_t old = old_sessions_to_add(cluster, server);
+	if (row->numbers[HAP_SCUR] > 0)
+		snprintf(out, size, "%s/%s still has %lld", row->proxy, row->name,
+			 (long long)row->numbers[HAP_SCUR]);
+	else if (old > 0)
+		snprintf(out, size, "%s/%s still has %lld in an old process of HAProxy %s",
+			 row->proxy, row->name, (long long)old, server->instance);
+	else if (old < 0)
+		snprintf(out, size, "it is unknown whether an old process of HAProxy %s has any",
+			 server->instance);
+	else
+		return NULL;
+	return out;
+}
+
+/* The server that keeps a wait for sessions from ending, preferably one that has some; or NULL. */
+static const struct cluster_proxy *condition_find_busy(const struct cluster *cluster,
+						       const struct condition *c)
+{
+	if (c->kind == CONDITION_SERVER_IDLE)
+		return condition_find_row(cluster, c);
+	const struct cluster_node *node =
+		c->kind == CONDITION_NO_SESSIONS ? cluster_node_find(cluster, c->name) : NULL;
+	const int8_t verdict = node == NULL ? TRI_TRUE : judge_sessions(cluster, node);
+	for (size_t i = 0; verdict != TRI_TRUE && i < node->server_count; i++) {
+		const struct cluster_proxy *server = &cluster->proxies[node->servers[i]];
+		if (condition_judge_idle(cluster, server) == verdict)
+			return server;
+	}
+	return NULL;
+}
+
 char *condition_found(const struct cluster *cluster, const struct condition *c, char *out,
 		      size_t size)
 {
+	const struct cluster_proxy *busy = condition_find_busy(cluster, c);
+	if (busy != NULL && condition_sessions_found(cluster, busy, out, size) != NULL)
+		return out;
 	if (is_of_row(c->kind))
-		return row_found(proxy_of(cluster, c), c, out, size);
+		return row_found(condition_find_row(cluster, c), c, out, size);
 	if (c->kind == CONDITION_ON_NODE)
 		return on_node_found(cluster, c, out, size);
 	if (c->kind == CONDITION_WELL)

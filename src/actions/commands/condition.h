@@ -26,7 +26,7 @@ enum condition_kind {
 	CONDITION_NODE_MAINTENANCE,
 	CONDITION_ONLINE,
 	CONDITION_NOT_UNCLEAN, /* node `name` is not unclean (any more) */
-	CONDITION_NO_SESSIONS, /* the servers on node `name` have none */
+	CONDITION_NO_SESSIONS, /* the servers on node `name` have none, also in an old process */
 	CONDITION_EMPTY, /* no resource runs on node `name` */
 	CONDITION_MAINTENANCE_MODE, /* of the cluster: `wanted` */
 	CONDITION_FENCING, /* the cluster may fence: `wanted` */
@@ -50,6 +50,7 @@ enum condition_kind {
 	CONDITION_WEIGHT, /* its weight is `number` */
 	CONDITION_FRONTEND, /* frontend `name` of `instance` takes connections: `wanted` */
 	CONDITION_ANSWERS, /* HAProxy `instance` does */
+	CONDITION_RENEWED, /* it is no longer the process with PID `number` and `uptime_s` */
 	CONDITION_KIND_COUNT
 };
 
@@ -66,6 +67,7 @@ struct condition {
 	enum hap_state state;
 	int64_t number;
 	int64_t since_ms;
+	int64_t uptime_s;
 	struct place_set nodes;
 	struct place_set promoted;
 	struct place_set starting; /* those of `nodes` on which an instance starts */
@@ -74,6 +76,10 @@ struct condition {
 /* TRI_TRUE, TRI_FALSE, or TRI_UNKNOWN where the source that would tell was not read or does not know the
  * thing. */
 int8_t condition_judge(const struct cluster *cluster, const struct condition *condition);
+
+/* The server or frontend that it is about, or NULL. */
+const struct cluster_proxy *condition_find_row(const struct cluster *cluster,
+					       const struct condition *condition);
 
 /* Whether it is about a value in the configuration: `place` is `value`. */
 bool condition_is_setting(const struct condition *condition);

@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "actions/commands/carry_over.h"
 #include "actions/commands/command.h"
 #include "actions/commands/constraints.h"
 #include "actions/commands/list.h"
@@ -24,7 +25,6 @@
 #include "model/pacemaker.h"
 #include "model/profile_agents.h"
 #include "model/profile_names.h"
-#include "model/server_state.h"
 #include "model/tri.h"
 #include "model/units/managed.h"
 #include "model/units/restartable.h"
@@ -236,25 +236,6 @@ static void daemons_expect_answer(struct plan *plan, const struct network_host *
 	plan_expect(plan, &answers);
 }
 
-/* A new process knows nothing of what was set on the runtime socket, unless it loads a server-state file. */
-static void daemons_note_new_process(const struct cluster *c, struct plan *plan,
-				     const struct network_host *host)
-{
-	plan->renews = arena_strdup(plan->arena, host->haproxy->instance);
-	for (size_t i = 0; i < c->odd_proxy_count; i++) {
-		const struct cluster_proxy *proxy = &c->proxies[c->odd_proxies[i]];
-		const struct hap_row *row = proxy->row;
-		if (row->type != HAP_SERVER ||
-		    !same_text(proxy->instance, host->haproxy->instance) ||
-		    (row->state != HAP_STATE_MAINT && row->state != HAP_STATE_DRAIN) ||
-		    (proxy->state != NULL && (proxy->state->admin & SERVER_CONFIGURED_MAINT) != 0))
-			continue;
-		plan_warn(plan,
-			  "%s/%s was taken out of rotation at run time, and may get clients again",
-			  row->proxy, row->name);
-	}
-}
-
 static bool daemons_can_restart_haproxy(const struct command_input *input, struct error *err)
 {
 	const struct cluster *c = input->cluster;
@@ -300,8 +281,13 @@ static void daemons_plan_ban(const struct command_input *input, struct plan *pla
 	last->undo_count = 0;
 	last->undo_reason = "a restart cannot be undone";
 	there.wanted = true;
-	if (r->kind == PCMK_CLONE || r->kind == PCMK_BUNDLE)
+	const bool returns = r->kind == PCMK_CLONE || r->kind == PCMK_BUNDLE;
+	if (returns)
 		plan_expect(plan, &there);
+	if (plan->renews != NULL && returns)
+		carry_over_plan(input, plan, daemons_known_host(input)->haproxy);
+	else if (plan->renews != NULL)
+		carry_over_warn(c, plan, plan->renews);
 }
 
 static bool daemons_plan_haproxy_restart(const struct command_input *input, struct plan *plan,
@@ -311,7 +297,7 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 	plan->summary = arena_printf(plan->arena, "restart HAProxy on %s", plan->target);
 	plan->slack_ms = DAEMON_STOP_MS;
 	if (host != NULL && host->haproxy != NULL && !network_is_haproxy_down(host))
-		daemons_note_new_process(input->cluster, plan, host);
+		plan->renews = arena_strdup(plan->arena, host->haproxy->instance);
 	if (host != NULL && host->facts->is_conf_unchecked &&
 	    host->facts->haproxy == PROCESS_RUNNING)
 		plan_warn(plan,
@@ -338,6 +324,8 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 				      "restart", "--", runner.container);
 	restart->undo_reason = "a restart cannot be undone";
 	plan->restarts_haproxy = plan->renews;
+	if (plan->renews != NULL)
+		carry_over_plan(input, plan, host->haproxy);
 	daemons_expect_answer(plan, host);
 	return true;
 }
@@ -393,9 +381,10 @@ static bool daemons_plan_haproxy_reload(const struct command_input *input, struc
 	else
 		daemons_add_systemctl(input, plan, "reload", runner.unit);
 	daemons_expect_answer(plan, host);
-	daemons_note_new_process(input->cluster, plan, host);
-	plan_note_add(plan, "open connections finish in the old process; weights and limits that "
-			    "were set at run time are reset");
+	plan->renews = arena_strdup(plan->arena, host->haproxy->instance);
+	carry_over_plan(input, plan, host->haproxy);
+	plan_note_add(plan, "open connections finish in the old process; limits that were set at "
+			    "run time are reset");
 	return true;
 }
 

@@ -34,6 +34,7 @@ static bool drain_servers(const struct command_input *input, struct plan *plan,
 {
 	for (size_t i = 0; i < node->server_count; i++) {
 		const struct cluster_proxy *proxy = &input->cluster->proxies[node->servers[i]];
+		server_note_old_sessions(plan, input->cluster, proxy);
 		if (!is_to_leave(input, proxy))
 			continue;
 		if (!server_set_state(plan, input->cluster, proxy, HAP_STATE_DRAIN, err))

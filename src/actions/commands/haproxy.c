@@ -420,7 +420,7 @@ static bool weight_row(const struct command_input *input, struct plan *plan,
 	return true;
 }
 
-static bool shutdown_row(UNUSED const struct command_input *input, struct plan *plan,
+static bool shutdown_row(const struct command_input *input, struct plan *plan,
 			 const struct cluster_proxy *proxy, UNUSED struct error *err)
 {
 	const struct hap_row *row = proxy->row;
@@ -430,6 +430,7 @@ static bool shutdown_row(UNUSED const struct command_input *input, struct plan *
 		proxy->instance,
 		arena_printf(plan->arena, "shutdown sessions server %s/%s", row->proxy, row->name));
 	step->cuts = row->numbers[HAP_SCUR] > 0 ? row->numbers[HAP_SCUR] : 0;
+	server_note_old_sessions(plan, input->cluster, proxy);
 	return true;
 }
 

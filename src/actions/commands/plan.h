@@ -94,6 +94,10 @@ struct step {
 	 * for its number, which the answer gives. */
 	const char *question;
 	int64_t share;
+	/* SOCKET: it repeats a setting for a new process, unless that has become pointless
+	 * (carry_over.h). `until` is its result, and a weight replaces `configured_weight`. */
+	bool carries_over;
+	int64_t configured_weight;
 
 	/* TOOL: it is done only where none of these resources (ids of leaves, NULL-terminated) has to leave its place then. That is
 	 * tried on a copy when its turn comes; otherwise it is left out, and the outcome says so with `kept`. NULL: it is done. */

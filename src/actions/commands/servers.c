@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/same.h"
+#include "model/network/old_sessions.h"
 #include "model/tri.h"
 
 /* How long a HAProxy is given to start. */
@@ -103,6 +104,8 @@ bool server_set_state(struct plan *plan, const struct cluster *cluster,
 	step->many = arena_printf(plan->arena, "%s in HAProxy %s",
 				  server_state_text(plan, "servers", state), proxy->instance);
 	server_undo(plan, step, change.kind, server_given_state(cluster, proxy));
+	if (state != HAP_STATE_UP)
+		server_note_old_sessions(plan, cluster, proxy);
 	/* Who comes out of maintenance is up, whatever it was before, and no check takes it down again. */
 	if (state == HAP_STATE_MAINT && row->state == HAP_STATE_DOWN &&
 	    server_is_unchecked(cluster, proxy))
@@ -120,6 +123,24 @@ bool server_is_read_only(const struct cluster *cluster, const struct cluster_pro
 			return source->section->data.haproxy->is_level_user;
 	}
 	return false;
+}
+
+void server_note_old_sessions(struct plan *plan, const struct cluster *cluster,
+			      const struct cluster_proxy *proxy)
+{
+	const int64_t old = old_sessions_to_add(cluster, proxy);
+	if (old > 0)
+		plan_note_add(plan,
+			      "%s/%s has %lld session%s in an old process of HAProxy %s, which no "
+			      "command reaches",
+			      proxy->row->proxy, proxy->row->name, (long long)old,
+			      old == 1 ? "" : "s", proxy->instance);
+	else if (old < 0)
+		plan_note_add(
+			plan,
+			"it is unknown whether an old process of HAProxy %s has sessions left "
+			"from a reload",
+			proxy->instance);
 }
 
 bool server_has_cookie(const struct cluster_proxy *proxy)

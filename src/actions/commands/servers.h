@@ -35,6 +35,10 @@ struct step_change server_change(enum step_change_kind kind, const struct cluste
 struct condition server_condition(struct plan *plan, enum condition_kind kind,
 				  const struct cluster_proxy *proxy);
 
+/* Notes the sessions that an old HAProxy process has or may have, which no command reaches. */
+void server_note_old_sessions(struct plan *plan, const struct cluster *cluster,
+			      const struct cluster_proxy *proxy);
+
 /* Whether clients come back to it by its cookie, also while it is drained. */
 bool server_has_cookie(const struct cluster_proxy *proxy);
 

@@ -18,6 +18,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/inventory/former_primary.h"
+#include "model/network/old_sessions.h"
 #include "model/tri.h"
 #include "model/units/restartable.h"
 #include "model/units/services.h"
@@ -161,7 +162,8 @@ static bool service_disable_server(const struct command_input *input, struct pla
 		plan->expected.count--; /* in the end it is up */
 		struct step *step = vec_last(&plan->steps, sizeof(*step));
 		step->idles = name;
-		target->sessions += MAX(row->numbers[HAP_SCUR], 0);
+		target->sessions += MAX(row->numbers[HAP_SCUR], 0) +
+				    MAX(old_sessions_to_add(input->cluster, server), 0);
 	} else if (!service_is_dead(target->service, row)) {
 		service_warn_of_clients(plan, server, name);
 	}

@@ -222,12 +222,17 @@ bool daemons_describe(pid_t pid, const char *program, struct arena *arena,
 	return true;
 }
 
-static void daemons_add(pid_t pid, const char *program, struct arena *arena, struct vec *list)
+/* `any` also gets the processes of ordinary users; it may be NULL. */
+static void daemons_add(pid_t pid, const char *program, struct arena *arena, struct vec *list,
+			struct vec *any)
 {
 	struct daemon_process process;
-	if (!daemons_differs(pid, "net/dev", arena) &&
-	    daemons_describe(pid, program, arena, &process) &&
-	    (geteuid() != 0 || process.uid < DAEMONS_FIRST_ORDINARY_UID))
+	if (daemons_differs(pid, "net/dev", arena) ||
+	    !daemons_describe(pid, program, arena, &process))
+		return;
+	if (any != NULL)
+		VEC_PUSH(any, struct daemon_process, process);
+	if (geteuid() != 0 || process.uid < DAEMONS_FIRST_ORDINARY_UID)
 		VEC_PUSH(list, struct daemon_process, process);
 }
 
@@ -308,9 +313,9 @@ static bool daemons_examine(pid_t pid, struct arena *arena, struct daemons *out)
 	if (!daemons_read_proc(pid, "comm", name, sizeof(name)))
 		return false;
 	if (strcmp(name, "haproxy\n") == 0)
-		daemons_add(pid, "haproxy", arena, &out->haproxy);
+		daemons_add(pid, "haproxy", arena, &out->haproxy, &out->any_haproxy);
 	else if (strcmp(name, "keepalived\n") == 0 || daemons_is_renamed_keepalived(pid))
-		daemons_add(pid, "keepalived", arena, &out->keepalived);
+		daemons_add(pid, "keepalived", arena, &out->keepalived, NULL);
 	else
 		return false;
 	return true;
@@ -348,6 +353,7 @@ bool daemons_find(bool is_routine, struct arena *arena, struct daemons *out)
 	vec_done(&last_others);
 	last_others = others;
 	vec_sort(&out->haproxy, sizeof(struct daemon_process), daemons_by_start);
+	vec_sort(&out->any_haproxy, sizeof(struct daemon_process), daemons_by_start);
 	vec_sort(&out->keepalived, sizeof(struct daemon_process), daemons_by_start);
 	return daemons_read_proc(1, "comm", name, sizeof(name));
 }
@@ -355,6 +361,7 @@ bool daemons_find(bool is_routine, struct arena *arena, struct daemons *out)
 void daemons_done(struct daemons *daemons)
 {
 	vec_done(&daemons->haproxy);
+	vec_done(&daemons->any_haproxy);
 	vec_done(&daemons->keepalived);
 }
 

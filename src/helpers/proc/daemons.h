@@ -34,6 +34,7 @@ struct daemon_process {
 struct daemons {
 	struct vec haproxy;
 	struct vec keepalived;
+	struct vec any_haproxy; /* of all users: a worker may run as nobody */
 };
 
 /* False if /proc hides the processes of other users. Root skips those of ordinary users. A routine

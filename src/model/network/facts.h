@@ -4,7 +4,7 @@
 /* What one host reports about the way to its services, or what the probes found: a network document.
  *
  * The document is lines of fields (base/fields.h), between "holter-network 1" and "end". Unknown lines and further fields are skipped, so
- * that old and new builds work together. It has no counters and no secrets: recordings keep it as it is (doc/formats/holter-recording-1.md). */
+ * that old and new builds work together. It rarely changes and has no secrets: recordings keep it as it is (doc/formats/holter-recording-1.md). */
 #pragma once
 
 #include <stdbool.h>
@@ -255,6 +255,19 @@ struct network_absence {
 	int64_t since_ms; /* by the host's clock: when that was first noticed */
 };
 
+struct network_peer {
+	struct network_endpoint at;
+	int64_t connections;
+};
+
+/* The HAProxy processes that a reload has replaced, and that have not exited yet. */
+struct network_old {
+	int64_t processes;
+	bool is_counted; /* `peers` has all their outgoing TCP connections */
+	const struct network_peer *peers;
+	size_t peer_count;
+};
+
 struct network_facts {
 	const char *
 		host; /* its own name; NULL: the document is of no host, or the host did not respond */
@@ -279,6 +292,8 @@ struct network_facts {
 
 	/* The HAProxy that has the socket which holter reads. */
 	enum network_process haproxy;
+	int64_t haproxy_pid; /* of its newest process; 0: unknown, and then so is `old` */
+	struct network_old old;
 	const char *haproxy_unit; /* without ".service"; NULL: unknown */
 	const char *haproxy_failure; /* why that has failed, or NULL */
 	bool needs_nonlocal_bind; /* it could not bind an address, and ip_nonlocal_bind is 0 */

@@ -3,12 +3,15 @@
 
 #include "model/network/network.h"
 
+#include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/find_text.h"
 #include "base/host.h"
 #include "base/map.h"
+#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -22,6 +25,9 @@
 /* The time between a host's heartbeats, with and without keepalived (helpers/network_answer.c). */
 #define VRRP_HEARTBEAT_MS 1000
 #define HEARTBEAT_MS      4000
+
+#define PEER_KEY_SIZE        (ADDRESS_KEY_SIZE + sizeof(" 65535"))
+#define PEER_CONNECTIONS_MAX ((size_t)1 << 30) /* fits the value of a map */
 
 struct network_join {
 	const struct cluster *cluster;
@@ -107,6 +113,46 @@ static struct map network_index_proxies(const struct network_facts *facts, struc
 	return proxies;
 }
 
+static bool network_peer_key(const char *address, int64_t port, char key[static PEER_KEY_SIZE])
+{
+	char host[ADDRESS_KEY_SIZE];
+	if (!address_key(address, host))
+		return false;
+	snprintf(key, PEER_KEY_SIZE, "%s %d", host, (uint16_t)port);
+	return true;
+}
+
+/* An IPv4 peer can be listed twice, because IPv6 sockets reach it too. */
+static struct map network_index_old_peers(const struct network_old *old, struct arena *arena)
+{
+	struct map peers = { 0 };
+	for (size_t i = 0; i < old->peer_count; i++) {
+		const struct network_peer *peer = &old->peers[i];
+		char key[PEER_KEY_SIZE];
+		if (!network_peer_key(peer->at.address, peer->at.port, key))
+			continue;
+		const char *kept = arena_strdup(arena, key);
+		const size_t sum = map_add_or_get(&peers, kept, 0) + (size_t)peer->connections;
+		map_set(&peers, kept, MIN(sum, PEER_CONNECTIONS_MAX));
+	}
+	map_give(&peers, arena);
+	return peers;
+}
+
+int64_t network_count_old_connections(const struct network_host *host, const char *server)
+{
+	const char *colon = strrchr(text_or(server, ""), ':');
+	char address[NAMES_MAX];
+	char key[PEER_KEY_SIZE];
+	int64_t port;
+	if (colon == NULL || !num_i64(colon + 1, 1, UINT16_MAX, &port) ||
+	    !address_host(server, address, sizeof(address)) ||
+	    !network_peer_key(address, port, key))
+		return -1;
+	const size_t count = map_get(&host->old_peers, key);
+	return count == MAP_NONE ? 0 : (int64_t)count;
+}
+
 static void network_add_hosts(struct network_join *join)
 {
 	const struct cluster *cluster = join->cluster;
@@ -150,7 +196,9 @@ static void network_add_hosts(struct network_join *join)
 					   instance),
 			.facts = facts,
 			.proxies = network_index_proxies(facts, join->arena),
+			.old_peers = network_index_old_peers(&facts->old, join->arena),
 		};
+		join->network->has_old_haproxy |= facts->old.processes > 0;
 		network_add_keys(&join->holders, &facts->addresses, join->arena);
 		network_add_keys(&join->loopbacks, &facts->loopback, join->arena);
 	}

@@ -35,6 +35,7 @@ struct network_host {
 		*haproxy; /* its HAProxy; NULL: none is configured for holter */
 	const struct network_facts *facts;
 	struct map proxies; /* by name, to their indexes in `facts` */
+	struct map old_peers; /* see network_count_old_connections() */
 	int64_t heard_ms; /* its last heartbeat; 0: unknown */
 };
 
@@ -81,6 +82,7 @@ struct network {
 	const struct network_unread *unread; /* those of them for which the cause is known */
 	size_t unread_count;
 	bool has_all_nodes; /* each member of the Pacemaker cluster is among the hosts */
+	bool has_old_haproxy; /* some host reports a process that a reload has replaced */
 	const struct network_vip *vips;
 	size_t vip_count;
 	/* Each has a service: the configured one, else the backend behind its address, else its HOST:PORT. */
@@ -146,6 +148,10 @@ bool network_is_probe_diverted(const struct cluster *cluster, const struct netwo
 
 /* The host of a HAProxy instance, or NULL. */
 const struct network_host *network_find_host(const struct cluster *cluster, const char *instance);
+
+/* The connections of a host's old HAProxy processes to "10.0.0.1:80"; -1 if that is NULL, or no
+ * IP address with a fixed port. */
+int64_t network_count_old_connections(const struct network_host *host, const char *server);
 
 /* The host of a node (index into cluster.nodes), and its listener for a server; or NULL. */
 const struct network_host *network_host_of_node(const struct cluster *cluster, size_t node);

@@ -18,6 +18,13 @@
 
 enum tcp_table_progress { DUMP_CONTINUES, DUMP_COMPLETE, DUMP_FAILED };
 
+static const uint32_t state_masks[TCP_TABLE_STATE_COUNT] = {
+	[TCP_TABLE_LISTENING] = 1U << TCP_LISTEN,
+	[TCP_TABLE_ESTABLISHED] = 1U << TCP_ESTABLISHED,
+	[TCP_TABLE_OPEN] = 1U << TCP_ESTABLISHED | 1U << TCP_SYN_SENT | 1U << TCP_FIN_WAIT1 |
+			   1U << TCP_FIN_WAIT2 | 1U << TCP_CLOSE_WAIT,
+};
+
 /* Unlike SOCK_DIAG_BY_FAMILY, this older request gets IPv4 and IPv6 with one scan of the table. */
 static bool tcp_table_request(int fd, enum tcp_table_state state)
 {
@@ -28,23 +35,26 @@ static bool tcp_table_request(int fd, enum tcp_table_state state)
 		.head = { .nlmsg_len = sizeof(request),
 			  .nlmsg_type = TCPDIAG_GETSOCK,
 			  .nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP },
-		.query.idiag_states =
-			1U << (state == TCP_TABLE_LISTENING ? TCP_LISTEN : TCP_ESTABLISHED),
+		.query.idiag_states = state_masks[state],
 	};
 	return send(fd, &request, sizeof(request), 0) != -1;
 }
 
-static void tcp_table_add(const char *body, struct vec *out)
+static struct tcp_table_socket tcp_table_parse(const char *body)
 {
 	struct inet_diag_msg message;
 	memcpy(&message, body, sizeof(message));
-	struct tcp_table_socket *one = vec_add(out, sizeof(*one));
-	memcpy(&one->cookie, message.id.idiag_cookie, sizeof(one->cookie));
-	one->inode = message.idiag_inode;
-	one->port = ntohs(message.id.idiag_sport);
-	one->is_ipv6 = message.idiag_family == AF_INET6;
-	memcpy(one->address, message.id.idiag_src,
-	       one->is_ipv6 ? sizeof(struct in6_addr) : sizeof(struct in_addr));
+	struct tcp_table_socket one = {
+		.inode = message.idiag_inode,
+		.port = ntohs(message.id.idiag_sport),
+		.peer_port = ntohs(message.id.idiag_dport),
+		.is_ipv6 = message.idiag_family == AF_INET6,
+	};
+	const size_t size = one.is_ipv6 ? sizeof(struct in6_addr) : sizeof(struct in_addr);
+	memcpy(&one.cookie, message.id.idiag_cookie, sizeof(one.cookie));
+	memcpy(one.address, message.id.idiag_src, size);
+	memcpy(one.peer_address, message.id.idiag_dst, size);
+	return one;
 }
 
 /* The last message has an error number. */
@@ -56,7 +66,7 @@ static enum tcp_table_progress tcp_table_end(const char *body, size_t len)
 	return error == 0 ? DUMP_COMPLETE : DUMP_FAILED;
 }
 
-static enum tcp_table_progress tcp_table_read_part(int fd, struct vec *out)
+static enum tcp_table_progress tcp_table_read_part(int fd, tcp_table_fn visit, void *user)
 {
 	char part[PART_SIZE];
 	struct nlmsghdr head;
@@ -73,15 +83,16 @@ static enum tcp_table_progress tcp_table_read_part(int fd, struct vec *out)
 		const size_t body_len = head.nlmsg_len - sizeof(head);
 		if (head.nlmsg_type == NLMSG_DONE)
 			return tcp_table_end(body, body_len);
-		if (head.nlmsg_type != TCPDIAG_GETSOCK || body_len < sizeof(struct inet_diag_msg) ||
-		    out->count >= TCP_TABLE_MAX)
+		if (head.nlmsg_type != TCPDIAG_GETSOCK || body_len < sizeof(struct inet_diag_msg))
 			return DUMP_FAILED;
-		tcp_table_add(body, out);
+		const struct tcp_table_socket one = tcp_table_parse(body);
+		if (!visit(user, &one))
+			return DUMP_FAILED;
 	}
 	return DUMP_CONTINUES;
 }
 
-bool tcp_table_read(enum tcp_table_state state, struct vec *out)
+bool tcp_table_visit(enum tcp_table_state state, tcp_table_fn visit, void *user)
 {
 	const int fd = socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
 	if (fd == -1)
@@ -89,9 +100,23 @@ bool tcp_table_read(enum tcp_table_state state, struct vec *out)
 	enum tcp_table_progress progress =
 		tcp_table_request(fd, state) ? DUMP_CONTINUES : DUMP_FAILED;
 	while (progress == DUMP_CONTINUES)
-		progress = tcp_table_read_part(fd, out);
+		progress = tcp_table_read_part(fd, visit, user);
 	close(fd);
 	return progress == DUMP_COMPLETE;
+}
+
+static bool tcp_table_add(void *user, const struct tcp_table_socket *one)
+{
+	struct vec *out = user;
+	if (out->count >= TCP_TABLE_MAX)
+		return false;
+	VEC_PUSH(out, struct tcp_table_socket, *one);
+	return true;
+}
+
+bool tcp_table_read(enum tcp_table_state state, struct vec *out)
+{
+	return tcp_table_visit(state, tcp_table_add, out);
 }
 
 static bool tcp_table_is_same_address(const struct tcp_table_socket *a,

@@ -17,6 +17,7 @@ struct vec;
 enum tcp_table_state {
 	TCP_TABLE_LISTENING,
 	TCP_TABLE_ESTABLISHED,
+	TCP_TABLE_OPEN, /* also connecting, or closed in one direction */
 	TCP_TABLE_STATE_COUNT,
 };
 
@@ -25,12 +26,20 @@ struct tcp_table_socket {
 	uint32_t inode; /* 0: a connection that has not been accepted */
 	uint32_t address[4]; /* local, in network byte order; IPv4 has only the first */
 	uint16_t port; /* local */
+	uint32_t peer_address[4];
+	uint16_t peer_port;
 	bool is_ipv6;
 };
 
 /* Adds this network namespace's sockets in a state to a list of struct tcp_table_socket, which the caller frees. False if the list is
  * incomplete: the kernel has no tcp_diag, or too many sockets. */
 bool tcp_table_read(enum tcp_table_state state, struct vec *out);
+
+/* Returns false to end the visit, which then fails. */
+typedef bool (*tcp_table_fn)(void *user, const struct tcp_table_socket *one);
+
+/* The same for any number of sockets, one at a time. */
+bool tcp_table_visit(enum tcp_table_state state, tcp_table_fn visit, void *user);
 
 /* False only if no two sockets listen on the same address. */
 bool tcp_table_may_share_address(void);

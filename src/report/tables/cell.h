@@ -44,6 +44,14 @@ static inline struct field cell_count(int64_t number)
 	return cell_number(FIELD_COUNT, number);
 }
 
+/* "3+2"; see field.extra. */
+static inline struct field cell_count_plus(int64_t number, int32_t extra)
+{
+	struct field field = cell_count(number);
+	field.extra = extra;
+	return field;
+}
+
 static inline struct field cell_per_mille(int64_t per_mille)
 {
 	if (per_mille < 0)

@@ -11,6 +11,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "diagnosis/changes/history.h"
+#include "model/network/old_sessions.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
@@ -247,6 +248,13 @@ CELL(proxies_lost_why)
 	return cell_text(proxies_account(wc, row).why);
 }
 
+CELL(get_sessions)
+{
+	const struct cluster_proxy *proxy = proxy_at(wc, row);
+	return cell_count_plus(proxy->row->numbers[HAP_SCUR],
+			       old_sessions_to_show(wc->cluster, proxy));
+}
+
 #define NUMBER_GETTER(function, number, field_type) \
 	static struct field function(const struct world_cluster *wc, size_t row, \
 				     UNUSED int64_t now_ms, UNUSED char *scratch) \
@@ -258,7 +266,6 @@ NUMBER_GETTER(get_weight, HAP_WEIGHT, FIELD_COUNT)
 NUMBER_GETTER(get_active, HAP_ACT, FIELD_COUNT)
 NUMBER_GETTER(get_backup, HAP_BCK, FIELD_COUNT)
 NUMBER_GETTER(get_queue, HAP_QCUR, FIELD_COUNT)
-NUMBER_GETTER(get_sessions, HAP_SCUR, FIELD_COUNT)
 NUMBER_GETTER(get_sessions_max, HAP_SMAX, FIELD_COUNT)
 NUMBER_GETTER(get_sessions_total, HAP_STOT, FIELD_COUNT)
 NUMBER_GETTER(get_rate, HAP_RATE, FIELD_RATE)

@@ -8,6 +8,7 @@
 
 #include "base/attr.h"
 #include "diagnosis/changes/history.h"
+#include "model/network/old_sessions.h"
 #include "model/roles.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
@@ -128,7 +129,16 @@ CELL(service_servers)
 	return field;
 }
 
-CELL_IS(service_sessions, cell_count(backend_of(wc, row)->numbers[HAP_SCUR]))
+static struct field services_sessions(const struct cluster *c, const struct cluster_proxy *proxy)
+{
+	return cell_count_plus(proxy->row->numbers[HAP_SCUR], old_sessions_to_show(c, proxy));
+}
+
+CELL(service_sessions)
+{
+	const struct cluster *c = wc->cluster;
+	return services_sessions(c, &c->proxies[c->services[row].backend_row]);
+}
 
 CELL(service_queue)
 {
@@ -392,7 +402,14 @@ SERVICE_GETTER(answered)
 		return cell_number(field_type, server_at(wc, &place)->row->numbers[number]); \
 	}
 
-NUMBER_GETTER(sessions, HAP_SCUR, FIELD_COUNT)
+CELL(served_sessions)
+{
+	const struct place place = place_of(wc, row);
+	if (place.server == ITSELF)
+		return service_sessions(wc, place.service, now_ms, scratch);
+	return services_sessions(wc->cluster, server_at(wc, &place));
+}
+
 NUMBER_GETTER(queue, HAP_QCUR, FIELD_COUNT)
 NUMBER_GETTER(rate, HAP_RATE, FIELD_RATE)
 

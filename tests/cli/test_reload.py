@@ -1,0 +1,210 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""Reloads of a real HAProxy: the sessions of its old processes, and the states that holter keeps. Needs root."""
+
+import csv
+import json
+import os
+import re
+import signal
+import socket
+import subprocess
+
+import sshd_case
+import test_console
+from cli_case import DEADLINE, run, wait_until
+from sshd_case import SOCKET
+
+CONF = "/etc/haproxy/haproxy.cfg"
+PIDS = "/run/haproxy.pid"
+PLAIN = ["/usr/sbin/haproxy", "-D", "-p", PIDS, "-f", CONF]
+HEAD = """global
+ stats socket {socket} mode 666 level {level}
+ maxconn 20
+ user nobody
+frontend stats
+ mode http
+ bind 127.0.0.1:8404
+ stats uri /stats
+listen web
+ bind 127.0.0.1:8000
+ balance first
+"""
+SERVERS = "one 127.0.0.1:8001", "two 127.0.0.1:8002", "three 127.0.0.1:8003 weight 10", "four 127.0.0.1:8004 weight 10"
+
+
+def ask(line):
+    with socket.socket(socket.AF_UNIX) as client:
+        try:
+            client.connect(SOCKET)
+            client.sendall(f"{line}\n".encode())
+            return client.makefile().read()
+        except OSError:
+            return ""
+
+
+def worker():
+    return "".join(re.findall(r"^Pid: (\d+)", ask("show info"), re.M))
+
+
+def states():
+    rows = csv.DictReader(ask("show stat").splitlines())
+    return {row["svname"]: f"{row['status']} {row['weight']}" for row in rows if row["type"] == "2"}
+
+
+class Reload(sshd_case.SshdCase):
+    def setUp(self):
+        super().setUp()
+        os.chmod(self.folder.name, 0o755)
+        self.environment = {"PATH": os.environ["PATH"], "HOME": self.folder.name}
+        self.server = self.closing(socket.create_server(("127.0.0.1", 8001)))
+        self.server.settimeout(DEADLINE)
+        self.configure()
+
+    def launch(self, *mode):
+        self.mode = mode
+        self.reloader = f"kill -USR2 $(cat {PIDS})" if mode else f"{' '.join(PLAIN)} -sf $(cat {PIDS})"
+        # There is no systemd here. Like the packaged unit's, this reload returns before it is done.
+        systemctl = self.write("systemctl", f'#!/bin/sh\n[ "$1" != reload ] || (sleep 0.3; {self.reloader}) >/dev/null 2>&1 </dev/null &\n')
+        os.chmod(systemctl, 0o755)
+        self.boot(mounts=f"mount --bind {systemctl} {self.need('systemctl')}")
+        self.set_sudoers("member ALL = NOPASSWD: ALL\n")
+
+    def closing(self, thing):
+        self.addCleanup(thing.close)
+        return thing
+
+    def configure(self, servers=SERVERS, level="admin"):
+        self.put(CONF, HEAD.format(socket=SOCKET, level=level) + "".join(f" server {server}\n" for server in servers))
+
+    def start_haproxy(self):
+        subprocess.run([*PLAIN, *self.mode], stderr=subprocess.DEVNULL, check=True)
+        self.addCleanup(self.stop_haproxy)
+        wait_until(self.is_ready)
+
+    def stop_haproxy(self):
+        wait_until(self.is_ready)
+        os.kill(int(sshd_case.read(PIDS)), signal.SIGTERM)
+        wait_until(lambda: "haproxy" not in subprocess.run(["ss", "-ltnp"], capture_output=True, text=True, check=True).stdout)
+
+    def is_ready(self):
+        """A master ignores signals until it has entered its loop."""
+        return worker() and (not self.mode or "poll" in sshd_case.read(f"/proc/{int(sshd_case.read(PIDS))}/wchan"))
+
+    def reload(self):
+        old = worker()
+        subprocess.run(["sh", "-c", self.reloader], stderr=subprocess.DEVNULL, check=True)
+        wait_until(lambda: worker() not in ("", old) and self.is_ready())
+
+    def connect(self):
+        """Opens a session to web/one, and returns a function that ends it."""
+        client = self.closing(socket.create_connection(("127.0.0.1", 8000)))
+        client.sendall(b"hello")
+        accepted = self.closing(self.server.accept()[0])
+        return lambda: (client.close(), accepted.close())
+
+    def do(self, *words):
+        done = run("do", *words, *self.options("member"), env=self.environment)
+        return done.returncode, " ".join((done.stdout + done.stderr).split())
+
+    def sessions(self, *words):
+        cluster = json.loads(run("snapshot", "--format=json", *self.options("member"), *words).stdout)["clusters"][0]
+        return {row["name"]: (row["sessions"], row["old_sessions"]) for row in cluster["proxies"] if row["name"] in ("one", "two")}
+
+    def assert_counts_old_sessions(self, *mode):
+        self.launch(*mode)
+        self.connect()
+        self.assertEqual(self.sessions(), {"one": (1, 0), "two": (0, 0)})
+        self.reload()
+        self.connect()
+        self.connect()
+        self.reload()
+        self.connect()
+        self.assertEqual(self.sessions(), {"one": (1, 3), "two": (0, 0)})
+        self.assertIn("web/one has 3 sessions in an old process", self.do("server-drain", "web/one", "--preview")[1])
+
+    def test_the_sessions_of_old_processes_are_counted(self):
+        self.assert_counts_old_sessions()
+
+    def test_the_sessions_of_old_workers_are_counted(self):
+        self.assert_counts_old_sessions("-W")
+
+    def test_a_master_socket_changes_nothing(self):
+        self.assert_counts_old_sessions("-W", "-S", "/run/haproxy/master.sock")
+
+    def test_the_console_follows_a_reload(self):
+        self.launch("-W")
+        ends = [self.connect() for _ in range(7)]
+        terminal = test_console.Terminal("console", *self.options("member"), columns=160)
+        self.addCleanup(terminal.close)
+        terminal.wait_for(b"web")
+        terminal.type(b":haproxy\r")
+        terminal.see(b"SESSIONS")
+        self.reload()
+        terminal.see(b"0+7", b"7 more in an old process")
+        for end in ends:
+            end()
+        wait_until(lambda: self.sessions()["one"] == (0, 0))
+
+    def test_without_root_the_sessions_are_unknown(self):
+        self.launch("-W")
+        self.connect()
+        self.reload()
+        self.set_sudoers("")
+        self.assertEqual(self.sessions()["one"], (0, None))
+        self.assertIn("it is unknown whether an old process", self.do("server-drain", "web/one", "--preview")[1])
+
+    def take_out(self):
+        ask("set server web/one state drain; set server web/two state maint; set server web/three weight 3; set server web/four weight 4")
+
+    def assert_keeps_states(self, *mode):
+        self.launch(*mode)
+        self.take_out()
+        before, old = states(), worker()
+        status, shown = self.do("haproxy-reload", "localhost", "--yes")
+        self.assertEqual(status, 0, shown)
+        self.assertRegex(shown, "keep web/one drained.*keep web/two in maintenance.*keep web/three at weight 3.*done and verified")
+        self.assertIn("can get new clients for a moment", shown)
+        self.assertNotIn("may get clients again", shown)
+        self.assertNotEqual(worker(), old)
+        self.assertEqual(states(), before)
+
+    def test_a_new_process_gets_the_states_and_weights(self):
+        self.assert_keeps_states()
+
+    def test_a_new_worker_gets_the_states_and_weights(self):
+        self.assert_keeps_states("-W")
+
+    def test_the_new_configuration_takes_priority(self):
+        self.launch("-W")
+        self.take_out()
+        self.configure([f"{SERVERS[0]} disabled", "three 127.0.0.1:8003 weight 20", SERVERS[3]])
+        status, shown = self.do("haproxy-reload", "localhost", "--yes")
+        self.assertEqual(status, 0, shown)
+        self.assertRegex(shown, "disables this server.*does not have this server.*has another weight")
+        self.assertEqual(states(), {"one": "MAINT 1", "three": "no check 20", "four": "no check 4"})
+
+    def test_below_level_admin_the_preview_warns(self):
+        self.launch("-W")
+        self.take_out()
+        state = self.write("state", ask("show servers state"))
+        for level in "operator", "user":
+            with self.subTest(level):
+                self.configure(level=level)
+                self.put(CONF, f"global\n server-state-file {state}\ndefaults\n load-server-state-from-file global\n{sshd_case.read(CONF)}")
+                self.reload()
+                status, shown = self.do("haproxy-reload", "localhost", "--preview")
+                self.assertEqual(status, 0, shown)
+                self.assertIn("web/two was taken out of rotation at run time, and may get clients again", shown)
+                self.assertNotIn("keep web", shown)
+
+    def test_a_stats_page_is_refused_in_the_preview(self):
+        self.launch("-W")
+        done = run("do", "server-maint", "web/one", "--preview", "--haproxy=http://127.0.0.1:8404/stats", "--pacemaker=off", "--corosync=off")
+        self.assertEqual((done.returncode, done.stdout), (1, ""))
+        self.assertIn("does not support actions", done.stderr)
+
+
+if __name__ == "__main__":
+    sshd_case.main()
