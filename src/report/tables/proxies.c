@@ -248,7 +248,7 @@ CELL(proxies_lost_why)
 	return cell_text(proxies_account(wc, row).why);
 }
 
-CELL(get_sessions)
+CELL(proxies_sessions)
 {
 	const struct cluster_proxy *proxy = proxy_at(wc, row);
 	return cell_count_plus(proxy->row->numbers[HAP_SCUR],
@@ -282,7 +282,7 @@ static const struct column columns[] = {
 	{ "instance", "INSTANCE", 8, 24, 0, 3, ALIGN_LEFT, get_instance, NULL },
 	{ "type", "TYPE", 8, 8, 0, 3, ALIGN_LEFT, get_type, NULL },
 	{ "status", "STATUS", 8, 24, 1, 1, ALIGN_LEFT, proxies_status, NULL },
-	{ "sessions", "SESSIONS", 8, 9, 0, 2, ALIGN_RIGHT, get_sessions, NULL },
+	{ "sessions", "SESSIONS", 8, 9, 0, 2, ALIGN_RIGHT, proxies_sessions, NULL },
 	{ "session_limit", "LIMIT", 5, 9, 0, 5, ALIGN_RIGHT, proxies_session_limit, NULL },
 	{ "load", "LOAD", 5, 6, 0, 6, ALIGN_RIGHT, get_load, NULL },
 	{ "rate", "RATE", 7, 10, 0, 3, ALIGN_RIGHT, get_rate, NULL },

@@ -399,17 +399,12 @@ SERVICE_GETTER(answered)
 		const struct place place = place_of(wc, row); \
 		if (place.server == ITSELF) \
 			return service_##column(wc, place.service, now_ms, scratch); \
+		if ((number) == HAP_SCUR) \
+			return services_sessions(wc->cluster, server_at(wc, &place)); \
 		return cell_number(field_type, server_at(wc, &place)->row->numbers[number]); \
 	}
 
-CELL(served_sessions)
-{
-	const struct place place = place_of(wc, row);
-	if (place.server == ITSELF)
-		return service_sessions(wc, place.service, now_ms, scratch);
-	return services_sessions(wc->cluster, server_at(wc, &place));
-}
-
+NUMBER_GETTER(sessions, HAP_SCUR, FIELD_COUNT)
 NUMBER_GETTER(queue, HAP_QCUR, FIELD_COUNT)
 NUMBER_GETTER(rate, HAP_RATE, FIELD_RATE)
 
