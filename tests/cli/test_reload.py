@@ -66,7 +66,12 @@ class Reload(sshd_case.SshdCase):
         self.mode = mode
         self.reloader = f"kill -USR2 $(cat {PIDS})" if mode else f"{' '.join(PLAIN)} -sf $(cat {PIDS})"
         # There is no systemd here. Like the packaged unit's, this reload returns before it is done.
-        systemctl = self.write("systemctl", f'#!/bin/sh\n[ "$1" != reload ] || (sleep 0.3; {self.reloader}) >/dev/null 2>&1 </dev/null &\n')
+        systemctl = self.write("systemctl", f"""#!/bin/sh
+case $1 in
+reload) (sleep 0.3; {self.reloader}) >/dev/null 2>&1 </dev/null & ;;
+restart) {' '.join(PLAIN)} -st $(cat {PIDS}) >/dev/null 2>&1 </dev/null ;;
+esac
+""")
         os.chmod(systemctl, 0o755)
         self.boot(mounts=f"mount --bind {systemctl} {self.need('systemctl')}")
         self.set_sudoers("member ALL = NOPASSWD: ALL\n")
@@ -158,11 +163,11 @@ class Reload(sshd_case.SshdCase):
     def take_out(self):
         ask("set server web/one state drain; set server web/two state maint; set server web/three weight 3; set server web/four weight 4")
 
-    def assert_keeps_states(self, *mode):
+    def assert_keeps_states(self, command, *mode):
         self.launch(*mode)
         self.take_out()
         before, old = states(), worker()
-        status, shown = self.do("haproxy-reload", "localhost", "--yes")
+        status, shown = self.do(command, "localhost", "--yes=localhost")
         self.assertEqual(status, 0, shown)
         self.assertRegex(shown, "keep web/one drained.*keep web/two in maintenance.*keep web/three at weight 3.*done and verified")
         self.assertIn("can get new clients for a moment", shown)
@@ -171,10 +176,13 @@ class Reload(sshd_case.SshdCase):
         self.assertEqual(states(), before)
 
     def test_a_new_process_gets_the_states_and_weights(self):
-        self.assert_keeps_states()
+        self.assert_keeps_states("haproxy-reload")
+
+    def test_a_restart_keeps_them_too(self):
+        self.assert_keeps_states("haproxy-restart")
 
     def test_a_new_worker_gets_the_states_and_weights(self):
-        self.assert_keeps_states("-W")
+        self.assert_keeps_states("haproxy-reload", "-W")
 
     def test_the_new_configuration_takes_priority(self):
         self.launch("-W")
