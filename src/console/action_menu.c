@@ -19,6 +19,8 @@
 #include "console/user_commands.h"
 #include "model/loss.h"
 #include "model/tri.h"
+#include "report/tables/cell.h"
+#include "report/tables/copies.h"
 #include "report/tables/list.h"
 #include "views/view.h"
 
@@ -38,6 +40,7 @@ struct act_choices {
 	size_t cluster; /* of the world */
 	struct subject *subjects; /* what is meant */
 	size_t subject_count;
+	struct vec targets; /* struct subject: the same, with the keys that commands take */
 	char *title;
 	struct vec entries; /* of struct menu_entry */
 	struct vec choices; /* of struct choice */
@@ -48,6 +51,7 @@ static void choices_free(void *user)
 {
 	struct act_choices *choices = user;
 	vec_done(&choices->entries);
+	vec_done(&choices->targets);
 	vec_done(&choices->choices);
 	arena_free(choices->arena);
 	free(choices->subjects);
@@ -70,7 +74,7 @@ static void chosen(void *user, struct screen *screen, const struct world *world,
 		user_command_begin(choices->act, &its, choice->own, choices->subjects,
 				   choices->subject_count);
 	else if (!action_dialog_begin(choices->act, &its, choice->command, choice->words,
-				      choice->count, choices->subjects, choices->subject_count,
+				      choice->count, choices->targets.items, choices->targets.count,
 				      &err))
 		screen_message(screen, "%s", err.text);
 }
@@ -107,14 +111,12 @@ static void offer(struct act_choices *choices, const struct cluster *cluster,
 		  struct way way)
 {
 	const char **targets =
-		arena_array(choices->arena, choices->subject_count + 1, sizeof(*targets));
-	struct command_input input = { .cluster = cluster,
-				       .targets = targets,
-				       .target_count = choices->subject_count };
+		arena_array(choices->arena, choices->targets.count + 1, sizeof(*targets));
+	struct command_input input = { .cluster = cluster, .targets = targets };
 	struct choice choice = { .command = command, .count = count };
 	const char *label = command->name;
-	for (size_t i = 0; i < choices->subject_count; i++)
-		targets[i] = choices->subjects[i].key;
+	VEC_FOREACH (const struct subject, target, &choices->targets)
+		targets[input.target_count++] = target->key;
 	for (size_t i = 0; i < count; i++) {
 		choice.words[i] = arena_strdup(choices->arena, words[i]);
 		if (command->arguments[i].kind == ARGUMENT_CHOICE ||
@@ -284,6 +286,7 @@ static void offer_commands(struct act_choices *choices, const struct world_clust
 {
 	const struct cluster *cluster = wc->cluster;
 	const int target_kind = action_menu_target_kind(wc, subject);
+	const struct subject *first = choices->targets.count > 0 ? choices->targets.items : subject;
 	for (size_t i = 0; i < command_count(); i++) {
 		const struct command *command = command_at(i);
 		if (is_remedy(command, cluster, subject) != mends)
@@ -292,7 +295,7 @@ static void offer_commands(struct act_choices *choices, const struct world_clust
 		if (subject->kind == SUBJECT_CLUSTER && command->arguments[0].optional)
 			offer(choices, cluster, command, NULL, 0, way_of(choices, command, 0));
 		else if (fits(command, target_kind))
-			offer_ways(choices, cluster, command, subject->key);
+			offer_ways(choices, cluster, command, first->key);
 	}
 }
 
@@ -362,15 +365,56 @@ static void action_menu_offer_parts(struct act_choices *choices, const struct wo
 	if (row >= cluster->service_count)
 		return;
 	const struct cluster_service *service = &cluster->services[row];
-	SERVICE_FOREACH_SERVER (server, cluster, service) {
-		proxies_subject(server, &part);
-		action_menu_offer_part(choices, &part, "server", server->row->name);
+	const struct merged_row *merged = copies_find(wc, backend);
+	const size_t count = merged == NULL ? service->servers_total : merged->server_count;
+	for (size_t i = 0; i < count; i++) {
+		const size_t at = merged == NULL ? service->first_server + i : merged[1 + i].first;
+		if (merged == NULL)
+			proxies_subject(&cluster->proxies[at], &part);
+		else
+			copies_subject(wc, &merged[1 + i], &part);
+		action_menu_offer_part(choices, &part, "server", cluster->proxies[at].row->name);
 	}
 	if (service->resource == CLUSTER_NONE)
 		return;
 	const struct cluster_resource *resource = &cluster->resources[service->resource];
 	if (subject_set(&part, SUBJECT_RESOURCE, resource->key))
 		action_menu_offer_part(choices, &part, "resource", resource->key);
+}
+
+/* Whether "BACKEND/SERVER" names all copies of a server, and nothing else. */
+static bool action_menu_names_copies(const struct cluster *cluster, const char *name,
+				     const struct merged_row *server)
+{
+	struct vec rows = { 0 };
+	struct error err;
+	size_t copies = 0;
+	bool is_exact = lookup_rows(cluster, HAP_SERVER, name, &rows, &err);
+	for (uint32_t at = server->first; at != MERGED_NONE; at = cluster->merged.copies[at].next)
+		copies++;
+	VEC_FOREACH (const size_t, row, &rows)
+		is_exact &= merged_row_of(cluster, *row) == server;
+	is_exact &= rows.count == copies;
+	vec_done(&rows);
+	return is_exact;
+}
+
+/* A command on a merged server acts in every instance: by one name if they share it. */
+static void action_menu_add_target(struct act_choices *choices, const struct world_cluster *wc,
+				   const struct subject *subject)
+{
+	const struct merged_row *merged = copies_find(wc, subject);
+	if (merged != NULL && subject->kind == SUBJECT_PROXY) {
+		const struct hap_row *row = wc->cluster->proxies[merged->first].row;
+		const char *name = arena_printf(choices->arena, "%s/%s", row->proxy, row->name);
+		struct subject target;
+		if (action_menu_names_copies(wc->cluster, name, merged) &&
+		    subject_set(&target, SUBJECT_PROXY, name)) {
+			VEC_PUSH(&choices->targets, struct subject, target);
+			return;
+		}
+	}
+	copies_expand(wc, subject, &choices->targets);
 }
 
 void act_menu(struct console_actions *act, const struct world *world,
@@ -395,8 +439,10 @@ void act_menu(struct console_actions *act, const struct world *world,
 	choices->arena = arena_new();
 	choices->cluster = world->current;
 	choices->subjects = xcalloc(count + 1, sizeof(*choices->subjects));
-	for (size_t i = 0; i < count; i++)
+	for (size_t i = 0; i < count; i++) {
 		choices->subjects[choices->subject_count++] = subjects[i];
+		action_menu_add_target(choices, wc, &subjects[i]);
+	}
 	/* Who comes from a problem wants its end, and Enter is for the first entry. */
 	if (subject->kind == SUBJECT_RESOURCE)
 		offer_cleanups(choices, wc->cluster, subject->key);
@@ -414,6 +460,8 @@ void act_menu(struct console_actions *act, const struct world *world,
 			 subject_word(subject->kind));
 	else
 		subject_text(subject, title, sizeof(title));
+	if (count == 1 && subject->is_merged)
+		cell_append(title, sizeof(title), " ", "in all instances");
 	choices->title = xstrdup(
 		action_dialog_title(choices->arena, action_dialog_cluster_name(world), title));
 	if (choices->entries.count == 0) {

@@ -206,10 +206,14 @@ static struct chrome_key *screen_add_own_keys(const struct screen *screen,
 		const char *label = other && view->keys[i].label_back != NULL
 					    ? view->keys[i].label_back
 					    : view->keys[i].label;
+		const struct world_cluster *wc = view_cluster(world);
+		if (label == NULL)
+			label = binding_row(own)->label;
+		if (view->key_label != NULL && wc != NULL && wc->cluster != NULL)
+			label = view->key_label(wc, screen_state(screen), own, label);
 		bool moves = binding_row(own)->group == BINDING_MOVES;
 		if (!moves || screen_is_possible(screen, world, BINDING_DETAILS))
-			end = screen_add_key(end, own,
-					     label != NULL ? label : binding_row(own)->label);
+			end = screen_add_key(end, own, label);
 	}
 	return end;
 }

@@ -10,6 +10,7 @@
 #include "console/display/display.h"
 #include "console/screen_state.h"
 #include "model/placeholder.h"
+#include "report/tables/copies.h"
 #include "views/view.h"
 
 /* The properties of a user's command that a plan needs. */
@@ -88,6 +89,16 @@ out:
 	return plan;
 }
 
+/* Only such a command runs once for each HAProxy instance of a merged row. */
+static bool user_command_names_instance(const struct own_command *command)
+{
+	for (size_t i = 0; command->argv[i] != NULL; i++) {
+		if (strstr(command->argv[i], "{instance}") != NULL)
+			return true;
+	}
+	return false;
+}
+
 /* Returns NULL with `err` if the command cannot run now. */
 static struct plan *user_command_plan_now(const struct console_actions *act,
 					  const struct world *world,
@@ -104,7 +115,15 @@ static struct plan *user_command_plan_now(const struct console_actions *act,
 		return error_null(err, "allow-exec is off in %s", act->own.refused_by);
 	if (wc == NULL || wc->cluster == NULL)
 		return error_null(err, "no cluster data yet");
-	return user_command_plan(command, wc->cluster, subjects, count, err);
+	if (!user_command_names_instance(command))
+		return user_command_plan(command, wc->cluster, subjects, count, err);
+	struct vec copies = { 0 };
+	for (size_t i = 0; i < count; i++)
+		copies_expand(wc, &subjects[i], &copies);
+	struct plan *plan =
+		user_command_plan(command, wc->cluster, copies.items, copies.count, err);
+	vec_done(&copies);
+	return plan;
 }
 
 bool user_command_is_possible(const struct console_actions *act, const struct world *world,

@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/names.h"
+#include "model/tri.h"
 
 /* Pacemaker names the parts "web-ip-10.0.0.9", "web-podman-0" and "web-0". */
 static void bundle_add_part(const struct pacemaker *pacemaker, size_t leaf, struct replica *replica)
@@ -135,4 +136,17 @@ bool bundle_is_haproxy_image(const char *image)
 	const char *word = strstr(name, "haproxy");
 	return word != NULL && word < name + strcspn(name, ":@") &&
 	       strstr(name, "exporter") == NULL;
+}
+
+size_t bundle_shown_leaf(const struct cluster *cluster, size_t leaf)
+{
+	const struct cluster_resource *r = &cluster->resources[leaf];
+	struct replica replica;
+	if (!r->is_support || r->pcmk->failed == TRI_TRUE ||
+	    !bundle_replica(cluster->pacemaker, leaf, &replica))
+		return leaf;
+	if (leaf == replica.connection)
+		return CLUSTER_NONE;
+	const size_t workload = bundle_workload(&replica);
+	return pcmk_is_running(cluster->resources[workload].pcmk) ? workload : leaf;
 }

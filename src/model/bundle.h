@@ -35,7 +35,13 @@ static inline size_t bundle_workload(const struct replica *replica)
  * CLUSTER_NONE. */
 bool bundle_replica(const struct pacemaker *pacemaker, size_t resource, struct replica *out);
 
-/* The same for a guest node. */
+/* Whether a node is the guest node of a replica. */
+static inline bool bundle_is_guest(const struct cluster_node *node)
+{
+	return node->pcmk != NULL && node->pcmk->type == PCMK_NODE_BUNDLE;
+}
+
+/* As bundle_replica(), for such a node. */
 bool bundle_replica_of_node(const struct cluster *cluster, const char *node, struct replica *out);
 
 /* The host of a replica's guest node. Any other name is returned as it is, and so is the guest of
@@ -52,6 +58,10 @@ bool bundle_is_on(const struct cluster *cluster, const struct pcmk_resource *lea
 /* Whether a leaf only supports its replica's workload, which is the inner resource, or else the
  * container. */
 bool bundle_is_support(const struct pacemaker *pacemaker, size_t leaf);
+
+/* What stands for a leaf in a list of what runs on its node: a container's inner resource, and
+ * CLUSTER_NONE for a connection. Any other leaf, and a failed one, stands for itself. */
+size_t bundle_shown_leaf(const struct cluster *cluster, size_t leaf);
 
 /* "galera", "galera container" or "galera connection". */
 const char *bundle_part_label(const char *name, enum replica_part part, struct arena *arena);

@@ -57,3 +57,20 @@ static inline int32_t series_least(const struct series *series)
 	}
 	return least;
 }
+
+/* The sum of two series, aligned at their newest readings. `b` may be NULL. A gap in one counts as 0. */
+static inline struct series series_add(const struct series *a, const struct series *b)
+{
+	struct series sum = { .count = 0 };
+	if (b == NULL)
+		return *a;
+	for (size_t age = a->count > b->count ? a->count : b->count; age > 0; age--) {
+		const int64_t x = age > a->count ? SERIES_GAP : series_at(a, a->count - age);
+		const int64_t y = age > b->count ? SERIES_GAP : series_at(b, b->count - age);
+		if (x == SERIES_GAP || y == SERIES_GAP)
+			series_push(&sum, x == SERIES_GAP ? y : x);
+		else
+			series_push(&sum, x + y);
+	}
+	return sum;
+}

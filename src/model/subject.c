@@ -51,6 +51,13 @@ const char *subject_word(enum subject_kind kind)
 
 const char *subject_text(const struct subject *subject, char *out, size_t size)
 {
+	const char *name = strrchr(subject->key, ' '); /* after the instance */
+	if (subject->is_merged && name != NULL) {
+		snprintf(out, size, "%s%s", subject->kind == SUBJECT_PROXY ? "server" : "backend",
+			 name);
+		text_trim_partial(out);
+		return out;
+	}
 	switch (subject->kind) {
 	case SUBJECT_NONE: snprintf(out, size, "nothing"); break;
 	case SUBJECT_CLUSTER: snprintf(out, size, "the cluster"); break;

@@ -42,6 +42,7 @@ enum subject_kind {
 struct subject {
 	enum subject_kind kind;
 	char key[SUBJECT_KEY_SIZE]; /* as the source wrote it: whoever prints cleans it */
+	bool is_merged; /* a backend or server that also stands for its copies in other HAProxys */
 };
 
 /* The thing with this key; nothing where the key is NULL or too long, since half a key names another thing.

@@ -33,6 +33,7 @@ static struct table pick(const struct text_table *wanted, struct column *columns
 	struct table picked = *wanted->table;
 	picked.columns = columns;
 	picked.column_count = 0;
+	picked.screen_cell = NULL;
 	for (size_t i = 0; i < TEXT_TABLE_PICK_MAX && wanted->columns[i] != NULL; i++) {
 		const struct column *column = table_column(wanted->table, wanted->columns[i]);
 		assert(column != NULL);

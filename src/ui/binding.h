@@ -53,7 +53,8 @@ enum binding_group {
 	X(BINDING_WHAT_IF, "what-if", "w", BINDING_ON_CLUSTER, "what if", "what if", \
 	  "Simulates the loss of the selected node or the failure of the selected resource.") \
 	X(BINDING_BY_NODE, "by-node", "b", BINDING_IN_VIEWS, "by node", "by node, proxy", \
-	  "Shows resources by node, or HAProxy by proxy. Press it again to switch back.") \
+	  "Shows resources by node, or HAProxy by instance and proxy. Press it again to switch " \
+	  "back.") \
 	X(BINDING_FOLD, "fold", "-", BINDING_IN_TREES, "fold", "collapse", \
 	  "Collapses the selected row. Similar problems are merged into one line.") \
 	X(BINDING_UNFOLD, "unfold", "+", BINDING_IN_TREES, NULL, "expand", \

@@ -71,7 +71,7 @@ static void add_running(struct details *d, const struct cluster_node *node)
 		details_marked(d, words_resource_mark(d->wc, i),
 			       was ? pcmk_role_name(r->pcmk->role)
 				   : resource_state_word(d->wc, i, scratch),
-			       r->key);
+			       details_resource_label(d, i));
 		details_link(d, SUBJECT_RESOURCE, r->key);
 	}
 	if (shown > ROWS_MAX)
@@ -296,15 +296,9 @@ static void add_servers(struct details *d, const struct cluster_node *node)
 {
 	details_section_of(d, "HAProxy servers", SECTION_HAPROXY);
 	struct vec servers = parts_node_servers(d->cluster, node);
-	for (size_t i = 0; i < servers.count && i < ROWS_MAX; i++) {
-		const struct parts_server *server = (const struct parts_server *)servers.items + i;
-		if (server->copies == 1)
-			details_proxy_row(d, "", server->proxy);
-		else
-			details_proxy_row_in(
-				d, "", server->proxy,
-				arena_printf(d->arena, "%zu instances", server->copies));
-	}
+	const uint32_t *rows = servers.items;
+	for (size_t i = 0; i < servers.count && i < ROWS_MAX; i++)
+		details_merged_row(d, "", &d->cluster->merged.rows[rows[i]]);
 	if (servers.count > ROWS_MAX)
 		details_say(d, ROLE_DIM, "… and %zu more.", servers.count - ROWS_MAX);
 	vec_done(&servers);

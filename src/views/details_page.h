@@ -26,6 +26,7 @@ struct details {
 	struct arena *arena; /* ends when the page is made */
 	int64_t now_ms;
 	bool ascii;
+	const struct merged_row *merged; /* the page is of this backend in all instances; or NULL */
 	bool brief; /* beside the rows of another view: without what would have to be asked for it, or is not there */
 	enum mark mark; /* of its title */
 	bool has_command; /* only the first one is the command to run next */
@@ -131,9 +132,11 @@ void details_gone(struct details *d, const struct subject *subject);
 /* A row of HAProxy that leads to its page; `index` is into cluster.proxies. */
 void details_proxy_row(struct details *d, const char *label, size_t index);
 
-/* The same for a row that stands for its copies in these HAProxys. */
-void details_proxy_row_in(struct details *d, const char *label, size_t index,
-			  const char *instances);
+/* The same for a backend or server in all HAProxy instances, with those that disagree. */
+void details_merged_row(struct details *d, const char *label, const struct merged_row *row);
+
+/* The key of a resource, and for a VIP what it serves. */
+const char *details_resource_label(const struct details *d, size_t index);
 
 /* Failed requests, sessions and stick tables, on all HAProxy instances. `server` may be NULL. */
 void details_clients(struct details *d, const struct cluster_service *service, const char *server);

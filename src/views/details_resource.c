@@ -9,10 +9,12 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/path/vip_uses.h"
 #include "model/inventory/roster.h"
 #include "model/mounts/mounts.h"
 #include "model/remedy.h"
 #include "model/tri.h"
+#include "report/tables/paths.h"
 #include "report/tables/words.h"
 #include "views/configuration.h"
 #include "views/details_page.h"
@@ -271,6 +273,30 @@ static void add_application(struct details *d, size_t index)
 	}
 }
 
+static void details_resource_add_uses(struct details *d, size_t index)
+{
+	const struct path *path = d->wc->problems == NULL ? NULL : d->wc->problems->path;
+	const char *address = vip_uses_address(path, index);
+	const struct names uses = vip_uses_list(path, address);
+	if (uses.count == 0)
+		return;
+	details_section(d, "Serves", address);
+	for (size_t i = 0; i < uses.count && i < MEMBERS_SHOWN; i++) {
+		const uint32_t service = path_service(path, uses.items[i]);
+		if (service == PATH_NONE) {
+			details_row(d, "", ROLE_TEXT, uses.items[i]);
+			details_link_resource(d, uses.items[i]);
+			continue;
+		}
+		details_marked(d, paths_mark(d->wc, service), "",
+			       arena_printf(d->arena, "%s  %s", uses.items[i],
+					    paths_state_word(d->wc, service)));
+		details_link(d, SUBJECT_PATH, uses.items[i]);
+	}
+	if (uses.count > MEMBERS_SHOWN)
+		details_say(d, ROLE_DIM, "… and %zu more.", uses.count - MEMBERS_SHOWN);
+}
+
 void details_resource(struct details *d, size_t index)
 {
 	const struct cluster_resource *r = &d->cluster->resources[index];
@@ -284,6 +310,7 @@ void details_resource(struct details *d, size_t index)
 		      resource_nodes(d->cluster, index, nodes, sizeof(nodes)));
 	details_problems_of(d, concern_of_resource(d->wc, index, d->arena));
 	add_application(d, index);
+	details_resource_add_uses(d, index);
 	details_places(d, index);
 	if (name != NULL)
 		add_why(d, name);

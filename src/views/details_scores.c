@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "model/bundle.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
 #include "model/tri.h"
@@ -40,6 +41,43 @@ static bool is_row_of(const struct cluster *cluster, size_t index, const char *r
 			return true;
 	}
 	return false;
+}
+
+/* Only what is inside a replica runs on its guest node. A bundle itself is placed on hosts. */
+static bool details_scores_is_candidate(const struct cluster *cluster, size_t index,
+					const struct cluster_node *node)
+{
+	struct replica own;
+	struct replica guest;
+	if (!bundle_replica(cluster->pacemaker, index, &own) || own.inner != index)
+		return !bundle_is_guest(node);
+	return bundle_replica_of_node(cluster, node->name, &guest) && guest.bundle == own.bundle;
+}
+
+/* The nodes that get a column of scores. */
+struct score_columns {
+	size_t nodes[COLUMNS_MAX]; /* indices into scores.nodes */
+	size_t count;
+	size_t more;
+};
+
+/* Leaves out the guest nodes of other bundles. */
+static struct score_columns details_scores_choose(const struct cluster *cluster, size_t index,
+						  const struct scores *scores)
+{
+	struct score_columns columns = { .count = 0 };
+	const size_t unit = pcmk_unit(cluster->pacemaker, index);
+	for (size_t n = 0; n < scores->node_count; n++) {
+		struct replica guest;
+		if (bundle_replica_of_node(cluster, scores->nodes[n], &guest) &&
+		    guest.bundle != unit)
+			continue;
+		if (columns.count < COLUMNS_MAX)
+			columns.nodes[columns.count++] = n;
+		else
+			columns.more++;
+	}
+	return columns;
 }
 
 /* A cell that ends in its last column: names and scores are right of one another. */
@@ -73,17 +111,20 @@ static void add_line(struct details *d, enum role role, struct bytes *line)
 }
 
 static void add_scores_row(struct details *d, const struct scores *scores,
-			   const struct score_row *row, bool promotion, struct bytes *line)
+			   const struct score_columns *columns, const struct score_row *row,
+			   bool promotion, struct bytes *line)
 {
 	char name[128];
 	char text[32];
 	snprintf(name, sizeof(name), "%s%s", row->resource, promotion ? " promoted" : "");
 	append_name(line, name);
-	for (size_t n = 0; n < scores->node_count && n < COLUMNS_MAX; n++)
+	for (size_t i = 0; i < columns->count; i++) {
+		const size_t n = columns->nodes[i];
 		append_cell(line,
 			    details_score(promotion ? score_promotion_at(row, n) : score_at(row, n),
 					  text, sizeof(text)),
 			    column_width(scores->nodes[n]));
+	}
 	add_line(d, ROLE_TEXT, line);
 }
 
@@ -99,10 +140,13 @@ static bool has_promotions(const struct score_row *row)
 static void add_table(struct details *d, size_t index, const struct scores *scores)
 {
 	struct bytes line = { 0 };
+	const struct score_columns columns = details_scores_choose(d->cluster, index, scores);
 	size_t shown = 0;
 	append_name(&line, "");
-	for (size_t n = 0; n < scores->node_count && n < COLUMNS_MAX; n++)
-		append_cell(&line, scores->nodes[n], column_width(scores->nodes[n]));
+	for (size_t i = 0; i < columns.count; i++) {
+		const char *node = scores->nodes[columns.nodes[i]];
+		append_cell(&line, node, column_width(node));
+	}
 	page_cut(d->page, true);
 	add_line(d, ROLE_HEADING, &line);
 	for (size_t i = 0; i < scores->row_count; i++) {
@@ -111,9 +155,9 @@ static void add_table(struct details *d, size_t index, const struct scores *scor
 			continue;
 		if (shown++ >= ROWS_MAX)
 			continue;
-		add_scores_row(d, scores, row, false, &line);
+		add_scores_row(d, scores, &columns, row, false, &line);
 		if (has_promotions(row))
-			add_scores_row(d, scores, row, true, &line);
+			add_scores_row(d, scores, &columns, row, true, &line);
 	}
 	page_cut(d->page, false);
 	bytes_done(&line);
@@ -121,9 +165,8 @@ static void add_table(struct details *d, size_t index, const struct scores *scor
 		details_say(d, ROLE_DIM, "The scheduler reports no scores for this resource.");
 	else if (shown > ROWS_MAX)
 		details_say(d, ROLE_DIM, "… and %zu more.", shown - ROWS_MAX);
-	if (scores->node_count > COLUMNS_MAX)
-		details_say(d, ROLE_DIM, "… and scores for %zu more nodes.",
-			    scores->node_count - COLUMNS_MAX);
+	if (columns.more > 0)
+		details_say(d, ROLE_DIM, "… and scores for %zu more nodes.", columns.more);
 }
 
 static void append_reason(struct bytes *text, const char *fmt, ...) PRINTF_LIKE(2, 3);
@@ -240,6 +283,8 @@ static void add_nodes(struct details *d, const struct places *places, bool well,
 	for (size_t i = 0; i < d->cluster->node_count; i++) {
 		const struct cluster_node *node = &d->cluster->nodes[i];
 		struct bytes text = { 0 };
+		if (!details_scores_is_candidate(d->cluster, places->index, node))
+			continue;
 		enum mark mark = node_reasons(d, places, node, &text);
 		if (mark == MARK_OK ? well : ill) {
 			details_marked(d, mark, node->name, text.data);
@@ -259,7 +304,8 @@ void details_places(struct details *d, size_t index)
 	places.best = best_scores(d, index, places.scores);
 	details_section_of(d, "Where it can run", SECTION_PACEMAKER);
 	/* Of many nodes those come first where it cannot run: they are what is asked for. */
-	bool many = d->cluster->node_count > NODES_IN_ORDER;
+	bool many =
+		d->cluster->node_count > NODES_IN_ORDER + (size_t)d->cluster->counts.support.nodes;
 	add_nodes(d, &places, !many, true);
 	if (many)
 		add_nodes(d, &places, true, false);

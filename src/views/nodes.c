@@ -6,9 +6,11 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
-#include "model/roles.h"
+#include "model/bundle.h"
+#include "model/merged.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
 #include "ui/page.h"
@@ -47,8 +49,11 @@ static void add_resources(struct page *page, const struct cluster *cluster,
 	struct bytes unknown = { 0 };
 	struct bytes failed = { 0 };
 	for (size_t i = 0; i < node->instances; i++) {
-		const struct cluster_resource *resource =
-			&cluster->resources[cluster->placed[node->first_placed + i]];
+		const size_t leaf =
+			bundle_shown_leaf(cluster, cluster->placed[node->first_placed + i]);
+		if (leaf == CLUSTER_NONE)
+			continue;
+		const struct cluster_resource *resource = &cluster->resources[leaf];
 		const struct pcmk_resource *r = resource->pcmk;
 		struct bytes *list = r->failed == TRI_TRUE  ? &failed
 				     : resource->on_unclean ? &unknown
@@ -76,11 +81,13 @@ static void add_servers(struct page *page, const struct cluster *cluster,
 	struct bytes other = { 0 };
 	struct bytes standby = { 0 };
 	struct vec servers = parts_node_servers(cluster, node);
-	VEC_FOREACH (const struct parts_server, server, &servers) {
-		const struct hap_row *r = cluster->proxies[server->proxy].row;
+	VEC_FOREACH (const uint32_t, row, &servers) {
+		const struct cluster_proxy *server =
+			&cluster->proxies[cluster->merged.rows[*row].worst];
+		const struct hap_row *r = server->row;
 		if (r->state == HAP_STATE_UP)
 			append_word(&up, r->proxy);
-		else if (roles_is_standby(cluster, &cluster->proxies[server->proxy]))
+		else if (merged_server_use(server) == SERVER_STANDBY)
 			append_word(&standby, r->proxy);
 		else
 			bytes_printf(&other, "%s%s/%s %s", other.len > 0 ? ", " : "", r->proxy,
@@ -200,15 +207,34 @@ static void draw(const struct world *world, void *state, struct surface *surface
 		surface_fade(surface, lower);
 }
 
+static const struct view_key keys[] = {
+	{ BINDING_UNFOLD, NULL, "Also lists the guest nodes of bundle replicas.", NULL },
+	{ BINDING_FOLD, NULL, "Hides the bundle replicas again.", NULL },
+};
+
+static const char *nodes_key_label(const struct world_cluster *wc, void *state,
+				   enum binding binding, UNUSED const char *label)
+{
+	const struct table_pane *pane = state;
+	if (wc->cluster->counts.support.nodes == 0)
+		return NULL;
+	if (pane->rows.shows_hidden)
+		return binding == BINDING_FOLD ? "hide replicas" : NULL;
+	return binding == BINDING_UNFOLD ? "replicas" : NULL;
+}
+
 const struct view nodes_view = {
 	.name = "nodes",
 	.title = "Nodes",
 	.digit = '2',
 	.help = "Each node's state in Pacemaker, corosync and HAProxy, and what is running on it.",
+	.keys = keys,
+	.key_count = ARRAY_SIZE(keys),
 	.state_size = sizeof(struct table_pane),
 	.init = init,
 	.draw = draw,
 	.key = parts_pane_key,
+	.key_label = nodes_key_label,
 	.pane = parts_pane,
 	.done = parts_pane_done,
 };

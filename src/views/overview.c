@@ -215,7 +215,7 @@ static int draw_facts(const struct world_cluster *wc, int64_t now_ms, struct sur
 {
 	struct fact facts[FACTS_MAX];
 	struct arena *arena = arena_new();
-	size_t count = facts_make(wc, arena, facts);
+	size_t count = facts_make_merged(wc, arena, facts);
 	if (count > most)
 		count = most;
 	for (size_t i = 0; i < count; i++) {

@@ -7,7 +7,6 @@
 #include <stdio.h>
 
 #include "base/attr.h"
-#include "base/map.h"
 #include "base/text.h"
 #include "report/tables/verdict.h"
 #include "ui/keymap.h"
@@ -214,21 +213,11 @@ void parts_sources(const struct world_cluster *wc, int64_t now_ms, struct arena 
 
 struct vec parts_node_servers(const struct cluster *cluster, const struct cluster_node *node)
 {
-	struct arena *arena = arena_new();
 	struct vec servers = { 0 };
-	struct map known = { 0 };
 	for (size_t i = 0; i < node->server_count; i++) {
-		const struct hap_row *row = cluster->proxies[node->servers[i]].row;
-		const char *key = arena_printf(arena, "%s/%s %s", row->proxy, row->name,
-					       text_or(row->status, ""));
-		const size_t at = map_add_or_get(&known, key, servers.count);
-		if (at < servers.count)
-			((struct parts_server *)servers.items)[at].copies++;
-		else
-			VEC_ADD(&servers, struct parts_server, .proxy = node->servers[i],
-				.copies = 1);
+		const uint32_t row = cluster->merged.copies[node->servers[i]].row;
+		if (row != MERGED_NONE && cluster->merged.rows[row].first == node->servers[i])
+			VEC_PUSH(&servers, uint32_t, row);
 	}
-	map_done(&known);
-	arena_free(arena);
 	return servers;
 }

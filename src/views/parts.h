@@ -6,6 +6,7 @@
 #pragma once
 
 #include "base/arena.h"
+#include "model/series.h"
 #include "ui/chrome.h"
 #include "views/view.h"
 
@@ -70,13 +71,7 @@ struct rect parts_section(struct surface *surface, struct rect rect, const char 
 void parts_sources(const struct world_cluster *wc, int64_t now_ms, struct arena *arena,
 		   struct chrome *chrome);
 
-/* A server, and its copies in the other HAProxys that report the same status. */
-struct parts_server {
-	size_t proxy; /* of the first one: index into cluster.proxies */
-	size_t copies; /* including that one */
-};
-
-/* The servers on a node, as struct parts_server. The caller frees the vec. */
+/* The servers on a node, each once: uint32_t indices into cluster.merged.rows. The caller frees the vec. */
 struct vec parts_node_servers(const struct cluster *cluster, const struct cluster_node *node);
 
 /* Shows the load of a cluster in space that would be empty: sessions that are near their limit, and a graph of
@@ -90,9 +85,18 @@ int load_draw(const struct world_cluster *wc, struct surface *surface, struct re
 
 /* The traffic of one row of HAProxy: what went through it lately, what it answered, how its check goes. */
 
-/* `proxy` is an index into cluster.proxies. */
-void haproxy_traffic_draw(const struct world_cluster *wc, size_t proxy, struct surface *surface,
-			  struct rect rect);
+/* A row of HAProxy, or the sum of its copies. */
+struct traffic_source {
+	size_t proxy; /* index into cluster.proxies; of a sum, the copy that is shown */
+	const struct merged_row *merged; /* NULL: only that row */
+};
+
+void haproxy_traffic_draw(const struct world_cluster *wc, struct traffic_source source,
+			  struct surface *surface, struct rect rect);
+
+/* Its recent readings of HAP_SCUR or HAP_RATE. */
+struct series haproxy_traffic_series(const struct world_cluster *wc, struct traffic_source source,
+				     enum hap_number number);
 
 /* The end of the log of the unit or container behind a server of HAProxy, as a page. */
 struct logs_service {

@@ -80,18 +80,40 @@ static size_t table_pane_followed_row(const struct table_rows *rows, const struc
 /* Width that no cell has needed for this long, at most twice as long, is given to other columns. */
 #define KEPT_MS 6000
 
-/* Measures a row, with the sign of a folded one. */
+/* A note after a name gets so many columns before other columns do, and so many of those left over. */
+#define NOTE_BRIEF 12
+#define NOTE_WHOLE 40
+
+static const char *table_pane_row_note(const struct table *table, const struct world_cluster *wc,
+				       size_t row, int width, char *scratch)
+{
+	return table->note == NULL ? "" : text_or(table->note(wc, row, width, scratch), "");
+}
+
+static int table_pane_note_width(const struct table *table, const struct world_cluster *wc,
+				 size_t row, int most)
+{
+	char scratch[SCRATCH_SIZE];
+	const int width = text_width(table_pane_row_note(table, wc, row, most, scratch));
+	return width == 0 ? 0 : SPACE_COLUMNS + MIN(width, NOTE_WHOLE);
+}
+
+/* Measures a row, with its note and the sign of a folded one. */
 static void table_pane_measure_row(struct table_pane *pane, const struct world_cluster *wc,
 				   size_t row, int64_t now_ms)
 {
+	const struct table *table = pane->rows.table;
 	struct column_content alone[TABLE_COLUMNS_MAX] = { 0 };
-	struct column_content *name = &pane->content[0];
-	table_measure(pane->rows.table, wc, row, now_ms, pane->content);
-	if (!table_rows_is_folded(&pane->rows, wc, row))
+	if (table_rows_is_hidden(&pane->rows, wc, row))
 		return;
-	table_measure(pane->rows.table, wc, row, now_ms, alone);
-	name->whole = MAX(name->whole, alone->whole + FOLD_WIDTH);
-	name->brief = MAX(name->brief, alone->brief + FOLD_WIDTH);
+	table_measure(table, wc, row, now_ms, alone);
+	const int sign = table_rows_is_folded(&pane->rows, wc, row) ? FOLD_WIDTH : 0;
+	alone[0].brief += sign + table_pane_note_width(table, wc, row, NOTE_BRIEF);
+	alone[0].whole += sign + table_pane_note_width(table, wc, row, NOTE_WHOLE);
+	for (size_t i = 0; i < table->column_count; i++) {
+		pane->content[i].whole = MAX(pane->content[i].whole, alone[i].whole);
+		pane->content[i].brief = MAX(pane->content[i].brief, alone[i].brief);
+	}
 }
 
 static void table_pane_measure(struct table_pane *pane, const struct world_cluster *wc,
@@ -99,8 +121,18 @@ static void table_pane_measure(struct table_pane *pane, const struct world_clust
 {
 	size_t total = pane->rows.total;
 	size_t step = total <= MEASURED_ROWS ? 1 : total / SAMPLED_ROWS;
-	for (size_t row = 0; row < total; row += step)
+	const struct table *table = pane->rows.table;
+	const bool skips_folded =
+		step == 1 && !table->newest_first && (table->folds || table->folds_row != NULL);
+	for (size_t row = 0; row < total; row += step) {
 		table_pane_measure_row(pane, wc, row, now_ms);
+		if (!skips_folded || !table_rows_is_folded(&pane->rows, wc, row))
+			continue;
+		/* The rows below it take no room until they are shown. */
+		const int depth = table->depth(wc, row);
+		while (row + 1 < total && table->depth(wc, row + 1) > depth)
+			row++;
+	}
 }
 
 /* The index behind the last visible row. */
@@ -149,11 +181,11 @@ static void table_pane_fit(struct table_pane *pane, const struct column_content 
 	const struct table *table = pane->rows.table;
 	int apart[TABLE_COLUMNS_MAX];
 	int gaps = -1;
-	table_fit(table, width, content, pane->shown);
+	table_fit_screen(table, width, content, pane->shown);
 	for (size_t i = 0; i < table->column_count; i++)
 		gaps += pane->shown[i] > 0;
 	const int note = pane->rows.count > (size_t)pane->seen.height ? POSITION_WIDTH : 0;
-	table_fit(table, width - note - MAX(gaps, 0) * (SPACE_COLUMNS - 1), content, apart);
+	table_fit_screen(table, width - note - MAX(gaps, 0) * (SPACE_COLUMNS - 1), content, apart);
 	pane->gap = 1;
 	int taken = -SPACE_COLUMNS;
 	for (size_t i = 0; i < table->column_count; i++) {
@@ -360,6 +392,32 @@ static int table_pane_draw_prefix(const struct table_pane *pane, const struct wo
 	return indent;
 }
 
+/* Draws a row's note after its name, unless it would be cut. */
+static void table_pane_draw_row_note(const struct table *table, const struct world_cluster *wc,
+				     size_t row, const char *name, struct surface *surface,
+				     struct rect cell)
+{
+	char scratch[SCRATCH_SIZE];
+	const int taken = text_width(name) + SPACE_COLUMNS;
+	const char *note = table_pane_row_note(table, wc, row, cell.width - taken, scratch);
+	if (note[0] != '\0' && taken + text_width(note) <= cell.width)
+		surface_text(surface, cell, cell.x + taken, cell.y, -1, ROLE_DIM, note);
+}
+
+/* Drops the last parts of a list such as "primary node1, 2 standbys", if that keeps half of the width. */
+static const char *table_pane_drop_parts(const char *text, int width, char *scratch)
+{
+	char *comma;
+	snprintf(scratch, SCRATCH_SIZE - strlen("…"), "%s", text);
+	while ((comma = strrchr(scratch, ',')) != NULL) {
+		const bool ends_part = comma[1] == ' ';
+		*comma = '\0';
+		if (ends_part && text_width(scratch) < width && text_width(scratch) >= width / 2)
+			return strcat(scratch, "…");
+	}
+	return text;
+}
+
 /* The text of a cell, shortened to this width if possible. */
 static const char *table_pane_cell_text(const struct table *table, const struct world_cluster *wc,
 					size_t row, size_t column, int width, const char *text,
@@ -371,7 +429,11 @@ static const char *table_pane_cell_text(const struct table *table, const struct 
 		table->shorter == NULL ? NULL : table->shorter(wc, row, column, width, scratch);
 	if (shorter == NULL && cell_shorten_time(text, now_ms, scratch, SCRATCH_SIZE))
 		return scratch;
-	return shorter != NULL ? shorter : text;
+	if (shorter != NULL)
+		return shorter;
+	if (table->columns[column].align == ALIGN_PROSE)
+		return table_pane_drop_parts(text, width, scratch);
+	return text;
 }
 
 /* For this long after a node has joined, left or gone into standby, most changes follow from that: its resources are
@@ -428,7 +490,7 @@ static void table_pane_draw_row(struct table_pane *pane, const struct world_clus
 		int width = pane->shown[i];
 		if (width == 0)
 			continue;
-		struct field field = table->columns[i].get(wc, row, now_ms, scratch);
+		struct field field = table_screen_cell(table, wc, row, i, now_ms, scratch);
 		bool is_empty = field.type == FIELD_NONE;
 		enum mark own = is_empty ? MARK_NONE : table_cell_mark(table, wc, row, i);
 		enum role role = table_pane_cell_role(&field, own, mark, is_name, depth);
@@ -449,6 +511,11 @@ static void table_pane_draw_row(struct table_pane *pane, const struct world_clus
 					    shorter);
 		table_pane_draw_cell(surface, line, x + indent, width - indent,
 				     table->columns[i].align, role, text);
+		if (is_name)
+			table_pane_draw_row_note(
+				table, wc, row, text, surface,
+				rect_cut(line,
+					 (struct rect){ x + indent, line.y, width - indent, 1 }));
 		if (changed && !explained)
 			table_pane_mark_change(surface, line, x + indent, width - indent,
 					       table->columns[i].align, text);
@@ -543,7 +610,7 @@ static void table_pane_write_filter(const struct table_rows *rows, struct bytes 
 	if (rows->filter.text[0] != '\0')
 		bytes_printf(note, "/%s · ", rows->filter.text);
 	if (rows->only_wrong)
-		bytes_printf(note, "%zu hidden", rows->total - rows->count);
+		bytes_printf(note, "%zu hidden", rows->total - rows->hidden_count - rows->count);
 	else
 		bytes_printf(note, "%zu of %zu", rows->count, rows->total);
 }
@@ -585,7 +652,7 @@ static void table_pane_draw_filter(const struct table_pane *pane, struct surface
 						: "Nothing matches /",
 			     rows->filter.text,
 			     binding_key_label(filtered ? BINDING_PEEL : BINDING_ONLY_WRONG, key),
-			     rows->total);
+			     rows->total - rows->hidden_count);
 	else if (pane->filter_below)
 		table_pane_write_filter(rows, &text);
 	if (text.len > 0)
@@ -605,6 +672,9 @@ static enum role table_pane_write_notes(const struct table_pane *pane, const cha
 	const struct table_rows *rows = &pane->rows;
 	const char *gone;
 	size_t gone_count = table_changes_gone(&pane->changes, pane->changes.drawn_ms, &gone);
+	const bool has_default_folds =
+		rows->table->folds_row != NULL && keyset_is_empty(&rows->folded);
+	const size_t listed = has_default_folds ? rows->count : rows->total - rows->hidden_count;
 	bool follows = pane->follow && !rows->table->newest_first;
 	bool shows_filter = table_pane_is_filtered(rows) && !pane->filter_below;
 	/* Events are never gone: their lines are merged. */
@@ -616,9 +686,9 @@ static enum role table_pane_write_notes(const struct table_pane *pane, const cha
 		bytes_append_string(note, "follows newest · ");
 	if (shows_filter)
 		table_pane_write_filter(rows, note);
-	else if (!table_pane_is_filtered(rows) && rows->count < rows->total &&
+	else if (!table_pane_is_filtered(rows) && rows->count < listed &&
 		 !table_pane_hides_by_default(rows->table))
-		bytes_printf(note, "%zu of %zu", rows->count, rows->total);
+		bytes_printf(note, "%zu of %zu", rows->count, listed);
 	else if (rows->count > (size_t)pane->seen.height || note->len > 0)
 		bytes_printf(note, "%zu/%zu", pane->list.cursor + 1, rows->count);
 	if (gone_count > 0)
@@ -747,7 +817,7 @@ int table_pane_height_whole(struct table_pane *pane, const struct world_cluster 
 	table_pane_update(pane, wc, now_ms);
 	return table_pane_lines_of(table_pane_hides_by_default(pane->rows.table)
 					   ? pane->rows.count
-					   : pane->rows.total);
+					   : pane->rows.total - pane->rows.hidden_count);
 }
 
 /* Keys and clicks. */
@@ -848,8 +918,12 @@ bool table_pane_key(struct table_pane *pane, const struct world_cluster *wc, int
 	case BINDING_FOLLOW: table_pane_follow(pane, !pane->follow); return true;
 	case BINDING_FOLD:
 	case BINDING_UNFOLD:
-		if (shown->table->depth == NULL)
+		if (shown->table->depth == NULL && shown->table->hides_row == NULL)
 			return false;
+		if (shown->table->depth == NULL) {
+			table_rows_show_hidden(shown, binding == BINDING_UNFOLD);
+			return true;
+		}
 		/* Only a row with others below it can be folded. */
 		if (row != TABLE_ROW_NONE && row + 1 < shown->total &&
 		    shown->table->depth(wc, row + 1) > shown->table->depth(wc, row))

@@ -80,7 +80,7 @@ static void sort_flat(struct sorting *s, const struct table *table, const struct
 	char scratch[SCRATCH_SIZE];
 	struct cell *cells = arena_array(s->arena, count, sizeof(*cells));
 	for (size_t row = 0; row < count; row++)
-		cells[row] = cell_of(s, table->columns[column].get(wc, row, now_ms, scratch),
+		cells[row] = cell_of(s, table_screen_cell(table, wc, row, column, now_ms, scratch),
 				     scratch, row);
 	qsort_r(cells, count, sizeof(*cells), compare, s);
 	for (size_t i = 0; i < count; i++)
@@ -213,6 +213,18 @@ void table_rows_only_wrong(struct table_rows *rows, bool only_wrong)
 	rows->changed = true;
 }
 
+bool table_rows_is_hidden(const struct table_rows *rows, const struct world_cluster *wc, size_t row)
+{
+	return rows->table->hides_row != NULL && !rows->shows_hidden && !rows->filter.is_set &&
+	       rows->table->hides_row(wc, row);
+}
+
+void table_rows_show_hidden(struct table_rows *rows, bool shows_hidden)
+{
+	rows->shows_hidden = shows_hidden;
+	rows->changed = true;
+}
+
 static bool is_wrong(const struct table_rows *rows, const struct world_cluster *wc, size_t row)
 {
 	return mark_severity(rows->table->mark(wc, row)) >= SEVERITY_UNKNOWN;
@@ -315,6 +327,11 @@ static bool look_for(const struct table_rows *rows, const struct world_cluster *
 			found = filter_search(&rows->filter, field_text(&field, buffer), found);
 		if (field.plain != NULL)
 			found = filter_search(&rows->filter, field.plain, found);
+		if (rows->table->screen_cell == NULL)
+			continue;
+		field = rows->table->screen_cell(wc, row, i, now_ms, scratch);
+		if (field.type != FIELD_NONE)
+			found = filter_search(&rows->filter, field_text(&field, buffer), found);
 	}
 	for (size_t i = 0; found != FILTER_ALL && rows->table->also != NULL &&
 			   (also = rows->table->also(wc, row, i)) != NULL;
@@ -352,7 +369,8 @@ static bool is_wanted(struct table_rows *rows, const struct world_cluster *wc, s
 		bool found = choice->found_depth < DEPTH_MAX;
 		if (found == rows->filter.inverted)
 			return false;
-	} else if (rows->table->hides_row != NULL && rows->table->hides_row(wc, row)) {
+	} else if (table_rows_is_hidden(rows, wc, row)) {
+		rows->hidden_count++;
 		return false;
 	}
 	return !rows->only_wrong || is_wrong(rows, wc, row);
@@ -450,6 +468,7 @@ bool table_rows_update(struct table_rows *rows, const struct world_cluster *wc, 
 	rows->narrowed = false;
 	memcpy(rows->items, rows->order, total * sizeof(*rows->items));
 	rows->count = total;
+	rows->hidden_count = 0;
 	rows->marked_count = 0;
 	for (size_t i = 0; i < total && !keyset_is_empty(&rows->marked); i++)
 		rows->marked_count += table_rows_is_marked(rows, wc, i);

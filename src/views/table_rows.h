@@ -23,11 +23,13 @@ struct table_rows {
 	size_t *items; /* rows of the table, in the order in which they are shown */
 	size_t count;
 	size_t total; /* rows that the table has */
+	size_t hidden_count; /* of those: see table_rows_is_hidden() */
 
 	size_t sort; /* index of a column, or TABLE_SORT_OFF */
 	bool descending;
 	bool worst_first; /* where nothing is sorted by */
 	bool only_wrong;
+	bool shows_hidden;
 	struct filter filter;
 	bool narrowed; /* since the last update the filter has become longer, and nothing else */
 	unsigned char *found; /* of each row: what the filter says of it by itself */
@@ -54,6 +56,11 @@ bool table_rows_update(struct table_rows *rows, const struct world_cluster *wc, 
 void table_rows_sort(struct table_rows *rows, size_t column, bool descending);
 void table_rows_worst_first(struct table_rows *rows, bool worst_first);
 void table_rows_only_wrong(struct table_rows *rows, bool only_wrong);
+
+/* Whether a row is one that its table hides, and neither a request nor a filter shows it. */
+bool table_rows_is_hidden(const struct table_rows *rows, const struct world_cluster *wc,
+			  size_t row);
+void table_rows_show_hidden(struct table_rows *rows, bool shows_hidden);
 
 /* Whether any row would be left of only what is wrong, whatever is filtered and folded. Looks at each row. */
 bool table_rows_has_wrong(const struct table_rows *rows, const struct world_cluster *wc);

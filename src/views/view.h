@@ -54,6 +54,9 @@ struct view {
 		     struct rect rect);
 	/* Called for each key that the frame does not take first. May be NULL. */
 	enum view_result (*key)(const struct world *world, void *state, const struct key *key);
+	/* Replaces the label of one of `keys` where that depends on the cluster; NULL hides the key. May be NULL. */
+	const char *(*key_label)(const struct world_cluster *wc, void *state, enum binding binding,
+				 const char *label);
 	/* The table that filters and sorts, or NULL where the view has none. May be NULL. */
 	struct table_pane *(*pane)(void *state);
 	/* Its tables where it has several, of which `pane` is the one that has the focus: that of an index, or

@@ -52,6 +52,15 @@ class Keys(unittest.TestCase):
     def test_each_key_does_what_the_help_says(self):
         self.walk(keys.walk(NODES, "galera", "rabbitmq"))
 
+    def test_a_merged_server_is_drained_in_every_haproxy(self):
+        self.walk([
+            keys.step("4", r"BACKEND +STATUS"),
+            keys.step("+", r"├ controller-0"),
+            keys.step("j", r"keystone_public/controller-0, sum of 3 instances"),
+            keys.step("a", r"server keystone_public/controller-0 in all instances"),
+            keys.step("d", r"(?s)(set server keystone_public/controller-0 state drain.*){3}"),
+        ], columns=160, lines=50)
+
     def test_other_terminals_do_the_same(self):
         for term, has_mouse, function in (("xterm-256color", True, "F2"), ("screen-256color", True, "F2"),
                                           ("linux", False, "F9"), ("vt100", False, "F2")):

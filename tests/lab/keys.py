@@ -61,8 +61,10 @@ def tables(nodes, page):
     """What rows of a table can be asked for, in the nodes."""
     first, second, *_, last = map(selected, nodes)
     paged = last if page is None else selected(nodes[page])
+    replica = r"-bundle-\d +online" if any("-bundle-" in node for node in nodes) else None
     return [
         step("2", r"NODE +PACEMAKER"),
+        step("+", replica or r"NODE +PACEMAKER"),
         step("j", second, first),
         step("k", first, second),
         step("G", last, first),
@@ -90,6 +92,7 @@ def tables(nodes, page):
         step("[", r"NODE↑ +PACEMAKER", r"^ Problems"),
         step("]", r"^ Problems", r"NODE↑ +PACEMAKER"),
         step("Esc", r"NODE↑ +PACEMAKER", r"^ Problems"),
+        step("-", r"NODE↑ +PACEMAKER", replica),
     ]
 
 

@@ -16,6 +16,7 @@
 #include "model/day.h"
 #include "model/network/network.h"
 #include "report/problems/about.h"
+#include "report/tables/copies.h"
 #include "report/tables/list.h"
 #include "report/tables/paths.h"
 #include "report/tables/words.h"
@@ -291,16 +292,142 @@ static void the_wall_counts_the_rows_that_do_not_fit(void **state)
 	built_done(&built);
 }
 
-static void a_node_lists_a_server_once_unless_the_haproxys_disagree(void **state)
+static void a_node_has_each_server_once(void **state)
 {
 	struct shown *f = *state;
 	struct built built = show_site(f, (struct site){ .server_down = true });
 	screen_resize(f->screen, 100, 100);
 	open_page(f, SUBJECT_NODE, "n2");
-	assert_shows(f, "web/n2 in 2 instances  UP");
-	assert_false(shown_has(f, LINE_ANY, "web/n2 in n"));
-	assert_shows(f, "api/n2 in n1  UP");
-	assert_shows(f, "api/n2 in n2  DOWN");
+	assert_shows(f, "web/n2  UP");
+	assert_shows(f, "api/n2  DOWN (HAProxy: only n2)");
+	assert_false(shown_has(f, LINE_ANY, "api/n2  UP"));
+	shown_press(f, "2");
+	assert_string_equal(shown_cell(f, "n1", "SERVERS"), "2/2");
+	assert_string_equal(shown_cell(f, "n2", "SERVERS"), "1/2");
+	assert_string_equal(built_cell(&built, &nodes_table, 1, "servers"), "3/4");
+	built_done(&built);
+}
+
+static void a_backend_is_one_row_with_the_traffic_of_all_instances(void **state)
+{
+	struct shown *f = *state;
+	struct built built = show_site(f, (struct site){ .server_down = true });
+	screen_resize(f->screen, 120, 50);
+	shown_press(f, "4");
+	assert_string_equal(shown_rows(f), "api|web");
+	assert_string_equal(shown_cell(f, "web", "RATE"), "41/s");
+	assert_string_equal(shown_cell(f, "web", "INSTANCE"), "");
+	assert_string_equal(shown_cell(f, "api", "SERVERS UP"), "1/2");
+	assert_string_equal(shown_cell(f, "api", "INSTANCE"), "only n2");
+	assert_shows(f, "api/BACKEND, sum of 2 instances");
+	assert_shows(f, "8/s now");
+	shown_press(f, "+");
+	assert_string_equal(shown_rows(f), "api|n2|n1|web");
+	assert_string_equal(shown_cell(f, "n2", "STATUS"), "DOWN");
+	assert_string_equal(shown_cell(f, "n2", "INSTANCE"), "only n2");
+
+	struct subject subject;
+	struct vec copies = { 0 };
+	shown_press(f, "j");
+	assert_true(screen_selected(f->screen, &f->w.world, &subject));
+	copies_expand(&built.wc, &subject, &copies);
+	assert_int_equal(copies.count, 2);
+	assert_string_equal(((struct subject *)copies.items)[0].key, "server n1 api/n2");
+	assert_string_equal(((struct subject *)copies.items)[1].key, "server n2 api/n2");
+	vec_done(&copies);
+
+	assert_true(shown_has(f, LINE_LAST, "by instance"));
+	shown_press(f, "b");
+	assert_string_equal(shown_cell(f, "web", "INSTANCE"), "n1");
+	built_done(&built);
+}
+
+static void a_vip_says_what_it_serves(void **state)
+{
+	struct shown *f = *state;
+	struct built built = show_site(f, (struct site){ 0 });
+	shown_press(f, "3");
+	assert_shows(f, "front  web, api");
+	assert_shows(f, "billing-ip  billing");
+	assert_string_equal(built_cell(&built, &resources_table, 0, "name"), "front");
+	open_page(f, SUBJECT_RESOURCE, "front");
+	assert_shows(f, "Serves  192.0.2.5");
+	assert_shows(f, "api  UP");
+	built_done(&built);
+}
+
+static void add_bundle(struct builder *b, const char *id, const char *guest)
+{
+	builder_node(b, guest, guest, PCMK_NODE_BUNDLE);
+	struct pcmk_resource *replica = builder_resource(
+		b, builder_resource(b, NULL, PCMK_BUNDLE, id, NULL), PCMK_REPLICA, "0", NULL);
+	builder_run(b, builder_resource(b, replica, PCMK_PRIMITIVE, guest, "ocf:pacemaker:remote"),
+		    PCMK_ROLE_STARTED, "n1");
+}
+
+static void a_replica_is_a_node_only_on_request(void **state)
+{
+	struct shown *f = *state;
+	struct builder *b = builder_members("n1", "n2", NULL);
+	add_bundle(b, "db", "db-0");
+	add_bundle(b, "mq", "mq-0");
+	struct built built = built_new(b);
+	f->w.wc = built.wc;
+	shown_press(f, "2");
+	assert_string_equal(shown_rows(f), "n1|n2");
+	assert_false(shown_has(f, LINE_ANY, "2 of 4"));
+	assert_true(shown_has(f, LINE_LAST, "+ replicas"));
+	shown_press(f, "+");
+	assert_string_equal(shown_rows(f), "n1|n2|db-0|mq-0");
+	shown_press(f, "-");
+	assert_string_equal(shown_rows(f), "n1|n2");
+	open_page(f, SUBJECT_RESOURCE, "db");
+	assert_shows(f, "Where it can run");
+	assert_false(shown_has(f, LINE_ANY, "mq-0"));
+	built_done(&built);
+}
+
+static void a_column_is_dropped_before_a_name_is_cut(void **state)
+{
+	static const char node[] = "overcloud-controller-0";
+	struct shown *f = *state;
+	struct builder *b = builder_members(node, NULL);
+	builder_run(b,
+		    builder_resource(b, NULL, PCMK_PRIMITIVE, "openstack-cinder-volume",
+				     "systemd:openstack-cinder-volume-service"),
+		    PCMK_ROLE_STARTED, node);
+	struct built built = built_new(b);
+	f->w.wc = built.wc;
+	shown_press(f, "3");
+	for (int width = 60; width <= 120; width++) {
+		screen_resize(f->screen, width, 12);
+		assert_string_equal(shown_rows(f), "openstack-cinder-volume");
+		assert_string_equal(shown_cell(f, "openstack-cinder-volume", "NODE"), node);
+		if (strstr(shown_columns(f), "AGENT") != NULL)
+			assert_string_equal(shown_cell(f, "openstack-cinder-volume", "AGENT"),
+					    "openstack-cinder-volume-service");
+	}
+	assert_shows(f, "openstack-cinder-volume-service");
+	built_done(&built);
+}
+
+static void a_fencing_has_no_problems_of_what_runs_on_its_node(void **state)
+{
+	struct shown *f = *state;
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_fencing(b, "n2", "success")->completed.ms = BUILDER_NOW_MS - 86400000;
+	builder_haproxy(b, "n1");
+	add_backend(b, "web", false, 1);
+	struct built built = built_new(b);
+	struct subject subject;
+	built_judge(&built);
+	f->w.wc = built.wc;
+	table_subject(&fencing_table, &built.wc, 0, &subject);
+	screen_details(f->screen, &subject);
+	assert_shows(f, "Related");
+	assert_false(shown_has(f, LINE_ANY, "(server-down)"));
+	open_page(f, SUBJECT_NODE, "n2");
+	assert_shows(f, "web/n2 is down");
 	built_done(&built);
 }
 
@@ -361,7 +488,12 @@ int main(void)
 		cmocka_unit_test(a_standby_never_counts_as_down_on_its_node),
 		CASE(a_recording_adds_the_last_day),
 		CASE(the_wall_counts_the_rows_that_do_not_fit),
-		CASE(a_node_lists_a_server_once_unless_the_haproxys_disagree),
+		CASE(a_node_has_each_server_once),
+		CASE(a_backend_is_one_row_with_the_traffic_of_all_instances),
+		CASE(a_vip_says_what_it_serves),
+		CASE(a_replica_is_a_node_only_on_request),
+		CASE(a_column_is_dropped_before_a_name_is_cut),
+		CASE(a_fencing_has_no_problems_of_what_runs_on_its_node),
 		CASE(a_server_on_a_node_that_has_just_gone_counts_nowhere),
 		cmocka_unit_test(a_share_of_requests_matches_their_count),
 	};

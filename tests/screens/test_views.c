@@ -43,7 +43,7 @@ static void columns_go_where_there_is_no_room(void **state)
 		{ "resources", 80, "RESOURCE|STATE|NODE|FLAGS|FAILS" },
 		{ "resources", 120, "RESOURCE|STATE|NODE|FLAGS|FAILS|LIMIT" },
 		{ "resources", 200, "RESOURCE|STATE|NODE|FLAGS|FAILS|LIMIT|AGENT|KIND|TARGET" },
-		{ "haproxy", 80, "BACKEND|STATUS|SERVERS UP|SESSIONS|QUEUE|NODES" },
+		{ "haproxy", 80, "BACKEND|STATUS|SERVERS UP|SESSIONS|RATE|NODES" },
 		{ "corosync", 80, "NODE|ID|MEMBER|VOTES|LOCAL|ADDRESSES" },
 		{ "failures", 80, "RESOURCE|OPERATION|NODE|RESULT|AGO|REASON" },
 		{ "failures", 120, "RESOURCE|OPERATION|NODE|RESULT|AGO|REASON|RC|CALL" },

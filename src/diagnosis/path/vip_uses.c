@@ -45,13 +45,22 @@ static void vip_uses_add_service(struct path *path, uint32_t service)
 	}
 }
 
+static void vip_uses_add_services(struct path *path, bool with_one_route)
+{
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		size_t routes = 0;
+		PATH_FOREACH_LINK (link, path, *service)
+			routes += path_hop(path, link->to)->kind == HOP_ROUTE;
+		if ((routes == 1) == with_one_route && !path_impact_is_twin(path, *service))
+			vip_uses_add_service(path, *service);
+	}
+}
+
 void vip_uses_find(struct path *path)
 {
 	const struct cluster *c = path->cluster;
-	VEC_FOREACH (const uint32_t, service, &path->services) {
-		if (!path_impact_is_twin(path, *service))
-			vip_uses_add_service(path, *service);
-	}
+	vip_uses_add_services(path, true);
+	vip_uses_add_services(path, false);
 	VEC_FOREACH (const struct path_entry, entry, &path->entries) {
 		if (!entry->inferred &&
 		    vip_uses_list(path, path_hop(path, entry->vip)->name).count == 0)

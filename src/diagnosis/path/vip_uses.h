@@ -11,7 +11,8 @@
 void vip_uses_find(struct path *path);
 
 /* What clients reach through a VIP, given by its address: its services, or else the resources that
- * run with it. Only "HAProxy" if its backends are unknown. `path` and `address` may be NULL. */
+ * run with it. Only "HAProxy" if its backends are unknown. Services that have no other VIP
+ * come first, since they tell it from the others. `path` and `address` may be NULL. */
 struct names vip_uses_list(const struct path *path, const char *address);
 
 /* The address of a VIP's resource, an index into cluster.resources; NULL for other resources. */

@@ -163,6 +163,17 @@ const enum concern *concern_of_node(const struct world_cluster *wc, const struct
 			   cluster_codes);
 }
 
+const enum concern *concern_of_fencing(const struct world_cluster *wc, const char *target,
+				       enum mark mark, struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	for (size_t i = 0; i < c.count; i++) {
+		if (subject_thing_is(&c.problems[i].about, THING_NODE, target))
+			c.of[i] = CONCERN_OWN;
+	}
+	return concern_end(&c, mark, NULL);
+}
+
 static void concern_add_resource(const struct concerns *c, size_t index)
 {
 	for (size_t i = 0; i < c->count; i++) {

@@ -33,6 +33,10 @@ const enum concern *concern_of_source(const struct world_cluster *wc, const char
 const enum concern *concern_of_node(const struct world_cluster *wc, const struct cluster_node *node,
 				    struct arena *arena);
 
+/* The problems of the fenced node itself, and not those of whatever runs on it. */
+const enum concern *concern_of_fencing(const struct world_cluster *wc, const char *target,
+				       enum mark mark, struct arena *arena);
+
 /* `index` is into cluster.resources. What is wrong with a member is wrong with its group or clone. */
 const enum concern *concern_of_resource(const struct world_cluster *wc, size_t index,
 					struct arena *arena);

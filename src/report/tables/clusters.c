@@ -7,6 +7,7 @@
 #include <stdio.h>
 
 #include "base/attr.h"
+#include "model/merged.h"
 #include "model/problem.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
@@ -181,6 +182,32 @@ static const char *shorter(const struct world_cluster *wc, size_t row, size_t co
 	return verdict.first.cause != NULL ? scratch : NULL;
 }
 
+/* Each server once, and one that is DOWN by design as healthy. */
+static struct field clusters_count_servers(const struct cluster *c, char *scratch)
+{
+	const struct server_tally *all = &c->merged.servers;
+	int64_t healthy = merged_count_in_use(all) + merged_count_idle(all);
+	for (size_t i = 0; i < c->node_count; i++) {
+		if (node_is_away(&c->nodes[i]))
+			healthy -= c->nodes[i].servers_once.by_use[SERVER_UNCHECKED];
+	}
+	return part_of(healthy, all->total, scratch);
+}
+
+/* Screens count neither the guest nodes of bundle replicas nor the copies of a server. */
+static struct field clusters_screen_cell(const struct world_cluster *wc, size_t row, size_t column,
+					 int64_t now_ms, char *scratch)
+{
+	const struct cluster *c = cluster_at(wc, row)->cluster;
+	const struct field field = columns[column].get(wc, row, now_ms, scratch);
+	if (field.type == FIELD_NONE)
+		return field;
+	if (columns[column].get == get_nodes)
+		return part_of(c->counts.nodes.joined - c->counts.support.joined,
+			       c->counts.nodes.total - c->counts.support.nodes, scratch);
+	return columns[column].get == get_servers ? clusters_count_servers(c, scratch) : field;
+}
+
 const struct table clusters_table = {
 	.name = "clusters",
 	.title = "Clusters",
@@ -192,4 +219,5 @@ const struct table clusters_table = {
 	.kind = SUBJECT_CLUSTER,
 	.mark = mark,
 	.shorter = shorter,
+	.screen_cell = clusters_screen_cell,
 };

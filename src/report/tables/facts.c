@@ -16,6 +16,7 @@
 #include "diagnosis/wording/counted.h"
 #include "model/fencing.h"
 #include "model/loss.h"
+#include "model/merged.h"
 #include "model/network/network.h"
 #include "report/tables/words.h"
 
@@ -28,6 +29,7 @@ struct facts {
 	struct fact *items;
 	size_t count;
 	struct arena *arena;
+	bool is_merged; /* each server counts once */
 	/* The text at hand, and where its parts end. */
 	struct bytes text;
 	size_t ends[PARTS_MAX];
@@ -363,15 +365,18 @@ static bool add_down_services(struct facts *facts, const struct cluster *cluster
 
 /* Servers that HAProxy calls up on nodes that have just gone. Adds the nodes' names, " (ctl2)". */
 static int64_t count_doubtful(const struct cluster *cluster, const struct history *history,
-			      struct bytes *names)
+			      bool is_merged, struct bytes *names)
 {
 	int64_t count = 0;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
-		if (node->servers_up == 0 || !node_has_just_gone(cluster, history, node))
+		const uint32_t *once = node->servers_once.by_use;
+		const size_t up =
+			is_merged ? once[SERVER_UP] + once[SERVER_FAILING] : node->servers_up;
+		if (up == 0 || !node_has_just_gone(cluster, history, node))
 			continue;
 		bytes_printf(names, "%s%s", count == 0 ? " (" : ", ", node->name);
-		count += (int64_t)node->servers_up;
+		count += (int64_t)up;
 	}
 	if (count > 0)
 		bytes_append_string(names, ")");
@@ -380,12 +385,12 @@ static int64_t count_doubtful(const struct cluster *cluster, const struct histor
 
 /* How many servers are up, and of how many that is not known. */
 static enum mark add_servers(struct facts *facts, const struct cluster *cluster,
-			     const struct history *history)
+			     const struct cluster_counts *counts, const struct history *history)
 {
 	struct bytes names = { 0 };
-	int64_t doubtful = count_doubtful(cluster, history, &names);
+	int64_t doubtful = count_doubtful(cluster, history, facts->is_merged, &names);
 	next_part(facts, "; ");
-	counted_servers(&facts->text, &cluster->counts, doubtful);
+	counted_servers(&facts->text, counts, doubtful);
 	size_t begin = facts->text.len;
 	if (add_count(facts, doubtful, "unknown")) {
 		bytes_append(&facts->text, names.data, names.len);
@@ -445,24 +450,53 @@ static bool facts_add_lost(struct facts *facts, const struct cluster *cluster,
 	return true;
 }
 
+/* What the line about HAProxy counts. */
+struct facts_servers {
+	struct cluster_counts counts;
+	int64_t standbys;
+	int64_t unneeded;
+	int64_t failing;
+};
+
+static struct facts_servers facts_count_servers(const struct cluster *cluster, bool is_merged)
+{
+	if (!is_merged || cluster->instance_count < 2)
+		return (struct facts_servers){ cluster->counts, (int64_t)cluster->servers_standby,
+					       (int64_t)cluster->servers_unneeded,
+					       (int64_t)cluster->servers_failing };
+	const struct server_tally *tally = &cluster->merged.servers;
+	const uint32_t *once = tally->by_use;
+	struct facts_servers all = { cluster->counts, once[SERVER_STANDBY], once[SERVER_UNNEEDED],
+				     once[SERVER_FAILING] };
+	all.counts.haproxy.servers = tally->total;
+	all.counts.haproxy.servers_up = once[SERVER_UP] + once[SERVER_FAILING];
+	all.counts.haproxy.servers_down = once[SERVER_DOWN] + merged_count_idle(tally);
+	all.counts.haproxy.servers_maint = once[SERVER_MAINT];
+	all.counts.haproxy.servers_drain = once[SERVER_DRAIN];
+	all.counts.haproxy.servers_nolb = once[SERVER_NOLB];
+	all.counts.haproxy.servers_no_check = once[SERVER_UNCHECKED];
+	return all;
+}
+
 static void add_haproxy(struct facts *facts, const struct cluster *cluster,
 			const struct history *history, const struct path *path)
 {
-	const struct cluster_counts *counts = &cluster->counts;
+	const struct facts_servers servers = facts_count_servers(cluster, facts->is_merged);
+	const struct cluster_counts *counts = &servers.counts;
 	size_t instances = count_instances(cluster);
 	if (counts->haproxy.servers < 0)
 		return;
 	bool is_down = add_down_services(facts, cluster, path);
 	is_down = add_full(facts, cluster->snapshot) || is_down;
-	enum mark mark = add_servers(facts, cluster, history);
-	const int64_t standbys = (int64_t)cluster->servers_standby;
-	const int64_t unneeded = (int64_t)cluster->servers_unneeded;
+	enum mark mark = add_servers(facts, cluster, counts, history);
+	const int64_t standbys = servers.standbys;
+	const int64_t unneeded = servers.unneeded;
 	if (blame_count(facts, counts->haproxy.servers_down - standbys - unneeded, "DOWN",
 			MARK_WARNING))
 		mark = MARK_WARNING;
 	add_count(facts, standbys, "in another role");
 	add_count(facts, unneeded, "not needed");
-	int64_t failing = (int64_t)cluster->servers_failing;
+	int64_t failing = servers.failing;
 	if (blame_count(facts, failing, failing == 1 ? "failing check" : "failing checks",
 			MARK_INFO) &&
 	    mark == MARK_OK)
@@ -847,10 +881,11 @@ static void add_applications(struct facts *facts, const struct world_cluster *wc
 	}
 }
 
-size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fact out[FACTS_MAX])
+static size_t facts_make_all(const struct world_cluster *wc, bool is_merged, struct arena *arena,
+			     struct fact *out)
 {
 	const struct cluster *cluster = wc->cluster;
-	struct facts facts = { .items = out, .arena = arena };
+	struct facts facts = { .items = out, .arena = arena, .is_merged = is_merged };
 	add_nodes(&facts, cluster, wc->history);
 	add_resources(&facts, cluster);
 	facts_add_vips(&facts, cluster);
@@ -868,4 +903,15 @@ size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fa
 	add_options(&facts, &cluster->pacemaker->summary);
 	add_change(&facts, cluster);
 	return facts.count;
+}
+
+size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fact out[FACTS_MAX])
+{
+	return facts_make_all(wc, false, arena, out);
+}
+
+size_t facts_make_merged(const struct world_cluster *wc, struct arena *arena,
+			 struct fact out[FACTS_MAX])
+{
+	return facts_make_all(wc, true, arena, out);
 }

@@ -36,6 +36,10 @@ struct fact {
  * texts live in the arena; parts of them are as the source wrote them. The cluster must have been read. */
 size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fact out[FACTS_MAX]);
 
+/* The same for a screen, which counts each server once, however many HAProxy instances have it. */
+size_t facts_make_merged(const struct world_cluster *wc, struct arena *arena,
+			 struct fact out[FACTS_MAX]);
+
 /* What clients of HAProxy have lost lately, if it is enough to be a problem: "31 of 40 requests lost"; else NULL. `mark` gets how grave it
  * is. */
 const char *facts_lost(const struct cluster *cluster, const struct history *history,

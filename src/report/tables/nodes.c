@@ -4,8 +4,10 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
+#include "model/bundle.h"
 #include "model/cib.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
@@ -228,6 +230,38 @@ static enum layer column_layer(size_t column)
 								    : LAYER_PACEMAKER;
 }
 
+/* Pacemaker counts a replica twice: as a container, and as a connection. */
+static int64_t nodes_count_connections(const struct cluster *cluster,
+				       const struct cluster_node *node)
+{
+	int64_t count = 0;
+	for (size_t i = 0; cluster->counts.support.nodes > 0 && i < node->instances; i++)
+		count += bundle_shown_leaf(cluster, cluster->placed[node->first_placed + i]) ==
+			 CLUSTER_NONE;
+	return count;
+}
+
+static struct field nodes_screen_cell(const struct world_cluster *wc, size_t row, size_t column,
+				      int64_t now_ms, char *scratch)
+{
+	const struct cluster_node *node = node_at(wc, row);
+	struct field field = columns[column].get(wc, row, now_ms, scratch);
+	if (columns[column].get == get_resources && field.type == FIELD_COUNT)
+		field.number = MAX(field.number - nodes_count_connections(wc->cluster, node), 0);
+	if (columns[column].get == get_servers && field.type != FIELD_NONE) {
+		snprintf(scratch, SCRATCH_SIZE, "%zu/%" PRIu32, words_node_count_healthy(node),
+			 node->servers_once.total);
+		field.text = scratch;
+	}
+	return field;
+}
+
+/* Even a failed replica is shown as a resource, and not as a node. */
+static bool nodes_is_replica(const struct world_cluster *wc, size_t row)
+{
+	return bundle_is_guest(node_at(wc, row));
+}
+
 const struct table nodes_table = {
 	.name = "nodes",
 	.title = "Nodes",
@@ -238,6 +272,8 @@ const struct table nodes_table = {
 	.key = key,
 	.kind = SUBJECT_NODE,
 	.mark = mark,
+	.hides_row = nodes_is_replica,
+	.screen_cell = nodes_screen_cell,
 	.layer = LAYER_PACEMAKER,
 	.column_layer = column_layer,
 };

@@ -183,6 +183,13 @@ static enum layer column_layer(size_t column)
 	return remembered ? LAYER_HISTORY : LAYER_PACEMAKER;
 }
 
+static const char *placed_note(const struct world_cluster *wc, size_t row, int width, char *scratch)
+{
+	const size_t resource = place_at(wc, row).resource;
+	return resource == CLUSTER_NONE ? NULL
+					: words_resource_serves(wc, resource, width, scratch);
+}
+
 const struct table placed_table = {
 	.name = "placed",
 	.title = "Resources by node",
@@ -194,6 +201,7 @@ const struct table placed_table = {
 	.depth = depth,
 	.subject = subject,
 	.mark = mark,
+	.note = placed_note,
 	.layer = LAYER_PACEMAKER,
 	.column_layer = column_layer,
 };

@@ -239,6 +239,7 @@ const struct table resources_table = {
 	.is_down = is_down,
 	.follows = follows,
 	.shorter = shorter,
+	.note = words_resource_serves,
 	.column_is_idle = column_is_idle,
 	.layer = LAYER_PACEMAKER,
 	.column_layer = column_layer,

@@ -11,6 +11,7 @@
 #include "model/network/old_sessions.h"
 #include "model/roles.h"
 #include "report/tables/cell.h"
+#include "report/tables/copies.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
 
@@ -211,21 +212,18 @@ CELL(service_answered)
 
 CELL_IS(service_instance, cell_text(service_at(wc, row)->instance))
 
-/* The columns of both tables: COLUMN(name, old title, and what it has before its getter). */
-#define COLUMNS(COLUMN) \
-	COLUMN(name, "SERVICE", "BACKEND", 12, 40, 3, 1, ALIGN_LEFT) \
-	COLUMN(instance, NULL, "INSTANCE", 8, 24, 1, 3, ALIGN_LEFT) \
-	COLUMN(status, NULL, "STATUS", 6, 20, 1, 3, ALIGN_LEFT) \
-	COLUMN(servers, NULL, "SERVERS UP", 10, 16, 0, 1, ALIGN_RIGHT) \
-	COLUMN(sessions, NULL, "SESSIONS", 8, 9, 0, 3, ALIGN_RIGHT) \
-	COLUMN(queue, NULL, "QUEUE", 5, 8, 0, 4, ALIGN_RIGHT) \
-	COLUMN(rate, NULL, "RATE", 7, 10, 0, 5, ALIGN_RIGHT) \
-	COLUMN(resource, NULL, "RESOURCE", 12, 40, 2, 4, ALIGN_LEFT) \
-	COLUMN(nodes, NULL, "NODES", 8, 60, 3, 2, ALIGN_PROSE) \
-	COLUMN(answered, NULL, "ANSWERED", 8, 8, 0, 5, ALIGN_RIGHT)
-
-#define OF_SERVICE(name, old_title, ...) { #name, __VA_ARGS__, service_##name, old_title },
-static const struct column service_columns[] = { COLUMNS(OF_SERVICE) };
+static const struct column service_columns[] = {
+	{ "name", "BACKEND", 12, 40, 3, 1, ALIGN_LEFT, service_name, "SERVICE" },
+	{ "instance", "INSTANCE", 8, 24, 1, 3, ALIGN_LEFT, service_instance, NULL },
+	{ "status", "STATUS", 6, 20, 1, 3, ALIGN_LEFT, service_status, NULL },
+	{ "servers", "SERVERS UP", 10, 16, 0, 1, ALIGN_RIGHT, service_servers, NULL },
+	{ "sessions", "SESSIONS", 8, 9, 0, 3, ALIGN_RIGHT, service_sessions, NULL },
+	{ "queue", "QUEUE", 5, 8, 0, 4, ALIGN_RIGHT, service_queue, NULL },
+	{ "rate", "RATE", 7, 10, 0, 5, ALIGN_RIGHT, service_rate, NULL },
+	{ "resource", "RESOURCE", 12, 40, 2, 4, ALIGN_LEFT, service_resource, NULL },
+	{ "nodes", "NODES", 8, 60, 3, 2, ALIGN_PROSE, service_nodes, NULL },
+	{ "answered", "ANSWERED", 8, 8, 0, 5, ALIGN_RIGHT, service_answered, NULL },
+};
 
 /* Of one instance everything is. */
 static bool column_is_idle(const struct world_cluster *wc, size_t column)
@@ -254,109 +252,96 @@ const struct table services_table = {
 	.instance = instance,
 };
 
-#define ITSELF ((size_t)-1)
-
-/* What a row is: a service, or one of its servers. */
-struct place {
-	size_t service;
-	size_t server; /* index into cluster.proxies, or ITSELF */
-};
-
-/* Rows are asked for one after the other, so that the walk to one begins where the last one has ended. */
-struct walk {
-	const struct cluster *cluster;
-	uint64_t seq;
-	size_t service;
-	size_t row; /* of that */
-};
-
-static struct place place_of(const struct world_cluster *wc, size_t row)
+static size_t services_count_merged(const struct world_cluster *wc)
 {
-	static struct walk last;
-	const struct cluster *cluster = wc->cluster;
-	uint64_t seq = cluster->snapshot->seq;
-	if (last.cluster != cluster || last.seq != seq || last.row > row)
-		last = (struct walk){ .cluster = cluster, .seq = seq };
-	while (row - last.row > cluster->services[last.service].servers_total) {
-		last.row += 1 + cluster->services[last.service].servers_total;
-		last.service++;
-		assert(last.service < cluster->service_count);
-	}
-	size_t below = row - last.row;
-	return (struct place){
-		.service = last.service,
-		.server = below == 0 ? ITSELF
-				     : cluster->services[last.service].first_server + below - 1,
-	};
+	return wc->cluster == NULL ? 0 : wc->cluster->merged.count;
 }
 
-static const struct cluster_proxy *server_at(const struct world_cluster *wc,
-					     const struct place *place)
+static const struct merged_row *services_merged_at(const struct world_cluster *wc, size_t row)
 {
-	assert(place->server < wc->cluster->proxy_count);
-	return &wc->cluster->proxies[place->server];
+	assert(row < services_count_merged(wc));
+	return &wc->cluster->merged.rows[row];
 }
 
-size_t served_proxy(const struct world_cluster *wc, size_t row)
+static int depth(const struct world_cluster *wc, size_t row)
 {
-	const struct place place = place_of(wc, row);
-	return place.server != ITSELF ? place.server
-				      : wc->cluster->services[place.service].backend_row;
+	return services_merged_at(wc, row)->backend != row;
 }
 
-static size_t row_count(const struct world_cluster *wc)
+/* The copy that a server's row shows; NULL for a backend. */
+static const struct cluster_proxy *server_at(const struct world_cluster *wc, size_t row)
 {
-	size_t rows = 0;
-	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->service_count; i++)
-		rows += 1 + wc->cluster->services[i].servers_total;
-	return rows;
+	return depth(wc, row) == 0 ? NULL : copies_shown(wc, services_merged_at(wc, row));
 }
 
+/* The row of services_table that a backend's row shows. */
+static size_t services_shown_at(const struct world_cluster *wc, size_t row)
+{
+	const struct cluster_proxy *shown = copies_shown(wc, services_merged_at(wc, row));
+	return (size_t)(copies_service(wc->cluster, shown) - wc->cluster->services);
+}
+
+/* That of the first copy, so that the selection stays when another one becomes the worst. */
 static const char *row_key(const struct world_cluster *wc, size_t row, char *scratch)
 {
-	const struct place place = place_of(wc, row);
-	if (place.server == ITSELF)
-		return key(wc, place.service, scratch);
-	const struct cluster_proxy *server = server_at(wc, &place);
+	const struct merged_row *merged = services_merged_at(wc, row);
+	if (depth(wc, row) == 0)
+		return key(wc, merged->service, scratch);
+	const struct cluster_proxy *server = &wc->cluster->proxies[merged->first];
 	snprintf(scratch, SCRATCH_SIZE, "%s %s %s/%s", hap_type_name(server->row->type),
 		 server->instance, server->row->proxy, server->row->name);
 	return scratch;
 }
 
-static int depth(const struct world_cluster *wc, size_t row)
-{
-	return place_of(wc, row).server != ITSELF;
-}
-
 static void subject(const struct world_cluster *wc, size_t row, struct subject *out)
 {
-	char scratch[SCRATCH_SIZE];
-	subject_set(out, depth(wc, row) > 0 ? SUBJECT_PROXY : SUBJECT_SERVICE,
-		    row_key(wc, row, scratch));
+	copies_subject(wc, services_merged_at(wc, row), out);
 }
 
 static enum mark row_mark(const struct world_cluster *wc, size_t row)
 {
-	const struct place place = place_of(wc, row);
-	return place.server == ITSELF ? mark(wc, place.service)
-				      : (enum mark)server_at(wc, &place)->mark;
+	const struct cluster_proxy *server = server_at(wc, row);
+	return server == NULL ? mark(wc, services_shown_at(wc, row)) : (enum mark)server->mark;
 }
 
-CELL(served_name)
+/* A filter finds a backend by each of its instances, and by its names there. */
+static const char *services_also(const struct world_cluster *wc, size_t row, size_t which)
 {
-	const struct place place = place_of(wc, row);
-	return place.server == ITSELF ? service_name(wc, place.service, now_ms, scratch)
-				      : cell_text(server_at(wc, &place)->row->name);
+	if (depth(wc, row) > 0)
+		return NULL;
+	MERGED_FOREACH_COPY (copy, wc->cluster, services_merged_at(wc, row)) {
+		if (which < 2)
+			return which == 0 ? copy->instance : copy->row->proxy;
+		which -= 2;
+	}
+	return NULL;
 }
 
-CELL(served_status)
+CELL(services_merged_name)
 {
-	const struct place place = place_of(wc, row);
-	if (place.server == ITSELF)
-		return service_status(wc, place.service, now_ms, scratch);
-	const struct cluster_proxy *server = server_at(wc, &place);
-	if (server->standby == STANDBY_ROLE || server->standby == STANDBY_ASSUMED) {
-		const bool is_standby = service_at(wc, place.service)->purpose == PURPOSE_PRIMARY;
+	const struct merged_row *merged = services_merged_at(wc, row);
+	return depth(wc, row) == 0 ? service_name(wc, merged->service, now_ms, scratch)
+				   : cell_text(wc->cluster->proxies[merged->first].row->name);
+}
+
+/* A server says nothing if it is only where its backend is. */
+CELL(services_merged_instance)
+{
+	const struct merged_row *merged = services_merged_at(wc, row);
+	const struct merged_row *backend = services_merged_at(wc, merged->backend);
+	if (merged != backend && wc->cluster->merged.copies[backend->first].next == MERGED_NONE)
+		return cell_none();
+	return copies_dissent(wc, merged, scratch);
+}
+
+CELL(services_merged_status)
+{
+	const struct cluster_proxy *server = server_at(wc, row);
+	if (server == NULL)
+		return service_status(wc, services_shown_at(wc, row), now_ms, scratch);
+	if (merged_server_use(server) == SERVER_STANDBY && roles_is_standby(wc->cluster, server)) {
+		const bool is_standby =
+			service_at(wc, server->service - 1)->purpose == PURPOSE_PRIMARY;
 		return (struct field){ .type = FIELD_TEXT,
 				       .text = is_standby ? "DOWN (standby)" : "DOWN (other role)",
 				       .plain = server->row->status };
@@ -364,56 +349,86 @@ CELL(served_status)
 	return cell_text_as(proxy_status_words(server->row, scratch), mark_severity(server->mark));
 }
 
-/* A server that is called after its node has said it. */
-CELL(served_nodes)
+CELL(services_merged_servers)
 {
-	const struct place place = place_of(wc, row);
-	if (place.server == ITSELF)
-		return service_nodes(wc, place.service, now_ms, scratch);
-	const struct cluster_proxy *server = server_at(wc, &place);
+	if (depth(wc, row) > 0)
+		return cell_none();
+	const size_t shown = services_shown_at(wc, row);
+	const size_t total = services_merged_at(wc, row)->server_count;
+	if (total == service_at(wc, shown)->servers_total)
+		return service_servers(wc, shown, now_ms, scratch);
+	/* The instances have different servers. */
+	size_t up = 0;
+	for (size_t i = 1; i <= total; i++)
+		up += words_server_is_up(wc, server_at(wc, row + i));
+	snprintf(scratch, SCRATCH_SIZE, "%zu/%zu", up, total);
+	return cell_text_as(scratch, services_servers_severity(wc, shown, up));
+}
+
+/* A server that is called after its node has said it. */
+CELL(services_merged_nodes)
+{
+	const struct cluster_proxy *server = server_at(wc, row);
+	if (server == NULL)
+		return service_nodes(wc, services_shown_at(wc, row), now_ms, scratch);
 	const char *node =
 		server->node == CLUSTER_NONE ? NULL : wc->cluster->nodes[server->node].name;
 	return node == NULL || strcmp(node, server->row->name) == 0 ? cell_none() : cell_text(node);
 }
 
-/* What only services have. */
-#define SERVICE_GETTER(column) \
-	static struct field served_##column(const struct world_cluster *wc, size_t row, \
-					    int64_t now_ms, char *scratch) \
-	{ \
-		const struct place place = place_of(wc, row); \
-		return place.server == ITSELF \
-			       ? service_##column(wc, place.service, now_ms, scratch) \
-			       : cell_none(); \
-	}
+CELL(services_merged_resource)
+{
+	if (depth(wc, row) > 0)
+		return cell_none();
+	return service_resource(wc, services_shown_at(wc, row), now_ms, scratch);
+}
 
-SERVICE_GETTER(instance)
-SERVICE_GETTER(servers)
-SERVICE_GETTER(resource)
-SERVICE_GETTER(answered)
+CELL(services_merged_answered)
+{
+	if (depth(wc, row) > 0)
+		return cell_none();
+	const struct requests_account account = copies_account(wc, services_merged_at(wc, row));
+	return words_answered(&account);
+}
 
-#define NUMBER_GETTER(column, number, field_type) \
-	static struct field served_##column(const struct world_cluster *wc, size_t row, \
-					    int64_t now_ms, char *scratch) \
-	{ \
-		const struct place place = place_of(wc, row); \
-		if (place.server == ITSELF) \
-			return service_##column(wc, place.service, now_ms, scratch); \
-		if ((number) == HAP_SCUR) \
-			return services_sessions(wc->cluster, server_at(wc, &place)); \
-		return cell_number(field_type, server_at(wc, &place)->row->numbers[number]); \
-	}
+static int64_t services_sum(const struct world_cluster *wc, size_t row, enum hap_number number)
+{
+	return merged_sum(wc->cluster, services_merged_at(wc, row), number);
+}
 
-NUMBER_GETTER(sessions, HAP_SCUR, FIELD_COUNT)
-NUMBER_GETTER(queue, HAP_QCUR, FIELD_COUNT)
-NUMBER_GETTER(rate, HAP_RATE, FIELD_RATE)
+CELL(services_merged_sessions)
+{
+	return cell_count_plus(services_sum(wc, row, HAP_SCUR),
+			       copies_old_sessions(wc->cluster, services_merged_at(wc, row)));
+}
 
-#define OF_ROW(name, old_title, ...) { #name, __VA_ARGS__, served_##name, old_title },
-static const struct column served_columns[] = { COLUMNS(OF_ROW) };
+CELL_IS(services_merged_rate, cell_number(FIELD_RATE, services_sum(wc, row, HAP_RATE)))
+
+CELL(services_merged_queue)
+{
+	struct field field = cell_count(services_sum(wc, row, HAP_QCUR));
+	if (field.number > 0 && depth(wc, row) == 0)
+		field.severity = SEVERITY_WARNING;
+	return field;
+}
+
+/* NODES has room for "without controller-0", or else is dropped. */
+static const struct column served_columns[] = {
+	{ "name", "BACKEND", 12, 40, 3, 1, ALIGN_LEFT, services_merged_name, "SERVICE" },
+	{ "instance", "INSTANCE", 8, 24, 1, 2, ALIGN_LEFT, services_merged_instance, NULL },
+	{ "status", "STATUS", 6, 20, 1, 2, ALIGN_LEFT, services_merged_status, NULL },
+	{ "servers", "SERVERS UP", 10, 16, 0, 1, ALIGN_RIGHT, services_merged_servers, NULL },
+	{ "sessions", "SESSIONS", 8, 9, 0, 3, ALIGN_RIGHT, services_merged_sessions, NULL },
+	{ "queue", "QUEUE", 5, 8, 0, 4, ALIGN_RIGHT, services_merged_queue, NULL },
+	{ "rate", "RATE", 7, 10, 0, 3, ALIGN_RIGHT, services_merged_rate, NULL },
+	{ "resource", "RESOURCE", 12, 40, 2, 4, ALIGN_LEFT, services_merged_resource, NULL },
+	{ "nodes", "NODES", 21, 60, 3, 3, ALIGN_PROSE, services_merged_nodes, NULL },
+	{ "answered", "ANSWERED", 8, 8, 0, 5, ALIGN_RIGHT, services_merged_answered, NULL },
+};
 
 static const char *row_instance(const struct world_cluster *wc, size_t row)
 {
-	return instance(wc, place_of(wc, row).service);
+	return copies_shown(wc, services_merged_at(wc, row))->instance;
 }
 
 const struct table served_table = {
@@ -421,14 +436,14 @@ const struct table served_table = {
 	.title = "Services",
 	.columns = served_columns,
 	.column_count = ARRAY_SIZE(served_columns),
-	.count = row_count,
+	.count = services_count_merged,
 	.key = row_key,
+	.also = services_also,
 	.depth = depth,
 	.folds = true,
 	.kind = SUBJECT_SERVICE,
 	.subject = subject,
 	.mark = row_mark,
 	.layer = LAYER_HAPROXY,
-	.column_is_idle = column_is_idle,
 	.instance = row_instance,
 };

@@ -5,13 +5,8 @@
 
 #pragma once
 
-#include <stddef.h>
-
 #include "report/tables/table.h"
 
-/* The services with their servers below them, which are hidden until a person opens them. Its name and columns are those of services_table
- * (report/tables/list.h). */
+/* The rows of cluster.merged: each backend once, with its servers below it until they are unfolded.
+ * Its name and columns are those of services_table (report/tables/list.h). */
 extern const struct table served_table;
-
-/* The index into cluster.proxies of a row; for a service, that of its backend. */
-size_t served_proxy(const struct world_cluster *wc, size_t row);

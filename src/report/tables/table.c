@@ -56,6 +56,14 @@ const struct column *table_column(const struct table *table, const char *name)
 	return name[0] == '@' && table->name_column != NULL ? table->name_column(name) : NULL;
 }
 
+struct field table_screen_cell(const struct table *table, const struct world_cluster *wc,
+			       size_t row, size_t column, int64_t now_ms, char *scratch)
+{
+	if (table->screen_cell != NULL)
+		return table->screen_cell(wc, row, column, now_ms, scratch);
+	return table->columns[column].get(wc, row, now_ms, scratch);
+}
+
 /* The least and the most that a column takes; `brief` is the most while lists are brief. */
 struct room {
 	int least;
@@ -272,6 +280,26 @@ void table_fit(const struct table *table, int width, const struct column_content
 	share_spare(&fitting, INT_MAX);
 }
 
+void table_fit_screen(const struct table *table, int width, const struct column_content *content,
+		      int *shown)
+{
+	struct column columns[TABLE_COLUMNS_MAX];
+	struct table strict = *table;
+	strict.columns = columns;
+	for (size_t i = 0; i < table->column_count; i++) {
+		struct column *column = &columns[i];
+		*column = table->columns[i];
+		if (column->align != ALIGN_LEFT && column->align != ALIGN_LIST)
+			continue;
+		column->min_width = MAX(column->min_width, MIN(content[i].brief, width / 2));
+		if (column->max_width > 0)
+			column->max_width = MAX(column->max_width, column->min_width);
+	}
+	table_fit(&strict, width, content, shown);
+	if (total_width(shown, table->column_count) > width)
+		table_fit(table, width, content, shown);
+}
+
 int table_rank(const struct table *table, const struct world_cluster *wc, size_t row)
 {
 	int severity = (int)mark_severity(table->mark(wc, row));
@@ -322,7 +350,7 @@ void table_measure(const struct table *table, const struct world_cluster *wc, si
 	char scratch[SCRATCH_SIZE];
 	char buffer[FIELD_TEXT_SIZE];
 	for (size_t i = 0; i < table->column_count; i++) {
-		struct field field = table->columns[i].get(wc, row, now_ms, scratch);
+		struct field field = table_screen_cell(table, wc, row, i, now_ms, scratch);
 		int indent = 0;
 		if (field.type == FIELD_NONE)
 			continue;

@@ -105,7 +105,7 @@ struct table {
 	bool folds; /* what is below a row is hidden until a person asks for it */
 	bool (*folds_row)(const struct world_cluster *wc,
 			  size_t row); /* the same for some, or NULL */
-	/* Whether the console shows a row only to a filter; or NULL. */
+	/* Whether the console shows a row only on request, or to a filter; or NULL. */
 	bool (*hides_row)(const struct world_cluster *wc, size_t row);
 	/* What its rows are about: the thing of this kind with the row's key, where `subject` is NULL. */
 	enum subject_kind kind;
@@ -126,6 +126,11 @@ struct table {
 	/* What a cell says where its text is wider than these columns, as in a getter; NULL: the text, cut. May be NULL. */
 	const char *(*shorter)(const struct world_cluster *wc, size_t row, size_t column, int width,
 			       char *scratch);
+	/* A cell as screens show it, where they count once what reports list several times; as in a getter. May be NULL. */
+	struct field (*screen_cell)(const struct world_cluster *wc, size_t row, size_t column,
+				    int64_t now_ms, char *scratch);
+	/* What screens add to a row's name, in at most `width` columns if possible; NULL or "": nothing. May be NULL. */
+	const char *(*note)(const struct world_cluster *wc, size_t row, int width, char *scratch);
 	/* Whether a column says the same of every row here, so that a screen does without it. May be NULL. */
 	bool (*column_is_idle)(const struct world_cluster *wc, size_t column);
 	/* The instance of HAProxy that a row is of, or NULL if it is of `layer`. May be NULL. */
@@ -164,6 +169,10 @@ uint64_t table_epoch(const struct world_cluster *wc);
 /* The column of this name, or NULL. "@ATTRIBUTE" makes one in a table that has such. */
 const struct column *table_column(const struct table *table, const char *name);
 
+/* A cell for a screen. Reports call the column's getter. */
+struct field table_screen_cell(const struct table *table, const struct world_cluster *wc,
+			       size_t row, size_t column, int64_t now_ms, char *scratch);
+
 /* How wide what a column holds is: its widest cell, 0 for an empty column; and the same where only the first word of a
  * list is said and the others are counted, and a duration is brief. */
 struct column_content {
@@ -185,6 +194,11 @@ void table_layout(const struct table *table, int width, int *shown);
  * beginning. */
 void table_fit(const struct table *table, int width, const struct column_content *content,
 	       int *shown);
+
+/* The same for a screen, which drops columns rather than cut a name, or the first name of a list.
+ * Only names that take more than half of the width are cut, or those of columns that never drop. */
+void table_fit_screen(const struct table *table, int width, const struct column_content *content,
+		      int *shown);
 
 /* Widens `content` (zeroed at first) to a cell, which begins so many columns into its column; and to those of one
  * row. */

@@ -25,17 +25,8 @@ static struct tile_set tile_make_set(size_t most, struct arena *arena)
 	return (struct tile_set){ .items = arena_array(arena, most, sizeof(struct tile)) };
 }
 
-static size_t tile_count_in_use(const struct cluster *cluster, const struct cluster_node *node)
-{
-	size_t in_use = 0;
-	for (size_t i = 0; i < node->server_count; i++)
-		in_use += server_is_in_use(cluster, &cluster->proxies[node->servers[i]]);
-	return in_use;
-}
-
 /* "5 resources, 6/6 servers"; "5 resources unknown" of a node that is UNCLEAN */
-static const char *tile_node_text(const struct cluster *cluster, const struct cluster_node *node,
-				  struct arena *arena)
+static const char *tile_node_text(const struct cluster_node *node, struct arena *arena)
 {
 	char piece[64];
 	char text[SCRATCH_SIZE] = "";
@@ -44,8 +35,8 @@ static const char *tile_node_text(const struct cluster *cluster, const struct cl
 		 node->instances == 1 ? "" : "s", unclean && node->instances > 0 ? " unknown" : "");
 	if (node->pcmk != NULL)
 		cell_append(text, sizeof(text), ", ", piece);
-	snprintf(piece, sizeof(piece), "%zu/%zu servers", tile_count_in_use(cluster, node),
-		 node->server_count);
+	snprintf(piece, sizeof(piece), "%zu/%zu servers", words_node_count_healthy(node),
+		 (size_t)node->servers_once.total);
 	if (node->server_count > 0)
 		cell_append(text, sizeof(text), ", ", piece);
 	return arena_strdup(arena, text);
@@ -65,7 +56,7 @@ static const char *tile_node_fault(const struct cluster *cluster, const struct c
 		corosync_links_of(cluster, node->coro, &links, &up);
 	if (up < links)
 		return arena_printf(arena, "%zu/%zu links", up, links);
-	size_t unused = node->server_count - tile_count_in_use(cluster, node);
+	size_t unused = node->servers_once.total - words_node_count_healthy(node);
 	if (unused == 0 || node->servers_mark < MARK_WARNING)
 		return NULL;
 	return arena_printf(arena, "%zu server%s down", unused, unused == 1 ? "" : "s");
@@ -87,7 +78,7 @@ struct tile_set tile_nodes(const struct world_cluster *wc, int64_t now_ms, struc
 			.name = node->name,
 			.word = fault == NULL ? state : arena_printf(arena, "%s, %s", state, fault),
 			.brief = alone ? "no quorum" : node_state_brief(cluster, node),
-			.text = tile_node_text(cluster, node, arena),
+			.text = tile_node_text(node, arena),
 			.old = table_row_is_late(&nodes_table, wc, i, now_ms),
 		};
 	}
@@ -101,7 +92,7 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 	const struct cluster *cluster = wc->cluster;
 	const struct cluster_service *service = &cluster->services[index];
 	enum mark mark = service_mark(wc, service);
-	size_t known = map_add_or_get(names, service->name, set->count);
+	size_t known = map_add_or_get(names, service->shared_name, set->count);
 	if (known == set->count)
 		set->items[set->count++] =
 			(struct tile){ .mark = MARK_NONE, .name = service->name };

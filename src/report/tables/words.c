@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
+#include "model/merged.h"
 #include "model/problem.h"
 #include "model/roles.h"
 #include "model/world.h"
@@ -414,6 +415,13 @@ bool node_has_just_gone(const struct cluster *cluster, const struct history *his
 	/* The history notes it after the snapshot was made, and the clock of who fences may be ahead. */
 	int64_t ago_ms = cluster->snapshot->wall_ms - gone_ms;
 	return gone_ms >= 0 && ago_ms > -CHECKS_TAKE_MS && ago_ms < CHECKS_TAKE_MS;
+}
+
+size_t words_node_count_healthy(const struct cluster_node *node)
+{
+	const struct server_tally *all = &node->servers_once;
+	const size_t lost = node_is_away(node) ? all->by_use[SERVER_UNCHECKED] : 0;
+	return merged_count_in_use(all) + merged_count_idle(all) - lost;
 }
 
 bool server_is_in_use(const struct cluster *cluster, const struct cluster_proxy *server)

@@ -167,6 +167,10 @@ const char *resource_agent_short(const char *agent);
  * provider, its address, and its role by the word of old versions. */
 const char *resource_also(const struct cluster_resource *resource, size_t which);
 
+/* What a VIP's resource serves, as vip_uses_label() has it; "" for other resources. */
+const char *words_resource_serves(const struct world_cluster *wc, size_t index, int width,
+				  char *scratch);
+
 /* The highest fail count of a resource's leaf, or -1 where it has none. */
 int32_t resource_fail_count(const struct cluster *cluster, size_t index);
 
@@ -190,6 +194,9 @@ bool node_is_away(const struct cluster_node *node);
  * `history` may be NULL. */
 bool node_has_just_gone(const struct cluster *cluster, const struct history *history,
 			const struct cluster_node *node);
+
+/* The servers on a node that are in use, or DOWN by design; of node->servers_once.total. */
+size_t words_node_count_healthy(const struct cluster_node *node);
 
 /* Whether a server gets traffic: it is up, or nobody checks it and its node is there. */
 bool server_is_in_use(const struct cluster *cluster, const struct cluster_proxy *server);

@@ -9,6 +9,7 @@
 #include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/path/vip_uses.h"
 #include "model/bundle.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
@@ -471,4 +472,11 @@ const char *resource_also(const struct cluster_resource *resource, size_t which)
 			return texts[i];
 	}
 	return NULL;
+}
+
+const char *words_resource_serves(const struct world_cluster *wc, size_t index, int width,
+				  char *scratch)
+{
+	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
+	return vip_uses_label(path, vip_uses_address(path, index), width, scratch, SCRATCH_SIZE);
 }
