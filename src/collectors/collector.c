@@ -21,6 +21,7 @@
 /* CRM_EX_INSUFFICIENT_PRIV */
 #define EXIT_INSUFFICIENT_PRIV 4
 
+#define EXIT_NOT_FOUND  127
 #define EXIT_SSH_FAILED 255
 
 /* Pacemaker's tools cannot connect: CRM_EX_DISCONNECT, and ENOTCONN before 2.0. */
@@ -29,6 +30,16 @@
 
 /* Words beyond this are no help to a person who reads them on one line. */
 #define WORDS_SIZE 400
+
+bool collector_tool_is_missing(const char *tool, const struct outcome *o, struct error *err)
+{
+	/* The loader exits with the same status if a library is missing, but in other words. */
+	if (o->transport != TRANSPORT_OK || o->exit_status != EXIT_NOT_FOUND ||
+	    strstr(o->stderr_text, tool) == NULL || strstr(o->stderr_text, "not found") == NULL)
+		return false;
+	error_set(err, "%s is not installed", tool);
+	return true;
+}
 
 bool collector_option_refused(const struct outcome *o)
 {

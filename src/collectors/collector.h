@@ -147,6 +147,9 @@ struct section *collector_parse(const struct collector *collector, const struct 
  * `err` where there is something to say; true otherwise. Exit statuses up to `max_status` are fine. */
 bool collector_outcome_check(const struct outcome *outcome, int max_status, struct error *err);
 
+/* Whether the shell that was to run a tool did not find it. Sets `err` then. */
+bool collector_tool_is_missing(const char *tool, const struct outcome *outcome, struct error *err);
+
 /* True where a tool of Pacemaker's ended because it does not know an option: an older one than its caller
  * thought. */
 bool collector_option_refused(const struct outcome *outcome);

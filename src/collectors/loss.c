@@ -101,7 +101,7 @@ static struct section *loss_end(void *user, const struct outcome *outcomes, size
 {
 	struct whole_answer *answer = user;
 	struct section *section = NULL;
-	if (outcomes != NULL && count > 0) {
+	if (outcomes != NULL && count > 0 && !collector_tool_is_missing(TOOL, &outcomes[0], err)) {
 		if (collector_option_refused(&outcomes[0]))
 			error_set(err, "this needs Pacemaker 2.1 or later");
 		else if (!collector_outcome_check(&outcomes[0], 0, err))

@@ -129,6 +129,8 @@ static bool fail(const struct reply *reply, const struct outcome *outcome, struc
 
 bool reply_end(struct reply *reply, const struct outcome *outcome, struct error *err)
 {
+	if (collector_tool_is_missing(reply->tool, outcome, err))
+		return false;
 	if (!collector_outcome_check(outcome, 0, err))
 		return fail(reply, outcome, err);
 	if (reply->is_text)

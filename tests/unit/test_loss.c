@@ -262,6 +262,16 @@ static void the_scheduler_is_asked_by_arguments(void **state)
 	arena_free(arena);
 }
 
+static void a_missing_tool_is_named_once(void **state)
+{
+	const struct source source = { .kind = SOURCE_LOCAL, .subject = "node1" };
+	const struct outcome outcome = { .exit_status = 127,
+					 .stderr_text = "holter: 1: crm_simulate: not found\n" };
+	struct error err;
+	assert_null(collector_parse(&loss_collector, &source, "", 0, &outcome, &err));
+	assert_string_equal(err.text, "crm_simulate is not installed");
+}
+
 /* Pacemaker 3.0.0 leaves out the actions: a second run asks for them, about the node that has failed. */
 static void the_actions_may_be_in_a_second_document(void **state)
 {
@@ -429,6 +439,7 @@ static void an_agent_that_writes_begins_no_round(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_missing_tool_is_named_once),
 		cmocka_unit_test(what_goes_on_elsewhere_is_survived),
 		cmocka_unit_test(what_stops_is_named),
 		cmocka_unit_test(a_node_that_has_not_pinged_yet_raises_no_alarm),
