@@ -50,6 +50,21 @@
 
 /* clang-format on */
 
+/* Whether a daemon listens on the first bind of the configuration in `facts`. */
+static bool clients_has_first_bind(const struct network_facts *facts,
+				   const struct network_daemon *daemon)
+{
+	size_t at = 0;
+	while (at < facts->proxy_count && facts->proxies[at].bind_count == 0)
+		at++;
+	for (size_t i = 0; at < facts->proxy_count && i < daemon->socket_count; i++) {
+		const struct network_endpoint *bind = facts->proxies[at].binds;
+		if (facts_socket_accepts(&daemon->sockets[i], bind->address, bind->port))
+			return true;
+	}
+	return false;
+}
+
 /* The running HAProxy that these facts describe, or NULL. */
 static const struct network_daemon *clients_find_daemon(const struct network_facts *facts)
 {
@@ -59,9 +74,7 @@ static const struct network_daemon *clients_find_daemon(const struct network_fac
 		const struct network_daemon *daemon = &facts->daemons[i];
 		if (!same_text(daemon->program, "haproxy") || daemon->socket_count == 0)
 			continue;
-		if (facts->haproxy_conf != NULL &&
-		    text_is_among(daemon->configs.items, daemon->configs.count,
-				  facts->haproxy_conf))
+		if (clients_has_first_bind(facts, daemon))
 			return daemon;
 		found = daemon;
 		count++;

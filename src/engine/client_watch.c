@@ -233,42 +233,72 @@ static bool client_watch_add_instance(struct client_watch *watch, const struct c
 	return is_new;
 }
 
-/* False if the service is not the subject, or lacks its server. */
-static bool client_watch_find_scope(const struct cluster *cluster,
-				    const struct cluster_service *service, const char *subject,
-				    struct clients_scope *scope)
+/* `address` may be NULL. */
+static const struct hap_row *client_watch_find_server(const struct cluster *cluster,
+						      const struct cluster_service *service,
+						      const char *name, const char *address)
 {
-	if (!text_has_prefix(subject, service->shared_name))
-		return false;
-	const char *rest = subject + strlen(service->shared_name);
-	*scope = (struct clients_scope){ .backend = service->backend, .server_id = -1 };
-	for (size_t i = 0; *rest == '/' && i < service->servers_total; i++) {
+	const struct hap_row *found = NULL;
+	for (size_t i = 0; i < service->servers_total; i++) {
 		const struct hap_row *row = cluster->proxies[service->first_server + i].row;
-		if (same_text(row->name, rest + 1)) {
-			scope->server = row->name;
-			scope->server_id = row->numbers[HAP_SID];
-			return true;
-		}
+		if (same_text(row->name, name))
+			return row;
+		if (address != NULL && same_text(row->texts[HAP_ADDR], address))
+			found = row;
 	}
-	return *rest == '\0';
+	return found;
+}
+
+/* Another HAProxy may have a different name for the same server. NULL: unknown. */
+static const char *client_watch_find_address(const struct cluster *cluster, const char *backend,
+					     const char *server)
+{
+	for (size_t i = 0; server != NULL && i < cluster->service_count; i++) {
+		const struct cluster_service *service = &cluster->services[i];
+		if (!same_text(service->shared_name, backend))
+			continue;
+		const struct hap_row *row =
+			client_watch_find_server(cluster, service, server, NULL);
+		if (row != NULL)
+			return row->texts[HAP_ADDR];
+	}
+	return NULL;
+}
+
+/* Returns whether a query is new. */
+static bool client_watch_add_subject(struct client_watch *watch, const struct cluster *cluster)
+{
+	char *server = xstrdup(watch->subject);
+	char *backend = strsep(&server, "/");
+	const char *address = client_watch_find_address(cluster, backend, server);
+	bool is_new = false;
+	for (size_t i = 0; i < cluster->service_count; i++) {
+		const struct cluster_service *service = &cluster->services[i];
+		struct clients_scope scope = { .backend = service->backend, .server_id = -1 };
+		if (!same_text(service->shared_name, backend))
+			continue;
+		if (server != NULL) {
+			const struct hap_row *row =
+				client_watch_find_server(cluster, service, server, address);
+			if (row == NULL)
+				continue;
+			scope.server = row->name;
+			scope.server_id = row->numbers[HAP_SID];
+		}
+		is_new |= client_watch_add_instance(watch, cluster, service->instance, scope);
+	}
+	free(backend);
+	return is_new;
 }
 
 static void client_watch_follow(void *asked, const struct cluster *cluster)
 {
 	struct client_watch *watch = asked;
 	const size_t before = watch->queries->count;
-	const bool is_wanted = watch->subject != NULL && cluster != NULL;
-	bool has_changed = false;
-	for (size_t i = 0; is_wanted && i < cluster->service_count; i++) {
-		const struct cluster_service *service = &cluster->services[i];
-		struct clients_scope scope;
-		if (client_watch_find_scope(cluster, service, watch->subject, &scope))
-			has_changed |=
-				client_watch_add_instance(watch, cluster, service->instance, scope);
-	}
+	const bool has_new = watch->subject != NULL && cluster != NULL &&
+			     client_watch_add_subject(watch, cluster);
 	query_sweep(watch->queries);
-	if (has_changed || watch->queries->count != before ||
-	    watch->clients.subject != watch->subject)
+	if (has_new || watch->queries->count != before || watch->clients.subject != watch->subject)
 		client_watch_sum(watch);
 }
 

@@ -345,15 +345,15 @@ static void details_clients_add_entries(struct details *d, const struct clients_
 			    answer->scanned);
 }
 
-static void details_clients_add_table(struct details *d, const char *name)
+static void details_clients_add_table(struct details *d, const char *name, size_t rows_max)
 {
 	const struct clients_view view = details_clients_select(d, CLIENTS_TABLE, name);
 	const char *type = NULL;
-	size_t filled = 0;
+	bool is_empty = true;
 	for (size_t i = 0; i < view.count; i++) {
 		if (view.answers[i]->state != CLIENTS_NO_TABLE)
 			type = text_or(view.answers[i]->table.type, type);
-		filled += view.answers[i]->table.used > 0;
+		is_empty = is_empty && view.answers[i]->table.used == 0;
 	}
 	/* If no instance could be asked, the sessions give the reason. */
 	if (type == NULL)
@@ -362,10 +362,9 @@ static void details_clients_add_table(struct details *d, const char *name)
 			      arena_printf(d->arena, "type %s", type));
 	for (size_t i = 0; i < view.count; i++) {
 		if (view.answers[i]->state == CLIENTS_READ && view.answers[i]->table.used > 0)
-			details_clients_add_entries(d, &view, view.answers[i],
-						    filled > 1 ? SHARED_ROWS : CLIENTS_ROWS_MAX);
+			details_clients_add_entries(d, &view, view.answers[i], rows_max);
 	}
-	if (view.read > 0 && filled == 0)
+	if (view.read > 0 && is_empty)
 		details_say(d, ROLE_DIM, "None.");
 	details_clients_add_gaps(d, &view);
 }
@@ -374,13 +373,15 @@ static void details_clients_add_tables(struct details *d)
 {
 	const struct clients *clients = d->wc->clients;
 	const char **names = arena_array(d->arena, clients->answer_count, sizeof(*names));
-	size_t count = 0;
+	size_t count = 0, filled = 0;
+	for (size_t i = 0; i < clients->answer_count; i++)
+		filled += clients->answers[i].table.entry_count > 0;
 	for (size_t i = 0; i < clients->answer_count; i++) {
 		const char *name = clients->answers[i].table.name;
 		if (name == NULL || text_is_among(names, count, name))
 			continue;
 		names[count++] = name;
-		details_clients_add_table(d, name);
+		details_clients_add_table(d, name, filled > 1 ? SHARED_ROWS : CLIENTS_ROWS_MAX);
 	}
 }
 

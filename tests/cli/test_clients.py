@@ -182,6 +182,24 @@ class Live(Details, sshd_case.SshdCase):
         console.see(SESSION)
         self.assert_samples(console)
 
+    def test_two_instances_are_summed_and_their_log_counts_once(self):
+        second = CONF.replace(SOCKET, "/run/haproxy/second.sock").replace("user.sock", "other.sock")
+        second = second.replace(":80\n", ":90\n").replace("bind 127.0.0.1:81", "bind 127.0.0.1:91")
+        self.start("/usr/sbin/haproxy", "-db", "-f", self.write("second.cfg", second), stdout=subprocess.DEVNULL)
+        with socket.socket() as client:
+            wait_until(lambda: client.connect_ex(("127.0.0.1", 90)) == 0)
+            client.sendall(b"GET /slow HTTP/1.0\r\n\r\n")
+            console = self.show("web/slow", *ALONE, f"--haproxy=one=unix:{SOCKET}", "--haproxy=two=unix:/run/haproxy/second.sock")
+            console.see(r"2 +127\.0\.0\.1 .* slow$")
+        self.open(console, "web/app")
+        console.see(FAILURE)
+
+    def test_a_login_shell_of_the_csh_family(self):
+        subprocess.run(["usermod", "--shell", self.need("tcsh"), "member"], check=True)
+        self.addCleanup(subprocess.run, ["usermod", "--shell", "/bin/sh", "member"], check=True)
+        self.set_sudoers("member ALL = NOPASSWD: ALL\n")
+        self.assert_shows_all(self.show_remote("member"))
+
     def test_a_sudo_role_gets_an_explanation(self):
         console = self.show_remote("member")
         console.see("needs access to the socket; no sudo role grants that")
