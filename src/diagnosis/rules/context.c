@@ -48,19 +48,6 @@ size_t rules_first(const struct rule_context *ctx, enum problem_code code)
 									       : first;
 }
 
-static bool context_is_standing_risk(const struct problem *problem)
-{
-	switch (problem->id) {
-	case PROBLEM_CLOCK_DIFFERS:
-	case PROBLEM_FEATURE_SET_MIXED:
-	case PROBLEM_FILESYSTEM_NEARLY_FULL:
-	case PROBLEM_NODE_LOSS_NOT_SURVIVED:
-	case PROBLEM_NODE_NOT_FENCEABLE:
-	case PROBLEM_STONITH_DISABLED: return problem->severity == SEVERITY_WARNING;
-	default: return false;
-	}
-}
-
 unsigned rules_rank(const struct problem *problem, bool fails_clients)
 {
 	const unsigned lowest = RULES_RANKS_EACH * problem->severity;
@@ -77,7 +64,9 @@ unsigned rules_rank(const struct problem *problem, bool fails_clients)
 	if (problem->id == PROBLEM_RESOURCE_STOPPED && problem->severity == SEVERITY_WARNING &&
 	    problem->still_runs && problem_has_fact(problem, GRADE_SERVED))
 		return lowest + 4;
-	return lowest + (context_is_standing_risk(problem) ? 2 : 3);
+	if (problem->severity == SEVERITY_WARNING && problem_is_standing_risk(problem))
+		return lowest + 2;
+	return lowest + 3;
 }
 
 size_t rules_root(const struct rule_context *ctx, size_t problem)
