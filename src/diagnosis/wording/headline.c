@@ -64,12 +64,12 @@ static struct statement headline_generalize(const struct live_incident *incident
 	}
 	if (place->at.kind != THING_BACKEND || place->is_standing || !headline_is_symptom(incident))
 		return said;
-	const bool is_outage =
-		incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL;
+	const bool is_failing = incident->phase == LIVE_FAILING;
+	const bool is_outage = is_failing && incident->severity == SEVERITY_CRITICAL;
 	said.verb = VERB_IS;
 	if (is_single && place->at.node != NULL && !is_outage) {
 		said.state = "unhealthy";
-	} else if (is_outage || (cause->of_clients && cause->kind == PROBLEM_LOSS)) {
+	} else if (is_outage || (cause->of_clients && (is_failing || cause->kind == PROBLEM_LOSS))) {
 		said.name = is_single ? said.name : "more than one service";
 		said.state = "failing requests";
 		said.place = NULL;
