@@ -504,7 +504,7 @@ static bool poller_is_torn(const struct poller *poller, const struct section *se
 	const struct section *last = poller->section;
 	if (section->kind == SECTION_PACEMAKER)
 		return last != NULL &&
-		       pcmk_has_erased_history(section->data.pacemaker, last->data.pacemaker);
+		       pacemaker_has_erased_history(section->data.pacemaker, last->data.pacemaker);
 	/* In a reload, the old HAProxy reports closed frontends while the new one is serving them. */
 	return section->kind == SECTION_HAPROXY &&
 	       haproxy_has_begun_to_stop(section->data.haproxy,

@@ -142,7 +142,7 @@ bool pcmk_is_starting(const struct pacemaker *pacemaker)
 	return any;
 }
 
-static bool pcmk_has_history_of(const struct pacemaker *pacemaker, const char *node)
+static bool pacemaker_has_history_of(const struct pacemaker *pacemaker, const char *node)
 {
 	for (size_t i = 0; i < pacemaker->history_count; i++) {
 		if (same_text(pacemaker->history[i].node, node))
@@ -151,7 +151,7 @@ static bool pcmk_has_history_of(const struct pacemaker *pacemaker, const char *n
 	return false;
 }
 
-bool pcmk_has_erased_history(const struct pacemaker *now, const struct pacemaker *before)
+bool pacemaker_has_erased_history(const struct pacemaker *now, const struct pacemaker *before)
 {
 	/* A quick poll has no history at all. A join adds no node, so both lists are in one order. */
 	if (now->history_count == 0 || now->node_count != before->node_count)
@@ -159,7 +159,8 @@ bool pcmk_has_erased_history(const struct pacemaker *now, const struct pacemaker
 	for (size_t i = 0; i < now->node_count; i++) {
 		const struct pcmk_node *node = &now->nodes[i];
 		if (node->online == TRI_TRUE && node->resources_running == 0 &&
-		    before->nodes[i].resources_running > 0 && !pcmk_has_history_of(now, node->name))
+		    before->nodes[i].resources_running > 0 &&
+		    !pacemaker_has_history_of(now, node->name))
 			return true;
 	}
 	return false;

@@ -312,7 +312,7 @@ bool pcmk_is_starting(const struct pacemaker *pacemaker);
 
 /* Whether an online node has lost its resources and its whole operation history since `before`.
  * At each join, the DC erases every node's history and writes it again, in two CIB updates. */
-bool pcmk_has_erased_history(const struct pacemaker *now, const struct pacemaker *before);
+bool pacemaker_has_erased_history(const struct pacemaker *now, const struct pacemaker *before);
 
 /* Whether a node that is not there was lost: nobody had asked it to leave, or it was fenced since then (CLOCK_UNKNOWN: whenever). */
 bool pcmk_is_lost(const struct pacemaker *pacemaker, const struct pcmk_node *node,

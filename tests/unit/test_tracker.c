@@ -93,6 +93,30 @@ static void a_dead_link_leaves_the_services_in_doubt(void **state)
 	assert_false(problems->incidents->are_all_served);
 }
 
+static void a_stopped_fence_device_is_no_outage(void **state)
+{
+	struct problem lost = on_node(PROBLEM_NODE_OFFLINE, "ctl2");
+	subject_add_thing(&lost.down,
+			  (struct thing){ .kind = THING_RESOURCE, .name = "fence-ctl1" },
+			  scene.arena);
+	SEE(1, lost);
+	assert_int_equal(only()->phase, LIVE_CONTAINED);
+	subject_add_thing(&lost.down, (struct thing){ .kind = THING_RESOURCE, .name = "mail" },
+			  scene.arena);
+	SEE(1, lost);
+	assert_int_equal(only()->phase, LIVE_FAILING);
+}
+
+static void retries_give_way_to_failing_requests(void **state)
+{
+	struct problem retries = make(PROBLEM_CONNECTIONS_RETRIED, errors("neutron").about);
+	retries.of_clients = true;
+	SEE(1, retries);
+	assert_string_equal(headline(), "neutron is connections-retried");
+	problems->incidents->items[0].phase = LIVE_FAILING;
+	assert_string_equal(headline(), "neutron is failing requests");
+}
+
 static void a_known_reason_is_kept(void **state)
 {
 	SEE(1, because(server_down("neutron", "ctl2"), REASON_DISK_FULL));
@@ -180,6 +204,8 @@ int main(void)
 		TEST(a_node_loss_does_not_continue_an_old_fault),
 		TEST(a_risk_that_remains_does_not_keep_a_node_loss_open),
 		TEST(a_dead_link_leaves_the_services_in_doubt),
+		TEST(a_stopped_fence_device_is_no_outage),
+		TEST(retries_give_way_to_failing_requests),
 		TEST(a_known_reason_is_kept),
 		TEST(only_an_improvement_waits),
 		TEST(a_single_reading_does_not_wait),

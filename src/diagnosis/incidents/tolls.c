@@ -223,13 +223,29 @@ static void tolls_add_requests(const struct incident_update *update)
 	}
 }
 
+static bool tolls_is_fence_device(const struct cluster *c, const struct thing *thing)
+{
+	const size_t at = cluster_resource_first(c, subject_resource(thing));
+	return at != CLUSTER_NONE && pacemaker_is_fence_device(c->resources[at].pcmk);
+}
+
+/* No client needs a fence device, which Pacemaker restarts whenever its node comes or goes. */
+static bool tolls_takes_down_resource(const struct cluster *c, const struct problem *p)
+{
+	for (size_t i = 0; i < p->down.count; i++) {
+		if (!tolls_is_fence_device(c, &p->down.items[i]))
+			return true;
+	}
+	return p->kind == PROBLEM_LOSS && !tolls_is_fence_device(c, &p->about);
+}
+
 /* A resource can be down, or a certificate expired, without a service that shows it. */
 static bool tolls_has_loss(const struct problems *problems, size_t root)
 {
 	for (size_t i = root, end = problem_effects_end(problems, root); i < end; i++) {
 		const struct problem *p = &problems->items[i];
 		if (p->severity == SEVERITY_CRITICAL && !p->over &&
-		    (p->kind == PROBLEM_LOSS || p->down.count > 0))
+		    tolls_takes_down_resource(problems->path->cluster, p))
 			return true;
 	}
 	return false;

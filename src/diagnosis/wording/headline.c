@@ -69,7 +69,8 @@ static struct statement headline_generalize(const struct live_incident *incident
 	said.verb = VERB_IS;
 	if (is_single && place->at.node != NULL && !is_outage) {
 		said.state = "unhealthy";
-	} else if (is_outage || (cause->of_clients && (is_failing || cause->kind == PROBLEM_LOSS))) {
+	} else if (is_outage ||
+		   (cause->of_clients && (is_failing || cause->kind == PROBLEM_LOSS))) {
 		said.name = is_single ? said.name : "more than one service";
 		said.state = "failing requests";
 		said.place = NULL;
