@@ -262,6 +262,8 @@ static void a_read_only_galera_is_a_known_cause(void **state)
 	assert_seen(&watcher, "Galera is read-only");
 	assert_never(&watcher, "read-only or not synced");
 	assert_never(&watcher, "service-restart");
+	assert_seen(&watcher, "SET GLOBAL read_only");
+	assert_never(&watcher, "turn off read-only mode");
 	watch_end(&watcher);
 }
 

@@ -135,7 +135,7 @@ bool error_text_is_failed_connection(const char *message)
 		"can't connect|cannot connect|could not connect|failed to connect|unable to "
 		"connect|"
 		"Connection refused|ECONNREFUSED|Connection timed out|No route to host|"
-		"is unreachable|Name or service not known|failure in name resolution";
+		"is unreachable|Name or service|failure in name resolution";
 	return message != NULL && error_text_has(message, phrases, true);
 }
 
