@@ -12,6 +12,7 @@
 #include "base/same.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/remedy/find.h"
+#include "model/reason.h"
 #include "support/judge.h"
 #include "support/plane.h"
 #include "support/recorded.h"
@@ -297,6 +298,15 @@ static void every_problem_above_a_notice_has_a_step(void **state)
 	cluster_free(cluster);
 }
 
+static void a_problem_without_a_remedy_has_the_fix_for_its_reason(void **state)
+{
+	struct cluster *cluster = recorded_cluster(builder_snapshot(plane_new().b));
+	struct problem problem = advising(NULL, NULL);
+	problem.reason = &(struct reason){ .kind = REASON_LOGIN, .name = "db", .node = "node1" };
+	assert_remedy(cluster, problem, "repair-database db on node1; !other");
+	cluster_free(cluster);
+}
+
 static void an_effect_without_a_step_has_those_of_its_cause(void **state)
 {
 	struct cluster *cluster = recorded_cluster(builder_snapshot(plane_new().b));
@@ -308,6 +318,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_problem_above_a_notice_has_a_step),
+		cmocka_unit_test(a_problem_without_a_remedy_has_the_fix_for_its_reason),
 		cmocka_unit_test(an_effect_without_a_step_has_those_of_its_cause),
 		cmocka_unit_test(an_action_has_its_base_risk_and_its_node),
 		cmocka_unit_test(the_text_of_an_action_has_its_names),

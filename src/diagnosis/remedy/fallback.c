@@ -94,6 +94,6 @@ void remedy_put_fallback(struct remedy_finder *f)
 		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for Pacemaker to finish");
 	else if (p->kind == PROBLEM_UNREAD)
 		fallback_for_source(f);
-	else
+	else if (!remedy_put_reason_fix(f, p->reason))
 		fallback_for_subject(f);
 }
