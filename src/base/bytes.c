@@ -65,64 +65,94 @@ static bool is_plain(char c)
 	       c == '_' || c == '=' || c == '%' || c == '#';
 }
 
-void bytes_append_quoted(struct bytes *bytes, const char *word)
+/* What a shell interprets within double quotes; '!' only if it is interactive. */
+#define ACTIVE_IN_DOUBLE_QUOTES "\"\\$`!"
+
+static bool bytes_is_plain_word(const char *word)
 {
 	const char *end = word;
 	while (is_plain(*end))
 		end++;
-	if (word[0] != '\0' && word[0] != '#' && *end == '\0') {
+	return word[0] != '\0' && word[0] != '#' && *end == '\0';
+}
+
+/* Each part gets the quotes that reach furthest, so nothing is escaped. */
+static void bytes_append_in_quotes(struct bytes *bytes, const char *text)
+{
+	do {
+		size_t len = strcspn(text, "'" ACTIVE_IN_DOUBLE_QUOTES);
+		const char quote = text[len] == '\'' ? '"' : '\'';
+		len += strcspn(text + len, quote == '"' ? ACTIVE_IN_DOUBLE_QUOTES : "'");
+		bytes_append(bytes, &quote, 1);
+		bytes_append(bytes, text, len);
+		bytes_append(bytes, &quote, 1);
+		text += len;
+	} while (*text != '\0');
+}
+
+void bytes_append_quoted(struct bytes *bytes, const char *word)
+{
+	if (bytes_is_plain_word(word))
 		bytes_append_string(bytes, word);
-		return;
-	}
-	bytes_append_string(bytes, "'");
-	for (const char *s = word; *s != '\0';) {
-		size_t len = strcspn(s, "'");
-		bytes_append(bytes, s, len);
-		s += len;
-		if (*s == '\'') {
-			bytes_append_string(bytes, "'\\''");
-			s++;
+	else
+		bytes_append_in_quotes(bytes, word);
+}
+
+/* Quotes around the word's own would be a third level. */
+static void bytes_append_escaped(struct bytes *bytes, const char *word)
+{
+	for (const char *s = word; *s != '\0'; s++) {
+		if (*s == '\n') {
+			bytes_append_string(bytes, "'\n'");
+			continue;
 		}
+		if ((!is_plain(*s) && (unsigned char)*s < 0x80) || (s == word && *s == '#'))
+			bytes_append_string(bytes, "\\");
+		bytes_append(bytes, s, 1);
 	}
-	bytes_append_string(bytes, "'");
 }
 
 static void bytes_append_double_quoted(struct bytes *bytes, const char *word)
 {
 	bytes_append_string(bytes, "\"");
 	for (const char *s = word; *s != '\0'; s++) {
-		if (strchr("\"\\$`", *s) != NULL)
+		/* strchr() also finds the end of the word. */
+		if (*s == '$' || *s == '`' || (*s == '\\' && strchr("\\$`\n", s[1]) != NULL))
 			bytes_append_string(bytes, "\\");
 		bytes_append(bytes, s, 1);
 	}
 	bytes_append_string(bytes, "\"");
 }
 
+static void bytes_append_inner(struct bytes *bytes, const char *word, bool is_in_single_quotes)
+{
+	if (strpbrk(word, "'\"") != NULL)
+		bytes_append_escaped(bytes, word);
+	else if (is_in_single_quotes && !bytes_is_plain_word(word))
+		bytes_append_double_quoted(bytes, word);
+	else
+		bytes_append_quoted(bytes, word);
+}
+
 void bytes_append_remote(struct bytes *bytes, const char *const *words, size_t count)
 {
 	struct bytes there = { 0 };
-	bool plain = true;
-	bool has_quote = false;
+	bool is_plain_line = true;
+	bool needs_single = false;
 	for (size_t i = 0; i < count; i++) {
-		size_t before = there.len;
-		/* Escaping a single quote twice takes 13 characters. */
-		if (strchr(words[i], '\'') != NULL) {
-			has_quote = true;
-			bytes_append_double_quoted(&there, words[i]);
-		} else {
-			bytes_append_quoted(&there, words[i]);
-		}
-		plain = plain && strcmp(there.data + before, words[i]) == 0;
-		if (i + 1 < count)
-			bytes_append_string(&there, " ");
+		is_plain_line = is_plain_line && bytes_is_plain_word(words[i]);
+		needs_single = needs_single || strpbrk(words[i], ACTIVE_IN_DOUBLE_QUOTES) != NULL;
 	}
-	/* An interactive shell expands '!' within double quotes. */
-	if (plain)
+	for (size_t i = 0; i < count; i++) {
+		bytes_append_string(&there, i == 0 ? "" : " ");
+		bytes_append_inner(&there, words[i], needs_single);
+	}
+	if (is_plain_line)
 		bytes_append(bytes, there.data, there.len);
-	else if (strpbrk(there.data, has_quote ? "!" : "\"\\$`!") == NULL)
-		bytes_append_double_quoted(bytes, there.data);
-	else
-		bytes_append_quoted(bytes, there.data);
+	else if (needs_single)
+		bytes_append_in_quotes(bytes, there.data);
+	else /* its only backslashes precede characters before which double quotes keep them */
+		bytes_printf(bytes, "\"%s\"", there.data);
 	bytes_done(&there);
 }
 

@@ -414,29 +414,6 @@ static void things_are_found_by_a_text(void **state)
 	assert_null(FIND_BY(items, 0, name, "b"));
 }
 
-static void words_for_another_host_are_read_by_two_shells(void **state)
-{
-	static const struct {
-		const char *pattern;
-		const char *expected;
-	} cases[] = {
-		{ "web", "grep web log" },
-		{ " web/", "\"grep ' web/' log\"" },
-		{ "like 'a%'", "\"grep \\\"like 'a%'\\\" log\"" },
-		{ "'$a", "\"grep \\\"'\\\\\\$a\\\" log\"" },
-		{ "'!", "'grep \"'\\''!\" log'" },
-		{ "a$b", "'grep '\\''a$b'\\'' log'" },
-		{ "a`b", "'grep '\\''a`b'\\'' log'" },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
-		const char *const words[] = { "grep", cases[i].pattern, "log" };
-		struct bytes line = { 0 };
-		bytes_append_remote(&line, words, ARRAY_SIZE(words));
-		assert_string_equal(line.data, cases[i].expected);
-		bytes_done(&line);
-	}
-}
-
 static void a_command_line_has_no_word_that_a_shell_or_terminal_would_run(void **state)
 {
 	static const char *const words[] = { "ls", "/srv" };
@@ -452,7 +429,6 @@ static void a_command_line_has_no_word_that_a_shell_or_terminal_would_run(void *
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-		cmocka_unit_test(words_for_another_host_are_read_by_two_shells),
 		cmocka_unit_test(a_command_line_has_no_word_that_a_shell_or_terminal_would_run),
 		cmocka_unit_test(arena_memory_is_zeroed_aligned_and_separate),
 		cmocka_unit_test(arena_strings),

@@ -486,7 +486,7 @@ static void a_step_is_shown_as_a_shell_would_need_it(void **state)
 	const char *const argv[] = { "crm_resource", "--resource=a b'c", "--x=1", "", NULL };
 	const struct step step = { .kind = STEP_TOOL, .argv = argv };
 	assert_string_equal(step_command_text(&step, text, sizeof(text)),
-			    "crm_resource '--resource=a b'\\''c' --x=1 ''");
+			    "crm_resource \"--resource=a b'c\" --x=1 ''");
 	const struct step socket = { .kind = STEP_SOCKET, .instance = "lb", .line = "show\033" };
 	assert_string_equal(step_command_text(&socket, text, sizeof(text)), "lb: show\uFFFD");
 }

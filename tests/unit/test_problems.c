@@ -190,7 +190,7 @@ static void commands_are_safe_to_paste(void **state)
 	struct plane p = plane_new();
 	static const char *const ids_of[] = { "a b;rm -rf x", "it's", "esc\x1b[2J", "$(x)" };
 	static const char *const commands[] = { "crm_resource --cleanup -r 'a b;rm -rf x'",
-						"crm_resource --cleanup -r 'it'\\''s'", NULL,
+						"crm_resource --cleanup -r \"it's\"", NULL,
 						"crm_resource --cleanup -r '$(x)'" };
 	for (size_t i = 0; i < ARRAY_SIZE(ids_of); i++) {
 		struct pcmk_resource *r =

@@ -65,9 +65,9 @@ static void a_socket_is_written_to_by_socat(void **state)
 	      "# it is drained\necho 'set server web/n1 state drain' | socat stdio "
 	      "'TCP:[::1]:9999'\n");
 	check(&step, &there,
-	      "# it is drained\nssh ctl1 'echo '\\''set server web/n1 state drain'\\'' | socat "
+	      "# it is drained\nssh ctl1 \"echo 'set server web/n1 state drain' | socat "
 	      "stdio "
-	      "UNIX-CONNECT:/run/x.sock'\n");
+	      "UNIX-CONNECT:/run/x.sock\"\n");
 	check(&step, &here, "# it is drained\n# to lb: set server web/n1 state drain\n");
 }
 

@@ -1,0 +1,112 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Real shells read a printed command back into the words that it was made of. */
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/shell.h"
+#include "support/test.h"
+
+#define COMMANDS  200
+#define WORDS_MAX 4
+
+/* As ssh does, this joins its arguments with blanks, and passes them to a shell. */
+#define FAKE_SSH "ssh() { shift; $INNER -c \"$*\"; }\n"
+
+static unsigned next_random(unsigned *seed, unsigned below)
+{
+	*seed = *seed * 1103515245u + 12345u;
+	return (*seed >> 16) % below;
+}
+
+static const char *random_word(unsigned *seed, struct arena *arena)
+{
+	static const char *const parts[] = { "'",  "'", "\"", "\\", "\\", "$",  "`",   "!",
+					     "!!", " ", " ",  "#",  "*",  "~",  "{,}", "$(q)",
+					     ";",  "&", "|",  "=",  "é",  "$x", "q",   "G" };
+	const char *word = "";
+	for (unsigned left = next_random(seed, 5); left > 0; left--)
+		word = arena_printf(arena, "%s%s", word,
+				    parts[next_random(seed, ARRAY_SIZE(parts))]);
+	return word;
+}
+
+static void assert_output(const char *shell, const char *script, const char *expected)
+{
+	struct bytes output = { 0 };
+	char block[4096];
+	setenv("SCRIPT", script, 1);
+	FILE *pipe = popen(shell, "r"); /* NOLINT(cert-env33-c) */
+	assert_non_null(pipe);
+	for (size_t len; (len = fread(block, 1, sizeof(block), pipe)) > 0;)
+		bytes_append(&output, block, len);
+	assert_int_equal(pclose(pipe), 0);
+	assert_string_equal(output.data, expected);
+	bytes_done(&output);
+}
+
+static void shells_read_any_words_back(void **state)
+{
+	struct arena *arena = arena_new();
+	struct bytes script = { 0 };
+	struct bytes expected = { 0 };
+	unsigned seed = 1;
+	bytes_append_string(&script, FAKE_SSH);
+	for (int i = 0; i < COMMANDS; i++) {
+		const char *words[2 + WORDS_MAX] = { "printf", "%s:" };
+		const size_t count = 3 + next_random(&seed, WORDS_MAX);
+		const char *output = "";
+		for (size_t w = 2; w < count; w++) {
+			words[w] = random_word(&seed, arena);
+			output = arena_printf(arena, "%s%s:", output, words[w]);
+		}
+		bytes_printf(&script, "%s; echo\n%s; echo\n", shell_command(arena, words, count),
+			     shell_command_on(arena, "admin@host", words, count));
+		bytes_printf(&expected, "%s\n%s\n", output, output);
+	}
+	assert_output("printf %s \"$SCRIPT\" | INNER=bash sh", script.data, expected.data);
+	/* With history expansion, as at a prompt. */
+	assert_output("printf 'set -H -o history\\n%s' \"$SCRIPT\" | HISTFILE= INNER=sh bash",
+		      script.data, expected.data);
+	bytes_done(&script);
+	bytes_done(&expected);
+	arena_free(arena);
+}
+
+static void quotes_are_nested_at_most_once(void **state)
+{
+	static const struct {
+		const char *word;
+		const char *here;
+		const char *there;
+	} cases[] = {
+		{ "web", "web", "x web" },
+		{ " web/", "' web/'", "\"x ' web/'\"" },
+		{ "show status\\G", "'show status\\G'", "'x \"show status\\G\"'" },
+		{ "a$b", "'a$b'", "'x \"a\\$b\"'" },
+		{ "like 'a%'", "\"like 'a%'\"", "\"x like\\ \\'a%\\'\"" },
+		{ "<a id=\"b\"/>", "'<a id=\"b\"/>'", "'x \\<a\\ id=\\\"b\\\"/\\>'" },
+	};
+	struct arena *arena = arena_new();
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		const char *const words[] = { "x", cases[i].word };
+		assert_string_equal(SHELL_COMMAND(arena, cases[i].word), cases[i].here);
+		assert_string_equal(shell_command_on(arena, "h", words, ARRAY_SIZE(words)),
+				    arena_printf(arena, "ssh h %s", cases[i].there));
+	}
+	arena_free(arena);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(shells_read_any_words_back),
+		cmocka_unit_test(quotes_are_nested_at_most_once),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
