@@ -12,6 +12,7 @@
 #include "helpers/owner_cache.h"
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/output_read.h"
+#include "helpers/sentinel_conf.h"
 #include "helpers/unit_show.h"
 #include "helpers/upstream.h"
 #include "model/profile.h"
@@ -41,6 +42,7 @@ static void listener_watch_add(struct listener_watch *watch, struct watched_list
 		watch->arena = arena_new();
 	item.report.name = arena_strdup(watch->arena, item.report.name);
 	item.report.at.address = arena_strdup(watch->arena, item.report.at.address);
+	item.report.groups = sentinel_conf_copy(&item.report, watch->arena);
 	if (watch->items.count < LISTENERS_MAX)
 		VEC_PUSH(&watch->items, struct watched_listener, item);
 }
@@ -103,6 +105,8 @@ static bool listener_watch_identify(const struct listener *listener, struct aren
 		out->report.name = owner->unit;
 		out->is_activated = owner_has_socket_unit(owner);
 		out->is_container = owner->container != NULL;
+		if (!out->is_container && profile_of_manager(owner->unit) != NULL)
+			sentinel_conf_read(&out->report, arena);
 	} else {
 		return false;
 	}

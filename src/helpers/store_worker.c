@@ -17,6 +17,7 @@
 #include "base/same.h"
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/process.h"
+#include "model/profile.h"
 
 #define DEADLINE_MS 2000
 
@@ -104,7 +105,12 @@ static int store_worker_ask(struct store_worker *w)
 	if (w->server->is_published) {
 		poll.report.address = blank.address;
 		poll.report.port = blank.port;
+		poll.report.inner_address = w->target.sockets[0].at.address;
+		poll.report.inner_port = w->target.sockets[0].at.port;
 	}
+	if (w->target.unix_sockets.count == 1 &&
+	    profile_has(profile_of_name(blank.profile), PROFILE_DATABASE))
+		poll.report.socket = w->target.unix_sockets.items[0];
 	const bool is_repeated = poll.report.access == w->access;
 	w->access = poll.report.access;
 	if (w->access != STORE_NO_RESPONSE)

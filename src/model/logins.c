@@ -47,6 +47,11 @@ const char *logins_host(const struct logins *logins, const char *node)
 	return logins_find(logins, node).host;
 }
 
+const char *logins_any_host(const struct logins *logins, const char *program)
+{
+	return tool_has(program, TOOL_NEEDS_MEMBER) ? logins->cluster_host : NULL;
+}
+
 /* Without a user, ssh's configuration decides. */
 static int8_t logins_is_root(const struct logins *logins, const char *node)
 {
@@ -75,13 +80,15 @@ const char *logins_command(const struct logins *logins, const char *node, enum l
 {
 	if (!shell_can_write(node, words.items, words.count))
 		return NULL;
+	const char *host =
+		node == NULL ? logins_any_host(logins, words.items[0]) : logins_host(logins, node);
 	if (logins_need_sudo(logins, node, access, words.items[0])) {
 		const char **longer = arena_array(arena, words.count + 1, sizeof(*longer));
 		longer[0] = "sudo";
 		memcpy(longer + 1, words.items, words.count * sizeof(*longer));
 		words = (struct names){ longer, words.count + 1 };
 	}
-	if (node == NULL)
+	if (host == NULL)
 		return shell_command(arena, words.items, words.count);
-	return shell_command_on(arena, logins_find(logins, node).host, words.items, words.count);
+	return shell_command_on(arena, host, words.items, words.count);
 }

@@ -35,7 +35,10 @@ const char *logins_host(const struct logins *logins, const char *node);
 
 struct logins logins_copy(const struct logins *logins, struct arena *arena);
 
-/* In both: `node` can also be a login's host. NULL stands for any node, and gets no ssh. */
+/* The host for a program that may run on any node; NULL: it gets no ssh. */
+const char *logins_any_host(const struct logins *logins, const char *program);
+
+/* In both: `node` can also be a login's host. NULL stands for any node. */
 bool logins_need_sudo(const struct logins *logins, const char *node, enum login_access access,
 		      const char *program);
 

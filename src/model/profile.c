@@ -19,10 +19,11 @@ static const struct profile_manager patroni = {
 	.program = "patroni",
 	/* With a directory, patronictl would merge the files of all clusters on the host. */
 	.status = "patronictl -c {CONFIG} list",
-	.promote = "on {NODE}, patronictl -c {CONFIG} resume if the cluster is paused, otherwise "
-		   "patronictl -c {CONFIG} failover",
-	.demote = "on {NODE}, patronictl -c {CONFIG} reinit CLUSTER MEMBER, which erases that "
-		  "member's data and needs another one to be the leader",
+	.promote = { "`patronictl -c {CONFIG} resume` if the cluster is paused, otherwise "
+		     "`patronictl -c {CONFIG} failover`",
+		     "with patronictl: resume the cluster if it is paused, otherwise fail over" },
+	.demote = "with patronictl's reinit, which erases that member's data and needs another one "
+		  "to be the leader",
 	.check_port = 8008,
 };
 
@@ -32,9 +33,12 @@ static const struct profile_manager sentinel = {
 	.units = "redis-sentinel|sentinel|valkey-sentinel",
 	.status = "redis-cli -h {ADDRESS} -p {PORT} info replication",
 	.status_note = "add --askpass if it has a password",
-	.promote = "on {NODE}, redis-cli -h {SENTINEL_ADDRESS} -p {SENTINEL_PORT} sentinel "
-		   "failover NAME, with the name that \"sentinel masters\" lists for these "
-		   "servers; or without Sentinel, REPLICAOF NO ONE on one replica",
+	.promote = { "`redis-cli -h {SENTINEL_ADDRESS} -p {SENTINEL_PORT} sentinel failover "
+		     "{GROUP}`",
+		     "`redis-cli -h {SENTINEL_ADDRESS} -p {SENTINEL_PORT} sentinel masters` lists "
+		     "the name for a failover by Sentinel",
+		     "with a failover by Sentinel, or without one, REPLICAOF NO ONE on one "
+		     "replica" },
 	.demote = "REPLICAOF",
 };
 
@@ -45,6 +49,7 @@ static const struct profile profiles[] = {
 	  .agents = "galera|mariadb|mysql",
 	  .units = "mariadb|mysql|mysqld",
 	  .programs = "mariadbd|mysqld",
+	  .clients = "mariadb|mysql|mysqladmin",
 	  .wrappers = "mariadbd-safe|mysqld_safe",
 	  .words = "galera|mariadb|mysql|mysqld|percona|pxc",
 	  .checker = "clustercheck",
@@ -91,6 +96,7 @@ static const struct profile profiles[] = {
 	  .traits = STORE | PROFILE_IN_MEMORY | PROFILE_STREAMS | PROFILE_SINGLE_WRITER,
 	  .agents = "redis",
 	  .units = "redis|redis-server|valkey|valkey-server",
+	  .clients = "redis-cli|valkey-cli",
 	  .words = "keydb|redis|valkey",
 	  .primary_checks = "role:master",
 	  .replica_checks = "role:slave",
@@ -100,6 +106,7 @@ static const struct profile profiles[] = {
 	  .traits = STORE,
 	  .agents = "rabbitmq-cluster|rabbitmq-server-ha",
 	  .units = "rabbitmq-server",
+	  .clients = "rabbitmqctl",
 	  .wrappers = "epmd",
 	  .words = "rabbit|rabbitmq",
 	  .ports = { 5672, 15672 } },
@@ -261,6 +268,15 @@ const struct profile *profile_of_program(const char *program)
 	PROFILE_FOREACH (p) {
 		if (program != NULL && p->programs != NULL &&
 		    text_has_prefix_of(p->programs, program))
+			return p;
+	}
+	return NULL;
+}
+
+const struct profile *profile_of_client(const char *program)
+{
+	PROFILE_FOREACH (p) {
+		if (text_is_choice(p->clients, program))
 			return p;
 	}
 	return NULL;

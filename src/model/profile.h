@@ -35,10 +35,12 @@ struct profile_manager {
 	const char *units; /* that run beside the server; NULL: the server's own unit does it */
 	const char *child; /* the program that this unit starts, and that has the port; or NULL */
 	const char *program; /* that takes its configuration file as its argument, or NULL */
-	/* The next texts have placeholders, which model/network/manager_steps.h fills in. */
-	const char *status; /* a command, to run on a member, that shows the roles */
+	/* Commands run on a member. model/network/manager_steps.h fills in their {NAMES}. */
+	const char *status; /* a command that shows the roles */
 	const char *status_note; /* or NULL */
-	const char *promote; /* how an operator gets a primary if there is none */
+	/* How an operator gets a primary if there is none, with commands in backquotes. The first
+	 * text whose names are all known applies, so the last one has none. */
+	const char *promote[3];
 	const char *demote; /* how an operator turns a second primary into a replica */
 	int check_port; /* where it responds to health checks by default; 0: the server does that */
 };
@@ -51,6 +53,7 @@ struct profile {
 	const char *units; /* as packaged, without version, instance and ".service" */
 	const char *helpers; /* prefixes of further units whose programs its agents run */
 	const char *programs; /* as they name themselves in logs */
+	const char *clients; /* programs that are installed with its server, and connect to it */
 	const char *selector; /* its agents' parameter for another executable; NULL: "binary" */
 	const char *wrappers; /* programs that have no purpose without it */
 	const char *words; /* that suggest it in a name chosen by an operator */
@@ -77,6 +80,7 @@ const struct profile *profile_of_agent(const char *agent); /* "ocf:heartbeat:pgs
 const struct profile *profile_of_unit(const char *unit);
 const struct profile *profile_of_manager(const char *unit); /* the one that it fails over */
 const struct profile *profile_of_program(const char *program);
+const struct profile *profile_of_client(const char *program);
 const struct profile *profile_of_check(const char *check);
 
 /* The server that a unit supervises: "PostgreSQL" for patroni.service; or NULL. */

@@ -67,11 +67,6 @@ const char *remedy_host(const struct remedy_step *step)
 	return step->action == DO_PACEMAKER_START && step->tool.count > 0 ? step->node : NULL;
 }
 
-bool remedy_needs_node(const struct remedy_step *step)
-{
-	return remedy_host(step) == NULL && (step->action == DO_NOTHING || step->tool.count > 0);
-}
-
 bool remedy_is_valid(const struct remedy_step *step)
 {
 	return step->words.count == 0 ||

@@ -15,6 +15,7 @@
 struct arena;
 struct cluster;
 struct cluster_proxy;
+struct logins;
 
 /* In all of these tables: X(enumerator, word in JSON). */
 #define REMEDY_KINDS(X) \
@@ -227,7 +228,16 @@ bool remedy_is_valid(const struct remedy_step *step);
 const char *remedy_host(const struct remedy_step *step);
 
 /* Whether that line has to be typed on some node, since it is neither ssh nor holter. */
-bool remedy_needs_node(const struct remedy_step *step);
+bool remedy_needs_node(const struct logins *logins, const struct remedy_step *step);
+
+/* Has a step's program run in a container on its node. */
+void remedy_enter_container(struct remedy_step *step, const char *engine, const char *container,
+			    struct arena *arena);
+
+/* Nobody can log in to a bundle's replica. Moves a program from such a node to its host, and into
+ * its container if it belongs there. False: the replica is stopped, or cannot be entered. */
+bool remedy_enter_replica(const struct cluster *cluster, struct remedy_step *step,
+			  struct arena *arena);
 
 /* The command line to paste into a shell ; NULL without a step or a command. */
 const char *remedy_line(const struct cluster *cluster, const struct remedy_step *step,

@@ -31,6 +31,19 @@ static const char *remedy_line_of_holter(const struct names *words, struct arena
 	return shell_command(arena, line, count);
 }
 
+static const struct names *remedy_line_words(const struct remedy_step *step)
+{
+	return step->tool.count > 0 ? &step->tool : &step->words;
+}
+
+bool remedy_needs_node(const struct logins *logins, const struct remedy_step *step)
+{
+	const struct names *words = remedy_line_words(step);
+	if (remedy_host(step) != NULL || (step->action != DO_NOTHING && step->tool.count == 0))
+		return false;
+	return words->count == 0 || logins_any_host(logins, words->items[0]) == NULL;
+}
+
 const char *remedy_line(const struct cluster *cluster, const struct remedy_step *step,
 			struct arena *arena)
 {
@@ -38,10 +51,9 @@ const char *remedy_line(const struct cluster *cluster, const struct remedy_step 
 		return NULL;
 	if (step->action != DO_NOTHING && step->tool.count == 0)
 		return remedy_line_of_holter(&step->words, arena);
-	const struct names *words = step->tool.count > 0 ? &step->tool : &step->words;
 	return logins_command(&cluster->snapshot->logins, remedy_host(step),
-			      step->kind == REMEDY_INSPECT ? LOGIN_READS : LOGIN_CHANGES, *words,
-			      arena);
+			      step->kind == REMEDY_INSPECT ? LOGIN_READS : LOGIN_CHANGES,
+			      *remedy_line_words(step), arena);
 }
 
 const char *remedy_line_or_help(struct remedy_step action, struct arena *arena)

@@ -11,10 +11,16 @@ static const struct {
 	unsigned traits;
 } tools[] = {
 	{ "cibadmin|crm_attribute|crm_failcount|crm_mon|crm_resource|crm_simulate|crm_ticket",
-	  TOOL_PACEMAKER | TOOL_CLUSTER_WIDE | TOOL_READS_CIB_FILE },
+	  TOOL_PACEMAKER | TOOL_NEEDS_MEMBER | TOOL_CLUSTER_WIDE | TOOL_READS_CIB_FILE },
 	{ "crm_node|crm_rule|crm_standby|crm_verify|crmadmin|stonith_admin",
-	  TOOL_PACEMAKER | TOOL_CLUSTER_WIDE },
-	{ "attrd_updater", TOOL_PACEMAKER },
+	  TOOL_PACEMAKER | TOOL_NEEDS_MEMBER | TOOL_CLUSTER_WIDE },
+	{ "attrd_updater", TOOL_PACEMAKER | TOOL_NEEDS_MEMBER },
+	{ "booth|corosync-cfgtool|corosync-cmapctl|corosync-qdevice-tool|corosync-quorumtool|"
+	  "dlm_tool|ping",
+	  TOOL_NEEDS_MEMBER },
+	{ "coredumpctl|dmesg|docker|free|fuser|iostat|ip|iptables|journalctl|last|lsblk|lsmod|lsof|"
+	  "modprobe|nft|pgrep|podman|ps|ss|sysctl|systemctl|timedatectl|uptime",
+	  TOOL_OF_HOST },
 	{ "curl|ip|last|nc|openssl|pg_isready|ping|timedatectl|uptime", TOOL_UNPRIVILEGED },
 	{ "grep|journalctl|tail", TOOL_PRINTS_LOG },
 };

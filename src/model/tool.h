@@ -13,6 +13,8 @@ enum tool_trait {
 	TOOL_CLUSTER_WIDE = 1 << 2, /* it shows the same on each node */
 	TOOL_READS_CIB_FILE = 1 << 3, /* instead of a live cluster, with CIB_file set */
 	TOOL_PRINTS_LOG = 1 << 4, /* its last lines matter most */
+	TOOL_NEEDS_MEMBER = 1 << 5, /* it works on any member of the cluster, and nowhere else */
+	TOOL_OF_HOST = 1 << 6, /* it shows the host, and a container would lack it */
 };
 
 /* False for an unknown program. */

@@ -142,7 +142,7 @@ class Redis(reader_case.Case):
         wait_until(lambda: self.sh(f"nsenter -n -t {first} ss -Hltn"), "Redis")
         podman = self.write("podman", f"#!/bin/sh\n[ $1 = ps ] && echo '1|cache|Up 2 hours|0.0.0.0:7000->6379/tcp' || echo {first}\n")
         self.sh(f"mkdir /run/libpod; install {podman} /mnt")
-        self.watch("database-login", PATH=f"/mnt:{reader_case.ENVIRONMENT['PATH']}")("store Redis * 7000 checked primary")
+        self.watch("database-login", PATH=f"/mnt:{reader_case.ENVIRONMENT['PATH']}")("store Redis * 7000 checked primary\ninner * 6379\n")
 
     def doctor(self):
         argv = cli_case.holter_argv("doctor", "--format=json", "--config=/mnt/holter.conf", "--pacemaker=off", "--corosync=off")

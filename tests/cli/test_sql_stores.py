@@ -138,6 +138,7 @@ class Mariadb(Stores):
         self.end(lock)
         self.expect(3307, healthy + "; replication-stopped SQL thread 1062")
         self.assertEqual(self.report(3308), healthy)
+        self.assertIn("\nsocket /mnt/3308/socket\n", self.documents[-1])
         self.sql(3307, "stop slave; reset slave")
         self.sql(3308, "stop slave io_thread")
         self.expect(3307, "checked primary")

@@ -47,6 +47,7 @@
 #include "diagnosis/rules/problems.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
+#include "helpers/sentinel_conf.h"
 #include "helpers/stores/asker.h"
 #include "helpers/stores/erlang_term.h"
 #include "helpers/stores/link.h"
@@ -776,7 +777,7 @@ static void ask_redis(const char *data, size_t len, void *memory, struct arena *
 	close(server);
 }
 
-/* As a reply, as the contents of the next one, and as a line of redis.conf. */
+/* As a reply, as the contents of the next one, as sentinel.conf, and as a line of redis.conf. */
 static void feed_redis(const char *data, size_t len)
 {
 	struct arena *arena = arena_new();
@@ -785,6 +786,7 @@ static void feed_redis(const char *data, size_t len)
 	const char *reply = arena_printf(arena, "$%zu\r\n%s\r\n-MISCONF\r\n", strlen(text), text);
 	ask_redis(data, len, memory, arena);
 	ask_redis(reply, strlen(reply), memory, arena);
+	sentinel_conf_parse(arena_strdup(arena, text), &(struct network_listener){ 0 }, arena);
 	for (size_t words = 1; redis_conf_next_word(&text) != NULL; words++) {
 		if (words > len)
 			fail("a line has more words than bytes");

@@ -125,10 +125,26 @@ static const char *describe_roots(const struct world_cluster *wc, struct arena *
 	return text_or(arena_take(arena, &out), "");
 }
 
+/* The demo's only hosts are its controllers. */
+static void assert_commands_can_run(const struct problems *problems)
+{
+	for (size_t i = 0; i < problems->count; i++) {
+		const struct remedy *steps = &problem_with_steps(&problems->items[i])->steps;
+		for (size_t s = 0; s < steps->count; s++) {
+			const char *line = text_or(steps->items[s].command, "");
+			if ((text_has_prefix(line, "ssh ") &&
+			     !text_has_prefix(line, "ssh controller-")) ||
+			    strpbrk(line, "\\{") != NULL)
+				fail_msg("%s: %s", problems->items[i].code, line);
+		}
+	}
+}
+
 static void look(struct watcher *watcher)
 {
 	const struct world_cluster wc = engine_world(watcher->engine);
 	assert_well_formed(wc.problems);
+	assert_commands_can_run(wc.problems);
 	note(watcher, "DEMO", text_or(watcher->stage->said.data, ""));
 	bytes_reset(&watcher->stage->said);
 	for (size_t i = events_count(wc.events); i-- > 0;) {

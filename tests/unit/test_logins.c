@@ -42,7 +42,9 @@ static void a_node_is_reached_by_its_host(void **state)
 static void a_member_of_haclient_needs_sudo_only_to_change_a_host(void **state)
 {
 	struct logins logins = { hosts, ARRAY_SIZE(hosts), hosts[0].host, .reads_directly = true };
-	assert_line(&logins, NULL, LOGIN_CHANGES, "crm_resource", "crm_resource");
+	assert_line(&logins, NULL, LOGIN_CHANGES, "crm_resource",
+		    "ssh admin@ctl-0.mgmt crm_resource");
+	assert_line(&logins, NULL, LOGIN_READS, "curl", "curl");
 	assert_line(&logins, "ctl-0", LOGIN_READS, "grep", "ssh admin@ctl-0.mgmt grep");
 	assert_line(&logins, "ctl-0", LOGIN_CHANGES, "mount", "ssh admin@ctl-0.mgmt sudo mount");
 	logins = (struct logins){ .reads_by_sudo = true };

@@ -1137,8 +1137,8 @@ static void patronictl_gets_the_file_of_this_cluster(void **state)
 #define UNIT "unit patroni@b.service\nconfig /etc/patroni/b 1.yml\n"
 	const struct backend backend = { "default-server port 8008\n" PRIMARY, .results = "333" };
 	assert_steps(backend, "", "found listens\n" UNIT, "/etc/patroni/b 1.yml",
-		     "on n1, patronictl -c '/etc/patroni/b 1.yml' resume");
-	assert_steps(backend, "", "found guessed\n" UNIT, NULL, "patronictl -c CONFIG resume");
+		     "ssh n1 \"patronictl -c '/etc/patroni/b 1.yml' resume\"");
+	assert_steps(backend, "", "found guessed\n" UNIT, NULL, "(with patronictl: resume");
 }
 
 static void redis_cli_gets_the_address_and_port(void **state)
@@ -1146,9 +1146,14 @@ static void redis_cli_gets_the_address_and_port(void **state)
 #define SENTINEL(port) "listener\tredis-sentinel@" port ".service\t*\t" port "\trunning\t0\t0\t0\n"
 	const struct backend backend = { MASTER, .results = "mmm" };
 	assert_steps(backend, SENTINEL("5000"), "", "-p 7000 info replication",
-		     "on n1, redis-cli -h 192.0.2.11 -p 5000 sentinel failover NAME");
+		     "(ssh n1 redis-cli -h 192.0.2.11 -p 5000 sentinel masters lists");
+	assert_steps(
+		backend,
+		SENTINEL("5000") "group\tother\t192.0.2.11\t7001\ngroup\tshop\t192.0.2.12\t7000\n",
+		"", "-p 7000 info replication",
+		"(ssh n1 redis-cli -h 192.0.2.11 -p 5000 sentinel failover shop)");
 	assert_steps(backend, SENTINEL("5000") SENTINEL("5001"), "", "redis-cli -h 192.0.2.1",
-		     "-p SENTINEL_PORT sentinel");
+		     "(with a failover by Sentinel");
 }
 
 static void one_server_is_enough_for_an_idle_backend(void **state)

@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "helpers/sentinel_conf.h"
 #include "helpers/stores/asker.h"
 #include "helpers/stores/redis_conf.h"
 #include "support/fixture.h"
@@ -178,6 +179,21 @@ static void any_password_survives_quoting(void **state)
 	}
 }
 
+static void a_sentinel_names_its_groups(void **state)
+{
+	char text[] = "# sentinel monitor old 192.0.2.9 6379 2\nsentinel monitor\n"
+		      "sentinel auth-pass shop secret 1\nsentinel monitor shop 192.0.2.1 6379 2\r\n"
+		      "  SENTINEL  MONITOR \"a b\" ::1 7000 1\nsentinel monitor c 192.0.2.1 x 2";
+	struct network_listener listener = { 0 };
+	sentinel_conf_parse(text, &listener, arena);
+	assert_int_equal(listener.group_count, 2);
+	const struct network_group *groups = sentinel_conf_copy(&listener, arena);
+	assert_string_equal(groups[0].name, "shop");
+	assert_string_equal(groups[0].member.address, "192.0.2.1");
+	assert_string_equal(groups[1].name, "a b");
+	assert_int_equal(groups[1].member.port, 7000);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -189,6 +205,7 @@ int main(void)
 		TEST(a_replica_lags_only_if_it_lacks_an_earlier_polls_writes),
 		TEST(a_cut_or_damaged_reply_raises_no_alarm),
 		TEST(any_password_survives_quoting),
+		TEST(a_sentinel_names_its_groups),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

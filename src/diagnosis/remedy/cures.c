@@ -4,6 +4,7 @@
 #include "diagnosis/remedy/cures.h"
 
 #include <inttypes.h>
+#include <libgen.h>
 
 #include "base/arena.h"
 #include "base/same.h"
@@ -211,8 +212,8 @@ static struct cure_line cures_client(const struct ailment *a, struct arena *aren
 	const struct store_report *report = a->store.report;
 	const struct network_daemon *daemon =
 		a->daemon == NULL ? &(struct network_daemon){ 0 } : a->daemon;
-	const char *port = arena_printf(arena, "%" PRId64, report->port);
-	const char *address = same_text(report->address, "*") ? "127.0.0.1" : report->address;
+	const char *port = arena_printf(arena, "%" PRId64, store_local_port(report));
+	const char *address = store_local_address(report);
 	const bool is_postgresql = same_text(report->profile, "PostgreSQL");
 	struct cure_line line = { .count = 0 };
 	if (daemon->container != NULL && text_is_choice("podman|docker", daemon->engine))
@@ -222,11 +223,16 @@ static struct cure_line cures_client(const struct ailment *a, struct arena *aren
 		APPEND(&line, "runuser", "--user=postgres", "--");
 
 	if (is_postgresql) {
-		APPEND(&line, "psql", "-p", port, "-c");
+		APPEND(&line, "psql");
+		if (report->socket != NULL)
+			APPEND(&line, "-h", dirname(arena_strdup(arena, report->socket)));
+		APPEND(&line, "-p", port, "-c");
 	} else if (reports_has(report, PROFILE_MYSQL_PROTOCOL)) {
 		APPEND(&line, same_text(daemon->program, "mariadbd") ? "mariadb" : "mysql");
-		/* Only the default socket lets root in without a password. */
-		if (report->port != profile_with(PROFILE_MYSQL_PROTOCOL)->ports[0])
+		/* Only the socket lets root in without a password. */
+		if (report->socket != NULL)
+			APPEND(&line, "-S", report->socket);
+		else if (store_local_port(report) != profile_with(PROFILE_MYSQL_PROTOCOL)->ports[0])
 			APPEND(&line, "-h", address, "-P", port);
 		APPEND(&line, "-e");
 	} else if (same_text(report->profile, "Redis")) {

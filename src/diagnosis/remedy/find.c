@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/remedy/allow.h"
+#include "diagnosis/remedy/destination.h"
 #include "diagnosis/remedy/evidence.h"
 #include "diagnosis/remedy/finder.h"
 #include "diagnosis/remedy/inspection.h"
@@ -341,6 +342,7 @@ static void find_complete(struct remedy_finder *f, size_t problem, const struct 
 		find_remedy(f);
 		evidence_check_steps(f);
 	}
+	destination_resolve_all(f->cluster, p, f->arena);
 	inspection_drop_useless(f->cluster, p);
 	if (p->steps.count == 0 && p->severity != SEVERITY_INFO) {
 		if (p != root && root->steps.count > 0)

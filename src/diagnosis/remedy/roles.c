@@ -40,7 +40,7 @@ static void roles_put_promotion(struct remedy_finder *f, const struct cluster_se
 		roles_put_manager_starts(f, s);
 	const char *how = "with the application's own tools";
 	if (manager != NULL)
-		how = manager_steps_fill(f->cluster, s, manager->promote, f->arena);
+		how = manager_steps_promotion(f->cluster, s, f->arena);
 	const char *text = remedy_text(f, "promote a standby of %s (%s)", s->backend, how);
 	remedy_ask(f, MANUAL_REPAIR_DATABASE, s->backend, NULL, text)->goal = GOAL_PROBLEM_GONE;
 }

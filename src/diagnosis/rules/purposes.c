@@ -168,8 +168,7 @@ static void purposes_check_primaries(struct rule_context *ctx, const struct clus
 		"stop writes on one server, copy the data that only it has to the other, "
 		"and only then make it a replica";
 	if (manager != NULL) {
-		const char *how = manager_steps_fill(ctx->cluster, s, manager->demote, ctx->arena);
-		text = rules_words(ctx, text, " (", how, ")");
+		text = rules_words(ctx, text, " (", manager->demote, ")");
 		p->advice.first = manager_steps_status(ctx->cluster, s, ctx->arena);
 	}
 	p->advice.then = advice_keep(ctx->arena,

@@ -47,6 +47,14 @@ const char *server_facts_check_port(struct rule_context *ctx, const struct clust
 
 #define HTTP_STATUS_MOST 599
 
+/* The login of the host that runs a server's checks, or NULL. Others may not reach its network. */
+static const char *server_facts_checker(const struct rule_context *ctx,
+					const struct cluster_proxy *server)
+{
+	const struct network_host *host = network_find_host(ctx->cluster, server->instance);
+	return host == NULL ? NULL : host->login;
+}
+
 /* The command that repeats a check which got an answer: by HTTP if its code is an HTTP status, with TLS if HAProxy uses it
  * for the server. A database counts each further attempt as an error of this host, and blocks it in the end. */
 static const struct remedy_step *server_facts_answer_step(struct rule_context *ctx,
@@ -60,6 +68,7 @@ static const struct remedy_step *server_facts_answer_step(struct rule_context *c
 	bool secured = server->numbers[HAP_TLS_SESSIONS] > 0;
 	const char *url = rules_words(ctx, secured ? "https://" : "http://", at_host,
 				      conf == NULL ? "/" : text_or(conf->check_uri, "/"));
+	const char *checker = server_facts_checker(ctx, proxy);
 	bool by_http = server->numbers[HAP_CHECK_CODE] <= HTTP_STATUS_MOST;
 	const struct cluster_service *service =
 		proxy->service == 0 ? NULL : &ctx->cluster->services[proxy->service - 1];
@@ -70,9 +79,10 @@ static const struct remedy_step *server_facts_answer_step(struct rule_context *c
 	    (profile_has(profile, PROFILE_SINGLE_WRITER) || profile_has(profile, PROFILE_DATABASE)))
 		by_http = false;
 	if (by_http && conf != NULL && (conf->check & CHECK_SENDS_PROXY) != 0)
-		return rules_look(ctx, "curl", secured ? "-ik" : "-i", "--haproxy-protocol", url);
+		return rules_look_on(ctx, checker, "curl", secured ? "-ik" : "-i",
+				     "--haproxy-protocol", url);
 	if (by_http)
-		return rules_look(ctx, "curl", secured ? "-ik" : "-i", url);
+		return rules_look_on(ctx, checker, "curl", secured ? "-ik" : "-i", url);
 	return error_text_kind(words) == REASON_HOST_BLOCKED
 		       ? rules_run(ctx, REMEDY_RISK_STOPS, host, "mysqladmin", "flush-hosts")
 		       : NULL;
@@ -88,15 +98,16 @@ const struct remedy_step *server_facts_check_step(struct rule_context *ctx, size
 	if (address == NULL || port == NULL || !address_host(address, host, sizeof(host)) ||
 	    !address_key(host, key))
 		return NULL;
+	const char *checker = server_facts_checker(ctx, server);
 	const char *status = server->row->texts[HAP_CHECK_STATUS];
 	const char *at_host = rules_words(
 		ctx, strchr(host, ':') == NULL ? host : rules_words(ctx, "[", host, "]"), ":",
 		port);
 	if (status != NULL && strncmp(status, "L6", 2) == 0)
-		return rules_look(ctx, "openssl", "s_client", "-connect", at_host);
+		return rules_look_on(ctx, checker, "openssl", "s_client", "-connect", at_host);
 	if (same_text(status, "L7STS"))
 		return server_facts_answer_step(ctx, server, host, at_host);
-	return rules_look(ctx, "nc", "-zv", host, port);
+	return rules_look_on(ctx, checker, "nc", "-zv", host, port);
 }
 
 bool server_facts_is_set_by_agent(const struct hap_row *row)

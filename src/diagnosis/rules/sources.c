@@ -169,7 +169,7 @@ static void sources_add_not_running(struct rule_context *ctx, enum section_kind 
 		p->stopped_hosts = source->status.stopped_hosts;
 		p->stopped_at_once = source->status.stopped_at_once;
 		p->evidence = sources_state_evidence(ctx, source);
-		p->advice.first = rules_look(ctx, "systemctl", "status", unit);
+		p->advice.first = rules_look_on(ctx, source->host, "systemctl", "status", unit);
 	}
 }
 

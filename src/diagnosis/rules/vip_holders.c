@@ -436,8 +436,7 @@ static const struct remedy_step *vip_holders_check_step(struct rule_context *ctx
 	words[count++] = "-c";
 	for (size_t i = 0; i <= more->count; i++) {
 		words[count++] = "-f";
-		words[count++] = i == 0 ? text_or(host->facts->haproxy_conf, "haproxy.cfg")
-					: more->items[i - 1];
+		words[count++] = i == 0 ? host->facts->haproxy_conf : more->items[i - 1];
 	}
 	return advice_look(ctx->arena, host->login, words, count);
 }

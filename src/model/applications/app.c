@@ -34,32 +34,24 @@ const char *app_text(const struct app *a, const char *format, ...)
 	return arena_strdup(a->arena, text);
 }
 
-/* In a bundle, an application's tools and users exist only in the container. Returns no words if
- * that cannot be entered. */
-static struct names app_words_on(const struct app *a, const struct app_node *n,
-				 const char *const *words, size_t count)
+/* In a bundle, an application's tools and users exist only in the container. */
+static const struct remedy_step *app_place(const struct app *a, const struct app_node *n,
+					   const struct remedy_step *step)
 {
-	struct replica replica;
+	if (step == NULL || !a->is_bundled)
+		return step;
 	if (n->guest == NULL)
-		return (struct names){ words, count };
-	if (!bundle_replica_of_node(a->cluster, n->guest->name, &replica) ||
-	    replica.container == CLUSTER_NONE || replica.host == NULL)
-		return (struct names){ 0 };
-	const struct pcmk_resource *container = a->cluster->resources[replica.container].pcmk;
-	if (!text_is_choice("ocf:heartbeat:podman|ocf:heartbeat:docker", container->agent))
-		return (struct names){ 0 };
-	const char *const enter[] = { strrchr(container->agent, ':') + 1, "exec", container->id };
-	const char **all = arena_array(a->arena, ARRAY_SIZE(enter) + count, sizeof(*all));
-	memcpy(all, enter, sizeof(enter));
-	memcpy(all + ARRAY_SIZE(enter), words, count * sizeof(*words));
-	return (struct names){ all, ARRAY_SIZE(enter) + count };
+		return NULL;
+	struct remedy_step inside = *step;
+	inside.node = n->guest->name;
+	return remedy_enter_replica(a->cluster, &inside, a->arena) ? advice_keep(a->arena, inside)
+								   : NULL;
 }
 
 const struct remedy_step *app_look_at(const struct app *a, const struct app_node *n,
 				      const char *const *words, size_t count)
 {
-	const struct names all = app_words_on(a, n, words, count);
-	return all.count == 0 ? NULL : advice_look(a->arena, n->node->name, all.items, all.count);
+	return app_place(a, n, advice_look(a->arena, n->node->name, words, count));
 }
 
 const struct remedy_step *app_look_as(const struct app *a, const struct app_node *n,
@@ -71,10 +63,9 @@ const struct remedy_step *app_look_as(const struct app *a, const struct app_node
 const struct remedy_step *app_run_as(const struct app *a, const struct app_node *n,
 				     const char *user, const char *line)
 {
-	const struct names all = app_words_on(a, n, REMEDY_WORDS("su", "-", user, "-c", line));
-	if (all.count == 0)
-		return NULL;
-	return advice_run(a->arena, REMEDY_RISK_DATA, n->node->name, all.items, all.count);
+	return app_place(a, n,
+			 advice_run(a->arena, REMEDY_RISK_DATA, n->node->name,
+				    REMEDY_WORDS("su", "-", user, "-c", line)));
 }
 
 void app_show_with_words(struct app *a, const char *const *words, size_t count)
@@ -264,8 +255,10 @@ static void app_add_instance(struct app *a, const struct cluster_resource *r, co
 	struct app_node *n = app_find_node(a, bundle_host(a->cluster, node_name));
 	if (n == NULL)
 		return;
-	if (n->node != node)
+	if (n->node != node) {
 		n->guest = node;
+		a->is_bundled = true;
+	}
 	if (app_role_rank(r->pcmk->role) >= app_role_rank(n->role)) {
 		n->role = r->pcmk->role;
 		n->since_ms = r->since_ms;
@@ -283,6 +276,7 @@ static void app_find_instances(struct app *a, size_t first)
 	size_t unmanaged = 0;
 	size_t disabled = 0;
 	size_t following = 0;
+	a->is_bundled = !p->grouped_by_node && p->resources[unit].kind == PCMK_BUNDLE;
 	a->promotable = p->resources[unit].promotable == TRI_TRUE;
 	for (size_t i = unit; i < p->resource_count; i++) {
 		const struct cluster_resource *r = &a->cluster->resources[i];

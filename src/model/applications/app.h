@@ -69,6 +69,7 @@ struct app {
 	bool by_invitation; /* it runs only where a constraint allows it */
 	size_t leaders_max; /* how many may be promoted */
 	bool promotable;
+	bool is_bundled;
 	bool maintenance; /* Pacemaker does not act on any of it */
 	bool disabled; /* a person keeps it stopped */
 	bool only_follows; /* a person keeps it from being promoted */

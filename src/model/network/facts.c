@@ -205,6 +205,8 @@ static const struct schema_line proxy_lines[] = {
 static const struct schema_line listener_lines[] = {
 	{ SCHEMA_FLAG("stateless", is_stateless) },
 	{ SCHEMA_FLAG("no-upstream", lacks_upstream) },
+	{ SCHEMA_LIST("group", groups, group_count, NAME(name), NAME(member.address),
+		      NUMBER(member.port)) },
 	{ .key = NULL },
 };
 #undef SCHEMA_OWNER
@@ -240,6 +242,8 @@ static const struct schema_line store_lines[] = {
 		      RANGE(session, 0, INT64_MAX, 0), TEXT(user)) },
 	{ SCHEMA_LIST("follower", followers, follower_count, NAME(address), COUNT(port),
 		      COUNT(lag.seconds), RANGE(lag.bytes, 0, INT64_MAX, 0)) },
+	{ SCHEMA_LINE("inner", TEXT(inner_address), COUNT(inner_port)) },
+	{ SCHEMA_LINE("socket", TEXT(socket)) },
 	{ .key = NULL },
 };
 #undef SCHEMA_OWNER

@@ -132,6 +132,12 @@ enum listener_state {
 	LISTENER_FAILED,
 };
 
+/* A group of servers that a Redis Sentinel fails over. */
+struct network_group {
+	const char *name;
+	struct network_endpoint member; /* its primary when the Sentinel was first seen */
+};
+
 /* A unit or a Pacemaker resource that listens on a port, or a unit that did. */
 struct network_listener {
 	const char *name; /* "memcached.service", or the ID of the resource */
@@ -142,6 +148,8 @@ struct network_listener {
 	int64_t pid; /* of a suspended process that a signal to its unit would not reach; else 0 */
 	bool lacks_upstream; /* it has PROFILE_STREAMS, and no outgoing connection */
 	bool has_children; /* that process */
+	const struct network_group *groups;
+	size_t group_count;
 };
 
 /* The clients that a wildcard accepts. */

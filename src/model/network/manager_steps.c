@@ -6,8 +6,6 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/bytes.h"
-#include "base/shell.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/advice.h"
@@ -24,11 +22,13 @@ enum placeholder {
 	AT_CONFIG,
 	AT_SENTINEL_ADDRESS,
 	AT_SENTINEL_PORT,
+	AT_GROUP,
 	AT_COUNT
 };
 
 static const char *const placeholders[AT_COUNT] = {
-	"{NODE}", "{ADDRESS}", "{PORT}", "{CONFIG}", "{SENTINEL_ADDRESS}", "{SENTINEL_PORT}",
+	"{NODE}",          "{ADDRESS}", "{PORT}", "{CONFIG}", "{SENTINEL_ADDRESS}",
+	"{SENTINEL_PORT}", "{GROUP}",
 };
 
 struct target {
@@ -41,6 +41,25 @@ static const char *manager_steps_config_at(const struct cluster *c, const char *
 {
 	const struct node_service *service = service_reported(c, node, address);
 	return service == NULL || service->found == SERVICE_GUESSED ? NULL : service->config;
+}
+
+/* The name of the group to which a server of the backend belongs, or NULL. */
+static const char *manager_steps_find_group(const struct cluster *c,
+					    const struct cluster_service *s,
+					    const struct network_listener *unit,
+					    struct arena *arena)
+{
+	SERVICE_FOREACH_SERVER (server, c, s) {
+		struct network_endpoint at;
+		const char *endpoint = server->row->texts[HAP_ADDR];
+		if (endpoint == NULL || !facts_read_endpoint(endpoint, arena, &at))
+			continue;
+		for (size_t i = 0; i < unit->group_count; i++) {
+			if (facts_accepts(&unit->groups[i].member, at.address, at.port))
+				return unit->groups[i].name;
+		}
+	}
+	return NULL;
 }
 
 static struct target manager_steps_locate(const struct cluster *c, const struct cluster_service *s,
@@ -65,6 +84,7 @@ static struct target manager_steps_locate(const struct cluster *c, const struct 
 	if (unit == NULL)
 		return to;
 	to.values[AT_SENTINEL_PORT] = arena_printf(arena, "%d", (int)unit->at.port);
+	to.values[AT_GROUP] = manager_steps_find_group(c, s, unit, arena);
 	if (!facts_accepts(&unit->at, address, unit->at.port))
 		to.values[AT_SENTINEL_ADDRESS] = unit->at.address;
 	return to;
@@ -105,6 +125,16 @@ static const char *manager_steps_value(const struct target *to, const char *text
 	return NULL;
 }
 
+static struct names manager_steps_words(const struct target *to, char *command, struct arena *arena)
+{
+	struct vec words = { 0 };
+	for (const char *word; (word = strsep(&command, " ")) != NULL;)
+		VEC_PUSH(&words, const char *, text_or(manager_steps_value(to, word), word));
+	const struct names copy = remedy_copy_words(arena, words.items, words.count);
+	vec_done(&words);
+	return copy;
+}
+
 const struct remedy_step *manager_steps_status(const struct cluster *c,
 					       const struct cluster_service *s, struct arena *arena)
 {
@@ -114,33 +144,40 @@ const struct remedy_step *manager_steps_status(const struct cluster *c,
 	const struct target to = manager_steps_choose(c, s, manager->status, arena);
 	if (manager_steps_count_unknown(&to, manager->status) > 0)
 		return NULL;
-	struct vec words = { 0 };
-	char *rest = arena_strdup(arena, manager->status);
-	for (const char *word; (word = strsep(&rest, " ")) != NULL;)
-		VEC_PUSH(&words, const char *, text_or(manager_steps_value(&to, word), word));
+	const struct names words =
+		manager_steps_words(&to, arena_strdup(arena, manager->status), arena);
 	struct remedy_step step =
 		remedy_inspect(arena, arena_strdup(arena, to.values[AT_NODE]),
 			       "check the roles and the replication", words.items, words.count);
-	vec_done(&words);
 	step.note = manager->status_note;
 	return advice_keep(arena, step);
 }
 
-const char *manager_steps_fill(const struct cluster *c, const struct cluster_service *s,
-			       const char *text, struct arena *arena)
+/* NULL if a name in it is unknown, or unfit for a command line. */
+static const char *manager_steps_fill(const struct cluster *c, const struct cluster_service *s,
+				      const char *text, struct arena *arena)
 {
 	const struct target to = manager_steps_choose(c, s, text, arena);
-	struct bytes out = { 0 };
-	for (const char *open; (open = strchr(text, '{')) != NULL;) {
-		const size_t len = strcspn(open, "}");
-		const char *value = manager_steps_value(&to, open);
-		bytes_append(&out, text, (size_t)(open - text));
-		if (shell_can_write(NULL, &value, 1))
-			bytes_append_string(&out, shell_command(arena, &value, 1));
-		else
-			bytes_append(&out, open + 1, len - 1);
-		text = open + len + 1;
+	if (manager_steps_count_unknown(&to, text) > 0)
+		return NULL;
+	char *rest = arena_strdup(arena, text);
+	const char *filled = strsep(&rest, "`");
+	while (rest != NULL) {
+		const struct names words = manager_steps_words(&to, strsep(&rest, "`"), arena);
+		const char *line = logins_command(&c->snapshot->logins, to.values[AT_NODE],
+						  LOGIN_CHANGES, words, arena);
+		if (line == NULL)
+			return NULL;
+		filled = arena_printf(arena, "%s%s%s", filled, line, strsep(&rest, "`"));
 	}
-	bytes_append_string(&out, text);
-	return arena_take(arena, &out);
+	return filled;
+}
+
+const char *manager_steps_promotion(const struct cluster *c, const struct cluster_service *s,
+				    struct arena *arena)
+{
+	const char *text = NULL;
+	for (const char *const *way = roles_manager(s)->promote; text == NULL; way++)
+		text = manager_steps_fill(c, s, *way, arena);
+	return text;
 }

@@ -15,6 +15,6 @@ const struct remedy_step *manager_steps_status(const struct cluster *cluster,
 					       const struct cluster_service *s,
 					       struct arena *arena);
 
-/* Fills in a text of the backend's profile_manager. An unknown {NAME} becomes NAME. */
-const char *manager_steps_fill(const struct cluster *cluster, const struct cluster_service *s,
-			       const char *text, struct arena *arena);
+/* How an operator promotes a standby, with whole command lines. The backend must have a manager. */
+const char *manager_steps_promotion(const struct cluster *cluster, const struct cluster_service *s,
+				    struct arena *arena);

@@ -9,6 +9,7 @@
 
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 /* The directories in which a node notes denied logins: root's, and a user's, before the user ID. */
 #define STORE_DENIALS      "/run/holter-denied"
@@ -84,6 +85,10 @@ struct store_report {
 	const char *profile; /* its name in model/profile.h */
 	const char *address; /* on which it serves clients; "*": all */
 	int64_t port;
+	/* Where it listens inside a container that publishes `port`; NULL: there is none. */
+	const char *inner_address;
+	int64_t inner_port;
+	const char *socket; /* an SQL server's only Unix socket, as it sees the path; or NULL */
 	enum store_access access;
 	enum store_role role;
 	const char *upstream; /* the host that a replica follows, or NULL */
@@ -93,3 +98,15 @@ struct store_report {
 	const struct store_follower *followers;
 	size_t follower_count;
 };
+
+/* Where a client that runs beside the server, in its container if it has one, connects to. */
+static inline const char *store_local_address(const struct store_report *store)
+{
+	const char *address = store->inner_address != NULL ? store->inner_address : store->address;
+	return strcmp(address, "*") == 0 ? "127.0.0.1" : address;
+}
+
+static inline int64_t store_local_port(const struct store_report *store)
+{
+	return store->inner_address != NULL ? store->inner_port : store->port;
+}

@@ -103,7 +103,7 @@ const char *problem_card_place(const struct world_cluster *wc, const struct reme
 {
 	const struct snapshot *snapshot = wc->snapshot;
 	size_t i = 0;
-	if (step == NULL || wc->world == NULL || !remedy_needs_node(step))
+	if (step == NULL || wc->world == NULL || !remedy_needs_node(&snapshot->logins, step))
 		return NULL;
 	while (i < snapshot->source_count && snapshot->sources[i].section_kind != SECTION_PACEMAKER)
 		i++;

@@ -1,0 +1,233 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/remedy/destination.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/num.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "model/advice.h"
+#include "model/bundle.h"
+#include "model/network/network.h"
+#include "model/profile.h"
+
+#define PACKAGED_HAPROXY_CONF "/etc/haproxy/haproxy.cfg"
+
+/* The index of the word after an option; 0: there is none. */
+static size_t destination_find_value(const struct names *words, const char *option)
+{
+	for (size_t i = 1; i + 1 < words->count; i++) {
+		if (same_text(words->items[i], option))
+			return i + 1;
+	}
+	return 0;
+}
+
+/* Problems share their words, so this makes a copy. Index 0 stands for none. */
+static void destination_set_word(struct remedy_step *step, size_t index, const char *word,
+				 struct arena *arena)
+{
+	if (index == 0 || same_text(step->words.items[index], word))
+		return;
+	const char **copy = arena_array(arena, step->words.count + 1, sizeof(*copy));
+	memcpy(copy, step->words.items, step->words.count * sizeof(*copy));
+	copy[index] = word;
+	step->words.items = copy;
+}
+
+/* A server's address is often on a network that the operator's ssh does not reach. */
+static const struct network_host *destination_find_host(const struct cluster *cluster,
+							struct remedy_step *step)
+{
+	const struct network *network = network_of(cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		if (same_text(step->node, host->name) || same_or_none(step->node, host->login))
+			return host;
+	}
+	for (size_t i = 0; step->node != NULL && i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		if (facts_has_address(&host->facts->addresses, step->node)) {
+			step->node = text_or(host->login, host->name);
+			return host;
+		}
+	}
+	return NULL;
+}
+
+static bool destination_is_container(const struct network_daemon *daemon)
+{
+	return daemon != NULL && daemon->container != NULL &&
+	       text_is_choice("podman|docker", daemon->engine);
+}
+
+static const struct network_daemon *destination_find_listening(const struct network_facts *facts,
+							       int64_t port)
+{
+	for (size_t i = 0; i < facts->daemon_count; i++) {
+		for (size_t s = 0; s < facts->daemons[i].socket_count; s++) {
+			if (facts->daemons[i].sockets[s].at.port == port)
+				return &facts->daemons[i];
+		}
+	}
+	return NULL;
+}
+
+/* The server on this port; for port 0, the application's only one. Or NULL. */
+static const struct store_report *destination_find_store(const struct network_facts *facts,
+							 const struct profile *profile,
+							 int64_t port)
+{
+	const struct store_report *found = NULL;
+	for (size_t i = 0; i < facts->store_count; i++) {
+		const struct store_report *store = &facts->stores[i];
+		if (!same_text(store->profile, profile->name) || (port != 0 && store->port != port))
+			continue;
+		if (found != NULL)
+			return NULL;
+		found = store;
+	}
+	return found;
+}
+
+/* A server in a container has its client there, and may have another port there. */
+static void destination_join_server(const struct network_facts *facts, struct remedy_step *step,
+				    struct arena *arena)
+{
+	const struct profile *profile = profile_of_client(step->words.items[0]);
+	if (profile == NULL)
+		return;
+	const size_t port_at = destination_find_value(&step->words, "-p");
+	int64_t port = 0;
+	if (port_at != 0 && !num_i64(step->words.items[port_at], 1, UINT16_MAX, &port))
+		return;
+	const struct store_report *store = destination_find_store(facts, profile, port);
+	const struct network_daemon *daemon =
+		destination_find_listening(facts, store == NULL ? port : store->port);
+	if (!destination_is_container(daemon))
+		return;
+	if (store != NULL && store->inner_address != NULL) {
+		destination_set_word(step, destination_find_value(&step->words, "-h"),
+				     store_local_address(store), arena);
+		destination_set_word(step, port_at,
+				     arena_printf(arena, "%" PRId64, store_local_port(store)),
+				     arena);
+	}
+	remedy_enter_container(step, daemon->engine, daemon->container, arena);
+}
+
+/* The only daemon that runs a program, unless some unit has that name. Or NULL. */
+static const struct network_daemon *destination_find_renamed(const struct network_facts *facts,
+							     const char *program,
+							     struct arena *arena)
+{
+	const struct network_daemon *found = NULL;
+	for (size_t i = 0; i < facts->daemon_count; i++) {
+		const struct network_daemon *daemon = &facts->daemons[i];
+		if (!same_text(daemon->program, program))
+			continue;
+		if (found != NULL || daemon->holder != HOLDER_NONE ||
+		    same_text(daemon->unit, arena_printf(arena, "%s.service", program)))
+			return NULL;
+		found = daemon;
+	}
+	return found;
+}
+
+/* "systemctl status haproxy" and "journalctl -u haproxy" assume the packaged unit. False if a
+ * bundle runs it instead, whose container this host no longer has. */
+static bool destination_name_unit(const struct cluster *cluster, const struct network_facts *facts,
+				  struct remedy_step *step, struct arena *arena)
+{
+	const struct names *words = &step->words;
+	size_t at = 0;
+	if (same_text(words->items[0], "journalctl"))
+		at = destination_find_value(words, "-u");
+	else if (same_text(words->items[0], "systemctl") && words->count == 3 &&
+		 same_text(words->items[1], "status"))
+		at = 2;
+	if (at == 0 || !text_is_choice("haproxy|keepalived", words->items[at]))
+		return true;
+	const bool is_haproxy = same_text(words->items[at], "haproxy");
+	if (is_haproxy && facts->haproxy_unit != NULL) {
+		destination_set_word(step, at, facts->haproxy_unit, arena);
+		return true;
+	}
+	const struct network_daemon *daemon =
+		destination_find_renamed(facts, words->items[at], arena);
+	if (destination_is_container(daemon)) {
+		step->words =
+			remedy_copy_words(arena, REMEDY_WORDS(daemon->engine, "logs", "--tail=50",
+							      daemon->container));
+		return true;
+	}
+	for (size_t i = 0; is_haproxy && i < cluster->balancer_count; i++) {
+		struct replica replica;
+		if (bundle_replica(cluster->pacemaker, cluster->balancers[i], &replica))
+			return false;
+	}
+	return true;
+}
+
+static void destination_name_files(const struct network_facts *facts, struct remedy_step *step,
+				   struct arena *arena)
+{
+	for (size_t i = 1; facts->haproxy_conf != NULL && i < step->words.count; i++) {
+		/* One file of several is no configuration, so leave a longer list as it is. */
+		if (same_text(step->words.items[i], PACKAGED_HAPROXY_CONF) &&
+		    facts->more_confs.count == 0)
+			destination_set_word(step, i, facts->haproxy_conf, arena);
+	}
+}
+
+bool destination_resolve(const struct cluster *cluster, struct remedy_step *step,
+			 struct arena *arena)
+{
+	if (step->action != DO_NOTHING || step->words.count == 0)
+		return true;
+	if (!remedy_enter_replica(cluster, step, arena))
+		return false;
+	const struct network_host *host = destination_find_host(cluster, step);
+	if (host == NULL)
+		return remedy_is_valid(step);
+	destination_join_server(host->facts, step, arena);
+	if (step->kind == REMEDY_INSPECT) {
+		destination_name_files(host->facts, step, arena);
+		if (!destination_name_unit(cluster, host->facts, step, arena))
+			return false;
+	}
+	return remedy_is_valid(step);
+}
+
+static const struct remedy_step *destination_resolve_advised(const struct cluster *cluster,
+							     const struct remedy_step *advised,
+							     struct arena *arena)
+{
+	if (advised == NULL)
+		return NULL;
+	struct remedy_step step = *advised;
+	if (!destination_resolve(cluster, &step, arena))
+		return NULL;
+	if (step.node == advised->node && step.words.items == advised->words.items)
+		return advised;
+	return advice_keep(arena, step);
+}
+
+void destination_resolve_all(const struct cluster *cluster, struct problem *problem,
+			     struct arena *arena)
+{
+	struct remedy *steps = &problem->steps;
+	size_t kept = 0;
+	for (size_t i = 0; i < steps->count; i++) {
+		if (destination_resolve(cluster, &steps->items[i], arena))
+			steps->items[kept++] = steps->items[i];
+	}
+	steps->count = kept;
+	struct advice *advice = &problem->advice;
+	advice->first = destination_resolve_advised(cluster, advice->first, arena);
+	advice->then = destination_resolve_advised(cluster, advice->then, arena);
+}

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Moves a step into a container. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/text.h"
+#include "model/cluster.h"
+#include "model/remedy.h"
+#include "model/tool.h"
+
+void remedy_enter_container(struct remedy_step *step, const char *engine, const char *container,
+			    struct arena *arena)
+{
+	const char *const enter[] = { engine, "exec", container };
+	const size_t count = ARRAY_SIZE(enter) + step->words.count;
+	const char **all = arena_array(arena, count + 1, sizeof(*all));
+	memcpy(all, enter, sizeof(enter));
+	memcpy(all + ARRAY_SIZE(enter), step->words.items, step->words.count * sizeof(*all));
+	step->words = (struct names){ all, count };
+}
+
+bool remedy_enter_replica(const struct cluster *cluster, struct remedy_step *step,
+			  struct arena *arena)
+{
+	const struct cluster_node *node = cluster_node_find(cluster, step->node);
+	if (node == NULL || node->pcmk == NULL || node->pcmk->type != PCMK_NODE_BUNDLE)
+		return true;
+	const size_t at = cluster_resource_first(cluster, node->pcmk->container);
+	if (at == CLUSTER_NONE || cluster->resources[at].pcmk->node_count == 0)
+		return false;
+	const struct pcmk_resource *container = cluster->resources[at].pcmk;
+	step->node = container->nodes[0];
+	if (tool_has(step->words.items[0], TOOL_OF_HOST))
+		return true;
+	if (!text_is_choice("ocf:heartbeat:podman|ocf:heartbeat:docker", container->agent))
+		return false;
+	remedy_enter_container(step, strrchr(container->agent, ':') + 1, container->id, arena);
+	return true;
+}
