@@ -203,10 +203,9 @@ static void services_find_inquiries(struct services_asked *asked, const struct c
 				    const struct problems *problems)
 {
 	struct arena *arena = asked->suspects_arena;
-	size_t examined = 0;
 	asked->inquiry_count = 0;
-	for (size_t i = 0; i < problems->count && examined++ < CAUSES_EXAMINED_MOST;
-	     i = problem_effects_end(problems, i)) {
+	for (size_t i = 0; i < problems->count && asked->inquiry_count < CAUSES_EXAMINED_MOST;
+	     i++) {
 		struct inquiry found;
 		if (causes_find_inquiry(cluster, &problems->items[i], arena, &found))
 			asked->inquiries[asked->inquiry_count++] =

@@ -3,6 +3,7 @@
 
 #include "helpers/container_engine.h"
 
+#include <inttypes.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -42,6 +43,16 @@ char *container_engine_query_text(const char *const *argv, struct arena *arena)
 	struct bytes text = { 0 };
 	container_engine_query(argv, arena, &text);
 	return arena_take(arena, &text);
+}
+
+bool container_engine_read_log(const char *engine, const char *container, int64_t since_ms,
+			       struct arena *arena, struct bytes *out)
+{
+	const char *since =
+		arena_printf(arena, "%" PRId64 ".%03d", since_ms / 1000, (int)(since_ms % 1000));
+	const char *const argv[] = { engine,    "logs", "--timestamps", "--tail=200",
+				     "--since", since,  container,      NULL };
+	return container_engine_is_up(engine, arena) && output_run_merged(argv, out);
 }
 
 /* "Up 2 hours", "Exited (137) 5 seconds ago". 143 is SIGTERM, with which an engine stops it. */

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <stdbool.h>
+#include <stdint.h>
 
 #include "base/vec.h"
 #include "model/network/facts.h"
@@ -21,6 +22,11 @@ bool container_engine_is_up(const char *engine, struct arena *arena);
 /* As output_run() and output_run_text(). There is no output unless the engine, argv[0], is up. */
 bool container_engine_query(const char *const *argv, struct arena *arena, struct bytes *out);
 char *container_engine_query_text(const char *const *argv, struct arena *arena);
+
+/* Appends the last lines that a container has printed since then, to stdout or stderr, each after
+ * its time. False if it is unknown. */
+bool container_engine_read_log(const char *engine, const char *container, int64_t since_ms,
+			       struct arena *arena, struct bytes *out);
 
 struct container {
 	const char *id;

@@ -27,6 +27,7 @@
 #include "helpers/proc/process.h"
 #include "helpers/socket_list.h"
 #include "model/units/services.h"
+#include "model/units/unit_name.h"
 
 /* After a change, searches repeat less and less often: a unit takes a moment to fail, and a daemon
  * to write its pid file. One that is missing may be removed at any time. */
@@ -63,8 +64,8 @@ void daemon_watch_recall(struct daemon_watch *watch, const char *text)
 	struct network_daemon daemon;
 	if (watch->arena == NULL)
 		watch->arena = arena_new();
-	if (!facts_read_recall(text, watch->arena, &daemon) || !owner_is_name(daemon.unit) ||
-	    !owner_is_name(daemon.container))
+	if (!facts_read_recall(text, watch->arena, &daemon) || !unit_name_is_valid(daemon.unit) ||
+	    !unit_name_is_valid(daemon.container))
 		return;
 	daemon.holder = holder_of_unit(daemon.unit);
 	VEC_PUSH(&watch->daemons, struct network_daemon, daemon);

@@ -5,107 +5,134 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
+#include <sys/param.h>
 
-#include "base/attr.h"
-#include "base/clock.h"
 #include "base/text.h"
-#include "helpers/proc/output_read.h"
 
-/* Returns the time at the beginning of a line, or -1. Without a time zone, it is local time. */
-static int64_t failure_reason_time(const char *line, int year)
+/* Errors belong together if no more than this lies between them. Most logs have whole seconds. */
+#define BURST_MS 1000
+
+struct failure_search {
+	struct failure_reason *reason;
+	struct log_text log;
+	/* Of the kept line, if it is from this log: */
+	int64_t burst_ms; /* the time of the last error of its rank; 0: unknown */
+	int64_t raised_ms; /* its own time if it names an exception, else 0 */
+	bool is_relayed;
+	bool is_last; /* no line has followed it */
+};
+
+static bool failure_reason_is_better(const struct failure_search *s, enum error_rank rank,
+				     const char *text, bool is_relayed)
 {
-	static const char *const formats[] = {
-		"%Y-%m-%d %T", /* OpenStack, PostgreSQL, MariaDB */
-		"%Y/%m/%d %T", /* nginx */
-		"%a %b %d %T %Y", /* uWSGI */
-		"%a %b %d %T", /* Apache, which has microseconds before the year */
-		"%d %b %Y %T", /* Redis */
-		"%b %d %T", /* syslog, Pacemaker */
-	};
-	char word[40];
-	int64_t at_ms;
-	int skipped = *line == '[';
-	sscanf(line, "%*[0-9]:%*1[MSCX] %n", &skipped); /* Redis's process ID and role */
-	line += skipped;
-	snprintf(word, sizeof(word), "%.*s", (int)strcspn(line, " ]"), line);
-	if (strchr(word, 'T') != NULL && clock_parse(word, NULL, &at_ms))
-		return at_ms;
-	for (size_t i = 0; i < ARRAY_SIZE(formats); i++) {
-		struct tm tm = { .tm_year = year, .tm_isdst = -1 };
-		if (strptime(line, formats[i], &tm) != NULL)
-			return (int64_t)mktime(&tm) * 1000;
+	const int64_t at_ms = s->log.at_ms;
+	if (rank != s->reason->rank)
+		return rank > s->reason->rank;
+	if (is_relayed != s->is_relayed)
+		return is_relayed;
+	if (error_text_has_exception(text))
+		return true;
+	/* The notes and empty lines that end a traceback. */
+	if (s->log.has_time && at_ms == s->raised_ms)
+		return false;
+	return !s->reason->has_ended || s->burst_ms == 0 || at_ms - s->burst_ms > BURST_MS;
+}
+
+static void failure_reason_consider(struct failure_search *s, const char *text, bool is_relayed)
+{
+	struct failure_reason *reason = s->reason;
+	enum error_rank rank = error_text_rank(text);
+	const bool may_continue = s->is_last && is_relayed == s->is_relayed;
+	const char *more = may_continue ? error_text_continuation(reason->text.data, text) : NULL;
+	s->is_last = false;
+	if (more != NULL) {
+		bytes_printf(&reason->text, " %s", more);
+		reason->rank = MAX(reason->rank, rank);
+		return;
 	}
-	return -1;
+	if (rank == ERROR_RANK_NONE)
+		return;
+	/* It needs no level: it went to stderr during a failed action. */
+	if (is_relayed)
+		rank = MAX(rank, ERROR_RANK_STRONG);
+	if (failure_reason_is_better(s, rank, text, is_relayed)) {
+		reason->rank = rank;
+		bytes_reset(&reason->text);
+		bytes_append_string(&reason->text, text);
+		s->raised_ms = error_text_has_exception(text) ? s->log.at_ms : 0;
+		s->is_relayed = is_relayed;
+		s->is_last = true;
+	}
+	if (rank == reason->rank)
+		s->burst_ms = s->log.at_ms;
 }
 
-/* Skips "2026-12-23T14:12:08.123+00:00 stdout F ", which a log of podman has before each line. */
-static char *failure_reason_without_stream(char *line)
+/* The message in "apache(RESOURCE)[812]: MESSAGE", or NULL. */
+static const char *failure_reason_find_logged(const char *line, const char *resource)
 {
-	char *at = strstr(line, " std");
-	if (at == NULL || strchr(line, ' ') != at)
-		return line;
-	size_t len = text_has_prefix(at, " stdout ") || text_has_prefix(at, " stderr ") ? 8 : 0;
-	return len > 0 && (at[len] == 'F' || at[len] == 'P') && at[len + 1] == ' ' ? at + len + 2
-										   : line;
-}
-
-/* The message in "… TAG…]: MESSAGE", or NULL. */
-static char *failure_reason_after(char *line, const char *tag)
-{
-	char *at = strstr(line, tag);
-	char *end = at == NULL ? NULL : strstr(at, "]:");
+	char tag[256];
+	snprintf(tag, sizeof(tag), "(%s)[", resource);
+	const char *at = strstr(line, tag);
+	const char *end = at == NULL ? NULL : strstr(at, "]:");
 	return end == NULL ? NULL : end + 2 + strspn(end + 2, " \t");
 }
 
-/* Removes the colors and the CR of a program that writes to a terminal, as in "podman run -t". */
-static void failure_reason_strip(char *line)
+/* What Pacemaker has relayed of an action's output, or NULL. By version, the key is followed by
+ * "[812] error output [ TEXT ]", "@node1 output [ TEXT ]" or ":812:stderr [ TEXT ]". */
+static char *failure_reason_find_relayed(char *line, const struct failure_reason *reason)
 {
-	char *end = line;
-	for (const char *at = line; *at != '\0'; at++) {
-		const size_t len =
-			text_has_prefix(at, "\033[") ? 2 + strspn(at + 2, "0123456789;") : 0;
-		if (len > 0 && at[len] == 'm')
-			at += len;
-		else
-			*end++ = *at;
-	}
-	while (end > line && strchr(" \t\r", end[-1]) != NULL)
-		end--;
-	*end = '\0';
+	char key[256];
+	snprintf(key, sizeof(key), " %s_%s_", reason->resource, text_or(reason->action, "start"));
+	char *at = strstr(line, key);
+	if (at == NULL)
+		return NULL;
+	at += 1 + strcspn(at + 1, " ");
+	if (!text_has_prefix_of(" error output [ | output [ | [ ", at))
+		return NULL;
+	char *text = strchr(at, '[') + 2;
+	char *end = strrchr(text, ']');
+	if (end != NULL && end[1] == '\0')
+		end[end > text ? -1 : 0] = '\0';
+	return text;
 }
 
-void failure_reason_read(struct failure_reason *words, char *log, int64_t since_ms)
+static void failure_reason_consider_agent(struct failure_search *s)
 {
-	bool follows = false; /* the last line was kept, and ends with a colon */
-	bool is_other = false;
-	int64_t raised_ms = -1; /* the time of the kept line, if it has an exception */
-	struct tm since = { .tm_year = 0 };
-	localtime_r(&(time_t){ since_ms / 1000 }, &since);
-	for (char *line; (line = output_next_line(&log)) != NULL;) {
-		failure_reason_strip(line);
-		int64_t at_ms = failure_reason_time(line, since.tm_year);
-		if (at_ms >= 0)
-			is_other = at_ms / 1000 < since_ms / 1000 ||
-				   (words->until_ms != 0 && at_ms > words->until_ms);
-		char *text = failure_reason_without_stream(line);
-		if (words->tag != NULL && (text = failure_reason_after(text, words->tag)) == NULL)
-			continue;
-		enum error_rank rank = is_other ? ERROR_RANK_NONE : error_text_rank(text);
-		size_t len = strlen(text);
-		const bool is_raised = rank >= ERROR_RANK_STRONG && error_text_has_exception(text);
-		/* The notes and empty lines that end a traceback. */
-		if (at_ms >= 0 && at_ms == raised_ms && !is_raised && !follows)
-			continue;
-		if (rank != ERROR_RANK_NONE && rank >= words->rank) {
-			raised_ms = is_raised ? at_ms : -1;
-			words->rank = rank;
-			bytes_reset(&words->text);
-			bytes_append(&words->text, text, len);
-			follows = len > 0 && text[len - 1] == ':';
-		} else if (follows && !is_other) {
-			bytes_printf(&words->text, " %s", text + strspn(text, " \t"));
-			follows = false;
-		}
+	/* The exit reason is known, and agents expect their queries of the cluster to fail. */
+	static const char noise[] = "ocf-exit-reason:|crm_|Error performing operation";
+	const char *logged = failure_reason_find_logged(s->log.line, s->reason->resource);
+	if (logged != NULL) {
+		failure_reason_consider(s, logged, false);
+		return;
+	}
+	for (char *text = failure_reason_find_relayed(s->log.line, s->reason); text != NULL;) {
+		char *end = strstr(text, "\\n");
+		if (end != NULL)
+			*end = '\0';
+		if (!text_has_prefix_of(noise, text))
+			failure_reason_consider(s, text, true);
+		text = end == NULL ? NULL : end + 2;
+	}
+}
+
+static bool failure_reason_is_in_time(const struct failure_reason *reason, int64_t at_ms)
+{
+	return at_ms == 0 || (at_ms / 1000 >= reason->since_ms / 1000 &&
+			      (reason->until_ms == 0 || at_ms <= reason->until_ms));
+}
+
+void failure_reason_read(struct failure_reason *reason, char *text, enum log_form form)
+{
+	struct failure_search s = {
+		.reason = reason,
+		.log = { .rest = text, .form = form, .near_ms = reason->since_ms },
+	};
+	while (log_text_next(&s.log)) {
+		if (!failure_reason_is_in_time(reason, s.log.at_ms))
+			s.is_last = false;
+		else if (reason->resource != NULL)
+			failure_reason_consider_agent(&s);
+		else
+			failure_reason_consider(&s, s.log.message, false);
 	}
 }

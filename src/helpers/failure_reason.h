@@ -5,19 +5,26 @@
 
 #pragma once
 
-#include <stddef.h>
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/bytes.h"
+#include "helpers/log_text.h"
 #include "model/units/error_text.h"
 
 struct failure_reason {
+	int64_t since_ms; /* earlier lines are left out */
+	int64_t until_ms; /* later ones, too; 0: none are */
+	/* In Pacemaker's log, only what this resource's agent has logged counts, and what the
+	 * programs that it ran for the action have printed. NULL for any other log. */
+	const char *resource;
+	const char *action;
+	bool has_ended; /* a program that gives up logs the cause first, and then its consequences */
+
 	enum error_rank rank;
-	const char *tag; /* in a shared log, only lines with "TAG…]:" count; or NULL */
-	int64_t until_ms; /* later lines are left out; 0: none are */
-	struct bytes text; /* the line, and the next one if it ends with a colon */
+	struct bytes text; /* the line, with its continuation */
 };
 
-/* Searches a log, which is cut into its lines, for the last line of the highest rank. Keeps it unless `words` has a line of a
- * higher rank. Leaves out lines with a time before `since_ms`. */
-void failure_reason_read(struct failure_reason *words, char *log, int64_t since_ms);
+/* Searches a log, which is cut into its lines, for the last error of the highest rank; with
+ * `has_ended`, for the first one of the last burst. Keeps it unless `reason` has a higher rank. */
+void failure_reason_read(struct failure_reason *reason, char *text, enum log_form form);

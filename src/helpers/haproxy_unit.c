@@ -16,6 +16,7 @@
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/unit_show.h"
+#include "model/units/unit_name.h"
 
 /* HAProxy retries a bind for two seconds, and systemd needs a moment to give up. */
 #define LAST_WORDS_MS 5000
@@ -37,7 +38,7 @@ static void haproxy_unit_add(const char *shown, struct arena *arena, struct vec 
 {
 	char *id = unit_show_text(shown, "Id", arena);
 	char *suffix = strrchr(id, '.');
-	if (suffix == NULL || !owner_is_name(id))
+	if (suffix == NULL || !unit_name_is_valid(id))
 		return;
 	*suffix = '\0';
 	const char *user = unit_show_text(shown, "User", arena);

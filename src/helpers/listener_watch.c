@@ -16,6 +16,7 @@
 #include "helpers/unit_show.h"
 #include "helpers/upstream.h"
 #include "model/profile.h"
+#include "model/units/unit_name.h"
 
 #define LISTENERS_MAX 128
 
@@ -53,7 +54,7 @@ bool listener_watch_recall(struct listener_watch *watch, const char *text)
 	char *rest = arena_strdup(scratch, text);
 	struct watched_listener item = { .report.name = strsep(&rest, ",") };
 	const bool is_valid = rest != NULL && facts_read_endpoint(rest, scratch, &item.report.at);
-	if (is_valid && owner_is_name(item.report.name))
+	if (is_valid && unit_name_is_valid(item.report.name))
 		listener_watch_add(watch, item);
 	arena_free(scratch);
 	return is_valid;

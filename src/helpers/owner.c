@@ -647,13 +647,6 @@ bool owner_unit_runs(const char *unit, struct arena *arena)
 	return *owner_processes(arena, arena_printf(arena, "/system.slice/%s", unit)) != '\0';
 }
 
-bool owner_is_name(const char *text)
-{
-	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				    "0123456789-_.:@\\";
-	return text == NULL || (text[0] != '-' && text[strspn(text, plain)] == '\0');
-}
-
 bool owner_is_clustered(struct arena *arena)
 {
 	return *owner_processes(arena, "/system.slice/pacemaker.service") != '\0' ||

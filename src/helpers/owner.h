@@ -96,9 +96,6 @@ char *owner_processes(struct arena *arena, const char *group);
 /* Whether a unit has processes. False also for one outside of system.slice. */
 bool owner_unit_runs(const char *unit, struct arena *arena);
 
-/* Whether a text is NULL, or can name a unit or container. A rule of sudo may allow this program as root with any names. */
-bool owner_is_name(const char *text);
-
 /* The unit that starts a container, by its name in the usual deployments, or NULL. */
 const char *owner_guess_unit(const char *container, struct arena *arena);
 

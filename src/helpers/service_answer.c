@@ -3,10 +3,8 @@
 
 #include "helpers/service_answer.h"
 
-#include <fcntl.h>
 #include <ifaddrs.h>
 #include <inttypes.h>
-#include <limits.h>
 #include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,12 +20,12 @@
 #include "base/find_text.h"
 #include "base/num.h"
 #include "base/same.h"
-#include "base/secret.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "helpers/as_root.h"
 #include "helpers/container_engine.h"
 #include "helpers/failure_reason.h"
+#include "helpers/log_access.h"
 #include "helpers/owner.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/stop_requests.h"
@@ -39,6 +37,7 @@
 #include "model/units/service_wire.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
+#include "model/units/unit_name.h"
 
 /* Limits for the printed end of a log. */
 
@@ -46,36 +45,13 @@
 #define SERVICE_LOG_LINES 200
 #define SERVICE_LOG_WIDTH 1000
 
-/* Whether this program may read a log file for the user who started it. Through sudo, only logs of deployments are allowed,
- * since others may contain secrets. */
-static bool service_log_is_open(const char *path)
-{
-	char real[PATH_MAX];
-	const char *folders =
-		getenv("SUDO_UID") != NULL ? "/var/log/containers/|/var/log/kolla/" : "/var/log/";
-	return realpath(path, real) != NULL && text_has_prefix_of(folders, real);
-}
-
-/* Reads the end of a log file if it is open to the user. Opens it before the check, since a link could lead elsewhere after that. */
-static bool service_log_read(const char *path, size_t most, struct bytes *out)
-{
-	char opened[64];
-	int fd = open(path, O_PATH | O_CLOEXEC);
-	if (fd == -1)
-		return false;
-	snprintf(opened, sizeof(opened), "/proc/self/fd/%d", fd);
-	bool ok = service_log_is_open(opened) && output_read_tail(opened, most, out);
-	close(fd);
-	return ok;
-}
-
 static const char *service_log_newest(const char *const *paths, size_t count)
 {
 	const char *newest = NULL;
 	time_t at = 0;
 	for (size_t i = 0; i < count; i++) {
 		struct stat info;
-		if (!service_log_is_open(paths[i]) || stat(paths[i], &info) == -1 ||
+		if (!log_access_is_open(paths[i]) || stat(paths[i], &info) == -1 ||
 		    info.st_size == 0 || info.st_mtim.tv_sec < at)
 			continue;
 		newest = paths[i];
@@ -103,16 +79,6 @@ static bool service_log_read_journal(const struct owner *owner, struct arena *ar
 	return count > 5 && output_run(argv, out);
 }
 
-/* Masks before the text leaves this program: through sudo, the caller could not read it otherwise. Returns `out`. */
-static const char *service_log_clean(const char *text, size_t len, char *out, size_t size)
-{
-	struct bytes masked = { 0 };
-	secret_mask(&masked, text, len, NULL);
-	text_one_line(text_or(masked.data, ""), masked.len, out, size);
-	bytes_done(&masked);
-	return out;
-}
-
 static void service_log_print_end(char *text)
 {
 	const char *lines[SERVICE_LOG_LINES];
@@ -124,7 +90,7 @@ static void service_log_print_end(char *text)
 	for (size_t i = count > SERVICE_LOG_LINES ? count - SERVICE_LOG_LINES : 0; i < count; i++) {
 		char shown[SERVICE_LOG_WIDTH];
 		const char *line = lines[i % SERVICE_LOG_LINES];
-		printf("line %s\n", service_log_clean(line, strlen(line), shown, sizeof(shown)));
+		printf("line %s\n", log_access_clean(line, strlen(line), shown, sizeof(shown)));
 	}
 }
 
@@ -141,7 +107,7 @@ static struct owner service_log_restrict(const struct owner *owner, enum service
 					 struct arena *arena)
 {
 	struct owner open = *owner;
-	if (getenv("SUDO_UID") == NULL || claim == CLAIM_LISTENS)
+	if (!log_access_is_limited() || claim == CLAIM_LISTENS)
 		return open;
 	if (claim == CLAIM_NONE && !profile_names_is_openstack_unit(open.unit))
 		open.unit = open.container = NULL;
@@ -159,7 +125,7 @@ static void service_log_print(const char *const *paths, size_t count, const stru
 	const char *path = service_log_newest(paths, count);
 	const struct owner open = service_log_restrict(owner, claim, arena);
 	if (path != NULL)
-		service_log_read(path, SERVICE_LOG_TAIL, &text);
+		log_access_read(path, SERVICE_LOG_TAIL, &text);
 	else
 		service_log_read_journal(&open, arena, &text);
 	service_log_print_end(text.data);
@@ -181,6 +147,8 @@ struct service_asked {
 	const char *server; /* BACKEND/SERVER in HAProxy, or NULL, as all below */
 	const char *proxy;
 	const char *resource;
+	const char *action;
+	const char *agent_log;
 	struct owner noted;
 	const char *logs[SERVICE_LOGS_MAX];
 	size_t log_count;
@@ -209,6 +177,10 @@ static bool service_asked_read(char *text, struct service_asked *out)
 			out->until_ms = seconds * 1000;
 		else if (text_has_prefix(word, "resource="))
 			out->resource = value;
+		else if (text_has_prefix(word, "action="))
+			out->action = value;
+		else if (text_has_prefix(word, "agent-log="))
+			out->agent_log = value;
 		else if (text_has_prefix(word, "unreached="))
 			out->is_unreached = true;
 		else if (text_has_prefix(word, "detached="))
@@ -237,7 +209,7 @@ static bool service_asked_read(char *text, struct service_asked *out)
 	}
 	const struct owner *noted = &out->noted;
 	return strrchr(out->address, ':') != NULL && out->address[0] != '-' &&
-	       owner_is_name(noted->unit) && owner_is_name(noted->container) &&
+	       unit_name_is_valid(noted->unit) && unit_name_is_valid(noted->container) &&
 	       (noted->engine == NULL || text_is_choice("podman|docker", noted->engine));
 }
 
@@ -251,42 +223,54 @@ static void service_asked_find_logs(struct service_asked *asked, const struct ow
 		asked->logs[asked->log_count++] = owner->output;
 }
 
-/* Searches the files first, then the journal, then the output of the container. */
-static void service_search_logs(const struct service_asked *asked, const struct owner *owner,
-				int64_t since_ms, struct arena *arena, struct failure_reason *words)
+/* `matches` select the journal's entries, and end with NULL. */
+static void service_search_journal(const char *const *matches, struct arena *arena,
+				   struct failure_reason *words)
 {
 	struct bytes text = { 0 };
-	const char *journal[12] = { "journalctl", "--quiet", "--no-pager", "--output=cat",
-				    "--lines=200" };
-	const char *since =
-		arena_printf(arena, "%" PRId64 ".%03d", since_ms / 1000, (int)(since_ms % 1000));
-	const char *const printed[] = { owner->engine, "logs",           "--tail=200", "--since",
-					since,         owner->container, NULL };
+	const char *argv[12] = { "journalctl", "--quiet", "--no-pager", "--output=short-iso",
+				 "--lines=2000" };
 	size_t count = 5;
-	journal[count++] = arena_printf(arena, "--since=@%s", since);
+	argv[count++] = arena_printf(arena, "--since=@%" PRId64 ".%03d", words->since_ms / 1000,
+				     (int)(words->since_ms % 1000));
 	if (words->until_ms != 0)
-		journal[count++] = arena_printf(arena, "--until=@%" PRId64, words->until_ms / 1000);
+		argv[count++] = arena_printf(arena, "--until=@%" PRId64, words->until_ms / 1000);
+	while (*matches != NULL)
+		argv[count++] = *matches++;
+	if (output_run(argv, &text))
+		failure_reason_read(words, text.data, LOG_JOURNAL);
+	bytes_done(&text);
+}
+
+/* Searches the files first, then the journal, then the output of the container. */
+static void service_search_logs(const struct service_asked *asked, const struct owner *owner,
+				struct arena *arena, struct failure_reason *words)
+{
+	struct bytes text = { 0 };
+	const char *matches[4] = { NULL };
+	size_t count = 0;
 	for (size_t i = 0; i < asked->log_count; i++) {
 		struct stat info;
 		bytes_reset(&text);
 		/* Not every log has a time in its lines. */
-		if (stat(asked->logs[i], &info) == 0 && info.st_mtim.tv_sec >= since_ms / 1000 &&
-		    service_log_read(asked->logs[i], SERVICE_ASKED_TAIL, &text))
-			failure_reason_read(words, text.data, since_ms);
+		if (stat(asked->logs[i], &info) == 0 &&
+		    info.st_mtim.tv_sec >= words->since_ms / 1000 &&
+		    log_access_read(asked->logs[i], SERVICE_ASKED_TAIL, &text))
+			failure_reason_read(words, text.data, LOG_FILE);
 	}
 	if (owner->unit != NULL)
-		journal[count++] = arena_printf(arena, "_SYSTEMD_UNIT=%s", owner->unit);
+		matches[count++] = arena_printf(arena, "_SYSTEMD_UNIT=%s", owner->unit);
 	if (owner->unit != NULL && owner->container != NULL)
-		journal[count++] = "+";
+		matches[count++] = "+";
 	if (owner->container != NULL)
-		journal[count++] = arena_printf(arena, "CONTAINER_NAME=%s", owner->container);
-	bytes_reset(&text);
-	if (words->rank < ERROR_RANK_STRONG && owner_is_known(owner) && output_run(journal, &text))
-		failure_reason_read(words, text.data, 0);
+		matches[count++] = arena_printf(arena, "CONTAINER_NAME=%s", owner->container);
+	if (words->rank < ERROR_RANK_STRONG && count > 0)
+		service_search_journal(matches, arena, words);
 	bytes_reset(&text);
 	if (words->rank < ERROR_RANK_WEAK && owner->engine != NULL && owner->container != NULL &&
-	    container_engine_query(printed, arena, &text))
-		failure_reason_read(words, text.data, since_ms);
+	    container_engine_read_log(owner->engine, owner->container, words->since_ms, arena,
+				      &text))
+		failure_reason_read(words, text.data, LOG_CONTAINER);
 	bytes_done(&text);
 }
 
@@ -297,8 +281,8 @@ static const char *service_take_error(struct failure_reason *words, enum error_r
 	char line[LOG_REASON_SIZE];
 	const char *found = NULL;
 	if (words->rank >= least)
-		found = arena_strdup(arena, service_log_clean(words->text.data, words->text.len,
-							      line, sizeof(line)));
+		found = arena_strdup(arena, log_access_clean(words->text.data, words->text.len,
+							     line, sizeof(line)));
 	bytes_done(&words->text);
 	return found;
 }
@@ -309,8 +293,10 @@ static const char *service_find_reason(const struct service_asked *asked, const 
 				       struct arena *arena)
 {
 	const struct owner open = service_log_restrict(owner, claim, arena);
-	struct failure_reason words = { .until_ms = until_ms };
-	service_search_logs(asked, &open, since_ms, arena, &words);
+	struct failure_reason words = { .since_ms = since_ms,
+					.until_ms = until_ms,
+					.has_ended = claim != CLAIM_LISTENS };
+	service_search_logs(asked, &open, arena, &words);
 	return service_take_error(&words, ERROR_RANK_WEAK, arena);
 }
 
@@ -407,6 +393,7 @@ static void service_failures_find(const struct service_asked *asked, const struc
 
 /* State of a unit in systemd. */
 struct unit_state {
+	const char *id; /* its real name, if it was asked for by an alias */
 	const char *active;
 	const char *sub;
 	const char *result;
@@ -434,7 +421,7 @@ static struct unit_state service_ask_unit(const char *unit, struct arena *arena)
 	static const char properties[] =
 		"--property=ActiveState,SubState,Result,ExecMainStatus,NRestarts,"
 		"StateChangeTimestampMonotonic,InactiveExitTimestampMonotonic,RequiredBy,BoundBy,"
-		"ConsistsOf,Names,PartOf,TriggeredBy,LoadState,UnitFileState,DropInPaths";
+		"ConsistsOf,Names,PartOf,TriggeredBy,LoadState,UnitFileState,DropInPaths,Id";
 	const char *const argv[] = { "systemctl", "show", properties, "--", unit, NULL };
 	struct unit_state state = { .stops = "", .aliases = "" };
 	struct bytes text = { 0 };
@@ -451,6 +438,7 @@ static struct unit_state service_ask_unit(const char *unit, struct arena *arena)
 			const char *name;
 			const char **out;
 		} fields[] = { { "ActiveState", &state.active },
+			       { "Id", &state.id },
 			       { "LoadState", &state.load },
 			       { "UnitFileState", &state.enabled },
 			       { "DropInPaths", &state.drop_ins },
@@ -842,19 +830,30 @@ static enum service_tenure service_judge_tenure(const struct service_asked *aske
 /* Pacemaker's log grows fast during a recovery. */
 #define AGENT_LOG_TAIL ((size_t)2 << 20)
 
-/* The error that a resource's agent logged during the failed operation, or NULL. */
+/* The error that a resource's agent, or a program that it ran, logged during the failed operation;
+ * or NULL. */
 static const char *service_find_agent_error(const struct service_asked *asked, struct arena *arena)
 {
 	static const char *const logs[] = { "/var/log/pacemaker/pacemaker.log",
 					    "/var/log/cluster/corosync.log" };
-	struct failure_reason words = { .tag = arena_printf(arena, "(%s)[", asked->resource),
-					.until_ms = asked->until_ms };
+	struct failure_reason words = { .since_ms = asked->failing_ms,
+					.until_ms = asked->until_ms,
+					.resource = asked->resource,
+					.action = asked->action,
+					.has_ended = true };
+	struct bytes text = { 0 };
+	if (asked->agent_log != NULL && log_access_read(asked->agent_log, AGENT_LOG_TAIL, &text))
+		failure_reason_read(&words, text.data, LOG_FILE);
 	for (size_t i = 0; i < ARRAY_SIZE(logs) && words.rank == ERROR_RANK_NONE; i++) {
-		struct bytes text = { 0 };
+		bytes_reset(&text);
 		if (output_read_tail(logs[i], AGENT_LOG_TAIL, &text))
-			failure_reason_read(&words, text.data, asked->failing_ms);
-		bytes_done(&text);
+			failure_reason_read(&words, text.data, LOG_FILE);
 	}
+	bytes_done(&text);
+	/* Without a log file, and from a bundle, agents reach only syslog: the facility daemon. */
+	if (words.rank == ERROR_RANK_NONE && words.until_ms != 0 && !log_access_is_limited())
+		service_search_journal((const char *const[]){ "SYSLOG_FACILITY=3", NULL }, arena,
+				       &words);
 	return service_take_error(&words, ERROR_RANK_STRONG, arena);
 }
 
@@ -892,23 +891,43 @@ static void service_print_port_holder(const char *error, const struct vec *liste
 	}
 }
 
-/* The program's own error says more than its agent's. */
+/* The program's own error says more than its agent's, unless that has a higher rank. */
+static const char *service_find_resource_error(const struct service_asked *asked,
+					       const struct owner *owner, enum service_claim claim,
+					       struct arena *arena)
+{
+	const char *own =
+		service_find_reason(asked, owner, claim, asked->failing_ms, asked->until_ms, arena);
+	const enum error_rank rank = own == NULL ? ERROR_RANK_NONE : error_text_rank(own);
+	const char *agent =
+		rank == ERROR_RANK_KNOWN ? NULL : service_find_agent_error(asked, arena);
+	if (agent == NULL || (own != NULL && error_text_rank(agent) <= rank))
+		return own;
+	return agent;
+}
+
 static void service_answer_resource(const struct service_asked *asked, const struct vec *listeners,
 				    struct arena *arena)
 {
-	const struct owner *owner = &asked->noted;
-	const struct unit_state state = service_ask_state(owner, arena);
+	struct owner owner = asked->noted;
+	const struct unit_state state = service_ask_state(&owner, arena);
 	const enum service_claim claim = service_has_failed(&state) ? CLAIM_FAILED : CLAIM_NONE;
-	struct suspects_case failing = { .owner = owner, .since_ms = asked->failing_ms };
-	failing.error =
-		service_find_reason(asked, owner, claim, asked->failing_ms, asked->until_ms, arena);
-	if (failing.error == NULL)
-		failing.error = service_find_agent_error(asked, arena);
-	service_print_owner(owner, arena);
-	if (claim == CLAIM_FAILED)
-		service_print_state(owner, &state, arena);
+	/* The journal knows no aliases. */
+	if (state.id != NULL && owner_is_unit(state.id))
+		owner.unit = state.id;
+	struct suspects_case failing = {
+		.owner = &owner,
+		.since_ms = asked->failing_ms,
+		.error = service_find_resource_error(asked, &owner, claim, arena),
+	};
+	service_print_owner(&owner, arena);
+	/* A container may have ended by Pacemaker's stop, after the failure. */
+	if (claim == CLAIM_FAILED && owner.unit != NULL)
+		service_print_state(&owner, &state, arena);
 	if (failing.error != NULL)
 		printf("said %s\n", failing.error);
+	else if (geteuid() == 0)
+		printf("healthy %s\n", reason_suspect_word(SUSPECT_LOG));
 	if (error_text_kind(failing.error) == REASON_PORT_TAKEN &&
 	    !same_text(state.active, "active"))
 		service_print_port_holder(failing.error, listeners, arena);

@@ -27,6 +27,7 @@
 #include "helpers/trait_processes.h"
 #include "helpers/unit_show.h"
 #include "model/traits/trait_documents.h"
+#include "model/units/unit_name.h"
 
 #define PROGRAMS_MS 8000
 
@@ -50,7 +51,8 @@ static bool trait_answer_read_argument(char *value, struct vec *targets, struct 
 		return false;
 	struct trait_target *t = vec_last(targets, sizeof(*t));
 	if (same_text(word, "daemon"))
-		return facts_read_recall(value, arena, &t->daemon) && owner_is_name(t->daemon.unit);
+		return facts_read_recall(value, arena, &t->daemon) &&
+		       unit_name_is_valid(t->daemon.unit);
 	if (same_text(word, "resource"))
 		t->daemon.resource = value;
 	else if (same_text(word, "config"))

@@ -90,6 +90,8 @@ static const struct reason *live_incident_copy_reason(const struct reason *reaso
 		.name = arena_strdup(arena, reason->name),
 		.log_line = arena_strdup(arena, reason->log_line),
 		.healthy = reason->healthy,
+		.gap = reason->gap,
+		.gap_detail = arena_strdup(arena, reason->gap_detail),
 	};
 	return arena_copy(arena, &copy, 1, sizeof(copy));
 }

@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/text.h"
 
 #define X(id, ...) [id] = { __VA_ARGS__ },
 static const struct {
@@ -13,6 +14,14 @@ static const struct {
 	enum reason_kind kind;
 } suspects[SUSPECT_COUNT] = { REASON_SUSPECTS(X) };
 #undef X
+
+static const char *const gaps[] = {
+	[REASON_GAP_NO_LOGIN] = "it is not among the configured hosts",
+	[REASON_GAP_FAILED] = "the query failed",
+	[REASON_GAP_PENDING] = "it has not reported on this yet",
+	[REASON_GAP_NO_OWNER] = "no unit or container is known there",
+	[REASON_GAP_NO_RIGHTS] = "reading its logs needs root",
+};
 
 const char *reason_kind_word(enum reason_kind kind)
 {
@@ -48,8 +57,9 @@ const char *reason_unknown_text(const struct reason *reason, struct arena *arena
 		bytes_printf(&text, " for %s", reason->name);
 	if (reason->node != NULL)
 		bytes_printf(&text, " on %s", reason->node);
-	if (reason->node != NULL && reason->healthy == 0)
-		bytes_append_string(&text, "; the host was not examined");
+	if (reason->node != NULL && reason->gap != REASON_GAP_NONE)
+		bytes_printf(&text, "; the host was not examined (%s)",
+			     text_or(reason->gap_detail, gaps[reason->gap]));
 	for (enum reason_suspect i = 0; i < SUSPECT_COUNT; i++) {
 		if ((reason->healthy & 1U << i) == 0)
 			continue;

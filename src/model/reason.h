@@ -70,6 +70,16 @@ enum reason_kind { REASON_KINDS(X) REASON_KIND_COUNT };
 enum reason_suspect { REASON_SUSPECTS(X) SUSPECT_COUNT };
 #undef X
 
+/* Why a host was not examined. */
+enum reason_gap {
+	REASON_GAP_NONE = 0,
+	REASON_GAP_NO_LOGIN,
+	REASON_GAP_FAILED, /* the query has */
+	REASON_GAP_PENDING,
+	REASON_GAP_NO_OWNER, /* it knows no unit or container to examine */
+	REASON_GAP_NO_RIGHTS,
+};
+
 /* Each pointer may be NULL. */
 struct reason {
 	enum reason_kind kind;
@@ -80,6 +90,9 @@ struct reason {
 	const struct node_service *unit; /* what the node has reported about it */
 	const char *log_line; /* the error that it rests on, as logged */
 	unsigned healthy; /* a bit for each suspect that was ruled out */
+	enum reason_gap gap; /* of an unknown reason */
+	const char *gap_detail; /* the error of REASON_GAP_FAILED */
+	bool overrules_agent; /* the resource's exit reason describes only a symptom of it */
 	bool is_of_checker; /* `unit` serves a separate health check port, and no clients */
 };
 

@@ -5,6 +5,7 @@
  * that a person reads about it. */
 
 #include <assert.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,6 +16,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "collectors/collector.h"
 #include "diagnosis/rules/problems.h"
 #include "engine/stored/state.h"
@@ -143,10 +145,10 @@ static void the_reason_of_a_failure_is_found_in_the_log(UNUSED void **state)
 		  NULL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct failure_reason words = { .rank = ERROR_RANK_NONE };
+		struct failure_reason words = { .since_ms = INT64_C(1000000000000) };
 		struct bytes log = { 0 };
 		bytes_append_string(&log, rows[i].log);
-		failure_reason_read(&words, log.data, INT64_C(1000000000000));
+		failure_reason_read(&words, log.data, LOG_FILE);
 		if (rows[i].words == NULL)
 			assert_int_equal(words.rank, ERROR_RANK_NONE);
 		else
@@ -154,6 +156,86 @@ static void the_reason_of_a_failure_is_found_in_the_log(UNUSED void **state)
 		bytes_done(&log);
 		bytes_done(&words.text);
 	}
+}
+
+static void assert_reason(struct failure_reason reason, enum log_form form, const char *text,
+			  const char *expected)
+{
+	struct bytes log = { 0 };
+	bytes_append_string(&log, text);
+	assert_true(clock_parse("2026-12-31T11:00:00Z", NULL, &reason.since_ms));
+	failure_reason_read(&reason, log.data, form);
+	assert_string_equal(reason.rank == ERROR_RANK_NONE ? "" : reason.text.data, expected);
+	bytes_done(&log);
+	bytes_done(&reason.text);
+}
+
+static void a_daemon_that_gives_up_has_logged_the_cause_first(UNUSED void **state)
+{
+	static const char log[] = "2026-12-31T11:00:01Z ERROR cannot send statistics\n"
+				  "2026-12-31T11:00:20Z ERROR the data file is too short\n"
+				  "2026-12-31T11:00:21Z ERROR the storage engine did not start\n"
+				  "2026-12-31T11:00:22Z ERROR Aborting now\n";
+	assert_reason((struct failure_reason){ .has_ended = true }, LOG_CONTAINER, log,
+		      "ERROR the data file is too short");
+	assert_reason((struct failure_reason){ 0 }, LOG_CONTAINER, log, "ERROR Aborting now");
+}
+
+static void a_message_keeps_its_continuation(UNUSED void **state)
+{
+	const struct failure_reason ended = { .has_ended = true };
+	assert_reason(
+		ended, LOG_JOURNAL,
+		"2026-12-31T11:00:20+0000 a nova[7]: ERROR Traceback (most recent call last):\n"
+		"                                      File \"api\", line 1\n"
+		"                                    PermissionError: [Errno 13] no: 'api.log'\n"
+		"2026-12-31T11:00:20+0000 a nova[7]: ERROR exiting now\n",
+		"PermissionError: [Errno 13] no: 'api.log'");
+	assert_reason(ended, LOG_JOURNAL,
+		      "2026-12-31T11:00:20+0000 a httpd[7]: Syntax error on line 2 of ssl.conf:\n"
+		      "2026-12-31T11:00:20+0000 a httpd[7]: Invalid command 'SSLEngine'\n",
+		      "Syntax error on line 2 of ssl.conf: Invalid command 'SSLEngine'");
+	assert_reason(ended, LOG_CONTAINER,
+		      "2026-12-31T11:00:20Z [7] FATAL:  data directory has invalid permissions\n"
+		      "2026-12-31T11:00:20Z [7] DETAIL:  Permissions should be u=rwx\n",
+		      "[7] FATAL:  data directory has invalid permissions "
+		      "DETAIL:  Permissions should be u=rwx");
+}
+
+static void what_an_agents_program_printed_comes_before_its_summary(UNUSED void **state)
+{
+	static const char *const rows[][2] = {
+		{ "execd[9] (log_op_output) info: db_monitor_10000[81] error output [ no such key "
+		  "]",
+		  "no such key" },
+		{ "lrmd: notice: db_monitor_10000:81:stderr [ no such key ]", "no such key" },
+		{ "controld[9] notice: db_monitor_10000@a output [ up\\nno such key\\nbad end\\n ]",
+		  "no such key" },
+		{ "execd[9] info: db_monitor_0[81] error output [ ocf-exit-reason:bad state ]",
+		  "ERROR: no status" },
+		{ "execd[9] info: db_stop_0[81] error output [ no such key ]", "ERROR: no status" },
+		{ "execd[9] info: my-db_monitor_0[81] error output [ no such key ]",
+		  "ERROR: no status" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		char log[400];
+		snprintf(log, sizeof(log),
+			 "2026-12-31T11:00:20Z galera(db)[81]: ERROR: no status\n"
+			 "2026-12-31T11:00:20Z galera(db)[81]: ERROR: not in primary mode\n"
+			 "2026-12-31T11:00:20Z %s\n",
+			 rows[i][0]);
+		assert_reason((struct failure_reason){ .resource = "db",
+						       .action = "monitor",
+						       .has_ended = true },
+			      LOG_FILE, log, rows[i][1]);
+	}
+}
+
+static void a_time_without_a_year_is_near_the_failure(UNUSED void **state)
+{
+	assert_reason((struct failure_reason){ 0 }, LOG_FILE, "Jan 02 00:00:00 ERROR new year\n",
+		      "Jan 02 00:00:00 ERROR new year");
+	assert_reason((struct failure_reason){ 0 }, LOG_FILE, "Dec 29 00:00:00 ERROR old\n", "");
 }
 
 /* Three nodes and a backend. Its server on ctl2 has this address and state in HAProxy. `managed`: Pacemaker has a resource of the backend's
@@ -474,6 +556,10 @@ int main(void)
 		cmocka_unit_test(an_answer_is_read),
 		cmocka_unit_test(damaged_answers_are_read_or_refused),
 		cmocka_unit_test(the_reason_of_a_failure_is_found_in_the_log),
+		cmocka_unit_test(a_daemon_that_gives_up_has_logged_the_cause_first),
+		cmocka_unit_test(a_message_keeps_its_continuation),
+		cmocka_unit_test(what_an_agents_program_printed_comes_before_its_summary),
+		cmocka_unit_test(a_time_without_a_year_is_near_the_failure),
 		cmocka_unit_test(a_down_server_is_explained_by_its_unit_or_container),
 		cmocka_unit_test(the_command_for_a_log_quotes_its_name),
 		cmocka_unit_test(a_restart_is_proved_by_checks),

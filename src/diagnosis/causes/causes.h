@@ -55,6 +55,8 @@ struct inquiry {
 	const char *key; /* under which the node reports it (model/units/service_wire.h) */
 	const char *question;
 	const char *exit_reason; /* that the agent gave, or NULL */
+	int64_t from_ms; /* the time in which a resource has failed; else both are 0 */
+	int64_t until_ms;
 };
 
 /* inquiry.c: false if no node can add to a problem. The texts are in `arena` or the cluster. */

@@ -16,9 +16,11 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/bundle.h"
+#include "model/cib.h"
 #include "model/cluster.h"
 #include "model/network/network.h"
 #include "model/units/services.h"
+#include "model/units/unit_name.h"
 
 /* Logs and Pacemaker's history have whole seconds. */
 #define ROUNDING_MS 2000
@@ -51,23 +53,60 @@ static const struct pcmk_failure *inquiry_find_failure(const struct cluster *c,
 	return latest;
 }
 
+/* The unit that Pacemaker starts for a resource, or that systemd makes of its init script. */
+static const char *inquiry_find_resource_unit(const char *agent, struct arena *arena)
+{
+	if (!text_has_prefix_of("systemd:|service:|lsb:", agent))
+		return NULL;
+	const char *name = strchr(agent, ':') + 1;
+	/* The instance of a template can have dots: "postgresql@9.6-main". */
+	if (text_is_choice(".service|.socket|.mount|.timer|.path|.target", strrchr(name, '.')))
+		return name;
+	return arena_printf(arena, "%s.service", name);
+}
+
+/* A path in a bundle's container as its host has it, or NULL. */
+static const char *inquiry_find_host_path(const struct cib_storage *storage, const char *path,
+					  struct arena *arena)
+{
+	for (size_t i = 0; path != NULL && i < storage->volume_count; i++) {
+		const struct cib_volume *volume = &storage->volumes[i];
+		const size_t len = strlen(volume->target);
+		if (text_has_prefix(path, volume->target) && path[len] == '/')
+			return arena_printf(arena, "%s%s", volume->source, path + len);
+	}
+	return NULL;
+}
+
 /* Adds where the resource's own program logs. */
-static void inquiry_add_logs(const struct cluster *c, size_t resource, struct arena *arena,
-			     struct bytes *question)
+static void inquiry_add_logs(const struct cluster *c, size_t resource, const char *id,
+			     struct arena *arena, struct bytes *question)
 {
 	const char *agent = text_or(c->resources[resource].pcmk->agent, "");
-	struct replica replica;
-	if (text_has_prefix_of("systemd:|service:", agent)) {
-		const char *unit = strchr(agent, ':') + 1;
-		if (strchr(unit, '.') == NULL)
-			unit = arena_printf(arena, "%s.service", unit);
-		service_ask_word(question, "unit", unit);
+	const struct cib_resource *cib = c->resources[resource].cib;
+	const struct cib_pairs *parameters =
+		cib == NULL ? &(struct cib_pairs){ 0 } : &cib->parameters;
+	const char *log = text_or(cib_value(parameters, "log"), cib_value(parameters, "logfile"));
+	const char *type = strrchr(agent, ':');
+	service_ask_word(question, "unit", inquiry_find_resource_unit(agent, arena));
+	if (text_has_prefix(agent, "ocf:") && text_is_choice("podman|docker", type + 1)) {
+		const char *name = text_or(cib_value(parameters, "name"), id);
+		service_ask_word(question, "container", unit_name_is_valid(name) ? name : NULL);
+		service_ask_word(question, "engine", type + 1);
 	}
-	if (!bundle_replica(c->pacemaker, resource, &replica) || replica.container != resource)
+	struct replica replica;
+	if (!bundle_replica(c->pacemaker, resource, &replica)) {
+		service_ask_word(question, "log", log);
 		return;
+	}
 	const struct cib_resource *bundle = c->resources[replica.bundle].cib;
-	if (bundle != NULL && bundle->storage != NULL)
+	if (bundle == NULL || bundle->storage == NULL)
+		return;
+	service_ask_word(question, "log", inquiry_find_host_path(bundle->storage, log, arena));
+	if (replica.container == resource)
 		service_ask_word(question, "log", bundle->storage->log);
+	else if (replica.inner == resource)
+		service_ask_word(question, "agent-log", bundle->storage->log);
 }
 
 static bool inquiry_for_resource(const struct cluster *c, const struct problem *p,
@@ -81,17 +120,24 @@ static bool inquiry_for_resource(const struct cluster *c, const struct problem *
 	/* Depending on Pacemaker's version, that is the beginning or the end of the operation. */
 	const int64_t took_ms = MIN(MAX(f->exec_ms, 0), CLOCK_HOUR_MS) + ROUNDING_MS;
 	const int64_t unnoticed_ms = MIN(MAX(f->interval_ms, 0), CLOCK_HOUR_MS);
-	const char *key = arena_printf(arena, "resource:%s@%" PRId64, id, at_ms / 1000);
+	const char *key = service_failure_key(f, arena);
+	const int64_t from_ms = MAX(at_ms - took_ms - unnoticed_ms, 0);
 	struct bytes question = { 0 };
-	bytes_printf(&question, "%s from=%" PRId64 " until=%" PRId64, key,
-		     MAX(at_ms - took_ms - unnoticed_ms, 0) / 1000, (at_ms + took_ms) / 1000);
+	bytes_printf(&question, "%s from=%" PRId64 " until=%" PRId64, key, from_ms / 1000,
+		     (at_ms + took_ms) / 1000);
 	service_ask_word(&question, "resource", id);
-	inquiry_add_logs(c, cluster_resource_first(c, f->resource), arena, &question);
+	service_ask_word(&question, "action", f->task);
+	inquiry_add_logs(c, cluster_resource_first(c, f->resource), id, arena, &question);
 	/* Pacemaker itself writes the exit reason of a timeout, and that of a systemd unit. */
 	const bool is_generic =
 		pacemaker_has_timed_out(f) || text_is_choice("failed|inactive", f->exit_reason);
-	*out = (struct inquiry){ bundle_host(c, f->node), id, key, arena_take(arena, &question),
-				 is_generic ? NULL : f->exit_reason };
+	*out = (struct inquiry){ bundle_host(c, f->node),
+				 id,
+				 key,
+				 arena_take(arena, &question),
+				 is_generic ? NULL : f->exit_reason,
+				 from_ms,
+				 at_ms + took_ms };
 	return true;
 }
 
@@ -116,7 +162,7 @@ static bool inquiry_for_unit(const struct cluster *c, const struct problem *p, s
 			continue;
 		const char *key = arena_printf(arena, "unit:%s", unit);
 		*out = (struct inquiry){ host->name, unit, key,
-					 arena_printf(arena, "%s unit=%s", key, unit), NULL };
+					 .question = arena_printf(arena, "%s unit=%s", key, unit) };
 		return service_can_ask(key);
 	}
 	return false;
@@ -139,7 +185,7 @@ static bool inquiry_for_probe(const struct cluster *c, const struct problem *p, 
 	const char *key = arena_printf(arena, strchr(to.address, ':') == NULL ? "%s:%d" : "[%s]:%d",
 				       to.address, (int)to.port);
 	*out = (struct inquiry){ c->nodes[vip->node].name, probe->service, key,
-				 arena_printf(arena, "%s ago=%d", key, PROBED_S), NULL };
+				 .question = arena_printf(arena, "%s ago=%d", key, PROBED_S) };
 	return true;
 }
 

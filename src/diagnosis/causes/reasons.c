@@ -17,6 +17,7 @@
 #include "model/cluster.h"
 #include "model/network/liveness.h"
 #include "model/network/network.h"
+#include "model/snapshot.h"
 #include "model/units/error_text.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
@@ -119,6 +120,8 @@ static bool reasons_triage_inquiry(const struct causes *causes, const struct pro
 	if (unit != NULL)
 		*out = triage_unit(unit, inquiry.node, causes->now_ms, causes->arena);
 	out->name = inquiry.name;
+	out->overrules_agent = inquiry.exit_reason != NULL &&
+			       error_text_overrules(out->log_line, inquiry.exit_reason);
 	if (out->kind == REASON_UNKNOWN && *text_or(inquiry.exit_reason, "") != '\0')
 		out->kind = REASON_ERROR;
 	/* The rule has quoted the exit reason, which the agent has also logged. */
@@ -268,13 +271,40 @@ static void reasons_find(const struct causes *causes, struct problem *p)
 	if (!reasons_triage(causes, p, &reason))
 		return;
 	p->reason = arena_copy(causes->arena, &reason, 1, sizeof(reason));
+	if (reason.overrules_agent && p->said.reason != NULL)
+		p->evidence = causes_append(p->evidence, p->said.reason, causes->arena);
 	if (reason.text == NULL || (reason.kind == REASON_UNKNOWN && p->said.reason != NULL))
 		return;
-	if (p->said.reason == NULL || p->lacks_reason)
+	if (p->said.reason == NULL || p->lacks_reason || reason.overrules_agent)
 		p->said.reason = reason.text;
 	else
 		p->said.then = causes_append(p->said.then, reason.text, causes->arena);
 	p->lacks_reason = false;
+}
+
+/* Adds to an unknown reason why its host was not examined, if so. */
+static const struct reason *reasons_explain_gap(const struct causes *causes,
+						const struct problem *p)
+{
+	const struct reason *unknown = p->reason;
+	if (unknown->node == NULL || unknown->healthy != 0)
+		return unknown;
+	struct reason *reason = arena_copy(causes->arena, unknown, 1, sizeof(*reason));
+	const struct snapshot_source *source =
+		services_source(causes->cluster->snapshot, reason->node);
+	if (source == NULL) {
+		reason->gap = REASON_GAP_NO_LOGIN;
+	} else if (source->status.state == FETCH_FAILED) {
+		reason->gap = REASON_GAP_FAILED;
+		reason->gap_detail = arena_strdup(causes->arena, source->status.reason);
+	} else if (reason->unit == NULL) {
+		reason->gap = REASON_GAP_PENDING;
+	} else if (p->about.proxy != NULL && service_name(reason->unit, causes->scratch) == NULL) {
+		reason->gap = REASON_GAP_NO_OWNER;
+	} else {
+		reason->gap = REASON_GAP_NO_RIGHTS;
+	}
+	return reason;
 }
 
 void causes_find_reasons(const struct causes *causes)
@@ -290,7 +320,7 @@ void causes_find_reasons(const struct causes *causes)
 		if (p->reason == NULL)
 			continue;
 		reasons_add_evidence(p, causes->arena);
-		if (!is_root && p->reason->kind == REASON_UNKNOWN)
-			p->reason = NULL;
+		if (p->reason->kind == REASON_UNKNOWN)
+			p->reason = is_root ? reasons_explain_gap(causes, p) : NULL;
 	}
 }

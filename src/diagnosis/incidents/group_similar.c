@@ -11,6 +11,7 @@
 #include "base/same.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/problem.h"
+#include "model/reason.h"
 
 /* One line for this many problems is easier to read than all of them. If they have one reason, two are enough. */
 #define GROUP_LEAST              3
@@ -58,6 +59,29 @@ static void group_similar_join(const struct problem *items, struct problem_group
 	met->groups[met->count++ % GROUPS_TRIED] = (struct similar_group){ cause, cause, UNLIKE };
 }
 
+/* Reasons differ in times, addresses and process IDs, and some hosts have not reported yet. The
+ * first one that is known then stands for the group. */
+static void group_similar_keep_reason(const struct problem *items,
+				      const struct problem_group *groups, size_t first,
+				      struct statement *merged, struct arena *arena)
+{
+	for (size_t i = first; i != PROBLEM_NO_CAUSE; i = groups[i].next) {
+		const struct reason *reason = items[i].reason;
+		if (reason == NULL || reason->kind == REASON_UNKNOWN || reason->text == NULL)
+			continue;
+		const bool is_further = items[i].said.reason != reason->text;
+		const char **part = is_further ? &merged->then : &merged->reason;
+		const char *where = merged->also_on.count > 0 ? reason->node : reason->name;
+		if (*part != NULL || same_text(merged->why, reason->text))
+			return;
+		/* The reason of a problem that is under way names its node. */
+		*part = where == NULL || items[i].under_way
+				? reason->text
+				: arena_printf(arena, "%s: %s", where, reason->text);
+		return;
+	}
+}
+
 /* Describes all problems of a group in one sentence. */
 static void group_similar_describe(const struct problem *items, struct problem_group *groups,
 				   size_t first, struct arena *arena)
@@ -68,6 +92,7 @@ static void group_similar_describe(const struct problem *items, struct problem_g
 		all[i] = &items[next].said;
 	struct statement *statement = arena_alloc(arena, sizeof(*statement));
 	*statement = sentence_merge(all, count, sentence_compare(all[0], all[1]), arena);
+	group_similar_keep_reason(items, groups, first, statement, arena);
 	groups[first].said = statement;
 	groups[first].words = sentence_whole(statement, arena);
 }

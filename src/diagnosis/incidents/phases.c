@@ -12,6 +12,7 @@
 #include "diagnosis/incidents/claim.h"
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/update.h"
+#include "model/reason.h"
 #include "model/running_transition.h"
 
 /* After a node or the cluster is back, its daemons get this long to start. */
@@ -108,6 +109,13 @@ static bool phases_is_ebbing(const struct incident_update *update, const struct 
 	       incident_is_within(update, it->cause_gone_ms, INCIDENT_SPREAD_MS);
 }
 
+/* Whether a problem lacks the reason that was shown for it only because its host is silent. */
+static bool phases_awaits_reason(const struct problem *now, const struct problem *known)
+{
+	return now->id == known->id && now->reason != NULL && now->reason->gap != REASON_GAP_NONE &&
+	       known->reason != NULL && known->reason->text != NULL;
+}
+
 static void phases_set_cause(const struct incident_update *update, struct live_incident *it,
 			     const struct incident_root *lead)
 {
@@ -130,6 +138,10 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	/* A host that stops answering takes its reason along, but the reason still holds. */
 	if (was.is_explained && !it->place.is_explained) {
 		it->place.is_explained = true;
+		if (phases_awaits_reason(&it->cause, &known)) {
+			it->cause.said.reason = known.said.reason;
+			it->cause.said.then = known.said.then;
+		}
 		it->cause.reason = known.reason;
 		it->cause.said.why = text_or(known.said.why, it->cause.said.why);
 	}

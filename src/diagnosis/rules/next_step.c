@@ -10,9 +10,12 @@
 #include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/resource_facts.h"
+#include "model/bundle.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
 #include "model/tool.h"
+#include "model/units/error_text.h"
+#include "model/units/services.h"
 #include "parsers/catalogue/fill.h"
 
 struct step_names {
@@ -111,6 +114,21 @@ static const struct remedy_step *next_step_fill(struct rule_context *ctx,
 	return node == NULL ? NULL : advice_look(ctx->arena, node, words, count);
 }
 
+/* Whether the node has reported a well-known error of the daemon that the exit reason hides. The
+ * agent then only describes a symptom. */
+static bool next_step_has_own_error(const struct step_names *names)
+{
+	struct rule_context *ctx = names->ctx;
+	const struct node_service *report =
+		service_reported(ctx->cluster, bundle_host(ctx->cluster, names->failure->node),
+				 service_failure_key(names->failure, ctx->scratch));
+	for (size_t i = 0; i < names->found.row->step_count; i++) {
+		if (names->found.row->steps[i].kind == CATALOGUE_CHANGE)
+			return false;
+	}
+	return report != NULL && error_text_overrules(report->log_reason, names->reason);
+}
+
 /* Finds the reason of a failure in the catalogue. */
 static bool next_step_find(struct rule_context *ctx, const struct pcmk_failure *failure,
 			   struct step_names *names)
@@ -134,7 +152,8 @@ static bool next_step_find(struct rule_context *ctx, const struct pcmk_failure *
 		.text = names->reason,
 		.len = strlen(names->reason),
 	};
-	return catalogue_find(catalogue_shared(), &message, &names->found);
+	return catalogue_find(catalogue_shared(), &message, &names->found) &&
+	       (failure->node == NULL || !next_step_has_own_error(names));
 }
 
 /* Puts the first step whose names are all known before the problem's command. `is_over`: only a step that changes nothing. */

@@ -68,7 +68,7 @@ static void output_copy(int fd, int64_t deadline_ms, struct bytes *out)
 	bytes_replace_nul(out);
 }
 
-bool output_begin(struct output_job *job, const char *const *argv)
+static bool output_start(struct output_job *job, const char *const *argv, bool with_errors)
 {
 	int ends[2];
 	*job = (struct output_job){ .pid = 0 };
@@ -86,7 +86,7 @@ bool output_begin(struct output_job *job, const char *const *argv)
 		int null = open("/dev/null", O_RDWR | O_CLOEXEC);
 		dup2(null, STDIN_FILENO);
 		dup2(ends[1], STDOUT_FILENO);
-		dup2(null, STDERR_FILENO);
+		dup2(with_errors ? ends[1] : null, STDERR_FILENO);
 		execvp(argv[0], words);
 		_exit(127);
 	}
@@ -99,6 +99,11 @@ bool output_begin(struct output_job *job, const char *const *argv)
 	*job = (struct output_job){ .pid = child, .fd = ends[0] };
 	bytes_append(&job->text, "", 0);
 	return true;
+}
+
+bool output_begin(struct output_job *job, const char *const *argv)
+{
+	return output_start(job, argv, false);
 }
 
 bool output_continue(struct output_job *job, int64_t deadline_ms)
@@ -137,6 +142,14 @@ bool output_run(const char *const *argv, struct bytes *out)
 	struct output_job job = { .pid = 0 };
 	if (!output_programs_are_late())
 		output_begin(&job, argv);
+	return output_finish(&job, out);
+}
+
+bool output_run_merged(const char *const *argv, struct bytes *out)
+{
+	struct output_job job = { .pid = 0 };
+	if (!output_programs_are_late())
+		output_start(&job, argv, true);
 	return output_finish(&job, out);
 }
 

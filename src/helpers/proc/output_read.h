@@ -23,7 +23,10 @@ struct arena;
  * False if the program did not run or failed. */
 bool output_run(const char *const *argv, struct bytes *out);
 
-/* The same in steps, for a program that may take long. */
+/* The same with its standard error. */
+bool output_run_merged(const char *const *argv, struct bytes *out);
+
+/* output_run() in steps, for a program that may take long. */
 struct output_job {
 	pid_t pid; /* 0: none is running */
 	int fd;

@@ -82,7 +82,20 @@ bool error_text_has_exception(const char *line)
 		if (error_text_is_exception(at + 1))
 			return true;
 	}
-	return false;
+	return error_text_is_exception(line);
+}
+
+const char *error_text_continuation(const char *line, const char *next)
+{
+	const char *detail = strstr(next, "DETAIL:  ");
+	const size_t len = strlen(line);
+	if (detail != NULL)
+		return detail;
+	next += strspn(next, " \t");
+	if (len == 0 || line[len - 1] != ':' || *next == '\0' ||
+	    strstr(line, "Traceback (") != NULL)
+		return NULL;
+	return next;
 }
 
 /* Whether a line is from podman or Docker, about a container, and not from its program. */
@@ -137,6 +150,12 @@ bool error_text_is_failed_connection(const char *message)
 		"Connection refused|ECONNREFUSED|Connection timed out|No route to host|"
 		"is unreachable|Name or service|failure in name resolution";
 	return message != NULL && error_text_has(message, phrases, true);
+}
+
+bool error_text_overrules(const char *message, const char *summary)
+{
+	const enum reason_kind kind = error_text_kind(message);
+	return kind != REASON_UNKNOWN && kind != error_text_kind(summary);
 }
 
 static bool error_text_has_error_level(const char *line)

@@ -25,8 +25,14 @@ enum reason_kind error_text_kind(const char *message);
 /* Whether a message, which may be NULL, says that a connection to another program has failed. */
 bool error_text_is_failed_connection(const char *message);
 
-/* Whether a line names an exception after a prefix. */
+/* Whether a message, which may be NULL, has a meaning that an agent's summary of it lacks. */
+bool error_text_overrules(const char *message, const char *summary);
+
+/* Whether a line names an exception. */
 bool error_text_has_exception(const char *line);
+
+/* The part of `next` that completes a line: what follows a colon, or PostgreSQL's DETAIL. Or NULL. */
+const char *error_text_continuation(const char *line, const char *next);
 
 /* Returns the rest of a log line after its time, level and module. */
 const char *error_text_message(const char *line);

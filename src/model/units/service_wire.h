@@ -22,6 +22,8 @@
  * the words above. "resource:ID@TIME" also takes these:
  *
  *   resource=ID      the resource whose agent may have logged the reason
+ *   action=NAME      the operation that has failed
+ *   agent-log=PATH   where the agent logs, if not in Pacemaker's file
  *   from=SECONDS     when the failed operation began, and
  *   until=SECONDS    when it ended; both since 1970
  *
@@ -57,7 +59,7 @@
  *   shares ADDRESS:PORT           another address on which this unit listens; once for each
  *   stops UNIT                    another unit that a restart of this one restarts; once for each
  *   log PATH                      once for each
- *   said TEXT                     the last line that says why it is down
+ *   said TEXT                     the line that says why it is down
  *   healthy SUSPECT               it is failing, but not because of this (model/reason.h)
  *   fault SUSPECT [SUBJECT]       it is failing because of this
  *   full PATH                     a file system is full, but it is not known to write there

@@ -3,6 +3,7 @@
 
 #include "model/units/services.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -32,6 +33,13 @@ const struct node_service *service_reported(const struct cluster *cluster, const
 		return NULL;
 	const struct node_services *services = source->section->data.services;
 	return FIND_BY(services->items, services->count, address, address);
+}
+
+const char *service_failure_key(const struct pcmk_failure *failure, struct arena *arena)
+{
+	return arena_printf(arena, "resource:%.*s@%" PRId64,
+			    (int)strcspn(failure->resource, ": \n"), failure->resource,
+			    failure->last_change.ms / 1000);
 }
 
 static const struct node_service *service_find_report(const struct cluster *cluster,

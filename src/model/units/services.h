@@ -18,6 +18,7 @@ struct bytes;
 struct cluster;
 struct cluster_proxy;
 struct cluster_service;
+struct pcmk_failure;
 struct profile;
 struct snapshot;
 struct snapshot_source;
@@ -63,7 +64,7 @@ struct node_service {
 	struct service_words shares; /* other addresses that stop with the unit */
 	struct service_words stops; /* other units that restart with it */
 	struct service_words logs; /* files on the node */
-	const char *log_reason; /* the last log line with the reason why it is down */
+	const char *log_reason; /* the log line with the reason why it is down */
 	struct service_words lines; /* the end of its log, if asked for */
 	unsigned healthy; /* a bit for each suspect that was examined and ruled out */
 	const char *faults[SUSPECT_COUNT]; /* the subject of each that is at fault, or "" */
@@ -82,6 +83,9 @@ struct node_services {
 /* What a node has reported about an address or key, even if that is nothing; or NULL. */
 const struct node_service *service_reported(const struct cluster *cluster, const char *node,
 					    const char *address);
+
+/* The key under which a node reports on a failed operation. */
+const char *service_failure_key(const struct pcmk_failure *failure, struct arena *arena);
 
 /* The address of a server's health check if that has a port of its own, else NULL. */
 const char *service_check_address(const struct cluster_proxy *server, struct arena *arena);

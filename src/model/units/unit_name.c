@@ -14,3 +14,10 @@ bool unit_name_means(const char *name, const char *unit)
 	const char *rest = unit + strlen(name);
 	return *rest == '\0' || strcmp(rest, ".service") == 0;
 }
+
+bool unit_name_is_valid(const char *text)
+{
+	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+				    "0123456789-_.:@\\";
+	return text == NULL || (text[0] != '-' && text[strspn(text, plain)] == '\0');
+}

@@ -9,3 +9,7 @@
 
 /* Whether `name` means this unit, which may be NULL. ".service" is optional, as for systemctl. */
 bool unit_name_means(const char *name, const char *unit);
+
+/* Whether a text is NULL, or can name a unit or container. A sudo rule may allow a helper with any
+ * arguments. */
+bool unit_name_is_valid(const char *text);

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/log_access.h"
+
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "base/bytes.h"
+#include "base/same.h"
+#include "base/secret.h"
+#include "base/text.h"
+#include "helpers/proc/output_read.h"
+
+bool log_access_is_limited(void)
+{
+	return getenv("SUDO_UID") != NULL;
+}
+
+bool log_access_is_open(const char *path)
+{
+	char real[PATH_MAX];
+	if (realpath(path, real) == NULL)
+		return false;
+	if (!log_access_is_limited())
+		return text_has_prefix(real, "/var/log/");
+	return text_has_prefix_of("/var/log/containers/|/var/log/kolla/", real) ||
+	       same_text(real, "/var/log/pacemaker/pacemaker.log");
+}
+
+/* Opens it before the check, since a link could lead elsewhere after that. */
+bool log_access_read(const char *path, size_t most, struct bytes *out)
+{
+	char opened[64];
+	int fd = open(path, O_PATH | O_CLOEXEC);
+	if (fd == -1)
+		return false;
+	snprintf(opened, sizeof(opened), "/proc/self/fd/%d", fd);
+	bool ok = log_access_is_open(opened) && output_read_tail(opened, most, out);
+	close(fd);
+	return ok;
+}
+
+const char *log_access_clean(const char *text, size_t len, char *out, size_t size)
+{
+	struct bytes masked = { 0 };
+	secret_mask(&masked, text, len, NULL);
+	text_one_line(text_or(masked.data, ""), masked.len, out, size);
+	bytes_done(&masked);
+	return out;
+}
