@@ -24,6 +24,7 @@
 #include "engine/node_hosts.h"
 #include "engine/stored/inventory_file.h"
 #include "model/cluster.h"
+#include "model/excerpt.h"
 #include "model/inventory/recall.h"
 #include "model/inventory/update.h"
 #include "model/network/network.h"
@@ -41,6 +42,9 @@
 
 /* Limit for the servers and backends whose last error is asked for. */
 #define SUSPECTS_MAX 32
+
+/* Limit for the logs that are searched. */
+#define SEARCHES_MAX 8
 
 /* A service logs its error up to this long before HAProxy's checks show it, or its counters. */
 #define NOTICED_S   30
@@ -70,7 +74,7 @@ struct services_asked {
 	struct arena *suspects_arena;
 	struct suspect suspects[SUSPECTS_MAX];
 	size_t suspect_count;
-	struct inquiry inquiries[CAUSES_EXAMINED_MOST];
+	struct inquiry inquiries[CAUSES_EXAMINED_MOST + SEARCHES_MAX];
 	size_t inquiry_count;
 };
 
@@ -214,6 +218,40 @@ static void services_find_inquiries(struct services_asked *asked, const struct c
 	}
 }
 
+/* The name under which this host is queried; NULL: it is not. */
+static const char *services_name_here(const struct services_asked *asked,
+				      const struct cluster *cluster)
+{
+	struct utsname here;
+	if (!asked->options.here || uname(&here) != 0)
+		return NULL;
+	const struct cluster_node *node = cluster_node_find(cluster, here.nodename);
+	return arena_strdup(asked->suspects_arena, node == NULL ? here.nodename : node->name);
+}
+
+/* Adds the searches of logs for root causes, or for effects, until there are `most` inquiries. */
+static void services_find_searches(struct services_asked *asked, const struct cluster *cluster,
+				   const struct problems *problems, bool of_roots, size_t most)
+{
+	struct arena *arena = asked->suspects_arena;
+	for (size_t i = 0; i < problems->count; i++) {
+		const struct problem *p = &problems->items[i];
+		if ((p->cause == PROBLEM_NO_CAUSE) != of_roots)
+			continue;
+		for (size_t k = 0; k < p->excerpt_count && asked->inquiry_count < most; k++) {
+			const struct excerpt *excerpt = &p->excerpts[k];
+			const char *node = excerpt->node == NULL
+						   ? services_name_here(asked, cluster)
+						   : arena_strdup(arena, excerpt->node);
+			if (node != NULL)
+				asked->inquiries[asked->inquiry_count++] = (struct inquiry){
+					.node = node,
+					.question = arena_strdup(arena, excerpt->question)
+				};
+		}
+	}
+}
+
 void services_suspect(struct services_asked *asked, const struct cluster *cluster,
 		      const struct problems *problems)
 {
@@ -222,6 +260,9 @@ void services_suspect(struct services_asked *asked, const struct cluster *cluste
 	arena_free(asked->suspects_arena);
 	asked->suspects_arena = arena_new();
 	services_find_inquiries(asked, cluster, problems);
+	const size_t most = asked->inquiry_count + SEARCHES_MAX;
+	services_find_searches(asked, cluster, problems, true, most);
+	services_find_searches(asked, cluster, problems, false, most);
 	asked->suspect_count = 0;
 	for (size_t i = 0; i < problems->count && asked->suspect_count < SUSPECTS_MAX; i++) {
 		const struct problem *p = &problems->items[i];

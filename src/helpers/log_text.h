@@ -9,16 +9,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum log_form {
-	LOG_FILE = 0,
-	LOG_JOURNAL, /* from journalctl --output=short-iso */
-	LOG_CONTAINER, /* from `podman logs --timestamps`, or Docker's */
-};
+#include "model/units/log_search.h"
 
 /* The caller sets the first three members, and zeroes the rest. */
 struct log_text {
 	char *rest; /* it is cut into its lines */
-	enum log_form form;
+	enum log_form form; /* as from --output=short-iso, or from an engine's --timestamps */
 	int64_t near_ms; /* gives a time its year, which syslog leaves out */
 
 	char *line; /* in a journal, from the program's name on */

@@ -26,6 +26,7 @@
 #include "helpers/container_engine.h"
 #include "helpers/failure_reason.h"
 #include "helpers/log_access.h"
+#include "helpers/log_answer.h"
 #include "helpers/owner.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/stop_requests.h"
@@ -149,6 +150,7 @@ struct service_asked {
 	const char *resource;
 	const char *action;
 	const char *agent_log;
+	const char *command; /* that would print the log which is asked for */
 	struct owner noted;
 	const char *logs[SERVICE_LOGS_MAX];
 	size_t log_count;
@@ -181,6 +183,8 @@ static bool service_asked_read(char *text, struct service_asked *out)
 			out->action = value;
 		else if (text_has_prefix(word, "agent-log="))
 			out->agent_log = value;
+		else if (text_has_prefix(word, "command="))
+			out->command = value;
 		else if (text_has_prefix(word, "unreached="))
 			out->is_unreached = true;
 		else if (text_has_prefix(word, "detached="))
@@ -982,6 +986,9 @@ static void service_get_rights(int argc, char **argv, const struct vec *listener
 		as_root(argc, argv);
 }
 
+/* For all searches of logs together, so that a slow journal does not hold up the reasons. */
+#define SEARCHES_MS 2000
+
 static void service_print_all(struct service_asked *asked, size_t count,
 			      const struct vec *listeners, struct arena *arena)
 {
@@ -989,8 +996,17 @@ static void service_print_all(struct service_asked *asked, size_t count,
 	       as_root_is_login() ? "yes" : "no");
 	if (count == 0)
 		service_answer_ports(listeners, arena);
-	for (size_t i = 0; i < count; i++)
-		service_answer_one(&asked[i], listeners, arena);
+	for (size_t i = 0; i < count; i++) {
+		if (asked[i].command == NULL)
+			service_answer_one(&asked[i], listeners, arena);
+	}
+	output_limit_programs(SEARCHES_MS);
+	for (size_t i = 0; i < count; i++) {
+		if (asked[i].command == NULL)
+			continue;
+		printf("service %s\n", asked[i].address);
+		log_answer_print(asked[i].command, asked[i].failing_ms, asked[i].until_ms, arena);
+	}
 	printf("end\n");
 }
 

@@ -24,6 +24,7 @@ struct services_build {
 	struct node_services *out;
 	struct vec items; /* struct node_service */
 	struct vec words[WORDS_COUNT]; /* const char *, in the order above */
+	struct vec entries; /* struct excerpt_line */
 };
 
 static const char *const services_lists[WORDS_COUNT] = { "shares", "stops", "log", "line",
@@ -41,6 +42,17 @@ static void services_end_item(struct services_build *b)
 		lists[i]->count = b->words[i].count;
 		lists[i]->items = vec_move(&b->words[i], sizeof(const char *), b->arena);
 	}
+	item->entry_count = b->entries.count;
+	item->entries = vec_move(&b->entries, sizeof(*item->entries), b->arena);
+}
+
+/* `value`: "MS TEXT" */
+static void services_read_entry(struct services_build *b, char *value)
+{
+	int64_t at_ms;
+	if (num_i64(strsep(&value, " "), 0, CLOCK_END_MS, &at_ms) && value != NULL &&
+	    b->entries.count < WORDS_MAX)
+		VEC_ADD(&b->entries, struct excerpt_line, at_ms, arena_strdup(b->arena, value));
 }
 
 static void services_read_fact(struct services_build *b, struct node_service *item, const char *key,
@@ -132,6 +144,10 @@ static void services_read_line(struct services_build *b, const char *key, char *
 		item->successor = strcmp(value, "yes") == 0;
 	else if (strcmp(key, "filtered") == 0)
 		item->filtered = strcmp(value, "yes") == 0;
+	else if (strcmp(key, "searched") == 0)
+		item->is_searched = strcmp(value, "yes") == 0;
+	else if (strcmp(key, "entry") == 0)
+		services_read_entry(b, value);
 	else if (strcmp(key, "firewall") == 0)
 		item->firewall_rule = arena_strdup(b->arena, value);
 	else if (strcmp(key, "full") == 0)
@@ -161,5 +177,6 @@ bool services_read(char *text, struct arena *arena, struct node_services *out, s
 	out->items = vec_give(&b.items, sizeof(struct node_service), arena);
 	for (size_t i = 0; i < WORDS_COUNT; i++)
 		vec_done(&b.words[i]);
+	vec_done(&b.entries);
 	return ended || error_set(err, "the response was truncated");
 }

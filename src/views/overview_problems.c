@@ -309,6 +309,9 @@ static void overview_problems_add_why(struct page *page, const struct item *item
 	page_cut(page, cut);
 	overview_problems_add_answer(page, label, ROLE_TEXT, card->why);
 	overview_problems_add_answer(page, "differs", ROLE_TEXT, card->differs);
+	const struct names *log = cut ? &card->brief_log : &card->log;
+	for (size_t i = 0; i < log->count; i++)
+		overview_problems_add_answer(page, i == 0 ? "log" : "", ROLE_TEXT, log->items[i]);
 	page_cut(page, false);
 	overview_problems_add_answer(page, "impact", ROLE_STRONG, sentence_whole(&impact, arena));
 	page_cut(page, cut);

@@ -119,6 +119,8 @@ static const char *describe_roots(const struct world_cluster *wc, struct arena *
 		}
 		const struct item item = item_of_incident(wc->problems, incident);
 		const struct problem_card card = problem_card(wc, &item, clock_wall_ms(), arena);
+		for (size_t k = 0; k < card.log.count; k++)
+			bytes_printf(&out, "    log: %s\n", card.log.items[k]);
 		bytes_printf(&out, "    why: %s | next: %s | %s\n", text_or(card.why, "-"),
 			     text_or(card.command, "-"), text_or(card.otherwise, "-"));
 	}
@@ -290,6 +292,7 @@ static void a_lost_node_recovers_without_flapping(void **state)
 	watch_fault(&watcher, STORY_NODE_LOST);
 	watch_fault(&watcher, STORY_NODE_LOST);
 	assert_seen(&watcher, "HAProxy restarted");
+	assert_seen(&watcher, "will be fenced: peer is no longer part of the cluster");
 	assert_never(&watcher, "HAProxy reloaded");
 	assert_never(&watcher, "is offline on");
 	assert_never(&watcher, "flapping");
@@ -309,6 +312,7 @@ static void the_story_has_at_most_two_headlines_per_event(void **state)
 	assert_never(&watcher, "answers-stopped");
 	assert_never(&watcher, " source-failed");
 	assert_never(&watcher, "not examined");
+	assert_never(&watcher, "grep");
 	watch_end(&watcher);
 }
 

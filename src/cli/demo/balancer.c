@@ -274,6 +274,8 @@ static void run_session(struct balancer *balancer, struct balancer_proxy *proxy)
 	proxy->back.connect += balancer->stands_for;
 	if (spec->http)
 		server->counts.responses[class] += balancer->stands_for;
+	if (class == 4)
+		server->counts.last_error_s = balancer->uptime_s;
 	if (random_between(&balancer->random, 0, 4999) == 0) {
 		server->counts.aborts++;
 		proxy->back.aborts++;

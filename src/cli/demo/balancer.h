@@ -77,6 +77,7 @@ struct balancer_counts {
 	int64_t stot, bin, bout, econ, wretr, connect;
 	int64_t responses[5]; /* 2xx to 5xx at 1 to 4; 1xx at 0 */
 	int64_t aborts;
+	int64_t last_error_s; /* uptime at the last 5xx of a server, or 0 */
 	int64_t last_session_s; /* uptime at the last session, or -1 */
 };
 

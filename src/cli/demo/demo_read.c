@@ -13,11 +13,13 @@
 #include "base/clock.h"
 #include "base/files/private_folder.h"
 #include "base/files/whole_file.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "collectors/list.h"
 #include "model/bundle.h"
 #include "model/pacemaker.h"
 #include "model/reason.h"
+#include "model/units/log_search.h"
 #include "model/units/service_wire.h"
 
 /* The containers behind the servers of the demo's HAProxy, as TripleO names them. What Pacemaker runs is not among them. */
@@ -82,12 +84,62 @@ static void demo_service_append(const struct demo *demo, size_t service, size_t 
 	demo_service_append_log(demo, what->name, demo->server_failed[service][node], out);
 }
 
+/* Only the scheduler of the DC logs why a node is fenced. */
+static void demo_service_append_pacemaker_log(const struct demo *demo, size_t node,
+					      struct bytes *out)
+{
+	const struct pacemaker *pacemaker = demo->status->data.pacemaker;
+	bytes_append_string(out, "service " LOG_SEARCH_KEY PCMK_LOG "\n");
+	for (size_t i = 0; i < pacemaker->failure_count; i++) {
+		const struct pcmk_failure *f = &pacemaker->failures[i];
+		if (f->resource == NULL || f->exit_reason == NULL)
+			continue;
+		bytes_printf(out, "entry %" PRId64 " agent(%s)[812]: ERROR: %s\n",
+			     f->last_change.ms, f->resource, f->exit_reason);
+	}
+	if (!same_text(pacemaker->summary.dc, demo->nodes[node].name))
+		return;
+	for (size_t i = 0; i < DEMO_NODES; i++) {
+		if (!demo->nodes[i].member)
+			bytes_printf(
+				out,
+				"entry %" PRId64 " pacemaker-schedulerd[231]: warning: Cluster "
+				"node %s will be fenced: peer is no longer part of the cluster\n",
+				demo->lost_ms[i], demo->nodes[i].name);
+	}
+}
+
+/* The last request that each server has failed. */
+static void demo_service_append_haproxy_log(const struct demo *demo, size_t node, struct bytes *out)
+{
+	const struct balancer *balancer = demo->hosts[node].balancer;
+	bytes_append_string(out, "service " LOG_SEARCH_KEY "haproxy\n");
+	for (size_t s = 0; s < balancer->proxy_count; s++) {
+		const struct balancer_spec *spec = balancer->proxies[s].spec;
+		for (size_t n = 0; spec->http && spec->servers && n < DEMO_NODES; n++) {
+			const int64_t failed_s =
+				balancer->proxies[s].servers[n].counts.last_error_s;
+			if (failed_s > 0)
+				bytes_printf(out,
+					     "entry %" PRId64
+					     " haproxy[%d]: 192.0.2.7:40312 [-] %s %s/%s "
+					     "0/0/1/9/10 503 212 - - ---- 1/1/0/0/0 0/0 \"GET / "
+					     "HTTP/1.1\"\n",
+					     demo->now_ms - (balancer->uptime_s - failed_s) * 1000,
+					     balancer->pid, spec->service.name, spec->service.name,
+					     balancer->names[n]);
+		}
+	}
+}
+
 void demo_services_write(const struct demo *demo, size_t node, struct bytes *out)
 {
 	bytes_printf(out, "%s %d\nroot yes\n", SERVICE_WIRE_MAGIC, SERVICE_WIRE_VERSION);
 	for (size_t s = 0; s < balancer_service_count(); s++)
 		demo_service_append(demo, s, node, out);
 	demo_service_append_failures(demo->status->data.pacemaker, out);
+	demo_service_append_pacemaker_log(demo, node, out);
+	demo_service_append_haproxy_log(demo, node, out);
 	bytes_append_string(out, "end\n");
 }
 

@@ -220,6 +220,7 @@ bool demo_act(struct demo *demo, const struct demo_step *step, sandbox_done_fn e
 		return inject(demo, SANDBOX_OPERATION, ended, err);
 	case ACT_LOSE_NODE:
 		set_member(demo, false);
+		demo->lost_ms[event->node] = demo->now_ms;
 		return inject(demo, SANDBOX_NODE_FAIL, ended, err);
 	case ACT_RAISE_NODE:
 		set_member(demo, true);

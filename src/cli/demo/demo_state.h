@@ -88,6 +88,7 @@ struct demo {
 	struct story story;
 	struct random random; /* of durations, apart from the story */
 	struct membership_node nodes[DEMO_NODES];
+	int64_t lost_ms[DEMO_NODES]; /* when it last left the cluster */
 	bool standby[DEMO_NODES];
 	bool server_failed[DEMO_SERVICES_MAX][DEMO_NODES];
 	bool read_only; /* galera, on all nodes: clustercheck returns 503 */

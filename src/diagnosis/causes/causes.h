@@ -48,6 +48,10 @@ bool causes_wants_differences(const struct problem *problem);
 /* Gives such problems the differences that the snapshot has for them. */
 void causes_add_differences(const struct causes *causes);
 
+/* excerpts.c: once the problems have their steps, replaces the first ones with the lines that they
+ * would print from a log. */
+void causes_add_excerpts(const struct causes *causes);
+
 /* A question to a node about a failed resource, or a unit without a server. */
 struct inquiry {
 	const char *node;

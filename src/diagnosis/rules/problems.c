@@ -352,9 +352,9 @@ static void problems_locate(struct rule_context *ctx)
 	}
 }
 
-static void problems_add_causes(struct rule_context *ctx)
+static struct causes problems_get_causes(const struct rule_context *ctx)
 {
-	const struct causes causes = {
+	return (struct causes){
 		.cluster = ctx->cluster,
 		.history = ctx->acks,
 		.problems = ctx->items,
@@ -363,6 +363,11 @@ static void problems_add_causes(struct rule_context *ctx)
 		.arena = ctx->arena,
 		.scratch = ctx->scratch,
 	};
+}
+
+static void problems_add_causes(struct rule_context *ctx)
+{
+	const struct causes causes = problems_get_causes(ctx);
 	causes_find_reasons(&causes);
 	causes_blame_changes(&causes);
 	causes_add_differences(&causes);
@@ -375,6 +380,12 @@ static void problems_find_steps(struct rule_context *ctx)
 						  ctx->arena, ctx->scratch);
 	for (size_t i; slices_next(&ctx->slices, ctx->count, &i);)
 		remedy_find_steps(ctx->remedies, i);
+}
+
+static void problems_add_excerpts(struct rule_context *ctx)
+{
+	const struct causes causes = problems_get_causes(ctx);
+	causes_add_excerpts(&causes);
 }
 
 static void problems_try_last_rules(struct rule_context *ctx)
@@ -404,7 +415,7 @@ static void (*const conclusions[])(struct rule_context *ctx) = {
 	causality_follow_relations, problems_try_last_rules, service_path_conclude,
 	sbd_explain_slots,          booth_explain_tickets,   down_resources_name_missed,
 	nodes_protect_clients,      problems_locate,         remember,
-	problems_add_causes,        problems_find_steps,
+	problems_add_causes,        problems_find_steps,     problems_add_excerpts,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))

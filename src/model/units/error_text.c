@@ -116,6 +116,13 @@ static const char *error_text_find_redis_level(const char *line)
 	return len == 0 ? NULL : line + len - 2;
 }
 
+bool error_text_is_chatter(const char *line)
+{
+	return text_has_prefix_of("  |\t|debug:|info:", line) ||
+	       error_text_has(line, "DEBUG|INFO", false) ||
+	       error_text_has(line, "debug]|info]|note]|level=debug|level=info", true);
+}
+
 /* Whether a line is no error, whatever its words: a lower level, or a frame of a traceback. */
 static bool error_text_is_routine(const char *line)
 {
@@ -126,10 +133,8 @@ static bool error_text_is_routine(const char *line)
 	const char *rest = line[0] == '(' ? line + strcspn(line, " \t") : line;
 	if (text_has_prefix_of("debug:|info:|notice:|warning:", rest + strspn(rest, " \t")))
 		return true;
-	return text_has_prefix_of("  |\t", line) ||
-	       error_text_has(line, "DEBUG|INFO|NOTICE|WARN|WARNING", false) ||
-	       error_text_has(line, "debug]|info]|note]|notice]|warn]|warning]", true) ||
-	       error_text_has(line, "level=debug|level=info|level=warn|level=warning", true);
+	return error_text_is_chatter(line) || error_text_has(line, "NOTICE|WARN|WARNING", false) ||
+	       error_text_has(line, "notice]|warn]|warning]|level=warn|level=warning", true);
 }
 
 enum reason_kind error_text_kind(const char *message)

@@ -19,6 +19,9 @@ enum error_rank {
 
 enum error_rank error_text_rank(const char *line);
 
+/* Whether a line has a level below "notice", or is a frame of a traceback. */
+bool error_text_is_chatter(const char *line);
+
 /* What a message means. REASON_UNKNOWN for NULL and for any that is not well known. */
 enum reason_kind error_text_kind(const char *message);
 

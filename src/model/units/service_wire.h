@@ -27,6 +27,10 @@
  *   from=SECONDS     when the failed operation began, and
  *   until=SECONDS    when it ended; both since 1970
  *
+ * "log:#HASH" asks for the lines of a log between "from" and, if given, "until":
+ *
+ *   command=WORDS    that would print them (log_search.h)
+ *
  * The single argument "all" asks for the owner and the logs of each port that anything listens on.
  *
  * The words "failures @SECONDS" before these arguments ask when the services failed since then, and why. Each argument then has
@@ -66,6 +70,9 @@
  *   filtered yes                  in response to "unreached": it has been listening all the same
  *   firewall RULE                 blocks its port: inbound if "filtered", outbound if "detached"
  *   line TEXT                     once for each of the last lines of its log, the newest last
+ *   searched yes                  the log was read; without an "entry", no line matches
+ *   entry MS TEXT                 once for each line that was picked, the newest last. A saved
+ *                                 answer can have all lines of a log, for "service log:SOURCE"
  *   end                           last line: an answer without it was cut short
  */
 

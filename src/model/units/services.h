@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "model/excerpt.h"
 #include "model/reason.h"
 #include "model/units/holders.h"
 #include "model/units/stops.h"
@@ -66,6 +67,9 @@ struct node_service {
 	struct service_words logs; /* files on the node */
 	const char *log_reason; /* the log line with the reason why it is down */
 	struct service_words lines; /* the end of its log, if asked for */
+	const struct excerpt_line *entries; /* of a log that was searched */
+	size_t entry_count;
+	bool is_searched;
 	unsigned healthy; /* a bit for each suspect that was examined and ruled out */
 	const char *faults[SUSPECT_COUNT]; /* the subject of each that is at fault, or "" */
 	const char *full_mount; /* a full file system that it is not known to use */

@@ -156,6 +156,8 @@ const char *finding_text(const struct world_cluster *wc, const struct problem *p
 	finding_add_line(&text, "ack", card.known, arena);
 	finding_add_line(&text, "reason", card.why, arena);
 	finding_add_line(&text, "differs", card.differs, arena);
+	for (size_t i = 0; i < card.log.count; i++)
+		finding_add_line(&text, "log", card.log.items[i], arena);
 	finding_add_line(&text, "evidence", problem->evidence, arena);
 	finding_add_line(&text, "by", card.by, arena);
 	finding_add_line(&text, card.step, card.command, arena);

@@ -20,6 +20,7 @@
 #include "model/remedy.h"
 #include "model/trait.h"
 #include "report/problems/author.h"
+#include "report/problems/log_lines.h"
 #include "report/tables/words.h"
 
 /* An event this much older than a problem is of an earlier one. */
@@ -241,6 +242,11 @@ struct problem_card problem_card(const struct world_cluster *wc, const struct it
 	if (cause->id == PROBLEM_NODE_UNCLEAN && card.said.why != NULL && item->incident != NULL &&
 	    item->incident->place.is_lost_node)
 		problem_card_move_fencing(&card, item, arena);
+	if (item->lead != PROBLEM_NO_CAUSE && !item->is_recovering) {
+		card.log = log_lines_of(&wc->problems->items[item->lead], false, now_ms, arena);
+		card.brief_log =
+			log_lines_of(&wc->problems->items[item->lead], true, now_ms, arena);
+	}
 	if (!clock_stands())
 		problem_card_add_steps(&card, wc, item->lead, arena);
 	return card;

@@ -1,0 +1,229 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Takes a problem's first steps for the operator if they only print a log: has the node search it,
+ * and replaces the steps with the lines that it reports. */
+
+#include "diagnosis/causes/causes.h"
+
+#include <inttypes.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/hash.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "model/cluster.h"
+#include "model/excerpt.h"
+#include "model/network/liveness.h"
+#include "model/network/network.h"
+#include "model/snapshot.h"
+#include "model/tri.h"
+#include "model/units/error_text.h"
+#include "model/units/log_select.h"
+#include "model/units/services.h"
+
+/* For one problem: HAProxy's log, say, and then its server's. */
+#define EXCERPTS_MAX 2
+
+/* A fault is logged up to this long before it shows, and a node's before it has been fenced. */
+#define NOTICED_MS CLOCK_MINUTE_MS
+#define FENCED_MS  (5 * CLOCK_MINUTE_MS)
+
+/* A new time makes a new question, so it changes in such steps: with and without a known start. */
+#define KNOWN_STEP_MS   10000
+#define UNKNOWN_STEP_MS (5 * CLOCK_MINUTE_MS)
+
+/* A step can name its node by a login. */
+static const char *excerpts_find_node(const struct cluster *c, const char *node)
+{
+	const struct network *network = network_of(c);
+	for (size_t i = 0; i < network->host_count; i++) {
+		if (same_text(network->hosts[i].login, node))
+			return text_or(network->hosts[i].name, node);
+	}
+	return node;
+}
+
+/* A query to a host that is down would only time out. */
+static bool excerpts_may_respond(const struct cluster *c, const char *name)
+{
+	if (name == NULL)
+		return true;
+	const struct cluster_node *node = cluster_node_find(c, name);
+	const struct liveness liveness = liveness_of(c, name);
+	const bool is_offline =
+		node != NULL && node->pcmk != NULL && node->pcmk->online != TRI_TRUE;
+	return !liveness.is_unreachable && (!is_offline || liveness.witness != WITNESS_NONE);
+}
+
+static void excerpts_set_time(const struct causes *causes, const struct problem *p,
+			      struct excerpt *excerpt)
+{
+	struct inquiry failure;
+	if (causes_find_inquiry(causes->cluster, p, causes->scratch, &failure) &&
+	    failure.until_ms != 0 && same_text(failure.node, excerpt->node)) {
+		excerpt->from_ms = failure.from_ms;
+		excerpt->until_ms = failure.until_ms;
+	} else if (p->since_ms > 0) {
+		excerpt->from_ms = p->since_ms - p->since_ms % KNOWN_STEP_MS -
+				   (p->about.kind == THING_NODE ? FENCED_MS : NOTICED_MS);
+	} else {
+		excerpt->from_ms =
+			causes->now_ms - causes->now_ms % UNKNOWN_STEP_MS - UNKNOWN_STEP_MS;
+	}
+}
+
+/* Without a node, the key shows which response it is. */
+static const struct node_service *excerpts_find_report(const struct cluster *c, const char *node,
+						       const char *key)
+{
+	const struct node_service *report = service_reported(c, node, key);
+	for (size_t i = 0; node == NULL && report == NULL && i < c->snapshot->service_count; i++)
+		report = service_reported(c, c->snapshot->services[i].name, key);
+	return report;
+}
+
+/* A saved response, such as the demo's, has the whole log. */
+static size_t excerpts_search_saved(const struct causes *causes, const struct log_search *search,
+				    const struct excerpt *excerpt, const struct node_service *log,
+				    struct excerpt_line *out)
+{
+	struct excerpt_line *lines = arena_array(causes->scratch, log->entry_count, sizeof(*lines));
+	size_t count = 0;
+	for (size_t i = 0; i < log->entry_count; i++) {
+		const int64_t at_ms = log->entries[i].at_ms;
+		if (at_ms >= excerpt->from_ms &&
+		    (excerpt->until_ms == 0 || at_ms <= excerpt->until_ms))
+			lines[count++] = log->entries[i];
+	}
+	return log_select(search, lines, count, causes->scratch, out);
+}
+
+/* Whether the problem quotes a line already, as its reason. */
+static bool excerpts_is_said(const struct problem *p, const char *line)
+{
+	return strstr(text_or(p->said.reason, ""), line) != NULL ||
+	       strstr(text_or(p->said.then, ""), line) != NULL;
+}
+
+static void excerpts_keep_lines(struct excerpt *excerpt, const struct problem *p,
+				const struct excerpt_line *found, size_t count, struct arena *arena)
+{
+	struct excerpt_line *lines = arena_array(arena, count, sizeof(*lines));
+	excerpt->is_read = true;
+	excerpt->is_empty = count == 0;
+	excerpt->lines = lines;
+	for (size_t i = 0; i < count; i++) {
+		if (excerpts_is_said(p, found[i].text))
+			continue;
+		lines[excerpt->count] =
+			(struct excerpt_line){ found[i].at_ms, arena_strdup(arena, found[i].text) };
+		if (error_text_rank(found[i].text) >= error_text_rank(lines[excerpt->best].text))
+			excerpt->best = excerpt->count;
+		excerpt->count++;
+	}
+}
+
+static void excerpts_take_report(const struct causes *causes, const struct problem *p,
+				 const struct log_search *search, const char *key,
+				 struct excerpt *excerpt)
+{
+	const struct cluster *c = causes->cluster;
+	const struct node_service *report = excerpts_find_report(c, excerpt->node, key);
+	if (report != NULL && report->is_searched) {
+		excerpts_keep_lines(excerpt, p, report->entries,
+				    MIN(report->entry_count, EXCERPT_LINES_MAX), causes->arena);
+		return;
+	}
+	const struct node_service *log = service_reported(
+		c, excerpt->node,
+		arena_printf(causes->scratch, LOG_SEARCH_KEY "%s", excerpt->source));
+	if (log == NULL)
+		return;
+	struct excerpt_line lines[EXCERPT_LINES_MAX];
+	const size_t count = excerpts_search_saved(causes, search, excerpt, log, lines);
+	excerpts_keep_lines(excerpt, p, lines, count, causes->arena);
+}
+
+/* False unless the step prints a log that its node may be able to search. */
+static bool excerpts_find(const struct causes *causes, const struct problem *p,
+			  const struct remedy_step *step, struct excerpt *out)
+{
+	struct log_search search;
+	if (step->kind != REMEDY_INSPECT || !log_search_parse(step->words, &search))
+		return false;
+	*out = (struct excerpt){ .node = excerpts_find_node(causes->cluster, step->node),
+				 .source = log_search_source(&search),
+				 .command = step->command };
+	if (!excerpts_may_respond(causes->cluster, out->node))
+		return false;
+	excerpts_set_time(causes, p, out);
+	const char *words =
+		arena_printf(causes->scratch, "from=%" PRId64 " command=%s", out->from_ms / 1000,
+			     log_search_encode(step->words, causes->scratch));
+	if (out->until_ms != 0)
+		words = arena_printf(causes->scratch, "%s until=%" PRId64, words,
+				     out->until_ms / 1000);
+	const char *key = arena_printf(causes->scratch, LOG_SEARCH_KEY "#%" PRIx64,
+				       hash_text(hash_text(0, out->node), words));
+	out->question = arena_printf(causes->arena, "%s %s", key, words);
+	excerpts_take_report(causes, p, &search, key, out);
+	return true;
+}
+
+/* What followed the log under a condition keeps that condition. */
+static void excerpts_add_next(struct problem *p, const struct remedy_step *next,
+			      struct remedy *steps, struct arena *arena)
+{
+	const struct remedy_step *then = p->advice.then;
+	if (then != NULL && then->lead_in != NULL) {
+		const bool is_conditional = next->kind != REMEDY_ACT && next->words.count > 0 &&
+					    remedy_is_same(next, then);
+		if (is_conditional)
+			remedy_add(steps, arena,
+				   remedy_manual(MANUAL_OTHER, NULL, NULL, then->lead_in));
+		if (is_conditional || (next->words.count == 0 && next->text == then->lead_in))
+			p->advice.first = NULL;
+	}
+	remedy_add(steps, arena, *next);
+}
+
+/* A problem that has no other steps keeps them, since they print more. */
+static void excerpts_replace_steps(struct problem *p, struct arena *arena)
+{
+	const struct remedy old = p->steps;
+	struct remedy steps = { 0 };
+	for (size_t i = 0; i < old.count; i++) {
+		if (i < p->excerpt_count && p->excerpts[i].is_read)
+			continue;
+		if (i > 0 && steps.count == 0)
+			excerpts_add_next(p, &old.items[i], &steps, arena);
+		else
+			remedy_add(&steps, arena, old.items[i]);
+	}
+	if (steps.count > 0)
+		p->steps = steps;
+}
+
+void causes_add_excerpts(const struct causes *causes)
+{
+	size_t examined = 0;
+	for (size_t i = 0; i < causes->count && examined < CAUSES_EXAMINED_MOST; i++) {
+		struct problem *p = &causes->problems[i];
+		struct excerpt found[EXCERPTS_MAX];
+		size_t count = 0;
+		while (p->severity >= SEVERITY_WARNING && p->on_demand == NULL &&
+		       count < MIN(p->steps.count, EXCERPTS_MAX) &&
+		       excerpts_find(causes, p, &p->steps.items[count], &found[count]))
+			count++;
+		if (count == 0)
+			continue;
+		examined++;
+		p->excerpts = arena_copy(causes->arena, found, count, sizeof(*found));
+		p->excerpt_count = count;
+		excerpts_replace_steps(p, causes->arena);
+	}
+}

@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/units/log_search.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/fields.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "model/units/unit_name.h"
+
+enum log_option {
+	OPTION_IGNORED = 0, /* the problem decides the time and the number of lines */
+	OPTION_UNIT,
+	OPTION_IDENTIFIER,
+	OPTION_PRIORITY,
+	OPTION_KERNEL,
+	OPTION_BOOT,
+	OPTION_PATTERN,
+	OPTION_EXTENDED,
+	OPTION_FIXED,
+	OPTION_ANY_CASE,
+	OPTION_INCLUDE,
+};
+
+static const struct log_option_row {
+	const char *programs;
+	const char *names;
+	bool has_value;
+	enum log_option option;
+} options[] = {
+	{ "journalctl", "-u|--unit", true, OPTION_UNIT },
+	{ "journalctl", "-t|--identifier", true, OPTION_IDENTIFIER },
+	{ "journalctl", "-p|--priority", true, OPTION_PRIORITY },
+	{ "journalctl", "-k|--dmesg", false, OPTION_KERNEL },
+	{ "journalctl", "--boot", true, OPTION_BOOT },
+	{ "journalctl", "-g|--grep", true, OPTION_PATTERN },
+	{ "journalctl", "-S|--since", true, OPTION_IGNORED },
+	{ "journalctl", "--no-pager|--quiet", false, OPTION_IGNORED },
+	{ "journalctl|tail", "-n|--lines", true, OPTION_IGNORED },
+	{ "grep", "-e|--regexp", true, OPTION_PATTERN },
+	{ "grep", "-E|--extended-regexp", false, OPTION_EXTENDED },
+	{ "grep", "-F|--fixed-strings", false, OPTION_FIXED },
+	{ "grep", "-i|--ignore-case", false, OPTION_ANY_CASE },
+	{ "grep", "--include", true, OPTION_INCLUDE },
+	{ "grep", "-r|--recursive|-s|--no-messages", false, OPTION_IGNORED },
+	{ "podman|docker", "--tail", true, OPTION_IGNORED },
+};
+
+static bool log_search_add(struct log_search_list *list, const char *item)
+{
+	if (list->count == LOG_SEARCH_LIST_MAX)
+		return false;
+	list->items[list->count++] = item;
+	return true;
+}
+
+static bool log_search_apply(struct log_search *search, enum log_option option, const char *value)
+{
+	switch (option) {
+	case OPTION_UNIT: return log_search_add(&search->units, value);
+	case OPTION_IDENTIFIER: return log_search_add(&search->identifiers, value);
+	case OPTION_PATTERN: return log_search_add(&search->patterns, value);
+	case OPTION_INCLUDE:
+		return strpbrk(value, "/{") == NULL && log_search_add(&search->includes, value);
+	case OPTION_BOOT: search->is_of_last_boot = true; return same_text(value, "-1");
+	case OPTION_PRIORITY: search->priority = value; break;
+	case OPTION_KERNEL: search->is_of_kernel = true; break;
+	case OPTION_EXTENDED: search->syntax = LOG_SYNTAX_EXTENDED; break;
+	case OPTION_FIXED: search->syntax = LOG_SYNTAX_FIXED; break;
+	case OPTION_ANY_CASE: search->ignores_case = true; break;
+	case OPTION_IGNORED: break;
+	}
+	return true;
+}
+
+/* Parses the option at `*at`, and advances that to its value if that is a word of its own. */
+static bool log_search_parse_option(struct names words, size_t *at, struct log_search *search)
+{
+	const char *word = words.items[*at];
+	const size_t len = strcspn(word, "=");
+	char name[32];
+	snprintf(name, sizeof(name), "%.*s", (int)len, word);
+	for (size_t i = 0; i < ARRAY_SIZE(options); i++) {
+		const struct log_option_row *row = &options[i];
+		if (!text_is_choice(row->programs, words.items[0]) ||
+		    !text_is_choice(row->names, name))
+			continue;
+		if (word[len] == '=')
+			return row->has_value &&
+			       log_search_apply(search, row->option, word + len + 1);
+		if (!row->has_value)
+			return log_search_apply(search, row->option, "");
+		return ++*at < words.count &&
+		       log_search_apply(search, row->option, words.items[*at]);
+	}
+	return false;
+}
+
+static bool log_search_take_files(const char *program, const struct log_search_list *operands,
+				  struct log_search *search)
+{
+	size_t i = 0;
+	if (same_text(program, "grep") && search->patterns.count == 0 && operands->count > 0)
+		log_search_add(&search->patterns, operands->items[i++]);
+	for (; i < operands->count; i++) {
+		const char *path = operands->items[i];
+		if ((!text_has_prefix(path, "/var/log/") && !same_text(path, "/var/log")) ||
+		    strpbrk(path, "*?[{") != NULL)
+			return false;
+		log_search_add(&search->paths, path);
+	}
+	return search->paths.count > 0;
+}
+
+static bool log_search_take_operands(const char *program, const struct log_search_list *operands,
+				     struct log_search *search)
+{
+	if (text_is_choice("grep|tail", program))
+		return log_search_take_files(program, operands, search);
+	if (same_text(program, "journalctl")) {
+		search->form = LOG_JOURNAL;
+		search->syntax = LOG_SYNTAX_EXTENDED;
+		return operands->count == 0;
+	}
+	search->form = LOG_CONTAINER;
+	search->engine = program;
+	search->container = operands->items[1];
+	return text_is_choice("podman|docker", program) && operands->count == 2 &&
+	       same_text(operands->items[0], "logs") && unit_name_is_valid(search->container);
+}
+
+bool log_search_parse(struct names words, struct log_search *out)
+{
+	struct log_search_list operands = { .count = 0 };
+	*out = (struct log_search){ .form = LOG_FILE };
+	for (size_t i = 1; i < words.count; i++) {
+		if (words.items[i][0] == '-' ? !log_search_parse_option(words, &i, out)
+					     : !log_search_add(&operands, words.items[i]))
+			return false;
+	}
+	for (size_t i = 0; out->syntax != LOG_SYNTAX_FIXED && i < out->patterns.count; i++) {
+		if (text_is_costly_pattern(out->patterns.items[i]))
+			return false;
+	}
+	return words.count > 0 && log_search_take_operands(words.items[0], &operands, out);
+}
+
+const char *log_search_source(const struct log_search *search)
+{
+	const struct log_search_list *const lists[] = { &search->includes, &search->paths,
+							&search->units, &search->identifiers };
+	for (size_t i = 0; i < ARRAY_SIZE(lists); i++) {
+		if (lists[i]->count > 0)
+			return lists[i]->items[0];
+	}
+	return text_or(search->container, search->is_of_kernel ? "kernel" : "journal");
+}
+
+const char *log_search_encode(struct names words, struct arena *arena)
+{
+	struct bytes text = { 0 };
+	for (size_t i = 0; i < words.count; i++) {
+		bytes_append_string(&text, i == 0 ? "" : ",");
+		for (const char *c = words.items[i]; *c != '\0'; c++) {
+			const bool is_plain =
+				(isascii(*c) && isalnum(*c)) || strchr("-_./=", *c) != NULL;
+			bytes_printf(&text, is_plain ? "%c" : "%%%02X", (unsigned char)*c);
+		}
+	}
+	return arena_take(arena, &text);
+}
+
+struct names log_search_decode(const char *text, struct arena *arena)
+{
+	struct fields fields = { 0 };
+	char *line = arena_strdup(arena, text);
+	for (char *comma = line; (comma = strchr(comma, ',')) != NULL;)
+		*comma = '\t';
+	const size_t count = fields_read(&fields, line, strlen(line)) ? fields.count : 0;
+	const char **words = arena_array(arena, count + 1, sizeof(*words));
+	for (size_t i = 0; i < count; i++)
+		words[i] = arena_strdup(arena, fields.items[i]);
+	fields_done(&fields);
+	return (struct names){ words, count };
+}
