@@ -100,6 +100,32 @@ esac""")
         self.assertIn("taken nginx.service", self.ask_after(script, "resource:site@1 resource=site from=1798000000 until=1798000005"))
         self.assertNotIn("said", str(self.ask_after(script, "resource:site@1 resource=site from=1797999980 until=1797999990")))
 
+    def test_a_log_file_is_searched_for_the_time_of_the_fault(self):
+        log = self.write("log", "Dec 23 04:26:10  apache(site)[7]:    ERROR: an earlier fault\n"
+                                "Dec 23 04:26:40  apache(site)[8]:    ERROR: no login with password=Tr0ub4dor\n"
+                                "Dec 23 04:26:41  mysql(db)[9]:    ERROR: No space left on device\n")
+        script = f"export TZ=UTC; mount -t tmpfs none /var/log; mkdir /var/log/a; cp {log} /var/log/a/error.log"
+        found = ["searched yes", "entry 1798000000000 no login with password=******"]
+        for words, expected in (("(site),/var/log/a/error.log", found), ("--recursive,--include=error.log,(site),/var/log", found),
+                                ("Tr0ub,/var/log/a/error.log", ["searched yes"]), ("(site),/var/log/absent.log", []),
+                                (f"(site),/var/log/../..{log}", [])):
+            self.assertEqual(self.ask_after(script, f"log:#1 from=1797999990 command=grep,{words}"), [*expected, "end"], words)
+
+    def test_a_sudo_role_searches_only_the_clusters_journals(self):
+        self.stand_in("journalctl", "echo '2026-12-23T04:26:40+0000 ctl2 daemon[7]: cannot start now'")
+        # Through sudo, the helper takes its programs from the system's directories.
+        role = f"mount --bind {self.folder.name} /usr/sbin; export SUDO_UID=1000"
+        for script, selector, is_open in (("true", "-u,web", True), (role, "-u,corosync", True), (role, "-u,web", False), (role, "-t,haproxy", False)):
+            lines = self.ask_after(script, f"log:#1 from=1797999990 command=journalctl,{selector}")
+            self.assertEqual("entry 1798000000000 cannot start now" in lines, is_open, selector)
+
+    def test_a_containers_error_is_found_on_its_standard_error(self):
+        self.start_dockerd()
+        self.stand_in("journalctl", "true")
+        self.stand_in("docker", "case $1 in logs) echo '2026-12-23T04:26:40.5Z FATAL no data directory' >&2 ;; *) exit 1 ;; esac")
+        answer = self.ask("resource:db@1 resource=db container=db engine=docker from=1797999990 until=1798000005")
+        self.assertIn("said FATAL no data directory", answer["resource:db@1"])
+
     def test_only_a_listener_on_the_same_address_holds_a_port(self):
         for address, is_taken in ("10.0.0.2", True), ("0.0.0.0", True), ("10.0.0.3", False), ("110.0.0.2", False):
             log = self.write("log", f"Dec 23 04:26:40  nginx(site)[8]:    ERROR: bind() to {address}:5000 failed (98: Address already in use)\n")

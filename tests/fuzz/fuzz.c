@@ -47,6 +47,7 @@
 #include "diagnosis/rules/problems.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
+#include "helpers/failure_reason.h"
 #include "helpers/sentinel_conf.h"
 #include "helpers/stores/asker.h"
 #include "helpers/stores/erlang_term.h"
@@ -71,6 +72,7 @@
 #include "model/join/join.h"
 #include "model/network/facts.h"
 #include "model/network/keepalived.h"
+#include "model/units/log_select.h"
 #include "model/world.h"
 #include "parsers/corosync_conf.h"
 #include "parsers/detect/detect.h"
@@ -881,6 +883,27 @@ static void feed_clients(const char *data, size_t len)
 	arena_free(arena);
 }
 
+/* The first line is a question's command, and all lines are the log. */
+static void feed_log_search(const char *data, size_t len)
+{
+	struct arena *arena = arena_new();
+	struct vec lines = { 0 };
+	struct log_search search;
+	struct excerpt_line picked[EXCERPT_LINES_MAX];
+	char *text = arena_strndup(arena, data, len);
+	const char *command = arena_strndup(arena, text, strcspn(text, "\n"));
+	if (!log_search_parse(log_search_decode(command, arena), &search))
+		search = (struct log_search){ .form = (enum log_form)(len % 3) };
+	for (struct log_text log = { .rest = text, .form = search.form }; log_text_next(&log);)
+		VEC_ADD(&lines, struct excerpt_line, log.at_ms, log.line);
+	log_select(&search, lines.items, lines.count, arena, picked);
+	struct failure_reason reason = { .resource = len % 2 == 0 ? "batch" : NULL };
+	failure_reason_read(&reason, arena_strndup(arena, data, len), search.form);
+	bytes_done(&reason.text);
+	vec_done(&lines);
+	arena_free(arena);
+}
+
 static const struct {
 	const char *name;
 	void (*feed)(const char *data, size_t len);
@@ -907,6 +930,7 @@ static const struct {
 	{ "redis", feed_redis },
 	{ "rabbitmq", feed_rabbitmq },
 	{ "logs", feed_logs },
+	{ "log-search", feed_log_search },
 	{ "corosync-conf", feed_corosync_conf },
 	{ "machine", feed_machine },
 	{ "network-files", feed_network },

@@ -144,11 +144,13 @@ bool log_search_parse(struct names words, struct log_search *out)
 					     : !log_search_add(&operands, words.items[i]))
 			return false;
 	}
+	if (words.count == 0 || !log_search_take_operands(words.items[0], &operands, out))
+		return false;
 	for (size_t i = 0; out->syntax != LOG_SYNTAX_FIXED && i < out->patterns.count; i++) {
 		if (text_is_costly_pattern(out->patterns.items[i]))
 			return false;
 	}
-	return words.count > 0 && log_search_take_operands(words.items[0], &operands, out);
+	return true;
 }
 
 const char *log_search_source(const struct log_search *search)
