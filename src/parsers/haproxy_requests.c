@@ -12,8 +12,8 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "model/request_path.h"
 #include "parsers/haproxy_dumps.h"
-#include "parsers/request_path.h"
 
 #define DATE_LEN    (sizeof("[31/Dec/2026:11:10:59.212] ") - 1)
 #define TCP_TIMERS  3

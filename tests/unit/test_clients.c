@@ -14,8 +14,8 @@
 #include "cli/demo/random.h"
 #include "collectors/clients.h"
 #include "helpers/rights/rights.h"
+#include "model/request_path.h"
 #include "parsers/listening.h"
-#include "parsers/request_path.h"
 #include "support/fixture.h"
 #include "support/test.h"
 

@@ -213,6 +213,8 @@ static void what_an_agents_program_printed_comes_before_its_summary(UNUSED void 
 		  "no such key" },
 		{ "execd[9] info: db_monitor_0[81] error output [ ocf-exit-reason:bad state ]",
 		  "ERROR: no status" },
+		{ "execd[9] info: db_monitor_0[81] error output [ su: warning: cannot cd ]",
+		  "ERROR: no status" },
 		{ "execd[9] info: db_stop_0[81] error output [ no such key ]", "ERROR: no status" },
 		{ "execd[9] info: my-db_monitor_0[81] error output [ no such key ]",
 		  "ERROR: no status" },

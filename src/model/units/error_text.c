@@ -129,6 +129,9 @@ static bool error_text_is_routine(const char *line)
 	const char *level = error_text_find_redis_level(line);
 	if (level != NULL && *level != '#')
 		return true;
+	/* "runuser: warning: cannot change directory" */
+	if (text_has_prefix(line + strcspn(line, ": "), ": warning: "))
+		return true;
 	/* Pacemaker's daemons begin with the level, or with "(FUNCTION) LEVEL". */
 	const char *rest = line[0] == '(' ? line + strcspn(line, " \t") : line;
 	if (text_has_prefix_of("debug:|info:|notice:|warning:", rest + strspn(rest, " \t")))

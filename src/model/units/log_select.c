@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/request_path.h"
 #include "model/units/error_text.h"
 
 /* So many of the last matches are ranked. */
@@ -109,9 +110,8 @@ static const char *log_select_shorten_request(const char *message, struct arena 
 	if (status[0] > '0' && status[0] < '4' && text_has_prefix(state, "--"))
 		return "";
 	const char *request = text_or(strchr(rest, '"'), "\"") + 1;
-	const char *version = strstr(request, " HTTP/");
-	len = (int)(version == NULL ? strcspn(request, "\"") : (size_t)(version - request));
-	return arena_printf(arena, "%s %s %s %.*s", server, status, state, len, request);
+	return arena_printf(arena, "%s %s %s %s", server, status, state,
+			    request_path_mask(request, arena));
 }
 
 /* A query string may have tokens under any name. */

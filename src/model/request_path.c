@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "parsers/request_path.h"
+#include "model/request_path.h"
 
 #include <stdbool.h>
 #include <string.h>
