@@ -58,7 +58,8 @@ class Keys(unittest.TestCase):
             keys.step("+", r"├ controller-0"),
             keys.step("j", r"keystone_public/controller-0, sum of 3 instances"),
             keys.step("a", r"server keystone_public/controller-0 in all instances"),
-            keys.step("d", r"(?s)(set server keystone_public/controller-0 state drain.*){3}"),
+            keys.step("d", r"3\. drain keystone_public/controller-0 \(HAProxy controller-2\)"),
+            keys.step("Esc", r"BACKEND +STATUS", r"3\. drain"),
         ], columns=160, lines=50)
 
     def test_other_terminals_do_the_same(self):

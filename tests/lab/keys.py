@@ -93,6 +93,7 @@ def tables(nodes, page):
         step("]", r"^ Problems", r"NODE↑ +PACEMAKER"),
         step("Esc", r"NODE↑ +PACEMAKER", r"^ Problems"),
         step("-", r"NODE↑ +PACEMAKER", replica),
+        step("+", replica or r"NODE↑ +PACEMAKER"),
     ]
 
 
