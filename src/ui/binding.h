@@ -112,9 +112,9 @@ enum binding_group {
 	X(BINDING_FIRST, "first", "g", BINDING_MOVES, NULL, "first row", "Selects the first row.") \
 	X(BINDING_LAST, "last", "G", BINDING_MOVES, NULL, "last row", "Selects the last row.") \
 	X(BINDING_LEFT, "left", "h", BINDING_MOVES, NULL, "view left", \
-	  "Shows the view to the left, as does the left arrow key.") \
+	  "Shows the view to the left, as does the left arrow key outside the grid.") \
 	X(BINDING_RIGHT, "right", "l", BINDING_MOVES, NULL, "view right", \
-	  "Shows the view to the right, as does the right arrow key.")
+	  "Shows the view to the right, as does the right arrow key outside the grid.")
 
 #define X(id, ...) id,
 enum binding { BINDING_NONE = 0, BINDINGS(X) BINDING_COUNT };

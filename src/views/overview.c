@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The whole cluster on one screen: what is wrong, what is known at a glance, each node in all layers, the
- * services, the sources. */
+/* The whole cluster on one screen: what is wrong, the grid of resources and services by node, and as
+ * much of the cluster's facts, recent changes and sources as fits. */
 
-#include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/text.h"
@@ -20,18 +20,18 @@
 #include "views/details.h"
 #include "views/event_lines.h"
 #include "views/list.h"
+#include "views/matrix_pane.h"
 #include "views/overview_problems.h"
 #include "views/parts.h"
 
-#define WIDE           150 /* columns from which panes stand side by side */
-#define FACTS_INDENT   14
-#define NODES_MIN      5 /* lines that are kept for nodes whatever is wrong */
-#define SERVICES_MIN   6 /* the same for services, where something has changed */
-#define SERVICES_LEAST 2 /* lines with which its worst row is seen */
-#define EVENTS_MIN     3 /* the same for what has changed */
-#define FACTS_LEAST    2 /* that are kept below a long problem */
-#define PANE_LEAST     2 /* lines of a table with one row */
-#define PANE_MIN       6 /* lines from which one more pane is worth its place */
+#define WIDE         150 /* columns from which panes stand side by side */
+#define FEW_NODES    4 /* with more, the grid gets more than half of a wide screen */
+#define FACTS_INDENT 14
+#define FACTS_LEAST  2 /* that are worth a pane */
+#define FACTS_FIRST  5 /* that come before the rest of a long grid */
+#define GRID_LEAST   6 /* lines that are kept for the grid whatever is wrong */
+#define GRID_FIRST   18 /* lines of it that come before anything but problems */
+#define EVENTS_FIRST 4 /* lines of recent changes that come before the rest of a long grid */
 
 /* What is older is in the view of the events. */
 static const struct event_lines lately = {
@@ -40,88 +40,46 @@ static const struct event_lines lately = {
 	.newer_than_ms = 900000,
 };
 
-/* What rows can be selected in, in the order in which the selection goes through them. */
-enum part { PART_PROBLEMS = 0, PART_NODES, PART_RESOURCES, PART_SERVICES, PART_COUNT };
-
 struct overview {
 	struct overview_problems problems;
-	enum part chosen; /* where a person has gone */
-	enum part focus; /* where the selected row is: elsewhere while there is none */
-	bool drawn[PART_COUNT];
-	struct table_pane nodes;
-	struct table_pane resources;
-	struct table_pane services;
+	struct matrix_pane grid;
 	struct table_pane sources;
-	/* Whether something is wrong with a resource, of the join at which that was looked at last. */
-	bool has_wrong;
-	const struct cluster *judged;
-	uint64_t judged_seq;
+	bool has_chosen_grid; /* the user has gone there */
+	bool is_grid_shown; /* in the last frame */
 };
 
 static void init(void *state)
 {
 	struct overview *o = state;
-	table_pane_init(&o->nodes, &layers_table);
-	table_pane_init(&o->resources, &resources_table);
-	table_pane_init(&o->services, &services_table);
 	table_pane_init(&o->sources, &sources_table);
+	o->is_grid_shown = true;
 }
 
 static void done(void *state)
 {
 	struct overview *o = state;
 	overview_problems_done(&o->problems);
-	table_pane_done(&o->nodes);
-	table_pane_done(&o->resources);
-	table_pane_done(&o->services);
+	matrix_pane_done(&o->grid);
 	table_pane_done(&o->sources);
 }
 
-static struct table_pane *pane_of(struct overview *o, enum part part)
-{
-	struct table_pane *const panes[PART_COUNT] = {
-		[PART_NODES] = &o->nodes,
-		[PART_RESOURCES] = &o->resources,
-		[PART_SERVICES] = &o->services,
-	};
-	return panes[part];
-}
-
-/* How many rows a part has on the screen. */
-static size_t rows_in(struct overview *o, enum part part)
-{
-	if (part == PART_PROBLEMS)
-		return o->problems.count;
-	return o->drawn[part] ? pane_of(o, part)->rows.count : 0;
-}
-
-/* The next part with rows, or the one before; the same where there is none. */
-static enum part part_beside(struct overview *o, enum part part, int step)
-{
-	int at = (int)part + step;
-	while (at >= 0 && at < PART_COUNT && rows_in(o, (enum part)at) == 0)
-		at += step;
-	return at < 0 || at >= PART_COUNT ? part : (enum part)at;
-}
-
-/* Where nothing is wrong the nodes have the selected row. */
-static void settle_focus(struct overview *o)
-{
-	o->focus = rows_in(o, o->chosen) > 0 ? o->chosen : PART_PROBLEMS;
-	if (rows_in(o, o->focus) == 0)
-		o->focus = part_beside(o, PART_PROBLEMS, 1);
-}
-
-/* Before a frame: what the last one has drawn this one is taken to draw, too, and in any case the nodes. */
-static void prepare_focus(struct overview *o, const struct world_cluster *wc, int64_t now_ms)
+/* Brings the problems and the grid up to date. */
+static void overview_update(struct overview *o, const struct world_cluster *wc, int64_t now_ms)
 {
 	struct subject problem;
 	overview_problems_selected(&o->problems, wc, &problem);
-	table_pane_height(&o->nodes, wc, now_ms);
-	o->drawn[PART_NODES] = true;
-	settle_focus(o);
-	o->problems.idle = o->focus != PART_PROBLEMS;
-	memset(o->drawn, 0, sizeof(o->drawn));
+	matrix_pane_update(&o->grid, wc, now_ms);
+}
+
+static bool overview_has_grid(const struct overview *o)
+{
+	return o->is_grid_shown && matrix_layout_height(&o->grid.matrix) > 0;
+}
+
+/* Where nothing is wrong, the grid has the selection. */
+static bool overview_is_in_grid(const struct overview *o)
+{
+	return overview_has_grid(o) && (o->has_chosen_grid || o->problems.count == 0);
 }
 
 /* The first `height` lines of a rectangle; takes them and a gap away from it. */
@@ -137,35 +95,12 @@ static struct rect take(struct rect *rect, int height, int gap)
 	return top;
 }
 
-/* Where a table does not fit, a flat one has its grave rows first, and says which digit shows all. */
-static void draw_pane(struct table_pane *pane, bool focus, const struct world_cluster *wc,
-		      int64_t now_ms, struct surface *surface, struct rect rect, char digit)
+static void overview_draw_grid(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
+			       struct surface *surface, struct rect rect)
 {
-	int more = table_pane_height(pane, wc, now_ms) - rect.height;
-	bool flat = pane->rows.table->depth == NULL;
-	if (rect.height < 2)
-		return;
-	table_rows_worst_first(&pane->rows, flat && more > 0);
-	if (more <= 0 || rect.height == 2) {
-		table_pane_draw(pane, wc, now_ms, surface, rect, focus);
-		return;
-	}
-	struct rect rows = { rect.x, rect.y, rect.width, rect.height - 1 };
-	table_pane_draw(pane, wc, now_ms, surface, rows, focus);
-	surface_printf(surface, rect, rect.x + 2, rect.y + rows.height, ROLE_DIM,
-		       flat ? "… and %d more, none worse; press %c for all"
-			    : "… and %d more; press %c for all",
-		       more + 1, digit);
-}
-
-static void draw_part(struct overview *o, enum part part, const struct world_cluster *wc,
-		      int64_t now_ms, struct surface *surface, struct rect rect)
-{
-	static const char digits[PART_COUNT] = {
-		[PART_NODES] = '2', [PART_RESOURCES] = '3', [PART_SERVICES] = '4'
-	};
-	o->drawn[part] = rect.height >= 2;
-	draw_pane(pane_of(o, part), part == o->focus, wc, now_ms, surface, rect, digits[part]);
+	o->is_grid_shown = rect.height > 0;
+	if (overview_has_grid(o))
+		matrix_pane_draw(&o->grid, wc, now_ms, surface, rect, overview_is_in_grid(o));
 }
 
 /* As many parts of a fact as there is room for; the text if not even the first one fits. */
@@ -210,14 +145,25 @@ static void draw_fact(const struct fact *fact, struct arena *arena, struct surfa
 	paint_wrong(fact, width, arena, surface, place);
 }
 
+/* Leaves at most `most` facts. The first to go are the healthy ones that the grid repeats. */
+static size_t overview_choose_facts(struct fact *facts, size_t count, size_t most)
+{
+	size_t kept = 0;
+	for (size_t i = 0; i < count; i++) {
+		const bool is_spare = facts[i].is_summary && facts[i].mark <= MARK_OFF;
+		if (!is_spare || kept + count - i <= most)
+			facts[kept++] = facts[i];
+	}
+	return MIN(kept, most);
+}
+
 static int draw_facts(const struct world_cluster *wc, int64_t now_ms, struct surface *surface,
 		      struct rect rect, size_t most)
 {
 	struct fact facts[FACTS_MAX];
 	struct arena *arena = arena_new();
-	size_t count = facts_make_merged(wc, arena, facts);
-	if (count > most)
-		count = most;
+	const size_t count =
+		overview_choose_facts(facts, facts_make_merged(wc, arena, facts), most);
 	for (size_t i = 0; i < count; i++) {
 		int y = rect.y + (int)i;
 		bool calm = facts[i].mark == MARK_OK || facts[i].mark == MARK_OFF;
@@ -243,19 +189,6 @@ static int draw_facts(const struct world_cluster *wc, int64_t now_ms, struct sur
 	return (int)count;
 }
 
-/* Lines from which a screen has room for all facts. */
-#define ALL_FACTS 26
-
-/* How many facts a screen of this height has room for; the first are the ones that change. */
-static int facts_for(int height, const struct cluster *cluster)
-{
-	size_t applications = cluster->application_count;
-	if (height < ALL_FACTS)
-		return height >= 14 ? 4 : height >= 8 ? 2 : 0;
-	return FACTS_MAX - FACTS_APPLICATIONS +
-	       (int)(applications < FACTS_APPLICATIONS ? applications : FACTS_APPLICATIONS);
-}
-
 static int least(int a, int b)
 {
 	return a < b ? a : b;
@@ -267,12 +200,11 @@ static int most(int a, int b)
 }
 
 /* What the selected row is about: of a problem the thing that has it, if any, since all else stands with the problem. */
-static void find_selected(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
-			  struct subject *out)
+static void find_selected(struct overview *o, const struct world_cluster *wc, struct subject *out)
 {
 	struct vec things = { 0 };
-	if (o->focus != PART_PROBLEMS) {
-		table_pane_subject(pane_of(o, o->focus), wc, now_ms, out);
+	if (overview_is_in_grid(o)) {
+		*out = matrix_pane_subject(&o->grid, wc);
 		return;
 	}
 	overview_problems_selected(&o->problems, wc, out);
@@ -291,12 +223,12 @@ static void draw_selected(struct overview *o, const struct world_cluster *wc, in
 			  struct surface *surface, struct rect rect)
 {
 	struct subject subject;
-	find_selected(o, wc, now_ms, &subject);
+	find_selected(o, wc, &subject);
 	details_below(&subject, wc, now_ms, surface, rect);
 	/* It has signs and commands of the problems once more. */
 	surface_repaint(surface, rect, ROLE_CRITICAL, ROLE_CRITICAL_TEXT);
 	surface_repaint(surface, rect, ROLE_COMMAND, ROLE_KEY);
-	if (o->focus == PART_PROBLEMS) /* green would deny the problem */
+	if (!overview_is_in_grid(o)) /* green would deny the problem */
 		surface_repaint(surface, rect, ROLE_OK, ROLE_DIM);
 }
 
@@ -316,20 +248,8 @@ static void draw_sources(struct overview *o, const struct world_cluster *wc, int
 {
 	int lines = table_pane_height(&o->sources, wc, now_ms) + 1;
 	if (rect->height >= lines)
-		draw_pane(&o->sources, false, wc, now_ms, surface,
-			  parts_section(surface, take(rect, lines, 1), "Sources"), '1');
-}
-
-/* Lines below the services, of so many for both: what changed, and then what the cluster carries, is worth more than the last of many
- * services. */
-static int keep_below(const struct world_cluster *wc, int64_t now_ms, bool ascii, int height)
-{
-	int events = event_lines_height(&lately, wc, now_ms);
-	int kept = events > 0 && height >= SERVICES_MIN + EVENTS_MIN
-			   ? least(events, height - SERVICES_MIN) + 1
-			   : 0;
-	int load = load_height(wc, ascii);
-	return height - kept - load >= SERVICES_MIN ? kept + load : kept;
+		table_pane_draw(&o->sources, wc, now_ms, surface,
+				parts_section(surface, take(rect, lines, 1), "Sources"), false);
 }
 
 /* The problems come first and tell of all this: it has its signs, but none is filled, and beside what is critical the words of a
@@ -345,115 +265,66 @@ static void quieten(const struct overview *o, const struct world_cluster *wc,
 		surface_repaint(surface, words, ROLE_WARNING, ROLE_TEXT);
 }
 
-/* Takes the line above a pane of the stacked layout: a rule with its title below problems, and else an empty one. */
-static void overview_begin_pane(const struct overview *o, struct surface *surface,
-				struct rect *rect, const char *title)
+/* Takes the lines of the problems. Their evidence gives way to the grid's broken rows. */
+static void overview_draw_problems(struct overview *o, const struct world_cluster *wc,
+				   int64_t now_ms, struct surface *surface, struct rect *rect)
 {
-	if (o->problems.framed && rect->height > PANE_LEAST)
-		parts_section(surface, *rect, title);
-	take(rect, 1, 0);
+	const struct matrix *matrix = &o->grid.matrix;
+	const int grid = matrix_layout_height(matrix);
+	const int urgent = least(grid, matrix_layout_header_height(matrix) + 1 +
+					       (int)MIN(matrix->urgent_rows, GRID_FIRST));
+	struct rect place = *rect;
+	place.height = most(rect->height - least(grid, GRID_LEAST), rect->height / 2 + 2);
+	o->problems.idle = overview_is_in_grid(o);
+	o->problems.below = most(urgent - (rect->height - place.height), 0);
+	const int lines = overview_problems_draw(&o->problems, wc, now_ms, surface, place);
+	take(rect, lines, 0);
+	/* The bottom of a frame is gap enough. */
+	const bool ends_in_frame = o->problems.framed && o->problems.count == 1;
+	if (o->problems.count > 0 && !ends_in_frame && rect->height > urgent)
+		take(rect, 1, 0);
 }
 
 static void draw_stacked(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
 			 struct surface *surface, struct rect rect)
 {
-	int facts = facts_for(rect.height, wc->cluster);
-	int nodes = table_pane_height(&o->nodes, wc, now_ms);
-	int kept = facts + 1 + least(nodes, NODES_MIN);
-	struct rect problems = rect;
-	problems.height = most(rect.height - kept, rect.height / 2 + 2);
-	const bool is_tall = rect.height >= ALL_FACTS;
-	int services = table_pane_height(&o->services, wc, now_ms);
-	bool has_services = services > 1;
-	/* Whether services are still up is asked first of all where something is lost. */
-	int wanted = is_tall + facts + 1 + nodes - (rect.height - problems.height);
-	o->problems.below_least = most(wanted, 0);
-	o->problems.below = most(wanted + 1 + (has_services ? SERVICES_LEAST : 0), 0);
-	take(&rect, overview_problems_draw(&o->problems, wc, now_ms, surface, problems), 0);
+	overview_draw_problems(o, wc, now_ms, surface, &rect);
+	const int grid = matrix_layout_height(&o->grid.matrix);
+	const int events = least(event_lines_height(&lately, wc, now_ms), EVENTS_FIRST);
+	const int kept = events > 0 ? events + 1 : 0;
+	const int lines = least(grid, most(GRID_FIRST, rect.height - kept - FACTS_FIRST - 2));
+	overview_draw_grid(o, wc, now_ms, surface, take(&rect, lines, lines > 0));
 	const struct rect others = rect;
-	/* On a small screen, the bottom of the frame is rule enough. */
-	if (is_tall || (o->problems.framed && o->problems.count > 1))
-		overview_begin_pane(o, surface, &rect, "Cluster");
-	/* The table of nodes says more than the last facts. */
-	if (o->problems.framed)
-		facts = least(facts, most(rect.height - 1 - least(nodes, NODES_MIN), FACTS_LEAST));
-	if (facts > 0) {
-		take(&rect, draw_facts(wc, now_ms, surface, rect, (size_t)facts), 0);
-		overview_begin_pane(o, surface, &rect, "Nodes");
+	const int facts = most(rect.height - 1 - kept, least(rect.height - 1, FACTS_FIRST));
+	if (facts >= FACTS_LEAST) {
+		const struct rect inside = parts_section(surface, rect, "Cluster");
+		take(&rect, 1 + draw_facts(wc, now_ms, surface, inside, (size_t)facts), 1);
 	}
-
-	int room = has_services ? most(rect.height * 3 / 5, NODES_MIN) : rect.height;
-	draw_part(o, PART_NODES, wc, now_ms, surface, take(&rect, least(nodes, room), 0));
-	const int left = most(rect.height - 1, 0);
-	const int lines = least(services, left - keep_below(wc, now_ms, surface->ascii, left));
-	if (has_services) {
-		overview_begin_pane(o, surface, &rect, "Backends");
-		draw_part(o, PART_SERVICES, wc, now_ms, surface, take(&rect, lines, 0));
-	}
-	take(&rect, 1, 0);
 	draw_changes(wc, now_ms, surface, &rect);
 	quieten(o, wc, surface, others);
 	draw_selected(o, wc, now_ms, surface, rect);
 }
 
-/* Whether a resource is marked as wrong, so that a list of those is not empty. Looks at them once for each join. */
-static bool has_wrong_resources(struct overview *o, const struct world_cluster *wc)
-{
-	uint64_t seq = wc->cluster->snapshot->seq;
-	if (o->judged != wc->cluster || o->judged_seq != seq)
-		o->has_wrong = table_rows_has_wrong(&o->resources.rows, wc);
-	o->judged = wc->cluster;
-	o->judged_seq = seq;
-	return o->has_wrong;
-}
-
-/* The tree; of one that does not fit what is wrong. */
-static void draw_resources(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
-			   struct surface *surface, struct rect *rect)
-{
-	struct table_rows *rows = &o->resources.rows;
-	bool fits = wc->cluster->resource_count + 2 <= (size_t)rect->height;
-	bool only_wrong = !fits && has_wrong_resources(o, wc);
-	if (rows->only_wrong != only_wrong)
-		table_rows_only_wrong(rows, only_wrong);
-	int lines = least(table_pane_height(&o->resources, wc, now_ms) + 1, rect->height);
-	draw_part(o, PART_RESOURCES, wc, now_ms, surface,
-		  parts_section(surface, take(rect, lines, 1), "Resources"));
-}
-
-/* Problems, nodes, resources. Returns what is left below them. */
+/* The problems and the grid. Returns what is left below them. */
 static struct rect draw_left(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
 			     struct surface *surface, struct rect rect)
 {
-	int nodes = table_pane_height(&o->nodes, wc, now_ms) + 1;
-	struct rect problems = rect;
-	problems.width -=
+	struct rect inside = rect;
+	inside.width -=
 		o->problems.count > 0; /* the frame stays clear of the line between the halves */
-	problems.height = most(rect.height - nodes - 1, rect.height / 2);
-	o->problems.below = o->problems.below_least = 0; /* services stand beside it */
-	const int taken = overview_problems_draw(&o->problems, wc, now_ms, surface, problems);
-	take(&rect, taken, o->problems.framed && o->problems.count == 1 ? 0 : 1);
-	const struct rect others = rect;
-	draw_part(o, PART_NODES, wc, now_ms, surface,
-		  parts_section(surface, take(&rect, least(nodes, rect.height), 1), "Nodes"));
-	if (rect.height >= PANE_MIN && wc->cluster->resource_count > 0)
-		draw_resources(o, wc, now_ms, surface, &rect);
-	quieten(o, wc, surface, others);
+	overview_draw_problems(o, wc, now_ms, surface, &inside);
+	take(&rect, inside.y - rect.y, 0);
+	overview_draw_grid(o, wc, now_ms, surface,
+			   take(&rect, matrix_layout_height(&o->grid.matrix), 1));
 	return rect;
 }
 
-/* What is known at a glance, services, sources. Returns what is left below them. */
+/* The facts, recent changes and sources. Returns what is left below them. */
 static struct rect draw_right(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
 			      struct surface *surface, struct rect rect)
 {
 	struct rect facts = parts_section(surface, rect, "Cluster");
 	take(&rect, 1 + draw_facts(wc, now_ms, surface, facts, FACTS_MAX), 1);
-	int sources = least(table_pane_height(&o->sources, wc, now_ms) + 1, rect.height / 3);
-	int services =
-		least(table_pane_height(&o->services, wc, now_ms) + 1, rect.height - sources - 1);
-	if (services > 2)
-		draw_part(o, PART_SERVICES, wc, now_ms, surface,
-			  parts_section(surface, take(&rect, services, 1), "Backends"));
 	draw_changes(wc, now_ms, surface, &rect);
 	draw_sources(o, wc, now_ms, surface, &rect);
 	return rect;
@@ -462,9 +333,11 @@ static struct rect draw_right(struct overview *o, const struct world_cluster *wc
 static void draw_beside(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
 			struct surface *surface, struct rect rect)
 {
-	struct rect left = { rect.x, rect.y, rect.width / 2 - 2, rect.height };
-	struct rect right = { left.x + left.width + 3, rect.y, rect.width - left.width - 3,
-			      rect.height };
+	const bool has_many = o->grid.matrix.column_count > FEW_NODES;
+	struct rect left = { rect.x, rect.y, has_many ? rect.width * 3 / 5 : rect.width / 2,
+			     rect.height };
+	struct rect right = { left.x + left.width + SPACE_BESIDE, rect.y,
+			      rect.width - left.width - SPACE_BESIDE, rect.height };
 	struct rect below_left = draw_left(o, wc, now_ms, surface, left);
 	struct rect below_right = draw_right(o, wc, now_ms, surface, right);
 	quieten(o, wc, surface, right);
@@ -518,7 +391,7 @@ static void draw_reading(struct overview *o, const struct world_cluster *wc, int
 	take(&rect, (int)page.count, 1);
 	page_done(&page);
 	if (wc != NULL && wc->snapshot->source_count > 0)
-		draw_pane(&o->sources, false, wc, now_ms, surface, rect, '1');
+		table_pane_draw(&o->sources, wc, now_ms, surface, rect, false);
 }
 
 static void draw(const struct world *world, void *state, struct surface *surface, struct rect rect)
@@ -529,7 +402,7 @@ static void draw(const struct world *world, void *state, struct surface *surface
 		     (wc->cluster->pacemaker == NULL && wc->cluster->corosync == NULL &&
 		      wc->cluster->proxy_count == 0 && !snapshot_is_haproxy_only(wc->snapshot));
 	if (!empty)
-		prepare_focus(o, wc, world->now_ms);
+		overview_update(o, wc, world->now_ms);
 	if (!empty && world->past != NULL)
 		take(&rect, event_lines_before(wc, world, surface, rect), 0);
 	if (empty)
@@ -540,61 +413,51 @@ static void draw(const struct world *world, void *state, struct surface *surface
 		draw_stacked(o, wc, world->now_ms, surface, rect);
 }
 
-static enum view_result click(struct overview *o, const struct world *world, const struct key *key)
+static enum view_result click(struct overview *o, const struct world_cluster *wc,
+			      const struct key *key)
 {
-	enum view_result result = overview_problems_key(&o->problems, view_cluster(world), key);
-	if (result != VIEW_IGNORED)
-		o->chosen = PART_PROBLEMS;
-	for (int part = PART_NODES; part < PART_COUNT && result == VIEW_IGNORED; part++) {
-		struct table_pane *pane = pane_of(o, (enum part)part);
-		if (!o->drawn[part] || !table_pane_has(pane, key->x, key->y))
-			continue;
-		bool before = o->focus == (enum part)part;
-		o->chosen = (enum part)part;
-		result = parts_table_key(world, pane, key);
-		if (!before && result == VIEW_OPEN)
-			result = VIEW_DONE; /* it was not selected yet */
-	}
-	return result;
+	const bool was_in_grid = overview_is_in_grid(o);
+	enum view_result result = overview_problems_key(&o->problems, wc, key);
+	const bool is_in_grid = result == VIEW_IGNORED;
+	if (is_in_grid && overview_has_grid(o))
+		result = matrix_pane_key(&o->grid, key);
+	if (result == VIEW_IGNORED)
+		return result;
+	o->has_chosen_grid = is_in_grid;
+	return is_in_grid == was_in_grid ? result : VIEW_DONE;
 }
 
-/* The selection leaves a part at its ends. */
-static bool cross(struct overview *o, const struct world *world, const struct key *key)
+/* The selection goes from the last problem to the grid's header, and back. */
+static bool cross(struct overview *o, const struct world_cluster *wc, const struct key *key)
 {
-	bool down = key->kind == KEY_ARROW_DOWN || key_binding(key) == BINDING_DOWN;
-	bool up = key->kind == KEY_ARROW_UP || key_binding(key) == BINDING_UP;
-	const struct table_pane *pane = pane_of(o, o->focus);
-	size_t at = pane == NULL ? o->problems.list.cursor : pane->list.cursor;
-	enum part next = part_beside(o, o->focus, down ? 1 : -1);
-	if ((!down || at + 1 < rows_in(o, o->focus)) && (!up || at > 0))
+	const bool down = key->kind == KEY_ARROW_DOWN || key_binding(key) == BINDING_DOWN;
+	const bool up = key->kind == KEY_ARROW_UP || key_binding(key) == BINDING_UP;
+	if (o->problems.count == 0 || !overview_has_grid(o))
 		return false;
-	if (next == o->focus)
-		return false;
-	const struct key end = { .kind = down ? KEY_FIRST : KEY_LAST };
-	o->chosen = next;
-	if (next == PART_PROBLEMS)
-		overview_problems_key(&o->problems, view_cluster(world), &end);
+	if (down && !o->has_chosen_grid && o->problems.list.cursor + 1 >= o->problems.count)
+		matrix_pane_key(&o->grid, &(struct key){ .kind = KEY_FIRST });
+	else if (up && o->has_chosen_grid && o->grid.list.cursor == 0)
+		overview_problems_key(&o->problems, wc, &(struct key){ .kind = KEY_LAST });
 	else
-		table_pane_key(pane_of(o, next), view_cluster(world), world->now_ms, &end);
+		return false;
+	o->has_chosen_grid = down;
 	return true;
 }
 
 static enum view_result key(const struct world *world, void *state, const struct key *key)
 {
 	struct overview *o = state;
-	size_t target;
-	if (view_cluster(world) == NULL)
+	const struct world_cluster *wc = view_cluster(world);
+	if (wc == NULL)
 		return VIEW_IGNORED;
+	overview_update(o, wc, world->now_ms);
 	if (key->kind == KEY_MOUSE_CLICK)
-		return click(o, world, key);
-	settle_focus(o);
-	if (!list_target(0, 2, 1, key, &target) || o->focus == PART_PROBLEMS)
-		return cross(o, world, key)
-			       ? VIEW_DONE
-			       : overview_problems_key(&o->problems, view_cluster(world), key);
-	if (!cross(o, world, key))
-		parts_table_key(world, pane_of(o, o->focus), key);
-	return VIEW_DONE;
+		return click(o, wc, key);
+	if (cross(o, wc, key))
+		return VIEW_DONE;
+	if (overview_is_in_grid(o) && matrix_pane_key(&o->grid, key) != VIEW_IGNORED)
+		return VIEW_DONE;
+	return overview_problems_key(&o->problems, wc, key);
 }
 
 static void selected(const struct world *world, void *state, struct subject *out)
@@ -604,17 +467,17 @@ static void selected(const struct world *world, void *state, struct subject *out
 	*out = (struct subject){ .kind = SUBJECT_NONE };
 	if (wc == NULL)
 		return;
-	settle_focus(o);
-	if (o->focus == PART_PROBLEMS)
-		overview_problems_selected(&o->problems, wc, out);
-	else
-		table_pane_subject(pane_of(o, o->focus), wc, world->now_ms, out);
+	matrix_pane_update(&o->grid, wc, world->now_ms);
+	overview_problems_selected(&o->problems, wc, out);
+	if (overview_is_in_grid(o))
+		*out = matrix_pane_subject(&o->grid, wc);
 }
 
 static const struct view_key keys[] = {
 	{ BINDING_DOWN, "next row",
 	  "Selects the next problem and shows its evidence, effects and next command. After the "
-	  "last problem, moves on to the nodes and the other tables.",
+	  "last problem, moves into the grid. There, the left and right arrow keys select a node, "
+	  "a cell or a row's name, and show the next view at its edges.",
 	  NULL },
 	{ BINDING_UNFOLD, NULL,
 	  "Expands the selected line into its problems and their effects; - collapses it.", NULL },
@@ -624,7 +487,7 @@ const struct view overview_view = {
 	.name = "overview",
 	.title = "Overview",
 	.digit = '1',
-	.help = "Problems, nodes, backends and sources on one screen.",
+	.help = "Problems, and a grid of resources and services by node.",
 	.keys = keys,
 	.key_count = sizeof(keys) / sizeof(keys[0]),
 	.state_size = sizeof(struct overview),

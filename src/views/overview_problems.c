@@ -422,9 +422,7 @@ static bool make_fitting_page(struct overview_problems *state, int width, int ro
 	if (state->count > (size_t)room || !make_open_page(state, width, room, now_ms, ascii))
 		return false;
 	int lines = (int)state->page.count;
-	int unproved = lines - (int)state->proofs;
-	int beside = room - (unproved <= room - state->below ? state->below : state->below_least);
-	if (lines <= beside || (unproved > beside && lines <= room))
+	if (lines <= room - state->below)
 		return true;
 	state->unproved = true;
 	make_open_page(state, width, room, now_ms, ascii);

@@ -18,10 +18,7 @@ struct overview_problems {
 	struct overview_row *rows; /* made anew for each frame and key */
 	size_t count;
 	bool idle; /* the selected row is elsewhere */
-	/* Lines that it leaves to what stands below where that costs no more than evidence: to all of it, or at least to the
-	 * nodes. */
-	int below;
-	int below_least;
+	int below; /* lines that it leaves to the grid, where that costs no more than evidence */
 	bool framed; /* the first problem has a frame, whose bottom is an empty line of the page */
 	bool unproved; /* drawn without evidence */
 	size_t proofs; /* lines of evidence that the page has */

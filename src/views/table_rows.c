@@ -230,16 +230,6 @@ static bool is_wrong(const struct table_rows *rows, const struct world_cluster *
 	return mark_severity(rows->table->mark(wc, row)) >= SEVERITY_UNKNOWN;
 }
 
-bool table_rows_has_wrong(const struct table_rows *rows, const struct world_cluster *wc)
-{
-	size_t total = rows->table->count(wc);
-	for (size_t row = 0; row < total; row++) {
-		if (is_wrong(rows, wc, row))
-			return true;
-	}
-	return false;
-}
-
 bool table_rows_filter(struct table_rows *rows, const char *expression, struct error *err)
 {
 	struct filter *filter = &rows->filter;

@@ -62,9 +62,6 @@ bool table_rows_is_hidden(const struct table_rows *rows, const struct world_clus
 			  size_t row);
 void table_rows_show_hidden(struct table_rows *rows, bool shows_hidden);
 
-/* Whether any row would be left of only what is wrong, whatever is filtered and folded. Looks at each row. */
-bool table_rows_has_wrong(const struct table_rows *rows, const struct world_cluster *wc);
-
 /* Shows only rows with a cell in which this extended regular expression is found, whatever its case, and
  * what is below them; "!" in front hides just those, "" shows all again. False where it is no expression: nothing changes then. */
 bool table_rows_filter(struct table_rows *rows, const char *expression, struct error *err);

@@ -192,7 +192,7 @@ class ReadOnly(do_case.Do):
     def test_the_wall_has_no_command_line_for_a_change(self):
         wall = test_console.Terminal("wall", *self.sources(), env=self.environment)
         self.addCleanup(wall.close)
-        wall.wait_for(b"Started")
+        wall.wait_for(b"2/2 online")
         for line in (b"set-meta vip target-role Stopped", b"set-operation vip stop timeout=90s", b"set-property batch-limit 1",
                      b"set-attribute n1 site west", b"delete-property stonith-enabled", b"disable vip"):
             wall.type(b":" + line + b"\r\r")
@@ -205,7 +205,7 @@ class ReadOnly(do_case.Do):
             subprocess.run(holter_argv(command, *self.sources()), env=self.environment, capture_output=True, timeout=DEADLINE, check=False)
         wall = test_console.Terminal("wall", *self.sources(), env=self.environment)
         self.addCleanup(wall.close)
-        wall.wait_for(b"Started")  # names are in large letters once all is there
+        wall.wait_for(b"2/2 online")
         for key in [b"\r", b"\x1b", *self.keys()]:
             if wall.child.poll() is None:
                 self.press(wall, key)

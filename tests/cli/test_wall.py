@@ -174,7 +174,7 @@ class Wall(test_console.Console):
             self.skipTest("the tree is closed to other users")
         terminal = test_console.Terminal(*shlex.split(command), program=["setpriv", *rights], env=environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"database-clone", b"UNCLEAN")
+        terminal.wait_for(b"3 online", b"UNCLEAN")
         with open(f"/proc/{terminal.child.pid}/status", encoding="ascii") as text:
             status = dict(line.rstrip("\n").split(":\t", 1) for line in text if ":\t" in line)
         self.assertEqual(status["NoNewPrivs"], "1")
@@ -183,7 +183,7 @@ class Wall(test_console.Console):
         for key in (b"a", b":", b"u"):
             terminal.press(key, b" does nothing here")
             terminal.press(b"?", b"Quits holter")
-            terminal.press(b"?", b"database-clone")
+            terminal.press(b"?", b"3 online")
         terminal.child.send_signal(signal.SIGTERM)
         self.assertEqual(terminal.end(), 128 + signal.SIGTERM)
         self.assertEqual(termios.tcgetattr(terminal.slave), terminal.before)
@@ -192,7 +192,7 @@ class Wall(test_console.Console):
         self.say("node-unclean")
         terminal = self.watch("--page-time=100ms", columns=70, rows=18)
         terminal.seen = b""
-        terminal.wait_for(b"page 1/", b"page 2/", b"Resources")
+        terminal.wait_for(b"page 1/", b"page 2/", b"Grid")
 
     def test_thousands_of_readings_open_nothing(self):
         self.say("healthy")

@@ -176,20 +176,19 @@ def wall_shows_a_killed_node_in_big_words_and_recovers(lab):
     # The uppermost dots of CRITICAL, as large as they are above a problem.
     critical = r"▄▀▀▀▀ █▀▀▀▄ ▀█▀ ▀▀█▀▀ ▀█▀ ▄▀▀▀▀ ▄▀▀▀▄ █"
     with lab.console("node1", "wall", "--flash") as console:
-        console.see(r"Nodes ─")
+        console.see("3/3 online")
         console.lose(critical)
         lab.do("fencing", "hold")
         lab.do("kill", "node3")
         try:
             console.see(critical)
-            console.see(r"UNCLEAN \(offline\)")
+            console.see("✗ UNCLEAN")
         finally:
             lab.do("fencing", "ok")
         console.lose(critical, 90)
         console.lose(r"UNCLEAN")
         lab.wait("settled")
-        online = "▄▀▀▀▄ █▄  █ █     ▀█▀ █▄  █ █▀▀▀▀"  # the uppermost dots of a node's state
-        console.see(" +".join([online] * 3))
+        console.see("3/3 online")
         console.keys("a")
         console.see(r"a does nothing here")
         console.keys("q")

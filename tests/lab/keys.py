@@ -317,12 +317,12 @@ def mouse(nodes):
 
 
 def overview(nodes):
-    """Nothing is wrong: the selection is among the nodes."""
+    """Nothing is wrong: the selection is in the grid, whose header has the nodes."""
     return [
         step("1", r"Problems: none"),
         step("+", r"Problems: none"),  # there is none to unfold
         step("g", r"Problems: none"),
-        step("j", rf"^>. {nodes[1]} "),
+        step("Right", rf">{nodes[1]}\b"),
         step("Enter", rf"Nodes . {nodes[1]}|^ . {nodes[1]}  ", r"Problems: none"),
         step("Esc", r"Problems: none"),
     ]

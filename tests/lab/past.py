@@ -192,9 +192,9 @@ def what_was_done_is_told_afterwards(lab):
             assert "recording" in recorder.stdout.readline()
             until("the recorder to have read", 20, lambda: lab.run("node1", *tell, recordings).returncode == 0)
             with followed(lab, recordings) as console:
-                console.see(r"node3\s+member\s+online")
+                console.see("3/3 online")
                 live_through(lab, diary)
-                console.see(r"node3\s+member\s+online")
+                console.see("3/3 online")
                 console.keys("7")
                 console.see(r"node3 was fenced \(reboot")
         diary.check("the recording", events(*tell, recordings))

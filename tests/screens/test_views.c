@@ -286,12 +286,12 @@ static void lines_in_special_cases(void **state)
 		{ scene_healthy, "failures", 80, 24, LINE_ANY, "Failed actions: none" },
 		{ scene_demo, "overview", 80, 24, 0, "openstack   DEMO seed 1   READ-ONLY" },
 		{ scene_big, "nodes", 80, 24, 3, " 42/64" },
-		{ scene_big, "overview", 80, 40, LINE_ANY, " more, none worse; press 2 for all" },
+		{ scene_big, "overview", 80, 40, LINE_ANY, "63/64 online" },
 		/* Without quorum, a node only knows that it does not see the others. */
 		{ scene_no_quorum, "overview", 120, 40, LINE_ANY,
 		  "? nodes       1/3 online, 2 not visible from here" },
-		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "node2  absent     not seen" },
-		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "? api       UNKNOWN" },
+		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "? not seen" },
+		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "  UNKNOWN" },
 		/* A link is as grave as its problem: ctl2 has another one, ctl3 has none. */
 		{ scene_failing, "corosync", 120, 40, LINE_ANY, "▲ DISCONNECTED" },
 		{ scene_failing, "corosync", 120, 40, LINE_ANY, "✗ DISCONNECTED" },
@@ -333,44 +333,6 @@ static void sessions_of_the_last_day_have_a_graph_unless_it_is_flat(void **state
 	assert_true(shown_has(f, LINE_ANY, "06:00"));
 }
 
-/* Clones without an instance on a node in standby, more resources than there is room for; `failed`: and one that
- * has failed. */
-static struct built clones_with_a_node_in_standby(bool failed)
-{
-	enum { CLONES = 20 };
-	static char names[CLONES][8];
-	struct builder *b = builder_members("n1", NULL);
-	builder_node(b, "n2", "2", PCMK_NODE_MEMBER)->standby = TRI_TRUE;
-	for (size_t i = 0; i < CLONES; i++) {
-		snprintf(names[i], sizeof(names[i]), "c%zu", i);
-		struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, names[i], NULL);
-		struct pcmk_resource *runs = builder_resource(b, clone, PCMK_PRIMITIVE, "r", NULL);
-		builder_run(b, runs, PCMK_ROLE_STARTED, "n1");
-		runs->failed = tri_of(failed && i == 0);
-		builder_resource(b, clone, PCMK_PRIMITIVE, "r", NULL);
-	}
-	return built_new(b);
-}
-
-static void the_overview_lists_what_is_wrong_only_where_something_is(void **state)
-{
-	struct shown *f = *state;
-	screen_resize(f->screen, 200, 40);
-	assert_true(screen_show(f->screen, "overview"));
-	struct built well = clones_with_a_node_in_standby(false);
-	struct built failed = clones_with_a_node_in_standby(true);
-	f->w.wc = well.wc;
-	assert_true(shown_has(f, LINE_ANY, "c0"));
-	assert_false(shown_has(f, LINE_ANY, "problems only"));
-	f->w.wc = failed.wc;
-	assert_true(shown_has(f, LINE_ANY, "c0"));
-	assert_true(shown_has(f, LINE_ANY, "problems only"));
-	f->w.wc = well.wc;
-	assert_false(shown_has(f, LINE_ANY, "problems only"));
-	built_done(&well);
-	built_done(&failed);
-}
-
 int main(void)
 {
 	setlocale(LC_CTYPE, "C.UTF-8");
@@ -390,7 +352,6 @@ int main(void)
 		CASE(a_past_is_in_the_past_tense),
 		CASE(lines_in_special_cases),
 		CASE(sessions_of_the_last_day_have_a_graph_unless_it_is_flat),
-		CASE(the_overview_lists_what_is_wrong_only_where_something_is),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

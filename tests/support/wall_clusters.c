@@ -19,12 +19,14 @@ void wall_clusters_begin(struct wall_clusters *f, size_t count)
 				   .count = count,
 				   .now_ms = f->well.world.now_ms };
 	f->arena = arena_new();
+	f->matrix = (struct matrix){ 0 };
 }
 
 void wall_clusters_end(struct wall_clusters *f)
 {
 	scene_done(&f->well);
 	scene_done(&f->wrong);
+	matrix_done(&f->matrix);
 	arena_free(f->arena);
 }
 

@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "report/tables/matrix.h"
 #include "support/scenes.h"
 
 /* A few clusters, healthy or failing, all read. */
@@ -15,6 +16,7 @@ struct wall_clusters {
 	struct world_cluster clusters[WALL_CLUSTERS];
 	struct world world;
 	struct arena *arena;
+	struct matrix matrix; /* for pictures */
 };
 
 /* As many that are well, named c0, c1 … */

@@ -164,26 +164,6 @@ static void folded_rows_hide_what_is_below(void **state)
 	assert_shown(*state, "web,web-b,web-a,db,db-2,db-1,alone");
 }
 
-static void whether_anything_is_wrong_is_told_by_marks(void **state)
-{
-	static const struct fake_row well[] = {
-		{ "a", 1, 0, MARK_OK },
-		{ "b", 1, 1, MARK_OFF },
-		{ "c", 1, 0, MARK_BUSY },
-	};
-	static const struct fake_row unknown[] = { { "a", 1, 0, MARK_OK },
-						   { "b", 1, 1, MARK_UNKNOWN } };
-	assert_true(table_rows_has_wrong(*state, &things_cluster));
-	things = well;
-	thing_count = ARRAY_SIZE(well);
-	assert_false(table_rows_has_wrong(*state, &things_cluster));
-	things = unknown;
-	thing_count = ARRAY_SIZE(unknown);
-	assert_true(table_rows_has_wrong(*state, &things_cluster));
-	thing_count = 0;
-	assert_false(table_rows_has_wrong(*state, &things_cluster));
-}
-
 static void the_worst_first_keeps_the_order_of_the_rest(void **state)
 {
 	static const struct fake_row flat[] = {
@@ -228,7 +208,6 @@ int main(void)
 		CASE(a_filter_that_grows_finds_the_same),
 		CASE(what_is_no_expression_changes_nothing),
 		CASE(only_what_is_wrong),
-		CASE(whether_anything_is_wrong_is_told_by_marks),
 		CASE(folded_rows_hide_what_is_below),
 		CASE(the_worst_first_keeps_the_order_of_the_rest),
 		CASE(trees_that_begin_deep_or_skip_a_level_are_sorted),

@@ -586,8 +586,7 @@ static void the_overview_names_what_is_down_once(void **state)
 	assert_true(shown_has(f, LINE_ANY, "; web-cache is down"));
 	assert_true(shown_has(f, LINE_ANY, "cluster  fencing in progress"));
 	assert_true(shown_has(f, LINE_ANY, "path     ✗ web-ip down"));
-	assert_true(shown_has(f, LINE_ANY, " Nodes ──"));
-	assert_true(shown_has(f, LINE_ANY, "SERVERS UP  SESSIONS  QUEUE"));
+	assert_true(shown_has(f, LINE_ANY, "✗ UNCLEAN"));
 	surface_dump(screen_draw(f->screen, &f->w.world), &dump);
 	static const char *const names[] = { "VIP web-ip", "web-cache", "be unreachable" };
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
@@ -680,7 +679,7 @@ static void a_failure_has_one_age_and_one_mark(void **state)
 static void what_still_runs_without_quorum_is_said_to_stop(void **state)
 {
 	show_lab(*state, "no-quorum", 80, 24);
-	assert_true(shown_has(*state, LINE_ANY, "4 of 11 instances running but due to stop"));
+	assert_true(shown_has(*state, LINE_ANY, "▲ must stop"));
 	shown_press(*state, "2");
 	assert_true(shown_has(*state, 2, "node1 has no quorum · stopping services"));
 }
@@ -694,9 +693,12 @@ static void nothing_is_green_below_a_problem(void **state)
 	f->w.world.clusters = &built.wc;
 	f->w.world.now_ms = BUILDER_NOW_MS;
 	screen_resize(f->screen, 120, 60);
-	assert_true(shown_has(f, LINE_ANY, "● Resources ›"));
 	const struct surface *s = screen_draw(f->screen, &f->w.world);
-	for (int i = 4 * s->width; i < (s->height - 2) * s->width; i++)
+	int page = 0;
+	while (page < s->height && !shown_has(f, page, "● Resources ›"))
+		page++;
+	assert_in_range(page, 4, s->height - 3);
+	for (int i = page * s->width; i < (s->height - 2) * s->width; i++)
 		assert_int_not_equal(s->cells[i].role, ROLE_OK);
 	f->w.world.clusters = before;
 	built_done(&built);
@@ -905,7 +907,7 @@ static void the_tile_of_a_node_has_the_mark_of_its_row_and_the_reason(void **sta
 		assert_int_equal(tile.mark, MARK_WARNING);
 	}
 	/* The fourth server is not checked, and so not known to be up. */
-	assert_true(shown_has(f, LINE_ANY, "3 of 4 DOWN"));
+	assert_true(shown_has(f, LINE_ANY, "● no check"));
 }
 
 int main(void)

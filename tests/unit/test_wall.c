@@ -59,7 +59,7 @@ static void assert_turns(struct cycle *cycle, struct wall_clusters *f,
 
 static struct cycle_scene scene_of(struct wall_clusters *f, struct rect *rect)
 {
-	return (struct cycle_scene){ &f->world, f->arena, false, place, rect };
+	return (struct cycle_scene){ &f->world, f->arena, false, place, rect, &f->matrix };
 }
 
 static void pages_have_their_turns(void **state)
@@ -333,7 +333,7 @@ static void a_long_headline_is_read_from_afar(void **state)
 					  "   haproxy:lb is not accepting new connections"));
 	assert_non_null(
 		strstr(dump.data, "\n   impact new connections to web and api wait or fail\n"));
-	assert_non_null(strstr(dump.data, "✗ all 2 FULL"));
+	assert_non_null(strstr(dump.data, "\n ✗ web "));
 	board_free(board);
 	/* HAPROXY FULL, CLIENTS WAIT/FAIL: a small wall has both rows, too, and lines below them in which no name is cut. */
 	board = board_new(&options, 80, 24);
@@ -398,9 +398,9 @@ static void the_wall_clock_may_step(void **state)
 	/* Forward: what was read before is old until it is read again, and that is said. */
 	f.world.now_ms += 2 * (int64_t)86400000;
 	assert_true(shows(board, &f, PAGE_MS, "stale 1d"));
-	assert_true(shows(board, &f, 2 * PAGE_MS, "Applications"));
-	assert_true(shows(board, &f, 3 * PAGE_MS, "Services  page 3/5"));
-	assert_true(shows(board, &f, 4 * PAGE_MS, "Resources  page 4/5"));
+	assert_true(shows(board, &f, 2 * PAGE_MS, "Grid  page 2/5"));
+	assert_true(shows(board, &f, 3 * PAGE_MS, "Applications"));
+	assert_true(shows(board, &f, 4 * PAGE_MS, "Services  page 4/5"));
 	assert_true(shows(board, &f, 5 * PAGE_MS, "page 5/5"));
 	assert_true(shows(board, &f, 6 * PAGE_MS, "c1  no problems"));
 	board_free(board);

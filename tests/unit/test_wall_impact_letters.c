@@ -111,7 +111,7 @@ static void each_situation_has_its_problem_and_its_cost(void **state)
 		{ "no-quorum",
 		  120,
 		  { "NODE1 HAS NO QUORUM", "SERVICES UNKNOWN: SEE NODE2" },
-		  "2 unknown, must stop" },
+		  "▲ must stop" },
 		{ "failed-blocked", 80, { "BATCH FAILED", "ALL ELSE UP", "LAB" }, NULL },
 		{ "failed-blocked", 120, { "BATCH FAILED", "ONLY BATCH IS AFFECTED" }, NULL },
 		/* The effects are those of all three services, as on the overview. */
@@ -223,7 +223,7 @@ static void an_old_failure_has_its_age(void **state)
 	scene_done(&scene);
 }
 
-static void a_second_problem_has_block_letters_before_the_tiles_get_room(void **state)
+static void a_second_problem_has_block_letters_before_the_grid_gets_room(void **state)
 {
 	struct scene scene;
 	struct scene other;
@@ -245,7 +245,7 @@ static void a_second_problem_has_block_letters_before_the_tiles_get_room(void **
 	both.groups = NULL;
 	scene.wc.problems = &both;
 	assert_wall(&scene.world, 120,
-		    (const char *[]){ "BATCH FAILED", "NODE2: LINK 1 DOWN", NULL }, "\n Services ");
+		    (const char *[]){ "BATCH FAILED", "NODE2: LINK 1 DOWN", NULL }, "\n ✗ batch ");
 	scene_done(&other);
 	scene_done(&scene);
 }
@@ -328,7 +328,7 @@ int main(void)
 		cmocka_unit_test(the_last_spare_node_is_missed_in_block_letters),
 		cmocka_unit_test(a_copy_that_is_out_of_sync_is_named),
 		cmocka_unit_test(an_old_failure_has_its_age),
-		cmocka_unit_test(a_second_problem_has_block_letters_before_the_tiles_get_room),
+		cmocka_unit_test(a_second_problem_has_block_letters_before_the_grid_gets_room),
 		cmocka_unit_test(one_of_nine_clusters_has_its_cost_and_its_step),
 		cmocka_unit_test(a_problem_of_a_backend_names_the_service),
 		cmocka_unit_test(a_tile_has_no_large_name_without_its_state),

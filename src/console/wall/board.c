@@ -49,6 +49,7 @@ struct board {
 	struct surface whole; /* as large as the terminal */
 	struct surface inner; /* what is drawn, a cell smaller, so that it can drift */
 	struct cycle cycle;
+	struct matrix matrix;
 	bool begun;
 	struct alarm *alarm;
 	int64_t alarm_ms; /* when something critical was new, or 0 */
@@ -73,6 +74,7 @@ static struct cycle_scene scene_of(struct board *board, const struct world *worl
 		.ascii = board->options.ascii,
 		.place = place,
 		.user = board,
+		.matrix = &board->matrix,
 	};
 }
 
@@ -93,6 +95,7 @@ void board_free(struct board *board)
 	if (board == NULL)
 		return;
 	alarm_free(board->alarm);
+	matrix_done(&board->matrix);
 	page_done(&board->help);
 	surface_done(&board->whole);
 	surface_done(&board->inner);
@@ -167,7 +170,7 @@ static void draw_inner(struct board *board, const struct cycle_scene *scene, int
 	struct chrome_key keys[ARRAY_SIZE(wall_keys)];
 	const struct wall_page *page = wall_pages[board->cycle.page];
 	const struct picture picture = { scene->world, board->cycle.cluster, scene->arena,
-					 scene->ascii };
+					 scene->ascii, scene->matrix };
 	const char *trouble = scene->world->list_trouble;
 	struct frame frame = {
 		.turn = turn_text(board, scene, now_ms),

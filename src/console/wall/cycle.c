@@ -7,7 +7,8 @@
 
 static bool is_wanted(const struct cycle_scene *scene, size_t page, size_t cluster)
 {
-	const struct picture picture = { scene->world, cluster, scene->arena, scene->ascii };
+	const struct picture picture = { scene->world, cluster, scene->arena, scene->ascii,
+					 scene->matrix };
 	const struct wall_page *p = wall_pages[page];
 	return p->is_wanted(p, &picture, scene->place(scene->user, &picture, p));
 }

@@ -35,6 +35,7 @@ struct cycle_scene {
 	bool ascii;
 	cycle_place *place;
 	void *user;
+	struct matrix *matrix; /* for the pictures */
 };
 
 /* Begins with the first page that is wanted. */

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The first page of a cluster: its problems, and of nodes, services, resources and events what finds room. What does not find it whole has a
- * page of its own. */
+/* The first page of a cluster: its problems, its grid, and recent changes. What does not fit whole has
+ * a page of its own. */
 
 #include "console/wall/front.h"
 
-#include <string.h>
 #include <sys/param.h>
 
 #include "base/attr.h"
@@ -14,120 +13,53 @@
 #include "console/wall/tiles.h"
 #include "diagnosis/wording/item.h"
 #include "ui/spacing.h"
+#include "views/matrix_draw.h"
 #include "views/parts.h"
 
-#define WIDE          150 /* columns from which problems and tiles stand side by side … */
+#define WIDE          150 /* columns from which problems and the grid stand side by side … */
 #define MANY          4 /* … where there are so many problems */
 #define LEFT_PERCENT  58
 #define TROUBLE_SHARE 2 /* of the height, for problems where there are many */
 #define SUMMARY_FROM  6 /* lines of a page that has room for the last incident */
 #define EVENTS_LEAST  3
-#define NAMED_HEIGHT  6 /* lines of a node's tile with block letters */
+#define GRID_LEAST    2 /* lines of the nodes and the worst row */
 #define USERS_ROOM \
 	12 /* more lines for the first problem: itself and what people lose in block letters, and its next step */
-#define SECOND_ROOM \
-	8 /* … and for block letters of the second one, if nodes and services still find room */
+#define SECOND_ROOM 8 /* … and for block letters of the second one, if the broken rows still fit */
 
-enum front_part {
-	FRONT_NODES = 0,
-	FRONT_SERVICES,
-	FRONT_RESOURCES,
-	FRONT_EVENTS,
-	FRONT_PART_COUNT
-};
-
-/* What there is to show, and the lines each part gets; 0: it finds no room. */
+/* What there is to show, and where. */
 struct front {
 	const struct live_incident *last; /* its summary has the first line; or NULL */
-	struct rect left; /* problems, and events where all is beside them */
-	struct rect right; /* width 0: everything stands in one column */
-	int offered; /* lines for problems … */
-	int troubles; /* … and those that they take of them */
-	struct tile_list tiles[FRONT_EVENTS];
-	int heights[FRONT_PART_COUNT];
+	struct rect troubles; /* the place that problems are offered */
+	struct rect grid; /* of height 0 if it finds no room */
+	struct rect events;
 };
 
-/* Services that are all wrong in the same way are one tile: "all 14 UP 2/3", and their names where there is room. */
-static struct tile_list find_services(const struct picture *picture)
+static const struct matrix *front_matrix(const struct picture *picture)
 {
-	struct tile_list list = tiles_services(picture);
-	const struct tile *first = list.items;
-	const char *names = list.count > 0 ? first->name : "";
-	for (size_t i = 1; i < list.count; i++) {
-		if (list.items[i].mark != first->mark ||
-		    strcmp(list.items[i].word, first->word) != 0)
-			return list;
-		names = arena_printf(picture->arena, "%s, %s", names, list.items[i].name);
-	}
-	if (list.count < 2 || first->mark < MARK_UNKNOWN)
-		return list;
-	list.items[0].name = arena_printf(picture->arena, "all %zu %s", list.count, first->word);
-	list.items[0].word = "";
-	list.items[0].text = names;
-	list.count = 1;
-	return list;
+	matrix_update(picture->matrix, picture_cluster(picture), picture->world->now_ms);
+	return picture->matrix;
 }
 
-static const struct {
-	const struct wall_page *page; /* which shows all of them */
-	struct tile_list (*make)(const struct picture *picture);
-} parts[] = {
-	[FRONT_NODES] = { &nodes_page, tiles_nodes },
-	[FRONT_SERVICES] = { &services_page, find_services },
-	[FRONT_RESOURCES] = { &resources_page, tiles_resources },
-};
-
-/* Gives each kind of tiles the least that it needs, in their order, and then shares out what is left. */
-static void share_tiles(struct front *front, int width, int height)
+static struct matrix_layout front_lay_out_grid(const struct picture *picture, struct rect rect)
 {
-	int least[FRONT_EVENTS] = { 0 };
-	int shown = 0;
-	int lines = 0;
-	for (int i = 0; i < FRONT_EVENTS; i++) {
-		int gap = shown > 0 ? 1 : 0;
-		least[i] = tiles_height(&front->tiles[i], width);
-		if (least[i] + 1 + gap > height)
-			least[i] = 0;
-		if (least[i] == 0)
-			continue;
-		front->heights[i] = least[i] + 1;
-		height -= least[i] + 1 + gap;
-		lines += least[i];
-		shown++;
-	}
-	/* The state of a node is read from afar. */
-	int names = least[FRONT_NODES] * (NAMED_HEIGHT - 1);
-	if (names > 0 && names <= height && !front->tiles[FRONT_NODES].quiet) {
-		front->heights[FRONT_NODES] += names;
-		height -= names;
-	}
-	for (int i = 0; i < FRONT_EVENTS && height > 0 && lines > 0; i++)
-		front->heights[i] += height * least[i] / lines;
+	const struct matrix_window window = { .column = MATRIX_NONE, .is_large = true };
+	return matrix_layout_make(front_matrix(picture), rect, &window);
 }
 
-/* The lines that all tiles need, with their titles and gaps. */
-static int front_tiles_height(const struct front *front, int width)
+/* Lines for the problems: half of the page, or what the rest leaves. The grid keeps a few lines,
+ * unless the impact needs them: it has a page of its own. */
+static int front_troubles_room(const struct matrix *matrix, int troubles, int events, int height)
 {
-	int lines = 0;
-	for (int i = 0; i < FRONT_EVENTS; i++)
-		lines += front->tiles[i].count > 0 ? tiles_height(&front->tiles[i], width) + 2 : 0;
-	return lines;
-}
-
-/* Lines for the problems: half of the page, or what the rest leaves. The nodes keep their lines, unless the effect on people
- * needs them: they have a page of their own. */
-static int front_troubles_room(const struct front *front, int troubles, int events,
-			       struct rect rect)
-{
-	int left =
-		rect.height - front_tiles_height(front, rect.width) - (events > 0 ? events + 1 : 0);
-	int share = MAX(rect.height / TROUBLE_SHARE, left);
-	int nodes = tiles_height(&front->tiles[FRONT_NODES], rect.width) + 2;
+	const int grid = matrix_layout_height(matrix) + 1;
+	const int urgent = matrix_layout_header_height(matrix) + 2 +
+			   (int)MIN(matrix->urgent_rows, (size_t)height);
+	const int share =
+		MAX(height / TROUBLE_SHARE, height - grid - (events > 0 ? events + 1 : 0));
 	int wanted = troubles + USERS_ROOM;
-	int services = tiles_height(&front->tiles[FRONT_SERVICES], rect.width) + 2;
-	if (troubles > 1 && wanted + SECOND_ROOM + nodes + services <= rect.height)
+	if (troubles > 1 && wanted + SECOND_ROOM + MIN(urgent, grid) <= height)
 		wanted += SECOND_ROOM;
-	return MAX(share, wanted <= rect.height ? wanted : rect.height - nodes);
+	return MAX(share, wanted <= height ? wanted : height - GRID_LEAST - 2);
 }
 
 /* Takes lines from the top of a rectangle, and a gap where something was taken. */
@@ -139,54 +71,61 @@ static void take(struct rect *rect, int lines)
 	rect->height -= lines + 1;
 }
 
+/* The grid comes before the changes, but its empty lines come after them. */
+static void front_share(struct front *front, const struct matrix *matrix, int events,
+			struct rect rect)
+{
+	const int whole = matrix_layout_height(matrix);
+	const int spaced = whole + (int)MIN(matrix->row_count, (size_t)MAX(rect.height, 0));
+	front->grid = rect;
+	front->grid.height = MIN(whole, rect.height);
+	if (spaced + (events > 0 ? events + 1 : 0) <= rect.height)
+		front->grid.height = spaced;
+	if (front->grid.height < MIN(whole, GRID_LEAST))
+		front->grid.height = 0;
+	take(&rect, front->grid.height);
+	front->events = rect;
+}
+
 static struct front lay_out(const struct picture *picture, struct rect rect)
 {
 	const struct world_cluster *wc = picture_cluster(picture);
+	const struct matrix *matrix = front_matrix(picture);
 	const struct live_incident *last =
 		wc == NULL || rect.height < SUMMARY_FROM ? NULL : item_last_incident(wc->problems);
 	take(&rect, last == NULL ? 0 : 1);
-	struct front front = { .last = last, .left = rect };
-	int troubles = troubles_count(picture);
-	int events = ticker_count(picture) > 0 ? EVENTS_LEAST : 0;
-	for (int i = 0; i < FRONT_EVENTS; i++) {
-		front.tiles[i] = parts[i].make(picture);
-		front.tiles[i].quiet = troubles > 0;
-	}
+	struct front front = { .last = last, .troubles = rect };
+	const int troubles = troubles_count(picture);
+	const int events = ticker_count(picture) > 0 ? EVENTS_LEAST : 0;
 	if (rect.width >= WIDE && troubles >= MANY) {
-		front.left.width = rect.width * LEFT_PERCENT / 100;
-		front.right =
-			(struct rect){ rect.x + front.left.width + SPACE_MARGIN, rect.y,
-				       rect.width - front.left.width - SPACE_MARGIN, rect.height };
-		front.heights[FRONT_EVENTS] = events;
-		front.offered = rect.height - (events > 0 ? events + 1 : 0);
-		front.troubles = troubles_height(picture, front.left.width, front.offered);
-		share_tiles(&front, front.right.width, rect.height);
+		front.troubles.width = rect.width * LEFT_PERCENT / 100;
+		front.troubles.height -= events > 0 ? events + 1 : 0;
+		front.grid = rect;
+		front.grid.x += front.troubles.width + SPACE_MARGIN;
+		front.grid.width -= front.troubles.width + SPACE_MARGIN;
+		front.events = rect;
+		front.events.width = front.troubles.width;
+		take(&front.events,
+		     troubles_height(picture, front.troubles.width, front.troubles.height));
 		return front;
 	}
-	int room = rect.height;
 	if (troubles > 0) {
-		front.offered = front_troubles_room(&front, troubles, events, rect);
-		front.troubles = troubles_height(picture, rect.width, front.offered);
-		room -= front.troubles + 1;
+		front.troubles.height = front_troubles_room(matrix, troubles, events, rect.height);
+		take(&rect, troubles_height(picture, rect.width, front.troubles.height));
 	}
-	if (room >= events + 1 + EVENTS_LEAST) {
-		front.heights[FRONT_EVENTS] = events;
-		room -= events > 0 ? events + 1 : 0;
-	}
-	share_tiles(&front, rect.width, room);
+	front_share(&front, matrix, events, rect);
 	return front;
 }
 
-static void draw_tiles(const struct front *front, const struct picture *picture,
-		       struct surface *surface, struct rect *rect)
+static void front_draw_grid(UNUSED const struct wall_page *page, const struct picture *picture,
+			    struct surface *surface, struct rect rect)
 {
-	for (int i = 0; i < FRONT_EVENTS; i++) {
-		if (front->heights[i] == 0)
-			continue;
-		struct rect pane = { rect->x, rect->y, rect->width, front->heights[i] };
-		take(rect, tiles_draw_titled(picture, &front->tiles[i], parts[i].page->layer,
-					     parts[i].page->title, surface, pane));
-	}
+	if (rect.height <= 0 || matrix_layout_height(front_matrix(picture)) == 0)
+		return;
+	const struct matrix_layout layout = front_lay_out_grid(picture, rect);
+	matrix_draw(picture->matrix, &layout, MATRIX_NONE, true, surface);
+	matrix_draw_corner(picture->matrix, &layout, picture_cluster(picture),
+			   picture->world->now_ms, surface);
 }
 
 /* Before the first answers, and where there is nothing to read. */
@@ -203,35 +142,21 @@ static void draw_nothing(const struct picture *picture, struct surface *surface,
 	}
 }
 
-static bool is_empty(const struct front *front)
-{
-	for (int i = 0; i < FRONT_EVENTS; i++) {
-		if (front->tiles[i].count > 0)
-			return false;
-	}
-	return true;
-}
-
-static void draw(UNUSED const struct wall_page *page, const struct picture *picture,
+static void draw(const struct wall_page *page, const struct picture *picture,
 		 struct surface *surface, struct rect rect)
 {
 	const struct front front = lay_out(picture, rect);
-	bool beside = front.right.width > 0;
-	struct rect left = front.left;
-	struct rect right = front.right;
 	if (front.last != NULL)
 		surface_cut(surface, rect, rect.x, rect.y, rect.width, ROLE_TEXT,
 			    item_summary(front.last, picture->arena));
 	if (troubles_count(picture) > 0) {
-		struct rect troubles = { left.x, left.y, left.width, front.offered };
-		troubles_draw(picture, surface, troubles);
-		take(&left, front.troubles);
-	} else if (is_empty(&front)) {
-		draw_nothing(picture, surface, left);
+		troubles_draw(picture, surface, front.troubles);
+	} else if (matrix_layout_height(picture->matrix) == 0) {
+		draw_nothing(picture, surface, front.troubles);
 		return;
 	}
-	draw_tiles(&front, picture, surface, beside ? &right : &left);
-	ticker_draw(picture, surface, left);
+	front_draw_grid(page, picture, surface, front.grid);
+	ticker_draw(picture, surface, front.events);
 }
 
 static bool is_wanted(UNUSED const struct wall_page *page, UNUSED const struct picture *picture,
@@ -243,29 +168,65 @@ static bool is_wanted(UNUSED const struct wall_page *page, UNUSED const struct p
 const struct wall_page front_page = {
 	.name = "front",
 	.title = "",
-	.help = "A cluster's problems, then as many of its node, service and resource tiles and "
-		"recent changes as fit.",
+	.help = "A cluster's problems, then as much of its grid and recent changes as fits.",
 	.is_wanted = is_wanted,
 	.draw = draw,
 };
 
-/* Whether there is something of this kind that the first page would not show whole in this place. */
-static bool is_left_out(const struct wall_page *page, const struct picture *picture,
-			struct rect rect)
+static bool front_lacks_nodes(UNUSED const struct wall_page *page, const struct picture *picture,
+			      struct rect rect)
 {
-	const struct front front = lay_out(picture, rect);
-	for (int i = 0; i < FRONT_EVENTS; i++) {
-		if (parts[i].page == page)
-			return front.tiles[i].count > 0 && front.heights[i] == 0;
-	}
-	return ticker_count(picture) > 0 && front.heights[FRONT_EVENTS] == 0;
+	const struct matrix *matrix = front_matrix(picture);
+	if (matrix->column_count == 0 || matrix->columns[0].node == MATRIX_NONE)
+		return false;
+	return front_lay_out_grid(picture, rect).folded_columns > 0;
 }
+
+static bool front_lacks_rows(UNUSED const struct wall_page *page, const struct picture *picture,
+			     struct rect rect)
+{
+	const struct rect grid = lay_out(picture, rect).grid;
+	if (grid.height <= 0)
+		return matrix_layout_height(picture->matrix) > 0;
+	return matrix_layout_capacity(picture->matrix, grid.height) <
+	       matrix_layout_capacity(picture->matrix, rect.height);
+}
+
+/* Whether even a whole page of the grid folds some of Pacemaker's resources. */
+static bool front_lacks_resources(UNUSED const struct wall_page *page,
+				  const struct picture *picture, struct rect rect)
+{
+	const struct matrix *matrix = front_matrix(picture);
+	const struct world_cluster *wc = picture_cluster(picture);
+	if (wc == NULL || wc->cluster == NULL || wc->cluster->resource_count == 0)
+		return false;
+	for (size_t i = matrix_layout_capacity(matrix, rect.height); i < matrix->row_count; i++) {
+		if (matrix->rows[matrix->rows_ranked[i]].kind != MATRIX_SERVICE)
+			return true;
+	}
+	return false;
+}
+
+static bool front_lacks_events(UNUSED const struct wall_page *page, const struct picture *picture,
+			       struct rect rect)
+{
+	return ticker_count(picture) > 0 && lay_out(picture, rect).events.height < EVENTS_LEAST;
+}
+
+const struct wall_page grid_page = {
+	.name = "grid",
+	.title = "Grid",
+	.help = "A cluster's resources and services by node, if its front page shows fewer of "
+		"them.",
+	.is_wanted = front_lacks_rows,
+	.draw = front_draw_grid,
+};
 
 const struct wall_page nodes_page = {
 	.name = "nodes",
 	.title = "Nodes",
-	.help = "A cluster's node tiles, if they do not fit on its front page.",
-	.is_wanted = is_left_out,
+	.help = "A cluster's node tiles, if they do not fit in its grid.",
+	.is_wanted = front_lacks_nodes,
 	.draw = tiles_draw_page,
 	.things = tiles_nodes,
 	.layer = LAYER_PACEMAKER,
@@ -274,8 +235,8 @@ const struct wall_page nodes_page = {
 const struct wall_page resources_page = {
 	.name = "resources",
 	.title = "Resources",
-	.help = "A cluster's Pacemaker resource tiles, if they do not fit on its front page.",
-	.is_wanted = is_left_out,
+	.help = "A cluster's Pacemaker resource tiles, if they do not fit in its grid.",
+	.is_wanted = front_lacks_resources,
 	.draw = tiles_draw_page,
 	.things = tiles_resources,
 	.layer = LAYER_PACEMAKER,
@@ -291,7 +252,7 @@ const struct wall_page events_page = {
 	.name = "events",
 	.title = "Events",
 	.help = "A cluster's changes, newest first, if they do not fit on its front page.",
-	.is_wanted = is_left_out,
+	.is_wanted = front_lacks_events,
 	.draw = draw_events,
 };
 

@@ -6,6 +6,7 @@
 #define WALL_PAGES(X) \
 	X(clusters_page) \
 	X(front_page) \
+	X(grid_page) \
 	X(nodes_page) \
 	X(applications_page) \
 	X(services_page) \

@@ -12,6 +12,7 @@
 
 #include "base/arena.h"
 #include "model/world.h"
+#include "report/tables/matrix.h"
 #include "report/tables/table.h"
 #include "ui/surface.h"
 
@@ -21,6 +22,7 @@ struct picture {
 	size_t cluster; /* the one that the page is of; 0 for a page of all */
 	struct arena *arena; /* of this frame */
 	bool ascii; /* of the surface */
+	struct matrix *matrix; /* keeps the last cluster's grid from frame to frame */
 };
 
 struct wall_page {

@@ -41,5 +41,4 @@ const struct wall_page services_page = {
 	.help = "A cluster's services, worst first: VIP, servers, traffic and the last 24 hours.",
 	.is_wanted = wall_services_is_wanted,
 	.draw = wall_services_draw,
-	.layer = LAYER_HAPROXY, /* of its tiles on the front page */
 };

@@ -11,7 +11,6 @@
 #include "console/wall/cluster_tile.h"
 #include "model/problem.h"
 #include "report/problems/problem_card.h"
-#include "report/tables/facts.h"
 #include "report/tables/verdict.h"
 #include "ui/bigtext.h"
 #include "ui/page.h"
@@ -415,11 +414,6 @@ struct tile_list tiles_nodes(const struct picture *picture)
 	return make_list(picture, tile_nodes);
 }
 
-struct tile_list tiles_services(const struct picture *picture)
-{
-	return make_list(picture, tile_services);
-}
-
 struct tile_list tiles_resources(const struct picture *picture)
 {
 	return make_list(picture, tile_resources);
@@ -477,40 +471,19 @@ struct tile_list tiles_clusters(const struct picture *picture)
 	return list;
 }
 
-/* What clients lose stands beside the title of the services. */
-static void tiles_draw_lost(const struct picture *picture, struct surface *surface,
-			    struct rect rect, int x)
-{
-	const struct world_cluster *wc = picture_cluster(picture);
-	enum mark mark;
-	const char *lost = wc == NULL || wc->cluster == NULL
-				   ? NULL
-				   : facts_lost(wc->cluster, wc->history, picture->arena, &mark);
-	if (lost != NULL)
-		surface_printf(surface, rect, x, rect.y, role_of_mark(mark), "  %s ", lost);
-}
-
-int tiles_draw_titled(const struct picture *picture, const struct tile_list *list, enum layer layer,
-		      const char *title, struct surface *surface, struct rect rect)
-{
-	const struct world_cluster *wc = picture_cluster(picture);
-	char words[64];
-	const char *late = wc == NULL ? NULL
-				      : layer_late_words(wc, layer, picture->world->now_ms, words,
-							 sizeof(words));
-	struct rect inside = parts_section(surface, rect, title);
-	int behind = rect.x + text_width(title);
-	if (late != NULL)
-		surface_printf(surface, rect, behind, rect.y, ROLE_STALE, "  %s ", late);
-	else if (layer == LAYER_HAPROXY)
-		tiles_draw_lost(picture, surface, rect, behind);
-	return rect.height - inside.height + tiles_draw(list, surface, inside);
-}
-
 void tiles_draw_page(const struct wall_page *page, const struct picture *picture,
 		     struct surface *surface, struct rect rect)
 {
+	const struct world_cluster *wc = picture_cluster(picture);
 	struct tile_list list = page->things(picture);
-	list.only_wrong = mark_severity(verdict_mark(picture_cluster(picture))) > SEVERITY_INFO;
-	tiles_draw_titled(picture, &list, page->layer, page->title, surface, rect);
+	char words[64];
+	const char *late = wc == NULL ? NULL
+				      : layer_late_words(wc, page->layer, picture->world->now_ms,
+							 words, sizeof(words));
+	const struct rect inside = parts_section(surface, rect, page->title);
+	if (late != NULL)
+		surface_printf(surface, rect, rect.x + text_width(page->title), rect.y, ROLE_STALE,
+			       "  %s ", late);
+	list.only_wrong = mark_severity(verdict_mark(wc)) > SEVERITY_INFO;
+	tiles_draw(&list, surface, inside);
 }

@@ -41,9 +41,6 @@ int tiles_draw(const struct tile_list *list, struct surface *surface, struct rec
 /* The nodes of the picture's cluster. */
 struct tile_list tiles_nodes(const struct picture *picture);
 
-/* What HAProxy serves: a tile for each backend, whatever the number of instances that have it. */
-struct tile_list tiles_services(const struct picture *picture);
-
 /* What Pacemaker runs: a tile for each resource that is in no other. */
 struct tile_list tiles_resources(const struct picture *picture);
 
@@ -56,11 +53,6 @@ struct tile tiles_cluster(const struct picture *picture, size_t cluster);
 /* All clusters. */
 struct tile_list tiles_clusters(const struct picture *picture);
 
-/* Draws them below a title, which says where what is known of them, its layer, is old. Returns the
- * lines that this took. */
-int tiles_draw_titled(const struct picture *picture, const struct tile_list *list, enum layer layer,
-		      const char *title, struct surface *surface, struct rect rect);
-
-/* A page of tiles and nothing else. */
+/* A page of tiles, below a title that says if their layer is stale. */
 void tiles_draw_page(const struct wall_page *page, const struct picture *picture,
 		     struct surface *surface, struct rect rect);

@@ -419,8 +419,9 @@ static void name_unchecked(struct bytes *out, const struct cluster *cluster)
 			     i + 1 == count ? ")" : "");
 }
 
-const char *facts_lost(const struct cluster *cluster, const struct history *history,
-		       struct arena *arena, enum mark *mark)
+/* "31 of 40 requests lost", if that is enough to be a problem; else NULL. */
+static const char *facts_lost(const struct cluster *cluster, const struct history *history,
+			      struct arena *arena, enum mark *mark)
 {
 	struct served_loss loss = { 0 };
 	for (size_t i = 0; i < cluster->service_count; i++) {
@@ -881,6 +882,12 @@ static void add_applications(struct facts *facts, const struct world_cluster *wc
 	}
 }
 
+static void facts_mark_summaries(struct facts *facts, size_t first)
+{
+	for (size_t i = first; i < facts->count; i++)
+		facts->items[i].is_summary = true;
+}
+
 static size_t facts_make_all(const struct world_cluster *wc, bool is_merged, struct arena *arena,
 			     struct fact *out)
 {
@@ -891,11 +898,14 @@ static size_t facts_make_all(const struct world_cluster *wc, bool is_merged, str
 	facts_add_vips(&facts, cluster);
 	facts_add_daemons(&facts, cluster);
 	add_haproxy(&facts, cluster, wc->history, wc->problems == NULL ? NULL : wc->problems->path);
+	facts_mark_summaries(&facts, 0);
 	add_unjoined(&facts, cluster);
 	add_quorum(&facts, cluster);
 	if (cluster->corosync != NULL)
 		add_links(&facts, cluster->corosync);
+	const size_t first_application = facts.count;
 	add_applications(&facts, wc);
+	facts_mark_summaries(&facts, first_application);
 	if (cluster->pacemaker == NULL)
 		return facts.count;
 	add_losses(&facts, cluster);

@@ -26,6 +26,7 @@ struct fact {
 	const size_t *ends; /* where the text may end if there is no room for all of it */
 	size_t end_count;
 	enum layer layer; /* whose word it is */
+	bool is_summary; /* of what the grid shows in full (matrix.h) */
 };
 
 /* Applications that have a line of their own, the gravest; the others are counted. */
@@ -39,11 +40,6 @@ size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fa
 /* The same for a screen, which counts each server once, however many HAProxy instances have it. */
 size_t facts_make_merged(const struct world_cluster *wc, struct arena *arena,
 			 struct fact out[FACTS_MAX]);
-
-/* What clients of HAProxy have lost lately, if it is enough to be a problem: "31 of 40 requests lost"; else NULL. `mark` gets how grave it
- * is. */
-const char *facts_lost(const struct cluster *cluster, const struct history *history,
-		       struct arena *arena, enum mark *mark);
 
 /* The quorum's arithmetic in words, or NULL where nothing is known of it; `mark` gets how grave it is. */
 const char *facts_quorum(const struct cluster *cluster, struct arena *arena, enum mark *mark);

@@ -1,0 +1,333 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "views/matrix_draw.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "base/bytes.h"
+#include "base/mem.h"
+#include "base/text.h"
+#include "report/tables/table.h"
+#include "ui/spacing.h"
+
+struct matrix_canvas {
+	const struct matrix *matrix;
+	const struct matrix_layout *layout;
+	struct surface *surface;
+	uint8_t *places; /* for each column: its index into layout.places */
+	uint32_t selected;
+	bool is_large;
+};
+
+int matrix_draw_row_y(const struct matrix_layout *layout, size_t n)
+{
+	return layout->rect.y + layout->header_height + ((int)n + 1) * layout->row_step - 1;
+}
+
+static int matrix_draw_text(const struct matrix_canvas *canvas, int x, int y, enum role role,
+			    const char *text)
+{
+	return surface_text(canvas->surface, canvas->layout->rect, x, y, -1, role, text);
+}
+
+static enum role matrix_draw_word_role(enum mark mark, bool is_stale, enum role healthy)
+{
+	if (is_stale)
+		return ROLE_DIM;
+	return mark == MARK_OK ? healthy : role_of_mark(mark);
+}
+
+/* The sign of what is stale is never that of what is healthy, since its mark is not. */
+static void matrix_draw_sign(const struct matrix_canvas *canvas, int x, int y, enum mark mark,
+			     bool is_stale)
+{
+	matrix_draw_text(canvas, x, y, is_stale ? ROLE_STALE : role_of_mark(mark),
+			 mark_glyph(mark, canvas->surface->ascii));
+}
+
+/* From a distance, only an area is seen. */
+static void matrix_draw_emphasize(const struct matrix_canvas *canvas, struct rect area,
+				  enum mark mark, bool is_stale)
+{
+	if (canvas->is_large && mark == MARK_CRITICAL && !is_stale)
+		surface_paint(canvas->surface, rect_cut(area, canvas->layout->rect),
+			      ROLE_BANNER_CRITICAL);
+}
+
+static void matrix_draw_heading(const struct matrix_canvas *canvas,
+				const struct matrix_place *place)
+{
+	const struct matrix_layout *layout = canvas->layout;
+	const struct matrix_column *column = &canvas->matrix->columns[place->column];
+	const enum role role = matrix_draw_word_role(column->mark, column->is_stale, ROLE_STRONG);
+	const int y = layout->rect.y;
+	int x = place->x;
+	if (column->state != NULL && layout->header_height > 1) {
+		matrix_draw_sign(canvas, x, y + 1, column->mark, column->is_stale);
+		matrix_draw_text(canvas, x + SPACE_SIGN, y + 1, role, column->state);
+	} else if (column->mark != MARK_OK) {
+		matrix_draw_sign(canvas, x, y, column->mark, column->is_stale);
+		x += SPACE_SIGN;
+	}
+	x += surface_fit(canvas->surface, layout->rect, x, y,
+			 MAX(layout->rect.x + layout->rect.width - x, 0), role,
+			 layout->is_brief ? column->brief : column->name);
+	if (column->is_dc && layout->header_height == 1)
+		matrix_draw_text(canvas, x + 1, y, ROLE_DIM, "DC");
+	else if (column->is_dc && column->state == NULL)
+		matrix_draw_text(canvas, place->x, y + 1, ROLE_DIM, "DC");
+	matrix_draw_emphasize(canvas,
+			      (struct rect){ place->x, y, place->width, layout->header_height },
+			      column->mark, column->is_stale);
+}
+
+static void matrix_draw_folded_heading(const struct matrix_canvas *canvas,
+				       const struct matrix_place *place)
+{
+	const struct matrix_layout *layout = canvas->layout;
+	const size_t folded = layout->folded_columns;
+	enum mark worst = MARK_OK;
+	size_t wrong = 0;
+	for (size_t i = 0; i < canvas->matrix->column_count; i++) {
+		const enum mark mark = canvas->matrix->columns[i].mark;
+		if (&layout->places[canvas->places[i]] == place && mark >= MARK_UNKNOWN) {
+			worst = MAX(worst, mark);
+			wrong++;
+		}
+	}
+	surface_printf(canvas->surface, layout->rect, place->x, layout->rect.y,
+		       matrix_draw_word_role(worst, false, ROLE_DIM), "+%zu node%s", folded,
+		       folded == 1 ? "" : "s");
+	if (wrong > 0 && layout->header_height > 1)
+		surface_printf(canvas->surface, layout->rect, place->x, layout->rect.y + 1,
+			       role_of_mark(worst), "%zu not OK", wrong);
+}
+
+/* A word is whole, or omitted. */
+static void matrix_draw_cell(const struct matrix_canvas *canvas, const struct matrix_cell *cell,
+			     struct rect area, int room)
+{
+	const bool is_idle = cell->is_standby && cell->mark == MARK_OK;
+	const enum role healthy = is_idle || cell->is_aside ? ROLE_DIM : ROLE_TEXT;
+	if (is_idle)
+		matrix_draw_text(canvas, area.x, area.y, ROLE_OK,
+				 mark_glyph(MARK_OFF, canvas->surface->ascii));
+	else
+		matrix_draw_sign(canvas, area.x, area.y, cell->mark, cell->is_stale);
+	if (cell->word != NULL && SPACE_SIGN + text_width(cell->word) <= room)
+		matrix_draw_text(canvas, area.x + SPACE_SIGN, area.y,
+				 matrix_draw_word_role(cell->mark, cell->is_stale, healthy),
+				 cell->word);
+	matrix_draw_emphasize(canvas, area, cell->mark, cell->is_stale);
+}
+
+/* A row's cells by their places. The folded ones become one, with the worst mark. */
+struct matrix_line {
+	const struct matrix_cell *cells[MATRIX_SHOWN_MOST + 1];
+	struct matrix_cell folded;
+	char count[16];
+};
+
+static void matrix_draw_gather(const struct matrix_canvas *canvas, const struct matrix_row *row,
+			       struct matrix_line *line)
+{
+	const struct matrix_cell *cells = matrix_cells(canvas->matrix, row);
+	uint32_t equals = 0; /* folded cells with the worst mark */
+	for (uint32_t i = 0; i < row->cell_count; i++) {
+		const uint8_t place = canvas->places[cells[i].column];
+		if (canvas->layout->places[place].column != MATRIX_NONE) {
+			line->cells[place] = &cells[i];
+			continue;
+		}
+		line->cells[place] = &line->folded;
+		if (cells[i].mark > line->folded.mark) {
+			line->folded = cells[i];
+			equals = 0;
+		}
+		equals += cells[i].mark == line->folded.mark;
+	}
+	if (equals == 0)
+		return;
+	const char *name = canvas->matrix->columns[line->folded.column].brief;
+	const int room = canvas->layout->places[canvas->layout->place_count - 1].width - SPACE_SIGN;
+	snprintf(line->count, sizeof(line->count), "%u", equals);
+	line->folded.word = equals == 1 && text_width(name) <= room ? name : line->count;
+	line->folded.is_standby = line->folded.is_standby && equals == 1;
+	line->folded.is_aside = true;
+}
+
+/* `end` is where words must stop. */
+static void matrix_draw_cells(const struct matrix_canvas *canvas, const struct matrix_row *row,
+			      int y, int end)
+{
+	const struct matrix_layout *layout = canvas->layout;
+	struct matrix_line line = { .folded.mark = MARK_NONE };
+	matrix_draw_gather(canvas, row, &line);
+	for (size_t i = layout->place_count; i-- > 0;) {
+		const struct matrix_place *place = &layout->places[i];
+		const struct rect area = { place->x, y, place->width, 1 };
+		const struct matrix_column *column =
+			place->column == MATRIX_NONE ? NULL
+						     : &canvas->matrix->columns[place->column];
+		const bool is_lost =
+			column != NULL && column->is_away && column->mark >= MARK_UNKNOWN;
+		if (line.cells[i] != NULL) {
+			matrix_draw_cell(canvas, line.cells[i], area, end - place->x);
+		} else if (is_lost) {
+			matrix_draw_text(canvas, place->x, y, role_of_mark(column->mark), "·");
+			matrix_draw_emphasize(canvas, area, column->mark, column->is_stale);
+		}
+		if (line.cells[i] != NULL || is_lost ||
+		    (column != NULL && place->column == canvas->selected))
+			end = place->x - 1;
+	}
+}
+
+static void matrix_draw_label(const struct matrix_canvas *canvas, const struct matrix_row *row,
+			      int y)
+{
+	const struct matrix_layout *layout = canvas->layout;
+	const int x = layout->rect.x + SPACE_SIGN;
+	enum role role = row->mark == MARK_CRITICAL ? ROLE_CRITICAL_TEXT : ROLE_STRONG;
+	if (row->is_stale || row->mark == MARK_OFF)
+		role = ROLE_DIM;
+	if (row->mark != MARK_OK)
+		matrix_draw_sign(canvas, layout->rect.x, y, row->mark, row->is_stale);
+	const int name = surface_fit(canvas->surface, layout->rect, x, y, layout->label_width, role,
+				     row->name);
+	if (row->alias != NULL && matrix_layout_label_width(row) <= layout->label_width)
+		surface_printf(canvas->surface, layout->rect, x + name, y, ROLE_DIM, " (%s)",
+			       row->alias);
+	matrix_draw_emphasize(
+		canvas, (struct rect){ layout->rect.x, y, SPACE_SIGN + layout->label_width, 1 },
+		row->mark, row->is_stale);
+}
+
+static void matrix_draw_row(const struct matrix_canvas *canvas, const struct matrix_row *row, int y)
+{
+	const struct matrix_layout *layout = canvas->layout;
+	const enum role state = matrix_draw_word_role(row->mark, row->is_stale, ROLE_TEXT);
+	char text[MATRIX_NOTE_SIZE];
+	const char *note = layout->note_width > 0 ? matrix_layout_note(row, text) : "";
+	int end = layout->rect.x + layout->rect.width;
+	matrix_draw_label(canvas, row, y);
+	if (note[0] != '\0') {
+		const int x = layout->rect.x + layout->width - text_width(note);
+		const enum role rate = row->rate == 0 ? ROLE_DIM : ROLE_TEXT;
+		matrix_draw_text(canvas, x, y, row->state != NULL ? state : rate, note);
+		end = x - 1;
+	}
+	if (row->cell_count > 0)
+		matrix_draw_cells(canvas, row, y, end);
+	else if (row->state != NULL)
+		matrix_draw_text(canvas,
+				 layout->rect.x + SPACE_SIGN + layout->label_width + SPACE_COLUMNS,
+				 y, state, row->state);
+}
+
+/* Appends "9 more services and fencing". */
+static void matrix_draw_append_kinds(const struct matrix_tally *tally, struct bytes *out)
+{
+	static const char *const nouns[] = {
+		[MATRIX_VIP] = "VIP", [MATRIX_RESOURCE] = "resource", [MATRIX_SERVICE] = "service"
+	};
+	int left = 0;
+	for (int kind = 0; kind < MATRIX_KIND_COUNT; kind++)
+		left += tally->rows[kind] > 0;
+	for (int kind = 0, done = 0; kind < MATRIX_KIND_COUNT; kind++) {
+		const uint32_t count = tally->rows[kind];
+		if (count == 0)
+			continue;
+		if (done > 0)
+			bytes_append_string(out, done + 1 == left ? " and " : ", ");
+		if (kind == MATRIX_FENCING)
+			bytes_append_string(out, "fencing");
+		else
+			bytes_printf(out, "%u %s%s%s", count, done == 0 ? "more " : "", nouns[kind],
+				     count == 1 ? "" : "s");
+		done++;
+	}
+}
+
+/* "… 9 more services: all up", "… 14 more: 2 warning, 12 OK" */
+static void matrix_draw_fold_line(const struct matrix_canvas *canvas, int y)
+{
+	const struct matrix *matrix = canvas->matrix;
+	const struct matrix_layout *layout = canvas->layout;
+	struct matrix_tally tally = matrix->tally;
+	struct bytes text = { 0 };
+	size_t urgent = matrix->urgent_rows;
+	for (size_t i = 0; i < layout->row_count; i++) {
+		const struct matrix_row *row = &matrix->rows[layout->rows[layout->top + i]];
+		tally.rows[row->kind]--;
+		tally.marks[row->mark]--;
+		urgent -= row->urgency > 0;
+	}
+	bytes_append_string(&text, "… ");
+	if (urgent == 0)
+		matrix_draw_append_kinds(&tally, &text);
+	else
+		bytes_printf(&text, "%zu more", matrix->row_count - layout->row_count);
+	const bool is_up = urgent == 0 && tally.marks[MARK_OFF] == 0;
+	enum mark worst = MARK_NONE;
+	for (int mark = MARK_COUNT - 1; mark >= MARK_OK && !is_up; mark--) {
+		if (tally.marks[mark] == 0)
+			continue;
+		bytes_printf(&text, "%s%u %s", worst == MARK_NONE ? ": " : ", ", tally.marks[mark],
+			     mark_word((enum mark)mark));
+		worst = MAX(worst, (enum mark)mark);
+	}
+	if (is_up)
+		bytes_append_string(&text, ": all up");
+	if (worst >= MARK_UNKNOWN)
+		matrix_draw_sign(canvas, layout->rect.x, y, worst, false);
+	surface_cut(canvas->surface, layout->rect, layout->rect.x + SPACE_SIGN, y,
+		    layout->rect.width - SPACE_SIGN, ROLE_DIM, text.data);
+	bytes_done(&text);
+}
+
+int matrix_draw(const struct matrix *matrix, const struct matrix_layout *layout, uint32_t selected,
+		bool is_large, struct surface *surface)
+{
+	const struct matrix_canvas canvas = { matrix,   layout,
+					      surface,  xcalloc(matrix->column_count + 1, 1),
+					      selected, is_large };
+	for (size_t i = 0; i < matrix->column_count; i++)
+		canvas.places[i] = (uint8_t)(layout->place_count - 1);
+	for (size_t i = 0; i < layout->place_count; i++) {
+		const struct matrix_place *place = &layout->places[i];
+		if (place->column == MATRIX_NONE) {
+			matrix_draw_folded_heading(&canvas, place);
+			continue;
+		}
+		canvas.places[place->column] = (uint8_t)i;
+		matrix_draw_heading(&canvas, place);
+	}
+	for (size_t i = 0; i < layout->row_count; i++)
+		matrix_draw_row(&canvas, &matrix->rows[layout->rows[layout->top + i]],
+				matrix_draw_row_y(layout, i));
+	int lines = layout->header_height + (int)layout->row_count * layout->row_step;
+	if (layout->has_fold_line)
+		matrix_draw_fold_line(&canvas, layout->rect.y + lines++);
+	free(canvas.places);
+	return MIN(lines, layout->rect.height);
+}
+
+void matrix_draw_corner(const struct matrix *matrix, const struct matrix_layout *layout,
+			const struct world_cluster *wc, int64_t now_ms, struct surface *surface)
+{
+	const struct matrix_origin *origin = &matrix->origin;
+	char words[64];
+	const char *late = NULL;
+	if (origin->is_pacemaker_late || origin->is_haproxy_late)
+		late = layer_late_words(wc,
+					origin->is_pacemaker_late ? LAYER_PACEMAKER : LAYER_HAPROXY,
+					now_ms, words, sizeof(words));
+	const char *text = text_or(late, text_or(matrix->nodes, ""));
+	if (text_width(text) <= layout->label_width)
+		surface_text(surface, layout->rect, layout->rect.x + SPACE_SIGN, layout->rect.y, -1,
+			     late != NULL ? ROLE_STALE : ROLE_DIM, text);
+}

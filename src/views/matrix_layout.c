@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "views/matrix_layout.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <sys/param.h>
+
+#include "base/attr.h"
+#include "base/text.h"
+#include "ui/spacing.h"
+
+#define LINES_MOST   100000 /* more than any screen has */
+#define RATE_WIDTH   5 /* "999/s": the columns stay in place while the traffic varies */
+#define FOLDED_WIDTH 10 /* "+126 nodes" */
+#define CORNER_WIDTH 12 /* "stale 1m 35s" */
+#define DC_WIDTH     3
+#define COLUMN_LEAST 12 /* that a label leaves */
+#define LARGE_MOST   32 /* of a column on a wall */
+
+/* The first one with which all columns fit is taken; the last one if some are folded. */
+static const struct matrix_form {
+	int word_most; /* longer words are shown only where the next cell is empty */
+	bool has_asides;
+	bool has_aliases;
+	bool is_brief;
+	bool has_notes;
+} matrix_forms[] = {
+	{ 16, true, true, false, true },  { 11, false, true, false, true },
+	{ 11, false, true, true, true },  { 11, false, false, true, true },
+	{ 7, false, false, true, true },  { 0, false, false, true, true },
+	{ 0, false, false, true, false }, { 7, false, false, true, true },
+};
+
+int matrix_layout_header_height(const struct matrix *matrix)
+{
+	for (size_t i = 0; i < matrix->column_count; i++) {
+		if (matrix->columns[i].state != NULL)
+			return 2;
+	}
+	return 1;
+}
+
+int matrix_layout_height(const struct matrix *matrix)
+{
+	if (matrix->row_count + matrix->column_count == 0)
+		return 0;
+	return matrix_layout_header_height(matrix) + (int)MIN(matrix->row_count, LINES_MOST);
+}
+
+/* The nodes' states give way to the only row. */
+static int matrix_layout_fit_header(const struct matrix *matrix, int height)
+{
+	return height <= 2 && matrix->row_count > 0 ? 1 : matrix_layout_header_height(matrix);
+}
+
+size_t matrix_layout_capacity(const struct matrix *matrix, int height)
+{
+	const size_t lines = (size_t)MAX(height - matrix_layout_fit_header(matrix, height), 0);
+	if (lines >= matrix->row_count)
+		return matrix->row_count;
+	return lines > 1 ? lines - 1 : lines;
+}
+
+uint32_t matrix_layout_column(const struct matrix *matrix, bool is_ranked, size_t place)
+{
+	return is_ranked ? matrix->columns_ranked[place] : (uint32_t)place;
+}
+
+size_t matrix_layout_place(const struct matrix *matrix, bool is_ranked, uint32_t column)
+{
+	size_t place = 0;
+	while (place < matrix->column_count &&
+	       matrix_layout_column(matrix, is_ranked, place) != column)
+		place++;
+	return place;
+}
+
+int matrix_layout_label_width(const struct matrix_row *row)
+{
+	const int alias = row->alias == NULL ? 0 : text_width(row->alias) + text_width(" ()");
+	return text_width(row->name) + alias;
+}
+
+const char *matrix_layout_note(const struct matrix_row *row, char out[static MATRIX_NOTE_SIZE])
+{
+	/* A row without cells has its state in their place. */
+	if (row->cell_count == 0)
+		return "";
+	if (row->state != NULL)
+		return row->state;
+	if (row->rate < 0)
+		return "";
+	snprintf(out, MATRIX_NOTE_SIZE, "%" PRId64 "/s", row->rate);
+	return out;
+}
+
+static void matrix_layout_measure_rows(struct matrix_layout *layout, const struct matrix *matrix,
+				       const struct matrix_form *form)
+{
+	layout->label_width = MAX(CORNER_WIDTH, text_width(text_or(matrix->nodes, "")));
+	layout->note_width = 0;
+	for (size_t i = 0; i < layout->row_count; i++) {
+		char text[MATRIX_NOTE_SIZE];
+		const struct matrix_row *row = &matrix->rows[layout->rows[layout->top + i]];
+		const int note = text_width(matrix_layout_note(row, text));
+		const int label =
+			form->has_aliases ? matrix_layout_label_width(row) : text_width(row->name);
+		layout->label_width = MAX(layout->label_width, label);
+		if (form->has_notes && note > 0)
+			layout->note_width = MAX(layout->note_width, MAX(note, RATE_WIDTH));
+	}
+	layout->is_brief = form->is_brief;
+}
+
+static int matrix_layout_column_width(const struct matrix_layout *layout,
+				      const struct matrix *matrix, uint32_t index,
+				      const struct matrix_form *form)
+{
+	const struct matrix_column *column = &matrix->columns[index];
+	const int word = MAX(matrix->word_width, form->has_asides ? matrix->aside_width : 0);
+	int width = text_width(form->is_brief ? column->brief : column->name);
+	/* The second line has the sign with the state, and room for "DC". */
+	if (column->state != NULL && layout->header_height > 1)
+		width = MAX(width, SPACE_SIGN + text_width(column->state));
+	else if (column->mark != MARK_OK)
+		width += SPACE_SIGN;
+	if (column->is_dc && layout->header_height == 1)
+		width += DC_WIDTH;
+	return MAX(width, SPACE_SIGN + MIN(word, form->word_most));
+}
+
+/* Places the columns from `left` on, as far as they fit. Returns whether all are shown. */
+static bool matrix_layout_place_columns(struct matrix_layout *layout, const struct matrix *matrix,
+					const struct matrix_form *form, bool is_folded)
+{
+	const int note = layout->note_width > 0 ? SPACE_COLUMNS + layout->note_width : 0;
+	const int room = layout->rect.width - note - (is_folded ? SPACE_COLUMNS + FOLDED_WIDTH : 0);
+	int x = SPACE_SIGN + layout->label_width;
+	layout->place_count = 0;
+	for (size_t i = layout->left;
+	     i < matrix->column_count && layout->place_count < MATRIX_SHOWN_MOST; i++) {
+		const uint32_t column = matrix_layout_column(matrix, is_folded, i);
+		const int width = matrix_layout_column_width(layout, matrix, column, form);
+		if (x + SPACE_COLUMNS + width > room && (!is_folded || layout->place_count > 0))
+			break;
+		layout->places[layout->place_count++] =
+			(struct matrix_place){ column, layout->rect.x + x + SPACE_COLUMNS, width };
+		x += SPACE_COLUMNS + width;
+	}
+	layout->folded_columns = matrix->column_count - layout->place_count;
+	if (is_folded && layout->folded_columns > 0) {
+		layout->places[layout->place_count++] =
+			(struct matrix_place){ MATRIX_NONE, layout->rect.x + x + SPACE_COLUMNS,
+					       FOLDED_WIDTH };
+		x += SPACE_COLUMNS + FOLDED_WIDTH;
+	}
+	layout->width = x + note;
+	return layout->folded_columns == 0 && layout->width <= layout->rect.width;
+}
+
+static void matrix_layout_fold_columns(struct matrix_layout *layout, const struct matrix *matrix,
+				       const struct matrix_window *window)
+{
+	const struct matrix_form *form = &matrix_forms[ARRAY_SIZE(matrix_forms) - 1];
+	const size_t wanted = matrix_layout_place(matrix, true, window->column);
+	matrix_layout_measure_rows(layout, matrix, form);
+	const int room = layout->rect.width - SPACE_SIGN - SPACE_COLUMNS - COLUMN_LEAST;
+	layout->label_width = MAX(MIN(layout->label_width, room), 0);
+	if (layout->label_width + layout->note_width + FOLDED_WIDTH + 2 * SPACE_COLUMNS > room)
+		layout->note_width = 0;
+	layout->left = wanted < matrix->column_count ? MIN(window->left, wanted) : 0;
+	for (;; layout->left++) {
+		matrix_layout_place_columns(layout, matrix, form, true);
+		if (wanted == matrix->column_count ||
+		    wanted < layout->left + matrix->column_count - layout->folded_columns)
+			break;
+	}
+}
+
+/* Widens the columns evenly. */
+static void matrix_layout_spread(struct matrix_layout *layout)
+{
+	int added = 0;
+	for (size_t i = 0; i < layout->place_count; i++) {
+		struct matrix_place *place = &layout->places[i];
+		const int share = (layout->rect.width - layout->width - added) /
+				  (int)(layout->place_count - i);
+		const int more = MAX(MIN(share, LARGE_MOST - place->width), 0);
+		place->x += added;
+		place->width += more;
+		added += more;
+	}
+	layout->width += added;
+}
+
+struct matrix_layout matrix_layout_make(const struct matrix *matrix, struct rect rect,
+					const struct matrix_window *window)
+{
+	struct matrix_layout layout = { .rect = rect,
+					.row_count = matrix_layout_capacity(matrix, rect.height),
+					.header_height =
+						matrix_layout_fit_header(matrix, rect.height),
+					.row_step = 1 };
+	const int lines = rect.height - layout.header_height;
+	const bool is_whole = layout.row_count == matrix->row_count;
+	layout.rows = is_whole ? matrix->rows_listed : matrix->rows_ranked;
+	layout.top = MIN(window->top, matrix->row_count - layout.row_count);
+	layout.has_fold_line = !is_whole && lines > (int)layout.row_count;
+	if (window->is_large && is_whole && lines >= 2 * (int)layout.row_count)
+		layout.row_step = 2;
+	bool fits = false;
+	for (size_t i = 0; i + 1 < ARRAY_SIZE(matrix_forms) && !fits; i++) {
+		matrix_layout_measure_rows(&layout, matrix, &matrix_forms[i]);
+		fits = matrix_layout_place_columns(&layout, matrix, &matrix_forms[i], false);
+	}
+	if (!fits)
+		matrix_layout_fold_columns(&layout, matrix, window);
+	if (window->is_large)
+		matrix_layout_spread(&layout);
+	return layout;
+}
