@@ -66,6 +66,19 @@ static void a_returning_node_does_not_explain_a_full_disk(void **state)
 	assert_false(live_incident_of(problems, &problems->items[0])->is_waiting);
 }
 
+static void an_outage_with_its_own_reason_is_no_aftermath(void **state)
+{
+	struct problem replica = because(server_down("neutron", "ctl2"), REASON_READ_ONLY);
+	replica.id = PROBLEM_DATABASE_IMPAIRED;
+	SEE(5, on_node(PROBLEM_NODE_SERVERS_DOWN, "ctl2"));
+	SEE(1, replica);
+	assert_true(only()->is_waiting);
+	replica.severity = SEVERITY_CRITICAL;
+	SEE(1, replica);
+	assert_false(only()->is_waiting);
+	assert_int_equal(only()->cause.id, PROBLEM_DATABASE_IMPAIRED);
+}
+
 static void a_node_loss_does_not_continue_an_old_fault(void **state)
 {
 	SEE(120, server_down("neutron", "ctl2"));
@@ -201,6 +214,7 @@ int main(void)
 		TEST(an_aftermath_that_stays_gets_its_own_steps),
 		TEST(a_second_fault_is_a_second_incident_at_once),
 		TEST(a_returning_node_does_not_explain_a_full_disk),
+		TEST(an_outage_with_its_own_reason_is_no_aftermath),
 		TEST(a_node_loss_does_not_continue_an_old_fault),
 		TEST(a_risk_that_remains_does_not_keep_a_node_loss_open),
 		TEST(a_dead_link_leaves_the_services_in_doubt),

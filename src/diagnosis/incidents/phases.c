@@ -67,6 +67,10 @@ static bool phases_is_new_cause(const struct incident_update *update,
 		running_transition_of(update->problems, lead->index);
 	if (transition != NULL && transition->awaited.is_overdue)
 		return true;
+	/* An outage with a reason of its own does not end by waiting. */
+	if (lead->problem->severity == SEVERITY_CRITICAL && place->depth == DEPTH_DAEMON &&
+	    place->is_explained && !place->is_passing && transition == NULL)
+		return true;
 	if (it->cause_gone_ms >= 0 && !incident_is_within(update, it->active_ms, aftermath_ms))
 		return true;
 	if (place->is_passing && !it->place.is_passing &&
