@@ -22,7 +22,7 @@ static int32_t serve_ready(int32_t epoll_fd, int32_t revents UNUSED, void *user 
 {
 	int64_t end_us = clock_mono_us() + TURN_US;
 	for (int i = 0; i < READY_PER_TURN && (i == 0 || clock_mono_us() < end_us); i++) {
-		struct epoll_event event = { 0 };
+		struct epoll_event event;
 		int n = epoll_wait(epoll_fd, &event, 1, 0);
 		if (n == -1 && errno == EINTR)
 			continue;
