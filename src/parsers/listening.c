@@ -18,9 +18,9 @@
 #include "model/profile.h"
 #include "parsers/haproxy_proxies.h"
 
-/* The settings of a section that others inherit from "defaults". */
 #define LISTENING_TABLES_MAX 4 /* for one backend */
 
+/* The settings of a section that others inherit from "defaults". */
 struct listening_settings {
 	struct network_proxy proxy;
 	int64_t client_ms; /* -1: not set */
