@@ -128,9 +128,6 @@ static void client_watch_on_done(void *owner, const struct outcome *outcome)
 static enum clients_state client_watch_prepare(struct client_query *item,
 					       const struct source *source)
 {
-	const struct client_watch *watch = item->query.context;
-	if (!io_may_act(item->query.scheduler->polling.io, watch->options.io_cluster))
-		return CLIENTS_READ_ONLY;
 	if (source == NULL)
 		return CLIENTS_NO_SOCKET;
 	item->source = item->needs_admin ? source_for_actions(source) : *source;

@@ -305,7 +305,6 @@ static const struct source *engine_find_haproxy(void *user, const char *instance
 static void engine_add_clients(struct engine *engine)
 {
 	const struct client_watch_options options = { .joiner = engine->joiner,
-						      .io_cluster = engine->io_cluster,
 						      .find_source = engine_find_haproxy,
 						      .changed = engine_shown_changed };
 	if (engine->options.once)

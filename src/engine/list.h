@@ -133,7 +133,6 @@ struct clients;
 /* The functions get the scheduler's `user`. */
 struct client_watch_options {
 	const struct joiner *joiner;
-	unsigned io_cluster; /* if it is read-only, nothing is asked */
 	const struct source *(*find_source)(void *user, const char *instance);
 	void (*changed)(void *user);
 };

@@ -36,7 +36,6 @@ enum clients_state {
 	CLIENTS_NO_SOCKET,
 	CLIENTS_LOW_LEVEL, /* of the socket */
 	CLIENTS_DENIED, /* by the socket's mode, or by sudo */
-	CLIENTS_READ_ONLY,
 };
 
 struct clients_session {

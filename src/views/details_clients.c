@@ -86,8 +86,6 @@ static const char *details_clients_explain(const struct clients_answer *answer)
 	case CLIENTS_LOW_LEVEL: return "Listing clients needs a socket at level operator or admin.";
 	case CLIENTS_DENIED:
 		return "Listing clients needs access to the socket; no sudo role grants that.";
-	case CLIENTS_READ_ONLY:
-		return "Clients and their requests are not shown in read-only mode.";
 	default: return NULL;
 	}
 }
@@ -395,11 +393,6 @@ void details_clients(struct details *d, const struct cluster_service *service, c
 	if (clients == NULL || clients->answer_count == 0 ||
 	    !same_text(clients->subject, d->clients))
 		return;
-	if (clients->answers[0].state == CLIENTS_READ_ONLY) {
-		details_section(d, "Clients", "");
-		details_say(d, ROLE_DIM, "%s", details_clients_explain(&clients->answers[0]));
-		return;
-	}
 	details_clients_add_failures(d);
 	details_clients_add_sessions(d);
 	details_clients_add_tables(d);

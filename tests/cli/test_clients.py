@@ -208,10 +208,12 @@ class Live(Details, sshd_case.SshdCase):
 
     def test_other_limits_get_an_explanation(self):
         for options, line in ((f"--haproxy=unix:{USER_SOCKET}",), "needs a socket at level operator"), \
-                             (("--haproxy=http://127.0.0.1:81/stats",), "needs a stats socket"), \
-                             ((f"--haproxy=unix:{SOCKET}", "--read-only"), "not shown in read-only mode"):
+                             (("--haproxy=http://127.0.0.1:81/stats",), "needs a stats socket"):
             with self.subTest(line):
                 self.show("web/BACKEND", *ALONE, *options).see(line, lost=SESSION)
+
+    def test_a_read_only_console_shows_them_too(self):
+        self.assert_shows_all(self.show("web/BACKEND", *ALONE, f"--haproxy=unix:{SOCKET}", "--read-only"))
 
     def test_saved_statistics_have_no_such_sections(self):
         console = self.show("web/BACKEND", *ALONE, "--haproxy=file:" + self.write("stats", self.ask("show info;show stat")))
