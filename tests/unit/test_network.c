@@ -854,6 +854,8 @@ static void assert_reload_verdict(const char *second_server, const char *expecte
 					     .values = { "lb1" } };
 	struct plan *plan = command_plan(&input, &err);
 	assert_non_null(plan);
+	/* The configured weights are unknown, so none can be kept. */
+	assert_string_equal(plan_note(plan, 0), "weights that were set at run time are reset");
 	struct preview preview = { .arena = plan->arena, .ok = true, .foreseen = true };
 	enum severity severity;
 	preview_foresee_lags(&preview, plan, cluster);

@@ -13,6 +13,9 @@
 /* A large configuration takes long to load. */
 #define NEW_PROCESS_MS ((int64_t)60000)
 
+/* Also without a server's state, since only that has its configured weight. */
+#define WEIGHTS_NOTE "weights that were set at run time are reset"
+
 static bool carry_over_is_server_of(const struct cluster_proxy *proxy, const char *instance)
 {
 	return proxy->row->type == HAP_SERVER && same_text(proxy->instance, instance);
@@ -47,8 +50,8 @@ void carry_over_warn(const struct cluster *cluster, struct plan *plan, const cha
 				"%s/%s was taken out of rotation at run time, and may get clients "
 				"again",
 				server->row->proxy, server->row->name);
-		else if (carry_over_has_weight(server))
-			plan_note_add(plan, "weights that were set at run time are reset");
+		else if (server->state == NULL || carry_over_has_weight(server))
+			plan_note_add(plan, WEIGHTS_NOTE);
 	}
 }
 
@@ -128,8 +131,11 @@ void carry_over_plan(const struct command_input *input, struct plan *plan,
 			carry_over_add_state(plan, p, carry_over_state(c, p));
 	}
 	for (const struct cluster_proxy *p = c->proxies; p < end; p++) {
-		if (carry_over_is_server_of(p, haproxy->instance) && carry_over_has_weight(p) &&
-		    server_check_names(p, NULL))
+		if (!carry_over_is_server_of(p, haproxy->instance))
+			continue;
+		if (p->state == NULL)
+			plan_note_add(plan, WEIGHTS_NOTE);
+		else if (carry_over_has_weight(p) && server_check_names(p, NULL))
 			carry_over_add_weight(plan, p);
 	}
 	if (plan->steps.count == first + 1)
