@@ -22,11 +22,13 @@ from tmux_console import Console
 LOG = "/var/log/haproxy.log"
 USER_SOCKET = "/run/haproxy/user.sock"
 TOKEN = "9c1185a5c5e9fc54612808977ee8f548"
+# With several threads, HAProxy drops a log line if another thread holds the file for long.
 CONF = f"""global
  stats socket {SOCKET} mode 600 level admin
  stats socket {USER_SOCKET} mode 600 level user
  log stdout format raw local0
  maxconn 50
+ nbthread 1
 defaults
  mode http
  timeout client 1h
@@ -53,7 +55,7 @@ frontend application
 """
 ALONE = "--pacemaker=off", "--corosync=off", LONG_TIMEOUT
 FAILURE = r"2 +\d\d:\d\d:\d\d +app +500 +GET /orders/\*/receipt$"
-SESSION = r"1 +127\.0\.0\.1 +\d+s +\d+s +slow$"
+SESSION = r"1 +127\.0\.0\.1 +(\d+[a-z]+ *){2,4} slow$"
 
 
 class Details:

@@ -48,6 +48,10 @@ def worker():
     return "".join(re.findall(r"^Pid: (\d+)", ask("show info"), re.M))
 
 
+def listeners():
+    return subprocess.run(["ss", "-ltnp"], capture_output=True, text=True, check=True).stdout
+
+
 def states():
     rows = csv.DictReader(ask("show stat").splitlines())
     return {row["svname"]: f"{row['status']} {row['weight']}" for row in rows if row["type"] == "2"}
@@ -91,7 +95,7 @@ esac
     def stop_haproxy(self):
         wait_until(self.is_ready)
         os.kill(int(sshd_case.read(PIDS)), signal.SIGTERM)
-        wait_until(lambda: "haproxy" not in subprocess.run(["ss", "-ltnp"], capture_output=True, text=True, check=True).stdout)
+        wait_until(lambda: "haproxy" not in listeners())
 
     def is_ready(self):
         """A master ignores signals until it has entered its loop."""
@@ -101,6 +105,8 @@ esac
         old = worker()
         subprocess.run(["sh", "-c", self.reloader], stderr=subprocess.DEVNULL, check=True)
         wait_until(lambda: worker() not in ("", old) and self.is_ready())
+        # The old process accepts clients until it has handled its signal.
+        wait_until(lambda: f"pid={old}," not in listeners())
 
     def connect(self):
         """Opens a session to web/one, and returns a function that ends it."""
