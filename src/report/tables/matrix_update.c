@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Builds a matrix from its parts, and ranks its rows and columns. */
+
+#include <sys/param.h>
+
+#include "base/text.h"
+#include "model/network/network.h"
+#include "model/problem.h"
+#include "report/tables/matrix_builder.h"
+#include "report/tables/table.h"
+
+static void matrix_find_root_marks(struct matrix_builder *b)
+{
+	if (b->path == NULL)
+		return;
+	b->root_marks = arena_array(b->scratch, b->path->hops.count, sizeof(*b->root_marks));
+	VEC_FOREACH (const uint32_t, service, &b->path->services) {
+		const struct hop *hop = path_hop(b->path, *service);
+		if (hop->state != HOP_OK && hop->root != PATH_NONE)
+			b->root_marks[hop->root] = MAX(b->root_marks[hop->root], hop->mark);
+	}
+}
+
+/* A stable counting sort of `order` by the `keys` of its items, the highest first. NULL stands for
+ * 0, 1, 2 and so on. */
+static const uint32_t *matrix_sort(const uint32_t *order, const uint8_t *keys, size_t count,
+				   struct arena *arena)
+{
+	size_t starts[MATRIX_URGENCIES] = { 0 };
+	uint32_t *sorted = arena_array_raw(arena, count, sizeof(*sorted));
+	for (size_t i = 0; i < count; i++)
+		starts[keys[i]]++;
+	for (size_t key = MATRIX_URGENCIES, start = 0; key-- > 0;) {
+		const size_t items = starts[key];
+		starts[key] = start;
+		start += items;
+	}
+	for (uint32_t i = 0; i < count; i++) {
+		const uint32_t item = order == NULL ? i : order[i];
+		sorted[starts[keys[item]]++] = item;
+	}
+	return sorted;
+}
+
+static void matrix_measure_row(struct matrix *m, struct matrix_row *row)
+{
+	const struct matrix_cell *cells = matrix_cells(m, row);
+	for (uint32_t i = 0; i < row->cell_count; i++) {
+		int *width = cells[i].is_aside ? &m->aside_width : &m->word_width;
+		if (cells[i].word != NULL)
+			*width = MAX(*width, text_width(cells[i].word));
+	}
+	row->urgency = matrix_urgency(row->mark, matrix_worst_cell(m, row));
+	m->urgent_rows += row->urgency > 0;
+	m->tally.rows[row->kind]++;
+	m->tally.marks[row->mark]++;
+}
+
+static void matrix_rank(struct matrix_builder *b)
+{
+	struct matrix *m = b->matrix;
+	uint8_t *keys = arena_array(b->scratch, MAX(m->row_count, m->column_count), sizeof(*keys));
+	for (size_t i = 0; i < m->row_count; i++) {
+		matrix_measure_row(m, &m->rows[i]);
+		keys[i] = (uint8_t)(MATRIX_KIND_COUNT - m->rows[i].kind);
+	}
+	m->rows_listed = matrix_sort(NULL, keys, m->row_count, m->arena);
+	for (size_t i = 0; i < m->row_count; i++)
+		keys[i] = m->rows[i].urgency;
+	m->rows_ranked = matrix_sort(m->rows_listed, keys, m->row_count, m->arena);
+	for (size_t i = 0; i < m->column_count; i++)
+		keys[i] = m->columns[i].urgency;
+	m->columns_ranked = matrix_sort(NULL, keys, m->column_count, m->arena);
+}
+
+static void matrix_build(struct matrix *m, const struct world_cluster *wc)
+{
+	const struct cluster *c = wc->cluster;
+	struct matrix_builder b = { .matrix = m,
+				    .wc = wc,
+				    .cluster = c,
+				    .path = wc->problems == NULL ? NULL : wc->problems->path,
+				    .scratch = arena_new() };
+	const size_t most = c->resource_count + c->merged.backend_count + network_of(c)->vip_count +
+			    (b.path == NULL ? 0 : b.path->services.count) + 1;
+	m->arena = arena_new();
+	m->rows = arena_array_raw(m->arena, most, sizeof(*m->rows));
+	matrix_find_root_marks(&b);
+	matrix_services_prepare(&b);
+	matrix_entries_prepare(&b);
+	matrix_columns_add(&b);
+	matrix_entries_add(&b);
+	matrix_resources_add(&b);
+	matrix_services_add(&b);
+	matrix_columns_conclude(&b);
+	matrix_rank(&b);
+	map_done(&b.vip_hops);
+	arena_free(b.scratch);
+}
+
+static struct matrix_origin matrix_find_origin(const struct world_cluster *wc, int64_t now_ms)
+{
+	if (wc == NULL || wc->cluster == NULL)
+		return (struct matrix_origin){ 0 };
+	return (struct matrix_origin){
+		.snapshot = wc->cluster->snapshot,
+		.cluster = wc->cluster,
+		.problems = wc->problems,
+		.seq = wc->cluster->snapshot->seq,
+		.is_pacemaker_late = layer_is_late(wc, LAYER_PACEMAKER, now_ms),
+		.is_corosync_late = layer_is_late(wc, LAYER_COROSYNC, now_ms),
+		.is_haproxy_late = layer_is_late(wc, LAYER_HAPROXY, now_ms),
+	};
+}
+
+static bool matrix_is_same_origin(const struct matrix_origin *a, const struct matrix_origin *b)
+{
+	return a->snapshot == b->snapshot && a->cluster == b->cluster &&
+	       a->problems == b->problems && a->seq == b->seq &&
+	       a->is_pacemaker_late == b->is_pacemaker_late &&
+	       a->is_corosync_late == b->is_corosync_late &&
+	       a->is_haproxy_late == b->is_haproxy_late;
+}
+
+void matrix_update(struct matrix *matrix, const struct world_cluster *wc, int64_t now_ms)
+{
+	const struct matrix_origin origin = matrix_find_origin(wc, now_ms);
+	if (matrix_is_same_origin(&origin, &matrix->origin))
+		return;
+	arena_free(matrix->arena);
+	matrix->cells.count = 0;
+	const struct matrix empty = { .origin = origin,
+				      .builds = matrix->builds + 1,
+				      .cells = matrix->cells };
+	*matrix = empty;
+	if (origin.cluster != NULL)
+		matrix_build(matrix, wc);
+}
