@@ -29,7 +29,7 @@ static void clients_add_session(struct vec *peers, struct map *places,
 				const struct clients_session *session)
 {
 	const size_t at = map_add_or_get(places, session->client, peers->count);
-	if (at == peers->count)
+	if (at >= peers->count)
 		VEC_ADD(peers, struct clients_peer, .client = session->client, .oldest_ms = -1,
 			.newest_ms = -1);
 	struct clients_peer *peer = (struct clients_peer *)peers->items + at;
@@ -94,7 +94,7 @@ static void clients_add_failure(struct vec *groups, struct map *places,
 	const char *key = arena_printf(arena, "%s %d %s %s", text_or(failure->server, ""),
 				       failure->status, failure->termination, failure->request);
 	const size_t at = map_add_or_get(places, key, groups->count);
-	if (at == groups->count) {
+	if (at >= groups->count) {
 		VEC_PUSH(groups, struct clients_failure, *failure);
 		return;
 	}
