@@ -80,6 +80,9 @@ class Faults(TapeCase):
     def test_api_outage(self):
         self.check("api-outage")  # tripleo/unit.dead.keystone.after-change
 
+    def test_fault_after_a_harmless_change(self):
+        self.check("after-renewal")  # osa/check-socket-stopped.after-change
+
     def test_pair(self):
         self.check("pair")  # keepalived/unit.misconfigured+haproxy.hung.idle
 

@@ -147,7 +147,8 @@ static void purposes_resolve(const struct cluster_join *join, struct cluster_ser
 		else
 			purposes_set(s, PURPOSE_FALLBACK, BASIS_INFERRED, BECAUSE_ODD_BACKUP);
 	} else if (s->purpose == PURPOSE_POOL && purposes_is_optional(s) &&
-		   s->servers_serving > 0 && map_get(&join->idle_backends, s->backend) == IDLE) {
+		   s->servers_serving > 0 &&
+		   map_get(&join->idle_backends, s->backend) != MAP_NONE) {
 		/* The servers that are down have never worked, and no traffic needs them. */
 		s->servers_wanted = 1;
 	}
