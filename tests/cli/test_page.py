@@ -123,8 +123,8 @@ class Page(Written):
         self.assertNotRegex(self.page, r"https?:|url\(|@import")
         self.assertRegex(self.page, r"(?is)^<!doctype html>.*Nodes.*</html>\s*$")
 
-    def test_what_is_wrong_comes_first_with_its_next_command(self):
-        self.assertRegex(self.page, r"(?s)CRITICAL.*node3</a> was lost.*<code>stonith_admin.*<h2>Nodes.*<h2>Resources.*<h2>HAProxy.*<h2>Quorum")
+    def test_what_is_wrong_comes_first_with_its_next_step(self):
+        self.assertRegex(self.page, r"(?s)CRITICAL.*node3</a> was lost.*<dt>Next</dt><dd><div>wait until node3 is fenced.*<h2>Nodes.*<h2>Resources.*<h2>HAProxy.*<h2>Quorum")
 
     def test_of_several_clusters_the_first_thing_is_how_each_stands(self):
         config = self.write("two.conf", "".join(f"""cluster {name} {{ pacemaker = "file:{path}"
