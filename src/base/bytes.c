@@ -98,7 +98,8 @@ void bytes_append_quoted(struct bytes *bytes, const char *word)
 		bytes_append_in_quotes(bytes, word);
 }
 
-/* Quotes around the word's own would be a third level. */
+/* Quotes around the word's own would be a third level. And within double quotes, a backslash does
+ * not keep tcsh from running a command in backquotes. */
 static void bytes_append_escaped(struct bytes *bytes, const char *word)
 {
 	for (const char *s = word; *s != '\0'; s++) {
@@ -106,30 +107,18 @@ static void bytes_append_escaped(struct bytes *bytes, const char *word)
 			bytes_append_string(bytes, "'\n'");
 			continue;
 		}
-		if ((!is_plain(*s) && (unsigned char)*s < 0x80) || (s == word && *s == '#'))
+		if ((!is_plain(*s) && (unsigned char)*s < 0x80) || *s == '#')
 			bytes_append_string(bytes, "\\");
 		bytes_append(bytes, s, 1);
 	}
-}
-
-static void bytes_append_double_quoted(struct bytes *bytes, const char *word)
-{
-	bytes_append_string(bytes, "\"");
-	for (const char *s = word; *s != '\0'; s++) {
-		/* strchr() also finds the end of the word. */
-		if (*s == '$' || *s == '`' || (*s == '\\' && strchr("\\$`\n", s[1]) != NULL))
-			bytes_append_string(bytes, "\\");
-		bytes_append(bytes, s, 1);
-	}
-	bytes_append_string(bytes, "\"");
 }
 
 static void bytes_append_inner(struct bytes *bytes, const char *word, bool is_in_single_quotes)
 {
-	if (strpbrk(word, "'\"") != NULL)
+	if (strpbrk(word, "'" ACTIVE_IN_DOUBLE_QUOTES) != NULL)
 		bytes_append_escaped(bytes, word);
 	else if (is_in_single_quotes && !bytes_is_plain_word(word))
-		bytes_append_double_quoted(bytes, word);
+		bytes_printf(bytes, "\"%s\"", word);
 	else
 		bytes_append_quoted(bytes, word);
 }

@@ -348,7 +348,7 @@ static void the_command_for_a_log_quotes_its_name(UNUSED void **state)
 	details_view.draw(&world, page, &surface, surface_rect(&surface));
 	surface_dump(&surface, &text);
 	assert_non_null(
-		strstr(text.data, "ssh ctl2 'tail -n 50 \"/var/log/app/\\$(reboot).log\"'"));
+		strstr(text.data, "ssh ctl2 'tail -n 50 /var/log/app/\\$\\(reboot\\).log'"));
 	bytes_done(&text);
 	surface_done(&surface);
 	details_view.done(page);

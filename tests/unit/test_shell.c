@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
@@ -78,6 +79,21 @@ static void shells_read_any_words_back(void **state)
 	arena_free(arena);
 }
 
+static void a_tcsh_login_runs_no_word(void **state)
+{
+	static const char *const words[] = {
+		"printf", "%s:", "`echo ran;`", "a $HOME#", "a b", "!x"
+	};
+	if (access("/usr/bin/tcsh", X_OK) != 0)
+		skip();
+	struct arena *arena = arena_new();
+	assert_output("printf %s \"$SCRIPT\" | INNER='tcsh -f' sh",
+		      arena_printf(arena, FAKE_SSH "%s",
+				   shell_command_on(arena, "host", words, ARRAY_SIZE(words))),
+		      "`echo ran;`:a $HOME#:a b:!x:");
+	arena_free(arena);
+}
+
 static void quotes_are_nested_at_most_once(void **state)
 {
 	static const struct {
@@ -87,8 +103,8 @@ static void quotes_are_nested_at_most_once(void **state)
 	} cases[] = {
 		{ "web", "web", "x web" },
 		{ " web/", "' web/'", "\"x ' web/'\"" },
-		{ "show status\\G", "'show status\\G'", "'x \"show status\\G\"'" },
-		{ "a$b", "'a$b'", "'x \"a\\$b\"'" },
+		{ "show status\\G", "'show status\\G'", "'x show\\ status\\\\G'" },
+		{ "a$b", "'a$b'", "'x a\\$b'" },
 		{ "like 'a%'", "\"like 'a%'\"", "\"x like\\ \\'a%\\'\"" },
 		{ "<a id=\"b\"/>", "'<a id=\"b\"/>'", "'x \\<a\\ id=\\\"b\\\"/\\>'" },
 	};
@@ -106,6 +122,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(shells_read_any_words_back),
+		cmocka_unit_test(a_tcsh_login_runs_no_word),
 		cmocka_unit_test(quotes_are_nested_at_most_once),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
