@@ -64,14 +64,22 @@ static void log_answer_read_files(struct log_reading *r)
 						 search->includes.items[k]),
 				    r->arena, &paths);
 	}
+	bool is_whole = true;
 	VEC_FOREACH (const char *const, path, &paths) {
 		struct bytes text = { 0 };
 		struct stat info;
-		if (stat(*path, &info) == 0 && info.st_mtim.tv_sec >= r->from_ms / 1000 &&
-		    count++ < FILES_MAX && log_access_read(*path, FILE_TAIL, &text))
+		if (stat(*path, &info) != 0 || info.st_mtim.tv_sec < r->from_ms / 1000)
+			continue;
+		if (count < FILES_MAX && log_access_read(*path, FILE_TAIL, &text)) {
 			log_answer_add(r, text.data);
+			count++;
+		} else {
+			is_whole = false;
+		}
 		bytes_done(&text);
 	}
+	/* The lines may be in a file that was left out. */
+	r->reaches_back &= is_whole;
 	vec_done(&paths);
 }
 

@@ -111,6 +111,15 @@ esac""")
                                 (f"(site),/var/log/../..{log}", [])):
             self.assertEqual(self.ask_after(script, f"log:#1 from=1797999990 command=grep,{words}"), [*expected, "end"], words)
 
+    def test_a_sudo_role_searches_only_the_open_files(self):
+        log = self.write("log", "Dec 23 04:26:10  db(db)[7]:    ERROR: an earlier fault\nDec 23 04:26:40  db(db)[8]:    ERROR: cannot start now\n")
+        script = (f"export TZ=UTC SUDO_UID=1000; mount -t tmpfs none /var/log; mkdir /var/log/a /var/log/kolla; cp {log} /var/log/a/error.log; "
+                  f"cp {log} /var/log/kolla/error.log; ln -s ../a/error.log /var/log/kolla/link.log")
+        for words, expected in (("start,/var/log/kolla/error.log", ["searched yes", "entry 1798000000000 cannot start now"]),
+                                ("stop,/var/log/kolla/error.log", ["searched yes"]), ("--include=error.log,stop,/var/log", []),
+                                ("start,/var/log/a/error.log", []), ("start,/var/log/kolla/link.log", [])):
+            self.assertEqual(self.ask_after(script, f"log:#1 from=1797999990 command=grep,{words}"), [*expected, "end"], words)
+
     def test_a_sudo_role_searches_only_the_clusters_journals(self):
         self.stand_in("journalctl", "echo '2026-12-23T04:26:40+0000 ctl2 daemon[7]: cannot start now'")
         # Through sudo, the helper takes its programs from the system's directories.

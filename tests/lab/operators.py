@@ -126,16 +126,18 @@ def the_logs_open_at_the_failure(lab):
 
 @test
 def a_next_step_is_done_by_its_key(lab):
-    """The next step shows the log lines about a failure."""
+    """holter has read the log lines about a failure, so the next step is the cleanup."""
     lab.wait("settled")
     fail_batch(lab)
     with console_beside(lab) as console:
         console.keys("1")
-        console.see(r"next +ssh node\d .grep -e '.batch.' -e 'batch_monitor", lost=r"reading|haproxy:node\d (failed|is lost)")
+        console.see(r"next +.*cleanup .*batch", lost=r"reading|haproxy:node\d (failed|is lost)")
         console.keys("x")
-        console.see(r"│.*pacemaker-controld")
+        console.see(r"\[ Do it", lost="is computing")
         console.keys("Escape")
-        console.see(r"next +ssh node\d .grep -e '.batch.' -e 'batch_monitor")
+        console.lose(r"\[ Do it")
+        console.see(r"next +.*cleanup .*batch")
+        lab.wait("stable")
         lab.out("node1", "crm_resource", "--cleanup", "-r", "batch")
     lab.wait("settled")
 

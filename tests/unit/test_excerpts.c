@@ -121,12 +121,47 @@ static void each_class_of_resource_has_its_log_searched(UNUSED void **state)
 		{ "systemd:web.socket", " unit=web.socket" },
 		{ "service:web", " unit=web.service" },
 		{ "lsb:web", " unit=web.service" },
+		{ "lsb:/opt/web/init", " action=monitor" },
 		{ "ocf:heartbeat:docker", " container=db engine=docker" },
 		{ "ocf:heartbeat:mysql", " resource=db action=monitor" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct judged judged = judge_failure(rows[i][0], NULL, NULL);
 		assert_mentions(inquiry_of(&judged).question, rows[i][1]);
+		assert_null(strstr(inquiry_of(&judged).question, "unit=/"));
+		judged_done(&judged);
+	}
+}
+
+static void a_log_parameter_names_a_file_on_the_host(UNUSED void **state)
+{
+#define DB \
+	"<primitive id='db' class='ocf' provider='heartbeat' type='mysql'>" \
+	"<instance_attributes id='a'><nvpair id='l' name='log' value='/var/log/mysql/db.log'/>" \
+	"</instance_attributes></primitive>"
+	static const char bundled[] =
+		"<resources><bundle id='b'><podman image='db'/><storage>"
+		"<storage-mapping id='n' source-dir='/srv/other' target-dir='/var/log/my'/>"
+		"<storage-mapping id='m' source-dir='/var/log/containers/db' "
+		"target-dir='/var/log/mysql'/></storage>" DB "</bundle></resources>";
+	for (int is_bundled = 0; is_bundled <= 1; is_bundled++) {
+		struct builder *b = builder_new();
+		struct pcmk_resource *parent = NULL;
+		builder_node(b, "node1", "1", PCMK_NODE_MEMBER);
+		if (is_bundled) {
+			parent = builder_resource(b, NULL, PCMK_BUNDLE, "b", NULL);
+			parent = builder_resource(b, parent, PCMK_REPLICA, "0", NULL);
+		}
+		struct pcmk_resource *r =
+			builder_resource(b, parent, PCMK_PRIMITIVE, "db", "ocf:heartbeat:mysql");
+		r->failed = TRI_TRUE;
+		builder_run(b, r, PCMK_ROLE_STARTED, "node1");
+		builder_failure(b, "db", "monitor", "node1", 7, 1);
+		builder_cib(b, is_bundled ? bundled : "<resources>" DB "</resources>");
+		struct judged judged = judge_snapshot(builder_snapshot(b));
+		assert_mentions(inquiry_of(&judged).question,
+				is_bundled ? " log=/var/log/containers/db/db.log"
+					   : " log=/var/log/mysql/db.log");
 		judged_done(&judged);
 	}
 }
@@ -174,6 +209,7 @@ int main(void)
 		cmocka_unit_test(lines_from_before_the_failure_are_left_out),
 		cmocka_unit_test(a_daemons_error_replaces_the_reading_of_its_agents_summary),
 		cmocka_unit_test(each_class_of_resource_has_its_log_searched),
+		cmocka_unit_test(a_log_parameter_names_a_file_on_the_host),
 		cmocka_unit_test(a_host_that_was_not_examined_says_why),
 		cmocka_unit_test(a_group_keeps_a_reason_that_not_all_members_have),
 	};

@@ -79,6 +79,21 @@ static void an_outage_with_its_own_reason_is_no_aftermath(void **state)
 	assert_int_equal(only()->cause.id, PROBLEM_DATABASE_IMPAIRED);
 }
 
+static void a_shown_reason_stays_while_its_host_is_silent(void **state)
+{
+	static const struct reason known = { REASON_CONFIG, .text = "bad option" };
+	static const struct reason silent = { REASON_UNKNOWN, .gap = REASON_GAP_FAILED };
+	struct problem down = server_down("neutron", "ctl2");
+	down.reason = &known;
+	down.said.reason = known.text;
+	SEE(5, down);
+	down.reason = &silent;
+	down.said.reason = NULL;
+	SEE(5, down);
+	assert_string_equal(only()->cause.said.reason, known.text);
+	assert_int_equal(only()->cause.reason->kind, REASON_CONFIG);
+}
+
 static void a_node_loss_does_not_continue_an_old_fault(void **state)
 {
 	SEE(120, server_down("neutron", "ctl2"));
@@ -215,6 +230,7 @@ int main(void)
 		TEST(a_second_fault_is_a_second_incident_at_once),
 		TEST(a_returning_node_does_not_explain_a_full_disk),
 		TEST(an_outage_with_its_own_reason_is_no_aftermath),
+		TEST(a_shown_reason_stays_while_its_host_is_silent),
 		TEST(a_node_loss_does_not_continue_an_old_fault),
 		TEST(a_risk_that_remains_does_not_keep_a_node_loss_open),
 		TEST(a_dead_link_leaves_the_services_in_doubt),

@@ -11,10 +11,13 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/text.h"
+#include "model/cib.h"
 #include "model/cluster.h"
 #include "model/excerpt.h"
 #include "model/network/liveness.h"
@@ -109,19 +112,30 @@ static bool excerpts_is_said(const struct problem *p, const char *line)
 	       strstr(text_or(p->said.then, ""), line) != NULL;
 }
 
-static void excerpts_keep_lines(struct excerpt *excerpt, const struct problem *p,
-				const struct excerpt_line *found, size_t count, struct arena *arena)
+/* The node does not know which parameters the agents declare private. */
+static const char *excerpts_mask(const struct causes *causes, const char *line)
 {
-	struct excerpt_line *lines = arena_array(arena, count, sizeof(*lines));
+	const struct cib *cib = causes->cluster->cib;
+	struct bytes masked = { 0 };
+	secret_mask(&masked, line, strlen(line),
+		    cib == NULL ? NULL : cib_masked_names(cib, causes->scratch));
+	return arena_take(causes->arena, &masked);
+}
+
+static void excerpts_keep_lines(const struct causes *causes, const struct problem *p,
+				const struct excerpt_line *found, size_t count,
+				struct excerpt *excerpt)
+{
+	struct excerpt_line *lines = arena_array(causes->arena, count, sizeof(*lines));
 	excerpt->is_read = true;
 	excerpt->is_empty = count == 0;
 	excerpt->lines = lines;
 	for (size_t i = 0; i < count; i++) {
 		if (excerpts_is_said(p, found[i].text))
 			continue;
-		lines[excerpt->count] =
-			(struct excerpt_line){ found[i].at_ms, arena_strdup(arena, found[i].text) };
-		if (error_text_rank(found[i].text) >= error_text_rank(lines[excerpt->best].text))
+		const char *text = excerpts_mask(causes, found[i].text);
+		lines[excerpt->count] = (struct excerpt_line){ found[i].at_ms, text };
+		if (error_text_rank(text) >= error_text_rank(lines[excerpt->best].text))
 			excerpt->best = excerpt->count;
 		excerpt->count++;
 	}
@@ -134,8 +148,8 @@ static void excerpts_take_report(const struct causes *causes, const struct probl
 	const struct cluster *c = causes->cluster;
 	const struct node_service *report = excerpts_find_report(c, excerpt->node, key);
 	if (report != NULL && report->is_searched) {
-		excerpts_keep_lines(excerpt, p, report->entries,
-				    MIN(report->entry_count, EXCERPT_LINES_MAX), causes->arena);
+		excerpts_keep_lines(causes, p, report->entries,
+				    MIN(report->entry_count, EXCERPT_LINES_MAX), excerpt);
 		return;
 	}
 	const struct node_service *log = service_reported(
@@ -145,7 +159,7 @@ static void excerpts_take_report(const struct causes *causes, const struct probl
 		return;
 	struct excerpt_line lines[EXCERPT_LINES_MAX];
 	const size_t count = excerpts_search_saved(causes, search, excerpt, log, lines);
-	excerpts_keep_lines(excerpt, p, lines, count, causes->arena);
+	excerpts_keep_lines(causes, p, lines, count, excerpt);
 }
 
 /* False unless the step prints a log that its node may be able to search. */

@@ -59,6 +59,9 @@ static const char *inquiry_find_resource_unit(const char *agent, struct arena *a
 	if (!text_has_prefix_of("systemd:|service:|lsb:", agent))
 		return NULL;
 	const char *name = strchr(agent, ':') + 1;
+	/* A node rejects the whole query for an invalid name, such as a script's path. */
+	if (!unit_name_is_valid(name))
+		return NULL;
 	/* The instance of a template can have dots: "postgresql@9.6-main". */
 	if (text_is_choice(".service|.socket|.mount|.timer|.path|.target", strrchr(name, '.')))
 		return name;

@@ -56,6 +56,8 @@ static struct problem restore_problem(struct rule_context *ctx,
 	p.alias_count = twin->alias_count;
 	p.steps = problem_with_steps(twin)->steps;
 	p.advice = twin->advice;
+	p.excerpts = twin->excerpts;
+	p.excerpt_count = twin->excerpt_count;
 	p.change = twin->change;
 	p.acked_until_ms = twin->acked_until_ms;
 	p.acked_by = twin->acked_by;

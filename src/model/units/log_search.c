@@ -67,7 +67,8 @@ static bool log_search_apply(struct log_search *search, enum log_option option, 
 	case OPTION_IDENTIFIER: return log_search_add(&search->identifiers, value);
 	case OPTION_PATTERN: return log_search_add(&search->patterns, value);
 	case OPTION_INCLUDE:
-		return strpbrk(value, "/{") == NULL && log_search_add(&search->includes, value);
+		return value[0] != '.' && strpbrk(value, "/{\\") == NULL &&
+		       log_search_add(&search->includes, value);
 	case OPTION_BOOT: search->is_of_last_boot = true; return same_text(value, "-1");
 	case OPTION_PRIORITY: search->priority = value; break;
 	case OPTION_KERNEL: search->is_of_kernel = true; break;
@@ -111,7 +112,7 @@ static bool log_search_take_files(const char *program, const struct log_search_l
 	for (; i < operands->count; i++) {
 		const char *path = operands->items[i];
 		if ((!text_has_prefix(path, "/var/log/") && !same_text(path, "/var/log")) ||
-		    strpbrk(path, "*?[{") != NULL)
+		    strpbrk(path, "*?[{\\") != NULL || strstr(path, "/..") != NULL)
 			return false;
 		log_search_add(&search->paths, path);
 	}
