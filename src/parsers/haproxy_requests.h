@@ -1,12 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds the failed requests in lines of HAProxy's default TCP, HTTP and HTTPS log formats, after any
- * syslog or container prefix. Source: "Log formats" in its configuration.txt.
- *
- *	192.0.2.7:56676 [31/Dec/2026:11:10:59.274] db db/x 1/-1/3006 0 SC 2/1/0/0/3 0/0
- *	192.0.2.7:39556 [31/Dec/2026:11:10:59.212] www web/a 0/0/0/7/7 500 133 - - ---- 2/2/1/0/0 0/0 "GET /x HTTP/1.1"
- */
+/* Finds a backend's failed requests in HAProxy's log (model/logged_request.h). */
 
 #pragma once
 

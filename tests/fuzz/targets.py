@@ -34,7 +34,7 @@ TARGETS = [
     Target("server-states", "server-states", ["server-states/*"], ["collectors/server_states.c"], 82),
     Target("haproxy-tables", "haproxy-tables", ["haproxy-tables/*"], ["collectors/haproxy_tables.c"], 80),
     Target("clients", "clients", ["clients/*"],
-           ["parsers/haproxy_dumps.c", "parsers/haproxy_requests.c", "model/request_path.c", "model/clients.c"], 75),
+           ["parsers/haproxy_dumps.c", "parsers/haproxy_requests.c", "model/logged_request.c", "model/request_path.c", "model/clients.c"], 75),
     # A third of the file asks, which no input reaches.
     Target("addresses", "addresses", ["addresses/*"], ["collectors/addresses.c"], 61),
     Target("node-tools", "tools", ["tools/*"],

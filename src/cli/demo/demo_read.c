@@ -121,8 +121,8 @@ static void demo_service_append_haproxy_log(const struct demo *demo, size_t node
 				balancer->proxies[s].servers[n].counts.last_error_s;
 			if (failed_s > 0)
 				bytes_printf(out,
-					     "entry %" PRId64
-					     " haproxy[%d]: 192.0.2.7:40312 [-] %s %s/%s "
+					     "entry %" PRId64 " haproxy[%d]: 192.0.2.7:40312 "
+					     "[01/Jan/2026:00:00:00.000] %s %s/%s "
 					     "0/0/1/9/10 503 212 - - ---- 1/1/0/0/0 0/0 \"GET / "
 					     "HTTP/1.1\"\n",
 					     demo->now_ms - (balancer->uptime_s - failed_s) * 1000,

@@ -4,14 +4,13 @@
 #include "model/units/log_select.h"
 
 #include <regex.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "model/request_path.h"
+#include "model/logged_request.h"
 #include "model/units/error_text.h"
 
 /* So many of the last matches are ranked. */
@@ -51,7 +50,9 @@ static bool log_select_matches(const struct log_selection *s, const char *line)
 {
 	const struct log_search *search = s->search;
 	for (size_t i = 0; search->syntax == LOG_SYNTAX_FIXED && i < search->patterns.count; i++) {
-		if (strstr(line, search->patterns.items[i]) != NULL)
+		const char *pattern = search->patterns.items[i];
+		if ((search->ignores_case ? strcasestr(line, pattern) : strstr(line, pattern)) !=
+		    NULL)
 			return true;
 	}
 	for (size_t i = 0; i < s->pattern_count; i++) {
@@ -98,20 +99,17 @@ static bool log_select_has_same_writer(const char *a, const char *b)
  * requests which failed alike are one line. NULL for another format; "" if it did not fail. */
 static const char *log_select_shorten_request(const char *message, struct arena *arena)
 {
-	char server[128], status[4], state[5];
-	int len = 0;
-	if (sscanf(message, "%*s [%*[^]]] %*s %127s %*[-+0-9/] %n", server, &len) != 1 || len == 0)
+	struct logged_request request;
+	if (!logged_request_split(arena_strdup(arena, message), &request))
 		return NULL;
-	const char *rest = message + len;
-	if (sscanf(rest, "%*[+0-9] %4[-A-Za-z] %n", state, &len) == 1 && strlen(state) == 2)
-		return same_text(state, "--") ? "" : arena_printf(arena, "%s %s", server, state);
-	if (sscanf(rest, "%3[-0-9] %*s %*s %*s %4s", status, state) != 2)
-		return NULL;
-	if (status[0] > '0' && status[0] < '4' && text_has_prefix(state, "--"))
+	if (!logged_request_has_failed(&request))
 		return "";
-	const char *request = text_or(strchr(rest, '"'), "\"") + 1;
-	return arena_printf(arena, "%s %s %s %s", server, status, state,
-			    request_path_mask(request, arena));
+	if (request.status == 0)
+		return arena_printf(arena, "%s/%s %s", request.backend, request.server,
+				    request.termination);
+	return arena_printf(arena, "%s/%s %d %s %s", request.backend, request.server,
+			    (int)request.status, request.termination,
+			    logged_request_mask(&request, arena));
 }
 
 /* A query string may have tokens under any name. */
