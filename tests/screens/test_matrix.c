@@ -10,7 +10,10 @@
 #include "report/tables/matrix.h"
 #include "support/builder.h"
 #include "support/built.h"
+#include "support/judge.h"
+#include "support/pacemaker_read.h"
 #include "support/shown.h"
+#include "support/site.h"
 #include "support/test.h"
 
 #define CASE(name) cmocka_unit_test_setup_teardown(name, shown_set_up, shown_tear_down)
@@ -134,9 +137,74 @@ static void copies_of_a_backend_are_one_row(void **state)
 	assert_string_equal(m.columns[0].brief, "web-1");
 	assert_string_equal(m.columns[2].name, "other hosts");
 	assert_string_equal(matrix_subject(&m, &built.wc, 0, 1).key, "server lb2 app/site-web-2");
+	/* A drain in one instance would leave the server its clients. */
+	assert_true(matrix_subject(&m, &built.wc, 0, 0).is_merged);
+	assert_true(matrix_subject(&m, &built.wc, 0, MATRIX_NONE).is_merged);
 	assert_int_equal(matrix_subject(&m, &built.wc, MATRIX_NONE, 2).kind, SUBJECT_NONE);
 	matrix_done(&m);
 	built_done(&built);
+}
+
+#define VIP         "10.0.0.8"
+#define VRRP(state) "vrrp i eth0 1 100 1000 -1 1 2 0\nvip " VIP "\nstate " state " none  -1 \n"
+#define HOLDER      VRRP("MASTER") "address " VIP "\n"
+#define SERVES(address) \
+	"proxy web   0 -1\nbind " address " 80\ndaemon haproxy running\nunit q.service none\n" \
+	"socket " address " 80 any\n"
+#define N1(lines)             "host n1 running running /h.cfg \n" lines
+#define N2(keepalived, lines) "host n2 " keepalived " running /h.cfg \n" lines
+
+static void a_vip_of_keepalived_shows_its_holder(void **state)
+{
+	static const char *const cases[][3] = {
+		{ N1(HOLDER SERVES("*")), N2("running", VRRP("BACKUP") SERVES("*")),
+		  "+:+web|+backup|" },
+		{ N1(HOLDER SERVES("*")), N2("running", VRRP("FAULT") SERVES("*")),
+		  "+:+web|!FAULT|" },
+		{ N1(HOLDER SERVES("*")), N2("stopped", VRRP("BACKUP") SERVES("*")),
+		  "+:+web|!no VRRP|" },
+		{ N1(HOLDER SERVES("*")), N2("running", HOLDER SERVES("*")), "X:!shared|!shared|" },
+		{ N1(VRRP("FAULT") SERVES("*")), N2("running", VRRP("FAULT") SERVES("*")),
+		  "X:!FAULT|!FAULT|" },
+		{ N1(VRRP("BACKUP") SERVES("*")), NULL, "?:+backup||" },
+		{ N1(VRRP("FAULT") SERVES("10.0.0.1")),
+		  N2("running", VRRP("FAULT") SERVES("10.0.0.2")), "X:!FAULT|!FAULT|" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct builder *b = builder_new();
+		for (int n = 0; n < 2; n++) {
+			builder_haproxy(b, n == 0 ? "lb1" : "lb2")->node = n == 0 ? "n1" : "n2";
+			site_backend(b, "web", "10.0.0.6:81", NULL);
+		}
+		struct judged j = judge_snapshot(site_snapshot(b, cases[i][0], cases[i][1], NULL));
+		const struct world_cluster wc = { .snapshot = j.cluster->snapshot,
+						  .cluster = j.cluster,
+						  .problems = j.problems };
+		struct matrix m = { 0 };
+		matrix_update(&m, &wc, BUILDER_NOW_MS);
+		assert_string_equal(row_text(&m, MATRIX_VIP, "VIP " VIP), cases[i][2]);
+		matrix_done(&m);
+		judged_done(&j);
+	}
+}
+
+static void a_status_grouped_by_node_has_one_row_for_a_clone(void **state)
+{
+	struct scene w;
+	struct matrix m = { 0 };
+	scene_healthy(&w);
+	scene_take_status(&w, "healthy",
+			  pacemaker_read("pacemaker/all-shapes.by-node.xml", &pacemaker_local, 0));
+	matrix_update(&m, &w.wc, w.world.now_ms);
+	assert_string_equal(row_text(&m, MATRIX_RESOURCE, "galera"),
+			    "+:+primary|+replica|+replica|+replica|+replica");
+	assert_string_equal(row_text(&m, MATRIX_RESOURCE, "rabbitmq"), "+:+|+|+||");
+	/* Clones with stopped instances, which the status lists twice. */
+	assert_string_equal(row_text(&m, MATRIX_RESOURCE, "ping"), "+:+|+|+||");
+	assert_string_equal(row_text(&m, MATRIX_RESOURCE, "storage"), "+:+|+|+||");
+	assert_string_equal(row_text(&m, MATRIX_RESOURCE, "dlm"), "");
+	matrix_done(&m);
+	scene_done(&w);
 }
 
 static void arrows_select_nodes_rows_and_cells(void **state)
@@ -238,6 +306,8 @@ int main(void)
 		cmocka_unit_test(rows_of_real_clusters),
 		cmocka_unit_test(it_is_built_once_and_stale_data_is_never_healthy),
 		cmocka_unit_test(copies_of_a_backend_are_one_row),
+		cmocka_unit_test(a_vip_of_keepalived_shows_its_holder),
+		cmocka_unit_test(a_status_grouped_by_node_has_one_row_for_a_clone),
 		CASE(arrows_select_nodes_rows_and_cells),
 		CASE(left_and_right_still_change_the_view),
 		CASE(a_click_selects_and_a_second_one_opens),

@@ -5,8 +5,12 @@
 
 #include "base/attr.h"
 #include "model/merged.h"
+#include "report/tables/services.h"
 #include "support/builder.h"
+#include "support/built.h"
+#include "support/judge.h"
 #include "support/recorded.h"
+#include "support/site.h"
 #include "support/test.h"
 
 static void add_server(struct builder *b, const char *name, const char *status, const char *address)
@@ -81,9 +85,29 @@ static void servers_are_the_same_by_their_host_and_not_by_their_name(UNUSED void
 	cluster_free(c);
 }
 
+static void a_merged_row_has_the_sessions_of_all_old_processes(void **state)
+{
+	static const char old[] = "haproxy-pid 1\nold-haproxy 1 1\nold-peer 10.0.0.6 81 1\n";
+	struct builder *b = builder_new();
+	for (int i = 0; i < 2; i++) {
+		builder_haproxy(b, i == 0 ? "lb1" : "lb2")->node = i == 0 ? "n1" : "n2";
+		struct hap_row *server = builder_row(b, HAP_SERVER, "web", "s1", "UP");
+		server->texts[HAP_ADDR] = "10.0.0.6:81";
+		server->numbers[HAP_SCUR] = 1 + i;
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP")->numbers[HAP_SCUR] = 1 + i;
+	}
+	struct judged j = judge_snapshot(site_snapshot(b, old, old, NULL));
+	const struct built built = { .wc = { .snapshot = j.cluster->snapshot,
+					     .cluster = j.cluster } };
+	assert_string_equal(built_cell(&built, &served_table, 0, "sessions"), "3+2");
+	assert_string_equal(built_cell(&built, &served_table, 1, "sessions"), "3+2");
+	judged_done(&j);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_merged_row_has_the_sessions_of_all_old_processes),
 		cmocka_unit_test(a_server_counts_once_by_its_worst_copy),
 		cmocka_unit_test(an_haproxy_that_has_stopped_responding_counts_only_if_all_have),
 		cmocka_unit_test(servers_are_the_same_by_their_host_and_not_by_their_name),

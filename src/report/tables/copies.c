@@ -29,7 +29,7 @@ const struct cluster_service *copies_service(const struct cluster *cluster,
 		       copies_compare_row);
 }
 
-static bool copies_is_single(const struct cluster *cluster, const struct merged_row *row)
+bool copies_is_single(const struct cluster *cluster, const struct merged_row *row)
 {
 	return cluster->merged.copies[row->first].next == MERGED_NONE;
 }

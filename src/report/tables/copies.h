@@ -15,6 +15,9 @@
 const struct cluster_service *copies_service(const struct cluster *cluster,
 					     const struct cluster_proxy *backend);
 
+/* Whether only one HAProxy has the row. */
+bool copies_is_single(const struct cluster *cluster, const struct merged_row *row);
+
 /* The copy that stands for a row: the worst one, and of equal backends the busiest that a VIP leads to. */
 const struct cluster_proxy *copies_shown(const struct world_cluster *wc,
 					 const struct merged_row *row);

@@ -4,6 +4,7 @@
 #include "report/tables/matrix.h"
 
 #include "base/arena.h"
+#include "report/tables/copies.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
 
@@ -40,8 +41,15 @@ struct subject matrix_subject(const struct matrix *matrix, const struct world_cl
 	switch (ref.kind) {
 	case SUBJECT_NODE: subject_set(&subject, ref.kind, c->nodes[ref.at].name); break;
 	case SUBJECT_RESOURCE: subject_set(&subject, ref.kind, c->resources[ref.at].key); break;
-	case SUBJECT_PROXY: proxies_subject(&c->proxies[ref.at], &subject); break;
-	case SUBJECT_SERVICE: table_subject(&services_table, wc, ref.at, &subject); break;
+	case SUBJECT_PROXY:
+		proxies_subject(&c->proxies[ref.at], &subject);
+		subject.is_merged = !copies_is_single(c, merged_row_of(c, ref.at));
+		break;
+	case SUBJECT_SERVICE:
+		table_subject(&services_table, wc, ref.at, &subject);
+		subject.is_merged =
+			!copies_is_single(c, merged_row_of(c, c->services[ref.at].backend_row));
+		break;
 	default: subject_set(&subject, ref.kind, matrix->rows[row].key); break;
 	}
 	return subject;

@@ -13,11 +13,6 @@
 #include "report/tables/matrix_builder.h"
 #include "report/tables/words.h"
 
-static bool matrix_columns_is_guest(const struct cluster_node *node)
-{
-	return node->pcmk != NULL && node->pcmk->type == PCMK_NODE_BUNDLE;
-}
-
 static void matrix_columns_add_corosync(const struct matrix_builder *b,
 					const struct cluster_node *node,
 					struct matrix_column *column)
@@ -112,13 +107,13 @@ void matrix_columns_add(struct matrix_builder *b)
 	b->node_columns = arena_array(b->scratch, c->node_count, sizeof(*b->node_columns));
 	for (size_t i = 0; i < c->node_count; i++) {
 		b->node_columns[i] = MATRIX_NONE;
-		if (matrix_columns_is_guest(&c->nodes[i]))
+		if (bundle_is_guest(&c->nodes[i]))
 			continue;
 		b->node_columns[i] = (uint32_t)m->column_count;
 		m->columns[m->column_count++] = matrix_columns_describe(b, i);
 	}
 	for (size_t i = 0; i < c->node_count; i++) {
-		if (matrix_columns_is_guest(&c->nodes[i]))
+		if (bundle_is_guest(&c->nodes[i]))
 			b->node_columns[i] = matrix_column_of(
 				b, map_get(&c->names, bundle_host(c, c->nodes[i].name)));
 	}

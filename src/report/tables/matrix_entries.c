@@ -58,7 +58,8 @@ void matrix_entries_join_vip(struct matrix_builder *b, const char *address)
 static const char *matrix_entries_member_fault(const struct network_member *member)
 {
 	const struct network_daemon *keepalived = network_find_keepalived(member->host);
-	if (keepalived != NULL && keepalived->state > LISTENER_RUNNING)
+	if (member->host->facts->keepalived == PROCESS_STOPPED ||
+	    (keepalived != NULL && keepalived->state > LISTENER_RUNNING))
 		return "no VRRP";
 	return member->vrrp != NULL && member->vrrp->state == VRRP_FAULT ? "FAULT" : NULL;
 }
@@ -88,6 +89,11 @@ static void matrix_entries_add_vip(struct matrix_builder *b, const struct networ
 	if (vip->holding == HOLDING_UNKNOWN) {
 		row->mark = MARK_UNKNOWN;
 		row->state = "UNKNOWN";
+	} else if (vip->keepalived &&
+		   (vip->holding == HOLDING_NONE || vip->holding == HOLDING_SEVERAL)) {
+		/* One that leads to no service has no hop to say so. */
+		row->mark = MARK_CRITICAL;
+		row->state = vip->holding == HOLDING_NONE ? "DOWN" : "shared";
 	} else if (holder != NULL && (vip->holder == NULL || vip->holder->node == CLUSTER_NONE)) {
 		row->state = arena_printf(b->matrix->arena, "on %s", holder);
 	}

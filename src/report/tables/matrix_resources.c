@@ -330,8 +330,19 @@ static void matrix_resources_add_fencing(struct matrix_builder *b, const uint32_
 		matrix_mark_stale(b);
 }
 
-/* A status that is grouped by node has a clone's instances as top-level resources. */
-static const uint32_t *matrix_resources_link_peers(const struct matrix_builder *b)
+/* Hands what belongs in the row of `from` to that of `to`. A backend gets its own row. */
+static void matrix_resources_hand_over(struct matrix_builder *b, size_t from, size_t to)
+{
+	b->backends[from] = MATRIX_NONE;
+	if (b->services[to] == 0)
+		b->services[to] = b->services[from];
+	if (b->balancer == from)
+		b->balancer = to;
+}
+
+/* A status that is grouped by node has a clone's instances as top-level resources. If some are
+ * stopped, it has the whole clone too: the first instance then leads to MATRIX_NONE. */
+static const uint32_t *matrix_resources_link_peers(struct matrix_builder *b)
 {
 	const struct cluster *c = b->cluster;
 	if (c->pacemaker->grouped_by_node != TRI_TRUE)
@@ -339,8 +350,13 @@ static const uint32_t *matrix_resources_link_peers(const struct matrix_builder *
 	uint32_t *peers = arena_array(b->scratch, c->resource_count, sizeof(*peers));
 	for (size_t i = c->resource_count; i-- > 0;) {
 		const size_t head = c->resources[i].head;
-		if (head == i || c->resources[i].pcmk->parent >= 0)
+		if (head == i || c->resources[head].pcmk->parent >= 0 || peers[head] == MATRIX_NONE)
 			continue;
+		if (c->resources[i].pcmk->parent >= 0) {
+			peers[head] = MATRIX_NONE;
+			matrix_resources_hand_over(b, head, matrix_top_resource(c, i));
+			continue;
+		}
 		peers[i] = peers[head];
 		peers[head] = (uint32_t)i;
 	}
@@ -359,8 +375,9 @@ void matrix_resources_add(struct matrix_builder *b)
 		const struct pcmk_resource *r = c->resources[top].pcmk;
 		const size_t head = c->resources[top].head;
 		end = resource_end(c, top);
-		if (r->id == NULL ||
-		    (peers != NULL && head != top && c->resources[head].pcmk->parent < 0))
+		const bool is_repeated = peers != NULL && c->resources[head].pcmk->parent < 0 &&
+					 (head != top || peers[top] == MATRIX_NONE);
+		if (r->id == NULL || is_repeated)
 			continue;
 		if (pacemaker_is_fence_device(c->resources[end - 1].pcmk) &&
 		    (r->kind != PCMK_GROUP ||
