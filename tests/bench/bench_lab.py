@@ -129,7 +129,7 @@ def corosync_event(folder):
 def haproxy_event(folder):
     """What is left of hatop's interval of 3 s is chance, so it is looked at often enough."""
     overview, ours = console(folder, "1"), console(folder, "4")
-    screens = [(overview, r"\bweb +UP +2/3"), (ours, r"\bMAINT\b")]
+    screens = [(overview, r"\bweb \(backend\) +\S MAINT\b"), (ours, r"\bMAINT\b")]
     if shutil.which("hatop"):
         screens.append((Screen(["hatop", "-s", HAPROXY_SOCKET], folder, lines=60), r"\bMAINT\b"))
     took = [[] for _ in screens]

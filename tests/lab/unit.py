@@ -188,14 +188,14 @@ def the_walls_unit_shows_it_on_a_virtual_terminal(lab):
     shutil.copy(SITUATION, files)
     try:
         with systemd(lab, units, files):
-            terminal.see("node3 UNCLEAN")
+            terminal.see("node3 is UNCLEAN")
             ((pid, status),) = processes_of(user)
             assert (status["CapEff"].strip("0"), status["NoNewPrivs"], status["Seccomp"]) == ("", "1", "2"), status
             terminal.type(b"?")
             terminal.see("Quits holter")
             os.kill(pid, signal.SIGKILL)
             until("another one", SYSTEMD_DEADLINE, lambda: any(other != pid for other, _ in processes_of(user)))
-            terminal.see("node3 UNCLEAN")
+            terminal.see("node3 is UNCLEAN")
     finally:
         terminal.give_back()
     assert not processes_of(user)
