@@ -452,7 +452,9 @@ static void troubles_append_cost(const struct plan *plan, const struct picture *
 			: users;
 	if (text_width(users) > left && trouble->users != NULL)
 		return; /* block letters say it, and no name is cut for it */
-	const char *said = sentence_within(trouble->said, room - text_width(users), arena);
+	/* The impact loses its end before a name loses its middle. */
+	const char *said =
+		sentence_within(trouble->said, room - MIN(text_width(users), MAX(left, 0)), arena);
 	trouble->text = arena_printf(arena, "%s%s%s", said, dot, users);
 	trouble->is_sentence = false;
 }
