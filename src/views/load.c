@@ -239,18 +239,6 @@ static int load_draw_sessions(const struct world_cluster *wc, struct surface *su
 	return GRAPH_HEIGHT + 2;
 }
 
-int load_height(const struct world_cluster *wc, bool ascii)
-{
-	struct near fullest[NEAR_MAX];
-	const struct series all = load_sum_sessions(wc);
-	struct past past;
-	int count = (int)load_find_near(wc->cluster, fullest);
-	int graph = load_find_past(wc->day, ascii, &past) ? GRAPH_HEIGHT + 3
-		    : load_needs_graph(&all, ascii)       ? GRAPH_HEIGHT + 2
-							  : 0;
-	return (count > 0 ? count + 2 : 0) + graph;
-}
-
 int load_draw(const struct world_cluster *wc, struct surface *surface, struct rect rect)
 {
 	int limits = load_draw_limits(wc, surface, rect);

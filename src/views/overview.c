@@ -162,8 +162,7 @@ static int draw_facts(const struct world_cluster *wc, int64_t now_ms, struct sur
 {
 	struct fact facts[FACTS_MAX];
 	struct arena *arena = arena_new();
-	const size_t count =
-		overview_choose_facts(facts, facts_make_merged(wc, arena, facts), most);
+	const size_t count = overview_choose_facts(facts, facts_make(wc, arena, facts), most);
 	for (size_t i = 0; i < count; i++) {
 		int y = rect.y + (int)i;
 		bool calm = facts[i].mark == MARK_OK || facts[i].mark == MARK_OFF;

@@ -333,15 +333,15 @@ static struct trunks table_pane_trunks_below(const struct table_rows *rows,
 	return trunks;
 }
 
-/* `own` is the mark of the cell, `mark` that of the row. A cell that is wrong has a colour only if nothing in its row
+/* `mark` is that of the row. A cell that is wrong has a colour only if nothing in its row
  * is worse, so that it explains the row's sign. */
-static enum role table_pane_cell_role(const struct field *field, enum mark own, enum mark mark,
-				      bool is_name, int depth)
+static enum role table_pane_cell_role(const struct field *field, enum mark mark, bool is_name,
+				      int depth)
 {
-	enum mark worst = own != MARK_NONE ? own : mark_of_severity(field->severity);
+	enum mark worst = mark_of_severity(field->severity);
 	if (mark_severity(worst) > SEVERITY_INFO)
 		return mark_severity(worst) < mark_severity(mark) ? ROLE_TEXT : role_of_mark(worst);
-	if (own == MARK_OFF || (mark == MARK_OFF && own == MARK_NONE))
+	if (mark == MARK_OFF)
 		return ROLE_OFF;
 	/* An age is no name, even in the first column. */
 	if (is_name && depth == 0 && field->type != FIELD_DURATION)
@@ -492,8 +492,7 @@ static void table_pane_draw_row(struct table_pane *pane, const struct world_clus
 			continue;
 		struct field field = table_screen_cell(table, wc, row, i, now_ms, scratch);
 		bool is_empty = field.type == FIELD_NONE;
-		enum mark own = is_empty ? MARK_NONE : table_cell_mark(table, wc, row, i);
-		enum role role = table_pane_cell_role(&field, own, mark, is_name, depth);
+		enum role role = table_pane_cell_role(&field, mark, is_name, depth);
 		if (table->column_layer != NULL)
 			late = table_cell_is_late(table, wc, row, i, now_ms);
 		if (late)

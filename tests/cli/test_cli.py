@@ -382,7 +382,7 @@ class Demo(Case):
         self.assertEqual(result.returncode, 0, result.stderr)
         self.assertIn("DEMO", result.stdout)
         self.assertIn("24 of 24 instances running", result.stdout)
-        self.assertIn("111 of 117 servers up, 6 in another role", result.stdout)
+        self.assertIn("37 of 39 servers up, 2 in another role", result.stdout)
         self.assertRegex(result.stdout, r"^● OK: .*\n  DEMO seed")
         self.assertNotIn("not checked", result.stdout.split("\n\n")[0])
         self.assertIn("Problems: none", result.stdout)

@@ -304,7 +304,7 @@ static void a_node_has_each_server_once(void **state)
 	shown_press(f, "2");
 	assert_string_equal(shown_cell(f, "n1", "SERVERS"), "2/2");
 	assert_string_equal(shown_cell(f, "n2", "SERVERS"), "1/2");
-	assert_string_equal(built_cell(&built, &nodes_table, 1, "servers"), "3/4");
+	assert_string_equal(built_plain(&built, &nodes_table, 1, "servers"), "3/4");
 	built_done(&built);
 }
 
@@ -385,6 +385,37 @@ static void a_replica_is_a_node_only_on_request(void **state)
 	assert_shows(f, "Where it can run");
 	assert_false(shown_has(f, LINE_ANY, "mq-0"));
 	built_done(&built);
+}
+
+static void by_node_a_healthy_replica_is_one_row_on_its_host(void **state)
+{
+	struct shown *f = *state;
+	for (int has_failed = 0; has_failed < 2; has_failed++) {
+		struct builder *b = builder_members("n1", NULL);
+		builder_node(b, "db-0", "db-0", PCMK_NODE_BUNDLE)->container = "db-podman-0";
+		struct pcmk_resource *replica =
+			builder_resource(b, builder_resource(b, NULL, PCMK_BUNDLE, "db", NULL),
+					 PCMK_REPLICA, "0", NULL);
+		struct pcmk_resource *inner =
+			builder_resource(b, replica, PCMK_PRIMITIVE, "galera", NULL);
+		builder_run(b, inner, PCMK_ROLE_PROMOTED, "db-0");
+		inner->failed = tri_of(has_failed);
+		builder_run(b, builder_resource(b, replica, PCMK_PRIMITIVE, "db-podman-0", NULL),
+			    PCMK_ROLE_STARTED, "n1");
+		builder_run(b, builder_resource(b, replica, PCMK_PRIMITIVE, "db-0", NULL),
+			    PCMK_ROLE_STARTED, "n1");
+		builder_failure(b, "galera", "monitor", "db-0", 1, 7);
+		struct built built = built_new(b);
+		f->w.wc = built.wc;
+		screen_free(f->screen);
+		f->screen = screen_new(120, 40, false);
+		shown_type(f, "3b");
+		assert_string_equal(shown_rows(f),
+				    has_failed ? "n1|db-podman-0|db-0|db-0|galera" : "n1|galera");
+		shown_press(f, "6");
+		assert_string_equal(shown_cell(f, "galera", "NODE"), "n1");
+		built_done(&built);
+	}
 }
 
 static void a_column_is_dropped_before_a_name_is_cut(void **state)
@@ -492,6 +523,7 @@ int main(void)
 		CASE(a_backend_is_one_row_with_the_traffic_of_all_instances),
 		CASE(a_vip_says_what_it_serves),
 		CASE(a_replica_is_a_node_only_on_request),
+		CASE(by_node_a_healthy_replica_is_one_row_on_its_host),
 		CASE(a_column_is_dropped_before_a_name_is_cut),
 		CASE(a_fencing_has_no_problems_of_what_runs_on_its_node),
 		CASE(a_server_on_a_node_that_has_just_gone_counts_nowhere),

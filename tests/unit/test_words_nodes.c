@@ -264,6 +264,24 @@ static void a_cell_of_servers_has_the_worst_only(void **state)
 	}
 }
 
+static void only_csv_counts_a_server_in_each_haproxy(void **state)
+{
+	struct builder *b = builder_members("ctl1", NULL);
+	for (int i = 0; i < 2; i++) {
+		builder_haproxy(b, i == 0 ? "lb1" : "lb2");
+		builder_row(b, HAP_SERVER, "a", "ctl1", "UP");
+		builder_row(b, HAP_BACKEND, "a", "BACKEND", "UP");
+		builder_row(b, HAP_SERVER, "b", "ctl1", i == 0 ? "UP" : "DOWN");
+		builder_row(b, HAP_BACKEND, "b", "BACKEND", i == 0 ? "UP" : "DOWN");
+	}
+	struct built built = built_new(b);
+	assert_string_equal(built_cell(&built, &layers_table, 0, "servers"), " 1/2, 1 DOWN");
+	assert_string_equal(built_plain(&built, &layers_table, 0, "servers"), " 3/4, 1 DOWN");
+	assert_string_equal(built_cell(&built, &nodes_table, 0, "servers"), "1/2");
+	assert_string_equal(built_plain(&built, &nodes_table, 0, "servers"), "3/4");
+	built_done(&built);
+}
+
 static void csv_keeps_the_released_status_of_a_backend(void **state)
 {
 	struct builder *b = builder_members("ctl1", NULL);
@@ -371,6 +389,7 @@ int main(void)
 		cmocka_unit_test(node_cells_join_the_three_layers),
 		cmocka_unit_test(the_address_that_no_link_reaches_comes_first),
 		cmocka_unit_test(a_cell_of_servers_has_the_worst_only),
+		cmocka_unit_test(only_csv_counts_a_server_in_each_haproxy),
 		cmocka_unit_test(csv_keeps_the_released_status_of_a_backend),
 		cmocka_unit_test(failures_that_are_ignored_are_no_emergency),
 		cmocka_unit_test(links_that_nobody_wants_or_knows_are_not_down),

@@ -29,7 +29,6 @@ struct facts {
 	struct fact *items;
 	size_t count;
 	struct arena *arena;
-	bool is_merged; /* each server counts once */
 	/* The text at hand, and where its parts end. */
 	struct bytes text;
 	size_t ends[PARTS_MAX];
@@ -365,14 +364,13 @@ static bool add_down_services(struct facts *facts, const struct cluster *cluster
 
 /* Servers that HAProxy calls up on nodes that have just gone. Adds the nodes' names, " (ctl2)". */
 static int64_t count_doubtful(const struct cluster *cluster, const struct history *history,
-			      bool is_merged, struct bytes *names)
+			      struct bytes *names)
 {
 	int64_t count = 0;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
 		const uint32_t *once = node->servers_once.by_use;
-		const size_t up =
-			is_merged ? once[SERVER_UP] + once[SERVER_FAILING] : node->servers_up;
+		const size_t up = once[SERVER_UP] + once[SERVER_FAILING];
 		if (up == 0 || !node_has_just_gone(cluster, history, node))
 			continue;
 		bytes_printf(names, "%s%s", count == 0 ? " (" : ", ", node->name);
@@ -388,7 +386,7 @@ static enum mark add_servers(struct facts *facts, const struct cluster *cluster,
 			     const struct cluster_counts *counts, const struct history *history)
 {
 	struct bytes names = { 0 };
-	int64_t doubtful = count_doubtful(cluster, history, facts->is_merged, &names);
+	int64_t doubtful = count_doubtful(cluster, history, &names);
 	next_part(facts, "; ");
 	counted_servers(&facts->text, counts, doubtful);
 	size_t begin = facts->text.len;
@@ -451,7 +449,7 @@ static bool facts_add_lost(struct facts *facts, const struct cluster *cluster,
 	return true;
 }
 
-/* What the line about HAProxy counts. */
+/* What the line about HAProxy counts: each server once, however many instances have it. */
 struct facts_servers {
 	struct cluster_counts counts;
 	int64_t standbys;
@@ -459,9 +457,9 @@ struct facts_servers {
 	int64_t failing;
 };
 
-static struct facts_servers facts_count_servers(const struct cluster *cluster, bool is_merged)
+static struct facts_servers facts_count_servers(const struct cluster *cluster)
 {
-	if (!is_merged || cluster->instance_count < 2)
+	if (cluster->instance_count < 2)
 		return (struct facts_servers){ cluster->counts, (int64_t)cluster->servers_standby,
 					       (int64_t)cluster->servers_unneeded,
 					       (int64_t)cluster->servers_failing };
@@ -482,7 +480,7 @@ static struct facts_servers facts_count_servers(const struct cluster *cluster, b
 static void add_haproxy(struct facts *facts, const struct cluster *cluster,
 			const struct history *history, const struct path *path)
 {
-	const struct facts_servers servers = facts_count_servers(cluster, facts->is_merged);
+	const struct facts_servers servers = facts_count_servers(cluster);
 	const struct cluster_counts *counts = &servers.counts;
 	size_t instances = count_instances(cluster);
 	if (counts->haproxy.servers < 0)
@@ -888,11 +886,10 @@ static void facts_mark_summaries(struct facts *facts, size_t first)
 		facts->items[i].is_summary = true;
 }
 
-static size_t facts_make_all(const struct world_cluster *wc, bool is_merged, struct arena *arena,
-			     struct fact *out)
+size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fact out[FACTS_MAX])
 {
 	const struct cluster *cluster = wc->cluster;
-	struct facts facts = { .items = out, .arena = arena, .is_merged = is_merged };
+	struct facts facts = { .items = out, .arena = arena };
 	add_nodes(&facts, cluster, wc->history);
 	add_resources(&facts, cluster);
 	facts_add_vips(&facts, cluster);
@@ -913,15 +910,4 @@ static size_t facts_make_all(const struct world_cluster *wc, bool is_merged, str
 	add_options(&facts, &cluster->pacemaker->summary);
 	add_change(&facts, cluster);
 	return facts.count;
-}
-
-size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fact out[FACTS_MAX])
-{
-	return facts_make_all(wc, false, arena, out);
-}
-
-size_t facts_make_merged(const struct world_cluster *wc, struct arena *arena,
-			 struct fact out[FACTS_MAX])
-{
-	return facts_make_all(wc, true, arena, out);
 }

@@ -37,10 +37,6 @@ struct fact {
  * texts live in the arena; parts of them are as the source wrote them. The cluster must have been read. */
 size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fact out[FACTS_MAX]);
 
-/* The same for a screen, which counts each server once, however many HAProxy instances have it. */
-size_t facts_make_merged(const struct world_cluster *wc, struct arena *arena,
-			 struct fact out[FACTS_MAX]);
-
 /* The quorum's arithmetic in words, or NULL where nothing is known of it; `mark` gets how grave it is. */
 const char *facts_quorum(const struct cluster *cluster, struct arena *arena, enum mark *mark);
 

@@ -8,6 +8,7 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
+#include "model/bundle.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
@@ -76,6 +77,16 @@ static bool column_is_idle(const struct world_cluster *wc, size_t column)
 	return idle;
 }
 
+/* A replica's host stands for its guest node. */
+static struct field failures_screen_cell(const struct world_cluster *wc, size_t row, size_t column,
+					 int64_t now_ms, char *scratch)
+{
+	const char *node = failure_at(wc, row)->node;
+	if (columns[column].get == get_node && node != NULL)
+		return cell_text(bundle_host(wc->cluster, node));
+	return columns[column].get(wc, row, now_ms, scratch);
+}
+
 const struct table failures_table = {
 	.name = "failures",
 	.title = "Failed actions",
@@ -85,6 +96,7 @@ const struct table failures_table = {
 	.key = key,
 	.kind = SUBJECT_FAILURE,
 	.mark = mark,
+	.screen_cell = failures_screen_cell,
 	.layer = LAYER_PACEMAKER,
 	.column_is_idle = column_is_idle,
 };

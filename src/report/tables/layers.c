@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "model/merged.h"
 #include "model/roles.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
@@ -45,18 +46,6 @@ static int64_t running_on(const struct cluster_node *node)
 {
 	return node->pcmk->resources_running >= 0 ? node->pcmk->resources_running
 						  : (int64_t)node->instances;
-}
-
-/* What runs on a node that is unclean nobody knows. */
-static enum mark resources_mark(const struct cluster_node *node)
-{
-	if (node->pcmk == NULL)
-		return MARK_NONE;
-	if (node->instances_failed > 0)
-		return node_failed_mark(node);
-	if (node->pcmk->unclean == TRI_TRUE && running_on(node) > 0)
-		return MARK_UNKNOWN;
-	return running_on(node) > 0 ? MARK_OK : MARK_OFF;
 }
 
 /* That of Pacemaker, unless what else is there is graver. */
@@ -144,53 +133,78 @@ static void layers_append_worst(char *out, const struct server_count *counts, si
 	}
 }
 
+struct layers_servers {
+	size_t total;
+	size_t up;
+	size_t by_state[HAP_STATE_COUNT];
+	size_t standbys;
+	size_t failing;
+};
+
+/* With `is_merged`, a server counts once, as its worst copy. */
+static struct layers_servers layers_count_servers(const struct cluster *cluster,
+						  const struct cluster_node *node, bool is_merged)
+{
+	struct layers_servers all = { 0 };
+	size_t away = 0; /* unchecked on a lost node, so neither up nor DOWN */
+	for (size_t i = 0; i < node->server_count; i++) {
+		const size_t at = node->servers[i];
+		const struct cluster_proxy *server = &cluster->proxies[at];
+		const struct merged_row *merged = merged_row_of(cluster, at);
+		const enum hap_state state = server->row->state;
+		if (is_merged && merged != NULL && merged->worst != at)
+			continue;
+		all.total++;
+		all.by_state[state]++;
+		all.failing += server->failing;
+		all.standbys += state == HAP_STATE_DOWN && roles_is_standby(cluster, server);
+		away += state == HAP_STATE_NO_CHECK && !server_is_in_use(cluster, server);
+	}
+	const size_t down = all.by_state[HAP_STATE_DOWN];
+	all.up = all.total - all.by_state[HAP_STATE_MAINT] - all.by_state[HAP_STATE_DRAIN] -
+		 (down > 0 ? down + away : 0);
+	return all;
+}
+
+/* Writes half of a scratch buffer. `is_plain`: the released form, which CSV and filters keep. */
+static void layers_write_servers(const struct world_cluster *wc, const struct cluster_node *node,
+				 bool is_late, bool is_plain, char *out)
+{
+	const struct layers_servers all = layers_count_servers(wc->cluster, node, !is_plain);
+	const size_t failing = is_late ? 0 : all.failing;
+	const size_t down = all.by_state[HAP_STATE_DOWN];
+	const bool is_stale = is_late || (all.up == all.total && failing == 0 &&
+					  node_has_just_gone(wc->cluster, wc->history, node));
+	const struct server_count worst[] = {
+		{ is_plain ? down : down - all.standbys, "DOWN" },
+		{ failing, is_plain ? words_failing_plain(failing) : "failing" },
+		{ all.by_state[HAP_STATE_MAINT], "maint" },
+		{ all.by_state[HAP_STATE_DRAIN], "drain" },
+		{ all.standbys, "standby" },
+	};
+	snprintf(out, SCRATCH_SIZE / 2, " %zu/%zu", all.up, all.total);
+	layers_append_worst(out, worst, ARRAY_SIZE(worst));
+	if (is_stale) {
+		cell_append(out, SCRATCH_SIZE / 2, " ", is_plain ? "before" : "(stale)");
+		return;
+	}
+	/* "1/4" would claim that an unchecked server is up. */
+	if (!is_plain && down > all.standbys && all.up > 0 &&
+	    all.up == all.by_state[HAP_STATE_NO_CHECK] && all.up + down == all.total)
+		snprintf(out, SCRATCH_SIZE / 2, " %zu of %zu DOWN", down - all.standbys, all.total);
+}
+
 /* The servers here that are up, and the worst state of the others: "4/4", "1/4, 3 DOWN",
  * "0/4, 4 maint", "4/4, 2 failing". The leading blank keeps "4 unknown 0/4" from reading as one. */
 CELL(get_servers)
 {
 	const struct cluster_node *node = node_at(wc, row);
-	const size_t total = node->server_count;
-	size_t counts[HAP_STATE_COUNT] = { 0 };
-	size_t standbys = 0;
-	size_t away = 0; /* unchecked on a lost node, so neither up nor DOWN */
-	if (total == 0)
+	if (node->server_count == 0)
 		return cell_none();
-	for (size_t i = 0; i < total; i++) {
-		const struct cluster_proxy *server = &wc->cluster->proxies[node->servers[i]];
-		const enum hap_state state = server->row->state;
-		counts[state]++;
-		standbys += state == HAP_STATE_DOWN && roles_is_standby(wc->cluster, server);
-		away += state == HAP_STATE_NO_CHECK && !server_is_in_use(wc->cluster, server);
-	}
 	const bool is_late = layer_is_late(wc, LAYER_HAPROXY, now_ms);
-	const size_t failing = is_late ? 0 : node->servers_failing;
-	const size_t down = counts[HAP_STATE_DOWN];
-	const size_t up = total - counts[HAP_STATE_MAINT] - counts[HAP_STATE_DRAIN] -
-			  (down > 0 ? down + away : 0);
-	const bool is_stale = is_late || (up == total && failing == 0 &&
-					  node_has_just_gone(wc->cluster, wc->history, node));
-	struct server_count worst[] = { { down - standbys, "DOWN" },
-					{ failing, "failing" },
-					{ counts[HAP_STATE_MAINT], "maint" },
-					{ counts[HAP_STATE_DRAIN], "drain" },
-					{ standbys, "standby" } };
-	snprintf(scratch, SCRATCH_SIZE / 2, " %zu/%zu", up, total);
-	layers_append_worst(scratch, worst, ARRAY_SIZE(worst));
-	/* "1/4" would claim that an unchecked server is up. */
-	if (!is_stale && down > standbys && up > 0 && up == counts[HAP_STATE_NO_CHECK] &&
-	    up + down == total)
-		snprintf(scratch, SCRATCH_SIZE / 2, " %zu of %zu DOWN", down - standbys, total);
-
-	/* CSV and filters keep the released form. */
 	char *plain = scratch + SCRATCH_SIZE / 2;
-	worst[0].count = down;
-	worst[1].word = words_failing_plain(failing);
-	snprintf(plain, SCRATCH_SIZE / 2, " %zu/%zu", up, total);
-	layers_append_worst(plain, worst, ARRAY_SIZE(worst));
-	if (is_stale) {
-		cell_append(scratch, SCRATCH_SIZE / 2, " ", "(stale)");
-		cell_append(plain, SCRATCH_SIZE / 2, " ", "before");
-	}
+	layers_write_servers(wc, node, is_late, false, scratch);
+	layers_write_servers(wc, node, is_late, true, plain);
 	return (struct field){ .type = FIELD_TEXT, .text = scratch, .plain = plain };
 }
 
@@ -238,29 +252,6 @@ static enum layer column_layer(size_t column)
 	return columns[column].get == get_servers ? LAYER_HAPROXY : LAYER_PACEMAKER;
 }
 
-static enum mark column_mark(const struct world_cluster *wc, size_t row, size_t column)
-{
-	const struct cluster_node *node = node_at(wc, row);
-	const struct column *c = &columns[column];
-	if (c->get == get_corosync)
-		return corosync_mark(wc->cluster, node);
-	if (c->get == get_pacemaker && !snapshot_is_haproxy_only(wc->snapshot))
-		return node_pacemaker_mark(wc->cluster, node);
-	if (c->get == get_resources)
-		return resources_mark(node);
-	if (c->get != get_servers)
-		return MARK_NONE;
-	return node->servers_mark == MARK_OK && node_has_just_gone(wc->cluster, wc->history, node)
-		       ? MARK_UNKNOWN
-		       : node->servers_mark;
-}
-
-static bool layers_is_healthy_replica(const struct world_cluster *wc, size_t row)
-{
-	const struct pcmk_node *node = node_at(wc, row)->pcmk;
-	return node != NULL && node->type == PCMK_NODE_BUNDLE && mark(wc, row) == MARK_OK;
-}
-
 const struct table layers_table = {
 	.name = "layers",
 	.title = "Layers",
@@ -270,8 +261,6 @@ const struct table layers_table = {
 	.key = key,
 	.kind = SUBJECT_NODE,
 	.mark = mark,
-	.hides_row = layers_is_healthy_replica,
 	.layer = LAYER_PACEMAKER,
 	.column_layer = column_layer,
-	.column_mark = column_mark,
 };

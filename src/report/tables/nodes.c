@@ -104,11 +104,17 @@ CELL(get_servers)
 	if (node->server_count == 0)
 		return cell_none();
 	bool lost = node->servers_no_check > 0 && node_is_away(node);
-	enum severity severity = mark_severity(node->servers_mark);
-	snprintf(scratch, SCRATCH_SIZE, "%zu/%zu",
+	/* People read each server once. CSV keeps counting its copies. */
+	char *plain = scratch + SCRATCH_SIZE / 2;
+	snprintf(scratch, SCRATCH_SIZE / 2, "%zu/%" PRIu32, words_node_count_healthy(node),
+		 node->servers_once.total);
+	snprintf(plain, SCRATCH_SIZE / 2, "%zu/%zu",
 		 node->servers_up + (lost ? 0 : node->servers_no_check), node->server_count);
-	return cell_text_as(scratch,
-			    lost && severity < SEVERITY_WARNING ? SEVERITY_WARNING : severity);
+	enum severity severity = mark_severity(node->servers_mark);
+	struct field field = cell_text_as(
+		scratch, lost && severity < SEVERITY_WARNING ? SEVERITY_WARNING : severity);
+	field.plain = plain;
+	return field;
 }
 
 CELL(get_type)
@@ -248,11 +254,6 @@ static struct field nodes_screen_cell(const struct world_cluster *wc, size_t row
 	struct field field = columns[column].get(wc, row, now_ms, scratch);
 	if (columns[column].get == get_resources && field.type == FIELD_COUNT)
 		field.number = MAX(field.number - nodes_count_connections(wc->cluster, node), 0);
-	if (columns[column].get == get_servers && field.type != FIELD_NONE) {
-		snprintf(scratch, SCRATCH_SIZE, "%zu/%" PRIu32, words_node_count_healthy(node),
-			 node->servers_once.total);
-		field.text = scratch;
-	}
 	return field;
 }
 

@@ -7,6 +7,7 @@
 #include <stdio.h>
 
 #include "base/attr.h"
+#include "model/bundle.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
@@ -83,9 +84,57 @@ static int depth(const struct world_cluster *wc, size_t row)
 	return place_at(wc, row).resource == CLUSTER_NONE ? 0 : 1;
 }
 
-static void subject(const struct world_cluster *wc, size_t row, struct subject *out)
+/* Screens show a replica whose parts are all healthy as one row on its host: that of its container,
+ * with the workload's cells. Returns the leaf that a leaf's row shows; CLUSTER_NONE: it is hidden. */
+static size_t placed_shown_leaf(const struct world_cluster *wc, size_t leaf)
+{
+	struct replica replica;
+	if (!bundle_replica(wc->cluster->pacemaker, leaf, &replica) ||
+	    replica.container == CLUSTER_NONE)
+		return leaf;
+	const size_t parts[] = { replica.container, replica.connection, replica.inner };
+	for (size_t i = 0; i < ARRAY_SIZE(parts); i++) {
+		if (parts[i] != CLUSTER_NONE && words_resource_mark(wc, parts[i]) != MARK_OK)
+			return leaf;
+	}
+	if (leaf == replica.container)
+		return bundle_workload(&replica);
+	return leaf == replica.connection || leaf == replica.inner ? CLUSTER_NONE : leaf;
+}
+
+static size_t placed_count_shown(const struct world_cluster *wc, const struct cluster_node *node)
+{
+	size_t shown = 0;
+	for (size_t i = 0; i < node->instances; i++)
+		shown += placed_shown_leaf(wc, wc->cluster->placed[node->first_placed + i]) !=
+			 CLUSTER_NONE;
+	return shown;
+}
+
+static bool placed_hides_row(const struct world_cluster *wc, size_t row)
 {
 	const struct place place = place_at(wc, row);
+	if (place.resource != CLUSTER_NONE)
+		return placed_shown_leaf(wc, place.resource) == CLUSTER_NONE;
+	if (place.node == wc->cluster->node_count)
+		return false;
+	const struct cluster_node *node = &wc->cluster->nodes[place.node];
+	return bundle_is_guest(node) && placed_count_shown(wc, node) == 0;
+}
+
+/* A hidden row, which a filter may find, shows its own leaf. */
+static struct place placed_shown_at(const struct world_cluster *wc, size_t row)
+{
+	struct place place = place_at(wc, row);
+	const size_t shown = placed_shown_leaf(wc, place.resource);
+	if (shown != CLUSTER_NONE)
+		place.resource = shown;
+	return place;
+}
+
+static void subject(const struct world_cluster *wc, size_t row, struct subject *out)
+{
+	const struct place place = placed_shown_at(wc, row);
 	const struct cluster *cluster = wc->cluster;
 	if (place.resource != CLUSTER_NONE)
 		subject_set(out, SUBJECT_RESOURCE, cluster->resources[place.resource].key);
@@ -185,9 +234,23 @@ static enum layer column_layer(size_t column)
 
 static const char *placed_note(const struct world_cluster *wc, size_t row, int width, char *scratch)
 {
-	const size_t resource = place_at(wc, row).resource;
+	const size_t resource = placed_shown_at(wc, row).resource;
 	return resource == CLUSTER_NONE ? NULL
 					: words_resource_serves(wc, resource, width, scratch);
+}
+
+static struct field placed_screen_cell(const struct world_cluster *wc, size_t row, size_t column,
+				       int64_t now_ms, char *scratch)
+{
+	const struct place place = placed_shown_at(wc, row);
+	const struct column *c = &columns[column];
+	if (c->get == get_count && place.resource == CLUSTER_NONE &&
+	    place.node < wc->cluster->node_count)
+		return cell_count((int64_t)placed_count_shown(wc, &wc->cluster->nodes[place.node]));
+	if (c->get == get_count || c->get == get_within ||
+	    place.resource == place_at(wc, row).resource)
+		return c->get(wc, row, now_ms, scratch);
+	return table_column(&resources_table, c->name)->get(wc, place.resource, now_ms, scratch);
 }
 
 const struct table placed_table = {
@@ -201,6 +264,8 @@ const struct table placed_table = {
 	.depth = depth,
 	.subject = subject,
 	.mark = mark,
+	.hides_row = placed_hides_row,
+	.screen_cell = placed_screen_cell,
 	.note = placed_note,
 	.layer = LAYER_PACEMAKER,
 	.column_layer = column_layer,

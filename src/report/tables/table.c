@@ -307,12 +307,6 @@ int table_rank(const struct table *table, const struct world_cluster *wc, size_t
 	return 2 * severity + (down ? 1 : 0);
 }
 
-enum mark table_cell_mark(const struct table *table, const struct world_cluster *wc, size_t row,
-			  size_t column)
-{
-	return table->column_mark == NULL ? MARK_NONE : table->column_mark(wc, row, column);
-}
-
 /* The width of a list's first word with the count of the others beside it. */
 static int brief_width(const char *text)
 {

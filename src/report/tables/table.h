@@ -119,8 +119,6 @@ struct table {
 	enum layer layer; /* whose word its rows are */
 	/* Whose a column is, where not all are the table's. May be NULL. */
 	enum layer (*column_layer)(size_t column);
-	/* How a cell stands by itself, which is told by its colour. MARK_NONE: it has none. May be NULL. */
-	enum mark (*column_mark)(const struct world_cluster *wc, size_t row, size_t column);
 	/* Whether how a row stands follows from something else, so that its changes are not worth a mark. May be NULL. */
 	bool (*follows)(const struct world_cluster *wc, size_t row);
 	/* What a cell says where its text is wider than these columns, as in a getter; NULL: the text, cut. May be NULL. */
@@ -210,10 +208,6 @@ void table_measure(const struct table *table, const struct world_cluster *wc, si
 /* How bad a row is: by its mark, and of those that are alike what is down is worse than what works in part. */
 #define TABLE_RANKS (2 * SEVERITY_COUNT)
 int table_rank(const struct table *table, const struct world_cluster *wc, size_t row);
-
-/* How a cell stands by itself. */
-enum mark table_cell_mark(const struct table *table, const struct world_cluster *wc, size_t row,
-			  size_t column);
 
 /* The index into cluster.proxies of a row of the proxies table, which has each backend before its
  * servers; HAProxy writes it behind them. */
