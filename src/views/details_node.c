@@ -420,7 +420,7 @@ static void details_node_add_stores(struct details *d, const char *node)
 			if (strcmp(member->node, node) != 0)
 				continue;
 			if (shown++ == 0)
-				details_section(d, "Databases", NULL);
+				details_section(d, "Databases", "reported by the servers");
 			details_marked(
 				d, words_store_of_member(d->wc, member).mark, "",
 				arena_printf(d->arena, "%s: %s", group->title, member->text));

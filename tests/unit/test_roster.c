@@ -17,7 +17,9 @@
 #include "support/judge.h"
 #include "support/plane.h"
 #include "support/site.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
+#include "views/details.h"
 
 #define REDIS(rest)  "store Redis * 6379 " rest "\n"
 #define RABBIT(rest) "store RabbitMQ * 5672 " rest "\n"
@@ -114,6 +116,21 @@ static void servers_outside_pacemaker_are_listed(UNUSED void **state)
 	assert_true(is_reported(&prometheus_report, "access=\"login-denied\""));
 }
 
+static void a_node_shows_its_servers_outside_pacemaker(UNUSED void **state)
+{
+	struct surface surface;
+	struct subject node;
+	struct bytes text = { 0 };
+	look(false, PRIMARY RABBIT("login-denied unknown"), REPLICA ALARMED);
+	applications_table.subject(&wc, 5, &node);
+	surface_init(&surface, 80, 60, true);
+	details_below(&node, &wc, BUILDER_NOW_MS, &surface, (struct rect){ 0, 0, 80, 60 });
+	surface_dump(&surface, &text);
+	assert_non_null(strstr(text.data, "RabbitMQ :5672: member, disk alarm"));
+	bytes_done(&text);
+	surface_done(&surface);
+}
+
 static void an_unknown_lag_is_not_zero(UNUSED void **state)
 {
 	look(false, PRIMARY, REPLICA);
@@ -179,6 +196,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_application_shows_what_its_servers_report),
 		cmocka_unit_test(servers_outside_pacemaker_are_listed),
+		cmocka_unit_test(a_node_shows_its_servers_outside_pacemaker),
 		cmocka_unit_test(an_unknown_lag_is_not_zero),
 		cmocka_unit_test(only_what_was_not_checked_is_named),
 		cmocka_unit_test(a_preview_warns_of_a_stale_replica),
