@@ -7,6 +7,7 @@
 #include <stdio.h>
 
 #include "base/attr.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "report/tables/verdict.h"
 #include "ui/keymap.h"
@@ -24,6 +25,7 @@ void parts_missing(const struct world_cluster *wc, enum section_kind kind, struc
 	assert(kind < ARRAY_SIZE(names));
 	struct page page = { 0 };
 	size_t asked = 0;
+	const char *off_reason = NULL; /* of the last line */
 	page_begin(&page, rect.width);
 	for (size_t i = 0; wc != NULL && i < wc->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &wc->snapshot->sources[i];
@@ -31,6 +33,9 @@ void parts_missing(const struct world_cluster *wc, enum section_kind kind, struc
 		if (source->section_kind != kind || (off && source->status.reason[0] == '\0'))
 			continue;
 		asked++;
+		if (off && same_text(source->status.reason, off_reason))
+			continue;
+		off_reason = off ? source->status.reason : NULL;
 		if (off)
 			page_addf(&page, ROLE_DIM, 0, "%s is not monitored: %s.", names[kind],
 				  source->status.reason);
