@@ -32,6 +32,9 @@ FOLDER = (r"umask 077|id -u|\[ -w {0} \]|trap .+|exit 1|(mkdir|rm -rf) {0}/holte
 # What finds Pacemaker's log and reads its end. The parts of a pipe are traced at once, so that their words mix.
 LOG = re.compile(r"\[ -n (\S+ )?\]|\[ ! -f (\S+ )?\]|exec tail -c \d+ -- \S+|"
                  r"(\+|sed|-n|s/\^PCMK_logfile=//p|/etc/(sysconfig|default)/pacemaker|\$p|tr|-d|\"'| )+")
+# What reads a backend's failed requests, without its awk programs.
+REQUESTS = re.compile(r"(\+| |shift 4|export|exec|exit|\[|\]|-n|find|-L|-prune|-type|-mmin|-60|tail|-c|--|pick|awk|-v|date|%s|journalctl|--quiet|--no-pager|"
+                      r"--output=short-unix|--lines=|SYSLOG_IDENTIFIER=haproxy|journal|/var/log/[\w/*.]+|LC_ALL=C|[tw]=|\$1 \+ 0 >= t|\d|b|f|app/)+")
 
 
 class Web:
@@ -100,7 +103,10 @@ class ReadOnly(do_case.Do):
         """The words of each command that a shell ran, without the variables set for it."""
         for path in glob.glob(f"{self.lab}/shell.*"):
             with open(path, encoding="utf-8") as file:
-                for line in re.findall(r"^\++ (.+)", file.read(), re.M):
+                trace = file.read()
+                if program := re.match(r"\+ p=(.+)", trace):
+                    trace = trace.replace(program[1], "")
+                for line in re.findall(r"^\++ (.+)", trace, re.M):
                     words = line.split()  # the shell's trace has no quotes of its own
                     while words and re.match(r"\w+=", words[0]):
                         del words[0]
@@ -124,7 +130,7 @@ class ReadOnly(do_case.Do):
         self.assertTrue(run or "sh" not in programs, "a shell ran unseen")
         folder = re.compile(FOLDER.format(re.escape(self.lab)))
         lines = [" ".join(words) for words in run if not reads("\t".join(words))]
-        self.assertEqual([line for line in lines if not folder.fullmatch(line) and not LOG.fullmatch(line)], [])
+        self.assertEqual([line for line in lines if not any(known.fullmatch(line) for known in (folder, LOG, REQUESTS))], [])
 
     def keys(self):
         printed = subprocess.run([HOLTER, "--config=/dev/null", "--print-config"], capture_output=True, text=True, check=True).stdout
