@@ -4,6 +4,7 @@
 """holter fix, against tools and a HAProxy that are not there: which steps it takes, and where it stops."""
 
 import json
+import os
 import subprocess
 
 from cli_case import DEADLINE, HOLTER, main, wait_until
@@ -183,6 +184,9 @@ class Fix(Do):
         def output(subcommand, *words):
             return subprocess.run([HOLTER, subcommand, *words], capture_output=True, text=True, env=self.environment, timeout=DEADLINE, check=False).stdout
 
+        os.mkdir(f"{self.lab}/holter")
+        self.put("holter/holter.conf", f'recordings = "{self.lab}/recordings"\n')
+        self.environment["XDG_CONFIG_HOME"] = self.lab
         healthy = self.get("bin/crm_mon")
         self.put("bin/crm_mon", healthy.replace("</nodes>", '<node name="n3" id="3" online="false" unclean="true" type="member"/></nodes>'), 0o755)
         with subprocess.Popen([HOLTER, "record", *self.command()[2:]], env=self.environment, stderr=subprocess.DEVNULL) as recorder:
