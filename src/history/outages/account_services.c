@@ -382,13 +382,17 @@ void account_services_end(struct account *account, struct account_thing *service
 
 void account_services_forget_unused(struct account *account, const char *name)
 {
-	const struct account_outage *outage =
-		account_current_outage(account, ACCOUNT_SERVICE, name);
-	if (outage == NULL || account->looked_ms - outage->from_ms > FOUND_MS)
+	if (account_find(account, ACCOUNT_SERVICE, name) == NULL)
 		return;
 	struct account_thing *thing = account_find_or_add(account, ACCOUNT_SERVICE, name);
-	if (thing->up_ms > 0 || thing->outages.count > 1)
+	const int64_t current_ms =
+		thing->state == ACCOUNT_UNKNOWN ? 0 : account->looked_ms - thing->since_ms;
+	/* The diagnosis calls a backend without traffic no outage, which is not the same as up. */
+	const bool has_worked = (thing->up_ms > 0 || thing->state == ACCOUNT_UP) &&
+				(thing->traits & SAMPLE_ONLY_DIAGNOSED) == 0;
+	if (has_worked || thing->outages.count > 1 || thing->known_ms + current_ms > FOUND_MS)
 		return;
-	account_take_back(account, ACCOUNT_SERVICE, name);
-	thing->known_ms = 0;
+	thing->state = ACCOUNT_UNKNOWN;
+	thing->outages.count = 0;
+	thing->known_ms = thing->up_ms = thing->claim_ms = 0;
 }
