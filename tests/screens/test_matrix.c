@@ -188,6 +188,25 @@ static void a_vip_of_keepalived_shows_its_holder(void **state)
 	}
 }
 
+static void an_idle_remote_node_has_a_column_only_if_it_is_lost(void **state)
+{
+	for (size_t is_lost = 0; is_lost < 2; is_lost++) {
+		struct builder *b = builder_members("n1", "n2", NULL);
+		struct pcmk_node *remote = builder_node(b, "compute", "compute", PCMK_NODE_REMOTE);
+		remote->resources_running = 0;
+		remote->online = is_lost ? TRI_FALSE : TRI_TRUE;
+		struct judged j = judge_snapshot(builder_snapshot(b));
+		const struct world_cluster wc = { .snapshot = j.cluster->snapshot,
+						  .cluster = j.cluster,
+						  .problems = j.problems };
+		struct matrix m = { 0 };
+		matrix_update(&m, &wc, BUILDER_NOW_MS);
+		assert_int_equal(m.column_count, 2 + is_lost);
+		matrix_done(&m);
+		judged_done(&j);
+	}
+}
+
 static void a_status_grouped_by_node_has_one_row_for_a_clone(void **state)
 {
 	struct scene w;
@@ -307,6 +326,7 @@ int main(void)
 		cmocka_unit_test(it_is_built_once_and_stale_data_is_never_healthy),
 		cmocka_unit_test(copies_of_a_backend_are_one_row),
 		cmocka_unit_test(a_vip_of_keepalived_shows_its_holder),
+		cmocka_unit_test(an_idle_remote_node_has_a_column_only_if_it_is_lost),
 		cmocka_unit_test(a_status_grouped_by_node_has_one_row_for_a_clone),
 		CASE(arrows_select_nodes_rows_and_cells),
 		CASE(left_and_right_still_change_the_view),

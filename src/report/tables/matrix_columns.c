@@ -99,6 +99,13 @@ static void matrix_columns_abbreviate(struct matrix *m)
 		m->columns[i].brief += prefix;
 }
 
+/* Its column would be empty and push out a controller's. The row of its connection stands for it. */
+static bool matrix_columns_is_idle_remote(const struct cluster_node *node)
+{
+	return node->pcmk != NULL && node->pcmk->type == PCMK_NODE_REMOTE &&
+	       node->pcmk->resources_running == 0 && node->server_count == 0;
+}
+
 void matrix_columns_add(struct matrix_builder *b)
 {
 	const struct cluster *c = b->cluster;
@@ -109,8 +116,11 @@ void matrix_columns_add(struct matrix_builder *b)
 		b->node_columns[i] = MATRIX_NONE;
 		if (bundle_is_guest(&c->nodes[i]))
 			continue;
+		const struct matrix_column column = matrix_columns_describe(b, i);
+		if (column.mark == MARK_OK && matrix_columns_is_idle_remote(&c->nodes[i]))
+			continue;
 		b->node_columns[i] = (uint32_t)m->column_count;
-		m->columns[m->column_count++] = matrix_columns_describe(b, i);
+		m->columns[m->column_count++] = column;
 	}
 	for (size_t i = 0; i < c->node_count; i++) {
 		if (bundle_is_guest(&c->nodes[i]))
