@@ -124,7 +124,8 @@ class Page(Written):
         self.assertRegex(self.page, r"(?is)^<!doctype html>.*Nodes.*</html>\s*$")
 
     def test_what_is_wrong_comes_first_with_its_next_step(self):
-        self.assertRegex(self.page, r"(?s)CRITICAL.*node3</a> was lost.*<dt>Next</dt><dd><div>wait until node3 is fenced.*<h2>Nodes.*<h2>Resources.*<h2>HAProxy.*<h2>Quorum")
+        self.assertRegex(self.page, r"(?s)CRITICAL.*node3</a> was lost.*<dt>Next</dt><dd><div>wait until node3 is fenced"
+                                    r".*<h2>Nodes.*<h2>Resources.*<h2>HAProxy.*<h2>Quorum")
 
     def test_of_several_clusters_the_first_thing_is_how_each_stands(self):
         config = self.write("two.conf", "".join(f"""cluster {name} {{ pacemaker = "file:{path}"
