@@ -207,6 +207,42 @@ static void an_idle_remote_node_has_a_column_only_if_it_is_lost(void **state)
 	}
 }
 
+static void a_failed_replica_marks_only_its_own_host(void **state)
+{
+	static const char *const names[][4] = { { "0", "n1", "db-bundle-0", "db-bundle-podman-0" },
+						{ "1", "n2", "db-bundle-1",
+						  "db-bundle-podman-1" } };
+	struct builder *b = builder_members("n1", "n2", NULL);
+	struct pcmk_resource *bundle = builder_resource(b, NULL, PCMK_BUNDLE, "db-bundle", NULL);
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		const char *guest = names[i][2];
+		struct pcmk_resource *replica =
+			builder_resource(b, bundle, PCMK_REPLICA, names[i][0], NULL);
+		struct pcmk_resource *db =
+			builder_resource(b, replica, PCMK_PRIMITIVE, "db", "ocf:heartbeat:Dummy");
+		builder_node(b, guest, guest, PCMK_NODE_BUNDLE)->container = names[i][3];
+		builder_run(b,
+			    builder_resource(b, replica, PCMK_PRIMITIVE, names[i][3],
+					     "ocf:heartbeat:podman"),
+			    PCMK_ROLE_STARTED, names[i][1]);
+		builder_run(b, db, PCMK_ROLE_STARTED, guest);
+		db->failed = i == 1 ? TRI_TRUE : TRI_FALSE;
+		builder_run(
+			b,
+			builder_resource(b, replica, PCMK_PRIMITIVE, guest, "ocf:pacemaker:remote"),
+			PCMK_ROLE_STARTED, names[i][1]);
+	}
+	struct judged j = judge_snapshot(builder_snapshot(b));
+	const struct world_cluster wc = { .snapshot = j.cluster->snapshot,
+					  .cluster = j.cluster,
+					  .problems = j.problems };
+	struct matrix m = { 0 };
+	matrix_update(&m, &wc, BUILDER_NOW_MS);
+	assert_string_equal(row_text(&m, MATRIX_RESOURCE, "db"), "X:+|XFAILED");
+	matrix_done(&m);
+	judged_done(&j);
+}
+
 static void a_status_grouped_by_node_has_one_row_for_a_clone(void **state)
 {
 	struct scene w;
@@ -327,6 +363,7 @@ int main(void)
 		cmocka_unit_test(copies_of_a_backend_are_one_row),
 		cmocka_unit_test(a_vip_of_keepalived_shows_its_holder),
 		cmocka_unit_test(an_idle_remote_node_has_a_column_only_if_it_is_lost),
+		cmocka_unit_test(a_failed_replica_marks_only_its_own_host),
 		cmocka_unit_test(a_status_grouped_by_node_has_one_row_for_a_clone),
 		CASE(arrows_select_nodes_rows_and_cells),
 		CASE(left_and_right_still_change_the_view),

@@ -275,7 +275,13 @@ bool words_resource_has_problem(const struct cluster *cluster, size_t index,
 	const char *place = text_or(problem->about.node, problem->node);
 	if (!subject_thing_is(&problem->about, THING_RESOURCE, r->pcmk->id))
 		return false;
-	return !r->is_keyed_by_node || place == NULL || pcmk_is_on(r->pcmk, place);
+	if (place == NULL)
+		return true;
+	/* The workloads of all replicas have one id. */
+	if (r->pcmk->parent >= 0 && r->pcmk->node_count == 1 &&
+	    cluster->resources[r->pcmk->parent].pcmk->kind == PCMK_REPLICA)
+		return bundle_is_on(cluster, r->pcmk, bundle_host(cluster, place));
+	return !r->is_keyed_by_node || pcmk_is_on(r->pcmk, place);
 }
 
 const struct application *words_resource_find_critical(const struct world_cluster *wc, size_t index)
