@@ -376,11 +376,11 @@ CELL(paths_get_errors)
 static const struct column paths_columns[] = {
 	{ "name", "SERVICE", 12, 40, 3, 1, ALIGN_LEFT, paths_get_name, NULL },
 	{ "state", "STATE", 8, 8, 0, 1, ALIGN_LEFT, paths_get_state, NULL },
-	{ "vip", "VIP", 15, 44, 20, 1, ALIGN_LEFT, paths_get_vip, NULL },
+	{ "vip", "VIP", 15, 44, 20, 2, ALIGN_LEFT, paths_get_vip, NULL },
 	{ "node", "NODE", 6, 30, 20, 1, ALIGN_LEFT, paths_get_node, NULL },
 	{ "vips", "VIPS", 4, 4, 0, 4, ALIGN_RIGHT, paths_get_vip_count, NULL },
 	{ "servers", "SERVERS", 7, 60, 1, 1, ALIGN_PROSE, paths_get_servers, NULL },
-	{ "rate", "REQ/S", 5, 8, 20, 1, ALIGN_RIGHT, paths_get_rate, NULL },
+	{ "rate", "REQ/S", 5, 8, 20, 2, ALIGN_RIGHT, paths_get_rate, NULL },
 	{ "errors", "ERR", 5, 5, 0, 1, ALIGN_RIGHT, paths_get_errors, NULL },
 };
 
