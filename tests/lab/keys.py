@@ -325,6 +325,7 @@ def overview(nodes):
         step("Right", rf">{nodes[1]}\b"),
         step("Enter", rf"Nodes . {nodes[1]}|^ . {nodes[1]}  ", r"Problems: none"),
         step("Esc", r"Problems: none"),
+        step("j", r"Problems: none", rf">{nodes[1]}\b"),  # from the header into the first row
     ]
 
 
