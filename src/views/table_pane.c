@@ -412,8 +412,10 @@ static const char *table_pane_drop_parts(const char *text, int width, char *scra
 	while ((comma = strrchr(scratch, ',')) != NULL) {
 		const bool ends_part = comma[1] == ' ';
 		*comma = '\0';
-		if (ends_part && text_width(scratch) < width && text_width(scratch) >= width / 2)
-			return strcat(scratch, "…");
+		if (ends_part && text_width(scratch) < width && text_width(scratch) >= width / 2) {
+			memcpy(comma, "…", sizeof("…"));
+			return scratch;
+		}
 	}
 	return text;
 }

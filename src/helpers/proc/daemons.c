@@ -222,16 +222,16 @@ bool daemons_describe(pid_t pid, const char *program, struct arena *arena,
 	return true;
 }
 
-/* `any` also gets the processes of ordinary users; it may be NULL. */
-static void daemons_add(pid_t pid, const char *program, struct arena *arena, struct vec *list,
-			struct vec *any)
+static void daemons_add(pid_t pid, const char *program, struct arena *arena, struct daemons *out)
 {
+	const bool is_haproxy = strcmp(program, "haproxy") == 0;
+	struct vec *list = is_haproxy ? &out->haproxy : &out->keepalived;
 	struct daemon_process process;
 	if (daemons_differs(pid, "net/dev", arena) ||
 	    !daemons_describe(pid, program, arena, &process))
 		return;
-	if (any != NULL)
-		VEC_PUSH(any, struct daemon_process, process);
+	if (is_haproxy)
+		VEC_PUSH(&out->any_haproxy, struct daemon_process, process);
 	if (geteuid() != 0 || process.uid < DAEMONS_FIRST_ORDINARY_UID)
 		VEC_PUSH(list, struct daemon_process, process);
 }
@@ -313,9 +313,9 @@ static bool daemons_examine(pid_t pid, struct arena *arena, struct daemons *out)
 	if (!daemons_read_proc(pid, "comm", name, sizeof(name)))
 		return false;
 	if (strcmp(name, "haproxy\n") == 0)
-		daemons_add(pid, "haproxy", arena, &out->haproxy, &out->any_haproxy);
+		daemons_add(pid, "haproxy", arena, out);
 	else if (strcmp(name, "keepalived\n") == 0 || daemons_is_renamed_keepalived(pid))
-		daemons_add(pid, "keepalived", arena, &out->keepalived, NULL);
+		daemons_add(pid, "keepalived", arena, out);
 	else
 		return false;
 	return true;
