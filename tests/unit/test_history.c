@@ -186,7 +186,9 @@ static void a_reload_has_time_to_restore_a_drain(void **state)
 	assert_false(has(h, &m, NOW, "drain-lost", "api/web1"));
 	m.status = "UP";
 	m.uptime_s = 0;
-	assert_false(has(h, &m, NOW + 1000, "drain-lost", "api/web1"));
+	assert_true(has(h, &m, NOW + 1000, "drain-lost", "api/web1"));
+	h->is_continuous = true;
+	assert_false(has(h, &m, NOW + 2000, "drain-lost", "api/web1"));
 	m.uptime_s = 10;
 	assert_true(has(h, &m, NOW + 11000, "drain-lost", "api/web1"));
 	history_free(h);

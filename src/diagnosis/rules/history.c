@@ -310,13 +310,15 @@ void rule_queue_growing(struct rule_context *ctx)
 	}
 }
 
-/* The holter that reloads HAProxy, or a site's script, sets the states again within this time. */
+/* The holter that reloads HAProxy, or a site's script, sets the states again within this time. A
+ * single check does not wait for that, because its next run may be minutes away. */
 #define RESTORE_S 10
 
 static bool history_may_be_restored(const struct rule_context *ctx, const char *name)
 {
 	const struct history_instance *instance = history_instance(ctx->history, name);
-	return instance != NULL && instance->uptime_s >= 0 && instance->uptime_s < RESTORE_S;
+	return ctx->history->is_continuous && instance != NULL && instance->uptime_s >= 0 &&
+	       instance->uptime_s < RESTORE_S;
 }
 
 void rule_drain_lost(struct rule_context *ctx)
