@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Counts the connections of the HAProxy processes that a reload has replaced. They finish their
- * sessions, but no stats socket leads to them any more. */
+ * sessions, but no stats socket leads to them anymore. */
 
 #pragma once
 

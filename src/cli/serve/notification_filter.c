@@ -206,15 +206,15 @@ static void notification_filter_await_end(const struct look *look, struct alert 
 	if (is_hidden)
 		alert->hidden_ms = look->now_ms;
 	if (incident != NULL) {
-		struct live_incident told = *incident;
-		if (told.phase != LIVE_OVER)
-			told.ended_ms = alert->gone_ms;
+		struct live_incident shown = *incident;
+		if (shown.phase != LIVE_OVER)
+			shown.ended_ms = alert->gone_ms;
 		if (alert->has_gaps) {
-			told.began_ms = -1;
-			told.toll_count = 0;
+			shown.began_ms = -1;
+			shown.toll_count = 0;
 		}
 		message_set(&alert->message, MESSAGE_TEXT,
-			    headline_summary(&told, look->index.arena));
+			    headline_summary(&shown, look->index.arena));
 	}
 	const int64_t wait = alert->is_restored ? RESTORED_WAIT : 1;
 	if (is_hidden ||

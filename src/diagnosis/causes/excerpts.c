@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Takes a problem's first steps for the operator if they only print a log: has the node search it,
+/* Runs a problem's first steps if they only print a log: asks the node to search that log,
  * and replaces the steps with the lines that it reports. */
 
 #include "diagnosis/causes/causes.h"

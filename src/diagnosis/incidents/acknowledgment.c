@@ -81,7 +81,7 @@ static void acknowledgment_limit(const struct incident_update *update, struct li
 	}
 }
 
-/* Notes how bad each acknowledged problem is at first, and takes back those that have got worse. */
+/* Records how bad each acknowledged problem is at first, and clears those that get worse. */
 static void acknowledgment_limit_all(const struct incident_update *update,
 				     struct incident_draft *draft)
 {
