@@ -26,6 +26,7 @@
 #define TRANSITION_TRIGGERS(X) \
 	X(TRIGGER_UNKNOWN, NULL) \
 	X(TRIGGER_CHANGE, "change") /* of the configuration */ \
+	X(TRIGGER_CLEANUP, "cleanup") /* or a refresh */ \
 	X(TRIGGER_FAILURE, "failure") \
 	X(TRIGGER_STANDBY, "standby") \
 	X(TRIGGER_NODE_RESUMED, "node-resumed") /* after a standby or maintenance */ \

@@ -159,6 +159,25 @@ static void only_a_failure_upstream_is_the_trigger(void **state)
 	}
 }
 
+static void a_cleanup_is_the_trigger_only_if_it_came_just_before(void **state)
+{
+	for (int is_recent = 0; is_recent <= 1; is_recent++) {
+		char cib[512];
+		struct builder *b = build_chain_status(25000, -1);
+		snprintf(
+			cib, sizeof(cib),
+			"<crm_config><cluster_property_set id='s'><nvpair id='r' "
+			"name='last-lrm-refresh' value='%lld'/></cluster_property_set></crm_config>"
+			"<constraints>" ORDERS "</constraints>",
+			(long long)(NOW / 1000 - (is_recent ? 27 : 3600)));
+		builder_cib(b, cib);
+		struct judged judged = judged_build(b);
+		assert_int_equal(judged.problems->transition->trigger.kind,
+				 is_recent ? TRIGGER_CLEANUP : TRIGGER_UNKNOWN);
+		judged_done(&judged);
+	}
+}
+
 static void a_node_that_is_back_without_a_fencing_is_the_cause(void **state)
 {
 	struct history *history = history_new();
@@ -311,6 +330,7 @@ int main(void)
 		cmocka_unit_test(a_lost_probe_stalls_the_starts),
 		cmocka_unit_test(what_will_not_start_keeps_its_own_step),
 		cmocka_unit_test(only_a_failure_upstream_is_the_trigger),
+		cmocka_unit_test(a_cleanup_is_the_trigger_only_if_it_came_just_before),
 		cmocka_unit_test(a_node_that_is_back_without_a_fencing_is_the_cause),
 		cmocka_unit_test(a_fencing_is_awaited_and_tried_again),
 	};

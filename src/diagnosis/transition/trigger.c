@@ -130,6 +130,16 @@ static void trigger_offer_change(struct pacemaker_work *work, const struct old_v
 	};
 }
 
+/* The controller notes the time of each cleanup in this property, to start a transition. */
+static bool trigger_follows_cleanup(const struct pacemaker_work *work)
+{
+	const struct cib *cib = work->cluster->cib;
+	if (cib == NULL)
+		return false;
+	const int64_t at_ms = value_ms(cib_value(&cib->properties, "last-lrm-refresh"), -1);
+	return work_includes(work, at_ms) && at_ms <= work->transition->began_ms + NOTICED_MS;
+}
+
 void trigger_find_other(struct pacemaker_work *work)
 {
 	struct running_transition *t = work->transition;
@@ -145,6 +155,8 @@ void trigger_find_other(struct pacemaker_work *work)
 									      failure->node) };
 		return;
 	}
+	if (trigger_follows_cleanup(work))
+		t->trigger.kind = TRIGGER_CLEANUP;
 	if (work->history == NULL)
 		return;
 	const struct old_values *changes = &work->history->old_values;

@@ -92,6 +92,7 @@ const char *activity_trigger(const struct transition_trigger *trigger, struct ar
 		if (trigger->by == NULL)
 			return arena_printf(arena, "%s was changed", changed);
 		return arena_printf(arena, "%s changed %s", trigger->by, changed);
+	case TRIGGER_CLEANUP: return "resources were cleaned up or refreshed";
 	case TRIGGER_FAILURE:
 		return arena_printf(arena, "%s failed on %s", trigger->resource, trigger->node);
 	case TRIGGER_STANDBY: return arena_printf(arena, "%s went into standby", trigger->node);
