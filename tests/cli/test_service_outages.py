@@ -73,14 +73,14 @@ def haproxy(second, server="UP", frontend="OPEN", source=HAPROXY):
             f"web,a,{BEGIN + second},{server},1,1,2\nweb,BACKEND,{BEGIN + second},{backend},1,1,1\n")
 
 
-def redis(second, *servers):
+def redis(second, *servers, balance="roundrobin"):
     """A server is its status and the result of its last check."""
     rows = "".join(f"db,{name},{BEGIN + second},{state},1,1,2,tcp,{check},"
-                   + (" at step 4 of tcp-check (expect string 'role:master')" if check == "L7TOUT" else "(tcp-check)") + "\n"
+                   + (" at step 4 of tcp-check (expect string 'role:master')" if check == "L7TOUT" else "(tcp-check)") + ",\n"
                    for name, (state, check) in zip("abc", [*servers, ("DOWN", "L7TOUT")]))
     backend = "UP" if any(state.startswith("UP") for state, _ in servers) else "DOWN"
     return (DOCUMENT, second, HAPROXY,
-            f"# pxname,svname,since,status,weight,act,type,mode,check_status,last_chk\n{rows}db,BACKEND,{BEGIN + second},{backend},1,1,1,tcp,,\n")
+            f"# pxname,svname,since,status,weight,act,type,mode,check_status,last_chk,algo\n{rows}db,BACKEND,{BEGIN + second},{backend},1,1,1,tcp,,,{balance}\n")
 
 
 def edited(record, *replacements):
@@ -336,6 +336,12 @@ class ServiceOutages(Recorded):
         text = " ".join(cli_case.run("report", self.recording).stdout.split())
         self.assertIn("at most 30s unplanned service db: b was still in rotation while a was the primary", text)
         self.assertIn("clients can notice before any monitor", text)
+
+    def test_a_replica_behind_the_primary_gets_no_writes_with_balance_first(self):
+        up, failing, down = ("UP", "L7OK"), ("UP 2/3", "L7TOUT"), ("DOWN", "L7TOUT")
+        states = (0, up, down), (50, up, failing), (80, up, down), (100, failing, up), (110, down, up), (200, down, up)
+        self.record(*(redis(*state, balance="first") for state in states))
+        self.assertEqual(self.downtime(), [(10, False)])
 
     def test_an_incident_blames_the_first_edited_line_that_can_do_harm(self):
         lines = "description shop", "option httpchk GET /gone"

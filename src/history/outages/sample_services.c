@@ -312,12 +312,17 @@ static void sample_services_read_primary(const struct sampler *s, uint32_t backe
 	const char *passing = NULL;
 	if (servers->purpose != PURPOSE_PRIMARY || servers->purpose_basis < BASIS_OBSERVED)
 		return;
+	const bool fills_in_order =
+		same_text(cluster->proxies[servers->backend_row].row->texts[HAP_ALGO], "first");
 	SERVICE_FOREACH_SERVER (server, cluster, servers) {
 		if (!roles_passes(server->row) && !server->spare && hap_gets_clients(server->row))
 			failing = server->row->name;
 		else if (roles_passes(server->row) && !roles_is_fallback(servers, server->row) &&
 			 (server->row->state == HAP_STATE_DOWN || hap_gets_clients(server->row)))
 			passing = server->row->name;
+		if (fills_in_order && !server->spare && hap_gets_clients(server->row) &&
+		    failing == NULL)
+			break;
 	}
 	const bool is_failing = failing != NULL && s->service->state == ACCOUNT_UP;
 	sample_services_mark(s, SAMPLE_PRIMARY_FAILING, is_failing || hop->state == HOP_DOWN);
