@@ -96,8 +96,16 @@ def check_headlines(record: Json) -> Iterator[str]:
 def notifications(record: Json) -> list[Json]:
     """What preceded the fault may be announced after it, because notifications are delayed."""
     old = {(problem["code"], problem["subject"], problem["severity"]) for problem in record["before"]["problems"]}
-    return [message for message in record["notifications"] if int(record["injected"]) <= seconds_of(message["time"]) <= record["watched"]
-            and (message["code"], message["subject"], message["severity"]) not in old]
+    sent, unended = [], set()
+    for message in record["notifications"]:
+        name, moment = (message["code"], message["subject"]), seconds_of(message["time"])
+        if message["what"] == "end" and name in unended:
+            unended.remove(name)
+        elif moment < int(record["injected"]):
+            unended.add(name)
+        elif moment <= record["watched"] and (*name, message["severity"]) not in old:
+            sent.append(message)
+    return sent
 
 
 def check_notifications(record: Json) -> Iterator[str]:

@@ -528,6 +528,13 @@ class Timelines(unittest.TestCase):
         for sent in ["begin a", "end a"] * 2, ["begin a", "end b"], ["begin a"], ["end a"], ["worse a", "end a"], ["begin a", "begin a", "end a"]:
             self.assertEqual(self.wrong({}, sent=sent), ["few_notifications"], sent)
 
+    def test_the_end_of_an_earlier_failure_is_not_counted(self):
+        record = self.judged({}, sent=["begin a", "end a", "begin a", "end a"])
+        record["notifications"][0]["time"] = "1969-12-31T23:59:30Z"
+        self.assertEqual(list(timeline.check_notifications(record)), [])
+        del record["notifications"][3]
+        self.assertEqual(list(timeline.check_notifications(record)), ["any:a never ended"])
+
     def test_the_state_rises_once_and_falls_if_the_scene_recovers(self):
         warning = cluster(incident(severity="warning"))
         self.assertEqual([self.wrong({1: warning}), self.wrong({5: warning, 6: cluster(incident())})], [[], ["one_wave"]])
