@@ -81,6 +81,7 @@ enum thing_kind {
 	THING_SERVER, /* "nova_api/ctl2" */
 	THING_LISTENER, /* "nova_api/sock-1" */
 	THING_VIP, /* by its address, if it is no resource */
+	THING_UNIT, /* or a container; the place of a fault, and never the subject of a problem */
 };
 
 /* Borrows its strings. */

@@ -59,6 +59,59 @@ static void a_second_fault_is_a_second_incident_at_once(void **state)
 	assert_int_equal(live_incident_first(problems)->cause.id, PROBLEM_APPLICATION_ERRORS);
 }
 
+static struct problem unit_fails(const char *unit, const char *node)
+{
+	struct problem p = on_node(PROBLEM_NODE_SERVERS_DOWN, node);
+	p.unit = unit;
+	return p;
+}
+
+static struct problem haproxy_down(const char *node, enum severity severity)
+{
+	struct problem p =
+		make(PROBLEM_HAPROXY_DOWN, (struct thing){ THING_HAPROXY, node, node, NULL });
+	p.severity = severity;
+	return p;
+}
+
+static void a_daemon_that_fails_on_two_nodes_within_seconds_is_one_fault(void **state)
+{
+	const struct problem first = unit_fails("patroni", "ctl2");
+	SEE(6, first);
+	SEE(1, first, unit_fails("patroni", "ctl1"));
+	assert_string_equal(headline(), "patroni is unhealthy on ctl2");
+	assert_int_equal(only()->root_count, 2);
+	CALM(120);
+	SEE(2, haproxy_down("ctl1", SEVERITY_CRITICAL), haproxy_down("ctl2", SEVERITY_WARNING));
+	assert_int_equal(only()->root_count, 2);
+}
+
+static void another_daemon_or_a_later_failure_is_a_second_fault(void **state)
+{
+	const struct problem first = unit_fails("patroni", "ctl2");
+	SEE(6, first);
+	SEE(1, first, unit_fails("httpd", "ctl1"));
+	assert_int_equal(problems->incidents->open_count, 2);
+	SEE(30, first);
+	SEE(1, first, unit_fails("patroni", "ctl1"));
+	assert_int_equal(problems->incidents->open_count, 2);
+}
+
+static void maintenance_owns_the_redundancy_that_it_costs(void **state)
+{
+	const struct problem closed = on_node(PROBLEM_NODE_MAINTENANCE, "ctl1");
+	const struct problem risk = on_node(PROBLEM_NODE_LOSS_NOT_SURVIVED, "ctl2");
+	SEE(4, closed);
+	SEE(30, closed, risk);
+	assert_int_equal(only()->cause.id, PROBLEM_NODE_MAINTENANCE);
+	SEE(3, risk);
+	assert_int_equal(only()->cause.id, PROBLEM_NODE_MAINTENANCE);
+	CALM(10);
+	SEE(1, closed);
+	SEE(1, closed, server_down("neutron", "ctl1"));
+	assert_int_equal(problems->incidents->open_count, 2);
+}
+
 static void a_returning_node_does_not_explain_a_full_disk(void **state)
 {
 	SEE(5, on_node(PROBLEM_NODE_OFFLINE, "ctl2"));
@@ -228,6 +281,9 @@ int main(void)
 		TEST(a_node_loss_keeps_the_identity_of_its_first_symptom),
 		TEST(an_aftermath_that_stays_gets_its_own_steps),
 		TEST(a_second_fault_is_a_second_incident_at_once),
+		TEST(a_daemon_that_fails_on_two_nodes_within_seconds_is_one_fault),
+		TEST(another_daemon_or_a_later_failure_is_a_second_fault),
+		TEST(maintenance_owns_the_redundancy_that_it_costs),
 		TEST(a_returning_node_does_not_explain_a_full_disk),
 		TEST(an_outage_with_its_own_reason_is_no_aftermath),
 		TEST(a_shown_reason_stays_while_its_host_is_silent),

@@ -26,9 +26,12 @@ bool claim_is_same_place(const struct fault_place *a, const struct fault_place *
 	return fault_place_overlaps(&a->at, &b->at);
 }
 
-bool claim_is_same_resource(const struct fault_place *a, const struct fault_place *b)
+bool claim_is_same_daemon(const struct thing *a, const struct thing *b)
 {
-	return a->at.kind == THING_RESOURCE && subject_thing_is(&b->at, THING_RESOURCE, a->at.name);
+	if (a->kind == THING_HAPROXY)
+		return b->kind == THING_HAPROXY;
+	return (a->kind == THING_RESOURCE || a->kind == THING_UNIT) &&
+	       subject_thing_is(b, a->kind, a->name);
 }
 
 static bool claim_is_hop_of(const struct path *path, const struct hop *hop, const struct thing *at)
@@ -60,6 +63,21 @@ static bool claim_has_touched(const struct live_incident *incident, const struct
 {
 	for (size_t i = 0; i < incident->touched.count; i++) {
 		if (fault_place_overlaps(&incident->touched.items[i], at))
+			return true;
+	}
+	return false;
+}
+
+/* Whether the incident has involved this unit on any node, or any unit on this node. The members of
+ * a database disturb each other, as in a switchover. */
+static bool claim_has_involved(const struct live_incident *incident, const struct thing *at)
+{
+	for (size_t i = 0; i < incident->touched.count; i++) {
+		const struct thing *unit = &incident->touched.items[i];
+		if (unit->kind != THING_UNIT)
+			continue;
+		if (at->kind == THING_UNIT ? claim_is_same_daemon(unit, at)
+					   : same_text(unit->node, at->node))
 			return true;
 	}
 	return false;
@@ -102,14 +120,18 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 	if (own->depth == DEPTH_FRONT) {
 		if (other->depth == DEPTH_CLIENTS)
 			return other->at.node == NULL;
+		/* Pacemaker may restart all HAProxys, and they may be all that holter reads. */
 		if (other->depth == DEPTH_VIEW)
-			return path->cluster->under_way > 0; /* Pacemaker may restart them all */
+			return path->cluster->under_way > 0 || other->at.kind == THING_CLUSTER;
 		if (other->depth == DEPTH_FRONT)
 			return !is_elsewhere || other->is_passing;
 		return claim_has_touched(incident, &other->at) ||
 		       (other->is_passing && claim_reaches(path, incident, &other->at));
 	}
-	if (is_elsewhere && !other->is_passing && other->depth != DEPTH_CLIENTS)
+	const bool is_involved = claim_has_involved(incident, &other->at);
+	if (other->at.kind == THING_UNIT)
+		return is_involved;
+	if (is_elsewhere && !is_involved && !other->is_passing && other->depth != DEPTH_CLIENTS)
 		return false;
 	return claim_reaches(path, incident, &other->at);
 }
@@ -119,11 +141,13 @@ bool claim_explains(const struct path *path, const struct live_incident *inciden
 {
 	const struct fault_place *own = &incident->place;
 	if (own->depth == DEPTH_SETUP || other->depth == DEPTH_SETUP)
-		return false;
+		return is_timely && incident->cause.id == PROBLEM_NODE_MAINTENANCE &&
+		       other->depth == DEPTH_MARGIN && other->is_standing;
 	/* Something new never hides in a standing risk. */
 	if (own->is_standing && !other->is_standing && !is_timely)
 		return false;
-	if (claim_is_same_place(own, other) || (is_timely && claim_is_same_resource(own, other)))
+	if (claim_is_same_place(own, other) ||
+	    (is_timely && claim_is_same_daemon(&own->at, &other->at)))
 		return true;
 	if (other->is_primary || (other->is_standing && other->depth != DEPTH_MARGIN))
 		return false;

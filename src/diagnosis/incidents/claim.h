@@ -17,5 +17,6 @@ bool claim_explains(const struct path *path, const struct live_incident *inciden
 /* Whether both are the same fault, as it can be seen under different codes. */
 bool claim_is_same_place(const struct fault_place *a, const struct fault_place *b);
 
-/* The same on any nodes, since Pacemaker tries a broken resource on one after another. */
-bool claim_is_same_resource(const struct fault_place *a, const struct fault_place *b);
+/* Whether both are one resource, unit or HAProxy, on any nodes. A deployment breaks a daemon
+ * everywhere within seconds, and Pacemaker tries a broken resource on one node after another. */
+bool claim_is_same_daemon(const struct thing *a, const struct thing *b);

@@ -208,9 +208,22 @@ static bool fault_place_is_restarting(const struct problems *problems, const cha
 		       MAP_NONE;
 }
 
-static bool fault_place_is_passing(const struct problems *problems, const struct problem *p,
+/* The same for a problem's own service, or for that of one of a node's lost servers. */
+static bool fault_place_awaits_restart(const struct problems *problems, size_t root)
+{
+	const bool is_node = problems->items[root].id == PROBLEM_NODE_SERVERS_DOWN;
+	const size_t end = is_node ? problem_effects_end(problems, root) : root + 1;
+	for (size_t i = root; i < end; i++) {
+		if (fault_place_is_restarting(problems, problems->items[i].about.proxy))
+			return true;
+	}
+	return false;
+}
+
+static bool fault_place_is_passing(const struct problems *problems, size_t root,
 				   const struct fault_place *place)
 {
+	const struct problem *p = &problems->items[root];
 	if (p->id == PROBLEM_NODE_RECOVERING || p->id == PROBLEM_CLUSTER_STARTING ||
 	    problem_has_fact(p, GRADE_IN_TRANSITION))
 		return true;
@@ -218,7 +231,7 @@ static bool fault_place_is_passing(const struct problems *problems, const struct
 		return true;
 	if ((p->over && p->of_clients) || (p->reason != NULL && p->reason->kind == REASON_STARTING))
 		return true;
-	return !place->is_primary && fault_place_is_restarting(problems, p->about.proxy);
+	return !place->is_primary && fault_place_awaits_restart(problems, root);
 }
 
 struct fault_place fault_place_of(const struct problems *problems, size_t root)
@@ -236,6 +249,8 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 		place.depth = DEPTH_CLUSTER;
 	if (place.at.node == NULL && place.depth != DEPTH_CLUSTER)
 		place.at.node = fault_place_only_node(problems, root);
+	if (p->unit != NULL)
+		place.at = (struct thing){ THING_UNIT, p->unit, place.at.node, NULL };
 	place.is_standing = place.depth == DEPTH_SETUP || problem_has_fact(p, GRADE_PLANNED) ||
 			    problem_is_standing_risk(p) || p->id == PROBLEM_FAILED_ACTION_OLD;
 	place.is_explained =
@@ -243,7 +258,10 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 	place.is_primary = fault_place_is_own_reason(reason) ||
 			   p->id == PROBLEM_PROCESS_SUSPENDED ||
 			   p->id == PROBLEM_HAPROXY_CONF_INVALID || fault_place_endangers_data(p);
-	place.is_passing = !place.is_standing && fault_place_is_passing(problems, p, &place);
+	place.is_passing = !place.is_standing && fault_place_is_passing(problems, root, &place);
+	/* A host is to blame for its servers only if nothing closer explains them all. */
+	if (p->id == PROBLEM_NODE_SERVERS_DOWN && (p->unit != NULL || place.is_passing))
+		place.depth = DEPTH_SERVERS;
 	place.is_lost_node =
 		place.depth == DEPTH_NODE && fault_place_is_lost_node(path->cluster, p);
 	return place;

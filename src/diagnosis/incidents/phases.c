@@ -32,6 +32,9 @@ static bool phases_leads(const struct live_incident *it, const struct incident_r
 			 const struct incident_root *other)
 {
 	const unsigned strength = fault_place_strength(&root->place);
+	/* A setting explains nothing but the redundancy that it costs. */
+	if ((root->place.depth == DEPTH_SETUP) != (other->place.depth == DEPTH_SETUP))
+		return root->place.depth == DEPTH_SETUP;
 	if (root->place.depth == other->place.depth &&
 	    root->place.is_passing == other->place.is_passing &&
 	    root->problem->severity != other->problem->severity)
@@ -89,7 +92,7 @@ static bool phases_is_rewording(const struct incident_update *update,
 	    lead->problem->severity > it->cause.severity || place->is_primary ||
 	    place->depth >= DEPTH_NODE)
 		return false;
-	const bool is_symptom = it->place.depth == DEPTH_VIEW || place->depth == DEPTH_HOST;
+	const bool is_symptom = it->place.depth <= DEPTH_VIEW || place->depth == DEPTH_HOST;
 	if (!is_symptom &&
 	    (place->depth != it->place.depth || place->is_explained > it->place.is_explained))
 		return false;
@@ -136,7 +139,7 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	const size_t line = MIN(problem_group_leader(problems, lead->index), lead->index);
 	it->cause.said = *problem_statement(problems, line);
 	it->cause.text = text_or(problem_group_words(problems, line), it->cause.text);
-	if (!claim_is_same_place(&was, &it->place) && !claim_is_same_resource(&was, &it->place))
+	if (!claim_is_same_place(&was, &it->place) && !claim_is_same_daemon(&was.at, &it->place.at))
 		return;
 	it->place.is_lost_node |= was.is_lost_node && it->cause.id == PROBLEM_NODE_OFFLINE;
 	/* A host that stops answering takes its reason along, but the reason still holds. */

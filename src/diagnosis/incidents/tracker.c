@@ -48,13 +48,18 @@ static void tracker_touch(struct things *touched, struct thing at, struct arena 
 }
 
 /* Remembers what the rules have traced to the cause, since that can outlast it. */
-static void tracker_note_effects(const struct incident_update *update, struct live_incident *it)
+static void tracker_note_effects(const struct incident_update *update, struct incident_draft *draft)
 {
 	const struct problems *problems = update->problems;
+	struct live_incident *it = &draft->it;
 	if (it->lead == PROBLEM_NO_CAUSE || it->is_waiting)
 		return;
 	const size_t end = problem_effects_end(problems, it->lead);
 	it->touched.cap = it->touched.count; /* adding one must copy the last state's array */
+	for (const struct incident_root *root = draft->first; root != NULL; root = root->next) {
+		if (root->place.at.kind == THING_UNIT && it->touched.count < TOUCHED_MAX)
+			tracker_touch(&it->touched, root->place.at, update->scratch);
+	}
 	for (size_t i = it->lead;
 	     i < end && i < it->lead + TOUCHED_MAX && it->touched.count < TOUCHED_MAX; i++)
 		tracker_touch(&it->touched,
@@ -189,7 +194,7 @@ void tracker_update(struct problems *problems, struct problem *items, const stru
 		phases_advance(&update, &update.drafts[i]);
 		tracker_list_roots(&update, &update.drafts[i]);
 		acknowledgment_follow(&update, &update.drafts[i]);
-		tracker_note_effects(&update, &update.drafts[i].it);
+		tracker_note_effects(&update, &update.drafts[i]);
 	}
 	tracker_publish(&update, problems);
 	arena_free(update.scratch);

@@ -30,13 +30,21 @@ static const char *const severities[] = {
 };
 
 static const char *const things[] = {
-	[THING_CLUSTER] = "cluster",         [THING_NODE] = "node",
-	[THING_RESOURCE] = "resource",       [THING_APPLICATION] = "application",
-	[THING_TICKET] = "ticket",           [THING_LINK] = "link",
-	[THING_SOURCE] = "source",           [THING_HAPROXY] = "haproxy",
-	[THING_CERTIFICATE] = "certificate", [THING_FRONTEND] = "frontend",
-	[THING_BACKEND] = "backend",         [THING_SERVER] = "server",
-	[THING_LISTENER] = "listener",       [THING_VIP] = "vip",
+	[THING_CLUSTER] = "cluster",
+	[THING_NODE] = "node",
+	[THING_RESOURCE] = "resource",
+	[THING_APPLICATION] = "application",
+	[THING_TICKET] = "ticket",
+	[THING_LINK] = "link",
+	[THING_SOURCE] = "source",
+	[THING_HAPROXY] = "haproxy",
+	[THING_CERTIFICATE] = "certificate",
+	[THING_FRONTEND] = "frontend",
+	[THING_BACKEND] = "backend",
+	[THING_SERVER] = "server",
+	[THING_LISTENER] = "listener",
+	[THING_VIP] = "vip",
+	[THING_UNIT] = "unit",
 };
 
 static const char *const bases[] = {

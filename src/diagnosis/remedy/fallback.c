@@ -72,6 +72,7 @@ static void fallback_for_subject(struct remedy_finder *f)
 		fallback_ask(f, remedy_text(f, "look for %s in HAProxy's log", name));
 		return;
 	case THING_VIP:
+	case THING_UNIT:
 		fallback_ask(f, remedy_text(f, "look for %s in the logs of its hosts", name));
 		return;
 	case THING_NODE:

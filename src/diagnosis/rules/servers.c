@@ -18,6 +18,8 @@
 #include "model/placement/place.h"
 #include "model/roles.h"
 #include "model/saying.h"
+#include "model/units/services.h"
+#include "model/units/triage.h"
 
 /* Servers of a node that are down and should serve, as one HAProxy sees them. */
 struct node_down {
@@ -85,6 +87,14 @@ static bool servers_has_unchecked(const struct rule_context *ctx, const struct c
 	return false;
 }
 
+static bool servers_is_among(const struct rule_context *ctx, const struct node_down *down,
+			     size_t row)
+{
+	const struct cluster_proxy *all = ctx->cluster->proxies;
+	return all[row].instance == all[down->first].instance &&
+	       all[row].row->state == HAP_STATE_DOWN && servers_counts_for_node(ctx, row);
+}
+
 #define PORTS_NAMED 3
 
 /* "ports 8080 and 8081": where the node's servers that are down should listen; NULL: HAProxy does not report each port. */
@@ -95,9 +105,7 @@ static const char *servers_ports_words(struct rule_context *ctx, const struct cl
 	size_t count = 0;
 	for (size_t i = 0; i < node->server_count; i++) {
 		const struct cluster_proxy *server = &ctx->cluster->proxies[node->servers[i]];
-		if (server->instance != ctx->cluster->proxies[down->first].instance ||
-		    server->row->state != HAP_STATE_DOWN ||
-		    !servers_counts_for_node(ctx, node->servers[i]))
+		if (!servers_is_among(ctx, down, node->servers[i]))
 			continue;
 		/* A check can have a port of its own, which the statistics lack. */
 		bool has_check_port = server->state != NULL && server->state->check_port >= 0;
@@ -127,6 +135,27 @@ static void servers_describe_refusal(struct rule_context *ctx, struct problem *p
 					      .state = rules_words(ctx, "refusing connections on ",
 								   ports) };
 	p->advice.first = rules_look_on(ctx, p->subject, "journalctl", "-t", "systemd", "-n", "20");
+}
+
+/* The unit or container that is behind all of the node's servers that are down, or NULL. A database
+ * often has a backend for each role. */
+static const char *servers_only_daemon(struct rule_context *ctx, const struct cluster_node *node,
+				       const struct node_down *down)
+{
+	const struct cluster *c = ctx->cluster;
+	const char *only = NULL;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct cluster_proxy *server = &c->proxies[node->servers[i]];
+		if (!servers_is_among(ctx, down, node->servers[i]))
+			continue;
+		const struct node_service *unit =
+			triage_server(c, server, ctx->now_ms, ctx->scratch).unit;
+		const char *name = unit == NULL ? NULL : service_name(unit, ctx->arena);
+		if (name == NULL || (only != NULL && !same_text(only, name)))
+			return NULL;
+		only = name;
+	}
+	return only;
 }
 
 /* If a host runs several servers of a backend and one of them works, the host is not to blame. */
@@ -174,6 +203,7 @@ static void servers_check_node(struct rule_context *ctx, const struct node_serve
 	else
 		p->advice.first = server_facts_check_step(ctx, down->first);
 	server_facts_add_unit(ctx, p, down->first);
+	p->unit = servers_only_daemon(ctx, node, down);
 	p->since_ms = server_facts_since_ms(ctx, row);
 }
 

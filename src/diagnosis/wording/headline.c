@@ -62,6 +62,10 @@ static struct statement headline_generalize(const struct live_incident *incident
 		said.verb = VERB_FAILED;
 		said.state = "";
 	}
+	if (place->at.kind == THING_UNIT && place->depth == DEPTH_SERVERS) {
+		said.verb = VERB_IS;
+		said.state = "unhealthy";
+	}
 	if (place->at.kind != THING_BACKEND || place->is_standing || !headline_is_symptom(incident))
 		return said;
 	const bool is_failing = incident->phase == LIVE_FAILING;

@@ -178,6 +178,7 @@ static bool add_things(const struct world_cluster *wc, const struct mention *men
 	case THING_HAPROXY:
 	case THING_CERTIFICATE:
 	case THING_VIP:
+	case THING_UNIT:
 	case THING_LISTENER: break;
 	}
 	if (found)
