@@ -178,6 +178,39 @@ static void a_drain_that_a_reload_undid_is_told_until_it_is_back(void **state)
 	history_free(h);
 }
 
+static void the_state_that_was_lost_is_advised_also_by_the_next_run(void **state)
+{
+	static const struct {
+		const char *status;
+		enum remedy_action action;
+	} rows[] = { { "DRAIN", DO_SERVER_DRAIN }, { "MAINT", DO_SERVER_MAINT } };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct history *h = history_new();
+		struct moment m = calm;
+		m.status = rows[i].status;
+		assert_false(has(h, &m, NOW, "drain-lost", "api/web1"));
+		m.pid = 200;
+		m.status = "UP";
+		assert_true(has(h, &m, NOW + 5000, "drain-lost", "api/web1"));
+
+		char *data = NULL;
+		size_t len = 0;
+		struct history *back = NULL;
+		struct error err;
+		FILE *out = open_memstream(&data, &len);
+		assert_true(file_history_save(h, "x", out));
+		fclose(out);
+		assert_true(file_history_load(data, len, "x", &back, &err));
+		struct problems *problems = pass(back, haproxy_at(&m, NOW + 9000), NOW + 9000);
+		assert_int_equal(find(problems, "drain-lost", "api/web1")->advice.then->action,
+				 rows[i].action);
+		problems_free(problems);
+		history_free(back);
+		history_free(h);
+		free(data);
+	}
+}
+
 static void a_reload_has_time_to_restore_a_drain(void **state)
 {
 	struct history *h = history_new();
@@ -596,6 +629,7 @@ int main(void)
 		cmocka_unit_test(a_reading_is_taken_in_once),
 		cmocka_unit_test(a_reload_is_told_for_a_while),
 		cmocka_unit_test(a_drain_that_a_reload_undid_is_told_until_it_is_back),
+		cmocka_unit_test(the_state_that_was_lost_is_advised_also_by_the_next_run),
 		cmocka_unit_test(a_reload_has_time_to_restore_a_drain),
 		cmocka_unit_test(a_server_that_goes_down_again_and_again_flaps),
 		cmocka_unit_test(a_machine_that_flaps_in_several_backends_is_one_problem),

@@ -159,6 +159,10 @@ static void file_save_row(struct writing *w, const struct history_row *item)
 		file_begin_line(w, "downs"); /* of the row above */
 	for (uint32_t k = 0; k < item->down_count; k++)
 		file_put_number(w, item->downs[k]);
+	if (item->drain_lost_ms < 0 || !item->was_maint)
+		return;
+	file_begin_row(w, "maint-lost", item);
+	file_put_number(w, item->drain_lost_ms);
 }
 
 /* The answers of a row, from which the recent ones are computed. */
@@ -449,6 +453,17 @@ static bool file_read_row(struct reading *r)
 	return true;
 }
 
+/* An earlier release keeps this line unchanged, so it counts only if it has the row's time. */
+static bool file_read_maint_lost(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 5, 1);
+	struct history_row *item = n == NULL ? NULL : file_row(r);
+	if (item == NULL)
+		return false;
+	item->was_maint = n[0] == item->drain_lost_ms;
+	return true;
+}
+
 static bool file_read_answers(struct reading *r)
 {
 	const int64_t *n = file_read_numbers(r, 5, 6);
@@ -555,7 +570,7 @@ static void file_read_line(struct reading *r, const char *line, size_t len)
 		{ "fails", file_read_fails },       { "answers", file_read_answers },
 		{ "served", file_read_served },     { "tallies", file_read_tallies },
 		{ "silence", file_read_silence },   { "strain", file_read_strain },
-		{ "peer", file_read_peer },
+		{ "peer", file_read_peer },         { "maint-lost", file_read_maint_lost },
 	};
 	const char *tab = memchr(line, '\t', len);
 	size_t word = tab == NULL ? len : (size_t)(tab - line);

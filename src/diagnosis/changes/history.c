@@ -301,10 +301,12 @@ static void history_row_read(struct history_row *row, const struct hap_row *now,
 	if (!seen->comparable)
 		row->check_downs = -1;
 	history_count_downs(row, now, now_ms);
-	if (seen->reloaded && history_is_idle(row->state) && !history_is_idle(now->state))
+	if (seen->reloaded && history_is_idle(row->state) && !history_is_idle(now->state)) {
 		row->drain_lost_ms = now_ms;
-	else if (history_is_idle(now->state))
+		row->was_maint = row->state == HAP_STATE_MAINT;
+	} else if (history_is_idle(now->state)) {
 		row->drain_lost_ms = -1;
+	}
 	if (row->sessions == NULL) {
 		row->sessions = xcalloc(1, sizeof(*row->sessions));
 		row->rates = xcalloc(1, sizeof(*row->rates));

@@ -57,6 +57,7 @@ struct history_row {
 	int64_t *downs; /* the last HISTORY_DOWNS times that it went down, oldest first; or NULL */
 	int64_t state_s; /* how long it had been in its state, by HAProxy; -1: not known */
 	int64_t drain_lost_ms; /* when a reload ended its drain or maintenance; -1: none did */
+	bool was_maint; /* which of the two that was */
 	/* The numbers of HTTP answers at the start of the last window of some minutes, and of the current one. */
 	struct history_answers {
 		int64_t ms; /* -1: none yet */

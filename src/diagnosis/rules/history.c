@@ -338,14 +338,17 @@ void rule_drain_lost(struct rule_context *ctx)
 			.name = p->subject,
 			.verb = VERB_IS,
 			.state = "back in rotation",
-			.why = "an HAProxy reload cleared the drain or maintenance state",
+			.why = row->was_maint ? "an HAProxy reload cleared its maintenance state"
+					      : "an HAProxy reload cleared its drain state",
 		};
 		p->evidence =
 			rules_text(ctx, "haproxy:%s: %s status=\"%s\" after a reload",
 				   proxy->instance, p->subject, text_or(proxy->row->status, "?"));
 		p->since_ms = row->drain_lost_ms;
-		p->advice.then = rules_if(ctx, "if it should stay out of rotation",
-					  rules_do(ctx, DO_SERVER_DRAIN, p->subject));
+		p->advice.then =
+			rules_if(ctx, "if it should stay out of rotation",
+				 rules_do(ctx, row->was_maint ? DO_SERVER_MAINT : DO_SERVER_DRAIN,
+					  p->subject));
 	}
 }
 
