@@ -344,6 +344,19 @@ class Live(Case):
         self.assertEqual(result.returncode, 3, result.stdout + result.stderr)
         self.assertRegex(result.stderr, "verification failed: keystone.* needs mysql, which is down")
 
+    def test_a_bad_map_entry_is_critical_once_its_few_clients_are_refused(self):
+        routes = pathlib.Path(self.folder, "paths.map")
+        routes.write_text("/www app\n/shop shpo\n", encoding="utf-8")
+        proxies = f"frontend web\n    bind 127.0.0.1:{{0}}\n    use_backend %[path,map_beg({routes})]\nbackend app\n    server a 127.0.0.1:{{1}}"
+        port = self.start(Situation(proxies, ["works"], 0, 0, ""))
+        source = f"unix:{self.folder}/socket"
+        self.assertRegex(self.check(source), "WARNING: frontend web is mapping /shop to shpo")
+        for path in ["/www"] * 400 + ["/shop"] * 30:
+            with socket.create_connection(("127.0.0.1", port)) as client:
+                client.sendall(f"GET {path} HTTP/1.0\r\n\r\n".encode())
+                self.assertTrue(client.recv(4096))
+        self.assertRegex(self.check(source), "CRITICAL: frontend web is mapping /shop to shpo")
+
     def test_without_an_earlier_reading_there_are_two(self):
         port = self.start(SITUATIONS["no-backend"])
         with traffic(port, 3):

@@ -292,9 +292,15 @@ static void purposes_add_dead_end(struct rule_context *ctx, const struct network
 		   remedy_manual(MANUAL_FIX_FILE, entry->file, host->name,
 				 rules_words(ctx, "fix ", place, " on ", host->name,
 					     ", and reload HAProxy")));
-	/* The file may not be loaded, so only refused requests prove an outage. */
-	if (hops_at(ctx, p->hop, CODES(ANY_LOST_REQUESTS)) != PROBLEM_NO_CAUSE)
-		grade_by_hop(p, ctx->path, service_path_hop_of(ctx, p));
+	/* The file may not be loaded, so only refused requests prove an outage. It is total for the
+	 * entry's site, however small that site's share of the frontend is. */
+	const size_t at = hops_at(ctx, p->hop, CODES(ANY_LOST_REQUESTS));
+	if (at == PROBLEM_NO_CAUSE)
+		return;
+	const struct problem *loss = &ctx->items[at];
+	if (loss->id == PROBLEM_NO_BACKEND && !loss->over && loss->severity >= SEVERITY_WARNING)
+		service_path_mark_losing(ctx, p, SEVERITY_CRITICAL);
+	grade_by_hop(p, ctx->path, service_path_hop_of(ctx, p));
 }
 
 void rule_map_dead_end(struct rule_context *ctx)
