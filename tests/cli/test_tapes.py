@@ -71,6 +71,13 @@ class Faults(TapeCase):
     def test_node_loss(self):
         self.check("node-loss")  # tripleo/node.dead
 
+    def test_the_servers_of_a_returning_node_are_awaited(self):
+        states = re.split(r"(?m)^ *[\d.]+s ", self.output("--problems", TESTS / "tapes/cases/node-loss.xz"))
+        steps = [step for state in states if re.search(r"node-recovering:.* step: wait for the ", state)
+                 for step in re.findall(r"(?m)^ {12,}\w+ (?:server-down|backend-degraded).* step: (.*)", state)]
+        self.assertTrue(steps)
+        self.assertEqual([step for step in steps if not step.startswith("wait ")], [])
+
     def test_database_outage(self):
         self.check("database-outage")  # mitaka/xinetd-stopped
 

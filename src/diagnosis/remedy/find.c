@@ -13,6 +13,7 @@
 #include "diagnosis/remedy/finder.h"
 #include "diagnosis/remedy/inspection.h"
 #include "model/inventory/former_primary.h"
+#include "model/reason.h"
 #include "model/units/stateful.h"
 
 /* The remedy for each kind of root cause. A problem that is not here keeps its rule's advice, unless it is about a service. */
@@ -326,6 +327,36 @@ static void find_copy_steps(struct remedy_finder *f, const struct problem *from)
 		remedy_put(f, from->steps.items[i]);
 }
 
+/* Whether the steps of its root are all that an effect needs. */
+static bool find_is_symptom(const struct problem *p, const struct problem *root)
+{
+	if (p == root)
+		return false;
+	if (root->id == PROBLEM_PROCESS_SUSPENDED)
+		return p->about.proxy != NULL;
+	return root->id == PROBLEM_DATABASE_IMPAIRED || root->id == PROBLEM_DAEMON_CANNOT_WRITE;
+}
+
+/* Whether an effect's steps would only search for a fault on a node that Pacemaker is still
+ * bringing back. Its checks fail because its turn has not come. */
+static bool find_is_premature(const struct problem *p, const struct problem *root)
+{
+	if (p == root || root->id != PROBLEM_NODE_RECOVERING || root->steps.count == 0 ||
+	    root->steps.items[0].goal != GOAL_TRANSITION_OVER)
+		return false;
+	const enum reason_kind reason = p->reason == NULL ? REASON_UNKNOWN : p->reason->kind;
+	if (reason != REASON_UNKNOWN && reason != REASON_STARTING && reason != REASON_NO_LISTENER)
+		return false;
+	/* A server without a reason gets only general checks. */
+	const bool is_of_servers = p->about.proxy != NULL || p->id == PROBLEM_NODE_SERVERS_DOWN;
+	for (size_t i = 0; i < p->steps.count; i++) {
+		const enum remedy_kind kind = p->steps.items[i].kind;
+		if (kind == REMEDY_ACT || (kind == REMEDY_MANUAL && !is_of_servers))
+			return false;
+	}
+	return true;
+}
+
 static void find_complete(struct remedy_finder *f, size_t problem, const struct problem *root)
 {
 	struct problem *p = f->problem = &f->problems[problem];
@@ -333,14 +364,17 @@ static void find_complete(struct remedy_finder *f, size_t problem, const struct 
 		return;
 	f->is_found[problem] = true;
 	p->on_demand = NULL;
-	const bool is_symptom = p != root && (root->id == PROBLEM_DATABASE_IMPAIRED ||
-					      root->id == PROBLEM_DAEMON_CANNOT_WRITE);
-	if ((is_symptom || find_is_dependent(f, p)) && root->steps.count > 0) {
+	if ((find_is_symptom(p, root) || find_is_dependent(f, p)) && root->steps.count > 0) {
 		find_copy_steps(f, root);
 	} else {
 		f->advice = find_list_advice(&p->advice, f->scratch);
 		find_remedy(f);
 		evidence_check_steps(f);
+		if (find_is_premature(p, root)) {
+			p->advice = (struct advice){ 0 };
+			p->steps.count = 0;
+			remedy_put(f, root->steps.items[0]);
+		}
 	}
 	destination_resolve_all(f->cluster, p, f->arena);
 	inspection_drop_useless(f->cluster, p);

@@ -125,7 +125,7 @@ bool server_facts_is_refused(const struct hap_row *row)
 /* "container nova_api on ctl2 exited 3m ago" */
 static const char *server_facts_unit_words(struct rule_context *ctx,
 					   const struct node_service *service, const char *node,
-					   bool is_rejected)
+					   bool is_rejected, bool is_suspended)
 {
 	char ago[64] = "";
 	if (service_is_down(service) && service->since_ms > 0 && service->since_ms <= ctx->now_ms)
@@ -142,6 +142,11 @@ static const char *server_facts_unit_words(struct rule_context *ctx,
 	if (child != NULL && service->found != SERVICE_LISTENS && service->shares.count > 0 &&
 	    !service_is_down(service))
 		state = rules_words(ctx, "is up, but ", child, " is not running");
+	/* systemd calls a unit active while its process is stopped by a signal. */
+	if (is_suspended && !service_is_down(service)) {
+		state = "is suspended";
+		when = "";
+	}
 	return rules_words(ctx, service->container == NULL ? "unit " : "container ",
 			   service_name(service, ctx->arena), " on ", node,
 			   service->found == SERVICE_GUESSED ? " (guessed from its name) " : " ",
@@ -202,8 +207,11 @@ void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, si
 	const bool is_rejected = server->row->state == HAP_STATE_DOWN &&
 				 !hap_is_turning(server->row) && reason.kind != REASON_FILTERED &&
 				 reason.kind != REASON_DETACHED;
-	server_facts_add_cause(ctx, problem,
-			       server_facts_unit_words(ctx, service, reason.node, is_rejected));
+	const struct network_listener *listener = network_find_listener(ctx->cluster, server);
+	const bool is_suspended = listener != NULL && listener->state == LISTENER_SUSPENDED;
+	server_facts_add_cause(
+		ctx, problem,
+		server_facts_unit_words(ctx, service, reason.node, is_rejected, is_suspended));
 	if (reason.kind == REASON_KEPT_STOPPED)
 		server_facts_add_cause(ctx, problem,
 				       rules_words(ctx, "something keeps stopping it, ",
