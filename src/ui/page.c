@@ -21,6 +21,7 @@
 #define COLUMN_GAP       3
 #define WORD_MOST        16
 #define TAIL_GAP         2
+#define CONTINUED        " \\"
 
 struct page_span {
 	int x;
@@ -124,6 +125,16 @@ static size_t line_bytes(const char *text, int room)
 	return len;
 }
 
+/* Like keep(), with the shell's sign that the next line continues this one. */
+static size_t page_keep_continued(struct page *page, const char *s, size_t len)
+{
+	const size_t offset = page->text.len;
+	bytes_append(&page->text, s, len);
+	bytes_append_string(&page->text, s[len] == ' ' ? CONTINUED : "\\");
+	bytes_append(&page->text, "", 1);
+	return offset;
+}
+
 void page_pair(struct page *page, enum role left_role, int left_indent, const char *left,
 	       enum role role, int indent, const char *text)
 {
@@ -131,9 +142,14 @@ void page_pair(struct page *page, enum role left_role, int left_indent, const ch
 	struct bytes masked = { 0 };
 	text = secret_mask_output(text, &masked);
 	page->added = page->count;
+	const int room = page->width - indent;
+	const bool is_command = role == ROLE_COMMAND || role == ROLE_KEY;
 	do {
-		size_t len = page->cut ? strlen(text) : line_bytes(text, page->width - indent);
-		size_t kept = keep(page, text, len);
+		size_t len = page->cut ? strlen(text) : line_bytes(text, room);
+		const bool continues = page->cut && is_command && text_width(text) > room;
+		if (continues)
+			len = line_bytes(text, room - text_width(CONTINUED));
+		size_t kept = continues ? page_keep_continued(page, text, len) : keep(page, text, len);
 		size_t kept_left = first ? keep(page, left, strlen(left)) : 0;
 		struct page_line *line = new_line(page);
 		line->text = kept;

@@ -65,7 +65,8 @@ void page_begin(struct page *page, int width);
 /* The same for a place so wide, which has two columns where that makes lines that are read with ease. */
 void page_begin_wide(struct page *page, int width);
 
-/* Whether from here on lines that are too wide are cut instead. */
+/* Whether from here on lines that are too wide are cut instead. A command (ROLE_COMMAND, ROLE_KEY)
+ * still wraps, with backslashes, since such a page may also lose its last lines. */
 void page_cut(struct page *page, bool cut);
 
 /* An empty line, if the page is not empty. */

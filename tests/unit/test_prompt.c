@@ -476,6 +476,19 @@ static void a_line_does_not_break_inside_a_duration(void **state)
 	page_done(&page);
 }
 
+static void a_page_that_cuts_lines_continues_a_command(void **state)
+{
+	struct page page = { 0 };
+	page_begin(&page, 16);
+	page_cut(&page, true);
+	page_add(&page, ROLE_TEXT, 0, "a sentence that is too long");
+	page_add(&page, ROLE_COMMAND, 0, "crm_resource -C -r web -N n1");
+	assert_int_equal(page.count, 3);
+	assert_string_equal(page.text.data + page.lines[1].text, "crm_resource \\");
+	assert_string_equal(page.text.data + page.lines[2].text, "-C -r web -N n1");
+	page_done(&page);
+}
+
 int main(void)
 {
 	setlocale(LC_CTYPE, "C.UTF-8");
@@ -496,6 +509,7 @@ int main(void)
 		cmocka_unit_test(a_dialog_says_which_key_shows_the_rest),
 		cmocka_unit_test(a_dialog_says_whether_a_warning_is_out_of_sight),
 		cmocka_unit_test(a_line_does_not_break_inside_a_duration),
+		cmocka_unit_test(a_page_that_cuts_lines_continues_a_command),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

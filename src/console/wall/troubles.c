@@ -473,8 +473,15 @@ static int add_next(const struct plan *plan, const struct picture *picture, int 
 	trouble->next = text_or(card.command, card.otherwise);
 	if (trouble->next == NULL)
 		return 0;
-	const int lines = troubles_step_lines(trouble->next, NULL, width);
-	trouble->next_lines = MIN(lines, MIN(spare, LINES_EACH));
+	const int most = trouble->is_command ? spare : MIN(spare, LINES_EACH);
+	if (trouble->is_command && troubles_step_lines(trouble->next, NULL, width) > most) {
+		trouble->is_command = false;
+		trouble->next = "see the console for the command";
+		trouble->step = "next";
+		trouble->next_lines = 1;
+		return 1;
+	}
+	trouble->next_lines = MIN(troubles_step_lines(trouble->next, NULL, width), most);
 	/* A note gets no line of its own: the sentence above needs it more. */
 	if (card.command != NULL && card.note != NULL &&
 	    troubles_step_lines(trouble->next, card.note, width) == trouble->next_lines)
