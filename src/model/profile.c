@@ -19,13 +19,16 @@ static const struct profile_manager patroni = {
 	.program = "patroni",
 	/* With a directory, patronictl would merge the files of all clusters on the host. */
 	.status = "patronictl -c {CONFIG} list",
-	.promote = { "`patronictl -c {CONFIG} resume` if the cluster is paused, otherwise "
-		     "`patronictl -c {CONFIG} failover`",
-		     "with patronictl: resume the cluster if it is paused, otherwise fail over" },
+	.promote = { { { "if the cluster is paused, resume it", "patronictl -c {CONFIG} resume" },
+		       { "otherwise, promote a standby", "patronictl -c {CONFIG} failover" } },
+		     { { "with patronictl: resume the cluster if it is paused, otherwise fail "
+			 "over" } } },
 	.demote = "with patronictl's reinit, which erases that member's data and needs another one "
 		  "to be the leader",
 	.check_port = 8008,
 };
+
+#define SENTINEL_CLI "redis-cli -h {SENTINEL_ADDRESS} -p {SENTINEL_PORT} sentinel "
 
 static const struct profile_manager sentinel = {
 	.name = "Redis Sentinel",
@@ -33,12 +36,10 @@ static const struct profile_manager sentinel = {
 	.units = "redis-sentinel|sentinel|valkey-sentinel",
 	.status = "redis-cli -h {ADDRESS} -p {PORT} info replication",
 	.status_note = "add --askpass if it has a password",
-	.promote = { "`redis-cli -h {SENTINEL_ADDRESS} -p {SENTINEL_PORT} sentinel failover "
-		     "{GROUP}`",
-		     "`redis-cli -h {SENTINEL_ADDRESS} -p {SENTINEL_PORT} sentinel masters` lists "
-		     "the name for a failover by Sentinel",
-		     "with a failover by Sentinel, or without one, REPLICAOF NO ONE on one "
-		     "replica" },
+	.promote = { { { "have Sentinel promote a standby", SENTINEL_CLI "failover {GROUP}" } },
+		     { { "show the group's name in Sentinel", SENTINEL_CLI "masters", true },
+		       { "with a failover of that group by Sentinel" } },
+		     { { "with a failover by Sentinel; without Sentinel, detach one replica" } } },
 	.demote = "REPLICAOF",
 };
 

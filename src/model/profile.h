@@ -28,6 +28,15 @@ enum profile_trait {
 
 #define PROFILE_PORTS 8
 
+/* A step toward a new primary. */
+struct profile_step {
+	const char *text;
+	const char *command; /* or NULL */
+	bool is_inspection;
+};
+
+#define PROFILE_WAY_STEPS 2
+
 /* What fails an application over without Pacemaker. */
 struct profile_manager {
 	const char *name;
@@ -38,9 +47,9 @@ struct profile_manager {
 	/* Commands run on a member. model/network/manager_steps.h fills in their {NAMES}. */
 	const char *status; /* a command that shows the roles */
 	const char *status_note; /* or NULL */
-	/* How an operator gets a primary if there is none, with commands in backquotes. The first
-	 * text whose names are all known applies, so the last one has none. */
-	const char *promote[3];
+	/* The ways to get a primary if there is none. The first whose names are all known applies, so
+	 * the last one has no command. Its text is a hint in parentheses. */
+	struct profile_step promote[3][PROFILE_WAY_STEPS];
 	const char *demote; /* how an operator turns a second primary into a replica */
 	int check_port; /* where it responds to health checks by default; 0: the server does that */
 };

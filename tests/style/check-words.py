@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""What users read has none of the words that doc/dev/words.md retires: the program's texts, the catalog's explanations, and the manuals."""
+"""What users read has none of the words that doc/dev/words.md retires: the program's texts, the catalog's explanations, and the manuals.
+The prose of a step has no command line."""
 
 import os
 import pathlib
@@ -16,12 +17,20 @@ RETIRED = ("mend(s|ed|ing)?", "folders?", "persons?", "people", "somebody", "nob
 # A word within a name, such as an option or a problem code, is not prose.
 PATTERN = re.compile(rf"(?<![\w=./\"-])({'|'.join(RETIRED)})(?![\w=-])", re.IGNORECASE)
 
+# Where steps are worded. A literal that begins with its program is a typed command, or quotes one as evidence.
+STEP_SOURCES = ("src/diagnosis/remedy/*.c", "src/diagnosis/requests/*.[ch]", "src/diagnosis/rules/*.c", "src/model/applications/*.c", "src/model/profile*.c")
+SUBCOMMANDS = ("systemctl [a-z]+", "ip (address|link|route) [a-z]+", "pcs (cluster|node|resource|stonith)", "drbdadm [a-z]+",
+               "(podman|docker) (exec|logs|restart)", "(nc|ping|ssh) [A-Z]{2,}", "openssl [a-z]+_[a-z]+")
+COMMAND = re.compile(rf"(`|(?<=[ (])(?:[a-z][\w-]+ --?[a-zA-Z][\w-]*|{'|'.join(SUBCOMMANDS)}))")
+
 # Other programs' messages, and released values.
 KEPT = {
     ("src/history/timeline/log_nodes.c", "A processor failed"),  # corosync
     ("src/actions/jobs/recover_cluster.c", "switched off: {other}"),  # typed to confirm
     ("src/history/recording/cib.h", "not known"),  # stored in recordings
     ("src/report/tables/words.c", "NOT KNOWN"),  # a status in CSV
+    ("src/diagnosis/rules/vip_holders.c", ": haproxy -c: "),  # evidence
+    ("src/model/applications/hana.c", "(hdbnsutil -sr_enable or -sr_register)"),  # what was never done
 }
 
 LITERAL = r'"(?:\\.|[^"\\\n])*"'
@@ -44,24 +53,36 @@ def page_texts(source):
     return ((number, re.sub("`[^`]*`", "", line).replace("\\-", "-")) for number, line in enumerate(source.splitlines(), 1))
 
 
+def agent_advice(source):
+    """The advice for an exit reason becomes a step."""
+    is_of_agent = False
+    for number, line in enumerate(source.splitlines(), 1):
+        is_of_agent = bool(line) and (is_of_agent or line.startswith("agent:"))
+        if is_of_agent and line.startswith("advice:"):
+            yield number, line
+
+
 def findings():
-    for pattern, texts in (("src/**/*.[ch]", source_texts), ("messages/*.messages", catalog_texts), ("*.md", page_texts), ("doc/*.md", page_texts),
-                           ("doc/formats/*.md", page_texts), ("doc/*.[157]", page_texts), ("examples/*.conf", page_texts)):
-        paths = sorted(TOP.glob(pattern))
-        assert paths, f"no file matches {pattern}"
-        for path in paths:
-            for number, text in texts(path.read_text(encoding="utf-8")):
-                if match := PATTERN.search(text):
-                    yield str(path.relative_to(TOP)), number, match[1], text
+    prose = (("src/**/*.[ch]", source_texts), ("messages/*.messages", catalog_texts), ("*.md", page_texts), ("doc/*.md", page_texts),
+             ("doc/formats/*.md", page_texts), ("doc/*.[157]", page_texts), ("examples/*.conf", page_texts))
+    steps = (*((pattern, source_texts) for pattern in STEP_SOURCES), ("messages/*.messages", agent_advice))
+    for wrong, sources, fault in ((PATTERN, prose, "is retired"), (COMMAND, steps, "belongs in a step's command")):
+        for pattern, texts in sources:
+            paths = sorted(TOP.glob(pattern))
+            assert paths, f"no file matches {pattern}"
+            for path in paths:
+                for number, text in texts(path.read_text(encoding="utf-8")):
+                    if match := wrong.search(text):
+                        yield str(path.relative_to(TOP)), number, f'"{match[1]}" {fault}', text
 
 
 def main():
     unused, failed = set(KEPT), False
-    for path, number, word, text in findings():
+    for path, number, fault, text in findings():
         kept = {(file, part) for file, part in KEPT if file == path and part in text}
         unused -= kept
         if not kept:
-            print(f'FAIL: {path}:{number}: "{word}" is retired (doc/dev/words.md): {text.strip()[:100]}')
+            print(f'FAIL: {path}:{number}: {fault} (doc/dev/words.md): {text.strip()[:100]}')
             failed = True
     for path, part in sorted(unused):
         print(f'FAIL: {path} no longer has "{part}": remove it from KEPT')

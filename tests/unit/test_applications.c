@@ -1096,6 +1096,21 @@ static void check_command(const struct scene *scene, const char *expected)
 	arena_free(texts);
 }
 
+static void a_first_primary_is_chosen_with_a_whole_command(void **state)
+{
+	static const struct scene scene = { .agent = "heartbeat:pgsqlms",
+					    .seats = { "a unpromoted", "b unpromoted" } };
+	texts = arena_new();
+	struct cluster *cluster = play(&scene);
+	const struct remedy_step *step = cluster->applications[0].advice.then;
+	assert_non_null(step);
+	assert_int_equal(step->risk, REMEDY_RISK_DATA);
+	assert_string_equal(remedy_line(cluster, step, texts),
+			    "crm_attribute -N a -n master-app -l forever -v 1");
+	cluster_free(cluster);
+	arena_free(texts);
+}
+
 /* The command registers the old primary with the same modes that its agent would use. */
 static void an_old_primary_is_registered_with_its_own_modes(void **state)
 {
@@ -1748,6 +1763,7 @@ int main(void)
 		cmocka_unit_test(a_standby_of_mysql_is_judged_if_a_monitor_checks_it),
 		cmocka_unit_test(mariadb_needs_all_but_one_to_elect_a_primary),
 		cmocka_unit_test(a_standby_that_has_just_started_begins_to_follow),
+		cmocka_unit_test(a_first_primary_is_chosen_with_a_whole_command),
 		cmocka_unit_test(an_old_primary_is_registered_with_its_own_modes),
 		cmocka_unit_test(a_missing_registration_is_the_cause_of_a_failure),
 		cmocka_unit_test(an_unknown_agent_is_judged_by_its_description),

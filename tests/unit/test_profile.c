@@ -1146,12 +1146,12 @@ static void redis_cli_gets_the_address_and_port(void **state)
 #define SENTINEL(port) "listener\tredis-sentinel@" port ".service\t*\t" port "\trunning\t0\t0\t0\n"
 	const struct backend backend = { MASTER, .results = "mmm" };
 	assert_steps(backend, SENTINEL("5000"), "", "-p 7000 info replication",
-		     "(ssh n1 redis-cli -h 192.0.2.11 -p 5000 sentinel masters lists");
+		     "\nssh n1 redis-cli -h 192.0.2.11 -p 5000 sentinel masters\n");
 	assert_steps(
 		backend,
 		SENTINEL("5000") "group\tother\t192.0.2.11\t7001\ngroup\tshop\t192.0.2.12\t7000\n",
 		"", "-p 7000 info replication",
-		"(ssh n1 redis-cli -h 192.0.2.11 -p 5000 sentinel failover shop)");
+		"\nssh n1 redis-cli -h 192.0.2.11 -p 5000 sentinel failover shop\n");
 	assert_steps(backend, SENTINEL("5000") SENTINEL("5001"), "", "redis-cli -h 192.0.2.1",
 		     "(with a failover by Sentinel");
 }

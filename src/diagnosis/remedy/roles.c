@@ -33,18 +33,6 @@ static void roles_put_manager_starts(struct remedy_finder *f, const struct clust
 				  remedy_text(f, "wait for %s to promote a replica", name)));
 }
 
-static void roles_put_promotion(struct remedy_finder *f, const struct cluster_service *s)
-{
-	const struct profile_manager *manager = roles_manager(s);
-	if (managers_count(f->cluster, s).known > 0)
-		roles_put_manager_starts(f, s);
-	const char *how = "with the application's own tools";
-	if (manager != NULL)
-		how = manager_steps_promotion(f->cluster, s, f->arena);
-	const char *text = remedy_text(f, "promote a standby of %s (%s)", s->backend, how);
-	remedy_ask(f, MANUAL_REPAIR_DATABASE, s->backend, NULL, text)->goal = GOAL_PROBLEM_GONE;
-}
-
 bool remedy_put_role_repairs(struct remedy_finder *f, const struct cluster_service *s)
 {
 	if (!roles_are_known(s) || s->resource != CLUSTER_NONE)
@@ -54,6 +42,8 @@ bool remedy_put_role_repairs(struct remedy_finder *f, const struct cluster_servi
 		remedy_put(f, *status);
 	if (!service_lacks_primary(f->cluster, s))
 		return false;
-	roles_put_promotion(f, s);
+	if (managers_count(f->cluster, s).known > 0)
+		roles_put_manager_starts(f, s);
+	manager_steps_add_promotion(f->cluster, s, &f->problem->steps, f->arena);
 	return true;
 }

@@ -164,7 +164,7 @@ static const struct served_way ways[] = {
 		.percent = 90,
 		.times = 3,
 		.why = "the servers may be causing a redirect loop",
-		.step = "trace the redirects with curl -sIL; if HAProxy terminates TLS, many "
+		.step = "trace the redirects of a failing URL; if HAProxy terminates TLS, many "
 			"applications need the X-Forwarded-Proto header",
 	},
 	{

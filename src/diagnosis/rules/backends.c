@@ -184,7 +184,7 @@ static void backends_explain_down(struct rule_context *ctx, size_t backend, stru
 	if (reason->by_agent == reason->count) {
 		p->said.why = "agent checks have disabled its servers";
 		p->advice.then = rules_ask(
-			ctx, "query the agents as agent-check does: nc ADDRESS AGENT-PORT");
+			ctx, "find out why the agents behind agent-port report this state");
 		return;
 	}
 	/* The node's own tools have no command that is as short. */

@@ -172,23 +172,46 @@ static const struct process_trouble {
 	const char *state;
 	const char *why;
 	const char *step;
+	const char *look[3]; /* the command that precedes the step, or none */
 } process_troubles[] = {
-	{ PROBLEM_HAPROXY_WAS_FULL, VERB_COLON, "new clients recently had to wait",
+	{ PROBLEM_HAPROXY_WAS_FULL,
+	  VERB_COLON,
+	  "new clients recently had to wait",
 	  "maxconn was reached",
-	  "raise maxconn in the global section, or find out who is opening the connections" },
-	{ PROBLEM_HAPROXY_NO_MEMORY, VERB_COLON, "connections recently failed", "out of memory",
-	  "check the host with free -m; if it has memory left, raise the unit's MemoryMax or "
-	  "HAProxy's -m option" },
-	{ PROBLEM_HAPROXY_BUSY, VERB_COLON, "all clients are delayed", "not enough CPU",
-	  "check with top -H which process is using the CPU; give HAProxy more threads (nbthread) "
-	  "or fewer regular expressions" },
-	{ PROBLEM_PEERS_APART, VERB_CANNOT, "reach one of its peers",
+	  "raise maxconn in the global section, or find out who is opening the connections",
+	  { 0 } },
+	{ PROBLEM_HAPROXY_NO_MEMORY,
+	  VERB_COLON,
+	  "connections recently failed",
+	  "out of memory",
+	  "if the host has memory left, raise the unit's MemoryMax or HAProxy's own memory limit",
+	  { "free", "-m" } },
+	{ PROBLEM_HAPROXY_BUSY,
+	  VERB_COLON,
+	  "all clients are delayed",
+	  "not enough CPU",
+	  "unless another process is using the CPU, give HAProxy more threads (nbthread) or fewer "
+	  "regular expressions",
+	  { "top", "-bHn1" } },
+	{ PROBLEM_PEERS_APART,
+	  VERB_CANNOT,
+	  "reach one of its peers",
 	  "clients lose stickiness if another HAProxy takes over",
-	  "find the peer with \"show peers\" on the HAProxy socket, then: nc -zv PEER PORT" },
-	{ PROBLEM_PORT_SHARED, VERB_COLON, "some clients reach another HAProxy", NULL,
-	  "stop the process that does not belong to the unit (systemctl status haproxy)" },
-	{ PROBLEM_NAMES_NOT_RESOLVED, VERB_CANNOT, "resolve server names",
-	  "servers without an address get no requests", HAPROXY_ASK_NAMES },
+	  "find the peer with \"show peers\" on the HAProxy socket, and check the route and "
+	  "firewall to its port",
+	  { 0 } },
+	{ PROBLEM_PORT_SHARED,
+	  VERB_COLON,
+	  "some clients reach another HAProxy",
+	  NULL,
+	  "stop the process that does not belong to HAProxy's unit",
+	  { 0 } },
+	{ PROBLEM_NAMES_NOT_RESOLVED,
+	  VERB_CANNOT,
+	  "resolve server names",
+	  "servers without an address get no requests",
+	  HAPROXY_ASK_NAMES,
+	  { 0 } },
 };
 
 static struct problem *haproxy_process_add(struct rule_context *ctx, const char *name,
@@ -207,6 +230,11 @@ static struct problem *haproxy_process_add(struct rule_context *ctx, const char 
 				      .state = trouble->state,
 				      .why = trouble->why };
 	p->evidence = rules_words(ctx, "haproxy:", name, ": ", evidence);
+	size_t words = 0;
+	while (trouble->look[words] != NULL)
+		words++;
+	if (words > 0)
+		p->advice.first = proxy_views_look(ctx, name, trouble->look, words);
 	p->advice.then = rules_ask(ctx, trouble->step);
 	p->since_ms = since_ms;
 	return p;

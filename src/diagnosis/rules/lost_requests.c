@@ -4,6 +4,7 @@
 /* Rules on requests that clients of HAProxy lose: one for each way in which that happens (diagnosis/requests/lost_requests.h). */
 
 #include <inttypes.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
@@ -376,6 +377,28 @@ static bool lost_requests_tls_fails_anew(const struct rule_context *ctx,
 	       (double)failed >= TLS_TIMES * usual;
 }
 
+#define HTTPS_PORT 443
+
+/* Repeats a handshake on HAProxy's host. NULL if it is unknown which of the binds has TLS. */
+static const struct remedy_step *lost_requests_handshake_step(struct rule_context *ctx,
+							      const struct cluster_proxy *frontend)
+{
+	const struct network_proxy *conf =
+		network_find_proxy(ctx->cluster, frontend->instance, frontend->row->proxy);
+	for (size_t i = 0; conf != NULL && i < conf->bind_count; i++) {
+		const struct network_endpoint *bind = &conf->binds[i];
+		if (conf->bind_count > 1 && bind->port != HTTPS_PORT)
+			continue;
+		const char *host = same_text(bind->address, "*") ? "localhost" : bind->address;
+		if (strchr(host, ':') != NULL)
+			host = rules_words(ctx, "[", host, "]");
+		const char *to = rules_text(ctx, "%s:%" PRId64, host, bind->port);
+		return proxy_views_look(ctx, frontend->instance,
+					REMEDY_WORDS("openssl", "s_client", "-connect", to));
+	}
+	return NULL;
+}
+
 void rule_tls_refused(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
@@ -405,8 +428,9 @@ void rule_tls_refused(struct rule_context *ctx)
 		};
 		p->evidence = proxy_views_evidence(ctx, side->proxy, "handshakes failed", failed,
 						   failed + good);
-		p->advice.then = rules_ask(ctx, "to find out which: openssl s_client -connect "
-						"ADDRESS:443 -servername NAME");
+		p->advice.first = lost_requests_handshake_step(ctx, side->proxy);
+		p->advice.then = rules_ask(
+			ctx, "check the frontend's certificate, its chain, and ssl-min-ver");
 	}
 }
 

@@ -130,19 +130,25 @@ const char *proxy_views_seen_in(struct rule_context *ctx, const struct sighting 
 		       : NULL;
 }
 
-const struct remedy_step *proxy_views_clients_step(struct rule_context *ctx, const char *instance)
+const struct remedy_step *proxy_views_look(struct rule_context *ctx, const char *instance,
+					   const char *const *words, size_t count)
 {
 	const struct cluster *c = ctx->cluster;
 	const struct cluster_instance *read =
 		FIND_BY(c->instances, c->instance_count, name, instance);
 	if (read != NULL && read->node != CLUSTER_NONE)
-		return rules_look_on(ctx, c->nodes[read->node].name, "ss", "-tn");
+		return advice_look(ctx->arena, c->nodes[read->node].name, words, count);
 	for (size_t i = 0; i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
 		if (same_text(source->instance, instance) && same_text(source->kind, "unix"))
-			return rules_look(ctx, "ss", "-tn");
+			return advice_look(ctx->arena, NULL, words, count);
 	}
 	return NULL;
+}
+
+const struct remedy_step *proxy_views_clients_step(struct rule_context *ctx, const char *instance)
+{
+	return proxy_views_look(ctx, instance, REMEDY_WORDS("ss", "-tn"));
 }
 
 const char *proxy_views_only_here(struct rule_context *ctx)

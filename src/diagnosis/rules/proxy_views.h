@@ -7,7 +7,11 @@
 
 #include "diagnosis/rules/context.h"
 
-/* The command that shows who is connected to a HAProxy, on its node; NULL: nobody can log in there. */
+/* An inspection on the host of an HAProxy; NULL: there is no login for it. */
+const struct remedy_step *proxy_views_look(struct rule_context *ctx, const char *instance,
+					   const char *const *words, size_t count);
+
+/* The one that shows who is connected to it. */
 const struct remedy_step *proxy_views_clients_step(struct rule_context *ctx, const char *instance);
 
 #define HAPROXY_ASK_NAMES \

@@ -280,7 +280,9 @@ static void vip_holders_explain_shared(struct rule_context *ctx, const struct ne
 	p->said.why = rules_words(ctx, "Pacemaker does not run it on ", stray->name);
 	p->advice.first =
 		rules_look_on(ctx, stray->login, "ip", "address", "show", "to", vip->address);
-	p->advice.then = rules_ask(ctx, "remove it there with ip address del");
+	p->advice.then = rules_if(ctx, "remove it there",
+				  rules_run(ctx, REMEDY_RISK_STOPS, stray->login, "ip", "address",
+					    "flush", "to", vip->address));
 }
 
 static void vip_holders_add_shared(struct rule_context *ctx, const struct network_vip *vip)

@@ -120,6 +120,23 @@ static void paf_judge_standby(struct app *a, struct app_node *n, bool scored, in
 					      : NULL);
 }
 
+/* Only the operator knows which copy counts, so the first running one is merely an example. */
+static void paf_advise_first_primary(struct app *a)
+{
+	for (size_t i = 0; i < a->count; i++) {
+		const char *node = a->nodes[i].node->name;
+		if (a->nodes[i].role != PCMK_ROLE_UNPROMOTED)
+			continue;
+		a->advice.then = advice_if(
+			a->arena, app_text(a, "if %s has the data to keep, have it promoted", node),
+			advice_run(a->arena, REMEDY_RISK_DATA, NULL,
+				   REMEDY_WORDS("crm_attribute", "-N", node, "-n",
+						app_text(a, "master-%s", a->id), "-l", "forever",
+						"-v", "1")));
+		return;
+	}
+}
+
 static void paf_judge(struct app *a)
 {
 	bool any = false;
@@ -138,10 +155,8 @@ static void paf_judge(struct app *a)
 	if (any || app_leader(a) != NULL || app_count(a, COPY_BUSY) > 0 || a->running == 0)
 		return;
 	app_set_verdict(a, APPLICATION_NOT_SERVED, "not available on any node",
-			app_text(a,
-				 "no node has ever been primary; choose the first one manually: "
-				 "crm_master -r %s -N NODE -l forever -v 1",
-				 a->id));
+			"no node has ever been primary, and the first one must be chosen manually");
+	paf_advise_first_primary(a);
 }
 
 const struct application_kind paf_application = {

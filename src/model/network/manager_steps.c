@@ -135,49 +135,81 @@ static struct names manager_steps_words(const struct target *to, char *command, 
 	return copy;
 }
 
+/* An inspection on a member. NULL if a name in the command is unknown, or unfit for a terminal. */
+static const struct remedy_step *manager_steps_fill(const struct cluster *c,
+						    const struct cluster_service *s,
+						    const char *text, const char *command,
+						    struct arena *arena)
+{
+	const struct target to = manager_steps_choose(c, s, command, arena);
+	if (manager_steps_count_unknown(&to, command) > 0)
+		return NULL;
+	const struct names words = manager_steps_words(&to, arena_strdup(arena, command), arena);
+	return advice_keep(arena, remedy_inspect(arena, arena_strdup(arena, to.values[AT_NODE]),
+						 text, words.items, words.count));
+}
+
 const struct remedy_step *manager_steps_status(const struct cluster *c,
 					       const struct cluster_service *s, struct arena *arena)
 {
 	const struct profile_manager *manager = roles_manager(s);
 	if (manager == NULL)
 		return NULL;
-	const struct target to = manager_steps_choose(c, s, manager->status, arena);
-	if (manager_steps_count_unknown(&to, manager->status) > 0)
-		return NULL;
-	const struct names words =
-		manager_steps_words(&to, arena_strdup(arena, manager->status), arena);
+	return advice_note(arena, manager->status_note,
+			   manager_steps_fill(c, s, "check the roles and the replication",
+					      manager->status, arena));
+}
+
+static struct remedy_step manager_steps_ask(const struct cluster_service *s, const char *how,
+					    struct arena *arena)
+{
 	struct remedy_step step =
-		remedy_inspect(arena, arena_strdup(arena, to.values[AT_NODE]),
-			       "check the roles and the replication", words.items, words.count);
-	step.note = manager->status_note;
-	return advice_keep(arena, step);
+		remedy_manual(MANUAL_REPAIR_DATABASE, s->backend, NULL,
+			      arena_printf(arena, "promote a standby of %s (%s)", s->backend, how));
+	step.goal = GOAL_PROBLEM_GONE;
+	return step;
 }
 
-/* NULL if a name in it is unknown, or unfit for a command line. */
-static const char *manager_steps_fill(const struct cluster *c, const struct cluster_service *s,
-				      const char *text, struct arena *arena)
+/* False, without adding any step, if a command of this way cannot be filled in. */
+static bool manager_steps_add_way(const struct cluster *c, const struct cluster_service *s,
+				  const struct profile_step *way, struct remedy *steps,
+				  struct arena *arena)
 {
-	const struct target to = manager_steps_choose(c, s, text, arena);
-	if (manager_steps_count_unknown(&to, text) > 0)
-		return NULL;
-	char *rest = arena_strdup(arena, text);
-	const char *filled = strsep(&rest, "`");
-	while (rest != NULL) {
-		const struct names words = manager_steps_words(&to, strsep(&rest, "`"), arena);
-		const char *line = logins_command(&c->snapshot->logins, to.values[AT_NODE],
-						  LOGIN_CHANGES, words, arena);
-		if (line == NULL)
-			return NULL;
-		filled = arena_printf(arena, "%s%s%s", filled, line, strsep(&rest, "`"));
+	const size_t before = steps->count;
+	for (size_t i = 0; i < PROFILE_WAY_STEPS && way[i].text != NULL; i++) {
+		if (way[i].command == NULL) {
+			remedy_add(steps, arena, manager_steps_ask(s, way[i].text, arena));
+			continue;
+		}
+		const struct remedy_step *filled =
+			manager_steps_fill(c, s, way[i].text, way[i].command, arena);
+		if (filled == NULL) {
+			steps->count = before;
+			return false;
+		}
+		struct remedy_step step = *filled;
+		if (!way[i].is_inspection) {
+			step.kind = REMEDY_MANUAL;
+			step.task = MANUAL_REPAIR_DATABASE;
+			step.subject = s->backend;
+			step.risk = REMEDY_RISK_DATA; /* the standby may lack the last writes */
+			step.goal = GOAL_PROBLEM_GONE;
+		}
+		remedy_add(steps, arena, step);
 	}
-	return filled;
+	return true;
 }
 
-const char *manager_steps_promotion(const struct cluster *c, const struct cluster_service *s,
-				    struct arena *arena)
+void manager_steps_add_promotion(const struct cluster *c, const struct cluster_service *s,
+				 struct remedy *steps, struct arena *arena)
 {
-	const char *text = NULL;
-	for (const char *const *way = roles_manager(s)->promote; text == NULL; way++)
-		text = manager_steps_fill(c, s, *way, arena);
-	return text;
+	const struct profile_manager *manager = roles_manager(s);
+	if (manager == NULL) {
+		remedy_add(steps, arena,
+			   manager_steps_ask(s, "with the application's own tools", arena));
+		return;
+	}
+	size_t way = 0;
+	while (!manager_steps_add_way(c, s, manager->promote[way], steps, arena))
+		way++;
 }

@@ -8,6 +8,7 @@
 
 #include "model/cluster.h"
 
+struct remedy;
 struct remedy_step;
 
 /* The step that shows the roles. NULL if there is no manager, or the target is unknown. */
@@ -15,6 +16,6 @@ const struct remedy_step *manager_steps_status(const struct cluster *cluster,
 					       const struct cluster_service *s,
 					       struct arena *arena);
 
-/* How an operator promotes a standby, with whole command lines. The backend must have a manager. */
-const char *manager_steps_promotion(const struct cluster *cluster, const struct cluster_service *s,
-				    struct arena *arena);
+/* Adds the steps with which an operator promotes a standby. */
+void manager_steps_add_promotion(const struct cluster *cluster, const struct cluster_service *s,
+				 struct remedy *steps, struct arena *arena);
