@@ -95,6 +95,8 @@ static void what_is_gone_is_missing_or_retired(void **state)
 		{ HAS_SERVER | HAS_RESOURCE, HAS_SERVER, WEB, "", "*:80", retired },
 		{ HAS_SERVER, 0, WEB, SITE_UNIT("web.service", "* 81"), "*:80", retired },
 		{ 0, 0, WEB, SITE_UNIT("web.service", "* 81"), "*:80", "retired: " },
+		{ HAS_SERVER, HAS_SERVER, SITE_UNIT("web.service", "10.0.0.2 80"), WEB,
+		  "10.0.0.2:80", "retired: " },
 		{ HAS_SERVER, LACKS_NODE, WEB, NULL, "*:80", "retired: host n2 was retired" },
 		{ 0, 0, VRRP, "", "10.0.0.9", "retired: VIP 10.0.0.9 was retired on n2" },
 		{ 0, 0, KEEPALIVED "unit k.service none\n",

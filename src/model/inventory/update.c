@@ -187,12 +187,28 @@ static bool update_is_expected(const struct update *u, const struct link_listene
 	return owner->setup == SETUP_REMAINS;
 }
 
+/* Whether its daemon accepts the same clients on a wildcard. It may never have had this address: a
+ * response that precedes the host's own report only repeats that of the query. */
+static bool update_is_covered(const struct link_listener *listener)
+{
+	const struct network_endpoint *at = &listener->socket.at;
+	const struct link_listener *now =
+		links_find_listener(listener->owner->host, at->address, at->port);
+	return now != NULL && now->item == NULL &&
+	       inventory_is_same_daemon(&listener->item->daemon, now->owner->daemon);
+}
+
 static void update_miss_listener(struct update *u, const struct link_listener *listener)
 {
 	const struct link_owner *owner = listener->owner;
 	struct inventory_item *item = inventory_find(&u->draft, listener->item);
 	if (item == NULL || item->is_seen || item->presence == PRESENCE_RETIRED)
 		return;
+	if (update_is_covered(listener)) {
+		item->is_used = false; /* nothing has gone, so this is no event */
+		update_set(u, item, PRESENCE_RETIRED);
+		return;
+	}
 	item->is_used |= listener->is_used;
 	/* An enabled unit is still the server after Pacemaker has given it up. */
 	const bool stands_alone =
