@@ -8,6 +8,7 @@
 import socketserver
 import sys
 import threading
+import time
 
 NODE = sys.argv[1].encode() + b"\n"
 
@@ -19,8 +20,17 @@ class Page(socketserver.StreamRequestHandler):
         path = self.rfile.readline().split(b" ")[1]
         while self.rfile.readline().strip():
             pass
+        if path == b"/endless":
+            self.stream()
         body = b"ok\n" if path == b"/health" else NODE
         self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nContent-Length: %d\r\nConnection: close\r\n\r\n%s" % (len(body), body))
+
+    def stream(self):
+        """A download that lasts until a write fails, because the client has left."""
+        self.wfile.write(b"HTTP/1.1 200 OK\r\nConnection: close\r\n\r\n")
+        while True:
+            self.wfile.write(NODE)
+            time.sleep(0.5)
 
 
 class Greeting(socketserver.BaseRequestHandler):

@@ -4,6 +4,7 @@
 
 import contextlib
 import re
+import subprocess
 
 from cases import Tests
 from console import Console, until
@@ -56,6 +57,43 @@ def a_server_is_used_again_where_it_was_not(lab):
     finally:
         for node in NODES:
             lab.haproxy(node, "set server api/node3 state ready")
+
+
+@contextlib.contextmanager
+def download(lab, balancer, server):
+    """Keeps a session open through the HAProxy of one node to the web server of another."""
+    script = ("import sys, urllib.request as u\n"
+              f"r = u.urlopen(u.Request('http://127.0.0.1/endless', headers={{'Cookie': 'SERVERID={server}'}}))\n"
+              "print(r.readline().decode(), end='', flush=True); sys.stdin.read()")
+    with subprocess.Popen([*lab.tool, "exec", balancer, "python3", "-c", script], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as client:
+        assert client.stdout.readline() == f"{server}\n"
+        yield
+
+
+@test
+def an_evacuation_waits_for_the_sessions_of_an_old_haproxy_process(lab):
+    """No stats socket shows the session after the reload. It outlasts the wait, so this takes a minute."""
+    lab.wait("settled")
+    operator = Operator(lab)
+    try:
+        with download(lab, "node1", "node3"):
+            lab.out("node1", "env", "OCF_ROOT=/usr/lib/ocf", "OCF_RESOURCE_INSTANCE=haproxy", "/usr/lib/ocf/resource.d/holter/haproxy", "reload")
+            until("the new process to have the socket", 20,
+                  lambda: all(row["scur"] == "0" for row in lab.stats("node1").rows if row["svname"] == "node3"))
+            shown = operator.do("evacuate", "node3", "--yes")
+            assert len(lab.haproxies("node1")) == 2, shown
+        words = " ".join(shown.split())
+        assert "web/node3 has 1 session in an old process of HAProxy node1" in words, shown
+        assert re.search(r"stopped waiting: .*/node3 still has 1 in an old process of HAProxy node1.* put node3 in standby", words), shown
+        until("the old process to end", 20, lambda: len(lab.haproxies("node1")) == 1)
+        shown = operator.do("evacuate", "node2", "--preview")
+        assert "old process" not in " ".join(shown.split()), shown
+    finally:
+        lab.run("node1", "crm_attribute", "--node=node3", "--name=standby", "--delete")
+        for node in "node1", "node2":
+            for backend in "web", "api", "static", "database":
+                lab.haproxy(node, f"set server {backend}/node3 state ready")
+        lab.wait("settled")
 
 
 @test
