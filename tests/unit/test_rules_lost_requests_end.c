@@ -3,7 +3,12 @@
 
 /* Failed requests over time: when a loss is over, and when a database is blamed for it. */
 
+#include <stdio.h>
+#include <string.h>
+
 #include "diagnosis/changes/history.h"
+#include "report/tables/list.h"
+#include "report/tables/paths.h"
 #include "support/built.h"
 #include "support/plane.h"
 #include "support/test.h"
@@ -16,6 +21,7 @@ struct traffic {
 	int64_t refused;
 	int64_t retried;
 	int64_t errors;
+	int64_t other_errors; /* of a second service, if the watch has one */
 	bool is_database_down;
 };
 
@@ -23,20 +29,25 @@ struct watch {
 	struct history *history;
 	struct traffic total;
 	int64_t polls;
+	bool has_other;
 	struct built built;
 	struct judged judged;
 };
 
-static void add_api_row(struct builder *b, const struct watch *w, enum hap_type type)
+static void add_backend(struct builder *b, const char *name, int64_t polls, struct traffic total)
 {
-	const bool is_backend = type == HAP_BACKEND;
-	int64_t *numbers = builder_row(b, type, "api", is_backend ? "BACKEND" : "a", "UP")->numbers;
-	numbers[HAP_STOT] = numbers[HAP_REQ_TOT] = w->polls * RATE;
-	numbers[HAP_HRSP_2XX] = w->polls * RATE - w->total.errors - w->total.refused;
-	numbers[HAP_HRSP_5XX] = w->total.errors + (is_backend ? w->total.refused : 0);
-	numbers[HAP_ECON] = w->total.refused;
-	numbers[HAP_WRETR] = w->total.retried;
-	numbers[HAP_BOUT] = w->polls * 1000;
+	for (int is_backend = 0; is_backend <= 1; is_backend++) {
+		struct hap_row *row = is_backend
+					      ? builder_row(b, HAP_BACKEND, name, "BACKEND", "UP")
+					      : builder_row(b, HAP_SERVER, name, "a", "UP");
+		int64_t *numbers = row->numbers;
+		numbers[HAP_STOT] = numbers[HAP_REQ_TOT] = polls * RATE;
+		numbers[HAP_HRSP_2XX] = polls * RATE - total.errors - total.refused;
+		numbers[HAP_HRSP_5XX] = total.errors + (is_backend ? total.refused : 0);
+		numbers[HAP_ECON] = total.refused;
+		numbers[HAP_WRETR] = total.retried;
+		numbers[HAP_BOUT] = polls * 1000;
+	}
 }
 
 static void poll_once(struct watch *w, struct traffic traffic)
@@ -46,12 +57,15 @@ static void poll_once(struct watch *w, struct traffic traffic)
 	w->total.refused += traffic.refused;
 	w->total.retried += traffic.retried;
 	w->total.errors += traffic.errors;
+	w->total.other_errors += traffic.other_errors;
 
 	struct builder *b = builder_new();
 	const char *database = traffic.is_database_down ? "DOWN" : "UP";
 	builder_haproxy(b, "lb")->uptime_s += w->polls * POLL_S;
-	add_api_row(b, w, HAP_SERVER);
-	add_api_row(b, w, HAP_BACKEND);
+	add_backend(b, "api", w->polls, w->total);
+	if (w->has_other)
+		add_backend(b, "other", w->polls,
+			    (struct traffic){ .errors = w->total.other_errors });
 	builder_row(b, HAP_SERVER, "mysql", "b", database);
 	builder_row(b, HAP_BACKEND, "mysql", "BACKEND", database);
 	w->built = built_new(b);
@@ -135,11 +149,53 @@ static void a_database_is_not_blamed_for_errors_that_began_long_before(void **st
 	watch_done(&w);
 }
 
+/* The state and the share of errors in a row of the Services view. */
+static const char *service_row(const struct watch *w, const char *name)
+{
+	static char text[64];
+	char scratch[SCRATCH_SIZE];
+	const struct world_cluster wc = { .snapshot = w->built.snapshot,
+					  .cluster = w->built.cluster,
+					  .problems = w->built.problems,
+					  .history = w->history };
+	for (size_t i = 0; i < paths_table.count(&wc); i++) {
+		if (strcmp(paths_table.key(&wc, i, scratch), name) != 0)
+			continue;
+		const struct field errors =
+			table_column(&paths_table, "errors")->get(&wc, i, 0, scratch);
+		snprintf(text, sizeof(text), "%s %d%%",
+			 table_column(&paths_table, "state")->get(&wc, i, 0, scratch).text,
+			 (int)errors.number);
+		return text;
+	}
+	return "";
+}
+
+/* One has lost every request for a while, and the other a part of them for longer. */
+static void services_show_no_errors_after_their_recovery(void **state)
+{
+	struct watch w = { .history = history_new(), .has_other = true };
+	w.history->is_continuous = true;
+	play(&w, 40, (struct traffic){ 0 });
+	play(&w, 10, (struct traffic){ .other_errors = RATE / 2 });
+	play(&w, 14, (struct traffic){ .errors = RATE, .other_errors = RATE / 2 });
+	assert_string_equal(service_row(&w, "api"), "DOWN 22%");
+	assert_string_equal(service_row(&w, "other"), "DEGRADED 19%");
+	play(&w, POLL_S, (struct traffic){ 0 });
+	for (int s = 0; s < 150; s += POLL_S) {
+		assert_string_equal(service_row(&w, "api"), "UP 0%");
+		assert_string_equal(service_row(&w, "other"), "UP 0%");
+		poll_once(&w, (struct traffic){ 0 });
+	}
+	watch_done(&w);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(retries_are_over_once_they_stop),
 		cmocka_unit_test(a_loss_stays_over_when_another_begins),
+		cmocka_unit_test(services_show_no_errors_after_their_recovery),
 		cmocka_unit_test(a_database_is_blamed_despite_errors_that_had_ended),
 		cmocka_unit_test(a_database_is_not_blamed_for_errors_that_began_long_before),
 	};
