@@ -252,8 +252,38 @@ static void matrix_draw_append_kinds(const struct matrix_tally *tally, struct by
 	}
 }
 
+/* Lists the folded rows from (x, y) to the end of the next line. A name is whole, or omitted. */
+static void matrix_draw_folded_names(const struct matrix_canvas *canvas, int x, int y)
+{
+	const struct matrix *matrix = canvas->matrix;
+	const struct matrix_layout *layout = canvas->layout;
+	const int end = layout->rect.x + layout->rect.width;
+	const int last_y = y + 1;
+	const char *before = "(";
+	for (size_t i = 0, left = matrix->row_count - layout->row_count; left > 0; i++) {
+		if (i >= layout->top && i < layout->top + layout->row_count)
+			continue;
+		const char *name = matrix->rows[layout->rows[i]].name;
+		const char *after = --left == 0 ? ")" : ",";
+		const int width = text_width(before) + text_width(name) + text_width(after);
+		if (y < last_y && x + width > end) {
+			x = layout->rect.x + 2 * SPACE_SIGN;
+			y++;
+		}
+		if (y == last_y && x + width + (left > 0 ? text_width(" …)") : 0) > end) {
+			surface_printf(canvas->surface, layout->rect, x, y, ROLE_DIM, "%s…)",
+				       before);
+			return;
+		}
+		surface_printf(canvas->surface, layout->rect, x, y, ROLE_DIM, "%s%s%s", before,
+			       name, after);
+		x += width + 1;
+		before = "";
+	}
+}
+
 /* "… 9 more services: all up", "… 14 more: 2 warning, 12 OK" */
-static void matrix_draw_fold_line(const struct matrix_canvas *canvas, int y)
+static void matrix_draw_fold(const struct matrix_canvas *canvas, int y)
 {
 	const struct matrix *matrix = canvas->matrix;
 	const struct matrix_layout *layout = canvas->layout;
@@ -267,7 +297,7 @@ static void matrix_draw_fold_line(const struct matrix_canvas *canvas, int y)
 		urgent -= row->urgency > 0;
 	}
 	bytes_append_string(&text, "… ");
-	if (urgent == 0)
+	if (urgent == 0 && layout->fold_height == 1)
 		matrix_draw_append_kinds(&tally, &text);
 	else
 		bytes_printf(&text, "%zu more", matrix->row_count - layout->row_count);
@@ -284,8 +314,11 @@ static void matrix_draw_fold_line(const struct matrix_canvas *canvas, int y)
 		bytes_append_string(&text, ": all up");
 	if (worst >= MARK_UNKNOWN)
 		matrix_draw_sign(canvas, layout->rect.x, y, worst, false);
-	surface_cut(canvas->surface, layout->rect, layout->rect.x + SPACE_SIGN, y,
-		    layout->rect.width - SPACE_SIGN, ROLE_DIM, text.data);
+	const int x = layout->rect.x + SPACE_SIGN;
+	const int width = surface_cut(canvas->surface, layout->rect, x, y,
+				      layout->rect.width - SPACE_SIGN, ROLE_DIM, text.data);
+	if (layout->fold_height > 1)
+		matrix_draw_folded_names(canvas, x + width + 1, y);
 	bytes_done(&text);
 }
 
@@ -309,11 +342,11 @@ int matrix_draw(const struct matrix *matrix, const struct matrix_layout *layout,
 	for (size_t i = 0; i < layout->row_count; i++)
 		matrix_draw_row(&canvas, &matrix->rows[layout->rows[layout->top + i]],
 				matrix_draw_row_y(layout, i));
-	int lines = layout->header_height + (int)layout->row_count * layout->row_step;
-	if (layout->has_fold_line)
-		matrix_draw_fold_line(&canvas, layout->rect.y + lines++);
+	const int lines = layout->header_height + (int)layout->row_count * layout->row_step;
+	if (layout->fold_height > 0)
+		matrix_draw_fold(&canvas, layout->rect.y + lines);
 	free(canvas.places);
-	return MIN(lines, layout->rect.height);
+	return MIN(lines + layout->fold_height, layout->rect.height);
 }
 
 void matrix_draw_corner(const struct matrix *matrix, const struct matrix_layout *layout,

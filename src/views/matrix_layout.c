@@ -19,6 +19,11 @@
 #define COLUMN_LEAST 12 /* that a label leaves */
 #define LARGE_MOST   32 /* of a column on a wall */
 
+/* A grid of this many lines spends a second one on its fold, to name a moderate number of rows. */
+#define NAMING_LINES_LEAST 12
+#define NAMED_LEAST        4
+#define NAMED_MOST         12
+
 /* The first one with which all columns fit is taken; the last one if some are folded. */
 static const struct matrix_form {
 	int word_most; /* longer words are shown only where the next cell is empty */
@@ -60,7 +65,12 @@ size_t matrix_layout_capacity(const struct matrix *matrix, int height)
 	const size_t lines = (size_t)MAX(height - matrix_layout_fit_header(matrix, height), 0);
 	if (lines >= matrix->row_count)
 		return matrix->row_count;
-	return lines > 1 ? lines - 1 : lines;
+	if (lines <= 1)
+		return lines;
+	const size_t folded = matrix->row_count - (lines - 1);
+	const bool has_names = lines >= NAMING_LINES_LEAST && matrix->urgent_rows < lines - 1 &&
+			       folded >= NAMED_LEAST && folded < NAMED_MOST;
+	return lines - (has_names ? 2 : 1);
 }
 
 uint32_t matrix_layout_column(const struct matrix *matrix, bool is_ranked, size_t place)
@@ -179,10 +189,19 @@ static void matrix_layout_fold_columns(struct matrix_layout *layout, const struc
 	}
 }
 
-/* Widens the columns evenly. */
-static void matrix_layout_spread(struct matrix_layout *layout)
+/* Widens the columns evenly. The last one first gets room for its words, since it has no empty
+ * neighbor to run into. */
+static void matrix_layout_spread(struct matrix_layout *layout, const struct matrix *matrix)
 {
 	int added = 0;
+	if (layout->place_count > 0 && layout->folded_columns == 0) {
+		struct matrix_place *last = &layout->places[layout->place_count - 1];
+		const int lacking = SPACE_SIGN + matrix->aside_width - last->width;
+		if (lacking > 0 && layout->width + lacking <= layout->rect.width) {
+			last->width += lacking;
+			layout->width += lacking;
+		}
+	}
 	for (size_t i = 0; i < layout->place_count; i++) {
 		struct matrix_place *place = &layout->places[i];
 		const int share = (layout->rect.width - layout->width - added) /
@@ -207,7 +226,7 @@ struct matrix_layout matrix_layout_make(const struct matrix *matrix, struct rect
 	const bool is_whole = layout.row_count == matrix->row_count;
 	layout.rows = is_whole ? matrix->rows_listed : matrix->rows_ranked;
 	layout.top = MIN(window->top, matrix->row_count - layout.row_count);
-	layout.has_fold_line = !is_whole && lines > (int)layout.row_count;
+	layout.fold_height = is_whole ? 0 : MAX(lines - (int)layout.row_count, 0);
 	if (window->is_large && is_whole && lines >= 2 * (int)layout.row_count)
 		layout.row_step = 2;
 	bool fits = false;
@@ -218,6 +237,6 @@ struct matrix_layout matrix_layout_make(const struct matrix *matrix, struct rect
 	if (!fits)
 		matrix_layout_fold_columns(&layout, matrix, window);
 	if (window->is_large)
-		matrix_layout_spread(&layout);
+		matrix_layout_spread(&layout, matrix);
 	return layout;
 }

@@ -34,7 +34,7 @@ struct matrix_layout {
 	size_t row_count; /* that are shown, from `top` on */
 	int header_height;
 	int row_step; /* lines from one row to the next */
-	bool has_fold_line; /* below the rows */
+	int fold_height; /* below the rows; with 2 lines, it names the folded ones */
 	int label_width; /* after the sign */
 	struct matrix_place places[MATRIX_SHOWN_MOST + 1];
 	size_t place_count;

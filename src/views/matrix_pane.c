@@ -153,7 +153,8 @@ static enum view_result matrix_pane_click(struct matrix_pane *pane, const struct
 	/* The frame may be older than the matrix. */
 	if (column >= m->column_count)
 		column = MATRIX_NONE;
-	list_select(&pane->list, &rows, line < 0 ? 0 : layout->top + (size_t)line + 1);
+	list_select(&pane->list, &rows,
+		    line < 0 ? 0 : layout->top + MIN((size_t)line, layout->row_count) + 1);
 	matrix_pane_select_column(pane, column);
 	pane->has_arrows = true;
 	return pane->list.cursor == cursor && column == before ? VIEW_OPEN : VIEW_DONE;

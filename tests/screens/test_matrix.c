@@ -355,6 +355,32 @@ static void healthy_rows_and_nodes_fold_first(void **state)
 	built_done(&built);
 }
 
+static void a_few_folded_rows_are_still_named(void **state)
+{
+	enum { RESOURCES = 25 };
+	static char names[RESOURCES][16];
+	struct shown *f = *state;
+	struct builder *b = builder_members("n1", "n2", NULL);
+	for (int i = 0; i < RESOURCES; i++) {
+		snprintf(names[i], sizeof(names[i]), "daemon-%d", 100 + i);
+		builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, names[i], NULL),
+			    PCMK_ROLE_STARTED, "n1");
+	}
+	struct built built = built_new(b);
+	f->w.world.clusters = &built.wc;
+	f->w.world.now_ms = BUILDER_NOW_MS;
+	screen_resize(f->screen, 80, 24);
+	for (int i = 0; i < RESOURCES; i++)
+		assert_true(shown_has(f, LINE_ANY, names[i]));
+	assert_true(shown_has(f, LINE_ANY, "daemon-124)"));
+	shown_type(f, "jG");
+	assert_true(shown_has(f, LINE_ANY, "all up (daemon-100, "));
+	screen_resize(f->screen, 60, 24);
+	assert_true(shown_has(f, LINE_ANY, ", …)"));
+	f->w.world.clusters = &f->w.wc;
+	built_done(&built);
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
@@ -369,6 +395,7 @@ int main(void)
 		CASE(left_and_right_still_change_the_view),
 		CASE(a_click_selects_and_a_second_one_opens),
 		CASE(healthy_rows_and_nodes_fold_first),
+		CASE(a_few_folded_rows_are_still_named),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
