@@ -502,6 +502,26 @@ static void a_share_of_requests_matches_their_count(void **state)
 	}
 }
 
+static void a_primary_with_a_long_name_is_called_by_its_node(void **state)
+{
+	struct shown *f = *state;
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_haproxy(b, "lb");
+	builder_row(b, HAP_SERVER, "redis", "n1.internalapi.overcloud.region-one.example.com",
+		    "UP");
+	builder_row(b, HAP_SERVER, "redis", "n2.internalapi.overcloud.region-one.example.com",
+		    "DOWN")
+		->texts[HAP_LAST_CHK] = "at step 5 of tcp-check (expect string 'role:master')";
+	builder_row(b, HAP_BACKEND, "redis", "BACKEND", "UP");
+	struct built built = built_new(b);
+	built_judge(&built);
+	f->w.wc = built.wc;
+	screen_resize(f->screen, 80, 24);
+	shown_press(f, "4");
+	assert_shows(f, "primary n1…");
+	built_done(&built);
+}
+
 int main(void)
 {
 	setlocale(LC_CTYPE, "C.UTF-8");
@@ -525,6 +545,7 @@ int main(void)
 		CASE(a_replica_is_a_node_only_on_request),
 		CASE(by_node_a_healthy_replica_is_one_row_on_its_host),
 		CASE(a_column_is_dropped_before_a_name_is_cut),
+		CASE(a_primary_with_a_long_name_is_called_by_its_node),
 		CASE(a_fencing_has_no_problems_of_what_runs_on_its_node),
 		CASE(a_server_on_a_node_that_has_just_gone_counts_nowhere),
 		cmocka_unit_test(a_share_of_requests_matches_their_count),

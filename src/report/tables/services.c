@@ -426,6 +426,25 @@ static const struct column served_columns[] = {
 	{ "answered", "ANSWERED", 8, 8, 0, 5, ALIGN_RIGHT, services_merged_answered, NULL },
 };
 
+/* Calls a primary by its node, since a server's name often has a domain. */
+static const char *services_shorten_nodes(const struct world_cluster *wc, size_t row, size_t column,
+					  UNUSED int width, char *scratch)
+{
+	if (served_columns[column].get != services_merged_nodes || depth(wc, row) > 0)
+		return NULL;
+	const struct cluster_service *service = service_at(wc, services_shown_at(wc, row));
+	if (!roles_are_known(service) || service->purpose != PURPOSE_PRIMARY || service->servers_up != 1)
+		return NULL;
+	SERVICE_FOREACH_SERVER (server, wc->cluster, service) {
+		if (server->row->state != HAP_STATE_UP || roles_is_unchecked(server->row) ||
+		    server->node == CLUSTER_NONE)
+			continue;
+		snprintf(scratch, SCRATCH_SIZE, "primary %s…", wc->cluster->nodes[server->node].name);
+		return scratch;
+	}
+	return NULL;
+}
+
 static const char *row_instance(const struct world_cluster *wc, size_t row)
 {
 	return copies_shown(wc, services_merged_at(wc, row))->instance;
@@ -445,5 +464,6 @@ const struct table served_table = {
 	.subject = subject,
 	.mark = row_mark,
 	.layer = LAYER_HAPROXY,
+	.shorter = services_shorten_nodes,
 	.instance = row_instance,
 };
