@@ -35,7 +35,11 @@ bool collector_tool_is_missing(const char *tool, const struct outcome *o, struct
 {
 	/* The loader exits with the same status if a library is missing, but in other words. */
 	if (o->transport != TRANSPORT_OK || o->exit_status != EXIT_NOT_FOUND ||
-	    strstr(o->stderr_text, tool) == NULL || strstr(o->stderr_text, "not found") == NULL)
+	    strstr(o->stderr_text, tool) == NULL)
+		return false;
+	/* The words of a shell, and those of timeout(1). */
+	if (strstr(o->stderr_text, "not found") == NULL &&
+	    strstr(o->stderr_text, "failed to run command") == NULL)
 		return false;
 	error_set(err, "%s is not installed", tool);
 	return true;

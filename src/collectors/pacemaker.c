@@ -488,6 +488,8 @@ static struct section *judge(struct parser *parser, const struct outcome *outcom
 		error_prefix(err, "%s", who(parser->source));
 		return NULL;
 	}
+	if (collector_tool_is_missing(who(parser->source), outcome, err))
+		return NULL;
 	if (parser->cib != NULL)
 		return judge_cib(parser, err);
 	const struct pacemaker *model = NULL;

@@ -44,6 +44,9 @@ static void nothing_at_all(void **state)
 	assert_fails("", "crm_mon printed nothing");
 	assert_fails(" \n\n", "crm_mon printed nothing");
 	assert_fails_as(&pacemaker_file, "", 0, 0, "", "the file is empty");
+	assert_fails_as(&pacemaker_local, "", 0, 127,
+			"timeout: failed to run command 'crm_mon': No such file or directory\n",
+			"crm_mon is not installed");
 	assert_fails_as(
 		&pacemaker_local, "", 0, 64, "crm_mon: unrecognized option '--x'\n",
 		"crm_mon printed nothing; exit status 64: crm_mon: unrecognized option '--x'");
