@@ -73,14 +73,14 @@ def haproxy(second, server="UP", frontend="OPEN", source=HAPROXY):
             f"web,a,{BEGIN + second},{server},1,1,2\nweb,BACKEND,{BEGIN + second},{backend},1,1,1\n")
 
 
-def redis(second, *servers, balance="roundrobin"):
+def redis(second, *servers, balance="roundrobin", maxconn=""):
     """A server is its status and the result of its last check."""
     rows = "".join(f"db,{name},{BEGIN + second},{state},1,1,2,tcp,{check},"
-                   + (" at step 4 of tcp-check (expect string 'role:master')" if check == "L7TOUT" else "(tcp-check)") + ",\n"
+                   + (" at step 4 of tcp-check (expect string 'role:master')" if check == "L7TOUT" else "(tcp-check)") + f",,{maxconn}\n"
                    for name, (state, check) in zip("abc", [*servers, ("DOWN", "L7TOUT")]))
     backend = "UP" if any(state.startswith("UP") for state, _ in servers) else "DOWN"
     return (DOCUMENT, second, HAPROXY,
-            f"# pxname,svname,since,status,weight,act,type,mode,check_status,last_chk,algo\n{rows}db,BACKEND,{BEGIN + second},{backend},1,1,1,tcp,,,{balance}\n")
+            f"# pxname,svname,since,status,weight,act,type,mode,check_status,last_chk,algo,slim\n{rows}db,BACKEND,{BEGIN + second},{backend},1,1,1,tcp,,,{balance},\n")
 
 
 def edited(record, *replacements):
@@ -342,6 +342,12 @@ class ServiceOutages(Recorded):
         states = (0, up, down), (50, up, failing), (80, up, down), (100, failing, up), (110, down, up), (200, down, up)
         self.record(*(redis(*state, balance="first") for state in states))
         self.assertEqual(self.downtime(), [(10, False)])
+
+    def test_a_replica_behind_a_primary_with_maxconn_can_get_writes(self):
+        up, failing, down = ("UP", "L7OK"), ("UP 2/3", "L7TOUT"), ("DOWN", "L7TOUT")
+        states = (0, up, down), (50, up, failing), (80, up, down), (200, up, down)
+        self.record(*(redis(*state, balance="first", maxconn=10) for state in states))
+        self.assertEqual(self.downtime(), [(30, False)])
 
     def test_an_incident_blames_the_first_edited_line_that_can_do_harm(self):
         lines = "description shop", "option httpchk GET /gone"

@@ -320,8 +320,9 @@ static void sample_services_read_primary(const struct sampler *s, uint32_t backe
 		else if (roles_passes(server->row) && !roles_is_fallback(servers, server->row) &&
 			 (server->row->state == HAP_STATE_DOWN || hap_gets_clients(server->row)))
 			passing = server->row->name;
+		/* The next server gets only the clients that exceed this one's maxconn. */
 		if (fills_in_order && !server->spare && hap_gets_clients(server->row) &&
-		    failing == NULL)
+		    server->row->numbers[HAP_SLIM] <= 0 && failing == NULL)
 			break;
 	}
 	const bool is_failing = failing != NULL && s->service->state == ACCOUNT_UP;
