@@ -52,14 +52,23 @@ static struct problem *comparisons_add_server(struct rule_context *ctx, size_t r
 	return p;
 }
 
+static struct problem *comparisons_add_worse(struct rule_context *ctx, size_t row, const char *how)
+{
+	struct problem *p =
+		comparisons_add_server(ctx, row, rules_text(ctx, "%s than its peers", how));
+	if (p != NULL)
+		p->said.states = rules_text(ctx, "%s than their peers", how);
+	return p;
+}
+
 static void comparisons_add_outlier(struct rule_context *ctx, size_t row, int64_t slow_ms,
 				    const struct peer_finding *f)
 {
 	static const char *const states[PEER_FAULT_COUNT] = {
-		[PEER_ERRORS] = "failing far more requests than its peers",
-		[PEER_SLOW] = "far slower than its peers",
-		[PEER_REJECTED] = "returning far more 4xx than its peers",
-		[PEER_ABORTED] = "losing far more clients than its peers",
+		[PEER_ERRORS] = "failing far more requests",
+		[PEER_SLOW] = "far slower",
+		[PEER_REJECTED] = "returning far more 4xx",
+		[PEER_ABORTED] = "losing far more clients",
 	};
 	static const char *const fates[PEER_FAULT_COUNT] = {
 		[PEER_ERRORS] = "failed",
@@ -67,7 +76,7 @@ static void comparisons_add_outlier(struct rule_context *ctx, size_t row, int64_
 		[PEER_REJECTED] = "returned 4xx",
 		[PEER_ABORTED] = "aborted",
 	};
-	struct problem *p = comparisons_add_server(ctx, row, states[f->fault]);
+	struct problem *p = comparisons_add_worse(ctx, row, states[f->fault]);
 	if (p == NULL)
 		return;
 	if (f->bad > 0)
@@ -114,7 +123,7 @@ static void comparisons_check_stability(struct rule_context *ctx, size_t row)
 static void comparisons_add_lagging(struct rule_context *ctx, size_t row)
 {
 	const int64_t waiting = history_proxy(ctx->acks, ctx->cluster, row)->stability.waiting;
-	struct problem *p = comparisons_add_server(ctx, row, "far slower than its peers");
+	struct problem *p = comparisons_add_worse(ctx, row, "far slower");
 	if (p != NULL)
 		p->said.why = rules_text(ctx, "%" PRId64 " requests are waiting for it", waiting);
 }

@@ -62,7 +62,7 @@ static struct statement headline_generalize(const struct live_incident *incident
 		said.verb = VERB_FAILED;
 		said.state = "";
 	}
-	if (place->at.kind == THING_UNIT && place->depth == DEPTH_SERVERS) {
+	if (is_single && place->at.kind == THING_UNIT && place->depth == DEPTH_SERVERS) {
 		said.verb = VERB_IS;
 		said.state = "unhealthy";
 	}
