@@ -80,7 +80,8 @@ def redis(second, *servers, balance="roundrobin", maxconn=""):
                    for name, (state, check) in zip("abc", [*servers, ("DOWN", "L7TOUT")]))
     backend = "UP" if any(state.startswith("UP") for state, _ in servers) else "DOWN"
     return (DOCUMENT, second, HAPROXY,
-            f"# pxname,svname,since,status,weight,act,type,mode,check_status,last_chk,algo,slim\n{rows}db,BACKEND,{BEGIN + second},{backend},1,1,1,tcp,,,{balance},\n")
+            f"# pxname,svname,since,status,weight,act,type,mode,check_status,last_chk,algo,slim\n"
+            f"{rows}db,BACKEND,{BEGIN + second},{backend},1,1,1,tcp,,,{balance},\n")
 
 
 def edited(record, *replacements):
