@@ -1138,6 +1138,8 @@ static void patronictl_gets_the_file_of_this_cluster(void **state)
 	const struct backend backend = { "default-server port 8008\n" PRIMARY, .results = "333" };
 	assert_steps(backend, "", "found listens\n" UNIT, "/etc/patroni/b 1.yml",
 		     "ssh n1 \"patronictl -c '/etc/patroni/b 1.yml' resume\"");
+	assert_steps(backend, "", "found listens\ncontainer db\nengine podman\n" UNIT,
+		     "podman exec db patronictl", "podman exec db patronictl -c");
 	assert_steps(backend, "", "found guessed\n" UNIT, NULL, "(with patronictl: resume");
 }
 

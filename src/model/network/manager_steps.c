@@ -33,14 +33,17 @@ static const char *const placeholders[AT_COUNT] = {
 
 struct target {
 	const char *values[AT_COUNT]; /* NULL: unknown */
+	const struct node_service *configured; /* the daemon that has AT_CONFIG, or NULL */
 };
 
 /* A unit that was guessed by its name may belong to another cluster. */
-static const char *manager_steps_config_at(const struct cluster *c, const char *node,
-					   const char *address)
+static const struct node_service *
+manager_steps_find_configured(const struct cluster *c, const char *node, const char *address)
 {
 	const struct node_service *service = service_reported(c, node, address);
-	return service == NULL || service->found == SERVICE_GUESSED ? NULL : service->config;
+	if (service == NULL || service->found == SERVICE_GUESSED || service->config == NULL)
+		return NULL;
+	return service;
 }
 
 /* The name of the group to which a server of the backend belongs, or NULL. */
@@ -74,9 +77,12 @@ static struct target manager_steps_locate(const struct cluster *c, const struct 
 		return to;
 	to.values[AT_ADDRESS] = to.values[AT_SENTINEL_ADDRESS] = arena_strdup(arena, address);
 	to.values[AT_PORT] = arena_printf(arena, "%d", names_address_port(endpoint));
-	to.values[AT_CONFIG] =
-		text_or(manager_steps_config_at(c, node, service_check_address(server, arena)),
-			manager_steps_config_at(c, node, endpoint));
+	to.configured =
+		manager_steps_find_configured(c, node, service_check_address(server, arena));
+	if (to.configured == NULL)
+		to.configured = manager_steps_find_configured(c, node, endpoint);
+	if (to.configured != NULL)
+		to.values[AT_CONFIG] = to.configured->config;
 
 	const struct network_host *host = network_host_of_node(c, server->node);
 	const struct network_listener *unit =
@@ -145,8 +151,15 @@ static const struct remedy_step *manager_steps_fill(const struct cluster *c,
 	if (manager_steps_count_unknown(&to, command) > 0)
 		return NULL;
 	const struct names words = manager_steps_words(&to, arena_strdup(arena, command), arena);
-	return advice_keep(arena, remedy_inspect(arena, arena_strdup(arena, to.values[AT_NODE]),
-						 text, words.items, words.count));
+	struct remedy_step step = remedy_inspect(arena, arena_strdup(arena, to.values[AT_NODE]),
+						 text, words.items, words.count);
+	/* The path is the daemon's own, so the command must run where the daemon does. */
+	const struct node_service *daemon = to.configured;
+	if (strstr(command, placeholders[AT_CONFIG]) != NULL && daemon != NULL &&
+	    daemon->container != NULL && daemon->engine != NULL)
+		remedy_enter_container(&step, arena_strdup(arena, daemon->engine),
+				       arena_strdup(arena, daemon->container), arena);
+	return advice_keep(arena, step);
 }
 
 const struct remedy_step *manager_steps_status(const struct cluster *c,
