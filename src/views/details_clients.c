@@ -234,8 +234,10 @@ static void details_clients_add_failures(struct details *d)
 	const struct clients *clients = d->wc->clients;
 	const struct clients_view view = details_clients_select(d, CLIENTS_FAILURES, NULL);
 	struct clients_grid grid = { .alignment = "rllll" };
-	details_clients_begin(d, &view, "Failed requests",
-			      arena_printf(d->arena, "%" PRId64 " logged", clients->failed));
+	const char *bound = details_clients_is_partial(&view) ? "at least " : "";
+	details_clients_begin(
+		d, &view, "Failed requests",
+		arena_printf(d->arena, "%s%" PRId64 " logged", bound, clients->failed));
 	details_clients_add_row(&grid, ROLE_HEADING, heading);
 	for (size_t i = 0; i < clients->failure_count && i < CLIENTS_ROWS_MAX; i++)
 		details_clients_add_failure(d, &grid, &clients->failures[i]);
