@@ -48,6 +48,30 @@ static void an_aftermath_that_stays_gets_its_own_steps(void **state)
 	assert_string_equal(headline(), "neutron is unhealthy on ctl2");
 }
 
+static void an_aftermath_has_no_step_after_its_wait(void **state)
+{
+	struct problem down = server_down("neutron", "ctl2");
+	remedy_add(&down.steps, scene.arena, remedy_wait(GOAL_SERVER_UP, down.subject, "wait"));
+	remedy_add(&down.steps, scene.arena,
+		   remedy_manual(MANUAL_OTHER, down.subject, NULL, "restart it"));
+	SEE(5, on_node(PROBLEM_NODE_OFFLINE, "ctl2"));
+	SEE(1, down);
+	assert_int_equal(problems->items[0].steps.count, 1);
+	assert_int_equal(problems->items[0].steps.items[0].goal, GOAL_SERVER_UP);
+}
+
+static void a_stopped_haproxy_still_explains_its_silent_socket_after_its_start(void **state)
+{
+	const struct thing socket = { THING_SOURCE, "haproxy:ctl2", "ctl2", NULL };
+	const struct problem silent = make(PROBLEM_SOURCE_FAILED, socket);
+	const struct problem stopped =
+		make(PROBLEM_HAPROXY_DOWN, (struct thing){ THING_HAPROXY, "haproxy", NULL, NULL });
+	SEE(30, stopped, effect(silent));
+	const char *id = only_id();
+	SEE(2, silent);
+	assert_string_equal(only()->id, id);
+}
+
 static void a_second_fault_is_a_second_incident_at_once(void **state)
 {
 	const struct problem lost = on_node(PROBLEM_NODE_OFFLINE, "ctl2");
@@ -280,6 +304,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(a_node_loss_keeps_the_identity_of_its_first_symptom),
 		TEST(an_aftermath_that_stays_gets_its_own_steps),
+		TEST(an_aftermath_has_no_step_after_its_wait),
+		TEST(a_stopped_haproxy_still_explains_its_silent_socket_after_its_start),
 		TEST(a_second_fault_is_a_second_incident_at_once),
 		TEST(a_daemon_that_fails_on_two_nodes_within_seconds_is_one_fault),
 		TEST(another_daemon_or_a_later_failure_is_a_second_fault),

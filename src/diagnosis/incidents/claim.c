@@ -122,7 +122,8 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 			return other->at.node == NULL;
 		/* Pacemaker may restart all HAProxys, and they may be all that holter reads. */
 		if (other->depth == DEPTH_VIEW)
-			return path->cluster->under_way > 0 || other->at.kind == THING_CLUSTER;
+			return path->cluster->under_way > 0 || other->at.kind == THING_CLUSTER ||
+			       claim_has_touched(incident, &other->at);
 		if (other->depth == DEPTH_FRONT)
 			return !is_elsewhere || other->is_passing;
 		return claim_has_touched(incident, &other->at) ||

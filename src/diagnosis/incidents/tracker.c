@@ -96,8 +96,10 @@ void tracker_advise_waiting(const struct incident_update *update, const struct l
 		problem_with_steps(p);
 		if (p->reason != NULL && p->reason->kind == REASON_UNKNOWN)
 			p->reason = NULL;
-		if (p->steps.count > 0 && p->steps.items[0].kind == REMEDY_WAIT)
+		if (p->steps.count > 0 && p->steps.items[0].kind == REMEDY_WAIT) {
+			p->steps.count = 1;
 			continue;
+		}
 		p->on_demand = NULL;
 		p->advice = (struct advice){ 0 };
 		p->steps = (struct remedy){ 0 };
