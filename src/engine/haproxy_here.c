@@ -21,8 +21,10 @@
 #include "base/vec.h"
 #include "model/page_wire.h"
 #include "parsers/haproxy_conf.h"
+#include "parsers/haproxy_model.h"
 
-#define ENVIRONMENT_MAX ((size_t)1 << 20)
+#define ENVIRONMENT_MAX   ((size_t)1 << 20)
+#define CONFIGURATION_MAX ((size_t)16 << 20)
 
 enum stats_socket_rights {
 	STATS_SOCKET_USER = 1,
@@ -120,14 +122,12 @@ static bool haproxy_here_has_value(const char *word)
 	return text_is_among(names, ARRAY_SIZE(names), word);
 }
 
-/* Parses the words of "stats socket ADDRESS[,ADDRESS]... [PARAM]..."; false for any other line. Takes the first address that holter
+/* Parses the words of "stats socket ADDRESS[,ADDRESS]... [PARAM]...". Takes the first address that holter
  * can connect to (an abstract one last), and the first port of a range. `folder` is where HAProxy was started, for relative paths;
  * NULL: not known. New strings live in `arena`. The forms of an address are those of `bind` in HAProxy's configuration manual. */
-static bool haproxy_here_parse_socket(const char *const *words, size_t count, const char *folder,
+static void haproxy_here_parse_socket(const char *const *words, size_t count, const char *folder,
 				      struct arena *arena, struct stats_socket *out)
 {
-	if (count < 3 || strcmp(words[0], "stats") != 0 || strcmp(words[1], "socket") != 0)
-		return false;
 	*out = (struct stats_socket){
 		.address = words[2],
 		.spec = haproxy_here_find_spec(words[2], folder, arena),
@@ -148,7 +148,6 @@ static bool haproxy_here_parse_socket(const char *const *words, size_t count, co
 			i++;
 		}
 	}
-	return true;
 }
 
 /* A stats socket and its configuration file. */
@@ -169,7 +168,7 @@ struct instance {
 	const char *folder; /* where it was started, or NULL */
 	bool apart; /* the process has a mount namespace of its own */
 	bool same_network;
-	struct haproxy_conf *conf;
+	struct vec texts; /* struct haproxy_file: its configuration */
 	struct vec candidates; /* of struct candidate */
 	struct vec files; /* const char *: those that were read */
 	bool has_socket; /* they declare one, or may */
@@ -340,23 +339,42 @@ static void haproxy_here_open_in_container(const struct instance *in, struct can
 			  !haproxy_here_is_found(in, spec);
 }
 
-/* Parses a line of the configuration file `path`. False if it configures no stats socket. */
-static bool haproxy_here_read_line(struct instance *in, const char *path, const char *line,
-				   struct candidate *out)
+/* Consumes the texts, and returns their stats sockets as struct candidate. */
+static struct vec haproxy_here_find_sockets(struct instance *in, const struct bytes *environment)
 {
-	const char *words[HAPROXY_CONF_WORDS + 1];
-	size_t count = haproxy_conf_line(in->conf, line, words);
-	*out = (struct candidate){ .path = path };
-	if (!haproxy_here_parse_socket(words, count, in->folder, in->arena, &out->socket))
-		return false;
-	in->has_socket = true;
-	return true;
+	struct vec found = { 0 };
+	const struct haproxy_model *model =
+		haproxy_model_read(in->texts.items, in->texts.count, environment, in->arena);
+	for (size_t i = 0; i < model->socket_count; i++) {
+		const struct haproxy_line *line = model->sockets[i];
+		struct candidate candidate = { .path = line->file };
+		haproxy_here_parse_socket(line->words, line->count, in->folder, in->arena,
+					  &candidate.socket);
+		VEC_PUSH(&found, struct candidate, candidate);
+		in->has_socket = true;
+	}
+	vec_done(&in->texts);
+	return found;
+}
+
+static void haproxy_here_try_sockets(struct instance *in, const struct bytes *environment)
+{
+	struct vec found = haproxy_here_find_sockets(in, environment);
+	VEC_FOREACH (struct candidate, candidate, &found) {
+		candidate->open = haproxy_here_is_open(in, candidate->socket.spec);
+		haproxy_here_open_in_container(in, candidate);
+		const char *socket = haproxy_here_socket_path(candidate);
+		candidate->is_absent =
+			socket != NULL && access(socket, F_OK) == -1 && errno == ENOENT;
+		candidate->is_listening = socket != NULL && access(socket, F_OK) == 0;
+		if (candidate->open || !in->apart)
+			VEC_PUSH(&in->candidates, struct candidate, *candidate);
+	}
+	vec_done(&found);
 }
 
 static void haproxy_here_read_file(struct instance *in, const char *path)
 {
-	char *line = NULL;
-	size_t size = 0;
 	struct stat info;
 	/* Any process can name a device or a pipe, which must not be opened. */
 	if (stat(path, &info) == 0 && !S_ISREG(info.st_mode) && !S_ISDIR(info.st_mode))
@@ -376,20 +394,14 @@ static void haproxy_here_read_file(struct instance *in, const char *path)
 		return;
 	}
 	VEC_PUSH(&in->files, const char *, path);
-	while (getline(&line, &size, file) != -1) {
-		struct candidate candidate;
-		if (!haproxy_here_read_line(in, path, line, &candidate))
-			continue;
-		candidate.open = haproxy_here_is_open(in, candidate.socket.spec);
-		haproxy_here_open_in_container(in, &candidate);
-		const char *socket = haproxy_here_socket_path(&candidate);
-		candidate.is_absent =
-			socket != NULL && access(socket, F_OK) == -1 && errno == ENOENT;
-		candidate.is_listening = socket != NULL && access(socket, F_OK) == 0;
-		if (candidate.open || !in->apart)
-			VEC_PUSH(&in->candidates, struct candidate, candidate);
-	}
-	free(line);
+	struct bytes text = { 0 };
+	char piece[4096];
+	for (size_t len;
+	     text.len < CONFIGURATION_MAX && (len = fread(piece, 1, sizeof(piece), file)) > 0;)
+		bytes_append(&text, piece, len);
+	VEC_ADD(&in->texts, struct haproxy_file, path,
+		arena_copy(in->arena, text.data, text.len, 1), text.len);
+	bytes_done(&text);
 	fclose(file);
 }
 
@@ -625,13 +637,16 @@ static void haproxy_here_read_process(struct instance *in, const char *proc)
 	struct bytes environment = haproxy_here_read_proc(in, "environ");
 	in->apart = haproxy_here_has_other_namespace(in->arena, proc, in->process, "mnt");
 	in->same_network = !haproxy_here_has_other_namespace(in->arena, proc, in->process, "net");
-	in->conf = haproxy_conf_new(in->arena, environment.data, environment.len);
+	struct haproxy_conf *variables =
+		haproxy_conf_new(in->arena, environment.data, environment.len);
 	/* After a chroot, the folder where it was started is no longer its working directory. */
 	const char *root = haproxy_here_readlink(in->arena, in->process, "root");
 	in->folder = root == NULL || strcmp(root, "/") == 0
 			     ? haproxy_here_readlink(in->arena, in->process, "cwd")
-			     : haproxy_conf_variable(in->conf, "PWD");
+			     : haproxy_conf_variable(variables, "PWD");
+	haproxy_conf_free(variables);
 	haproxy_here_read_command_line(in);
+	haproxy_here_try_sockets(in, &environment);
 	if (in->files.count == 0 && !haproxy_here_add_listening(in) && in->unread != NULL)
 		haproxy_here_add(in, NULL, in->process, in->unread);
 	haproxy_here_add_sockets(in);
@@ -640,7 +655,6 @@ static void haproxy_here_read_process(struct instance *in, const char *proc)
 				      arena_printf(in->arena, "%s/self/net/dev", proc)))
 		haproxy_here_add_page(in, &in->files);
 	vec_done(&in->files);
-	haproxy_conf_free(in->conf);
 	vec_done(&in->candidates);
 	bytes_done(&environment);
 }
@@ -661,13 +675,12 @@ size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena
 	struct vec found = { 0 };
 	if (file != NULL) {
 		struct instance in = { .arena = arena, .found = &found };
-		in.conf = haproxy_conf_new(arena, NULL, 0);
 		haproxy_here_read_file(&in, file);
+		haproxy_here_try_sockets(&in, NULL);
 		haproxy_here_add_sockets(&in);
 		if (in.files.count > 0)
 			haproxy_here_add_page(&in, &in.files);
 		vec_done(&in.files);
-		haproxy_conf_free(in.conf);
 		vec_done(&in.candidates);
 	}
 	DIR *dir = opendir(proc);
@@ -712,13 +725,9 @@ static bool haproxy_here_locate_reported(const struct instance *in,
 	return false;
 }
 
-static void haproxy_here_read_reported_line(struct instance *in,
-					    const struct haproxy_report *report,
-					    const struct haproxy_report_line *line)
+static void haproxy_here_add_reported(struct instance *in, const struct haproxy_report *report,
+				      struct candidate candidate)
 {
-	struct candidate candidate;
-	if (!haproxy_here_read_line(in, line->file, line->text, &candidate))
-		return;
 	const char *spec = text_or(candidate.socket.spec, "");
 	bool counts = !in->apart;
 	if (text_has_prefix(spec, "unix:/"))
@@ -740,9 +749,12 @@ void haproxy_here_find_reported(const struct haproxy_report *report, struct aren
 			       .folder = report->folder,
 			       .apart = report->apart,
 			       .remote = true };
-	in.conf = haproxy_conf_new(arena, report->environment.data, report->environment.len);
 	VEC_FOREACH (const struct haproxy_report_line, line, &report->lines)
-		haproxy_here_read_reported_line(&in, report, line);
+		VEC_ADD(&in.texts, struct haproxy_file, line->file, line->text, strlen(line->text));
+	struct vec sockets = haproxy_here_find_sockets(&in, &report->environment);
+	VEC_FOREACH (const struct candidate, candidate, &sockets)
+		haproxy_here_add_reported(&in, report, *candidate);
+	vec_done(&sockets);
 	haproxy_here_add_sockets(&in);
 	const char *const *bound = report->bound.items;
 	if (report->files.count == 0 && report->bound.count == 1)
@@ -753,6 +765,5 @@ void haproxy_here_find_reported(const struct haproxy_report *report, struct aren
 						strerror(EACCES)));
 	else if (report->is_default ? report->files.count > 0 : report->same_network)
 		haproxy_here_add_page(&in, &report->files);
-	haproxy_conf_free(in.conf);
 	vec_done(&in.candidates);
 }

@@ -71,23 +71,6 @@ struct names host_tools_find_missing(struct arena *arena)
 	return (struct names){ missing, count };
 }
 
-bool host_tools_logs_requests(const char *haproxy_conf)
-{
-	bool has_target = false;
-	bool has_format = false;
-	for (const char *line = haproxy_conf; *line != '\0'; line += strcspn(line, "\n")) {
-		line += strspn(line, " \t\r\n");
-		const size_t len = strcspn(line, " \t\r\n");
-		const char *argument = line + len + strspn(line + len, " \t");
-		if (len == strlen("log") && text_has_prefix(line, "log"))
-			has_target = has_target || !text_has_prefix(argument, "global");
-		has_format = has_format || text_has_prefix(line, "log-format") ||
-			     (text_has_prefix(line, "option") &&
-			      text_has_prefix_of("httplog|httpslog|tcplog", argument));
-	}
-	return has_target && has_format;
-}
-
 /* The name that systemd has for a unit. An alias, such as mysql.service for mariadb.service, is a link to its file. */
 static const char *host_tools_resolve_alias(const char *run, const char *unit, struct arena *arena)
 {

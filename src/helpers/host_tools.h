@@ -13,8 +13,5 @@ struct arena;
 /* The programs and log files that are not on this host, of those that not every host has. */
 struct names host_tools_find_missing(struct arena *arena);
 
-/* Whether a HAProxy with this configuration logs each request with its backend and status. */
-bool host_tools_logs_requests(const char *haproxy_conf);
-
 /* The units that Pacemaker has started and that are no longer active, sorted. `run` is systemd's directory, /run/systemd. */
 struct names host_tools_find_dead_units(const char *run, struct arena *arena);

@@ -55,7 +55,7 @@
 #include "model/network/keepalived.h"
 #include "model/page_wire.h"
 #include "model/tri.h"
-#include "parsers/haproxy_conf.h"
+#include "parsers/haproxy_model.h"
 #include "parsers/listening.h"
 
 /* Addresses and the states of known processes are cheap to read. */
@@ -247,17 +247,12 @@ static bool network_answer_has_socket(const struct network_watch *w,
 {
 	struct bytes text = { 0 };
 	struct daemons_text files = { .text = &text };
-	struct haproxy_conf *conf = haproxy_conf_new(arena, NULL, 0);
 	daemons_read_haproxy(process, arena, &files);
+	const struct haproxy_model *model = haproxy_model_of_text(text.data, text.len, arena);
 	bool has = network_answer_takes_any(w) && text.len > 0;
-	char *rest = text.data;
-	for (const char *line; !has && (line = output_next_line(&rest)) != NULL;) {
-		const char *words[HAPROXY_CONF_WORDS + 1];
-		has = haproxy_conf_line(conf, line, words) > 2 && strcmp(words[0], "stats") == 0 &&
-		      strcmp(words[1], "socket") == 0 &&
-		      network_answer_is_socket(w->socket, process->root, words[2], arena);
-	}
-	haproxy_conf_free(conf);
+	for (size_t i = 0; !has && i < model->socket_count; i++)
+		has = network_answer_is_socket(w->socket, process->root,
+					       model->sockets[i]->words[2], arena);
 	bytes_done(&text);
 	return has;
 }
@@ -388,13 +383,12 @@ static void network_answer_load_haproxy(struct network_watch *w,
 					     .root = "",
 					     .files = network_answer_copy_names(&master->files,
 										arena) };
-	now.parsed = listening_read(text_or(text.data, ""), text.len, arena, &now.proxy_count);
+	const struct haproxy_model *model = haproxy_model_of_text(text.data, text.len, arena);
+	now.parsed = listening_read(model, arena, &now.proxy_count);
 	now.proxies = arena_copy(arena, now.parsed, now.proxy_count, sizeof(*now.proxies));
-	now.logs_requests = host_tools_logs_requests(text_or(text.data, ""));
-	now.sets_no_limit = text.len > 0 && !files.denied && !files.is_cut &&
-			    strstr(text.data, "maxconnrate") == NULL &&
-			    strstr(text.data, "maxsessrate") == NULL &&
-			    strstr(text.data, "maxssl") == NULL;
+	now.logs_requests = listening_logs_requests(model);
+	now.sets_no_limit =
+		text.len > 0 && !files.denied && !files.is_cut && !listening_limits_more(model);
 	const char *edited = text_or(daemons_find_newest_file(master, arena), now.file);
 	conf_watch_read(&w->confs[EDIT_HAPROXY], text_or(text.data, ""),
 			&(struct network_edit){ .file = edited, .at_ms = changed_ms },

@@ -8,114 +8,20 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/network/facts.h"
-#include "parsers/haproxy_conf.h"
-#include "parsers/haproxy_proxies.h"
+#include "parsers/haproxy_model.h"
 
-#define CRLF        "\r\n"
-#define DEFAULT_URI "/haproxy?stats"
-
-/* What a proxy inherits from "defaults". */
-struct stats_settings {
-	const char *uri; /* NULL: it has no page */
-	const char *login;
-	bool is_scoped;
-	bool is_http;
-	const char *backend; /* its default_backend, or NULL */
-};
-
-struct stats_proxy {
-	const char *name;
-	struct stats_settings settings;
-	bool has_stats_line;
-	bool has_clients;
-	bool has_routes; /* use_backend */
-	const char *userlist; /* the first that an ACL names, or NULL */
-	struct vec binds; /* struct haproxy_page, without the settings */
-};
+#define CRLF "\r\n"
 
 struct stats_reader {
 	struct arena *arena;
+	const struct haproxy_model *model;
 	struct haproxy_stats stats;
-	struct vec lesser_sockets; /* const char *: those below level admin */
-	struct vec proxies; /* struct stats_proxy, including "defaults" */
-	struct map defaults; /* by name; "" is the last one */
-	struct map backends;
 	struct map userlists; /* by name, to an index into `logins` */
 	struct vec logins; /* const char * */
-	const char *userlist; /* the one that is being read, or NULL */
-	bool is_in_proxy;
 };
-
-static const struct stats_proxy *haproxy_stats_find(const struct stats_reader *r,
-						    const struct map *names, const char *name)
-{
-	const size_t at = name == NULL ? MAP_NONE : map_get(names, name);
-	return at == MAP_NONE ? NULL : (const struct stats_proxy *)r->proxies.items + at;
-}
-
-/* "ADDRESS,ADDRESS OPTION..." */
-static void haproxy_stats_read_bind(struct stats_reader *r, const char *const *words, size_t count)
-{
-	struct stats_proxy *proxy = vec_last(&r->proxies, sizeof(*proxy));
-	char *rest = arena_strdup(r->arena, words[0]);
-	for (const char *one; (one = strsep(&rest, ",")) != NULL;) {
-		struct network_endpoint at = { .port = 0 };
-		const bool is_numeric = facts_read_endpoint(one, r->arena, &at);
-		if (at.port == 0)
-			continue;
-		VEC_ADD(&proxy->binds, struct haproxy_page,
-			.address = is_numeric ? at.address : NULL, .port = at.port,
-			.is_tls = text_is_among(words, count, "ssl"),
-			.is_transparent = text_is_among(words, count, "transparent"),
-			.accepts_proxy = text_is_among(words, count, "accept-proxy"));
-	}
-}
-
-static void haproxy_stats_begin_proxy(struct stats_reader *r, const char *const *words,
-				      size_t count)
-{
-	const bool is_defaults = strcmp(words[0], "defaults") == 0;
-	struct stats_proxy proxy = { .name = text_or(words[1], "") };
-	const char *from = is_defaults ? NULL : "";
-	if (count > 2 && strcmp(words[count - 2], "from") == 0)
-		from = words[count - 1];
-	const struct stats_proxy *defaults = haproxy_stats_find(r, &r->defaults, from);
-	if (defaults != NULL)
-		proxy.settings = defaults->settings;
-
-	if (is_defaults) {
-		map_set(&r->defaults, "", r->proxies.count);
-		map_set(&r->defaults, proxy.name, r->proxies.count);
-	} else if (strcmp(words[0], "frontend") != 0) {
-		map_set(&r->backends, proxy.name, r->proxies.count);
-	}
-	VEC_PUSH(&r->proxies, struct stats_proxy, proxy);
-	r->is_in_proxy = true;
-	/* Up to HAProxy 1.5: "listen stats :1936". */
-	if (count == 3 && !is_defaults)
-		haproxy_stats_read_bind(r, words + 2, 1);
-}
-
-/* A proxy's first "stats" line enables its page, and discards all inherited ones. */
-static void haproxy_stats_read_setting(struct stats_proxy *proxy, const char *name,
-				       const char *value)
-{
-	struct stats_settings *settings = &proxy->settings;
-	if (!proxy->has_stats_line) {
-		settings->uri = DEFAULT_URI;
-		settings->login = NULL;
-		settings->is_scoped = false;
-	}
-	proxy->has_stats_line = true;
-	if (strcmp(name, "uri") == 0)
-		settings->uri = value;
-	else if (strcmp(name, "auth") == 0)
-		settings->login = text_or(settings->login, value);
-	else if (strcmp(name, "scope") == 0)
-		settings->is_scoped = true;
-}
 
 /* Only HAProxy knows what a host name has resolved to. A port with a sign is an offset. */
 static void haproxy_stats_read_server(struct stats_reader *r, const char *backend, const char *name,
@@ -133,146 +39,150 @@ static void haproxy_stats_read_server(struct stats_reader *r, const char *backen
 			      at.port));
 }
 
-/* "http_auth(LIST)" or "http_auth_group(LIST)" */
-static const char *haproxy_stats_find_userlist(const char *const *words, struct arena *arena)
+/* The first LIST of "http_auth(LIST)" or "http_auth_group(LIST)", or NULL. */
+static const char *haproxy_stats_find_userlist(const struct haproxy_section *section,
+					       struct arena *arena)
 {
-	for (; *words != NULL; words++) {
-		if (!text_has_prefix_of("http_auth(|http_auth_group(", *words))
-			continue;
-		const char *name = strchr(*words, '(') + 1;
-		return arena_strndup(arena, name, strcspn(name, ")"));
+	for (size_t i = 0; i < section->line_count; i++) {
+		for (const char *const *word = section->lines[i].words; *word != NULL; word++) {
+			if (!text_has_prefix_of("http_auth(|http_auth_group(", *word))
+				continue;
+			const char *name = strchr(*word, '(') + 1;
+			return arena_strndup(arena, name, strcspn(name, ")"));
+		}
 	}
 	return NULL;
 }
 
-/* "user NAME OPTION VALUE...". Keeps a list's first user whose password is not hashed. */
-static void haproxy_stats_read_user(struct stats_reader *r, const char *const *words, size_t count)
+/* Keeps a list's first user whose password is not hashed. */
+static void haproxy_stats_read_userlist(struct stats_reader *r, const struct haproxy_section *list)
 {
-	for (size_t i = 2; i + 1 < count; i += 2) {
-		if (strcmp(words[i], "insecure-password") == 0 &&
-		    map_add(&r->userlists, r->userlist, r->logins.count))
+	if (list->head == NULL || !text_has_prefix(list->head->text, "userlist "))
+		return;
+	for (size_t i = 0; i < list->line_count; i++) {
+		const struct haproxy_line *line = &list->lines[i];
+		const char *password = haproxy_model_option(line, "insecure-password");
+		if (password != NULL && strcmp(line->words[0], "user") == 0 &&
+		    map_add(&r->userlists, text_or(list->head->words[1], ""), r->logins.count))
 			VEC_PUSH(&r->logins, const char *,
-				 arena_printf(r->arena, "%s:%s", words[1], words[i + 1]));
+				 arena_printf(r->arena, "%s:%s", line->words[1], password));
 	}
 }
 
-static void haproxy_stats_read_proxy_line(struct stats_reader *r, const char *const *words,
-					  size_t count)
+static void haproxy_stats_add_sockets(struct stats_reader *r, bool is_admin)
 {
-	struct stats_proxy *proxy = vec_last(&r->proxies, sizeof(*proxy));
-	proxy->has_clients |=
-		text_is_choice("server|server-template|use_backend|default_backend", words[0]);
-	proxy->has_routes |= strcmp(words[0], "use_backend") == 0;
-	if (proxy->userlist == NULL)
-		proxy->userlist = haproxy_stats_find_userlist(words, r->arena);
-	if (strcmp(words[0], "bind") == 0)
-		haproxy_stats_read_bind(r, words + 1, count - 1);
-	else if (strcmp(words[0], "mode") == 0)
-		proxy->settings.is_http = strcmp(words[1], "http") == 0;
-	else if (strcmp(words[0], "default_backend") == 0)
-		proxy->settings.backend = words[1];
-	else if (strcmp(words[0], "stats") == 0)
-		haproxy_stats_read_setting(proxy, words[1], words[2]);
-	else if (strcmp(words[0], "server") == 0 && count > 2)
-		haproxy_stats_read_server(r, proxy->name, words[1], words[2]);
-}
-
-/* "ADDRESS,ADDRESS OPTION..." */
-static void haproxy_stats_read_sockets(struct stats_reader *r, const char *const *words,
-				       size_t count)
-{
-	struct vec *sockets = &r->lesser_sockets;
-	for (size_t i = 1; i + 1 < count; i++) {
-		if (strcmp(words[i], "level") == 0 && strcmp(words[i + 1], "admin") == 0)
-			sockets = &r->stats.sockets;
-	}
-	char *rest = arena_strdup(r->arena, words[0]);
-	for (const char *one; (one = strsep(&rest, ",")) != NULL;) {
-		if (text_has_prefix_of("unix@|uxst@|stream+unix@", one))
-			VEC_PUSH(sockets, const char *, strchr(one, '@') + 1);
-		else if (one[0] == '/')
-			VEC_PUSH(sockets, const char *, one);
+	for (size_t i = 0; i < r->model->socket_count; i++) {
+		const struct haproxy_line *line = r->model->sockets[i];
+		if (same_text(haproxy_model_option(line, "level"), "admin") != is_admin)
+			continue;
+		char *rest = arena_strdup(r->arena, line->words[2]);
+		for (const char *one; (one = strsep(&rest, ",")) != NULL;) {
+			if (text_has_prefix_of("unix@|uxst@|stream+unix@", one))
+				VEC_PUSH(&r->stats.sockets, const char *, strchr(one, '@') + 1);
+			else if (one[0] == '/')
+				VEC_PUSH(&r->stats.sockets, const char *, one);
+		}
 	}
 }
 
-static void haproxy_stats_begin_section(struct stats_reader *r, const char *const *words)
-{
-	r->is_in_proxy = false;
-	r->userlist = strcmp(words[0], "userlist") == 0 ? words[1] : NULL;
-}
+/* What a proxy's own lines mean for its page. */
+struct stats_access {
+	const char *login; /* or NULL */
+	bool has_clients;
+	bool has_routes; /* use_backend */
+};
 
-static void haproxy_stats_read_line(struct stats_reader *r, const char *const *words, size_t count)
+static struct stats_access haproxy_stats_read_access(const struct stats_reader *r,
+						     const struct haproxy_proxy *proxy)
 {
-	if (text_is_choice("defaults|frontend|backend|listen", words[0]))
-		haproxy_stats_begin_proxy(r, words, count);
-	else if (haproxy_proxies_is_section(words[0]))
-		haproxy_stats_begin_section(r, words);
-	else if (r->is_in_proxy && count > 1)
-		haproxy_stats_read_proxy_line(r, words, count);
-	else if (r->userlist != NULL && strcmp(words[0], "user") == 0)
-		haproxy_stats_read_user(r, words, count);
-	else if (count > 2 && strcmp(words[0], "stats") == 0 && strcmp(words[1], "socket") == 0)
-		haproxy_stats_read_sockets(r, words + 2, count - 2);
+	struct stats_access access = { .login = proxy->page.login };
+	for (size_t i = 0; i < proxy->section.line_count; i++) {
+		const char *keyword = proxy->section.lines[i].words[0];
+		access.has_clients |= text_is_choice(
+			"server|server-template|use_backend|default_backend", keyword);
+		access.has_routes |= strcmp(keyword, "use_backend") == 0;
+	}
+	/* In a proxy with clients, a userlist may hold their accounts, which are not ours to use. */
+	if (access.login != NULL || access.has_clients)
+		return access;
+	const size_t at =
+		map_get(&r->userlists, haproxy_stats_find_userlist(&proxy->section, r->arena));
+	if (at != MAP_NONE)
+		access.login = ((const char *const *)r->logins.items)[at];
+	return access;
 }
 
 /* HAProxy ignores a page in TCP mode, and would pass the request to a server. */
-static bool haproxy_stats_has_page(const struct stats_proxy *proxy)
+static bool haproxy_stats_has_page(const struct haproxy_proxy *proxy)
 {
-	return proxy != NULL && proxy->settings.is_http && proxy->settings.uri != NULL;
+	return proxy != NULL && proxy->is_http && proxy->page.uri != NULL;
 }
 
-/* In a proxy with clients, a userlist may hold their accounts, which are not ours to use. */
-static const char *haproxy_stats_find_login(const struct stats_reader *r,
-					    const struct stats_proxy *proxy)
+/* Adds a copy of `page` for each address of a proxy. */
+static void haproxy_stats_add_binds(struct stats_reader *r, const struct haproxy_proxy *proxy,
+				    struct haproxy_page page)
 {
-	if (proxy->settings.login != NULL || proxy->userlist == NULL || proxy->has_clients)
-		return proxy->settings.login;
-	const size_t at = map_get(&r->userlists, proxy->userlist);
-	return at == MAP_NONE ? NULL : ((const char *const *)r->logins.items)[at];
+	for (size_t i = 0; i < proxy->bind_count; i++) {
+		const struct haproxy_bind *bind = &proxy->binds[i];
+		struct network_endpoint at = { .port = 0 };
+		page.address =
+			facts_read_endpoint(bind->address, r->arena, &at) ? at.address : NULL;
+		page.port = at.port;
+		page.is_tls = bind->is_tls;
+		page.is_transparent = bind->is_transparent;
+		page.accepts_proxy = bind->accepts_proxy;
+		if (at.port != 0)
+			VEC_PUSH(&r->stats.pages, struct haproxy_page, page);
+	}
 }
 
-static void haproxy_stats_add_pages(struct stats_reader *r, bool has_clients)
+/* `access` has an item for each proxy. */
+static void haproxy_stats_add_pages(struct stats_reader *r, const struct stats_access *access,
+				    bool has_clients)
 {
-	VEC_FOREACH (const struct stats_proxy, proxy, &r->proxies) {
-		const struct stats_proxy *owner = proxy;
+	const struct haproxy_model *model = r->model;
+	for (size_t i = 0; i < model->proxy_count; i++) {
+		const struct haproxy_proxy *proxy = &model->proxies[i];
+		const struct haproxy_proxy *owner = proxy;
 		if (!haproxy_stats_has_page(owner))
-			owner = haproxy_stats_find(r, &r->backends, proxy->settings.backend);
-		if (!haproxy_stats_has_page(owner) || owner->has_clients != has_clients)
+			owner = haproxy_model_find_backend(
+				model, haproxy_model_value(proxy, HAPROXY_DEFAULT_BACKEND));
+		if (!haproxy_stats_has_page(owner) ||
+		    access[owner - model->proxies].has_clients != has_clients)
 			continue;
-		VEC_FOREACH (struct haproxy_page, page, &proxy->binds) {
-			page->uri = owner->settings.uri;
-			page->login = haproxy_stats_find_login(r, owner);
-			page->is_conditional = owner != proxy && proxy->has_routes;
-			page->is_scoped = owner->settings.is_scoped;
-			VEC_PUSH(&r->stats.pages, struct haproxy_page, *page);
-		}
+		const struct haproxy_page page = {
+			.uri = owner->page.uri,
+			.login = access[owner - model->proxies].login,
+			.is_conditional = owner != proxy && access[i].has_routes,
+			.is_scoped = owner->page.is_scoped,
+		};
+		haproxy_stats_add_binds(r, proxy, page);
 	}
 }
 
 struct haproxy_stats haproxy_stats_read(const char *text, const struct bytes *environment,
 					struct arena *arena)
 {
-	struct stats_reader r = { .arena = arena };
-	struct haproxy_conf *conf = haproxy_conf_new(arena, environment->data, environment->len);
-	char *rest = arena_strdup(arena, text);
-	for (const char *line; (line = strsep(&rest, "\n")) != NULL;) {
-		const char *words[HAPROXY_CONF_WORDS + 1];
-		const size_t count = haproxy_conf_line(conf, line, words);
-		if (count > 0)
-			haproxy_stats_read_line(&r, words, count);
+	const struct haproxy_file file = { NULL, text, strlen(text) };
+	const struct haproxy_model *model = haproxy_model_read(&file, 1, environment, arena);
+	struct stats_reader r = { .arena = arena, .model = model };
+	struct stats_access *access = arena_array(arena, model->proxy_count, sizeof(*access));
+	for (size_t i = 0; i < model->section_count; i++)
+		haproxy_stats_read_userlist(&r, &model->sections[i]);
+	for (size_t i = 0; i < model->proxy_count; i++) {
+		const struct haproxy_proxy *proxy = &model->proxies[i];
+		access[i] = haproxy_stats_read_access(&r, proxy);
+		for (size_t k = 0; k < proxy->server_count; k++) {
+			const struct haproxy_server *server = &proxy->servers[k];
+			if (!server->is_template)
+				haproxy_stats_read_server(&r, proxy->name, server->name,
+							  server->address);
+		}
 	}
-	haproxy_conf_free(conf);
-	haproxy_stats_add_pages(&r, false);
-	haproxy_stats_add_pages(&r, true);
-	VEC_FOREACH (const char *const, socket, &r.lesser_sockets)
-		VEC_PUSH(&r.stats.sockets, const char *, *socket);
-
-	vec_done(&r.lesser_sockets);
-	VEC_FOREACH (struct stats_proxy, proxy, &r.proxies)
-		vec_done(&proxy->binds);
-	vec_done(&r.proxies);
-	map_done(&r.defaults);
-	map_done(&r.backends);
+	haproxy_stats_add_pages(&r, access, false);
+	haproxy_stats_add_pages(&r, access, true);
+	haproxy_stats_add_sockets(&r, true);
+	haproxy_stats_add_sockets(&r, false);
 	map_done(&r.userlists);
 	vec_done(&r.logins);
 	return r.stats;

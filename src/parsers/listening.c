@@ -16,28 +16,23 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/profile.h"
-#include "parsers/haproxy_proxies.h"
+#include "parsers/haproxy_model.h"
 
 #define LISTENING_TABLES_MAX 4 /* for one backend */
 
-/* The settings of a section that others inherit from "defaults". */
-struct listening_settings {
-	struct network_proxy proxy;
-	int64_t client_ms; /* -1: not set */
-	int64_t server_ms;
-	int64_t tunnel_ms;
-	bool never_retries;
+/* What the lines of a proxy and its defaults say about its health check. */
+struct listening_checks {
+	int64_t http; /* enum network_check, if it checks by HTTP */
+	int64_t tcp; /* the same for a tcp-check */
+	const char *uri;
 	bool asks_for_recovery; /* its tcp-check runs pg_is_in_recovery() */
 };
 
-static const struct listening_settings unset = { .client_ms = -1,
-						 .server_ms = -1,
-						 .tunnel_ms = -1 };
-
-/* HAProxy takes a number without a unit as milliseconds. */
-static int64_t listening_timeout_ms(const char *text)
+/* -1: not set. HAProxy takes a number without a unit as milliseconds. */
+static int64_t listening_timeout_ms(const struct haproxy_proxy *proxy, enum haproxy_setting which)
 {
 	int64_t ms;
+	const char *text = text_or(haproxy_model_value(proxy, which), "");
 	if (num_i64(text, 1, INT32_MAX, &ms))
 		return ms;
 	return num_duration_ms(text, &ms) && ms > 0 && ms <= INT32_MAX ? ms : -1;
@@ -55,65 +50,50 @@ static int64_t listening_role(const char *check)
 }
 
 /* "tcp-check expect string role:master" */
-static void listening_read_expect(struct network_proxy *proxy, const char *line,
-				  struct arena *arena)
+static int64_t listening_read_expect(const char *line, struct arena *arena)
 {
 	const char *pattern = strstr(line, "string ");
 	if (pattern == NULL)
-		return;
-	const bool is_negated = text_has_word(line, "!") != profile_name_has_word(pattern, "false");
-	if (is_negated) {
-		proxy->check |= profile_name_has_word(pattern, "follower|passive|standby")
-					? CHECK_SUGGESTS_PRIMARY
-					: 0;
-		return;
-	}
+		return 0;
+	if (text_has_word(line, "!") != profile_name_has_word(pattern, "false"))
+		return profile_name_has_word(pattern, "follower|passive|standby")
+			       ? CHECK_SUGGESTS_PRIMARY
+			       : 0;
 	pattern += strlen("string ");
 	pattern += strspn(pattern, "\"'^");
 	const char *first = arena_strndup(arena, pattern, strcspn(pattern, " \"'\\$"));
-	proxy->check |= listening_role(profile_of_check(first) == NULL ? pattern : first);
+	return listening_role(profile_of_check(first) == NULL ? pattern : first);
 }
 
 /* "pg_is_in_recovery", the name of the column in PostgreSQL's response */
 #define RECOVERY_HEX "70675f69735f696e5f7265636f76657279"
 
 /* A tcp-check that speaks PostgreSQL's protocol expects that column, and then "f" or "t". */
-static void listening_read_binary(struct listening_settings *s, const char *hex)
+static void listening_read_binary(struct listening_checks *s, const char *hex)
 {
 	if (strcasestr(hex, RECOVERY_HEX) != NULL)
 		s->asks_for_recovery = true;
 	else if (s->asks_for_recovery && strcmp(hex, "66") == 0)
-		s->proxy.check |= CHECK_WANTS_PRIMARY;
+		s->tcp |= CHECK_WANTS_PRIMARY;
 	else if (s->asks_for_recovery && strcmp(hex, "74") == 0)
-		s->proxy.check |= CHECK_WANTS_REPLICA;
+		s->tcp |= CHECK_WANTS_REPLICA;
 }
 
 /* The URI is the first word that begins with a slash. Its query may hold a secret. */
-static void listening_read_uri(struct network_proxy *proxy, const char *line, struct arena *arena)
+static void listening_read_uri(struct listening_checks *s, const char *line, struct arena *arena)
 {
 	const char *uri = strstr(line, " /");
-	proxy->check |= CHECK_BY_HTTP;
+	s->http |= CHECK_BY_HTTP;
 	if (uri == NULL)
 		return;
-	proxy->check_uri = arena_strndup(arena, uri + 1, strcspn(uri + 1, " ?\\"));
+	s->uri = arena_strndup(arena, uri + 1, strcspn(uri + 1, " ?\\"));
 	/* It replaces the URI of the defaults section. */
-	proxy->check &= ~(CHECK_WANTS_PRIMARY | CHECK_WANTS_REPLICA | CHECK_SUGGESTS_PRIMARY);
-	proxy->check |= listening_role(proxy->check_uri);
+	s->http &= ~(CHECK_WANTS_PRIMARY | CHECK_WANTS_REPLICA | CHECK_SUGGESTS_PRIMARY);
+	s->http |= listening_role(s->uri);
 }
 
-/* Without "check-send-proxy", a check follows "send-proxy" unless it has a port or an address of its own. */
-static bool listening_checks_with_proxy(const char *server)
+static bool listening_is_manager_port(int64_t port)
 {
-	return text_has_word(server, "check-send-proxy") ||
-	       (strstr(server, " send-proxy") != NULL && !text_has_word(server, "port") &&
-		!text_has_word(server, "addr"));
-}
-
-static bool listening_names_manager_port(const char *line)
-{
-	static const char mark[] = " port ";
-	const char *at = strstr(line, mark);
-	const long port = at == NULL ? 0 : strtol(at + strlen(mark), NULL, 10);
 	const struct profile *profile;
 	for (size_t i = 0; port > 0 && (profile = profile_at(i)) != NULL; i++) {
 		if (profile->manager != NULL && profile->manager->check_port == port)
@@ -122,47 +102,68 @@ static bool listening_names_manager_port(const char *line)
 	return false;
 }
 
-static void listening_read_line(struct listening_settings *s, const char *line, struct arena *arena)
+static void listening_read_line(struct listening_checks *s, const struct haproxy_line *line,
+				struct arena *arena)
 {
-	const char *blank = strrchr(line, ' ');
-	if (blank == NULL)
-		return;
-	const char *last = blank + 1;
-	if (text_has_prefix(line, "default_backend "))
-		s->proxy.backend = last;
-	else if (text_has_prefix(line, "retries "))
-		s->never_retries = strcmp(last, "0") == 0;
-	else if (text_has_prefix(line, "option redispatch"))
-		s->proxy.redispatches = strcmp(last, "0") != 0;
-	else if (text_has_prefix(line, "no option redispatch"))
-		s->proxy.redispatches = false;
-	else if (text_has_prefix(line, "timeout client "))
-		s->client_ms = listening_timeout_ms(last);
-	else if (text_has_prefix(line, "timeout server "))
-		s->server_ms = listening_timeout_ms(last);
-	else if (text_has_prefix(line, "timeout tunnel "))
-		s->tunnel_ms = listening_timeout_ms(last);
-	else if (text_has_prefix_of("option httpchk|http-check send ", line))
-		listening_read_uri(&s->proxy, line, arena);
-	else if (text_has_prefix(line, "tcp-check expect binary "))
-		listening_read_binary(s, last);
-	else if (text_has_prefix_of("tcp-check expect |http-check expect ", line))
-		listening_read_expect(&s->proxy, line, arena);
-	else if (text_has_prefix_of("server |default-server ", line) &&
-		 listening_checks_with_proxy(line))
-		s->proxy.check |= CHECK_SENDS_PROXY;
-	if (text_has_prefix_of("server |default-server |http-check connect ", line) &&
-	    listening_names_manager_port(line))
-		s->proxy.check |= CHECK_AT_MANAGER;
+	int64_t port;
+	if (text_has_prefix_of("option httpchk|http-check send ", line->text))
+		listening_read_uri(s, line->text, arena);
+	else if (text_has_prefix(line->text, "tcp-check expect binary "))
+		listening_read_binary(s, line->words[line->count - 1]);
+	else if (text_has_prefix(line->text, "tcp-check expect "))
+		s->tcp |= listening_read_expect(line->text, arena);
+	else if (text_has_prefix(line->text, "http-check expect "))
+		s->http |= listening_read_expect(line->text, arena);
+	else if (text_has_prefix(line->text, "http-check connect ") &&
+		 num_i64(text_or(haproxy_model_option(line, "port"), ""), 1, UINT16_MAX, &port) &&
+		 listening_is_manager_port(port))
+		s->http |= CHECK_AT_MANAGER;
 }
 
-static int64_t listening_idle_ms(const struct listening_settings *s)
+/* A check follows "send-proxy" unless it has a port or an address of its own. */
+static int64_t listening_read_server(const struct haproxy_server *server)
 {
-	if (s->tunnel_ms > 0)
-		return s->tunnel_ms;
-	if (s->client_ms < 0 || s->server_ms < 0)
-		return MAX(s->client_ms, s->server_ms);
-	return MIN(s->client_ms, s->server_ms);
+	const unsigned own = HAPROXY_SERVER_SEND_PROXY | HAPROXY_SERVER_CHECK_ELSEWHERE;
+	const bool sends_proxy = (server->options & HAPROXY_SERVER_CHECK_SEND_PROXY) != 0 ||
+				 (server->options & own) == HAPROXY_SERVER_SEND_PROXY;
+	return (sends_proxy ? CHECK_SENDS_PROXY : 0) |
+	       (listening_is_manager_port(server->check_port) ? CHECK_AT_MANAGER : 0);
+}
+
+/* The rules for another type of check than the effective one do nothing. */
+static void listening_set_check(struct network_proxy *proxy, const struct haproxy_proxy *from,
+				const struct listening_checks *checks)
+{
+	const struct haproxy_line *option = from->settings[HAPROXY_CHECK];
+	if (option == NULL || strcmp(option->words[1], "httpchk") == 0) {
+		proxy->check |= checks->http;
+		proxy->check_uri = checks->uri;
+	}
+	if (option == NULL || strcmp(option->words[1], "tcp-check") == 0)
+		proxy->check |= checks->tcp;
+	if (from->server_count == 0)
+		proxy->check |= listening_read_server(&from->default_server);
+	for (size_t i = 0; i < from->server_count; i++)
+		proxy->check |= listening_read_server(&from->servers[i]);
+}
+
+static int64_t listening_idle_ms(const struct haproxy_proxy *from)
+{
+	const int64_t tunnel_ms = listening_timeout_ms(from, HAPROXY_TIMEOUT_TUNNEL);
+	const int64_t client_ms = listening_timeout_ms(from, HAPROXY_TIMEOUT_CLIENT);
+	const int64_t server_ms = listening_timeout_ms(from, HAPROXY_TIMEOUT_SERVER);
+	if (tunnel_ms > 0)
+		return tunnel_ms;
+	if (client_ms < 0 || server_ms < 0)
+		return MAX(client_ms, server_ms);
+	return MIN(client_ms, server_ms);
+}
+
+static bool listening_redispatches(const struct haproxy_proxy *from)
+{
+	const char *interval = haproxy_model_value(from, HAPROXY_REDISPATCH);
+	return interval != NULL && strcmp(interval, "0") != 0 &&
+	       !same_text(haproxy_model_value(from, HAPROXY_RETRIES), "0");
 }
 
 static void listening_read_binds(struct network_proxy *proxy, const struct haproxy_proxy *from,
@@ -222,15 +223,16 @@ static void listening_note_route(struct listening_routes *routes, struct map *na
 		map_add(named, name, ROUTE_CONDITIONAL);
 }
 
-static struct listening_routes listening_read_routes(const struct haproxy_proxies *all,
+static struct listening_routes listening_read_routes(const struct haproxy_model *all,
 						     struct arena *arena)
 {
 	struct listening_routes routes = { 0 };
-	for (size_t i = 0; i < all->count; i++) {
+	for (size_t i = 0; i < all->proxy_count; i++) {
 		struct map *named =
-			listening_is_local(&all->items[i]) ? &routes.local : &routes.named;
-		for (size_t k = 0; k < all->items[i].line_count; k++)
-			listening_note_route(&routes, named, all->items[i].lines[k], arena);
+			listening_is_local(&all->proxies[i]) ? &routes.local : &routes.named;
+		for (size_t k = 0; k < all->proxies[i].section.line_count; k++)
+			listening_note_route(&routes, named, all->proxies[i].section.lines[k].text,
+					     arena);
 	}
 	return routes;
 }
@@ -267,8 +269,8 @@ static const char *listening_find_map(const char *line, struct arena *arena)
 static struct names listening_read_maps(const struct haproxy_proxy *from, struct arena *arena)
 {
 	struct vec files = { 0 };
-	for (size_t i = 0; i < from->line_count; i++) {
-		const char *file = listening_find_map(from->lines[i], arena);
+	for (size_t i = 0; i < from->section.line_count; i++) {
+		const char *file = listening_find_map(from->section.lines[i].text, arena);
 		if (file != NULL)
 			VEC_PUSH(&files, const char *, file);
 	}
@@ -276,8 +278,78 @@ static struct names listening_read_maps(const struct haproxy_proxy *from, struct
 	return (struct names){ vec_give(&files, sizeof(const char *), arena), count };
 }
 
+/* What follows `prefix` in the only line that begins with it; "" unless there is exactly one. */
+static const char *listening_find_line(const struct haproxy_proxy *frontend, const char *prefix)
+{
+	const char *found = NULL;
+	for (size_t i = 0; i < frontend->section.line_count; i++) {
+		if (!text_has_prefix(frontend->section.lines[i].text, prefix))
+			continue;
+		if (found != NULL)
+			return "";
+		found = frontend->section.lines[i].text + strlen(prefix);
+	}
+	return text_or(found, "");
+}
+
+/* Brackets separate words like blanks. Returns "" at the end. */
+static const char *listening_take_word(const char **rest, struct arena *arena)
+{
+	const char *word = *rest + strspn(*rest, " (){}");
+	const size_t len = strcspn(word, " (){}");
+	*rest = word + len;
+	return arena_strndup(arena, word, len);
+}
+
+/* Evaluates "nbsrv(web) lt 2" for no servers, and returns "web"; NULL for any other test. */
+static const char *listening_read_nbsrv(const char *rest, struct arena *arena, bool *holds)
+{
+	const char *fetch = listening_take_word(&rest, arena);
+	const char *backend = listening_take_word(&rest, arena);
+	const char *relation = listening_take_word(&rest, arena);
+	int64_t limit;
+	if (!same_text(fetch, "nbsrv") || !text_is_choice("eq|ge|gt|le|lt", relation) ||
+	    !num_i64(listening_take_word(&rest, arena), 0, INT32_MAX, &limit) ||
+	    *listening_take_word(&rest, arena) != '\0')
+		return NULL;
+	*holds = text_is_choice(limit == 0 ? "eq|ge|le" : "le|lt", relation);
+	return backend;
+}
+
+/* A frontend's switch to another backend when one has no server left:
+ *
+ *     use_backend writers if { nbsrv(readers) eq 0 }
+ *     default_backend readers */
+struct listening_detour {
+	const char *from;
+	const char *to;
+};
+
+/* False unless the frontend has one use_backend rule, which depends on nothing but nbsrv(). */
+static bool listening_find_detour(const struct haproxy_proxy *frontend, struct arena *arena,
+				  struct listening_detour *out)
+{
+	const char *otherwise = text_or(haproxy_model_value(frontend, HAPROXY_DEFAULT_BACKEND), "");
+	const char *rest = listening_find_line(frontend, "use_backend ");
+	if (*otherwise == '\0' || *rest == '\0')
+		return false;
+	const char *target = listening_take_word(&rest, arena);
+	const bool is_unless = same_text(listening_take_word(&rest, arena), "unless");
+	const bool is_negated = is_unless != text_has_prefix(rest, " !");
+	rest += strspn(rest, " !");
+	if (*rest != '{')
+		rest = listening_find_line(frontend, arena_printf(arena, "acl %s ", rest));
+	bool holds = false;
+	const char *counted = listening_read_nbsrv(rest, arena, &holds);
+	if (holds != is_negated)
+		*out = (struct listening_detour){ otherwise, target };
+	else
+		*out = (struct listening_detour){ target, otherwise };
+	return same_text(counted, out->from);
+}
+
 /* A detour counts only if no other rule leads to the backend. */
-static void listening_add_detours(const struct haproxy_proxies *all,
+static void listening_add_detours(const struct haproxy_model *all,
 				  const struct listening_routes *routes,
 				  struct network_proxy *proxies, size_t count, struct arena *arena)
 {
@@ -287,9 +359,9 @@ static void listening_add_detours(const struct haproxy_proxies *all,
 		    map_get(&routes->shared, proxies[i].name) == MAP_NONE)
 			map_add(&backends, proxies[i].name, i);
 	}
-	for (size_t i = 0; i < all->count; i++) {
-		struct haproxy_detour detour;
-		if (!haproxy_proxies_find_detour(&all->items[i], arena, &detour))
+	for (size_t i = 0; i < all->proxy_count; i++) {
+		struct listening_detour detour;
+		if (!listening_find_detour(&all->proxies[i], arena, &detour))
 			continue;
 		const size_t at = map_get(&backends, detour.from);
 		if (at != MAP_NONE)
@@ -341,17 +413,18 @@ static void listening_read_tables(const struct haproxy_proxy *from, const struct
 				  struct network_proxy *proxies, struct arena *arena)
 {
 	struct network_proxy used = { .name = "" };
-	for (size_t i = 0; i < from->line_count; i++) {
-		const char *table = listening_find_table(from, from->lines[i], arena);
+	for (size_t i = 0; i < from->section.line_count; i++) {
+		const char *table = listening_find_table(from, from->section.lines[i].text, arena);
 		if (table != NULL)
 			listening_add_table(&used, table, arena);
 	}
-	if (strcmp(from->kind, "frontend") != 0)
+	if (from->kind != HAPROXY_FRONTEND)
 		listening_share_tables(&used.tables, from->name, backends, proxies, arena);
-	for (size_t i = 0; used.tables.count > 0 && i < from->line_count; i++) {
-		if (!text_has_prefix_of("use_backend |default_backend ", from->lines[i]))
+	for (size_t i = 0; used.tables.count > 0 && i < from->section.line_count; i++) {
+		if (!text_has_prefix_of("use_backend |default_backend ",
+					from->section.lines[i].text))
 			continue;
-		const char *target = strchr(from->lines[i], ' ') + 1;
+		const char *target = strchr(from->section.lines[i].text, ' ') + 1;
 		listening_share_tables(&used.tables,
 				       arena_strndup(arena, target, strcspn(target, " ")), backends,
 				       proxies, arena);
@@ -359,59 +432,89 @@ static void listening_read_tables(const struct haproxy_proxy *from, const struct
 }
 
 /* A frontend may have the name of a backend. Lookups find the first, so that one gets the tables. */
-static void listening_add_tables(const struct haproxy_proxies *all, struct network_proxy *proxies,
+static void listening_add_tables(const struct haproxy_model *all, struct network_proxy *proxies,
 				 size_t count, struct arena *arena)
 {
 	struct map backends = { 0 };
 	for (size_t i = 0; i < count; i++)
 		map_add(&backends, proxies[i].name, i);
-	for (size_t i = 0; i < all->count; i++) {
-		if (strcmp(all->items[i].kind, "defaults") != 0)
-			listening_read_tables(&all->items[i], &backends, proxies, arena);
+	for (size_t i = 0; i < all->proxy_count; i++) {
+		if (all->proxies[i].kind != HAPROXY_DEFAULTS)
+			listening_read_tables(&all->proxies[i], &backends, proxies, arena);
 	}
 	map_done(&backends);
 }
 
-const struct network_proxy *listening_read(const char *text, size_t len, struct arena *arena,
+static struct network_proxy listening_read_proxy(const struct haproxy_proxy *from,
+						 const struct listening_routes *routes,
+						 struct arena *arena)
+{
+	struct network_proxy proxy = { .name = from->name,
+				       .redispatches = listening_redispatches(from),
+				       .idle_ms = from->is_http ? -1 : listening_idle_ms(from),
+				       .maps = listening_read_maps(from, arena) };
+	if (from->kind == HAPROXY_FRONTEND)
+		proxy.backend = haproxy_model_value(from, HAPROXY_DEFAULT_BACKEND);
+	if (from->kind == HAPROXY_BACKEND) {
+		const size_t digest = map_get(&routes->digests, from->name);
+		proxy.route = listening_route(routes, from->name);
+		proxy.routing = digest == MAP_NONE ? 1 : (int64_t)digest;
+	}
+	if (from->is_http && from->server_count > 0)
+		proxy.response_ms = listening_timeout_ms(from, HAPROXY_TIMEOUT_SERVER);
+	listening_read_binds(&proxy, from, arena);
+	return proxy;
+}
+
+const struct network_proxy *listening_read(const struct haproxy_model *all, struct arena *arena,
 					   size_t *count)
 {
-	const struct haproxy_proxies all = haproxy_proxies_read(text, len, arena);
-	struct network_proxy *proxies = arena_array(arena, all.count, sizeof(*proxies));
-	struct listening_settings *inherited = xcalloc(all.count + 1, sizeof(*inherited));
-	inherited[0] = unset;
-	struct listening_routes routes = listening_read_routes(&all, arena);
+	struct network_proxy *proxies = arena_array(arena, all->proxy_count, sizeof(*proxies));
+	struct listening_checks *checks = xcalloc(all->proxy_count + 1, sizeof(*checks));
+	struct listening_routes routes = listening_read_routes(all, arena);
 	*count = 0;
-	for (size_t i = 0; i < all.count; i++) {
-		const struct haproxy_proxy *from = &all.items[i];
-		struct listening_settings settings = inherited[from->defaults];
-		for (size_t k = 0; k < from->line_count; k++)
-			listening_read_line(&settings, from->lines[k], arena);
-		if (strcmp(from->kind, "defaults") == 0) {
-			inherited[i + 1] = settings;
+	for (size_t i = 0; i < all->proxy_count; i++) {
+		const struct haproxy_proxy *from = &all->proxies[i];
+		if (from->defaults != NULL)
+			checks[i] = checks[from->defaults - all->proxies];
+		for (size_t k = 0; k < from->section.line_count; k++)
+			listening_read_line(&checks[i], &from->section.lines[k], arena);
+		if (from->kind == HAPROXY_DEFAULTS)
 			continue;
-		}
-		struct network_proxy *proxy = &proxies[(*count)++];
-		*proxy = settings.proxy;
-		proxy->name = from->name;
-		proxy->redispatches &= !settings.never_retries;
-		proxy->idle_ms = from->is_http ? -1 : listening_idle_ms(&settings);
-		if (strcmp(from->kind, "frontend") != 0)
-			proxy->backend = NULL;
-		if (strcmp(from->kind, "backend") == 0) {
-			proxy->route = listening_route(&routes, from->name);
-			proxy->routing = (int64_t)map_add_or_get(&routes.digests, from->name, 1);
-		}
-		if (from->is_http && from->servers > 0)
-			proxy->response_ms = settings.server_ms;
-		proxy->maps = listening_read_maps(from, arena);
-		listening_read_binds(proxy, from, arena);
+		proxies[*count] = listening_read_proxy(from, &routes, arena);
+		listening_set_check(&proxies[(*count)++], from, &checks[i]);
 	}
-	listening_add_detours(&all, &routes, proxies, *count, arena);
-	listening_add_tables(&all, proxies, *count, arena);
-	free(inherited);
+	listening_add_detours(all, &routes, proxies, *count, arena);
+	listening_add_tables(all, proxies, *count, arena);
+	free(checks);
 	map_done(&routes.shared);
 	map_done(&routes.digests);
 	map_done(&routes.local);
 	map_done(&routes.named);
 	return proxies;
+}
+
+static bool listening_has_line(const struct haproxy_model *model, const char *prefixes)
+{
+	for (size_t i = 0; i < model->line_count; i++) {
+		if (text_has_prefix_of(prefixes, model->lines[i].text))
+			return true;
+	}
+	return false;
+}
+
+bool listening_logs_requests(const struct haproxy_model *model)
+{
+	bool has_target = false;
+	for (size_t i = 0; i < model->line_count; i++) {
+		const char *const *words = model->lines[i].words;
+		has_target |= strcmp(words[0], "log") == 0 && !same_text(words[1], "global");
+	}
+	return has_target &&
+	       listening_has_line(model, "log-format|option httplog|option httpslog|option tcplog");
+}
+
+bool listening_limits_more(const struct haproxy_model *model)
+{
+	return listening_has_line(model, "maxconnrate|maxsessrate|maxssl");
 }

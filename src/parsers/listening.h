@@ -9,10 +9,16 @@
 #include "model/network/facts.h"
 
 struct arena;
+struct haproxy_model;
 
-/* Returns the proxies of a configuration. Accepts any text. */
-const struct network_proxy *listening_read(const char *text, size_t len, struct arena *arena,
+const struct network_proxy *listening_read(const struct haproxy_model *all, struct arena *arena,
 					   size_t *count);
+
+/* Whether it has both a log target and a format for requests. */
+bool listening_logs_requests(const struct haproxy_model *model);
+
+/* Whether it has a global limit on connections besides maxconn. */
+bool listening_limits_more(const struct haproxy_model *model);
 
 /* Adds a rule or a map's key to network_proxy.routing, in any order. The digest is never 0, and too
  * short to reveal a secret. */

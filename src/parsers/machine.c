@@ -287,7 +287,7 @@ void machine_read(struct machine *machine, enum machine_text what, const char *t
 		  struct arena *arena)
 {
 	switch (what) {
-	case MACHINE_HAPROXY: machine->haproxy = haproxy_proxies_read(text, len, arena); break;
+	case MACHINE_HAPROXY: machine->haproxy = haproxy_model_of_text(text, len, arena); break;
 	case MACHINE_PACKAGES: machine_read_packages(machine, text, len, arena); break;
 	case MACHINE_UNITS: machine_read_units(machine, text, len, arena); break;
 	case MACHINE_KERNEL: machine_read_kernel(machine, text, len, arena); break;

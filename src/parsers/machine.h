@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "parsers/haproxy_proxies.h"
+#include "parsers/haproxy_model.h"
 
 struct arena;
 
@@ -51,7 +51,7 @@ struct machine_certificate {
 struct machine {
 	const char *name; /* NULL: not known */
 	bool has[MACHINE_TEXT_COUNT]; /* whether it was read */
-	struct haproxy_proxies haproxy;
+	const struct haproxy_model *haproxy;
 	const struct machine_package *packages; /* those of machine_packages that it has */
 	size_t package_count;
 	const char *const *units; /* services that start at boot, without ".service" */

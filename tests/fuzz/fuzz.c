@@ -77,8 +77,10 @@
 #include "parsers/corosync_conf.h"
 #include "parsers/detect/detect.h"
 #include "parsers/haproxy_stats.h"
+#include "parsers/haproxy_model.h"
 #include "parsers/listening.h"
 #include "parsers/machine.h"
+#include "parsers/sanitize/haproxy_cfg.h"
 #include "parsers/simulate.h"
 #include "report/report.h"
 #include "report/timeline.h"
@@ -438,8 +440,24 @@ static void feed_machine(const char *data, size_t len)
 	machine_init(&machine, "fuzz");
 	for (int what = 0; what < MACHINE_TEXT_COUNT; what++)
 		machine_read(&machine, (enum machine_text)what, data, len, arena);
-	for (size_t i = 0; i < machine.haproxy.count; i++)
-		haproxy_timeouts_missing(&machine.haproxy.items[i]);
+	arena_free(arena);
+}
+
+/* The halves of the input are the two files of an HAProxy. */
+static void feed_haproxy_model(const char *data, size_t len)
+{
+	struct arena *arena = arena_new();
+	const struct haproxy_file files[] = { { "a", data, len / 2 },
+					      { "b", data + len / 2, len - len / 2 } };
+	struct haproxy_cfg cfg = { .has_preamble = false };
+	struct bytes environment = { 0 };
+	size_t count;
+	bytes_append(&environment, "PORT=80", sizeof("PORT=80"));
+	listening_read(haproxy_model_read(files, 2, &environment, arena), arena, &count);
+	listening_read(haproxy_model_of_text(data, len, arena), arena, &count);
+	haproxy_cfg_copy(&cfg, data, len);
+	haproxy_cfg_done(&cfg);
+	bytes_done(&environment);
 	arena_free(arena);
 }
 
@@ -457,7 +475,7 @@ static void feed_network(const char *data, size_t len)
 			keepalived_read_conf(text, "fuzz", arena, &facts.instance_count);
 		keepalived_read_log(text, instances, facts.instance_count, arena);
 		facts.instances = instances;
-		facts.proxies = listening_read(data, len, arena, &facts.proxy_count);
+		facts.proxies = listening_read(haproxy_model_of_text(data, len, arena), arena, &facts.proxy_count);
 		struct haproxy_stats stats = haproxy_stats_read(text, &(struct bytes){ 0 }, arena);
 		haproxy_stats_add_addresses(&stats, text, &written);
 		haproxy_stats_read_body(text, &written);
@@ -932,6 +950,7 @@ static const struct {
 	{ "logs", feed_logs },
 	{ "log-search", feed_log_search },
 	{ "corosync-conf", feed_corosync_conf },
+	{ "haproxy-model", feed_haproxy_model },
 	{ "machine", feed_machine },
 	{ "network-files", feed_network },
 	{ "diagnosis", feed_diagnosis },

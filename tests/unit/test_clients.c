@@ -15,6 +15,7 @@
 #include "collectors/clients.h"
 #include "helpers/rights/rights.h"
 #include "model/request_path.h"
+#include "parsers/haproxy_model.h"
 #include "parsers/listening.h"
 #include "support/fixture.h"
 #include "support/test.h"
@@ -301,7 +302,8 @@ static void a_backend_has_the_tables_of_its_frontends(UNUSED void **state)
 				   "backend web\n stick on src\n stick match dst table shared\n"
 				   "backend other\n";
 	size_t count;
-	const struct network_proxy *proxies = listening_read(conf, strlen(conf), arena, &count);
+	const struct network_proxy *proxies =
+		listening_read(haproxy_model_of_text(conf, strlen(conf), arena), arena, &count);
 	assert_int_equal(proxies[1].tables.count, 3);
 	assert_string_equal(proxies[1].tables.items[0], "www");
 	assert_string_equal(proxies[1].tables.items[1], "pair/urls");

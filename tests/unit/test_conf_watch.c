@@ -13,7 +13,6 @@
 #include "base/hash.h"
 #include "base/text.h"
 #include "helpers/conf_watch.h"
-#include "helpers/host_tools.h"
 #include "model/network/edits.h"
 #include "support/test.h"
 
@@ -137,14 +136,6 @@ static void of_an_earlier_edit_only_the_time_is_known(void **state)
 	watch_done(&watch);
 }
 
-static void requests_are_logged_with_a_target_and_a_format(void **state)
-{
-	assert_true(host_tools_logs_requests(
-		"global\n log /dev/log local0\ndefaults\n option httplog"));
-	assert_false(host_tools_logs_requests("global\n log /dev/log local0\n"));
-	assert_false(host_tools_logs_requests("defaults\n log global\n option httplog\n"));
-}
-
 static void a_line_ends_at_its_first_unknown_keyword(void **state)
 {
 	expect_edits("", "server a b:80 check inter 2s tcp-md5sig backup fall 2\n",
@@ -166,7 +157,6 @@ int main(void)
 		cmocka_unit_test(any_text_is_accepted),
 		cmocka_unit_test(an_edit_counts_from_its_reload_until_it_is_reverted),
 		cmocka_unit_test(of_an_earlier_edit_only_the_time_is_known),
-		cmocka_unit_test(requests_are_logged_with_a_target_and_a_format),
 		cmocka_unit_test(a_line_ends_at_its_first_unknown_keyword),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

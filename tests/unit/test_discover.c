@@ -234,9 +234,9 @@ static void a_word_is_read_with_any_quotes_and_escapes(void **state)
 		}
 		struct arena *own = arena_new();
 		struct haproxy_conf *conf = haproxy_conf_new(own, NULL, 0);
-		const char *words[HAPROXY_CONF_WORDS + 1];
-		if (haproxy_conf_line(conf, line.data, words) != 2 ||
-		    strcmp(words[1], word.data) != 0)
+		struct haproxy_words words;
+		if (!haproxy_conf_line(conf, line.data, &words) || words.count != 2 ||
+		    strcmp(words.items[1], word.data) != 0)
 			fail_msg("turn %d: %s", turn, line.data);
 		haproxy_conf_free(conf);
 		arena_free(own);

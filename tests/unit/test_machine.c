@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The machine's own data: packages, services, certificates, and the proxies of its HAProxy. */
+/* The machine's own data: packages, services and certificates. */
 
 #include <string.h>
 
@@ -105,85 +105,6 @@ static void certificates_in_use(void **state)
 	arena_free(arena);
 }
 
-/* The settings that each proxy of a file lacks. */
-static void timeouts_of_proxies(void **state)
-{
-	static const char text[] =
-		"defaults slow\n mode http\n timeout connect 5s\n timeout server 1m\n"
-		"defaults quick from slow\n timeout client 5s\n"
-		"frontend a\n bind 192.0.2.1:80,192.0.2.2:80 transparent\n"
-		"frontend b from slow\n bind :81\n"
-		"backend c from slow\n server s 192.0.2.3:80\n"
-		"defaults\n"
-		"backend d\n server s 192.0.2.3:80\n"
-		"backend e\n"
-		"listen f\n mode tcp\n timeout tunnel 1h\n timeout client 1s\n contimeout 1s\n"
-		" server s 192.0.2.3:80\n"
-		"peers g\n server s 192.0.2.3:80\n"
-		"frontend h\n mode syslog\n";
-	static const struct {
-		const char *name;
-		unsigned missing;
-	} rows[] = {
-		{ "slow", 0 },
-		{ "quick", 0 },
-		{ "a", 0 },
-		{ "b", HAPROXY_TIMEOUT_CLIENT },
-		{ "c", 0 },
-		{ "", 0 },
-		{ "d", HAPROXY_TIMEOUT_CONNECT | HAPROXY_TIMEOUT_SERVER },
-		{ "e", 0 },
-		{ "f", 0 },
-		{ "h", 0 },
-	};
-	struct arena *arena = arena_new();
-	struct haproxy_proxies proxies = haproxy_proxies_read(text, sizeof(text) - 1, arena);
-	assert_int_equal(proxies.count, ARRAY_SIZE(rows));
-	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		assert_string_equal(proxies.items[i].name, rows[i].name);
-		assert_int_equal(haproxy_timeouts_missing(&proxies.items[i]), rows[i].missing);
-	}
-	assert_int_equal(proxies.items[2].bind_count, 2);
-	assert_string_equal(proxies.items[2].binds[1].address, "192.0.2.2:80");
-	assert_true(proxies.items[2].binds[1].transparent);
-	assert_string_equal(proxies.items[4].lines[0], "server s 192.0.2.3:80");
-	arena_free(arena);
-}
-
-static uint32_t next(uint32_t *seed)
-{
-	*seed = *seed * 1664525 + 1013904223;
-	return *seed >> 16;
-}
-
-/* Blanks, quotes and comments do not change the words of a line. A truncated text has no more proxies than before. */
-static void the_same_settings_however_written(void **state)
-{
-	static const char *const blanks[] = { " ", "\t", "   ", " \t " };
-	static const char *const words[] = { "retries 3", "retries \"3\"", "retries '3' # 4" };
-	for (uint32_t seed = 1; seed <= 300; seed++) {
-		struct arena *arena = arena_new();
-		struct bytes text = { 0 };
-		uint32_t random = seed;
-		unsigned count = 1 + next(&random) % 5;
-		for (unsigned i = 0; i < count; i++) {
-			bytes_printf(&text, "backend%sb%u\n", blanks[next(&random) % 4], i);
-			bytes_printf(&text, "%s%s%s\n", blanks[next(&random) % 4],
-				     words[next(&random) % 3], next(&random) % 2 == 0 ? "\r" : "");
-		}
-		struct haproxy_proxies whole = haproxy_proxies_read(text.data, text.len, arena);
-		assert_int_equal(whole.count, count);
-		for (unsigned i = 0; i < count; i++) {
-			assert_int_equal(whole.items[i].line_count, 1);
-			assert_string_equal(whole.items[i].lines[0], "retries 3");
-		}
-		size_t cut = next(&random) % text.len;
-		assert_true(haproxy_proxies_read(text.data, cut, arena).count <= count);
-		bytes_done(&text);
-		arena_free(arena);
-	}
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -191,8 +112,6 @@ int main(void)
 		cmocka_unit_test(services_that_the_system_starts),
 		cmocka_unit_test(kernel_and_sbd),
 		cmocka_unit_test(certificates_in_use),
-		cmocka_unit_test(timeouts_of_proxies),
-		cmocka_unit_test(the_same_settings_however_written),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

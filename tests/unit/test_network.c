@@ -24,6 +24,7 @@
 #include "model/network/postgresql.h"
 #include "model/reason.h"
 #include "model/remedy.h"
+#include "parsers/haproxy_model.h"
 #include "parsers/listening.h"
 #include "support/fixture.h"
 #include "support/judge.h"
@@ -73,7 +74,8 @@ static void haproxy_cfg_is_read(void **state)
 	struct arena *arena = arena_new();
 	size_t count;
 	const char *conf = text_of("haproxy.cfg", arena);
-	const struct network_proxy *p = listening_read(conf, strlen(conf), arena, &count);
+	const struct network_proxy *p =
+		listening_read(haproxy_model_of_text(conf, strlen(conf), arena), arena, &count);
 	assert_int_equal(count, 3);
 	assert_string_equal(p[0].backend, "shop");
 	assert_int_equal(p[0].bind_count, 2);
@@ -119,7 +121,8 @@ static void damaged_files_make_valid_documents(void **state)
 			keepalived_read_conf(text, "lb1", arena, &made.instance_count);
 		keepalived_read_log(text, v, made.instance_count, arena);
 		made.instances = v;
-		made.proxies = listening_read(text, strlen(text), arena, &made.proxy_count);
+		made.proxies = listening_read(haproxy_model_of_text(text, strlen(text), arena),
+					      arena, &made.proxy_count);
 		struct bytes out = { 0 };
 		struct network_facts read;
 		struct error err;

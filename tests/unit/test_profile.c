@@ -21,6 +21,7 @@
 #include "model/remedy.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
+#include "parsers/haproxy_model.h"
 #include "parsers/listening.h"
 #include "report/tables/words.h"
 #include "support/builder.h"
@@ -157,7 +158,8 @@ static struct hap_row *add_backend(struct building *to, const struct backend *ba
 		return row;
 	size_t count;
 	const char *text = arena_printf(to->arena, "backend %s\n  %s\n", name, backend->check);
-	const struct network_proxy *conf = listening_read(text, strlen(text), to->arena, &count);
+	const struct network_proxy *conf = listening_read(
+		haproxy_model_of_text(text, strlen(text), to->arena), to->arena, &count);
 	bytes_printf(&to->document, "proxy\t%s\t\t%s\t%d\t-1\n", name,
 		     conf->check_uri == NULL ? "" : conf->check_uri, (int)conf->check);
 	return row;
@@ -330,7 +332,8 @@ static struct network_proxy read_first_backend(const char *frontends)
 	struct arena *arena = arena_new();
 	const char *text = arena_printf(arena, "backend a\n%s", frontends);
 	size_t count;
-	const struct network_proxy first = *listening_read(text, strlen(text), arena, &count);
+	const struct network_proxy first =
+		*listening_read(haproxy_model_of_text(text, strlen(text), arena), arena, &count);
 	arena_free(arena);
 	return first;
 }
@@ -363,11 +366,13 @@ static void rules_show_how_requests_get_to_each_backend(void **state)
 	struct arena *arena = arena_new();
 	size_t count;
 	const struct network_proxy *all = listening_read(
-		text, (size_t)(strstr(text, " use_backend be_") - text), arena, &count);
+		haproxy_model_of_text(text, (size_t)(strstr(text, " use_backend be_") - text),
+				      arena),
+		arena, &count);
 	assert_int_equal(all[0].route, ROUTE_DEFAULT);
 	assert_int_equal(all[1].route, ROUTE_CONDITIONAL);
 	assert_int_equal(all[2].route, ROUTE_NONE);
-	all = listening_read(text, strlen(text), arena, &count);
+	all = listening_read(haproxy_model_of_text(text, strlen(text), arena), arena, &count);
 	assert_int_equal(all[2].route, ROUTE_CONDITIONAL);
 	assert_int_equal(all[3].maps.count, 1);
 	assert_string_equal(all[3].maps.items[0], "/n");
@@ -965,7 +970,8 @@ static void a_check_comes_from_the_defaults_that_a_backend_names(void **state)
 				   "\nbackend a from web\nbackend b\n";
 	struct arena *arena = arena_new();
 	size_t count;
-	const struct network_proxy *all = listening_read(text, strlen(text), arena, &count);
+	const struct network_proxy *all =
+		listening_read(haproxy_model_of_text(text, strlen(text), arena), arena, &count);
 	assert_string_equal(all[0].check_uri, "/health");
 	assert_string_equal(all[1].check_uri, "/primary");
 	arena_free(arena);
@@ -1048,14 +1054,18 @@ static void a_detour_is_a_rule_that_depends_only_on_nbsrv(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		char *text = arena_printf(arena, "backend a\nfrontend f\n%s", rows[i][0]);
 		const size_t len = strlen(text);
-		const char *detour = listening_read(text, len, arena, &count)->detour;
+		const char *detour =
+			listening_read(haproxy_model_of_text(text, len, arena), arena, &count)
+				->detour;
 		assert_string_equal(text_or(detour, ""), text_or(rows[i][1], ""));
 		/* Whatever the damage, a detour is a name from the file. */
 		for (int round = 0; round < 200; round++) {
 			char *damaged = arena_strdup(arena, text);
 			const size_t at = len - 1 - (size_t)rand_r(&seed) % strlen(rows[i][0]);
 			damaged[at] = " !(){}\n0"[rand_r(&seed) % 8];
-			detour = listening_read(damaged, len, arena, &count)->detour;
+			detour = listening_read(haproxy_model_of_text(damaged, len, arena), arena,
+						&count)
+					 ->detour;
 			assert_non_null(strstr(damaged, text_or(detour, "")));
 		}
 	}

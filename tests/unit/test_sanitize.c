@@ -107,6 +107,7 @@ static void haproxy_gets_no_script_and_the_same_lines(void **state)
 					      "\nlua-load /x.lua",
 					      "\nno lua-load /x.lua",
 					      "\nstats socket /s crt /x.lua",
+					      "\nbind :1 name a\\\tcrt /x.lua",
 					      "\nbind :1\fcrt\f/x.lua",
 					      "\nlua-load\v/x.lua\v\xA0",
 					      "\n\"lua\"-load /x.lua" };

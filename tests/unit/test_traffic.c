@@ -16,6 +16,7 @@
 #include "cli/fix_guard.h"
 #include "diagnosis/path/build.h"
 #include "model/remedy.h"
+#include "parsers/haproxy_model.h"
 #include "parsers/listening.h"
 #include "support/fake_engine.h"
 #include "support/site.h"
@@ -406,7 +407,8 @@ static void redispatch_needs_the_option_and_a_retry(void **state)
 	static const char conf[] = "defaults\n option redispatch\nbackend a\nbackend b\n retries "
 				   "0\nbackend c\n no option redispatch\ndefaults\nbackend d\n";
 	size_t count;
-	const struct network_proxy *proxies = listening_read(conf, sizeof(conf) - 1, arena, &count);
+	const struct network_proxy *proxies =
+		listening_read(haproxy_model_of_text(conf, sizeof(conf) - 1, arena), arena, &count);
 	assert_int_equal(count, 4);
 	for (size_t i = 0; i < count; i++)
 		assert_int_equal(proxies[i].redispatches, i == 0);

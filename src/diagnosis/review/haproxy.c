@@ -119,25 +119,10 @@ void check_balancers_differ(struct review *review)
 
 /* After an edit of haproxy.cfg, a server-state-file restores the old port of a server, and a reload does not mend that. */
 
-/* The address in the line "server NAME ADDRESS …" of a proxy, or NULL. */
-static const char *haproxy_configured_address(struct review *review,
-					      const struct haproxy_proxy *proxy, const char *name)
-{
-	const char *begin = review_text(review, "server %s ", name);
-	for (size_t i = 0; i < proxy->line_count; i++) {
-		if (!text_has_prefix(proxy->lines[i], begin))
-			continue;
-		const char *address = proxy->lines[i] + strlen(begin);
-		return arena_strndup(review->arena, address, strcspn(address, " "));
-	}
-	return NULL;
-}
-
 static void haproxy_compare_port(struct review *review, const struct machine *machine,
-				 const struct haproxy_proxy *proxy, const struct hap_row *row)
+				 const char *wanted, const struct hap_row *row)
 {
-	const char *wanted = haproxy_configured_address(review, proxy, row->name);
-	const int port = names_address_port(strrchr(text_or(wanted, ""), ':'));
+	const int port = names_address_port(strrchr(wanted, ':'));
 	const int used = names_address_port(row->texts[HAP_ADDR]);
 	/* A name, a variable or a socket cannot be compared. */
 	if (port < 0 || used < 0 || port == used)
@@ -157,18 +142,29 @@ void haproxy_check_port(struct review *review)
 	size_t count;
 	const struct cluster *cluster = review->cluster;
 	const struct machine **machines = review_machines(review, MACHINE_HAPROXY, &count);
-	struct map proxies = { 0 };
+	if (count == 0)
+		return;
 	/* Most balancers have the same file. */
-	for (size_t p = 0; count > 0 && p < machines[0]->haproxy.count; p++) {
-		if (machines[0]->haproxy.items[p].servers > 0)
-			map_add(&proxies, machines[0]->haproxy.items[p].name, p);
+	const struct haproxy_model *model = machines[0]->haproxy;
+	struct map servers = { 0 }; /* "BACKEND/SERVER" to an index among its backend's */
+	for (size_t p = 0; cluster->proxy_count > 0 && p < model->proxy_count; p++) {
+		const struct haproxy_proxy *proxy = &model->proxies[p];
+		if (haproxy_model_find_backend(model, proxy->name) != proxy)
+			continue;
+		for (size_t i = 0; i < proxy->server_count; i++)
+			map_add(&servers,
+				review_text(review, "%s/%s", proxy->name, proxy->servers[i].name),
+				i);
 	}
-	for (size_t i = 0; count > 0 && i < cluster->proxy_count; i++) {
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct hap_row *row = cluster->proxies[i].row;
-		size_t at = row->type == HAP_SERVER ? map_get(&proxies, row->proxy) : MAP_NONE;
-		if (at != MAP_NONE)
-			haproxy_compare_port(review, machines[0], &machines[0]->haproxy.items[at],
-					     row);
+		const struct haproxy_proxy *proxy = haproxy_model_find_backend(model, row->proxy);
+		if (row->type != HAP_SERVER || proxy == NULL)
+			continue;
+		const size_t at =
+			map_get(&servers, review_text(review, "%s/%s", row->proxy, row->name));
+		if (at < proxy->server_count && !proxy->servers[at].line->is_conditional)
+			haproxy_compare_port(review, machines[0], proxy->servers[at].address, row);
 	}
-	map_done(&proxies);
+	map_done(&servers);
 }

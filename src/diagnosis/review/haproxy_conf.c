@@ -17,21 +17,27 @@
 /* "frontend www", or "defaults". */
 static const char *haproxy_conf_title(struct review *review, const struct haproxy_proxy *proxy)
 {
-	return *proxy->name == '\0' ? proxy->kind
-				    : review_text(review, "%s %s", proxy->kind, proxy->name);
+	const char *kind = proxy->section.head->words[0];
+	return *proxy->name == '\0' ? kind : review_text(review, "%s %s", kind, proxy->name);
 }
 
-static const char *haproxy_conf_timeout_names(struct review *review, unsigned timeouts)
+/* The timeouts whose absence HAProxy warns of when it starts, or NULL. */
+static const char *haproxy_conf_missing_timeouts(struct review *review,
+						 const struct haproxy_proxy *proxy)
 {
+	const struct haproxy_line *const *set = proxy->settings;
+	const bool serves = (proxy->kind & HAPROXY_BACKEND) != 0 && proxy->server_count > 0;
 	const char *names[3];
 	size_t count = 0;
-	if ((timeouts & HAPROXY_TIMEOUT_CLIENT) != 0)
+	if ((proxy->kind & HAPROXY_FRONTEND) != 0 && set[HAPROXY_TIMEOUT_CLIENT] == NULL)
 		names[count++] = "client";
-	if ((timeouts & HAPROXY_TIMEOUT_CONNECT) != 0)
+	if (serves && set[HAPROXY_TIMEOUT_CONNECT] == NULL)
 		names[count++] = "connect";
-	if ((timeouts & HAPROXY_TIMEOUT_SERVER) != 0)
+	/* With a tunnel timeout, a TCP proxy needs no server timeout. */
+	if (serves && set[HAPROXY_TIMEOUT_SERVER] == NULL &&
+	    (proxy->is_http || set[HAPROXY_TIMEOUT_TUNNEL] == NULL))
 		names[count++] = "server";
-	return review_names(review, names, count);
+	return count > 0 && proxy->forwards ? review_names(review, names, count) : NULL;
 }
 
 void check_timeout_missing(struct review *review)
@@ -40,14 +46,13 @@ void check_timeout_missing(struct review *review)
 	struct map reported = { 0 };
 	const struct machine **machines = review_machines(review, MACHINE_HAPROXY, &count);
 	for (size_t i = 0; i < count; i++) {
-		for (size_t p = 0; p < machines[i]->haproxy.count; p++) {
-			const struct haproxy_proxy *proxy = &machines[i]->haproxy.items[p];
-			unsigned missing = haproxy_timeouts_missing(proxy);
+		for (size_t p = 0; p < machines[i]->haproxy->proxy_count; p++) {
+			const struct haproxy_proxy *proxy = &machines[i]->haproxy->proxies[p];
+			const char *names = haproxy_conf_missing_timeouts(review, proxy);
 			/* Most balancers have the same file: report each section once. */
-			if (missing == 0 ||
+			if (names == NULL ||
 			    !map_add(&reported, haproxy_conf_title(review, proxy), i))
 				continue;
-			const char *names = haproxy_conf_timeout_names(review, missing);
 			struct finding *finding =
 				review_add(review, proxy->name, "%s has no timeout %s",
 					   haproxy_conf_title(review, proxy), names);
@@ -79,7 +84,7 @@ static const struct cluster_vip *haproxy_conf_find_vip(const struct cluster *clu
 	const char *address =
 		text_has_prefix(bind->address, "ipv4@") ? bind->address + 5 : bind->address;
 	size_t len = strcspn(address, ":");
-	for (size_t i = 0; len > 0 && !bind->transparent && i < cluster->vip_count; i++) {
+	for (size_t i = 0; len > 0 && !bind->is_transparent && i < cluster->vip_count; i++) {
 		const char *vip = cluster->vips[i].address;
 		if (vip != NULL && strlen(vip) == len && memcmp(vip, address, len) == 0)
 			return &cluster->vips[i];
@@ -93,14 +98,14 @@ void check_bind_without_address(struct review *review)
 	struct map reported = { 0 };
 	const struct machine **machines = review_machines(review, MACHINE_HAPROXY, &count);
 	for (size_t i = 0; i < count; i++) {
-		const struct haproxy_proxies *proxies = &machines[i]->haproxy;
+		const struct haproxy_model *model = machines[i]->haproxy;
 		if (machines[i]->binds_foreign != TRI_FALSE ||
 		    !haproxy_conf_runs_everywhere(review, machines[i]))
 			continue;
-		for (size_t p = 0; p < proxies->count; p++) {
-			for (size_t b = 0; b < proxies->items[p].bind_count; b++) {
+		for (size_t p = 0; p < model->proxy_count; p++) {
+			for (size_t b = 0; b < model->proxies[p].bind_count; b++) {
 				const struct cluster_vip *vip = haproxy_conf_find_vip(
-					review->cluster, &proxies->items[p].binds[b]);
+					review->cluster, &model->proxies[p].binds[b]);
 				if (vip == NULL || !map_add(&reported, vip->address, i))
 					continue;
 				struct finding *finding = review_add(
@@ -112,7 +117,7 @@ void check_bind_without_address(struct review *review)
 						    "haproxy.cfg on %s: %s binds to it; "
 						    "net.ipv4.ip_nonlocal_bind is 0",
 						    review_machine_name(machines[i]),
-						    haproxy_conf_title(review, &proxies->items[p]));
+						    haproxy_conf_title(review, &model->proxies[p]));
 				finding->remedy = "on all nodes, set net.ipv4.ip_nonlocal_bind=1 "
 						  "in /etc/sysctl.d, then run: sysctl --system";
 			}
@@ -191,9 +196,14 @@ static const char *haproxy_conf_find_difference(struct review *review,
 						size_t *owner)
 {
 	struct lines lines[2] = { { NULL, 0 }, { NULL, 0 } };
-	for (int n = 0; n < 2; n++)
-		lines[n] = haproxy_conf_sort_lines(review, sides[n]->lines, sides[n]->line_count,
-						   NULL);
+	for (int n = 0; n < 2; n++) {
+		const struct haproxy_section *section = &sides[n]->section;
+		const char **texts =
+			arena_array(review->arena, section->line_count, sizeof(*texts));
+		for (size_t i = 0; i < section->line_count; i++)
+			texts[i] = section->lines[i].text;
+		lines[n] = haproxy_conf_sort_lines(review, texts, section->line_count, NULL);
+	}
 	haproxy_conf_drop_common(&lines[0], &lines[1]);
 	for (int n = 0; n < 2; n++)
 		lines[n] = haproxy_conf_sort_lines(review, lines[n].items, lines[n].count,
@@ -235,10 +245,10 @@ static void haproxy_conf_compare_proxies(struct review *review, struct compariso
 	const struct machine *machine = c->machines[from];
 	const struct machine *other = c->machines[1 - from];
 	struct map titles = { 0 };
-	for (size_t i = 0; i < other->haproxy.count; i++)
-		map_add(&titles, haproxy_conf_title(review, &other->haproxy.items[i]), i);
-	for (size_t i = 0; i < machine->haproxy.count; i++) {
-		const struct haproxy_proxy *proxy = &machine->haproxy.items[i];
+	for (size_t i = 0; i < other->haproxy->proxy_count; i++)
+		map_add(&titles, haproxy_conf_title(review, &other->haproxy->proxies[i]), i);
+	for (size_t i = 0; i < machine->haproxy->proxy_count; i++) {
+		const struct haproxy_proxy *proxy = &machine->haproxy->proxies[i];
 		const char *title = haproxy_conf_title(review, proxy);
 		size_t at = map_get(&titles, title);
 		if (at == MAP_NONE) {
@@ -248,9 +258,9 @@ static void haproxy_conf_compare_proxies(struct review *review, struct compariso
 					    review_machine_name(c->machines[1])));
 			continue;
 		}
-		c->common += strcmp(proxy->kind, "defaults") != 0;
+		c->common += proxy->kind != HAPROXY_DEFAULTS;
 		size_t owner;
-		const struct haproxy_proxy *const sides[] = { proxy, &other->haproxy.items[at] };
+		const struct haproxy_proxy *const sides[] = { proxy, &other->haproxy->proxies[at] };
 		const char *line =
 			back || map_get(&review->uneven, proxy->name) != MAP_NONE
 				? NULL

@@ -12,10 +12,8 @@
 #include "base/attr.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "parsers/haproxy_conf.h"
 #include "parsers/sanitize/damage.h"
-
-/* As HAProxy's MAX_LINE_ARGS. */
-#define WORDS_MAX 64
 
 /* HAProxy 2.0 and older read the rest of a longer line as a new one. */
 #define LINE_LEN_MAX 2046
@@ -23,12 +21,9 @@
 /* Stands for each host name, which need not resolve here. */
 #define ANY_HOST "192.0.2.1"
 
+/* Other sections are left out with all their lines. */
 static const char sections[] =
 	"global|defaults|frontend|backend|listen|userlist|cache|resolvers|peers|mailers";
-
-/* These sections are left out with all their lines. */
-static const char other_sections[] = "program|ring|fcgi-app|log-forward|http-errors|crt-store|"
-				     "traces|acme|log-profile|dynamic-update|healthcheck";
 
 /* Harmless in any section, unless haproxy_cfg_needs_host() is true for an argument. Some have been removed from HAProxy. */
 static const char directives[] =
@@ -76,9 +71,9 @@ static const char with_effects[] = "lua-load|module-load|ssl-engine|ssl-provider
 /* These load plug-ins. */
 static const char filters_with_effects[] = "opentracing|opentelemetry";
 
-struct haproxy_line {
-	const char *words[WORDS_MAX]; /* as written */
-	const char *plain[WORDS_MAX]; /* without quotes and backslashes */
+struct cfg_line {
+	const char *words[HAPROXY_CONF_WORDS]; /* as written */
+	const char *plain[HAPROXY_CONF_WORDS]; /* without quotes and backslashes */
 	size_t count;
 	bool is_opaque; /* HAProxy may see other words, as after expanding a variable */
 };
@@ -95,36 +90,26 @@ static const char *haproxy_cfg_unquote(const char *word, struct arena *arena)
 	return plain;
 }
 
-/* The length of a word, which may have quoted or escaped blanks. */
-static size_t haproxy_cfg_word_len(const char *s, bool *is_opaque)
+/* Whether a word may have a variable, or a character that is written as a number. */
+static bool haproxy_cfg_is_opaque(const char *word)
 {
-	char quote = '\0';
-	size_t len = 0;
-	for (; s[len] != '\0' && (quote != '\0' || strchr(" \t#", s[len]) == NULL); len++) {
-		if (quote == '"' && s[len] == '$')
-			*is_opaque = true;
-		if (s[len] == '\\' && quote != '\'' && s[len + 1] != '\0')
-			*is_opaque = s[++len] == 'x' || *is_opaque;
-		else if (quote == '\0' && (s[len] == '"' || s[len] == '\''))
-			quote = s[len];
-		else if (s[len] == quote)
-			quote = '\0';
-	}
-	return len;
+	const char *quote = strchr(word, '"');
+	return (quote != NULL && strchr(quote, '$') != NULL) || strstr(word, "\\x") != NULL;
 }
 
-static void haproxy_cfg_split(const char *s, struct arena *arena, struct haproxy_line *line)
+static void haproxy_cfg_split(const char *s, struct arena *arena, struct cfg_line *line)
 {
 	line->count = 0;
 	line->is_opaque = strlen(s) > LINE_LEN_MAX || strpbrk(s, "\v\f") != NULL;
 	for (s += strspn(s, " \t"); *s != '\0' && *s != '#'; s += strspn(s, " \t")) {
-		if (line->count == WORDS_MAX) {
+		if (line->count == HAPROXY_CONF_WORDS) {
 			line->is_opaque = true;
 			return;
 		}
-		size_t len = haproxy_cfg_word_len(s, &line->is_opaque);
+		size_t len = haproxy_conf_word_len(s);
 		line->words[line->count] = arena_strndup(arena, s, len);
 		line->plain[line->count] = haproxy_cfg_unquote(line->words[line->count], arena);
+		line->is_opaque |= haproxy_cfg_is_opaque(line->words[line->count]);
 		line->count++;
 		s += len;
 	}
@@ -144,7 +129,7 @@ static bool haproxy_cfg_needs_host(const char *word)
 	       text_is_choice("file|lf-file|send-spoe-group|external-check|use-service", word);
 }
 
-static bool haproxy_cfg_is_harmless(const struct haproxy_line *line)
+static bool haproxy_cfg_is_harmless(const struct cfg_line *line)
 {
 	if (line->is_opaque || !text_is_choice(directives, line->words[0]))
 		return false;
@@ -190,14 +175,14 @@ static void haproxy_cfg_put_addresses(const char *s, struct arena *arena, struct
 	}
 }
 
-static bool haproxy_cfg_is_socket(const struct haproxy_line *line)
+static bool haproxy_cfg_is_socket(const struct cfg_line *line)
 {
 	return line->count > 1 && strcmp(line->words[0], "stats") == 0 &&
 	       strcmp(line->plain[1], "socket") == 0;
 }
 
 /* The index of a directive's address; 0: it has none. */
-static size_t haproxy_cfg_address_at(const struct haproxy_line *line)
+static size_t haproxy_cfg_address_at(const struct cfg_line *line)
 {
 	if (text_is_choice("server|nameserver|peer|mailer", line->words[0]) ||
 	    haproxy_cfg_is_socket(line))
@@ -211,13 +196,13 @@ static size_t haproxy_cfg_address_at(const struct haproxy_line *line)
 
 /* Whether a word is a value. One that may name a file never is: the word before it could be a value
  * itself. */
-static bool haproxy_cfg_is_value(const struct haproxy_line *line, size_t i)
+static bool haproxy_cfg_is_value(const struct cfg_line *line, size_t i)
 {
 	return text_is_choice(word_options, line->plain[i - 1]) &&
 	       text_is_choice("user|group|source|verify|ssl", line->plain[i]);
 }
 
-static void haproxy_cfg_put_directive(const struct haproxy_line *line, struct arena *arena,
+static void haproxy_cfg_put_directive(const struct cfg_line *line, struct arena *arena,
 				      struct bytes *out)
 {
 	const size_t address = haproxy_cfg_address_at(line);
@@ -267,7 +252,7 @@ static void haproxy_cfg_put_keyword(const char *word, struct arena *arena, struc
 		bytes_append_string(out, word);
 }
 
-static void haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct haproxy_line *line,
+static void haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct cfg_line *line,
 				 struct arena *arena)
 {
 	const char *first = line->words[0];
@@ -303,7 +288,7 @@ static void haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct haproxy_l
 }
 
 /* Whether a line begins with an invisible character, or has one in its keyword. */
-static bool haproxy_cfg_is_garbled(const struct haproxy_line *line)
+static bool haproxy_cfg_is_garbled(const struct cfg_line *line)
 {
 	const char *first = line->words[0];
 	return !line->is_opaque && strcmp(first, line->plain[0]) == 0 &&
@@ -312,7 +297,7 @@ static bool haproxy_cfg_is_garbled(const struct haproxy_line *line)
 
 enum haproxy_place { PLACE_PREAMBLE, PLACE_COPIED, PLACE_LEFT_OUT };
 
-static void haproxy_cfg_place_line(struct haproxy_cfg *cfg, const struct haproxy_line *line,
+static void haproxy_cfg_place_line(struct haproxy_cfg *cfg, const struct cfg_line *line,
 				   enum haproxy_place place, struct arena *arena)
 {
 	const char *first = line->words[0];
@@ -329,7 +314,7 @@ static void haproxy_cfg_place_line(struct haproxy_cfg *cfg, const struct haproxy
 }
 
 /* Whether a copy has exactly the words of its line. */
-static bool haproxy_cfg_is_unchanged(const struct haproxy_line *line, const char *copy)
+static bool haproxy_cfg_is_unchanged(const struct cfg_line *line, const char *copy)
 {
 	for (size_t i = 0; i < line->count; i++) {
 		if ((i > 0 && *copy++ != ' ') || !text_has_prefix(copy, line->words[i]))
@@ -342,7 +327,7 @@ static bool haproxy_cfg_is_unchanged(const struct haproxy_line *line, const char
 void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len)
 {
 	struct arena *arena = arena_new();
-	struct haproxy_line line;
+	struct cfg_line line;
 	enum haproxy_place place = PLACE_PREAMBLE;
 	bytes_append_string(&cfg->checked, "");
 	for (size_t at = 0; at < len;) {
@@ -354,7 +339,7 @@ void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len)
 		const char *first = line.count == 0 ? NULL : line.words[0];
 		if (text_is_choice(sections, first))
 			place = line.is_opaque ? PLACE_LEFT_OUT : PLACE_COPIED;
-		else if (text_is_choice(other_sections, first))
+		else if (haproxy_conf_is_section(first))
 			place = PLACE_LEFT_OUT;
 		const size_t start = cfg->checked.len;
 		if (first != NULL)
