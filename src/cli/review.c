@@ -29,6 +29,7 @@
 #include "cli/inputs.h"
 #include "cli/review_conf.h"
 #include "cli/review_file.h"
+#include "cli/review_includes.h"
 #include "cli/saved_cluster.h"
 #include "cli/serve/certificate.h"
 #include "cli/trials.h"
@@ -580,6 +581,7 @@ static int review_add_file(struct review *review, const struct settings *setting
 {
 	struct error err;
 	struct review_conf conf = { .daemon = CONF_KEEPALIVED, .name = label };
+	conf.path = review_includes_path(input->word, settings->arena);
 	if ((input->detected.kinds & FILE_HAPROXY_CONF) != 0)
 		conf.daemon = CONF_HAPROXY;
 	else if ((input->detected.kinds & FILE_COROSYNC_CONF) != 0)
@@ -611,6 +613,7 @@ static int review_add_files(struct review *review, const struct settings *settin
 		if (kind != 0)
 			status = review_add_file(review, settings, input, label);
 	}
+	review_includes_offer(review, inputs, settings->arena);
 	if (inputs_count(inputs, FILE_CIB) > 1)
 		review_note(review, "of several CIBs, only the newest was reviewed");
 	return status;

@@ -15,7 +15,7 @@
 #include "cli/trials.h"
 #include "diagnosis/review/review.h"
 #include "model/network/facts.h"
-#include "model/network/keepalived.h"
+#include "model/network/keepalived_lines.h"
 #include "parsers/sanitize/damage.h"
 #include "parsers/sanitize/haproxy_cfg.h"
 #include "parsers/sanitize/keepalived_conf.h"
@@ -170,7 +170,7 @@ static bool review_conf_parse(const struct conf_work *w, struct error *err)
 	if (w->conf->daemon == CONF_HAPROXY)
 		review_add_machine(w->review, name, MACHINE_HAPROXY, w->text.data, w->text.len);
 	else if (w->conf->facts == NULL) /* which has the same instances */
-		review_add_keepalived(w->review, name, w->text.data);
+		review_add_keepalived(w->review, name, w->conf->path, w->text.data);
 	return true;
 }
 
@@ -209,9 +209,11 @@ static void review_conf_note_haproxy(const struct conf_work *w)
 
 static void review_conf_note_keepalived(const struct conf_work *w)
 {
-	const char *id = keepalived_find_id(w->text.data, w->arena);
-	if (id != NULL)
-		review_conf_note(w, "lines for hosts other than @%s were skipped", id);
+	const struct keepalived_input input = { .file.text = w->text.data };
+	const struct names ids = keepalived_lines_expand(&input, w->arena).ids;
+	if (ids.count > 0)
+		review_conf_note(w, "keepalived -t skipped the lines for hosts other than @%s",
+				 ids.items[0]);
 	review_conf_note(w, "interfaces, scripts, users and included files can be checked only on "
 			    "the file's host: run keepalived -t there");
 }

@@ -19,6 +19,7 @@ struct review;
 struct review_conf {
 	enum conf_daemon daemon;
 	const char *name; /* its host or path; NULL: it is the only one of its kind */
+	const char *path; /* absolute, if the user has named the file; else NULL */
 	bool is_collected; /* from a node or an archive: the daemon may load other files, too */
 	const struct network_facts *facts; /* what its live host reports, or NULL */
 	struct bytes raw; /* the original bytes, which may be compressed */

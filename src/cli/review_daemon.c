@@ -72,7 +72,9 @@ static bool review_daemon_haproxy(struct trials *trials, const struct bytes *fil
 static bool review_daemon_keepalived(struct trials *trials, const struct bytes *file,
 				     struct complaints *all, struct error *err)
 {
-	const char *id = keepalived_find_id(file->data, all->arena);
+	struct keepalived_input input = { .file.text = file->data };
+	const struct names ids = keepalived_lines_expand(&input, all->arena).ids;
+	const char *id = input.id = ids.count > 0 ? ids.items[0] : NULL;
 	const struct daemon_run run = {
 		.words = { "keepalived", "-t", "-f" },
 		.option = id == NULL ? NULL : arena_printf(all->arena, "--config-id=%s", id),
@@ -81,7 +83,8 @@ static bool review_daemon_keepalived(struct trials *trials, const struct bytes *
 	struct bytes copy = { 0 };
 	const enum keepalived_copy kind = keepalived_conf_copy(file->data, file->len, &copy);
 	complaints_compare(all, file->data, copy.data);
-	all->is_partial = kind == KEEPALIVED_PARTIAL;
+	all->is_partial =
+		kind == KEEPALIVED_PARTIAL || keepalived_read_conf(&input, all->arena).is_template;
 	const bool ok = kind == KEEPALIVED_UNSAFE
 				? error_set(err, "its parameters could make it read this host's "
 						 "files or environment")

@@ -38,6 +38,7 @@
 #include "helpers/haproxy_unit.h"
 #include "helpers/host_tools.h"
 #include "helpers/interface_watch.h"
+#include "helpers/keepalived_host.h"
 #include "helpers/keepalived_log.h"
 #include "helpers/listener_watch.h"
 #include "helpers/old_haproxy.h"
@@ -485,7 +486,9 @@ static void network_answer_watch_keepalived(struct network_watch *w,
 }
 
 /* Reads the file of a keepalived that is down, as its last process or its unit names it. */
-static void network_answer_recall_keepalived(struct network_watch *w, struct daemons_text *files)
+static void network_answer_recall_keepalived(struct network_watch *w, const char *id,
+					     struct daemons_text *files,
+					     struct keepalived_conf *conf)
 {
 	if (w->sampled_ms == 0) {
 		network_answer_limit_sample(w);
@@ -500,7 +503,7 @@ static void network_answer_recall_keepalived(struct network_watch *w, struct dae
 		w->expects_keepalived = true;
 	const struct daemon_process dead = { .root = "", .files = last->configs };
 	if (dead.files.count > 0 && host_path_may_parse(dead.files.items[0], w->search_arena))
-		daemons_read_keepalived(&dead, w->search_arena, files);
+		*conf = keepalived_host_read(&dead, id, w->search_arena, files);
 }
 
 static void network_answer_search_keepalived(struct network_watch *w, const char *host)
@@ -508,10 +511,14 @@ static void network_answer_search_keepalived(struct network_watch *w, const char
 	struct bytes text = { 0 };
 	struct daemons_text files = { .text = &text };
 	const struct daemon_process *first = daemons_first_trusted(&w->daemons.keepalived);
-	if (first != NULL)
-		daemons_read_keepalived(first, w->search_arena, &files);
-	else
-		network_answer_recall_keepalived(w, &files);
+	const char *id = arena_strndup(w->search_arena, host, strcspn(host, "."));
+	struct keepalived_conf conf = { .count = 0 };
+	if (first != NULL) {
+		id = text_or(first->config_id, id);
+		conf = keepalived_host_read(first, id, w->search_arena, &files);
+	} else {
+		network_answer_recall_keepalived(w, id, &files, &conf);
+	}
 	if (first != NULL && text.len > 0)
 		network_answer_watch_keepalived(w, first, &files);
 	w->expects_keepalived =
@@ -519,14 +526,11 @@ static void network_answer_search_keepalived(struct network_watch *w, const char
 	for (size_t i = 0; text.len == 0 && i < ARRAY_SIZE(keepalived_defaults); i++) {
 		const struct daemon_process none = { .root = "",
 						     .files = { &keepalived_defaults[i], 1 } };
-		daemons_read_keepalived(&none, w->search_arena, &files);
+		conf = keepalived_host_read(&none, id, w->search_arena, &files);
 	}
-	const char *id = arena_strndup(w->search_arena, host, strcspn(host, "."));
-	if (first != NULL)
-		id = text_or(first->config_id, id);
 	w->keepalived_changed_ms = files.changed_ms;
-	w->instances = keepalived_read_conf(text_or(text.data, ""), id, w->search_arena,
-					    &w->instance_count);
+	w->instances = conf.instances;
+	w->instance_count = conf.count;
 	const bool is_running = w->daemons.keepalived.count > 0;
 	const bool is_closed = access(keepalived_defaults[0], R_OK) == -1 && errno == EACCES;
 	w->is_keepalived_denied = text.len == 0 && geteuid() != 0 && (is_running || is_closed);

@@ -425,6 +425,12 @@ class Pair(cli_case.Case):
         self.start(weight=-1)
         self.assertRegex(self.holter("review", "--format=json"), "keepalived-no-failover")
 
+    def test_an_include_for_one_host(self):
+        self.start()
+        self.on("lb1", "cd /etc/keepalived; mkdir own; printf 'unicast_peer {\\n192.0.2.1\\n}\\n' >own/peers;"
+                       "sed -i -e '1i $OWN=own' -e '/priority/a @^elsewhere include ${OWN}/*' keepalived.conf")
+        self.assertRegex(self.holter("review", "--format=json"), "on lb1 has only its own address 192.0.2.1 ")
+
     def test_the_drop_rule_of_strict_mode_is_an_outage(self):
         self.start(template=KEEPALIVED.replace("vrrp_version 3", "vrrp_version 3\nvrrp_strict\nnftables edge"))
         self.assertRegex(self.holter("check"), f"CRITICAL: VIP {VIP} is unreachable on lb1.*because of vrrp_strict")

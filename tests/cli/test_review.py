@@ -78,6 +78,7 @@ class Review(Case):
         elsewhere = {"corosync-conf-differs", "timeout-missing", "sbd-times", "lost-in-3.0", "agent-removed", "nowhere-without-node",
                      "server-unchecked", "balancers-differ", "frontend-was-full", "server-port-old",
                      "keepalived-refuses", "file-damaged", "daemon-warns", "keepalived-drops-clients", "vip-not-colocated",
+                     "keepalived-peer-is-self",
                      "keepalived-conf-differs", "keepalived-no-failover", "corosync-refuses", "haproxy-refuses", "quorum-provider-missing",
                      "corosync-misspelt", "not-promotable", "vip-does-not-follow", "failure-demotes", "stay-together"}
         self.assertEqual({code for code, severity in checks if severity != "INFO"} - found - elsewhere, set())

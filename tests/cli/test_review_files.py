@@ -350,11 +350,79 @@ class Keepalived(Files):
     def test_a_check_that_cannot_move_the_vip(self):
         self.assert_one(KEEPALIVED.replace(SCRIPT, "") + SCRIPT, NO_FAILOVER[0], "warning", "ignores the check alive")
         self.assertEqual(self.found(KEEPALIVED.replace("user somebody-else", "weight 20").replace("priority 100", "nopreempt")), [NO_FAILOVER])
+        self.assertEqual(self.found(KEEPALIVED.replace("user somebody-else", "weight 20").replace("priority 100", "priority 255")), [NO_FAILOVER])
 
     def test_the_files_of_a_pair(self):
         text = KEEPALIVED.replace("user somebody-else", "weight 20")
         other = self.write("other.conf", text.replace("id 51", "id 52").replace("priority 100", "priority 50"))
         self.assertEqual(self.found(text, other), [("keepalived-conf-differs", "192.0.2.10"), NO_FAILOVER])
+
+    def texts(self, *paths):
+        done = run("review", *paths, "--format=json", env={"HOME": self.folder.name})
+        self.assertEqual(done.returncode, 0, done.stderr)
+        answer = json.loads(done.stdout)
+        return "; ".join(f["text"] for f in answer["findings"]), "; ".join(answer["not_checked"])
+
+    def save(self, path, text):
+        os.makedirs(os.path.dirname(os.path.join(self.folder.name, path)), exist_ok=True)
+        return self.write(path, text)
+
+    def test_one_file_for_both_hosts(self):
+        text = KEEPALIVED.replace("user somebody-else", "weight -20").replace("priority 100", "@oak priority 150\n@^oak priority 100")
+        self.assert_one(text, NO_FAILOVER[0], "warning", r"on @oak is too small.*priority 130, and @\^oak has 100")
+        self.assertEqual(self.found(text.replace("150", "110")), [])
+
+    def test_a_weight_needs_the_other_file(self):
+        self.assert_only_noted(KEEPALIVED.replace("user somebody-else", "weight 2"), "the other host's keepalived.conf")
+
+    def test_includes_are_found_among_the_given_files(self):
+        script = self.save("conf.d/10.conf", SCRIPT.replace("user somebody-else", "weight 20"))
+        instance = self.save("conf.d/20.conf", KEEPALIVED.replace(SCRIPT, "").replace("priority 100", "nopreempt"))
+        for pattern in "/etc/keepalived/conf.d/*.conf", "./conf.d/*", "${_PWD}/conf.d/[12]0.conf":
+            first = self.save("keepalived.conf", f"global_defs {{\nrouter_id a\n}}\ninclude {pattern}\n")
+            for paths in (instance, first, script), (self.folder.name,):
+                self.assertRegex(self.texts(*paths)[0], "^[^;]*combines a weight with nopreempt$")
+            found, notes = self.texts(first)
+            self.assertEqual(found, "")
+            self.assertIn('cannot resolve "include ', notes)
+
+    def test_a_directory_of_two_hosts(self):
+        text = KEEPALIVED.replace("user somebody-else", "weight 20").replace("priority 100", "include /etc/keepalived/own")
+        for host, priority in ("oak", 150), ("pine", 100):
+            self.save(f"site/{host}/keepalived.conf", text)
+            self.save(f"site/{host}/own", f"priority {priority}\n")
+        self.assertRegex(self.texts(os.path.join(self.folder.name, "site"))[0], "oak/keepalived.conf is too small")
+
+    def test_an_include_does_not_leave_the_given_directory(self):
+        outside = self.write("outside.conf", KEEPALIVED.replace(SCRIPT, ""))
+        for pattern in outside, "../outside.conf", "link.conf":
+            site = os.path.dirname(self.save("site/keepalived.conf", f"global_defs {{\nrouter_id a\n}}\ninclude {pattern}\n"))
+            if pattern == "link.conf":
+                os.symlink(outside, os.path.join(site, pattern))
+            found, notes = self.texts(site)
+            self.assertEqual(found, "")
+            self.assertIn("cannot resolve", notes)
+
+    def test_a_template_is_no_mistake(self):
+        for tag in "{{ router_id }}", "${ROUTER_ID}", "<%= @id %>":
+            self.assert_only_noted(KEEPALIVED.replace("id 51", f"id {tag}"), 'cannot resolve "virtual_router_id"')
+
+    def test_only_haproxy_needs_tracking(self):
+        text = KEEPALIVED.replace(SCRIPT, "").replace("    track_script {\n        alive\n    }\n", "")
+        self.assert_one(text, NO_FAILOVER[0], "info", "does not track")
+        self.assert_one(SCRIPT + text, NO_FAILOVER[0], "warning", "no instance tracks it")
+        for address, is_found in ("192.0.2.10", True), ("*", True), ("192.0.2.11", False):
+            cfg = self.write("haproxy.cfg", re.sub(r"bind \S*:", f"bind {address}:", HAPROXY))
+            self.assertEqual(NO_FAILOVER in self.found(text, cfg), is_found, address)
+
+    def test_a_peer_that_is_the_host_itself(self):
+        text = KEEPALIVED.replace("priority 100", "unicast_src_ip 192.0.2.1\nunicast_peer {\n192.0.2.1\n}")
+        self.assertEqual(self.found(text), [("keepalived-peer-is-self", "192.0.2.10")])
+        self.assertEqual(self.found(text.replace("192.0.2.1\n}", "192.0.2.1\n192.0.2.2\n}")), [])
+        text = text.replace("unicast_src_ip 192.0.2.1", "priority 90")
+        for peer, found in ("192.0.2.1", [("keepalived-peer-is-self", "192.0.2.10")]), ("192.0.2.2", []):
+            other = self.write("other.conf", text.replace("priority 90", "priority 80").replace("192.0.2.1\n", peer + "\n"))
+            self.assertEqual(self.found(text, other), found)
 
     def test_no_instance_is_dropped(self):
         many = "".join(f"vrrp_instance i{n} {{\n}}\n" for n in range(2000))

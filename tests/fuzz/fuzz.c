@@ -471,10 +471,11 @@ static void feed_network(const char *data, size_t len)
 	const char *text = arena_strndup(arena, data, len);
 	if (!facts_read(data, len, arena, &facts, &err)) {
 		facts = (struct network_facts){ .host = "fuzz" };
-		struct vrrp_instance *instances =
-			keepalived_read_conf(text, "fuzz", arena, &facts.instance_count);
-		keepalived_read_log(text, instances, facts.instance_count, arena);
-		facts.instances = instances;
+		const struct keepalived_input input = { .file.text = text, .id = "fuzz" };
+		const struct keepalived_conf conf = keepalived_read_conf(&input, arena);
+		keepalived_read_log(text, conf.instances, conf.count, arena);
+		facts.instances = conf.instances;
+		facts.instance_count = conf.count;
 		facts.proxies = listening_read(haproxy_model_of_text(data, len, arena), arena, &facts.proxy_count);
 		struct haproxy_stats stats = haproxy_stats_read(text, &(struct bytes){ 0 }, arena);
 		haproxy_stats_add_addresses(&stats, text, &written);

@@ -44,11 +44,13 @@ static const char *text_of(const char *name, struct arena *arena)
 static void keepalived_is_read(void **state)
 {
 	struct arena *arena = arena_new();
-	size_t count;
-	const char *conf = text_of("keepalived.conf", arena);
-	assert_int_equal(keepalived_read_conf(conf, "lb2", arena, &count)->priority, 100);
-	struct vrrp_instance *v = keepalived_read_conf(conf, "lb1", arena, &count);
-	assert_int_equal(count, 1);
+	struct keepalived_input input = { .file.text = text_of("keepalived.conf", arena),
+					  .id = "lb2" };
+	assert_int_equal(keepalived_read_conf(&input, arena).instances->priority, 100);
+	input.id = "lb1";
+	const struct keepalived_conf conf = keepalived_read_conf(&input, arena);
+	struct vrrp_instance *v = conf.instances;
+	assert_int_equal(conf.count, 1);
 	assert_int_equal(v->router_id, 51);
 	assert_int_equal(v->priority, 101);
 	assert_int_equal(v->tracked, 1);
@@ -58,7 +60,7 @@ static void keepalived_is_read(void **state)
 	assert_string_equal(v->addresses.items[0], "192.0.2.100");
 	assert_string_equal(v->peers.items[0], "192.0.2.2");
 
-	keepalived_read_log(text_of("keepalived.log", arena), v, count, arena);
+	keepalived_read_log(text_of("keepalived.log", arena), v, conf.count, arena);
 	assert_int_equal(v->state, VRRP_FAULT);
 	assert_string_equal(v->script, "alive");
 
@@ -106,7 +108,7 @@ static void a_document_is_written_as_it_was_read_and_refused_if_cut(void **state
 /* Whatever is made of a damaged file can be sent. */
 static void damaged_files_make_valid_documents(void **state)
 {
-	static const char bytes[] = "{}\"#!@\t\n \\:,/-0";
+	static const char bytes[] = "{}$=%\"#!@\t\n \\:,/-0";
 	for (unsigned seed = 1; seed <= 500; seed++) {
 		struct arena *arena = arena_new();
 		char *text = arena_printf(arena, "%s%s%s", text_of("keepalived.conf", arena),
@@ -116,11 +118,12 @@ static void damaged_files_make_valid_documents(void **state)
 		for (int i = 0; i < 12; i++)
 			text[(size_t)rand_r(&random) % strlen(text)] =
 				bytes[(size_t)rand_r(&random) % strlen(bytes)];
-		struct network_facts made = { .host = "lb1" };
-		struct vrrp_instance *v =
-			keepalived_read_conf(text, "lb1", arena, &made.instance_count);
-		keepalived_read_log(text, v, made.instance_count, arena);
-		made.instances = v;
+		const struct keepalived_input input = { .file.text = text, .id = "lb1" };
+		const struct keepalived_conf conf = keepalived_read_conf(&input, arena);
+		keepalived_read_log(text, conf.instances, conf.count, arena);
+		struct network_facts made = { .host = "lb1",
+					      .instances = conf.instances,
+					      .instance_count = conf.count };
 		made.proxies = listening_read(haproxy_model_of_text(text, strlen(text), arena),
 					      arena, &made.proxy_count);
 		struct bytes out = { 0 };

@@ -118,15 +118,19 @@ static void a_holder_without_haproxy_is_explained_by_its_tracking(void **state)
 {
 #define STOPPED HOST("lb1", "running", "stopped") HOLDS
 	static const struct {
-		const char *lb1, *then;
+		const char *lb1, *then, *lb2;
 	} rows[] = {
-		{ STOPPED VRRP MASTER, NULL },
-		{ STOPPED INSTANCE("51", "7", "0\t0\t0") MASTER, "does not track" },
-		{ STOPPED INSTANCE("51", "7", "1\t20\t1") MASTER, "nopreempt" },
-		{ STOPPED INSTANCE("51", "7", "1\t20\t0") MASTER, NULL },
+		{ STOPPED VRRP MASTER, NULL, LB2 VRRP BACKUP },
+		{ STOPPED INSTANCE("51", "7", "0\t0\t0") MASTER, "does not track",
+		  LB2 VRRP BACKUP },
+		/* Only the backup's nopreempt keeps the VIP in place. */
+		{ STOPPED INSTANCE("51", "7", "1\t20\t0") MASTER, "nopreempt",
+		  LB2 INSTANCE("51", "7", "1\t20\t1") BACKUP },
+		{ STOPPED INSTANCE("51", "7", "1\t20\t1") MASTER, NULL, LB2 VRRP BACKUP },
+		{ STOPPED INSTANCE("51", "7", "1\t20\t0") MASTER, NULL, LB2 VRRP BACKUP },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct snapshot *snapshot = with_hosts(builder_new(), rows[i].lb1, LB2 VRRP BACKUP);
+		struct snapshot *snapshot = with_hosts(builder_new(), rows[i].lb1, rows[i].lb2);
 		snapshot->sources[1].status.state = FETCH_FAILED;
 		struct judged judged = judge_snapshot(snapshot);
 		const struct problem *p = assert_judged(&judged, PROBLEM_HAPROXY_DOWN,

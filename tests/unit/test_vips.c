@@ -288,13 +288,14 @@ static struct judged judge_both(const char *keepalived, const char *lines)
 
 static void a_sync_group_has_one_fault(void **state)
 {
-	size_t count;
-	struct vrrp_instance *all = keepalived_read_conf(
-		"vrrp_instance x {}\nvrrp_instance y {}\nvrrp_sync_group g { group { x } }", "",
-		arena, &count);
+	const struct keepalived_input input = {
+		.file.text =
+			"vrrp_instance x {}\nvrrp_instance y {}\nvrrp_sync_group g { group { x } }"
+	};
+	struct vrrp_instance *all = keepalived_read_conf(&input, arena).instances;
 	keepalived_read_log("(x) Entering BACKUP STATE\n(y) Entering BACKUP STATE\nVRRP_Group(g) "
 			    "Syncing instances to FAULT state\n",
-			    all, count, arena);
+			    all, 2, arena);
 	assert_int_equal(all[0].state, VRRP_FAULT);
 	assert_int_equal(all[1].state, VRRP_BACKUP);
 	assert_outage(
@@ -342,13 +343,14 @@ static void settings_that_drop_packets(void **state)
 		{ "vrrp_strict", "priority 255", "" },
 		{ "vrrp_strict", "strict_mode off", "" },
 	};
-	for (size_t i = 0, count; i < ARRAY_SIZE(rows); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		const char *conf = arena_printf(
 			arena,
 			"global_defs { %s }\nvrrp_instance x { %s\nvirtual_ipaddress { " A " } }",
 			rows[i][0], rows[i][1]);
+		const struct keepalived_input input = { .file.text = conf };
 		assert_string_equal(
-			text_or(keepalived_read_conf(conf, "", arena, &count)->drop_setting, ""),
+			text_or(keepalived_read_conf(&input, arena).instances->drop_setting, ""),
 			rows[i][2]);
 	}
 }

@@ -53,6 +53,8 @@ struct review {
 	struct vec trials; /* struct review_trial */
 	struct vec complaints; /* struct review_complaint */
 	struct map complained; /* their indexes, by what they say */
+	struct vec keepalived_files; /* of keepalived_files.c, as the next */
+	struct vec offered_files;
 	struct vec saved_instances; /* struct network_member, of saved keepalived.conf files */
 	struct vec experiments; /* of experiments.c */
 	const char **settled; /* by resource: its node before them, or NULL */
@@ -92,6 +94,9 @@ struct review {
 /* Adds a finding of the running check for each refusal of a file. `quoted`: also for those in the
  * daemon's own words. */
 void verdicts_report_refusals(struct review *review, enum conf_daemon daemon, bool quoted);
+
+/* Sets `saved_instances`, and notes what the files leave open. */
+void keepalived_files_read(struct review *review);
 
 /* Adds a finding of the running check, with the values of its row and this text; the caller sets the rest. Valid until the next call. */
 struct finding *review_add(struct review *review, const char *subject, const char *fmt, ...)

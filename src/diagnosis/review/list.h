@@ -227,8 +227,11 @@
 	  "two hosts become master, or a VIP is missing after a failover", "keepalived.conf(5)", \
 	  .is_balancing = true) \
 	X(keepalived_check_tracking, "keepalived-no-failover", SEVERITY_WARNING, \
-	  "if HAProxy fails on the master, the VIP stays there and clients get no connection", \
+	  "if the service fails on the master, the VIP stays there and clients get no connection", \
 	  "keepalived.conf(5)", .is_balancing = true) \
+	X(keepalived_check_peers, "keepalived-peer-is-self", SEVERITY_WARNING, \
+	  "no other host gets its adverts, so two hosts can hold the VIP", \
+	  "keepalived.conf(5), unicast_peer", .is_balancing = true) \
 	X(keepalived_check_drops, "keepalived-drops-clients", SEVERITY_WARNING, \
 	  "the master has the VIP, but connections to it time out", "keepalived.conf(5), accept", \
 	  .is_balancing = true) \

@@ -16,8 +16,6 @@
 #include "base/vec.h"
 #include "diagnosis/review/check.h"
 #include "diagnosis/review/list.h"
-#include "model/network/keepalived.h"
-#include "model/network/network.h"
 #include "model/pacemaker.h"
 #include "parsers/corosync_conf.h"
 
@@ -154,21 +152,6 @@ void review_add_complaint(struct review *review, const struct complaint *complai
 	added->source = arena_strdup(review->arena, source);
 }
 
-void review_add_keepalived(struct review *review, const char *name, const char *text)
-{
-	size_t count;
-	const char *id = text_or(keepalived_find_id(text, review->arena), "");
-	const struct vrrp_instance *instances =
-		keepalived_read_conf(text, id, review->arena, &count);
-	struct network_host *host = arena_alloc(review->arena, sizeof(*host));
-	host->name = arena_strdup(review->arena, text_or(name, "the file's host"));
-	for (size_t i = 0; i < count; i++) {
-		if (instances[i].addresses.count > 0)
-			VEC_ADD(&review->saved_instances, struct network_member, .host = host,
-				.vrrp = &instances[i]);
-	}
-}
-
 void review_add_earlier(struct review *review, const struct pacemaker *pacemaker)
 {
 	if (review->cib != NULL)
@@ -261,6 +244,7 @@ static void review_run_step(void *work, size_t step)
 	struct review *review = work;
 	if (step == 0) {
 		review_sort_machines(review);
+		keepalived_files_read(review);
 		review_prepare(review);
 		return;
 	}
@@ -340,6 +324,8 @@ static void review_drop(struct review *review)
 	vec_done(&review->trials);
 	vec_done(&review->complaints);
 	map_done(&review->complained);
+	vec_done(&review->keepalived_files);
+	vec_done(&review->offered_files);
 	vec_done(&review->saved_instances);
 	vec_done(&review->experiments);
 	vec_done(&review->accepted);

@@ -49,8 +49,12 @@ void review_add_trial(struct review *review, const struct review_trial *trial);
 void review_add_complaint(struct review *review, const struct complaint *complaint,
 			  const char *source);
 
-/* Adds a saved keepalived.conf. `name` may be NULL. */
-void review_add_keepalived(struct review *review, const char *name, const char *text);
+/* Adds a saved file of keepalived. `name` and the absolute `path` may be NULL. */
+void review_add_keepalived(struct review *review, const char *name, const char *path,
+			   const char *text);
+
+/* Adds a file that those may include, by its absolute path. `text` is NULL if it was not read. */
+void review_offer_file(struct review *review, const char *name, const char *path, const char *text);
 
 /* Also checks how long actions took in an earlier status. */
 void review_add_earlier(struct review *review, const struct pacemaker *pacemaker);

@@ -14,6 +14,7 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/cib.h"
+#include "model/network/election.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
 
@@ -23,18 +24,17 @@
 static const char *vip_why_keepalived_stays(struct rule_context *ctx, const struct network_vip *vip,
 					    const struct network_member *holder)
 {
-	const struct vrrp_instance *vrrp = holder->vrrp;
-	const int64_t rival = network_rival_priority(vip, holder);
-	if (vrrp->tracked == 0)
+	const struct election t = election_judge(vip, holder);
+	if (t.outcome == ELECTION_UNTRACKED)
 		return "keepalived does not track HAProxy";
-	if (vrrp->weight > 0 && vrrp->nopreempt)
+	if (t.outcome == ELECTION_NOPREEMPT)
 		return "with nopreempt, a lower priority does not move the VIP";
-	if (vrrp->weight <= 0 || rival < 0 || vrrp->priority - vrrp->weight < rival)
+	if (t.outcome != ELECTION_OUTRANKED)
 		return NULL;
 	return rules_text(ctx,
 			  "weight %" PRId64 " is too small to move the VIP (priorities %" PRId64
 			  " and %" PRId64 ")",
-			  vrrp->weight, vrrp->priority, rival);
+			  holder->vrrp->weight, holder->vrrp->priority, t.rival->vrrp->priority);
 }
 
 const char *vip_why_stays(struct rule_context *ctx, const struct network_vip *vip)

@@ -28,8 +28,7 @@
 /* Routine searches examine a new process this many times, and then once in this many. */
 #define RECHECK_SEARCHES 12
 
-#define FILE_MAX          ((size_t)4 << 20)
-#define INCLUDE_DEPTH_MAX 4
+#define FILE_MAX ((size_t)4 << 20)
 
 /* Reads the start of a small file of a process. False if the process is gone. */
 static bool daemons_read_proc(pid_t pid, const char *name, char *out, size_t size)
@@ -373,8 +372,9 @@ const char *daemons_path(const struct daemon_process *process, const char *path,
 	return arena_printf(arena, "/proc/%d/cwd/%s", (int)process->pid, path);
 }
 
-static void daemons_read_file(const char *path, struct bytes *text, struct daemons_text *out)
+void daemons_read_file(const char *path, struct daemons_text *out)
 {
+	struct bytes *text = out->text;
 	struct stat info;
 	if (stat(path, &info) == -1 || access(path, R_OK) == -1) {
 		out->denied = out->denied || errno == EACCES;
@@ -393,60 +393,13 @@ void daemons_read_haproxy(const struct daemon_process *process, struct arena *ar
 	for (size_t i = 0; i < process->files.count; i++) {
 		const char *path = daemons_path(process, process->files.items[i], arena);
 		glob_t found;
-		daemons_read_file(path, out->text, out);
+		daemons_read_file(path, out);
 		if (glob(arena_printf(arena, "%s/*.cfg", path), 0, NULL, &found) != 0)
 			continue;
 		for (size_t k = 0; k < found.gl_pathc; k++)
-			daemons_read_file(found.gl_pathv[k], out->text, out);
+			daemons_read_file(found.gl_pathv[k], out);
 		globfree(&found);
 	}
-}
-
-static void daemons_include(const struct daemon_process *process, const char *pattern, int depth,
-			    struct arena *arena, struct daemons_text *out);
-
-/* Appends a file. An included file is relative to the one that includes it. */
-static void daemons_expand(const struct daemon_process *process, const char *path, int depth,
-			   struct arena *arena, struct daemons_text *out)
-{
-	struct bytes text = { 0 };
-	daemons_read_file(path, &text, out);
-	char *rest = text.data;
-	for (char *line; out->text->len < FILE_MAX && (line = output_next_line(&rest)) != NULL;) {
-		const char *word = line + strspn(line, " \t");
-		bytes_printf(out->text, "%s\n", line);
-		if (!text_has_prefix(word, "include") || depth == INCLUDE_DEPTH_MAX)
-			continue;
-		word += strcspn(word, " \t");
-		word += strspn(word, " \t\"");
-		const char *name = arena_strndup(arena, word, strcspn(word, " \t\r\""));
-		int directory = (int)(strrchr(path, '/') - path);
-		daemons_include(process,
-				name[0] == '/'
-					? daemons_path(process, name, arena)
-					: arena_printf(arena, "%.*s/%s", directory, path, name),
-				depth + 1, arena, out);
-	}
-	bytes_done(&text);
-}
-
-static void daemons_include(const struct daemon_process *process, const char *pattern, int depth,
-			    struct arena *arena, struct daemons_text *out)
-{
-	glob_t found;
-	if (glob(pattern, GLOB_BRACE | GLOB_NOMAGIC, NULL, &found) != 0)
-		return;
-	for (size_t i = 0; i < found.gl_pathc; i++)
-		daemons_expand(process, found.gl_pathv[i], depth, arena, out);
-	globfree(&found);
-}
-
-void daemons_read_keepalived(const struct daemon_process *process, struct arena *arena,
-			     struct daemons_text *out)
-{
-	const char *path = process->files.count > 0 ? process->files.items[0]
-						    : "/etc/keepalived/keepalived.conf";
-	daemons_expand(process, daemons_path(process, path, arena), 0, arena, out);
 }
 
 bool daemons_lacks_program(const struct daemon_process *process, const char *program,
@@ -476,7 +429,7 @@ const char *daemons_find_newest_file(const struct daemon_process *process, struc
 			continue;
 		for (size_t k = 0; k < found.gl_pathc; k++) {
 			const int64_t before_ms = seen.changed_ms;
-			daemons_read_file(found.gl_pathv[k], NULL, &seen);
+			daemons_read_file(found.gl_pathv[k], &seen);
 			if (seen.changed_ms > before_ms)
 				newest = arena_strdup(arena, found.gl_pathv[k] + strlen(path) -
 								     strlen(name));

@@ -95,9 +95,8 @@ struct daemons_text {
 void daemons_read_haproxy(const struct daemon_process *process, struct arena *arena,
 			  struct daemons_text *out);
 
-/* Reads keepalived.conf with the files that it includes. */
-void daemons_read_keepalived(const struct daemon_process *process, struct arena *arena,
-			     struct daemons_text *out);
+/* Adds one file, by a path from daemons_path(). */
+void daemons_read_file(const char *path, struct daemons_text *out);
 
 /* Whether a program that a daemon is to run is known to be missing or not executable. */
 bool daemons_lacks_program(const struct daemon_process *process, const char *program,

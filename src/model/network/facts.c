@@ -27,6 +27,8 @@ static const char *const process_words[] = { "unknown", "running", "suspended", 
 static const char *const state_words[] = { "unknown", "BACKUP", "MASTER", "FAULT" };
 static const char *const trouble_words[] = { "none", "script", "interface", "password",
 					     "not-heard" };
+static const char *const ignoring_words[] = { "none", "undefined", "unused", "owner",
+					      "sync-group" };
 static const char *const listener_words[] = { "unknown", "running", "suspended", "stopped",
 					      "failed" };
 static const char *const route_words[] = { "default", "conditional", "none" };
@@ -178,6 +180,9 @@ static const struct schema_line instance_lines[] = {
 	{ SCHEMA_NAMES("peer", peers) },
 	{ SCHEMA_LINE("sync-group", TEXT(group)) },
 	{ SCHEMA_LINE("drop-setting", TEXT(drop_setting)) },
+	{ SCHEMA_LINE("best-priority", COUNT(best_priority)) },
+	{ SCHEMA_LINE("ignored-check", TEXT(ignored), WORD(ignoring, ignoring_words)) },
+	{ SCHEMA_LINE("unresolved", TEXT(unresolved)) },
 	{ SCHEMA_FLAG("dropping", is_dropping) },
 	{ SCHEMA_FLAG("lacks-interface", lacks_interface) },
 	{ SCHEMA_LINE("state", WORD(state, state_words), WORD(trouble, trouble_words), TEXT(script),

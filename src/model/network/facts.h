@@ -43,7 +43,16 @@ enum vrrp_trouble {
 	VRRP_NOT_HEARD, /* a peer with a lower priority keeps advertising, so it does not receive our adverts */
 };
 
-/* A vrrp_instance of keepalived.conf. */
+/* Why a check has no effect on an instance. */
+enum vrrp_ignoring {
+	IGNORING_NONE = 0,
+	IGNORING_UNDEFINED, /* above the block that tracks it */
+	IGNORING_UNUSED, /* nothing tracks it */
+	IGNORING_OWNER, /* it has a weight, and the priority is 255 */
+	IGNORING_GROUP, /* it has a weight, and the instance is in a sync group */
+};
+
+/* A vrrp_instance of keepalived.conf, as it takes effect. */
 struct vrrp_instance {
 	const char *name;
 	const char *interface; /* or NULL, as all texts below */
@@ -52,17 +61,23 @@ struct vrrp_instance {
 	int64_t advert_ms;
 	int64_t password_digest; /* one byte: enough to notice a difference, and too little to reveal the password */
 	int64_t tracked; /* number of tracked scripts, processes and files */
-	int64_t weight; /* how far the priority falls if all of them fail; 0: a failure means FAULT */
+	/* How far the priority falls if all of them fail. 0: a failure means FAULT. -1: it depends on
+	 * the number in a tracked file. */
+	int64_t weight;
+	int64_t best_priority; /* with the positive weights, so it can exceed 254; 0: unknown */
 	bool nopreempt;
 	struct names addresses; /* without prefix length */
 	struct names peers; /* unicast_peer */
 	const char *group; /* its vrrp_sync_group */
 	const char
 		*drop_setting; /* makes the master drop packets for the addresses: "vrrp_strict" */
+	const char *ignored; /* a check that has no effect */
+	enum vrrp_ignoring ignoring;
+	const char *unresolved; /* an include, parameter or keyword: any setting may be different */
 	/* These three are not in a document. */
+	const char *source; /* unicast_src_ip */
 	const char *drop_table; /* keepalived's own in nftables */
 	struct names programs; /* of the tracked scripts */
-	const char *ignored; /* a check that keepalived drops: it is not defined above its use */
 
 	enum vrrp_state state; /* from the log */
 	enum vrrp_trouble trouble;

@@ -7,15 +7,24 @@
 #include <stddef.h>
 
 #include "model/network/facts.h"
+#include "model/network/keepalived_lines.h"
 
 struct arena;
 
-/* Returns the instances of a keepalived.conf whose included files are in place. `id` selects "@id" lines. */
-struct vrrp_instance *keepalived_read_conf(const char *text, const char *id, struct arena *arena,
-					   size_t *count);
+/* The host that has the addresses as its own. Its priority never changes. */
+#define KEEPALIVED_OWNER_PRIORITY 255
 
-/* The first host that an "@id" line names, or NULL. */
-const char *keepalived_find_id(const char *text, struct arena *arena);
+/* The configuration that takes effect on one host. */
+struct keepalived_conf {
+	struct keepalived_lines lines;
+	struct vrrp_instance *instances;
+	size_t count;
+	const char *unresolved; /* the first in any part, as in an instance; or NULL */
+	bool is_template; /* it has an undefined parameter, or a tag such as "{{ name }}" */
+};
+
+struct keepalived_conf keepalived_read_conf(const struct keepalived_input *input,
+					    struct arena *arena);
 
 /* Sets the state and the trouble of each instance from the end of a log. */
 void keepalived_read_log(const char *text, struct vrrp_instance *instances, size_t count,

@@ -712,17 +712,6 @@ const struct vrrp_instance *network_find_faulty(const struct network_member *mem
 	return member->vrrp;
 }
 
-int64_t network_rival_priority(const struct network_vip *vip, const struct network_member *own)
-{
-	int64_t best = -1;
-	for (size_t i = 0; i < vip->member_count; i++) {
-		const struct network_member *m = &vip->members[i];
-		if (m != own && m->vrrp != NULL && m->vrrp->priority > best)
-			best = m->vrrp->priority;
-	}
-	return best;
-}
-
 const struct network_daemon *network_find_keepalived(const struct network_host *host)
 {
 	return FIND_BY(host->facts->daemons, host->facts->daemon_count, program, "keepalived");

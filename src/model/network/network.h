@@ -107,9 +107,6 @@ const struct vrrp_instance *network_find_vrrp(const struct network_facts *facts,
 /* The instance whose trouble puts a member in FAULT: its own, or another of its sync group. */
 const struct vrrp_instance *network_find_faulty(const struct network_member *member);
 
-/* The highest priority of a VIP's other members; -1: there is none. */
-int64_t network_rival_priority(const struct network_vip *vip, const struct network_member *own);
-
 /* A host's keepalived, also if it is down; or NULL. */
 const struct network_daemon *network_find_keepalived(const struct network_host *host);
 

@@ -92,6 +92,8 @@ static const struct complaint_rule keepalived_messages[] = {
 	{ "Invalid user/group", COMPLAINT_NOISE },
 	/* review has its own check, which allows for included files. */
 	{ "not found, ignoring", COMPLAINT_NOISE },
+	{ "ignoring tracked script", COMPLAINT_NOISE },
+	{ "ignoring tracked file", COMPLAINT_NOISE },
 	{ "script_security not enabled", COMPLAINT_REMARK },
 	{ "cannot track route", COMPLAINT_REMARK },
 	{ "since own interface", COMPLAINT_REMARK },
