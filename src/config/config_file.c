@@ -12,6 +12,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/map.h"
 #include "base/text.h"
 #include "base/user.h"
 #include "config/conf_text.h"
@@ -39,6 +40,7 @@ static struct {
 	size_t command_cap;
 	struct list stages; /* for the current section `job` */
 	size_t job_cap;
+	struct map titles; /* "KIND TITLE" of the sections so far */
 } reading;
 
 static const char *config_file_origin_here(const cfg_t *cfg)
@@ -224,11 +226,23 @@ static void config_file_read_value(cfg_t *cfg, enum cluster_option_id id, struct
 				       .origin = reading.origins[id] };
 }
 
+/* Deletes a section that has been read, because libconfuse compares each title with all earlier
+ * ones. Returns as a callback. */
+static int config_file_end_section(cfg_t *cfg, cfg_opt_t *opt)
+{
+	const char *title = cfg_title(cfg_opt_getnsec(opt, 0));
+	if (!map_add(&reading.titles, arena_printf(reading.arena, "%s %s", cfg_opt_name(opt), title), 0)) {
+		cfg_error(cfg, "found duplicate title '%s'", title);
+		return -1;
+	}
+	return cfg_opt_rmnsec(opt, 0);
+}
+
 /* Called at the end of each section `cluster`, while the origins of its values are known. */
-static int config_file_add_cluster(UNUSED cfg_t *cfg, cfg_opt_t *opt)
+static int config_file_add_cluster(cfg_t *cfg, cfg_opt_t *opt)
 {
 	struct config_file *file = reading.file;
-	cfg_t *section = cfg_opt_getnsec(opt, cfg_opt_size(opt) - 1);
+	cfg_t *section = cfg_opt_getnsec(opt, 0);
 	file->clusters = arena_grow(reading.arena, file->clusters, file->cluster_count,
 				    &reading.cluster_cap, sizeof(*file->clusters));
 	struct cluster_config *out = &file->clusters[file->cluster_count++];
@@ -237,7 +251,7 @@ static int config_file_add_cluster(UNUSED cfg_t *cfg, cfg_opt_t *opt)
 		config_file_read_value(section, (enum cluster_option_id)i, &out->values[i]);
 	memset(reading.origins, 0, sizeof(reading.origins));
 	memset(reading.lists, 0, sizeof(reading.lists));
-	return 0;
+	return config_file_end_section(cfg, opt);
 }
 
 static const char *const *config_file_read_words(cfg_t *section, const char *name, size_t *count)
@@ -270,7 +284,7 @@ static const char *config_file_application_error(const struct application_rule *
 static int config_file_add_application(cfg_t *cfg, cfg_opt_t *opt)
 {
 	struct config_file *file = reading.file;
-	cfg_t *section = cfg_opt_getnsec(opt, cfg_opt_size(opt) - 1);
+	cfg_t *section = cfg_opt_getnsec(opt, 0);
 	struct application_rule rule = {
 		.name = arena_strdup(reading.arena, cfg_title(section)),
 		.agent = arena_strdup(reading.arena, cfg_getstr(section, "agent")),
@@ -287,14 +301,14 @@ static int config_file_add_application(cfg_t *cfg, cfg_opt_t *opt)
 	file->applications = arena_grow(reading.arena, file->applications, file->application_count,
 					&reading.application_cap, sizeof(*file->applications));
 	file->applications[file->application_count++] = rule;
-	return 0;
+	return config_file_end_section(cfg, opt);
 }
 
 /* Called at the end of each section `command`. */
 static int config_file_add_command(cfg_t *cfg, cfg_opt_t *opt)
 {
 	struct config_file *file = reading.file;
-	cfg_t *section = cfg_opt_getnsec(opt, cfg_opt_size(opt) - 1);
+	cfg_t *section = cfg_opt_getnsec(opt, 0);
 	struct own_command command;
 	struct error err;
 	if (!own_command_read(cfg_title(section), cfg_getstr(section, "key"),
@@ -306,7 +320,7 @@ static int config_file_add_command(cfg_t *cfg, cfg_opt_t *opt)
 	file->commands = arena_grow(reading.arena, file->commands, file->command_count,
 				    &reading.command_cap, sizeof(*file->commands));
 	file->commands[file->command_count++] = command;
-	return 0;
+	return config_file_end_section(cfg, opt);
 }
 
 /* Called for each stage of a job. */
@@ -321,7 +335,7 @@ static int config_file_on_stage(cfg_t *cfg, cfg_opt_t *opt)
 static int config_file_add_job(cfg_t *cfg, cfg_opt_t *opt)
 {
 	struct config_file *file = reading.file;
-	cfg_t *section = cfg_opt_getnsec(opt, cfg_opt_size(opt) - 1);
+	cfg_t *section = cfg_opt_getnsec(opt, 0);
 	file->jobs = arena_grow(reading.arena, file->jobs, file->job_count, &reading.job_cap,
 				sizeof(*file->jobs));
 	file->jobs[file->job_count++] = (struct own_job){
@@ -333,7 +347,7 @@ static int config_file_add_job(cfg_t *cfg, cfg_opt_t *opt)
 		.count = reading.stages.count,
 	};
 	reading.stages = (struct list){ 0 };
-	return 0;
+	return config_file_end_section(cfg, opt);
 }
 
 /* Fills `opts` (CLUSTER_OPTION_COUNT + 1 entries) with the options of a section `cluster`. */
@@ -367,13 +381,13 @@ static void config_file_describe(cfg_opt_t *opts, cfg_opt_t *section, cfg_opt_t 
 	}
 	opts[n++] = (cfg_opt_t)CFG_BOOL("allow-exec", cfg_true, CFGF_NONE);
 	opts[n++] = (cfg_opt_t)CFG_SEC("cluster", section,
-				       CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES);
+				       CFGF_MULTI | CFGF_TITLE);
 	opts[n++] = (cfg_opt_t)CFG_SEC("keys", keys, CFGF_NONE);
 	opts[n++] = (cfg_opt_t)CFG_SEC("application", application,
-				       CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES);
+				       CFGF_MULTI | CFGF_TITLE);
 	opts[n++] = (cfg_opt_t)CFG_SEC("command", command,
-				       CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES);
-	opts[n++] = (cfg_opt_t)CFG_SEC("job", job, CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES);
+				       CFGF_MULTI | CFGF_TITLE);
+	opts[n++] = (cfg_opt_t)CFG_SEC("job", job, CFGF_MULTI | CFGF_TITLE);
 	opts[n] = (cfg_opt_t)CFG_END();
 }
 
@@ -453,6 +467,7 @@ bool config_read(const char *path, struct arena *arena, struct config_file *out,
 		error_set(err, "cannot read %s: not a configuration file", path);
 	}
 	cfg_free(cfg);
+	map_done(&reading.titles);
 	bytes_done(&text);
 	reading.arena = NULL;
 	return ok;

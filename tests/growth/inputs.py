@@ -132,10 +132,11 @@ def recording(count):
 
 
 def write(directory, count):
-    """Writes inputs/pe-input-1 and -2, cib.xml, status-1.xml and -2, haproxy-up.csv, haproxy.csv, logs/node2/journal.log and a recording."""
+    """Writes inputs/pe-input-1 and -2, cib.xml, status-1.xml and -2, haproxy-up.csv, haproxy.csv, logs/node2/journal.log, holter.conf and a recording."""
     files = {"inputs/pe-input-1": scheduler_input(count, 0), "inputs/pe-input-2": scheduler_input(count, 1),
              "status-1.xml": status(count, 0), "status-2.xml": status(count, 1), "haproxy-up.csv": statistics(count).replace("DOWN", "UP"),
-             "haproxy.csv": statistics(count), "cib.xml": schedulable(count), "logs/node2/journal.log": lost_node_log(count)}
+             "haproxy.csv": statistics(count), "cib.xml": schedulable(count), "logs/node2/journal.log": lost_node_log(count),
+             "holter.conf": "".join(f'cluster c{i} {{ host = "h{i}" }}\n' for i in range(count))}
     for name, text in files.items():
         os.makedirs(os.path.dirname(f"{directory}/{name}"), exist_ok=True)
         with open(f"{directory}/{name}", "w", encoding="ascii") as file:
