@@ -183,7 +183,7 @@ bool collector_outcome_check(const struct outcome *outcome, int max_status, stru
 	case TRANSPORT_TIMEOUT:
 		return error_set(err, "timed out after %s",
 				 clock_duration(outcome->took_ms, took, sizeof(took)));
-	case TRANSPORT_TOO_LARGE: return error_set(err, "output is too large: %s", outcome->reason);
+	case TRANSPORT_TOO_LARGE: return error_set(err, "size limit exceeded: %s", outcome->reason);
 	}
 	if (outcome->signal != 0)
 		return ended_badly(outcome, "killed by signal", outcome->signal, err);

@@ -422,6 +422,27 @@ static bool settings_read_environment(struct settings *settings, struct error *e
 	return true;
 }
 
+static bool settings_read_command_line(struct settings *settings, struct command_line *line,
+				       struct error *err)
+{
+	const unsigned command = settings->command;
+	const size_t most = settings_max_words(command);
+	/* A long list gets room for all, so that the error can name the limit. */
+	struct option_words words = { .room = most == SETTINGS_WORDS_MAX ? (size_t)settings->argc
+									 : most };
+	words.items = arena_array(settings->arena, words.room + 1, sizeof(*words.items));
+	if (!options_parse(command, settings->argc, settings->argv, settings_on_option, line,
+			   &words, err))
+		return false;
+	if (words.count > most && (command & (FOR_DO | FOR_JOB)) != 0)
+		return error_set(err, "more than %zu arguments", most);
+	if (words.count > most)
+		return error_set(err, "more than %zu files: name their directory instead", most);
+	memcpy(settings->words, words.items, words.count * sizeof(*words.items));
+	settings->word_count = words.count;
+	return true;
+}
+
 bool settings_load(struct settings *settings, unsigned command, int argc, char **argv,
 		   struct error *err)
 {
@@ -435,13 +456,8 @@ bool settings_load(struct settings *settings, unsigned command, int argc, char *
 	for (int i = BINDING_NONE + 1; i < BINDING_COUNT; i++)
 		settings->key_origins[i] = DEFAULT_ORIGIN;
 	struct command_line line = { .arena = settings->arena };
-	struct option_words words = {
-		.items = settings->words,
-		.room = settings_max_words(command),
-	};
-	if (!options_parse(command, argc, argv, settings_on_option, &line, &words, err))
+	if (!settings_read_command_line(settings, &line, err))
 		return false;
-	settings->word_count = words.count;
 	if (line.values[OPT_HELP] != NULL || line.values[OPT_VERSION] != NULL) {
 		settings->values[OPT_HELP] = line.values[OPT_HELP];
 		settings->values[OPT_VERSION] = line.values[OPT_VERSION];

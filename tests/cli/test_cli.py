@@ -239,7 +239,7 @@ class Snapshot(Case):
         result, world = self.snapshot("--corosync=exec:head -c 2000000 /dev/zero")
         self.assertEqual(result.returncode, 3)
         error = world["clusters"][0]["sources"][1]["error"]
-        self.assertIn("output is too large: more than 1 MiB", error)
+        self.assertIn("size limit exceeded: more than 1 MiB", error)
 
     def test_text_fits_80_columns(self):
         result = run("snapshot", f"--pacemaker=file:{self.status}", f"--haproxy=file:{self.csv}")

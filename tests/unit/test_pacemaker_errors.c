@@ -208,7 +208,7 @@ static void a_source_that_failed(void **state)
 		{ { .transport = TRANSPORT_FAILED, .reason = "no program of that name on PATH" },
 		  "crm_mon: no program of that name on PATH" },
 		{ { .transport = TRANSPORT_TOO_LARGE, .reason = "more than 64 MiB" },
-		  "crm_mon: output is too large: more than 64 MiB" },
+		  "crm_mon: size limit exceeded: more than 64 MiB" },
 		{ { .exit_status = -1, .signal = 11 },
 		  "crm_mon printed nothing; killed by signal 11" },
 	};
@@ -279,7 +279,7 @@ static void a_document_without_end(void **state)
 				   .reason = "more than was asked for",
 				   .bytes = fed };
 	assert_null(c->parse_end(parser, &outcome, 1, &err));
-	assert_non_null(strstr(err.text, "output is too large"));
+	assert_non_null(strstr(err.text, "size limit exceeded"));
 	bytes_done(&piece);
 }
 

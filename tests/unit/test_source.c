@@ -385,7 +385,7 @@ static void outcomes_are_told_in_words(void **state)
 	o = (struct outcome){ .transport = TRANSPORT_TOO_LARGE,
 			      .reason = "more than 4096 bytes",
 			      .bytes = 4000 };
-	assert_outcome(&o, 0, "output is too large: more than 4096 bytes");
+	assert_outcome(&o, 0, "size limit exceeded: more than 4096 bytes");
 }
 
 static void a_tools_words_fit(void **state)

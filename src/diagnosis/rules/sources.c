@@ -132,10 +132,11 @@ void rule_cluster_unreachable(struct rule_context *ctx)
 	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
-	bool too_large = first->status.failure == FAILURE_TOO_LARGE;
-	p->said = (struct statement){ .name = "the cluster",
+	const bool is_file = failed == 1 && text_is_choice("file|cib", first->kind);
+	const bool is_reached = is_file || first->status.failure == FAILURE_TOO_LARGE;
+	p->said = (struct statement){ .name = is_file ? "the file" : "the cluster",
 				      .verb = VERB_CANNOT,
-				      .state = too_large ? "be read" : "be reached",
+				      .state = is_reached ? "be read" : "be reached",
 				      .why = sources_reason(first) };
 	if (failed > 1)
 		p->said.why = rules_text(ctx, "none of the %zu sources is responding", failed);
