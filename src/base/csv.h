@@ -68,3 +68,6 @@ static inline struct csv_cell csv_cell(const struct csv_cells *cells, size_t ind
 	size_t start = index == 0 ? 0 : cells->ends[index - 1] + (size_t)1;
 	return (struct csv_cell){ .text = cells->base + start, .len = cells->ends[index] - start };
 }
+
+/* Appends a cell, in quotes if it needs them between commas. */
+void csv_append_cell(struct bytes *out, struct csv_cell cell);

@@ -20,6 +20,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "cli/catalogue_mistakes.h"
+#include "cli/inputs.h"
 #include "cli/pasted_status.h"
 #include "config/settings.h"
 #include "history/archives/past.h"
@@ -264,6 +265,23 @@ static bool explain_archive(struct explain *explain, const char *path, struct er
 	return true;
 }
 
+/* Messages without times may be pasted with them, so they are read all the same. */
+static void explain_name_other_kinds(const char *path)
+{
+	struct error err;
+	struct inputs inputs = { .count = 0 };
+	inputs_add(&inputs, path, &err);
+	for (const struct input *input = inputs.items; input < inputs.items + inputs.count;
+	     input++) {
+		const unsigned kinds = input->detected.kinds;
+		if (kinds == FILE_UNKNOWN || (kinds & (FILE_LOG | FILE_STATUS_TEXT)) != 0)
+			continue;
+		detect_refuse_part(&input->detected, input->name, path, &err);
+		error_tell(&err, 0);
+	}
+	inputs_done(&inputs);
+}
+
 /* A word is the name of a file, "-" for standard input, or a line of a log. */
 static bool explain_word(struct explain *explain, const char *word, struct error *err)
 {
@@ -278,12 +296,8 @@ static bool explain_word(struct explain *explain, const char *word, struct error
 	struct detected detected = { .kinds = FILE_UNKNOWN };
 	if (past_detect(word, &detected, NULL) && (detected.kinds & FILES_PAST) != 0)
 		return explain_archive(explain, word, err);
-	if (detected.kinds != FILE_UNKNOWN &&
-	    (detected.kinds & (FILE_LOG | FILE_STATUS_TEXT)) == 0) {
-		/* Messages without times may be pasted with it, so it is read all the same. */
-		detect_refuse(&detected, word, err);
-		error_tell(err, 0);
-	}
+	if (detected.kinds != FILE_UNKNOWN)
+		explain_name_other_kinds(word);
 	int fd = open(word, O_RDONLY | O_CLOEXEC);
 	if (fd == -1)
 		return error_set(err, "%s: %s", word, strerror(errno));

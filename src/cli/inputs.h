@@ -9,24 +9,31 @@
 #include <stddef.h>
 
 #include "base/error.h"
+#include "base/vec.h"
 #include "config/settings.h"
 #include "parsers/detect/detect.h"
 
 struct bytes;
 
+/* A file, or one part of a paste with several kinds (parsers/detect/split.h). */
 struct input {
 	const char *word; /* as typed */
 	const char *name; /* for messages */
 	char *path; /* can be read again: for "-" or a pipe, it is a private copy */
 	struct detected detected;
+	bool is_part;
 };
 
 /* Zero-initialize. */
 struct inputs {
 	struct input items[SETTINGS_WORDS_MAX];
 	size_t count;
+	size_t word_count; /* of the words that were added */
 	unsigned kinds; /* of all */
 	struct folder *folder; /* of the copies, or NULL */
+	struct arena *arena; /* for names and notes; NULL before the first file */
+	struct vec notes; /* const char *: what a conversion has left out */
+	struct vec remarks; /* const char *: the names of the lines between parts */
 };
 
 /* `word` is borrowed. False with `err` if no command can read the file. */
@@ -35,6 +42,9 @@ bool inputs_add(struct inputs *inputs, const char *word, struct error *err);
 /* Adds the words of the command line that have not been added yet. */
 bool inputs_complete(struct inputs *inputs, const struct settings *settings, struct error *err);
 void inputs_done(struct inputs *inputs);
+
+/* Appends the decoded text of a file of up to 16 MiB. */
+bool inputs_read_text(const struct input *input, struct bytes *text, struct error *err);
 
 /* Puts a converted copy in the place of a file. */
 bool inputs_replace(struct inputs *inputs, size_t index, const struct bytes *data,

@@ -614,6 +614,8 @@ static int review_add_files(struct review *review, const struct settings *settin
 			status = review_add_file(review, settings, input, label);
 	}
 	review_includes_offer(review, inputs, settings->arena);
+	VEC_FOREACH (const char *const, note, &inputs->notes)
+		review_note(review, *note);
 	if (inputs_count(inputs, FILE_CIB) > 1)
 		review_note(review, "of several CIBs, only the newest was reviewed");
 	return status;
@@ -703,6 +705,8 @@ int review_files(const struct settings *settings, struct inputs *inputs)
 	for (size_t i = 0; ok && i < inputs->count; i++) {
 		if ((inputs->items[i].detected.kinds & FILE_CRM_CONF) != 0)
 			ok = review_convert_crm(settings, inputs, i, &err);
+		else if ((inputs->items[i].detected.kinds & FILE_PCS_CONF) != 0)
+			ok = review_file_convert_pcs(inputs, i, &err);
 	}
 	/* Other states add to a CIB, but are not enough for a review. */
 	const bool has_cluster = (inputs->kinds & (FILE_CIB | FILES_PAST)) != 0;

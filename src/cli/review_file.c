@@ -9,8 +9,10 @@
 #include "base/bytes.h"
 #include "base/files/whole_file.h"
 #include "base/text.h"
+#include "cli/inputs.h"
 #include "cli/trials.h"
 #include "collectors/collector.h"
+#include "parsers/pcs_config/pcs_config.h"
 #include "parsers/sanitize/crm_show.h"
 
 /* The first schema with the roles Promoted and Unpromoted, which still has the old ones. */
@@ -86,5 +88,27 @@ bool review_file_convert_crm(const struct bytes *text, int64_t limit_ms, struct 
 		crm_show_decode(encoded.data, cib);
 	bytes_done(&statements);
 	bytes_done(&encoded);
+	return ok;
+}
+
+bool review_file_convert_pcs(struct inputs *inputs, size_t index, struct error *err)
+{
+	const struct input *input = &inputs->items[index];
+	struct bytes text = { 0 };
+	struct bytes cib = { 0 };
+	struct error why;
+	bool ok = inputs_read_text(input, &text, err);
+	if (ok &&
+	    !pcs_config_convert(text.data, text.len, &cib, &inputs->notes, inputs->arena, &why))
+		ok = error_set(err,
+			       "%s is pcs config output, but %s; use the output of \"pcs cluster "
+			       "cib\", or all of \"pcs config\"",
+			       input->name, why.text);
+	VEC_PUSH(&inputs->notes, const char *,
+		 "pcs config omits node attributes, ACLs and the schema; \"pcs cluster cib\" has "
+		 "them");
+	ok = ok && inputs_replace(inputs, index, &cib, err);
+	bytes_done(&text);
+	bytes_done(&cib);
 	return ok;
 }

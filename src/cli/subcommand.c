@@ -183,14 +183,11 @@ static int subcommand_start(const struct subcommand *table, const struct subcomm
 {
 	struct settings settings;
 	struct error err;
-	struct arena *arena = arena_new();
-	catalogue_share(catalogue_folders(arena));
 	int status = settings_load(&settings, command->bit, argc, argv, &err) &&
 				     job_own_check(&settings, &err)
 			     ? run(table, command, &settings, inputs)
 			     : refuse(command, &err);
 	config_settings_done(&settings);
-	arena_free(arena);
 	return status;
 }
 
@@ -270,9 +267,12 @@ int subcommand_main(const struct subcommand *table, int argc, char **argv)
 	program_begin();
 	program_search_sbin();
 
+	struct arena *arena = arena_new();
+	catalogue_share(catalogue_folders(arena));
 	struct inputs inputs = { .count = 0 };
 	const int status = subcommand_dispatch(table, argc, argv, &inputs);
 	inputs_done(&inputs);
+	arena_free(arena);
 	log_done();
 	return status;
 }

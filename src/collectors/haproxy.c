@@ -19,6 +19,8 @@
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "model/page_wire.h"
+#include "parsers/haproxy_columns.h"
+#include "parsers/haproxy_json.h"
 #include "parsers/haproxy_readings.h"
 #include "parsers/haproxy_table.h"
 
@@ -48,6 +50,10 @@ struct parser {
 	const char *said; /* the first line that was nothing we know */
 	struct hap_info *info;
 	bool padded; /* a spreadsheet has made a row of each line of show info */
+	bool may_convert; /* no CSV has come yet, and the source can have another form */
+	bool is_json;
+	struct bytes unconverted; /* all text, while `may_convert` */
+	struct haproxy_columns_loss loss;
 };
 
 /* Where the cells of `show info` go. */
@@ -115,6 +121,7 @@ static void *haproxy_parse_begin(const struct source *source)
 	p->source = source;
 	p->arena = arena_new();
 	p->reader.separator = ',';
+	p->may_convert = !source->is_page && (source->kind == SOURCE_FILE || source->kind == SOURCE_EXEC);
 	haproxy_table_init(&p->table, p->arena);
 	p->table.wants_counts = source->exports;
 	p->table.last = source->last == NULL ? NULL : source->last->data.haproxy;
@@ -172,6 +179,7 @@ static bool begin_table(struct parser *p, const struct csv_record *record, char 
 {
 	p->state = ROWS;
 	p->complete = false;
+	p->may_convert = false;
 	p->reader.quoting = true;
 	p->reader.separator = separator;
 	p->table.cells.separator = separator;
@@ -265,6 +273,9 @@ static bool take_outside(struct parser *p, const struct csv_record *record, stru
 {
 	if (is_blank(p, record))
 		return true;
+	p->is_json = p->may_convert && haproxy_json_detect(record->text, record->len);
+	if (p->is_json)
+		return true;
 	haproxy_readings_read_time(&p->readings, record->text, record->len);
 	char separator = separator_of(record);
 	if (separator != '\0')
@@ -319,7 +330,9 @@ static bool take_record(struct parser *p, const struct csv_record *record, struc
 static bool haproxy_parse_feed(void *parser, const char *data, size_t len, struct error *err)
 {
 	struct parser *p = parser;
-	if (p->html || len == 0)
+	if (p->may_convert)
+		bytes_append(&p->unconverted, data, len);
+	if (p->html || p->is_json || len == 0)
 		return true;
 
 	if (memchr(data, '\0', len) != NULL) {
@@ -331,14 +344,36 @@ static bool haproxy_parse_feed(void *parser, const char *data, size_t len, struc
 
 	const char *end = data + len;
 	struct csv_record record;
-	while (!p->html && csv_reader_next(&p->reader, &data, end, &record)) {
+	while (!p->html && !p->is_json && csv_reader_next(&p->reader, &data, end, &record)) {
 		if (!take_record(p, &record, err))
 			return false;
 	}
-	if (p->reader.held.len > MAX_RECORD)
+	if (p->reader.held.len > MAX_RECORD && p->may_convert && !p->is_json)
+		p->is_json = haproxy_json_detect(p->reader.held.data, p->reader.held.len);
+	if (p->reader.held.len > MAX_RECORD && !p->is_json)
 		return error_set(err, "line %zu is longer than %zu KiB: not HAProxy statistics",
 				 p->reader.lines + 1, MAX_RECORD / 1024);
 	return true;
+}
+
+/* Reads a text without CSV again, if it has statistics as JSON or in columns. */
+static bool haproxy_convert(struct parser *p, struct error *err)
+{
+	const struct bytes *text = &p->unconverted;
+	struct bytes csv = { 0 };
+	if (!p->may_convert || p->html || text->len == 0)
+		return true;
+	const bool is_json = haproxy_json_detect(text->data, text->len);
+	bool ok = !is_json || haproxy_json_convert(text->data, text->len, &csv, err);
+	if (ok && (is_json || haproxy_columns_convert(text->data, text->len, &csv, &p->loss))) {
+		csv_reader_done(&p->reader);
+		p->reader = (struct csv_reader){ .separator = ',' };
+		p->may_convert = p->is_json = false;
+		p->readings.node = NULL;
+		ok = haproxy_parse_feed(p, csv.data, csv.len, err);
+	}
+	bytes_done(&csv);
+	return ok;
 }
 
 /* What an HTTP status that is not 200 means here. */
@@ -448,6 +483,12 @@ static struct section *finish(struct parser *p)
 		section_note(section, "line %zu has text in place of a number; %zu such %s unknown",
 			     p->table.non_number_line, p->table.non_numbers,
 			     p->table.non_numbers == 1 ? "value is" : "values are");
+	if (p->loss.cells > 0)
+		section_note(section, "cells may have shifted, first in line %zu; %zu %s unknown",
+			     p->loss.line, p->loss.cells, p->loss.cells == 1 ? "value is" : "values are");
+	if (p->table.unknown_heading != NULL)
+		section_note(section, "the unknown column \"%.40s\" was not read, and %s is missing",
+			     p->table.unknown_heading, p->table.has_status ? "check_status" : "status");
 	if (p->readings.replaced > 0)
 		section_note(section, "%zu samples found; using the newest",
 			     p->readings.replaced + 1);
@@ -464,7 +505,7 @@ static struct section *haproxy_parse_end(void *parser, const struct outcome *out
 		assert(count == 1);
 		if (haproxy_check_page(p, &outcomes[0], err) &&
 		    collector_outcome_check(&outcomes[0], 0, err) &&
-		    check_http(p, &outcomes[0], err) && take_rest(p, err) &&
+		    check_http(p, &outcomes[0], err) && haproxy_convert(p, err) && take_rest(p, err) &&
 		    check_content(p, err) && haproxy_readings_end(&p->readings, &p->table, err)) {
 			section = finish(p);
 			section->took_ms = outcomes[0].took_ms;
@@ -474,6 +515,7 @@ static struct section *haproxy_parse_end(void *parser, const struct outcome *out
 	haproxy_readings_done(&p->readings);
 	csv_reader_done(&p->reader);
 	bytes_done(&p->no_nul);
+	bytes_done(&p->unconverted);
 	arena_free(p->arena);
 	free(p);
 	return section;

@@ -98,12 +98,11 @@ enum kind { KIND_NUMBER = 0, KIND_COUNT, KIND_TEXT, KIND_PROXY, KIND_NAME, KIND_
 
 #define COLUMN(name, kind, index) \
 	{ \
-		name, sizeof(name) - 1, kind, index \
+		name, kind, index \
 	}
 
 static const struct {
 	const char *name;
-	uint8_t len;
 	uint8_t kind;
 	uint8_t index;
 } wanted[] = { COLUMN("pxname", KIND_PROXY, 0), COLUMN("svname", KIND_NAME, 0),
@@ -168,15 +167,37 @@ static struct csv_cell haproxy_table_trimmed(struct csv_cell cell, const char *i
 	return cell;
 }
 
+bool haproxy_table_is_heading(struct csv_cell cell, const char *name)
+{
+	for (size_t i = 0; i < cell.len; i++) {
+		const char c = cell.text[i];
+		if (c == '#' || c == ' ' || c == '_' || c == '-')
+			continue;
+		name += *name == '_';
+		if (*name == '\0' || tolower((unsigned char)c) != *name++)
+			return false;
+	}
+	return *name == '\0';
+}
+
 /* The index in `wanted` of the column that a header cell names; ARRAY_SIZE(wanted): none. */
 static size_t haproxy_table_find_wanted(struct csv_cell cell)
 {
-	cell = haproxy_table_trimmed(cell, "# ");
 	size_t w = 0;
-	while (w < ARRAY_SIZE(wanted) &&
-	       (wanted[w].len != cell.len || strncasecmp(cell.text, wanted[w].name, cell.len) != 0))
+	while (w < ARRAY_SIZE(wanted) && !haproxy_table_is_heading(cell, wanted[w].name))
 		w++;
 	return w;
+}
+
+/* Whether a person has written a heading: HAProxy's have no capitals or blanks. */
+static bool haproxy_table_is_renamed(struct csv_cell cell)
+{
+	cell = haproxy_table_trimmed(cell, "# ");
+	for (size_t i = 0; i < cell.len; i++) {
+		if (cell.text[i] == ' ' || isupper((unsigned char)cell.text[i]))
+			return true;
+	}
+	return false;
 }
 
 static bool haproxy_table_has_column(const struct haproxy_table *table, enum kind kind)
@@ -193,9 +214,15 @@ static bool haproxy_table_has_column(const struct haproxy_table *table, enum kin
 static void haproxy_table_map_columns(struct haproxy_table *table, size_t count)
 {
 	bool seen[ARRAY_SIZE(wanted)] = { false };
+	struct csv_cell renamed = { .len = 0 };
+	bool has_checks = false;
 	table->column_count = 0;
 	for (size_t i = 0; i < count; i++) {
-		size_t w = haproxy_table_find_wanted(csv_cell(&table->cells, i));
+		const struct csv_cell cell = csv_cell(&table->cells, i);
+		size_t w = haproxy_table_find_wanted(cell);
+		has_checks = has_checks || haproxy_table_is_heading(cell, "check_status");
+		if (w == ARRAY_SIZE(wanted) && renamed.len == 0 && haproxy_table_is_renamed(cell))
+			renamed = cell;
 		if (w == ARRAY_SIZE(wanted) || seen[w] ||
 		    (wanted[w].kind == KIND_COUNT && !table->wants_counts &&
 		     wanted[w].index != HAP_RTIME_MAX - HAP_NUMBER_COUNT))
@@ -208,6 +235,8 @@ static void haproxy_table_map_columns(struct haproxy_table *table, size_t count)
 		};
 	}
 	table->has_status = haproxy_table_has_column(table, KIND_STATUS);
+	if (renamed.len > 0 && (!has_checks || !table->has_status))
+		table->unknown_heading = arena_strndup(table->arena, renamed.text, renamed.len);
 }
 
 char haproxy_table_separator(const struct csv_record *record)
@@ -634,7 +663,7 @@ bool haproxy_table_row(struct haproxy_table *table, const struct csv_record *rec
 	if (!haproxy_table_fits(table, record))
 		return haproxy_table_note_malformed(table, record, err);
 	if (table->row_count == MAX_ROWS)
-		return error_set(err, "more than %zu rows", MAX_ROWS);
+		return error_set(err, "row limit exceeded: more than %zu rows", MAX_ROWS);
 	if (table->row_count == table->row_cap)
 		haproxy_table_grow(table);
 	struct hap_row *row = &table->rows[table->row_count];

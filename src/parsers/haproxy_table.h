@@ -39,6 +39,7 @@ struct haproxy_table {
 	struct intern *intern;
 	bool wants_counts; /* HAP_COUNTS are read */
 	bool has_status; /* there is such a column */
+	const char *unknown_heading; /* may stand for a missing status or check_status; or NULL */
 	struct haproxy_column columns[HAPROXY_COLUMNS];
 	size_t column_count;
 	size_t cell_count; /* of the header, and so of each row */
@@ -66,6 +67,9 @@ void haproxy_table_done(struct haproxy_table *table);
 
 /* What separates the cells where this record is a header: a comma, a semicolon or a tab; 0: it is none. */
 char haproxy_table_separator(const struct csv_record *record);
+
+/* Whether a cell names a column, whatever its case and the signs between its words: "Check Status". */
+bool haproxy_table_is_heading(struct csv_cell cell, const char *name);
 
 /* Reads the header: "# pxname,svname,…", also without the sign or the blank, quoted, in capitals, in another order. False
  * where it is not that of the proxies' statistics. */

@@ -167,7 +167,7 @@ class Copies(cli_case.Case):
         self.assertIn("venus was lost", cli_case.run("events", f"{path}.zst").stdout)
 
     def test_a_file_that_no_command_of_the_past_reads(self):
-        for name, what in ("status.html", "an HTML page"), ("stats.json", "JSON"):
+        for name, what in ("status.html", "an HTML page"), ("other.json", "JSON"):
             for command in ["events"], ["report"], ["review"], ["diff", os.path.join(SAVED, "cib.xml")]:
                 with self.subTest(file=name, command=command[0]):
                     done = cli_case.run(*command, os.path.join(SAVED, name))

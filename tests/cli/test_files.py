@@ -169,6 +169,66 @@ class Forms(Files):
             self.assertRegex(done.stdout, rf"(?s)venus was lost.*Coverage:\s+{host}: ")
 
 
+class Posts(Files):
+    POSTED = SAVED.parent / "posted"
+    PCS = SAVED.parent / "pcs-config"
+
+    def findings(self, *words, stdin=""):
+        return [(f["code"], f["subject"]) for f in json.loads(run(*words, "--format=json", stdin=stdin).stdout)["findings"]]
+
+    def test_pcs_config_has_the_findings_of_its_cib(self):
+        expected = self.findings("review", self.PCS / "cib.xml")
+        self.assertIn(("no-monitor", "mail"), expected)
+        for name in "0.10.txt", "0.11.7-wrapped.txt":
+            self.assertEqual(self.findings(self.PCS / name), expected)
+
+    def test_an_unread_line_of_pcs_config_is_named(self):
+        text = (self.PCS / "0.10.txt").read_text().replace("Ticket Constraints:\n", "Ticket Constraints:\n  novelty\n")
+        self.assertRegex(run("review", "-", stdin=text).stdout, r'line \d+ of pcs config \("novelty ..."\) was not read')
+
+    def test_statistics_in_other_forms(self):
+        for name in "stats.json", "stats-columns.txt", "stats-shifted.txt", "stats-collapsed.txt":
+            with self.subTest(name):
+                self.assertEqual(self.clusters(self.POSTED / name)[0]["figures"]["servers_down"], 1)
+        self.assertIn("cells may have shifted", run("status", self.POSTED / "stats-shifted.txt").stdout)
+
+    def test_a_page_and_metrics_are_refused_with_what_to_send(self):
+        for text in "<html><head><title>Statistics Report for HAProxy</title>\n", "# HELP haproxy_process_nbthread Number\n":
+            self.assertIn('use the output of "show stat"', run("-", stdin=text).stderr)
+
+    def test_a_log_without_times(self):
+        for text in "Keepalived_vrrp[7]: VRRP_Script(check) failed\n", "Server web/a is DOWN, reason: Layer4 timeout\n":
+            self.assertIn("Means:", run("-", stdin=text).stdout)
+        self.assertIn("unknown format", run("-", stdin="Dear Ana,\n").stderr)
+
+    def test_each_command_takes_its_part_and_names_the_other(self):
+        pcs = (self.PCS / "0.11.7.txt").read_text()
+        status = (SAVED / "status-text.txt").read_text()
+        for text in status + "\n" + pcs, pcs + "[root@ash ~]# pcs status\n" + status:
+            path = self.write("paste", text)
+            self.assertIn(("no-monitor", "mail"), self.findings("review", path))
+            self.assertRegex(run("review", path).stderr, r"skipped: .*paste \(lines \d+-\d+\) is crm_mon .*; run: holter status ")
+            self.assertEqual(self.clusters(path)[0]["figures"], self.clusters("-", stdin=status)[0]["figures"])
+            self.assertRegex(run(path).stderr, r"\) is pcs config output; run: holter review ")
+
+    def test_xml_and_statistics_in_one_paste(self):
+        cluster, = self.clusters("-", stdin=f"{STATUS}\n{CSV}")
+        self.assertEqual((cluster["figures"]["nodes_online"], cluster["figures"]["servers_down"]), (1, 1))
+
+    def test_two_daemons_and_a_log(self):
+        done = run("review", self.POSTED / "paste.txt", "--format=json")
+        self.assertNotIn("critical", [finding["severity"] for finding in json.loads(done.stdout)["findings"]])
+        self.assertRegex(done.stderr, r"(?s)\(line 24\) is a log.*\(lines 11-14\) is text between two parts")
+        self.assertIn("(lines 1-10) is an HAProxy configuration", run("explain", self.write("paste", "\n" + HAPROXY + " log global\n" + LOG)).stderr)
+
+    def test_limits_are_named(self):
+        paths = [self.write(f"stats{i}", CSV) for i in range(102)]
+        for words in ["status", *paths[:101]], ["review", *paths], paths:
+            self.assertIn("more than 100 files", run(*words).stderr)
+        path = self.write("long", "# pxname,svname,status\n" + "a,b,UP\n" * 250001)
+        self.assertIn("the file cannot be read: row limit exceeded: more than 250000 rows", run("check", path).stdout)
+
+
 class Omissions(Files):
     def test_every_command_reports_what_an_archive_lacks(self):
         path = self.archive("r.tgz", {"r/mars/cib.xml": CIB, "r/mars/pe-input-1": "<status/>", "r/mars/messages": LOG})

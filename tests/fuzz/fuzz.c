@@ -28,6 +28,9 @@
 #include "base/mem.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "base/xml/edit.h"
+#include "parsers/detect/split.h"
+#include "parsers/pcs_config/pcs_config.h"
 #include "cli/findings.h"
 #include "cli/past_outages.h"
 #include "cli/serve/messages_file.h"
@@ -827,6 +830,43 @@ static void feed_detect(const char *data, size_t len)
 	detect_refuse(&detected, "file", &err);
 }
 
+static void feed_split(const char *data, size_t len)
+{
+	struct vec runs = { 0 };
+	size_t at = 0;
+	const size_t parts = split_find(data, len, &runs);
+	VEC_FOREACH (const struct split_run, run, &runs) {
+		if (run->begin != at || run->end <= at || (run->kind != FILE_UNKNOWN && run->part >= parts))
+			fail("a run is out of place");
+		at = run->end;
+	}
+	if (at != len)
+		fail("text is lost");
+	struct bytes copy = { 0 };
+	split_copy(data, &runs, parts / 2, &copy);
+	bytes_done(&copy);
+	vec_done(&runs);
+}
+
+static void feed_pcs_config(const char *data, size_t len)
+{
+	struct error err = { "" };
+	struct bytes cib = { 0 };
+	struct vec notes = { 0 };
+	struct arena *arena = arena_new();
+	if (pcs_config_convert(data, len, &cib, &notes, arena, &err)) {
+		struct xml_edit *edit = xml_edit_parse(cib.data, cib.len, &err);
+		if (edit == NULL)
+			fail("the CIB is not well-formed");
+		xml_edit_free(edit);
+	} else if (err.text[0] == '\0') {
+		fail("it is refused without a reason");
+	}
+	bytes_done(&cib);
+	vec_done(&notes);
+	arena_free(arena);
+}
+
 /* Shortens a CIB for a recording, and restores it. */
 static void feed_recorded_cib(const char *data, size_t len)
 {
@@ -931,6 +971,8 @@ static const struct {
 	{ "clients", feed_clients },
 	{ "jobs", feed_jobs },
 	{ "detect", feed_detect },
+	{ "split", feed_split },
+	{ "pcs-config", feed_pcs_config },
 	{ "settled", feed_settled },
 	{ "recording", feed_recording },
 	{ "stream", feed_stream },

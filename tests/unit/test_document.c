@@ -208,10 +208,7 @@ static void an_error_names_the_likely_kind_of_document(void **state)
 		  "<cib epoch=\xe2\x80\x9c"
 		  "7\xe2\x80\x9d>\n</cib>\n",
 		  { "curly quotes", "line 1" } },
-		{ &haproxy_collector,
-		  &status_file,
-		  "[[{\"objType\":\"Frontend\"}]]\n",
-		  { "JSON", ";csv" } },
+		{ &haproxy_collector, &status_file, "[{\"name\":\"shop\"}]\n", { "JSON", ";csv" } },
 		{ &haproxy_collector,
 		  &status_file,
 		  "F.2.0.0.pxname.1:KNS:str:web\n",

@@ -19,6 +19,7 @@
 #include "base/text.h"
 #include "base/xml/found.h"
 #include "parsers/exported.h"
+#include "parsers/haproxy_columns.h"
 #include "parsers/haproxy_table.h"
 #include "parsers/status_text/status_text.h"
 
@@ -58,7 +59,7 @@ static const struct format {
 	{ FILE_STATUS_TEXT, "crm_mon text output", "status", NULL },
 	{ FILE_STATISTICS, "HAProxy \"show stat\" output", "status", NULL },
 	{ FILE_QUORUM, "corosync status output", "status", NULL },
-	{ FILE_PCS_CONF, "the output of pcs config", NULL,
+	{ FILE_PCS_CONF, "pcs config output", "review",
 	  "Corosync Nodes:|Resources Defaults:|Resource: |Colocation Constraints:" },
 	{ FILE_CRM_CONF, "crm configure output", "review",
 	  "primitive |rsc_template |property cib-|property $id" },
@@ -78,12 +79,15 @@ enum place {
 	PLACE_ANY,
 };
 
+#define AS_CSV "the output of \"show stat\", or the stats page with ;csv appended to its URL"
+
 /* What a text probably is, if it is nothing that holter reads. The first match counts. */
 static const struct hint {
 	const char *words;
 	enum place place;
 	enum file_kind resembles;
 	const char *what; /* NULL: that of the kind */
+	const char *instead;
 } hints[] = {
 	{ "7z\xbc\xaf", PLACE_START, .what = "a 7-Zip archive" },
 	{ "Rar!", PLACE_START, .what = "a RAR archive" },
@@ -95,6 +99,14 @@ static const struct hint {
 	{ "<constraints", PLACE_START, .what = "a CIB fragment" },
 	{ "<nodes", PLACE_START, .what = "a CIB fragment" },
 	{ "<status", PLACE_START, .what = "a CIB fragment" },
+	{ "<title>Statistics Report for HAProxy", PLACE_ANY,
+	  .what = "an HTML page with HAProxy statistics", .instead = AS_CSV },
+	{ "Statistics Report for pid", PLACE_ANY, .what = "text from HAProxy's stats page",
+	  .instead = AS_CSV },
+	{ "# HELP haproxy_", PLACE_LINE, .what = "HAProxy's Prometheus output", .instead = AS_CSV },
+	{ "haproxy_server_", PLACE_LINE, .what = "HAProxy's Prometheus output", .instead = AS_CSV },
+	{ "haproxy_backend_", PLACE_LINE, .what = "HAProxy's Prometheus output",
+	  .instead = AS_CSV },
 	{ "<!DOCTYPE html", PLACE_LINE, .what = "an HTML page" },
 	{ "<html", PLACE_LINE, .what = "an HTML page" },
 	{ "{\\rtf", PLACE_START, .what = "an RTF document" },
@@ -102,14 +114,14 @@ static const struct hint {
 	{ "[[", PLACE_START, .what = "JSON" },
 	{ "[{", PLACE_START, .what = "JSON" },
 	{ "[\n", PLACE_START, .what = "JSON" },
-	{ ".pxname.1:", PLACE_ANY, .what = "\"show stat typed\" output" },
+	{ ".pxname.1:", PLACE_ANY, .what = "\"show stat typed\" output", .instead = AS_CSV },
 	{ ".Name.1:", PLACE_ANY, .what = "\"show info typed\" output" },
 	{ "# be_id", PLACE_LINE, .what = "\"show servers state\" output" },
 	{ "# table:", PLACE_LINE, .what = "\"show table\" output" },
 	{ "# id,pid,sent", PLACE_LINE, .what = "\"show resolvers\" output" },
 	{ "Unknown command", PLACE_LINE, .what = "HAProxy's response to an unknown command" },
 	{ "pxname", PLACE_ANY, .resembles = FILE_STATISTICS },
-	{ "Name: HAProxy", PLACE_LINE, FILE_STATISTICS, "HAProxy \"show info\" output" },
+	{ "Name: HAProxy", PLACE_LINE, FILE_STATISTICS, .what = "HAProxy \"show info\" output" },
 	{ "Cluster name:", PLACE_LINE, .what = "incomplete pcs output" },
 	{ "Cluster Summary:", PLACE_LINE, .what = "incomplete crm_mon text output" },
 	{ "Node List:", PLACE_LINE, .what = "incomplete crm_mon text output" },
@@ -285,8 +297,11 @@ static bool detect_is_statistics(struct slice line)
 {
 	line.len -= line.len > 0 && line.s[line.len - 1] == '\r';
 	const struct csv_record record = { .text = line.s, .len = line.len };
+	if (detect_has(line, "\"objType\":"))
+		return true;
 	if (detect_has(line, "xname") || detect_has(line, "XNAME"))
-		return haproxy_table_separator(&record) != '\0';
+		return haproxy_table_separator(&record) != '\0' ||
+		       haproxy_columns_is_header(line.s, line.len);
 	/* Each row has empty cells, and a name or a state of HAProxy's own. */
 	static const char *const cells[] = { ",FRONTEND,", ",BACKEND,", ",UP",       ",DOWN",
 					     ",MAINT",     ",DRAIN",    ",no check," };
@@ -317,27 +332,39 @@ static bool detect_is_typical(const struct format *format, const char *words)
 	return format->lines != NULL && text_has_prefix_of(format->lines, words);
 }
 
-/* The kinds that single lines show. Of the configurations, the one with the most lines counts,
- * since a remark above a file can look like a line of another. */
-static unsigned detect_lines(struct slice text)
+unsigned detect_line(const char *line, size_t len)
 {
 	static const char quorum[] =
 		"Quorum information|Quorum provider|Votequorum information|"
 		"Membership information|Expected votes:|Nodeid Votes|Quorum type:|"
 		"Printing ring status|Local node ID";
+	char words[64];
+	unsigned kinds = 0;
+	text_copy_words(line, len, words, sizeof(words));
+	if (detect_is_statistics((struct slice){ line, len }))
+		kinds |= FILE_STATISTICS;
+	if (text_has_prefix_of(quorum, words))
+		kinds |= FILE_QUORUM;
+	for (size_t i = 0; i < ARRAY_SIZE(formats); i++) {
+		if (detect_is_typical(&formats[i], words))
+			kinds |= formats[i].kind;
+	}
+	return kinds;
+}
+
+/* The kinds that single lines show. Of the configurations, the one with the most lines counts,
+ * since a remark above a file can look like a line of another. */
+static unsigned detect_lines(struct slice text)
+{
 	size_t votes[ARRAY_SIZE(formats)] = { 0 };
 	size_t best = 0;
 	unsigned kinds = 0;
 	while (text.len > 0) {
-		char words[64];
 		const struct slice line = detect_next_line(&text);
-		text_copy_words(line.s, line.len, words, sizeof(words));
-		if (detect_is_statistics(line))
-			kinds |= FILE_STATISTICS;
-		if (text_has_prefix_of(quorum, words))
-			kinds |= FILE_QUORUM;
+		const unsigned typical = detect_line(line.s, line.len);
+		kinds |= typical & ~(unsigned)FILES_CONF;
 		for (size_t i = 0; i < ARRAY_SIZE(formats); i++) {
-			votes[i] += detect_is_typical(&formats[i], words);
+			votes[i] += (typical & FILES_CONF & formats[i].kind) != 0;
 			if (votes[i] > votes[best])
 				best = i;
 		}
@@ -364,7 +391,7 @@ static struct detected detect_by_hint(struct slice text, unsigned kinds)
 		if (!detect_fits(hint, detect_front(text, HINT_FRONT)))
 			continue;
 		const char *what = text_or(hint->what, detect_known(hint->resembles).what);
-		return (struct detected){ kinds, hint->resembles, what };
+		return (struct detected){ kinds, hint->resembles, what, hint->instead };
 	}
 	return (struct detected){ .kinds = kinds };
 }
@@ -382,7 +409,7 @@ static const struct format *detect_format(unsigned kinds)
 struct detected detect_known(unsigned kinds)
 {
 	const struct format *format = detect_format(kinds);
-	return (struct detected){ kinds, format->kind, format->what };
+	return (struct detected){ kinds, format->kind, format->what, NULL };
 }
 
 /* The formats that nothing else is pasted with. */
@@ -477,17 +504,22 @@ const char *detect_command(const struct detected *detected)
 
 bool detect_refuse(const struct detected *detected, const char *path, struct error *err)
 {
-	const char *name = strcmp(path, "-") == 0 ? "standard input" : path;
+	return detect_refuse_part(detected, strcmp(path, "-") == 0 ? "standard input" : path, path,
+				  err);
+}
+
+bool detect_refuse_part(const struct detected *detected, const char *name, const char *path,
+			struct error *err)
+{
 	const char *command = detect_command(detected);
-	if (detected->resembles == FILE_PCS_CONF)
-		return error_set(err, "%s is %s: use the output of \"pcs cluster cib\"", name,
-				 detected->what);
+	if (command == NULL && detected->instead != NULL)
+		return error_set(err, "%s is %s: use %s", name, detected->what, detected->instead);
 	if (command == NULL && detected->resembles != FILE_UNKNOWN)
 		return error_set(err, "%s looks like %s, but is damaged or incomplete", name,
 				 detected->what);
 	if (command == NULL)
 		return error_set(err,
-				 "%s is %s: use a CIB, crm_mon output, HAProxy's CSV statistics, a "
+				 "%s is %s: use a CIB, crm_mon output, HAProxy statistics, a "
 				 "configuration file, a log or an archive",
 				 name, text_or(detected->what, "in an unknown format"));
 	const char *what = detect_format(detected->kinds)->what;

@@ -45,6 +45,7 @@ enum file_kind {
 #define FILES_PAST \
 	(FILE_RECORDING | FILE_SNAPSHOT | FILE_ARCHIVE | FILE_DIRECTORY | FILE_SUPPORTCONFIG)
 #define FILES_DAEMON_CONF (FILE_COROSYNC_CONF | FILE_KEEPALIVED_CONF | FILE_HAPROXY_CONF)
+#define FILES_CONF        (FILES_DAEMON_CONF | FILE_PCS_CONF | FILE_CRM_CONF)
 
 struct detected {
 	unsigned kinds; /* what it contains, with at most one configuration */
@@ -52,6 +53,7 @@ struct detected {
 	 * not read ("an HTML page", "empty"), and is NULL if there is no telling. */
 	enum file_kind resembles;
 	const char *what;
+	const char *instead; /* what to use in place of a format that is not read, or NULL */
 };
 
 /* For a file as it is stored, packed or not. `len` may end after DETECT_HEAD. */
@@ -59,6 +61,9 @@ struct detected detect_data(const char *data, size_t len);
 
 /* For decoded text (base/files/decode.h). */
 struct detected detect_text(const char *text, size_t len);
+
+/* The kinds of which a line is typical: configurations, statistics and corosync's status. */
+unsigned detect_line(const char *line, size_t len);
 
 /* For a file whose kinds are known. */
 struct detected detect_known(unsigned kinds);
@@ -71,3 +76,7 @@ const char *detect_command(const struct detected *detected);
 
 /* Says what the file at `path` is, and gives the command line that reads it. Returns false. */
 bool detect_refuse(const struct detected *detected, const char *path, struct error *err);
+
+/* The same for a part of that file, which the message calls `name`. */
+bool detect_refuse_part(const struct detected *detected, const char *name, const char *path,
+			struct error *err);

@@ -1,0 +1,234 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "parsers/detect/split.h"
+
+#include <fnmatch.h>
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "parsers/status_text/entries.h"
+
+/* Beside the lines that are typical of a configuration (detect_line()). */
+static const struct split_grammar {
+	enum file_kind kind;
+	const char *openings; /* it may begin with these */
+	const char *settings; /* they confirm it */
+} grammars[] = {
+	{ FILE_PCS_CONF, "Cluster Name:|Resources:",
+	  "Pacemaker Nodes:|Attributes:|Operations:|Stonith Devices:|Cluster Properties:|Quorum:|"
+	  "Tags:|Alerts:" },
+	{ FILE_CRM_CONF, "node ",
+	  "params |op |meta |group |clone |ms |location |colocation |order |property |rsc_defaults "
+	  "|"
+	  "op_defaults |fencing_topology |tag |xml " },
+	{ FILE_COROSYNC_CONF, "logging {|system {|compatibility:",
+	  "version:|cluster_name:|transport:|provider:|nodeid:|}" },
+	{ FILE_KEEPALIVED_CONF, "include |vrrp_|static_|bfd_|garp_|net_namespace ",
+	  "router_id |script |interface |state |priority |virtual_ipaddress|real_server |}" },
+	{ FILE_HAPROXY_CONF, "userlist |resolvers |peers |defaults ",
+	  "bind |server |mode |balance |option |timeout |maxconn |log |daemon|stats |acl |http-|"
+	  "tcp-|user |group |default-server " },
+};
+
+static const struct split_root {
+	const char *opening;
+	const char *closing;
+	enum file_kind kind;
+} roots[] = {
+	{ "<cib ", "</cib>", FILE_CIB },
+	{ "<pacemaker-result ", "</pacemaker-result>", FILE_STATUS_XML },
+	{ "<crm_mon ", "</crm_mon>", FILE_STATUS_XML },
+};
+
+struct split_place {
+	size_t at;
+	size_t line;
+};
+
+struct splitter {
+	const char *text;
+	struct vec *runs;
+	size_t parts;
+	size_t shared[3]; /* 1 + the part of the CIBs, of the XML statuses, and of other output */
+	unsigned kind; /* of the open run; 0: not known yet */
+	struct split_place begin; /* of the open run */
+	struct split_place own_end; /* after its last line that is surely its own */
+	bool has_remark; /* a line after `own_end` is no comment */
+	const char *closing; /* of the open XML document, or NULL */
+
+	/* A configuration that seems to begin. One line could be a remark. */
+	const struct split_grammar *next;
+	struct split_place next_begin;
+	struct split_place next_own_end;
+	bool next_has_remark;
+	bool is_next_typical;
+};
+
+static size_t split_number_part(struct splitter *s, unsigned kind)
+{
+	static const unsigned kinds[] = { FILE_CIB, FILE_STATUS_XML, SPLIT_OUTPUT };
+	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++) {
+		if (kind != kinds[i])
+			continue;
+		if (s->shared[i] == 0)
+			s->shared[i] = ++s->parts;
+		return s->shared[i] - 1;
+	}
+	return s->parts++;
+}
+
+static void split_end_run(struct splitter *s, unsigned kind, struct split_place end)
+{
+	if (end.at > s->begin.at)
+		VEC_ADD(s->runs, struct split_run, .kind = kind,
+			.part = kind == FILE_UNKNOWN ? SIZE_MAX : split_number_part(s, kind),
+			.begin = s->begin.at, .end = end.at, .first_line = s->begin.line,
+			.last_line = end.line - 1,
+			.has_remark = kind == FILE_UNKNOWN && s->has_remark);
+	s->begin = end;
+}
+
+/* Text above the first part stays with it, as in a file of one kind. A daemon would reject the text
+ * that introduces the next part. */
+static void split_switch(struct splitter *s, unsigned kind, struct split_place place)
+{
+	if (kind != s->kind && (s->kind & FILES_CONF) != 0) {
+		split_end_run(s, s->kind, s->own_end);
+		split_end_run(s, FILE_UNKNOWN, place);
+	} else if (kind != s->kind && s->kind != FILE_UNKNOWN) {
+		split_end_run(s, s->kind, place);
+	}
+	s->kind = kind;
+	s->next = NULL;
+}
+
+/* Whether a line is from a status, statistics or a log. */
+static bool split_is_output(const char *line, size_t len, const char *words, unsigned kinds)
+{
+	char first[64];
+	snprintf(first, sizeof(first), "%.*s", (int)strcspn(words, " "), words);
+	return (kinds & SPLIT_OUTPUT) != 0 ||
+	       (words[0] != '\0' && status_text_entries_is_log(line, len)) ||
+	       fnmatch("[A-Za-z]*[[]*[0-9]]:", first, 0) == 0 ||
+	       text_has_prefix_of(
+		       "Cluster name:|Cluster Summary:|Stack:|Current DC:|Last updated:|"
+		       "Last change:|Online: [|Node List:|Full list of resources:|"
+		       "Full List of Resources:|Name: HAProxy|[ALERT]|[WARNING]|[NOTICE]",
+		       words);
+}
+
+static bool split_is_of(const struct split_grammar *grammar, const char *words, unsigned kinds)
+{
+	return (kinds & grammar->kind) != 0 || text_has_prefix_of(grammar->openings, words) ||
+	       text_has_prefix_of(grammar->settings, words);
+}
+
+/* Returns whether the line belongs to the open run, which it may have begun. */
+static bool split_weigh(struct splitter *s, const char *words, unsigned kinds,
+			struct split_place place)
+{
+	const struct split_grammar *end = grammars + ARRAY_SIZE(grammars);
+	if (s->next != NULL && split_is_of(s->next, words, kinds)) {
+		s->is_next_typical |= (kinds & s->next->kind) != 0;
+		if (!s->is_next_typical)
+			return false;
+		s->own_end = s->next_own_end;
+		s->has_remark = s->next_has_remark;
+		split_switch(s, s->next->kind, s->next_begin);
+		return true;
+	}
+	for (const struct split_grammar *g = grammars; g < end; g++) {
+		if (g->kind == s->kind && split_is_of(g, words, kinds)) {
+			s->next = NULL;
+			return true;
+		}
+	}
+	for (const struct split_grammar *g = grammars; g < end; g++) {
+		if ((kinds & g->kind) == 0 && !text_has_prefix_of(g->openings, words))
+			continue;
+		s->next = g;
+		s->next_begin = place;
+		s->next_own_end = s->own_end;
+		s->next_has_remark = s->has_remark;
+		s->is_next_typical = (kinds & g->kind) != 0;
+	}
+	return false;
+}
+
+/* Returns whether the line is in an XML document. */
+static bool split_follow_xml(struct splitter *s, const char *line, size_t len, const char *words,
+			     struct split_place place)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(roots) && s->closing == NULL; i++) {
+		if (text_has_prefix(words, roots[i].opening)) {
+			split_switch(s, roots[i].kind, place);
+			s->closing = roots[i].closing;
+		}
+	}
+	if (s->closing == NULL)
+		return false;
+	if (memmem(line, len, s->closing, strlen(s->closing)) != NULL)
+		s->closing = NULL;
+	return true;
+}
+
+static void split_take_line(struct splitter *s, struct split_place place, struct split_place after)
+{
+	char words[64] = "";
+	const char *line = s->text + place.at;
+	const size_t len = after.at - place.at - (s->text[after.at - 1] == '\n');
+	if (s->closing == NULL)
+		text_copy_words(line, len, words, sizeof(words));
+	if (split_follow_xml(s, line, len, words, place))
+		return;
+	const unsigned kinds = detect_line(line, len);
+	if (split_is_output(line, len, words, kinds)) {
+		split_switch(s, SPLIT_OUTPUT, place);
+		return;
+	}
+	if (words[0] == '\0' || text_has_prefix_of("!|$ |<?xml", words) || strcmp(words, "$") == 0)
+		return;
+	if (split_weigh(s, words, kinds, place) || line[0] == ' ' || line[0] == '\t') {
+		s->own_end = after;
+		s->has_remark = false;
+	} else {
+		s->has_remark = true;
+	}
+}
+
+size_t split_find(const char *text, size_t len, struct vec *runs)
+{
+	struct splitter s = { .text = text, .runs = runs, .begin = { 0, 1 } };
+	struct split_place place = s.begin;
+	while (place.at < len) {
+		const char *newline = memchr(text + place.at, '\n', len - place.at);
+		const struct split_place after = { newline == NULL ? len
+								   : (size_t)(newline + 1 - text),
+						   place.line + 1 };
+		split_take_line(&s, place, after);
+		place = after;
+	}
+	split_end_run(&s, s.kind == FILE_UNKNOWN ? SPLIT_OUTPUT : s.kind, place);
+	return s.parts;
+}
+
+struct split_run split_copy(const char *text, const struct vec *runs, size_t part,
+			    struct bytes *out)
+{
+	struct split_run whole = { .part = part };
+	VEC_FOREACH (const struct split_run, run, runs) {
+		if (run->part != part)
+			continue;
+		for (size_t line = whole.last_line + 1; line < run->first_line; line++)
+			bytes_append_string(out, "\n");
+		bytes_append(out, text + run->begin, run->end - run->begin);
+		whole.kind = run->kind;
+		whole.first_line = whole.first_line == 0 ? run->first_line : whole.first_line;
+		whole.last_line = run->last_line;
+	}
+	return whole;
+}

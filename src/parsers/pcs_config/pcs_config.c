@@ -1,0 +1,231 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "parsers/pcs_config/pcs_config.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "parsers/pcs_config/writer.h"
+
+#define NOTES_MAX 20
+
+/* The longest fencing target, which each of its levels repeats. */
+#define TARGET_MAX 1024
+
+/* pcs prints no schema. This one has both the old and the new names of roles. */
+static const char empty_cib[] =
+	"<cib crm_feature_set=\"3.10.2\" validate-with=\"pacemaker-3.7\" epoch=\"1\" "
+	"num_updates=\"0\" admin_epoch=\"0\"><configuration><crm_config/><nodes/><resources/>"
+	"<constraints/></configuration><status/></cib>";
+
+/* Pacemaker's list comes last, and replaces corosync's, which may have addresses. */
+static void pcs_config_add_nodes(struct pcs_writer *w, struct outline_line *heading,
+				 const char *name)
+{
+	struct xml_element *nodes = xml_edit_need(w->configuration, name);
+	size_t count = 0;
+	while (heading->child != NULL && xml_edit_child(nodes, NULL) != NULL)
+		xml_edit_remove(xml_edit_child(nodes, NULL));
+	OUTLINE_FOREACH (line, heading) {
+		struct outline_words words = outline_split(line->text, w->arena);
+		for (const char *node; (node = outline_take(&words)) != NULL;) {
+			const char *id = arena_printf(w->arena, "%zu", ++count);
+			xml_edit_set(pcs_sets_element(w, nodes, "node", id), "uname", node);
+		}
+		line->is_read = words.count == 0;
+	}
+}
+
+/* "Level 1 - a,b", or since pcs 0.11.9 "Level 1: a b". */
+static bool pcs_config_add_level(struct pcs_writer *w, struct xml_element *topology,
+				 const struct outline_line *line, const char *target)
+{
+	struct outline_words words = outline_split(line->text, w->arena);
+	if (words.count < 3 || words.plain < words.count || !outline_take_choice(&words, "Level"))
+		return false;
+	const char *index = outline_take(&words);
+	outline_take_choice(&words, "-");
+	struct xml_element *level = pcs_sets_element(w, topology, "fencing-level", NULL);
+	xml_edit_set(level, "index", arena_strndup(w->arena, index, strcspn(index, ":")));
+	xml_edit_set(level, "devices", outline_take_joined(&words, NULL, ",", w->arena));
+	const size_t len = strcspn(target, "=");
+	if (text_has_prefix(line->parent->text, "Target (regexp)")) {
+		xml_edit_set(level, "target-pattern", target);
+	} else if (target[len] == '=') {
+		xml_edit_set(level, "target-attribute", arena_strndup(w->arena, target, len));
+		xml_edit_set(level, "target-value", target + len + 1);
+	} else {
+		xml_edit_set(level, "target", target);
+	}
+	return true;
+}
+
+static void pcs_config_add_levels(struct pcs_writer *w, struct outline_line *heading,
+				  const char *name)
+{
+	OUTLINE_FOREACH (line, heading) {
+		const char *target = outline_after(
+			line->text,
+			"Node:|Target:|Target (node):|Target (regexp):|Target (attribute):");
+		if (target == NULL || strlen(target) > TARGET_MAX)
+			continue;
+		line->is_read = true;
+		struct xml_element *topology = xml_edit_need(w->configuration, name);
+		OUTLINE_FOREACH (level, line)
+			level->is_read = pcs_config_add_level(w, topology, level, target);
+	}
+}
+
+static void pcs_config_add_tags(struct pcs_writer *w, struct outline_line *heading,
+				const char *name)
+{
+	OUTLINE_FOREACH (line, heading) {
+		if (line->child == NULL)
+			continue;
+		struct xml_element *tag = pcs_sets_element(w, xml_edit_need(w->configuration, name),
+							   "tag", line->text);
+		line->is_read = true;
+		OUTLINE_FOREACH (member, line) {
+			pcs_sets_element(w, tag, "obj_ref", member->text);
+			member->is_read = true;
+		}
+	}
+}
+
+/* Before pcs 0.10.7, the pairs are directly below the heading. */
+static void pcs_config_add_defaults(struct pcs_writer *w, struct outline_line *heading,
+				    const char *name)
+{
+	if (heading->child == NULL || text_has_prefix(heading->child->text, "No "))
+		return;
+	struct xml_element *defaults = xml_edit_need(w->configuration, name);
+	if (!text_has_prefix(heading->child->text, "Meta Attrs")) {
+		pcs_sets_add(w, defaults, "meta_attributes", heading, "");
+		return;
+	}
+	OUTLINE_FOREACH (line, heading)
+		pcs_sets_add_labeled(w, defaults, line);
+}
+
+static void pcs_config_add_properties(struct pcs_writer *w, struct outline_line *heading,
+				      const char *name)
+{
+	if (heading->child != NULL)
+		pcs_sets_add(w, xml_edit_need(w->configuration, name), "cluster_property_set",
+			     heading, strchr(heading->text, ':') + 1);
+}
+
+static const struct pcs_section {
+	const char *headings;
+	void (*add)(struct pcs_writer *w, struct outline_line *heading, const char *name);
+	const char *name; /* of its element */
+} sections[] = {
+	{ "Corosync Nodes:|Pacemaker Nodes:", pcs_config_add_nodes, "nodes" },
+	{ "Resources:|Stonith Devices:", pcs_resources_add, "resources" },
+	{ "Fencing Levels:", pcs_config_add_levels, "fencing-topology" },
+	{ "Location Constraints:|Location Set Constraints:", pcs_constraints_add, "rsc_location" },
+	{ "Ordering Constraints:|Order Constraints:|Order Set Constraints:", pcs_constraints_add,
+	  "rsc_order" },
+	{ "Colocation Constraints:|Colocation Set Constraints:", pcs_constraints_add,
+	  "rsc_colocation" },
+	{ "Ticket Constraints:|Ticket Set Constraints:", pcs_constraints_add, "rsc_ticket" },
+	{ "Resources Defaults:", pcs_config_add_defaults, "rsc_defaults" },
+	{ "Operations Defaults:", pcs_config_add_defaults, "op_defaults" },
+	{ "Cluster Properties:", pcs_config_add_properties, "crm_config" },
+	{ "Tags:", pcs_config_add_tags, "tags" },
+	{ "Cluster Name:|Alerts:|Node Attributes:|Quorum:", NULL, NULL },
+};
+
+static const struct pcs_section *pcs_config_find_section(const char *text)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(sections); i++) {
+		const char *rest = outline_after(text, sections[i].headings);
+		if (rest != NULL && (rest[0] == '\0' || text_has_prefix(text, "Cluster ")))
+			return &sections[i];
+	}
+	return NULL;
+}
+
+static bool pcs_config_is_heading(const char *text)
+{
+	return pcs_config_find_section(text) != NULL;
+}
+
+static bool pcs_config_check(const struct outline_line *root, struct error *err)
+{
+	bool has_resources = false;
+	bool has_properties = false;
+	OUTLINE_FOREACH (line, root) {
+		if (text_has_prefix_of("Resource:|Group:|Clone:", line->text) && has_resources)
+			return error_set(err, "line %zu has lost its indentation", line->number);
+		if (text_has_prefix(line->text, "Cluster Name:") && has_properties)
+			return error_set(err, "a second configuration begins in line %zu",
+					 line->number);
+		has_resources |= text_is_choice("Pacemaker Nodes:|Resources:", line->text);
+		has_properties |= text_has_prefix(line->text, "Cluster Properties:");
+	}
+	if (!has_resources || !has_properties)
+		return error_set(err, "its section \"%s\" is missing",
+				 has_resources ? "Cluster Properties" : "Resources");
+	return true;
+}
+
+static bool pcs_config_says_nothing(const struct outline_line *line)
+{
+	return line->child == NULL &&
+	       text_is_choice("No alerts defined|No defaults set|No tags defined|Options:",
+			      line->text);
+}
+
+/* Quotes only the first word of a line, since a value can be a password. */
+static void pcs_config_note_unread(const struct outline_line *root, struct vec *notes,
+				   struct arena *arena)
+{
+	size_t count = 0;
+	for (const struct outline_line *line = root->next; line != NULL; line = line->next) {
+		if (line->is_read || !line->parent->is_read || pcs_config_says_nothing(line) ||
+		    ++count > NOTES_MAX)
+			continue;
+		const size_t len = strcspn(line->text, " =:");
+		char *word = arena_printf(arena, "%.*s", len < 40 ? (int)len : 40, line->text);
+		text_trim_partial(word);
+		VEC_PUSH(notes, const char *,
+			 arena_printf(arena, "line %zu of pcs config (\"%s ...\")%s not read",
+				      line->number, word,
+				      line->child == NULL ? " was" : " and its details were"));
+	}
+	if (count > NOTES_MAX)
+		VEC_PUSH(notes, const char *,
+			 arena_printf(arena, "in all, %zu lines of pcs config were not read",
+				      count));
+}
+
+bool pcs_config_convert(const char *text, size_t len, struct bytes *cib, struct vec *notes,
+			struct arena *arena, struct error *err)
+{
+	struct pcs_writer w = { .arena = arena_new() };
+	const struct outline_line *root = outline_read(text, len, pcs_config_is_heading, w.arena);
+	struct xml_edit *edit = NULL;
+	if (pcs_config_check(root, err))
+		edit = xml_edit_parse(empty_cib, strlen(empty_cib), err);
+	const bool ok = edit != NULL;
+	if (ok) {
+		w.configuration = xml_edit_child(xml_edit_root(edit), "configuration");
+		OUTLINE_FOREACH (line, root) {
+			const struct pcs_section *section = pcs_config_find_section(line->text);
+			line->is_read = section != NULL;
+			if (section != NULL && section->add != NULL)
+				section->add(&w, line, section->name);
+		}
+		xml_edit_write(edit, cib);
+		pcs_config_note_unread(root, notes, arena);
+	}
+	xml_edit_free(edit);
+	map_done(&w.primitives);
+	arena_free(w.arena);
+	return ok;
+}
