@@ -90,7 +90,7 @@ static void findings_put_others(struct sheet *sheet, const struct findings *find
 	bytes_done(&text);
 }
 
-/* "2 critical, 3 warnings"; "nothing was found". */
+/* "2 critical, 3 warnings; partly checked", "no risks found". */
 static void findings_put_counts(struct bytes *out, const struct findings *findings)
 {
 	static const char *const words[SEVERITY_COUNT][2] = {
@@ -109,8 +109,20 @@ static void findings_put_counts(struct bytes *out, const struct findings *findin
 			     words[severity][counts[severity] > 1]);
 		sep = ", ";
 	}
-	if (findings->count == 0)
+	if (findings->refuser != NULL)
+		bytes_printf(out, "%srefused by %s", findings->count > 0 ? "; " : "",
+			     findings->refuser);
+	else if (findings->is_partial)
+		bytes_printf(out, "%s; partly checked", findings->count > 0 ? "" : "no findings");
+	else if (findings->count == 0)
 		bytes_append_string(out, "no risks found");
+}
+
+static const char *findings_coverage(const struct findings *findings)
+{
+	if (findings->refuser != NULL)
+		return "refused";
+	return findings->is_partial ? "partial" : "complete";
 }
 
 /* "no-monitor vip: it is watched elsewhere (ann, for good)" */
@@ -141,7 +153,8 @@ static void findings_text(FILE *out, const void *data)
 	sheet_line(&sheet, 0, "%s", words.data);
 	for (size_t i = 0; i < findings->count;) {
 		size_t end = findings_same_end(findings, i);
-		size_t whole = end - i > WHOLE_MOST + 1 ? i + WHOLE_MOST : end;
+		size_t whole =
+			!report->is_unfolded && end - i > WHOLE_MOST + 1 ? i + WHOLE_MOST : end;
 		for (; i < whole; i++) {
 			sheet_end(&sheet);
 			findings_put_finding(&sheet, &findings->items[i]);
@@ -198,6 +211,7 @@ static void findings_json(struct emitter *e, const void *data)
 	const struct findings *findings = report->findings;
 	emit_text(e, "cluster", report->cluster);
 	emit_time(e, "time", report->at_ms);
+	emit_text(e, "coverage", findings_coverage(findings));
 	findings_emit(e, "findings", findings->items, findings->count);
 	findings_emit(e, "accepted", findings->accepted, findings->accepted_count);
 	emit_texts(e, "not_checked", findings->untried, findings->untried_count);

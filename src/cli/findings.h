@@ -19,6 +19,7 @@ struct review_report {
 	int64_t at_ms; /* time of the configuration; CLOCK_UNKNOWN */
 	const struct findings *findings;
 	bool ascii;
+	bool is_unfolded; /* the text has every finding in full */
 };
 
 /* Writes them as report_write() does. */

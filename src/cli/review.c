@@ -29,6 +29,7 @@
 #include "cli/inputs.h"
 #include "cli/review_conf.h"
 #include "cli/review_file.h"
+#include "cli/review_haproxy.h"
 #include "cli/review_includes.h"
 #include "cli/saved_cluster.h"
 #include "cli/serve/certificate.h"
@@ -390,22 +391,30 @@ static void review_add_host_verdicts(struct review *review, const struct network
 	}
 }
 
+/* The files of HAProxy go to `haproxy`, for review_haproxy_add(). */
 static void review_add_document(struct review *review, const struct network *network,
-				const struct past *past, size_t index, int64_t until_ms)
+				const struct past *past, size_t index, int64_t until_ms,
+				struct vec *haproxy)
 {
 	struct error err;
 	const struct past_document *document = &past->documents[index];
 	const enum machine_text what = review_machine_kind(document->form);
 	struct review_conf conf = { .daemon = review_document_daemon(document->form),
 				    .name = document->node,
+				    .file = document->source,
 				    .is_collected = true };
 	if (what == MACHINE_TEXT_COUNT && conf.daemon == CONF_DAEMON_COUNT)
 		return;
 	conf.facts = review_find_facts(network, conf.name);
 	bool ok = past_read(past, index, &conf.text, &err);
-	if (ok && conf.text.len > 0 && conf.daemon != CONF_DAEMON_COUNT)
-		ok = past_read_packed(past, index, &conf.raw, &err) &&
-		     review_conf_add(review, &conf, until_ms, &err);
+	const bool is_conf = ok && conf.text.len > 0 && conf.daemon != CONF_DAEMON_COUNT;
+	ok = ok && (!is_conf || past_read_packed(past, index, &conf.raw, &err));
+	if (ok && is_conf && conf.daemon == CONF_HAPROXY) {
+		VEC_PUSH(haproxy, struct review_conf, conf);
+		return;
+	}
+	if (ok && is_conf)
+		ok = review_conf_add(review, &conf, until_ms, &err);
 	else if (ok && conf.text.len > 0)
 		review_add_machine(review, document->node, what, conf.text.data, conf.text.len);
 	if (!ok) {
@@ -415,9 +424,10 @@ static void review_add_document(struct review *review, const struct network *net
 	review_conf_done(&conf);
 }
 
-/* Adds the nodes' files and data, as far as readable. */
+/* Adds the nodes' files and data, as far as readable. Consumes `haproxy`, the named files. */
 static void review_add_machines(struct review *review, const struct settings *settings,
-				const struct cluster *cluster, const struct past *past)
+				const struct cluster *cluster, const struct past *past,
+				struct vec *haproxy)
 {
 	const struct network *network = network_of(cluster);
 	const bool skips_corosync = settings_text(settings, OPT_COROSYNC_CONF) != NULL ||
@@ -427,13 +437,14 @@ static void review_add_machines(struct review *review, const struct settings *se
 	/* The packages come first: they tell which version a file was written for. */
 	for (size_t i = 0; past != NULL && i < past->document_count; i++) {
 		if (past->documents[i].form == PAST_PACKAGES)
-			review_add_document(review, network, past, i, until_ms);
+			review_add_document(review, network, past, i, until_ms, haproxy);
 	}
 	for (size_t i = 0; past != NULL && i < past->document_count; i++) {
 		const enum past_form form = past->documents[i].form;
 		if (form != PAST_PACKAGES && (!skips_corosync || form != PAST_COROSYNC_CONF))
-			review_add_document(review, network, past, i, until_ms);
+			review_add_document(review, network, past, i, until_ms, haproxy);
 	}
+	review_haproxy_add(review, haproxy, past != NULL, review_deadline_ms(settings));
 }
 
 /* Adds the accepted findings of a cluster with this name; NULL: it has none. */
@@ -561,6 +572,7 @@ static int review_finish(struct review *review, const struct settings *settings,
 	struct findings *findings = review_end(review, &wish);
 	review_add_equivalents(findings, settings, cluster);
 	report->findings = findings;
+	report->is_unfolded = wish.all;
 	report->ascii = settings_bool(settings, OPT_ASCII);
 	struct bytes cib = { 0 };
 	bool ok;
@@ -577,16 +589,20 @@ static int review_finish(struct review *review, const struct settings *settings,
 /* Adds a daemon's configuration file. `label` is NULL if it is the only one of its kind. Returns
  * the exit status with which the review must end, or 0. */
 static int review_add_file(struct review *review, const struct settings *settings,
-			   const struct input *input, const char *label)
+			   const struct input *input, const char *label, struct vec *haproxy)
 {
 	struct error err;
-	struct review_conf conf = { .daemon = CONF_KEEPALIVED, .name = label };
+	struct review_conf conf = { .daemon = CONF_KEEPALIVED, .name = label, .file = input->name };
 	conf.path = review_includes_path(input->word, settings->arena);
 	if ((input->detected.kinds & FILE_HAPROXY_CONF) != 0)
 		conf.daemon = CONF_HAPROXY;
 	else if ((input->detected.kinds & FILE_COROSYNC_CONF) != 0)
 		conf.daemon = CONF_COROSYNC;
 	const bool ok = review_read_text(input->path, &conf.raw, &conf.text, &err);
+	if (ok && conf.daemon == CONF_HAPROXY) {
+		VEC_PUSH(haproxy, struct review_conf, conf);
+		return 0;
+	}
 	if (ok && !review_conf_add(review, &conf, review_deadline_ms(settings), &err))
 		review_add_complaint(review,
 				     &(struct complaint){ .daemon = conf.daemon,
@@ -602,7 +618,7 @@ static int review_add_file(struct review *review, const struct settings *setting
 
 /* Returns as review_add_file(). */
 static int review_add_files(struct review *review, const struct settings *settings,
-			    const struct inputs *inputs)
+			    const struct inputs *inputs, struct vec *haproxy)
 {
 	int status = 0;
 	for (size_t i = 0; status == 0 && i < inputs->count; i++) {
@@ -611,7 +627,7 @@ static int review_add_files(struct review *review, const struct settings *settin
 		const char *label =
 			inputs_count(inputs, kind | FILES_PAST) > 1 ? input->name : NULL;
 		if (kind != 0)
-			status = review_add_file(review, settings, input, label);
+			status = review_add_file(review, settings, input, label, haproxy);
 	}
 	review_includes_offer(review, inputs, settings->arena);
 	VEC_FOREACH (const char *const, note, &inputs->notes)
@@ -629,14 +645,18 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 	struct error err;
 	bool named = settings_text(settings, OPT_COROSYNC_CONF) != NULL;
 	struct review *review = review_new(cluster, report->at_ms);
-	int status = inputs == NULL ? 0 : review_add_files(review, settings, inputs);
+	struct vec haproxy = { 0 };
+	int status = inputs == NULL ? 0 : review_add_files(review, settings, inputs, &haproxy);
 	if (status == 0 && named && !review_add_named_confs(review, settings, &err))
 		status = error_tell(&err, EXIT_USAGE);
 	if (status != 0) {
+		VEC_FOREACH (struct review_conf, conf, &haproxy)
+			review_conf_done(conf);
+		vec_done(&haproxy);
 		review_cancel(review);
 		return status;
 	}
-	review_add_machines(review, settings, cluster, past);
+	review_add_machines(review, settings, cluster, past, &haproxy);
 	if (inputs == NULL)
 		review_add_certificates(review, settings, cluster);
 	for (size_t i = 0; past != NULL && i < past->note_count; i++)
@@ -740,7 +760,7 @@ struct findings *review_quickly(const struct settings *settings, size_t number, 
 	struct review *review = review_new(cluster, clock_wall_ms());
 	struct past *past =
 		collect_past(settings, &settings->clusters[number], GATHER_CONFIGURATION, 0, &err);
-	review_add_machines(review, settings, cluster, past);
+	review_add_machines(review, settings, cluster, past, &(struct vec){ 0 });
 	review_add_certificates(review, settings, cluster);
 	past_free(past);
 	review_add_accepted(review, name);

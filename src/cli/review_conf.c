@@ -3,6 +3,7 @@
 
 #include "cli/review_conf.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -10,18 +11,23 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/unpack.h"
+#include "base/mem.h"
 #include "base/text.h"
 #include "cli/review_daemon.h"
 #include "cli/trials.h"
 #include "diagnosis/review/review.h"
 #include "model/network/facts.h"
 #include "model/network/keepalived_lines.h"
+#include "model/saying.h"
+#include "parsers/haproxy_model.h"
 #include "parsers/sanitize/damage.h"
 #include "parsers/sanitize/haproxy_cfg.h"
 #include "parsers/sanitize/keepalived_conf.h"
 
 /* Ranges of lines in a note. */
 #define LINES_NAMED 20
+
+#define PROXIES_NAMED 5
 
 /* Decoding has limited the text, but not what it dropped. */
 #define UNPACKED_MAX ((size_t)256 << 20)
@@ -34,14 +40,27 @@ struct conf_work {
 	struct bytes text; /* as its author meant it */
 	struct damage damage;
 	bool is_pasted; /* the original has visible text that `text` lacks */
+	const char *part; /* its name, if it is one of several files; else NULL */
+	struct vec files; /* struct complaint_file, if it is several files in one */
+	bool may_lack_files; /* which define what it refers to */
 };
 
-static void PRINTF_LIKE(2, 3) review_conf_note(const struct conf_work *w, const char *fmt, ...)
+enum conf_note {
+	NOTE_GAP, /* see review_note() */
+	NOTE_LIMIT,
+};
+
+static void PRINTF_LIKE(3, 4)
+	review_conf_note(const struct conf_work *w, enum conf_note kind, const char *fmt, ...)
 {
 	char text[640];
 	TEXT_FORMAT(text, fmt);
-	const char *name = w->conf->name;
-	review_note(w->review, name == NULL ? text : arena_printf(w->arena, "%s: %s", name, text));
+	const char *name = text_or(w->part, w->conf->name);
+	const char *note = name == NULL ? text : arena_printf(w->arena, "%s: %s", name, text);
+	if (kind == NOTE_GAP)
+		review_note(w->review, note);
+	else
+		review_note_limit(w->review, note);
 }
 
 static void review_conf_complain(const struct conf_work *w, const struct complaint *complaint,
@@ -119,9 +138,16 @@ static void review_conf_unpack(const struct review_conf *conf, struct bytes *out
 	unpack_free(unpack);
 }
 
-static struct conf_work review_conf_begin(struct review *review, const struct review_conf *conf)
+static struct conf_work review_conf_begin(struct review *review, const struct review_conf *conf,
+					  const char *part)
 {
-	struct conf_work w = { .review = review, .conf = conf, .arena = arena_new() };
+	struct conf_work w = { .review = review,
+			       .conf = conf,
+			       .arena = arena_new(),
+			       .part = part,
+			       .may_lack_files = conf->is_collected };
+	if (conf->daemon != CONF_COROSYNC)
+		review_set_balancer_file(review);
 	review_conf_unpack(conf, &w.original);
 	w.damage = damage_find(w.original.data, w.original.len,
 			       conf->daemon == CONF_KEEPALIVED ? "#!" : "#");
@@ -135,7 +161,8 @@ static struct conf_work review_conf_begin(struct review *review, const struct re
 	w.is_pasted = damage_is_visible(w.original.data, w.original.len, w.text.data, w.text.len);
 	if (w.is_pasted)
 		review_conf_note(
-			&w, "text that is not part of %s, such as a prompt or quoting, was skipped",
+			&w, NOTE_LIMIT,
+			"text that is not part of %s, such as a prompt or quoting, was skipped",
 			conf_daemons[conf->daemon].file);
 	return w;
 }
@@ -147,6 +174,7 @@ static void review_conf_end(struct conf_work *w, bool is_refused)
 	const struct conf_daemon_names *names = &conf_daemons[w->conf->daemon];
 	struct complaint complaint = { .daemon = w->conf->daemon,
 				       .grade = COMPLAINT_DAMAGE,
+				       .file = w->part,
 				       .line = w->damage.line,
 				       .text = w->damage.what };
 	if (is_refused) {
@@ -159,6 +187,7 @@ static void review_conf_end(struct conf_work *w, bool is_refused)
 	}
 	bytes_done(&w->original);
 	bytes_done(&w->text);
+	vec_done(&w->files);
 	arena_free(w->arena);
 }
 
@@ -167,33 +196,48 @@ static bool review_conf_parse(const struct conf_work *w, struct error *err)
 	const char *name = w->conf->name;
 	if (w->conf->daemon == CONF_COROSYNC)
 		return review_add_conf(w->review, name, w->text.data, w->text.len, err);
-	if (w->conf->daemon == CONF_HAPROXY)
-		review_add_machine(w->review, name, MACHINE_HAPROXY, w->text.data, w->text.len);
-	else if (w->conf->facts == NULL) /* which has the same instances */
+	if (w->conf->facts == NULL) /* which has the same instances */
 		review_add_keepalived(w->review, name, w->conf->path, w->text.data);
 	return true;
 }
 
-static void review_conf_note_withheld(const struct conf_work *w, const struct vec *withheld)
+/* Appends "2-3, 9" or "a.cfg 2-3, 9, b.cfg 4". */
+static void review_conf_put_withheld(const struct complaints *all, struct bytes *out)
+{
+	const size_t *numbers = all->withheld.items;
+	const size_t count = all->withheld.count;
+	const char *named_file = NULL;
+	size_t i = 0;
+	for (size_t named = 0; i < count && named < LINES_NAMED; i++, named++) {
+		const size_t first = i;
+		size_t line = numbers[first];
+		const char *file = complaints_locate(all, &line);
+		while (i + 1 < count && numbers[i + 1] == numbers[i] + 1)
+			i++;
+		bytes_append_string(out, first == 0 ? "" : ", ");
+		if (file != named_file)
+			bytes_printf(out, "%s ", file);
+		named_file = file;
+		bytes_printf(out, "%zu", line);
+		if (i > first)
+			bytes_printf(out, "-%zu", line + i - first);
+	}
+	if (i < count)
+		bytes_printf(out, " and %zu more", count - i);
+}
+
+static void review_conf_note_withheld(const struct conf_work *w, const struct complaints *all,
+				      enum conf_note kind)
 {
 	struct bytes lines = { 0 };
-	const size_t *numbers = withheld->items;
-	size_t i = 0;
-	for (size_t named = 0; i < withheld->count && named < LINES_NAMED; i++, named++) {
-		const size_t first = i;
-		while (i + 1 < withheld->count && numbers[i + 1] == numbers[i] + 1)
-			i++;
-		bytes_printf(&lines, "%s %zu", first == 0 ? "" : ",", numbers[first]);
-		if (i > first)
-			bytes_printf(&lines, "-%zu", numbers[i]);
-	}
-	if (i < withheld->count)
-		bytes_printf(&lines, " and %zu more", withheld->count - i);
-	if (lines.len > 0)
-		review_conf_note(
-			w, "%s did not check what may need the file's host or load code (%s%s)",
-			conf_daemons[w->conf->daemon].check,
-			withheld->count == 1 ? "line" : "lines", lines.data);
+	if (all->withheld.count == 0)
+		return;
+	if (all->files.count == 0)
+		bytes_append_string(&lines, all->withheld.count == 1 ? "line " : "lines ");
+	review_conf_put_withheld(all, &lines);
+	review_conf_note(w, kind,
+			 "%s did not check what may need the file's host or load code (%s)",
+			 conf_daemons[w->conf->daemon].check, lines.data);
 	bytes_done(&lines);
 }
 
@@ -203,7 +247,8 @@ static void review_conf_note_haproxy(const struct conf_work *w)
 	haproxy_cfg_copy(&cfg, w->text.data, w->text.len);
 	if (cfg.has_preamble)
 		review_conf_note(
-			w, "the text above the first section was skipped; HAProxy would refuse it");
+			w, NOTE_LIMIT,
+			"the text above the first section was skipped; HAProxy would refuse it");
 	haproxy_cfg_done(&cfg);
 }
 
@@ -212,10 +257,12 @@ static void review_conf_note_keepalived(const struct conf_work *w)
 	const struct keepalived_input input = { .file.text = w->text.data };
 	const struct names ids = keepalived_lines_expand(&input, w->arena).ids;
 	if (ids.count > 0)
-		review_conf_note(w, "keepalived -t skipped the lines for hosts other than @%s",
+		review_conf_note(w, NOTE_GAP,
+				 "keepalived -t skipped the lines for hosts other than @%s",
 				 ids.items[0]);
-	review_conf_note(w, "interfaces, scripts, users and included files can be checked only on "
-			    "the file's host: run keepalived -t there");
+	review_conf_note(w, NOTE_LIMIT,
+			 "interfaces, scripts, users and included files can be checked only on "
+			 "the file's host: run keepalived -t there");
 }
 
 /* Whether the daemon of the file's own host has loaded or checked it, which outranks ours. */
@@ -231,15 +278,21 @@ static bool review_conf_is_judged_there(const struct review_conf *conf)
 		(facts->haproxy == PROCESS_RUNNING && !facts->is_conf_unchecked));
 }
 
-static bool review_conf_is_undecided(const struct review_conf *conf, const struct complaints *all,
+/* What this host's daemon could not check is no gap if that of the file's own host has. */
+static enum conf_note review_conf_gap(const struct conf_work *w)
+{
+	return review_conf_is_judged_there(w->conf) ? NOTE_LIMIT : NOTE_GAP;
+}
+
+static bool review_conf_is_undecided(const struct conf_work *w, const struct complaints *all,
 				     const struct complaint *complaint)
 {
 	if (complaint->grade == COMPLAINT_WARNING)
 		return all->is_partial || all->is_other_version;
 	if (complaint->grade == COMPLAINT_REFUSAL)
 		return all->is_partial || all->is_other_version ||
-		       review_conf_is_judged_there(conf) ||
-		       (conf->is_collected && complaint->is_reference);
+		       review_conf_is_judged_there(w->conf) ||
+		       (w->may_lack_files && complaint->is_reference);
 	return complaint->grade == COMPLAINT_UNDECIDED;
 }
 
@@ -251,23 +304,33 @@ static void review_conf_report(const struct conf_work *w, const struct complaint
 	struct complaint outdated = { .text = NULL };
 	if (all->version != NULL)
 		source = arena_printf(w->arena, "%s (%s)", source, all->version);
-	VEC_FOREACH (const struct complaint, complaint, &all->items) {
-		if (review_conf_is_undecided(w->conf, all, complaint))
+	VEC_FOREACH (const struct complaint, item, &all->items) {
+		struct complaint said = *item;
+		said.file = complaints_locate(all, &said.line);
+		if (said.grade == COMPLAINT_UNPROVEN)
+			review_conf_note(w, review_conf_gap(w),
+					 "%s stopped at what the unchecked lines may resolve: %s",
+					 source, said.text);
+		else if (review_conf_is_undecided(w, all, &said))
 			review_conf_note(
-				w, "%s stopped at what may need another file, host or version: %s",
-				source, complaint->text);
-		else if (complaint->grade != COMPLAINT_OUTDATED)
-			review_conf_complain(w, complaint, source);
+				w, review_conf_gap(w),
+				"%s stopped at what may need another file, host or version: %s",
+				source, said.text);
+		else if (said.grade != COMPLAINT_OUTDATED)
+			review_conf_complain(w, &said, source);
 		else if (outdated.text == NULL)
-			outdated = *complaint;
+			outdated = said;
 		else
-			outdated.repeats += 1 + complaint->repeats;
+			outdated.repeats += 1 + said.repeats;
 	}
 	if (outdated.text == NULL)
 		return;
 	review_conf_complain(w, &outdated, source);
-	review_conf_note(w, "the file is for an older version, and %s refuses line %zu (see --all)",
-			 source, outdated.line);
+	review_conf_note(w, review_conf_gap(w),
+			 "%s is for an older version, and %s refuses line %zu (see --all)",
+			 text_or(outdated.file, "the file"), source, outdated.line);
+	if (!all->is_other_version && !review_conf_is_judged_there(w->conf))
+		review_set_refuser(w->review, conf_daemons[all->daemon].name);
 }
 
 /* Whether the daemon refuses more in the original bytes than `all` that it found in the text. */
@@ -281,7 +344,7 @@ static bool review_conf_judge_damage(const struct conf_work *w, struct trials *t
 	const struct complaint *items = all->items.items;
 	for (size_t i = known; i < all->items.count; i++) {
 		if (items[i].grade == COMPLAINT_REFUSAL &&
-		    !review_conf_is_undecided(w->conf, all, &items[i]))
+		    !review_conf_is_undecided(w, all, &items[i]))
 			return true;
 	}
 	return false;
@@ -291,7 +354,7 @@ static bool review_conf_judge_damage(const struct conf_work *w, struct trials *t
 static bool review_conf_judge(const struct conf_work *w, int64_t until_ms)
 {
 	struct error err;
-	struct complaints all = { .daemon = w->conf->daemon, .arena = w->arena };
+	struct complaints all = { .daemon = w->conf->daemon, .arena = w->arena, .files = w->files };
 	struct trials *trials = NULL;
 	bool is_refused = false;
 	if (all.daemon != CONF_COROSYNC || review_is_one_conf(w->text.data, w->text.len))
@@ -306,10 +369,11 @@ static bool review_conf_judge(const struct conf_work *w, int64_t until_ms)
 		if (version != NULL && (all.items.count > 0 || w->damage.what != NULL))
 			review_daemon_compare_version(trials, version, &all);
 		review_conf_report(w, &all);
-		review_conf_note_withheld(w, &all.withheld);
+		review_conf_note_withheld(w, &all, all.has_gaps ? review_conf_gap(w) : NOTE_LIMIT);
 		is_refused = review_conf_judge_damage(w, trials, &all);
 	} else {
-		review_conf_note(w, "%s was not run: %s", conf_daemons[all.daemon].check, err.text);
+		review_conf_note(w, review_conf_gap(w), "%s was not run: %s",
+				 conf_daemons[all.daemon].check, err.text);
 	}
 	trials_free(trials);
 	complaints_done(&all);
@@ -319,22 +383,141 @@ static bool review_conf_judge(const struct conf_work *w, int64_t until_ms)
 bool review_conf_add(struct review *review, const struct review_conf *conf, int64_t until_ms,
 		     struct error *err)
 {
-	struct conf_work w = review_conf_begin(review, conf);
-	if (conf->daemon == CONF_HAPROXY && w.damage.what == NULL && w.original.len > 0 &&
-	    w.original.data[w.original.len - 1] != '\n')
-		w.damage.what = "no newline at its end";
+	struct conf_work w = review_conf_begin(review, conf, NULL);
 	const bool ok = review_conf_parse(&w, err);
 	const bool is_refused = review_conf_judge(&w, until_ms);
-	if (conf->daemon == CONF_HAPROXY)
-		review_conf_note_haproxy(&w);
-	else if (conf->daemon == CONF_KEEPALIVED)
+	if (conf->daemon == CONF_KEEPALIVED)
 		review_conf_note_keepalived(&w);
 	else
-		review_conf_note(&w,
+		review_conf_note(&w, NOTE_LIMIT,
 				 "the key file and the addresses can be checked only on a node: "
 				 "run corosync -t there");
 	review_conf_end(&w, is_refused);
 	return ok;
+}
+
+/* Whether HAProxy refuses one of several files because of its damage. */
+static bool review_conf_judge_part(const struct conf_work *w, int64_t until_ms)
+{
+	struct error err;
+	struct complaints all = { .daemon = CONF_HAPROXY, .arena = w->arena };
+	if (w->damage.what == NULL)
+		return false;
+	struct trials *trials = trials_new("", 0, until_ms - clock_mono_ms(), &err);
+	const bool is_refused = trials != NULL &&
+				review_daemon_judge(trials, &w->text, &all, &err) &&
+				review_conf_judge_damage(w, trials, &all);
+	trials_free(trials);
+	complaints_done(&all);
+	return is_refused;
+}
+
+/* As one text, since HAProxy would stop after the first file with an error. */
+static struct conf_work review_conf_join(const struct conf_work *parts, size_t count)
+{
+	struct conf_work whole = { .review = parts->review,
+				   .conf = parts->conf,
+				   .arena = arena_new() };
+	size_t line = 1;
+	for (const struct conf_work *part = parts; part < parts + count; part++) {
+		VEC_ADD(&whole.files, struct complaint_file, part->part, line);
+		bytes_append(&whole.original, part->text.data, part->text.len);
+		for (size_t i = 0; i < part->text.len; i++)
+			line += part->text.data[i] == '\n';
+	}
+	return whole;
+}
+
+/* HAProxy cannot find this: a copy with "ssl" would make it open certificates. */
+static void review_conf_find_missing_ca(const struct conf_work *w,
+					const struct haproxy_model *model)
+{
+	if (review_conf_is_judged_there(w->conf) || w->conf->lacks_files ||
+	    haproxy_model_is_fragment(model))
+		return;
+	struct complaint said = { .daemon = CONF_HAPROXY, .grade = COMPLAINT_REFUSAL };
+	for (size_t p = 0; p < model->proxy_count; p++) {
+		const struct haproxy_proxy *proxy = &model->proxies[p];
+		for (size_t i = 0; i < proxy->server_count; i++) {
+			const struct haproxy_server *server = &proxy->servers[i];
+			if (proxy->is_uncertain || proxy->is_disabled ||
+			    proxy->kind == HAPROXY_FRONTEND ||
+			    !haproxy_model_lacks_ca(model, server))
+				continue;
+			said.repeats += said.text != NULL;
+			if (said.text != NULL)
+				continue;
+			said.file = w->files.count > 0 ? server->line->file : NULL;
+			said.line = server->line->number;
+			said.text = arena_printf(
+				w->arena, "server %s/%s uses TLS without ca-file or verify none",
+				proxy->name, server->name);
+		}
+	}
+	if (said.text != NULL)
+		review_conf_complain(w, &said, "its server options");
+}
+
+static void review_conf_note_unjudged(const struct conf_work *w, const struct haproxy_model *model)
+{
+	struct vec names = { 0 };
+	for (size_t i = 0; i < model->proxy_count; i++) {
+		if (model->proxies[i].is_uncertain && model->proxies[i].kind != HAPROXY_DEFAULTS)
+			VEC_PUSH(&names, const char *, model->proxies[i].name);
+	}
+	if (names.count > 0)
+		review_conf_note(
+			w, NOTE_GAP,
+			"checks skipped for %s: a condition, variable or placeholder is unresolved",
+			saying_list(&(struct names){ names.items, names.count }, PROXIES_NAMED,
+				    w->arena));
+	vec_done(&names);
+	if (haproxy_model_is_fragment(model))
+		review_conf_note(w, NOTE_GAP,
+				 "timeouts were not checked: without a global or defaults "
+				 "section, the main file is probably missing");
+}
+
+/* Returns whether HAProxy refuses the text because of its damage. */
+static bool review_conf_judge_haproxy(struct conf_work *w, const struct haproxy_model *model,
+				      int64_t until_ms)
+{
+	w->may_lack_files |= w->conf->lacks_files || haproxy_model_is_fragment(model);
+	review_conf_note_unjudged(w, model);
+	review_conf_find_missing_ca(w, model);
+	return review_conf_judge(w, until_ms);
+}
+
+void review_conf_add_haproxy(struct review *review, const struct review_conf *confs, size_t count,
+			     int64_t until_ms)
+{
+	struct conf_work *parts = xcalloc(count, sizeof(*parts));
+	struct haproxy_file *files = xcalloc(count, sizeof(*files));
+	for (size_t i = 0; i < count; i++) {
+		struct conf_work *w = &parts[i];
+		*w = review_conf_begin(review, &confs[i], count > 1 ? confs[i].file : NULL);
+		if (w->damage.what == NULL && w->original.len > 0 &&
+		    w->original.data[w->original.len - 1] != '\n')
+			w->damage.what = "no newline at its end";
+		if (confs->is_repeated)
+			w->damage.what = NULL;
+		files[i] = (struct haproxy_file){ confs[i].file, w->text.data, w->text.len };
+	}
+	const struct haproxy_model *model = review_add_haproxy(review, confs->name, files, count);
+	if (count > 1 && !confs->is_repeated) {
+		struct conf_work whole = review_conf_join(parts, count);
+		review_conf_end(&whole, review_conf_judge_haproxy(&whole, model, until_ms));
+	} else if (!confs->is_repeated) {
+		review_conf_note_haproxy(parts);
+	}
+	for (size_t i = 0; i < count; i++) {
+		if (count == 1 && !confs->is_repeated)
+			review_conf_end(parts, review_conf_judge_haproxy(parts, model, until_ms));
+		else
+			review_conf_end(&parts[i], review_conf_judge_part(&parts[i], until_ms));
+	}
+	free(files);
+	free(parts);
 }
 
 void review_conf_done(struct review_conf *conf)

@@ -18,6 +18,9 @@
 
 #define STATUS(number) (1U << (number))
 
+/* HAProxy reports up to 50 errors at a time. */
+#define HAPROXY_ROUNDS 10
+
 #define DIGITS "0123456789"
 
 struct daemon_run {
@@ -52,6 +55,8 @@ static bool review_daemon_run(struct trials *trials, const struct daemon_run *ru
 	return true;
 }
 
+/* HAProxy validates nothing after a line that it cannot parse. If that line may be right for another
+ * version or host, it gets the copy again without it. */
 static bool review_daemon_haproxy(struct trials *trials, const struct bytes *file,
 				  struct complaints *all, struct error *err)
 {
@@ -62,9 +67,23 @@ static bool review_daemon_haproxy(struct trials *trials, const struct bytes *fil
 	struct haproxy_cfg cfg = { .has_preamble = false };
 	haproxy_cfg_copy(&cfg, file->data, file->len);
 	complaints_compare(all, file->data, cfg.checked.data);
-	bool ok = review_daemon_run(trials, &run, &cfg.keywords, all, err);
+	all->copy = &cfg;
+	all->has_gaps = cfg.first_gap > 0;
+	all->is_refused = false;
+	bool ok = cfg.is_template ? error_set(err, "the file is a template or an excerpt")
+				  : review_daemon_run(trials, &run, &cfg.keywords, all, err);
 	run.only = NULL;
-	ok = ok && review_daemon_run(trials, &run, &cfg.checked, all, err);
+	all->excused.count = 0;
+	for (int round = 1; ok; round++) {
+		const size_t known = all->excused.count;
+		ok = review_daemon_run(trials, &run, &cfg.checked, all, err);
+		if (all->is_refused || all->excused.count == known || round == HAPROXY_ROUNDS)
+			break;
+		haproxy_cfg_done(&cfg);
+		cfg = (struct haproxy_cfg){ .set_aside = all->excused };
+		haproxy_cfg_copy(&cfg, file->data, file->len);
+	}
+	all->copy = NULL;
 	haproxy_cfg_done(&cfg);
 	return ok;
 }

@@ -54,6 +54,7 @@ enum what {
 	COROSYNC,
 	/* these and corosync.conf can be read by every user */
 	BALANCER_CONF,
+	BALANCER_PARTS,
 	KEEPALIVED_CONF,
 	DEBS,
 	RPMS,
@@ -128,6 +129,14 @@ static const struct {
 			    "haproxy.cfg",
 			    false,
 			    { "cat", NULL, "--", "/etc/haproxy/haproxy.cfg" } },
+	[BALANCER_PARTS] = { NULL,
+			     "HAProxy's other files",
+			     false,
+			     { "sh", NULL, "-c",
+			       "cd /etc/haproxy || exit 0; for f in *.cfg *.d/*.cfg; do "
+			       "[ \"$f\" = haproxy.cfg ] || [ ! -f \"$f\" ] || set -- \"$@\" "
+			       "\"$f\"; "
+			       "done; [ $# = 0 ] || exec tar -chf - -- \"$@\"" } },
 	[KEEPALIVED_CONF] = { "keepalived.conf",
 			      "keepalived.conf",
 			      false,
@@ -163,13 +172,13 @@ static const struct {
 
 /* The questions about the configuration of a node. */
 #define CONFIGURATION \
-	(1U << COROSYNC | 1U << BALANCER_CONF | 1U << KEEPALIVED_CONF | 1U << DEBS | 1U << RPMS | \
-	 1U << UNITS | 1U << KERNEL | 1U << SBD_CONF | 1U << AGENTS)
+	(1U << COROSYNC | 1U << BALANCER_CONF | 1U << BALANCER_PARTS | 1U << KEEPALIVED_CONF | \
+	 1U << DEBS | 1U << RPMS | 1U << UNITS | 1U << KERNEL | 1U << SBD_CONF | 1U << AGENTS)
 
 /* The exit status of a shell, or of nice, for a program that is not installed. */
 #define EXIT_NOT_FOUND 127
 
-#define OF_BALANCER  (1U << BALANCER_CONF | 1U << KEEPALIVED_CONF)
+#define OF_BALANCER  (1U << BALANCER_CONF | 1U << BALANCER_PARTS | 1U << KEEPALIVED_CONF)
 #define OF_PACEMAKER (1U << INPUTS | 1U << LOG | 1U << CIB | 1U << FENCING | 1U << COROSYNC)
 
 struct question {
@@ -253,7 +262,7 @@ static void collect_set_reason(struct question *question, const struct outcome *
 		return;
 	/* Many nodes have no such file. */
 	const bool is_optional = (OF_BALANCER & 1U << question->what) != 0;
-	if (is_optional && at == NULL)
+	if (is_optional && at == NULL && !question->lacks_program)
 		return;
 	/* ssh also reports "Permission denied" for a refused login, followed by the login methods in brackets. The logs
 	 * of corosync, which may be among the inputs, are readable only by root. */

@@ -157,6 +157,12 @@ const struct haproxy_model *haproxy_model_read(const struct haproxy_file *files,
 const struct haproxy_model *haproxy_model_of_text(const char *text, size_t len,
 						  struct arena *arena);
 
+/* Whether the settings that its proxies need are probably in another file. */
+static inline bool haproxy_model_is_fragment(const struct haproxy_model *model)
+{
+	return !model->has_global && !model->has_defaults;
+}
+
 /* The backend or listen section of this name, which may be NULL; or NULL. */
 const struct haproxy_proxy *haproxy_model_find_backend(const struct haproxy_model *model,
 						       const char *name);

@@ -76,6 +76,8 @@ class Review(Case):
             checks = re.findall(r'X\(\w+,\s*"([a-z0-9.-]+)",\s*SEVERITY_(\w+)', file.read().replace("\\\n", ""))
         found = {mistake.code for mistake in MISTAKES + AGENT_MISTAKES} | {mistake[0] for mistake in MACHINE_MISTAKES}
         elsewhere = {"corosync-conf-differs", "timeout-missing", "sbd-times", "lost-in-3.0", "agent-removed", "nowhere-without-node",
+                     "check-overridden", "server-address-twice", "frontend-leads-nowhere", "port-bound-twice", "tls-to-plain-port",
+                     "timeout-without-unit", "stats-admin-open",
                      "server-unchecked", "balancers-differ", "frontend-was-full", "server-port-old",
                      "keepalived-refuses", "file-damaged", "daemon-warns", "keepalived-drops-clients", "vip-not-colocated",
                      "keepalived-peer-is-self",

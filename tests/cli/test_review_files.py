@@ -230,7 +230,7 @@ class HAProxy(Files):
 
     def test_what_haproxy_refuses(self):
         for old, new, subject, words in (("balance roundrobin", "balanse roundrobin", "line 16", "balanse"),
-                                         ("80 check\n", "80 chek\n", "line 17", "chek"),
+                                         ("80 check\n", "80 check bakup\n", "line 17", "bakup"),
                                          ("mode 660", "level root", "line 3", "level"),
                                          ("user somebody-else", "tune.bufsize big", "line 2", "tune.bufsize"),
                                          ("unless office", "unless ofice", "line 13", "ofice"),
@@ -307,7 +307,7 @@ class HAProxy(Files):
         certificate = self.write("a.pem", "no certificate")
         for option in "crt", "default-crt", "crt-list", "ca-file":
             with self.subTest(option):
-                answer = self.review(HAPROXY + f"frontend more\n bind :444 ssl {option} {certificate}\n", "--all")
+                answer = self.review(HAPROXY + f"frontend more\n bind :444 ssl {option} {certificate}\n default_backend app\n", "--all")
                 self.assertEqual(answer["findings"], [])
                 self.assertNotIn("stopped at", " ".join(answer["not_checked"]))
 

@@ -32,6 +32,7 @@ struct review_check {
 	const char *effect; /* the future effect: a sentence without its full stop */
 	const char *source;
 	enum problem_code problem; /* of the rule that also reports it, or PROBLEM_NONE */
+	const char *refuser; /* a critical finding means that this daemon refuses its file */
 	bool needs_conf; /* skipped without a corosync.conf */
 	bool is_of_conf; /* needs a corosync.conf, and no CIB */
 	bool is_upgrade; /* only for the review of an upgrade */
@@ -62,12 +63,16 @@ struct review {
 	struct vec slow; /* struct slow_run: actions near their time limit */
 	struct map runs; /* runs that are noted, and actions to their index in `slow` */
 	struct map uneven; /* backends whose servers differ between the balancers */
+	struct map judged_pools; /* "BACKEND SERVERS": haproxy.cfg shows how they are checked */
 	struct slices slices; /* of review_step() */
 	bool upgrade; /* only checks for an upgrade run */
 	const struct review_check *check; /* the running one */
 	struct arena *arena; /* of the findings */
 	struct vec findings; /* struct finding */
 	struct vec untried; /* const char *: see review_note() */
+	size_t limit_count; /* those of review_note_limit() among them */
+	const char *refuser; /* a daemon that refuses its file, or NULL */
+	bool has_balancer_file; /* of HAProxy or keepalived */
 
 	const struct cib_node **members; /* cluster nodes, without remote ones */
 	size_t member_count;
@@ -97,6 +102,9 @@ void verdicts_report_refusals(struct review *review, enum conf_daemon daemon, bo
 
 /* Sets `saved_instances`, and notes what the files leave open. */
 void keepalived_files_read(struct review *review);
+
+/* Adds the findings about servers without checks in haproxy.cfg, and sets `judged_pools`. */
+void haproxy_pools_find_unchecked(struct review *review);
 
 /* Adds a finding of the running check, with the values of its row and this text; the caller sets the rest. Valid until the next call. */
 struct finding *review_add(struct review *review, const char *subject, const char *fmt, ...)

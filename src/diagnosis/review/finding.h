@@ -45,6 +45,8 @@ struct findings {
 	size_t count;
 	const char *const *untried; /* the checks that were left out, and why, in sentences */
 	size_t untried_count;
+	bool is_partial; /* a check that applies did not run to its end */
+	const char *refuser; /* a daemon that refuses its file, or NULL */
 };
 
 /* The trials of a review: on a copy of the CIB, Pacemaker's scheduler loses each node once, and gets it back. */

@@ -24,10 +24,12 @@ static size_t haproxy_servers_end(const struct cluster *cluster, size_t at)
 	return at;
 }
 
+/* The statistics decide for a backend that the configuration does not show as it runs. */
 void check_server_unchecked(struct review *review)
 {
 	const struct cluster *cluster = review->cluster;
 	const char **names = arena_array(review->arena, cluster->proxy_count, sizeof(*names));
+	haproxy_pools_find_unchecked(review);
 	for (size_t i = 0, end; i < cluster->proxy_count; i = end) {
 		size_t count = 0;
 		const struct hap_row *row = cluster->proxies[i].row;
@@ -36,7 +38,9 @@ void check_server_unchecked(struct review *review)
 			if (cluster->proxies[k].row->state == HAP_STATE_NO_CHECK)
 				names[count++] = cluster->proxies[k].row->name;
 		}
-		if (count == 0)
+		if (count == 0 ||
+		    map_get(&review->judged_pools,
+			    review_text(review, "%s %zu", row->proxy, end - i)) != MAP_NONE)
 			continue;
 		struct finding *finding =
 			review_add(review, row->proxy, "backend %s has no health check for %s",

@@ -1,25 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Problems in haproxy.cfg: missing timeouts, addresses that a node does not have, files that differ. */
+/* Problems in haproxy.cfg: timeouts, addresses that a node does not have, files that differ. */
 
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/map.h"
+#include "base/num.h"
 #include "base/text.h"
+#include "diagnosis/review/haproxy_walk.h"
 #include "diagnosis/review/list.h"
 #include "model/profile_names.h"
-
-/* "frontend www", or "defaults". */
-static const char *haproxy_conf_title(struct review *review, const struct haproxy_proxy *proxy)
-{
-	const char *kind = proxy->section.head->words[0];
-	return *proxy->name == '\0' ? kind : review_text(review, "%s %s", kind, proxy->name);
-}
 
 /* The timeouts whose absence HAProxy warns of when it starts, or NULL. */
 static const char *haproxy_conf_missing_timeouts(struct review *review,
@@ -37,34 +33,80 @@ static const char *haproxy_conf_missing_timeouts(struct review *review,
 	if (serves && set[HAPROXY_TIMEOUT_SERVER] == NULL &&
 	    (proxy->is_http || set[HAPROXY_TIMEOUT_TUNNEL] == NULL))
 		names[count++] = "server";
-	return count > 0 && proxy->forwards ? review_names(review, names, count) : NULL;
+	return count > 0 ? review_names(review, names, count) : NULL;
+}
+
+static void haproxy_conf_judge_timeouts(struct haproxy_walk *walk,
+					const struct haproxy_proxy *proxy)
+{
+	struct review *review = walk->review;
+	const char *names = haproxy_conf_missing_timeouts(review, proxy);
+	if (names == NULL || haproxy_model_is_fragment(walk->model))
+		return;
+	const struct haproxy_risk risk = {
+		.subject = proxy->name,
+		.key = haproxy_walk_title(review, proxy),
+		.text = review_text(review, "%s has no timeout %s",
+				    haproxy_walk_title(review, proxy), names),
+		.line = proxy->section.head,
+		.evidence = "not set in this section or its defaults",
+		.remedy = "add timeout client, connect and server to the defaults section, then "
+			  "reload HAProxy",
+	};
+	haproxy_walk_report(walk, &risk);
 }
 
 void check_timeout_missing(struct review *review)
 {
-	size_t count;
-	struct map reported = { 0 };
-	const struct machine **machines = review_machines(review, MACHINE_HAPROXY, &count);
-	for (size_t i = 0; i < count; i++) {
-		for (size_t p = 0; p < machines[i]->haproxy->proxy_count; p++) {
-			const struct haproxy_proxy *proxy = &machines[i]->haproxy->proxies[p];
-			const char *names = haproxy_conf_missing_timeouts(review, proxy);
-			/* Most balancers have the same file: report each section once. */
-			if (names == NULL ||
-			    !map_add(&reported, haproxy_conf_title(review, proxy), i))
-				continue;
-			struct finding *finding =
-				review_add(review, proxy->name, "%s has no timeout %s",
-					   haproxy_conf_title(review, proxy), names);
-			finding->evidence = review_text(
-				review,
-				"haproxy.cfg on %s: not set in this section or its defaults",
-				review_machine_name(machines[i]));
-			finding->remedy = "add timeout client, connect and server to the defaults "
-					  "section, then reload HAProxy";
-		}
+	haproxy_walk_all(review, haproxy_conf_judge_timeouts);
+}
+
+/* Below its limit, a number was probably meant as seconds. The timeouts of the queue and of
+ * keep-alive are missing: they can be that short on purpose. */
+static const struct {
+	enum haproxy_setting setting;
+	enum haproxy_kind side;
+	const char *name;
+	int64_t limit_ms;
+} short_timeouts[] = {
+	{ HAPROXY_TIMEOUT_CLIENT, HAPROXY_FRONTEND, "client", 1000 },
+	{ HAPROXY_TIMEOUT_HTTP_REQUEST, HAPROXY_FRONTEND, "http-request", 100 },
+	{ HAPROXY_TIMEOUT_CONNECT, HAPROXY_BACKEND, "connect", 50 },
+	{ HAPROXY_TIMEOUT_SERVER, HAPROXY_BACKEND, "server", 1000 },
+	{ HAPROXY_TIMEOUT_TUNNEL, HAPROXY_BACKEND, "tunnel", 1000 },
+	{ HAPROXY_TIMEOUT_CHECK, HAPROXY_BACKEND, "check", 50 },
+};
+
+static void haproxy_conf_judge_units(struct haproxy_walk *walk, const struct haproxy_proxy *proxy)
+{
+	struct review *review = walk->review;
+	for (size_t i = 0; i < ARRAY_SIZE(short_timeouts); i++) {
+		const struct haproxy_line *line = proxy->settings[short_timeouts[i].setting];
+		const char *value = haproxy_model_value(proxy, short_timeouts[i].setting);
+		const char *name = short_timeouts[i].name;
+		int64_t ms;
+		if (line == NULL || line->unknown != 0 ||
+		    (proxy->kind & short_timeouts[i].side) == 0 ||
+		    (short_timeouts[i].side == HAPROXY_BACKEND && proxy->server_count == 0) ||
+		    !num_i64(value, 1, short_timeouts[i].limit_ms - 1, &ms))
+			continue;
+		const struct haproxy_risk risk = {
+			.subject = review_text(review, "%s/%s", proxy->name, name),
+			.key = haproxy_walk_place(walk, line),
+			.text = review_text(review, "timeout %s is only %sms in %s", name, value,
+					    haproxy_walk_title(review, proxy)),
+			.line = line,
+			.evidence = "a number without a unit means milliseconds",
+			.remedy = review_text(review, "add the unit, as in: timeout %s %ss", name,
+					      value),
+		};
+		haproxy_walk_report(walk, &risk);
 	}
-	map_done(&reported);
+}
+
+void haproxy_conf_check_units(struct review *review)
+{
+	haproxy_walk_all(review, haproxy_conf_judge_units);
 }
 
 /* Whether HAProxy also runs where its address may be missing: started by the system, or as a clone. */
@@ -117,7 +159,7 @@ void check_bind_without_address(struct review *review)
 						    "haproxy.cfg on %s: %s binds to it; "
 						    "net.ipv4.ip_nonlocal_bind is 0",
 						    review_machine_name(machines[i]),
-						    haproxy_conf_title(review, &model->proxies[p]));
+						    haproxy_walk_title(review, &model->proxies[p]));
 				finding->remedy = "on all nodes, set net.ipv4.ip_nonlocal_bind=1 "
 						  "in /etc/sysctl.d, then run: sysctl --system";
 			}
@@ -246,10 +288,10 @@ static void haproxy_conf_compare_proxies(struct review *review, struct compariso
 	const struct machine *other = c->machines[1 - from];
 	struct map titles = { 0 };
 	for (size_t i = 0; i < other->haproxy->proxy_count; i++)
-		map_add(&titles, haproxy_conf_title(review, &other->haproxy->proxies[i]), i);
+		map_add(&titles, haproxy_walk_title(review, &other->haproxy->proxies[i]), i);
 	for (size_t i = 0; i < machine->haproxy->proxy_count; i++) {
 		const struct haproxy_proxy *proxy = &machine->haproxy->proxies[i];
-		const char *title = haproxy_conf_title(review, proxy);
+		const char *title = haproxy_walk_title(review, proxy);
 		size_t at = map_get(&titles, title);
 		if (at == MAP_NONE) {
 			haproxy_conf_note_difference(

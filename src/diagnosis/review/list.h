@@ -12,12 +12,14 @@
  * further fields of struct review_check …). */
 #define REVIEW_CHECKS(X) \
 	X(corosync_check_refused, "corosync-refuses", SEVERITY_CRITICAL, \
-	  "corosync does not start with this file", "corosync.conf(5)", .is_balancing = true) \
+	  "corosync does not start with this file", "corosync.conf(5)", .refuser = "corosync", \
+	  .is_balancing = true) \
 	X(verdicts_check_haproxy, "haproxy-refuses", SEVERITY_CRITICAL, \
 	  "HAProxy does not start or reload with this file", "HAProxy: configuration.txt", \
-	  .is_balancing = true) \
+	  .refuser = "HAProxy", .is_balancing = true) \
 	X(verdicts_check_keepalived, "keepalived-refuses", SEVERITY_CRITICAL, \
-	  "keepalived does not start with this file", "keepalived.conf(5)", .is_balancing = true) \
+	  "keepalived does not start with this file", "keepalived.conf(5)", \
+	  .refuser = "keepalived", .is_balancing = true) \
 	X(verdicts_check_damage, "file-damaged", SEVERITY_WARNING, \
 	  "the daemon can refuse the file, or miss a setting", "the daemon's manual", \
 	  .is_balancing = true) \
@@ -115,6 +117,27 @@
 	X(check_server_unchecked, "server-unchecked", SEVERITY_WARNING, \
 	  "a dead server keeps receiving requests", "HAProxy: configuration.txt, check", \
 	  .is_balancing = true) \
+	X(haproxy_pools_check_overridden, "check-overridden", SEVERITY_WARNING, \
+	  "a server that fails the first check keeps receiving requests", \
+	  "HAProxy: configuration.txt, option httpchk", .is_balancing = true) \
+	X(haproxy_pools_check_addresses, "server-address-twice", SEVERITY_WARNING, \
+	  "one failure takes down both servers", "HAProxy: configuration.txt, server", \
+	  .is_balancing = true) \
+	X(haproxy_frontends_check_routes, "frontend-leads-nowhere", SEVERITY_WARNING, \
+	  "its clients get a 503 or a closed connection", \
+	  "HAProxy: configuration.txt, default_backend", .is_balancing = true) \
+	X(haproxy_frontends_check_binds, "port-bound-twice", SEVERITY_WARNING, \
+	  "each connection goes to one of them at random", \
+	  "HAProxy: configuration.txt, noreuseport", .is_balancing = true) \
+	X(haproxy_frontends_check_tls, "tls-to-plain-port", SEVERITY_WARNING, \
+	  "the TLS handshake fails if that port serves plain HTTP", \
+	  "HAProxy: configuration.txt, ssl", .is_balancing = true) \
+	X(haproxy_conf_check_units, "timeout-without-unit", SEVERITY_WARNING, \
+	  "connections and checks fail at the slightest delay", \
+	  "HAProxy: configuration.txt, time format", .is_balancing = true) \
+	X(haproxy_frontends_check_admin, "stats-admin-open", SEVERITY_WARNING, \
+	  "anyone who can reach the port can disable every server", \
+	  "HAProxy: configuration.txt, stats admin", .is_balancing = true) \
 	X(haproxy_check_port, "server-port-old", SEVERITY_WARNING, \
 	  "the server is down, or another program receives its requests", \
 	  "HAProxy: configuration.txt, load-server-state-from-file", .is_balancing = true) \

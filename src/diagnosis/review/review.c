@@ -93,6 +93,20 @@ void review_add_machine(struct review *review, const char *host, enum machine_te
 		machine_read(machine, what, text, len, review->arena);
 }
 
+const struct haproxy_model *review_add_haproxy(struct review *review, const char *host,
+					       const struct haproxy_file *files, size_t count)
+{
+	struct haproxy_file *copies = arena_copy(review->arena, files, count, sizeof(*files));
+	for (size_t i = 0; i < count; i++)
+		copies[i].name = arena_strdup(review->arena, files[i].name);
+	const struct haproxy_model *model = haproxy_model_read(copies, count, NULL, review->arena);
+	struct machine *machine = review_get_machine(review, host);
+	if (!machine->has[MACHINE_HAPROXY])
+		machine->haproxy = model;
+	machine->has[MACHINE_HAPROXY] = true;
+	return model;
+}
+
 const char *review_find_version(const struct review *review, const char *host, const char *package)
 {
 	const struct machine *listed = NULL;
@@ -138,8 +152,9 @@ void review_add_trial(struct review *review, const struct review_trial *trial)
 void review_add_complaint(struct review *review, const struct complaint *complaint,
 			  const char *source)
 {
-	const char *key = arena_printf(review->arena, "%d %d %zu %s", (int)complaint->daemon,
-				       (int)complaint->grade, complaint->line, complaint->text);
+	const char *key = arena_printf(review->arena, "%d %d %s %zu %s", (int)complaint->daemon,
+				       (int)complaint->grade, text_or(complaint->file, ""),
+				       complaint->line, complaint->text);
 	const size_t at = map_add_or_get(&review->complained, key, review->complaints.count);
 	if (at < review->complaints.count) {
 		((struct review_complaint *)review->complaints.items)[at].complaint.repeats +=
@@ -149,6 +164,7 @@ void review_add_complaint(struct review *review, const struct complaint *complai
 	struct review_complaint *added = vec_push(&review->complaints, sizeof(*added));
 	added->complaint = *complaint;
 	added->complaint.text = arena_strdup(review->arena, complaint->text);
+	added->complaint.file = arena_strdup(review->arena, complaint->file);
 	added->source = arena_strdup(review->arena, source);
 }
 
@@ -176,6 +192,22 @@ bool review_has_check(const char *code)
 void review_note(struct review *review, const char *text)
 {
 	VEC_PUSH(&review->untried, const char *, arena_strdup(review->arena, text));
+}
+
+void review_note_limit(struct review *review, const char *text)
+{
+	review_note(review, text);
+	review->limit_count++;
+}
+
+void review_set_refuser(struct review *review, const char *daemon)
+{
+	review->refuser = daemon;
+}
+
+void review_set_balancer_file(struct review *review)
+{
+	review->has_balancer_file = true;
 }
 
 /* Finds where each resource is in the tree. The members of a resource follow it in the list. */
@@ -249,10 +281,16 @@ static void review_run_step(void *work, size_t step)
 		return;
 	}
 	const struct review_check *check = review->check = &checks[step - 1];
+	const size_t known = review->findings.count;
 	if (check->is_upgrade == review->upgrade &&
 	    (review->cib != NULL || check->is_balancing || check->is_of_conf) &&
 	    (review->conf != NULL || !(check->needs_conf || check->is_of_conf)))
 		check->find(review);
+	const struct finding *findings = review->findings.items;
+	for (size_t i = known; check->refuser != NULL && i < review->findings.count; i++) {
+		if (findings[i].severity == SEVERITY_CRITICAL)
+			review->refuser = check->refuser;
+	}
 }
 
 bool review_step(struct review *review, const struct review_wish *wish, int64_t budget_us)
@@ -262,12 +300,31 @@ bool review_step(struct review *review, const struct review_wish *wish, int64_t 
 			  budget_us);
 }
 
+static void review_note_haproxy(struct review *review)
+{
+	size_t files;
+	review_machines(review, MACHINE_HAPROXY, &files);
+	const bool has_statistics = review->cluster->proxy_count > 0;
+	if (files == 0 && has_statistics)
+		review_note(review, "checks skipped: haproxy.cfg is unavailable");
+	if (files > 0 && !has_statistics)
+		review_note_limit(review, "certificate expiry and peak connections can be checked "
+					  "only on a running HAProxy");
+}
+
 /* Notes the sources that are not known. */
 static void review_note_unknown(struct review *review, bool upgrade)
 {
-	if (snapshot_is_haproxy_only(review->cluster->snapshot))
+	const struct snapshot *snapshot = review->cluster->snapshot;
+	const bool has_only_files = snapshot->source_count == 0 && review->cib == NULL;
+	if (!upgrade)
+		review_note_haproxy(review);
+	if (snapshot_is_haproxy_only(snapshot) ||
+	    (has_only_files && review->has_balancer_file && review->conf == NULL && !upgrade))
 		return;
-	if (review->cib == NULL)
+	if (has_only_files && review->conf != NULL && !upgrade)
+		review_note_limit(review, "Pacemaker's configuration was not among the files");
+	else if (review->cib == NULL)
 		review_note(review, "checks skipped: the Pacemaker configuration is unavailable");
 	if (review->cib != NULL && review->cib->nameless > 0)
 		review_note(
@@ -332,6 +389,7 @@ static void review_drop(struct review *review)
 	vec_done(&review->slow);
 	map_done(&review->runs);
 	map_done(&review->uneven);
+	map_done(&review->judged_pools);
 	map_done(&review->node_names);
 	free(review);
 }
@@ -354,6 +412,8 @@ struct findings *review_end(struct review *review, const struct review_wish *wis
 	findings->arena = review->arena;
 	findings->items = review_select(review, wish, false, &findings->count);
 	findings->accepted = review_select(review, wish, true, &findings->accepted_count);
+	findings->is_partial = review->untried.count > review->limit_count;
+	findings->refuser = review->refuser;
 	findings->untried_count = review->untried.count;
 	findings->untried = vec_give(&review->untried, sizeof(const char *), review->arena);
 	review_drop(review);

@@ -34,6 +34,10 @@ bool review_is_one_conf(const char *text, size_t len);
 void review_add_machine(struct review *review, const char *host, enum machine_text what,
 			const char *text, size_t len);
 
+/* Adds the files of a machine's HAProxy, as review_add_machine(). The model lives until the end. */
+const struct haproxy_model *review_add_haproxy(struct review *review, const char *host,
+					       const struct haproxy_file *files, size_t count);
+
 /* The version of a package on a machine that was added, or NULL. An archive keeps identical files
  * once, so a machine without a list of packages gets the first one's. */
 const char *review_find_version(const struct review *review, const char *host, const char *package);
@@ -64,8 +68,17 @@ void review_accept(struct review *review, const struct accepted *accepted);
 
 bool review_has_check(const char *code);
 
-/* Adds a note, a sentence, on data that could not be read for the review. */
+/* Adds a sentence on a check that applies, but did not run to its end. The review is then partial. */
 void review_note(struct review *review, const char *text);
+
+/* Adds one on what no check of this input could show, or what does not belong to it. */
+void review_note_limit(struct review *review, const char *text);
+
+/* Records that a daemon refuses its file, although that is no critical finding. */
+void review_set_refuser(struct review *review, const char *daemon);
+
+/* Records a file of HAProxy or keepalived. With only those, nobody expects Pacemaker's checks. */
+void review_set_balancer_file(struct review *review);
 
 /* Indexes the CIB, once. The first step does this, too; diagnosis/review/experiments.h needs it earlier. */
 void review_prepare(struct review *review);

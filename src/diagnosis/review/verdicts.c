@@ -11,8 +11,11 @@ static struct finding *verdicts_add(struct review *review, const struct review_c
 	const struct complaint *c = &said->complaint;
 	const char *subject = c->daemon == CONF_COROSYNC ? "syntax" : conf_daemons[c->daemon].file;
 	const char *evidence = said->source;
+	if (c->file != NULL)
+		subject = c->file;
 	if (c->line > 0) {
-		subject = review_text(review, "line %zu", c->line);
+		subject = c->file == NULL ? review_text(review, "line %zu", c->line)
+					  : review_text(review, "%s line %zu", c->file, c->line);
 		evidence = review_text(review, "%s: %s", evidence, subject);
 	}
 	if (c->repeats > 0)

@@ -249,7 +249,10 @@ static bool archive_is_known(struct archive_state *state, const struct bytes *da
 void archive_keep(struct archive_state *state, const char *path, int64_t modified_ms,
 		  struct bytes *data)
 {
-	if (data->len > 0 && !archive_is_known(state, data)) {
+	struct part part;
+	/* Each node needs all files of its HAProxy, which are read together. */
+	const bool is_haproxy = part_recognise(path, &part) && part.form == PAST_HAPROXY_CONF;
+	if (data->len > 0 && (is_haproxy || !archive_is_known(state, data))) {
 		state->bytes += data->len;
 		VEC_ADD(&state->files, struct kept_file, arena_strdup(state->arena, path),
 			modified_ms, *data);

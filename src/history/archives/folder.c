@@ -265,6 +265,7 @@ static bool folder_add_document(struct folder_state *state, const char *path,
 		return error_set(err, "cannot open %s: %s", path, strerror(errno));
 	const bool is_named = part_recognise(name, &part) && !part.is_date &&
 			      part.form != PAST_CIB && part.form != PAST_STATUS &&
+			      (part.form != PAST_HAPROXY_CONF || (detected->kinds & wanted) == 0) &&
 			      (detected->kinds & (FILE_CIB | FILE_STATUS_XML)) == 0;
 	if (!is_named) {
 		part = (struct part){ .name = name };

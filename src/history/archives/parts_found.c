@@ -15,6 +15,7 @@
 #include "base/clock.h"
 #include "base/files/decode.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "base/xml/found.h"
 #include "base/xml/reader.h"
 #include "base/zone.h"
@@ -151,6 +152,24 @@ static const struct row *part_find_row(const char *name)
 	return NULL;
 }
 
+/* Takes a *.cfg where HAProxy may load it. Its name includes a directory such as conf.d, which is
+ * not the node's. */
+static bool part_recognise_haproxy(const char *path, const char *name, struct part *part)
+{
+	const char *directory = name > path ? name - 1 : name;
+	while (directory > path && directory[-1] != '/')
+		directory--;
+	if (name[0] == '.' || fnmatch("*.cfg", name, FNM_CASEFOLD) != 0 ||
+	    (directory > path && strcasestr(path, "haproxy") == NULL &&
+	     !text_has_prefix_of("conf.d/|services.d/", directory)))
+		return false;
+	if (fnmatch("*.d/*", directory, 0) == 0)
+		name = directory;
+	*part = (struct part){ .form = PAST_HAPROXY_CONF, .name = name };
+	part_find_node(path, name, part);
+	return true;
+}
+
 bool part_recognise(const char *path, struct part *part)
 {
 	const char *slash = strrchr(path, '/');
@@ -173,7 +192,7 @@ bool part_recognise(const char *path, struct part *part)
 	while (row == NULL && is_tailed && (name = strchr(name, '.')) != NULL)
 		row = part_find_row(++name);
 	if (row == NULL)
-		return false;
+		return part_recognise_haproxy(path, whole, part);
 	*part = (struct part){ .form = row->form, .has_sections = row->has_sections, .name = name };
 	part->is_in_sos = strstr(path, "sos_commands/") != NULL ||
 			  strstr(path, "sos_strings/") != NULL || strstr(path, "var/l") != NULL;

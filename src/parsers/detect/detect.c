@@ -317,7 +317,8 @@ static bool detect_is_statistics(struct slice line)
 /* "backend web" or "listen stats :1936", but not "backend web has no server available!". */
 static bool detect_is_haproxy_section(const char *words)
 {
-	if (!text_has_prefix_of("frontend |backend |listen ", words))
+	if (!text_has_prefix_of("frontend |backend |listen |defaults |userlist |resolvers |peers ",
+				words))
 		return text_is_choice("global|defaults", words);
 	const char *rest = strchr(words, ' ') + 1;
 	rest += strcspn(rest, " ;");

@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
+#include "parsers/sanitize/haproxy_cfg.h"
 #include "parsers/sanitize/keepalived_conf.h"
 #include "parsers/sanitize/newer_keywords.h"
 
@@ -36,6 +37,8 @@ static const struct complaint_rule haproxy_alerts[] = {
 	{ "supports numbers from 1 to 1", COMPLAINT_OUTDATED }, /* a process of nbproc */
 	{ "keyword 'reqisetbe'", COMPLAINT_OUTDATED },
 	{ "keyword 'reqsetbe'", COMPLAINT_OUTDATED },
+	{ "keyword 'debug' in 'global'", COMPLAINT_OUTDATED },
+	{ "option 'http-use-htx'", COMPLAINT_OUTDATED },
 	{ "use the 'bind' keyword for listening", COMPLAINT_OUTDATED },
 	{ "'listen' or 'defaults' expected", COMPLAINT_NOISE }, /* follows a refused section */
 	{ "socket for nameserver", COMPLAINT_UNDECIDED },
@@ -141,10 +144,31 @@ static enum complaint_grade complaints_grade(const struct complaint_rule *rule, 
 	return rule->grade;
 }
 
+const char *complaints_locate(const struct complaints *all, size_t *line)
+{
+	const struct complaint_file *files = all->files.items;
+	size_t count = all->files.count;
+	while (count > 0 && files[count - 1].first_line > *line)
+		count--;
+	if (count == 0)
+		return NULL;
+	*line -= files[count - 1].first_line - 1;
+	return files[count - 1].name;
+}
+
+static void complaints_put_place(const struct complaints *all, size_t line, struct bytes *text)
+{
+	const char *file = complaints_locate(all, &line);
+	if (file != NULL)
+		bytes_printf(text, "%s ", file);
+	bytes_printf(text, "line %zu", line);
+}
+
 /* Sets the line from the first "PATH:12" or "Line 12", and the text without the path. */
 static void complaints_set_text(struct complaint *complaint, const char *s, const char *path,
-				struct arena *arena)
+				const struct complaints *all)
 {
+	struct arena *arena = all->arena;
 	struct bytes text = { 0 };
 	if (text_has_prefix(s, "(Line "))
 		s = arena_printf(arena, "(%s: %s", path, s + 1);
@@ -159,7 +183,7 @@ static void complaints_set_text(struct complaint *complaint, const char *s, cons
 			bytes_reset(&text);
 			rest += strspn(rest, "]): ");
 		} else {
-			bytes_printf(&text, "line %zu", line);
+			complaints_put_place(all, line, &text);
 		}
 		if (complaint->line == 0)
 			complaint->line = line;
@@ -264,7 +288,71 @@ static bool complaints_needs_newer(struct complaints *all, const struct complain
 	       complaints_needs_newer_haproxy(all, said);
 }
 
-static void complaints_add(struct complaints *all, const char *line, const char *path)
+static bool complaints_has_any(const char *text, const char *choices)
+{
+	for (; *text != '\0'; text++) {
+		if (text_has_prefix_of(choices, text))
+			return true;
+	}
+	return false;
+}
+
+static int complaints_by_number(const void *a, const void *b)
+{
+	const size_t x = *(const size_t *)a;
+	const size_t y = *(const size_t *)b;
+	return (x > y) - (x < y);
+}
+
+/* Whether HAProxy would refuse the file as it has refused the copy. It parses from the top, and
+ * then validates the whole. Once the two differ, these are proven:
+ *
+ * - an error in a line that it got as it is, with no gap above it
+ * - an error in a line's own syntax
+ * - a wrong name or mode, since the copy keeps those */
+static bool complaints_is_proven(const struct complaints *all, const struct complaint *said,
+				 bool is_parsing)
+{
+	static const char syntax[] = "unknown |unexpected |expects |only supports |unmatched |"
+				     "out of section|Missing LF|NUL character";
+	static const char names[] = "no such ACL|required default_backend|required use_backend|"
+				    "required resolvers|has the same name|was already defined|"
+				    "tries to use incompatible";
+	const struct haproxy_cfg *copy = all->copy;
+	if (all->withheld.count == 0 && copy->first_gap == 0)
+		return true;
+	if (complaints_has_any(said->text, names))
+		return !copy->lacks_names;
+	if (!is_parsing)
+		return false;
+	const bool is_changed = all->withheld.count > 0 &&
+				bsearch(&said->line, all->withheld.items, all->withheld.count,
+					sizeof(size_t), complaints_by_number) != NULL;
+	const bool is_above_gaps =
+		copy->first_gap == 0 || (said->line > 0 && said->line < copy->first_gap);
+	return (is_above_gaps && !is_changed) || complaints_has_any(said->text, syntax);
+}
+
+/* Regrades what HAProxy reports about a reduced copy, and notes the lines that it stopped at. */
+static void complaints_weigh(struct complaints *all, struct complaint *said, bool is_parsing)
+{
+	if (said->grade == COMPLAINT_REFUSAL && !complaints_is_proven(all, said, is_parsing))
+		said->grade = COMPLAINT_UNPROVEN;
+	/* What a warning misses may be in a gap. */
+	if (said->grade == COMPLAINT_WARNING && all->copy->first_gap > 0 &&
+	    complaints_has_any(said->text, "without |has no |missing |no cookie|needs "))
+		said->grade = COMPLAINT_NOISE;
+	all->is_refused |= said->grade == COMPLAINT_REFUSAL;
+	if (is_parsing && said->line > 0 &&
+	    (said->grade == COMPLAINT_OUTDATED || said->grade == COMPLAINT_UNDECIDED ||
+	     said->grade == COMPLAINT_UNPROVEN)) {
+		VEC_PUSH(&all->excused, size_t, said->line);
+		vec_sort(&all->excused, sizeof(size_t), complaints_by_number);
+	}
+}
+
+static void complaints_add(struct complaints *all, const char *line, const char *path,
+			   bool is_parsing)
 {
 	struct complaint new = { .daemon = all->daemon,
 				 .grade = COMPLAINT_NOISE,
@@ -277,12 +365,16 @@ static void complaints_add(struct complaints *all, const char *line, const char 
 		line = complaints_of_keepalived(line, &new.grade);
 	if (new.grade == COMPLAINT_NOISE)
 		return;
-	complaints_set_text(&new, line, path, all->arena);
+	complaints_set_text(&new, line, path, all);
 	new.is_reference = strcasestr(line, "unable to find") != NULL;
 	if (all->daemon == CONF_KEEPALIVED && new.line >= KEEPALIVED_CONF_ADDED_LINES)
 		new.line -= KEEPALIVED_CONF_ADDED_LINES;
 	if (complaints_needs_newer(all, &new))
 		new.grade = COMPLAINT_UNDECIDED;
+	if (all->copy != NULL)
+		complaints_weigh(all, &new, is_parsing);
+	if (new.grade == COMPLAINT_NOISE)
+		return;
 
 	/* keepalived reads the file once for each of its processes. */
 	if (!map_add(&all->seen, arena_printf(all->arena, "%zu\n%s", new.line, new.text), 0))
@@ -300,10 +392,11 @@ void complaints_read(struct complaints *all, const char *output, const char *pat
 	const char *version = complaints_after(output, "haproxy version is ");
 	if (version != output)
 		all->version = arena_strndup(all->arena, version, strspn(version, "0123456789."));
+	const bool is_parsing = strstr(output, "Error(s) found in configuration file") != NULL;
 	for (char *rest = arena_strdup(all->arena, output); rest != NULL;) {
 		const char *line = strsep(&rest, "\n");
 		if (*line != '\0' && strstr(line, text_or(only, "")) != NULL)
-			complaints_add(all, line, path);
+			complaints_add(all, line, path, is_parsing);
 	}
 }
 
@@ -318,6 +411,7 @@ void complaints_compare(struct complaints *all, const char *file, const char *co
 	for (size_t i = 0; all->daemon == CONF_KEEPALIVED && i < KEEPALIVED_CONF_ADDED_LINES; i++)
 		copy = complaints_next_line(copy);
 	all->lines.count = 0;
+	all->withheld.count = 0;
 	for (size_t number = 1; *file != '\0'; number++) {
 		const size_t len = strcspn(file, "\r\n");
 		const bool is_comment = strchr(all->daemon == CONF_KEEPALIVED ? "#!" : "#",
@@ -335,6 +429,7 @@ void complaints_done(struct complaints *all)
 	vec_done(&all->items);
 	vec_done(&all->lines);
 	vec_done(&all->withheld);
+	vec_done(&all->excused);
 	map_done(&all->seen);
 	map_done(&all->newer_acls);
 }

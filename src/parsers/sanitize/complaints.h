@@ -12,6 +12,7 @@
 #include "base/vec.h"
 
 struct arena;
+struct haproxy_cfg;
 
 enum conf_daemon { CONF_COROSYNC, CONF_HAPROXY, CONF_KEEPALIVED, CONF_DAEMON_COUNT };
 
@@ -30,6 +31,7 @@ enum complaint_grade {
 	COMPLAINT_REMARK, /* a warning without consequences */
 	COMPLAINT_OUTDATED, /* an older version accepts it */
 	COMPLAINT_UNDECIDED, /* it may be right on the file's own host, or for a newer version */
+	COMPLAINT_UNPROVEN, /* what the copy leaves out may have caused it */
 	COMPLAINT_DAMAGE, /* of damage.h, if the daemon does not refuse it */
 	COMPLAINT_NOISE, /* never listed */
 };
@@ -37,11 +39,18 @@ enum complaint_grade {
 struct complaint {
 	enum conf_daemon daemon;
 	enum complaint_grade grade;
+	const char *file; /* which of several the line is in, or NULL */
 	size_t line; /* 0: it names none */
 	const char *text;
 	bool is_quoted; /* the text is the daemon's own */
 	bool is_reference; /* it misses a definition, which another file may have */
 	size_t repeats; /* on other lines, or for other proxies */
+};
+
+/* One of several files that the daemon gets as one text. */
+struct complaint_file {
+	const char *name;
+	size_t first_line;
 };
 
 /* Set `daemon` and `arena`, and zero the rest. */
@@ -54,6 +63,11 @@ struct complaints {
 	struct map newer_acls; /* the names of those that only a newer HAProxy can define */
 	struct vec lines; /* const char *: where each line of the file begins */
 	struct vec withheld; /* size_t: the lines that the daemon did not get as they are */
+	struct vec files; /* struct complaint_file, borrowed; empty if there is only one */
+	const struct haproxy_cfg *copy; /* that the output is about, or NULL */
+	struct vec excused; /* size_t: the lines that it stopped at, which may be right elsewhere */
+	bool is_refused; /* it has also stopped at one that is wrong anywhere */
+	bool has_gaps; /* `withheld` has more than references to the file's host */
 	bool is_partial; /* what it did not get may resolve any complaint */
 	bool is_other_version; /* than the one on the file's own host */
 };
@@ -63,8 +77,12 @@ struct complaints {
 void complaints_read(struct complaints *all, const char *output, const char *path,
 		     const char *only);
 
-/* Sets `lines`, and adds those that differ in the copy to `withheld`, except for comments. `file`
+/* Sets `lines`, and `withheld` to those that differ in the copy, except for comments. `file`
  * must stay valid while its messages are read. */
 void complaints_compare(struct complaints *all, const char *file, const char *copy);
+
+/* The name of the file that has a line of the text, and the line's number there. NULL if there is
+ * only one file. */
+const char *complaints_locate(const struct complaints *all, size_t *line);
 
 void complaints_done(struct complaints *all);

@@ -55,6 +55,11 @@ static const char directives[] =
 	"tune.ssl.maxrecord|uid|ulimit-n|unique-id-format|unique-id-header|use-server|"
 	"use_backend";
 
+/* These only name something on the host. */
+static const char host_directives[] =
+	"cpu-map|errorfile|external-check|group|load-server-state-from-file|server-state-base|"
+	"server-state-file|server-state-file-name|source|ssl-dh-param-file|user";
+
 /* Options of `bind` and `server` that name something on the host: those with a value, and those without. */
 static const char host_options[] =
 	"crt|crt-list|ca-file|ca-verify-file|ca-sign-file|crl-file|default-crt|tls-ticket-keys|"
@@ -75,6 +80,7 @@ struct cfg_line {
 	const char *words[HAPROXY_CONF_WORDS]; /* as written */
 	const char *plain[HAPROXY_CONF_WORDS]; /* without quotes and backslashes */
 	size_t count;
+	size_t number;
 	bool is_opaque; /* HAProxy may see other words, as after expanding a variable */
 };
 
@@ -90,11 +96,12 @@ static const char *haproxy_cfg_unquote(const char *word, struct arena *arena)
 	return plain;
 }
 
-/* Whether a word may have a variable, or a character that is written as a number. */
+/* Whether a word may have a variable, a placeholder, or a character that is written as a number. */
 static bool haproxy_cfg_is_opaque(const char *word)
 {
 	const char *quote = strchr(word, '"');
-	return (quote != NULL && strchr(quote, '$') != NULL) || strstr(word, "\\x") != NULL;
+	return (quote != NULL && strchr(quote, '$') != NULL) || strstr(word, "\\x") != NULL ||
+	       haproxy_conf_has_placeholder(word);
 }
 
 static void haproxy_cfg_split(const char *s, struct arena *arena, struct cfg_line *line)
@@ -252,25 +259,21 @@ static void haproxy_cfg_put_keyword(const char *word, struct arena *arena, struc
 		bytes_append_string(out, word);
 }
 
-static void haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct cfg_line *line,
-				 struct arena *arena)
+static void haproxy_cfg_note_gap(struct haproxy_cfg *cfg, const struct cfg_line *line)
+{
+	if (cfg->first_gap == 0)
+		cfg->first_gap = line->number;
+}
+
+/* Appends what other lines may need in place of one that is left out. */
+static void haproxy_cfg_put_stand_in(struct haproxy_cfg *cfg, const struct cfg_line *line,
+				     struct arena *arena)
 {
 	const char *first = line->words[0];
-	if (text_is_choice(sections, first) && !line->is_opaque) {
-		haproxy_cfg_put_directive(line, arena, &cfg->keywords);
-		haproxy_cfg_put_directive(line, arena, &cfg->checked);
-		return;
-	}
-	/* In an address, HAProxy expands a variable even without quotes. */
-	const size_t address = haproxy_cfg_address_at(line);
-	const bool has_variable =
-		address < line->count && strchr(line->words[address], '$') != NULL;
-	if (!has_variable && haproxy_cfg_is_harmless(line)) {
-		haproxy_cfg_put_directive(line, arena, &cfg->checked);
-		return;
-	}
-	/* Other lines may depend on these. */
-	bool is_named = line->count > 1 && haproxy_cfg_is_name(line->words[1]);
+	const bool is_named = line->count > 1 && haproxy_cfg_is_name(line->words[1]);
+	if (text_is_choice("mode", first) ||
+	    (!is_named && text_is_choice("acl|server|server-template", first)))
+		cfg->lacks_names = true;
 	if (is_named && strcmp(first, "acl") == 0)
 		bytes_printf(&cfg->checked, "acl %s always_false", line->words[1]);
 	else if (is_named && strcmp(first, "server") == 0)
@@ -287,6 +290,44 @@ static void haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct cfg_line 
 		haproxy_cfg_put_keyword(first, arena, &cfg->keywords);
 }
 
+static void haproxy_cfg_put_line(struct haproxy_cfg *cfg, const struct cfg_line *line,
+				 struct arena *arena)
+{
+	const char *first = line->words[0];
+	if (text_is_choice(sections, first) && !line->is_opaque) {
+		haproxy_cfg_put_directive(line, arena, &cfg->keywords);
+		haproxy_cfg_put_directive(line, arena, &cfg->checked);
+		return;
+	}
+	/* This host may take another branch. */
+	if (strcmp(first, ".if") == 0) {
+		haproxy_cfg_note_gap(cfg, line);
+		cfg->lacks_names = true;
+	}
+	/* In an address, HAProxy expands a variable even without quotes. */
+	const size_t address = haproxy_cfg_address_at(line);
+	const bool has_variable =
+		address < line->count && strchr(line->words[address], '$') != NULL;
+	if (!has_variable && haproxy_cfg_is_harmless(line)) {
+		haproxy_cfg_put_directive(line, arena, &cfg->checked);
+		return;
+	}
+	if (!text_is_choice(host_directives, first) &&
+	    (has_variable || line->is_opaque || !text_is_choice(directives, first)))
+		haproxy_cfg_note_gap(cfg, line);
+	haproxy_cfg_put_stand_in(cfg, line, arena);
+}
+
+/* Of a section's first line, such as the old "listen web :80", the name stays. */
+static void haproxy_cfg_set_aside(struct haproxy_cfg *cfg, struct cfg_line *line)
+{
+	haproxy_cfg_note_gap(cfg, line);
+	if (line->count > 2 && text_is_choice(sections, line->words[0]))
+		line->count = 2;
+	else
+		line->is_opaque = true;
+}
+
 /* Whether a line begins with an invisible character, or has one in its keyword. */
 static bool haproxy_cfg_is_garbled(const struct cfg_line *line)
 {
@@ -301,6 +342,11 @@ static void haproxy_cfg_place_line(struct haproxy_cfg *cfg, const struct cfg_lin
 				   enum haproxy_place place, struct arena *arena)
 {
 	const char *first = line->words[0];
+	cfg->is_template |= place != PLACE_PREAMBLE && haproxy_conf_is_template_line(first);
+	if (place == PLACE_LEFT_OUT || haproxy_cfg_is_garbled(line)) {
+		haproxy_cfg_note_gap(cfg, line);
+		cfg->lacks_names |= place != PLACE_LEFT_OUT || text_is_choice(sections, first);
+	}
 	if (haproxy_cfg_is_garbled(line)) {
 		bytes_append_string(&cfg->keywords, first);
 		return;
@@ -330,12 +376,19 @@ void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len)
 	struct cfg_line line;
 	enum haproxy_place place = PLACE_PREAMBLE;
 	bytes_append_string(&cfg->checked, "");
-	for (size_t at = 0; at < len;) {
+	const size_t *aside = cfg->set_aside.items;
+	size_t next_aside = 0;
+	line.number = 1;
+	for (size_t at = 0; at < len; line.number++) {
 		const char *newline = memchr(text + at, '\n', len - at);
 		size_t line_len = newline == NULL ? len - at : (size_t)(newline - text) - at;
 		char *copy = arena_strndup(arena, text + at, line_len);
 		copy[strcspn(copy, "\r")] = '\0';
 		haproxy_cfg_split(copy, arena, &line);
+		const size_t count = line.count;
+		for (; next_aside < cfg->set_aside.count && aside[next_aside] <= line.number;
+		     next_aside++)
+			haproxy_cfg_set_aside(cfg, &line);
 		const char *first = line.count == 0 ? NULL : line.words[0];
 		if (text_is_choice(sections, first))
 			place = line.is_opaque ? PLACE_LEFT_OUT : PLACE_COPIED;
@@ -344,7 +397,8 @@ void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len)
 		const size_t start = cfg->checked.len;
 		if (first != NULL)
 			haproxy_cfg_place_line(cfg, &line, place, arena);
-		if (!line.is_opaque && haproxy_cfg_is_unchanged(&line, cfg->checked.data + start)) {
+		if (!line.is_opaque && line.count == count &&
+		    haproxy_cfg_is_unchanged(&line, cfg->checked.data + start)) {
 			bytes_truncate(&cfg->checked, start);
 			bytes_append_string(&cfg->checked, copy);
 			bytes_append(&cfg->checked, "\r",

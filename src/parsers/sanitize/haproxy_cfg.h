@@ -12,13 +12,20 @@
 #include <stddef.h>
 
 #include "base/bytes.h"
+#include "base/vec.h"
 
-/* Zero-initialize. */
+/* Zero-initialize, except for `set_aside`. */
 struct haproxy_cfg {
+	struct vec set_aside; /* size_t, sorted and borrowed: more lines to leave out */
 	struct bytes checked; /* the harmless directives */
 	struct bytes
 		keywords; /* the others without their arguments, to find out whether HAProxy knows them */
 	bool has_preamble; /* there is other text above the first section */
+	bool is_template; /* it has lines that stand for others */
+	/* The first line that is left out although it may do more than name something on the host, so
+	 * that HAProxy may read the rest differently. 0: there is none. */
+	size_t first_gap;
+	bool lacks_names; /* `checked` may lack a section, server or ACL, or have a wrong mode */
 };
 
 void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len);
