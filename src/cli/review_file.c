@@ -105,8 +105,8 @@ bool review_file_convert_pcs(struct inputs *inputs, size_t index, struct error *
 			       "cib\", or all of \"pcs config\"",
 			       input->name, why.text);
 	VEC_PUSH(&inputs->notes, const char *,
-		 "pcs config omits node attributes, ACLs and the schema; \"pcs cluster cib\" has "
-		 "them");
+		 "pcs config omits the attributes and capacities of nodes, ACLs and some IDs; "
+		 "\"pcs cluster cib\" has them");
 	ok = ok && inputs_replace(inputs, index, &cib, err);
 	bytes_done(&text);
 	bytes_done(&cib);

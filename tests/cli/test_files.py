@@ -182,6 +182,11 @@ class Posts(Files):
         for name in "0.10.txt", "0.11.7-wrapped.txt":
             self.assertEqual(self.findings(self.PCS / name), expected)
 
+    def test_the_dc_version_decides_which_options_count(self):
+        for version, is_off in ("3.0.2-1.el10", True), ("2.1.5-a3f44794f94", False):
+            text = (self.PCS / "0.11.7.txt").read_text().replace("  cluster-name=", f"  dc-version={version}\n  fencing-enabled=false\n  cluster-name=")
+            self.assertEqual("fencing-off" in dict(self.findings("review", "-", stdin=text)), is_off)
+
     def test_an_unread_line_of_pcs_config_is_named(self):
         text = (self.PCS / "0.10.txt").read_text().replace("Ticket Constraints:\n", "Ticket Constraints:\n  novelty\n")
         self.assertRegex(run("review", "-", stdin=text).stdout, r'line \d+ of pcs config \("novelty ..."\) was not read')
@@ -210,6 +215,12 @@ class Posts(Files):
             self.assertRegex(run("review", path).stderr, r"skipped: .*paste \(lines \d+-\d+\) is crm_mon .*; run: holter status ")
             self.assertEqual(self.clusters(path)[0]["figures"], self.clusters("-", stdin=status)[0]["figures"])
             self.assertRegex(run(path).stderr, r"\) is pcs config output; run: holter review ")
+
+    def test_keepalived_conf_above_haproxy_cfg(self):
+        keepalived = "vrrp_instance web {\n interface lo\n virtual_router_id 51\n virtual_ipaddress {\n  192.0.2.10\n }\n}\n"
+        expected = self.findings("review", self.write("a", keepalived), self.write("b", HAPROXY))
+        for text in keepalived + HAPROXY, HAPROXY + keepalived, f"$ cat a\n{HAPROXY}$ cat b\n{keepalived}":
+            self.assertEqual(self.findings("-", stdin=text), expected)
 
     def test_xml_and_statistics_in_one_paste(self):
         cluster, = self.clusters("-", stdin=f"{STATUS}\n{CSV}")

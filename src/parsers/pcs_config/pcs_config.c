@@ -3,6 +3,7 @@
 
 #include "parsers/pcs_config/pcs_config.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -155,6 +156,39 @@ static bool pcs_config_is_heading(const char *text)
 	return pcs_config_find_section(text) != NULL;
 }
 
+/* "2.1.5-a3f44794f94" is 20105. 0: the property dc-version is missing. */
+static unsigned long pcs_config_find_release(const struct xml_element *configuration)
+{
+	const struct xml_element *set =
+		xml_edit_child(xml_edit_child(configuration, "crm_config"), NULL);
+	const struct xml_element *pair =
+		set == NULL ? NULL : xml_edit_child_with(set, "nvpair", "name", "dc-version");
+	const char *at = pair == NULL ? "" : xml_edit_get(pair, "value");
+	unsigned long release = 0;
+	for (int i = 0; i < 3; i++) {
+		char *end;
+		release = release * 100 + strtoul(at, &end, 10);
+		at = end + (*end == '.');
+	}
+	return release;
+}
+
+/* The feature set decides which options and values Pacemaker knows. */
+static void pcs_config_set_features(struct xml_element *cib, unsigned long release)
+{
+	static const struct {
+		unsigned long since;
+		const char *features;
+	} releases[] = {
+		{ 10100, "3.0.14" }, { 20000, "3.10.2" }, { 20103, "3.15.0" }, { 20107, "3.19.0" },
+		{ 20109, "3.19.6" }, { 30000, "3.20.0" }, { 30002, "3.20.5" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(releases) && releases[i].since <= release; i++)
+		xml_edit_set(cib, "crm_feature_set", releases[i].features);
+	if (release > 0 && release < 20000)
+		xml_edit_set(cib, "validate-with", "pacemaker-2.10");
+}
+
 static bool pcs_config_check(const struct outline_line *root, struct error *err)
 {
 	bool has_resources = false;
@@ -221,6 +255,8 @@ bool pcs_config_convert(const char *text, size_t len, struct bytes *cib, struct 
 			if (section != NULL && section->add != NULL)
 				section->add(&w, line, section->name);
 		}
+		pcs_config_set_features(xml_edit_root(edit),
+					pcs_config_find_release(w.configuration));
 		xml_edit_write(edit, cib);
 		pcs_config_note_unread(root, notes, arena);
 	}

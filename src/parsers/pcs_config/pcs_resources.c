@@ -5,6 +5,7 @@
 
 #include "parsers/pcs_config/writer.h"
 
+#include <stdint.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -16,6 +17,9 @@
 	"description"
 #define CONTAINER_NAMES \
 	"image|replicas|replicas-per-host|masters|promoted-max|run-command|network|options"
+
+/* More than pcs prints. Adding a mapping searches all of them. */
+#define BUNDLE_PARTS_MAX 32
 
 /* The lines that begin an element. Those without `names` are resources. */
 static const struct pcs_part {
@@ -129,7 +133,9 @@ static void pcs_resources_add_resource(struct pcs_writer *w, struct xml_element 
 	struct xml_element *resource = pcs_sets_element(w, parent, name, id);
 	line->is_read = pcs_sets_attributes(resource, &words, "class|provider|type|description") &&
 			words.count == 0;
-	OUTLINE_FOREACH (child, line)
+	size_t room = strcmp(name, "bundle") == 0 ? BUNDLE_PARTS_MAX : SIZE_MAX;
+	for (struct outline_line *child = line->child; child != NULL && room-- > 0;
+	     child = child->sibling)
 		pcs_resources_add_line(w, resource, child);
 	if (is_repeated)
 		xml_edit_remove(resource);

@@ -17,7 +17,7 @@ struct xml_element *pcs_sets_element(struct pcs_writer *w, struct xml_element *p
 {
 	struct xml_element *element = xml_edit_add(parent, name);
 	if (id == NULL || id[0] == '\0')
-		id = arena_printf(w->arena, "pcs-config-%zu", ++w->made_ids);
+		id = arena_printf(w->arena, "ID-not-in-pcs-config-%zu", ++w->made_ids);
 	xml_edit_set(element, "id", id);
 	return element;
 }
