@@ -370,7 +370,9 @@ static bool haproxy_convert(struct parser *p, struct error *err)
 		p->reader = (struct csv_reader){ .separator = ',' };
 		p->may_convert = p->is_json = false;
 		p->readings.node = NULL;
-		ok = haproxy_parse_feed(p, csv.data, csv.len, err);
+		ok = p->loss.is_cut ? error_set(err, "size limit exceeded: more than %zu MiB as CSV",
+						HAPROXY_COLUMNS_MAX >> 20)
+				    : haproxy_parse_feed(p, csv.data, csv.len, err);
 	}
 	bytes_done(&csv);
 	return ok;

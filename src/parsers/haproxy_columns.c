@@ -91,7 +91,7 @@ static bool haproxy_columns_split_header(struct csv_cell line, struct columns_ce
 	if (!*is_aligned)
 		haproxy_columns_split(line, 1, header);
 	/* With a column of its own, the "#" has moved each heading to the right. */
-	if (header->items[0].len == 1 && header->items[0].text[0] == '#') {
+	if (header->count > 0 && header->items[0].len == 1 && header->items[0].text[0] == '#') {
 		*is_aligned = false;
 		memmove(header->items, header->items + 1, --header->count * sizeof(*header->items));
 	}
@@ -271,7 +271,7 @@ bool haproxy_columns_convert(const char *text, size_t len, struct bytes *out,
 	struct columns_table *t = xcalloc(1, sizeof(*t));
 	struct csv_cell rest = { text, len };
 	bool is_in_table = false;
-	for (size_t number = 1; rest.len > 0; number++) {
+	for (size_t number = 1; rest.len > 0 && !loss->is_cut; number++) {
 		const struct csv_cell line = haproxy_columns_next_line(&rest);
 		size_t kept;
 		if (haproxy_columns_is_header(line.text, line.len)) {
@@ -294,6 +294,7 @@ bool haproxy_columns_convert(const char *text, size_t len, struct bytes *out,
 			is_in_table = false;
 		}
 		bytes_append_string(out, "\n");
+		loss->is_cut = out->len > HAPROXY_COLUMNS_MAX;
 	}
 	const bool has_table = t->header_line != NULL;
 	free(t);

@@ -15,9 +15,13 @@
 
 struct bytes;
 
+/* Bytes of CSV. A short row under a wide header grows by its commas. */
+#define HAPROXY_COLUMNS_MAX ((size_t)64 * 1024 * 1024)
+
 struct haproxy_columns_loss {
 	size_t cells; /* that were left empty */
 	size_t line; /* of the first, from 1 */
+	bool is_cut; /* the CSV would exceed HAPROXY_COLUMNS_MAX */
 };
 
 /* Whether a line names pxname and svname, with blanks between its columns. */

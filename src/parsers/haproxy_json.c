@@ -152,14 +152,14 @@ static bool haproxy_json_begins(const char *at, const char *end)
 bool haproxy_json_convert(const char *text, size_t len, struct bytes *out, struct error *err)
 {
 	for (const char *at = text, *end = text + len; at < end;) {
-		const char *newline = memchr(at, '\n', (size_t)(end - at));
-		const char *next = newline == NULL ? end : newline + 1;
-		at = haproxy_json_skip(at, next, " \t");
+		at = haproxy_json_skip(at, end, " \t");
 		if (haproxy_json_begins(at, end)) {
 			if (!haproxy_json_convert_one(&at, end, out, err))
 				return error_prefix(err, "JSON at byte %zu", (size_t)(at - text));
 			continue;
 		}
+		const char *newline = memchr(at, '\n', (size_t)(end - at));
+		const char *next = newline == NULL ? end : newline + 1;
 		if (haproxy_json_detect(at, (size_t)(next - at)))
 			return error_set(err, "the beginning of the JSON is missing");
 		bytes_append(out, at, (size_t)(next - at));
