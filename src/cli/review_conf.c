@@ -22,6 +22,7 @@
 #include "parsers/haproxy_model.h"
 #include "parsers/sanitize/damage.h"
 #include "parsers/sanitize/haproxy_cfg.h"
+#include "parsers/sanitize/haproxy_tls.h"
 #include "parsers/sanitize/keepalived_conf.h"
 
 /* Ranges of lines in a note. */
@@ -428,34 +429,18 @@ static struct conf_work review_conf_join(const struct conf_work *parts, size_t c
 	return whole;
 }
 
-/* HAProxy cannot find this: a copy with "ssl" would make it open certificates. */
-static void review_conf_find_missing_ca(const struct conf_work *w,
-					const struct haproxy_model *model)
+static void review_conf_judge_tls(const struct conf_work *w, const struct haproxy_model *model)
 {
 	if (review_conf_is_judged_there(w->conf) || w->conf->lacks_files ||
 	    haproxy_model_is_fragment(model))
 		return;
-	struct complaint said = { .daemon = CONF_HAPROXY, .grade = COMPLAINT_REFUSAL };
-	for (size_t p = 0; p < model->proxy_count; p++) {
-		const struct haproxy_proxy *proxy = &model->proxies[p];
-		for (size_t i = 0; i < proxy->server_count; i++) {
-			const struct haproxy_server *server = &proxy->servers[i];
-			if (proxy->is_uncertain || proxy->is_disabled ||
-			    proxy->kind == HAPROXY_FRONTEND ||
-			    !haproxy_model_lacks_ca(model, server))
-				continue;
-			said.repeats += said.text != NULL;
-			if (said.text != NULL)
-				continue;
-			said.file = w->files.count > 0 ? server->line->file : NULL;
-			said.line = server->line->number;
-			said.text = arena_printf(
-				w->arena, "server %s/%s uses TLS without ca-file or verify none",
-				proxy->name, server->name);
-		}
+	struct vec refusals = haproxy_tls_find_refusals(model, w->arena);
+	VEC_FOREACH (struct complaint, said, &refusals) {
+		if (w->files.count == 0)
+			said->file = NULL;
+		review_conf_complain(w, said, "TLS options");
 	}
-	if (said.text != NULL)
-		review_conf_complain(w, &said, "its server options");
+	vec_done(&refusals);
 }
 
 static void review_conf_note_unjudged(const struct conf_work *w, const struct haproxy_model *model)
@@ -482,9 +467,13 @@ static void review_conf_note_unjudged(const struct conf_work *w, const struct ha
 static bool review_conf_judge_haproxy(struct conf_work *w, const struct haproxy_model *model,
 				      int64_t until_ms)
 {
+	if (w->conf->is_repeated)
+		return false;
 	w->may_lack_files |= w->conf->lacks_files || haproxy_model_is_fragment(model);
+	if (w->files.count == 0)
+		review_conf_note_haproxy(w);
 	review_conf_note_unjudged(w, model);
-	review_conf_find_missing_ca(w, model);
+	review_conf_judge_tls(w, model);
 	return review_conf_judge(w, until_ms);
 }
 
@@ -504,16 +493,12 @@ void review_conf_add_haproxy(struct review *review, const struct review_conf *co
 		files[i] = (struct haproxy_file){ confs[i].file, w->text.data, w->text.len };
 	}
 	const struct haproxy_model *model = review_add_haproxy(review, confs->name, files, count);
-	if (count > 1 && !confs->is_repeated) {
+	if (count == 1) {
+		review_conf_end(parts, review_conf_judge_haproxy(parts, model, until_ms));
+	} else {
 		struct conf_work whole = review_conf_join(parts, count);
 		review_conf_end(&whole, review_conf_judge_haproxy(&whole, model, until_ms));
-	} else if (!confs->is_repeated) {
-		review_conf_note_haproxy(parts);
-	}
-	for (size_t i = 0; i < count; i++) {
-		if (count == 1 && !confs->is_repeated)
-			review_conf_end(parts, review_conf_judge_haproxy(parts, model, until_ms));
-		else
+		for (size_t i = 0; i < count; i++)
 			review_conf_end(&parts[i], review_conf_judge_part(&parts[i], until_ms));
 	}
 	free(files);

@@ -191,15 +191,25 @@ bool haproxy_conf_is_section(const char *word)
 		word);
 }
 
+/* Whether a placeholder begins here. A log format has short names, as in %ST%B, and an IPv6 address
+ * only hex digits. */
+static bool haproxy_conf_begins_placeholder(const char *at)
+{
+	const size_t name = strspn(at + 1, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_");
+	if (*at == ':')
+		return name > strspn(at + 1, "ABCDEF") && at[1 + name] == '\0';
+	if (*at == '%' || *at == '@')
+		return at[1] == '@' || (name > 3 && at[1 + name] == *at);
+	return isalpha((unsigned char)at[1]) || text_has_prefix_of("{{|{%|<%|${|$(|$_", at);
+}
+
 bool haproxy_conf_has_placeholder(const char *word)
 {
-	for (const char *at = word; (at = strpbrk(at, "{<$_@")) != NULL; at++) {
-		const unsigned char next = (unsigned char)at[1];
-		if (text_has_prefix_of("{{|{%|<%|${|$(|@@", at) || (*at == '<' && isalpha(next)) ||
-		    (*at == '$' && isupper(next)))
+	for (const char *at = word; (at = strpbrk(at, "{<$@%:")) != NULL; at++) {
+		if (haproxy_conf_begins_placeholder(at))
 			return true;
 	}
-	return text_has_prefix(word, "__");
+	return text_has_prefix(word, "__") || strstr(word, ":__") != NULL;
 }
 
 bool haproxy_conf_is_template_line(const char *word)

@@ -39,7 +39,7 @@ size_t haproxy_conf_word_len(const char *text);
 
 bool haproxy_conf_is_section(const char *word);
 
-/* Whether a word has a template's placeholder, such as {{ip}}, <%=, ${IP}, <IP> or __IP__. */
+/* Whether a word has a template's placeholder, such as {{ip}}, <%=, ${IP}, <IP> or :PORT. */
 bool haproxy_conf_has_placeholder(const char *word);
 
 /* Whether a line's first word shows that it stands for other lines, as "{% for" and "..." do. */

@@ -364,6 +364,18 @@ class Pair(cli_case.Case):
         self.assertEqual(found, [("haproxy-refuses", "haproxy -c on lb1"), ("daemon-warns", "lb2, keepalived -t of this host")], answer)
         self.assertNotRegex("\n".join(answer["not_checked"]), "lb2: .* stopped at")
 
+    def test_review_reads_the_files_that_haproxy_loads(self):
+        self.start()
+        pool = self.write("pool", "listen wiki\n bind :8099\n server a 192.0.2.1:80 check\n server b 192.0.2.1:80 check\n")
+        for name in self.pids:
+            self.on(name, f"mkdir /etc/haproxy/conf.d; cp {pool} /etc/haproxy/conf.d/wiki.cfg; : >/run/more.cfg")
+        self.stop_haproxy("lb1")
+        self.on("lb1", "haproxy -D -p /run/haproxy.pid -f /etc/haproxy/haproxy.cfg -f /etc/haproxy/conf.d -f /run/more.cfg")
+        answer = json.loads(self.holter("review", "--format=json"))
+        self.assertIn("conf.d/wiki.cfg line 4 on lb1", " ".join(f["evidence"] for f in answer["findings"] if f["code"] == "server-address-twice"), answer)
+        self.assertIn("lb2: conf.d/wiki.cfg was skipped: HAProxy does not load it", answer["not_checked"])
+        self.assertIn("lb1: HAProxy loads /run/more.cfg, which was not read", answer["not_checked"])
+
     def test_a_keepalived_that_has_loaded_its_file_outranks_ours(self):
         def review():
             return self.holter("review", "--format=json")

@@ -307,7 +307,7 @@ class HAProxy(Files):
         certificate = self.write("a.pem", "no certificate")
         for option in "crt", "default-crt", "crt-list", "ca-file":
             with self.subTest(option):
-                answer = self.review(HAPROXY + f"frontend more\n bind :444 ssl {option} {certificate}\n default_backend app\n", "--all")
+                answer = self.review(HAPROXY + f"frontend more\n bind :444 ssl strict-sni {option} {certificate}\n default_backend app\n", "--all")
                 self.assertEqual(answer["findings"], [])
                 self.assertNotIn("stopped at", " ".join(answer["not_checked"]))
 

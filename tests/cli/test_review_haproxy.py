@@ -122,6 +122,17 @@ class Rules(Review):
                 self.assertTrue(HAPROXY is None or self.accepts(text) != is_refused)
                 self.assertEqual(self.of(text)["found"], [("haproxy-refuses", "line 16")] if is_refused else [])
 
+    def test_tls_needs_a_certificate(self):
+        text = SOUND.replace("bind :80", "bind :443 ssl")
+        self.assertFalse(HAPROXY is not None and self.accepts(text))
+        self.assertEqual(self.of(text)["found"], [("haproxy-refuses", "line 9")])
+
+    def test_placeholders_are_no_mistakes(self):
+        for value in "{{ port }}", "${PORT}", "$port", "<port>", "{port}", "PORT", "%PORT%", "@PORT@", "__PORT__":
+            with self.subTest(value):
+                self.assertEqual(self.of(SOUND.replace(":80", f":{value}"))["found"], [])
+        self.assertEqual(self.of(SOUND.replace("2.1", "2.x").replace("2.2", "2.x"))["found"], [])
+
     def test_all_folds_nothing(self):
         paths = self.files(a=SOUND + "".join(lines(f"frontend x{n}; bind :{n}") for n in range(1, 10)))
         self.assertEqual([self.text(*paths, *more).count("leads nowhere") for more in ([], ["--all"])], [3, 9])

@@ -106,7 +106,7 @@ static void haproxy_frontends_judge_binds(struct haproxy_walk *walk,
 			.text = review_text(review, "%s and %s both bind %s", other,
 					    haproxy_walk_title(review, proxy), address),
 			.line = line,
-			.evidence = review_text(review, "%s (%s) has the same address", other,
+			.evidence = review_text(review, "%s is at %s", other,
 						haproxy_walk_place(walk, owner->section.head)),
 			.remedy = "merge them into one frontend with use_backend rules, or change "
 				  "one address",

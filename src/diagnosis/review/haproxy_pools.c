@@ -174,6 +174,13 @@ static const char *haproxy_pools_describe(const struct haproxy_server *server, s
 	return arena_take(arena, &text);
 }
 
+/* As in a posted file: "10.x.x.x". */
+static bool haproxy_pools_is_masked(const char *address)
+{
+	return strcasestr(address, "xx") != NULL || strcasestr(address, ".x.") != NULL ||
+	       strcasestr(address, ".x:") != NULL;
+}
+
 /* With other options, such as a second check port or SNI, an address may appear twice on purpose.
  * A name may resolve to several. */
 static void haproxy_pools_judge_addresses(struct haproxy_walk *walk,
@@ -186,7 +193,7 @@ static void haproxy_pools_judge_addresses(struct haproxy_walk *walk,
 	for (size_t i = 0; i < proxy->server_count; i++) {
 		const struct haproxy_server *server = &proxy->servers[i];
 		if (server->is_template || server->line->unknown != 0 ||
-		    !haproxy_pools_is_member(server) ||
+		    haproxy_pools_is_masked(server->address) || !haproxy_pools_is_member(server) ||
 		    (server->options & HAPROXY_SERVER_RESOLVERS) != 0)
 			continue;
 		const struct haproxy_server *twin = &proxy->servers[map_add_or_get(
