@@ -152,7 +152,9 @@ static void review_draw(const struct world *world, void *state, struct surface *
 	}
 	page_gap(&s->page);
 	if (s->findings->count == 0)
-		page_add(&s->page, ROLE_TEXT, 1, "No risks found.");
+		page_add(&s->page, ROLE_TEXT, 1,
+			 s->findings->is_partial ? "Partly checked, without findings."
+						 : "No risks found.");
 	if (known > 0)
 		page_addf(&s->page, ROLE_DIM, 1, "%zu more %s listed under Problems.", known,
 			  known == 1 ? "is" : "are");

@@ -179,7 +179,7 @@ class Live(cli_case.Case):
             self.skipTest("namespaces are unavailable")
         text = subprocess.run([*without_tools, HOLTER, "review", LONG_TIMEOUT, *self.sources[1:]], env={**self.env, "PATH": "/usr/bin:/bin"},
                               capture_output=True, text=True, check=False).stdout
-        self.assertIn("risk", text)
+        self.assertIn("partly checked", text)
         self.assertNotRegex(text, "CIB|corosync|Pacemaker")
 
     def test_long_polls_are_a_notice(self):
