@@ -593,7 +593,8 @@ static int review_add_file(struct review *review, const struct settings *setting
 {
 	struct error err;
 	struct review_conf conf = { .daemon = CONF_KEEPALIVED, .name = label, .file = input->name };
-	conf.path = review_includes_path(input->word, settings->arena);
+	if (!input->is_part)
+		conf.path = review_includes_path(input->word, settings->arena);
 	if ((input->detected.kinds & FILE_HAPROXY_CONF) != 0)
 		conf.daemon = CONF_HAPROXY;
 	else if ((input->detected.kinds & FILE_COROSYNC_CONF) != 0)

@@ -89,7 +89,7 @@ void review_includes_offer(struct review *review, const struct inputs *inputs, s
 	struct offer offer = { .review = review, .arena = arena };
 	for (size_t i = 0; i < inputs->count; i++) {
 		const struct input *input = &inputs->items[i];
-		if ((input->detected.kinds & FILE_KEEPALIVED_CONF) != 0)
+		if ((input->detected.kinds & FILE_KEEPALIVED_CONF) != 0 && !input->is_part)
 			review_includes_offer_file(&offer, input->word);
 		review_includes_walk(&offer, input->path, false, 0);
 	}

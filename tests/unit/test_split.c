@@ -107,12 +107,35 @@ static void a_remark_is_no_part(UNUSED void **state)
 	vec_done(&runs);
 }
 
+static void a_file_of_the_same_kind_needs_a_repeated_opening_and_a_break(UNUSED void **state)
+{
+	static const struct {
+		const char *text;
+		size_t parts;
+	} rows[] = {
+		{ "global\n daemon\nlb2:\nglobal\n daemon\n$ cat c\nglobal\n daemon\n", 3 },
+		{ "global_defs {\n}\n! Configuration File for keepalived\nglobal_defs {\n}\n", 2 },
+		{ "totem {\n}\nroot@elm:~# cat corosync.conf\ntotem {\n}\n", 2 },
+		{ "global\n daemon\n# more\nglobal\n daemon\n", 1 },
+		{ "global\n daemon\nnbthread 2\nglobal\n daemon\n", 1 },
+		{ "global\n daemon\nAnd a pool:\nbackend a\n mode tcp\n", 1 },
+		{ "defaults\nmode tcp\nMore:\ndefaults\nmode http\n", 1 },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct vec runs = { 0 };
+		if (split_find(rows[i].text, strlen(rows[i].text), &runs) != rows[i].parts)
+			fail_msg("%s", rows[i].text);
+		vec_done(&runs);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_sample_stays_whole_and_keeps_its_kind),
 		cmocka_unit_test(a_part_keeps_its_line_numbers_and_loses_the_remark),
 		cmocka_unit_test(a_remark_is_no_part),
+		cmocka_unit_test(a_file_of_the_same_kind_needs_a_repeated_opening_and_a_break),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

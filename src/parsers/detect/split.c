@@ -3,6 +3,7 @@
 
 #include "parsers/detect/split.h"
 
+#include <ctype.h>
 #include <fnmatch.h>
 #include <string.h>
 
@@ -11,6 +12,8 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "parsers/status_text/entries.h"
+
+#define WORDS_SIZE 64
 
 /* Beside the lines that are typical of a configuration (detect_line()). */
 static const struct split_grammar {
@@ -58,12 +61,15 @@ struct splitter {
 	struct split_place begin; /* of the open run */
 	struct split_place own_end; /* after its last line that is surely its own */
 	bool has_remark; /* a line after `own_end` is no comment */
+	bool has_break; /* a line after `own_end` is one by split_is_break() */
+	char opening[WORDS_SIZE]; /* the first line of the open configuration */
 	const char *closing; /* of the open XML document, or NULL */
 
 	/* A configuration that seems to begin. One line could be a remark. */
 	const struct split_grammar *next;
 	struct split_place next_begin;
 	struct split_place next_own_end;
+	char next_opening[WORDS_SIZE];
 	bool next_has_remark;
 	bool is_next_typical;
 };
@@ -92,16 +98,20 @@ static void split_end_run(struct splitter *s, unsigned kind, struct split_place 
 	s->begin = end;
 }
 
-/* Text above the first part stays with it, as in a file of one kind. A daemon would reject the text
- * that introduces the next part. */
+/* A daemon would reject the text that introduces the next part. */
+static void split_end_configuration(struct splitter *s, struct split_place next)
+{
+	split_end_run(s, s->kind, s->own_end);
+	split_end_run(s, FILE_UNKNOWN, next);
+}
+
+/* Text above the first part stays with it, as in a file of one kind. */
 static void split_switch(struct splitter *s, unsigned kind, struct split_place place)
 {
-	if (kind != s->kind && (s->kind & FILES_CONF) != 0) {
-		split_end_run(s, s->kind, s->own_end);
-		split_end_run(s, FILE_UNKNOWN, place);
-	} else if (kind != s->kind && s->kind != FILE_UNKNOWN) {
+	if (kind != s->kind && (s->kind & FILES_CONF) != 0)
+		split_end_configuration(s, place);
+	else if (kind != s->kind && s->kind != FILE_UNKNOWN)
 		split_end_run(s, s->kind, place);
-	}
 	s->kind = kind;
 	s->next = NULL;
 }
@@ -109,7 +119,7 @@ static void split_switch(struct splitter *s, unsigned kind, struct split_place p
 /* Whether a line is from a status, statistics or a log. */
 static bool split_is_output(const char *line, size_t len, const char *words, unsigned kinds)
 {
-	char first[64];
+	char first[WORDS_SIZE];
 	snprintf(first, sizeof(first), "%.*s", (int)strcspn(words, " "), words);
 	return (kinds & SPLIT_OUTPUT) != 0 ||
 	       (words[0] != '\0' && status_text_entries_is_log(line, len)) ||
@@ -138,6 +148,7 @@ static bool split_weigh(struct splitter *s, const char *words, unsigned kinds,
 			return false;
 		s->own_end = s->next_own_end;
 		s->has_remark = s->next_has_remark;
+		memcpy(s->opening, s->next_opening, WORDS_SIZE);
 		split_switch(s, s->next->kind, s->next_begin);
 		return true;
 	}
@@ -152,6 +163,7 @@ static bool split_weigh(struct splitter *s, const char *words, unsigned kinds,
 			continue;
 		s->next = g;
 		s->next_begin = place;
+		snprintf(s->next_opening, WORDS_SIZE, "%s", words);
 		s->next_own_end = s->own_end;
 		s->next_has_remark = s->has_remark;
 		s->is_next_typical = (kinds & g->kind) != 0;
@@ -176,9 +188,25 @@ static bool split_follow_xml(struct splitter *s, const char *line, size_t len, c
 	return true;
 }
 
+/* Whether a line is a prompt, a title or a sentence. A daemon's keywords are in lower case. */
+static bool split_is_break(const char *words)
+{
+	return text_has_prefix_of("$ |[|```|==|--|! Configuration File", words) ||
+	       isupper((unsigned char)words[0]) || fnmatch("[a-z]*@*", words, 0) == 0 ||
+	       fnmatch("*:", words, 0) == 0;
+}
+
+/* Whether the next host's file begins: the first line repeats after a break. One haproxy.cfg often
+ * has several "defaults". */
+static bool split_begins_again(const struct splitter *s, const char *words)
+{
+	return (s->kind & FILES_DAEMON_CONF) != 0 && s->has_break &&
+	       strcmp(words, s->opening) == 0 && strcmp(words, "defaults") != 0;
+}
+
 static void split_take_line(struct splitter *s, struct split_place place, struct split_place after)
 {
-	char words[64] = "";
+	char words[WORDS_SIZE] = "";
 	const char *line = s->text + place.at;
 	const size_t len = after.at - place.at - (s->text[after.at - 1] == '\n');
 	if (s->closing == NULL)
@@ -190,11 +218,16 @@ static void split_take_line(struct splitter *s, struct split_place place, struct
 		split_switch(s, SPLIT_OUTPUT, place);
 		return;
 	}
+	s->has_break = s->has_break || split_is_break(words);
 	if (words[0] == '\0' || text_has_prefix_of("!|$ |<?xml", words) || strcmp(words, "$") == 0)
 		return;
+	if (split_begins_again(s, words)) {
+		split_end_configuration(s, place);
+		s->next = NULL;
+	}
 	if (split_weigh(s, words, kinds, place) || line[0] == ' ' || line[0] == '\t') {
 		s->own_end = after;
-		s->has_remark = false;
+		s->has_remark = s->has_break = false;
 	} else {
 		s->has_remark = true;
 	}
