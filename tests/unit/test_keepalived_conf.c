@@ -133,6 +133,21 @@ static void endless_expansions_are_unresolved(void **state)
 	assert_string_equal(conf_of("include a", "include a;include a").unresolved, "include a");
 }
 
+/* The short parameters are nested, so the long line would be copied for each of them. */
+static void the_copies_of_a_line_count_toward_the_limit(void **state)
+{
+	const char *text = arena_printf(arena, "$A=$B;$B=$C;$C=$D;$D=end;%0*d $A", 3 << 20, 0);
+	assert_non_null(strstr(conf_of(text, NULL).lines.text, "0 $D\n"));
+}
+
+static void a_damaged_password_is_not_named(void **state)
+{
+	assert_string_equal(instance_of("authentication {;auth_pass;$ecret;}", "")->unresolved,
+			    "authentication");
+	assert_string_equal(instance_of("authentication {;auth_pass a{$ecret;}", "")->unresolved,
+			    "authentication");
+}
+
 static const char *document_of(const struct keepalived_conf *conf)
 {
 	struct bytes out = { 0 };
@@ -191,6 +206,8 @@ int main(void)
 		cmocka_unit_test(defaults_and_overrides),
 		cmocka_unit_test(a_parameter_is_expanded_where_it_is_used),
 		cmocka_unit_test(endless_expansions_are_unresolved),
+		cmocka_unit_test(the_copies_of_a_line_count_toward_the_limit),
+		cmocka_unit_test(a_damaged_password_is_not_named),
 		cmocka_unit_test(the_spelling_does_not_change_the_result),
 	};
 	arena = arena_new();

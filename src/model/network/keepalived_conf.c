@@ -126,6 +126,9 @@ static void keepalived_mark_unresolved(struct conf_reader *r, const char *what)
 		r->instance != NULL ? &r->instance->instance.unresolved : &r->unresolved;
 	if (r->depth > 0 && text_has_prefix(keepalived_word(&r->blocks[0], 0), "virtual_server"))
 		return;
+	/* A stray word there may be the rest of the password. */
+	if (r->depth > 1 && strcmp(keepalived_word(&r->blocks[1], 0), "authentication") == 0)
+		what = "authentication";
 	*first = text_or(*first, what);
 	r->conf.unresolved = text_or(r->conf.unresolved, what);
 }

@@ -140,6 +140,7 @@ static char *keepalived_lines_substitute(struct expansion *e, char *line,
 	if (copied == line)
 		return NULL;
 	bytes_append_string(&out, copied);
+	e->expanded += strlen(line); /* each level of nesting copies the line again */
 	char *result = arena_strndup(e->arena, text_or(out.data, ""), out.len);
 	bytes_done(&out);
 	return result;
