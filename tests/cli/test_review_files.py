@@ -372,6 +372,17 @@ class Keepalived(Files):
         self.assert_one(text, NO_FAILOVER[0], "warning", r"on @oak is too small.*priority 130, and @\^oak has 100")
         self.assertEqual(self.found(text.replace("150", "110")), [])
 
+    def test_a_weight_on_one_member_of_a_sync_group(self):
+        text = KEEPALIVED.replace("user somebody-else", "weight -20")
+        name = re.search(r"vrrp_instance (\S+)", text)[1]
+        text += f"vrrp_instance w {{\n}}\nvrrp_sync_group g {{\ngroup {{\n{name}\nw\n}}\nsync_group_tracking_weight\n}}\n"
+        self.assert_one(text, NO_FAILOVER[0], "warning", "check alive: its weight must apply to every member")
+
+    def test_the_files_of_a_pair_in_one_paste(self):
+        other = KEEPALIVED.replace("id 51", "id 52")
+        for text in f"{KEEPALIVED}\nBACKUP:\n{other}", f"{KEEPALIVED}$ cat keepalived.conf\n{other}", HAPROXY + KEEPALIVED + HAPROXY + other:
+            self.assertEqual([code for code, _ in self.found(text) if re.match("keepalived|daemon", code)], ["keepalived-conf-differs"])
+
     def test_a_weight_needs_the_other_file(self):
         self.assert_only_noted(KEEPALIVED.replace("user somebody-else", "weight 2"), "the other host's keepalived.conf")
 

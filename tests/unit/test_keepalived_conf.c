@@ -83,6 +83,8 @@ static void a_failed_check_on_the_first_host(void **state)
 		{ "priority 150", "", GROUP(S("")) "}", ELECTION_MOVES_VIP },
 		{ "priority 101" S("weight -20"), "",
 		  GROUP(S("weight -20")) ";sync_group_tracking_weight }", ELECTION_MOVES_VIP },
+		{ "priority 101" S("weight -20"), "", GROUP("") ";sync_group_tracking_weight }",
+		  ELECTION_UNTRACKED },
 		{ "priority 150;track_file { f weight 0 }", "", "", ELECTION_MOVES_VIP },
 		{ "priority 150;track_file { f }", "", GROUP("") "}", ELECTION_MOVES_VIP },
 		{ "priority 130" S("weight -20;s weight -20"), "", "", ELECTION_OUTRANKED },

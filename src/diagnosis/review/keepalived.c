@@ -140,6 +140,7 @@ static const char *keepalived_advise_on_ignored(struct review *review,
 				   v->ignored, v->name);
 	case IGNORING_OWNER: return "remove the check's weight, or use a priority below 255";
 	case IGNORING_GROUP:
+	case IGNORING_LONE_WEIGHT:
 		return review_text(review,
 				   "remove the check's weight, or track it in vrrp_sync_group %s",
 				   text_or(v->group, ""));
@@ -156,6 +157,7 @@ static struct finding *keepalived_add_ignored(struct review *review, const struc
 		[IGNORING_UNUSED] = "no instance tracks it",
 		[IGNORING_OWNER] = "priority 255 allows no weight",
 		[IGNORING_GROUP] = "a member of a sync group allows no weight",
+		[IGNORING_LONE_WEIGHT] = "its weight must apply to every member of the sync group",
 	};
 	const struct vrrp_instance *v = member->vrrp;
 	struct finding *finding =

@@ -27,8 +27,8 @@ static const char *const process_words[] = { "unknown", "running", "suspended", 
 static const char *const state_words[] = { "unknown", "BACKUP", "MASTER", "FAULT" };
 static const char *const trouble_words[] = { "none", "script", "interface", "password",
 					     "not-heard" };
-static const char *const ignoring_words[] = { "none", "undefined", "unused", "owner",
-					      "sync-group" };
+static const char *const ignoring_words[] = { "none",  "undefined",  "unused",
+					      "owner", "sync-group", "lone-weight" };
 static const char *const listener_words[] = { "unknown", "running", "suspended", "stopped",
 					      "failed" };
 static const char *const route_words[] = { "default", "conditional", "none" };

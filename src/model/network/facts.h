@@ -50,6 +50,7 @@ enum vrrp_ignoring {
 	IGNORING_UNUSED, /* nothing tracks it */
 	IGNORING_OWNER, /* it has a weight, and the priority is 255 */
 	IGNORING_GROUP, /* it has a weight, and the instance is in a sync group */
+	IGNORING_LONE_WEIGHT, /* it has a weight, and another member of the group has no check */
 };
 
 /* A vrrp_instance of keepalived.conf, as it takes effect. */

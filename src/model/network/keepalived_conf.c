@@ -65,10 +65,12 @@ struct conf_owner {
 	struct vec addresses; /* const char * */
 	struct vec peers;
 	bool starts_as_master;
+	const char *weighted; /* a check whose weight takes effect, or NULL */
 
 	/* Of a group: */
 	bool keeps_weights; /* of its members' own checks */
 	bool has_owner; /* a member with priority 255 */
+	bool has_unchecked; /* a member whose priority no check changes */
 	const struct vrrp_instance *faulting; /* a member with a check that has no weight */
 };
 
@@ -456,6 +458,7 @@ static void keepalived_apply_defaults(const struct conf_reader *r, struct conf_o
 struct conf_sum {
 	struct vrrp_instance *instance;
 	struct vec programs;
+	const char *weighted; /* the name of one that has a weight */
 	bool faults; /* one has no weight */
 	bool has_factor; /* the weight of one is multiplied by the number in a file */
 };
@@ -478,6 +481,8 @@ static void keepalived_count(const struct conf_reader *r, struct conf_sum *sum,
 	}
 	v->tracked++;
 	sum->faults = sum->faults || check->weight == 0;
+	if (check->weight != 0)
+		sum->weighted = check->name;
 	if (check->program != NULL)
 		VEC_PUSH(&sum->programs, const char *, check->program);
 	if (check->kind == KIND_FILE) {
@@ -529,6 +534,9 @@ static void keepalived_apply_checks(const struct conf_reader *r, struct conf_own
 		v->weight = sum.faults ? 0 : -1;
 	if (sum.faults && group != NULL)
 		group->faulting = v;
+	if (v->tracked == 0 && v->unresolved == NULL && group != NULL)
+		group->has_unchecked = true;
+	own->weighted = sum.weighted;
 	v->programs.count = sum.programs.count;
 	v->programs.items = vec_give(&sum.programs, sizeof(const char *), r->arena);
 }
@@ -544,6 +552,17 @@ static void keepalived_share_fault(const struct conf_reader *r, struct vrrp_inst
 		return;
 	v->tracked = group->faulting->tracked;
 	v->programs = group->faulting->programs;
+}
+
+/* A group takes over only if all of its members would, so one without checks holds it back. */
+static void keepalived_drop_lone_weight(const struct conf_reader *r, struct conf_owner *own)
+{
+	const struct conf_owner *group = keepalived_find_group(r, own->name);
+	struct vrrp_instance *v = &own->instance;
+	if (group == NULL || !group->has_unchecked || v->weight == 0)
+		return;
+	keepalived_ignore(v, own->weighted, IGNORING_LONE_WEIGHT);
+	v->tracked = v->weight = 0;
 }
 
 /* A script or process that nothing tracks, or NULL. A file may be meant for a real_server. */
@@ -567,6 +586,7 @@ static void keepalived_finish(struct conf_reader *r)
 	VEC_FOREACH (struct conf_owner, own, &r->instances) {
 		struct vrrp_instance *v = &own->instance;
 		keepalived_share_fault(r, v);
+		keepalived_drop_lone_weight(r, own);
 		if (v->tracked == 0 && v->ignored == NULL && unused != NULL)
 			keepalived_ignore(v, unused, IGNORING_UNUSED);
 		r->conf.instances[r->conf.count++] = *v;
