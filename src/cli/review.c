@@ -631,6 +631,8 @@ static int review_add_files(struct review *review, const struct settings *settin
 			status = review_add_file(review, settings, input, label, haproxy);
 	}
 	review_includes_offer(review, inputs, settings->arena);
+	if ((inputs->kinds & FILE_PCS_CONF) != 0)
+		review_omit_level_ids(review);
 	VEC_FOREACH (const char *const, note, &inputs->notes)
 		review_note(review, *note);
 	if (inputs_count(inputs, FILE_CIB) > 1)

@@ -189,7 +189,22 @@ class Posts(Files):
 
     def test_an_unread_line_of_pcs_config_is_named(self):
         text = (self.PCS / "0.10.txt").read_text().replace("Ticket Constraints:\n", "Ticket Constraints:\n  novelty\n")
-        self.assertRegex(run("review", "-", stdin=text).stdout, r'line \d+ of pcs config \("novelty ..."\) was not read')
+        self.assertRegex(run("review", "-", stdin=text).stdout, r"line \d+ of pcs config was not read")
+
+    def test_a_wrapped_password_of_pcs_config_is_not_quoted(self):
+        device = " Resource: spare (class=stonith type=fence_ipmilan)\n  Attributes: passwd=\nswordfish login=a\n"
+        text = (self.PCS / "0.10.txt").read_text().replace("Fencing Levels:", device + "Fencing Levels:")
+        shown = run("review", "-", "--all", stdin=text).stdout
+        self.assertIn("of pcs config was not read", shown)
+        self.assertNotIn("swordfish", shown)
+
+    def test_a_fencing_level_of_pcs_config_has_no_id(self):
+        text = (self.PCS / "0.10.txt").read_text().replace("Target: ash", "Target: nowhere").replace("Level 2 - pdu", "Level 12 - pdu,gone")
+        shown = run("review", "-", "--all", "--format=json", stdin=text).stdout + run("review", "-", "--for=3.0", "--format=json", stdin=text).stdout
+        self.assertNotIn("ID-not-in", shown)
+        for words in ("fencing level 1 of nowhere targets", "fencing level 12 of rack=7 will always fail", "fencing level 12 of rack=7 will be removed",
+                      "remove the level", "add it again with devices=pdu"):
+            self.assertIn(words, shown)
 
     def test_statistics_in_other_forms(self):
         for name in "stats.json", "stats-columns.txt", "stats-shifted.txt", "stats-collapsed.txt":

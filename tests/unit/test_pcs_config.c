@@ -184,7 +184,7 @@ static void the_forms_of_pcs_0_9(UNUSED void **state)
 	struct converted c = convert(text, strlen(text));
 	for (size_t i = 0; i < ARRAY_SIZE(wanted); i++)
 		assert_non_null(strstr(c.cib.data, wanted[i]));
-	assert_non_null(strstr(c.notes.data, "line 17 of pcs config (\"Options ...\")"));
+	assert_non_null(strstr(c.notes.data, "line 17 of pcs config "));
 	converted_done(&c);
 }
 

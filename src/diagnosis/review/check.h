@@ -78,6 +78,7 @@ struct review {
 	size_t member_count;
 	bool is_corosync_2; /* a corosync.conf has a setting that corosync 3 refuses */
 	bool fencing; /* whether it is on */
+	bool lacks_level_ids; /* those in `cib` are made up */
 
 	/* By resource, indices into cib.resources: */
 	uint32_t *tops; /* the outermost resource that contains it */
@@ -117,6 +118,9 @@ static inline const char *review_id(const char *id)
 {
 	return id == NULL ? "without id" : id;
 }
+
+/* A fencing level's ID, or else "1 of node1". NULL if the CIB lacks the ID. */
+const char *fencing_level_name(struct review *review, const struct cib_level *level);
 
 /* A text that lives as long as the findings. */
 const char *review_text(struct review *review, const char *fmt, ...) PRINTF_LIKE(2, 3);
@@ -233,6 +237,11 @@ const char *mend_operation_attribute(struct review *review, const struct cib_res
 				     const char *value);
 
 const char *mend_delete(struct review *review, const char *element, const char *id);
+
+/* Sets the finding's fix: it changes an attribute of a fencing level, or deletes the level if
+ * `value` is NULL. */
+void mend_level(struct review *review, struct finding *finding, const struct cib_level *level,
+		const char *name, const char *value);
 
 /* Creates a constraint from its XML. */
 const char *mend_add_constraint(struct review *review, const char *xml);

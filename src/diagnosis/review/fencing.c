@@ -251,6 +251,17 @@ void check_fence_device_for_tests(struct review *review)
 	}
 }
 
+const char *fencing_level_name(struct review *review, const struct cib_level *level)
+{
+	if (!review->lacks_level_ids)
+		return level->id;
+	if (level->target_attribute != NULL)
+		return review_text(review, "%d of %s=%s", level->index, level->target_attribute,
+				   text_or(level->target_value, ""));
+	return review_text(review, "%d of %s", level->index,
+			   text_or(level->target, text_or(level->target_pattern, "no target")));
+}
+
 /* Nodes in a fencing device or level that do not exist. */
 struct strangers {
 	const char **names;
@@ -259,13 +270,14 @@ struct strangers {
 	bool meant; /* true: all are misspelt; false: none is, and they may be removed nodes */
 };
 
-static struct finding *fencing_report_unknown(struct review *review, const char *subject,
+static struct finding *fencing_report_unknown(struct review *review, const char *kind,
+					      const char *subject,
 					      const struct strangers *strangers)
 {
 	bool one = strangers->count == 1;
 	struct finding *finding = review_add(
-		review, subject, "%s targets node%s %s, which do%s not exist",
-		text_or(subject, "a fencing level"), one ? "" : "s",
+		review, subject, "%s%s targets node%s %s, which do%s not exist", kind,
+		review_id(subject), one ? "" : "s",
 		review_names(review, strangers->names, strangers->count), one ? "es" : "");
 	finding->severity = strangers->meant ? SEVERITY_WARNING : SEVERITY_INFO;
 	if (strangers->meant)
@@ -318,7 +330,7 @@ static void fencing_check_list(struct review *review, const struct cib_resource 
 		bytes_append(&list, text + kept, len - kept);
 	}
 	if (strangers.count > 0)
-		fencing_report_unknown(review, device->id, &strangers)->command =
+		fencing_report_unknown(review, "", device->id, &strangers)->command =
 			mend_parameter(review, device->id, name,
 				       arena_strndup(review->arena, list.data, list.len));
 	bytes_done(&list);
@@ -342,10 +354,9 @@ void check_fence_target_unknown(struct review *review)
 						     .near = (const char *[]){ near },
 						     .count = 1,
 						     .meant = near != NULL };
-		fencing_report_unknown(review, level->id, &strangers)->command =
-			near == NULL ? mend_delete(review, "fencing-level", level->id)
-				     : mend_attribute(review, "fencing-level", level->id, "target",
-						      near);
+		struct finding *finding = fencing_report_unknown(
+			review, "fencing level ", fencing_level_name(review, level), &strangers);
+		mend_level(review, finding, level, "target", near);
 	}
 }
 
@@ -380,13 +391,11 @@ void check_fence_level_broken(struct review *review)
 		const char *rest = fencing_existing_devices(review, level, &missing);
 		if (missing == NULL)
 			continue;
-		struct finding *finding =
-			review_add(review, level->id, "fencing level %s will always fail",
-				   review_id(level->id));
+		const char *name = fencing_level_name(review, level);
+		struct finding *finding = review_add(
+			review, name, "fencing level %s will always fail", review_id(name));
 		finding->evidence =
 			review_text(review, "cib: its device %s does not exist", missing);
-		finding->command = *rest == '\0' ? mend_delete(review, "fencing-level", level->id)
-						 : mend_attribute(review, "fencing-level",
-								  level->id, "devices", rest);
+		mend_level(review, finding, level, "devices", *rest == '\0' ? NULL : rest);
 	}
 }

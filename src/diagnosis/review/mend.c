@@ -202,6 +202,20 @@ const char *mend_delete(struct review *review, const char *element, const char *
 	return id == NULL ? NULL : SHELL_COMMAND(review->arena, "cibadmin", "--delete", xml);
 }
 
+void mend_level(struct review *review, struct finding *finding, const struct cib_level *level,
+		const char *name, const char *value)
+{
+	if (review->lacks_level_ids && value == NULL)
+		finding->remedy = "remove the level";
+	else if (review->lacks_level_ids)
+		finding->remedy = review_text(
+			review, "remove the level, and add it again with %s=%s", name, value);
+	else if (value == NULL)
+		finding->command = mend_delete(review, "fencing-level", level->id);
+	else
+		finding->command = mend_attribute(review, "fencing-level", level->id, name, value);
+}
+
 const char *mend_add_constraint(struct review *review, const char *xml)
 {
 	return SHELL_COMMAND(review->arena, "cibadmin", "--create", "--scope=constraints",

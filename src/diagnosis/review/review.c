@@ -168,6 +168,11 @@ void review_add_complaint(struct review *review, const struct complaint *complai
 	added->source = arena_strdup(review->arena, source);
 }
 
+void review_omit_level_ids(struct review *review)
+{
+	review->lacks_level_ids = true;
+}
+
 void review_add_earlier(struct review *review, const struct pacemaker *pacemaker)
 {
 	if (review->cib != NULL)

@@ -60,6 +60,9 @@ void review_add_keepalived(struct review *review, const char *name, const char *
 /* Adds a file that those may include, by its absolute path. `text` is NULL if it was not read. */
 void review_offer_file(struct review *review, const char *name, const char *path, const char *text);
 
+/* The CIB's source has no IDs of fencing levels, so no finding may quote one. */
+void review_omit_level_ids(struct review *review);
+
 /* Also checks how long actions took in an earlier status. */
 void review_add_earlier(struct review *review, const struct pacemaker *pacemaker);
 

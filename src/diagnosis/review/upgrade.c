@@ -56,12 +56,12 @@ static void upgrade_find_lost_levels(struct review *review)
 		const struct cib_level *level = &review->cib->levels[i];
 		if (level->index <= 9)
 			continue;
-		struct finding *finding =
-			review_add(review, level->id, "fencing level %s will be removed",
-				   review_id(level->id));
+		const char *name = fencing_level_name(review, level);
+		struct finding *finding = review_add(
+			review, name, "fencing level %s will be removed", review_id(name));
 		finding->evidence =
 			review_text(review, "cib: its index, %d, is greater than 9", level->index);
-		finding->command = mend_attribute(review, "fencing-level", level->id, "index", "9");
+		mend_level(review, finding, level, "index", "9");
 		finding->effect = "if the earlier levels fail, the node is not fenced";
 	}
 }

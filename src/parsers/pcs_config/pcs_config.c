@@ -215,7 +215,7 @@ static bool pcs_config_says_nothing(const struct outline_line *line)
 			      line->text);
 }
 
-/* Quotes only the first word of a line, since a value can be a password. */
+/* Quotes nothing, since a wrapped line can begin with a password. */
 static void pcs_config_note_unread(const struct outline_line *root, struct vec *notes,
 				   struct arena *arena)
 {
@@ -224,12 +224,8 @@ static void pcs_config_note_unread(const struct outline_line *root, struct vec *
 		if (line->is_read || !line->parent->is_read || pcs_config_says_nothing(line) ||
 		    ++count > NOTES_MAX)
 			continue;
-		const size_t len = strcspn(line->text, " =:");
-		char *word = arena_printf(arena, "%.*s", len < 40 ? (int)len : 40, line->text);
-		text_trim_partial(word);
 		VEC_PUSH(notes, const char *,
-			 arena_printf(arena, "line %zu of pcs config (\"%s ...\")%s not read",
-				      line->number, word,
+			 arena_printf(arena, "line %zu of pcs config%s not read", line->number,
 				      line->child == NULL ? " was" : " and its details were"));
 	}
 	if (count > NOTES_MAX)
