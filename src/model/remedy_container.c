@@ -14,12 +14,16 @@
 void remedy_enter_container(struct remedy_step *step, const char *engine, const char *container,
 			    struct arena *arena)
 {
-	const char *const enter[] = { engine, "exec", container };
-	const size_t count = ARRAY_SIZE(enter) + step->words.count;
-	const char **all = arena_array(arena, count + 1, sizeof(*all));
-	memcpy(all, enter, sizeof(enter));
-	memcpy(all + ARRAY_SIZE(enter), step->words.items, step->words.count * sizeof(*all));
-	step->words = (struct names){ all, count };
+	const char **all = arena_array(arena, step->words.count + 5, sizeof(*all));
+	size_t count = 0;
+	all[count++] = engine;
+	all[count++] = "exec";
+	/* Not -t, since ssh gives a command no terminal. */
+	if (tool_has(step->words.items[0], TOOL_PROMPTS))
+		all[count++] = "-i";
+	all[count++] = container;
+	memcpy(all + count, step->words.items, step->words.count * sizeof(*all));
+	step->words = (struct names){ all, count + step->words.count };
 }
 
 bool remedy_enter_replica(const struct cluster *cluster, struct remedy_step *step,

@@ -23,6 +23,7 @@ static const struct {
 	  TOOL_OF_HOST },
 	{ "curl|ip|last|nc|openssl|pg_isready|ping|timedatectl|uptime", TOOL_UNPRIVILEGED },
 	{ "grep|journalctl|tail", TOOL_PRINTS_LOG },
+	{ "patronictl", TOOL_PROMPTS },
 };
 
 bool tool_has(const char *program, enum tool_trait trait)

@@ -15,6 +15,7 @@ enum tool_trait {
 	TOOL_PRINTS_LOG = 1 << 4, /* its last lines matter most */
 	TOOL_NEEDS_MEMBER = 1 << 5, /* it works on any member of the cluster, and nowhere else */
 	TOOL_OF_HOST = 1 << 6, /* it shows the host, and a container would lack it */
+	TOOL_PROMPTS = 1 << 7, /* it may ask questions on its standard input */
 };
 
 /* False for an unknown program. */

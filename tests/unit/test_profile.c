@@ -1149,7 +1149,8 @@ static void patronictl_gets_the_file_of_this_cluster(void **state)
 	assert_steps(backend, "", "found listens\n" UNIT, "/etc/patroni/b 1.yml",
 		     "ssh n1 \"patronictl -c '/etc/patroni/b 1.yml' resume\"");
 	assert_steps(backend, "", "found listens\ncontainer db\nengine podman\n" UNIT,
-		     "podman exec db patronictl", "podman exec db patronictl -c");
+		     "/etc/patroni/b 1.yml' list",
+		     "podman exec -i db patronictl -c '/etc/patroni/b 1.yml' failover");
 	assert_steps(backend, "", "found guessed\n" UNIT, NULL, "(with patronictl: resume");
 }
 
