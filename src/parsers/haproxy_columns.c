@@ -215,6 +215,22 @@ static size_t haproxy_columns_search(const struct columns_cells *cells, size_t f
 	return NONE;
 }
 
+/* Whether a state is part of a sentence, as in "My server is DOWN". In a row, it stands between
+ * numbers, addresses and check results, or beside the mode. */
+static bool haproxy_columns_is_prose(const struct columns_cells *cells, size_t status)
+{
+	for (size_t i = status > 2 ? status - 1 : status; i <= status + 1 && i < cells->count;
+	     i++) {
+		const struct csv_cell cell = cells->items[i];
+		bool is_word = i != status && !haproxy_columns_begins(cell, "http|tcp");
+		for (size_t k = 0; is_word && k < cell.len; k++)
+			is_word = islower((unsigned char)cell.text[k]);
+		if (is_word)
+			return true;
+	}
+	return false;
+}
+
 /* Fills the row with the cells whose column is certain. Returns their number; 0: it is no row. */
 static size_t haproxy_columns_rescue(struct columns_table *t, bool is_aligned)
 {
@@ -222,6 +238,8 @@ static size_t haproxy_columns_rescue(struct columns_table *t, bool is_aligned)
 	const size_t status = haproxy_columns_search(cells, 2, haproxy_columns_is_status);
 	size_t check = haproxy_columns_search(cells, 2, haproxy_columns_is_check);
 	if (!t->has_names_first || (t->status == NONE ? !is_aligned : status == NONE))
+		return 0;
+	if (!is_aligned && haproxy_columns_is_prose(cells, status))
 		return 0;
 	if (t->check == NONE ||
 	    (check != NONE && t->has_agent &&

@@ -180,6 +180,17 @@ static void cut_json_is_refused(UNUSED void **state)
 	bytes_done(&text);
 }
 
+static void a_sentence_about_a_state_is_no_row(UNUSED void **state)
+{
+	struct section *section = parse("pxname  svname   scur  status  mode\n"
+					"web     ash      0     DOWN    http\n"
+					"web elm 0 UP http\n"
+					"web     BACKEND  0     UP      http\n\n"
+					"My server is DOWN\nash is DOWN since Monday\n");
+	assert_int_equal(section->data.haproxy->row_count, 3);
+	section_unref(section);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -189,6 +200,7 @@ int main(void)
 		cmocka_unit_test(a_row_that_cannot_be_read_is_malformed),
 		cmocka_unit_test(a_renamed_heading_is_read_or_named),
 		cmocka_unit_test(cut_json_is_refused),
+		cmocka_unit_test(a_sentence_about_a_state_is_no_row),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
