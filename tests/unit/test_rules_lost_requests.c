@@ -3,9 +3,11 @@
 
 /* The problems that HAProxy's counters show over several polls. The service "shop" has a server on each of three nodes. */
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
 #include "model/network/network.h"
@@ -18,6 +20,8 @@ enum { SERVERS = 3, BACKEND = SERVERS, FRONTEND, ROWS };
 struct shop {
 	int64_t numbers[ROWS][HAP_NUMBER_COUNT];
 	bool is_tcp;
+	bool is_busy;
+	int64_t failed_allocations;
 	const char *host; /* the network document of its HAProxy's host, or NULL */
 	const char *probes; /* the same of the probes */
 	int64_t now_s;
@@ -43,7 +47,8 @@ static void shop_poll(struct shop *s, int64_t after_s)
 	struct hap_info *info = builder_haproxy(b, "node1");
 	info->uptime_s = s->now_s - s->started_s;
 	info->pid = 10000 + s->started_s;
-	info->idle_percent = 100;
+	info->idle_percent = s->is_busy ? 2 : 100;
+	info->numbers[HAP_PROCESS_POOLFAILED] = s->failed_allocations;
 	shop_fill(s, FRONTEND, builder_row(b, HAP_FRONTEND, "shop", "FRONTEND", "OPEN"));
 	for (size_t i = 0; i < SERVERS; i++)
 		shop_fill(s, i, builder_row(b, HAP_SERVER, "shop", plane_names[i], "UP"));
@@ -280,6 +285,52 @@ static void failed_handshakes_count_if_they_are_many_and_unusual(void **state)
 	}
 }
 
+static const char *first_command(const struct shop *s, enum problem_code id, enum severity severity)
+{
+	return text_or(problem_command(assert_judged(&s->judged, id, severity, NULL)), "");
+}
+
+static void a_handshake_is_repeated_at_the_bind_that_has_tls(void **state)
+{
+	static const char *const rows[][2] = {
+		{ "bind\t192.0.2.7\t8443\n", "ssh node1 openssl s_client -connect 192.0.2.7:8443" },
+		{ "bind\t*\t80\nbind\t*\t443\n",
+		  "ssh node1 openssl s_client -connect localhost:443" },
+		{ "bind\t2001:db8::7\t443\n",
+		  "ssh node1 \"openssl s_client -connect '[2001:db8::7]:443'\"" },
+		{ "bind\t*\t80\nbind\t*\t8443\n", "" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		char host[200];
+		snprintf(host, sizeof(host),
+			 "host\tnode1\tunknown\trunning\t\t\nproxy\tshop\t\t\t0\t-1\n%s",
+			 rows[i][0]);
+		struct shop s = { .host = host };
+		shop_open(&s);
+		s.numbers[FRONTEND][HAP_TLS_FAILURES] += 40;
+		shop_poll(&s, 10);
+		assert_string_equal(first_command(&s, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL),
+				    rows[i][1]);
+		shop_close(&s);
+	}
+}
+
+static void a_lack_of_memory_or_cpu_is_inspected_on_the_host(void **state)
+{
+	struct shop s = { 0 };
+	shop_open(&s);
+	s.is_busy = true;
+	shop_poll(&s, 10);
+	shop_poll(&s, 20);
+	assert_string_equal(first_command(&s, PROBLEM_HAPROXY_BUSY, SEVERITY_WARNING),
+			    "ssh node1 top -bHn1");
+	s.failed_allocations = 2;
+	shop_poll(&s, 10);
+	assert_string_equal(first_command(&s, PROBLEM_HAPROXY_NO_MEMORY, SEVERITY_CRITICAL),
+			    "ssh node1 free -m");
+	shop_close(&s);
+}
+
 static void connections_that_are_cut_after_as_long_as_the_timeout_were_idle(void **state)
 {
 	static const struct {
@@ -370,6 +421,8 @@ int main(void)
 		cmocka_unit_test(a_frontend_was_full_if_its_peak_has_just_reached_the_limit),
 		cmocka_unit_test(failed_handshakes_end_once_others_succeed),
 		cmocka_unit_test(failed_handshakes_count_if_they_are_many_and_unusual),
+		cmocka_unit_test(a_handshake_is_repeated_at_the_bind_that_has_tls),
+		cmocka_unit_test(a_lack_of_memory_or_cpu_is_inspected_on_the_host),
 		cmocka_unit_test(connections_that_are_cut_after_as_long_as_the_timeout_were_idle),
 		cmocka_unit_test(traffic_that_does_not_return_after_a_reload_is_an_outage),
 		cmocka_unit_test(a_rule_that_has_denied_everything_since_the_start_is_an_outage),

@@ -18,6 +18,7 @@
 #include "report/tables/words.h"
 #include "support/built.h"
 #include "support/letters.h"
+#include "support/remedies.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
 #include "support/wall_clusters.h"
@@ -543,6 +544,35 @@ static void the_problem_has_the_largest_letters(void **state)
 	}
 }
 
+static void a_command_is_shown_whole_or_not_at_all(void **state)
+{
+	struct remedy_step step = { STEP_SHOWN(
+		"journalctl --unit=pacemaker --unit=corosync --unit=haproxy --unit=keepalived "
+		"--unit=sbd --unit=drbd --unit=booth --unit=pcsd --since=-1h --grep=its-end") };
+	bool has_shown = false;
+	bool has_referred = false;
+	struct wall_clusters f;
+	wall_clusters_begin(&f, 1);
+	wall_clusters_fail(&f, 0);
+	for (size_t i = 0; i < f.wrong.problems->count; i++) {
+		struct problem *p = (struct problem *)(uintptr_t)&f.wrong.problems->items[i];
+		p->on_demand = NULL;
+		p->steps = (struct remedy){ .items = &step, .count = 1 };
+	}
+	for (int height = 12; height <= 50; height++) {
+		struct board *board = board_new(&options, 80, height);
+		const bool is_shown = shows(board, &f, 0, "journalctl --unit=pacemaker");
+		assert_int_equal(shows(board, &f, 0, "--grep=its-end"), is_shown);
+		has_shown = has_shown || is_shown;
+		has_referred =
+			has_referred || shows(board, &f, 0, "see the console for the command");
+		board_free(board);
+	}
+	assert_true(has_shown);
+	assert_true(has_referred);
+	wall_clusters_end(&f);
+}
+
 int main(void)
 {
 	setlocale(LC_CTYPE, "C.UTF-8");
@@ -561,6 +591,7 @@ int main(void)
 		cmocka_unit_test(a_month_leaves_nothing_behind),
 		cmocka_unit_test(an_application_without_takeover_is_named_and_marked),
 		cmocka_unit_test(the_problem_has_the_largest_letters),
+		cmocka_unit_test(a_command_is_shown_whole_or_not_at_all),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
