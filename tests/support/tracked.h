@@ -62,7 +62,8 @@ static inline struct problem errors(const char *backend)
 
 static inline struct problem because(struct problem p, enum reason_kind kind)
 {
-	p.reason = arena_copy(scene.arena, &(struct reason){ .kind = kind }, 1, sizeof(*p.reason));
+	const struct reason reason = { .kind = kind, .node = p.about.node };
+	p.reason = arena_copy(scene.arena, &reason, 1, sizeof(reason));
 	p.said.why = reason_kind_word(kind);
 	return p;
 }

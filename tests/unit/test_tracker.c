@@ -143,6 +143,20 @@ static void a_returning_node_does_not_explain_a_full_disk(void **state)
 	assert_false(live_incident_of(problems, &problems->items[0])->is_waiting);
 }
 
+static void the_servers_of_a_repaired_daemon_may_repeat_its_reason(void **state)
+{
+	const struct thing daemon = { THING_RESOURCE, "neutron-server", "ctl2", NULL };
+	const struct problem failed = because(make(PROBLEM_RESOURCE_FAILED, daemon), REASON_CONFIG);
+	const struct problem down = server_down("neutron", "ctl2");
+	SEE(30, failed, effect(down));
+	SEE(2, because(down, REASON_CONFIG));
+	assert_true(only()->is_waiting);
+	CALM(120);
+	SEE(30, failed, effect(down));
+	SEE(2, because(down, REASON_DISK_FULL));
+	assert_false(live_incident_of(problems, &problems->items[0])->is_waiting);
+}
+
 static void an_outage_with_its_own_reason_is_no_aftermath(void **state)
 {
 	struct problem replica = because(server_down("neutron", "ctl2"), REASON_READ_ONLY);
@@ -311,6 +325,7 @@ int main(void)
 		TEST(another_daemon_or_a_later_failure_is_a_second_fault),
 		TEST(maintenance_owns_the_redundancy_that_it_costs),
 		TEST(a_returning_node_does_not_explain_a_full_disk),
+		TEST(the_servers_of_a_repaired_daemon_may_repeat_its_reason),
 		TEST(an_outage_with_its_own_reason_is_no_aftermath),
 		TEST(a_shown_reason_stays_while_its_host_is_silent),
 		TEST(a_node_loss_does_not_continue_an_old_fault),

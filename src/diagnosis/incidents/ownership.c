@@ -12,6 +12,7 @@
 #include "diagnosis/incidents/claim.h"
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/update.h"
+#include "model/reason.h"
 #include "model/running_transition.h"
 
 /* Only so many incidents are asked whether they explain something, to keep the cost linear. */
@@ -185,6 +186,23 @@ static void ownership_note_vanished(struct incident_update *update,
 	map_done(&present);
 }
 
+/* Whether a root only repeats the reason of a deeper fault on its node. The servers of a repaired
+ * daemon still have its last error until it has started. */
+static bool ownership_is_echo(const struct incident_update *update,
+			      const struct incident_root *root)
+{
+	const struct reason *reason = root->problem->reason;
+	for (size_t i = 0; reason != NULL && i < MIN(update->count, CLAIMANTS_MAX); i++) {
+		const struct live_incident *it = &update->drafts[i].it;
+		if (it->phase != LIVE_OVER && it->place.depth > root->place.depth &&
+		    it->cause.reason != NULL && it->cause.reason->kind == reason->kind &&
+		    same_text(it->cause.reason->node, reason->node) &&
+		    ownership_is_timely(update, &update->drafts[i]))
+			return true;
+	}
+	return false;
+}
+
 static void ownership_assign_roots(struct incident_update *update, struct incident_root *roots,
 				   size_t count)
 {
@@ -205,6 +223,8 @@ static void ownership_assign_roots(struct incident_update *update, struct incide
 		const size_t was = map_get(&former, root->key);
 		const size_t line = MIN(problem_group_leader(problems, root->index), root->index);
 		struct incident_draft *draft = NULL;
+		if (root->place.is_primary && root->place.depth == DEPTH_SERVERS)
+			root->place.is_primary = !ownership_is_echo(update, root);
 		if (was != MAP_NONE && ownership_keeps(update, &update->drafts[was], root))
 			draft = &update->drafts[was];
 		else if (ownership_began_with(update, lines[line], root))
