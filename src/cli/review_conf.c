@@ -30,6 +30,9 @@
 
 #define PROXIES_NAMED 5
 
+/* Bytes of a message, from which on no other is appended to it. */
+#define MERGED_TEXT_MAX 200
+
 /* Decoding has limited the text, but not what it dropped. */
 #define UNPACKED_MAX ((size_t)256 << 20)
 
@@ -44,6 +47,8 @@ struct conf_work {
 	const char *part; /* its name, if it is one of several files; else NULL */
 	struct vec files; /* struct complaint_file, if it is several files in one */
 	bool may_lack_files; /* which define what it refers to */
+	bool lacks_newline; /* at its end, and that is its only damage */
+	bool is_outdated; /* it is written for an older version than this host's */
 };
 
 enum conf_note {
@@ -179,7 +184,9 @@ static void review_conf_end(struct conf_work *w, bool is_refused)
 				       .line = w->damage.line,
 				       .text = w->damage.what };
 	if (is_refused) {
-		complaint.grade = COMPLAINT_REFUSAL;
+		/* HAProxy needs the last newline only since 2.3. */
+		complaint.grade =
+			w->lacks_newline && w->is_outdated ? COMPLAINT_OUTDATED : COMPLAINT_REFUSAL;
 		complaint.text = arena_printf(w->arena, "it has %s", w->damage.what);
 		review_conf_complain(w, &complaint,
 				     arena_printf(w->arena, "%s of this host", names->check));
@@ -297,8 +304,44 @@ static bool review_conf_is_undecided(const struct conf_work *w, const struct com
 	return complaint->grade == COMPLAINT_UNDECIDED;
 }
 
+/* keepalived can report one mistake in several messages: why it rejects a value, and what it uses
+ * instead. */
+static void review_conf_merge_warnings(struct complaints *all)
+{
+	struct complaint *items = all->items.items;
+	size_t count = 0;
+	for (size_t i = 0; i < all->items.count; i++) {
+		const struct complaint said = items[i];
+		struct complaint *last = count == 0 ? NULL : &items[count - 1];
+		if (last != NULL && said.line > 0 && said.line == last->line &&
+		    said.grade == COMPLAINT_WARNING && last->grade == COMPLAINT_WARNING &&
+		    said.repeats == last->repeats && strlen(last->text) < MERGED_TEXT_MAX)
+			last->text = arena_printf(all->arena, "%s; %s", last->text, said.text);
+		else
+			items[count++] = said;
+	}
+	all->items.count = count;
+}
+
+/* Reports the first of the lines that only an older version accepts. */
+static void review_conf_report_outdated(struct conf_work *w, const struct complaints *all,
+					const struct complaint *first, const char *source)
+{
+	const char *name = conf_daemons[all->daemon].name;
+	w->is_outdated = true;
+	review_conf_complain(w, first, source);
+	review_conf_note(w, review_conf_gap(w),
+			 "%s is for an older version, and %s refuses line %zu (see --all)",
+			 text_or(first->file, "the file"), source, first->line);
+	if (all->is_other_version || review_conf_is_judged_there(w->conf))
+		return;
+	if (all->version != NULL)
+		name = arena_printf(w->arena, "%s %s", name, all->version);
+	review_set_refuser(w->review, name);
+}
+
 /* A daemon stops early at what it cannot decide, so that always gets a note. */
-static void review_conf_report(const struct conf_work *w, const struct complaints *all)
+static void review_conf_report(struct conf_work *w, const struct complaints *all)
 {
 	const char *source =
 		arena_printf(w->arena, "%s of this host", conf_daemons[all->daemon].check);
@@ -324,14 +367,8 @@ static void review_conf_report(const struct conf_work *w, const struct complaint
 		else
 			outdated.repeats += 1 + said.repeats;
 	}
-	if (outdated.text == NULL)
-		return;
-	review_conf_complain(w, &outdated, source);
-	review_conf_note(w, review_conf_gap(w),
-			 "%s is for an older version, and %s refuses line %zu (see --all)",
-			 text_or(outdated.file, "the file"), source, outdated.line);
-	if (!all->is_other_version && !review_conf_is_judged_there(w->conf))
-		review_set_refuser(w->review, conf_daemons[all->daemon].name);
+	if (outdated.text != NULL)
+		review_conf_report_outdated(w, all, &outdated, source);
 }
 
 /* Whether the daemon refuses more in the original bytes than `all` that it found in the text. */
@@ -352,7 +389,7 @@ static bool review_conf_judge_damage(const struct conf_work *w, struct trials *t
 }
 
 /* Returns whether the daemon refuses the file because of its damage. */
-static bool review_conf_judge(const struct conf_work *w, int64_t until_ms)
+static bool review_conf_judge(struct conf_work *w, int64_t until_ms)
 {
 	struct error err;
 	struct complaints all = { .daemon = w->conf->daemon, .arena = w->arena, .files = w->files };
@@ -369,6 +406,8 @@ static bool review_conf_judge(const struct conf_work *w, int64_t until_ms)
 							  conf_daemons[all.daemon].program);
 		if (version != NULL && (all.items.count > 0 || w->damage.what != NULL))
 			review_daemon_compare_version(trials, version, &all);
+		if (all.daemon == CONF_KEEPALIVED)
+			review_conf_merge_warnings(&all);
 		review_conf_report(w, &all);
 		review_conf_note_withheld(w, &all, all.has_gaps ? review_conf_gap(w) : NOTE_LIMIT);
 		is_refused = review_conf_judge_damage(w, trials, &all);
@@ -485,8 +524,9 @@ void review_conf_add_haproxy(struct review *review, const struct review_conf *co
 	for (size_t i = 0; i < count; i++) {
 		struct conf_work *w = &parts[i];
 		*w = review_conf_begin(review, &confs[i], count > 1 ? confs[i].file : NULL);
-		if (w->damage.what == NULL && w->original.len > 0 &&
-		    w->original.data[w->original.len - 1] != '\n')
+		w->lacks_newline = w->damage.what == NULL && w->original.len > 0 &&
+				   w->original.data[w->original.len - 1] != '\n';
+		if (w->lacks_newline)
 			w->damage.what = "no newline at its end";
 		if (confs->is_repeated)
 			w->damage.what = NULL;
@@ -498,8 +538,10 @@ void review_conf_add_haproxy(struct review *review, const struct review_conf *co
 	} else {
 		struct conf_work whole = review_conf_join(parts, count);
 		review_conf_end(&whole, review_conf_judge_haproxy(&whole, model, until_ms));
-		for (size_t i = 0; i < count; i++)
+		for (size_t i = 0; i < count; i++) {
+			parts[i].is_outdated = whole.is_outdated;
 			review_conf_end(&parts[i], review_conf_judge_part(&parts[i], until_ms));
+		}
 	}
 	free(files);
 	free(parts);

@@ -285,6 +285,21 @@ class HAProxy(Files):
             with self.subTest(lines[:20]):
                 self.assertEqual(self.found(HAPROXY + lines), [])
 
+    def test_an_older_version_needs_no_last_newline(self):
+        old = HAPROXY + "    reqadd X-A:\\ b"
+        self.assert_only_noted(old, "older version")
+        self.assertRegex(json.dumps(self.review(old, "--all")["findings"]), "no longer accepts the file: it has no newline")
+        self.assertEqual(self.found(old + "\n", self.write("more.cfg", "backend more\n server a 192.0.2.9:80")), [])
+        self.assertEqual(self.found(old.replace("    balance", "\u00a0balance")), [("haproxy-refuses", "line 16")])
+
+    def test_what_another_build_accepts_is_no_risk(self):
+        self.assertEqual(self.found(HAPROXY.replace("global\n", "global\n tune.zlib.memlevel 4\n tune.zlib.windowsize 12\n")), [])
+
+    def test_a_fetch_of_an_undefined_backend(self):
+        rule = "frontend more\n bind :81\n monitor-uri /up\n monitor fail if { nbsrv(%s) eq 0 }\n"
+        self.assert_one(HAPROXY + rule % "ap", "haproxy-refuses", "critical", "unable to find backend 'ap'")
+        self.assertEqual(self.found(HAPROXY + rule % "app"), [])
+
     def test_what_a_newer_version_accepts_is_no_risk(self):
         for lines in ("acl both acl(office)\n http-request deny if both", "http-request set-timeout  client 5s", "bind abnsz@edge",
                       "http-request set-header X-A %[query,param(a)]", "compression minsize-res 1k", "backend logs\n mode log\n balance log-hash crc32",
@@ -335,6 +350,16 @@ KEEPALIVED = SCRIPT + """vrrp_instance shop {
     }
     track_script {
         alive
+    }
+}
+"""
+DIRECTOR = """virtual_server 192.0.2.10 25 {
+    lb_algo rr
+    lb_kind DR
+    protocol TCP
+    quorum 1
+    real_server 192.0.2.11 25 {
+        weight 1
     }
 }
 """
@@ -420,7 +445,7 @@ class Keepalived(Files):
 
     def test_only_haproxy_needs_tracking(self):
         text = KEEPALIVED.replace(SCRIPT, "").replace("    track_script {\n        alive\n    }\n", "")
-        self.assert_one(text, NO_FAILOVER[0], "info", "does not track")
+        self.assert_one(text, NO_FAILOVER[0], "info", "does not track a service")
         self.assert_one(SCRIPT + text, NO_FAILOVER[0], "warning", "no instance tracks it")
         for address, is_found in ("192.0.2.10", True), ("*", True), ("192.0.2.11", False):
             cfg = self.write("haproxy.cfg", re.sub(r"bind \S*:", f"bind {address}:", HAPROXY))
@@ -448,6 +473,23 @@ class Keepalived(Files):
     def test_what_a_newer_version_accepts_is_no_risk(self):
         text = KEEPALIVED.replace("priority 100", "v3_checksum_as_v2\nprioity 100 ! not vrf")
         self.assertEqual(self.found(f"global_defs {{\nvrrp_delay_after_boot 5\n}}\n{text}"), [("daemon-warns", "line 12")])
+
+    @needs("keepalived")
+    def test_a_default_is_no_risk(self):
+        self.assert_one(KEEPALIVED.replace("priority 100", "state STANDBY"), "daemon-warns", "info", "defaulting to BACKUP")
+        self.assert_one(KEEPALIVED + DIRECTOR.replace("lb_kind DR", ""), "daemon-warns", "info", "no forwarding method")
+
+    @needs("keepalived")
+    def test_a_line_gets_one_warning(self):
+        self.assert_one(KEEPALIVED + DIRECTOR.replace("quorum 1", "quorum 0"), "daemon-warns", "warning", "outside range.*; Quorum 0")
+        text = KEEPALIVED.replace("priority 100", "prioity 100\nadvert 1")
+        self.assertCountEqual(self.found(text), [("daemon-warns", "line 8"), ("daemon-warns", "line 9")])
+
+    @needs("keepalived")
+    def test_a_placeholder_for_an_address(self):
+        for name in "VIP", "<SHOP_IP>", "__VIP__":
+            self.assert_only_noted(KEEPALIVED.replace("192.0.2.10", name), "cannot resolve")
+        self.assertEqual(self.found(KEEPALIVED.replace("192.0.2.10", "192.0.2.1O")), [("daemon-warns", "line 10")])
 
     @needs("keepalived")
     def test_parameters(self):

@@ -194,6 +194,9 @@ class Headline(Review):
                 self.assertNotRegex(answer["notes"], "Pacemaker|corosync")
                 self.assertIn(f"a.cfg: {words} ", " ".join(self.text(*self.files(a=text)).split()))
 
+    def test_it_names_the_version_that_refuses_an_older_file(self):
+        self.assertRegex(" ".join(self.text(*self.files(a=SOUND + " reqadd a\n")).split()), r"a.cfg: refused by HAProxy \d+\.\d+")
+
     def test_a_check_that_ran_out_of_time(self):
         os.chmod(self.write("haproxy", f"#!/bin/sh\nexec {shutil.which('sleep')} 60\n"), 0o755)
         done = run("review", *self.files(a=SOUND), "--timeout=200ms", "--format=json", env={"HOME": self.folder.name, "PATH": self.folder.name})

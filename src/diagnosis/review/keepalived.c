@@ -174,10 +174,15 @@ static struct finding *keepalived_add_stuck(struct review *review, const struct 
 	const char *host = member->host->name;
 	struct finding *finding;
 	if (t->outcome == ELECTION_UNTRACKED) {
-		finding = review_add(review, vip->address,
-				     "keepalived on %s does not track HAProxy", host);
-		finding->remedy = "add a track_script or track_process for HAProxy, without a "
-				  "weight; if there is one, keepalived -t shows why it is ignored";
+		const char *service =
+			keepalived_fronts_haproxy(review, vip) ? "HAProxy" : "a service";
+		finding = review_add(review, vip->address, "keepalived on %s does not track %s",
+				     host, service);
+		finding->remedy = review_text(
+			review,
+			"add a track_script or track_process for %s, without a weight; if there is "
+			"one, keepalived -t shows why it is ignored",
+			service);
 	} else if (t->outcome == ELECTION_NOPREEMPT) {
 		finding = t->rival == member
 				  ? review_add(review, vip->address,

@@ -207,7 +207,7 @@ void review_note_limit(struct review *review, const char *text)
 
 void review_set_refuser(struct review *review, const char *daemon)
 {
-	review->refuser = daemon;
+	review->refuser = arena_strdup(review->arena, daemon);
 }
 
 void review_set_balancer_file(struct review *review)

@@ -271,6 +271,9 @@ static void keepalived_read_setting(struct conf_reader *r, const struct conf_sta
 static void keepalived_add_address(struct conf_reader *r, struct vec *list, const char *word)
 {
 	const char *address = keepalived_read_address(r, word);
+	/* A name in capitals, such as VIP or <PEER_1>, is a placeholder and no mistyped address. */
+	if (strspn(word, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_<%") > 1 && strchr(word, ':') == NULL)
+		r->conf.is_template = true;
 	if (address != NULL)
 		VEC_PUSH(list, const char *, address);
 	else

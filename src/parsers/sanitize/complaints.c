@@ -43,6 +43,7 @@ static const struct complaint_rule haproxy_alerts[] = {
 	{ "'listen' or 'defaults' expected", COMPLAINT_NOISE }, /* follows a refused section */
 	{ "socket for nameserver", COMPLAINT_UNDECIDED },
 	{ "too many fatal errors", COMPLAINT_UNDECIDED },
+	{ "keyword 'tune.zlib.", COMPLAINT_UNDECIDED },
 	{ "keyword 'wurfl-", COMPLAINT_UNDECIDED },
 	{ "keyword '51degrees-", COMPLAINT_UNDECIDED },
 	{ "keyword 'deviceatlas-", COMPLAINT_UNDECIDED },
@@ -107,6 +108,8 @@ static const struct complaint_rule keepalived_messages[] = {
 	{ "does not support authentication", COMPLAINT_REMARK },
 	{ "protocol will be ignored", COMPLAINT_REMARK },
 	{ "Initial state master is incompatible", COMPLAINT_REMARK },
+	{ "defaulting to BACKUP", COMPLAINT_REMARK }, /* the priorities elect the master */
+	{ "no forwarding method set", COMPLAINT_REMARK },
 	{ "Truncating auth_pass", COMPLAINT_REMARK },
 	{ "deprecated", COMPLAINT_REMARK },
 	{ "has only 1 virtual router", COMPLAINT_REMARK },
@@ -317,7 +320,7 @@ static bool complaints_is_proven(const struct complaints *all, const struct comp
 				     "out of section|Missing LF|NUL character";
 	static const char names[] = "no such ACL|required default_backend|required use_backend|"
 				    "required resolvers|has the same name|was already defined|"
-				    "tries to use incompatible";
+				    "tries to use incompatible|unable to find backend";
 	const struct haproxy_cfg *copy = all->copy;
 	if (all->withheld.count == 0 && copy->first_gap == 0)
 		return true;
