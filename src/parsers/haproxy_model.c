@@ -16,6 +16,10 @@
 
 #define DEFAULT_STATS_URI "/haproxy?stats"
 
+/* Rules repeat a proxy's name and settings for each of its servers, binds or heirs. No real one is
+ * longer than this, and judging a longer one would take quadratic time. */
+#define REPEATED_LEN_MAX 512
+
 static const struct {
 	const char *keywords;
 	const char *arguments; /* the choices for the next word; NULL: any */
@@ -255,6 +259,7 @@ static void haproxy_model_read_setting(struct haproxy_proxy *proxy, const struct
 	if (setting == HAPROXY_SETTING_COUNT)
 		return;
 	proxy->is_uncertain |= setting == HAPROXY_MODE && line->unknown != 0;
+	proxy->is_uncertain |= setting != HAPROXY_CHECK && strlen(line->text) > REPEATED_LEN_MAX;
 	if (!haproxy_model_is_modifier(line))
 		proxy->settings[setting] = line;
 	else if (strcmp(line->words[0], "no") == 0 || proxy->defaults == NULL)
@@ -308,6 +313,7 @@ static struct haproxy_proxy haproxy_model_begin_proxy(const struct model_reader 
 		proxy.kind |= HAPROXY_BACKEND;
 	if (head->count > 1 && strcmp(head->words[1], "from") != 0)
 		proxy.name = head->words[1];
+	proxy.is_uncertain |= strlen(proxy.name) > REPEATED_LEN_MAX;
 	if (proxy.defaults == NULL)
 		return proxy;
 	memcpy(proxy.settings, proxy.defaults->settings, sizeof(proxy.settings));

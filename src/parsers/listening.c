@@ -79,14 +79,26 @@ static void listening_read_binary(struct listening_checks *s, const char *hex)
 		s->tcp |= CHECK_WANTS_REPLICA;
 }
 
-/* The URI is the first word that begins with a slash. Its query may hold a secret. */
-static void listening_read_uri(struct listening_checks *s, const char *line, struct arena *arena)
+/* "option httpchk [METHOD] URI [VERSION]" or "http-check send ... uri URI". A header or a body can
+ * also have a word that begins with a slash, and that may be a secret. */
+static const char *listening_find_uri(const struct haproxy_line *line)
 {
-	const char *uri = strstr(line, " /");
+	const char *uri =
+		text_or(haproxy_model_option(line, "uri"), haproxy_model_option(line, "uri-lf"));
+	if (strcmp(line->words[0], "option") == 0)
+		uri = line->count > 3 && line->words[2][0] != '/' ? line->words[3] : line->words[2];
+	return uri != NULL && uri[0] == '/' ? uri : NULL;
+}
+
+/* The URI's query may hold a secret. */
+static void listening_read_uri(struct listening_checks *s, const struct haproxy_line *line,
+			       struct arena *arena)
+{
+	const char *uri = listening_find_uri(line);
 	s->http |= CHECK_BY_HTTP;
 	if (uri == NULL)
 		return;
-	s->uri = arena_strndup(arena, uri + 1, strcspn(uri + 1, " ?\\"));
+	s->uri = arena_strndup(arena, uri, strcspn(uri, " ?\\\r\n"));
 	/* It replaces the URI of the defaults section. */
 	s->http &= ~(CHECK_WANTS_PRIMARY | CHECK_WANTS_REPLICA | CHECK_SUGGESTS_PRIMARY);
 	s->http |= listening_role(s->uri);
@@ -106,8 +118,8 @@ static void listening_read_line(struct listening_checks *s, const struct haproxy
 				struct arena *arena)
 {
 	int64_t port;
-	if (text_has_prefix_of("option httpchk|http-check send ", line->text))
-		listening_read_uri(s, line->text, arena);
+	if (text_has_prefix_of("option httpchk|http-check send ", line->text) && line->count > 1)
+		listening_read_uri(s, line, arena);
 	else if (text_has_prefix(line->text, "tcp-check expect binary "))
 		listening_read_binary(s, line->words[line->count - 1]);
 	else if (text_has_prefix(line->text, "tcp-check expect "))

@@ -195,6 +195,35 @@ static void only_the_effective_check_reaches_the_diagnosis(UNUSED void **state)
 	arena_free(arena);
 }
 
+static void a_check_uri_has_no_header_or_body(UNUSED void **state)
+{
+	struct arena *arena = arena_new();
+	size_t count;
+	const struct network_proxy *proxies = listening_read(
+		read_text(arena, "backend a\n http-check send hdr Token \"/c2Vj\" uri /ready\n"
+				 "backend b\n http-check send body \"/c2Vj\"\n"
+				 "backend c\n option httpchk GET /ready\\r\\nToken:c2Vj\n"),
+		arena, &count);
+	assert_string_equal(proxies[0].check_uri, "/ready");
+	assert_null(proxies[1].check_uri);
+	assert_string_equal(proxies[2].check_uri, "/ready");
+	arena_free(arena);
+}
+
+static void an_endless_name_is_not_judged(UNUSED void **state)
+{
+	struct arena *arena = arena_new();
+	const struct haproxy_model *model = read_text(
+		arena, arena_printf(arena,
+				    "backend a\nbackend %0999d\ndefaults\n default_backend %0999d\n"
+				    "frontend b\n",
+				    0, 0));
+	assert_false(model->proxies[0].is_uncertain);
+	assert_true(model->proxies[1].is_uncertain);
+	assert_true(model->proxies[3].is_uncertain);
+	arena_free(arena);
+}
+
 static void requests_are_logged_with_a_target_and_a_format(UNUSED void **state)
 {
 	struct arena *arena = arena_new();
@@ -215,6 +244,8 @@ int main(void)
 		cmocka_unit_test(a_condition_is_true_false_or_unknown),
 		cmocka_unit_test(variables_cannot_outgrow_the_text),
 		cmocka_unit_test(only_the_effective_check_reaches_the_diagnosis),
+		cmocka_unit_test(a_check_uri_has_no_header_or_body),
+		cmocka_unit_test(an_endless_name_is_not_judged),
 		cmocka_unit_test(requests_are_logged_with_a_target_and_a_format),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

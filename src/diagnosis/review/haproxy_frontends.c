@@ -92,7 +92,7 @@ static void haproxy_frontends_judge_binds(struct haproxy_walk *walk,
 		const char *address = haproxy_frontends_normalize(review, proxy->binds[i].address);
 		const char *process = text_or(haproxy_model_option(line, "process"),
 					      haproxy_model_value(proxy, HAPROXY_PROCESS));
-		const char *key = arena_printf(review->arena, "%s %s %s %s", address,
+		const char *key = arena_printf(review->arena, "%s %.64s %.64s %.64s", address,
 					       text_or(haproxy_model_option(line, "interface"), ""),
 					       text_or(haproxy_model_option(line, "namespace"), ""),
 					       text_or(process, ""));
