@@ -297,7 +297,7 @@ static bool review_conf_is_undecided(const struct conf_work *w, const struct com
 {
 	if (complaint->grade == COMPLAINT_WARNING)
 		return all->is_partial || all->is_other_version;
-	if (complaint->grade == COMPLAINT_REFUSAL)
+	if (complaint->grade == COMPLAINT_REFUSAL || complaint->grade == COMPLAINT_UNKNOWN_WORD)
 		return all->is_partial || all->is_other_version ||
 		       review_conf_is_judged_there(w->conf) ||
 		       (w->may_lack_files && complaint->is_reference);
@@ -340,6 +340,15 @@ static void review_conf_report_outdated(struct conf_work *w, const struct compla
 	review_set_refuser(w->review, name);
 }
 
+static void review_conf_doubt(const struct conf_work *w, const struct complaint *said,
+			      const char *source)
+{
+	review_conf_complain(w, said, source);
+	review_conf_note(w, NOTE_GAP,
+			 "line %zu of %s has a word that only a newer version may know", said->line,
+			 text_or(said->file, "the file"));
+}
+
 /* A daemon stops early at what it cannot decide, so that always gets a note. */
 static void review_conf_report(struct conf_work *w, const struct complaints *all)
 {
@@ -351,6 +360,8 @@ static void review_conf_report(struct conf_work *w, const struct complaints *all
 	VEC_FOREACH (const struct complaint, item, &all->items) {
 		struct complaint said = *item;
 		said.file = complaints_locate(all, &said.line);
+		if (said.grade == COMPLAINT_UNKNOWN_WORD && all->is_same_version)
+			said.grade = COMPLAINT_REFUSAL;
 		if (said.grade == COMPLAINT_UNPROVEN)
 			review_conf_note(w, review_conf_gap(w),
 					 "%s stopped at what the unchecked lines may resolve: %s",
@@ -360,6 +371,8 @@ static void review_conf_report(struct conf_work *w, const struct complaints *all
 				w, review_conf_gap(w),
 				"%s stopped at what may need another file, host or version: %s",
 				source, said.text);
+		else if (said.grade == COMPLAINT_UNKNOWN_WORD)
+			review_conf_doubt(w, &said, source);
 		else if (said.grade != COMPLAINT_OUTDATED)
 			review_conf_complain(w, &said, source);
 		else if (outdated.text == NULL)

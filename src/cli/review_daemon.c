@@ -14,6 +14,7 @@
 #include "model/network/keepalived.h"
 #include "parsers/sanitize/complaints.h"
 #include "parsers/sanitize/haproxy_cfg.h"
+#include "parsers/sanitize/haproxy_typos.h"
 #include "parsers/sanitize/keepalived_conf.h"
 
 #define STATUS(number) (1U << (number))
@@ -29,6 +30,16 @@ struct daemon_run {
 	const char *only; /* see complaints_read() */
 	unsigned verdicts; /* the exit statuses of a completed check */
 };
+
+static void review_daemon_list_keywords(struct trials *trials, struct complaints *all)
+{
+	static const char *const argv[] = { "haproxy", "-dKacl,cfg,cnv,smp", "-q", "-c",
+					    "-f",      "/dev/null",          NULL };
+	struct outcome outcome;
+	struct bytes output = { 0 };
+	trials_isolated(trials, argv, &outcome, &output);
+	all->known_words = haproxy_typos_read_known(arena_take(all->arena, &output), all->arena);
+}
 
 static bool review_daemon_run(struct trials *trials, const struct daemon_run *run,
 			      const struct bytes *copy, struct complaints *all, struct error *err)
@@ -51,6 +62,8 @@ static bool review_daemon_run(struct trials *trials, const struct daemon_run *ru
 		return error_set(err, "it ended with signal %d", outcome.signal);
 	if (outcome.exit_status > 31 || (run->verdicts & STATUS(outcome.exit_status)) == 0)
 		return error_set(err, "it exited with status %d", outcome.exit_status);
+	if (all->daemon == CONF_HAPROXY && outcome.exit_status == 1 && all->known_words == NULL)
+		review_daemon_list_keywords(trials, all);
 	complaints_read(all, text, path, run->only);
 	return true;
 }
@@ -177,4 +190,5 @@ void review_daemon_compare_version(struct trials *trials, const char *package,
 	const size_t len = review_daemon_series_len(own);
 	all->is_other_version =
 		len != review_daemon_series_len(package) || strncmp(own, package, len) != 0;
+	all->is_same_version = !all->is_other_version;
 }

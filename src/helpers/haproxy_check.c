@@ -20,7 +20,7 @@
 #include "base/text.h"
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/output_read.h"
-#include "parsers/sanitize/haproxy_cfg.h"
+#include "parsers/sanitize/haproxy_effects.h"
 
 #define OUTPUT_MAX       ((size_t)4 << 20)
 #define CHECK_DEADLINE_S 10
@@ -137,7 +137,7 @@ static bool haproxy_check_is_safe(const struct daemon_process *process, struct a
 	struct daemons_text files = { .text = &text };
 	daemons_read_haproxy(process, arena, &files);
 	const bool is_safe = text.len > 0 && !files.denied && !files.is_cut &&
-			     !haproxy_cfg_has_effects(text.data);
+			     !haproxy_effects_are_possible(text.data);
 	bytes_done(&text);
 	return is_safe;
 }

@@ -209,6 +209,34 @@ class Headline(Review):
                 finding, = self.of(SOUND.replace("default_backend shop", "default_backend shpo") + old)["findings"]
                 self.assertIn("shpo", finding["text"])
 
+    def verdict(self, *words):
+        answer = self.review(*words)
+        return [(f["code"], f["severity"]) for f in answer["findings"]], answer["coverage"]
+
+    def test_a_word_of_a_future_version_is_a_warning(self):
+        for more in ("global; tune.warp.factor 9", "warp-drive on", "option warp", "balance fastest", "timeout warp 1s", f"{POOL}{A} warp",
+                     "http-request warp", "acl fast warp_speed 9; http-request deny if fast", "http-request set-header A %[src,warp]",
+                     "warp-drives main; server a; maxconn many"):
+            with self.subTest(more):
+                self.assertEqual(self.verdict(*self.files(a=SOUND + lines(more))), ([("haproxy-refuses", "warning")], "partial"))
+
+    def test_a_typo_is_critical(self):
+        for more in ("balanse source", "balance round-robin", "option httplg", "timeout http-keepalve 1s", "timeout conect 1s", "mode htpp", "Mode http", "check inter 2s",
+                     "http-request set-headr A b", "acl a path_bag /a", "server c c.example 192.0.2.3:80", "global; server a", "fronted x"):
+            with self.subTest(more):
+                self.assertEqual(self.verdict(*self.files(a=SOUND + lines(more))), ([("haproxy-refuses", "critical")], "refused"))
+
+    def test_a_future_word_hides_no_error(self):
+        text = SOUND.replace("default_backend shop", "default_backend shpo") + " option warp\n"
+        self.assertEqual(self.verdict(*self.files(a=text)), ([("haproxy-refuses", "critical"), ("haproxy-refuses", "warning")], "refused"))
+
+    def test_the_version_of_its_host_decides_on_an_unknown_word(self):
+        own = subprocess.run([HAPROXY, "-v"], capture_output=True, text=True, check=True).stdout.split()[2]
+        site = os.path.dirname(self.files(haproxy=SOUND + " option warp\n")[0])
+        for version, found in (own, [("haproxy-refuses", "critical")]), ("99.0.1-1", []):
+            self.write("site/installed-debs", f"ii  haproxy  {version}  amd64  load balancer\n")
+            self.assertEqual(self.verdict(site)[0], found)
+
     def test_what_the_copy_causes_is_no_finding(self):
         for more in ("fcgi-app php; docroot /srv; backend php; use-fcgi-app php; server p 192.0.2.3:9000 proto fcgi",
                      "global; tune.stick-counters 6; listen x; bind :81; http-request track-sc4 src",

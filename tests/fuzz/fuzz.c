@@ -84,6 +84,8 @@
 #include "parsers/listening.h"
 #include "parsers/machine.h"
 #include "parsers/sanitize/haproxy_cfg.h"
+#include "parsers/sanitize/haproxy_effects.h"
+#include "parsers/sanitize/haproxy_typos.h"
 #include "parsers/simulate.h"
 #include "report/report.h"
 #include "report/timeline.h"
@@ -460,6 +462,9 @@ static void feed_haproxy_model(const char *data, size_t len)
 	listening_read(haproxy_model_of_text(data, len, arena), arena, &count);
 	haproxy_cfg_copy(&cfg, data, len);
 	haproxy_cfg_done(&cfg);
+	const char *text = arena_strndup(arena, data, len);
+	haproxy_effects_are_possible(text);
+	haproxy_typos_may_be_newer(text, text, haproxy_typos_read_known(text, arena), arena);
 	bytes_done(&environment);
 	arena_free(arena);
 }

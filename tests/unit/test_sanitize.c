@@ -15,6 +15,7 @@
 #include "parsers/sanitize/crm_show.h"
 #include "parsers/sanitize/damage.h"
 #include "parsers/sanitize/haproxy_cfg.h"
+#include "parsers/sanitize/haproxy_effects.h"
 #include "parsers/sanitize/keepalived_conf.h"
 #include "parsers/sanitize/newer_keywords.h"
 
@@ -134,6 +135,8 @@ static void a_directive_with_effects_is_found_in_any_spelling(UNUSED void **stat
 		"global\r\n\tlua-load a.lua\r\n",
 		".if 0\nlua-load-per-thread a\n.endif",
 		"no lua-load a",
+		"no\vlua-load a",
+		"'#' lua-load a",
 		"\"$WORD\" a",
 		"lua\\x2dload a",
 		"l'ua'-load a",
@@ -141,8 +144,8 @@ static void a_directive_with_effects_is_found_in_any_spelling(UNUSED void **stat
 		"filter opentracing config a",
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
-		assert_true(haproxy_cfg_has_effects(texts[i]));
-	assert_false(haproxy_cfg_has_effects(
+		assert_true(haproxy_effects_are_possible(texts[i]));
+	assert_false(haproxy_effects_are_possible(
 		"#lua-load 'a'\n\nno\nfilter compression\nbackend acme\n bind \"$A\""));
 }
 

@@ -26,6 +26,8 @@ static struct finding *verdicts_add(struct review *review, const struct review_c
 				      conf_daemons[c->daemon].check);
 	if (c->grade == COMPLAINT_REMARK || c->grade == COMPLAINT_OUTDATED)
 		finding->severity = SEVERITY_INFO;
+	if (c->grade == COMPLAINT_UNKNOWN_WORD)
+		finding->severity = SEVERITY_WARNING;
 	return finding;
 }
 
@@ -37,6 +39,9 @@ void verdicts_report_refusals(struct review *review, enum conf_daemon daemon, bo
 			continue;
 		if (said->complaint.grade == COMPLAINT_REFUSAL)
 			verdicts_add(review, said, name, "refuses the file:");
+		else if (said->complaint.grade == COMPLAINT_UNKNOWN_WORD)
+			verdicts_add(review, said, name, "may refuse the file:")->effect =
+				"only a newer version that knows this word starts with this file";
 		else if (said->complaint.grade == COMPLAINT_OUTDATED)
 			verdicts_add(review, said, name, "no longer accepts the file:")->effect =
 				"only an older version starts with this file";

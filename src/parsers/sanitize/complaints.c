@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/text.h"
 #include "parsers/sanitize/haproxy_cfg.h"
+#include "parsers/sanitize/haproxy_typos.h"
 #include "parsers/sanitize/keepalived_conf.h"
 #include "parsers/sanitize/newer_keywords.h"
 
@@ -263,32 +264,59 @@ static const char *complaints_quoted(const char *text, const char *sign, struct 
 	return arena_strndup(arena, word, strcspn(word, "'("));
 }
 
-/* Whether HAProxy refuses what a newer version has added, or a rule that needs such an ACL. */
-static bool complaints_needs_newer_haproxy(struct complaints *all, const struct complaint *said)
+static const char *complaints_line(const struct complaints *all, size_t number)
 {
-	if (all->version == NULL || said->line == 0 || said->line > all->lines.count)
-		return false;
-	const char *line = ((const char *const *)all->lines.items)[said->line - 1];
-	const char *sign = strstr(said->text, "unknown ") != NULL ? "unknown " : "got '";
-	const char *missing = complaints_quoted(said->text, "no such ACL", all->arena);
-	if (!newer_keywords_is_haproxy_word(complaints_quoted(said->text, sign, all->arena),
-					    all->version) &&
-	    !newer_keywords_is_haproxy_line(line, all->version) &&
-	    map_get(&all->newer_acls, missing) == MAP_NONE)
-		return false;
-	const char *acl = complaints_quoted(said->text, "parsing ACL", all->arena);
-	if (*acl != '\0')
-		map_add(&all->newer_acls, acl, 0);
-	return true;
+	return ((const char *const *)all->lines.items)[number - 1];
 }
 
-static bool complaints_needs_newer(struct complaints *all, const struct complaint *said)
+/* Whether a line is indented below an unknown word, which may be the name of a new section. */
+static bool complaints_is_in_newer_section(const struct complaints *all, size_t number)
 {
-	if (all->daemon == CONF_KEEPALIVED)
-		return newer_keywords_is_keepalived_word(
-			complaints_quoted(said->text, "Unknown keyword", all->arena));
-	return all->daemon == CONF_HAPROXY && said->grade == COMPLAINT_REFUSAL &&
-	       complaints_needs_newer_haproxy(all, said);
+	size_t head = number;
+	while (head > 1 && strchr(" \t\r\n#", *complaints_line(all, head)) != NULL)
+		head--;
+	return head < number &&
+	       map_get(&all->newer_sections, arena_printf(all->arena, "%zu", head)) != MAP_NONE;
+}
+
+/* Regrades HAProxy's refusal of what a newer version has or may have added, and of what depends on
+ * that. */
+static enum complaint_grade complaints_allow_for_newer(struct complaints *all,
+						       const struct complaint *said)
+{
+	if (all->version == NULL || said->line == 0 || said->line > all->lines.count)
+		return COMPLAINT_REFUSAL;
+	struct arena *arena = all->arena;
+	const char *line = complaints_line(all, said->line);
+	const char *sign = strstr(said->text, "unknown ") != NULL ? "unknown " : "got '";
+	const char *missing = complaints_quoted(said->text, "no such ACL", arena);
+	enum complaint_grade grade = COMPLAINT_UNKNOWN_WORD;
+	if (newer_keywords_is_haproxy_word(complaints_quoted(said->text, sign, arena),
+					   all->version) ||
+	    newer_keywords_is_haproxy_line(line, all->version) ||
+	    map_get(&all->newer_acls, missing) != MAP_NONE ||
+	    complaints_is_in_newer_section(all, said->line))
+		grade = COMPLAINT_UNDECIDED;
+	else if (all->known_words == NULL ||
+		 !haproxy_typos_may_be_newer(said->text, line, all->known_words, arena))
+		return COMPLAINT_REFUSAL;
+	const char *acl = complaints_quoted(said->text, "parsing ACL", arena);
+	if (*acl != '\0')
+		map_add(&all->newer_acls, acl, 0);
+	if (grade == COMPLAINT_UNKNOWN_WORD &&
+	    text_has_prefix(line, haproxy_typos_find_word(said->text, line, arena)))
+		map_add(&all->newer_sections, arena_printf(arena, "%zu", said->line), 0);
+	return grade;
+}
+
+static enum complaint_grade complaints_regrade(struct complaints *all, const struct complaint *said)
+{
+	if (all->daemon == CONF_KEEPALIVED && newer_keywords_is_keepalived_word(complaints_quoted(
+						      said->text, "Unknown keyword", all->arena)))
+		return COMPLAINT_UNDECIDED;
+	if (all->daemon == CONF_HAPROXY && said->grade == COMPLAINT_REFUSAL)
+		return complaints_allow_for_newer(all, said);
+	return said->grade;
 }
 
 static bool complaints_has_any(const char *text, const char *choices)
@@ -348,7 +376,7 @@ static void complaints_weigh(struct complaints *all, struct complaint *said, boo
 	all->is_refused |= said->grade == COMPLAINT_REFUSAL;
 	if (is_parsing && said->line > 0 &&
 	    (said->grade == COMPLAINT_OUTDATED || said->grade == COMPLAINT_UNDECIDED ||
-	     said->grade == COMPLAINT_UNPROVEN)) {
+	     said->grade == COMPLAINT_UNKNOWN_WORD || said->grade == COMPLAINT_UNPROVEN)) {
 		VEC_PUSH(&all->excused, size_t, said->line);
 		vec_sort(&all->excused, sizeof(size_t), complaints_by_number);
 	}
@@ -372,8 +400,7 @@ static void complaints_add(struct complaints *all, const char *line, const char 
 	new.is_reference = strcasestr(line, "unable to find") != NULL;
 	if (all->daemon == CONF_KEEPALIVED && new.line >= KEEPALIVED_CONF_ADDED_LINES)
 		new.line -= KEEPALIVED_CONF_ADDED_LINES;
-	if (complaints_needs_newer(all, &new))
-		new.grade = COMPLAINT_UNDECIDED;
+	new.grade = complaints_regrade(all, &new);
 	if (all->copy != NULL)
 		complaints_weigh(all, &new, is_parsing);
 	if (new.grade == COMPLAINT_NOISE)
@@ -435,4 +462,5 @@ void complaints_done(struct complaints *all)
 	vec_done(&all->excused);
 	map_done(&all->seen);
 	map_done(&all->newer_acls);
+	map_done(&all->newer_sections);
 }

@@ -31,6 +31,7 @@ enum complaint_grade {
 	COMPLAINT_REMARK, /* a warning without consequences */
 	COMPLAINT_OUTDATED, /* an older version accepts it */
 	COMPLAINT_UNDECIDED, /* it may be right on the file's own host, or for a newer version */
+	COMPLAINT_UNKNOWN_WORD, /* a refusal, unless the file is for a newer version */
 	COMPLAINT_UNPROVEN, /* what the copy leaves out may have caused it */
 	COMPLAINT_DAMAGE, /* of damage.h, if the daemon does not refuse it */
 	COMPLAINT_NOISE, /* never listed */
@@ -61,6 +62,9 @@ struct complaints {
 	struct vec items; /* struct complaint */
 	struct map seen;
 	struct map newer_acls; /* the names of those that only a newer HAProxy can define */
+	struct map newer_sections; /* by line number: the unknown words that may begin one */
+	const char *const
+		*known_words; /* see haproxy_typos.h; NULL: each unknown word is a refusal */
 	struct vec lines; /* const char *: where each line of the file begins */
 	struct vec withheld; /* size_t: the lines that the daemon did not get as they are */
 	struct vec files; /* struct complaint_file, borrowed; empty if there is only one */
@@ -70,6 +74,7 @@ struct complaints {
 	bool has_gaps; /* `withheld` has more than references to the file's host */
 	bool is_partial; /* what it did not get may resolve any complaint */
 	bool is_other_version; /* than the one on the file's own host */
+	bool is_same_version; /* both are false if that is unknown */
 };
 
 /* Adds the new messages in the output for a file at `path`. `only` is a text that they must

@@ -5,12 +5,10 @@
 
 #include <arpa/inet.h>
 #include <ctype.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "base/mem.h"
 #include "base/text.h"
 #include "parsers/haproxy_conf.h"
 #include "parsers/sanitize/damage.h"
@@ -68,13 +66,6 @@ static const char host_flags[] = "ssl|check-ssl|strict-sni|generate-certificates
 
 /* Options whose value can be such a word, as in "level user". */
 static const char word_options[] = "level|name|cookie|track|resolvers|comment|send|string|hdr";
-
-/* Prefixes of the directives that run code or write a file while HAProxy parses them. */
-static const char with_effects[] = "lua-load|module-load|ssl-engine|ssl-provider|ssl-passphrase-"
-				   "cmd|backing-file|shm-stats-file|acme";
-
-/* These load plug-ins. */
-static const char filters_with_effects[] = "opentracing|opentelemetry";
 
 struct cfg_line {
 	const char *words[HAPROXY_CONF_WORDS]; /* as written */
@@ -419,37 +410,4 @@ void haproxy_cfg_done(struct haproxy_cfg *cfg)
 {
 	bytes_done(&cfg->checked);
 	bytes_done(&cfg->keywords);
-}
-
-/* Whether a word has one of the prefixes, or could once HAProxy has expanded it. */
-static bool haproxy_cfg_may_be(const char *prefixes, const char *word)
-{
-	return text_has_prefix_of(prefixes, word) || strpbrk(word, "\"'\\") != NULL;
-}
-
-static bool haproxy_cfg_line_has_effects(char *line)
-{
-	static const char spaces[] = " \t\r\v\f";
-	char *rest;
-	const char *word = strtok_r(line, spaces, &rest);
-	/* HAProxy reports a misplaced modifier, and still applies the directive. */
-	if (text_is_choice("no|default", word))
-		word = strtok_r(NULL, spaces, &rest);
-	if (word == NULL)
-		return false;
-	if (strcmp(word, "filter") == 0)
-		return haproxy_cfg_may_be(filters_with_effects,
-					  text_or(strtok_r(NULL, spaces, &rest), ""));
-	return haproxy_cfg_may_be(with_effects, word);
-}
-
-bool haproxy_cfg_has_effects(const char *text)
-{
-	char *copy = xstrdup(text);
-	char *rest = copy;
-	bool has_effects = false;
-	for (char *line; !has_effects && (line = strsep(&rest, "\n")) != NULL;)
-		has_effects = haproxy_cfg_line_has_effects(strsep(&line, "#"));
-	free(copy);
-	return has_effects;
 }

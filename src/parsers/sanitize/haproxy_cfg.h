@@ -30,7 +30,3 @@ struct haproxy_cfg {
 
 void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len);
 void haproxy_cfg_done(struct haproxy_cfg *cfg);
-
-/* Whether `haproxy -c` may run code or write a file that this text names. If not, it can check the
- * original. Lines count even if an ".if" excludes them. */
-bool haproxy_cfg_has_effects(const char *text);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What later releases added to haproxy.cfg and keepalived.conf, from their sources. Pure. */
+/* What later releases added to haproxy.cfg and keepalived.conf, from their sources. For HAProxy,
+ * this only spares a warning: haproxy_typos.h handles the words that are missing. Pure. */
 
 #pragma once
 
