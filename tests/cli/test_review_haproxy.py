@@ -221,10 +221,18 @@ class Headline(Review):
                 self.assertEqual(self.verdict(*self.files(a=SOUND + lines(more))), ([("haproxy-refuses", "warning")], "partial"))
 
     def test_a_typo_is_critical(self):
-        for more in ("balanse source", "balance round-robin", "option httplg", "timeout http-keepalve 1s", "timeout conect 1s", "mode htpp", "Mode http", "check inter 2s",
-                     "http-request set-headr A b", "acl a path_bag /a", "server c c.example 192.0.2.3:80", "global; server a", "fronted x"):
+        for more in ("balanse source", "balance round-robin", "option httplg", "timeout http-keepalve 1s", "timeout conect 1s",
+                     "mode htpp", "Mode http", "check inter 2s", "server c c.example 192.0.2.3:80 check",
+                     "http-request set-headr A b", "acl a path_bag /a", "global; server a", "fronted x"):
             with self.subTest(more):
                 self.assertEqual(self.verdict(*self.files(a=SOUND + lines(more))), ([("haproxy-refuses", "critical")], "refused"))
+
+    def test_an_old_haproxy_prints_no_version_and_no_keywords(self):
+        for word, severity in ("warp", "warning"), ("httplg", "critical"):
+            alert = f"[ALERT] 083/124408 (9) : parsing [$3:14] : unknown option '{word}'."
+            os.chmod(self.write("haproxy", f'#!/bin/sh\n[ "$1" = -c ] && echo "{alert}"\nexit 1\n'), 0o755)
+            done = run("review", *self.files(a=f"{SOUND} option {word}\n"), "--format=json", env={"HOME": self.folder.name, "PATH": self.folder.name})
+            self.assertEqual([f["severity"] for f in json.loads(done.stdout)["findings"]], [severity])
 
     def test_a_future_word_hides_no_error(self):
         text = SOUND.replace("default_backend shop", "default_backend shpo") + " option warp\n"

@@ -284,16 +284,17 @@ static bool complaints_is_in_newer_section(const struct complaints *all, size_t 
 static enum complaint_grade complaints_allow_for_newer(struct complaints *all,
 						       const struct complaint *said)
 {
-	if (all->version == NULL || said->line == 0 || said->line > all->lines.count)
+	if (said->line == 0 || said->line > all->lines.count)
 		return COMPLAINT_REFUSAL;
+	/* Before 2.2, HAProxy does not print its version with an alert. */
+	const char *version = text_or(all->version, "2.0");
 	struct arena *arena = all->arena;
 	const char *line = complaints_line(all, said->line);
 	const char *sign = strstr(said->text, "unknown ") != NULL ? "unknown " : "got '";
 	const char *missing = complaints_quoted(said->text, "no such ACL", arena);
 	enum complaint_grade grade = COMPLAINT_UNKNOWN_WORD;
-	if (newer_keywords_is_haproxy_word(complaints_quoted(said->text, sign, arena),
-					   all->version) ||
-	    newer_keywords_is_haproxy_line(line, all->version) ||
+	if (newer_keywords_is_haproxy_word(complaints_quoted(said->text, sign, arena), version) ||
+	    newer_keywords_is_haproxy_line(line, version) ||
 	    map_get(&all->newer_acls, missing) != MAP_NONE ||
 	    complaints_is_in_newer_section(all, said->line))
 		grade = COMPLAINT_UNDECIDED;
