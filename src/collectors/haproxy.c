@@ -121,7 +121,8 @@ static void *haproxy_parse_begin(const struct source *source)
 	p->source = source;
 	p->arena = arena_new();
 	p->reader.separator = ',';
-	p->may_convert = !source->is_page && (source->kind == SOURCE_FILE || source->kind == SOURCE_EXEC);
+	p->may_convert =
+		!source->is_page && (source->kind == SOURCE_FILE || source->kind == SOURCE_EXEC);
 	haproxy_table_init(&p->table, p->arena);
 	p->table.wants_counts = source->exports;
 	p->table.last = source->last == NULL ? NULL : source->last->data.haproxy;
@@ -370,9 +371,10 @@ static bool haproxy_convert(struct parser *p, struct error *err)
 		p->reader = (struct csv_reader){ .separator = ',' };
 		p->may_convert = p->is_json = false;
 		p->readings.node = NULL;
-		ok = p->loss.is_cut ? error_set(err, "size limit exceeded: more than %zu MiB as CSV",
-						HAPROXY_COLUMNS_MAX >> 20)
-				    : haproxy_parse_feed(p, csv.data, csv.len, err);
+		ok = p->loss.is_cut
+			     ? error_set(err, "size limit exceeded: more than %zu MiB as CSV",
+					 HAPROXY_COLUMNS_MAX >> 20)
+			     : haproxy_parse_feed(p, csv.data, csv.len, err);
 	}
 	bytes_done(&csv);
 	return ok;
@@ -487,10 +489,12 @@ static struct section *finish(struct parser *p)
 			     p->table.non_numbers == 1 ? "value is" : "values are");
 	if (p->loss.cells > 0)
 		section_note(section, "cells may have shifted, first in line %zu; %zu %s unknown",
-			     p->loss.line, p->loss.cells, p->loss.cells == 1 ? "value is" : "values are");
+			     p->loss.line, p->loss.cells,
+			     p->loss.cells == 1 ? "value is" : "values are");
 	if (p->table.unknown_heading != NULL)
-		section_note(section, "the unknown column \"%.40s\" was not read, and %s is missing",
-			     p->table.unknown_heading, p->table.has_status ? "check_status" : "status");
+		section_note(
+			section, "the unknown column \"%.40s\" was not read, and %s is missing",
+			p->table.unknown_heading, p->table.has_status ? "check_status" : "status");
 	if (p->readings.replaced > 0)
 		section_note(section, "%zu samples found; using the newest",
 			     p->readings.replaced + 1);
@@ -507,8 +511,9 @@ static struct section *haproxy_parse_end(void *parser, const struct outcome *out
 		assert(count == 1);
 		if (haproxy_check_page(p, &outcomes[0], err) &&
 		    collector_outcome_check(&outcomes[0], 0, err) &&
-		    check_http(p, &outcomes[0], err) && haproxy_convert(p, err) && take_rest(p, err) &&
-		    check_content(p, err) && haproxy_readings_end(&p->readings, &p->table, err)) {
+		    check_http(p, &outcomes[0], err) && haproxy_convert(p, err) &&
+		    take_rest(p, err) && check_content(p, err) &&
+		    haproxy_readings_end(&p->readings, &p->table, err)) {
 			section = finish(p);
 			section->took_ms = outcomes[0].took_ms;
 		}

@@ -231,7 +231,8 @@ static void config_file_read_value(cfg_t *cfg, enum cluster_option_id id, struct
 static int config_file_end_section(cfg_t *cfg, cfg_opt_t *opt)
 {
 	const char *title = cfg_title(cfg_opt_getnsec(opt, 0));
-	if (!map_add(&reading.titles, arena_printf(reading.arena, "%s %s", cfg_opt_name(opt), title), 0)) {
+	if (!map_add(&reading.titles,
+		     arena_printf(reading.arena, "%s %s", cfg_opt_name(opt), title), 0)) {
 		cfg_error(cfg, "found duplicate title '%s'", title);
 		return -1;
 	}
@@ -380,13 +381,10 @@ static void config_file_describe(cfg_opt_t *opts, cfg_opt_t *section, cfg_opt_t 
 			opts[n++] = (cfg_opt_t)CFG_STR(row->name, NULL, CFGF_NODEFAULT);
 	}
 	opts[n++] = (cfg_opt_t)CFG_BOOL("allow-exec", cfg_true, CFGF_NONE);
-	opts[n++] = (cfg_opt_t)CFG_SEC("cluster", section,
-				       CFGF_MULTI | CFGF_TITLE);
+	opts[n++] = (cfg_opt_t)CFG_SEC("cluster", section, CFGF_MULTI | CFGF_TITLE);
 	opts[n++] = (cfg_opt_t)CFG_SEC("keys", keys, CFGF_NONE);
-	opts[n++] = (cfg_opt_t)CFG_SEC("application", application,
-				       CFGF_MULTI | CFGF_TITLE);
-	opts[n++] = (cfg_opt_t)CFG_SEC("command", command,
-				       CFGF_MULTI | CFGF_TITLE);
+	opts[n++] = (cfg_opt_t)CFG_SEC("application", application, CFGF_MULTI | CFGF_TITLE);
+	opts[n++] = (cfg_opt_t)CFG_SEC("command", command, CFGF_MULTI | CFGF_TITLE);
 	opts[n++] = (cfg_opt_t)CFG_SEC("job", job, CFGF_MULTI | CFGF_TITLE);
 	opts[n] = (cfg_opt_t)CFG_END();
 }

@@ -149,7 +149,8 @@ void page_pair(struct page *page, enum role left_role, int left_indent, const ch
 		const bool continues = page->cut && is_command && text_width(text) > room;
 		if (continues)
 			len = line_bytes(text, room - text_width(CONTINUED));
-		size_t kept = continues ? page_keep_continued(page, text, len) : keep(page, text, len);
+		size_t kept =
+			continues ? page_keep_continued(page, text, len) : keep(page, text, len);
 		size_t kept_left = first ? keep(page, left, strlen(left)) : 0;
 		struct page_line *line = new_line(page);
 		line->text = kept;

@@ -29,8 +29,6 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "base/xml/edit.h"
-#include "parsers/detect/split.h"
-#include "parsers/pcs_config/pcs_config.h"
 #include "cli/findings.h"
 #include "cli/past_outages.h"
 #include "cli/serve/messages_file.h"
@@ -79,10 +77,12 @@
 #include "model/world.h"
 #include "parsers/corosync_conf.h"
 #include "parsers/detect/detect.h"
-#include "parsers/haproxy_stats.h"
+#include "parsers/detect/split.h"
 #include "parsers/haproxy_model.h"
+#include "parsers/haproxy_stats.h"
 #include "parsers/listening.h"
 #include "parsers/machine.h"
+#include "parsers/pcs_config/pcs_config.h"
 #include "parsers/sanitize/haproxy_cfg.h"
 #include "parsers/sanitize/haproxy_effects.h"
 #include "parsers/sanitize/haproxy_typos.h"
@@ -484,7 +484,8 @@ static void feed_network(const char *data, size_t len)
 		keepalived_read_log(text, conf.instances, conf.count, arena);
 		facts.instances = conf.instances;
 		facts.instance_count = conf.count;
-		facts.proxies = listening_read(haproxy_model_of_text(data, len, arena), arena, &facts.proxy_count);
+		facts.proxies = listening_read(haproxy_model_of_text(data, len, arena), arena,
+					       &facts.proxy_count);
 		struct haproxy_stats stats = haproxy_stats_read(text, &(struct bytes){ 0 }, arena);
 		haproxy_stats_add_addresses(&stats, text, &written);
 		haproxy_stats_read_body(text, &written);
@@ -841,7 +842,8 @@ static void feed_split(const char *data, size_t len)
 	size_t at = 0;
 	const size_t parts = split_find(data, len, &runs);
 	VEC_FOREACH (const struct split_run, run, &runs) {
-		if (run->begin != at || run->end <= at || (run->kind != FILE_UNKNOWN && run->part >= parts))
+		if (run->begin != at || run->end <= at ||
+		    (run->kind != FILE_UNKNOWN && run->part >= parts))
 			fail("a run is out of place");
 		at = run->end;
 	}

@@ -433,13 +433,15 @@ static const char *services_shorten_nodes(const struct world_cluster *wc, size_t
 	if (served_columns[column].get != services_merged_nodes || depth(wc, row) > 0)
 		return NULL;
 	const struct cluster_service *service = service_at(wc, services_shown_at(wc, row));
-	if (!roles_are_known(service) || service->purpose != PURPOSE_PRIMARY || service->servers_up != 1)
+	if (!roles_are_known(service) || service->purpose != PURPOSE_PRIMARY ||
+	    service->servers_up != 1)
 		return NULL;
 	SERVICE_FOREACH_SERVER (server, wc->cluster, service) {
 		if (server->row->state != HAP_STATE_UP || roles_is_unchecked(server->row) ||
 		    server->node == CLUSTER_NONE)
 			continue;
-		snprintf(scratch, SCRATCH_SIZE, "primary %s…", wc->cluster->nodes[server->node].name);
+		snprintf(scratch, SCRATCH_SIZE, "primary %s…",
+			 wc->cluster->nodes[server->node].name);
 		return scratch;
 	}
 	return NULL;
