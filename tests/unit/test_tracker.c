@@ -110,6 +110,15 @@ static void a_daemon_that_fails_on_two_nodes_within_seconds_is_one_fault(void **
 	assert_int_equal(only()->root_count, 2);
 }
 
+static void a_daemon_that_was_an_effect_is_part_of_the_aftermath(void **state)
+{
+	const struct thing database = { THING_RESOURCE, "galera", NULL, NULL };
+	const struct problem api = unit_fails("httpd", "ctl2");
+	SEE(30, make(PROBLEM_RESOURCE_STOPPED, database), effect(api));
+	SEE(5, api);
+	assert_true(only()->is_waiting);
+}
+
 static void another_daemon_or_a_later_failure_is_a_second_fault(void **state)
 {
 	const struct problem first = unit_fails("patroni", "ctl2");
@@ -322,6 +331,7 @@ int main(void)
 		TEST(a_stopped_haproxy_still_explains_its_silent_socket_after_its_start),
 		TEST(a_second_fault_is_a_second_incident_at_once),
 		TEST(a_daemon_that_fails_on_two_nodes_within_seconds_is_one_fault),
+		TEST(a_daemon_that_was_an_effect_is_part_of_the_aftermath),
 		TEST(another_daemon_or_a_later_failure_is_a_second_fault),
 		TEST(maintenance_owns_the_redundancy_that_it_costs),
 		TEST(a_returning_node_does_not_explain_a_full_disk),

@@ -39,6 +39,14 @@ struct thing fault_place_whole(const struct path *path, const struct thing *thin
 	return whole;
 }
 
+struct thing fault_place_subject(const struct path *path, const struct problem *p)
+{
+	const struct thing whole = fault_place_whole(path, &p->about);
+	if (p->unit == NULL)
+		return whole;
+	return (struct thing){ THING_UNIT, p->unit, whole.node, NULL };
+}
+
 /* Whether a resource is HAProxy, or a VIP in front of it. */
 static bool fault_place_is_front(const struct path *path, const struct problem *p)
 {
@@ -243,14 +251,12 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 	const bool is_transition = p->id == PROBLEM_TRANSITION_RUNNING &&
 				   problem_effects_end(problems, root) > root + 1;
 	const struct problem *located = is_transition ? p + 1 : p;
-	struct fault_place place = { .at = fault_place_whole(path, &located->about) };
+	struct fault_place place = { .at = fault_place_subject(path, located) };
 	place.depth = fault_place_depth(path, located, &place.at);
 	if (p->id == PROBLEM_CLUSTER_UNREACHABLE && fault_place_has_stopped_daemons(problems, root))
 		place.depth = DEPTH_CLUSTER;
 	if (place.at.node == NULL && place.depth != DEPTH_CLUSTER)
 		place.at.node = fault_place_only_node(problems, root);
-	if (p->unit != NULL)
-		place.at = (struct thing){ THING_UNIT, p->unit, place.at.node, NULL };
 	place.is_standing = place.depth == DEPTH_SETUP || problem_has_fact(p, GRADE_PLANNED) ||
 			    problem_is_standing_risk(p) || p->id == PROBLEM_FAILED_ACTION_OLD;
 	place.is_explained =

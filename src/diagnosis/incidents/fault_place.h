@@ -15,6 +15,9 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root);
 /* The whole that a thing is part of: a server's service, or an instance's clone, group or bundle. */
 struct thing fault_place_whole(const struct path *path, const struct thing *thing);
 
+/* The same for what a problem is about, which is its unit if it has one. */
+struct thing fault_place_subject(const struct path *path, const struct problem *p);
+
 /* Whether they are the same thing, and not on different nodes. */
 bool fault_place_overlaps(const struct thing *a, const struct thing *b);
 

@@ -63,7 +63,7 @@ static void tracker_note_effects(const struct incident_update *update, struct in
 	for (size_t i = it->lead;
 	     i < end && i < it->lead + TOUCHED_MAX && it->touched.count < TOUCHED_MAX; i++)
 		tracker_touch(&it->touched,
-			      fault_place_whole(problems->path, &problems->items[i].about),
+			      fault_place_subject(problems->path, &problems->items[i]),
 			      update->scratch);
 }
 
