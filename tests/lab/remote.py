@@ -240,6 +240,8 @@ def over_ssh_nodes_that_disagree_are_told(lab):
             shown.see(r"node3 +no quorum .* node3 ", 60)
             shown.see(r"node2 +quorum .*node1 node2 ")
             shown.keys("1")
+            shown.see("it is running in another corosync partition", 60)
+            shown.keys("+")
             shown.see(r"(?i)\b(disagree|differ)", 60)
     finally:
         # Its routes go with it: what was held back kills the node now.

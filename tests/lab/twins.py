@@ -86,12 +86,16 @@ def check_logs(jump):
     assert "host prod2" not in jump.run("events", OWN)
 
 
-def check_next_step(jump, sources, wanted):
-    with jump.console(sources) as console:
+def check_log_step(jump):
+    """holter reads the log of the real node2, in which batch has failed, and never that of its twin."""
+    with jump.console(PARTIAL) as console:
         console.keys("1")
         console.see(r"next +ssh node2 ", 60)
         console.keys("x")
-        console.see(wanted, 60)
+        console.see("no verified host for node2: node2 is running Pacemaker in another cluster", 60)
+    with jump.console(OWN) as console:
+        console.keys("1")
+        console.see(r"log +[\d:]+ node2: .*batch", 60)
 
 
 @test
@@ -113,8 +117,7 @@ def nothing_runs_in_a_twin_cluster(lab):
             lab.wait("resource batch node2", "stable")
             fail_batch(lab)
             lab.wait("stable")
-            check_next_step(jump, PARTIAL, r"no verified host for node2: node2 is running Pacemaker in another cluster")
-            check_next_step(jump, OWN, r"│.*pacemaker-controld")
+            check_log_step(jump)
             lab.out("node1", "cibadmin", "--delete", "--scope=constraints", pin)
             lab.wait("stable")
             lab.out("node1", "crm_resource", "--cleanup", "--resource=batch")
