@@ -107,7 +107,7 @@ static struct stats_access haproxy_stats_read_access(const struct stats_reader *
 		return access;
 	const size_t at =
 		map_get(&r->userlists, haproxy_stats_find_userlist(&proxy->section, r->arena));
-	if (at != MAP_NONE)
+	if (at < r->logins.count)
 		access.login = ((const char *const *)r->logins.items)[at];
 	return access;
 }

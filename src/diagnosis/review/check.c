@@ -229,3 +229,8 @@ bool review_is_node(struct review *review, const char *name)
 	return map_get(&review->node_names, value_fold(name, review->arena)) != MAP_NONE ||
 	       review_check_is_replica(review, name);
 }
+
+void check_add_note(struct review *review, const char *text)
+{
+	VEC_PUSH(&review->untried, const char *, arena_strdup(review->arena, text));
+}

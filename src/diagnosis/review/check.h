@@ -101,6 +101,9 @@ struct review {
  * daemon's own words. */
 void verdicts_report_refusals(struct review *review, enum conf_daemon daemon, bool quoted);
 
+/* Says what a check could not decide. The review is then partial. */
+void check_add_note(struct review *review, const char *text);
+
 /* Sets `saved_instances`, and notes what the files leave open. */
 void keepalived_files_read(struct review *review);
 

@@ -9,7 +9,6 @@
 
 #include "base/text.h"
 #include "diagnosis/review/list.h"
-#include "diagnosis/review/review.h"
 #include "model/inventory/vips.h"
 #include "model/names.h"
 #include "model/network/election.h"
@@ -248,9 +247,9 @@ static void keepalived_note_undecided(struct review *review, const struct networ
 			why = "its weight must be compared with the other host's keepalived.conf";
 	}
 	if (why != NULL)
-		review_note(review,
-			    review_text(review, "the failover of VIP %s was not checked: %s",
-					vip->address, why));
+		check_add_note(review,
+			       review_text(review, "the failover of VIP %s was not checked: %s",
+					   vip->address, why));
 }
 
 static bool keepalived_check_any_member(struct review *review, const struct network_vip *vip,

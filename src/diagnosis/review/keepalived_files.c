@@ -119,8 +119,9 @@ static struct keepalived_input keepalived_files_input(struct saved_search *s,
 static void keepalived_files_note(struct review *review, const struct saved_file *saved,
 				  const char *text)
 {
-	review_note(review,
-		    saved->name == NULL ? text : review_text(review, "%s: %s", saved->name, text));
+	check_add_note(review, saved->name == NULL
+				       ? text
+				       : review_text(review, "%s: %s", saved->name, text));
 }
 
 /* Returns what could not be resolved, or NULL. */

@@ -196,7 +196,7 @@ bool review_has_check(const char *code)
 
 void review_note(struct review *review, const char *text)
 {
-	VEC_PUSH(&review->untried, const char *, arena_strdup(review->arena, text));
+	check_add_note(review, text);
 }
 
 void review_note_limit(struct review *review, const char *text)

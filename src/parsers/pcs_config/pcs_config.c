@@ -35,7 +35,7 @@ static void pcs_config_add_nodes(struct pcs_writer *w, struct outline_line *head
 		struct outline_words words = outline_split(line->text, w->arena);
 		for (const char *node; (node = outline_take(&words)) != NULL;) {
 			const char *id = arena_printf(w->arena, "%zu", ++count);
-			xml_edit_set(pcs_sets_element(w, nodes, "node", id), "uname", node);
+			xml_edit_set(writer_add_element(w, nodes, "node", id), "uname", node);
 		}
 		line->is_read = words.count == 0;
 	}
@@ -50,7 +50,7 @@ static bool pcs_config_add_level(struct pcs_writer *w, struct xml_element *topol
 		return false;
 	const char *index = outline_take(&words);
 	outline_take_choice(&words, "-");
-	struct xml_element *level = pcs_sets_element(w, topology, "fencing-level", NULL);
+	struct xml_element *level = writer_add_element(w, topology, "fencing-level", NULL);
 	xml_edit_set(level, "index", arena_strndup(w->arena, index, strcspn(index, ":")));
 	xml_edit_set(level, "devices", outline_take_joined(&words, NULL, ",", w->arena));
 	const size_t len = strcspn(target, "=");
@@ -87,11 +87,11 @@ static void pcs_config_add_tags(struct pcs_writer *w, struct outline_line *headi
 	OUTLINE_FOREACH (line, heading) {
 		if (line->child == NULL)
 			continue;
-		struct xml_element *tag = pcs_sets_element(w, xml_edit_need(w->configuration, name),
-							   "tag", line->text);
+		struct xml_element *tag = writer_add_element(
+			w, xml_edit_need(w->configuration, name), "tag", line->text);
 		line->is_read = true;
 		OUTLINE_FOREACH (member, line) {
-			pcs_sets_element(w, tag, "obj_ref", member->text);
+			writer_add_element(w, tag, "obj_ref", member->text);
 			member->is_read = true;
 		}
 	}

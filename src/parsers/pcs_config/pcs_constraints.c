@@ -32,7 +32,7 @@ static const struct pcs_form {
 static struct xml_element *pcs_constraints_begin(struct pcs_writer *w, const char *name,
 						 const char *id)
 {
-	return pcs_sets_element(w, xml_edit_need(w->configuration, "constraints"), name, id);
+	return writer_add_element(w, xml_edit_need(w->configuration, "constraints"), name, id);
 }
 
 static void pcs_constraints_add_references(struct xml_element *set, struct outline_words *words)
@@ -45,14 +45,14 @@ static void pcs_constraints_add_references(struct xml_element *set, struct outli
 static void pcs_constraints_add_set(struct pcs_writer *w, struct xml_element *constraint,
 				    struct outline_line *line, const char *id)
 {
-	struct xml_element *set = pcs_sets_element(w, constraint, "resource_set", id);
+	struct xml_element *set = writer_add_element(w, constraint, "resource_set", id);
 	line->is_read = true;
 	OUTLINE_FOREACH (child, line) {
 		const char *list = outline_after(child->text, "Resources:");
 		struct outline_words words = outline_split(text_or(list, child->text), w->arena);
 		if (list != NULL)
 			pcs_constraints_add_references(set, &words);
-		child->is_read = pcs_sets_attributes(set, &words, SET_NAMES) && words.count == 0;
+		child->is_read = writer_take_attributes(set, &words, SET_NAMES) && words.count == 0;
 	}
 }
 
@@ -68,7 +68,7 @@ static void pcs_constraints_add_details(struct pcs_writer *w, struct xml_element
 			child->is_read = true;
 			pcs_constraints_add_details(w, constraint, child);
 		} else if (!pcs_rules_add(w, constraint, child)) {
-			child->is_read = pcs_sets_text(w, constraint, child->text, NAMES);
+			child->is_read = writer_set_attributes(w, constraint, child->text, NAMES);
 		}
 	}
 }
@@ -77,7 +77,7 @@ static void pcs_constraints_add_details(struct pcs_writer *w, struct xml_element
 static void pcs_constraints_end(struct pcs_writer *w, struct xml_element *constraint,
 				struct outline_line *line, struct outline_words *rest, bool ok)
 {
-	line->is_read = ok && pcs_sets_attributes(constraint, rest, NAMES) && rest->count == 0;
+	line->is_read = ok && writer_take_attributes(constraint, rest, NAMES) && rest->count == 0;
 	if (line->is_read)
 		pcs_constraints_add_details(w, constraint, line);
 	else
@@ -92,14 +92,14 @@ static void pcs_constraints_add_set_line(struct pcs_writer *w, const char *name,
 	struct xml_element *constraint = pcs_constraints_begin(w, name, NULL);
 	bool ok = words.plain > 1;
 	while (ok && outline_take_choice(&words, "set")) {
-		struct xml_element *set = pcs_sets_element(w, constraint, "resource_set", NULL);
+		struct xml_element *set = writer_add_element(w, constraint, "resource_set", NULL);
 		pcs_constraints_add_references(set, &words);
 		/* Without "setoptions", the constraint's ID follows that of its last set. */
 		const size_t reserved = words.count > 1 &&
 					words.items[words.count - 1].is_in_parentheses &&
 					words.items[words.count - 2].is_in_parentheses;
 		words.count -= reserved;
-		ok = pcs_sets_attributes(set, &words, SET_NAMES);
+		ok = writer_take_attributes(set, &words, SET_NAMES);
 		words.count += reserved;
 	}
 	outline_take_choice(&words, "setoptions");

@@ -58,7 +58,7 @@ static bool pcs_resources_set_operation(struct pcs_writer *w, struct xml_element
 		}
 		struct xml_element *set = xml_edit_child(op, "instance_attributes");
 		if (set == NULL)
-			set = pcs_sets_element(w, op, "instance_attributes", NULL);
+			set = writer_add_element(w, op, "instance_attributes", NULL);
 		pcs_sets_pair(w, set, word->name, word->value);
 	}
 	return true;
@@ -78,7 +78,7 @@ static struct xml_element *pcs_resources_add_operation(struct pcs_writer *w,
 	const char *id = name[len] == ':' ? outline_take(&words) : NULL;
 	if (words.plain > 0 || (words.count == 0 && line->child == NULL))
 		return NULL;
-	struct xml_element *op = pcs_sets_element(w, operations, "op", id);
+	struct xml_element *op = writer_add_element(w, operations, "op", id);
 	xml_edit_set(op, "name", arena_strndup(w->arena, name, len));
 	line->is_read = pcs_resources_set_operation(w, op, words);
 	return op;
@@ -105,15 +105,16 @@ static void pcs_resources_add_bundle_part(struct pcs_writer *w, struct xml_eleme
 					  const char *text)
 {
 	if (part->wrapper == NULL) {
-		line->is_read =
-			pcs_sets_text(w, xml_edit_add(bundle, part->name), text, part->names);
+		line->is_read = writer_set_attributes(w, xml_edit_add(bundle, part->name), text,
+						      part->names);
 		return;
 	}
 	line->is_read = text[0] == '\0';
 	struct xml_element *wrapper = xml_edit_need(bundle, part->wrapper);
 	OUTLINE_FOREACH (child, line)
-		child->is_read = pcs_sets_text(w, pcs_sets_element(w, wrapper, part->name, NULL),
-					       child->text, part->names);
+		child->is_read =
+			writer_set_attributes(w, writer_add_element(w, wrapper, part->name, NULL),
+					      child->text, part->names);
 }
 
 static void pcs_resources_add_line(struct pcs_writer *w, struct xml_element *parent,
@@ -130,9 +131,10 @@ static void pcs_resources_add_resource(struct pcs_writer *w, struct xml_element 
 		return;
 	/* pcs 0.11 prints a fence device in a group or clone twice. */
 	const bool is_repeated = is_primitive && !map_add(&w->primitives, id, 0);
-	struct xml_element *resource = pcs_sets_element(w, parent, name, id);
-	line->is_read = pcs_sets_attributes(resource, &words, "class|provider|type|description") &&
-			words.count == 0;
+	struct xml_element *resource = writer_add_element(w, parent, name, id);
+	line->is_read =
+		writer_take_attributes(resource, &words, "class|provider|type|description") &&
+		words.count == 0;
 	size_t room = strcmp(name, "bundle") == 0 ? BUNDLE_PARTS_MAX : SIZE_MAX;
 	for (struct outline_line *child = line->child; child != NULL && room-- > 0;
 	     child = child->sibling)

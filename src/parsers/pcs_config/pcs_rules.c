@@ -27,7 +27,7 @@ static struct xml_element *pcs_rules_add_date(struct pcs_writer *w, struct xml_e
 	const char *operation = text_or(outline_take(words), "date_spec");
 	if (!text_is_choice("gt|lt|in_range|date_spec", operation))
 		return NULL;
-	struct xml_element *expression = pcs_sets_element(w, rule, "date_expression", NULL);
+	struct xml_element *expression = writer_add_element(w, rule, "date_expression", NULL);
 	xml_edit_set(expression, "operation", operation);
 	if (strcmp(operation, "lt") != 0)
 		pcs_rules_set_date(expression, "start",
@@ -37,9 +37,10 @@ static struct xml_element *pcs_rules_add_date(struct pcs_writer *w, struct xml_e
 	OUTLINE_FOREACH (child, line) {
 		const char *text = outline_after(child->text, "Date Spec:|Duration:");
 		const char *name = text_has_prefix(child->text, "Date") ? "date_spec" : "duration";
-		child->is_read = text != NULL &&
-				 pcs_sets_text(w, pcs_sets_element(w, expression, name, NULL), text,
-					       DATE_PARTS);
+		child->is_read =
+			text != NULL &&
+			writer_set_attributes(w, writer_add_element(w, expression, name, NULL),
+					      text, DATE_PARTS);
 	}
 	return expression;
 }
@@ -55,7 +56,7 @@ static struct xml_element *pcs_rules_add_comparison(struct pcs_writer *w, struct
 	const bool is_unary = text_is_choice("defined|not_defined", first);
 	if (!is_unary && !text_is_choice("eq|ne|lt|gt|lte|gte", second))
 		return NULL;
-	struct xml_element *expression = pcs_sets_element(w, rule, "expression", NULL);
+	struct xml_element *expression = writer_add_element(w, rule, "expression", NULL);
 	xml_edit_set(expression, "attribute", is_unary ? second : first);
 	xml_edit_set(expression, "operation", is_unary ? first : second);
 	if (words->plain > 1 &&
@@ -71,7 +72,7 @@ static struct xml_element *pcs_rules_add_agent(struct pcs_writer *w, struct xml_
 					       struct outline_words *words)
 {
 	static const char *const names[] = { "class", "provider", "type", NULL };
-	struct xml_element *expression = pcs_sets_element(w, rule, "rsc_expression", NULL);
+	struct xml_element *expression = writer_add_element(w, rule, "rsc_expression", NULL);
 	char *rest = arena_strdup(w->arena, outline_take(words));
 	for (size_t i = 0; names[i] != NULL && rest != NULL; i++) {
 		const char *part = strsep(&rest, ":");
@@ -90,12 +91,12 @@ static bool pcs_rules_add_expression(struct pcs_writer *w, struct xml_element *r
 	} else if (words.plain == 2 && outline_take_choice(&words, "resource")) {
 		expression = pcs_rules_add_agent(w, rule, &words);
 	} else if (words.plain == 2 && outline_take_choice(&words, "op")) {
-		expression = pcs_sets_element(w, rule, "op_expression", NULL);
+		expression = writer_add_element(w, rule, "op_expression", NULL);
 		xml_edit_set(expression, "name", outline_take(&words));
 	} else {
 		expression = pcs_rules_add_comparison(w, rule, &words);
 	}
-	return expression != NULL && pcs_sets_attributes(expression, &words, "interval") &&
+	return expression != NULL && writer_take_attributes(expression, &words, "interval") &&
 	       words.count == 0;
 }
 
@@ -105,8 +106,9 @@ bool pcs_rules_add(struct pcs_writer *w, struct xml_element *parent, struct outl
 		outline_after(line->text, "Rule:|Rule (expired):|Rule (not yet in effect):");
 	if (text == NULL)
 		return false;
-	struct xml_element *rule = pcs_sets_element(w, parent, "rule", NULL);
-	line->is_read = pcs_sets_text(w, rule, text, "boolean-op|role|score|score-attribute");
+	struct xml_element *rule = writer_add_element(w, parent, "rule", NULL);
+	line->is_read =
+		writer_set_attributes(w, rule, text, "boolean-op|role|score|score-attribute");
 	OUTLINE_FOREACH (child, line) {
 		text = outline_after(child->text, "Expression:");
 		if (text != NULL)

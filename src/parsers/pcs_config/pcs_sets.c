@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Attributes, and sets of pairs. */
+/* Sets of pairs. */
 
 #include "parsers/pcs_config/writer.h"
 
@@ -12,47 +12,10 @@
 #include "base/same.h"
 #include "base/text.h"
 
-struct xml_element *pcs_sets_element(struct pcs_writer *w, struct xml_element *parent,
-				     const char *name, const char *id)
-{
-	struct xml_element *element = xml_edit_add(parent, name);
-	if (id == NULL || id[0] == '\0')
-		id = arena_printf(w->arena, "ID-not-in-pcs-config-%zu", ++w->made_ids);
-	xml_edit_set(element, "id", id);
-	return element;
-}
-
-bool pcs_sets_attributes(struct xml_element *element, struct outline_words *words,
-			 const char *names)
-{
-	bool ok = true;
-	for (; words->count > 0; words->items++, words->count--) {
-		const struct outline_word *word = words->items;
-		if (word->name == NULL && !word->is_in_parentheses)
-			break;
-		if (word->name == NULL && strcmp(word->value, "non-symmetrical") == 0)
-			xml_edit_set(element, "symmetrical", "false");
-		else if (word->name == NULL || strcmp(word->name, "id") == 0)
-			xml_edit_set(element, "id", word->value);
-		else if (word->name[0] != '\0' && text_is_choice(names, word->name))
-			xml_edit_set(element, word->name, word->value);
-		else
-			ok = false;
-	}
-	return ok;
-}
-
-bool pcs_sets_text(struct pcs_writer *w, struct xml_element *element, const char *text,
-		   const char *names)
-{
-	struct outline_words words = outline_split(text, w->arena);
-	return pcs_sets_attributes(element, &words, names) && words.count == 0;
-}
-
 void pcs_sets_pair(struct pcs_writer *w, struct xml_element *set, const char *name,
 		   const char *value)
 {
-	struct xml_element *pair = pcs_sets_element(w, set, "nvpair", NULL);
+	struct xml_element *pair = writer_add_element(w, set, "nvpair", NULL);
 	xml_edit_set(pair, "name", name);
 	xml_edit_set(pair, "value", value);
 }
@@ -92,9 +55,9 @@ void pcs_sets_add(struct pcs_writer *w, struct xml_element *parent, const char *
 {
 	struct outline_words words = outline_split(text, w->arena);
 	const char *id = outline_take(&words);
-	struct xml_element *set = pcs_sets_element(w, parent, name, id);
+	struct xml_element *set = writer_add_element(w, parent, name, id);
 	if (id != NULL)
-		line->is_read = pcs_sets_attributes(set, &words, "score") && words.count == 0;
+		line->is_read = writer_take_attributes(set, &words, "score") && words.count == 0;
 	else
 		line->is_read = pcs_sets_add_pairs(w, set, words);
 	/* pcs prints the rule last, and the schema wants it first. */

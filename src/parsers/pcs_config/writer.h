@@ -20,17 +20,17 @@ struct pcs_writer {
 };
 
 /* Adds an element. `id` NULL or empty: pcs does not print it. */
-struct xml_element *pcs_sets_element(struct pcs_writer *w, struct xml_element *parent,
-				     const char *name, const char *id);
+struct xml_element *writer_add_element(struct pcs_writer *w, struct xml_element *parent,
+				       const char *name, const char *id);
 
 /* Takes words up to the next plain one, and sets them as attributes. False if one of them is
  * neither an ID nor among the `names` "a|b". */
-bool pcs_sets_attributes(struct xml_element *element, struct outline_words *words,
-			 const char *names);
+bool writer_take_attributes(struct xml_element *element, struct outline_words *words,
+			    const char *names);
 
 /* The same for a whole text. */
-bool pcs_sets_text(struct pcs_writer *w, struct xml_element *element, const char *text,
-		   const char *names);
+bool writer_set_attributes(struct pcs_writer *w, struct xml_element *element, const char *text,
+			   const char *names);
 
 void pcs_sets_pair(struct pcs_writer *w, struct xml_element *set, const char *name,
 		   const char *value);
