@@ -19,10 +19,12 @@ static const struct profile_manager patroni = {
 	.program = "patroni",
 	/* With a directory, patronictl would merge the files of all clusters on the host. */
 	.status = "patronictl -c {CONFIG} list",
-	.promote = { { { "if the cluster is paused, resume it", "patronictl -c {CONFIG} resume" },
-		       { "otherwise, promote a standby", "patronictl -c {CONFIG} failover" } },
-		     { { "with patronictl: resume the cluster if it is paused, otherwise fail "
-			 "over" } } },
+	.promote = { { { .text = "if the cluster is paused, resume it",
+			 .command = "patronictl -c {CONFIG} resume" },
+		       { .text = "otherwise, promote a standby",
+			 .command = "patronictl -c {CONFIG} failover" } },
+		     { { .text = "with patronictl: resume the cluster if it is paused, otherwise "
+				 "fail over" } } },
 	.demote = "with patronictl's reinit, which erases that member's data and needs another one "
 		  "to be the leader",
 	.check_port = 8008,
@@ -36,10 +38,14 @@ static const struct profile_manager sentinel = {
 	.units = "redis-sentinel|sentinel|valkey-sentinel",
 	.status = "redis-cli -h {ADDRESS} -p {PORT} info replication",
 	.status_note = "add --askpass if it has a password",
-	.promote = { { { "have Sentinel promote a standby", SENTINEL_CLI "failover {GROUP}" } },
-		     { { "show the group's name in Sentinel", SENTINEL_CLI "masters", true },
-		       { "with a failover of that group by Sentinel" } },
-		     { { "with a failover by Sentinel; without Sentinel, detach one replica" } } },
+	.promote = { { { .text = "have Sentinel promote a standby",
+			 .command = SENTINEL_CLI "failover {GROUP}" } },
+		     { { .text = "show the group's name in Sentinel",
+			 .command = SENTINEL_CLI "masters",
+			 .is_inspection = true },
+		       { .text = "with a failover of that group by Sentinel" } },
+		     { { .text = "with a failover by Sentinel; without Sentinel, detach one "
+				 "replica" } } },
 	.demote = "REPLICAOF",
 };
 
