@@ -141,6 +141,12 @@ static void the_reason_of_a_failure_is_found_in_the_log(UNUSED void **state)
 		{ "write: No space left on device\nERROR exiting\n",
 		  "write: No space left on device" },
 		{ "2001-01-01 00:00:00.000 7 ERROR old news\n", NULL },
+		{ "ERROR no connection to the database\n"
+		  "Exception occurred during processing of request from ('10.0.0.1', 4711)\n"
+		  "ConnectionResetError: [Errno 104] Connection reset by peer\n",
+		  "ERROR no connection to the database" },
+		{ "BrokenPipeError: [Errno 32] Broken pipe\n",
+		  "BrokenPipeError: [Errno 32] Broken pipe" },
 		{ "Mon Jan  1 00:00:00 2001 - uwsgi_response_write_headers_do(): Broken pipe\n",
 		  NULL },
 	};

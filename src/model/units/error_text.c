@@ -185,6 +185,9 @@ enum error_rank error_text_rank(const char *line)
 		return ERROR_RANK_NONE;
 	if (error_text_kind(line) != REASON_UNKNOWN)
 		return ERROR_RANK_KNOWN;
+	/* Healthy servers log these whenever a health check or a client hangs up. */
+	if (text_has_prefix_of("ConnectionResetError:|BrokenPipeError:", line))
+		return ERROR_RANK_WEAK;
 	if (error_text_has_error_level(line))
 		return ERROR_RANK_STRONG;
 	if (error_text_has(line, "error|fatal|panic|failed|denied|refused|invalid|unable", true) ||
