@@ -9,6 +9,7 @@ import pkgutil
 import scenes
 import sites
 from faults import FAULTS
+from reported import REPORTED
 from unseen import UNSEEN
 
 OWN = {scene.name: scene for scene in (scenes.Units(), scenes.Control(), scenes.Keepalived(), scenes.Postgresql())}
@@ -17,4 +18,4 @@ SCENES = {**OWN, **{name: module.SCENE for name, module in SITES.items()}}
 
 
 def faults_of(scene):
-    return SITES[scene].CASES if scene in SITES else [fault for fault in FAULTS + UNSEEN if scene in fault.scenes]
+    return SITES[scene].CASES if scene in SITES else [fault for fault in FAULTS + UNSEEN + REPORTED if scene in fault.scenes]

@@ -21,7 +21,7 @@ UNITS, CONTROL, KEEPALIVED, POSTGRESQL = "units", "control", "keepalived", "post
 
 @dataclasses.dataclass
 class Fault:
-    name: str  # ROW.COLUMN[.VARIANT], action.WHAT, unseen.WHAT, harmless.WHAT, planned.WHAT or healthy.routine
+    name: str  # ROW.COLUMN[.VARIANT], action.WHAT, unseen.WHAT, reported.WHAT, harmless.WHAT, planned.WHAT or healthy.routine
     scenes: list
     about: str  # the things that count as its cause, as in score.is_about
     steps: list

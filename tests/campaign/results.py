@@ -101,12 +101,14 @@ def cell(key, rows):
 def column_of(case):
     if len(case.faults) > 1:
         return "pairs"
+    if case.faults[0].row == "reported":
+        return "reported"
     return "unseen" if case.scene not in SITES and case.faults[0].row in ("unseen", "planned") else case.scene
 
 
 def summary(cases, scores):
     """A section for each kind of case, with the scores that apply to it."""
-    columns = [column for column in (*SCENES, "unseen", "pairs") if column in map(column_of, cases)]
+    columns = [column for column in (*SCENES, "unseen", "reported", "pairs") if column in map(column_of, cases)]
     rows = []
     for kind, title in KINDS.items():
         groups = [[case for case in cases if case.kind == kind and column in (column_of(case), "all")] for column in (*columns, "all")]
