@@ -161,6 +161,39 @@ static void a_reload_is_told_for_a_while(void **state)
 	history_free(h);
 }
 
+/* Whether a reload is reported for the HAProxy on the node lb1. */
+static bool has_reload(struct history *h, int64_t pid, bool is_online, int64_t read_ms,
+		       int64_t now_ms)
+{
+	struct builder *b = builder_new();
+	builder_haproxy(b, "lb1")->pid = pid;
+	builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP");
+	builder_pacemaker(b);
+	builder_node(b, "lb1", "1", PCMK_NODE_MEMBER)->online = tri_of(is_online);
+	builder_node(b, "lb2", "2", PCMK_NODE_MEMBER);
+	struct snapshot *snapshot = builder_snapshot(b);
+	for (size_t i = 0; i < snapshot->source_count; i++)
+		snapshot->sources[i].status.confirmed_ms =
+			snapshot->sources[i].section_kind == SECTION_HAPROXY ? read_ms : now_ms;
+	struct problems *problems = pass(h, recorded_cluster(snapshot), now_ms);
+	const bool found = find(problems, "haproxy-reloaded", "lb1") != NULL;
+	problems_free(problems);
+	return found;
+}
+
+static void a_reboot_is_no_reload(void **state)
+{
+	for (int is_back = 0; is_back <= 1; is_back++) {
+		struct history *h = history_new();
+		assert_false(has_reload(h, 100, true, NOW, NOW));
+		assert_false(has_reload(h, 100, false, NOW, NOW + 5000));
+		assert_false(has_reload(h, 200, is_back, NOW + 90000, NOW + 90000));
+		assert_false(has_reload(h, 200, true, NOW + 95000, NOW + 95000));
+		assert_true(has_reload(h, 300, true, NOW + 100000, NOW + 100000));
+		history_free(h);
+	}
+}
+
 static void a_drain_that_a_reload_undid_is_told_until_it_is_back(void **state)
 {
 	struct history *h = history_new();
@@ -628,6 +661,7 @@ int main(void)
 		cmocka_unit_test(a_copy_of_the_rows_stands_still),
 		cmocka_unit_test(a_reading_is_taken_in_once),
 		cmocka_unit_test(a_reload_is_told_for_a_while),
+		cmocka_unit_test(a_reboot_is_no_reload),
 		cmocka_unit_test(a_drain_that_a_reload_undid_is_told_until_it_is_back),
 		cmocka_unit_test(the_state_that_was_lost_is_advised_also_by_the_next_run),
 		cmocka_unit_test(a_reload_has_time_to_restore_a_drain),

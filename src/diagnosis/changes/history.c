@@ -11,6 +11,7 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/slices.h"
@@ -412,6 +413,17 @@ static void history_update_strain(struct history_instance *kept, const struct ha
 			     seen);
 }
 
+/* Whether an HAProxy went down with its node after its last reading. That is no news of its own. */
+static bool history_left_with_node(const struct observation *o, const struct history_instance *kept)
+{
+	const struct cluster *c = o->cluster;
+	const struct cluster_instance *instance =
+		FIND_BY(c->instances, c->instance_count, name, kept->name);
+	return instance != NULL && instance->node != CLUSTER_NONE &&
+	       nodes_was_away_after(&o->history->nodes, c->nodes[instance->node].name,
+				    kept->confirmed_ms);
+}
+
 /* Finds out by all rows of an instance whether its reading is new, and whether HAProxy was reloaded; then stores its present
  * state. */
 static void history_begin_instance(struct observation *o, struct seen_instance *seen)
@@ -440,12 +452,12 @@ static void history_begin_instance(struct observation *o, struct seen_instance *
 	history_update_tally(&kept->full, info, HAP_PROCESS_MAXCONN_REACHED, seen);
 	history_update_tally(&kept->unresolved, info, HAP_PROCESS_FAILEDRESOLUTIONS, seen);
 	history_update_strain(kept, info, seen);
+	if (seen->reloaded)
+		kept->reloaded_ms = history_left_with_node(o, kept) ? -1 : o->moment.now_ms;
 	kept->process = process;
 	kept->pid = pid;
 	kept->uptime_s = uptime;
 	kept->confirmed_ms = confirmed;
-	if (seen->reloaded)
-		kept->reloaded_ms = o->moment.now_ms;
 }
 
 static void history_read_peers(struct history_row *const *rows, const struct cluster_proxy *backend,

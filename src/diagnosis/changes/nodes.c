@@ -139,6 +139,17 @@ static void nodes_note_state(struct history_node *node, const struct pcmk_node *
 	node->state = state;
 }
 
+/* A shutdown stops Pacemaker and the other services in any order, within about this time. */
+#define SHUTDOWN_MS INT64_C(60000)
+
+bool nodes_was_away_after(const struct history_nodes *nodes, const char *name, int64_t ms)
+{
+	const struct history_node *node = keyed_find(&nodes->members, name);
+	if (node == NULL || node->changed_ms < 0)
+		return false;
+	return node->is_away ? node->changed_ms >= ms - SHUTDOWN_MS : node->came_ms > ms;
+}
+
 static void nodes_sweep(struct history_nodes *nodes, uint64_t turn)
 {
 	for (size_t i = 0; i < nodes->members.count; i++) {

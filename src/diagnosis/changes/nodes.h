@@ -94,6 +94,9 @@ bool nodes_left_soon(const struct history_nodes *nodes, const char *name);
 /* When a node last came back; -1: not since it is watched. */
 int64_t nodes_came_ms(const struct history_nodes *nodes, const char *name);
 
+/* Whether a node left the cluster around this time, or has come back since, as after a reboot. */
+bool nodes_was_away_after(const struct history_nodes *nodes, const char *name, int64_t ms);
+
 /* When a node (NULL: any) last came, left, or was put into or out of standby or maintenance; -1: not since it is watched. */
 int64_t nodes_changed_ms(const struct history_nodes *nodes, const char *name);
 
