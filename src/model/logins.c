@@ -75,6 +75,16 @@ bool logins_need_sudo(const struct logins *logins, const char *node, enum login_
 	return is_root == TRI_UNKNOWN ? logins->reads_by_sudo : is_root == TRI_FALSE;
 }
 
+#define NO_PAGER        "--no-pager"
+#define ADDED_WORDS_MAX 4
+
+static bool logins_would_page(struct names words)
+{
+	return tool_has(words.items[0], TOOL_PAGES) &&
+	       !text_is_among(words.items, words.count, NO_PAGER) &&
+	       !text_is_among(words.items, words.count, "--");
+}
+
 const char *logins_command(const struct logins *logins, const char *node, enum login_access access,
 			   struct names words, struct arena *arena)
 {
@@ -82,13 +92,21 @@ const char *logins_command(const struct logins *logins, const char *node, enum l
 		return NULL;
 	const char *host =
 		node == NULL ? logins_any_host(logins, words.items[0]) : logins_host(logins, node);
-	if (logins_need_sudo(logins, node, access, words.items[0])) {
-		const char **longer = arena_array(arena, words.count + 1, sizeof(*longer));
-		longer[0] = "sudo";
-		memcpy(longer + 1, words.items, words.count * sizeof(*longer));
-		words = (struct names){ longer, words.count + 1 };
+	const bool holds = tool_holds_connection(words.items, words.count);
+	const char **all = arena_array(arena, words.count + ADDED_WORDS_MAX, sizeof(*all));
+	size_t count = 0;
+	if (logins_need_sudo(logins, node, access, words.items[0]))
+		all[count++] = "sudo";
+	if (holds) {
+		all[count++] = "timeout";
+		all[count++] = TOOL_TIMEOUT_S;
 	}
-	if (host == NULL)
-		return shell_command(arena, words.items, words.count);
-	return shell_command_on(arena, host, words.items, words.count);
+	memcpy(all + count, words.items, words.count * sizeof(*all));
+	count += words.count;
+	/* ssh gives a command no terminal. */
+	if (host == NULL && access == LOGIN_READS && logins_would_page(words))
+		all[count++] = NO_PAGER;
+	const char *line = host == NULL ? shell_command(arena, all, count)
+					: shell_command_on(arena, host, all, count);
+	return line != NULL && holds ? arena_printf(arena, "%s </dev/null", line) : line;
 }

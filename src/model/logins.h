@@ -42,6 +42,7 @@ const char *logins_any_host(const struct logins *logins, const char *program);
 bool logins_need_sudo(const struct logins *logins, const char *node, enum login_access access,
 		      const char *program);
 
-/* The command line that runs a program on a node; NULL as with shell_command_on(). */
+/* The command line that runs a program on a node, without a pager or a wait for input; NULL as
+ * with shell_command_on(). */
 const char *logins_command(const struct logins *logins, const char *node, enum login_access access,
 			   struct names words, struct arena *arena);

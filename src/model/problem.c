@@ -47,8 +47,9 @@ static struct sequel problem_find_sequel(const struct problem *p)
 {
 	const struct remedy_step *first = problem_command_step(p);
 	const struct remedy_step *advised = p->advice.then;
+	const bool has_task_command = advised != NULL && advised->task_command != NULL;
 	/* The rule knows more of the circumstances. */
-	if (advised != NULL && problem_begins_as_advised(p, first)) {
+	if (advised != NULL && !has_task_command && problem_begins_as_advised(p, first)) {
 		if (advised->command == NULL)
 			return (struct sequel){ .text = advised->text };
 		return (struct sequel){ text_or(advised->lead_in, "then"), advised->command,
@@ -65,6 +66,8 @@ static struct sequel problem_find_sequel(const struct problem *p)
 		return (struct sequel){ next->text, .is_fallback = true };
 	if (i + 1 < p->steps.count && next[1].kind == REMEDY_ACT)
 		return (struct sequel){ next->text, next[1].command, .is_task = true };
+	if (i + 1 < p->steps.count && has_task_command && next[1].task == MANUAL_RUN_COMMAND)
+		return (struct sequel){ next->text, .command = next[1].command };
 	return (struct sequel){ .text = next->text };
 }
 

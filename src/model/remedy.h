@@ -162,6 +162,9 @@ struct remedy_step {
 	enum remedy_allow allow; /* ACT */
 	const struct remedy_step
 		*safer; /* an alternative to offer first, with a lead-in; or NULL */
+	/* The command with which the operator finishes the lead-in's task (without a lead-in, this
+	 * step's own); or NULL. */
+	const struct remedy_step *task_command;
 
 	/* The rest is for output only. */
 	const char *text; /* an imperative: "restart web on node2" */

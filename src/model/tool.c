@@ -4,6 +4,7 @@
 #include "model/tool.h"
 
 #include "base/attr.h"
+#include "base/same.h"
 #include "base/text.h"
 
 static const struct {
@@ -24,6 +25,8 @@ static const struct {
 	{ "curl|ip|last|nc|openssl|pg_isready|ping|timedatectl|uptime", TOOL_UNPRIVILEGED },
 	{ "grep|journalctl|tail", TOOL_PRINTS_LOG },
 	{ "patronictl", TOOL_PROMPTS },
+	{ "coredumpctl|journalctl|systemctl|systemd-analyze|timedatectl", TOOL_PAGES },
+	{ "holter", TOOL_FINDS_CLUSTER | TOOL_CLUSTER_WIDE },
 };
 
 bool tool_has(const char *program, enum tool_trait trait)
@@ -34,4 +37,9 @@ bool tool_has(const char *program, enum tool_trait trait)
 			return true;
 	}
 	return false;
+}
+
+bool tool_holds_connection(const char *const *words, size_t count)
+{
+	return count > 1 && same_text(words[0], "openssl") && same_text(words[1], "s_client");
 }

@@ -6,6 +6,10 @@
 #pragma once
 
 #include <stdbool.h>
+#include <stddef.h>
+
+/* How long an inspection waits for a server that hangs, as an argument. */
+#define TOOL_TIMEOUT_S "10"
 
 enum tool_trait {
 	TOOL_UNPRIVILEGED = 1 << 0, /* any user can inspect with it */
@@ -16,7 +20,13 @@ enum tool_trait {
 	TOOL_NEEDS_MEMBER = 1 << 5, /* it works on any member of the cluster, and nowhere else */
 	TOOL_OF_HOST = 1 << 6, /* it shows the host, and a container would lack it */
 	TOOL_PROMPTS = 1 << 7, /* it may ask questions on its standard input */
+	TOOL_PAGES = 1 << 8, /* on a terminal, unless it gets --no-pager */
+	TOOL_FINDS_CLUSTER =
+		1 << 9, /* it runs where the operator is, and reaches the nodes from there */
 };
 
 /* False for an unknown program. */
 bool tool_has(const char *program, enum tool_trait trait);
+
+/* Whether a command keeps its connection open until its input ends, and has no timeout option. */
+bool tool_holds_connection(const char *const *words, size_t count);

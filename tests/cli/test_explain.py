@@ -128,8 +128,32 @@ class Explain(Case):
 
     def test_a_slot_of_sbd_is_cleared_on_its_disk(self):
         found = "warning: servant_md: Found fencing message - aborting start-up. Manual intervention required!"
-        for line, disk in (f"sbd[9]: /dev/mapper/quorum:  {found}", "/dev/mapper/quorum"), (f"sbd[9]: {found}", "/dev/DISK"):
-            self.assertIn(f"sbd -d {disk} message LOCAL clear", words(run("explain", line)))
+        said = words(run("explain", f"Dec 23 02:14:07 mars sbd[9]: /dev/mapper/quorum:  {found}"))
+        self.assertIn("clear its slot on each sbd device: ssh mars sbd -d /dev/mapper/quorum message LOCAL clear", said)
+        said = words(run("explain", f"Dec 23 02:14:07 mars sbd[9]: {found}"))
+        self.assertIn("clear its slot on each sbd device restart corosync", said)
+        self.assertNotIn("sbd -d", said)
+
+    def test_a_command_has_the_host_of_its_line(self):
+        line = "systemd[1]: web.service: Start request repeated too quickly"
+        said = words(run("explain", f"Dec 23 02:14:07 mars {line}"))
+        self.assertIn("Next: ssh mars systemctl status web.service ssh", said)
+        self.assertIn("failed state: ssh mars systemctl reset-failed web.service", said)
+        for front in "", "Dec 23 02:14:07 localhost ", "Dec 23 02:14:07 galera-bundle-0 ":
+            with self.subTest(front):
+                said = words(run("explain", front + line))
+                self.assertIn("Next: systemctl status web.service --no-pager", said)
+                self.assertIn("failed state (on the affected node): systemctl reset-failed web.service", said)
+
+    def test_a_failure_is_inspected_on_its_node_and_not_on_the_dc(self):
+        said = words(run("explain", "Dec 23 02:14:07 mars pacemaker-schedulerd[8]: warning: Unexpected result (error) was recorded for start of shop "
+                         "on venus at Dec 23 02:14:06 2026"))
+        self.assertIn("ssh venus grep --fixed-strings shop", said)
+        self.assertIn("then clean up holter do cleanup shop", said)
+
+    def test_holter_is_not_run_over_ssh(self):
+        said = words(run("explain", "Dec 23 02:14:07 mars kernel: drbd r0: helper command: /sbin/drbdadm split-brain"))
+        self.assertIn("guided recovery: holter job recover", said)
 
     def test_text_from_a_log_stays_text(self):
         result = run("explain", stdin=NO_DEVICE.replace("venus", "ve\x1b]0;x\x07nus") + "\n")

@@ -3,10 +3,12 @@
 # Copyright The holter authors
 """holter explain with a site's own rows: what doc/formats/messages.md allows works, and each mistake is reported with its line."""
 
+import json
 import os
 import shutil
 import subprocess
 
+import test_next_step
 from cli_case import DEADLINE, HOLTER, Case, main, run
 
 TEXT = "text: cannot reach the vault {vault}"
@@ -47,6 +49,7 @@ WARNINGS = [
     ([*GOOD, "lasts: 1min"], "needs the field explains"),
     (["kind: own", "program: backup"], "this row has no text"),
     ([*GOOD, "look: ps ax | grep backup"], "so | is passed on literally"),
+    ([*GOOD, "advice: unlock it", "run: unlock {vault} && sync"], "so & is passed on literally"),
     ([*GOOD, "look: ls $HOME"], "so $ is passed on literally"),
     ([*GOOD, "look: grep 'a b' /etc/backup"], "only double quotes group words"),
     ([*GOOD, 'look: grep "a b /etc/backup'], "a double quote is not closed"),
@@ -96,6 +99,25 @@ class Messages(Case):
                 self.assertIn(shown, output)
                 self.assertNotIn("Means:", output)
                 self.assertEqual(warnings, [])
+
+    def test_a_command_to_run_is_never_shown_without_its_advice(self):
+        output, errors = self.explain([[*GOOD, "run: unlock {vault}"]], LINE)
+        self.assertNotIn("unlock v1", output)
+        self.assertIn("/site.messages:4: run must directly follow the advice", errors[0])
+        output, _ = self.explain([[*GOOD, "advice: ask first", "advice: if {owner} agrees, unlock it", "run: unlock {vault}"]], LINE)
+        self.assertIn("ask first\n", output)
+        self.assertNotIn("unlock", output)
+
+    def test_a_command_to_run_is_a_manual_step_of_a_problem(self):
+        self.explain([["agent: IPaddr2", "text: No nic found or specified", "look: ip link", "advice: bring the link up", "run: ip link set {nic|eth7} up"]])
+        done = subprocess.run([f"{self.folder.name}/holter", "snapshot", "--format=json", f"--pacemaker=cib:{self.write('cib.xml', test_next_step.CIB)}",
+                               "--haproxy=off", "--corosync=off"], capture_output=True, text=True, timeout=DEADLINE, check=True)
+        problem = json.loads(done.stdout)["clusters"][0]["problems"][0]
+        self.assertEqual([(step["kind"], step["command"]) for step in problem["steps"]],
+                         [("inspect", "ssh n1 ip link"), ("manual", None), ("manual", "ssh n1 ip link set eth7 up"),
+                          ("act", "crm_resource --cleanup -r vip")])
+        self.assertRegex(problem["otherwise"], "^bring the link up")
+        self.assertEqual(problem["otherwise_command"], "ssh n1 ip link set eth7 up")
 
     def test_odd_but_valid_rows_get_no_warning(self):
         rows = [["text: pattern .* in {Braces} # 3", "example: a pattern .* in {Braces} # 3", "means: odd"],

@@ -168,9 +168,10 @@ class Pasted(Case):
     def test_words_of_a_log_stay_arguments(self):
         for path in "/srv/my data/R&D", "/a;b $(c) `d` 'e' \"f\"  g*", "/srv/" + "long-name/" * 30:
             shown = run("explain", f"Dec 20 10:00:04 n1 mysql(db)[99]: ERROR: Directory {path} is not writable by mysql").stdout
-            command = re.search(r"ls -ld .*", shown)[0]
-            words = subprocess.run(["sh", "-c", 'ls() { printf "%s\\n" "$@"; }; ' + command], capture_output=True, text=True, check=True,
-                                   cwd=self.folder.name)
+            command = re.search(r"ssh n1 .?ls -ld .*", shown)[0]
+            # Like the real one, this ssh has a shell read its arguments again.
+            programs = 'ssh() { shift; eval "$*"; }; ls() { printf "%s\\n" "$@"; }; '
+            words = subprocess.run(["sh", "-c", programs + command], capture_output=True, text=True, check=True, cwd=self.folder.name)
             self.assertEqual(words.stdout.splitlines(), ["-ld", path])
 
     def test_words_of_a_log_are_no_options(self):

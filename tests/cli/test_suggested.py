@@ -50,8 +50,8 @@ NAMESPACES = ["unshare", "--map-root-user", "--net", "--ipc", "--mount", "--pid"
 def catalog_commands():
     for path in sorted(glob.glob(os.path.join(SOURCE, "messages", "*.messages"))):
         with open(path, encoding="utf-8") as file:
-            for look in re.findall(r"^look: (.*)", file.read(), re.M):
-                yield shlex.split(re.sub(r"\{[^}|]*(?:\|([^}]*))?\}", lambda name: name[1] or VALUE, look))
+            for command in re.findall(r"^(?:look|run): (.*)", file.read(), re.M):
+                yield shlex.split(re.sub(r"\{[^}|]*(?:\|([^}]*))?\}", lambda name: name[1] or VALUE, command))
 
 
 def call_arguments(source, at):

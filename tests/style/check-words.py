@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 """What users read has none of the words that doc/dev/words.md retires: the program's texts, the catalog's explanations, and the manuals.
-The prose of a step has no command line."""
+The prose of a step has no command line and no placeholder."""
 
 import os
 import pathlib
@@ -18,10 +18,17 @@ RETIRED = ("mend(s|ed|ing)?", "folders?", "persons?", "people", "somebody", "nob
 PATTERN = re.compile(rf"(?<![\w=./\"-])({'|'.join(RETIRED)})(?![\w=-])", re.IGNORECASE)
 
 # Where steps are worded. A literal that begins with its program is a typed command, or quotes one as evidence.
-STEP_SOURCES = ("src/diagnosis/remedy/*.c", "src/diagnosis/requests/*.[ch]", "src/diagnosis/rules/*.c", "src/model/applications/*.c", "src/model/profile*.c")
+STEP_SOURCES = ("src/diagnosis/remedy/*.c", "src/diagnosis/requests/*.[ch]", "src/diagnosis/rules/*.c", "src/model/applications/*.c", "src/model/profile*.c",
+                "src/diagnosis/rules/[!l]*.h")
 SUBCOMMANDS = ("systemctl [a-z]+", "ip (address|link|route) [a-z]+", "pcs (cluster|node|resource|stonith)", "drbdadm [a-z]+",
                "(podman|docker) (exec|logs|restart)", "(nc|ping|ssh) [A-Z]{2,}", "openssl [a-z]+_[a-z]+")
 COMMAND = re.compile(rf"(`|(?<=[ (])(?:[a-z][\w-]+ --?[a-zA-Z][\w-]*|{'|'.join(SUBCOMMANDS)}))")
+PLACEHOLDER = re.compile(r"(?<![\w{$])(NODE|HOST|FILE|DISK|DEVICE|RESOURCE|SERVER|UNIT|PORT|PATH|NAME|USER|VALUE)\b")
+
+# In the catalog's advice, a program of any of its commands is taken for a command. These are also daemons or words, so they need an option.
+NOUNS = {"booth", "cat", "corosync", "curl", "docker", "find", "free", "haproxy", "hostname", "ip", "iptables", "keepalived", "last", "nginx", "pacemakerd",
+         "podman", "sbd", "targetcli", "which"}
+OTHER_TOOLS = {"crm", "hdbnsutil", "pcs", "ssh"}
 
 # Other programs' messages, and released values.
 KEPT = {
@@ -53,20 +60,25 @@ def page_texts(source):
     return ((number, re.sub("`[^`]*`", "", line).replace("\\-", "-")) for number, line in enumerate(source.splitlines(), 1))
 
 
-def agent_advice(source):
-    """The advice for an exit reason becomes a step."""
-    is_of_agent = False
-    for number, line in enumerate(source.splitlines(), 1):
-        is_of_agent = bool(line) and (is_of_agent or line.startswith("agent:"))
-        if is_of_agent and line.startswith("advice:"):
-            yield number, line
+def catalog_advice(source):
+    return ((number, line) for number, line in catalog_texts(source) if line.startswith("advice:"))
+
+
+def catalog_command():
+    """Matches a command in an advice, also that of an unknown program. A manual page, such as sbd(8), is none."""
+    commands = "".join(path.read_text(encoding="utf-8") for path in TOP.glob("messages/*.messages"))
+    tools = {*re.findall(r"^(?:look|run): ([\w-]+)", commands, re.M), *OTHER_TOOLS} - NOUNS
+    return re.compile(rf"(`|(?<![\w/.-])(?:(?:{'|'.join(sorted(tools))})(?![\w(/.-])|(?!(?:that|the|with) -\w)[a-z][\w-]+ --?[a-zA-Z][\w-]*|"
+                      rf"{'|'.join(SUBCOMMANDS)}|run (?!(?:the|it|them|only|on|Pacemaker)\b|\"show )\S+))")
 
 
 def findings():
     prose = (("src/**/*.[ch]", source_texts), ("messages/*.messages", catalog_texts), ("*.md", page_texts), ("doc/*.md", page_texts),
              ("doc/formats/*.md", page_texts), ("doc/*.[157]", page_texts), ("examples/*.conf", page_texts))
-    steps = (*((pattern, source_texts) for pattern in STEP_SOURCES), ("messages/*.messages", agent_advice))
-    for wrong, sources, fault in ((PATTERN, prose, "is retired"), (COMMAND, steps, "belongs in a step's command")):
+    steps = [(pattern, source_texts) for pattern in STEP_SOURCES]
+    advice = [("messages/*.messages", catalog_advice)]
+    for wrong, sources, fault in ((PATTERN, prose, "is retired"), (COMMAND, steps, "belongs in a step's command"),
+                                  (catalog_command(), advice, "belongs in a look, change or run"), (PLACEHOLDER, steps + advice, "is a placeholder")):
         for pattern, texts in sources:
             paths = sorted(TOP.glob(pattern))
             assert paths, f"no file matches {pattern}"

@@ -83,6 +83,9 @@ static const char *const *next_steps_split(const char *line, struct arena *arena
 {
 	struct error err;
 	struct bytes again = { 0 };
+	const char *no_input = strrchr(line, ' ');
+	if (no_input != NULL && strcmp(no_input, " </dev/null") == 0)
+		line = arena_strndup(arena, line, (size_t)(no_input - line));
 	const char *const *words = shell_split(line, arena, &err);
 	if (words == NULL)
 		fail_msg("%s: %s", line, err.text);

@@ -152,7 +152,7 @@ static void a_daemon_that_hangs_is_looked_at(void **state)
 	builder_haproxy(b, "lb");
 	struct judged judged = judged_build(b);
 	assert_string_equal(problem_command(judged_find(&judged, "source-failed", "pacemaker")),
-			    "systemctl status pacemaker");
+			    "systemctl status pacemaker --no-pager");
 	assert_string_equal(problem_command(judged_find(&judged, "source-failed", "corosync")),
 			    "holter doctor");
 	judged_done(&judged);

@@ -59,7 +59,7 @@ static void a_suggested_command_uses_the_port_of_the_check(void **state)
 		const char *command;
 	} rows[] = {
 		{ "L4CON", "nc -zv 10.0.0.1 9200" },
-		{ "L6RSP", "openssl s_client -connect 10.0.0.1:9200" },
+		{ "L6RSP", "timeout 10 openssl s_client -connect 10.0.0.1:9200 </dev/null" },
 		{ "L7STS", "curl -i http://10.0.0.1:9200/" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
@@ -354,7 +354,7 @@ static void a_backend_with_unresolved_names_has_a_next_step(void **state)
 	struct judged judged = judged_build(b);
 	const struct problem *down = judged_find(&judged, "backend-down", "web");
 	assert_string_equal(down->text, "backend web is down: its server's name does not resolve");
-	assert_non_null(strstr(PROBLEM_OTHERWISE(down), "dig NAME @SERVER"));
+	assert_non_null(strstr(PROBLEM_OTHERWISE(down), "each name server in the resolvers section"));
 	judged_done(&judged);
 }
 

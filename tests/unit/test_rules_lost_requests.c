@@ -293,11 +293,12 @@ static const char *first_command(const struct shop *s, enum problem_code id, enu
 static void a_handshake_is_repeated_at_the_bind_that_has_tls(void **state)
 {
 	static const char *const rows[][2] = {
-		{ "bind\t192.0.2.7\t8443\n", "ssh node1 openssl s_client -connect 192.0.2.7:8443" },
+		{ "bind\t192.0.2.7\t8443\n",
+		  "ssh node1 timeout 10 openssl s_client -connect 192.0.2.7:8443 </dev/null" },
 		{ "bind\t*\t80\nbind\t*\t443\n",
-		  "ssh node1 openssl s_client -connect localhost:443" },
-		{ "bind\t2001:db8::7\t443\n",
-		  "ssh node1 \"openssl s_client -connect '[2001:db8::7]:443'\"" },
+		  "ssh node1 timeout 10 openssl s_client -connect localhost:443 </dev/null" },
+		{ "bind\t2001:db8::7\t443\n", "ssh node1 \"timeout 10 openssl s_client -connect "
+					      "'[2001:db8::7]:443'\" </dev/null" },
 		{ "bind\t*\t80\nbind\t*\t8443\n", "" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {

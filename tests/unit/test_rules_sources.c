@@ -29,8 +29,8 @@ static void a_failed_source_has_the_advice_for_its_kind_of_failure(void **state)
 		{ COROSYNC, FAILURE_DENIED, "haclient and install", "holter doctor" },
 		{ HAPROXY, FAILURE_DENIED, "owns the HAProxy socket", "holter doctor" },
 		{ COROSYNC, FAILURE_MAYBE_DENIED, "reason unknown", "holter doctor" },
-		{ PACEMAKER, FAILURE_LATE, "older data", "systemctl status pacemaker" },
-		{ COROSYNC, FAILURE_LATE, "older data", "systemctl status corosync" },
+		{ PACEMAKER, FAILURE_LATE, "older data", "systemctl status pacemaker --no-pager" },
+		{ COROSYNC, FAILURE_LATE, "older data", "systemctl status corosync --no-pager" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct snapshot *snapshot = builder_snapshot(plane_new().b);

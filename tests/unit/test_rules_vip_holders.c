@@ -224,7 +224,7 @@ static void a_failed_probe_can_be_repeated_with_the_tool_of_its_protocol(void **
 	static const struct {
 		const char *probe, *command;
 	} rows[] = {
-		{ "probe\thttp://db/\tdb\t0\tHTTP 500\n", "curl -i http://db/" },
+		{ "probe\thttp://db/\tdb\t0\tHTTP 500\n", "curl -i http://db/ --max-time 10" },
 		{ "probe\ttcp://db:3306\tdb\t0\trefused\n", "telnet://db:3306" },
 		{ "probe\tpostgresql://app@db/shop\tdb\t0\trefused\n", "pg_isready" },
 	};

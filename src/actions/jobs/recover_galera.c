@@ -41,7 +41,7 @@ static const struct job_stage stages[] = {
 	  .text = "wait until {title} is up on a node",
 	  .words = "led {resource}",
 	  .limit_ms = 30 * CLOCK_MINUTE_MS,
-	  .late = "check which node the agent is waiting for: crm_mon -1 -A" },
+	  .late = "check in the node attributes which node the agent is waiting for" },
 	/* A probe on that node would take the instance for running as long as the report exists. */
 	{ .kind = JOB_RUN,
 	  .text = "remove the last-committed value set for {node}",

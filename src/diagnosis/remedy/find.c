@@ -270,6 +270,15 @@ static struct remedy find_list_advice(const struct advice *advice, struct arena 
 			   remedy_manual(MANUAL_OTHER, NULL, NULL, then.safer->lead_in));
 		remedy_add(&steps, arena, *then.safer);
 	}
+	if (then.task_command != NULL && !follows_change) {
+		remedy_add(
+			&steps, arena,
+			remedy_manual(MANUAL_OTHER, NULL, NULL, text_or(then.lead_in, then.text)));
+		remedy_add(&steps, arena, *then.task_command);
+		if (then.lead_in != NULL)
+			remedy_add(&steps, arena, then);
+		return steps;
+	}
 	if (then.kind != REMEDY_ACT)
 		then.text = text_or(then.lead_in, then.text);
 	else if (then.lead_in != NULL && !follows_change)

@@ -99,6 +99,8 @@ static void resources_put_cause_fix(struct remedy_finder *f, const char *resourc
 	const bool has_error = reason == NULL ? task != NULL : reason->kind == REASON_ERROR;
 	remedy_ask(f, has_error ? MANUAL_FIX_FILE : MANUAL_OTHER, resource, node,
 		   task != NULL ? task : remedy_text(f, "fix what makes %s fail", resource));
+	if (task != NULL && f->problem->advice.then->task_command != NULL)
+		remedy_put(f, *f->problem->advice.then->task_command);
 }
 
 /* A cleanup aborts the transition in which Pacemaker recovers a database, and makes it forget which instance has failed. */

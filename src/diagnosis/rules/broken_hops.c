@@ -200,9 +200,10 @@ void rule_vip_on_replica(struct rule_context *ctx)
 			broken_hops_blame_colocation(ctx, p, wrong);
 			continue;
 		}
-		p->advice.first = rules_do(ctx, DO_MOVE, id, text_or(node, "NODE"));
-		p->advice.then = rules_ask(
-			ctx, rules_words(ctx, "then colocate ", id, " with the promoted ", clone));
+		p->advice.first = node == NULL ? NULL : rules_do(ctx, DO_MOVE, id, node);
+		p->advice.then =
+			rules_ask(ctx, rules_words(ctx, node == NULL ? "" : "then ", "colocate ",
+						   id, " with the promoted ", clone));
 	}
 }
 

@@ -108,10 +108,15 @@ static const struct remedy_step *next_step_fill(struct rule_context *ctx,
 		return NULL;
 	if (step->kind == CATALOGUE_CHANGE)
 		return advice_keep(ctx->arena, remedy_act_named(ctx->arena, words, count));
-	if (tool_has(words[0], TOOL_CLUSTER_WIDE))
-		return advice_look(ctx->arena, NULL, words, count);
-	const char *node = known->failure->node;
-	return node == NULL ? NULL : advice_look(ctx->arena, node, words, count);
+	const bool is_run = step->kind == CATALOGUE_RUN;
+	/* A change can act on its own node even with such a tool, as with --force-start. */
+	const bool is_anywhere =
+		tool_has(words[0], is_run ? TOOL_FINDS_CLUSTER : TOOL_CLUSTER_WIDE);
+	const char *node = is_anywhere ? NULL : known->failure->node;
+	if (node == NULL && !is_anywhere)
+		return NULL;
+	return is_run ? advice_run(ctx->arena, REMEDY_RISK_STOPS, node, words, count)
+		      : advice_look(ctx->arena, node, words, count);
 }
 
 /* Whether the node has reported a well-known error of the daemon that the exit reason hides. The
@@ -162,15 +167,19 @@ static void next_step_offer(struct rule_context *ctx, struct problem *p,
 {
 	const struct catalogue_row *row = names->found->row;
 	const struct remedy_step *command = NULL;
+	const struct remedy_step *run = NULL;
 	const char *advice = NULL;
 	for (size_t i = 0; i < row->step_count; i++) {
 		const struct catalogue_step *step = &row->steps[i];
-		if (step->kind == CATALOGUE_ADVICE && advice == NULL)
+		if (step->kind == CATALOGUE_ADVICE && advice == NULL) {
 			advice = catalogue_fill(step->words, names, ctx->scratch);
-		if (step->kind == CATALOGUE_ADVICE || command != NULL ||
-		    (is_over && step->kind != CATALOGUE_LOOK))
-			continue;
-		command = next_step_fill(ctx, step, names);
+			const bool has_run =
+				i + 1 < row->step_count && step[1].kind == CATALOGUE_RUN;
+			run = has_run ? next_step_fill(ctx, &step[1], names) : NULL;
+		}
+		if (command == NULL &&
+		    (step->kind == CATALOGUE_LOOK || (step->kind == CATALOGUE_CHANGE && !is_over)))
+			command = next_step_fill(ctx, step, names);
 	}
 	if (command == NULL && (advice == NULL || is_over))
 		return;
@@ -183,6 +192,11 @@ static void next_step_offer(struct rule_context *ctx, struct problem *p,
 	const char *task =
 		rules_words(ctx, advice, is_open ? " (see holter events for recent changes)" : "");
 	p->advice.then = rules_after(ctx, task, p->advice.first);
+	if (run != NULL && !is_over && p->advice.then != NULL) {
+		struct remedy_step then = *p->advice.then;
+		then.task_command = run;
+		p->advice.then = advice_keep(ctx->arena, then);
+	}
 	p->advice.first = command;
 }
 

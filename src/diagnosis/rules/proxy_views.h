@@ -15,7 +15,7 @@ const struct remedy_step *proxy_views_look(struct rule_context *ctx, const char 
 const struct remedy_step *proxy_views_clients_step(struct rule_context *ctx, const char *instance);
 
 #define HAPROXY_ASK_NAMES \
-	"query each name server in the resolvers section for one of the names (dig NAME @SERVER)"
+	"check that each name server in the resolvers section resolves these names"
 
 /* Collects the reports of the HAProxies on each server and backend; before the rules. */
 void proxy_views_prepare(struct rule_context *ctx);

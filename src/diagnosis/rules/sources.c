@@ -75,7 +75,7 @@ static bool sources_is_denied(const struct snapshot *snapshot, const struct snap
 static const char *sources_permission_advice(const struct snapshot_source *source)
 {
 	if (source->status.failure == FAILURE_SUDO_TTY)
-		return "sudoers has requiretty; add 'Defaults:USER !requiretty' for this user";
+		return "sudoers has requiretty; exempt this user with '!requiretty'";
 	if (source->status.failure == FAILURE_SUDO_NOEXEC)
 		return "sudoers has noexec; uncomment the '!noexec' line in /etc/sudoers.d/holter";
 	if (source->status.failure == FAILURE_SUDO_DENIED)

@@ -21,6 +21,7 @@
 #include "model/inventory/vips.h"
 #include "model/network/network.h"
 #include "model/saying.h"
+#include "model/tool.h"
 #include "model/units/stateful.h"
 
 /* Hosts report each second, so that a VIP that moves seems to be on two hosts or none for that long. */
@@ -551,7 +552,7 @@ static const struct remedy_step *vip_holders_probe_step(struct rule_context *ctx
 	if (text_has_prefix(url, "postgresql:"))
 		return rules_look(ctx, "pg_isready", "--dbname", url);
 	if (text_has_prefix(url, "http"))
-		return rules_look(ctx, "curl", "-i", url);
+		return rules_look(ctx, "curl", "-i", url, "--max-time", TOOL_TIMEOUT_S);
 	return rules_look(ctx, "curl", "-v", "--max-time", "2",
 			  rules_words(ctx, "telnet", url + strcspn(url, ":")));
 }

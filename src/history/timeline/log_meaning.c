@@ -9,11 +9,14 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/hash.h"
+#include "base/host.h"
 #include "base/secret.h"
 #include "base/shell.h"
 #include "base/text.h"
 #include "history/timeline/failure_words.h"
+#include "model/logins.h"
 #include "model/operation_key.h"
+#include "model/tool.h"
 #include "parsers/catalogue/catalogue.h"
 #include "parsers/catalogue/fill.h"
 #include "parsers/catalogue/row.h"
@@ -118,18 +121,42 @@ static void log_meaning_mask(struct catalogue_found *found, struct log_piece tex
 	}
 }
 
-/* A sentence, or a command line for a shell. NULL if the line lacks a name for it. */
-static const char *log_meaning_step(const struct catalogue_step *step,
-				    const struct catalogue_names *names, struct arena *arena)
+/* The host on which a step's program runs; NULL: the line names none that ssh could reach. */
+static const char *log_meaning_host(const struct log_meaning *meaning, struct arena *arena)
 {
-	size_t count;
-	if (step->kind == CATALOGUE_ADVICE)
-		return catalogue_fill(step->words, names, arena);
-	const char *const *words = catalogue_fill_command(step->words, names, arena, &count);
-	const char *command = words == NULL ? NULL : shell_command(arena, words, count);
-	if (command == NULL || step->kind == CATALOGUE_LOOK)
-		return command;
-	return arena_printf(arena, "holter do %s", command);
+	const char *host =
+		meaning->is_relayed ? meaning->node : log_meaning_copy(meaning->host, arena);
+	/* Nobody can log in to a bundle's replica, and a log shows one only by its usual name. */
+	if (host == NULL || host_is_loopback(host) || strstr(host, "-bundle-") != NULL)
+		return NULL;
+	return shell_can_write(host, NULL, 0) ? host : NULL;
+}
+
+struct log_command {
+	const char *line; /* for a shell; NULL: the log line lacks a name for it */
+	bool lacks_host;
+};
+
+static struct log_command log_meaning_command(const struct catalogue_step *step,
+					      const struct catalogue_names *names,
+					      struct arena *arena)
+{
+	static const struct logins by_name;
+	const struct log_names *own = names->user;
+	struct names words;
+	words.items = catalogue_fill_command(step->words, names, arena, &words.count);
+	if (words.items == NULL || words.count == 0 ||
+	    !shell_can_write(NULL, words.items, words.count))
+		return (struct log_command){ .line = NULL };
+	if (step->kind == CATALOGUE_CHANGE)
+		return (struct log_command){ .line = arena_printf(arena, "holter do %s",
+								  shell_command(arena, words.items,
+										words.count)) };
+	const bool needs_host = !tool_has(words.items[0], TOOL_FINDS_CLUSTER);
+	const char *host = needs_host ? log_meaning_host(own->meaning, arena) : NULL;
+	const enum login_access access = step->kind == CATALOGUE_LOOK ? LOGIN_READS : LOGIN_CHANGES;
+	return (struct log_command){ logins_command(&by_name, host, access, words, arena),
+				     .lacks_host = needs_host && host == NULL };
 }
 
 const struct catalogue_step *log_meaning_steps(const struct log_meaning *meaning,
@@ -139,11 +166,24 @@ const struct catalogue_step *log_meaning_steps(const struct log_meaning *meaning
 	struct log_names own = { meaning, arena };
 	const struct catalogue_names names = { &meaning->found, log_meaning_find_name, &own };
 	struct catalogue_step *steps = arena_array(arena, row->step_count, sizeof(*steps));
+	const char *advice = NULL;
 	*count = 0;
 	for (size_t i = 0; i < row->step_count; i++) {
-		const char *words = log_meaning_step(&row->steps[i], &names, arena);
-		if (words != NULL)
-			steps[(*count)++] = (struct catalogue_step){ row->steps[i].kind, words };
+		const struct catalogue_step *step = &row->steps[i];
+		if (step->kind == CATALOGUE_ADVICE) {
+			advice = catalogue_fill(step->words, &names, arena);
+			if (advice != NULL)
+				steps[(*count)++] = (struct catalogue_step){ step->kind, advice };
+			continue;
+		}
+		const struct log_command command = log_meaning_command(step, &names, arena);
+		if (command.line == NULL || (step->kind == CATALOGUE_RUN && advice == NULL))
+			continue;
+		if (step->kind == CATALOGUE_RUN)
+			steps[*count - 1].words =
+				arena_printf(arena, "%s%s:", advice,
+					     command.lacks_host ? " (on the affected node)" : "");
+		steps[(*count)++] = (struct catalogue_step){ step->kind, command.line };
 	}
 	return steps;
 }
@@ -230,6 +270,10 @@ bool log_meaning_find(const struct catalogue *catalogue, const struct log_line *
 	    !log_meaning_fits(out->found.row, line))
 		return false;
 	out->resource = log_meaning_copy(resource, arena);
+	/* The controller also quotes the agents of remote nodes. */
+	out->is_relayed =
+		out->found.row->role == CATALOGUE_FAILED_OPERATION ||
+		(resource.len > 0 && log_is(log_daemon(line->program), "pacemaker-controld"));
 	return log_meaning_complete(out, &said, arena);
 }
 
@@ -249,7 +293,9 @@ bool log_meaning_find_exit_reason(const struct catalogue *catalogue,
 		.text = reason.s,
 		.len = reason.len,
 	};
-	*out = (struct log_meaning){ .node = failure->node, .resource = failure->resource };
+	*out = (struct log_meaning){ .node = failure->node,
+				     .resource = failure->resource,
+				     .is_relayed = true };
 	return failure->row->role == CATALOGUE_FAILED_OPERATION && reason.len > 0 &&
 	       catalogue_find(catalogue, &said, &out->found) &&
 	       log_meaning_complete(out, &said, arena);

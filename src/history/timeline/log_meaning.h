@@ -26,6 +26,7 @@ struct log_meaning {
 	const char *result; /* of a failure: "error (no answer)" */
 	struct log_piece sender;
 	struct log_piece host;
+	bool is_relayed; /* it happened on `node`, which need not be the host that logged it */
 	struct catalogue_found found; /* the parts of the message */
 };
 
@@ -48,6 +49,7 @@ const struct catalogue_row *log_meaning_find_clue(const struct catalogue *catalo
 uint64_t log_meaning_digest(const struct log_meaning *meaning, const char *words,
 			    struct arena *arena);
 
-/* Returns the steps that help, the best first, with names from the line, which must still exist. Commands are quoted for a shell. */
+/* Returns the steps that help, the best first, with names from the line, which must still exist.
+ * Commands are quoted for a shell, and begin with ssh if the line has their host. */
 const struct catalogue_step *log_meaning_steps(const struct log_meaning *meaning,
 					       struct arena *arena, size_t *count);

@@ -123,8 +123,6 @@ static struct remedy_step restartable_advise(const struct cluster *cluster,
 {
 	if (r->answer == RESTARTABLE_HAS_DEPENDENT)
 		return REMEDY_DO(arena, DO_OTHER, "standby", node);
-	if (r->resource == CLUSTER_NONE)
-		return REMEDY_DO(arena, DO_RESTART, "RESOURCE");
 	const struct pacemaker *p = cluster->pacemaker;
 	enum remedy_action action = DO_RESTART;
 	if (restartable_is_absent(cluster, r->resource, node) &&
@@ -139,8 +137,8 @@ static bool restartable_refuse_managed(const struct cluster *cluster, size_t res
 	if (resource == CLUSTER_NONE)
 		return error_set(err,
 				 "Pacemaker manages the service behind %s: find its resource on %s "
-				 "and use %s",
-				 names->server, names->node, names->instead);
+				 "and restart that",
+				 names->server, names->node);
 	if (restartable_is_absent(cluster, resource, names->node))
 		return error_set(
 			err,
@@ -219,7 +217,7 @@ bool restartable_check(const struct cluster *cluster, const struct cluster_proxy
 		.owner = service == NULL ? "" : service_owner_name(service),
 		.intruder = service == NULL ? "" : text_or(service->intruder, ""),
 	};
-	if (restartable->answer == RESTARTABLE_MANAGED ||
+	if ((restartable->answer == RESTARTABLE_MANAGED && restartable->resource != CLUSTER_NONE) ||
 	    restartable->answer == RESTARTABLE_HAS_DEPENDENT)
 		names.instead = remedy_line_or_help(
 			restartable_advise(cluster, restartable, names.node, arena), arena);

@@ -33,12 +33,25 @@
 #define FILE_MAX_BYTES (16 << 20)
 
 static const char *const field_names[ROW_FIELD_COUNT + 1] = {
-	[ROW_AGENT] = "agent",         [ROW_PROGRAM] = "program", [ROW_OPERATION] = "operation",
-	[ROW_CODE] = "code",           [ROW_TEXT] = "text",       [ROW_KIND] = "kind",
-	[ROW_PARAMETER] = "parameter", [ROW_MEANS] = "means",     [ROW_EXPLAINS] = "explains",
-	[ROW_LASTS] = "lasts",         [ROW_LOOK] = "look",       [ROW_CHANGE] = "change",
-	[ROW_ADVICE] = "advice",       [ROW_EXAMPLE] = "example", [ROW_BEGINS] = "begins",
-	[ROW_CLUE] = "clue",           [ROW_REASON] = "reason",   [ROW_STATE] = "state",
+	[ROW_AGENT] = "agent",
+	[ROW_PROGRAM] = "program",
+	[ROW_OPERATION] = "operation",
+	[ROW_CODE] = "code",
+	[ROW_TEXT] = "text",
+	[ROW_KIND] = "kind",
+	[ROW_PARAMETER] = "parameter",
+	[ROW_MEANS] = "means",
+	[ROW_EXPLAINS] = "explains",
+	[ROW_LASTS] = "lasts",
+	[ROW_LOOK] = "look",
+	[ROW_CHANGE] = "change",
+	[ROW_ADVICE] = "advice",
+	[ROW_EXAMPLE] = "example",
+	[ROW_BEGINS] = "begins",
+	[ROW_CLUE] = "clue",
+	[ROW_REASON] = "reason",
+	[ROW_STATE] = "state",
+	[ROW_RUN] = "run",
 };
 
 struct reader {
@@ -119,6 +132,16 @@ static void catalogue_add_step(struct reader *r, enum catalogue_step_kind kind, 
 		VEC_ADD(&r->steps, struct catalogue_step, kind, words);
 }
 
+/* A change is never shown without the advice that says when to make it. */
+static void catalogue_add_run(struct reader *r, const char *words)
+{
+	const struct catalogue_line *lines = r->lines.items;
+	if (r->lines.count < 2 || lines[r->lines.count - 2].field != ROW_ADVICE)
+		catalogue_error(r, r->line,
+				"run must directly follow the advice that it carries out");
+	catalogue_add_step(r, CATALOGUE_RUN, words);
+}
+
 static void catalogue_store(struct reader *r, enum catalogue_field field, const char *value)
 {
 	struct catalogue_row *row = &r->row;
@@ -141,6 +164,7 @@ static void catalogue_store(struct reader *r, enum catalogue_field field, const 
 	case ROW_LOOK: catalogue_add_step(r, CATALOGUE_LOOK, value); break;
 	case ROW_CHANGE: catalogue_add_step(r, CATALOGUE_CHANGE, value); break;
 	case ROW_ADVICE: catalogue_add_step(r, CATALOGUE_ADVICE, value); break;
+	case ROW_RUN: catalogue_add_run(r, value); break;
 	case ROW_LASTS:
 		if (!num_duration_ms(value, &row->lasts_ms))
 			catalogue_error(r, r->line, "\"%s\" is not a duration, such as 30s or 2min",

@@ -247,6 +247,9 @@ static void lint_name(struct lint *lint, const char *name)
 	const size_t texts = map_get(&lint->gaps, name);
 	if ((has_resource && lint_is_cluster_name(name)) || strcmp(name, "sender") == 0)
 		return;
+	/* An operation's key includes its resource. */
+	if (!is_meaning && strcmp(name, "resource") == 0 && map_get(&lint->gaps, "key") != MAP_NONE)
+		return;
 	if (texts != MAP_NONE) {
 		if (is_meaning && row->agent == NULL && texts < row->texts.count)
 			lint_warn(lint,
@@ -394,6 +397,7 @@ static void lint_line(struct lint *lint)
 	case ROW_MEANS: lint_names(lint, value); break;
 	case ROW_LOOK:
 	case ROW_CHANGE:
+	case ROW_RUN:
 	case ROW_ADVICE: lint_step(lint, value); break;
 	case ROW_EXAMPLE:
 		if (catalogue_text_of(lint->catalogue, lint->row, value) == NULL)

@@ -13,6 +13,7 @@ enum catalogue_step_kind {
 	CATALOGUE_LOOK, /* a program that changes nothing, with its arguments, to be run on the node */
 	CATALOGUE_CHANGE, /* an operator command, as `holter do` takes it */
 	CATALOGUE_ADVICE, /* a sentence */
+	CATALOGUE_RUN, /* a program with which the operator carries out the advice just before it */
 };
 
 /* "{NAME}" in the words stands for a part of the message, or for a value of the cluster. */
@@ -43,6 +44,7 @@ enum catalogue_field {
 	ROW_LOOK,
 	ROW_CHANGE,
 	ROW_ADVICE,
+	ROW_RUN,
 	ROW_EXAMPLE,
 	ROW_STATE,
 	ROW_FIELD_COUNT
