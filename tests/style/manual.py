@@ -251,7 +251,7 @@ def update_clusters(lines):
 
 def update_problems(lines):
     start, end = section(lines, ".SH PROBLEMS")
-    wanted = [".SH PROBLEMS", "Problem codes and their usual severity. The description notes when the severity differs."]
+    wanted = [".SH PROBLEMS", "Each code has its usual severity. That of an outage depends on the service path, as above."]
     for macro in ("PROBLEM_RULES", "PROBLEM_HISTORY_RULES", "PROBLEM_SCHEDULER_RULES"):
         for _, code, severity, _, _, text, *_ in table("src/diagnosis/rules/list.h", macro):
             name = code.removeprefix("PROBLEM_").lower().replace("_", r"\-")
