@@ -235,9 +235,11 @@ class Do(unittest.TestCase):
     def put(self, name, text="", mode=0o644):
         path = os.path.join(self.lab, name)
         os.makedirs(os.path.dirname(path), exist_ok=True)
-        with open(path, "w", encoding="utf-8") as file:
+        # A tool that runs meanwhile finds the old file or the new one, never an empty one.
+        with open(f"{path}.put", "w", encoding="utf-8") as file:
             file.write(text)
-        os.chmod(path, mode)
+        os.chmod(file.name, mode)
+        os.replace(file.name, path)
 
     def get(self, name):
         with open(os.path.join(self.lab, name), encoding="utf-8") as file:

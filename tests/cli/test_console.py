@@ -28,6 +28,7 @@ HOLTER = os.path.join(BUILD, "holter")
 LAB = os.path.join(SOURCE, "tests", "fixtures", "lab")
 
 ENTER, LEAVE = b"\x1b[?1049h", b"\x1b[?1049l"
+FRAME_BEGIN, FRAME_END = b"\x1b[?2026h", b"\x1b[?2026l"
 # Only a frame that redraws everything begins by resetting the scroll region.
 WHOLE_FRAME = re.compile(rb"\x1b\[\?2026h(\x1b\(B|\x1b\[[\d;]*m)*\x1b\[1;\d+r.*?\x1b\[\?2026l", re.S)
 # What a sanitizer says of a console: there its standard error goes nowhere.
@@ -39,7 +40,7 @@ def is_running(pid):
     try:
         with open(f"/proc/{pid}/stat", encoding="ascii") as stat:
             return stat.read().rsplit(")", 1)[1].split()[0] != "Z"
-    except FileNotFoundError:
+    except (FileNotFoundError, ProcessLookupError):  # the second if it is reaped after the open
         return False
 
 
@@ -145,6 +146,12 @@ class Terminal:
 
     def wait_for(self, *words):
         self.read_until(lambda seen: all(word in seen for word in words))
+
+    def drawn(self):
+        """All that was sent since the last keys, to the end of its frame. A pty hands a frame over in
+        pieces, so `seen` can end right after the words that were waited for."""
+        self.read_until(lambda seen: seen.rfind(FRAME_BEGIN) <= seen.rfind(FRAME_END))
+        return self.seen
 
     def type(self, keys):
         self.seen = b""
@@ -382,13 +389,13 @@ class Console(unittest.TestCase):
                 out.write(text.read().replace("node1", "no&#x9b;31mde&#xad;1"))
             terminal = self.open(f"--pacemaker=file:{path}", "--corosync=off", "--haproxy=off")
             terminal.wait_for(b"31mde")
-            self.assertNotIn("\x9b".encode(), terminal.seen)
-            self.assertNotIn("\xad".encode(), terminal.seen)
+            self.assertNotIn("\x9b".encode(), terminal.drawn())
+            self.assertNotIn("\xad".encode(), terminal.drawn())
 
     def test_no_color_means_no_colour(self):
         terminal = self.open(env={"NO_COLOR": "1"})
         terminal.wait_for(b"node1")
-        attributes = {int(n) for sgr in re.findall(rb"\x1b\[([0-9;]*)m", terminal.seen) for n in sgr.split(b";") if n}
+        attributes = {int(n) for sgr in re.findall(rb"\x1b\[([0-9;]*)m", terminal.drawn()) for n in sgr.split(b";") if n}
         self.assertEqual(attributes - {0, 1, 2, 3, 4, 7, 39, 49}, set())
 
     def test_a_terminal_that_cannot_do_it_is_refused_in_words(self):
@@ -441,7 +448,7 @@ class Console(unittest.TestCase):
             shown = {}
             for theme in ("light", "mono", "colorblind", "colorblind-light", "contrast", "dark", "default"):
                 terminal.press(b"t", f"theme {theme}".encode())
-                frame = next(frame for frame in terminal.seen.split(b"\x1b[?2026h") if f"theme {theme}".encode() in frame)
+                frame = next(frame for frame in terminal.drawn().split(FRAME_BEGIN) if f"theme {theme}".encode() in frame)
                 shown[theme] = frozenset(re.findall(rb"[34]8;5;\d+", frame))
             self.assertEqual(terminal.quit(), 0)
             self.assertEqual(shown["mono"], frozenset())
@@ -469,7 +476,7 @@ class SlowLink(unittest.TestCase):
     def test_nothing_is_sent_while_nothing_changes(self):
         terminal = self.open(f"file:{LAB}/healthy/crm_mon.xml", "--slow-link")
         terminal.wait_for(b"node1")
-        self.assertIsNone(re.search(rb"\d\d:\d\d:\d\d UTC", terminal.seen))
+        self.assertIsNone(re.search(rb"\d\d:\d\d:\d\d UTC", terminal.drawn()))
         self.read_until_quiet(terminal)
         terminal.press(b"2", b"NODE")
         self.read_until_quiet(terminal)

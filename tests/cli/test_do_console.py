@@ -23,7 +23,7 @@ class Console(Screen):
         self.press(terminal, b"n1\r", b"done and verified")
         # All of it is drawn again: how old the data was is of no interest any more.
         self.press(terminal, b"\x0c", b"done and verified", b"Close")
-        self.assertNotIn(b"Based on data", terminal.seen)
+        self.assertNotIn(b"Based on data", terminal.drawn())
         self.assertEqual(self.acts(), ["crm_attribute\t--node=n1\t--name=standby\t--update=on\t--lifetime=forever"])
         self.press(terminal, b"\r", b"ctions")
         # A letter means the same command, whatever applies now.
@@ -45,7 +45,7 @@ class Console(Screen):
         terminal = self.open()
         self.press(terminal, b"3", b"vip")
         self.press(terminal, b"a", b"Show its fail count")
-        self.assertNotIn(b"move n1", terminal.seen)
+        self.assertNotIn(b"move n1", terminal.drawn())
 
     def test_the_menu_of_a_backend_leads_to_its_servers(self):
         terminal = self.open()
@@ -65,7 +65,7 @@ class Console(Screen):
         self.press(terminal, b"\r", b"vip will be re-probed on n1, where its start failed")
         self.press(terminal, b"\x1b", b"ctions")
         self.press(terminal, b":cleanup vip n2\r", b"vip will be re-probed on n2, where its start failed")
-        self.assertNotIn(b"re-probed on n1", terminal.seen)
+        self.assertNotIn(b"re-probed on n1", terminal.drawn())
 
     def test_of_an_unclean_node_its_fencing_comes_first(self):
         self.put("unclean")
@@ -195,8 +195,8 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
         self.addCleanup(terminal.close)
         terminal.wait_for(b"node1")
         self.press(terminal, b":standby node1\r", b"Cannot run this action", b"Close")
-        self.assertNotIn(b"Do it", terminal.seen)
-        self.assertNotIn(b"Type the name", terminal.seen)
+        self.assertNotIn(b"Do it", terminal.drawn())
+        self.assertNotIn(b"Type the name", terminal.drawn())
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)
 
@@ -214,24 +214,24 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
 
         terminal = self.open()
         standby(terminal)
-        self.assertNotIn(changed, terminal.seen)
+        self.assertNotIn(changed, terminal.drawn())
         # Also while the question is open.
         change(terminal, 5)
         terminal.wait_for(changed + b", most recently:", b"ann (cibadmin on n2)")
         self.press(terminal, b"\x1b", b"canceled")
         # One dialog has said it.
         standby(terminal)
-        self.assertNotIn(changed, terminal.seen)
+        self.assertNotIn(changed, terminal.drawn())
         self.press(terminal, b"\x1b", b"canceled")
         # Who opens the view again sees the cluster as it is.
         self.press(terminal, b"3", b"RESOURCE")
         self.press(terminal, b"2", b"member")
         standby(terminal)
-        self.assertNotIn(changed, terminal.seen)
+        self.assertNotIn(changed, terminal.drawn())
         self.press(terminal, b"n1\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b'undo "put n1 in standby"', b"computed by Pacemaker's scheduler")
-        self.assertNotIn(changed, terminal.seen)
+        self.assertNotIn(changed, terminal.drawn())
         change(terminal, 4)
         terminal.wait_for(changed)
 
@@ -271,7 +271,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
                                                   '<nvpair id="o-1" name="cluster-name" value="east"/></cluster_property_set></crm_config>')
         self.put("bin/cibadmin", script.replace("case $1 in\n", 'while [ ! -e "$LAB/go" ]; do sleep 0.05; done\ncase $1 in\n', 1), 0o755)
         terminal = self.open()
-        self.assertNotIn(b"An action was interrupted", terminal.seen)
+        self.assertNotIn(b"An action was interrupted", terminal.drawn())
         self.put("go")
         terminal.wait_for(b"An action was interrupted", b"evacuate n1: 1 of 3 steps completed")
         terminal.type(b"\rq")

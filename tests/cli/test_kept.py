@@ -140,7 +140,7 @@ class Kept(Screen):
         leave(open_cluster("b", b"Problems"))
         # Nobody has hidden a row today: the filter is only at hand.
         terminal = open_cluster("a", b"member")
-        self.assertNotIn(b"/n[12]", terminal.seen)
+        self.assertNotIn(b"/n[12]", terminal.drawn())
         self.press(terminal, b"/", b"Up recalls n[12]")
         self.press(terminal, b"\x1b[A\r", b"/n[12]")
         leave(terminal)
@@ -257,11 +257,12 @@ class Kept(Screen):
             self.assertRegex(stored.recorded_problems(self), "(?s)(?=.*/ is full).*in FAULT")
 
     def test_learned_connections_go_back_to_the_helper(self):
+        call = "call=*:5000,192.0.2.100:3306,"
         for _ in self.versions("calls-shop%40n1"):
             option, env = stored.in_shop(self)
             with stored.service(self, "record", f"--recordings={self.lab}/new", option, env=env) as wait_for:
-                wait_for(lambda: self.get("asked"))
-            self.assertIn("call=*:5000,192.0.2.100:3306,", self.get("asked"))
+                wait_for(lambda: call in self.get("asked"))
+            self.assertIn(call, self.get("asked"))
 
     def test_the_counters_of_peers(self):
         for _ in self.versions("check-http"):

@@ -109,7 +109,9 @@ class Cluster(Actions):
         self.assertEqual(self.balancer.lines, [])
 
     def test_a_killed_holder_does_not_delay_the_same_user(self):
-        self.hold("ann").kill()
+        holder = self.hold("ann")
+        holder.kill()
+        holder.wait()
         self.assertNotIn("waiting for another", self.finish(self.start("ann", "server-drain", "app/n1", "--yes=app/n1"), 0))
         self.assertEqual(self.lease(), "")
 

@@ -89,7 +89,7 @@ class NextStep(Screen):
         terminal = self.open()
         self.press(terminal, b"1", b"ssh n1 ip -brief link", b"set nic on vip", b"crm_resource --cleanup")
         self.press(terminal, b"x", b"eth7", b"Close")
-        self.assertNotIn(b"\x1b[31mUP", terminal.seen)
+        self.assertNotIn(b"\x1b[31mUP", terminal.drawn())
         self.assertIn("ip\t-brief\tlink", self.get("calls"))
         self.press(terminal, b"\x1b", b"Problems")
 
@@ -108,7 +108,7 @@ class NextStep(Screen):
         terminal = self.open()
         self.press(terminal, b"1", LOOK)
         self.press(terminal, b"x", b'value="******"', b"eth7", b"scott/******@orcl")
-        self.assertNotIn(b"Tulip", terminal.seen)
+        self.assertNotIn(b"Tulip", terminal.drawn())
 
     def test_without_a_reason_the_log_comes_first(self):
         self.fail("")

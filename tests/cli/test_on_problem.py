@@ -45,8 +45,9 @@ class OnProblem(test_serve.Service):
         path = os.path.join(self.folder.name, name)
         if not os.path.exists(path):
             return []
-        with open(path, encoding="utf-8") as text:
-            return text.read().splitlines()
+        with open(path, "rb") as file:
+            # The command may be halfway through the last line.
+            return file.read().rpartition(b"\n")[0].decode().splitlines()
 
     def start(self, **options):
         return self.serve(f"--on-problem=sh {self.command}", "--on-problem-after=40ms", **options)
@@ -189,7 +190,8 @@ class OnProblem(test_serve.Service):
     def test_of_two_services_one_tells_and_the_other_takes_its_place(self):
         first = self.start()
         self.write("status.xml", STANDBY)
-        wait_until(lambda: "begin node-standby n1" in self.lines("told"))
+        # A message that is still in the queue would be sent again by the second.
+        wait_until(lambda: "begin node-standby n1" in self.lines("told") and not self.queued(""))
         second = self.serve(f"--on-problem=sh {self.command}", "--on-problem-after=40ms", status=STANDBY)
         self.assertIn("another holter serve is sending notifications for cluster local", self.logged(second))
         self.end(first)

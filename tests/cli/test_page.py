@@ -275,8 +275,8 @@ class Browser:
         return self.call("Runtime.evaluate", expression=expression, returnByValue=True).get("result", {}).get("value")
 
     def text(self):
-        """Nothing between two pages."""
-        return self.value("document.title + document.body.innerText") or ""
+        """Nothing between two pages, or before a page and its script have loaded."""
+        return self.value("document.readyState === 'complete' && document.title + document.body.innerText") or ""
 
     def close(self):
         self.process.terminate()

@@ -169,7 +169,7 @@ class Record(do_case.Do):
         self.addCleanup(terminal.close)
         terminal.wait_for(b"n1")
         terminal.press(b"u", b"nothing to undo")
-        self.assertNotIn(b"An action was interrupted", terminal.seen)
+        self.assertNotIn(b"An action was interrupted", terminal.drawn())
         self.assertEqual(terminal.quit(), 0)
 
     def test_secrets_are_on_no_record(self):

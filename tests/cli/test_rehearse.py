@@ -22,7 +22,7 @@ class Rehearsal(Rehearsing):
         terminal = self.open(self.CIB)
         self.standby(terminal)
         self.press(terminal, b"u", b'undo "put node1 in standby"', b"haproxy:2 starts on node1")
-        self.assertNotIn(b"The cluster was changed since", terminal.seen)
+        self.assertNotIn(b"The cluster was changed since", terminal.drawn())
         self.let_happen(terminal)
         self.press(terminal, b"a", b"evacuate")
         self.press(terminal, b"f", b"show all steps", b"this kills the node")
@@ -161,7 +161,7 @@ class Rehearsal(Rehearsing):
         self.addCleanup(terminal.close)
         terminal.wait_for(b"controller-0", b"um-policy", b"loss of any one")
         self.press(terminal, b":fence --off controller-0\r", b"the demo cannot power the node back on", b"Close")
-        self.assertNotIn(b"Type the name", terminal.seen)
+        self.assertNotIn(b"Type the name", terminal.drawn())
 
     def test_what_was_stopped_is_taken_back_as_far_as_it_was_done(self):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
@@ -172,7 +172,7 @@ class Rehearsal(Rehearsing):
         self.press(terminal, b"\t\r", b"stopped before step")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b"restore the previous state of keystone_public/controller-0", b"Do it")
-        self.assertNotIn(b"take controller-0 out of standby", terminal.seen)
+        self.assertNotIn(b"take controller-0 out of standby", terminal.drawn())
 
     def test_what_keeps_a_moved_resource_there_can_be_cleared_at_once(self):
         terminal = self.open(self.CIB)
@@ -205,7 +205,7 @@ class Rehearsal(Rehearsing):
         self.press(terminal, b":standby node1\r", b"holter is in read-only mode")
         self.press(terminal, b"\x1b", b"hat if")
         self.press(terminal, b"w", b"what if node1 fails", b"show all steps")
-        self.assertNotIn(b"Simulate it", terminal.seen)
+        self.assertNotIn(b"Simulate it", terminal.drawn())
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)
 
@@ -247,7 +247,7 @@ class Rehearsal(Rehearsing):
         terminal = self.open(self.REMOTE_NODES)
         # All is drawn anew: the nodes' view may have had the name at the same place.
         self.press(terminal, b"1\x0c", b"guest1")
-        self.assertNotIn(b"failed", terminal.seen)
+        self.assertNotIn(b"failed", terminal.drawn())
         self.assertEqual(terminal.quit(), 0)
 
     def test_without_a_cib_it_says_how_to_open_one(self):

@@ -224,7 +224,7 @@ class Serve(Service):
             events = json.loads(self.ask("/events.json")[2])["events"]
             return [(event["kind"], event["node"], event["resource"]) for event in events if event["kind"] != "source"]
 
-        wait_until(told)
+        wait_until(lambda: len(told()) >= len(said), told)
         self.assertCountEqual(told(), [("node-lost", "n2", None), ("promote", "n1", "db"), ("server-down", os.uname().nodename.split(".")[0], "app/n2")])
 
     def test_the_cluster_is_asked_no_more_often_however_many_ask(self):

@@ -44,7 +44,7 @@ class Several(Keys, Do):
         self.put("bin/cibadmin", CIBADMIN.replace(TOOL, TOOL + late), 0o755)
         terminal = self.open()
         terminal.wait_for(b"no fence device is configured")
-        self.assertNotIn(b"QUORUM", terminal.seen, "the list of clusters was shown")
+        self.assertNotIn(b"QUORUM", terminal.drawn(), "the list of clusters was shown")
 
     def test_the_menu_is_for_the_cluster_that_is_selected_and_names_it(self):
         terminal = self.open(prod="\tread-only = yes\n")

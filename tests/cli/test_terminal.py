@@ -40,7 +40,7 @@ class Clipboard(unittest.TestCase):
         terminal = self.open(env={"TMUX": "/tmp/nowhere,1,0"}, term="screen-256color")
         terminal.wait_for(b"next")
         command = self.copied(terminal, b"y").encode()
-        self.assertIn(b"\x1bPtmux;\x1b\x1b]52;c;" + base64.b64encode(command) + b"\a\x1b\\", terminal.seen)
+        terminal.wait_for(b"\x1bPtmux;\x1b\x1b]52;c;" + base64.b64encode(command) + b"\a\x1b\\")
 
     def test_a_key_gives_the_mouse_back_and_takes_it(self):
         terminal = self.open()

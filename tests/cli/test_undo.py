@@ -197,6 +197,7 @@ date +%N >"$LAB/epoch"
         terminal.type(b"vip\t\t\r")
         terminal.read_until(lambda _: os.path.exists(f"{self.lab}/stopped-web"))
         terminal.child.kill()
+        terminal.child.wait()
         os.unlink(f"{self.lab}/hangs")
         acts = self.acts()
         terminal = test_console.Terminal("console", "--pacemaker=local", "--corosync=off", "--haproxy=off", env=self.environment)
