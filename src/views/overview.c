@@ -264,18 +264,34 @@ static void quieten(const struct overview *o, const struct world_cluster *wc,
 		surface_repaint(surface, words, ROLE_WARNING, ROLE_TEXT);
 }
 
-/* Takes the lines of the problems. Their evidence gives way to the grid's broken rows. */
+/* The height at which the grid shows its most urgent rows, and a fold for the rest. */
+static int overview_grid_height(const struct matrix *matrix, size_t rows)
+{
+	const size_t needed = (size_t)matrix_layout_header_height(matrix) + rows + 1;
+	return (int)MIN(needed, (size_t)matrix_layout_height(matrix));
+}
+
+static int overview_critical_height(const struct matrix *matrix)
+{
+	const size_t rows = matrix->tally.marks[MARK_CRITICAL];
+	return rows == 0 ? 0 : overview_grid_height(matrix, rows);
+}
+
+/* Takes the lines of the problems. Their evidence gives way to the grid's broken rows, and their
+ * effects to its critical ones. */
 static void overview_draw_problems(struct overview *o, const struct world_cluster *wc,
 				   int64_t now_ms, struct surface *surface, struct rect *rect)
 {
 	const struct matrix *matrix = &o->grid.matrix;
 	const int grid = matrix_layout_height(matrix);
-	const int urgent = least(grid, matrix_layout_header_height(matrix) + 1 +
-					       (int)MIN(matrix->urgent_rows, GRID_FIRST));
+	const int critical = overview_critical_height(matrix);
+	const int urgent =
+		most(overview_grid_height(matrix, MIN(matrix->urgent_rows, GRID_FIRST)), critical);
 	struct rect place = *rect;
 	place.height = most(rect->height - least(grid, GRID_LEAST), rect->height / 2 + 2);
 	o->problems.idle = overview_is_in_grid(o);
 	o->problems.below = most(urgent - (rect->height - place.height), 0);
+	o->problems.reserved = most(critical - (rect->height - place.height), 0);
 	const int lines = overview_problems_draw(&o->problems, wc, now_ms, surface, place);
 	take(rect, lines, 0);
 	/* The bottom of a frame is gap enough. */
@@ -291,7 +307,8 @@ static void draw_stacked(struct overview *o, const struct world_cluster *wc, int
 	const int grid = matrix_layout_height(&o->grid.matrix);
 	const int events = least(event_lines_height(&lately, wc, now_ms), EVENTS_FIRST);
 	const int kept = events > 0 ? events + 1 : 0;
-	const int lines = least(grid, most(GRID_FIRST, rect.height - kept - FACTS_FIRST - 2));
+	const int first = most(GRID_FIRST, overview_critical_height(&o->grid.matrix));
+	const int lines = least(grid, most(first, rect.height - kept - FACTS_FIRST - 2));
 	overview_draw_grid(o, wc, now_ms, surface, take(&rect, lines, lines > 0));
 	const struct rect others = rect;
 	const int facts = most(rect.height - 1 - kept, least(rect.height - 1, FACTS_FIRST));

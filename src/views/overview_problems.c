@@ -224,7 +224,7 @@ static void add_kinds(struct page *page, const struct effect_line *followed, siz
 }
 
 /* What follows, the same of several things as one. */
-static void add_consequences(struct page *page, const struct item *item, bool ascii)
+static void add_consequences(struct page *page, const struct item *item, bool is_brief, bool ascii)
 {
 	struct effect_line followed[FOLLOWED_MAX];
 	char key[KEY_NAME_SIZE];
@@ -242,7 +242,7 @@ static void add_consequences(struct page *page, const struct item *item, bool as
 			  arena_printf(arena, "press %s for %zu effect%s, as seen from here",
 				       binding_key_label(BINDING_UNFOLD, key), total,
 				       total == 1 ? "" : "s"));
-	} else if (count > 0 && page->cut)
+	} else if (count > 0 && is_brief)
 		add_in_line(page, "effects", ROLE_TEXT, followed, count, total);
 	else if (count > 0)
 		add_kinds(page, followed, count, total, ascii, arena);
@@ -342,8 +342,11 @@ static void overview_problems_add_card(struct overview_problems *state, size_t r
 					      row == state->list.cursor ? ROLE_COMMAND : ROLE_KEY);
 	if (card.otherwise != NULL)
 		add_otherwise(page, &card, arena);
-	if (!state->rows[row].is_unfolded)
-		add_consequences(page, item, ascii);
+	const size_t lines = page->count;
+	if (!state->rows[row].is_unfolded && state->saving < SAVING_EFFECTS)
+		add_consequences(page, item, page->cut || state->saving == SAVING_EFFECT_LINES,
+				 ascii);
+	state->effect_lines += page->count - lines;
 	arena_free(arena);
 }
 
@@ -356,7 +359,7 @@ static void overview_problems_add_evidence(struct overview_problems *state, cons
 	if (item_is_group(item)) {
 		page_pair(page, ROLE_KEY, LABEL_INDENT, key, ROLE_DIM,
 			  LABEL_INDENT + text_width(key) + 1, "lists them individually");
-	} else if (!state->unproved && item->is_current) {
+	} else if (state->saving == SAVING_NONE && item->is_current) {
 		overview_problems_add_answer(page, "evidence", ROLE_DIM, item->cause->evidence);
 		state->proofs += page->count - lines;
 	}
@@ -401,7 +404,7 @@ static bool make_open_page(struct overview_problems *state, int width, int room,
 			   bool ascii)
 {
 	page_begin(&state->page, width);
-	state->proofs = 0;
+	state->proofs = state->effect_lines = 0;
 	for (size_t i = 0; i < state->count; i++) {
 		const bool is_quiet = overview_problems_is_quiet(state, &state->rows[i].item);
 		const bool open = !is_quiet || i == state->list.cursor;
@@ -414,42 +417,44 @@ static bool make_open_page(struct overview_problems *state, int width, int room,
 	return true;
 }
 
-/* The same with proofs as far as there is room for them: what stands below is worth more, where all else leaves it its place. */
-static bool make_fitting_page(struct overview_problems *state, int width, int room, int64_t now_ms,
-			      bool ascii)
-{
-	/* Each has a line at least. */
-	if (state->count > (size_t)room || !make_open_page(state, width, room, now_ms, ascii))
-		return false;
-	int lines = (int)state->page.count;
-	if (lines <= room - state->below)
-		return true;
-	state->unproved = true;
-	make_open_page(state, width, room, now_ms, ascii);
-	state->unproved = false;
-	return true;
-}
-
 /* Every problem in a line; with what belongs to it only the selected one. */
 static void make_page(struct overview_problems *state, int width, int64_t now_ms, bool ascii)
 {
 	page_begin(&state->page, width);
 	page_cut(&state->page, true);
+	state->proofs = state->effect_lines = 0;
 	for (size_t i = 0; i < state->count; i++)
 		overview_problems_add_row(state, i, i == state->list.cursor, now_ms, ascii);
 	state->lines[state->count] = state->page.count;
 }
 
-/* The same in so much room: what proves the selected one gives its place to the others. */
-static void make_short_page(struct overview_problems *state, int width, int room, int64_t now_ms,
-			    bool ascii)
+/* Whether the page should leave out more, for the other problems or for the grid. */
+static bool overview_problems_must_save(const struct overview_problems *state, int room,
+					bool is_open)
 {
-	make_page(state, width, now_ms, ascii);
-	if (state->page.count <= (size_t)room)
-		return;
-	state->unproved = true;
-	make_page(state, width, now_ms, ascii);
-	state->unproved = false;
+	const int lines = (int)state->page.count;
+	if (state->saving == SAVING_NONE)
+		return lines > room - MAX(is_open ? state->below : 0, state->reserved);
+	/* A page that scrolls anyway would free no line. */
+	const bool would_help = state->effect_lines > 0 && lines - (int)state->effect_lines < room;
+	return state->reserved > 0 && lines > room - state->reserved && would_help;
+}
+
+/* Opens all problems if there is room, or else the selected one. */
+static void overview_problems_fit(struct overview_problems *state, int width, int room,
+				  int64_t now_ms, bool ascii)
+{
+	state->saving = SAVING_NONE;
+	/* Each has a line at least. */
+	const bool is_open =
+		state->count <= (size_t)room && make_open_page(state, width, room, now_ms, ascii);
+	if (!is_open)
+		make_page(state, width, now_ms, ascii);
+	while (overview_problems_must_save(state, room, is_open)) {
+		state->saving++;
+		if (!is_open || !make_open_page(state, width, room, now_ms, ascii))
+			make_page(state, width, now_ms, ascii);
+	}
 }
 
 /* Scrolls so that the selected problem is seen, its first line before all. */
@@ -540,9 +545,7 @@ int overview_problems_draw(struct overview_problems *state, const struct world_c
 	if (state->count == 0 || rect.height < 2)
 		return 1;
 	int room = rect.height - 1;
-	int width = rect.width;
-	if (!make_fitting_page(state, width, room, now_ms, surface->ascii))
-		make_short_page(state, width, room, now_ms, surface->ascii);
+	overview_problems_fit(state, rect.width, room, now_ms, surface->ascii);
 	int height = state->page.count < (size_t)room ? (int)state->page.count : room;
 	scroll(state, height);
 	struct rect below = { rect.x, rect.y + 1, rect.width, height };

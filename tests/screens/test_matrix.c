@@ -381,6 +381,52 @@ static void a_few_folded_rows_are_still_named(void **state)
 	built_done(&built);
 }
 
+static bool folds_critical_rows(struct shown *f)
+{
+	for (int count = 1; count <= 9; count++) {
+		char fold[32];
+		snprintf(fold, sizeof(fold), " more: %d critical", count);
+		if (shown_has(f, LINE_ANY, fold))
+			return true;
+	}
+	return false;
+}
+
+static void critical_rows_get_room_before_effects(void **state)
+{
+	static const char *const names[] = { "r1", "r2", "r3", "r4", "r5", "r6", "r7", "r8" };
+	struct shown *f = *state;
+	struct builder *b = builder_members("n1", "n2", "n3", NULL);
+	struct pcmk_node *lost = builder_node(b, "n4", "4", PCMK_NODE_MEMBER);
+	lost->online = TRI_FALSE;
+	lost->unclean = TRI_TRUE;
+	builder_haproxy(b, "lb");
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
+		builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, names[i], NULL),
+			    PCMK_ROLE_STARTED, "n4");
+	builder_row(b, HAP_SERVER, "app", "n1", "UP");
+	builder_row(b, HAP_SERVER, "app", "n4", "DOWN");
+	builder_row(b, HAP_BACKEND, "app", "BACKEND", "UP");
+	struct built built = built_new(b);
+	built_judge(&built);
+	f->w.world.clusters = &built.wc;
+	f->w.world.now_ms = BUILDER_NOW_MS;
+	size_t with_effects = 0;
+	size_t with_rows_only = 0;
+	for (int height = 18; height <= 32; height++) {
+		screen_resize(f->screen, 110, height);
+		const bool has_effects = shown_has(f, LINE_ANY, "   effects  ");
+		assert_true(shown_has(f, LINE_ANY, "   next     "));
+		assert_false(has_effects && folds_critical_rows(f));
+		with_effects += has_effects;
+		with_rows_only += !has_effects && !folds_critical_rows(f);
+	}
+	assert_true(with_effects > 0);
+	assert_true(with_rows_only > 0);
+	f->w.world.clusters = &f->w.wc;
+	built_done(&built);
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
@@ -396,6 +442,7 @@ int main(void)
 		CASE(a_click_selects_and_a_second_one_opens),
 		CASE(healthy_rows_and_nodes_fold_first),
 		CASE(a_few_folded_rows_are_still_named),
+		CASE(critical_rows_get_room_before_effects),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
