@@ -61,7 +61,9 @@ struct services_node {
 	const char *name; /* in the arena, as a snapshot may live longer than the list of nodes */
 	const char *host; /* for ssh, in the arena; NULL: this host */
 	char *subject; /* of the question under way, or the last one */
-	uint64_t down; /* hash of its servers that are down or suspect; 0: none */
+	uint64_t
+		down; /* hash of its servers that are down or suspect, and its inquiries; 0: none */
+	bool is_inquired; /* it is in the lane `inquired` */
 };
 
 struct services_asked {
@@ -70,6 +72,7 @@ struct services_asked {
 	struct query_scheduler *scheduler;
 	struct arena *arena;
 	struct query_lane *nodes;
+	struct query_lane *inquired; /* of the nodes that have inquiries */
 	bool is_listed; /* `nodes` was made for the current value of `wanted` */
 	struct arena *suspects_arena;
 	struct suspect suspects[SUSPECTS_MAX];
@@ -164,8 +167,10 @@ struct services_asked *services_new(const struct services_options *options,
 	asked->nodes = query_open_lane(scheduler, options->all ? QUERY_LISTENERS : QUERY_SERVICES,
 				       &ops, asked);
 	asked->arena = arena_new();
-	if (!options->all)
+	if (!options->all) {
+		asked->inquired = query_open_lane(scheduler, QUERY_INQUIRIES, &ops, asked);
 		return asked;
+	}
 	const char *const *host;
 	struct utsname here;
 	if (options->here && uname(&here) == 0)
@@ -214,7 +219,8 @@ static void services_find_inquiries(struct services_asked *asked, const struct c
 		if (causes_find_inquiry(cluster, &problems->items[i], arena, &found))
 			asked->inquiries[asked->inquiry_count++] =
 				(struct inquiry){ .node = arena_strdup(arena, found.node),
-						  .question = found.question };
+						  .question = found.question,
+						  .is_of_port = found.is_of_port };
 	}
 }
 
@@ -368,11 +374,18 @@ static void services_append_server(const struct services_asked *asked,
 		service_ask_word(out, "unreached", "yes");
 }
 
-/* The question about all servers of a node. NULL: none has an address. */
-static char *services_question(const struct services_asked *asked, const struct cluster *cluster,
-			       const char *name)
+/* A saved answer is one file for everything. */
+static bool services_is_separate(const struct services_asked *asked, const struct inquiry *inquiry)
 {
-	const struct cluster_node *node = cluster_node_find(cluster, name);
+	return !inquiry->is_of_port && asked->options.cluster->services == NULL;
+}
+
+/* The question about all servers of a node, or about its inquiries. NULL: it is empty. */
+static char *services_question(const struct services_asked *asked, const struct cluster *cluster,
+			       const struct services_node *to)
+{
+	const struct cluster_node *node =
+		to->is_inquired ? NULL : cluster_node_find(cluster, to->name);
 	struct services_question question = { .arena = arena_new() };
 	for (int down = 1; node != NULL && down >= 0; down--) {
 		for (size_t i = 0; i < node->server_count && question.lines.used < SERVERS_MAX;
@@ -385,8 +398,10 @@ static char *services_question(const struct services_asked *asked, const struct 
 		}
 	}
 	for (size_t i = 0; i < asked->inquiry_count; i++) {
-		if (same_text(asked->inquiries[i].node, name))
-			services_begin_line(&question, asked->inquiries[i].question);
+		const struct inquiry *inquiry = &asked->inquiries[i];
+		if (same_text(inquiry->node, to->name) &&
+		    services_is_separate(asked, inquiry) == to->is_inquired)
+			services_begin_line(&question, inquiry->question);
 	}
 	map_done(&question.lines);
 	arena_free(question.arena);
@@ -399,9 +414,9 @@ static void services_prepare(void *owner)
 	const struct services_asked *asked = node->query.context;
 	const struct services_options *options = &asked->options;
 	free(node->subject);
-	node->subject = options->all ? xstrdup("all")
-				     : services_question(asked, joiner_cluster(options->joiner),
-							 node->name);
+	node->subject = options->all
+				? xstrdup("all")
+				: services_question(asked, joiner_cluster(options->joiner), node);
 	struct source source = {
 		.kind = SOURCE_LOCAL,
 		.section = SECTION_SERVICES,
@@ -436,6 +451,8 @@ static void services_ended(void *owner)
 	    node_hosts_find(asked->scheduler->polling.gate, node->name, &host) &&
 	    !same_text(host, node->host))
 		node->host = arena_strdup(asked->arena, host);
+	if (node->is_inquired)
+		return;
 	struct inventory_file *file = asked->options.inventory;
 	struct arena *arena = arena_new();
 	const struct inventory next = inventory_update_services(
@@ -450,11 +467,16 @@ static bool services_has_question(const struct services_asked *asked, const stru
 				  const char *name)
 {
 	const struct cluster_node *node = cluster_node_find(cluster, name);
+	for (size_t i = 0; i < asked->inquiry_count; i++) {
+		const struct inquiry *inquiry = &asked->inquiries[i];
+		if (same_text(inquiry->node, name) && !services_is_separate(asked, inquiry))
+			return true;
+	}
 	for (size_t i = 0; node != NULL && i < node->server_count; i++) {
 		if (service_can_ask(cluster->proxies[node->servers[i]].row->texts[HAP_ADDR]))
 			return true;
 	}
-	return FIND_BY(asked->inquiries, asked->inquiry_count, node, name) != NULL;
+	return false;
 }
 
 /* A service that is down may be on its way back, so its node is queried as after a failure. */
@@ -538,9 +560,23 @@ static void services_follow_servers(const struct services_asked *asked,
 	}
 }
 
+static struct services_node *services_get_inquired(const struct services_asked *asked,
+						   const struct services_node *node)
+{
+	struct services_node *inquired = query_get(asked->inquired, node->name);
+	if (!inquired->is_inquired) {
+		inquired->is_inquired = true;
+		inquired->name = node->name;
+		inquired->host = node->host;
+	}
+	return inquired;
+}
+
 /* A node without servers is added when there is something to ask it. */
 static void services_follow_inquiries(const struct services_asked *asked, const char *here)
 {
+	QUERY_FOREACH (struct services_node, node, asked->inquired)
+		node->down = 0;
 	for (size_t i = 0; i < asked->inquiry_count; i++) {
 		const struct inquiry *inquiry = &asked->inquiries[i];
 		const char *host;
@@ -548,8 +584,25 @@ static void services_follow_inquiries(const struct services_asked *asked, const 
 		    query_find(asked->nodes, inquiry->node) == NULL)
 			continue;
 		struct services_node *node = services_get_node(asked, inquiry->node, host);
+		if (services_is_separate(asked, inquiry))
+			node = services_get_inquired(asked, node);
 		node->down = hash_text(node->down, inquiry->question) | 1;
 	}
+}
+
+/* An answer goes with its inquiries, or it would explain the next failure. A one-shot command keeps
+ * the query, which counts its runs. */
+static void services_want_inquiries(const struct services_asked *asked)
+{
+	const bool is_idle = asked->options.idle && asked->wanted == NULL;
+	QUERY_FOREACH (struct services_node, node, asked->inquired)
+		query_want(&node->query, is_idle ? 0 : node->down);
+	QUERY_FOREACH (const struct services_node, node, asked->nodes) {
+		if (asked->scheduler->polling.once &&
+		    query_find(asked->inquired, node->name) != NULL)
+			services_get_inquired(asked, node);
+	}
+	query_sweep(asked->inquired);
 }
 
 static void services_joined(void *user, const struct cluster *cluster)
@@ -564,6 +617,7 @@ static void services_joined(void *user, const struct cluster *cluster)
 	asked->is_listed = true;
 	QUERY_FOREACH (struct services_node, node, asked->nodes)
 		services_want_node(node, cluster);
+	services_want_inquiries(asked);
 }
 
 void services_want(struct services_asked *asked, const char *word)
@@ -581,21 +635,26 @@ static void services_tick(void *user, const struct cluster *cluster)
 		services_joined(asked, cluster);
 }
 
+static struct snapshot_source services_make_source(const struct services_node *node)
+{
+	return (struct snapshot_source){
+		.name = node->name,
+		.host = node->host,
+		.section_kind = SECTION_SERVICES,
+		.section = node->query.answer == NULL ? NULL : section_ref(node->query.answer),
+		.status = node->query.status,
+	};
+}
+
 static void services_publish(void *user, struct snapshot *snapshot)
 {
 	const struct services_asked *asked = user;
-	snapshot_add_services(snapshot, asked->nodes->count);
+	snapshot_add_services(snapshot, asked->nodes->count + asked->inquired->count);
 	struct snapshot_source *source = snapshot->services;
-	QUERY_FOREACH (struct services_node, node, asked->nodes) {
-		*source++ = (struct snapshot_source){
-			.name = node->name,
-			.host = node->host,
-			.section_kind = SECTION_SERVICES,
-			.section =
-				node->query.answer == NULL ? NULL : section_ref(node->query.answer),
-			.status = node->query.status,
-		};
-	}
+	QUERY_FOREACH (struct services_node, node, asked->nodes)
+		*source++ = services_make_source(node);
+	QUERY_FOREACH (struct services_node, node, asked->inquired)
+		*source++ = services_make_source(node);
 }
 
 bool services_are_wanted(const struct services_asked *asked)

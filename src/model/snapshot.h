@@ -308,7 +308,8 @@ struct snapshot {
 	/* What tools say on the nodes that are asked; none where the cluster has nothing of which only they tell. */
 	struct snapshot_source *tools;
 	size_t tool_count;
-	/* What serves the servers of HAProxy on each node; `name` is the node's. */
+	/* What serves the servers of HAProxy on each node; `name` is the node's. After these come
+	 * the nodes' reports on failed resources, units and logs. */
 	struct snapshot_source *services;
 	size_t service_count;
 	struct section *mounts; /* of all nodes: a reference, or NULL if none is queried */

@@ -14,6 +14,8 @@
 /* Marks a quick poll of crm_mon. Timing decides which polls are quick. */
 #define QUICK_OPTION "--exclude="
 
+#define INQUIRIES " inquiries"
+
 static const char *question_program(const char *path)
 {
 	const char *slash = strrchr(path, '/');
@@ -53,9 +55,16 @@ static void question_add(struct bytes *out, const char *word, size_t len)
 	}
 }
 
+static bool question_is_inquiry(const char *word)
+{
+	return text_has_prefix_of("resource:|unit:|log:", word);
+}
+
 /* The rules choose its subjects and hints, but the response names what it is about. */
 static void question_add_helper(struct bytes *out, const char *const *words)
 {
+	if (*words != NULL && question_is_inquiry(*words))
+		bytes_append_string(out, INQUIRIES);
 	for (; *words != NULL; words++) {
 		if (strpbrk(*words, ":= ") == NULL)
 			question_add(out, *words, strlen(*words));
@@ -106,4 +115,18 @@ const char *question_of(const struct request *request, struct arena *arena)
 		bytes_printf(&text, " %s", text_or(request->target, ""));
 	question_add(&text, request->payload, request->payload_len);
 	return arena_take(arena, &text);
+}
+
+const char *question_of_inquiries(const struct request *request, struct arena *arena)
+{
+	const char *const *words = request->reader != NULL ? request->reader : request->argv;
+	if (words == NULL || !same_text(question_program(words[0]), "holter-service-ask"))
+		return NULL;
+	for (size_t i = 1; words[i] != NULL; i++) {
+		if (question_is_inquiry(words[i]))
+			return i == 1 ? NULL
+				      : arena_printf(arena, "%s" INQUIRIES,
+						     question_of(request, arena));
+	}
+	return NULL;
 }

@@ -9,7 +9,9 @@
 #include "base/clock.h"
 #include "model/loss.h"
 #include "model/node_tools.h"
+#include "model/problem.h"
 #include "model/units/service_wire.h"
+#include "model/units/services.h"
 #include "support/fake_engine.h"
 #include "support/test.h"
 
@@ -147,6 +149,63 @@ static void a_hung_query_leaves_half_of_the_timeout_to_the_next(void **state)
 	assert_true(engine_has_tools(fake->engine, 0));
 	assert_true(engine_is_joined(fake->engine));
 	assert_false(engine_is_settled(fake->engine));
+}
+
+#define FAILED_STATUS \
+	"<pacemaker-result api-version='2.25'><summary>" \
+	"<current_dc present='true' name='n1' with_quorum='true'/></summary>" NODES \
+	"<resources><resource id='db' resource_agent='ocf:site:db' role='Started' active='true' " \
+	"managed='true' failed='true' nodes_running_on='1'><node name='n1' id='1'/></resource>" \
+	"</resources><failures><failure op_key='db_monitor_10000' node='n1' exitstatus='error' " \
+	"exitreason='not in primary mode' exitcode='1' call='7' status='complete' " \
+	"last-rc-change='2026-03-02 09:59:50 +00:00' queued='0' exec='0' interval='10000' " \
+	"task='monitor'/></failures><status code='0' message='OK'/></pacemaker-result>"
+#define FAILURE "resource:db@1772445590"
+
+static bool has_words(const struct fake_engine *fake, const char *words)
+{
+	const struct problems *problems = engine_world(fake->engine).problems;
+	for (size_t i = 0; i < problems->count; i++) {
+		if (strstr(problems->items[i].text, words) != NULL)
+			return true;
+	}
+	return false;
+}
+
+static struct fake_engine *site_with_failure(void **state, bool once)
+{
+	static const char reason[] = SERVICE_WIRE_MAGIC " 1\nservice " FAILURE "\n"
+							"said Access denied for user 'a'\nend\n";
+	struct fake_engine *fake = site(state, once, 0);
+	fake_io_reply(fake->io, "crm_mon", (struct fake_reply){ .output = FAILED_STATUS });
+	fake_io_reply(fake->io, FAILURE, (struct fake_reply){ .output = reason, .delay_ms = 900 });
+	delay(fake, SERVICES, FAKE_IO_NEVER);
+	fake_engine_start(fake);
+	return fake;
+}
+
+static void the_reason_of_a_failure_does_not_time_out_with_the_servers(void **state)
+{
+	struct fake_engine *fake = site_with_failure(state, true);
+	fake_io_advance(fake->io, 5000);
+	assert_true(engine_is_settled(fake->engine));
+	assert_true(has_note(fake, "units and containers of n1: timed out"));
+	assert_true(has_words(fake, "Access denied"));
+}
+
+static void the_reason_of_a_failure_comes_first_and_goes_with_it(void **state)
+{
+	struct fake_engine *fake = site_with_failure(state, false);
+	fake_io_advance(fake->io, 3000);
+	assert_int_equal(fake_io_running(fake->io, SERVICES), 1);
+	assert_true(has_words(fake, "Access denied"));
+
+	fake_io_reply(fake->io, "crm_mon", (struct fake_reply){ .output = status });
+	fake_io_advance(fake->io, CLOCK_HOUR_MS);
+	const size_t count = fake_io_count(fake->io, FAILURE);
+	assert_null(service_reported(engine_cluster(fake->engine), "n1", FAILURE));
+	fake_io_advance(fake->io, CLOCK_HOUR_MS);
+	assert_int_equal(fake_io_count(fake->io, FAILURE), count);
 }
 
 static void giving_up_keeps_a_partial_answer_and_starts_nothing(void **state)
@@ -300,6 +359,8 @@ int main(void)
 		cmocka_unit_test(each_query_has_its_default_timeout_and_says_why),
 		cmocka_unit_test(an_explicit_timeout_reaches_each_query),
 		FAKE_ENGINE_TEST(a_hung_query_leaves_half_of_the_timeout_to_the_next),
+		FAKE_ENGINE_TEST(the_reason_of_a_failure_does_not_time_out_with_the_servers),
+		FAKE_ENGINE_TEST(the_reason_of_a_failure_comes_first_and_goes_with_it),
 		FAKE_ENGINE_TEST(giving_up_keeps_a_partial_answer_and_starts_nothing),
 		FAKE_ENGINE_TEST(an_unanswered_query_keeps_its_last_answer),
 		FAKE_ENGINE_TEST(an_hour_has_the_documented_load_despite_clock_steps),

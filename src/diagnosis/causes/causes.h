@@ -61,6 +61,7 @@ struct inquiry {
 	const char *exit_reason; /* that the agent gave, or NULL */
 	int64_t from_ms; /* the time in which a resource has failed; else both are 0 */
 	int64_t until_ms;
+	bool is_of_port; /* it is like the question about a server */
 };
 
 /* inquiry.c: false if no node can add to a problem. The texts are in `arena` or the cluster. */

@@ -134,13 +134,13 @@ static bool inquiry_for_resource(const struct cluster *c, const struct problem *
 	/* Pacemaker itself writes the exit reason of a timeout, and that of a systemd unit. */
 	const bool is_generic =
 		pacemaker_has_timed_out(f) || text_is_choice("failed|inactive", f->exit_reason);
-	*out = (struct inquiry){ bundle_host(c, f->node),
-				 id,
-				 key,
-				 arena_take(arena, &question),
-				 is_generic ? NULL : f->exit_reason,
-				 from_ms,
-				 at_ms + took_ms };
+	*out = (struct inquiry){ .node = bundle_host(c, f->node),
+				 .name = id,
+				 .key = key,
+				 .question = arena_take(arena, &question),
+				 .exit_reason = is_generic ? NULL : f->exit_reason,
+				 .from_ms = from_ms,
+				 .until_ms = at_ms + took_ms };
 	return true;
 }
 
@@ -188,7 +188,8 @@ static bool inquiry_for_probe(const struct cluster *c, const struct problem *p, 
 	const char *key = arena_printf(arena, strchr(to.address, ':') == NULL ? "%s:%d" : "[%s]:%d",
 				       to.address, (int)to.port);
 	*out = (struct inquiry){ c->nodes[vip->node].name, probe->service, key,
-				 .question = arena_printf(arena, "%s ago=%d", key, PROBED_S) };
+				 .question = arena_printf(arena, "%s ago=%d", key, PROBED_S),
+				 .is_of_port = true };
 	return true;
 }
 

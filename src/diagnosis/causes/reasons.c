@@ -295,8 +295,11 @@ static const struct reason *reasons_explain_gap(const struct causes *causes,
 	if (unknown->node == NULL || unknown->healthy != 0)
 		return unknown;
 	struct reason *reason = arena_copy(causes->arena, unknown, 1, sizeof(*reason));
+	const struct snapshot *snapshot = causes->cluster->snapshot;
+	const bool is_of_servers = p->about.proxy != NULL || reasons_is_of_node(p);
 	const struct snapshot_source *source =
-		services_source(causes->cluster->snapshot, reason->node);
+		is_of_servers ? services_source(snapshot, reason->node)
+			      : services_inquiry_source(snapshot, reason->node);
 	if (source == NULL) {
 		reason->gap = REASON_GAP_NO_LOGIN;
 	} else if (source->status.state == FETCH_FAILED) {

@@ -23,16 +23,32 @@ const struct snapshot_source *services_source(const struct snapshot *snapshot, c
 	return FIND_BY(snapshot->services, snapshot->service_count, name, node);
 }
 
+const struct snapshot_source *services_inquiry_source(const struct snapshot *snapshot,
+						      const char *node)
+{
+	for (size_t i = snapshot->service_count; i-- > 0;) {
+		if (same_text(snapshot->services[i].name, node))
+			return &snapshot->services[i];
+	}
+	return NULL;
+}
+
 const struct node_service *service_reported(const struct cluster *cluster, const char *node,
 					    const char *address)
 {
 	if (address == NULL || node == NULL || cluster->snapshot == NULL)
 		return NULL;
-	const struct snapshot_source *source = services_source(cluster->snapshot, node);
-	if (source == NULL || source->section == NULL)
-		return NULL;
-	const struct node_services *services = source->section->data.services;
-	return FIND_BY(services->items, services->count, address, address);
+	for (size_t i = 0; i < cluster->snapshot->service_count; i++) {
+		const struct snapshot_source *source = &cluster->snapshot->services[i];
+		if (source->section == NULL || !same_text(source->name, node))
+			continue;
+		const struct node_services *services = source->section->data.services;
+		const struct node_service *found =
+			FIND_BY(services->items, services->count, address, address);
+		if (found != NULL)
+			return found;
+	}
+	return NULL;
 }
 
 const char *service_failure_key(const struct pcmk_failure *failure, struct arena *arena)
