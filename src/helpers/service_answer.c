@@ -10,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/arena.h"
@@ -24,198 +23,19 @@
 #include "base/vec.h"
 #include "helpers/as_root.h"
 #include "helpers/container_engine.h"
-#include "helpers/failure_reason.h"
-#include "helpers/log_access.h"
 #include "helpers/log_answer.h"
 #include "helpers/owner.h"
 #include "helpers/proc/output_read.h"
+#include "helpers/service_log.h"
 #include "helpers/stop_requests.h"
 #include "helpers/suspects.h"
 #include "helpers/unit_processes.h"
 #include "model/names.h"
 #include "model/network/firewall.h"
-#include "model/profile_names.h"
+#include "model/units/error_text.h"
 #include "model/units/service_wire.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
-#include "model/units/unit_name.h"
-
-/* Limits for the printed end of a log. */
-
-#define SERVICE_LOG_TAIL  ((size_t)64 * 1024)
-#define SERVICE_LOG_LINES 200
-#define SERVICE_LOG_WIDTH 1000
-
-static const char *service_log_newest(const char *const *paths, size_t count)
-{
-	const char *newest = NULL;
-	time_t at = 0;
-	for (size_t i = 0; i < count; i++) {
-		struct stat info;
-		if (!log_access_is_open(paths[i]) || stat(paths[i], &info) == -1 ||
-		    info.st_size == 0 || info.st_mtim.tv_sec < at)
-			continue;
-		newest = paths[i];
-		at = info.st_mtim.tv_sec;
-	}
-	return newest;
-}
-
-/* Reads the journal of the unit and the container, with systemd's messages about the unit. */
-static bool service_log_read_journal(const struct owner *owner, struct arena *arena,
-				     struct bytes *out)
-{
-	const char *argv[16] = { "journalctl", "--quiet", "--no-pager", "--output=short-iso",
-				 "--lines=200" };
-	size_t count = 5;
-	if (owner->unit != NULL) {
-		argv[count++] = arena_printf(arena, "_SYSTEMD_UNIT=%s", owner->unit);
-		argv[count++] = "+";
-		argv[count++] = arena_printf(arena, "UNIT=%s", owner->unit);
-	}
-	if (owner->unit != NULL && owner->container != NULL)
-		argv[count++] = "+";
-	if (owner->container != NULL)
-		argv[count++] = arena_printf(arena, "CONTAINER_NAME=%s", owner->container);
-	return count > 5 && output_run(argv, out);
-}
-
-static void service_log_print_end(char *text)
-{
-	const char *lines[SERVICE_LOG_LINES];
-	size_t count = 0;
-	for (char *line; (line = output_next_line(&text)) != NULL;) {
-		if (*line != '\0')
-			lines[count++ % SERVICE_LOG_LINES] = line;
-	}
-	for (size_t i = count > SERVICE_LOG_LINES ? count - SERVICE_LOG_LINES : 0; i < count; i++) {
-		char shown[SERVICE_LOG_WIDTH];
-		const char *line = lines[i % SERVICE_LOG_LINES];
-		printf("line %s\n", log_access_clean(line, strlen(line), shown, sizeof(shown)));
-	}
-}
-
-/* How the caller's claim to a journal was verified. */
-enum service_claim {
-	CLAIM_NONE, /* the caller has merely named the unit or container */
-	CLAIM_FAILED, /* it has failed, which opens the one line with the reason */
-	CLAIM_LISTENS, /* it serves a port now */
-};
-
-/* Returns the owner without the names whose journal is closed to the caller. Through sudo, only journals with a verified claim
- * and those of deployments are open, since others may contain secrets. The caller chooses both names, so each is checked. */
-static struct owner service_log_restrict(const struct owner *owner, enum service_claim claim,
-					 struct arena *arena)
-{
-	struct owner open = *owner;
-	if (!log_access_is_limited() || claim == CLAIM_LISTENS)
-		return open;
-	if (claim == CLAIM_NONE && !profile_names_is_openstack_unit(open.unit))
-		open.unit = open.container = NULL;
-	if (open.unit != NULL && open.container != NULL &&
-	    !same_text(owner_guess_unit(open.container, arena), open.unit))
-		open.container = NULL;
-	return open;
-}
-
-/* Prints the last lines of the newest of these files, or else of the journal of the unit or container. */
-static void service_log_print(const char *const *paths, size_t count, const struct owner *owner,
-			      enum service_claim claim, struct arena *arena)
-{
-	struct bytes text = { 0 };
-	const char *path = service_log_newest(paths, count);
-	const struct owner open = service_log_restrict(owner, claim, arena);
-	if (path != NULL)
-		log_access_read(path, SERVICE_LOG_TAIL, &text);
-	else
-		service_log_read_journal(&open, arena, &text);
-	service_log_print_end(text.data);
-	bytes_done(&text);
-}
-
-#define SERVICE_LOGS_MAX 8
-
-/* One argument of holter-service-ask (model/units/service_wire.h). */
-struct service_asked {
-	const char *address;
-	bool down;
-	int64_t failing_ms; /* wall clock: when it began to fail at the earliest; 0: not given */
-	int64_t until_ms; /* when the operation of `resource` ended */
-	bool is_unreached;
-	bool is_detached;
-	bool is_http;
-	bool lines; /* the end of its log must be printed */
-	const char *server; /* BACKEND/SERVER in HAProxy, or NULL, as all below */
-	const char *proxy;
-	const char *resource;
-	const char *action;
-	const char *agent_log;
-	const char *command; /* that would print the log which is asked for */
-	struct owner noted;
-	const char *logs[SERVICE_LOGS_MAX];
-	size_t log_count;
-};
-
-#define SERVICE_ASKED_TAIL ((size_t)64 * 1024)
-#define LOG_REASON_SIZE    400
-
-/* Parses an argument, which is cut into its words. False if it is invalid. */
-static bool service_asked_read(char *text, struct service_asked *out)
-{
-	int64_t seconds;
-	*out = (struct service_asked){ .address = strsep(&text, " "), .noted.group = "" };
-	for (char *word; (word = strsep(&text, " ")) != NULL;) {
-		const char *value = strchr(word, '=');
-		if (value == NULL || value[1] == '-')
-			return false;
-		value++;
-		if (text_has_prefix(word, "down="))
-			out->down = true;
-		else if (text_has_prefix(word, "ago=") && num_i64(value, 0, INT32_MAX, &seconds))
-			out->failing_ms = MAX(clock_wall_ms() - seconds * 1000, 1);
-		else if (text_has_prefix(word, "from=") && num_i64(value, 1, UINT32_MAX, &seconds))
-			out->failing_ms = seconds * 1000;
-		else if (text_has_prefix(word, "until=") && num_i64(value, 1, UINT32_MAX, &seconds))
-			out->until_ms = seconds * 1000;
-		else if (text_has_prefix(word, "resource="))
-			out->resource = value;
-		else if (text_has_prefix(word, "action="))
-			out->action = value;
-		else if (text_has_prefix(word, "agent-log="))
-			out->agent_log = value;
-		else if (text_has_prefix(word, "command="))
-			out->command = value;
-		else if (text_has_prefix(word, "unreached="))
-			out->is_unreached = true;
-		else if (text_has_prefix(word, "detached="))
-			out->is_detached = true;
-		else if (text_has_prefix(word, "http="))
-			out->is_http = true;
-		else if (text_has_prefix(word, "lines="))
-			out->lines = true;
-		else if (text_has_prefix(word, "server="))
-			out->server = value;
-		else if (text_has_prefix(word, "proxy="))
-			out->proxy = value;
-		else if (text_has_prefix(word, "unit="))
-			out->noted.unit = value;
-		else if (text_has_prefix(word, "container="))
-			out->noted.container = value;
-		else if (text_has_prefix(word, "engine="))
-			out->noted.engine = value;
-		else if (text_has_prefix(word, "log=") && out->log_count < SERVICE_LOGS_MAX)
-			out->logs[out->log_count++] = value;
-	}
-	/* Earlier releases noted holders, too. */
-	if (holder_of_unit(out->noted.unit) != HOLDER_NONE && out->noted.container == NULL) {
-		out->noted.unit = NULL;
-		out->log_count = 0;
-	}
-	const struct owner *noted = &out->noted;
-	return strrchr(out->address, ':') != NULL && out->address[0] != '-' &&
-	       unit_name_is_valid(noted->unit) && unit_name_is_valid(noted->container) &&
-	       (noted->engine == NULL || text_is_choice("podman|docker", noted->engine));
-}
 
 /* Replaces the noted logs with those of the listening service. */
 static void service_asked_find_logs(struct service_asked *asked, const struct owner *owner,
@@ -225,83 +45,6 @@ static void service_asked_find_logs(struct service_asked *asked, const struct ow
 	asked->log_count = owner_logs(owner, arena, asked->logs, most);
 	if (owner->output != NULL)
 		asked->logs[asked->log_count++] = owner->output;
-}
-
-/* `matches` select the journal's entries, and end with NULL. */
-static void service_search_journal(const char *const *matches, struct arena *arena,
-				   struct failure_reason *words)
-{
-	struct bytes text = { 0 };
-	const char *argv[12] = { "journalctl", "--quiet", "--no-pager", "--output=short-iso",
-				 "--lines=2000" };
-	size_t count = 5;
-	argv[count++] = arena_printf(arena, "--since=@%" PRId64 ".%03d", words->since_ms / 1000,
-				     (int)(words->since_ms % 1000));
-	if (words->until_ms != 0)
-		argv[count++] = arena_printf(arena, "--until=@%" PRId64, words->until_ms / 1000);
-	while (*matches != NULL)
-		argv[count++] = *matches++;
-	if (output_run(argv, &text))
-		failure_reason_read(words, text.data, LOG_JOURNAL);
-	bytes_done(&text);
-}
-
-/* Searches the files first, then the journal, then the output of the container. */
-static void service_search_logs(const struct service_asked *asked, const struct owner *owner,
-				struct arena *arena, struct failure_reason *words)
-{
-	struct bytes text = { 0 };
-	const char *matches[4] = { NULL };
-	size_t count = 0;
-	for (size_t i = 0; i < asked->log_count; i++) {
-		struct stat info;
-		bytes_reset(&text);
-		/* Not every log has a time in its lines. */
-		if (stat(asked->logs[i], &info) == 0 &&
-		    info.st_mtim.tv_sec >= words->since_ms / 1000 &&
-		    log_access_read(asked->logs[i], SERVICE_ASKED_TAIL, &text))
-			failure_reason_read(words, text.data, LOG_FILE);
-	}
-	if (owner->unit != NULL)
-		matches[count++] = arena_printf(arena, "_SYSTEMD_UNIT=%s", owner->unit);
-	if (owner->unit != NULL && owner->container != NULL)
-		matches[count++] = "+";
-	if (owner->container != NULL)
-		matches[count++] = arena_printf(arena, "CONTAINER_NAME=%s", owner->container);
-	if (words->rank < ERROR_RANK_STRONG && count > 0)
-		service_search_journal(matches, arena, words);
-	bytes_reset(&text);
-	if (words->rank < ERROR_RANK_WEAK && owner->engine != NULL && owner->container != NULL &&
-	    container_engine_read_log(owner->engine, owner->container, words->since_ms, arena,
-				      &text))
-		failure_reason_read(words, text.data, LOG_CONTAINER);
-	bytes_done(&text);
-}
-
-/* Frees a search, and returns its line, masked, if that has at least this rank; else NULL. */
-static const char *service_take_error(struct failure_reason *words, enum error_rank least,
-				      struct arena *arena)
-{
-	char line[LOG_REASON_SIZE];
-	const char *found = NULL;
-	if (words->rank >= least)
-		found = arena_strdup(arena, log_access_clean(words->text.data, words->text.len,
-							     line, sizeof(line)));
-	bytes_done(&words->text);
-	return found;
-}
-
-/* Returns the error that was logged between two times, or NULL. `until_ms` 0: until now. */
-static const char *service_find_reason(const struct service_asked *asked, const struct owner *owner,
-				       enum service_claim claim, int64_t since_ms, int64_t until_ms,
-				       struct arena *arena)
-{
-	const struct owner open = service_log_restrict(owner, claim, arena);
-	struct failure_reason words = { .since_ms = since_ms,
-					.until_ms = until_ms,
-					.has_ended = claim != CLAIM_LISTENS };
-	service_search_logs(asked, &open, arena, &words);
-	return service_take_error(&words, ERROR_RANK_WEAK, arena);
 }
 
 /* systemd restarts a service again and again: failures without a pause of this length count as one. */
@@ -343,9 +86,9 @@ static void service_failures_print(const struct service_asked *asked, const stru
 	const struct node_service service = {
 		.unit = owner->unit,
 		.container = owner->container,
-		.log_reason =
-			service_find_reason(asked, owner, CLAIM_FAILED, at_ms - FAILURES_BEFORE_MS,
-					    last_ms + FAILURES_AFTER_MS, arena),
+		.log_reason = service_log_find_reason(asked, owner, CLAIM_FAILED,
+						      at_ms - FAILURES_BEFORE_MS,
+						      last_ms + FAILURES_AFTER_MS, arena),
 	};
 	char when[CLOCK_MOMENT_SIZE];
 	char node[256] = "";
@@ -628,8 +371,8 @@ static bool service_is_chronic(const struct service_asked *asked, const struct u
 	    healthy_ms <= state->begun_ms || error_text_kind(failing->error) != REASON_UNKNOWN)
 		return false;
 	const int64_t since_ms = MAX(state->begun_ms, healthy_ms - BUILDUP_MS);
-	const char *earlier = service_find_reason(asked, failing->owner, CLAIM_LISTENS, since_ms,
-						  healthy_ms, arena);
+	const char *earlier = service_log_find_reason(asked, failing->owner, CLAIM_LISTENS,
+						      since_ms, healthy_ms, arena);
 	return earlier != NULL &&
 	       same_text(error_text_message(earlier), error_text_message(failing->error));
 }
@@ -646,7 +389,7 @@ static void service_print_reason(const struct service_asked *asked, const struct
 					 .listener = listener,
 					 .since_ms = service_failing_since(asked, state),
 					 .is_http = asked->is_http };
-	failing.error = service_find_reason(asked, owner, claim, failing.since_ms, 0, arena);
+	failing.error = service_log_find_reason(asked, owner, claim, failing.since_ms, 0, arena);
 	if (failing.error != NULL && service_is_chronic(asked, state, &failing, arena))
 		failing.error = NULL;
 	if (failing.error != NULL)
@@ -717,6 +460,34 @@ static void service_print_firewall(const char *address, enum firewall_direction 
 		printf("firewall %s\n", rule);
 }
 
+/* Whether xinetd or the like has only this port, so that all of its log is about that. */
+static bool service_is_only_inetd_port(const struct listener *listener, const struct vec *listeners)
+{
+	if (!holder_is_inetd(listener->owner.unit))
+		return false;
+	VEC_FOREACH (const struct listener, other, listeners) {
+		if (same_text(other->owner.unit, listener->owner.unit) &&
+		    names_address_port(other->address) != names_address_port(listener->address))
+			return false;
+	}
+	return true;
+}
+
+/* For a port whose unit is not the server. */
+static void service_print_held_reason(const struct service_asked *asked,
+				      const struct vec *listeners, const struct listener *listener,
+				      struct arena *arena)
+{
+	const struct owner *owner = &listener->owner;
+	if (!service_is_only_inetd_port(listener, listeners)) {
+		suspects_print(&(struct suspects_case){ .owner = owner, .listener = listener },
+			       arena);
+		return;
+	}
+	const struct unit_state state = service_ask_state(owner, arena);
+	service_print_reason(asked, owner, &state, listener, arena);
+}
+
 static void service_answer_up(struct service_asked *asked, const struct vec *listeners,
 			      const struct listener *listener, struct arena *arena)
 {
@@ -724,9 +495,7 @@ static void service_answer_up(struct service_asked *asked, const struct vec *lis
 	const bool is_failing = asked->down || asked->failing_ms != 0;
 	if (!service_print_listener(asked, owner, arena) || owner_is_pacemaker(owner)) {
 		if (is_failing)
-			suspects_print(
-				&(struct suspects_case){ .owner = owner, .listener = listener },
-				arena);
+			service_print_held_reason(asked, listeners, listener, arena);
 		return;
 	}
 	const struct unit_state state = service_ask_state(owner, arena);
@@ -744,7 +513,7 @@ static void service_answer_up(struct service_asked *asked, const struct vec *lis
 		service_print_stops(owner, arena);
 	}
 	if (asked->lines)
-		service_log_print(asked->logs, asked->log_count, owner, CLAIM_LISTENS, arena);
+		service_log_print(asked, owner, CLAIM_LISTENS, arena);
 }
 
 /* Lists all listening services, so that they are known when one is down later. Their state is not needed. */
@@ -775,7 +544,7 @@ static void service_answer_down(const struct service_asked *asked, const struct 
 	service_print_reason(asked, owner, &state, NULL, arena);
 	service_print_stops(owner, arena);
 	if (asked->lines)
-		service_log_print(asked->logs, asked->log_count, owner, CLAIM_NONE, arena);
+		service_log_print(asked, owner, CLAIM_NONE, arena);
 }
 
 /* Finds who should own the port: by the caller's note, else by the backend's name. */
@@ -831,36 +600,6 @@ static enum service_tenure service_judge_tenure(const struct service_asked *aske
 	return TENURE_INTRUDER;
 }
 
-/* Pacemaker's log grows fast during a recovery. */
-#define AGENT_LOG_TAIL ((size_t)2 << 20)
-
-/* The error that a resource's agent, or a program that it ran, logged during the failed operation;
- * or NULL. */
-static const char *service_find_agent_error(const struct service_asked *asked, struct arena *arena)
-{
-	static const char *const logs[] = { "/var/log/pacemaker/pacemaker.log",
-					    "/var/log/cluster/corosync.log" };
-	struct failure_reason words = { .since_ms = asked->failing_ms,
-					.until_ms = asked->until_ms,
-					.resource = asked->resource,
-					.action = asked->action,
-					.has_ended = true };
-	struct bytes text = { 0 };
-	if (asked->agent_log != NULL && log_access_read(asked->agent_log, AGENT_LOG_TAIL, &text))
-		failure_reason_read(&words, text.data, LOG_FILE);
-	for (size_t i = 0; i < ARRAY_SIZE(logs) && words.rank == ERROR_RANK_NONE; i++) {
-		bytes_reset(&text);
-		if (output_read_tail(logs[i], AGENT_LOG_TAIL, &text))
-			failure_reason_read(&words, text.data, LOG_FILE);
-	}
-	bytes_done(&text);
-	/* Without a log file, and from a bundle, agents reach only syslog: the facility daemon. */
-	if (words.rank == ERROR_RANK_NONE && words.until_ms != 0 && !log_access_is_limited())
-		service_search_journal((const char *const[]){ "SYSLOG_FACILITY=3", NULL }, arena,
-				       &words);
-	return service_take_error(&words, ERROR_RANK_STRONG, arena);
-}
-
 /* Whether an error names an address that cannot be bound beside this one. HAProxy on a VIP often
  * has the same port as its servers. */
 static bool service_names_address(const char *error, const char *address, struct arena *arena)
@@ -878,11 +617,12 @@ static bool service_names_address(const char *error, const char *address, struct
 }
 
 /* Prints who is listening on a port that an error names, as in "could not bind to [::]:80". */
-static void service_print_port_holder(const char *error, const struct vec *listeners,
-				      struct arena *arena)
+static void service_print_port_holder(const char *error, struct arena *arena)
 {
+	struct vec listeners = { 0 };
+	owner_list(arena, &listeners);
 	error = error_text_message(error);
-	VEC_FOREACH (struct listener, listener, listeners) {
+	VEC_FOREACH (struct listener, listener, &listeners) {
 		const struct owner *owner = &listener->owner;
 		if (!service_names_address(error, listener->address, arena))
 			continue;
@@ -891,27 +631,12 @@ static void service_print_port_holder(const char *error, const struct vec *liste
 		if (!owner_is_known(owner) || owner_is_pacemaker(owner))
 			continue;
 		printf("taken %s\n", text_or(owner->container, owner->unit));
-		return;
+		break;
 	}
+	vec_done(&listeners);
 }
 
-/* The program's own error says more than its agent's, unless that has a higher rank. */
-static const char *service_find_resource_error(const struct service_asked *asked,
-					       const struct owner *owner, enum service_claim claim,
-					       struct arena *arena)
-{
-	const char *own =
-		service_find_reason(asked, owner, claim, asked->failing_ms, asked->until_ms, arena);
-	const enum error_rank rank = own == NULL ? ERROR_RANK_NONE : error_text_rank(own);
-	const char *agent =
-		rank == ERROR_RANK_KNOWN ? NULL : service_find_agent_error(asked, arena);
-	if (agent == NULL || (own != NULL && error_text_rank(agent) <= rank))
-		return own;
-	return agent;
-}
-
-static void service_answer_resource(const struct service_asked *asked, const struct vec *listeners,
-				    struct arena *arena)
+static void service_answer_resource(const struct service_asked *asked, struct arena *arena)
 {
 	struct owner owner = asked->noted;
 	const struct unit_state state = service_ask_state(&owner, arena);
@@ -922,7 +647,7 @@ static void service_answer_resource(const struct service_asked *asked, const str
 	struct suspects_case failing = {
 		.owner = &owner,
 		.since_ms = asked->failing_ms,
-		.error = service_find_resource_error(asked, &owner, claim, arena),
+		.error = service_log_find_resource_error(asked, &owner, claim, arena),
 	};
 	service_print_owner(&owner, arena);
 	/* A container may have ended by Pacemaker's stop, after the failure. */
@@ -934,7 +659,7 @@ static void service_answer_resource(const struct service_asked *asked, const str
 		printf("healthy %s\n", reason_suspect_word(SUSPECT_LOG));
 	if (error_text_kind(failing.error) == REASON_PORT_TAKEN &&
 	    !same_text(state.active, "active"))
-		service_print_port_holder(failing.error, listeners, arena);
+		service_print_port_holder(failing.error, arena);
 	suspects_print(&failing, arena);
 }
 
@@ -945,7 +670,7 @@ static void service_answer_one(struct service_asked *asked, const struct vec *li
 	struct owner expected;
 	printf("service %s\n", asked->address);
 	if (asked->resource != NULL) {
-		service_answer_resource(asked, listeners, arena);
+		service_answer_resource(asked, arena);
 		return;
 	}
 	if (listener == NULL) {
@@ -970,6 +695,16 @@ static void service_answer_one(struct service_asked *asked, const struct vec *li
 	service_answer_up(asked, listeners, listener, arena);
 	if (tenure == TENURE_SUCCESSOR)
 		printf("successor yes\n");
+}
+
+/* Listing the ports is slow on a busy node, and a resource or a log needs none. */
+static bool service_needs_ports(const struct service_asked *asked, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (asked[i].resource == NULL && asked[i].command == NULL)
+			return true;
+	}
+	return count == 0;
 }
 
 /* Only root can read logs and other users' processes, and query the engines: sudo is used only if that is needed. */
@@ -1024,7 +759,8 @@ bool service_answer(int argc, char **argv)
 		count++;
 	bool ok = all || (count > 0 && count + 1 == (size_t)argc);
 	if (ok) {
-		owner_list(arena, &listeners);
+		if (service_needs_ports(asked, count))
+			owner_list(arena, &listeners);
 		service_get_rights(argc, argv, &listeners, asked, count, arena);
 		service_print_all(asked, count, &listeners, arena);
 	}

@@ -13,8 +13,8 @@ const struct remedy_step *advice_keep(struct arena *arena, struct remedy_step st
 const struct remedy_step *advice_look(struct arena *arena, const char *node,
 				      const char *const *words, size_t count)
 {
-	return advice_keep(arena, remedy_inspect(arena, arena_strdup(arena, node),
-						 "look for the cause", words, count));
+	return advice_keep(arena, remedy_inspect(arena, arena_strdup(arena, node), ADVICE_LOOK_TEXT,
+						 words, count));
 }
 
 const struct remedy_step *advice_run(struct arena *arena, enum remedy_risk risk, const char *node,

@@ -8,6 +8,8 @@
 
 #include "model/remedy.h"
 
+#define ADVICE_LOOK_TEXT "look for the cause"
+
 /* A copy of a step. */
 const struct remedy_step *advice_keep(struct arena *arena, struct remedy_step step);
 

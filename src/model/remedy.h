@@ -15,6 +15,7 @@
 struct arena;
 struct cluster;
 struct cluster_proxy;
+struct log_search;
 struct logins;
 
 /* In all of these tables: X(enumerator, word in JSON). */
@@ -154,6 +155,7 @@ struct remedy_step {
 	const char *confirm; /* ACT: the name that confirms it, as in --yes=NAME; NULL for a job */
 	enum remedy_goal goal;
 	const char *goal_subject;
+	const struct log_search *log; /* INSPECT: what `words` print, if that is a log; else NULL */
 	bool reads_requests; /* INSPECT: it shows nothing unless HAProxy logs them */
 	bool overrules; /* ACT: it reverts what an operator has set, perhaps on purpose */
 	const struct cluster_proxy *server; /* whose fault it addresses; NULL: none, or unknown */

@@ -24,6 +24,7 @@ void remedy_enter_container(struct remedy_step *step, const char *engine, const 
 	all[count++] = container;
 	memcpy(all + count, step->words.items, step->words.count * sizeof(*all));
 	step->words = (struct names){ all, count + step->words.count };
+	step->log = NULL; /* a node reads only its own files */
 }
 
 bool remedy_enter_replica(const struct cluster *cluster, struct remedy_step *step,

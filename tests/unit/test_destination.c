@@ -6,6 +6,7 @@
 #include "base/arena.h"
 #include "diagnosis/remedy/destination.h"
 #include "model/join/join.h"
+#include "model/units/log_step.h"
 #include "support/builder.h"
 #include "support/remedies.h"
 #include "support/test.h"
@@ -97,12 +98,33 @@ static void haproxy_has_its_own_unit_container_and_file(void **state)
 		    "ssh n1 haproxy -c -f /opt/lb.cfg");
 }
 
+static void the_search_of_a_log_follows_its_command(void **state)
+{
+	static const char *const rows[][3] = {
+		{ "", "haproxy", "ssh n1 journalctl -u haproxy --since=-1h" },
+		{ "haproxy-unit\thapee-lb\t\n", "hapee-lb",
+		  "ssh n1 journalctl --unit=hapee-lb --since=-1h" },
+		{ "daemon\thaproxy\tstopped\ncontainer\tlb\tdocker\n", "lb",
+		  "ssh n1 docker logs --tail=50 lb" },
+	};
+	struct arena *arena = remedies_arena();
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct cluster *cluster = WITH(rows[i][0]);
+		struct remedy_step step = *log_step_advise_command(
+			arena, "n1", REMEDY_WORDS("journalctl", "-u", "haproxy", "--since=-1h"));
+		assert_true(destination_resolve(cluster, &step, arena));
+		assert_string_equal(log_search_source(step.log), rows[i][1]);
+		assert_line(cluster, &step, rows[i][2]);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_replica_is_reached_through_its_host),
 		cmocka_unit_test(a_client_joins_its_server_in_a_container),
 		cmocka_unit_test(a_servers_address_stands_for_its_host),
+		cmocka_unit_test(the_search_of_a_log_follows_its_command),
 		cmocka_unit_test(haproxy_has_its_own_unit_container_and_file),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -69,6 +69,27 @@ static void only_commands_that_print_a_log_are_searches(UNUSED void **state)
 	arena_free(arena);
 }
 
+static void a_node_reads_the_search_that_a_command_was_written_for(UNUSED void **state)
+{
+	static const char *const commands[] = {
+		"journalctl,--dmesg,--boot=-1,--priority=warning,--lines=30",
+		"journalctl,--unit=a,--unit=b,--identifier=c,--since=-1h,--grep=-x",
+		"grep,full,/var/log/a",
+		"grep,-F,-i,-e,-x,/var/log/a,/var/log/b",
+		"grep,-r,--include=error.log,-E,-e,a,-e,b,/var/log",
+		"tail,-n,50,/var/log/a",
+		"docker,logs,--tail=50,api",
+	};
+	struct arena *arena = arena_new();
+	for (size_t i = 0; i < ARRAY_SIZE(commands); i++) {
+		struct log_search search;
+		assert_true(parse(commands[i], arena, &search));
+		assert_string_equal(log_search_encode(log_search_words(&search, arena), arena),
+				    commands[i]);
+	}
+	arena_free(arena);
+}
+
 static void the_lines_that_say_most_are_picked(UNUSED void **state)
 {
 	static const char *const rows[][3] = {
@@ -143,6 +164,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_commands_that_print_a_log_are_searches),
+		cmocka_unit_test(a_node_reads_the_search_that_a_command_was_written_for),
 		cmocka_unit_test(the_lines_that_say_most_are_picked),
 		cmocka_unit_test(any_text_survives_a_question_and_a_search),
 	};

@@ -783,6 +783,34 @@ static void the_unit_behind_a_separate_check_port_is_started_in_place_of_the_ser
 	judged_done(&judged);
 }
 
+static void the_error_of_a_separate_check_is_the_reason_of_a_healthy_server(void **state)
+{
+#define SOCKET   "service 192.0.2.1:9200\nfound listens\nunit check.socket\nstate active listening\n"
+#define XINETD   "service 192.0.2.1:9200\nheld launcher xinetd.service\n"
+#define NO_LOGIN "said ERROR 1045 (28000): Access denied for user 'a'\n"
+	static const char *const rows[][2] = {
+		{ RUNS SOCKET NO_LOGIN, "Access denied" },
+		{ RUNS SOCKET "said check: line 3: mysql: command not found\n", "not found" },
+		{ RUNS XINETD "said execv( /usr/bin/check ) failed: No such file\n", "execv" },
+		{ RUNS SOCKET "said check: line 9: echo: write error: Broken pipe\n", NULL },
+		{ RUNS "said ERROR its own\n" SOCKET NO_LOGIN, "its own" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct site site = site_new("DOWN", "L7STS", "UP");
+		builder_server_state(site.b, site.oak, 0)->check_port = 9200;
+		struct snapshot *snapshot = builder_snapshot(site.b);
+		remedies_add_units(snapshot, "oak", rows[i][0]);
+		struct judged judged = judge_snapshot(snapshot);
+		const struct problem *p = judged.problems->items;
+		if (rows[i][1] == NULL)
+			assert_int_equal(p->reason->kind, REASON_UNKNOWN);
+		else
+			assert_mentions(p->text, rows[i][1]);
+		assert_int_equal(p->reason->is_of_checker, i < 3);
+		judged_done(&judged);
+	}
+}
+
 static void curl_is_not_advised_for_the_port_of_a_database(void **state)
 {
 	struct builder *b = builder_members("oak", NULL);
@@ -833,6 +861,7 @@ int main(void)
 		cmocka_unit_test(an_unknown_cause_says_what_was_ruled_out_and_where_to_look),
 		cmocka_unit_test(
 			the_unit_behind_a_separate_check_port_is_started_in_place_of_the_server),
+		cmocka_unit_test(the_error_of_a_separate_check_is_the_reason_of_a_healthy_server),
 		cmocka_unit_test(the_reason_survives_the_other_facts_and_decides_the_steps),
 		cmocka_unit_test(a_unit_is_restarted_unattended_only_if_nothing_that_works_is_hit),
 		cmocka_unit_test(a_former_redis_primary_is_never_just_started),

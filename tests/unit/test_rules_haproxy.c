@@ -354,7 +354,8 @@ static void a_backend_with_unresolved_names_has_a_next_step(void **state)
 	struct judged judged = judged_build(b);
 	const struct problem *down = judged_find(&judged, "backend-down", "web");
 	assert_string_equal(down->text, "backend web is down: its server's name does not resolve");
-	assert_non_null(strstr(PROBLEM_OTHERWISE(down), "each name server in the resolvers section"));
+	assert_non_null(
+		strstr(PROBLEM_OTHERWISE(down), "each name server in the resolvers section"));
 	judged_done(&judged);
 }
 
@@ -903,7 +904,8 @@ static void a_node_that_refuses_connections_names_the_ports(void **state)
 		struct judged judged = judged_build(b);
 		const struct problem *p = judged_find(&judged, "node-servers-down", "node2");
 		assert_string_equal(p->text, cases[i].text);
-		assert_string_equal(problem_command(p), "ssh node2 journalctl -t systemd -n 20");
+		assert_string_equal(problem_command(p),
+				    "ssh node2 journalctl --identifier=systemd --lines=20");
 		judged_done(&judged);
 	}
 }

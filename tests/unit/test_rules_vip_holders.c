@@ -213,7 +213,7 @@ static void a_vip_may_be_on_two_hosts_or_none_for_the_moment_of_a_move(void **st
 				      lasted_s < 2 ? SEVERITY_OK : SEVERITY_CRITICAL, NULL);
 		}
 		assert_mentions(problem_command(&judged.problems->items[0]),
-				"journalctl -u keepalived");
+				"journalctl --unit=keepalived");
 		judged_done(&judged);
 		history_free(history);
 	}

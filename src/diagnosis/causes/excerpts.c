@@ -166,11 +166,11 @@ static void excerpts_take_report(const struct causes *causes, const struct probl
 static bool excerpts_find(const struct causes *causes, const struct problem *p,
 			  const struct remedy_step *step, struct excerpt *out)
 {
-	struct log_search search;
-	if (step->kind != REMEDY_INSPECT || !log_search_parse(step->words, &search))
+	const struct log_search *search = step->log;
+	if (search == NULL || !log_search_is_allowed(search))
 		return false;
 	*out = (struct excerpt){ .node = excerpts_find_node(causes->cluster, step->node),
-				 .source = log_search_source(&search),
+				 .source = log_search_source(search),
 				 .command = step->command };
 	if (!excerpts_may_respond(causes->cluster, out->node))
 		return false;
@@ -184,7 +184,7 @@ static bool excerpts_find(const struct causes *causes, const struct problem *p,
 	const char *key = arena_printf(causes->scratch, LOG_SEARCH_KEY "#%" PRIx64,
 				       hash_text(hash_text(0, out->node), words));
 	out->question = arena_printf(causes->arena, "%s %s", key, words);
-	excerpts_take_report(causes, p, &search, key, out);
+	excerpts_take_report(causes, p, search, key, out);
 	return true;
 }
 

@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/ailments.h"
+#include "model/units/log_step.h"
 
 #define ARGUMENTS_MAX 5
 #define WORDS_MAX     20
@@ -308,10 +309,9 @@ static void cures_add_disk(const struct ailment *a, struct remedy *steps, struct
 			arena_printf(arena, "free up space in %s on %s", mount, host));
 	} else {
 		remedy_add(steps, arena,
-			   REMEDY_LOOK(arena, host,
-				       arena_printf(arena, "look for I/O errors on %s", host),
-				       "journalctl", "--dmesg", "--priority=warning",
-				       "--lines=30"));
+			   log_step_make(arena, host,
+					 arena_printf(arena, "look for I/O errors on %s", host),
+					 &log_step_kernel_warnings));
 		repair = remedy_manual(MANUAL_REPAIR_STORAGE, mount, host,
 				       arena_printf(arena,
 						    "repair %s on %s, and remount it read-write",

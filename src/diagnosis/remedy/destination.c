@@ -14,6 +14,7 @@
 #include "model/bundle.h"
 #include "model/network/network.h"
 #include "model/profile.h"
+#include "model/units/log_step.h"
 
 #define PACKAGED_HAPROXY_CONF "/etc/haproxy/haproxy.cfg"
 
@@ -138,31 +139,48 @@ static const struct network_daemon *destination_find_renamed(const struct networ
 	return found;
 }
 
+/* The one unit whose journal or status a step shows, or NULL. */
+static const char *destination_find_unit(const struct remedy_step *step)
+{
+	const struct names *words = &step->words;
+	if (step->log != NULL)
+		return step->log->units.count == 1 ? step->log->units.items[0] : NULL;
+	const bool is_status = words->count == 3 && same_text(words->items[0], "systemctl") &&
+			       same_text(words->items[1], "status");
+	return is_status ? words->items[2] : NULL;
+}
+
+static void destination_set_unit(struct remedy_step *step, const char *unit, struct arena *arena)
+{
+	if (step->log == NULL) {
+		destination_set_word(step, step->words.count - 1, unit, arena);
+		return;
+	}
+	struct log_search search = *step->log;
+	search.units.items[0] = unit;
+	log_step_set(step, &search, arena);
+}
+
 /* "systemctl status haproxy" and "journalctl -u haproxy" assume the packaged unit. False if a
  * bundle runs it instead, whose container this host no longer has. */
 static bool destination_name_unit(const struct cluster *cluster, const struct network_facts *facts,
 				  struct remedy_step *step, struct arena *arena)
 {
-	const struct names *words = &step->words;
-	size_t at = 0;
-	if (same_text(words->items[0], "journalctl"))
-		at = destination_find_value(words, "-u");
-	else if (same_text(words->items[0], "systemctl") && words->count == 3 &&
-		 same_text(words->items[1], "status"))
-		at = 2;
-	if (at == 0 || !text_is_choice("haproxy|keepalived", words->items[at]))
+	const char *unit = destination_find_unit(step);
+	if (!text_is_choice("haproxy|keepalived", unit))
 		return true;
-	const bool is_haproxy = same_text(words->items[at], "haproxy");
+	const bool is_haproxy = same_text(unit, "haproxy");
 	if (is_haproxy && facts->haproxy_unit != NULL) {
-		destination_set_word(step, at, facts->haproxy_unit, arena);
+		destination_set_unit(step, facts->haproxy_unit, arena);
 		return true;
 	}
-	const struct network_daemon *daemon =
-		destination_find_renamed(facts, words->items[at], arena);
+	const struct network_daemon *daemon = destination_find_renamed(facts, unit, arena);
 	if (destination_is_container(daemon)) {
-		step->words =
-			remedy_copy_words(arena, REMEDY_WORDS(daemon->engine, "logs", "--tail=50",
-							      daemon->container));
+		const struct log_search output = { .form = LOG_CONTAINER,
+						   .engine = daemon->engine,
+						   .container = daemon->container,
+						   .lines = LOG_STEP_LINES };
+		log_step_set(step, &output, arena);
 		return true;
 	}
 	for (size_t i = 0; is_haproxy && i < cluster->balancer_count; i++) {

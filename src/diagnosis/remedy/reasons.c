@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "diagnosis/remedy/finder.h"
 #include "model/reason.h"
+#include "model/units/log_step.h"
 #include "model/units/services.h"
 
 /* A step reads "BEFORE NAME on NODE AFTER". */
@@ -66,16 +67,21 @@ void remedy_put_log(struct remedy_finder *f, const struct reason *reason)
 	const char *node = reason->node;
 	if (unit == NULL || node == NULL)
 		return;
+	struct log_search search = { .lines = LOG_STEP_LINES };
+	if (unit->logs.count > 0 && unit->logs.items[0][0] == '/') {
+		search.paths = (struct log_search_list)LOG_SEARCH_ONE(unit->logs.items[0]);
+	} else if (unit->container != NULL && text_is_choice("podman|docker", unit->engine)) {
+		search.form = LOG_CONTAINER;
+		search.engine = unit->engine;
+		search.container = unit->container;
+	} else if (unit->unit != NULL) {
+		search.form = LOG_JOURNAL;
+		search.units = (struct log_search_list)LOG_SEARCH_ONE(unit->unit);
+	} else {
+		return;
+	}
 	const char *text = remedy_text(f, "read the log of %s on %s", reason->name, node);
-	if (unit->logs.count > 0 && unit->logs.items[0][0] == '/')
-		remedy_put(f, REMEDY_LOOK(f->arena, node, text, "tail", "-n", "50",
-					  unit->logs.items[0]));
-	else if (unit->container != NULL && text_is_choice("podman|docker", unit->engine))
-		remedy_put(f, REMEDY_LOOK(f->arena, node, text, unit->engine, "logs", "--tail=50",
-					  unit->container));
-	else if (unit->unit != NULL)
-		remedy_put(f, REMEDY_LOOK(f->arena, node, text, "journalctl", "--lines=50",
-					  remedy_text(f, "--unit=%s", unit->unit)));
+	remedy_put(f, log_step_make(f->arena, node, text, &search));
 }
 
 /* The rule has added the starts. They fail again while a disk is full or the port is taken. */

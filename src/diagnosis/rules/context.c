@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "model/bundle.h"
+#include "model/units/log_step.h"
 
 void rules_concern(struct rule_context *ctx, struct problem *p, enum thing_kind kind,
 		   const char *name)
@@ -166,18 +167,22 @@ const struct remedy_step *rules_log_step(struct rule_context *ctx, const char *n
 	}
 	for (size_t i = 0; i < snapshot->source_count && log == NULL; i++)
 		log = snapshot->sources[i].log;
-	if (log != NULL && strcmp(log, "none") == 0)
-		return rules_look_on(ctx, node, "journalctl", "-u", "pacemaker", "-g",
-				     words == NULL ? resource : words);
-	if (log == NULL)
-		log = PCMK_LOG;
-	if (resource == NULL)
-		return rules_look_on(ctx, node, "grep", words, log);
-	const char *agent = rules_words(ctx, "(", resource, ")");
+	if (log != NULL && strcmp(log, "none") == 0) {
+		const struct log_search journal = {
+			.form = LOG_JOURNAL,
+			.units = LOG_SEARCH_ONE("pacemaker"),
+			.patterns = LOG_SEARCH_ONE(words == NULL ? resource : words),
+		};
+		return log_step_advise(ctx->arena, node, &journal);
+	}
+	struct log_search file = { .paths = LOG_SEARCH_ONE(log == NULL ? PCMK_LOG : log) };
+	struct log_search_list *patterns = &file.patterns;
+	patterns->items[patterns->count++] =
+		resource == NULL ? words : rules_words(ctx, "(", resource, ")");
 	/* "db_start_0[812] error output", "db_start_0@node1 output", "key=db_start_0 rc=1", but not each change of the CIB with this key. */
-	return words == NULL ? rules_look_on(ctx, node, "grep", agent, log)
-			     : rules_look_on(ctx, node, "grep", "-e", agent, "-e",
-					     rules_words(ctx, words, "[[@ ]"), log);
+	if (resource != NULL && words != NULL)
+		patterns->items[patterns->count++] = rules_words(ctx, words, "[[@ ]");
+	return log_step_advise(ctx->arena, node, &file);
 }
 
 int64_t rules_since_ms(const struct rule_context *ctx, enum problem_code code, const char *subject)

@@ -12,6 +12,7 @@
 #include "diagnosis/rules/list.h"
 #include "model/field.h"
 #include "model/mounts/mounts.h"
+#include "model/units/log_step.h"
 
 /* A large file system is not nearly full while this much is free. */
 #define PLENTY_BYTES ((int64_t)100 << 30)
@@ -105,8 +106,7 @@ static void filesystems_add_inodes(struct rule_context *ctx, const struct mount 
 static const struct remedy_step *filesystems_kernel_log(struct rule_context *ctx,
 							const struct mount *mount)
 {
-	return rules_look_on(ctx, mount->node, "journalctl", "--dmesg", "--priority=warning",
-			     "--lines=30");
+	return log_step_advise(ctx->arena, mount->node, &log_step_kernel_warnings);
 }
 
 /* Runs a rule for each mount. It counts as skipped if a mount could not be measured. */

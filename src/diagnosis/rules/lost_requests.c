@@ -23,6 +23,7 @@
 #include "diagnosis/rules/service_path.h"
 #include "model/network/network.h"
 #include "model/roles.h"
+#include "model/units/log_step.h"
 
 /* Counts the requests that go astray, which takes all sides of a HAProxy. */
 static void lost_requests_count_astray(struct rule_context *ctx)
@@ -99,10 +100,13 @@ static const struct remedy_step *lost_requests_log_step(struct rule_context *ctx
 	const char *pattern =
 		rules_words(ctx, " ", row->proxy, row->numbers[HAP_HRSP_5XX] < 0 ? "/" : status);
 	size_t node = lost_requests_node(ctx, side->proxy->instance);
-	struct remedy_step step = REMEDY_LOOK(
+	const struct log_search search = { .form = LOG_JOURNAL,
+					   .identifiers = LOG_SEARCH_ONE("haproxy"),
+					   .patterns = LOG_SEARCH_ONE(pattern),
+					   .since = "-1h" };
+	struct remedy_step step = log_step_make(
 		ctx->arena, node == CLUSTER_NONE ? NULL : ctx->cluster->nodes[node].name,
-		"look for the cause", "journalctl", "--identifier=haproxy", "--since=-1h",
-		rules_words(ctx, "--grep=", pattern));
+		ADVICE_LOOK_TEXT, &search);
 	step.reads_requests = true;
 	return advice_keep(ctx->arena, step);
 }

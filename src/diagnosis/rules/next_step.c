@@ -15,6 +15,7 @@
 #include "model/pacemaker.h"
 #include "model/tool.h"
 #include "model/units/error_text.h"
+#include "model/units/log_step.h"
 #include "model/units/services.h"
 #include "parsers/catalogue/fill.h"
 
@@ -116,7 +117,7 @@ static const struct remedy_step *next_step_fill(struct rule_context *ctx,
 	if (node == NULL && !is_anywhere)
 		return NULL;
 	return is_run ? advice_run(ctx->arena, REMEDY_RISK_STOPS, node, words, count)
-		      : advice_look(ctx->arena, node, words, count);
+		      : log_step_advise_command(ctx->arena, node, words, count);
 }
 
 /* Whether the node has reported a well-known error of the daemon that the exit reason hides. The

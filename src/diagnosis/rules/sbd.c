@@ -7,6 +7,7 @@
 #include "diagnosis/rules/context.h"
 #include "model/daemon.h"
 #include "model/fencing.h"
+#include "model/units/log_step.h"
 
 /* A fencing message in the slots of a node. */
 struct uncleared {
@@ -81,8 +82,7 @@ static void rules_sbd_name_message(struct rule_context *ctx, struct problem *p,
 static void rules_sbd_offer_look(struct rule_context *ctx, struct problem *p, struct sbd_loss loss)
 {
 	rules_concern(ctx, p, THING_NODE, same_text(loss.node, p->about.name) ? NULL : loss.node);
-	p->advice.first = rules_look_on(ctx, loss.node, "journalctl", "--dmesg",
-					"--priority=warning", "--lines=30");
+	p->advice.first = log_step_advise(ctx->arena, loss.node, &log_step_kernel_warnings);
 	p->advice.then =
 		rules_if(ctx, "restore the device, then verify it",
 			 rules_look_on(ctx, loss.node, "sbd", "-d", loss.device->path, "list"));

@@ -18,6 +18,7 @@
 #include "model/placement/place.h"
 #include "model/roles.h"
 #include "model/saying.h"
+#include "model/units/log_step.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
 
@@ -134,7 +135,10 @@ static void servers_describe_refusal(struct rule_context *ctx, struct problem *p
 					      .verb = VERB_IS,
 					      .state = rules_words(ctx, "refusing connections on ",
 								   ports) };
-	p->advice.first = rules_look_on(ctx, p->subject, "journalctl", "-t", "systemd", "-n", "20");
+	static const struct log_search units = { .form = LOG_JOURNAL,
+						 .identifiers = LOG_SEARCH_ONE("systemd"),
+						 .lines = 20 };
+	p->advice.first = log_step_advise(ctx->arena, p->subject, &units);
 }
 
 /* The unit or container that is behind all of the node's servers that are down, or NULL. A database

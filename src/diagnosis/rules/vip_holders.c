@@ -22,6 +22,7 @@
 #include "model/network/network.h"
 #include "model/saying.h"
 #include "model/tool.h"
+#include "model/units/log_step.h"
 #include "model/units/stateful.h"
 
 /* Hosts report each second, so that a VIP that moves seems to be on two hosts or none for that long. */
@@ -35,8 +36,10 @@
 static const struct remedy_step *vip_holders_log_step(struct rule_context *ctx,
 						      const struct network_host *host)
 {
-	return rules_look_on(ctx, host->login, "journalctl", "-u", network_keepalived_unit(host),
-			     "-n", "30");
+	const struct log_search search = { .form = LOG_JOURNAL,
+					   .units = LOG_SEARCH_ONE(network_keepalived_unit(host)),
+					   .lines = 30 };
+	return log_step_advise(ctx->arena, host->login, &search);
 }
 
 /* "lb1: holds it, keepalived MASTER priority=101; lb2: keepalived FAULT priority=100" */

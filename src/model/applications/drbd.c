@@ -14,6 +14,7 @@
 #include "model/applications/drbd_replica.h"
 #include "model/pacemaker.h"
 #include "model/snapshot.h"
+#include "model/units/log_step.h"
 
 /* After a start, the agent's monitor reports the score within this time. */
 #define TOLD_MS INT64_C(60000)
@@ -198,8 +199,7 @@ static const char *drbd_fault(const struct app *a, const struct app_node *n,
 /* The kernel logs why a disk has failed. DRBD never attaches it again by itself. */
 static void drbd_offer_attach(struct app *a, const char *node)
 {
-	a->advice.first =
-		app_look(a, node, "journalctl", "--dmesg", "--priority=warning", "--lines=30");
+	a->advice.first = log_step_advise(a->arena, node, &log_step_kernel_warnings);
 	a->advice.then = advice_if(a->arena, "once the disk works again, attach it",
 				   advice_run(a->arena, REMEDY_RISK_DATA, node,
 					      REMEDY_WORDS("drbdadm", "attach", a->name)));

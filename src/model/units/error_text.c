@@ -129,6 +129,9 @@ static bool error_text_is_routine(const char *line)
 	const char *level = error_text_find_redis_level(line);
 	if (level != NULL && *level != '#')
 		return true;
+	/* A check script's shell says this whenever HAProxy hangs up early. */
+	if (error_text_has(line, "write error: Broken pipe|write error: Connection reset", false))
+		return true;
 	/* "runuser: warning: cannot change directory" */
 	if (text_has_prefix(line + strcspn(line, ": "), ": warning: "))
 		return true;

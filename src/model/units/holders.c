@@ -71,6 +71,11 @@ enum holder holder_of_program(const char *program)
 	return HOLDER_NONE;
 }
 
+bool holder_is_inetd(const char *unit)
+{
+	return text_is_choice("xinetd.service|inetd.service|openbsd-inetd.service", unit);
+}
+
 const char *holder_word(enum holder holder)
 {
 	return holders[holder].word;

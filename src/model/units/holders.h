@@ -6,6 +6,8 @@
 
 #pragma once
 
+#include <stdbool.h>
+
 enum holder {
 	HOLDER_NONE = 0,
 	HOLDER_ENGINE, /* a container engine or its port forwarder */
@@ -19,6 +21,9 @@ enum holder {
  * first check: helpers/unit_processes.h examines all other units. */
 enum holder holder_of_unit(const char *unit);
 enum holder holder_of_program(const char *program);
+
+/* Whether a unit, which may be NULL, starts a program for each connection. */
+bool holder_is_inetd(const char *unit);
 
 /* The word for a kind in service_wire.h, and the reverse. A word of a later release is HOLDER_LAUNCHER. */
 const char *holder_word(enum holder holder);

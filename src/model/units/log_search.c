@@ -4,18 +4,23 @@
 #include "model/units/log_search.h"
 
 #include <ctype.h>
+#include <inttypes.h>
 #include <string.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/fields.h"
+#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "model/units/unit_name.h"
 
 enum log_option {
-	OPTION_IGNORED = 0, /* the problem decides the time and the number of lines */
+	OPTION_IGNORED = 0,
+	OPTION_SINCE,
+	OPTION_LINES,
 	OPTION_UNIT,
 	OPTION_IDENTIFIER,
 	OPTION_PRIORITY,
@@ -40,16 +45,16 @@ static const struct log_option_row {
 	{ "journalctl", "-k|--dmesg", false, OPTION_KERNEL },
 	{ "journalctl", "--boot", true, OPTION_BOOT },
 	{ "journalctl", "-g|--grep", true, OPTION_PATTERN },
-	{ "journalctl", "-S|--since", true, OPTION_IGNORED },
+	{ "journalctl", "-S|--since", true, OPTION_SINCE },
 	{ "journalctl", "--no-pager|--quiet", false, OPTION_IGNORED },
-	{ "journalctl|tail", "-n|--lines", true, OPTION_IGNORED },
+	{ "journalctl|tail", "-n|--lines", true, OPTION_LINES },
 	{ "grep", "-e|--regexp", true, OPTION_PATTERN },
 	{ "grep", "-E|--extended-regexp", false, OPTION_EXTENDED },
 	{ "grep", "-F|--fixed-strings", false, OPTION_FIXED },
 	{ "grep", "-i|--ignore-case", false, OPTION_ANY_CASE },
 	{ "grep", "--include", true, OPTION_INCLUDE },
 	{ "grep", "-r|--recursive|-s|--no-messages", false, OPTION_IGNORED },
-	{ "podman|docker", "--tail", true, OPTION_IGNORED },
+	{ "podman|docker", "--tail", true, OPTION_LINES },
 };
 
 static bool log_search_add(struct log_search_list *list, const char *item)
@@ -70,6 +75,8 @@ static bool log_search_apply(struct log_search *search, enum log_option option, 
 		return value[0] != '.' && strpbrk(value, "/{\\") == NULL &&
 		       log_search_add(&search->includes, value);
 	case OPTION_BOOT: search->is_of_last_boot = true; return same_text(value, "-1");
+	case OPTION_LINES: return num_i64(value, 1, INT32_MAX, &search->lines);
+	case OPTION_SINCE: search->since = value; break;
 	case OPTION_PRIORITY: search->priority = value; break;
 	case OPTION_KERNEL: search->is_of_kernel = true; break;
 	case OPTION_EXTENDED: search->syntax = LOG_SYNTAX_EXTENDED; break;
@@ -109,13 +116,8 @@ static bool log_search_take_files(const char *program, const struct log_search_l
 	size_t i = 0;
 	if (same_text(program, "grep") && search->patterns.count == 0 && operands->count > 0)
 		log_search_add(&search->patterns, operands->items[i++]);
-	for (; i < operands->count; i++) {
-		const char *path = operands->items[i];
-		if ((!text_has_prefix(path, "/var/log/") && !same_text(path, "/var/log")) ||
-		    strpbrk(path, "*?[{\\") != NULL || strstr(path, "/..") != NULL)
-			return false;
-		log_search_add(&search->paths, path);
-	}
+	while (i < operands->count)
+		log_search_add(&search->paths, operands->items[i++]);
 	return search->paths.count > 0;
 }
 
@@ -133,7 +135,22 @@ static bool log_search_take_operands(const char *program, const struct log_searc
 	search->engine = program;
 	search->container = operands->items[1];
 	return text_is_choice("podman|docker", program) && operands->count == 2 &&
-	       same_text(operands->items[0], "logs") && unit_name_is_valid(search->container);
+	       same_text(operands->items[0], "logs");
+}
+
+bool log_search_is_allowed(const struct log_search *search)
+{
+	for (size_t i = 0; i < search->paths.count; i++) {
+		const char *path = search->paths.items[i];
+		if ((!text_has_prefix(path, "/var/log/") && !same_text(path, "/var/log")) ||
+		    strpbrk(path, "*?[{\\") != NULL || strstr(path, "/..") != NULL)
+			return false;
+	}
+	for (size_t i = 0; search->syntax != LOG_SYNTAX_FIXED && i < search->patterns.count; i++) {
+		if (text_is_costly_pattern(search->patterns.items[i]))
+			return false;
+	}
+	return unit_name_is_valid(search->container);
 }
 
 bool log_search_parse(struct names words, struct log_search *out)
@@ -145,13 +162,103 @@ bool log_search_parse(struct names words, struct log_search *out)
 					     : !log_search_add(&operands, words.items[i]))
 			return false;
 	}
-	if (words.count == 0 || !log_search_take_operands(words.items[0], &operands, out))
-		return false;
-	for (size_t i = 0; out->syntax != LOG_SYNTAX_FIXED && i < out->patterns.count; i++) {
-		if (text_is_costly_pattern(out->patterns.items[i]))
-			return false;
+	return words.count > 0 && log_search_take_operands(words.items[0], &operands, out) &&
+	       log_search_is_allowed(out);
+}
+
+static void log_search_put(struct vec *words, const char *word)
+{
+	VEC_PUSH(words, const char *, word);
+}
+
+/* Each item follows `option`, unless that is NULL. */
+static void log_search_put_list(struct vec *words, const char *option,
+				const struct log_search_list *list)
+{
+	for (size_t i = 0; i < list->count; i++) {
+		if (option != NULL)
+			log_search_put(words, option);
+		log_search_put(words, list->items[i]);
 	}
-	return true;
+}
+
+static void log_search_put_options(struct vec *words, const char *option,
+				   const struct log_search_list *list, struct arena *arena)
+{
+	for (size_t i = 0; i < list->count; i++) {
+		/* An unknown value stays NULL, which makes its step invalid. */
+		const char *value = list->items[i];
+		log_search_put(words,
+			       value == NULL ? NULL : arena_printf(arena, "%s=%s", option, value));
+	}
+}
+
+static void log_search_put_journal(struct vec *words, const struct log_search *search,
+				   struct arena *arena)
+{
+	log_search_put(words, "journalctl");
+	if (search->is_of_kernel)
+		log_search_put(words, "--dmesg");
+	log_search_put_options(words, "--unit", &search->units, arena);
+	log_search_put_options(words, "--identifier", &search->identifiers, arena);
+	if (search->is_of_last_boot)
+		log_search_put(words, "--boot=-1");
+	if (search->since != NULL)
+		log_search_put(words, arena_printf(arena, "--since=%s", search->since));
+	if (search->priority != NULL)
+		log_search_put(words, arena_printf(arena, "--priority=%s", search->priority));
+	log_search_put_options(words, "--grep", &search->patterns, arena);
+	if (search->lines > 0)
+		log_search_put(words, arena_printf(arena, "--lines=%" PRId64, search->lines));
+}
+
+static void log_search_put_files(struct vec *words, const struct log_search *search,
+				 struct arena *arena)
+{
+	const struct log_search_list *patterns = &search->patterns;
+	if (patterns->count == 0) {
+		log_search_put(words, "tail");
+		if (search->lines > 0) {
+			log_search_put(words, "-n");
+			log_search_put(words, arena_printf(arena, "%" PRId64, search->lines));
+		}
+		log_search_put_list(words, NULL, &search->paths);
+		return;
+	}
+	log_search_put(words, "grep");
+	if (search->includes.count > 0)
+		log_search_put(words, "-r");
+	log_search_put_options(words, "--include", &search->includes, arena);
+	if (search->syntax != LOG_SYNTAX_BASIC)
+		log_search_put(words, search->syntax == LOG_SYNTAX_FIXED ? "-F" : "-E");
+	if (search->ignores_case)
+		log_search_put(words, "-i");
+	const bool is_plain = patterns->count == 1 && *text_or(patterns->items[0], "") != '-';
+	log_search_put_list(words, is_plain ? NULL : "-e", patterns);
+	log_search_put_list(words, NULL, &search->paths);
+}
+
+static void log_search_put_container(struct vec *words, const struct log_search *search,
+				     struct arena *arena)
+{
+	log_search_put(words, search->engine);
+	log_search_put(words, "logs");
+	if (search->lines > 0)
+		log_search_put(words, arena_printf(arena, "--tail=%" PRId64, search->lines));
+	log_search_put(words, search->container);
+}
+
+struct names log_search_words(const struct log_search *search, struct arena *arena)
+{
+	struct vec words = { 0 };
+	switch (search->form) {
+	case LOG_FILE: log_search_put_files(&words, search, arena); break;
+	case LOG_JOURNAL: log_search_put_journal(&words, search, arena); break;
+	case LOG_CONTAINER: log_search_put_container(&words, search, arena); break;
+	}
+	const size_t count = words.count;
+	log_search_put(&words, NULL);
+	return (struct names){ vec_move(&words, sizeof(const char *), arena), count };
 }
 
 const char *log_search_source(const struct log_search *search)

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What a command that prints a log asks for. Rules and message files give such commands as steps.
- * holter and the node both parse the words, and the node runs only commands of its own. Pure. */
+/* A search of a log, and the command that prints it. A rule states the search. Commands are parsed
+ * only where they are input: in a message file, and in a question to a node, which runs only
+ * commands of its own. Pure. */
 
 #pragma once
 
@@ -28,7 +29,12 @@ struct log_search_list {
 	size_t count;
 };
 
-/* Its texts are parts of the command's words. */
+#define LOG_SEARCH_ONE(item) \
+	{ \
+		{ (item) }, 1 \
+	}
+
+/* Its texts are borrowed. */
 struct log_search {
 	enum log_form form;
 	struct log_search_list patterns; /* a line matches one of them; none: all lines do */
@@ -46,10 +52,20 @@ struct log_search {
 
 	const char *engine;
 	const char *container;
+
+	/* Only for the command, since the problem decides what holter reads. */
+	int64_t lines; /* 0: no limit */
+	const char *since; /* as for journalctl, or NULL */
 };
 
+/* Whether a node would run it: files must be below /var/log, and patterns must be cheap. */
+bool log_search_is_allowed(const struct log_search *search);
+
+/* The command that prints it. */
+struct names log_search_words(const struct log_search *search, struct arena *arena);
+
 /* Parses a call of journalctl, grep, tail, `podman logs` or `docker logs`. False for any other
- * command, for an unknown option, and for a file that is not below /var/log. */
+ * command, for an unknown option, and for a search that is not allowed. */
 bool log_search_parse(struct names words, struct log_search *out);
 
 /* "haproxy", "/var/log/pacemaker/pacemaker.log", "kernel". */

@@ -16,6 +16,7 @@
 #include "model/snapshot.h"
 #include "model/units/error_text.h"
 #include "model/units/services.h"
+#include "model/units/unit_name.h"
 
 /* A shell or container engine adds this to the signal that has ended its child. */
 #define EXIT_SIGNALED 128
@@ -79,7 +80,9 @@ static bool triage_suspects(struct reason *reason, struct arena *arena)
 static bool triage_log(struct reason *reason)
 {
 	const struct node_service *unit = reason->unit;
-	const bool is_running = unit->found == SERVICE_LISTENS && !service_is_down(unit);
+	/* What a socket unit or xinetd starts for a connection has exited. */
+	const bool is_running = unit->found == SERVICE_LISTENS && !service_is_down(unit) &&
+				!unit_name_is_socket(unit->unit) && !holder_is_inetd(unit->held_by);
 	if (unit->log_reason == NULL ||
 	    error_text_rank(unit->log_reason) < (is_running ? ERROR_RANK_STRONG : ERROR_RANK_WEAK))
 		return false;
@@ -205,6 +208,28 @@ static const char *triage_cite_firewall(struct reason *reason, const char *text,
 			    reason->subject);
 }
 
+/* A separate program that fails the check of a healthy server, such as clustercheck, may have
+ * logged why. If so, that replaces the reason. */
+static void triage_check_log(const struct cluster *cluster, const struct cluster_proxy *server,
+			     int64_t now_ms, struct reason *reason, struct arena *arena)
+{
+	const struct node_service *own = reason->unit;
+	if (server->row->state != HAP_STATE_DOWN || reason->kind != REASON_UNKNOWN ||
+	    own->found != SERVICE_LISTENS || service_is_down(own))
+		return;
+	const struct node_service *checker =
+		service_reported(cluster, reason->node, service_check_address(server, arena));
+	if (checker == NULL ||
+	    service_is_same_owner(own->unit, own->container, checker->unit, checker->container))
+		return;
+	const struct reason logged = triage_unit(checker, reason->node, now_ms, arena);
+	if (logged.log_line == NULL)
+		return;
+	*reason = logged;
+	reason->name = text_or(logged.name, checker->held_by);
+	reason->is_of_checker = true;
+}
+
 /* By the node's report on the server's unit, or on the one that responds to its health check. */
 static struct reason triage_report(const struct cluster *cluster,
 				   const struct cluster_proxy *server, int64_t now_ms,
@@ -220,6 +245,8 @@ static struct reason triage_report(const struct cluster *cluster,
 	struct reason reason = triage_unit(unit, node, now_ms, arena);
 	reason.is_of_checker = unit != own && !service_is_same_owner(own->unit, own->container,
 								     unit->unit, unit->container);
+	if (checker == NULL)
+		triage_check_log(cluster, server, now_ms, &reason, arena);
 	if (unit->filtered && triage_fails_to_connect(server->row)) {
 		const char *fate = "probably blocked by a firewall";
 		if (triage_check(server->row) == REASON_UNREACHABLE)

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "base/same.h"
 #include "base/text.h"
 
 bool unit_name_means(const char *name, const char *unit)
@@ -20,4 +21,9 @@ bool unit_name_is_valid(const char *text)
 	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 				    "0123456789-_.:@\\";
 	return text == NULL || (text[0] != '-' && text[strspn(text, plain)] == '\0');
+}
+
+bool unit_name_is_socket(const char *name)
+{
+	return name != NULL && same_text(strrchr(name, '.'), ".socket");
 }
