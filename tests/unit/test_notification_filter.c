@@ -277,6 +277,17 @@ static void lost_sight_is_one_incident_and_resolves_nothing(void **state)
 	assert_null(strstr(last.texts[MESSAGE_TEXT], "over after"));
 }
 
+static void a_source_that_was_never_read_hides_no_end(void **state)
+{
+	struct snapshot_source never_read = { .name = "haproxy:a", .status.state = FETCH_FAILED };
+	snapshot.sources = &never_read;
+	snapshot.source_count = 1;
+	SEE(60, NEUTRON);
+	bytes_reset(&said);
+	SEE(20, unread(PROBLEM_SOURCE_FAILED, "haproxy:a"));
+	assert_sent("end warning server-down:neutron/ctl2, begin warning source-failed:haproxy:a");
+}
+
 static void a_fault_that_outlasts_a_source_can_end_without_it(void **state)
 {
 	const struct problem failed = unread(PROBLEM_SOURCE_FAILED, "haproxy:a");
@@ -537,6 +548,8 @@ int main(void)
 						start, stop),
 		cmocka_unit_test_setup_teardown(lost_sight_is_one_incident_and_resolves_nothing,
 						start, stop),
+		cmocka_unit_test_setup_teardown(a_source_that_was_never_read_hides_no_end, start,
+						stop),
 		cmocka_unit_test_setup_teardown(a_fault_that_outlasts_a_source_can_end_without_it,
 						start, stop),
 		cmocka_unit_test_setup_teardown(a_fault_of_this_host_resolves_nothing_earlier,

@@ -30,6 +30,15 @@ static bool alert_is_all_read(const struct snapshot *snapshot)
 	return true;
 }
 
+/* Nothing was found with a source that has never been read, so nothing vanishes with it. */
+static bool alert_is_loss_of_sight(const struct snapshot *snapshot, const struct problem *p)
+{
+	if (p->kind != PROBLEM_UNREAD)
+		return false;
+	const struct snapshot_source *source = snapshot_source_find(snapshot, p->subject, 0);
+	return source == NULL || source->section != NULL;
+}
+
 struct alert_index alert_index_make(const struct world_cluster *wc)
 {
 	const struct live_incidents *all = live_incident_list(wc->problems);
@@ -51,7 +60,8 @@ struct alert_index alert_index_make(const struct world_cluster *wc)
 			continue;
 		map_add(p->cause == PROBLEM_NO_CAUSE ? &index.roots : &index.related,
 			alert_key(p->code, p->subject, index.arena), p->incident - 1);
-		if (p->kind == PROBLEM_UNREAD && p->acked_until_ms == 0 && !incident->is_acked)
+		if (p->acked_until_ms == 0 && !incident->is_acked &&
+		    alert_is_loss_of_sight(wc->cluster->snapshot, p))
 			VEC_ADD(&index.unread, size_t, i);
 	}
 	return index;
