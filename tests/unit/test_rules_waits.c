@@ -44,6 +44,22 @@ static void what_needs_a_ticket_waits_for_it(void **state)
 	judged_done(&judged);
 }
 
+static void the_end_of_a_chain_stops_while_its_middle_still_runs(void **state)
+{
+	struct plane p = plane_new();
+	stopped(&p, NULL, "api");
+	builder_failure(p.b, "api", "start", "node1", 9, 1);
+	builder_run(p.b, builder_resource(p.b, NULL, PCMK_PRIMITIVE, "scheduler", NULL),
+		    PCMK_ROLE_STARTED, "node1");
+	stopped(&p, NULL, "conductor");
+	builder_cib(p.b, "<constraints><rsc_order first='api' then='scheduler'/>"
+			 "<rsc_order first='scheduler' then='conductor'/></constraints>");
+	struct judged judged = judged_build(p.b);
+	assert_cause(&judged, judged_find(&judged, "resource-stopped", "conductor"),
+		     "resource-stopped", "api");
+	judged_done(&judged);
+}
+
 /* "Pacemaker Explained", loss-policy: it ignores the role. */
 static void what_stops_without_a_ticket_waits_for_it_whatever_its_role(void **state)
 {
@@ -526,6 +542,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_stopped_set_is_explained_by_the_failed_member_of_another),
 		cmocka_unit_test(what_needs_a_ticket_waits_for_it),
+		cmocka_unit_test(the_end_of_a_chain_stops_while_its_middle_still_runs),
 		cmocka_unit_test(what_stops_without_a_ticket_waits_for_it_whatever_its_role),
 		cmocka_unit_test(without_the_cib_a_missing_ticket_may_be_the_reason),
 		cmocka_unit_test(a_missing_ticket_excuses_nothing_else),

@@ -19,6 +19,9 @@
 /* Resources that need a ticket stop within this time after its loss. */
 #define STOPPED_MS INT64_C(600000)
 
+/* So many running resources are searched for the link between a stopped one and its cause. */
+#define CHAIN_MAX 16
+
 /* The start of a resource, by its key in cluster.ties_of. A promotion follows its own start. */
 static uint32_t dependencies_start(struct rule_context *ctx, const char *key)
 {
@@ -265,6 +268,26 @@ static void dependencies_follow_tie(struct rule_context *ctx, struct set_cache *
 	dependencies_follow(ctx, p, waiting, found->restarted, tie->role);
 }
 
+/* Pacemaker stops a chain from its end, so a resource that is still running can be the link to one
+ * that is down. `*left` bounds how many of those are searched. */
+static void dependencies_follow_ties(struct rule_context *ctx, struct set_cache *sets,
+				     const struct problem *p, size_t waiting, const char *key,
+				     unsigned *left)
+{
+	const struct cluster *c = ctx->cluster;
+	for (size_t i = map_get(&c->ties_of, key) + 1; i != 0; i = c->ties[i - 1].next) {
+		const struct cluster_tie *tie = &c->ties[i - 1];
+		if (tie->apart || tie->role == PCMK_ROLE_UNPROMOTED)
+			continue;
+		dependencies_follow_tie(ctx, sets, p, waiting, tie);
+		if (*left == 0 || tie->with_count != 1 ||
+		    hops_has(ctx, HOP_RESOURCE, tie->with[0], ANY_RESOURCE_DOWN))
+			continue;
+		--*left;
+		dependencies_follow_ties(ctx, sets, p, waiting, tie->with[0], left);
+	}
+}
+
 /* Follows the constraints of the resource `id`, and the member before it in its group. */
 static void dependencies_follow_all(struct rule_context *ctx, struct set_cache *sets,
 				    const char *id, size_t problem)
@@ -277,11 +300,8 @@ static void dependencies_follow_all(struct rule_context *ctx, struct set_cache *
 	const struct problem *p = &ctx->items[problem];
 	const char *key =
 		p->id == PROBLEM_RESOURCE_STOPPED ? id : cluster_promoted_key(ctx->scratch, id);
-	for (size_t i = map_get(&c->ties_of, key) + 1; i != 0; i = c->ties[i - 1].next) {
-		const struct cluster_tie *tie = &c->ties[i - 1];
-		if (!tie->apart && tie->role != PCMK_ROLE_UNPROMOTED)
-			dependencies_follow_tie(ctx, sets, p, waiting, tie);
-	}
+	unsigned left = CHAIN_MAX;
+	dependencies_follow_ties(ctx, sets, p, waiting, key, &left);
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	if (resource_facts_first_member(ctx, waiting) < waiting &&
 	    dependencies_is_in_order(c, (size_t)all[waiting].parent))
