@@ -235,6 +235,21 @@ static void a_stopped_fence_device_is_no_outage(void **state)
 	assert_int_equal(only()->phase, LIVE_FAILING);
 }
 
+static void what_starts_after_the_services_are_back_is_a_recovery(void **state)
+{
+	struct problem down = make(PROBLEM_RESOURCE_STOPPED,
+				   (struct thing){ THING_RESOURCE, "galera", NULL, NULL });
+	services_hit = 1;
+	SEE(30, down);
+	down.under_way = true;
+	SEE(30, down);
+	assert_int_equal(only()->phase, LIVE_FAILING);
+	services_hit = 0;
+	SEE(5, down);
+	assert_int_equal(only()->phase, LIVE_RECOVERING);
+	assert_int_equal(live_incident_count_hit(only()), 0);
+}
+
 static void retries_give_way_to_failing_requests(void **state)
 {
 	struct problem retries = make(PROBLEM_CONNECTIONS_RETRIED, errors("neutron").about);
@@ -300,6 +315,26 @@ static void a_standing_risk_hides_nothing(void **state)
 	assert_int_equal(live_incident_first(problems)->lead, 1);
 }
 
+static struct problem no_socket(const char *source)
+{
+	struct problem p =
+		make(PROBLEM_NO_STATS_SOCKET, (struct thing){ THING_SOURCE, source, NULL, NULL });
+	p.said.why = "no stats socket was found";
+	return p;
+}
+
+static void a_risk_that_a_fault_has_masked_returns_to_its_incident(void **state)
+{
+	const struct problem masked = no_socket("haproxy:ctl1");
+	const struct problem other = no_socket("haproxy:ctl2");
+	SEE(30, masked, other);
+	const char *id = only_id();
+	SEE(30, haproxy_down("ctl1", SEVERITY_CRITICAL), other);
+	SEE(10, masked, other);
+	assert_string_equal(only()->id, id);
+	assert_int_equal(only()->root_count, 2);
+}
+
 static void losing_sight_of_hosts_is_one_incident(void **state)
 {
 	const struct thing first = { THING_SOURCE, "haproxy:ctl1", "ctl1", NULL };
@@ -342,12 +377,14 @@ int main(void)
 		TEST(a_risk_that_remains_does_not_keep_a_node_loss_open),
 		TEST(a_dead_link_leaves_the_services_in_doubt),
 		TEST(a_stopped_fence_device_is_no_outage),
+		TEST(what_starts_after_the_services_are_back_is_a_recovery),
 		TEST(retries_give_way_to_failing_requests),
 		TEST(a_known_reason_is_kept),
 		TEST(only_an_improvement_waits),
 		TEST(a_single_reading_does_not_wait),
 		TEST(a_flapping_fault_is_one_incident),
 		TEST(a_standing_risk_hides_nothing),
+		TEST(a_risk_that_a_fault_has_masked_returns_to_its_incident),
 		TEST(losing_sight_of_hosts_is_one_incident),
 		TEST(a_clock_step_prolongs_nothing),
 	};

@@ -203,12 +203,31 @@ static bool ownership_is_echo(const struct incident_update *update,
 	return false;
 }
 
+static size_t ownership_line(const struct incident_update *update, const struct incident_root *root)
+{
+	return MIN(problem_group_leader(update->problems, root->index), root->index);
+}
+
+/* The incident of each line of similar risks, by problem. A risk that a fault has masked at one
+ * place returns to it. */
+static struct incident_draft **ownership_find_lines(const struct incident_update *update,
+						    const struct incident_root *roots, size_t count,
+						    const struct map *former)
+{
+	struct incident_draft **lines = arena_array(update->scratch, update->problems->count,
+						    sizeof(struct incident_draft *));
+	for (const struct incident_root *root = roots; root < roots + count; root++) {
+		const size_t was = map_get(former, root->key);
+		if (was != MAP_NONE && root->place.is_standing &&
+		    update->drafts[was].it.phase == LIVE_STANDING)
+			lines[ownership_line(update, root)] = &update->drafts[was];
+	}
+	return lines;
+}
+
 static void ownership_assign_roots(struct incident_update *update, struct incident_root *roots,
 				   size_t count)
 {
-	const struct problems *problems = update->problems;
-	struct incident_draft **lines =
-		arena_array(update->scratch, problems->count, sizeof(struct incident_draft *));
 	struct map former = { 0 };
 	for (size_t i = 0; i < update->count; i++) {
 		const struct live_incident *it = &update->drafts[i].it;
@@ -219,9 +238,10 @@ static void ownership_assign_roots(struct incident_update *update, struct incide
 		}
 	}
 	ownership_note_vanished(update, roots, count);
+	struct incident_draft **lines = ownership_find_lines(update, roots, count, &former);
 	for (struct incident_root *root = roots; root < roots + count; root++) {
 		const size_t was = map_get(&former, root->key);
-		const size_t line = MIN(problem_group_leader(problems, root->index), root->index);
+		const size_t line = ownership_line(update, root);
 		struct incident_draft *draft = NULL;
 		if (root->place.is_primary && root->place.depth == DEPTH_SERVERS)
 			root->place.is_primary = !ownership_is_echo(update, root);

@@ -239,10 +239,15 @@ static bool tolls_takes_down_resource(const struct cluster *c, const struct prob
 	return p->kind == PROBLEM_LOSS && !tolls_is_fence_device(c, &p->about);
 }
 
-/* A resource can be down, or a certificate expired, without a service that shows it. */
-static bool tolls_has_loss(const struct problems *problems, size_t root)
+/* A resource can be down, or a certificate expired, without a service that shows it. Once the
+ * services that did show a fault are back, what is still starting is its recovery. */
+static bool tolls_has_loss(const struct problems *problems, const struct live_incident *it,
+			   const struct incident_root *root)
 {
-	for (size_t i = root, end = problem_effects_end(problems, root); i < end; i++) {
+	if (root->place.is_passing && it->toll_count > 0)
+		return false;
+	const size_t end = problem_effects_end(problems, root->index);
+	for (size_t i = root->index; i < end; i++) {
 		const struct problem *p = &problems->items[i];
 		if (p->severity == SEVERITY_CRITICAL && !p->over &&
 		    tolls_takes_down_resource(problems->path->cluster, p))
@@ -273,8 +278,8 @@ void tolls_count(struct incident_update *update)
 		struct incident_draft *draft = &update->drafts[i];
 		for (const struct incident_root *root = draft->first; root != NULL;
 		     root = root->next)
-			draft->does_harm =
-				draft->does_harm || tolls_has_loss(update->problems, root->index);
+			draft->does_harm = draft->does_harm ||
+					   tolls_has_loss(update->problems, &draft->it, root);
 		all->are_all_served = all->are_all_served && !draft->does_harm &&
 				      !tolls_is_ahead_of_pacemaker(draft);
 		tolls_add_time(update, draft);
