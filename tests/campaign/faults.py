@@ -72,8 +72,10 @@ def restarts(place, unit):
     return run(place, f"systemctl stop {unit}", f"systemctl reset-failed; systemctl start {unit}", f"stop-interference {unit}")
 
 
-def all_servers(command):
-    return runtime("{balancers}", *(command.replace("SERVER", f"{{service}}/node{number}") for number in (1, 2, 3)))
+def all_servers(setting, undo="state ready"):
+    def commands(words):
+        return [f"set server {{service}}/node{number} {words}" for number in (1, 2, 3)]
+    return runtime("{balancers}", *commands(setting), undo=commands(undo))
 
 
 def podman_command(command):
@@ -186,9 +188,9 @@ FAULTS = [
     Fault("backend.slow", [KEEPALIVED], BACKEND, [spoil("{all}", "{unit}", "USR2")], SLOW, probe=True),
     Fault("backend.wrong", [KEEPALIVED], BACKEND, [spoil("{all}", "{unit}", "USR1")], POOL),
     Fault("backend.flapping", [KEEPALIVED], BACKEND, [flap(restarts("{all}", "web"), 2, 1.5)], REPEATEDLY, latent=True),
-    Fault("backend.disabled.maint", [UNITS, KEEPALIVED], BACKEND, [all_servers("set server SERVER state maint")], "maint"),
-    Fault("backend.disabled.drain", [KEEPALIVED], BACKEND, [all_servers("set server SERVER state drain")], "drain"),
-    Fault("backend.disabled.weight", [KEEPALIVED], BACKEND, [all_servers("set server SERVER weight 0")], "weight"),
+    Fault("backend.disabled.maint", [UNITS, KEEPALIVED], BACKEND, [all_servers("state maint")], "maint"),
+    Fault("backend.disabled.drain", [KEEPALIVED], BACKEND, [all_servers("state drain")], "drain"),
+    Fault("backend.disabled.weight", [KEEPALIVED], BACKEND, [all_servers("weight 0", "weight 100%")], "weight"),
     Fault("backend.misconfigured.port", [UNITS], BACKEND + " haproxy", [edit_haproxy("{balancers}", "s/:8080 /:8088 /")], "8088"),
     Fault("backend.misconfigured.check", [KEEPALIVED], BACKEND + " haproxy", [edit_haproxy("{balancers}", "0,/GET .health/s//GET \\/status/")], "/status|404"),
     Fault("backend.misconfigured.timeout", [CONTROL], BACKEND + " haproxy", [edit_haproxy("{balancers}", "s/^listen {service}/&\\n  timeout server 5/")],

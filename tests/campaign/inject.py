@@ -248,10 +248,14 @@ def reboot(injector, place):
 
 
 @step
-def runtime(injector, place, *commands):
+def runtime(injector, place, *commands, undo=()):
+    """Without commands that undo these, a reload does."""
     for node in injector.nodes(place):
         injector.note(node, f"haproxy-runtime {';'.join(commands)}")
-        injector.reloads.add(node)
+        if undo:
+            injector.add_undo(functools.partial(injector.stage.haproxy, node, injector.fill(";".join(undo))), node)
+        else:
+            injector.reloads.add(node)
         if response := injector.stage.haproxy(node, injector.fill(";".join(commands))).strip():
             raise LabError(f"HAProxy on {node}: {response}")
 

@@ -144,7 +144,9 @@ CASES = [
     fault("gateway-silent", f"external internal {VIP} {SECOND_VIP} keepalived", "pingable", [lose_gateway()], reacts_s=CHECKS_S),
     fault("check-password", "backend:galera-back", "denied", [run("node1", SET_PASSWORD("new"), SET_PASSWORD(""), "repair-database galera-back mariadb")],
           reacts_s=CHECKS_S),
-    fault("left-disabled", f"backend:{KEYSTONE}-back", "maint", [runtime("{all}", *(f"disable server {KEYSTONE}-back/{name}" for name in SCENE.hosts))]),
+    fault("left-disabled", f"backend:{KEYSTONE}-back", "maint",
+          [runtime("{all}", *(f"disable server {KEYSTONE}-back/{name}" for name in SCENE.hosts),
+                   undo=[f"enable server {KEYSTONE}-back/{name}" for name in SCENE.hosts])]),
     CHECK_STOPPED,
     # Only the script's own address is denied.
     fault("rate-limited", f"{KEYSTONE}-back {KEYSTONE}-front-2", r"\bden[yi]|\b429\b",
