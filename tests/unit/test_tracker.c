@@ -260,6 +260,20 @@ static void retries_give_way_to_failing_requests(void **state)
 	assert_string_equal(headline(), "neutron is failing requests");
 }
 
+static void a_milder_last_moment_is_not_the_summary(void **state)
+{
+	struct problem down = make(PROBLEM_BACKEND_DOWN,
+				   (struct thing){ THING_BACKEND, "neutron", NULL, "neutron" });
+	down.said.state = "down";
+	SEE(20, down);
+	down.severity = SEVERITY_WARNING;
+	down.said.state = "down in an idle HAProxy";
+	SEE(1, down);
+	CALM(5);
+	assert_string_equal(headline_summary(live_incident_last_ended(problems), scene.arena),
+			    "neutron was down; over after 21s");
+}
+
 static void a_known_reason_is_kept(void **state)
 {
 	SEE(1, because(server_down("neutron", "ctl2"), REASON_DISK_FULL));
@@ -379,6 +393,7 @@ int main(void)
 		TEST(a_stopped_fence_device_is_no_outage),
 		TEST(what_starts_after_the_services_are_back_is_a_recovery),
 		TEST(retries_give_way_to_failing_requests),
+		TEST(a_milder_last_moment_is_not_the_summary),
 		TEST(a_known_reason_is_kept),
 		TEST(only_an_improvement_waits),
 		TEST(a_single_reading_does_not_wait),

@@ -83,14 +83,16 @@ static bool phases_is_new_cause(const struct incident_update *update,
 }
 
 /* Whether the lead only puts the same trouble in other words. Symptoms follow each other quickly at
- * the start of a fault, and codes of equal rank can alternate, as timeouts and errors do. */
+ * the start of a fault, codes of equal rank can alternate, as timeouts and errors do, and a problem
+ * often turns milder just before it ends. */
 static bool phases_is_rewording(const struct incident_update *update,
 				const struct live_incident *it, const struct incident_root *lead)
 {
 	const struct fault_place *place = &lead->place;
-	if (!update->is_continuous || phases_is_cause(it, lead) ||
-	    lead->problem->severity > it->cause.severity || place->is_primary ||
-	    place->depth >= DEPTH_NODE)
+	if (!update->is_continuous || lead->problem->severity > it->cause.severity ||
+	    place->is_primary || place->depth >= DEPTH_NODE)
+		return false;
+	if (phases_is_cause(it, lead) && lead->problem->severity == it->cause.severity)
 		return false;
 	const bool is_symptom = it->place.depth <= DEPTH_VIEW || place->depth == DEPTH_HOST;
 	if (!is_symptom &&
