@@ -597,15 +597,23 @@ static void feed_recording(const char *data, size_t len)
 	struct error err = { "" };
 	size_t count = 0;
 	struct reader *reader = reader_open(&input, &err);
-	if (reader != NULL)
-		reader_records(reader, &count);
-	else if (err.text[0] == '\0')
+	const struct reader_record *records =
+		reader == NULL ? NULL : reader_records(reader, &count);
+	if (reader == NULL && err.text[0] == '\0')
 		fail("it is refused without a word");
+	if (reader != NULL && reader_lost_bytes(reader) > len)
+		fail("more is lost than there was");
 	for (size_t i = 0; i < count; i++) {
 		struct bytes text = { 0 };
 		err.text[0] = '\0';
-		if (!reader_text(reader, i, &text, &err) && err.text[0] == '\0')
+		const bool is_read = reader_text(reader, i, &text, &err);
+		if (!is_read && err.text[0] == '\0')
 			fail("a record is refused without a word");
+		if (is_read && records[i].record.kind == RECORD_DOCUMENT) {
+			const struct bytes *borrowed = reader_peek(reader, i, &err);
+			if (borrowed == NULL || borrowed->len != text.len)
+				fail("a document differs when it is read again");
+		}
 		bytes_done(&text);
 	}
 	reader_free(reader);
