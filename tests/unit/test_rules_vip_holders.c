@@ -6,6 +6,7 @@
 #include "base/attr.h"
 #include "diagnosis/changes/history.h"
 #include "model/network/network.h"
+#include "model/reason.h"
 #include "support/judge.h"
 #include "support/remedies.h"
 #include "support/test.h"
@@ -248,6 +249,8 @@ static void repeated_stops_of_haproxy_explain_its_host_s_other_problems(void **s
 							     "ped\thaproxy\t1763999997000\n",
 			   LB2 HOLDS VRRP MASTER));
 	assert_judged(&judged, PROBLEM_STOPPED_REPEATEDLY, SEVERITY_WARNING, "on lb1");
+	assert_int_equal(judged_find(&judged, "stopped-repeatedly", "haproxy:lb1")->reason->kind,
+			 REASON_KEPT_STOPPED);
 	assert_cause(&judged, judged_find(&judged, "vrrp-fault", VIP "@lb1"), "stopped-repeatedly",
 		     "haproxy:lb1");
 	judged_done(&judged);

@@ -3,11 +3,13 @@
 
 /* HAProxy or keepalived is stopped on request again and again. The problem lasts while the daemon runs between two stops. */
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "model/network/network.h"
+#include "model/reason.h"
 
 static void repeated_stops_describe(struct rule_context *ctx, struct problem *p, const char *daemon,
 				    const struct network_host *host, const struct stops *stops)
@@ -19,6 +21,10 @@ static void repeated_stops_describe(struct rule_context *ctx, struct problem *p,
 				      .place = p->node,
 				      .reason = stops_pace_text(stops, ctx->arena),
 				      .why = "it is stopped on request and does not crash" };
+	const struct reason reason = { .kind = REASON_KEPT_STOPPED,
+				       .node = host->name,
+				       .name = daemon };
+	p->reason = arena_copy(ctx->arena, &reason, 1, sizeof(reason));
 	hops_attach(ctx, p, hops_get(ctx, HOP_NODE, host->name));
 	p->evidence = rules_text(ctx, "%s: systemd stopped %s at %s and %s", host->name, daemon,
 				 CLOCK_RFC3339(stops->at_ms[1]), CLOCK_RFC3339(stops->at_ms[0]));
