@@ -166,7 +166,8 @@ struct saved_cibs *saved_cibs_new(const struct source *pacemaker,
 void saved_cibs_free(struct saved_cibs *saved); /* NULL is fine */
 
 /* Finds out which unit or container serves each server of HAProxy. Asks the nodes that can be reached: rarely, and
- * again while a server is down there. Queries the reasons of failed resources and units separately. Adds the listening services to the inventory. */
+ * again while a server is down there. Adds the listening services to the inventory.
+ * The reasons of failed resources and units have their own query. */
 extern const struct follow_up_kind services_follow_up;
 extern const struct follow_up_kind services_noting_follow_up; /* for services_options.all */
 struct services_asked;

@@ -61,8 +61,8 @@ struct services_node {
 	const char *name; /* in the arena, as a snapshot may live longer than the list of nodes */
 	const char *host; /* for ssh, in the arena; NULL: this host */
 	char *subject; /* of the question under way, or the last one */
-	uint64_t
-		down; /* hash of its servers that are down or suspect, and its inquiries; 0: none */
+	/* A hash of its inquiries, and of its servers that are down or suspect; 0: none. */
+	uint64_t down;
 	bool is_inquired; /* it is in the lane `inquired` */
 };
 
