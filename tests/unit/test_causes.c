@@ -13,6 +13,7 @@
 #include "model/join/join.h"
 #include "model/network/facts.h"
 #include "support/builder.h"
+#include "support/judge.h"
 #include "support/plane.h"
 #include "support/recorded.h"
 #include "support/remedies.h"
@@ -266,6 +267,22 @@ static void a_reload_is_blamed_for_the_section_that_it_has_changed(void **state)
 	}
 }
 
+static void an_invalid_file_is_not_blamed_on_the_edit_of_another_host(void **state)
+{
+	struct builder *b = builder_new();
+	builder_haproxy(b, "lb1");
+	builder_haproxy(b, "lb2");
+	struct snapshot *snapshot = builder_snapshot(b);
+	remedies_add_network(snapshot, "network:lb1",
+			     "host\tlb1\t\trunning\t\tcould not resolve address\n");
+	remedies_add_network(
+		snapshot, "network:lb2",
+		"host\tlb2\t\trunning\t\t\n" EDIT("1763999990000", "1", "backend web"));
+	struct judged judged = judge_snapshot(snapshot);
+	assert_null(judged_find(&judged, "haproxy-conf-invalid", "haproxy:lb1")->change);
+	judged_done(&judged);
+}
+
 static void an_edit_that_cannot_have_the_effect_is_only_a_note(void **state)
 {
 	static const char *const lines[] = { "\tdescription shop", "\thttp-request deny",
@@ -507,6 +524,7 @@ int main(void)
 		cmocka_unit_test(only_options_that_place_resources_are_blamed),
 		cmocka_unit_test(no_constraint_is_blamed_for_a_fault_of_replication),
 		cmocka_unit_test(a_reload_is_blamed_for_the_section_that_it_has_changed),
+		cmocka_unit_test(an_invalid_file_is_not_blamed_on_the_edit_of_another_host),
 		cmocka_unit_test(an_edit_that_cannot_have_the_effect_is_only_a_note),
 		cmocka_unit_test(an_inspection_needs_its_program_and_its_log),
 		cmocka_unit_test(a_stopgap_is_a_problem_until_it_ends),

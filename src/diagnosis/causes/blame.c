@@ -592,8 +592,14 @@ static void blame_find_edits(const struct suspects *s, struct vec *changes)
 	const struct network *network = network_of(s->cluster);
 	struct arena *arena = s->causes->arena;
 	const char *note = NULL;
+	/* One HAProxy does not read the files of another. */
+	const struct thing *about = &s->problem->about;
+	const struct network_host *only =
+		about->kind == THING_HAPROXY ? network_find_host(s->cluster, about->name) : NULL;
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct network_facts *facts = network->hosts[i].facts;
+		if (only != NULL && only != &network->hosts[i])
+			continue;
 		for (size_t k = 0; k < facts->edit_count; k++) {
 			const struct network_edit *edit = &facts->edits[k];
 			const struct old_value change = { .kind = OLD_VALUE_FILE,
