@@ -189,6 +189,18 @@ static void an_outage_that_spreads_is_worse_once(void **state)
 	assert_sent("end critical node-unclean:ctl2");
 }
 
+static void a_message_names_no_outage_that_has_just_ended(void **state)
+{
+	struct problem milder = UNCLEAN;
+	milder.severity = SEVERITY_WARNING;
+	services_hit = 2;
+	SEE(4, UNCLEAN);
+	services_hit = 0;
+	SEE(2, milder);
+	assert_sent("begin warning node-unclean:ctl2");
+	assert_null(strstr(last.texts[MESSAGE_TEXT], "failing"));
+}
+
 static void a_restart_does_not_take_an_outage_for_a_wider_one(void **state)
 {
 	services_hit = 2;
@@ -561,6 +573,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(requests_that_no_longer_fail_are_no_news, start,
 						stop),
 		cmocka_unit_test_setup_teardown(an_outage_that_spreads_is_worse_once, start, stop),
+		cmocka_unit_test_setup_teardown(a_message_names_no_outage_that_has_just_ended,
+						start, stop),
 		cmocka_unit_test_setup_teardown(a_restart_does_not_take_an_outage_for_a_wider_one,
 						start, stop),
 		cmocka_unit_test_setup_teardown(

@@ -146,7 +146,10 @@ static void notification_filter_describe(const struct look *look, struct alert *
 		message_set(message, MESSAGE_SUBJECT, cause->subject);
 		message->since_ms = incident->began_ms;
 	}
-	const char *impact = headline_impact(problems->incidents, incident, arena);
+	/* A screen keeps the last impact until an improvement is confirmed, but a message stays. */
+	const bool is_served = news->severity < incident->severity;
+	const char *impact =
+		is_served ? NULL : headline_impact(problems->incidents, incident, arena);
 	const char *text = cause->text;
 	if (cause == &incident->cause && headline_is_recovery(incident))
 		text = headline_text(problems->incidents, incident, arena);
