@@ -115,6 +115,10 @@ void remedy_for_down_haproxy(struct remedy_finder *f)
 		return;
 	balancers_put_haproxy_restart(f, host);
 	remedy_put_vip_moves(f, host->node, REMEDY_RISK_STOPS);
+	/* What has made it fail once can keep it from starting. */
+	if (host->facts->haproxy_failure != NULL && f->cluster->balancer_count == 0)
+		remedy_ask(f, MANUAL_FIX_FILE, "haproxy", host->name,
+			   remedy_text(f, "fix what makes HAProxy fail on %s", host->name));
 }
 
 void remedy_for_hung_haproxy(struct remedy_finder *f)
