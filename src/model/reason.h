@@ -38,6 +38,7 @@ struct node_service;
 	X(REASON_BACKLOG, "not-accepting") \
 	X(REASON_BAD_CHECK, "check-rejected") \
 	X(REASON_FORBIDDEN, "connect-forbidden") \
+	X(REASON_NO_SOCKETS, "out-of-sockets") /* on HAProxy's host */ \
 	X(REASON_FILTERED, "filtered") \
 	X(REASON_PACKET_LOSS, "packet-loss") \
 	X(REASON_BAD_LINK, "link-unstable") \

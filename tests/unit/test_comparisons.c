@@ -4,10 +4,12 @@
 /* Servers against their peers, one server in several HAProxys, and databases with two writers. */
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "diagnosis/requests/peers.h"
 #include "model/roles.h"
 #include "support/judge.h"
+#include "support/next_steps.h"
 #include "support/plane.h"
 #include "support/test.h"
 
@@ -371,6 +373,52 @@ a_server_that_one_node_misses_is_tried_from_there_unless_its_address_differs(voi
 	}
 }
 
+/* lb1 misses a server that lb2 has reached all along. */
+static struct builder *one_misses(const char *status, const char *result)
+{
+	struct builder *b = builder_members("lb1", "lb2", "lb3", NULL);
+	builder_haproxy(b, "lb1");
+	struct hap_row *row = builder_row(b, HAP_SERVER, "web", "a", "DOWN");
+	row->texts[HAP_ADDR] = "192.0.2.1:80";
+	row->texts[HAP_CHECK_STATUS] = status;
+	row->texts[HAP_LAST_CHK] = result;
+	row->numbers[HAP_LASTCHG] = 30;
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN");
+	builder_haproxy(b, "lb2");
+	builder_row(b, HAP_SERVER, "web", "a", "UP")->texts[HAP_ADDR] = "192.0.2.1:80";
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+	return b;
+}
+
+static void a_host_without_source_ports_is_not_behind_a_firewall(void **state)
+{
+	struct judged judged = judged_build(one_misses(
+		"L4CON",
+		"Out of local source ports on the system (Cannot assign requested address)"));
+	const struct problem *p = assert_judged(&judged, PROBLEM_SERVER_UNREACHABLE,
+						SEVERITY_CRITICAL, "Out of local source ports");
+	assert_null(strstr(p->text, "filtered"));
+	assert_steps(p, "stop-interference");
+	judged_done(&judged);
+}
+
+static void the_last_haproxy_to_see_a_server_return_is_not_cut_off(void **state)
+{
+	for (int64_t up_s = 1; up_s <= 10; up_s += 9) {
+		struct builder *b = one_misses("L4TOUT", NULL);
+		builder_haproxy(b, "lb3");
+		struct hap_row *row = builder_row(b, HAP_SERVER, "web", "a", "UP");
+		row->texts[HAP_ADDR] = "192.0.2.1:80";
+		row->numbers[HAP_LASTCHG] = up_s;
+		row->numbers[HAP_CHKDOWN] = 1;
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+		struct judged judged = judged_build(b);
+		assert_int_equal(judge_first(&judged, PROBLEM_SERVER_UNREACHABLE) != NULL,
+				 up_s == 10);
+		judged_done(&judged);
+	}
+}
+
 /* The traffic of "web" stopped on node1 when the VIP moved to node2, 20s ago. */
 static void traffic_has_not_stopped_at_a_vip_that_other_clients_reach(void **state)
 {
@@ -419,6 +467,8 @@ int main(void)
 		cmocka_unit_test(sessions_on_a_database_and_its_backup_are_two_writers),
 		cmocka_unit_test(
 			a_server_that_one_node_misses_is_tried_from_there_unless_its_address_differs),
+		cmocka_unit_test(a_host_without_source_ports_is_not_behind_a_firewall),
+		cmocka_unit_test(the_last_haproxy_to_see_a_server_return_is_not_cut_off),
 		cmocka_unit_test(traffic_has_not_stopped_at_a_vip_that_other_clients_reach),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -473,6 +473,13 @@ static void a_flapping_server_is_not_restarted(void **state)
 				 (long long)BUILDER_NOW_MS - 9000,
 				 (long long)BUILDER_NOW_MS - 3000),
 		    flapping, "stop-interference web on oak; !repair-link");
+	struct builder *managed = site_new("DOWN", "L4CON", "UP").b;
+	builder_resource(managed, NULL, PCMK_PRIMITIVE, "web", "systemd:web");
+	assert_site(managed,
+		    arena_printf(arena, STOPPED "stopped %lld\nstopped %lld\n",
+				 (long long)BUILDER_NOW_MS - 9000,
+				 (long long)BUILDER_NOW_MS - 3000),
+		    flapping, "!stop-interference");
 	arena_free(arena);
 }
 

@@ -156,6 +156,34 @@ static void links_are_told_by_peer(void **state)
 	judged_done(&judged);
 }
 
+static void a_link_explains_the_unreachable_servers_at_its_address(void **state)
+{
+	for (int is_shared = 0; is_shared <= 1; is_shared++) {
+		struct builder *b = builder_new();
+		for (int i = 0; i < 3; i++) {
+			builder_node(b, plane_names[i], plane_ids[i], PCMK_NODE_MEMBER);
+			struct coro_node *node = builder_corosync_node(b, i + 1, plane_names[i],
+								       i == 1 ? "192.0.2.2" : NULL);
+			node->local = tri_of(i == 0);
+			for (int link = 0; i > 0 && link < 2; link++)
+				builder_link(b, node, link, i == 2 || link == is_shared);
+		}
+		builder_haproxy(b, "node1");
+		builder_row(b, HAP_SERVER, "web", "node1", "UP")->texts[HAP_ADDR] = "192.0.2.1:80";
+		struct hap_row *lost = builder_row(b, HAP_SERVER, "web", "node2", "DOWN");
+		lost->texts[HAP_ADDR] = "192.0.2.2:80";
+		lost->texts[HAP_CHECK_STATUS] = "L4TOUT";
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+		struct judged judged = judged_build(b);
+		const struct problem *down = judged_find(&judged, "server-down", "web/node2");
+		if (is_shared)
+			assert_cause(&judged, down, "link-down", "node2/link0");
+		else
+			assert_cause(&judged, down, "backend-degraded", "web");
+		judged_done(&judged);
+	}
+}
+
 static void a_link_with_a_known_address_can_be_pinged(void **state)
 {
 	struct plane p = plane_new();
@@ -484,6 +512,7 @@ int main(void)
 		cmocka_unit_test(quorum_device_is_watched),
 		cmocka_unit_test(quorum_device_is_missed_where_others_have_it),
 		cmocka_unit_test(links_are_told_by_peer),
+		cmocka_unit_test(a_link_explains_the_unreachable_servers_at_its_address),
 		cmocka_unit_test(a_link_with_a_known_address_can_be_pinged),
 		cmocka_unit_test(a_link_without_any_connection_belongs_to_its_node),
 		cmocka_unit_test(links_that_are_not_known_are_not_judged),

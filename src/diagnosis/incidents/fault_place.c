@@ -265,6 +265,11 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 			   p->id == PROBLEM_PROCESS_SUSPENDED ||
 			   p->id == PROBLEM_HAPROXY_CONF_INVALID || fault_place_endangers_data(p);
 	place.is_passing = !place.is_standing && fault_place_is_passing(problems, root, &place);
+	/* A link that has effects is the host's own network, and is their reason. */
+	if (p->about.kind == THING_LINK && problem_effects_end(problems, root) > root + 1) {
+		place.depth = DEPTH_HOST;
+		place.is_explained = true;
+	}
 	/* A host is to blame for its servers only if nothing closer explains them all. */
 	if (p->id == PROBLEM_NODE_SERVERS_DOWN && (p->unit != NULL || place.is_passing))
 		place.depth = DEPTH_SERVERS;

@@ -40,6 +40,7 @@ static enum fault_site evidence_site(const struct reason *reason)
 	case REASON_DETACHED:
 	case REASON_FILTERED:
 	case REASON_FORBIDDEN:
+	case REASON_NO_SOCKETS:
 	case REASON_PACKET_LOSS:
 	case REASON_PARTITIONED:
 	case REASON_UNREACHABLE: return SITE_NETWORK;

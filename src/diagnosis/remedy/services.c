@@ -157,8 +157,10 @@ static bool services_is_up_elsewhere(const struct cluster *c, const struct fault
 	    unit->found != SERVICE_LISTENS || service_is_down(unit))
 		return false;
 	for (size_t i = 0; i < node->server_count; i++) {
-		const struct hap_row *other = c->proxies[node->servers[i]].row;
-		if (other->state == HAP_STATE_UP && hap_is_called(other, server->name) &&
+		const struct cluster_proxy *proxy = &c->proxies[node->servers[i]];
+		const struct hap_row *other = proxy->row;
+		if (!proxy->is_stale && other->state == HAP_STATE_UP &&
+		    hap_is_called(other, server->name) &&
 		    same_text(other->texts[HAP_ADDR], row->texts[HAP_ADDR]))
 			return true;
 	}
@@ -178,6 +180,18 @@ static void services_put_firewall_check(struct remedy_finder *f, const char *ser
 {
 	const char *host = services_haproxy_host(f->cluster, haproxy);
 	remedy_repair(f, MANUAL_UNBLOCK, server, host, "check the firewall and routes of %s", host);
+}
+
+static void services_put_socket_repair(struct remedy_finder *f, const char *haproxy)
+{
+	const char *host = services_haproxy_host(f->cluster, haproxy);
+	if (network_find_host(f->cluster, haproxy) != NULL)
+		remedy_put(f, REMEDY_LOOK(f->arena, host,
+					  remedy_text(f, "count the sockets of %s", host), "ss",
+					  "--summary"));
+	remedy_repair(f, MANUAL_STOP_INTERFERENCE, haproxy, host,
+		      "stop what uses up the sockets or source ports of %s, or raise their limit",
+		      host);
 }
 
 /* Whether a server's checks time out, if only now and then, while its backend has other servers. */
@@ -236,6 +250,14 @@ static bool services_is_cut_off(const struct cluster *c, const struct faulty_ser
 	       remedy_host_responds(c, server->node) == TRI_FALSE;
 }
 
+/* Whether holter has lost its own connection to a node, which a firewall rule seldom also cuts. */
+static bool services_has_silent_haproxy(const struct cluster *c, const char *node)
+{
+	const struct snapshot_source *source =
+		FIND_BY(c->snapshot->sources, c->snapshot->source_count, instance, node);
+	return source != NULL && snapshot_is_silent(source);
+}
+
 static void services_put_network_repair(struct remedy_finder *f, const struct faulty_server *server)
 {
 	const struct cluster *c = f->cluster;
@@ -252,11 +274,15 @@ static void services_put_network_repair(struct remedy_finder *f, const struct fa
 		remedy_put_silent_host(f, server->node);
 		return;
 	}
+	const bool is_unreached = server->reason.kind == REASON_UNREACHABLE;
+	const bool is_link_first = is_unreached && services_has_silent_haproxy(c, server->node);
+	if (is_link_first)
+		remedy_put_link_check(f, server->node, "");
 	if (services_is_up_elsewhere(c, server))
 		services_put_firewall_check(f, server->name, server->proxy->instance);
 	services_put_network_checks(f, server->name);
 	/* A refusal has crossed the link. */
-	if (server->reason.kind == REASON_UNREACHABLE || services_is_late(c, server->proxy))
+	if (!is_link_first && (is_unreached || services_is_late(c, server->proxy)))
 		remedy_put_link_check(f, server->node, "");
 }
 
@@ -389,6 +415,10 @@ static void services_put_repair(struct remedy_finder *f, const struct faulty_ser
 				    reason->kind == REASON_DETACHED ? "replication" : "HAProxy",
 				    reason->subject))
 			->goal = GOAL_PROBLEM_GONE;
+	if (reason->kind == REASON_NO_SOCKETS) {
+		services_put_socket_repair(f, server->proxy->instance);
+		return;
+	}
 	if (services_is_cut_off(f->cluster, server)) {
 		services_put_network_repair(f, server);
 		return;
@@ -800,6 +830,10 @@ void remedy_for_unreachable_server(struct remedy_finder *f)
 	const char *host = services_haproxy_host(c, down->instance);
 	if (p->severity == SEVERITY_CRITICAL)
 		remedy_put_vip_moves(f, map_get(&c->names, host), REMEDY_RISK_STOPS);
+	if (triage_lacks_sockets(down->row)) {
+		services_put_socket_repair(f, down->instance);
+		return;
+	}
 	remedy_put_inspections(f);
 	/* A check that gets a response has passed every firewall. */
 	if (!text_is_choice("L6RSP|L7STS", down->row->texts[HAP_CHECK_STATUS]) &&

@@ -264,6 +264,7 @@ static bool comparisons_is_current(const struct rule_context *ctx, const char *i
 struct other_view {
 	const char **up; /* instances in which it passes all checks */
 	size_t up_count;
+	bool is_returning; /* one has just marked it UP, so the others are about to */
 	size_t elsewhere; /* a row of those that has another address, plus 1; 0: none */
 };
 
@@ -286,14 +287,17 @@ static struct other_view *comparisons_find_views(struct rule_context *ctx)
 			const int64_t up_s = server->row->numbers[HAP_LASTCHG];
 			/* A new HAProxy shows a server as UP until its first check has ended. */
 			if (server->row->state != HAP_STATE_UP || server->failing ||
-			    same_text(server->row->texts[HAP_CHECK_STATUS], "INI") ||
-			    (up_s >= 0 && up_s < CHECKS_APART_S))
+			    same_text(server->row->texts[HAP_CHECK_STATUS], "INI"))
 				continue;
 			size_t down = map_get(&ctx->haproxy.down.subjects,
 					      proxy_views_server_subject(ctx, server->row));
 			if (down == MAP_NONE)
 				continue;
 			struct other_view *view = &views[down];
+			if (up_s >= 0 && up_s < CHECKS_APART_S) {
+				view->is_returning |= server->row->numbers[HAP_CHKDOWN] > 0;
+				continue;
+			}
 			if (view->up == NULL)
 				view->up = arena_array(ctx->arena, NAMED_MAX, sizeof(*view->up));
 			if (view->up_count < NAMED_MAX)
@@ -410,7 +414,7 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 		.verb = VERB_CANNOT,
 		.state = rules_words(ctx, "reach ", servers),
 		.reason = proxy_views_check_words(ctx, server->row),
-		.why = triage_fails_to_connect(server->row)
+		.why = triage_fails_to_connect(server->row) && !triage_lacks_sockets(server->row)
 			       ? "its connections are probably filtered"
 			       : NULL,
 		.then = rules_words(ctx, "up from ", others),
@@ -442,7 +446,7 @@ void rule_server_unreachable(struct rule_context *ctx)
 							sizeof(char *)) };
 	for (size_t i = 0; i < ctx->haproxy.down.count; i++) {
 		const struct sighting *down = &ctx->haproxy.down.items[i];
-		if (down->count == 1 && views[i].up_count > 0 &&
+		if (down->count == 1 && views[i].up_count > 0 && !views[i].is_returning &&
 		    comparisons_is_shared_and_down(ctx, down->row)) {
 			all.first = all.count == 0 ? i : all.first;
 			all.names[all.count++] = down->subject;

@@ -16,7 +16,10 @@
 #include "diagnosis/rules/list.h"
 #include "model/isolation.h"
 #include "model/loss.h"
+#include "model/names.h"
+#include "model/network/facts.h"
 #include "model/network/liveness.h"
+#include "model/units/triage.h"
 
 void rule_no_dc(struct rule_context *ctx)
 {
@@ -707,6 +710,36 @@ static void quorum_check_flapping(struct rule_context *ctx, int32_t id)
 		quorum_add_flapping_link(ctx, id, node, peers > 1, apart_ms);
 }
 
+/* Whether a node has a server at its address on a link, whose health checks do not arrive. */
+static bool quorum_link_carries_servers(const struct cluster *c, const struct cluster_node *node,
+					int32_t link)
+{
+	char host[NAMES_MAX];
+	if (node->coro == NULL || link < 0 || (size_t)link >= node->coro->address_count ||
+	    node->coro->addresses[link] == NULL)
+		return false;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct hap_row *row = c->proxies[node->servers[i]].row;
+		if (triage_is_unreached(row) &&
+		    address_host(row->texts[HAP_ADDR], host, sizeof(host)) &&
+		    facts_is_same_address(host, node->coro->addresses[link]))
+			return true;
+	}
+	return false;
+}
+
+/* Makes the problem of a link that was just added the cause of the servers that share it. */
+static void quorum_blame_link(struct rule_context *ctx, int32_t link)
+{
+	const struct cluster *c = ctx->cluster;
+	struct problem *p = &ctx->items[ctx->count - 1];
+	const struct cluster_node *node = cluster_node_find(c, p->about.node);
+	if (node == NULL || !quorum_link_carries_servers(c, node, link))
+		return;
+	p->said.then = rules_words(ctx, "HAProxy reaches ", node->name, " over it, too");
+	hops_attach(ctx, p, hops_get(ctx, HOP_NODE, node->name));
+}
+
 void rule_link_down(struct rule_context *ctx)
 {
 	const struct corosync *c = ctx->corosync;
@@ -720,6 +753,7 @@ void rule_link_down(struct rule_context *ctx)
 			size_t peer = quorum_link_peer(c, i, link);
 			if (link->connected != TRI_FALSE || !quorum_link_counts(c, peer, link))
 				continue;
+			const size_t count = ctx->count;
 			if (peer == c->node_count)
 				quorum_add_link(ctx, link, NULL, 0);
 			else if (links[peer].up > 0 && link->id < 32 && (own >> link->id & 1) != 0)
@@ -727,6 +761,8 @@ void rule_link_down(struct rule_context *ctx)
 			else if (links[peer].up > 0)
 				quorum_add_link(ctx, link, quorum_name(ctx, &c->nodes[peer]),
 						links[peer].up);
+			if (ctx->count > count)
+				quorum_blame_link(ctx, link->id);
 		}
 	}
 	for (int32_t id = 0; ctx->history != NULL && id < HISTORY_LINKS; id++)

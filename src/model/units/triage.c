@@ -15,6 +15,7 @@
 #include "model/profile.h"
 #include "model/snapshot.h"
 #include "model/units/error_text.h"
+#include "model/units/managed.h"
 #include "model/units/services.h"
 #include "model/units/unit_name.h"
 
@@ -161,6 +162,22 @@ const char *triage_check_login_fix(const struct hap_row *row)
 	}
 }
 
+bool triage_lacks_sockets(const struct hap_row *row)
+{
+	/* From HAProxy's conn_err_code_str(). */
+	static const char *const shortages[] = {
+		"Out of local source ports", "Local source address already in use",
+		"Too many sockets on the",   "Reached configured maxconn value",
+		"Out of system buffers",
+	};
+	const char *result = text_or(row->texts[HAP_LAST_CHK], "");
+	for (size_t i = 0; triage_fails_to_connect(row) && i < ARRAY_SIZE(shortages); i++) {
+		if (strstr(result, shortages[i]) != NULL)
+			return true;
+	}
+	return false;
+}
+
 /* What the result of the health check shows on its own. */
 static enum reason_kind triage_check(const struct hap_row *row)
 {
@@ -174,6 +191,8 @@ static enum reason_kind triage_check(const struct hap_row *row)
 		return REASON_BAD_CHECK;
 	if (!triage_fails_to_connect(row))
 		return error_text_kind(result);
+	if (triage_lacks_sockets(row))
+		return REASON_NO_SOCKETS;
 	if (strstr(result, "Permission denied") != NULL ||
 	    strstr(result, "not permitted") != NULL ||
 	    strstr(result, "Network is unreachable") != NULL)
@@ -182,6 +201,11 @@ static enum reason_kind triage_check(const struct hap_row *row)
 	    strstr(result, "No route") != NULL || strstr(result, "unreachable") != NULL)
 		return REASON_UNREACHABLE;
 	return REASON_UNKNOWN;
+}
+
+bool triage_is_unreached(const struct hap_row *row)
+{
+	return triage_check(row) == REASON_UNREACHABLE;
 }
 
 const struct node_service *triage_find_checker(const struct cluster *cluster,
@@ -230,6 +254,19 @@ static void triage_check_log(const struct cluster *cluster, const struct cluster
 	reason->is_of_checker = true;
 }
 
+/* Between a stop and the next start, a node cannot tell that the unit is Pacemaker's. */
+static const struct node_service *triage_mark_managed(const struct cluster *cluster,
+						      const struct node_service *unit,
+						      const char *node, struct arena *arena)
+{
+	if (unit->controlled || unit->stopped.count == 0 ||
+	    managed_find(cluster, unit, node) == CLUSTER_NONE)
+		return unit;
+	struct node_service *marked = arena_copy(arena, unit, 1, sizeof(*unit));
+	marked->controlled = true;
+	return marked;
+}
+
 /* By the node's report on the server's unit, or on the one that responds to its health check. */
 static struct reason triage_report(const struct cluster *cluster,
 				   const struct cluster_proxy *server, int64_t now_ms,
@@ -242,7 +279,8 @@ static struct reason triage_report(const struct cluster *cluster,
 		return (struct reason){ .node = node };
 	const struct node_service *checker = triage_find_checker(cluster, server, arena);
 	const struct node_service *unit = checker == NULL ? own : checker;
-	struct reason reason = triage_unit(unit, node, now_ms, arena);
+	struct reason reason =
+		triage_unit(triage_mark_managed(cluster, unit, node, arena), node, now_ms, arena);
 	reason.is_of_checker = unit != own && !service_is_same_owner(own->unit, own->container,
 								     unit->unit, unit->container);
 	if (checker == NULL)
@@ -310,7 +348,8 @@ struct reason triage_server(const struct cluster *cluster, const struct cluster_
 	}
 	const enum reason_kind checked = triage_check(server->row);
 	/* A check that does not arrive says nothing about the unit, whose report may be old. */
-	if (checked == REASON_FORBIDDEN || (checked == REASON_UNREACHABLE && reason.healthy == 0))
+	if (checked == REASON_FORBIDDEN || checked == REASON_NO_SOCKETS ||
+	    (checked == REASON_UNREACHABLE && reason.healthy == 0))
 		return (struct reason){ .kind = checked, .node = reason.node, .name = reason.name };
 	if (checked != REASON_UNKNOWN &&
 	    (reason.kind == REASON_UNKNOWN || reason.kind == REASON_ERROR)) {

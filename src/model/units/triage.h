@@ -23,6 +23,12 @@ struct reason triage_server(const struct cluster *cluster, const struct cluster_
 /* Whether a server is down because its health check cannot connect. */
 bool triage_fails_to_connect(const struct hap_row *row);
 
+/* The same because its packets do not arrive. */
+bool triage_is_unreached(const struct hap_row *row);
+
+/* The same because HAProxy's own host has no socket or source port left. */
+bool triage_lacks_sockets(const struct hap_row *row);
+
 /* The report on a server's separate check port, if that fails and its own unit is not down. */
 const struct node_service *triage_find_checker(const struct cluster *cluster,
 					       const struct cluster_proxy *server,
