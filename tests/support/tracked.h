@@ -14,6 +14,7 @@
 #include "diagnosis/path/build.h"
 #include "diagnosis/rules/problems.h"
 #include "model/reason.h"
+#include "model/running_transition.h"
 #include "support/scenes.h"
 
 static struct scene scene;
@@ -22,6 +23,7 @@ static int64_t now_ms;
 static bool is_continuous;
 static struct history *acks;
 static void (*after_look)(void); /* or NULL */
+static struct running_transition *transition; /* or NULL */
 static size_t services_hit; /* so many are down because of the first problem */
 
 static inline struct problem make(enum problem_code id, struct thing about)
@@ -98,6 +100,7 @@ static inline void look(int seconds, const struct problem *found, size_t count)
 		if (count > 0)
 			break_services(path);
 		next->path = path;
+		next->transition = transition;
 		now_ms += 1000;
 		for (size_t i = 0; i < count; i++) {
 			const struct history_ack *ack =
@@ -131,6 +134,7 @@ static inline int set_up(void **state)
 	now_ms = INT64_C(1800000000000);
 	is_continuous = true;
 	services_hit = 0;
+	transition = NULL;
 	acks = history_new();
 	CALM(1);
 	return 0;

@@ -203,6 +203,55 @@ static void a_node_loss_does_not_continue_an_old_fault(void **state)
 	assert_string_equal(live_incident_find(problems, id)->merged_into, only()->id);
 }
 
+static void a_start_that_times_out_continues_the_wait_for_it(void **state)
+{
+	const struct problem starting = because(server_down("neutron", "ctl2"), REASON_STARTING);
+	const struct thing daemon = { THING_RESOURCE, "neutron-server", "ctl2", NULL };
+	SEE(40, starting);
+	const char *id = only_id();
+	SEE(1, make(PROBLEM_RESOURCE_FAILED, daemon), effect(starting));
+	assert_string_equal(only()->id, id);
+	assert_int_equal(only()->cause.id, PROBLEM_RESOURCE_FAILED);
+}
+
+static void margins_that_are_lost_together_are_one_fault(void **state)
+{
+	struct problem first = on_node(PROBLEM_NODE_LOSS_NOT_SURVIVED, "ctl1");
+	struct problem second = on_node(PROBLEM_NODE_LOSS_NOT_SURVIVED, "ctl2");
+	SEE(1, first, second);
+	assert_int_equal(only()->root_count, 2);
+}
+
+static struct problem vip_unreachable(const char *node)
+{
+	return make(PROBLEM_VIP_UNREACHABLE, (struct thing){ THING_VIP, "192.0.2.9", node, NULL });
+}
+
+static void a_vip_takes_its_outage_along(void **state)
+{
+	services_hit = 1;
+	SEE(30, vip_unreachable("ctl1"));
+	const char *id = only_id();
+	SEE(1, errors("neutron"));
+	SEE(1, vip_unreachable("ctl2"));
+	assert_string_equal(only()->id, id);
+}
+
+static void a_cleanup_ends_nothing_before_the_start_has(void **state)
+{
+	struct running_transition starting = { 0 };
+	map_add(&starting.resources, "db", 0);
+	SEE(30,
+	    make(PROBLEM_RESOURCE_FAILED, (struct thing){ THING_RESOURCE, "db", "ctl2", NULL }));
+	transition = &starting;
+	CALM(50);
+	assert_string_equal(headline(), "db is recovering");
+	transition = NULL;
+	CALM(1);
+	assert_null(live_incident_first(problems));
+	map_done(&starting.resources);
+}
+
 static void a_risk_that_remains_does_not_keep_a_node_loss_open(void **state)
 {
 	const struct problem risk = on_node(PROBLEM_NODE_LOSS_NOT_SURVIVED, "ctl1");
@@ -388,6 +437,10 @@ int main(void)
 		TEST(an_outage_with_its_own_reason_is_no_aftermath),
 		TEST(a_shown_reason_stays_while_its_host_is_silent),
 		TEST(a_node_loss_does_not_continue_an_old_fault),
+		TEST(a_start_that_times_out_continues_the_wait_for_it),
+		TEST(margins_that_are_lost_together_are_one_fault),
+		TEST(a_vip_takes_its_outage_along),
+		TEST(a_cleanup_ends_nothing_before_the_start_has),
 		TEST(a_risk_that_remains_does_not_keep_a_node_loss_open),
 		TEST(a_dead_link_leaves_the_services_in_doubt),
 		TEST(a_stopped_fence_device_is_no_outage),

@@ -113,7 +113,7 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 	    same_text(own->at.node, other->at.node))
 		return true;
 	if (other->depth == DEPTH_MARGIN)
-		return own->depth >= DEPTH_FRONT;
+		return own->depth >= DEPTH_FRONT || own->depth == DEPTH_MARGIN;
 	if (own->depth >= DEPTH_HOST)
 		return other->depth < DEPTH_HOST &&
 		       (!is_elsewhere || other->is_passing || other->depth == DEPTH_CLIENTS);
@@ -149,6 +149,10 @@ bool claim_explains(const struct path *path, const struct live_incident *inciden
 		return false;
 	if (claim_is_same_place(own, other) ||
 	    (is_timely && claim_is_same_daemon(&own->at, &other->at)))
+		return true;
+	/* A VIP can take its outage along to another node. */
+	if (incident->phase == LIVE_FAILING && own->at.kind == THING_VIP &&
+	    subject_thing_is(&other->at, THING_VIP, own->at.name) && !other->is_standing)
 		return true;
 	if (other->is_primary || (other->is_standing && other->depth != DEPTH_MARGIN))
 		return false;

@@ -312,15 +312,14 @@ static void ownership_inherit(struct incident_draft *whole, struct incident_draf
 }
 
 /* Otherwise it was an earlier fault, which the new one only masks. A daemon's fault can take
- * minutes to show, but the loss of a node cannot. */
+ * minutes to show, as when its start times out, but the loss of a node cannot. */
 static bool ownership_was_symptom(const struct incident_draft *whole,
 				  const struct incident_draft *part)
 {
 	const struct fault_place *place = &part->it.place;
 	if (ownership_began_together(whole, part))
 		return true;
-	return whole->it.place.depth < DEPTH_NODE && !part->it.is_waiting && !place->is_standing &&
-	       !place->is_passing;
+	return whole->it.place.depth < DEPTH_NODE && !part->it.is_waiting && !place->is_standing;
 }
 
 static void ownership_merge(struct incident_update *update, struct incident_draft *whole,

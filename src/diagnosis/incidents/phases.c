@@ -214,9 +214,14 @@ static enum severity phases_worst(const struct incident_draft *draft)
 	return worst;
 }
 
-/* Whether an incident without a problem has been quiet for long enough. */
+/* Whether an incident without a problem has been quiet for long enough. After a cleanup, nothing is
+ * on record against a resource whose start is about to time out again. */
 static bool phases_is_quiet(const struct incident_update *update, const struct live_incident *it)
 {
+	const struct running_transition *transition = update->problems->transition;
+	if (transition != NULL && it->place.at.kind == THING_RESOURCE && !it->place.is_standing &&
+	    map_get(&transition->resources, it->place.at.name) != MAP_NONE)
+		return false;
 	return !incident_is_within(update, it->empty_ms,
 				   quiet_ms[MIN(it->relapses, ARRAY_SIZE(quiet_ms) - 1)]);
 }
