@@ -150,6 +150,8 @@ class Explain(Case):
                          "on venus at Dec 23 02:14:06 2026"))
         self.assertIn("ssh venus grep --fixed-strings shop", said)
         self.assertIn("then clean up holter do cleanup shop", said)
+        said = words(run("explain", "Dec 23 02:14:07 mars pacemaker-schedulerd[8]: warning: Cluster node venus will be fenced: peer is unexpectedly down"))
+        self.assertIn("Next: ssh venus journalctl -u pacemaker", said)
 
     def test_holter_is_not_run_over_ssh(self):
         said = words(run("explain", "Dec 23 02:14:07 mars kernel: drbd r0: helper command: /sbin/drbdadm split-brain"))

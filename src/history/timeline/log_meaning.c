@@ -154,6 +154,11 @@ static struct log_command log_meaning_command(const struct catalogue_step *step,
 										words.count)) };
 	const bool needs_host = !tool_has(words.items[0], TOOL_FINDS_CLUSTER);
 	const char *host = needs_host ? log_meaning_host(own->meaning, arena) : NULL;
+	/* The message is about another node than the one that logged it. */
+	if (words.count > 2 && strcmp(words.items[0], "ssh") == 0) {
+		host = words.items[1];
+		words = (struct names){ words.items + 2, words.count - 2 };
+	}
 	const enum login_access access = step->kind == CATALOGUE_LOOK ? LOGIN_READS : LOGIN_CHANGES;
 	return (struct log_command){ logins_command(&by_name, host, access, words, arena),
 				     .lacks_host = needs_host && host == NULL };
