@@ -627,6 +627,8 @@ static void a_logged_error_restarts_no_working_client_of_a_database(void **state
 	struct problem errors = about_web(PROBLEM_APPLICATION_ERRORS);
 	errors.reason = &reason;
 	assert_remedy(cluster, errors, "repair-database mysql; wait; !service-restart");
+	reason.text = "Fernet key must be 32 url-safe base64-encoded bytes";
+	assert_remedy(cluster, errors, "fix-file web on oak; !repair-database; !service-restart");
 	cluster_free(cluster);
 }
 

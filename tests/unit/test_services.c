@@ -145,6 +145,9 @@ static void the_reason_of_a_failure_is_found_in_the_log(UNUSED void **state)
 		  "Exception occurred during processing of request from ('10.0.0.1', 4711)\n"
 		  "ConnectionResetError: [Errno 104] Connection reset by peer\n",
 		  "ERROR no connection to the database" },
+		{ "158 ERROR keystone.server keystone.exception.KeysNotFound: no keys\n"
+		  "158 ERROR keystone.server\n",
+		  "158 ERROR keystone.server keystone.exception.KeysNotFound: no keys" },
 		{ "BrokenPipeError: [Errno 32] Broken pipe\n",
 		  "BrokenPipeError: [Errno 32] Broken pipe" },
 		{ "Mon Jan  1 00:00:00 2001 - uwsgi_response_write_headers_do(): Broken pipe\n",

@@ -588,6 +588,13 @@ static bool services_is_probe_accepted(const struct remedy_finder *f)
 	return probe != NULL && !probe->is_unreached && !probe->is_refused;
 }
 
+static bool services_has_own_error(const struct problem *p)
+{
+	const struct reason *reason = p->reason;
+	return reason != NULL && reason->kind == REASON_ERROR && reason->text != NULL &&
+	       !error_text_may_be_of_database(text_or(reason->log_line, reason->text));
+}
+
 /* Where to look if no server has shown a reason, by the way in which requests are lost. */
 static void services_put_search(struct remedy_finder *f, const char *database,
 				const struct faulty_servers *working)
@@ -608,6 +615,8 @@ static void services_put_search(struct remedy_finder *f, const char *database,
 				   p->id == PROBLEM_SERVERS_REFUSE;
 	if (is_of_network)
 		services_put_network_checks(f, name);
+	else if (database != NULL && !same_text(database, name) && services_has_own_error(p))
+		remedy_put_reason_fix(f, p->reason);
 	else if (database != NULL)
 		services_put_database_repair(f, database, NULL);
 	if (p->id == PROBLEM_ANSWERS_MISSING)

@@ -163,6 +163,14 @@ bool error_text_is_failed_connection(const char *message)
 	return message != NULL && error_text_has(message, phrases, true);
 }
 
+bool error_text_may_be_of_database(const char *message)
+{
+	static const char words[] =
+		"database|db|sql|mysql|mariadb|galera|wsrep|postgresql|"
+		"sqlalchemy|oslo_db|pymysql|psycopg2|deadlock|transaction|table";
+	return error_text_is_failed_connection(message) || error_text_has(message, words, true);
+}
+
 bool error_text_overrules(const char *message, const char *summary)
 {
 	const enum reason_kind kind = error_text_kind(message);
@@ -188,6 +196,10 @@ enum error_rank error_text_rank(const char *line)
 		return ERROR_RANK_NONE;
 	if (error_text_kind(line) != REASON_UNKNOWN)
 		return ERROR_RANK_KNOWN;
+	/* oslo.log ends a traceback with a line that has only the level and the logger. */
+	if (error_text_has(line, "ERROR", false) && strchr(error_text_message(line), ' ') == NULL &&
+	    strchr(error_text_message(line), '.') != NULL && !error_text_has_exception(line))
+		return ERROR_RANK_NONE;
 	/* Healthy servers log these whenever a health check or a client hangs up. */
 	if (text_has_prefix_of("ConnectionResetError:|BrokenPipeError:", line))
 		return ERROR_RANK_WEAK;

@@ -28,6 +28,9 @@ enum reason_kind error_text_kind(const char *message);
 /* Whether a message, which may be NULL, says that a connection to another program has failed. */
 bool error_text_is_failed_connection(const char *message);
 
+/* Whether a message says that, or mentions a database. */
+bool error_text_may_be_of_database(const char *message);
+
 /* Whether a message, which may be NULL, has a meaning that an agent's summary of it lacks. */
 bool error_text_overrules(const char *message, const char *summary);
 
