@@ -828,6 +828,27 @@ static void assert_planned(const struct judged *judged, const char *name, const 
 	plan_free(plan);
 }
 
+static void the_restart_of_a_backup_warns_that_it_takes_the_vip(void **state)
+{
+	for (int holds = 0; holds <= 1; holds++) {
+		struct judged judged =
+			holds ? judge_pair(LB1 HOLDS VRRP("MASTER"), LB2 VRRP("BACKUP"), "")
+			      : judge_pair(LB1 VRRP("FAULT"), LB2 HOLDS VRRP("MASTER"), "");
+		struct error err;
+		const struct command_input input = { .cluster = judged.cluster,
+						     .command =
+							     command_find("haproxy-restart", &err),
+						     .values = { "lb1" } };
+		struct plan *plan = command_plan(&input, &err);
+		bool warns = false;
+		VEC_FOREACH (const char *const, warning, &plan->warnings)
+			warns |= strstr(*warning, "takes a VIP back") != NULL;
+		assert_int_equal(warns, !holds);
+		plan_free(plan);
+		judged_done(&judged);
+	}
+}
+
 static void a_hung_haproxy_is_restarted_once_its_configuration_is_valid(void **state)
 {
 	struct judged judged = judge_pair(
@@ -1171,6 +1192,7 @@ int main(void)
 		cmocka_unit_test(successful_responses_overrule_a_learned_need_but_no_declared_one),
 		cmocka_unit_test(a_service_fails_with_what_it_needs),
 		cmocka_unit_test(needs_are_learned_from_connections),
+		cmocka_unit_test(the_restart_of_a_backup_warns_that_it_takes_the_vip),
 		cmocka_unit_test(a_hung_haproxy_is_restarted_once_its_configuration_is_valid),
 		cmocka_unit_test(a_reload_can_send_clients_to_a_server_that_is_down),
 		cmocka_unit_test(a_drain_waits_for_old_processes),

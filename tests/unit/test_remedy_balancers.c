@@ -72,7 +72,7 @@ static void a_haproxy_is_restarted_unattended_only_if_it_takes_no_vip(void **sta
 		  "haproxy-restart lb1 (low); !fix-file" },
 		{ HOST("lb1", "running", "stopped", "") LOWER
 		  "haproxy-unit\thaproxy\tcannot bind UNIX socket\n",
-		  "haproxy-restart lb1 (low); fix-file haproxy on lb1" },
+		  "haproxy-restart lb1 (low); fix-file haproxy on lb1; haproxy-restart lb1" },
 		{ HOST("lb1", "running", "stopped", "unknown keyword") LOWER,
 		  "fix-file /etc/haproxy/haproxy.cfg on lb1; haproxy-restart lb1" },
 		{ HOST("lb1", "running", "stopped", "") LOWER STOPS("haproxy"),

@@ -315,6 +315,9 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 	else
 		plan_warn(plan, "HAProxy on %s is running, and its open connections are dropped",
 			  host->name);
+	if (network_would_preempt(input->cluster, host))
+		plan_warn(plan, "%s then takes a VIP back, which resets the connections to it",
+			  host->name);
 	const struct haproxy_runner runner = daemons_find_runner(input, host, plan->arena);
 	struct step *restart;
 	if (runner.unit != NULL)

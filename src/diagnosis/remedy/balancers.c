@@ -26,33 +26,6 @@ static void balancers_put_reloads(struct remedy_finder *f, const char *instance)
 	}
 }
 
-/* Whether clients get through a member of a VIP. */
-static bool balancers_serves(const struct network_member *member)
-{
-	return member->holds && !network_is_haproxy_down(member->host);
-}
-
-/* Whether a host that comes back takes a VIP from one that serves, which breaks the open connections. */
-static bool balancers_would_preempt(const struct cluster *c, const struct network_host *host)
-{
-	const struct network *network = network_of(c);
-	for (size_t i = 0; i < network->vip_count; i++) {
-		const struct network_vip *vip = &network->vips[i];
-		const struct vrrp_instance *own = NULL;
-		const struct vrrp_instance *holder = NULL;
-		for (size_t k = 0; k < vip->member_count; k++) {
-			if (vip->members[k].host == host)
-				own = vip->members[k].vrrp;
-			else if (balancers_serves(&vip->members[k]))
-				holder = vip->members[k].vrrp;
-		}
-		if (own != NULL && holder != NULL && !own->nopreempt &&
-		    own->priority >= holder->priority)
-			return true;
-	}
-	return false;
-}
-
 /* Returns whether something keeps stopping a daemon of a host. */
 static bool balancers_put_interference(struct remedy_finder *f, const struct network_host *host,
 				       enum network_program program)
@@ -80,7 +53,7 @@ static void balancers_put_haproxy_restart(struct remedy_finder *f, const struct 
 		return;
 	struct remedy_step *step = remedy_do(f, DO_HAPROXY_RESTART, host->name);
 	/* If Pacemaker cannot stop it, the node is fenced. */
-	if (is_managed || balancers_would_preempt(f->cluster, host))
+	if (is_managed || network_would_preempt(f->cluster, host))
 		step->risk = REMEDY_RISK_STOPS;
 }
 
@@ -116,9 +89,13 @@ void remedy_for_down_haproxy(struct remedy_finder *f)
 	balancers_put_haproxy_restart(f, host);
 	remedy_put_vip_moves(f, host->node, REMEDY_RISK_STOPS);
 	/* What has made it fail once can keep it from starting. */
-	if (host->facts->haproxy_failure != NULL && f->cluster->balancer_count == 0)
-		remedy_ask(f, MANUAL_FIX_FILE, "haproxy", host->name,
-			   remedy_text(f, "fix what makes HAProxy fail on %s", host->name));
+	const struct network_facts *facts = host->facts;
+	if (facts->haproxy_failure == NULL || facts->haproxy_error != NULL ||
+	    facts->needs_nonlocal_bind || f->cluster->balancer_count > 0)
+		return;
+	remedy_ask(f, MANUAL_FIX_FILE, "haproxy", host->name,
+		   remedy_text(f, "fix what makes HAProxy fail on %s", host->name));
+	balancers_put_haproxy_restart(f, host);
 }
 
 void remedy_for_hung_haproxy(struct remedy_finder *f)
@@ -251,7 +228,7 @@ static void balancers_put_member_repair(struct remedy_finder *f, const struct ne
 		struct remedy_step *step = remedy_do(f, DO_KEEPALIVED_RESTART, host->name);
 		const struct network_daemon *daemon = network_find_keepalived(host);
 		step->unit = daemon == NULL ? NULL : daemon->unit;
-		if (balancers_serves(m) || balancers_would_preempt(f->cluster, host))
+		if (network_member_serves(m) || network_would_preempt(f->cluster, host))
 			step->risk = REMEDY_RISK_STOPS;
 	} else if (m->vrrp->state == VRRP_FAULT && faulty->trouble == VRRP_INTERFACE_DOWN) {
 		remedy_repair(f, MANUAL_REPAIR_LINK, host->name, host->name, "bring up %s on %s",

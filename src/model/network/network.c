@@ -807,6 +807,31 @@ bool network_is_haproxy_down(const struct network_host *host)
 	       snapshot_is_outlasted(host->haproxy, network_reached_ms(host));
 }
 
+bool network_member_serves(const struct network_member *member)
+{
+	return member->holds && !network_is_haproxy_down(member->host);
+}
+
+bool network_would_preempt(const struct cluster *c, const struct network_host *host)
+{
+	const struct network *network = network_of(c);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		const struct vrrp_instance *own = NULL;
+		const struct vrrp_instance *holder = NULL;
+		for (size_t k = 0; k < vip->member_count; k++) {
+			if (vip->members[k].host == host)
+				own = vip->members[k].vrrp;
+			else if (network_member_serves(&vip->members[k]))
+				holder = vip->members[k].vrrp;
+		}
+		if (own != NULL && holder != NULL && !own->nopreempt &&
+		    own->priority >= holder->priority)
+			return true;
+	}
+	return false;
+}
+
 const char *network_haproxy_reason(const struct network_host *host)
 {
 	if (host->facts->haproxy == PROCESS_SUSPENDED)

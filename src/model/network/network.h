@@ -163,5 +163,11 @@ const struct network_proxy *network_find_proxy(const struct cluster *cluster, co
  * responds. */
 bool network_is_haproxy_down(const struct network_host *host);
 
+/* Whether clients get through a member of a VIP. */
+bool network_member_serves(const struct network_member *member);
+
+/* Whether a host that comes back takes a VIP from one that serves, which resets its connections. */
+bool network_would_preempt(const struct cluster *c, const struct network_host *host);
+
 /* Why it is down, as far as its host reports that; or NULL. */
 const char *network_haproxy_reason(const struct network_host *host);
