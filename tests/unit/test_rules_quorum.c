@@ -156,32 +156,49 @@ static void links_are_told_by_peer(void **state)
 	judged_done(&judged);
 }
 
+/* One link to node2 is down. Its web server times out at its address on link 0. */
+static struct builder *with_lost_link(int lost)
+{
+	struct builder *b = builder_new();
+	for (int i = 0; i < 3; i++) {
+		builder_node(b, plane_names[i], plane_ids[i], PCMK_NODE_MEMBER);
+		struct coro_node *node = builder_corosync_node(b, i + 1, plane_names[i],
+							       i == 1 ? "192.0.2.2" : NULL);
+		node->local = tri_of(i == 0);
+		for (int link = 0; i > 0 && link < 2; link++)
+			builder_link(b, node, link, i == 2 || link != lost);
+	}
+	builder_haproxy(b, "node1");
+	builder_row(b, HAP_SERVER, "web", "node1", "UP")->texts[HAP_ADDR] = "192.0.2.1:80";
+	struct hap_row *silent = builder_row(b, HAP_SERVER, "web", "node2", "DOWN");
+	silent->texts[HAP_ADDR] = "192.0.2.2:80";
+	silent->texts[HAP_CHECK_STATUS] = "L4TOUT";
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+	return b;
+}
+
+static bool is_below_link(struct builder *b, const char *server)
+{
+	struct judged judged = judged_build(b);
+	const struct problem *p = judged_find(&judged, "server-down", server);
+	while (p->cause != PROBLEM_NO_CAUSE)
+		p = &judged.problems->items[p->cause];
+	const bool is_link = p->id == PROBLEM_LINK_DOWN;
+	judged_done(&judged);
+	return is_link;
+}
+
 static void a_link_explains_the_unreachable_servers_at_its_address(void **state)
 {
-	for (int is_shared = 0; is_shared <= 1; is_shared++) {
-		struct builder *b = builder_new();
-		for (int i = 0; i < 3; i++) {
-			builder_node(b, plane_names[i], plane_ids[i], PCMK_NODE_MEMBER);
-			struct coro_node *node = builder_corosync_node(b, i + 1, plane_names[i],
-								       i == 1 ? "192.0.2.2" : NULL);
-			node->local = tri_of(i == 0);
-			for (int link = 0; i > 0 && link < 2; link++)
-				builder_link(b, node, link, i == 2 || link == is_shared);
-		}
-		builder_haproxy(b, "node1");
-		builder_row(b, HAP_SERVER, "web", "node1", "UP")->texts[HAP_ADDR] = "192.0.2.1:80";
-		struct hap_row *lost = builder_row(b, HAP_SERVER, "web", "node2", "DOWN");
-		lost->texts[HAP_ADDR] = "192.0.2.2:80";
-		lost->texts[HAP_CHECK_STATUS] = "L4TOUT";
-		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
-		struct judged judged = judged_build(b);
-		const struct problem *down = judged_find(&judged, "server-down", "web/node2");
-		if (is_shared)
-			assert_cause(&judged, down, "link-down", "node2/link0");
-		else
-			assert_cause(&judged, down, "backend-degraded", "web");
-		judged_done(&judged);
-	}
+	assert_true(is_below_link(with_lost_link(0), "web/node2"));
+	assert_false(is_below_link(with_lost_link(1), "web/node2"));
+	struct builder *b = with_lost_link(0);
+	struct hap_row *dead = builder_row(b, HAP_SERVER, "api", "node2", "DOWN");
+	dead->texts[HAP_ADDR] = "198.51.100.2:80";
+	dead->texts[HAP_CHECK_STATUS] = "L4CON";
+	builder_row(b, HAP_SERVER, "api", "node1", "UP");
+	builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP");
+	assert_false(is_below_link(b, "api/node2"));
 }
 
 static void a_link_with_a_known_address_can_be_pinged(void **state)

@@ -46,18 +46,25 @@ static void what_needs_a_ticket_waits_for_it(void **state)
 
 static void the_end_of_a_chain_stops_while_its_middle_still_runs(void **state)
 {
-	struct plane p = plane_new();
-	stopped(&p, NULL, "api");
-	builder_failure(p.b, "api", "start", "node1", 9, 1);
-	builder_run(p.b, builder_resource(p.b, NULL, PCMK_PRIMITIVE, "scheduler", NULL),
-		    PCMK_ROLE_STARTED, "node1");
-	stopped(&p, NULL, "conductor");
-	builder_cib(p.b, "<constraints><rsc_order first='api' then='scheduler'/>"
-			 "<rsc_order first='scheduler' then='conductor'/></constraints>");
-	struct judged judged = judged_build(p.b);
-	assert_cause(&judged, judged_find(&judged, "resource-stopped", "conductor"),
-		     "resource-stopped", "api");
-	judged_done(&judged);
+	for (int is_managed = 0; is_managed <= 1; is_managed++) {
+		struct plane p = plane_new();
+		stopped(&p, NULL, "api");
+		builder_failure(p.b, "api", "start", "node1", 9, 1);
+		struct pcmk_resource *middle =
+			builder_resource(p.b, NULL, PCMK_PRIMITIVE, "scheduler", NULL);
+		builder_run(p.b, middle, PCMK_ROLE_STARTED, "node1");
+		middle->managed = tri_of(is_managed);
+		stopped(&p, NULL, "conductor");
+		builder_cib(p.b, "<constraints><rsc_order first='api' then='scheduler'/>"
+				 "<rsc_order first='scheduler' then='conductor'/></constraints>");
+		struct judged judged = judged_build(p.b);
+		const struct problem *end = judged_find(&judged, "resource-stopped", "conductor");
+		if (is_managed)
+			assert_cause(&judged, end, "resource-stopped", "api");
+		else
+			assert_int_equal(end->cause, PROBLEM_NO_CAUSE);
+		judged_done(&judged);
+	}
 }
 
 /* "Pacemaker Explained", loss-policy: it ignores the role. */

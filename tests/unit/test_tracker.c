@@ -220,6 +220,8 @@ static void margins_that_are_lost_together_are_one_fault(void **state)
 	struct problem second = on_node(PROBLEM_NODE_LOSS_NOT_SURVIVED, "ctl2");
 	SEE(1, first, second);
 	assert_int_equal(only()->root_count, 2);
+	SEE(1, first, second, on_node(PROBLEM_NODE_NOT_FENCEABLE, "ctl3"));
+	assert_int_equal(problems->incidents->open_count, 2);
 }
 
 static struct problem vip_unreachable(const char *node)

@@ -113,7 +113,7 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 	    same_text(own->at.node, other->at.node))
 		return true;
 	if (other->depth == DEPTH_MARGIN)
-		return own->depth >= DEPTH_FRONT || own->depth == DEPTH_MARGIN;
+		return own->depth >= DEPTH_FRONT;
 	if (own->depth >= DEPTH_HOST)
 		return other->depth < DEPTH_HOST &&
 		       (!is_elsewhere || other->is_passing || other->depth == DEPTH_CLIENTS);

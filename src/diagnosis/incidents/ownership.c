@@ -118,6 +118,10 @@ static bool ownership_claims(const struct incident_update *update,
 	if (root->place.is_passing && draft->first != NULL &&
 	    running_transition_of(update->problems, draft->first->index) != NULL)
 		return true;
+	/* One change can cost each node the same margin. */
+	if (it->phase != LIVE_OVER && root->place.depth == DEPTH_MARGIN &&
+	    root->problem->id == it->cause.id && ownership_is_timely(update, draft))
+		return true;
 	if (it->phase != LIVE_OVER)
 		return claim_explains(update->problems->path, it, &root->place,
 				      ownership_is_timely(update, draft));

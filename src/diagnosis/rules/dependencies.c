@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/census.h"
 #include "diagnosis/rules/causality.h"
@@ -268,23 +269,34 @@ static void dependencies_follow_tie(struct rule_context *ctx, struct set_cache *
 	dependencies_follow(ctx, p, waiting, found->restarted, tie->role);
 }
 
-/* Pacemaker stops a chain from its end, so a resource that is still running can be the link to one
- * that is down. `*left` bounds how many of those are searched. */
+/* Pacemaker stops a chain from its end, so a resource that it has yet to stop can be the link to one
+ * that is down. */
+static bool dependencies_may_be_link(const struct rule_context *ctx, const char *id)
+{
+	const size_t at = cluster_resource_first(ctx->cluster, id);
+	return at != CLUSTER_NONE && ctx->pacemaker->resources[at].managed != TRI_FALSE &&
+	       !hops_has(ctx, HOP_RESOURCE, id, ANY_RESOURCE_DOWN);
+}
+
+/* `key` is that of resource `waiting` in cluster.ties_of. The nearest resources come first. */
 static void dependencies_follow_ties(struct rule_context *ctx, struct set_cache *sets,
-				     const struct problem *p, size_t waiting, const char *key,
-				     unsigned *left)
+				     const struct problem *p, size_t waiting, const char *key)
 {
 	const struct cluster *c = ctx->cluster;
-	for (size_t i = map_get(&c->ties_of, key) + 1; i != 0; i = c->ties[i - 1].next) {
-		const struct cluster_tie *tie = &c->ties[i - 1];
-		if (tie->apart || tie->role == PCMK_ROLE_UNPROMOTED)
-			continue;
-		dependencies_follow_tie(ctx, sets, p, waiting, tie);
-		if (*left == 0 || tie->with_count != 1 ||
-		    hops_has(ctx, HOP_RESOURCE, tie->with[0], ANY_RESOURCE_DOWN))
-			continue;
-		--*left;
-		dependencies_follow_ties(ctx, sets, p, waiting, tie->with[0], left);
+	const char *chain[CHAIN_MAX] = { key };
+	size_t count = 1;
+	for (size_t k = 0; k < count; k++) {
+		for (size_t i = map_get(&c->ties_of, chain[k]) + 1; i != 0;
+		     i = c->ties[i - 1].next) {
+			const struct cluster_tie *tie = &c->ties[i - 1];
+			if (tie->apart || tie->role == PCMK_ROLE_UNPROMOTED)
+				continue;
+			dependencies_follow_tie(ctx, sets, p, waiting, tie);
+			if (count < CHAIN_MAX && tie->with_count == 1 &&
+			    !text_is_among(chain, count, tie->with[0]) &&
+			    dependencies_may_be_link(ctx, tie->with[0]))
+				chain[count++] = tie->with[0];
+		}
 	}
 }
 
@@ -300,8 +312,7 @@ static void dependencies_follow_all(struct rule_context *ctx, struct set_cache *
 	const struct problem *p = &ctx->items[problem];
 	const char *key =
 		p->id == PROBLEM_RESOURCE_STOPPED ? id : cluster_promoted_key(ctx->scratch, id);
-	unsigned left = CHAIN_MAX;
-	dependencies_follow_ties(ctx, sets, p, waiting, key, &left);
+	dependencies_follow_ties(ctx, sets, p, waiting, key);
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	if (resource_facts_first_member(ctx, waiting) < waiting &&
 	    dependencies_is_in_order(c, (size_t)all[waiting].parent))

@@ -14,6 +14,7 @@
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
+#include "diagnosis/rules/proxy_views.h"
 #include "model/isolation.h"
 #include "model/loss.h"
 #include "model/names.h"
@@ -710,22 +711,13 @@ static void quorum_check_flapping(struct rule_context *ctx, int32_t id)
 		quorum_add_flapping_link(ctx, id, node, peers > 1, apart_ms);
 }
 
-/* Whether a node has a server at its address on a link, whose health checks do not arrive. */
-static bool quorum_link_carries_servers(const struct cluster *c, const struct cluster_node *node,
-					int32_t link)
+/* Whether a server is at this address, and its health checks do not arrive. */
+static bool quorum_is_behind_link(const struct hap_row *server, const char *address)
 {
 	char host[NAMES_MAX];
-	if (node->coro == NULL || link < 0 || (size_t)link >= node->coro->address_count ||
-	    node->coro->addresses[link] == NULL)
-		return false;
-	for (size_t i = 0; i < node->server_count; i++) {
-		const struct hap_row *row = c->proxies[node->servers[i]].row;
-		if (triage_is_unreached(row) &&
-		    address_host(row->texts[HAP_ADDR], host, sizeof(host)) &&
-		    facts_is_same_address(host, node->coro->addresses[link]))
-			return true;
-	}
-	return false;
+	return address != NULL && triage_is_unreached(server) &&
+	       address_host(server->texts[HAP_ADDR], host, sizeof(host)) &&
+	       facts_is_same_address(host, address);
 }
 
 /* Makes the problem of a link that was just added the cause of the servers that share it. */
@@ -734,10 +726,24 @@ static void quorum_blame_link(struct rule_context *ctx, int32_t link)
 	const struct cluster *c = ctx->cluster;
 	struct problem *p = &ctx->items[ctx->count - 1];
 	const struct cluster_node *node = cluster_node_find(c, p->about.node);
-	if (node == NULL || !quorum_link_carries_servers(c, node, link))
+	if (node == NULL || node->coro == NULL || (size_t)link >= node->coro->address_count)
+		return;
+	size_t down = 0;
+	size_t behind = 0;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct hap_row *row = c->proxies[node->servers[i]].row;
+		down += row->state == HAP_STATE_DOWN;
+		if (!quorum_is_behind_link(row, node->coro->addresses[link]))
+			continue;
+		behind++;
+		hops_attach(ctx, p,
+			    hops_get(ctx, HOP_SERVER, proxy_views_server_subject(ctx, row)));
+	}
+	if (behind == 0)
 		return;
 	p->said.then = rules_words(ctx, "HAProxy reaches ", node->name, " over it, too");
-	hops_attach(ctx, p, hops_get(ctx, HOP_NODE, node->name));
+	if (behind == down)
+		hops_attach(ctx, p, hops_get(ctx, HOP_NODE, node->name));
 }
 
 void rule_link_down(struct rule_context *ctx)
