@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Sends and receives the segments of a recording since a time, as `holter serve` answers requests for the past: each
- * after a line with its name and length (doc/formats/holter-recording-1.md, "The past"). */
+ * after a line with its name and length (doc/formats/holter-recording-1.md, "The stream"). */
 
 #pragma once
 
