@@ -47,7 +47,7 @@ class OnProblem(test_serve.Service):
             return []
         with open(path, "rb") as file:
             # The command may be halfway through the last line.
-            return file.read().rpartition(b"\n")[0].decode().splitlines()
+            return [line.decode().removesuffix("\n") for line in file if line.endswith(b"\n")]
 
     def start(self, **options):
         return self.serve(f"--on-problem=sh {self.command}", "--on-problem-after=40ms", **options)

@@ -238,8 +238,8 @@ class Browser:
     def __init__(self, folder, url):
         commands, self.out = os.pipe()
         self.answers, answers = os.pipe()
-        self.process = subprocess.Popen(
-            ["sh", "-c", f'exec "$@" 3<&{commands} 4>&{answers}', "sh", "chromium", "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run",
+        self.process = subprocess.Popen(  # dash redirects no descriptor above 9
+            ["bash", "-c", f'exec "$@" 3<&{commands} 4>&{answers}', "bash", "chromium", "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run",
              "--disable-background-networking", f"--user-data-dir={folder}/profile", "--remote-debugging-pipe"],
             pass_fds=(commands, answers), stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
         os.close(commands)
