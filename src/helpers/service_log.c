@@ -147,7 +147,7 @@ static size_t service_log_match(const struct owner *owner, struct arena *arena,
 				const char *matches[static MATCHES_MAX])
 {
 	size_t count = 0;
-	if (unit_name_is_socket(owner->unit)) {
+	if (owner->unit != NULL && unit_name_is_socket(owner->unit)) {
 		/* systemd itself opens the port. */
 		matches[count++] = arena_printf(arena, "UNIT=%s", owner->unit);
 		matches[count++] = "+";
