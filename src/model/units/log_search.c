@@ -258,7 +258,7 @@ struct names log_search_words(const struct log_search *search, struct arena *are
 	}
 	const size_t count = words.count;
 	log_search_put(&words, NULL);
-	return (struct names){ vec_move(&words, sizeof(const char *), arena), count };
+	return (struct names){ vec_give(&words, sizeof(const char *), arena), count };
 }
 
 const char *log_search_source(const struct log_search *search)
