@@ -426,6 +426,16 @@ static void logs_draw(const struct world *world, void *state, struct surface *su
 	logs_draw_page(s, surface, rect);
 }
 
+/* A key that scrolls ends the following of the event, even if the page is already there. */
+static enum view_result logs_key(const struct world *world, void *state, const struct key *key)
+{
+	struct logs *s = state;
+	const enum view_result result = parts_text_key(world, state, key);
+	if (result == VIEW_DONE)
+		s->placed = SIZE_MAX;
+	return result;
+}
+
 static void logs_selected(UNUSED const struct world *world, void *state, struct subject *out)
 {
 	const struct logs *s = state;
@@ -448,7 +458,7 @@ const struct view logs_view = {
 		"server, the log of its unit or container.",
 	.state_size = sizeof(struct logs),
 	.draw = logs_draw,
-	.key = parts_text_key,
+	.key = logs_key,
 	.page = parts_text,
 	.open = logs_open,
 	.selected = logs_selected,
