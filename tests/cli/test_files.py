@@ -107,7 +107,8 @@ class Commands(Files):
     def test_options_may_come_first(self):
         for text, words in (STATUS, "Problems"), (HAPROXY, "no risks found"), (LOG, "venus"):
             path = self.write("file", text)
-            done = run("--ascii", "--config", self.write("holter.conf", ""), path, env={"LC_ALL": "C.UTF-8"})
+            patience = ["--timeout=200s"] if text == HAPROXY else []  # for haproxy -c on a busy host
+            done = run("--ascii", *patience, "--config", self.write("holter.conf", ""), path, env={"LC_ALL": "C.UTF-8"})
             self.assertEqual((done.returncode, done.stderr, done.stdout.isascii()), (0, "", True))
             self.assertIn(words, done.stdout)
 

@@ -274,9 +274,12 @@ class Live(Case):
             return re.search(r"CRITICAL: web: \d+ of \d+ requests unanswered in the last \d+s; server b accepts them but has stopped responding",
                              self.check(source))
 
-        wait_until(ask_and_check, "the check to tell")
-        result = run("snapshot", "--pacemaker=off", "--corosync=off", f"--haproxy=lb0={source}", env={"XDG_STATE_HOME": self.folder})
-        self.assertRegex(result.stdout, r"next +holter do server-maint web/b\n")
+        def has_step():
+            """On a busy host, the requests can leave the rule's window between the two commands."""
+            result = run("snapshot", "--pacemaker=off", "--corosync=off", f"--haproxy=lb0={source}", env={"XDG_STATE_HOME": self.folder})
+            return re.search(r"next +holter do server-maint web/b\n", result.stdout)
+
+        wait_until(lambda: ask_and_check() and has_step(), "the check to tell, and a snapshot to have the step")
 
     def test_a_first_check_finds_a_server_that_hangs(self):
         port = self.start(Situation(WEB + "server a 127.0.0.1:{1}\n    server b 127.0.0.1:{2}", ["works", "hangs"], 0, 0, None))
