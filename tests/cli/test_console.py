@@ -145,7 +145,9 @@ class Terminal:
         return written(self.redraw())
 
     def wait_for(self, *words):
+        """Also takes the rest of their frame, which would otherwise pass for the answer to the next key."""
         self.read_until(lambda seen: all(word in seen for word in words))
+        self.drawn()
 
     def drawn(self):
         """All that was sent since the last keys, to the end of its frame. A pty hands a frame over in

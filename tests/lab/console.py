@@ -3,12 +3,15 @@
 #
 # A console in a terminal that tests can read and type in: tmux 3.2 or later, with a server of its own.
 
+import collections
 import contextlib
 import os
 import pty
+import queue
 import re
 import select
 import subprocess
+import threading
 import time
 
 from cases import note_crash
@@ -17,6 +20,11 @@ WELL = "[●+] OK"  # the verdict on a cluster without a problem
 # Who gives a busy machine more time for the lab gives it to all that is waited for.
 PATIENCE = max(1, float(os.environ.get("HOLTER_LAB_DEADLINE", "90")) / 90)
 LOOK = 0.01  # between two looks at a screen, which cost little
+# holter's marks around a large frame, as tmux quotes them.
+FRAME_BEGIN, FRAME_END = rb"\033[?2026h", rb"\033[?2026l"
+FRAME_S = 30  # a program that was killed or stopped within a frame never ends it
+
+Answer = collections.namedtuple("Answer", "text in_frame")
 
 
 class Timeout(AssertionError):
@@ -57,35 +65,63 @@ def answered(command, typed, seconds):
 
 
 class Client:
-    """A client of tmux that stays, in its control mode: one more process for each look at a screen would cost more than what is tested."""
+    """A client of tmux that stays, in its control mode: one more process for each look at a screen
+    would cost more than what is tested.
+
+    tmux shows a frame piece by piece, as the pty hands it over. It also copies those pieces to this
+    client, in order with its answers, so each answer is known to be from within a frame or not."""
 
     def __init__(self, tmux, environment):
-        attach = ["-C", "attach-session", "-f", "no-output,ignore-size"]
-        self.process = subprocess.Popen(tmux + attach, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
-                                        encoding="utf-8")
+        attach = ["-C", "attach-session", "-f", "ignore-size"]
+        self.process = subprocess.Popen(tmux + attach, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
+        self.answers = queue.SimpleQueue()
+        # tmux blocks the program while a client leaves its output unread.
+        self.reader = threading.Thread(target=self._read, daemon=True)
+        self.reader.start()
 
-    def ask(self, words):
-        """What a command prints: nothing where it fails, or tmux has ended."""
-        quoted = ("'" + word.replace("'", "'\\''") + "'" for word in words)
-        try:
-            print(*quoted, file=self.process.stdin, flush=True)
-        except (OSError, ValueError):  # ValueError: it was closed
-            return ""
-        # The answer to its own start has another last number, and what tmux tells unasked has none.
-        begin = next((line for line in self.process.stdout if re.fullmatch(r"%begin \d+ \d+ 1\n", line)), "%begin")
-        number = begin[len("%begin"):]
+    def _read(self):
+        output, in_frame = b"", False
+        for line in self.process.stdout:
+            if line.startswith(b"%output "):
+                # The tail of the last piece can hold the first half of a mark.
+                output = output[-len(FRAME_BEGIN):] + line[:-1].split(b" ", 2)[2]
+                if FRAME_BEGIN in output or FRAME_END in output:
+                    in_frame = output.rfind(FRAME_BEGIN) > output.rfind(FRAME_END)
+            # The answer to the client's own start has another last number.
+            elif begin := re.fullmatch(rb"%begin( \d+ \d+ 1\n)", line):
+                self.answers.put(Answer(self._read_answer(begin[1]), in_frame))
+        self.answers.put(None)
+
+    def _read_answer(self, number):
         printed = []
         for line in self.process.stdout:
-            if line == "%end" + number:
-                return "".join(printed)
-            if line == "%error" + number:
+            if line == b"%end" + number:
+                return b"".join(printed).decode()
+            if line == b"%error" + number:
                 break
             printed.append(line)
         return ""
 
+    def ask(self, words):
+        """What a command prints: nothing where it fails, or tmux has ended."""
+        quoted = " ".join("'" + word.replace("'", "'\\''") + "'" for word in words)
+        try:
+            self.process.stdin.write(quoted.encode() + b"\n")
+            self.process.stdin.flush()
+        except (OSError, ValueError):  # ValueError: it was closed
+            return Answer("", False)
+        answer = self.answers.get()
+        if answer is None:
+            self.answers.put(None)
+        return answer or Answer("", False)
+
     def close(self):
         """After tmux itself has ended."""
-        self.process.communicate()
+        with contextlib.suppress(OSError):
+            self.process.stdin.close()
+        self.reader.join()
+        self.process.stdout.close()
+        self.process.wait()
 
 
 class Console:
@@ -118,18 +154,31 @@ class Console:
         self.client = Client(self.tmux, environment)
 
     def _tmux(self, *words):
-        return self.client.ask(words).rstrip("\n")
+        return self.client.ask(words).text.rstrip("\n")
+
+    def _capture(self, *options):
+        """The screen between two frames, so that it is never half of one page and half of another."""
+        end = time.monotonic() + FRAME_S
+        while (answer := self.client.ask(["capture-pane", "-p", *options])).in_frame and time.monotonic() < end:
+            time.sleep(LOOK)
+        return answer.text.rstrip("\n")
 
     def screen(self):
-        return self._tmux("capture-pane", "-p")
+        return self._capture()
 
     def coloured(self):
         """The same with the colours, as a terminal is told them."""
-        return self._tmux("capture-pane", "-e", "-p")
+        return self._capture("-e")
 
     def written(self):
         """The lines of the screen that are not empty."""
         return "\n".join(line for line in self.screen().splitlines() if line)
+
+    def _wait(self, what, seconds, look):
+        try:
+            return until(what, seconds, look, LOOK)
+        except Timeout as timeout:
+            raise Timeout(f"{timeout}; it shows:\n{self.written()}") from None
 
     def keys(self, *keys):
         self._tmux("send-keys", *keys)
@@ -137,10 +186,12 @@ class Console:
     def mouse(self, button, pattern):
         """Presses a button, and lets it go, where the first text that fits stands, in the way that the program has asked
         the terminal for. 64 and 65 are the wheel's, which are not let go."""
-        lines = self.screen().splitlines()
-        y = next((y for y, line in enumerate(lines, 1) if re.search(pattern, line)), None)
-        assert y is not None, f"/{pattern}/ is not on the screen:\n{self.written()}"
-        x = re.search(pattern, lines[y - 1]).start() + 1
+
+        def find_place():
+            lines = enumerate(self.screen().splitlines(), 1)
+            return next(((found.start() + 1, y) for y, line in lines if (found := re.search(pattern, line))), None)
+
+        x, y = self._wait(f"/{pattern}/ on the screen", 90, find_place)
         any_way, sgr = self._tmux("display-message", "-p", "#{mouse_any_flag} #{mouse_sgr_flag}").split()
         assert any_way == "1", "the program has not asked for a mouse"
         ends = "M" if button >= 64 else "Mm"
@@ -161,18 +212,12 @@ class Console:
             return next((line for line in lines if expression.search(line)), None)
 
         without = "" if lost is None else f" without /{lost}/"
-        try:
-            return until(f"/{pattern}/{without} on the screen", seconds, look, LOOK)
-        except Timeout as timeout:
-            raise Timeout(f"{timeout}; it shows:\n{self.written()}") from None
+        return self._wait(f"/{pattern}/{without} on the screen", seconds, look)
 
     def lose(self, pattern, seconds=90):
         """Waits until no line of the screen fits."""
         expression = re.compile(pattern)
-        try:
-            until(f"/{pattern}/ to leave the screen", seconds, lambda: not expression.search(self.screen()), LOOK)
-        except Timeout as timeout:
-            raise Timeout(f"{timeout}; it shows:\n{self.written()}") from None
+        self._wait(f"/{pattern}/ to leave the screen", seconds, lambda: not expression.search(self.screen()))
 
     def ended(self, seconds=15):
         """Waits until the program has ended and answers its exit status, or 128 and the signal that ended it."""
