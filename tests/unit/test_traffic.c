@@ -38,6 +38,7 @@ struct site {
 	bool has_plain_callee; /* "other" is a unit outside Pacemaker */
 	bool wants_replica; /* "r" is promoted on n2, where its server is DOWN */
 	const char *vrrp; /* lines of a report, if keepalived has the VIP in place of "ip" */
+	const char *backup_vrrp; /* the same for n2, if they differ */
 	const char *calls; /* the address at which the server on n1 connects to "other" */
 	const char *runner; /* of an HAProxy outside Pacemaker, as lines of a report */
 };
@@ -62,10 +63,11 @@ static const char *report(const struct site *site, bool is_first)
 				      site->calls);
 	if (site->calls != NULL && is_first)
 		server = arena_printf(arena, "%scall * 81 %s 82 1\n", server, site->calls);
-	return arena_printf(
-		arena, "%s%s%s%s", is_first ? "address 10.0.0.9\naddress 10.0.0.8\n" : "",
-		text_or(site->vrrp, ""), is_first || !site->has_one_haproxy ? haproxy : "",
-		is_first || !site->is_single ? server : "");
+	const char *vrrp = is_first ? site->vrrp : text_or(site->backup_vrrp, site->vrrp);
+	return arena_printf(arena, "%s%s%s%s",
+			    is_first ? "address 10.0.0.9\naddress 10.0.0.8\n" : "",
+			    text_or(vrrp, ""), is_first || !site->has_one_haproxy ? haproxy : "",
+			    is_first || !site->is_single ? server : "");
 }
 
 /* Returns the instance on n2. */
@@ -372,6 +374,30 @@ static void a_job_notices_a_service_that_stays_down(void **state)
 	assert_string_equal(job_forecast_stop(preview, arena), "service shop goes down");
 }
 
+#define MEMBER(priority, state) \
+	"vrrp v eth0 1 " priority " 1000 -1 1 0 0\nvip 10.0.0.9\nstate " state " none  -1 \n"
+
+static void a_backup_that_takes_its_vip_back_interrupts_the_clients(void **state)
+{
+	static const struct {
+		const char *backup;
+		bool preempts;
+	} cases[] = {
+		{ MEMBER("101", "FAULT"), true },
+		{ MEMBER("99", "FAULT"), false },
+		{ MEMBER("100", "BACKUP"), false },
+	};
+	for (size_t i = 0; i < 2 * ARRAY_SIZE(cases); i++) {
+		begin((struct site){ .runner = UNIT,
+				     .vrrp = MEMBER("100", "MASTER"),
+				     .backup_vrrp = cases[i / 2].backup });
+		plan_command(i % 2 == 0 ? "haproxy-restart" : "keepalived-restart", "n2");
+		assert_string_equal(verdict(), cases[i / 2].preempts
+						       ? BRIEF
+						       : "No outage: the service restarts on n2");
+	}
+}
+
 static void only_the_haproxy_with_the_vip_has_clients(void **state)
 {
 	begin((struct site){ .runner = UNIT });
@@ -443,6 +469,7 @@ int main(void)
 		cmocka_unit_test(minutes_are_not_short),
 		cmocka_unit_test(an_evacuation_drains_and_a_passive_server_takes_over),
 		cmocka_unit_test(a_job_notices_a_service_that_stays_down),
+		cmocka_unit_test(a_backup_that_takes_its_vip_back_interrupts_the_clients),
 		cmocka_unit_test(only_the_haproxy_with_the_vip_has_clients),
 		cmocka_unit_test(commands_use_the_observed_unit_or_container),
 		cmocka_unit_test(redispatch_needs_the_option_and_a_retry),

@@ -290,6 +290,16 @@ static void daemons_plan_ban(const struct command_input *input, struct plan *pla
 		carry_over_warn(c, plan, plan->renews);
 }
 
+static void daemons_note_preemption(const struct command_input *input, struct plan *plan,
+				    const struct network_host *host)
+{
+	if (!network_would_preempt(input->cluster, host))
+		return;
+	plan->risk = RISK_STOPS;
+	plan->preempts = arena_strdup(plan->arena, host->name);
+	plan_warn(plan, "%s then takes a VIP back, which resets the connections to it", host->name);
+}
+
 static bool daemons_plan_haproxy_restart(const struct command_input *input, struct plan *plan,
 					 UNUSED struct error *err)
 {
@@ -315,9 +325,7 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 	else
 		plan_warn(plan, "HAProxy on %s is running, and its open connections are dropped",
 			  host->name);
-	if (network_would_preempt(input->cluster, host))
-		plan_warn(plan, "%s then takes a VIP back, which resets the connections to it",
-			  host->name);
+	daemons_note_preemption(input, plan, host);
 	const struct haproxy_runner runner = daemons_find_runner(input, host, plan->arena);
 	struct step *restart;
 	if (runner.unit != NULL)
@@ -416,6 +424,7 @@ static bool daemons_plan_keepalived_restart(const struct command_input *input, s
 		plan_warn(plan, "%s leaves %s, and its open connections are dropped", vip->address,
 			  host->name);
 	}
+	daemons_note_preemption(input, plan, host);
 	const char *unit = network_keepalived_unit(host);
 	const char *suffix = strrchr(unit, '.');
 	if (suffix != NULL)

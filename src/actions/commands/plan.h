@@ -138,6 +138,7 @@ struct plan {
 	const char *renews; /* the running HAProxy that a new process replaces, or NULL */
 	const char *restarts_haproxy; /* the same, if holter stops it first */
 	const char *restarts_keepalived; /* on this host, or NULL */
+	const char *preempts; /* the host that takes VIPs back from keepalived's master, or NULL */
 	struct vec evacuated; /* const char *: nodes whose servers must leave the rotation */
 	const char *undrainable; /* why one of those cannot, or NULL */
 	bool cut_off; /* it has a warning that this node may be cut off from the others */

@@ -387,7 +387,8 @@ const char *wiring_holder(const struct wiring *w, uint32_t vip, size_t tick)
 	if (seen == NULL || seen->holder == NULL)
 		return "";
 	if (tick == TICK_RESTARTING && seen->keepalived &&
-	    same_text(w->plan->restarts_keepalived, seen->holder->name))
+	    (same_text(w->plan->restarts_keepalived, seen->holder->name) ||
+	     network_would_take(seen, w->plan->preempts)))
 		return NULL;
 	const char *host = wiring_find_fit(w, seen->holder, seen->address, tick);
 	/* A backup takes over at a time that is not simulated. */

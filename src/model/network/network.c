@@ -812,21 +812,29 @@ bool network_member_serves(const struct network_member *member)
 	return member->holds && !network_is_haproxy_down(member->host);
 }
 
+bool network_would_take(const struct network_vip *vip, const char *host)
+{
+	const struct network_member *own = NULL;
+	const struct vrrp_instance *holder = NULL;
+	for (size_t i = 0; i < vip->member_count; i++) {
+		if (same_text(vip->members[i].host->name, host))
+			own = &vip->members[i];
+		else if (network_member_serves(&vip->members[i]))
+			holder = vip->members[i].vrrp;
+	}
+	if (own == NULL || own->vrrp == NULL || holder == NULL || own->vrrp->nopreempt)
+		return false;
+	/* A working backup has already lost the election against an equal priority. */
+	if (own->vrrp->state == VRRP_BACKUP && !network_is_haproxy_down(own->host))
+		return own->vrrp->priority > holder->priority;
+	return own->vrrp->priority >= holder->priority;
+}
+
 bool network_would_preempt(const struct cluster *c, const struct network_host *host)
 {
 	const struct network *network = network_of(c);
 	for (size_t i = 0; i < network->vip_count; i++) {
-		const struct network_vip *vip = &network->vips[i];
-		const struct vrrp_instance *own = NULL;
-		const struct vrrp_instance *holder = NULL;
-		for (size_t k = 0; k < vip->member_count; k++) {
-			if (vip->members[k].host == host)
-				own = vip->members[k].vrrp;
-			else if (network_member_serves(&vip->members[k]))
-				holder = vip->members[k].vrrp;
-		}
-		if (own != NULL && holder != NULL && !own->nopreempt &&
-		    own->priority >= holder->priority)
+		if (network_would_take(&network->vips[i], host->name))
 			return true;
 	}
 	return false;

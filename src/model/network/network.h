@@ -166,7 +166,11 @@ bool network_is_haproxy_down(const struct network_host *host);
 /* Whether clients get through a member of a VIP. */
 bool network_member_serves(const struct network_member *member);
 
-/* Whether a host that comes back takes a VIP from one that serves, which resets its connections. */
+/* Whether a host that comes back takes a VIP from one that serves, which resets its connections.
+ * `host` may be NULL. */
+bool network_would_take(const struct network_vip *vip, const char *host);
+
+/* The same for any VIP. */
 bool network_would_preempt(const struct cluster *c, const struct network_host *host);
 
 /* Why it is down, as far as its host reports that; or NULL. */
