@@ -66,9 +66,9 @@ static struct thing live_incident_copy_thing(struct thing thing, struct arena *a
 
 static struct statement live_incident_copy_statement(struct statement said, struct arena *arena)
 {
-	const char **const texts[] = { &said.kind,   &said.kinds, &said.name,  &said.state,
-				       &said.states, &said.from,  &said.place, &said.reason,
-				       &said.why,    &said.whys,  &said.then };
+	const char **const texts[] = { &said.kind,   &said.kinds, &said.name, &said.state,
+				       &said.states, &said.past,  &said.from, &said.place,
+				       &said.reason, &said.why,   &said.whys, &said.then };
 	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
 		*texts[i] = arena_strdup(arena, *texts[i]);
 	said.missed = live_incident_copy_names(said.missed, arena);

@@ -65,6 +65,7 @@ struct statement {
 	enum verb verb;
 	const char *state; /* must fit several things, too: "down", not "down on its node" */
 	const char *states; /* plural of `state` if that has a verb, or NULL */
+	const char *past; /* what remains true of a `state` with a verb once it is over, or NULL */
 	int64_t some; /* "SOME of ALL STATE"; added up for several things */
 	int64_t all; /* 0: the state has no numbers */
 	const char *from; /* a node that it has left or may not use */

@@ -325,6 +325,20 @@ static void a_milder_last_moment_is_not_the_summary(void **state)
 			    "neutron was down; over after 21s");
 }
 
+static void a_summary_omits_what_was_true_only_meanwhile(void **state)
+{
+	struct problem fenced = on_node(PROBLEM_NODE_RECOVERING, "ctl2");
+	fenced.said = (struct statement){ .name = "ctl2",
+					  .verb = VERB_WAS,
+					  .state = "fenced and is still recovering",
+					  .past = "fenced" };
+	SEE(20, fenced);
+	assert_string_equal(headline(), "ctl2 was fenced and is still recovering");
+	CALM(5);
+	assert_string_equal(headline_summary(live_incident_last_ended(problems), scene.arena),
+			    "ctl2 was fenced; over after 20s");
+}
+
 static void a_known_reason_is_kept(void **state)
 {
 	SEE(1, because(server_down("neutron", "ctl2"), REASON_DISK_FULL));
@@ -449,6 +463,7 @@ int main(void)
 		TEST(what_starts_after_the_services_are_back_is_a_recovery),
 		TEST(retries_give_way_to_failing_requests),
 		TEST(a_milder_last_moment_is_not_the_summary),
+		TEST(a_summary_omits_what_was_true_only_meanwhile),
 		TEST(a_known_reason_is_kept),
 		TEST(only_an_improvement_waits),
 		TEST(a_single_reading_does_not_wait),

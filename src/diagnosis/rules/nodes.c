@@ -454,6 +454,7 @@ static void nodes_describe_lost(const struct rule_context *ctx, const struct clu
 				const struct pcmk_fencing *fenced, struct statement *statement)
 {
 	statement->verb = VERB_WAS;
+	statement->past = nodes_is_fenced(ctx, node) ? "fenced" : "lost";
 	if (nodes_fencing_stage(ctx, node->name) == FENCING_PENDING) {
 		statement->state = "lost and is being fenced";
 		statement->states = "lost and are being fenced";

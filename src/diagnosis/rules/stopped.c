@@ -523,7 +523,8 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	p->said = (struct statement){ .name = id,
 				      .verb = VERB_WAS,
 				      .state = "down and is starting",
-				      .states = "down and are starting" };
+				      .states = "down and are starting",
+				      .past = "down" };
 	p->was_lost = true;
 	p->under_way = true;
 	const size_t unit = pcmk_unit(ctx->pacemaker, i);

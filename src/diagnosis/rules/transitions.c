@@ -215,7 +215,8 @@ static void transitions_describe_comeback(struct rule_context *ctx, struct probl
 	p->said = (struct statement){ .name = back->node,
 				      .verb = VERB_WAS,
 				      .state = "fenced and is still recovering",
-				      .states = "fenced and are still recovering" };
+				      .states = "fenced and are still recovering",
+				      .past = "fenced" };
 	p->evidence = rules_words(ctx, "pacemaker: ", back->node, " was fenced ",
 				  CLOCK_DURATION(MAX(ctx->status_ms - back->fenced_ms, 0)),
 				  " ago, and has rejoined");

@@ -168,6 +168,8 @@ static struct statement headline_in_past(struct statement said, struct arena *ar
 		[VERB_RUNS] = { VERB_NONE, "ran " },
 	};
 	const char *words = past[said.verb].words;
+	if (said.past != NULL)
+		said.state = said.states = said.past;
 	if (words == NULL)
 		return said;
 	if (said.also.count > 0)
