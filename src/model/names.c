@@ -80,6 +80,25 @@ bool address_key_is_local(const char *key)
 	return strncmp(key, zeros, 31) == 0 && (key[31] == '0' || key[31] == '1');
 }
 
+static int names_read_digit(char digit)
+{
+	return digit <= '9' ? digit - '0' : digit - 'a' + 10;
+}
+
+bool names_share_subnet(const char *a, const char *b, size_t bits)
+{
+	char x[ADDRESS_KEY_SIZE];
+	char y[ADDRESS_KEY_SIZE];
+	if (!address_key(a, x) || !address_key(b, y) || strlen(x) != strlen(y) ||
+	    bits > 4 * strlen(x))
+		return false;
+	const size_t digits = bits / 4;
+	if (memcmp(x, y, digits) != 0)
+		return false;
+	return bits % 4 == 0 ||
+	       (names_read_digit(x[digits]) ^ names_read_digit(y[digits])) >> (4 - bits % 4) == 0;
+}
+
 bool address_host(const char *text, char *host, size_t size)
 {
 	if (text == NULL)

@@ -25,6 +25,9 @@ bool address_key(const char *text, char key[static ADDRESS_KEY_SIZE]);
 /* True for the key of an address that every host has: loopback, unspecified, link-local. */
 bool address_key_is_local(const char *key);
 
+/* Whether two IP addresses of one family agree in their first `bits`. */
+bool names_share_subnet(const char *a, const char *b, size_t bits);
+
 /* Copies the host of "10.0.0.1:80", "[2001:db8::1]:80", "2001:db8::1" or "name:80". False where there is
  * none or it does not fit. */
 bool address_host(const char *text, char *host, size_t size);

@@ -3,6 +3,7 @@
 
 /* What corosync says: votes, the quorum device, links, membership. */
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/attr.h"
@@ -11,6 +12,7 @@
 #include "support/judge.h"
 #include "support/plane.h"
 #include "support/recorded.h"
+#include "support/site.h"
 #include "support/test.h"
 
 static void votes_and_margin(void **state)
@@ -199,6 +201,40 @@ static void a_link_explains_the_unreachable_servers_at_its_address(void **state)
 	builder_row(b, HAP_SERVER, "api", "node1", "UP");
 	builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP");
 	assert_false(is_below_link(b, "api/node2"));
+}
+
+static void a_vip_in_the_subnet_of_a_lost_link_is_probably_unreachable(void **state)
+{
+	static const struct {
+		int lost;
+		const char *holder;
+		const char *netmask;
+		bool is_cut_off;
+	} cases[] = {
+		{ 0, "node2", "24", true },
+		{ 0, "node2", "32", false },
+		{ 0, "node1", "24", false },
+		{ 1, "node2", "24", false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct builder *b = with_lost_link(cases[i].lost);
+		char cib[512];
+		snprintf(cib, sizeof(cib),
+			 "<resources><primitive id='ip' class='ocf' provider='heartbeat' "
+			 "type='IPaddr2'><instance_attributes id='a'>"
+			 "<nvpair id='p' name='ip' value='192.0.2.100'/>"
+			 "<nvpair id='m' name='cidr_netmask' value='%s'/>"
+			 "</instance_attributes></primitive></resources>",
+			 cases[i].netmask);
+		builder_cib(b, cib);
+		site_resource(b, NULL, "ip", "ocf:heartbeat:IPaddr2", cases[i].holder);
+		struct judged judged = judged_build(b);
+		const struct problem *p = judge_first(&judged, PROBLEM_VIP_UNREACHABLE);
+		assert_int_equal(p != NULL, cases[i].is_cut_off);
+		if (p != NULL)
+			assert_int_equal(judged.problems->items[p->cause].id, PROBLEM_LINK_DOWN);
+		judged_done(&judged);
+	}
 }
 
 static void a_link_with_a_known_address_can_be_pinged(void **state)
@@ -530,6 +566,7 @@ int main(void)
 		cmocka_unit_test(quorum_device_is_missed_where_others_have_it),
 		cmocka_unit_test(links_are_told_by_peer),
 		cmocka_unit_test(a_link_explains_the_unreachable_servers_at_its_address),
+		cmocka_unit_test(a_vip_in_the_subnet_of_a_lost_link_is_probably_unreachable),
 		cmocka_unit_test(a_link_with_a_known_address_can_be_pinged),
 		cmocka_unit_test(a_link_without_any_connection_belongs_to_its_node),
 		cmocka_unit_test(links_that_are_not_known_are_not_judged),

@@ -401,4 +401,5 @@ void rule_vip_unreachable(struct rule_context *ctx)
 			broken_hops_report_unreached(ctx, vip, root);
 	}
 	broken_hops_check_proxied(ctx);
+	vip_report_cut_off(ctx);
 }

@@ -416,8 +416,8 @@
 	  "Intermittent failures are a warning.") \
 	X(rule_vip_unreachable, PROBLEM_VIP_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO ROUTE", \
-	  "A host has the VIP, but a probe cannot reach the service there, or keepalived " \
-	  "drops its packets (vrrp_strict, no_accept).") \
+	  "A host has the VIP, but a probe cannot reach the service there, its link is down, " \
+	  "or keepalived drops its packets (vrrp_strict, no_accept).") \
 	X(rule_database_refuses, PROBLEM_DATABASE_REFUSES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "LOGIN REFUSED", \
 	  "A service is failing, and has logged that its database refuses its login.") \

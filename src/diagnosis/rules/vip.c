@@ -8,12 +8,14 @@
 #include <inttypes.h>
 
 #include "base/arena.h"
+#include "base/num.h"
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "model/cib.h"
+#include "model/names.h"
 #include "model/network/election.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
@@ -118,6 +120,70 @@ void vip_report_dropped(struct rule_context *ctx)
 		if (hop->fault == FAULT_UNREACHABLE)
 			vip_add_dropped(ctx, network_find_vip(ctx->cluster, hop->name), entry->vip);
 	}
+}
+
+/* A server on the holder, in the VIP's subnet, that is down with its corosync link; or NULL. */
+static const struct hap_row *vip_find_cut_off_server(const struct rule_context *ctx,
+						     const struct cluster_vip *vip)
+{
+	const struct cluster *c = ctx->cluster;
+	const struct cluster_node *node = &c->nodes[vip->node];
+	const struct cib_resource *conf = c->resources[vip->resource].cib;
+	int64_t bits;
+	/* The node has that problem only if all of its servers that are down share the link. */
+	if (!hops_node_has(ctx, vip->node, PROBLEM_LINK_DOWN) || conf == NULL ||
+	    !num_i64(text_or(cib_value(&conf->parameters, "cidr_netmask"), ""), 1, 128, &bits))
+		return NULL;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct hap_row *row = c->proxies[node->servers[i]].row;
+		char host[NAMES_MAX];
+		if (row->state == HAP_STATE_DOWN &&
+		    address_host(row->texts[HAP_ADDR], host, sizeof(host)) &&
+		    names_share_subnet(vip->address, host, (size_t)bits))
+			return row;
+	}
+	return NULL;
+}
+
+static void vip_add_cut_off(struct rule_context *ctx, uint32_t hop)
+{
+	const struct cluster_vip *vip = &ctx->cluster->vips[path_hop(ctx->path, hop)->at];
+	if (vip->node == CLUSTER_NONE || vip->resource == CLUSTER_NONE)
+		return;
+	const struct hap_row *server = vip_find_cut_off_server(ctx, vip);
+	struct problem *p = server == NULL ? NULL : rules_add(ctx, THING_RESOURCE, vip->id);
+	if (p == NULL)
+		return;
+	p->node = ctx->cluster->nodes[vip->node].name;
+	p->said = (struct statement){ .kind = "VIP",
+				      .name = vip->address,
+				      .verb = VERB_IS,
+				      .state = "probably unreachable",
+				      .place = p->node,
+				      .why = "the link to its subnet is down there",
+				      .then = "Pacemaker does not notice that" };
+	p->evidence = rules_words(ctx, "pacemaker: ", vip->id, " is started on ", p->node,
+				  "; haproxy: no response from ", server->texts[HAP_ADDR]);
+	path_hop(ctx->path, hop)->fault = FAULT_UNREACHABLE;
+	path_hop(ctx->path, hop)->suspected = true;
+	grade_set_basis(p, BASIS_INFERRED);
+	hops_attach(ctx, p, hop);
+	hops_relate(ctx, p->hop, NEEDS, HOP_NODE, p->node);
+}
+
+void vip_report_cut_off(struct rule_context *ctx)
+{
+	const size_t count = ctx->count;
+	/* Of two nodes, either can be the one that has lost its link. */
+	if (!ctx->pacemaker_now || ctx->corosync == NULL || ctx->corosync->node_count < 3)
+		return;
+	VEC_FOREACH (const uint32_t, vip, &ctx->path->vips) {
+		const struct hop *hop = path_hop(ctx->path, *vip);
+		if (hop->at != PATH_NONE && hop->fault == FAULT_NONE)
+			vip_add_cut_off(ctx, *vip);
+	}
+	if (ctx->count > count)
+		path_solve(ctx->path);
 }
 
 static void vip_add_unserved(struct rule_context *ctx, const struct network_vip *vip, uint32_t hop)

@@ -17,3 +17,7 @@ void vip_share_fault(struct rule_context *ctx, const struct problem *p, const ch
 
 /* The part of rule_vip_unreachable() for keepalived's own drop rule. */
 void vip_report_dropped(struct rule_context *ctx);
+
+/* The part for a holder that has lost its link to the VIP's subnet. IPaddr2 only checks that the
+ * address is assigned, so with a second corosync link, the VIP stays there. */
+void vip_report_cut_off(struct rule_context *ctx);
