@@ -349,8 +349,8 @@ a_server_that_one_node_misses_is_tried_from_there_unless_its_address_differs(voi
 		int32_t check_port;
 		const char *why, *command;
 	} rows[] = {
-		{ "192.0.2.1:80", 0, "probably filtered", "ssh lb1 nc -zv 192.0.2.1 80" },
-		{ "192.0.2.1:80", 9200, "probably filtered", "ssh lb1 nc -zv 192.0.2.1 9200" },
+		{ "192.0.2.1:80", 0, "probably filtered", "ssh lb1 nc -zvw3 192.0.2.1 80" },
+		{ "192.0.2.1:80", 9200, "probably filtered", "ssh lb1 nc -zvw3 192.0.2.1 9200" },
 		{ "192.0.2.7:80", 0, "192.0.2.7:80 instead of 192.0.2.1:80", "holter review" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {

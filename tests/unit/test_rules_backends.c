@@ -85,7 +85,7 @@ static void a_failed_check_shows_whether_the_server_refuses_and_how_to_go_on(voi
 		bool refuses;
 		const char *command;
 	} rows[] = {
-		{ "L4TOUT", "", -1, false, "nc -zv 192.0.2.1 80" },
+		{ "L4TOUT", "", -1, false, "nc -zvw3 192.0.2.1 80" },
 		{ "L4CON", "Connection refused", -1, true, "ss -ltnp sport = :80" },
 		{ "L7STS", "Not Found", 404, true, "curl -i http://192.0.2.1:80/" },
 		{ "L7STS", "unblock with 'mysqladmin flush-hosts'", 1129, true,

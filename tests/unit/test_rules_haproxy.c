@@ -24,7 +24,7 @@ static void backend_down_explains_its_servers(void **state)
 	assert_cause(&judged, down, "backend-down", "galera");
 	assert_string_equal(down->text,
 			    "server galera/node1 is down in HAProxy (L4CON, Connection refused)");
-	assert_string_equal(problem_command(down), "nc -zv 10.0.0.1 3306");
+	assert_string_equal(problem_command(down), "nc -zvw3 10.0.0.1 3306");
 	assert_int_equal(down->since_ms, BUILDER_NOW_MS - 30000);
 	assert_cause(&judged, judged_find(&judged, "server-maint", "galera/node3"), "backend-down",
 		     "galera");
@@ -58,7 +58,7 @@ static void a_suggested_command_uses_the_port_of_the_check(void **state)
 		const char *status;
 		const char *command;
 	} rows[] = {
-		{ "L4CON", "nc -zv 10.0.0.1 9200" },
+		{ "L4CON", "nc -zvw3 10.0.0.1 9200" },
 		{ "L6RSP", "timeout 10 openssl s_client -connect 10.0.0.1:9200 </dev/null" },
 		{ "L7STS", "curl -i http://10.0.0.1:9200/" },
 	};
@@ -92,7 +92,7 @@ static void backend_down_has_the_reason_that_its_servers_share(void **state)
 				    differ ? "backend galera is down: no server is available"
 					   : "backend galera is down (L4CON, Connection refused)");
 		assert_string_equal(problem_command(down),
-				    differ ? "nc -zv 10.0.0.1 3306"
+				    differ ? "nc -zvw3 10.0.0.1 3306"
 					   : "ssh node1 ss -ltnp sport = :3306");
 		judged_done(&judged);
 	}
@@ -340,7 +340,7 @@ static void the_last_server_of_a_backend_is_told(void **state)
 	struct judged judged = judged_build(b);
 	const struct problem *degraded = judged_find(&judged, "backend-degraded", "web");
 	assert_string_equal(degraded->text, "backend web has lost 2 of 3 servers: only one left");
-	assert_string_equal(problem_command(degraded), "nc -zv 10.0.0.2 80");
+	assert_string_equal(problem_command(degraded), "nc -zvw3 10.0.0.2 80");
 	judged_done(&judged);
 }
 

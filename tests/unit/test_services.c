@@ -309,12 +309,12 @@ static void a_down_server_is_explained_by_its_unit_or_container(UNUSED void **st
 		{ "10.0.0.2:8774",
 		  "server api/ctl2 is down in HAProxy (no connection to the database): container "
 		  "nova_api on ctl2 exited 3m ago",
-		  "nc -zv 10.0.0.2 8774", true },
+		  "nc -zvw3 10.0.0.2 8774", true },
 		/* The first is a resource of Pacemaker, whose own problems explain more; the service of the second is
 		 * unknown. */
-		{ "10.0.0.2:3306", "server api/ctl2 is down in HAProxy", "nc -zv 10.0.0.2 3306",
+		{ "10.0.0.2:3306", "server api/ctl2 is down in HAProxy", "nc -zvw3 10.0.0.2 3306",
 		  false },
-		{ "10.0.0.2:7777", "server api/ctl2 is down in HAProxy", "nc -zv 10.0.0.2 7777",
+		{ "10.0.0.2:7777", "server api/ctl2 is down in HAProxy", "nc -zvw3 10.0.0.2 7777",
 		  false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {

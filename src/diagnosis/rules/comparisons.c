@@ -385,7 +385,7 @@ static const struct remedy_step *comparisons_connect_step(struct rule_context *c
 		return NULL;
 	if (server->state != NULL && server->state->check_port > 0)
 		to.port = server->state->check_port;
-	return rules_look_on(ctx, login, "nc", "-zv", to.address,
+	return rules_look_on(ctx, login, "nc", "-zvw3", to.address,
 			     rules_text(ctx, "%" PRId64, to.port));
 }
 

@@ -107,7 +107,7 @@ const struct remedy_step *server_facts_check_step(struct rule_context *ctx, size
 		return rules_look_on(ctx, checker, "openssl", "s_client", "-connect", at_host);
 	if (same_text(status, "L7STS"))
 		return server_facts_answer_step(ctx, server, host, at_host);
-	return rules_look_on(ctx, checker, "nc", "-zv", host, port);
+	return rules_look_on(ctx, checker, "nc", "-zvw3", host, port);
 }
 
 bool server_facts_is_set_by_agent(const struct hap_row *row)
