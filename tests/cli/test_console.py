@@ -295,7 +295,7 @@ class Console(unittest.TestCase):
         # The tool, too, can set the clock: while it is read.
         tool = f"echo >>{mark}; test -e {step}.read && mv {step}.read {step}; exec cat {LAB}/healthy/crm_mon.xml"
         # After three times the interval data is late, which a slow machine must not come to.
-        terminal = self.open(f"--pacemaker=exec:sh -c '{tool}'", "--corosync=off", "--haproxy=off", "--interval=1s",
+        terminal = self.open(f"--pacemaker=exec:sh -c '{tool}'", "--corosync=off", "--haproxy=off", "--interval=3s",
                              env={"LD_PRELOAD": shim, "STEP_FILE": step,
                                   "ASAN_OPTIONS": "detect_leaks=0:verify_asan_link_order=0"})
         terminal.wait_for(b"node1")
@@ -465,8 +465,8 @@ class Console(unittest.TestCase):
 class SlowLink(unittest.TestCase):
     """What --slow-link keeps from the terminal."""
 
-    def open(self, pacemaker, *more):
-        terminal = Terminal(f"--pacemaker={pacemaker}", "--corosync=off", "--haproxy=off", *more)
+    def open(self, pacemaker, *more, env=None):
+        terminal = Terminal(f"--pacemaker={pacemaker}", "--corosync=off", "--haproxy=off", *more, env=env)
         self.addCleanup(terminal.close)
         return terminal
 
@@ -492,18 +492,29 @@ class SlowLink(unittest.TestCase):
             terminal.read_until(lambda seen: seen != b"")
 
     def test_the_clock_is_all_that_is_sent_while_nothing_changes(self):
-        terminal = self.open(f"file:{LAB}/healthy/crm_mon.xml")
+        # Nothing else may change with time: no message about a missing home, no age of the data, and no date.
+        home = tempfile.mkdtemp()
+        self.addCleanup(remove, home)
+        with open(f"{home}/status.xml", "w", encoding="utf-8") as out:
+            out.write(cli_case.STATUS)
+        terminal = self.open(f"file:{home}/status.xml", env={"HOME": home, "TZ": f"NOON{time.gmtime().tm_hour - 12:+}"})
 
-        def next_words():
-            terminal.seen = b""
-            terminal.read_until(lambda seen: seen != b"")
-            return re.sub(rb"\x1b(\[[0-9;?]*[A-Za-z]|\(B)|[\x08\r]", b"", terminal.seen)
+        def next_frame():
+            """One read can return several frames, or part of one. Each ends by resetting the attributes."""
+            terminal.read_until(lambda seen: b"\x1b[m" in seen)
+            frame, end, terminal.seen = terminal.seen.partition(b"\x1b[m")
+            return frame + end
 
-        terminal.wait_for(b"node1")
-        terminal.read_until(lambda _: re.fullmatch(rb"[0-9:]+", next_words()))
+        def words(frame):
+            return re.sub(rb"\x1b(\[[0-9;?]*[A-Za-z]|\(B)|[\x08\r]", b"", frame)
+
+        terminal.wait_for(b"vip")
+        terminal.seen = b""
+        wait_until(lambda: re.fullmatch(rb"[0-9:]+", words(next_frame())), "a tick of the clock", pause=0)
         for _ in range(3):
-            self.assertRegex(next_words(), rb"^[0-9:]+$")
-            self.assertLess(len(terminal.seen), 60)
+            frame = next_frame()
+            self.assertRegex(words(frame), rb"^[0-9:]+$")
+            self.assertLess(len(frame), 60)
 
     def test_what_changes_all_the_time_is_sent_twice_a_second(self):
         # It goes when the console has gone, which runs the tool in it.
@@ -520,7 +531,8 @@ class SlowLink(unittest.TestCase):
         for count in range(1, 8):
             terminal.seen = b""
             terminal.read_until(lambda seen: seen != b"")
-        # A frame is one write, so one piece at least; the first two may come close together.
+            terminal.drawn()
+        # Each round took one frame at least; the first two may come close together.
         self.assertGreaterEqual(time.monotonic() - begun, (count - 2) * 0.5)
 
 

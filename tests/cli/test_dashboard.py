@@ -31,11 +31,6 @@ scrape_configs: [{{ job_name: cluster, static_configs: [{{ targets: [{targets}] 
 """
 
 
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as server:
-        return server.getsockname()[1]
-
-
 def rows_of(query, answer):
     """Each row with its value, without what tells who has read it."""
     return sorted((sorted(row["metric"].items()), "" if AGE in query else row["value"][1]) for row in answer)
@@ -53,9 +48,17 @@ class Dashboard(Service):
         self.serve(sources=[f"--config={config}"])
         return f"127.0.0.1:{self.port}"
 
+    def reserve_port(self):
+        """The kernel gives a bound port to nobody else, but a server with SO_REUSEADDR can listen on it."""
+        holder = socket.socket()
+        self.addCleanup(holder.close)
+        holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        holder.bind(("127.0.0.1", 0))
+        return holder.getsockname()[1]
+
     def start_prometheus(self, targets):
         config = self.write("prometheus.yml", CONFIGURATION.format(targets=", ".join(map(json.dumps, targets))))
-        self.prometheus = f"127.0.0.1:{free_port()}"
+        self.prometheus = f"127.0.0.1:{self.reserve_port()}"
         process = subprocess.Popen(["prometheus", f"--config.file={config}", f"--storage.tsdb.path={self.folder.name}/data",
                                     f"--web.listen-address={self.prometheus}", "--log.level=error"], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
         self.addCleanup(self.end, process)

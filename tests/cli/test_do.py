@@ -474,7 +474,7 @@ class Haproxy(Do):
 
     def test_an_answer_is_no_proof(self):
         self.balancer.stubborn = True
-        result = self.do("server-maint", "app/n1", "--yes", "--wait=1s")
+        result = self.do("server-maint", "app/n1", "--yes", "--wait=8s")
         self.assertEqual(result.returncode, 3, result.stdout)
         self.assertIn("expected that app/n1 is in maintenance in HAProxy lb, but app/n1 is UP", result.stderr)
 

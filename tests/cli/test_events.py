@@ -814,7 +814,7 @@ class Live(Told):
             self.tool(name, "exit 1")
         self.assertRegex(self.snapshot("--format=html"), "Earlier events are unavailable: .*not here")
         self.tool("journalctl", "sleep 60")
-        page = self.snapshot("--format=html", "--timeout=1s")
+        page = self.snapshot("--format=html", "--timeout=8s")
         self.assertRegex(page, "Earlier events are unavailable: no response within --timeout")
         self.assertIn("n1", page)
 
