@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """A real haproxy of our own that is reloaded while the console reads it."""
 
+import atexit
 import os
 import shutil
 import socket
@@ -37,9 +38,12 @@ backend {backend}
 
 
 def a_free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
+    """It stays bound, so the kernel gives it to nobody else. A server with SO_REUSEADDR can listen on it."""
+    holder = socket.socket()
+    atexit.register(holder.close)
+    holder.bind(("127.0.0.1", 0))
+    holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    return holder.getsockname()[1]
 
 
 @unittest.skipUnless(shutil.which("tmux"), "tmux is not installed")

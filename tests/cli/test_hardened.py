@@ -56,7 +56,7 @@ class Host(sshd_case.SshdCase):
         self.boot()
         self.record()
         self.await_polls("channel", 1)
-        os.kill(*self.helpers("holter-channel$"), signal.SIGKILL)
+        os.kill(min(self.helpers("holter-channel$")), signal.SIGKILL)  # its children have that name until they exec
         self.await_polls("command", 3)
         self.assertNotIn("haproxy:localhost: ", self.log("holter"))
 

@@ -54,6 +54,7 @@ class Keys(unittest.TestCase):
 
     def test_a_merged_server_is_drained_in_every_haproxy(self):
         self.walk([
+            keys.step("1", r"(haproxy:controller-\d live.*){3}"),
             keys.step("4", r"BACKEND +STATUS"),
             keys.step("+", r"├ controller-0"),
             keys.step("j", r"keystone_public/controller-0, sum of 3 instances"),
@@ -153,8 +154,9 @@ class Keys(unittest.TestCase):
                     with open(path, "w", encoding="utf-8") as out:
                         out.write(text)
                     console = self.again(path)
-                    console.see("Problems")
+                    # The message expires, also while the cluster is being read.
                     console.see(r"/console: not a holter state file; ignoring the file")
+                    console.see("Problems")
                     self.quit(console)
 
     def test_of_a_state_of_another_version_what_is_known_is_taken_up(self):

@@ -27,6 +27,7 @@ defaults
     timeout connect 5s
     timeout client 1m
     timeout server 1m
+    timeout check 1m
     default-server inter 100ms rise 1
 frontend servers
     bind 127.0.0.1:{0},127.0.0.1:{1}
@@ -74,6 +75,7 @@ class Live(cli_case.Case):
 
     def start_haproxy(self, configuration=CONFIGURATION):
         self.haproxy = self.spawn(HAPROXY, "-db", "-f", self.write("haproxy.cfg", configuration.format(*self.ports, directory=self.directory)))
+        self.await_status("orders,a", "L7OK")
         self.await_status("orders,b", "DOWN")
         self.await_status("extra,a", "DOWN")
 

@@ -15,7 +15,7 @@ HISTORY = """<node_history><node name="n1"><resource_history id="vip" migration-
 LARGE = f"""case $* in
 *--exclude=operations,failcounts*)
     history=
-    while [ -e "$LAB/hold" ]; do sleep 0.05; done
+    while [ -e "$LAB/hold" ]; do : >"$LAB/holding"; sleep 0.05; done
     [ ! -e "$LAB/breaks" ] || {{ echo 'crm_mon: that went wrong' >&2; exit 102; }}
     [ ! -e "$LAB/refuses" ] || {{ echo 'crm_mon: unknown option --exclude' >&2; exit 64; }} ;;
 *) history='{HISTORY}'; sleep 1.1 ;;
@@ -40,6 +40,12 @@ class Quick(Screen):
     def wait_for_readings(self, terminal, condition):
         terminal.read_until(lambda _: condition(self.readings()))
 
+    def hold_quick_reading(self, terminal):
+        """Its line in `calls` is no proof: by then it may be past the place where it is held."""
+        self.put("hold")
+        terminal.read_until(lambda _: os.path.exists(f"{self.lab}/holding"))
+        self.assertTrue(self.readings()[-1])
+
     def leave(self, terminal):
         self.assertEqual(terminal.quit(), 0)
 
@@ -48,10 +54,10 @@ class Quick(Screen):
         self.press(terminal, b"3", b"vip: 2/3")
         self.assertFalse(self.readings()[0])
         # The node is in standby by a quick reading, and the fail count is that of before.
-        asked = len(self.readings())
+        self.hold_quick_reading(terminal)
         self.put("standby")
+        os.remove(os.path.join(self.lab, "hold"))
         self.press(terminal, b"2", b"standby")
-        self.assertIn(True, self.readings()[asked:])
         self.press(terminal, b"3", b"vip: 2/3")
         self.press(terminal, b"\r", b"older than the status")
         quick = len(self.readings())
@@ -60,8 +66,7 @@ class Quick(Screen):
 
     def test_what_a_person_asks_for_is_all(self):
         terminal = self.open()
-        self.put("hold")
-        self.wait_for_readings(terminal, lambda readings: readings[-1])
+        self.hold_quick_reading(terminal)
         quick = len(self.readings())
         # Keys are taken in their order: where that of the view is, that of the reading was.
         self.press(terminal, b"r3", b"vip: 2/3")
