@@ -91,9 +91,10 @@ class Redis(reader_case.Case):
         wait_until(lambda: len(self.sh("pgrep holter-service").split()) == 1, "the worker's exit")
 
     def test_a_hung_server_has_one_connection_and_delays_nothing(self):
-        self.start("--lua-time-limit 600000")
-        self.sh("redis-cli eval 'while true do end' 0 >/dev/null 2>&1 & renice 19 $(pgrep redis-server)")
-        wait_until(lambda: not self.sh("timeout 0.3 redis-cli ping || :"), "the script")
+        self.start("--lua-time-limit 600000 --logfile /mnt/6379/log")
+        script = 'redis.log(redis.LOG_WARNING, "looping") while true do end'
+        self.sh(f"redis-cli eval '{script}' 0 >/dev/null 2>&1 & renice 19 $(pgrep redis-server)")
+        wait_until(lambda: "looping" in self.sh("cat /mnt/6379/log"), "the script")
         queued = int(self.sh("ss -4Hltn sport = 6379").split()[1])
         wait = self.watch()
         wait("6379 no-response")

@@ -9,6 +9,8 @@ import http.client
 import http.server
 import json
 import os
+import pathlib
+import re
 import socket
 import subprocess
 import threading
@@ -16,7 +18,7 @@ import unittest
 
 import cli_case
 from cli_case import HOLTER, LONG_TIMEOUT, run, wait_until
-from test_haproxy import HAPROXY, a_free_port
+from test_haproxy import HAPROXY
 
 # In each backend, a begins as the primary and b as its standby.
 BACKENDS = ("gap", "overlap", "split", "crash", "standby")
@@ -43,9 +45,9 @@ class Member(http.server.HTTPServer):
 
 @unittest.skipUnless(HAPROXY, "haproxy is not installed")
 class Roles(cli_case.Case):
-    def start(self, *command):
+    def start(self, *command, stdout=subprocess.DEVNULL):
         environment = {"PATH": os.environ["PATH"], "HOME": self.folder.name}
-        process = subprocess.Popen(command, env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        process = subprocess.Popen(command, env=environment, stdout=stdout, stderr=subprocess.DEVNULL)
         self.addCleanup(process.wait)
         self.addCleanup(process.terminate)
         return process
@@ -74,13 +76,16 @@ class Roles(cli_case.Case):
             self.start_haproxy(name, interval)
         sockets = ", ".join(f'"{name}=unix:{self.folder.name}/{name}"' for name in BALANCERS)
         purposes = ", ".join(f'"{backend}=primary"' for backend in BACKENDS)
-        self.recordings, self.notified, self.port = f"{self.folder.name}/recordings", self.write("notified", ""), a_free_port()
+        self.recordings, self.notified = f"{self.folder.name}/recordings", self.write("notified", "")
         self.config = "--config=" + self.write("holter.conf", f'recordings = "{self.recordings}"\ncluster "site" {{\npacemaker = "off"\ncorosync = "off"\n'
                                                               f"haproxy = {{{sockets}}}\nbackend = {{{purposes}}}\n}}\n")
         wait_until(self.is_settled, "the roles to settle", pause=0.5)
         recorder = self.start(HOLTER, "record", LONG_TIMEOUT, self.config)
-        self.start(HOLTER, "serve", LONG_TIMEOUT, self.config, f"--listen=127.0.0.1:{self.port}", f"--on-problem=tee --append {self.notified}",
-                   "--on-problem-after=1s")
+        said = pathlib.Path(self.folder.name, "said")
+        with said.open("w") as stdout:
+            service = self.start(HOLTER, "serve", LONG_TIMEOUT, self.config, "--listen=127.0.0.1:0", f"--on-problem=tee --append {self.notified}",
+                                 "--on-problem-after=1s", stdout=stdout)
+        self.port = int(wait_until(lambda: re.search(r":(\d+)/", said.read_text()), "holter to listen", service)[1])
         wait_until(lambda: self.served() and self.recorded("report").get("things"), "holter to poll", recorder, pause=0.5)
 
     def served(self):

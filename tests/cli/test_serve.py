@@ -170,13 +170,21 @@ class Serve(Service):
             connection.request("GET", "/", headers={"Accept-Encoding": "gzip", "If-None-Match": known})
             with connection.getresponse() as answer:
                 return answer.status, answer.headers, answer.read()
-        _, headers, packed = ask()
+
+        def ask_one_page():
+            """Each writing of the page has its own nonce, and one can come between two requests."""
+            _, headers, packed = ask()
+            status = ask(headers["ETag"])[0]
+            _, plain_headers, plain = self.ask("/")
+            is_same = headers["Content-Security-Policy"] == plain_headers["Content-Security-Policy"]
+            return is_same and (headers, packed, status, plain_headers, plain)
+
+        headers, packed, status, plain_headers, plain = wait_until(ask_one_page, "one page for three requests")
         self.assertEqual(headers["Content-Encoding"], "gzip")
-        _, plain_headers, plain = self.ask("/")
         self.assertEqual(gzip.decompress(packed).decode(), plain)
         self.assertNotEqual(headers["ETag"], plain_headers["ETag"])
         self.assertLess(len(packed), len(plain) / 2)
-        self.assertEqual(ask(headers["ETag"])[0], 304)
+        self.assertEqual(status, 304)
 
     def test_it_only_reads(self):
         self.serve()

@@ -130,6 +130,7 @@ class Mariadb(Stores):
         self.follow()
         healthy = "checked replica; upstream 127.0.0.1"
         self.expect(3306, "checked primary")
+        self.expect(3308, healthy)
         wait_until(lambda: self.sql(3307, "select 1 from information_schema.tables where table_schema = 'd'"))
         lock = self.hold(3307, f"insert into d.t values ('{SECRET}'); lock table d.t read")
         wait_until(lambda: self.sql(3307, "select * from d.t") and self.sql(3307, "show open tables from d where in_use"))
@@ -231,6 +232,7 @@ class Postgresql(Stores):
         self.expect(5432, "checked primary; read-only default_transaction_read_only")
         self.sql(5432, "create database shop")
         self.configure("set synchronous_standby_names = absent")
+        self.sql(5432, "checkpoint")  # commits wait only once the checkpointer has read the setting
         self.expect(5432, "checked primary")
         self.spawn(f"{self.client(5432)} -c 'drop table a'")
         self.expect(5432, "checked primary; sessions-blocked synchronous replication 1")
@@ -256,10 +258,12 @@ class Postgresql(Stores):
         self.follow()
         healthy, follower = "checked replica; upstream 127.0.0.1", "; follower 127.0.0.1"
         self.expect(5433, healthy)
+        self.expect(5434, healthy)
         self.sql(5433, "select pg_wal_replay_pause()")
         self.sql(5432, "drop table a")
         self.expect(5433, healthy + r"; lag-seconds \d+; lag-bytes \d+; replication-stopped WAL replay")
-        self.assertEqual([self.report(5432), self.report(5434)], ["checked primary" + follower * 2, healthy])
+        self.expect(5432, "checked primary" + follower * 2)
+        self.assertEqual(self.report(5434), healthy)
         receiver = self.sql(5433, "select pid from pg_stat_wal_receiver, pg_wal_replay_resume()")
         self.sh(f"kill -STOP {receiver}")
         self.sql(5432, "drop table b")
