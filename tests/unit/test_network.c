@@ -828,22 +828,36 @@ static void assert_planned(const struct judged *judged, const char *name, const 
 	plan_free(plan);
 }
 
+#define RANKED(keepalived, haproxy, priority, trouble) \
+	"host\tlb1\t" keepalived "\t" haproxy "\t\t\nvrrp\tshop\teth0\t51\t" priority \
+	"\t1000\t7\t1\t0\t0\nvip\t192.0.2.100\nstate\tFAULT\t" trouble "\t\t-1\t\n"
+
 static void the_restart_of_a_backup_warns_that_it_takes_the_vip(void **state)
 {
-	for (int holds = 0; holds <= 1; holds++) {
-		struct judged judged =
-			holds ? judge_pair(LB1 HOLDS VRRP("MASTER"), LB2 VRRP("BACKUP"), "")
-			      : judge_pair(LB1 VRRP("FAULT"), LB2 HOLDS VRRP("MASTER"), "");
+	static const struct {
+		const char *command;
+		const char *lb1;
+		bool warns;
+	} cases[] = {
+		{ "haproxy-restart", RANKED("running", "stopped", "101", "none"), true },
+		{ "haproxy-restart", RANKED("running", "stopped", "100", "none"), false },
+		{ "haproxy-restart", RANKED("stopped", "stopped", "101", "none"), false },
+		{ "keepalived-restart", RANKED("stopped", "running", "101", "none"), true },
+		{ "keepalived-restart", RANKED("running", "suspended", "101", "none"), false },
+		{ "keepalived-restart", RANKED("running", "running", "101", "interface"), false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct judged judged = judge_pair(cases[i].lb1, LB2 HOLDS VRRP("MASTER"), "");
 		struct error err;
 		const struct command_input input = { .cluster = judged.cluster,
 						     .command =
-							     command_find("haproxy-restart", &err),
+							     command_find(cases[i].command, &err),
 						     .values = { "lb1" } };
 		struct plan *plan = command_plan(&input, &err);
 		bool warns = false;
 		VEC_FOREACH (const char *const, warning, &plan->warnings)
-			warns |= strstr(*warning, "takes a VIP back") != NULL;
-		assert_int_equal(warns, !holds);
+			warns |= strstr(*warning, "takes 192.0.2.100 back") != NULL;
+		assert_int_equal(warns, cases[i].warns);
 		plan_free(plan);
 		judged_done(&judged);
 	}

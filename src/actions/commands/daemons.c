@@ -290,14 +290,22 @@ static void daemons_plan_ban(const struct command_input *input, struct plan *pla
 		carry_over_warn(c, plan, plan->renews);
 }
 
+/* `has_haproxy`: whether HAProxy runs after the restart. keepalived must. */
 static void daemons_note_preemption(const struct command_input *input, struct plan *plan,
-				    const struct network_host *host)
+				    const struct network_host *host, bool has_haproxy)
 {
-	if (!network_would_preempt(input->cluster, host))
-		return;
-	plan->risk = RISK_STOPS;
-	plan->preempts = arena_strdup(plan->arena, host->name);
-	plan_warn(plan, "%s then takes a VIP back, which resets the connections to it", host->name);
+	const struct network *network = network_of(input->cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		const struct vrrp_instance *own = network_find_vrrp(host->facts, vip->address);
+		if (own == NULL || own->trouble == VRRP_INTERFACE_DOWN ||
+		    (own->tracked > 0 && !has_haproxy) || !network_would_take(vip, host->name))
+			continue;
+		plan->risk = RISK_STOPS;
+		plan->preempts = arena_strdup(plan->arena, host->name);
+		plan_warn(plan, "%s then takes %s back, which resets the connections to it",
+			  host->name, vip->address);
+	}
 }
 
 static bool daemons_plan_haproxy_restart(const struct command_input *input, struct plan *plan,
@@ -325,7 +333,9 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 	else
 		plan_warn(plan, "HAProxy on %s is running, and its open connections are dropped",
 			  host->name);
-	daemons_note_preemption(input, plan, host);
+	if (host->facts->keepalived != PROCESS_STOPPED &&
+	    host->facts->keepalived != PROCESS_SUSPENDED)
+		daemons_note_preemption(input, plan, host, true);
 	const struct haproxy_runner runner = daemons_find_runner(input, host, plan->arena);
 	struct step *restart;
 	if (runner.unit != NULL)
@@ -424,7 +434,7 @@ static bool daemons_plan_keepalived_restart(const struct command_input *input, s
 		plan_warn(plan, "%s leaves %s, and its open connections are dropped", vip->address,
 			  host->name);
 	}
-	daemons_note_preemption(input, plan, host);
+	daemons_note_preemption(input, plan, host, !network_is_haproxy_down(host));
 	const char *unit = network_keepalived_unit(host);
 	const char *suffix = strrchr(unit, '.');
 	if (suffix != NULL)

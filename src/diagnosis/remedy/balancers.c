@@ -53,7 +53,7 @@ static void balancers_put_haproxy_restart(struct remedy_finder *f, const struct 
 		return;
 	struct remedy_step *step = remedy_do(f, DO_HAPROXY_RESTART, host->name);
 	/* If Pacemaker cannot stop it, the node is fenced. */
-	if (is_managed || network_would_preempt(f->cluster, host))
+	if (is_managed || network_may_preempt(f->cluster, host))
 		step->risk = REMEDY_RISK_STOPS;
 }
 
@@ -228,7 +228,7 @@ static void balancers_put_member_repair(struct remedy_finder *f, const struct ne
 		struct remedy_step *step = remedy_do(f, DO_KEEPALIVED_RESTART, host->name);
 		const struct network_daemon *daemon = network_find_keepalived(host);
 		step->unit = daemon == NULL ? NULL : daemon->unit;
-		if (network_member_serves(m) || network_would_preempt(f->cluster, host))
+		if (network_member_serves(m) || network_may_preempt(f->cluster, host))
 			step->risk = REMEDY_RISK_STOPS;
 	} else if (m->vrrp->state == VRRP_FAULT && faulty->trouble == VRRP_INTERFACE_DOWN) {
 		remedy_repair(f, MANUAL_REPAIR_LINK, host->name, host->name, "bring up %s on %s",

@@ -812,29 +812,33 @@ bool network_member_serves(const struct network_member *member)
 	return member->holds && !network_is_haproxy_down(member->host);
 }
 
-bool network_would_take(const struct network_vip *vip, const char *host)
+/* By how much a host's priority exceeds that of the one that serves a VIP. Negative if it is lower,
+ * or the host does not compete. */
+static int64_t network_find_lead(const struct network_vip *vip, const char *host)
 {
-	const struct network_member *own = NULL;
+	const struct vrrp_instance *own = NULL;
 	const struct vrrp_instance *holder = NULL;
 	for (size_t i = 0; i < vip->member_count; i++) {
 		if (same_text(vip->members[i].host->name, host))
-			own = &vip->members[i];
+			own = vip->members[i].vrrp;
 		else if (network_member_serves(&vip->members[i]))
 			holder = vip->members[i].vrrp;
 	}
-	if (own == NULL || own->vrrp == NULL || holder == NULL || own->vrrp->nopreempt)
-		return false;
-	/* A working backup has already lost the election against an equal priority. */
-	if (own->vrrp->state == VRRP_BACKUP && !network_is_haproxy_down(own->host))
-		return own->vrrp->priority > holder->priority;
-	return own->vrrp->priority >= holder->priority;
+	if (own == NULL || holder == NULL || own->nopreempt)
+		return -1;
+	return own->priority - holder->priority;
 }
 
-bool network_would_preempt(const struct cluster *c, const struct network_host *host)
+bool network_would_take(const struct network_vip *vip, const char *host)
+{
+	return network_find_lead(vip, host) > 0;
+}
+
+bool network_may_preempt(const struct cluster *c, const struct network_host *host)
 {
 	const struct network *network = network_of(c);
 	for (size_t i = 0; i < network->vip_count; i++) {
-		if (network_would_take(&network->vips[i], host->name))
+		if (network_find_lead(&network->vips[i], host->name) >= 0)
 			return true;
 	}
 	return false;

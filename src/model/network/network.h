@@ -170,8 +170,8 @@ bool network_member_serves(const struct network_member *member);
  * `host` may be NULL. */
 bool network_would_take(const struct network_vip *vip, const char *host);
 
-/* The same for any VIP. */
-bool network_would_preempt(const struct cluster *c, const struct network_host *host);
+/* The same for any VIP, and also for a tie, which a host that starts as master can win. */
+bool network_may_preempt(const struct cluster *c, const struct network_host *host);
 
 /* Why it is down, as far as its host reports that; or NULL. */
 const char *network_haproxy_reason(const struct network_host *host);
