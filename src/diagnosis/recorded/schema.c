@@ -112,7 +112,7 @@ static const char *const risks[] = {
 	DETAIL("noun", NAME(s.kind)), DETAIL("nouns", NAME(s.kinds)), \
 		DETAIL("name", NAME(s.name)), DETAIL("verb", WORD(s.verb, verbs)), \
 		DETAIL("says", NAME(s.state)), DETAIL("say", NAME(s.states)), \
-		DETAIL("some", RANGE(s.some, 0, UINT32_MAX, 0)), \
+		DETAIL("past", NAME(s.past)), DETAIL("some", RANGE(s.some, 0, UINT32_MAX, 0)), \
 		DETAIL("all", RANGE(s.all, 0, UINT32_MAX, 0)), DETAIL("from", NAME(s.from)), \
 		DETAIL("place", NAME(s.place)), DETAIL("to-place", BOOL(s.to_place)), \
 		DETAIL("quote", NAME(s.reason)), DETAIL("why", NAME(s.why)), \
