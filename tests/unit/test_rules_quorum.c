@@ -9,9 +9,11 @@
 #include "base/attr.h"
 #include "model/join/join.h"
 #include "model/loss.h"
+#include "model/network/network.h"
 #include "support/judge.h"
 #include "support/plane.h"
 #include "support/recorded.h"
+#include "support/remedies.h"
 #include "support/site.h"
 #include "support/test.h"
 
@@ -209,12 +211,14 @@ static void a_vip_in_the_subnet_of_a_lost_link_is_probably_unreachable(void **st
 		int lost;
 		const char *holder;
 		const char *netmask;
+		const char *probes;
 		bool is_cut_off;
 	} cases[] = {
-		{ 0, "node2", "24", true },
-		{ 0, "node2", "32", false },
-		{ 0, "node1", "24", false },
-		{ 1, "node2", "24", false },
+		{ 0, "node2", "24", "", true },
+		{ 0, "node2", "24", "probe\thttp://192.0.2.100\tweb\t0\ttimed out\ntimed-out\nunreached\n", true },
+		{ 0, "node2", "32", "", false },
+		{ 0, "node1", "24", "", false },
+		{ 1, "node2", "24", "", false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct builder *b = with_lost_link(cases[i].lost);
@@ -228,7 +232,9 @@ static void a_vip_in_the_subnet_of_a_lost_link_is_probably_unreachable(void **st
 			 cases[i].netmask);
 		builder_cib(b, cib);
 		site_resource(b, NULL, "ip", "ocf:heartbeat:IPaddr2", cases[i].holder);
-		struct judged judged = judged_build(b);
+		struct snapshot *snapshot = builder_snapshot(b);
+		remedies_add_network(snapshot, NETWORK_PROBES, cases[i].probes);
+		struct judged judged = judge_snapshot(snapshot);
 		const struct problem *p = judge_first(&judged, PROBLEM_VIP_UNREACHABLE);
 		assert_int_equal(p != NULL, cases[i].is_cut_off);
 		if (p != NULL)

@@ -145,30 +145,46 @@ static const struct hap_row *vip_find_cut_off_server(const struct rule_context *
 	return NULL;
 }
 
-static void vip_add_cut_off(struct rule_context *ctx, uint32_t hop)
+static struct problem *vip_suspect(struct rule_context *ctx, const struct cluster_vip *vip,
+				   uint32_t hop, const struct hap_row *server)
 {
-	const struct cluster_vip *vip = &ctx->cluster->vips[path_hop(ctx->path, hop)->at];
-	if (vip->node == CLUSTER_NONE || vip->resource == CLUSTER_NONE)
-		return;
-	const struct hap_row *server = vip_find_cut_off_server(ctx, vip);
-	struct problem *p = server == NULL ? NULL : rules_add(ctx, THING_RESOURCE, vip->id);
+	struct problem *p = rules_add(ctx, THING_RESOURCE, vip->id);
 	if (p == NULL)
-		return;
+		return NULL;
 	p->node = ctx->cluster->nodes[vip->node].name;
 	p->said = (struct statement){ .kind = "VIP",
 				      .name = vip->address,
 				      .verb = VERB_IS,
 				      .state = "probably unreachable",
-				      .place = p->node,
-				      .why = "the link to its subnet is down there",
-				      .then = "Pacemaker does not notice that" };
+				      .place = p->node };
 	p->evidence = rules_words(ctx, "pacemaker: ", vip->id, " is started on ", p->node,
 				  "; haproxy: no response from ", server->texts[HAP_ADDR]);
 	path_hop(ctx->path, hop)->fault = FAULT_UNREACHABLE;
 	path_hop(ctx->path, hop)->suspected = true;
 	grade_set_basis(p, BASIS_INFERRED);
 	hops_attach(ctx, p, hop);
-	hops_relate(ctx, p->hop, NEEDS, HOP_NODE, p->node);
+	return p;
+}
+
+static void vip_check_link(struct rule_context *ctx, uint32_t hop)
+{
+	const struct cluster_vip *vip = &ctx->cluster->vips[path_hop(ctx->path, hop)->at];
+	if (vip->node == CLUSTER_NONE || vip->resource == CLUSTER_NONE)
+		return;
+	const struct hap_row *server = vip_find_cut_off_server(ctx, vip);
+	if (server == NULL)
+		return;
+	/* A probe may have proved it, under either name. */
+	struct problem *p = rules_added(ctx, vip->id);
+	if (p == NULL)
+		p = rules_added(ctx, vip->address);
+	if (p == NULL && path_hop(ctx->path, hop)->fault == FAULT_NONE)
+		p = vip_suspect(ctx, vip, hop, server);
+	if (p == NULL)
+		return;
+	p->said.why = "that node's link to its subnet is down";
+	p->said.then = "IPaddr2 does not monitor the link";
+	hops_relate(ctx, p->hop, NEEDS, HOP_NODE, ctx->cluster->nodes[vip->node].name);
 }
 
 void vip_report_cut_off(struct rule_context *ctx)
@@ -178,9 +194,8 @@ void vip_report_cut_off(struct rule_context *ctx)
 	if (!ctx->pacemaker_now || ctx->corosync == NULL || ctx->corosync->node_count < 3)
 		return;
 	VEC_FOREACH (const uint32_t, vip, &ctx->path->vips) {
-		const struct hop *hop = path_hop(ctx->path, *vip);
-		if (hop->at != PATH_NONE && hop->fault == FAULT_NONE)
-			vip_add_cut_off(ctx, *vip);
+		if (path_hop(ctx->path, *vip)->at != PATH_NONE)
+			vip_check_link(ctx, *vip);
 	}
 	if (ctx->count > count)
 		path_solve(ctx->path);
