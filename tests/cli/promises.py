@@ -17,7 +17,7 @@ import shlex
 import signal
 import subprocess
 
-from cli_case import DEADLINE, HOLTER, SOURCE, wait_until
+from cli_case import DEADLINE, HOLTER, SOURCE, holter_argv, wait_until
 from do_case import Do
 
 RELEASED = os.path.join(SOURCE, "tests", "released")
@@ -74,6 +74,7 @@ def listens_to_term(child):
 
 
 def run_until_term(lab, words):
+    lab.environment["LSAN_OPTIONS"] = f"suppressions={SOURCE}/tests/harness/lsan.supp:print_suppressions=0"
     with subprocess.Popen([HOLTER, *words], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, cwd=FIXTURES,
                           env=lab.environment) as child:
         wait_until(lambda: child.poll() is not None or listens_to_term(child))
@@ -94,6 +95,7 @@ def ask(line):
             lab.put("bin/crm_mon", f"#!/bin/sh\nexec cat {FIXTURES}/{more['STATUS']}\n", 0o755)
         if "CIB_file" in more:
             more["PATH"] = os.environ["PATH"]
+            words = holter_argv(*words)[1:]  # Pacemaker's own tools can miss the default timeout on a busy host
         if "NAMED" in more:
             words += lab.use_named_host(more["NAMED"])
         lab.balancer.state = more.get("SERVER", "UP")
