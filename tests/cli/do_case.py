@@ -303,6 +303,10 @@ class Keys:
     def press(self, terminal, keys, *seen):
         terminal.press(keys, *seen)
 
+    def await_cib(self, terminal):
+        """In the nodes view. The CIB can arrive after the status, and most actions are planned from it."""
+        terminal.read_until(lambda _: "the CIB is unavailable" not in terminal.screen())
+
     def preview(self, terminal, keys, *seen):
         """Opens an action's dialog, and waits for its preview: until then, it ignores a confirmation."""
         terminal.press(keys, *seen, b"Do it")
@@ -312,15 +316,16 @@ class Keys:
 class Screen(Keys, Do):
     """The console on that cluster."""
 
-    def open(self, *words):
+    def open(self, *words, awaits_cib=True):
         terminal = test_console.Terminal("console", "--pacemaker=local", "--corosync=off", f"--haproxy=lb=unix:{self.lab}/haproxy.sock",
                                          *words, env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for(b"n1", b"lb")
         terminal.type(b"4")
         terminal.wait_for(b"app")  # HAProxy was read, too
-        terminal.type(b"2")
-        terminal.wait_for(b"member")
+        terminal.press(b"2", b"member")
+        if awaits_cib:
+            self.await_cib(terminal)
         return terminal
 
     def journal(self):
@@ -342,8 +347,8 @@ class Rehearsing(Keys, unittest.TestCase):
         terminal = test_console.Terminal("rehearse", path, *words, env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for(b"REHEARSAL", b"node1")
-        terminal.type(b"2")
-        terminal.wait_for(b"member")
+        terminal.press(b"2", b"member")
+        self.await_cib(terminal)
         return terminal
 
     def standby(self, terminal):

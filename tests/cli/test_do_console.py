@@ -270,7 +270,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
         script = self.get("bin/cibadmin").replace("<crm_config/>", '<crm_config><cluster_property_set id="o">'
                                                   '<nvpair id="o-1" name="cluster-name" value="east"/></cluster_property_set></crm_config>')
         self.put("bin/cibadmin", script.replace("case $1 in\n", 'while [ ! -e "$LAB/go" ]; do sleep 0.05; done\ncase $1 in\n', 1), 0o755)
-        terminal = self.open()
+        terminal = self.open(awaits_cib=False)
         self.assertNotIn(b"An action was interrupted", terminal.drawn())
         self.put("go")
         terminal.wait_for(b"An action was interrupted", b"evacuate n1: 1 of 3 steps completed")

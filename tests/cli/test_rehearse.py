@@ -90,7 +90,6 @@ class Rehearsal(Rehearsing):
 
     def test_a_parameter_is_set_and_taken_back(self):
         terminal = self.open(self.CIB)
-        terminal.see(b"can fence it")  # the CIB was read, too
         self.press(terminal, b":set-parameter web-ip ", b"cidr_netmask", b"eth0")  # its parameters with their values
         self.press(terminal, b"nic eth1\r", b"change nic of web-ip from eth0 to eth1", b"web restarts on node", b"Type the name")
         self.press(terminal, b"web-ip\r", b"done and verified")
