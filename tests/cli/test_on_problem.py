@@ -5,7 +5,6 @@
 
 import email
 import email.policy
-import glob
 import html
 import json
 import os
@@ -21,10 +20,10 @@ sys.dont_write_bytecode = True
 import cli_case  # noqa: E402
 import test_serve  # noqa: E402
 from cli_case import STATUS, wait_until  # noqa: E402
+from test_clock_steps import YEAR, make_clock  # noqa: E402
 
 STANDBY = STATUS.replace('standby="false"', 'standby="true"')
 UNFENCED = STATUS.replace('stonith-enabled="true"', 'stonith-enabled="false"')
-FAKETIME = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
 QUEUE = ".local/state/holter/messages-local"
 
 # Notes what it is told, unless it is broken.
@@ -162,16 +161,15 @@ class OnProblem(test_serve.Service):
         wait_until(lambda: any("node-standby" in line for line in self.lines(QUEUE)))
         self.assertIn("another holter serve is sending", self.logged(self.start(status=STANDBY)))
 
-    @unittest.skipUnless(FAKETIME, "libfaketime is not installed")
+    @unittest.skipUnless(shutil.which("cc"), "there is no compiler")
     def test_the_queue_survives_clock_steps(self):
         broken = self.write("broken", "")
-        self.start(status=STANDBY, env={"LD_PRELOAD": FAKETIME[0], "FAKETIME_TIMESTAMP_FILE": self.write("clock", "+0"), "FAKETIME_NO_CACHE": "1",
-                                        "FAKETIME_DONT_FAKE_MONOTONIC": "1", "ASAN_OPTIONS": "verify_asan_link_order=0"})
+        self.start(status=STANDBY, env=make_clock(self.folder.name))
         wait_until(lambda: self.queued("node-standby") == 1)
-        self.write("clock", "+365d")
+        os.replace(self.write("new", str(YEAR)), f"{self.folder.name}/step")
         self.write("status.xml", STATUS)
         wait_until(lambda: self.queued("node-standby") == 2)
-        self.write("clock", "-365d")
+        os.replace(self.write("new", str(-YEAR)), f"{self.folder.name}/step")
         os.unlink(broken)
         wait_until(lambda: "end" in self.sent("node-standby"))
         self.assertEqual(self.sent("node-standby"), ["begin", "end"])
