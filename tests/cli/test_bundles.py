@@ -276,8 +276,9 @@ class Bundles(Case):
 
     def test_a_patch_predicts_the_return_of_each_node(self):
         shown = self.with_haproxy("job patch")
-        self.assertEqual(dict(re.findall(r"(n\d), on its return: (\w+) outage: .*requests to redis ", shown)),
-                         {"n1": "Possible", "n2": "Possible", "n3": "Short" if promotes_at_once() else "Possible"})
+        lag, promotion = "Possible outage: requests to redis can fail", "Short outage: redis is down"
+        self.assertEqual(dict(re.findall(r"(n\d), on its return: (.*?) (?:until|for up to) ", shown)),
+                         {"n1": lag, "n2": lag, "n3": promotion if promotes_at_once() else lag})
         self.assertNotIn("galera-bundle", shown)
 
     def test_a_patch_predicts_that_the_vip_moves_again(self):

@@ -9,6 +9,7 @@ import json
 import os
 import pathlib
 import shlex
+import shutil
 import subprocess
 import sys
 import tarfile
@@ -105,7 +106,8 @@ class Commands(Files):
         self.assertIn("did you mean status?", run("statsu").stderr)
 
     def test_options_may_come_first(self):
-        for text, words in (STATUS, "Problems"), (HAPROXY, "no risks found"), (LOG, "venus"):
+        verdict = "no risks found" if shutil.which("haproxy", path=f"{os.environ['PATH']}:/usr/sbin") else "partly checked"
+        for text, words in (STATUS, "Problems"), (HAPROXY, verdict), (LOG, "venus"):
             path = self.write("file", text)
             patience = ["--timeout=200s"] if text == HAPROXY else []  # for haproxy -c on a busy host
             done = run("--ascii", *patience, "--config", self.write("holter.conf", ""), path, env={"LC_ALL": "C.UTF-8"})

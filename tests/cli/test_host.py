@@ -6,9 +6,11 @@
 import json
 import os
 import pathlib
+import shutil
 import socketserver
 import subprocess
 import threading
+import unittest
 
 import cli_case
 from cli_case import SOURCE, Case, holter_argv, run, wait_until
@@ -78,6 +80,7 @@ class Host(Case):
             self.assertEqual({source["name"]: source["state"] for source in json.loads(result.stdout)["clusters"][0]["sources"]},
                              {"pacemaker": "off", "corosync": "off", "haproxy:late": "failed", "haproxy:lb": "off"})
 
+    @unittest.skipUnless(any(map(shutil.which, ("socat", "ncat", "nc"))), "needs socat, ncat or nc")
     def test_haproxy_in_a_container_is_found_and_read_with_sudo_alone(self):
         environment = self.balancers()
         self.write("ssh", CONTROLLER)
