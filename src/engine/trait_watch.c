@@ -159,7 +159,7 @@ static void trait_watch_compare(struct trait_update *u, const struct lineup_memb
 		if (host != NULL)
 			host->has_peer = true;
 		trait_watch_ask(u, peer);
-		if (trait_find(traits, TRAIT_STARTED, "") == NULL)
+		if (traits == NULL || trait_find(traits, TRAIT_STARTED, "") == NULL)
 			continue;
 		if (baseline == NULL && contrast.peer_count == 0 && same_text(peer->key, m->key))
 			trait_watch_ask_files(traits, peer->host, question);

@@ -248,7 +248,7 @@ static void daemon_files_list_parameters(const struct remote_mounts *mounts, str
 		const char *value = strstr(line, " value=\"/");
 		if (value == NULL)
 			continue;
-		value = strchr(value, '/');
+		value += strcspn(value, "/");
 		const char *path = arena_strndup(arena, value, strcspn(value, "\""));
 		const char *name = text_or(output_find_value(arena, line, " name=\""), "");
 		if (strstr(name, "pid") != NULL && !remote_mounts_contain(mounts, path, arena))

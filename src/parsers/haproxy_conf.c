@@ -87,7 +87,8 @@ static struct variable haproxy_conf_find_variable(const struct haproxy_conf *con
 	const size_t at = map_get(&conf->names, name);
 	if (at == MAP_NONE)
 		return (struct variable){ NULL, conf->whole };
-	return ((const struct variable *)conf->variables.items)[at];
+	const struct variable *all = conf->variables.items;
+	return (struct variable){ all[at].value, all[at].is_known };
 }
 
 const char *haproxy_conf_variable(const struct haproxy_conf *conf, const char *name)

@@ -207,7 +207,7 @@ static void table_pane_lay_out(struct table_pane *pane, const struct world_clust
 			       int64_t now_ms, int width)
 {
 	const struct table *table = pane->rows.table;
-	struct column_content content[TABLE_COLUMNS_MAX];
+	struct column_content content[TABLE_COLUMNS_MAX] = { 0 };
 	if (pane->width != width) {
 		pane->width = width;
 		pane->measured = false;

@@ -369,7 +369,7 @@ size_t wiring_vip_leaf(const struct wiring *w, uint32_t vip)
 static const char *wiring_find_fit(const struct wiring *w, const struct network_host *host,
 				   const char *address, size_t tick)
 {
-	const char *name = wiring_name_host(w->cluster, CLUSTER_NONE, host);
+	const char *name = text_or(wiring_name_host(w->cluster, host->node, NULL), host->name);
 	const struct vrrp_instance *vrrp = network_find_vrrp(host->facts, address);
 	if (vrrp != NULL && vrrp->tracked > 0 && w->cluster->balancer_count > 0 &&
 	    wiring_has_haproxy(w, name, tick) == TRI_FALSE)

@@ -80,7 +80,7 @@ static const char *log_select_skip_writer(const char *line)
 	const char *writer = log_select_find_writer(line);
 	if (writer == NULL)
 		return line;
-	const char *rest = strchr(writer, ']') + 1;
+	const char *rest = writer + strcspn(writer, "]") + 1;
 	/* The frames of a traceback are known by their indentation, but agents pad every line. */
 	if (text_has_prefix(rest, ":   ") && writer > line && writer[-1] != ')')
 		return rest + 2;

@@ -66,7 +66,8 @@ const struct cluster_proxy *copies_shown(const struct world_cluster *wc,
 	const struct cluster_service *shown = NULL;
 	MERGED_FOREACH_COPY (copy, c, row) {
 		const struct cluster_service *service = copies_service(c, copy);
-		if (shown == NULL || copies_is_better_shown(wc, service, shown))
+		if (service != NULL &&
+		    (shown == NULL || copies_is_better_shown(wc, service, shown)))
 			shown = service;
 	}
 	return &c->proxies[shown == NULL ? row->worst : shown->backend_row];
@@ -79,7 +80,8 @@ static bool copies_agree(const struct cluster *c, const struct cluster_proxy *a,
 		return a->row->state == b->row->state;
 	const struct cluster_service *x = copies_service(c, a);
 	const struct cluster_service *y = copies_service(c, b);
-	return a->row->state == b->row->state && x->servers_total == y->servers_total &&
+	return x != NULL && y != NULL && a->row->state == b->row->state &&
+	       x->servers_total == y->servers_total &&
 	       copies_count_in_use(x) == copies_count_in_use(y);
 }
 

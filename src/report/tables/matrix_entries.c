@@ -31,26 +31,30 @@ void matrix_entries_join_vip(struct matrix_builder *b, const char *address)
 	struct matrix_row *row = b->row;
 	struct matrix_cell *cells = matrix_cells(b->matrix, row);
 	const size_t hop = map_get(&b->vip_hops, address);
-	struct matrix_cell fault = { .mark = MARK_NONE };
-	if (hop != MAP_NONE)
-		fault = matrix_fault_cell(b, (uint32_t)hop);
+	enum mark mark = MARK_NONE;
+	const char *word = NULL;
+	if (hop != MAP_NONE) {
+		const struct matrix_cell fault = matrix_fault_cell(b, (uint32_t)hop);
+		mark = fault.mark;
+		word = fault.word;
+	}
 	if (row->kind == MATRIX_VIP)
 		vip_uses_label(b->path, address, USES_WIDTH, uses, sizeof(uses));
-	row->mark = MAX(row->mark, fault.mark);
+	row->mark = MAX(row->mark, mark);
 	bool is_placed = false;
-	for (uint32_t i = 0; i < row->cell_count; i++) {
+	for (uint32_t i = 0; cells != NULL && i < row->cell_count; i++) {
 		if (cells[i].mark != MARK_OK || cells[i].is_standby)
 			continue;
 		is_placed = true;
-		if (fault.mark != MARK_NONE) {
-			cells[i].mark = fault.mark;
-			cells[i].word = fault.word;
+		if (mark != MARK_NONE) {
+			cells[i].mark = mark;
+			cells[i].word = word;
 		} else if (uses[0] != '\0') {
 			cells[i].word = arena_strdup(b->matrix->arena, uses);
 			cells[i].is_aside = true;
 		}
 	}
-	if (!is_placed && row->state == NULL && fault.mark != MARK_NONE)
+	if (!is_placed && row->state == NULL && mark != MARK_NONE)
 		row->state = "DOWN";
 }
 

@@ -47,7 +47,7 @@ static const uint32_t *matrix_sort(const uint32_t *order, const uint8_t *keys, s
 static void matrix_measure_row(struct matrix *m, struct matrix_row *row)
 {
 	const struct matrix_cell *cells = matrix_cells(m, row);
-	for (uint32_t i = 0; i < row->cell_count; i++) {
+	for (uint32_t i = 0; cells != NULL && i < row->cell_count; i++) {
 		int *width = cells[i].is_aside ? &m->aside_width : &m->word_width;
 		if (cells[i].word != NULL)
 			*width = MAX(*width, text_width(cells[i].word));
