@@ -105,7 +105,8 @@ static void a_subnet_ends_at_any_bit(void **state)
 	for (size_t bits = 0; bits <= 33; bits++) {
 		assert_int_equal(names_share_subnet("192.0.2.1", "192.0.2.100", bits), bits <= 25);
 		assert_int_equal(names_share_subnet("192.0.2.1", "192.0.2.1", bits), bits <= 32);
-		assert_int_equal(names_share_subnet("2001:db8::1", "2001:dba::1", bits), bits <= 30);
+		assert_int_equal(names_share_subnet("2001:db8::1", "2001:dba::1", bits),
+				 bits <= 30);
 		assert_false(names_share_subnet("32.1.13.184", "2001:db8::1", bits));
 		assert_false(names_share_subnet("node1", "node1", bits));
 	}

@@ -215,7 +215,8 @@ static void a_vip_in_the_subnet_of_a_lost_link_is_probably_unreachable(void **st
 		bool is_cut_off;
 	} cases[] = {
 		{ 0, "node2", "24", "", true },
-		{ 0, "node2", "24", "probe\thttp://192.0.2.100\tweb\t0\ttimed out\ntimed-out\nunreached\n", true },
+		{ 0, "node2", "24",
+		  "probe\thttp://192.0.2.100\tweb\t0\ttimed out\ntimed-out\nunreached\n", true },
 		{ 0, "node2", "32", "", false },
 		{ 0, "node1", "24", "", false },
 		{ 1, "node2", "24", "", false },
