@@ -828,9 +828,11 @@ static void assert_planned(const struct judged *judged, const char *name, const 
 	plan_free(plan);
 }
 
-#define RANKED(keepalived, haproxy, priority, trouble) \
+#define WEIGHTED(keepalived, haproxy, priority, weight, trouble) \
 	"host\tlb1\t" keepalived "\t" haproxy "\t\t\nvrrp\tshop\teth0\t51\t" priority \
-	"\t1000\t7\t1\t0\t0\nvip\t192.0.2.100\nstate\tFAULT\t" trouble "\t\t-1\t\n"
+	"\t1000\t7\t1\t" weight "\t0\nvip\t192.0.2.100\nstate\tFAULT\t" trouble "\t\t-1\t\n"
+#define RANKED(keepalived, haproxy, priority, trouble) \
+	WEIGHTED(keepalived, haproxy, priority, "0", trouble)
 
 static void the_restart_of_a_backup_warns_that_it_takes_the_vip(void **state)
 {
@@ -845,6 +847,10 @@ static void the_restart_of_a_backup_warns_that_it_takes_the_vip(void **state)
 		{ "keepalived-restart", RANKED("stopped", "running", "101", "none"), true },
 		{ "keepalived-restart", RANKED("running", "suspended", "101", "none"), false },
 		{ "keepalived-restart", RANKED("running", "running", "101", "interface"), false },
+		{ "keepalived-restart", WEIGHTED("stopped", "suspended", "150", "20", "none"),
+		  true },
+		{ "keepalived-restart", WEIGHTED("stopped", "suspended", "101", "2", "none"),
+		  false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct judged judged = judge_pair(cases[i].lb1, LB2 HOLDS VRRP("MASTER"), "");

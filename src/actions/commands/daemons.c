@@ -290,6 +290,16 @@ static void daemons_plan_ban(const struct command_input *input, struct plan *pla
 		carry_over_warn(c, plan, plan->renews);
 }
 
+/* Whether a failing check keeps a VIP off a host whose priority is otherwise the higher one. */
+static bool daemons_is_held_back(const struct network_vip *vip, const struct vrrp_instance *own)
+{
+	if (own->tracked == 0 || own->weight < 0)
+		return false;
+	const struct vrrp_instance *holder = network_find_vrrp(vip->holder->facts, vip->address);
+	return own->weight == 0 ||
+	       (holder != NULL && own->priority - own->weight <= holder->priority);
+}
+
 /* `has_haproxy`: whether HAProxy runs after the restart. keepalived must. */
 static void daemons_note_preemption(const struct command_input *input, struct plan *plan,
 				    const struct network_host *host, bool has_haproxy)
@@ -299,7 +309,8 @@ static void daemons_note_preemption(const struct command_input *input, struct pl
 		const struct network_vip *vip = &network->vips[i];
 		const struct vrrp_instance *own = network_find_vrrp(host->facts, vip->address);
 		if (own == NULL || own->trouble == VRRP_INTERFACE_DOWN ||
-		    (own->tracked > 0 && !has_haproxy) || !network_would_take(vip, host->name))
+		    !network_would_take(vip, host->name) ||
+		    (!has_haproxy && daemons_is_held_back(vip, own)))
 			continue;
 		plan->risk = RISK_STOPS;
 		plan->preempts = arena_strdup(plan->arena, host->name);
