@@ -180,7 +180,8 @@ static void vip_check_link(struct rule_context *ctx, uint32_t hop)
 		p = rules_added(ctx, vip->address);
 	if (p == NULL && path_hop(ctx->path, hop)->fault == FAULT_NONE)
 		p = vip_suspect(ctx, vip, hop, server);
-	if (p == NULL)
+	/* Without a node, the probe went to an address that the resource does not have. */
+	if (p == NULL || p->node == NULL)
 		return;
 	p->said.why = "that node's link to its subnet is down";
 	p->said.then = "IPaddr2 does not monitor the link";
