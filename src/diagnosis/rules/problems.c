@@ -30,6 +30,7 @@
 #include "diagnosis/wording/impact.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/bundle.h"
+#include "model/resource_problems.h"
 
 #define RULE(find_, code_, severity_, kind_, brief_, help_, ...) \
 	{ \
@@ -518,6 +519,7 @@ struct problems *problems_end(struct rule_context *ctx)
 	if (problems->impact.kind == IMPACT_UNCHECKED)
 		problems->incidents->are_all_served = false;
 	problems->users = impact_sentence(&problems->impact, problems->arena);
+	resource_problems_index(problems);
 	judgement_free(ctx);
 	return problems;
 }

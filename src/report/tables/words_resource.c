@@ -7,14 +7,13 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/vip_uses.h"
 #include "model/bundle.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
-#include "model/problem.h"
+#include "model/resource_problems.h"
 #include "report/tables/cell.h"
 
 size_t resource_end(const struct cluster *cluster, size_t index)
@@ -123,30 +122,15 @@ static const char *sum_word(const struct resource_sum *sum, bool managed, bool i
 	return scratch;
 }
 
-/* Whether a problem says of a resource that it is down: as what it is about, or as what people miss by it. */
-static bool words_resource_missed(const struct problem *problem, const char *id)
-{
-	bool missed =
-		problem->about.node == NULL && same_text(subject_resource(&problem->about), id);
-	for (size_t i = 0; i < problem->down.count && !missed; i++)
-		missed = subject_thing_is(&problem->down.items[i], THING_RESOURCE, id);
-	return missed && problem->severity == SEVERITY_CRITICAL;
-}
-
 /* Whether people miss a resource or a member of a group, as a problem says. */
 static bool words_resource_is_missed(const struct world_cluster *wc, size_t index)
 {
 	const struct cluster_resource *resources = wc->cluster->resources;
 	size_t end = resources[index].pcmk->kind == PCMK_GROUP ? resource_end(wc->cluster, index)
 							       : index + 1;
-	/* The grave ones are first, and of thousands nobody reads more. */
-	size_t count = wc->problems == NULL ? 0 : wc->problems->count;
-	for (size_t i = 0; i < count && i < JUDGED_MOST; i++) {
-		for (size_t k = index; k < end; k++) {
-			const char *id = resources[k].pcmk->id;
-			if (id != NULL && words_resource_missed(&wc->problems->items[i], id))
-				return true;
-		}
+	for (size_t i = index; i < end; i++) {
+		if (resource_problems_is_down(wc->problems, resources[i].pcmk->id))
+			return true;
 	}
 	return false;
 }
@@ -303,14 +287,15 @@ const struct application *words_resource_find_critical(const struct world_cluste
 /* The mark of a resource that runs as it should: that of the gravest problem about it, a member or its application. */
 static enum mark words_resource_running_mark(const struct world_cluster *wc, size_t index)
 {
-	const size_t count = wc->problems == NULL ? 0 : wc->problems->count;
 	const size_t end = resource_end(wc->cluster, index);
 	enum mark mark = MARK_OK;
-	for (size_t i = 0; i < count && i < JUDGED_MOST; i++) {
-		const struct problem *problem = &wc->problems->items[i];
-		const enum mark own = mark_of_severity(problem->severity);
-		for (size_t k = index; k < end && own >= MARK_WARNING && own > mark; k++) {
-			if (words_resource_has_problem(wc->cluster, k, problem))
+	for (size_t i = index; i < end; i++) {
+		const char *id = wc->cluster->resources[i].pcmk->id;
+		for (const struct problem *p = resource_problems_first(wc->problems, id); p != NULL;
+		     p = resource_problems_next(wc->problems, p)) {
+			const enum mark own = mark_of_severity(p->severity);
+			if (own >= MARK_WARNING && own > mark &&
+			    words_resource_has_problem(wc->cluster, i, p))
 				mark = own;
 		}
 	}
