@@ -38,6 +38,7 @@
 #include "config/settings.h"
 #include "diagnosis/review/review.h"
 #include "engine/collect_logs.h"
+#include "engine/loaded_files.h"
 #include "engine/read_once.h"
 #include "engine/replay/scene.h"
 #include "engine/stored/accepted.h"
@@ -424,7 +425,7 @@ static void review_add_document(struct review *review, const struct network *net
 	review_conf_done(&conf);
 }
 
-/* Adds the nodes' files and data, as far as readable. Consumes `haproxy`, the named files. */
+/* Adds the nodes' files and data, as far as readable. Consumes `haproxy`, the known files. */
 static void review_add_machines(struct review *review, const struct settings *settings,
 				const struct cluster *cluster, const struct past *past,
 				struct vec *haproxy)
@@ -445,6 +446,35 @@ static void review_add_machines(struct review *review, const struct settings *se
 			review_add_document(review, network, past, i, until_ms, haproxy);
 	}
 	review_haproxy_add(review, haproxy, past != NULL, review_deadline_ms(settings));
+}
+
+/* Reads a live cluster's files. Those that an HAProxy is known to load go to `haproxy`. */
+static struct past *review_collect(const struct settings *settings,
+				   const struct cluster_settings *hosts,
+				   const struct cluster *cluster, struct vec *haproxy)
+{
+	struct error err;
+	struct collect_site site = { .network = network_of(cluster), .arena = settings->arena };
+	struct past *past = collect_configuration(settings, hosts, &site, &err);
+	VEC_FOREACH (const struct loaded_file, file, &site.haproxy_files) {
+		struct review_conf conf = { .daemon = CONF_HAPROXY,
+					    .name = file->node,
+					    .file = file->name,
+					    .is_collected = true,
+					    .is_loaded = true,
+					    .facts = review_find_facts(site.network, file->node) };
+		if (file->len == 0)
+			continue;
+		bytes_append(&conf.raw, file->data, file->len);
+		/* HAProxy's own check then says what is wrong with it. */
+		if (!decode_whole(file->data, file->len, CONF_MAX, &conf.text, &err)) {
+			bytes_reset(&conf.text);
+			bytes_append(&conf.text, file->data, file->len);
+		}
+		VEC_PUSH(haproxy, struct review_conf, conf);
+	}
+	vec_done(&site.haproxy_files);
+	return past;
 }
 
 /* Adds the accepted findings of a cluster with this name; NULL: it has none. */
@@ -640,15 +670,15 @@ static int review_add_files(struct review *review, const struct settings *settin
 	return status;
 }
 
-/* `past` has the nodes' files, or is NULL. `inputs` is NULL for a live cluster. */
+/* `past` has the nodes' files, or is NULL. `inputs` is NULL for a live cluster, and `haproxy` is
+ * then from review_collect(). */
 static int review_cluster(const struct settings *settings, const struct cluster *cluster,
-			  const struct past *past, const struct inputs *inputs,
+			  const struct past *past, const struct inputs *inputs, struct vec haproxy,
 			  struct review_report *report)
 {
 	struct error err;
 	bool named = settings_text(settings, OPT_COROSYNC_CONF) != NULL;
 	struct review *review = review_new(cluster, report->at_ms);
-	struct vec haproxy = { 0 };
 	int status = inputs == NULL ? 0 : review_add_files(review, settings, inputs, &haproxy);
 	if (status == 0 && named && !review_add_named_confs(review, settings, &err))
 		status = error_tell(&err, EXIT_USAGE);
@@ -690,7 +720,8 @@ static int review_alone(const struct settings *settings, struct past *past,
 {
 	struct snapshot *snapshot = snapshot_new(0);
 	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
-	const int status = review_cluster(settings, cluster, past, inputs, report);
+	const int status =
+		review_cluster(settings, cluster, past, inputs, (struct vec){ 0 }, report);
 	past_free(past);
 	cluster_free(cluster);
 	snapshot_unref(snapshot);
@@ -750,7 +781,8 @@ int review_files(const struct settings *settings, struct inputs *inputs)
 	if (past == NULL || !saved_cluster_open(&saved, settings, past, report.cluster, &err))
 		return error_tell(&err, EXIT_NOT_READ);
 	report.at_ms = saved.at_ms;
-	const int status = review_cluster(settings, saved.cluster, past, inputs, &report);
+	const int status =
+		review_cluster(settings, saved.cluster, past, inputs, (struct vec){ 0 }, &report);
 	saved_cluster_close(&saved);
 	return status;
 }
@@ -758,12 +790,12 @@ int review_files(const struct settings *settings, struct inputs *inputs)
 struct findings *review_quickly(const struct settings *settings, size_t number, const char *name,
 				const struct cluster *cluster)
 {
-	struct error err;
+	struct vec haproxy = { 0 };
 	const struct review_wish wish = { .all = false };
 	struct review *review = review_new(cluster, clock_wall_ms());
 	struct past *past =
-		collect_past(settings, &settings->clusters[number], GATHER_CONFIGURATION, 0, &err);
-	review_add_machines(review, settings, cluster, past, &(struct vec){ 0 });
+		review_collect(settings, &settings->clusters[number], cluster, &haproxy);
+	review_add_machines(review, settings, cluster, past, &haproxy);
 	review_add_certificates(review, settings, cluster);
 	past_free(past);
 	review_add_accepted(review, name);
@@ -793,11 +825,12 @@ int review_run(const struct settings *settings)
 		/* Discovery has found Pacemaker unused, even if its tools are installed. */
 		if (cluster.pacemaker.kind == SOURCE_AUTO && snapshot_is_haproxy_only(wc->snapshot))
 			cluster.pacemaker.kind = SOURCE_OFF;
-		struct past *past = collect_past(settings, &cluster, GATHER_CONFIGURATION, 0, &err);
+		struct vec haproxy = { 0 };
+		struct past *past = review_collect(settings, &cluster, wc->cluster, &haproxy);
 		struct review_report report = { .cluster = wc->name,
 						.name = wc->name,
 						.at_ms = world.now_ms };
-		status = review_cluster(settings, wc->cluster, past, NULL, &report);
+		status = review_cluster(settings, wc->cluster, past, NULL, haproxy, &report);
 		past_free(past);
 	}
 	read_once_free(reading);

@@ -483,8 +483,7 @@ static struct conf_work review_conf_join(const struct conf_work *parts, size_t c
 
 static void review_conf_judge_tls(const struct conf_work *w, const struct haproxy_model *model)
 {
-	if (review_conf_is_judged_there(w->conf) || w->conf->lacks_files ||
-	    haproxy_model_is_fragment(model))
+	if (review_conf_is_judged_there(w->conf) || haproxy_model_is_fragment(model))
 		return;
 	struct vec refusals = haproxy_tls_find_refusals(model, w->arena);
 	VEC_FOREACH (struct complaint, said, &refusals) {
@@ -521,7 +520,7 @@ static bool review_conf_judge_haproxy(struct conf_work *w, const struct haproxy_
 {
 	if (w->conf->is_repeated)
 		return false;
-	w->may_lack_files |= w->conf->lacks_files || haproxy_model_is_fragment(model);
+	w->may_lack_files |= haproxy_model_is_fragment(model);
 	if (w->files.count == 0)
 		review_conf_note_haproxy(w);
 	review_conf_note_unjudged(w, model);

@@ -21,7 +21,7 @@ struct review_conf {
 	const char *name; /* its host or path; NULL: it is the only one of its kind */
 	const char *path; /* absolute, if the user has named the file; else NULL */
 	const char *file; /* HAProxy: as the user named it, or as in "conf.d/web.cfg" */
-	bool lacks_files; /* HAProxy: it is known to load some that were not read */
+	bool is_loaded; /* HAProxy: its host has reported that it loads this file */
 	bool is_repeated; /* HAProxy: another host's files are the same, and have been judged */
 	bool is_collected; /* from a node or an archive: the daemon may load other files, too */
 	const struct network_facts *facts; /* what its live host reports, or NULL */

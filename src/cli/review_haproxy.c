@@ -15,15 +15,12 @@
 #include "base/vec.h"
 #include "cli/review_conf.h"
 #include "diagnosis/review/review.h"
-#include "model/network/facts.h"
 #include "parsers/haproxy_model.h"
-
-/* Where the files of a live host were read. */
-#define LIVE_DIRECTORY "/etc/haproxy"
 
 /* In the order in which a host's files are taken. */
 enum piece_origin {
 	PIECE_NAMED,
+	PIECE_LOADED, /* by a live HAProxy, so nothing has to be guessed */
 	PIECE_MAIN, /* haproxy.cfg in a directory, an archive or on a host */
 	PIECE_FOUND, /* another *.cfg there */
 };
@@ -76,6 +73,8 @@ static struct piece review_haproxy_read_piece(struct review_conf *conf, struct a
 		strcmp(suffix, ".cfg") == 0 && strcasecmp(conf->file, "haproxy.cfg") != 0;
 	piece.host = text_or(conf->name, "");
 	piece.origin = is_other ? PIECE_FOUND : PIECE_MAIN;
+	if (conf->is_loaded)
+		piece.origin = PIECE_LOADED;
 	return piece;
 }
 
@@ -106,6 +105,8 @@ static bool review_haproxy_belongs(const struct daemon_files *daemon, const stru
 	const struct haproxy_model *model = piece->model;
 	if (piece->origin == PIECE_MAIN || strcmp(daemon->first->host, piece->host) != 0)
 		return false;
+	if (piece->origin == PIECE_LOADED)
+		return true;
 	if (fnmatch("*.d/*", piece->conf->file, 0) == 0 && !model->has_global)
 		return true;
 	const bool has_settings = daemon->has_global || daemon->has_defaults;
@@ -120,9 +121,11 @@ static bool review_haproxy_belongs(const struct daemon_files *daemon, const stru
 static void review_haproxy_join(struct daemon_files *daemon, const struct piece *piece)
 {
 	const struct haproxy_model *model = piece->model;
+	const bool is_in_order =
+		daemon->first->origin == PIECE_MAIN || piece->origin == PIECE_LOADED;
 	VEC_PUSH(&daemon->confs, struct review_conf, *piece->conf);
 	if (!daemon->has_global && !daemon->has_defaults &&
-	    (model->has_global || model->has_defaults) && daemon->first->origin != PIECE_MAIN) {
+	    (model->has_global || model->has_defaults) && !is_in_order) {
 		struct review_conf *confs = daemon->confs.items;
 		memmove(confs + 1, confs, (daemon->confs.count - 1) * sizeof(*confs));
 		confs[0] = *piece->conf;
@@ -138,31 +141,6 @@ static void review_haproxy_join(struct daemon_files *daemon, const struct piece 
 	}
 }
 
-/* The path after the `index`th -f of a live HAProxy, without a final slash; or NULL. */
-static const char *review_haproxy_loaded_path(const struct network_facts *facts, size_t index,
-					      struct arena *arena)
-{
-	if (facts == NULL || facts->haproxy_conf == NULL || index > facts->more_confs.count)
-		return NULL;
-	const char *path = index == 0 ? facts->haproxy_conf : facts->more_confs.items[index - 1];
-	const size_t len = strlen(path);
-	return arena_strndup(arena, path, len - (len > 1 && path[len - 1] == '/'));
-}
-
-/* Whether a live HAProxy is known not to load a file. */
-static bool review_haproxy_is_unused(const struct review_conf *conf, struct arena *arena)
-{
-	const char *file = arena_printf(arena, LIVE_DIRECTORY "/%s", conf->file);
-	const char *directory = arena_strndup(arena, file, (size_t)(strrchr(file, '/') - file));
-	size_t i = 0;
-	for (const char *path; (path = review_haproxy_loaded_path(conf->facts, i, arena)) != NULL;
-	     i++) {
-		if (strcmp(path, file) == 0 || strcmp(path, directory) == 0)
-			return false;
-	}
-	return i > 0;
-}
-
 static const char *review_haproxy_label(const struct piece *piece, struct arena *arena)
 {
 	if (*piece->host == '\0')
@@ -175,13 +153,6 @@ static bool review_haproxy_skips(const struct grouping *g, const struct daemon_f
 				 const struct piece *piece)
 {
 	const char *label = review_haproxy_label(piece, g->arena);
-	if (review_haproxy_is_unused(piece->conf, g->arena)) {
-		review_note_limit(g->review, arena_printf(g->arena,
-							  "%s was skipped: HAProxy does "
-							  "not load it",
-							  label));
-		return true;
-	}
 	const char *why = NULL;
 	if (!review_haproxy_is_configuration(piece->model)) {
 		if (last == NULL || piece->model->line_count == 0)
@@ -210,29 +181,6 @@ static void review_haproxy_place(struct grouping *g, const struct piece *piece)
 	review_haproxy_join(last, piece);
 }
 
-/* Notes the files of a live HAProxy that are not where holter reads. Returns whether it has any. */
-static bool review_haproxy_note_unread(const struct grouping *g, const struct review_conf *conf)
-{
-	static const char *const patterns[] = { LIVE_DIRECTORY, LIVE_DIRECTORY "/*.cfg",
-						LIVE_DIRECTORY "/*.d",
-						LIVE_DIRECTORY "/*.d/*.cfg" };
-	bool has_unread = false;
-	const char *path;
-	for (size_t i = 0; (path = review_haproxy_loaded_path(conf->facts, i, g->arena)) != NULL;
-	     i++) {
-		bool is_read = false;
-		for (size_t k = 0; k < ARRAY_SIZE(patterns); k++)
-			is_read |= fnmatch(patterns[k], path, FNM_PATHNAME) == 0;
-		if (!is_read)
-			review_note(g->review,
-				    arena_printf(g->arena,
-						 "%s: HAProxy loads %s, which was not read",
-						 text_or(conf->name, "this host"), path));
-		has_unread |= !is_read;
-	}
-	return has_unread;
-}
-
 static void review_haproxy_add_daemons(struct grouping *g, bool has_past, int64_t until_ms)
 {
 	struct map texts = { 0 };
@@ -244,7 +192,6 @@ static void review_haproxy_add_daemons(struct grouping *g, bool has_past, int64_
 			head->name = review_haproxy_label(daemon->first, g->arena);
 		else if (origin == PIECE_NAMED)
 			head->name = has_past || g->daemons.count > 1 ? head->file : NULL;
-		head->lacks_files = review_haproxy_note_unread(g, head);
 		VEC_FOREACH (const struct review_conf, conf, &daemon->confs)
 			bytes_printf(&text, "%zu %s", conf->raw.len, text_or(conf->text.data, ""));
 		/* Most balancers have the same files. */

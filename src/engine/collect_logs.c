@@ -18,6 +18,7 @@
 #include "base/io/main_loop.h"
 #include "base/mem.h"
 #include "base/program.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "collectors/ask.h"
@@ -27,11 +28,13 @@
 #include "engine/certificates.h"
 #include "engine/fleet.h"
 #include "engine/list.h"
+#include "engine/loaded_files.h"
 #include "engine/node_hosts.h"
 #include "engine/stored/inventory_file.h"
 #include "history/archives/past.h"
 #include "model/haproxy.h"
 #include "model/inventory/recall.h"
+#include "model/network/network.h"
 #include "model/snapshot.h"
 #include "model/units/services.h"
 
@@ -51,6 +54,8 @@ enum what {
 	AUDIT,
 	/* asked once the servers of HAProxy are known */
 	SERVICES,
+	/* replaces OF_USUAL_PLACE on a host that has reported HAProxy's files */
+	BALANCER_LOADED,
 	COROSYNC,
 	/* these and corosync.conf can be read by every user */
 	BALANCER_CONF,
@@ -72,7 +77,7 @@ enum what {
 
 /* The commands to run on each node, and the names of their answers in an archive. The start time is appended to the second word. */
 static const struct {
-	const char *name; /* NULL: the answer is a tar file */
+	const char *name; /* NULL: the answer has several files */
 	const char *label; /* name for the note that it could not be read; NULL: no note */
 	bool once; /* the answer is the same on all nodes */
 	const char *argv[20];
@@ -121,6 +126,7 @@ static const struct {
 		    { "journalctl", "--since=@", "--no-pager", "--quiet", "--output=cat",
 		      "--identifier=holter" } },
 	[SERVICES] = { "journal-services.log", NULL, false, { SERVICES_HELPER } },
+	[BALANCER_LOADED] = { NULL, "HAProxy's files", false, { "sh" } },
 	[COROSYNC] = { "corosync.conf",
 		       "corosync.conf",
 		       false,
@@ -170,16 +176,17 @@ static const struct {
 		       "/usr/lib/ocf/resource.d" } },
 };
 
+#define OF_USUAL_PLACE (1U << BALANCER_CONF | 1U << BALANCER_PARTS)
+#define OF_BALANCER    (OF_USUAL_PLACE | 1U << BALANCER_LOADED | 1U << KEEPALIVED_CONF)
+#define OF_PACEMAKER   (1U << INPUTS | 1U << LOG | 1U << CIB | 1U << FENCING | 1U << COROSYNC)
+
 /* The questions about the configuration of a node. */
 #define CONFIGURATION \
-	(1U << COROSYNC | 1U << BALANCER_CONF | 1U << BALANCER_PARTS | 1U << KEEPALIVED_CONF | \
-	 1U << DEBS | 1U << RPMS | 1U << UNITS | 1U << KERNEL | 1U << SBD_CONF | 1U << AGENTS)
+	(1U << COROSYNC | OF_BALANCER | 1U << DEBS | 1U << RPMS | 1U << UNITS | 1U << KERNEL | \
+	 1U << SBD_CONF | 1U << AGENTS)
 
 /* The exit status of a shell, or of nice, for a program that is not installed. */
 #define EXIT_NOT_FOUND 127
-
-#define OF_BALANCER  (1U << BALANCER_CONF | 1U << BALANCER_PARTS | 1U << KEEPALIVED_CONF)
-#define OF_PACEMAKER (1U << INPUTS | 1U << LOG | 1U << CIB | 1U << FENCING | 1U << COROSYNC)
 
 struct question {
 	struct gathering *run;
@@ -205,6 +212,7 @@ struct gathering {
 	struct main_loop loop;
 	struct arena *arena;
 	enum collect_wish wish;
+	struct collect_site *site; /* only with GATHER_CONFIGURATION */
 	struct io_gate *gate;
 	struct question *questions;
 	size_t count;
@@ -261,12 +269,13 @@ static void collect_set_reason(struct question *question, const struct outcome *
 	if (question->is_usable && at == NULL)
 		return;
 	/* Many nodes have no such file. */
-	const bool is_optional = (OF_BALANCER & 1U << question->what) != 0;
-	if (is_optional && at == NULL && !question->lacks_program)
+	const bool is_balancers = (OF_BALANCER & 1U << question->what) != 0;
+	if (is_balancers && question->what != BALANCER_LOADED && at == NULL &&
+	    !question->lacks_program)
 		return;
 	/* ssh also reports "Permission denied" for a refused login, followed by the login methods in brackets. The logs
 	 * of corosync, which may be among the inputs, are readable only by root. */
-	bool file = at != NULL && !is_optional && outcome->reason[0] == '\0' &&
+	bool file = at != NULL && !is_balancers && outcome->reason[0] == '\0' &&
 		    !text_has_prefix(at, "ermission denied (") &&
 		    memmem(line, strcspn(line, "\n"), corosync, strlen(corosync)) == NULL;
 	snprintf(question->reason, sizeof(question->reason), "%.*s%s", (int)strcspn(line, "\n"),
@@ -316,8 +325,9 @@ static void collect_on_done(void *user, const struct outcome *outcome)
 	question->job = NULL;
 	/* The exit status does not count for tar, which fails if one of its folders is missing. Pacemaker's tools also print
 	 * errors as XML. */
-	question->is_usable = question->answer.len > 0 &&
-			      !(question->what == FENCING && outcome->exit_status != 0);
+	const bool must_succeed = question->what == FENCING || question->what == BALANCER_LOADED;
+	question->is_usable =
+		question->answer.len > 0 && !(must_succeed && outcome->exit_status != 0);
 	question->lacks_program = outcome->exit_status == EXIT_NOT_FOUND;
 	collect_set_reason(question, outcome);
 	if (question->what == JOURNAL && !question->is_usable)
@@ -420,6 +430,33 @@ static void collect_start_services(struct gathering *run)
 	}
 }
 
+/* What a host has reported about its daemons, or NULL. */
+static const struct network_host *collect_find_report(const struct gathering *run, const char *host)
+{
+	for (size_t i = 0; run->site != NULL && i < run->site->network->host_count; i++) {
+		if (same_or_none(run->site->network->hosts[i].login, host))
+			return &run->site->network->hosts[i];
+	}
+	return NULL;
+}
+
+/* Directs a question to the files that a daemon loads, which often only root can read. */
+static void collect_use_report(struct question *question, const struct network_host *report)
+{
+	struct arena *arena = question->run->arena;
+	const char *const cat[] = { "cat", "--", network_keepalived_conf(report), NULL };
+	const char *const *argv;
+	if (question->what == BALANCER_LOADED)
+		argv = loaded_files_command(report->facts, arena);
+	else if (question->what == KEEPALIVED_CONF && network_find_keepalived(report) != NULL)
+		argv = arena_copy(arena, cat, ARRAY_SIZE(cat), sizeof(*cat));
+	else
+		return;
+	question->request = request_in_background(argv, question->run->timeout_ms, ANSWER_MAX);
+	if (question->host != NULL)
+		ask_as_root(&question->request, arena);
+}
+
 static void collect_add_host(struct gathering *run, const char *host, const char *node)
 {
 	static const unsigned wished[GATHER_WISH_COUNT] = {
@@ -428,14 +465,20 @@ static void collect_add_host(struct gathering *run, const char *host, const char
 		[GATHER_ACTIONS] = 1U << AUDIT,
 		[GATHER_CONFIGURATION] = CONFIGURATION | 1U << CIB,
 	};
+	const struct network_host *report = collect_find_report(run, host);
+	const bool knows_files = report != NULL && report->facts->haproxy_conf != NULL;
+	const unsigned asked =
+		wished[run->wish] & ~(knows_files ? OF_USUAL_PLACE : 1U << BALANCER_LOADED);
 	bool first = run->count == 0;
 	for (enum what what = INPUTS; what < WHAT_COUNT; what++) {
-		if ((questions[what].once && !first) || (wished[run->wish] & 1U << what) == 0)
+		if ((questions[what].once && !first) || (asked & 1U << what) == 0)
 			continue;
 		struct question *question = &run->questions[run->count++];
 		*question =
 			(struct question){ .run = run, .what = what, .host = host, .node = node };
 		question->request = collect_request(run, what, host);
+		if (report != NULL)
+			collect_use_report(question, report);
 		question->request.host = host;
 		question->request.gate = run->gate;
 	}
@@ -535,20 +578,29 @@ static void collect_start_haproxy(struct gathering *run, const struct settings *
 	fleet_start(run->fleet);
 }
 
+static void collect_keep_files(struct question *question, struct gathered *gathered,
+			       struct error *err)
+{
+	const char *name = questions[question->what].name;
+	struct collect_site *site = question->run->site;
+	struct bytes *answer = &question->answer;
+	if (name != NULL)
+		past_gather_file(gathered, question->node, name, clock_wall_ms(), answer);
+	else if (question->what != BALANCER_LOADED)
+		past_gather_tar(gathered, question->node, answer->data, answer->len, err);
+	else if (!loaded_files_split(answer, question->node, site->arena, &site->haproxy_files))
+		error_set(err, "they changed while they were read");
+}
+
 static void collect_add_answer(struct question *question, struct gathered *gathered)
 {
 	struct error err = { "" };
-	const char *name = questions[question->what].name;
 	if (question->job != NULL) {
 		io_cancel(question->job);
 		snprintf(question->reason, sizeof(question->reason), "timed out");
 	}
-	if (question->is_usable && name != NULL)
-		past_gather_file(gathered, question->node, name, clock_wall_ms(),
-				 &question->answer);
-	else if (question->is_usable)
-		past_gather_tar(gathered, question->node, question->answer.data,
-				question->answer.len, &err);
+	if (question->is_usable)
+		collect_keep_files(question, gathered, &err);
 	if (err.text[0] != '\0')
 		snprintf(question->reason, sizeof(question->reason), "%.*s",
 			 (int)sizeof(question->reason) - 1, err.text);
@@ -612,8 +664,9 @@ static bool collect_asks_haproxy(const struct cluster_settings *cluster, enum co
 		cluster->haproxy_count > 0 && cluster->haproxy[0].kind != SOURCE_OFF);
 }
 
-struct past *collect_past(const struct settings *settings, const struct cluster_settings *cluster,
-			  enum collect_wish wish, int64_t since_ms, struct error *err)
+static struct past *collect_run(const struct settings *settings,
+				const struct cluster_settings *cluster, enum collect_wish wish,
+				int64_t since_ms, struct collect_site *site, struct error *err)
 {
 	const struct source *source = &cluster->pacemaker;
 	bool has_hosts = source->kind == SOURCE_AUTO || source_is_live(source) ||
@@ -629,6 +682,7 @@ struct past *collect_past(const struct settings *settings, const struct cluster_
 	struct gathering run = {
 		.arena = arena_new(),
 		.wish = wish,
+		.site = site,
 		.is_pacemaker_off = source->kind == SOURCE_OFF,
 		.since_ms = since_ms,
 		.timeout_ms =
@@ -650,4 +704,17 @@ struct past *collect_past(const struct settings *settings, const struct cluster_
 	main_loop_done(&run.loop);
 	arena_free(run.arena);
 	return past;
+}
+
+struct past *collect_past(const struct settings *settings, const struct cluster_settings *cluster,
+			  enum collect_wish wish, int64_t since_ms, struct error *err)
+{
+	return collect_run(settings, cluster, wish, since_ms, NULL, err);
+}
+
+struct past *collect_configuration(const struct settings *settings,
+				   const struct cluster_settings *cluster,
+				   struct collect_site *site, struct error *err)
+{
+	return collect_run(settings, cluster, GATHER_CONFIGURATION, 0, site, err);
 }

@@ -9,8 +9,11 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "base/vec.h"
 
+struct arena;
 struct cluster_settings;
+struct network;
 struct past;
 struct settings;
 
@@ -26,3 +29,15 @@ enum collect_wish {
  * that did not come in time. Returns NULL with `err` if the source cannot be asked. */
 struct past *collect_past(const struct settings *settings, const struct cluster_settings *cluster,
 			  enum collect_wish wish, int64_t since_ms, struct error *err);
+
+struct collect_site {
+	const struct network *network; /* says which files each host's daemons load */
+	struct arena *arena;
+	struct vec haproxy_files; /* gets struct loaded_file, by host and in HAProxy's order */
+};
+
+/* The same for GATHER_CONFIGURATION. The past has /etc/haproxy only of those hosts that have not
+ * reported HAProxy's files. */
+struct past *collect_configuration(const struct settings *settings,
+				   const struct cluster_settings *cluster,
+				   struct collect_site *site, struct error *err);

@@ -154,6 +154,7 @@ struct network_watch {
 	size_t instance_count;
 	int64_t searched_ms;
 	struct vec dead_ends; /* struct network_dead_end, with strings in search_arena */
+	struct names conf_paths; /* of HAProxy, also in search_arena */
 	struct keepalived_log log;
 	int64_t keepalived_changed_ms; /* of its files, wall clock */
 
@@ -435,6 +436,7 @@ static void network_answer_search_haproxy(struct network_watch *w, struct arena 
 	struct daemons_text files = { .text = NULL };
 	h->worker = 0;
 	w->dead_ends.count = 0;
+	w->conf_paths.count = 0;
 	if (!network_answer_find_haproxy(w, arena, &master))
 		return;
 	daemons_read_haproxy(&master, arena, &files);
@@ -449,6 +451,7 @@ static void network_answer_search_haproxy(struct network_watch *w, struct arena 
 	for (size_t i = 0; i < h->proxy_count; i++)
 		h->proxies[i].routing = h->parsed[i].routing;
 	dead_ends_find(h->proxies, h->proxy_count, master.root, w->search_arena, &w->dead_ends);
+	w->conf_paths = daemons_locate_files(&master, w->search_arena);
 
 	int64_t loaded_ms = 0;
 	VEC_FOREACH (const struct daemon_process, process, &w->daemons.haproxy) {
@@ -772,6 +775,7 @@ static void network_answer_add_haproxy(const struct network_watch *w, struct are
 	facts->haproxy_failure = w->unit.failure;
 	facts->needs_nonlocal_bind = network_answer_needs_nonlocal_bind(w->unit.failure, arena);
 	facts->haproxy_conf = h->file;
+	facts->conf_paths = w->conf_paths;
 	facts->dead_ends = w->dead_ends.items;
 	facts->dead_end_count = w->dead_ends.count;
 	if (h->file != NULL)

@@ -37,6 +37,8 @@ frontend web
     http-request return status 200
 """
 
+POOL = "listen wiki\n bind :8099\n server a 192.0.2.1:80 check\n server b 192.0.2.1:80 check\n"
+
 KEEPALIVED = """global_defs {{
     script_user root
     vrrp_version 3
@@ -364,17 +366,31 @@ class Pair(cli_case.Case):
         self.assertEqual(found, [("haproxy-refuses", "haproxy -c on lb1"), ("daemon-warns", "lb2, keepalived -t of this host")], answer)
         self.assertNotRegex("\n".join(answer["not_checked"]), "lb2: .* stopped at")
 
+    def doubled_servers(self):
+        findings = json.loads(self.holter("review", "--format=json"))["findings"]
+        return sorted(f["evidence"].split(":")[0] for f in findings if f["code"] == "server-address-twice")
+
     def test_review_reads_the_files_that_haproxy_loads(self):
         self.start()
-        pool = self.write("pool", "listen wiki\n bind :8099\n server a 192.0.2.1:80 check\n server b 192.0.2.1:80 check\n")
+        pool = self.write("pool", POOL)
         for name in self.pids:
-            self.on(name, f"mkdir /etc/haproxy/conf.d; cp {pool} /etc/haproxy/conf.d/wiki.cfg; : >/run/more.cfg")
+            self.on(name, f"mkdir /etc/haproxy/conf.d; cp {pool} /etc/haproxy/conf.d/wiki.cfg; sed 's/wiki/blog/; s/8099/8098/' {pool} >/run/more")
         self.stop_haproxy("lb1")
-        self.on("lb1", "haproxy -D -p /run/haproxy.pid -f /etc/haproxy/haproxy.cfg -f /etc/haproxy/conf.d -f /run/more.cfg")
-        answer = json.loads(self.holter("review", "--format=json"))
-        self.assertIn("conf.d/wiki.cfg line 4 on lb1", " ".join(f["evidence"] for f in answer["findings"] if f["code"] == "server-address-twice"), answer)
-        self.assertIn("lb2: conf.d/wiki.cfg was skipped: HAProxy does not load it", answer["not_checked"])
-        self.assertIn("lb1: HAProxy loads /run/more.cfg, which was not read", answer["not_checked"])
+        self.on("lb1", "haproxy -D -p /run/haproxy.pid -f /etc/haproxy/haproxy.cfg -f /etc/haproxy/conf.d -f /run/more")
+        self.assertEqual(self.doubled_servers(), ["/run/more line 4 on lb1", "conf.d/wiki.cfg line 4 on lb1"])
+
+    def test_review_reads_the_file_in_a_container_and_not_the_hosts(self):
+        self.start()
+        self.stop_haproxy("lb1")
+        self.on("lb1", f"cat /etc/haproxy/haproxy.cfg {self.write('pool', POOL)} >/run/inner; unshare --mount sh -ec '"
+                       "mount --bind /run/inner /etc/haproxy/haproxy.cfg; haproxy -D -p /run/haproxy.pid -f /etc/haproxy/haproxy.cfg'")
+        self.assertEqual(self.doubled_servers(), ["haproxy.cfg line 17 on lb1"])
+
+    def test_review_names_a_loaded_file_that_is_gone(self):
+        self.start()
+        self.stop_haproxy("lb1")
+        self.on("lb1", ": >/run/more; haproxy -D -p /run/haproxy.pid -f /etc/haproxy/haproxy.cfg -f /run/more; rm /run/more")
+        self.assertRegex("\n".join(json.loads(self.holter("review", "--format=json"))["not_checked"]), "HAProxy's files of lb1: .*/run/more")
 
     def test_a_keepalived_that_has_loaded_its_file_outranks_ours(self):
         def review():

@@ -372,6 +372,26 @@ const char *daemons_path(const struct daemon_process *process, const char *path,
 	return arena_printf(arena, "/proc/%d/cwd/%s", (int)process->pid, path);
 }
 
+static bool daemons_is_same_file(const char *path, const char *other)
+{
+	struct stat a;
+	struct stat b;
+	return stat(path, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev &&
+	       a.st_ino == b.st_ino;
+}
+
+struct names daemons_locate_files(const struct daemon_process *process, struct arena *arena)
+{
+	const char **paths = arena_array(arena, process->files.count, sizeof(*paths));
+	bool are_here = true;
+	for (size_t i = 0; i < process->files.count; i++) {
+		const char *name = process->files.items[i];
+		paths[i] = daemons_path(process, name, arena);
+		are_here = are_here && name[0] == '/' && daemons_is_same_file(name, paths[i]);
+	}
+	return (struct names){ paths, are_here ? 0 : process->files.count };
+}
+
 void daemons_read_file(const char *path, struct daemons_text *out)
 {
 	struct bytes *text = out->text;

@@ -56,6 +56,9 @@ bool daemons_differs(pid_t pid, const char *name, struct arena *arena);
 const char *daemons_path(const struct daemon_process *process, const char *path,
 			 struct arena *arena);
 
+/* That path for each of its files, or none if their own names lead to the same files here. */
+struct names daemons_locate_files(const struct daemon_process *process, struct arena *arena);
+
 /* The oldest process that is trusted, or NULL. */
 const struct daemon_process *daemons_first_trusted(const struct vec *processes);
 

@@ -300,6 +300,7 @@ static const struct schema_line host_lines[] = {
 	{ SCHEMA_NAMES("loopback", loopback) },
 	{ SCHEMA_NAMES("mac", macs) },
 	{ SCHEMA_NAMES("more-conf", more_confs) },
+	{ SCHEMA_NAMES("conf-path", conf_paths) },
 	{ SCHEMA_FLAG("silent", is_silent) },
 	{ SCHEMA_LINE("unread", WORD(unread, reader_words), TEXT(unread_detail)) },
 	{ SCHEMA_FLAG("needs-sudo", needs_sudo) },

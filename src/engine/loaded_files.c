@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "engine/loaded_files.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "model/network/facts.h"
+
+#define USUAL_DIRECTORY "/etc/haproxy/"
+
+/* Takes pairs of a name and a path. Of a directory, HAProxy loads the *.cfg files in byte order.
+ * ls fails if it is unreadable, while the pattern would only match nothing. */
+static const char script[] =
+	"set -e; export LC_ALL=C; "
+	"put() { n=$(wc -c <\"$2\"); printf '%d %s\\0' \"$n\" \"$1\"; cat <\"$2\"; }; "
+	"while [ $# -gt 0 ]; do "
+	"if [ -d \"$2\" ]; then ls -- \"$2/.\" >/dev/null; "
+	"for f in \"$2\"/*.cfg; do [ ! -f \"$f\" ] || put \"${1%/}/${f##*/}\" \"$f\"; done; "
+	"else put \"$1\" \"$2\"; fi; shift 2; done";
+
+const char *const *loaded_files_command(const struct network_facts *facts, struct arena *arena)
+{
+	const size_t count = 1 + facts->more_confs.count;
+	const char **argv = arena_array(arena, 2 * count + 5, sizeof(*argv));
+	const char **word = argv;
+	*word++ = "sh";
+	*word++ = "-c";
+	*word++ = script;
+	*word++ = "sh";
+	for (size_t i = 0; i < count; i++) {
+		const char *name = i == 0 ? facts->haproxy_conf : facts->more_confs.items[i - 1];
+		*word++ = name;
+		*word++ = facts->conf_paths.count == count ? facts->conf_paths.items[i] : name;
+	}
+	return argv;
+}
+
+/* Returns how many of the bytes the file and its header take; 0 if they are damaged. */
+static size_t loaded_files_read_one(const char *text, size_t len, struct arena *arena,
+				    struct loaded_file *file)
+{
+	const size_t header = strnlen(text, len) + 1;
+	int64_t size;
+	if (header > len)
+		return 0;
+	const size_t digits = strcspn(text, " ");
+	if (text[digits] != ' ' || !num_i64_bytes(text, digits, 0, (int64_t)(len - header), &size))
+		return 0;
+	const char *name = text + digits + 1;
+	if (text_has_prefix(name, USUAL_DIRECTORY))
+		name += strlen(USUAL_DIRECTORY);
+	file->name = arena_strdup(arena, name);
+	file->len = (size_t)size;
+	file->data = arena_copy(arena, text + header, file->len, 1);
+	return header + file->len;
+}
+
+bool loaded_files_split(const struct bytes *output, const char *node, struct arena *arena,
+			struct vec *files)
+{
+	const size_t before = files->count;
+	struct loaded_file file = { .node = arena_strdup(arena, node) };
+	for (size_t at = 0, taken; at < output->len; at += taken) {
+		taken = loaded_files_read_one(output->data + at, output->len - at, arena, &file);
+		if (taken == 0) {
+			files->count = before;
+			return false;
+		}
+		VEC_PUSH(files, struct loaded_file, file);
+	}
+	return true;
+}
