@@ -143,7 +143,7 @@ class Review(Case):
                 self.assertEqual([f["code"] for f in self.review(cib, conf)["findings"] if f["code"] == mistake.code], [])
                 findings = self.review_machines(cib, **{"ocf-parameters": AGENTS})
                 self.assertEqual([(f["code"], f["subject"]) for f in findings], [(mistake.code, mistake.subject)])
-                self.assertTrue(findings[0]["command"])
+                self.assertEqual(findings[0]["command"] is None, findings[0]["code"] == "parameter-missing")
 
     def test_timeouts_of_haproxy(self):
         """A timeout that all balancers lack is told once for each proxy that needs it."""
@@ -242,6 +242,16 @@ class Review(Case):
                  "</fencing-topology>", 'id="l" devices="fence-alpha"')):
             findings = self.review(CIB.replace(old, new), CONF)["findings"]
             self.assertEqual([words in f["command"] for f in findings], [True], findings)
+
+    def test_no_command_guesses_a_value(self):
+        for code, old, new, words in (
+                ("same-value-twice", 'value="192.0.2.51"', 'value="192.0.2.50"', "change ip in"),
+                ("runs-nowhere", '<nvpair id="o-fencing"', '<nvpair id="x" name="symmetric-cluster" value="false"/><nvpair id="o-fencing"', "location"),
+                ("fence-target-unknown", 'name="pcmk_host_list" value="alpha"', 'name="pcmk_host_list" value="alpha storage7"', "pcmk_host_list")):
+            with self.subTest(code):
+                done = run("review", self.write("cib.xml", CIB.replace(old, new)), "--all", "--format=json", "--timeout=1ms")
+                fixes = {(f["command"], words in f["remedy"]) for f in json.loads(done.stdout)["findings"] if f["code"] == code}
+                self.assertEqual(fixes, {(None, True)})
 
     def test_the_most_dangerous_first(self):
         cib = CIB.replace('interval="0s" timeout="60s"', 'interval="0s" timeout="60s" on-fail="ignore"').replace(

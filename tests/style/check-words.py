@@ -23,7 +23,7 @@ STEP_SOURCES = ("src/diagnosis/remedy/*.c", "src/diagnosis/requests/*.[ch]", "sr
 SUBCOMMANDS = ("systemctl [a-z]+", "ip (address|link|route) [a-z]+", "pcs (cluster|node|resource|stonith)", "drbdadm [a-z]+",
                "(podman|docker) (exec|logs|restart)", "(nc|ping|ssh) [A-Z]{2,}", "openssl [a-z]+_[a-z]+")
 COMMAND = re.compile(rf"(`|(?<=[ (])(?:[a-z][\w-]+ --?[a-zA-Z][\w-]*|{'|'.join(SUBCOMMANDS)}))")
-PLACEHOLDER = re.compile(r"(?<![\w{$])(NODE|HOST|FILE|DISK|DEVICE|RESOURCE|SERVER|UNIT|PORT|PATH|NAME|USER|VALUE)\b")
+PLACEHOLDER = re.compile(r"(?<![\w{$])(NODE|HOST|FILE|DISK|DEVICE|RESOURCE|SERVER|UNIT|PORT|PATH|NAME|USER|VALUE|OTHER)\b")
 
 # In the catalog's advice, a program of any of its commands is taken for a command. These are also daemons or words, so they need an option.
 NOUNS = {"booth", "cat", "corosync", "curl", "docker", "find", "free", "haproxy", "hostname", "ip", "iptables", "keepalived", "last", "nginx", "pacemakerd",
@@ -44,12 +44,17 @@ LITERAL = r'"(?:\\.|[^"\\\n])*"'
 C_TOKEN = re.compile(rf"/\*.*?\*/|'(?:\\.|[^'\\])+'|(?P<text>{LITERAL}(?:[\s\\]*{LITERAL})*)", re.DOTALL)
 
 
-def source_texts(source):
-    """Adjacent literals are one text. A single word may be a key."""
+def source_literals(source):
+    """Adjacent literals are one."""
     for token in C_TOKEN.finditer(source):
         text = "".join(literal[1:-1] for literal in re.findall(LITERAL, token["text"] or ""))
-        if " " in text:
+        if text:
             yield source.count("\n", 0, token.start()) + 1, text.replace("\\n", " ")
+
+
+def source_texts(source):
+    """A single word may be a key."""
+    return ((number, text) for number, text in source_literals(source) if " " in text)
 
 
 def catalog_texts(source):
@@ -77,8 +82,9 @@ def findings():
              ("doc/formats/*.md", page_texts), ("doc/*.[157]", page_texts), ("examples/*.conf", page_texts))
     steps = [(pattern, source_texts) for pattern in STEP_SOURCES]
     advice = [("messages/*.messages", catalog_advice)]
+    fixes = [("src/diagnosis/review/*.c", source_literals)]
     for wrong, sources, fault in ((PATTERN, prose, "is retired"), (COMMAND, steps, "belongs in a step's command"),
-                                  (catalog_command(), advice, "belongs in a look, change or run"), (PLACEHOLDER, steps + advice, "is a placeholder")):
+                                  (catalog_command(), advice, "belongs in a look, change or run"), (PLACEHOLDER, steps + advice + fixes, "is a placeholder")):
         for pattern, texts in sources:
             paths = sorted(TOP.glob(pattern))
             assert paths, f"no file matches {pattern}"

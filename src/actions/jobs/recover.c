@@ -115,8 +115,9 @@ static bool recover_set_node(const struct recovery *due, const char *const *word
 	return error_set(
 		err,
 		"%s: which node's changes should be discarded? Compare what has been written on %s "
-		"and %s since the split, back it up, then run: holter job recover %s NODE",
-		due->why, due->node, due->other, due->resource);
+		"and %s since the split, and back it up. Then repeat this command, and add the "
+		"node that is to lose its changes",
+		due->why, due->node, due->other);
 }
 
 bool recover_begin(const struct job_recovery *way, const struct cluster *cluster,

@@ -95,8 +95,8 @@ static bool restart_check_names(const struct cluster *cluster, const char *backe
 		if (strcmp(name, node) != 0 && text_has_word(nodes, name))
 			return error_set(
 				err,
-				"%s is both a node and a server on %s; restart each server "
-				"with holter do service-restart %s/SERVER",
+				"%s is both a node and a server on %s; restart the servers of %s "
+				"one at a time, with the action service-restart",
 				name, node, backend);
 	}
 	return true;

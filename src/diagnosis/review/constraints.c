@@ -603,11 +603,7 @@ void check_runs_nowhere(struct review *review)
 		struct finding *finding =
 			review_add(review, r->id, "no constraint allows %s on any node", r->id);
 		finding->evidence = "cib: symmetric-cluster=false";
-		const char *xml =
-			arena_printf(review->arena,
-				     "<rsc_location id=\"allow-%s\" rsc=\"%s\" node=\"NODE\" "
-				     "score=\"100\"/>",
-				     mend_escape(review, r->id), mend_escape(review, r->id));
-		finding->command = mend_add_constraint(review, xml);
+		finding->remedy = review_text(
+			review, "add a location constraint for each node that may run %s", r->id);
 	}
 }

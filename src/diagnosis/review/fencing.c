@@ -290,7 +290,7 @@ static struct finding *fencing_report_unknown(struct review *review, const char 
 	return finding;
 }
 
-/* Checks one name of a list. Returns its replacement, or NULL if it may stay. */
+/* Checks one name of a list. Returns its replacement, or NULL if none is known. */
 static const char *fencing_check_target(struct review *review, struct strangers *strangers,
 					const char *node)
 {
@@ -301,7 +301,7 @@ static const char *fencing_check_target(struct review *review, struct strangers 
 		strangers->names[strangers->count] = node;
 		strangers->near[strangers->count++] = near;
 	}
-	return near == NULL && !strangers->meant ? "NODE" : near;
+	return near;
 }
 
 /* Reports the nodes in a parameter of a device that do not exist: the misspelt ones (`meant`), or the others. In a map, the ports of a node
@@ -329,11 +329,14 @@ static void fencing_check_list(struct review *review, const struct cib_resource 
 		size_t kept = instead == NULL ? 0 : name_len;
 		bytes_append(&list, text + kept, len - kept);
 	}
-	if (strangers.count > 0)
-		fencing_report_unknown(review, "", device->id, &strangers)->command =
-			mend_parameter(review, device->id, name,
-				       arena_strndup(review->arena, list.data, list.len));
-	bytes_done(&list);
+	const char *corrected = arena_take(review->arena, &list);
+	if (strangers.count == 0)
+		return;
+	struct finding *finding = fencing_report_unknown(review, "", device->id, &strangers);
+	if (meant)
+		finding->command = mend_parameter(review, device->id, name, corrected);
+	else
+		finding->remedy = review_text(review, "list only the cluster's nodes in %s", name);
 }
 
 void check_fence_target_unknown(struct review *review)

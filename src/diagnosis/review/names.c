@@ -353,7 +353,7 @@ void check_parameter_missing(struct review *review)
 					   r->id, name);
 			finding->evidence = review_text(
 				review, "cib: parameter %s of %s is not set", name, r->agent);
-			finding->command = mend_parameter(review, r->id, name, "VALUE");
+			finding->remedy = review_text(review, "set %s for %s", name, r->id);
 		}
 	}
 }

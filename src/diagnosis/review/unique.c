@@ -114,7 +114,8 @@ static void unique_report(struct review *review, const struct cib_resource *a,
 	if (managed->parameter == NULL)
 		finding->remedy = "delete one of the two";
 	else
-		finding->command = mend_parameter(review, b->id, managed->parameter, "OTHER");
+		finding->remedy = review_text(review, "change %s in one of the two, or delete one",
+					      managed->parameter);
 }
 
 void check_same_value_twice(struct review *review)
