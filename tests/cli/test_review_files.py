@@ -446,6 +446,7 @@ class Keepalived(Files):
     def test_only_haproxy_needs_tracking(self):
         text = KEEPALIVED.replace(SCRIPT, "").replace("    track_script {\n        alive\n    }\n", "")
         self.assert_one(text, NO_FAILOVER[0], "info", "does not track a service")
+        self.assertIn("partly checked", run("review", self.write("keepalived.conf", text)).stdout)
         self.assert_one(SCRIPT + text, NO_FAILOVER[0], "warning", "no instance tracks it")
         for address, is_found in ("192.0.2.10", True), ("*", True), ("192.0.2.11", False):
             cfg = self.write("haproxy.cfg", re.sub(r"bind \S*:", f"bind {address}:", HAPROXY))

@@ -59,8 +59,10 @@ RULES = {
         (f"{POOL}{A}; timeout server 30", f"{POOL}{A}; timeout connect 5"),
         (f"{POOL}{A}; timeout server 30; timeout server 30s", f"{POOL}{A}; timeout connect 200; timeout queue 1; timeout server 500ms")),
     "stats-admin-open": (
-        (f"{POOL}{ADMIN}", f"defaults; mode http; timeout client 9s; stats auth a:b; frontend x; bind :81; {ADMIN}"),
-        (f"{POOL}{ADMIN}; stats auth a:b", f"listen x; bind 127.0.0.1:81; {ADMIN}", f"{POOL}stats uri /; stats admin if LOCALHOST",
+        (f"{POOL}{ADMIN}", f"defaults; mode http; timeout client 9s; stats auth a:b; frontend x; bind :81; {ADMIN}",
+         "global; stats socket ipv4@:9999 level admin"),
+        ("global; stats socket 127.0.0.1:9999 level admin", "global; stats socket :9999 level user",
+         f"{POOL}{ADMIN}; stats auth a:b", f"listen x; bind 127.0.0.1:81; {ADMIN}", f"{POOL}stats uri /; stats admin if LOCALHOST",
          f"{POOL}http-request deny unless {{ src 192.0.2.0/24 }}; {ADMIN}", f"{POOL}{ADMIN}; stats http-request deny unless LOCALHOST")),
 }
 
@@ -105,6 +107,11 @@ class Rules(Review):
                     text = SOUND + lines(more)
                     self.assertTrue(HAPROXY is None or self.accepts(text))
                     self.assertEqual([found for found, _ in self.of(text)["found"]], [code] if more in mistakes else [])
+
+    @needs_haproxy
+    def test_tcp_mode_may_ignore_an_option_but_not_a_rule(self):
+        for line, codes in ("option http-buffer-request", []), ("option originalto", []), ("http-request deny", ["daemon-warns"]):
+            self.assertEqual([code for code, _ in self.of(SOUND + lines(f"{POOL}mode tcp; {line}; {A}"))["found"]], codes, line)
 
     def test_a_timeout_in_the_defaults_is_one_finding(self):
         finding, = self.of(SOUND.replace("server 30s", "server 30") + lines(POOL + A))["findings"]

@@ -224,20 +224,51 @@ haproxy_frontends_find_open_admin(const struct haproxy_proxy *proxy)
 	return admin;
 }
 
+/* Whether a socket accepts any client on any of the host's addresses. */
+static bool haproxy_frontends_is_public(struct review *review, const char *address,
+					const struct haproxy_line *line)
+{
+	return text_has_prefix_of("*:|:::|[::]:|ipv6@:",
+				  haproxy_frontends_normalize(review, address)) &&
+	       haproxy_model_option(line, "interface") == NULL &&
+	       haproxy_model_option(line, "crt-list") == NULL &&
+	       !same_text(haproxy_model_option(line, "verify"), "required");
+}
+
+static void haproxy_frontends_judge_sockets(struct haproxy_walk *walk)
+{
+	for (size_t i = 0; i < walk->model->socket_count; i++) {
+		const struct haproxy_line *line = walk->model->sockets[i];
+		const char *address = line->words[2];
+		if (line->is_conditional || line->unknown != 0 ||
+		    !same_text(haproxy_model_option(line, "level"), "admin") ||
+		    !haproxy_frontends_is_public(walk->review, address, line))
+			continue;
+		const struct haproxy_risk risk = {
+			.subject = address,
+			.text = review_text(walk->review,
+					    "stats socket %s allows admin commands without a login",
+					    address),
+			.line = line,
+			.evidence = "it has level admin, and binds all addresses",
+			.remedy = "use a Unix socket, or bind it to 127.0.0.1",
+		};
+		haproxy_walk_report(walk, &risk);
+	}
+}
+
 static void haproxy_frontends_judge_admin(struct haproxy_walk *walk,
 					  const struct haproxy_proxy *proxy)
 {
 	struct review *review = walk->review;
 	const struct haproxy_line *admin = haproxy_frontends_find_open_admin(proxy);
+	if (map_add(&walk->seen, "global", 0))
+		haproxy_frontends_judge_sockets(walk);
 	if (admin == NULL || !proxy->is_http || proxy->page.login != NULL)
 		return;
 	for (size_t i = 0; i < proxy->bind_count; i++) {
 		const struct haproxy_bind *bind = &proxy->binds[i];
-		if (!text_has_prefix_of("*:|:::|[::]:|ipv6@:",
-					haproxy_frontends_normalize(review, bind->address)) ||
-		    haproxy_model_option(bind->line, "interface") != NULL ||
-		    haproxy_model_option(bind->line, "crt-list") != NULL ||
-		    same_text(haproxy_model_option(bind->line, "verify"), "required"))
+		if (!haproxy_frontends_is_public(review, bind->address, bind->line))
 			continue;
 		const struct haproxy_risk risk = {
 			.subject = proxy->name,

@@ -269,9 +269,14 @@ static void keepalived_check_members(struct review *review, const struct network
 	if (keepalived_check_any_member(review, vip, SEVERITY_OK))
 		return;
 	keepalived_note_undecided(review, vip);
-	keepalived_check_any_member(review, vip,
-				    keepalived_fronts_haproxy(review, vip) ? SEVERITY_WARNING
-									   : SEVERITY_INFO);
+	if (keepalived_fronts_haproxy(review, vip))
+		keepalived_check_any_member(review, vip, SEVERITY_WARNING);
+	else if (keepalived_check_any_member(review, vip, SEVERITY_INFO))
+		check_add_note(review,
+			       review_text(review,
+					   "the failover of VIP %s was not checked: it tracks "
+					   "nothing, and no haproxy.cfg shows what it serves",
+					   vip->address));
 }
 
 /* Whether a VIP leads to HAProxy, and stands for its instance. */

@@ -70,8 +70,7 @@ static const struct complaint_rule haproxy_warnings[] = {
 	{ "was started as", COMPLAINT_NOISE },
 	/* Options in a defaults section also reach the proxies that have no use for them. */
 	{ "Falling back to 'option tcplog", COMPLAINT_REMARK },
-	{ "'option forwardfor' ignored", COMPLAINT_REMARK },
-	{ "'stats' statement ignored", COMPLAINT_REMARK },
+	{ "as it requires HTTP mode", COMPLAINT_REMARK }, /* of rules: "as they require" */
 	{ "directive is ignored in backends", COMPLAINT_REMARK },
 	{ "which was already specified", COMPLAINT_REMARK },
 	{ "overrides previous", COMPLAINT_REMARK },
