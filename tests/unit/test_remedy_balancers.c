@@ -162,7 +162,8 @@ static void a_stopped_daemon_is_left_alone_even_while_clients_fail(void **state)
 
 static void two_holders_differ_in_their_configuration_or_do_not_hear_each_other(void **state)
 {
-	static const char differ[] = "fix-file /etc/keepalived/keepalived.conf; !unblock-traffic";
+	static const char differ[] =
+		"fix-file /etc/keepalived/keepalived.conf; !unblock-traffic; !inspect";
 	static const struct row rows[] = {
 		{ HEALTHY("lb1") HOLDS LOWER, "unblock-traffic " VIP "; !fix-file" },
 		{ HEALTHY("lb1") HOLDS VRRP("52", "90", "7", "0"), differ },

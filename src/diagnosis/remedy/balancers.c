@@ -269,15 +269,16 @@ static void balancers_put_vrrp_repair(struct remedy_finder *f, const struct netw
 	}
 	if (p->steps.count > count || p->id != PROBLEM_VIP_SHARED)
 		return;
-	remedy_put_inspections(f);
-	if (balancers_holders_differ(vip))
+	if (balancers_holders_differ(vip)) {
 		remedy_repair(f, MANUAL_FIX_FILE, network_keepalived_conf(vip->members[0].host),
 			      NULL,
 			      "make virtual_router_id and auth_pass the same on all "
 			      "hosts, and reload keepalived");
-	else
-		remedy_repair(f, MANUAL_UNBLOCK, vip->address, NULL,
-			      "allow IP protocol 112 (VRRP) between the hosts");
+		return;
+	}
+	remedy_put_inspections(f);
+	remedy_repair(f, MANUAL_UNBLOCK, vip->address, NULL,
+		      "allow IP protocol 112 (VRRP) between the hosts");
 }
 
 /* A probe finds the second copy, and Pacemaker then restarts the VIP on one node. */
