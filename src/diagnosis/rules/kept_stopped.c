@@ -186,8 +186,8 @@ void rule_target_role_unpromoted(struct rule_context *ctx)
 		p->said = (struct statement){
 			.name = resource_facts_id(r),
 			.verb = VERB_IS,
-			.state = leads ? "still promoted despite target-role=Unpromoted"
-				       : "kept unpromoted by target-role",
+			.state = "limited to the Unpromoted role by target-role",
+			.then = leads ? "not demoted yet" : NULL,
 		};
 		kept_stopped_offer_start(ctx, p, whole, i);
 		kept_stopped_attach(ctx, p, whole, done);

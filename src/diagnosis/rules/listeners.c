@@ -73,7 +73,9 @@ static struct problem *listeners_add_problem(struct rule_context *ctx,
 		return is_alone ? rules_add_on_node(ctx, name, host)
 				: rules_add(ctx, THING_RESOURCE, name);
 	const char *subject = is_alone ? rules_words(ctx, name, "@", host) : name;
-	if (first->listener->state != LISTENER_SUSPENDED &&
+	/* The last of several hosts has waited already, under their common subject. */
+	const bool is_known = ctx->history != NULL && rules_was_reported(ctx, ctx->rule->id, name);
+	if (first->listener->state != LISTENER_SUSPENDED && !is_known &&
 	    !rules_settles(ctx, subject, RESTART_MS))
 		return NULL;
 	return rules_add_about(ctx, subject, (struct thing){ .kind = THING_NODE, .name = host });
