@@ -18,6 +18,7 @@
 #include "base/io/gate.h"
 #include "base/io/io.h"
 #include "base/io/io_job.h"
+#include "base/io/process_tag.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "tapes/outcome.h"
@@ -27,6 +28,7 @@ __typeof__(io_start) __real_io_start, __wrap_io_start;
 __typeof__(io_cancel) __real_io_cancel, __wrap_io_cancel;
 __typeof__(io_gate_pass) __real_io_gate_pass, __wrap_io_gate_pass;
 __typeof__(io_host_is_up) __real_io_host_is_up, __wrap_io_host_is_up;
+__typeof__(process_tag_is_dead) __real_process_tag_is_dead, __wrap_process_tag_is_dead;
 
 /* Stands between a job and its owner. */
 struct capture_tap {
@@ -88,6 +90,15 @@ static void capture_file(const char *name, const char *path)
 			   json_stringn_nocheck(text_or(text.data, ""), text.len)))
 		capture_write("file", json_pack("{ss}", "name", name), text.data, text.len);
 	bytes_done(&text);
+}
+
+bool __wrap_process_tag_is_dead(const char *tag)
+{
+	const bool is_dead = __real_process_tag_is_dead(tag);
+	if (is_dead && capture.out != NULL &&
+	    capture_is_new(capture.files, "exited", json_string_nocheck(tag)))
+		capture_write("file", json_pack("{ss}", "name", "exited"), tag, strlen(tag));
+	return is_dead;
 }
 
 static int capture_entry(const char *path, const struct stat *info, int flag,

@@ -12,6 +12,7 @@
 #include "base/io/io.h"
 #include "base/io/io_job.h"
 #include "base/io/list.h"
+#include "base/io/process_tag.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -34,6 +35,7 @@ __typeof__(io_host_connection) __wrap_io_host_connection;
 __typeof__(io_host_is_up) __wrap_io_host_is_up;
 __typeof__(io_reader_state) __wrap_io_reader_state;
 __typeof__(io_reader_detail) __wrap_io_reader_detail;
+__typeof__(process_tag_is_dead) __wrap_process_tag_is_dead;
 __typeof__(timing_take) __real_timing_take, __wrap_timing_take;
 __typeof__(timing_nudge_ms) __real_timing_nudge_ms, __wrap_timing_nudge_ms;
 FILE *__real_fopen(const char *path, const char *mode);
@@ -297,6 +299,14 @@ FILE *__wrap_fopen(const char *path, const char *mode)
 	if (file == NULL)
 		return __real_fopen(path, mode);
 	return fmemopen(arena_copy(player.arena, file->data, file->len, 1), file->len, "r");
+}
+
+/* By now, each job's process has exited. */
+bool __wrap_process_tag_is_dead(const char *tag)
+{
+	const struct tape_piece *exited = tape_file_at(player.tape, "exited", clock_mono_ms());
+	return exited != NULL && tag != NULL && exited->len == strlen(tag) &&
+	       memcmp(exited->data, tag, exited->len) == 0;
 }
 
 void player_begin(const struct tape *tape, void (*notify)(const char *input, size_t len),
