@@ -38,9 +38,11 @@ void live_incidents_clock_set(struct live_incidents *all, int64_t by_ms)
 	all->updated_ms += by_ms;
 	for (size_t i = 0; i < all->count; i++) {
 		struct live_incident *it = &all->items[i];
-		int64_t *const times[] = { &it->began_ms,  &it->seen_ms,       &it->ended_ms,
-					   &it->active_ms, &it->cause_gone_ms, &it->better_ms,
-					   &it->empty_ms,  &it->cause.since_ms };
+		int64_t *const times[] = { &it->began_ms,           &it->seen_ms,
+					   &it->ended_ms,           &it->active_ms,
+					   &it->cause_gone_ms,      &it->better_ms,
+					   &it->empty_ms,           &it->cause.since_ms,
+					   &it->main_cause.since_ms };
 		for (size_t k = 0; k < ARRAY_SIZE(times); k++) {
 			if (*times[k] >= 0)
 				*times[k] += by_ms;
@@ -129,6 +131,10 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 	incident->id = arena_strdup(arena, incident->id);
 	incident->merged_into = arena_strdup(arena, incident->merged_into);
 	incident->cause = live_incident_copy_cause(&incident->cause, arena);
+	if (incident->has_main_cause) {
+		incident->main_cause = live_incident_copy_cause(&incident->main_cause, arena);
+		incident->main_place.at = live_incident_copy_thing(incident->main_place.at, arena);
+	}
 	incident->place.at = live_incident_copy_thing(incident->place.at, arena);
 	incident->roots = arena_copy(arena, incident->roots, incident->root_count, sizeof(size_t));
 	incident->down = live_incident_copy_names(incident->down, arena);
@@ -151,6 +157,15 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 	for (size_t i = 0; i < touched.count; i++)
 		subject_add_thing(&incident->touched,
 				  live_incident_copy_thing(touched.items[i], arena), arena);
+}
+
+void live_incident_conclude(struct live_incident *incident)
+{
+	if (!incident->has_main_cause)
+		return;
+	incident->has_main_cause = false;
+	incident->cause = incident->main_cause;
+	incident->place = incident->main_place;
 }
 
 const struct live_incidents *live_incident_list(const struct problems *problems)

@@ -108,6 +108,9 @@ struct live_incident {
 	int64_t ended_ms;
 
 	/* The rest is the tracker's memory. */
+	bool has_main_cause; /* `cause` is only what is left of that one */
+	struct problem main_cause;
+	struct fault_place main_place;
 	struct names members; /* "CODE:SUBJECT" of each root */
 	struct things touched; /* the places of its effects so far */
 	struct live_stage *stages; /* whose acknowledgments apply, the latest first */
@@ -143,6 +146,10 @@ void live_incidents_clock_set(struct live_incidents *all, int64_t by_ms);
 
 /* Replaces all that an incident borrows with copies in the arena. */
 void live_incident_detach(struct live_incident *incident, struct arena *arena);
+
+/* Makes the main cause its cause again, so that its summary does not blame the outage on whatever
+ * was repaired last. */
+void live_incident_conclude(struct live_incident *incident);
 
 /* Never NULL, even if `problems` is. */
 const struct live_incidents *live_incident_list(const struct problems *problems);

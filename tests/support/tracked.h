@@ -24,6 +24,7 @@ static bool is_continuous;
 static struct history *acks;
 static void (*after_look)(void); /* or NULL */
 static struct running_transition *transition; /* or NULL */
+static const struct problem_held *held; /* or NULL */
 static size_t services_hit; /* so many are down because of the first problem */
 
 static inline struct problem make(enum problem_code id, struct thing about)
@@ -101,6 +102,8 @@ static inline void look(int seconds, const struct problem *found, size_t count)
 			break_services(path);
 		next->path = path;
 		next->transition = transition;
+		next->held = held;
+		next->held_count = held != NULL;
 		now_ms += 1000;
 		for (size_t i = 0; i < count; i++) {
 			const struct history_ack *ack =
@@ -135,6 +138,7 @@ static inline int set_up(void **state)
 	is_continuous = true;
 	services_hit = 0;
 	transition = NULL;
+	held = NULL;
 	acks = history_new();
 	CALM(1);
 	return 0;

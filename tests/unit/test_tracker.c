@@ -339,6 +339,98 @@ static void a_summary_omits_what_was_true_only_meanwhile(void **state)
 			    "ctl2 was fenced; over after 20s");
 }
 
+static const char *summary(void)
+{
+	CALM(5);
+	return headline_summary(live_incident_last_ended(problems), scene.arena);
+}
+
+static struct problem on_resource(enum problem_code id, const char *name, enum severity severity)
+{
+	struct problem p = make(id, (struct thing){ THING_RESOURCE, name, NULL, NULL });
+	p.severity = severity;
+	return p;
+}
+
+static void a_summary_blames_the_fault_and_not_a_long_aftermath(void **state)
+{
+	SEE(10, on_node(PROBLEM_NODE_OFFLINE, "ctl2"));
+	SEE(80, server_down("neutron", "ctl2"));
+	assert_int_equal(only()->cause.id, PROBLEM_SERVER_DOWN);
+	assert_string_equal(summary(), "ctl2 was node-offline; over after 1m 30s");
+}
+
+static void a_summary_names_the_nodes_that_were_repaired_first(void **state)
+{
+	struct problem down = on_resource(PROBLEM_PROCESS_SUSPENDED, "db", SEVERITY_WARNING);
+	down.said.place = "ctl1";
+	down.said.also_on = (struct names){ (const char *[]){ "ctl2" }, 1 };
+	SEE(10, down);
+	down.said.also_on.count = 0;
+	SEE(20, down);
+	assert_string_equal(headline(), "db is process-suspended on ctl1");
+	assert_string_equal(summary(), "db was process-suspended on ctl1 and ctl2; over after 30s");
+}
+
+static void a_pending_finding_keeps_the_incident_of_its_resource_open(void **state)
+{
+	SEE(10, on_resource(PROBLEM_RESOURCE_FAILED, "db", SEVERITY_WARNING));
+	held = &(struct problem_held){ PROBLEM_REPLICATION_DEGRADED, "db", "db" };
+	CALM(10);
+	assert_int_equal(only()->severity, SEVERITY_WARNING);
+	held = &(struct problem_held){ PROBLEM_REPLICATION_DEGRADED, "mail", "mail" };
+	CALM(1);
+	assert_null(live_incident_first(problems));
+}
+
+static void a_milder_cause_shows_together_with_the_milder_state(void **state)
+{
+	const struct problem down = on_resource(PROBLEM_RESOURCE_STOPPED, "db", SEVERITY_CRITICAL);
+	SEE(10, on_resource(PROBLEM_RESOURCE_FAILED, "db", SEVERITY_CRITICAL));
+	SEE(3, down);
+	for (int i = 0; i < 6; i++) {
+		SEE(1, on_resource(PROBLEM_FAILED_ACTION_OLD, "db", SEVERITY_WARNING));
+		assert_int_equal(only()->cause.severity, only()->severity);
+	}
+	assert_int_equal(only()->severity, SEVERITY_WARNING);
+}
+
+static void equal_codes_at_one_place_do_not_take_turns(void **state)
+{
+	const struct problem stopped =
+		on_resource(PROBLEM_RESOURCE_STOPPED, "db", SEVERITY_WARNING);
+	SEE(3, on_resource(PROBLEM_RESOURCE_FAILED, "db", SEVERITY_WARNING));
+	SEE(10, stopped);
+	assert_int_equal(only()->cause.id, PROBLEM_RESOURCE_FAILED);
+	SEE(10, stopped);
+	assert_int_equal(only()->cause.id, PROBLEM_RESOURCE_STOPPED);
+}
+
+static void the_ban_that_ends_an_outage_is_not_its_cause(void **state)
+{
+	struct problem ban = on_resource(PROBLEM_LEFTOVER_CONSTRAINT, "db", SEVERITY_WARNING);
+	ban.facts = GRADE_PLANNED;
+	SEE(10, on_resource(PROBLEM_RESOURCE_DEAD, "db", SEVERITY_CRITICAL));
+	SEE(10, ban);
+	assert_string_equal(headline(), "db is recovering");
+	SEE(20, ban);
+	assert_int_equal(only()->cause.id, PROBLEM_LEFTOVER_CONSTRAINT);
+	assert_string_equal(summary(), "db was resource-dead; over after 40s");
+}
+
+static void a_daemon_owns_its_aftermath_on_each_node_where_it_failed(void **state)
+{
+	const struct problem fault =
+		make(PROBLEM_VRRP_FAULT, (struct thing){ THING_VIP, "192.0.2.9", "ctl2", NULL });
+	SEE(30, haproxy_down("ctl1", SEVERITY_CRITICAL), haproxy_down("ctl2", SEVERITY_WARNING));
+	SEE(1, fault);
+	assert_int_equal(problems->incidents->open_count, 1);
+	CALM(120);
+	SEE(30, haproxy_down("ctl1", SEVERITY_CRITICAL));
+	SEE(1, fault);
+	assert_int_equal(problems->incidents->open_count, 2);
+}
+
 static void a_known_reason_is_kept(void **state)
 {
 	SEE(1, because(server_down("neutron", "ctl2"), REASON_DISK_FULL));
@@ -464,6 +556,13 @@ int main(void)
 		TEST(retries_give_way_to_failing_requests),
 		TEST(a_milder_last_moment_is_not_the_summary),
 		TEST(a_summary_omits_what_was_true_only_meanwhile),
+		TEST(a_summary_blames_the_fault_and_not_a_long_aftermath),
+		TEST(a_summary_names_the_nodes_that_were_repaired_first),
+		TEST(a_pending_finding_keeps_the_incident_of_its_resource_open),
+		TEST(a_milder_cause_shows_together_with_the_milder_state),
+		TEST(equal_codes_at_one_place_do_not_take_turns),
+		TEST(the_ban_that_ends_an_outage_is_not_its_cause),
+		TEST(a_daemon_owns_its_aftermath_on_each_node_where_it_failed),
 		TEST(a_known_reason_is_kept),
 		TEST(only_an_improvement_waits),
 		TEST(a_single_reading_does_not_wait),

@@ -99,13 +99,24 @@ static bool claim_reaches(const struct path *path, const struct live_incident *i
 	return claim_search(path, path_service(path, at->name), &incident->place.at, 0, &tried);
 }
 
+/* Whether a node is known to be none of those on which the incident's daemon has failed. */
+static bool claim_is_elsewhere(const struct live_incident *incident, const char *node)
+{
+	const struct thing *own = &incident->place.at;
+	for (size_t i = 0; i < incident->touched.count; i++) {
+		const struct thing *twin = &incident->touched.items[i];
+		if (claim_is_same_daemon(own, twin) && same_text(twin->node, node))
+			return false;
+	}
+	return own->node != NULL && node != NULL && !same_text(own->node, node);
+}
+
 /* What follows from a fault within seconds, also on other nodes. */
 static bool claim_spreads_to(const struct path *path, const struct live_incident *incident,
 			     const struct fault_place *other)
 {
 	const struct fault_place *own = &incident->place;
-	const bool is_elsewhere = own->at.node != NULL && other->at.node != NULL &&
-				  !same_text(own->at.node, other->at.node);
+	const bool is_elsewhere = claim_is_elsewhere(incident, other->at.node);
 	if (own->depth == DEPTH_CLUSTER)
 		return true;
 	/* A host that falls silent while its servers fail is one fault, whichever shows first. */

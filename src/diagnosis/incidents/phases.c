@@ -39,6 +39,11 @@ static bool phases_leads(const struct live_incident *it, const struct incident_r
 	    root->place.is_passing == other->place.is_passing &&
 	    root->problem->severity != other->problem->severity)
 		return root->problem->severity > other->problem->severity;
+	/* What is left of a failure says more than the planned work that ran into it. */
+	const bool is_same = same_text(root->problem->about.name, it->main_cause.about.name);
+	if (root->place.is_standing && other->place.is_standing && !it->main_place.is_standing &&
+	    is_same != same_text(other->problem->about.name, it->main_cause.about.name))
+		return is_same;
 	if (strength != fault_place_strength(&other->place))
 		return strength > fault_place_strength(&other->place);
 	return phases_is_cause(it, root);
@@ -98,21 +103,66 @@ static bool phases_is_rewording(const struct incident_update *update,
 	if (!is_symptom &&
 	    (place->depth != it->place.depth || place->is_explained > it->place.is_explained))
 		return false;
+	/* As long as the same place is just as broken, newer words have nothing to add. */
+	const bool is_equal = lead->problem->severity == it->cause.severity &&
+			      place->is_standing == it->place.is_standing &&
+			      place->is_passing == it->place.is_passing &&
+			      place->depth == it->place.depth && !place->is_explained &&
+			      claim_is_same_place(&it->place, place);
 	return it->cause_gone_ms < 0 ||
-	       incident_is_within(update, it->cause_gone_ms, INCIDENT_CONFIRM_MS);
+	       incident_is_within(update, it->cause_gone_ms,
+				  is_equal ? INCIDENT_SPREAD_MS : INCIDENT_CONFIRM_MS);
 }
 
-/* Servers return one at a time. Meanwhile the outage remains the story, though those that are still
- * down keep their steps. */
+static enum severity phases_worst(const struct incident_draft *draft)
+{
+	enum severity worst = MIN(draft->it.severity, SEVERITY_WARNING);
+	for (const struct incident_root *root = draft->first; root != NULL; root = root->next)
+		worst = root == draft->first ? root->problem->severity
+					     : severity_worse(worst, root->problem->severity);
+	return worst;
+}
+
+/* Whether the lead is an improvement that phases_grade() has yet to confirm. It must not be shown
+ * with the impact of the worse cause. */
+static bool phases_is_unconfirmed(const struct incident_update *update,
+				  const struct incident_draft *draft,
+				  const struct incident_root *lead)
+{
+	const struct live_incident *it = &draft->it;
+	if (!update->is_continuous || phases_worst(draft) >= it->severity ||
+	    lead->problem->severity >= it->cause.severity ||
+	    fault_place_strength(&lead->place) > fault_place_strength(&it->place))
+		return false;
+	return it->better_ms < 0 || incident_is_within(update, it->better_ms, INCIDENT_CONFIRM_MS);
+}
+
+/* Whether a problem is the move or ban that has ended an outage. A resource that was only stopped
+ * may be so because of it. */
+static bool phases_is_override(const struct problem *p, const struct problem *cause)
+{
+	return p->id == PROBLEM_LEFTOVER_CONSTRAINT && p->severity < cause->severity &&
+	       cause->id != p->id && cause->id != PROBLEM_RESOURCE_STOPPED;
+}
+
+static bool phases_are_servers_returning(const struct live_incident *it,
+					 const struct incident_root *lead)
+{
+	if (lead->place.depth != DEPTH_SERVERS || it->place.depth < DEPTH_SERVERS ||
+	    lead->place.is_standing)
+		return false;
+	const bool has_shrunk = it->place.at.node == NULL && lead->place.at.node != NULL;
+	return has_shrunk ||
+	       (!phases_is_cause(it, lead) && lead->problem->severity < it->cause.severity);
+}
+
+/* A repair takes several steps. Meanwhile the outage remains the story, though what is left of it
+ * keeps its own advice. */
 static bool phases_is_ebbing(const struct incident_update *update, const struct live_incident *it,
 			     const struct incident_root *lead)
 {
-	if (!update->is_continuous || lead->place.depth != DEPTH_SERVERS ||
-	    it->place.depth < DEPTH_SERVERS || lead->place.is_standing)
-		return false;
-	const bool has_shrunk = it->place.at.node == NULL && lead->place.at.node != NULL;
-	if (!has_shrunk &&
-	    (phases_is_cause(it, lead) || lead->problem->severity >= it->cause.severity))
+	if (!update->is_continuous || (!phases_are_servers_returning(it, lead) &&
+				       !phases_is_override(lead->problem, &it->cause)))
 		return false;
 	return it->cause_gone_ms < 0 ||
 	       incident_is_within(update, it->cause_gone_ms, INCIDENT_SPREAD_MS);
@@ -156,6 +206,30 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	}
 }
 
+static size_t phases_extent(const struct problem *p)
+{
+	return p->said.also.count + p->said.also_on.count;
+}
+
+/* Whether the cause is only what is left of the main one, and no better account of it. */
+static bool phases_is_remainder(const struct live_incident *it)
+{
+	const struct problem *former = &it->main_cause;
+	if (it->cause.severity > former->severity || it->place.depth > it->main_place.depth ||
+	    (it->place.is_primary && !it->main_place.is_primary))
+		return false;
+	if (it->cause.id == former->id && phases_extent(&it->cause) < phases_extent(former))
+		return true;
+	if (phases_is_override(&it->cause, former))
+		return true;
+	/* A node's later codes say what became of it, and planned work that did no harm is no fault. */
+	if (it->place.depth >= DEPTH_NODE ||
+	    (it->main_place.is_standing && former->severity < SEVERITY_CRITICAL) ||
+	    fault_place_strength(&it->place) > fault_place_strength(&it->main_place))
+		return false;
+	return it->cause.id != former->id || it->cause.severity < former->severity;
+}
+
 /* Whether more effects are to be expected. Nearly everything is behind a node or a VIP, so their
  * steady outage must not count: it would hide every second fault. */
 static bool phases_is_spreading(const struct incident_update *update,
@@ -176,14 +250,20 @@ static bool phases_is_spreading(const struct incident_update *update,
 static void phases_explain(const struct incident_update *update, struct incident_draft *draft)
 {
 	struct live_incident *it = &draft->it;
+	if (!it->has_main_cause) {
+		it->main_cause = it->cause;
+		it->main_place = it->place;
+	}
 	const struct incident_root *lead = phases_choose_lead(draft);
 	it->lead = lead == NULL ? PROBLEM_NO_CAUSE : lead->index;
 	it->is_waiting = lead == NULL || !phases_is_new_cause(update, draft, lead);
 	draft->is_ebbing = !it->is_waiting && phases_is_ebbing(update, it, lead);
-	if (!it->is_waiting && !draft->is_ebbing && !phases_is_rewording(update, it, lead))
+	if (!it->is_waiting && !draft->is_ebbing && !phases_is_rewording(update, it, lead) &&
+	    !phases_is_unconfirmed(update, draft, lead))
 		phases_set_cause(update, it, lead);
 	else if (it->cause_gone_ms < 0)
 		it->active_ms = it->cause_gone_ms = update->now_ms;
+	it->has_main_cause = !draft->is_new && phases_is_remainder(it);
 	if (!it->is_waiting)
 		it->is_cause_over = false;
 	else if (draft->does_harm &&
@@ -205,22 +285,28 @@ static enum live_phase phases_observe(const struct incident_draft *draft)
 	return it->place.is_standing ? LIVE_STANDING : LIVE_CONTAINED;
 }
 
-static enum severity phases_worst(const struct incident_draft *draft)
+/* Whether Pacemaker is working on a resource, or a rule is waiting to see whether a finding about
+ * it lasts. After a cleanup, nothing else shows that its start is about to time out again. */
+static bool phases_is_unsettled(const struct problems *problems, const struct thing *resource)
 {
-	enum severity worst = MIN(draft->it.severity, SEVERITY_WARNING);
-	for (const struct incident_root *root = draft->first; root != NULL; root = root->next)
-		worst = root == draft->first ? root->problem->severity
-					     : severity_worse(worst, root->problem->severity);
-	return worst;
+	if (problems->transition != NULL &&
+	    map_get(&problems->transition->resources, resource->name) != MAP_NONE)
+		return true;
+	for (size_t i = 0; i < problems->held_count; i++) {
+		const struct thing held = { .kind = THING_RESOURCE,
+					    .name = problems->held[i].resource };
+		if (held.name != NULL &&
+		    same_text(fault_place_whole(problems->path, &held).name, resource->name))
+			return true;
+	}
+	return false;
 }
 
-/* Whether an incident without a problem has been quiet for long enough. After a cleanup, nothing is
- * on record against a resource whose start is about to time out again. */
+/* Whether an incident without a problem has been quiet for long enough. */
 static bool phases_is_quiet(const struct incident_update *update, const struct live_incident *it)
 {
-	const struct running_transition *transition = update->problems->transition;
-	if (transition != NULL && it->place.at.kind == THING_RESOURCE && !it->place.is_standing &&
-	    map_get(&transition->resources, it->place.at.name) != MAP_NONE)
+	if (it->place.at.kind == THING_RESOURCE && !it->place.is_standing &&
+	    phases_is_unsettled(update->problems, &it->place.at))
 		return false;
 	return !incident_is_within(update, it->empty_ms,
 				   quiet_ms[MIN(it->relapses, ARRAY_SIZE(quiet_ms) - 1)]);
@@ -268,6 +354,7 @@ static void phases_grade(const struct incident_update *update, struct incident_d
 		it->phase = LIVE_OVER;
 		it->severity = SEVERITY_OK;
 		it->ended_ms = it->empty_ms;
+		live_incident_conclude(it);
 		it->better_ms = -1;
 		return;
 	}

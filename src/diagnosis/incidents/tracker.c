@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/incidents/claim.h"
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/group_similar.h"
 #include "diagnosis/incidents/update.h"
@@ -57,7 +58,9 @@ static void tracker_note_effects(const struct incident_update *update, struct in
 	const size_t end = problem_effects_end(problems, it->lead);
 	it->touched.cap = it->touched.count; /* adding one must copy the last state's array */
 	for (const struct incident_root *root = draft->first; root != NULL; root = root->next) {
-		if (root->place.at.kind == THING_UNIT && it->touched.count < TOUCHED_MAX)
+		const bool is_twin = claim_is_same_daemon(&it->place.at, &root->place.at);
+		if ((root->place.at.kind == THING_UNIT || is_twin) &&
+		    it->touched.count < TOUCHED_MAX)
 			tracker_touch(&it->touched, root->place.at, update->scratch);
 	}
 	for (size_t i = it->lead;

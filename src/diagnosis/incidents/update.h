@@ -42,7 +42,7 @@ struct incident_draft {
 	struct incident_services failing;
 	struct incident_services grazed; /* they have lost too few requests for a problem */
 	bool does_harm;
-	bool is_ebbing; /* its servers are returning */
+	bool is_ebbing; /* it is being repaired step by step */
 };
 
 struct incident_update {

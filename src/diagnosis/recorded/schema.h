@@ -18,8 +18,10 @@ extern const struct schema schema_diagnosis;
 struct stored_incident {
 	struct live_incident it; /* without its cause and its problems */
 	struct reason reason; /* the texts that a stored problem lacks */
-	struct diagnosed_problem *causes; /* exactly one: as a list, it has a problem's lines */
+	struct diagnosed_problem *causes; /* its cause, and its main cause if it has one */
 	size_t cause_count;
+	struct fault_place *main_places; /* one for that */
+	size_t main_place_count;
 };
 
 struct stored_list {

@@ -23,13 +23,26 @@ static void stored_drop_memory(struct live_incident *it)
 	it->ack_count = 0;
 }
 
+static void stored_pack_cause(struct stored_incident *item, const struct problem *p)
+{
+	struct diagnosed_problem *cause = &item->causes[item->cause_count++];
+	cause->problem = *p;
+	if (p->reason != NULL)
+		cause->reason = *p->reason;
+}
+
 static struct stored_incident stored_pack(const struct live_incident *it, struct arena *arena)
 {
-	struct diagnosed_problem *cause = arena_alloc(arena, sizeof(*cause));
-	cause->problem = it->cause;
-	if (it->cause.reason != NULL)
-		cause->reason = *it->cause.reason;
-	return (struct stored_incident){ *it, cause->reason, cause, 1 };
+	struct stored_incident item = { .it = *it,
+					.causes = arena_array(arena, 2, sizeof(*item.causes)) };
+	stored_pack_cause(&item, &it->cause);
+	item.reason = item.causes->reason;
+	if (it->has_main_cause) {
+		stored_pack_cause(&item, &it->main_cause);
+		item.main_places = arena_copy(arena, &it->main_place, 1, sizeof(it->main_place));
+		item.main_place_count = 1;
+	}
+	return item;
 }
 
 static struct stored_list stored_pack_all(const struct live_incidents *all,
@@ -83,18 +96,33 @@ void stored_write(const struct live_incidents *all, enum stored_detail detail, s
 	arena_free(arena);
 }
 
+static bool stored_is_located(const struct problem *cause, const struct fault_place *place)
+{
+	return cause->subject != NULL && cause->about.name != NULL && place->at.name != NULL &&
+	       (!place->is_lost_node || place->at.node != NULL);
+}
+
 static bool stored_is_complete(const struct stored_incident *item)
 {
 	const struct live_incident *it = &item->it;
-	if (item->cause_count != 1 || item->causes->problem.subject == NULL ||
-	    item->causes->problem.about.name == NULL || it->place.at.name == NULL ||
-	    it->seen_ms < 0)
+	if (item->cause_count != 1 + item->main_place_count || it->seen_ms < 0 ||
+	    !stored_is_located(&item->causes->problem, &it->place))
 		return false;
-	if (it->place.is_lost_node && it->place.at.node == NULL)
+	if (item->main_place_count > 0 &&
+	    !stored_is_located(&item->causes[1].problem, item->main_places))
 		return false;
 	if (it->phase == LIVE_OVER)
 		return it->ended_ms >= 0 && it->severity == SEVERITY_OK;
 	return it->ended_ms < 0 && it->merged_into == NULL && it->severity > SEVERITY_INFO;
+}
+
+static struct problem stored_unpack_cause(struct problem cause, const struct reason *reason,
+					  struct arena *arena)
+{
+	cause.text = sentence_whole(&cause.said, arena);
+	if (reason->kind != REASON_UNKNOWN)
+		cause.reason = reason;
+	return cause;
 }
 
 static bool stored_unpack_all(const struct stored_list *list, struct live_incidents *all)
@@ -107,12 +135,15 @@ static bool stored_unpack_all(const struct stored_list *list, struct live_incide
 			return false;
 		struct live_incident *it = &all->items[all->count++];
 		*it = item->it;
-		it->cause = item->causes->problem;
-		it->cause.text = sentence_whole(&it->cause.said, all->arena);
 		item->reason.kind = item->causes->reason.kind;
 		item->reason.subject = item->causes->reason.subject;
-		if (item->reason.kind != REASON_UNKNOWN)
-			it->cause.reason = &item->reason;
+		it->cause = stored_unpack_cause(item->causes->problem, &item->reason, all->arena);
+		it->has_main_cause = item->main_place_count > 0;
+		if (it->has_main_cause) {
+			it->main_cause = stored_unpack_cause(item->causes[1].problem,
+							     &item->causes[1].reason, all->arena);
+			it->main_place = *item->main_places;
+		}
 		live_incident_detach(it, all->arena);
 		all->open_count += is_open;
 	}
