@@ -463,8 +463,6 @@ static struct past *review_collect(const struct settings *settings,
 					    .is_collected = true,
 					    .is_loaded = true,
 					    .facts = review_find_facts(site.network, file->node) };
-		if (file->len == 0)
-			continue;
 		bytes_append(&conf.raw, file->data, file->len);
 		/* HAProxy's own check then says what is wrong with it. */
 		if (!decode_whole(file->data, file->len, CONF_MAX, &conf.text, &err)) {

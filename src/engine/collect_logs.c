@@ -197,6 +197,7 @@ struct question {
 	struct io_job *job; /* NULL if it has ended or never started */
 	struct bytes answer;
 	bool is_usable;
+	bool is_expected; /* its host has reported the daemon that has this file */
 	bool lacks_program;
 	char reason[384]; /* why the answer is missing or incomplete, or "" */
 };
@@ -270,8 +271,7 @@ static void collect_set_reason(struct question *question, const struct outcome *
 		return;
 	/* Many nodes have no such file. */
 	const bool is_balancers = (OF_BALANCER & 1U << question->what) != 0;
-	if (is_balancers && question->what != BALANCER_LOADED && at == NULL &&
-	    !question->lacks_program)
+	if (is_balancers && !question->is_expected && at == NULL && !question->lacks_program)
 		return;
 	/* ssh also reports "Permission denied" for a refused login, followed by the login methods in brackets. The logs
 	 * of corosync, which may be among the inputs, are readable only by root. */
@@ -325,9 +325,11 @@ static void collect_on_done(void *user, const struct outcome *outcome)
 	question->job = NULL;
 	/* The exit status does not count for tar, which fails if one of its folders is missing. Pacemaker's tools also print
 	 * errors as XML. */
-	const bool must_succeed = question->what == FENCING || question->what == BALANCER_LOADED;
-	question->is_usable =
-		question->answer.len > 0 && !(must_succeed && outcome->exit_status != 0);
+	question->is_usable = question->answer.len > 0 &&
+			      !(question->what == FENCING && outcome->exit_status != 0);
+	if (question->what == BALANCER_LOADED)
+		question->is_usable =
+			outcome->transport == TRANSPORT_OK && outcome->exit_status == 0;
 	question->lacks_program = outcome->exit_status == EXIT_NOT_FOUND;
 	collect_set_reason(question, outcome);
 	if (question->what == JOURNAL && !question->is_usable)
@@ -448,10 +450,11 @@ static void collect_use_report(struct question *question, const struct network_h
 	const char *const *argv;
 	if (question->what == BALANCER_LOADED)
 		argv = loaded_files_command(report->facts, arena);
-	else if (question->what == KEEPALIVED_CONF && network_find_keepalived(report) != NULL)
+	else if (question->what == KEEPALIVED_CONF && report->facts->keepalived == PROCESS_RUNNING)
 		argv = arena_copy(arena, cat, ARRAY_SIZE(cat), sizeof(*cat));
 	else
 		return;
+	question->is_expected = true;
 	question->request = request_in_background(argv, question->run->timeout_ms, ANSWER_MAX);
 	if (question->host != NULL)
 		ask_as_root(&question->request, arena);
@@ -589,7 +592,7 @@ static void collect_keep_files(struct question *question, struct gathered *gathe
 	else if (question->what != BALANCER_LOADED)
 		past_gather_tar(gathered, question->node, answer->data, answer->len, err);
 	else if (!loaded_files_split(answer, question->node, site->arena, &site->haproxy_files))
-		error_set(err, "they changed while they were read");
+		error_set(err, "they are empty, or changed while they were read");
 }
 
 static void collect_add_answer(struct question *question, struct gathered *gathered)

@@ -25,7 +25,7 @@ struct loaded_file {
  * `facts` must have a haproxy_conf. */
 const char *const *loaded_files_command(const struct network_facts *facts, struct arena *arena);
 
-/* Appends the files in that output, with copies in the arena. False, and appends none, if it is cut
- * short or a file has changed its size meanwhile. */
+/* Appends copies of the non-empty files in that output. False, and appends nothing, if there is
+ * none, the output is cut short, or a file has changed its size meanwhile. */
 bool loaded_files_split(const struct bytes *output, const char *node, struct arena *arena,
 			struct vec *files);

@@ -386,6 +386,13 @@ class Pair(cli_case.Case):
                        "mount --bind /run/inner /etc/haproxy/haproxy.cfg; haproxy -D -p /run/haproxy.pid -f /etc/haproxy/haproxy.cfg'")
         self.assertEqual(self.doubled_servers(), ["haproxy.cfg line 17 on lb1"])
 
+    def test_review_follows_no_link_out_of_a_container(self):
+        self.start()
+        self.stop_haproxy("lb1")
+        self.on("lb1", "cp /etc/haproxy/haproxy.cfg /run/real; mkdir /run/inner; unshare --mount sh -ec 'mount -t tmpfs none /run/inner;"
+                       "ln -s /run/real /run/inner/a.cfg; haproxy -D -p /run/haproxy.pid -f /run/inner'")
+        self.assertIn("/run/inner/a.cfg is a link in a container", self.holter("review", "--format=json"))
+
     def test_review_names_a_loaded_file_that_is_gone(self):
         self.start()
         self.stop_haproxy("lb1")

@@ -27,7 +27,9 @@ static void any_content_arrives_whole_or_not_at_all(void **state)
 		const size_t len = 1 + (size_t)rand_r(&seed) % sizeof(data);
 		for (size_t i = 0; i < len; i++)
 			data[i] = "1 \n\377"[rand_r(&seed) % 5];
-		put(&output, "/srv/a b.cfg", "", 0);
+		put(&output, "/srv/empty.cfg", "", 0);
+		assert_false(loaded_files_split(&output, "lb1", arena, &files));
+		put(&output, "/srv/a b.cfg", "\n", 1);
 		const size_t first_end = output.len;
 		put(&output, "/etc/haproxy/conf.d/c.cfg", data, len);
 

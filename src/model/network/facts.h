@@ -323,7 +323,7 @@ struct network_facts {
 	bool needs_nonlocal_bind; /* it could not bind an address, and ip_nonlocal_bind is 0 */
 	const char *haproxy_conf; /* its first configuration file, or NULL */
 	struct names more_confs; /* its other files and directories */
-	struct names conf_paths; /* where the host finds each of them all; none: by its name */
+	struct names conf_paths; /* the host's paths for all these, if any differs */
 	const char *
 		haproxy_error; /* why `haproxy -c` rejects the configuration; NULL: it is not known to */
 	const struct network_proxy *proxies;
