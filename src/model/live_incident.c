@@ -159,13 +159,14 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 				  live_incident_copy_thing(touched.items[i], arena), arena);
 }
 
-void live_incident_conclude(struct live_incident *incident)
+struct live_incident live_incident_in_hindsight(const struct live_incident *incident)
 {
-	if (!incident->has_main_cause)
-		return;
-	incident->has_main_cause = false;
-	incident->cause = incident->main_cause;
-	incident->place = incident->main_place;
+	struct live_incident copy = *incident;
+	if (copy.has_main_cause) {
+		copy.cause = copy.main_cause;
+		copy.place = copy.main_place;
+	}
+	return copy;
 }
 
 const struct live_incidents *live_incident_list(const struct problems *problems)
@@ -192,7 +193,8 @@ const struct live_incident *live_incident_last_ended(const struct problems *prob
 	for (size_t i = all->open_count; i < all->count; i++) {
 		const struct live_incident *incident = &all->items[i];
 		/* A fault that Pacemaker has recovered from stands until it is cleaned up. */
-		const bool was_fault = !incident->place.is_standing || incident->cause.over;
+		const bool was_fault = !live_incident_in_hindsight(incident).place.is_standing ||
+				       incident->cause.over;
 		if (incident->merged_into == NULL && !live_incident_is_withdrawn(incident) &&
 		    (was_fault || incident->toll_count > 0))
 			return incident;

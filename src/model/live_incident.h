@@ -89,6 +89,11 @@ struct live_incident {
 	struct problem cause;
 	struct fault_place place;
 
+	/* An earlier cause that the current one is left over from. Invalid without the flag. */
+	bool has_main_cause;
+	struct problem main_cause;
+	struct fault_place main_place;
+
 	/* Indices into the problems that it was found with. There may be none for a few seconds. */
 	size_t lead; /* whose steps and evidence apply, or PROBLEM_NO_CAUSE */
 	const size_t *roots; /* all that are no effect of another problem; `lead` is the first */
@@ -108,9 +113,6 @@ struct live_incident {
 	int64_t ended_ms;
 
 	/* The rest is the tracker's memory. */
-	bool has_main_cause; /* `cause` is only what is left of that one */
-	struct problem main_cause;
-	struct fault_place main_place;
 	struct names members; /* "CODE:SUBJECT" of each root */
 	struct things touched; /* the places of its effects so far */
 	struct live_stage *stages; /* whose acknowledgments apply, the latest first */
@@ -147,9 +149,9 @@ void live_incidents_clock_set(struct live_incidents *all, int64_t by_ms);
 /* Replaces all that an incident borrows with copies in the arena. */
 void live_incident_detach(struct live_incident *incident, struct arena *arena);
 
-/* Makes the main cause its cause again, so that its summary does not blame the outage on whatever
- * was repaired last. */
-void live_incident_conclude(struct live_incident *incident);
+/* A shallow copy whose cause is the main one. Whatever looks back uses it, so that the outage is not
+ * blamed on what was repaired last. */
+struct live_incident live_incident_in_hindsight(const struct live_incident *incident);
 
 /* Never NULL, even if `problems` is. */
 const struct live_incidents *live_incident_list(const struct problems *problems);

@@ -66,8 +66,9 @@ void details_incident(struct details *d, const struct subject *subject)
 		    incident->phase == LIVE_OVER
 			    ? headline_summary(incident, d->arena)
 			    : headline_text(problems->incidents, incident, d->arena));
-	details_row(d, "cause", ROLE_TEXT, incident->cause.text);
-	details_row(d, "evidence", ROLE_TEXT, incident->cause.evidence);
+	const struct problem cause = live_incident_in_hindsight(incident).cause;
+	details_row(d, "cause", ROLE_TEXT, cause.text);
+	details_row(d, "evidence", ROLE_TEXT, cause.evidence);
 	details_row(d, "peak severity", ROLE_TEXT, severity_name(incident->peak));
 	for (size_t i = 0; i < incident->root_count; i++) {
 		const struct problem *root = &problems->items[incident->roots[i]];

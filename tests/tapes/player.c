@@ -301,7 +301,7 @@ FILE *__wrap_fopen(const char *path, const char *mode)
 	return fmemopen(arena_copy(player.arena, file->data, file->len, 1), file->len, "r");
 }
 
-/* By now, each job's process has exited. */
+/* The tape decides, since none of its processes is still running. A cluster has one job at a time. */
 bool __wrap_process_tag_is_dead(const char *tag)
 {
 	const struct tape_piece *exited = tape_file_at(player.tape, "exited", clock_mono_ms());

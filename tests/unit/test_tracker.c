@@ -358,6 +358,9 @@ static void a_summary_blames_the_fault_and_not_a_long_aftermath(void **state)
 	SEE(80, server_down("neutron", "ctl2"));
 	assert_int_equal(only()->cause.id, PROBLEM_SERVER_DOWN);
 	assert_string_equal(summary(), "ctl2 was node-offline; over after 1m 30s");
+	CALM(20);
+	SEE(1, server_down("neutron", "ctl2"));
+	assert_int_equal(only()->relapses, 1);
 }
 
 static void a_summary_names_the_nodes_that_were_repaired_first(void **state)
@@ -429,6 +432,45 @@ static void a_daemon_owns_its_aftermath_on_each_node_where_it_failed(void **stat
 	SEE(30, haproxy_down("ctl1", SEVERITY_CRITICAL));
 	SEE(1, fault);
 	assert_int_equal(problems->incidents->open_count, 2);
+}
+
+static void an_aftermath_that_gets_worse_is_the_story(void **state)
+{
+	struct problem down = server_down("neutron", "ctl2");
+	SEE(10, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
+	SEE(80, down);
+	assert_true(only()->has_main_cause);
+	down.severity = SEVERITY_CRITICAL;
+	SEE(10, down);
+	assert_false(only()->has_main_cause);
+}
+
+static void a_lost_host_owns_returning_servers_but_not_failing_ones(void **state)
+{
+	const struct problem lost = on_node(PROBLEM_NODE_OFFLINE, "ctl2");
+	const struct problem down = server_down("neutron", "ctl1");
+	SEE(60, lost);
+	SEE(2, lost, because(down, REASON_STARTING));
+	assert_int_equal(only()->root_count, 2);
+	SEE(1, lost, down);
+	assert_int_equal(problems->incidents->open_count, 2);
+}
+
+static void the_last_node_explains_the_servers_of_the_others(void **state)
+{
+	SEE(1, on_node(PROBLEM_LINK_ALL_DOWN, "ctl1"), on_node(PROBLEM_NODE_SERVERS_DOWN, "ctl2"));
+	assert_int_equal(only()->root_count, 2);
+}
+
+static void a_ban_belongs_to_the_broken_haproxy_on_its_node(void **state)
+{
+	const struct problem down = haproxy_down("ctl1", SEVERITY_CRITICAL);
+	struct problem ban = make(PROBLEM_LEFTOVER_CONSTRAINT,
+				  (struct thing){ THING_VIP, "192.0.2.9", "ctl1", NULL });
+	ban.facts = GRADE_PLANNED;
+	SEE(30, down);
+	SEE(2, down, ban);
+	assert_int_equal(only()->cause.id, PROBLEM_HAPROXY_DOWN);
 }
 
 static void a_known_reason_is_kept(void **state)
@@ -563,6 +605,10 @@ int main(void)
 		TEST(equal_codes_at_one_place_do_not_take_turns),
 		TEST(the_ban_that_ends_an_outage_is_not_its_cause),
 		TEST(a_daemon_owns_its_aftermath_on_each_node_where_it_failed),
+		TEST(an_aftermath_that_gets_worse_is_the_story),
+		TEST(a_lost_host_owns_returning_servers_but_not_failing_ones),
+		TEST(the_last_node_explains_the_servers_of_the_others),
+		TEST(a_ban_belongs_to_the_broken_haproxy_on_its_node),
 		TEST(a_known_reason_is_kept),
 		TEST(only_an_improvement_waits),
 		TEST(a_single_reading_does_not_wait),

@@ -210,7 +210,6 @@ static void notification_filter_await_end(const struct look *look, struct alert 
 		alert->hidden_ms = look->now_ms;
 	if (incident != NULL) {
 		struct live_incident shown = *incident;
-		live_incident_conclude(&shown);
 		if (shown.phase != LIVE_OVER)
 			shown.ended_ms = alert->gone_ms;
 		if (alert->has_gaps) {

@@ -123,6 +123,10 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 	if ((own->depth == DEPTH_VIEW || other->depth == DEPTH_VIEW) &&
 	    same_text(own->at.node, other->at.node))
 		return true;
+	/* A node that hears no other one may be the only one left. */
+	if (incident->cause.id == PROBLEM_LINK_ALL_DOWN && !own->is_lost_node &&
+	    other->depth <= DEPTH_HOST)
+		return true;
 	if (other->depth == DEPTH_MARGIN)
 		return own->depth >= DEPTH_FRONT;
 	if (own->depth >= DEPTH_HOST)
@@ -168,6 +172,10 @@ bool claim_explains(const struct path *path, const struct live_incident *inciden
 	if (other->is_primary || (other->is_standing && other->depth != DEPTH_MARGIN))
 		return false;
 	if (own->depth >= DEPTH_NODE && other->depth == DEPTH_MARGIN && !own->is_standing)
+		return true;
+	/* When a host is reconnected, its HAProxy finds the servers of all others again. */
+	if ((own->depth >= DEPTH_HOST || own->at.kind == THING_LINK) &&
+	    other->depth == DEPTH_SERVERS && other->is_passing)
 		return true;
 	if (own->depth >= DEPTH_HOST && same_text(own->at.node, other->at.node))
 		return own->depth == DEPTH_NODE || other->depth <= DEPTH_SERVERS || is_timely;

@@ -8,6 +8,7 @@
 #include "diagnosis/path/impact.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
+#include "model/network/network.h"
 #include "model/reason.h"
 #include "model/running_transition.h"
 
@@ -79,6 +80,19 @@ static enum fault_depth fault_place_depth_by_subject(const struct path *path,
 	}
 }
 
+/* Without a VIP, its silent socket is its only problem, and no wait will end that. */
+static bool fault_place_is_hung_haproxy(const struct cluster *c, const struct problem *p)
+{
+	const struct network *network = network_of(c);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		if (host->haproxy != NULL &&
+		    subject_thing_is(&p->about, THING_SOURCE, host->haproxy->name))
+			return host->facts->haproxy == PROCESS_SUSPENDED;
+	}
+	return false;
+}
+
 /* The subject decides, except for the codes that it says too little about. */
 static enum fault_depth fault_place_depth(const struct path *path, const struct problem *p,
 					  const struct thing *whole)
@@ -124,7 +138,7 @@ static enum fault_depth fault_place_depth(const struct path *path, const struct 
 	default: break;
 	}
 	if (p->kind == PROBLEM_UNREAD)
-		return DEPTH_VIEW;
+		return fault_place_is_hung_haproxy(path->cluster, p) ? DEPTH_FRONT : DEPTH_VIEW;
 	return p->of_clients ? DEPTH_CLIENTS : fault_place_depth_by_subject(path, p, whole);
 }
 

@@ -62,6 +62,14 @@ static void ownership_add(struct incident_update *update, struct incident_draft 
 	update->owners[root->index] = draft;
 }
 
+/* A first look can come right after a node's loss, while its effects are still spreading. */
+static int64_t ownership_date_onset(const struct incident_update *update,
+				    const struct incident_root *root)
+{
+	const int64_t since_ms = root->problem->since_ms;
+	return root->place.is_lost_node && since_ms <= update->now_ms ? since_ms : -1;
+}
+
 static struct incident_draft *ownership_open(struct incident_update *update,
 					     const struct incident_root *root)
 {
@@ -77,7 +85,7 @@ static struct incident_draft *ownership_open(struct incident_update *update,
 		.is_from_start = !is_witnessed,
 		.seen_ms = update->now_ms,
 		.ended_ms = -1,
-		.active_ms = is_witnessed ? update->now_ms : -1,
+		.active_ms = is_witnessed ? update->now_ms : ownership_date_onset(update, root),
 		.cause_gone_ms = -1,
 		.better_ms = -1,
 		.empty_ms = -1,
@@ -108,6 +116,18 @@ static bool ownership_is_lasting_risk(const struct incident_update *update,
 	       !incident_is_within(update, it->active_ms, INCIDENT_CONFIRM_MS);
 }
 
+/* Whether a root is a harmless ban from the node of a broken HAProxy or VIP, as holter's repairs set. */
+static bool ownership_is_evacuation(const struct incident_draft *draft,
+				    const struct incident_root *root)
+{
+	const struct live_incident *it = &draft->it;
+	return root->problem->id == PROBLEM_LEFTOVER_CONSTRAINT &&
+	       root->problem->severity < SEVERITY_CRITICAL && !draft->is_new &&
+	       it->phase > LIVE_STANDING && it->place.depth == DEPTH_FRONT &&
+	       root->place.depth == DEPTH_FRONT &&
+	       same_text(it->place.at.node, root->place.at.node);
+}
+
 static bool ownership_claims(const struct incident_update *update,
 			     const struct incident_draft *draft, const struct incident_root *root)
 {
@@ -117,6 +137,8 @@ static bool ownership_claims(const struct incident_update *update,
 	/* What Pacemaker restarts belongs to the fault that it is recovering from. */
 	if (root->place.is_passing && draft->first != NULL &&
 	    running_transition_of(update->problems, draft->first->index) != NULL)
+		return true;
+	if (ownership_is_evacuation(draft, root))
 		return true;
 	/* One change can cost each node the same margin. */
 	if (it->phase != LIVE_OVER && root->place.depth == DEPTH_MARGIN &&

@@ -35,15 +35,14 @@ static bool phases_leads(const struct live_incident *it, const struct incident_r
 	/* A setting explains nothing but the redundancy that it costs. */
 	if ((root->place.depth == DEPTH_SETUP) != (other->place.depth == DEPTH_SETUP))
 		return root->place.depth == DEPTH_SETUP;
-	if (root->place.depth == other->place.depth &&
-	    root->place.is_passing == other->place.is_passing &&
-	    root->problem->severity != other->problem->severity)
+	const bool are_peers = root->place.depth == other->place.depth &&
+			       root->place.is_passing == other->place.is_passing;
+	if (are_peers && root->problem->severity != other->problem->severity)
 		return root->problem->severity > other->problem->severity;
-	/* What is left of a failure says more than the planned work that ran into it. */
-	const bool is_same = same_text(root->problem->about.name, it->main_cause.about.name);
-	if (root->place.is_standing && other->place.is_standing && !it->main_place.is_standing &&
-	    is_same != same_text(other->problem->about.name, it->main_cause.about.name))
-		return is_same;
+	/* A fault, or what is left of it, says more than a move that met or repaired it. */
+	const bool is_move = root->problem->id == PROBLEM_LEFTOVER_CONSTRAINT;
+	if (are_peers && is_move != (other->problem->id == PROBLEM_LEFTOVER_CONSTRAINT))
+		return !is_move;
 	if (strength != fault_place_strength(&other->place))
 		return strength > fault_place_strength(&other->place);
 	return phases_is_cause(it, root);
@@ -137,8 +136,8 @@ static bool phases_is_unconfirmed(const struct incident_update *update,
 	return it->better_ms < 0 || incident_is_within(update, it->better_ms, INCIDENT_CONFIRM_MS);
 }
 
-/* Whether a problem is the move or ban that has ended an outage. A resource that was only stopped
- * may be so because of it. */
+/* Whether a problem is the move or ban that has ended an outage. If the resource was only stopped,
+ * the constraint may be the reason instead. */
 static bool phases_is_override(const struct problem *p, const struct problem *cause)
 {
 	return p->id == PROBLEM_LEFTOVER_CONSTRAINT && p->severity < cause->severity &&
@@ -161,8 +160,9 @@ static bool phases_are_servers_returning(const struct live_incident *it,
 static bool phases_is_ebbing(const struct incident_update *update, const struct live_incident *it,
 			     const struct incident_root *lead)
 {
-	if (!update->is_continuous || (!phases_are_servers_returning(it, lead) &&
-				       !phases_is_override(lead->problem, &it->cause)))
+	const bool is_new_override =
+		!it->place.is_standing && phases_is_override(lead->problem, &it->main_cause);
+	if (!update->is_continuous || !(is_new_override || phases_are_servers_returning(it, lead)))
 		return false;
 	return it->cause_gone_ms < 0 ||
 	       incident_is_within(update, it->cause_gone_ms, INCIDENT_SPREAD_MS);
@@ -254,6 +254,8 @@ static void phases_explain(const struct incident_update *update, struct incident
 		it->main_cause = it->cause;
 		it->main_place = it->place;
 	}
+	const enum severity last_severity = it->cause.severity;
+	const bool was_standing = it->place.is_standing;
 	const struct incident_root *lead = phases_choose_lead(draft);
 	it->lead = lead == NULL ? PROBLEM_NO_CAUSE : lead->index;
 	it->is_waiting = lead == NULL || !phases_is_new_cause(update, draft, lead);
@@ -263,7 +265,9 @@ static void phases_explain(const struct incident_update *update, struct incident
 		phases_set_cause(update, it, lead);
 	else if (it->cause_gone_ms < 0)
 		it->active_ms = it->cause_gone_ms = update->now_ms;
-	it->has_main_cause = !draft->is_new && phases_is_remainder(it);
+	const bool is_worse =
+		it->cause.severity > last_severity || was_standing > it->place.is_standing;
+	it->has_main_cause = !draft->is_new && !is_worse && phases_is_remainder(it);
 	if (!it->is_waiting)
 		it->is_cause_over = false;
 	else if (draft->does_harm &&
@@ -305,7 +309,8 @@ static bool phases_is_unsettled(const struct problems *problems, const struct th
 /* Whether an incident without a problem has been quiet for long enough. */
 static bool phases_is_quiet(const struct incident_update *update, const struct live_incident *it)
 {
-	if (it->place.at.kind == THING_RESOURCE && !it->place.is_standing &&
+	const bool has_failed = !it->place.is_standing || it->cause.id == PROBLEM_FAILED_ACTION_OLD;
+	if (it->place.at.kind == THING_RESOURCE && has_failed &&
 	    phases_is_unsettled(update->problems, &it->place.at))
 		return false;
 	return !incident_is_within(update, it->empty_ms,
@@ -354,7 +359,6 @@ static void phases_grade(const struct incident_update *update, struct incident_d
 		it->phase = LIVE_OVER;
 		it->severity = SEVERITY_OK;
 		it->ended_ms = it->empty_ms;
-		live_incident_conclude(it);
 		it->better_ms = -1;
 		return;
 	}

@@ -20,7 +20,7 @@ struct stored_incident {
 	struct reason reason; /* the texts that a stored problem lacks */
 	struct diagnosed_problem *causes; /* its cause, and its main cause if it has one */
 	size_t cause_count;
-	struct fault_place *main_places; /* one for that */
+	struct fault_place *main_places; /* the main cause's, or none */
 	size_t main_place_count;
 };
 

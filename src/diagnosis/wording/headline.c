@@ -205,12 +205,13 @@ static void headline_add_duration(struct bytes *out, const char *words, int64_t 
 
 const char *headline_summary(const struct live_incident *incident, struct arena *arena)
 {
-	const struct statement said = headline_in_past(headline_cause(incident), arena);
+	const struct live_incident past = live_incident_in_hindsight(incident);
+	const struct statement said = headline_in_past(headline_cause(&past), arena);
 	size_t count;
 	const struct live_toll sum = headline_sum_tolls(incident, &count);
 	const char *state = sum.was_down ? "down" : "failing";
 	const bool is_named = same_text(sum.service, said.name) &&
-			      incident->place.depth <= DEPTH_SERVERS && said.verb == VERB_WAS &&
+			      past.place.depth <= DEPTH_SERVERS && said.verb == VERB_WAS &&
 			      said.place == NULL;
 	struct bytes out = { 0 };
 	bytes_append_string(&out, sentence_head(&said, arena));

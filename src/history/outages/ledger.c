@@ -21,10 +21,11 @@
 
 struct ledger_entry ledger_describe(const struct live_incident *incident, struct arena *arena)
 {
-	const struct live_incident bare = { .cause = incident->cause,
-					    .place = incident->place,
+	const struct live_incident past = live_incident_in_hindsight(incident);
+	const struct live_incident bare = { .cause = past.cause,
+					    .place = past.place,
 					    .began_ms = CLOCK_UNKNOWN };
-	const struct statement *said = &incident->cause.said;
+	const struct statement *said = &past.cause.said;
 	const char **touched = arena_array(arena, incident->touched.count, sizeof(*touched));
 	const char **services = arena_array(arena, incident->toll_count, sizeof(*services));
 	for (size_t i = 0; i < incident->touched.count; i++)
@@ -34,17 +35,17 @@ struct ledger_entry ledger_describe(const struct live_incident *incident, struct
 	return (struct ledger_entry){
 		.id = incident->id,
 		.merged_into = incident->merged_into,
-		.code = incident->cause.code,
-		.subject = incident->cause.subject,
+		.code = past.cause.code,
+		.subject = past.cause.subject,
 		.what = headline_summary(&bare, arena),
 		/* That of a lost node is only the state of its fencing. */
-		.why = incident->place.is_lost_node ? NULL : text_or(said->why, said->reason),
+		.why = past.place.is_lost_node ? NULL : text_or(said->why, said->reason),
 		.summary = incident->phase == LIVE_OVER ? headline_summary(incident, arena) : NULL,
-		.name = incident->place.at.name,
-		.node = incident->place.at.node,
+		.name = past.place.at.name,
+		.node = past.place.at.node,
 		.touched = { touched, incident->touched.count },
 		.services = { services, incident->toll_count },
-		.depth = incident->place.depth,
+		.depth = past.place.depth,
 		.peak = incident->peak,
 		.is_standing = incident->place.is_standing,
 		.is_withdrawn = live_incident_is_withdrawn(incident),
