@@ -17,15 +17,15 @@
 /* Takes pairs of a name and a path. Of a directory, HAProxy loads the *.cfg files in byte order.
  * ls fails if it is unreadable, while the pattern would only match nothing. A container's absolute
  * link would lead to a file of the host. */
-static const char script[] = "set -e; export LC_ALL=C; "
-			     "put() { case $2:$(readlink -- \"$2\") in /proc/*/root/*:/*) "
-			     "echo \"$1 is a link in a container\" >&2; exit 1; esac; "
-			     "n=$(wc -c <\"$2\"); printf '%d %s\\0' \"$n\" \"$1\"; cat <\"$2\"; }; "
-			     "while [ $# -gt 0 ]; do "
-			     "if [ -d \"$2\" ]; then ls -- \"$2/.\" >/dev/null; "
-			     "for f in \"$2\"/*.cfg; do if [ -f \"$f\" ] || [ -L \"$f\" ]; then "
-			     "put \"${1%/}/${f##*/}\" \"$f\"; fi; done; "
-			     "else put \"$1\" \"$2\"; fi; shift 2; done";
+static const char script[] =
+	"set -e; export LC_ALL=C; "
+	"stay() { case $2:$(readlink -- \"${2%/}\") in /proc/*/root/*:/*) "
+	"echo \"$1 is a link in a container\" >&2; exit 1; esac; }; "
+	"put() { stay \"$@\"; n=$(wc -c <\"$2\"); printf '%d %s\\0' \"$n\" \"$1\"; cat <\"$2\"; }; "
+	"put_all() { stay \"$@\"; ls -- \"$2/.\" >/dev/null; for f in \"$2\"/*.cfg; do "
+	"if [ -f \"$f\" ] || [ -L \"$f\" ]; then put \"${1%/}/${f##*/}\" \"$f\"; fi; done; }; "
+	"while [ $# -gt 0 ]; do "
+	"if [ -d \"$2\" ]; then put_all \"$1\" \"$2\"; else put \"$1\" \"$2\"; fi; shift 2; done";
 
 const char *const *loaded_files_command(const struct network_facts *facts, struct arena *arena)
 {
