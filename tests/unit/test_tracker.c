@@ -448,11 +448,14 @@ static void an_aftermath_that_gets_worse_is_the_story(void **state)
 static void a_lost_host_owns_returning_servers_but_not_failing_ones(void **state)
 {
 	const struct problem lost = on_node(PROBLEM_NODE_OFFLINE, "ctl2");
-	const struct problem down = server_down("neutron", "ctl1");
+	const struct problem down = on_node(PROBLEM_NODE_SERVERS_DOWN, "ctl1");
 	SEE(60, lost);
 	SEE(2, lost, because(down, REASON_STARTING));
 	assert_int_equal(only()->root_count, 2);
 	SEE(1, lost, down);
+	assert_int_equal(problems->incidents->open_count, 2);
+	SEE(90, lost);
+	SEE(1, lost, because(server_down("neutron", "ctl1"), REASON_STARTING));
 	assert_int_equal(problems->incidents->open_count, 2);
 }
 

@@ -111,6 +111,13 @@ static bool claim_is_elsewhere(const struct live_incident *incident, const char 
 	return own->node != NULL && node != NULL && !same_text(own->node, node);
 }
 
+/* Whether corosync's links were read on this node. */
+static bool claim_is_observer(const struct cluster *c, const char *name)
+{
+	const struct cluster_node *node = cluster_node_find(c, name);
+	return node != NULL && node->coro != NULL && node->coro == corosync_local_node(c->corosync);
+}
+
 /* What follows from a fault within seconds, also on other nodes. */
 static bool claim_spreads_to(const struct path *path, const struct live_incident *incident,
 			     const struct fault_place *other)
@@ -124,8 +131,8 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 	    same_text(own->at.node, other->at.node))
 		return true;
 	/* A node that hears no other one may be the only one left. */
-	if (incident->cause.id == PROBLEM_LINK_ALL_DOWN && !own->is_lost_node &&
-	    other->depth <= DEPTH_HOST)
+	if (incident->cause.id == PROBLEM_LINK_ALL_DOWN &&
+	    claim_is_observer(path->cluster, own->at.node) && other->depth <= DEPTH_HOST)
 		return true;
 	if (other->depth == DEPTH_MARGIN)
 		return own->depth >= DEPTH_FRONT;
@@ -175,7 +182,7 @@ bool claim_explains(const struct path *path, const struct live_incident *inciden
 		return true;
 	/* When a host is reconnected, its HAProxy finds the servers of all others again. */
 	if ((own->depth >= DEPTH_HOST || own->at.kind == THING_LINK) &&
-	    other->depth == DEPTH_SERVERS && other->is_passing)
+	    other->at.kind == THING_NODE && other->depth == DEPTH_SERVERS && other->is_passing)
 		return true;
 	if (own->depth >= DEPTH_HOST && same_text(own->at.node, other->at.node))
 		return own->depth == DEPTH_NODE || other->depth <= DEPTH_SERVERS || is_timely;

@@ -86,6 +86,18 @@ static bool phases_is_new_cause(const struct incident_update *update,
 	return phases_is_cause(it, lead) || place->depth >= it->place.depth;
 }
 
+/* Whether the cause's place is just as broken as before, and the lead has no reason to add. */
+static bool phases_is_equivalent(const struct live_incident *it, const struct incident_root *lead)
+{
+	const struct fault_place *place = &lead->place;
+	if (place->depth <= DEPTH_MARGIN || place->is_explained ||
+	    !claim_is_same_place(&it->place, place))
+		return false;
+	return lead->problem->severity == it->cause.severity && place->depth == it->place.depth &&
+	       place->is_standing == it->place.is_standing &&
+	       place->is_passing == it->place.is_passing;
+}
+
 /* Whether the lead only puts the same trouble in other words. Symptoms follow each other quickly at
  * the start of a fault, codes of equal rank can alternate, as timeouts and errors do, and a problem
  * often turns milder just before it ends. */
@@ -102,15 +114,9 @@ static bool phases_is_rewording(const struct incident_update *update,
 	if (!is_symptom &&
 	    (place->depth != it->place.depth || place->is_explained > it->place.is_explained))
 		return false;
-	/* As long as the same place is just as broken, newer words have nothing to add. */
-	const bool is_equal = lead->problem->severity == it->cause.severity &&
-			      place->is_standing == it->place.is_standing &&
-			      place->is_passing == it->place.is_passing &&
-			      place->depth == it->place.depth && !place->is_explained &&
-			      claim_is_same_place(&it->place, place);
-	return it->cause_gone_ms < 0 ||
-	       incident_is_within(update, it->cause_gone_ms,
-				  is_equal ? INCIDENT_SPREAD_MS : INCIDENT_CONFIRM_MS);
+	const int64_t hold_ms =
+		phases_is_equivalent(it, lead) ? INCIDENT_SPREAD_MS : INCIDENT_CONFIRM_MS;
+	return it->cause_gone_ms < 0 || incident_is_within(update, it->cause_gone_ms, hold_ms);
 }
 
 static enum severity phases_worst(const struct incident_draft *draft)
@@ -254,7 +260,6 @@ static void phases_explain(const struct incident_update *update, struct incident
 		it->main_cause = it->cause;
 		it->main_place = it->place;
 	}
-	const enum severity last_severity = it->cause.severity;
 	const bool was_standing = it->place.is_standing;
 	const struct incident_root *lead = phases_choose_lead(draft);
 	it->lead = lead == NULL ? PROBLEM_NO_CAUSE : lead->index;
@@ -266,7 +271,7 @@ static void phases_explain(const struct incident_update *update, struct incident
 	else if (it->cause_gone_ms < 0)
 		it->active_ms = it->cause_gone_ms = update->now_ms;
 	const bool is_worse =
-		it->cause.severity > last_severity || was_standing > it->place.is_standing;
+		it->cause.severity > it->severity || was_standing > it->place.is_standing;
 	it->has_main_cause = !draft->is_new && !is_worse && phases_is_remainder(it);
 	if (!it->is_waiting)
 		it->is_cause_over = false;
