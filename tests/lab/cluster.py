@@ -112,7 +112,8 @@ class Lab:
         """The walk of this lab, whose console runs until the lab ends."""
         if self.walker is None:
             folder = self.empty_folder()
-            console = self.walking.enter_context(self.console("node1", "--interval=1s", f"--log-file={folder}/log", lines=400, columns=360))
+            # So wide that no long event of an earlier test displaces the columns that the walk reads.
+            console = self.walking.enter_context(self.console("node1", "--interval=1s", f"--log-file={folder}/log", lines=400, columns=600))
             self.walker = walk.Walk(self, console, folder)
         return self.walker
 
