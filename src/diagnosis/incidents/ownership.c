@@ -116,7 +116,7 @@ static bool ownership_is_lasting_risk(const struct incident_update *update,
 	       !incident_is_within(update, it->active_ms, INCIDENT_CONFIRM_MS);
 }
 
-/* Whether a root is a harmless ban from the node of a broken HAProxy or VIP, as holter's repairs set. */
+/* Whether a root is a harmless ban from the node of a broken HAProxy or VIP, as a repair sets. */
 static bool ownership_is_evacuation(const struct incident_draft *draft,
 				    const struct incident_root *root)
 {

@@ -228,7 +228,7 @@ static bool phases_is_remainder(const struct live_incident *it)
 		return true;
 	if (phases_is_override(&it->cause, former))
 		return true;
-	/* A node's later codes say what became of it, and planned work that did no harm is no fault. */
+	/* A node's later codes say what became of it, and harmless planned work is no fault. */
 	if (it->place.depth >= DEPTH_NODE ||
 	    (it->main_place.is_standing && former->severity < SEVERITY_CRITICAL) ||
 	    fault_place_strength(&it->place) > fault_place_strength(&it->main_place))
