@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "diagnosis/path/vip_ban.h"
 #include "model/tri.h"
@@ -171,7 +172,15 @@ static void two_holders_differ_in_their_configuration_or_do_not_hear_each_other(
 		{ HOST("lb1", "suspended", "running", "") HOLDS LOWER,
 		  "keepalived-restart lb1 (stops); !unblock-traffic; !fix-file" },
 	};
-	assert_rows(about(PROBLEM_VIP_SHARED, THING_VIP, VIP), rows, ARRAY_SIZE(rows));
+	struct arena *arena = arena_new();
+	const struct remedy_step look = REMEDY_LOOK(arena, "lb1", "look", "ip", "address");
+	struct problem shared = about(PROBLEM_VIP_SHARED, THING_VIP, VIP);
+	assert_rows(shared, rows, ARRAY_SIZE(rows));
+	shared.advice.first = &look;
+	assert_rows(shared, &(struct row){ HEALTHY("lb1") HOLDS LOWER, "inspect; unblock-traffic" },
+		    1);
+	assert_rows(shared, &rows[1], 2);
+	arena_free(arena);
 }
 
 #define ADDRESS(id, address) \
