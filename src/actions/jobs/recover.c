@@ -115,8 +115,8 @@ static bool recover_set_node(const struct recovery *due, const char *const *word
 	return error_set(
 		err,
 		"%s: which node's changes should be discarded? Compare what has been written on %s "
-		"and %s since the split, and back it up. Then repeat this command, and add the "
-		"node that is to lose its changes",
+		"and %s since the split, and back it up. Then rerun this command with the "
+		"node whose changes you want to discard",
 		due->why, due->node, due->other);
 }
 

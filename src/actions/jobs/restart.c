@@ -96,7 +96,7 @@ static bool restart_check_names(const struct cluster *cluster, const char *backe
 			return error_set(
 				err,
 				"%s is both a node and a server on %s; restart the servers of %s "
-				"one at a time, with the action service-restart",
+				"one at a time with the service-restart action",
 				name, node, backend);
 	}
 	return true;
