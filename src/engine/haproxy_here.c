@@ -16,6 +16,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/files/same_file.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -224,14 +225,6 @@ static const char *haproxy_here_readlink(struct arena *arena, const char *folder
 	return len <= 0 ? NULL : arena_strndup(arena, target, (size_t)len);
 }
 
-static bool haproxy_here_is_same_file(const char *a, const char *b)
-{
-	struct stat first;
-	struct stat second;
-	return stat(a, &first) == 0 && stat(b, &second) == 0 && first.st_dev == second.st_dev &&
-	       first.st_ino == second.st_ino;
-}
-
 /* Whether we may connect to it. In another mount namespace, the same path may be another socket. */
 static bool haproxy_here_is_open(const struct instance *in, const char *spec)
 {
@@ -241,8 +234,8 @@ static bool haproxy_here_is_open(const struct instance *in, const char *spec)
 	if (path == NULL)
 		return !in->apart || in->same_network;
 	return access(path, R_OK | W_OK) == 0 &&
-	       (!in->apart || haproxy_here_is_same_file(path, arena_printf(in->arena, "%s/root%s",
-									   in->process, path)));
+	       (!in->apart ||
+		same_file_at(path, arena_printf(in->arena, "%s/root%s", in->process, path)));
 }
 
 /* NULL unless it is a file. */
@@ -286,7 +279,7 @@ static const char *haproxy_here_find_mounted(const struct instance *in, const ch
 			continue;
 		const char *path = arena_printf(
 			in->arena, "%s%s", strcmp(ours.point, "/") == 0 ? "" : ours.point, rest);
-		if (haproxy_here_is_same_file(path, same_as))
+		if (same_file_at(path, same_as))
 			found = path;
 	}
 	if (table != NULL)
@@ -320,8 +313,7 @@ static bool haproxy_here_is_found(const struct instance *in, const char *spec)
 {
 	VEC_FOREACH (const struct haproxy_here, known, in->found) {
 		if (known->spec != NULL && text_has_prefix(known->spec, "unix:/") &&
-		    haproxy_here_is_same_file(known->spec + strlen("unix:"),
-					      spec + strlen("unix:")))
+		    same_file_at(known->spec + strlen("unix:"), spec + strlen("unix:")))
 			return true;
 	}
 	return false;
@@ -651,8 +643,8 @@ static void haproxy_here_read_process(struct instance *in, const char *proc)
 		haproxy_here_add(in, NULL, in->process, in->unread);
 	haproxy_here_add_sockets(in);
 	/* Unlike its namespace, any user can see this. */
-	if (haproxy_here_is_same_file(arena_printf(in->arena, "%s/net/dev", in->process),
-				      arena_printf(in->arena, "%s/self/net/dev", proc)))
+	if (same_file_at(arena_printf(in->arena, "%s/net/dev", in->process),
+			 arena_printf(in->arena, "%s/self/net/dev", proc)))
 		haproxy_here_add_page(in, &in->files);
 	vec_done(&in->files);
 	vec_done(&in->candidates);

@@ -20,6 +20,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/files/same_file.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "helpers/proc/output_read.h"
@@ -372,14 +373,6 @@ const char *daemons_path(const struct daemon_process *process, const char *path,
 	return arena_printf(arena, "/proc/%d/cwd/%s", (int)process->pid, path);
 }
 
-static bool daemons_is_same_file(const char *path, const char *other)
-{
-	struct stat a;
-	struct stat b;
-	return stat(path, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev &&
-	       a.st_ino == b.st_ino;
-}
-
 struct names daemons_locate_files(const struct daemon_process *process, struct arena *arena)
 {
 	const char **paths = arena_array(arena, process->files.count, sizeof(*paths));
@@ -387,7 +380,7 @@ struct names daemons_locate_files(const struct daemon_process *process, struct a
 	for (size_t i = 0; i < process->files.count; i++) {
 		const char *name = process->files.items[i];
 		paths[i] = daemons_path(process, name, arena);
-		are_here = are_here && name[0] == '/' && daemons_is_same_file(name, paths[i]);
+		are_here = are_here && name[0] == '/' && same_file_at(name, paths[i]);
 	}
 	return (struct names){ paths, are_here ? 0 : process->files.count };
 }

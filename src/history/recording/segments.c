@@ -18,6 +18,7 @@
 
 #include "base/clock.h"
 #include "base/files/owned.h"
+#include "base/files/same_file.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/vec.h"
@@ -99,14 +100,6 @@ static bool segments_has(const char *folder)
 	return has;
 }
 
-static bool segments_is_same_directory(const char *a, const char *b)
-{
-	struct stat first;
-	struct stat second;
-	return stat(a, &first) == 0 && stat(b, &second) == 0 && first.st_dev == second.st_dev &&
-	       first.st_ino == second.st_ino;
-}
-
 bool segments_find(const char *path, char out[static PATH_MAX])
 {
 	char below[PATH_MAX];
@@ -123,7 +116,7 @@ bool segments_find(const char *path, char out[static PATH_MAX])
 		    !segments_has(below))
 			continue;
 		/* A cluster's own name may be a link to its recording. */
-		if (found > 0 && segments_is_same_directory(out, below))
+		if (found > 0 && same_file_at(out, below))
 			continue;
 		memcpy(out, below, sizeof(below));
 		found++;
