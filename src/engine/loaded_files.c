@@ -15,14 +15,18 @@
 #define USUAL_DIRECTORY "/etc/haproxy/"
 
 /* Takes pairs of a name and a path. Of a directory, HAProxy loads the *.cfg files in byte order.
- * ls fails if it is unreadable, while the pattern would only match nothing. A container's absolute
- * link would lead to a file of the host. */
+ * Below /proc/PID, an absolute link anywhere in a path leads out of the container. So `confine`
+ * checks that what has been opened is on one of the mounts of that process. */
 static const char script[] =
 	"set -e; export LC_ALL=C; "
-	"stay() { case $2:$(readlink -- \"${2%/}\") in /proc/*/root/*:/*) "
-	"echo \"$1 is a link in a container\" >&2; exit 1; esac; }; "
-	"put() { stay \"$@\"; n=$(wc -c <\"$2\"); printf '%d %s\\0' \"$n\" \"$1\"; cat <\"$2\"; }; "
-	"put_all() { stay \"$@\"; ls -- \"$2/.\" >/dev/null; for f in \"$2\"/*.cfg; do "
+	"fail() { printf '%s\\n' \"$*\" >&2; exit 1; }; "
+	"confine() { case $2 in /proc/[0-9]*) pid=${2#/proc/}; "
+	"id=$(sed -n 's/^mnt_id:[[:space:]]*//p' /proc/self/fdinfo/0); "
+	"grep -q \"^$id \" \"/proc/${pid%%/*}/mountinfo\" || "
+	"fail \"$1 leads out of its container\"; esac; }; "
+	"put() { [ -f \"$2\" ] || fail \"$1 is missing or cannot be read\"; { confine \"$@\"; "
+	"n=$(wc -c </proc/self/fd/0); printf '%d %s\\0' \"$n\" \"$1\"; cat; } <\"$2\" || exit; }; "
+	"put_all() { confine \"$@\" <\"$2/.\" || exit; for f in \"$2\"/*.cfg; do "
 	"if [ -f \"$f\" ] || [ -L \"$f\" ]; then put \"${1%/}/${f##*/}\" \"$f\"; fi; done; }; "
 	"while [ $# -gt 0 ]; do "
 	"if [ -d \"$2\" ]; then put_all \"$1\" \"$2\"; else put \"$1\" \"$2\"; fi; shift 2; done";
