@@ -107,6 +107,18 @@ class Mariadb(Stores):
         self.sql(3306, "set global read_only = 0, wsrep_desync = 0, wsrep_reject_queries = 'NONE'")
         self.expect(3306, "checked member")
 
+    def test_a_donor_counts_the_writes_that_its_lock_blocks(self):
+        self.start_member(3306)
+        self.sql(3306, "create database d; create table d.t (n serial primary key)")
+        lock = self.hold(3306, "flush tables with read lock")
+        self.follow()
+        self.expect(3306, "checked member; donor")
+        for query in "select sleep(600)", *["insert into d.t values ()"] * 3:
+            self.hold(3306, query)
+        self.expect(3306, r"checked member; donor \S* 3")
+        self.end(lock)
+        self.expect(3306, "checked member")
+
     def test_flow_control_and_a_lost_quorum(self):
         self.need("rsync")
         self.start_member(3306)

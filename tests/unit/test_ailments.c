@@ -180,6 +180,9 @@ static void galera_is_judged_by_who_gets_the_writes(void **state)
 		  "critical db/n1 partitioned: Galera is non-Primary on n1: cluster size 1" },
 		{ mysql_site, GALERA IS("donor"), GALERA,
 		  "warning db/n1 donor: Galera is a donor or desynced on n1" },
+		{ mysql_site, GALERA HAS("donor", "", "4"), GALERA,
+		  "critical db/n1 donor: Galera is a donor or desynced on n1: 4 waiting for its "
+		  "lock" },
 		{ mysql_site, GALERA READ_ONLY, GALERA "upstream 10.9.0.1\n" READ_ONLY, "" },
 		{ mysql_site, GALERA HAS("flow-control", "", "100"), GALERA IS("throttling"),
 		  "critical db/n2 flow-control: Galera is pausing writes: flow control for the "

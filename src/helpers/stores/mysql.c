@@ -47,6 +47,11 @@ static const char status_query[] =
 	"'wsrep_local_recv_queue', 'wsrep_flow_control_paused_ns', 'wsrep_flow_control_sent', "
 	"'wsrep_flow_control_requested', 'Uptime')";
 
+/* The states in which MariaDB and MySQL wait for a backup's or a state transfer's lock. */
+static const char blocked_query[] =
+	"SELECT COUNT(*) AS sessions FROM information_schema.processlist WHERE time > 0 AND state "
+	"IN ('Waiting for backup lock', 'Waiting for global read lock', 'Waiting for commit lock')";
+
 struct mysql_memory {
 	bool has_just_started;
 	bool has_unsupported_login;
@@ -132,6 +137,16 @@ static void mysql_check_flow_control(struct store_poll *poll, const struct sql_t
 	memory->pauses_requested = requested;
 }
 
+/* 0 without the PROCESS privilege. */
+static int64_t mysql_count_blocked(struct store_poll *poll)
+{
+	struct sql_table count;
+	if (mysql_wire_query(poll->link, blocked_query, poll->arena, &count) != SQL_OK ||
+	    sql_count_rows(&count) == 0)
+		return 0;
+	return asker_round(sql_get_number(&count, 0, "sessions"));
+}
+
 static void mysql_check_galera(struct store_poll *poll, const struct sql_table *variables,
 			       const struct sql_table *status)
 {
@@ -149,7 +164,7 @@ static void mysql_check_galera(struct store_poll *poll, const struct sql_table *
 	else if (mysql_lasts(memory, &memory->unready, is_unready))
 		asker_report(poll, STORE_REJECTING, "wsrep_ready", 0);
 	if (mysql_lasts(memory, &memory->donor, is_donor))
-		asker_report(poll, STORE_DONOR, NULL, 0);
+		asker_report(poll, STORE_DONOR, NULL, mysql_count_blocked(poll));
 	mysql_check_flow_control(poll, status);
 }
 

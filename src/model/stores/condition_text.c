@@ -79,6 +79,7 @@ const char *condition_text_detail(const struct store_condition *condition, struc
 	case STORE_OUT_OF_MEMORY:
 		return arena_printf(arena, "maxmemory %s, %s", condition_text_size(figure, arena),
 				    text_or(subject, "nothing to evict"));
+	case STORE_DONOR: return arena_printf(arena, "%" PRId64 " waiting for its lock", figure);
 	case STORE_BLOCKED: return condition_text_lock(condition, arena);
 	default: return subject;
 	}

@@ -39,7 +39,7 @@
 	X(STORE_READ_ONLY, "read-only") /* the setting */ \
 	X(STORE_REJECTING, "rejecting-queries") /* the setting */ \
 	X(STORE_NON_PRIMARY, "non-primary") /* none; the size of its component */ \
-	X(STORE_DONOR, "donor") /* or desynced */ \
+	X(STORE_DONOR, "donor") /* or desynced: none; how many wait for its lock */ \
 	X(STORE_FLOW_CONTROL, "flow-control") /* none; percent of the time that writes pause */ \
 	X(STORE_THROTTLING, "throttling") /* it causes the flow control */ \
 	X(STORE_CONNECTIONS_FULL, "connections-full") /* the setting; the limit */ \
