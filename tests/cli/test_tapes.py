@@ -90,6 +90,12 @@ class Faults(TapeCase):
     def test_fault_after_a_harmless_change(self):
         self.check("after-renewal")  # osa/check-socket-stopped.after-change
 
+    def test_a_hung_haproxy_is_not_recovering_once_its_vip_has_moved(self):
+        self.check("hung-haproxy")  # control/haproxy.hung, by `play`
+
+    def test_restarting_slow_servers_in_turn_neither_ends_nor_explains_the_fault(self):
+        self.check("slow-servers")  # keepalived/backend.slow, by `play`
+
     def test_pair(self):
         self.check("pair")  # keepalived/unit.misconfigured+haproxy.hung.idle
 

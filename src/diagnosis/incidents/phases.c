@@ -98,6 +98,14 @@ static bool phases_is_equivalent(const struct live_incident *it, const struct in
 	       place->is_passing == it->place.is_passing;
 }
 
+/* Whether servers fail their checks long after clients began to fail, as when they are restarted. */
+static bool phases_is_late(const struct incident_update *update, const struct live_incident *it,
+			   const struct fault_place *place)
+{
+	return it->place.depth == DEPTH_CLIENTS && place->depth == DEPTH_SERVERS &&
+	       !place->is_explained && !incident_is_within(update, it->seen_ms, INCIDENT_SPREAD_MS);
+}
+
 /* Whether the lead only puts the same trouble in other words. Symptoms follow each other quickly at
  * the start of a fault, codes of equal rank can alternate, as timeouts and errors do, and a problem
  * often turns milder just before it ends. */
@@ -110,12 +118,14 @@ static bool phases_is_rewording(const struct incident_update *update,
 		return false;
 	if (phases_is_cause(it, lead) && lead->problem->severity == it->cause.severity)
 		return false;
-	const bool is_symptom = it->place.depth <= DEPTH_VIEW || place->depth == DEPTH_HOST;
+	const bool is_late = phases_is_late(update, it, place);
+	const bool is_symptom =
+		it->place.depth <= DEPTH_VIEW || place->depth == DEPTH_HOST || is_late;
 	if (!is_symptom &&
 	    (place->depth != it->place.depth || place->is_explained > it->place.is_explained))
 		return false;
-	const int64_t hold_ms =
-		phases_is_equivalent(it, lead) ? INCIDENT_SPREAD_MS : INCIDENT_CONFIRM_MS;
+	const bool adds_nothing = phases_is_equivalent(it, lead) || (is_late && place->is_passing);
+	const int64_t hold_ms = adds_nothing ? INCIDENT_SPREAD_MS : INCIDENT_CONFIRM_MS;
 	return it->cause_gone_ms < 0 || incident_is_within(update, it->cause_gone_ms, hold_ms);
 }
 
@@ -357,9 +367,11 @@ static void phases_grade(const struct incident_update *update, struct incident_d
 	phases_note_time(update, &it->empty_ms, is_empty);
 	phases_note_time(update, &it->better_ms,
 			 is_empty || phase < it->phase || severity < it->severity);
+	/* Requests are samples, and a slow one has yet to fail. */
+	const int64_t gap_ms = it->place.depth == DEPTH_CLIENTS ? INCIDENT_CONFIRM_MS : quiet_ms[0];
 	const bool is_confirmed =
 		is_immediate || (!incident_is_within(update, it->better_ms, INCIDENT_CONFIRM_MS) &&
-				 !incident_is_within(update, it->empty_ms, quiet_ms[0]));
+				 !incident_is_within(update, it->empty_ms, gap_ms));
 	if (is_empty && is_confirmed && (is_immediate || phases_is_quiet(update, it))) {
 		it->phase = LIVE_OVER;
 		it->severity = SEVERITY_OK;

@@ -241,6 +241,7 @@ static const struct served_way ways[] = {
 		.level = HAP_RATE,
 		.limit = HAP_RATE_LIM,
 		.around = { "only ", " new sessions per second are accepted" },
+		.past = "new sessions were delayed",
 		.why = "\"rate-limit sessions\" is delaying the rest",
 		.step = "raise this frontend's \"rate-limit sessions\" in haproxy.cfg and reload",
 	},
@@ -250,6 +251,7 @@ static const struct served_way ways[] = {
 		.level = HAP_QTIME,
 		.most = 1000,
 		.around = { "clients are waiting ", " in the queue" },
+		.past = "clients waited in the queue",
 		.why = "the servers have reached maxconn",
 		.step = REQUESTS_ASK_QUEUE,
 	},
@@ -259,6 +261,7 @@ static const struct served_way ways[] = {
 		.level = HAP_CTIME,
 		.most = 1000,
 		.around = { "connecting to a server takes ", "" },
+		.past = "connecting to a server was slow",
 		.why = "packet loss, or a server's backlog is full",
 	},
 	{
@@ -268,6 +271,7 @@ static const struct served_way ways[] = {
 		.most = 5000,
 		.usual = SERVED_USUAL_MS,
 		.around = { "responses are taking ", "" },
+		.past = "responses were slow",
 		.why = "the servers are slow",
 	},
 };

@@ -71,6 +71,7 @@ struct served_way {
 	int64_t most;
 	enum requests_count usual; /* a level below twice this is no problem; 0: any is */
 	const char *around[2]; /* the text before and after the number */
+	const char *past; /* the same for a summary, without the number */
 	const char *why; /* why clients get no answer */
 	const char *step; /* what follows from these counters alone, or NULL */
 };

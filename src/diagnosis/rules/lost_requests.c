@@ -610,6 +610,7 @@ void rule_clients_wait(struct rule_context *ctx)
 			rules_words(ctx, way->around[0], value, way->around[1]));
 		if (p == NULL)
 			continue;
+		p->said.past = way->past;
 		if (way->level == HAP_RTIME && lost_requests_is_polling(&ctx->haproxy.sides[i]) &&
 		    lost_requests_too_slow_ms(ctx, way, &ctx->haproxy.sides[i]) < 0) {
 			grade_note(p, GRADE_HARMLESS);
