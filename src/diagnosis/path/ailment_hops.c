@@ -71,8 +71,9 @@ static void ailment_hops_add(struct ailment_hops *all, const struct duty *duty, 
 	const bool spreads = ailments_has(a, AILS_ALL_MEMBERS);
 	a->hop = path_add(path, HOP_UNIT, ailments_name(a), a->server, a->store.host->node);
 	path_hop(path, a->hop)->fault = a->kind->fault;
-	/* Unlike a lock, this holds up every write. */
-	if (a->is_grave && a->kind->reason == REASON_FLOW_CONTROL)
+	/* Unlike a session's lock, these hold up every write. */
+	if (a->is_grave &&
+	    (a->kind->reason == REASON_FLOW_CONTROL || a->kind->reason == REASON_DONOR))
 		path_hop(path, a->hop)->fault = FAULT_NO_WRITES;
 	path_hop(path, a->hop)->suspected = duty->is_inferred;
 	if (a->kind->fault == FAULT_NONE)

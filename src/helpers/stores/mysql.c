@@ -63,6 +63,7 @@ struct mysql_memory {
 	struct trend_pauses pauses;
 	struct trend_state non_primary;
 	struct trend_state donor;
+	struct trend_state blocking;
 	struct trend_state unready;
 	struct trend_state stopped;
 	struct trend_state lagging;
@@ -147,13 +148,23 @@ static int64_t mysql_count_blocked(struct store_poll *poll)
 	return asker_round(sql_get_number(&count, 0, "sessions"));
 }
 
+static void mysql_check_donor(struct store_poll *poll, const struct sql_table *status)
+{
+	struct mysql_memory *memory = poll->memory;
+	const bool is_donor = mysql_get_number(status, "wsrep_local_state") == GALERA_DONOR;
+	const int64_t blocked = is_donor ? mysql_count_blocked(poll) : 0;
+	/* Even mariabackup locks for a moment. */
+	const bool is_blocking = mysql_lasts(memory, &memory->blocking, blocked > 0);
+	if (mysql_lasts(memory, &memory->donor, is_donor))
+		asker_report(poll, STORE_DONOR, NULL, is_blocking ? blocked : 0);
+}
+
 static void mysql_check_galera(struct store_poll *poll, const struct sql_table *variables,
 			       const struct sql_table *status)
 {
 	struct mysql_memory *memory = poll->memory;
 	const bool is_primary =
 		strcmp(mysql_get_text(status, "wsrep_cluster_status"), "Primary") == 0;
-	const bool is_donor = mysql_get_number(status, "wsrep_local_state") == GALERA_DONOR;
 	const bool is_unready = is_primary && !mysql_is_set(status, "wsrep_ready");
 	poll->report.role = STORE_MEMBER;
 	if (mysql_lasts(memory, &memory->non_primary, !is_primary))
@@ -163,8 +174,7 @@ static void mysql_check_galera(struct store_poll *poll, const struct sql_table *
 		asker_report(poll, STORE_REJECTING, "wsrep_reject_queries", 0);
 	else if (mysql_lasts(memory, &memory->unready, is_unready))
 		asker_report(poll, STORE_REJECTING, "wsrep_ready", 0);
-	if (mysql_lasts(memory, &memory->donor, is_donor))
-		asker_report(poll, STORE_DONOR, NULL, mysql_count_blocked(poll));
+	mysql_check_donor(poll, status);
 	mysql_check_flow_control(poll, status);
 }
 
