@@ -376,6 +376,7 @@ class Pair(cli_case.Case):
         for name in self.pids:
             self.on(name, f"mkdir /etc/haproxy/conf.d; cp {pool} /etc/haproxy/conf.d/wiki.cfg; sed 's/wiki/blog/; s/8099/8098/' {pool} >/run/more")
         self.stop_haproxy("lb1")
+        self.on("lb1", "ln -s /dev/null /etc/haproxy/conf.d/masked.cfg")
         self.on("lb1", "haproxy -D -p /run/haproxy.pid -f /etc/haproxy/haproxy.cfg -f /etc/haproxy/conf.d -f /run/more")
         self.assertEqual(self.doubled_servers(), ["/run/more line 4 on lb1", "conf.d/wiki.cfg line 4 on lb1"])
 
@@ -391,14 +392,14 @@ class Pair(cli_case.Case):
         self.stop_haproxy("lb1")
         self.on("lb1", "cp /etc/haproxy/haproxy.cfg /run/real; mkdir /run/inner; unshare --mount sh -ec 'mount -t tmpfs none /run/inner;"
                        "ln -s /run/real /run/inner/a.cfg; haproxy -D -p /run/haproxy.pid -f /run/inner'")
-        self.assertIn("/run/inner/a.cfg leads out of its container", self.holter("review", "--format=json"))
+        self.assertIn("/run/inner/a.cfg is behind an absolute link", self.holter("review", "--format=json"))
 
     def test_review_follows_no_linked_directory_out_of_a_container(self):
         self.start()
         self.stop_haproxy("lb1")
         self.on("lb1", "mkdir /run/inner; unshare --mount sh -ec 'mount -t tmpfs none /run/inner;"
                        "ln -s /etc/haproxy /run/inner/etc; haproxy -D -p /run/haproxy.pid -f /run/inner/etc/haproxy.cfg'")
-        self.assertIn("/run/inner/etc/haproxy.cfg leads out of its container", self.holter("review", "--format=json"))
+        self.assertIn("/run/inner/etc/haproxy.cfg is behind an absolute link", self.holter("review", "--format=json"))
 
     def test_review_names_a_loaded_file_that_is_gone(self):
         self.start()
