@@ -106,7 +106,8 @@ class ReadOnly(do_case.Do):
                 trace = file.read()
                 if program := re.match(r"\+ p=(.+)", trace):
                     trace = trace.replace(program[1], "")
-                for line in re.findall(r"^\++ (.+)", trace, re.M):
+                # dash traces word by word. If it is killed within a line, that command never runs.
+                for line in re.findall(r"^\++ (.+)\n", trace, re.M):
                     words = line.split()  # the shell's trace has no quotes of its own
                     while words and re.match(r"\w+=", words[0]):
                         del words[0]
