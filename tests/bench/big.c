@@ -39,8 +39,15 @@ static struct arena *add_section(struct snapshot *snapshot, size_t at, enum sect
 	return arena;
 }
 
+/* The first nodes are lost, and as many more are in standby. A small cluster has none to spare. */
+static int count_lost(int nodes)
+{
+	return nodes > 8 ? 4 : 0;
+}
+
 static const struct pcmk_node *make_nodes(struct arena *arena, int count)
 {
+	const int lost = count_lost(count);
 	struct pcmk_node *nodes = arena_array(arena, (size_t)count, sizeof(*nodes));
 	for (int i = 0; i < count; i++) {
 		node_names[i] = arena_printf(arena, "node%03d.example.org", i);
@@ -48,10 +55,10 @@ static const struct pcmk_node *make_nodes(struct arena *arena, int count)
 			.name = node_names[i],
 			.id = arena_printf(arena, "%d", i + 1),
 			.type = PCMK_NODE_MEMBER,
-			.online = tri_of(i > 3), /* some are lost, some stand by */
-			.unclean = tri_of(i == 0),
+			.online = tri_of(i >= lost),
+			.unclean = tri_of(i == 0 && lost > 0),
 			.expected_up = TRI_TRUE,
-			.standby = tri_of(i >= 4 && i < 8),
+			.standby = tri_of(i >= lost && i < 2 * lost),
 		};
 	}
 	return nodes;
@@ -65,7 +72,8 @@ static void make_leaf(struct arena *arena, struct pcmk_resource *r, const char *
 					      "ocf:heartbeat:Filesystem", "stonith:fence_ipmilan" };
 	const char **nodes = arena_array(arena, 1, sizeof(*nodes));
 	bool stopped = node % 50 == 7;
-	nodes[0] = node_names[8 + node % (node_count - 8)];
+	const uint32_t idle = 2 * (uint32_t)count_lost((int)node_count);
+	nodes[0] = node_names[idle + node % (node_count - idle)];
 	*r = (struct pcmk_resource){
 		.id = id,
 		.agent = agents[node % ARRAY_SIZE(agents)],
@@ -165,7 +173,7 @@ static void make_corosync(struct snapshot *snapshot, int count)
 		addresses[0] = arena_printf(arena, "10.0.%d.%d", i / 100, i % 100 + 1);
 		nodes[i] = (struct coro_node){
 			.id = i + 1,
-			.member = tri_of(i > 3),
+			.member = tri_of(i >= count_lost(count)),
 			.votes = 1,
 			.addresses = addresses,
 			.address_count = 1,
@@ -175,7 +183,7 @@ static void make_corosync(struct snapshot *snapshot, int count)
 	c->node_count = (size_t)count;
 	c->quorate = TRI_TRUE;
 	c->expected_votes = count;
-	c->total_votes = count - 4;
+	c->total_votes = count - count_lost(count);
 	c->quorum = count / 2 + 1;
 }
 
