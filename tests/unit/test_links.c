@@ -322,6 +322,20 @@ static void a_resource_that_leaves_no_trace_keeps_its_name(void **state)
 	}
 }
 
+static void ports_that_a_running_daemon_has_closed_are_separate_faults(void **state)
+{
+	struct inventory known = { .count = 0 };
+	const char *up = TWO_PORTS("q.service") "socket * 82 any\n";
+	site_learn(&known, site_join(build_pair(BY_SYSTEMD, false), up, up, NULL), 0, arena);
+	struct judged j = judge_snapshot(site_snapshot(build_pair(BY_SYSTEMD, true), up,
+						       SITE_UNIT("q.service", "* 82"), &known));
+	assert_true(links_is_missing(
+		links_find_listener(links_find_host(j.cluster, "n2"), "10.0.0.2", 80)));
+	assert_no_cause(judged_find(&j, "backend-degraded", "a"));
+	assert_no_cause(judged_find(&j, "backend-degraded", "b"));
+	judged_done(&j);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -336,6 +350,7 @@ int main(void)
 		cmocka_unit_test(a_stopped_launcher_is_named),
 		cmocka_unit_test(names_are_the_fallback),
 		cmocka_unit_test(a_resource_that_leaves_no_trace_keeps_its_name),
+		cmocka_unit_test(ports_that_a_running_daemon_has_closed_are_separate_faults),
 	};
 	arena = arena_new();
 	const int failed = cmocka_run_group_tests(tests, NULL, NULL);

@@ -272,13 +272,15 @@ static void backends_add_purpose(struct rule_context *ctx, size_t row, struct pr
 	p->said.why = p->said.why == NULL ? words : rules_words(ctx, words, "; ", p->said.why);
 }
 
-/* Identifies why a server is down: the daemon that is gone, or else only its own address. */
+/* Identifies why a server is down: the daemon that is gone, the socket that a daemon has closed, or
+ * else only its own address. */
 static uint64_t backends_hash_loss(const struct cluster *c, const struct cluster_proxy *server)
 {
 	struct server_link link = links_of_server(c, server);
 	if (links_is_missing(link.listener) ||
 	    (links_of_check(c, server, &link) && links_is_missing(link.listener)))
-		return hash_mix(0, (uintptr_t)link.owner);
+		return hash_mix(0, link.owner->is_listening ? (uintptr_t)link.listener
+							    : (uintptr_t)link.owner);
 	return hash_text(hash_text(0, c->services[server->service - 1].shared_name),
 			 server->row->texts[HAP_ADDR]);
 }

@@ -47,6 +47,7 @@ struct link_owner {
 	enum listener_state state; /* now */
 	enum daemon_setup setup; /* likewise */
 	size_t leaf; /* as in struct server_link */
+	bool is_listening; /* on any socket, according to its host */
 	bool is_leaf_inferred;
 	bool is_ambiguous; /* several resources fit equally well */
 };

@@ -132,9 +132,10 @@ static struct link_owner *listeners_get_owner(struct host_listeners *all,
 	return listeners_add_owner(all, daemon);
 }
 
-static void listeners_add_reported(struct host_listeners *all, const struct link_owner *owner,
+static void listeners_add_reported(struct host_listeners *all, struct link_owner *owner,
 				   const struct network_socket *socket)
 {
+	owner->is_listening = true;
 	VEC_ADD(&all->listeners, struct link_listener, .socket = *socket, .owner = owner);
 	map_add(&all->names,
 		inventory_make_listener("", socket, owner->daemon, all->join->scratch).name, 0);
@@ -144,7 +145,7 @@ static void listeners_add_daemon(struct host_listeners *all, const struct networ
 {
 	if (daemon->socket_count == 0)
 		return;
-	const struct link_owner *owner = listeners_add_owner(all, daemon);
+	struct link_owner *owner = listeners_add_owner(all, daemon);
 	for (size_t i = 0; i < daemon->socket_count; i++)
 		listeners_add_reported(all, owner, &daemon->sockets[i]);
 }
