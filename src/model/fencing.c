@@ -595,3 +595,11 @@ const struct pcmk_fencing *fencing_find_departure(const struct cluster *cluster,
 		return last;
 	return known->cib->left_after_ms > last->completed.ms ? NULL : last;
 }
+
+bool fencing_was_skipped(const struct cluster *cluster, const char *node)
+{
+	const struct cluster_node *found = cluster_node_find(cluster, node);
+	return found != NULL && found->pcmk != NULL && found->pcmk->online == TRI_FALSE &&
+	       found->pcmk->expected_up == TRI_TRUE &&
+	       cluster->pacemaker->summary.stonith_enabled == TRI_FALSE;
+}

@@ -159,3 +159,6 @@ const char *fencing_failure_words(const struct pcmk_failure *failure);
 /* Whether the operation that failed (NULL: any) has this on-fail itself, not from op_defaults. */
 bool fencing_is_on_fail(const struct cib_resource *r, const struct pcmk_failure *failure,
 			const char *on_fail);
+
+/* Whether a node was lost while fencing is disabled, so that its resources may still be running. */
+bool fencing_was_skipped(const struct cluster *cluster, const char *node);

@@ -394,6 +394,32 @@ static void without_crm_simulate_a_copy_is_there_and_the_package_is_named(void *
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
+static void an_unfenced_node_returns_without_its_old_resources(void **state)
+{
+	struct bench *bench = *state;
+	load(bench,
+	     "<cib admin_epoch='0' epoch='1' num_updates='0' validate-with='pacemaker-3.0' "
+	     "have-quorum='1'><configuration><crm_config><cluster_property_set id='options'>"
+	     "<nvpair id='fencing' name='stonith-enabled' value='false'/></cluster_property_set>"
+	     "</crm_config><nodes><node id='1' uname='a'/></nodes><resources>"
+	     "<primitive id='web' class='ocf' provider='pacemaker' type='Dummy'/></resources>"
+	     "<constraints/></configuration><status/></cib>");
+	inject(bench, SANDBOX_NODE_UP, "a", NULL);
+	settle(bench);
+	inject(bench, SANDBOX_NODE_UP, "a", NULL);
+	settle(bench);
+	assert_int_equal(bench->result.actions, 0);
+
+	/* As the controller leaves a lost node. */
+	xml_edit_set(node_state(bench, "a"), "in_ccm", "false");
+	xml_edit_set(node_state(bench, "a"), "crmd", "offline");
+	xml_edit_set(node_state(bench, "a"), "join", "down");
+	inject(bench, SANDBOX_NODE_UP, "a", NULL);
+	settle(bench);
+	assert_settled(bench);
+	assert_int_equal(bench->result.actions, 1);
+}
+
 int main(void)
 {
 	program_search_sbin();
@@ -415,6 +441,7 @@ int main(void)
 		TEST(a_shadow_cib_of_the_user_is_not_used),
 		TEST(freeing_it_in_a_step_ends_the_step_silently),
 		TEST(without_crm_simulate_a_copy_is_there_and_the_package_is_named),
+		TEST(an_unfenced_node_returns_without_its_old_resources),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cib_option.h"
+#include "model/fencing.h"
 #include "model/tri.h"
 
 static const struct {
@@ -184,6 +185,12 @@ void hazard_warn(struct plan *plan, const struct cluster *cluster, const struct 
 						 : NULL;
 	if (c != NULL)
 		hazard_warn_constraint(plan, c);
+	if (change->kind == CHANGE_PACEMAKER && change->on &&
+	    fencing_was_skipped(cluster, change->thing))
+		plan_warn(plan,
+			  "%s was not fenced: unless it has rebooted, resources may still run "
+			  "there, and Pacemaker restarts each that it finds on two nodes",
+			  change->thing);
 	if (change->kind == CHANGE_OPERATION)
 		hazard_warn_operation(plan, lookup_cib(cluster, change->thing), change);
 }

@@ -17,6 +17,7 @@
 #include "base/files/whole_file.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/xml/edit.h"
 #include "model/simulated.h"
@@ -381,6 +382,23 @@ static bool begin(struct sandbox *sandbox, bool settling, sandbox_done_fn done, 
 	return start_run(sandbox, err);
 }
 
+/* Removes the resource history of an offline node, as Pacemaker does when it joins. crm_simulate
+ * would take that of an unfenced node for running resources. */
+static void sandbox_prepare_join(struct xml_edit *cib, const char *node)
+{
+	const struct xml_element *status = xml_edit_need(xml_edit_root(cib), "status");
+	const struct xml_element *state = xml_edit_child_with(status, "node_state", "uname", node);
+	if (state == NULL || same_text(xml_edit_get(state, "join"), "member"))
+		return;
+	struct xml_element *next;
+	for (struct xml_element *resource = xml_edit_walk(state, NULL, "lrm_resource");
+	     resource != NULL; resource = next) {
+		next = xml_edit_next(resource, "lrm_resource");
+		if (xml_edit_get(resource, "shutdown-lock") == NULL)
+			xml_edit_remove(resource);
+	}
+}
+
 bool sandbox_inject(struct sandbox *sandbox, const struct sandbox_injection *injection,
 		    sandbox_done_fn done, void *user, struct error *err)
 {
@@ -397,6 +415,9 @@ bool sandbox_inject(struct sandbox *sandbox, const struct sandbox_injection *inj
 				       "--node-fail=%s", injection->node);
 		break;
 	case SANDBOX_NODE_UP:
+		sandbox_prepare_join(sandbox->cib, injection->node);
+		if (!sandbox_save(sandbox, err))
+			return false;
 		n = snprintf(sandbox->injected, sizeof(sandbox->injected), "--node-up=%s",
 			     injection->node);
 		break;
