@@ -235,6 +235,80 @@ static void pacemaker_is_not_started_if_the_rule_knows_of_an_obstacle(void **sta
 	cluster_free(cluster);
 }
 
+#define ORDERED_CLONE(interleave, orders) \
+	"<resources><clone id='api-clone'><meta_attributes id='m'><nvpair id='i' " \
+	"name='interleave' value='" interleave \
+	"'/></meta_attributes><primitive id='api'/></clone></resources><constraints>" orders \
+	"</constraints>"
+#define ORDER(action, kind) \
+	"<rsc_order id='" action "' first='galera-clone' first-action='" action \
+	"' then='api-clone' then-action='start' kind='" kind "'/>"
+
+/* The clones galera and api run on node1 and node2. */
+static struct plane with_ordered_clone(const char *cib)
+{
+	struct plane p = plane_new();
+	plane_stop(p.galera[2]);
+	struct pcmk_resource *clone = builder_resource(p.b, NULL, PCMK_CLONE, "api-clone", NULL);
+	for (int i = 0; i < 2; i++)
+		builder_run(p.b, builder_resource(p.b, clone, PCMK_PRIMITIVE, "api", "systemd:api"),
+			    PCMK_ROLE_STARTED, plane_names[i]);
+	builder_cib(p.b, cib);
+	return p;
+}
+
+static void a_clone_is_interleaved_before_a_return_restarts_it(void **state)
+{
+	static const char *const rows[][2] = {
+		{ ORDERED_CLONE("false", ORDER("start", "Mandatory")),
+		  "set-meta api-clone interleave true; power-on node3; pacemaker-start node3 "
+		  "(stops)" },
+		{ ORDERED_CLONE("true", ORDER("start", "Mandatory")),
+		  "!set-meta; pacemaker-start node3 (low)" },
+		{ ORDERED_CLONE("false", ORDER("start", "Optional")),
+		  "!set-meta; pacemaker-start node3 (low)" },
+		/* The instance on node2 would wait for a promotion there. */
+		{ ORDERED_CLONE("false", ORDER("start", "Mandatory") ORDER("promote", "Mandatory")),
+		  "!set-meta; pacemaker-start node3 (stops)" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct plane p = with_ordered_clone(rows[i][0]);
+		builder_pacemaker(p.b)->no_quorum_policy = "stop";
+		plane_lose(&p, 2);
+		assert_plane(&p, about_node3(PROBLEM_NODE_OFFLINE), rows[i][1]);
+	}
+}
+
+static void a_clone_is_interleaved_before_a_cleanup_restarts_it(void **state)
+{
+	static const char *const rows[][2] = {
+		{ "galera", "set-meta api-clone; cleanup galera node3 (stops)" },
+		{ "api", "!set-meta; cleanup api" },
+		{ "vip", "!set-meta; cleanup vip" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct plane p =
+			with_ordered_clone(ORDERED_CLONE("false", ORDER("start", "Mandatory")));
+		const struct problem banned = {
+			.id = PROBLEM_FAIL_COUNT_BAN,
+			.severity = SEVERITY_WARNING,
+			.about = { .kind = THING_RESOURCE, .name = rows[i][0], .node = "node3" },
+			.advice.first = STEP_DO(DO_CLEANUP, rows[i][0], "node3")
+		};
+		assert_plane(&p, banned, rows[i][1]);
+	}
+}
+
+static void the_start_of_an_unfenced_node_is_risky(void **state)
+{
+	struct plane p = plane_new();
+	plane_lose(&p, 2);
+	p.nodes[2]->expected_up = TRI_TRUE;
+	builder_pacemaker(p.b)->no_quorum_policy = "stop";
+	builder_pacemaker(p.b)->stonith_enabled = TRI_FALSE;
+	assert_plane(&p, about_node3(PROBLEM_NODE_OFFLINE), "pacemaker-start node3 (stops)");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -253,6 +327,9 @@ int main(void)
 		cmocka_unit_test(only_a_job_that_has_stopped_is_resumed),
 		cmocka_unit_test(without_corosync_s_view_pacemaker_shows_which_members_are_missing),
 		cmocka_unit_test(pacemaker_is_not_started_if_the_rule_knows_of_an_obstacle),
+		cmocka_unit_test(a_clone_is_interleaved_before_a_return_restarts_it),
+		cmocka_unit_test(a_clone_is_interleaved_before_a_cleanup_restarts_it),
+		cmocka_unit_test(the_start_of_an_unfenced_node_is_risky),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -12,6 +12,7 @@
 #include "diagnosis/remedy/evidence.h"
 #include "diagnosis/remedy/finder.h"
 #include "diagnosis/remedy/inspection.h"
+#include "model/fencing.h"
 #include "model/inventory/former_primary.h"
 #include "model/reason.h"
 #include "model/units/stateful.h"
@@ -199,6 +200,8 @@ static void find_assess_act(struct remedy_finder *f, const struct problem *root,
 	if (stateful >= STATEFUL_YES)
 		step->risk = stateful == STATEFUL_YES ? REMEDY_RISK_STOPS : REMEDY_RISK_DATA;
 	if (step->goal == GOAL_NODE_ONLINE && !find_is_start_safe(f->cluster))
+		step->risk = REMEDY_RISK_STOPS;
+	if (step->action == DO_PACEMAKER_START && fencing_was_skipped(f->cluster, step->target))
 		step->risk = REMEDY_RISK_STOPS;
 	/* Whatever lets Pacemaker go on may let it fence the node. */
 	if (root->id == PROBLEM_NODE_UNCLEAN && step->goal != GOAL_SERVER_UP)
@@ -395,6 +398,7 @@ static void find_complete(struct remedy_finder *f, size_t problem, const struct 
 	}
 	for (size_t i = 0; i < p->steps.count; i++)
 		find_guard_start(f, &p->steps.items[i]);
+	remedy_guard_clones(f);
 	find_drop_repeated(&p->steps);
 	for (size_t i = 0; i < p->steps.count; i++) {
 		if (p->steps.items[i].kind == REMEDY_ACT)

@@ -87,6 +87,10 @@ int8_t remedy_host_responds(const struct cluster *cluster, const char *name);
 /* fallback.c: adds at least one step. */
 void remedy_put_fallback(struct remedy_finder *f);
 
+/* interleave.c: if a step would restart clones on healthy nodes, marks it as risky, and puts the
+ * changes that prevent this before it. */
+void remedy_guard_clones(struct remedy_finder *f);
+
 /* reasons.c */
 
 /* Asks for the repair that a reason calls for on its host. False if it has none, or is NULL. */

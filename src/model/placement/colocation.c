@@ -20,8 +20,8 @@ const struct cluster_tie *placement_next_tie(const struct cluster *cluster, int3
 	return tie;
 }
 
-static bool colocation_is_in_role(const struct cluster *cluster, size_t i, const char *node,
-				  enum pcmk_role role)
+bool placement_has_role(const struct cluster *cluster, size_t i, const char *node,
+			enum pcmk_role role)
 {
 	enum pcmk_role here = placement_role(cluster, i, node);
 	return role == PCMK_ROLE_STARTED ? here != PCMK_ROLE_STOPPED : here == role;
@@ -70,7 +70,7 @@ static bool colocation_can_still_start(const struct cluster *cluster, size_t i, 
 	for (size_t k = unit; !waits && k < pcmk_subtree_end(pacemaker, unit); k++)
 		waits = pcmk_is_leaf(&pacemaker->resources[k]) &&
 			pacemaker->resources[k].role == PCMK_ROLE_STOPPED;
-	return waits && !colocation_is_in_role(cluster, unit, node, PCMK_ROLE_STARTED) &&
+	return waits && !placement_has_role(cluster, unit, node, PCMK_ROLE_STARTED) &&
 	       !pcmk_is_kept_stopped(pacemaker, i) &&
 	       placement_ban(cluster, i, node, false) == NULL;
 }
@@ -107,13 +107,13 @@ static bool colocation_conflicts(const struct cluster *cluster, const struct clu
 	    by_node == (conflict == CONFLICT_TOO_EARLY || conflict == CONFLICT_TOO_FEW))
 		return false;
 	switch (conflict) {
-	case CONFLICT_APART: return colocation_is_in_role(cluster, with, node, tie->role);
+	case CONFLICT_APART: return placement_has_role(cluster, with, node, tie->role);
 	case CONFLICT_ELSEWHERE:
-		return !colocation_is_in_role(cluster, with, node, tie->role) &&
-		       colocation_is_in_role(cluster, with, NULL, elsewhere);
-	case CONFLICT_ALONE: return !colocation_is_in_role(cluster, with, node, tie->role);
+		return !placement_has_role(cluster, with, node, tie->role) &&
+		       placement_has_role(cluster, with, NULL, elsewhere);
+	case CONFLICT_ALONE: return !placement_has_role(cluster, with, node, tie->role);
 	case CONFLICT_TOO_EARLY:
-		return !colocation_is_in_role(cluster, with, NULL, tie->role) ||
+		return !placement_has_role(cluster, with, NULL, tie->role) ||
 		       !colocation_has_started(placement_role(cluster, with, NULL));
 	case CONFLICT_TOO_FEW: return !tie->of_set && colocation_has_too_few(cluster, with);
 	case CONFLICT_RIVAL: return colocation_can_still_start(cluster, with, node);

@@ -95,6 +95,13 @@ const struct cluster_bar *placement_refusal(const struct cluster *cluster, size_
 /* The highest role of a resource or its instances on a node (NULL: on any); PCMK_ROLE_STOPPED if none is active. */
 enum pcmk_role placement_role(const struct cluster *cluster, size_t resource, const char *node);
 
+/* Whether all instances of a clone restart when a missing instance of `first` starts (CLUSTER_NONE:
+ * of any clone). They do if the clone is ordered after it, and is not interleaved. */
+bool placement_restarts_with(const struct cluster *cluster, size_t clone, size_t first);
+
+/* Whether all instances of a clone are known to keep running if it is interleaved. */
+bool placement_can_interleave(const struct cluster *cluster, size_t clone);
+
 /* Whether a resource serves. Containers and addresses of a bundle are not enough if a resource should run in them. */
 bool placement_serves(const struct cluster *cluster, size_t resource);
 

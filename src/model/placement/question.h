@@ -36,6 +36,10 @@ static inline bool placement_find_list(const struct cluster *cluster, const stru
 	return *next != 0;
 }
 
+/* Whether a resource has this role on a node. PCMK_ROLE_STARTED stands for any in which it runs. */
+bool placement_has_role(const struct cluster *cluster, size_t i, const char *node,
+			enum pcmk_role role);
+
 /* The next tie of a resource or its parents, as placement_next_claim(). */
 const struct cluster_tie *placement_next_tie(const struct cluster *cluster, int32_t *up,
 					     uint32_t *next);
