@@ -128,6 +128,17 @@ static void a_backend_that_is_down_has_the_mark_of_its_problem(void **state)
 	}
 }
 
+static void a_first_look_cannot_excuse_a_rising_server(void **state)
+{
+	struct plane p = plane_new();
+	plane_server(p.servers[0], HAP_STATE_DOWN, "DOWN 1/2");
+	p.servers[0]->texts[HAP_CHECK_STATUS] = "L7OK";
+	struct judged judged = judged_build(p.b);
+	assert_int_equal(judged_find(&judged, "server-down", "galera/node1")->severity,
+			 SEVERITY_WARNING);
+	judged_done(&judged);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -138,6 +149,7 @@ int main(void)
 		cmocka_unit_test(a_tracked_server_is_the_cause_even_if_it_comes_later),
 		cmocka_unit_test(a_full_haproxy_explains_its_full_frontend),
 		cmocka_unit_test(a_service_behind_a_full_frontend_is_not_shown_as_up),
+		cmocka_unit_test(a_first_look_cannot_excuse_a_rising_server),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -110,6 +110,7 @@ struct history_since {
 	int64_t seen_ms; /* for the first time */
 	bool exact; /* the check before did not find it */
 	bool told; /* it was reported as a problem, and not only held back */
+	bool is_notice; /* it was reported as one; this is not stored */
 	uint64_t turn;
 };
 
@@ -217,6 +218,9 @@ int64_t history_seen_ms(const struct history *history, const char *code, const c
 
 /* The same, but -1 also if the first check found it: then its start is unknown. */
 int64_t history_since_ms(const struct history *history, const char *code, const char *subject);
+
+/* Whether the last check reported this problem as a notice. */
+bool history_was_notice(const struct history *history, const char *code, const char *subject);
 
 /* Whether the last check reported this problem: it lasts until it is seen to be over. */
 bool history_was_reported(const struct history *history, const char *code, const char *subject);

@@ -59,9 +59,12 @@ void history_note(struct history *history, const struct problems *problems, int6
 	for (size_t i = 0; i < problems->held_count; i++)
 		history_add_since(history, problem_code_name(problems->held[i].id),
 				  problems->held[i].subject, now_ms, false);
-	for (size_t i = 0; i < problems->count; i++)
-		history_add_since(history, problems->items[i].code, problems->items[i].subject,
-				  now_ms, true);
+	for (size_t i = 0; i < problems->count; i++) {
+		const struct problem *p = &problems->items[i];
+		struct history_since *since =
+			history_add_since(history, p->code, p->subject, now_ms, true);
+		since->is_notice = p->severity == SEVERITY_INFO;
+	}
 	history->judged_ms = now_ms;
 	history->was_alarmed = problems->count > 0 && problems->items[0].severity > SEVERITY_INFO;
 
@@ -89,6 +92,12 @@ int64_t history_since_ms(const struct history *history, const char *code, const 
 {
 	const struct history_since *since = history_find_since(history, code, subject);
 	return since == NULL || !since->exact ? -1 : since->seen_ms;
+}
+
+bool history_was_notice(const struct history *history, const char *code, const char *subject)
+{
+	const struct history_since *since = history_find_since(history, code, subject);
+	return since != NULL && since->told && since->is_notice;
 }
 
 bool history_was_reported(const struct history *history, const char *code, const char *subject)

@@ -246,6 +246,20 @@ static void actions_add_fail_count(struct rule_context *ctx, const struct cluste
 	p->since_ms = h->last_failure.ms;
 }
 
+/* Whether a fail count is from before a cleanup, which has removed its failed action. */
+static bool actions_is_cleaned_up(const struct rule_context *ctx, const struct pcmk_history *h)
+{
+	const struct pacemaker *earlier = ctx->pacemaker->history_of;
+	if (earlier == NULL || resource_facts_failure(ctx, h->resource, h->node) != NULL)
+		return false;
+	for (size_t i = 0; i < earlier->failure_count; i++) {
+		const struct pcmk_failure *f = &earlier->failures[i];
+		if (same_text(f->resource, h->resource) && same_text(f->node, h->node))
+			return true;
+	}
+	return false;
+}
+
 /* Reports each fail count that has reached its threshold, or else is one below it. */
 void rule_fail_count(struct rule_context *ctx)
 {
@@ -260,7 +274,8 @@ void rule_fail_count(struct rule_context *ctx)
 			    h->node == NULL)
 				continue;
 			bool near = !endless && h->fail_count == h->migration_threshold - 1;
-			if (reached ? pcmk_is_given_up(h) : near)
+			if ((reached ? pcmk_is_given_up(h) : near) &&
+			    !actions_is_cleaned_up(ctx, h))
 				actions_add_fail_count(ctx, r, h, reached);
 		}
 	}

@@ -307,6 +307,9 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 }
 
 /* The frontend was full between two readings, and is not full now. */
+/* While holter is watching, a peak is a warning for this long, and then a notice. */
+#define PEAK_NEWS_MS 15000
+
 void rule_frontend_was_full(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
@@ -322,8 +325,12 @@ void rule_frontend_was_full(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		p->of_clients = true;
+		if (rules_looks_again(ctx, PEAK_NEWS_MS)) {
+			const int64_t seen_ms = rules_seen_ms(ctx, p->subject);
+			if (seen_ms >= 0 && ctx->now_ms - seen_ms >= PEAK_NEWS_MS)
+				grade_note(p, GRADE_HARMLESS);
+		}
 		p->said = (struct statement){
-
 			.name = p->subject,
 			.verb = VERB_COLON,
 			.state = rules_words(

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "diagnosis/changes/history.h"
 #include "diagnosis/path/ailments.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/wording/unchecked.h"
@@ -337,6 +338,14 @@ size_t proxy_views_service(const struct rule_context *ctx, size_t row)
 bool proxy_views_is_node_away(const struct rule_context *ctx, size_t row)
 {
 	return hops_node_has(ctx, ctx->cluster->proxies[row].node, ANY_NODE_EMPTIED);
+}
+
+bool proxy_views_is_rejoining(const struct rule_context *ctx, size_t row)
+{
+	const struct hap_row *server = ctx->cluster->proxies[row].row;
+	return ctx->history != NULL && triage_is_rising(server) &&
+	       history_was_notice(ctx->history, problem_code_name(PROBLEM_SERVER_DOWN),
+				  arena_printf(ctx->scratch, "%s/%s", server->proxy, server->name));
 }
 
 bool proxy_views_is_unreachable(const struct rule_context *ctx, size_t row)

@@ -66,6 +66,10 @@ size_t proxy_views_free_slots(const struct rule_context *ctx, const char *backen
 /* Whether the node of a server is lost or in standby. */
 bool proxy_views_is_node_away(const struct rule_context *ctx, size_t row);
 
+/* Whether a server passes its checks again after an absence that was no fault, such as a backup.
+ * Its excuse ends a few checks before HAProxy marks it UP. */
+bool proxy_views_is_rejoining(const struct rule_context *ctx, size_t row);
+
 /* Whether a server is down from one HAProxy only. */
 bool proxy_views_is_unreachable(const struct rule_context *ctx, size_t row);
 

@@ -238,7 +238,8 @@ void rule_server_started(struct rule_context *ctx)
 		size_t node = c->proxies[s->row].node;
 		if (resource == CLUSTER_NONE || node == CLUSTER_NONE ||
 		    hops_node_has(ctx, node, ANY_NODE_LOSS) ||
-		    c->proxies[s->row].standby != STANDBY_NONE)
+		    c->proxies[s->row].standby != STANDBY_NONE ||
+		    proxy_views_is_rejoining(ctx, s->row))
 			continue;
 		enum pcmk_role role = placement_role(ctx->cluster, resource, c->nodes[node].name);
 		if (role != PCMK_ROLE_STARTED && role != PCMK_ROLE_PROMOTED &&
@@ -294,7 +295,7 @@ void rule_server_down(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		const enum standby standby = ctx->cluster->proxies[s->row].standby;
-		if (standby != STANDBY_NONE)
+		if (standby != STANDBY_NONE || proxy_views_is_rejoining(ctx, s->row))
 			grade_note(p, GRADE_HARMLESS);
 		p->said = (struct statement){
 			.kind = "server",
