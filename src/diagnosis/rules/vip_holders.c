@@ -18,6 +18,7 @@
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/vip.h"
 #include "model/inventory/dead.h"
+#include "model/inventory/links.h"
 #include "model/inventory/vips.h"
 #include "model/network/network.h"
 #include "model/saying.h"
@@ -447,6 +448,19 @@ static const struct remedy_step *vip_holders_check_step(struct rule_context *ctx
 	return advice_look(ctx->arena, host->login, words, count);
 }
 
+/* Lets a problem of an HAProxy explain the failure of the resource that runs it. */
+static void vip_holders_attach_failure(struct rule_context *ctx, const struct problem *p,
+				       const struct network_host *host)
+{
+	const struct server_link link = links_of_instance(ctx->cluster, host->haproxy->instance);
+	if (link.leaf == CLUSTER_NONE)
+		return;
+	const char *id = resource_facts_id(&ctx->pacemaker->resources[link.leaf]);
+	hops_attach(ctx, p, hops_get_instance(ctx, id, host->name));
+	if (resource_facts_failure(ctx, id, host->name) != NULL)
+		hops_attach_resource(ctx, p, link.leaf);
+}
+
 void rule_haproxy_conf_invalid(struct rule_context *ctx)
 {
 	const struct network *network = network_of(ctx->cluster);
@@ -473,6 +487,7 @@ void rule_haproxy_conf_invalid(struct rule_context *ctx)
 		p->evidence = rules_words(ctx, host->name, ": haproxy -c: ", facts->haproxy_error);
 		p->advice.first = vip_holders_check_step(ctx, host);
 		p->has_no_effect = facts->haproxy != PROCESS_STOPPED;
+		vip_holders_attach_failure(ctx, p, host);
 	}
 }
 
