@@ -167,8 +167,10 @@ def first_alarm(record: Json, severity: str) -> float | None:
     """A critical one is a detection only while clients are failing."""
     for verdict, until in periods(record):
         if any(RANKS[problem["severity"]] >= RANKS[severity] for problem in alarms(verdict, record["before"])):
-            if severity != "critical" or any(start <= until and verdict["time"] <= end for start, end in failures(record)):
+            if severity != "critical":
                 return verdict["time"]
+            if starts := [start for start, end in failures(record) if start <= until and verdict["time"] <= end]:
+                return max(verdict["time"], min(starts))
     return None
 
 
