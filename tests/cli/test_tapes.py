@@ -96,6 +96,21 @@ class Faults(TapeCase):
     def test_restarting_slow_servers_in_turn_neither_ends_nor_explains_the_fault(self):
         self.check("slow-servers")  # keepalived/backend.slow, by `play`
 
+    def test_an_invalid_configuration_explains_its_failed_resource(self):
+        self.check("invalid-config")  # units/haproxy.dead.cannot-start, by `play`
+
+    def test_the_end_of_a_backup_is_no_fault(self):
+        self.check("backup")  # control/database.hung.locked, by `play`
+
+    def test_a_fail_count_does_not_outlast_its_cleanup(self):
+        self.check("cleanup")  # units/resource.flapping, by `play`
+
+    def test_a_past_peak_does_not_keep_its_incident_open(self):
+        self.check("full-haproxy")  # keepalived/unseen.idle-connections, by `play`
+
+    def test_a_replica_catches_up_before_its_incident_ends(self):
+        self.check("replica")  # redis/replication-blocked, by `play`
+
     def test_pair(self):
         self.check("pair")  # keepalived/unit.misconfigured+haproxy.hung.idle
 

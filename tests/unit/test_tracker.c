@@ -378,10 +378,14 @@ static void a_summary_names_the_nodes_that_were_repaired_first(void **state)
 static void a_pending_finding_keeps_the_incident_of_its_resource_open(void **state)
 {
 	SEE(10, on_resource(PROBLEM_RESOURCE_FAILED, "db", SEVERITY_WARNING));
-	held = &(struct problem_held){ PROBLEM_REPLICATION_DEGRADED, "db", "db" };
+	held = &(struct problem_held){ PROBLEM_REPLICATION_DEGRADED,
+				       "db",
+				       { .kind = THING_RESOURCE, .name = "db" } };
 	CALM(10);
 	assert_int_equal(only()->severity, SEVERITY_WARNING);
-	held = &(struct problem_held){ PROBLEM_REPLICATION_DEGRADED, "mail", "mail" };
+	held = &(struct problem_held){ PROBLEM_REPLICATION_DEGRADED,
+				       "mail",
+				       { .kind = THING_RESOURCE, .name = "mail" } };
 	CALM(1);
 	assert_null(live_incident_first(problems));
 }
@@ -573,6 +577,50 @@ static void a_clock_step_prolongs_nothing(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
+static void probes_are_one_incident_only_if_they_fail_together(void **state)
+{
+	const struct problem first = make(PROBLEM_PROBE_FAILED, errors("neutron").about);
+	const struct problem second = make(PROBLEM_PROBE_FAILED, errors("nova_osapi").about);
+	SEE(3, first, second);
+	assert_int_equal(only()->root_count, 2);
+	CALM(120);
+	SEE(1, first);
+	SEE(1, first, second);
+	assert_int_equal(problems->incidents->open_count, 2);
+}
+
+static void a_repaired_node_leaves_the_headline_once_that_has_lasted(void **state)
+{
+	struct problem one = on_resource(PROBLEM_RESOURCE_STOPPED, "db", SEVERITY_WARNING);
+	one.said.place = "ctl1";
+	struct problem two = one;
+	two.said.also_on = (struct names){ (const char *const[]){ "ctl2" }, 1 };
+	SEE(10, one);
+	SEE(1, two);
+	assert_non_null(strstr(headline(), "ctl2"));
+	SEE(3, one);
+	assert_non_null(strstr(headline(), "ctl2"));
+	SEE(2, one);
+	assert_null(strstr(headline(), "ctl2"));
+}
+
+static void a_backend_with_a_new_primary_is_not_down(void **state)
+{
+	const struct thing backend = errors("mysql").about;
+	SEE(3, because(make(PROBLEM_BACKEND_DOWN, backend), REASON_STARTING));
+	SEE(6, make(PROBLEM_BACKEND_DEGRADED, backend));
+	assert_string_equal(headline(), "mysql is recovering");
+}
+
+static void a_link_has_recovered_after_two_readings(void **state)
+{
+	SEE(5, make(PROBLEM_LINK_DOWN, (struct thing){ THING_LINK, "ctl2/link1", "ctl2", NULL }));
+	CALM(6);
+	assert_int_equal(only()->severity, SEVERITY_WARNING);
+	CALM(1);
+	assert_null(live_incident_first(problems));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -620,6 +668,10 @@ int main(void)
 		TEST(a_risk_that_a_fault_has_masked_returns_to_its_incident),
 		TEST(losing_sight_of_hosts_is_one_incident),
 		TEST(a_clock_step_prolongs_nothing),
+		TEST(probes_are_one_incident_only_if_they_fail_together),
+		TEST(a_repaired_node_leaves_the_headline_once_that_has_lasted),
+		TEST(a_backend_with_a_new_primary_is_not_down),
+		TEST(a_link_has_recovered_after_two_readings),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

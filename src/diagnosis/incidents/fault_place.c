@@ -18,7 +18,9 @@ struct thing fault_place_whole(const struct path *path, const struct thing *thin
 	struct thing whole = { thing->kind, text_or(thing->name, ""), bundle_host(c, thing->node),
 			       NULL };
 	struct replica replica;
-	const size_t resource = cluster_resource_first(c, subject_resource(thing));
+	size_t resource = cluster_resource_first(c, subject_resource(thing));
+	if (thing->kind == THING_HAPROXY && c->balancer_count > 0)
+		resource = c->balancers[0];
 	if (thing->proxy != NULL) {
 		whole.kind = THING_BACKEND;
 		whole.name = path_impact_shared_name(path, thing->proxy);
@@ -68,12 +70,13 @@ static enum fault_depth fault_place_depth_by_subject(const struct path *path,
 						     const struct problem *p,
 						     const struct thing *whole)
 {
+	if (p->about.kind == THING_HAPROXY)
+		return DEPTH_FRONT;
 	switch (whole->kind) {
 	case THING_CLUSTER: return DEPTH_CLUSTER;
 	case THING_NODE: return DEPTH_NODE;
 	case THING_SOURCE: return DEPTH_VIEW;
 	case THING_BACKEND: return p->about.kind == THING_FRONTEND ? DEPTH_FRONT : DEPTH_SERVERS;
-	case THING_HAPROXY:
 	case THING_CERTIFICATE:
 	case THING_VIP: return DEPTH_FRONT;
 	default: return fault_place_is_front(path, p) ? DEPTH_FRONT : DEPTH_DAEMON;
@@ -122,6 +125,7 @@ static enum fault_depth fault_place_depth(const struct path *path, const struct 
 	case PROBLEM_TRAFFIC_STOPPED: return DEPTH_CLIENTS;
 	case PROBLEM_HAPROXY_CONF_INVALID:
 	case PROBLEM_HAPROXY_DOWN:
+	case PROBLEM_HAPROXY_FULL:
 	case PROBLEM_STOPPED_REPEATEDLY:
 	case PROBLEM_VRRP_FAULT: return DEPTH_FRONT;
 	case PROBLEM_DAEMON_CANNOT_WRITE:
@@ -247,7 +251,7 @@ static bool fault_place_is_passing(const struct problems *problems, size_t root,
 {
 	const struct problem *p = &problems->items[root];
 	if (p->id == PROBLEM_NODE_RECOVERING || p->id == PROBLEM_CLUSTER_STARTING ||
-	    problem_has_fact(p, GRADE_IN_TRANSITION))
+	    p->id == PROBLEM_FRONTEND_FULL_BRIEFLY || problem_has_fact(p, GRADE_IN_TRANSITION))
 		return true;
 	if (p->id == PROBLEM_RESOURCE_STOPPED && p->under_way)
 		return true;

@@ -12,7 +12,8 @@ struct cluster;
 /* The place of problems->items[root]. Its effects can narrow that down to a node. */
 struct fault_place fault_place_of(const struct problems *problems, size_t root);
 
-/* The whole that a thing is part of: a server's service, or an instance's clone, group or bundle. */
+/* The whole that a thing is part of: a server's service, or an instance's clone, group or bundle.
+ * An HAProxy that Pacemaker runs is such an instance. */
 struct thing fault_place_whole(const struct path *path, const struct thing *thing);
 
 /* The same for what a problem is about, which is its unit if it has one. */

@@ -18,6 +18,9 @@
 /* After a node or the cluster is back, its daemons get this long to start. */
 #define BOOT_MS 60000
 
+/* corosync's links are read every 5s, and a recovery needs a second reading. */
+#define LINK_QUIET_MS 6000
+
 /* An incident ends no sooner after its last problem, by the number of its relapses. */
 static const int64_t quiet_ms[] = { 1500, 20000, INCIDENT_REOPEN_MS };
 
@@ -136,6 +139,19 @@ static enum severity phases_worst(const struct incident_draft *draft)
 		worst = root == draft->first ? root->problem->severity
 					     : severity_worse(worst, root->problem->severity);
 	return worst;
+}
+
+/* Whether the cause has just gone from some of its nodes, which are usually repaired in a row. */
+static bool phases_is_shrinking(const struct incident_update *update,
+				const struct live_incident *it, const struct incident_root *lead)
+{
+	const struct statement *said = problem_statement(update->problems, lead->index);
+	if (!update->is_continuous || !phases_is_cause(it, lead) ||
+	    lead->problem->severity > it->cause.severity ||
+	    said->also_on.count >= it->cause.said.also_on.count)
+		return false;
+	return it->cause_gone_ms < 0 ||
+	       incident_is_within(update, it->cause_gone_ms, INCIDENT_CONFIRM_MS);
 }
 
 /* Whether the lead is an improvement that phases_grade() has yet to confirm. It must not be shown
@@ -276,7 +292,7 @@ static void phases_explain(const struct incident_update *update, struct incident
 	it->is_waiting = lead == NULL || !phases_is_new_cause(update, draft, lead);
 	draft->is_ebbing = !it->is_waiting && phases_is_ebbing(update, it, lead);
 	if (!it->is_waiting && !draft->is_ebbing && !phases_is_rewording(update, it, lead) &&
-	    !phases_is_unconfirmed(update, draft, lead))
+	    !phases_is_shrinking(update, it, lead) && !phases_is_unconfirmed(update, draft, lead))
 		phases_set_cause(update, it, lead);
 	else if (it->cause_gone_ms < 0)
 		it->active_ms = it->cause_gone_ms = update->now_ms;
@@ -304,18 +320,19 @@ static enum live_phase phases_observe(const struct incident_draft *draft)
 	return it->place.is_standing ? LIVE_STANDING : LIVE_CONTAINED;
 }
 
-/* Whether Pacemaker is working on a resource, or a rule is waiting to see whether a finding about
- * it lasts. After a cleanup, nothing else shows that its start is about to time out again. */
-static bool phases_is_unsettled(const struct problems *problems, const struct thing *resource)
+/* Whether Pacemaker is working on a thing, or a rule is waiting to see whether a finding about it
+ * lasts. After a cleanup, nothing else shows that a start is about to time out again. */
+static bool phases_is_unsettled(const struct problems *problems, const struct thing *at)
 {
-	if (problems->transition != NULL &&
-	    map_get(&problems->transition->resources, resource->name) != MAP_NONE)
+	if (at->kind == THING_RESOURCE && problems->transition != NULL &&
+	    map_get(&problems->transition->resources, at->name) != MAP_NONE)
 		return true;
 	for (size_t i = 0; i < problems->held_count; i++) {
-		const struct thing held = { .kind = THING_RESOURCE,
-					    .name = problems->held[i].resource };
-		if (held.name != NULL &&
-		    same_text(fault_place_whole(problems->path, &held).name, resource->name))
+		if (problems->held[i].about.name == NULL)
+			continue;
+		const struct thing held =
+			fault_place_whole(problems->path, &problems->held[i].about);
+		if (fault_place_overlaps(&held, at))
 			return true;
 	}
 	return false;
@@ -325,8 +342,10 @@ static bool phases_is_unsettled(const struct problems *problems, const struct th
 static bool phases_is_quiet(const struct incident_update *update, const struct live_incident *it)
 {
 	const bool has_failed = !it->place.is_standing || it->cause.id == PROBLEM_FAILED_ACTION_OLD;
-	if (it->place.at.kind == THING_RESOURCE && has_failed &&
-	    phases_is_unsettled(update->problems, &it->place.at))
+	if (has_failed && phases_is_unsettled(update->problems, &it->place.at))
+		return false;
+	if (it->place.at.kind == THING_LINK &&
+	    incident_is_within(update, it->empty_ms, LINK_QUIET_MS))
 		return false;
 	return !incident_is_within(update, it->empty_ms,
 				   quiet_ms[MIN(it->relapses, ARRAY_SIZE(quiet_ms) - 1)]);

@@ -114,7 +114,12 @@ static bool ailing_is_confirmed(struct rule_context *ctx, const struct ailing_gr
 	for (size_t i = 0; i < group->count && !is_confirmed; i++)
 		is_confirmed =
 			rules_was_reported(ctx, ctx->rule->id, ailing_part(ctx, group->items[i]));
-	return is_confirmed || rules_settles(ctx, key, SETTLE_MS);
+	if (is_confirmed || rules_settles(ctx, key, SETTLE_MS))
+		return true;
+	if (lead->server != CLUSTER_NONE)
+		rules_hold_for(ctx, (struct thing){
+					    .kind = THING_BACKEND, .name = whole, .proxy = whole });
+	return false;
 }
 
 static struct problem *ailing_add_problem(struct rule_context *ctx,

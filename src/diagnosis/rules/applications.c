@@ -152,7 +152,7 @@ static bool applications_settles(struct rule_context *ctx, const struct applicat
 {
 	if (rules_settles(ctx, a->resource, ctx->limits->stopped_ms))
 		return true;
-	rules_hold_for_resource(ctx, a->resource);
+	rules_hold_for(ctx, (struct thing){ .kind = THING_RESOURCE, .name = a->resource });
 	return false;
 }
 

@@ -215,10 +215,10 @@ void rules_hold_problem(struct rule_context *ctx, const char *subject)
 		(struct problem_held){ .id = ctx->rule->id, .subject = subject };
 }
 
-void rules_hold_for_resource(struct rule_context *ctx, const char *resource)
+void rules_hold_for(struct rule_context *ctx, struct thing about)
 {
 	assert(ctx->held_count > 0);
-	ctx->held[ctx->held_count - 1].resource = resource;
+	ctx->held[ctx->held_count - 1].about = about;
 }
 
 bool rules_lasts(struct rule_context *ctx, const char *subject, int64_t limit_ms)

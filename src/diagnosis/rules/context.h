@@ -273,8 +273,8 @@ bool rules_looks_again(const struct rule_context *ctx, int64_t within_ms);
 /* Holds a finding back whatever its age, so that the history notes it though it is not the subject of a problem. */
 void rules_hold_problem(struct rule_context *ctx, const char *subject);
 
-/* Notes the resource that the finding held back last is about. Call it when rules_lasts() or rules_settles() returns false. */
-void rules_hold_for_resource(struct rule_context *ctx, const char *resource);
+/* Notes what the finding held back last is about. Call it when rules_lasts() or rules_settles() returns false. */
+void rules_hold_for(struct rule_context *ctx, struct thing about);
 
 /* Whether a node is only the remnant of a removed remote node. */
 bool rules_is_trace(const struct rule_context *ctx, size_t i);

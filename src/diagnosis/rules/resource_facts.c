@@ -479,7 +479,7 @@ bool resource_facts_may_be_moving(struct rule_context *ctx, const char *subject,
 	if (failure != NULL || resource_facts_was_down(ctx, subject) ||
 	    rules_settles(ctx, subject, ctx->limits->stopped_ms))
 		return false;
-	rules_hold_for_resource(ctx, subject);
+	rules_hold_for(ctx, (struct thing){ .kind = THING_RESOURCE, .name = subject });
 	return true;
 }
 

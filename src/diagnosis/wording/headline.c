@@ -99,7 +99,9 @@ static struct statement headline_cause(const struct live_incident *incident)
 
 bool headline_is_recovery(const struct live_incident *incident)
 {
-	if (incident->place.is_passing)
+	/* A passing cause says so itself, unless it is an outage that has ended. */
+	if (incident->place.is_passing &&
+	    !(incident->cause.id == PROBLEM_BACKEND_DOWN && incident->cause_gone_ms >= 0))
 		return false;
 	/* "Failed" stays true, and so does "down" while Pacemaker is only trying again. */
 	const bool is_still_true =

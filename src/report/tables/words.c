@@ -160,7 +160,7 @@ bool words_application_is_held(const struct world_cluster *wc, const struct appl
 	const struct problems *problems = wc->problems;
 	bool is_down = problems != NULL && application_severity(a) == SEVERITY_CRITICAL;
 	for (size_t i = 0; is_down && i < problems->held_count; i++) {
-		if (same_text(problems->held[i].resource, a->resource))
+		if (subject_thing_is(&problems->held[i].about, THING_RESOURCE, a->resource))
 			return true;
 	}
 	return false;
