@@ -209,6 +209,7 @@ struct cib_constraint {
 	const char *loss_policy;
 	const char *discovery; /* resource-discovery */
 	int8_t symmetrical; /* ORDER; TRI_UNKNOWN: not said */
+	bool needs_one; /* ORDER: require-all=false, so one instance of the first clone is enough */
 	const struct cib_set *sets;
 	size_t set_count;
 	const struct cib_rule *rules;

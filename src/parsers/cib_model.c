@@ -585,6 +585,7 @@ static struct cib_constraint cib_model_constraint(struct build *b, const struct 
 		.loss_policy = element_get(e, SW_LOSS_POLICY),
 		.discovery = element_get(e, SW_RESOURCE_DISCOVERY),
 		.symmetrical = value_tri(element_get(e, SW_SYMMETRICAL)),
+		.needs_one = value_tri(element_get(e, SW_REQUIRE_ALL)) == TRI_FALSE,
 		.expires.ms = CLOCK_UNKNOWN,
 		.others = cib_model_attributes(b, e, false),
 		.xml = cib_model_xml(b, e, false),

@@ -189,7 +189,7 @@ void hazard_warn(struct plan *plan, const struct cluster *cluster, const struct 
 	    fencing_was_skipped(cluster, change->thing))
 		plan_warn(plan,
 			  "%s was not fenced: unless it has rebooted, resources may still run "
-			  "there, and Pacemaker restarts each that it finds on two nodes",
+			  "there, and Pacemaker may then restart or stop them on all nodes",
 			  change->thing);
 	if (change->kind == CHANGE_OPERATION)
 		hazard_warn_operation(plan, lookup_cib(cluster, change->thing), change);

@@ -58,6 +58,11 @@ static enum pcmk_role ties_second_role(const struct cluster_join *join,
 		       : PCMK_ROLE_STARTED;
 }
 
+static bool ties_restarts(const struct cib_constraint *order)
+{
+	return order->symmetrical != TRI_FALSE && !order->needs_one;
+}
+
 static void ties_add_pair(struct cluster_join *join, const struct cib_constraint *c)
 {
 	int together = pcmk_infinity(c->score);
@@ -66,7 +71,9 @@ static void ties_add_pair(struct cluster_join *join, const struct cib_constraint
 						 .apart = together < 0 };
 		ties_add_named(join, &c->resource, value_role_named(c->role), &c->with, tie);
 	} else if (c->kind == CIB_ORDER && cib_is_mandatory(c->score)) {
-		const struct cluster_tie tie = { .role = value_role_named(c->role), .order = true };
+		const struct cluster_tie tie = { .role = value_role_named(c->role),
+						 .order = true,
+						 .restarts = ties_restarts(c) };
 		ties_add_named(join, &c->with, ties_second_role(join, c), &c->resource, tie);
 	}
 }
@@ -82,6 +89,7 @@ static void ties_add_sets(struct cluster_join *join, const struct cib_constraint
 		struct cluster_tie tie = { .role = role,
 					   .apart = !order && together < 0,
 					   .order = order,
+					   .restarts = order && ties_restarts(c),
 					   .of_set = true };
 		if ((order ? !cib_is_mandatory(c->score) : together == 0))
 			continue;

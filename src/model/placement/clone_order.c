@@ -3,17 +3,20 @@
 
 /* What a mandatory order between two clones does to the instances of the later one. */
 
+#include "base/same.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
 #include "model/placement/question.h"
 
-/* The clone or bundle that an order waits for, or CLUSTER_NONE. */
-static size_t clone_order_find_first(const struct cluster *c, const struct cluster_tie *tie,
-				     size_t index)
+/* Bounds the search along constraints, which can form cycles. */
+#define TIES_TRIED 200
+
+/* The clone or bundle of a resource, or CLUSTER_NONE. */
+static size_t clone_order_find_clone(const struct cluster *c, const char *id)
 {
-	const size_t named = cluster_resource_first(c, tie->with[index]);
-	if (!tie->order || named == CLUSTER_NONE)
+	const size_t named = cluster_resource_first(c, id);
+	if (named == CLUSTER_NONE)
 		return CLUSTER_NONE;
 	const size_t unit = pcmk_unit(c->pacemaker, named);
 	const enum pcmk_kind kind = c->pacemaker->resources[unit].kind;
@@ -30,20 +33,65 @@ static bool clone_order_lacks_instance(const struct pacemaker *pacemaker, size_t
 	return false;
 }
 
-bool placement_restarts_with(const struct cluster *c, size_t clone, size_t first)
+/* Whether a repair starts an instance of a clone on a node, by itself or by starting what that needs. */
+static bool clone_order_starts_on(const struct cluster *c, size_t clone, const char *node,
+				  const struct placement_repair *repair, unsigned *tried)
 {
+	if (clone == CLUSTER_NONE || ++*tried > TIES_TRIED ||
+	    placement_role(c, clone, node) != PCMK_ROLE_STOPPED ||
+	    !clone_order_lacks_instance(c->pacemaker, clone))
+		return false;
+	const bool is_repaired = repair->unit == CLUSTER_NONE || repair->unit == clone;
+	if (placement_ban(c, clone, node, false) != NULL)
+		return is_repaired && repair->lifts_bans;
+	if (is_repaired)
+		return true;
+	int32_t up = (int32_t)clone;
+	uint32_t next = 0;
+	for (const struct cluster_tie *tie; (tie = placement_next_tie(c, &up, &next)) != NULL;) {
+		for (size_t i = 0; !tie->apart && i < tie->with_count; i++) {
+			if (clone_order_starts_on(c, clone_order_find_clone(c, tie->with[i]), node,
+						  repair, tried))
+				return true;
+		}
+	}
+	return false;
+}
+
+static bool clone_order_gains_instance(const struct cluster *c, size_t clone,
+				       const struct placement_repair *repair)
+{
+	for (size_t i = 0; i < c->node_count; i++) {
+		const struct cluster_node *node = &c->nodes[i];
+		unsigned tried = 0;
+		if (repair->node != NULL && !same_text(repair->node, node->name))
+			continue;
+		if ((repair->opens_node || placement_is_open(c, node->pcmk, clone)) &&
+		    clone_order_starts_on(c, clone, node->name, repair, &tried))
+			return true;
+	}
+	return false;
+}
+
+bool placement_is_restarted_by(const struct cluster *c, size_t clone,
+			       const struct placement_repair *repair)
+{
+	const struct pcmk_resource *r = &c->pacemaker->resources[clone];
 	const struct cib_resource *cib = c->resources[clone].cib;
-	if (c->pacemaker->resources[clone].kind != PCMK_CLONE || cib == NULL ||
+	if (r->kind != PCMK_CLONE || r->managed == TRI_FALSE || cib == NULL ||
 	    value_true(cib_value(&cib->meta, "interleave")) ||
 	    placement_role(c, clone, NULL) == PCMK_ROLE_STOPPED)
 		return false;
 	int32_t up = (int32_t)clone;
 	uint32_t next = 0;
 	for (const struct cluster_tie *tie; (tie = placement_next_tie(c, &up, &next)) != NULL;) {
-		for (size_t i = 0; tie->role == PCMK_ROLE_STARTED && i < tie->with_count; i++) {
-			const size_t unit = clone_order_find_first(c, tie, i);
-			if (unit != CLUSTER_NONE && (first == CLUSTER_NONE || unit == first) &&
-			    clone_order_lacks_instance(c->pacemaker, unit))
+		if (!tie->restarts || tie->role != PCMK_ROLE_STARTED)
+			continue;
+		for (size_t i = 0; i < tie->with_count; i++) {
+			const size_t first = clone_order_find_clone(c, tie->with[i]);
+			if (first != CLUSTER_NONE &&
+			    (tie->of_set || placement_clone_min(c, first) == 0) &&
+			    clone_order_gains_instance(c, first, repair))
 				return true;
 		}
 	}
@@ -71,8 +119,11 @@ bool placement_can_interleave(const struct cluster *c, size_t clone)
 	int32_t up = (int32_t)clone;
 	uint32_t next = 0;
 	for (const struct cluster_tie *tie; (tie = placement_next_tie(c, &up, &next)) != NULL;) {
-		for (size_t i = 0; i < tie->with_count; i++) {
-			const size_t first = clone_order_find_first(c, tie, i);
+		for (size_t i = 0; tie->order && i < tie->with_count; i++) {
+			/* A tag in a set can stand for any clone. */
+			if (cluster_resource_first(c, tie->with[i]) == CLUSTER_NONE)
+				return false;
+			const size_t first = clone_order_find_clone(c, tie->with[i]);
 			if (first != CLUSTER_NONE &&
 			    !clone_order_is_paired(c, clone, first, tie->role))
 				return false;

@@ -27,8 +27,7 @@ bool placement_has_role(const struct cluster *cluster, size_t i, const char *nod
 	return role == PCMK_ROLE_STARTED ? here != PCMK_ROLE_STOPPED : here == role;
 }
 
-/* clone-min: how many instances must run before resources start that are ordered after the clone; 0: not set. */
-static int64_t colocation_clone_min(const struct cluster *cluster, size_t i)
+int64_t placement_clone_min(const struct cluster *cluster, size_t i)
 {
 	const struct cib_resource *clone = cluster->resources[pcmk_unit(cluster->pacemaker, i)].cib;
 	int64_t least;
@@ -47,7 +46,7 @@ static bool colocation_is_ordered_by_node(const struct cluster *cluster,
 	return pacemaker->resources[later].kind == PCMK_CLONE && clone != NULL &&
 	       value_true(cib_value(&clone->meta, "interleave")) &&
 	       pacemaker->resources[pcmk_unit(pacemaker, first)].kind == PCMK_CLONE &&
-	       (tie->of_set || colocation_clone_min(cluster, first) == 0);
+	       (tie->of_set || placement_clone_min(cluster, first) == 0);
 }
 
 /* How a constraint can keep a resource off a node. */
@@ -85,7 +84,7 @@ static bool colocation_has_too_few(const struct cluster *cluster, size_t i)
 	const struct pacemaker *pacemaker = cluster->pacemaker;
 	size_t first = pcmk_unit(pacemaker, i);
 	size_t end = pcmk_subtree_end(pacemaker, first);
-	int64_t least = colocation_clone_min(cluster, i);
+	int64_t least = placement_clone_min(cluster, i);
 	int64_t running = 0;
 	while (first + 1 < end && !pcmk_is_leaf(&pacemaker->resources[first]))
 		first++;
@@ -262,7 +261,7 @@ bool find_too_few(const struct question *q, struct place *place)
 	if (clone == CLUSTER_NONE)
 		return false;
 	place->what = q->cluster->resources[pcmk_unit(q->cluster->pacemaker, clone)].pcmk->id;
-	place->needed = colocation_clone_min(q->cluster, clone);
+	place->needed = placement_clone_min(q->cluster, clone);
 	return true;
 }
 

@@ -95,9 +95,18 @@ const struct cluster_bar *placement_refusal(const struct cluster *cluster, size_
 /* The highest role of a resource or its instances on a node (NULL: on any); PCMK_ROLE_STOPPED if none is active. */
 enum pcmk_role placement_role(const struct cluster *cluster, size_t resource, const char *node);
 
-/* Whether all instances of a clone restart when a missing instance of `first` starts (CLUSTER_NONE:
- * of any clone). They do if the clone is ordered after it, and is not interleaved. */
-bool placement_restarts_with(const struct cluster *cluster, size_t clone, size_t first);
+/* A change that lets stopped instances start. */
+struct placement_repair {
+	size_t unit; /* whose instances, as from pcmk_unit(); CLUSTER_NONE: of any resource */
+	const char *node; /* NULL: on any */
+	bool opens_node; /* it brings that node online, or out of standby */
+	bool lifts_bans;
+};
+
+/* Whether a repair restarts all instances of a clone. It does if the clone is not interleaved, and
+ * is ordered after one that gains an instance. */
+bool placement_is_restarted_by(const struct cluster *cluster, size_t clone,
+			       const struct placement_repair *repair);
 
 /* Whether all instances of a clone are known to keep running if it is interleaved. */
 bool placement_can_interleave(const struct cluster *cluster, size_t clone);

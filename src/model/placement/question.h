@@ -40,6 +40,9 @@ static inline bool placement_find_list(const struct cluster *cluster, const stru
 bool placement_has_role(const struct cluster *cluster, size_t i, const char *node,
 			enum pcmk_role role);
 
+/* clone-min: how many instances must run before what is ordered after the clone starts; or 0. */
+int64_t placement_clone_min(const struct cluster *cluster, size_t i);
+
 /* The next tie of a resource or its parents, as placement_next_claim(). */
 const struct cluster_tie *placement_next_tie(const struct cluster *cluster, int32_t *up,
 					     uint32_t *next);
