@@ -110,7 +110,7 @@ struct history_since {
 	int64_t seen_ms; /* for the first time */
 	bool exact; /* the check before did not find it */
 	bool told; /* it was reported as a problem, and not only held back */
-	bool is_notice; /* it was reported as one; this is not stored */
+	bool is_notice; /* reported as a notice; not saved to disk */
 	uint64_t turn;
 };
 

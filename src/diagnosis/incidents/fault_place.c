@@ -12,6 +12,16 @@
 #include "model/reason.h"
 #include "model/running_transition.h"
 
+/* The resource that runs HAProxy; CLUSTER_NONE if there is none, or more than one. */
+static size_t fault_place_find_balancer(const struct cluster *c)
+{
+	if (c->balancer_count == 0)
+		return CLUSTER_NONE;
+	const size_t unit = pcmk_unit(c->pacemaker, c->balancers[0]);
+	return unit == pcmk_unit(c->pacemaker, c->balancers[c->balancer_count - 1]) ? unit
+										    : CLUSTER_NONE;
+}
+
 struct thing fault_place_whole(const struct path *path, const struct thing *thing)
 {
 	const struct cluster *c = path->cluster;
@@ -19,8 +29,8 @@ struct thing fault_place_whole(const struct path *path, const struct thing *thin
 			       NULL };
 	struct replica replica;
 	size_t resource = cluster_resource_first(c, subject_resource(thing));
-	if (thing->kind == THING_HAPROXY && c->balancer_count > 0)
-		resource = c->balancers[0];
+	if (thing->kind == THING_HAPROXY)
+		resource = fault_place_find_balancer(c);
 	if (thing->proxy != NULL) {
 		whole.kind = THING_BACKEND;
 		whole.name = path_impact_shared_name(path, thing->proxy);

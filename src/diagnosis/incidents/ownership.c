@@ -144,7 +144,7 @@ static bool ownership_claims(const struct incident_update *update,
 	if (it->phase != LIVE_OVER && root->place.depth == DEPTH_MARGIN &&
 	    root->problem->id == it->cause.id && ownership_is_timely(update, draft))
 		return true;
-	/* Probes that begin to fail in the same look share something on their way. */
+	/* Probes that start failing in the same poll probably share a cause. */
 	if (root->problem->id == PROBLEM_PROBE_FAILED && it->cause.id == PROBLEM_PROBE_FAILED &&
 	    draft->is_new && update->is_continuous && !it->is_from_start)
 		return true;

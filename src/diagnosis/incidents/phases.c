@@ -327,6 +327,8 @@ static bool phases_is_unsettled(const struct problems *problems, const struct th
 	if (at->kind == THING_RESOURCE && problems->transition != NULL &&
 	    map_get(&problems->transition->resources, at->name) != MAP_NONE)
 		return true;
+	if (at->kind != THING_RESOURCE && at->kind != THING_BACKEND)
+		return false;
 	for (size_t i = 0; i < problems->held_count; i++) {
 		if (problems->held[i].about.name == NULL)
 			continue;
@@ -343,9 +345,6 @@ static bool phases_is_quiet(const struct incident_update *update, const struct l
 {
 	const bool has_failed = !it->place.is_standing || it->cause.id == PROBLEM_FAILED_ACTION_OLD;
 	if (has_failed && phases_is_unsettled(update->problems, &it->place.at))
-		return false;
-	if (it->place.at.kind == THING_LINK &&
-	    incident_is_within(update, it->empty_ms, LINK_QUIET_MS))
 		return false;
 	return !incident_is_within(update, it->empty_ms,
 				   quiet_ms[MIN(it->relapses, ARRAY_SIZE(quiet_ms) - 1)]);
@@ -367,6 +366,15 @@ static bool phases_needs_no_confirmation(const struct incident_update *update,
 	       it->down.count == 0 && it->relapses == 0;
 }
 
+/* How long a fault can show no problem, and still be there. */
+static int64_t phases_gap_ms(const struct fault_place *place)
+{
+	if (place->at.kind == THING_LINK && place->depth < DEPTH_HOST)
+		return LINK_QUIET_MS;
+	/* Requests are samples, and a slow one has yet to fail. */
+	return place->depth == DEPTH_CLIENTS ? INCIDENT_CONFIRM_MS : quiet_ms[0];
+}
+
 static void phases_note_time(const struct incident_update *update, int64_t *since_ms, bool holds)
 {
 	if (!holds)
@@ -386,11 +394,10 @@ static void phases_grade(const struct incident_update *update, struct incident_d
 	phases_note_time(update, &it->empty_ms, is_empty);
 	phases_note_time(update, &it->better_ms,
 			 is_empty || phase < it->phase || severity < it->severity);
-	/* Requests are samples, and a slow one has yet to fail. */
-	const int64_t gap_ms = it->place.depth == DEPTH_CLIENTS ? INCIDENT_CONFIRM_MS : quiet_ms[0];
 	const bool is_confirmed =
-		is_immediate || (!incident_is_within(update, it->better_ms, INCIDENT_CONFIRM_MS) &&
-				 !incident_is_within(update, it->empty_ms, gap_ms));
+		is_immediate ||
+		(!incident_is_within(update, it->better_ms, INCIDENT_CONFIRM_MS) &&
+		 !incident_is_within(update, it->empty_ms, phases_gap_ms(&it->place)));
 	if (is_empty && is_confirmed && (is_immediate || phases_is_quiet(update, it))) {
 		it->phase = LIVE_OVER;
 		it->severity = SEVERITY_OK;

@@ -117,8 +117,11 @@ static bool ailing_is_confirmed(struct rule_context *ctx, const struct ailing_gr
 	if (is_confirmed || rules_settles(ctx, key, SETTLE_MS))
 		return true;
 	if (lead->server != CLUSTER_NONE)
-		rules_hold_for(ctx, (struct thing){
-					    .kind = THING_BACKEND, .name = whole, .proxy = whole });
+		rules_hold_for(ctx, (struct thing){ .kind = group->hosts.count > 1 ? THING_BACKEND
+										   : THING_SERVER,
+						    .name = whole,
+						    .node = lead->store.host->name,
+						    .proxy = whole });
 	return false;
 }
 

@@ -306,10 +306,10 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 		lost_requests_add_silent(ctx, side, p);
 }
 
-/* The frontend was full between two readings, and is not full now. */
 /* While holter is watching, a peak is a warning for this long, and then a notice. */
-#define PEAK_NEWS_MS 15000
+#define PEAK_WARNING_MS 15000
 
+/* The frontend was full between two readings, and is not full now. */
 void rule_frontend_was_full(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
@@ -325,9 +325,9 @@ void rule_frontend_was_full(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		p->of_clients = true;
-		if (rules_looks_again(ctx, PEAK_NEWS_MS)) {
+		if (rules_looks_again(ctx, PEAK_WARNING_MS)) {
 			const int64_t seen_ms = rules_seen_ms(ctx, p->subject);
-			if (seen_ms >= 0 && ctx->now_ms - seen_ms >= PEAK_NEWS_MS)
+			if (seen_ms >= 0 && ctx->now_ms - seen_ms >= PEAK_WARNING_MS)
 				grade_note(p, GRADE_HARMLESS);
 		}
 		p->said = (struct statement){

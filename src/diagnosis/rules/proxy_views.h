@@ -67,7 +67,7 @@ size_t proxy_views_free_slots(const struct rule_context *ctx, const char *backen
 bool proxy_views_is_node_away(const struct rule_context *ctx, size_t row);
 
 /* Whether a server passes its checks again after an absence that was no fault, such as a backup.
- * Its excuse ends a few checks before HAProxy marks it UP. */
+ * The backup ends a few checks before HAProxy marks it UP. */
 bool proxy_views_is_rejoining(const struct rule_context *ctx, size_t row);
 
 /* Whether a server is down from one HAProxy only. */
