@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/incidents/claim.h"
 #include "diagnosis/path/graph.h"
 #include "model/inventory/reports.h"
 #include "model/mounts/mounts.h"
@@ -481,6 +482,18 @@ static void no_step_starts_a_former_primary(void **state)
 	judged_done(&judged);
 }
 
+static void both_sides_of_a_partition_are_one_daemon(void **state)
+{
+	struct judged first =
+		judge(api_site(), RABBIT HAS("partitioned", "r2", "1") CALLS_RABBIT, RABBIT);
+	struct judged second =
+		judge(api_site(), RABBIT CALLS_RABBIT, RABBIT HAS("partitioned", "r1", "1"));
+	assert_true(claim_is_same_daemon(&live_incident_first(first.problems)->place.at,
+					 &live_incident_first(second.problems)->place.at));
+	judged_done(&first);
+	judged_done(&second);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -503,6 +516,7 @@ int main(void)
 		cmocka_unit_test(a_report_from_before_a_switchover_is_waited_out),
 		cmocka_unit_test(no_command_makes_a_second_server_writable),
 		cmocka_unit_test(no_step_starts_a_former_primary),
+		cmocka_unit_test(both_sides_of_a_partition_are_one_daemon),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

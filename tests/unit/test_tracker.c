@@ -621,6 +621,19 @@ static void a_link_has_recovered_after_two_readings(void **state)
 	assert_null(live_incident_first(problems));
 }
 
+static void a_cause_does_not_turn_milder_for_one_poll(void **state)
+{
+	const struct problem down =
+		because(make(PROBLEM_BACKEND_DOWN, errors("neutron").about), REASON_KEPT_STOPPED);
+	struct problem idle = down;
+	idle.severity = SEVERITY_WARNING;
+	struct problem failing = errors("neutron");
+	failing.severity = SEVERITY_CRITICAL;
+	SEE(3, down);
+	SEE(1, idle, failing);
+	assert_int_equal(only()->cause.severity, SEVERITY_CRITICAL);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -672,6 +685,7 @@ int main(void)
 		TEST(a_repaired_node_leaves_the_headline_once_that_has_lasted),
 		TEST(a_backend_with_a_new_primary_is_not_down),
 		TEST(a_link_has_recovered_after_two_readings),
+		TEST(a_cause_does_not_turn_milder_for_one_poll),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

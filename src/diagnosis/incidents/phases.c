@@ -141,13 +141,15 @@ static enum severity phases_worst(const struct incident_draft *draft)
 	return worst;
 }
 
-/* Whether the cause has just gone from some of its nodes, which are usually repaired in a row. */
+/* Whether the cause has just turned milder, or gone from some of its nodes. It may be about to end. */
 static bool phases_is_shrinking(const struct incident_update *update,
 				const struct live_incident *it, const struct incident_root *lead)
 {
 	const struct statement *said = problem_statement(update->problems, lead->index);
 	if (!update->is_continuous || !phases_is_cause(it, lead) ||
-	    lead->problem->severity > it->cause.severity ||
+	    lead->problem->severity > it->cause.severity)
+		return false;
+	if (lead->problem->severity == it->cause.severity &&
 	    said->also_on.count >= it->cause.said.also_on.count)
 		return false;
 	return it->cause_gone_ms < 0 ||

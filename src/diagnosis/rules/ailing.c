@@ -140,8 +140,11 @@ static struct problem *ailing_add_problem(struct rule_context *ctx,
 	if (a->leaf != CLUSTER_NONE)
 		return is_whole ? rules_add(ctx, THING_RESOURCE, whole)
 				: rules_add_on_node(ctx, whole, host);
-	return rules_add_about(ctx, is_whole ? whole : ailing_part(ctx, a),
-			       (struct thing){ .kind = THING_NODE, .name = host });
+	struct problem *p = rules_add_about(ctx, is_whole ? whole : ailing_part(ctx, a),
+					    (struct thing){ .kind = THING_NODE, .name = host });
+	if (p != NULL)
+		p->unit = whole;
+	return p;
 }
 
 static const char *ailing_detail(struct rule_context *ctx, const struct ailment *a)
