@@ -634,6 +634,20 @@ static void a_cause_does_not_turn_milder_for_one_poll(void **state)
 	assert_int_equal(only()->cause.severity, SEVERITY_CRITICAL);
 }
 
+static void a_failed_start_on_a_returning_node_is_not_awaited(void **state)
+{
+	struct problem stopped = on_resource(PROBLEM_RESOURCE_STOPPED, "db", SEVERITY_WARNING);
+	stopped.node = "ctl2";
+	SEE(5, on_node(PROBLEM_NODE_OFFLINE, "ctl2"));
+	SEE(5, stopped);
+	assert_true(only()->is_waiting);
+	SEE(1, stopped, effect(on_resource(PROBLEM_FAIL_COUNT_BAN, "db", SEVERITY_WARNING)));
+	assert_false(only()->is_waiting);
+	SEE(10, stopped);
+	SEE(5, on_node(PROBLEM_NODE_RECOVERING, "ctl2"));
+	assert_int_equal(live_incident_in_hindsight(only()).cause.id, PROBLEM_NODE_OFFLINE);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -686,6 +700,7 @@ int main(void)
 		TEST(a_backend_with_a_new_primary_is_not_down),
 		TEST(a_link_has_recovered_after_two_readings),
 		TEST(a_cause_does_not_turn_milder_for_one_poll),
+		TEST(a_failed_start_on_a_returning_node_is_not_awaited),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

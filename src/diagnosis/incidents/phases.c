@@ -62,6 +62,18 @@ static const struct incident_root *phases_choose_lead(const struct incident_draf
 	return lead;
 }
 
+/* Whether a fail count keeps a resource stopped, so that no wait will start it. */
+static bool phases_is_given_up(const struct problems *problems, const struct incident_root *root)
+{
+	if (root->problem->id != PROBLEM_RESOURCE_STOPPED || root->place.is_passing)
+		return false;
+	for (size_t i = root->index, end = problem_effects_end(problems, i); i < end; i++) {
+		if (problems->items[i].id == PROBLEM_FAIL_COUNT_BAN)
+			return true;
+	}
+	return false;
+}
+
 /* Whether the lead takes the place of the cause, which may be an earlier state of itself. */
 static bool phases_is_new_cause(const struct incident_update *update,
 				const struct incident_draft *draft,
@@ -76,6 +88,8 @@ static bool phases_is_new_cause(const struct incident_update *update,
 	const struct running_transition *transition =
 		running_transition_of(update->problems, lead->index);
 	if (transition != NULL && transition->awaited.is_overdue)
+		return true;
+	if (transition == NULL && phases_is_given_up(update->problems, lead))
 		return true;
 	/* An outage with a reason of its own does not end by waiting. */
 	if (lead->problem->severity == SEVERITY_CRITICAL && place->depth == DEPTH_DAEMON &&
@@ -300,7 +314,11 @@ static void phases_explain(const struct incident_update *update, struct incident
 		it->active_ms = it->cause_gone_ms = update->now_ms;
 	const bool is_worse =
 		it->cause.severity > it->severity || was_standing > it->place.is_standing;
-	it->has_main_cause = !draft->is_new && !is_worse && phases_is_remainder(it);
+	/* However bad its return is, the node's loss came first. */
+	const bool is_return = it->cause.id == PROBLEM_NODE_RECOVERING &&
+			       it->main_place.depth == DEPTH_NODE && !it->main_place.is_passing;
+	it->has_main_cause =
+		!draft->is_new && (is_return || (!is_worse && phases_is_remainder(it)));
 	if (!it->is_waiting)
 		it->is_cause_over = false;
 	else if (draft->does_harm &&
