@@ -98,7 +98,7 @@ def psql(place, statement, undo):
 
 def postgres_processes(place, signal, undo=None):
     script = "pid=$(head -n 1 /srv/pg/data/postmaster.pid); children=$(cat /proc/$pid/task/$pid/children); signal=%s; " \
-             "kill -$signal $pid && { kill -$signal $children || true; }"  # a child may have exited
+             "kill -$signal $pid && (kill -$signal $children || true)"  # a child may have exited
     return run(place, script % signal, undo and script % undo)
 
 
