@@ -83,6 +83,14 @@ class CloneRestarts(Case):
         by_tag = '<rsc_order id="by-tag"><resource_set id="set"><resource_ref id="tagged"/><resource_ref id="b"/></resource_set></rsc_order>'
         self.check(order("a", "b") + by_tag + ban("c", "n2"), restarted="b")
 
+    def test_the_return_of_an_unfenced_dc_is_previewed_with_a_warning(self):
+        self.cib = self.write("cib.xml", cib(order("a", "b")))
+        self.tool("crm_simulate", "--simulate", f"--xml-file={self.cib}", f"--save-output={self.cib}")
+        self.tool("cibadmin", "--modify", "--scope=status", '--xml-text=<node_state id="3" in_ccm="false" crmd="offline"/>')
+        result = run("do", "pacemaker-start", "n3", "--preview", f"--pacemaker=cib:{self.cib}", "--corosync=off", "--haproxy=off")
+        self.assertIn("n3 was not fenced", result.stdout, result.stderr)
+        self.assertRegex(result.stdout, r"a-daemon:\d starts on n3")
+
 
 if __name__ == "__main__":
     main()

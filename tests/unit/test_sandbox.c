@@ -410,14 +410,29 @@ static void an_unfenced_node_returns_without_its_old_resources(void **state)
 	settle(bench);
 	assert_int_equal(bench->result.actions, 0);
 
-	/* As the controller leaves a lost node. */
-	xml_edit_set(node_state(bench, "a"), "in_ccm", "false");
-	xml_edit_set(node_state(bench, "a"), "crmd", "offline");
+	/* As the controller leaves a lost node, and a lost DC. */
+	static const char *const rows[][3] = { { "false", "offline", "down" },
+					       { "false", "offline", "member" },
+					       { "0", "0", "member" } };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		xml_edit_set(node_state(bench, "a"), "in_ccm", rows[i][0]);
+		xml_edit_set(node_state(bench, "a"), "crmd", rows[i][1]);
+		xml_edit_set(node_state(bench, "a"), "join", rows[i][2]);
+		inject(bench, SANDBOX_NODE_UP, "a", NULL);
+		settle(bench);
+		assert_settled(bench);
+		assert_int_equal(bench->result.actions, 1);
+	}
+
+	/* Pacemaker keeps the history of a resource that is locked to the node. */
 	xml_edit_set(node_state(bench, "a"), "join", "down");
+	xml_edit_set(xml_edit_walk(node_state(bench, "a"), NULL, "lrm_resource"), "shutdown-lock",
+		     "1");
 	inject(bench, SANDBOX_NODE_UP, "a", NULL);
-	settle(bench);
-	assert_settled(bench);
-	assert_int_equal(bench->result.actions, 1);
+	const struct xml_element *locked =
+		xml_edit_walk(node_state(bench, "a"), NULL, "lrm_resource");
+	assert_non_null(locked);
+	assert_non_null(xml_edit_get(locked, "shutdown-lock"));
 }
 
 int main(void)

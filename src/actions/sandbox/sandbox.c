@@ -382,13 +382,20 @@ static bool begin(struct sandbox *sandbox, bool settling, sandbox_done_fn done, 
 	return start_run(sandbox, err);
 }
 
+/* A lost DC keeps join="member". Since Pacemaker 2.1.7, crmd is a time, or 0 for offline. */
+static bool sandbox_has_joined(const struct xml_element *state)
+{
+	return same_text(xml_edit_get(state, "join"), "member") &&
+	       !text_is_choice("offline|0", xml_edit_get(state, "crmd"));
+}
+
 /* Removes the resource history of an offline node, as Pacemaker does when it joins. crm_simulate
  * would take that of an unfenced node for running resources. */
 static void sandbox_prepare_join(struct xml_edit *cib, const char *node)
 {
 	const struct xml_element *status = xml_edit_need(xml_edit_root(cib), "status");
 	const struct xml_element *state = xml_edit_child_with(status, "node_state", "uname", node);
-	if (state == NULL || same_text(xml_edit_get(state, "join"), "member"))
+	if (state == NULL || sandbox_has_joined(state))
 		return;
 	struct xml_element *next;
 	for (struct xml_element *resource = xml_edit_walk(state, NULL, "lrm_resource");
