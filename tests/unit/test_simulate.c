@@ -7,6 +7,7 @@
 #include "actions/sandbox/preview.h"
 #include "actions/sandbox/tool.h"
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/hash.h"
 #include "base/same.h"
 #include "parsers/simulate.h"
@@ -245,6 +246,46 @@ static void feature_sets_are_compared_as_numbers(void **state)
 	assert_false(tool_is_older("3.1.0", "2.20.0"));
 }
 
+static struct built web_clone_on(const char *first, const char *second)
+{
+	struct builder *b = builder_new();
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "web-clone", NULL);
+	builder_run(b, builder_resource(b, clone, PCMK_PRIMITIVE, "web", NULL), PCMK_ROLE_STARTED,
+		    first);
+	if (second != NULL)
+		builder_run(b, builder_resource(b, clone, PCMK_PRIMITIVE, "web", NULL),
+			    PCMK_ROLE_STARTED, second);
+	return built_new(b);
+}
+
+static void a_blocked_start_may_follow(void **state)
+{
+	static const struct {
+		const char *first, *second;
+		int8_t holds;
+	} rows[] = { { "n1", NULL, TRI_TRUE },
+		     { "n1", "n2", TRI_TRUE },
+		     { "n1", "n3", TRI_FALSE },
+		     { "n2", NULL, TRI_FALSE } };
+	struct simulated_action start = {
+		.action = "start", .resource = "web:1", .to = "n2", .blocked = true
+	};
+	struct built before = web_clone_on("n1", NULL);
+	struct arena *arena = arena_new();
+	struct placement placement;
+	placement_init(&placement, arena, before.cluster);
+	placement_apply(&placement, &(struct simulated){ .actions = &start, .action_count = 1 });
+	const struct condition expected = placement_condition(&placement, "web");
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct built after = web_clone_on(rows[i].first, rows[i].second);
+		assert_int_equal(condition_judge(after.cluster, &expected), rows[i].holds);
+		built_done(&after);
+	}
+	placement_done(&placement);
+	arena_free(arena);
+	built_done(&before);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -256,6 +297,7 @@ int main(void)
 		cmocka_unit_test(what_is_no_answer_is_refused),
 		cmocka_unit_test(actions_give_places),
 		cmocka_unit_test(feature_sets_are_compared_as_numbers),
+		cmocka_unit_test(a_blocked_start_may_follow),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

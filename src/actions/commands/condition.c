@@ -68,6 +68,19 @@ static bool condition_has_promoted(const struct condition *c, const struct place
 	return promoted->count >= c->promoted.count;
 }
 
+/* A start that waits for such a promotion is blocked in the preview, and follows it in the cluster. */
+static bool condition_has_nodes(const struct condition *c, const struct place_set *nodes)
+{
+	size_t found = 0;
+	for (size_t i = 0; i < nodes->count; i++) {
+		if (place_set_has(&c->nodes, nodes->names[i]))
+			found++;
+		else if (!place_set_has(&c->blocked, nodes->names[i]))
+			return false;
+	}
+	return found == c->nodes.count;
+}
+
 static int8_t judge_placed(const struct cluster *cluster, const struct condition *condition)
 {
 	if (is_unsettled(cluster, condition->name))
@@ -76,7 +89,7 @@ static int8_t judge_placed(const struct cluster *cluster, const struct condition
 	struct place_set nodes;
 	struct place_set promoted;
 	placement_of(cluster, condition->name, arena, &nodes, &promoted);
-	bool same = place_set_is_same(&nodes, &condition->nodes) &&
+	bool same = condition_has_nodes(condition, &nodes) &&
 		    condition_has_promoted(condition, &promoted);
 	arena_free(arena);
 	return tri_of(same);

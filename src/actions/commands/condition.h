@@ -15,8 +15,8 @@
 #include "model/cluster.h"
 
 enum condition_kind {
-	CONDITION_PLACED = 0, /* resource `name` runs on exactly `nodes`, and is promoted on exactly
-				* `promoted` */
+	CONDITION_PLACED = 0, /* resource `name` runs on `nodes` and at most on `blocked` too, and
+			       * is promoted on `promoted` */
 	CONDITION_ON_NODE, /* resource `name` runs on node `place`, and a primitive or group on no other; or is promoted
 			    * there, where `as_promoted`: `wanted` */
 	CONDITION_STOPPED, /* nothing of resource `name` runs */
@@ -71,6 +71,7 @@ struct condition {
 	struct place_set nodes;
 	struct place_set promoted;
 	struct place_set starting; /* those of `nodes` on which an instance starts */
+	struct place_set blocked; /* where a start is blocked, and may still follow */
 };
 
 /* TRI_TRUE, TRI_FALSE, or TRI_UNKNOWN where the source that would tell was not read or does not know the

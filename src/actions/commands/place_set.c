@@ -35,14 +35,3 @@ char *place_set_text(const struct place_set *set, char *out, size_t size)
 	}
 	return out;
 }
-
-bool place_set_is_same(const struct place_set *a, const struct place_set *b)
-{
-	if (a->count != b->count)
-		return false;
-	for (size_t i = 0; i < a->count; i++) {
-		if (strcmp(a->names[i], b->names[i]) != 0)
-			return false;
-	}
-	return true;
-}

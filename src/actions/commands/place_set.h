@@ -18,7 +18,6 @@ struct place_set {
 void place_set_add(const char **names, size_t *count, const char *name);
 
 bool place_set_has(const struct place_set *set, const char *name);
-bool place_set_is_same(const struct place_set *a, const struct place_set *b);
 
 /* The names with blanks between, or "nowhere". */
 char *place_set_text(const struct place_set *set, char *out, size_t size);

@@ -15,6 +15,7 @@
 struct placement_entry {
 	struct placed_instance place; /* its node is NULL once it has left */
 	bool starts; /* in the preview */
+	const char *blocked_on; /* instead of a node: where its start is blocked */
 	size_t earlier; /* the entry of the same id before this one, or MAP_NONE */
 };
 
@@ -45,6 +46,13 @@ static void placement_add_place(struct placement *placement, const char *id, con
 	VEC_ADD(&placement->places, struct placement_entry, .place = place, .starts = starts,
 		.earlier = map_get(&placement->latest, place.id));
 	map_set(&placement->latest, place.id, placement->places.count - 1);
+}
+
+static void placement_add_blocked(struct placement *placement, const struct simulated_action *start)
+{
+	placement_add_place(placement, start->resource, NULL, false, false);
+	struct placement_entry *entry = vec_last(&placement->places, sizeof(*entry));
+	entry->blocked_on = arena_strdup(placement->arena, start->to);
 }
 
 void placement_init(struct placement *placement, struct arena *arena, const struct cluster *cluster)
@@ -122,6 +130,8 @@ void placement_apply(struct placement *placement, const struct simulated *simula
 {
 	for (size_t i = 0; i < simulated->action_count; i++) {
 		const struct simulated_action *a = &simulated->actions[i];
+		if (a->blocked && strcmp(a->action, "start") == 0)
+			placement_add_blocked(placement, a);
 		if (a->blocked)
 			continue;
 		const char *id = placement_base(placement->arena, a->resource);
@@ -157,16 +167,21 @@ struct condition placement_condition(const struct placement *placement, const ch
 	const char **nodes = arena_array(arena, room, sizeof(*nodes));
 	const char **promoted = arena_array(arena, room, sizeof(*promoted));
 	const char **starting = arena_array(arena, room, sizeof(*starting));
+	const char **blocked = arena_array(arena, room, sizeof(*blocked));
 	struct condition c = {
 		.kind = CONDITION_PLACED,
 		.name = id,
 		.nodes = { .names = nodes },
 		.promoted = { .names = promoted },
 		.starting = { .names = starting },
+		.blocked = { .names = blocked },
 	};
 	for (const struct placement_entry *entry = placement_find(placement, id); entry != NULL;
 	     entry = placement_at(placement, entry->earlier)) {
 		const struct placed_instance *place = &entry->place;
+		if (entry->blocked_on != NULL)
+			place_set_add(blocked, &c.blocked.count,
+				      placement_host(placement, entry->blocked_on));
 		if (place->node == NULL)
 			continue;
 		const char *host = placement_host(placement, place->node);
