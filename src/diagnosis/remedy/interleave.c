@@ -45,10 +45,11 @@ static void interleave_put_change(struct remedy_finder *f, const char *clone)
 		if (remedy_is_same(&steps->items[i], &step))
 			return;
 	}
-	step.text = remedy_text(f,
-				"set interleave=true on %s, so that the repair does not restart it "
-				"on healthy nodes",
-				clone);
+	step.text =
+		remedy_text(f,
+			    "set interleave=true on %s permanently, so that the repair does not "
+			    "restart it on healthy nodes",
+			    clone);
 	step.overrules = false;
 	remedy_set_goal(&step, GOAL_NONE, NULL);
 	remedy_put(f, step);
