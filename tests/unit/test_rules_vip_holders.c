@@ -3,12 +3,15 @@
 
 /* Why a VIP is on no host, on two, or cannot fail over, by what the hosts report. */
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "diagnosis/changes/history.h"
+#include "model/inventory/inventory.h"
 #include "model/network/network.h"
 #include "model/reason.h"
 #include "support/judge.h"
 #include "support/remedies.h"
+#include "support/site.h"
 #include "support/test.h"
 
 #define VIP "192.0.2.100"
@@ -256,6 +259,46 @@ static void repeated_stops_of_haproxy_explain_its_host_s_other_problems(void **s
 	judged_done(&judged);
 }
 
+#define HAPROXY(state)      "daemon haproxy " state "\nunit haproxy.service none\n"
+#define LISTENING           HAPROXY("running") "socket * 80 any\n"
+#define FAILED(node, error) "host " node " unknown stopped  " error "\n" HAPROXY("failed")
+
+/* Pacemaker runs HAProxy on n3, and on n1 and n2 unless it has failed there. */
+static struct builder *cloned_haproxy(bool has_failed)
+{
+	static const char *const nodes[] = { "n1", "n2" };
+	struct builder *b = builder_members("n1", "n2", "n3", NULL);
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "haproxy-clone", NULL);
+	site_resource(b, clone, "haproxy", "systemd:haproxy", "n3");
+	for (size_t i = 0; i < ARRAY_SIZE(nodes); i++) {
+		site_resource(b, clone, "haproxy", "systemd:haproxy", has_failed ? NULL : nodes[i]);
+		if (has_failed)
+			builder_failure(b, "haproxy", "start", nodes[i], 7, 1);
+		builder_haproxy(b, i == 0 ? "lb1" : "lb2");
+	}
+	return b;
+}
+
+static void an_invalid_configuration_does_not_explain_another_hosts_failure(void **state)
+{
+	static const char *const others[] = { FAILED("n2", ""), FAILED("n2", "typo") };
+	struct arena *arena = arena_new();
+	struct inventory known = { 0 };
+	site_learn(&known, site_join(cloned_haproxy(false), LISTENING, LISTENING, NULL), 0, arena);
+	for (size_t is_invalid = 0; is_invalid <= 1; is_invalid++) {
+		struct judged judged = judge_snapshot(site_snapshot(
+			cloned_haproxy(true), FAILED("n1", "typo"), others[is_invalid], &known));
+		const struct problem *p = judge_first(&judged, PROBLEM_RESOURCE_STOPPED);
+		assert_non_null(p);
+		if (is_invalid)
+			assert_cause(&judged, p, "haproxy-conf-invalid", "haproxy:lb1");
+		else
+			assert_int_equal(p->cause, PROBLEM_NO_CAUSE);
+		judged_done(&judged);
+	}
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -269,6 +312,7 @@ int main(void)
 		cmocka_unit_test(a_vip_may_be_on_two_hosts_or_none_for_the_moment_of_a_move),
 		cmocka_unit_test(a_failed_probe_can_be_repeated_with_the_tool_of_its_protocol),
 		cmocka_unit_test(repeated_stops_of_haproxy_explain_its_host_s_other_problems),
+		cmocka_unit_test(an_invalid_configuration_does_not_explain_another_hosts_failure),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

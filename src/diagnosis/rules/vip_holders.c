@@ -448,7 +448,31 @@ static const struct remedy_step *vip_holders_check_step(struct rule_context *ctx
 	return advice_look(ctx->arena, host->login, words, count);
 }
 
-/* Lets a problem of an HAProxy explain the failure of the resource that runs it. */
+/* Whether HAProxy's resource has a failed action on a host. */
+static bool vip_holders_has_failed(const struct rule_context *ctx, const struct network_host *host)
+{
+	if (host->haproxy == NULL)
+		return false;
+	const size_t leaf = links_of_instance(ctx->cluster, host->haproxy->instance).leaf;
+	return leaf != CLUSTER_NONE &&
+	       resource_facts_failure(ctx, resource_facts_id(&ctx->pacemaker->resources[leaf]),
+				      host->name) != NULL;
+}
+
+static bool vip_holders_fails_with_valid_conf(const struct rule_context *ctx)
+{
+	const struct network *network = network_of(ctx->cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		if (host->facts->haproxy == PROCESS_STOPPED && host->facts->haproxy_error == NULL &&
+		    vip_holders_has_failed(ctx, host))
+			return true;
+	}
+	return false;
+}
+
+/* Lets an invalid configuration explain the failure of its own instance, and that of the whole
+ * resource unless another instance has failed for another reason. */
 static void vip_holders_attach_failure(struct rule_context *ctx, const struct problem *p,
 				       const struct network_host *host)
 {
@@ -457,7 +481,7 @@ static void vip_holders_attach_failure(struct rule_context *ctx, const struct pr
 		return;
 	const char *id = resource_facts_id(&ctx->pacemaker->resources[link.leaf]);
 	hops_attach(ctx, p, hops_get_instance(ctx, id, host->name));
-	if (resource_facts_failure(ctx, id, host->name) != NULL)
+	if (vip_holders_has_failed(ctx, host) && !vip_holders_fails_with_valid_conf(ctx))
 		hops_attach_resource(ctx, p, link.leaf);
 }
 
