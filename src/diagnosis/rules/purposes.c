@@ -112,22 +112,39 @@ static void purposes_check_failing(struct rule_context *ctx, const struct cluste
 					"lower fall or timeout check shortens this");
 }
 
+/* HAProxy can show a server this long before Pacemaker's status shows its start. */
+#define STATUS_LAG_S 4
+
+static bool purposes_is_starting(const struct rule_context *ctx, const struct cluster_service *s,
+				 const struct cluster_proxy *server)
+{
+	const struct cluster *c = ctx->cluster;
+	const struct cluster_node *node = &c->nodes[server->node];
+	bool is_running = false;
+	for (size_t i = s->resource, end = pcmk_subtree_end(c->pacemaker, i); i < end; i++) {
+		const struct pcmk_resource *leaf = &c->pacemaker->resources[i];
+		if (!bundle_is_on(c, leaf, node->name))
+			continue;
+		if (leaf->role == PCMK_ROLE_STARTING)
+			return true;
+		is_running |=
+			leaf->role == PCMK_ROLE_PROMOTED || leaf->role == PCMK_ROLE_UNPROMOTED;
+	}
+	return !is_running && ctx->work.transition != NULL && node->pcmk != NULL &&
+	       node->pcmk->online == TRI_TRUE && server->row->numbers[HAP_LASTCHG] <= STATUS_LAG_S;
+}
+
 /* Whether Pacemaker is starting one of the servers that claim to be the primary. Redis does claim
  * that, until its agent demotes it at the end of the start. */
-static bool purposes_is_primary_starting(const struct cluster *c, const struct cluster_service *s)
+static bool purposes_is_primary_starting(const struct rule_context *ctx,
+					 const struct cluster_service *s)
 {
-	if (s->resource == CLUSTER_NONE || c->under_way == 0)
+	if (s->resource == CLUSTER_NONE)
 		return false;
-	const size_t end = pcmk_subtree_end(c->pacemaker, s->resource);
-	SERVICE_FOREACH_SERVER (server, c, s) {
-		if (!purposes_is_primary(server) || server->node == CLUSTER_NONE)
-			continue;
-		for (size_t i = s->resource; i < end; i++) {
-			const struct pcmk_resource *leaf = &c->pacemaker->resources[i];
-			if (leaf->role == PCMK_ROLE_STARTING &&
-			    bundle_is_on(c, leaf, c->nodes[server->node].name))
-				return true;
-		}
+	SERVICE_FOREACH_SERVER (server, ctx->cluster, s) {
+		if (purposes_is_primary(server) && server->node != CLUSTER_NONE &&
+		    purposes_is_starting(ctx, s, server))
+			return true;
 	}
 	return false;
 }
@@ -142,7 +159,7 @@ static void purposes_check_primaries(struct rule_context *ctx, const struct clus
 	if (p == NULL)
 		return;
 	p->said.why = "each passes the health check for the primary, so their data will diverge";
-	if (up.count == 2 && purposes_is_primary_starting(ctx->cluster, s)) {
+	if (up.count == 2 && purposes_is_primary_starting(ctx, s)) {
 		grade_note(p, GRADE_IN_TRANSITION);
 		p->said.why =
 			"one is still starting, and will lose any writes when it becomes a replica";
