@@ -291,6 +291,35 @@ static void stragglers_count_only_toward_their_incident(void **state)
 	end();
 }
 
+static void one_servers_own_requests_end_its_failure(void **state)
+{
+	begin(1, 1);
+	assert_int_equal(PLAY(12, .percent = { 100 }), SEVERITY_CRITICAL);
+	PLAY(5, ALL(0));
+	assert_int_equal(PLAY(20, ALL(0)), SEVERITY_OK);
+	end();
+}
+
+/* episode.c accepts one false end in 10,000 failures. */
+static void one_servers_partial_failure_rarely_ends_by_chance(void **state)
+{
+	int64_t ends = 0;
+	int64_t failed = 0;
+	for (unsigned seed = 1; seed <= 60; seed++) {
+		bool was_reported = false;
+		begin(3, seed);
+		for (int i = 0; i < 140; i++) {
+			const bool is_reported = PLAY(1, .percent = { 60 }) != SEVERITY_OK;
+			ends += was_reported && !is_reported;
+			was_reported = is_reported;
+		}
+		assert_true(was_reported);
+		failed += watch.failed;
+		end();
+	}
+	assert_in_range(ends, 0, failed / 10000);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -306,6 +335,8 @@ int main(void)
 		cmocka_unit_test(a_quiet_haproxy_borrows_the_evidence_of_a_busy_one),
 		cmocka_unit_test(clients_that_give_up_are_no_recovery),
 		cmocka_unit_test(stragglers_count_only_toward_their_incident),
+		cmocka_unit_test(one_servers_own_requests_end_its_failure),
+		cmocka_unit_test(one_servers_partial_failure_rarely_ends_by_chance),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

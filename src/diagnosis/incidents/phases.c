@@ -370,8 +370,22 @@ static bool phases_is_quiet(const struct incident_update *update, const struct l
 				   quiet_ms[MIN(it->relapses, ARRAY_SIZE(quiet_ms) - 1)]);
 }
 
-/* A setting without effects has no aftermath. A partial loss of requests ends only after many have
- * succeeded, which is confirmation enough. */
+/* Whether a backend has a server in maintenance or draining, as during its restart. */
+static bool phases_has_idle_server(const struct problems *problems, const struct thing *at)
+{
+	for (size_t i = 0; i < problems->count; i++) {
+		const struct problem *p = &problems->items[i];
+		if (p->id != PROBLEM_SERVER_MAINT && p->id != PROBLEM_SERVER_DRAIN)
+			continue;
+		const struct thing idle = fault_place_whole(problems->path, &p->about);
+		if (fault_place_overlaps(&idle, at))
+			return true;
+	}
+	return false;
+}
+
+/* A setting without effects has no aftermath. Unless its server was taken out, a partial loss of
+ * requests ends only after many have succeeded, which is confirmation enough. */
 static bool phases_needs_no_confirmation(const struct incident_update *update,
 					 const struct incident_draft *draft)
 {
@@ -383,7 +397,8 @@ static bool phases_needs_no_confirmation(const struct incident_update *update,
 	if (it->phase == LIVE_STANDING)
 		return it->touched.count <= 1;
 	return draft->first == NULL && it->cause.of_clients && it->failing.count > 0 &&
-	       it->down.count == 0 && it->relapses == 0;
+	       it->down.count == 0 && it->relapses == 0 &&
+	       !phases_has_idle_server(update->problems, &it->place.at);
 }
 
 /* How long a fault can show no problem, and still be there. */

@@ -7,7 +7,6 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
-#include "diagnosis/requests/episode.h"
 
 #define KEEPS_UP_LEAST 3
 
@@ -26,6 +25,20 @@
 static int64_t course_bounded(int64_t count)
 {
 	return MIN(MAX(count, 0), SERVED_MOST);
+}
+
+/* If one server of many has failed, its own requests show the end sooner than the backend's. */
+static void course_follow_server(struct course_server *now, const struct course_server *before,
+				 int64_t elapsed_ms)
+{
+	const int64_t lost = MAX(now->failures - before->failures, 0);
+	const struct served_loss poll = { .lost = lost,
+					  .all = MAX(now->answered - before->answered, lost),
+					  .span_ms = elapsed_ms };
+	now->episode = before->episode;
+	episode_add(&now->episode, &poll, poll.all > lost);
+	if (now->episode.is_open && lost == 0 && episode_has_passed(&now->episode))
+		episode_end(&now->episode);
 }
 
 static void course_read_server(struct course_server *s, const struct hap_row *row,
@@ -48,6 +61,7 @@ static void course_read_server(struct course_server *s, const struct hap_row *ro
 	now.has_left = !hap_gets_clients(row) || (is_clean && s->has_left);
 	now.is_cleared = now.has_left || (is_clean && s->is_cleared);
 	now.keeps_up = now.answered - s->answered >= MAX(now.begun - s->begun, KEEPS_UP_LEAST);
+	course_follow_server(&now, s, elapsed_ms);
 	*s = now;
 }
 
@@ -59,10 +73,10 @@ void course_add_server(struct course_poll *poll, struct course_server *server,
 	if (row->state == HAP_STATE_DOWN)
 		poll->stranded =
 			course_bounded(poll->stranded + course_bounded(row->numbers[HAP_SCUR]));
-	if (server->has_left && server->blame > 0 &&
-	    (poll->left <= 0 || server->clean_ms < poll->left_ms))
+	const bool is_over = server->has_left || !server->episode.is_open;
+	if (is_over && server->blame > 0 && (poll->left <= 0 || server->clean_ms < poll->left_ms))
 		poll->left_ms = server->clean_ms;
-	if (server->has_left)
+	if (is_over)
 		poll->left += server->blame;
 	else if (hap_is_turning(row))
 		poll->leaving += server->blame;

@@ -6,6 +6,7 @@
 
 #pragma once
 
+#include "diagnosis/requests/episode.h"
 #include "diagnosis/requests/lost_requests.h"
 
 /* Zero-initialize it. */
@@ -18,6 +19,7 @@ struct course_server {
 	bool has_left; /* the rotation since then, if only for a restart */
 	bool is_cleared; /* its failures so far belong to an episode that is over */
 	bool keeps_up; /* in the last poll, it answered as many requests as it got */
+	struct episode episode; /* of its failures of any kind */
 };
 
 /* Failed requests, across reloads. */
@@ -41,7 +43,7 @@ struct course_poll {
 	const struct served_counts *before;
 	double staying; /* the blame of the servers that are in rotation and pass their checks */
 	double leaving; /* of those that are in rotation and fail them */
-	double left; /* of those that have left it */
+	double left; /* of those that have left it, or are serving well again */
 	int64_t left_ms; /* since the last failure of these, if there is one */
 	int64_t stranded; /* open requests on servers that are down */
 	bool has_server; /* in rotation */
