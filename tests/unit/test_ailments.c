@@ -494,6 +494,36 @@ static void both_sides_of_a_partition_are_one_daemon(void **state)
 	judged_done(&second);
 }
 
+#define MQ_AT(port) STORE("unit mq.service none\n", "RabbitMQ", port, "member")
+#define MQ_LISTENED "listener mq.service * 5672 running 0 0 0\n"
+#define MQ_PAUSED   MQ_LISTENED SITE_UNIT("mq.service", "* 25672")
+
+static void a_broker_must_listen_where_its_peers_do(void **state)
+{
+	static const struct situation rows[] = {
+		{ api_site, MQ_PAUSED CALLS_RABBIT, MQ_AT("5672"),
+		  "warning mq@n1 unknown: unit mq is not accepting connections on n1: it is used "
+		  "by api" },
+		{ api_site, MQ_LISTENED MQ_AT("5672") CALLS_RABBIT, MQ_AT("5672"), "" },
+		{ api_site, MQ_LISTENED MQ_AT("5671") CALLS_RABBIT, MQ_AT("5671"), "" },
+		{ api_site, MQ_PAUSED, MQ_AT("5672"), "" },
+		{ api_site, MQ_PAUSED CALLS_RABBIT, SITE_UNIT("mq.service", "* 5672"), "" },
+	};
+	assert_situations(rows, ARRAY_SIZE(rows));
+}
+
+static void a_restart_is_at_the_place_of_the_partition_that_it_repairs(void **state)
+{
+	struct judged first =
+		judge(api_site(), MQ_AT("5672") HAS("partitioned", "r2", "1") CALLS_RABBIT,
+		      MQ_AT("5672"));
+	struct judged second = judge(api_site(), MQ_PAUSED CALLS_RABBIT, MQ_AT("5672"));
+	assert_true(claim_is_same_place(&live_incident_first(first.problems)->place,
+					&live_incident_first(second.problems)->place));
+	judged_done(&first);
+	judged_done(&second);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -517,6 +547,8 @@ int main(void)
 		cmocka_unit_test(no_command_makes_a_second_server_writable),
 		cmocka_unit_test(no_step_starts_a_former_primary),
 		cmocka_unit_test(both_sides_of_a_partition_are_one_daemon),
+		cmocka_unit_test(a_broker_must_listen_where_its_peers_do),
+		cmocka_unit_test(a_restart_is_at_the_place_of_the_partition_that_it_repairs),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

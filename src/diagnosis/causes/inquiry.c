@@ -144,11 +144,26 @@ static bool inquiry_for_resource(const struct cluster *c, const struct problem *
 	return true;
 }
 
+/* The full name of the listening unit that has this short one, or NULL. */
+static const char *inquiry_find_listener(const struct network_facts *facts, const char *name,
+					 struct arena *arena)
+{
+	for (size_t i = 0; i < facts->listener_count; i++) {
+		const struct node_service service = { .unit = facts->listeners[i].name };
+		if (same_text(service_name(&service, arena), name))
+			return service.unit;
+	}
+	return NULL;
+}
+
 /* The unit of a problem if it is down on this host, else NULL. */
-static const char *inquiry_find_unit(const struct problem *p, const struct network_host *host)
+static const char *inquiry_find_unit(const struct problem *p, const struct network_host *host,
+				     struct arena *arena)
 {
 	if (p->id == PROBLEM_UNIT_DOWN)
-		return same_text(host->name, p->about.name) ? p->unit : NULL;
+		return same_text(host->name, p->about.name)
+			       ? inquiry_find_listener(host->facts, p->unit, arena)
+			       : NULL;
 	if (host->facts->keepalived == PROCESS_STOPPED && host->facts->expects_keepalived)
 		return "keepalived.service";
 	return NULL;
@@ -160,7 +175,7 @@ static bool inquiry_for_unit(const struct cluster *c, const struct problem *p, s
 	const struct network *network = network_of(c);
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct network_host *host = &network->hosts[i];
-		const char *unit = inquiry_find_unit(p, host);
+		const char *unit = inquiry_find_unit(p, host, arena);
 		if (unit == NULL || !same_text(text_or(p->about.node, host->name), host->name))
 			continue;
 		const char *key = arena_printf(arena, "unit:%s", unit);

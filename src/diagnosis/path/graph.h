@@ -192,13 +192,15 @@ struct path_entry {
 	bool inferred; /* nothing says that it leads there */
 };
 
-/* A program that its host reports as suspended or down, and that serves a backend, is a resource, or is called by a service. */
+/* A program that is suspended, down or not listening, and that serves a backend, is a resource, or
+ * is called by a service. */
 struct path_listener {
 	const struct network_host *host;
 	const struct network_listener *listener;
 	size_t server; /* index into cluster.proxies, or CLUSTER_NONE */
 	size_t resource; /* index into cluster.resources, or CLUSTER_NONE */
 	uint32_t hop; /* PATH_NONE: no service needs it, as with a replica */
+	enum hop_fault fault; /* FAULT_CLOSED: its unit is not down, but its port is closed */
 };
 
 /* A VIP of Pacemaker that is up, but on a node without its HAProxy, or on two nodes. */

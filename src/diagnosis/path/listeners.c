@@ -8,19 +8,49 @@
 #include "diagnosis/path/builder.h"
 #include "model/application.h"
 #include "model/inventory/links.h"
+#include "model/inventory/reports.h"
 #include "model/names.h"
 #include "model/network/network.h"
 #include "model/profile.h"
 #include "model/units/managed.h"
 #include "model/units/services.h"
 
-static enum hop_fault listeners_fault(const struct network_listener *listener)
+static bool listeners_is_port_open(const struct network_facts *facts, int64_t port)
+{
+	for (size_t i = 0; i < facts->daemon_count; i++) {
+		for (size_t k = 0; k < facts->daemons[i].socket_count; k++) {
+			if (facts->daemons[i].sockets[k].at.port == port)
+				return true;
+		}
+	}
+	return false;
+}
+
+/* Whether a database or broker has closed the port that its peers serve on, as RabbitMQ does in a
+ * minority. Without such a peer, it may have moved to another port. */
+static bool listeners_is_closed(const struct cluster *c, const struct network_host *host,
+				const struct network_listener *listener)
+{
+	if (!host->facts->has_all_sockets || listeners_is_port_open(host->facts, listener->at.port))
+		return false;
+	REPORTS_FOREACH (peer, c) {
+		if (peer.host == host || peer.report->port != listener->at.port)
+			continue;
+		const struct link_owner *owner = reports_owner(c, peer);
+		if (owner != NULL && same_text(owner->daemon->unit, listener->name))
+			return true;
+	}
+	return false;
+}
+
+static enum hop_fault listeners_fault(const struct cluster *c, const struct network_host *host,
+				      const struct network_listener *listener)
 {
 	switch (listener->state) {
 	case LISTENER_SUSPENDED: return FAULT_SUSPENDED;
 	case LISTENER_STOPPED: return FAULT_STOPPED;
 	case LISTENER_FAILED: return FAULT_FAILED;
-	default: return FAULT_NONE;
+	default: return listeners_is_closed(c, host, listener) ? FAULT_CLOSED : FAULT_NONE;
 	}
 }
 
@@ -29,7 +59,7 @@ static uint32_t listeners_get_hop(struct path *path, struct path_listener *broke
 	if (broken->hop == PATH_NONE) {
 		broken->hop = path_add(path, HOP_UNIT, broken->listener->name, broken->server,
 				       broken->host->node);
-		path_hop(path, broken->hop)->fault = listeners_fault(broken->listener);
+		path_hop(path, broken->hop)->fault = broken->fault;
 	}
 	return broken->hop;
 }
@@ -188,15 +218,17 @@ static bool listeners_is_manager(const struct cluster *c, const struct path_list
 	return false;
 }
 
-/* `first` is the first of the unit's listeners on its host. */
+/* `first` is the first of the unit's broken listeners on its host. */
 static void listeners_add_broken(struct path_builder *b, const struct network_host *host,
-				 const struct network_listener *first)
+				 const struct network_listener *first, enum hop_fault fault)
 {
 	const struct network_listener *end = host->facts->listeners + host->facts->listener_count;
-	struct path_listener broken = { host, first, CLUSTER_NONE, CLUSTER_NONE, PATH_NONE };
+	struct path_listener broken = { host, first, CLUSTER_NONE, CLUSTER_NONE, PATH_NONE, fault };
 	const bool is_suspended = first->state == LISTENER_SUSPENDED;
 	bool has_server = false;
 	for (const struct network_listener *one = first; one < end; one++) {
+		if (fault == FAULT_CLOSED && one->at.port != first->at.port)
+			continue;
 		if (same_text(one->name, first->name))
 			has_server = listeners_link_servers(b, &broken, &one->at) || has_server;
 	}
@@ -223,9 +255,10 @@ void path_link_listeners(struct path_builder *b)
 		struct map seen = { 0 };
 		for (size_t k = 0; k < facts->listener_count; k++) {
 			const struct network_listener *listener = &facts->listeners[k];
-			if (listeners_fault(listener) != FAULT_NONE &&
-			    map_add(&seen, listener->name, 0))
-				listeners_add_broken(b, &network->hosts[i], listener);
+			const enum hop_fault fault =
+				listeners_fault(b->cluster, &network->hosts[i], listener);
+			if (fault != FAULT_NONE && map_add(&seen, listener->name, 0))
+				listeners_add_broken(b, &network->hosts[i], listener, fault);
 		}
 		map_done(&seen);
 	}

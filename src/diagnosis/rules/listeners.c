@@ -4,6 +4,8 @@
 /* Rules on the programs behind the services, as their hosts report them: a process is suspended, a unit that others need is down, a
  * database refuses them, or their keys differ. */
 
+#include <inttypes.h>
+
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -142,6 +144,31 @@ static void listeners_add_step(struct rule_context *ctx, struct problem *p,
 	remedy_add(&p->steps, ctx->arena, step);
 }
 
+/* It may be starting, or waiting for its peers, and a restart helps with neither. */
+static void listeners_add_check(struct rule_context *ctx, struct problem *p,
+				const struct path_listener *broken)
+{
+	const char *name = listeners_name(ctx, broken);
+	const char *host = broken->host->name;
+	struct remedy_step step = remedy_manual(
+		MANUAL_REPAIR_DATABASE, name, host,
+		rules_words(ctx, "unless ", name, " is still starting on ", host,
+			    ", check its log and its connections to the other members"));
+	step.goal = GOAL_PROBLEM_GONE;
+	remedy_add(&p->steps, ctx->arena, step);
+}
+
+/* A closed port is all that a stopped unit and a running one have in common. */
+static void listeners_describe_closed(struct rule_context *ctx, struct problem *p,
+				      const struct path_listener *closed)
+{
+	p->said.verb = VERB_IS_NOT;
+	p->said.state = "accepting connections";
+	p->evidence =
+		rules_text(ctx, "%s: %s no longer listens on port %" PRId64, closed->host->name,
+			   closed->listener->name, closed->listener->at.port);
+}
+
 static void listeners_report(struct rule_context *ctx, const struct path_listener *first)
 {
 	const struct names hosts = listeners_find_hosts(ctx, first);
@@ -153,7 +180,7 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 	for (size_t i = 0; i < hosts.count; i++)
 		rules_concern(ctx, p, THING_NODE, hosts.items[i]);
 	if (p->about.kind == THING_NODE)
-		p->unit = first->listener->name;
+		p->unit = listeners_name(ctx, first);
 	p->said = (struct statement){
 		.kind = first->resource == CLUSTER_NONE ? "unit" : NULL,
 		.name = listeners_name(ctx, first),
@@ -177,7 +204,12 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 	VEC_FOREACH (const struct path_listener, broken, &ctx->path->listeners) {
 		if (!listeners_are_alike(broken, first))
 			continue;
-		listeners_add_step(ctx, p, broken);
+		if (broken->fault == FAULT_CLOSED) {
+			listeners_describe_closed(ctx, p, broken);
+			listeners_add_check(ctx, p, broken);
+		} else {
+			listeners_add_step(ctx, p, broken);
+		}
 		hops_attach(ctx, p, broken->hop);
 		if (p->about.kind != THING_RESOURCE)
 			continue;

@@ -57,6 +57,9 @@ CASES = [
     harmless("log-rotation", [ROTATE_LOG]),
     alarm("memory", "vm_memory_monitor set_vm_memory_high_watermark", 0.0001, 0.4, "repair-database"),
     alarm("disk", "rabbit_disk_monitor set_disk_free_limit", '"900000GB"', '"50MB"', "free-space|repair-database"),
+    # The process keeps running without its listener, as after `rabbitmqctl stop_app` or with pause_minority.
+    fault("broker.paused", BROKER, "not accepting connections",
+          [run("{other}", call("rabbit stop"), undo=call("rabbit start"), manual="repair-database")], wrong="alarm|partition"),
     # The network fails briefly. Both sides then run on by themselves, until one restarts.
     fault("broker.partition", BROKER, "partition",
           [run("{other}", FILTER.format("-A")), until("{balancers}", f"! {MEMBERS} | grep -q ',.*,'"), until("{other}", f"! {MEMBERS} | grep -q ,"),
