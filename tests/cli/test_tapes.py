@@ -78,6 +78,9 @@ class Faults(TapeCase):
         self.assertTrue(steps)
         self.assertEqual([step for step in steps if not step.startswith("wait ")], [])
 
+    def test_a_redis_that_is_starting_belongs_to_the_return_of_its_node(self):
+        self.check("unfenced-node")  # mitaka/node-lost, by `play`
+
     def test_database_outage(self):
         self.check("database-outage")  # mitaka/xinetd-stopped
 
@@ -110,6 +113,12 @@ class Faults(TapeCase):
 
     def test_a_replica_catches_up_before_its_incident_ends(self):
         self.check("replica")  # redis/replication-blocked, by `play`
+
+    def test_a_paused_broker_stays_the_cause_until_its_clients_recover(self):
+        self.check("paused-broker")  # tripleo_rabbitmq/broker.paused, by `play`
+
+    def test_the_restart_of_the_last_failing_server_belongs_to_its_incident(self):
+        self.check("rolling-restart")  # keepalived/unseen.errors.after-change, by `play`
 
     def test_pair(self):
         self.check("pair")  # keepalived/unit.misconfigured+haproxy.hung.idle
