@@ -20,6 +20,7 @@ struct traffic {
 	size_t haproxy; /* that gets the requests */
 	int percent[SERVERS]; /* of them fail */
 	const char *status; /* of the first server; NULL: "UP" */
+	bool refuses; /* failures are refused connections, not 5xx */
 	bool hangs; /* the first server */
 	int timeouts; /* of its open requests */
 };
@@ -29,6 +30,7 @@ struct counters {
 	int64_t errors;
 	int64_t open;
 	int64_t timeouts;
+	int64_t refused;
 };
 
 static struct {
@@ -52,7 +54,8 @@ static void serve(const struct traffic *traffic)
 	for (size_t i = is_down || traffic->hangs; i < SERVERS; i++) {
 		for (int n = 0; n < watch.rate; n++) {
 			const bool fails = rand_r(&watch.seed) % 100 < traffic->percent[i];
-			servers[i].errors += fails;
+			servers[i].errors += fails && !traffic->refuses;
+			servers[i].refused += fails && traffic->refuses;
 			servers[i].good += !fails;
 			watch.failed += fails;
 		}
@@ -65,12 +68,15 @@ static void add_counters(struct hap_row *row, const struct counters *c, size_t c
 	const bool is_backend = row->type == HAP_BACKEND;
 	for (size_t i = 0; i < count; i++)
 		sum = (struct counters){ sum.good + c[i].good, sum.errors + c[i].errors,
-					 sum.open + c[i].open, sum.timeouts + c[i].timeouts };
-	row->numbers[HAP_STOT] = sum.good + sum.errors + sum.open + sum.timeouts;
+					 sum.open + c[i].open, sum.timeouts + c[i].timeouts,
+					 sum.refused + c[i].refused };
+	row->numbers[HAP_STOT] = sum.good + sum.errors + sum.open + sum.timeouts + sum.refused;
 	row->numbers[HAP_HRSP_2XX] = row->numbers[HAP_BOUT] = sum.good;
-	row->numbers[HAP_HRSP_5XX] = sum.errors + (is_backend ? sum.timeouts : 0);
+	row->numbers[HAP_HRSP_5XX] = sum.errors + (is_backend ? sum.timeouts + sum.refused : 0);
 	row->numbers[HAP_REQ_TOT] = sum.good + row->numbers[HAP_HRSP_5XX];
 	row->numbers[HAP_ERESP] = sum.timeouts;
+	row->numbers[HAP_ECON] = sum.refused;
+	row->numbers[HAP_WRETR] = 3 * sum.refused;
 	row->numbers[HAP_SCUR] = sum.open;
 	row->numbers[HAP_LASTSESS] = row->numbers[HAP_RATE] = 0;
 }
@@ -309,7 +315,8 @@ static void one_servers_partial_failure_rarely_ends_by_chance(void **state)
 		bool was_reported = false;
 		begin(3, seed);
 		for (int i = 0; i < 140; i++) {
-			const bool is_reported = PLAY(1, .percent = { 60 }) != SEVERITY_OK;
+			const bool is_reported =
+				PLAY(1, .percent = { 60 }, .refuses = seed % 2 == 0) != SEVERITY_OK;
 			ends += was_reported && !is_reported;
 			was_reported = is_reported;
 		}

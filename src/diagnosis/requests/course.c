@@ -5,7 +5,6 @@
 
 #include <sys/param.h>
 
-#include "base/attr.h"
 #include "base/clock.h"
 
 #define KEEPS_UP_LEAST 3
@@ -31,12 +30,15 @@ static int64_t course_bounded(int64_t count)
 static void course_follow_server(struct course_server *now, const struct course_server *before,
 				 int64_t elapsed_ms)
 {
-	const int64_t lost = MAX(now->failures - before->failures, 0);
+	/* Retries and aborts do not say how many requests they hit. */
+	const int64_t least = now->failures > before->failures ? 1 : 0;
+	const int64_t lost = MAX(now->lost - before->lost, least);
+	const int64_t served = MAX(now->served - before->served, 0);
 	const struct served_loss poll = { .lost = lost,
-					  .all = MAX(now->answered - before->answered, lost),
+					  .all = lost + served,
 					  .span_ms = elapsed_ms };
 	now->episode = before->episode;
-	episode_add(&now->episode, &poll, poll.all > lost);
+	episode_add(&now->episode, &poll, served > 0);
 	if (now->episode.is_open && lost == 0 && episode_has_passed(&now->episode))
 		episode_end(&now->episode);
 }
@@ -44,12 +46,14 @@ static void course_follow_server(struct course_server *now, const struct course_
 static void course_read_server(struct course_server *s, const struct hap_row *row,
 			       int64_t elapsed_ms)
 {
-	static const enum hap_number columns[] = { HAP_HRSP_5XX, HAP_ECON, HAP_ERESP, HAP_WRETR,
-						   HAP_CLI_ABRT };
+	const int64_t *numbers = row->numbers;
+	const int64_t errors = course_bounded(numbers[HAP_HRSP_5XX]);
 	struct course_server now = { .answered = course_bounded(hap_answered(row)),
-				     .begun = course_bounded(row->numbers[HAP_STOT]) };
-	for (size_t i = 0; i < ARRAY_SIZE(columns); i++)
-		now.failures += course_bounded(row->numbers[columns[i]]);
+				     .begun = course_bounded(numbers[HAP_STOT]) };
+	now.served = now.answered - errors;
+	now.lost = errors + course_bounded(numbers[HAP_ECON]) + course_bounded(numbers[HAP_ERESP]);
+	now.failures = now.lost + course_bounded(numbers[HAP_WRETR]) +
+		       course_bounded(numbers[HAP_CLI_ABRT]);
 	if (elapsed_ms < 0) {
 		*s = now;
 		return;
