@@ -7,6 +7,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/incidents/claim.h"
@@ -115,12 +116,22 @@ static bool phases_is_equivalent(const struct live_incident *it, const struct in
 	       place->is_passing == it->place.is_passing;
 }
 
+/* Whether the lead has the reason that the clients' failures already have, as a restarted server
+ * does until it logs again. */
+static bool phases_repeats_reason(const struct live_incident *it, const struct incident_root *lead)
+{
+	const struct reason *known = it->cause.reason;
+	const struct reason *reason = lead->problem->reason;
+	return known != NULL && reason != NULL && same_text(known->text, reason->text);
+}
+
 /* Whether servers fail their checks long after clients began to fail, as when they are restarted. */
 static bool phases_is_late(const struct incident_update *update, const struct live_incident *it,
-			   const struct fault_place *place)
+			   const struct incident_root *lead)
 {
-	return it->place.depth == DEPTH_CLIENTS && place->depth == DEPTH_SERVERS &&
-	       !place->is_explained && !incident_is_within(update, it->seen_ms, INCIDENT_SPREAD_MS);
+	return it->place.depth == DEPTH_CLIENTS && lead->place.depth == DEPTH_SERVERS &&
+	       (!lead->place.is_explained || phases_repeats_reason(it, lead)) &&
+	       !incident_is_within(update, it->seen_ms, INCIDENT_SPREAD_MS);
 }
 
 /* Whether the lead only puts the same trouble in other words. Symptoms follow each other quickly at
@@ -135,7 +146,7 @@ static bool phases_is_rewording(const struct incident_update *update,
 		return false;
 	if (phases_is_cause(it, lead) && lead->problem->severity == it->cause.severity)
 		return false;
-	const bool is_late = phases_is_late(update, it, place);
+	const bool is_late = phases_is_late(update, it, lead);
 	const bool is_symptom =
 		it->place.depth <= DEPTH_VIEW || place->depth == DEPTH_HOST || is_late;
 	if (!is_symptom &&
@@ -259,6 +270,17 @@ static size_t phases_extent(const struct problem *p)
 	return p->said.also.count + p->said.also_on.count;
 }
 
+/* Whether requests now fail on one node only, after the whole service was down. */
+static bool phases_has_narrowed(const struct live_incident *it)
+{
+	if (it->main_place.depth != DEPTH_CLIENTS || it->main_place.at.node != NULL ||
+	    it->place.at.node == NULL)
+		return false;
+	const struct live_toll *toll =
+		FIND_BY(it->tolls, it->toll_count, service, it->place.at.name);
+	return toll != NULL && toll->was_down;
+}
+
 /* Whether the cause is only what is left of the main one, and no better account of it. */
 static bool phases_is_remainder(const struct live_incident *it)
 {
@@ -268,7 +290,7 @@ static bool phases_is_remainder(const struct live_incident *it)
 		return false;
 	if (it->cause.id == former->id && phases_extent(&it->cause) < phases_extent(former))
 		return true;
-	if (phases_is_override(&it->cause, former))
+	if (phases_is_override(&it->cause, former) || phases_has_narrowed(it))
 		return true;
 	/* A node's later codes say what became of it, and harmless planned work is no fault. */
 	if (it->place.depth >= DEPTH_NODE ||
@@ -312,8 +334,7 @@ static void phases_explain(const struct incident_update *update, struct incident
 		phases_set_cause(update, it, lead);
 	else if (it->cause_gone_ms < 0)
 		it->active_ms = it->cause_gone_ms = update->now_ms;
-	const bool is_worse =
-		it->cause.severity > it->severity || was_standing > it->place.is_standing;
+	const bool is_worse = it->cause.severity > it->peak || was_standing > it->place.is_standing;
 	/* However bad its return is, the node's loss came first. */
 	const bool is_return = it->cause.id == PROBLEM_NODE_RECOVERING &&
 			       it->main_place.depth == DEPTH_NODE && !it->main_place.is_passing;
@@ -371,14 +392,14 @@ static bool phases_is_quiet(const struct incident_update *update, const struct l
 }
 
 /* Whether a backend has a server in maintenance or draining, as during its restart. */
-static bool phases_has_idle_server(const struct problems *problems, const struct thing *at)
+static bool phases_has_disabled_server(const struct problems *problems, const struct thing *at)
 {
 	for (size_t i = 0; i < problems->count; i++) {
 		const struct problem *p = &problems->items[i];
 		if (p->id != PROBLEM_SERVER_MAINT && p->id != PROBLEM_SERVER_DRAIN)
 			continue;
-		const struct thing idle = fault_place_whole(problems->path, &p->about);
-		if (fault_place_overlaps(&idle, at))
+		const struct thing server = fault_place_whole(problems->path, &p->about);
+		if (fault_place_overlaps(&server, at))
 			return true;
 	}
 	return false;
@@ -398,7 +419,7 @@ static bool phases_needs_no_confirmation(const struct incident_update *update,
 		return it->touched.count <= 1;
 	return draft->first == NULL && it->cause.of_clients && it->failing.count > 0 &&
 	       it->down.count == 0 && it->relapses == 0 &&
-	       !phases_has_idle_server(update->problems, &it->place.at);
+	       !phases_has_disabled_server(update->problems, &it->place.at);
 }
 
 /* How long a fault can show no problem, and still be there. */
