@@ -108,6 +108,8 @@ void placement_clear(struct placement *placement, const char *node)
 	VEC_FOREACH (struct placement_entry, entry, &placement->places) {
 		if (same_text(entry->place.node, node))
 			entry->place.node = NULL;
+		if (same_text(entry->blocked_on, node))
+			entry->blocked_on = NULL;
 	}
 }
 
@@ -153,6 +155,8 @@ const char *placement_host(const struct placement *placement, const char *node)
 	const char *const *containers = placement->containers.items;
 	const struct placement_entry *container =
 		guest == MAP_NONE ? NULL : placement_find(placement, containers[guest]);
+	while (container != NULL && container->blocked_on != NULL)
+		container = placement_at(placement, container->earlier);
 	return container == NULL || container->place.node == NULL ? node : container->place.node;
 }
 
