@@ -506,6 +506,7 @@ static void a_broker_must_listen_where_its_peers_do(void **state)
 		  "by api" },
 		{ api_site, MQ_LISTENED MQ_AT("5672") CALLS_RABBIT, MQ_AT("5672"), "" },
 		{ api_site, MQ_LISTENED MQ_AT("5671") CALLS_RABBIT, MQ_AT("5671"), "" },
+		{ api_site, MQ_LISTENED MQ_AT("5671") CALLS_RABBIT, MQ_AT("5672"), "" },
 		{ api_site, MQ_PAUSED, MQ_AT("5672"), "" },
 		{ api_site, MQ_PAUSED CALLS_RABBIT, SITE_UNIT("mq.service", "* 5672"), "" },
 	};

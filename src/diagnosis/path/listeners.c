@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The hops for listeners that their hosts report as suspended or down. A suspended process passes a TCP check, since its kernel still
- * accepts connections, and Pacemaker's monitor waits for it until its timeout. */
+/* The hops for listeners that are suspended, down, or no longer listening. A suspended process passes
+ * a TCP check, since its kernel still accepts connections, and Pacemaker's monitor waits for it until
+ * its timeout. */
 
 #include "base/same.h"
 #include "diagnosis/path/builder.h"
@@ -33,14 +34,18 @@ static bool listeners_is_closed(const struct cluster *c, const struct network_ho
 {
 	if (!host->facts->has_all_sockets || listeners_is_port_open(host->facts, listener->at.port))
 		return false;
-	REPORTS_FOREACH (peer, c) {
-		if (peer.host == host || peer.report->port != listener->at.port)
+	bool has_peer = false;
+	REPORTS_FOREACH (store, c) {
+		if (store.host != host && store.report->port != listener->at.port)
 			continue;
-		const struct link_owner *owner = reports_owner(c, peer);
-		if (owner != NULL && same_text(owner->daemon->unit, listener->name))
-			return true;
+		const struct link_owner *owner = reports_owner(c, store);
+		if (owner == NULL || !same_text(owner->daemon->unit, listener->name))
+			continue;
+		if (store.host == host)
+			return false; /* it serves on another port now */
+		has_peer = true;
 	}
-	return false;
+	return has_peer;
 }
 
 static enum hop_fault listeners_fault(const struct cluster *c, const struct network_host *host,
@@ -247,7 +252,7 @@ static void listeners_add_broken(struct path_builder *b, const struct network_ho
 		VEC_PUSH(&b->path->listeners, struct path_listener, broken);
 }
 
-void path_link_listeners(struct path_builder *b)
+static void listeners_add_all(struct path_builder *b, bool are_closed)
 {
 	const struct network *network = network_of(b->cluster);
 	for (size_t i = 0; i < network->host_count; i++) {
@@ -257,9 +262,17 @@ void path_link_listeners(struct path_builder *b)
 			const struct network_listener *listener = &facts->listeners[k];
 			const enum hop_fault fault =
 				listeners_fault(b->cluster, &network->hosts[i], listener);
-			if (fault != FAULT_NONE && map_add(&seen, listener->name, 0))
+			if (fault != FAULT_NONE && (fault == FAULT_CLOSED) == are_closed &&
+			    map_add(&seen, listener->name, 0))
 				listeners_add_broken(b, &network->hosts[i], listener, fault);
 		}
 		map_done(&seen);
 	}
+}
+
+/* A member may have paused because another is down, so that one comes first. */
+void path_link_listeners(struct path_builder *b)
+{
+	listeners_add_all(b, false);
+	listeners_add_all(b, true);
 }

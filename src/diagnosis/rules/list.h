@@ -271,8 +271,8 @@
 	  "SUSPENDED", "A process that a service uses was suspended (SIGSTOP).") \
 	X(rule_listener_broken, PROBLEM_UNIT_DOWN, SEVERITY_WARNING, PROBLEM_LESS, "UNIT DOWN", \
 	  "A unit that services connect to directly, such as memcached, has failed or was " \
-	  "stopped, or such a database or broker has closed the port that its peers serve on. " \
-	  "Disable the unit if it is no longer needed.") \
+	  "stopped. Disable the unit if it is no longer needed. Also reported if a database or " \
+	  "broker stops listening on the port that its peers use.") \
 	X(rule_server_unreachable, PROBLEM_SERVER_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_SIGN, \
 	  "NO ROUTE", \
 	  "Servers are down from one HAProxy and up from the others, which points to its " \

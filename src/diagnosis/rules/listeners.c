@@ -158,17 +158,6 @@ static void listeners_add_check(struct rule_context *ctx, struct problem *p,
 	remedy_add(&p->steps, ctx->arena, step);
 }
 
-/* A closed port is all that a stopped unit and a running one have in common. */
-static void listeners_describe_closed(struct rule_context *ctx, struct problem *p,
-				      const struct path_listener *closed)
-{
-	p->said.verb = VERB_IS_NOT;
-	p->said.state = "accepting connections";
-	p->evidence =
-		rules_text(ctx, "%s: %s no longer listens on port %" PRId64, closed->host->name,
-			   closed->listener->name, closed->listener->at.port);
-}
-
 static void listeners_report(struct rule_context *ctx, const struct path_listener *first)
 {
 	const struct names hosts = listeners_find_hosts(ctx, first);
@@ -199,13 +188,19 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 	p->evidence =
 		rules_words(ctx, first->host->name, ": ", first->listener->name,
 			    state == LISTENER_SUSPENDED ? " process state=T" : " has no process");
+	if (first->fault == FAULT_CLOSED)
+		p->evidence = rules_text(ctx, "%s: %s no longer listens on port %" PRId64,
+					 first->host->name, first->listener->name,
+					 first->listener->at.port);
 	for (size_t i = 0; i < callers.count; i++)
 		rules_concern(ctx, p, THING_BACKEND, callers.items[i]);
 	VEC_FOREACH (const struct path_listener, broken, &ctx->path->listeners) {
 		if (!listeners_are_alike(broken, first))
 			continue;
 		if (broken->fault == FAULT_CLOSED) {
-			listeners_describe_closed(ctx, p, broken);
+			/* This is also true of any stopped units in the same problem. */
+			p->said.verb = VERB_IS_NOT;
+			p->said.state = "accepting connections";
 			listeners_add_check(ctx, p, broken);
 		} else {
 			listeners_add_step(ctx, p, broken);

@@ -127,11 +127,13 @@ static bool purposes_is_starting(const struct rule_context *ctx, const struct cl
 			continue;
 		if (leaf->role == PCMK_ROLE_STARTING)
 			return true;
-		is_running |=
-			leaf->role == PCMK_ROLE_PROMOTED || leaf->role == PCMK_ROLE_UNPROMOTED;
+		/* A bundle's container is started before its instance is. */
+		is_running |= pcmk_is_running(leaf) && leaf->role != PCMK_ROLE_STARTED;
 	}
-	return !is_running && ctx->work.transition != NULL && node->pcmk != NULL &&
-	       node->pcmk->online == TRI_TRUE && server->row->numbers[HAP_LASTCHG] <= STATUS_LAG_S;
+	if (is_running || ctx->work.transition == NULL || !cluster_is_promotable(c, s->resource))
+		return false;
+	return node->pcmk != NULL && node->pcmk->online == TRI_TRUE &&
+	       server->row->numbers[HAP_LASTCHG] <= STATUS_LAG_S;
 }
 
 /* Whether Pacemaker is starting one of the servers that claim to be the primary. Redis does claim
