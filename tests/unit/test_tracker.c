@@ -648,6 +648,20 @@ static void a_failed_start_on_a_returning_node_is_not_awaited(void **state)
 	assert_int_equal(live_incident_in_hindsight(only()).cause.id, PROBLEM_NODE_OFFLINE);
 }
 
+static void a_costly_restart_is_not_the_story(void **state)
+{
+	struct problem impaired = on_node(PROBLEM_DATABASE_IMPAIRED, "ctl2");
+	struct problem down = on_node(PROBLEM_UNIT_DOWN, "ctl2");
+	impaired.unit = down.unit = "rabbitmq";
+	impaired.severity = SEVERITY_CRITICAL;
+	SEE(10, impaired);
+	SEE(10, down);
+	assert_int_equal(only()->severity, SEVERITY_WARNING);
+	down.severity = SEVERITY_CRITICAL;
+	SEE(10, down);
+	assert_int_equal(live_incident_in_hindsight(only()).cause.id, PROBLEM_DATABASE_IMPAIRED);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -701,6 +715,7 @@ int main(void)
 		TEST(a_link_has_recovered_after_two_readings),
 		TEST(a_cause_does_not_turn_milder_for_one_poll),
 		TEST(a_failed_start_on_a_returning_node_is_not_awaited),
+		TEST(a_costly_restart_is_not_the_story),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

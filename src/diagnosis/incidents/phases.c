@@ -274,7 +274,7 @@ static size_t phases_extent(const struct problem *p)
 static bool phases_has_narrowed(const struct live_incident *it)
 {
 	if (it->main_place.depth != DEPTH_CLIENTS || it->main_place.at.node != NULL ||
-	    it->place.at.node == NULL)
+	    it->place.at.node == NULL || it->place.is_explained > it->main_place.is_explained)
 		return false;
 	const struct live_toll *toll =
 		FIND_BY(it->tolls, it->toll_count, service, it->place.at.name);
@@ -334,7 +334,11 @@ static void phases_explain(const struct incident_update *update, struct incident
 		phases_set_cause(update, it, lead);
 	else if (it->cause_gone_ms < 0)
 		it->active_ms = it->cause_gone_ms = update->now_ms;
-	const bool is_worse = it->cause.severity > it->peak || was_standing > it->place.is_standing;
+	/* A daemon's restart can cost as much as the fault that it repairs. */
+	const bool is_same_daemon = it->main_place.at.kind == THING_UNIT &&
+				    claim_is_same_place(&it->main_place, &it->place);
+	const bool is_worse = it->cause.severity > (is_same_daemon ? it->peak : it->severity) ||
+			      was_standing > it->place.is_standing;
 	/* However bad its return is, the node's loss came first. */
 	const bool is_return = it->cause.id == PROBLEM_NODE_RECOVERING &&
 			       it->main_place.depth == DEPTH_NODE && !it->main_place.is_passing;
@@ -477,6 +481,7 @@ static void phases_reopen(const struct incident_update *update, struct live_inci
 	if (root->place.is_passing || !claim_is_same_place(&it->place, &root->place))
 		return;
 	it->relapses++;
+	it->has_main_cause = false;
 	it->active_ms = update->now_ms;
 	it->place = root->place; /* the last reason may not be this one's */
 	phases_set_cause(update, it, root);
