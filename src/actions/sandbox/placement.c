@@ -155,9 +155,9 @@ const char *placement_host(const struct placement *placement, const char *node)
 	const char *const *containers = placement->containers.items;
 	const struct placement_entry *container =
 		guest == MAP_NONE ? NULL : placement_find(placement, containers[guest]);
-	while (container != NULL && container->blocked_on != NULL)
+	while (container != NULL && container->place.node == NULL)
 		container = placement_at(placement, container->earlier);
-	return container == NULL || container->place.node == NULL ? node : container->place.node;
+	return container == NULL ? node : container->place.node;
 }
 
 struct condition placement_condition(const struct placement *placement, const char *resource)
