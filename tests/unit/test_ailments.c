@@ -507,6 +507,11 @@ static void a_broker_must_listen_where_its_peers_do(void **state)
 		{ api_site, MQ_LISTENED MQ_AT("5672") CALLS_RABBIT, MQ_AT("5672"), "" },
 		{ api_site, MQ_LISTENED MQ_AT("5671") CALLS_RABBIT, MQ_AT("5671"), "" },
 		{ api_site, MQ_LISTENED MQ_AT("5671") CALLS_RABBIT, MQ_AT("5672"), "" },
+		{ api_site, MQ_LISTENED MQ_AT("25673") CALLS_RABBIT,
+		  MQ_AT("5672") SITE_UNIT("mq.service", "* 25673"),
+		  "warning mq@n1 unknown: unit mq is not accepting connections on n1: it is used "
+		  "by api" },
+		{ api_site, MQ_LISTENED CALLS_RABBIT, MQ_AT("5672"), "" },
 		{ api_site, MQ_PAUSED, MQ_AT("5672"), "" },
 		{ api_site, MQ_PAUSED CALLS_RABBIT, SITE_UNIT("mq.service", "* 5672"), "" },
 	};

@@ -27,14 +27,35 @@ static bool listeners_is_port_open(const struct network_facts *facts, int64_t po
 	return false;
 }
 
+/* False if the unit has a fault of another kind, or if it is running and none of its sockets shows,
+ * as when its container engine does not list published ports. */
+static bool listeners_may_be_closed(const struct network_facts *facts,
+				    const struct network_listener *listener)
+{
+	if (!facts->has_all_sockets || listeners_is_port_open(facts, listener->at.port))
+		return false;
+	for (size_t i = 0; i < facts->listener_count; i++) {
+		if (facts->listeners[i].state > LISTENER_RUNNING &&
+		    same_text(facts->listeners[i].name, listener->name))
+			return false;
+	}
+	for (size_t i = 0; i < facts->daemon_count; i++) {
+		if (facts->daemons[i].socket_count > 0 &&
+		    same_text(facts->daemons[i].unit, listener->name))
+			return true;
+	}
+	return listener->state != LISTENER_RUNNING;
+}
+
 /* Whether a database or broker has closed the port that its peers serve on, as RabbitMQ does in a
- * minority. Without such a peer, it may have moved to another port. */
+ * minority. Without such a peer, or with a port that the peer lacks, it may only have moved. */
 static bool listeners_is_closed(const struct cluster *c, const struct network_host *host,
 				const struct network_listener *listener)
 {
-	if (!host->facts->has_all_sockets || listeners_is_port_open(host->facts, listener->at.port))
+	if (!listeners_may_be_closed(host->facts, listener))
 		return false;
-	bool has_peer = false;
+	const struct network_host *peer = NULL;
+	const struct store_report *own = NULL;
 	REPORTS_FOREACH (store, c) {
 		if (store.host != host && store.report->port != listener->at.port)
 			continue;
@@ -42,10 +63,11 @@ static bool listeners_is_closed(const struct cluster *c, const struct network_ho
 		if (owner == NULL || !same_text(owner->daemon->unit, listener->name))
 			continue;
 		if (store.host == host)
-			return false; /* it serves on another port now */
-		has_peer = true;
+			own = store.report;
+		else
+			peer = store.host;
 	}
-	return has_peer;
+	return peer != NULL && (own == NULL || listeners_is_port_open(peer->facts, own->port));
 }
 
 static enum hop_fault listeners_fault(const struct cluster *c, const struct network_host *host,
