@@ -19,7 +19,7 @@ import unittest
 
 import cli_case
 from cli_case import DEADLINE, SOURCE, Case, holter_argv, wait_until
-from test_console import LAB
+from test_console import LAB, is_running
 
 # What depends on when the test runs.
 CHANGING = (r"\d{4}-\d\d-\d\d", r"\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun)( \d+ [A-Z][a-z]{2})?\b", r"\d\d:\d\d(:\d\d)?")
@@ -98,7 +98,9 @@ class Guide(Case):
             return subprocess.run(["tmux", "-u", "-f", "/dev/null", "-S", socket, *words], env=environment, cwd=self.folder.name,
                                   capture_output=True, text=True, check=words != ("kill-server",)).stdout
 
-        tmux("new-session", "-d", "-x", "80", "-y", "24", *holter_argv(*arguments))
+        pid = int(tmux("new-session", "-d", "-x", "80", "-y", "24", "-P", "-F", "#{pane_pid}", *holter_argv(*arguments)))
+        # It saves its state after the hangup, so the directory must outlast it.
+        self.addCleanup(wait_until, lambda: not is_running(pid), "the console has not exited")
         self.addCleanup(tmux, "kill-server")
         return tmux
 
