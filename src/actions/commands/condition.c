@@ -68,7 +68,7 @@ static bool condition_has_promoted(const struct condition *c, const struct place
 	return promoted->count >= c->promoted.count;
 }
 
-/* A start that waits for such a promotion is blocked in the preview, and follows it in the cluster. */
+/* A start that waits for a promotion is blocked in the preview, but runs in the cluster. */
 static bool condition_has_nodes(const struct condition *c, const struct place_set *nodes)
 {
 	size_t found = 0;

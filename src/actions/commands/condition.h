@@ -15,9 +15,9 @@
 #include "model/cluster.h"
 
 enum condition_kind {
-	CONDITION_PLACED =
-		0, /* resource `name` runs on all of `nodes`, may also run on `blocked`, and
-			       * is promoted on `promoted` */
+	/* Resource `name` runs on all of `nodes`, may also run on `blocked`, and is promoted on
+	 * `promoted`. */
+	CONDITION_PLACED = 0,
 	CONDITION_ON_NODE, /* resource `name` runs on node `place`, and a primitive or group on no other; or is promoted
 			    * there, where `as_promoted`: `wanted` */
 	CONDITION_STOPPED, /* nothing of resource `name` runs */

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The hops for listeners that are suspended, down, or no longer listening. A suspended process passes
- * a TCP check, since its kernel still accepts connections, and Pacemaker's monitor waits for it until
- * its timeout. */
+/* The hops for listeners that are suspended, down, or no longer listening. A suspended process
+ * passes a TCP check, since its kernel still accepts connections, and Pacemaker's monitor waits for
+ * it until its timeout. */
 
 #include "base/same.h"
 #include "diagnosis/path/builder.h"

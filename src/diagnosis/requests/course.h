@@ -12,9 +12,9 @@
 /* Zero-initialize it. */
 struct course_server {
 	int64_t failures; /* HAProxy's counters at the last poll */
-	int64_t lost; /* those but for retries and aborts by clients */
+	int64_t lost; /* `failures` without retries and client aborts */
 	int64_t answered;
-	int64_t served; /* those but for 5xx */
+	int64_t served; /* `answered` without 5xx */
 	int64_t begun;
 	double blame; /* its failures, of which older ones weigh less */
 	int64_t clean_ms; /* since the poll with the last one */
