@@ -74,9 +74,6 @@ def listens_to_term(child):
 
 
 def run_until_term(lab, words):
-    # libqb 2.0 leaks a SIGCHLD that is still queued when the loop stops. That function has no symbol.
-    lab.put("lsan.supp", "leak:libqb.so\n")
-    lab.environment["LSAN_OPTIONS"] = f"suppressions={lab.lab}/lsan.supp:print_suppressions=0"
     with subprocess.Popen([HOLTER, *words], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, cwd=FIXTURES,
                           env=lab.environment) as child:
         wait_until(lambda: child.poll() is not None or listens_to_term(child))

@@ -5,12 +5,12 @@
 
 #include <signal.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/files/private_folder.h"
 #include "base/io/child.h"
 #include "base/io/io_job.h"
 #include "base/io/list.h"
+#include "base/io/signal_watch.h"
 #include "base/io/wait.h"
 #include "base/io/work.h"
 #include "base/mem.h"
@@ -22,10 +22,9 @@ static const struct job_kind *const kinds[] = {
 };
 _Static_assert(ARRAY_SIZE(kinds) == REQUEST_FILE + 1, "one transport for each kind of request");
 
-static int32_t on_sigchld(int32_t sig UNUSED, void *user)
+static void on_sigchld(void *user, int sig UNUSED)
 {
 	children_reap(user);
-	return 0;
 }
 
 struct io *io_new(qb_loop_t *loop, bool read_only)
@@ -36,9 +35,8 @@ struct io *io_new(qb_loop_t *loop, bool read_only)
 	wait_init(io);
 	work_init(io);
 	signal(SIGPIPE, SIG_IGN);
-	int32_t rc = qb_loop_signal_add(loop, QB_LOOP_HIGH, SIGCHLD, io, on_sigchld, &io->sigchld);
-	if (rc < 0)
-		die("cannot handle SIGCHLD: %s", strerror(-rc));
+	static const int signals[] = { SIGCHLD, 0 };
+	io->sigchld = signal_watch_new(loop, signals, on_sigchld, io);
 	return io;
 }
 
@@ -88,7 +86,7 @@ void io_free(struct io *io)
 	children_finish(io);
 	folder_free(io->folder);
 	http_free(io->http);
-	qb_loop_signal_del(io->loop, io->sigchld);
+	signal_watch_free(io->sigchld);
 	work_done(io);
 	timers_done(io);
 	wait_done(io);

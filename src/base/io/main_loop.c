@@ -29,7 +29,7 @@
 /* CPU time in which the loop must take a signal. Elapsed time would punish a busy host. */
 #define BUSY_LIMIT_US 250000
 
-/* Shared with the signal handlers. libqb's own handlers only wake the loop, which does not help a
+/* Shared with the signal handlers. A signal_watch only wakes the loop, which does not help a
  * process that is blocked elsewhere. */
 static volatile struct {
 	const struct main_loop *loop; /* the graceful one, or NULL */

@@ -37,7 +37,7 @@ struct watch {
 struct io {
 	qb_loop_t *loop;
 	int epoll_fd;
-	qb_loop_signal_handle sigchld;
+	struct signal_watch *sigchld;
 	bool read_only;
 	bool *clusters; /* whether each is read-only; the first has the number 1 */
 	unsigned cluster_count;

@@ -15,6 +15,7 @@
 #include "base/files/private_folder.h"
 #include "base/io/main_loop.h"
 #include "base/io/run_in_terminal.h"
+#include "base/io/signal_watch.h"
 #include "base/io/timer.h"
 #include "base/log.h"
 #include "config/settings.h"
@@ -32,6 +33,7 @@ struct display {
 	const struct display_owner *owner;
 	void *user;
 	qb_loop_t *loop;
+	struct signal_watch *signals; /* NULL until the screen is shown */
 	struct io *io;
 	struct fleet *fleet;
 	const struct simulation *simulation; /* or NULL */
@@ -380,11 +382,11 @@ static bool is_for_other(const struct display *display, int32_t signal)
 	return display->lent != NULL;
 }
 
-static int32_t on_signal(int32_t signal, void *data)
+static void on_signal(void *data, int signal)
 {
 	struct display *display = data;
 	if (is_for_other(display, signal))
-		return 0;
+		return;
 	switch (signal) {
 	case SIGWINCH: resized(display); break;
 	case SIGTSTP:
@@ -397,7 +399,6 @@ static int32_t on_signal(int32_t signal, void *data)
 		break;
 	default: break;
 	}
-	return 0;
 }
 
 static void display_shut_down(void *display, int signal)
@@ -447,10 +448,8 @@ static void discovery_due(void *data)
 
 static void watch(struct display *display)
 {
-	static const int signals[] = { SIGWINCH, SIGTSTP, SIGCONT };
-	for (size_t i = 0; i < sizeof(signals) / sizeof(signals[0]); i++)
-		qb_loop_signal_add(display->loop, QB_LOOP_HIGH, signals[i], display, on_signal,
-				   NULL);
+	static const int signals[] = { SIGWINCH, SIGTSTP, SIGCONT, 0 };
+	display->signals = signal_watch_new(display->loop, signals, on_signal, display);
 	watch_keys(display);
 }
 
@@ -590,6 +589,7 @@ int display_run(const struct display_owner *owner, void *user, const struct sett
 	fleet_free(display.fleet);
 	if (simulation != NULL)
 		simulation->stop(simulation->user);
+	signal_watch_free(display.signals);
 	main_loop_done(&loop);
 	term_close(display.term);
 	crash_unguard();
