@@ -590,6 +590,7 @@ int display_run(const struct display_owner *owner, void *user, const struct sett
 	if (simulation != NULL)
 		simulation->stop(simulation->user);
 	signal_watch_free(display.signals);
+	signal(SIGTSTP, SIG_IGN); /* a stop would leave the terminal in curses mode */
 	main_loop_done(&loop);
 	term_close(display.term);
 	crash_unguard();
