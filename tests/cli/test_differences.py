@@ -159,7 +159,7 @@ class Site(cli_case.Case):
         return [one for problem in self.problems for one in problem.get("differences", [])]
 
     def inventory(self):
-        return "".join(pathlib.Path(path).read_text() for path in glob.glob(f"{self.lab}/state/holter/inventory-*"))
+        return "".join(pathlib.Path(path).read_text() for path in glob.glob(f"{self.lab}/state/holter/inventory-local"))
 
     def forget(self):
         shutil.rmtree(f"{self.lab}/state")
