@@ -25,7 +25,6 @@ TIMES = ("diagnosis_s", "diagnosis_cold_s", "explained_s")
 WINDOW_S = 3  # what clients got in this long before a verdict is what it must describe
 DIAGNOSIS_S = 5
 LINGER_S = 15  # a problem may stay critical for this long after the last failed request
-NOTIFY_S = 5  # the default of on-problem-after
 GAP_S = 5  # failed requests that are further apart belong to different outages
 IPV6 = re.compile(r"(?<![\w\\])[\da-f]+(::?[\da-f]+){2,}\b", re.IGNORECASE)
 # These name a backend to say that it still serves.
@@ -200,7 +199,7 @@ def restarting_nodes(record, moment):
     found = set()
     for operation in record["operations"]:
         before, after = operation["instances"]
-        if operation["from"] <= moment <= operation["to"] + NOTIFY_S:
+        if operation["from"] <= moment <= operation["to"] + timeline.NOTIFY_S:
             found |= {name.rpartition("@")[2] for name in before if before[name] != after.get(name)}
     return found
 

@@ -14,14 +14,19 @@ from causes import alarms, locates, open_incidents
 
 Json = dict[str, Any]
 
-TITLES = {"one_incident": "one incident", "one_after_merges": "the same, without those merged within 5s", "few_headlines": "at most four headlines",
-          "few_notifications": "at most three notifications, matched", "one_wave": "the state rises and falls once", "cause_kept": "a known cause is kept",
+TITLES = {"one_incident": "one incident", "one_after_merges": "the same, without those merged within 5s",
+          "outage_told": "each outage is told in time", "outage_ended": "and ended after its recovery", "true_headlines": "no untrue headline",
+          "only_changes": "no message without a change", "all_ended": "each begin has one end", "cause_kept": "a known cause is kept",
           "calm_when_served": "not critical once clients are served", "two_incidents": "a pair is two incidents",
           "no_slower": "detected no later", "no_outage_missed": "no outage missed"}
 SCORES = tuple(TITLES)
 TAIL_S = 90
 MERGE_S = 5
-MOST_HEADLINES, MOST_NOTIFICATIONS = 4, 3
+NOTIFY_S = 5  # the default of on-problem-after
+DETECT_S = 10  # three health checks and two polls
+TELL_S = NOTIFY_S + 2  # the notifier looks once a second, and its times are whole seconds
+OUTAGE_REQUESTS = 3
+FLAPPING_S = 120 * NOTIFY_S
 CALM_S = 10
 SLACK_S = 0.5  # two judgments of one tape do not look at the same instants
 RANKS = {"ok": 0, "info": 0, "warning": 1, "unknown": 2, "critical": 3}
@@ -83,14 +88,25 @@ def check_pair(record: Json) -> Iterator[str]:
         yield "two were never open at once"
 
 
-def check_headlines(record: Json) -> Iterator[str]:
-    """One that comes back counts again, and so does an OK between two."""
-    def gist(verdict: Json) -> str:
-        return FIGURE.sub("N", open_incidents(verdict)[0]["headline"]) if new_incidents(record, verdict) else "OK"
+def client_outages(record: Json) -> Iterator[tuple[str, float, float]]:
+    """The service, start and end of each period in which all of its requests failed for longer than DETECT_S."""
+    watched = sorted((name, start, bool(error)) for name, start, end, error in record["requests"] if end <= record["watched"])
+    for (service, has_failed), run in itertools.groupby(watched, lambda request: (request[0], request[2])):
+        starts = [start for _, start, _ in run]
+        if has_failed and len(starts) >= OUTAGE_REQUESTS and starts[-1] - starts[0] > DETECT_S:
+            yield service, starts[0], starts[-1]
 
-    shown = [text for text, _ in itertools.groupby(["OK", *map(gist, record["timeline"]), "OK"])][1:-1]
-    if len(shown) > MOST_HEADLINES:
-        yield f"{len(shown)}: {' | '.join(shown)}"
+
+def check_headlines(record: Json) -> Iterator[str]:
+    lasting = list(client_outages(record))
+    for verdict, until in periods(record):
+        failing = [service for service, start, end in lasting if start + DETECT_S < until and verdict["time"] < end]
+        for incident in open_incidents(verdict)[:1]:
+            headline, listed = incident["headline"], {*incident["down"], *incident["failing"]}
+            if failing and re.search("recovering|all services are up", headline):
+                yield f"'{headline}' at {at(record, verdict['time'])}, while every request to {failing[0]} fails"
+            if (count := re.search(r"(\d+) of \d+ services failing", headline)) and int(count[1]) != len(listed):
+                yield f"'{headline}' at {at(record, verdict['time'])} lists {len(listed)}"
 
 
 def notifications(record: Json) -> list[Json]:
@@ -108,29 +124,79 @@ def notifications(record: Json) -> list[Json]:
     return sent
 
 
-def check_notifications(record: Json) -> Iterator[str]:
-    sent, begun = notifications(record), set()
-    if len(sent) > MOST_NOTIFICATIONS:
-        yield f"{len(sent)}: " + ", ".join(f"{message['what']} {message['code']}:{message['subject']}" for message in sent)
-    for message in sent:
-        name = f"{message['code']}:{message['subject']}"
+def name_of(message: Json) -> str:
+    return f"{message['code']}:{message['subject']}"
+
+
+def critical_alerts(record: Json) -> Iterator[tuple[Json, float, float]]:
+    """Each critical message, its time, and that of its end or of the record's."""
+    sent = notifications(record)
+    for index, message in enumerate(sent):
+        if message["what"] != "end" and message["severity"] == "critical":
+            ends = (seconds_of(later["time"]) for later in sent[index:] if later["what"] == "end" and name_of(later) == name_of(message))
+            yield message, seconds_of(message["time"]), next(ends, record["watched"])
+
+
+def outages_to_tell(record: Json) -> list[tuple[str, float, float]]:
+    return [(service, start, end) for service, start, end in client_outages(record) if end - start > DETECT_S + TELL_S]
+
+
+def check_told(record: Json) -> Iterator[str]:
+    """A critical alert is open from the delay until the outage's end. The clients' names need not be holter's."""
+    for service, start, end in outages_to_tell(record):
+        covered = start + DETECT_S + TELL_S
+        for _, begun, ended in critical_alerts(record):
+            if begun <= covered:
+                covered = max(covered, ended)
+        if covered < end:
+            yield f"{service} fails from {at(record, start)} to {at(record, end)}, without a critical alert at {at(record, covered)}"
+
+
+def check_ended(record: Json) -> Iterator[str]:
+    """Each quiet period counts, so that a second outage needs a second message."""
+    failed = failures(record)
+    for message, begun, ended in critical_alerts(record):
+        if not message.get("services"):
+            continue
+        limit = CALM_S + TELL_S + (FLAPPING_S if message["again"] else 0)
+        for moment in (*(start for start, _ in failed if begun < start < ended), ended):
+            served = max((end for start, end in failed if start < moment), default=moment)
+            if moment - served > limit:
+                yield f"served since {at(record, served)}, but {name_of(message)} is open at {at(record, moment)}"
+                break
+
+
+def check_changes(record: Json) -> Iterator[str]:
+    """Each message needs a change of the incidents since the last one of its alert."""
+    def gist(verdict: Json) -> list[tuple]:
+        return [(each["id"], each["severity"], each["phase"], sorted(each["down"] + each["failing"])) for each in open_incidents(verdict)]
+
+    changes = [later["time"] for earlier, later in itertools.pairwise([record["before"], *record["timeline"]]) if gist(earlier) != gist(later)]
+    last: dict[str, Json] = {}
+    for message in notifications(record):
+        previous, moment = last.get(name_of(message)), seconds_of(message["time"])
+        last[name_of(message)] = message
+        if not previous or (message["what"] == "begin" and RANKS[message["severity"]] < RANKS[previous["severity"]]):
+            continue  # the first one, or the warning that an outage leaves behind
+        is_worse = RANKS[message["severity"]] > RANKS[previous["severity"]] or set(message.get("services", [])) - set(previous.get("services", []))
+        has_changed = any(seconds_of(previous["time"]) - NOTIFY_S < change <= moment + 1 for change in changes)
+        if not has_changed or (message["what"] == "worse" and not is_worse):
+            yield f"{message['what']} {name_of(message)} at {at(record, moment)}"
+
+
+def check_all_ended(record: Json) -> Iterator[str]:
+    """The end of a flapping alert comes after the record's."""
+    begun: dict[str, Json] = {}
+    for message in notifications(record):
+        name = name_of(message)
         if (message["what"] == "begin") == (name in begun):
             yield f"unmatched: {message['what']} {name}"
         if message["what"] == "end":
-            begun.discard(name)
+            begun.pop(name, None)
         else:
-            begun.add(name)
+            begun[name] = message
     if record["healthy"]:
-        yield from (f"{name} never ended" for name in sorted(begun))
-
-
-def check_wave(record: Json) -> Iterator[str]:
-    changes = [next(same) for _, same in itertools.groupby([record["before"], *record["timeline"]], lambda verdict: verdict["state"])]
-    ranks = [RANKS[verdict["state"]] for verdict in changes]
-    rises = [earlier < later for earlier, later in itertools.pairwise(ranks)]
-    if rises != sorted(rises, reverse=True) or (record["healthy"] and ranks[-1] > ranks[0]):
-        yield ", ".join(f"{verdict['state']} at {at(record, verdict['time'])}" for verdict in changes)
-    elif record["healthy"]:  # a standing risk can hide this from the state
+        yield from (f"{name} never ended" for name, message in begun.items() if not message["again"])
         yield from (f"{incident['id']} never ended" for incident in new_incidents(record, record["timeline"][-1]))
 
 
@@ -198,13 +264,17 @@ def misses(case: Case, record: Json) -> dict[str, list[str]]:
         return {}
     checks, has_incidents = {}, "incidents" in record["before"]
     is_single = len(case.faults) == 1 and not record["cut_off"]
-    if is_single:
-        checks.update(few_notifications=check_notifications(record), one_wave=check_wave(record))
+    if has_incidents and not record["cut_off"]:
+        checks.update(true_headlines=check_headlines(record), only_changes=check_changes(record), all_ended=check_all_ended(record))
+        if outages_to_tell(record):
+            checks.update(outage_told=check_told(record))
+        if failures(record):
+            checks.update(outage_ended=check_ended(record))
     if is_single and failures(record):
         checks.update(calm_when_served=check_calm(record))
     if is_single and has_incidents:
         checks.update(one_incident=check_count(record, incidents(record), 1), one_after_merges=check_count(record, incidents(record, MERGE_S), 1),
-                      few_headlines=check_headlines(record), cause_kept=check_cause(case, record))
+                      cause_kept=check_cause(case, record))
     if len(case.faults) > 1 and has_incidents:
         checks.update(two_incidents=check_pair(record))
     if "baseline" in record:

@@ -484,14 +484,16 @@ class Timelines(unittest.TestCase):
     RECOVERING = incident(phase="recovering", severity="warning", headline="HAProxy is recovering")
     GOOD = {-1: cluster(), 2: cluster(incident(), web="down"), 22: cluster(RECOVERING), 40: cluster()}
 
-    def judged(self, changes, sent=("begin a", "end a"), **more):
+    def judged(self, changes, sent=("8 begin a", "27 end a"), **more):
+        """A message is its second, its kind, its subject, and any services besides web."""
         before, *live = ({**verdict_of({"clusters": [each]}), "time": time} for time, each in self.GOOD.items())
         record = {"seed": 1, "words": cases.named(HUNG).words(1, NODES, "node1"), "cut_off": [], "injected": 0, "undone": 20, "served": 20, "healthy": 25,
                   "watched": 115, "requests": [["web", time, time, "refused" if 1 <= time <= 20 else None] for time in range(115)],
                   "before": before, "timeline": live, **more}
         lines = [{"time": time, "snapshot": {"clusters": [each]}} for time, each in sorted({**self.GOOD, **changes}.items())]
-        lines += [{"notification": {"what": what, "code": "any", "subject": subject, "severity": "critical", "title": what, "time": "1970-01-01T00:00:09Z"}}
-                  for what, subject in map(str.split, sent)]
+        lines += [{"notification": {"what": what, "code": "any", "subject": subject, "severity": "critical", "title": what, "again": False,
+                                    "services": ["web", *others], "time": f"1970-01-01T00:{int(time) // 60:02}:{int(time) % 60:02}Z"}}
+                  for time, what, subject, *others in map(str.split, sent)]
         return tapes.with_judgment(record, map(json.dumps, lines))
 
     def wrong(self, changes, name=HUNG, **more):
@@ -513,32 +515,52 @@ class Timelines(unittest.TestCase):
         risk = incident("risk", "standing", "warning", subject="fencing")
         self.assertEqual(self.wrong({-1: cluster(risk), 3: cluster(incident(), risk), 40: cluster(risk)}), [])
         self.assertIn("one_incident", self.wrong({3: cluster(incident(), risk)}))
-        self.assertEqual(self.wrong({-1: cluster(risk), 40: cluster(self.RECOVERING, risk)}), ["one_wave"])
+        self.assertEqual(self.wrong({-1: cluster(risk), 40: cluster(self.RECOVERING, risk)}), ["all_ended"])
 
-    def test_a_figure_is_no_new_headline_but_a_name_is(self):
-        def wrong(pattern, *numbers):
-            return self.wrong({time: cluster(incident(headline=pattern.format(number))) for time, number in enumerate(numbers, 3)})
+    def test_an_outage_is_told_in_time_and_until_its_end(self):
+        self.assertEqual(self.wrong({}, sent=["18 begin a", "27 end a"]), [])
+        for sent in [], ["19 begin a", "27 end a"], ["3 begin a", "19 end a"]:
+            self.assertEqual(self.wrong({}, sent=sent), ["outage_told"], sent)
 
-        self.assertEqual(wrong("{0} of 9 fail for 1m{0}s ({0}.5%)", 1, 2, 3, 4), [])
-        for pattern in "node{} hangs", "galera-{} hangs", "10.0.0.{} is gone":
-            self.assertEqual([wrong(pattern, 1, 2), wrong(pattern, 1, 2, 1)], [[], ["few_headlines"]])
+    def test_an_outage_ends_soon_after_its_recovery(self):
+        self.assertEqual([self.wrong({}, sent=["8 begin a", f"{time} end a"]) for time in (37, 38)], [[], ["outage_ended"]])
 
-    def test_notifications_are_few_and_matched(self):
-        self.assertEqual(self.wrong({}, sent=["begin a", "worse a", "end a"]), [])
-        for sent in ["begin a", "end a"] * 2, ["begin a", "end b"], ["begin a"], ["end a"], ["worse a", "end a"], ["begin a", "begin a", "end a"]:
-            self.assertEqual(self.wrong({}, sent=sent), ["few_notifications"], sent)
+    def test_a_second_outage_needs_its_own_messages(self):
+        def wrong(*sent):
+            requests = [["web", time, time, "refused" if 1 <= time % 60 <= 20 else None] for time in range(115)]
+            return self.wrong({62: self.GOOD[2], 82: cluster()}, requests=requests, sent=sent)
+
+        self.assertEqual(wrong("8 begin a", "27 end a", "68 begin a", "87 end a"), [])
+        self.assertEqual(wrong("8 begin a", "27 end a"), ["outage_told"])
+        self.assertEqual(wrong("8 begin a", "87 end a"), ["outage_ended"])
+
+    def test_a_headline_agrees_with_the_clients_and_its_list(self):
+        def wrong(headline):
+            return self.wrong({15: cluster(incident(headline=headline, down=["web"]))})
+
+        self.assertEqual(wrong("HAProxy hangs; 1 of 3 services failing"), [])
+        for untrue in "HAProxy is recovering", "node1 was lost; all services are up", "HAProxy hangs; 2 of 3 services failing":
+            self.assertEqual(wrong(untrue), ["true_headlines"], untrue)
+
+    def test_a_message_needs_a_change(self):
+        spread = {10: cluster(incident(down=["web", "api"]))}
+        self.assertEqual(self.wrong(spread, sent=["8 begin a", "15 worse a api", "27 end a"]), [])
+        self.assertEqual(self.wrong(spread, sent=["8 begin a", "15 worse a", "27 end a"]), ["only_changes"])
+        self.assertEqual(self.wrong({}, sent=["8 begin a", "12 end a", "15 begin a", "27 end a"]), ["only_changes"])
+
+    def test_each_begin_has_one_end(self):
+        for sent in ["begin a", "end b"], ["begin a"], ["end a"], ["worse a", "end a"], ["begin a", "begin a", "end a"]:
+            self.assertIn("all_ended", self.wrong({}, sent=[f"9 {each}" for each in sent]), sent)
 
     def test_the_end_of_an_earlier_failure_is_not_counted(self):
-        record = self.judged({}, sent=["begin a", "end a", "begin a", "end a"])
+        record = self.judged({}, sent=["0 begin a", "1 end a", "8 begin a", "27 end a"])
         record["notifications"][0]["time"] = "1969-12-31T23:59:30Z"
-        self.assertEqual(list(timeline.check_notifications(record)), [])
+        self.assertEqual(list(timeline.check_all_ended(record)), [])
         del record["notifications"][3]
-        self.assertEqual(list(timeline.check_notifications(record)), ["any:a never ended"])
+        self.assertEqual(list(timeline.check_all_ended(record)), ["any:a never ended"])
 
-    def test_the_state_rises_once_and_falls_if_the_scene_recovers(self):
-        warning = cluster(incident(severity="warning"))
-        self.assertEqual([self.wrong({1: warning}), self.wrong({5: warning, 6: cluster(incident())})], [[], ["one_wave"]])
-        self.assertEqual([self.wrong({40: cluster(self.RECOVERING)}, healthy=healthy) for healthy in (25, None)], [["one_wave"], []])
+    def test_an_incident_ends_if_the_scene_recovers(self):
+        self.assertEqual([self.wrong({40: cluster(self.RECOVERING)}, healthy=healthy) for healthy in (25, None)], [["all_ended"], []])
 
     def test_a_cause_loses_neither_its_reason_nor_its_place(self):
         for vague in cluster(incident(explained=False)), cluster(incident(subject="web")):
@@ -561,7 +583,7 @@ class Timelines(unittest.TestCase):
         self.assertEqual(self.wrong({2: cluster(incident(), web="degraded")}), ["no_outage_missed"])
 
     def test_the_story_has_the_truth_the_headlines_and_each_miss(self):
-        self.assertRegex(results.story(cases.named(HUNG), self.judged({}, sent=["begin a"])),
+        self.assertRegex(results.story(cases.named(HUNG), self.judged({}, sent=["9 begin a"])),
                          "(?s)1.0s -- clients of web fail until 20.0s.*2.0s CRITICAL.*HAProxy hangs.*9.0s notified.*40.0s OK.*any:a never ended")
 
     def test_the_first_problem_is_that_of_the_first_incident(self):
