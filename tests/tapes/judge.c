@@ -4,22 +4,17 @@
 /* holter-judge: runs `holter serve` over a tape on the fake clock, and prints its verdicts and
  * notifications. Only the loop, the HTTP server and the outside world are replaced. */
 
-#include <errno.h>
-#include <ftw.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/files/owned.h"
 #include "base/io/main_loop.h"
 #include "base/mem.h"
 #include "base/same.h"
-#include "base/text.h"
-#include "cli/serve/server.h"
-#include "engine/fleet.h"
 #include "engine/stored/recordings.h"
 #include "engine/stored/state.h"
 #include "support/fake_clock.h"
+#include "tapes/headless.h"
 #include "tapes/player.h"
 #include "tapes/question.h"
 #include "tapes/verdicts.h"
@@ -29,23 +24,16 @@
 
 #define LOOK_MS 100
 
-int holter_main(int argc, char **argv);
-__typeof__(fleet_new) __real_fleet_new, __wrap_fleet_new;
 __typeof__(main_loop_run) __wrap_main_loop_run;
 __typeof__(recordings_find) __wrap_recordings_find;
-__typeof__(server_new) __wrap_server_new;
-__typeof__(server_free) __wrap_server_free;
-__typeof__(server_tick) __wrap_server_tick;
-__typeof__(server_url) __wrap_server_url;
 
 static struct {
 	struct tape tape;
 	struct clock_fake clock;
 	struct verdicts verdicts;
 	bool shows_requests;
-	char *home; /* has the configuration and the state */
+	const char *home; /* has the configuration and the state */
 	size_t next_file;
-	struct fleet *fleet;
 } judge;
 
 /* Other commands write these for `holter serve` to read. It writes the rest itself. */
@@ -74,23 +62,13 @@ static void judge_write_due_files(void)
 
 void __wrap_main_loop_run(struct main_loop *loop)
 {
-	bool is_settled = false;
 	while (clock_mono_ms() + LOOK_MS <= judge.tape.ended_ms) {
 		fake_clock_advance(&judge.clock, loop->io, LOOK_MS);
 		judge_write_due_files();
-		is_settled = is_settled || fleet_is_settled(judge.fleet);
-		const struct world world = fleet_world(judge.fleet);
-		if (is_settled)
+		struct world world;
+		if (headless_look(&world))
 			verdicts_look(&judge.verdicts, &world);
 	}
-}
-
-struct fleet *__wrap_fleet_new(struct io *io, const struct settings *settings,
-			       const struct simulation *simulation,
-			       const struct engine_options *options)
-{
-	judge.fleet = __real_fleet_new(io, settings, simulation, options);
-	return judge.fleet;
 }
 
 /* Only children read the recording, and their output is on the tape. */
@@ -105,48 +83,9 @@ const char *__wrap_recordings_find(UNUSED const struct settings *settings,
 	return error_null(err, "the taped holter had no recording");
 }
 
-struct server *__wrap_server_new(UNUSED qb_loop_t *loop,
-				 UNUSED const struct server_options *options,
-				 UNUSED struct error *err)
-{
-	return arena_alloc(judge.tape.arena, 1);
-}
-
-void __wrap_server_free(UNUSED struct server *server)
-{
-}
-
-void __wrap_server_tick(UNUSED struct server *server)
-{
-}
-
-const char *__wrap_server_url(UNUSED const struct server *server)
-{
-	return "a tape";
-}
-
 static void judge_notify(const char *input, size_t len)
 {
 	verdicts_notify(&judge.verdicts, input, len);
-}
-
-static void judge_make_home(void)
-{
-	static const char *const variables[] = { "XDG_CONFIG_HOME", "XDG_STATE_HOME" };
-	struct arena *arena = judge.tape.arena;
-	judge.home =
-		arena_printf(arena, "%s/holter-judge-XXXXXX", text_or(getenv("TMPDIR"), "/tmp"));
-	if (mkdtemp(judge.home) == NULL)
-		die("cannot create %s: %s", judge.home, strerror(errno));
-	for (size_t i = 0; i < ARRAY_SIZE(variables); i++)
-		setenv(variables[i], arena_printf(arena, "%s/%s", judge.home, variables[i]), true);
-	judge_write_due_files();
-}
-
-static int judge_remove(const char *path, UNUSED const struct stat *info, UNUSED int flag,
-			UNUSED struct FTW *place)
-{
-	return remove(path);
 }
 
 /* Runs the taped command with further options. */
@@ -170,19 +109,17 @@ static int judge_serve(char **options)
 
 static int judge_run(char **options)
 {
-	/* holter's own output must not mix with the verdicts. */
-	FILE *out = judge.verdicts.out = fdopen(dup(STDOUT_FILENO), "w");
-	if (out == NULL || freopen("/dev/null", "w", stdout) == NULL)
-		die("cannot redirect the output: %s", strerror(errno));
+	FILE *out = judge.verdicts.out = headless_take_output();
 	judge.clock =
 		(struct clock_fake){ judge.tape.began_ms * 1000, judge.tape.wall_ahead_ms * 1000 };
 	clock_use_fake(&judge.clock);
 	judge.verdicts.began_ms = clock_wall_ms();
-	judge_make_home();
+	judge.home = headless_make_home(judge.tape.arena);
+	judge_write_due_files();
 	player_begin(&judge.tape, judge_notify, judge.shows_requests ? out : NULL);
 	const int status = judge_serve(options);
 	player_end();
-	nftw(judge.home, judge_remove, 8, FTW_DEPTH | FTW_PHYS);
+	headless_remove_home(judge.home);
 	bytes_done(&judge.verdicts.last);
 	return fclose(out) == 0 ? status : EXIT_FAILURE;
 }

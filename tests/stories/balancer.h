@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* One HAProxy 2.6 process in HTTP mode, with a round-robin `listen` section for each service. */
+
+#pragma once
+
+#include "base/bytes.h"
+#include "stories/dice.h"
+#include "stories/story.h"
+
+#define BALANCER_INTER_S   2
+#define BALANCER_FALL      3
+#define BALANCER_RISE      2
+#define BALANCER_RETRIES   3 /* a second apart */
+#define BALANCER_TIMEOUT_S 10 /* timeout server */
+#define BALANCER_SLOTS     (BALANCER_TIMEOUT_S * STORY_STEPS + 1)
+
+enum app_state { APP_UP, APP_HANGING, APP_FROZEN, APP_REFUSING, APP_UNREACHABLE };
+
+/* What is behind a server line. */
+struct app {
+	enum app_state state;
+	double fault_share, noise_share; /* of 500s */
+	bool is_in_maintenance;
+};
+
+/* The requests of one service in one second. */
+struct traffic {
+	int served, failed; /* by when they began */
+	int counted; /* failures that a running HAProxy counted */
+	int waiting_s; /* how long the failed ones take */
+};
+
+/* The counters have their columns' names. */
+struct balancer_row {
+	int64_t scur, smax, stot, econ, eresp, wretr, wredis, hrsp_2xx, hrsp_5xx, chkfail, chkdown,
+		downtime, rate;
+	int64_t earlier_stot;
+	int changed_s, used_s;
+	bool is_up;
+};
+
+struct balancer_server {
+	struct balancer_row row;
+	int health;
+	int check_step; /* when the next check starts, or the running one times out */
+	bool is_checking, was_checked, is_in_maintenance;
+	enum app_state checked;
+	int connecting[BALANCER_SLOTS],
+		waiting[BALANCER_SLOTS]; /* by the step at which they fail */
+};
+
+struct balancer_backend {
+	struct balancer_row row;
+	struct balancer_server servers[STORY_NODES];
+	int turn;
+};
+
+struct balancer {
+	const struct story *story;
+	int node, pid, started_s;
+	int step; /* the caller keeps it current */
+	struct balancer_backend backends[STORY_SERVICES_MAX];
+};
+
+/* Starts a new process. One that started before the story has had its usual traffic, if `is_used`. */
+void balancer_start(struct balancer *balancer, int started_s, bool is_used);
+
+/* Runs a step's health checks and timeouts. `apps` has one entry for each node. */
+void balancer_tick(struct balancer *balancer, int service, const struct app *apps,
+		   struct traffic *traffic);
+
+void balancer_serve(struct balancer *balancer, int service, const struct app *apps, int requests,
+		    struct dice *dice, struct traffic *traffic);
+
+/* The chance that a fault fails the next request. */
+double balancer_risk(const struct balancer *balancer, int service, const struct app *apps);
+
+/* Appends the response to "show info; show stat". */
+void balancer_print(const struct balancer *balancer, struct bytes *out);

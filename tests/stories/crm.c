@@ -1,0 +1,286 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "stories/crm.h"
+
+#include <stdio.h>
+#include <time.h>
+
+#define TOKEN_S   4
+#define FENCE_S   12
+#define MONITOR_S 5
+#define START_S   2
+
+#define CTIME    "%a %b %e %H:%M:%S %Y"
+#define ISO_TIME "%Y-%m-%d %H:%M:%SZ"
+
+void crm_start(struct crm *crm, const struct story *story)
+{
+	crm->story = story;
+	for (int node = 0; node < STORY_BALANCERS; node++)
+		crm->haproxy[node].works = true;
+	for (int i = 0; i < story->service_count; i++) {
+		crm->vips[i][0].works = true;
+		crm->vips[i][1].role = CRM_STOPPED;
+		for (int node = 0; node < STORY_NODES; node++)
+			crm->apps[i][node].works = true;
+	}
+}
+
+static void crm_tick_node(struct crm_node *node, int now_s)
+{
+	if (node->has_fault && node->lost_s == 0)
+		node->lost_s = now_s;
+	if (node->membership == CRM_OFFLINE && !node->has_fault) {
+		node->membership = CRM_ONLINE;
+		node->lost_s = 0;
+	} else if (node->lost_s > 0 && now_s == node->lost_s + TOKEN_S) {
+		node->membership = CRM_UNCLEAN;
+	} else if (node->lost_s > 0 && now_s == node->lost_s + TOKEN_S + FENCE_S) {
+		node->membership = CRM_OFFLINE;
+		node->fenced_s = now_s;
+	}
+	node->has_fault = false;
+}
+
+static enum crm_role crm_next_role(const struct crm_instance *it, bool is_wanted, int now_s)
+{
+	switch (it->role) {
+	case CRM_STARTED:
+		if (!it->works && now_s % MONITOR_S == 0)
+			return CRM_FAILED;
+		return is_wanted ? CRM_STARTED : CRM_STOPPED;
+	case CRM_STOPPED: return is_wanted && !it->is_banned ? CRM_STARTING : CRM_STOPPED;
+	case CRM_STARTING:
+		if (now_s < it->changed_s + START_S)
+			return CRM_STARTING;
+		return it->earlier_fault == CRM_BROKEN ? CRM_FAILED : CRM_STARTED;
+	default: return CRM_STOPPED;
+	}
+}
+
+static void crm_tick_instance(const struct crm *crm, struct crm_instance *it, int node,
+			      bool is_wanted)
+{
+	const struct crm_node *host = &crm->nodes[node];
+	if (it->fault > it->earlier_fault || host->lost_s > 0)
+		it->works = false;
+	if (host->membership == CRM_OFFLINE)
+		it->role = CRM_STOPPED;
+	if (it->fault == CRM_HEALTHY || host->membership == CRM_OFFLINE) {
+		it->is_banned = false;
+		it->failed_s = 0;
+	}
+	it->earlier_fault = it->fault;
+	it->fault = CRM_HEALTHY;
+	const enum crm_role role = crm_next_role(it, is_wanted, crm->now_s);
+	if (host->lost_s > 0 || role == it->role)
+		return;
+	if (role == CRM_FAILED) {
+		it->failed_s = crm->now_s;
+		it->is_banned = it->role == CRM_STARTING;
+	}
+	it->role = role;
+	it->works = role == CRM_STARTED;
+	it->changed_s = crm->now_s;
+}
+
+void crm_tick(struct crm *crm, int now_s)
+{
+	crm->now_s = now_s;
+	for (int node = 0; node < STORY_NODES; node++)
+		crm_tick_node(&crm->nodes[node], now_s);
+	for (int node = 0; node < STORY_BALANCERS; node++)
+		crm_tick_instance(crm, &crm->haproxy[node], node, true);
+	for (int i = 0; i < crm->story->service_count; i++) {
+		for (int node = 0; node < STORY_NODES; node++)
+			crm_tick_instance(crm, &crm->apps[i][node], node, true);
+		for (int node = 0; node < STORY_BALANCERS; node++)
+			crm_tick_instance(crm, &crm->vips[i][node], node,
+					  crm->haproxy[node].role == CRM_STARTED &&
+						  crm->vips[i][1 - node].role == CRM_STOPPED);
+	}
+}
+
+int crm_find_entry(const struct crm *crm, int service)
+{
+	for (int node = 0; node < STORY_BALANCERS; node++) {
+		if (crm->vips[service][node].works && crm->haproxy[node].works)
+			return node;
+	}
+	return -1;
+}
+
+bool crm_shows_no_entry(const struct crm *crm, int service)
+{
+	for (int node = 0; node < STORY_BALANCERS; node++) {
+		if (crm->vips[service][node].role == CRM_STARTED &&
+		    crm->nodes[node].membership == CRM_ONLINE)
+			return false;
+	}
+	return true;
+}
+
+/* The sections that follow the resources, and are filled along with them. */
+struct crm_failures {
+	struct bytes counts[STORY_NODES];
+	struct bytes actions;
+};
+
+static const char *crm_bool(bool value)
+{
+	return value ? "true" : "false";
+}
+
+/* The text lasts until the next call. */
+static const char *crm_time(int at_s, bool is_iso)
+{
+	static char text[32];
+	const time_t time = STORY_EPOCH_S + at_s;
+	struct tm parts;
+	strftime(text, sizeof(text), is_iso ? ISO_TIME : CTIME, gmtime_r(&time, &parts));
+	return text;
+}
+
+static int crm_find_dc(const struct crm *crm)
+{
+	return crm->nodes[0].membership == CRM_ONLINE && crm->nodes[0].fenced_s == 0 ? 0 : 1;
+}
+
+static void crm_note_failure(const struct crm_instance *it, const char *id, int node,
+			     struct crm_failures *failures)
+{
+	if (it->failed_s == 0)
+		return;
+	const char *task = it->is_banned ? "start" : "monitor";
+	const int interval_ms = it->is_banned ? 0 : MONITOR_S * 1000;
+	bytes_printf(&failures->counts[node],
+		     "<resource_history id='%s' orphan='false' migration-threshold='1000000' "
+		     "fail-count='%d' last-failure='%s'/>",
+		     id, it->is_banned ? 1000000 : 1, crm_time(it->failed_s, false));
+	bytes_printf(&failures->actions,
+		     "<failure op_key='%s_%s_%d' node='node%d' exitstatus='%s' exitreason='' "
+		     "exitcode='%d' call='%d' status='complete' last-rc-change='%s' queued='0' "
+		     "exec='17' interval='%d' task='%s'/>",
+		     id, task, interval_ms, node + 1, it->is_banned ? "error" : "not running",
+		     it->is_banned ? 1 : 7, it->failed_s, crm_time(it->failed_s, true), interval_ms,
+		     task);
+}
+
+static void crm_print_instance(const struct crm *crm, const struct crm_instance *it, const char *id,
+			       const char *agent, int node, struct bytes *out)
+{
+	static const char *const roles[] = { "Started", "Started", "Stopped", "Starting" };
+	const bool is_active = it->role != CRM_STOPPED;
+	bytes_printf(out,
+		     "<resource id='%s' resource_agent='%s%s' role='%s' active='%s' "
+		     "blocked='false' managed='true' failed='%s' nodes_running_on='%d'>",
+		     id, agent == NULL ? "systemd:" : "", agent == NULL ? id : agent,
+		     roles[it->role], crm_bool(is_active), crm_bool(it->role == CRM_FAILED),
+		     is_active);
+	if (is_active)
+		bytes_printf(out, "<node name='node%d' id='%d' cached='%s'/>", node + 1, node + 1,
+			     crm_bool(crm->nodes[node].membership == CRM_ONLINE));
+	bytes_append_string(out, "</resource>");
+}
+
+static void crm_print_clone(const struct crm *crm, const struct crm_instance *instances, int count,
+			    const char *id, struct crm_failures *failures, struct bytes *out)
+{
+	bool has_failed = false;
+	for (int node = 0; node < count; node++)
+		has_failed = has_failed || instances[node].role == CRM_FAILED;
+	bytes_printf(out,
+		     "<clone id='%s-clone' multi_state='false' unique='false' managed='true' "
+		     "failed='%s'>",
+		     id, crm_bool(has_failed));
+	for (int node = 0; node < count; node++) {
+		crm_print_instance(crm, &instances[node], id, NULL, node, out);
+		crm_note_failure(&instances[node], id, node, failures);
+	}
+	bytes_append_string(out, "</clone>");
+}
+
+static void crm_print_resources(const struct crm *crm, struct crm_failures *failures,
+				struct bytes *out)
+{
+	bytes_append_string(out, "<resources>");
+	crm_print_instance(crm, &(struct crm_instance){ .role = CRM_STARTED }, "fence",
+			   "stonith:fence_ipmilan", crm_find_dc(crm), out);
+	crm_print_clone(crm, crm->haproxy, STORY_BALANCERS, "haproxy", failures, out);
+	for (int i = 0; i < crm->story->service_count; i++) {
+		char id[32];
+		snprintf(id, sizeof(id), "ip-192.0.2.%d", i + 1);
+		const int holder = crm->vips[i][0].role == CRM_STOPPED ? 1 : 0;
+		crm_print_instance(crm, &crm->vips[i][holder], id, "ocf:heartbeat:IPaddr2", holder,
+				   out);
+		for (int node = 0; node < STORY_BALANCERS; node++)
+			crm_note_failure(&crm->vips[i][node], id, node, failures);
+		crm_print_clone(crm, crm->apps[i], STORY_NODES, crm->story->services[i].name,
+				failures, out);
+	}
+	bytes_append_string(out, "</resources>");
+}
+
+static void crm_print_failures(struct crm_failures *failures, struct bytes *out)
+{
+	bytes_append_string(out, "<node_history>");
+	for (int node = 0; node < STORY_NODES; node++) {
+		if (failures->counts[node].len > 0)
+			bytes_printf(out, "<node name='node%d'>%s</node>", node + 1,
+				     failures->counts[node].data);
+		bytes_done(&failures->counts[node]);
+	}
+	bytes_append_string(out, "</node_history>");
+	if (failures->actions.len > 0)
+		bytes_printf(out, "<failures>%s</failures>", failures->actions.data);
+	bytes_done(&failures->actions);
+}
+
+static void crm_print_fencing(const struct crm *crm, struct bytes *out)
+{
+	bytes_append_string(out, "<fence_history>");
+	for (int i = 0; i < STORY_NODES; i++) {
+		const struct crm_node *node = &crm->nodes[i];
+		if (node->membership != CRM_UNCLEAN && node->fenced_s == 0)
+			continue;
+		bytes_printf(out,
+			     "<fence_event action='reboot' target='node%d' "
+			     "client='pacemaker-controld.187' origin='node%d' ",
+			     i + 1, crm_find_dc(crm) + 1);
+		if (node->membership == CRM_UNCLEAN)
+			bytes_append_string(out, "status='pending'/>");
+		else
+			bytes_printf(out, "status='success' completed='%s'/>",
+				     crm_time(node->fenced_s, true));
+	}
+	bytes_append_string(out, "</fence_history>");
+}
+
+void crm_print(const struct crm *crm, struct bytes *out)
+{
+	struct crm_failures failures = { 0 };
+	const int dc = crm_find_dc(crm);
+	bytes_printf(out,
+		     "<pacemaker-result api-version='2.25'><summary><stack "
+		     "type='corosync'/><current_dc present='true' version='2.1.5' name='node%d' "
+		     "id='%d' with_quorum='true'/><last_update time='%s'/><cluster_options "
+		     "stonith-enabled='true' symmetric-cluster='true' no-quorum-policy='stop' "
+		     "maintenance-mode='false'/></summary><nodes>",
+		     dc + 1, dc + 1, crm_time(crm->now_s, false));
+	for (int node = 0; node < STORY_NODES; node++) {
+		const enum crm_membership state = crm->nodes[node].membership;
+		bytes_printf(out,
+			     "<node name='node%d' id='%d' online='%s' standby='false' "
+			     "maintenance='false' pending='false' unclean='%s' shutdown='false' "
+			     "expected_up='%s' is_dc='%s' type='member'/>",
+			     node + 1, node + 1, crm_bool(state == CRM_ONLINE),
+			     crm_bool(state == CRM_UNCLEAN), crm_bool(state != CRM_OFFLINE),
+			     crm_bool(node == dc));
+	}
+	bytes_append_string(out, "</nodes>");
+	crm_print_resources(crm, &failures, out);
+	crm_print_failures(&failures, out);
+	crm_print_fencing(crm, out);
+	bytes_append_string(out, "<status code='0' message='OK'/></pacemaker-result>\n");
+}

@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "stories/expect.h"
+
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "base/mem.h"
+
+#define CRITICAL_SHARE 0.3
+#define WARNING_SHARE  0.1
+#define WARNING_S      30
+
+/* So many requests are beyond chance. */
+#define FAILED_LEAST  20
+#define SERVED_LEAST  40
+#define HEALTHY_LEAST 300
+
+/* Requests per second. */
+#define STEADY_RATE 1
+#define BUSY_RATE   10
+
+/* holter's timeout and longest backoff. */
+#define RETRY_S (10 + 30)
+
+struct expect_bounds expect_bounds(const struct story *story)
+{
+	const int poll_s = story->interval_s > 0 ? story->interval_s : 2;
+	const int delay_s = story->delay_s > 0 ? story->delay_s : 5;
+	return (struct expect_bounds){
+		.poll_s = poll_s,
+		.see_s = 2 * poll_s + 1,
+		.detect_s = BALANCER_FALL * BALANCER_INTER_S + 2 * poll_s,
+		.recover_s = (BALANCER_RISE + BALANCER_FALL) * BALANCER_INTER_S + 4 * poll_s,
+		.tell_s = delay_s + poll_s + 2,
+		.flapping_s = 120 * delay_s,
+	};
+}
+
+/* The sources that holter has read since they became readable, or has had the time to. */
+static uint32_t *expect_find_sight(const struct trace *trace)
+{
+	uint32_t *sight = xcalloc((size_t)trace->length_s + 1, sizeof(*sight));
+	for (int source = 0; source < TRACE_SOURCES; source++) {
+		for (int at_s = 0, waited_s = 0; at_s < trace->length_s; at_s++) {
+			const struct trace_second *now = &trace->seconds[at_s];
+			waited_s = story_has(now->readable, source) ? waited_s + 1 : 0;
+			if (story_has(now->read, source))
+				waited_s = RETRY_S;
+			sight[at_s] |= (uint32_t)(waited_s >= RETRY_S) << source;
+		}
+	}
+	return sight;
+}
+
+/* An unbroken period in which a condition holds. */
+struct expect_run {
+	int length_s;
+	int requests;
+	int proven_s; /* for how long it has had enough of them */
+};
+
+static void expect_extend(struct expect_run *run, bool holds, int requests, int enough)
+{
+	if (!holds) {
+		*run = (struct expect_run){ 0 };
+		return;
+	}
+	run->length_s++;
+	run->requests = MIN(run->requests + requests, enough);
+	run->proven_s += run->requests == enough;
+}
+
+static int expect_source(const struct truth *truth)
+{
+	return truth->entry < 0 ? TRACE_PACEMAKER : truth->entry;
+}
+
+/* The share that really failed in the last seconds, which chance can keep below the risk. */
+static double expect_share(const struct trace *trace, int service, int at_s, int length_s)
+{
+	double failed = 0, served = 0;
+	for (int i = at_s - length_s + 1; i <= at_s; i++) {
+		failed += trace_truth(trace, i, service)->traffic.failed;
+		served += trace_truth(trace, i, service)->traffic.served;
+	}
+	return failed / MAX(failed + served, 1);
+}
+
+static void expect_alarms(const struct trace *trace, const uint32_t *sight, int service,
+			  struct expectation *all)
+{
+	const struct expect_bounds bounds = expect_bounds(trace->story);
+	const bool is_steady = trace->story->services[service].rate >= STEADY_RATE;
+	struct expect_run severe = { 0 }, mild = { 0 };
+	for (int at_s = 0, down_s = 0; at_s < trace->length_s; at_s++) {
+		const struct truth *truth = trace_truth(trace, at_s, service);
+		const bool is_seen = story_has(sight[at_s], expect_source(truth));
+		/* A reload discards the failures since the last poll, and those still to come. */
+		const bool is_counted = is_seen && truth->entry >= 0 &&
+					!story_has(trace->seconds[at_s].kinds, STORY_RELOAD);
+		down_s = is_seen && truth->is_shown_down ? down_s + 1 : 0;
+		expect_extend(&severe, is_counted && truth->least_risk >= CRITICAL_SHARE,
+			      truth->traffic.counted, FAILED_LEAST);
+		expect_extend(&mild, is_counted && truth->least_risk >= WARNING_SHARE,
+			      truth->traffic.counted, FAILED_LEAST);
+		if (down_s > bounds.see_s ||
+		    (mild.length_s > WARNING_S && mild.proven_s > bounds.see_s))
+			all[at_s].warning |= 1U << service;
+		if ((down_s > bounds.see_s && is_steady) ||
+		    (severe.length_s > bounds.detect_s && severe.proven_s > bounds.see_s &&
+		     expect_share(trace, service, at_s, severe.length_s) >= CRITICAL_SHARE))
+			all[at_s].critical |= 1U << service;
+	}
+}
+
+/* Whether this second could be taken for a recovery. With little traffic, a few successes can, and
+ * with hardly any, passing health checks. */
+static bool expect_looks_better(const struct truth *truth, double rate)
+{
+	return truth->least_risk < CRITICAL_SHARE ||
+	       (rate < BUSY_RATE && truth->traffic.served > 0) ||
+	       (rate < STEADY_RATE && !truth->is_shown_down);
+}
+
+static void expect_holds(const struct trace *trace, int service, struct expectation *all)
+{
+	const struct expect_bounds bounds = expect_bounds(trace->story);
+	bool is_held = false, was_better = false;
+	for (int at_s = 0, total_s = 0; at_s < trace->length_s; at_s++) {
+		const struct truth *truth = trace_truth(trace, at_s, service);
+		const struct trace_second *now = &trace->seconds[at_s];
+		const bool is_better =
+			expect_looks_better(truth, trace->story->services[service].rate);
+		total_s = !is_better && truth->least_risk >= 1 ? total_s + 1 : 0;
+		was_better = was_better || is_better;
+		if (was_better && now->read != 0) {
+			is_held = was_better = false;
+			total_s = 0;
+		} else if (now->status == SEVERITY_CRITICAL && story_has(now->failing, service) &&
+			   (story_has(all[at_s].critical, service) || total_s > bounds.detect_s)) {
+			is_held = true;
+		}
+		all[at_s].held |= (uint32_t)is_held << service;
+	}
+}
+
+static void expect_recoveries(const struct trace *trace, const uint32_t *sight, int service,
+			      struct expectation *all)
+{
+	const int recover_s = expect_bounds(trace->story).recover_s;
+	struct expect_run served = { 0 }, healthy = { 0 };
+	bool has_failed = false;
+	for (int at_s = 0, waiting_s = 0; at_s < trace->length_s; at_s++) {
+		const struct truth *truth = trace_truth(trace, at_s, service);
+		const bool is_faulty =
+			truth->most_risk > 0 || truth->has_no_server || waiting_s > 0;
+		const bool is_clear =
+			!is_faulty && story_has(sight[at_s], expect_source(truth)) &&
+			(!trace->story->has_cluster || story_has(sight[at_s], TRACE_PACEMAKER));
+		waiting_s = MAX(waiting_s - 1, truth->traffic.waiting_s);
+		has_failed = has_failed || is_faulty;
+		expect_extend(&served, is_clear, truth->traffic.served,
+			      has_failed ? SERVED_LEAST : 0);
+		expect_extend(&healthy, is_clear, truth->traffic.served,
+			      has_failed ? HEALTHY_LEAST : 0);
+		all[at_s].served |= (uint32_t)(served.proven_s > recover_s) << service;
+		all[at_s].healthy |= (uint32_t)(healthy.proven_s > recover_s) << service;
+	}
+}
+
+struct expectation *expect_all(const struct trace *trace)
+{
+	struct expectation *all = xcalloc((size_t)trace->length_s + 1, sizeof(*all));
+	uint32_t *sight = expect_find_sight(trace);
+	for (int at_s = 0; at_s < trace->length_s; at_s++)
+		all[at_s].is_in_sight =
+			sight[at_s] == (trace->story->has_cluster ? (1U << TRACE_SOURCES) - 1 : 1);
+	for (int service = 0; service < trace->story->service_count; service++) {
+		expect_alarms(trace, sight, service, all);
+		expect_holds(trace, service, all);
+		expect_recoveries(trace, sight, service, all);
+	}
+	free(sight);
+	return all;
+}

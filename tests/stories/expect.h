@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What the clients' log requires of holter at each second. README.md explains the bounds. */
+
+#pragma once
+
+#include "stories/trace.h"
+
+struct expect_bounds {
+	int poll_s;
+	int see_s; /* until a state of HAProxy or Pacemaker is on the screen */
+	int detect_s; /* the same for failing requests */
+	int recover_s; /* from the evidence of a recovery until it is */
+	int tell_s; /* from the screen to a message */
+	int flapping_s; /* the same for the end of what keeps returning */
+};
+
+/* Sets of services. */
+struct expectation {
+	uint32_t warning; /* at least */
+	uint32_t critical;
+	uint32_t held; /* they were critical, and there has been no evidence of a recovery */
+	uint32_t served; /* no longer critical */
+	uint32_t healthy; /* no longer failing at all */
+	bool is_in_sight; /* every source is */
+};
+
+struct expect_bounds expect_bounds(const struct story *story);
+
+/* Returns one for each second, for the caller to free. */
+struct expectation *expect_all(const struct trace *trace);

@@ -1,0 +1,300 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Each invariant is a function that returns whether it holds at one second. */
+
+#include "stories/invariants.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "stories/expect.h"
+
+/* These can be critical as a hazard, while every client is served. */
+#define CLUSTER_FAULTS \
+	(1U << STORY_RESOURCE | 1U << STORY_VIP | 1U << STORY_HAPROXY | 1U << STORY_NODE)
+
+#define FLAPPING_WINDOW_S 600
+#define FLAPPING_OUTAGES  3
+#define DAY_S             86400
+
+struct moment {
+	const struct trace *trace, *twin;
+	struct expect_bounds bounds;
+	uint32_t services; /* all */
+	int at_s;
+	/* Negative indices of these two are the seconds before. */
+	const struct trace_second *shown;
+	const struct expectation *due;
+	const struct trace_message *fresh, *end; /* the messages of this second */
+};
+
+#define FOREACH_FRESH(message, m) \
+	for (const struct trace_message *message = (m)->fresh; (message) < (m)->end; (message)++)
+#define FOREACH_SENT(message, m) \
+	for (const struct trace_message *message = (m)->trace->messages; (message) < (m)->end; \
+	     (message)++)
+
+static bool invariants_is_open(const struct moment *m, const struct trace_message *message)
+{
+	return message->what != TRACE_END && (message->next == NULL || message->next >= m->end);
+}
+
+static bool invariants_is_last(const struct moment *m)
+{
+	return m->trace->story->settles && m->at_s == m->trace->length_s - 1;
+}
+
+/* What has been expected of a running holter throughout the last seconds. Held counts as critical. */
+static struct expectation invariants_due_for(const struct moment *m, int length_s)
+{
+	struct expectation due = { .critical = m->services,
+				   .served = m->services,
+				   .is_in_sight = true };
+	for (int i = 0; i <= length_s; i++) {
+		if (i > m->at_s || !m->shown[-i].has_screen)
+			return (struct expectation){ 0 };
+		due.critical &= m->due[-i].critical | m->due[-i].held;
+		due.served &= m->due[-i].served;
+		due.is_in_sight &= m->due[-i].is_in_sight;
+	}
+	return due;
+}
+
+static bool invariants_floor(const struct moment *m)
+{
+	if (m->due->critical != 0)
+		return m->shown->status == SEVERITY_CRITICAL;
+	return m->due->warning == 0 || m->shown->status >= SEVERITY_WARNING;
+}
+
+static bool invariants_held(const struct moment *m)
+{
+	return m->due->held == 0 || m->shown->status == SEVERITY_CRITICAL;
+}
+
+static bool invariants_ceiling(const struct moment *m)
+{
+	if ((m->shown->failing & m->due->healthy) != 0)
+		return false;
+	if (invariants_is_last(m))
+		return m->shown->status == SEVERITY_OK;
+	if (m->shown->status != SEVERITY_CRITICAL || m->due->served != m->services)
+		return true;
+	for (int i = 0; i <= MIN(m->bounds.recover_s, m->at_s); i++) {
+		if ((m->shown[-i].kinds & CLUSTER_FAULTS) != 0)
+			return true;
+	}
+	return false;
+}
+
+/* The two poll at other instants, so they can differ on a share near a threshold. */
+static bool invariants_uptime(const struct moment *m)
+{
+	if (m->twin == NULL || m->at_s >= m->twin->length_s)
+		return true;
+	const struct expectation due = invariants_due_for(m, m->bounds.see_s);
+	if (!due.is_in_sight || (due.critical == 0 && due.served != m->services))
+		return true;
+	for (int i = 0; i <= m->bounds.see_s; i++) {
+		const struct trace_second *other = &m->twin->seconds[m->at_s - i];
+		if (!other->has_screen || (other->status == SEVERITY_CRITICAL) ==
+						  (m->shown[-i].status == SEVERITY_CRITICAL))
+			return true;
+	}
+	return false;
+}
+
+static bool invariants_claims_recovery(const char *text)
+{
+	return strstr(text, "recovering") != NULL || strstr(text, "all services are up") != NULL;
+}
+
+static bool invariants_headline(const struct moment *m)
+{
+	const uint32_t failing = m->due->critical | m->due->held;
+	FOREACH_FRESH (message, m) {
+		if (message->services != 0 && invariants_claims_recovery(message->text))
+			return false;
+	}
+	return (m->shown->recovering & failing) == 0 &&
+	       (failing == 0 || !invariants_claims_recovery(m->shown->headline));
+}
+
+static bool invariants_is_count_right(const struct moment *m, const char *text, uint32_t listed)
+{
+	char right[64];
+	snprintf(right, sizeof(right), " %d of %d services failing", __builtin_popcount(listed),
+		 m->trace->story->service_count);
+	return strstr(text, "services failing") == NULL || strstr(text, right) != NULL;
+}
+
+static bool invariants_count(const struct moment *m)
+{
+	FOREACH_FRESH (message, m) {
+		if (message->what != TRACE_END &&
+		    !invariants_is_count_right(m, message->text, message->services))
+			return false;
+	}
+	if (m->shown->status == SEVERITY_CRITICAL &&
+	    ((m->due->critical | m->due->held) & ~m->shown->failing) != 0)
+		return false;
+	return invariants_is_count_right(m, m->shown->headline, m->shown->listed);
+}
+
+/* The services that an alert has named as critical, up to this message. */
+static uint32_t invariants_find_told(const struct trace_message *message)
+{
+	uint32_t told = 0;
+	for (; message != NULL && message->what != TRACE_END &&
+	       message->severity == SEVERITY_CRITICAL;
+	     message = message->previous)
+		told |= message->services;
+	return told;
+}
+
+static bool invariants_told(const struct moment *m)
+{
+	uint32_t untold = invariants_due_for(m, m->bounds.tell_s).critical;
+	FOREACH_SENT (message, m) {
+		if (invariants_is_open(m, message))
+			untold &= ~invariants_find_told(message);
+	}
+	return untold == 0;
+}
+
+/* How long the end of an open alert may take. It is flapping if it has ended twice shortly before. */
+static int invariants_end_bound_s(const struct moment *m, const struct trace_message *open)
+{
+	int outages = 1;
+	FOREACH_SENT (message, m) {
+		if (message->what == TRACE_END && message->at_s >= open->at_s - FLAPPING_WINDOW_S)
+			outages += strcmp(message->key, open->key) == 0 ||
+				   (invariants_find_told(message->previous) &
+				    invariants_find_told(open)) != 0;
+	}
+	return m->bounds.tell_s + (outages >= FLAPPING_OUTAGES ? m->bounds.flapping_s : 0);
+}
+
+static bool invariants_ended(const struct moment *m)
+{
+	FOREACH_SENT (message, m) {
+		const uint32_t told =
+			invariants_is_open(m, message) ? invariants_find_told(message) : 0;
+		if (told != 0 &&
+		    (told & ~invariants_due_for(m, invariants_end_bound_s(m, message)).served) == 0)
+			return false;
+	}
+	return true;
+}
+
+static bool invariants_is_steady(const struct moment *m, int length_s)
+{
+	for (int i = 1; i <= length_s; i++) {
+		if (i > m->at_s || !m->shown[-i].has_screen ||
+		    m->shown[-i].status != m->shown->status)
+			return false;
+	}
+	return true;
+}
+
+/* An alert cannot end while its subject may be out of sight. */
+static bool invariants_level(const struct moment *m)
+{
+	enum severity highest = SEVERITY_OK;
+	FOREACH_SENT (message, m) {
+		if (!invariants_is_open(m, message))
+			continue;
+		highest = MAX(highest, message->severity);
+		if (message->severity <= m->shown->status)
+			continue;
+		const int bound_s = invariants_end_bound_s(m, message) + m->bounds.recover_s;
+		if (invariants_is_steady(m, bound_s) && invariants_due_for(m, bound_s).is_in_sight)
+			return false;
+	}
+	/* By default, a warning may wait for minutes. */
+	if (m->trace->story->delay_s == 0 && m->shown->status == SEVERITY_WARNING)
+		return true;
+	return highest >= m->shown->status ||
+	       !invariants_is_steady(m, m->bounds.tell_s + m->bounds.detect_s);
+}
+
+static bool invariants_has_changed(const struct moment *m, int since_s)
+{
+	for (int at_s = MAX(since_s, 0); at_s < m->at_s; at_s++) {
+		const struct trace_second *then = &m->trace->seconds[at_s];
+		if (then->has_screen && then->digest != m->shown->digest)
+			return true;
+	}
+	return false;
+}
+
+static bool invariants_change(const struct moment *m)
+{
+	FOREACH_FRESH (message, m) {
+		const struct trace_message *previous = message->previous;
+		if (previous == NULL)
+			continue;
+		if (message->what == TRACE_WORSE && message->severity <= previous->severity &&
+		    (message->services & ~previous->services) == 0)
+			return false;
+		/* The warning that an outage leaves behind begins with that outage's end. */
+		if (message->what == TRACE_BEGIN && message->severity < previous->severity)
+			continue;
+		if (!invariants_has_changed(m, previous->at_s - m->bounds.tell_s))
+			return false;
+	}
+	return true;
+}
+
+static bool invariants_paired(const struct moment *m)
+{
+	FOREACH_FRESH (message, m) {
+		const bool was_open =
+			message->previous != NULL && message->previous->what != TRACE_END;
+		if (was_open == (message->what == TRACE_BEGIN))
+			return false;
+	}
+	return !invariants_is_last(m) || m->trace->open_count == 0;
+}
+
+static bool invariants_quiet(const struct moment *m)
+{
+	const int first_fault_s = m->trace->story->first_fault_s;
+	if (first_fault_s >= 0 && m->at_s >= first_fault_s)
+		return true;
+	return m->shown->status != SEVERITY_CRITICAL &&
+	       m->end - m->trace->messages <= 1 + m->at_s / DAY_S;
+}
+
+void invariants_check(const struct trace *trace, const struct trace *twin,
+		      int violated_s[INVARIANT_COUNT])
+{
+#define X(name, meaning) invariants_##name,
+	static bool (*const holds[])(const struct moment *) = { INVARIANTS(X) };
+#undef X
+	struct expectation *due = expect_all(trace);
+	struct moment m = { .trace = trace,
+			    .twin = twin,
+			    .bounds = expect_bounds(trace->story),
+			    .services = UINT32_MAX >> (32 - trace->story->service_count),
+			    .end = trace->messages };
+	for (int i = 0; i < INVARIANT_COUNT; i++)
+		violated_s[i] = -1;
+	for (; m.at_s < trace->length_s; m.at_s++) {
+		m.shown = &trace->seconds[m.at_s];
+		m.due = &due[m.at_s];
+		if (!m.shown->has_screen)
+			continue;
+		m.fresh = m.end;
+		while (m.end < trace->messages + trace->message_count && m.end->at_s <= m.at_s)
+			m.end++;
+		for (int i = 0; i < INVARIANT_COUNT; i++) {
+			if (violated_s[i] < 0 && !holds[i](&m))
+				violated_s[i] = m.at_s;
+		}
+	}
+	free(due);
+}

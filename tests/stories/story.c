@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "stories/story.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/attr.h"
+#include "stories/dice.h"
+
+#define ALL          UINT32_MAX
+#define TAIL_S       50
+#define HEALTHY_S    600
+#define TWIN_AHEAD_S 15
+#define DEPLOY_S     20 /* for each server */
+
+const char *story_kind_word(enum story_kind kind)
+{
+#define X(id, word) word,
+	static const char *const words[] = { STORY_EVENTS(X) };
+#undef X
+	return words[kind];
+}
+
+static void story_add(struct story *story, struct story_event event)
+{
+	VEC_PUSH(&story->events, struct story_event, event);
+	if (event.kind > STORY_NODE)
+		return;
+	story->seconds = MAX(story->seconds, event.until_s + TAIL_S);
+	story->has_cluster = story->has_cluster || event.kind >= STORY_RESOURCE;
+	if (story->first_fault_s < 0 || event.from_s < story->first_fault_s)
+		story->first_fault_s = event.from_s;
+}
+
+static void story_draw_site(struct story *story, const struct story_options *options,
+			    struct dice *dice)
+{
+	static const char *const names[] = { "web", "api", "shop" };
+	static const double rates[] = { 0.1, 1, 3, 10, 10, 10, 30, 30, 100, 100, 1000 };
+	static const int intervals[] = { 0, 0, 1, 2, 3, 5 }, delays[] = { 2, 5, 5 };
+	story->has_cluster = dice_one_in(dice, 3) && options->events.count == 0;
+	story->redispatches = dice_one_in(dice, 2);
+	story->interval_s =
+		options->interval_s > 0 ? options->interval_s : DICE_PICK(dice, intervals);
+	story->delay_s = options->is_healthy ? 0 : DICE_PICK(dice, delays);
+	story->service_count = options->services > 0 ? options->services : dice_between(dice, 1, 3);
+	for (int i = 0; i < story->service_count; i++) {
+		struct story_service *service = &story->services[i];
+		if (i < (int)ARRAY_SIZE(names))
+			snprintf(service->name, sizeof(service->name), "%s", names[i]);
+		else
+			snprintf(service->name, sizeof(service->name), "app%02d", i + 1);
+		service->rate = options->rate > 0 ? options->rate : DICE_PICK(dice, rates);
+		service->usual_share = options->usual_share;
+	}
+}
+
+static struct story_event story_draw_fault(const struct story *story, struct dice *dice)
+{
+	static const enum story_kind of_servers[] = { STORY_DEAD,   STORY_DEAD,   STORY_DEAD,
+						      STORY_ERRORS, STORY_ERRORS, STORY_ERRORS,
+						      STORY_HANG,   STORY_FREEZE };
+	static const enum story_kind of_clusters[] = { STORY_RESOURCE, STORY_RESOURCE, STORY_VIP,
+						       STORY_VIP,      STORY_HAPROXY,  STORY_NODE,
+						       STORY_NODE };
+	static const double shares[] = { 0.15, 0.35, 0.6, 1, 1, 1 };
+	struct story_event fault = { .kind = DICE_PICK(dice, of_servers) };
+	if (story->has_cluster && !dice_one_in(dice, 3))
+		fault.kind = DICE_PICK(dice, of_clusters);
+	fault.share = DICE_PICK(dice, shares);
+	fault.services =
+		dice_one_in(dice, 5) ? ALL : 1U << dice_between(dice, 0, story->service_count - 1);
+	fault.nodes = dice_one_in(dice, 2) ? ALL : (uint32_t)dice_between(dice, 1, 6);
+	/* Always the same node, so that the cluster keeps its quorum. */
+	if (fault.kind == STORY_NODE)
+		fault.nodes = 1U << story->seed % STORY_NODES;
+	return fault;
+}
+
+/* Each fault overlaps the one before, replaces it, or follows a pause. Some are its relapse. */
+static void story_draw_faults(struct story *story, struct dice *dice)
+{
+	const bool is_warm = dice_one_in(dice, 6);
+	int at_s = is_warm ? dice_between(dice, 90, 200) : dice_between(dice, 12, 30);
+	if (is_warm)
+		story->twin_s = at_s - TWIN_AHEAD_S;
+	struct story_event fault = story_draw_fault(story, dice);
+	for (int left = dice_between(dice, 1, 4); left > 0; left--) {
+		fault.from_s = at_s;
+		fault.until_s = at_s + dice_between(dice, fault.kind == STORY_NODE ? 25 : 5,
+						    dice_one_in(dice, 6) ? 150 : 50);
+		story_add(story, fault);
+		const bool relapses = dice_one_in(dice, 4);
+		if (relapses || dice_one_in(dice, 4))
+			at_s = fault.until_s + dice_between(dice, 3, 45);
+		else if (dice_one_in(dice, 3))
+			at_s = fault.until_s;
+		else
+			at_s += dice_between(dice, 0, 30);
+		if (!relapses)
+			fault = story_draw_fault(story, dice);
+	}
+}
+
+static void story_draw_disturbances(struct story *story, struct dice *dice)
+{
+	static const enum story_kind kinds[] = { STORY_RELOAD,    STORY_RELOAD,  STORY_NO_STATS,
+						 STORY_NO_ACCESS, STORY_RESTART, STORY_RESTART };
+	for (int left = dice_between(dice, 0, 2); left > 0; left--) {
+		const enum story_kind kind = DICE_PICK(dice, kinds);
+		const int at_s = dice_between(dice, story->first_fault_s, story->seconds - TAIL_S);
+		const int length_s = dice_between(dice, 1, kind == STORY_RESTART ? 10 : 45);
+		story_add(story, (struct story_event){ kind, at_s, at_s + length_s, ALL, ALL, 0 });
+	}
+}
+
+/* Steady errors and a burst stay below 10% together. */
+static void story_draw_noise(struct story *story, int service, struct dice *dice)
+{
+	static const double shares[] = { 0, 0.001, 0.005, 0.01, 0.02, 0.06 };
+	const double usual = story->services[service].usual_share = DICE_PICK(dice, shares);
+	const bool is_bursty = dice_one_in(dice, 2);
+	for (int at_s = dice_between(dice, 0, 300); is_bursty && at_s < story->seconds;
+	     at_s += dice_between(dice, 30, 600)) {
+		const int until_s = at_s + dice_between(dice, 1, 10);
+		story_add(story, (struct story_event){ STORY_NOISE, at_s, until_s, 1U << service,
+						       ALL, dice_uniform(dice) * (0.1 - usual) });
+	}
+	for (int at_s = dice_between(dice, 0, 1200); at_s < story->seconds;
+	     at_s += dice_between(dice, 300, 3600)) {
+		for (int node = 0; node < STORY_NODES; node++, at_s += DEPLOY_S + 5)
+			story_add(story, (struct story_event){ STORY_DEPLOY, at_s, at_s + DEPLOY_S,
+							       1U << service, 1U << node, 0 });
+		if (dice_one_in(dice, 3))
+			story_add(story, (struct story_event){ STORY_RELOAD, at_s, at_s + 1, ALL,
+							       ALL, 0 });
+	}
+}
+
+static int story_compare_events(const void *a, const void *b)
+{
+	return ((const struct story_event *)a)->from_s - ((const struct story_event *)b)->from_s;
+}
+
+struct story story_make(uint64_t seed, const struct story_options *options)
+{
+	struct dice dice = { seed };
+	struct story story = { .seed = seed, .first_fault_s = -1 };
+	story_draw_site(&story, options, &dice);
+	VEC_FOREACH (const struct story_event, event, &options->events)
+		story_add(&story, *event);
+	if (!options->is_healthy && options->events.count == 0) {
+		story_draw_faults(&story, &dice);
+		story_draw_disturbances(&story, &dice);
+		story.settles = dice_one_in(&dice, 12);
+	}
+	if (options->seconds > 0)
+		story.seconds = MAX(story.seconds, options->seconds);
+	else if (story.first_fault_s < 0)
+		story.seconds = HEALTHY_S;
+	for (int i = 0; options->has_noise && i < story.service_count; i++)
+		story_draw_noise(&story, i, &dice);
+	if (story.events.count > 0)
+		qsort(story.events.items, story.events.count, sizeof(struct story_event),
+		      story_compare_events);
+	return story;
+}
+
+void story_done(struct story *story)
+{
+	vec_done(&story->events);
+}
+
+static uint32_t story_parse_set(char **at, char separator)
+{
+	if (**at != separator)
+		return ALL;
+	uint32_t set = 0;
+	for (++*at; **at >= '1' && **at <= '9'; ++*at)
+		set |= 1U << (**at - '1');
+	return set;
+}
+
+bool story_parse_event(const char *text, struct story_event *event)
+{
+	char *at;
+	*event = (struct story_event){ .from_s = (int)strtol(text, &at, 10), .share = 1 };
+	if (*at++ != '-')
+		return false;
+	event->until_s = (int)strtol(at, &at, 10);
+	if (*at++ != ':')
+		return false;
+	while (strstr(at, story_kind_word(event->kind)) != at) {
+		if (++event->kind == STORY_KIND_COUNT)
+			return false;
+	}
+	at += strlen(story_kind_word(event->kind));
+	event->services = story_parse_set(&at, ':');
+	event->nodes = story_parse_set(&at, '/');
+	if (*at == ':')
+		event->share = strtod(at + 1, &at);
+	return *at == '\0' && event->from_s >= 0 && event->until_s > event->from_s;
+}

@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A story is a site, holter's settings, and what happens to both. Times are seconds from its start. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/vec.h"
+
+#define STORY_NODES        3 /* each has one server of each service */
+#define STORY_BALANCERS    2 /* a cluster runs HAProxy on its first nodes; other sites have one */
+#define STORY_SERVICES_MAX 32
+#define STORY_RATE_MAX     5000
+#define STORY_STEPS        10 /* of the simulation, per second */
+#define STORY_EPOCH_S      1772445600
+
+/* The end of a flapping alert and of a flapping server can each take ten minutes. */
+#define STORY_SETTLE_S 1500
+
+/* X(enumerator, word). The faults come first. */
+#define STORY_EVENTS(X) \
+	X(STORY_DEAD, "dead") /* servers refuse connections */ \
+	X(STORY_ERRORS, "errors") /* they pass their checks, and return a share of 500s */ \
+	X(STORY_HANG, "hang") /* they pass their checks, and respond to nothing else */ \
+	X(STORY_FREEZE, "freeze") /* their checks time out too */ \
+	/* With a share of 1, these three cannot start again. Each ends with a cleanup. */ \
+	X(STORY_RESOURCE, "resource") \
+	X(STORY_VIP, "vip") \
+	X(STORY_HAPROXY, "haproxy") \
+	X(STORY_NODE, "node") /* it loses power, and is fenced */ \
+	X(STORY_RELOAD, "reload") \
+	X(STORY_NO_STATS, "no-stats") /* holter cannot read HAProxy */ \
+	X(STORY_NO_ACCESS, "no-access") /* all of holter's requests time out */ \
+	X(STORY_RESTART, "restart") /* holter is stopped */ \
+	X(STORY_NOISE, "noise") /* an ordinary share of 500s */ \
+	X(STORY_DEPLOY, "deploy") /* servers are in maintenance */
+
+#define X(id, word) id,
+enum story_kind { STORY_EVENTS(X) STORY_KIND_COUNT };
+#undef X
+
+struct story_event {
+	enum story_kind kind;
+	int from_s, until_s;
+	uint32_t services, nodes; /* bit sets */
+	double share;
+};
+
+struct story_service {
+	char name[16];
+	double rate; /* requests per second */
+	double usual_share; /* of 500s, since long before the story */
+};
+
+/* What the seed does not decide. Zero leaves a number to the seed. */
+struct story_options {
+	bool has_noise;
+	bool is_healthy;
+	int services, seconds, interval_s;
+	double rate, usual_share;
+	struct vec events; /* struct story_event: they replace the random ones */
+};
+
+struct story {
+	uint64_t seed;
+	bool has_cluster;
+	bool redispatches; /* HAProxy's option */
+	int interval_s, delay_s; /* --interval and --on-problem-after; 0: the default */
+	struct story_service services[STORY_SERVICES_MAX];
+	int service_count;
+	struct vec events; /* struct story_event, by their start */
+	int first_fault_s; /* -1: there is none */
+	int seconds;
+	bool settles; /* it continues until holter is quiet, for up to STORY_SETTLE_S */
+	int twin_s; /* when a second holter starts; 0: never */
+};
+
+struct story story_make(uint64_t seed, const struct story_options *options);
+void story_done(struct story *story);
+
+/* Reads "FROM-UNTIL:KIND[:SERVICES/NODES[:SHARE]]", where a set is digits from 1: "60-90:dead:1/23". */
+bool story_parse_event(const char *text, struct story_event *event);
+
+const char *story_kind_word(enum story_kind kind);
+
+static inline bool story_has(uint32_t set, int member)
+{
+	return (set >> member & 1) != 0;
+}

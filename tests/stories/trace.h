@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The record of one play of a story: the truth, and what holter showed and sent. It is in shared
+ * memory, because each run of holter is a process of its own. */
+
+#pragma once
+
+#include "model/severity.h"
+#include "stories/plant.h"
+
+#define TRACE_TEXT_SIZE    200
+#define TRACE_MESSAGES_MAX 10000
+
+/* The sources are the balancers, and then this one. */
+#define TRACE_PACEMAKER STORY_BALANCERS
+#define TRACE_SOURCES   (STORY_BALANCERS + 1)
+
+struct world_cluster;
+
+/* The state at the end of a second. Services, sources and kinds of events are bit sets. */
+struct trace_second {
+	uint32_t kinds;
+	uint32_t readable; /* the sources that would respond to a running holter */
+	uint32_t read; /* those that did */
+	bool has_screen; /* holter is running, and has a status */
+	enum severity status; /* a notice is OK */
+	uint32_t failing; /* the services that any incident lists */
+	uint32_t listed; /* those of the headline's incident */
+	uint32_t recovering; /* those that any headline calls so */
+	uint64_t digest; /* of the incidents and their root problems */
+	char headline[TRACE_TEXT_SIZE];
+};
+
+enum trace_what { TRACE_BEGIN, TRACE_WORSE, TRACE_END };
+
+struct trace_message {
+	int at_s;
+	enum trace_what what;
+	enum severity severity;
+	uint32_t services;
+	char key[TRACE_TEXT_SIZE]; /* "CODE:SUBJECT" */
+	char text[TRACE_TEXT_SIZE];
+	const struct trace_message *previous, *next; /* with this key, or NULL */
+};
+
+struct trace {
+	const struct story *story;
+	struct plant plant;
+	bool has_crashed;
+	int length_s;
+	struct trace_second *seconds;
+	struct truth *truths;
+	int message_count;
+	int open_count; /* begins less ends */
+	struct trace_message messages[TRACE_MESSAGES_MAX];
+};
+
+struct trace *trace_new(const struct story *story);
+void trace_free(struct trace *trace); /* NULL is fine */
+
+static inline struct truth *trace_truth(const struct trace *trace, int at_s, int service)
+{
+	return &trace->truths[at_s * trace->story->service_count + service];
+}
+
+/* Both add to the second that is being played, which is `length_s`. */
+void trace_add_screen(struct trace *trace, const struct world_cluster *wc);
+void trace_add_message(struct trace *trace, const char *json, size_t len);
+
+/* Prints the story, and each change of the truth and the screen, with the messages. */
+void trace_print(const struct trace *trace);
