@@ -19,6 +19,7 @@
 #include "config/settings.h"
 #include "diagnosis/review/review.h"
 #include "diagnosis/wording/counted.h"
+#include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
 #include "diagnosis/wording/unread.h"
 #include "engine/read_once.h"
@@ -151,6 +152,33 @@ static void check_add_grade(struct verdict *verdict, const struct check_rules *r
 	}
 }
 
+/* Raises the status to the level of each failing service. The options apply to its incident's cause,
+ * which may no longer be among the problems. */
+static void check_apply_floor(struct verdict *verdict, const struct check_rules *rules,
+			      const struct problems *problems)
+{
+	const struct live_incidents *all = live_incident_list(problems);
+	for (size_t i = 0; i < all->open_count; i++) {
+		const struct live_incident *incident = &all->items[i];
+		const struct live_floor floor = live_incident_floor(all, incident);
+		const bool has_lead = incident->lead != PROBLEM_NO_CAUSE;
+		struct problem *cause =
+			arena_copy(verdict->arena,
+				   has_lead ? &problems->items[incident->lead] : &incident->cause,
+				   1, sizeof(*cause));
+		cause->severity = floor.held;
+		const enum severity grade = check_rules_grade(rules, problems, cause);
+		if (floor.held <= SEVERITY_INFO || (rules->honor_acks && incident->is_acked) ||
+		    grade <= check_status_severity(verdict->status))
+			continue;
+		verdict->status = check_severity_status(grade);
+		if (floor.is_unseen)
+			cause->said.then = headline_impact(all, incident, verdict->arena);
+		if (!has_lead || floor.is_unseen)
+			check_add_problem(verdict, cause, verdict->status);
+	}
+}
+
 /* The first incident leads even if a standing risk is more severe, but not if an option has
  * regraded anything: the user's own order then applies. */
 static const struct problem *check_find_lead(const struct check_rules *rules,
@@ -183,6 +211,7 @@ static struct verdict check_judge(const struct world_cluster *wc, const struct c
 				  check_severity_status(verdict.lead->severity));
 	for (size_t i = 0; worst_first[i] != CHECK_OK; i++)
 		check_add_grade(&verdict, rules, wc->problems, order, worst_first[i]);
+	check_apply_floor(&verdict, rules, wc->problems);
 	return verdict;
 }
 

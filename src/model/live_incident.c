@@ -3,6 +3,9 @@
 
 #include "model/live_incident.h"
 
+#include <stdlib.h>
+#include <string.h>
+
 #include "base/arena.h"
 #include "base/same.h"
 #include "model/reason.h"
@@ -36,13 +39,18 @@ void live_incidents_clock_set(struct live_incidents *all, int64_t by_ms)
 	if (all == NULL)
 		return;
 	all->updated_ms += by_ms;
+	for (size_t i = 0; i < all->level_count; i++) {
+		if (all->levels[i].better_ms >= 0)
+			all->levels[i].better_ms += by_ms;
+	}
 	for (size_t i = 0; i < all->count; i++) {
 		struct live_incident *it = &all->items[i];
-		int64_t *const times[] = { &it->began_ms,           &it->seen_ms,
-					   &it->ended_ms,           &it->active_ms,
-					   &it->cause_gone_ms,      &it->better_ms,
-					   &it->empty_ms,           &it->cause.since_ms,
-					   &it->main_cause.since_ms };
+		int64_t *const times[] = {
+			&it->began_ms,  &it->seen_ms,        &it->ended_ms,
+			&it->active_ms, &it->cause_gone_ms,  &it->better_ms,
+			&it->empty_ms,  &it->cause.since_ms, &it->main_cause.since_ms,
+			&it->rose_ms
+		};
 		for (size_t k = 0; k < ARRAY_SIZE(times); k++) {
 			if (*times[k] >= 0)
 				*times[k] += by_ms;
@@ -173,6 +181,68 @@ const struct live_incidents *live_incident_list(const struct problems *problems)
 {
 	static const struct live_incidents none;
 	return problems == NULL || problems->incidents == NULL ? &none : problems->incidents;
+}
+
+static int live_incidents_compare_levels(const void *left, const void *right)
+{
+	const struct service_level *a = left;
+	const struct service_level *b = right;
+	return strcmp(a->service, b->service);
+}
+
+void live_incidents_set_levels(struct live_incidents *all, const struct service_level *levels,
+			       size_t count)
+{
+	all->levels = arena_copy(all->arena, levels, count, sizeof(*levels));
+	all->level_count = count;
+	for (size_t i = 0; i < count; i++)
+		all->levels[i].service = arena_strdup(all->arena, levels[i].service);
+	if (count > 1)
+		qsort(all->levels, count, sizeof(*levels), live_incidents_compare_levels);
+}
+
+const struct service_level *live_incidents_level(const struct live_incidents *all,
+						 const char *service)
+{
+	const struct service_level key = { .service = service };
+	if (all == NULL || all->level_count == 0)
+		return NULL;
+	return bsearch(&key, all->levels, all->level_count, sizeof(key),
+		       live_incidents_compare_levels);
+}
+
+struct live_floor live_incident_floor(const struct live_incidents *all,
+				      const struct live_incident *incident)
+{
+	const size_t count = live_incident_count_hit(incident);
+	struct live_floor floor = { .is_unseen = count > 0 };
+	for (size_t i = 0; i < count; i++) {
+		const struct service_level *level =
+			live_incidents_level(all, live_incident_hit(incident, i));
+		floor.is_unseen = floor.is_unseen && level != NULL && level->is_unseen;
+		if (level == NULL)
+			continue;
+		floor.held = severity_worse(floor.held, level->severity);
+		if (level->better_ms < 0)
+			floor.current = severity_worse(floor.current, level->severity);
+	}
+	return floor;
+}
+
+struct names live_incident_outage(const struct live_incidents *all,
+				  const struct live_incident *incident, struct arena *arena)
+{
+	const size_t count =
+		incident->severity == SEVERITY_CRITICAL ? live_incident_count_hit(incident) : 0;
+	const char **items = arena_array(arena, count, sizeof(*items));
+	struct names services = { items, 0 };
+	for (size_t i = 0; i < count; i++) {
+		const char *service = live_incident_hit(incident, i);
+		const struct service_level *level = live_incidents_level(all, service);
+		if (level == NULL || level->severity != SEVERITY_WARNING)
+			items[services.count++] = service;
+	}
+	return services;
 }
 
 bool live_incident_is_withdrawn(const struct live_incident *incident)

@@ -47,6 +47,18 @@ struct fault_place {
 	bool is_lost_node;
 };
 
+/* The alarm of a failing service (diagnosis/incidents/levels.h). */
+struct service_level {
+	const char *service;
+	/* A notice if the failure is only inferred, or an operator has stopped the service. */
+	enum severity severity;
+	bool is_down; /* else some of its requests fail, or it is probably down */
+	bool is_backend; /* else it is a Pacemaker resource */
+	bool is_moving; /* Pacemaker is starting or stopping what it needs */
+	bool is_unseen; /* holter has lost sight of it, and this is its last known level */
+	int64_t better_ms; /* wall clock: since when it has been seen to be better, or -1 */
+};
+
 /* What an incident has cost one service. */
 struct live_toll {
 	const char *service;
@@ -69,9 +81,10 @@ struct live_stage {
 /* How bad a problem was when it was acknowledged. */
 struct live_ack {
 	int64_t until_ms; /* identifies the acknowledgment */
-	bool is_ahead; /* it was given before the problem began, and has no limit */
+	bool is_ahead; /* it was given before the problem began */
 	enum severity severity;
 	size_t services; /* that the incident had hit */
+	int64_t percent; /* of requests that were failing; 0: none were counted */
 	bool is_outgrown;
 };
 
@@ -100,7 +113,7 @@ struct live_incident {
 	size_t root_count;
 	bool is_acked; /* all of these are acknowledged */
 	bool is_waiting; /* only aftermath is left, so the step is to wait */
-	bool is_cause_over; /* clients have kept failing in that aftermath */
+	bool is_cause_over; /* the cause is gone, but its clients are not served yet */
 
 	struct names down; /* services, while it is failing */
 	struct names failing; /* services that lose some requests, or are probably down */
@@ -120,6 +133,7 @@ struct live_incident {
 	struct live_ack *acks; /* of this user */
 	size_t ack_count;
 	int64_t active_ms; /* when its cause last changed or did harm */
+	int64_t rose_ms; /* when its severity last rose */
 	int64_t cause_gone_ms;
 	int64_t better_ms; /* since when it has been better than `phase` and `severity` say */
 	int64_t empty_ms; /* since when it has had no problem */
@@ -133,6 +147,8 @@ struct live_incidents {
 	struct live_incident *items;
 	size_t count;
 	size_t open_count;
+	struct service_level *levels; /* of the services that are not OK, sorted by name */
+	size_t level_count;
 	size_t service_count; /* of the site */
 	bool are_all_served; /* each of them is known to be up, and loses no request */
 	bool is_settling; /* time alone can change one */
@@ -171,6 +187,36 @@ static inline size_t live_incident_count_hit(const struct live_incident *inciden
 {
 	return incident->down.count + incident->failing.count;
 }
+
+/* The name of one of them, with those that are down first. */
+static inline const char *live_incident_hit(const struct live_incident *incident, size_t index)
+{
+	const size_t down = incident->down.count;
+	return index < down ? incident->down.items[index] : incident->failing.items[index - down];
+}
+
+/* Puts copies of these levels in `all`. */
+void live_incidents_set_levels(struct live_incidents *all, const struct service_level *levels,
+			       size_t count);
+
+/* NULL if the service is OK, or `all` is NULL. */
+const struct service_level *live_incidents_level(const struct live_incidents *all,
+						 const char *service);
+
+/* What the levels of an incident's services add up to. */
+struct live_floor {
+	enum severity held; /* the incident is at least this severe */
+	enum severity current; /* without the services that are getting better */
+	bool is_unseen; /* they are all out of sight */
+};
+
+struct live_floor live_incident_floor(const struct live_incidents *all,
+				      const struct live_incident *incident);
+
+/* The services of an incident's outage: none unless it is critical, and never one that is measured
+ * to lose only a few requests. Notifications and the wall's bell follow this list. */
+struct names live_incident_outage(const struct live_incidents *all,
+				  const struct live_incident *incident, struct arena *arena);
 
 /* Whether it ended while holter was still learning the site, so that it may never have been one. */
 bool live_incident_is_withdrawn(const struct live_incident *incident);

@@ -26,6 +26,7 @@ static void (*after_look)(void); /* or NULL */
 static struct running_transition *transition; /* or NULL */
 static const struct problem_held *held; /* or NULL */
 static size_t services_hit; /* so many are down because of the first problem */
+static enum mark services_mark; /* of those */
 
 static inline struct problem make(enum problem_code id, struct thing about)
 {
@@ -84,7 +85,7 @@ static inline void break_services(struct path *path)
 	for (size_t i = 0; i < services_hit; i++) {
 		struct hop *service = path_hop(path, services[i]);
 		service->state = HOP_DOWN;
-		service->mark = MARK_CRITICAL;
+		service->mark = services_mark;
 		map_add(&path->service_causes, service->name, 0);
 	}
 }
@@ -137,6 +138,7 @@ static inline int set_up(void **state)
 	now_ms = INT64_C(1800000000000);
 	is_continuous = true;
 	services_hit = 0;
+	services_mark = MARK_CRITICAL;
 	transition = NULL;
 	held = NULL;
 	acks = history_new();

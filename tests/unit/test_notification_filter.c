@@ -113,15 +113,15 @@ static void an_incident_begins_gets_worse_and_ends(void **state)
 	SEE(55, OFFLINE);
 	assert_sent("begin warning node-offline:ctl2");
 	SEE(20, UNCLEAN);
-	assert_sent("worse critical node-offline:ctl2");
-	assert_string_equal(last.texts[MESSAGE_CAUSE], "node-unclean:ctl2");
+	assert_sent("begin critical node-unclean:ctl2");
 	SEE(20, OFFLINE);
+	assert_sent("end critical node-unclean:ctl2");
 	SEE(20, UNCLEAN);
 	CALM(5);
-	assert_sent("");
+	assert_sent("begin critical node-unclean:ctl2 again");
 	CALM(1);
-	assert_sent("end critical node-offline:ctl2");
-	assert_non_null(strstr(last.texts[MESSAGE_TEXT], "; over after 2m"));
+	assert_sent("end warning node-offline:ctl2, end critical node-unclean:ctl2");
+	assert_non_null(strstr(last.texts[MESSAGE_TEXT], "; over after 20s"));
 	CALM(3600);
 	assert_int_equal(filter.count, 0);
 }
@@ -133,11 +133,12 @@ static void a_changing_cause_does_not_restart_the_delay(void **state)
 	SEE(2, UNCLEAN, effect(NEUTRON));
 	assert_sent("begin critical node-unclean:ctl2");
 	SEE(60, OFFLINE);
+	assert_sent("end critical node-unclean:ctl2, begin warning node-offline:ctl2");
 	SEE(20, on_node(PROBLEM_NODE_RECOVERING, "ctl2"));
 	SEE(20, NEUTRON);
 	assert_sent("");
 	CALM(6);
-	assert_sent("end critical node-unclean:ctl2");
+	assert_sent("end warning node-offline:ctl2");
 }
 
 static void blips_are_silent_while_their_incident_stays_open(void **state)
@@ -171,7 +172,7 @@ static void a_critical_risk_that_becomes_an_outage_is_worse(void **state)
 	assert_sent("begin critical node-unclean:ctl2, worse critical node-unclean:ctl2");
 }
 
-static void an_outage_that_spreads_is_worse_once(void **state)
+static void an_outage_that_spreads_is_worse_each_time(void **state)
 {
 	services_hit = 1;
 	SEE(30, UNCLEAN);
@@ -185,6 +186,7 @@ static void an_outage_that_spreads_is_worse_once(void **state)
 	assert_sent("worse critical node-unclean:ctl2");
 	services_hit = 3;
 	SEE(30, UNCLEAN);
+	assert_sent("worse critical node-unclean:ctl2");
 	CALM(6);
 	assert_sent("end critical node-unclean:ctl2");
 }
@@ -244,7 +246,58 @@ static void an_outage_after_a_long_lull_is_news(void **state)
 {
 	SEE(10, UNCLEAN);
 	SEE(700, OFFLINE);
+	bytes_reset(&said);
 	SEE(6, UNCLEAN);
+	assert_sent("begin critical node-unclean:ctl2 again");
+}
+
+static void lose_backend(int seconds)
+{
+	services_hit = 1;
+	SEE(seconds, make(PROBLEM_BACKEND_DOWN, errors("neutron").about));
+	services_hit = 0;
+}
+
+static void each_outage_is_told_while_a_server_stays_down(void **state)
+{
+	SEE(30, NEUTRON);
+	assert_sent("begin warning server-down:neutron/ctl2");
+	lose_backend(6);
+	assert_sent("begin critical backend-down:neutron");
+	assert_string_equal(last.texts[MESSAGE_PROBLEMS], "backend-down:neutron");
+	assert_string_equal(last.texts[MESSAGE_SERVICES], problems->incidents->levels->service);
+	SEE(6, NEUTRON);
+	assert_sent("end critical backend-down:neutron");
+	lose_backend(6);
+	SEE(30, NEUTRON);
+	assert_sent("begin critical backend-down:neutron again, end critical backend-down:neutron");
+	for (int i = 0; i < 10; i++) {
+		lose_backend(10);
+		SEE(30, NEUTRON);
+	}
+	assert_sent("begin critical backend-down:neutron again");
+	SEE(600, NEUTRON);
+	assert_sent("end critical backend-down:neutron");
+}
+
+static void a_hook_gets_backend_down_after_failing_requests(void **state)
+{
+	services_hit = 1;
+	SEE(8, errors("neutron"));
+	lose_backend(60);
+	assert_sent(
+		"begin critical application-errors:neutron, begin critical backend-down:neutron");
+	CALM(6);
+	assert_sent("end critical application-errors:neutron, end critical backend-down:neutron");
+}
+
+static void an_outage_that_spreads_during_a_restart_is_told(void **state)
+{
+	services_hit = 1;
+	SEE(30, UNCLEAN);
+	restart();
+	services_hit = 2;
+	SEE(30, UNCLEAN);
 	assert_sent("begin critical node-unclean:ctl2, worse critical node-unclean:ctl2");
 }
 
@@ -256,10 +309,10 @@ static void merged_incidents_get_worse_once_and_end_together(void **state)
 	assert_sent("begin warning server-down:neutron/ctl2, begin warning "
 		    "server-down:nova_osapi/ctl2");
 	SEE(60, UNCLEAN, effect(NEUTRON), effect(nova));
-	assert_sent("worse critical server-down:neutron/ctl2");
+	assert_sent("begin critical node-unclean:ctl2");
 	CALM(6);
-	assert_sent(
-		"end critical server-down:neutron/ctl2, end warning server-down:nova_osapi/ctl2");
+	assert_sent("end warning server-down:neutron/ctl2, end warning "
+		    "server-down:nova_osapi/ctl2, end critical node-unclean:ctl2");
 }
 
 static void a_masked_fault_is_not_resolved_and_hides_no_new_one(void **state)
@@ -417,7 +470,7 @@ static void a_restart_repeats_no_message_and_loses_none(void **state)
 {
 	static struct snapshot_source never_read = { .status.state = FETCH_FAILED };
 	SEE(6, UNCLEAN, stopped("n\t1%\n"));
-	SEE(60, OFFLINE, stopped("n\t1%\n"));
+	SEE(60, UNCLEAN, stopped("n\t1%\n"));
 	bytes_reset(&said);
 	messages_waiting_add(&waiting, &last, 3);
 	restart();
@@ -426,10 +479,10 @@ static void a_restart_repeats_no_message_and_loses_none(void **state)
 	assert_string_equal(waiting.items[0].message.texts[MESSAGE_SUBJECT], "n\t1%\n");
 	snapshot.sources = &never_read;
 	snapshot.source_count = 1;
-	SEE(120, OFFLINE);
+	SEE(120, UNCLEAN);
 	assert_sent("");
 	snapshot.source_count = 0;
-	SEE(61, OFFLINE);
+	SEE(61, UNCLEAN);
 	assert_sent("end warning node-offline:n\t1%\n");
 	CALM(6);
 	assert_sent("end critical node-unclean:ctl2");
@@ -439,10 +492,10 @@ static void a_code_that_changes_during_a_restart_resolves_nothing(void **state)
 {
 	SEE(6, UNCLEAN);
 	restart();
-	SEE(120, OFFLINE);
-	assert_sent("begin critical node-unclean:ctl2, begin warning node-offline:ctl2");
+	SEE(120, on_node(PROBLEM_LINK_ALL_DOWN, "ctl2"));
+	assert_sent("begin critical node-unclean:ctl2, begin critical link-all-down:ctl2");
 	CALM(6);
-	assert_sent("end critical node-unclean:ctl2, end warning node-offline:ctl2");
+	assert_sent("end critical node-unclean:ctl2, end critical link-all-down:ctl2");
 }
 
 static void each_problem_of_an_earlier_release_gets_its_end(void **state)
@@ -506,6 +559,8 @@ static void the_command_gets_all_texts_of_a_message(void **state)
 		[MESSAGE_NEXT] = "wait until bring the node back",
 		[MESSAGE_INCIDENT] = "node-offline:n1@5",
 		[MESSAGE_CAUSE] = "node-unclean:n1",
+		[MESSAGE_PROBLEMS] = "node-unclean:n1\nbackend-down:web",
+		[MESSAGE_SERVICES] = "web\napi",
 	};
 	struct message message = { .kind = MESSAGE_WORSE,
 				   .severity = SEVERITY_CRITICAL,
@@ -525,6 +580,8 @@ static void the_command_gets_all_texts_of_a_message(void **state)
 		"HOLTER_NEXT=wait until bring the node back",
 		"HOLTER_INCIDENT=node-offline:n1@5",
 		"HOLTER_CAUSE=node-unclean:n1",
+		"HOLTER_PROBLEMS=node-unclean:n1 backend-down:web",
+		"HOLTER_SERVICES=web api",
 		"HOLTER_WHAT=worse",
 		"HOLTER_SEVERITY=critical",
 		"HOLTER_AGAIN=no",
@@ -544,6 +601,12 @@ static void the_command_gets_all_texts_of_a_message(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(each_outage_is_told_while_a_server_stays_down,
+						start, stop),
+		cmocka_unit_test_setup_teardown(a_hook_gets_backend_down_after_failing_requests,
+						start, stop),
+		cmocka_unit_test_setup_teardown(an_outage_that_spreads_during_a_restart_is_told,
+						start, stop),
 		cmocka_unit_test_setup_teardown(an_outage_after_a_long_lull_is_news, start, stop),
 		cmocka_unit_test_setup_teardown(an_incident_begins_gets_worse_and_ends, start,
 						stop),
@@ -572,7 +635,8 @@ int main(void)
 						stop),
 		cmocka_unit_test_setup_teardown(requests_that_no_longer_fail_are_no_news, start,
 						stop),
-		cmocka_unit_test_setup_teardown(an_outage_that_spreads_is_worse_once, start, stop),
+		cmocka_unit_test_setup_teardown(an_outage_that_spreads_is_worse_each_time, start,
+						stop),
 		cmocka_unit_test_setup_teardown(a_message_names_no_outage_that_has_just_ended,
 						start, stop),
 		cmocka_unit_test_setup_teardown(a_restart_does_not_take_an_outage_for_a_wider_one,

@@ -407,9 +407,9 @@ static void equal_codes_at_one_place_do_not_take_turns(void **state)
 	const struct problem stopped =
 		on_resource(PROBLEM_RESOURCE_STOPPED, "db", SEVERITY_WARNING);
 	SEE(3, on_resource(PROBLEM_RESOURCE_FAILED, "db", SEVERITY_WARNING));
-	SEE(10, stopped);
+	SEE(4, stopped);
 	assert_int_equal(only()->cause.id, PROBLEM_RESOURCE_FAILED);
-	SEE(10, stopped);
+	SEE(1, stopped);
 	assert_int_equal(only()->cause.id, PROBLEM_RESOURCE_STOPPED);
 }
 
@@ -419,7 +419,7 @@ static void the_ban_that_ends_an_outage_is_not_its_cause(void **state)
 	ban.facts = GRADE_PLANNED;
 	SEE(10, on_resource(PROBLEM_RESOURCE_DEAD, "db", SEVERITY_CRITICAL));
 	SEE(10, ban);
-	assert_string_equal(headline(), "db is recovering");
+	assert_string_equal(headline(), "db is leftover-constraint");
 	SEE(20, ban);
 	assert_int_equal(only()->cause.id, PROBLEM_LEFTOVER_CONSTRAINT);
 	assert_string_equal(summary(), "db was resource-dead; over after 40s");
@@ -517,8 +517,8 @@ static void a_flapping_fault_is_one_incident(void **state)
 	CALM(10);
 	for (int i = 0; i < 5; i++) {
 		SEE(5, server_down("neutron", "ctl2"));
-		CALM(10);
 		assert_string_equal(only()->id, id);
+		CALM(10);
 	}
 	CALM(120);
 	SEE(1, server_down("neutron", "ctl2"));
@@ -609,7 +609,7 @@ static void a_backend_with_a_new_primary_is_not_down(void **state)
 	const struct thing backend = errors("mysql").about;
 	SEE(3, because(make(PROBLEM_BACKEND_DOWN, backend), REASON_STARTING));
 	SEE(6, make(PROBLEM_BACKEND_DEGRADED, backend));
-	assert_string_equal(headline(), "mysql is recovering");
+	assert_string_equal(headline(), "mysql is backend-degraded");
 }
 
 static void a_link_has_recovered_after_two_readings(void **state)
@@ -662,9 +662,110 @@ static void a_costly_restart_is_not_the_story(void **state)
 	assert_int_equal(live_incident_in_hindsight(only()).cause.id, PROBLEM_DATABASE_IMPAIRED);
 }
 
+static void a_level_is_the_floor_of_a_milder_explanation(void **state)
+{
+	services_hit = 1;
+	SEE(30, server_down("neutron", "ctl2"));
+	assert_int_equal(problems->verdict, SEVERITY_CRITICAL);
+	services_hit = 0;
+	SEE(4, server_down("neutron", "ctl2"));
+	assert_int_equal(problems->verdict, SEVERITY_CRITICAL);
+	SEE(1, server_down("neutron", "ctl2"));
+	assert_int_equal(problems->verdict, SEVERITY_WARNING);
+}
+
+static void a_failing_service_without_a_problem_is_an_incident(void **state)
+{
+	struct problem notice = server_down("neutron", "ctl2");
+	notice.severity = SEVERITY_INFO;
+	services_hit = 1;
+	SEE(1, notice);
+	const char *id = only_id();
+	SEE(100, notice);
+	assert_string_equal(only()->id, id);
+	assert_int_equal(only()->phase, LIVE_FAILING);
+	assert_int_equal(problems->verdict, SEVERITY_CRITICAL);
+	CALM(5);
+	assert_int_equal(problems->verdict, SEVERITY_OK);
+}
+
+static void nothing_is_recovering_while_its_clients_fail(void **state)
+{
+	services_hit = 1;
+	SEE(30, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
+	SEE(10, server_down("neutron", "ctl2"));
+	assert_non_null(strstr(headline(), "ctl2 is back; 1 of"));
+	services_hit = 0;
+	SEE(5, server_down("neutron", "ctl2"));
+	assert_string_equal(headline(), "ctl2 is back and recovering");
+}
+
+static void lost_sight_ends_no_outage(void **state)
+{
+	const struct problem stale = make(
+		PROBLEM_SOURCE_STALE, (struct thing){ .kind = THING_SOURCE, .name = "pacemaker" });
+	services_hit = 1;
+	SEE(30, on_resource(PROBLEM_RESOURCE_DEAD, "db", SEVERITY_CRITICAL));
+	services_mark = MARK_UNKNOWN;
+	SEE(300, stale);
+	assert_int_equal(problems->verdict, SEVERITY_CRITICAL);
+	assert_non_null(strstr(headline(), "when last seen"));
+	assert_false(live_incident_first(problems)->is_waiting);
+	CALM(5);
+	assert_int_equal(problems->verdict, SEVERITY_OK);
+}
+
+static void regained_access_makes_no_aftermath(void **state)
+{
+	SEE(30, make(PROBLEM_COROSYNC_DOWN, (struct thing){ .kind = THING_CLUSTER, .name = "" }));
+	SEE(6, server_down("neutron", "ctl2"));
+	assert_false(only()->is_waiting);
+	assert_int_equal(only()->cause.id, PROBLEM_SERVER_DOWN);
+}
+
+static void a_summary_names_no_stage_of_the_repair(void **state)
+{
+	const struct problem down = make(PROBLEM_BACKEND_DOWN, errors("mysql").about);
+	SEE(240, down);
+	SEE(10,
+	    because(on_resource(PROBLEM_RESOURCE_FAILED, "db", SEVERITY_CRITICAL),
+		    REASON_DISK_FULL),
+	    effect(down));
+	assert_non_null(strstr(summary(), "mysql was backend-down"));
+}
+
+static void an_acknowledgment_does_not_cover_a_much_larger_share(void **state)
+{
+	struct problem p = errors("neutron");
+	p.said.all = 100;
+	p.said.some = 15;
+	SEE(30, p);
+	history_acknowledge(acks, p.code, p.subject, now_ms + 600000, "anna", now_ms);
+	SEE(1, p);
+	p.said.some = 25;
+	SEE(1, p);
+	assert_true(only()->is_acked);
+	p.said.some = 60;
+	SEE(1, p);
+	assert_false(only()->is_acked);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(a_level_is_the_floor_of_a_milder_explanation,
+						set_up, tear_down),
+		cmocka_unit_test_setup_teardown(a_failing_service_without_a_problem_is_an_incident,
+						set_up, tear_down),
+		cmocka_unit_test_setup_teardown(nothing_is_recovering_while_its_clients_fail,
+						set_up, tear_down),
+		cmocka_unit_test_setup_teardown(lost_sight_ends_no_outage, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(regained_access_makes_no_aftermath, set_up,
+						tear_down),
+		cmocka_unit_test_setup_teardown(a_summary_names_no_stage_of_the_repair, set_up,
+						tear_down),
+		cmocka_unit_test_setup_teardown(
+			an_acknowledgment_does_not_cover_a_much_larger_share, set_up, tear_down),
 		TEST(a_node_loss_keeps_the_identity_of_its_first_symptom),
 		TEST(an_aftermath_that_stays_gets_its_own_steps),
 		TEST(an_aftermath_has_no_step_after_its_wait),

@@ -3,12 +3,15 @@
 
 #include "cli/serve/alert.h"
 
+#include <stdlib.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/hash.h"
+#include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/path/graph.h"
 #include "model/cluster.h"
 #include "model/world.h"
 
@@ -47,6 +50,12 @@ struct alert_index alert_index_make(const struct world_cluster *wc)
 		.arena = arena_new(),
 		.is_whole = alert_is_all_read(wc->cluster->snapshot),
 	};
+	index.outages = arena_array(index.arena, all->open_count, sizeof(*index.outages));
+	for (size_t i = 0; i < all->open_count; i++) {
+		index.outages[i] = live_incident_outage(all, &all->items[i], index.arena);
+		for (size_t k = 0; k < index.outages[i].count; k++)
+			map_add(&index.services, index.outages[i].items[k], i);
+	}
 	for (size_t i = 0; i < all->count; i++) {
 		const struct live_incident *incident = &all->items[i];
 		map_add(&index.ids, incident->id, i);
@@ -73,8 +82,36 @@ void alert_index_done(struct alert_index *index)
 	map_done(&index->roots);
 	map_done(&index->related);
 	map_done(&index->subjects);
+	map_done(&index->services);
 	vec_done(&index->unread);
 	arena_free(index->arena);
+}
+
+void alert_done(struct alert *alert)
+{
+	VEC_FOREACH (struct alert_service, service, &alert->services)
+		free(service->name);
+	vec_done(&alert->services);
+	message_done(&alert->message);
+}
+
+void alert_add_services(struct alert *alert, struct names services)
+{
+	struct map known = { 0 };
+	VEC_FOREACH (const struct alert_service, service, &alert->services)
+		map_add(&known, service->name, known.used);
+	for (size_t i = 0; i < services.count; i++) {
+		const size_t at = map_get(&known, services.items[i]);
+		if (at == MAP_NONE) {
+			VEC_ADD(&alert->services, struct alert_service,
+				.name = xstrdup(services.items[i]), .served_ms = -1);
+			continue;
+		}
+		struct alert_service *service = (struct alert_service *)alert->services.items + at;
+		service->returns += service->is_released;
+		service->is_released = false;
+	}
+	map_done(&known);
 }
 
 /* Tries two keys, each of which may be NULL. */
@@ -86,6 +123,18 @@ static const struct live_incident *alert_look_up(const struct alert_index *index
 	if (at == MAP_NONE)
 		at = map_get(map, other);
 	return at == MAP_NONE ? NULL : &index->problems->incidents->items[at];
+}
+
+const struct live_incident *alert_find_outage(const struct alert *alert,
+					      const struct alert_index *index)
+{
+	VEC_FOREACH (const struct alert_service, service, &alert->services) {
+		const struct live_incident *incident =
+			alert_look_up(index, &index->services, service->name, NULL);
+		if (incident != NULL && (!service->is_released || alert->state == ALERT_ENDED))
+			return incident;
+	}
+	return NULL;
 }
 
 static const struct live_incident *alert_find_by_id(struct alert *alert,
@@ -104,6 +153,11 @@ static const struct live_incident *alert_find_by_id(struct alert *alert,
 
 const struct live_incident *alert_find_incident(struct alert *alert, struct alert_index *index)
 {
+	const struct live_incident *outage = alert_find_outage(alert, index);
+	if (outage != NULL) {
+		alert->is_merged = false;
+		return outage;
+	}
 	char *const *texts = alert->message.texts;
 	const char *first = alert_key(texts[MESSAGE_CODE], texts[MESSAGE_SUBJECT], index->arena);
 	const struct live_incident *known = alert_find_by_id(alert, index);
@@ -168,8 +222,22 @@ static bool alert_is_hidden_by(const struct alert *alert, const struct problem *
 	return alert->gone_ms - blind_ms < OUTLAST_MS;
 }
 
+/* A level outlasts lost access, but not a restart. */
+static bool alert_awaits_services(const struct alert *alert, const struct alert_index *index)
+{
+	const struct path *path = index->problems->path;
+	VEC_FOREACH (const struct alert_service, service, &alert->services) {
+		const uint32_t hop = path_service(path, service->name);
+		if (hop == PATH_NONE || path_hop(path, hop)->state == HOP_UNKNOWN)
+			return alert->is_restored && !index->is_whole;
+	}
+	return false;
+}
+
 bool alert_is_hidden(const struct alert *alert, const struct alert_index *index)
 {
+	if (alert->services.count > 0)
+		return alert_awaits_services(alert, index);
 	VEC_FOREACH (const size_t, at, &index->unread) {
 		const struct problem *unread = &index->problems->items[*at];
 		if (alert_is_hidden_by(alert, unread, live_incident_of(index->problems, unread)))

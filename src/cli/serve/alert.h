@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* An alert is what on-problem has been told about one incident. It can outlive the incident's id:
- * incidents merge, return, drop out of sight, and get new ids when holter restarts. */
+/* An alert is what on-problem has been told about an incident at one level. It can outlive the
+ * incident's id: incidents merge, return, drop out of sight, and get new ids when holter restarts.
+ * The alert of an outage therefore follows its services, whichever incident has them. */
 
 #pragma once
 
@@ -21,24 +22,31 @@ enum alert_state {
 	ALERT_STATE_COUNT
 };
 
-/* Tells apart messages of the same severity. */
+/* Tells apart messages of the same severity. Files store these numbers. */
 enum alert_harm { ALERT_LOST_SIGHT, ALERT_FAULT, ALERT_OUTAGE };
+
+/* A service whose outage an alert has reported. */
+struct alert_service {
+	char *name;
+	int64_t served_ms; /* since when it has been out of the outage, or -1 */
+	unsigned returns; /* to this alert's outage */
+	bool is_released; /* its next outage is news again */
+};
 
 /* Times are wall clock, or -1. */
 struct alert {
 	struct message message; /* the last one, with the current incident and cause */
 	enum alert_state state;
-	enum severity severity; /* this and `harm` are what the next message has to exceed */
-	enum alert_harm harm;
-	size_t services; /* how many were hit at the last message */
+	enum alert_harm harm; /* with the message's severity, what the next one has to exceed */
+	struct vec services; /* struct alert_service */
 	uint64_t node; /* a hash of the incident's node */
 	int64_t present_ms; /* since when, without a break */
 	int64_t gone_ms;
 	int64_t worse_ms; /* since when it has been worse than reported */
-	int64_t as_bad_ms; /* when it last was at least as bad as reported */
 	int64_t hidden_ms; /* when it was last out of sight */
 	bool is_flapping; /* it keeps returning, so its end waits */
 	bool is_restored; /* from a file, and not seen since */
+	bool lacks_details; /* an earlier release has stored it, without `harm` and `services` */
 	bool is_merged; /* into another incident, whose end is all that it reports */
 	bool has_gaps; /* the incident's durations cover only a part of it */
 };
@@ -51,12 +59,23 @@ struct alert_index {
 	struct map roots; /* by "CODE:SUBJECT" */
 	struct map related; /* the same for effects, and for the beginnings of open alerts */
 	struct map subjects; /* of the causes, without standing risks */
+	struct names *outages; /* per open incident: live_incident_outage() */
+	struct map services; /* of those outages */
 	struct vec unread; /* of size_t: the problems that limit holter's view */
 	bool is_whole; /* every source has been read */
 };
 
 struct alert_index alert_index_make(const struct world_cluster *wc);
 void alert_index_done(struct alert_index *index);
+
+void alert_done(struct alert *alert);
+
+/* Adds services to those that the alert has reported. */
+void alert_add_services(struct alert *alert, struct names services);
+
+/* The incident that has one of the alert's services in its outage, or NULL. */
+const struct live_incident *alert_find_outage(const struct alert *alert,
+					      const struct alert_index *index);
 
 /* Returns the alert's incident, which may be over, or NULL. Updates `is_merged`. */
 const struct live_incident *alert_find_incident(struct alert *alert, struct alert_index *index);

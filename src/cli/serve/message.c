@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -34,6 +35,8 @@ static const struct {
 	[MESSAGE_NEXT] = { "HOLTER_NEXT", "next" },
 	[MESSAGE_INCIDENT] = { "HOLTER_INCIDENT", "incident" },
 	[MESSAGE_CAUSE] = { "HOLTER_CAUSE", "cause" },
+	[MESSAGE_PROBLEMS] = { "HOLTER_PROBLEMS", "problems" },
+	[MESSAGE_SERVICES] = { "HOLTER_SERVICES", "services" },
 };
 _Static_assert(ARRAY_SIZE(names) == MESSAGE_TEXT_COUNT, "each text has its names");
 
@@ -71,6 +74,16 @@ void message_set(struct message *message, enum message_text which, const char *t
 		return;
 	message->texts[which] = xstrdup(text);
 	free(old);
+}
+
+void message_set_list(struct message *message, enum message_text which, const char *const *items,
+		      size_t count)
+{
+	struct bytes list = { 0 };
+	for (size_t i = 0; i < count; i++)
+		bytes_printf(&list, "%s%s", i == 0 ? "" : "\n", items[i]);
+	message_set(message, which, list.data);
+	bytes_done(&list);
 }
 
 bool message_has_same_problem(const struct message *a, const struct message *b)
@@ -116,6 +129,14 @@ const char *const *message_environment(const struct message *message, struct are
 	return list;
 }
 
+static void message_emit_list(struct emitter *e, const char *key, char *list)
+{
+	emit_open(e, key, '[', true);
+	while (list != NULL && list[0] != '\0')
+		emit_text(e, NULL, strsep(&list, "\n"));
+	emit_close(e);
+}
+
 void message_write_json(const struct message *message, FILE *out)
 {
 	struct arena *arena = arena_new();
@@ -125,10 +146,12 @@ void message_write_json(const struct message *message, FILE *out)
 	emit_text(&e, "what", message_kind_name(message->kind));
 	emit_text(&e, "title", message_title(message, arena));
 	emit_text(&e, "severity", severity_name(message->severity));
-	for (size_t i = 0; i < MESSAGE_TEXT_COUNT; i++)
+	for (size_t i = 0; i < MESSAGE_PROBLEMS; i++)
 		emit_text(&e, names[i].key,
 			  message->texts[i][0] == '\0' && i != MESSAGE_SUBJECT ? NULL
 									       : message->texts[i]);
+	for (size_t i = MESSAGE_PROBLEMS; i < MESSAGE_TEXT_COUNT; i++)
+		message_emit_list(&e, names[i].key, arena_strdup(arena, message->texts[i]));
 	emit_truth(&e, "again", message->again);
 	emit_time(&e, "since", message->since_ms < 0 ? CLOCK_UNKNOWN : message->since_ms);
 	emit_time(&e, "time", message->at_ms);

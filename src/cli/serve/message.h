@@ -27,6 +27,9 @@ enum message_text {
 	MESSAGE_NEXT, /* the next step, if the command is not all of it */
 	MESSAGE_INCIDENT, /* its current id */
 	MESSAGE_CAUSE, /* "CODE:SUBJECT" of its current cause */
+	/* The rest are lists, with a newline between the items. */
+	MESSAGE_PROBLEMS, /* "CODE:SUBJECT" of each root problem */
+	MESSAGE_SERVICES, /* that are failing; at the end, that were */
 	MESSAGE_TEXT_COUNT
 };
 
@@ -47,6 +50,10 @@ void message_done(struct message *message);
 
 /* Replaces one text by a copy of `text`; NULL is "". */
 void message_set(struct message *message, enum message_text which, const char *text);
+
+/* The same for one of the lists. */
+void message_set_list(struct message *message, enum message_text which, const char *const *items,
+		      size_t count);
 
 /* Whether two messages of a cluster are about the same problem. */
 bool message_has_same_problem(const struct message *a, const struct message *b);

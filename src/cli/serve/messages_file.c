@@ -69,7 +69,13 @@ void messages_save(const struct notification_filter *filter, const struct waitin
 			alert->is_flapping ? RETURNS_FLAPPING : 0, alert->present_ms,
 			alert->gone_ms);
 		messages_file_put_message(out, &alert->message);
-		lines++;
+		fprintf(out, "harm\t%d\n", (int)alert->harm);
+		VEC_FOREACH (const struct alert_service, service, &alert->services) {
+			fprintf(out, "service\t%d\t", service->is_released);
+			fields_put(out, service->name);
+			putc('\n', out);
+		}
+		lines += 2 + alert->services.count;
 	}
 	for (size_t i = 0; i < waiting->count; i++) {
 		fprintf(out, "waits\t%u", waiting->items[i].failures);
@@ -131,11 +137,30 @@ static bool messages_file_read_reported(const struct fields *line,
 	alert->is_flapping = n[1] == RETURNS_FLAPPING;
 	alert->present_ms = n[2];
 	alert->gone_ms = n[3];
-	/* These are not stored, and a restart must not repeat a message. */
-	alert->harm = ALERT_OUTAGE;
-	alert->services = SIZE_MAX;
+	alert->harm = ALERT_FAULT;
+	alert->lacks_details = true;
 	alert->is_restored = true;
 	alert->has_gaps = true;
+	return true;
+}
+
+static bool messages_file_read_harm(const struct fields *line, struct alert *alert)
+{
+	int64_t harm;
+	if (line->count < 2 || !num_i64(line->items[1], 0, ALERT_OUTAGE, &harm))
+		return false;
+	alert->harm = (enum alert_harm)harm;
+	alert->lacks_details = false;
+	return true;
+}
+
+static bool messages_file_read_service(const struct fields *line, struct alert *alert)
+{
+	int64_t is_released;
+	if (line->count < 3 || !num_i64(line->items[1], 0, 1, &is_released))
+		return false;
+	VEC_ADD(&alert->services, struct alert_service, .name = xstrdup(line->items[2]),
+		.served_ms = -1, .is_released = is_released);
 	return true;
 }
 
@@ -148,6 +173,10 @@ static bool messages_file_read_line(const struct fields *line, size_t number,
 	int64_t lines;
 	if (strcmp(what, "told") == 0)
 		return messages_file_read_reported(line, filter);
+	if (strcmp(what, "harm") == 0 && filter->count > 0)
+		return messages_file_read_harm(line, &filter->alerts[filter->count - 1]);
+	if (strcmp(what, "service") == 0 && filter->count > 0)
+		return messages_file_read_service(line, &filter->alerts[filter->count - 1]);
 	if (strcmp(what, "waits") == 0) {
 		static const int64_t most[] = { 1000 };
 		int64_t failures;

@@ -4,11 +4,13 @@
 #include "cli/serve/notification_filter.h"
 
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/wording/activity.h"
 #include "diagnosis/wording/headline.h"
@@ -23,12 +25,28 @@
 #define RESTORED_WAIT 12
 #define FLAPPING_WAIT 120
 
+/* The same for the beginning of what is left of a critical incident, and is recovering. */
+#define AFTERMATH_WAIT 12
+
 #define FLAPPING_RELAPSES 2
 
 /* The alerts of one open incident. */
 struct coverage {
 	size_t reporter; /* the index of the one that reports its changes, plus 1; 0: none */
-	unsigned ended; /* how many are remembered from earlier times */
+	unsigned ended; /* how many of its present level are remembered from earlier times */
+	unsigned recent; /* how many of those count toward flapping */
+	bool has_backend_down; /* an open one has that code */
+	bool was_worse; /* one has reported a higher level */
+};
+
+/* What a message about an incident would say now. */
+struct news {
+	const struct live_incident *incident;
+	const struct problem *cause; /* NULL: there is nothing to say */
+	const struct problem *lead; /* has the steps */
+	enum severity severity;
+	enum alert_harm harm;
+	struct names outage;
 };
 
 struct look {
@@ -36,6 +54,7 @@ struct look {
 	const struct problems *problems;
 	struct alert_index index;
 	struct coverage *coverage;
+	struct map reported; /* the services whose outage an open alert has reported */
 	bool has_new_cause;
 	int64_t now_ms;
 	void (*send)(void *user, const struct message *message);
@@ -50,12 +69,9 @@ struct alert *notification_filter_add(struct notification_filter *filter, struct
 			xreallocarray(filter->alerts, filter->cap, sizeof(*filter->alerts));
 	}
 	struct alert *alert = &filter->alerts[filter->count++];
-	*alert = (struct alert){ .message = *message,
-				 .severity = message->severity,
-				 .as_bad_ms = -1,
-				 .gone_ms = -1,
-				 .worse_ms = -1,
-				 .hidden_ms = -1 };
+	*alert = (struct alert){
+		.message = *message, .gone_ms = -1, .worse_ms = -1, .hidden_ms = -1
+	};
 	*message = (struct message){ 0 };
 	return alert;
 }
@@ -63,7 +79,7 @@ struct alert *notification_filter_add(struct notification_filter *filter, struct
 void notification_filter_done(struct notification_filter *filter)
 {
 	for (size_t i = 0; i < filter->count; i++)
-		message_done(&filter->alerts[i].message);
+		alert_done(&filter->alerts[i]);
 	free(filter->alerts);
 	filter->alerts = NULL;
 	filter->count = 0;
@@ -75,10 +91,36 @@ static bool notification_filter_has_lasted(const struct look *look, int64_t sinc
 	return since_ms >= 0 && look->now_ms - since_ms >= look->filter->settle_ms * times;
 }
 
-/* The worst root cause that is worth a message now, or NULL. Unlike the incident's severity, this
- * does not wait for an improvement to be confirmed. */
-static const struct problem *notification_filter_find_news(const struct look *look,
-							   const struct live_incident *incident)
+static struct names notification_filter_outage(const struct look *look,
+					       const struct live_incident *incident)
+{
+	return look->index.outages[incident - look->problems->incidents->items];
+}
+
+static enum alert_harm notification_filter_harm(const struct look *look,
+						const struct live_incident *incident)
+{
+	if (notification_filter_outage(look, incident).count > 0)
+		return ALERT_OUTAGE;
+	/* A resource can be down without a service that shows it. */
+	if (incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
+	    live_incident_count_hit(incident) == 0)
+		return ALERT_OUTAGE;
+	return incident->place.depth == DEPTH_VIEW ? ALERT_LOST_SIGHT : ALERT_FAULT;
+}
+
+/* Positive if this level is above the one that the alert has reported, and negative if below. */
+static int notification_filter_compare(enum severity severity, enum alert_harm harm,
+				       const struct alert *alert)
+{
+	if (severity != alert->message.severity)
+		return (int)severity - (int)alert->message.severity;
+	return (int)harm - (int)alert->harm;
+}
+
+/* The worst root cause that is worth a message, or NULL. */
+static const struct problem *notification_filter_find_worst(const struct look *look,
+							    const struct live_incident *incident)
 {
 	const struct problem *worst = NULL;
 	for (size_t i = 0; i < incident->root_count; i++) {
@@ -93,29 +135,48 @@ static const struct problem *notification_filter_find_news(const struct look *lo
 	return worst;
 }
 
-static enum alert_harm notification_filter_harm(const struct live_incident *incident)
+/* A screen holds a level until an improvement has lasted. A message stays, so it omits that. */
+static struct news notification_filter_find_news(const struct look *look,
+						 const struct live_incident *incident)
 {
-	if (incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
-	    incident->better_ms < 0)
-		return ALERT_OUTAGE;
-	return incident->place.depth == DEPTH_VIEW ? ALERT_LOST_SIGHT : ALERT_FAULT;
+	const struct live_floor floor = live_incident_floor(look->problems->incidents, incident);
+	const struct problem *worst = notification_filter_find_worst(look, incident);
+	struct news news = {
+		.incident = incident,
+		.cause = &incident->cause,
+		.lead = &incident->cause,
+		.severity = worst == NULL ? SEVERITY_OK : worst->severity,
+		.harm = notification_filter_harm(look, incident),
+	};
+	if (incident->lead != PROBLEM_NO_CAUSE)
+		news.lead = &look->problems->items[incident->lead];
+	if (incident->is_acked || news.lead->acked_until_ms > look->now_ms)
+		news.cause = news.lead = worst;
+	else
+		news.severity = severity_worse(news.severity, floor.current);
+	if (news.severity <= SEVERITY_INFO)
+		news.cause = NULL;
+	const bool is_improving = floor.held == SEVERITY_CRITICAL ? floor.current < floor.held
+								  : incident->better_ms >= 0;
+	if (news.severity < SEVERITY_CRITICAL || is_improving)
+		news.harm = MIN(news.harm, ALERT_FAULT);
+	else
+		news.outage = notification_filter_outage(look, incident);
+	return news;
 }
 
-static bool notification_filter_exceeds(enum severity severity, enum alert_harm harm,
-					const struct alert *alert)
+/* Whether an outage has a service that no open alert has reported. */
+static bool notification_filter_has_spread(const struct look *look, struct names outage,
+					   bool counts_improving)
 {
-	if (severity != alert->severity)
-		return severity > alert->severity;
-	return harm > alert->harm;
-}
-
-/* Only a first message is followed up, since an outage often spreads one service at a time. */
-static bool notification_filter_has_spread(const struct alert *alert,
-					   const struct live_incident *incident)
-{
-	return alert->message.kind == MESSAGE_BEGIN &&
-	       notification_filter_harm(incident) == ALERT_OUTAGE &&
-	       live_incident_count_hit(incident) > alert->services;
+	for (size_t i = 0; i < outage.count; i++) {
+		const struct service_level *level =
+			live_incidents_level(look->problems->incidents, outage.items[i]);
+		if (map_get(&look->reported, outage.items[i]) == MAP_NONE &&
+		    (counts_improving || level == NULL || level->better_ms < 0))
+			return true;
+	}
+	return false;
 }
 
 /* Whether Pacemaker has recovered, and only the failed actions remain. Their cleanup can be days
@@ -130,43 +191,46 @@ static bool notification_filter_is_recovered(const struct look *look,
 	return incident->phase == LIVE_STANDING && incident->cause.over;
 }
 
+static void notification_filter_list_services(const struct look *look, struct alert *alert,
+					      const struct live_incident *incident)
+{
+	const size_t count = live_incident_count_hit(incident);
+	const char **services = arena_array(look->index.arena, count, sizeof(*services));
+	for (size_t i = 0; i < count; i++)
+		services[i] = live_incident_hit(incident, i);
+	message_set_list(&alert->message, MESSAGE_SERVICES, services, count);
+}
+
 static void notification_filter_describe(const struct look *look, struct alert *alert,
-					 const struct live_incident *incident,
-					 const struct problem *news)
+					 const struct news *news)
 {
 	const struct problems *problems = look->problems;
+	const struct live_incident *incident = news->incident;
 	struct arena *arena = look->index.arena;
 	struct message *message = &alert->message;
-	const struct problem *lead = &problems->items[incident->lead];
-	const struct problem *cause = &incident->cause;
-	if (lead->acked_until_ms > look->now_ms)
-		cause = lead = news;
-	if (alert->state == ALERT_PENDING) {
-		message_set(message, MESSAGE_CODE, cause->code);
-		message_set(message, MESSAGE_SUBJECT, cause->subject);
-		message->since_ms = incident->began_ms;
-	}
-	/* A screen keeps the last impact until an improvement is confirmed, but a message stays. */
 	const bool is_served = news->severity < incident->severity;
 	const char *impact =
 		is_served ? NULL : headline_impact(problems->incidents, incident, arena);
-	const char *text = cause->text;
-	if (cause == &incident->cause && headline_is_recovery(incident))
+	const char *text = news->cause->text;
+	if (news->cause == &incident->cause && headline_is_outdated(incident))
 		text = headline_text(problems->incidents, incident, arena);
 	else if (impact != NULL)
 		text = arena_printf(arena, "%s; %s", text, impact);
 	if (incident == live_incident_first(problems))
 		impact = text_or(problems->users, impact);
 	message_set(message, MESSAGE_TEXT, text);
-	message_set(message, MESSAGE_EVIDENCE, cause->evidence);
-	message_set(message, MESSAGE_COMMAND, problem_command(lead));
-	message_set(message, MESSAGE_NEXT, problem_otherwise_words(lead, arena));
+	message_set(message, MESSAGE_EVIDENCE, news->cause->evidence);
+	message_set(message, MESSAGE_COMMAND, problem_command(news->lead));
+	message_set(message, MESSAGE_NEXT, problem_otherwise_words(news->lead, arena));
 	message_set(message, MESSAGE_USERS, impact);
 	message_set(message, MESSAGE_NOW, activity_of_incident(problems, incident, arena));
+	message_set_list(message, MESSAGE_PROBLEMS, incident->members.items,
+			 incident->members.count);
+	if (!is_served)
+		notification_filter_list_services(look, alert, incident);
 	message->severity = severity_worse(message->severity, news->severity);
-	alert->severity = news->severity;
-	alert->harm = notification_filter_harm(incident);
-	alert->services = live_incident_count_hit(incident);
+	alert->harm = news->harm;
+	alert_add_services(alert, news->outage);
 }
 
 static void notification_filter_send(const struct look *look, struct alert *alert,
@@ -199,26 +263,41 @@ static void notification_filter_note_presence(const struct look *look, struct al
 	alert->gone_ms = -1;
 }
 
-/* `incident` is over, recovered or NULL. Its summary is taken at once, since few are kept. */
+/* Sums up the part of an incident that an alert has covered. */
+static void notification_filter_sum_up(const struct look *look, struct alert *alert,
+				       const struct live_incident *incident)
+{
+	struct arena *arena = look->index.arena;
+	struct live_incident shown = *incident;
+	if (shown.phase != LIVE_OVER)
+		shown.ended_ms = alert->gone_ms;
+	if (alert->message.again) {
+		shown.began_ms = alert->message.since_ms;
+		shown.toll_count = 0;
+	}
+	if (alert->has_gaps) {
+		shown.began_ms = -1;
+		shown.toll_count = 0;
+	}
+	const char *text = headline_summary(&shown, arena);
+	if (shown.phase != LIVE_OVER && shown.phase != LIVE_FAILING && alert->services.count > 0)
+		text = arena_printf(arena, "%s; clients are served again", text);
+	message_set(&alert->message, MESSAGE_TEXT, text);
+}
+
+/* `incident` is over, less severe or NULL. Its summary is taken at once, since few are kept. */
 static void notification_filter_await_end(const struct look *look, struct alert *alert,
 					  const struct live_incident *incident)
 {
-	const bool is_hidden = alert_is_hidden(alert, &look->index);
+	const bool is_in_sight =
+		incident != NULL && incident->root_count > 0 && incident->place.depth >= DEPTH_NODE;
+	const bool is_hidden = !is_in_sight && alert_is_hidden(alert, &look->index);
 	alert->worse_ms = -1;
 	alert->has_gaps |= is_hidden;
 	if (is_hidden)
 		alert->hidden_ms = look->now_ms;
-	if (incident != NULL) {
-		struct live_incident shown = *incident;
-		if (shown.phase != LIVE_OVER)
-			shown.ended_ms = alert->gone_ms;
-		if (alert->has_gaps) {
-			shown.began_ms = -1;
-			shown.toll_count = 0;
-		}
-		message_set(&alert->message, MESSAGE_TEXT,
-			    headline_summary(&shown, look->index.arena));
-	}
+	if (incident != NULL)
+		notification_filter_sum_up(look, alert, incident);
 	const int64_t wait = alert->is_restored ? RESTORED_WAIT : 1;
 	if (is_hidden ||
 	    (alert->hidden_ms >= 0 &&
@@ -231,36 +310,105 @@ static void notification_filter_await_end(const struct look *look, struct alert 
 	notification_filter_send(look, alert, MESSAGE_END);
 }
 
+/* A service that is served while the outage of others goes on is released as an alert would end. */
+static void notification_filter_follow_services(struct look *look, struct alert *alert)
+{
+	VEC_FOREACH (struct alert_service, service, &alert->services) {
+		if (map_get(&look->index.services, service->name) != MAP_NONE)
+			service->served_ms = -1;
+		else if (service->served_ms < 0 || service->served_ms > look->now_ms)
+			service->served_ms = look->now_ms;
+		int64_t wait = alert->has_gaps ? RESTORED_WAIT : 1;
+		if (alert->is_flapping || service->returns >= FLAPPING_RELAPSES)
+			wait = FLAPPING_WAIT;
+		if (alert->gone_ms < 0 &&
+		    notification_filter_has_lasted(look, service->served_ms, wait))
+			service->is_released = true;
+		if (!service->is_released)
+			map_add(&look->reported, service->name, 0);
+	}
+}
+
+/* Whether an open incident is no longer as bad as a critical alert has reported. */
+static bool notification_filter_has_eased(const struct look *look, const struct alert *alert,
+					  const struct live_incident *incident)
+{
+	if (alert->message.severity != SEVERITY_CRITICAL)
+		return false;
+	if (alert->services.count > 0)
+		return alert_find_outage(alert, &look->index) == NULL;
+	return incident->severity < SEVERITY_CRITICAL ||
+	       (alert->harm == ALERT_OUTAGE && incident->phase != LIVE_FAILING);
+}
+
+static void notification_filter_count_ended(const struct look *look, const struct alert *alert,
+					    const struct live_incident *incident,
+					    struct coverage *coverage)
+{
+	const enum alert_harm harm = notification_filter_harm(look, incident);
+	if (notification_filter_compare(incident->severity, harm, alert) != 0)
+		return;
+	coverage->ended++;
+	if (harm != ALERT_OUTAGE ||
+	    !notification_filter_has_lasted(look, alert->gone_ms, FLAPPING_WAIT))
+		coverage->recent++;
+}
+
+/* Whether the alert's level is only being held. */
+static bool notification_filter_is_fading(const struct look *look, const struct alert *alert,
+					  const struct live_incident *incident)
+{
+	const struct live_floor floor = live_incident_floor(look->problems->incidents, incident);
+	if (floor.current >= alert->message.severity)
+		return false;
+	if (alert->message.severity == SEVERITY_CRITICAL)
+		return incident->better_ms >= 0;
+	return incident->root_count == 0;
+}
+
 /* Matches an alert with its incident. Of several, the one that has told the worst reports on. */
 static void notification_filter_match(struct look *look, size_t at)
 {
 	struct alert *alerts = look->filter->alerts;
 	struct alert *alert = &alerts[at];
 	const struct live_incident *incident = alert_find_incident(alert, &look->index);
-	if (incident == NULL || incident->phase == LIVE_OVER ||
-	    (alert->message.severity == SEVERITY_CRITICAL &&
-	     notification_filter_is_recovered(look, incident))) {
+	struct coverage *coverage = NULL;
+	if (incident != NULL && incident->phase != LIVE_OVER)
+		coverage = &look->coverage[incident - look->problems->incidents->items];
+	if (coverage == NULL || notification_filter_has_eased(look, alert, incident)) {
+		if (coverage != NULL)
+			coverage->was_worse = true;
 		notification_filter_note_absence(look, alert);
 		if (alert->state == ALERT_BEGUN)
 			notification_filter_await_end(look, alert, incident);
 		return;
 	}
-	struct coverage *coverage = &look->coverage[incident - look->problems->incidents->items];
 	if (alert->state == ALERT_ENDED) {
-		coverage->ended++;
+		notification_filter_count_ended(look, alert, incident, coverage);
 		return;
 	}
+	/* An upgrade must not repeat a message. */
+	if (alert->lacks_details && alert->message.severity == SEVERITY_CRITICAL) {
+		alert->harm = notification_filter_harm(look, incident);
+		alert_add_services(alert, notification_filter_outage(look, incident));
+	}
+	alert->lacks_details = false;
 	if (alert_follow(alert, incident, look->index.arena) && alert->state == ALERT_BEGUN)
 		look->has_new_cause = true;
 	/* A pending alert expires unless it is chosen and has news. */
-	if (alert->state == ALERT_PENDING || incident->root_count == 0)
+	if (alert->state == ALERT_PENDING || notification_filter_is_fading(look, alert, incident))
 		notification_filter_note_absence(look, alert);
 	else
 		notification_filter_note_presence(look, alert, incident);
+	notification_filter_follow_services(look, alert);
 	if (alert->is_merged)
 		return;
-	if (coverage->reporter == 0 || notification_filter_exceeds(alert->severity, alert->harm,
-								   &alerts[coverage->reporter - 1]))
+	if (alert->message.severity == SEVERITY_CRITICAL)
+		coverage->has_backend_down |= same_text(alert->message.texts[MESSAGE_CODE],
+							problem_code_name(PROBLEM_BACKEND_DOWN));
+	if (coverage->reporter == 0 ||
+	    notification_filter_compare(alert->message.severity, alert->harm,
+					&alerts[coverage->reporter - 1]) > 0)
 		coverage->reporter = at + 1;
 }
 
@@ -277,63 +425,114 @@ static struct alert *notification_filter_open(const struct look *look,
 	return alert;
 }
 
-/* An incident can stay open for days. After a long lull, its next outage is news again. */
-static void notification_filter_note_lull(const struct look *look, struct alert *alert,
-					  const struct live_incident *incident)
+/* The open alert with this problem's code and subject, or NULL. Receivers pair messages by them. */
+static struct alert *notification_filter_find_namesake(const struct look *look,
+						       const struct problem *p)
 {
-	if (alert->as_bad_ms < 0 || alert->severity < SEVERITY_CRITICAL ||
-	    incident->severity == SEVERITY_CRITICAL)
-		alert->as_bad_ms = look->now_ms;
-	else if (notification_filter_has_lasted(look, alert->as_bad_ms, FLAPPING_WAIT))
-		alert->severity = SEVERITY_WARNING;
+	for (size_t i = 0; i < look->filter->count; i++) {
+		struct alert *alert = &look->filter->alerts[i];
+		if (alert->state == ALERT_BEGUN &&
+		    same_text(alert->message.texts[MESSAGE_SUBJECT], p->subject) &&
+		    same_text(alert->message.texts[MESSAGE_CODE], p->code))
+			return alert;
+	}
+	return NULL;
+}
+
+static void notification_filter_worsen(const struct look *look, struct alert *alert,
+				       const struct news *news)
+{
+	alert_follow(alert, news->incident, look->index.arena);
+	alert->is_merged = false;
+	alert->gone_ms = -1;
+	notification_filter_describe(look, alert, news);
+	notification_filter_send(look, alert, MESSAGE_WORSE);
+}
+
+/* Sends the first message of a pending alert, unless its namesake can say the same. */
+static void notification_filter_begin(const struct look *look, struct alert *alert,
+				      const struct news *news, const struct coverage *coverage)
+{
+	const bool is_flapping = coverage->recent >= FLAPPING_RELAPSES;
+	struct alert *namesake = notification_filter_find_namesake(look, news->cause);
+	if (namesake != NULL) {
+		if (notification_filter_compare(news->severity, news->harm, namesake) <= 0 &&
+		    !notification_filter_has_spread(look, news->outage, false))
+			return;
+		namesake->is_flapping |= is_flapping;
+		notification_filter_worsen(look, namesake, news);
+		return;
+	}
+	message_set(&alert->message, MESSAGE_CODE, news->cause->code);
+	message_set(&alert->message, MESSAGE_SUBJECT, news->cause->subject);
+	alert->message.again = coverage->ended > 0;
+	if (alert->message.since_ms < 0)
+		alert->message.since_ms =
+			alert->message.again ? alert->present_ms : news->incident->began_ms;
+	alert->is_flapping = is_flapping;
+	notification_filter_describe(look, alert, news);
+	notification_filter_send(look, alert, MESSAGE_BEGIN);
+}
+
+/* Released hooks select this code, so they get it even if failing requests were reported first. */
+static bool notification_filter_owes_code(const struct news *news, const struct coverage *coverage)
+{
+	return news->cause != NULL && news->cause->id == PROBLEM_BACKEND_DOWN &&
+	       news->lead->id == PROBLEM_BACKEND_DOWN && news->outage.count > 0 &&
+	       !coverage->has_backend_down;
 }
 
 static void notification_filter_report_worse(const struct look *look, struct alert *alert,
-					     const struct live_incident *incident,
-					     const struct problem *news)
+					     const struct news *news,
+					     const struct coverage *coverage)
 {
-	const enum alert_harm harm = notification_filter_harm(incident);
-	const bool has_spread = notification_filter_has_spread(alert, incident);
-	if (!has_spread && !notification_filter_exceeds(incident->severity, harm, alert))
+	const struct live_incident *incident = news->incident;
+	const bool owes_code = notification_filter_owes_code(news, coverage);
+	if (!owes_code &&
+	    notification_filter_compare(incident->severity,
+					notification_filter_harm(look, incident), alert) <= 0 &&
+	    !notification_filter_has_spread(look, notification_filter_outage(look, incident), true))
 		alert->worse_ms = -1;
 	else if (alert->worse_ms < 0)
 		alert->worse_ms = look->now_ms;
-	if (news == NULL || !notification_filter_has_lasted(look, alert->worse_ms, 1))
+	if (news->cause == NULL || !notification_filter_has_lasted(look, alert->worse_ms, 1))
 		return;
-	if (!notification_filter_exceeds(news->severity, harm, alert) &&
-	    !(has_spread && news->severity == SEVERITY_CRITICAL))
-		return;
-	notification_filter_describe(look, alert, incident, news);
-	notification_filter_send(look, alert, MESSAGE_WORSE);
+	const bool has_risen = notification_filter_compare(news->severity, news->harm, alert) > 0;
+	if (owes_code || (has_risen && news->severity == SEVERITY_CRITICAL)) {
+		const int64_t since_ms = alert->worse_ms;
+		alert->worse_ms = -1;
+		alert = notification_filter_open(look, incident);
+		alert->message.since_ms = alert->present_ms = since_ms;
+		notification_filter_begin(look, alert, news, coverage);
+	} else if (has_risen || notification_filter_has_spread(look, news->outage, false)) {
+		notification_filter_worsen(look, alert, news);
+	}
 }
 
 static void notification_filter_report(const struct look *look,
 				       const struct live_incident *incident,
 				       const struct coverage *coverage)
 {
-	const struct problem *news = notification_filter_find_news(look, incident);
+	const struct news news = notification_filter_find_news(look, incident);
 	struct alert *alert =
 		coverage->reporter == 0 ? NULL : &look->filter->alerts[coverage->reporter - 1];
 	if (alert != NULL && alert->state == ALERT_BEGUN) {
-		notification_filter_note_lull(look, alert, incident);
-		notification_filter_report_worse(look, alert, incident, news);
+		notification_filter_report_worse(look, alert, &news, coverage);
 		return;
 	}
-	if (news == NULL)
+	if (news.cause == NULL)
 		return;
 	/* The page has ended, or is about to. */
-	if (alert == NULL && incident->peak == SEVERITY_CRITICAL &&
+	if ((coverage->was_worse || (alert == NULL && incident->peak == SEVERITY_CRITICAL)) &&
 	    notification_filter_is_recovered(look, incident))
 		return;
 	if (alert == NULL)
 		alert = notification_filter_open(look, incident);
 	alert->gone_ms = -1;
-	if (!notification_filter_has_lasted(look, alert->present_ms, 1))
-		return;
-	alert->message.again = coverage->ended > 0;
-	alert->is_flapping = coverage->ended >= FLAPPING_RELAPSES;
-	notification_filter_describe(look, alert, incident, news);
-	notification_filter_send(look, alert, MESSAGE_BEGIN);
+	const bool is_aftermath = coverage->was_worse && incident->phase == LIVE_RECOVERING;
+	if (notification_filter_has_lasted(look, alert->present_ms,
+					   is_aftermath ? AFTERMATH_WAIT : 1))
+		notification_filter_begin(look, alert, &news, coverage);
 }
 
 static void notification_filter_forget(const struct look *look)
@@ -352,7 +551,7 @@ static void notification_filter_forget(const struct look *look)
 			is_obsolete = ended-- > REMEMBER_MAX ||
 				      look->now_ms - alert->gone_ms >= REMEMBER_MS;
 		if (is_obsolete)
-			message_done(&alert->message);
+			alert_done(alert);
 		else
 			filter->alerts[kept++] = *alert;
 	}
@@ -378,6 +577,7 @@ bool notification_filter_run(struct notification_filter *filter, const struct wo
 	for (size_t i = 0; i < all->open_count; i++)
 		notification_filter_report(&look, &all->items[i], &look.coverage[i]);
 	notification_filter_forget(&look);
+	map_done(&look.reported);
 	alert_index_done(&look.index);
 	return look.has_new_cause;
 }
@@ -387,7 +587,7 @@ void notification_filter_clock_set(struct notification_filter *filter, int64_t b
 	for (size_t i = 0; i < filter->count; i++) {
 		struct alert *alert = &filter->alerts[i];
 		int64_t *const times[] = { &alert->present_ms, &alert->gone_ms, &alert->worse_ms,
-					   &alert->as_bad_ms, &alert->hidden_ms };
+					   &alert->hidden_ms };
 		for (size_t k = 0; k < ARRAY_SIZE(times); k++) {
 			if (*times[k] >= 0 && *times[k] < CLOCK_END_MS)
 				*times[k] += by_ms;

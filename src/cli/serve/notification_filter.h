@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Decides which messages to send about incidents: one when it begins, one when it gets worse, and
- * one when it ends, each after the change has lasted for `settle_ms`. Every beginning gets an end
- * with the same code and subject. Pure: time is an argument. */
+/* Tells on-problem what the screen shows, each time after a change has lasted for `settle_ms`.
+ *
+ * An incident that turns critical, and an outage, begin an alert of their own under the code of
+ * their cause. It gets worse when the outage spreads, and ends when the incident is no longer that
+ * bad. Whatever remains then has its own alert. Every beginning gets an end with the same code and
+ * subject. Flapping delays only the end. Pure: time is an argument. */
 
 #pragma once
 

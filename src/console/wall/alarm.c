@@ -4,16 +4,26 @@
 #include "console/wall/alarm.h"
 
 #include <stdlib.h>
+#include <sys/param.h>
 
+#include "base/arena.h"
+#include "base/hash.h"
 #include "base/map.h"
 #include "base/mem.h"
-#include "base/text.h"
 #include "base/vec.h"
 #include "model/live_incident.h"
 
+/* An incident that spreads or flaps rings again after a pause, which doubles each time. */
+#define PAUSE_MIN_MS 10000
+#define PAUSE_MAX_MS 160000
+#define QUIET_MS     600000 /* resets it */
+
 struct alarm_cluster {
 	struct live_incidents *incidents; /* a reference to those of the last look */
-	struct map rung; /* by id; borrows from them */
+	struct map rung; /* their ids, and the services of their outages; borrows from them */
+	uint64_t last_id; /* a hash, of the incident that rang last */
+	int64_t last_ms; /* wall clock */
+	int64_t pause_ms;
 	bool is_seen; /* all of its sources have responded */
 };
 
@@ -44,21 +54,49 @@ void alarm_free(struct alarm *alarm)
 	free(alarm);
 }
 
-/* Returns whether an incident is critical and has not rung yet. One that has ended can still relapse. */
-static bool alarm_update(struct alarm_cluster *known, struct live_incidents *all)
+/* Notes a ring for this incident. False if it has to wait. */
+static bool alarm_ring(struct alarm_cluster *known, const char *incident, int64_t now_ms)
 {
+	const uint64_t id = hash_text(0, incident);
+	const int64_t age_ms = llabs(now_ms - known->last_ms);
+	const bool is_repeat = known->is_seen && id == known->last_id && age_ms < QUIET_MS;
+	if (is_repeat && age_ms < known->pause_ms)
+		return false;
+	known->pause_ms = is_repeat ? MIN(2 * known->pause_ms, PAUSE_MAX_MS) : PAUSE_MIN_MS;
+	known->last_id = id;
+	known->last_ms = now_ms;
+	return true;
+}
+
+/* Returns whether a critical incident or a service's outage rings now. */
+static bool alarm_update(struct alarm_cluster *known, struct live_incidents *all, int64_t now_ms)
+{
+	struct arena *arena = arena_new();
 	struct map rung = { 0 };
 	bool is_new = false;
-	for (size_t i = 0; i < all->count; i++) {
+	for (size_t i = all->open_count; i < all->count; i++) {
 		const struct live_incident *it = &all->items[i];
-		if (!it->is_acked && map_get(&known->rung, it->id) != MAP_NONE)
-			map_set(&rung, text_or(it->merged_into, it->id), i);
+		if (it->merged_into != NULL && map_get(&known->rung, it->id) != MAP_NONE)
+			map_add(&known->rung, it->merged_into, 0);
 	}
 	for (size_t i = 0; i < all->open_count; i++) {
 		const struct live_incident *it = &all->items[i];
-		if (it->severity == SEVERITY_CRITICAL && !it->is_acked && map_add(&rung, it->id, i))
-			is_new = true;
+		if (it->severity != SEVERITY_CRITICAL || it->is_acked)
+			continue;
+		const struct names outage = live_incident_outage(all, it, arena);
+		bool rings = false;
+		for (size_t k = 0; k <= outage.count; k++) {
+			const char *key = k < outage.count ? outage.items[k] : it->id;
+			if (map_get(&known->rung, key) == MAP_NONE) {
+				rings = rings || alarm_ring(known, it->id, now_ms);
+				if (!rings)
+					continue;
+			}
+			map_add(&rung, key, 0);
+		}
+		is_new |= rings;
 	}
+	arena_free(arena);
 	live_incidents_ref(all);
 	live_incidents_unref(known->incidents);
 	map_done(&known->rung);
@@ -67,7 +105,7 @@ static bool alarm_update(struct alarm_cluster *known, struct live_incidents *all
 	return is_new;
 }
 
-size_t alarm_look(struct alarm *alarm, const struct world *world)
+size_t alarm_look(struct alarm *alarm, const struct world *world, int64_t now_ms)
 {
 	size_t found = ALARM_NONE;
 	/* In another list of clusters, their positions mean nothing. */
@@ -81,7 +119,7 @@ size_t alarm_look(struct alarm *alarm, const struct world *world)
 		struct alarm_cluster *known = (struct alarm_cluster *)alarm->clusters.items + i;
 		if (wc->problems == NULL)
 			continue;
-		if (alarm_update(known, wc->problems->incidents) && known->is_seen &&
+		if (alarm_update(known, wc->problems->incidents, now_ms) && known->is_seen &&
 		    found == ALARM_NONE)
 			found = i;
 		known->is_seen = known->is_seen || world_awaited(wc) == NULL;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* When the wall rings: once for each incident that becomes critical, and again when its acknowledgment
- * ends. What was there when a cluster was first seen does not ring. */
+/* When the wall rings: each time that an incident turns critical, that a service's outage begins, or
+ * that their acknowledgment ends. What was there when a cluster was first seen does not ring. */
 
 #pragma once
 
@@ -19,4 +19,4 @@ void alarm_free(struct alarm *alarm); /* NULL is fine */
 
 /* Call it for each new picture. Returns the cluster in
  * which something critical is new, the first of several, or ALARM_NONE. */
-size_t alarm_look(struct alarm *alarm, const struct world *world);
+size_t alarm_look(struct alarm *alarm, const struct world *world, int64_t now_ms);

@@ -245,7 +245,7 @@ const struct surface *board_draw(struct board *board, const struct world *world,
 {
 	struct arena *arena = arena_new();
 	const struct cycle_scene scene = scene_of(board, world, arena);
-	size_t alarmed = alarm_look(board->alarm, world);
+	size_t alarmed = alarm_look(board->alarm, world, now_ms);
 	*rings = alarmed != ALARM_NONE;
 	surface_clear(&board->whole);
 	if (chrome_draw_too_small(&board->whole, BOARD_MIN_WIDTH, BOARD_MIN_HEIGHT)) {

@@ -15,6 +15,9 @@
 
 #define STAGES_MAX 8
 
+/* A share of failed requests is much worse if it has doubled, and grown by this many points. */
+#define WORSE_POINTS 10
+
 /* One for all subjects mutes a rule, and does not show that anybody knows of this fault. */
 static bool acknowledgment_mutes_rule(const struct history_ack *ack, const char *subject)
 {
@@ -61,6 +64,12 @@ static void acknowledgment_limit(const struct incident_update *update, struct li
 {
 	struct problem *p = &update->items[root->index];
 	struct live_ack *known = acknowledgment_find(it, p->acked_until_ms);
+	const int64_t percent = p->of_clients && p->said.all > 0
+					? (int64_t)MIN(p->said.some * 100 / p->said.all, 100)
+					: 0;
+	enum severity severity = p->severity;
+	if (root->index == it->lead)
+		severity = severity_worse(severity, live_incident_floor(update->after, it).current);
 	/* A holter that has just started needs several polls to see all of the impact. */
 	const bool is_learning = it->is_from_start && update->is_continuous &&
 				 incident_is_within(update, it->seen_ms, INCIDENT_SPREAD_MS);
@@ -69,11 +78,17 @@ static void acknowledgment_limit(const struct incident_update *update, struct li
 			known = &it->acks[it->ack_count++];
 		known->until_ms = p->acked_until_ms;
 		known->is_ahead = acknowledgment_is_ahead(update, it, root);
-		known->severity = severity_worse(known->severity, p->severity);
+		known->severity = severity_worse(known->severity, severity);
+		known->percent = MAX(known->percent, percent);
 		known->services = MAX(it->toll_count, live_incident_count_hit(it));
 	}
-	if (!known->is_ahead &&
-	    (p->severity > known->severity || live_incident_count_hit(it) > known->services))
+	const bool fails_more = known->percent > 0 &&
+				percent >= MAX(2 * known->percent, known->percent + WORSE_POINTS);
+	/* Whoever expects some errors has not accepted an outage. */
+	if (known->is_ahead)
+		known->is_outgrown |= p->of_clients && severity == SEVERITY_CRITICAL;
+	else if (severity > known->severity || fails_more ||
+		 live_incident_count_hit(it) > known->services)
 		known->is_outgrown = true;
 	if (known->is_outgrown) {
 		p->acked_until_ms = 0;

@@ -131,6 +131,10 @@ void adopt_recorded(struct problems *problems, struct problem *items,
 						.is_continuous = history->is_continuous,
 						.now_ms = now_ms,
 						.scratch = arena_new() };
+	/* An earlier release records no levels. */
+	if (recorded->level_count == 0)
+		live_incidents_set_levels(recorded, problems->incidents->levels,
+					  problems->incidents->level_count);
 	struct map owners = adopt_merge(recorded, problems->incidents);
 	struct vec *roots = adopt_number(&update, &owners);
 	for (size_t i = 0; i < recorded->open_count; i++) {

@@ -12,6 +12,7 @@
 #include "diagnosis/incidents/claim.h"
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/update.h"
+#include "diagnosis/wording/sentence.h"
 #include "model/reason.h"
 #include "model/running_transition.h"
 
@@ -84,6 +85,7 @@ static struct incident_draft *ownership_open(struct incident_update *update,
 		.began_ms = root->problem->since_ms,
 		.is_from_start = !is_witnessed,
 		.seen_ms = update->now_ms,
+		.rose_ms = update->now_ms,
 		.ended_ms = -1,
 		.active_ms = is_witnessed ? update->now_ms : ownership_date_onset(update, root),
 		.cause_gone_ms = -1,
@@ -97,6 +99,33 @@ static struct incident_draft *ownership_open(struct incident_update *update,
 	if (draft->it.began_ms < 0)
 		draft->it.began_ms = update->now_ms;
 	return draft;
+}
+
+struct incident_draft *ownership_open_unexplained(struct incident_update *update,
+						  const struct service_level *level)
+{
+	struct problem symptom = {
+		.severity = level->severity,
+		.id = level->is_down ? PROBLEM_BACKEND_DOWN : PROBLEM_BACKEND_DEGRADED,
+		.about = { .kind = THING_BACKEND, .name = level->service, .proxy = level->service },
+		.service = level->service,
+		.subject = level->service,
+		.said = { .name = level->service, .verb = VERB_IS, .state = "failing" },
+		.evidence = "no problem explains its state",
+		.since_ms = -1,
+		.basis = BASIS_OBSERVED,
+		.cause = PROBLEM_NO_CAUSE,
+	};
+	if (!level->is_backend)
+		symptom.id = PROBLEM_RESOURCE_STOPPED;
+	symptom.code = problem_code_name(symptom.id);
+	symptom.text = sentence_whole(&symptom.said, update->scratch);
+	const struct incident_root root = {
+		.problem = &symptom,
+		.key = arena_printf(update->scratch, "%s:%s", symptom.code, symptom.subject),
+		.place = { .depth = DEPTH_CLIENTS, .at = symptom.about },
+	};
+	return ownership_open(update, &root);
 }
 
 static bool ownership_is_timely(const struct incident_update *update,
@@ -335,6 +364,11 @@ static void ownership_inherit(struct incident_draft *whole, struct incident_draf
 	whole->it.seen_ms = part->it.seen_ms;
 	whole->it.began_ms = part->it.began_ms;
 	whole->it.relapses = part->it.relapses;
+	const struct live_incident earlier = live_incident_in_hindsight(&part->it);
+	whole->it.rose_ms = earlier.rose_ms;
+	whole->it.has_main_cause = true;
+	whole->it.main_cause = earlier.cause;
+	whole->it.main_place = earlier.place;
 	part->is_new = heir.is_new;
 	part->it.id = heir.it.id;
 	part->it.seen_ms = heir.it.seen_ms;
@@ -379,7 +413,8 @@ void ownership_assign(struct incident_update *update)
 	size_t root_count;
 	struct incident_root *roots = ownership_find_roots(update, &root_count);
 	update->count = update->before == NULL ? 0 : update->before->count;
-	update->drafts = arena_array_raw(update->scratch, update->count + root_count,
+	update->drafts = arena_array_raw(update->scratch,
+					 update->count + root_count + update->after->level_count,
 					 sizeof(*update->drafts));
 	update->owners = arena_array(update->scratch, update->problems->count,
 				     sizeof(struct incident_draft *));

@@ -2,17 +2,18 @@
 /* Copyright The holter authors */
 
 /* The course of one incident. A better explanation or a worse state shows at once. An improvement
- * shows once it has lasted. */
+ * shows once it has lasted, and never takes it below the levels of its services (levels.h). */
 
 #include <sys/param.h>
 
-#include "base/arena.h"
-#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/incidents/claim.h"
 #include "diagnosis/incidents/fault_place.h"
+#include "diagnosis/incidents/levels.h"
 #include "diagnosis/incidents/update.h"
+#include "diagnosis/path/graph.h"
+#include "model/cluster.h"
 #include "model/reason.h"
 #include "model/running_transition.h"
 
@@ -20,10 +21,10 @@
 #define BOOT_MS 60000
 
 /* corosync's links are read every 5s, and a recovery needs a second reading. */
-#define LINK_QUIET_MS 6000
+#define LINK_HOLD_MS 6000
 
-/* An incident ends no sooner after its last problem, by the number of its relapses. */
-static const int64_t quiet_ms[] = { 1500, 20000, INCIDENT_REOPEN_MS };
+/* A fault's cause shows within this time. What shows later may be a stage of its repair. */
+#define DIAGNOSIS_MS 30000
 
 static bool phases_is_cause(const struct live_incident *it, const struct incident_root *root)
 {
@@ -75,156 +76,107 @@ static bool phases_is_given_up(const struct problems *problems, const struct inc
 	return false;
 }
 
-/* Whether the lead takes the place of the cause, which may be an earlier state of itself. */
-static bool phases_is_new_cause(const struct incident_update *update,
+/* Whether holter would still see the cause if it were there. */
+static bool phases_can_see_cause(const struct incident_update *update,
+				 const struct live_incident *it)
+{
+	const enum section_kind source =
+		it->place.depth <= DEPTH_SERVERS ? SECTION_HAPROXY : SECTION_PACEMAKER;
+	return !live_incident_floor(update->after, it).is_unseen &&
+	       !levels_is_blind(update->problems->path->cluster->snapshot, source);
+}
+
+/* Whether a problem has a reason of its own, so that it will not end by waiting. */
+static bool phases_is_fault(const struct problems *problems, const struct incident_root *root)
+{
+	const struct fault_place *place = &root->place;
+	const struct running_transition *transition = running_transition_of(problems, root->index);
+	if (place->is_primary)
+		return true;
+	if (transition != NULL)
+		return transition->awaited.is_overdue;
+	return phases_is_given_up(problems, root) ||
+	       (root->problem->severity == SEVERITY_CRITICAL && place->depth == DEPTH_DAEMON &&
+		place->is_explained && !place->is_passing);
+}
+
+/* Whether the effects of a cause that is gone have had their time to end. */
+static bool phases_is_overdue(const struct incident_update *update,
+			      const struct incident_draft *draft, const struct incident_root *lead)
+{
+	const struct live_incident *it = &draft->it;
+	const int64_t limit_ms = it->place.depth >= DEPTH_HOST ? BOOT_MS : INCIDENT_SPREAD_MS;
+	if (it->cause_gone_ms < 0)
+		return false;
+	if (!draft->does_harm || lead->place.is_passing)
+		return !incident_is_within(update, it->active_ms, limit_ms);
+	/* Failed checks or requests are only symptoms, so their end promises nothing. */
+	const bool was_symptom = it->place.depth <= DEPTH_SERVERS;
+	return !incident_is_within(update, it->cause_gone_ms,
+				   was_symptom ? update->hold_ms : limit_ms);
+}
+
+/* Whether the cause was seen to end, and the lead is only one of its effects. */
+static bool phases_is_aftermath(const struct incident_update *update,
 				const struct incident_draft *draft,
 				const struct incident_root *lead)
 {
 	const struct live_incident *it = &draft->it;
 	const struct fault_place *place = &lead->place;
-	const int64_t aftermath_ms = it->place.depth >= DEPTH_HOST ? BOOT_MS : INCIDENT_SPREAD_MS;
-	if (draft->is_new || !update->is_continuous || place->is_primary ||
-	    it->place.depth <= DEPTH_MARGIN)
-		return true;
-	const struct running_transition *transition =
-		running_transition_of(update->problems, lead->index);
-	if (transition != NULL && transition->awaited.is_overdue)
-		return true;
-	if (transition == NULL && phases_is_given_up(update->problems, lead))
-		return true;
-	/* An outage with a reason of its own does not end by waiting. */
-	if (lead->problem->severity == SEVERITY_CRITICAL && place->depth == DEPTH_DAEMON &&
-	    place->is_explained && !place->is_passing && transition == NULL)
-		return true;
-	if (it->cause_gone_ms >= 0 && !incident_is_within(update, it->active_ms, aftermath_ms))
-		return true;
+	if (draft->is_new || !update->is_continuous || it->place.depth <= DEPTH_MARGIN ||
+	    it->cause.kind == PROBLEM_UNREAD || !phases_can_see_cause(update, it))
+		return false;
+	if (phases_is_fault(update->problems, lead) || phases_is_overdue(update, draft, lead))
+		return false;
 	if (place->is_passing && !it->place.is_passing &&
 	    (it->place.is_explained || it->place.depth >= DEPTH_FRONT))
-		return place->depth >= DEPTH_HOST && place->depth > it->place.depth;
-	return phases_is_cause(it, lead) || place->depth >= it->place.depth;
-}
-
-/* Whether the cause's place is just as broken as before, and the lead has no reason to add. */
-static bool phases_is_equivalent(const struct live_incident *it, const struct incident_root *lead)
-{
-	const struct fault_place *place = &lead->place;
-	if (place->depth <= DEPTH_MARGIN || place->is_explained ||
-	    !claim_is_same_place(&it->place, place))
-		return false;
-	return lead->problem->severity == it->cause.severity && place->depth == it->place.depth &&
-	       place->is_standing == it->place.is_standing &&
-	       place->is_passing == it->place.is_passing;
-}
-
-/* Whether the lead has the reason that the clients' failures already have, as a restarted server
- * does until it logs again. */
-static bool phases_repeats_reason(const struct live_incident *it, const struct incident_root *lead)
-{
-	const struct reason *known = it->cause.reason;
-	const struct reason *reason = lead->problem->reason;
-	return known != NULL && reason != NULL && same_text(known->text, reason->text);
-}
-
-/* Whether servers fail their checks long after clients began to fail, as when they are restarted. */
-static bool phases_is_late(const struct incident_update *update, const struct live_incident *it,
-			   const struct incident_root *lead)
-{
-	return it->place.depth == DEPTH_CLIENTS && lead->place.depth == DEPTH_SERVERS &&
-	       (!lead->place.is_explained || phases_repeats_reason(it, lead)) &&
-	       !incident_is_within(update, it->seen_ms, INCIDENT_SPREAD_MS);
-}
-
-/* Whether the lead only puts the same trouble in other words. Symptoms follow each other quickly at
- * the start of a fault, codes of equal rank can alternate, as timeouts and errors do, and a problem
- * often turns milder just before it ends. */
-static bool phases_is_rewording(const struct incident_update *update,
-				const struct live_incident *it, const struct incident_root *lead)
-{
-	const struct fault_place *place = &lead->place;
-	if (!update->is_continuous || lead->problem->severity > it->cause.severity ||
-	    place->is_primary || place->depth >= DEPTH_NODE)
-		return false;
-	if (phases_is_cause(it, lead) && lead->problem->severity == it->cause.severity)
-		return false;
-	const bool is_late = phases_is_late(update, it, lead);
-	const bool is_symptom =
-		it->place.depth <= DEPTH_VIEW || place->depth == DEPTH_HOST || is_late;
-	if (!is_symptom &&
-	    (place->depth != it->place.depth || place->is_explained > it->place.is_explained))
-		return false;
-	const bool adds_nothing = phases_is_equivalent(it, lead) || (is_late && place->is_passing);
-	const int64_t hold_ms = adds_nothing ? INCIDENT_SPREAD_MS : INCIDENT_CONFIRM_MS;
-	return it->cause_gone_ms < 0 || incident_is_within(update, it->cause_gone_ms, hold_ms);
+		return place->depth < DEPTH_HOST || place->depth <= it->place.depth;
+	return !phases_is_cause(it, lead) && place->depth < it->place.depth;
 }
 
 static enum severity phases_worst(const struct incident_draft *draft)
 {
-	enum severity worst = MIN(draft->it.severity, SEVERITY_WARNING);
+	if (draft->first == NULL)
+		return MIN(draft->it.severity, SEVERITY_WARNING);
+	enum severity worst = SEVERITY_OK;
 	for (const struct incident_root *root = draft->first; root != NULL; root = root->next)
-		worst = root == draft->first ? root->problem->severity
-					     : severity_worse(worst, root->problem->severity);
+		worst = severity_worse(worst, root->problem->severity);
 	return worst;
 }
 
-/* Whether the cause has just turned milder, or gone from some of its nodes. It may be about to end. */
-static bool phases_is_shrinking(const struct incident_update *update,
-				const struct live_incident *it, const struct incident_root *lead)
+static size_t phases_extent(const struct statement *said)
 {
-	const struct statement *said = problem_statement(update->problems, lead->index);
-	if (!update->is_continuous || !phases_is_cause(it, lead) ||
-	    lead->problem->severity > it->cause.severity)
-		return false;
-	if (lead->problem->severity == it->cause.severity &&
-	    said->also_on.count >= it->cause.said.also_on.count)
-		return false;
-	return it->cause_gone_ms < 0 ||
-	       incident_is_within(update, it->cause_gone_ms, INCIDENT_CONFIRM_MS);
+	return said->also.count + said->also_on.count;
 }
 
-/* Whether the lead is an improvement that phases_grade() has yet to confirm. It must not be shown
- * with the impact of the worse cause. */
-static bool phases_is_unconfirmed(const struct incident_update *update,
+/* Whether the lead takes the place of the cause now. One that is neither worse nor a better
+ * explanation waits, as any improvement does. */
+static bool phases_replaces_cause(const struct incident_update *update,
 				  const struct incident_draft *draft,
 				  const struct incident_root *lead)
 {
 	const struct live_incident *it = &draft->it;
-	if (!update->is_continuous || phases_worst(draft) >= it->severity ||
-	    lead->problem->severity >= it->cause.severity ||
+	const enum severity severity = lead->problem->severity;
+	if (draft->is_new || update->hold_ms == 0 || severity > it->cause.severity)
+		return true;
+	if (lead->place.depth > DEPTH_MARGIN &&
 	    fault_place_strength(&lead->place) > fault_place_strength(&it->place))
-		return false;
-	return it->better_ms < 0 || incident_is_within(update, it->better_ms, INCIDENT_CONFIRM_MS);
-}
-
-/* Whether a problem is the move or ban that has ended an outage. If the resource was only stopped,
- * the constraint may be the reason instead. */
-static bool phases_is_override(const struct problem *p, const struct problem *cause)
-{
-	return p->id == PROBLEM_LEFTOVER_CONSTRAINT && p->severity < cause->severity &&
-	       cause->id != p->id && cause->id != PROBLEM_RESOURCE_STOPPED;
-}
-
-static bool phases_are_servers_returning(const struct live_incident *it,
-					 const struct incident_root *lead)
-{
-	if (lead->place.depth != DEPTH_SERVERS || it->place.depth < DEPTH_SERVERS ||
-	    lead->place.is_standing)
-		return false;
-	const bool has_shrunk = it->place.at.node == NULL && lead->place.at.node != NULL;
-	return has_shrunk ||
-	       (!phases_is_cause(it, lead) && lead->problem->severity < it->cause.severity);
-}
-
-/* A repair takes several steps. Meanwhile the outage remains the story, though what is left of it
- * keeps its own advice. */
-static bool phases_is_ebbing(const struct incident_update *update, const struct live_incident *it,
-			     const struct incident_root *lead)
-{
-	const bool is_new_override =
-		!it->place.is_standing && phases_is_override(lead->problem, &it->main_cause);
-	if (!update->is_continuous || !(is_new_override || phases_are_servers_returning(it, lead)))
-		return false;
-	return it->cause_gone_ms < 0 ||
-	       incident_is_within(update, it->cause_gone_ms, INCIDENT_SPREAD_MS);
+		return true;
+	/* A milder cause must not show with the severity of the worse one. */
+	if (severity < it->cause.severity && phases_worst(draft) < it->severity)
+		return it->better_ms >= 0 &&
+		       !incident_is_within(update, it->better_ms, update->hold_ms);
+	if (phases_is_cause(it, lead)) {
+		const struct statement *said = problem_statement(update->problems, lead->index);
+		if (severity == it->cause.severity &&
+		    said->also_on.count >= it->cause.said.also_on.count)
+			return true;
+	} else if (lead->place.is_primary ||
+		   (lead->place.depth >= DEPTH_NODE && severity == it->cause.severity)) {
+		return true;
+	}
+	return it->cause_gone_ms >= 0 &&
+	       !incident_is_within(update, it->cause_gone_ms, update->hold_ms);
 }
 
 /* Whether a problem lacks the reason that was shown for it only because its host is silent. */
@@ -265,39 +217,32 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	}
 }
 
-static size_t phases_extent(const struct problem *p)
-{
-	return p->said.also.count + p->said.also_on.count;
-}
-
-/* Whether requests now fail on one node only, after the whole service was down. */
-static bool phases_has_narrowed(const struct live_incident *it)
-{
-	if (it->main_place.depth != DEPTH_CLIENTS || it->main_place.at.node != NULL ||
-	    it->place.at.node == NULL || it->place.is_explained > it->main_place.is_explained)
-		return false;
-	const struct live_toll *toll =
-		FIND_BY(it->tolls, it->toll_count, service, it->place.at.name);
-	return toll != NULL && toll->was_down;
-}
-
-/* Whether the cause is only what is left of the main one, and no better account of it. */
-static bool phases_is_remainder(const struct live_incident *it)
+/* Whether the cause is a better account of the fault than the main one, which the summary names. */
+static bool phases_is_main_cause(const struct incident_update *update,
+				 const struct live_incident *it)
 {
 	const struct problem *former = &it->main_cause;
-	if (it->cause.severity > former->severity || it->place.depth > it->main_place.depth ||
-	    (it->place.is_primary && !it->main_place.is_primary))
-		return false;
-	if (it->cause.id == former->id && phases_extent(&it->cause) < phases_extent(former))
+	const struct fault_place *was = &it->main_place;
+	if (it->place.is_passing != was->is_passing && was->depth > DEPTH_MARGIN)
+		return was->is_passing && it->cause.severity >= former->severity;
+	/* A node's later codes say what became of it. */
+	if (it->cause.severity > former->severity || it->place.depth >= MAX(was->depth, DEPTH_NODE))
 		return true;
-	if (phases_is_override(&it->cause, former) || phases_has_narrowed(it))
+	if (was->depth <= DEPTH_MARGIN ||
+	    (was->is_standing && former->severity < SEVERITY_CRITICAL))
 		return true;
-	/* A node's later codes say what became of it, and harmless planned work is no fault. */
-	if (it->place.depth >= DEPTH_NODE ||
-	    (it->main_place.is_standing && former->severity < SEVERITY_CRITICAL) ||
-	    fault_place_strength(&it->place) > fault_place_strength(&it->main_place))
+	if (it->cause.severity < former->severity)
 		return false;
-	return it->cause.id != former->id || it->cause.severity < former->severity;
+	if (it->cause.id == former->id && same_text(it->cause.subject, former->subject))
+		return phases_extent(&it->cause.said) >= phases_extent(&former->said);
+	/* One server of a failing service may only be the one that is being restarted. */
+	const bool has_narrowed = it->place.depth <= DEPTH_SERVERS && was->at.node == NULL &&
+				  it->place.at.node != NULL;
+	if (has_narrowed || !incident_is_within(update, it->rose_ms, DIAGNOSIS_MS))
+		return false;
+	if (it->cause.id == former->id)
+		return phases_extent(&it->cause.said) >= phases_extent(&former->said);
+	return fault_place_strength(&it->place) > fault_place_strength(was);
 }
 
 /* Whether more effects are to be expected. Nearly everything is behind a node or a VIP, so their
@@ -317,6 +262,19 @@ static bool phases_is_spreading(const struct incident_update *update,
 		       : draft->down.count > 0;
 }
 
+/* Whether each service that the incident has hit is served, whatever else may have hit it since. */
+static bool phases_are_clients_served(const struct incident_update *update,
+				      const struct incident_draft *draft)
+{
+	for (size_t i = 0; i < draft->it.toll_count; i++) {
+		const struct service_level *level =
+			live_incidents_level(update->after, draft->it.tolls[i].service);
+		if (level != NULL && level->better_ms < 0)
+			return false;
+	}
+	return !draft->does_harm;
+}
+
 static void phases_explain(const struct incident_update *update, struct incident_draft *draft)
 {
 	struct live_incident *it = &draft->it;
@@ -324,43 +282,40 @@ static void phases_explain(const struct incident_update *update, struct incident
 		it->main_cause = it->cause;
 		it->main_place = it->place;
 	}
-	const bool was_standing = it->place.is_standing;
 	const struct incident_root *lead = phases_choose_lead(draft);
 	it->lead = lead == NULL ? PROBLEM_NO_CAUSE : lead->index;
-	it->is_waiting = lead == NULL || !phases_is_new_cause(update, draft, lead);
-	draft->is_ebbing = !it->is_waiting && phases_is_ebbing(update, it, lead);
-	if (!it->is_waiting && !draft->is_ebbing && !phases_is_rewording(update, it, lead) &&
-	    !phases_is_shrinking(update, it, lead) && !phases_is_unconfirmed(update, draft, lead))
+	if (lead == NULL)
+		it->is_waiting = !draft->does_harm && phases_can_see_cause(update, it);
+	else
+		it->is_waiting = phases_is_aftermath(update, draft, lead);
+	if (lead != NULL && !it->is_waiting && phases_replaces_cause(update, draft, lead))
 		phases_set_cause(update, it, lead);
 	else if (it->cause_gone_ms < 0)
 		it->active_ms = it->cause_gone_ms = update->now_ms;
-	/* A daemon's restart can cost as much as the fault that it repairs. */
-	const bool is_same_daemon = it->main_place.at.kind == THING_UNIT &&
-				    claim_is_same_place(&it->main_place, &it->place);
-	const bool is_worse = it->cause.severity > (is_same_daemon ? it->peak : it->severity) ||
-			      was_standing > it->place.is_standing;
-	/* However bad its return is, the node's loss came first. */
-	const bool is_return = it->cause.id == PROBLEM_NODE_RECOVERING &&
-			       it->main_place.depth == DEPTH_NODE && !it->main_place.is_passing;
-	it->has_main_cause =
-		!draft->is_new && (is_return || (!is_worse && phases_is_remainder(it)));
-	if (!it->is_waiting)
-		it->is_cause_over = false;
-	else if (draft->does_harm &&
-		 !incident_is_within(update, it->cause_gone_ms, INCIDENT_CONFIRM_MS))
-		it->is_cause_over = true;
+	/* A second outage is a fault of its own, unless it is the restart that repairs the first. */
+	const bool is_restart = it->main_place.at.kind == THING_UNIT &&
+				claim_is_same_place(&it->main_place, &it->place);
+	const bool has_risen = it->cause.severity > (is_restart ? it->peak : it->severity) &&
+			       !it->place.is_passing;
+	if (has_risen)
+		it->rose_ms = update->now_ms;
+	it->has_main_cause = !draft->is_new && !has_risen && !phases_is_main_cause(update, it);
+	it->is_cause_over = it->is_waiting &&
+			    !incident_is_within(update, it->cause_gone_ms, update->hold_ms) &&
+			    (it->is_cause_over || !phases_are_clients_served(update, draft));
 	if (update->before != NULL && phases_is_spreading(update, draft))
 		it->active_ms = update->now_ms;
 }
 
-static enum live_phase phases_observe(const struct incident_draft *draft)
+static enum live_phase phases_observe(const struct incident_update *update,
+				      const struct incident_draft *draft)
 {
 	const struct live_incident *it = &draft->it;
 	if (draft->does_harm)
 		return LIVE_FAILING;
 	if (draft->first == NULL && it->phase == LIVE_STANDING)
 		return LIVE_STANDING;
-	if (it->is_waiting || draft->is_ebbing || it->place.is_passing)
+	if ((it->is_waiting || it->place.is_passing) && phases_are_clients_served(update, draft))
 		return LIVE_RECOVERING;
 	return it->place.is_standing ? LIVE_STANDING : LIVE_CONTAINED;
 }
@@ -385,54 +340,31 @@ static bool phases_is_unsettled(const struct problems *problems, const struct th
 	return false;
 }
 
-/* Whether an incident without a problem has been quiet for long enough. */
-static bool phases_is_quiet(const struct incident_update *update, const struct live_incident *it)
-{
-	const bool has_failed = !it->place.is_standing || it->cause.id == PROBLEM_FAILED_ACTION_OLD;
-	if (has_failed && phases_is_unsettled(update->problems, &it->place.at))
-		return false;
-	return !incident_is_within(update, it->empty_ms,
-				   quiet_ms[MIN(it->relapses, ARRAY_SIZE(quiet_ms) - 1)]);
-}
-
-/* Whether a backend has a server in maintenance or draining, as during its restart. */
-static bool phases_has_disabled_server(const struct problems *problems, const struct thing *at)
-{
-	for (size_t i = 0; i < problems->count; i++) {
-		const struct problem *p = &problems->items[i];
-		if (p->id != PROBLEM_SERVER_MAINT && p->id != PROBLEM_SERVER_DRAIN)
-			continue;
-		const struct thing server = fault_place_whole(problems->path, &p->about);
-		if (fault_place_overlaps(&server, at))
-			return true;
-	}
-	return false;
-}
-
-/* A setting without effects has no aftermath. Unless its server was taken out, a partial loss of
- * requests ends only after many have succeeded, which is confirmation enough. */
-static bool phases_needs_no_confirmation(const struct incident_update *update,
-					 const struct incident_draft *draft)
+/* How long an improvement of this incident must last. */
+static int64_t phases_hold_ms(const struct incident_update *update,
+			      const struct incident_draft *draft)
 {
 	const struct live_incident *it = &draft->it;
-	/* A first impression that the hosts' reports have corrected. */
+	/* The hosts' reports have corrected a first impression. */
 	if (it->is_from_start && draft->first == NULL &&
 	    incident_is_within(update, it->seen_ms, INCIDENT_SPREAD_MS))
-		return true;
-	if (it->phase == LIVE_STANDING)
-		return it->touched.count <= 1;
-	return draft->first == NULL && it->cause.of_clients && it->failing.count > 0 &&
-	       it->down.count == 0 && it->relapses == 0 &&
-	       !phases_has_disabled_server(update->problems, &it->place.at);
+		return 0;
+	/* A setting without effects has no aftermath. */
+	if (!update->is_continuous || (it->phase == LIVE_STANDING && it->touched.count <= 1))
+		return 0;
+	if (it->place.at.kind == THING_LINK && it->place.depth < DEPTH_HOST)
+		return MAX(update->hold_ms, LINK_HOLD_MS);
+	return update->hold_ms;
 }
 
-/* How long a fault can show no problem, and still be there. */
-static int64_t phases_gap_ms(const struct fault_place *place)
+/* Whether an incident has had no problem for long enough, and none is about to show. */
+static bool phases_is_over(const struct incident_update *update, const struct live_incident *it,
+			   int64_t hold_ms)
 {
-	if (place->at.kind == THING_LINK && place->depth < DEPTH_HOST)
-		return LINK_QUIET_MS;
-	/* Requests are samples, and a slow one has yet to fail. */
-	return place->depth == DEPTH_CLIENTS ? INCIDENT_CONFIRM_MS : quiet_ms[0];
+	const bool has_failed = !it->place.is_standing || it->cause.id == PROBLEM_FAILED_ACTION_OLD;
+	if (it->empty_ms < 0 || incident_is_within(update, it->empty_ms, hold_ms))
+		return false;
+	return hold_ms == 0 || !has_failed || !phases_is_unsettled(update->problems, &it->place.at);
 }
 
 static void phases_note_time(const struct incident_update *update, int64_t *since_ms, bool holds)
@@ -443,33 +375,44 @@ static void phases_note_time(const struct incident_update *update, int64_t *sinc
 		*since_ms = update->now_ms;
 }
 
+/* Lowers nothing that a service's level still holds. */
+static void phases_apply_floor(const struct incident_update *update, struct incident_draft *draft)
+{
+	struct live_incident *it = &draft->it;
+	const bool has_services = draft->down.count + draft->failing.count > 0;
+	if (has_services || draft->does_harm || it->phase != LIVE_FAILING) {
+		it->down = (struct names){ draft->down.items, draft->down.count };
+		it->failing = (struct names){ draft->failing.items, draft->failing.count };
+	}
+	if (!has_services)
+		return;
+	it->phase = LIVE_FAILING;
+	it->severity = severity_worse(it->severity, live_incident_floor(update->after, it).held);
+}
+
 static void phases_grade(const struct incident_update *update, struct incident_draft *draft)
 {
 	struct live_incident *it = &draft->it;
-	const enum live_phase phase = phases_observe(draft);
+	const enum live_phase phase = phases_observe(update, draft);
 	const enum severity severity = phases_worst(draft);
-	const bool is_empty = draft->first == NULL;
-	const bool is_immediate =
-		!update->is_continuous || phases_needs_no_confirmation(update, draft);
+	const int64_t hold_ms = phases_hold_ms(update, draft);
+	const bool is_empty = draft->first == NULL && !draft->does_harm;
 	phases_note_time(update, &it->empty_ms, is_empty);
 	phases_note_time(update, &it->better_ms,
 			 is_empty || phase < it->phase || severity < it->severity);
-	const bool is_confirmed =
-		is_immediate ||
-		(!incident_is_within(update, it->better_ms, INCIDENT_CONFIRM_MS) &&
-		 !incident_is_within(update, it->empty_ms, phases_gap_ms(&it->place)));
-	if (is_empty && is_confirmed && (is_immediate || phases_is_quiet(update, it))) {
+	const bool is_confirmed = !incident_is_within(update, it->better_ms, hold_ms);
+	it->phase = is_confirmed ? phase : MAX(it->phase, phase);
+	it->severity = is_confirmed ? severity : severity_worse(it->severity, severity);
+	phases_apply_floor(update, draft);
+	it->peak = severity_worse(it->peak, it->severity);
+	if (is_confirmed && it->phase != LIVE_FAILING && phases_is_over(update, it, hold_ms)) {
 		it->phase = LIVE_OVER;
 		it->severity = SEVERITY_OK;
 		it->ended_ms = it->empty_ms;
 		it->better_ms = -1;
-		return;
-	}
-	it->phase = is_confirmed ? phase : MAX(it->phase, phase);
-	it->severity = is_confirmed ? severity : severity_worse(it->severity, severity);
-	it->peak = severity_worse(it->peak, it->severity);
-	if (is_confirmed && !is_empty)
+	} else if (!is_empty && it->phase == phase && it->severity == severity) {
 		it->better_ms = -1;
+	}
 }
 
 /* The fault is back, or its aftermath came late. */
@@ -482,7 +425,7 @@ static void phases_reopen(const struct incident_update *update, struct live_inci
 		return;
 	it->relapses++;
 	it->has_main_cause = false;
-	it->active_ms = update->now_ms;
+	it->rose_ms = it->active_ms = update->now_ms;
 	it->place = root->place; /* the last reason may not be this one's */
 	phases_set_cause(update, it, root);
 }
@@ -493,14 +436,12 @@ void phases_advance(struct incident_update *update, struct incident_draft *draft
 	if (it->phase == LIVE_OVER && draft->first != NULL)
 		phases_reopen(update, it, draft->first);
 	it->lead = PROBLEM_NO_CAUSE;
-	if (it->phase != LIVE_OVER) {
-		phases_explain(update, draft);
-		phases_grade(update, draft);
+	if (it->phase == LIVE_OVER) {
+		it->down = it->failing = (struct names){ 0 };
+		return;
 	}
-	if (draft->down.count + draft->failing.count > 0 || it->phase != LIVE_FAILING) {
-		it->down = (struct names){ draft->down.items, draft->down.count };
-		it->failing = (struct names){ draft->failing.items, draft->failing.count };
-	}
+	phases_explain(update, draft);
+	phases_grade(update, draft);
 	if (it->phase != LIVE_OVER && (it->better_ms >= 0 || it->cause_gone_ms >= 0))
 		update->after->is_settling = true;
 }

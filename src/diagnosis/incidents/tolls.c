@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/incidents/levels.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/impact.h"
 
@@ -50,13 +51,23 @@ void tolls_merge(struct live_incident *into, const struct live_incident *from, s
 	map_done(&index);
 }
 
+/* Whether a listed service is seen to fail. One without a level is behind a silent node. */
+static bool tolls_is_failing(const struct incident_update *update, const char *service)
+{
+	const struct service_level *level = live_incidents_level(update->after, service);
+	const uint32_t hop = path_service(update->problems->path, service);
+	if (level == NULL || level->better_ms < 0)
+		return level == NULL || !level->is_unseen;
+	return hop != PATH_NONE && path_impact_is_hit(path_hop(update->problems->path, hop));
+}
+
 static void tolls_add_time(const struct incident_update *update, struct incident_draft *draft)
 {
 	struct live_incident *it = &draft->it;
 	const int64_t elapsed_ms =
 		update->before == NULL ? 0 : MAX(update->now_ms - update->before->updated_ms, 0);
 	struct map index =
-		tolls_open(it, draft->down.count + draft->failing.count + draft->grazed.count,
+		tolls_open(it, draft->down.count + draft->failing.count + draft->unreported.count,
 			   update->scratch);
 	for (size_t i = 0; i < it->toll_count; i++) {
 		if (it->tolls[i].is_failing)
@@ -65,12 +76,15 @@ static void tolls_add_time(const struct incident_update *update, struct incident
 	}
 	for (size_t i = 0; i < draft->down.count; i++) {
 		struct live_toll *toll = tolls_get(it, &index, draft->down.items[i]);
-		toll->is_failing = toll->was_down = true;
+		toll->is_failing = tolls_is_failing(update, toll->service);
+		toll->was_down = true;
 	}
-	for (size_t i = 0; i < draft->failing.count; i++)
-		tolls_get(it, &index, draft->failing.items[i])->is_failing = true;
-	for (size_t i = 0; i < draft->grazed.count; i++)
-		tolls_get(it, &index, draft->grazed.items[i]);
+	for (size_t i = 0; i < draft->failing.count; i++) {
+		struct live_toll *toll = tolls_get(it, &index, draft->failing.items[i]);
+		toll->is_failing = tolls_is_failing(update, toll->service);
+	}
+	for (size_t i = 0; i < draft->unreported.count; i++)
+		tolls_get(it, &index, draft->unreported.items[i]);
 	map_done(&index);
 }
 
@@ -83,19 +97,21 @@ static bool tolls_is_recent(const struct incident_update *update,
 	       incident_is_within(update, MAX(it->active_ms, it->ended_ms), INCIDENT_SPREAD_MS);
 }
 
-static const char *tolls_name(const struct path *path, uint32_t service)
-{
-	const char *name = path_hop(path, service)->name;
-	return path_impact_is_twin(path, service) ? path_impact_shared_name(path, name) : name;
-}
-
 static void tolls_list(struct incident_services *list, const char *name, struct arena *arena)
 {
 	list->items = arena_grow(arena, list->items, list->count, &list->cap, sizeof(*list->items));
 	list->items[list->count++] = name;
 }
 
-/* Backends that share their servers are one service, which is listed once in `charged`. */
+static void tolls_charge(const struct incident_update *update, struct incident_draft *draft,
+			 const struct service_level *level)
+{
+	draft->does_harm |= level->is_unseen || tolls_is_failing(update, level->service);
+	tolls_list(level->is_down ? &draft->down : &draft->failing, level->service,
+		   update->scratch);
+}
+
+/* Charges a service to the incident that explains it now. It is listed once in `charged`. */
 static void tolls_charge_service(struct incident_update *update, uint32_t index,
 				 struct map *charged)
 {
@@ -105,16 +121,53 @@ static void tolls_charge_service(struct incident_update *update, uint32_t index,
 	struct incident_draft *draft = root == MAP_NONE ? NULL : update->owners[root];
 	if (draft == NULL || service->mark == MARK_UNKNOWN)
 		return;
-	const char *name = tolls_name(path, index);
-	if (path_impact_is_hit(service)) {
-		const bool is_down = service->state == HOP_DOWN && !service->probable;
-		draft->does_harm = true;
-		if (map_add(charged, name, 0))
-			tolls_list(is_down ? &draft->down : &draft->failing, name, update->scratch);
+	const char *name = levels_name(path, index);
+	const struct service_level *level = live_incidents_level(update->after, name);
+	if (level != NULL && path_impact_is_hit(service)) {
+		if (level->better_ms < 0 && !level->is_unseen && map_add(charged, name, 0))
+			tolls_charge(update, draft, level);
 	} else if (tolls_is_recent(update, draft) &&
 		   courses_count_failed(update->history, service->name).recent >=
 			   UNREPORTED_LEAST) {
-		tolls_list(&draft->grazed, name, update->scratch);
+		tolls_list(&draft->unreported, name, update->scratch);
+	}
+}
+
+/* The open incident that continues this one, or NULL. */
+static struct incident_draft *tolls_find_heir(const struct incident_update *update,
+					      struct incident_draft *draft)
+{
+	if (draft->it.phase != LIVE_OVER)
+		return draft;
+	for (size_t i = 0; i < update->count; i++) {
+		const struct live_incident *it = &update->drafts[i].it;
+		if (it->phase != LIVE_OVER && same_text(it->id, draft->it.merged_into))
+			return &update->drafts[i];
+	}
+	return NULL;
+}
+
+/* A level that nothing explains now stays with its incident, or else gets one of its own. */
+static void tolls_charge_rest(struct incident_update *update, struct map *charged)
+{
+	for (size_t i = 0; i < update->count; i++) {
+		const struct live_incident *it = &update->drafts[i].it;
+		struct incident_draft *heir = tolls_find_heir(update, &update->drafts[i]);
+		for (size_t k = 0; heir != NULL && k < live_incident_count_hit(it); k++) {
+			const struct service_level *level =
+				live_incidents_level(update->after, live_incident_hit(it, k));
+			/* A notice can last forever, and must not keep an incident open. */
+			if (level == NULL ||
+			    (level->severity == SEVERITY_INFO && level->better_ms < 0))
+				continue;
+			if (map_add(charged, level->service, 0))
+				tolls_charge(update, heir, level);
+		}
+	}
+	for (size_t i = 0; i < update->after->level_count; i++) {
+		const struct service_level *level = &update->after->levels[i];
+		if (level->severity > SEVERITY_INFO && map_add(charged, level->service, 0))
+			tolls_charge(update, ownership_open_unexplained(update, level), level);
 	}
 }
 
@@ -158,7 +211,7 @@ static void tolls_charge_silent_node(struct incident_update *update, struct inci
 	if (node == NULL)
 		return;
 	VEC_FOREACH (const uint32_t, service, &path->services) {
-		const char *name = tolls_name(path, *service);
+		const char *name = levels_name(path, *service);
 		if (!tolls_has_vip_on(path, *service, node) || !map_add(charged, name, 0))
 			continue;
 		tolls_list(&draft->failing, name, update->scratch);
@@ -207,7 +260,7 @@ static void tolls_add_requests(const struct incident_update *update)
 		if (failed.total == 0)
 			continue;
 		struct course_tally *sum =
-			&accounts[path_service(path, tolls_name(path, *index))].failed;
+			&accounts[path_service(path, levels_name(path, *index))].failed;
 		sum->total += failed.total;
 		sum->recent += failed.recent;
 	}
@@ -262,7 +315,8 @@ void tolls_count(struct incident_update *update)
 	struct live_incidents *all = update->after;
 	struct map charged = { 0 };
 	bool has_tolls = false;
-	all->are_all_served = path->services.count > 0 && !path_impact_is_in_doubt(path);
+	all->are_all_served =
+		path->services.count > 0 && all->level_count == 0 && !path_impact_is_in_doubt(path);
 	VEC_FOREACH (const uint32_t, index, &path->services) {
 		const struct hop *service = path_hop(path, *index);
 		all->service_count += !path_impact_is_twin(path, *index);
@@ -271,6 +325,7 @@ void tolls_count(struct incident_update *update)
 			all->are_all_served = false;
 		tolls_charge_service(update, *index, &charged);
 	}
+	tolls_charge_rest(update, &charged);
 	for (size_t i = 0; i < update->count; i++)
 		tolls_charge_silent_node(update, &update->drafts[i], &charged);
 	map_done(&charged);

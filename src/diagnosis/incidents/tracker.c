@@ -11,7 +11,10 @@
 #include "diagnosis/incidents/claim.h"
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/group_similar.h"
+#include "diagnosis/incidents/levels.h"
 #include "diagnosis/incidents/update.h"
+#include "diagnosis/path/graph.h"
+#include "model/cluster.h"
 #include "model/reason.h"
 
 /* Of the incidents that are over, so many are kept, for at most a day. */
@@ -190,6 +193,9 @@ void tracker_update(struct problems *problems, struct problem *items, const stru
 		.now_ms = now_ms,
 		.scratch = arena_new(),
 	};
+	if (update.is_continuous)
+		update.hold_ms = levels_hold_ms(problems->path->cluster->snapshot);
+	levels_update(update.before, update.after, problems->path, update.hold_ms, now_ms);
 	group_similar_find(problems, problems->arena);
 	ownership_assign(&update);
 	if (tracker_number(&update))

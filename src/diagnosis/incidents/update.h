@@ -8,7 +8,7 @@
 #include "base/map.h"
 #include "model/live_incident.h"
 
-/* An improvement shows once it has lasted this long. */
+/* Changes this close together count as one. */
 #define INCIDENT_CONFIRM_MS 4000
 
 /* Effects can show this long before or after their cause: a health check needs several intervals. */
@@ -38,11 +38,10 @@ struct incident_draft {
 	bool is_new;
 	struct incident_root *first; /* the best explanation */
 	struct incident_root *last;
-	struct incident_services down; /* right now */
+	struct incident_services down; /* by their levels */
 	struct incident_services failing;
-	struct incident_services grazed; /* they have lost too few requests for a problem */
-	bool does_harm;
-	bool is_ebbing; /* it is being repaired step by step */
+	struct incident_services unreported; /* they have lost too few requests for a problem */
+	bool does_harm; /* right now, unlike a level that is only held */
 };
 
 struct incident_update {
@@ -52,6 +51,7 @@ struct incident_update {
 	const struct live_incidents *before; /* NULL: this is the first look */
 	struct live_incidents *after;
 	bool is_continuous;
+	int64_t hold_ms; /* an improvement shows once it has lasted this long */
 	int64_t now_ms;
 	struct arena *scratch;
 	struct incident_draft *drafts;
@@ -71,6 +71,10 @@ void tracker_advise_waiting(const struct incident_update *update, const struct l
 
 /* ownership.c: gives each root to an incident, which may be a new one, and merges incidents. */
 void ownership_assign(struct incident_update *update);
+
+/* ownership.c: opens an incident for a failing service that no problem explains. */
+struct incident_draft *ownership_open_unexplained(struct incident_update *update,
+						  const struct service_level *level);
 
 /* tolls.c: finds the services that each incident hits, and adds up what it has cost them. */
 void tolls_count(struct incident_update *update);

@@ -225,6 +225,13 @@ const struct schema schema_diagnosis = {
 /* Keeps sums from overflowing. */
 #define TOLL_MAX ((int64_t)1 << 44)
 
+#define SCHEMA_OWNER struct live_ack
+static const struct schema_line ack_lines[] = {
+	DETAIL("ack-percent", RANGE(percent, 0, 100, 0)),
+	{ .key = NULL },
+};
+#undef SCHEMA_OWNER
+
 #define SCHEMA_OWNER struct stored_incident
 static const struct schema_line incident_lines[] = {
 	FACT("phase", WORD(it.phase, phases)),
@@ -260,11 +267,13 @@ static const struct schema_line incident_lines[] = {
 		      BOOL(is_explained), BOOL(is_primary), BOOL(is_passing), BOOL(is_lost_node)),
 	  .is_essential = true },
 	{ SCHEMA_LIST("ack", it.acks, it.ack_count, TIME(until_ms), BOOL(is_ahead),
-		      WORD(severity, severities), COUNT(services), BOOL(is_outgrown)) },
+		      WORD(severity, severities), COUNT(services), BOOL(is_outgrown)),
+	  .lines = ack_lines },
 	DETAIL("began", TIME(it.began_ms)),
 	DETAIL("seen", TIME(it.seen_ms)),
 	DETAIL("ended", TIME(it.ended_ms)),
 	DETAIL("active", TIME(it.active_ms)),
+	DETAIL("rose", TIME(it.rose_ms)),
 	DETAIL("cause-gone", TIME(it.cause_gone_ms)),
 	DETAIL("better", TIME(it.better_ms)),
 	DETAIL("empty", TIME(it.empty_ms)),
@@ -283,6 +292,7 @@ static const struct stored_incident blank_incident = {
 		.seen_ms = CLOCK_UNKNOWN,
 		.ended_ms = CLOCK_UNKNOWN,
 		.active_ms = CLOCK_UNKNOWN,
+		.rose_ms = CLOCK_UNKNOWN,
 		.cause_gone_ms = CLOCK_UNKNOWN,
 		.better_ms = CLOCK_UNKNOWN,
 		.empty_ms = CLOCK_UNKNOWN },
@@ -293,6 +303,10 @@ static const struct schema_line list_lines[] = {
 	FACT("services", COUNT(all.service_count)),
 	FACT("all-served", BOOL(all.are_all_served)),
 	DETAIL("updated", TIME(all.updated_ms)),
+	{ SCHEMA_LIST("level", all.levels, all.level_count, NAME(service),
+		      WORD(severity, severities), BOOL(is_down), BOOL(is_backend), BOOL(is_moving),
+		      BOOL(is_unseen), TIME(better_ms)),
+	  .is_essential = true },
 	{ SCHEMA_LIST("incident", items, count, NAME(it.id)), .lines = incident_lines,
 	  .blank = &blank_incident, .is_essential = true },
 	{ .key = NULL },

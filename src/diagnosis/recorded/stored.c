@@ -127,6 +127,7 @@ static struct problem stored_unpack_cause(struct problem cause, const struct rea
 
 static bool stored_unpack_all(const struct stored_list *list, struct live_incidents *all)
 {
+	live_incidents_set_levels(all, list->all.levels, list->all.level_count);
 	all->items = arena_array(all->arena, list->count, sizeof(*all->items));
 	for (size_t i = 0; i < list->count; i++) {
 		struct stored_incident *item = &list->items[i];

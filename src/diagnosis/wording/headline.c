@@ -103,25 +103,34 @@ bool headline_is_recovery(const struct live_incident *incident)
 	if (incident->place.is_passing &&
 	    !(incident->cause.id == PROBLEM_BACKEND_DOWN && incident->cause_gone_ms >= 0))
 		return false;
+	return incident->phase == LIVE_RECOVERING;
+}
+
+bool headline_is_outdated(const struct live_incident *incident)
+{
 	/* "Failed" stays true, and so does "down" while Pacemaker is only trying again. */
 	const bool is_still_true =
 		headline_is_resource_failure(incident->cause.id) || headline_is_wandering(incident);
-	return incident->phase == LIVE_RECOVERING || (incident->is_cause_over && !is_still_true);
+	return headline_is_recovery(incident) ||
+	       (incident->is_cause_over && !is_still_true && !incident->place.is_passing &&
+		incident->place.depth > DEPTH_SERVERS);
 }
 
 struct statement headline_subject(const struct live_incident *incident)
 {
 	const struct statement cause = headline_cause(incident);
-	if (!headline_is_recovery(incident))
+	if (!headline_is_outdated(incident))
 		return cause;
 	struct statement said = { .name = "the cluster", .verb = VERB_IS, .state = "recovering" };
+	if (!headline_is_recovery(incident))
+		said.state = "back";
 	if (incident->place.depth == DEPTH_CLUSTER || cause.name == NULL)
 		return said;
 	said.kind = cause.kind;
 	said.kinds = cause.kinds;
 	said.name = cause.name;
 	said.also = cause.also;
-	if (incident->place.depth == DEPTH_NODE)
+	if (incident->place.depth == DEPTH_NODE && headline_is_recovery(incident))
 		said.state = "back and recovering";
 	return said;
 }
@@ -135,15 +144,19 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 		return "all services are up";
 	if (count == 0)
 		return NULL;
+	const bool is_unseen = live_incident_floor(all, incident).is_unseen;
+	const char *state = headline_is_outdated(incident) ? "still failing" : "failing";
 	if (all->service_count > 1)
-		return arena_printf(arena, "%zu of %zu services failing", count,
-				    MAX(count, all->service_count));
-	const char *service =
-		incident->down.count > 0 ? incident->down.items[0] : incident->failing.items[0];
-	if (same_text(service, incident->place.at.name) ||
-	    same_text(service, incident->cause.said.name))
+		return arena_printf(arena, "%zu of %zu services %s%s", count,
+				    MAX(count, all->service_count), state,
+				    is_unseen ? " when last seen" : "");
+	const char *service = live_incident_hit(incident, 0);
+	if (is_unseen)
+		return arena_printf(arena, "%s was failing when last seen", service);
+	if (!headline_is_outdated(incident) && (same_text(service, incident->place.at.name) ||
+						same_text(service, incident->cause.said.name)))
 		return NULL;
-	return arena_printf(arena, "%s is failing", service);
+	return arena_printf(arena, "%s is %s", service, state);
 }
 
 const char *headline_text(const struct live_incidents *all, const struct live_incident *incident,

@@ -7,10 +7,13 @@
 
 #include "model/live_incident.h"
 
-/* What broke, without the reason: "controller-1 was lost". Once the cause is gone, what is recovering. */
+/* What broke, without the reason: "controller-1 was lost". Once the cause is gone, what is back. */
 struct statement headline_subject(const struct live_incident *incident);
 
-/* Whether it is the latter. */
+/* Whether the cause is gone, so that its own words would be false. */
+bool headline_is_outdated(const struct live_incident *incident);
+
+/* Whether its clients are served, too. */
 bool headline_is_recovery(const struct live_incident *incident);
 
 /* Whether the subject is more general than the cause's own statement, which is then worth showing too. */

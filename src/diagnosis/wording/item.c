@@ -137,7 +137,7 @@ struct statement item_statement(const struct item *item)
 		return item->cause->said;
 	if (item->incident == NULL)
 		return *problem_statement(item->problems, item->lead);
-	if (item->is_recovering)
+	if (headline_is_outdated(item->incident))
 		return headline_subject(item->incident);
 	struct statement said = item->incident->cause.said;
 	if (!item->is_current) {

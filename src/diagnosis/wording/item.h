@@ -18,7 +18,7 @@ struct item {
 	bool is_first; /* `problems->impact` is about it */
 	bool is_acked;
 	bool is_standing;
-	bool is_recovering; /* the cause is gone, so its words no longer apply */
+	bool is_recovering; /* the cause is gone, and clients are served */
 	bool is_alone; /* it stands for no root but `lead` */
 };
 

@@ -113,6 +113,16 @@ static void metrics_own_put_incidents(struct metrics *m, const struct world_clus
 	}
 }
 
+static enum hop_state metrics_own_held_state(const struct world_cluster *wc,
+					     const struct hop *service)
+{
+	const struct service_level *level =
+		live_incidents_level(wc->problems->incidents, service->name);
+	if (level == NULL || level->severity == SEVERITY_INFO || service->state == HOP_DOWN)
+		return service->state;
+	return level->is_down ? HOP_DOWN : HOP_DEGRADED;
+}
+
 static void metrics_own_put_services(struct metrics *m, const struct world_cluster *wc)
 {
 	const struct path *path = metrics_own_problems(wc)->path;
@@ -120,8 +130,9 @@ static void metrics_own_put_services(struct metrics *m, const struct world_clust
 		return;
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
+		const enum hop_state shown = metrics_own_held_state(wc, hop);
 		for (enum hop_state state = HOP_OK; state < HOP_STATE_COUNT; state++)
-			metrics_put(m, state == hop->state,
+			metrics_put(m, state == shown,
 				    METRIC_LABELS({ "service", hop->name },
 						  { "state", path_state_word(state) }));
 	}

@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/incidents/levels.h"
+
+#include <sys/param.h>
+
+#include "diagnosis/path/impact.h"
+
+#define HOLD_MIN_MS 4000
+
+int64_t levels_hold_ms(const struct snapshot *snapshot)
+{
+	int64_t hold_ms = HOLD_MIN_MS;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_HAPROXY && source->status.state == FETCH_OK)
+			hold_ms = MAX(hold_ms, source->status.interval_ms * 3 / 2);
+	}
+	return hold_ms;
+}
+
+bool levels_is_blind(const struct snapshot *snapshot, enum section_kind kind)
+{
+	bool has_source = false;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind != kind || source->status.state == FETCH_OFF)
+			continue;
+		if (source->status.state == FETCH_OK)
+			return false;
+		has_source = true;
+	}
+	return has_source;
+}
+
+const char *levels_name(const struct path *path, uint32_t service)
+{
+	const char *name = path_hop(path, service)->name;
+	return path_impact_is_twin(path, service) ? path_impact_shared_name(path, name) : name;
+}
+
+static enum severity levels_grade(const struct path *path, uint32_t service)
+{
+	const struct hop *hop = path_hop(path, service);
+	if (!path_impact_is_hit(hop) || hop->mark == MARK_UNKNOWN)
+		return SEVERITY_OK;
+	const bool is_counted = hop->fault != FAULT_NONE && hop->losing != SEVERITY_OK;
+	if (hop->state == HOP_DOWN && !is_counted && !path_impact_is_outage(path, service))
+		return SEVERITY_INFO;
+	if (hop->mark == MARK_CRITICAL)
+		return SEVERITY_CRITICAL;
+	return hop->mark == MARK_WARNING ? SEVERITY_WARNING : SEVERITY_INFO;
+}
+
+/* An HAProxy that was never read does not count, or a failover to it would never end an alarm. */
+static bool levels_has_lost_route(const struct path *path, uint32_t route)
+{
+	const uint32_t haproxy = path_needed(path, route, HOP_HAPROXY);
+	if (!path_has_fault(path, haproxy, FAULT_UNREADABLE))
+		return false;
+	const uint32_t source = path_hop(path, haproxy)->at;
+	return source != PATH_NONE && path->cluster->snapshot->sources[source].section != NULL;
+}
+
+/* Whether holter could not tell if this service had recovered. */
+static bool levels_is_unseen(const struct path *path, const struct service_level *level)
+{
+	const uint32_t service = path_service(path, level->service);
+	if (service == PATH_NONE)
+		return levels_is_blind(path->cluster->snapshot,
+				       level->is_backend ? SECTION_HAPROXY : SECTION_PACEMAKER);
+	const struct hop *hop = path_hop(path, service);
+	if (hop->state == HOP_DOWN && hop->mark == MARK_UNKNOWN)
+		return true;
+	bool has_route = false;
+	PATH_FOREACH_LINK (link, path, service) {
+		if (path_hop(path, link->to)->kind != HOP_ROUTE)
+			continue;
+		if (!levels_has_lost_route(path, link->to))
+			return false;
+		has_route = true;
+	}
+	return has_route;
+}
+
+/* Adds a level, unless its service already has one that is as high. */
+static void levels_raise(struct vec *levels, struct map *index, struct service_level level)
+{
+	const size_t at = map_add_or_get(index, level.service, levels->count);
+	struct service_level *items = levels->items;
+	if (at == levels->count)
+		VEC_PUSH(levels, struct service_level, level);
+	else if (level.severity > items[at].severity)
+		items[at] = level;
+}
+
+/* For a level that is no longer observed: returns whether it still holds. */
+static bool levels_hold(struct service_level *level, const struct path *path, int64_t hold_ms,
+			int64_t now_ms)
+{
+	/* A node that shuts down stops its resources, and then stops reporting on them. */
+	level->is_unseen = level->severity > SEVERITY_INFO && !level->is_moving &&
+			   levels_is_unseen(path, level);
+	if (level->is_unseen) {
+		level->better_ms = -1;
+		return true;
+	}
+	if (level->better_ms < 0 || level->better_ms > now_ms)
+		level->better_ms = now_ms;
+	return now_ms - level->better_ms < hold_ms;
+}
+
+void levels_update(const struct live_incidents *before, struct live_incidents *after,
+		   const struct path *path, int64_t hold_ms, int64_t now_ms)
+{
+	struct vec levels = { 0 };
+	struct map index = { 0 };
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		const enum severity severity = levels_grade(path, *service);
+		if (severity == SEVERITY_OK)
+			continue;
+		struct service_level level = {
+			.service = levels_name(path, *service),
+			.severity = severity,
+			.is_down = hop->state == HOP_DOWN && !hop->probable,
+			.is_backend = hop->at != PATH_NONE,
+			.is_moving = path_is_in_transition(path, *service),
+			.better_ms = -1,
+		};
+		levels_raise(&levels, &index, level);
+	}
+	for (size_t i = 0; before != NULL && i < before->level_count; i++) {
+		struct service_level level = before->levels[i];
+		if (levels_hold(&level, path, hold_ms, now_ms))
+			levels_raise(&levels, &index, level);
+	}
+	live_incidents_set_levels(after, levels.items, levels.count);
+	VEC_FOREACH (const struct service_level, level, &levels)
+		after->is_settling |= level->better_ms >= 0;
+	map_done(&index);
+	vec_done(&levels);
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Symptoms raise the alarm. Each service has a level, which comes from its state and its failed
+ * requests alone. A higher level shows at once. A lower one must be seen, and must last.
+ *
+ * The levels are the floor of the status, `check`, metrics, notifications and the bell. Incidents
+ * group and explain them, but cannot lower, delay or end one. Pure. */
+
+#pragma once
+
+#include "model/live_incident.h"
+#include "model/snapshot.h"
+
+/* How long an improvement must last while holter keeps polling: at least until the next poll. */
+int64_t levels_hold_ms(const struct snapshot *snapshot);
+
+/* Whether there are sources of this kind, and none of them responds. */
+bool levels_is_blind(const struct snapshot *snapshot, enum section_kind kind);
+
+/* The name that a service's hop has among the levels. Backends that share their servers have one. */
+const char *levels_name(const struct path *path, uint32_t service);
+
+/* Sets the levels of `after`. `before` may be NULL. */
+void levels_update(const struct live_incidents *before, struct live_incidents *after,
+		   const struct path *path, int64_t hold_ms, int64_t now_ms);
