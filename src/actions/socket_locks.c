@@ -10,9 +10,11 @@
 #include "actions/commands/plan.h"
 #include "actions/request.h"
 #include "base/arena.h"
+#include "base/bytes.h"
 #include "base/io/io.h"
 #include "base/io/timer.h"
 #include "base/mem.h"
+#include "base/neutral.h"
 #include "base/same.h"
 #include "base/vec.h"
 #include "collectors/ask.h"
@@ -36,8 +38,8 @@ static const char lock_script[] =
 
 /* Runs that script, through sudo if the login cannot open the directory. Every login and every
  * release must lock the same inode, so there is no other place to fall back to. */
-static const char start_script[] = "s=; [ -r \"$1\" ] || { " ASK_IS_SUDOER
-				   " && s='sudo -n'; }; exec $s sh -c \"$2\" sh \"$1\"";
+static const char start_script[] =
+	"s=; [ -r \"$1\" ] || { " ASK_IS_SUDOER " && s='sudo -n'; }; exec $s sh -c \"$2\"";
 
 struct socket_lock {
 	struct socket_locks *all;
@@ -61,7 +63,14 @@ struct socket_locks {
 
 const char *const *socket_locks_command(const char *directory, struct arena *arena)
 {
-	const char *const argv[] = { "sh", "-c", start_script, "sh", directory, lock_script, NULL };
+	/* sudo shows its arguments while the lock is held, and HAProxy's name is in the directory's. */
+	struct bytes script = { 0 };
+	bytes_append_string(&script, "set --");
+	neutral_append_word(&script, directory);
+	bytes_printf(&script, "; %s", lock_script);
+	const char *const argv[] = { "sh", "-c",      start_script,
+				     "sh", directory, arena_take(arena, &script),
+				     NULL };
 	return arena_copy(arena, argv, ARRAY_SIZE(argv), sizeof(*argv));
 }
 

@@ -136,7 +136,7 @@ void program_search_sbin(void)
 	bytes_done(&longer);
 }
 
-bool program_is_installed(const char *name)
+const char *program_find(const char *name, struct arena *arena)
 {
 	const char *path = getenv("PATH");
 	struct bytes candidate = { 0 };
@@ -154,8 +154,16 @@ bool program_is_installed(const char *name)
 			access(candidate.data, X_OK) == 0;
 		path += len + (path[len] == ':');
 	}
-	bytes_done(&candidate);
-	return found;
+	const char *last = arena_take(arena, &candidate);
+	return found ? last : NULL;
+}
+
+bool program_is_installed(const char *name)
+{
+	struct arena *arena = arena_new();
+	const bool is_found = program_find(name, arena) != NULL;
+	arena_free(arena);
+	return is_found;
 }
 
 const char *const *program_join_arguments(const char *const *first, size_t count,

@@ -41,5 +41,8 @@ void program_data_folder(struct bytes *path, const char *name);
  * comes the folder that has holter-sudo under the name of sudo, if the helpers are installed. Call it once, before anything is started. */
 void program_search_sbin(void);
 
+/* The path of the first executable file of this name on PATH, or NULL. */
+const char *program_find(const char *name, struct arena *arena);
+
 /* Whether an executable file of this name is on PATH. */
 bool program_is_installed(const char *name);

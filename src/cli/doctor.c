@@ -263,12 +263,12 @@ static bool doctor_finds_haproxy(const struct cluster_settings *cluster)
 	return false;
 }
 
-/* Databases do not count: a site may choose not to let holter log in. */
+/* Databases do not count: a site may choose not to let holter log in. An old package still reads. */
 static bool doctor_reads_all(const struct doctor_host *host)
 {
 	VEC_FOREACH (const struct doctor_check, check, &host->checks) {
 		if (check->works != TRI_TRUE && !checks_abilities[check->ability].acts &&
-		    check->ability != ABILITY_DATABASE)
+		    check->ability != ABILITY_DATABASE && check->ability != ABILITY_PACKAGE)
 			return false;
 	}
 	return host->checks.count > 0;

@@ -15,6 +15,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/neutral.h"
 #include "base/program.h"
 #include "base/text.h"
 #include "cli/commit.h"
@@ -265,6 +266,9 @@ int subcommand_main(const struct subcommand *table, int argc, char **argv)
 	setlocale(LC_CTYPE, "");
 	log_init();
 	program_begin();
+	/* Options and files can name a daemon, as in --haproxy. */
+	const int shown = argc > 1 && subcommand_find(table, argv[1]) != NULL ? 2 : 1;
+	argv = neutral_hide_arguments(argv, shown);
 	program_search_sbin();
 
 	struct arena *arena = arena_new();

@@ -9,6 +9,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/channel_wire.h"
+#include "base/neutral.h"
 #include "base/program.h"
 
 #define HELPER_MISSING "echo \"$n: not found\" >&2; exit 127"
@@ -147,6 +148,20 @@ const char *const *ask_scheduler_what_if(const struct source *source, const char
 	return by_script(source, script, argv, arena);
 }
 
+/* Runs the helper "$f/$n" with split arguments, because sudo shows them while a stream lasts. */
+static const char *ask_stream_by_sudo(const char *const *arguments, struct arena *arena)
+{
+	struct bytes script = { 0 };
+	struct bytes command = { 0 };
+	bytes_append_string(&script, "exec \"$0\"");
+	for (; *arguments != NULL; arguments++)
+		neutral_append_word(&script, *arguments);
+	bytes_append_string(&command, "sudo -n sh -c ");
+	bytes_append_quoted(&command, arena_take(arena, &script));
+	bytes_append_string(&command, " \"$f/$n\"");
+	return arena_take(arena, &command);
+}
+
 /* Runs a helper, or the script `otherwise` if it is neither installed nor sent. Without `by_sudo`,
  * an installed one looks for a rule when it needs root, which takes several runs of sudo. */
 static void ask_helper_or(const char *helper, bool by_sudo, const char *otherwise,
@@ -161,14 +176,20 @@ static void ask_helper_or(const char *helper, bool by_sudo, const char *otherwis
 		request->argv = call;
 		return;
 	}
+	const char *const *arguments = call + 1;
+	const char *run = by_sudo ? "sudo -n \"$f/$n\" \"$@\"" : "\"$f/$n\" \"$@\"";
+	if (by_sudo && request->kind == REQUEST_STREAM) {
+		run = ask_stream_by_sudo(arguments, arena);
+		arguments += count;
+	}
 	const char *search = arena_printf(
 		arena,
 		"n=$1; a=$2; b=$3; c=$4; d=$5; shift 5; for f in \"$a\" \"$b\" \"$c\" \"$d\"; do "
-		"if [ -x \"$f/$n\" ]; then exec %s\"$f/$n\" \"$@\"; fi; done; %s",
-		by_sudo ? "sudo -n " : "", otherwise);
+		"if [ -x \"$f/$n\" ]; then exec %s; fi; done; %s",
+		run, otherwise);
 	const char *const by_search[] = { "sh",     "-c",   search,
 					  "holter", helper, ASK_HELPER_DIRECTORIES };
-	request->argv = program_join_arguments(by_search, ARRAY_SIZE(by_search), call + 1, arena);
+	request->argv = program_join_arguments(by_search, ARRAY_SIZE(by_search), arguments, arena);
 	request->reader = call;
 }
 

@@ -15,7 +15,10 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/channel_wire.h"
+#include "base/neutral.h"
 #include "base/program.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "helpers/rights/rights.h"
 #include "model/sudo_wire.h"
@@ -142,12 +145,15 @@ void as_root_run(const char *const *words)
 	const char *self = program_self();
 	const enum rights needed = rights_for(words);
 	struct arena *arena = arena_new();
+	const bool may_last =
+		text_has_prefix(words[0], "holter-") && rights_include(RIGHTS_READ, needed);
+	const char *const *shown = may_last ? neutral_split(words, arena) : words;
 	for (enum rights role = 0; self != NULL && role < RIGHTS_NONE; role++) {
 		const char *path = as_root_locate(self, rights_program(role), arena);
 		if (!rights_include(role, needed) ||
 		    !as_root_prefers(path, as_root_locate(self, words[0], arena), words, arena))
 			continue;
-		char *const *sudo = as_root_sudo_words(NULL, path, words, arena);
+		char *const *sudo = as_root_sudo_words(NULL, path, shown, arena);
 		signal(SIGPIPE, SIG_DFL);
 		execvp(sudo[0], sudo);
 		signal(SIGPIPE, SIG_IGN);
@@ -167,6 +173,34 @@ void as_root_by_own_rule(const char *program, const char *const *arguments)
 		_exit(status);
 }
 
+/* The same for this helper. sudo stays its parent and shows the command, so that is split as far as
+ * the rules allow. Returns true if a worker was not started because they do not. */
+static bool as_root_continue(const char *self, const char *const *words, struct arena *arena)
+{
+	const char *const *arguments = words + 1;
+	const bool is_worker = same_text(arguments[0], CHANNEL_REPEAT);
+	/* One line to HAProxy is brief, and may be an action, which sudo must log in plain words. */
+	if (rights_find_socket(words) != NULL && !is_worker) {
+		as_root_by_own_rule(self, arguments);
+		return false;
+	}
+	if (strcmp(words[0], "holter-service-ask") == 0)
+		as_root_by_own_rule(self, neutral_split(arguments, arena));
+	if (!as_root_is_listed(self, arguments, arena))
+		return false;
+
+	/* Under noexec, the shell exits as if sudo had refused it. */
+	struct bytes script = { 0 };
+	bytes_append_string(&script, "env true 2>/dev/null || exit 1; exec");
+	neutral_append_word(&script, self);
+	for (size_t i = 0; arguments[i] != NULL; i++)
+		neutral_append_word(&script, arguments[i]);
+	as_root_by_own_rule("sh", (const char *const[]){ "-c", arena_take(arena, &script), NULL });
+	if (!is_worker)
+		as_root_by_own_rule(self, arguments);
+	return is_worker;
+}
+
 void as_root(int argc, char **argv)
 {
 	static bool asked;
@@ -181,14 +215,15 @@ void as_root(int argc, char **argv)
 	words[0] = strrchr(self, '/') + 1;
 	/* A site's own rule may allow a socket that a role would refuse. */
 	const char *socket = text_or(rights_find_socket(words), "");
-	if (socket[0] == '/' && !rights_is_haproxy_directory(socket)) {
-		as_root_by_own_rule(self, words + 1);
+	const bool prefers_role = socket[0] != '/' || rights_is_haproxy_directory(socket);
+	if (prefers_role)
 		as_root_run(words);
-	} else {
+	const bool needs_single_queries = as_root_continue(self, words, arena);
+	if (!prefers_role)
 		as_root_run(words);
-		as_root_by_own_rule(self, words + 1);
-	}
 	arena_free(arena);
+	if (needs_single_queries)
+		exit(EXIT_FAILURE);
 }
 
 /* Whether the folder has this program under the name "sudo". */

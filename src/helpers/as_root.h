@@ -14,7 +14,9 @@
 #define AS_ROOT_PROBE "--probe"
 
 /* Continues as root with the same arguments, if a rule of sudo allows exactly this call without a password. Returns if none
- * does, or if this is root already. Tries it only once: sudo logs each question. */
+ * does, or if this is root already. Tries it only once: sudo logs each question.
+ * A worker exits if its only rule would leave a daemon's name in sudo's arguments, so that holter
+ * falls back to single queries. */
 void as_root(int argc, char **argv);
 
 /* Runs a command (NULL-terminated, its program without a directory) through the program of a role, in place of this one. Returns

@@ -19,6 +19,7 @@
 #include "base/same.h"
 #include "helpers/frame.h"
 #include "helpers/proc/output_read.h"
+#include "helpers/reader.h"
 #include "helpers/worker.h"
 #include "model/cib_wire.h"
 
@@ -203,6 +204,7 @@ static enum channel_reply cib_follow_answer(UNUSED void *user, struct bytes *out
 
 int cib_follow_main(int argc, char **argv)
 {
+	reader_begin(CIB_HELPER, &argc, &argv);
 	if (argc == 1)
 		cib_follow_run();
 	if (argc > 2 || !worker_is_wanted(argc, argv)) {

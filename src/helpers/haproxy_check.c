@@ -16,6 +16,8 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/confine.h"
+#include "base/neutral.h"
+#include "base/program.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "helpers/proc/daemons.h"
@@ -25,6 +27,7 @@
 #define OUTPUT_MAX       ((size_t)4 << 20)
 #define CHECK_DEADLINE_S 10
 #define ALERT_SIZE       300
+#define FIRST_ALIAS_FD   500
 
 /* Whether only root can change an absolute path or a directory above it. */
 static bool haproxy_check_is_root_owned(const char *path, struct arena *arena)
@@ -79,18 +82,53 @@ static void haproxy_check_set_variable(char *variable)
 		putenv(variable);
 }
 
+/* The name under which the check gets a file, because its own would match a search for HAProxy. */
+static char *haproxy_check_alias(size_t file, struct arena *arena)
+{
+	return arena_printf(arena, "/proc/self/fd/%zu", FIRST_ALIAS_FD + file);
+}
+
+static char **haproxy_check_make_argv(const struct names *files, bool has_aliases,
+				      struct arena *arena)
+{
+	char **argv = arena_array(arena, 2 * files->count + 3, sizeof(*argv));
+	size_t count = 0;
+	argv[count++] = arena_strdup(arena, NEUTRAL_CHECK_NAME);
+	argv[count++] = arena_strdup(arena, "-c");
+	for (size_t i = 0; i < files->count; i++) {
+		const int fd = has_aliases ? open(files->items[i], O_PATH | O_CLOEXEC) : -1;
+		argv[count++] = arena_strdup(arena, "-f");
+		if (fd != -1 && dup2(fd, FIRST_ALIAS_FD + (int)i) != -1)
+			argv[count++] = haproxy_check_alias(i, arena);
+		else
+			argv[count++] = arena_strdup(arena, files->items[i]);
+		if (fd != -1)
+			close(fd);
+	}
+	return argv;
+}
+
+static const char *haproxy_check_restore_names(const char *text, const struct names *files,
+					       struct arena *arena)
+{
+	for (size_t i = 0; i < files->count; i++) {
+		const char *alias = haproxy_check_alias(i, arena);
+		struct bytes restored = { 0 };
+		for (const char *at; (at = strstr(text, alias)) != NULL; text = at + strlen(alias))
+			bytes_printf(&restored, "%.*s%s", (int)(at - text), text, files->items[i]);
+		bytes_append_string(&restored, text);
+		text = arena_take(arena, &restored);
+	}
+	return text;
+}
+
 /* In the child. The configuration may use the variables and relative paths of its process. */
-static void haproxy_check_exec(const struct daemon_process *process, int output,
+static void haproxy_check_exec(const struct daemon_process *process, bool has_aliases, int output,
 			       struct arena *arena)
 {
-	char **argv = arena_array(arena, 2 * process->files.count + 3, sizeof(*argv));
-	size_t count = 0;
-	argv[count++] = arena_strdup(arena, "haproxy");
-	argv[count++] = arena_strdup(arena, "-c");
-	for (size_t i = 0; i < process->files.count; i++) {
-		argv[count++] = arena_strdup(arena, "-f");
-		argv[count++] = arena_strdup(arena, process->files.items[i]);
-	}
+	const char *program = program_find("haproxy", arena);
+	if (program == NULL)
+		_exit(127);
 	for (size_t i = 0; i < process->environment.count; i++)
 		haproxy_check_set_variable(arena_strdup(arena, process->environment.items[i]));
 	if (process->pid != 0) {
@@ -106,9 +144,13 @@ static void haproxy_check_exec(const struct daemon_process *process, int output,
 	dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
 	dup2(output, STDOUT_FILENO);
 	dup2(output, STDERR_FILENO);
+	char **argv = haproxy_check_make_argv(&process->files, has_aliases, arena);
+	const char *copy = neutral_copy_program(program, arena);
 	alarm(CHECK_DEADLINE_S);
-	if (confine_self())
-		execvp(argv[0], argv);
+	if (confine_self()) {
+		execv(copy, argv);
+		execv(program, argv);
+	}
 	_exit(127);
 }
 
@@ -131,15 +173,17 @@ const char *haproxy_check_find_alert(const char *output, struct arena *arena)
 	return arena_strdup(arena, line);
 }
 
-static bool haproxy_check_is_safe(const struct daemon_process *process, struct arena *arena)
+/* The whole configuration, or NULL if it is not safe to check. */
+static const char *haproxy_check_read(const struct daemon_process *process, struct arena *arena)
 {
 	struct bytes text = { 0 };
 	struct daemons_text files = { .text = &text };
 	daemons_read_haproxy(process, arena, &files);
-	const bool is_safe = text.len > 0 && !files.denied && !files.is_cut &&
-			     !haproxy_effects_are_possible(text.data);
-	bytes_done(&text);
-	return is_safe;
+	const char *config = arena_take(arena, &text);
+	if (config[0] == '\0' || files.denied || files.is_cut ||
+	    haproxy_effects_are_possible(config))
+		return NULL;
+	return config;
 }
 
 bool haproxy_check_run(const struct daemon_process *process, struct arena *arena,
@@ -147,11 +191,15 @@ bool haproxy_check_run(const struct daemon_process *process, struct arena *arena
 {
 	int ends[2];
 	*alert = NULL;
-	if (!haproxy_check_is_safe(process, arena) || pipe2(ends, O_CLOEXEC) == -1)
+	const char *config = haproxy_check_read(process, arena);
+	if (config == NULL || pipe2(ends, O_CLOEXEC) == -1)
 		return false;
+	/* These two make a configuration depend on its own path. */
+	const bool has_aliases =
+		strstr(config, "default-path") == NULL && strstr(config, ".FILE") == NULL;
 	pid_t child = fork();
 	if (child == 0)
-		haproxy_check_exec(process, ends[1], arena);
+		haproxy_check_exec(process, has_aliases, ends[1], arena);
 	close(ends[1]);
 
 	struct bytes output = { 0 };
@@ -162,7 +210,8 @@ bool haproxy_check_run(const struct daemon_process *process, struct arena *arena
 	}
 	close(ends[0]);
 	int status;
-	const char *text = arena_take(arena, &output);
+	const char *text =
+		haproxy_check_restore_names(arena_take(arena, &output), &process->files, arena);
 	if (child == -1 || waitpid(child, &status, 0) != child || !WIFEXITED(status))
 		return false;
 	/* Another file may define what this one refers to, but cannot excuse a syntax error. */

@@ -18,7 +18,6 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/num.h"
-#include "base/program.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -248,8 +247,8 @@ static enum channel_reply holter_channel_answer_ping(UNUSED void *user, UNUSED s
 
 int holter_channel_main(int argc, char **argv)
 {
+	reader_begin(CHANNEL_HELPER, &argc, &argv);
 	const char *subject = worker_is_wanted(argc, argv) ? argv[2] : NULL;
-	program_begin();
 	if (same_text(subject, CHANNEL_MOUNTS)) {
 		worker_run(mounts_worker_answer, argv + 3, OWN_LIMIT_S);
 	} else if (same_text(subject, CHANNEL_SURVEY)) {

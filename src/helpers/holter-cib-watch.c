@@ -32,10 +32,10 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "base/program.h"
 #include "base/xml/node.h"
 #include "helpers/as_root.h"
 #include "helpers/frame.h"
+#include "helpers/reader.h"
 #include "helpers/worker.h"
 #include "model/cib_wire.h"
 #include "model/pacemaker.h"
@@ -584,6 +584,7 @@ static enum channel_reply holter_cib_answer(void *user, struct bytes *out)
 
 int main(int argc, char **argv)
 {
+	reader_begin(CIB_HELPER, &argc, &argv);
 	bool once = argc == 2 && strcmp(argv[1], CIB_WIRE_ONCE) == 0;
 	const bool repeats = argc == 2 && worker_is_wanted(argc, argv);
 	if (argc > 1 && !once && !repeats) {
@@ -600,7 +601,6 @@ int main(int argc, char **argv)
 		crm_xml_init();
 	if (once)
 		return holter_cib_print_once();
-	program_begin();
 	if (repeats) {
 		worker_run(holter_cib_answer, cib_new(), QUERY_LIMIT_S);
 		_exit(EXIT_SUCCESS);

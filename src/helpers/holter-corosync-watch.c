@@ -17,7 +17,6 @@
 
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/program.h"
 #include "helpers/as_root.h"
 #include "helpers/connection.h"
 #include "helpers/frame.h"
@@ -219,6 +218,7 @@ static enum channel_reply holter_corosync_answer(void *user, struct bytes *out)
 
 int holter_corosync_watch_main(int argc, char **argv)
 {
+	reader_begin("holter-quorum-watch", &argc, &argv);
 	const bool repeats = argc == 2 && worker_is_wanted(argc, argv);
 	if (argc > 1 && !repeats) {
 		fprintf(stderr, "usage: %s\nholter starts this program to watch corosync.\n",
@@ -230,7 +230,6 @@ int holter_corosync_watch_main(int argc, char **argv)
 		fprintf(stderr, "%s\n", err.text);
 		return READER_EXIT_UNAVAILABLE;
 	}
-	program_begin();
 	signal(SIGPIPE, SIG_IGN);
 	/* A blocked call of the libraries sees no end of standard input. */
 	prctl(PR_SET_PDEATHSIG, SIGTERM);

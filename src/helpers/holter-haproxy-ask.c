@@ -15,7 +15,6 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
-#include "base/program.h"
 #include "helpers/as_root.h"
 #include "helpers/frame.h"
 #include "helpers/reader.h"
@@ -109,6 +108,7 @@ static int holter_haproxy_ask_once(int argc, char **argv)
 
 int holter_haproxy_ask_main(int argc, char **argv)
 {
+	reader_begin("holter-stats-ask", &argc, &argv);
 	const bool repeats = worker_is_wanted(argc, argv);
 	const bool is_page = argc > 2 && strcmp(argv[argc - 2], PAGE_WIRE_TARGET) == 0;
 	if (argc != (repeats ? 4 : 3) || (!is_page && argv[argc - 2][0] != '/') ||
@@ -118,7 +118,6 @@ int holter_haproxy_ask_main(int argc, char **argv)
 			argv[0]);
 		return EXIT_FAILURE;
 	}
-	program_begin();
 	prctl(PR_SET_PDEATHSIG, SIGTERM);
 	if (!repeats)
 		return is_page ? holter_haproxy_ask_page_once(argc, argv)

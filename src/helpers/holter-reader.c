@@ -9,7 +9,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
 
 #include "base/attr.h"
 #include "base/program.h"
@@ -41,11 +40,8 @@ int main(int argc, char **argv)
 	}
 	program_set_standalone();
 	for (size_t i = 0; i < ARRAY_SIZE(helpers); i++) {
-		if (strcmp(argv[1], helpers[i].name) != 0)
-			continue;
-		/* top would show "exe", or the number of a file descriptor. */
-		prctl(PR_SET_NAME, helpers[i].name);
-		return helpers[i].run(argc - 1, argv + 1);
+		if (strcmp(argv[1], helpers[i].name) == 0)
+			return helpers[i].run(argc - 1, argv + 1);
 	}
 	fprintf(stderr, "%s: not found\n", argv[1]);
 	return READER_EXIT_UNAVAILABLE;

@@ -13,6 +13,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/neutral.h"
 #include "base/num.h"
 #include "base/program.h"
 #include "base/text.h"
@@ -114,6 +115,10 @@ static int holter_root_run(const char *self, char **words, struct arena *arena)
 int main(int argc, char **argv)
 {
 	const char *self = program_self();
+	argv = neutral_hide_arguments(argv, 1);
+	/* sudo's log must show a change in plain words. */
+	if (self != NULL && rights_include(RIGHTS_READ, holter_root_role(self)))
+		argc = neutral_join(argc, argv);
 	as_root_exit_if_noexec();
 	if (argc == 2 && strcmp(argv[1], AS_ROOT_PROBE) == 0)
 		return EXIT_SUCCESS;

@@ -21,7 +21,7 @@
 
 int holter_service_ask_main(int argc, char **argv)
 {
-	program_begin();
+	reader_begin("holter-service-ask", &argc, &argv);
 	as_root_exit_if_noexec();
 	if (getenv("SUDO_UID") != NULL)
 		setenv("PATH", AS_ROOT_PATH, 1);

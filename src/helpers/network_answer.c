@@ -909,6 +909,7 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	if (uname(&here) == -1 || interfaces == NULL)
 		return facts;
 	facts.host = arena_strdup(arena, here.nodename);
+	facts.has_neutral_names = true;
 	facts.needs_sudo = !as_root_is_login();
 	facts.addresses = network_answer_list_addresses(interfaces, false, arena);
 	facts.loopback = network_answer_list_addresses(interfaces, true, arena);

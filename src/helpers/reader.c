@@ -3,13 +3,33 @@
 
 #include "helpers/reader.h"
 
+#include <stdio.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/mem.h"
+#include "base/neutral.h"
 #include "base/program.h"
 #include "base/text.h"
 #include "base/vec.h"
+
+void reader_begin(const char *name, int *argc, char ***argv)
+{
+	char *shown = (*argv)[0];
+	const size_t room = strlen(shown) + 1;
+	prctl(PR_SET_NAME, name);
+	*argv = neutral_hide_arguments(*argv, 0);
+	*argc = neutral_join(*argc, *argv);
+	snprintf(shown, room, "%s", name);
+	program_begin();
+	/* There, the dynamic loader's next argument is our file (packaging/static/start.c). */
+	if (program_bundle() != NULL && text_has_prefix(shown + room, program_bundle()))
+		memset(shown + room, 0, strlen(shown + room));
+	if (chdir("/") == -1)
+		die("cannot change to the root directory");
+}
 
 void reader_exec(char *const *argv)
 {

@@ -17,6 +17,11 @@ int holter_corosync_watch_main(int argc, char **argv);
 int holter_haproxy_ask_main(int argc, char **argv);
 int holter_service_ask_main(int argc, char **argv);
 
+/* A helper's first call. From then on, the process list shows only `name`, which must be no longer
+ * than the helper's own (base/neutral.h), and the process holds no directory. Replaces the
+ * arguments of main() with a joined copy. */
+void reader_begin(const char *name, int *argc, char ***argv);
+
 /* Replaces this process with the helper named argv[0]: in holter-reader from its own image, and
  * otherwise from this program's directory. Returns on failure. */
 void reader_exec(char *const *argv);

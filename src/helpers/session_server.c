@@ -398,6 +398,7 @@ static void session_server_set_environment(void)
 
 int session_server_main(int argc, char **argv)
 {
+	reader_begin(SESSION_HELPER, &argc, &argv);
 	int64_t silence_s;
 	if (argc != 2 || !num_i64(argv[1], 1, INT32_MAX, &silence_s)) {
 		fprintf(stderr, "usage: %s SECONDS\n", argv[0]);

@@ -27,7 +27,44 @@ class Host(sshd_case.SshdCase):
         self.assertNotIn("login", checks)
 
     def helpers(self, pattern):
-        return list(map(int, subprocess.run(["pgrep", "--full", f"^/usr/libexec/holter/{pattern}"], capture_output=True, check=False).stdout.split()))
+        return list(map(int, subprocess.run(["pgrep", "--full", f"^(/usr/libexec/holter/)?{pattern}"], capture_output=True, check=False).stdout.split()))
+
+    def children_of_channel(self, pattern):
+        channels = self.helpers("holter-channel")
+        return [pid for pid in self.helpers(pattern) if any(f"PPid:\t{parent}\n" in read(f"/proc/{pid}/status") for parent in channels)]
+
+    def assert_only_haproxy_has_its_name(self):
+        wait_until(lambda: subprocess.check_output(["pgrep", "--full", "haproxy"]).split() == [b"%d" % self.haproxy.pid],
+                   lambda: subprocess.getoutput("ps -efww"), self.holter, pause=0.1)
+        self.assertTrue(self.helpers("holter-service-ask"))
+
+    def test_no_sudo_rule_leaves_haproxys_name_in_the_process_list(self):
+        self.boot()
+        helpers = "/usr/libexec/holter/holter-haproxy-ask, /usr/libexec/holter/holter-service-ask"
+        for rights, transport in ("HOLTER_READ", "channel"), ("ALL", "channel"), (helpers, "command"):
+            with self.subTest(rights):
+                self.set_sudoers(SUDOERS.replace("%haclient ALL", "# ") + f"member ALL = NOPASSWD: {rights}\n")
+                self.record()
+                wait_until(lambda: self.helpers("holter-channel"), process=self.holter, pause=0.1)
+                self.await_polls(transport, 3)
+                self.assert_only_haproxy_has_its_name()
+                self.holter.terminate()
+                self.holter.wait()
+                wait_until(lambda: not self.helpers("holter-"))
+
+    def test_an_earlier_package_works_and_its_hazard_is_named(self):
+        self.boot()
+        self.assertNotIn("node-package", self.doctor())
+        self.assertNotIn("upgrade", cli_case.run("check", *self.options("member")).stdout)
+        helper = "/usr/libexec/holter/holter-service-ask"
+        os.rename(helper, f"{helper}.new")
+        self.addCleanup(os.rename, f"{helper}.new", helper)
+        pathlib.Path(helper).write_text(f'#!/bin/sh\n{helper}.new "$@" | sed -u s/^neutral-names/unknown-field/\n')
+        os.chmod(helper, 0o755)
+        check = cli_case.run("check", *self.options("member"))
+        self.assertEqual(check.returncode, 0, check.stdout)
+        self.assertIn("upgrade the node package on localhost", check.stdout)
+        self.assertIn("pgrep haproxy", self.doctor()["node-package"]["reason"])
 
     def test_polls_need_no_session_and_no_sudo_even_across_a_restart(self):
         self.boot()
@@ -42,7 +79,7 @@ class Host(sshd_case.SshdCase):
         self.start_haproxy()
         self.await_polls("channel", 1)
         self.holter.kill()
-        wait_until(lambda: not self.helpers(""))
+        wait_until(lambda: not self.helpers("holter-"))
 
     def test_a_host_without_pacemaker_is_only_pinged(self):
         self.boot()
@@ -56,7 +93,7 @@ class Host(sshd_case.SshdCase):
         self.boot()
         self.record()
         self.await_polls("channel", 1)
-        os.kill(min(self.helpers("holter-channel$")), signal.SIGKILL)  # its children have that name until they exec
+        os.kill(min(self.helpers("holter-channel")), signal.SIGKILL)  # some of its workers have that name too
         self.await_polls("command", 3)
         self.assertNotIn("haproxy:localhost: ", self.log("holter"))
 
@@ -64,7 +101,7 @@ class Host(sshd_case.SshdCase):
         self.boot()
         self.set_sudoers(f"member ALL = NOPASSWD: /usr/libexec/holter/holter-haproxy-ask {SOCKET} show *\n")
         self.record()
-        wait_until(lambda: self.helpers("holter-haproxy-ask --repeat"), process=self.holter, pause=0.1)
+        wait_until(lambda: self.children_of_channel("holter-stats-ask"), process=self.holter, pause=0.1)
         self.await_polls("command", 3)
         self.assertNotIn("haproxy:localhost: ", self.log("holter"))
 

@@ -20,6 +20,7 @@ ASKS = re.compile(r"show [a-z ]+(; ?show [a-z ]+)*")
 STATISTICS = "# pxname,svname,scur,status,weight,type,\nhttp,n1,1,UP,1,2,\nhttp,BACKEND,1,UP,1,1,\n"
 # A shell that notes each command it runs, as it has read it.
 SHELL = """#!/bin/sh
+[ "$3" != holter-wrapper ] || shift 4
 exec /bin/sh -x "$@" 2>>"$LAB/shell.$$"
 """
 # What one may run besides Pacemaker's tools: what makes a private folder and takes it away again, and nothing of another name.

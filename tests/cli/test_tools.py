@@ -92,7 +92,8 @@ class Tools(Case):
         self.write("sbd.conf", "SBD_DEVICE=/dev/null\n")
         self.stand_in("sbd", sbd)
         self.stand_in("ps", "true")
-        self.stand_in("sh", f"""script=$(printf %s "$2" | sed 's|/etc/sysconfig/sbd /etc/default/sbd|{self.folder.name}/sbd.conf|; s|\\[ -b |[ -c |')
+        self.stand_in("sh", f"""[ "$3 $4" != "holter-wrapper sh" ] || shift 4
+            script=$(printf %s "$2" | sed 's|/etc/sysconfig/sbd /etc/default/sbd|{self.folder.name}/sbd.conf|; s|\\[ -b |[ -c |')
             shift 2; exec /bin/sh -c "$script" "$@" """)
 
     def test_an_sbd_that_is_too_slow_is_no_lost_disk(self):

@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/neutral.h"
 #include "base/shell.h"
 #include "support/test.h"
 
@@ -94,6 +95,85 @@ static void a_tcsh_login_runs_no_word(void **state)
 	arena_free(arena);
 }
 
+static const char *random_daemon_word(unsigned *seed, struct arena *arena)
+{
+	static const char *const names[] = { "", "haproxy", "my_sql", "ab__", "_", "6379", "\t" };
+	const char *before = random_word(seed, arena);
+	const char *name = names[next_random(seed, ARRAY_SIZE(names))];
+	return arena_printf(arena, "%s%s%s", before, name, random_word(seed, arena));
+}
+
+static void assert_names_no_daemon(const char *text)
+{
+	assert_null(strstr(text, "hap"));
+	assert_null(strstr(text, "sql"));
+	assert_null(strstr(text, "637"));
+}
+
+static void login_shells_join_split_words(void **state)
+{
+	static const char *const shells[] = { "/bin/sh", "/bin/bash", "/usr/bin/tcsh",
+					      "/usr/bin/zsh", "/usr/bin/fish" };
+	struct arena *arena = arena_new();
+	struct bytes line = { 0 };
+	struct bytes expected = { 0 };
+	unsigned seed = 2;
+	bytes_append_string(&line, "env printf '%s:'");
+	for (int i = 0; i < COMMANDS; i++) {
+		const char *word = random_daemon_word(&seed, arena);
+		neutral_append_word(&line, word);
+		bytes_printf(&expected, "%s:", word);
+	}
+	assert_names_no_daemon(line.data);
+	for (size_t i = 0; i < ARRAY_SIZE(shells); i++) {
+		if (access(shells[i], X_OK) == 0)
+			assert_output(arena_printf(arena,
+						   "HOME=/dev/null %s -c \"$SCRIPT\" 2>/dev/null",
+						   shells[i]),
+				      line.data, expected.data);
+	}
+	bytes_done(&line);
+	bytes_done(&expected);
+	arena_free(arena);
+}
+
+static void a_helper_joins_split_words(void **state)
+{
+	struct arena *arena = arena_new();
+	unsigned seed = 3;
+	for (int i = 0; i < 10 * COMMANDS; i++) {
+		const char *const words[] = { random_daemon_word(&seed, arena), NULL };
+		const char *const *split = neutral_split(words, arena);
+		char *argv[] = { arena_strdup(arena, "helper"), arena_strdup(arena, split[0]),
+				 arena_strdup(arena, split[1]), NULL };
+		assert_names_no_daemon(split[1]);
+		assert_int_equal(neutral_join(3, argv), 2);
+		assert_string_equal(argv[1], words[0]);
+		assert_null(argv[2]);
+	}
+	arena_free(arena);
+}
+
+static void a_wrapped_script_gets_its_arguments_and_shows_none(void **state)
+{
+	struct arena *arena = arena_new();
+	struct bytes line = { 0 };
+	const char *words[4 + COMMANDS + 1] = {
+		"sh", "-c", "printf %s: \"$0\" \"$@\"; grep -c haproxy /proc/$$/cmdline; :", "name"
+	};
+	const char *expected = "name:";
+	unsigned seed = 4;
+	for (int i = 4; i < 4 + COMMANDS; i++) {
+		words[i] = random_daemon_word(&seed, arena);
+		expected = arena_printf(arena, "%s%s:", expected, words[i]);
+	}
+	for (const char *const *word = neutral_wrap(words, arena); *word != NULL; word++)
+		neutral_append_word(&line, *word);
+	assert_output("eval \"$SCRIPT\"", line.data, arena_printf(arena, "%s0\n", expected));
+	bytes_done(&line);
+	arena_free(arena);
+}
+
 static void quotes_are_nested_at_most_once(void **state)
 {
 	static const struct {
@@ -123,6 +203,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(shells_read_any_words_back),
 		cmocka_unit_test(a_tcsh_login_runs_no_word),
+		cmocka_unit_test(login_shells_join_split_words),
+		cmocka_unit_test(a_helper_joins_split_words),
+		cmocka_unit_test(a_wrapped_script_gets_its_arguments_and_shows_none),
 		cmocka_unit_test(quotes_are_nested_at_most_once),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

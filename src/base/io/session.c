@@ -20,6 +20,7 @@
 #include "base/io/ssh_words.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/neutral.h"
 #include "base/program.h"
 #include "base/same.h"
 #include "base/session_wire.h"
@@ -150,6 +151,8 @@ static void session_run(struct session_job *own)
 	bytes_printf(&words, "%d", request->nice);
 	bytes_append(&words, "", 1);
 	session_append_words(&words, request->env);
+	if (neutral_is_script(request->reader))
+		session_append_words(&words, neutral_wrapper);
 	session_append_words(&words, request->reader);
 	session_post(own, SESSION_RUN, words.data, words.len);
 	bytes_done(&words);

@@ -19,6 +19,7 @@
 #include "base/attr.h"
 #include "base/confine.h"
 #include "base/mem.h"
+#include "base/neutral.h"
 #include "base/text.h"
 
 #define NICEST 19
@@ -181,7 +182,8 @@ static bool spawn_limit_memory(void)
 }
 
 /* As posix_spawn(), which cannot install a seccomp filter. */
-static int spawn_isolated(pid_t *pid, const char *path, int out, char **argv, char **env)
+static int spawn_isolated(pid_t *pid, const char *path, int out, char **argv, char **env,
+			  struct arena *arena)
 {
 	sigset_t none;
 	*pid = fork();
@@ -196,10 +198,14 @@ static int spawn_isolated(pid_t *pid, const char *path, int out, char **argv, ch
 		signal(number, SIG_DFL);
 	sigemptyset(&none);
 	sigprocmask(SIG_SETMASK, &none, NULL);
+	const char *copy = neutral_copy_program(path, arena);
+	argv[0] = arena_strdup(arena, NEUTRAL_CHECK_NAME);
 	close(STDIN_FILENO);
 	if (open("/dev/null", O_RDONLY) == STDIN_FILENO && dup2(out, STDOUT_FILENO) != -1 &&
-	    dup2(out, STDERR_FILENO) != -1 && confine_isolate() && spawn_limit_memory())
+	    dup2(out, STDERR_FILENO) != -1 && confine_isolate() && spawn_limit_memory()) {
+		execve(copy, argv, env);
 		execve(path, argv, env);
+	}
 	_exit(127);
 }
 
@@ -222,10 +228,10 @@ bool spawn_start(const struct spawn *spawn, pid_t *pid, struct error *err)
 		die("cannot prepare to start %s: %s", name, strerror(rc));
 
 	const char *path = find_program(spawn->argv[0], arena, &rc);
-	char **argv = copy_words(spawn->argv, arena);
+	char **argv = copy_words(neutral_wrap(spawn->argv, arena), arena);
 	char **env = make_environment(spawn->env, arena);
 	if (path != NULL && spawn->isolated)
-		rc = spawn_isolated(pid, path, spawn->out, argv, env);
+		rc = spawn_isolated(pid, path, spawn->out, argv, env, arena);
 	else if (path != NULL)
 		rc = posix_spawn(pid, path, &files, &attributes, argv, env);
 	if (rc == 0)

@@ -9,6 +9,8 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/neutral.h"
+#include "base/same.h"
 #include "base/text.h"
 
 /* Time enough for two tries on a network that loses one. */
@@ -47,7 +49,7 @@ static const char *escape(const char *path, const char *special, struct arena *a
 
 const char ssh_mark[] = "holter-begins-here";
 
-#define MASTER_COMMAND "env LC_ALL=C TZ=UTC sh -c 'echo holter-begins-here; echo 0; exec cat'"
+#define MASTER_COMMAND "cd /; env LC_ALL=C TZ=UTC sh -c 'echo holter-begins-here; echo 0; exec cat'"
 
 /* What would keep the master from running a command, or from holding the connection. */
 #define PLAIN_SESSION "-oSessionType=default", "-oStdinNull=no", "-oForkAfterAuthentication=no"
@@ -202,21 +204,54 @@ static void add_variable(struct bytes *line, const char *variable)
 	}
 }
 
+/* Whether a word is one of holter's own directories or names, and has no daemon's. */
+static bool ssh_words_is_neutral(const char *word)
+{
+	return same_text(strrchr(word, '/'), "/holter") ||
+	       text_is_choice("holter-service-ask|network|holter-cib-watch", word);
+}
+
+/* ssh and the login shell show a stream's line while it lasts. Its script names no daemon. */
+static void ssh_words_add_stream(struct bytes *line, const char *const *argv)
+{
+	const size_t plain_count = neutral_is_script(argv) ? 4 : 0;
+	for (size_t i = 0; argv[i] != NULL; i++) {
+		if (i < plain_count || ssh_words_is_neutral(argv[i]))
+			add_word(line, argv[i]);
+		else
+			neutral_append_word(line, argv[i]);
+	}
+}
+
 const char *ssh_command_line(const struct request *request, struct arena *arena)
 {
+	const char *const *argv = request->argv;
+	const bool is_stream = request->kind == REQUEST_STREAM;
+	const bool is_query = request->kind == REQUEST_COMMAND && request->effect == EFFECT_READ;
+	const bool is_wrapped = is_query && neutral_is_script(argv);
 	struct bytes line = { 0 };
 	if (request->mark != NULL)
 		bytes_printf(&line, "echo %s; ", request->mark);
+	/* The cluster may have to unmount the home directory. Only a relative path needs it. */
+	if (is_stream && (argv[0][0] == '/' || strchr(argv[0], '/') == NULL))
+		bytes_append_string(&line, "cd /; ");
+	/* The login shell would go on showing the script. */
+	if (is_wrapped)
+		bytes_append_string(&line, "exec ");
 	bytes_append_string(&line, REMOTE_ENVIRONMENT);
 	for (size_t i = 0; request->env != NULL && request->env[i] != NULL; i++)
 		add_variable(&line, request->env[i]);
-	if (request->kind == REQUEST_COMMAND && request->effect == EFFECT_READ)
+	for (size_t i = 0; is_wrapped && neutral_wrapper[i] != NULL; i++)
+		add_word(&line, neutral_wrapper[i]);
+	if (is_query)
 		bytes_printf(&line, " timeout -k 1 %lld",
 			     (long long)(request->timeout_ms + 999) / 1000);
 	if (request->nice > 0)
 		bytes_printf(&line, " nice -n %d", request->nice);
-	for (size_t i = 0; request->argv[i] != NULL; i++)
-		add_word(&line, request->argv[i]);
+	if (is_stream)
+		ssh_words_add_stream(&line, argv);
+	for (size_t i = 0; !is_stream && argv[i] != NULL; i++)
+		add_word(&line, argv[i]);
 	return arena_take(arena, &line);
 }
 

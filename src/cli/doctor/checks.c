@@ -345,6 +345,17 @@ static const struct network_facts *checks_find_report(const struct snapshot *sna
 	return NULL;
 }
 
+static void checks_package(struct checker *c)
+{
+	const struct network_facts *facts = checks_find_report(c->host->snapshot);
+	if (c->host->reader.state != READER_INSTALLED || facts == NULL || facts->has_neutral_names)
+		return;
+	checks_begin(c, ABILITY_PACKAGE, NULL);
+	checks_fail(c, "the node package is old, and a track script such as 'pgrep haproxy' takes "
+		       "its processes for the daemon");
+	checks_add_install(c, "./holter*.deb", "./holter*.rpm");
+}
+
 static void checks_balancer(struct checker *c)
 {
 	const bool has_haproxy = c->access->has[ACCESS_RUNS_HAPROXY];
@@ -490,6 +501,7 @@ void checks_run(struct doctor_host *host, struct arena *arena)
 	}
 	checks_sources(&c);
 	if (host->access != NULL) {
+		checks_package(&c);
 		checks_units(&c);
 		checks_balancer(&c);
 		REPORTS_FOREACH (store, host->cluster)

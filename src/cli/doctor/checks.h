@@ -18,6 +18,7 @@ struct cluster;
 	X(ABILITY_LOGIN, "login", false, "log in", "every fault that only this host shows") \
 	X(ABILITY_SESSIONS, "ssh-sessions", false, "open enough ssh sessions", \
 	  "faults of this host's VIPs and daemons") \
+	X(ABILITY_PACKAGE, "node-package", false, "watch without disturbing health checks", NULL) \
 	X(ABILITY_PACEMAKER, "read-pacemaker", false, "read Pacemaker's status", \
 	  "failed resources, lost nodes and fencing, unless another host reports them") \
 	X(ABILITY_CIB, "read-cib", false, "read the CIB", \

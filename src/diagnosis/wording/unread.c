@@ -91,6 +91,24 @@ static void unread_append_stores(struct bytes *out, const struct cluster *cluste
 	map_done(&seen);
 }
 
+static void unread_append_old_packages(struct bytes *out, const struct snapshot *snapshot,
+				       struct arena *arena)
+{
+	const char **items = arena_array(arena, snapshot->network_count, sizeof(*items));
+	struct names hosts = { items, 0 };
+	for (size_t i = 0; i < snapshot->network_count; i++) {
+		const struct snapshot_source *source = &snapshot->network[i];
+		if (source->reader != READER_INSTALLED || source->section == NULL)
+			continue;
+		const struct network_facts *facts = source->section->data.network;
+		if (facts->host != NULL && !facts->has_neutral_names)
+			items[hosts.count++] = facts->host;
+	}
+	if (hosts.count > 0)
+		bytes_printf(out, "%supgrade the node package on %s: it can block a failover",
+			     out->len > 0 ? "; " : "", saying_list(&hosts, HOSTS_NAMED, arena));
+}
+
 const char *unread_describe(const struct cluster *cluster, struct arena *arena)
 {
 	struct bytes text = { 0 };
@@ -105,5 +123,6 @@ const char *unread_describe(const struct cluster *cluster, struct arena *arena)
 		if (access != STORE_CHECKED)
 			unread_append_stores(&text, cluster, access, arena);
 	}
+	unread_append_old_packages(&text, cluster->snapshot, arena);
 	return text.len == 0 ? NULL : arena_take(arena, &text);
 }

@@ -30,7 +30,7 @@ static const struct {
 	  "(page|(/\\.?[^ ./][^ /]*)+) show ssl cert( [^ ;]+(;show ssl cert [^ "
 	  ";]+)*)?" },
 	{ RIGHTS_STATUS, "holter-haproxy-ask", "page locate" },
-	{ RIGHTS_STATUS, "holter-corosync-watch", "--repeat" },
+	{ RIGHTS_STATUS, "holter-corosync-watch", "(--repeat)?" },
 	{ RIGHTS_STATUS, "corosync-quorumtool", "-s" },
 	{ RIGHTS_STATUS, "corosync-cfgtool", "-s" },
 	{ RIGHTS_STATUS, "corosync-cmapctl",

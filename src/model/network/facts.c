@@ -346,6 +346,7 @@ static const struct schema_line host_lines[] = {
 	  .lines = listener_lines },
 	{ SCHEMA_LIST("call", calls, call_count, NAME(from.address), NUMBER(from.port),
 		      NAME(to.address), NUMBER(to.port), NUMBER(day)) },
+	{ SCHEMA_FLAG("neutral-names", has_neutral_names) },
 	{ SCHEMA_FLAG("all-sockets", has_all_sockets) },
 	{ SCHEMA_LIST("daemon", daemons, daemon_count, TEXT(program), WORD(state, listener_words)),
 	  .lines = daemon_lines },

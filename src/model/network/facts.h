@@ -350,6 +350,7 @@ struct network_facts {
 	const struct network_daemon *daemons;
 	size_t daemon_count;
 	bool has_all_sockets; /* nothing listens but `daemons`; false for an earlier release */
+	bool has_neutral_names; /* its reader follows base/neutral.h, unlike those up to ce83af368 */
 	const struct store_report *stores;
 	size_t store_count;
 

@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/neutral.h"
+
+#include <fcntl.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/sendfile.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/program.h"
+#include "base/same.h"
+#include "base/vec.h"
+
+#define SPLIT_OPTION "--split"
+#define SEPARATOR    '_'
+#define RUN_MAX      2
+
+#define COPY_PIECE ((size_t)1 << 24)
+
+char **neutral_hide_arguments(char **argv, int first)
+{
+	static struct arena *volatile arena; /* the reference that leak checkers look for */
+	struct vec copy = { 0 };
+	arena = arena_new();
+	for (int i = 0; argv[i] != NULL; i++) {
+		VEC_PUSH(&copy, char *, arena_strdup(arena, argv[i]));
+		if (i >= first)
+			memset(argv[i], 0, strlen(argv[i]));
+	}
+	VEC_PUSH(&copy, char *, NULL);
+	return vec_give(&copy, sizeof(char *), arena);
+}
+
+/* Unlike isalnum(), the same in every locale: another process joins what this one has split. */
+static bool neutral_is_alnum(char c)
+{
+	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+}
+
+/* The number of letters and digits in a row after `c`, which follows `run` of them. */
+static int neutral_extend_run(int run, char c)
+{
+	return neutral_is_alnum(c) ? run % RUN_MAX + 1 : 0;
+}
+
+static const char *neutral_split_word(const char *word, struct arena *arena)
+{
+	char *const split = arena_alloc(arena, 2 * strlen(word) + 1);
+	char *out = split;
+	for (int run = 0; *word != '\0'; run = neutral_extend_run(run, *word++)) {
+		if (run == RUN_MAX && (neutral_is_alnum(*word) || *word == SEPARATOR))
+			*out++ = SEPARATOR;
+		*out++ = *word;
+	}
+	*out = '\0';
+	return split;
+}
+
+const char *const *neutral_split(const char *const *arguments, struct arena *arena)
+{
+	struct vec words = { 0 };
+	VEC_PUSH(&words, const char *, SPLIT_OPTION);
+	for (; *arguments != NULL; arguments++)
+		VEC_PUSH(&words, const char *, neutral_split_word(*arguments, arena));
+	VEC_PUSH(&words, const char *, NULL);
+	return vec_give(&words, sizeof(const char *), arena);
+}
+
+static void neutral_join_word(char *word)
+{
+	char *out = word;
+	for (int run = 0; *word != '\0'; run = neutral_extend_run(run, *word++)) {
+		if (run != RUN_MAX || *word != SEPARATOR)
+			*out++ = *word;
+	}
+	*out = '\0';
+}
+
+int neutral_join(int argc, char **argv)
+{
+	if (argc < 2 || strcmp(argv[1], SPLIT_OPTION) != 0)
+		return argc;
+	for (int i = 2; i < argc; i++) {
+		neutral_join_word(argv[i]);
+		argv[i - 1] = argv[i];
+	}
+	argv[argc - 1] = NULL;
+	return argc - 1;
+}
+
+void neutral_append_word(struct bytes *line, const char *word)
+{
+	bytes_append_string(line, word[0] == '\0' ? " ''" : " ");
+	for (int run = 0; *word != '\0'; run = neutral_extend_run(run, *word++)) {
+		if (run == RUN_MAX && neutral_is_alnum(*word))
+			bytes_append_string(line, "\"\"");
+		if (neutral_is_alnum(*word) || strchr("@_+:,./-", *word) != NULL ||
+		    (unsigned char)*word > 0x7f)
+			bytes_append(line, word, 1);
+		else if ((unsigned char)*word < ' ')
+			bytes_printf(line, "'%c'", *word);
+		else
+			bytes_printf(line, "\\%c", *word);
+	}
+}
+
+/* One line without an exclamation mark, for csh. */
+static const char wrapper_script[] =
+	"p=; until [ \"$1\" = -c ]; do p=\"$p $1\"; shift; done; "
+	"s=$2; n=${3-sh}; shift $(($# < 3 ? 2 : 3)); i=0; a=; "
+	"for w; do i=$((i + 1)); export \"holter_$i=$w\"; a=\"$a \\\"\\$holter_$i\\\"\"; done; "
+	"export \"holter_script=set --$a; $s\"; exec $p -c \"eval \\\"\\$holter_script\\\"\" "
+	"\"$n\"";
+
+const char *const neutral_wrapper[] = { "sh", "-c", wrapper_script, "holter-wrapper", NULL };
+
+bool neutral_is_script(const char *const *argv)
+{
+	return same_text(argv[0], "sh") && same_text(argv[1], "-c") && argv[2] != NULL;
+}
+
+const char *const *neutral_wrap(const char *const *argv, struct arena *arena)
+{
+	if (!neutral_is_script(argv))
+		return argv;
+	return program_join_arguments(neutral_wrapper, ARRAY_SIZE(neutral_wrapper) - 1, argv,
+				      arena);
+}
+
+const char *neutral_copy_program(const char *path, struct arena *arena)
+{
+	const int original = open(path, O_RDONLY | O_CLOEXEC);
+	if (original == -1)
+		return path;
+	/* It stays open across exec, so that a script's interpreter can read it. */
+	const int copy = memfd_create("holter", 0);
+	ssize_t count = copy == -1 ? -1 : 1;
+	while (count > 0)
+		count = sendfile(copy, original, NULL, COPY_PIECE);
+	close(original);
+	if (count == 0)
+		return arena_printf(arena, "/proc/self/fd/%d", copy);
+	if (copy != -1)
+		close(copy);
+	return path;
+}
