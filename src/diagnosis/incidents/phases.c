@@ -231,14 +231,14 @@ static bool phases_is_main_cause(const struct incident_update *update,
 	if (was->depth <= DEPTH_MARGIN ||
 	    (was->is_standing && former->severity < SEVERITY_CRITICAL))
 		return true;
-	if (it->cause.severity < former->severity)
+	/* One server of a failing service may only be the last to be repaired. */
+	const bool has_narrowed = it->place.depth <= DEPTH_SERVERS && was->at.node == NULL &&
+				  it->place.at.node != NULL;
+	if (it->cause.severity < former->severity || has_narrowed)
 		return false;
 	if (it->cause.id == former->id && same_text(it->cause.subject, former->subject))
 		return phases_extent(&it->cause.said) >= phases_extent(&former->said);
-	/* One server of a failing service may only be the one that is being restarted. */
-	const bool has_narrowed = it->place.depth <= DEPTH_SERVERS && was->at.node == NULL &&
-				  it->place.at.node != NULL;
-	if (has_narrowed || !incident_is_within(update, it->rose_ms, DIAGNOSIS_MS))
+	if (!incident_is_within(update, it->rose_ms, DIAGNOSIS_MS))
 		return false;
 	if (it->cause.id == former->id)
 		return phases_extent(&it->cause.said) >= phases_extent(&former->said);
