@@ -96,7 +96,7 @@ class OnProblem(test_serve.Service):
         process = self.start(status=unclean)
         wait_until(lambda: self.sent("node-unclean") and not self.queued(""))
         self.write("status.xml", offline)
-        wait_until(lambda: any(line.endswith("node-offline:n2") for line in self.lines(QUEUE)))
+        wait_until(lambda: any("node-offline:n2" in line.split("\t") for line in self.lines(QUEUE)))
         self.end(process)
         self.start(status=offline)
         wait_until(lambda: 'holter_incidents{phase="contained",acknowledged="false"} 1' in self.ask("/metrics")[2])

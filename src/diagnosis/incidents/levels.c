@@ -40,13 +40,26 @@ const char *levels_name(const struct path *path, uint32_t service)
 	return path_impact_is_twin(path, service) ? path_impact_shared_name(path, name) : name;
 }
 
-static enum severity levels_grade(const struct path *path, uint32_t service)
+/* Pacemaker also shows a resource as stopped while it probes it, and clients do not notice a quick
+ * move. So its status alone is no symptom during the seconds in which the rules wait for it. */
+static bool levels_is_unconfirmed(const struct problems *problems, uint32_t service)
 {
+	const struct path *path = problems->path;
+	const struct hop *hop = path_hop(path, service);
+	return problems->held_count > 0 && path_hop(path, hop->root)->kind == HOP_RESOURCE &&
+	       path_find_on_chain(path, service, HOP_BACKEND) == PATH_NONE &&
+	       map_get(&path->service_causes, hop->name) == MAP_NONE;
+}
+
+static enum severity levels_grade(const struct problems *problems, uint32_t service)
+{
+	const struct path *path = problems->path;
 	const struct hop *hop = path_hop(path, service);
 	if (!path_impact_is_hit(hop) || hop->mark == MARK_UNKNOWN)
 		return SEVERITY_OK;
 	const bool is_counted = hop->fault != FAULT_NONE && hop->losing != SEVERITY_OK;
-	if (hop->state == HOP_DOWN && !is_counted && !path_impact_is_outage(path, service))
+	if (hop->state == HOP_DOWN && !is_counted &&
+	    (!path_impact_is_outage(path, service) || levels_is_unconfirmed(problems, service)))
 		return SEVERITY_INFO;
 	if (hop->mark == MARK_CRITICAL)
 		return SEVERITY_CRITICAL;
@@ -112,13 +125,14 @@ static bool levels_hold(struct service_level *level, const struct path *path, in
 }
 
 void levels_update(const struct live_incidents *before, struct live_incidents *after,
-		   const struct path *path, int64_t hold_ms, int64_t now_ms)
+		   const struct problems *problems, int64_t hold_ms, int64_t now_ms)
 {
+	const struct path *path = problems->path;
 	struct vec levels = { 0 };
 	struct map index = { 0 };
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
-		const enum severity severity = levels_grade(path, *service);
+		const enum severity severity = levels_grade(problems, *service);
 		if (severity == SEVERITY_OK)
 			continue;
 		struct service_level level = {

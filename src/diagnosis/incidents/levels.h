@@ -23,4 +23,4 @@ const char *levels_name(const struct path *path, uint32_t service);
 
 /* Sets the levels of `after`. `before` may be NULL. */
 void levels_update(const struct live_incidents *before, struct live_incidents *after,
-		   const struct path *path, int64_t hold_ms, int64_t now_ms);
+		   const struct problems *problems, int64_t hold_ms, int64_t now_ms);

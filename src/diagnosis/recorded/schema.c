@@ -305,7 +305,7 @@ static const struct schema_line list_lines[] = {
 	DETAIL("updated", TIME(all.updated_ms)),
 	{ SCHEMA_LIST("level", all.levels, all.level_count, NAME(service),
 		      WORD(severity, severities), BOOL(is_down), BOOL(is_backend), BOOL(is_moving),
-		      BOOL(is_unseen), TIME(better_ms)),
+		      BOOL(is_unseen), RANGE(better_ms, -1, CLOCK_END_MS, -1)),
 	  .is_essential = true },
 	{ SCHEMA_LIST("incident", items, count, NAME(it.id)), .lines = incident_lines,
 	  .blank = &blank_incident, .is_essential = true },
