@@ -30,3 +30,8 @@ def keepalived_fails_over_while_all_routes_watch(lab):
 @test
 def no_track_script_notices_holter(lab):
     compare(lab, "scripts")
+
+
+@test
+def no_resource_agent_notices_holter(lab):
+    compare(lab, "agents")
