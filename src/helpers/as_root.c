@@ -147,13 +147,15 @@ void as_root_run(const char *const *words)
 	struct arena *arena = arena_new();
 	const bool may_last =
 		text_has_prefix(words[0], "holter-") && rights_include(RIGHTS_READ, needed);
-	const char *const *shown = may_last ? neutral_split(words, arena) : words;
+	const char *const *split = neutral_split(words, arena);
 	for (enum rights role = 0; self != NULL && role < RIGHTS_NONE; role++) {
 		const char *path = as_root_locate(self, rights_program(role), arena);
 		if (!rights_include(role, needed) ||
 		    !as_root_prefers(path, as_root_locate(self, words[0], arena), words, arena))
 			continue;
-		char *const *sudo = as_root_sudo_words(NULL, path, shown, arena);
+		/* A site's rule may restrict a role's arguments. */
+		const bool is_split = may_last && as_root_is_listed(path, split, arena);
+		char *const *sudo = as_root_sudo_words(NULL, path, is_split ? split : words, arena);
 		signal(SIGPIPE, SIG_DFL);
 		execvp(sudo[0], sudo);
 		signal(SIGPIPE, SIG_IGN);

@@ -127,7 +127,9 @@ static void haproxy_check_exec(const struct daemon_process *process, bool has_al
 			       struct arena *arena)
 {
 	const char *program = program_find("haproxy", arena);
-	if (program == NULL)
+	/* Beside a running HAProxy, its name misleads no health check. */
+	const bool may_show_name = process->pid != 0;
+	if (program == NULL || (!has_aliases && !may_show_name))
 		_exit(127);
 	for (size_t i = 0; i < process->environment.count; i++)
 		haproxy_check_set_variable(arena_strdup(arena, process->environment.items[i]));
@@ -148,8 +150,10 @@ static void haproxy_check_exec(const struct daemon_process *process, bool has_al
 	const char *copy = neutral_copy_program(program, arena);
 	alarm(CHECK_DEADLINE_S);
 	if (confine_self()) {
-		execv(copy, argv);
-		execv(program, argv);
+		if (copy != program)
+			execv(copy, argv);
+		if (may_show_name)
+			execv(program, argv);
 	}
 	_exit(127);
 }
