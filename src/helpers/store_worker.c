@@ -17,12 +17,11 @@
 #include "base/same.h"
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/process.h"
+#include "helpers/stores/denials.h"
 #include "model/profile.h"
 
-#define DEADLINE_MS 2000
-
 /* For what has no deadline, such as a file on a hung mount. */
-#define WATCHDOG_S 10
+#define WATCHDOG_S 30
 
 /* Each attempt may add a line to the log of a server that wants TLS. */
 #define PAUSE_UNSUPPORTED_MS 300000
@@ -52,9 +51,13 @@ struct store_report store_worker_blank_report(const struct store_server *server)
 }
 
 /* An inherited pipe would keep holter's session open, and a socket another worker alive. */
-static void store_worker_close_inherited(const struct store_worker *w)
+static void store_worker_close_inherited(struct store_worker *w)
 {
 	struct vec files = { 0 };
+	/* See STORE_SESSION_FD_LIMIT. */
+	w->fd = dup2(w->fd, STDERR_FILENO + 1);
+	if (w->fd == -1 || fcntl(w->fd, F_SETFD, FD_CLOEXEC) == -1 || chdir("/") == -1)
+		_exit(EXIT_FAILURE);
 	process_list_files(getpid(), w->arena, &files);
 	VEC_FOREACH (const struct process_file, file, &files) {
 		if (file->fd > STDERR_FILENO && file->fd != w->fd)
@@ -69,15 +72,41 @@ static void store_worker_close_inherited(const struct store_worker *w)
 	close(null);
 }
 
-static bool store_worker_enter_network(const struct store_worker *w)
+static int store_worker_open_network(pid_t pid, struct arena *arena)
 {
-	const int fd = open(arena_printf(w->arena, "/proc/%d/ns/net", (int)w->server->pid),
-			    O_RDONLY | O_CLOEXEC);
+	const int fd = open(arena_printf(arena, "/proc/%d/ns/net", (int)pid), O_RDONLY | O_CLOEXEC);
 	if (fd == -1)
-		return false;
-	const bool ok = setns(fd, CLONE_NEWNET) == 0;
+		_exit(EXIT_FAILURE);
+	return fd;
+}
+
+static void store_worker_enter_network(int fd)
+{
+	if (setns(fd, CLONE_NEWNET) == -1)
+		_exit(EXIT_FAILURE);
 	close(fd);
-	return ok;
+}
+
+/* Staying in a container's namespace would keep its interfaces and addresses alive. */
+static enum store_access store_worker_visit(const struct store_worker *w, struct store_poll *poll)
+{
+	if (!w->server->is_published)
+		return w->server->kind->asker->ask(poll);
+	const int home = store_worker_open_network(getpid(), poll->arena);
+	store_worker_enter_network(store_worker_open_network(w->server->pid, poll->arena));
+	const enum store_access access = w->server->kind->asker->ask(poll);
+	store_worker_enter_network(home);
+	return access;
+}
+
+static enum store_access store_worker_take_turn(const struct store_worker *w,
+						struct store_poll *poll)
+{
+	if (!denials_lock(&w->target))
+		return STORE_NO_RESPONSE;
+	const enum store_access access = store_worker_visit(w, poll);
+	denials_unlock();
+	return access;
 }
 
 static void store_worker_send(struct store_worker *w, const struct store_report *report)
@@ -99,9 +128,8 @@ static int store_worker_ask(struct store_worker *w)
 				   .memory = w->memory,
 				   .arena = arena_new(),
 				   .report = blank };
-	link_begin(&w->link, DEADLINE_MS);
 	if (!daemons_is_suspended(w->target.pid, poll.arena))
-		poll.report.access = w->server->kind->asker->ask(&poll);
+		poll.report.access = store_worker_take_turn(w, &poll);
 	if (w->server->is_published) {
 		poll.report.address = blank.address;
 		poll.report.port = blank.port;
@@ -135,19 +163,18 @@ static bool store_worker_has_target(struct store_worker *w)
 
 static void store_worker_run(struct store_worker *w)
 {
-	struct pollfd parent = { .fd = w->fd, .events = POLLIN };
 	store_worker_close_inherited(w);
+	struct pollfd parent = { .fd = w->fd, .events = POLLIN };
+	/* A signal to holter's process group must not interrupt a login. */
+	setpgid(0, 0);
 	/* Root's groups would add to the server's rights in target_read_file(). */
 	setgroups(0, NULL);
-	if (w->server->is_published && !store_worker_enter_network(w))
-		return;
 	w->memory = arena_alloc(w->arena, w->server->kind->asker->memory_size);
 	for (int pause_ms = 0; poll(&parent, 1, pause_ms) <= 0 && store_worker_has_target(w);) {
 		alarm(WATCHDOG_S);
 		pause_ms = store_worker_ask(w);
 		alarm(0);
 	}
-	link_close(&w->link);
 }
 
 pid_t store_worker_start(const struct store_server *server, bool may_log_in, int *fd)

@@ -49,9 +49,21 @@ class Redis(reader_case.Case):
         self.assertIn("condition out-of-memory noeviction 3145728", wait())
         self.cli("config set maxmemory-policy allkeys-lru")
         self.assertEqual(self.cli("set a b"), "OK")
-        connections = int(re.search(r"connections_received:(\d+)", self.cli("info"))[1])
         wait(HEALTHY)
-        self.assertIn(f"connections_received:{connections + 1}\n", self.cli("info"))
+
+    def test_the_last_slot_is_left_to_a_client(self):
+        self.start("--maxclients 1 --unixsocket /mnt/6379/socket")
+        wait = self.watch()
+        self.assertIn(HEALTHY, wait("6379 checked"))
+        self.sh("until redis-cli -e blpop queue 0; do sleep 0.1; done >/dev/null 2>&1 &")
+        wait("condition connections-full maxclients 1")
+
+    def test_a_response_is_awaited_without_roots_rights(self):
+        self.start()
+        self.cli("client pause 60000")
+        self.watch()
+        pid = wait_until(lambda: self.sh("pgrep -U 65529 || :").strip(), "the session")
+        self.assertRegex(self.sh(f"cat /proc/{pid}/status"), r"(?s)Uid:(\t65529){4}\nGid:(\t65529){4}\n.*CapPrm:\t0+\n")
 
     def test_a_primary_without_its_required_replica_rejects_writes(self):
         self.start("--min-replicas-to-write 1")
@@ -144,6 +156,8 @@ class Redis(reader_case.Case):
         podman = self.write("podman", f"#!/bin/sh\n[ $1 = ps ] && echo '1|cache|Up 2 hours|0.0.0.0:7000->6379/tcp' || echo {first}\n")
         self.sh(f"mkdir /run/libpod; install {podman} /mnt")
         self.watch("database-login", PATH=f"/mnt:{reader_case.ENVIRONMENT['PATH']}")("store Redis * 7000 checked primary\ninner * 6379\n")
+        network = re.sub(r"\D", "", self.sh(f"readlink /proc/{first}/ns/net"))
+        wait_until(lambda: re.findall(rf"{network} +(\S+)", self.sh("ps -eo netns=,comm=")) == ["sh", "redis-server"], "the worker to leave")
 
     def doctor(self):
         argv = cli_case.holter_argv("doctor", "--format=json", "--config=/mnt/holter.conf", "--pacemaker=off", "--corosync=off")

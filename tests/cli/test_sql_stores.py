@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""What the node reader learns from real MariaDB, Galera and PostgreSQL servers, in namespaces that end with the test."""
+"""What the node reader learns from real MariaDB, Galera, MySQL and PostgreSQL servers, in namespaces that end with the test."""
 
 import glob
 import os
@@ -13,15 +13,18 @@ import cli_case
 import reader_case
 from cli_case import wait_until
 
-POSTGRESQL = [os.path.dirname(path) for path in glob.glob("/usr/lib/postgresql/*/bin/initdb")]
+NEWER = os.environ.get("HOLTER_DATABASES")  # see scripts/ensure-databases
+MYSQL = f"{NEWER}/mysqld/bin"
+POSTGRESQL = [f"{NEWER}/postgres/bin"] if NEWER else [os.path.dirname(path) for path in glob.glob("/usr/lib/postgresql/*/bin/initdb")]
 GALERA = "/usr/lib/galera/libgalera_smm.so"
+OWN_HOME = "unshare --mount sh -c 'mount -t tmpfs -o mode=700 none /root; exec \"$@\"' -"
 SECRET = "Tr0ub4dor"
 
 
 class Stores(reader_case.Case):
-    def follow(self, *words):
+    def follow(self, *words, **environment):
         """Starts a reader, and collects its documents."""
-        reader = self.start_reader(*words)
+        reader = self.start_reader(*words, **environment)
         documents = self.documents = [""]
 
         def collect():
@@ -54,7 +57,7 @@ class Stores(reader_case.Case):
         return int(self.sh(f"setsid sh -c {shlex.quote(script)} >/dev/null 2>&1 & echo $!"))
 
     def sql(self, port, query):
-        return self.sh(f"echo {shlex.quote(query)} | {self.client(port)}").strip()
+        return self.sh(f"printf %s {shlex.quote(query)} | {self.client(port)}").strip()
 
     def hold(self, port, query):
         """A session that stays open after its query."""
@@ -66,6 +69,16 @@ class Stores(reader_case.Case):
 
     def end(self, group):
         self.sh(f"kill -TERM -{group}")
+
+    def option_file(self, *lines):
+        """Writes /root/.my.cnf for the server on port 3306, which must have its OWN_HOME."""
+        self.sh(f"cd /proc/$(cat /mnt/3306/pid)/root/root; printf '%s\\n' '[client]' {shlex.join(lines)} >new; mv new .my.cnf")
+
+    def check(self, port, pattern, *words, **environment):
+        """Runs a reader only until it reports this."""
+        self.follow(*words, **environment)
+        self.expect(port, pattern)
+        self.stop_reader()
 
     def log(self, port):
         return self.sh(f"cat /mnt/{port}/log")
@@ -169,7 +182,7 @@ class Mariadb(Stores):
         self.expect(3306, "checked primary")
 
     def test_credentials_take_the_setting_and_are_denied_once(self):
-        self.start(3306, "--read-only", "unshare --mount sh -c 'mount -t tmpfs -o mode=700 none /root; exec \"$@\"' -")
+        self.start(3306, "--read-only", OWN_HOME)
         self.sql(3306, f"create user monitor identified by '{SECRET} #'; alter user root@localhost identified by '{SECRET}'")
         self.follow("database-login")
         self.expect(3306, "no-credentials unknown")
@@ -191,6 +204,122 @@ class Mariadb(Stores):
                        "alter user root@localhost account lock")
         self.follow("database-login")
         self.expect(3306, "checked primary")
+
+    def test_a_password_goes_only_to_its_server_and_is_rejected_once(self):
+        self.start(3306, "--max-password-errors=2 --plugin-load-add=auth_ed25519", OWN_HOME)
+        self.sql(3306, f"grant all on *.* to admin identified via ed25519 using password('{SECRET}'); alter user root@localhost identified by 'x'")
+        for other in "host=192.0.2.9", "port=3307", "socket=/mnt/other":
+            self.option_file("user=admin", "password=wrong", other)
+            self.check(3306, "no-credentials unknown", "database-login")
+        self.option_file("user=admin", "password=wrong")
+        for wait in [self.watch("database-login") for _ in range(3)]:
+            wait("3306 login-denied")
+        self.option_file("user=admin", f"password={SECRET}", "socket=/mnt/seed/../3306/socket")
+        self.check(3306, "checked primary", "database-login")
+        self.assertEqual(re.findall(r"Access denied for user '(\w+)", self.log(3306)), ["root", "admin"])
+        self.assertNotIn("Aborted", self.log(3306))
+
+    def test_root_stands_in_for_a_login_without_privileges(self):
+        self.start(3306, prefix=OWN_HOME)
+        self.sql(3306, f"create user monitor identified by '{SECRET}'")
+        self.option_file("user=monitor", f"password={SECRET}")
+        self.check(3306, "checked primary", "database-login")
+        self.assertNotIn("partly-checked", "".join(self.documents))
+
+    def test_the_client_has_no_rights_and_a_neutral_name(self):
+        self.start(3306, prefix=OWN_HOME)
+        self.sql(3306, f"alter user root@localhost identified by '{SECRET}'")
+        self.option_file(f"password={SECRET}")
+        spy = self.write("mariadb", '#!/bin/sh\nps -ww -o uid=,comm=,args= $$ >>/mnt/seen\nexec /usr/bin/mariadb "$@"\n')
+        self.sh(f"install {spy} /mnt; install -m666 /dev/null /mnt/seen")
+        self.check(3306, "checked primary", "database-login", PATH=f"/mnt:{reader_case.ENVIRONMENT['PATH']}")
+        seen = self.sh("cat /mnt/seen")
+        self.assertEqual(seen.split()[:2], ["65529", "holter-login"])
+        self.assertNotRegex(seen, f"mysql|maria|{SECRET}")
+        self.assertNotIn("denied", self.log(3306))
+
+    def test_a_container_brings_its_own_client(self):
+        self.sh("""mkdir /run/box; cd /run/box; mkdir root tmp
+                   for d in bin sbin lib lib64 usr etc dev mnt; do [ ! -d /$d ] || { mkdir $d; mount --rbind /$d $d; }; done""")
+        self.start(3306, prefix="chroot /run/box")
+        self.sql(3306, f"alter user root@localhost identified by '{SECRET}'")
+        self.option_file(f"password={SECRET}")
+        self.sh("mount --bind /dev/null /usr/bin/mariadb")
+        self.check(3306, "checked primary", "database-login")
+        self.sh("for d in bin usr/bin; do mount --bind /dev/null /run/box/$d/mariadb; done")
+        self.check(3306, "unsupported unknown", "database-login")
+
+
+class Mysql(Stores):
+    OPTIONS = "--no-defaults --user=mysql --innodb-redo-log-capacity=8M --innodb-use-native-aio=0 --performance-schema=off --skip-name-resolve"
+    LOCKOUT = f"alter user root@localhost identified by '{SECRET}' failed_login_attempts 1 password_lock_time 1"
+
+    def setUp(self):
+        super().setUp()
+        if not NEWER:
+            self.skipTest("needs MySQL: .ci/run databases")
+        self.sh(f"mount -t tmpfs -o mode=755 none /etc/default; {MYSQL}/mysqld {self.OPTIONS} --datadir=/mnt/seed --initialize-insecure 2>&1")
+        self.password = ""
+
+    def client(self, port):
+        return f"MYSQL_PWD={self.password} {MYSQL}/mysql --no-defaults -NB -uroot -S /mnt/{port}/socket"
+
+    def start(self, port, options="--plugin-load-add=auth_socket.so"):
+        self.sh(f"[ -d /mnt/{port} ] || cp -a /mnt/seed /mnt/{port}; rm -f /mnt/{port}/auto.cnf /mnt/{port}/log; touch /mnt/{port}/log")
+        self.spawn(f"{OWN_HOME} {MYSQL}/mysqld {self.OPTIONS} --datadir=/mnt/{port} --socket=/mnt/{port}/socket --pid-file=pid --port={port} "
+                   f"--loose-mysqlx=off --tmpdir=/mnt/{port} --server-id={port} --bind-address=127.0.0.1 {options} 2>/mnt/{port}/log")
+        wait_until(lambda: "ready for connections" in self.log(port), lambda: self.log(port), pause=0.2)
+
+    def test_a_known_password_causes_no_failed_login(self):
+        self.start(3306, "--plugin-load-add=auth_socket.so --require-secure-transport")
+        self.sql(3306, self.LOCKOUT)
+        self.password = SECRET
+        self.option_file(f"password={SECRET}")
+        # With MySQL's client and MariaDB's; each with a cold password cache, and a warm one.
+        for directory in MYSQL, "/usr/bin":
+            self.sql(3306, "flush privileges")
+            for _ in range(2):
+                self.check(3306, "checked primary", "database-login", PATH=f"{directory}:{reader_case.ENVIRONMENT['PATH']}")
+        self.assertEqual(self.sql(3306, "show global status like 'Aborted%'").split()[1::2], ["0", "0"])
+
+    def test_root_is_not_guessed_under_a_lockout_policy(self):
+        self.start(3306, "")
+        self.sql(3306, self.LOCKOUT)
+        self.password = SECRET
+        self.check(3306, "needs-login unknown")
+        self.sql(3306, "shutdown")
+        wait_until(lambda: "Shutdown complete" in self.log(3306))
+        self.start(3306)
+        self.check(3306, "needs-login unknown")
+        self.assertEqual(self.sql(3306, "select 1"), "1")
+
+    def test_a_locked_account_is_tried_again(self):
+        self.start(3306, "")
+        self.sql(3306, f"create user monitor identified by '{SECRET}' account lock; grant replication client on *.* to monitor")
+        self.option_file("user=monitor", f"password={SECRET}")
+        self.follow("database-login")
+        self.expect(3306, "login-denied unknown")
+        self.sql(3306, "alter user monitor account unlock")
+        self.expect(3306, "checked primary")
+
+    def test_a_replica_and_a_read_only_primary(self):
+        for port in 3306, 3307:
+            self.start(port)
+            self.sql(port, "set sql_log_bin = 0; alter user root@localhost identified with auth_socket")
+        self.sql(3306, "create user copy; grant replication slave on *.* to copy; create database d; create table d.t (n int)")
+        self.sql(3307, "change replication source to source_host = '127.0.0.1', source_user = 'copy'; start replica")
+        self.follow()
+        healthy = "checked replica; upstream 127.0.0.1"
+        self.expect(3307, healthy)
+        wait_until(lambda: self.sql(3307, "select 1 from information_schema.tables where table_schema = 'd'"))
+        lock = self.hold(3307, "lock table d.t read")
+        wait_until(lambda: self.sql(3307, "show open tables from d where in_use"))
+        self.sql(3306, "insert into d.t values (1); set global super_read_only = 1")
+        self.expect(3306, "checked primary; read-only read_only")
+        self.expect(3307, healthy + r"; lag-seconds \d+")
+        self.end(lock)
+        self.sql(3307, "stop replica sql_thread")
+        self.expect(3307, healthy + "; replication-stopped SQL thread")
 
 
 class Postgresql(Stores):
@@ -250,7 +379,6 @@ class Postgresql(Stores):
         self.expect(5432, "checked primary; sessions-blocked synchronous replication 1")
         self.configure("reset all")
         self.tool("pg_ctl stop --mode=smart -D /mnt/5432")
-        self.assertEqual(self.log(5432).count("application_name=holter"), 1)
         self.assertNotRegex(self.log(5432), "ERROR|FATAL|could not")
 
     def test_clients_and_administrators_get_every_slot(self):
@@ -286,20 +414,46 @@ class Postgresql(Stores):
         self.tool("pg_ctl promote -D /mnt/5433")
         self.expect(5433, "checked primary")
 
-    def test_titles_stand_in_for_a_denied_login(self):
+    def test_a_password_shows_blocked_sessions_and_is_rejected_once(self):
+        self.sql(5432, f"alter role postgres password '{SECRET}'")
+        self.authenticate("scram-sha-256")
+        for _ in range(3):
+            self.hold(5432, "select pg_advisory_lock(1)")
+        head = self.lock("lock a", "query = 'lock a;' and state = 'idle in transaction'")
+        self.hold(5432, "table a")
+        self.sh("mkdir -p ~postgres; echo '192.0.2.9:*:*:*:other' >~postgres/.pgpass")
+        self.check(5432, "no-credentials unknown", "database-login")
+        self.sh("echo '*:*:*:*:wrong' >~postgres/.pgpass")
+        for _ in range(2):
+            self.check(5432, "login-denied unknown", "database-login")
+        self.sh(f"echo '/mnt:5432:*:postgres:{SECRET}' >~postgres/.pgpass")
+        self.check(5432, "needs-login unknown")
+        self.check(5432, f"checked primary; sessions-blocked idle in transaction 1 {head} postgres", "database-login")
+        self.assertEqual(self.log(5432).count("authentication failed"), 1)
+
+    def test_a_refusal_is_tried_again(self):
         self.authenticate("reject")
         self.follow()
-        self.lock("lock a", "query = 'lock a;' and state = 'idle in transaction'")
-        self.hold(5432, "table a")
-        self.expect(5432, r"partly-checked primary; sessions-blocked \S* 1")
-        self.assertEqual(self.log(5432).count("rejects connection"), 1)
+        self.expect(5432, "login-denied unknown")
+        self.sh("sed -i s/reject$/peer/ /mnt/5432/pg_hba.conf")
+        self.tool("pg_ctl reload -D /mnt/5432")
+        self.expect(5432, "checked primary")
+
+    def test_its_database_can_be_dropped_and_its_queries_are_logged_once(self):
+        self.configure("set log_statement = 'all'")
+        self.follow()
+        self.expect(5432, "checked primary")
+        logged = self.log(5432).count("pg_stat_get_activity")
+        self.sql(5432, "create database shop; alter database shop set default_transaction_read_only = on;\n\\connect template1\ndrop database postgres")
+        self.expect(5432, "checked primary; read-only default_transaction_read_only")
+        self.assertEqual(self.log(5432).count("pg_stat_get_activity"), logged)
 
     def test_a_refusal_needs_no_password(self):
         self.authenticate("scram-sha-256")
         self.follow()
-        self.expect(5432, "partly-checked primary")
+        self.expect(5432, "needs-login unknown")
         self.fill(self.client(5432), 16)
-        self.expect(5432, "partly-checked primary; connections-full max_connections")
+        self.expect(5432, "partly-checked unknown; connections-full max_connections")
         self.assertNotIn("authentication failed", self.log(5432))
 
 

@@ -50,14 +50,14 @@
 #include "diagnosis/wording/sentence.h"
 #include "helpers/failure_reason.h"
 #include "helpers/sentinel_conf.h"
-#include "helpers/stores/asker.h"
 #include "helpers/stores/erlang_term.h"
 #include "helpers/stores/link.h"
 #include "helpers/stores/mysql_logins.h"
 #include "helpers/stores/mysql_wire.h"
-#include "helpers/stores/postgresql_titles.h"
+#include "helpers/stores/pgpass.h"
 #include "helpers/stores/postgresql_wire.h"
 #include "helpers/stores/rabbitmq_state.h"
+#include "helpers/stores/redis.h"
 #include "helpers/stores/redis_conf.h"
 #include "history/archives/past.h"
 #include "history/outages/ledger.h"
@@ -772,7 +772,7 @@ static int open_link(struct store_link *link, const char *data, size_t len)
 	*link = (struct store_link){ .fd = ends[0] };
 	link_begin(link, 60000);
 	send(ends[1], data, len, MSG_DONTWAIT);
-	shutdown(ends[1], SHUT_WR);
+	shutdown(ends[1], SHUT_RDWR);
 	return ends[1];
 }
 
@@ -782,7 +782,24 @@ static void check_result(enum sql_outcome outcome, const struct sql_table *table
 		fail("a row is incomplete");
 }
 
-/* As a session of MariaDB and of PostgreSQL, as credentials, and as a process title. */
+/* MariaDB's client sends the same as its server, and psql an empty startup message. */
+static void relay_logins(const char *data, size_t len, struct arena *arena)
+{
+	struct store_link links[4];
+	struct mysql_greeting greeting;
+	const int peers[] = { open_link(&links[0], data, len), open_link(&links[1], data, len),
+			      open_link(&links[2], data, len),
+			      open_link(&links[3], "\0\0\0\4", 4) };
+	if (mysql_wire_read_greeting(&links[0], arena, &greeting) == SQL_OK)
+		mysql_wire_relay_login(&links[0], &links[1], &greeting, "user", arena);
+	postgresql_wire_log_in(&links[2], &links[3], "user", "database", arena);
+	for (size_t i = 0; i < ARRAY_SIZE(links); i++) {
+		link_close(&links[i]);
+		close(peers[i]);
+	}
+}
+
+/* As a session of MariaDB and of PostgreSQL, and as credentials. */
 static void feed_sql(const char *data, size_t len)
 {
 	struct arena *arena = arena_new();
@@ -790,8 +807,9 @@ static void feed_sql(const char *data, size_t len)
 	struct store_link postgresql;
 	struct sql_table table;
 	const int servers[] = { open_link(&mysql, data, len), open_link(&postgresql, data, len) };
-	mysql_wire_log_in(&mysql, "user", "password", arena);
-	postgresql_wire_log_in(&postgresql, "user", arena);
+	if (mysql_wire_read_greeting(&mysql, arena, &(struct mysql_greeting){ 0 }) == SQL_OK)
+		mysql_wire_log_in(&mysql, "user", arena);
+	postgresql_wire_log_in(&postgresql, NULL, "user", "database", arena);
 	for (int i = 0; i < 2; i++) {
 		check_result(mysql_wire_query(&mysql, "", arena, &table), &table);
 		check_result(postgresql_wire_query(&postgresql, "", arena, &table), &table);
@@ -802,7 +820,12 @@ static void feed_sql(const char *data, size_t len)
 	close(servers[1]);
 	mysql_logins_parse_options(arena_strndup(arena, data, len));
 	mysql_logins_parse_variables(arena_strndup(arena, data, len));
-	postgresql_titles_parse(arena_strndup(arena, data, len));
+	const struct network_socket socket = { { "127.0.0.1", 5432 }, FAMILY_IPV4 };
+	const struct store_target target = { .root = "/dev/null",
+					     .sockets = &socket,
+					     .socket_count = 1 };
+	pgpass_find(arena_strndup(arena, data, len), &target, "database", "user", arena);
+	relay_logins(data, len, arena);
 	arena_free(arena);
 }
 
@@ -810,7 +833,7 @@ static void ask_redis(const char *data, size_t len, void *memory, struct arena *
 {
 	struct store_link link;
 	const int server = open_link(&link, data, len);
-	redis_asker.ask(&(struct store_poll){ .link = &link, .memory = memory, .arena = arena });
+	redis_query(&(struct store_poll){ .link = &link, .memory = memory, .arena = arena });
 	link_close(&link);
 	close(server);
 }

@@ -50,7 +50,7 @@ static int set_up(void **state)
 
 static int tear_down(void **state)
 {
-	rabbitmq_log_close(&followed);
+	followed = (struct rabbitmq_log){ 0 };
 	close(log_fd);
 	unlink(path);
 	unlink(rotated);
@@ -162,6 +162,24 @@ static void an_alarm_is_forgotten_if_lines_are_missing(void **state)
 	assert_string_equal(follow(), "unknown");
 }
 
+static void a_deleted_log_is_not_held_and_its_alarm_lasts(void **state)
+{
+	const int lowest_free = dup(log_fd);
+	close(lowest_free);
+	say(START);
+	say(MEMORY_SET);
+	assert_int_equal(unlink(path), 0);
+	assert_string_equal(follow(), "complete memory");
+	for (int fd = lowest_free; fd < lowest_free + 4; fd++)
+		assert_null(
+			strstr(process_read_link(getpid(), arena_printf(arena, "fd/%d", fd), arena),
+			       path));
+	close(log_fd);
+	log_fd = open_log(path);
+	say(CHATTER);
+	assert_string_equal(follow(), "complete memory");
+}
+
 /* Each round has one rotation at most, at any point between two polls. */
 static void rotations_lose_nothing(void **state)
 {
@@ -257,6 +275,7 @@ int main(void)
 		TEST(a_log_without_info_lines_is_not_trusted),
 		TEST(only_its_own_whole_lines_count),
 		TEST(an_alarm_is_forgotten_if_lines_are_missing),
+		TEST(a_deleted_log_is_not_held_and_its_alarm_lasts),
 		TEST(rotations_lose_nothing),
 		TEST(replies_show_only_its_own_alarms),
 		TEST(a_random_term_yields_its_atoms_unless_it_is_cut),

@@ -12,9 +12,8 @@
 #include "helpers/stores/link.h"
 #include "helpers/stores/mysql_logins.h"
 #include "helpers/stores/mysql_wire.h"
-#include "helpers/stores/postgresql_titles.h"
+#include "helpers/stores/pgpass.h"
 #include "helpers/stores/postgresql_wire.h"
-#include "helpers/stores/sha1.h"
 #include "helpers/stores/trend.h"
 #include "model/network/mysql_protocol.h"
 #include "support/test.h"
@@ -114,17 +113,6 @@ static void test_a_result_is_read_whole_or_not_at_all(void **state)
 	}
 }
 
-static void test_sha1_matches_its_rfc(void **state)
-{
-	uint8_t hash[SHA1_SIZE];
-	sha1_digest("abc", 3, hash);
-	assert_memory_equal(hash, "\xa9\x99\x3e\x36\x47\x06\x81\x6a", 8);
-	sha1_digest("abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq", 56, hash);
-	assert_memory_equal(hash, "\x84\x98\x3e\x44\x1c\x3b\xd2\x6e", 8);
-	sha1_digest(pick_text("a", 1000000), 1000000, hash);
-	assert_memory_equal(hash, "\x34\xaa\x97\x3c\xd4\xc4\xda\xa4", 8);
-}
-
 static void test_a_quoted_password_is_read_back(void **state)
 {
 	for (int round = 0; round < 500; round++) {
@@ -151,25 +139,30 @@ static void test_a_quoted_password_is_read_back(void **state)
 		mysql_logins_parse_variables(arena_strdup(arena, "MYSQL_PASSWORD=$(cat x)")).user);
 }
 
-static void test_a_title_does_not_depend_on_names(void **state)
+static void test_pgpass_yields_only_this_servers_password(void **state)
 {
-	static const struct {
-		const char *text;
-		enum postgresql_title kind;
-	} titles[] = {
-		{ "walwriter ", POSTGRESQL_TITLE_WAL_WRITER },
-		{ "walreceiver streaming 0/3000148", POSTGRESQL_TITLE_WAL_RECEIVER },
-		{ "walsender copy ::1(4242) streaming 0/3000148", POSTGRESQL_TITLE_OTHER },
-		{ "startup recovering 000000010000000000000003 waiting", POSTGRESQL_TITLE_OTHER },
-		{ "walwriter waiting [local] idle", POSTGRESQL_TITLE_CLIENT },
-		{ "app shop [local] CREATE INDEX waiting", POSTGRESQL_TITLE_CLIENT },
-		{ "app shop ::1(4242) UPDATE waiting", POSTGRESQL_TITLE_WAITING_CLIENT },
-	};
-	for (int round = 0; round < 200; round++) {
-		const size_t i = pick(ARRAY_SIZE(titles));
-		const char *title = arena_printf(arena, "postgres: %s: %s",
-						 pick_text("a1/ :()]", pick(9)), titles[i].text);
-		assert_int_equal(postgresql_titles_parse(title), titles[i].kind);
+	static const char *const ours[] = { "*:*:*:*", "localhost:5432:shop:admin",
+					    "\\:\\:1:*:*:admin", "192.0.2.1:5432:*:*" };
+	static const char *const others[] = { "192.0.2.2:*:*:*", "*:5433:*:*",
+					      "*:*:mail:*",      "*:*:*:app",
+					      "#*:*:*:*",        ":*:*:*",
+					      "/none:*:*:*",     "" };
+	const struct network_socket socket = { { "192.0.2.1", 5432 }, FAMILY_IPV4 };
+	const struct store_target target = { .root = "", .sockets = &socket, .socket_count = 1 };
+	for (int round = 0; round < 500; round++) {
+		const char *password = pick_text("a:\\ *#", 1 + pick(9));
+		struct bytes text = { 0 };
+		for (size_t left = 1 + pick(4); left > 0; left--)
+			bytes_printf(&text, "%s:wrong\n", others[pick(ARRAY_SIZE(others))]);
+		assert_null(pgpass_find(arena_strdup(arena, text.data), &target, "shop", "admin",
+					arena));
+		bytes_printf(&text, "%s:", ours[pick(ARRAY_SIZE(ours))]);
+		for (const char *at = password; *at != '\0'; at++)
+			bytes_printf(&text, "%s%c", strchr("\\:", *at) == NULL ? "" : "\\", *at);
+		bytes_append_string(&text, pick(2) == 0 ? "" : "\r\n*:*:*:*:later\n");
+		assert_string_equal(pgpass_find(text.data, &target, "shop", "admin", arena),
+				    password);
+		bytes_done(&text);
 	}
 }
 
@@ -208,9 +201,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_result_is_read_whole_or_not_at_all),
-		cmocka_unit_test(test_sha1_matches_its_rfc),
 		cmocka_unit_test(test_a_quoted_password_is_read_back),
-		cmocka_unit_test(test_a_title_does_not_depend_on_names),
+		cmocka_unit_test(test_pgpass_yields_only_this_servers_password),
 		cmocka_unit_test(test_brief_states_and_pauses_are_quiet),
 		cmocka_unit_test(test_lag_is_a_close_lower_bound),
 	};

@@ -410,8 +410,13 @@ static void checks_database(struct checker *c, const struct store_report *report
 		checks_fail(c, "no credentials were found; holter-sources(7) lists the places");
 		break;
 	case STORE_LOGIN_DENIED:
-		checks_fail(c, "the login was denied; holter tries again when the credentials "
-			       "change, or after this fix");
+		c->check->warning =
+			"Correct the credentials first: another failure can lock the account.";
+		checks_fail(
+			c,
+			"the login was denied, and the server's log has the reason; holter retries "
+			"a rejected password only after this fix, and other refusals "
+			"automatically");
 		checks_add_fix(c, FIX_AS_ROOT, "rm -rf " STORE_DENIALS " " STORE_USER_DENIALS "*");
 		break;
 	case STORE_NEEDS_ROOT:
@@ -419,7 +424,8 @@ static void checks_database(struct checker *c, const struct store_report *report
 			checks_fail(c, "the node reader is not running as root");
 		break;
 	case STORE_UNSUPPORTED:
-		checks_fail(c, "it accepts no connection or login that holter supports");
+		checks_fail(c, "it accepts no connection that holter supports, or the client "
+			       "for a password login (mariadb, mysql or psql) is missing");
 		break;
 	default: checks_doubt(c, "it has not responded"); break;
 	}

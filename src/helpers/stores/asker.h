@@ -2,7 +2,8 @@
 /* Copyright The holter authors */
 
 /* An asker queries one kind of database or broker. Each server has a process of its own, which
- * calls the asker every few seconds, so an asker can block. Its queries are fixed and read-only. */
+ * calls the asker every few seconds, so an asker can block. Its queries are fixed and read-only.
+ * It finds credentials and connects as root, and reads responses only in a session (store_session.h). */
 
 #pragma once
 
@@ -18,7 +19,7 @@ struct arena;
 /* One poll of one server. */
 struct store_poll {
 	const struct store_target *target;
-	struct store_link *link; /* as the last poll left it, with a new deadline */
+	struct store_link *link; /* closed between polls */
 	void *memory; /* store_asker.memory_size bytes: zeros at first, and kept between polls */
 	struct arena *arena; /* of this poll and its report */
 	struct store_report report; /* with its profile, address and port */

@@ -19,6 +19,8 @@
 #include "base/clock.h"
 #include "helpers/proc/host_path.h"
 
+#define RELEASE_LIMIT_MS 100
+
 bool link_is_open(const struct store_link *link)
 {
 	return link->fd != -1;
@@ -41,10 +43,6 @@ static bool link_abort(struct store_link *link, int error)
 
 void link_begin(struct store_link *link, int64_t limit_ms)
 {
-	struct pollfd hangup = { .fd = link->fd, .events = POLLRDHUP };
-	const bool is_kept = link->deadline_ms != 0;
-	if (is_kept && poll(&hangup, 1, 0) > 0)
-		link_close(link);
 	link->deadline_ms = clock_mono_ms() + limit_ms;
 	link->received = 0;
 }
@@ -58,9 +56,6 @@ static bool link_wait(struct store_link *link, short events)
 		if (poll(&wanted, 1, (int)left_ms) > 0)
 			return true;
 	}
-	shutdown(link->fd, SHUT_WR);
-	link->abandoned = link->fd;
-	link->fd = -1;
 	return link_abort(link, ETIMEDOUT);
 }
 
@@ -82,10 +77,21 @@ static bool link_holds_slot(struct store_link *link)
 	return false;
 }
 
+void link_release(struct store_link *link)
+{
+	struct pollfd hangup = { .fd = link->fd, .events = POLLRDHUP };
+	shutdown(link->fd, SHUT_WR);
+	poll(&hangup, 1, RELEASE_LIMIT_MS);
+	link->abandoned = link->fd;
+	link->fd = -1;
+	link_holds_slot(link);
+}
+
 static bool link_dial(struct store_link *link, const struct sockaddr *to, socklen_t size)
 {
 	int error = 0;
 	link_close(link);
+	link_begin(link, LINK_LIMIT_MS);
 	if (link_holds_slot(link))
 		return link_abort(link, ETIMEDOUT);
 	link->fd = socket(to->sa_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
@@ -108,11 +114,15 @@ bool link_open_tcp(struct store_link *link, const struct store_target *target,
 		return link_abort(link, ECONNREFUSED);
 	if (strcmp(address, "*") == 0)
 		address = socket->family == FAMILY_IPV6 ? "::1" : "127.0.0.1";
+	bool ok;
 	if (inet_pton(AF_INET, address, &v4.sin_addr) == 1)
-		return link_dial(link, (const struct sockaddr *)&v4, sizeof(v4));
-	if (inet_pton(AF_INET6, address, &v6.sin6_addr) == 1)
-		return link_dial(link, (const struct sockaddr *)&v6, sizeof(v6));
-	return link_abort(link, EINVAL);
+		ok = link_dial(link, (const struct sockaddr *)&v4, sizeof(v4));
+	else if (inet_pton(AF_INET6, address, &v6.sin6_addr) == 1)
+		ok = link_dial(link, (const struct sockaddr *)&v6, sizeof(v6));
+	else
+		return link_abort(link, EINVAL);
+	/* If the server has held the port throughout, the peer is no stranger. */
+	return ok && (target_is_listening(target) || link_abort(link, ECONNREFUSED));
 }
 
 /* The kernel notes the effective user at the time of connect(2). */
@@ -130,13 +140,20 @@ static bool link_dial_as(struct store_link *link, int file, uid_t uid)
 }
 
 /* The peer is whoever called listen(2), which is systemd for a socket unit. */
-static bool link_leads_to(const struct store_link *link, const struct store_target *target)
+static bool link_leads_to(const struct store_link *link, const struct store_target *target,
+			  const char *path)
 {
 	struct ucred peer;
+	struct sockaddr_un bound = { 0 };
 	if (getsockopt(link->fd, SOL_SOCKET, SO_PEERCRED, &peer, &(socklen_t){ sizeof(peer) }) ==
 	    -1)
 		return false;
-	return peer.uid == target->uid || peer.pid == target->pid || peer.pid == 1;
+	if (peer.pid == target->pid)
+		return true;
+	return peer.pid == 1 &&
+	       getpeername(link->fd, (struct sockaddr *)&bound, &(socklen_t){ sizeof(bound) }) ==
+		       0 &&
+	       strncmp(bound.sun_path, path, sizeof(bound.sun_path)) == 0;
 }
 
 bool link_open_unix(struct store_link *link, const struct store_target *target, const char *path,
@@ -152,7 +169,7 @@ bool link_open_unix(struct store_link *link, const struct store_target *target, 
 		return link_abort(link, error);
 	const bool ok = link_dial_as(link, file, uid);
 	close(file);
-	return ok && (link_leads_to(link, target) || link_abort(link, EPERM));
+	return ok && (link_leads_to(link, target, path) || link_abort(link, EPERM));
 }
 
 bool link_send(struct store_link *link, const void *data, size_t len)
@@ -162,8 +179,11 @@ bool link_send(struct store_link *link, const void *data, size_t len)
 			return false;
 		const ssize_t sent = send(link->fd, (const char *)data + done, len - done,
 					  MSG_NOSIGNAL | MSG_DONTWAIT);
+		/* A full server says so and closes at once, which the next read shows. */
+		if (sent == -1 && errno == EPIPE)
+			return true;
 		if (sent == -1 && errno != EAGAIN)
-			return link_abort(link, errno == EPIPE ? ECONNRESET : errno);
+			return link_abort(link, errno);
 		done += (size_t)MAX(sent, 0);
 	}
 	return true;
@@ -186,6 +206,25 @@ static bool link_fill(struct store_link *link)
 		link->begin = 0;
 		link->end = (size_t)MAX(len, 0);
 		link->received += link->end;
+	}
+	return true;
+}
+
+bool link_relay(struct store_link *link, struct store_link *client)
+{
+	client->deadline_ms = link->deadline_ms;
+	while (link->begin == link->end) {
+		struct pollfd ends[] = { { .fd = link->fd, .events = POLLIN },
+					 { .fd = client->fd, .events = POLLIN } };
+		const int64_t left_ms = link->deadline_ms - clock_mono_ms();
+		if (left_ms <= 0 || poll(ends, ARRAY_SIZE(ends), (int)left_ms) <= 0)
+			return link_abort(link, ETIMEDOUT);
+		if (ends[0].revents != 0)
+			break;
+		if (!link_fill(client) ||
+		    !link_send(link, client->buffer + client->begin, client->end - client->begin))
+			return link_abort(link, errno);
+		client->begin = client->end;
 	}
 	return true;
 }

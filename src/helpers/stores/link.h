@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The one connection to a server. All calls of a poll share a deadline. Any failure closes the
+/* The one connection to a server. Successive calls share a deadline. Any failure closes the
  * connection and sets errno: ETIMEDOUT at the deadline, and ECONNRESET if the server has closed. */
 
 #pragma once
@@ -18,9 +18,14 @@ struct arena;
 /* A poll reads no more than this in all. */
 #define LINK_READ_MAX ((size_t)1 << 20)
 
+#define LINK_LIMIT_MS 2000
+
+/* Once a user is named, leaving can count as a failed login. This is MySQL's connect_timeout. */
+#define LINK_LOGIN_LIMIT_MS 10000
+
 struct store_link {
 	int fd; /* -1: closed */
-	int abandoned; /* one that has timed out, until the server closes it too; 0: none */
+	int abandoned; /* a released one, until the server closes it too; 0: none */
 	int64_t deadline_ms; /* monotonic */
 	size_t received; /* in this poll */
 	size_t begin; /* of what is unread in `buffer` */
@@ -28,11 +33,17 @@ struct store_link {
 	char buffer[8192];
 };
 
-/* Starts a poll. Closes a kept connection if the server has closed it. */
+/* Sets a new deadline. */
 void link_begin(struct store_link *link, int64_t limit_ms);
 
 bool link_is_open(const struct store_link *link);
 void link_close(struct store_link *link);
+
+/* Closes it, and waits briefly for the server to free its slot. No other opens until it has. */
+void link_release(struct store_link *link);
+
+/* Waits until `link` has input, and meanwhile sends it whatever arrives from `client`. */
+bool link_relay(struct store_link *link, struct store_link *client);
 
 /* Both replace an open connection. This one connects to the loopback address for a wildcard. */
 bool link_open_tcp(struct store_link *link, const struct store_target *target,

@@ -1,24 +1,27 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Asks MariaDB and Galera. A connection is cheap, so each poll has its own and no slot stays taken.
- * It uses only the Unix socket, where max_connect_errors does not apply. */
+/* Queries MariaDB, MySQL and Galera. It uses only the Unix socket, where max_connect_errors does not
+ * apply. */
 
-#include <errno.h>
 #include <string.h>
 #include <sys/param.h>
 #include <unistd.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "helpers/proc/process.h"
-#include "helpers/stores/asker.h"
+#include "helpers/stores/denials.h"
 #include "helpers/stores/mysql_logins.h"
+#include "helpers/stores/mysql_root.h"
 #include "helpers/stores/mysql_wire.h"
+#include "helpers/stores/sql_login.h"
 #include "helpers/stores/trend.h"
+#include "model/network/mysql_protocol.h"
 
 /* How soon a new privilege is noticed. */
 #define DENIED_QUERY_PAUSE_MS 600000
@@ -54,7 +57,10 @@ static const char blocked_query[] =
 
 struct mysql_memory {
 	bool has_just_started;
-	bool has_unsupported_login;
+	bool counts_empty_password; /* toward a lockout */
+	bool root_may_use_socket;
+	bool has_examined_root;
+	bool prefers_root; /* to a known login, which may lack privileges */
 	uint64_t user_hash;
 	int64_t max_connections;
 	int64_t replication_due_ms;
@@ -231,20 +237,45 @@ static void mysql_check_sources(struct store_poll *poll, const struct sql_table 
 		report->lag.seconds = asker_round(lag_s);
 }
 
+/* MySQL 8.0.22 has introduced new words, and 8.4 has dropped the old ones. */
+static const char *mysql_choose_replication_query(const char *version)
+{
+	if (strstr(version, "MariaDB") != NULL)
+		return "SHOW ALL SLAVES STATUS";
+	return strverscmp(version, "8.0.22") < 0 ? "SHOW SLAVE STATUS" : "SHOW REPLICA STATUS";
+}
+
+static void mysql_use_old_columns(struct sql_table *sources)
+{
+	static const char *const names[][2] = {
+		{ "Replica_IO_Running", "Slave_IO_Running" },
+		{ "Replica_SQL_Running", "Slave_SQL_Running" },
+		{ "Seconds_Behind_Source", "Seconds_Behind_Master" },
+		{ "Source_Host", "Master_Host" },
+		{ "Source_Log_File", "Master_Log_File" },
+	};
+	for (size_t column = 0; column < sources->width; column++) {
+		for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+			if (strcmp(sources->cells[column], names[i][0]) == 0)
+				sources->cells[column] = names[i][1];
+		}
+	}
+}
+
 static enum store_access mysql_ask_replication(struct store_poll *poll,
 					       const struct sql_table *variables)
 {
 	struct mysql_memory *memory = poll->memory;
 	if (clock_mono_ms() < memory->replication_due_ms)
 		return STORE_PARTLY_CHECKED;
-	const bool is_mariadb = strstr(mysql_get_text(variables, "version"), "MariaDB") != NULL;
-	const char *query = is_mariadb ? "SHOW ALL SLAVES STATUS" : "SHOW SLAVE STATUS";
+	const char *query = mysql_choose_replication_query(mysql_get_text(variables, "version"));
 	struct sql_table sources;
 	const enum sql_outcome outcome = mysql_wire_query(poll->link, query, poll->arena, &sources);
-	if (outcome == SQL_DENIED)
+	if (outcome == SQL_REFUSED || outcome == SQL_DENIED)
 		memory->replication_due_ms = clock_mono_ms() + DENIED_QUERY_PAUSE_MS;
 	if (outcome != SQL_OK)
 		return STORE_PARTLY_CHECKED;
+	mysql_use_old_columns(&sources);
 	mysql_check_sources(poll, &sources, mysql_find_read_only(variables) == NULL);
 	return STORE_CHECKED;
 }
@@ -261,7 +292,7 @@ static enum store_access mysql_ask_state(struct store_poll *poll)
 	if (outcome == SQL_OK)
 		outcome = mysql_wire_query(poll->link, status_query, poll->arena, &status);
 	if (outcome != SQL_OK)
-		return sql_to_access(outcome);
+		return outcome == SQL_REFUSED ? STORE_UNSUPPORTED : sql_to_access(outcome);
 	memory->has_just_started = mysql_get_number(&status, "Uptime") < TREND_LASTING_MS / 1000;
 	const char *read_only = mysql_find_read_only(&variables);
 	if (read_only != NULL)
@@ -285,24 +316,6 @@ static const char *mysql_find_socket(const struct store_target *target)
 	return NULL;
 }
 
-static enum sql_outcome mysql_try_login(struct store_poll *poll, struct mysql_login login)
-{
-	struct mysql_memory *memory = poll->memory;
-	const struct store_target *target = poll->target;
-	if (target_was_denied(target, login.user, login.password))
-		return SQL_DENIED;
-	if (!link_open_unix(poll->link, target, mysql_find_socket(target), 0))
-		return sql_judge_connect_error(errno);
-	const enum sql_outcome outcome =
-		mysql_wire_log_in(poll->link, login.user, login.password, poll->arena);
-	if (outcome != SQL_DENIED && outcome != SQL_UNSUPPORTED)
-		return outcome;
-	if (outcome == SQL_UNSUPPORTED && login.password[0] != '\0')
-		memory->has_unsupported_login = true;
-	target_note_denial(target, login.user, login.password);
-	return SQL_DENIED;
-}
-
 /* Another user can have the privilege that the last one lacked. */
 static void mysql_note_user(struct mysql_memory *memory, const char *user)
 {
@@ -312,26 +325,116 @@ static void mysql_note_user(struct mysql_memory *memory, const char *user)
 	memory->user_hash = hash;
 }
 
-/* After SQL_DENIED, `denial` says what is missing. */
-static enum sql_outcome mysql_log_in(struct store_poll *poll, enum store_access *denial)
+/* A login without a user is root's if that cannot count toward a lockout. */
+static enum sql_outcome mysql_talk(struct store_poll *poll, const struct sql_login *login,
+				   struct store_link *client)
 {
 	struct mysql_memory *memory = poll->memory;
-	*denial = poll->target->may_log_in ? STORE_NO_CREDENTIALS : STORE_NEEDS_LOGIN;
-	enum sql_outcome outcome = mysql_try_login(poll, (struct mysql_login){ "root", "" });
-	if (outcome != SQL_DENIED)
+	struct mysql_greeting greeting;
+	enum sql_outcome outcome = mysql_wire_read_greeting(poll->link, poll->arena, &greeting);
+	if (outcome != SQL_OK)
 		return outcome;
-	struct vec logins = { 0 };
-	mysql_logins_find(poll->target, poll->arena, &logins);
-	VEC_FOREACH (const struct mysql_login, login, &logins) {
-		outcome = mysql_try_login(poll, *login);
-		if (outcome == SQL_OK)
-			mysql_note_user(memory, login->user);
-		if (outcome != SQL_DENIED)
-			break;
-		*denial = memory->has_unsupported_login ? STORE_UNSUPPORTED : STORE_LOGIN_DENIED;
+	/* FAILED_LOGIN_ATTEMPTS counts it, but MariaDB's max_password_errors does not. */
+	memory->counts_empty_password = strstr(greeting.version, "MariaDB") == NULL &&
+					strverscmp(greeting.version, "8.0.19") >= 0;
+	const char *user =
+		text_or(login->user, memory->counts_empty_password ? MYSQL_PROBE_USER : "root");
+	if (client != NULL)
+		outcome = mysql_wire_relay_login(poll->link, client, &greeting, user, poll->arena);
+	else
+		outcome = mysql_wire_log_in(poll->link, user, poll->arena);
+	if (outcome == SQL_INTERRUPTED && login->user == NULL)
+		return SQL_NO_RESPONSE;
+	if (outcome != SQL_OK)
+		return outcome;
+	mysql_note_user(memory, user);
+	poll->report.access = mysql_ask_state(poll);
+	mysql_wire_quit(poll->link);
+	return SQL_OK;
+}
+
+static enum sql_outcome mysql_try_login(struct store_poll *poll, const char *user,
+					const char *password)
+{
+	/* A Unix socket counts as a secure transport. Each client knows one way to turn off TLS. */
+	static const char *const arguments[] = { LOGIN_CLIENT_NAME,
+						 "--no-defaults",
+						 "--socket=socket",
+						 "--user=holter",
+						 "--loose-ssl-mode=DISABLED",
+						 "--loose-skip-ssl",
+						 NULL };
+	const char *const environment[] = { arena_printf(poll->arena, "MYSQL_PWD=%s", password),
+					    NULL };
+	const struct login_program program = { .names = "{mariadb,mysql}",
+					       .directories = "",
+					       .can_use_container = true,
+					       .socket = "socket",
+					       .arguments = arguments,
+					       .environment = environment };
+	const struct sql_login login = { .socket = mysql_find_socket(poll->target),
+					 .user = user,
+					 .program = password[0] == '\0' ? NULL : &program,
+					 .memory_size = sizeof(struct mysql_memory),
+					 .talk = mysql_talk };
+	return sql_login_attempt(poll, &login,
+				 denials_key(poll->target, text_or(user, ""), password));
+}
+
+/* "root" if it is likely to log in by its user ID, or else NULL. */
+static const char *mysql_find_socket_user(const struct store_poll *poll, const struct vec *logins)
+{
+	VEC_FOREACH (const struct mysql_login, login, logins) {
+		if (strcmp(login->user, "root") == 0)
+			return NULL;
 	}
-	vec_done(&logins);
-	return outcome;
+	struct mysql_memory *memory = poll->memory;
+	if (!memory->has_examined_root)
+		memory->root_may_use_socket = mysql_root_may_use_socket(poll->target, poll->arena);
+	memory->has_examined_root = true;
+	return memory->root_may_use_socket ? "root" : NULL;
+}
+
+/* Whether another login could fare better. */
+static bool mysql_is_shut_out(enum sql_outcome outcome)
+{
+	return outcome == SQL_DENIED || outcome == SQL_REFUSED || outcome == SQL_UNSUPPORTED;
+}
+
+/* Whether root could see more than the user who has just logged in. */
+static bool mysql_should_prefer_root(const struct store_poll *poll, const char *user,
+				     const char *socket_user)
+{
+	const struct mysql_memory *memory = poll->memory;
+	if (memory->prefers_root || strcmp(user, "root") == 0)
+		return false;
+	return !memory->counts_empty_password ||
+	       (socket_user != NULL && poll->report.access == STORE_PARTLY_CHECKED);
+}
+
+/* If all are shut out, `denial` says what is missing. */
+static enum sql_outcome mysql_try_logins(struct store_poll *poll, const struct vec *logins,
+					 enum store_access *denial)
+{
+	struct mysql_memory *memory = poll->memory;
+	const char *socket_user = mysql_find_socket_user(poll, logins);
+	if (memory->prefers_root) {
+		const enum sql_outcome outcome = mysql_try_login(poll, socket_user, "");
+		if (!mysql_is_shut_out(outcome))
+			return outcome;
+	}
+	VEC_FOREACH (const struct mysql_login, login, logins) {
+		const enum sql_outcome outcome =
+			mysql_try_login(poll, login->user, login->password);
+		if (outcome == SQL_OK && mysql_should_prefer_root(poll, login->user, socket_user)) {
+			memory->prefers_root = true;
+			return mysql_try_logins(poll, logins, denial);
+		}
+		if (!mysql_is_shut_out(outcome))
+			return outcome;
+		*denial = sql_to_access(outcome);
+	}
+	return mysql_try_login(poll, socket_user, "");
 }
 
 static size_t mysql_count_sockets(const struct store_poll *poll)
@@ -350,7 +453,10 @@ static enum sql_outcome mysql_connect(struct store_poll *poll, enum store_access
 	const size_t sockets = memory->refusal.at_ms == 0 ? 0 : mysql_count_sockets(poll);
 	if (trend_refusal_stands(&memory->refusal, sockets, clock_mono_ms()))
 		return SQL_FULL;
-	const enum sql_outcome outcome = mysql_log_in(poll, denial);
+	struct vec logins = { 0 };
+	mysql_logins_find(poll->target, poll->arena, &logins);
+	const enum sql_outcome outcome = mysql_try_logins(poll, &logins, denial);
+	vec_done(&logins);
 	memory->refusal =
 		(struct trend_refusal){ outcome == SQL_FULL ? clock_mono_ms() : 0, sockets };
 	return outcome;
@@ -362,17 +468,14 @@ static enum store_access mysql_ask(struct store_poll *poll)
 		return STORE_NEEDS_ROOT;
 	if (mysql_find_socket(poll->target) == NULL)
 		return STORE_UNSUPPORTED;
-	enum store_access denial = STORE_LOGIN_DENIED;
+	enum store_access denial =
+		poll->target->may_log_in ? STORE_NO_CREDENTIALS : STORE_NEEDS_LOGIN;
 	const enum sql_outcome outcome = mysql_connect(poll, &denial);
-	if (outcome == SQL_DENIED)
+	if (outcome == SQL_DENIED || outcome == SQL_REFUSED)
 		return denial;
 	if (outcome == SQL_FULL)
 		mysql_report_full(poll);
-	if (outcome != SQL_OK)
-		return sql_to_access(outcome);
-	const enum store_access access = mysql_ask_state(poll);
-	mysql_wire_quit(poll->link);
-	return access;
+	return outcome == SQL_OK ? poll->report.access : sql_to_access(outcome);
 }
 
 const struct store_asker mysql_asker = { sizeof(struct mysql_memory), mysql_ask };

@@ -13,7 +13,7 @@
 
 #define BLANKS " \t\r"
 
-#define CLIENT_GROUPS "[client]|[mysql]|[mariadb-client]|[client-mariadb]"
+#define CLIENT_GROUPS "[client]|[client-server]|[mysql]|[mariadb-client]|[client-mariadb]"
 
 static const struct {
 	const char *path;
@@ -28,18 +28,37 @@ static const struct {
 };
 
 /* The parameters of the agents galera and mysql. */
-static const struct mysql_login parameters[] = {
+static const struct {
+	const char *user;
+	const char *password;
+} parameters[] = {
 	{ "OCF_RESKEY_check_user", "OCF_RESKEY_check_passwd" },
 	{ "OCF_RESKEY_replication_user", "OCF_RESKEY_replication_passwd" },
 	{ "OCF_RESKEY_test_user", "OCF_RESKEY_test_passwd" },
 };
 
+static const struct mysql_login blank = { "", "", "", "", "" };
+
 /* The client and the agents default to root. */
-static struct mysql_login mysql_logins_complete(const char *user, const char *password)
+static struct mysql_login mysql_logins_complete(struct mysql_login login)
 {
-	if (user[0] != '\0')
-		return (struct mysql_login){ user, password };
-	return (struct mysql_login){ password[0] == '\0' ? NULL : "root", password };
+	if (login.user[0] == '\0')
+		login.user = login.password[0] == '\0' ? NULL : "root";
+	return login;
+}
+
+/* The member that an option or a variable sets, or NULL. */
+static const char **mysql_logins_find_member(struct mysql_login *login, const char *name)
+{
+	if (text_is_choice("user|MYSQL_USERNAME", name))
+		return &login->user;
+	if (text_is_choice("password|MYSQL_PASSWORD", name))
+		return &login->password;
+	if (text_is_choice("host|MYSQL_HOST", name))
+		return &login->host;
+	if (text_is_choice("port|MYSQL_PORT", name))
+		return &login->port;
+	return strcmp(name, "socket") == 0 ? &login->socket : NULL;
 }
 
 static char *mysql_logins_trim(char *text)
@@ -75,21 +94,17 @@ static const char *mysql_logins_unquote_option(char *value)
 
 struct mysql_login mysql_logins_parse_options(char *text)
 {
-	const char *user = "";
-	const char *password = "";
+	struct mysql_login login = blank;
 	bool is_for_client = false;
 	for (char *line; (line = strsep(&text, "\n")) != NULL;) {
 		const char *key = mysql_logins_trim(strsep(&line, "="));
 		if (key[0] == '[')
 			is_for_client = text_has_prefix_of(CLIENT_GROUPS, key);
-		if (!is_for_client || line == NULL)
-			continue;
-		if (strcmp(key, "user") == 0)
-			user = mysql_logins_unquote_option(line);
-		else if (strcmp(key, "password") == 0)
-			password = mysql_logins_unquote_option(line);
+		const char **member = mysql_logins_find_member(&login, key);
+		if (is_for_client && line != NULL && member != NULL)
+			*member = mysql_logins_unquote_option(line);
 	}
-	return mysql_logins_complete(user, password);
+	return mysql_logins_complete(login);
 }
 
 /* NULL if only a shell could tell its value. */
@@ -119,28 +134,31 @@ static const char *mysql_logins_unquote_word(char *word)
 
 struct mysql_login mysql_logins_parse_variables(char *text)
 {
-	const char *user = "";
-	const char *password = "";
+	struct mysql_login login = blank;
 	for (char *line; (line = strsep(&text, "\n")) != NULL;) {
 		const char *name = mysql_logins_trim(strsep(&line, "="));
 		if (line == NULL)
 			continue;
 		if (text_has_prefix(name, "export "))
 			name += strlen("export ");
-		if (strcmp(name, "MYSQL_USERNAME") == 0)
-			user = mysql_logins_unquote_word(line);
-		else if (strcmp(name, "MYSQL_PASSWORD") == 0)
-			password = mysql_logins_unquote_word(line);
+		const char **member = mysql_logins_find_member(&login, name);
+		if (member != NULL && text_has_prefix(name, "MYSQL_"))
+			*member = mysql_logins_unquote_word(line);
 	}
-	if (user == NULL || password == NULL)
-		return mysql_logins_complete("", "");
-	return mysql_logins_complete(user, password);
+	if (login.user == NULL || login.password == NULL || login.host == NULL ||
+	    login.port == NULL)
+		return mysql_logins_complete(blank);
+	return mysql_logins_complete(login);
 }
 
-static void mysql_logins_add(struct vec *logins, struct mysql_login login)
+/* As in the client, a socket applies only to localhost, and then the port does not. */
+static bool mysql_logins_is_for(const struct mysql_login *login, const struct store_target *target,
+				struct arena *arena)
 {
-	if (login.user != NULL)
-		VEC_PUSH(logins, struct mysql_login, login);
+	if (login->socket[0] != '\0' &&
+	    (login->host[0] == '\0' || strcmp(login->host, "localhost") == 0))
+		return target_has_socket(target, login->socket, arena);
+	return target_is_at(target, login->host, login->port);
 }
 
 void mysql_logins_find(const struct store_target *target, struct arena *arena, struct vec *out)
@@ -149,15 +167,20 @@ void mysql_logins_find(const struct store_target *target, struct arena *arena, s
 		return;
 	for (size_t i = 0; i < ARRAY_SIZE(files); i++) {
 		char *text = target_read_credentials(target, files[i].path, arena);
-		if (text != NULL)
-			mysql_logins_add(out, files[i].parse(text));
+		const struct mysql_login login = files[i].parse(text);
+		if (login.user != NULL && mysql_logins_is_for(&login, target, arena))
+			VEC_PUSH(out, struct mysql_login, login);
 	}
 	/* An agent starts the server through su, so only an ancestor has its environment. */
 	for (size_t i = 0; i < ARRAY_SIZE(parameters); i++) {
 		const char *user = process_find_variable(target->pid, parameters[i].user, arena);
 		const char *password =
 			process_find_variable(target->pid, parameters[i].password, arena);
-		mysql_logins_add(out,
-				 mysql_logins_complete(text_or(user, ""), text_or(password, "")));
+		struct mysql_login login = blank;
+		login.user = text_or(user, "");
+		login.password = text_or(password, "");
+		login = mysql_logins_complete(login);
+		if (login.user != NULL)
+			VEC_PUSH(out, struct mysql_login, login);
 	}
 }

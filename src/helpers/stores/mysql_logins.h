@@ -12,9 +12,13 @@ struct vec;
 struct mysql_login {
 	const char *user; /* NULL: there is no login */
 	const char *password; /* "": none */
+	const char *host; /* these three name the server that it is for; "": any */
+	const char *port;
+	const char *socket;
 };
 
-/* Appends them as struct mysql_login, the most privileged first; none unless `may_log_in`. */
+/* Appends those for this server as struct mysql_login, the most privileged first. There are none
+ * unless `may_log_in`. */
 void mysql_logins_find(const struct store_target *target, struct arena *arena, struct vec *out);
 
 /* These parse an option file such as .my.cnf, and clustercheck's shell variables, in place. Nothing

@@ -7,13 +7,13 @@
 
 #include "base/bytes.h"
 #include "helpers/stores/link.h"
-#include "helpers/stores/sha1.h"
 #include "model/network/mysql_protocol.h"
 
-/* The greeting has the salt in two parts. */
-#define SALT_SIZE      20
-#define SALT_HEAD_SIZE 8
-#define SALT_GAP_SIZE  19
+/* The capabilities that a client may keep. Others would change the form of queries or results:
+ * LONG_PASSWORD, PROTOCOL_41, SECURE_CONNECTION, PLUGIN_AUTH, CONNECT_ATTRS and
+ * PLUGIN_AUTH_LENENC_CLIENT_DATA. MariaDB has more of them after the character set. */
+#define LOGIN_CAPABILITIES UINT32_C(0x388201)
+#define LOGIN_RESERVED_AT  9
 
 /* A row can begin with the same byte as an EOF packet, but is longer then. */
 #define EOF_SIZE_MAX 8
@@ -67,12 +67,15 @@ static enum sql_outcome mysql_wire_judge_error(uint64_t code)
 	case ER_USER_LIMIT_REACHED:
 	case ER_QUERY_INTERRUPTED:
 	case ER_STATEMENT_TIMEOUT: return SQL_NO_RESPONSE;
-	default: return SQL_DENIED;
+	case ER_ACCESS_DENIED_ERROR:
+	case ER_ACCESS_DENIED_NO_PASSWORD_ERROR:
+	case ER_ACCOUNT_BLOCKED_BY_PASSWORD_LOCK: return SQL_DENIED;
+	default: return SQL_REFUSED;
 	}
 }
 
-static enum sql_outcome mysql_wire_read(struct store_link *link, struct arena *arena,
-					struct packet *out)
+static enum sql_outcome mysql_wire_read_packet(struct store_link *link, struct arena *arena,
+					       struct packet *out)
 {
 	char header[MYSQL_HEADER_SIZE];
 	if (!link_read(link, header, sizeof(header)))
@@ -84,8 +87,15 @@ static enum sql_outcome mysql_wire_read(struct store_link *link, struct arena *a
 	*out = (struct packet){ (uint8_t)header[3],
 				(uint8_t)body[0],
 				{ .data = body, .len = len } };
-	if (out->type != MYSQL_PACKET_ERROR)
-		return SQL_OK;
+	return SQL_OK;
+}
+
+static enum sql_outcome mysql_wire_read(struct store_link *link, struct arena *arena,
+					struct packet *out)
+{
+	const enum sql_outcome outcome = mysql_wire_read_packet(link, arena, out);
+	if (outcome != SQL_OK || out->type != MYSQL_PACKET_ERROR)
+		return outcome;
 	sql_take(&out->body, 1);
 	return mysql_wire_judge_error(mysql_wire_take_number(&out->body, 2));
 }
@@ -99,71 +109,104 @@ static enum sql_outcome mysql_wire_exchange(struct store_link *link, struct byte
 	return is_sent ? mysql_wire_read(link, arena, response) : SQL_NO_RESPONSE;
 }
 
-/* SHA1(password) XOR SHA1(salt, SHA1(SHA1(password))). Returns its length: 0 without a password. */
-static uint8_t mysql_wire_prove(const char *password, const char *salt,
-				uint8_t proof[static SHA1_SIZE])
-{
-	uint8_t hash[SHA1_SIZE];
-	uint8_t salted[SALT_SIZE + SHA1_SIZE];
-	sha1_digest(password, strlen(password), hash);
-	memcpy(salted, salt, SALT_SIZE);
-	sha1_digest(hash, sizeof(hash), salted + SALT_SIZE);
-	sha1_digest(salted, sizeof(salted), proof);
-	for (size_t i = 0; i < SHA1_SIZE; i++)
-		proof[i] ^= hash[i];
-	return password[0] == '\0' ? 0 : SHA1_SIZE;
-}
-
-/* This and the next function replace the packet with the server's next one. */
-static enum sql_outcome mysql_wire_answer_greeting(struct store_link *link, struct packet *packet,
-						   const char *user, const char *password,
-						   struct arena *arena)
-{
-	sql_take_string(&packet->body); /* the versions */
-	sql_take(&packet->body, sizeof(uint32_t)); /* the connection's ID */
-	const char *parts = sql_take(&packet->body, SALT_SIZE + SALT_GAP_SIZE);
-	if (packet->type != MYSQL_PACKET_GREETING || parts == NULL)
-		return SQL_UNSUPPORTED;
-	char salt[SALT_SIZE];
-	memcpy(salt, parts, SALT_HEAD_SIZE);
-	memcpy(salt + SALT_HEAD_SIZE, parts + SALT_HEAD_SIZE + SALT_GAP_SIZE,
-	       SALT_SIZE - SALT_HEAD_SIZE);
-	uint8_t proof[SHA1_SIZE];
-	const uint8_t len = mysql_wire_prove(password, salt, proof);
-	struct bytes request = { 0 };
-	mysql_protocol_write_login(user, proof, len, &request);
-	return mysql_wire_exchange(link, &request, arena, packet);
-}
-
-static enum sql_outcome mysql_wire_switch_plugin(struct store_link *link, struct packet *packet,
-						 const char *password, struct arena *arena)
-{
-	sql_take(&packet->body, 1);
-	const char *plugin = sql_take_string(&packet->body);
-	const char *salt = sql_take(&packet->body, SALT_SIZE);
-	if (strcmp(plugin, MYSQL_NATIVE_PASSWORD) != 0 || salt == NULL)
-		return SQL_UNSUPPORTED;
-	uint8_t proof[SHA1_SIZE];
-	const uint8_t len = mysql_wire_prove(password, salt, proof);
-	struct bytes request = { 0 };
-	mysql_protocol_write_packet(packet->sequence + 1, proof, len, &request);
-	return mysql_wire_exchange(link, &request, arena, packet);
-}
-
-enum sql_outcome mysql_wire_log_in(struct store_link *link, const char *user, const char *password,
-				   struct arena *arena)
+enum sql_outcome mysql_wire_read_greeting(struct store_link *link, struct arena *arena,
+					  struct mysql_greeting *out)
 {
 	struct packet packet = { 0 };
-	enum sql_outcome outcome = mysql_wire_read(link, arena, &packet);
-	if (outcome == SQL_OK)
-		outcome = mysql_wire_answer_greeting(link, &packet, user, password, arena);
-	if (outcome == SQL_OK && packet.type == MYSQL_PACKET_AUTH_SWITCH)
-		outcome = mysql_wire_switch_plugin(link, &packet, password, arena);
-	if (outcome == SQL_OK && packet.type != MYSQL_PACKET_OK)
-		outcome = SQL_UNSUPPORTED;
+	const enum sql_outcome outcome = mysql_wire_read(link, arena, &packet);
+	if (outcome != SQL_OK)
+		return outcome;
+	out->body = packet.body;
+	sql_take(&packet.body, 1);
+	out->version = sql_take_string(&packet.body);
+	return packet.type == MYSQL_PACKET_GREETING ? SQL_OK : SQL_UNSUPPORTED;
+}
+
+static enum sql_outcome mysql_wire_end_login(struct store_link *link, enum sql_outcome outcome)
+{
+	if (!link_is_open(link))
+		return SQL_INTERRUPTED;
 	if (outcome != SQL_OK)
 		link_close(link);
+	link_begin(link, LINK_LIMIT_MS);
 	return outcome;
+}
+
+enum sql_outcome mysql_wire_log_in(struct store_link *link, const char *user, struct arena *arena)
+{
+	struct packet packet = { 0 };
+	struct bytes request = { 0 };
+	enum sql_outcome outcome;
+	link_begin(link, LINK_LOGIN_LIMIT_MS);
+	mysql_protocol_write_login(user, &request);
+	while ((outcome = mysql_wire_exchange(link, &request, arena, &packet)) == SQL_OK &&
+	       packet.type != MYSQL_PACKET_OK) {
+		sql_take(&packet.body, 1);
+		const char *plugin = sql_take_string(&packet.body);
+		if (!mysql_protocol_write_no_password(plugin, packet.sequence + 1, &request))
+			mysql_protocol_write_packet(packet.sequence + 1, "", 0, &request);
+	}
+	return mysql_wire_end_login(link, outcome);
+}
+
+static bool mysql_wire_forward(struct store_link *to, int sequence, struct sql_message body)
+{
+	struct bytes packet = { 0 };
+	mysql_protocol_write_packet(sequence, body.data, body.len, &packet);
+	const bool is_sent = link_send(to, packet.data, packet.len);
+	bytes_done(&packet);
+	return is_sent;
+}
+
+/* Gets the client's login packet, and puts in our capabilities and the user. A name such as "mysql"
+ * or "haproxy" cannot be among the client's arguments, and is no part of a password's proof. */
+static bool mysql_wire_take_login(struct store_link *client, const char *user, struct arena *arena,
+				  struct bytes *out)
+{
+	struct packet packet = { 0 };
+	char head[MYSQL_LOGIN_HEAD_SIZE] = { 0 };
+	if (mysql_wire_read_packet(client, arena, &packet) != SQL_OK)
+		return false;
+	const char *given = sql_take(&packet.body, sizeof(head));
+	sql_take_string(&packet.body);
+	if (given == NULL || packet.body.is_short)
+		return false;
+	const uint32_t capabilities =
+		htole32((uint32_t)bytes_word(given, sizeof(uint32_t)) & LOGIN_CAPABILITIES);
+	memcpy(head, given, LOGIN_RESERVED_AT);
+	memcpy(head, &capabilities, sizeof(capabilities));
+	struct bytes body = { 0 };
+	bytes_append(&body, head, sizeof(head));
+	bytes_append(&body, user, strlen(user) + 1);
+	bytes_append(&body, packet.body.data, packet.body.len);
+	mysql_protocol_write_packet(packet.sequence, body.data, body.len, out);
+	bytes_done(&body);
+	return true;
+}
+
+enum sql_outcome mysql_wire_relay_login(struct store_link *link, struct store_link *client,
+					const struct mysql_greeting *greeting, const char *user,
+					struct arena *arena)
+{
+	struct packet packet = { 0 };
+	struct bytes request = { 0 };
+	link_begin(link, LINK_LOGIN_LIMIT_MS);
+	link_begin(client, LINK_LOGIN_LIMIT_MS);
+	if (!mysql_wire_forward(client, 0, greeting->body) ||
+	    !mysql_wire_take_login(client, user, arena, &request)) {
+		mysql_wire_log_in(link, MYSQL_PROBE_USER, arena);
+		mysql_wire_quit(link);
+		return SQL_UNSUPPORTED;
+	}
+	enum sql_outcome outcome = mysql_wire_exchange(link, &request, arena, &packet);
+	while (outcome == SQL_OK && packet.type != MYSQL_PACKET_OK) {
+		/* A client leaves if it lacks the account's plug-in, and would do so again. */
+		if (!mysql_wire_forward(client, packet.sequence, packet.body) ||
+		    !link_relay(link, client))
+			return link_is_open(client) ? SQL_INTERRUPTED : SQL_DENIED;
+		outcome = mysql_wire_read(link, arena, &packet);
+	}
+	return mysql_wire_end_login(link, outcome);
 }
 
 /* Reads packets up to an EOF. Of each, it skips some fields and adds the next ones to the table. */

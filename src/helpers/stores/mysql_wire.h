@@ -9,9 +9,22 @@
 
 struct store_link;
 
-/* Logs in on a new connection, by the peer's user ID or mysql_native_password. A failure closes it. */
-enum sql_outcome mysql_wire_log_in(struct store_link *link, const char *user, const char *password,
-				   struct arena *arena);
+struct mysql_greeting {
+	const char *version;
+	struct sql_message body;
+};
+
+/* The first step on a new connection. One of the two logins must follow. */
+enum sql_outcome mysql_wire_read_greeting(struct store_link *link, struct arena *arena,
+					  struct mysql_greeting *out);
+
+/* Without a password, so usually by the peer's user ID. */
+enum sql_outcome mysql_wire_log_in(struct store_link *link, const char *user, struct arena *arena);
+
+/* A real client proves the password (login_client.h). */
+enum sql_outcome mysql_wire_relay_login(struct store_link *link, struct store_link *client,
+					const struct mysql_greeting *greeting, const char *user,
+					struct arena *arena);
 
 /* The connection stays open after an error that the server reports. */
 enum sql_outcome mysql_wire_query(struct store_link *link, const char *query, struct arena *arena,

@@ -1,28 +1,25 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Asks PostgreSQL, as its own user on its Unix socket. A new session costs the server a process and
- * often a log line, so one is kept, except when slots are scarce or the server is stopping. */
+/* Queries PostgreSQL, as its own user on its Unix socket. Each poll has its own session, because a
+ * kept one would take a slot, and block DROP DATABASE and a smart shutdown. */
 
-#include <errno.h>
 #include <string.h>
 #include <sys/param.h>
 #include <unistd.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "helpers/stores/asker.h"
+#include "helpers/stores/denials.h"
+#include "helpers/stores/pgpass.h"
 #include "helpers/stores/postgresql_queries.h"
-#include "helpers/stores/postgresql_titles.h"
 #include "helpers/stores/postgresql_wire.h"
+#include "helpers/stores/sql_login.h"
 #include "helpers/stores/trend.h"
 
-/* The session is kept only while clients have this many slots left. */
-#define FREE_SLOTS_MIN 5
-
-/* The server logs each failure. */
-#define FAILED_QUERY_PAUSE_MS 60000
+#define RECHECK_MS 60000
 
 #define PID_FILE_STATUS_LINE 8
 
@@ -34,13 +31,15 @@
 
 struct postgresql_memory {
 	bool wants_password;
-	size_t clients_with_room; /* the most with which it has still asked for a password */
+	bool is_superuser;
+	bool was_replica; /* in the last sample */
+	bool uses_template; /* in place of the database postgres */
+	size_t children_with_room; /* the most with which it has still asked for a password */
 	int64_t max_connections;
 	int64_t replayed;
 	int64_t sampled_ms;
-	int64_t retry_ms;
+	int64_t recheck_ms; /* when to see whether it still wants a password */
 	char upstream[256]; /* the server names it only while it is connected */
-	struct postgresql_titles titles;
 	struct trend_refusal refusal;
 	struct trend_log wal;
 	struct trend_state paused;
@@ -77,16 +76,17 @@ static enum sql_outcome postgresql_take_sample(struct store_poll *poll,
 					       struct postgresql_sample *out)
 {
 	struct postgresql_memory *memory = poll->memory;
-	enum sql_outcome outcome = postgresql_wire_query(poll->link, POSTGRESQL_EXECUTE_STATE,
-							 poll->arena, &out->state);
-	if (outcome == SQL_OK)
-		outcome = postgresql_wire_query(poll->link, POSTGRESQL_EXECUTE_FOLLOWERS,
-						poll->arena, &out->followers);
+	enum sql_outcome outcome =
+		postgresql_wire_query(poll->link, POSTGRESQL_STATE, poll->arena, &out->state);
+	if (outcome == SQL_OK && postgresql_get_flag(out, "has_senders"))
+		outcome = postgresql_wire_query(poll->link, POSTGRESQL_FOLLOWERS, poll->arena,
+						&out->followers);
 	if (outcome != SQL_OK)
 		return outcome;
 	int64_t slowest = postgresql_get_replayed(out);
 	for (size_t row = 0; row < sql_count_rows(&out->followers); row++)
 		slowest = MIN(slowest, sql_get_number(&out->followers, row, "received"));
+	memory->was_replica = postgresql_get_flag(out, "is_replica");
 	memory->sampled_ms = clock_mono_ms();
 	trend_extend_log(&memory->wal, postgresql_get_number(out, "wal_end"), slowest,
 			 memory->sampled_ms);
@@ -176,8 +176,6 @@ static void postgresql_check_slots(struct store_poll *poll, const struct postgre
 	if (left < 0)
 		asker_report(poll, STORE_CONNECTIONS_FULL, "max_connections",
 			     memory->max_connections);
-	if (left < FREE_SLOTS_MIN)
-		postgresql_wire_quit(poll->link);
 }
 
 static enum sql_outcome postgresql_ask_state(struct store_poll *poll)
@@ -205,60 +203,148 @@ static enum sql_outcome postgresql_ask_state(struct store_poll *poll)
 	return SQL_OK;
 }
 
-/* initdb names the superuser after its own user, whom a container has in its own passwd file. */
-static const char *postgresql_find_user(const struct store_poll *poll)
-{
-	char *rest = target_read_file(poll->target, "/etc/passwd", poll->arena);
-	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
-		const char *name = strsep(&line, ":");
-		strsep(&line, ":");
-		int64_t uid;
-		if (num_i64(strsep(&line, ":"), 0, UINT32_MAX, &uid) && uid == poll->target->uid)
-			return name;
-	}
-	return "postgres";
-}
-
 static enum sql_outcome postgresql_prepare(struct store_poll *poll)
 {
+	struct postgresql_memory *memory = poll->memory;
 	struct sql_table session;
-	enum sql_outcome outcome =
-		postgresql_wire_query(poll->link, POSTGRESQL_SETTINGS, poll->arena, &session);
+	enum sql_outcome outcome = SQL_OK;
+	if (memory->is_superuser)
+		outcome =
+			postgresql_wire_query(poll->link, POSTGRESQL_QUIET, poll->arena, &session);
 	if (outcome == SQL_OK)
-		outcome = postgresql_wire_query(poll->link, POSTGRESQL_PREPARE, poll->arena,
+		outcome = postgresql_wire_query(poll->link, POSTGRESQL_SETTINGS, poll->arena,
 						&session);
-	if (outcome != SQL_OK || sql_cell_is(&session, 0, "sees_all", "t"))
+	if (outcome == SQL_OK && memory->is_superuser)
+		return SQL_OK;
+	if (outcome == SQL_OK)
+		outcome = postgresql_wire_query(poll->link, POSTGRESQL_PRIVILEGES, poll->arena,
+						&session);
+	memory->is_superuser = outcome == SQL_OK && sql_cell_is(&session, 0, "is_superuser", "on");
+	if (outcome != SQL_OK)
 		return outcome;
+	return sql_cell_is(&session, 0, "sees_all", "t") ? SQL_OK : SQL_REFUSED;
+}
+
+static enum sql_outcome postgresql_talk(struct store_poll *poll, const struct sql_login *login,
+					struct store_link *client)
+{
+	const struct postgresql_memory *memory = poll->memory;
+	enum sql_outcome outcome = postgresql_wire_log_in(poll->link, client, login->user,
+							  login->database, poll->arena);
+	if (outcome == SQL_NO_DATABASE && memory->uses_template)
+		return SQL_REFUSED;
+	if (outcome != SQL_OK)
+		return outcome;
+	outcome = postgresql_prepare(poll);
+	if (outcome == SQL_OK)
+		outcome = postgresql_ask_state(poll);
 	postgresql_wire_quit(poll->link);
-	return SQL_DENIED;
+	return outcome == SQL_NO_DATABASE ? SQL_REFUSED : outcome;
+}
+
+struct postgresql_account {
+	const char *name;
+	const char *home;
+};
+
+/* initdb names the superuser after its own user, whom a container has in its own passwd file. */
+static struct postgresql_account postgresql_find_account(const struct store_poll *poll)
+{
+	enum { NAME = 0, UID = 2, HOME = 5 };
+	char *rest = target_read_file(poll->target, "/etc/passwd", poll->arena);
+	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
+		const char *fields[HOME + 1];
+		int64_t uid;
+		for (size_t i = 0; i < ARRAY_SIZE(fields); i++)
+			fields[i] = text_or(strsep(&line, ":"), "");
+		if (num_i64(fields[UID], 0, UINT32_MAX, &uid) && uid == poll->target->uid)
+			return (struct postgresql_account){ fields[NAME], fields[HOME] };
+	}
+	return (struct postgresql_account){ "postgres", "/var/lib/postgresql" };
+}
+
+static enum sql_outcome postgresql_try_password(struct store_poll *poll, struct sql_login login,
+						const char *password)
+{
+	static const char *const arguments[] = { LOGIN_CLIENT_NAME, "-Xw", NULL };
+	const char *const environment[] = { "PGHOST=/proc/self/cwd", "PGPORT=1",
+					    arena_printf(poll->arena, "PGUSER=%s", login.user),
+					    arena_printf(poll->arena, "PGPASSWORD=%s", password),
+					    NULL };
+	/* Debian's /usr/bin/psql is a script that goes by its own name. */
+	login.program = &(struct login_program){
+		.names = "psql",
+		.directories = "/usr/lib/postgresql/[1-8]*/bin:/usr/pgsql-[1-8]*/bin",
+		.socket = ".s.PGSQL.1",
+		.arguments = arguments,
+		.environment = environment,
+	};
+	return sql_login_attempt(poll, &login, denials_key(poll->target, login.user, password));
+}
+
+/* The server names its method first, so this guesses nothing. */
+static enum sql_outcome postgresql_try_peer(struct store_poll *poll, const struct sql_login *login,
+					    size_t children)
+{
+	struct postgresql_memory *memory = poll->memory;
+	/* Without the password, all that a connection can show is that no slot is left. */
+	if (memory->wants_password && children <= memory->children_with_room &&
+	    clock_mono_ms() < memory->recheck_ms)
+		return SQL_NEEDS_PASSWORD;
+	const char *role = arena_printf(poll->arena, "%s/peer", login->user);
+	const enum sql_outcome outcome =
+		sql_login_attempt(poll, login, denials_key(poll->target, role, ""));
+	memory->wants_password = outcome == SQL_NEEDS_PASSWORD;
+	memory->children_with_room = children;
+	memory->recheck_ms = clock_mono_ms() + RECHECK_MS;
+	return outcome;
+}
+
+static enum sql_outcome postgresql_log_in(struct store_poll *poll, size_t children)
+{
+	const struct postgresql_memory *memory = poll->memory;
+	const struct store_target *target = poll->target;
+	const struct postgresql_account account = postgresql_find_account(poll);
+	const struct sql_login login = { .socket = target->unix_sockets.items[0],
+					 .peer = target->uid,
+					 .user = account.name,
+					 .database =
+						 memory->uses_template ? "template1" : "postgres",
+					 .memory_size = sizeof(*memory),
+					 .talk = postgresql_talk };
+	const enum sql_outcome outcome = postgresql_try_peer(poll, &login, children);
+	if (!target->may_log_in || (outcome != SQL_NEEDS_PASSWORD && outcome != SQL_DENIED))
+		return outcome;
+	const char *path = arena_printf(poll->arena, "%s/.pgpass", account.home);
+	const char *password = pgpass_find(target_read_file(target, path, poll->arena), target,
+					   login.database, login.user, poll->arena);
+	return password == NULL ? outcome : postgresql_try_password(poll, login, password);
+}
+
+static size_t postgresql_count_children(const struct store_poll *poll)
+{
+	struct vec children = { 0 };
+	process_list_children(poll->target->pid, poll->arena, &children);
+	const size_t count = children.count;
+	vec_done(&children);
+	return count;
 }
 
 static enum sql_outcome postgresql_connect(struct store_poll *poll)
 {
 	struct postgresql_memory *memory = poll->memory;
-	const struct store_target *target = poll->target;
-	const size_t clients = memory->titles.clients;
-	if (clock_mono_ms() < memory->retry_ms)
-		return SQL_UNSUPPORTED;
-	if (trend_refusal_stands(&memory->refusal, clients, clock_mono_ms()))
+	const size_t children = postgresql_count_children(poll);
+	if (trend_refusal_stands(&memory->refusal, children, clock_mono_ms()))
 		return SQL_FULL;
-	/* Without the password, all that a connection can show is that no slot is left. */
-	if (memory->wants_password && clients <= memory->clients_with_room)
-		return SQL_UNSUPPORTED;
-	const char *user = postgresql_find_user(poll);
-	if (target->unix_sockets.count == 0 || target_was_denied(target, user, ""))
-		return SQL_UNSUPPORTED;
-	if (!link_open_unix(poll->link, target, target->unix_sockets.items[0], target->uid))
-		return sql_judge_connect_error(errno);
-	enum sql_outcome outcome = postgresql_wire_log_in(poll->link, user, poll->arena);
+	enum sql_outcome outcome = postgresql_log_in(poll, children);
+	if (outcome == SQL_NO_DATABASE) {
+		memory->uses_template = true;
+		outcome = postgresql_log_in(poll, children);
+	}
+	if (outcome != SQL_OK)
+		memory->uses_template = false;
 	memory->refusal =
-		(struct trend_refusal){ outcome == SQL_FULL ? clock_mono_ms() : 0, clients };
-	memory->wants_password = outcome == SQL_UNSUPPORTED;
-	memory->clients_with_room = clients;
-	if (outcome == SQL_OK)
-		outcome = postgresql_prepare(poll);
-	if (outcome == SQL_DENIED)
-		target_note_denial(target, user, "");
+		(struct trend_refusal){ outcome == SQL_FULL ? clock_mono_ms() : 0, children };
 	return outcome;
 }
 
@@ -271,43 +357,31 @@ static const char *postgresql_read_status(const struct store_poll *poll)
 	return text_or(rest, "");
 }
 
-static enum store_access postgresql_report_titles(struct store_poll *poll, enum sql_outcome outcome)
+static enum store_access postgresql_ask(struct store_poll *poll)
 {
 	const struct postgresql_memory *memory = poll->memory;
-	poll->report.role = memory->titles.role;
-	if (memory->titles.blocked > 0)
-		asker_report(poll, STORE_BLOCKED, NULL, asker_round(memory->titles.blocked));
+	const struct store_target *target = poll->target;
+	if (geteuid() != 0 && geteuid() != target->uid)
+		return STORE_NEEDS_ROOT;
+	/* The server would refuse and log a connection now. */
+	const char *status = postgresql_read_status(poll);
+	if (text_has_prefix_of("starting|stopping", status))
+		return STORE_NOT_ASKED;
+	/* This status means that hot_standby is off. */
+	if (text_has_prefix(status, "standby")) {
+		poll->report.role = STORE_REPLICA;
+		return STORE_PARTLY_CHECKED;
+	}
+	if (target->unix_sockets.count == 0)
+		return STORE_UNSUPPORTED;
+	const enum sql_outcome outcome = postgresql_connect(poll);
+	if (outcome == SQL_NEEDS_PASSWORD)
+		return target->may_log_in ? STORE_NO_CREDENTIALS : STORE_NEEDS_LOGIN;
+	if (outcome == SQL_FULL && memory->sampled_ms != 0)
+		poll->report.role = memory->was_replica ? STORE_REPLICA : STORE_PRIMARY;
 	if (outcome == SQL_FULL)
 		asker_report(poll, STORE_CONNECTIONS_FULL, "max_connections",
 			     memory->max_connections);
-	return STORE_PARTLY_CHECKED;
-}
-
-static enum store_access postgresql_ask(struct store_poll *poll)
-{
-	struct postgresql_memory *memory = poll->memory;
-	/* The server would log a connection now, and a smart shutdown waits for all sessions. */
-	const char *status = postgresql_read_status(poll);
-	if (text_has_prefix_of("starting|stopping", status)) {
-		postgresql_wire_quit(poll->link);
-		return STORE_NOT_ASKED;
-	}
-	enum sql_outcome outcome = SQL_OK;
-	if (!link_is_open(poll->link)) {
-		postgresql_titles_update(&memory->titles, poll->target->pid, poll->arena);
-		/* This status means that hot_standby is off. */
-		outcome = text_has_prefix(status, "standby") ? SQL_UNSUPPORTED
-							     : postgresql_connect(poll);
-	}
-	if (outcome == SQL_OK)
-		outcome = postgresql_ask_state(poll);
-	/* Without the status, a shutdown would go unnoticed. */
-	if (!text_has_prefix(status, "ready"))
-		postgresql_wire_quit(poll->link);
-	if (outcome == SQL_DENIED)
-		memory->retry_ms = clock_mono_ms() + FAILED_QUERY_PAUSE_MS;
-	if (outcome == SQL_DENIED || outcome == SQL_UNSUPPORTED || outcome == SQL_FULL)
-		return postgresql_report_titles(poll, outcome);
 	return sql_to_access(outcome);
 }
 

@@ -12,11 +12,12 @@
 	"SET search_path = pg_catalog; SET statement_timeout = '2s';" \
 	"SET default_transaction_isolation = 'read committed'"
 
-/* If the reader is suspended, the server ends its session. */
-#define POSTGRESQL_SESSION \
+#define POSTGRESQL_PRIVILEGES \
 	"SELECT pg_has_role('pg_monitor', 'USAGE') AS sees_all," \
-	" CASE WHEN current_setting('idle_session_timeout', true) IS NOT NULL" \
-	"  THEN set_config('idle_session_timeout', '60s', false) END"
+	" current_setting('is_superuser') AS is_superuser"
+
+/* Where all statements are logged, this one stands for the 3 kB that follow. It takes a superuser. */
+#define POSTGRESQL_QUIET "SET log_statement=none;SET log_min_duration_statement=-1"
 
 /* Applications wait for advisory locks by design, and CREATE INDEX CONCURRENTLY for virtualxid. */
 #define POSTGRESQL_IS_WAITING \
@@ -49,6 +50,7 @@
 	") AS lock_waiters," \
 	" count(*) FILTER (WHERE wait_event = 'SyncRep'" \
 	"  AND query_start <" POSTGRESQL_LONG_AGO ") AS commit_waiters," \
+	" bool_or(backend_type = 'walsender') AS has_senders," \
 	" bool_or(wait_event = 'RecoveryApplyDelay') AS is_delaying," \
 	" extract(epoch FROM current_setting('recovery_min_apply_delay', true)::interval)::int" \
 	"  AS delay_s," \
@@ -85,11 +87,3 @@
 	"  CASE pid WHEN 0 THEN 'prepared transaction' ELSE state END AS state" \
 	" FROM chain LEFT JOIN pg_stat_activity USING (pid)" \
 	" WHERE pg_blocking_pids(pid) = '{}' ORDER BY xact_start, pid LIMIT 1"
-
-/* Planning costs more than running. */
-#define POSTGRESQL_PREPARE \
-	"PREPARE holter_state AS " POSTGRESQL_STATE ";" \
-	"PREPARE holter_followers AS " POSTGRESQL_FOLLOWERS ";" POSTGRESQL_SESSION
-
-#define POSTGRESQL_EXECUTE_STATE     "EXECUTE holter_state"
-#define POSTGRESQL_EXECUTE_FOLLOWERS "EXECUTE holter_followers"

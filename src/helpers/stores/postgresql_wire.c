@@ -50,7 +50,9 @@ static enum sql_outcome postgresql_wire_judge_error(struct sql_message *body)
 	/* A lack of resources, a timeout, or an I/O error. */
 	if (text_has_prefix_of("C53|C55P03|C57|C58", field))
 		return SQL_NO_RESPONSE;
-	return SQL_DENIED;
+	if (text_is_choice("C3D000|C55000", field))
+		return SQL_NO_DATABASE;
+	return strcmp(field, "C28P01") == 0 ? SQL_DENIED : SQL_REFUSED;
 }
 
 static enum sql_outcome postgresql_wire_judge_authentication(struct sql_message *body)
@@ -58,8 +60,8 @@ static enum sql_outcome postgresql_wire_judge_authentication(struct sql_message 
 	switch (postgresql_wire_take_number(body, sizeof(uint32_t))) {
 	case AUTHENTICATION_OK: return SQL_OK;
 	case AUTHENTICATION_MD5:
-	case AUTHENTICATION_SASL: return SQL_UNSUPPORTED;
-	default: return SQL_DENIED;
+	case AUTHENTICATION_SASL: return SQL_NEEDS_PASSWORD;
+	default: return SQL_DENIED; /* PAM or LDAP may count a client that leaves */
 	}
 }
 
@@ -87,16 +89,30 @@ static enum sql_outcome postgresql_wire_take_row(struct sql_message *body, struc
 }
 
 /* A message is its type, a length that includes itself, and its body. */
+static bool postgresql_wire_read_body(struct store_link *link, struct arena *arena,
+				      struct sql_message *out)
+{
+	uint32_t length;
+	if (!link_read(link, &length, sizeof(length)) || be32toh(length) < sizeof(length))
+		return false;
+	*out = (struct sql_message){ .len = be32toh(length) - sizeof(length) };
+	out->data = link_take(link, out->len, arena);
+	return out->data != NULL;
+}
+
+static void postgresql_wire_write(char type, const char *body, size_t len, struct bytes *out)
+{
+	const uint32_t length = htobe32((uint32_t)(sizeof(length) + len));
+	bytes_append(out, &type, 1);
+	bytes_append(out, &length, sizeof(length));
+	bytes_append(out, body, len);
+}
+
 static enum sql_outcome postgresql_wire_read(struct store_link *link, char *type,
 					     struct arena *arena, struct sql_table *table)
 {
-	uint32_t length;
-	if (!link_read(link, type, 1) || !link_read(link, &length, sizeof(length)) ||
-	    be32toh(length) < sizeof(length))
-		return SQL_NO_RESPONSE;
-	struct sql_message body = { .len = be32toh(length) - sizeof(length) };
-	body.data = link_take(link, body.len, arena);
-	if (body.data == NULL)
+	struct sql_message body;
+	if (!link_read(link, type, 1) || !postgresql_wire_read_body(link, arena, &body))
 		return SQL_NO_RESPONSE;
 	switch (*type) {
 	case MESSAGE_AUTHENTICATION: return postgresql_wire_judge_authentication(&body);
@@ -107,14 +123,11 @@ static enum sql_outcome postgresql_wire_read(struct store_link *link, char *type
 	}
 }
 
-/* Frees the request. */
-static enum sql_outcome postgresql_wire_exchange(struct store_link *link, struct bytes *request,
-						 struct arena *arena, struct sql_table *out)
+static enum sql_outcome postgresql_wire_read_result(struct store_link *link, struct arena *arena,
+						    struct sql_table *out)
 {
+	enum sql_outcome outcome = SQL_OK;
 	*out = (struct sql_table){ 0 };
-	enum sql_outcome outcome =
-		link_send(link, request->data, request->len) ? SQL_OK : SQL_NO_RESPONSE;
-	bytes_done(request);
 	for (char type = '\0'; outcome == SQL_OK && type != MESSAGE_READY;)
 		outcome = postgresql_wire_read(link, &type, arena, out);
 	if (outcome != SQL_OK)
@@ -122,25 +135,69 @@ static enum sql_outcome postgresql_wire_exchange(struct store_link *link, struct
 	return outcome;
 }
 
-enum sql_outcome postgresql_wire_log_in(struct store_link *link, const char *user,
-					struct arena *arena)
+/* Frees the message. */
+static bool postgresql_wire_send(struct store_link *link, struct bytes *message)
+{
+	const bool is_sent = link_send(link, message->data, message->len);
+	bytes_done(message);
+	return is_sent;
+}
+
+/* Passes each challenge to the client, until the server has decided. */
+static enum sql_outcome postgresql_wire_relay(struct store_link *link, struct store_link *client,
+					      struct arena *arena)
+{
+	for (bool is_challenged = false;; is_challenged = true) {
+		struct sql_message body;
+		struct bytes challenge = { 0 };
+		char type;
+		if (!link_relay(link, client) || !link_read(link, &type, 1) ||
+		    !postgresql_wire_read_body(link, arena, &body))
+			return is_challenged ? SQL_INTERRUPTED : SQL_NO_RESPONSE;
+		if (type != MESSAGE_AUTHENTICATION) {
+			/* PAM and LDAP reject a password with a general error. */
+			const enum sql_outcome outcome = postgresql_wire_judge_error(&body);
+			return is_challenged && outcome == SQL_REFUSED ? SQL_DENIED : outcome;
+		}
+		struct sql_message method = body;
+		if (postgresql_wire_judge_authentication(&method) == SQL_OK)
+			return SQL_OK;
+		postgresql_wire_write(type, body.data, body.len, &challenge);
+		if (!postgresql_wire_send(client, &challenge))
+			return SQL_INTERRUPTED;
+		if (!is_challenged)
+			link_begin(link, LINK_LOGIN_LIMIT_MS);
+	}
+}
+
+enum sql_outcome postgresql_wire_log_in(struct store_link *link, struct store_link *client,
+					const char *user, const char *database, struct arena *arena)
 {
 	struct bytes request = { 0 };
+	struct sql_message replaced; /* the client's own startup message, which has no type */
 	struct sql_table unused;
-	postgresql_write_startup(user, "postgres", &request);
-	return postgresql_wire_exchange(link, &request, arena, &unused);
+	if (client != NULL) {
+		link_begin(client, LINK_LIMIT_MS);
+		if (!postgresql_wire_read_body(client, arena, &replaced))
+			return SQL_NO_RESPONSE;
+	}
+	postgresql_write_startup(user, database, &request);
+	if (!postgresql_wire_send(link, &request))
+		return SQL_NO_RESPONSE;
+	const enum sql_outcome outcome =
+		client == NULL ? SQL_OK : postgresql_wire_relay(link, client, arena);
+	link_begin(link, LINK_LIMIT_MS);
+	return outcome == SQL_OK ? postgresql_wire_read_result(link, arena, &unused) : outcome;
 }
 
 enum sql_outcome postgresql_wire_query(struct store_link *link, const char *query,
 				       struct arena *arena, struct sql_table *out)
 {
-	const size_t size = strlen(query) + 1;
-	const uint32_t length = htobe32((uint32_t)(sizeof(length) + size));
 	struct bytes request = { 0 };
-	bytes_append(&request, &(char){ MESSAGE_QUERY }, 1);
-	bytes_append(&request, &length, sizeof(length));
-	bytes_append(&request, query, size);
-	return postgresql_wire_exchange(link, &request, arena, out);
+	postgresql_wire_write(MESSAGE_QUERY, query, strlen(query) + 1, &request);
+	if (!postgresql_wire_send(link, &request))
+		return SQL_NO_RESPONSE;
+	return postgresql_wire_read_result(link, arena, out);
 }
 
 void postgresql_wire_quit(struct store_link *link)

@@ -9,9 +9,10 @@
 
 struct store_link;
 
-/* Logs in to the database postgres on a new connection, without a password. SQL_UNSUPPORTED: the
- * server wants one for MD5 or SCRAM, where it neither logs nor counts a client that leaves. */
-enum sql_outcome postgresql_wire_log_in(struct store_link *link, const char *user,
+/* Logs in on a new connection. `client` proves a password (login_client.h), or is NULL. Then a server
+ * that wants one for MD5 or SCRAM neither logs nor counts our leaving: psql leaves too, to prompt. */
+enum sql_outcome postgresql_wire_log_in(struct store_link *link, struct store_link *client,
+					const char *user, const char *database,
 					struct arena *arena);
 
 /* Of several statements, `out` has the last result. */

@@ -13,9 +13,10 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "helpers/stores/asker.h"
+#include "helpers/stores/denials.h"
 #include "helpers/stores/erlang.h"
 #include "helpers/stores/rabbitmq_log.h"
+#include "helpers/stores/store_session.h"
 
 /* The distribution port is the clients' plus an offset. TripleO lets it pick from a range. */
 enum { PORT_OFFSET = 20000, PORT_FIRST = 25672, PORT_LAST = 25683 };
@@ -70,61 +71,6 @@ static const char *rabbitmq_find_cookie(const struct store_target *target, struc
 	return strsep(&text, "\r\n");
 }
 
-static enum erlang_login rabbitmq_connect(struct store_poll *poll,
-					  const struct network_socket *socket, const char *cookie,
-					  struct erlang_session *session)
-{
-	enum erlang_login login = ERLANG_NAME_IN_USE;
-	for (int i = 1; i <= NODE_NAMES && login == ERLANG_NAME_IN_USE; i++) {
-		if (!link_open_tcp(poll->link, poll->target, socket))
-			return ERLANG_TIMED_OUT;
-		session->name = arena_printf(poll->arena, "holter%d@localhost", i);
-		login = erlang_log_in(session, cookie);
-	}
-	return login;
-}
-
-/* Returns STORE_CHECKED, or what prevents the login. */
-static enum store_access rabbitmq_log_in(struct store_poll *poll, struct erlang_session *session)
-{
-	const struct store_target *target = poll->target;
-	struct rabbitmq_memory *memory = poll->memory;
-	if (!target->may_log_in)
-		return STORE_NEEDS_LOGIN;
-	const struct network_socket *socket = rabbitmq_find_distribution(poll);
-	if (socket == NULL || clock_mono_ms() < memory->next_login_ms)
-		return STORE_UNSUPPORTED;
-	const char *cookie = rabbitmq_find_cookie(target, poll->arena);
-	if (cookie == NULL)
-		return STORE_NO_CREDENTIALS;
-	if (target_was_denied(target, "", cookie))
-		return STORE_LOGIN_DENIED;
-	switch (rabbitmq_connect(poll, socket, cookie, session)) {
-	case ERLANG_ACCEPTED: return STORE_CHECKED;
-	case ERLANG_DENIED: target_note_denial(target, "", cookie); return STORE_LOGIN_DENIED;
-	case ERLANG_NOT_UNDERSTOOD:
-		memory->next_login_ms = clock_mono_ms() + MISUNDERSTOOD_PAUSE_MS;
-		return STORE_UNSUPPORTED;
-	default: return STORE_NO_RESPONSE;
-	}
-}
-
-static enum store_access rabbitmq_query(struct store_poll *poll, struct rabbitmq_state *state)
-{
-	struct erlang_session session = { .link = poll->link, .arena = poll->arena };
-	struct names atoms;
-	const enum store_access access = rabbitmq_log_in(poll, &session);
-	if (access != STORE_CHECKED)
-		return access;
-	if (!erlang_call(&session, "rabbit_alarm", "get_alarms", &atoms))
-		return STORE_NO_RESPONSE;
-	rabbitmq_state_read_alarms(state, atoms, session.peer);
-	/* The node monitor can be busy for seconds after it has lost a peer. */
-	if (erlang_call(&session, "rabbit_node_monitor", "partitions", &atoms))
-		rabbitmq_state_read_partitions(state, atoms);
-	return STORE_CHECKED;
-}
-
 static int rabbitmq_by_name(const void *a, const void *b)
 {
 	return strcmp(a, b);
@@ -156,20 +102,87 @@ static enum store_access rabbitmq_report(struct store_poll *poll, struct rabbitm
 	return state->coverage == RABBITMQ_COMPLETE ? STORE_CHECKED : STORE_PARTLY_CHECKED;
 }
 
+struct rabbitmq_login {
+	const char *node; /* our name */
+	const char *cookie;
+};
+
+static int rabbitmq_talk(struct store_poll *poll, const void *argument)
+{
+	const struct rabbitmq_login *login = argument;
+	struct erlang_session session = { .link = poll->link,
+					  .arena = poll->arena,
+					  .name = login->node };
+	struct rabbitmq_state state = { 0 };
+	struct names atoms;
+	const enum erlang_login outcome = erlang_log_in(&session, login->cookie);
+	if (outcome != ERLANG_ACCEPTED)
+		return (int)outcome;
+	if (!erlang_call(&session, "rabbit_alarm", "get_alarms", &atoms))
+		return ERLANG_TIMED_OUT;
+	rabbitmq_state_read_alarms(&state, atoms, session.peer);
+	/* The node monitor can be busy for seconds after it has lost a peer. */
+	if (erlang_call(&session, "rabbit_node_monitor", "partitions", &atoms))
+		rabbitmq_state_read_partitions(&state, atoms);
+	poll->report.access = rabbitmq_report(poll, &state);
+	return ERLANG_ACCEPTED;
+}
+
+static enum erlang_login rabbitmq_connect(struct store_poll *poll,
+					  const struct network_socket *socket, const char *cookie)
+{
+	struct rabbitmq_login login = { .cookie = cookie };
+	const struct store_session session = { .talk = rabbitmq_talk,
+					       .argument = &login,
+					       .failure = ERLANG_TIMED_OUT };
+	enum erlang_login outcome = ERLANG_NAME_IN_USE;
+	for (int i = 1; i <= NODE_NAMES && outcome == ERLANG_NAME_IN_USE; i++) {
+		if (!link_open_tcp(poll->link, poll->target, socket))
+			return ERLANG_TIMED_OUT;
+		login.node = arena_printf(poll->arena, "holter%d@localhost", i);
+		outcome = (enum erlang_login)store_session_run(poll, session);
+	}
+	return outcome;
+}
+
+/* Returns STORE_CHECKED if it has filled in the report, or else what prevents the login. */
+static enum store_access rabbitmq_query(struct store_poll *poll)
+{
+	const struct store_target *target = poll->target;
+	struct rabbitmq_memory *memory = poll->memory;
+	if (!target->may_log_in)
+		return STORE_NEEDS_LOGIN;
+	const struct network_socket *socket = rabbitmq_find_distribution(poll);
+	if (socket == NULL || clock_mono_ms() < memory->next_login_ms)
+		return STORE_UNSUPPORTED;
+	const char *cookie = rabbitmq_find_cookie(target, poll->arena);
+	if (cookie == NULL)
+		return STORE_NO_CREDENTIALS;
+	const uint64_t key = denials_key(target, "", cookie);
+	if (denials_forbid(key))
+		return STORE_LOGIN_DENIED;
+	switch (rabbitmq_connect(poll, socket, cookie)) {
+	case ERLANG_ACCEPTED: return STORE_CHECKED;
+	case ERLANG_DENIED: denials_note_rejection(key); return STORE_LOGIN_DENIED;
+	case ERLANG_NOT_UNDERSTOOD:
+		memory->next_login_ms = clock_mono_ms() + MISUNDERSTOOD_PAUSE_MS;
+		return STORE_UNSUPPORTED;
+	default: return STORE_NO_RESPONSE;
+	}
+}
+
 static enum store_access rabbitmq_ask(struct store_poll *poll)
 {
 	struct rabbitmq_memory *memory = poll->memory;
-	struct rabbitmq_state state = { 0 };
 	if (geteuid() != 0 && geteuid() != poll->target->uid)
 		return STORE_NEEDS_ROOT;
-	const enum store_access access = rabbitmq_query(poll, &state);
-	link_close(poll->link); /* which frees our node's name */
+	const enum store_access access = rabbitmq_query(poll);
 	if (access == STORE_CHECKED || access == STORE_NO_RESPONSE) {
-		rabbitmq_log_close(&memory->log);
-	} else {
-		rabbitmq_log_follow(&memory->log, poll->target, poll->arena);
-		state = memory->log.state;
+		memory->log = (struct rabbitmq_log){ 0 };
+		return access == STORE_CHECKED ? poll->report.access : access;
 	}
+	rabbitmq_log_follow(&memory->log, poll->target, poll->arena);
+	struct rabbitmq_state state = memory->log.state;
 	return state.coverage == RABBITMQ_UNKNOWN ? access : rabbitmq_report(poll, &state);
 }
 

@@ -5,6 +5,7 @@
 
 #include <fcntl.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
@@ -12,7 +13,9 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "helpers/proc/daemons.h"
+#include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
 #include "helpers/stores/target.h"
 
@@ -82,32 +85,39 @@ static int rabbitmq_log_open(const struct store_target *target, const char *path
 	return fd;
 }
 
-/* After logrotate's copytruncate, the lines since the last poll are only in the copy. */
-static void rabbitmq_log_read_copy(struct rabbitmq_log *log, const struct store_target *target,
-				   struct arena *arena)
+/* After a rotation, the lines since the last poll are in a file with a longer name. */
+static bool rabbitmq_log_read_rotated(struct rabbitmq_log *log, const struct store_target *target,
+				      struct arena *arena)
 {
-	const char *path =
-		process_read_link(getpid(), arena_printf(arena, "fd/%d", log->fd), arena);
-	const int copy =
-		rabbitmq_log_open(target, arena_printf(arena, "%s%s.1", target->root, path), arena);
-	if (copy != -1 && rabbitmq_log_continues(log, copy))
-		rabbitmq_log_read(log, copy);
-	else
-		rabbitmq_log_forget(log);
-	if (copy != -1)
-		close(copy);
+	struct vec matches = { 0 };
+	bool is_found = false;
+	output_glob(arena_printf(arena, "%s%s?*", target->root, log->stem), arena, &matches);
+	const struct names paths = output_give_names(&matches, arena);
+	for (size_t i = 0; i < paths.count && !is_found; i++) {
+		const int fd = rabbitmq_log_open(target, paths.items[i], arena);
+		if (fd == -1)
+			continue;
+		is_found = rabbitmq_log_continues(log, fd);
+		if (is_found)
+			rabbitmq_log_read(log, fd);
+		close(fd);
+	}
+	return is_found;
 }
 
-static void rabbitmq_log_catch_up(struct rabbitmq_log *log, const struct store_target *target,
-				  struct arena *arena)
+static void rabbitmq_log_catch_up(struct rabbitmq_log *log, int fd,
+				  const struct store_target *target, struct arena *arena)
 {
-	if (log->offset > 0 && !rabbitmq_log_continues(log, log->fd)) {
-		rabbitmq_log_read_copy(log, target, arena);
+	struct stat info;
+	if (log->offset > 0 && !rabbitmq_log_continues(log, fd)) {
+		if (!log->was_deleted && !rabbitmq_log_read_rotated(log, target, arena))
+			rabbitmq_log_forget(log);
 		log->offset = 0;
 	}
+	log->was_deleted = fstat(fd, &info) == 0 && info.st_nlink == 0;
 	if (log->offset > 0 ||
-	    pread(log->fd, log->head, sizeof(log->head), 0) == (ssize_t)sizeof(log->head))
-		rabbitmq_log_read(log, log->fd);
+	    pread(fd, log->head, sizeof(log->head), 0) == (ssize_t)sizeof(log->head))
+		rabbitmq_log_read(log, fd);
 }
 
 /* The broker's descriptor for rabbit@HOST.log, or else for its only log; -1: none. Standard output
@@ -133,35 +143,28 @@ static int64_t rabbitmq_log_search(pid_t pid, struct arena *arena)
 	return found;
 }
 
-static bool rabbitmq_log_is_current(const struct rabbitmq_log *log, pid_t pid, struct arena *arena)
+static const char *rabbitmq_log_read_path(const struct rabbitmq_log *log, pid_t pid,
+					  struct arena *arena)
 {
-	struct stat ours;
-	struct stat theirs;
-	return log->is_open && fstat(log->fd, &ours) == 0 &&
-	       stat(rabbitmq_log_fd_path(pid, log->broker_fd, arena), &theirs) == 0 &&
-	       ours.st_dev == theirs.st_dev && ours.st_ino == theirs.st_ino;
+	return process_read_link(pid, arena_printf(arena, "fd/%" PRId64, log->broker_fd), arena);
 }
 
-/* Finishes the old file, and opens the one that the broker has now. */
-static void rabbitmq_log_switch(struct rabbitmq_log *log, const struct store_target *target,
-				struct arena *arena)
+/* Opens the file that the broker has now, or returns -1. */
+static int rabbitmq_log_open_current(struct rabbitmq_log *log, const struct store_target *target,
+				     struct arena *arena)
 {
-	log->broker_fd = rabbitmq_log_search(target->pid, arena);
-	if (rabbitmq_log_is_current(log, target->pid, arena))
-		return;
-	if (log->is_open) {
-		rabbitmq_log_catch_up(log, target, arena);
-		close(log->fd);
+	if (log->stem[0] == '\0' ||
+	    !text_has_prefix(rabbitmq_log_read_path(log, target->pid, arena), log->stem)) {
+		log->broker_fd = rabbitmq_log_search(target->pid, arena);
+		log->started_ms = daemons_started_ms(target->pid);
+		const char *path = rabbitmq_log_read_path(log, target->pid, arena);
+		const char *suffix = strstr(basename(path), ".log");
+		if (suffix == NULL)
+			return -1;
+		snprintf(log->stem, sizeof(log->stem), "%.*s.log", (int)(suffix - path), path);
 	}
-	log->fd = rabbitmq_log_open(
-		target, rabbitmq_log_fd_path(target->pid, log->broker_fd, arena), arena);
-	log->is_open = log->fd != -1;
-	log->offset = 0;
-	log->started_ms = daemons_started_ms(target->pid);
-	if (!log->is_open) {
-		rabbitmq_log_forget(log);
-		log->next_search_ms = clock_mono_ms() + SEARCH_INTERVAL_MS;
-	}
+	return rabbitmq_log_open(target, rabbitmq_log_fd_path(target->pid, log->broker_fd, arena),
+				 arena);
 }
 
 static bool rabbitmq_log_is_full(int fd)
@@ -173,24 +176,21 @@ static bool rabbitmq_log_is_full(int fd)
 void rabbitmq_log_follow(struct rabbitmq_log *log, const struct store_target *target,
 			 struct arena *arena)
 {
-	if (!rabbitmq_log_is_current(log, target->pid, arena) &&
-	    clock_mono_ms() >= log->next_search_ms)
-		rabbitmq_log_switch(log, target, arena);
-	if (!log->is_open)
+	if (clock_mono_ms() < log->next_search_ms)
 		return;
+	const int fd = rabbitmq_log_open_current(log, target, arena);
+	if (fd == -1) {
+		*log = (struct rabbitmq_log){ .next_search_ms =
+						      clock_mono_ms() + SEARCH_INTERVAL_MS };
+		return;
+	}
 	/* A full disk loses lines, but the alarm that preceded it is worth keeping until it ends. */
-	const bool is_full = rabbitmq_log_is_full(log->fd);
+	const bool is_full = rabbitmq_log_is_full(fd);
 	if (log->was_full && !is_full)
 		rabbitmq_log_forget(log);
 	log->was_full = is_full;
-	rabbitmq_log_catch_up(log, target, arena);
+	rabbitmq_log_catch_up(log, fd, target, arena);
+	close(fd);
 	if (is_full && log->state.coverage == RABBITMQ_COMPLETE)
 		log->state.coverage = RABBITMQ_PARTIAL;
-}
-
-void rabbitmq_log_close(struct rabbitmq_log *log)
-{
-	if (log->is_open)
-		close(log->fd);
-	*log = (struct rabbitmq_log){ 0 };
 }

@@ -6,6 +6,7 @@
 
 #pragma once
 
+#include <limits.h>
 #include <sys/types.h>
 
 #include "helpers/stores/rabbitmq_state.h"
@@ -19,19 +20,16 @@ struct store_target;
 /* Zero it to begin. */
 struct rabbitmq_log {
 	struct rabbitmq_state state;
-	bool is_open;
+	char stem[PATH_MAX]; /* its path up to ".log", which rotation keeps; "": unknown */
+	bool was_deleted; /* at the last poll, so the broker writes no more to it */
 	bool was_full; /* its file system, at the last poll */
-	int fd;
-	int64_t broker_fd; /* the same file in the broker */
+	int64_t broker_fd; /* the broker's descriptor for it */
 	off_t offset; /* of the next line */
 	char head[32]; /* the first line's time, which identifies the content */
 	int64_t started_ms;
 	int64_t next_search_ms; /* monotonic */
 };
 
-/* Brings `state` up to date. */
+/* Brings `state` up to date. No file stays open, because it would keep its file system busy. */
 void rabbitmq_log_follow(struct rabbitmq_log *log, const struct store_target *target,
 			 struct arena *arena);
-
-/* Leaves it zeroed. */
-void rabbitmq_log_close(struct rabbitmq_log *log);

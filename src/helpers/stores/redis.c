@@ -3,6 +3,8 @@
 
 /* Asks Redis or Valkey for INFO. Only after a failed save, a PING shows whether it refuses writes. */
 
+#include "helpers/stores/redis.h"
+
 #include <errno.h>
 #include <inttypes.h>
 #include <string.h>
@@ -15,8 +17,9 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "helpers/proc/process.h"
-#include "helpers/stores/asker.h"
+#include "helpers/stores/denials.h"
 #include "helpers/stores/redis_conf.h"
+#include "helpers/stores/store_session.h"
 
 /* A full server hovers just below maxmemory, and each client's buffers take it over. */
 #define BUFFERS_BYTES  INT64_C(131072)
@@ -35,6 +38,7 @@ struct redis_memory {
 	int64_t refusals; /* of writes, for lack of memory */
 	int64_t refused_ms; /* monotonic, as all times: when that number last rose; 0: never */
 	int64_t link_down_ms; /* 0: it is up */
+	int64_t clients_max;
 	size_t polls;
 	struct redis_offset {
 		int64_t at_ms;
@@ -189,17 +193,11 @@ static void redis_add_followers(struct store_poll *poll, char *info)
 		(struct redis_offset){ clock_mono_ms(), written };
 }
 
-static void redis_add_full(struct store_poll *poll, int64_t limit)
-{
-	asker_add_condition(poll, (struct store_condition){ .kind = STORE_CONNECTIONS_FULL,
-							    .subject = "maxclients",
-							    .figure = limit });
-}
-
 static enum store_access redis_read_info(struct store_poll *poll, char *info)
 {
+	struct redis_memory *memory = poll->memory;
 	const char *role = redis_find(info, "\nrole:", poll->arena);
-	const int64_t clients_max = redis_number(info, "\nmaxclients:");
+	memory->clients_max = redis_number(info, "\nmaxclients:");
 	if (redis_number(info, "\nloading:") > 0)
 		return STORE_NOT_ASKED;
 	if (!redis_check_saving(poll, info))
@@ -209,8 +207,6 @@ static enum store_access redis_read_info(struct store_poll *poll, char *info)
 	else if (same_text(role, "slave"))
 		poll->report.role = STORE_REPLICA;
 	poll->report.upstream = redis_find(info, "\nmaster_host:", poll->arena);
-	if (clients_max > 0 && redis_number(info, "\nconnected_clients:") >= clients_max)
-		redis_add_full(poll, clients_max);
 	/* INFO has this field only if that setting is on. */
 	if (poll->report.role == STORE_PRIMARY &&
 	    same_text(redis_find(info, "\nmin_slaves_good_slaves:", poll->arena), "0"))
@@ -231,14 +227,17 @@ static enum store_access redis_give_up(struct store_poll *poll, const char *repl
 								 : STORE_NO_RESPONSE;
 	link_close(poll->link);
 	if (text_has_prefix(reply, "-ERR max number of clients")) {
-		redis_add_full(poll, 0);
+		asker_report(poll, STORE_CONNECTIONS_FULL, "maxclients", memory->clients_max);
 		return STORE_PARTLY_CHECKED;
 	}
 	return text_has_prefix(reply, "-BUSY") ? STORE_NO_RESPONSE : STORE_UNSUPPORTED;
 }
 
-static enum store_access redis_take_reply(struct store_poll *poll, char *reply)
+enum store_access redis_query(struct store_poll *poll)
 {
+	char *reply = redis_call(poll, "INFO\r\n");
+	if (reply != NULL && text_has_prefix_of("-NOAUTH|-NOPERM", reply))
+		return STORE_NEEDS_LOGIN;
 	if (reply == NULL || strstr(reply, "\nrole:") == NULL)
 		return redis_give_up(poll, reply);
 	return redis_read_info(poll, reply);
@@ -259,6 +258,36 @@ static bool redis_connect(struct store_poll *poll)
 	return link_open_tcp(poll->link, target, socket);
 }
 
+static enum store_access redis_log_in(struct store_poll *poll, const char *password)
+{
+	const char *reply =
+		redis_call(poll, arena_printf(poll->arena, "*2\r\n$4\r\nAUTH\r\n$%zu\r\n%s\r\n",
+					      strlen(password), password));
+	if (reply != NULL && text_has_prefix_of("-WRONGPASS|-ERR invalid password", reply))
+		return STORE_LOGIN_DENIED;
+	if (!same_text(reply, "+OK"))
+		return redis_give_up(poll, reply);
+	const enum store_access access = redis_query(poll);
+	return access == STORE_NEEDS_LOGIN ? STORE_UNSUPPORTED : access;
+}
+
+static int redis_talk(struct store_poll *poll, const void *password)
+{
+	poll->report.access = password == NULL ? redis_query(poll) : redis_log_in(poll, password);
+	return true;
+}
+
+/* Redis has no spare slot, so a server that admits us is not full. `password` may be NULL. */
+static enum store_access redis_visit(struct store_poll *poll, const char *password)
+{
+	const struct store_session session = { .talk = redis_talk,
+					       .argument = password,
+					       .memory_size = sizeof(struct redis_memory) };
+	if (!redis_connect(poll) || !store_session_run(poll, session))
+		return STORE_NO_RESPONSE;
+	return poll->report.access;
+}
+
 static enum store_access redis_ask_with_password(struct store_poll *poll)
 {
 	const struct store_target *target = poll->target;
@@ -268,20 +297,13 @@ static enum store_access redis_ask_with_password(struct store_poll *poll)
 	if (password == NULL)
 		return geteuid() == 0 || geteuid() == target->uid ? STORE_NO_CREDENTIALS
 								  : STORE_NEEDS_ROOT;
-	if (target_was_denied(target, "default", password))
+	const uint64_t key = denials_key(target, "default", password);
+	if (denials_forbid(key))
 		return STORE_LOGIN_DENIED;
-	if (!redis_connect(poll))
-		return STORE_NO_RESPONSE;
-	const char *reply =
-		redis_call(poll, arena_printf(poll->arena, "*2\r\n$4\r\nAUTH\r\n$%zu\r\n%s\r\n",
-					      strlen(password), password));
-	if (same_text(reply, "+OK"))
-		return redis_take_reply(poll, redis_call(poll, "INFO\r\n"));
-	const enum store_access access = redis_give_up(poll, reply);
-	if (reply == NULL || access != STORE_UNSUPPORTED)
-		return access;
-	target_note_denial(target, "default", password);
-	return STORE_LOGIN_DENIED;
+	const enum store_access access = redis_visit(poll, password);
+	if (access == STORE_LOGIN_DENIED)
+		denials_note_rejection(key);
+	return access;
 }
 
 /* Stands for the user of a query without a password, which each start of the server gets once. */
@@ -294,18 +316,13 @@ static const char *redis_name_guest(const struct store_poll *poll)
 
 static enum store_access redis_ask(struct store_poll *poll)
 {
-	if (link_is_open(poll->link))
-		return redis_take_reply(poll, redis_call(poll, "INFO\r\n"));
-	const char *guest = redis_name_guest(poll);
-	if (target_was_denied(poll->target, guest, ""))
+	const uint64_t guest = denials_key(poll->target, redis_name_guest(poll), "");
+	if (denials_forbid(guest))
 		return redis_ask_with_password(poll);
-	if (!redis_connect(poll))
-		return STORE_NO_RESPONSE;
-	char *reply = redis_call(poll, "INFO\r\n");
-	if (reply == NULL || !text_has_prefix_of("-NOAUTH|-NOPERM", reply))
-		return redis_take_reply(poll, reply);
-	link_close(poll->link);
-	target_note_denial(poll->target, guest, "");
+	const enum store_access access = redis_visit(poll, NULL);
+	if (access != STORE_NEEDS_LOGIN)
+		return access;
+	denials_note_rejection(guest);
 	return redis_ask_with_password(poll);
 }
 

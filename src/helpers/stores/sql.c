@@ -25,6 +25,10 @@ enum store_access sql_to_access(enum sql_outcome outcome)
 {
 	switch (outcome) {
 	case SQL_OK: return STORE_CHECKED;
+	case SQL_DENIED:
+	case SQL_REFUSED:
+	case SQL_NO_DATABASE: return STORE_LOGIN_DENIED;
+	case SQL_INTERRUPTED:
 	case SQL_NO_RESPONSE: return STORE_NO_RESPONSE;
 	case SQL_NOT_READY: return STORE_NOT_ASKED;
 	case SQL_FULL: return STORE_PARTLY_CHECKED;

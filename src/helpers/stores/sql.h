@@ -19,7 +19,11 @@ enum sql_outcome {
 	SQL_NO_RESPONSE, /* or a malformed one */
 	SQL_NOT_READY, /* the server is starting or stopping */
 	SQL_FULL, /* too many connections */
-	SQL_DENIED, /* a second attempt would fail too */
+	SQL_DENIED, /* a failed login that can count toward a lockout */
+	SQL_INTERRUPTED, /* a login that ended without a verdict */
+	SQL_REFUSED, /* any other error, which may pass */
+	SQL_NO_DATABASE, /* it does not exist, or allows no connections */
+	SQL_NEEDS_PASSWORD, /* and the server has counted no failure */
 	SQL_UNSUPPORTED, /* we lack the means to attempt a login */
 };
 

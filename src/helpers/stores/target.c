@@ -5,7 +5,10 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <ifaddrs.h>
 #include <inttypes.h>
+#include <limits.h>
+#include <netdb.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/fsuid.h>
@@ -13,16 +16,13 @@
 #include <unistd.h>
 
 #include "base/arena.h"
-#include "base/hash.h"
+#include "base/num.h"
 #include "base/text.h"
 #include "helpers/proc/host_path.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
 
 #define FILE_MAX ((off_t)1 << 20)
-
-/* uint64_t: the denials that could not be written down. */
-static struct vec unwritten;
 
 bool target_is_listening(const struct store_target *target)
 {
@@ -91,50 +91,61 @@ const char *target_getenv(const struct store_target *target, const char *name, s
 	return NULL;
 }
 
-/* A denial is an empty file in a private directory, with this digest as its name. */
-static uint64_t target_digest(const struct store_target *target, const char *user,
-			      const char *secret)
+static bool target_is_own_address(const char *address)
 {
-	uint64_t digest = hash_text(hash_text(hash_text(0, user), secret), target->directory);
-	if (target->socket_count == 0)
-		return digest;
-	digest = hash_text(digest, target->sockets[0].at.address);
-	return hash_mix(digest, (uint64_t)target->sockets[0].at.port);
-}
-
-/* Whether the file exists, after creating it if `flags` has O_CREAT. */
-static bool target_touch_denial(uint64_t digest, int flags)
-{
-	char name[64] = STORE_DENIALS;
-	struct stat info;
-	if (geteuid() != 0)
-		snprintf(name, sizeof(name), STORE_USER_DENIALS "%u", (unsigned)geteuid());
-	if (flags & O_CREAT)
-		mkdir(name, 0700);
-	const int directory = open(name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-	if (directory == -1)
+	struct ifaddrs *all;
+	bool is_found = false;
+	if (getifaddrs(&all) == -1)
 		return false;
-	int file = -1;
-	snprintf(name, sizeof(name), "%016" PRIx64, digest);
-	if (fstat(directory, &info) == 0 && info.st_uid == geteuid() && (info.st_mode & 077) == 0)
-		file = openat(directory, name, flags | O_RDONLY | O_NOFOLLOW | O_CLOEXEC, 0600);
-	close(directory);
-	return file != -1 && close(file) == 0;
+	for (const struct ifaddrs *one = all; one != NULL && !is_found; one = one->ifa_next) {
+		char text[NI_MAXHOST];
+		is_found = one->ifa_addr != NULL &&
+			   getnameinfo(one->ifa_addr, sizeof(struct sockaddr_in6), text,
+				       sizeof(text), NULL, 0, NI_NUMERICHOST) == 0 &&
+			   strcmp(text, address) == 0;
+	}
+	freeifaddrs(all);
+	return is_found;
 }
 
-bool target_was_denied(const struct store_target *target, const char *user, const char *secret)
+bool target_is_at(const struct store_target *target, const char *host, const char *port)
 {
-	const uint64_t digest = target_digest(target, user, secret);
-	VEC_FOREACH (const uint64_t, known, &unwritten) {
-		if (*known == digest)
+	char name[HOST_NAME_MAX + 1] = "";
+	int64_t number = 0;
+	if (port[0] != '\0' && !num_i64(port, 0, UINT16_MAX, &number))
+		return false;
+	gethostname(name, sizeof(name) - 1);
+	const bool is_here = host[0] == '\0' || text_is_choice("localhost|127.0.0.1|::1", host) ||
+			     strcasecmp(host, name) == 0;
+	for (size_t i = 0; i < target->socket_count; i++) {
+		const char *address = target->sockets[i].at.address;
+		if (number != 0 && number != target->sockets[i].at.port)
+			continue;
+		if (is_here || strcmp(address, host) == 0 ||
+		    (strcmp(address, "*") == 0 && target_is_own_address(host)))
 			return true;
 	}
-	return target_touch_denial(digest, 0);
+	return false;
 }
 
-void target_note_denial(const struct store_target *target, const char *user, const char *secret)
+static bool target_stat(const struct store_target *target, const char *path, struct arena *arena,
+			struct stat *out)
 {
-	const uint64_t digest = target_digest(target, user, secret);
-	if (!target_touch_denial(digest, O_CREAT))
-		VEC_PUSH(&unwritten, uint64_t, digest);
+	/* The slash follows a link in the last name. */
+	path = arena_printf(arena, "%s/", target_absolute(target, path, arena));
+	return host_path_resolve(target->root, path, arena, out) != NULL;
+}
+
+bool target_has_socket(const struct store_target *target, const char *path, struct arena *arena)
+{
+	struct stat named;
+	struct stat own;
+	if (!target_stat(target, path, arena, &named))
+		return false;
+	for (size_t i = 0; i < target->unix_sockets.count; i++) {
+		if (target_stat(target, target->unix_sockets.items[i], arena, &own) &&
+		    own.st_dev == named.st_dev && own.st_ino == named.st_ino)
+			return true;
+	}
+	return false;
 }

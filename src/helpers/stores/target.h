@@ -49,7 +49,6 @@ char *target_read_credentials(const struct store_target *target, const char *pat
 /* The value of a variable in the server's environment, or NULL. */
 const char *target_getenv(const struct store_target *target, const char *name, struct arena *arena);
 
-/* Check before each login, and note each denial. The note outlasts this process, and applies to
- * this server with exactly these credentials. `secret` is "" for a login without one. */
-bool target_was_denied(const struct store_target *target, const char *user, const char *secret);
-void target_note_denial(const struct store_target *target, const char *user, const char *secret);
+/* Whether a client's settings mean this server. "" is any host or port. No name is resolved. */
+bool target_is_at(const struct store_target *target, const char *host, const char *port);
+bool target_has_socket(const struct store_target *target, const char *path, struct arena *arena);

@@ -7,16 +7,12 @@
 #include <string.h>
 
 #include "base/bytes.h"
-#include "base/text.h"
-#include "model/network/mysql_protocol.h"
 
 #define BODY_MAX 1024
 
-#define ED25519_SIGNATURE_SIZE 64
-
 void mysql_write_login(struct bytes *out)
 {
-	mysql_protocol_write_login(MYSQL_PROBE_USER, "", 0, out);
+	mysql_protocol_write_login(MYSQL_PROBE_USER, out);
 }
 
 static enum mysql_verdict mysql_judge_error(int code)
@@ -29,19 +25,6 @@ static enum mysql_verdict mysql_judge_error(int code)
 	case ER_SECURE_TRANSPORT_REQUIRED: return MYSQL_UNFINISHED;
 	default: return MYSQL_RESPONDS;
 	}
-}
-
-static enum mysql_verdict mysql_switch_plugin(const char *plugin, int sequence, struct bytes *reply)
-{
-	static const char signature[ED25519_SIGNATURE_SIZE] = { 0 };
-	if (strcmp(plugin, "client_ed25519") == 0)
-		mysql_protocol_write_packet(sequence, signature, sizeof(signature), reply);
-	else if (text_is_choice("mysql_native_password|caching_sha2_password|sha256_password",
-				plugin))
-		mysql_protocol_write_packet(sequence, "", 0, reply);
-	else
-		return MYSQL_UNFINISHED;
-	return MYSQL_UNDECIDED;
 }
 
 /* `len` is that of the body, at least 1. */
@@ -59,8 +42,9 @@ static enum mysql_verdict mysql_read_packet(struct mysql_handshake *handshake,
 		mysql_write_login(reply);
 		return MYSQL_UNDECIDED;
 	}
-	if (body[0] == MYSQL_PACKET_AUTH_SWITCH && memchr(body, '\0', len) != NULL)
-		return mysql_switch_plugin((const char *)body + 1, sequence + 1, reply);
+	if (body[0] == MYSQL_PACKET_AUTH_SWITCH && memchr(body, '\0', len) != NULL &&
+	    mysql_protocol_write_no_password((const char *)body + 1, sequence + 1, reply))
+		return MYSQL_UNDECIDED;
 	if (body[0] != MYSQL_PACKET_OK)
 		return MYSQL_UNFINISHED;
 	mysql_protocol_write_packet(0, &(char){ MYSQL_PACKET_QUIT }, 1, reply);

@@ -9,9 +9,9 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-struct bytes;
+#include "model/network/mysql_protocol.h"
 
-#define MYSQL_PROBE_USER "holter_probe"
+struct bytes;
 
 enum mysql_verdict {
 	MYSQL_UNDECIDED = 0, /* more of the response is needed */

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Runs a database's own client, which knows its authentication methods, for one login. The client
+ * connects to us. We relay its handshake over a connection whose peer we have verified, and then
+ * use that connection ourselves. It runs without root's rights, and under a neutral name. */
+
+#pragma once
+
+#include "helpers/stores/link.h"
+
+struct login_program {
+	const char *names; /* a glob pattern */
+	const char *directories; /* patterns that come before PATH, separated by colons */
+	bool can_use_container; /* the server's container is searched before the host */
+	const char *socket; /* to which it connects, in its working directory */
+	const char *const *arguments; /* from LOGIN_CLIENT_NAME on; both lists end with NULL */
+	const char *const *environment;
+};
+
+#define LOGIN_CLIENT_NAME "holter-login"
+
+struct login_client {
+	pid_t pid;
+	struct store_link link;
+};
+
+/* Waits until it has connected. Otherwise sets errno: ETIMEDOUT, or ENOEXEC if none can run. */
+bool login_client_start(struct login_client *client, const struct login_program *program,
+			const struct store_target *target, struct arena *arena);
+
+void login_client_stop(struct login_client *client);

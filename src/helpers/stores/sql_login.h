@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* One attempt to log in to an SQL server on its Unix socket, and to query it. */
+
+#pragma once
+
+#include "helpers/stores/asker.h"
+#include "helpers/stores/login_client.h"
+#include "helpers/stores/sql.h"
+
+struct sql_login {
+	const char *socket;
+	uid_t peer; /* the user that the server sees */
+	const char *user;
+	const char *database;
+	const struct login_program *program; /* NULL: there is no password */
+	size_t memory_size; /* see store_session */
+	/* Runs without root's rights. `client` is the program's connection, or NULL. */
+	enum sql_outcome (*talk)(struct store_poll *poll, const struct sql_login *login,
+				 struct store_link *client);
+};
+
+/* Notes the outcome under a key of denials.h. SQL_DENIED if an earlier one forbids the attempt. */
+enum sql_outcome sql_login_attempt(struct store_poll *poll, const struct sql_login *login,
+				   uint64_t key);

@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/stores/store_session.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/bytes.h"
+#include "helpers/stores/unprivileged.h"
+
+#define SESSION_LIMIT_MS (LINK_LOGIN_LIMIT_MS + 3 * LINK_LIMIT_MS)
+
+/* The child sends this, the memory, and the report as a network document. */
+struct store_session_head {
+	int32_t result;
+	uint32_t report_len;
+};
+
+static void store_session_talk(struct store_poll *poll, const struct store_session *session,
+			       int out)
+{
+	for (int fd = STDERR_FILENO + 1; fd < STORE_SESSION_FD_LIMIT; fd++) {
+		if (fd != out && fd != poll->link->fd &&
+		    (session->client == NULL || fd != session->client->fd))
+			close(fd);
+	}
+	if (!unprivileged_become())
+		return;
+	link_begin(poll->link, LINK_LIMIT_MS);
+	struct store_session_head head = { .result = session->talk(poll, session->argument) };
+	struct bytes report = { 0 };
+	struct bytes all = { 0 };
+	facts_write(&(struct network_facts){ .stores = &poll->report, .store_count = 1 }, &report);
+	head.report_len = (uint32_t)report.len;
+	bytes_append(&all, &head, sizeof(head));
+	bytes_append(&all, poll->memory, session->memory_size);
+	bytes_append(&all, report.data, report.len);
+	send(out, all.data, all.len, MSG_NOSIGNAL);
+	bytes_done(&report);
+	bytes_done(&all);
+}
+
+static void store_session_set_findings(struct store_poll *poll, const struct store_report *found)
+{
+	struct store_report *report = &poll->report;
+	report->access = found->access;
+	report->role = found->role;
+	report->upstream = found->upstream;
+	report->lag = found->lag;
+	report->condition_count = report->follower_count = 0;
+	for (size_t i = 0; i < found->condition_count; i++)
+		asker_add_condition(poll, found->conditions[i]);
+	for (size_t i = 0; i < found->follower_count; i++)
+		asker_add_follower(poll, found->followers[i]);
+}
+
+static int store_session_receive(struct store_poll *poll, const struct store_session *session,
+				 struct store_link *child)
+{
+	struct store_session_head head;
+	struct network_facts facts;
+	struct error err;
+	link_begin(child, SESSION_LIMIT_MS);
+	if (!link_read(child, &head, sizeof(head)) ||
+	    !link_read(child, poll->memory, session->memory_size))
+		return session->failure;
+	const char *report = link_take(child, head.report_len, poll->arena);
+	if (report == NULL || !facts_read(report, head.report_len, poll->arena, &facts, &err) ||
+	    facts.store_count != 1)
+		return session->failure;
+	store_session_set_findings(poll, facts.stores);
+	return head.result;
+}
+
+static int store_session_fork(struct store_poll *poll, const struct store_session *session)
+{
+	int ends[2];
+	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == -1)
+		return session->failure;
+	const pid_t pid = fork();
+	if (pid == 0) {
+		store_session_talk(poll, session, ends[1]);
+		_exit(EXIT_SUCCESS);
+	}
+	close(ends[1]);
+	struct store_link child = { .fd = ends[0] };
+	const int result = store_session_receive(poll, session, &child);
+	link_close(&child);
+	if (pid != -1) {
+		kill(pid, SIGKILL);
+		waitpid(pid, NULL, 0);
+	}
+	return result;
+}
+
+int store_session_run(struct store_poll *poll, struct store_session session)
+{
+	store_session_set_findings(poll, &(struct store_report){ 0 });
+	const int result = store_session_fork(poll, &session);
+	link_release(poll->link);
+	return result;
+}
