@@ -26,10 +26,6 @@
 /* Each attempt may add a line to the log of a server that wants TLS. */
 #define PAUSE_UNSUPPORTED_MS 300000
 
-/* If the asker can wait, after so many polls without news. */
-#define PAUSE_CALM_MS 12000
-#define CALM_POLLS    2
-
 /* Some servers open their Unix socket only after their port. */
 #define DESCRIBED_POLLS 2
 
@@ -43,7 +39,6 @@ struct store_worker {
 	struct store_link link;
 	void *memory; /* the asker's */
 	int64_t polls;
-	int64_t changed_poll; /* the last one with news */
 	enum store_access access; /* of the last one */
 	struct bytes sent;
 };
@@ -118,10 +113,8 @@ static void store_worker_send(struct store_worker *w, const struct store_report 
 {
 	struct bytes text = { 0 };
 	facts_write(&(struct network_facts){ .stores = report, .store_count = 1 }, &text);
-	if (!same_text(text.data, w->sent.data)) {
-		w->changed_poll = w->polls;
+	if (!same_text(text.data, w->sent.data))
 		send(w->fd, text.data, MIN(text.len, STORE_WORKER_PACKET_MAX), MSG_NOSIGNAL);
-	}
 	bytes_done(&w->sent);
 	w->sent = text;
 }
@@ -157,8 +150,6 @@ static int store_worker_ask(struct store_worker *w)
 	w->polls++;
 	if (w->access == STORE_UNSUPPORTED && is_repeated)
 		return PAUSE_UNSUPPORTED_MS;
-	if (poll.can_wait && w->polls - w->changed_poll > CALM_POLLS)
-		return PAUSE_CALM_MS;
 	return STORE_WORKER_POLL_MS;
 }
 

@@ -23,7 +23,6 @@ struct store_poll {
 	void *memory; /* store_asker.memory_size bytes: zeros at first, and kept between polls */
 	struct arena *arena; /* of this poll and its report */
 	struct store_report report; /* with its profile, address and port */
-	bool can_wait; /* set by the asker: polls are costly, and nothing hints at a fault */
 	struct store_condition *conditions; /* these two are private */
 	struct store_follower *followers;
 };

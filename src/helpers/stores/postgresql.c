@@ -32,7 +32,6 @@
 struct postgresql_memory {
 	bool wants_password;
 	bool is_superuser;
-	bool is_suspect; /* the last sample has a state that is a fault if it lasts */
 	bool was_replica; /* in the last sample */
 	bool uses_template; /* in place of the database postgres */
 	size_t children_with_room; /* the most with which it has still asked for a password */
@@ -88,8 +87,6 @@ static enum sql_outcome postgresql_take_sample(struct store_poll *poll,
 	for (size_t row = 0; row < sql_count_rows(&out->followers); row++)
 		slowest = MIN(slowest, sql_get_number(&out->followers, row, "received"));
 	memory->was_replica = postgresql_get_flag(out, "is_replica");
-	memory->is_suspect =
-		postgresql_get_flag(out, "has_waiters") || postgresql_get_flag(out, "is_paused");
 	memory->sampled_ms = clock_mono_ms();
 	trend_extend_log(&memory->wal, postgresql_get_number(out, "wal_end"), slowest,
 			 memory->sampled_ms);
@@ -124,7 +121,6 @@ static void postgresql_check_replica(struct store_poll *poll,
 	memory->replayed = replayed;
 	const bool is_disconnected = postgresql_get_flag(sample, "should_stream") &&
 				     !sql_cell_is(&sample->state, 0, "receiver", "streaming");
-	memory->is_suspect |= is_disconnected;
 	if (trend_lasts(&memory->disconnected, is_disconnected) && !has_wal)
 		asker_report(poll, STORE_REPLICATION_STOPPED, "WAL receiver", 0);
 	if (trend_lasts(&memory->paused, postgresql_get_flag(sample, "is_paused")))
@@ -379,9 +375,6 @@ static enum store_access postgresql_ask(struct store_poll *poll)
 	if (target->unix_sockets.count == 0)
 		return STORE_UNSUPPORTED;
 	const enum sql_outcome outcome = postgresql_connect(poll);
-	/* A session costs the server about 10ms. */
-	poll->can_wait =
-		outcome == SQL_OK && poll->report.condition_count == 0 && !memory->is_suspect;
 	if (outcome == SQL_NEEDS_PASSWORD)
 		return target->may_log_in ? STORE_NO_CREDENTIALS : STORE_NEEDS_LOGIN;
 	if (outcome == SQL_FULL && memory->sampled_ms != 0)

@@ -50,7 +50,6 @@
 	") AS lock_waiters," \
 	" count(*) FILTER (WHERE wait_event = 'SyncRep'" \
 	"  AND query_start <" POSTGRESQL_LONG_AGO ") AS commit_waiters," \
-	" bool_or(wait_event = 'SyncRep' OR" POSTGRESQL_IS_WAITING ") AS has_waiters," \
 	" bool_or(backend_type = 'walsender') AS has_senders," \
 	" bool_or(wait_event = 'RecoveryApplyDelay') AS is_delaying," \
 	" extract(epoch FROM current_setting('recovery_min_apply_delay', true)::interval)::int" \
