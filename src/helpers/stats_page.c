@@ -5,21 +5,26 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <ifaddrs.h>
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/time.h>
 #include <sys/utsname.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/text.h"
+#include "helpers/frame.h"
 #include "helpers/haproxy_process.h"
 #include "helpers/stats_socket.h"
+#include "helpers/stores/unprivileged.h"
 #include "model/network/tcp_table.h"
 #include "model/page_wire.h"
 
@@ -174,17 +179,45 @@ static void stats_page_put_info(const struct haproxy_process *process, struct by
 	bytes_append_string(out, "\n");
 }
 
+/* In a child: prints the page's statistics. */
+static bool stats_page_parse(const struct haproxy_process *process, const char *response)
+{
+	struct bytes csv = { 0 };
+	struct bytes rows = { 0 };
+	const bool ok = unprivileged_become() && haproxy_stats_read_body(response, &csv) &&
+			haproxy_stats_add_addresses(&process->stats, csv.data, &rows);
+	if (ok)
+		frame_write(rows.data, rows.len);
+	bytes_done(&csv);
+	bytes_done(&rows);
+	return ok;
+}
+
+/* A server behind HAProxy may have written the response, so root does not parse it. */
 static bool stats_page_put_response(const struct haproxy_process *process, const char *response,
 				    struct bytes *out)
 {
-	struct bytes csv = { 0 };
+	int ends[2];
+	if (pipe2(ends, O_CLOEXEC) == -1)
+		return false;
+	const pid_t child = fork();
+	if (child == 0) {
+		close(STDIN_FILENO);
+		close(ends[0]);
+		const bool ok =
+			dup2(ends[1], STDOUT_FILENO) != -1 && stats_page_parse(process, response);
+		_exit(ok ? EXIT_SUCCESS : EXIT_FAILURE);
+	}
+	close(ends[1]);
 	bytes_reset(out);
 	stats_page_put_info(process, out);
-	const bool ok = haproxy_stats_read_body(response, &csv) &&
-			haproxy_stats_add_addresses(&process->stats, csv.data, out);
+	char piece[16384];
+	for (ssize_t len; (len = read(ends[0], piece, sizeof(piece))) > 0;)
+		bytes_append(out, piece, (size_t)len);
 	bytes_append_string(out, "\n");
-	bytes_done(&csv);
-	return ok;
+	close(ends[0]);
+	int status;
+	return child != -1 && waitpid(child, &status, 0) == child && status == 0;
 }
 
 /* An error quotes nothing from the response, which could echo the request. */
