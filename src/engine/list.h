@@ -60,7 +60,7 @@ struct inventory_watch;
 struct inventory_watch *inventory_watch_new(struct inventory_file *file,
 					    struct query_scheduler *scheduler);
 
-/* Publishes the backends that are down and not in demand, as a network document. */
+/* Publishes the backends that are down but idle or quiet, as a network document. */
 extern const struct follow_up_kind usage_follow_up;
 struct usage;
 struct usage *usage_new(struct inventory_file *inventory, const struct document_hook *tap,

@@ -2,13 +2,11 @@
 /* Copyright The holter authors */
 
 /* Follows the demand for each backend, and keeps it in the inventory. Recordings have no counters,
- * so the idle backends are published as a document. */
+ * so the idle and the quiet backends are published as a document. */
 
 #include "engine/list.h"
 
 #include <stdlib.h>
-#include <string.h>
-#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
@@ -25,16 +23,11 @@
 /* Failing requests change a demand at each poll. */
 #define SAVE_MS CLOCK_MINUTE_MS
 
-/* A backend that no HAProxy lists is forgotten after this long. */
-#define KEPT_MS (7 * CLOCK_DAY_MS)
-
-/* The others leave room in the inventory, and are remembered only until holter exits. */
-#define SAVED_MAX (INVENTORY_ITEMS_MAX / 4)
-
 struct usage_backend {
 	char *name; /* as in the inventory */
 	struct demand demand;
 	int64_t seen_ms;
+	uint64_t pass; /* the last one that listed it, or 0 */
 	bool is_unsaved;
 };
 
@@ -43,17 +36,17 @@ struct usage {
 	struct document_hook tap;
 	struct vec backends; /* struct usage_backend */
 	struct map names; /* to their indexes */
+	uint64_t passes;
 	int64_t save_due_ms; /* monotonic */
 	char *text; /* of `section` */
-	struct section *section; /* NULL: no backend has been idle */
+	struct section *section; /* NULL: no backend has been idle or quiet */
 };
 
 /* One pass over all HAProxys. */
 struct usage_pass {
 	struct arena *arena;
-	int64_t site_ms;
-	struct map busy; /* the backends that are not idle in one of them */
-	struct vec candidates; /* const char * */
+	struct map levels; /* each backend's highest enum demand_level */
+	struct vec candidates; /* const char *: idle or quiet in one of them */
 };
 
 static struct usage_backend *usage_find(const struct usage *usage, const char *name)
@@ -87,8 +80,7 @@ struct usage *usage_new(struct inventory_file *inventory, const struct document_
 	return usage;
 }
 
-static void usage_put(struct inventory_draft *draft, const struct usage_backend *backend,
-		      int64_t now_ms)
+static void usage_put(struct inventory_draft *draft, const struct usage_backend *backend)
 {
 	inventory_put(draft,
 		      &(struct inventory_item){ .kind = INVENTORY_BACKEND,
@@ -96,45 +88,67 @@ static void usage_put(struct inventory_draft *draft, const struct usage_backend 
 						.name = arena_strdup(draft->arena, backend->name),
 						.presence = PRESENCE_PRESENT,
 						.seen_ms = backend->seen_ms,
-						.changed_ms = now_ms,
+						.changed_ms = backend->seen_ms,
 						.demand = backend->demand });
+}
+
+static int usage_by_recency(const void *first, const void *second)
+{
+	const struct usage_backend *a = first;
+	const struct usage_backend *b = second;
+	if (a->pass != b->pass)
+		return a->pass > b->pass ? -1 : 1;
+	return (a->seen_ms < b->seen_ms) - (a->seen_ms > b->seen_ms);
+}
+
+/* Forgets the backends that were seen longest ago, but none that an HAProxy still lists. */
+static void usage_trim(struct usage *usage)
+{
+	const size_t count = usage->backends.count;
+	if (count <= INVENTORY_BACKENDS_MAX)
+		return;
+	vec_sort(&usage->backends, sizeof(struct usage_backend), usage_by_recency);
+	struct usage_backend *all = usage->backends.items;
+	size_t kept = count;
+	map_done(&usage->names);
+	while (kept > INVENTORY_BACKENDS_MAX && all[kept - 1].pass != usage->passes)
+		free(all[--kept].name);
+	usage->backends.count = kept;
+	for (size_t i = 0; i < kept; i++) {
+		map_add(&usage->names, all[i].name, i);
+		/* The inventory needs the exact times to drop the same ones. */
+		all[i].is_unsaved |= kept < count;
+	}
 }
 
 static void usage_save(struct usage *usage)
 {
+	usage_trim(usage);
 	if (usage->inventory == NULL || usage->backends.count == 0)
 		return;
 	const int64_t now_ms = clock_wall_ms();
 	struct arena *arena = arena_new();
 	struct inventory_draft draft = inventory_begin(inventory_file_get(usage->inventory), arena);
-	struct usage_backend *backends = usage->backends.items;
-	size_t kept = 0;
-	map_done(&usage->names);
-	for (size_t i = 0; i < usage->backends.count; i++) {
-		if (now_ms - backends[i].seen_ms > KEPT_MS) {
-			free(backends[i].name);
-			continue;
-		}
-		if (backends[i].is_unsaved && kept < SAVED_MAX)
-			usage_put(&draft, &backends[i], now_ms);
-		backends[i].is_unsaved = false;
-		map_add(&usage->names, backends[i].name, kept);
-		backends[kept++] = backends[i];
+	VEC_FOREACH (struct usage_backend, backend, &usage->backends) {
+		if (backend->is_unsaved)
+			usage_put(&draft, backend);
+		backend->is_unsaved = false;
 	}
-	usage->backends.count = kept;
 	const struct inventory next = inventory_end(&draft, now_ms);
 	inventory_file_set(usage->inventory, &next, now_ms);
 	arena_free(arena);
 }
 
-static bool usage_is_idle(struct usage *usage, const struct snapshot_source *source,
-			  const struct demand_reading *reading, struct arena *arena)
+static enum demand_level usage_judge(struct usage *usage, const struct snapshot_source *source,
+				     const struct demand_reading *reading, struct arena *arena)
 {
 	const struct demand none = { 0 };
 	/* A file may be of any cluster. */
-	if (same_text(source->kind, "file"))
-		return demand_update(&(struct demand){ 0 }, reading) &&
-		       reading->row->numbers[HAP_STOT] == 0;
+	if (same_text(source->kind, "file")) {
+		if (reading->row->numbers[HAP_STOT] != 0)
+			return DEMAND_WANTED;
+		return demand_update(&(struct demand){ 0 }, reading);
+	}
 	const char *name = arena_printf(arena, "%s %s", source->instance, reading->row->proxy);
 	struct usage_backend *backend = usage_find(usage, name);
 	if (backend == NULL) {
@@ -142,10 +156,13 @@ static bool usage_is_idle(struct usage *usage, const struct snapshot_source *sou
 		backend = usage_add(usage, name, imported == NULL ? none : imported->demand, 0);
 	}
 	const struct demand before = backend->demand;
-	const bool is_idle = demand_update(&backend->demand, reading);
-	backend->is_unsaved |= !demand_is_same(&before, &backend->demand);
+	const enum demand_level level = demand_update(&backend->demand, reading);
+	/* The inventory retires what is not saved now and then. */
+	backend->is_unsaved |= !demand_is_same(&before, &backend->demand) ||
+			       backend->seen_ms / CLOCK_DAY_MS != reading->at_ms / CLOCK_DAY_MS;
 	backend->seen_ms = reading->at_ms;
-	return is_idle;
+	backend->pass = usage->passes;
+	return level;
 }
 
 /* The report of an HAProxy's own host, or else any with a haproxy.cfg; or NULL. */
@@ -171,6 +188,7 @@ static void usage_read_haproxy(struct usage *usage, const struct snapshot *snaps
 	const struct haproxy *haproxy = source->section->data.haproxy;
 	bool is_own;
 	const struct network_facts *facts = usage_find_facts(snapshot, source, &is_own);
+	const bool is_loaded = is_own && facts_is_haproxy_conf_loaded(facts);
 	struct map routed = { 0 };
 	for (size_t i = 0; facts != NULL && i < facts->proxy_count; i++) {
 		if (facts->proxies[i].route != ROUTE_DEFAULT || facts->proxies[i].routing != 0)
@@ -182,47 +200,35 @@ static void usage_read_haproxy(struct usage *usage, const struct snapshot *snaps
 			continue;
 		struct demand_reading reading = { .haproxy = haproxy,
 						  .row = row,
-						  .at_ms = source->section->taken_wall_ms,
-						  .site_ms = pass->site_ms };
+						  .at_ms = source->section->taken_wall_ms };
 		const size_t at = map_get(&routed, row->proxy);
 		if (facts == NULL && snapshot->awaits_hosts)
 			reading.route = ROUTE_CONDITIONAL;
 		if (facts != NULL && at != MAP_NONE) {
 			reading.route = facts->proxies[at].route;
-			reading.routing = is_own ? facts->proxies[at].routing : 0;
+			reading.is_acme = facts->proxies[at].is_acme;
+			reading.routing = is_loaded ? facts->proxies[at].routing : 0;
 		}
-		if (usage_is_idle(usage, source, &reading, pass->arena))
+		if (reading.route == ROUTE_NONE && is_own && !is_loaded)
+			reading.route = ROUTE_CONDITIONAL;
+		const enum demand_level level = usage_judge(usage, source, &reading, pass->arena);
+		if (level == DEMAND_IDLE || level == DEMAND_QUIET)
 			VEC_PUSH(&pass->candidates, const char *, row->proxy);
-		else if (i > 0 && row[-1].type == HAP_SERVER)
-			map_add(&pass->busy, row->proxy, 0);
+		if (i > 0 && row[-1].type == HAP_SERVER &&
+		    map_add_or_get(&pass->levels, row->proxy, level) < level)
+			map_set(&pass->levels, row->proxy, level);
 	}
 	map_done(&routed);
 }
 
-/* A stats page is a backend without servers, and its visitors are no clients. */
-static int64_t usage_find_last_request(const struct snapshot *snapshot)
-{
-	const struct haproxy *haproxy;
-	int64_t last_ms = 0;
-	for (size_t i = 0; (haproxy = snapshot_haproxy(snapshot, &i)) != NULL; i++) {
-		const int64_t at_ms = snapshot->sources[i].section->taken_wall_ms;
-		for (size_t k = 1; k < haproxy->row_count; k++) {
-			const struct hap_row *row = &haproxy->rows[k];
-			if (row->type == HAP_BACKEND && row[-1].type == HAP_SERVER)
-				last_ms = MAX(last_ms, demand_last_request_ms(row, at_ms));
-		}
-	}
-	return last_ms;
-}
-
-static void usage_set_idle(struct usage *usage, struct names idle)
+static void usage_set_document(struct usage *usage, const struct network_facts *facts)
 {
 	static const struct source source = { .kind = SOURCE_LOCAL,
 					      .section = SECTION_NETWORK,
 					      .name = NETWORK_USAGE };
 	struct bytes text = { 0 };
 	struct error err;
-	facts_write(&(struct network_facts){ .idle_backends = idle }, &text);
+	facts_write(facts, &text);
 	if (same_text(text.data, usage->text)) {
 		bytes_done(&text);
 		return;
@@ -240,22 +246,29 @@ static void usage_set_idle(struct usage *usage, struct names idle)
 static void usage_publish(void *user, struct snapshot *snapshot)
 {
 	struct usage *usage = user;
-	struct usage_pass pass = { .arena = arena_new(),
-				   .site_ms = usage_find_last_request(snapshot) };
+	struct usage_pass pass = { .arena = arena_new() };
 	struct vec idle = { 0 };
+	struct vec quiet = { 0 };
+	usage->passes++;
 	for (size_t i = 0; snapshot_haproxy(snapshot, &i) != NULL; i++)
 		usage_read_haproxy(usage, snapshot, &snapshot->sources[i], &pass);
 	VEC_FOREACH (const char *const, name, &pass.candidates) {
-		if (map_add(&pass.busy, *name, 0))
-			VEC_PUSH(&idle, const char *, *name);
+		const size_t level = map_add_or_get(&pass.levels, *name, DEMAND_IDLE);
+		if (level != DEMAND_WANTED)
+			VEC_PUSH(level == DEMAND_IDLE ? &idle : &quiet, const char *, *name);
+		map_set(&pass.levels, *name, DEMAND_WANTED); /* so that it is listed once */
 	}
-	if (idle.count > 0 || usage->section != NULL) {
-		usage_set_idle(usage, (struct names){ idle.items, idle.count });
+	if (idle.count + quiet.count > 0 || usage->section != NULL) {
+		const struct network_facts facts = { .idle_backends = { idle.items, idle.count },
+						     .quiet_backends = { quiet.items,
+									 quiet.count } };
+		usage_set_document(usage, &facts);
 		snapshot_add_network(snapshot, NETWORK_USAGE, NULL, usage->section);
 	}
 	vec_done(&idle);
+	vec_done(&quiet);
 	vec_done(&pass.candidates);
-	map_done(&pass.busy);
+	map_done(&pass.levels);
 	arena_free(pass.arena);
 }
 

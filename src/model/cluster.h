@@ -156,6 +156,8 @@ struct cluster_service {
 	bool is_database; /* others are likely to fail with it */
 	bool is_checked_by_string; /* its role check is a "tcp-check expect" */
 	bool check_names_role; /* with a word such as "leader" */
+	bool is_acme; /* as in struct network_proxy */
+	bool is_quiet; /* it is down, but no client is known to miss it */
 	uint8_t route; /* enum network_route */
 };
 

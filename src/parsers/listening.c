@@ -16,6 +16,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/profile.h"
+#include "parsers/acme_routes.h"
 #include "parsers/haproxy_model.h"
 
 #define LISTENING_TABLES_MAX 4 /* for one backend */
@@ -194,6 +195,8 @@ struct listening_routes {
 	struct map local; /* the same, from frontends that only this host can reach */
 	struct map digests; /* of the rules that name them */
 	struct map shared; /* those that several rules name */
+	struct map acme; /* from acme_routes_add() */
+	struct map public_acme; /* the same without the local frontends */
 	bool has_rule;
 	bool is_dynamic; /* a rule computes the name, or an agent or script may use any backend */
 };
@@ -245,8 +248,20 @@ static struct listening_routes listening_read_routes(const struct haproxy_model 
 		for (size_t k = 0; k < all->proxies[i].section.line_count; k++)
 			listening_note_route(&routes, named, all->proxies[i].section.lines[k].text,
 					     arena);
+		acme_routes_add(&all->proxies[i], &routes.acme);
+		if (named == &routes.named)
+			acme_routes_add(&all->proxies[i], &routes.public_acme);
 	}
 	return routes;
+}
+
+/* If a map or a local frontend may send it other requests, its name must confirm the purpose. */
+static bool listening_is_acme(const struct listening_routes *routes, const char *backend)
+{
+	if (map_get(&routes->acme, backend) == ACME_CHALLENGES && !routes->is_dynamic)
+		return true;
+	return map_get(&routes->public_acme, backend) == ACME_CHALLENGES &&
+	       profile_name_has_word(backend, "acme|certbot|letsencrypt");
 }
 
 /* If clients have a route to a backend, one from the loopback address is only a side door. */
@@ -470,7 +485,8 @@ static struct network_proxy listening_read_proxy(const struct haproxy_proxy *fro
 	if (from->kind == HAPROXY_BACKEND) {
 		const size_t digest = map_get(&routes->digests, from->name);
 		proxy.route = listening_route(routes, from->name);
-		proxy.routing = digest == MAP_NONE ? 1 : (int64_t)digest;
+		proxy.routing = digest == MAP_NONE ? NETWORK_NO_ROUTING : (int64_t)digest;
+		proxy.is_acme = listening_is_acme(routes, from->name);
 	}
 	if (from->is_http && from->server_count > 0)
 		proxy.response_ms = listening_timeout_ms(from, HAPROXY_TIMEOUT_SERVER);
@@ -499,6 +515,8 @@ const struct network_proxy *listening_read(const struct haproxy_model *all, stru
 	listening_add_detours(all, &routes, proxies, *count, arena);
 	listening_add_tables(all, proxies, *count, arena);
 	free(checks);
+	map_done(&routes.acme);
+	map_done(&routes.public_acme);
 	map_done(&routes.shared);
 	map_done(&routes.digests);
 	map_done(&routes.local);

@@ -108,14 +108,37 @@ class Live(cli_case.Case):
         self.assertEqual(severity, "critical")
         self.assertIn("extra is down", text)
 
-    def test_a_backend_that_was_used_once_is_unused_until_a_request_fails(self):
+    def test_a_backend_is_unused_only_until_it_has_had_a_server(self):
+        def check(*options):
+            return run("check", *options, *self.sources, env=self.env).returncode
         self.assertEqual(self.snapshot(), [])
         self.assertEqual(self.purposes, {"unknown": "pool", "orders": "primary", "extra": "unused"})
+        self.assertEqual(check("--critical=backend-down:extra"), 2)
+        self.tell(f"add acl {self.directory}/passing {self.ports[0]}/extra")
+        self.await_status("extra,a", "UP")
+        self.assertEqual(self.snapshot(), [])
+        self.restart_haproxy()
+        severity, text = self.snapshot()[0]
+        self.assertEqual(severity, "warning")
+        self.assertIn("extra is down", text)
+        self.assertEqual((check("--only=backend-down"), check("--critical=backend-down:extra")), (1, 2))
+
+    def test_a_quiet_backend_is_a_warning_until_a_request_fails(self):
         self.serve_extra(3)
         self.restart_haproxy()
-        self.assertEqual(self.snapshot(), [])
+        self.assertEqual(self.snapshot()[0][0], "warning")
         self.request("/extra", 1)
         self.assert_extra_is_an_outage()
+
+    def test_an_acme_backend_may_be_down_even_with_stray_requests(self):
+        challenge = "/.well-known/acme-challenge/"
+        configuration = CONFIGURATION.replace("%[path,map_beg({directory}/paths.map)]", "extra if {{ path_beg " + challenge + " }}")
+        self.restart_haproxy(configuration)
+        self.serve_extra(0)
+        self.restart_haproxy(configuration)
+        for _ in range(2):
+            self.request(challenge, 30)
+            self.assertRegex(run("check", "--critical=backend-down", *self.sources, env=self.env).stdout, "^CLUSTER OK")
 
     def test_steady_traffic_is_demand_until_the_routing_changes(self):
         self.serve_extra(50)
@@ -231,6 +254,19 @@ class Live(cli_case.Case):
             text = run("report", f"{self.directory}/recordings/local", env=self.env).stdout
             return "orders" in text and "extra" not in text
         wait_until(has_only_orders, "a report without the unused backend", recorder, pause=0.1)
+
+
+class Remembered(cli_case.Case):
+    def test_the_backends_that_were_seen_longest_ago_are_dropped(self):
+        for names in ["web", *(f"preview{n}" for n in range(2047))], ["web", "shop"]:
+            rows = "".join(f"{name},a,UP,1,2,\n{name},BACKEND,UP,1,1,\n" for name in names)
+            statistics = self.write("stats.csv", f"# pxname,svname,status,weight,type,\n{rows}\n")
+            run("check", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=exec:cat {statistics}",
+                env={"PATH": os.environ["PATH"], "XDG_STATE_HOME": self.folder.name})
+        with open(f"{self.folder.name}/holter/inventory-local", encoding="utf-8") as inventory:
+            saved = {line.split("\t")[3] for line in inventory if line.startswith("item\tbackend")}
+        self.assertEqual(len(saved), 2048)
+        self.assertLessEqual({"lb web", "lb shop"}, saved)
 
 
 class Declared(cli_case.Case):

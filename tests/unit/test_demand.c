@@ -16,7 +16,6 @@ static struct site {
 	struct haproxy haproxy;
 	struct demand_reading reading;
 	struct demand demand;
-	bool is_quiet; /* the other backends get no requests */
 } site;
 
 static void set_state(enum hap_state state)
@@ -29,7 +28,9 @@ static void set_state(enum hap_state state)
 static void reload(enum hap_state state)
 {
 	site.rows[SERVER] = (struct hap_row){ .type = HAP_SERVER };
-	site.rows[BACKEND] = (struct hap_row){ .type = HAP_BACKEND, .numbers[HAP_LASTSESS] = -1 };
+	site.rows[BACKEND] = (struct hap_row){ .type = HAP_BACKEND,
+					       .proxy = "pay",
+					       .numbers[HAP_LASTSESS] = -1 };
 	site.info.uptime_s = 0;
 	set_state(state);
 }
@@ -41,19 +42,18 @@ static int set_up(void **state)
 		.reading = { .haproxy = &site.haproxy,
 			     .row = &site.rows[BACKEND],
 			     .route = ROUTE_CONDITIONAL,
-			     .routing = 1,
+			     .routing = 7,
 			     .at_ms = 20000 * CLOCK_DAY_MS },
 	};
 	reload(HAP_STATE_UP);
 	return 0;
 }
 
-/* Lets time pass, with a request every `gap_s`. Returns for how many seconds it was idle. */
-static int pass(int seconds, int gap_s)
+/* Lets time pass, with a request every `gap_s`, and expects this level at each poll. */
+static void pass(int seconds, int gap_s, enum demand_level level)
 {
 	int64_t *numbers = site.rows[BACKEND].numbers;
 	const bool is_down = site.rows[BACKEND].state == HAP_STATE_DOWN;
-	int idle_s = 0;
 	for (int i = 1; i <= seconds; i++) {
 		const bool has_request = gap_s != NO_REQUESTS && i % gap_s == 0;
 		site.reading.at_ms += CLOCK_SECOND_MS;
@@ -65,148 +65,143 @@ static int pass(int seconds, int gap_s)
 		numbers[HAP_ECON] += has_request && is_down;
 		if (has_request && !is_down)
 			numbers[HAP_LASTSESS] = 0;
-		if (!site.is_quiet)
-			site.reading.site_ms = site.reading.at_ms;
-		idle_s += demand_update(&site.demand, &site.reading);
+		assert_int_equal(demand_update(&site.demand, &site.reading), level);
 	}
-	return idle_s;
 }
 
-static void a_renewal_leaves_no_demand(void **state)
+static void a_backend_that_has_worked_is_never_idle(void **state)
 {
-	assert_int_equal(pass(5, EACH_SECOND), 0);
+	pass(5, EACH_SECOND, DEMAND_SERVED);
 	set_state(HAP_STATE_DOWN);
-	assert_int_equal(pass(HOUR, NO_REQUESTS), HOUR);
+	pass(HOUR, NO_REQUESTS, DEMAND_QUIET);
+	reload(HAP_STATE_DOWN);
+	site.reading.at_ms += 30 * CLOCK_DAY_MS;
+	pass(MINUTE, NO_REQUESTS, DEMAND_QUIET);
 }
 
-static void a_failed_request_is_demand_for_a_while(void **state)
+static void the_counters_can_show_that_it_has_worked(void **state)
 {
 	reload(HAP_STATE_DOWN);
-	assert_int_equal(pass(MINUTE, MINUTE), MINUTE - 1);
-	assert_int_equal(pass(15 * MINUTE, NO_REQUESTS), 1);
+	pass(1, NO_REQUESTS, DEMAND_IDLE);
+	site.rows[SERVER].numbers[HAP_CHKFAIL] = 3;
+	pass(1, NO_REQUESTS, DEMAND_QUIET);
+}
+
+static void an_acme_backend_is_idle_even_with_stray_requests(void **state)
+{
+	site.reading.is_acme = true;
+	pass(MINUTE, EACH_SECOND, DEMAND_IDLE);
+	set_state(HAP_STATE_DOWN);
+	pass(MINUTE, EACH_SECOND, DEMAND_IDLE);
+}
+
+static void a_name_excuses_no_failed_request(void **state)
+{
+	site.rows[BACKEND].proxy = "certbot-back";
+	pass(5, EACH_SECOND, DEMAND_IDLE);
+	set_state(HAP_STATE_DOWN);
+	pass(MINUTE, NO_REQUESTS, DEMAND_IDLE);
+	pass(1, EACH_SECOND, DEMAND_WANTED);
+}
+
+static void a_failed_request_expires_if_it_has_never_worked(void **state)
+{
+	reload(HAP_STATE_DOWN);
+	pass(1, EACH_SECOND, DEMAND_WANTED);
+	pass(15 * MINUTE - 1, NO_REQUESTS, DEMAND_WANTED);
+	pass(1, NO_REQUESTS, DEMAND_IDLE);
+}
+
+static void only_a_working_server_ends_an_outage(void **state)
+{
+	pass(1, NO_REQUESTS, DEMAND_SERVED);
+	set_state(HAP_STATE_DOWN);
+	pass(MINUTE, EACH_SECOND, DEMAND_WANTED);
+	reload(HAP_STATE_DOWN);
+	pass(DAY, NO_REQUESTS, DEMAND_WANTED);
+	set_state(HAP_STATE_UP);
+	pass(MINUTE, NO_REQUESTS, DEMAND_SERVED);
+	set_state(HAP_STATE_DOWN);
+	pass(MINUTE, NO_REQUESTS, DEMAND_QUIET);
 }
 
 static void rare_requests_make_one_unbroken_outage(void **state)
 {
-	pass(DAY, HOUR / 2);
+	pass(DAY, HOUR / 2, DEMAND_SERVED);
 	set_state(HAP_STATE_DOWN);
-	assert_int_equal(pass(DAY, HOUR / 2), 0);
+	pass(DAY, HOUR / 2, DEMAND_WANTED);
 }
 
 static void demand_outlasts_a_reload_and_a_quiet_night(void **state)
 {
-	pass(HOUR, EACH_SECOND);
-	site.is_quiet = true;
-	pass(HOUR, NO_REQUESTS);
+	pass(HOUR, EACH_SECOND, DEMAND_SERVED);
+	pass(HOUR, NO_REQUESTS, DEMAND_SERVED);
 	reload(HAP_STATE_DOWN);
-	assert_int_equal(pass(8 * HOUR, NO_REQUESTS), 0);
+	pass(8 * HOUR, NO_REQUESTS, DEMAND_WANTED);
 }
 
-static void traffic_that_left_first_was_switched_away(void **state)
+static void traffic_that_left_first_is_not_steady(void **state)
 {
-	pass(HOUR, EACH_SECOND);
-	pass(MINUTE, NO_REQUESTS);
+	pass(HOUR, EACH_SECOND, DEMAND_SERVED);
+	pass(MINUTE, NO_REQUESTS, DEMAND_SERVED);
 	set_state(HAP_STATE_MAINT);
-	assert_int_equal(pass(MINUTE, NO_REQUESTS), MINUTE);
+	pass(MINUTE, NO_REQUESTS, DEMAND_QUIET);
 	site.demand = (struct demand){ 0 };
-	assert_int_equal(pass(MINUTE, NO_REQUESTS), MINUTE);
+	pass(MINUTE, NO_REQUESTS, DEMAND_QUIET);
 }
 
-static void new_routing_ends_demand_at_once(void **state)
+static void only_the_loss_of_its_last_route_ends_demand(void **state)
 {
-	pass(HOUR, EACH_SECOND);
-	site.reading.routing++;
-	pass(1, NO_REQUESTS);
+	pass(HOUR, EACH_SECOND, DEMAND_SERVED);
 	set_state(HAP_STATE_DOWN);
-	assert_int_equal(pass(MINUTE, NO_REQUESTS), MINUTE);
-	assert_int_equal(pass(MINUTE, EACH_SECOND), 0);
+	site.reading.routing++;
+	pass(MINUTE, NO_REQUESTS, DEMAND_WANTED);
+	site.reading.routing = NETWORK_NO_ROUTING;
+	pass(MINUTE, NO_REQUESTS, DEMAND_IDLE);
+	pass(MINUTE, EACH_SECOND, DEMAND_WANTED);
 }
 
 static void late_news_of_the_routing_hides_no_failure(void **state)
 {
 	reload(HAP_STATE_DOWN);
-	pass(1, EACH_SECOND);
-	site.reading.routing++;
-	assert_false(demand_update(&site.demand, &site.reading));
-}
-
-static void clients_that_got_errors_may_back_off(void **state)
-{
-	pass(HOUR, EACH_SECOND);
-	set_state(HAP_STATE_DOWN);
-	pass(3, EACH_SECOND);
-	assert_int_equal(pass(15 * MINUTE, NO_REQUESTS), 1);
-}
-
-static void an_earlier_outage_is_no_demand(void **state)
-{
-	reload(HAP_STATE_DOWN);
-	pass(MINUTE, EACH_SECOND);
-	set_state(HAP_STATE_UP);
-	pass(MINUTE, NO_REQUESTS);
-	set_state(HAP_STATE_DOWN);
-	assert_int_equal(pass(MINUTE, NO_REQUESTS), MINUTE);
+	pass(1, EACH_SECOND, DEMAND_WANTED);
+	site.reading.routing = NETWORK_NO_ROUTING;
+	assert_int_equal(demand_update(&site.demand, &site.reading), DEMAND_WANTED);
 }
 
 static void a_default_route_needs_no_traffic(void **state)
 {
 	site.reading.route = ROUTE_DEFAULT;
-	pass(1, NO_REQUESTS);
+	pass(1, NO_REQUESTS, DEMAND_SERVED);
 	reload(HAP_STATE_DOWN);
-	assert_int_equal(pass(DAY, NO_REQUESTS), 0);
-}
-
-static void presumed_demand_ends_without_requests(void **state)
-{
-	site.demand = demand_presume(site.reading.at_ms);
-	reload(HAP_STATE_DOWN);
-	assert_int_equal(pass(15 * MINUTE, NO_REQUESTS), 1);
+	pass(DAY, NO_REQUESTS, DEMAND_WANTED);
 }
 
 static void a_clock_that_was_set_back_prolongs_nothing(void **state)
 {
 	reload(HAP_STATE_DOWN);
-	pass(1, EACH_SECOND);
+	pass(1, EACH_SECOND, DEMAND_WANTED);
 	site.reading.at_ms -= CLOCK_DAY_MS;
-	assert_int_equal(pass(16 * MINUTE, NO_REQUESTS), MINUTE);
-}
-
-static void a_server_that_never_worked_is_missed_only_under_demand(void **state)
-{
-	struct hap_row rows[] = { { .type = HAP_SERVER, .state = HAP_STATE_DOWN },
-				  site.rows[SERVER],
-				  site.rows[BACKEND] };
-	site.haproxy.rows = rows;
-	site.haproxy.row_count = 3;
-	site.reading.row = &rows[2];
-	assert_true(demand_update(&site.demand, &site.reading));
-
-	struct demand busy = demand_presume(site.reading.at_ms);
-	assert_false(demand_update(&busy, &site.reading));
-	site.reading.route = ROUTE_DEFAULT;
-	assert_false(demand_update(&site.demand, &site.reading));
-	site.reading.route = ROUTE_CONDITIONAL;
-	rows[0].numbers[HAP_CHKFAIL] = 3;
-	assert_false(demand_update(&site.demand, &site.reading));
+	pass(15 * MINUTE, NO_REQUESTS, DEMAND_WANTED);
+	pass(1, NO_REQUESTS, DEMAND_IDLE);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup(a_renewal_leaves_no_demand, set_up),
-		cmocka_unit_test_setup(a_failed_request_is_demand_for_a_while, set_up),
+		cmocka_unit_test_setup(a_backend_that_has_worked_is_never_idle, set_up),
+		cmocka_unit_test_setup(the_counters_can_show_that_it_has_worked, set_up),
+		cmocka_unit_test_setup(an_acme_backend_is_idle_even_with_stray_requests, set_up),
+		cmocka_unit_test_setup(a_name_excuses_no_failed_request, set_up),
+		cmocka_unit_test_setup(a_failed_request_expires_if_it_has_never_worked, set_up),
+		cmocka_unit_test_setup(only_a_working_server_ends_an_outage, set_up),
 		cmocka_unit_test_setup(rare_requests_make_one_unbroken_outage, set_up),
 		cmocka_unit_test_setup(demand_outlasts_a_reload_and_a_quiet_night, set_up),
-		cmocka_unit_test_setup(traffic_that_left_first_was_switched_away, set_up),
-		cmocka_unit_test_setup(new_routing_ends_demand_at_once, set_up),
+		cmocka_unit_test_setup(traffic_that_left_first_is_not_steady, set_up),
+		cmocka_unit_test_setup(only_the_loss_of_its_last_route_ends_demand, set_up),
 		cmocka_unit_test_setup(late_news_of_the_routing_hides_no_failure, set_up),
-		cmocka_unit_test_setup(clients_that_got_errors_may_back_off, set_up),
-		cmocka_unit_test_setup(an_earlier_outage_is_no_demand, set_up),
 		cmocka_unit_test_setup(a_default_route_needs_no_traffic, set_up),
-		cmocka_unit_test_setup(presumed_demand_ends_without_requests, set_up),
 		cmocka_unit_test_setup(a_clock_that_was_set_back_prolongs_nothing, set_up),
-		cmocka_unit_test_setup(a_server_that_never_worked_is_missed_only_under_demand,
-				       set_up),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -320,8 +320,11 @@ static void only_an_optional_backend_can_be_unused(void **state)
 		struct snapshot *snapshot = end_site(&to);
 		remedies_add_network(snapshot, "usage", rows[i].is_idle ? "idle-backend\tx\n" : "");
 		struct judged judged = judge_snapshot(snapshot);
-		assert_int_equal(judged.problems->items[0].id,
-				 rows[i].is_unused ? PROBLEM_BACKEND_UNUSED : PROBLEM_BACKEND_DOWN);
+		assert_int_equal(judged.problems->items[0].id, strcmp(rows[i].route, "none") == 0
+								       ? PROBLEM_BACKEND_UNUSED
+								       : PROBLEM_BACKEND_DOWN);
+		assert_int_equal(judged.problems->items[0].severity,
+				 rows[i].is_unused ? SEVERITY_INFO : SEVERITY_CRITICAL);
 		judged_done(&judged);
 		arena_free(to.arena);
 	}
@@ -1178,7 +1181,7 @@ static void one_server_is_enough_for_an_idle_backend(void **state)
 		struct snapshot *snapshot = end_site(&to);
 		remedies_add_network(snapshot, "usage", is_idle ? "idle-backend\tx\n" : "");
 		struct judged judged = judge_snapshot(snapshot);
-		assert_no_problem(&judged, "backend-unused");
+		assert_no_problem(&judged, "backend-down");
 		assert_int_equal(judged.problems->items[0].severity,
 				 is_idle ? SEVERITY_INFO : SEVERITY_WARNING);
 		judged_done(&judged);
@@ -1186,9 +1189,60 @@ static void one_server_is_enough_for_an_idle_backend(void **state)
 	}
 }
 
+static void a_quiet_backend_is_a_warning_unless_it_is_a_default_route(void **state)
+{
+	for (int is_default = 0; is_default <= 1; is_default++) {
+		const enum severity wanted = is_default ? SEVERITY_CRITICAL : SEVERITY_WARNING;
+		struct building to = begin_site();
+		add_backend(&to, &(struct backend){ HEALTH, .results = "ccc" }, "x", 7000);
+		bytes_append_string(&to.document, is_default ? "" : "route\tconditional\n");
+		struct snapshot *snapshot = end_site(&to);
+		remedies_add_network(snapshot, "usage", "quiet-backend\tx\n");
+		struct judged judged = judge_snapshot(snapshot);
+		const struct path *path = judged.problems->path;
+		assert_int_equal(judged_find(&judged, "backend-down", "x")->severity, wanted);
+		assert_int_equal(judged.problems->verdict, wanted);
+		assert_int_equal(path_hop(path, path_service(path, "x"))->mark,
+				 mark_of_severity(wanted));
+		assert_int_equal(path_hop(path, path_backend(path, 0))->mark,
+				 mark_of_severity(wanted));
+		judged_done(&judged);
+		arena_free(to.arena);
+	}
+}
+
+static void an_acme_backend_gets_nothing_but_challenges(void **state)
+{
+#define CHALLENGE "path_beg /.well-known/acme-challenge/"
+#define WITH_ACL  "frontend f\n acl le " CHALLENGE "\n use_backend a "
+	static const struct {
+		const char *text;
+		bool is_acme;
+	} rows[] = {
+		{ WITH_ACL "if le\n", true },
+		{ WITH_ACL "if !tls le || { " CHALLENGE " }\n", true },
+		{ WITH_ACL "if { path -i -m beg /.well-known/acme-challenge }\n", true },
+		{ WITH_ACL "unless le\n", false },
+		{ WITH_ACL "if ! le\n", false },
+		{ WITH_ACL "if !{ " CHALLENGE " }\n", false },
+		{ WITH_ACL "if shop or le\n", false },
+		{ WITH_ACL "if { hdr(host) le }\n", false },
+		{ WITH_ACL "if { " CHALLENGE " /shop }\n", false },
+		{ WITH_ACL "if {\n", false },
+		{ WITH_ACL "if le\n acl le path /shop\n", false },
+		{ WITH_ACL "if le\n use_backend a if shop\n", false },
+		{ WITH_ACL "if le\n use_backend %[path,map(/m)]\n", false },
+		{ WITH_ACL "if le\n" SIDE_DOOR, false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
+		assert_int_equal(read_first_backend(rows[i].text).is_acme, rows[i].is_acme);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(an_acme_backend_gets_nothing_but_challenges),
+		cmocka_unit_test(a_quiet_backend_is_a_warning_unless_it_is_a_default_route),
 		cmocka_unit_test(a_replica_is_named_after_its_bundle_and_engine),
 		cmocka_unit_test(names_ports_and_order_change_no_observed_result),
 		cmocka_unit_test(a_file_that_is_not_loaded_makes_nothing_critical),

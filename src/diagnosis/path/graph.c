@@ -256,6 +256,10 @@ static void graph_solve_hop(const struct path *path, uint32_t index, const uint8
 		hop->probable = hop->suspected;
 	else
 		hop->probable = found.link->inferred || path_hop(path, hop->via)->probable;
+	if (hop->kind == HOP_ROUTE || hop->kind == HOP_SERVICE)
+		hop->is_quiet = own != HOP_DOWN && hop->via != PATH_NONE &&
+				path_hop(path, hop->via)->kind != HOP_SERVICE &&
+				path_hop(path, hop->via)->is_quiet;
 }
 
 /* A hop on the stack of the search, and the next of its links to follow. */

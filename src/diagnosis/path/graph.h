@@ -169,6 +169,7 @@ struct hop {
 	uint8_t mark; /* enum mark */
 
 	bool suspected : 1; /* the fault is inferred, not observed */
+	bool is_quiet : 1; /* as in cluster_service; path_solve() passes it on to the service */
 
 	/* Set by path_solve(). */
 	bool probable : 1; /* the state or its cause rests on an inference */

@@ -348,6 +348,7 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 	const struct cluster_service *s = &c->services[service];
 	const uint32_t hop = path_add(b->path, HOP_BACKEND, s->backend, service, node);
 	b->path->backend_hops[service] = hop + 1;
+	path_hop(b->path, hop)->is_quiet = s->is_quiet;
 	if (path_haproxy_judge_limit(b, b->copies[service].instance) == FAULT_FULL)
 		path_hop(b->path, hop)->reach = REACH_FULL;
 	if (s->detour_server != 0)

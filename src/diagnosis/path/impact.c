@@ -311,7 +311,7 @@ static bool path_impact_has_failed_haproxy(const struct snapshot *snapshot)
 bool path_impact_is_outage(const struct path *path, uint32_t index)
 {
 	const struct hop *hop = path_hop(path, index);
-	if (hop->state != HOP_DOWN || hop->probable)
+	if (hop->state != HOP_DOWN || hop->probable || hop->is_quiet)
 		return false;
 	if (hop->kind == HOP_VIP)
 		return path->cluster->instance_count == 0 &&

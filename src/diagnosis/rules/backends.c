@@ -264,6 +264,8 @@ static void backends_add_purpose(struct rule_context *ctx, size_t row, struct pr
 		words = "all clients get the sorry page";
 	} else if (service_lacks_primary(ctx->cluster, s) && s->resource == CLUSTER_NONE) {
 		words = "no primary";
+	} else if (s->is_quiet) {
+		words = "no client has been refused yet";
 	}
 	if (words == NULL)
 		return;
@@ -317,6 +319,35 @@ static void backends_grade_down(struct rule_context *ctx)
 	}
 }
 
+/* Adds a notice for each backend that is unused for this reason. */
+static void backends_add_unused(struct rule_context *ctx, enum purpose_reason reason,
+				const char *state)
+{
+	for (size_t i = 0; i < ctx->cluster->service_count; i++) {
+		const struct cluster_service *s = &ctx->cluster->services[i];
+		if (s->purpose != PURPOSE_UNUSED || s->purpose_reason != reason)
+			continue;
+		struct problem *p = proxy_views_add_row(ctx, s->backend_row);
+		if (p == NULL)
+			continue;
+		grade_note(p, GRADE_HARMLESS);
+		p->kind = PROBLEM_SIGN;
+		p->has_no_effect = true;
+		p->brief = "UNUSED";
+		p->said = (struct statement){ .kind = "backend",
+					      .name = s->backend,
+					      .verb = VERB_IS,
+					      .state = state,
+					      .why = purpose_reason_text(reason) };
+		p->evidence = server_facts_evidence(ctx, s->backend_row);
+	}
+}
+
+void rule_backend_unused(struct rule_context *ctx)
+{
+	backends_add_unused(ctx, BECAUSE_NO_ROUTE, "down but unused");
+}
+
 void rule_backend_down(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->cluster->service_count; i++) {
@@ -354,6 +385,7 @@ void rule_backend_down(struct rule_context *ctx)
 		p->since_ms = server_facts_since_ms(ctx, proxy_views_row(ctx, s));
 	}
 	backends_grade_down(ctx);
+	backends_add_unused(ctx, BECAUSE_IDLE, "down but probably unused");
 }
 
 /* Servers of a service that are down and should not be. */

@@ -52,13 +52,14 @@ void grade_by_hop(struct problem *p, const struct path *path, uint32_t hop)
 {
 	if (p->facts != 0 || hop == PATH_NONE)
 		return;
-	if (path_is_observed_down(path, hop) || path_hop(path, hop)->losing == SEVERITY_CRITICAL)
+	if ((path_is_observed_down(path, hop) && !path_hop(path, hop)->is_quiet) ||
+	    path_hop(path, hop)->losing == SEVERITY_CRITICAL)
 		grade_set(p, SEVERITY_CRITICAL);
 }
 
 enum severity grade_hop(const struct hop *hop)
 {
-	if (hop->state == HOP_DOWN && !hop->probable)
+	if (hop->state == HOP_DOWN && !hop->probable && !hop->is_quiet)
 		return SEVERITY_CRITICAL;
 	return hop->state >= HOP_DEGRADED ? SEVERITY_WARNING : SEVERITY_OK;
 }

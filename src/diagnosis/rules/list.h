@@ -282,8 +282,10 @@
 	  "has old sessions, is still starting, or has not passed the check for the primary.", \
 	  .is_hazard = true) \
 	X(rule_backend_down, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, \
-	  "SERVICE DOWN", "A backend has no available server.", .brief_state = "DOWN", \
-	  .brief_plural = "SERVICES DOWN") \
+	  "SERVICE DOWN", \
+	  "A backend has no available server. While no client needs it, this is a warning, or " \
+	  "a notice if it has never worked.", \
+	  .brief_state = "DOWN", .brief_plural = "SERVICES DOWN") \
 	X(rule_process_full, PROBLEM_HAPROXY_FULL, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "HAPROXY FULL", "HAProxy has reached its global maxconn.") \
 	X(rule_process_limited, PROBLEM_HAPROXY_LIMITED, SEVERITY_WARNING, PROBLEM_LESS, \
@@ -434,8 +436,7 @@
 	X(rule_sessions_near, PROBLEM_SESSIONS_NEAR_LIMIT, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "NEARLY FULL", "A frontend, listener or server is close to its session limit.") \
 	X(rule_backend_unused, PROBLEM_BACKEND_UNUSED, SEVERITY_INFO, PROBLEM_SIGN, "UNUSED", \
-	  "A backend is down, but appears to be unused. Set backend in holter.conf to confirm " \
-	  "or override this.") \
+	  "A backend is down, but no rule in haproxy.cfg leads to it.") \
 	X(rule_backend_unknown, PROBLEM_BACKEND_UNKNOWN, SEVERITY_INFO, PROBLEM_SIGN, "NOT FOUND", \
 	  "The option backend in holter.conf names a backend that no HAProxy has.") \
 	X(rule_server_no_address, PROBLEM_SERVER_NO_ADDRESS, SEVERITY_INFO, PROBLEM_SIGN, \

@@ -297,7 +297,8 @@ void rule_database_refuses(struct rule_context *ctx)
 {
 	const size_t count = ctx->count;
 	for (size_t i = 0; i < count; i++) {
-		if (causes_wants_log(&ctx->items[i]) || ctx->items[i].id == PROBLEM_BACKEND_DOWN)
+		if (causes_wants_log(&ctx->items[i]) || (ctx->items[i].id == PROBLEM_BACKEND_DOWN &&
+							 ctx->items[i].severity > SEVERITY_INFO))
 			listeners_blame_database(ctx, i);
 	}
 	if (ctx->count > count)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules that follow from what a backend is for: writes go to two servers, nobody uses it, or a map
- * leads to none. */
+/* Rules that follow from what a backend is for: writes go to two servers, or a map leads to
+ * none. */
 
 #include <inttypes.h>
 #include <sys/param.h>
@@ -15,7 +15,6 @@
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
-#include "diagnosis/rules/server_facts.h"
 #include "diagnosis/rules/service_path.h"
 #include "model/bundle.h"
 #include "model/network/manager_steps.h"
@@ -234,27 +233,6 @@ void rule_two_writers(struct rule_context *ctx)
 			purposes_check_primaries(ctx, s);
 		else if (purposes_has_one_writer(c, s))
 			purposes_check_sessions(ctx, s);
-	}
-}
-
-void rule_backend_unused(struct rule_context *ctx)
-{
-	for (size_t i; slices_next(&ctx->slices, ctx->cluster->service_count, &i);) {
-		const struct cluster_service *s = &ctx->cluster->services[i];
-		if (s->purpose != PURPOSE_UNUSED || s->purpose_basis == BASIS_DECLARED)
-			continue;
-		struct problem *p = proxy_views_add_row(ctx, s->backend_row);
-		if (p == NULL)
-			continue;
-		p->said = (struct statement){
-			.kind = "backend",
-			.name = s->backend,
-			.verb = VERB_IS,
-			.state = s->purpose_basis == BASIS_OBSERVED ? "down but unused"
-								    : "down but probably unused",
-			.why = purpose_reason_text(s->purpose_reason),
-		};
-		p->evidence = server_facts_evidence(ctx, s->backend_row);
 	}
 }
 

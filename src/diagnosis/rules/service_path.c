@@ -4,6 +4,7 @@
 #include "diagnosis/rules/service_path.h"
 
 #include "base/arena.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
@@ -194,11 +195,26 @@ uint32_t service_path_hop_of(struct rule_context *ctx, const struct problem *p)
 	return hops_get(ctx, HOP_BACKEND, text_or(p->about.proxy, p->subject));
 }
 
+/* Whether a problem is about requests for a backend that is meant to be down. */
+static bool service_path_is_of_strays(const struct rule_context *ctx, const struct problem *p)
+{
+	const struct cluster *c = ctx->cluster;
+	if (!p->of_clients || p->about.proxy == NULL ||
+	    path_service(ctx->path, p->about.proxy) != PATH_NONE)
+		return false;
+	const struct cluster_service *s =
+		FIND_BY(c->services, c->service_count, backend, p->about.proxy);
+	return s != NULL && s->purpose == PURPOSE_UNUSED && s->purpose_reason != BECAUSE_IDLE &&
+	       s->servers_up == 0;
+}
+
 uint32_t service_path_mark_losing(struct rule_context *ctx, const struct problem *p,
 				  enum severity severity)
 {
 	const uint32_t loser = service_path_hop_of(ctx, p);
 	struct hop *hop = path_hop(ctx->path, loser);
+	if (service_path_is_of_strays(ctx, p))
+		return loser;
 	if (hop->losing == SEVERITY_OK)
 		VEC_PUSH(&ctx->path->losing, uint32_t, loser);
 	hop->losing = (uint8_t)severity_worse(hop->losing, severity);
@@ -504,7 +520,7 @@ static bool service_path_lacks_server(const struct path *path, const struct clus
 static void service_path_rate_backend(struct rule_context *ctx, struct hop *hop)
 {
 	enum severity own = grade_hop(hop);
-	if (hop->reach == REACH_FULL || hop->fault == FAULT_DOWN)
+	if (hop->reach == REACH_FULL || (hop->fault == FAULT_DOWN && !hop->is_quiet))
 		own = SEVERITY_CRITICAL;
 	if (own == SEVERITY_CRITICAL && service_path_is_served(ctx, hop->name))
 		own = SEVERITY_WARNING;
@@ -542,6 +558,10 @@ bool service_path_mark_all_errors(struct rule_context *ctx)
 
 void service_path_conclude(struct rule_context *ctx)
 {
+	for (size_t i = 0; i < ctx->count; i++) {
+		if (service_path_is_of_strays(ctx, &ctx->items[i]))
+			grade_note(&ctx->items[i], GRADE_HARMLESS);
+	}
 	bool changed = service_path_mark_other_site(ctx);
 	changed = service_path_mark_all_errors(ctx) || changed;
 	if (service_path_refute_needs(ctx) || changed)

@@ -258,6 +258,7 @@ static bool user_impact_do_servers_refuse(const struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->count; i++) {
 		if (ctx->items[i].id == PROBLEM_BACKEND_DOWN &&
+		    ctx->items[i].severity > SEVERITY_INFO &&
 		    !proxy_views_do_servers_refuse(ctx, &ctx->items[i]))
 			return false;
 	}

@@ -116,7 +116,7 @@ static void inventory_import_backends(struct inventory_draft *draft, const char 
 {
 	struct inventory_item item = { .kind = INVENTORY_BACKEND,
 				       .host = "",
-				       .demand = demand_presume(clock_wall_ms()) };
+				       .demand.worked_ms = clock_wall_ms() };
 	struct bytes text = { 0 };
 	struct error err;
 	char *rest =

@@ -6,6 +6,7 @@
 #include <sys/param.h>
 
 #include "base/clock.h"
+#include "model/profile.h"
 #include "model/roles.h"
 
 /* This many requests are steady traffic, and it has stopped when as many are overdue. */
@@ -14,19 +15,20 @@
 #define GAP_MIN_MS ((int64_t)100)
 #define GAP_MAX_MS CLOCK_HOUR_MS
 
-/* The shortest silence that ends demand. Clients that got errors may be backing off. */
-#define SILENCE_MS             (30 * CLOCK_SECOND_MS)
-#define SILENCE_AFTER_ERROR_MS (15 * CLOCK_MINUTE_MS)
+/* A shorter pause does not end steady traffic. */
+#define PAUSE_MS (30 * CLOCK_SECOND_MS)
 
-/* For this long after it has worked, a route that every client takes is demand in itself. */
-#define DEFAULT_ROUTE_MS (7 * CLOCK_DAY_MS)
+/* How long a failed request counts for an idle backend, which no health check will bring back. */
+#define STRAY_MS (15 * CLOCK_MINUTE_MS)
+
+/* A backend is taken for an error page once it has been without server lines for this long. */
+#define EMPTY_MS (7 * CLOCK_DAY_MS)
 
 struct demand_servers {
 	bool exist;
 	bool work;
 	bool fail;
-	bool have_fallen;
-	bool have_errors;
+	bool have_worked;
 	int64_t refused; /* the backend's connection errors that no server has */
 };
 
@@ -40,8 +42,7 @@ static struct demand_servers demand_read_servers(const struct demand_reading *re
 		servers.work |= row->state != HAP_STATE_MAINT && roles_passes(row);
 		servers.fail |=
 			row->state == HAP_STATE_DOWN || reading->row->state == HAP_STATE_DOWN;
-		servers.have_fallen |= haproxy_has_fallen(row);
-		servers.have_errors |= row->numbers[HAP_ECON] > 0;
+		servers.have_worked |= haproxy_has_fallen(row) || row->numbers[HAP_HRSP_2XX] > 0;
 		servers.refused -= MIN(MAX(row->numbers[HAP_ECON], 0), servers.refused);
 		if (servers.work && servers.refused == 0)
 			break;
@@ -49,30 +50,13 @@ static struct demand_servers demand_read_servers(const struct demand_reading *re
 	return servers;
 }
 
-static int64_t demand_before_ms(int64_t at_ms, int64_t seconds)
-{
-	const int64_t span_ms = clock_span_ms(seconds);
-	return span_ms < 0 || span_ms > at_ms ? 0 : at_ms - span_ms;
-}
-
-int64_t demand_last_request_ms(const struct hap_row *backend, int64_t at_ms)
-{
-	return demand_before_ms(at_ms, backend->numbers[HAP_LASTSESS]);
-}
-
-/* When the backend last went up or down. */
-static int64_t demand_changed_ms(const struct demand_reading *reading)
-{
-	return demand_before_ms(reading->at_ms, MAX(reading->row->numbers[HAP_LASTCHG], 0));
-}
-
-/* Since when the counters run. A stats page does not say. */
-static int64_t demand_started_ms(const struct demand_reading *reading)
+/* For how long the counters have run. A stats page does not say. */
+static int64_t demand_uptime_ms(const struct demand_reading *reading)
 {
 	const struct hap_info *info = reading->haproxy->info;
 	if (info == NULL || info->uptime_s < 0)
-		return demand_changed_ms(reading);
-	return demand_before_ms(reading->at_ms, info->uptime_s);
+		return MAX(clock_span_ms(reading->row->numbers[HAP_LASTCHG]), 0);
+	return MAX(clock_span_ms(info->uptime_s), 0);
 }
 
 static void demand_note_routing(struct demand *demand, const struct demand_reading *reading)
@@ -80,13 +64,19 @@ static void demand_note_routing(struct demand *demand, const struct demand_readi
 	if (reading->routing == 0)
 		return;
 	if (demand->routing != 0 && demand->routing != reading->routing) {
-		demand->gap_ms = 0;
+		demand->routed_ms = reading->at_ms;
 		/* The host's report can arrive after the poll that found the failures. */
-		demand->has_failed &= demand->wanted_ms == reading->at_ms;
-		/* HAProxy's times are whole seconds. */
-		demand->routed_ms = reading->at_ms + CLOCK_SECOND_MS;
+		if (reading->routing == NETWORK_NO_ROUTING && demand->failed_ms < reading->at_ms)
+			demand->has_failed = false;
 	}
 	demand->routing = reading->routing;
+}
+
+/* A backend that no rule or map entry has ever named may still be reached by a computed name. */
+static bool demand_is_unrouted(const struct demand *demand, const struct demand_reading *reading)
+{
+	return reading->route == ROUTE_NONE ||
+	       (demand->routing == NETWORK_NO_ROUTING && demand->routed_ms != 0);
 }
 
 /* Too few requests leave the gap as it is: the counters may just have been reset. */
@@ -94,67 +84,48 @@ static void demand_note_traffic(struct demand *demand, const struct demand_readi
 {
 	const int64_t *numbers = reading->row->numbers;
 	const int64_t served = MAX(numbers[HAP_STOT], 0) - MAX(numbers[HAP_ECON], 0);
-	if (served < STEADY_REQUESTS ||
-	    demand_last_request_ms(reading->row, reading->at_ms) <= demand->routed_ms)
+	if (served < STEADY_REQUESTS || numbers[HAP_LASTSESS] < 0)
 		return;
-	const int64_t up_ms = reading->at_ms - demand_started_ms(reading) -
-			      MAX(clock_span_ms(numbers[HAP_DOWNTIME]), 0);
+	const int64_t up_ms =
+		demand_uptime_ms(reading) - MAX(clock_span_ms(numbers[HAP_DOWNTIME]), 0);
 	demand->gap_ms = GAP_MIN_MS;
 	while (demand->gap_ms < MIN(up_ms / served, GAP_MAX_MS))
 		demand->gap_ms *= 2;
 }
 
-static void demand_note_work(struct demand *demand, int64_t at_ms)
+/* Traffic counts only if it lasted until the backend went down. */
+static void demand_note_fall(struct demand *demand, const struct demand_reading *reading)
 {
-	demand->worked_ms = MAX(demand->worked_ms, at_ms - at_ms % CLOCK_DAY_MS);
-}
-
-static void demand_note_fall(struct demand *demand, const struct demand_reading *reading,
-			     const struct demand_servers *servers)
-{
-	const int64_t last_ms = demand_last_request_ms(reading->row, reading->at_ms);
-	const int64_t fell_ms =
-		reading->row->state == HAP_STATE_DOWN ? demand_changed_ms(reading) : reading->at_ms;
-	if (servers->have_fallen)
-		demand_note_work(demand, fell_ms);
-	demand->is_down = true;
-	demand->wanted_ms = last_ms != 0 ? last_ms : demand_started_ms(reading);
-
-	/* Traffic that went on elsewhere while this backend was still up was switched away. */
-	const int64_t silence_ms = MIN(reading->site_ms, fell_ms) - demand->wanted_ms;
-	if (silence_ms > STEADY_REQUESTS * demand->gap_ms)
+	int64_t silence_ms = clock_span_ms(reading->row->numbers[HAP_LASTSESS]);
+	if (silence_ms < 0)
+		silence_ms = demand_uptime_ms(reading);
+	if (reading->row->state == HAP_STATE_DOWN)
+		silence_ms -= MAX(clock_span_ms(reading->row->numbers[HAP_LASTCHG]), 0);
+	if (silence_ms > MAX(PAUSE_MS, STEADY_REQUESTS * demand->gap_ms))
 		demand->gap_ms = 0;
-	/* Until the checks notice, requests fail at the servers. */
-	demand->has_failed = servers->have_errors && demand->gap_ms > 0;
+	demand->is_down = true;
 }
 
-static bool demand_lasts(const struct demand *demand, const struct demand_reading *reading)
+/* An ACME client listens only during a renewal. Node packages up to ce83af368 do not report that
+ * purpose, so the name counts too. */
+static bool demand_is_occasional(const struct demand_reading *reading)
 {
-	if (demand->gap_ms == 0)
-		return demand->has_failed &&
-		       reading->at_ms - demand->wanted_ms < SILENCE_AFTER_ERROR_MS;
-	const int64_t least_ms = demand->has_failed ? SILENCE_AFTER_ERROR_MS : SILENCE_MS;
-	return reading->site_ms - demand->wanted_ms <
-	       MAX(least_ms, STEADY_REQUESTS * demand->gap_ms);
+	return reading->is_acme ||
+	       (reading->route == ROUTE_CONDITIONAL &&
+		profile_name_has_word(reading->row->proxy, "certbot|letsencrypt"));
 }
 
-/* Whether a working backend is one whose servers run only when they are needed, as certbot's do:
- * it has no steady traffic, and those that are down have never worked. */
-static bool demand_is_occasional(const struct demand *demand, const struct demand_reading *reading)
+static enum demand_level demand_judge(const struct demand *demand,
+				      const struct demand_reading *reading)
 {
-	const struct hap_row *row = reading->row;
-	bool has_down = false;
-	if (reading->route != ROUTE_CONDITIONAL || demand->gap_ms != 0 ||
-	    row->numbers[HAP_STOT] >= STEADY_REQUESTS)
-		return false;
-	while (row > reading->haproxy->rows && (--row)->type == HAP_SERVER) {
-		if (row->state != HAP_STATE_DOWN)
-			continue;
-		if (haproxy_has_fallen(row) || row->numbers[HAP_STOT] > 0)
-			return false;
-		has_down = true;
+	if (demand->worked_ms == 0 || demand_is_unrouted(demand, reading)) {
+		const bool fails =
+			demand->has_failed && reading->at_ms - demand->failed_ms < STRAY_MS;
+		return fails ? DEMAND_WANTED : DEMAND_IDLE;
 	}
-	return has_down;
+	if (demand->has_failed || demand->gap_ms > 0 || reading->route == ROUTE_DEFAULT)
+		return DEMAND_WANTED;
+	return DEMAND_QUIET;
 }
 
 /* A stored record may be damaged, or from before the clock was set back. */
@@ -162,53 +133,46 @@ static void demand_clamp(struct demand *demand, int64_t now_ms)
 {
 	demand->gap_ms = MIN(MAX(demand->gap_ms, 0), 2 * GAP_MAX_MS);
 	demand->worked_ms = MIN(MAX(demand->worked_ms, 0), now_ms);
-	demand->wanted_ms = MIN(MAX(demand->wanted_ms, 0), now_ms);
-	demand->routed_ms = MIN(MAX(demand->routed_ms, 0), now_ms + CLOCK_SECOND_MS);
-}
-
-struct demand demand_presume(int64_t now_ms)
-{
-	return (struct demand){ .gap_ms = SILENCE_AFTER_ERROR_MS / STEADY_REQUESTS,
-				.worked_ms = now_ms };
+	demand->failed_ms = MIN(MAX(demand->failed_ms, 0), now_ms);
 }
 
 bool demand_is_same(const struct demand *a, const struct demand *b)
 {
 	return a->routing == b->routing && a->refused == b->refused && a->gap_ms == b->gap_ms &&
 	       a->worked_ms == b->worked_ms && a->routed_ms == b->routed_ms &&
-	       a->wanted_ms == b->wanted_ms && a->has_failed == b->has_failed &&
+	       a->failed_ms == b->failed_ms && a->has_failed == b->has_failed &&
 	       a->is_down == b->is_down;
 }
 
-/* A backend that is only partly down can be idle, too. */
-bool demand_update(struct demand *demand, const struct demand_reading *reading)
+enum demand_level demand_update(struct demand *demand, const struct demand_reading *reading)
 {
 	const struct demand_servers servers = demand_read_servers(reading);
 	const bool refuses = servers.refused > 0 && servers.refused != demand->refused;
+	const bool is_occasional = demand_is_occasional(reading);
 	demand_clamp(demand, reading->at_ms);
 	demand_note_routing(demand, reading);
 	if (!demand->is_down)
 		demand_note_traffic(demand, reading);
-	if (servers.work) {
-		demand_note_work(demand, reading->at_ms);
+	if (servers.exist)
 		demand->refused = servers.refused;
+	if (is_occasional)
+		demand->worked_ms = 0;
+	else if (servers.work || servers.have_worked || (servers.exist && demand->gap_ms > 0))
+		demand->worked_ms = reading->at_ms - reading->at_ms % CLOCK_DAY_MS;
+	if (servers.work)
 		demand->is_down = demand->has_failed = false;
-		return demand_is_occasional(demand, reading);
-	}
-	if (!demand->is_down) {
-		if (!servers.fail && !refuses)
-			return false;
-		demand_note_fall(demand, reading, &servers);
-	}
-	const bool has_worked =
-		demand->worked_ms != 0 && reading->at_ms - demand->worked_ms < DEFAULT_ROUTE_MS;
+	else if (!demand->is_down && (servers.fail || refuses))
+		demand_note_fall(demand, reading);
+	if (!demand->is_down)
+		return is_occasional ? DEMAND_IDLE : DEMAND_SERVED;
+
 	/* Refusing requests is what an error page is for. */
 	if (!servers.exist)
-		return !has_worked;
-	demand->refused = servers.refused;
+		return reading->at_ms - demand->worked_ms < EMPTY_MS ? DEMAND_SERVED : DEMAND_IDLE;
 	if (refuses) {
 		demand->has_failed = true;
-		demand->wanted_ms = reading->at_ms;
+		demand->failed_ms = reading->at_ms;
 	}
-	return !demand_lasts(demand, reading) && !(has_worked && reading->route == ROUTE_DEFAULT);
+	demand->has_failed &= !reading->is_acme;
+	return demand_judge(demand, reading);
 }

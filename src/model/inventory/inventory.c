@@ -57,7 +57,7 @@ static const struct schema_line item_lines[] = {
 	{ SCHEMA_LINE("item-request-gap", COUNT(demand.gap_ms)) },
 	{ SCHEMA_LINE("item-routing", COUNT(demand.routing), TIME(demand.routed_ms)) },
 	{ SCHEMA_LINE("item-refused", COUNT(demand.refused)) },
-	{ SCHEMA_LINE("item-down", BOOL(demand.is_down), TIME(demand.wanted_ms),
+	{ SCHEMA_LINE("item-down", BOOL(demand.is_down), TIME(demand.failed_ms),
 		      BOOL(demand.has_failed)) },
 	{ SCHEMA_LIST("item-trait", traits.items, traits.count, TRAIT_FIELDS) },
 	{ .key = NULL },
@@ -307,6 +307,30 @@ static int inventory_by_value(const void *first, const void *second)
 	return inventory_by_identity(a, b);
 }
 
+/* The backends come last, and among them those that were seen longest ago. */
+static int inventory_by_backend_age(const void *first, const void *second)
+{
+	const struct inventory_item *a = first;
+	const struct inventory_item *b = second;
+	const int backends = (a->kind == INVENTORY_BACKEND) - (b->kind == INVENTORY_BACKEND);
+	if (backends != 0)
+		return backends;
+	if (a->seen_ms != b->seen_ms)
+		return a->seen_ms > b->seen_ms ? -1 : 1;
+	return inventory_by_identity(a, b);
+}
+
+static void inventory_limit_backends(struct vec *items)
+{
+	size_t count = 0;
+	VEC_FOREACH (const struct inventory_item, item, items)
+		count += item->kind == INVENTORY_BACKEND;
+	if (count <= INVENTORY_BACKENDS_MAX)
+		return;
+	vec_sort(items, sizeof(struct inventory_item), inventory_by_backend_age);
+	items->count -= count - INVENTORY_BACKENDS_MAX;
+}
+
 struct inventory inventory_end(struct inventory_draft *draft, int64_t now_ms)
 {
 	struct inventory_item *items = draft->items.items;
@@ -318,6 +342,8 @@ struct inventory inventory_end(struct inventory_draft *draft, int64_t now_ms)
 			items[count++] = items[i];
 	}
 	draft->items.count = count;
+	inventory_limit_backends(&draft->items);
+	count = draft->items.count;
 	if (count > INVENTORY_ITEMS_MAX) {
 		vec_sort(&draft->items, sizeof(*items), inventory_by_value);
 		draft->items.count = count = INVENTORY_ITEMS_MAX;

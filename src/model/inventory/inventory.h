@@ -20,7 +20,8 @@ struct snapshot;
 /* Its source among a snapshot's network documents. */
 #define INVENTORY_SOURCE "inventory"
 
-#define INVENTORY_ITEMS_MAX 8192
+#define INVENTORY_ITEMS_MAX    8192
+#define INVENTORY_BACKENDS_MAX (INVENTORY_ITEMS_MAX / 4)
 
 enum inventory_kind {
 	INVENTORY_OTHER = 0, /* of a later release */
@@ -137,5 +138,5 @@ void inventory_put(struct inventory_draft *draft, const struct inventory_item *i
 /* Adds the items of another holter's inventory that are new, or more recent. */
 void inventory_merge(struct inventory_draft *draft, const struct inventory *other, int64_t now_ms);
 
-/* Ends a draft. Drops what was retired a week ago, and beyond INVENTORY_ITEMS_MAX the oldest. */
+/* Ends a draft. Drops what was retired a week ago, and beyond either limit the oldest. */
 struct inventory inventory_end(struct inventory_draft *draft, int64_t now_ms);

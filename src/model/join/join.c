@@ -189,6 +189,7 @@ static void join_free(struct cluster_join *join)
 	map_done(&join->conf_proxies);
 	map_done(&join->declarations);
 	map_done(&join->idle_backends);
+	map_done(&join->quiet_backends);
 	map_done(&join->host_keys);
 	map_done(&join->host_reports);
 	map_done(&join->cib_hosts);

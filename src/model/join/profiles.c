@@ -66,13 +66,8 @@ static const struct profile *profiles_take_check(struct cluster_service *s, cons
 /* An edit that HAProxy has not loaded may have changed any check, also through "defaults". */
 static enum basis profiles_conf_basis(const struct cluster_join *join)
 {
-	const struct network_facts *facts = join->conf_host->facts;
-	if (join->is_conf_borrowed)
+	if (join->is_conf_borrowed || !facts_is_haproxy_conf_loaded(join->conf_host->facts))
 		return BASIS_INFERRED;
-	for (size_t i = 0; i < facts->edit_count; i++) {
-		if (facts->edits[i].program == EDIT_HAPROXY && !facts->edits[i].is_loaded)
-			return BASIS_INFERRED;
-	}
 	return BASIS_OBSERVED;
 }
 
@@ -276,6 +271,7 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 		s->purpose_basis = BASIS_INFERRED;
 
 	s->route = conf == NULL ? ROUTE_DEFAULT : (uint8_t)conf->route;
+	s->is_acme = conf != NULL && conf->is_acme;
 	/* Until the hosts have reported, only its traffic makes a backend an outage. */
 	if (conf == NULL && c->snapshot->awaits_hosts)
 		s->route = ROUTE_CONDITIONAL;

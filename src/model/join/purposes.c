@@ -23,6 +23,9 @@ static void purposes_index(struct cluster_join *join)
 	const struct names *idle = &usage->section->data.network->idle_backends;
 	for (size_t i = 0; i < idle->count; i++)
 		map_add(&join->idle_backends, idle->items[i], IDLE);
+	const struct names *quiet = &usage->section->data.network->quiet_backends;
+	for (size_t i = 0; i < quiet->count; i++)
+		map_add(&join->quiet_backends, quiet->items[i], i);
 	const struct network *network = network_of(join->cluster);
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct network_facts *facts = network->hosts[i].facts;
@@ -50,11 +53,12 @@ bool join_purposes_is_idle(const struct cluster_join *join, const struct cluster
 }
 
 /* A backend with working servers stays a service: its rule may have been removed by mistake. */
-static bool purposes_is_retired(const struct cluster *c, const struct cluster_service *s)
+static bool purposes_is_retired(const struct cluster_join *join, const struct cluster_service *s)
 {
-	if (s->route != ROUTE_NONE || c->proxies[s->backend_row].row->numbers[HAP_STOT] > 0)
+	if (s->route != ROUTE_NONE || purposes_has_working_server(join->cluster, s))
 		return false;
-	return !purposes_has_working_server(c, s);
+	return join->cluster->proxies[s->backend_row].row->numbers[HAP_STOT] <= 0 ||
+	       join_purposes_is_idle(join, s);
 }
 
 /* A default backend or a primary is needed even before its first client comes, and a backend with a
@@ -137,8 +141,10 @@ static void purposes_resolve(const struct cluster_join *join, struct cluster_ser
 	} else if (s->servers_total == 0 &&
 		   map_get(&join->idle_backends, s->backend) == IDLE_DEFAULT) {
 		purposes_set(s, PURPOSE_ERROR_PAGE, BASIS_INFERRED, BECAUSE_EMPTY_DEFAULT);
-	} else if (purposes_is_retired(c, s)) {
+	} else if (purposes_is_retired(join, s)) {
 		purposes_set(s, PURPOSE_UNUSED, BASIS_OBSERVED, BECAUSE_NO_ROUTE);
+	} else if (s->is_acme && s->servers_total > 0 && !purposes_has_working_server(c, s)) {
+		purposes_set(s, PURPOSE_UNUSED, BASIS_OBSERVED, BECAUSE_ACME);
 	} else if (purposes_is_optional(s) && join_purposes_is_idle(join, s)) {
 		purposes_set(s, PURPOSE_UNUSED, BASIS_INFERRED, BECAUSE_IDLE);
 	} else if (s->purpose == PURPOSE_POOL && purposes_has_fallback(c, s)) {
@@ -149,9 +155,12 @@ static void purposes_resolve(const struct cluster_join *join, struct cluster_ser
 	} else if (s->purpose == PURPOSE_POOL && purposes_is_optional(s) &&
 		   s->servers_serving > 0 &&
 		   map_get(&join->idle_backends, s->backend) != MAP_NONE) {
-		/* The servers that are down have never worked, and no traffic needs them. */
+		/* An ACME client runs on one host at a time. */
 		s->servers_wanted = 1;
 	}
+	s->is_quiet = declared == MAP_NONE &&
+		      map_get(&join->quiet_backends, s->backend) != MAP_NONE &&
+		      purposes_is_optional(s) && !purposes_has_working_server(c, s);
 }
 
 bool join_purposes(struct cluster_join *join)

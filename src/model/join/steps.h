@@ -125,6 +125,7 @@ struct cluster_join {
 	struct map conf_proxies; /* names to indices into that host's proxies */
 	struct map declarations; /* backends to indices into snapshot.purposes */
 	struct map idle_backends;
+	struct map quiet_backends;
 
 	struct join_agent {
 		const struct profile *profile; /* or NULL */

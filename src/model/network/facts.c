@@ -95,6 +95,15 @@ bool facts_is_same_address(const char *a, const char *b)
 	return address_key(a, first) && address_key(b, second) && strcmp(first, second) == 0;
 }
 
+bool facts_is_haproxy_conf_loaded(const struct network_facts *facts)
+{
+	for (size_t i = 0; i < facts->edit_count; i++) {
+		if (facts->edits[i].program == EDIT_HAPROXY && !facts->edits[i].is_loaded)
+			return false;
+	}
+	return true;
+}
+
 bool facts_has_address(const struct names *addresses, const char *address)
 {
 	for (size_t i = 0; i < addresses->count; i++) {
@@ -199,6 +208,7 @@ static const struct schema_line proxy_lines[] = {
 	{ SCHEMA_LINE("detour", TEXT(detour)) },
 	{ SCHEMA_NAMES("stick-table", tables) },
 	{ SCHEMA_LINE("route", WORD(route, route_words)) },
+	{ SCHEMA_FLAG("acme", is_acme) },
 	{ SCHEMA_LINE("routing", RANGE(routing, INT64_MIN, INT64_MAX, 0)) },
 	{ SCHEMA_LIST("bind", binds, bind_count, NAME(address), NUMBER(port)),
 	  .is_unlimited = true },
@@ -327,6 +337,7 @@ static const struct schema_line host_lines[] = {
 	{ SCHEMA_LIST("dead-end", dead_ends, dead_end_count, NAME(frontend), NAME(file),
 		      NUMBER(line), TEXT(key), NAME(backend)) },
 	{ SCHEMA_NAMES("idle-backend", idle_backends) },
+	{ SCHEMA_NAMES("quiet-backend", quiet_backends) },
 	{ SCHEMA_LIST("edit", edits, edit_count, WORD(program, program_words), NAME(file),
 		      TIME(at_ms), BOOL(is_loaded), TEXT(section), TEXT(was), TEXT(is)) },
 	{ .key = "stopped",

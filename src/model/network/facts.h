@@ -113,6 +113,9 @@ enum network_route {
 	ROUTE_NONE,
 };
 
+/* The `routing` of a backend that no rule or map entry names. */
+#define NETWORK_NO_ROUTING 1
+
 /* An entry of a use_backend map that names no backend. */
 struct network_dead_end {
 	const char *frontend;
@@ -129,6 +132,7 @@ struct network_proxy {
 	const char *check_uri; /* of an HTTP check, without its query; or NULL */
 	int64_t check; /* bits of enum network_check */
 	enum network_route route;
+	bool is_acme; /* only ACME challenges (RFC 8555) are routed to it */
 	bool redispatches; /* it is known to retry a failed connection on another server */
 	int64_t routing; /* a digest of the rules and map entries that lead to it; 0: unknown */
 	const char *detour; /* the backend that an nbsrv() rule uses while this one is down */
@@ -360,9 +364,13 @@ struct network_facts {
 	size_t need_count;
 	const struct inventory *inventory; /* if the document is one (model/inventory), else NULL */
 	const struct difference_report *differences; /* likewise (model/traits) */
-	/* Failing backends in which no server has ever worked, and that lack clients or server lines. */
+	/* By enum demand_level (model/inventory/demand.h). */
 	struct names idle_backends;
+	struct names quiet_backends;
 };
+
+/* False if haproxy.cfg has an edit that the running HAProxy lacks. */
+bool facts_is_haproxy_conf_loaded(const struct network_facts *facts);
 
 /* The unit that starts HAProxy, or else the usual one. */
 const char *facts_haproxy_unit(const struct network_facts *facts);
