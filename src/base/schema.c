@@ -56,6 +56,18 @@ static void schema_store_integer(const struct schema_field *field, int64_t numbe
 	memcpy(owner + field->offset, &value, field->size);
 }
 
+/* NULL unless the field is an enum that grows. */
+static const struct schema_vocabulary *schema_find_vocabulary(const struct schema *schema,
+							      const struct schema_field *field)
+{
+	const struct schema_vocabulary *vocabulary = schema->vocabularies;
+	if (field->type != SCHEMA_ENUM || vocabulary == NULL)
+		return NULL;
+	while (vocabulary->words != NULL && vocabulary->words != field->words)
+		vocabulary++;
+	return vocabulary->words == NULL ? NULL : vocabulary;
+}
+
 /* Writing. */
 
 static bool schema_has_value(const struct schema_field *field, const char *owner)
@@ -66,23 +78,30 @@ static bool schema_has_value(const struct schema_field *field, const char *owner
 	return number >= field->min && number != field->none;
 }
 
-static void schema_write_field(const struct schema *schema, const struct schema_field *field,
-			       const char *owner, struct bytes *out)
+/* Returns the word for which it has written a stand-in, or NULL. */
+static const char *schema_write_field(const struct schema *schema, const struct schema_field *field,
+				      const char *owner, struct bytes *out)
 {
 	if (field->type == SCHEMA_STRING) {
 		struct bytes copy = { 0 };
 		const char *text = text_or(schema_load(field, owner).text, "");
 		fields_append(out, schema->mask == NULL ? text : schema->mask(text, &copy));
 		bytes_done(&copy);
-		return;
+		return NULL;
 	}
 	const int64_t number = schema_load_integer(field, owner);
-	if (field->type == SCHEMA_INTEGER)
+	if (field->type == SCHEMA_INTEGER) {
 		bytes_printf(out, "%" PRId64, number);
-	else if (number >= 0 && number <= field->max && field->words[number] != NULL)
-		fields_append(out, field->words[number]);
-	else
-		fields_append(out, "?"); /* no enum has this word */
+		return NULL;
+	}
+	const char *word = number >= 0 && number <= field->max ? field->words[number] : NULL;
+	const struct schema_vocabulary *vocabulary = schema_find_vocabulary(schema, field);
+	if (word != NULL && vocabulary != NULL && !text_is_choice(vocabulary->released, word)) {
+		fields_append(out, field->words[vocabulary->stand_in]);
+		return word;
+	}
+	fields_append(out, text_or(word, "?")); /* no enum has that word */
+	return NULL;
 }
 
 static void schema_write_lines(const struct schema *schema, const struct schema_line *lines,
@@ -91,11 +110,16 @@ static void schema_write_lines(const struct schema *schema, const struct schema_
 static void schema_write_item(const struct schema *schema, const struct schema_line *line,
 			      const void *item, struct bytes *out)
 {
+	struct bytes extra = { 0 };
 	bytes_append_string(out, line->key);
 	for (const struct schema_field *f = line->fields; f->type != SCHEMA_NO_FIELD; f++) {
 		bytes_append_string(out, "\t");
-		schema_write_field(schema, f, item, out);
+		const char *later = schema_write_field(schema, f, item, out);
+		if (later != NULL)
+			bytes_printf(&extra, "\t%td=%s", f - line->fields + 1, later);
 	}
+	bytes_append_string(out, text_or(extra.data, ""));
+	bytes_done(&extra);
 	bytes_append_string(out, "\n");
 	if (line->lines != NULL)
 		schema_write_lines(schema, line->lines, item, out);
@@ -210,10 +234,47 @@ static bool schema_parse_integer(const struct schema_field *field, const char *t
 	return false;
 }
 
+/* The true word of the field at a position from 1 to 9. */
+static const char *schema_find_word(const struct schema_reader *r, const struct schema_line *line,
+				    int position)
+{
+	size_t count = 0;
+	while (line->fields[count].type != SCHEMA_NO_FIELD)
+		count++;
+	for (size_t i = count + 1; i < r->line.count; i++) {
+		const char *extra = r->line.items[i];
+		if (extra[0] == '0' + position && extra[1] == '=')
+			return extra + 2;
+	}
+	return r->line.items[position];
+}
+
+/* Parses a number or a word. False if it is invalid. */
+static bool schema_read_integer(const struct schema_reader *r, const struct schema_line *line,
+				const struct schema_field *field, char *owner, int64_t *out)
+{
+	const int position = (int)(field - line->fields) + 1;
+	const struct schema_vocabulary *vocabulary = schema_find_vocabulary(r->schema, field);
+	if (vocabulary == NULL)
+		return schema_parse_integer(field, r->line.items[position], out);
+	const char *word = schema_find_word(r, line, position);
+	if (schema_parse_integer(field, word, out))
+		return true;
+	if (*word == '\0' || word[strspn(word, "abcdefghijklmnopqrstuvwxyz0123456789- ")] != '\0')
+		return false;
+	if (line->spelling != 0) {
+		word = arena_strdup(r->arena, word);
+		memcpy(owner + line->spelling, &word, sizeof(word));
+	}
+	*out = vocabulary->stand_in;
+	return true;
+}
+
 /* False if a value is invalid, and the line cannot do without it. */
-static bool schema_read_fields(const struct schema_reader *r, const struct schema_field *fields,
+static bool schema_read_fields(const struct schema_reader *r, const struct schema_line *line,
 			       char *owner)
 {
+	const struct schema_field *fields = line->fields;
 	for (const struct schema_field *field = fields; field->type != SCHEMA_NO_FIELD; field++) {
 		const char *text = r->line.items[1 + (field - fields)];
 		if (field->type == SCHEMA_STRING) {
@@ -224,7 +285,7 @@ static bool schema_read_fields(const struct schema_reader *r, const struct schem
 			continue;
 		}
 		int64_t number = field->none;
-		if (!schema_parse_integer(field, text, &number) &&
+		if (!schema_read_integer(r, line, field, owner, &number) &&
 		    (field->is_required || r->schema->is_strict))
 			return false;
 		schema_store_integer(field, number, owner);
@@ -241,7 +302,7 @@ static char *schema_add_item(const struct schema_reader *r, const struct schema_
 	char *item = vec_add(list, line->item_size);
 	if (line->blank != NULL)
 		memcpy(item, line->blank, line->item_size);
-	if (schema_read_fields(r, line->fields, item))
+	if (schema_read_fields(r, line, item))
 		return item;
 	list->count--;
 	return NULL;
@@ -271,7 +332,7 @@ static bool schema_read_known(struct schema_reader *r, struct schema_scope *scop
 		return true;
 	bool is_valid = true;
 	switch (line->shape) {
-	case SCHEMA_SINGLE: is_valid = schema_read_fields(r, line->fields, scope->owner); break;
+	case SCHEMA_SINGLE: is_valid = schema_read_fields(r, line, scope->owner); break;
 	case SCHEMA_MARK: *(bool *)(scope->owner + line->offset) = true; break;
 	case SCHEMA_ARRAY:
 	case SCHEMA_VECTOR: is_valid = schema_read_item(r, scope, line); break;

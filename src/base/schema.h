@@ -56,6 +56,7 @@ struct schema_line {
 	size_t offset;
 	size_t count_offset;
 	size_t item_size;
+	size_t spelling; /* offset of a string that gets an unknown word of this line; 0: none */
 	const struct schema_line
 		*lines; /* of each item; they follow it, up to the next such item */
 	const void *blank; /* an item before it is read; NULL: zeros */
@@ -67,9 +68,19 @@ struct schema_line {
 	bool is_essential; /* see schema.is_brief */
 };
 
+/* An enum that grows, although released readers reject unknown words. A later word is written as
+ * the stand-in, and again in an extra field "POSITION=WORD", which those readers skip. A reader that
+ * does not know a word takes the stand-in. */
+struct schema_vocabulary {
+	const char *const *words; /* as given to WORD(); NULL ends a table */
+	int stand_in;
+	const char *released; /* "cat|dog": what all readers know, so never add to it */
+};
+
 struct schema {
 	const char *title; /* for errors: "network report" */
 	const struct schema_line *lines;
+	const struct schema_vocabulary *vocabularies; /* or NULL */
 	const char *end; /* the key of the last line, or NULL */
 	size_t list_max; /* a reader drops further items; 0: no limit */
 	const char *(*mask)(const char *text, struct bytes *copy); /* filters written strings */

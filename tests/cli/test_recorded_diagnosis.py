@@ -196,8 +196,12 @@ class RecordedDiagnosis(Diagnosed):
         self.record(start=310, end=500)
         self.assertEqual(["shop is stopped" in self.replay(self.at(second)) for second in (130, 150, 200, 400)], [True, False, True, False])
 
-    def test_the_rules_stand_in_for_a_diagnosis_with_an_unknown_code(self):
-        self.record(haproxy(100, "DOWN"), down(100, "of-a-later-release"))
+    def test_a_problem_with_an_unknown_code_is_kept(self):
+        self.record(down(100, "of-a-later-release"))
+        self.assertRegex(self.replay(self.at(150)), r"CRITICAL.*shop is stopped.*\[of-a-later-release\]")
+
+    def test_the_rules_stand_in_for_a_damaged_diagnosis(self):
+        self.record(haproxy(100, "DOWN"), down(100, "?"))
         self.assertIn("[backend-down]", self.replay(self.at(150)))
 
     def test_the_index_follows_records_that_are_restored(self):

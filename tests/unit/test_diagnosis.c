@@ -258,9 +258,39 @@ static void the_memory_of_the_tracker_is_no_change_and_has_no_secret(void **stat
 	scene_done(&w);
 }
 
+static void a_problem_in_later_words_keeps_its_code_severity_and_text(void **state)
+{
+#define LATER(live, key) \
+	live key "\tapplication-unknown\t1=disk-melted\n" live "subject\tsda\n" live \
+		 "severity\tcritical\n" live "reason\theat\n" live "about\tdisk\tsda\t\t\n" live \
+		 "name\tsda\n" live "verb\tseems\n" live "says\tmolten\n"
+	static const char problem[] = LATER("", "problem");
+	static const char cause[] = LATER(STORED_KEY, "cause");
+	static const char incident[] =
+		"live\tincident\ti1\nlive\tphase\tcooling\nlive\tseverity\tcritical\n"
+		"live\tdepth\track\nlive\tat\tdisk\tsda\t\nlive\tmember\tdisk-melted:sda\n"
+		"live\tseen\t1\n";
+	struct scene w;
+	scene_lab(&w, "healthy");
+	struct problems *shown = replay(
+		&w, arena_printf(w.arena,
+				 SCHEMA_HEAD "cluster\tcritical\nimpact\tsmoke\n%s%s%slive\tend\n",
+				 problem, incident, cause));
+	assert_int_equal(shown->verdict, SEVERITY_CRITICAL);
+	assert_int_equal(shown->items[0].severity, SEVERITY_CRITICAL);
+	assert_string_equal(shown->items[0].code, "disk-melted");
+	assert_string_equal(shown->items[0].text, "sda seems molten");
+	assert_int_equal(shown->incidents->count, 1);
+	assert_string_equal(shown->incidents->items[0].id, "i1");
+	assert_string_equal(shown->incidents->items[0].cause.text, shown->items[0].text);
+	problems_free(shown);
+	scene_done(&w);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_problem_in_later_words_keeps_its_code_severity_and_text),
 		cmocka_unit_test(a_replay_shows_what_was_recorded_whatever_the_documents_say),
 		cmocka_unit_test(unknown_keys_are_skipped_and_wrong_values_refused),
 		cmocka_unit_test(a_document_with_random_damage_is_refused_or_consistent),

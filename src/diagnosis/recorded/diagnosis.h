@@ -15,6 +15,7 @@
 struct diagnosed_problem {
 	struct problem problem; /* without its text, hop, reason, change and steps */
 	struct reason reason; /* only its kind and subject */
+	const char *later_verb; /* one that this build does not know, or NULL */
 	/* How far it is from its cause, or 0. A position would change with each new problem above. */
 	size_t below;
 };
@@ -50,8 +51,8 @@ enum diagnosis_detail {
 void diagnosis_write(const struct problems *problems, enum diagnosis_detail detail,
 		     struct bytes *out);
 
-/* Reads a whole document, with its strings in the arena. False if it is damaged, or has a value that
- * this build does not know. Otherwise the caller calls diagnosis_done(). */
+/* Reads a whole document, with its strings in the arena. False if it is damaged.
+ * Otherwise the caller calls diagnosis_done(). */
 bool diagnosis_read(const struct bytes *text, struct arena *arena, struct diagnosis *out);
 void diagnosis_done(struct diagnosis *diagnosis);
 

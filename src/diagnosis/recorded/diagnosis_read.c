@@ -70,6 +70,7 @@ bool diagnosis_read(const struct bytes *text, struct arena *arena, struct diagno
 	const bool ok = text->len > 0 && text_has_prefix(text->data, SCHEMA_HEAD) &&
 			schema_read(&schema_diagnosis, text->data, text->len, arena, out, &err);
 	VEC_FOREACH (struct diagnosed_problem, item, &out->problems) {
+		schema_complete_problem(item, arena);
 		item->problem.also.cap = item->problem.also.count;
 		item->problem.down.cap = item->problem.down.count;
 	}

@@ -3,8 +3,11 @@
 
 #include "diagnosis/recorded/schema.h"
 
+#include "base/arena.h"
 #include "base/secret.h"
+#include "base/text.h"
 #include "diagnosis/recorded/diagnosis.h"
+#include "diagnosis/recorded/released_words.h"
 #include "model/trait.h"
 
 #define X(id, word) [id] = (word),
@@ -99,6 +102,27 @@ static const char *const risks[] = {
 	[RISK_OF_QUORUM] = "quorum",           [RISK_OF_NO_FAILOVER] = "no-failover",
 };
 
+/* Severities and hop states cannot grow, since no stand-in would be true. The stand-in for a code
+ * is one that has no remedy. */
+static const struct schema_vocabulary vocabularies[] = {
+	{ codes, PROBLEM_APPLICATION_UNKNOWN, RELEASED_CODES },
+	{ reasons, REASON_UNKNOWN, RELEASED_REASONS },
+	{ hop_kinds, HOP_OTHER, RELEASED_HOP_KINDS },
+	{ faults, FAULT_DOWN, RELEASED_FAULTS },
+	{ phases, LIVE_CONTAINED, RELEASED_PHASES },
+	{ depths, DEPTH_DAEMON, RELEASED_DEPTHS },
+	{ verbs, VERB_NONE, RELEASED_VERBS },
+	{ trait_words, TRAIT_OTHER, RELEASED_TRAIT_WORDS },
+	{ things, THING_CLUSTER, RELEASED_THINGS },
+	{ bases, BASIS_INFERRED, RELEASED_BASES },
+	{ meanings, PROBLEM_DOUBT, RELEASED_MEANINGS },
+	{ reaches, REACH_UNSURE, RELEASED_REACHES },
+	{ impacts, IMPACT_UNKNOWN, RELEASED_IMPACTS },
+	{ certainties, IMPACT_POSSIBLE, RELEASED_CERTAINTIES },
+	{ risks, RISK_OF_UNKNOWN, RELEASED_RISKS },
+	{ .words = NULL },
+};
+
 /* clang-format off */
 #define FACT(key, field)   { SCHEMA_LINE(key, field), .is_essential = true }
 #define DETAIL(key, field) { SCHEMA_LINE(key, field) }
@@ -108,9 +132,10 @@ static const char *const risks[] = {
 #define THING_FIELDS WORD(kind, things), NAME(name), TEXT(node), TEXT(proxy)
 
 /* NOLINTBEGIN(bugprone-macro-parentheses): `s` is part of a member designator */
-#define STATEMENT(s) \
+#define STATEMENT(s, later_verb) \
 	DETAIL("noun", NAME(s.kind)), DETAIL("nouns", NAME(s.kinds)), \
-		DETAIL("name", NAME(s.name)), DETAIL("verb", WORD(s.verb, verbs)), \
+		DETAIL("name", NAME(s.name)), \
+		{ SCHEMA_LINE("verb", WORD(s.verb, verbs)), .spelling = (later_verb) }, \
 		DETAIL("says", NAME(s.state)), DETAIL("say", NAME(s.states)), \
 		DETAIL("past", NAME(s.past)), DETAIL("some", RANGE(s.some, 0, UINT32_MAX, 0)), \
 		DETAIL("all", RANGE(s.all, 0, UINT32_MAX, 0)), DETAIL("from", NAME(s.from)), \
@@ -155,13 +180,27 @@ static const struct schema_line problem_lines[] = {
 	DETAIL("by-person", BOOL(problem.by_person)),
 	DETAIL("under-way", BOOL(problem.under_way)),
 	DETAIL("has-no-effect", BOOL(problem.has_no_effect)),
-	STATEMENT(problem.said),
+	STATEMENT(problem.said, offsetof(SCHEMA_OWNER, later_verb)),
 	DETAIL("brief", NAME(problem.brief)),
 	DETAIL("evidence", NAME(problem.evidence)),
 	DETAIL("since", TIME(problem.since_ms)),
 	{ .key = NULL },
 };
 #undef SCHEMA_OWNER
+
+void schema_complete_problem(struct diagnosed_problem *item, struct arena *arena)
+{
+	struct problem *p = &item->problem;
+	if (p->code == NULL)
+		p->code = problem_code_name(p->id);
+	else if (p->brief == NULL)
+		p->brief = "PROBLEM"; /* the stand-in's would be wrong */
+	if (item->later_verb != NULL) {
+		p->said.state =
+			arena_printf(arena, "%s %s", item->later_verb, text_or(p->said.state, ""));
+		p->said.states = NULL;
+	}
+}
 
 #define SCHEMA_OWNER struct diagnosed_service
 static const struct schema_line service_lines[] = {
@@ -206,9 +245,10 @@ static const struct schema_line cluster_lines[] = {
 	DETAIL("has-backends", BOOL(impact.has_backends)),
 	DETAIL("servers-refuse", BOOL(impact.servers_refuse)),
 	DETAIL("lacks-spare-node", BOOL(impact.lacks_spare_node)),
-	STATEMENT(impact.cause),
+	STATEMENT(impact.cause, 0),
 	{ SCHEMA_VEC("problem", problems, struct diagnosed_problem, WORD(problem.id, codes)),
-	  .lines = problem_lines, .blank = &blank_problem, .is_essential = true },
+	  .spelling = offsetof(struct diagnosed_problem, problem.code), .lines = problem_lines,
+	  .blank = &blank_problem, .is_essential = true },
 	{ SCHEMA_VEC("service", services, struct diagnosed_service, NAME(name)),
 	  .lines = service_lines, .blank = &blank_service, .is_essential = true },
 	{ .key = NULL },
@@ -218,6 +258,7 @@ static const struct schema_line cluster_lines[] = {
 const struct schema schema_diagnosis = {
 	.title = "diagnosis",
 	.lines = cluster_lines,
+	.vocabularies = vocabularies,
 	.mask = secret_mask_output,
 	.is_strict = true,
 };
@@ -281,7 +322,8 @@ static const struct schema_line incident_lines[] = {
 	DETAIL("reason-node", NAME(reason.node)),
 	DETAIL("reason-name", NAME(reason.name)),
 	{ SCHEMA_LIST("cause", causes, cause_count, WORD(problem.id, codes)),
-	  .lines = problem_lines, .blank = &blank_problem, .is_essential = true },
+	  .spelling = offsetof(struct diagnosed_problem, problem.code), .lines = problem_lines,
+	  .blank = &blank_problem, .is_essential = true },
 	{ .key = NULL },
 };
 #undef SCHEMA_OWNER
@@ -317,6 +359,7 @@ const struct schema schema_incidents = {
 	.title = "list of incidents",
 	.lines = list_lines,
 	.end = "end",
+	.vocabularies = vocabularies,
 	.mask = secret_mask_output,
 	.is_strict = true,
 };

@@ -15,6 +15,10 @@
 /* Of struct diagnosis. Its essential lines are DIAGNOSIS_FACTS. */
 extern const struct schema schema_diagnosis;
 
+/* Call it for each problem that was read. One of a later release keeps its `code` and its text,
+ * and has a stand-in as its `id`. */
+void schema_complete_problem(struct diagnosed_problem *item, struct arena *arena);
+
 struct stored_incident {
 	struct live_incident it; /* without its cause and its problems */
 	struct reason reason; /* the texts that a stored problem lacks */

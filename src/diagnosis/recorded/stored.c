@@ -136,6 +136,8 @@ static bool stored_unpack_all(const struct stored_list *list, struct live_incide
 			return false;
 		struct live_incident *it = &all->items[all->count++];
 		*it = item->it;
+		for (size_t k = 0; k < item->cause_count; k++)
+			schema_complete_problem(&item->causes[k], all->arena);
 		item->reason.kind = item->causes->reason.kind;
 		item->reason.subject = item->causes->reason.subject;
 		it->cause = stored_unpack_cause(item->causes->problem, &item->reason, all->arena);

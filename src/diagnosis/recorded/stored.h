@@ -22,5 +22,5 @@ enum stored_detail {
 void stored_write(const struct live_incidents *all, enum stored_detail detail, struct bytes *out);
 
 /* Reads these lines of a text, and skips all others. Returns a reference to incidents that have no
- * problems yet; NULL if the lines are missing or damaged, or have a word of a later release. */
+ * problems yet; NULL if the lines are missing or damaged. */
 struct live_incidents *stored_read(const struct bytes *text);

@@ -18,7 +18,7 @@
 
 static const char *restore_key(struct rule_context *ctx, const struct problem *p)
 {
-	return arena_printf(ctx->scratch, "%s:%s", problem_code_name(p->id), p->subject);
+	return arena_printf(ctx->scratch, "%s:%s", p->code, p->subject);
 }
 
 /* `twin`: the same problem as the rules have found it, or NULL. */
@@ -27,7 +27,6 @@ static struct problem restore_problem(struct rule_context *ctx,
 				      const struct problem *twin)
 {
 	struct problem p = recorded->problem;
-	p.code = problem_code_name(p.id);
 	p.text = sentence_whole(&p.said, ctx->arena);
 	if (p.since_ms >= 0)
 		p.since_ms = MIN(p.since_ms + ctx->acks->diagnosis_shift_ms, ctx->now_ms);

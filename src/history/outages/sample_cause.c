@@ -43,7 +43,7 @@ bool sample_cause_read(const struct diagnosis *diagnosis, const struct diagnosed
 	if (root->severity < SEVERITY_WARNING || root->id == PROBLEM_TRANSITION_RUNNING ||
 	    (root->id == PROBLEM_RESOURCE_STOPPED && root->under_way))
 		return false;
-	out->problem = arena_printf(arena, "%s:%s", problem_code_name(root->id), root->subject);
+	out->problem = arena_printf(arena, "%s:%s", root->code, root->subject);
 	out->root_cause = sample_cause_sentence(root, arena);
 	return sample_cause_is_proof(service, root);
 }
