@@ -503,7 +503,7 @@ static void apis_that_fail_with_their_database_are_one_problem(void **state)
 	assert_non_null(
 		strstr(first->text, "keystone and placement are probably failing as a result"));
 	assert_string_equal(built.problems->users,
-			    "keystone and placement are probably failing: mysql-clone is disabled");
+			    "mysql is down; keystone and placement are probably failing");
 	assert_drawn(&built, first->service,
 		     "● 192.0.2.5 ─ ● HAProxy n1 ─ ✗ keystone 0/3 ─ ✗ mysql 0/3 ─ ✗ mysql-clone "
 		     "disabled");

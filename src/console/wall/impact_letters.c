@@ -154,6 +154,7 @@ struct impact_letters impact_letters_choose(const struct impact *impact, struct 
 		letters.brief = "CLIENTS WAIT/FAIL";
 		letters.wide = impact_short(impact, arena);
 		break;
+	case IMPACT_LISTED:
 	case IMPACT_DEPENDENTS:
 		letters.brief = "SERVICES FAIL";
 		impact_letters_list(&letters, &impact->hit, " FAILING", arena);

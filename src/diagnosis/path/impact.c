@@ -171,6 +171,7 @@ struct impact path_impact_of_needs(const struct path *path, struct arena *arena)
 	struct impact impact = { .certainty = IMPACT_CERTAIN };
 	struct impact_list hit = { 0 };
 	uint32_t first = PATH_NONE;
+	bool is_counted = false;
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const uint32_t need = path_failed_need(path, *service);
 		if (need == PATH_NONE || path_hop(path, need)->state != HOP_DOWN ||
@@ -180,7 +181,10 @@ struct impact path_impact_of_needs(const struct path *path, struct arena *arena)
 		path_impact_add_name(arena, &hit, path_hop(path, *service)->name);
 		if (path_hop(path, *service)->probable)
 			impact.certainty = IMPACT_LIKELY;
+		is_counted |= path_impact_is_counted(path_hop(path, *service));
 	}
+	if (is_counted)
+		impact.certainty = IMPACT_CERTAIN;
 	if (first == PATH_NONE)
 		return impact;
 	const uint32_t root = path_root_cause(path, first);

@@ -76,6 +76,12 @@ static inline bool path_impact_is_hit(const struct hop *service)
 	return service->state == HOP_DOWN || service->losing != SEVERITY_OK;
 }
 
+/* Whether HAProxy has counted failed requests of a service, so that at most their cause is inferred. */
+static inline bool path_impact_is_counted(const struct hop *service)
+{
+	return service->fault == FAULT_ERRORS || service->fault == FAULT_SOME_ERRORS;
+}
+
 /* Whether HAProxy sends clients of a service to a server whose process is suspended. */
 bool path_impact_uses_suspended(const struct path *path, uint32_t service);
 

@@ -24,6 +24,8 @@ static bool diagnosis_read_is_complete(const struct impact *impact)
 	case IMPACT_UNCHECKED:
 	case IMPACT_AT_LEAST:
 	case IMPACT_ONLY: return impact->hit.count > 0;
+	case IMPACT_LISTED:
+		return impact->hit.count > 0 && impact->others.count <= impact->hit.count;
 	case IMPACT_PRIMARY_UP: return impact->node != NULL;
 	default: return true;
 	}

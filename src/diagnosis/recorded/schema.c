@@ -88,6 +88,7 @@ static const char *const impacts[] = {
 	[IMPACT_UNCHECKED] = "unchecked",
 	[IMPACT_UNWATCHED] = "unwatched",
 	[IMPACT_ALL_UP] = "all-up",
+	[IMPACT_LISTED] = "listed",
 };
 
 static const char *const certainties[] = {

@@ -417,6 +417,7 @@ static bool service_path_blame_database(struct rule_context *ctx)
 struct dependents {
 	struct impact_list names;
 	bool probable;
+	bool is_counted; /* failed requests confirm it */
 };
 
 /* As many as a line has room for. */
@@ -428,10 +429,13 @@ static void service_path_name_dependents(struct rule_context *ctx, struct proble
 	const struct names names = path_impact_names(&dependents->names);
 	for (size_t i = 0; i < names.count; i++)
 		rules_concern(ctx, p, THING_BACKEND, names.items[i]);
+	const char *state = " failing as a result";
+	if (dependents->probable)
+		state = dependents->is_counted ? " failing, probably as a result"
+					       : " probably failing as a result";
 	p->service = names.items[0];
 	p->said.then = rules_words(ctx, saying_list(&names, DEPENDENTS_NAMED, ctx->scratch),
-				   names.count == 1 ? " is" : " are",
-				   dependents->probable ? " probably" : "", " failing as a result");
+				   names.count == 1 ? " is" : " are", state);
 }
 
 /* Gives each root cause the services that it takes down. */
@@ -456,6 +460,7 @@ static void service_path_name_services(struct rule_context *ctx)
 		struct dependents *of = &dependents[rules_root(ctx, root)];
 		path_impact_add_name(ctx->scratch, &of->names, hop->name);
 		of->probable = of->probable || hop->probable;
+		of->is_counted |= path_impact_is_counted(hop);
 	}
 	for (size_t i = 0; dependents != NULL && i < ctx->count; i++) {
 		if (dependents[i].names.count > 0)

@@ -439,14 +439,62 @@ static struct impact user_impact_of_problem(struct rule_context *ctx, const stru
 	return user_impact_without_losses(ctx, worst);
 }
 
+/* The services that the headline counts. Those that are not down are only probably failing if all
+ * are inferred. */
+static struct impact user_impact_of_incident(struct rule_context *ctx,
+					     const struct live_incident *incident)
+{
+	struct impact_list hit = { 0 };
+	bool is_inferred = incident->failing.count > 0;
+	for (size_t i = 0; i < incident->down.count; i++)
+		path_impact_add_name(ctx->arena, &hit, incident->down.items[i]);
+	for (size_t i = 0; i < incident->failing.count; i++) {
+		const uint32_t service = path_service(ctx->path, incident->failing.items[i]);
+		const struct hop *hop = service == PATH_NONE ? NULL : path_hop(ctx->path, service);
+		path_impact_add_name(ctx->arena, &hit, incident->failing.items[i]);
+		is_inferred &= hop != NULL && hop->probable && !path_impact_is_counted(hop);
+	}
+	return (struct impact){ .kind = IMPACT_LISTED,
+				.certainty = is_inferred ? IMPACT_LIKELY : IMPACT_CERTAIN,
+				.hit = path_impact_names(&hit),
+				.others = { hit.items, incident->down.count } };
+}
+
+/* Whether an impact names just these of HAProxy's services. The others go by their resources. */
+static bool user_impact_agrees(const struct path *path, const struct impact *impact,
+			       const struct names *services)
+{
+	const struct names *const lists[] = { &impact->hit, services };
+	struct map all = { 0 };
+	size_t counts[2] = { 0 };
+	size_t distinct = 0;
+	for (size_t k = 0; k < ARRAY_SIZE(lists); k++) {
+		for (size_t i = 0; i < lists[k]->count; i++) {
+			const uint32_t service = path_service(path, lists[k]->items[i]);
+			if (service == PATH_NONE || path_hop(path, service)->at == PATH_NONE)
+				continue;
+			counts[k]++;
+			distinct += map_add(&all, lists[k]->items[i], i);
+		}
+	}
+	map_done(&all);
+	return counts[0] == distinct && counts[1] == distinct;
+}
+
 struct impact user_impact_find(struct rule_context *ctx, const struct problems *problems)
 {
 	const struct live_incident *first = live_incident_first(problems);
 	const size_t lead = first == NULL || first->lead == PROBLEM_NO_CAUSE ? 0 : first->lead;
 	const struct impact impact = user_impact_of_problem(ctx, &problems->items[lead]);
+	if (first == NULL || first->down.count + first->failing.count == 0 ||
+	    ctx->path->partition.unseen.count > 0)
+		return impact;
+	const struct impact listed = user_impact_of_incident(ctx, first);
 	/* The recovery is not confirmed yet. */
-	if (impact.kind == IMPACT_ALL_UP && first != NULL &&
-	    first->down.count + first->failing.count > 0)
+	if (impact.kind == IMPACT_ALL_UP)
 		return (struct impact){ .kind = IMPACT_UNKNOWN };
-	return impact;
+	/* The problem names its one service itself. */
+	if (impact.kind == IMPACT_UNKNOWN && listed.hit.count == 1)
+		return impact;
+	return user_impact_agrees(ctx->path, &impact, &listed.hit) ? impact : listed;
 }

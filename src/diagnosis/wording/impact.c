@@ -188,6 +188,21 @@ static const char *impact_all_up(const struct impact *impact, struct arena *aren
 	return arena_printf(arena, "%s%s", up, text_or(risks[impact->risk], ""));
 }
 
+/* "db is down; api and web are failing" */
+static const char *impact_listed(const struct impact *impact, struct arena *arena)
+{
+	const struct names *down = &impact->others;
+	const struct impact rest = { .certainty = impact->certainty,
+				     .hit = { impact->hit.items + down->count,
+					      impact->hit.count - down->count } };
+	const char *failing = impact_state(&rest, impact_names(&rest.hit, arena), "failing", arena);
+	if (down->count == 0)
+		return failing;
+	const char *text =
+		arena_printf(arena, "%s %s down", impact_names(down, arena), impact_is(down));
+	return rest.hit.count == 0 ? text : arena_printf(arena, "%s; %s", text, failing);
+}
+
 const char *impact_sentence(const struct impact *impact, struct arena *arena)
 {
 	const char *who = impact_names(&impact->hit, arena);
@@ -232,6 +247,7 @@ const char *impact_sentence(const struct impact *impact, struct arena *arena)
 			       : arena_printf(arena, "%s may be down briefly", who);
 	case IMPACT_UNCHECKED: return impact_unchecked(impact, arena);
 	case IMPACT_UNWATCHED: return impact_unwatched(impact, arena);
+	case IMPACT_LISTED: return impact_listed(impact, arena);
 	case IMPACT_ALL_UP: return impact_all_up(impact, arena);
 	}
 	return NULL;
@@ -256,6 +272,7 @@ const char *impact_short(const struct impact *impact, struct arena *arena)
 	case IMPACT_FULL: return "new clients wait or fail";
 	case IMPACT_VIP_DOWN:
 	case IMPACT_UNREACHABLE: return impact_counted_state(impact, "unreachable", arena);
+	case IMPACT_LISTED:
 	case IMPACT_DEPENDENTS: return impact_counted_state(impact, "failing", arena);
 	case IMPACT_BACKEND_DOWN:
 		return impact->certainty == IMPACT_LIKELY ? "probably unavailable" : NULL;

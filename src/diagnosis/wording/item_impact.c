@@ -8,6 +8,7 @@
 #include "base/map.h"
 #include "base/same.h"
 #include "diagnosis/path/graph.h"
+#include "diagnosis/path/needs.h"
 #include "diagnosis/wording/impact.h"
 #include "model/cluster.h"
 #include "model/problem.h"
@@ -57,8 +58,9 @@ const struct impact *item_impact(const struct item *item)
 static void item_impact_append(struct bytes *out, const struct item *item,
 			       const struct names *services, const char *state, struct arena *arena)
 {
+	const size_t all = item->incident->down.count + item->incident->failing.count;
 	if (services->count == 0 ||
-	    (services->count == 1 && same_text(services->items[0], item->cause->said.name)))
+	    (all == 1 && same_text(services->items[0], item->cause->said.name)))
 		return;
 	bytes_printf(out, "%s%s %s %s", out->len > 0 ? "; " : "", impact_names(services, arena),
 		     services->count == 1 ? "is" : "are", state);
@@ -76,6 +78,13 @@ const char *item_impact_text(const struct item *item, struct arena *arena)
 	return out.len == 0 ? NULL : arena_take(arena, &out);
 }
 
+static bool item_impact_has_dependents(const struct item *item)
+{
+	const struct path *path = item->problems->path;
+	const uint32_t service = path_service(path, item->cause->service);
+	return service != PATH_NONE && path_failed_need(path, service) != PATH_NONE;
+}
+
 struct statement item_impact_statement(const struct item *item, struct arena *arena)
 {
 	const struct impact *impact = item_impact(item);
@@ -90,7 +99,8 @@ struct statement item_impact_statement(const struct item *item, struct arena *ar
 	said.missed = item_impact_subtract(&said.missed, &named, arena);
 	map_done(&named);
 	/* It lists the dependents, too. */
-	if (impact->kind == IMPACT_DEPENDENTS && item->cause->service != NULL)
+	if ((impact->kind == IMPACT_DEPENDENTS || impact->kind == IMPACT_LISTED) &&
+	    item_impact_has_dependents(item))
 		said.then = NULL;
 	/* The same for the databases that have lost their primary with a node. */
 	if (impact->unwritable.count > 0 && item->cause->id == PROBLEM_NODE_UNCLEAN)
@@ -122,6 +132,9 @@ const char *item_impact_service(const struct item *item)
 	if (service == NULL && impact != NULL && impact->kind == IMPACT_VIP_DOWN &&
 	    impact->hit.count > 0)
 		return impact->hit.items[0];
+	if (service == NULL && impact != NULL && impact->kind == IMPACT_LISTED &&
+	    impact->others.count > 0)
+		return impact->others.items[0];
 	return service;
 }
 
