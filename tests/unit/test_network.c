@@ -18,6 +18,7 @@
 #include "diagnosis/wording/counted.h"
 #include "history/outages/account.h"
 #include "model/join/join.h"
+#include "model/live_incident.h"
 #include "model/network/keepalived.h"
 #include "model/network/mysql.h"
 #include "model/network/network.h"
@@ -744,7 +745,7 @@ static void a_learned_need_is_only_a_probable_cause(void **state)
 	struct judged judged =
 		judge_pair(LB1 HOLDS VRRP("MASTER") "call\t*\t5000\t192.0.2.100\t3306\t20000\n",
 			   LB2 VRRP("BACKUP"), "probe\ttcp://192.0.2.100:3306\t\t0\ttimed out\n");
-	assert_string_equal(judged.problems->users, "shop is probably failing: mysql is down");
+	assert_string_equal(judged.problems->users, "mysql is down; shop is probably failing");
 	judged_done(&judged);
 }
 
@@ -1180,9 +1181,41 @@ static void a_report_from_before_a_host_fell_silent_does_not_make_it_reachable(v
 	}
 }
 
+static void a_node_that_has_left_the_cluster_serves_while_it_has_the_vip(void **state)
+{
+	static const enum hop_state wanted[] = { HOP_DOWN, HOP_OK, HOP_DEGRADED };
+	for (size_t holders = 0; holders < ARRAY_SIZE(wanted); holders++) {
+		struct builder *b = builder_members("lb2", "lb3", NULL);
+		builder_node(b, "lb1", "3", PCMK_NODE_MEMBER)->online = TRI_FALSE;
+		builder_opinion(b, "lb1")->corosync = NULL;
+		builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2");
+		builder_cib(b,
+			    "<resources><primitive id='vip' class='ocf' provider='heartbeat' "
+			    "type='IPaddr2'><instance_attributes id='a'><nvpair id='b' name='ip' "
+			    "value='192.0.2.100'/></instance_attributes></primitive></resources>");
+		builder_haproxy(b, "lb1");
+		builder_row(b, HAP_FRONTEND, "shop", "FRONTEND", "OPEN");
+		builder_row(b, HAP_LISTENER, "shop", "sock-1", "OPEN")->texts[HAP_ADDR] =
+			"192.0.2.100:80";
+		builder_row(b, HAP_SERVER, "shop", "a", "UP");
+		builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP");
+		struct snapshot *snapshot = builder_snapshot(b);
+		add_document(snapshot, "network:lb1", holders > 0 ? LB1 HOLDS : LB1);
+		add_document(snapshot, "network:lb2", holders > 1 ? LB2 HOLDS : LB2);
+		struct judged judged = judge_snapshot(snapshot);
+		const struct path *path = judged.problems->path;
+		const struct live_incident *first = live_incident_first(judged.problems);
+		assert_int_equal(path_hop(path, path_service(path, "shop"))->state,
+				 wanted[holders]);
+		assert_int_equal(first->down.count + first->failing.count, holders == 0);
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_node_that_has_left_the_cluster_serves_while_it_has_the_vip),
 		cmocka_unit_test(a_late_poll_through_sudo_is_no_outage),
 		cmocka_unit_test(a_group_is_down_without_its_second_vip),
 		cmocka_unit_test(a_haproxy_bundle_that_is_new_or_has_its_own_network_is_not_dead),

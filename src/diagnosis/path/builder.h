@@ -10,6 +10,7 @@
 
 #include "diagnosis/path/graph.h"
 #include "model/cluster.h"
+#include "model/snapshot.h"
 
 struct network_proxy;
 
@@ -124,7 +125,12 @@ uint32_t path_add_holder(struct path_builder *b, size_t node);
 uint32_t path_add_instance(struct path_builder *b, size_t instance);
 
 /* Whether a HAProxy responds, so that its rows are current. */
-bool path_is_readable(const struct path_builder *b, size_t instance);
+static inline bool path_is_readable(const struct path_builder *b, size_t instance)
+{
+	const struct snapshot *snapshot = b->cluster->snapshot;
+	const struct snapshot_source *source = &snapshot->sources[b->instance_sources[instance]];
+	return source->status.state != FETCH_FAILED && !snapshot_is_silent(source);
+}
 
 /* `row`: index into cluster.proxies. */
 uint32_t path_add_frontend(struct path_builder *b, size_t row, size_t node);

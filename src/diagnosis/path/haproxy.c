@@ -77,13 +77,6 @@ void path_find_balancers(struct path_builder *b)
 	}
 }
 
-bool path_is_readable(const struct path_builder *b, size_t instance)
-{
-	const struct snapshot *snapshot = b->cluster->snapshot;
-	const struct snapshot_source *source = &snapshot->sources[b->instance_sources[instance]];
-	return source->status.state != FETCH_FAILED && !snapshot_is_silent(source);
-}
-
 static bool path_haproxy_has_response(const struct snapshot_source *sources, size_t count,
 				      const struct snapshot_source *haproxy, const char *node)
 {

@@ -40,7 +40,7 @@ struct names path_impact_down_vips(const struct path *path, struct arena *arena)
 	struct map seen = { 0 };
 	/* An address may stay on its node although its resource is down, or have a second resource. */
 	VEC_FOREACH (const uint32_t, vip, &path->vips) {
-		if (path_hop(path, *vip)->state == HOP_OK)
+		if (path_hop(path, *vip)->state == HOP_OK || path_is_stray(path, *vip))
 			map_add(&seen, path_hop(path, *vip)->name, 0);
 	}
 	VEC_FOREACH (const uint32_t, resource, &path->down_resources) {

@@ -23,7 +23,7 @@ uint32_t path_failed_need(const struct path *path, uint32_t service)
 bool path_is_stray(const struct path *path, uint32_t hop)
 {
 	if (hop == PATH_NONE || path_hop(path, hop)->kind != HOP_VIP ||
-	    path_hop(path, hop)->state != HOP_OK)
+	    path_hop(path, hop)->state == HOP_DOWN)
 		return false;
 	const uint32_t resource = path_needed(path, hop, HOP_RESOURCE);
 	return resource != PATH_NONE && path_hop(path, resource)->state == HOP_DOWN;

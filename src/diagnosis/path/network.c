@@ -76,6 +76,16 @@ static bool network_may_be_followed(const struct cib *cib, const char *id)
 	return false;
 }
 
+/* Routes a VIP through a node that has its address, whatever the state of its resource is. */
+static void network_place_vip(struct path_builder *b, const struct network_vip *vip, size_t node)
+{
+	struct hop *hop = path_hop(b->path, path_add_vip(b, vip->vip));
+	if (hop->first_link == PATH_NONE)
+		return;
+	hop->node = (uint32_t)node;
+	((struct path_link *)b->path->links.items)[hop->first_link].kind = LINK_CAUSE;
+}
+
 /* An agent with wrong parameters neither starts nor removes its address. Clients still reach the node that has it. */
 static void network_keep_stray_vip(struct path_builder *b, const struct network_vip *vip)
 {
@@ -92,11 +102,24 @@ static void network_keep_stray_vip(struct path_builder *b, const struct network_
 	if (r->parent >= 0 || pcmk_is_kept_stopped(b->pacemaker, leaf) ||
 	    (!b->is_entry[vip->vip] && network_may_be_followed(b->cluster->cib, r->id)))
 		return;
-	struct hop *hop = path_hop(b->path, path_add_vip(b, vip->vip));
-	if (hop->first_link == PATH_NONE)
-		return;
-	hop->node = (uint32_t)node;
-	((struct path_link *)b->path->links.items)[hop->first_link].kind = LINK_CAUSE;
+	network_place_vip(b, vip, node);
+}
+
+/* A node whose corosync has died keeps its addresses and its HAProxy until it is fenced. So its
+ * clients are served while Pacemaker runs the VIP nowhere. */
+static void network_keep_abandoned_vip(struct path_builder *b, const struct network_vip *vip)
+{
+	for (size_t i = 0; b->is_entry[vip->vip] && i < vip->member_count; i++) {
+		const size_t node = vip->members[i].host->node;
+		if (!vip->members[i].holds || node == CLUSTER_NONE)
+			continue;
+		const struct pcmk_node *holder = b->cluster->nodes[node].pcmk;
+		const size_t haproxy = b->balancers[node].instance;
+		if (holder != NULL && holder->online == TRI_FALSE && haproxy != CLUSTER_NONE &&
+		    path_is_readable(b, haproxy) &&
+		    path_hop(b->path, path_add_vip(b, vip->vip))->node == PATH_NONE)
+			network_place_vip(b, vip, node);
+	}
 }
 
 void path_add_network_entries(struct path_builder *b)
@@ -109,6 +132,8 @@ void path_add_network_entries(struct path_builder *b)
 		if (vip->vip != CLUSTER_NONE) {
 			if (b->pacemaker != NULL && vip->holding == HOLDING_ONE)
 				network_keep_stray_vip(b, vip);
+			if (b->pacemaker != NULL)
+				network_keep_abandoned_vip(b, vip);
 			if (b->pacemaker == NULL ||
 			    (fault != FAULT_UNHELD && fault != FAULT_SHARED))
 				continue;

@@ -10,7 +10,9 @@
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/no_node.h"
 #include "diagnosis/rules/resource_facts.h"
+#include "diagnosis/rules/service_path.h"
 #include "model/cib.h"
+#include "model/network/network.h"
 #include "model/placement/place.h"
 
 struct naming {
@@ -29,6 +31,9 @@ static void down_resources_add_name(struct rule_context *ctx, struct naming *nam
 				    const char *id)
 {
 	const char *address = down_resources_address(ctx, i);
+	if (address != NULL && network_of(ctx->cluster)->vip_count > 0 &&
+	    service_path_find_stray_vip(ctx, i) != NULL)
+		return;
 	bool named = address == NULL || strstr(id, address) != NULL;
 	map_add(&ctx->impact.named_down, id, i);
 	if (naming->things != NULL)

@@ -263,7 +263,7 @@
 	X(rule_vip_unheld, PROBLEM_VIP_UNHELD, SEVERITY_CRITICAL, PROBLEM_LOSS, "VIP DOWN", \
 	  "No host has a VIP that keepalived, Pacemaker or HAProxy expects. This is a warning " \
 	  "if keepalived may not have loaded it yet.") \
-	X(rule_vip_shared, PROBLEM_VIP_SHARED, SEVERITY_CRITICAL, PROBLEM_LOSS, "DUPLICATE IP", \
+	X(rule_vip_shared, PROBLEM_VIP_SHARED, SEVERITY_CRITICAL, PROBLEM_DOUBT, "DUPLICATE IP", \
 	  "Two hosts have the same VIP, as when keepalived is master on both.", .is_hazard = true) \
 	X(rule_vrrp_fault, PROBLEM_VRRP_FAULT, SEVERITY_WARNING, PROBLEM_RISK, "NO FAILOVER", \
 	  "keepalived is stopped or in FAULT on a host, so the VIP cannot fail over to it.") \

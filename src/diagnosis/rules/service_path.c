@@ -133,8 +133,7 @@ static bool service_path_do_peers_serve(struct rule_context *ctx, size_t leaf)
 	return uses == USE_SOME || census_take_peers(c, leaf).serves;
 }
 
-/* The node that has the address of a VIP resource that is down, or NULL. */
-static const char *service_path_find_stray_vip(const struct rule_context *ctx, size_t leaf)
+const char *service_path_find_stray_vip(const struct rule_context *ctx, size_t leaf)
 {
 	VEC_FOREACH (const uint32_t, vip, &ctx->path->vips) {
 		if (path_is_stray(ctx->path, *vip) &&

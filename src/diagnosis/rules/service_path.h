@@ -52,3 +52,6 @@ const bool *service_path_find_harmful(struct rule_context *ctx);
 
 /* Fills path.service_causes. `places` has the final index of each problem. */
 void service_path_note_causes(struct rule_context *ctx, const size_t *places);
+
+/* The node that has the address of a VIP resource that is down, or NULL. */
+const char *service_path_find_stray_vip(const struct rule_context *ctx, size_t leaf);

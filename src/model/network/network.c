@@ -18,6 +18,7 @@
 #include "model/cluster.h"
 #include "model/daemon.h"
 #include "model/names.h"
+#include "model/opinion.h"
 #include "model/profile.h"
 #include "model/profile_agents.h"
 #include "model/tri.h"
@@ -76,6 +77,16 @@ static bool network_is_lost(const struct cluster *cluster, size_t node)
 	const struct coro_node *coro = node == CLUSTER_NONE ? NULL : cluster->nodes[node].coro;
 	return pcmk != NULL && pcmk->online == TRI_FALSE &&
 	       (coro == NULL || coro->member != TRI_TRUE);
+}
+
+/* Whether a node has reported that its corosync is gone, which a dead host cannot have done. */
+static bool network_has_outlived_corosync(const struct cluster *cluster, size_t node)
+{
+	const struct snapshot *snapshot = cluster->snapshot;
+	const struct snapshot_source *source = FIND_BY(snapshot->opinions, snapshot->opinion_count,
+						       name, cluster->nodes[node].name);
+	return source != NULL && source->status.state == FETCH_OK && source->section != NULL &&
+	       source->section->data.opinion->corosync == NULL;
 }
 
 /* Two sources may lead to the same host. */
@@ -184,7 +195,9 @@ static void network_add_hosts(struct network_join *join)
 		size_t node = network_find_node(cluster, instance, facts);
 		/* In a cluster that has been stopped, the reports are newer than the last status. */
 		if (network_is_lost(cluster, node) &&
-		    daemon_find_stopped_pacemaker(snapshot) == NULL)
+		    daemon_find_stopped_pacemaker(snapshot) == NULL &&
+		    !(facts->haproxy == PROCESS_RUNNING &&
+		      network_has_outlived_corosync(cluster, node)))
 			continue;
 		bool is_member = node != CLUSTER_NONE && cluster->nodes[node].pcmk != NULL;
 		hosts[join->network->host_count++] = (struct network_host){
