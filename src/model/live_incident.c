@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/reason.h"
 
 /* The hosts report within this time what a backend is for, or that it is unused. */
@@ -114,7 +115,7 @@ static struct problem live_incident_copy_cause(const struct problem *p, struct a
 		.about = live_incident_copy_thing(p->about, arena),
 		.service = arena_strdup(arena, p->service),
 		.node = arena_strdup(arena, p->node),
-		.code = problem_code_name(p->id),
+		.code = arena_strdup(arena, text_or(p->code, problem_code_name(p->id))),
 		.subject = arena_strdup(arena, p->subject),
 		.kind = p->kind,
 		.hop = UINT32_MAX,

@@ -167,7 +167,7 @@ static void tolls_charge_rest(struct incident_update *update, struct map *charge
 	for (size_t i = 0; i < update->after->level_count; i++) {
 		const struct service_level *level = &update->after->levels[i];
 		if (level->severity > SEVERITY_INFO && map_add(charged, level->service, 0))
-			tolls_charge(update, ownership_open_unexplained(update, level), level);
+			tolls_charge(update, opening_for_level(update, level), level);
 	}
 }
 

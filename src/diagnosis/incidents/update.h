@@ -72,9 +72,11 @@ void tracker_advise_waiting(const struct incident_update *update, const struct l
 /* ownership.c: gives each root to an incident, which may be a new one, and merges incidents. */
 void ownership_assign(struct incident_update *update);
 
-/* ownership.c: opens an incident for a failing service that no problem explains. */
-struct incident_draft *ownership_open_unexplained(struct incident_update *update,
-						  const struct service_level *level);
+/* opening.c: adds an incident for a root, or for a failing service that no problem explains. */
+struct incident_draft *opening_for_root(struct incident_update *update,
+					const struct incident_root *root);
+struct incident_draft *opening_for_level(struct incident_update *update,
+					 const struct service_level *level);
 
 /* tolls.c: finds the services that each incident hits, and adds up what it has cost them. */
 void tolls_count(struct incident_update *update);
