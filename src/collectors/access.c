@@ -11,6 +11,7 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "collectors/ask.h"
+#include "model/network/site_process.h"
 #include "model/sudo_wire.h"
 
 /* It is the shell's input, because csh would reject its newlines in a command. Each sudo command is
@@ -23,11 +24,12 @@ static const char script[] =
 	"echo \"uid $(id -u)\"; echo \"user $(id -un)\"\n"
 	"sudo -V >/dev/null && echo has sudo\n"
 	"for t in apt dnf zypper crm_mon; do (PATH=$PATH:/usr/sbin; command -v $t) >/dev/null && echo \"has $t\"; done\n"
-	"for t in haproxy keepalived; do grep -qx $t /proc/[0-9]*/comm && echo \"runs $t\"; done\n"
+	SITE_PROCESS_SHELL "site_scan\n"
+	"for t in haproxy keepalived; do [ -n \"$(site_list $t)\" ] && echo \"runs $t\"; done\n"
 	/* HAProxy must start as root, and see the host's directory. */
 	"mounts() { awk '$5 ~ \"^/(var(/lib(/haproxy)?)?)?$\" { print $3, $4, $5, $6 }' \"$1/mountinfo\"; }\n"
 	"s=" ACCESS_HAPROXY_SOCKET "\n"
-	"for c in $(grep -lx haproxy /proc/[0-9]*/comm); do p=${c%/*}\n"
+	"for p in $(site_list haproxy); do\n"
 		"[ -d \"${s%/*}\" ] && [ ! -e $s ] && grep -q '^Uid:.0' \"$p/status\" &&\n"
 		"[ \"$(mounts \"$p\")\" = \"$(mounts /proc/self)\" ] && echo haproxy home\n"
 	"done\n"

@@ -20,6 +20,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "model/network/site_process.h"
 #include "model/page_wire.h"
 #include "parsers/haproxy_conf.h"
 #include "parsers/haproxy_model.h"
@@ -682,7 +683,8 @@ size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena
 		struct instance in = { .arena = arena, .found = &found };
 		in.process = arena_printf(arena, "%s/%s", proc, e->d_name);
 		struct bytes name = haproxy_here_read_proc(&in, "comm");
-		if (text_has_prefix(name.data, "haproxy\n") && !haproxy_here_is_validating(&in))
+		if (text_has_prefix(name.data, "haproxy\n") && !haproxy_here_is_validating(&in) &&
+		    site_process_judge(in.process, "haproxy") >= SITE_DEPLOYED)
 			haproxy_here_read_process(&in, proc);
 		bytes_done(&name);
 	}

@@ -3,6 +3,7 @@
 
 #include "engine/network_hosts.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/utsname.h>
@@ -242,6 +243,8 @@ static void network_hosts_prepare(void *owner)
 		     all->hosts->count == 1 ? "\nalone" : "");
 	if (all->database_login)
 		bytes_append_string(&subject, "\ndatabase-login");
+	if (all->scheduler->timeout_ms > 0)
+		bytes_printf(&subject, "\ntimeout=%" PRId64, all->scheduler->timeout_ms);
 	inventory_recall_host(inventory_file_get(all->inventory), host->query.target, &subject);
 	host->source.subject = arena_take(all->arena, &subject);
 	query_set_source(&host->query, &host->source, false);

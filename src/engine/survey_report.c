@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/text.h"
 #include "engine/haproxy_here.h"
+#include "model/network/site_process.h"
 #include "model/page_wire.h"
 
 /* Variables may hold secrets. A line can only use those before it, so one pass from the end finds what sockets and conditions need: the
@@ -38,8 +39,10 @@ const char survey_report_filter[] = FILTER;
 /* clang-format off */
 const char survey_report_script[] =
 	"exec 2>/dev/null; PATH=$PATH:/usr/sbin:/sbin; "
+	SITE_PROCESS_SHELL
 	"m=$(command -v crm_mon); k=/etc/corosync/corosync.conf; "
-	"unused() { grep -qxE 'pacemaker(d|.remot)' /proc/[0-9]*/comm && return 1; "
+	"unused() { for c in $(grep -lxE 'pacemaker(d|.remot)' /proc/[0-9]*/comm); do "
+			"site ${c%/*} pacemaker && return 1; done; "
 		"[ -e $k ] || { [ -z \"$(ls /etc/pacemaker/authkey)\" ]; return; }; "
 		"awk '$1 ~ /^ring0_addr/ { n++; l = /127[.]0[.]0[.]1/ } END { exit n == 1 && l ? 0 : 1 }' $k; }; "
 	"if [ -e /etc/keepalived/keepalived.conf ] && unused; then :; else "
@@ -49,8 +52,8 @@ const char survey_report_script[] =
 	"for t in pcs crm; do [ -z \"$CIB_file\" ] && [ -x \"$(command -v \"$m$t\")\" ] && echo has $t; done; "
 	"t=$(command -v \"${m}pcs\") && for e in \"${t%/*}\"/../lib*/python3*/*-packages/pcs-0.10.*; do "
 		"[ -e \"$e\" ] && echo has pcs-0.10; done; "
-	"[ -n \"$1\" ] || { echo end yes; exit 0; }; "
-	"{ [ -s /etc/keepalived/keepalived.conf ] || grep -qx keepalived /proc/[0-9]*/comm; } && echo has keepalived; "
+	"[ -n \"$1\" ] || { echo end yes; exit 0; }; site_scan; "
+	"{ [ -s /etc/keepalived/keepalived.conf ] || [ -n \"$(site_list keepalived)\" ]; } && echo has keepalived; "
 	"one() { if [ -f \"$r$1\" ] && [ -r \"$r$1\" ]; then printf 'file %s\\n' \"$1\"; "
 		"grep -aE '^[[:space:]]*(stats[[:space:]]+socket|(pre|re|un)?setenv|[.](if|elif|else|endif))' \"$r$1\" | "
 		"sed 's/^/line /'; "
@@ -76,7 +79,7 @@ const char survey_report_script[] =
 		"[ \"$n\" = \"$s.${p##*/}.tmp\" ] && printf 'bound %s\\n' \"$s\"; done; }; "
 	"needed() { LC_ALL=C awk '" FILTER "'; }; "
 	"p=/proc/self; r=; echo haproxy default; one /etc/haproxy/haproxy.cfg | needed; sockets; "
-	"for c in $(grep -lx haproxy /proc/[0-9]*/comm); do p=${c%/comm}; r=; "
+	"for p in $(site_list haproxy); do r=; "
 		"grep -qz '^-c' \"$p/cmdline\" && continue; echo \"haproxy $p\"; "
 		"[ -e \"$p/root\" ] || echo hidden yes; "
 		"[ -e \"$p/ns/mnt\" ] && { [ \"$p/ns/mnt\" -ef /proc/self/ns/mnt ] || "

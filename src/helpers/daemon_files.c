@@ -166,7 +166,7 @@ bool daemon_files_is_log(int64_t pid, const struct process_file *file, struct ar
 static void daemon_files_add_open_logs(int64_t pid, struct arena *arena, struct vec *logs)
 {
 	struct vec files = { 0 };
-	process_list_files(pid, arena, &files);
+	process_list_own_files(pid, arena, &files);
 	VEC_FOREACH (const struct process_file, file, &files) {
 		if (daemon_files_is_log(pid, file, arena))
 			daemon_files_add(logs, daemon_files_locate(pid, file->target, arena));
@@ -191,6 +191,21 @@ struct names daemon_files_name_configs(int64_t pid, struct arena *arena)
 	return output_give_names(&configs, arena);
 }
 
+/* Root reads these files later, so a foreign process can name only its own. */
+static const char *daemon_files_locate_argument(int64_t pid, const char *word, struct arena *arena)
+{
+	struct stat info;
+	uid_t uid;
+	gid_t gid;
+	const char *path = daemon_files_locate(pid, word, arena);
+	if (path == NULL || process_judge(pid, NULL, arena) != SITE_FOREIGN)
+		return path;
+	if (daemon_files_is_remote(getpid(), path, arena) || lstat(path, &info) == -1 ||
+	    !S_ISREG(info.st_mode) || !process_read_user(pid, arena, &uid, &gid))
+		return NULL;
+	return info.st_uid == uid ? path : NULL;
+}
+
 void daemon_files_describe(int64_t pid, struct arena *arena, struct network_daemon *daemon)
 {
 	struct process process;
@@ -203,13 +218,19 @@ void daemon_files_describe(int64_t pid, struct arena *arena, struct network_daem
 	for (size_t i = 1; i < words.count; i++) {
 		const char *word = words.items[i];
 		if (daemon_files_has_suffix(".log", word))
-			daemon_files_add(&logs, daemon_files_locate(master.pid, word, arena));
+			daemon_files_add(&logs,
+					 daemon_files_locate_argument(master.pid, word, arena));
 		else if (daemon_files_is_config(&words, i))
-			daemon_files_add(&configs, daemon_files_locate(master.pid, word, arena));
+			daemon_files_add(&configs,
+					 daemon_files_locate_argument(master.pid, word, arena));
 	}
 	daemon_files_add_open_logs(master.pid, arena, &logs);
 	vec_sort(&logs, sizeof(const char *), output_by_text);
 	daemon->program = daemon_files_name_program(&master, &words, arena);
+	/* These count by their names alone, even if no backend leads to them. */
+	if (text_is_choice("haproxy|keepalived", daemon->program) &&
+	    process_judge(master.pid, daemon->program, arena) < SITE_DEPLOYED)
+		daemon->program = NULL;
 	daemon->configs = output_give_names(&configs, arena);
 	daemon->logs = output_give_names(&logs, arena);
 }

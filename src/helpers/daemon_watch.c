@@ -308,6 +308,7 @@ bool daemon_watch_refresh(struct daemon_watch *watch, const struct vec *keepaliv
 	watch->remains_stamp = daemon_remains_stamp();
 	watch->searched_ms = now_ms;
 	watch->is_complete = daemon_watch_search(watch, first) || is_current;
+	watch->is_late = !watch->is_complete && output_programs_are_late();
 	watch->stamp = stamp;
 	watch->paid_ms = MAX(watch->paid_ms, now_ms) + (daemon_watch_cpu_ms() - cpu_ms) * CPU_PARTS;
 	if (has_changed || watch->pause_ms == 0)
@@ -344,4 +345,5 @@ void daemon_watch_report(const struct daemon_watch *watch, const struct disk_wat
 	facts->daemons = all;
 	facts->daemon_count = watch->daemons.count;
 	facts->has_all_sockets = watch->is_complete;
+	facts->is_search_late = watch->is_late;
 }

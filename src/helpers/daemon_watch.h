@@ -24,6 +24,7 @@ struct daemon_watch {
 	uint64_t stamp; /* of the sockets and keepalived at the last search */
 	uint64_t remains_stamp; /* daemon_remains_stamp() at that time */
 	int64_t searched_ms; /* monotonic */
+	bool is_late; /* the last search ran out of time */
 	bool is_complete;
 	int64_t due_ms; /* of the next routine search, monotonic; 0: there was none yet */
 	int64_t pause_ms;

@@ -129,7 +129,7 @@ static void disk_watch_search(struct disk_writer *w, struct arena *scratch)
 		return;
 	if (w->needs_directory)
 		disk_watch_add_directory(w, scratch);
-	process_list_files(w->pid, scratch, &files);
+	process_list_own_files(w->pid, scratch, &files);
 	VEC_FOREACH (const struct process_file, file, &files) {
 		if (w->use_count < USES_MAX && disk_watch_can_grow(file->target) &&
 		    examined++ < FILES_MAX)

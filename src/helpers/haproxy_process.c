@@ -3,7 +3,6 @@
 
 #include "helpers/haproxy_process.h"
 
-#include <dirent.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -11,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/files/descriptors.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -21,30 +21,35 @@
 
 #define PROC_FILE_MAX ((size_t)16 << 20)
 
+/* HAProxy binds its listeners before it has clients. This allows for those that are not TCP. */
+#define OTHER_SOCKETS_MAX 2048
+
 static const char *haproxy_process_file(const struct haproxy_process *process, const char *name)
 {
 	return arena_printf(process->arena, "/proc/%d/%s", (int)process->pid, name);
 }
 
-/* Maps the inodes of its sockets, in decimal, to their creators: root, or the allowed user. */
-static struct map haproxy_process_list_sockets(const struct haproxy_process *process, uid_t allowed)
+/* Maps the inodes of its sockets, in decimal, to their creators: root, or its own user. */
+static struct map haproxy_process_list_sockets(const struct haproxy_process *process)
 {
 	struct map inodes = { 0 };
-	DIR *fds = opendir(haproxy_process_file(process, "fd"));
-	if (fds == NULL)
-		return inodes;
-	for (const struct dirent *entry; (entry = readdir(fds)) != NULL;) {
-		char link[sizeof("socket:")] = "";
+	struct descriptors walk;
+	struct vec listeners = { 0 };
+	tcp_table_read(TCP_TABLE_LISTENING, &listeners);
+	const size_t most = listeners.count + OTHER_SOCKETS_MAX;
+	vec_done(&listeners);
+	descriptors_open(&walk, process_directory(process->pid, process->arena));
+	while (inodes.used < most && descriptors_next(&walk)) {
 		struct stat info;
-		if (readlinkat(dirfd(fds), entry->d_name, link, sizeof(link) - 1) > 0 &&
-		    strcmp(link, "socket:") == 0 &&
-		    fstatat(dirfd(fds), entry->d_name, &info, 0) == 0 && S_ISSOCK(info.st_mode) &&
-		    (info.st_uid == 0 || info.st_uid == allowed))
+		const char *name = arena_printf(process->arena, "fd/%" PRId64, walk.fd);
+		if (walk.inode != NULL && stat(haproxy_process_file(process, name), &info) == 0 &&
+		    S_ISSOCK(info.st_mode) &&
+		    (info.st_uid == 0 || info.st_uid == process->view.uid))
 			map_add(&inodes,
 				arena_printf(process->arena, "%ju", (uintmax_t)info.st_ino),
 				info.st_uid);
 	}
-	closedir(fds);
+	descriptors_close(&walk);
 	return inodes;
 }
 
@@ -140,12 +145,7 @@ bool haproxy_process_inspect(pid_t pid, struct haproxy_process *out)
 	if (!daemons_describe(pid, "haproxy", out->arena, &out->view) || out->view.files.count == 0)
 		return false;
 	out->started_ms = out->view.started_ms;
-	/* Without a user namespace, only root can create a container. Its image can name any user. */
-	if (daemons_differs(pid, "ns/user", out->arena))
-		return false;
-	const bool is_in_container = daemons_differs(pid, "ns/pid", out->arena);
-	struct map inodes =
-		haproxy_process_list_sockets(out, is_in_container ? out->view.uid : geteuid());
+	struct map inodes = haproxy_process_list_sockets(out);
 	haproxy_process_find_ports(out, &inodes);
 	haproxy_process_find_paths(out, &inodes);
 	map_done(&inodes);

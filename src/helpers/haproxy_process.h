@@ -1,11 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* An HAProxy process that root has started, with its listeners and its configuration.
- *
- * Anybody can give a process that name, and a real one drops its privileges. The proof is a
- * listening socket that root has created, or a container that root has set up. No file that a
- * process names is opened without it. */
+/* An HAProxy process of the site (model/network/site_process.h), with its listeners and its
+ * configuration. */
 
 #pragma once
 
@@ -27,7 +24,7 @@ struct haproxy_process {
 	bool has_draft; /* they have changed since it started */
 };
 
-/* False if it has no listener, or no proof. Call haproxy_process_done() in either case. */
+/* False if it has no listener, or is not the site's. Call haproxy_process_done() in either case. */
 bool haproxy_process_inspect(pid_t pid, struct haproxy_process *out);
 void haproxy_process_done(struct haproxy_process *process);
 

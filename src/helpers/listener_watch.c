@@ -32,6 +32,7 @@ struct watched_listener {
 	bool is_container;
 	bool is_activated; /* a socket unit is listening for it, so it needs no process */
 	bool is_retired;
+	struct upstream upstream;
 	bool had_upstream; /* at the last sample */
 	int64_t sampled_ms; /* monotonic */
 	int64_t queried_ms; /* monotonic; 0: not since it was last running */
@@ -46,6 +47,8 @@ static void listener_watch_add(struct listener_watch *watch, struct watched_list
 	item.report.groups = sentinel_conf_copy(&item.report, watch->arena);
 	if (watch->items.count < LISTENERS_MAX)
 		VEC_PUSH(&watch->items, struct watched_listener, item);
+	else
+		watch->is_full = true;
 }
 
 bool listener_watch_recall(struct listener_watch *watch, const char *text)
@@ -179,7 +182,8 @@ static void listener_watch_check_upstream(struct watched_listener *item, struct 
 	if (clock_mono_ms() - item->sampled_ms < UPSTREAM_MS ||
 	    !listener_watch_may_be_replica(item))
 		return;
-	const bool is_missing = item->pid != 0 && upstream_is_missing(item->pid, arena);
+	const bool is_missing =
+		item->pid != 0 && upstream_is_missing(&item->upstream, item->pid, arena);
 	item->report.lacks_upstream = is_missing && !item->had_upstream;
 	item->had_upstream = !is_missing;
 	item->sampled_ms = clock_mono_ms();
@@ -214,6 +218,7 @@ bool listener_watch_report(struct listener_watch *watch, struct arena *arena,
 	bool has_exited = false;
 	facts->listeners = reports;
 	facts->listener_count = 0;
+	facts->has_unwatched_listeners = watch->is_full;
 	VEC_FOREACH (struct watched_listener, item, &watch->items) {
 		has_exited = listener_watch_check(item, arena) || has_exited;
 		listener_watch_check_upstream(item, arena);

@@ -16,6 +16,7 @@ struct arena;
 struct listener_watch {
 	struct arena *arena;
 	struct vec items;
+	bool is_full; /* a listener was left out */
 };
 
 /* Adds a unit that an earlier run has found, from "NAME,ADDRESS:PORT". False if the text is invalid. */

@@ -48,6 +48,7 @@
 #include "helpers/proc/host_path.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/program_watch.h"
+#include "helpers/socket_list.h"
 #include "helpers/stop_requests.h"
 #include "helpers/store_servers.h"
 #include "helpers/store_watch.h"
@@ -62,7 +63,7 @@
 /* Addresses and the states of known processes are cheap to read. */
 #define TICK_MS 1000
 
-/* A search for processes reads a file of each. */
+/* A search for processes also reads their configuration. */
 #define SEARCH_MS 5000
 
 /* While HAProxy is stopped, systemd is queried less and less often. */
@@ -81,7 +82,7 @@
 #define SAMPLE_LIMIT_MS      8000
 #define SAMPLE_VRRP_LIMIT_MS 1200
 
-/* A single check waits 5s for the first document. */
+/* A single check waits 5s for the first document, unless it has --timeout. */
 #define SAMPLE_FIRST_LIMIT_MS 3000
 #define STORES_FIRST_LIMIT_MS 3500
 #define STORES_LEAST_WAIT_MS  300
@@ -132,6 +133,7 @@ struct network_watch {
 	char **argv;
 	const char *socket; /* or NULL */
 	bool alone;
+	int64_t timeout_ms; /* holter's --timeout; 0: none */
 	struct arena *arena; /* of the calls */
 	struct vec calls;
 	struct interface_watch interfaces;
@@ -146,6 +148,7 @@ struct network_watch {
 	int64_t begun_ms;
 	int64_t sample_pause_ms;
 	int64_t sample_took_ms;
+	int64_t calls_due_ms;
 
 	struct arena *search_arena; /* of the next four */
 	struct daemons daemons;
@@ -202,6 +205,8 @@ static bool network_answer_read_arguments(struct network_watch *w)
 			w->alone = true;
 		else if (strcmp(word, "database-login") == 0)
 			w->stores.may_log_in = true;
+		else if (text_has_prefix(word, "timeout="))
+			num_i64(word + strlen("timeout="), 0, INT32_MAX, &w->timeout_ms);
 		else if (text_has_prefix(word, "daemon="))
 			daemon_watch_recall(&w->inventory, word + strlen("daemon="));
 		else if (text_has_prefix(word, "stateless="))
@@ -216,11 +221,20 @@ static bool network_answer_read_arguments(struct network_watch *w)
 	return true;
 }
 
+/* Extends a limit for the first document. Half of --timeout is left for holter's other queries. */
+static int64_t network_answer_extend(const struct network_watch *w, int64_t limit_ms)
+{
+	if (w->sampled_ms != 0)
+		return limit_ms;
+	return MAX(limit_ms, limit_ms * (w->timeout_ms / 2) / STORES_FIRST_LIMIT_MS);
+}
+
 static void network_answer_limit_sample(const struct network_watch *w)
 {
 	int64_t limit_ms = w->instance_count > 0 ? SAMPLE_VRRP_LIMIT_MS : SAMPLE_LIMIT_MS;
 	if (w->sampled_ms == 0)
-		limit_ms = w->begun_ms + SAMPLE_FIRST_LIMIT_MS - clock_mono_ms();
+		limit_ms = w->begun_ms + network_answer_extend(w, SAMPLE_FIRST_LIMIT_MS) -
+			   clock_mono_ms();
 	output_limit_programs(MAX(limit_ms, SAMPLE_VRRP_LIMIT_MS));
 }
 
@@ -317,7 +331,7 @@ static void network_answer_search_unit(struct network_watch *w, const struct dae
 		return;
 	struct vec units = { 0 };
 	now.arena = arena_new();
-	output_limit_programs(UNIT_LIMIT_MS);
+	output_limit_programs(network_answer_extend(w, UNIT_LIMIT_MS));
 	haproxy_unit_list(now.arena, &units);
 	VEC_FOREACH (const struct haproxy_unit, unit, &units) {
 		if (now.found.name == NULL &&
@@ -583,21 +597,18 @@ static bool network_answer_has_exited(const struct vec *processes)
 static void network_answer_search_if_due(struct network_watch *w, const char *host,
 					 struct arena *arena)
 {
-	const bool lacks_haproxy =
-		w->socket != NULL &&
-		(w->haproxy.file != NULL ? w->haproxy.worker == 0 : w->daemons.haproxy.count == 0);
-	const bool is_missing = (lacks_haproxy && w->haproxy.file != NULL) ||
-				(w->instance_count > 0 && w->daemons.keepalived.count == 0);
+	const bool is_missing =
+		(w->socket != NULL && w->haproxy.file != NULL && w->haproxy.worker == 0) ||
+		(w->instance_count > 0 && w->daemons.keepalived.count == 0);
 	const bool is_outdated = w->search_arena == NULL ||
 				 network_answer_has_exited(&w->daemons.haproxy) ||
 				 network_answer_has_exited(&w->daemons.keepalived);
 	if (!is_outdated && clock_mono_ms() - w->searched_ms < (is_missing ? TICK_MS : SEARCH_MS))
 		return;
-	const bool is_routine = !is_outdated && !is_missing && !lacks_haproxy;
 	daemons_done(&w->daemons);
 	arena_free(w->search_arena);
 	w->search_arena = arena_new();
-	w->sees_processes = daemons_find(is_routine, w->search_arena, &w->daemons);
+	w->sees_processes = daemons_find(w->search_arena, &w->daemons);
 	w->searched_ms = clock_mono_ms();
 	network_answer_search_keepalived(w, host);
 	network_answer_search_haproxy(w, arena);
@@ -863,6 +874,16 @@ static void network_answer_search_stores(struct network_watch *w)
 	store_watch_search(&w->stores, listeners);
 }
 
+/* Calls only explain a fault, so a busy host's first document does not wait for them. */
+static void network_answer_sample_calls(struct network_watch *w, const struct network_facts *facts)
+{
+	const int64_t begun_ms = clock_mono_ms();
+	if (begun_ms < w->calls_due_ms || (w->sampled_ms == 0 && socket_list_is_long()))
+		return;
+	calls_sample(facts, w->arena, &w->calls);
+	w->calls_due_ms = begun_ms + socket_list_pause_ms(begun_ms);
+}
+
 static void network_answer_add_units(struct network_watch *w, struct arena *arena,
 				     struct network_facts *facts)
 {
@@ -873,13 +894,14 @@ static void network_answer_add_units(struct network_watch *w, struct arena *aren
 	if (owner_cache_needs_root())
 		as_root(w->argc, w->argv);
 	const bool is_first = w->sampled_ms == 0;
+	const int64_t stores_ms = network_answer_extend(w, STORES_FIRST_LIMIT_MS);
 	network_answer_search_stores(w);
 	store_watch_refresh(&w->stores, 0);
 	if (has_changed)
 		listener_watch_search(&w->listeners);
 	if (begun_ms - w->sampled_ms >= pause_ms) {
 		listener_watch_search(&w->listeners);
-		calls_sample(facts, w->arena, &w->calls);
+		network_answer_sample_calls(w, facts);
 		network_answer_find_key_ports(w, &facts->keys, arena);
 		w->sampled_ms = clock_mono_ms();
 		w->sample_took_ms = w->sampled_ms - begun_ms;
@@ -890,7 +912,7 @@ static void network_answer_add_units(struct network_watch *w, struct arena *aren
 		w->sample_pause_ms = SAMPLE_FIRST_MS;
 	output_limit_programs(0);
 	if (is_first)
-		store_watch_refresh(&w->stores, MAX(w->begun_ms + STORES_FIRST_LIMIT_MS,
+		store_watch_refresh(&w->stores, MAX(w->begun_ms + stores_ms,
 						    clock_mono_ms() + STORES_LEAST_WAIT_MS));
 	store_watch_report(&w->stores, arena, facts);
 	disk_watch_refresh(&w->disks, &w->inventory.pids, &w->stores);

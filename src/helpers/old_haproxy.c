@@ -25,7 +25,7 @@
 #define PAUSE_FIRST_MS 500
 #define PAUSE_LAST_MS  10000
 
-/* The pause is at least this many times as long as a count took. */
+/* The pause is at least this many times as long as a count took. The factor grows with the pause. */
 #define COUNT_COST 20
 
 /* With more, the connections are reported as uncounted. */
@@ -200,5 +200,6 @@ void old_haproxy_refresh(struct old_haproxy *old, const struct vec *processes, c
 	if (pids.count > 0)
 		old_haproxy_count_connections(old, &pids);
 	vec_done(&pids);
-	old->due_ms = begun_ms + MAX(pause_ms, COUNT_COST * (clock_mono_ms() - begun_ms));
+	const int64_t cost = COUNT_COST * pause_ms / PAUSE_FIRST_MS;
+	old->due_ms = begun_ms + MAX(pause_ms, cost * (clock_mono_ms() - begun_ms));
 }

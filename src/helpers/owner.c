@@ -3,8 +3,6 @@
 
 #include "helpers/owner.h"
 
-#include <ctype.h>
-#include <dirent.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -12,7 +10,6 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "base/map.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -22,6 +19,7 @@
 #include "helpers/proc/host_path.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
+#include "helpers/proc/socket_holders.h"
 #include "helpers/published_ports.h"
 #include "helpers/socket_list.h"
 #include "helpers/unit_processes.h"
@@ -382,18 +380,15 @@ static void owner_find_clients(struct arena *arena, struct vec *listeners)
 	VEC_FOREACH (const struct listener, listener, listeners)
 		needed = needed ||
 			 (listener->owner.container != NULL && listener->owner.unit == NULL);
-	DIR *processes = needed ? opendir("/proc") : NULL;
-	if (processes == NULL)
-		return;
-	for (const struct dirent *entry; (entry = readdir(processes)) != NULL;) {
-		if (!isdigit((unsigned char)entry->d_name[0]))
-			continue;
-		const char *name = output_read_text(
-			arena, arena_printf(arena, "/proc/%s/comm", entry->d_name));
-		if (text_is_choice("docker\n|podman\n", name))
-			owner_add_client(arena, entry->d_name, listeners);
+	struct vec processes = { 0 };
+	if (needed)
+		process_list(arena, &processes);
+	VEC_FOREACH (const struct process, process, &processes) {
+		if (text_is_choice("docker|podman", process->name))
+			owner_add_client(arena, arena_printf(arena, "%d", (int)process->pid),
+					 listeners);
 	}
-	closedir(processes);
+	vec_done(&processes);
 }
 
 /* A socket has the group that created it, which is systemd's or a socket unit's if it was passed
@@ -410,30 +405,15 @@ static void owner_set_process(struct listener *listener, int64_t pid, struct are
 static void owner_find_processes(struct vec *listeners, struct arena *arena)
 {
 	struct listener *all = listeners->items;
-	struct arena *scratch = arena_new();
-	struct map by_inode = { 0 };
-	struct vec processes = { 0 };
-	size_t left = 0;
+	const char **inodes = arena_array(arena, listeners->count, sizeof(*inodes));
+	int64_t *pids = arena_array(arena, listeners->count, sizeof(*pids));
 	for (size_t i = 0; i < listeners->count; i++)
-		left += all[i].inode != NULL && map_add(&by_inode, all[i].inode, i);
-	if (left > 0)
-		process_list(scratch, &processes);
-	VEC_FOREACH (const struct process, process, &processes) {
-		struct vec inodes = { 0 };
-		if (left > 0 && !(process->pid == 1 && same_text(process->name, "systemd")))
-			process_list_sockets(process->pid, scratch, &inodes);
-		VEC_FOREACH (const char *const, inode, &inodes) {
-			const size_t at = map_get(&by_inode, *inode);
-			if (at >= listeners->count || all[at].pid != 0)
-				continue;
-			owner_set_process(&all[at], process->pid, arena);
-			left--;
-		}
-		vec_done(&inodes);
+		inodes[i] = all[i].inode;
+	socket_holders_find(inodes, listeners->count, pids);
+	for (size_t i = 0; i < listeners->count; i++) {
+		if (pids[i] != 0)
+			owner_set_process(&all[i], pids[i], arena);
 	}
-	vec_done(&processes);
-	map_done(&by_inode);
-	arena_free(scratch);
 }
 
 /* Finds the units of the sockets that only systemd has open: "[::]:9200 check.socket ...". */
@@ -728,7 +708,7 @@ static size_t owner_add_logs(struct arena *arena, const char *pid, const char **
 	struct vec files = { 0 };
 	int64_t number = 0;
 	num_i64(pid, 1, INT32_MAX, &number);
-	process_list_files(number, arena, &files);
+	process_list_own_files(number, arena, &files);
 	VEC_FOREACH (const struct process_file, file, &files) {
 		const char *log = owner_is_log(file->target)
 					  ? host_path_find(number, file->target, arena)

@@ -3,7 +3,6 @@
 
 #include "helpers/program_watch.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
@@ -12,9 +11,10 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/num.h"
+#include "base/map.h"
 #include "helpers/owner.h"
 #include "helpers/proc/output_read.h"
+#include "helpers/proc/process.h"
 #include "model/network/facts.h"
 #include "model/profile.h"
 
@@ -43,24 +43,37 @@ static const struct profile *program_watch_identify(pid_t pid, struct arena *are
 	return slash == NULL ? NULL : profile_of_program(slash + 1);
 }
 
+static bool program_watch_is_known(const char *program, struct map *others)
+{
+	if (map_get(others, program) != MAP_NONE)
+		return false;
+	if (profile_of_program(program) != NULL)
+		return true;
+	map_add(others, program, 0);
+	return false;
+}
+
 static bool program_watch_search(struct program_watch *watch, struct arena *arena)
 {
-	DIR *proc = opendir("/proc");
-	int64_t pid;
-	if (proc == NULL)
-		return false;
-	for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
-		if (!num_i64(entry->d_name, 1, INT32_MAX, &pid))
+	struct vec all = { 0 };
+	struct map others = { 0 }; /* programs without a profile */
+	process_list(arena, &all);
+	VEC_FOREACH (const struct process, process, &all) {
+		if (!program_watch_is_known(process->program, &others) &&
+		    !program_watch_is_known(process->name, &others))
 			continue;
-		const struct profile *profile = program_watch_identify((pid_t)pid, arena);
+		const struct profile *profile = program_watch_identify((pid_t)process->pid, arena);
 		VEC_FOREACH (struct watched_program, item, &watch->items) {
-			if (item->profile == profile && item->pid == 0)
-				item->pid = (pid_t)pid;
+			if (item->profile == profile && item->pid == 0 &&
+			    process_judge(process->pid, NULL, arena) != SITE_FOREIGN)
+				item->pid = (pid_t)process->pid;
 		}
 	}
-	closedir(proc);
+	const bool is_listed = all.count > 0;
+	map_done(&others);
+	vec_done(&all);
 	watch->searched_ms = clock_mono_ms();
-	return true;
+	return is_listed;
 }
 
 static void program_watch_begin(struct program_watch *watch)

@@ -3,13 +3,48 @@
 
 #include "helpers/socket_list.h"
 
+#include <sys/param.h>
+
+#include "base/arena.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/hash.h"
+#include "base/num.h"
 #include "base/vec.h"
 #include "helpers/proc/output_read.h"
 
+#define LONG_LIST 2000
+
+/* With a long list, each kind of search gets this fraction of the time. */
+#define TIME_PARTS   500
+#define PAUSE_MAX_MS 600000
+
+static int64_t socket_list_count(const char *path, const char *key)
+{
+	struct arena *arena = arena_new();
+	int64_t count = 0;
+	num_i64(output_find_value(arena, output_read_text(arena, path), key), 0, INT32_MAX, &count);
+	arena_free(arena);
+	return count;
+}
+
+bool socket_list_is_long(void)
+{
+	const int64_t ipv4 = socket_list_count("/proc/net/sockstat", "TCP: inuse");
+	const int64_t ipv6 = socket_list_count("/proc/net/sockstat6", "TCP6: inuse");
+	return ipv4 + ipv6 > LONG_LIST;
+}
+
+int64_t socket_list_pause_ms(int64_t begun_ms)
+{
+	const int64_t took_ms = clock_mono_ms() - begun_ms;
+	return socket_list_is_long() ? MIN(took_ms * TIME_PARTS, PAUSE_MAX_MS) : 0;
+}
+
 uint64_t socket_list_stamp(enum tcp_table_state state)
 {
+	if (state != TCP_TABLE_LISTENING && socket_list_is_long())
+		return 0;
 	struct vec sockets = { 0 };
 	const bool is_read = tcp_table_read(state, &sockets);
 	uint64_t stamp = 1;

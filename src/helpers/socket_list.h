@@ -11,6 +11,12 @@
 
 struct bytes;
 
+/* Whether the host has so many connections that listing them is costly. */
+bool socket_list_is_long(void);
+
+/* The least pause after a search of the connections that began at this monotonic time. */
+int64_t socket_list_pause_ms(int64_t begun_ms);
+
 /* Changes with the sockets in this state; 0: unknown. */
 uint64_t socket_list_stamp(enum tcp_table_state state);
 

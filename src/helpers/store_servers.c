@@ -8,8 +8,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/map.h"
@@ -22,7 +20,6 @@
 #include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
 #include "model/profile.h"
-#include "model/units/services.h"
 
 /* Of init programs and scripts between a container's first process and its server. */
 #define WRAPPERS_MAX 4
@@ -84,24 +81,6 @@ static bool store_servers_has_data_unit(const struct owner *owner)
 	return profile_has(profile_of_unit(owner->unit), PROFILE_DATA);
 }
 
-/* Anybody can choose a process's name and environment, and lend a socket to a setuid program. Only
- * root chooses its user and its control group. */
-static bool store_servers_is_trusted(pid_t pid, const struct owner *owner, struct arena *arena)
-{
-	struct stat program;
-	uid_t uid;
-	gid_t gid;
-	if (stat(arena_printf(arena, "/proc/%d/exe", (int)pid), &program) == 0 &&
-	    (program.st_mode & S_ISUID) != 0)
-		return false;
-	if (!process_read_user(pid, arena, &uid, &gid))
-		return false;
-	if (uid < DAEMONS_FIRST_ORDINARY_UID || uid == geteuid())
-		return true;
-	return owner->engine != NULL || service_is_pacemaker_unit(owner->unit) ||
-	       store_servers_has_data_unit(owner);
-}
-
 /* The usual port is the best guess for that of clients, and then the lowest. INT64_MAX: never. */
 static int64_t store_servers_rank(const struct store_kind *kind,
 				  const struct network_socket *socket)
@@ -143,7 +122,7 @@ static void store_servers_add(const struct vec *listeners, const struct listener
 	};
 	struct vec sockets = { 0 };
 	if (!store_servers_identify(pid, server.is_published ? WRAPPERS_MAX : 0, arena, &server) ||
-	    !store_servers_is_trusted(server.pid, &first->owner, arena))
+	    process_judge(server.pid, server.kind->programs, arena) == SITE_FOREIGN)
 		return;
 	VEC_FOREACH (const struct listener, listener, listeners) {
 		struct network_socket socket;
@@ -245,6 +224,15 @@ static void store_servers_list_tcp(struct socket_search *s, const char *name)
 	fclose(table);
 }
 
+/* False if some are missing. Reading a table can make the kernel scan all connections. */
+static bool store_servers_list_ports(struct socket_search *s)
+{
+	store_servers_list_tcp(s, "tcp");
+	if (s->server->is_published || s->sockets.count < s->server->socket_count)
+		store_servers_list_tcp(s, "tcp6");
+	return s->sockets.count >= s->server->socket_count;
+}
+
 static struct names store_servers_list_unix(const struct socket_search *s)
 {
 	struct vec paths = { 0 };
@@ -269,10 +257,14 @@ bool store_servers_describe(const struct store_server *server, struct arena *are
 			    struct store_target *out)
 {
 	struct socket_search s = { .server = server, .arena = arena };
-	process_list_files(server->pid, arena, &s.files);
+	process_list_own_files(server->pid, arena, &s.files);
 	const bool is_visible = s.files.count > 0;
-	store_servers_list_tcp(&s, "tcp");
-	store_servers_list_tcp(&s, "tcp6");
+	if (!store_servers_list_ports(&s)) {
+		/* Redis can change its port while it has clients. */
+		s.files.count = s.sockets.count = 0;
+		process_list_files(server->pid, arena, &s.files);
+		store_servers_list_ports(&s);
+	}
 	*out = (struct store_target){
 		.pid = server->pid,
 		.root = is_visible ? arena_printf(arena, "/proc/%d/root", (int)server->pid) : "",

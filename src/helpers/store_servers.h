@@ -30,7 +30,7 @@ struct store_server {
 	size_t socket_count;
 };
 
-/* Appends a struct store_server for each one that an ordinary user cannot have started.
+/* Appends a struct store_server for each one that belongs to the site.
  * `listeners`: examined ones, as struct listener. */
 void store_servers_find(const struct vec *listeners, struct arena *arena, struct vec *out);
 

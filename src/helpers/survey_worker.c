@@ -3,13 +3,13 @@
 
 #include "helpers/survey_worker.h"
 
-#include <glob.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hash.h"
+#include "helpers/proc/daemons.h"
 #include "helpers/proc/output_read.h"
 
 /* The flags of a listening socket in /proc/net/unix. */
@@ -29,14 +29,10 @@ static uint64_t survey_worker_stamp_file(const char *path)
 static uint64_t survey_worker_stamp_processes(struct arena *arena)
 {
 	uint64_t stamp = 0;
-	glob_t found;
-	if (glob("/proc/[0-9]*/comm", GLOB_NOSORT, NULL, &found) != 0)
-		return 0;
-	for (size_t i = 0; i < found.gl_pathc; i++) {
-		if (strcmp(output_read_text(arena, found.gl_pathv[i]), "haproxy\n") == 0)
-			stamp += hash_text(0, found.gl_pathv[i]);
-	}
-	globfree(&found);
+	struct vec processes = daemons_list_haproxy(arena);
+	VEC_FOREACH (const struct daemon_process, process, &processes)
+		stamp += hash_mix(1, (uint64_t)process->pid);
+	vec_done(&processes);
 	return stamp;
 }
 

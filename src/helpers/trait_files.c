@@ -101,7 +101,7 @@ static void trait_files_find_appended(struct trait_files *f)
 {
 	const int64_t pid = f->target->pid;
 	struct vec open = { 0 };
-	process_list_files(pid, f->arena, &open);
+	process_list_own_files(pid, f->arena, &open);
 	VEC_FOREACH (const struct process_file, file, &open) {
 		if (file->target[0] != '/' || f->count >= TRAIT_FILES_MAX / 4)
 			continue;

@@ -80,6 +80,17 @@ static bool trait_processes_runs_program(const struct trait_target *t,
 	return false;
 }
 
+/* A backend can lead to any user's listener. Otherwise, a name alone proves nothing. */
+static bool trait_processes_may_be_daemon(const struct trait_target *t,
+					  const struct trait_host *host, int64_t pid)
+{
+	VEC_FOREACH (const struct listener, listener, &host->listeners) {
+		if (listener->pid == pid)
+			return true;
+	}
+	return process_judge(pid, NULL, t->arena) != SITE_FOREIGN;
+}
+
 /* For a daemon without a unit or container of its own. */
 static int64_t trait_processes_search(const struct trait_target *t, const struct trait_host *host)
 {
@@ -96,7 +107,8 @@ static int64_t trait_processes_search(const struct trait_target *t, const struct
 		if (daemon->program == NULL && (daemon->resource == NULL || all[i].parent != 1))
 			continue;
 		if ((daemon->resource == NULL || same_text(host->resources[i], daemon->resource)) &&
-		    daemons_state((pid_t)all[i].pid) != 0)
+		    daemons_state((pid_t)all[i].pid) != 0 &&
+		    trait_processes_may_be_daemon(t, host, all[i].pid))
 			return all[i].pid;
 	}
 	return 0;

@@ -97,6 +97,7 @@ static void run_haproxy(const char *proc, const char *pid, const char *name)
 	mkdir(at(proc), 0755);
 	mkdir(at(process), 0755);
 	write_text(arena_printf(arena, "%s/comm", process), 0644, "haproxy\n");
+	write_text(arena_printf(arena, "%s/status", process), 0644, "Name:\thaproxy\nUid:\t0\n");
 	write_bytes(arena_printf(arena, "%s/cmdline", process), 0644, line,
 		    strlen("haproxy--Ws--f-") + strlen(at(name)) + 1);
 }
@@ -407,6 +408,7 @@ static void run_process(const char *proc, const char *pid, const char *line, siz
 	mkdir(at(proc), 0755);
 	mkdir(at(process), 0755);
 	write_text(arena_printf(arena, "%s/comm", process), 0644, "haproxy\n");
+	write_text(arena_printf(arena, "%s/status", process), 0644, "Name:\thaproxy\nUid:\t0\n");
 	write_bytes(arena_printf(arena, "%s/cmdline", process), 0644, line, len);
 }
 

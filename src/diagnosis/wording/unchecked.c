@@ -140,6 +140,16 @@ static void unchecked_find_stores(const struct cluster *cluster, struct unchecke
 	}
 }
 
+static bool unchecked_has_units(const struct network *network)
+{
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_facts *facts = network->hosts[i].facts;
+		if (facts->is_search_late || facts->has_unwatched_listeners)
+			return true;
+	}
+	return network->unread_count > 0;
+}
+
 struct unchecked unchecked_find(const struct cluster *cluster, const struct problems *problems)
 {
 	struct unchecked found = { .other_haproxies = 0 };
@@ -153,7 +163,7 @@ struct unchecked unchecked_find(const struct cluster *cluster, const struct prob
 	found.parts[UNCHECKED_OPEN_REQUESTS] = problems != NULL && problems->has_open_requests;
 	found.parts[UNCHECKED_STANDBYS] = cluster->has_assumed_standbys;
 	unchecked_find_stores(cluster, &found);
-	found.parts[UNCHECKED_UNITS] = network_of(cluster)->unread_count > 0;
+	found.parts[UNCHECKED_UNITS] = unchecked_has_units(network_of(cluster));
 	if (cluster->instance_count == 0) {
 		found.parts[UNCHECKED_HAPROXY] = cluster->mentions_haproxy;
 	} else {

@@ -72,6 +72,24 @@ static void unread_append_denied(struct bytes *out, const struct network *networ
 			     saying_list(&hosts, HOSTS_NAMED, arena));
 }
 
+static void unread_append_limits(struct bytes *out, const struct network *network,
+				 struct arena *arena)
+{
+	const char **items = arena_array(arena, network->host_count, sizeof(*items));
+	struct names hosts = { items, 0 };
+	bool is_late = false;
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_facts *facts = network->hosts[i].facts;
+		is_late |= facts->is_search_late;
+		if (facts->is_search_late || facts->has_unwatched_listeners)
+			items[hosts.count++] = network->hosts[i].name;
+	}
+	if (hosts.count > 0)
+		bytes_printf(out, "%ssome daemons on %s not checked: %s", out->len > 0 ? "; " : "",
+			     saying_list(&hosts, HOSTS_NAMED, arena),
+			     is_late ? "the search timed out" : "too many listeners");
+}
+
 static void unread_append_stores(struct bytes *out, const struct cluster *cluster,
 				 enum store_access access, struct arena *arena)
 {
@@ -119,6 +137,7 @@ const char *unread_describe(const struct cluster *cluster, struct arena *arena)
 		unread_append_clause(&text, network_of(cluster), state, true, arena);
 		unread_append_clause(&text, network_of(cluster), state, false, arena);
 	}
+	unread_append_limits(&text, network_of(cluster), arena);
 	for (enum store_access access = 0; access < STORE_ACCESS_COUNT; access++) {
 		if (access != STORE_CHECKED)
 			unread_append_stores(&text, cluster, access, arena);

@@ -4,7 +4,6 @@
 #include "helpers/proc/daemons.h"
 
 #include <ctype.h>
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
@@ -25,9 +24,6 @@
 #include "base/text.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
-
-/* Routine searches examine a new process this many times, and then once in this many. */
-#define RECHECK_SEARCHES 12
 
 #define FILE_MAX ((size_t)4 << 20)
 
@@ -174,21 +170,6 @@ struct names daemons_list_files(const struct names *words, struct arena *arena)
 	return output_give_names(&files, arena);
 }
 
-/* Root trusts only what root has started. A setuid program gets that user too, and any name through a link. */
-static bool daemons_is_trusted(pid_t pid, uid_t uid, const char *program, struct arena *arena)
-{
-	char path[PATH_MAX];
-	struct stat info;
-	if (geteuid() != 0)
-		return uid == 0 || uid == geteuid();
-	const char *exe = arena_printf(arena, "/proc/%d/exe", (int)pid);
-	ssize_t len = readlink(exe, path, sizeof(path) - 1);
-	path[MAX(len, 0)] = '\0';
-	const char *slash = strrchr(path, '/');
-	return uid == 0 && slash != NULL && text_has_prefix(slash + 1, program) &&
-	       stat(exe, &info) == 0 && (info.st_mode & S_ISUID) == 0;
-}
-
 const struct daemon_process *daemons_first_trusted(const struct vec *processes)
 {
 	VEC_FOREACH (const struct daemon_process, process, processes) {
@@ -198,8 +179,8 @@ const struct daemon_process *daemons_first_trusted(const struct vec *processes)
 	return NULL;
 }
 
-bool daemons_describe(pid_t pid, const char *program, struct arena *arena,
-		      struct daemon_process *out)
+static bool daemons_read(pid_t pid, const char *program, enum site_standing standing,
+			 struct arena *arena, struct daemon_process *out)
 {
 	uid_t uid;
 	gid_t gid;
@@ -212,7 +193,7 @@ bool daemons_describe(pid_t pid, const char *program, struct arena *arena,
 	*out = (struct daemon_process){
 		.pid = pid,
 		.uid = uid,
-		.untrusted = !daemons_is_trusted(pid, uid, program, arena),
+		.untrusted = standing != SITE_OWN,
 		.started_ms = daemons_started_ms(pid),
 		.root = apart ? arena_printf(arena, "/proc/%d/root", (int)pid) : "",
 		.files = daemons_list_files(&words, arena),
@@ -222,18 +203,27 @@ bool daemons_describe(pid_t pid, const char *program, struct arena *arena,
 	return true;
 }
 
+bool daemons_describe(pid_t pid, const char *program, struct arena *arena,
+		      struct daemon_process *out)
+{
+	const enum site_standing standing = process_judge(pid, program, arena);
+	return standing >= SITE_DEPLOYED && daemons_read(pid, program, standing, arena, out);
+}
+
 static void daemons_add(pid_t pid, const char *program, struct arena *arena, struct daemons *out)
 {
 	const bool is_haproxy = strcmp(program, "haproxy") == 0;
-	struct vec *list = is_haproxy ? &out->haproxy : &out->keepalived;
 	struct daemon_process process;
-	if (daemons_differs(pid, "net/dev", arena) ||
-	    !daemons_describe(pid, program, arena, &process))
+	if (daemons_differs(pid, "net/dev", arena))
+		return;
+	if (daemons_describe(pid, program, arena, &process))
+		VEC_PUSH(is_haproxy ? &out->haproxy : &out->keepalived, struct daemon_process,
+			 process);
+	else if (!site_process_has_dropped_root(process_directory(pid, arena)) ||
+		 !daemons_read(pid, program, SITE_FOREIGN, arena, &process))
 		return;
 	if (is_haproxy)
 		VEC_PUSH(&out->any_haproxy, struct daemon_process, process);
-	if (geteuid() != 0 || process.uid < DAEMONS_FIRST_ORDINARY_UID)
-		VEC_PUSH(list, struct daemon_process, process);
 }
 
 static int daemons_by_start(const void *a, const void *b)
@@ -249,113 +239,70 @@ static int daemons_by_start(const void *a, const void *b)
 struct vec daemons_list_haproxy(struct arena *arena)
 {
 	struct vec list = { 0 };
-	DIR *proc = opendir("/proc");
-	if (proc == NULL)
-		return list;
-	for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
+	struct vec all = { 0 };
+	process_list(arena, &all);
+	VEC_FOREACH (const struct process, one, &all) {
 		struct daemon_process process;
-		char name[32];
-		int64_t pid;
-		if (num_i64(entry->d_name, 1, INT32_MAX, &pid) &&
-		    daemons_read_proc((pid_t)pid, "comm", name, sizeof(name)) &&
-		    strcmp(name, "haproxy\n") == 0 &&
-		    daemons_describe((pid_t)pid, "haproxy", arena, &process))
+		if (strcmp(one->name, "haproxy") == 0 &&
+		    daemons_describe((pid_t)one->pid, "haproxy", arena, &process))
 			VEC_PUSH(&list, struct daemon_process, process);
 	}
-	closedir(proc);
+	vec_done(&all);
 	vec_sort(&list, sizeof(struct daemon_process), daemons_by_start);
 	return list;
 }
 
-static bool daemons_is_dockerd(pid_t pid, struct arena *arena)
+static bool daemons_is_dockerd(const struct process *process, struct arena *arena)
 {
-	char name[32];
-	return daemons_read_proc(pid, "comm", name, sizeof(name)) &&
-	       text_is_choice("dockerd\n|dockerd-current\n", name) && daemons_state(pid) != 0 &&
-	       !daemons_differs(pid, "net/dev", arena);
+	const pid_t pid = (pid_t)process->pid;
+	return text_is_choice("dockerd|dockerd-current", process->name) &&
+	       daemons_state(pid) != 0 && !daemons_differs(pid, "net/dev", arena) &&
+	       process_judge(pid, "dockerd", arena) >= SITE_DEPLOYED;
 }
 
 /* Its pid file proves nothing: that outlasts a crash, and can be anywhere. */
 bool daemons_has_dockerd(struct arena *arena)
 {
-	static int64_t pid; /* the last one tried */
-	if (daemons_is_dockerd((pid_t)pid, arena))
-		return true;
+	struct vec all = { 0 };
 	bool is_found = false;
-	DIR *proc = opendir("/proc");
-	if (proc == NULL)
-		return false;
-	for (const struct dirent *entry; !is_found && (entry = readdir(proc)) != NULL;)
-		is_found = num_i64(entry->d_name, 1, INT32_MAX, &pid) &&
-			   daemons_is_dockerd((pid_t)pid, arena);
-	closedir(proc);
+	process_list(arena, &all);
+	VEC_FOREACH (const struct process, process, &all)
+		is_found = is_found || daemons_is_dockerd(process, arena);
+	vec_done(&all);
 	return is_found;
 }
 
-/* process_name in keepalived.conf changes neither the program nor the command line. */
-static bool daemons_is_renamed_keepalived(pid_t pid)
+/* process_name in keepalived.conf does not change the program. */
+static bool daemons_is_keepalived(const struct process *process)
 {
-	char exe[64];
-	char path[PATH_MAX];
-	snprintf(exe, sizeof(exe), "/proc/%d/exe", (int)pid);
-	const ssize_t len = readlink(exe, path, sizeof(path) - 1);
-	path[MAX(len, 0)] = '\0';
-	if (len == -1 && errno == EACCES)
-		daemons_read_proc(pid, "cmdline", path, sizeof(path));
-	const char *slash = strrchr(path, '/');
-	return text_is_choice("keepalived|keepalived (deleted)", slash == NULL ? path : slash + 1);
+	return strcmp(process->name, "keepalived") == 0 ||
+	       text_is_choice("keepalived|keepalived (deleted)", process->program);
 }
 
-/* False if the process is another program. */
-static bool daemons_examine(pid_t pid, struct arena *arena, struct daemons *out)
+static bool daemons_ends_with_site(const struct vec *haproxy, struct arena *arena)
 {
-	char name[32];
-	if (!daemons_read_proc(pid, "comm", name, sizeof(name)))
-		return false;
-	if (strcmp(name, "haproxy\n") == 0)
-		daemons_add(pid, "haproxy", arena, out);
-	else if (strcmp(name, "keepalived\n") == 0 || daemons_is_renamed_keepalived(pid))
-		daemons_add(pid, "keepalived", arena, out);
-	else
-		return false;
-	return true;
+	const struct daemon_process *newest = vec_last(haproxy, sizeof(*newest));
+	return process_judge(newest->pid, "haproxy", arena) >= SITE_DEPLOYED;
 }
 
-struct daemons_other {
-	int64_t pid;
-	unsigned searches; /* that have seen it */
-};
-
-bool daemons_find(bool is_routine, struct arena *arena, struct daemons *out)
+bool daemons_find(struct arena *arena, struct daemons *out)
 {
-	static struct vec last_others; /* in ascending order, like /proc */
-	const struct daemons_other *known = last_others.items;
-	struct vec others = { 0 };
-	size_t at = 0;
-	char name[32];
-	int64_t pid;
-	DIR *proc = opendir("/proc");
-	if (proc == NULL)
-		return false;
-	for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
-		if (!num_i64(entry->d_name, 1, INT32_MAX, &pid))
-			continue;
-		while (at < last_others.count && known[at].pid < pid)
-			at++;
-		const unsigned searches =
-			at < last_others.count && known[at].pid == pid ? known[at].searches : 0;
-		const bool is_skipped = is_routine && searches > RECHECK_SEARCHES &&
-					searches % RECHECK_SEARCHES != 0;
-		if (is_skipped || !daemons_examine((pid_t)pid, arena, out))
-			VEC_ADD(&others, struct daemons_other, pid, searches + 1);
+	struct vec all = { 0 };
+	process_list(arena, &all);
+	VEC_FOREACH (const struct process, process, &all) {
+		if (strcmp(process->name, "haproxy") == 0)
+			daemons_add((pid_t)process->pid, "haproxy", arena, out);
+		else if (daemons_is_keepalived(process))
+			daemons_add((pid_t)process->pid, "keepalived", arena, out);
 	}
-	closedir(proc);
-	vec_done(&last_others);
-	last_others = others;
+	vec_done(&all);
 	vec_sort(&out->haproxy, sizeof(struct daemon_process), daemons_by_start);
 	vec_sort(&out->any_haproxy, sizeof(struct daemon_process), daemons_by_start);
 	vec_sort(&out->keepalived, sizeof(struct daemon_process), daemons_by_start);
-	return daemons_read_proc(1, "comm", name, sizeof(name));
+	/* What has replaced a worker is the site's, and newer. */
+	while (out->any_haproxy.count > 0 && !daemons_ends_with_site(&out->any_haproxy, arena))
+		out->any_haproxy.count--;
+	return daemons_state(1) != 0;
 }
 
 void daemons_done(struct daemons *daemons)

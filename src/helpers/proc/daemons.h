@@ -14,13 +14,10 @@
 struct arena;
 struct bytes;
 
-/* UID_MIN of login.defs(5). */
-#define DAEMONS_FIRST_ORDINARY_UID 1000
-
 struct daemon_process {
 	pid_t pid;
 	uid_t uid;
-	/* Any user may have started it, with any name and arguments. It shows that a daemon is running, but nothing that it names is opened. */
+	/* Below SITE_OWN: it shows that a daemon is running, but root parses no file for it. */
 	bool untrusted;
 	int64_t started_ms; /* wall clock */
 	const char *root; /* in front of its paths: "/proc/PID/root" in a container, else "" */
@@ -34,18 +31,17 @@ struct daemon_process {
 struct daemons {
 	struct vec haproxy;
 	struct vec keepalived;
-	struct vec any_haproxy; /* of all users: a worker may run as nobody */
+	struct vec any_haproxy; /* also replaced workers, which have closed their listeners */
 };
 
-/* False if /proc hides the processes of other users. Root skips those of ordinary users. A routine
- * search also skips processes that have been other programs for a while, since few of them exec. */
-bool daemons_find(bool is_routine, struct arena *arena, struct daemons *out);
+/* Finds those of the site. False if /proc hides the processes of other users. */
+bool daemons_find(struct arena *arena, struct daemons *out);
 void daemons_done(struct daemons *daemons);
 
-/* The HAProxy processes of all users and namespaces: struct daemon_process, the oldest first. */
+/* The site's HAProxy processes in all namespaces: struct daemon_process, the oldest first. */
 struct vec daemons_list_haproxy(struct arena *arena);
 
-/* False if the process has exited, or only validates a configuration. */
+/* False if the process has exited, is not the site's, or only validates a configuration. */
 bool daemons_describe(pid_t pid, const char *program, struct arena *arena,
 		      struct daemon_process *out);
 

@@ -4,12 +4,18 @@
 #include "helpers/proc/process.h"
 
 #include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <limits.h>
+#include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/files/descriptors.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "helpers/proc/output_read.h"
@@ -17,8 +23,36 @@
 /* A server opens its listening sockets and logs before its clients' connections. */
 #define FILES_MAX 8192
 
+/* After so many sockets in a row, the rest are taken for clients. */
+#define SOCKET_RUN_MAX 256
+
+#define REREAD_MAX_S 120
+
+/* A start script can wait for any time, and then exec its daemon. */
+#define SHELLS "sh|bash|dash|ksh|busybox"
+
 /* Fields of /proc/PID/stat, as proc(5) numbers them. */
 enum { STAT_STATE = 3, STAT_PARENT = 4, STAT_STARTED = 22 };
+
+struct process_entry {
+	int64_t pid;
+	ino_t inode; /* of its directory: changes if the ID is reused */
+	int64_t parent;
+	int64_t started;
+	int64_t due; /* when to read it again, in clock ticks since boot */
+	char name[64];
+	char program[64];
+};
+
+const char *process_directory(int64_t pid, struct arena *arena)
+{
+	return arena_printf(arena, "/proc/%" PRId64, pid);
+}
+
+enum site_standing process_judge(int64_t pid, const char *programs, struct arena *arena)
+{
+	return site_process_judge(process_directory(pid, arena), programs);
+}
 
 static const char *process_path(int64_t pid, const char *name, struct arena *arena)
 {
@@ -38,9 +72,8 @@ const char *process_read_link(int64_t pid, const char *name, struct arena *arena
 }
 
 /* "PID (NAME) STATE PARENT ...", where the name can have blanks and parentheses. */
-bool process_read(int64_t pid, struct arena *arena, struct process *out)
+static bool process_parse(int64_t pid, char *stat, struct process *out)
 {
-	char *stat = process_read_text(pid, "stat", arena);
 	const char *open = strchr(stat, '(');
 	char *rest = strrchr(stat, ')');
 	if (open == NULL || rest == NULL || rest[1] != ' ')
@@ -56,6 +89,11 @@ bool process_read(int64_t pid, struct arena *arena, struct process *out)
 			num_i64(value, 0, INT64_MAX, &out->started);
 	}
 	return true;
+}
+
+bool process_read(int64_t pid, struct arena *arena, struct process *out)
+{
+	return process_parse(pid, process_read_text(pid, "stat", arena), out);
 }
 
 bool process_read_user(int64_t pid, struct arena *arena, uid_t *uid, gid_t *gid)
@@ -87,39 +125,110 @@ static int process_by_age(const void *a, const void *b)
 	return num_cmp(&x->pid, &y->pid);
 }
 
-void process_list(struct arena *arena, struct vec *out)
+static int64_t process_now_ticks(void)
 {
+	struct timespec up;
+	clock_gettime(CLOCK_BOOTTIME, &up);
+	return ((int64_t)up.tv_sec * 1000 + up.tv_nsec / 1000000) * sysconf(_SC_CLK_TCK) / 1000;
+}
+
+/* This runs for each process of the host, so it makes as few system calls as it can. */
+static char *process_read_start(int proc, int64_t pid, const char *name, char text[static PATH_MAX])
+{
+	char path[32];
+	ssize_t len = 0;
+	snprintf(path, sizeof(path), "%d/%s", (int)pid, name);
+	const int fd = openat(proc, path, O_RDONLY | O_CLOEXEC);
+	if (fd != -1) {
+		len = read(fd, text, PATH_MAX - 1);
+		close(fd);
+	}
+	text[MAX(len, 0)] = '\0';
+	return text;
+}
+
+static bool process_read_entry(int proc, int64_t now, struct process_entry *entry)
+{
+	char path[32];
+	char text[PATH_MAX];
+	struct process process;
+	if (!process_parse(entry->pid, process_read_start(proc, entry->pid, "stat", text),
+			   &process))
+		return false;
+	entry->parent = process.parent;
+	entry->started = process.started;
+	snprintf(entry->name, sizeof(entry->name), "%.63s", process.name);
+
+	snprintf(path, sizeof(path), "%" PRId64 "/exe", entry->pid);
+	const ssize_t len = readlinkat(proc, path, text, sizeof(text) - 1);
+	text[MAX(len, 0)] = '\0';
+	if (len == -1 && errno == EACCES)
+		process_read_start(proc, entry->pid, "cmdline", text);
+	snprintf(entry->program, sizeof(entry->program), "%.63s", basename(text));
+	entry->due = now;
+	if (!text_is_choice(SHELLS, entry->program))
+		entry->due += MIN((now - entry->started) / 2, REREAD_MAX_S * sysconf(_SC_CLK_TCK));
+	return true;
+}
+
+/* Both tables are in ascending order, like /proc. */
+static struct vec process_scan(const struct vec *last)
+{
+	const struct process_entry *known = last->items;
+	const int64_t now = process_now_ticks();
+	struct vec table = { 0 };
+	size_t at = 0;
 	DIR *proc = opendir("/proc");
 	if (proc == NULL)
-		return;
-	for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
-		struct process process;
-		int64_t pid;
-		if (num_i64(entry->d_name, 1, INT32_MAX, &pid) &&
-		    process_read(pid, arena, &process))
-			VEC_PUSH(out, struct process, process);
+		return table;
+	for (const struct dirent *file; (file = readdir(proc)) != NULL;) {
+		struct process_entry entry = { .inode = file->d_ino };
+		if (!num_i64(file->d_name, 1, INT32_MAX, &entry.pid))
+			continue;
+		while (at < last->count && known[at].pid < entry.pid)
+			at++;
+		if (at < last->count && known[at].pid == entry.pid &&
+		    known[at].inode == entry.inode)
+			entry = known[at];
+		if (now < entry.due || process_read_entry(dirfd(proc), now, &entry))
+			VEC_PUSH(&table, struct process_entry, entry);
 	}
 	closedir(proc);
+	return table;
+}
+
+void process_list(struct arena *arena, struct vec *out)
+{
+	static struct vec table; /* lives until the process exits */
+	struct vec last = table;
+	table = process_scan(&last);
+	vec_done(&last);
+	VEC_FOREACH (const struct process_entry, entry, &table)
+		VEC_ADD(out, struct process, entry->pid, entry->parent, entry->started,
+			arena_strdup(arena, entry->name), arena_strdup(arena, entry->program));
 	vec_sort(out, sizeof(struct process), process_by_age);
+}
+
+static void process_walk_files(int64_t pid, size_t run_max, struct arena *arena, struct vec *out)
+{
+	const size_t end = out->count + FILES_MAX;
+	struct descriptors walk;
+	descriptors_open(&walk, process_directory(pid, arena));
+	for (size_t run = 0; run < run_max && out->count < end && descriptors_next(&walk);) {
+		run = walk.inode == NULL ? 0 : run + 1;
+		VEC_ADD(out, struct process_file, walk.fd, arena_strdup(arena, walk.target));
+	}
+	descriptors_close(&walk);
 }
 
 void process_list_files(int64_t pid, struct arena *arena, struct vec *out)
 {
-	const size_t end = out->count + FILES_MAX;
-	DIR *files = opendir(process_path(pid, "fd", arena));
-	if (files == NULL)
-		return;
-	for (const struct dirent *entry; out->count < end && (entry = readdir(files)) != NULL;) {
-		char target[PATH_MAX];
-		int64_t fd;
-		if (!num_i64(entry->d_name, 0, INT32_MAX, &fd))
-			continue;
-		const ssize_t len = readlinkat(dirfd(files), entry->d_name, target, sizeof(target));
-		if (len > 0)
-			VEC_ADD(out, struct process_file, fd,
-				arena_strndup(arena, target, (size_t)len));
-	}
-	closedir(files);
+	process_walk_files(pid, FILES_MAX, arena, out);
+}
+
+void process_list_own_files(int64_t pid, struct arena *arena, struct vec *out)
+{
+	process_walk_files(pid, SOCKET_RUN_MAX, arena, out);
 }
 
 void process_list_sockets(int64_t pid, struct arena *arena, struct vec *out)
@@ -141,7 +250,8 @@ const char *process_find_variable(int64_t pid, const char *name, struct arena *a
 	for (struct process process = { .parent = pid }; process_ascend(&process, arena);) {
 		char *rest = process_read_text(process.pid, "environ", arena);
 		for (const char *entry; (entry = strsep(&rest, OUTPUT_WORD_END)) != NULL;) {
-			if (text_has_prefix(entry, variable))
+			if (text_has_prefix(entry, variable) &&
+			    process_judge(process.pid, NULL, arena) != SITE_FOREIGN)
 				return entry + strlen(variable);
 		}
 	}

@@ -359,6 +359,8 @@ static const struct schema_line host_lines[] = {
 		      NAME(to.address), NUMBER(to.port), NUMBER(day)) },
 	{ SCHEMA_FLAG("neutral-names", has_neutral_names) },
 	{ SCHEMA_FLAG("all-sockets", has_all_sockets) },
+	{ SCHEMA_FLAG("search-late", is_search_late) },
+	{ SCHEMA_FLAG("unwatched-listeners", has_unwatched_listeners) },
 	{ SCHEMA_LIST("daemon", daemons, daemon_count, TEXT(program), WORD(state, listener_words)),
 	  .lines = daemon_lines },
 	{ SCHEMA_LIST("store", stores, store_count, NAME(profile), NAME(address), COUNT(port),

@@ -26,16 +26,24 @@ static const uint32_t state_masks[TCP_TABLE_STATE_COUNT] = {
 };
 
 /* Unlike SOCK_DIAG_BY_FAMILY, this older request gets IPv4 and IPv6 with one scan of the table. */
-static bool tcp_table_request(int fd, enum tcp_table_state state)
+static bool tcp_table_request(int fd, enum tcp_table_state state, uint16_t first_port)
 {
 	const struct {
 		struct nlmsghdr head;
 		struct inet_diag_req query;
+		struct nlattr attribute;
+		struct inet_diag_bc_op filter[2];
 	} request = {
 		.head = { .nlmsg_len = sizeof(request),
 			  .nlmsg_type = TCPDIAG_GETSOCK,
 			  .nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP },
 		.query.idiag_states = state_masks[state],
+		.attribute = { sizeof(request.attribute) + sizeof(request.filter),
+			       INET_DIAG_REQ_BYTECODE },
+		/* A jump to the end accepts a socket, and one beyond it rejects it. */
+		.filter = { { INET_DIAG_BC_S_GE, sizeof(request.filter),
+			      sizeof(request.filter) + 4 },
+			    { .no = first_port } },
 	};
 	return send(fd, &request, sizeof(request), 0) != -1;
 }
@@ -46,6 +54,7 @@ static struct tcp_table_socket tcp_table_parse(const char *body)
 	memcpy(&message, body, sizeof(message));
 	struct tcp_table_socket one = {
 		.inode = message.idiag_inode,
+		.uid = message.idiag_uid,
 		.port = ntohs(message.id.idiag_sport),
 		.peer_port = ntohs(message.id.idiag_dport),
 		.is_ipv6 = message.idiag_family == AF_INET6,
@@ -92,24 +101,28 @@ static enum tcp_table_progress tcp_table_read_part(int fd, tcp_table_fn visit, v
 	return DUMP_CONTINUES;
 }
 
-bool tcp_table_visit(enum tcp_table_state state, tcp_table_fn visit, void *user)
+bool tcp_table_visit_from(enum tcp_table_state state, uint16_t first_port, tcp_table_fn visit,
+			  void *user)
 {
 	const int fd = socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
 	if (fd == -1)
 		return false;
 	enum tcp_table_progress progress =
-		tcp_table_request(fd, state) ? DUMP_CONTINUES : DUMP_FAILED;
+		tcp_table_request(fd, state, first_port) ? DUMP_CONTINUES : DUMP_FAILED;
 	while (progress == DUMP_CONTINUES)
 		progress = tcp_table_read_part(fd, visit, user);
 	close(fd);
 	return progress == DUMP_COMPLETE;
 }
 
+bool tcp_table_visit(enum tcp_table_state state, tcp_table_fn visit, void *user)
+{
+	return tcp_table_visit_from(state, 0, visit, user);
+}
+
 static bool tcp_table_add(void *user, const struct tcp_table_socket *one)
 {
 	struct vec *out = user;
-	if (out->count >= TCP_TABLE_MAX)
-		return false;
 	VEC_PUSH(out, struct tcp_table_socket, *one);
 	return true;
 }
