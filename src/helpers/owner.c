@@ -328,12 +328,13 @@ static char *owner_drop_device(char *address)
 	return address;
 }
 
-/* Parses a line of ss: "LISTEN 0 128 127.0.0.1:8774 0.0.0.0:* ino:7 … cgroup:/system.slice/nginx.service". */
+/* Parses a line of ss: "[LISTEN] 0 128 127.0.0.1:8774 0.0.0.0:* ino:7 … cgroup:/system.slice/nginx.service". */
 static void owner_add_line(struct arena *arena, const char *line, struct vec *out)
 {
 	const char *address = line + strspn(line, " ");
 	int64_t columns[3] = { 0 }; /* the state, the accept queue's length, and its limit */
-	for (size_t i = 0; i < ARRAY_SIZE(columns); i++) {
+	const bool has_state = text_has_prefix(address, "LISTEN");
+	for (size_t i = has_state ? 0 : 1; i < ARRAY_SIZE(columns); i++) {
 		num_i64_bytes(address, strcspn(address, " "), 0, INT64_MAX, &columns[i]);
 		address += strcspn(address, " ");
 		address += strspn(address, " ");
@@ -463,8 +464,10 @@ static void owner_name_docker_containers(struct vec *listeners, struct arena *ar
 
 bool owner_list(struct arena *arena, struct vec *out)
 {
-	static const char *const with_groups[] = { "ss", "-ltneH", "--cgroup", NULL };
-	static const char *const plain[] = { "ss", "-ltneH", NULL };
+	/* -l alone includes closed sockets, for which the kernel scans all connections. */
+	static const char *const with_groups[] = { "ss",    "-ltneH",    "--cgroup",
+						   "state", "listening", NULL };
+	static const char *const plain[] = { "ss", "-ltneH", "state", "listening", NULL };
 	struct bytes text = { 0 };
 	container_engine_begin_lists(arena);
 	bool ok = socket_list_run(TCP_TABLE_LISTENING, with_groups, &text);

@@ -19,6 +19,7 @@
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
+#include "model/network/tcp_table.h"
 #include "model/profile.h"
 
 /* Of init programs and scripts between a container's first process and its server. */
@@ -224,12 +225,31 @@ static void store_servers_list_tcp(struct socket_search *s, const char *name)
 	fclose(table);
 }
 
-/* False if some are missing. Reading a table can make the kernel scan all connections. */
+static bool store_servers_add_listener(void *user, const struct tcp_table_socket *one)
+{
+	struct socket_search *s = user;
+	char text[INET6_ADDRSTRLEN] = "*";
+	const struct process_file *file =
+		store_servers_find_file(s, arena_printf(s->arena, "%" PRIu32, one->inode));
+	if (file == NULL)
+		return true;
+	if (memcmp(one->address, &in6addr_any, sizeof(one->address)) != 0)
+		inet_ntop(one->is_ipv6 ? AF_INET6 : AF_INET, one->address, text, sizeof(text));
+	const struct network_socket socket = { { arena_strdup(s->arena, text), one->port },
+					       one->is_ipv6 ? FAMILY_ANY : FAMILY_IPV4 };
+	if (store_servers_add_socket(s->server->kind, socket, &s->sockets))
+		s->listener = *file;
+	return true;
+}
+
+/* False if some are missing. The tables in /proc are slow, but can show another namespace. */
 static bool store_servers_list_ports(struct socket_search *s)
 {
-	store_servers_list_tcp(s, "tcp");
-	if (s->server->is_published || s->sockets.count < s->server->socket_count)
+	if (s->server->is_published ||
+	    !tcp_table_visit(TCP_TABLE_LISTENING, store_servers_add_listener, s)) {
+		store_servers_list_tcp(s, "tcp");
 		store_servers_list_tcp(s, "tcp6");
+	}
 	return s->sockets.count >= s->server->socket_count;
 }
 
