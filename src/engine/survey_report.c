@@ -39,8 +39,8 @@ const char survey_report_filter[] = FILTER;
 /* clang-format off */
 const char survey_report_script[] =
 	"exec 2>/dev/null; PATH=$PATH:/usr/sbin:/sbin; "
-	SITE_PROCESS_SHELL
 	"m=$(command -v crm_mon); k=/etc/corosync/corosync.conf; "
+	SITE_PROCESS_SHELL
 	"unused() { for c in $(grep -lxE 'pacemaker(d|.remot)' /proc/[0-9]*/comm); do "
 			"site ${c%/*} pacemaker && return 1; done; "
 		"[ -e $k ] || { [ -z \"$(ls /etc/pacemaker/authkey)\" ]; return; }; "

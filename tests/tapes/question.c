@@ -100,6 +100,17 @@ static void question_add_command(struct bytes *out, const struct request *reques
 	}
 }
 
+/* The input of `sh -s` is a script too. */
+static size_t question_measure_payload(const struct request *request)
+{
+	for (size_t i = 0; request->argv != NULL && request->argv[i] != NULL; i++) {
+		if (strstr(request->argv[i], " sh -s ") != NULL &&
+		    request->payload_len > SCRIPT_HEAD)
+			return SCRIPT_HEAD;
+	}
+	return request->payload_len;
+}
+
 const char *question_of(const struct request *request, struct arena *arena)
 {
 	struct bytes text = { 0 };
@@ -113,7 +124,7 @@ const char *question_of(const struct request *request, struct arena *arena)
 		question_add_command(&text, request);
 	else
 		bytes_printf(&text, " %s", text_or(request->target, ""));
-	question_add(&text, request->payload, request->payload_len);
+	question_add(&text, request->payload, question_measure_payload(request));
 	return arena_take(arena, &text);
 }
 
