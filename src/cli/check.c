@@ -341,6 +341,29 @@ static void check_append_unchecked(struct bytes *line, const char *unchecked)
 	bytes_append_string(line, ")");
 }
 
+/* An OK line names the backend that steadily fails the largest share of its requests. */
+static void check_append_failing(struct bytes *line, const struct problems *problems)
+{
+	const struct problem *worst = NULL;
+	double most = 0;
+	for (size_t i = 0; i < problems->count; i++) {
+		const struct problem *p = &problems->items[i];
+		if (p->severity != SEVERITY_INFO || !p->of_clients || !p->has_no_effect || p->over)
+			continue;
+		const double share =
+			p->said.all > 0 ? (double)p->said.some / (double)p->said.all : 0;
+		if (share > most) {
+			most = share;
+			worst = p;
+		}
+	}
+	if (worst == NULL)
+		return;
+	bytes_printf(line, "; %.2g%% of requests to ", most * 100);
+	check_append_text(line, worst->said.name);
+	bytes_append_string(line, " fail");
+}
+
 static void check_append_cluster(struct bytes *line, const struct world_cluster *wc,
 				 const struct verdict *verdict, bool named)
 {
@@ -359,6 +382,7 @@ static void check_append_cluster(struct bytes *line, const struct world_cluster 
 		const char *unchecked =
 			counted_unchecked(wc->cluster, wc->problems, verdict->arena);
 		counted_cluster(line, wc->cluster);
+		check_append_failing(line, wc->problems);
 		check_append_unchecked(line, unchecked);
 		return;
 	}

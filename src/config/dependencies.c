@@ -3,6 +3,7 @@
 
 #include "config/dependencies.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -83,12 +84,39 @@ struct probe_login dependencies_split_login(const char *url, struct arena *arena
 	};
 }
 
+/* Reads "PATTERN=2.5%". strtod() would depend on the locale. */
+static bool dependencies_read_share(const char *text, struct arena *arena,
+				    struct purpose_declaration *out, struct error *err)
+{
+	const char *name = text + strspn(text, BLANKS);
+	const size_t len = strspn(name, NAME_CHARACTERS "*?");
+	const char *at = name + len + strspn(name + len, BLANKS);
+	if (len == 0 || *at++ != '=')
+		return error_set(err, "expected BACKEND=PERCENT%%, not '%s'", text);
+	double digits = 0;
+	double divisor = 100;
+	for (at += strspn(at, BLANKS); isdigit((unsigned char)*at); at++)
+		digits = digits * 10 + (*at - '0');
+	for (at += *at == '.'; isdigit((unsigned char)*at); at++) {
+		digits = digits * 10 + (*at - '0');
+		divisor *= 10;
+	}
+	*out = (struct purpose_declaration){ .backend = arena_strndup(arena, name, len),
+					     .tolerated = digits / divisor };
+	const bool is_in_range = out->tolerated > 0 && out->tolerated < 0.5;
+	if (*at++ != '%' || at[strspn(at, BLANKS)] != '\0' || !is_in_range)
+		return error_set(err, "expected a share above 0%% and below 50%%, not '%s'", text);
+	return true;
+}
+
 bool dependencies_read_purpose(const char *text, struct arena *arena,
 			       struct purpose_declaration *out, struct error *err)
 {
 	const char *rest = text;
 	const char *value = NULL;
 	int64_t count;
+	if (strchr(text, '%') != NULL)
+		return dependencies_read_share(text, arena, out, err);
 	*out = (struct purpose_declaration){ .backend = dependencies_take_name(&rest, arena) };
 	if (out->backend != NULL && *rest++ == '=')
 		value = dependencies_take_name(&rest, arena);

@@ -365,8 +365,8 @@ enum cluster_option_type {
 	  "declare the backends that a backend depends on: BACKEND=BACKEND[,BACKEND]…") \
 	X(CLUSTER_BACKEND, "backend", CLUSTER_LIST, NULL, \
 	  "declare a backend's purpose (BACKEND=pool, primary, replicas, role, fallback, " \
-	  "error-page or unused) " \
-	  "or how many of its servers should be up (BACKEND=NUMBER)") \
+	  "error-page or unused), how many of its servers should be up (BACKEND=NUMBER), " \
+	  "or the share of failed requests that it tolerates (PATTERN=PERCENT%)") \
 	X(CLUSTER_LABELS, "labels", CLUSTER_LIST, NULL, \
 	  "labels for filtering and grouping, such as site:berlin") \
 	X(CLUSTER_READ_ONLY, "read-only", CLUSTER_SWITCH, "no", \

@@ -30,6 +30,7 @@
 #include "engine/probes.h"
 #include "engine/recall.h"
 #include "engine/stored/inventory_file.h"
+#include "engine/stored/requests_file.h"
 #include "engine/succession.h"
 #include "engine/survey.h"
 #include "model/cib.h"
@@ -66,6 +67,7 @@ struct engine {
 	struct questions *questions; /* NULL: no source to ask */
 	struct client_watch *clients; /* NULL: the cluster is followed, or read only once */
 	struct network_hosts *network; /* NULL: a tap wants only the sources themselves */
+	struct requests_file *requests; /* NULL: the series are not kept */
 	struct inventory_file *inventory; /* NULL like `network` */
 	struct services_asked *services; /* NULL: not needed */
 	struct opinions *tools; /* NULL: the nodes cannot be queried */
@@ -148,6 +150,7 @@ static void engine_joined(void *user, const struct cluster *cluster, bool differ
 	for (size_t i = 0; is_changing && i < engine->pollers.count; i++)
 		poller_expect_changes(engine_poller(engine, i));
 	services_suspect(engine->services, cluster, joiner_problems(engine->joiner));
+	requests_file_update(engine->requests, joiner_history(engine->joiner));
 	FOLLOW_UPS_CALL(engine, joined, f->asked, cluster);
 	recall_causes(engine->recall, engine_pacemaker(engine));
 	engine_notify(engine, differs || engine->has_news);
@@ -477,6 +480,8 @@ static void engine_add_inventory(struct engine *engine, const struct discovery *
 	const bool is_live = (has_hosts || has_counters) && c->services == NULL &&
 			     c->network_count == 0 && !clock_stands();
 	engine->inventory = is_live ? inventory_file_open_site(c) : inventory_file_open(NULL);
+	if (is_live && !engine->options.once)
+		engine->requests = requests_file_open(c, joiner_history(engine->joiner));
 	/* A preview leaves nothing behind. */
 	if (engine->options.acts && engine->options.once)
 		inventory_file_detach(engine->inventory);
@@ -650,6 +655,7 @@ void engine_free(struct engine *engine)
 		return;
 	query_done(&engine->scheduler);
 	FOLLOW_UPS_CALL(engine, free, f->asked);
+	requests_file_close(engine->requests, joiner_history(engine->joiner));
 	inventory_file_close(engine->inventory);
 	notifier_free(engine->notifier);
 	for (size_t i = 0; i < engine->pollers.count; i++)

@@ -3,7 +3,6 @@
 
 #include "engine/read_once.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,7 +13,6 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/clock_stamp.h"
-#include "base/hash.h"
 #include "base/io/main_loop.h"
 #include "base/io/timer.h"
 #include "base/mem.h"
@@ -173,25 +171,11 @@ static void read_once_on_deadline(void *user)
 	fleet_give_up(reading->fleet, "no response within --timeout");
 }
 
-/* Returns the name of a cluster's part in the file. Two services may share a file and read different sources of a
- * cluster without a name. So that neither deletes the history of the other, the sources are part of the name. */
 static const char *read_once_part_name(const struct read_once *reading, size_t i)
 {
-	static const enum cluster_option_id ids[] = { CLUSTER_PACEMAKER, CLUSTER_COROSYNC,
-						      CLUSTER_HAPROXY, CLUSTER_HOST };
-	const char *name = fleet_name(reading->fleet, i);
 	const struct cluster_config *config =
 		i < reading->settings->cluster_count ? reading->settings->clusters[i].config : NULL;
-	uint64_t key = 0;
-	if (config == NULL || config->name != NULL)
-		return name;
-	for (size_t k = 0; k < ARRAY_SIZE(ids); k++) {
-		const struct cluster_value *value = &config->values[ids[k]];
-		for (size_t n = 0; n < value->count; n++)
-			key = hash_mix(key + k,
-				       hash_bytes(value->items[n], strlen(value->items[n])));
-	}
-	return key == 0 ? name : arena_printf(reading->arena, "%s#%016" PRIx64, name, key);
+	return state_part_name(fleet_name(reading->fleet, i), config, reading->arena);
 }
 
 /* If the wall clock was set since the last run, nothing has become older or younger by that. */

@@ -44,7 +44,14 @@ struct purpose_declaration {
 	const char *backend;
 	enum purpose purpose;
 	size_t servers_wanted; /* of a pool; 0: all */
+	/* A share of failed requests. If it is above 0, the item declares nothing else, and `backend`
+	 * is a pattern. */
+	double tolerated;
 };
+
+/* The share declared for this name, or else by the first pattern that matches; 0: none. */
+double purpose_find_tolerated(const struct purpose_declaration *all, size_t count,
+			      const char *backend);
 
 static inline bool purpose_selects_role(enum purpose purpose)
 {

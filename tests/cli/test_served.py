@@ -301,7 +301,7 @@ class Live(Case):
         """Starts `holter serve`, and returns a function that gets its view of the cluster."""
         argv = cli_case.holter_argv("serve", "--listen=127.0.0.1:0", "--interval=200ms", "--pacemaker=off", "--corosync=off",
                                     f"--haproxy=lb=unix:{self.folder}/socket")
-        process = subprocess.Popen(argv, stdout=subprocess.PIPE, text=True, env={"PATH": os.environ["PATH"], "HOME": self.folder})
+        process = self.holter = subprocess.Popen(argv, stdout=subprocess.PIPE, text=True, env={"PATH": os.environ["PATH"], "HOME": self.folder})
         self.addCleanup(process.communicate)
         self.addCleanup(process.terminate)
         address = process.stdout.readline().split("/")[2]
@@ -327,6 +327,15 @@ class Live(Case):
         failed = list(csv.DictReader(self.ask("show stat").splitlines()))[-1]["hrsp_5xx"]
         [incident] = look()["incidents"]
         self.assertIn(f"; {failed} requests failed", incident["summary"])
+
+    def test_an_alarm_survives_a_restart_of_holter(self):
+        port = self.start(Situation(WEB + "server a 127.0.0.1:{1} check", ["half"], 0, 0, None))
+        look = self.watch()
+        with traffic(port, 1, pause=0.02):
+            wait_until(lambda: look()["state"] == "critical", "the outage")
+        self.holter.terminate()
+        self.holter.wait()
+        self.assertEqual(self.watch()()["state"], "critical")
 
     def put_back(self, kind, database):
         """Puts keystone's only server back while a client keeps asking. Its health check passes, whatever its requests get."""
@@ -391,6 +400,36 @@ class Recorded(Case):
     def test_a_saved_answer_tells_what_clients_got_since_the_start(self):
         for _ in range(2):
             self.assertIn("web: 30 of 60 requests failed", self.snapshot("application-errors", "Name: HAProxy"))
+
+    def play(self, name, polls, items=""):
+        """Each poll is a minute's PID, requests and errors. Returns what the last check says."""
+        totals, path = {}, pathlib.Path(self.folder, name)
+        config = pathlib.Path(self.folder, "holter.conf")
+        config.write_text(f'cluster site {{\npacemaker = off\ncorosync = off\nhaproxy = {{"lb=exec:cat {path}"}}\nbackend = {{{items}}}\n}}\n',
+                          encoding="utf-8")
+        for pid, *more in polls:
+            uptime, requests, errors = totals[pid] = [a + b for a, b in zip(totals.get(pid, (0, 0, 0)), (60, *more))]
+            counters = f"{requests},{requests},{requests - errors},{errors}"
+            path.write_text(f"Name: HAProxy\nPid: {pid}\nUptime_sec: {uptime}\n\n# pxname,svname,status,type,stot,req_tot,hrsp_2xx,hrsp_5xx,\n"
+                            f"web,a,UP,2,{counters},\nweb,BACKEND,UP,1,{counters},\n\n", encoding="utf-8")
+            result = run("check", f"--config={config}", f"--state={path}.state")
+            if result.returncode == 3:
+                return result.stdout + result.stderr
+            state = pathlib.Path(f"{path}.state")
+            state.write_text(state.read_text(encoding="utf-8").replace("\nclocks", "\nno-clocks"), encoding="utf-8")
+            self.make_older(state)
+        return result.stdout
+
+    def test_the_usual_share_survives_a_reload(self):
+        self.assertRegex(self.play("same", [(7, 2000, 120), (8, 1000, 60)]), "^CLUSTER OK.*web")
+        self.assertRegex(self.play("worse", [(7, 2000, 40), (8, 1000, 310), (9, 100, 31)]), "^CLUSTER CRITICAL.*31% fail, usually 2%")
+
+    def test_a_declared_share_sets_the_limit(self):
+        for n, (items, errors, wanted) in enumerate((
+                ('"w*=20%", "web=pool"', 150, "^CLUSTER OK"), ('"w*=20%"', 600, "^CLUSTER CRITICAL"), ('"x*=20%"', 150, "^CLUSTER CRITICAL"),
+                ('"*=20%", "web = 0.1%"', 12, "^CLUSTER WARNING.*1.2% fail, 0.1% tolerated"), ('"web=50%"', 0, "below 50%"),
+                ('"web=%"', 0, "above 0%"), ('"web=1%", "web=2%"', 0, "declared twice"))):
+            self.assertRegex(self.play(str(n), [(7, 2000, 24), (7, 1000, errors)], items), wanted)
 
     def test_a_rate_that_is_one_short_is_at_its_limit(self):
         for rate, expected in ((9, {"rate-limited", "haproxy-limited"}), (8, set())):

@@ -26,7 +26,8 @@ struct bench {
 
 static void bench_init(struct bench *b)
 {
-	*b = (struct bench){ .group = { b->proxies, b->pointers, SERVERS }, .ms = BUILDER_NOW_MS };
+	*b = (struct bench){ .group = { b->proxies, b->pointers, SERVERS, 0.02 },
+			     .ms = BUILDER_NOW_MS };
 	for (size_t i = 0; i <= SERVERS; i++) {
 		b->rows[i] = (struct hap_row){ .type = HAP_SERVER,
 					       .state = HAP_STATE_UP,

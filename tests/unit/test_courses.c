@@ -8,6 +8,7 @@
 
 #include "diagnosis/changes/history.h"
 #include "model/live_incident.h"
+#include "report/tables/requests_account.h"
 #include "support/built.h"
 #include "support/plane.h"
 #include "support/test.h"
@@ -306,7 +307,7 @@ static void one_servers_own_requests_end_its_failure(void **state)
 	end();
 }
 
-/* episode.c accepts one false end in 10,000 failures. */
+/* At most one false end in 10,000 failures. */
 static void one_servers_partial_failure_rarely_ends_by_chance(void **state)
 {
 	int64_t ends = 0;

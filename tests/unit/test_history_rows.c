@@ -53,13 +53,16 @@ static int observe_in_slices(struct history *h, struct cluster *cluster, int64_t
 	return turns;
 }
 
-/* A backend with this number of good answers and of errors. */
+/* A server with this number of good answers and of errors. */
 static struct cluster *answering(int64_t well, int64_t errors, int64_t at_ms)
 {
 	struct builder *b = builder_new();
 	builder_haproxy(b, "lb")->pid = 7;
-	struct hap_row *row = builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP");
+	struct hap_row *row = builder_row(b, HAP_SERVER, "api", "a", "UP");
 	row->numbers[HAP_HRSP_2XX] = well;
+	row->numbers[HAP_HRSP_5XX] = errors;
+	row = builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP");
+	row->numbers[HAP_REQ_TOT] = well + errors;
 	row->numbers[HAP_HRSP_5XX] = errors;
 	struct snapshot *snapshot = builder_snapshot(b);
 	snapshot->sources[0].status.confirmed_ms = at_ms;
@@ -82,29 +85,28 @@ static struct history *stored(struct history *h)
 	return back;
 }
 
-static void check_last_minutes(bool by_file)
+static void check_segments(bool by_file)
 {
 	static const struct {
 		int64_t at_s, well, errors, span_s, all_lately, errors_lately;
 	} moments[] = {
-		{ 0, 10000, 5000, -1, 0, 0 }, /* those of twelve days */
-		{ 120, 10100, 5000, 120, 100, 0 }, { 300, 10200, 5004, 300, 204, 4 },
-		{ 600, 10300, 5004, 300, 100, 0 }, /* the first window has gone */
-		{ 660, 5, 1, -1, 0, 0 }, /* the counters began anew */
+		{ 0, 10000, 5000, 0, 0, 0 }, /* those of twelve days */
+		{ 120, 10100, 5000, 120, 100, 0 },   { 300, 10200, 5004, 300, 204, 4 },
+		{ 600, 10300, 5104, 300, 200, 100 }, /* the share has changed */
+		{ 660, 5, 1, 300, 200, 100 }, /* the counters began anew */
 	};
 	struct history *h = history_new();
 	for (size_t i = 0; i < ARRAY_SIZE(moments); i++) {
-		int64_t all;
-		int64_t errors;
 		int64_t at_ms = NOW + moments[i].at_s * 1000;
 		struct cluster *cluster = answering(moments[i].well, moments[i].errors, at_ms);
 		history_observe(h, cluster, at_ms);
-		int64_t span_ms = history_answers(history_proxy(h, cluster, 0),
-						  cluster->proxies[0].row, &all, &errors);
-		assert_int_equal(span_ms, moments[i].span_s < 0 ? -1 : moments[i].span_s * 1000);
-		if (span_ms >= 0) {
-			assert_int_equal(all, moments[i].all_lately);
-			assert_int_equal(errors, moments[i].errors_lately);
+		const struct judge *judges[] = { history_side(h, cluster, 1).series->tracks,
+						 history_proxy(h, cluster, 0)->trail.judge };
+		for (size_t k = 0; k < (i == 0 ? 1 : 2); k++) {
+			const struct judge_sum sum = judge_segment(judges[k]);
+			assert_int_equal(sum.ms, moments[i].span_s * 1000);
+			assert_int_equal(sum.all, moments[i].all_lately);
+			assert_int_equal(sum.failed, moments[i].errors_lately);
 		}
 		cluster_free(cluster);
 		h = by_file ? stored(h) : h;
@@ -112,10 +114,10 @@ static void check_last_minutes(bool by_file)
 	history_free(h);
 }
 
-static void errors_are_those_of_the_last_minutes(void **state)
+static void errors_are_those_since_the_last_change(void **state)
 {
-	check_last_minutes(false);
-	check_last_minutes(true);
+	check_segments(false);
+	check_segments(true);
 }
 
 static void slices_take_in_the_same(void **state)
@@ -277,10 +279,29 @@ static void processes_that_answer_in_turn_are_no_reload(void **state)
 	history_free(h);
 }
 
+static void the_series_seen_longest_ago_are_dropped(void **state)
+{
+	struct history *h = history_new();
+	for (int i = 0; i <= COURSES_MAX; i++) {
+		char name[16];
+		snprintf(name, sizeof(name), "b%d", i);
+		courses_get(h, HAP_BACKEND, name)->seen_ms = i == 7 || i == 9 ? 1 : NOW - 1000;
+	}
+	struct cluster *cluster = answering(10, 0, NOW);
+	history_observe(h, cluster, NOW);
+	assert_int_equal(h->courses.count, COURSES_MAX);
+	assert_null(keyed_find(&h->courses, "backend:b7"));
+	assert_null(keyed_find(&h->courses, "backend:b9"));
+	assert_non_null(keyed_find(&h->courses, "backend:api"));
+	cluster_free(cluster);
+	history_free(h);
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-		cmocka_unit_test(errors_are_those_of_the_last_minutes),
+		cmocka_unit_test(the_series_seen_longest_ago_are_dropped),
+		cmocka_unit_test(errors_are_those_since_the_last_change),
 		cmocka_unit_test(slices_take_in_the_same),
 		cmocka_unit_test(an_observation_can_be_dropped),
 		cmocka_unit_test(a_row_is_found_in_a_cluster_that_is_not_the_last),

@@ -8,6 +8,8 @@
 
 #include "base/attr.h"
 #include "diagnosis/requests/lost_requests.h"
+#include "report/tables/requests_account.h"
+#include "support/series_feed.h"
 #include "support/test.h"
 
 #define SERVERS 2
@@ -16,6 +18,7 @@ struct shop {
 	struct hap_row rows[SERVERS + 1];
 	struct cluster_proxy proxies[SERVERS + 1];
 	struct served_readings readings;
+	struct request_series series;
 	struct served_silence silences[SERVERS];
 };
 
@@ -44,6 +47,9 @@ static void shop_read(struct shop *shop, int64_t ms, bool comparable)
 	for (size_t i = 0; i < SERVERS; i++)
 		requests_add_server(&shop->readings, &shop->silences[i], &shop->rows[i],
 				    comparable);
+	series_feed(&shop->series, &(struct served_side){ .proxy = &shop->proxies[SERVERS],
+							  .servers = SERVERS,
+							  .readings = &shop->readings });
 }
 
 static struct requests_account shop_account(struct shop *shop)
@@ -238,7 +244,9 @@ static int64_t shop_lost(struct shop *shop, enum problem_code code)
 	const struct served_side side = { .proxy = &shop->proxies[SERVERS],
 					  .servers = SERVERS,
 					  .readings = &shop->readings };
-	return requests_count_loss(requests_way_find(code), &side).lost;
+	if (code == PROBLEM_ANSWERS_STOPPED)
+		return requests_count_hanging(&side).lost;
+	return request_series_loss(&shop->series, requests_way_find(code)).lost;
 }
 
 static void test_a_missing_page_is_a_problem_and_a_robot_is_none(UNUSED void **state)
@@ -252,7 +260,7 @@ static void test_a_missing_page_is_a_problem_and_a_robot_is_none(UNUSED void **s
 		}
 		for (int64_t minute = 90; minute < 100; minute++)
 			shop_serve(&shop, minute, robot ? 700 : 100, 610);
-		assert_int_equal(shop_lost(&shop, PROBLEM_CLIENT_ERRORS), robot ? 0 : 610);
+		assert_int_equal(shop_lost(&shop, PROBLEM_CLIENT_ERRORS), robot ? 0 : 6100);
 		assert_int_equal(shop_account(&shop).failed, 0);
 	}
 }
@@ -288,6 +296,7 @@ static void test_clients_that_get_no_request_are_counted(UNUSED void **state)
 		bool robots = i % 2 == 0;
 		struct shop shop;
 		shop_open(&shop);
+		shop.rows[SERVERS].type = HAP_FRONTEND;
 		for (int64_t minute = 0; minute < 60; minute++) {
 			count(&shop, SERVERS, cases[i / 2].number, 1);
 			shop_serve(&shop, minute, 990, 0);
@@ -493,8 +502,9 @@ static void test_refused_connections_were_not_accepted(void **state)
 {
 	struct shop shop;
 	shop_open(&shop);
-	const struct served_side side = { &shop.proxies[SERVERS], SERVERS, &shop.readings, 0,
-					  NULL };
+	const struct served_side side = { .proxy = &shop.proxies[SERVERS],
+					  .servers = SERVERS,
+					  .readings = &shop.readings };
 	shop.rows[SERVERS].numbers[HAP_HRSP_5XX] = -1;
 	count(&shop, SERVERS, HAP_BOUT, 1000);
 	shop_read(&shop, 0, true);
@@ -502,8 +512,9 @@ static void test_refused_connections_were_not_accepted(void **state)
 	count(&shop, SERVERS, HAP_BIN, 3000);
 	count(&shop, SERVERS, HAP_ECON, 20);
 	shop_read(&shop, 5000, true);
-	assert_int_equal(
-		requests_count_loss(requests_way_find(PROBLEM_CONNECTIONS_CLOSED), &side).lost, 10);
+	assert_int_equal(requests_count_lost(requests_way_find(PROBLEM_CONNECTIONS_CLOSED), &side,
+					     &shop.readings.first),
+			 10);
 }
 
 int main(void)

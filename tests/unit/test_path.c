@@ -23,6 +23,7 @@
 #include "report/tables/paths.h"
 #include "support/built.h"
 #include "support/remedies.h"
+#include "support/series_feed.h"
 #include "support/test.h"
 
 #define NODES_MOST 5
@@ -672,17 +673,11 @@ static void the_downtime_of_a_service_is_that_of_its_path(void **state)
 
 static void a_loss_is_over_when_enough_requests_have_succeeded(void **state)
 {
-	struct served_readings readings = requests_readings_none();
-	struct served_counts now = { .ms = BUILDER_NOW_MS };
-	for (int second = 0; second <= 20; second++, now.ms += 1000) {
-		now.of[SERVED_REQUESTS] += 10;
-		now.of[SERVED_BYTES_OUT] += 1000;
-		now.of[SERVED_ERRORS] += second <= 10 ? 3 : 0;
-		requests_add(&readings, &now, true);
-		const struct served_loss loss = { requests_more(&readings, SERVED_ERRORS),
-						  .all = requests_more(&readings,
-								       SERVED_REQUESTS) };
-		assert_int_equal(requests_has_recovered(&readings, &loss), second >= 15);
+	struct judge judge = { 0 };
+	for (int second = 0; second <= 20; second++) {
+		judge_add(&judge, (struct judge_sum){ second <= 10 ? 3 : 0, 10, 1000 },
+			  &(struct judge_policy){ .pace = JUDGE_PERIODIC });
+		assert_int_equal(judge.past.failed > 0, second >= 15);
 	}
 }
 
@@ -691,17 +686,18 @@ static struct served_loss lose(enum problem_code code, enum requests_count count
 			       int rate)
 {
 	struct hap_row row = { .type = HAP_BACKEND };
+	struct request_series series = { 0 };
 	struct served_readings readings = requests_readings_none();
 	struct served_counts now = { .ms = BUILDER_NOW_MS };
 	for (int second = -90; second < seconds; second++, now.ms += 1000) {
 		now.of[SERVED_REQUESTS] += second < 0 ? 10 : rate;
 		now.of[second < 0 ? SERVED_GOOD : counter] += second < 0 ? 10 : rate;
 		requests_add(&readings, &now, true);
+		series_feed(&series,
+			    &(struct served_side){ .proxy = &(struct cluster_proxy){ .row = &row },
+						   .readings = &readings });
 	}
-	return requests_count_loss(
-		requests_way_find(code),
-		&(struct served_side){ .proxy = &(struct cluster_proxy){ .row = &row },
-				       .readings = &readings });
+	return request_series_loss(&series, requests_way_find(code));
 }
 
 static void an_outage_is_not_diluted_by_the_time_before_it(void **state)

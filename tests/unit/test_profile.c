@@ -384,7 +384,7 @@ static void rules_show_how_requests_get_to_each_backend(void **state)
 
 static void a_sorry_page_does_not_serve_but_a_peer_does(void **state)
 {
-	static const struct purpose_declaration line = { "web", PURPOSE_FALLBACK, 0 };
+	static const struct purpose_declaration line = { "web", PURPOSE_FALLBACK, 0, 0 };
 	static const struct {
 		const char *address;
 		enum hap_number responses;

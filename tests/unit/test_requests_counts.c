@@ -5,6 +5,8 @@
 
 #include "base/attr.h"
 #include "diagnosis/requests/lost_requests.h"
+#include "report/tables/requests_account.h"
+#include "support/series_feed.h"
 #include "support/test.h"
 
 static void read_row(struct served_readings *readings, const struct cluster_proxy *proxy,
@@ -52,7 +54,7 @@ static void denied_requests_are_no_errors_of_the_frontend(void **state)
 	row.numbers[HAP_DREQ] = 25;
 	read_row(&readings, &proxy, 11000);
 	assert_int_equal(requests_account(&side).failed, 5);
-	assert_int_equal(requests_astray(&side, 1), 5);
+	assert_int_equal(requests_count_errors(&readings.previous, &readings.last), 5);
 }
 
 static void requests_succeed_until_one_fails_or_none_comes(void **state)
@@ -82,6 +84,7 @@ struct backend {
 	struct cluster_proxy proxies[2];
 	struct served_readings readings;
 	struct served_side side;
+	struct request_series series;
 };
 
 static void backend_read(struct backend *b, int64_t ms, bool comparable)
@@ -89,6 +92,7 @@ static void backend_read(struct backend *b, int64_t ms, bool comparable)
 	const struct served_counts counts = requests_count(&b->proxies[1], 1, ms);
 	requests_note_delay(&b->readings, &counts, false, comparable);
 	requests_add(&b->readings, &counts, comparable);
+	series_feed(&b->series, &b->side);
 }
 
 /* It has answered 100 requests in 20ms each, and is read at 1s. */
@@ -137,7 +141,7 @@ static void refused_requests_get_their_reason_from_the_state_of_the_backend(void
 		backend_read(&b, 11000, true);
 		for (size_t k = 0; k < ARRAY_SIZE(codes); k++)
 			assert_int_equal(
-				requests_count_loss(requests_way_find(codes[k]), &b.side).lost,
+				request_series_loss(&b.series, requests_way_find(codes[k])).lost,
 				codes[k] == rows[i].code ? 30 : 0);
 	}
 }
@@ -148,8 +152,8 @@ static void a_loss_has_ended_when_several_more_would_have_failed(void **state)
 		int64_t after_ms, good, failed;
 		bool has_recovered;
 	} rows[] = {
-		{ 6000, 50, 0, true },
-		{ 4000, 50, 0, false },
+		{ 6000, 100, 0, true },
+		{ 4000, 100, 0, false },
 		{ 6000, 5, 0, false },
 		{ 6000, 50, 1, false },
 	};
@@ -157,15 +161,14 @@ static void a_loss_has_ended_when_several_more_would_have_failed(void **state)
 		struct backend b;
 		int64_t *numbers = backend_open(&b);
 		numbers[HAP_REQ_TOT] += 100;
-		numbers[HAP_HRSP_5XX] += 20;
+		b.rows[0].numbers[HAP_HRSP_5XX] += 20;
 		numbers[HAP_BOUT] += 1000;
 		backend_read(&b, 11000, true);
 		numbers[HAP_REQ_TOT] += rows[i].good + rows[i].failed;
-		numbers[HAP_HRSP_5XX] += rows[i].failed;
+		b.rows[0].numbers[HAP_HRSP_5XX] += rows[i].failed;
 		numbers[HAP_BOUT] += 1000;
 		backend_read(&b, 11000 + rows[i].after_ms, true);
-		const struct served_loss loss = { .lost = 20, .all = 100 + rows[i].good };
-		assert_int_equal(requests_has_recovered(&b.readings, &loss), rows[i].has_recovered);
+		assert_int_equal(!judge_is_alarmed(b.series.tracks), rows[i].has_recovered);
 	}
 }
 
@@ -214,11 +217,12 @@ static void a_loss_is_total_if_nearly_all_requests_have_failed_for_two_seconds(v
 	static const struct {
 		int64_t requests, refused, after_ms;
 		bool is_total;
+		enum severity level;
 	} rows[] = {
-		{ 8, 8, 3000, true },
-		{ 8, 8, 1000, false },
-		{ 5, 5, 3000, false },
-		{ 20, 8, 3000, false },
+		{ 8, 8, 3000, true, SEVERITY_CRITICAL },
+		{ 8, 8, 1000, false, SEVERITY_WARNING },
+		{ 5, 5, 3000, false, SEVERITY_WARNING },
+		{ 20, 8, 3000, false, SEVERITY_OK },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct backend b;
@@ -230,30 +234,31 @@ static void a_loss_is_total_if_nearly_all_requests_have_failed_for_two_seconds(v
 		numbers[HAP_ECON] += rows[i].refused;
 		backend_read(&b, 31000 + rows[i].after_ms, true);
 		const struct served_loss loss =
-			requests_count_loss(requests_way_find(PROBLEM_QUEUE_TIMEOUT), &b.side);
-		assert_int_equal(loss.lost, rows[i].refused);
+			request_series_loss(&b.series, requests_way_find(PROBLEM_QUEUE_TIMEOUT));
+		assert_int_equal(judge_segment(b.series.tracks).failed, rows[i].refused);
 		assert_int_equal(loss.is_total, rows[i].is_total);
-		assert_int_equal(requests_loss_severity(&loss),
-				 rows[i].is_total ? SEVERITY_CRITICAL : SEVERITY_OK);
+		assert_int_equal(loss.level, rows[i].level);
 	}
 }
 
 static void a_loss_is_total_only_if_it_is_in_each_haproxy_with_requests(void **state)
 {
-	static const struct served_loss total = { .lost = 8, .all = 8, .is_total = true };
-	static const struct served_loss part = { .lost = 8, .all = 80 };
-	static const struct served_loss idle = { .all = 0 };
+	static const struct request_increase total = { .ms = 3000, .all = 8, .lost = { 8 } };
+	static const struct request_increase part = { .ms = 3000, .all = 80, .lost = { 8 } };
+	static const struct request_increase idle = { .ms = 3000 };
 	static const struct {
-		const struct served_loss *first, *second;
+		const struct request_increase *first, *second;
 		bool is_total;
 	} rows[] = {
 		{ &total, &total, true }, { &total, &idle, true },  { &idle, &total, true },
 		{ &total, &part, false }, { &part, &total, false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct served_loss sum = *rows[i].first;
-		requests_loss_add(&sum, rows[i].second);
-		assert_int_equal(sum.is_total, rows[i].is_total);
+		struct request_series series = { .type = HAP_BACKEND };
+		struct request_increase sum = *rows[i].first;
+		request_series_merge(&sum, rows[i].second);
+		request_series_add(&series, &sum, JUDGE_CONTINUOUS);
+		assert_int_equal(series.tracks->is_total, rows[i].is_total);
 	}
 }
 
@@ -312,15 +317,16 @@ static void client_errors_after_a_reload_are_compared_only_with_recent_successes
 	for (int is_recent = 0; is_recent <= 1; is_recent++) {
 		struct backend b;
 		int64_t *numbers = backend_open(&b);
-		const int64_t reload_ms = is_recent ? 13000 : 40000;
+		const int64_t reload_ms = is_recent ? 13000 : 800000;
 		numbers[HAP_REQ_TOT] = numbers[HAP_HRSP_2XX] = 200;
 		backend_read(&b, 11000, true);
+		backend_read(&b, reload_ms - 1000, true);
 		numbers[HAP_REQ_TOT] = numbers[HAP_HRSP_2XX] = 0;
 		backend_read(&b, reload_ms, false);
 		numbers[HAP_REQ_TOT] = numbers[HAP_HRSP_4XX] = 30;
 		backend_read(&b, reload_ms + 3000, true);
 		assert_int_equal(
-			requests_count_loss(requests_way_find(PROBLEM_CLIENT_ERRORS), &b.side)
+			request_series_loss(&b.series, requests_way_find(PROBLEM_CLIENT_ERRORS))
 				.is_total,
 			is_recent);
 	}
@@ -340,10 +346,10 @@ static void tcp_sessions_without_a_response_are_lost_if_they_sent_a_request(void
 		numbers[HAP_STOT] += 40;
 		numbers[HAP_BIN] += 40 * rows[i].bytes_each;
 		backend_read(&b, 12000, true);
-		const struct served_loss loss =
-			requests_count_loss(requests_way_find(PROBLEM_CONNECTIONS_CLOSED), &b.side);
+		const struct served_loss loss = request_series_loss(
+			&b.series, requests_way_find(PROBLEM_CONNECTIONS_CLOSED));
 		assert_int_equal(loss.lost, rows[i].lost);
-		assert_false(requests_has_recovered(&b.readings, &loss));
+		assert_int_equal(loss.is_total, rows[i].lost > 0);
 	}
 }
 

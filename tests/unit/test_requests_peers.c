@@ -37,7 +37,7 @@ static void backend_open(struct backend *b)
 	}
 	for (size_t i = 0; i < SERVERS; i++)
 		b->each[i] = &b->readings[i];
-	b->group = (struct peer_group){ b->proxies, b->each, SERVERS };
+	b->group = (struct peer_group){ b->proxies, b->each, SERVERS, 0 };
 	backend_read(b);
 }
 

@@ -179,8 +179,8 @@ static void services_show_no_errors_after_their_recovery(void **state)
 	play(&w, 40, (struct traffic){ 0 });
 	play(&w, 10, (struct traffic){ .other_errors = RATE / 2 });
 	play(&w, 14, (struct traffic){ .errors = RATE, .other_errors = RATE / 2 });
-	assert_string_equal(service_row(&w, "api"), "DOWN 22%");
-	assert_string_equal(service_row(&w, "other"), "DEGRADED 19%");
+	assert_string_equal(service_row(&w, "api"), "DOWN 100%");
+	assert_string_equal(service_row(&w, "other"), "DEGRADED 50%");
 	play(&w, POLL_S, (struct traffic){ 0 });
 	for (int s = 0; s < 150; s += POLL_S) {
 		assert_string_equal(service_row(&w, "api"), "UP 0%");

@@ -56,20 +56,28 @@ static const struct word lefts[] = {
 };
 _Static_assert(ARRAY_SIZE(lefts) == HISTORY_LEFT_COUNT, "each way to leave has its word");
 
+static const struct word levels[] = {
+	{ "ok", SEVERITY_OK },
+	{ "info", SEVERITY_INFO },
+	{ "warning", SEVERITY_WARNING },
+	{ "critical", SEVERITY_CRITICAL },
+};
+
 /* The numbers of each kind of line, as members of `item`: PUT writes them, and SET gives them the numbers that were read from `n` on. */
-#define SEEN(X)       X(observed_ms) X(judged_ms)
-#define CLOCKS(X)     X(boot) X(uptime_ms) X(wall_ms)
-#define FAILS(X)      X(first) X(count) X(begun_ms) X(last_ms)
-#define INSTANCE(X)   X(pid) X(uptime_s) X(confirmed_ms) X(reloaded_ms) X(process)
-#define TALLY(X, of)  X(of.count) X(of.grown_ms)
-#define TALLIES(X)    TALLY(X, full) TALLY(X, unresolved)
-#define SPELL(X, of)  X(of.from_ms) X(of.to_ms)
-#define STRAIN(X)     TALLY(X, memory) SPELL(X, busy) SPELL(X, apart)
-#define COUNTERS(X)   X(read_ms) X(sessions_total) X(bytes_in) X(bytes_out) X(check_downs)
-#define ROW(X)        COUNTERS(X) X(queue) X(queue_rising) X(drain_lost_ms)
-#define ANSWER(X, of) X(of.ms) X(of.all) X(of.errors)
-#define ANSWERS(X)    ANSWER(X, answers[0]) ANSWER(X, answers[1])
-#define SILENCE(X)    X(silence.ms) X(silence.begun) X(silence.answered) X(silence.all)
+#define SEEN(X)      X(observed_ms) X(judged_ms)
+#define CLOCKS(X)    X(boot) X(uptime_ms) X(wall_ms)
+#define FAILS(X)     X(first) X(count) X(begun_ms) X(last_ms)
+#define INSTANCE(X)  X(pid) X(uptime_s) X(confirmed_ms) X(reloaded_ms) X(process)
+#define TALLY(X, of) X(of.count) X(of.grown_ms)
+#define TALLIES(X)   TALLY(X, full) TALLY(X, unresolved)
+#define SPELL(X, of) X(of.from_ms) X(of.to_ms)
+#define STRAIN(X)    TALLY(X, memory) SPELL(X, busy) SPELL(X, apart)
+#define COUNTERS(X)  X(read_ms) X(sessions_total) X(bytes_in) X(bytes_out) X(check_downs)
+#define ROW(X)       COUNTERS(X) X(queue) X(queue_rising) X(drain_lost_ms)
+#define TRAIL(X)     X(trail.failures) X(trail.lost) X(trail.served)
+#define COURSE(X)    X(seen_ms) X(series.alarm_ms) X(series.response_ms) X(series.was_brief)
+#define JUDGE(X)     X(is_total) X(past_age_ms) X(idle_ms) X(recent_good) X(recent_ms)
+#define SILENCE(X)   X(silence.ms) X(silence.begun) X(silence.answered) X(silence.all)
 
 #define PEER_COUNTS(X, of) \
 	X(of.ms) X(of.requests) X(of.slow_ms) X(of.bad[0]) X(of.bad[1]) X(of.bad[2]) X(of.bad[3])
@@ -78,7 +86,7 @@ _Static_assert(ARRAY_SIZE(lefts) == HISTORY_LEFT_COUNT, "each way to leave has i
 	PEER_COUNTS(X, next) PEER_COUNTS(X, last) X(mean_ms) X(recent_ms) X(bad_ms) X(bad_requests)
 #define PEER_NUMBERS 25
 
-#define PUT(member) file_put_number(w, item->member);
+#define PUT(member) file_put_number(w, (int64_t)item->member);
 #define SET(member) item->member = (__typeof__(item->member))*n++;
 
 /* False if the field is neither a word nor an index of `words`. */
@@ -165,13 +173,47 @@ static void file_save_row(struct writing *w, const struct history_row *item)
 	file_put_number(w, item->drain_lost_ms);
 }
 
-/* The answers of a row, from which the recent ones are computed. */
-static void file_save_answers(struct writing *w, const struct history_row *item)
+static void file_put_sum(struct writing *w, struct judge_sum sum)
 {
-	if (item->answers[0].ms < 0)
+	fprintf(w->out, "\t%" PRId64 "\t%" PRId64 "\t%" PRId64, sum.failed, sum.all, sum.ms);
+}
+
+static void file_put_judge(struct writing *w, const struct judge *item)
+{
+	file_put_word(w, levels, (int)item->level);
+	JUDGE(PUT)
+	file_put_sum(w, item->usual);
+	file_put_sum(w, item->past);
+	for (size_t i = 0; i < item->count; i++)
+		file_put_sum(w, item->slices[i]);
+}
+
+static void file_save_course(struct writing *w, const struct course *item)
+{
+	const struct request_series *series = &item->series;
+	if (series->tracks->count == 0 && series->tracks->usual.all + series->tracks->past.all == 0)
 		return;
-	file_begin_row(w, "answers", item);
-	ANSWERS(PUT)
+	file_begin_line(w, "series");
+	file_put_text(w, item->name);
+	file_put_word(w, types, (int)series->type);
+	file_put_text(w, problem_code_name(requests_way_at(series->dominant)->code));
+	file_put_text(w, problem_code_name(requests_way_at(series->past)->code));
+	COURSE(PUT)
+	for (int i = 0; i < REQUEST_TRACKS; i++) {
+		file_begin_line(w, "track"); /* of the series above */
+		file_put_number(w, i);
+		file_put_judge(w, &series->tracks[i]);
+	}
+}
+
+static void file_save_trail(struct writing *w, const struct history_row *item)
+{
+	if (!item->trail.is_read || item->trail.served + item->trail.lost == 0)
+		return;
+	file_begin_row(w, "outcomes", item);
+	TRAIL(PUT)
+	if (item->trail.judge != NULL)
+		file_put_judge(w, item->trail.judge);
 }
 
 static void file_save_silence(struct writing *w, const struct history_row *item)
@@ -191,7 +233,6 @@ static void file_save_peer(struct writing *w, const struct history_row *row)
 	PEER(PUT)
 }
 
-/* The last reading is not saved: it is `next`, or was less than a minute after that. */
 static void file_save_served(struct writing *w, const struct history_row *row)
 {
 	if (row->served == NULL || row->served->first.ms < 0)
@@ -203,6 +244,11 @@ static void file_save_served(struct writing *w, const struct history_row *row)
 		for (size_t n = 0; n < SERVED_COUNT; n++)
 			file_put_number(w, kept[k]->of[n]);
 	}
+	file_begin_row(w, "latest", row);
+	file_put_number(w, row->course.backlog.hung);
+	file_put_number(w, row->served->last.ms);
+	for (size_t n = 0; n < SERVED_COUNT; n++)
+		file_put_number(w, row->served->last.of[n]);
 }
 
 static void file_save_nodes(struct writing *w, const struct history_nodes *nodes)
@@ -280,7 +326,7 @@ bool file_history_save(const struct history *history, const char *cluster, FILE 
 		for (size_t i = 0; i < rows->count; i++)
 			file_save_row(&w, rows->items[i]);
 		for (size_t i = 0; i < rows->count; i++)
-			file_save_answers(&w, rows->items[i]);
+			file_save_trail(&w, rows->items[i]);
 	}
 	for (size_t i = 0; i < history->instances.count; i++)
 		file_save_instance(&w, history->instances.items[i]);
@@ -290,6 +336,8 @@ bool file_history_save(const struct history *history, const char *cluster, FILE 
 		file_save_silence(&w, rows->items[i]);
 	for (size_t i = 0; i < rows->count; i++)
 		file_save_peer(&w, rows->items[i]);
+	for (size_t i = 0; i < history->courses.count; i++)
+		file_save_course(&w, history->courses.items[i]);
 	VEC_FOREACH (char *const, line, &history->kept)
 		file_begin_line(&w, *line);
 	fprintf(out, "\nend\t%zu\n", w.lines);
@@ -301,6 +349,7 @@ struct reading {
 	struct fields line; /* the current one */
 	int64_t numbers[PEER_NUMBERS]; /* numbers of the line: no line has more */
 	struct history_row *row; /* the last one */
+	struct course *course; /* likewise */
 	struct bytes incidents; /* their lines */
 	bool wanted; /* the lines belong to the cluster that is asked for */
 	size_t lines; /* read for it */
@@ -464,13 +513,117 @@ static bool file_read_maint_lost(struct reading *r)
 	return true;
 }
 
+/* Releases up to ce83af368 wrote this line. It is dropped. */
 static bool file_read_answers(struct reading *r)
 {
-	const int64_t *n = file_read_numbers(r, 5, 6);
+	return file_read_numbers(r, 5, 6) != NULL;
+}
+
+/* Reads `count` numbers, and bounds them so that their sums cannot overflow. */
+static const int64_t *file_read_counts(struct reading *r, size_t first, size_t count)
+{
+	if (!fields_numbers(&r->line, first, r->numbers, count))
+		return NULL;
+	for (size_t i = 0; i < count; i++)
+		r->numbers[i] = MIN(MAX(r->numbers[i], 0), SERVED_MOST);
+	return r->numbers;
+}
+
+static bool file_read_sum(struct reading *r, size_t first, struct judge_sum *sum)
+{
+	const int64_t *n = file_read_counts(r, first, 3);
+	if (n == NULL || n[0] > n[1])
+		return false;
+	*sum = (struct judge_sum){ n[0], n[1], n[2] };
+	return true;
+}
+
+/* Reads the rest of a line. `out` is unchanged if that is damaged. */
+static bool file_read_judge(struct reading *r, size_t first, struct judge *out)
+{
+	struct judge *item = &(struct judge){ 0 };
+	const int64_t *n = file_read_counts(r, first + 1, 5);
+	int level;
+	if (n == NULL || !file_read_word(r->line.items[first], levels, ARRAY_SIZE(levels), &level))
+		return false;
+	item->level = (enum severity)level;
+	JUDGE(SET)
+	if (!file_read_sum(r, first + 6, &item->usual) || !file_read_sum(r, first + 9, &item->past))
+		return false;
+	for (size_t at = first + 12; at < r->line.count; at += 3) {
+		if (item->count == JUDGE_SLICES ||
+		    !file_read_sum(r, at, &item->slices[item->count++]))
+			return false;
+	}
+	*out = *item;
+	return true;
+}
+
+/* The index of a way. A later release's is read as the first, until new failures rename it. */
+static size_t file_read_way(const char *code)
+{
+	for (size_t i = 0; requests_way_at(i)->surge.least == 0; i++) {
+		if (strcmp(code, problem_code_name(requests_way_at(i)->code)) == 0)
+			return i;
+	}
+	return 0;
+}
+
+static bool file_read_series(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 5, 4);
+	int type;
+	r->course = NULL;
+	if (n == NULL || n[0] < 0 || n[0] >= CLOCK_END_MS ||
+	    !file_read_word(r->line.items[2], types, ARRAY_SIZE(types), &type))
+		return false;
+	struct course *item = courses_get(r->history, (enum hap_type)type, r->line.items[1]);
+	COURSE(SET)
+	item->series.dominant = item->series.latest = file_read_way(r->line.items[3]);
+	item->series.past = file_read_way(r->line.items[4]);
+	r->course = item;
+	return true;
+}
+
+static bool file_read_track(struct reading *r)
+{
+	const int64_t *n = file_read_counts(r, 1, 1);
+	if (n == NULL || r->course == NULL)
+		return false;
+	return *n >= REQUEST_TRACKS || file_read_judge(r, 2, &r->course->series.tracks[*n]);
+}
+
+static bool file_read_outcomes(struct reading *r)
+{
+	const int64_t *n = file_read_counts(r, 5, 3);
 	struct history_row *item = n == NULL ? NULL : file_row(r);
 	if (item == NULL)
 		return false;
-	ANSWERS(SET)
+	TRAIL(SET)
+	item->trail.is_read = true;
+	if (r->line.count == 8)
+		return true;
+	if (item->trail.judge == NULL)
+		item->trail.judge = xcalloc(1, sizeof(*item->trail.judge));
+	return file_read_judge(r, 8, item->trail.judge);
+}
+
+/* An earlier release keeps this line unchanged, so it counts only if it is the newest reading. */
+static bool file_read_latest(struct reading *r)
+{
+	const int64_t *n = file_read_counts(r, 5, 2);
+	struct history_row *row = n == NULL ? NULL : file_row(r);
+	if (row == NULL)
+		return false;
+	struct served_counts last = { .ms = n[1] };
+	memset(last.of, 0xff, sizeof(last.of)); /* all -1 */
+	if (!fields_numbers(&r->line, 7, last.of, MIN(r->line.count - 7, SERVED_COUNT)))
+		return false;
+	requests_bound(&last);
+	if (row->served != NULL && last.ms >= row->served->last.ms) {
+		row->served->last = last;
+		row->course.backlog.hung = n[0];
+	}
 	return true;
 }
 
@@ -571,6 +724,8 @@ static void file_read_line(struct reading *r, const char *line, size_t len)
 		{ "served", file_read_served },     { "tallies", file_read_tallies },
 		{ "silence", file_read_silence },   { "strain", file_read_strain },
 		{ "peer", file_read_peer },         { "maint-lost", file_read_maint_lost },
+		{ "series", file_read_series },     { "track", file_read_track },
+		{ "outcomes", file_read_outcomes }, { "latest", file_read_latest },
 	};
 	const char *tab = memchr(line, '\t', len);
 	size_t word = tab == NULL ? len : (size_t)(tab - line);

@@ -18,7 +18,6 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/changes/process.h"
-#include "diagnosis/requests/episode.h"
 #include "model/cluster.h"
 #include "model/live_incident.h"
 
@@ -33,6 +32,16 @@ struct seen_instance {
 	bool comparable; /* its counters continue those of the last reading */
 	int64_t saved_uptime_ms; /* of a saved answer that is read alone; -1: there will be others */
 	bool is_same_moment; /* this saved answer has the uptime of the last one */
+	bool is_file;
+	/* The errors of its frontends less those of its backends: in this poll, and recently. */
+	int64_t astray;
+	int64_t recent_astray;
+};
+
+/* A frontend or backend in the cluster that is observed. */
+struct seen_side {
+	size_t index; /* in cluster.proxies */
+	const struct seen_instance *instance;
 };
 
 struct observation {
@@ -41,6 +50,7 @@ struct observation {
 	struct history_moment moment;
 	struct slices slices;
 	struct vec instances; /* of struct seen_instance, in the order of the rows */
+	struct vec sides; /* struct seen_side */
 	size_t begun; /* number of instances whose rows are being read or were read */
 };
 
@@ -60,7 +70,7 @@ static void history_row_done(struct history_row *row)
 {
 	free(row->downs);
 	free(row->served);
-	vec_done(&row->course.episodes);
+	free(row->trail.judge);
 	free(row->peer);
 	free(row->sessions);
 	free(row->rates);
@@ -72,11 +82,11 @@ static void *history_copy_bytes(const void *data, size_t size)
 	return data == NULL ? NULL : memcpy(xcalloc(1, size), data, size);
 }
 
-static void history_row_copy(struct keyed *rows, const struct history_row *row)
+static void history_row_copy(struct history *to, const struct history_row *row)
 {
 	char *key = history_copy_bytes(row->key,
 				       (size_t)(row->name - row->key) + strlen(row->name) + 1);
-	struct history_row *copy = keyed_add(rows, key, sizeof(*copy));
+	struct history_row *copy = keyed_add(&to->rows, key, sizeof(*copy));
 	*copy = *row;
 	copy->key = key;
 	copy->instance = key + (row->instance - row->key);
@@ -84,9 +94,11 @@ static void history_row_copy(struct keyed *rows, const struct history_row *row)
 	copy->name = key + (row->name - row->key);
 	copy->served = history_copy_bytes(row->served, sizeof(*row->served));
 	copy->downs = history_copy_bytes(row->downs, HISTORY_DOWNS * sizeof(*row->downs));
-	copy->course.episodes = (struct vec){ 0 };
-	VEC_FOREACH (const struct episode, episode, &row->course.episodes)
-		VEC_PUSH(&copy->course.episodes, struct episode, *episode);
+	copy->trail.judge = history_copy_bytes(row->trail.judge, sizeof(*row->trail.judge));
+	if (row->course.whole != NULL) {
+		copy->course.whole = courses_get(to, row->type, row->proxy);
+		copy->course.whole->series = row->course.whole->series;
+	}
 	copy->peer = NULL;
 	copy->sessions = history_copy_bytes(row->sessions, sizeof(*row->sessions));
 	copy->rates = history_copy_bytes(row->rates, sizeof(*row->rates));
@@ -97,7 +109,7 @@ struct history *history_copy_rows(const struct history *history)
 	struct history *copy = history_new();
 	copy->is_continuous = history->is_continuous;
 	for (size_t i = 0; i < history->rows.count; i++)
-		history_row_copy(&copy->rows, history->rows.items[i]);
+		history_row_copy(copy, history->rows.items[i]);
 	for (size_t i = 0; i < history->nodes.members.count; i++) {
 		const struct history_node *node = history->nodes.members.items[i];
 		nodes_history_add(&copy->nodes, node->name)->changed_ms = node->changed_ms;
@@ -129,7 +141,6 @@ struct history_row *history_row_add(struct history *history, const char *instanc
 		.session_rate = -1,
 		.drain_lost_ms = -1,
 		.state_s = -1,
-		.answers = { { .ms = -1 }, { .ms = -1 } },
 		.silence = { .ms = -1 },
 	};
 	row->proxy = row->instance + strlen(row->instance) + 1;
@@ -226,47 +237,6 @@ static bool history_is_idle(enum hap_state state)
 	return state == HAP_STATE_DRAIN || state == HAP_STATE_MAINT;
 }
 
-#define ANSWERS_WINDOW_MS INT64_C(300000)
-
-static struct history_answers history_count_row_answers(const struct hap_row *row, int64_t ms)
-{
-	if (row->numbers[HAP_HRSP_5XX] < 0)
-		return (struct history_answers){ .ms = -1 };
-	struct history_answers answers = { .ms = ms,
-					   .all = hap_answered(row),
-					   .errors = row->numbers[HAP_HRSP_5XX] };
-	if (row->type == HAP_SERVER) {
-		int64_t unanswered = hap_unanswered(row);
-		answers.all += unanswered;
-		answers.errors += unanswered;
-	}
-	return answers;
-}
-
-/* Begins a new window if this one is full, or if the counters cannot be compared. */
-static void history_count_answers(struct history_row *row, const struct hap_row *now,
-				  bool comparable, int64_t ms)
-{
-	bool counting = comparable && row->answers[1].ms >= 0;
-	if (counting && ms - row->answers[1].ms < ANSWERS_WINDOW_MS)
-		return;
-	const struct history_answers newest = history_count_row_answers(now, ms);
-	row->answers[0] = counting ? row->answers[1] : newest;
-	row->answers[1] = newest;
-}
-
-int64_t history_answers(const struct history_row *row, const struct hap_row *now, int64_t *all,
-			int64_t *errors)
-{
-	const struct history_answers newest = history_count_row_answers(now, row->read_ms);
-	const struct history_answers *before = &row->answers[0];
-	*all = newest.all - before->all;
-	*errors = newest.errors - before->errors;
-	return newest.ms < 0 || before->ms < 0 || newest.ms <= before->ms || *all < 0 || *errors < 0
-		       ? -1
-		       : newest.ms - before->ms;
-}
-
 struct served_readings *history_row_served(struct history_row *row)
 {
 	if (row->served == NULL) {
@@ -289,7 +259,6 @@ static void history_row_read(struct history_row *row, const struct hap_row *now,
 	bool comparable = row->read_ms >= 0 && seen->comparable;
 	int64_t elapsed = comparable ? seen->read_ms - row->read_ms : -1;
 	row->session_rate = history_rate(row->sessions_total, now->numbers[HAP_STOT], elapsed);
-	history_count_answers(row, now, comparable, seen->read_ms);
 	if (now->type == HAP_SERVER)
 		stability_add(&row->stability, now, elapsed);
 
@@ -444,10 +413,9 @@ static void history_begin_instance(struct observation *o, struct seen_instance *
 	seen->signs.is = (struct process_id){ pid, uptime };
 	seen->reloaded = !another && process_is_another(&seen->signs);
 	seen->comparable = !another && !seen->reloaded;
-	seen->saved_uptime_ms = o->history->single && source != NULL && uptime > 0 &&
-						strcmp(source->kind, "file") == 0
-					? clock_span_ms(uptime)
-					: -1;
+	seen->is_file = source != NULL && strcmp(source->kind, "file") == 0;
+	seen->saved_uptime_ms =
+		o->history->single && seen->is_file && uptime > 0 ? clock_span_ms(uptime) : -1;
 	seen->is_same_moment = seen->saved_uptime_ms >= 0 && kept->uptime_s == uptime;
 	history_update_tally(&kept->full, info, HAP_PROCESS_MAXCONN_REACHED, seen);
 	history_update_tally(&kept->unresolved, info, HAP_PROCESS_FAILEDRESOLUTIONS, seen);
@@ -474,7 +442,7 @@ static void history_read_peers(struct history_row *const *rows, const struct clu
 		if (was_idle && r->last.ms == 0)
 			r->base.ms = r->next.ms = r->last.ms = last->ms;
 	}
-	peers_add(&(struct peer_group){ backend - servers, readings, servers }, seen->read_ms,
+	peers_add(&(struct peer_group){ backend - servers, readings, servers, 0 }, seen->read_ms,
 		  seen->comparable);
 }
 
@@ -488,13 +456,12 @@ static void history_note_rate(struct history_row *row, const struct served_readi
 }
 
 /* `rows` is the place of the history of this proxy, behind that of its servers. */
-static void history_read_served(const struct history *history, struct history_row *const *rows,
-				const struct cluster_proxy *proxy, size_t in_front,
-				const struct seen_instance *seen)
+static void history_read_served(struct history_row *const *rows, const struct cluster_proxy *proxy,
+				size_t in_front, struct seen_instance *seen)
 {
 	struct served_readings *served = history_row_served(*rows);
 	const struct served_counts counts = requests_count(proxy, in_front, seen->read_ms);
-	const struct served_counts before = served->last;
+	const int64_t before_ms = served->last.ms;
 	const size_t servers = requests_count_servers(proxy, in_front);
 	bool again =
 		seen->is_same_moment && counts.of[SERVED_BEGUN] == served->last.of[SERVED_BEGUN];
@@ -511,13 +478,17 @@ static void history_read_served(const struct history *history, struct history_ro
 		requests_note_start(served, clock_span_ms(seen->signs.is.uptime_s));
 	if (seen->saved_uptime_ms >= 0 && requests_span_ms(served) < 0)
 		requests_count_from_start(served, seen->saved_uptime_ms);
-	if (history->is_continuous) {
-		courses_add(history, rows, proxy, servers, &before);
-		return;
-	}
-	for (size_t i = servers; i > 0; i--)
-		requests_add_server(served, &rows[-(ptrdiff_t)i]->silence, proxy[-(ptrdiff_t)i].row,
-				    seen->comparable);
+	/* A process that began after the last reading has counted only new requests. */
+	const int64_t gap_ms = seen->read_ms - before_ms;
+	if (seen->reloaded && !seen->is_file && before_ms >= 0 && gap_ms > 0 &&
+	    gap_ms <= SERVED_OLD_MS && seen->signs.is.uptime_s <= gap_ms / 1000 + 2)
+		served->previous.ms = before_ms;
+
+	const int sign = proxy->row->type == HAP_FRONTEND ? 1 : -1;
+	const struct served_counts *first =
+		requests_span_ms(served) < 0 ? &served->previous : &served->first;
+	seen->astray += sign * requests_count_errors(&served->previous, &served->last);
+	seen->recent_astray += sign * requests_count_errors(first, &served->last);
 }
 
 static void history_rows_read(struct observation *o)
@@ -526,16 +497,57 @@ static void history_rows_read(struct observation *o)
 	for (size_t i; slices_next(&o->slices, o->cluster->proxy_count, &i);) {
 		if (o->begun < o->instances.count && all[o->begun].first == i)
 			history_begin_instance(o, &all[o->begun++]);
-		const struct seen_instance *seen = &all[o->begun - 1];
-		if (!seen->is_new)
-			continue;
+		struct seen_instance *seen = &all[o->begun - 1];
 		const struct cluster_proxy *proxy = &o->cluster->proxies[i];
-		history_row_read(o->history->by_proxy[i], proxy->row, seen, o->moment.now_ms);
-		if (proxy->row->type != HAP_FRONTEND && proxy->row->type != HAP_BACKEND)
+		if (seen->is_new)
+			history_row_read(o->history->by_proxy[i], proxy->row, seen,
+					 o->moment.now_ms);
+		if (proxy->service != 0 ||
+		    (proxy->row->type != HAP_FRONTEND && proxy->row->type != HAP_BACKEND))
 			continue;
-		history_read_served(o->history, &o->history->by_proxy[i], proxy, i - seen->first,
-				    seen);
+		VEC_ADD(&o->sides, struct seen_side, i, seen);
+		if (seen->is_new)
+			history_read_served(&o->history->by_proxy[i], proxy, i - seen->first, seen);
 	}
+}
+
+static void history_add_courses(struct observation *o)
+{
+	const struct seen_side *sides = o->sides.items;
+	for (size_t i; slices_next(&o->slices, o->sides.count, &i);) {
+		const struct seen_instance *seen = sides[i].instance;
+		/* HAProxy keeps counting while it prints its rows, which evens out over some polls. */
+		const struct course_reading reading = {
+			.is_comparable = seen->comparable,
+			.is_reloaded = seen->reloaded,
+			.is_file = seen->is_file,
+			.uptime_ms = clock_span_ms(seen->signs.is.uptime_s),
+			.astray = MAX(MIN(seen->astray, seen->recent_astray), 0),
+		};
+		courses_add(o->history, o->cluster, sides[i].index, seen->is_new ? &reading : NULL);
+	}
+}
+
+static bool history_awaits_haproxy(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		if (snapshot->sources[i].section_kind == SECTION_HAPROXY &&
+		    snapshot->sources[i].status.state == FETCH_NEVER)
+			return true;
+	}
+	return false;
+}
+
+/* A one-shot command judges the increases of all HAProxys together. */
+static void history_judge_courses(struct observation *o)
+{
+	const struct seen_side *sides = o->sides.items;
+	if (!o->history->is_continuous && history_awaits_haproxy(o->cluster->snapshot))
+		return;
+	for (size_t i; slices_next(&o->slices, o->sides.count, &i);)
+		courses_judge(o->history, o->cluster, sides[i].index);
+	if (o->slices.at == 0 && o->sides.count > 0)
+		courses_sweep(o->history);
 }
 
 /* Drops rows that no longer exist, once they are as many as the others. */
@@ -570,20 +582,27 @@ struct served_side history_side(const struct history *history, const struct clus
 {
 	const struct history_row *row =
 		history == NULL ? NULL : history_proxy(history, cluster, index);
-	const bool is_followed = row != NULL && row->served != NULL && history->is_continuous;
-	return (struct served_side){
+	struct served_side side = {
 		.proxy = &cluster->proxies[index],
 		.servers = requests_count_servers(&cluster->proxies[index], index),
-		.readings = row == NULL ? NULL : row->served,
-		.episodes = is_followed ? &row->course.episodes : NULL,
 	};
+	if (row == NULL || row->served == NULL)
+		return side;
+	side.readings = row->served;
+	side.is_current = history->is_continuous;
+	if (row->course.whole != NULL) {
+		side.series = &row->course.whole->series;
+		side.level = side.series->tracks->level;
+		side.usual = judge_usual(side.series->tracks);
+	}
+	return side;
 }
 
 struct peer_group history_peers(const struct history *history, const struct cluster *cluster,
 				const struct cluster_service *service,
 				struct peer_readings *readings[static PEERS_MAX])
 {
-	struct peer_group group = { &cluster->proxies[service->first_server], readings, 0 };
+	struct peer_group group = { &cluster->proxies[service->first_server], readings, 0, 0 };
 	if (!peers_are_comparable(&cluster->proxies[service->backend_row], service->servers_total))
 		return group;
 	for (size_t i = 0; i < service->servers_total; i++) {
@@ -593,6 +612,9 @@ struct peer_group history_peers(const struct history *history, const struct clus
 			return group;
 		readings[i] = row->peer;
 	}
+	const struct served_side side = history_side(history, cluster, service->backend_row);
+	if (side.series != NULL && !history->single)
+		group.usual = MAX(side.usual, side.series->tolerated);
 	group.count = service->servers_total;
 	return group;
 }
@@ -624,6 +646,7 @@ void history_free(struct history *history)
 	for (size_t i = 0; i < history->rows.count; i++)
 		history_row_done(history->rows.items[i]);
 	keyed_done(&history->rows);
+	keyed_done(&history->courses);
 	free(history->by_proxy);
 	for (size_t i = 0; i < history->instances.count; i++) {
 		struct history_instance *instance = history->instances.items[i];
@@ -658,8 +681,8 @@ static void history_observe_operations(struct observation *o)
 
 /* In this order: each step uses the results of those before. */
 static void (*const steps[])(struct observation *o) = {
-	history_observe_nodes, history_observe_operations, history_rows_find,
-	history_rows_read,     history_rows_sweep,
+	history_observe_nodes, history_observe_operations, history_rows_find,  history_rows_read,
+	history_add_courses,   history_judge_courses,      history_rows_sweep,
 };
 
 static void history_run_step(void *work, size_t step)
@@ -679,8 +702,7 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 	history_shift(&row->drain_lost_ms, by_ms);
 	for (uint32_t i = 0; i < row->down_count; i++)
 		history_shift(&row->downs[i], by_ms);
-	for (size_t i = 0; i < ARRAY_SIZE(row->answers); i++)
-		history_shift(&row->answers[i].ms, by_ms);
+	row->course.due_ms = 0;
 	history_shift(&row->silence.ms, by_ms);
 	if (row->peer != NULL)
 		peers_shift(row->peer, by_ms);
@@ -690,10 +712,19 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 	history_shift(&row->served->next.ms, by_ms);
 	history_shift(&row->served->last.ms, by_ms);
 	history_shift(&row->served->success.ms, by_ms);
-	if (row->served->calm_ms > 0)
-		history_shift(&row->served->calm_ms, by_ms);
-	if (row->served->relapse_ms > 0)
-		history_shift(&row->served->relapse_ms, by_ms);
+	history_shift(&row->served->previous.ms, by_ms);
+	if (row->served->changed.ms > 0)
+		history_shift(&row->served->changed.ms, by_ms);
+}
+
+static void history_shift_course(struct course *course, int64_t by_ms)
+{
+	int64_t *const times[] = { &course->seen_ms, &course->series.alarm_ms, &course->served_ms,
+				   &course->round_ms };
+	for (size_t i = 0; i < ARRAY_SIZE(times); i++) {
+		if (*times[i] > 0)
+			history_shift(times[i], by_ms);
+	}
 }
 
 /* The end of an acknowledgement does not move: a person has chosen it by the wall clock. */
@@ -705,6 +736,8 @@ void history_clock_set(struct history *history, int64_t by_ms)
 	nodes_set_clock(&history->nodes, by_ms);
 	for (size_t i = 0; i < history->rows.count; i++)
 		history_shift_row(history->rows.items[i], by_ms);
+	for (size_t i = 0; i < history->courses.count; i++)
+		history_shift_course(history->courses.items[i], by_ms);
 	for (size_t i = 0; i < history->instances.count; i++) {
 		struct history_instance *instance = history->instances.items[i];
 		history_shift(&instance->confirmed_ms, by_ms);
@@ -750,6 +783,7 @@ bool history_observe_step(struct observation *o, int64_t budget_us)
 void history_observe_end(struct observation *o)
 {
 	vec_done(&o->instances);
+	vec_done(&o->sides);
 	free(o);
 }
 

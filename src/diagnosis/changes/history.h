@@ -16,12 +16,12 @@
 #include "base/error.h"
 #include "base/map.h"
 #include "base/vec.h"
+#include "diagnosis/changes/courses.h"
 #include "diagnosis/changes/keyed.h"
 #include "diagnosis/changes/nodes.h"
 #include "diagnosis/changes/old_values.h"
 #include "diagnosis/changes/stopgap.h"
 #include "diagnosis/requests/counts.h"
-#include "diagnosis/requests/course.h"
 #include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/requests/peers.h"
 #include "diagnosis/requests/stability.h"
@@ -58,14 +58,8 @@ struct history_row {
 	int64_t state_s; /* how long it had been in its state, by HAProxy; -1: not known */
 	int64_t drain_lost_ms; /* when a reload ended its drain or maintenance; -1: none did */
 	bool was_maint; /* which of the two that was */
-	/* The numbers of HTTP answers at the start of the last window of some minutes, and of the current one. */
-	struct history_answers {
-		int64_t ms; /* -1: none yet */
-		int64_t all;
-		int64_t errors; /* 5xx */
-	} answers[2];
 	struct served_readings *served; /* of a frontend or backend; NULL: not read yet */
-	struct course course; /* likewise, in a continuous history; it is not saved */
+	struct course_part course; /* likewise */
 	struct course_server trail; /* the same of a server */
 	struct served_silence silence; /* of a server */
 	struct stability stability; /* of a server; it is not saved */
@@ -166,6 +160,7 @@ struct history {
 	struct history_row **by_proxy;
 	size_t proxy_count;
 	struct keyed instances; /* struct history_instance */
+	struct keyed courses; /* struct course */
 	struct history_nodes nodes;
 	struct old_values old_values;
 	struct stopgaps stopgaps; /* borrowed from whoever has read them */
@@ -246,11 +241,6 @@ struct peer_group history_peers(const struct history *history, const struct clus
 				const struct cluster_service *service,
 				struct peer_readings *readings[static PEERS_MAX]);
 
-/* Counts the answers of a row in the last minutes, and the errors among them (5xx, or no answer from a server). Returns
- * the length of that time, or -1 if it is not known yet. `now` is the row's newest reading. */
-int64_t history_answers(const struct history_row *row, const struct hap_row *now, int64_t *all,
-			int64_t *errors);
-
 /* The process of this instance, or NULL. */
 const struct history_instance *history_instance(const struct history *history, const char *name);
 
@@ -290,20 +280,9 @@ void history_certificate_ended(struct history *history, const char *instance, co
 void history_rival(struct history *history, const char *instance, int64_t pid, int port);
 struct history_instance *history_instance_add(struct history *history, const char *name);
 
-/* courses.c keeps the course of failed requests in a continuous history. */
-
-/* Adds the last reading of a frontend or backend. `rows` points to its history, which follows that
- * of its servers. `before` is the previous reading. */
-void courses_add(const struct history *history, struct history_row *const *rows,
-		 const struct cluster_proxy *proxy, size_t servers,
-		 const struct served_counts *before);
-
-/* The failed requests of a backend in all HAProxys. `history` may be NULL. */
-struct course_tally courses_count_failed(const struct history *history, const char *backend);
-
 /* file.c */
 
-/* Writes the history as lines of text, under the name of its cluster; a file can have several. The series are not saved.
+/* Writes the history as lines of text, under the name of its cluster; a file can have several. The plots are not saved.
  * False if the stream failed. */
 bool file_history_save(const struct history *history, const char *cluster, FILE *out);
 

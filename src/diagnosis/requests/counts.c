@@ -109,6 +109,7 @@ struct served_readings requests_readings_none(void)
 {
 	return (struct served_readings){ .first = { .ms = -1 },
 					 .next = { .ms = -1 },
+					 .previous = { .ms = -1 },
 					 .last = { .ms = -1 },
 					 .success = { .ms = -1 },
 					 .success_rate = -1 };
@@ -170,7 +171,8 @@ static int64_t counts_update_usual(const struct served_counts *before,
 /* More good answers per 1000 s than any HAProxy gives: a bound for a file that somebody has changed. */
 #define GOOD_MOST ((int64_t)1000000000000)
 
-int64_t requests_good_rate(const struct served_counts *before, const struct served_counts *now)
+/* The successes (2xx; for TCP, ended sessions) between two readings, per 1000s; -1: unknown. */
+static int64_t counts_good_rate(const struct served_counts *before, const struct served_counts *now)
 {
 	int64_t span_ms = now->ms - before->ms;
 	int64_t good = now->of[SERVED_GOOD] - before->of[SERVED_GOOD];
@@ -185,7 +187,7 @@ static int64_t counts_update_good(const struct served_counts *before,
 				  const struct served_counts *now)
 {
 	int64_t usual = before->of[SERVED_USUAL_GOOD];
-	int64_t rate = requests_good_rate(before, now);
+	int64_t rate = counts_good_rate(before, now);
 	int64_t span_ms = now->ms - before->ms;
 	if (before->ms < 0 || usual < 0 || usual > GOOD_MOST)
 		return rate;
@@ -199,67 +201,17 @@ int64_t requests_count_answered(const struct served_counts *counts)
 					      : counts->of[SERVED_BEGUN] - counts->of[SERVED_OPEN];
 }
 
-static bool counts_has_new_failures(const struct served_counts *before,
-				    const struct served_counts *now)
-{
-	static const enum requests_count failures[] = {
-		SERVED_ERRORS, SERVED_WITHHELD, SERVED_UNCONNECTED, SERVED_UNANSWERED,
-		SERVED_CUT,    SERVED_INTERNAL, SERVED_SILENT,
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(failures); i++) {
-		if (now->of[failures[i]] != before->of[failures[i]])
-			return true;
-	}
-	/* TCP sessions that end without a response are not counted as errors. */
-	return now->of[SERVED_REQUESTS] > before->of[SERVED_REQUESTS] &&
-	       now->of[SERVED_BYTES_OUT] == before->of[SERVED_BYTES_OUT];
-}
-
-static struct served_quiet counts_quiet(int64_t ms, int64_t requests)
-{
-	return (struct served_quiet){ (uint32_t)MIN(MAX(ms, 0), UINT32_MAX),
-				      (uint32_t)MIN(MAX(requests, 0), UINT32_MAX) };
-}
-
 static void counts_note_quiet(struct served_readings *readings, const struct served_counts *now,
 			      bool anew)
 {
 	const struct served_counts *last = &readings->last;
-	const int64_t requests = now->of[SERVED_REQUESTS] - last->of[SERVED_REQUESTS];
 	for (size_t i = 0; i < SERVED_COUNT; i++) {
-		struct served_quiet *quiet = &readings->quiet[i];
+		uint32_t *ms = &readings->quiet_ms[i];
 		if (anew || now->of[i] != last->of[i])
-			*quiet = (struct served_quiet){ 0 };
+			*ms = 0;
 		else
-			*quiet = counts_quiet(now->ms - last->ms + quiet->ms,
-					      requests + quiet->requests);
+			*ms = (uint32_t)MIN(now->ms - last->ms + *ms, UINT32_MAX);
 	}
-}
-
-/* The time and the requests since the last failure of any kind. */
-static struct served_quiet counts_calm(const struct served_readings *readings)
-{
-	if (readings->calm_ms <= 0)
-		return (struct served_quiet){ 0 };
-	return counts_quiet(readings->last.ms - readings->calm_ms,
-			    readings->last.of[SERVED_REQUESTS] - readings->calm_requests);
-}
-
-/* So many successes in a row separate two series of failures. */
-#define RELAPSE_AFTER 10
-
-static void counts_note_calm(struct served_readings *readings, const struct served_counts *now,
-			     bool anew)
-{
-	const bool is_calm = !anew && !counts_has_new_failures(&readings->last, now);
-	if (is_calm && readings->calm_ms > 0)
-		return;
-	const struct served_quiet calm = counts_calm(readings);
-	if (!anew && calm.ms >= SERVED_PAUSE_MS && calm.requests >= RELAPSE_AFTER)
-		readings->relapse_ms = now->ms;
-	const struct served_counts *since = is_calm ? &readings->last : now;
-	readings->calm_ms = since->ms;
-	readings->calm_requests = since->of[SERVED_REQUESTS];
 }
 
 /* For TCP only the bytes of the responses show a success. */
@@ -283,7 +235,7 @@ static void counts_note_success(struct served_readings *readings, const struct s
 			readings->success_rate = -1;
 	} else if (counts_successes(now) != counts_successes(&readings->last)) {
 		readings->success = *now;
-		readings->success_rate = requests_good_rate(&readings->first, now);
+		readings->success_rate = counts_good_rate(&readings->first, now);
 	} else if (readings->success.ms < 0 || age_ms > 2 * WINDOW_MS) {
 		readings->success = readings->first;
 		return;
@@ -301,27 +253,14 @@ void requests_note_start(struct served_readings *readings, int64_t uptime_ms)
 	readings->never_succeeded = true;
 }
 
-/* Of the requests since the last failure, so many would have failed if the loss went on. */
-#define RECOVERED_AFTER 5
-
-bool requests_is_long_quiet(struct served_quiet quiet, const struct served_loss *loss)
-{
-	return quiet.ms >= SERVED_PAUSE_MS &&
-	       (double)quiet.requests * (double)loss->lost >=
-		       RECOVERED_AFTER * (double)(loss->all - quiet.requests);
-}
-
-bool requests_has_recovered(const struct served_readings *readings, const struct served_loss *loss)
-{
-	return readings != NULL && requests_is_long_quiet(counts_calm(readings), loss);
-}
-
 bool requests_are_succeeding(const struct served_readings *readings)
 {
-	if (readings == NULL || readings->last.of[SERVED_ERRORS] < 0 || readings->calm_ms <= 0)
+	if (readings == NULL || readings->last.of[SERVED_ERRORS] < 0)
 		return false;
-	return readings->calm_ms < readings->success.ms &&
-	       readings->last.ms - readings->success.ms < SERVED_PAUSE_MS;
+	const uint32_t *quiet_ms = readings->quiet_ms;
+	const uint32_t success_ms = MIN(quiet_ms[SERVED_GOOD], quiet_ms[SERVED_REDIRECTED]);
+	return success_ms < SERVED_PAUSE_MS &&
+	       success_ms < MIN(quiet_ms[SERVED_ERRORS], quiet_ms[SERVED_CUT]);
 }
 
 void requests_add(struct served_readings *readings, const struct served_counts *now,
@@ -344,11 +283,11 @@ void requests_add(struct served_readings *readings, const struct served_counts *
 		readings->next = read;
 	}
 	counts_note_quiet(readings, &read, anew);
-	counts_note_calm(readings, &read, anew);
 	counts_note_success(readings, &read, anew);
+	readings->previous = anew ? (struct served_counts){ .ms = -1 } : readings->last;
 	readings->last = read;
 	readings->silent = (struct served_loss){ 0 };
-	readings->is_stalled = false;
+	readings->is_stalled = readings->is_waiting = false;
 }
 
 /* Fewer open requests may just be slow ones. */
@@ -377,6 +316,7 @@ void requests_add_server(struct served_readings *backend, struct served_silence 
 		*silence = now;
 		return;
 	}
+	backend->is_waiting |= answered == 0 && span_ms < 3 * SERVED_PAUSE_MS;
 	backend->is_stalled |= open >= STALLED_LEAST && answered == 0 &&
 			       span_ms < 2 * SERVED_PAUSE_MS && numbers[HAP_LASTSESS] <= 1;
 	/* Those that came in the last second may still be answered. */
@@ -396,6 +336,7 @@ void requests_add_server(struct served_readings *backend, struct served_silence 
 void requests_count_from_start(struct served_readings *readings, int64_t uptime_ms)
 {
 	readings->first = (struct served_counts){ .ms = readings->last.ms - uptime_ms };
+	readings->previous = readings->first;
 }
 
 int64_t requests_span_ms(const struct served_readings *readings)
@@ -406,7 +347,5 @@ int64_t requests_span_ms(const struct served_readings *readings)
 
 int64_t requests_more(const struct served_readings *readings, enum requests_count count)
 {
-	int64_t before = readings->first.of[count];
-	int64_t now = readings->last.of[count];
-	return before < 0 || now < before ? 0 : now - before;
+	return requests_increase(&readings->first, &readings->last, count);
 }

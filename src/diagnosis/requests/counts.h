@@ -99,7 +99,7 @@ struct served_loss {
 	int64_t span_ms;
 	int64_t usual; /* the loss per 1000 requests before that */
 	bool is_total; /* no request has succeeded in this time */
-	enum severity peak; /* of its episode so far (episode.h) */
+	enum severity level; /* by the judge of its series; SEVERITY_OK: it has none */
 };
 
 /* The responses since they became far slower than before. */
@@ -109,27 +109,22 @@ struct served_delay {
 	int64_t before_ms;
 };
 
-/* The time and the requests since a counter last changed. Both stop at their maximum. */
-struct served_quiet {
-	uint32_t ms;
-	uint32_t requests;
-};
-
-/* Readings of one row: the difference of the last and the first is what has happened recently. */
+/* Readings of one row. The judge gets the increase from `previous` to `last`. Tables and metrics
+ * show rates, which they take from `first`. */
 struct served_readings {
 	struct served_counts first; /* one or two minutes old */
 	struct served_counts next; /* becomes the first when a minute has passed */
+	struct served_counts previous; /* all zero, and never read, if it is not comparable */
 	struct served_counts last;
+	struct served_counts changed; /* when the level of its series last did */
 	struct served_loss silent; /* the requests that wait for servers which are silent */
-	int64_t calm_ms; /* no request has failed since this reading; 0: not known */
-	int64_t calm_requests; /* the number of requests at that time */
-	int64_t relapse_ms; /* when failures last began after a time of successes; 0: not known */
-	struct served_quiet quiet[SERVED_COUNT];
-	/* The last reading with new successful responses: an outage is counted from it, so that the time before does not dilute it. */
+	uint32_t quiet_ms[SERVED_COUNT]; /* since each counter last changed */
+	/* The last reading with new successful responses. */
 	struct served_counts success;
 	int64_t success_rate; /* until then, per 1000 s; -1: not known */
 	bool never_succeeded; /* `success` is the start of the process */
 	bool is_stalled; /* a server keeps taking requests, and has not responded for a while */
+	bool is_waiting; /* a server has responded to none of its latest requests, however few */
 	struct served_delay delay;
 	int64_t quick_connects; /* since the last poll at which connecting was slow */
 	int64_t quick_responses; /* likewise */
@@ -159,12 +154,6 @@ void requests_add(struct served_readings *readings, const struct served_counts *
 /* Call it after the first reading of a process. If that is young and has had no success yet, its outage is counted from its start. */
 void requests_note_start(struct served_readings *readings, int64_t uptime_ms);
 
-/* Whether several requests would have been lost in this time, had the loss continued at its rate. */
-bool requests_is_long_quiet(struct served_quiet quiet, const struct served_loss *loss);
-
-/* Whether a loss has ended: so many requests have succeeded since that several would have failed at its rate. */
-bool requests_has_recovered(const struct served_readings *readings, const struct served_loss *loss);
-
 /* Whether HTTP requests have succeeded in the last seconds, with no failure then or since. `readings` may be NULL. */
 bool requests_are_succeeding(const struct served_readings *readings);
 
@@ -174,7 +163,15 @@ void requests_count_from_start(struct served_readings *readings, int64_t uptime_
 /* The time between the first and the last reading; -1: there are no two. */
 int64_t requests_span_ms(const struct served_readings *readings);
 
-/* The growth of a counter in that time; 0 if it is not counted, or has restarted. */
+/* The increase of a counter; 0 if it is not counted, or has restarted. */
+static inline int64_t requests_increase(const struct served_counts *before,
+					const struct served_counts *now, enum requests_count count)
+{
+	const int64_t from = before->of[count];
+	return from < 0 || now->of[count] < from ? 0 : now->of[count] - from;
+}
+
+/* The same from the first to the last reading. */
 int64_t requests_more(const struct served_readings *readings, enum requests_count count);
 
 /* How many requests had got the begin of an answer; for TCP, how many sessions had ended. */
@@ -183,6 +180,3 @@ int64_t requests_count_answered(const struct served_counts *counts);
 /* Adds a reading of a server to the last one of its backend. */
 void requests_add_server(struct served_readings *backend, struct served_silence *silence,
 			 const struct hap_row *server, bool comparable);
-
-/* The good answers (2xx; for TCP, ended sessions) between two readings, per 1000 s; -1: not known. */
-int64_t requests_good_rate(const struct served_counts *before, const struct served_counts *now);

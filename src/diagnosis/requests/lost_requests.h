@@ -9,13 +9,13 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/vec.h"
 #include "diagnosis/requests/counts.h"
+#include "diagnosis/requests/judge.h"
 #include "model/cluster.h"
 #include "model/problem.h"
 #include "model/severity.h"
 
-struct episode;
+struct request_series;
 
 #define REQUESTS_ASK_QUEUE \
 	"raise the servers' maxconn if they have capacity, or find out why they are slow"
@@ -60,11 +60,7 @@ struct served_way {
 	enum served_fate fate; /* of these requests */
 	bool is_of_server; /* HAProxy also counts them for the server that had them */
 	bool can_be_late; /* they may be counted at a timeout, after the fault has ended */
-	/* Or ordinary up to a point: fewer, a smaller share, or a share that is not so many times the usual one. None of these
-	 * is among the requests of requests_account() that got no answer. */
-	int64_t least;
-	int64_t percent;
-	int64_t times;
+	struct judge_surge surge; /* of an outcome that is no failure in itself */
 	/* Or seen in one reading: a number has reached a limit. `level` 0: this way is counted. */
 	enum hap_number level;
 	enum hap_number limit; /* 0: the limit is `most` */
@@ -76,6 +72,9 @@ struct served_way {
 	const char *step; /* what follows from these counters alone, or NULL */
 };
 
+/* The number of ways that are counted. They come first, and the failures before the surges. */
+#define SERVED_WAYS 22
+
 const struct served_way *requests_way_find(enum problem_code code); /* or NULL */
 const struct served_way *requests_way_at(size_t index); /* NULL after the last one */
 
@@ -84,27 +83,22 @@ struct served_side {
 	const struct cluster_proxy *proxy;
 	size_t servers; /* of a backend: their rows come before it */
 	const struct served_readings *readings; /* NULL: there are none */
-	int64_t astray; /* requests_astray() of its HAProxy */
-	const struct vec *episodes; /* struct episode; NULL: no running holter follows them */
+	const struct request_series *series; /* of its name; NULL: there is none */
+	enum severity level; /* of the failures in that */
+	double usual; /* their usual share */
+	bool is_current; /* its account leaves out what came before the last change of level */
 };
 
-/* NULL if the side has lost no request in this way, or is not followed. */
-struct episode *requests_find_episode(const struct served_side *side, const struct served_way *way);
+/* The requests lost in one way between a reading and the last one. A frontend's include those that
+ * its backends lost. */
+int64_t requests_count_lost(const struct served_way *way, const struct served_side *side,
+			    const struct served_counts *before);
 
-/* The growth of a way's counters from the first to the last reading. A TCP session is counted
- * before it fails, so `lost` can exceed `all`. */
-struct served_loss requests_count_between(const struct served_way *way,
-					  const struct served_side *side);
+/* The requests that are waiting for silent servers, if a response usually takes far less time. */
+struct served_loss requests_count_hanging(const struct served_side *side);
 
-/* The loss in a way that is counted: since the last success if that is all requests, else in the
- * last minute or two. Episodes that are over do not count. */
-struct served_loss requests_count_loss(const struct served_way *way,
-				       const struct served_side *side);
-
-/* When a loss stopped, even if requests now fail in another way; CLOCK_UNKNOWN: it may continue. */
-int64_t requests_loss_stopped_ms(const struct served_way *way,
-				 const struct served_readings *readings,
-				 const struct served_loss *loss);
+/* The 5xx between two readings, except those of the proxy's own rules and pages. */
+int64_t requests_count_errors(const struct served_counts *before, const struct served_counts *now);
 
 /* Whether requests are failing, waiting or slow, but too few so far to be sure: another reading will decide. */
 bool requests_are_undecided(const struct served_side *side);
@@ -113,10 +107,7 @@ bool requests_are_undecided(const struct served_side *side);
 void requests_note_delay(struct served_readings *readings, const struct served_counts *now,
 			 bool has_queue, bool comparable);
 
-/* Adds the loss of clients of the same name in another HAProxy. */
-void requests_loss_add(struct served_loss *loss, const struct served_loss *other);
-
-/* SEVERITY_OK if the loss is small, or little more than usual. */
+/* The level of a loss. One that belongs to no series is judged alone. */
 enum severity requests_loss_severity(const struct served_loss *loss);
 
 /* For a way that one reading shows: the number that has reached its limit, or -1. */
@@ -125,27 +116,6 @@ int64_t requests_level(const struct served_way *way, const struct served_side *s
 /* The lowest rate that counts as being at this limit. HAProxy's rates are estimates, and are often
  * one short while clients wait. Below 10 per second, one is too large a share to allow. */
 int64_t requests_saturated_rate(int64_t limit);
-
-/* The recent results of the requests to a frontend or backend. */
-struct requests_account {
-	int64_t span_ms; /* -1: there are no two readings yet */
-	int64_t all; /* requests; for TCP, sessions */
-	int64_t refused; /* HAProxy gave them to no server */
-	int64_t failed; /* by a server, or by HAProxy itself */
-	int64_t cut; /* an answer began, and did not end */
-	int64_t usual; /* the loss per 1000 requests before that */
-	const char *why; /* for most of the lost ones; NULL: none was lost */
-};
-
-struct requests_account requests_account(const struct served_side *side);
-
-/* How many of 1000 requests were answered completely, rounded, and 1000 only if all were; -1: there
- * were none, or that is unknown. */
-int64_t requests_account_answered(const struct requests_account *account);
-
-/* Requests that no rule gave to a backend, in all frontends of one HAProxy: their errors, less those of their backends and
- * of their own pages and rules. */
-int64_t requests_astray(const struct served_side *sides, size_t count);
 
 /* The mean time of a backend's responses between its first and last reading, if that is seconds; else -1. */
 int64_t requests_slow_mean_ms(const struct served_side *side);

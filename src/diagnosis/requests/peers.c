@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "diagnosis/requests/counts.h"
+#include "diagnosis/requests/judge.h"
 
 /* TIME_STATS_SAMPLES in HAProxy. */
 #define MEAN_SAMPLES 512
@@ -25,10 +26,13 @@
 /* A healthy peer has at most a tenth of an outlier's share of bad responses. */
 #define SHARE_TIMES 10
 
-/* Fewer requests prove neither that the peers are healthy, nor that a server is again. */
+/* Fewer requests do not prove that a server is healthy again. */
 #define REQUESTS_LEAST 10
 
-/* So many errors or slow responses are enough if the server has had no others, and its peers have had none. */
+/* Log-likelihood ratios (judge.h): against its peers, and against the backend's usual errors. */
+#define PEERS_EVIDENCE 9
+#define USUAL_EVIDENCE 18
+
 #define IN_A_ROW_LEAST 5
 
 /* From how many bad responses, and which share, a server stands out. Clients can cause 4xx and aborts, so these need more. */
@@ -36,8 +40,8 @@ static const struct {
 	int64_t least;
 	int64_t percent;
 } limits[PEER_FAULT_COUNT] = {
-	[PEER_ERRORS] = { 8, 25 },
-	[PEER_SLOW] = { 8, 50 },
+	[PEER_ERRORS] = { IN_A_ROW_LEAST, 25 },
+	[PEER_SLOW] = { IN_A_ROW_LEAST, 50 },
 	[PEER_REJECTED] = { 15, 50 },
 	[PEER_ABORTED] = { 15, 50 },
 };
@@ -199,7 +203,7 @@ static bool peers_has_many(const struct peer_readings *r, enum peer_fault fault)
 }
 
 /* How many good responses show that a server has recovered: fewer if nearly all were bad. Errors
- * end sooner only with their episode (peers_write_off()). */
+ * end sooner only with their backend's alarm (peers_write_off()). */
 static int64_t peers_count_proof(const struct peer_readings *r)
 {
 	for (enum peer_fault fault = PEER_SLOW; fault < PEER_FAULT_COUNT; fault++) {
@@ -320,10 +324,11 @@ static struct peer_finding peers_compare(const struct peer_group *group, size_t 
 	if (fault != PEER_ERRORS &&
 	    (peers_has_own_clients(group, server) || (double)f.requests > 1.5 * part + 1))
 		return f;
-	const bool is_clear = fault <= PEER_SLOW && f.bad >= IN_A_ROW_LEAST &&
-			      f.bad == f.requests && f.peers_bad == 0;
-	bool sure = own->bad_ms != 0 && (is_clear || f.bad >= limits[fault].least) &&
-		    f.peers_requests >= REQUESTS_LEAST &&
+	const struct judge_sum sum = { .failed = f.bad, .all = f.requests };
+	const struct judge_sum peers = { .failed = MAX(f.peers_bad, 0), .all = f.peers_requests };
+	bool sure = own->bad_ms != 0 && f.bad >= limits[fault].least &&
+		    judge_difference(sum, peers) >= PEERS_EVIDENCE &&
+		    (fault != PEER_ERRORS || judge_excess(sum, group->usual) >= USUAL_EVIDENCE) &&
 		    (fault != PEER_SLOW || own->last.slow_ms - own->base.slow_ms >= SLOW_LASTS_MS);
 	f.verdict = sure ? PEER_OUTLIER : PEER_UNDECIDED;
 	return f;

@@ -53,6 +53,7 @@ struct peer_group {
 	const struct cluster_proxy *servers;
 	struct peer_readings *const *readings;
 	size_t count;
+	double usual; /* the share of errors that is usual or tolerated in the backend */
 };
 
 /* Whether the `count` servers in front of a backend's row can be compared. */

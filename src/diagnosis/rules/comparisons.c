@@ -155,7 +155,7 @@ static bool comparisons_is_backed_up(const struct rule_context *ctx,
 	/* While enough requests keep coming, the rule on unanswered requests reports them. */
 	const struct served_side side = history_side(ctx->acks, ctx->cluster, s->backend_row);
 	return peers > 0 && *waited_ms >= SERVED_PAUSE_MS &&
-	       requests_count_loss(requests_way_find(PROBLEM_ANSWERS_STOPPED), &side).lost == 0;
+	       (side.readings == NULL || requests_count_hanging(&side).lost == 0);
 }
 
 void rule_server_outlier(struct rule_context *ctx)

@@ -337,22 +337,28 @@ void rule_process_history(struct rule_context *ctx)
 /* Fewer requests may only show that a server was used before it had started. */
 #define TRIED_LEAST 10
 
+/* A shorter failure is left to the backend's own alarm. */
+#define FAILING_MS (5 * CLOCK_MINUTE_MS)
+
 /* The results of the requests that a server got. */
 struct tried {
 	int64_t all;
 	int64_t failed; /* refused, not answered in time, or answered with an error of the server */
 };
 
-/* Counts the last minutes if they had enough requests, else the time since HAProxy's start. */
+/* Counts the server's current segment if that is long enough, else all since HAProxy's start. */
 static struct tried haproxy_process_count_tried(const struct rule_context *ctx, size_t server)
 {
 	const struct hap_row *row = ctx->cluster->proxies[server].row;
 	const struct history_row *kept =
 		ctx->history == NULL ? NULL : history_proxy(ctx->history, ctx->cluster, server);
 	struct tried tried;
-	if (kept != NULL && history_answers(kept, row, &tried.all, &tried.failed) > 0 &&
-	    tried.all >= TRIED_LEAST)
-		return tried;
+	if (kept != NULL && kept->trail.judge != NULL) {
+		const struct judge_sum sum = judge_segment(kept->trail.judge);
+		const bool is_burst = sum.ms < FAILING_MS && sum.failed >= sum.all - sum.all / 10;
+		if (sum.all >= TRIED_LEAST && !is_burst)
+			return (struct tried){ .all = sum.all, .failed = sum.failed };
+	}
 	int64_t unanswered = hap_unanswered(row);
 	/* Each attempt to connect is a session. */
 	int64_t sessions = row->numbers[HAP_STOT] - MAX(row->numbers[HAP_WRETR], 0);

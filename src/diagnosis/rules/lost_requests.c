@@ -13,7 +13,6 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/requests/episode.h"
 #include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
@@ -24,20 +23,6 @@
 #include "model/network/network.h"
 #include "model/roles.h"
 #include "model/units/log_step.h"
-
-/* Counts the requests that go astray, which takes all sides of a HAProxy. */
-static void lost_requests_count_astray(struct rule_context *ctx)
-{
-	for (size_t first = 0, end = 0; first < ctx->haproxy.side_count; first = end) {
-		while (end < ctx->haproxy.side_count &&
-		       ctx->haproxy.sides[end].proxy->instance ==
-			       ctx->haproxy.sides[first].proxy->instance)
-			end++;
-		int64_t astray = requests_astray(&ctx->haproxy.sides[first], end - first);
-		for (size_t i = first; i < end; i++)
-			ctx->haproxy.sides[i].astray = astray;
-	}
-}
 
 void lost_requests_prepare(struct rule_context *ctx)
 {
@@ -54,8 +39,6 @@ void lost_requests_prepare(struct rule_context *ctx)
 		ctx->haproxy.sides[ctx->haproxy.side_count++] =
 			history_side(ctx->acks, ctx->cluster, i);
 	}
-	if (ctx->slices.at == 0)
-		lost_requests_count_astray(ctx);
 }
 
 /* "minute", "12 s"; "second" if the readings follow each other at once. */
@@ -163,12 +146,6 @@ static void lost_requests_add_silent(struct rule_context *ctx, const struct serv
 	server_facts_add_unit(ctx, p, last);
 }
 
-struct loss_end {
-	int64_t ms; /* CLOCK_UNKNOWN: the loss continues */
-	bool may_still_fail; /* requests, in another way */
-	bool will_last; /* no health check is about to end it */
-};
-
 /* The backend of a side if it selects a role, else NULL. Its row follows those of its servers. */
 static const struct cluster_service *lost_requests_find_roles(const struct cluster *c,
 							      const struct served_side *side)
@@ -187,14 +164,13 @@ static bool lost_requests_has_failed_over(const struct rule_context *ctx,
 {
 	const struct cluster *c = ctx->cluster;
 	const struct cluster_service *s = lost_requests_find_roles(c, side);
-	const struct served_quiet *quiet = side->readings->quiet;
-	const bool is_back = way->code == PROBLEM_BACKEND_WAS_DOWN && quiet[way->lost[0]].ms > 0;
+	const uint32_t *quiet = side->readings->quiet_ms;
+	const bool is_back = way->code == PROBLEM_BACKEND_WAS_DOWN && quiet[way->lost[0]] > 0;
 	if (s == NULL || !(is_back || way->code == PROBLEM_SERVERS_REFUSE ||
 			   way->code == PROBLEM_CONNECTIONS_RETRIED))
 		return false;
 	/* Unlike a server's own time, this one is known with a state file, too. */
-	const int64_t quiet_ms =
-		MIN(quiet[SERVED_SERVERS_UNCONNECTED].ms, quiet[SERVED_RETRIED].ms);
+	const int64_t quiet_ms = MIN(quiet[SERVED_SERVERS_UNCONNECTED], quiet[SERVED_RETRIED]);
 	SERVICE_FOREACH_SERVER (server, c, s) {
 		const int64_t *numbers = server->row->numbers;
 		if (!hap_gets_clients(server->row) ||
@@ -237,6 +213,8 @@ static struct served_loss lost_requests_count_strays(const struct rule_context *
 	return strays;
 }
 
+#define STRAYS_LEAST 3
+
 /* Restates the problem of an error page, unless it gets most requests. Returns whether it did. */
 static bool lost_requests_excuse_strays(struct rule_context *ctx, const struct served_side *backend,
 					struct problem *p)
@@ -253,6 +231,11 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx, const struct s
 		p->said.why = "holter.conf declares it an error page";
 		return true;
 	}
+	/* A reload has just reset the counters. */
+	if (strays.lost < STRAYS_LEAST) {
+		grade_note(p, GRADE_HARMLESS);
+		return true;
+	}
 	if (strays.lost * 2 >= strays.all)
 		return false;
 	grade_note(p, strays.lost * 5 < strays.all ? GRADE_HARMLESS : GRADE_PARTIAL);
@@ -264,12 +247,12 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx, const struct s
 	return true;
 }
 
-static void lost_requests_add_loss(struct rule_context *ctx, const struct served_way *way,
-				   const struct served_side *side, const struct served_loss *loss,
-				   struct loss_end end)
+/* NULL if there is nothing more to say about the problem. */
+static struct problem *lost_requests_add_loss(struct rule_context *ctx,
+					      const struct served_way *way,
+					      const struct served_side *side,
+					      const struct served_loss *loss)
 {
-	if (requests_loss_severity(loss) == SEVERITY_OK)
-		return;
 	bool tcp = side->proxy->row->numbers[HAP_HRSP_5XX] < 0;
 	struct problem *p = lost_requests_add_problem(
 		ctx, way, side,
@@ -277,33 +260,17 @@ static void lost_requests_add_loss(struct rule_context *ctx, const struct served
 			   requests_fate_words(way->fate),
 			   lost_requests_span_words(ctx, loss->span_ms)));
 	if (p == NULL)
-		return;
+		return NULL;
 	p->evidence = proxy_views_evidence(ctx, side->proxy, requests_fate_words(way->fate),
 					   loss->lost, loss->all);
-	if (way->of == SERVED_WITHOUT_SERVERS && lost_requests_excuse_strays(ctx, side, p))
-		return;
 	p->said.some = loss->lost;
 	p->said.all = loss->all;
-	if (!loss->is_total && end.ms != CLOCK_UNKNOWN) {
-		p->over = true;
-		grade_note(p, GRADE_RECOVERED);
-		/* Each switchover loses some requests, and a completed one leaves nothing to fix. */
-		const struct cluster_service *s = lost_requests_find_roles(ctx->cluster, side);
-		if (s != NULL && roles_have_switched(ctx->cluster, s, loss->span_ms / 1000))
-			grade_note(p, GRADE_HARMLESS);
-		p->since_ms = end.ms;
-		p->said.then =
-			end.may_still_fail ? "this has stopped" : "requests are succeeding again";
-	}
-	if (!end.will_last && !loss->is_total)
-		grade_note(p, GRADE_PARTIAL);
-	service_path_count_loss(ctx, p, loss);
-	size_t row = (size_t)(side->proxy - ctx->cluster->proxies);
-	for (size_t i = 1; i <= side->servers; i++)
+	if (way->of == SERVED_WITHOUT_SERVERS && lost_requests_excuse_strays(ctx, side, p))
+		return NULL;
+	for (size_t i = 1; i <= side->servers && loss->level != SEVERITY_INFO; i++)
 		path_relate(ctx->path, p->hop, SERVED_BY,
-			    hops_node(ctx, ctx->cluster->proxies[row - i].node));
-	if (way->of == SERVED_HANGING)
-		lost_requests_add_silent(ctx, side, p);
+			    hops_node(ctx, side->proxy[-(ptrdiff_t)i].node));
+	return p;
 }
 
 /* While holter is watching, a peak is a warning for this long, and then a notice. */
@@ -361,9 +328,9 @@ void rule_frontend_was_full(struct rule_context *ctx)
 static bool lost_requests_tls_has_recovered(const struct served_side *side)
 {
 	const struct served_readings *readings = side->readings;
-	const int64_t calm_ms = readings->quiet[SERVED_TLS_FAILED].ms;
-	const bool has_success = readings->quiet[SERVED_TLS].ms < calm_ms;
-	if (side->episodes == NULL || calm_ms < SERVED_PAUSE_MS || !has_success)
+	const int64_t calm_ms = readings->quiet_ms[SERVED_TLS_FAILED];
+	const bool has_success = readings->quiet_ms[SERVED_TLS] < calm_ms;
+	if (!side->is_current || calm_ms < SERVED_PAUSE_MS || !has_success)
 		return false;
 	return (double)requests_more(readings, SERVED_TLS_FAILED) * (double)calm_ms >=
 	       TLS_SPARED_LEAST * (double)(requests_span_ms(readings) - calm_ms);
@@ -445,6 +412,15 @@ void rule_tls_refused(struct rule_context *ctx)
 	}
 }
 
+static bool lost_requests_has_level(const struct request_series *series)
+{
+	for (size_t i = 0; series != NULL && i < REQUEST_TRACKS; i++) {
+		if (series->tracks[i].level != SEVERITY_OK)
+			return true;
+	}
+	return false;
+}
+
 /* Whether there were requests, and no HAProxy was read twice: what became of them is not known. */
 static bool lost_requests_is_uncounted(const struct rule_context *ctx)
 {
@@ -452,6 +428,8 @@ static bool lost_requests_is_uncounted(const struct rule_context *ctx)
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
 		if (ctx->haproxy.sides[i].readings != NULL &&
 		    requests_span_ms(ctx->haproxy.sides[i].readings) >= 0)
+			return false;
+		if (lost_requests_has_level(ctx->haproxy.sides[i].series))
 			return false;
 		any = any || ctx->haproxy.sides[i].proxy->row->numbers[HAP_STOT] != 0;
 	}
@@ -505,42 +483,112 @@ static void lost_requests_replay(struct rule_context *ctx, const struct served_w
 	map_done(&wanted);
 }
 
-/* Whether only servers that HAProxy is about to drop lose requests, and others will remain. */
-static bool lost_requests_is_failing_over(const struct served_way *way,
-					  const struct served_side *side)
+static void lost_requests_mark_over(struct rule_context *ctx, struct problem *p,
+				    const struct served_side *side, int64_t span_ms, int64_t age_ms)
 {
-	const struct episode *episode = requests_find_episode(side, way);
-	for (size_t i = 1; episode != NULL && episode->is_leaving && i <= side->servers; i++) {
-		const struct hap_row *server = side->proxy[-(ptrdiff_t)i].row;
-		if (hap_gets_clients(server) && !hap_is_turning(server))
-			return true;
-	}
-	return false;
+	p->over = true;
+	p->since_ms = side->readings->last.ms - age_ms;
+	p->said.then = "this has stopped";
+	grade_note(p, GRADE_RECOVERED);
+	/* Each switchover loses some requests, and a completed one leaves nothing to fix. */
+	const struct cluster_service *s = lost_requests_find_roles(ctx->cluster, side);
+	if (s != NULL && roles_have_switched(ctx->cluster, s, span_ms / 1000))
+		grade_note(p, GRADE_HARMLESS);
 }
 
-/* Only a periodic check reports a loss that is over. A running holter has it in its incident. */
-static void lost_requests_note_end(const struct rule_context *ctx, const struct served_side *side,
-				   const struct served_loss *loss, bool has_failed_over,
-				   struct loss_end *end)
+/* An alarm that has expired without requests is a notice until it is this old. */
+#define EXPIRED_MS (5 * CLOCK_MINUTE_MS)
+
+/* Only a periodic check reports a recovery. A running holter has it in its incident. */
+static void lost_requests_add_past(struct rule_context *ctx, const struct served_way *way,
+				   const struct served_side *side, const struct judge *judge)
 {
-	const struct served_way *way = requests_way_find(ctx->rule->id);
-	const bool is_failure = ctx->rule->kind == PROBLEM_LOSS && way->of != SERVED_HANGING;
-	end->will_last = end->will_last || !lost_requests_is_failing_over(way, side);
-	if (side->episodes != NULL)
-		end->ms = CLOCK_UNKNOWN;
-	if (end->ms == CLOCK_UNKNOWN)
+	const bool is_failure = way->surge.least == 0;
+	const bool has_expired = judge->count == 0 && judge->idle_ms >= CLOCK_MINUTE_MS;
+	if (judge->past.failed == 0 || (is_failure && way != requests_way_at(side->series->past)) ||
+	    judge->past_age_ms >= (has_expired ? EXPIRED_MS : CLOCK_MINUTE_MS) ||
+	    (side->is_current && !has_expired))
 		return;
-	int64_t ms = requests_loss_stopped_ms(way, side->readings, loss);
-	if (has_failed_over)
-		ms = side->readings->last.ms - side->readings->quiet[way->lost[0]].ms;
-	if (is_failure && requests_has_recovered(side->readings, loss))
-		ms = side->readings->calm_ms;
-	else
-		end->may_still_fail = true;
-	end->ms = ms == CLOCK_UNKNOWN ? ms : MAX(end->ms, ms);
+	const struct served_loss loss = { .lost = judge->past.failed,
+					  .all = judge->past.all + judge_segment(judge).all,
+					  .span_ms = judge->past.ms + judge->past_age_ms };
+	struct problem *p = lost_requests_add_loss(ctx, way, side, &loss);
+	if (p == NULL)
+		return;
+	lost_requests_mark_over(ctx, p, side, loss.span_ms, judge->past_age_ms);
+	if (has_expired) {
+		p->said.then = "no requests since";
+		p->has_no_effect = true;
+		grade_note(p, GRADE_HARMLESS);
+	} else if (is_failure && !judge_is_alarmed(judge)) {
+		p->said.then = "requests are succeeding again";
+	}
 }
 
-/* Adds up the losses of a name in all HAProxys that serve it. */
+/* "31% fail, usually 2%"; NULL if usually none does. */
+static const char *lost_requests_compare(struct rule_context *ctx, const struct served_side *side,
+					 const struct served_loss *loss)
+{
+	const double percent = 100.0 * (double)loss->lost / (double)MAX(loss->all, 1);
+	const char *now = rules_text(ctx, percent < 10 ? "%.2g%% fail" : "%.0f%% fail", percent);
+	if (side->series->tolerated > 0)
+		return rules_text(ctx, "%s, %g%% tolerated", now, side->series->tolerated * 100);
+	if (loss->usual == 0 || ctx->history == NULL)
+		return NULL;
+	return rules_text(ctx, "%s, usually %.2g%%", now, (double)loss->usual / 10);
+}
+
+/* A notice can stand for months, so its text must not change with each poll. */
+static void lost_requests_mark_steady(struct rule_context *ctx, struct problem *p,
+				      const struct served_way *way)
+{
+	p->said.some = (p->said.some * 100 + p->said.all / 2) / MAX(p->said.all, 1);
+	p->said.all = 100;
+	p->said.state =
+		rules_words(ctx, "requests ", requests_fate_words(way->fate), " on average");
+	p->evidence = "HAProxy's counters since this share last changed";
+	p->kind = PROBLEM_SIGN;
+	p->has_no_effect = true;
+	grade_note(p, GRADE_HARMLESS);
+}
+
+static void lost_requests_add_verdict(struct rule_context *ctx, const struct served_way *way,
+				      const struct served_side *side, const struct judge *judge)
+{
+	const struct served_loss loss = request_series_loss(side->series, way);
+	if (loss.level == SEVERITY_OK) {
+		lost_requests_add_past(ctx, way, side, judge);
+		return;
+	}
+	struct problem *p = lost_requests_add_loss(ctx, way, side, &loss);
+	if (p == NULL)
+		return;
+	if (loss.level == SEVERITY_INFO) {
+		lost_requests_mark_steady(ctx, p, way);
+		return;
+	}
+	if (way->surge.least == 0)
+		p->said.then = lost_requests_compare(ctx, side, &loss);
+	if (!side->is_current && lost_requests_has_failed_over(ctx, way, side, loss.span_ms)) {
+		lost_requests_mark_over(ctx, p, side, loss.span_ms,
+					side->readings->quiet_ms[way->lost[0]]);
+		return;
+	}
+	if (side->series->is_failing_over && way->is_of_server && !loss.is_total)
+		grade_note(p, GRADE_PARTIAL);
+	service_path_count_loss(ctx, p, &loss);
+	if (way->of == SERVED_HANGING)
+		lost_requests_add_silent(ctx, side, p);
+}
+
+static bool lost_requests_has_lost(const struct served_way *way, const struct served_side *side)
+{
+	if (way->of == SERVED_HANGING)
+		return side->readings->silent.lost > 0;
+	return requests_count_lost(way, side, &side->readings->first) > 0;
+}
+
+/* Reports each series once, for a HAProxy that has recently lost requests if there is one. */
 void rule_requests_lost(struct rule_context *ctx)
 {
 	const struct served_way *way = requests_way_find(ctx->rule->id);
@@ -554,28 +602,28 @@ void rule_requests_lost(struct rule_context *ctx)
 		rules_skip(ctx);
 		return;
 	}
-	struct served_loss *losses =
-		arena_array(ctx->scratch, ctx->haproxy.side_count, sizeof(*losses));
-	struct loss_end *ends = arena_array(ctx->scratch, ctx->haproxy.side_count, sizeof(*ends));
+	const size_t track = request_series_track(way);
+	const struct served_side *sides = ctx->haproxy.sides;
+	struct vec chosen = { 0 };
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
-		const struct served_side *side = &ctx->haproxy.sides[i];
-		if (side->proxy->row->type != way->type ||
-		    proxy_views_is_outdated(ctx, side->proxy))
+		const struct request_series *series = sides[i].series;
+		if (series == NULL || series->type != way->type ||
+		    (series->tracks[track].level == SEVERITY_OK &&
+		     series->tracks[track].past.failed == 0) ||
+		    proxy_views_is_outdated(ctx, sides[i].proxy))
 			continue;
-		struct served_loss loss = requests_count_loss(way, side);
-		const bool has_failed_over =
-			loss.lost > 0 && side->episodes == NULL &&
-			lost_requests_has_failed_over(ctx, way, side, loss.span_ms);
-		loss.is_total = loss.is_total && !has_failed_over;
-		size_t first = loss.all == 0 ? i
-					     : map_add_or_get(&ctx->run.servers,
-							      side->proxy->row->proxy, i);
-		requests_loss_add(&losses[first], &loss);
-		if (loss.lost > 0)
-			lost_requests_note_end(ctx, side, &loss, has_failed_over, &ends[first]);
+		const size_t at =
+			map_add_or_get(&ctx->run.servers, sides[i].proxy->row->proxy, chosen.count);
+		size_t *indexes = chosen.items;
+		if (at == chosen.count)
+			VEC_PUSH(&chosen, size_t, i);
+		else if (!lost_requests_has_lost(way, &sides[indexes[at]]) &&
+			 lost_requests_has_lost(way, &sides[i]))
+			indexes[at] = i;
 	}
-	for (size_t i = 0; i < ctx->haproxy.side_count; i++)
-		lost_requests_add_loss(ctx, way, &ctx->haproxy.sides[i], &losses[i], ends[i]);
+	VEC_FOREACH (const size_t, i, &chosen)
+		lost_requests_add_verdict(ctx, way, &sides[*i], &sides[*i].series->tracks[track]);
+	vec_done(&chosen);
 }
 
 /* A single reading does not know how quick responses were before. A probe that times out shows that clients do not wait for them. */

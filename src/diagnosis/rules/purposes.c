@@ -5,6 +5,7 @@
  * none. */
 
 #include <inttypes.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
@@ -242,14 +243,12 @@ void rule_backend_unknown(struct rule_context *ctx)
 	struct map declared = { 0 };
 	if (c->snapshot->purpose_count == 0 || c->service_count == 0)
 		return;
-	for (size_t i = 0; i < c->service_count; i++) {
-		if (c->services[i].purpose_basis == BASIS_DECLARED)
-			map_add(&declared, c->services[i].backend, i);
-	}
+	for (size_t i = 0; i < c->service_count; i++)
+		map_add(&declared, c->services[i].backend, i);
 	for (size_t i = 0; i < c->snapshot->purpose_count; i++) {
 		const char *name = c->snapshot->purposes[i].backend;
 		struct problem *p =
-			map_get(&declared, name) == MAP_NONE
+			map_get(&declared, name) == MAP_NONE && strpbrk(name, "*?") == NULL
 				? rules_add_about(ctx, name,
 						  (struct thing){ .kind = THING_CLUSTER })
 				: NULL;

@@ -354,14 +354,14 @@ static int64_t *service_path_find_onsets(struct rule_context *ctx)
 		if (ms > 0 && (onsets[service] == 0 || ms < onsets[service]))
 			onsets[service] = ms;
 	}
-	/* A problem outlasts its failures by a minute or two, so it can be older than the current ones. */
+	/* A problem may have been a notice, or over, before its current failures began. */
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
 		const struct served_side *side = &ctx->haproxy.sides[i];
 		const uint32_t service = path_service(ctx->path, side->proxy->row->proxy);
-		if (service != PATH_NONE && side->readings != NULL && onsets[service] != 0 &&
-		    side->readings->relapse_ms > onsets[service] &&
+		if (service != PATH_NONE && side->series != NULL && onsets[service] != 0 &&
+		    side->series->alarm_ms > onsets[service] &&
 		    !path_is_database(ctx->path, service))
-			onsets[service] = side->readings->relapse_ms;
+			onsets[service] = side->series->alarm_ms;
 	}
 	return onsets;
 }

@@ -61,6 +61,8 @@ static uint32_t indexer_hash_settings(const struct cluster_settings *cluster)
 		const struct purpose_declaration *declared = &cluster->purposes[i];
 		hash = hash_mix(hash_text(hash, declared->backend), declared->purpose);
 		hash = hash_mix(hash, declared->servers_wanted);
+		if (declared->tolerated > 0)
+			hash = hash_mix(hash, (uint64_t)(declared->tolerated * 1e9));
 	}
 	for (size_t i = 0; i < cluster->application_count; i++) {
 		const struct application_rule *rule = &cluster->applications[i];

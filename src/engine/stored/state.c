@@ -6,6 +6,7 @@
 #include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <poll.h>
 #include <stdio.h>
@@ -16,6 +17,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/decode.h"
@@ -24,6 +26,7 @@
 #include "base/hash.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "config/settings.h"
 #include "diagnosis/changes/history.h"
 
 /* 600,000 servers of HAProxy. */
@@ -41,6 +44,23 @@ const char *state_file_name(const char *cluster, struct arena *arena)
 			bytes_printf(&name, "%%%02X", (unsigned)(unsigned char)*c);
 	}
 	return arena_take(arena, &name);
+}
+
+const char *state_part_name(const char *name, const struct cluster_config *config,
+			    struct arena *arena)
+{
+	static const enum cluster_option_id ids[] = { CLUSTER_PACEMAKER, CLUSTER_COROSYNC,
+						      CLUSTER_HAPROXY, CLUSTER_HOST };
+	uint64_t key = 0;
+	if (config == NULL || config->name != NULL)
+		return name;
+	for (size_t k = 0; k < ARRAY_SIZE(ids); k++) {
+		const struct cluster_value *value = &config->values[ids[k]];
+		for (size_t n = 0; n < value->count; n++)
+			key = hash_mix(key + k,
+				       hash_bytes(value->items[n], strlen(value->items[n])));
+	}
+	return key == 0 ? name : arena_printf(arena, "%s#%016" PRIx64, name, key);
 }
 
 static bool is_off;

@@ -16,6 +16,7 @@
 
 struct arena;
 struct bytes;
+struct cluster_config;
 struct history;
 
 /* The path of a file that is kept: NAME, and CLUSTER behind it where it is a cluster's own (characters that a file
@@ -47,6 +48,11 @@ bool state_is_held(const char *path, int lock);
 /* Reads a cluster's history from a file into a new one, which the caller owns; a file that is not there gives
  * an empty one. False with `err` where it cannot be read or is damaged; `*out` has then what is good. */
 bool state_read(const char *path, const char *cluster, struct history **out, struct error *err);
+
+/* The name of a cluster's part. For a cluster without a configured name it includes the sources, so
+ * that two sites keep their own history. `config` may be NULL. */
+const char *state_part_name(const char *name, const struct cluster_config *config,
+			    struct arena *arena);
 
 /* One cluster's part of a file. */
 struct state_part {

@@ -14,8 +14,10 @@ enum { IDLE, IDLE_DEFAULT };
 static void purposes_index(struct cluster_join *join)
 {
 	const struct snapshot *snapshot = join->cluster->snapshot;
-	for (size_t i = 0; i < snapshot->purpose_count; i++)
-		map_set(&join->declarations, snapshot->purposes[i].backend, i);
+	for (size_t i = 0; i < snapshot->purpose_count; i++) {
+		if (snapshot->purposes[i].tolerated <= 0)
+			map_set(&join->declarations, snapshot->purposes[i].backend, i);
+	}
 	const struct snapshot_source *usage =
 		FIND_BY(snapshot->network, snapshot->network_count, name, NETWORK_USAGE);
 	if (usage == NULL || usage->section == NULL)

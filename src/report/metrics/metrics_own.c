@@ -16,6 +16,7 @@
 #include "model/loss.h"
 #include "model/problem.h"
 #include "report/metrics/metric_family.h"
+#include "report/tables/requests_account.h"
 
 static const struct problems *metrics_own_problems(const struct world_cluster *wc)
 {
@@ -266,7 +267,7 @@ static void metrics_own_put_served_proxy(struct metrics *m, const struct world_c
 					 size_t proxy)
 {
 	struct served_side side = history_side(wc->history, wc->cluster, proxy);
-	side.episodes = NULL; /* a scrape must also see a burst that is over */
+	side.is_current = false; /* a scrape must also see a burst that is over */
 	const struct requests_account account = requests_account(&side);
 	const struct hap_row *row = side.proxy->row;
 	/* HAProxy counts some requests twice: as failed and as cut. */

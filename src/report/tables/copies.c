@@ -125,6 +125,7 @@ struct requests_account copies_account(const struct world_cluster *wc,
 		const struct requests_account own = requests_account(&side);
 		const int64_t lost = own.refused + own.failed + own.cut;
 		sum.span_ms = MAX(sum.span_ms, own.span_ms);
+		sum.level = own.level;
 		sum.all += own.all;
 		sum.refused += own.refused;
 		sum.failed += own.failed;

@@ -7,8 +7,8 @@
 #pragma once
 
 #include "base/vec.h"
-#include "diagnosis/requests/lost_requests.h"
 #include "model/merged.h"
+#include "report/tables/requests_account.h"
 #include "report/tables/table.h"
 
 /* The backend that a row of cluster.proxies is. */

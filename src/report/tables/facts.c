@@ -5,6 +5,7 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -428,8 +429,9 @@ static const char *facts_lost(const struct cluster *cluster, const struct histor
 		const struct requests_account account = requests_account(&side);
 		loss.lost += account.refused + account.failed + account.cut;
 		loss.all += account.all;
+		loss.level = MAX(loss.level, account.level);
 	}
-	*mark = mark_of_severity(requests_loss_severity(&loss));
+	*mark = mark_of_severity(loss.lost > 0 ? loss.level : SEVERITY_OK);
 	return *mark < MARK_WARNING ? NULL
 				    : arena_printf(arena, "%" PRId64 "/%" PRId64 " requests lost",
 						   loss.lost, loss.all);

@@ -339,6 +339,7 @@ static void paths_add_traffic(const struct world_cluster *wc, const struct clust
 	if (rate >= 0)
 		sum->rate = MAX(sum->rate, 0) + MIN(rate, SERVED_MOST);
 	sum->requests.span_ms = MAX(sum->requests.span_ms, requests.span_ms);
+	sum->requests.level = MAX(sum->requests.level, requests.level);
 	sum->requests.all += requests.all;
 	sum->requests.failed += requests.refused + requests.failed + requests.cut;
 }
@@ -361,7 +362,7 @@ static struct paths_traffic paths_sum_traffic(const struct world_cluster *wc, si
 
 CELL_IS(paths_get_rate, cell_count(paths_sum_traffic(wc, row).rate))
 
-/* The share of the requests of the last minute or two, or since a recovery. */
+/* The share of the requests of the last minute or two, or since its level changed. */
 CELL(paths_get_errors)
 {
 	const struct paths_traffic traffic = paths_sum_traffic(wc, row);

@@ -567,10 +567,9 @@ const char *problem_otherwise_words(const struct problem *problem, struct arena 
 struct field words_answered(const struct requests_account *account)
 {
 	struct field field = cell_per_mille(requests_account_answered(account));
-	const struct served_loss loss = { .lost = account->refused + account->failed + account->cut,
-					  .all = account->all };
-	if (field.type != FIELD_NONE)
-		field.severity = requests_loss_severity(&loss);
+	if (field.type != FIELD_NONE && account->level >= SEVERITY_WARNING &&
+	    account->refused + account->failed + account->cut > 0)
+		field.severity = account->level;
 	return field;
 }
 

@@ -13,9 +13,9 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
-#include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/rules/problems.h"
 #include "model/cluster.h"
+#include "report/tables/requests_account.h"
 #include "report/tables/table.h"
 
 #define JUDGED_MOST 64 /* problems that a row is looked for in */

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Feeds HAProxy's rows to the series of their names (diagnosis/requests/request_series.h), and ends
+ * an alarm early if the servers show that its cause is gone. */
+
+#pragma once
+
+#include "diagnosis/requests/request_series.h"
+
+struct history;
+struct history_row;
+
+/* Beyond this many courses, those seen longest ago are dropped, but none that HAProxy still has. */
+#define COURSES_MAX 4096
+
+/* Failed requests, across reloads. */
+struct course_tally {
+	int64_t total; /* since holter's start */
+	int64_t recent; /* of those, the ones beyond the usual since the last long pause */
+};
+
+/* A frontend or backend in all HAProxys. */
+struct course {
+	char *key; /* "TYPE:NAME" */
+	const char *name; /* within the key */
+	int64_t seen_ms; /* of its last round; 0: it has had none */
+	int64_t served_ms; /* of its last round with a success */
+	uint64_t turn; /* the last observation that had it */
+	uint64_t awaited_turn; /* the last one in which a busy HAProxy was still to be read */
+	uint64_t rounds;
+	int64_t round_ms; /* of the latest reading in `round`; 0: it is empty */
+	struct request_increase round;
+	uint64_t witness; /* a hash of the HAProxy that had the last failure */
+	bool has_failed; /* in the last round */
+	bool is_hanging; /* likewise */
+	int64_t failed; /* as in struct course_tally */
+	double recent;
+	int64_t clean_ms;
+	struct request_series series;
+};
+
+/* One HAProxy's part in a course. Zero-initialize it. */
+struct course_part {
+	struct course *whole; /* NULL: not read yet */
+	uint64_t next_round; /* the first to which it has not added */
+	int64_t due_ms; /* a round waits for it until then */
+	enum severity level; /* of the course, when this part last followed it */
+	struct request_backlog backlog;
+	int64_t refill_ms; /* for which new TCP sessions may be those of pools that reconnect */
+};
+
+/* A server in one HAProxy. Zero-initialize it. */
+struct course_server {
+	int64_t failures; /* HAProxy's counters at the last poll */
+	int64_t lost; /* `failures` without retries and client aborts */
+	int64_t served;
+	int64_t begun;
+	double blame; /* its failures, of which older ones weigh less */
+	bool is_read;
+	bool has_left; /* the rotation since its last failure, if only for a restart */
+	bool is_cleared; /* its failures so far belong to an alarm that is over */
+	bool keeps_up; /* in the last poll, it served as many requests as it got */
+	struct judge *judge; /* NULL until it loses a request */
+};
+
+/* A new reading of one HAProxy. */
+struct course_reading {
+	bool is_comparable; /* its counters continue the last ones */
+	bool is_reloaded;
+	bool is_file;
+	int64_t uptime_ms; /* negative: unknown */
+	int64_t astray; /* see request_series_count() */
+};
+
+/* The course of a name, which is added if it is missing. */
+struct course *courses_get(struct history *history, enum hap_type type, const char *name);
+
+/* The steps of an observation, in order. Each is done for all frontends and backends, by their
+ * index in cluster.proxies, before the next. `reading` is NULL if there is no new one. */
+void courses_add(struct history *history, const struct cluster *cluster, size_t index,
+		 const struct course_reading *reading);
+void courses_judge(struct history *history, const struct cluster *cluster, size_t index);
+void courses_sweep(struct history *history);
+
+/* The failed requests of a backend in all HAProxys. `history` may be NULL. */
+struct course_tally courses_count_failed(const struct history *history, const char *backend);

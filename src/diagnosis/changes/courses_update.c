@@ -1,0 +1,465 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The functions of courses.h, which need the whole history. */
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/clock.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "base/text.h"
+#include "diagnosis/changes/history.h"
+#include "model/network/network.h"
+
+#define KEEPS_UP_LEAST 3
+
+#define BLAME_FADES_MS 10000.0
+/* Servers with this many times the blame of the others account for an alarm. */
+#define BLAME_TIMES 5
+
+/* Clients have left if so many requests are missing, in at least this time. */
+#define DESERTED_LEAST 5
+#define DESERTED_MS    1500
+
+/* After a restart of HAProxy or the return of a VIP, pools reopen their connections. Those stay
+ * open, as if the servers were not responding. */
+#define REFILL_MS 10000
+
+/* An alarm outlasts a restart of holter that takes up to this long. */
+#define RESTART_MS (5 * CLOCK_MINUTE_MS)
+
+#define TALLY_GAP_MS 15000
+
+static struct course *courses_find(const struct history *history, enum hap_type type,
+				   const char *name)
+{
+	char *key = keyed_join(hap_type_name(type), ':', name);
+	struct course *course = keyed_find(&history->courses, key);
+	free(key);
+	return course;
+}
+
+struct course *courses_get(struct history *history, enum hap_type type, const char *name)
+{
+	struct course *course = courses_find(history, type, name);
+	if (course != NULL)
+		return course;
+	char *key = keyed_join(hap_type_name(type), ':', name);
+	course = keyed_add(&history->courses, key, sizeof(*course));
+	course->name = key + strlen(key) - strlen(name);
+	course->series.type = type;
+	course->series.response_ms = -1;
+	return course;
+}
+
+static enum judge_pace courses_pace(const struct history *history)
+{
+	if (history->is_continuous)
+		return JUDGE_CONTINUOUS;
+	return history->single ? JUDGE_ONCE : JUDGE_PERIODIC;
+}
+
+static int64_t courses_bounded(int64_t count)
+{
+	return MIN(MAX(count, 0), SERVED_MOST);
+}
+
+/* `elapsed_ms` is negative if the last poll was of another process. */
+static void courses_read_server(struct course_server *s, const struct hap_row *row,
+				int64_t elapsed_ms, enum judge_pace pace)
+{
+	const int64_t *numbers = row->numbers;
+	const int64_t errors = courses_bounded(numbers[HAP_HRSP_5XX]);
+	const struct course_server before = *s;
+	s->is_read = true;
+	s->begun = courses_bounded(numbers[HAP_STOT]);
+	s->lost = errors + courses_bounded(hap_unanswered(row));
+	s->served = courses_bounded(hap_answered(row)) - errors;
+	s->failures = s->lost + courses_bounded(numbers[HAP_SRV_ABRT]) +
+		      courses_bounded(numbers[HAP_WRETR]) + courses_bounded(numbers[HAP_CLI_ABRT]);
+	if (elapsed_ms < 0 || !before.is_read) {
+		s->blame = 0;
+		return;
+	}
+	const int64_t failures = MAX(s->failures - before.failures, 0);
+	const int64_t lost = MAX(s->lost - before.lost, 0);
+	const int64_t served = MAX(s->served - before.served, 0);
+	s->blame = s->blame / (1 + (double)elapsed_ms / BLAME_FADES_MS) + (double)failures;
+	s->has_left = !hap_gets_clients(row) || (failures == 0 && s->has_left);
+	s->is_cleared = s->has_left || (failures == 0 && s->is_cleared);
+	s->keeps_up = served >= MAX(s->begun - before.begun, KEEPS_UP_LEAST);
+
+	const struct judge_policy policy = { .pace = pace };
+	if (s->judge == NULL && s->lost > 0 && numbers[HAP_HRSP_5XX] >= 0 && pace != JUDGE_ONCE) {
+		s->judge = xcalloc(1, sizeof(*s->judge));
+		judge_seed(s->judge,
+			   (struct judge_sum){ before.lost, before.lost + before.served, 0 },
+			   &policy);
+	}
+	if (s->judge == NULL)
+		return;
+	const bool was_alarmed = judge_is_alarmed(s->judge);
+	judge_add(s->judge, (struct judge_sum){ lost, lost + served, elapsed_ms }, &policy);
+	if (!hap_gets_clients(row))
+		judge_close(s->judge);
+	s->is_cleared |= was_alarmed && !judge_is_alarmed(s->judge);
+}
+
+/* Whether requests have stopped coming, and another HAProxy has served some since. */
+static bool courses_has_moved(const struct history_row *own)
+{
+	const struct served_readings *r = own->served;
+	const int64_t idle_ms = MIN(r->quiet_ms[SERVED_BEGUN], r->quiet_ms[SERVED_REQUESTS]);
+	const double rate = (double)requests_more(r, SERVED_BEGUN) /
+			    (double)MAX(requests_span_ms(r) - idle_ms, 1);
+	return idle_ms >= DESERTED_MS && rate * (double)idle_ms >= DESERTED_LEAST &&
+	       own->course.whole->served_ms > r->last.ms - idle_ms;
+}
+
+/* Whether new TCP sessions may be those of pools that reconnect. */
+static bool courses_note_refill(struct history_row *own, bool is_emptied, int64_t elapsed_ms)
+{
+	const struct served_readings *r = own->served;
+	if (is_emptied)
+		own->course.refill_ms = REFILL_MS;
+	else if (r->last.of[SERVED_OPEN] > 0 || r->quiet_ms[SERVED_BEGUN] == 0)
+		own->course.refill_ms = MAX(own->course.refill_ms - MAX(elapsed_ms, 0), 0);
+	return r->last.of[SERVED_ERRORS] < 0 && own->course.refill_ms > 0;
+}
+
+/* `rows` begins with the side's servers. */
+static void courses_read_servers(struct history_row *const *rows, const struct served_side *side,
+				 const struct course_reading *reading, enum judge_pace pace)
+{
+	struct history_row *own = rows[side->servers];
+	const struct served_readings *r = own->served;
+	const int64_t elapsed_ms =
+		reading->is_comparable && r->previous.ms >= 0 ? r->last.ms - r->previous.ms : -1;
+	const bool has_moved = courses_has_moved(own);
+	const bool is_refilling =
+		courses_note_refill(own, has_moved || reading->is_reloaded, elapsed_ms);
+	int64_t stranded = 0;
+	for (size_t i = 0; i < side->servers; i++) {
+		struct history_row *server = rows[i];
+		const struct hap_row *row = (side->proxy - side->servers)[i].row;
+		courses_read_server(&server->trail, row, elapsed_ms, pace);
+		if (pace != JUDGE_CONTINUOUS) {
+			requests_add_server(own->served, &server->silence, row,
+					    reading->is_comparable);
+			continue;
+		}
+		const bool is_used = !has_moved && hap_gets_clients(row);
+		const bool was_silent = own->course.backlog.hung > 0 &&
+					r->previous.ms - server->silence.ms >= SERVED_PAUSE_MS;
+		if (was_silent) {
+			server->trail.blame += (double)own->course.backlog.hung;
+			server->trail.is_cleared = !is_used || server->trail.keeps_up;
+		}
+		requests_add_server(own->served, &server->silence, row,
+				    elapsed_ms >= 0 && is_used && !is_refilling &&
+					    !server->trail.keeps_up);
+		server->trail.is_cleared |= has_moved;
+		if (server->peer != NULL && !is_used)
+			peers_write_off(server->peer, true);
+		if (row->state == HAP_STATE_DOWN)
+			stranded += courses_bounded(row->numbers[HAP_SCUR]);
+	}
+	own->course.backlog.stragglers = MAX(own->course.backlog.stragglers, stranded);
+}
+
+/* The state of the servers can prove an end sooner than requests, of which there may be few. */
+static bool courses_is_cause_gone(struct course *course, struct history_row *const *rows,
+				  const struct served_side *side)
+{
+	double cleared = 0;
+	double leaving = 0;
+	double staying = 0;
+	bool has_server = false;
+	for (size_t i = 0; i < side->servers; i++) {
+		const struct hap_row *row = (side->proxy - side->servers)[i].row;
+		has_server |= hap_gets_clients(row) && !hap_is_turning(row);
+		if (rows[i]->trail.is_cleared)
+			cleared += rows[i]->trail.blame;
+		else if (hap_is_turning(row))
+			leaving += rows[i]->trail.blame;
+		else
+			staying += rows[i]->trail.blame;
+	}
+	const struct served_way *way = requests_way_at(course->series.latest);
+	course->series.is_failing_over = has_server && leaving > BLAME_TIMES * staying;
+	if (!has_server || course->is_hanging)
+		return false;
+	if (way->of == SERVED_AFTER_DOWN)
+		return !course->has_failed;
+	const bool is_of_server = way->is_of_server || way->of == SERVED_HANGING;
+	return (is_of_server || !judge_is_alarmed(course->series.tracks)) &&
+	       cleared > BLAME_TIMES * (staying + leaving);
+}
+
+/* Takes the servers' failures so far for history. */
+static void courses_clear_servers(struct history_row *const *rows, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		rows[i]->trail.is_cleared = true;
+		rows[i]->trail.blame = 0;
+		if (rows[i]->trail.keeps_up)
+			rows[i]->stability.lapses = MIN(rows[i]->stability.lapses, 1);
+		if (rows[i]->peer != NULL)
+			peers_write_off(rows[i]->peer, false);
+	}
+}
+
+/* Clients abort some requests at any time, so those count only during a fault. */
+static void courses_tally(struct history_row *own, int64_t failed)
+{
+	struct course *course = own->course.whole;
+	const struct served_readings *r = own->served;
+	if (r->last.of[SERVED_ERRORS] >= 0 && own->course.backlog.stragglers > 0)
+		failed = MAX(failed, requests_increase(&r->previous, &r->last, SERVED_LEFT));
+	course->failed = courses_bounded(course->failed + failed);
+	course->recent += (double)failed;
+	if (failed > 0)
+		course->clean_ms = 0;
+}
+
+/* A HAProxy that has had too few requests takes the usual response time from the others. */
+static void courses_share_response_time(struct request_series *series, struct served_readings *r)
+{
+	if (series->response_ms >= 0 && (r->previous.ms < 0 || r->last.of[SERVED_USUAL_MS] < 0))
+		r->next.of[SERVED_USUAL_MS] = r->last.of[SERVED_USUAL_MS] = series->response_ms;
+	else if (r->quiet_ms[SERVED_REQUESTS] == 0)
+		series->response_ms = r->last.of[SERVED_USUAL_MS];
+}
+
+static struct request_increase courses_count(struct course *course, const struct cluster *cluster,
+					     const struct served_side *side, int64_t astray)
+{
+	const struct served_readings *r = side->readings;
+	struct request_increase more = request_series_count(side, astray);
+	const struct network_proxy *conf = NULL;
+	if (!course->series.was_brief && requests_increase(&r->previous, &r->last, SERVED_CUT) > 0)
+		conf = network_find_proxy(cluster, side->proxy->instance, course->name);
+	request_series_excuse_streams(&course->series, &more, side->proxy->row,
+				      conf == NULL ? 0 : conf->idle_ms);
+	return more;
+}
+
+/* Adds an increase to the round, with what the open requests and the servers say about it. */
+static void courses_add_increase(struct history_row *const *rows, const struct served_side *side,
+				 struct request_increase *more, bool is_reloaded)
+{
+	struct history_row *own = rows[side->servers];
+	struct course *course = own->course.whole;
+	const bool is_alarmed = judge_is_alarmed(course->series.tracks);
+	const int64_t ended = request_series_failed(more);
+	courses_tally(own, ended);
+	request_series_count_hung(more, side, &own->course.backlog);
+	const int64_t failed = request_series_failed(more);
+	if (!is_alarmed && ended > 2 * failed)
+		courses_clear_servers(rows, side->servers);
+	/* A new process takes some seconds to show that a hang continues. */
+	if (is_alarmed && requests_way_at(course->series.dominant)->of == SERVED_HANGING)
+		more->is_hanging |= is_reloaded || own->served->is_waiting;
+	for (size_t i = 0; i < side->servers && failed > 0; i++)
+		more->has_bad_server |=
+			rows[i]->trail.judge != NULL && rows[i]->trail.judge->is_total;
+	if (more->all > failed)
+		course->served_ms = MAX(course->served_ms, own->read_ms);
+	if (failed > 0 || (!is_alarmed && own->served->quiet_ms[SERVED_RETRIED] == 0))
+		course->witness = hash_text(1, own->instance);
+	if (more->all > 0 || more->is_hanging)
+		own->course.due_ms = own->read_ms + 2 * more->ms;
+	request_series_merge(&course->round, more);
+}
+
+/* Takes the usual shares from the counters of the previous reading. */
+static void courses_seed(struct course *course, const struct served_side *side,
+			 enum judge_pace pace)
+{
+	const struct served_readings earlier = { .previous.ms = -1,
+						 .last = side->readings->previous };
+	struct served_side then = *side;
+	then.readings = &earlier;
+	const struct request_increase totals = request_series_count(&then, SERVED_MOST);
+	request_series_seed(&course->series, &totals, pace);
+}
+
+void courses_add(struct history *history, const struct cluster *cluster, size_t index,
+		 const struct course_reading *reading)
+{
+	struct history_row *own = history->by_proxy[index];
+	if (own->course.whole == NULL)
+		own->course.whole = courses_get(history, own->type, own->proxy);
+	struct course *course = own->course.whole;
+	course->turn = history->turn;
+	if (reading == NULL) {
+		if (own->course.next_round <= course->rounds &&
+		    history->observed_ms < own->course.due_ms)
+			course->awaited_turn = history->turn;
+		return;
+	}
+	struct served_readings *r = own->served;
+	const struct cluster_proxy *proxy = &cluster->proxies[index];
+	const struct served_side side = { .proxy = proxy,
+					  .servers = requests_count_servers(proxy, index),
+					  .readings = r };
+	struct history_row *const *rows = &history->by_proxy[index - side.servers];
+	/* A saved response has nothing to do with one that was read earlier. */
+	if (reading->is_file && history->single && r->next.ms == r->last.ms &&
+	    r->previous.of[SERVED_REQUESTS] == 0) {
+		course->series = (struct request_series){ .type = own->type, .response_ms = -1 };
+		course->seen_ms = 0;
+	}
+	if (!reading->is_comparable)
+		own->course.backlog = (struct request_backlog){ 0 };
+	own->course.next_round = course->rounds + 1;
+	own->course.due_ms = 0;
+	course->round_ms = MAX(course->round_ms, r->last.ms);
+	courses_share_response_time(&course->series, r);
+	courses_read_servers(rows, &side, reading, courses_pace(history));
+
+	struct request_increase more = courses_count(course, cluster, &side, reading->astray);
+	if (r->previous.ms >= 0) {
+		/* An earlier release's file has the counters, but no series. */
+		if (course->seen_ms == 0)
+			courses_seed(course, &side, courses_pace(history));
+		courses_add_increase(rows, &side, &more, reading->is_reloaded);
+		return;
+	}
+	more.ms = MAX(reading->uptime_ms, 0);
+	const struct judge *failures = course->series.tracks;
+	if (r->never_succeeded && course->seen_ms == 0)
+		courses_add_increase(rows, &side, &more, false);
+	else if (failures->count == 0 && failures->past.all == 0)
+		request_series_seed(&course->series, &more, courses_pace(history));
+}
+
+static void courses_end_round(struct history *history, struct course *course,
+			      const struct snapshot *snapshot)
+{
+	struct request_series *series = &course->series;
+	struct request_increase *round = &course->round;
+	const int64_t gap_ms = MAX(course->round_ms - course->seen_ms, 0);
+	const bool was_alarmed = judge_is_alarmed(series->tracks);
+	/* What an earlier run saw long ago says nothing about the present. */
+	const int64_t old_ms = history->is_continuous ? RESTART_MS : SERVED_OLD_MS;
+	for (size_t i = 0; course->rounds == 0 && gap_ms > old_ms && i < REQUEST_TRACKS; i++) {
+		judge_close(&series->tracks[i]);
+		series->tracks[i].past_age_ms = SERVED_OLD_MS;
+	}
+	/* The polls of several HAProxys cover the same time. */
+	if (!round->is_hanging)
+		round->ms = MIN(round->ms, gap_ms);
+	if (series->type == HAP_BACKEND)
+		series->tolerated = purpose_find_tolerated(snapshot->purposes,
+							   snapshot->purpose_count, course->name);
+	request_series_add(series, round, courses_pace(history));
+	if (!was_alarmed && judge_is_alarmed(series->tracks))
+		series->alarm_ms = course->round_ms;
+	if (!judge_is_alarmed(series->tracks))
+		course->recent -= 2 * judge_usual(series->tracks) * (double)round->all;
+	if (course->clean_ms > TALLY_GAP_MS || course->recent < 0)
+		course->recent = 0;
+	course->clean_ms += round->ms;
+	course->seen_ms = course->round_ms;
+	course->round_ms = 0;
+	course->rounds++;
+	course->has_failed = request_series_failed(round) > 0;
+	course->is_hanging = round->is_hanging;
+	*round = (struct request_increase){ 0 };
+}
+
+/* Ends the failures, and the retries and aborts that came with them. */
+static void courses_end_alarm(struct request_series *series)
+{
+	judge_close(series->tracks);
+	series->past = series->dominant;
+	for (size_t i = 0; i < SERVED_WAYS; i++) {
+		const struct served_way *way = requests_way_at(i);
+		if (way->is_of_server && way->surge.least > 0)
+			judge_close(&series->tracks[request_series_track(way)]);
+	}
+}
+
+void courses_judge(struct history *history, const struct cluster *cluster, size_t index)
+{
+	struct history_row *own = history->by_proxy[index];
+	struct course *course = own->course.whole;
+	if (course->round_ms > 0 && course->awaited_turn != history->turn)
+		courses_end_round(history, course, cluster->snapshot);
+	if (!history->is_continuous || course->round_ms > 0 || own->served == NULL)
+		return;
+	const struct judge *failures = course->series.tracks;
+	const struct cluster_proxy *proxy = &cluster->proxies[index];
+	const struct served_side side = { .proxy = proxy,
+					  .servers = requests_count_servers(proxy, index) };
+	struct history_row *const *rows = &history->by_proxy[index - side.servers];
+	struct served_readings *r = own->served;
+	/* A new process takes its servers for up until it has checked them. */
+	if (course->witness == hash_text(1, own->instance) && requests_span_ms(r) > 0 &&
+	    courses_is_cause_gone(course, rows, &side)) {
+		courses_end_alarm(&course->series);
+		course->witness = 0;
+	}
+	if (judge_is_alarmed(failures) && course->has_failed && r->success.ms < r->last.ms)
+		own->course.backlog.stragglers = courses_bounded(r->last.of[SERVED_OPEN]);
+	if (failures->level == own->course.level)
+		return;
+	if (own->course.level >= SEVERITY_WARNING && !judge_is_alarmed(failures))
+		courses_clear_servers(rows, side.servers);
+	r->changed = failures->count == 0 ? r->last : r->previous;
+	own->course.level = failures->level;
+}
+
+static int courses_compare_times(const void *a, const void *b)
+{
+	const int64_t x = *(const int64_t *)a;
+	const int64_t y = *(const int64_t *)b;
+	return (x > y) - (x < y);
+}
+
+void courses_sweep(struct history *history)
+{
+	struct keyed *all = &history->courses;
+	if (all->count <= COURSES_MAX)
+		return;
+	struct vec times = { 0 };
+	for (size_t i = 0; i < all->count; i++) {
+		const struct course *course = all->items[i];
+		if (course->turn != history->turn)
+			VEC_PUSH(&times, int64_t, course->seen_ms);
+	}
+	size_t excess = MIN(all->count - COURSES_MAX, times.count);
+	if (excess == 0)
+		return;
+	qsort(times.items, times.count, sizeof(int64_t), courses_compare_times);
+	const int64_t until_ms = ((const int64_t *)times.items)[excess - 1];
+	vec_done(&times);
+	for (size_t i = 0; i < history->rows.count; i++) {
+		struct history_row *row = history->rows.items[i];
+		if (row->turn != history->turn)
+			row->course.whole = NULL;
+	}
+	for (size_t i = 0; i < all->count && excess > 0; i++) {
+		const struct course *course = all->items[i];
+		if (course->turn == history->turn || course->seen_ms > until_ms)
+			continue;
+		keyed_drop(all, i);
+		excess--;
+	}
+	keyed_compact(all);
+}
+
+struct course_tally courses_count_failed(const struct history *history, const char *backend)
+{
+	const struct course *course = history == NULL || !history->is_continuous
+					      ? NULL
+					      : courses_find(history, HAP_BACKEND, backend);
+	if (course == NULL)
+		return (struct course_tally){ 0 };
+	return (struct course_tally){ course->failed,
+				      (int64_t)MIN(course->recent + 0.5, (double)course->failed) };
+}

@@ -1,0 +1,422 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/requests/judge.h"
+
+#include <math.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/clock.h"
+
+#define NOTICE_SHARE 0.01
+#define HIGH_SHARE   0.1
+#define MOST_SHARE   0.5
+#define TOTAL_SHARE  0.9
+
+/* Log-likelihood ratios. Chance reaches N about once in e^N tries, and a site has a million polls
+ * of backends a day. A limit is tested only once per segment, in effect. */
+#define RISE_EVIDENCE  15
+#define EARLY_EVIDENCE 9 /* of a rise, while the history is too short to give more */
+#define FALL_EVIDENCE  11
+#define LIMIT_EVIDENCE 5
+#define HINT_EVIDENCE  3
+
+/* The failures that an alarm needs: if most requests fail, in general, and within seconds. */
+#define FEW_LEAST   3
+#define ALARM_LEAST 10
+#define QUICK_LEAST 15
+
+/* Anything shorter is a burst. */
+#define TOTAL_MS    2000
+#define CRITICAL_MS 5000
+#define SPARSE_MS   15000 /* for fewer than QUICK_LEAST failures */
+#define WARNING_MS  40000
+
+#define RECOVERY_LEAST       4
+#define RECOVERY_MS          1500
+#define PERIODIC_RECOVERY_MS 5000
+#define RELAPSE_MS           10000
+
+/* The requests that show a usual share, and a high one. */
+#define USUAL_LEAST      50
+#define HIGH_USUAL_LEAST 1000
+/* A fault may be as old as HAProxy's counters, so JUDGE_ONCE trusts them up to this share. */
+#define ASSUMED_SHARE 0.025
+
+#define RECENT_MS (10.0 * CLOCK_MINUTE_MS)
+#define SUM_MOST  INT64_C(100000000000000)
+
+static struct judge_sum judge_plus(struct judge_sum a, struct judge_sum b)
+{
+	return (struct judge_sum){ MIN(a.failed + b.failed, SUM_MOST), MIN(a.all + b.all, SUM_MOST),
+				   MIN(a.ms + b.ms, SUM_MOST) };
+}
+
+static struct judge_sum judge_range(const struct judge *j, size_t from, size_t to)
+{
+	struct judge_sum sum = { 0 };
+	for (size_t i = from; i < to; i++)
+		sum = judge_plus(sum, j->slices[i]);
+	return sum;
+}
+
+static double judge_evidence(struct judge_sum sum, double share)
+{
+	const double own = judge_ratio(sum);
+	double ratio = 0;
+	share = MIN(MAX(share, 1e-15), 1 - 1e-15);
+	if (own > 0)
+		ratio += own * log(own / share);
+	if (own < 1)
+		ratio += (1 - own) * log((1 - own) / (1 - share));
+	return ratio * (double)sum.all;
+}
+
+double judge_difference(struct judge_sum a, struct judge_sum b)
+{
+	const double pooled = judge_ratio(judge_plus(a, b));
+	return judge_evidence(a, pooled) + judge_evidence(b, pooled);
+}
+
+double judge_excess(struct judge_sum sum, double share)
+{
+	return judge_ratio(sum) > share ? judge_evidence(sum, share) : 0;
+}
+
+/* The shares at which the levels begin. */
+struct judge_limits {
+	double usual; /* as observed */
+	double base; /* the same, or what is assumed or tolerated */
+	double rise; /* a warning if it differs from the usual share */
+	double steady; /* a warning in any case */
+	double critical;
+};
+
+static struct judge_limits judge_find_limits(const struct judge *j, const struct judge_policy *p)
+{
+	struct judge_limits l = { .usual = judge_ratio(j->usual) };
+	l.base = l.usual;
+	if (p->surge.least > 0) {
+		l.rise = MAX((double)p->surge.percent / 100, (double)p->surge.times * l.usual);
+		l.steady = l.critical = TOTAL_SHARE;
+		return l;
+	}
+	if (j->usual.all < USUAL_LEAST && p->pace != JUDGE_ONCE)
+		l.base = HIGH_SHARE;
+	l.rise = MAX(NOTICE_SHARE, 2 * l.base);
+	l.steady = p->is_unrouted ? MOST_SHARE : HIGH_SHARE;
+	if (p->tolerated > 0) {
+		l.rise = l.steady = p->tolerated;
+		l.base = MAX(l.base, p->tolerated);
+	}
+	l.critical = MIN(MAX(l.base + MIN(l.base, HIGH_SHARE), HIGH_SHARE), MOST_SHARE);
+	return l;
+}
+
+/* The highest level that a sum keeps up. It holds until halfway back to the usual share. */
+static enum severity judge_sustained(struct judge_sum sum, const struct judge_limits *l)
+{
+	const double share = sum.failed > 1 ? judge_ratio(sum) : 0;
+	const double warning = MIN(l->rise, l->steady);
+	const bool is_unusual = judge_excess(sum, l->usual) >= HINT_EVIDENCE;
+	if (is_unusual && share >= (l->base + l->critical) / 2)
+		return SEVERITY_CRITICAL;
+	if ((is_unusual || l->usual >= warning) &&
+	    share >= MIN((l->base + warning) / 2, 0.9 * warning))
+		return SEVERITY_WARNING;
+	return share >= NOTICE_SHARE / 2 ? SEVERITY_INFO : SEVERITY_OK;
+}
+
+static void judge_learn(struct judge *j, struct judge_sum more)
+{
+	/* HAProxy's totals included an outage. */
+	if (judge_ratio(j->usual) >= HIGH_SHARE && judge_ratio(more) < HIGH_SHARE / 2 &&
+	    more.all >= USUAL_LEAST && more.ms >= WARNING_MS)
+		j->usual = (struct judge_sum){ 0 };
+	struct judge_sum *u = &j->usual;
+	*u = judge_plus(*u, more);
+	while (u->ms > 2 * CLOCK_DAY_MS && u->all > 2 * HIGH_USUAL_LEAST)
+		*u = (struct judge_sum){ u->failed / 2, u->all / 2, u->ms / 2 };
+}
+
+void judge_seed(struct judge *j, struct judge_sum before, const struct judge_policy *p)
+{
+	if (p->surge.least == 0) {
+		const bool is_long = before.all >= HIGH_USUAL_LEAST;
+		const double trusted = is_long ? ASSUMED_SHARE : 0;
+		if (p->pace == JUDGE_ONCE)
+			before.failed = MIN(before.failed, (int64_t)(trusted * (double)before.all));
+		if (judge_ratio(before) >= (is_long ? MOST_SHARE : HIGH_SHARE))
+			return;
+	}
+	judge_learn(j, before);
+}
+
+static void judge_remove(struct judge *j, size_t from, size_t to)
+{
+	memmove(&j->slices[from], &j->slices[to], (j->count - to) * sizeof(*j->slices));
+	j->count -= to - from;
+}
+
+/* Begins a new segment at a slice. */
+static void judge_cut(struct judge *j, size_t at)
+{
+	const struct judge_sum before = judge_range(j, 0, at);
+	if (!judge_is_alarmed(j) && judge_ratio(before) < MOST_SHARE + judge_ratio(j->usual))
+		judge_learn(j, before);
+	judge_remove(j, 0, at);
+}
+
+/* Makes room by giving up the least likely change point. */
+static void judge_merge_closest(struct judge *j)
+{
+	size_t best = 1;
+	double least = INFINITY;
+	for (size_t i = 1; i + 1 < j->count; i++) {
+		const double difference = judge_difference(j->slices[i - 1], j->slices[i]);
+		if (difference < least) {
+			least = difference;
+			best = i;
+		}
+	}
+	j->slices[best - 1] = judge_range(j, best - 1, best + 1);
+	judge_remove(j, best, best + 1);
+}
+
+/* No change lies within a run of equal outcomes, so a healthy backend has a single slice. */
+static void judge_append(struct judge *j, struct judge_sum increase)
+{
+	if (j->count > 0) {
+		const struct judge_sum run = judge_plus(j->slices[j->count - 1], increase);
+		if (increase.all == 0 || run.failed == 0 || run.failed == run.all) {
+			j->slices[j->count - 1] = run;
+			return;
+		}
+	}
+	if (j->count == JUDGE_SLICES)
+		judge_merge_closest(j);
+	if (increase.all > 0)
+		j->slices[j->count++] = increase;
+}
+
+static bool judge_is_rise(const struct judge *j, double evidence)
+{
+	const bool is_early = j->usual.all < HIGH_USUAL_LEAST && !judge_is_alarmed(j);
+	return evidence >= (is_early ? EARLY_EVIDENCE : RISE_EVIDENCE);
+}
+
+struct judge_change {
+	size_t at;
+	double evidence;
+};
+
+static struct judge_change judge_find_change(const struct judge *j, bool is_rise)
+{
+	struct judge_change best = { 0 };
+	for (size_t at = 1; at < j->count; at++) {
+		const struct judge_sum before = judge_range(j, 0, at);
+		const struct judge_sum after = judge_range(j, at, j->count);
+		if ((judge_ratio(after) > judge_ratio(before)) != is_rise)
+			continue;
+		double evidence = judge_difference(before, after);
+		/* A few failures can never differ significantly from the successes after them. */
+		if (judge_is_alarmed(j) && after.failed == 0 && after.all >= 4 * before.all)
+			evidence = MAX(evidence, FALL_EVIDENCE);
+		if (evidence > best.evidence)
+			best = (struct judge_change){ at, evidence };
+	}
+	return best;
+}
+
+/* Begins a new segment after a significant fall, once that has lasted. */
+static void judge_follow_fall(struct judge *j, size_t at, const struct judge_policy *p)
+{
+	const struct judge_limits limits = judge_find_limits(j, p);
+	int64_t least_ms = PERIODIC_RECOVERY_MS;
+	if (p->pace == JUDGE_CONTINUOUS) {
+		least_ms = RECOVERY_MS + j->relapse_ms;
+		/* The poll in which a fault ends still has some of its failures. */
+		if (judge_is_alarmed(j) && j->slices[at].ms <= CRITICAL_MS &&
+		    judge_sustained(j->slices[at], &limits) >= SEVERITY_WARNING)
+			at++;
+	}
+	const struct judge_sum after = judge_range(j, at, j->count);
+	if (after.all < RECOVERY_LEAST || after.ms < least_ms)
+		return;
+	if (judge_is_alarmed(j) && judge_sustained(after, &limits) < SEVERITY_WARNING) {
+		j->past = judge_range(j, 0, at);
+		j->past_age_ms = after.ms;
+	}
+	judge_cut(j, at);
+}
+
+/* The first of the last slices in which nearly all requests have failed. */
+static size_t judge_find_streak(const struct judge *j)
+{
+	size_t at = j->count;
+	while (at > 0 && judge_ratio(j->slices[at - 1]) >= TOTAL_SHARE)
+		at--;
+	return at;
+}
+
+/* A robot adds requests, whereas a fault turns successes into something else. */
+static bool judge_replaces_successes(const struct judge *j, struct judge_sum sum)
+{
+	const double expected = j->recent_good * (double)sum.ms / MAX(j->recent_ms, 1);
+	const double good = (double)(sum.all - sum.failed);
+	return expected >= ALARM_LEAST && 2 * good < expected &&
+	       2 * (double)sum.failed >= expected - good;
+}
+
+static bool judge_is_total(const struct judge *j, const struct judge_policy *p)
+{
+	const struct judge_sum streak = judge_range(j, judge_find_streak(j), j->count);
+	if (streak.failed < JUDGE_TOTAL_LEAST || streak.ms < TOTAL_MS || p->surge.is_served)
+		return false;
+	return p->surge.least == 0 || j->is_total || judge_replaces_successes(j, streak);
+}
+
+static enum severity judge_prove_surge(const struct judge *j, const struct judge_policy *p,
+				       const struct judge_limits *l)
+{
+	const struct judge_sum sum = judge_segment(j);
+	const int64_t earlier = j->past_age_ms < CLOCK_MINUTE_MS ? j->past.failed : 0;
+	if (sum.failed < ALARM_LEAST || sum.failed + earlier < p->surge.least ||
+	    judge_ratio(sum) < l->rise)
+		return SEVERITY_OK;
+	const bool is_new = j->usual.all >= HIGH_USUAL_LEAST &&
+			    (j->recent_ms <= 0 || judge_replaces_successes(j, sum));
+	return is_new || p->surge.times == 0 ? SEVERITY_WARNING : SEVERITY_OK;
+}
+
+/* Whether the latest requests hint that the segment was only a burst. */
+static bool judge_is_fading(const struct judge *j, const struct judge_limits *l)
+{
+	for (size_t at = 1; at < j->count; at++) {
+		const struct judge_sum after = judge_range(j, at, j->count);
+		if (judge_sustained(after, l) < SEVERITY_WARNING &&
+		    judge_difference(judge_range(j, 0, at), after) >= HINT_EVIDENCE / 2.0)
+			return true;
+	}
+	return false;
+}
+
+/* The level that the segment proves. */
+static enum severity judge_prove(const struct judge *j, const struct judge_policy *p,
+				 const struct judge_limits *l)
+{
+	const struct judge_sum sum = judge_segment(j);
+	const double share = judge_ratio(sum);
+	if (sum.failed < (share >= MOST_SHARE ? FEW_LEAST : ALARM_LEAST))
+		return SEVERITY_OK;
+	const bool waits = p->pace == JUDGE_CONTINUOUS && !p->is_hanging;
+	const bool has_lasted =
+		!waits || (sum.ms >= WARNING_MS &&
+			   (share < MIN(l->rise, l->steady) || !judge_is_fading(j, l)));
+	const double needed = p->pace == JUDGE_ONCE ? 0 : LIMIT_EVIDENCE;
+
+	const bool is_clear =
+		!waits || p->has_bad_server || sum.ms >= SPARSE_MS || share >= TOTAL_SHARE;
+	if (share >= l->critical && sum.failed >= (is_clear ? ALARM_LEAST : QUICK_LEAST) &&
+	    judge_excess(sum, MAX((l->base + l->critical) / 2, HIGH_SHARE)) >= needed &&
+	    (has_lasted || !p->is_unrouted || share >= MOST_SHARE)) {
+		const bool continues = sum.ms >= (share >= TOTAL_SHARE ? TOTAL_MS : CRITICAL_MS) &&
+				       j->slices[j->count - 1].failed > 0;
+		if (has_lasted || continues)
+			return SEVERITY_CRITICAL;
+		if (sum.failed >= QUICK_LEAST)
+			return SEVERITY_WARNING;
+	}
+	const bool is_high =
+		share >= l->steady && judge_excess(sum, l->steady) >= (waits ? 2 : 1) * needed;
+	const bool is_known_high = MIN(share, l->usual) >= l->steady;
+	const bool is_enough = !waits || sum.failed >= QUICK_LEAST || share >= HIGH_SHARE;
+	const bool has_risen =
+		is_enough && share >= l->rise &&
+		(p->pace == JUDGE_ONCE || judge_is_rise(j, judge_difference(j->usual, sum)));
+	const bool is_streak = share >= TOTAL_SHARE && sum.ms >= CRITICAL_MS;
+	if (is_known_high || ((is_high || has_risen) && (has_lasted || is_streak)))
+		return SEVERITY_WARNING;
+	if (p->is_unrouted || p->tolerated > 0 || share < NOTICE_SHARE ||
+	    (!has_lasted && l->usual < NOTICE_SHARE))
+		return SEVERITY_OK;
+	return SEVERITY_INFO;
+}
+
+static void judge_set_level(struct judge *j, const struct judge_policy *p)
+{
+	const struct judge_limits limits = judge_find_limits(j, p);
+	const struct judge_sum segment = judge_segment(j);
+	enum severity level = SEVERITY_CRITICAL;
+	if (!j->is_total)
+		level = p->surge.least > 0 ? judge_prove_surge(j, p, &limits)
+					   : judge_prove(j, p, &limits);
+	enum severity held = j->level;
+	if (!p->is_hanging)
+		held = MIN(held, judge_sustained(segment, &limits));
+	if (judge_is_alarmed(j) && held < SEVERITY_WARNING)
+		held = SEVERITY_OK;
+	if (!judge_is_alarmed(j)) {
+		const int64_t pause_ms = j->past_age_ms - segment.ms;
+		j->relapse_ms = j->past.failed > 0 && pause_ms <= RELAPSE_MS ? MAX(pause_ms, 0) : 0;
+	}
+	j->level = MAX(level, held);
+}
+
+/* Whether requests have stayed away for a minute, and for ten times their usual gap. */
+static bool judge_has_expired(const struct judge *j)
+{
+	const struct judge_sum sum = judge_segment(j);
+	return j->idle_ms >= MAX(CLOCK_MINUTE_MS, 10 * (sum.ms - j->idle_ms) / MAX(sum.all, 1));
+}
+
+void judge_add(struct judge *j, struct judge_sum increase, const struct judge_policy *p)
+{
+	j->idle_ms = increase.all > 0 || p->is_hanging ? 0 : j->idle_ms + increase.ms;
+	j->past_age_ms += increase.ms;
+	judge_append(j, increase);
+
+	const struct judge_change rise = judge_find_change(j, true);
+	if (judge_is_rise(j, rise.evidence))
+		judge_cut(j, rise.at);
+	const struct judge_change fall = judge_find_change(j, false);
+	if (fall.evidence >= FALL_EVIDENCE && !p->is_hanging)
+		judge_follow_fall(j, fall.at, p);
+	j->is_total = judge_is_total(j, p);
+	if (j->is_total && j->level != SEVERITY_CRITICAL)
+		judge_cut(j, judge_find_streak(j));
+	judge_set_level(j, p);
+
+	if (j->level != SEVERITY_OK && judge_has_expired(j))
+		judge_close(j);
+	if (!judge_is_alarmed(j) && judge_ratio(increase) < TOTAL_SHARE) {
+		const double kept = RECENT_MS / (RECENT_MS + (double)increase.ms);
+		j->recent_good = j->recent_good * kept + (double)(increase.all - increase.failed);
+		j->recent_ms = j->recent_ms * kept + (double)increase.ms;
+	}
+}
+
+void judge_close(struct judge *j)
+{
+	if (judge_is_alarmed(j)) {
+		j->past = judge_segment(j);
+		j->past_age_ms = MIN(j->idle_ms, j->past.ms);
+		j->past.ms -= j->past_age_ms;
+	}
+	judge_cut(j, j->count);
+	j->level = SEVERITY_OK;
+	j->is_total = false;
+}
+
+struct judge_sum judge_segment(const struct judge *j)
+{
+	return judge_range(j, j->is_total ? judge_find_streak(j) : 0, j->count);
+}
+
+double judge_usual(const struct judge *j)
+{
+	const struct judge_sum segment = judge_segment(j);
+	const bool is_usual = !judge_is_alarmed(j) && segment.ms >= WARNING_MS;
+	return judge_ratio(is_usual ? judge_plus(j->usual, segment) : j->usual);
+}

@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/requests/request_series.h"
+
+#include <sys/param.h>
+
+/* A rule that has denied so many requests since HAProxy's start, and let none pass, is wrong. */
+#define DENIED_LEAST 15
+
+/* The body of a stream lasts at least about a second. */
+#define STREAM_MS   900
+#define BRIEF_LEAST 10
+
+/* An alarm is named after about so many of its last failures. Before it, they fade with time. */
+#define NAMING_FAILURES 20
+#define NAMING_MS       5000
+
+static size_t request_series_index(enum problem_code code)
+{
+	return (size_t)(requests_way_find(code) - requests_way_at(0));
+}
+
+int64_t request_series_failed(const struct request_increase *increase)
+{
+	int64_t failed = 0;
+	for (size_t i = 0; i < SERVED_WAYS; i++) {
+		if (increase->lost[i] > 0 && requests_way_at(i)->surge.least == 0)
+			failed += increase->lost[i];
+	}
+	return failed;
+}
+
+struct request_increase request_series_count(const struct served_side *side, int64_t astray)
+{
+	const struct served_counts *before = &side->readings->previous;
+	const struct served_counts *now = &side->readings->last;
+	const int64_t denied = now->of[SERVED_DENIED];
+	struct request_increase more = {
+		.ms = before->ms < 0 ? 0 : now->ms - before->ms,
+		.all = requests_increase(before, now, SERVED_REQUESTS),
+		/* A rule that responds with a 5xx is a maintenance page. */
+		.denies_all = side->readings->never_succeeded && denied >= DENIED_LEAST &&
+			      now->of[SERVED_ERRORS] * 2 < denied,
+	};
+	const struct served_way *way = requests_way_at(0);
+	for (size_t i = 0; i < SERVED_WAYS; i++, way++) {
+		if (way->type != side->proxy->row->type)
+			continue;
+		const int64_t lost = requests_count_lost(way, side, before);
+		more.lost[i] = way->of == SERVED_ASTRAY ? MIN(lost, astray) : lost;
+	}
+	for (enum requests_count early = SERVED_TURNED_AWAY; early <= SERVED_HTTP2_REQUESTS;
+	     early++)
+		more.all += requests_increase(before, now, early);
+	if (side->proxy->row->type == HAP_FRONTEND)
+		more.all += requests_increase(before, now, SERVED_DROPPED);
+
+	/* A TCP session is counted when it begins. That is no success while none gets a response. */
+	const bool is_in_doubt = requests_increase(before, now, SERVED_RETRIED) > 0 ||
+				 more.lost[request_series_index(PROBLEM_CONNECTIONS_CLOSED)] > 0;
+	if (now->of[SERVED_ERRORS] < 0 && is_in_doubt &&
+	    requests_increase(before, now, SERVED_BYTES_OUT) == 0)
+		more.all = MAX(more.all + before->of[SERVED_OPEN] - now->of[SERVED_OPEN], 0);
+	return more;
+}
+
+/* Leaves out up to `most` requests that may have timed out, and returns their number. */
+static int64_t request_series_drop_late(struct request_increase *more, int64_t most)
+{
+	int64_t dropped = 0;
+	for (size_t i = 0; i < SERVED_WAYS && dropped < most; i++) {
+		if (!requests_way_at(i)->can_be_late)
+			continue;
+		const int64_t late = MIN(more->lost[i], most - dropped);
+		more->lost[i] -= late;
+		dropped += late;
+	}
+	return dropped;
+}
+
+void request_series_count_hung(struct request_increase *more, const struct served_side *side,
+			       struct request_backlog *backlog)
+{
+	const struct served_readings *r = side->readings;
+	const struct served_loss hanging = requests_count_hanging(side);
+	const int64_t open = MAX(r->last.of[SERVED_OPEN], 0);
+	const int64_t caught = hanging.lost > 0 ? backlog->hung : backlog->stragglers - open;
+	const int64_t late = request_series_drop_late(more, caught);
+	const int64_t fresh = MAX(hanging.lost - MAX(backlog->hung - late, 0), 0);
+	more->lost[request_series_index(PROBLEM_ANSWERS_STOPPED)] = fresh;
+	/* A hanging TCP session was counted among the requests when it began. */
+	if (r->last.of[SERVED_ERRORS] >= 0 || hanging.lost == 0)
+		more->all = MAX(more->all - late, 0) + fresh;
+	else if (hanging.is_total)
+		more->all = fresh;
+	if (backlog->hung == 0)
+		more->ms = MAX(more->ms, hanging.span_ms);
+	more->is_hanging = hanging.lost > 0;
+	backlog->hung = more->is_hanging ? backlog->hung - late + fresh : 0;
+	backlog->stragglers = more->is_hanging ? open : MIN(backlog->stragglers, open);
+}
+
+void request_series_excuse_streams(struct request_series *s, struct request_increase *more,
+				   const struct hap_row *backend, int64_t timeout_ms)
+{
+	const int64_t *numbers = backend->numbers;
+	const int64_t body_ms = numbers[HAP_TTIME] - MAX(numbers[HAP_RTIME], 0);
+	if (body_ms < STREAM_MS / 2 && numbers[HAP_HRSP_2XX] >= BRIEF_LEAST)
+		s->was_brief = true;
+	if (!s->was_brief && body_ms >= MAX(STREAM_MS, timeout_ms - timeout_ms / 10) &&
+	    numbers[HAP_SRV_ABRT] >= numbers[HAP_HRSP_2XX] / 2)
+		more->lost[request_series_index(PROBLEM_ANSWERS_CUT)] = 0;
+}
+
+void request_series_merge(struct request_increase *round, const struct request_increase *more)
+{
+	round->ms = MAX(round->ms, more->ms);
+	round->all = MIN(round->all + more->all, SERVED_MOST);
+	for (size_t i = 0; i < SERVED_WAYS; i++)
+		round->lost[i] = MIN(round->lost[i] + more->lost[i], SERVED_MOST);
+	round->is_hanging |= more->is_hanging;
+	round->has_bad_server |= more->has_bad_server;
+	round->denies_all |= more->denies_all;
+}
+
+size_t request_series_track(const struct served_way *way)
+{
+	size_t track = 0;
+	for (const struct served_way *w = requests_way_at(0); way->surge.least > 0 && w <= way; w++)
+		track += w->type == way->type && w->surge.least > 0;
+	return track;
+}
+
+static void request_series_feed(struct request_series *s, const struct request_increase *more,
+				enum judge_pace pace,
+				void (*feed)(struct judge *, struct judge_sum,
+					     const struct judge_policy *))
+{
+	const int64_t failed = request_series_failed(more);
+	struct judge *track = s->tracks;
+	feed(track++, (struct judge_sum){ failed, MAX(more->all, failed), more->ms },
+	     &(struct judge_policy){ .pace = pace,
+				     .tolerated = s->tolerated,
+				     .is_unrouted = s->type == HAP_FRONTEND,
+				     .has_bad_server = more->has_bad_server,
+				     .is_hanging = more->is_hanging });
+	const struct served_way *way = requests_way_at(0);
+	for (size_t i = 0; i < SERVED_WAYS; i++, way++) {
+		if (way->type != s->type || way->surge.least == 0)
+			continue;
+		struct judge_policy policy = { .pace = pace, .surge = way->surge };
+		if (way->code == PROBLEM_REQUESTS_DENIED && more->denies_all)
+			policy.surge.least = 0;
+		feed(track++,
+		     (struct judge_sum){ MIN(more->lost[i], more->all), more->all, more->ms },
+		     &policy);
+	}
+}
+
+void request_series_seed(struct request_series *s, const struct request_increase *totals,
+			 enum judge_pace pace)
+{
+	request_series_feed(s, totals, pace, judge_seed);
+}
+
+/* An alarm keeps its name until another kind of failure is twice as frequent. */
+static void request_series_name(struct request_series *s, const struct request_increase *round,
+				int64_t failed)
+{
+	const bool is_alarmed = judge_is_alarmed(s->tracks);
+	const float age =
+		is_alarmed ? (float)failed / NAMING_FAILURES : (float)round->ms / NAMING_MS;
+	size_t heaviest = s->dominant;
+	for (size_t i = 0; i < SERVED_WAYS; i++)
+		s->weights[i] /= 1 + age;
+	for (size_t i = 0; failed > 0 && requests_way_at(i)->surge.least == 0; i++) {
+		s->weights[i] += (float)round->lost[i];
+		if (s->weights[i] > s->weights[heaviest])
+			heaviest = i;
+		if (round->lost[i] > round->lost[s->latest])
+			s->latest = i;
+	}
+	if (s->weights[heaviest] > (is_alarmed ? 2.0F : 1.0F) * s->weights[s->dominant])
+		s->dominant = heaviest;
+}
+
+void request_series_add(struct request_series *s, const struct request_increase *round,
+			enum judge_pace pace)
+{
+	const int64_t failed = request_series_failed(round);
+	const bool was_alarmed = judge_is_alarmed(s->tracks);
+	request_series_name(s, round, failed);
+	request_series_feed(s, round, pace, judge_add);
+	if (was_alarmed && !judge_is_alarmed(s->tracks))
+		s->past = s->dominant;
+	series_push(&s->shares, round->all == 0 ? -1 : failed * 1000 / MAX(round->all, failed));
+	series_push(&s->usual_shares, (int64_t)(judge_usual(s->tracks) * 1000));
+}
+
+struct served_loss request_series_loss(const struct request_series *s, const struct served_way *way)
+{
+	const struct judge *judge = &s->tracks[request_series_track(way)];
+	if (judge->level == SEVERITY_OK ||
+	    (judge == s->tracks && way != requests_way_at(s->dominant)))
+		return (struct served_loss){ 0 };
+	const struct judge_sum sum = judge_segment(judge);
+	return (struct served_loss){ .lost = sum.failed,
+				     .all = sum.all,
+				     .span_ms = sum.ms,
+				     .usual = (int64_t)(judge_usual(judge) * 1000 + 0.5),
+				     .is_total = judge->is_total,
+				     .level = judge->level };
+}

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The requests of one frontend or backend, by name, across HAProxy's processes and hosts. Each
+ * HAProxy adds its increases, and a round of them is judged together (judge.h). Pure. */
+
+#pragma once
+
+#include "diagnosis/requests/lost_requests.h"
+#include "model/series.h"
+
+/* The first track has all kinds of failure together. Each of the others has one way with a surge. */
+#define REQUEST_TRACKS 5
+
+struct request_increase {
+	int64_t ms;
+	int64_t all;
+	int64_t lost[SERVED_WAYS]; /* by the index of the way */
+	bool is_hanging; /* as in struct judge_policy */
+	bool has_bad_server; /* likewise */
+	bool denies_all; /* a rule has done so since HAProxy's start */
+};
+
+/* One HAProxy's open requests that a fault has caught, so that their timeouts are no new fault. */
+struct request_backlog {
+	int64_t hung; /* counted as failed already */
+	int64_t stragglers;
+};
+
+/* Zero-initialize it, and set `type`. */
+struct request_series {
+	enum hap_type type;
+	struct judge tracks[REQUEST_TRACKS];
+	/* Indexes of the ways that dominate the failures: now, in the last round that had any, and
+	 * in the last alarm. */
+	size_t dominant;
+	size_t latest;
+	size_t past;
+	float weights[SERVED_WAYS];
+	double tolerated; /* as in struct judge_policy */
+	int64_t response_ms; /* the usual response time; -1: unknown */
+	int64_t alarm_ms; /* when its last alarm began; 0: unknown */
+	bool is_failing_over; /* only servers that are about to leave the rotation lose requests */
+	bool was_brief; /* its responses have been, so it serves no streams */
+	struct series shares; /* failures per 1000 requests in each round */
+	struct series usual_shares;
+};
+
+/* The increase of a side's last reading. `astray`: the errors of its HAProxy's frontends that no
+ * backend has counted. */
+struct request_increase request_series_count(const struct served_side *side, int64_t astray);
+
+/* Counts hanging requests as failed now, and not again when they time out. */
+void request_series_count_hung(struct request_increase *increase, const struct served_side *side,
+			       struct request_backlog *backlog);
+
+/* Leaves out streams that a timeout has ended. `timeout_ms` is 0 if it is unknown. */
+void request_series_excuse_streams(struct request_series *series, struct request_increase *increase,
+				   const struct hap_row *backend, int64_t timeout_ms);
+
+void request_series_merge(struct request_increase *round, const struct request_increase *more);
+
+/* All kinds of failure together. */
+int64_t request_series_failed(const struct request_increase *increase);
+
+/* As judge_seed() and judge_add(), for each track. */
+void request_series_seed(struct request_series *series, const struct request_increase *totals,
+			 enum judge_pace pace);
+void request_series_add(struct request_series *series, const struct request_increase *round,
+			enum judge_pace pace);
+
+/* The index of the track that counts a way. */
+size_t request_series_track(const struct served_way *way);
+
+/* The current loss, if it has a level and this way names it; else none. */
+struct served_loss request_series_loss(const struct request_series *series,
+				       const struct served_way *way);

@@ -1,0 +1,175 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Both sides of the judge on seeded random traffic: healthy backends stay calm, and faults are found
+ * in time. JUDGE_SEED selects other traffic. */
+
+#include <math.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "base/attr.h"
+#include "diagnosis/requests/judge.h"
+#include "support/test.h"
+
+#define POLL_S 2
+#define TRIALS 300
+
+struct backend {
+	struct judge judge;
+	struct judge_policy policy;
+	double rate; /* requests a second */
+};
+
+static int64_t draw_poisson(double mean)
+{
+	if (mean > 50)
+		return llround(mean +
+			       sqrt(-2 * mean * log(1 - drand48())) * cos(2 * M_PI * drand48()));
+	int64_t count = 0;
+	double product = drand48() * exp(mean);
+	for (; product > 1; count++)
+		product *= drand48();
+	return count;
+}
+
+static struct judge_sum draw(const struct backend *b, double share, int64_t seconds)
+{
+	const double mean = b->rate * (double)seconds;
+	const int64_t failed = draw_poisson(mean * share);
+	return (struct judge_sum){ failed, failed + draw_poisson(mean * (1 - share)),
+				   seconds * 1000 };
+}
+
+static enum severity play(struct backend *b, double share, int seconds)
+{
+	for (; seconds > 0; seconds -= POLL_S)
+		judge_add(&b->judge, draw(b, share, POLL_S), &b->policy);
+	return b->judge.level;
+}
+
+/* HAProxy has run for a day, and holter for up to five minutes. */
+static struct backend begin(double rate, double share)
+{
+	struct backend b = { .rate = rate };
+	judge_seed(&b.judge, draw(&b, share, 86400), &b.policy);
+	play(&b, share, (int)(lrand48() % 300));
+	return b;
+}
+
+/* Bursts of up to 20s come every ten minutes, on average. */
+static void a_day_of_bursty_errors_is_calm(void **state)
+{
+	static const double shares[] = { 0, 0.001, 0.005, 0.02, 0.04, 0.07 };
+	int warnings = 0;
+	int critical = 0;
+	for (int i = 0; i < 30; i++) {
+		struct backend b = begin(pow(10, i % 5 - 1), shares[i / 5]);
+		double burst = 0;
+		for (int now = 0, until = 0; now < 86400; now += POLL_S) {
+			if (now > until + 60 && lrand48() % (540 / POLL_S) == 0) {
+				until = now + (int)(lrand48() % 20);
+				burst = MAX(0.09 * drand48(), shares[i / 5]);
+			}
+			const bool was_alarmed = judge_is_alarmed(&b.judge);
+			critical += play(&b, now < until ? burst : shares[i / 5], POLL_S) ==
+				    SEVERITY_CRITICAL;
+			if (was_alarmed || !judge_is_alarmed(&b.judge))
+				continue;
+			const struct judge_sum sum = judge_segment(&b.judge);
+			print_message("%d of %d failed in %ds, usually %g\n", (int)sum.failed,
+				      (int)sum.all, (int)(sum.ms / 1000), shares[i / 5]);
+			warnings++;
+		}
+	}
+	print_message("%d warnings, %d critical polls\n", warnings, critical);
+	assert_int_equal(critical, 0);
+	assert_in_range(warnings, 0, 1);
+}
+
+/* Chance decides how many requests fail in the first seconds, so a few trials take longer. */
+static void check_fault(double usual, double share, enum severity level, int within_s,
+			int recovery_s)
+{
+	int late = 0;
+	int falls = 0;
+	int lingering = 0;
+	for (int trial = 0; trial < TRIALS; trial++) {
+		struct backend b = begin(10, usual);
+		late += play(&b, share, within_s) != level;
+		assert_int_equal(play(&b, share, 2 * within_s), level);
+		bool has_fallen = false;
+		for (int s = 0; s < 300; s += POLL_S)
+			has_fallen |= play(&b, share, POLL_S) < level;
+		falls += has_fallen;
+		lingering += play(&b, usual, recovery_s) >= SEVERITY_WARNING;
+	}
+	print_message("%g%% to %g%%: %d late, %d fell, %d lingered\n", usual * 100, share * 100,
+		      late, falls, lingering);
+	assert_in_range(late, 0, TRIALS / 20);
+	assert_in_range(falls, 0, TRIALS / 100);
+	assert_in_range(lingering, 0, TRIALS / 20);
+}
+
+static void faults_are_found_in_time_and_stay(void **state)
+{
+	check_fault(0.005, 1, SEVERITY_CRITICAL, 2, 2);
+	check_fault(0.005, 0.3, SEVERITY_CRITICAL, 10, 8);
+	check_fault(0.02, 0.3, SEVERITY_CRITICAL, 10, 10);
+	check_fault(0.005, 0.05, SEVERITY_WARNING, 60, 70);
+}
+
+static void a_steady_share_has_its_level(void **state)
+{
+	static const struct {
+		double share, tolerated;
+		bool is_unrouted;
+		enum severity level;
+	} rows[] = {
+		{ 0.002, 0, false, SEVERITY_OK },        { 0.06, 0, false, SEVERITY_INFO },
+		{ 0.14, 0, false, SEVERITY_WARNING },    { 0.6, 0, false, SEVERITY_CRITICAL },
+		{ 0.14, 0.2, false, SEVERITY_OK },       { 0.004, 0.001, false, SEVERITY_WARNING },
+		{ 0.6, 0.49, false, SEVERITY_CRITICAL }, { 0.3, 0, true, SEVERITY_OK },
+		{ 0.7, 0, true, SEVERITY_CRITICAL },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct backend b = { .rate = 100,
+				     .policy = { .tolerated = rows[i].tolerated,
+						 .is_unrouted = rows[i].is_unrouted } };
+		judge_seed(&b.judge, draw(&b, rows[i].share, 3600), &b.policy);
+		assert_int_equal(play(&b, rows[i].share, 300), rows[i].level);
+	}
+}
+
+static void a_bad_release_never_becomes_usual(void **state)
+{
+	struct backend b = begin(10, 0.005);
+	assert_int_equal(play(&b, 0.05, 86400), SEVERITY_WARNING);
+	assert_true(judge_usual(&b.judge) < 0.006);
+}
+
+static void a_burst_expires_only_without_requests(void **state)
+{
+	struct backend b = begin(10, 0);
+	play(&b, 1, 10);
+	b.rate = 0;
+	b.policy.is_hanging = true;
+	assert_int_equal(play(&b, 0, 300), SEVERITY_CRITICAL);
+	b.policy.is_hanging = false;
+	assert_int_equal(play(&b, 0, 50), SEVERITY_CRITICAL);
+	assert_int_equal(play(&b, 0, 20), SEVERITY_OK);
+}
+
+int main(void)
+{
+	const char *seed = getenv("JUDGE_SEED");
+	srand48(seed == NULL ? 1 : strtol(seed, NULL, 10));
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_day_of_bursty_errors_is_calm),
+		cmocka_unit_test(faults_are_found_in_time_and_stay),
+		cmocka_unit_test(a_steady_share_has_its_level),
+		cmocka_unit_test(a_bad_release_never_becomes_usual),
+		cmocka_unit_test(a_burst_expires_only_without_requests),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
