@@ -667,8 +667,9 @@ class Servers(Verdicts):
         for errors, well in ((0, True), (40, False)):
             text = f"{head}\nweb,s1,UP,2,1,{90000 + errors},{90000 + errors},90000,{errors},L4OK\nweb,BACKEND,UP,1,1,,,90000,{errors},\n\n"
             line = self.judge("haproxy", "stats.csv", text, f"--state={path}")
-            self.assertEqual(line, "CLUSTER OK: 1 of 1 servers up" if well else "CLUSTER CRITICAL: backend web is failing nearly every request: "
-                             "all of its servers are failing, yet pass their health checks (server-fails-requests)")
+            self.assertRegex(line, "^CLUSTER OK: 1 of 1 servers up$" if well else "^CLUSTER CRITICAL: backend web is failing nearly every request: "
+                             r"all of its servers are failing, yet pass their health checks \(server-fails-requests\); "
+                             r"web: 40 of 40 requests failed in the last \w+; the application is returning 5xx \(application-errors\)$")
 
 
 class Explained(Verdicts):

@@ -102,7 +102,7 @@ static struct judge_limits judge_find_limits(const struct judge *j, const struct
 		l.steady = l.critical = TOTAL_SHARE;
 		return l;
 	}
-	if (j->usual.all < USUAL_LEAST && p->pace != JUDGE_ONCE)
+	if (j->usual.all < USUAL_LEAST && p->pace != JUDGE_ONCE && !p->has_bad_server)
 		l.base = HIGH_SHARE;
 	l.rise = MAX(NOTICE_SHARE, 2 * l.base);
 	l.steady = p->is_unrouted ? MOST_SHARE : HIGH_SHARE;
@@ -314,7 +314,7 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 	const bool has_lasted =
 		!waits || (sum.ms >= WARNING_MS &&
 			   (share < MIN(l->rise, l->steady) || !judge_is_fading(j, l)));
-	const double needed = p->pace == JUDGE_ONCE ? 0 : LIMIT_EVIDENCE;
+	const double needed = p->pace == JUDGE_ONCE || p->has_bad_server ? 0 : LIMIT_EVIDENCE;
 
 	const bool is_clear =
 		!waits || p->has_bad_server || sum.ms >= SPARSE_MS || share >= TOTAL_SHARE;

@@ -337,7 +337,7 @@ void rule_process_history(struct rule_context *ctx)
 /* Fewer requests may only show that a server was used before it had started. */
 #define TRIED_LEAST 10
 
-/* A shorter failure is left to the backend's own alarm. */
+/* A running holter leaves a shorter failure to the backend's own alarm. */
 #define FAILING_MS (5 * CLOCK_MINUTE_MS)
 
 /* The results of the requests that a server got. */
@@ -355,7 +355,8 @@ static struct tried haproxy_process_count_tried(const struct rule_context *ctx, 
 	struct tried tried;
 	if (kept != NULL && kept->trail.judge != NULL) {
 		const struct judge_sum sum = judge_segment(kept->trail.judge);
-		const bool is_burst = sum.ms < FAILING_MS && sum.failed >= sum.all - sum.all / 10;
+		const bool is_burst = ctx->history->is_continuous && sum.ms < FAILING_MS &&
+				      sum.failed >= sum.all - sum.all / 10;
 		if (sum.all >= TRIED_LEAST && !is_burst)
 			return (struct tried){ .all = sum.all, .failed = sum.failed };
 	}
