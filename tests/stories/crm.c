@@ -206,7 +206,7 @@ static void crm_print_resources(const struct crm *crm, struct crm_failures *fail
 {
 	bytes_append_string(out, "<resources>");
 	crm_print_instance(crm, &(struct crm_instance){ .role = CRM_STARTED }, "fence",
-			   "stonith:fence_ipmilan", crm_find_dc(crm), out);
+			   "stonith:fence_virsh", crm_find_dc(crm), out);
 	crm_print_clone(crm, crm->haproxy, STORY_BALANCERS, "haproxy", failures, out);
 	for (int i = 0; i < crm->story->service_count; i++) {
 		char id[32];
@@ -283,4 +283,53 @@ void crm_print(const struct crm *crm, struct bytes *out)
 	crm_print_failures(&failures, out);
 	crm_print_fencing(crm, out);
 	bytes_append_string(out, "<status code='0' message='OK'/></pacemaker-result>\n");
+}
+
+static void crm_print_primitive(const char *id, const char *agent, const char *type,
+				struct bytes *out)
+{
+	bytes_printf(out,
+		     "<primitive id='%s' %s type='%s'><operations><op id='%s-monitor' "
+		     "name='monitor' interval='%ds'/></operations>",
+		     id, agent, type, id, MONITOR_S);
+}
+
+static void crm_configure_clone(const char *id, int count, struct bytes *out)
+{
+	bytes_printf(out, "<clone id='%s-clone'>", id);
+	crm_print_primitive(id, "class='systemd'", id, out);
+	bytes_printf(out,
+		     "</primitive><meta_attributes id='%s-meta'><nvpair id='%s-max' "
+		     "name='clone-max' value='%d'/></meta_attributes></clone>",
+		     id, id, count);
+}
+
+void crm_print_cib(const struct crm *crm, struct bytes *out)
+{
+	bytes_append_string(out, "<cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' "
+				 "num_updates='0'><configuration><crm_config/><nodes>");
+	for (int node = 1; node <= STORY_NODES; node++)
+		bytes_printf(out, "<node id='%d' uname='node%d'/>", node, node);
+	bytes_append_string(
+		out,
+		"</nodes><resources><primitive id='fence' class='stonith' type='fence_virsh'/>");
+	crm_configure_clone("haproxy", STORY_BALANCERS, out);
+	for (int i = 1; i <= crm->story->service_count; i++) {
+		char id[32];
+		snprintf(id, sizeof(id), "ip-192.0.2.%d", i);
+		crm_print_primitive(id, "class='ocf' provider='heartbeat'", "IPaddr2", out);
+		bytes_printf(out,
+			     "<instance_attributes id='%s-params'><nvpair id='%s-ip' name='ip' "
+			     "value='192.0.2.%d'/></instance_attributes></primitive>",
+			     id, id, i);
+		crm_configure_clone(crm->story->services[i - 1].name, STORY_NODES, out);
+	}
+	bytes_append_string(out, "</resources><constraints><rsc_location id='balancers' "
+				 "rsc='haproxy-clone' node='node3' score='-INFINITY'/>");
+	for (int i = 1; i <= crm->story->service_count; i++)
+		bytes_printf(out,
+			     "<rsc_colocation id='with-%d' rsc='ip-192.0.2.%d' "
+			     "with-rsc='haproxy-clone' score='INFINITY'/>",
+			     i, i);
+	bytes_append_string(out, "</constraints></configuration><status/></cib>\n");
 }

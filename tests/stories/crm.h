@@ -53,3 +53,6 @@ bool crm_shows_no_entry(const struct crm *crm, int service);
 
 /* Appends the output of crm_mon --inactive --output-as=xml --exclude=operations. */
 void crm_print(const struct crm *crm, struct bytes *out);
+
+/* Appends the configuration, from which holter learns what each service needs. */
+void crm_print_cib(const struct crm *crm, struct bytes *out);

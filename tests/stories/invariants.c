@@ -126,9 +126,11 @@ static bool invariants_headline(const struct moment *m)
 static bool invariants_is_count_right(const struct moment *m, const char *text, uint32_t listed)
 {
 	char right[64];
-	snprintf(right, sizeof(right), " %d of %d services failing", __builtin_popcount(listed),
+	snprintf(right, sizeof(right), " %d of %d services ", __builtin_popcount(listed),
 		 m->trace->story->service_count);
-	return strstr(text, "services failing") == NULL || strstr(text, right) != NULL;
+	const bool has_count = strstr(text, "services failing") != NULL ||
+			       strstr(text, "services still failing") != NULL;
+	return !has_count || strstr(text, right) != NULL;
 }
 
 static bool invariants_count(const struct moment *m)

@@ -13,20 +13,26 @@
 #include "base/io/main_loop.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "collectors/source.h"
+#include "engine/source_log.h"
 #include "engine/stored/recordings.h"
 #include "support/fake_clock.h"
 #include "tapes/headless.h"
 #include "tapes/verdicts.h"
 
+#define CIB_PATH    "story.cib"
 #define RESPONSE_MS 5
 #define UPTIME_S    86400
 
 __typeof__(io_start) __wrap_io_start;
 __typeof__(main_loop_run) __wrap_main_loop_run;
 __typeof__(recordings_find) __wrap_recordings_find;
+__typeof__(source_log_update) __wrap_source_log_update;
+__typeof__(source_for_tools) __wrap_source_for_tools;
 
 static struct {
 	struct trace *trace;
+	const char *home;
 	struct clock_fake clock;
 	struct verdicts verdicts; /* printed if it has a file */
 } play;
@@ -64,7 +70,9 @@ static void play_read(struct io_job *job, int source)
 	case PLAY_RESPONDS: break;
 	}
 	struct bytes text = { 0 };
-	if (source == TRACE_PACEMAKER)
+	if (job->request->kind == REQUEST_FILE)
+		crm_print_cib(&trace->plant.crm, &text);
+	else if (source == TRACE_PACEMAKER)
 		crm_print(&trace->plant.crm, &text);
 	else
 		balancer_print(&trace->plant.balancers[source], &text);
@@ -82,7 +90,7 @@ static void play_respond(void *user)
 	if (same_text(command, "notify")) {
 		trace_add_message(play.trace, request->payload, request->payload_len);
 		play_exit(job, "");
-	} else if (same_text(command, "status")) {
+	} else if (same_text(command, "status") || same_text(request->target, CIB_PATH)) {
 		play_read(job, TRACE_PACEMAKER);
 	} else if (same_text(command, "stats")) {
 		play_read(job, request->argv[1][0] - '1');
@@ -122,6 +130,22 @@ const char *__wrap_recordings_find(UNUSED const struct settings *settings,
 				   struct error *err)
 {
 	return error_null(err, "a story has no recording");
+}
+
+/* No option gives an exec: source a CIB. */
+struct source __wrap_source_for_tools(const struct source *source)
+{
+	struct source tools = *source;
+	if (source->section == SECTION_PACEMAKER && source->kind == SOURCE_EXEC) {
+		tools.kind = SOURCE_CIB;
+		tools.target = CIB_PATH;
+	}
+	return tools;
+}
+
+/* Keeps standard error for what is unexpected. */
+void __wrap_source_log_update(UNUSED struct source_log *log, UNUSED struct fleet *fleet)
+{
 }
 
 /* `io` is NULL while holter is stopped. */
@@ -167,7 +191,7 @@ static int play_serve(bool shows_problems, struct arena *arena)
 	const struct story *story = play.trace->story;
 	const char *words[] = { "holter", "serve", "--config=/dev/null", "--on-problem=notify",
 				"--corosync=off" };
-	char *argv[ARRAY_SIZE(words) + 6] = { 0 };
+	char *argv[ARRAY_SIZE(words) + 7] = { 0 };
 	int argc = 0;
 	for (size_t i = 0; i < ARRAY_SIZE(words); i++)
 		argv[argc++] = arena_strdup(arena, words[i]);
@@ -176,6 +200,7 @@ static int play_serve(bool shows_problems, struct arena *arena)
 	for (int i = 1; i <= (story->has_cluster ? STORY_BALANCERS : 1); i++)
 		argv[argc++] = arena_printf(arena, "--haproxy=%s%d=exec:stats %d",
 					    story->has_cluster ? "node" : "lb", i, i);
+	argv[argc++] = arena_printf(arena, "--recordings=%s", play.home);
 	if (story->interval_s > 0)
 		argv[argc++] = arena_printf(arena, "--interval=%ds", story->interval_s);
 	if (story->delay_s > 0)
@@ -209,7 +234,7 @@ static bool play_run_holter(bool shows_problems, struct arena *arena)
 struct trace *play_story(const struct story *story, int start_s, bool shows_problems)
 {
 	struct arena *arena = arena_new();
-	const char *home = headless_make_home(arena);
+	play.home = headless_make_home(arena);
 	struct trace *trace = play.trace = trace_new(story);
 	while (!play_is_over(trace) && !trace->has_crashed) {
 		if (trace->length_s < start_s || story_has(trace->plant.kinds, STORY_RESTART))
@@ -217,7 +242,7 @@ struct trace *play_story(const struct story *story, int start_s, bool shows_prob
 		else
 			trace->has_crashed = !play_run_holter(shows_problems, arena);
 	}
-	headless_remove_home(home);
+	headless_remove_home(play.home);
 	arena_free(arena);
 	return trace;
 }
