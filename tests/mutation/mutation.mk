@@ -13,3 +13,8 @@ mutation/holter: $(wrapped) holter
 
 mutation/together: $(wrapped) tests/support/together
 	$(LINK) -rdynamic $(tests_support_together_OBJECTS) $(wrapped) $(tests_support_together_LDADD) $(LIBS)
+
+# For tests/mutation/stories.
+broken/holter-stories: broken/file.c holter-stories
+	$(COMPILE) -O0 -w -c -o broken/file.o broken/file.c
+	$(holter_stories_LINK) $(holter_stories_OBJECTS) broken/file.o $(holter_stories_LDADD) $(LIBS)

@@ -34,6 +34,7 @@ struct expect_bounds expect_bounds(const struct story *story)
 		.detect_s = BALANCER_FALL * BALANCER_INTER_S + 2 * poll_s,
 		.recover_s = (BALANCER_RISE + BALANCER_FALL) * BALANCER_INTER_S + 4 * poll_s,
 		.tell_s = delay_s + poll_s + 2,
+		.restored_s = 12 * delay_s,
 		.flapping_s = 120 * delay_s,
 	};
 }

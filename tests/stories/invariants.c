@@ -63,6 +63,35 @@ static struct expectation invariants_due_for(const struct moment *m, int length_
 	return due;
 }
 
+static bool invariants_has_had(const struct moment *m, uint32_t kinds, int length_s)
+{
+	for (int i = 0; i <= MIN(length_s, m->at_s); i++) {
+		if ((m->shown[-i].kinds & kinds) != 0)
+			return true;
+	}
+	return false;
+}
+
+/* The most outages that one of these services has begun on the screen since then. */
+static int invariants_count_outages(const struct moment *m, uint32_t services, int since_s)
+{
+	int most = 0;
+	for (int i = 0; i < m->trace->story->service_count; i++) {
+		int count = 0;
+		bool was_out = true;
+		for (int at_s = MAX(since_s, 0); story_has(services, i) && at_s <= m->at_s;
+		     at_s++) {
+			const struct trace_second *then = &m->trace->seconds[at_s];
+			if (!then->has_screen)
+				continue;
+			count += story_has(then->outage, i) && !was_out;
+			was_out = story_has(then->outage, i);
+		}
+		most = MAX(most, count);
+	}
+	return most;
+}
+
 static bool invariants_floor(const struct moment *m)
 {
 	if (m->due->critical != 0)
@@ -81,22 +110,19 @@ static bool invariants_ceiling(const struct moment *m)
 		return false;
 	if (invariants_is_last(m))
 		return m->shown->status == SEVERITY_OK;
-	if (m->shown->status != SEVERITY_CRITICAL || m->due->served != m->services)
-		return true;
-	for (int i = 0; i <= MIN(m->bounds.recover_s, m->at_s); i++) {
-		if ((m->shown[-i].kinds & CLUSTER_FAULTS) != 0)
-			return true;
-	}
-	return false;
+	return m->shown->status != SEVERITY_CRITICAL || m->due->served != m->services ||
+	       invariants_has_had(m, CLUSTER_FAULTS, m->bounds.recover_s);
 }
 
-/* The two poll at other instants, so they can differ on a share near a threshold. */
+/* The two poll at other instants, so they can differ on a brief hazard, or near a threshold. */
 static bool invariants_uptime(const struct moment *m)
 {
 	if (m->twin == NULL || m->at_s >= m->twin->length_s)
 		return true;
 	const struct expectation due = invariants_due_for(m, m->bounds.see_s);
-	if (!due.is_in_sight || (due.critical == 0 && due.served != m->services))
+	const bool is_well = due.served == m->services &&
+			     !invariants_has_had(m, CLUSTER_FAULTS, m->bounds.recover_s);
+	if (!due.is_in_sight || (due.critical == 0 && !is_well))
 		return true;
 	for (int i = 0; i <= m->bounds.see_s; i++) {
 		const struct trace_second *other = &m->twin->seconds[m->at_s - i];
@@ -116,7 +142,8 @@ static bool invariants_headline(const struct moment *m)
 {
 	const uint32_t failing = m->due->critical | m->due->held;
 	FOREACH_FRESH (message, m) {
-		if (message->services != 0 && invariants_claims_recovery(message->text))
+		if ((message->services != 0 && invariants_claims_recovery(message->text)) ||
+		    (message->what == TRACE_WORSE && strstr(message->text, "recovering") != NULL))
 			return false;
 	}
 	return (m->shown->recovering & failing) == 0 &&
@@ -167,17 +194,20 @@ static bool invariants_told(const struct moment *m)
 	return untold == 0;
 }
 
-/* How long the end of an open alert may take. It is flapping if it has ended twice shortly before. */
+/* How long the end of an open alert may take. One without services can be about any fault. */
 static int invariants_end_bound_s(const struct moment *m, const struct trace_message *open)
 {
-	int outages = 1;
-	FOREACH_SENT (message, m) {
-		if (message->what == TRACE_END && message->at_s >= open->at_s - FLAPPING_WINDOW_S)
-			outages += strcmp(message->key, open->key) == 0 ||
-				   (invariants_find_told(message->previous) &
-				    invariants_find_told(open)) != 0;
-	}
-	return m->bounds.tell_s + (outages >= FLAPPING_OUTAGES ? m->bounds.flapping_s : 0);
+	const struct expect_bounds *bounds = &m->bounds;
+	const uint32_t told = invariants_find_told(open);
+	int times = invariants_count_outages(m, told, open->at_s - FLAPPING_WINDOW_S);
+	VEC_FOREACH (const struct story_event, event, &m->trace->story->events)
+		times += told == 0 && event->from_s <= m->at_s && event->kind < STORY_RESTART &&
+			 event->kind != STORY_RELOAD;
+	if (times >= FLAPPING_OUTAGES)
+		return bounds->tell_s + bounds->flapping_s;
+	if (told == 0 && invariants_has_had(m, 1U << STORY_RESTART, m->at_s - open->at_s))
+		return bounds->tell_s + bounds->restored_s;
+	return bounds->tell_s;
 }
 
 static bool invariants_ended(const struct moment *m)
@@ -185,7 +215,7 @@ static bool invariants_ended(const struct moment *m)
 	FOREACH_SENT (message, m) {
 		const uint32_t told =
 			invariants_is_open(m, message) ? invariants_find_told(message) : 0;
-		if (told != 0 &&
+		if (told != 0 && (told & ~m->due->served) == 0 &&
 		    (told & ~invariants_due_for(m, invariants_end_bound_s(m, message)).served) == 0)
 			return false;
 	}
@@ -205,12 +235,13 @@ static bool invariants_is_steady(const struct moment *m, int length_s)
 /* An alert cannot end while its subject may be out of sight. */
 static bool invariants_level(const struct moment *m)
 {
-	enum severity highest = SEVERITY_OK;
+	const int rise_s = m->bounds.tell_s + m->bounds.detect_s;
+	enum severity highest = SEVERITY_OK; /* within that time */
 	FOREACH_SENT (message, m) {
-		if (!invariants_is_open(m, message))
-			continue;
-		highest = MAX(highest, message->severity);
-		if (message->severity <= m->shown->status)
+		if (message->what != TRACE_END &&
+		    (message->next == NULL || message->next->at_s >= m->at_s - rise_s))
+			highest = MAX(highest, message->severity);
+		if (!invariants_is_open(m, message) || message->severity <= m->shown->status)
 			continue;
 		const int bound_s = invariants_end_bound_s(m, message) + m->bounds.recover_s;
 		if (invariants_is_steady(m, bound_s) && invariants_due_for(m, bound_s).is_in_sight)
@@ -219,18 +250,30 @@ static bool invariants_level(const struct moment *m)
 	/* By default, a warning may wait for minutes. */
 	if (m->trace->story->delay_s == 0 && m->shown->status == SEVERITY_WARNING)
 		return true;
-	return highest >= m->shown->status ||
-	       !invariants_is_steady(m, m->bounds.tell_s + m->bounds.detect_s);
+	return highest >= m->shown->status || !invariants_is_steady(m, rise_s);
 }
 
 static bool invariants_has_changed(const struct moment *m, int since_s)
 {
 	for (int at_s = MAX(since_s, 0); at_s < m->at_s; at_s++) {
 		const struct trace_second *then = &m->trace->seconds[at_s];
-		if (then->has_screen && then->digest != m->shown->digest)
+		if (then->has_screen &&
+		    (then->digest != m->shown->digest || then->outage != m->shown->outage))
 			return true;
 	}
 	return false;
+}
+
+/* Without services, only the text can say that more is down. */
+static bool invariants_is_worse(const struct moment *m, const struct trace_message *message)
+{
+	const struct trace_message *previous = message->previous;
+	if (message->severity > previous->severity ||
+	    (message->services & ~previous->services) != 0)
+		return true;
+	if (message->services == 0)
+		return strcmp(message->text, previous->text) != 0;
+	return invariants_count_outages(m, message->services, previous->at_s - 1) > 0;
 }
 
 static bool invariants_change(const struct moment *m)
@@ -239,8 +282,7 @@ static bool invariants_change(const struct moment *m)
 		const struct trace_message *previous = message->previous;
 		if (previous == NULL)
 			continue;
-		if (message->what == TRACE_WORSE && message->severity <= previous->severity &&
-		    (message->services & ~previous->services) == 0)
+		if (message->what == TRACE_WORSE && !invariants_is_worse(m, message))
 			return false;
 		/* The warning that an outage leaves behind begins with that outage's end. */
 		if (message->what == TRACE_BEGIN && message->severity < previous->severity)

@@ -73,6 +73,7 @@ void trace_add_screen(struct trace *trace, const struct world_cluster *wc)
 	struct trace_second *now = &trace->seconds[trace->length_s];
 	const struct problems *problems = wc->problems;
 	const struct live_incidents *all = live_incident_list(problems);
+	struct arena *arena = arena_new();
 	now->has_screen = true;
 	now->status = problems->verdict == SEVERITY_INFO ? SEVERITY_OK : problems->verdict;
 	for (size_t i = 0; i < all->open_count; i++) {
@@ -81,20 +82,22 @@ void trace_add_screen(struct trace *trace, const struct world_cluster *wc)
 		const uint32_t listed = trace_find_services(trace, incident->down) |
 					trace_find_services(trace, incident->failing);
 		now->failing |= listed;
+		now->outage |=
+			trace_find_services(trace, live_incident_outage(all, incident, arena));
 		if (strstr(text_or(said.state, ""), "recovering") != NULL)
 			now->recovering |= listed | trace_find_service(trace, said.name) |
 					   trace_find_services(trace, said.also);
-		now->digest = hash_mix(hash_mix(now->digest + 1, listed), incident->severity);
+		now->digest = hash_mix(hash_mix(now->digest + incident->phase, listed),
+				       incident->severity);
 		for (size_t k = 0; k < incident->root_count; k++)
 			now->digest = hash_mix(now->digest, problems->items[incident->roots[k]].id);
 		if (i > 0)
 			continue;
-		struct arena *arena = arena_new();
 		now->listed = listed;
 		snprintf(now->headline, sizeof(now->headline), "%s",
 			 headline_text(all, incident, arena));
-		arena_free(arena);
 	}
+	arena_free(arena);
 }
 
 static const char *trace_member(const json_t *object, const char *key)

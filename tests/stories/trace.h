@@ -26,6 +26,7 @@ struct trace_second {
 	bool has_screen; /* holter is running, and has a status */
 	enum severity status; /* a notice is OK */
 	uint32_t failing; /* the services that any incident lists */
+	uint32_t outage; /* those that it lists as critical */
 	uint32_t listed; /* those of the headline's incident */
 	uint32_t recovering; /* those that any headline calls so */
 	uint64_t digest; /* of the incidents and their root problems */
