@@ -161,6 +161,8 @@ static bool messages_file_read_service(const struct fields *line, struct alert *
 		return false;
 	VEC_ADD(&alert->services, struct alert_service, .name = xstrdup(line->items[2]),
 		.served_ms = -1, .is_released = is_released);
+	/* An outage is gone only on evidence, which a restart does not put in doubt. */
+	alert->is_restored = alert->gone_ms < 0;
 	return true;
 }
 

@@ -35,6 +35,7 @@ struct coverage {
 	size_t reporter; /* the index of the one that reports its changes, plus 1; 0: none */
 	unsigned ended; /* how many of its present level are remembered from earlier times */
 	unsigned recent; /* how many of those count toward flapping */
+	int64_t ended_ms; /* when the last of those was gone */
 	bool has_backend_down; /* an open one has that code */
 	bool was_worse; /* one has reported a higher level */
 };
@@ -102,9 +103,11 @@ static enum alert_harm notification_filter_harm(const struct look *look,
 {
 	if (notification_filter_outage(look, incident).count > 0)
 		return ALERT_OUTAGE;
-	/* A resource can be down without a service that shows it. */
+	/* A resource can be down without a service that shows it. A node's problem names those. */
+	const bool is_node_alone =
+		incident->place.depth == DEPTH_NODE && incident->cause.said.missed.count == 0;
 	if (incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
-	    live_incident_count_hit(incident) == 0)
+	    live_incident_count_hit(incident) == 0 && !is_node_alone)
 		return ALERT_OUTAGE;
 	return incident->place.depth == DEPTH_VIEW ? ALERT_LOST_SIGHT : ALERT_FAULT;
 }
@@ -154,6 +157,9 @@ static struct news notification_filter_find_news(const struct look *look,
 		news.cause = news.lead = worst;
 	else
 		news.severity = severity_worse(news.severity, floor.current);
+	/* Nobody is paged about a cause that is gone. */
+	if (incident->is_waiting && worst != NULL && worst->severity == SEVERITY_CRITICAL)
+		news.cause = news.lead = worst;
 	if (news.severity <= SEVERITY_INFO)
 		news.cause = NULL;
 	const bool is_improving = floor.held == SEVERITY_CRITICAL ? floor.current < floor.held
@@ -230,7 +236,11 @@ static void notification_filter_describe(const struct look *look, struct alert *
 		notification_filter_list_services(look, alert, incident);
 	message->severity = severity_worse(message->severity, news->severity);
 	alert->harm = news->harm;
-	alert_add_services(alert, news->outage);
+	/* It has named them all, even those that seem to be getting better. */
+	if (news->severity == SEVERITY_CRITICAL)
+		alert_add_services(alert, notification_filter_outage(look, incident));
+	if (alert->services.count > 0)
+		alert->harm = ALERT_OUTAGE;
 }
 
 static void notification_filter_send(const struct look *look, struct alert *alert,
@@ -256,7 +266,8 @@ static void notification_filter_note_presence(const struct look *look, struct al
 {
 	if (alert->gone_ms >= 0) {
 		alert->present_ms = look->now_ms;
-		alert->is_flapping |= incident->relapses >= FLAPPING_RELAPSES;
+		alert->is_flapping |=
+			alert->services.count == 0 && incident->relapses >= FLAPPING_RELAPSES;
 	} else if (notification_filter_has_lasted(look, alert->present_ms, FLAPPING_WAIT)) {
 		alert->is_flapping = false;
 	}
@@ -346,7 +357,13 @@ static void notification_filter_count_ended(const struct look *look, const struc
 					    struct coverage *coverage)
 {
 	const enum alert_harm harm = notification_filter_harm(look, incident);
-	if (notification_filter_compare(incident->severity, harm, alert) != 0)
+	if (notification_filter_compare(incident->severity, harm, alert) != 0 ||
+	    (alert->services.count > 0) != (notification_filter_outage(look, incident).count > 0))
+		return;
+	/* Alerts that were open together are one occurrence. */
+	const bool overlaps = alert->present_ms <= coverage->ended_ms;
+	coverage->ended_ms = MAX(coverage->ended_ms, alert->gone_ms);
+	if (overlaps)
 		return;
 	coverage->ended++;
 	if (harm != ALERT_OUTAGE ||
@@ -459,6 +476,9 @@ static void notification_filter_begin(const struct look *look, struct alert *ale
 		if (notification_filter_compare(news->severity, news->harm, namesake) <= 0 &&
 		    !notification_filter_has_spread(look, news->outage, false))
 			return;
+		/* A warning that keeps returning does not delay the end of a first outage. */
+		if (news->severity > namesake->message.severity)
+			namesake->is_flapping = false;
 		namesake->is_flapping |= is_flapping;
 		notification_filter_worsen(look, namesake, news);
 		return;
@@ -495,7 +515,9 @@ static void notification_filter_report_worse(const struct look *look, struct ale
 		alert->worse_ms = -1;
 	else if (alert->worse_ms < 0)
 		alert->worse_ms = look->now_ms;
-	if (news->cause == NULL || !notification_filter_has_lasted(look, alert->worse_ms, 1))
+	if (news->cause == NULL ||
+	    (incident->phase == LIVE_RECOVERING && news->severity <= alert->message.severity) ||
+	    !notification_filter_has_lasted(look, alert->worse_ms, 1))
 		return;
 	const bool has_risen = notification_filter_compare(news->severity, news->harm, alert) > 0;
 	if (owes_code || (has_risen && news->severity == SEVERITY_CRITICAL)) {

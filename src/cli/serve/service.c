@@ -14,6 +14,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "cli/serve/messenger.h"
+#include "cli/serve/outages_file.h"
 #include "cli/serve/pages.h"
 #include "cli/serve/streams.h"
 #include "config/settings.h"
@@ -177,11 +178,14 @@ static void service_loop(struct service *service, bool simulated)
 	printf("holter serves %s\n", server_url(service->server));
 	fflush(stdout);
 	if (!simulated) {
+		outages_file_restore(service->fleet);
 		fleet_start(service->fleet);
 		service_discovery_due(service);
 	}
 	service_tick(service);
 	main_loop_run(&service->loop);
+	if (!simulated)
+		outages_file_save(service->fleet);
 }
 
 /* Called when a simulation has new data. */

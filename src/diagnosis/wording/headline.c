@@ -75,7 +75,10 @@ static struct statement headline_generalize(const struct live_incident *incident
 		said.state = "unhealthy";
 	} else if (is_outage ||
 		   (cause->of_clients && (is_failing || cause->kind == PROBLEM_LOSS))) {
-		said.name = is_single ? said.name : "more than one service";
+		if (!is_single && live_incident_count_hit(incident) == 1)
+			said.name = live_incident_hit(incident, 0);
+		else if (!is_single)
+			said.name = "more than one service";
 		said.state = "failing requests";
 		said.place = NULL;
 	}
