@@ -34,7 +34,7 @@ struct expect_bounds expect_bounds(const struct story *story)
 		.detect_s = BALANCER_FALL * BALANCER_INTER_S + 2 * poll_s,
 		.recover_s = (BALANCER_RISE + BALANCER_FALL) * BALANCER_INTER_S + 4 * poll_s,
 		.tell_s = delay_s + poll_s + 2,
-		.restored_s = 12 * delay_s,
+		.settle_s = 12 * delay_s,
 		.flapping_s = 120 * delay_s,
 	};
 }
@@ -93,7 +93,7 @@ static void expect_alarms(const struct trace *trace, const uint32_t *sight, int 
 			  struct expectation *all)
 {
 	const struct expect_bounds bounds = expect_bounds(trace->story);
-	const bool is_steady = trace->story->services[service].rate >= STEADY_RATE;
+	const double rate = trace->story->services[service].rate;
 	struct expect_run severe = { 0 }, mild = { 0 };
 	for (int at_s = 0, down_s = 0; at_s < trace->length_s; at_s++) {
 		const struct truth *truth = trace_truth(trace, at_s, service);
@@ -101,6 +101,10 @@ static void expect_alarms(const struct trace *trace, const uint32_t *sight, int 
 		/* A reload discards the failures since the last poll, and those still to come. */
 		const bool is_counted = is_seen && truth->entry >= 0 &&
 					!story_has(trace->seconds[at_s].kinds, STORY_RELOAD);
+		/* With little traffic, a lower share needs its own proof. */
+		if (rate < BUSY_RATE && at_s > 0 &&
+		    truth->least_risk < trace_truth(trace, at_s - 1, service)->least_risk)
+			severe = mild = (struct expect_run){ 0 };
 		down_s = is_seen && truth->is_shown_down ? down_s + 1 : 0;
 		expect_extend(&severe, is_counted && truth->least_risk >= CRITICAL_SHARE,
 			      truth->traffic.counted, FAILED_LEAST);
@@ -109,7 +113,7 @@ static void expect_alarms(const struct trace *trace, const uint32_t *sight, int 
 		if (down_s > bounds.see_s ||
 		    (mild.length_s > WARNING_S && mild.proven_s > bounds.see_s))
 			all[at_s].warning |= 1U << service;
-		if ((down_s > bounds.see_s && is_steady) ||
+		if ((down_s > bounds.see_s && rate >= STEADY_RATE) ||
 		    (severe.length_s > bounds.detect_s && severe.proven_s > bounds.see_s &&
 		     expect_share(trace, service, at_s, severe.length_s) >= CRITICAL_SHARE))
 			all[at_s].critical |= 1U << service;
@@ -139,7 +143,7 @@ static void expect_holds(const struct trace *trace, int service, struct expectat
 		if (was_better && now->read != 0) {
 			is_held = was_better = false;
 			total_s = 0;
-		} else if (now->status == SEVERITY_CRITICAL && story_has(now->failing, service) &&
+		} else if (story_has(now->outage, service) &&
 			   (story_has(all[at_s].critical, service) || total_s > bounds.detect_s)) {
 			is_held = true;
 		}

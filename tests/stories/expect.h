@@ -13,7 +13,7 @@ struct expect_bounds {
 	int detect_s; /* the same for failing requests */
 	int recover_s; /* from the evidence of a recovery until it is */
 	int tell_s; /* from the screen to a message */
-	int restored_s; /* the same after a restart, for the end of what is no outage */
+	int settle_s; /* more for what is no outage, after a restart or during a recovery */
 	int flapping_s; /* the same for the end of what keeps returning */
 };
 

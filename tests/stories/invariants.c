@@ -152,6 +152,8 @@ static bool invariants_headline(const struct moment *m)
 
 static bool invariants_is_count_right(const struct moment *m, const char *text, uint32_t listed)
 {
+	if (strstr(text, "more than one service is") != NULL && __builtin_popcount(listed) == 1)
+		return false;
 	char right[64];
 	snprintf(right, sizeof(right), " %d of %d services ", __builtin_popcount(listed),
 		 m->trace->story->service_count);
@@ -180,7 +182,7 @@ static uint32_t invariants_find_told(const struct trace_message *message)
 	for (; message != NULL && message->what != TRACE_END &&
 	       message->severity == SEVERITY_CRITICAL;
 	     message = message->previous)
-		told |= message->services;
+		told |= message->outage;
 	return told;
 }
 
@@ -206,7 +208,7 @@ static int invariants_end_bound_s(const struct moment *m, const struct trace_mes
 	if (times >= FLAPPING_OUTAGES)
 		return bounds->tell_s + bounds->flapping_s;
 	if (told == 0 && invariants_has_had(m, 1U << STORY_RESTART, m->at_s - open->at_s))
-		return bounds->tell_s + bounds->restored_s;
+		return bounds->tell_s + bounds->settle_s;
 	return bounds->tell_s;
 }
 
@@ -235,7 +237,10 @@ static bool invariants_is_steady(const struct moment *m, int length_s)
 /* An alert cannot end while its subject may be out of sight. */
 static bool invariants_level(const struct moment *m)
 {
-	const int rise_s = m->bounds.tell_s + m->bounds.detect_s;
+	int rise_s = m->bounds.tell_s + m->bounds.detect_s;
+	if (m->shown->status == SEVERITY_WARNING &&
+	    strstr(m->shown->headline, "recovering") != NULL)
+		rise_s += m->bounds.settle_s;
 	enum severity highest = SEVERITY_OK; /* within that time */
 	FOREACH_SENT (message, m) {
 		if (message->what != TRACE_END &&
@@ -255,6 +260,8 @@ static bool invariants_level(const struct moment *m)
 
 static bool invariants_has_changed(const struct moment *m, int since_s)
 {
+	while (since_s > 0 && !m->trace->seconds[since_s].has_screen)
+		since_s--;
 	for (int at_s = MAX(since_s, 0); at_s < m->at_s; at_s++) {
 		const struct trace_second *then = &m->trace->seconds[at_s];
 		if (then->has_screen &&

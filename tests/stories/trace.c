@@ -126,6 +126,9 @@ void trace_add_message(struct trace *trace, const char *json, size_t len)
 		message->services |=
 			trace_find_service(trace, json_string_value(json_array_get(services, i)));
 	json_decref(object);
+	/* The notifier looks when a second ends. */
+	if (message->at_s > 0)
+		message->outage = message->services & trace->seconds[message->at_s - 1].outage;
 
 	for (int i = trace->message_count - 1; i >= 0 && message->previous == NULL; i--) {
 		if (same_text(trace->messages[i].key, message->key)) {

@@ -40,6 +40,7 @@ struct trace_message {
 	enum trace_what what;
 	enum severity severity;
 	uint32_t services;
+	uint32_t outage; /* those of them that were critical on the screen */
 	char key[TRACE_TEXT_SIZE]; /* "CODE:SUBJECT" */
 	char text[TRACE_TEXT_SIZE];
 	const struct trace_message *previous, *next; /* with this key, or NULL */
