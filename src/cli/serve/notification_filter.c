@@ -103,9 +103,9 @@ static enum alert_harm notification_filter_harm(const struct look *look,
 {
 	if (notification_filter_outage(look, incident).count > 0)
 		return ALERT_OUTAGE;
-	/* A resource can be down without a service that shows it. A node's problem names those. */
-	const bool is_node_alone =
-		incident->place.depth == DEPTH_NODE && incident->cause.said.missed.count == 0;
+	/* A resource can be down without a service that shows it. An offline node lists those. */
+	const bool is_node_alone = incident->cause.id == PROBLEM_NODE_OFFLINE &&
+				   incident->cause.said.missed.count == 0;
 	if (incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
 	    live_incident_count_hit(incident) == 0 && !is_node_alone)
 		return ALERT_OUTAGE;

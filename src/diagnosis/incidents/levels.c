@@ -140,7 +140,7 @@ void levels_update(const struct live_incidents *before, struct live_incidents *a
 			.severity = severity,
 			.is_down = hop->state == HOP_DOWN && !hop->probable,
 			.is_backend = hop->at != PATH_NONE,
-			.is_moving = path_is_in_transition(path, *service),
+			.is_moving = path_has_fault(path, hop->root, FAULT_STOPPING),
 			.better_ms = -1,
 		};
 		levels_raise(&levels, &index, level);

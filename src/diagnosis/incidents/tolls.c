@@ -325,6 +325,10 @@ void tolls_count(struct incident_update *update)
 			all->are_all_served = false;
 		tolls_charge_service(update, *index, &charged);
 	}
+	/* After a restart, the services are unknown until an HAProxy responds. */
+	if (update->before != NULL && all->level_count > 0 &&
+	    levels_is_blind(path->cluster->snapshot, SECTION_HAPROXY))
+		all->service_count = MAX(all->service_count, update->before->service_count);
 	tolls_charge_rest(update, &charged);
 	for (size_t i = 0; i < update->count; i++)
 		tolls_charge_silent_node(update, &update->drafts[i], &charged);

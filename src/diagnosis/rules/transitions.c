@@ -214,8 +214,8 @@ static void transitions_describe_comeback(struct rule_context *ctx, struct probl
 	}
 	p->said = (struct statement){ .name = back->node,
 				      .verb = VERB_WAS,
-				      .state = "fenced and is still recovering",
-				      .states = "fenced and are still recovering",
+				      .state = "fenced and has just rejoined",
+				      .states = "fenced and have just rejoined",
 				      .past = "fenced" };
 	p->evidence = rules_words(ctx, "pacemaker: ", back->node, " was fenced ",
 				  CLOCK_DURATION(MAX(ctx->status_ms - back->fenced_ms, 0)),
