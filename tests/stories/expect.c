@@ -10,7 +10,7 @@
 
 #define CRITICAL_SHARE 0.3
 #define WARNING_SHARE  0.1
-#define WARNING_S      30
+#define WARNING_S      60
 
 /* So many requests are beyond chance. */
 #define FAILED_LEAST  20
