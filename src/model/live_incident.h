@@ -54,7 +54,7 @@ struct service_level {
 	enum severity severity;
 	bool is_down; /* else some of its requests fail, or it is probably down */
 	bool is_backend; /* else it is a Pacemaker resource */
-	bool is_moving; /* Pacemaker is starting or stopping what it needs */
+	bool is_moving; /* Pacemaker is stopping what it needs */
 	bool is_unseen; /* holter has lost sight of it, and this is its last known level */
 	int64_t better_ms; /* wall clock: since when it has been seen to be better, or -1 */
 };
