@@ -123,12 +123,10 @@ static const char *haproxy_check_restore_names(const char *text, const struct na
 }
 
 /* In the child. The configuration may use the variables and relative paths of its process. */
-static void haproxy_check_exec(const struct daemon_process *process, bool has_aliases, int output,
-			       struct arena *arena)
+static void haproxy_check_exec(const struct daemon_process *process, bool has_aliases,
+			       bool may_show_name, int output, struct arena *arena)
 {
 	const char *program = program_find("haproxy", arena);
-	/* Beside a running HAProxy, its name misleads no health check. */
-	const bool may_show_name = process->pid != 0;
 	if (program == NULL || (!has_aliases && !may_show_name))
 		_exit(127);
 	for (size_t i = 0; i < process->environment.count; i++)
@@ -190,7 +188,7 @@ static const char *haproxy_check_read(const struct daemon_process *process, stru
 	return config;
 }
 
-bool haproxy_check_run(const struct daemon_process *process, struct arena *arena,
+bool haproxy_check_run(const struct daemon_process *process, bool is_running, struct arena *arena,
 		       const char **alert)
 {
 	int ends[2];
@@ -203,7 +201,7 @@ bool haproxy_check_run(const struct daemon_process *process, struct arena *arena
 		strstr(config, "default-path") == NULL && strstr(config, ".FILE") == NULL;
 	pid_t child = fork();
 	if (child == 0)
-		haproxy_check_exec(process, has_aliases, ends[1], arena);
+		haproxy_check_exec(process, has_aliases, is_running, ends[1], arena);
 	close(ends[1]);
 
 	struct bytes output = { 0 };

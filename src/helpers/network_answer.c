@@ -439,7 +439,7 @@ static void network_answer_check_haproxy(struct network_watch *w,
 		checked.pid = 0;
 	}
 	const char *alert;
-	h->is_judged = haproxy_check_run(&checked, arena, &alert) || h->is_judged;
+	h->is_judged = haproxy_check_run(&checked, master->pid != 0, arena, &alert) || h->is_judged;
 	h->error = arena_strdup(h->arena, alert);
 }
 

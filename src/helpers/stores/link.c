@@ -91,6 +91,10 @@ static bool link_dial(struct store_link *link, const struct sockaddr *to, sockle
 {
 	int error = 0;
 	link_close(link);
+	/* A busy server may still be closing the previous login. */
+	if (link->abandoned != 0)
+		poll(&(struct pollfd){ .fd = link->abandoned, .events = POLLRDHUP }, 1,
+		     LINK_LIMIT_MS);
 	link_begin(link, LINK_LIMIT_MS);
 	if (link_holds_slot(link))
 		return link_abort(link, ETIMEDOUT);

@@ -59,6 +59,8 @@ struct mysql_memory {
 	bool has_just_started;
 	bool counts_empty_password; /* toward a lockout */
 	bool root_may_use_socket;
+	bool has_examined_lockout;
+	bool may_lock_out;
 	bool has_examined_root;
 	bool prefers_root; /* to a known login, which may lack privileges */
 	uint64_t user_hash;
@@ -353,6 +355,15 @@ static enum sql_outcome mysql_talk(struct store_poll *poll, const struct sql_log
 	return SQL_OK;
 }
 
+static bool mysql_may_lock_out(const struct store_poll *poll)
+{
+	struct mysql_memory *memory = poll->memory;
+	if (!memory->has_examined_lockout)
+		memory->may_lock_out = mysql_root_may_lock_out(poll->target, poll->arena);
+	memory->has_examined_lockout = true;
+	return memory->may_lock_out;
+}
+
 static enum sql_outcome mysql_try_login(struct store_poll *poll, const char *user,
 					const char *password)
 {
@@ -374,6 +385,7 @@ static enum sql_outcome mysql_try_login(struct store_poll *poll, const char *use
 					       .environment = environment };
 	const struct sql_login login = { .socket = mysql_find_socket(poll->target),
 					 .user = user,
+					 .may_lock_out = user != NULL && mysql_may_lock_out(poll),
 					 .program = password[0] == '\0' ? NULL : &program,
 					 .memory_size = sizeof(struct mysql_memory),
 					 .talk = mysql_talk };
@@ -412,6 +424,16 @@ static bool mysql_should_prefer_root(const struct store_poll *poll, const char *
 	       (socket_user != NULL && poll->report.access == STORE_PARTLY_CHECKED);
 }
 
+/* Under a lockout policy, an account gets only its first password, and never an empty one. */
+static bool mysql_is_risky(const struct store_poll *poll, const struct vec *logins,
+			   const struct mysql_login *login)
+{
+	bool is_guess = login->password[0] == '\0';
+	for (const struct mysql_login *tried = logins->items; tried < login; tried++)
+		is_guess |= tried->password[0] != '\0' && strcmp(tried->user, login->user) == 0;
+	return is_guess && mysql_may_lock_out(poll);
+}
+
 /* If all are shut out, `denial` says what is missing. */
 static enum sql_outcome mysql_try_logins(struct store_poll *poll, const struct vec *logins,
 					 enum store_access *denial)
@@ -424,6 +446,8 @@ static enum sql_outcome mysql_try_logins(struct store_poll *poll, const struct v
 			return outcome;
 	}
 	VEC_FOREACH (const struct mysql_login, login, logins) {
+		if (mysql_is_risky(poll, logins, login))
+			continue;
 		const enum sql_outcome outcome =
 			mysql_try_login(poll, login->user, login->password);
 		if (outcome == SQL_OK && mysql_should_prefer_root(poll, login->user, socket_user)) {

@@ -3,6 +3,7 @@
 
 #include "helpers/stores/mysql_root.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -35,15 +36,15 @@ static bool mysql_root_file_has(const char *path, const char *word)
 }
 
 /* The word is a key in mysql.user's column User_attributes. */
-static bool mysql_root_has_lockout(const struct store_target *target, struct arena *arena)
+bool mysql_root_may_lock_out(const struct store_target *target, struct arena *arena)
 {
 	struct stat info;
 	const int file =
 		host_path_open(target->root, target_absolute(target, "mysql.ibd", arena), arena);
 	if (file == -1)
-		return false;
-	const bool has_lockout = fstat(file, &info) == 0 && S_ISREG(info.st_mode) &&
-				 info.st_uid == target->uid &&
+		return errno != ENOENT;
+	const bool has_lockout = fstat(file, &info) == -1 || !S_ISREG(info.st_mode) ||
+				 info.st_uid != target->uid || (size_t)info.st_size > SEARCH_MAX ||
 				 mysql_root_file_has(arena_printf(arena, "/proc/self/fd/%d", file),
 						     "Password_locking");
 	close(file);
@@ -54,5 +55,5 @@ bool mysql_root_may_use_socket(const struct store_target *target, struct arena *
 {
 	return mysql_root_file_has(arena_printf(arena, "/proc/%d/maps", (int)target->pid),
 				   "/auth_socket.so") &&
-	       !mysql_root_has_lockout(target, arena);
+	       !mysql_root_may_lock_out(target, arena);
 }

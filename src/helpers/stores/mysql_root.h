@@ -13,3 +13,6 @@ struct store_target;
 
 /* Whether the server has loaded auth_socket, as on Ubuntu, and shows no sign of a lockout policy. */
 bool mysql_root_may_use_socket(const struct store_target *target, struct arena *arena);
+
+/* Whether an account locks after failed logins, or that cannot be ruled out. */
+bool mysql_root_may_lock_out(const struct store_target *target, struct arena *arena);

@@ -291,7 +291,9 @@ static enum sql_outcome postgresql_try_peer(struct store_poll *poll, const struc
 	if (memory->wants_password && children <= memory->children_with_room &&
 	    clock_mono_ms() < memory->recheck_ms)
 		return SQL_NEEDS_PASSWORD;
-	const char *role = arena_printf(poll->arena, "%s/peer", login->user);
+	/* A restarted server gets another try, since pg_hba.conf may have changed. */
+	const char *role =
+		arena_printf(poll->arena, "%s/peer/%d", login->user, (int)poll->target->pid);
 	const enum sql_outcome outcome =
 		sql_login_attempt(poll, login, denials_key(poll->target, role, ""));
 	memory->wants_password = outcome == SQL_NEEDS_PASSWORD;

@@ -55,7 +55,10 @@ enum sql_outcome sql_login_attempt(struct store_poll *poll, const struct sql_log
 	case SQL_OK: denials_note_success(key); break;
 	case SQL_DENIED: denials_note_rejection(key); break;
 	case SQL_REFUSED: denials_note_refusal(key); break;
-	case SQL_INTERRUPTED: denials_note_interruption(key); break;
+	case SQL_INTERRUPTED:
+		if (login->may_lock_out)
+			denials_note_interruption(key);
+		break;
 	default: break;
 	}
 	return outcome;

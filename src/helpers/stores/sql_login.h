@@ -15,6 +15,7 @@ struct sql_login {
 	const char *user;
 	const char *database;
 	const struct login_program *program; /* NULL: there is no password */
+	bool may_lock_out; /* the server may count a broken handshake toward a lockout */
 	size_t memory_size; /* see store_session */
 	/* Runs without root's rights. `client` is the program's connection, or NULL. */
 	enum sql_outcome (*talk)(struct store_poll *poll, const struct sql_login *login,

@@ -214,8 +214,10 @@ static bool site_is_started_by_root(const struct site_process *p, const char *gr
 		strchr(site_find_value(p->status, "\nNSpid:\t", p->arena), '\t') != NULL;
 	if (is_by_su || is_contained)
 		return true;
-	return p->program == NULL ? site_process_has_dropped_root(p->path)
-				  : site_has_root_socket(p);
+	if (p->program != NULL)
+		return site_has_root_socket(p);
+	/* Root in a sandbox cannot see the executable either, but must not rely on a fake. */
+	return geteuid() != 0 && site_process_has_dropped_root(p->path);
 }
 
 static enum site_standing site_judge_alone(const struct site_process *p, const char *programs)
@@ -227,7 +229,8 @@ static enum site_standing site_judge_alone(const struct site_process *p, const c
 		return SITE_FOREIGN;
 	const bool is_genuine = programs == NULL || site_runs(p, programs);
 	if (p->uid == 0 || p->uid == geteuid())
-		return is_genuine ? SITE_OWN : SITE_DEPLOYED;
+		return is_genuine && (p->program != NULL || geteuid() != 0) ? SITE_OWN
+									    : SITE_DEPLOYED;
 	if (!is_genuine)
 		return SITE_FOREIGN;
 

@@ -49,7 +49,7 @@ bool site_process_has_dropped_root(const char *process);
 		"[ \"$(cat $1/uid_map)\" = \"$(cat /proc/self/uid_map)\" ] || exit 1; " \
 		"case $l$g in 4294967295/user.slice/*/session-c*) exit 0;; esac; " \
 		"[ -n \"$(site_field $1 NSpid 2 -s)\" ] && exit; " \
-		"[ -z \"$x\" ] && [ \"$(stat -c %u $1/status)\" = 0 ] && exit; " \
+		"[ -z \"$x\" ] && [ $(id -u) -gt 0 ] && [ \"$(stat -c %u $1/status)\" = 0 ] && exit; " \
 		"find $1/fd -name '[012]' -o -lname 'socket:*' -print | sed 64q | xargs stat -Lc %u | grep -qx 0 && exit; " \
 		"grep -qx $2 /proc/$pp/comm && site /proc/$pp $2 ); " \
 	"site_scan() { site_found=$(grep -lxE 'haproxy|keepalived' /proc/[0-9]*/comm); }; " \
