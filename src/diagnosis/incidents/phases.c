@@ -262,17 +262,23 @@ static bool phases_is_spreading(const struct incident_update *update,
 		       : draft->down.count > 0;
 }
 
-/* Whether each service that the incident has hit is served, whatever else may have hit it since. */
+static bool phases_is_failing(const struct incident_update *update, const char *service)
+{
+	const struct service_level *level = live_incidents_level(update->after, service);
+	return level != NULL && level->better_ms < 0;
+}
+
+/* Whether each service that the incident names or has hit is served, whatever else may affect it. */
 static bool phases_are_clients_served(const struct incident_update *update,
 				      const struct incident_draft *draft)
 {
-	for (size_t i = 0; i < draft->it.toll_count; i++) {
-		const struct service_level *level =
-			live_incidents_level(update->after, draft->it.tolls[i].service);
-		if (level != NULL && level->better_ms < 0)
+	const struct live_incident *it = &draft->it;
+	for (size_t i = 0; i < it->toll_count; i++) {
+		if (phases_is_failing(update, it->tolls[i].service))
 			return false;
 	}
-	return !draft->does_harm;
+	return !draft->does_harm && !phases_is_failing(update, it->place.at.name) &&
+	       !phases_is_failing(update, text_or(it->cause.said.name, ""));
 }
 
 static void phases_explain(const struct incident_update *update, struct incident_draft *draft)

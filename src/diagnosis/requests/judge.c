@@ -120,7 +120,8 @@ static enum severity judge_sustained(struct judge_sum sum, const struct judge_li
 	const double share = sum.failed > 1 ? judge_ratio(sum) : 0;
 	const double warning = MIN(l->rise, l->steady);
 	const bool is_unusual = judge_excess(sum, l->usual) >= HINT_EVIDENCE;
-	if (is_unusual && share >= (l->base + l->critical) / 2)
+	const bool is_few = sum.failed < ALARM_LEAST;
+	if (is_unusual && share >= (is_few ? l->critical : (l->base + l->critical) / 2))
 		return SEVERITY_CRITICAL;
 	if ((is_unusual || l->usual >= warning) &&
 	    share >= MIN((l->base + warning) / 2, 0.9 * warning))
@@ -211,6 +212,22 @@ struct judge_change {
 	double evidence;
 };
 
+/* The evidence that an alarm has ended, from requests of which none has failed. The GLR test allows
+ * for an uncertain share, so a few failures would hardly ever differ from the successes after them. */
+static double judge_clean_evidence(const struct judge *j, struct judge_sum before,
+				   struct judge_sum after)
+{
+	if (after.all >= 4 * before.all)
+		return FALL_EVIDENCE;
+	/* The failures of a single poll may all have come at its start. */
+	for (size_t i = 0; i < j->count; i++) {
+		const double share = judge_ratio(j->slices[i]);
+		if (j->slices[i].failed == before.failed && share < HIGH_SHARE)
+			return 3 * share * (double)after.all;
+	}
+	return judge_ratio(before) * (double)after.all;
+}
+
 static struct judge_change judge_find_change(const struct judge *j, bool is_rise)
 {
 	struct judge_change best = { 0 };
@@ -220,9 +237,8 @@ static struct judge_change judge_find_change(const struct judge *j, bool is_rise
 		if ((judge_ratio(after) > judge_ratio(before)) != is_rise)
 			continue;
 		double evidence = judge_difference(before, after);
-		/* A few failures can never differ significantly from the successes after them. */
-		if (judge_is_alarmed(j) && after.failed == 0 && after.all >= 4 * before.all)
-			evidence = MAX(evidence, FALL_EVIDENCE);
+		if (judge_is_alarmed(j) && after.failed == 0)
+			evidence = MAX(evidence, judge_clean_evidence(j, before, after));
 		if (evidence > best.evidence)
 			best = (struct judge_change){ at, evidence };
 	}
@@ -316,13 +332,16 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 			   (share < MIN(l->rise, l->steady) || !judge_is_fading(j, l)));
 	const double needed = p->pace == JUDGE_ONCE || p->has_bad_server ? 0 : LIMIT_EVIDENCE;
 
-	const bool is_clear =
-		!waits || p->has_bad_server || sum.ms >= SPARSE_MS || share >= TOTAL_SHARE;
+	/* Failures that go on right after an alarm are no burst. */
+	const bool resumes = j->past.failed > 0 && j->past_age_ms - sum.ms <= TOTAL_MS;
+	const bool is_clear = !waits || resumes || p->has_bad_server || sum.ms >= SPARSE_MS ||
+			      share >= TOTAL_SHARE;
 	if (share >= l->critical && sum.failed >= (is_clear ? ALARM_LEAST : QUICK_LEAST) &&
 	    judge_excess(sum, MAX((l->base + l->critical) / 2, HIGH_SHARE)) >= needed &&
 	    (has_lasted || !p->is_unrouted || share >= MOST_SHARE)) {
-		const bool continues = sum.ms >= (share >= TOTAL_SHARE ? TOTAL_MS : CRITICAL_MS) &&
-				       j->slices[j->count - 1].failed > 0;
+		const bool continues =
+			sum.ms >= (resumes || share >= TOTAL_SHARE ? TOTAL_MS : CRITICAL_MS) &&
+			j->slices[j->count - 1].failed > 0;
 		if (has_lasted || continues)
 			return SEVERITY_CRITICAL;
 		if (sum.failed >= QUICK_LEAST)
