@@ -294,6 +294,9 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 	if (own->course.whole == NULL)
 		own->course.whole = courses_get(history, own->type, own->proxy);
 	struct course *course = own->course.whole;
+	/* A backend that has returned is treated like one from an earlier run. */
+	if (course->turn + 1 < history->turn && own->course.next_round == 0)
+		course->rounds = 0;
 	course->turn = history->turn;
 	if (reading == NULL) {
 		if (own->course.next_round <= course->rounds &&

@@ -210,6 +210,8 @@ void acknowledgment_follow(const struct incident_update *update, struct incident
 		acknowledgment_spread(update, draft, &it->stages[i]);
 	/* An acknowledgment also covers the time after the last problem. */
 	if (draft->first == NULL) {
+		/* A level can outlast its problem for longer than the acknowledgment. */
+		it->is_acked = it->is_acked && !draft->does_harm;
 		if (it->phase != LIVE_OVER && update->history != NULL)
 			it->is_acked |= acknowledgment_get(update, it, it->cause.id,
 							   it->cause.subject) != NULL;

@@ -407,6 +407,12 @@ void judge_add(struct judge *j, struct judge_sum increase, const struct judge_po
 		judge_cut(j, judge_find_streak(j));
 	judge_set_level(j, p);
 
+	/* 4xx responses or redirects that have stayed for a day are how the service works now. */
+	if (p->surge.times > 0 && judge_is_alarmed(j) && judge_segment(j).ms >= CLOCK_DAY_MS &&
+	    !j->is_total) {
+		j->usual = judge_segment(j);
+		judge_close(j);
+	}
 	if (j->level != SEVERITY_OK && judge_has_expired(j))
 		judge_close(j);
 	if (!judge_is_alarmed(j) && judge_ratio(increase) < TOTAL_SHARE) {

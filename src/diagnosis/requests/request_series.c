@@ -140,11 +140,13 @@ static void request_series_feed(struct request_series *s, const struct request_i
 	const int64_t failed = request_series_failed(more);
 	struct judge *track = s->tracks;
 	feed(track++, (struct judge_sum){ failed, MAX(more->all, failed), more->ms },
-	     &(struct judge_policy){ .pace = pace,
-				     .tolerated = s->tolerated,
-				     .is_unrouted = s->type == HAP_FRONTEND,
-				     .has_bad_server = more->has_bad_server,
-				     .is_hanging = more->is_hanging });
+	     &(struct judge_policy){
+		     .pace = pace,
+		     .tolerated = s->tolerated,
+		     .is_unrouted = s->type == HAP_FRONTEND &&
+				    s->dominant != request_series_index(PROBLEM_FRONTEND_ERRORS),
+		     .has_bad_server = more->has_bad_server,
+		     .is_hanging = more->is_hanging });
 	const struct served_way *way = requests_way_at(0);
 	for (size_t i = 0; i < SERVED_WAYS; i++, way++) {
 		if (way->type != s->type || way->surge.least == 0)

@@ -198,7 +198,7 @@ uint32_t service_path_hop_of(struct rule_context *ctx, const struct problem *p)
 static bool service_path_is_of_strays(const struct rule_context *ctx, const struct problem *p)
 {
 	const struct cluster *c = ctx->cluster;
-	if (!p->of_clients || p->about.proxy == NULL ||
+	if (!p->of_clients || p->about.proxy == NULL || p->about.kind == THING_FRONTEND ||
 	    path_service(ctx->path, p->about.proxy) != PATH_NONE)
 		return false;
 	const struct cluster_service *s =

@@ -151,6 +151,11 @@ enum demand_level demand_update(struct demand *demand, const struct demand_readi
 	const bool is_occasional = demand_is_occasional(reading);
 	demand_clamp(demand, reading->at_ms);
 	demand_note_routing(demand, reading);
+	/* Requests long after its last rule was removed come by a computed name. */
+	const int64_t idle_ms = clock_span_ms(reading->row->numbers[HAP_LASTSESS]);
+	if (servers.work && demand->routing == NETWORK_NO_ROUTING && idle_ms >= 0 &&
+	    reading->at_ms - demand->routed_ms - PAUSE_MS > idle_ms)
+		demand->routed_ms = 0;
 	if (!demand->is_down)
 		demand_note_traffic(demand, reading);
 	if (servers.exist)
