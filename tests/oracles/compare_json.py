@@ -67,6 +67,10 @@ def check_frame(cluster, name, section, good, unjudged):
         skipped = [code for code in skipped if code not in PACEMAKER_RULES]
     yield from differences(skipped, cluster["rules_skipped"], ".rules_skipped")
     worst = max((problem["severity"] for problem in problems), key=SEVERITIES.index, default="ok")
+    # A backend that no server serves sets the floor, however mild its problems are.
+    down = {hop["name"] for hop in cluster["path"] or () if (hop["kind"], hop["state"], hop["probable"]) == ("service", "down", False)}
+    if any(problem["code"] == "backend-degraded" and problem["subject"] in down for problem in problems):
+        worst = "critical"
     if good:
         yield from differences("ok" if worst == "info" else worst, cluster["state"], ".state")
     for number, problem in enumerate(problems):
