@@ -85,7 +85,7 @@ static inline void break_services(struct path *path)
 	for (size_t i = 0; i < services_hit; i++) {
 		struct hop *service = path_hop(path, services[i]);
 		service->state = HOP_DOWN;
-		service->mark = services_mark;
+		service->mark = (uint8_t)services_mark;
 		map_add(&path->service_causes, service->name, 0);
 	}
 }
