@@ -102,7 +102,7 @@ static void levels_raise(struct vec *levels, struct map *index, struct service_l
 {
 	const size_t at = map_add_or_get(index, level.service, levels->count);
 	struct service_level *items = levels->items;
-	if (at == levels->count)
+	if (items == NULL || at == levels->count)
 		VEC_PUSH(levels, struct service_level, level);
 	else if (level.severity > items[at].severity)
 		items[at] = level;

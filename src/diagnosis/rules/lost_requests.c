@@ -615,7 +615,7 @@ void rule_requests_lost(struct rule_context *ctx)
 		const size_t at =
 			map_add_or_get(&ctx->run.servers, sides[i].proxy->row->proxy, chosen.count);
 		size_t *indexes = chosen.items;
-		if (at == chosen.count)
+		if (indexes == NULL || at == chosen.count)
 			VEC_PUSH(&chosen, size_t, i);
 		else if (!lost_requests_has_lost(way, &sides[indexes[at]]) &&
 			 lost_requests_has_lost(way, &sides[i]))

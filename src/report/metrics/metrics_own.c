@@ -128,7 +128,8 @@ static void metrics_own_put_problem(struct metrics *m, const struct problem *p)
 
 static void metrics_own_put_problems(struct metrics *m, const struct world_cluster *wc)
 {
-	metrics_own_visit_problems(m, metrics_own_problems(wc), metrics_own_put_problem);
+	if (wc->problems != NULL)
+		metrics_own_visit_problems(m, wc->problems, metrics_own_put_problem);
 }
 
 /* A metric of its own, since the text of a problem changes while the problem stays the same. */
@@ -142,7 +143,8 @@ static void metrics_own_put_text(struct metrics *m, const struct problem *p)
 
 static void metrics_own_put_texts(struct metrics *m, const struct world_cluster *wc)
 {
-	metrics_own_visit_problems(m, metrics_own_problems(wc), metrics_own_put_text);
+	if (wc->problems != NULL)
+		metrics_own_visit_problems(m, wc->problems, metrics_own_put_text);
 }
 
 /* No label changes with the cause, so an alert's "for" is not restarted. */
