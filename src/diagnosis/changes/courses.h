@@ -31,6 +31,8 @@ struct course {
 	uint64_t rounds;
 	int64_t round_ms; /* of the latest reading in `round`; 0: it is empty */
 	struct request_increase round;
+	struct judge_sum ended; /* in `round`: a request that hangs counts once, by its outcome */
+	uint64_t carrier; /* a hash of the HAProxy that had most of the last requests */
 	uint64_t witness; /* a hash of the HAProxy that had the last failure */
 	bool has_failed; /* in the last round */
 	bool is_hanging; /* likewise */
@@ -38,6 +40,12 @@ struct course {
 	double recent;
 	int64_t clean_ms;
 	struct request_series series;
+};
+
+/* Gets each course after its `round` has been judged. */
+struct course_tap {
+	void (*round)(void *user, const struct course *course); /* may be NULL */
+	void *user;
 };
 
 /* One HAProxy's part in a course. Zero-initialize it. */

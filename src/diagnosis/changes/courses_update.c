@@ -213,13 +213,17 @@ static void courses_clear_servers(struct history_row *const *rows, size_t count)
 }
 
 /* Clients abort some requests at any time, so those count only during a fault. */
-static void courses_tally(struct history_row *own, int64_t failed)
+static void courses_tally(struct history_row *own, int64_t failed, int64_t all)
 {
 	struct course *course = own->course.whole;
 	const struct served_readings *r = own->served;
 	if (r->last.of[SERVED_ERRORS] >= 0 && own->course.backlog.stragglers > 0)
 		failed = MAX(failed, requests_increase(&r->previous, &r->last, SERVED_LEFT));
 	course->failed = courses_bounded(course->failed + failed);
+	if (all > course->ended.all)
+		course->carrier = hash_text(1, own->instance);
+	course->ended.all = courses_bounded(course->ended.all + all);
+	course->ended.failed = courses_bounded(course->ended.failed + failed);
 	course->recent += (double)failed;
 	if (failed > 0)
 		course->clean_ms = 0;
@@ -255,7 +259,7 @@ static void courses_add_increase(struct history_row *const *rows, const struct s
 	struct course *course = own->course.whole;
 	const bool is_alarmed = judge_is_alarmed(course->series.tracks);
 	const int64_t ended = request_series_failed(more);
-	courses_tally(own, ended);
+	courses_tally(own, ended, more->all);
 	request_series_count_hung(more, side, &own->course.backlog);
 	const int64_t failed = request_series_failed(more);
 	if (!is_alarmed && ended > 2 * failed)
@@ -372,6 +376,9 @@ static void courses_end_round(struct history *history, struct course *course,
 	course->rounds++;
 	course->has_failed = request_series_failed(round) > 0;
 	course->is_hanging = round->is_hanging;
+	if (history->course_tap.round != NULL)
+		history->course_tap.round(history->course_tap.user, course);
+	course->ended = (struct judge_sum){ 0 };
 	*round = (struct request_increase){ 0 };
 }
 

@@ -161,6 +161,7 @@ struct history {
 	size_t proxy_count;
 	struct keyed instances; /* struct history_instance */
 	struct keyed courses; /* struct course */
+	struct course_tap course_tap;
 	struct history_nodes nodes;
 	struct old_values old_values;
 	struct stopgaps stopgaps; /* borrowed from whoever has read them */
