@@ -1,0 +1,329 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/haproxy_watch.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/param.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "helpers/dead_ends.h"
+#include "helpers/haproxy_check.h"
+#include "helpers/proc/output_read.h"
+#include "model/page_wire.h"
+#include "parsers/haproxy_model.h"
+#include "parsers/listening.h"
+
+/* While HAProxy is stopped, systemd is queried less and less often. */
+#define UNIT_PAUSE_MS 30000
+#define UNIT_LIMIT_MS 3000
+
+static const char *const haproxy_default[] = { "/etc/haproxy/haproxy.cfg" };
+
+static bool haproxy_watch_is_socket(const char *asked, const char *root, const char *path,
+				    struct arena *arena)
+{
+	struct stat a;
+	struct stat b;
+	if (text_has_prefix(path, "unix@"))
+		path += strlen("unix@");
+	if (stat(asked, &a) == 0 && stat(arena_printf(arena, "%s%s", root, path), &b) == 0)
+		return a.st_dev == b.st_dev && a.st_ino == b.st_ino;
+	return strcmp(asked, path) == 0;
+}
+
+/* Without a socket to tell them apart, any HAProxy is ours. */
+static bool haproxy_watch_takes_any(const struct haproxy_watch *w)
+{
+	return same_text(w->socket, PAGE_WIRE_TARGET);
+}
+
+static bool haproxy_watch_has_socket(const struct haproxy_watch *w,
+				     const struct daemon_process *process, struct arena *arena)
+{
+	struct bytes text = { 0 };
+	struct daemons_text files = { .text = &text };
+	daemons_read_haproxy(process, arena, &files);
+	const struct haproxy_model *model = haproxy_model_of_text(text.data, text.len, arena);
+	bool has = haproxy_watch_takes_any(w) && text.len > 0;
+	for (size_t i = 0; !has && i < model->socket_count; i++)
+		has = haproxy_watch_is_socket(w->socket, process->root, model->sockets[i]->words[2],
+					      arena);
+	bytes_done(&text);
+	return has;
+}
+
+/* The oldest process of our HAProxy, which is its master if it has one; or NULL. */
+static const struct daemon_process *haproxy_watch_find_master(const struct haproxy_watch *w,
+							      struct arena *arena)
+{
+	if (w->socket == NULL)
+		return NULL;
+	VEC_FOREACH (const struct daemon_process, process, &w->scan->daemons.haproxy) {
+		if (geteuid() != 0 && daemons_is_contained(process->pid, arena))
+			host_scan_as_root(w->scan);
+		if (!process->untrusted && process->files.count > 0 &&
+		    (same_text(process->files.items[0], w->conf.file) ||
+		     haproxy_watch_has_socket(w, process, arena)))
+			return process;
+	}
+	/* Their files may be unreadable. */
+	if (w->scan->daemons.haproxy.count > 0)
+		host_scan_as_root(w->scan);
+	return NULL;
+}
+
+static struct daemon_process haproxy_watch_unit_start(const struct haproxy_unit *unit)
+{
+	/* Its user may own the environment file, and variables can make HAProxy load code. */
+	if (!unit->is_root)
+		return (struct daemon_process){ .root = "",
+						.files = unit->files,
+						.knows_files = false };
+	return (struct daemon_process){ .root = "",
+					.files = unit->files,
+					.knows_files = true,
+					.environment = unit->environment };
+}
+
+/* `master` may be NULL. */
+static bool haproxy_watch_is_our_unit(const struct haproxy_watch *w,
+				      const struct haproxy_unit *unit,
+				      const struct daemon_process *master, struct arena *arena)
+{
+	const struct daemon_process start = haproxy_watch_unit_start(unit);
+	const bool is_container = unit->files.count == 0;
+	if (master != NULL)
+		return is_container ? unit->pid != 0 && daemons_is_contained(master->pid, arena)
+				    : unit->pid == master->pid;
+	/* HAProxy was seen running, by this unit or by none. */
+	if (w->conf.start.pid != 0 && unit->changed_ms == 0)
+		return same_text(unit->name, w->unit.found.name);
+	return is_container ? w->scan->daemons.haproxy.count == 0
+			    : haproxy_watch_has_socket(w, &start, arena);
+}
+
+static void haproxy_watch_search_unit(struct haproxy_watch *w, const struct daemon_process *master)
+{
+	struct haproxy_watch_unit now = { .master = master == NULL ? 0 : master->pid };
+	const bool is_same = now.master == w->unit.master;
+	if (w->socket == NULL || (is_same && clock_mono_ms() < w->unit.due_ms))
+		return;
+	struct vec units = { 0 };
+	now.arena = arena_new();
+	output_limit_programs(host_scan_extend(w->scan, UNIT_LIMIT_MS));
+	haproxy_unit_list(now.arena, &units);
+	VEC_FOREACH (const struct haproxy_unit, unit, &units) {
+		if (now.found.name == NULL && haproxy_watch_is_our_unit(w, unit, master, now.arena))
+			now.found = *unit;
+	}
+	vec_done(&units);
+	if (master == NULL && now.found.has_failed) {
+		host_scan_as_root(w->scan);
+		now.failure = haproxy_unit_read_failure(&now.found, now.arena);
+	}
+	now.pause_ms = is_same ? MIN(w->unit.pause_ms + CLOCK_SECOND_MS, UNIT_PAUSE_MS) : 0;
+	now.due_ms = master == NULL || output_programs_are_late() ? clock_mono_ms() + now.pause_ms
+								  : INT64_MAX;
+	output_limit_programs(0);
+	arena_free(w->unit.arena);
+	w->unit = now;
+}
+
+/* Finds HAProxy's files by its process, else by its unit, else by its last process, and only then
+ * by their default name. False if none can be read that have the socket. */
+static bool haproxy_watch_find(struct haproxy_watch *w, struct arena *arena,
+			       struct daemon_process *out)
+{
+	const struct daemon_process *master = haproxy_watch_find_master(w, arena);
+	haproxy_watch_search_unit(w, master);
+	if (master != NULL) {
+		*out = *master;
+	} else if (w->unit.found.name != NULL) {
+		*out = haproxy_watch_unit_start(&w->unit.found);
+	} else if (w->conf.file != NULL) {
+		*out = w->conf.start;
+		out->pid = 0;
+		/* Its environment has gone with it. */
+		out->knows_files = false;
+	} else {
+		*out = (struct daemon_process){ .root = "",
+						.files = { haproxy_default, 1 },
+						.knows_files = false };
+		return w->socket == NULL || haproxy_watch_has_socket(w, out, arena);
+	}
+	return true;
+}
+
+static struct names haproxy_watch_copy_names(const struct names *names, struct arena *arena)
+{
+	const char **copies = arena_array(arena, names->count, sizeof(*copies));
+	for (size_t i = 0; i < names->count; i++)
+		copies[i] = arena_strdup(arena, names->items[i]);
+	return (struct names){ copies, names->count };
+}
+
+static void haproxy_watch_load(struct haproxy_watch *w, const struct daemon_process *master,
+			       int64_t changed_ms)
+{
+	struct haproxy_watch_conf *h = &w->conf;
+	struct arena *arena = arena_new();
+	struct bytes text = { 0 };
+	struct daemons_text files = { .text = &text };
+	daemons_read_haproxy(master, arena, &files);
+	struct haproxy_watch_conf now = { .arena = arena,
+					  .file = arena_strdup(arena, master->files.items[0]),
+					  .changed_ms = changed_ms };
+	now.start =
+		(struct daemon_process){ .pid = master->pid,
+					 .root = "",
+					 .files = haproxy_watch_copy_names(&master->files, arena) };
+	const struct haproxy_model *model = haproxy_model_of_text(text.data, text.len, arena);
+	now.parsed = listening_read(model, arena, &now.proxy_count);
+	now.proxies = arena_copy(arena, now.parsed, now.proxy_count, sizeof(*now.proxies));
+	now.logs_requests = listening_logs_requests(model);
+	now.sets_no_limit =
+		text.len > 0 && !files.denied && !files.is_cut && !listening_limits_more(model);
+	const char *edited = text_or(daemons_find_newest_file(master, arena), now.file);
+	conf_watch_read(&w->edits, text_or(text.data, ""),
+			&(struct network_edit){ .file = edited, .at_ms = changed_ms },
+			master->started_ms);
+	bytes_done(&text);
+	arena_free(h->arena);
+	*h = now;
+}
+
+/* Checks a configuration that the running HAProxy has not loaded. Only its own user can read all that it needs, and only a HAProxy
+ * that has our files is checked by our program. Root takes other files than the default only
+ * from a unit or a HAProxy that runs as root. */
+static void haproxy_watch_check(struct haproxy_watch *w, const struct daemon_process *master,
+				struct arena *arena)
+{
+	struct haproxy_watch_conf *h = &w->conf;
+	struct daemon_process checked = *master;
+	struct daemons_text here = { .text = NULL };
+	h->is_tried = true;
+	checked.root = "";
+	daemons_read_haproxy(&checked, arena, &here);
+	if (here.changed_ms != h->changed_ms)
+		return;
+	if (master->uid != geteuid())
+		host_scan_as_root(w->scan);
+	const bool is_of_unit = master->pid == 0 && master->knows_files;
+	if (master->uid != geteuid() ||
+	    (geteuid() == 0 && !is_of_unit && !daemons_runs_our_haproxy(master->pid, arena))) {
+		if (geteuid() != 0 || master->files.count != 1 ||
+		    strcmp(master->files.items[0], haproxy_default[0]) != 0)
+			return;
+		checked.pid = 0;
+	}
+	const char *alert;
+	h->is_judged = haproxy_check_run(&checked, master->pid != 0, arena, &alert) || h->is_judged;
+	h->error = arena_strdup(h->arena, alert);
+}
+
+void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
+{
+	struct haproxy_watch_conf *h = &w->conf;
+	struct daemon_process master;
+	struct daemons_text files = { .text = NULL };
+	h->worker = 0;
+	w->dead_ends.count = 0;
+	w->conf_paths.count = 0;
+	if (!haproxy_watch_find(w, arena, &master))
+		return;
+	daemons_read_haproxy(&master, arena, &files);
+	if (files.changed_ms == 0)
+		return;
+	if (files.changed_ms != h->changed_ms) {
+		/* `master` may point to the names that the load frees. */
+		master.files = haproxy_watch_copy_names(&master.files, arena);
+		haproxy_watch_load(w, &master, files.changed_ms);
+	}
+
+	for (size_t i = 0; i < h->proxy_count; i++)
+		h->proxies[i].routing = h->parsed[i].routing;
+	dead_ends_find(h->proxies, h->proxy_count, master.root, w->scan->arena, &w->dead_ends);
+	w->conf_paths = daemons_locate_files(&master, w->scan->arena);
+
+	int64_t loaded_ms = 0;
+	VEC_FOREACH (const struct daemon_process, process, &w->scan->daemons.haproxy) {
+		if (haproxy_watch_takes_any(w) ||
+		    (process->files.count > 0 && strcmp(process->files.items[0], h->file) == 0)) {
+			h->worker = process->pid;
+			loaded_ms = process->started_ms;
+		}
+	}
+	if (h->worker != 0 && loaded_ms + HOST_SCAN_START_TICK_MS > h->changed_ms) {
+		conf_watch_load(&w->edits, loaded_ms);
+		h->is_judged = true;
+	}
+	if (h->worker != 0 && loaded_ms > h->changed_ms)
+		h->error = NULL;
+	else if (!h->is_tried && w->socket != NULL)
+		haproxy_watch_check(w, &master, arena);
+}
+
+static bool haproxy_watch_needs_nonlocal_bind(const char *failure, struct arena *arena)
+{
+	return failure != NULL && strstr(failure, strerror(EADDRNOTAVAIL)) != NULL &&
+	       same_text(output_read_text(arena, "/proc/sys/net/ipv4/ip_nonlocal_bind"), "0\n");
+}
+
+static void haproxy_watch_refresh_old(struct haproxy_watch *w)
+{
+	old_haproxy_refresh(&w->old, &w->scan->daemons.any_haproxy,
+			    w->socket == NULL ? NULL : w->conf.file);
+	if (w->old.needs_root)
+		host_scan_as_root(w->scan);
+}
+
+void haproxy_watch_report(struct haproxy_watch *w, struct arena *arena, struct network_facts *facts)
+{
+	const struct haproxy_watch_conf *h = &w->conf;
+	haproxy_watch_refresh_old(w);
+	facts->proxies = h->proxies;
+	facts->proxy_count = h->proxy_count;
+	if (haproxy_watch_takes_any(w)) {
+		const struct vec *all = &w->scan->daemons.haproxy;
+		const struct daemon_process *newest =
+			all->count == 0 ? NULL : vec_last(all, sizeof(*newest));
+		facts->haproxy =
+			host_scan_process(w->scan, newest == NULL ? 0 : newest->pid, arena);
+	}
+	/* A dead container leaves only its socket. */
+	if (w->socket != NULL && w->scan->daemons.haproxy.count == 0 &&
+	    access(w->socket, W_OK) == 0)
+		facts->haproxy = host_scan_process(w->scan, 0, arena);
+	if (w->socket == NULL || (h->file == NULL && w->unit.found.name == NULL))
+		return;
+	facts->haproxy = host_scan_process(w->scan, h->worker, arena);
+	facts->haproxy_pid = w->old.newest;
+	facts->old = w->old.found;
+	facts->haproxy_unit = w->unit.found.name;
+	facts->haproxy_failure = w->unit.failure;
+	facts->needs_nonlocal_bind = haproxy_watch_needs_nonlocal_bind(w->unit.failure, arena);
+	facts->haproxy_conf = h->file;
+	facts->conf_paths = w->conf_paths;
+	facts->dead_ends = w->dead_ends.items;
+	facts->dead_end_count = w->dead_ends.count;
+	if (h->file != NULL)
+		facts->more_confs =
+			(struct names){ h->start.files.items + 1, h->start.files.count - 1 };
+	facts->haproxy_error = h->error;
+	facts->is_conf_unchecked = !h->is_judged;
+	facts->logs_no_requests = !h->logs_requests;
+	facts->sets_no_limit = h->sets_no_limit;
+}
+
+bool haproxy_watch_is_missing(const struct haproxy_watch *w)
+{
+	return w->socket != NULL && w->conf.file != NULL && w->conf.worker == 0;
+}

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* HAProxy's part of the network document: its processes, its unit and its configuration. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "helpers/conf_watch.h"
+#include "helpers/haproxy_unit.h"
+#include "helpers/host_scan.h"
+#include "helpers/old_haproxy.h"
+
+/* What is known of HAProxy's configuration since it last changed. */
+struct haproxy_watch_conf {
+	struct arena *arena;
+	const char *file; /* the first one, or NULL */
+	struct daemon_process start; /* how its last process was started */
+	int64_t changed_ms;
+	bool is_tried; /* `haproxy -c` runs at most once for it */
+	bool is_judged; /* HAProxy has loaded or checked it */
+	const char *error;
+	const struct network_proxy *parsed;
+	struct network_proxy *proxies; /* the same, with the maps in their `routing` */
+	size_t proxy_count;
+	bool logs_requests;
+	bool sets_no_limit;
+	pid_t worker; /* the newest process; 0: none */
+};
+
+/* The unit that starts HAProxy. */
+struct haproxy_watch_unit {
+	struct arena *arena;
+	struct haproxy_unit found; /* its name is NULL if there is none */
+	const char *failure;
+	pid_t master; /* at the last query; 0: none */
+	int64_t due_ms; /* of the next one, monotonic */
+	int64_t pause_ms;
+};
+
+/* Set the first two members, and zero the rest. */
+struct haproxy_watch {
+	const struct host_scan *scan;
+	const char *socket; /* the stats socket that holter reads, or NULL */
+	struct haproxy_watch_conf conf;
+	struct haproxy_watch_unit unit;
+	struct old_haproxy old;
+	struct conf_watch edits;
+	struct vec dead_ends; /* struct network_dead_end, with strings in the scan's arena */
+	struct names conf_paths; /* also in that arena */
+};
+
+/* Call it after each new scan. */
+void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena);
+
+/* Whether HAProxy is configured, but has no process. */
+bool haproxy_watch_is_missing(const struct haproxy_watch *w);
+
+void haproxy_watch_report(struct haproxy_watch *w, struct arena *arena,
+			  struct network_facts *facts);

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/service_watch.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/num.h"
+#include "helpers/calls.h"
+#include "helpers/owner.h"
+#include "helpers/owner_cache.h"
+#include "helpers/proc/output_read.h"
+#include "helpers/socket_list.h"
+#include "helpers/store_servers.h"
+
+/* Listeners and connections are sampled often at first, and after a listener has exited. */
+#define SAMPLE_FIRST_MS 2000
+#define SAMPLE_LAST_MS  120000
+
+/* The pause is at least this many times as long as a sample took. */
+#define SAMPLE_COST 10
+
+/* A sample delays the heartbeat, and a container engine can hang. holter takes a host with keepalived for silent after 2.5s, and any other
+ * one after 15s. */
+#define SAMPLE_LIMIT_MS      8000
+#define SAMPLE_VRRP_LIMIT_MS 1200
+
+/* A single check waits 5s for the first document, unless it has --timeout. */
+#define SAMPLE_FIRST_LIMIT_MS 3000
+#define STORES_FIRST_LIMIT_MS 3500
+#define STORES_LEAST_WAIT_MS  300
+
+bool service_watch_recall_call(struct service_watch *w, const char *text)
+{
+	char *rest = arena_strdup(w->arena, text);
+	const char *from = strsep(&rest, ",");
+	const char *to = strsep(&rest, ",");
+	struct network_call call;
+	if (to == NULL || !facts_read_endpoint(from, w->arena, &call.from) ||
+	    !facts_read_endpoint(to, w->arena, &call.to) || !num_i64(rest, 0, INT32_MAX, &call.day))
+		return false;
+	if (clock_wall_ms() / CLOCK_DAY_MS - call.day <= CALLS_KEPT_DAYS)
+		VEC_PUSH(&w->calls, struct network_call, call);
+	return true;
+}
+
+static void service_watch_limit_sample(const struct service_watch *w, int64_t limit_ms)
+{
+	if (w->sampled_ms == 0)
+		limit_ms = w->scan->begun_ms + host_scan_extend(w->scan, SAMPLE_FIRST_LIMIT_MS) -
+			   clock_mono_ms();
+	output_limit_programs(MAX(limit_ms, SAMPLE_VRRP_LIMIT_MS));
+}
+
+/* Keystone is the service that runs as the owner of its keys. Root would match any. */
+static void service_watch_find_key_ports(struct service_watch *w, const struct network_keys *keys,
+					 struct arena *arena)
+{
+	if (keys->count == 0 || keys->owner == 0)
+		return;
+	struct vec listeners = { 0 };
+	owner_cache_list(&listeners);
+	/* Without any, the search has run out of time. */
+	if (listeners.count > 0)
+		w->key_ports.count = 0;
+	VEC_FOREACH (const struct listener, listener, &listeners) {
+		struct network_endpoint at;
+		if (owner_is_service(&listener->owner) &&
+		    owner_has_user(&listener->owner, keys->owner, arena) &&
+		    facts_read_endpoint(listener->address, arena, &at))
+			VEC_PUSH(&w->key_ports, uint16_t, (uint16_t)at.port);
+	}
+	vec_done(&listeners);
+}
+
+static void service_watch_search_stores(struct service_watch *w)
+{
+	const struct vec *listeners = owner_cache_last_list();
+	if (listeners == NULL || w->stores_searched_ms == w->inventory.searched_ms)
+		return;
+	w->stores_searched_ms = w->inventory.searched_ms;
+	if (store_servers_need_root(listeners))
+		host_scan_as_root(w->scan);
+	store_watch_search(&w->stores, listeners);
+}
+
+/* Calls only explain a fault, so a busy host's first document does not wait for them. */
+static void service_watch_sample_calls(struct service_watch *w, const struct network_facts *facts)
+{
+	const int64_t begun_ms = clock_mono_ms();
+	if (begun_ms < w->calls_due_ms || (w->sampled_ms == 0 && socket_list_is_long()))
+		return;
+	calls_sample(facts, w->arena, &w->calls);
+	w->calls_due_ms = begun_ms + socket_list_pause_ms(begun_ms);
+}
+
+void service_watch_report(struct service_watch *w, struct arena *arena, struct network_facts *facts)
+{
+	const int64_t begun_ms = clock_mono_ms();
+	const int64_t pause_ms = MAX(w->sample_pause_ms, SAMPLE_COST * w->sample_took_ms);
+	service_watch_limit_sample(w, facts->instance_count > 0 ? SAMPLE_VRRP_LIMIT_MS
+								: SAMPLE_LIMIT_MS);
+	const bool has_changed = daemon_watch_refresh(&w->inventory, &w->scan->daemons.keepalived);
+	if (owner_cache_needs_root())
+		host_scan_as_root(w->scan);
+	const bool is_first = w->sampled_ms == 0;
+	const int64_t stores_ms = host_scan_extend(w->scan, STORES_FIRST_LIMIT_MS);
+	service_watch_search_stores(w);
+	store_watch_refresh(&w->stores, 0);
+	if (has_changed)
+		listener_watch_search(&w->listeners);
+	if (begun_ms - w->sampled_ms >= pause_ms) {
+		listener_watch_search(&w->listeners);
+		service_watch_sample_calls(w, facts);
+		service_watch_find_key_ports(w, &facts->keys, arena);
+		w->sampled_ms = clock_mono_ms();
+		w->sample_took_ms = w->sampled_ms - begun_ms;
+		w->sample_pause_ms =
+			MIN(MAX(w->sample_pause_ms * 5 / 4, SAMPLE_FIRST_MS), SAMPLE_LAST_MS);
+	}
+	if (listener_watch_report(&w->listeners, arena, facts))
+		w->sample_pause_ms = SAMPLE_FIRST_MS;
+	output_limit_programs(0);
+	if (is_first)
+		store_watch_refresh(&w->stores, MAX(w->scan->begun_ms + stores_ms,
+						    clock_mono_ms() + STORES_LEAST_WAIT_MS));
+	store_watch_report(&w->stores, arena, facts);
+	disk_watch_refresh(&w->disks, &w->inventory.pids, &w->stores);
+	daemon_watch_report(&w->inventory, &w->disks, arena, facts);
+	facts->keys.ports = w->key_ports.items;
+	facts->keys.port_count = w->key_ports.count;
+	facts->calls = w->calls.items;
+	facts->call_count = w->calls.count;
+}
+
+const struct network_daemon *service_watch_find_daemon(struct service_watch *w, const char *program)
+{
+	if (w->sampled_ms == 0) {
+		service_watch_limit_sample(w, SAMPLE_FIRST_LIMIT_MS);
+		daemon_watch_refresh(&w->inventory, &w->scan->daemons.keepalived);
+		output_limit_programs(0);
+	}
+	return daemon_watch_find(&w->inventory, program);
+}
