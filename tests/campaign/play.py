@@ -32,12 +32,13 @@ IDLE_S = (5, 60)  # at least this much of that comes after Pacemaker's transitio
 
 
 class Play:
-    def __init__(self, case, seed, stage, holter, needed):
+    def __init__(self, case, seed, stage, holter, needed, warm_up_s=0):
         """What none of the `needed` scores depends on is skipped."""
         self.case, self.seed, self.stage, self.scene, self.holter, self.needed = case, seed, stage, stage.scene, holter, set(needed)
         self.record = {"case": case.name, "seed": seed, "words": self.words(), "cold": [], "rests": [], "operations": [], "missing": {}}
         self.injector = Injector(stage, holter, self.record["words"])
         self.record["cut_off"] = self.injector.cut_off
+        self.warm_up_s = max(warm_up_s, self.scene.warm_up_s)
         self.verdicts = []  # of the running holter, each time that it has changed
         self.snapshot = self.judged_snapshot = None
         self.prepared = []  # the undos of the steps that set the scene
@@ -136,8 +137,8 @@ class Play:
             self.stage.lab.save(self.evidence)
 
     def warm_up(self):
-        ready = time.time() + self.scene.warm_up_s
-        if not wait_for(lambda: time.time() > ready and not self.stage.clients.failing() and self.sample(), max(20, self.stage.lab.patience_s)):
+        time.sleep(self.warm_up_s)
+        if not wait_for(lambda: not self.stage.clients.failing() and self.sample(), max(20, self.stage.lab.patience_s)):
             raise LabError(f"not healthy before the fault: {self.stage.complaint()}")
         self.record["before"] = self.verdicts.pop()
 

@@ -2,7 +2,7 @@
 # Copyright The holter authors
 #
 # usage: app.py CONFIG   An HTTP application. CONFIG has lines KEY=VALUE: port, and optionally address, journal (a file that each request
-# appends to), warm_up_s (before it listens) and certificate (for TLS). /readyz fails while /run/unready exists.
+# appends to), warm_up_s (before it listens) and certificate (for TLS). /readyz fails while /run/unready exists, and /broken always.
 # Until a restart or SIGHUP, SIGUSR1 makes it respond with 500 and SIGUSR2 makes it slow. Its health check notices neither.
 
 import os
@@ -20,6 +20,8 @@ def status_of(path):
         return 200
     if path == b"/readyz":
         return 500 if os.path.exists("/run/unready") else 200
+    if path == b"/broken":
+        return 500
     if path != b"/":
         return 404
     if signal.SIGUSR2 in received:

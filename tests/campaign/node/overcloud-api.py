@@ -2,7 +2,7 @@
 # Copyright The holter authors
 #
 # usage: overcloud-api.py ADDRESS PORT DATABASE-ADDRESS [LOG]   Stands in for an OpenStack API: GET / needs the database, /missing/* does not
-# exist, and all else is a health check. It has no handler for SIGINT, and so leaves a traceback in its log when it is stopped.
+# exist, /broken fails, and all else is a health check. It has no handler for SIGINT, and so leaves a traceback in its log when it is stopped.
 
 import socketserver
 import sys
@@ -27,6 +27,8 @@ def query():
 def status_of(request):
     if request.startswith(b"GET / "):
         return query()
+    if request.startswith(b"GET /broken "):
+        return b"500 Internal Server Error"
     return b"404 Not Found" if request.startswith(b"GET /missing/") else b"200 OK"
 
 

@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+#
+# The bad requests that any healthy site gets. They are not in the clients' log, so an alarm about
+# them is a false one.
+
+import contextlib
+import http.client
+import random
+import socket
+import struct
+import threading
+import time
+
+from clients import http_request
+
+
+def missing_page(service):
+    http_request(service, "/missing/.env")
+
+
+def broken_page(service):
+    http_request(service, "/broken")
+
+
+def send_and_reset(service, data):
+    with socket.create_connection((service.address, service.port), service.timeout) as connection:
+        connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+        connection.sendall(data)
+
+
+def abort(service):
+    send_and_reset(service, b"GET / HTTP/1.1\r\nHost: site\r\n\r\n")
+
+
+def invalid_request(service):
+    send_and_reset(service, b"SSH-2.0-scanner\r\n\r\n")
+
+
+def port_scan(service):
+    send_and_reset(service, b"")
+
+
+# How many of each come with 100 of a service's regular requests.
+ANY = {port_scan: 1}
+HTTP = {**ANY, missing_page: 4, broken_page: 1, abort: 2, invalid_request: 1}
+
+
+def schedule(service, seed):
+    """Yields a pause in seconds and the request that follows it, forever."""
+    mix = HTTP if service.request is http_request else ANY
+    chance = random.Random(f"{seed} {service.name}")
+    rate = sum(mix.values()) / 100 / service.interval
+    while True:
+        yield chance.expovariate(rate), chance.choices(list(mix), list(mix.values()))[0]
+
+
+def keep_sending(service, seed):
+    for pause_s, request in schedule(service, seed):
+        time.sleep(pause_s)
+        with contextlib.suppress(OSError, http.client.HTTPException):
+            request(service)
+
+
+def start(services, seed):
+    for service in services:
+        threading.Thread(target=keep_sending, args=(service, seed), daemon=True).start()
