@@ -26,21 +26,21 @@
 #define REDIS    "198.51.100.11"
 #define STORAGE  "198.51.100.74"
 
-#define API(name_, port_, per_100s_, response_, in_, out_, ...) \
+#define API(name_, port_, per_100s_, response_, in_, out_, errors_, ...) \
 	{ \
 		.service = { .name = name_, .vips = { __VA_ARGS__ }, .http_check = true }, \
 		.http = true, .servers = true, .check = CHECK_HTTP, .check_interval_s = 2, \
 		.algorithm = "roundrobin", .port = port_, .per_100s = per_100s_, \
 		.duration_ms = (response_) + 20, .response_ms = response_, .bytes_in = in_, \
-		.bytes_out = out_, .needs_database = true, \
+		.bytes_out = out_, .errors = errors_, .needs_database = true, \
 	}
 
 /* TripleO's listeners, on the networks of its default ServiceNetMap. */
 static const struct balancer_spec specs[] = {
-	API("keystone_public", 5000, 3100, 35, 520, 2100, PUBLIC, INTERNAL),
-	API("keystone_admin", 35357, 900, 40, 480, 1700, CTLPLANE),
-	API("nova_api", 8774, 1250, 120, 610, 5400, PUBLIC, INTERNAL),
-	API("nova_metadata", 8775, 420, 60, 310, 900, INTERNAL),
+	API("keystone_public", 5000, 3100, 35, 520, 2100, 1, PUBLIC, INTERNAL),
+	API("keystone_admin", 35357, 900, 40, 480, 1700, 1, CTLPLANE),
+	API("nova_api", 8774, 1250, 120, 610, 5400, 5, PUBLIC, INTERNAL),
+	API("nova_metadata", 8775, 420, 60, 310, 900, 1, INTERNAL),
 	{
 		.service = { .name = "nova_novncproxy", .vips = { PUBLIC, INTERNAL } },
 		.servers = true,
@@ -53,10 +53,10 @@ static const struct balancer_spec specs[] = {
 		.bytes_in = 18000,
 		.bytes_out = 2400000,
 	},
-	API("neutron", 9696, 1900, 90, 540, 3900, PUBLIC, INTERNAL),
-	API("glance_api", 9292, 230, 70, 450, 240000, PUBLIC, INTERNAL),
-	API("cinder", 8776, 310, 110, 500, 3100, PUBLIC, INTERNAL),
-	API("heat_api", 8004, 140, 160, 700, 2800, PUBLIC, INTERNAL),
+	API("neutron", 9696, 1900, 90, 540, 3900, 3, PUBLIC, INTERNAL),
+	API("glance_api", 9292, 230, 70, 450, 240000, 1, PUBLIC, INTERNAL),
+	API("cinder", 8776, 310, 110, 500, 3100, 4, PUBLIC, INTERNAL),
+	API("heat_api", 8004, 140, 160, 700, 2800, 1, PUBLIC, INTERNAL),
 	{
 		.service = { .name = "horizon", .vips = { PUBLIC, INTERNAL }, .http_check = true },
 		.http = true,
@@ -70,8 +70,9 @@ static const struct balancer_spec specs[] = {
 		.response_ms = 380,
 		.bytes_in = 900,
 		.bytes_out = 21000,
+		.errors = 1,
 	},
-	API("swift_proxy", 8080, 760, 25, 1400, 64000, PUBLIC, STORAGE),
+	API("swift_proxy", 8080, 760, 25, 1400, 64000, 1, PUBLIC, STORAGE),
 	{
 		.service = { .name = "mysql",
 			     .vips = { INTERNAL },
@@ -207,13 +208,18 @@ static bool balancer_lacks_database(const struct balancer *balancer)
 	return false;
 }
 
-static int response_class(struct balancer *balancer, const struct balancer_server *server)
+static int response_class(struct balancer *balancer, const struct balancer_spec *spec,
+			  const struct balancer_server *server)
 {
 	if (server != NULL && server->fault == FAULT_UNAVAILABLE)
 		return 4;
+	int64_t dice = random_between(&balancer->random, 0, 999);
 	/* In a long step, one stray error would stand for a burst of them. */
-	int64_t dice = random_between(&balancer->random, 0, balancer->stands_for > 1 ? 998 : 999);
-	return dice < 960 ? 1 : dice < 975 ? 2 : dice < 999 ? 3 : 4;
+	if (balancer->stands_for <= 1 && dice >= 1000 - spec->errors)
+		return 4;
+	if (dice >= 975)
+		return 3;
+	return dice < 960 ? 1 : 2;
 }
 
 static void balancer_log_failure(const struct balancer *balancer, struct balancer_proxy *proxy,
@@ -250,7 +256,7 @@ static void run_session(struct balancer *balancer, struct balancer_proxy *proxy)
 	}
 	int64_t in = about(&balancer->random, spec->bytes_in);
 	int64_t out = about(&balancer->random, spec->bytes_out);
-	int class = spec->servers ? response_class(balancer, server) : 1;
+	int class = spec->servers ? response_class(balancer, spec, server) : 1;
 	if (spec->needs_database && balancer_lacks_database(balancer))
 		class = 4;
 	if (spec->servers && server == NULL) {
@@ -445,7 +451,7 @@ static void add_past(struct balancer *balancer, struct balancer_proxy *proxy,
 	counts->rate_max += total / balancer->uptime_s * 2 + 9;
 	if (spec->http) {
 		int64_t refused = spec->servers ? total / 25 : 0;
-		int64_t failed = spec->servers ? total / 900 : 0;
+		int64_t failed = total * spec->errors / 1000;
 		counts->responses[1] += total - refused - failed;
 		counts->responses[3] += refused;
 		counts->responses[4] += failed;

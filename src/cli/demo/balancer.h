@@ -69,6 +69,7 @@ struct balancer_spec {
 	int response_ms;
 	int bytes_in; /* of a session */
 	int bytes_out;
+	int errors; /* 5xx per 1000 requests while it is healthy */
 };
 
 /* HAProxy's counters of a frontend, a backend and a server. Totals only grow. */
