@@ -17,6 +17,7 @@
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "config/dependencies.h"
+#include "model/flapping.h"
 #include "model/names.h"
 #include "model/network/mysql.h"
 #include "model/network/network.h"
@@ -33,9 +34,6 @@
 /* A second timeout in a row comes sooner for a service that usually responds within QUICK_MS. It still allows for a lost SYN. */
 #define CONFIRM_MS 1500
 #define QUICK_MS   100
-
-/* A service is intermittent if it has recovered twice within this time. */
-#define INTERMITTENT_MS 15000
 
 /* A single reading makes one more attempt after a response as late as with a lost SYN, and up to so many after a single failure. */
 #define LOST_SYN_MS  1000
@@ -63,7 +61,7 @@ struct running_probe {
 	bool was_unreached; /* in the last attempt that failed */
 	bool was_refused; /* likewise */
 	int64_t attempt_ms; /* monotonic: the start of the current attempt */
-	int64_t lapsed_ms[2]; /* monotonic: its last two recoveries, newest first; 0: none */
+	struct flapping recoveries; /* on the monotonic clock */
 	bool is_quick; /* its last response was */
 	bool has_timed_out; /* the current attempt */
 	bool is_rechecking;
@@ -125,14 +123,12 @@ static void probes_note_success(struct running_probe *probe)
 	const int64_t now_ms = clock_mono_ms();
 	const int64_t took_ms =
 		(probe->connected_ms != 0 ? probe->connected_ms : now_ms) - probe->attempt_ms;
-	if (probe->failures > 0) {
-		probe->lapsed_ms[1] = probe->lapsed_ms[0];
-		probe->lapsed_ms[0] = now_ms;
-	}
+	if (probe->failures > 0)
+		flapping_add(&probe->recoveries, now_ms);
 	const bool is_intermittent =
-		probe->lapsed_ms[1] != 0 && now_ms - probe->lapsed_ms[1] <= INTERMITTENT_MS;
+		flapping_is_active(&probe->recoveries, FLAPPING_PROBES, now_ms);
 	const bool is_suspect =
-		probe->lapsed_ms[0] != 0 || (probe->rechecks == 0 && took_ms >= LOST_SYN_MS);
+		probe->recoveries.count > 0 || (probe->rechecks == 0 && took_ms >= LOST_SYN_MS);
 	probe->is_rechecking = probe->probes->scheduler->polling.once && is_suspect &&
 			       !is_intermittent && probe->rechecks++ < RECHECKS_MAX;
 	probe->failures = 0;

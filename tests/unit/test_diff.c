@@ -559,6 +559,20 @@ static void sources_that_fail_and_come_back(void **state)
 	snapshot_unref(bad);
 }
 
+static void the_end_of_maintenance_does_not_count_as_flapping(void **state)
+{
+	static const enum hap_state states[] = { HAP_STATE_MAINT, HAP_STATE_DRAIN, HAP_STATE_DOWN };
+	for (size_t i = 0; i < ARRAY_SIZE(states); i++) {
+		struct plane before = plane_well();
+		before.server->state = states[i];
+		struct event_list list = compare(builder_join(before.b, NULL, 0),
+						 builder_join(plane_well().b, NULL, 0));
+		assert_int_equal(list.count, 1);
+		assert_int_equal(list.items[0].change, states[i] == HAP_STATE_DOWN);
+		event_list_done(&list);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -587,6 +601,7 @@ int main(void)
 		cmocka_unit_test(counters_that_went_back_are_no_reload_by_themselves),
 		cmocka_unit_test(a_first_reading_tells_nothing),
 		cmocka_unit_test(sources_that_fail_and_come_back),
+		cmocka_unit_test(the_end_of_maintenance_does_not_count_as_flapping),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

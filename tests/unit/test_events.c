@@ -196,20 +196,20 @@ static void flapping_is_news_once_and_ends_with_calm(void **state)
 {
 	struct history *h = history_new();
 	bool first;
-	for (int i = 0; i < 4; i++)
-		assert_false(history_flapped(h, "web1", 4, 60000, NOW + i * 1000, &first));
-	assert_true(history_flapped(h, "web1", 4, 60000, NOW + 4000, &first));
+	for (int i = 0; i < 5; i++)
+		assert_false(history_flapped(h, "web1", NOW + i * 1000, &first));
+	assert_true(history_flapped(h, "web1", NOW + 4000, &first));
 	assert_true(first);
-	assert_true(history_flapped(h, "web1", 4, 60000, NOW + 62000, &first));
+	assert_true(history_flapped(h, "web1", NOW + 602000, &first));
 	assert_false(first);
-	assert_false(history_flapped(h, "web2", 4, 60000, NOW + 5000, &first));
-	assert_false(history_flapped(h, "web1", 4, 60000, NOW + 130000, &first));
+	assert_false(history_flapped(h, "web2", NOW + 5000, &first));
+	assert_false(history_flapped(h, "web1", NOW + 1300000, &first));
 
 	/* Names that come and go do not pile up. */
 	for (int i = 0; i < 20000; i++) {
 		char name[32];
 		snprintf(name, sizeof(name), "s%d", i);
-		history_flapped(h, name, 4, 60000, NOW + 200000 + i * 100, &first);
+		history_flapped(h, name, NOW + 2000000 + i * 1000, &first);
 	}
 	assert_true(h->flaps.count < 5000);
 	history_free(h);
@@ -219,15 +219,15 @@ static void a_burst_of_new_names_is_bounded_and_keeps_what_flaps(void **state)
 {
 	struct history *h = history_new();
 	bool first;
-	for (int i = 0; i < 5; i++)
-		history_flapped(h, "web1", 4, 60000, NOW, &first);
+	for (int i = 0; i < 6; i++)
+		history_flapped(h, "web1", NOW, &first);
 	for (int i = 0; i < 30000; i++) {
 		char name[32];
 		snprintf(name, sizeof(name), "s%d", i);
-		history_flapped(h, name, 4, 60000, NOW + i, &first);
+		history_flapped(h, name, NOW + i, &first);
 	}
 	assert_in_range(h->flaps.count, 1, 10000);
-	assert_true(history_flapped(h, "web1", 4, 60000, NOW + 30000, &first));
+	assert_true(history_flapped(h, "web1", NOW + 30000, &first));
 	assert_false(first);
 	history_free(h);
 }

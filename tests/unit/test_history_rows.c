@@ -138,7 +138,7 @@ static void slices_take_in_the_same(void **state)
 		assert_string_equal(a->instance, b->instance);
 		assert_int_equal(a->state, b->state);
 		assert_int_equal(a->session_rate, b->session_rate);
-		assert_int_equal(a->down_count, b->down_count);
+		assert_int_equal(a->downs.count, b->downs.count);
 		assert_int_equal(a->sessions_total, b->sessions_total);
 	}
 	assert_int_equal(history_instance(sliced, "lb1")->reloaded_ms, -1);

@@ -67,7 +67,7 @@ static bool reasons_is_failing(const struct problem *p, const struct cluster_pro
 static struct reason reasons_triage_server(const struct causes *causes, size_t row)
 {
 	const struct cluster *c = causes->cluster;
-	const struct stability *series = unstable_find(causes->history, c, row);
+	const struct lapses *series = unstable_find(causes->history, c, row);
 	struct reason reason = triage_server(c, &c->proxies[row], causes->now_ms, causes->arena);
 	const size_t node = c->proxies[row].node;
 	/* What a lost node last said about its port no longer holds. */
@@ -144,12 +144,12 @@ static bool reasons_triage_node(const struct causes *causes, const struct proble
 {
 	const struct cluster *c = causes->cluster;
 	const struct cluster_node *node = cluster_node_find(c, p->about.name);
-	const struct stability *series = NULL;
+	const struct lapses *series = NULL;
 	unsigned symptoms = 0;
 	for (size_t i = 0; node != NULL && i < node->server_count; i++) {
-		const struct stability *own = unstable_find(causes->history, c, node->servers[i]);
+		const struct lapses *own = unstable_find(causes->history, c, node->servers[i]);
 		symptoms |= own->symptoms;
-		if (stability_judge(own) == STABILITY_UNSTABLE)
+		if (lapses_are_flapping(own))
 			series = own;
 	}
 	*out = (struct reason){ .node = p->about.name };
@@ -168,9 +168,9 @@ static bool reasons_triage_node(const struct causes *causes, const struct proble
 	} else {
 		return p->reason == NULL;
 	}
-	out->text =
-		arena_printf(causes->arena, "%s %d times in %s", what,
-			     MAX(series->lapses, series->downs), CLOCK_DURATION(series->series_ms));
+	out->text = arena_printf(causes->arena, "%s %zu times in %s", what,
+				 MAX(series->count, series->downs.count),
+				 CLOCK_DURATION(series->series_ms));
 	return true;
 }
 

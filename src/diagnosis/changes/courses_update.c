@@ -206,7 +206,7 @@ static void courses_clear_servers(struct history_row *const *rows, size_t count)
 		rows[i]->trail.is_cleared = true;
 		rows[i]->trail.blame = 0;
 		if (rows[i]->trail.keeps_up)
-			rows[i]->stability.lapses = MIN(rows[i]->stability.lapses, 1);
+			lapses_merge(&rows[i]->lapses);
 		if (rows[i]->peer != NULL)
 			peers_write_off(rows[i]->peer, false);
 	}

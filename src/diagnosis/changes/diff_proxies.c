@@ -210,6 +210,11 @@ static bool diff_proxies_compare_role(struct diff *d, struct diff_instance *in, 
 	return true;
 }
 
+static bool diff_proxies_is_planned(const struct hap_row *row)
+{
+	return row->state == HAP_STATE_MAINT || row->state == HAP_STATE_DRAIN;
+}
+
 static void diff_proxies_compare_row(struct diff *d, const struct diff_instance *in, size_t i)
 {
 	const struct hap_row *row = &in->now->rows[i];
@@ -223,7 +228,7 @@ static void diff_proxies_compare_row(struct diff *d, const struct diff_instance 
 		const struct statement said =
 			diff_proxies_describe_state(d, in, row, old->state, &severity);
 		diff_proxies_add(d, in, row, severity, diff_proxies_digest_state(d, row), said)
-			->change = true;
+			->change = !diff_proxies_is_planned(old) && !diff_proxies_is_planned(row);
 	}
 }
 

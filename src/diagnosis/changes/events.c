@@ -32,10 +32,6 @@
 /* Pacemaker may still probe a resource this long after a cleanup. */
 #define LOOK_MS 10000
 
-/* More changes than these within the window are flapping. */
-#define FLAP_CHANGES   5
-#define FLAP_WINDOW_MS 600000
-
 static void event_copy(char *out, size_t size, const char *text)
 {
 	snprintf(out, size, "%s", text == NULL ? "" : text);
@@ -527,7 +523,7 @@ static void event_check_flapping(struct events *events, struct event *event,
 		 event_is_placing(event) ? 'a' + EVENT_RESOURCE : 'a' + (int)event->kind,
 		 event->subject, proxy ? event->place : event->guest);
 	bool first;
-	if (!history_flapped(history, thing, FLAP_CHANGES, FLAP_WINDOW_MS, now_ms, &first))
+	if (!history_flapped(history, thing, now_ms, &first))
 		return;
 	if (proxy && event->severity < SEVERITY_CRITICAL)
 		event->severity = SEVERITY_INFO;
@@ -536,8 +532,8 @@ static void event_check_flapping(struct events *events, struct event *event,
 	char window[32];
 	struct event_list said = { 0 };
 	char why[64];
-	snprintf(why, sizeof(why), "more than %d changes in %s", FLAP_CHANGES,
-		 clock_duration(FLAP_WINDOW_MS, window, sizeof(window)));
+	snprintf(why, sizeof(why), "more than %d changes in %s", 2 * FLAPPING_FAILURES - 1,
+		 clock_duration(FLAPPING_WINDOW_MS, window, sizeof(window)));
 	struct event *flapping = event_add_statement(
 		&said, EVENT_FLAPPING, SEVERITY_WARNING, event->subject,
 		&(struct statement){

@@ -163,10 +163,15 @@ static void file_save_row(struct writing *w, const struct history_row *item)
 	file_begin_row(w, "row", item);
 	file_put_word(w, states, (int)item->state);
 	ROW(PUT)
-	if (item->down_count > 0)
+	if (item->downs.count > 0)
 		file_begin_line(w, "downs"); /* of the row above */
-	for (uint32_t k = 0; k < item->down_count; k++)
-		file_put_number(w, item->downs[k]);
+	for (size_t k = 0; k < item->downs.count; k++)
+		file_put_number(w, item->downs.at_ms[k]);
+	if (item->failed_checks > 0) {
+		file_begin_row(w, "failed-checks", item);
+		file_put_number(w, item->read_ms);
+		file_put_number(w, item->failed_checks);
+	}
 	if (item->drain_lost_ms < 0 || !item->was_maint)
 		return;
 	file_begin_row(w, "maint-lost", item);
@@ -680,16 +685,28 @@ static bool file_read_served(struct reading *r)
 	return true;
 }
 
+/* An earlier release updates the row, but copies this line unchanged. */
+static bool file_read_failed_checks(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 5, 2);
+	struct history_row *item = n == NULL ? NULL : file_row(r);
+	if (item == NULL)
+		return false;
+	if (n[0] == item->read_ms)
+		item->failed_checks = MAX(n[1], 0);
+	return true;
+}
+
 static bool file_read_downs(struct reading *r)
 {
 	size_t count = r->line.count - 1;
 	const int64_t *n =
-		r->row == NULL || count > HISTORY_DOWNS ? NULL : file_read_numbers(r, 1, count);
+		r->row == NULL || count > FLAPPING_KEPT ? NULL : file_read_numbers(r, 1, count);
 	if (n == NULL)
 		return false;
-	r->row->down_count = 0;
+	r->row->downs.count = 0;
 	for (size_t i = 0; i < count; i++)
-		history_row_down(r->row, n[i]);
+		flapping_add(&r->row->downs, MIN(MAX(n[i], 0), CLOCK_END_MS));
 	return true;
 }
 
@@ -715,17 +732,29 @@ static void file_read_line(struct reading *r, const char *line, size_t len)
 		const char *name;
 		bool (*read)(struct reading *r);
 	} kinds[] = {
-		{ "seen", file_read_seen },         { "since", file_read_since },
-		{ "ack", file_read_ack },           { "ack-all", file_read_ack },
-		{ "instance", file_read_instance }, { "row", file_read_row },
-		{ "downs", file_read_downs },       { "node", file_read_node },
-		{ "clocks", file_read_clocks },     { "end", file_read_end },
-		{ "fails", file_read_fails },       { "answers", file_read_answers },
-		{ "served", file_read_served },     { "tallies", file_read_tallies },
-		{ "silence", file_read_silence },   { "strain", file_read_strain },
-		{ "peer", file_read_peer },         { "maint-lost", file_read_maint_lost },
-		{ "series", file_read_series },     { "track", file_read_track },
-		{ "outcomes", file_read_outcomes }, { "latest", file_read_latest },
+		{ "seen", file_read_seen },
+		{ "since", file_read_since },
+		{ "ack", file_read_ack },
+		{ "ack-all", file_read_ack },
+		{ "instance", file_read_instance },
+		{ "row", file_read_row },
+		{ "downs", file_read_downs },
+		{ "node", file_read_node },
+		{ "clocks", file_read_clocks },
+		{ "end", file_read_end },
+		{ "fails", file_read_fails },
+		{ "answers", file_read_answers },
+		{ "served", file_read_served },
+		{ "tallies", file_read_tallies },
+		{ "silence", file_read_silence },
+		{ "strain", file_read_strain },
+		{ "peer", file_read_peer },
+		{ "maint-lost", file_read_maint_lost },
+		{ "failed-checks", file_read_failed_checks },
+		{ "series", file_read_series },
+		{ "track", file_read_track },
+		{ "outcomes", file_read_outcomes },
+		{ "latest", file_read_latest },
 	};
 	const char *tab = memchr(line, '\t', len);
 	size_t word = tab == NULL ? len : (size_t)(tab - line);

@@ -68,7 +68,6 @@ struct history *history_new(void)
 /* Frees what a row owns besides its key. */
 static void history_row_done(struct history_row *row)
 {
-	free(row->downs);
 	free(row->served);
 	free(row->trail.judge);
 	free(row->peer);
@@ -93,7 +92,6 @@ static void history_row_copy(struct history *to, const struct history_row *row)
 	copy->proxy = key + (row->proxy - row->key);
 	copy->name = key + (row->name - row->key);
 	copy->served = history_copy_bytes(row->served, sizeof(*row->served));
-	copy->downs = history_copy_bytes(row->downs, HISTORY_DOWNS * sizeof(*row->downs));
 	copy->trail.judge = history_copy_bytes(row->trail.judge, sizeof(*row->trail.judge));
 	if (row->course.whole != NULL) {
 		copy->course.whole = courses_get(to, row->type, row->proxy);
@@ -205,36 +203,40 @@ static int64_t history_rate(int64_t before, int64_t now, int64_t elapsed_ms)
 	return (now - before) * 1000000 / elapsed_ms;
 }
 
-void history_row_down(struct history_row *row, int64_t now_ms)
+/* How often failed checks took a server down since the last poll. HAProxy's chkdown also counts
+ * maintenance and the removal of a DNS record, in which no check fails. */
+static int64_t history_count_downs(const struct history_row *row, const struct hap_row *now)
 {
-	if (row->downs == NULL)
-		row->downs = xcalloc(HISTORY_DOWNS, sizeof(*row->downs));
-	if (row->down_count == HISTORY_DOWNS) {
-		memmove(row->downs, row->downs + 1, (HISTORY_DOWNS - 1) * sizeof(row->downs[0]));
-		row->down_count--;
-	}
-	row->downs[row->down_count++] = now_ms;
-}
-
-/* HAProxy counts each time that a check has taken a server down, also those between two readings. */
-static void history_count_downs(struct history_row *row, const struct hap_row *now, int64_t now_ms)
-{
-	int64_t downs = now->numbers[HAP_CHKDOWN];
+	const int64_t downs = now->numbers[HAP_CHKDOWN];
+	const int64_t failed = now->numbers[HAP_CHKFAIL];
 	int64_t fell = 0;
 	/* After each reload, a standby counts as UP until it fails its first check. */
-	if (downs == 1 && now->numbers[HAP_CHKFAIL] == 1 && now->numbers[HAP_CHECK_FALL] > 1)
-		return;
+	if (downs == 1 && failed == 1 && now->numbers[HAP_CHECK_FALL] > 1)
+		return 0;
 	if (row->check_downs >= 0 && downs >= row->check_downs)
 		fell = downs - row->check_downs;
+	if (failed >= row->failed_checks)
+		fell = MIN(fell, failed - row->failed_checks);
 	if (fell == 0 && row->state == HAP_STATE_UP && now->state == HAP_STATE_DOWN)
-		fell = 1;
-	for (int64_t i = 0; i < fell && i < HISTORY_DOWNS; i++)
-		history_row_down(row, now_ms);
+		return 1;
+	return MIN(fell, FLAPPING_KEPT);
 }
 
 static bool history_is_idle(enum hap_state state)
 {
 	return state == HAP_STATE_DRAIN || state == HAP_STATE_MAINT;
+}
+
+/* Whether a command put a server back since the last poll. A state that the reload has reset is as
+ * old as the process, and one from an outdated server-state-file is older than that poll. */
+static bool history_was_set_ready(const struct history_row *row, const struct hap_row *now,
+				  const struct seen_instance *seen)
+{
+	const int64_t state_s = now->numbers[HAP_LASTCHG];
+	const int64_t uptime_s = seen->signs.is.uptime_s;
+	const bool has_failed = now->numbers[HAP_CHKDOWN] > 0 && now->numbers[HAP_CHKFAIL] != 0;
+	return state_s >= 0 && uptime_s >= 0 && !has_failed && llabs(state_s - uptime_s) > 1 &&
+	       state_s <= (seen->read_ms - row->read_ms) / 1000 + 1;
 }
 
 struct served_readings *history_row_served(struct history_row *row)
@@ -259,8 +261,6 @@ static void history_row_read(struct history_row *row, const struct hap_row *now,
 	bool comparable = row->read_ms >= 0 && seen->comparable;
 	int64_t elapsed = comparable ? seen->read_ms - row->read_ms : -1;
 	row->session_rate = history_rate(row->sessions_total, now->numbers[HAP_STOT], elapsed);
-	if (now->type == HAP_SERVER)
-		stability_add(&row->stability, now, elapsed);
 
 	int64_t queue = now->numbers[HAP_QCUR];
 	if (queue <= 0 || queue < row->queue || row->queue < 0)
@@ -270,8 +270,15 @@ static void history_row_read(struct history_row *row, const struct hap_row *now,
 
 	if (!seen->comparable)
 		row->check_downs = -1;
-	history_count_downs(row, now, now_ms);
-	if (seen->reloaded && history_is_idle(row->state) && !history_is_idle(now->state)) {
+	const int64_t downs = history_count_downs(row, now);
+	for (int64_t i = 0; i < downs; i++)
+		flapping_add(&row->downs, now_ms);
+	if (now->type == HAP_SERVER) {
+		lapses_add(&row->lapses, now, downs, elapsed);
+		lag_add(&row->lag, now, elapsed);
+	}
+	if (seen->reloaded && history_is_idle(row->state) && !history_is_idle(now->state) &&
+	    !history_was_set_ready(row, now, seen)) {
 		row->drain_lost_ms = now_ms;
 		row->was_maint = row->state == HAP_STATE_MAINT;
 	} else if (history_is_idle(now->state)) {
@@ -285,12 +292,13 @@ static void history_row_read(struct history_row *row, const struct hap_row *now,
 	series_push(row->rates,
 		    row->session_rate < 0 ? now->numbers[HAP_RATE] : row->session_rate / 1000);
 
-	row->state = now->state;
+	row->state = hap_has_no_address(now) ? HAP_STATE_UNKNOWN : now->state;
 	row->read_ms = seen->read_ms;
 	row->sessions_total = now->numbers[HAP_STOT];
 	row->bytes_in = now->numbers[HAP_BIN];
 	row->bytes_out = now->numbers[HAP_BOUT];
 	row->check_downs = now->numbers[HAP_CHKDOWN];
+	row->failed_checks = MAX(now->numbers[HAP_CHKFAIL], 0);
 	row->queue = queue;
 	row->state_s = now->numbers[HAP_LASTCHG];
 }
@@ -624,14 +632,6 @@ const struct history_instance *history_instance(const struct history *history, c
 	return keyed_find(&history->instances, name);
 }
 
-size_t history_downs(const struct history_row *row, int64_t window_ms, int64_t now_ms)
-{
-	size_t count = 0;
-	for (uint32_t i = 0; i < row->down_count; i++)
-		count += row->downs[i] > now_ms - window_ms;
-	return count;
-}
-
 void history_reason_done(struct history_reason *reason)
 {
 	free(reason->resource);
@@ -700,8 +700,8 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 {
 	history_shift(&row->read_ms, by_ms);
 	history_shift(&row->drain_lost_ms, by_ms);
-	for (uint32_t i = 0; i < row->down_count; i++)
-		history_shift(&row->downs[i], by_ms);
+	for (size_t i = 0; i < row->downs.count; i++)
+		history_shift(&row->downs.at_ms[i], by_ms);
 	row->course.due_ms = 0;
 	history_shift(&row->silence.ms, by_ms);
 	if (row->peer != NULL)
@@ -756,8 +756,8 @@ void history_clock_set(struct history *history, int64_t by_ms)
 	}
 	for (size_t i = 0; i < history->flaps.count; i++) {
 		struct history_flap *flap = history->flaps.items[i];
-		history_shift(&flap->begun_ms, by_ms);
-		history_shift(&flap->last_ms, by_ms);
+		for (size_t k = 0; k < flap->changes.count; k++)
+			history_shift(&flap->changes.at_ms[k], by_ms);
 	}
 }
 

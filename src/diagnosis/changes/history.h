@@ -18,21 +18,21 @@
 #include "base/vec.h"
 #include "diagnosis/changes/courses.h"
 #include "diagnosis/changes/keyed.h"
+#include "diagnosis/changes/lag.h"
+#include "diagnosis/changes/lapses.h"
 #include "diagnosis/changes/nodes.h"
 #include "diagnosis/changes/old_values.h"
 #include "diagnosis/changes/stopgap.h"
 #include "diagnosis/requests/counts.h"
 #include "diagnosis/requests/lost_requests.h"
 #include "diagnosis/requests/peers.h"
-#include "diagnosis/requests/stability.h"
+#include "model/flapping.h"
 #include "model/haproxy.h"
 #include "model/series.h"
 
 struct cluster;
 struct live_incidents;
 struct problems;
-
-#define HISTORY_DOWNS 8
 
 /* The history of a row of HAProxy. Counters are those of the last reading; -1: unknown. */
 struct history_row {
@@ -41,20 +41,20 @@ struct history_row {
 	const char *proxy;
 	const char *name;
 	enum hap_type type;
-	enum hap_state state;
+	enum hap_state state; /* unknown for an empty DNS slot, which HAProxy shows as MAINT */
 	uint64_t turn; /* the last observation that had the row */
 	int64_t read_ms; /* of the counters */
 	int64_t sessions_total;
 	int64_t bytes_in;
 	int64_t bytes_out;
 	int64_t check_downs;
+	int64_t failed_checks; /* 0 if unknown */
 	int64_t queue;
 	/* Per 1000 seconds between the last two readings; -1 if there are no two of one process: after a restart of the
 	 * counter there is no rate, and so never a negative one. */
 	int64_t session_rate;
 	uint32_t queue_rising; /* readings in a row in which the queue has grown */
-	uint32_t down_count; /* entries of `downs` */
-	int64_t *downs; /* the last HISTORY_DOWNS times that it went down, oldest first; or NULL */
+	struct flapping downs; /* by failed checks */
 	int64_t state_s; /* how long it had been in its state, by HAProxy; -1: not known */
 	int64_t drain_lost_ms; /* when a reload ended its drain or maintenance; -1: none did */
 	bool was_maint; /* which of the two that was */
@@ -62,7 +62,8 @@ struct history_row {
 	struct course_part course; /* likewise */
 	struct course_server trail; /* the same of a server */
 	struct served_silence silence; /* of a server */
-	struct stability stability; /* of a server; it is not saved */
+	struct lapses lapses; /* of a server; they are not saved */
+	struct lag lag; /* likewise */
 	struct peer_readings *peer; /* of a server; NULL: it has not been compared with others */
 	bool was_busy; /* a backend had new sessions at the last reading */
 	int64_t rate_before_reload; /* of a backend: sessions per 1000s in the former process; 0: unknown */
@@ -135,10 +136,7 @@ struct history_loss {
 /* How often a thing has changed its state recently. */
 struct history_flap {
 	char *key;
-	uint32_t count; /* changes in the window that began at `begun_ms` */
-	int64_t begun_ms;
-	int64_t last_ms;
-	bool told;
+	struct flapping changes;
 };
 
 /* This many expired acknowledgments stay stored, since the clock that expired them may be wrong. */
@@ -245,13 +243,8 @@ struct peer_group history_peers(const struct history *history, const struct clus
 /* The process of this instance, or NULL. */
 const struct history_instance *history_instance(const struct history *history, const char *name);
 
-/* How often the row went down in the last `window_ms`. */
-size_t history_downs(const struct history_row *row, int64_t window_ms, int64_t now_ms);
-
-/* Notes that a thing changed its state. True if it has done so more than `most` times within `window_ms`: it is flapping;
- * `first` is set if it has just begun to. */
-bool history_flapped(struct history *history, const char *thing, unsigned most, int64_t window_ms,
-		     int64_t now_ms, bool *first);
+/* Notes that a thing changed its state. True if it is flapping; `first` is set if that is new. */
+bool history_flapped(struct history *history, const char *thing, int64_t now_ms, bool *first);
 
 /* Acknowledges a problem until a time; `subject` NULL means every subject. Replaces an earlier acknowledgement with the same
  * key, and deletes it if `until_ms` is past. */
@@ -271,7 +264,6 @@ struct history_since *history_add_since(struct history *history, const char *cod
 					const char *subject, int64_t seen_ms, bool told);
 struct history_row *history_row_add(struct history *history, const char *instance,
 				    const struct hap_row *as);
-void history_row_down(struct history_row *row, int64_t now_ms);
 struct served_readings *history_row_served(struct history_row *row);
 struct peer_readings *history_row_peer(struct history_row *row);
 /* Other findings on a HAProxy: a certificate that clients do not accept any more (NULL: it has none), and another HAProxy on

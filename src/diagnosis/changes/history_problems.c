@@ -111,7 +111,7 @@ bool history_was_reported(const struct history *history, const char *code, const
 
 /* Each time the list doubles, forgets what has been stable for a window. If names come and go
  * faster than that, the older half goes as well, except for what is flapping. */
-static void history_sweep_flaps(struct history *history, int64_t window_ms, int64_t now_ms)
+static void history_sweep_flaps(struct history *history, int64_t now_ms)
 {
 	struct keyed *flaps = &history->flaps;
 	const size_t count = flaps->count;
@@ -120,37 +120,28 @@ static void history_sweep_flaps(struct history *history, int64_t window_ms, int6
 	const bool is_crowded = count >= FLAPS_CROWDED_FROM && count >= 2 * history->proxy_count;
 	for (size_t i = 0; i < count; i++) {
 		const struct history_flap *flap = flaps->items[i];
-		const bool is_stable = now_ms - flap->last_ms > window_ms;
-		if (is_stable || (is_crowded && i < count / 2 && !flap->told))
+		const bool is_stable =
+			flapping_count(&flap->changes, FLAPPING_CHANGES, now_ms) == 0;
+		if (is_stable || (is_crowded && i < count / 2 &&
+				  !flapping_holds(&flap->changes, FLAPPING_CHANGES, now_ms)))
 			keyed_drop(flaps, i);
 	}
 	keyed_compact(flaps);
 }
 
-bool history_flapped(struct history *history, const char *thing, unsigned most, int64_t window_ms,
-		     int64_t now_ms, bool *first)
+bool history_flapped(struct history *history, const char *thing, int64_t now_ms, bool *first)
 {
 	struct keyed *flaps = &history->flaps;
 	struct history_flap *flap = keyed_find(flaps, thing);
 	if (flap == NULL) {
-		history_sweep_flaps(history, window_ms, now_ms);
+		history_sweep_flaps(history, now_ms);
 		flap = keyed_add(flaps, xstrdup(thing), sizeof(*flap));
-		flap->begun_ms = flap->last_ms = now_ms;
 	}
-	/* A thing flaps until it has been stable for a window. Before that, changes are counted for a window from the first
-	 * one on. */
-	bool calm = now_ms - flap->last_ms > window_ms;
-	bool over = !flap->told && now_ms - flap->begun_ms > window_ms;
-	if (calm || over) {
-		flap->count = 0;
-		flap->begun_ms = now_ms;
-		flap->told = false;
-	}
-	flap->count++;
-	flap->last_ms = now_ms;
-	*first = flap->count > most && !flap->told;
-	flap->told = flap->told || flap->count > most;
-	return flap->told;
+	const bool was_flapping = flapping_holds(&flap->changes, FLAPPING_CHANGES, now_ms);
+	flapping_add(&flap->changes, now_ms);
+	const bool is_flapping = flapping_holds(&flap->changes, FLAPPING_CHANGES, now_ms);
+	*first = is_flapping && !was_flapping;
+	return is_flapping;
 }
 
 /* The caller frees the key. */

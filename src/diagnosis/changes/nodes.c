@@ -168,9 +168,6 @@ static bool nodes_is_forming(const struct pacemaker *pacemaker)
 	return pacemaker->summary.dc_present == TRI_FALSE;
 }
 
-/* A link flaps if it fails twice within this time. */
-#define FLAP_MS INT64_C(30000)
-
 /* If all links fail together, the node has. */
 static void nodes_note_links(struct history_node *node, const struct cluster_node *now,
 			     int64_t now_ms)
@@ -185,10 +182,8 @@ static void nodes_note_links(struct history_node *node, const struct cluster_nod
 			continue;
 		struct history_link *known = &node->links[link->id];
 		if (known->is_up && link->connected == TRI_FALSE && is_reached &&
-		    peer->local != TRI_TRUE) {
-			known->down_ms[1] = known->down_ms[0];
-			known->down_ms[0] = now_ms;
-		}
+		    peer->local != TRI_TRUE)
+			flapping_add(&known->drops, now_ms);
 		known->is_up = link->connected == TRI_TRUE && peer->local != TRI_TRUE;
 	}
 }
@@ -199,12 +194,10 @@ int64_t nodes_link_flap_ms(const struct history_nodes *nodes, const char *node, 
 	const struct history_node *known = keyed_find(&nodes->members, node);
 	if (known == NULL || link < 0 || link >= HISTORY_LINKS)
 		return -1;
-	const int64_t *down_ms = known->links[link].down_ms;
-	const int64_t apart_ms = down_ms[0] - down_ms[1];
-	const int64_t age_ms = now_ms - down_ms[0];
-	if (down_ms[1] == 0 || apart_ms > FLAP_MS || age_ms < 0 || age_ms > 3 * apart_ms)
+	const struct flapping *drops = &known->links[link].drops;
+	if (now_ms < flapping_last_ms(drops) || !flapping_is_active(drops, FLAPPING_DROPS, now_ms))
 		return -1;
-	return apart_ms;
+	return flapping_pace_ms(drops, FLAPPING_DROPS);
 }
 
 void nodes_observe(struct history_nodes *nodes, const struct cluster *cluster,

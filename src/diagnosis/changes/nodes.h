@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "diagnosis/changes/keyed.h"
+#include "model/flapping.h"
 
 struct arena;
 struct cluster;
@@ -33,8 +34,7 @@ enum history_left {
 /* A corosync link to a node. It is not saved. */
 struct history_link {
 	bool is_up;
-	int64_t down_ms
-		[2]; /* when it last failed while another link stayed up, the newest first; 0: never */
+	struct flapping drops; /* while another link stayed up */
 };
 
 /* A member node of Pacemaker. */
@@ -109,7 +109,7 @@ const struct pcmk_failure *nodes_fatal_failure(const struct history_nodes *nodes
  * unknown. */
 int64_t nodes_clock_offset_ms(const struct history_nodes *nodes, const char *node, int64_t now_ms);
 
-/* The time between the last two failures of a link to a node, if it is short and the next failure is not overdue; else -1. */
+/* The time between the failures of a link to a node, if it is flapping; else -1. */
 int64_t nodes_link_flap_ms(const struct history_nodes *nodes, const char *node, int32_t link,
 			   int64_t now_ms);
 

@@ -9,13 +9,19 @@
 /* A single reading waits this long for another lapse. */
 #define AWAITED_MS 4000
 
-const struct stability *unstable_find(const struct history *history, const struct cluster *cluster,
-				      size_t row)
+static const struct history_row *unstable_row(const struct history *history,
+					      const struct cluster *cluster, size_t row)
 {
-	static const struct stability unread;
+	static const struct history_row unread;
 	const struct history_row *kept =
 		history == NULL ? NULL : history_proxy(history, cluster, row);
-	return kept == NULL ? &unread : &kept->stability;
+	return kept == NULL ? &unread : kept;
+}
+
+const struct lapses *unstable_find(const struct history *history, const struct cluster *cluster,
+				   size_t row)
+{
+	return &unstable_row(history, cluster, row)->lapses;
 }
 
 /* The other servers that get clients. */
@@ -29,7 +35,7 @@ static struct unstable_peers unstable_compare(const struct history *history,
 					      const struct cluster *cluster, size_t row)
 {
 	struct unstable_peers peers = { 0 };
-	const struct stability *own = unstable_find(history, cluster, row);
+	const struct history_row *own = unstable_row(history, cluster, row);
 	const uint32_t service = cluster->proxies[row].service;
 	if (service == 0 || cluster->services[service - 1].servers_total > PEERS_MAX)
 		return peers;
@@ -38,28 +44,33 @@ static struct unstable_peers unstable_compare(const struct history *history,
 		const struct cluster_proxy *other = &cluster->proxies[i];
 		if (i == row || other->spare || !hap_gets_clients(other->row))
 			continue;
-		const struct stability *peer = unstable_find(history, cluster, i);
+		const struct history_row *peer = unstable_row(history, cluster, i);
 		peers.count++;
-		peers.steadier += stability_is_steadier(peer, own);
-		peers.quicker += stability_is_quicker(peer, other->row, own);
+		peers.steadier += lapses_is_steadier(&peer->lapses, &own->lapses);
+		peers.quicker += lag_is_quicker(&peer->lag, other->row, &own->lag);
 	}
 	return peers;
 }
 
-enum stability_verdict unstable_judge(const struct history *history, const struct cluster *cluster,
-				      size_t row)
+size_t unstable_count_lapses(const struct history *history, const struct cluster *cluster,
+			     size_t row)
 {
-	const enum stability_verdict verdict =
-		stability_judge(unstable_find(history, cluster, row));
-	if (verdict == STABILITY_STEADY || cluster->proxies[row].spare)
-		return STABILITY_STEADY;
+	const size_t count = unstable_find(history, cluster, row)->count;
+	if (count == 0 || cluster->proxies[row].spare)
+		return 0;
 	const struct unstable_peers peers = unstable_compare(history, cluster, row);
-	return peers.steadier > 0 && peers.steadier * 2 >= peers.count ? verdict : STABILITY_STEADY;
+	return peers.steadier > 0 && peers.steadier * 2 >= peers.count ? count : 0;
+}
+
+bool unstable_flaps(const struct history *history, const struct cluster *cluster, size_t row)
+{
+	return lapses_are_flapping(unstable_find(history, cluster, row)) &&
+	       unstable_count_lapses(history, cluster, row) > 0;
 }
 
 bool unstable_lags(const struct history *history, const struct cluster *cluster, size_t row)
 {
-	if (!unstable_find(history, cluster, row)->lags)
+	if (!unstable_row(history, cluster, row)->lag.persists)
 		return false;
 	const struct unstable_peers peers = unstable_compare(history, cluster, row);
 	return peers.count > 0 && peers.quicker == peers.count;
@@ -67,8 +78,8 @@ bool unstable_lags(const struct history *history, const struct cluster *cluster,
 
 bool unstable_is_undecided(const struct history *history, const struct cluster *cluster, size_t row)
 {
-	const enum stability_verdict verdict = unstable_judge(history, cluster, row);
-	return (verdict == STABILITY_LAPSED || verdict == STABILITY_SUSPECT) &&
+	const struct lapses *lapses = unstable_find(history, cluster, row);
+	return lapses_quiet_ms(lapses) < AWAITED_MS && !lapses_are_flapping(lapses) &&
 	       hap_gets_clients(cluster->proxies[row].row) &&
-	       unstable_find(history, cluster, row)->calm_ms < AWAITED_MS;
+	       unstable_count_lapses(history, cluster, row) > 0;
 }

@@ -96,11 +96,12 @@ static void comparisons_add_outlier(struct rule_context *ctx, size_t row, int64_
 static const char *comparisons_lapse_evidence(struct rule_context *ctx, size_t row)
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
-	const struct stability *series = unstable_find(ctx->acks, ctx->cluster, row);
+	const struct lapses *series = unstable_find(ctx->acks, ctx->cluster, row);
 	return rules_text(
-		ctx, "haproxy:%s: %s/%s failed or stalled %u times, and went down %u times, in %s",
-		server->instance, server->row->proxy, server->row->name, series->lapses,
-		series->downs, CLOCK_DURATION(series->series_ms));
+		ctx,
+		"haproxy:%s: %s/%s failed or stalled %zu times, and went down %zu times, in %s",
+		server->instance, server->row->proxy, server->row->name, series->count,
+		series->downs.count, CLOCK_DURATION(series->series_ms));
 }
 
 /* One that keeps going down is left to the rule on flapping. */
@@ -108,21 +109,20 @@ static void comparisons_check_stability(struct rule_context *ctx, size_t row)
 {
 	const struct cluster *c = ctx->cluster;
 	const struct history_row *kept = history_proxy(ctx->acks, c, row);
-	if (kept == NULL || kept->stability.downs > 0 ||
-	    unstable_judge(ctx->acks, c, row) != STABILITY_UNSTABLE ||
+	if (kept == NULL || kept->lapses.downs.count > 0 || !unstable_flaps(ctx->acks, c, row) ||
 	    !hap_gets_clients(c->proxies[row].row))
 		return;
 	struct problem *p = comparisons_add_server(ctx, row, "failing intermittently");
 	if (p == NULL)
 		return;
-	p->said.why = rules_text(ctx, "checks or connections failed or stalled %u times in %s",
-				 kept->stability.lapses, CLOCK_DURATION(kept->stability.series_ms));
+	p->said.why = rules_text(ctx, "checks or connections failed or stalled %zu times in %s",
+				 kept->lapses.count, CLOCK_DURATION(kept->lapses.series_ms));
 	p->evidence = comparisons_lapse_evidence(ctx, row);
 }
 
 static void comparisons_add_lagging(struct rule_context *ctx, size_t row)
 {
-	const int64_t waiting = history_proxy(ctx->acks, ctx->cluster, row)->stability.waiting;
+	const int64_t waiting = history_proxy(ctx->acks, ctx->cluster, row)->lag.waiting;
 	struct problem *p = comparisons_add_worse(ctx, row, "far slower");
 	if (p != NULL)
 		p->said.why = rules_text(ctx, "%" PRId64 " requests are waiting for it", waiting);
@@ -199,8 +199,8 @@ static bool comparisons_is_node_unstable(const struct rule_context *ctx,
 		    (!hap_gets_clients(server->row) && server->row->state != HAP_STATE_DOWN))
 			continue;
 		used++;
-		suspects += unstable_judge(ctx->acks, ctx->cluster, node->servers[i]) >=
-			    STABILITY_SUSPECT;
+		suspects += unstable_count_lapses(ctx->acks, ctx->cluster, node->servers[i]) > 1 ||
+			    unstable_flaps(ctx->acks, ctx->cluster, node->servers[i]);
 	}
 	return suspects >= 2 && suspects * 2 > used;
 }
@@ -212,8 +212,7 @@ static void comparisons_check_node(struct rule_context *ctx, size_t n)
 	const char *checked = NULL; /* the rows of one HAProxy follow each other */
 	for (size_t i = 0; i < node->server_count; i++) {
 		const size_t row = node->servers[i];
-		if (c->proxies[row].instance == checked ||
-		    unstable_judge(ctx->acks, c, row) != STABILITY_UNSTABLE)
+		if (c->proxies[row].instance == checked || !unstable_flaps(ctx->acks, c, row))
 			continue;
 		checked = c->proxies[row].instance;
 		struct problem *p = comparisons_is_node_unstable(ctx, node, checked)

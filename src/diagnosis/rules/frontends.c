@@ -98,6 +98,9 @@ void rule_sessions_near(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->haproxy.near.count; i++) {
 		const struct sighting *s = &ctx->haproxy.near.items[i];
+		if (proxy_views_row(ctx, s)->type == HAP_SERVER &&
+		    !rules_settles(ctx, s->subject, ctx->limits->queue_ms))
+			continue;
 		frontends_add_limit(ctx, s, "near the session limit",
 				    frontends_queue_words(ctx, s));
 	}

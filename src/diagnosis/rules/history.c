@@ -130,7 +130,7 @@ static void history_add_looping(struct rule_context *ctx, const struct pcmk_hist
 	if (fails == NULL)
 		return;
 	int64_t times = fails->count - fails->first;
-	if (times < (int64_t)ctx->limits->flap_downs || !history_keeps_failing(ctx, fails, times))
+	if (times < FLAPPING_FAILURES || !history_keeps_failing(ctx, fails, times))
 		return;
 	struct problem *p = rules_add_on_node(ctx, h->resource, h->node);
 	if (p == NULL)
@@ -162,17 +162,6 @@ void rule_resource_looping(struct rule_context *ctx)
 	}
 }
 
-/* How often a flapping server went down recently; 0: it does not flap. It does until it has been stable for the whole
- * window. */
-static size_t history_flapping_downs(const struct rule_context *ctx, const struct history_row *row,
-				     const char *subject)
-{
-	size_t downs = history_downs(row, ctx->limits->flap_window_ms, ctx->now_ms);
-	bool flaps = downs >= ctx->limits->flap_downs ||
-		     (downs > 0 && rules_was_reported(ctx, ctx->rule->id, subject));
-	return flaps ? downs : 0;
-}
-
 /* A server that flapped is no longer a warning once it has been up for this long. */
 #define STABLE_MS (2 * CLOCK_MINUTE_MS)
 
@@ -180,28 +169,26 @@ static size_t history_flapping_downs(const struct rule_context *ctx, const struc
  * more than a minute apart are separate incidents. */
 static bool history_is_out_of_step(const struct rule_context *ctx, const struct history_row *row)
 {
-	if (!ctx->history->is_continuous || row->down_count < 3)
-		return false;
-	const int64_t *last = &row->downs[row->down_count - 1];
-	const int64_t pace_ms = MAX(last[0] - last[-1], last[-1] - last[-2]);
-	return pace_ms > CLOCK_MINUTE_MS || ctx->now_ms - *last > 2 * pace_ms + SERVED_PAUSE_MS;
+	return ctx->history->is_continuous &&
+	       (flapping_pace_ms(&row->downs, FLAPPING_OUTAGES) > CLOCK_MINUTE_MS ||
+		!flapping_is_active(&row->downs, FLAPPING_OUTAGES, ctx->now_ms));
 }
 
 static bool history_is_stable(const struct rule_context *ctx, const struct history_row *row)
 {
 	return row->state == HAP_STATE_UP &&
-	       ctx->now_ms - row->downs[row->down_count - 1] >= STABLE_MS &&
+	       ctx->now_ms - flapping_last_ms(&row->downs) >= STABLE_MS &&
 	       (row->state_s < 0 || row->state_s >= STABLE_MS / CLOCK_SECOND_MS);
 }
 
-static void history_add_flapping(struct rule_context *ctx, size_t i, const char *subject,
-				 size_t downs)
+static void history_add_flapping(struct rule_context *ctx, size_t i, const char *subject)
 {
 	const struct cluster_proxy *proxy = &ctx->cluster->proxies[i];
 	const struct history_row *row = history_proxy(ctx->history, ctx->cluster, i);
 	struct problem *p = proxy_views_add_proxy(ctx, proxy);
 	if (p == NULL)
 		return;
+	const size_t downs = flapping_count(&row->downs, FLAPPING_OUTAGES, ctx->now_ms);
 	/* For a server that is up the check only reports success. */
 	bool up = proxy->row->state == HAP_STATE_UP;
 	p->said = (struct statement){
@@ -210,14 +197,14 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 		.verb = VERB_WENT,
 		.state = rules_words(ctx, "down ",
 				     downs == 1 ? "once" : rules_text(ctx, "%zu times", downs),
-				     " in the last ", CLOCK_DURATION(ctx->limits->flap_window_ms)),
+				     " in the last ", CLOCK_DURATION(FLAPPING_WINDOW_MS)),
 		.reason = up ? "now up" : proxy_views_check_words(ctx, proxy->row),
 	};
 	p->evidence = rules_text(ctx, "haproxy:%s: %s status=\"%s\", last went down %s %s",
 				 proxy->instance, subject, text_or(proxy->row->status, "?"),
-				 CLOCK_AGO(ctx->now_ms - row->downs[row->down_count - 1]),
+				 CLOCK_AGO(ctx->now_ms - flapping_last_ms(&row->downs)),
 				 clock_ago_word());
-	p->since_ms = row->downs[row->down_count - downs];
+	p->since_ms = row->downs.at_ms[row->downs.count - downs];
 	if (history_is_stable(ctx, row)) {
 		grade_note(p, GRADE_HARMLESS);
 		p->said.reason = "now stable";
@@ -275,12 +262,9 @@ void rule_server_flapping(struct rule_context *ctx)
 	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
 		const struct cluster_proxy *proxy = &ctx->cluster->proxies[i];
 		const struct history_row *row = history_proxy(ctx->history, ctx->cluster, i);
-		if (proxy->row->type != HAP_SERVER || row == NULL || row->down_count == 0)
-			continue;
-		const char *subject = proxy_views_server_subject(ctx, proxy->row);
-		size_t downs = history_flapping_downs(ctx, row, subject);
-		if (downs > 0)
-			history_add_flapping(ctx, i, subject, downs);
+		if (proxy->row->type == HAP_SERVER && row != NULL &&
+		    flapping_holds(&row->downs, FLAPPING_OUTAGES, ctx->now_ms))
+			history_add_flapping(ctx, i, proxy_views_server_subject(ctx, proxy->row));
 	}
 	if (ctx->slices.at == 0)
 		history_join_flapping(ctx);

@@ -434,7 +434,9 @@
 	X(rule_server_standby, PROBLEM_SERVER_UP_ON_STANDBY_NODE, SEVERITY_WARNING, PROBLEM_SIGN, \
 	  "NOT DRAINED", "HAProxy is sending requests to a node that is in standby.") \
 	X(rule_sessions_near, PROBLEM_SESSIONS_NEAR_LIMIT, SEVERITY_WARNING, PROBLEM_RISK, \
-	  "NEARLY FULL", "A frontend, listener or server is close to its session limit.") \
+	  "NEARLY FULL", \
+	  "A frontend, listener or server is close to its session limit. A running holter " \
+	  "allows a server 10s to work off a burst.") \
 	X(rule_backend_unused, PROBLEM_BACKEND_UNUSED, SEVERITY_INFO, PROBLEM_SIGN, "UNUSED", \
 	  "A backend is down, but no rule in haproxy.cfg leads to it.") \
 	X(rule_backend_unknown, PROBLEM_BACKEND_UNKNOWN, SEVERITY_INFO, PROBLEM_SIGN, "NOT FOUND", \
@@ -490,7 +492,8 @@
 	  "A resource operation has been pending for several minutes.", .of_pacemaker = true) \
 	X(rule_server_flapping, PROBLEM_SERVER_FLAPPING, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "FLAPPING", \
-	  "A server goes down repeatedly. This is informational once that has stopped.") \
+	  "Failed checks took a server down three times in 10 minutes. This is informational " \
+	  "once that has stopped.") \
 	X(rule_queue_growing, PROBLEM_QUEUE_GROWING, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "QUEUE GROWING", "A backend or server queue is growing with each poll.") \
 	X(rule_drain_lost, PROBLEM_DRAIN_LOST, SEVERITY_WARNING, PROBLEM_RISK, "DRAIN LOST", \

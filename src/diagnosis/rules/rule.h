@@ -19,8 +19,7 @@ struct problem_limits {
 	int64_t stopped_ms; /* a resource that moves is stopped for a moment */
 	int64_t reload_ms; /* the HAProxys of a cluster get a new configuration one by one */
 	int64_t unread_ms; /* nobody can read the configuration while a DC is elected */
-	int64_t flap_window_ms;
-	unsigned flap_downs; /* of a server in that window */
+	int64_t queue_ms; /* a server's maxconn exists to queue bursts */
 	unsigned queue_readings; /* in a row, each with a longer queue */
 	int64_t news_ms; /* how long a reload is reported */
 	int64_t drain_lost_ms; /* how long a lost drain is reported */

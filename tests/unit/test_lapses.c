@@ -4,7 +4,8 @@
 /* What counts as a lapse of one server, and when it lags. */
 
 #include "base/attr.h"
-#include "diagnosis/requests/stability.h"
+#include "diagnosis/changes/lag.h"
+#include "diagnosis/changes/lapses.h"
 #include "support/test.h"
 
 static struct hap_row server_with(int64_t requests)
@@ -19,34 +20,33 @@ static void a_first_reading_has_a_lapse_only_if_it_is_recent(void **state)
 	static const struct {
 		const char *status;
 		int64_t downs, changed_s, check_ms;
-		enum stability_verdict verdict;
+		size_t count;
 	} rows[] = {
-		{ "UP", 0, 1, 5, STABILITY_STEADY },      { "UP", 9, 600, 5, STABILITY_STEADY },
-		{ "UP", 9, -1, 5, STABILITY_STEADY },     { "UP", 9, 1, 5, STABILITY_LAPSED },
-		{ "UP", 0, 600, 1500, STABILITY_LAPSED }, { "UP 1/3", 0, 600, 5, STABILITY_LAPSED },
+		{ "UP", 0, 1, 5, 0 }, { "UP", 9, 600, 5, 0 },    { "UP", 9, -1, 5, 0 },
+		{ "UP", 9, 1, 5, 1 }, { "UP", 0, 600, 1500, 1 }, { "UP 1/3", 0, 600, 5, 1 },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct stability stability = { 0 };
+		struct lapses lapses = { 0 };
 		struct hap_row row = server_with(100);
 		row.status = rows[i].status;
-		row.numbers[HAP_CHKDOWN] = rows[i].downs;
+		row.numbers[HAP_CHKDOWN] = row.numbers[HAP_CHKFAIL] = rows[i].downs;
 		row.numbers[HAP_LASTCHG] = rows[i].changed_s;
 		row.numbers[HAP_CHECK_DURATION] = rows[i].check_ms;
-		stability_add(&stability, &row, -1);
-		assert_int_equal(stability_judge(&stability), rows[i].verdict);
+		lapses_add(&lapses, &row, 0, -1);
+		assert_int_equal(lapses.count, rows[i].count);
 	}
 }
 
 /* One letter for each reading of an idle server. "." good, "f" a check has failed, "F" it is still failing, "d" down, "s" a new slow
  * check, "S" the same one again, "?" a check is running. */
-static struct stability stability_of(const char *readings)
+static struct lapses lapses_of(const char *readings)
 {
-	struct stability stability = { 0 };
+	struct lapses lapses = { 0 };
 	struct hap_row row = server_with(100);
 	int64_t slow_ms = 1500;
-	stability_add(&stability, &row, -1);
+	lapses_add(&lapses, &row, 0, -1);
 	for (const char *letter = readings; *letter != '\0'; letter++) {
-		row.numbers[HAP_CHKDOWN] += *letter == 'd' && row.state == HAP_STATE_UP;
+		const int64_t downs = *letter == 'd' && row.state == HAP_STATE_UP;
 		row.numbers[HAP_CHKFAIL] += *letter == 'f';
 		row.state = *letter == 'd' ? HAP_STATE_DOWN : HAP_STATE_UP;
 		row.status = *letter == 'f' || *letter == 'F' ? "UP 1/3" : "UP";
@@ -54,59 +54,59 @@ static struct stability stability_of(const char *readings)
 		row.numbers[HAP_CHECK_DURATION] = *letter == 's' || *letter == 'S' ? slow_ms : 5;
 		if (*letter == '?')
 			row.numbers[HAP_CHECK_DURATION] = -1;
-		stability_add(&stability, &row, 2000);
+		lapses_add(&lapses, &row, downs, 2000);
 	}
-	return stability;
+	return lapses;
 }
 
 static void lapses_are_separate_only_if_the_server_worked_in_between(void **state)
 {
 	static const struct {
 		const char *readings;
-		enum stability_verdict verdict;
+		size_t count;
+		bool flaps;
 	} rows[] = {
-		{ "...", STABILITY_STEADY },   { "fff", STABILITY_LAPSED },
-		{ "fFfFf", STABILITY_LAPSED }, { "fddf", STABILITY_LAPSED },
-		{ "f.f", STABILITY_SUSPECT },  { "f.f.f", STABILITY_UNSTABLE },
-		{ "d.d", STABILITY_UNSTABLE }, { "sss", STABILITY_UNSTABLE },
-		{ "sS?S", STABILITY_LAPSED },  { "f.f......f", STABILITY_LAPSED },
+		{ "...", 0, false },        { "fff", 1, false }, { "fFfFf", 1, false },
+		{ "fddf", 1, false },       { "f.f", 2, false }, { "f.f.f", 3, true },
+		{ "d.d", 2, true },         { "sss", 3, true },  { "sS?S", 1, false },
+		{ "f.f......f", 1, false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		const struct stability stability = stability_of(rows[i].readings);
-		if (stability_judge(&stability) != rows[i].verdict)
+		const struct lapses lapses = lapses_of(rows[i].readings);
+		if (lapses.count != rows[i].count || lapses_are_flapping(&lapses) != rows[i].flaps)
 			fail_msg("%s", rows[i].readings);
 	}
 }
 
 static void a_peer_is_steadier_only_without_a_lapse_during_the_series(void **state)
 {
-	const struct stability own = stability_of("....f.f.f");
-	const struct stability before = stability_of(".f.......");
-	const struct stability during = stability_of(".....f...");
-	assert_true(stability_is_steadier(&before, &own));
-	assert_false(stability_is_steadier(&during, &own));
+	const struct lapses own = lapses_of("....f.f.f");
+	const struct lapses before = lapses_of(".f.......");
+	const struct lapses during = lapses_of(".....f...");
+	assert_true(lapses_is_steadier(&before, &own));
+	assert_false(lapses_is_steadier(&during, &own));
 }
 
 static void retries_are_a_lapse_unless_they_are_few_or_usual(void **state)
 {
 	static const struct {
 		int64_t requests_before, retries_before, retries_of_100;
-		enum stability_verdict verdict;
+		size_t count;
 	} rows[] = {
-		{ 10000, 0, 10, STABILITY_LAPSED },
-		{ 10000, 0, 4, STABILITY_STEADY },
-		{ 10000, 100, 10, STABILITY_STEADY },
-		{ 100, 1, 10, STABILITY_LAPSED },
+		{ 10000, 0, 10, 1 },
+		{ 10000, 0, 4, 0 },
+		{ 10000, 100, 10, 0 },
+		{ 100, 1, 10, 1 },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct stability stability = { 0 };
+		struct lapses lapses = { 0 };
 		struct hap_row row = server_with(rows[i].requests_before);
 		row.numbers[HAP_WRETR] = rows[i].retries_before;
-		stability_add(&stability, &row, -1);
+		lapses_add(&lapses, &row, 0, -1);
 		row = server_with(rows[i].requests_before + 100);
 		row.numbers[HAP_WRETR] = rows[i].retries_before + rows[i].retries_of_100;
-		stability_add(&stability, &row, 2000);
-		assert_int_equal(stability_judge(&stability), rows[i].verdict);
+		lapses_add(&lapses, &row, 0, 2000);
+		assert_int_equal(lapses.count, rows[i].count);
 	}
 }
 
@@ -119,14 +119,27 @@ static void a_server_lags_until_its_backlog_has_drained(void **state)
 		{ 100, 0, false }, { 101, 3, false }, { 102, 6, true },
 		{ 120, 3, true },  { 130, 1, false },
 	};
-	struct stability stability = { 0 };
+	struct lag lag = { 0 };
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct hap_row row = server_with(rows[i].answered);
 		row.numbers[HAP_STOT] += rows[i].waiting;
 		row.numbers[HAP_SCUR] = rows[i].waiting;
-		stability_add(&stability, &row, 2000);
-		assert_int_equal(stability.lags, rows[i].lags);
+		lag_add(&lag, &row, 2000);
+		assert_int_equal(lag.persists, rows[i].lags);
 	}
+}
+
+static void a_long_poll_that_times_out_is_no_lapse(void **state)
+{
+	struct lapses lapses = { 0 };
+	struct hap_row row = server_with(100);
+	lapses_add(&lapses, &row, 0, -1);
+	row.numbers[HAP_ERESP]++;
+	lapses_add(&lapses, &row, 0, 2000);
+	assert_int_equal(lapses.count, 0);
+	row.numbers[HAP_ECON]++;
+	lapses_add(&lapses, &row, 0, 2000);
+	assert_int_equal(lapses.count, 1);
 }
 
 int main(void)
@@ -137,6 +150,7 @@ int main(void)
 		cmocka_unit_test(a_peer_is_steadier_only_without_a_lapse_during_the_series),
 		cmocka_unit_test(retries_are_a_lapse_unless_they_are_few_or_usual),
 		cmocka_unit_test(a_server_lags_until_its_backlog_has_drained),
+		cmocka_unit_test(a_long_poll_that_times_out_is_no_lapse),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
