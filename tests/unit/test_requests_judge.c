@@ -160,6 +160,28 @@ static void a_burst_expires_only_without_requests(void **state)
 	assert_int_equal(play(&b, 0, 20), SEVERITY_OK);
 }
 
+static void a_periodic_check_waits_out_a_scan_but_not_a_lost_route(void **state)
+{
+	static const struct judge_policy policy = { .pace = JUDGE_PERIODIC, .is_unrouted = true };
+	static const struct {
+		int64_t failed[2]; /* of 5000 in each run */
+		enum severity level[2];
+	} rows[] = {
+		{ { 140, 15 }, { SEVERITY_OK, SEVERITY_OK } },
+		{ { 140, 130 }, { SEVERITY_OK, SEVERITY_WARNING } },
+		{ { 1500, 1500 }, { SEVERITY_CRITICAL, SEVERITY_CRITICAL } },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct judge judge = { 0 };
+		judge_add(&judge, (struct judge_sum){ 15, 5000, 60000 }, &policy);
+		for (size_t run = 0; run < 2; run++) {
+			judge_add(&judge, (struct judge_sum){ rows[i].failed[run], 5000, 60000 },
+				  &policy);
+			assert_int_equal(judge.level, rows[i].level[run]);
+		}
+	}
+}
+
 int main(void)
 {
 	const char *seed = getenv("JUDGE_SEED");
@@ -170,6 +192,7 @@ int main(void)
 		cmocka_unit_test(a_steady_share_has_its_level),
 		cmocka_unit_test(a_bad_release_never_becomes_usual),
 		cmocka_unit_test(a_burst_expires_only_without_requests),
+		cmocka_unit_test(a_periodic_check_waits_out_a_scan_but_not_a_lost_route),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -318,13 +318,23 @@ static bool judge_is_fading(const struct judge *j, const struct judge_limits *l)
 	return false;
 }
 
+/* A periodic check cannot tell a scan from the loss of a minor route until its next run. */
+static bool judge_may_be_scan(const struct judge *j, const struct judge_policy *p,
+			      const struct judge_limits *l)
+{
+	return p->is_unrouted && p->pace == JUDGE_PERIODIC &&
+	       judge_ratio(judge_segment(j)) < HIGH_SHARE &&
+	       (j->count == 1 || judge_is_fading(j, l));
+}
+
 /* The level that the segment proves. */
 static enum severity judge_prove(const struct judge *j, const struct judge_policy *p,
 				 const struct judge_limits *l)
 {
 	const struct judge_sum sum = judge_segment(j);
 	const double share = judge_ratio(sum);
-	if (sum.failed < (share >= MOST_SHARE ? FEW_LEAST : ALARM_LEAST))
+	if (sum.failed < (share >= MOST_SHARE ? FEW_LEAST : ALARM_LEAST) ||
+	    judge_may_be_scan(j, p, l))
 		return SEVERITY_OK;
 	const bool waits = p->pace == JUDGE_CONTINUOUS && !p->is_hanging;
 	const bool has_lasted =
