@@ -7,6 +7,7 @@
 #include <sys/param.h>
 #include <unistd.h>
 
+#include "base/attr.h"
 #include "base/clock.h"
 #include "base/text.h"
 #include "config/settings.h"
@@ -20,6 +21,10 @@
 #include "history/index/index_incidents.h"
 #include "history/index/index_transitions.h"
 #include "history/outages/account_causes.h"
+#include "history/recording/request_log.h"
+#include "history/timeline/past_requests.h"
+#include "model/day.h"
+#include "model/purpose.h"
 
 /* So few periods are indexed in a moment. */
 #define QUIET_PERIODS 4
@@ -53,6 +58,13 @@ static int64_t past_outages_find_end(struct past_outages *outages, const struct 
 	return past->until_ms > end_ms ? MIN(past->until_ms, outages->to_ms) : end_ms;
 }
 
+static struct past_requests past_outages_requests(const struct past_outages *outages,
+						  const struct cluster_settings *cluster)
+{
+	return (struct past_requests){ index_counters_source(&outages->index), cluster->purposes,
+				       cluster->purpose_count };
+}
+
 /* Makes the timeline and the account from a recording's index. Returns the end of the data. */
 static int64_t past_outages_read_index(struct past_outages *outages, const struct past *past,
 				       const struct cluster_settings *cluster,
@@ -65,8 +77,8 @@ static int64_t past_outages_read_index(struct past_outages *outages, const struc
 	outages->index =
 		indexer_open(past, &recorded, span->since_ms - TIMELINE_COUNTERS_MS, outages->to_ms,
 			     isatty(STDERR_FILENO) ? past_outages_show_progress : NULL);
-	const struct numbers_source counters = index_counters_source(&outages->index);
-	const struct timeline_index events = { index_events_read, &outages->index, &counters };
+	const struct past_requests requests = past_outages_requests(outages, cluster);
+	const struct timeline_index events = { index_events_read, &outages->index, &requests };
 	outages->timeline = timeline_make_indexed(past, span, recorded.zone, &events);
 	const int64_t end_ms = past_outages_find_end(outages, past, span);
 	if (outages->from_ms < past->from_ms)
@@ -202,6 +214,39 @@ struct past_outages past_outages_read_events(struct past *past,
 	/* Only the states show which of these incidents a removal has ended. */
 	past_outages_done(&outages);
 	return past_outages_read(past, cluster, span, now_ms);
+}
+
+/* A record at either end of the span counts in proportion. */
+static void past_outages_add_requests(void *user, UNUSED const char *haproxy,
+				      const struct traffic *rows, size_t count)
+{
+	struct past_outages *outages = user;
+	const struct past *past = outages->index.past;
+	const int64_t from_ms = MAX(rows->from_ms, past->from_ms);
+	const int64_t within_ms = MIN(rows->to_ms, outages->to_ms) - MAX(from_ms, outages->from_ms);
+	if (within_ms <= 0)
+		return;
+	const double part = (double)within_ms / (double)(rows->to_ms - from_ms);
+	for (size_t i = 0; i < count; i++)
+		account_add_requests(
+			&outages->account, rows[i].proxy,
+			(int64_t)(part * (double)rows[i].counts[TRAFFIC_ENDED] + 0.5),
+			(int64_t)(part * (double)rows[i].counts[TRAFFIC_FAILED] + 0.5));
+}
+
+void past_outages_count_requests(struct past_outages *outages,
+				 const struct cluster_settings *cluster)
+{
+	const struct past_requests requests = past_outages_requests(outages, cluster);
+	const struct numbers_taker taker = { .traffic = past_outages_add_requests,
+					     .user = outages };
+	past_requests_read(&requests, outages->from_ms - REQUEST_LOG_LATE_MS,
+			   outages->to_ms + REQUEST_LOG_LATE_MS, &taker);
+	VEC_FOREACH (struct account_thing, thing, &outages->account.things) {
+		thing->requests = MAX(thing->requests, thing->failed);
+		thing->tolerated = purpose_find_tolerated(cluster->purposes, cluster->purpose_count,
+							  thing->name);
+	}
 }
 
 void past_outages_done(struct past_outages *outages)

@@ -46,6 +46,10 @@ struct past_outages past_outages_read_events(struct past *past,
 					     const struct cluster_settings *cluster,
 					     const struct timeline_span *span, int64_t now_ms);
 
+/* Adds each service's requests to the account, if they were recorded. */
+void past_outages_count_requests(struct past_outages *outages,
+				 const struct cluster_settings *cluster);
+
 void past_outages_done(struct past_outages *outages);
 
 /* --resource and --node. Points out a likely typo on standard error. */

@@ -181,6 +181,11 @@ static void record_on_document(void *user, size_t index, const struct source *so
 		engine_read_cib(fleet_engine(recorder->fleet, index));
 }
 
+static void record_on_round(void *user, const struct course *course)
+{
+	keeper_round(user, record_now(), course);
+}
+
 /* A diagnosis gets the time of the document that led to it, so that a replay shows both together.
  * The history notes none until each source has responded or failed. */
 static void record_save_diagnosis(struct recorded_cluster *cluster, const struct world_cluster *wc)
@@ -322,7 +327,7 @@ static void record_tick(void *user)
 			keeper_paused(recorder->clusters[i].keeper, time, paused_ms);
 		const struct world_cluster wc = engine_world(fleet_engine(recorder->fleet, i));
 		record_save_diagnosis(&recorder->clusters[i], &wc);
-		keeper_tick(recorder->clusters[i].keeper, time);
+		keeper_tick(recorder->clusters[i].keeper, record_now());
 		record_restore_link(recorder, &recorder->clusters[i]);
 		record_report_trouble(recorder, i);
 		record_index_if_due(recorder, &recorder->clusters[i]);
@@ -364,7 +369,8 @@ static struct keeper *record_open_keeper(const struct settings *settings, const 
 		.folder = recordings_path(settings, cluster, arena, err),
 		.about = arena_printf(
 			arena,
-			"program %s\ncluster %s\nhost %s\nbegun %s\n" RECORD_BEGIN_LOCK " 1\n",
+			"program %s\ncluster %s\nhost %s\nbegun %s\n" RECORD_BEGIN_LOCK
+			" 1\n" RECORD_BEGIN_SERIES " 1\n",
 			PACKAGE_VERSION, cluster, host, clock_moment(clock_wall_ms(), begun)),
 		.max_bytes = (uint64_t)settings_number(settings, OPT_KEEP_MB) * 1000 * 1000,
 		.max_age_ms = settings_ms(settings, OPT_KEEP, 0),
@@ -476,6 +482,8 @@ int record_run(const struct settings *settings)
 			.is_named = settings->clusters[i].name != NULL,
 			.has_cib = true,
 		};
+		fleet_history(recorder.fleet, i)->course_tap =
+			(struct course_tap){ record_on_round, keeper };
 		record_resume(&recorder, i);
 		record_plan_indexing(&recorder, i);
 	}

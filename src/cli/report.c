@@ -176,6 +176,7 @@ static bool report_print(const struct settings *settings, const struct request *
 	const struct timeline_span span = { request->from_ms,
 					    all ? CLOCK_UNKNOWN : request->to_ms };
 	struct past_outages outages = past_outages_read(past, cluster, &span, CLOCK_UNKNOWN);
+	past_outages_count_requests(&outages, cluster);
 	struct uptime_report report = {
 		.cluster = cluster_settings_name(cluster),
 		.path = path.data,

@@ -5,10 +5,12 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #include "base/clock.h"
+#include "model/severity.h"
 
 #define DAY_MONTH    30
 #define DAY_MONTH_MS (DAY_MONTH * CLOCK_DAY_MS)
@@ -103,13 +105,16 @@ enum day_state day_piece_state(const struct day_piece *piece);
 	X(TRAFFIC_ANSWERS_5XX, "hrsp_5xx") \
 	X(TRAFFIC_CONNECTION_ERRORS, "econ") \
 	X(TRAFFIC_RESPONSE_ERRORS, "eresp") \
-	X(TRAFFIC_CUT_ANSWERS, "srv_abrt")
+	X(TRAFFIC_CUT_ANSWERS, "srv_abrt") \
+	/* Of a backend's series, which covers all HAProxys. */ \
+	X(TRAFFIC_ENDED, "ended") \
+	X(TRAFFIC_FAILED, "failed")
 
 #define X(id, column) id,
 enum traffic_count { TRAFFIC_COUNTS(X) TRAFFIC_COUNT };
 #undef X
 
-/* A time in which many requests to a frontend or backend failed, exact to a poll. */
+/* A time in which the requests to a frontend or backend had an alarm. */
 struct failed_requests {
 	const char *proxy;
 	int64_t from_ms;
@@ -117,7 +122,13 @@ struct failed_requests {
 	int64_t requests;
 	int64_t failed; /* of these; at least 1 */
 	const char *code; /* of the problem that describes most of them; static, or NULL */
+	enum severity level; /* SEVERITY_UNKNOWN: an earlier release has recorded no verdict */
+	bool is_coarse; /* exact to a minute, and not to a poll */
+	bool is_uncounted; /* `requests` is an estimate, or 0 if there is none */
 };
+
+/* What else a recorder has stored about requests. Each includes those before it. */
+enum traffic_era { TRAFFIC_ALONE = 0, TRAFFIC_WITH_DIAGNOSIS, TRAFFIC_WITH_SERIES };
 
 /* HAProxy's counts for a proxy or server in a span of time. */
 struct traffic {
@@ -126,4 +137,6 @@ struct traffic {
 	int64_t from_ms;
 	int64_t to_ms;
 	int64_t counts[TRAFFIC_COUNT]; /* -1: not reported */
+	enum traffic_era era;
+	bool is_partial; /* a reload of HAProxy has erased some of its requests */
 };

@@ -599,9 +599,9 @@ class Recorded(Told):
             if minute % 5 == 0:
                 records.append((8, minute * 60, 3, b"proxies 300000 stot req_tot\n1 2000 2000\n3 2000 2000\n"))
         self.assertEqual(self.record(*records), [
-            ("31:40", "clients-failed", "lb", "clients of shop: 644 of 2000 requests failed in 5m")])
+            ("31:40", "clients-failed", "lb", "clients of shop: 640 of 1600 requests failed in 4m")])
         self.assertRegex(cli_case.run("report", self.folder.name).stdout,
-                         r"Failed requests\n.*:31:40  clients of shop: 644 of 2000 requests failed in 5m\n")
+                         r"Failed requests\n.*:31:40  clients of shop: 640 of 1600 requests failed in 4m\n")
 
     def test_exact_records_of_failures_replace_the_minutes(self):
         rows = b"# pxname,svname,since,status,weight,act,type\nshop,FRONTEND,,OPEN,,,0\nshop,a,1,UP,1,1,2\nshop,BACKEND,1,UP,1,1,1\n"

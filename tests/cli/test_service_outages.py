@@ -102,12 +102,12 @@ def network(second, lines, source=NETWORK):
 
 
 class Recorded(cli_case.Case):
-    def record(self, *records, seconds=300):
+    def record(self, *records, seconds=300, about="host n1\n"):
         self.recording = os.path.join(self.folder.name, "local")
         os.mkdir(self.recording)
         sources = [(SOURCE, 0, number, SOURCES[number]) for number in sorted({record[2] for record in records})]
         marks = [(MARK, second, 0, "") for second in range(60, seconds + 1, 60)]
-        records = [(START, 0, 0, "host n1\n"), *sources, *sorted([*records, *marks], key=lambda record: record[1])]
+        records = [(START, 0, 0, about), *sources, *sorted([*records, *marks], key=lambda record: record[1])]
         with open(os.path.join(self.recording, time.strftime("00000001-%Y%m%dT%H%M%SZ.rec", time.gmtime(BEGIN))), "wb") as file:
             file.write(segment(*((*record[:3], record[3].encode()) for record in records)))
 

@@ -26,6 +26,7 @@
 #include "history/index/index_transitions.h"
 #include "history/recording/keeper.h"
 #include "history/recording/segments.h"
+#include "history/timeline/past_requests.h"
 #include "history/timeline/reported.h"
 #include "support/test.h"
 
@@ -306,8 +307,8 @@ static void read_index(const struct past *past, const struct timeline_span *span
 {
 	/* timeline_make() reads no counters. */
 	const struct recording_index empty = { .past = past };
-	const struct numbers_source counters = index_counters_source(&empty);
-	const struct timeline_index events = { index_events_read, &out->index, &counters };
+	const struct past_requests requests = { .counters = index_counters_source(&empty) };
+	const struct timeline_index events = { index_events_read, &out->index, &requests };
 	out->index = indexer_open(past, &cluster, span->since_ms, span->until_ms, count_built);
 	out->timeline = timeline_make_indexed(past, span, NULL, &events);
 	index_transitions_read(&out->index, span->since_ms, span->until_ms, &out->account);

@@ -13,7 +13,6 @@
 #include "base/bytes.h"
 #include "base/vec.h"
 #include "history/recording/cib.h"
-#include "history/recording/failed_requests.h"
 #include "history/recording/fencings.h"
 #include "history/recording/operations.h"
 #include "history/recording/traffic.h"
@@ -304,223 +303,17 @@ static void test_how_long_a_fencing_took(UNUSED void **state)
 	fencings_memory_done(&memory);
 }
 
-/* What each poll adds to the counters of a frontend, and of the backend behind it. */
-struct poll {
-	int good;
-	int errors; /* of the server */
-	int astray; /* for lack of a backend */
-	int denied;
-};
-
-/* Records polls that are two seconds apart, and returns the bursts. */
-static struct vec record_polls(const struct poll *polls, size_t count, struct arena *arena)
+static void test_a_reload_between_two_records_loses_no_session(UNUSED void **state)
 {
-	struct failed_requests_memory memory = { 0 };
-	struct bytes text = { 0 };
-	struct vec bursts = { 0 };
-	struct poll sum = { 0 };
-	for (size_t i = 0; i <= count; i++) {
-		const int64_t now_ms = 2000 * (int64_t)i;
-		bytes_reset(&text);
-		if (i == count) {
-			failed_requests_flush(&memory, now_ms, &text);
-		} else {
-			sum = (struct poll){ sum.good + polls[i].good, sum.errors + polls[i].errors,
-					     sum.astray + polls[i].astray,
-					     sum.denied + polls[i].denied };
-			const int passed = sum.good + sum.errors;
-			const char *answer =
-				arena_printf(arena,
-					     "# pxname,svname,stot,hrsp_2xx,hrsp_5xx,dreq\n"
-					     "www,FRONTEND,%d,%d,%d,%d\nshop,a,%d,%d,%d,\nshop,"
-					     "BACKEND,%d,%d,%d,0\n",
-					     passed + sum.astray + sum.denied, sum.good,
-					     sum.errors + sum.astray, sum.denied, passed, sum.good,
-					     sum.errors, passed, sum.good, sum.errors);
-			failed_requests_keep(&memory, answer, strlen(answer), now_ms, &text);
-		}
-		assert_true(text.len == 0 ||
-			    failed_requests_read(text.data, text.len, now_ms, arena, &bursts));
-	}
-	failed_requests_done(&memory);
-	bytes_done(&text);
-	return bursts;
-}
-
-static void test_bursts_of_failures_are_exact_to_a_poll(UNUSED void **state)
-{
-	static const struct {
-		struct poll during;
-		const char *proxy; /* NULL: it is ordinary */
-		const char *code;
-	} rows[] = {
-		{ { .errors = 10 }, "shop", "application-errors" },
-		{ { .good = 20, .errors = 10 }, "shop", "application-errors" },
-		{ { .astray = 10 }, "www", "no-backend" },
-		{ { .denied = 10 }, "www", "requests-denied" },
-		{ { .good = 1, .denied = 10 }, NULL, NULL },
-		{ { .good = 200, .errors = 10 }, NULL, NULL },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct arena *arena = arena_new();
-		struct poll polls[12];
-		for (size_t k = 0; k < ARRAY_SIZE(polls); k++)
-			polls[k] = k >= 3 && k < 7 ? rows[i].during : (struct poll){ .good = 10 };
-		struct vec bursts = record_polls(polls, ARRAY_SIZE(polls), arena);
-		assert_int_equal(bursts.count, rows[i].proxy != NULL);
-		VEC_FOREACH (const struct failed_requests, burst, &bursts) {
-			assert_string_equal(burst->proxy, rows[i].proxy);
-			assert_string_equal(burst->code, rows[i].code);
-			assert_int_equal(burst->from_ms, 4000);
-			assert_int_equal(burst->to_ms, 12000);
-			assert_int_equal(burst->failed, 40);
-			assert_int_equal(burst->requests, 40 + 4 * rows[i].during.good);
-		}
-		vec_done(&bursts);
-		arena_free(arena);
-	}
-}
-
-/* The first poll of a reloaded HAProxy may come before its first request. */
-static void test_denials_replace_successes_across_one_idle_poll(UNUSED void **state)
-{
-	for (size_t idle = 1; idle <= 2; idle++) {
-		struct arena *arena = arena_new();
-		struct poll polls[5] = { { .good = 10 }, { .good = 10 } };
-		polls[2 + idle].denied = 10;
-		struct vec bursts = record_polls(polls, ARRAY_SIZE(polls), arena);
-		assert_int_equal(bursts.count, idle == 1);
-		vec_done(&bursts);
-		arena_free(arena);
-	}
-}
-
-/* Bursts do not overlap, have each failure once, and are written also if the recorder stops in one. */
-static void test_no_failure_of_a_burst_is_lost(UNUSED void **state)
-{
-	for (unsigned seed = 1; seed <= 30; seed++) {
-		struct arena *arena = arena_new();
-		struct poll polls[100] = { { .good = 1 } };
-		unsigned random = seed;
-		int64_t failed = 0;
-		int64_t end_ms = 0;
-		for (size_t k = 1; k < ARRAY_SIZE(polls); k++) {
-			polls[k].good = (int)(next_random(&random) % 20);
-			polls[k].errors = next_random(&random) % (seed % 5 + 1) == 0 ? 5 : 0;
-			failed += polls[k].errors;
-		}
-		struct vec bursts = record_polls(polls, ARRAY_SIZE(polls), arena);
-		VEC_FOREACH (const struct failed_requests, burst, &bursts) {
-			assert_true(burst->from_ms >= end_ms);
-			end_ms = burst->to_ms;
-			failed -= burst->failed;
-		}
-		assert_int_equal(failed, 0);
-		vec_done(&bursts);
-		arena_free(arena);
-	}
-}
-
-/* Polls a TCP backend each second for 30s. It gets two sessions a second, and ends none from 10s to 20s. `pool`: sessions that stay open. */
-static struct vec record_silence(int pool, struct arena *arena)
-{
-	struct failed_requests_memory memory = { 0 };
-	struct bytes text = { 0 };
-	struct vec bursts = { 0 };
-	int ended = 0;
-	for (int at_s = 1; at_s <= 30; at_s++) {
-		const int64_t now_ms = 1000 * (int64_t)at_s;
-		const int begun = pool + 2 * at_s;
-		if (at_s <= 10 || at_s > 20)
-			ended = 2 * at_s;
-		const char *answer =
-			arena_printf(arena, "# pxname,svname,stot,scur,bout\nmq,BACKEND,%d,%d,%d\n",
-				     begun, begun - ended, 100 * ended);
-		bytes_reset(&text);
-		failed_requests_keep(&memory, answer, strlen(answer), now_ms, &text);
-		assert_true(text.len == 0 ||
-			    failed_requests_read(text.data, text.len, now_ms, arena, &bursts));
-	}
-	failed_requests_done(&memory);
-	bytes_done(&text);
-	return bursts;
-}
-
-static void test_a_backend_that_hangs_fails_from_its_last_response(UNUSED void **state)
-{
-	struct arena *arena = arena_new();
-	struct vec bursts = record_silence(0, arena);
-	assert_int_equal(bursts.count, 1);
-	VEC_FOREACH (const struct failed_requests, burst, &bursts) {
-		assert_int_equal(burst->from_ms, 10000);
-		assert_int_equal(burst->to_ms, 20000);
-		assert_int_equal(burst->failed, 20);
-		assert_int_equal(burst->requests, 20);
-		assert_string_equal(burst->code, "answers-stopped");
-	}
-	vec_done(&bursts);
-	/* A pool that grows looks the same. */
-	bursts = record_silence(50, arena);
-	assert_int_equal(bursts.count, 0);
-	vec_done(&bursts);
-	arena_free(arena);
-}
-
-/* Polls a backend each second: two short sessions a second for 10s, none for `idle_s`, then two a second for 10s that stay open. */
-static size_t count_bursts_of_long_sessions(int idle_s, bool are_upgraded)
-{
-	struct arena *arena = arena_new();
-	struct failed_requests_memory memory = { 0 };
-	struct bytes text = { 0 };
-	struct vec bursts = { 0 };
-	for (int at_s = 1; at_s <= idle_s + 40; at_s++) {
-		const int64_t now_ms = 1000 * (int64_t)at_s;
-		const int ended = 2 * MIN(at_s, 10);
-		const int open = 2 * MIN(MAX(at_s - 10 - idle_s, 0), 10);
-		const char *answer = arena_printf(
-			arena,
-			"# pxname,svname,stot,scur,hrsp_1xx,hrsp_2xx\nchat,BACKEND,%d,%d,%d,%d\n",
-			ended + open, open, are_upgraded ? open : 0, ended);
-		bytes_reset(&text);
-		failed_requests_keep(&memory, answer, strlen(answer), now_ms, &text);
-		assert_true(text.len == 0 ||
-			    failed_requests_read(text.data, text.len, now_ms, arena, &bursts));
-	}
-	const size_t count = bursts.count;
-	failed_requests_done(&memory);
-	bytes_done(&text);
-	vec_done(&bursts);
-	arena_free(arena);
-	return count;
-}
-
-static void test_websockets_and_a_new_pool_are_no_hang(UNUSED void **state)
-{
-	assert_int_equal(count_bursts_of_long_sessions(0, false), 1);
-	assert_int_equal(count_bursts_of_long_sessions(0, true), 0);
-	assert_int_equal(count_bursts_of_long_sessions(60, false), 0);
-}
-
-static void test_damaged_bursts(UNUSED void **state)
-{
-	for (unsigned seed = 1; seed <= 500; seed++) {
-		char text[] = "failures\nweb 19800 5400 72 70 later\napi 9000 0 5 5 no-backend\n";
-		struct arena *arena = arena_new();
-		struct vec bursts = { 0 };
-		unsigned random = seed;
-		for (unsigned i = 0; i < seed % 4; i++)
-			text[next_random(&random) % strlen(text)] =
-				" \n09-x"[next_random(&random) % 6];
-		const bool is_read =
-			failed_requests_read(text, strlen(text), 60000, arena, &bursts);
-		assert_true(seed % 4 != 0 || (is_read && bursts.count == 2));
-		VEC_FOREACH (const struct failed_requests, burst, &bursts) {
-			assert_true(burst->from_ms >= 0 && burst->from_ms <= burst->to_ms);
-			assert_true(burst->failed > 0 && burst->failed <= burst->requests);
-		}
-		vec_done(&bursts);
-		arena_free(arena);
-	}
+	static const char reloaded[] = COLUMNS "shop,BACKEND,7,0,0,0,0,8,0\n";
+	struct traffic_memory memory = { 0 };
+	struct bytes out = { 0 };
+	keep(&memory, TRAFFIC_PROXIES, first, 0, &out);
+	assert_false(keep(&memory, TRAFFIC_PROXIES, second, 4 * MINUTE_MS, &out));
+	assert_true(keep(&memory, TRAFFIC_PROXIES, reloaded, 5 * MINUTE_MS, &out));
+	assert_string_equal(out.data, "proxies 300000 stot req_tot bin bout\n1 57 68 2000 3000\n");
+	traffic_memory_done(&memory);
+	bytes_done(&out);
 }
 
 int main(void)
@@ -534,12 +327,7 @@ int main(void)
 		cmocka_unit_test(test_operations_are_recorded_once),
 		cmocka_unit_test(test_operations_of_a_state_without_a_name),
 		cmocka_unit_test(test_how_long_a_fencing_took),
-		cmocka_unit_test(test_bursts_of_failures_are_exact_to_a_poll),
-		cmocka_unit_test(test_denials_replace_successes_across_one_idle_poll),
-		cmocka_unit_test(test_no_failure_of_a_burst_is_lost),
-		cmocka_unit_test(test_a_backend_that_hangs_fails_from_its_last_response),
-		cmocka_unit_test(test_websockets_and_a_new_pool_are_no_hang),
-		cmocka_unit_test(test_damaged_bursts),
+		cmocka_unit_test(test_a_reload_between_two_records_loses_no_session),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -40,6 +40,8 @@ struct tally {
 	int64_t requests;
 	int64_t answers; /* with status 5xx */
 	int64_t connections; /* that failed */
+	int64_t failed; /* by its series, which takes the place of the last two */
+	bool has_sessions;
 };
 
 static void client_errors_add(struct tally *tally, const struct traffic *item, int64_t from_ms,
@@ -49,13 +51,15 @@ static void client_errors_add(struct tally *tally, const struct traffic *item, i
 	struct visits *visits = within ? &tally->meanwhile : &tally->before;
 	int64_t answers = MAX(item->counts[TRAFFIC_ANSWERS_5XX], 0);
 	tally->requests += MAX(item->counts[TRAFFIC_REQUESTS], 0) + answers;
-	if (item->counts[TRAFFIC_SESSIONS] >= 0 &&
+	if (item->counts[TRAFFIC_SESSIONS] >= 0 && !item->is_partial &&
 	    (within || (item->to_ms > from_ms - FAILED_BEFORE_MS && item->to_ms <= from_ms))) {
 		visits->sessions += item->counts[TRAFFIC_SESSIONS];
 		visits->ms += item->to_ms - item->from_ms;
 	}
+	tally->has_sessions |= item->counts[TRAFFIC_SESSIONS] > 0;
 	if (!within)
 		return;
+	tally->failed += MAX(item->counts[TRAFFIC_FAILED], 0);
 	tally->answers += answers;
 	tally->connections += MAX(item->counts[TRAFFIC_CONNECTION_ERRORS], 0) +
 			      MAX(item->counts[TRAFFIC_RESPONSE_ERRORS], 0);
@@ -86,10 +90,10 @@ struct vec client_errors_find(const struct traffic *items, size_t count, int64_t
 	}
 	VEC_FOREACH (const struct tally, sums, &tallies) {
 		/* A failed connection is a 5xx response, too, if the service is HTTP. */
-		bool requests = sums->requests > 0;
+		bool requests = sums->requests > 0 || (sums->failed > 0 && !sums->has_sessions);
 		const struct client_errors failed = {
 			.service = sums->service,
-			.count = requests ? sums->answers : sums->connections,
+			.count = sums->failed + (requests ? sums->answers : sums->connections),
 			.requests = requests,
 			.fewer = client_errors_count_fewer(&sums->before, &sums->meanwhile),
 		};

@@ -12,14 +12,33 @@
 /* A higher count is damage. The limit keeps sums from overflowing. */
 #define COUNT_MOST (INT64_C(1) << 40)
 
-enum counted_kind { COUNTED_LOAD, COUNTED_ERRORS, COUNTED_BURST };
+enum counted_kind { COUNTED_LOAD, COUNTED_ERRORS, COUNTED_SERIES, COUNTED_BURST };
+
+/* The first and the last count in each kind of row. */
+static const enum traffic_count columns[COUNTED_BURST][2] = {
+	[COUNTED_LOAD] = { TRAFFIC_SESSIONS, TRAFFIC_REQUESTS },
+	[COUNTED_ERRORS] = { TRAFFIC_ANSWERS_5XX, TRAFFIC_CUT_ANSWERS },
+	[COUNTED_SERIES] = { TRAFFIC_ENDED, TRAFFIC_FAILED },
+};
+
+static enum counted_kind index_counters_find_kind(const struct traffic *row)
+{
+	if (row->counts[TRAFFIC_SESSIONS] >= 0 || row->counts[TRAFFIC_REQUESTS] >= 0)
+		return COUNTED_LOAD;
+	return row->counts[TRAFFIC_ENDED] >= 0 ? COUNTED_SERIES : COUNTED_ERRORS;
+}
+
+/* What all rows of a record share. */
+static void index_counters_code_origin(struct codec *c, struct traffic *row)
+{
+	row->era = (enum traffic_era)codec_number(c, row->era, TRAFFIC_ALONE, TRAFFIC_WITH_SERIES);
+	row->is_partial = codec_number(c, row->is_partial, 0, 1) != 0;
+}
 
 static void index_counters_code_row(struct codec *c, int64_t kind, struct traffic *row)
 {
-	const size_t first = kind == COUNTED_LOAD ? TRAFFIC_SESSIONS : TRAFFIC_ANSWERS_5XX;
-	const size_t last = kind == COUNTED_LOAD ? TRAFFIC_REQUESTS : TRAFFIC_CUT_ANSWERS;
 	for (size_t i = 0; i < TRAFFIC_COUNT; i++)
-		row->counts[i] = i < first || i > last
+		row->counts[i] = i < columns[kind][0] || i > columns[kind][1]
 					 ? -1
 					 : codec_number(c, row->counts[i], -1, COUNT_MOST);
 }
@@ -29,6 +48,8 @@ static void index_counters_code_burst(struct codec *c, struct failed_requests *b
 	burst->proxy = codec_name(c, burst->proxy);
 	burst->requests = codec_number(c, burst->requests, 1, COUNT_MOST);
 	burst->failed = codec_number(c, burst->failed, 1, burst->requests);
+	burst->level =
+		(enum severity)codec_number(c, burst->level, SEVERITY_UNKNOWN, SEVERITY_CRITICAL);
 }
 
 struct counters_writer {
@@ -52,12 +73,12 @@ static void index_counters_write_rows(void *user, const char *haproxy, const str
 {
 	struct counters_writer *w = user;
 	struct vec rows = { 0 };
-	const bool is_load =
-		items->counts[TRAFFIC_SESSIONS] >= 0 || items->counts[TRAFFIC_REQUESTS] >= 0;
-	const enum counted_kind kind = is_load ? COUNTED_LOAD : COUNTED_ERRORS;
-	index_counters_write_head(&w->codec, kind, haproxy, items->from_ms, items->to_ms);
+	struct traffic first = items[0];
+	const enum counted_kind kind = index_counters_find_kind(&first);
+	index_counters_write_head(&w->codec, kind, haproxy, first.from_ms, first.to_ms);
+	index_counters_code_origin(&w->codec, &first);
 	for (size_t i = 0; i < count; i++) {
-		if (!is_load && map_get(&w->error_pages, items[i].proxy) != MAP_NONE)
+		if (kind != COUNTED_LOAD && map_get(&w->error_pages, items[i].proxy) != MAP_NONE)
 			continue;
 		codec_text(&w->codec, items[i].proxy);
 		codec_name(&w->codec, items[i].name);
@@ -114,9 +135,12 @@ static void index_counters_read_record(struct codec *c, int64_t since_ms, int64_
 		return;
 	}
 	struct vec rows = { 0 };
-	for (const char *proxy; (proxy = codec_text(c, NULL)) != NULL;)
-		VEC_ADD(&rows, struct traffic, .proxy = proxy, .name = codec_name(c, NULL),
-			.from_ms = from_ms, .to_ms = to_ms);
+	struct traffic next = { .from_ms = from_ms, .to_ms = to_ms };
+	index_counters_code_origin(c, &next);
+	while ((next.proxy = codec_text(c, NULL)) != NULL) {
+		next.name = codec_name(c, NULL);
+		VEC_PUSH(&rows, struct traffic, next);
+	}
 	VEC_FOREACH (struct traffic, row, &rows)
 		index_counters_code_row(c, kind, row);
 	if (is_wanted && !c->is_damaged && rows.count > 0)

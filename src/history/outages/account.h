@@ -81,6 +81,9 @@ struct account_thing {
 	int64_t since_ms; /* of the state */
 	int64_t known_ms; /* for how long its state was known … */
 	int64_t up_ms; /* … and up */
+	int64_t requests; /* that reached a service's backend; 0: none were counted */
+	int64_t failed; /* of these */
+	double tolerated; /* the declared share of failed requests; 0: none */
 	int64_t seen_from_ms; /* the first and the last time at which it was known; 0: never */
 	int64_t seen_to_ms;
 	struct vec outages; /* struct account_outage */
@@ -220,6 +223,10 @@ struct account_outage *account_current_outage(struct account *account, enum acco
  * Its outages in that time are subtracted, and begin earlier by the rest. */
 void account_add_failures(struct account *account, const char *service, int64_t from_ms,
 			  int64_t to_ms, int64_t lost_ms, bool planned, const char *cause);
+
+/* Does nothing for a backend that is no service. */
+void account_add_requests(struct account *account, const char *service, int64_t requests,
+			  int64_t failed);
 
 /* Notes which resource runs an application: it has no events of its own. */
 void account_set_resource(struct account *account, const char *application, const char *resource);

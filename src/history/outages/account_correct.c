@@ -448,6 +448,17 @@ static struct account_outage *account_add_unlogged(struct account_thing *thing, 
 	return added;
 }
 
+void account_add_requests(struct account *account, const char *service, int64_t requests,
+			  int64_t failed)
+{
+	const size_t index = map_get(&account->names[ACCOUNT_SERVICE], service);
+	if (index == MAP_NONE)
+		return;
+	struct account_thing *thing = account_thing_at(account, index);
+	thing->requests += MIN(requests, INT64_MAX - thing->requests);
+	thing->failed += MIN(failed, INT64_MAX - thing->failed);
+}
+
 void account_add_failures(struct account *account, const char *service, int64_t from_ms,
 			  int64_t to_ms, int64_t lost_ms, bool planned, const char *cause)
 {

@@ -10,15 +10,16 @@
 #include <sys/param.h>
 
 #include "base/bytes.h"
+#include "base/hash.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/vec.h"
 #include "history/recording/cib.h"
-#include "history/recording/failed_requests.h"
 #include "history/recording/fencings.h"
 #include "history/recording/haproxy_state.h"
 #include "history/recording/operations.h"
+#include "history/recording/request_log.h"
 #include "history/recording/segments.h"
 #include "history/recording/traffic.h"
 
@@ -33,7 +34,6 @@ struct kept_source {
 	struct bytes steady; /* its last document, normalised */
 	struct haproxy_state_memory table;
 	struct traffic_memory traffic[TRAFFIC_PART_COUNT];
-	struct failed_requests_memory failed;
 	struct operations_memory operations;
 	struct fencings_memory fencings;
 	bool lost;
@@ -53,6 +53,7 @@ struct keeper {
 	struct writer *writer;
 	char *about;
 	struct vec sources; /* struct kept_source */
+	struct request_log requests;
 	struct bytes out; /* records to be written */
 	int64_t marked_ms; /* monotonic */
 	int64_t opened_ms; /* monotonic */
@@ -60,6 +61,7 @@ struct keeper {
 	bool unsynced;
 	struct record_time
 		latest; /* of all calls: a CIB comes with the earlier time of its status */
+	struct record_time ticked;
 	struct keeper_gap gap;
 	struct error trouble; /* "": none */
 };
@@ -172,6 +174,27 @@ static void keeper_put_numbers(struct keeper *keeper, struct record_time now,
 		keeper_note(keeper, now, RECORD_NUMBERS, source->number, text->data, text->len);
 }
 
+/* A record about all HAProxys goes to the first one. */
+static void keeper_put_requests(void *user, uint64_t haproxy, const struct bytes *text)
+{
+	struct keeper *keeper = user;
+	const struct kept_source *found = NULL;
+	VEC_FOREACH (const struct kept_source, source, &keeper->sources) {
+		const char *colon = strchr(source->name, ':');
+		if (source->form != RECORDING_HAPROXY || source->steady.data == NULL)
+			continue;
+		if (found == NULL || (colon != NULL && hash_text(1, colon + 1) == haproxy))
+			found = source;
+	}
+	if (found != NULL)
+		keeper_put_numbers(keeper, keeper->ticked, found, text);
+}
+
+void keeper_round(struct keeper *keeper, struct record_time now, const struct course *course)
+{
+	request_log_add(&keeper->requests, course, now.mono_ms);
+}
+
 struct keeper *keeper_open(const struct keeper_options *options, struct record_time now,
 			   struct error *err)
 {
@@ -185,6 +208,7 @@ struct keeper *keeper_open(const struct keeper_options *options, struct record_t
 	keeper->about = xstrdup(options->about);
 	keeper->opened_ms = now.mono_ms;
 	keeper->marked_ms = now.mono_ms;
+	keeper->requests.begun_ms = now.mono_ms;
 	keeper->latest = now;
 	keeper_begin_segment(keeper);
 	if (!keeper->gap.open)
@@ -201,12 +225,8 @@ void keeper_close(struct keeper *keeper, struct record_time now, const char *rea
 		return;
 	/* A last attempt, however recent the one before. */
 	keeper->gap.tried_ms -= RETRY_MS;
-	VEC_FOREACH (struct kept_source, source, &keeper->sources) {
-		struct bytes text = { 0 };
-		failed_requests_flush(&source->failed, now.mono_ms, &text);
-		keeper_put_numbers(keeper, now, source, &text);
-		bytes_done(&text);
-	}
+	keeper->ticked = now;
+	request_log_end(&keeper->requests, now.mono_ms, keeper_put_requests, keeper);
 	if (reason != NULL)
 		keeper_note(keeper, now, RECORD_END, 0, reason, strlen(reason));
 	VEC_FOREACH (struct kept_source, source, &keeper->sources) {
@@ -215,7 +235,6 @@ void keeper_close(struct keeper *keeper, struct record_time now, const char *rea
 		haproxy_state_memory_done(&source->table);
 		for (size_t part = 0; part < TRAFFIC_PART_COUNT; part++)
 			traffic_memory_done(&source->traffic[part]);
-		failed_requests_done(&source->failed);
 		operations_memory_done(&source->operations);
 		fencings_memory_done(&source->fencings);
 	}
@@ -293,8 +312,6 @@ static void keeper_put_traffic(struct keeper *keeper, struct record_time now,
 	struct bytes text = { 0 };
 	if (source->number == 0)
 		return;
-	failed_requests_keep(&source->failed, answer, len, now.mono_ms, &text);
-	keeper_put_numbers(keeper, now, source, &text);
 	for (int part = 0; part < TRAFFIC_PART_COUNT; part++) {
 		bytes_reset(&text);
 		if (traffic_keep(&source->traffic[part], (enum traffic_part)part, answer, len,
@@ -457,6 +474,8 @@ void keeper_tick(struct keeper *keeper, struct record_time now)
 		keeper_check_files(keeper, now);
 	if (keeper->gap.open)
 		keeper_prepare_segment(keeper, now);
+	keeper->ticked = now;
+	request_log_tick(&keeper->requests, now.mono_ms, keeper_put_requests, keeper);
 	if (now.mono_ms - keeper->marked_ms >= MARK_MS) {
 		keeper_note(keeper, now, RECORD_MARK, 0, NULL, 0);
 		keeper->marked_ms = now.mono_ms;

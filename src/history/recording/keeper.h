@@ -13,6 +13,7 @@
 #include "history/recording/normalize.h"
 #include "history/recording/writer.h"
 
+struct course;
 struct keeper;
 struct server_states;
 
@@ -33,6 +34,9 @@ void keeper_close(struct keeper *keeper, struct record_time now, const char *rea
 /* Takes the answer of a source. True if it is new. An empty CIB means that it is not known. */
 bool keeper_document(struct keeper *keeper, struct record_time now, enum recording_form form,
 		     const char *name, const char *text, size_t len);
+
+/* Takes a judged round of requests. A recorder that calls this has RECORD_BEGIN_SERIES. */
+void keeper_round(struct keeper *keeper, struct record_time now, const struct course *course);
 
 /* A source does not answer, for this reason. */
 void keeper_lost(struct keeper *keeper, struct record_time now, enum recording_form form,

@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 #include <unistd.h>
@@ -14,15 +15,18 @@
 #include "base/bytes.h"
 #include "base/map.h"
 #include "base/vec.h"
-#include "history/recording/failed_requests.h"
 #include "history/recording/normalize.h"
 #include "history/recording/operations.h"
 #include "history/recording/reader.h"
+#include "history/recording/request_lines.h"
 #include "history/recording/segments.h"
 #include "history/recording/traffic.h"
 #include "model/day.h"
 
 #define NO_RECORD SIZE_MAX
+
+/* The usual span of a record of requests. */
+#define COUNTED_MS (5 * CLOCK_MINUTE_MS)
 
 /* A source of a segment. */
 struct counted {
@@ -30,6 +34,8 @@ struct counted {
 	size_t known; /* the document of `rows` */
 	struct vec rows; /* struct traffic_row */
 	struct arena *arena; /* of their names */
+	long pid; /* in that document; 0: unknown */
+	bool is_reloaded; /* since its requests were last counted */
 };
 
 struct walk {
@@ -37,6 +43,9 @@ struct walk {
 	const struct numbers_taker *taker;
 	struct vec sources; /* struct counted, by their numbers */
 	struct bytes text;
+	int64_t from_ms;
+	enum traffic_era era;
+	struct arena *arena; /* of the names in the series */
 };
 
 /* The counters of one record. */
@@ -76,6 +85,10 @@ static bool numbers_load_rows(struct walk *walk, struct counted *source)
 		source->known = source->document = NO_RECORD;
 		return false;
 	}
+	const char *line = record_find_value(table->data, "Pid:");
+	const long pid = line == NULL ? 0 : strtol(line, NULL, 10);
+	source->is_reloaded |= source->pid != 0 && pid != source->pid;
+	source->pid = pid;
 	traffic_read_rows(table->data, table->len, source->arena, &source->rows);
 	return true;
 }
@@ -107,16 +120,25 @@ static bool numbers_decode(struct walk *walk, struct counted *source, struct cou
 {
 	const struct bytes *text = &walk->text;
 	const enum traffic_part part = traffic_read_part(text->data, text->len);
+	if (part == TRAFFIC_PART_COUNT)
+		return request_lines_read(text->data, text->len, record->at_ms, walk->arena,
+					  &record->items, &record->bursts);
+	/* Beside a series, errors are recorded only for earlier releases. */
+	if (part == TRAFFIC_ERRORS && walk->era == TRAFFIC_WITH_SERIES)
+		return false;
 	if ((walk->taker->backends_only && part == TRAFFIC_SERVERS) ||
 	    !numbers_load_rows(walk, source))
 		return false;
-	if (part == TRAFFIC_PART_COUNT)
-		return failed_requests_read(text->data, text->len, record->at_ms, source->arena,
-					    &record->bursts);
 	if (!traffic_read(text->data, text->len, &source->rows, record->at_ms, &record->items))
 		return false;
 	if (walk->taker->backends_only && part == TRAFFIC_PROXIES)
 		numbers_keep_backends(&record->items);
+	VEC_FOREACH (struct traffic, item, &record->items) {
+		item->era = walk->era;
+		item->is_partial = source->is_reloaded && walk->era != TRAFFIC_WITH_SERIES;
+	}
+	if (part == TRAFFIC_PROXIES)
+		source->is_reloaded = false;
 	return true;
 }
 
@@ -146,6 +168,15 @@ static void numbers_read_record(struct walk *walk, size_t index, const struct re
 	struct counted *source = numbers_source_at(walk, record->source);
 	const struct reader_source named = reader_source(walk->reader, record->source);
 	const bool is_haproxy = named.name != NULL && named.form == RECORDING_HAPROXY;
+	if (record->kind == RECORD_BEGIN && numbers_read_text(walk, index) &&
+	    record_find_value(walk->text.data, RECORD_BEGIN_SERIES) != NULL)
+		walk->era = TRAFFIC_WITH_SERIES;
+	if (named.name != NULL && named.form == RECORDING_DIAGNOSIS)
+		walk->era = MAX(walk->era, TRAFFIC_WITH_DIAGNOSIS);
+	/* The first document tells which process the first counts began in. */
+	if (is_haproxy && source->known == NO_RECORD && walk->taker->traffic != NULL &&
+	    walk->era != TRAFFIC_WITH_SERIES && record->wall_ms >= walk->from_ms - COUNTED_MS)
+		numbers_load_rows(walk, source);
 	if (record->kind == RECORD_DOCUMENT)
 		source->document = index;
 	else if (record->kind != RECORD_NUMBERS || !wanted)
@@ -159,7 +190,9 @@ static void numbers_read_record(struct walk *walk, size_t index, const struct re
 void numbers_read_open(struct reader *reader, int64_t from_ms, int64_t to_ms,
 		       const struct numbers_taker *taker)
 {
-	struct walk walk = { .reader = reader, .taker = taker };
+	struct walk walk = {
+		.reader = reader, .taker = taker, .from_ms = MAX(from_ms, 0), .arena = arena_new()
+	};
 	size_t count;
 	const struct reader_record *records = reader_records(reader, &count);
 	for (size_t i = 0; i < count; i++) {
@@ -173,6 +206,7 @@ void numbers_read_open(struct reader *reader, int64_t from_ms, int64_t to_ms,
 	}
 	vec_done(&walk.sources);
 	bytes_done(&walk.text);
+	arena_free(walk.arena);
 }
 
 bool numbers_read_segment(const char *path, int64_t from_ms, int64_t to_ms,

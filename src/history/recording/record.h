@@ -24,6 +24,9 @@
 /* A line of a RECORD_BEGIN: segments_is_idle() holds for this recorder. */
 #define RECORD_BEGIN_LOCK "lock"
 
+/* Another one: the recorder stores its request series (request_log.h). */
+#define RECORD_BEGIN_SERIES "series"
+
 /* The server has found the recording idle. */
 #define RECORD_NOW_IDLE " idle"
 

@@ -15,9 +15,6 @@
 #include "history/recording/haproxy_state.h"
 #include "model/day.h"
 
-/* Pause after a text, for each of its bytes: so 1,000 servers take no more space on a disk than 20. */
-#define MS_PER_BYTE 200
-
 /* Columns of each part. */
 #define PART_COLUMNS 4
 /* Columns that are read before these: the names of the proxy and the row, and its sessions, which show whether the counters were reset. */
@@ -55,6 +52,7 @@ struct counted_row {
 	uint32_t key; /* hash of its names */
 	int64_t sessions;
 	int64_t counts[PART_COLUMNS]; /* -1: HAProxy does not count it */
+	int64_t more[PART_COLUMNS]; /* the increases that are not recorded yet */
 };
 
 void traffic_memory_done(struct traffic_memory *memory)
@@ -76,27 +74,32 @@ static int traffic_compare(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* Appends the increase of a row's counters. They begin at 0 for a new row, and after a restart of HAProxy. */
-static void traffic_put_row(const struct vec *before, size_t number, const struct counted_row *now,
-			    struct bytes *out)
+/* Adds the increase of a row's counters. They begin at 0 for a new row, and after a reload. */
+static void traffic_add_increase(const struct vec *before, struct counted_row *now)
 {
 	const struct counted_row *old =
 		before->count == 0
 			? NULL
 			: bsearch(now, before->items, before->count, sizeof(*old), traffic_compare);
-	int64_t more[PART_COLUMNS] = { 0 };
-	size_t count = 0; /* number of columns up to the last that is not 0 */
 	bool anew = old == NULL || old->sessions > now->sessions;
 	for (size_t i = 0; i < PART_COLUMNS; i++) {
 		int64_t last = anew || old->counts[i] > now->counts[i] ? 0 : old->counts[i];
-		more[i] = now->counts[i] < 0 || last < 0 ? 0 : now->counts[i] - last;
-		count = more[i] > 0 ? i + 1 : count;
+		const int64_t more = now->counts[i] < 0 || last < 0 ? 0 : now->counts[i] - last;
+		now->more[i] = old == NULL ? more : more + MIN(old->more[i], INT64_MAX - more);
 	}
+}
+
+static void traffic_put_row(size_t number, struct counted_row *row, struct bytes *out)
+{
+	size_t count = PART_COLUMNS;
+	while (count > 0 && row->more[count - 1] == 0)
+		count--;
 	if (count == 0)
 		return;
 	bytes_printf(out, "%zu", number);
 	for (size_t i = 0; i < count; i++)
-		bytes_printf(out, " %" PRId64, more[i]);
+		bytes_printf(out, " %" PRId64, row->more[i]);
+	memset(row->more, 0, sizeof(row->more));
 	bytes_append(out, "\n", 1);
 }
 
@@ -106,7 +109,7 @@ static int64_t traffic_parse_count(struct csv_cell cell)
 	return num_i64_bytes(cell.text, cell.len, 0, INT64_MAX, &count) ? count : -1;
 }
 
-/* Appends the increases of all rows, and remembers their counters. False if the answer has no table. */
+/* Reads all rows, and appends their increases unless `out` is NULL. False if there is no table. */
 static bool traffic_put_rows(struct traffic_memory *memory, enum traffic_part part,
 			     struct statistics *answer, struct bytes *out)
 {
@@ -128,7 +131,9 @@ static bool traffic_put_rows(struct traffic_memory *memory, enum traffic_part pa
 			row->counts[i] =
 				traffic_parse_count(haproxy_state_cell(answer, at[BEFORE + i]));
 		if (memory->begun)
-			traffic_put_row(&memory->rows, number, row, out);
+			traffic_add_increase(&memory->rows, row);
+		if (out != NULL)
+			traffic_put_row(number, row, out);
 	}
 	vec_done(&memory->rows);
 	memory->rows = rows;
@@ -141,7 +146,7 @@ static bool traffic_is_due(const struct traffic_memory *memory, enum traffic_par
 {
 	int64_t since_ms = now_ms - memory->told_ms;
 	return !memory->begun || (since_ms >= parts[part].least_ms &&
-				  since_ms >= (int64_t)memory->told_bytes * MS_PER_BYTE);
+				  since_ms >= (int64_t)memory->told_bytes * TRAFFIC_MS_PER_BYTE);
 }
 
 bool traffic_keep(struct traffic_memory *memory, enum traffic_part part, const char *text,
@@ -149,8 +154,15 @@ bool traffic_keep(struct traffic_memory *memory, enum traffic_part part, const c
 {
 	struct statistics answer;
 	size_t before = out->len;
-	if (!traffic_is_due(memory, part, now_ms))
+	if (!traffic_is_due(memory, part, now_ms)) {
+		/* A reload would erase the sessions since the last reading. */
+		if (part == TRAFFIC_PROXIES) {
+			haproxy_state_begin(&answer, text, len);
+			traffic_put_rows(memory, part, &answer, NULL);
+			haproxy_state_done(&answer);
+		}
 		return false;
+	}
 	bytes_printf(out, "%s %" PRId64, parts[part].name, now_ms - memory->told_ms);
 	for (size_t i = 0; i < PART_COLUMNS; i++)
 		bytes_printf(out, " %s", names[parts[part].columns[i]]);
@@ -232,7 +244,7 @@ static struct traffic *traffic_add_row(const struct head *head, const struct tra
 				       int64_t to_ms, struct vec *out)
 {
 	struct traffic *traffic = vec_push(out, sizeof(*traffic));
-	*traffic = (struct traffic){ row->proxy, row->name, to_ms - head->ms, to_ms, { 0 } };
+	*traffic = (struct traffic){ row->proxy, row->name, to_ms - head->ms, .to_ms = to_ms };
 	for (size_t i = 0; i < TRAFFIC_COUNT; i++)
 		traffic->counts[i] = -1;
 	for (size_t i = 0; i < head->count; i++) {

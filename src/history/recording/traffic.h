@@ -15,10 +15,13 @@
 struct arena;
 struct bytes;
 
+/* The pause after a record, for each of its bytes, so that 1,000 servers take no more space than 20. */
+#define TRAFFIC_MS_PER_BYTE 200
+
 /* Each part has records of its own. */
 enum traffic_part { TRAFFIC_ERRORS = 0, TRAFFIC_PROXIES, TRAFFIC_SERVERS, TRAFFIC_PART_COUNT };
 
-/* The counters of a part when it was last recorded. Zero-initialise TRAFFIC_PART_COUNT of them for each HAProxy. */
+/* The counters of a part when it was last read. Zero-initialise TRAFFIC_PART_COUNT of them for each HAProxy. */
 struct traffic_memory {
 	struct vec rows;
 	bool begun;

@@ -40,7 +40,7 @@ enum timeline_trait {
 /* Requests to a service that failed within some time. */
 struct timeline_failures {
 	int64_t span_ms;
-	int64_t lost_ms; /* in which the service gets so many requests; 0: unknown */
+	int64_t lost_ms; /* the critical time, weighted by its share of failures; 0 if unknown */
 	bool is_exact; /* to a poll, and not to a minute */
 };
 

@@ -12,8 +12,8 @@
 
 #include "base/error.h"
 
-struct numbers_source;
 struct past;
+struct past_requests;
 struct reported;
 struct time_zones;
 struct timeline_event;
@@ -31,9 +31,9 @@ bool fencing_read(struct reported *said, const char *text, size_t len, uint32_t 
 /* Adds a clue for each new edit of a configuration file in a network document. */
 void file_edits_read(struct reported *said, const char *text, size_t len, uint32_t source);
 
-/* Adds an event for each time in which many requests to a service of HAProxy failed. */
-void client_failures_add(struct reported *said, const struct past *past,
-			 const struct numbers_source *counters, int64_t from_ms, int64_t to_ms);
+/* Adds an event for each alarm of a recorded request series. */
+void request_events_add(struct reported *said, const struct past *past,
+			const struct past_requests *requests, int64_t from_ms, int64_t to_ms);
 
 /* Drops the clues about machines that the cluster had reset, after their loss or for another reason: that explains their
  * boot. Adds the loss of machines that no other source reports. */

@@ -691,9 +691,9 @@ struct timeline *timeline_make_indexed(const struct past *past, const struct tim
 		timeline_add_note(&maker, *note);
 	vec_done(&notes);
 	timeline_read_until(&maker, TURN_NONE, INT64_MAX);
-	client_failures_add(&maker.said, past, index->counters,
-			    span->since_ms - TIMELINE_COUNTERS_MS,
-			    span->until_ms == CLOCK_UNKNOWN ? INT64_MAX : span->until_ms);
+	request_events_add(&maker.said, past, index->requests,
+			   span->since_ms - TIMELINE_COUNTERS_MS,
+			   span->until_ms == CLOCK_UNKNOWN ? INT64_MAX : span->until_ms);
 	return timeline_finish(&maker);
 }
 

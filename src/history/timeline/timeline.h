@@ -13,8 +13,8 @@
 #include "history/clocks/time_zones.h"
 #include "history/timeline/event.h"
 
-struct numbers_source;
 struct past;
+struct past_requests;
 struct reported;
 struct state_watcher;
 struct timeline_maker;
@@ -62,7 +62,7 @@ struct timeline_index {
 	/* Adds what they report from a time on, and sentences about the unreadable ones. */
 	void (*read)(const void *user, int64_t since_ms, struct reported *said, struct vec *notes);
 	const void *user;
-	const struct numbers_source *counters;
+	const struct past_requests *requests;
 };
 
 struct timeline *timeline_make_indexed(const struct past *past, const struct timeline_span *span,

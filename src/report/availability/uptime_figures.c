@@ -121,7 +121,31 @@ int64_t uptime_available_ppm(const struct account_thing *thing)
 
 char *uptime_available(const struct account_thing *thing, char out[static 48])
 {
-	int64_t ppm = uptime_available_ppm(thing);
+	return uptime_percent(uptime_available_ppm(thing), out);
+}
+
+int64_t uptime_served_ppm(const struct account_thing *thing)
+{
+	if (thing->requests <= 0)
+		return -1;
+	if (thing->failed == 0)
+		return UPTIME_ALL_PPM;
+	const double served = (double)(thing->requests - thing->failed);
+	return MIN((int64_t)(served * UPTIME_ALL_PPM / (double)thing->requests),
+		   UPTIME_ALL_PPM - 1);
+}
+
+bool uptime_has_requests(const struct account *account)
+{
+	VEC_FOREACH (const struct account_thing, thing, &account->things) {
+		if (thing->requests > 0)
+			return true;
+	}
+	return false;
+}
+
+char *uptime_percent(int64_t ppm, char out[static 48])
+{
 	out[0] = '\0';
 	if (ppm >= 0)
 		snprintf(out, 48, "%" PRId64 ".%03" PRId64, ppm / 10000, ppm % 10000 / 10);
@@ -136,11 +160,18 @@ size_t uptime_count_planned(const struct account_thing *thing, bool planned)
 	return count;
 }
 
-/* Those without data come last. */
+/* The lower of its two figures. Without data, it is above all others. */
+static uint64_t uptime_rank(const struct account_thing *thing)
+{
+	if (thing->known_ms <= 0)
+		return UINT64_MAX;
+	return MIN((uint64_t)uptime_available_ppm(thing), (uint64_t)uptime_served_ppm(thing));
+}
+
 static int uptime_by_availability(const void *a, const void *b)
 {
-	const uint64_t x = (uint64_t)uptime_available_ppm(*(const struct account_thing *const *)a);
-	const uint64_t y = (uint64_t)uptime_available_ppm(*(const struct account_thing *const *)b);
+	const uint64_t x = uptime_rank(*(const struct account_thing *const *)a);
+	const uint64_t y = uptime_rank(*(const struct account_thing *const *)b);
 	if (x == y)
 		return uptime_by_kind(a, b);
 	return x < y ? -1 : 1;
@@ -170,19 +201,32 @@ int64_t uptime_longest_ms(const struct account_thing *thing)
 	return longest_ms;
 }
 
+/* In two parts, so that the product cannot overflow. */
+static int64_t uptime_scale(int64_t whole, int64_t ppm)
+{
+	return whole / UPTIME_ALL_PPM * ppm + whole % UPTIME_ALL_PPM * ppm / UPTIME_ALL_PPM;
+}
+
 struct uptime_budget uptime_find_budget(const struct account_thing *thing, int64_t target_ppm)
 {
 	struct uptime_budget budget = { .met = TRI_UNKNOWN, .allowed_ms = -1, .used_ms = -1 };
 	if (target_ppm == 0 || thing->known_ms <= 0)
 		return budget;
-	/* In two parts, so that the product cannot overflow. */
 	const int64_t down_ppm = UPTIME_ALL_PPM - target_ppm;
-	budget.allowed_ms = thing->known_ms / UPTIME_ALL_PPM * down_ppm +
-			    thing->known_ms % UPTIME_ALL_PPM * down_ppm / UPTIME_ALL_PPM;
+	budget.allowed_ms = uptime_scale(thing->known_ms, down_ppm);
 	budget.used_ms = MAX(thing->known_ms - thing->up_ms, 0);
-	budget.met = budget.used_ms <= budget.allowed_ms ? TRI_TRUE : TRI_FALSE;
-	budget.missed_by_plan = budget.met == TRI_FALSE &&
-				budget.used_ms - account_lost_ms(thing, true) <= budget.allowed_ms;
+	const int64_t failed_ppm =
+		MAX(down_ppm, (int64_t)(thing->tolerated * UPTIME_ALL_PPM + 0.5));
+	budget.excess_failures = MAX(thing->failed - uptime_scale(thing->requests, failed_ppm), 0);
+	const bool is_met = budget.used_ms <= budget.allowed_ms && budget.excess_failures == 0;
+	budget.met = is_met ? TRI_TRUE : TRI_FALSE;
+	/* Planned downtime accounts for at most the requests of its time. */
+	const int64_t planned_ms = account_lost_ms(thing, true);
+	const double planned_requests =
+		(double)thing->requests * (double)planned_ms / (double)thing->known_ms;
+	budget.missed_by_plan = budget.used_ms > budget.allowed_ms &&
+				budget.used_ms - planned_ms <= budget.allowed_ms &&
+				(double)budget.excess_failures <= planned_requests;
 	return budget;
 }
 

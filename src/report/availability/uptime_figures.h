@@ -69,7 +69,7 @@ const struct account_thing **uptime_list_rows(const struct account *account, siz
 /* The same for people, to whom a bundle stands for its containers. */
 const struct account_thing **uptime_list_things(const struct account *account, size_t *count);
 
-/* The same for what clients use, the least available first: HAProxy's backends, or without any, applications and resources. */
+/* The same for what clients use, the worst by time or by requests first: HAProxy's backends, or without any, applications and resources. */
 const struct account_thing **uptime_list_services(const struct account *account, size_t *count);
 
 /* Returns the availability in millionths of the time in which the thing's state is known; -1: there is no such time. With an
@@ -79,17 +79,27 @@ int64_t uptime_available_ppm(const struct account_thing *thing);
 /* The same as a percentage; "" if unknown. */
 char *uptime_available(const struct account_thing *thing, char out[static 48]);
 
+/* The share of its requests that were served, in millionths; -1: none were counted. */
+int64_t uptime_served_ppm(const struct account_thing *thing);
+
+/* Millionths as a percentage; "" for -1. */
+char *uptime_percent(int64_t ppm, char out[static 48]);
+
+/* Whether the requests of any service were counted. */
+bool uptime_has_requests(const struct account *account);
+
 size_t uptime_count_planned(const struct account_thing *thing, bool planned);
 
 /* The longest unplanned outage; 0: there was none. */
 int64_t uptime_longest_ms(const struct account_thing *thing);
 
 /* The downtime that a target allows in the time in which a thing's state is known. Planned downtime counts, as it does for the
- * availability. */
+ * availability. The share of requests served must reach the target too, unless the failures are tolerated. */
 struct uptime_budget {
 	int8_t met; /* TRI_UNKNOWN without a target or without data; the times are then -1 */
 	int64_t allowed_ms;
 	int64_t used_ms;
+	int64_t excess_failures; /* the failed requests beyond those allowed */
 	bool missed_by_plan; /* it would be met without the planned downtime */
 };
 

@@ -231,14 +231,20 @@ static void uptime_page_service_table(const struct uptime_page *page,
 				      const struct account_thing *const *services, size_t count)
 {
 	const int64_t target_ppm = page->report->target_ppm;
-	uptime_page_begin_things(
-		page, "Service",
-		target_ppm > 0 ? "<th>Target</th><th class=\"number\">Error budget</th>" : "");
+	const bool has_requests = uptime_has_requests(page->report->account);
+	const char *served = has_requests ? "<th class=\"number\">Requests served</th>" : "";
+	const char *target =
+		target_ppm > 0 ? "<th>Target</th><th class=\"number\">Error budget</th>" : "";
+	uptime_page_begin_things(page, "Service",
+				 arena_printf(page->arena, "%s%s", served, target));
 	for (size_t i = 0; i < count; i++) {
 		const struct uptime_budget budget = uptime_find_budget(services[i], target_ppm);
 		fputs("<tr>", page->out);
 		uptime_page_cell(page, "name", services[i]->name);
 		uptime_page_figures(page, services[i]);
+		if (has_requests)
+			uptime_page_cell(page, "number name",
+					 uptime_words_served(services[i], page->arena));
 		if (target_ppm > 0) {
 			const char *met = uptime_words_met(budget);
 			uptime_page_cell(page, budget.met == TRI_UNKNOWN ? "dim" : met, met);
@@ -259,7 +265,7 @@ static void uptime_page_services(const struct uptime_page *page)
 		uptime_page_legend(page);
 	}
 	if (count > SERVICES_MOST) {
-		uptime_page_begin_fold(page, "Other services, none less available",
+		uptime_page_begin_fold(page, "Other services, none with a lower share",
 				       count - SERVICES_MOST);
 		uptime_page_service_table(page, services + SERVICES_MOST, count - SERVICES_MOST);
 		uptime_page_end_fold(page);
@@ -455,6 +461,10 @@ static void uptime_page_footer(const struct uptime_page *page)
 	      "planned downtime counts against it. An incident lasts until everything has "
 	      "recovered.",
 	      page->out);
+	if (uptime_has_requests(report->account))
+		fputs(" Only requests that reached HAProxy are counted. A target applies to both "
+		      "shares.",
+		      page->out);
 	html_between(page->out, " ", uptime_words_limits, "");
 	if (zone != NULL)
 		html_between(page->out, " Times are in ",

@@ -55,30 +55,59 @@ static const struct grid_column interruption_columns[] = {
 	{ "over", "Over", false }, { "cause", "Cause", false },
 };
 
+/* They come last, so that all other columns keep their released positions. */
+static const struct grid_column request_columns[] = {
+	{ "served_percent", "Served %", true },
+	{ "requests", "Requests", true },
+	{ "requests_failed", "Failed", true },
+};
+
+static void uptime_add_columns(struct grid *grid, const struct grid_column *more, size_t count)
+{
+	if (grid->arena == NULL)
+		grid->arena = arena_new();
+	struct grid_column *columns =
+		arena_array(grid->arena, grid->column_count + count, sizeof(*columns));
+	memcpy(columns, grid->columns, grid->column_count * sizeof(*columns));
+	memcpy(columns + grid->column_count, more, count * sizeof(*columns));
+	grid->column_count += count;
+	grid->columns = columns;
+}
+
 /* Appends the column "bundle" if a row needs it, so that other reports keep their columns. */
 static void uptime_add_bundle_column(struct grid *grid, const struct account *account)
 {
 	bool is_needed = false;
 	VEC_FOREACH (const struct account_thing, thing, &account->things)
 		is_needed = is_needed || thing->bundle != NULL;
-	if (!is_needed)
-		return;
-	grid->arena = arena_new();
-	struct grid_column *columns =
-		arena_array(grid->arena, grid->column_count + 1, sizeof(*columns));
-	memcpy(columns, grid->columns, grid->column_count * sizeof(*columns));
-	columns[grid->column_count++] = (struct grid_column){ "bundle", "Bundle", false };
-	grid->columns = columns;
+	if (is_needed)
+		uptime_add_columns(grid, &(struct grid_column){ "bundle", "Bundle", false }, 1);
 }
 
-/* `thing` may be NULL. */
-static void uptime_put_bundle(struct grid *grid, const struct account_thing *thing)
+static void uptime_skip_to(struct grid *grid, size_t column)
+{
+	while (grid->filled < column)
+		grid_put(grid, NULL);
+}
+
+/* `thing` may be NULL. `end`: the number of columns up to "bundle". */
+static void uptime_put_bundle(struct grid *grid, const struct account_thing *thing, size_t end)
 {
 	if (thing == NULL || thing->bundle == NULL)
 		return;
-	while (grid->filled + 1 < grid->column_count)
-		grid_put(grid, NULL);
+	uptime_skip_to(grid, end - 1);
 	grid_put(grid, thing->bundle);
+}
+
+static void uptime_put_requests(struct grid *grid, const struct account_thing *thing, size_t first)
+{
+	char percent[48];
+	if (thing->requests == 0)
+		return;
+	uptime_skip_to(grid, first);
+	grid_put(grid, uptime_percent(uptime_served_ppm(thing), percent));
+	grid_putf(grid, "%" PRId64, thing->requests);
+	grid_putf(grid, "%" PRId64, thing->failed);
 }
 
 static void uptime_put_seconds(struct grid *grid, int64_t ms)
@@ -111,6 +140,9 @@ static struct grid uptime_availability_grid(const void *data)
 	if (report->target_ppm == 0)
 		grid.column_count -= TARGET_COLUMNS;
 	uptime_add_bundle_column(&grid, account);
+	const size_t before_requests = grid.column_count;
+	if (uptime_has_requests(account))
+		uptime_add_columns(&grid, request_columns, ARRAY_SIZE(request_columns));
 	size_t count;
 	const struct account_thing **things = uptime_list_rows(account, &count);
 	for (size_t i = 0; i < count; i++) {
@@ -129,7 +161,8 @@ static struct grid uptime_availability_grid(const void *data)
 		grid_putf(&grid, "%zu", things[i]->moves);
 		uptime_put_seconds(&grid, account_unknown_ms(account, things[i]));
 		uptime_put_budget(&grid, uptime_find_budget(things[i], report->target_ppm));
-		uptime_put_bundle(&grid, things[i]);
+		uptime_put_bundle(&grid, things[i], before_requests);
+		uptime_put_requests(&grid, things[i], before_requests);
 	}
 	free(things);
 	return grid;
@@ -159,7 +192,7 @@ static struct grid uptime_interruption_grid(const void *data)
 		grid_put(&grid, planned[period->how]);
 		grid_put(&grid, period->open ? "no" : "yes");
 		grid_put(&grid, period->cause);
-		uptime_put_bundle(&grid, thing);
+		uptime_put_bundle(&grid, thing, grid.column_count);
 	}
 	vec_done(&list);
 	return grid;
@@ -241,6 +274,11 @@ static void uptime_emit_thing(struct emitter *e, const struct uptime_report *rep
 	if (thing->bundle != NULL)
 		emit_text(e, "bundle", thing->bundle);
 	emit_number(e, "available_ppm", uptime_available_ppm(thing));
+	if (thing->requests > 0) {
+		emit_number(e, "served_ppm", uptime_served_ppm(thing));
+		emit_number(e, "requests", thing->requests);
+		emit_number(e, "requests_failed", thing->failed);
+	}
 	emit_number(e, "recorded_ms", thing->known_ms);
 	emit_number(e, "up_ms", thing->up_ms);
 	emit_number(e, "unplanned_ms", account_lost_ms(thing, false));

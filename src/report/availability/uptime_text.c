@@ -147,7 +147,7 @@ static void uptime_put_paragraph(struct paper *paper, const char *rest)
 }
 
 static void uptime_put_service(struct paper *paper, const struct account_thing *service,
-			       int64_t target_ppm, int columns)
+			       int64_t target_ppm, int columns, bool has_requests)
 {
 	struct arena *arena = paper->arena;
 	const struct uptime_budget budget = uptime_find_budget(service, target_ppm);
@@ -157,8 +157,10 @@ static void uptime_put_service(struct paper *paper, const struct account_thing *
 	if (target_ppm > 0)
 		target = paper_text(paper, "  %-7s  %s", uptime_words_met(budget),
 				    uptime_words_budget(budget, arena));
-	paper_line(paper, 0, "%s%*s  %9s  %9s  %7s  %7s%s", name, columns - text_width(name), "",
+	paper_line(paper, 0, "%s%*s  %9s%s  %9s  %7s  %7s%s", name, columns - text_width(name), "",
 		   uptime_words_available(service, arena),
+		   has_requests ? paper_text(paper, "  %7s", uptime_words_served(service, arena))
+				: "",
 		   uptime_words_duration(account_lost_ms(service, false), arena),
 		   uptime_words_duration(uptime_longest_ms(service), arena),
 		   uptime_words_duration(account_lost_ms(service, true), arena), target);
@@ -174,12 +176,14 @@ static void uptime_put_services(struct paper *paper, const struct uptime_report 
 		const int width = text_width(uptime_shown_name(services[i]->name, name));
 		columns = MAX(columns, width);
 	}
+	const bool has_requests = uptime_has_requests(report->account);
 	paper_part(paper, "Services", NULL);
 	if (count > 0)
-		paper_line(paper, 0, "%-*s  available  unplanned  longest  planned%s", columns, "",
+		paper_line(paper, 0, "%-*s  available%s  unplanned  longest  planned%s", columns,
+			   "", has_requests ? "   served" : "",
 			   report->target_ppm > 0 ? "  target   error budget" : "");
 	for (size_t i = 0; i < count; i++)
-		uptime_put_service(paper, services[i], report->target_ppm, columns);
+		uptime_put_service(paper, services[i], report->target_ppm, columns, has_requests);
 	free(services);
 }
 

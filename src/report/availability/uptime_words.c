@@ -23,7 +23,7 @@ const char uptime_words_limits[] =
 	"monitor, health check or probe does. It includes the whole stop and start of a resource.";
 
 struct services {
-	const struct account_thing **items; /* the least available first */
+	const struct account_thing **items; /* the worst first */
 	size_t count;
 	size_t known; /* the first so many have data */
 };
@@ -49,15 +49,24 @@ const char *uptime_words_period(const struct uptime_report *report, struct arena
 			    CLOCK_LOCAL(report->to_ms, CLOCK_STAMP));
 }
 
-const char *uptime_words_available(const struct account_thing *thing, struct arena *arena)
+static const char *uptime_words_share(int64_t ppm, struct arena *arena)
 {
 	char percent[48];
-	const int64_t ppm = uptime_available_ppm(thing);
 	if (ppm < 0)
 		return "no data";
 	if (ppm == UPTIME_ALL_PPM)
 		return "100%";
-	return arena_printf(arena, "%s%%", uptime_available(thing, percent));
+	return arena_printf(arena, "%s%%", uptime_percent(ppm, percent));
+}
+
+const char *uptime_words_available(const struct account_thing *thing, struct arena *arena)
+{
+	return uptime_words_share(uptime_available_ppm(thing), arena);
+}
+
+const char *uptime_words_served(const struct account_thing *thing, struct arena *arena)
+{
+	return thing->requests == 0 ? "-" : uptime_words_share(uptime_served_ppm(thing), arena);
 }
 
 const char *uptime_words_target(int64_t target_ppm, struct arena *arena)
@@ -91,6 +100,9 @@ const char *uptime_words_budget(struct uptime_budget budget, struct arena *arena
 		return "-";
 	if (left_ms < 0)
 		return arena_printf(arena, "%s over", CLOCK_DURATION(-left_ms));
+	if (budget.excess_failures > 0)
+		return arena_printf(arena, "%" PRId64 " request%s over", budget.excess_failures,
+				    budget.excess_failures == 1 ? "" : "s");
 	if (left_ms == 0)
 		return "none left";
 	return arena_printf(arena, "%s left (%" PRId64 "%%)", CLOCK_DURATION(left_ms),
@@ -101,6 +113,10 @@ static void uptime_words_add_range(struct bytes *text, const struct services *se
 				   struct arena *arena)
 {
 	const struct account_thing *worst = services->items[0];
+	for (size_t i = 1; i < services->known; i++) {
+		if (uptime_available_ppm(services->items[i]) < uptime_available_ppm(worst))
+			worst = services->items[i];
+	}
 	const char *least = uptime_words_available(worst, arena);
 	if (services->known == 1)
 		bytes_printf(text, "The service %s was available %s of the time.", worst->name,
@@ -112,6 +128,28 @@ static void uptime_words_add_range(struct bytes *text, const struct services *se
 		bytes_printf(text,
 			     "Each of the %zu services was available at least %s of the time.",
 			     services->known, least);
+}
+
+static void uptime_words_add_served(struct bytes *text, const struct services *services,
+				    struct arena *arena)
+{
+	const struct account_thing *worst = NULL;
+	for (size_t i = 0; i < services->known; i++) {
+		const struct account_thing *service = services->items[i];
+		if (service->requests > 0 &&
+		    (worst == NULL || uptime_served_ppm(service) < uptime_served_ppm(worst)))
+			worst = service;
+	}
+	if (worst == NULL)
+		return;
+	const char *share = uptime_words_served(worst, arena);
+	if (services->known == 1)
+		bytes_printf(text, " It served %s of the requests that reached HAProxy.", share);
+	else if (worst->failed == 0)
+		bytes_append_string(text, " All requests that reached HAProxy were served.");
+	else
+		bytes_printf(text, " The lowest share of requests served was %s, by %s.", share,
+			     worst->name);
 }
 
 static void uptime_words_add_target(struct bytes *text, const struct services *services,
@@ -214,6 +252,7 @@ const char *uptime_words_summary(const struct uptime_report *report, struct aren
 		bytes_append_string(&text, "There is no data on any service in this period.");
 	} else {
 		uptime_words_add_range(&text, &services, arena);
+		uptime_words_add_served(&text, &services, arena);
 		if (report->target_ppm > 0)
 			uptime_words_add_target(&text, &services, report->target_ppm, arena);
 		uptime_words_add_incidents(&text, report);

@@ -21,6 +21,9 @@ const char *uptime_words_summary(const struct uptime_report *report, struct aren
 /* "99.987%", "100%"; "no data" */
 const char *uptime_words_available(const struct account_thing *thing, struct arena *arena);
 
+/* The same for the share of requests served; "-" if none were counted. */
+const char *uptime_words_served(const struct account_thing *thing, struct arena *arena);
+
 /* "99.9%" */
 const char *uptime_words_target(int64_t target_ppm, struct arena *arena);
 
@@ -30,7 +33,7 @@ const char *uptime_words_duration(int64_t ms, struct arena *arena);
 /* "met", "missed", "no data" */
 const char *uptime_words_met(struct uptime_budget budget);
 
-/* "4m 5s left (94%)", "2m over"; "-" if unknown. */
+/* "4m 5s left (94%)", "2m over", "31 requests over"; "-" if unknown. */
 const char *uptime_words_budget(struct uptime_budget budget, struct arena *arena);
 
 /* What no source can show. */

@@ -1,0 +1,224 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "history/recording/request_log.h"
+
+#include <sys/param.h>
+
+#include "base/bytes.h"
+#include "base/mem.h"
+#include "diagnosis/changes/courses.h"
+#include "history/recording/request_lines.h"
+#include "history/recording/traffic.h"
+
+/* An alarm is written in parts of this length, and an outage as soon as its failures pause. */
+#define PART_MS  CLOCK_MINUTE_MS
+#define QUIET_MS 5000
+
+/* The shortest time between two records of counts, at the start and after an outage. */
+#define SOON_MS 10000
+
+/* A frontend or backend. */
+struct logged_proxy {
+	char *key;
+	int64_t seen_ms; /* of its last round */
+	uint64_t haproxy;
+	struct judge_sum ended; /* since the counts were written */
+	struct failed_requests open; /* the current part of its alarm, up to the last failure */
+	int64_t later; /* requests since then, which count if more fail */
+	struct vec closed; /* struct failed_requests: the parts that wait to be written */
+};
+
+static struct logged_proxy *request_log_get(struct request_log *log, const struct course *course)
+{
+	struct logged_proxy *proxy = keyed_find(&log->proxies, course->key);
+	if (proxy != NULL)
+		return proxy;
+	proxy = keyed_add(&log->proxies, xstrdup(course->key), sizeof(*proxy));
+	proxy->open.proxy = proxy->key + (course->name - course->key);
+	/* The alarm of one that returns must not reach back over its absence. */
+	proxy->open.from_ms = proxy->open.to_ms = MAX(log->counted_ms, log->begun_ms);
+	return proxy;
+}
+
+static void request_log_close_part(struct logged_proxy *proxy)
+{
+	struct failed_requests *open = &proxy->open;
+	open->requests = MAX(open->requests, open->failed);
+	if (open->failed > 0 && open->to_ms > open->from_ms)
+		VEC_PUSH(&proxy->closed, struct failed_requests, *open);
+	open->from_ms = open->to_ms;
+	open->requests = open->failed = 0;
+}
+
+/* The last `ms` of a sum, as if its requests had come evenly. */
+static struct judge_sum request_log_clip(struct judge_sum sum, int64_t ms)
+{
+	if (sum.ms <= ms)
+		return sum;
+	const double part = (double)ms / (double)sum.ms;
+	return (struct judge_sum){ (int64_t)(part * (double)sum.failed + 0.5),
+				   (int64_t)(part * (double)sum.all + 0.5), ms };
+}
+
+/* The judge needs some polls to be sure, so a higher level reaches back over its whole segment. */
+static void request_log_raise(struct logged_proxy *proxy, const struct judge *judge, int64_t now_ms)
+{
+	struct failed_requests *open = &proxy->open;
+	const struct judge_sum segment =
+		request_log_clip(judge_segment(judge), now_ms - open->from_ms);
+	open->to_ms = now_ms - segment.ms;
+	open->requests += proxy->later - segment.all;
+	open->failed -= segment.failed;
+	request_log_close_part(proxy);
+	open->to_ms = MAX(now_ms - judge->idle_ms, open->from_ms);
+	open->requests = segment.all;
+	open->failed = segment.failed;
+	proxy->later = 0;
+}
+
+static void request_log_extend(struct logged_proxy *proxy, const struct request_increase *round,
+			       int64_t failed, int64_t now_ms)
+{
+	proxy->later += round->all;
+	/* Clients that are blocked send no new requests. */
+	if (failed == 0 && (!round->is_hanging || proxy->open.failed == 0))
+		return;
+	proxy->open.to_ms = now_ms;
+	proxy->open.requests += proxy->later;
+	proxy->open.failed += failed;
+	proxy->later = 0;
+}
+
+/* The way that names the verdict. A surge, such as of denials, counts once it is an outage. */
+static size_t request_log_find_way(const struct request_series *series)
+{
+	for (size_t i = 0; i < SERVED_WAYS && series->tracks->level != SEVERITY_CRITICAL; i++) {
+		const struct served_way *way = requests_way_at(i);
+		if (way->type == series->type && way->surge.least > 0 &&
+		    series->tracks[request_series_track(way)].level == SEVERITY_CRITICAL)
+			return i;
+	}
+	return series->dominant;
+}
+
+static void request_log_follow(struct logged_proxy *proxy, const struct course *course,
+			       int64_t now_ms)
+{
+	const struct request_increase *round = &course->round;
+	const size_t way = request_log_find_way(&course->series);
+	const size_t track = request_series_track(requests_way_at(way));
+	const struct judge *judge = &course->series.tracks[track];
+	const enum severity level = judge_is_alarmed(judge) ? judge->level : SEVERITY_OK;
+	struct failed_requests *open = &proxy->open;
+	const bool follows_gap = now_ms - round->ms - proxy->seen_ms > QUIET_MS;
+	if (level < open->level || (follows_gap && open->level != SEVERITY_OK)) {
+		request_log_close_part(proxy);
+		open->from_ms = open->to_ms = MAX(now_ms - round->ms, open->to_ms);
+		open->level = MIN(open->level, level);
+		proxy->later = 0;
+	}
+	if (level == SEVERITY_OK)
+		return;
+	if (open->level != SEVERITY_OK)
+		request_log_extend(proxy, round,
+				   track == 0 ? request_series_failed(round) : round->lost[way],
+				   now_ms);
+	if (level > open->level)
+		request_log_raise(proxy, judge, now_ms);
+	open->level = level;
+	open->code = problem_code_name(requests_way_at(way)->code);
+	proxy->haproxy = track == 0 && course->witness != 0 ? course->witness : course->carrier;
+}
+
+void request_log_add(struct request_log *log, const struct course *course, int64_t now_ms)
+{
+	struct logged_proxy *proxy = request_log_get(log, course);
+	/* A first round can have requests from before the recording. */
+	if (course->series.type == HAP_BACKEND && proxy->seen_ms != 0) {
+		proxy->ended.all = MIN(proxy->ended.all + course->ended.all, SERVED_MOST);
+		proxy->ended.failed = MIN(proxy->ended.failed + course->ended.failed, SERVED_MOST);
+	}
+	request_log_follow(proxy, course, now_ms);
+	proxy->seen_ms = now_ms;
+}
+
+static void request_log_write_alarms(struct request_log *log, int64_t now_ms,
+				     request_log_write_fn *write, void *user)
+{
+	struct bytes text = { 0 };
+	uint64_t haproxy = 0;
+	for (size_t i = 0; i < log->proxies.count; i++) {
+		struct logged_proxy *proxy = log->proxies.items[i];
+		if (proxy->closed.count == 0)
+			continue;
+		if (proxy->haproxy != haproxy && text.len > 0) {
+			write(user, haproxy, &text);
+			bytes_reset(&text);
+		}
+		haproxy = proxy->haproxy;
+		VEC_FOREACH (const struct failed_requests, part, &proxy->closed) {
+			request_lines_put_alarm(&text, now_ms, part);
+			if (part->level == SEVERITY_CRITICAL && log->pause_ms <= CLOCK_MINUTE_MS)
+				log->pause_ms = 0;
+		}
+		vec_done(&proxy->closed);
+	}
+	if (text.len > 0)
+		write(user, haproxy, &text);
+	bytes_done(&text);
+}
+
+static int64_t request_log_uncounted_ms(const struct request_log *log, int64_t now_ms)
+{
+	return now_ms - MAX(log->counted_ms, log->begun_ms);
+}
+
+/* Also forgets the proxies that are gone. */
+static void request_log_write_counts(struct request_log *log, int64_t now_ms,
+				     request_log_write_fn *write, void *user)
+{
+	struct bytes text = { 0 };
+	for (size_t i = 0; i < log->proxies.count; i++) {
+		struct logged_proxy *proxy = log->proxies.items[i];
+		if (proxy->ended.all + proxy->ended.failed > 0)
+			request_lines_put_count(&text, request_log_uncounted_ms(log, now_ms),
+						proxy->open.proxy, proxy->ended.all,
+						proxy->ended.failed);
+		proxy->ended = (struct judge_sum){ 0 };
+		if (now_ms - proxy->seen_ms > REQUEST_LOG_LATE_MS)
+			keyed_drop(&log->proxies, i);
+	}
+	keyed_compact(&log->proxies);
+	log->counted_ms = now_ms;
+	log->pause_ms = MAX((int64_t)text.len * TRAFFIC_MS_PER_BYTE, CLOCK_MINUTE_MS);
+	log->pause_ms = MIN(log->pause_ms, REQUEST_LOG_LATE_MS - SOON_MS);
+	if (text.len > 0)
+		write(user, 0, &text);
+	bytes_done(&text);
+}
+
+void request_log_tick(struct request_log *log, int64_t now_ms, request_log_write_fn *write,
+		      void *user)
+{
+	for (size_t i = 0; i < log->proxies.count; i++) {
+		struct logged_proxy *proxy = log->proxies.items[i];
+		const struct failed_requests *open = &proxy->open;
+		if (now_ms - open->from_ms >= PART_MS ||
+		    (open->level == SEVERITY_CRITICAL && now_ms - open->to_ms >= QUIET_MS))
+			request_log_close_part(proxy);
+	}
+	request_log_write_alarms(log, now_ms, write, user);
+	if (request_log_uncounted_ms(log, now_ms) >= MAX(log->pause_ms, SOON_MS))
+		request_log_write_counts(log, now_ms, write, user);
+}
+
+void request_log_end(struct request_log *log, int64_t now_ms, request_log_write_fn *write,
+		     void *user)
+{
+	for (size_t i = 0; i < log->proxies.count; i++)
+		request_log_close_part(log->proxies.items[i]);
+	request_log_write_alarms(log, now_ms, write, user);
+	request_log_write_counts(log, now_ms, write, user);
+	keyed_done(&log->proxies);
+}

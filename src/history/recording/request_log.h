@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Collects what a recording stores of the request series (diagnosis/changes/courses.h): each
+ * backend's counts, and the times in which the judge had an alarm. It judges nothing itself. Pure,
+ * and all times are monotonic. */
+
+#pragma once
+
+#include <stdint.h>
+
+#include "base/clock.h"
+#include "diagnosis/changes/keyed.h"
+
+struct bytes;
+struct course;
+
+/* A request is recorded within this time. */
+#define REQUEST_LOG_LATE_MS (15 * CLOCK_MINUTE_MS)
+
+/* Zero-initialize it, and set `begun_ms`. */
+struct request_log {
+	int64_t begun_ms;
+	int64_t counted_ms; /* when the counts were last written */
+	int64_t pause_ms; /* until they are written again */
+	struct keyed proxies;
+};
+
+/* `haproxy`: a hash of the one that it is about, as in struct course; 0: all of them. */
+typedef void request_log_write_fn(void *user, uint64_t haproxy, const struct bytes *text);
+
+void request_log_add(struct request_log *log, const struct course *course, int64_t now_ms);
+
+/* Writes the records that are due. Call it each second. */
+void request_log_tick(struct request_log *log, int64_t now_ms, request_log_write_fn *write,
+		      void *user);
+
+/* Writes the rest, and frees the log. */
+void request_log_end(struct request_log *log, int64_t now_ms, request_log_write_fn *write,
+		     void *user);

@@ -1,0 +1,232 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What a recording stores of a request series, with the real judge. */
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "diagnosis/changes/courses.h"
+#include "history/recording/request_lines.h"
+#include "history/recording/request_log.h"
+#include "support/test.h"
+
+#define POLL_MS 2000
+
+struct recorder {
+	struct course course;
+	struct request_log log;
+	int64_t now_ms;
+	struct arena *arena;
+	struct vec counts; /* struct traffic, as read back */
+	struct vec alarms; /* struct failed_requests, likewise */
+};
+
+static void read_back(void *user, UNUSED uint64_t haproxy, const struct bytes *text)
+{
+	struct recorder *r = user;
+	assert_true(request_lines_read(text->data, text->len, r->now_ms, r->arena, &r->counts,
+				       &r->alarms));
+}
+
+static size_t way_of(enum problem_code code)
+{
+	return (size_t)(requests_way_find(code) - requests_way_at(0));
+}
+
+static void add_round(struct recorder *r, struct request_increase round)
+{
+	r->now_ms += POLL_MS;
+	r->course.round = round;
+	r->course.ended = (struct judge_sum){ request_series_failed(&round), round.all, 0 };
+	request_series_add(&r->course.series, &round, JUDGE_CONTINUOUS);
+	request_log_add(&r->log, &r->course, r->now_ms);
+	request_log_tick(&r->log, r->now_ms, read_back, r);
+}
+
+static void play(struct recorder *r, int polls, int good, int lost, enum problem_code code)
+{
+	struct request_increase round = { .ms = POLL_MS, .all = good + lost };
+	round.lost[way_of(code)] = lost;
+	for (int i = 0; i < polls; i++)
+		add_round(r, round);
+}
+
+static struct recorder begin(enum problem_code code)
+{
+	static char key[] = "proxy:web";
+	return (struct recorder){ .course = { .key = key,
+					      .name = strchr(key, ':') + 1,
+					      .series.type = requests_way_find(code)->type },
+				  .arena = arena_new() };
+}
+
+/* Stops the recorder, and adds up the alarms of a level. */
+static struct failed_requests sum_alarms(struct recorder *r, enum severity level)
+{
+	struct failed_requests sum = { 0 };
+	int64_t end_ms = 0;
+	request_log_end(&r->log, r->now_ms, read_back, r);
+	r->log = (struct request_log){ 0 };
+	VEC_FOREACH (const struct failed_requests, part, &r->alarms) {
+		assert_string_equal(part->proxy, "web");
+		assert_true(part->from_ms >= end_ms);
+		end_ms = part->to_ms;
+		if (part->level != level)
+			continue;
+		if (sum.failed == 0)
+			sum.from_ms = part->from_ms;
+		sum.to_ms = part->to_ms;
+		sum.failed += part->failed;
+		sum.requests += part->requests;
+		sum.code = part->code;
+	}
+	return sum;
+}
+
+static void done(struct recorder *r)
+{
+	vec_done(&r->counts);
+	vec_done(&r->alarms);
+	arena_free(r->arena);
+}
+
+static void outages_are_exact_to_a_poll(UNUSED void **state)
+{
+	static const struct {
+		enum problem_code code;
+		int good;
+		int polls;
+	} rows[] = {
+		{ PROBLEM_APPLICATION_ERRORS, 0, 4 }, { PROBLEM_APPLICATION_ERRORS, 20, 6 },
+		{ PROBLEM_SERVERS_REFUSE, 20, 100 },  { PROBLEM_NO_BACKEND, 0, 4 },
+		{ PROBLEM_REQUESTS_DENIED, 0, 4 },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct recorder r = begin(rows[i].code);
+		play(&r, 50, 15, 0, rows[i].code);
+		play(&r, rows[i].polls, rows[i].good, 10, rows[i].code);
+		play(&r, 20, 15, 0, rows[i].code);
+		const struct failed_requests sum = sum_alarms(&r, SEVERITY_CRITICAL);
+		assert_int_equal(sum.from_ms, 50 * POLL_MS);
+		assert_int_equal(sum.to_ms, (50 + rows[i].polls) * POLL_MS);
+		assert_int_equal(sum.failed, 10 * rows[i].polls);
+		assert_int_equal(sum.requests, (10 + rows[i].good) * rows[i].polls);
+		assert_string_equal(sum.code, problem_code_name(rows[i].code));
+		done(&r);
+	}
+}
+
+static void usual_errors_are_no_alarm_and_a_small_rise_is_no_outage(UNUSED void **state)
+{
+	struct recorder r = begin(PROBLEM_APPLICATION_ERRORS);
+	play(&r, 100, 99, 1, PROBLEM_APPLICATION_ERRORS);
+	assert_int_equal(r.alarms.count, 0);
+	play(&r, 100, 94, 6, PROBLEM_APPLICATION_ERRORS);
+	assert_int_equal(sum_alarms(&r, SEVERITY_CRITICAL).failed, 0);
+	assert_int_equal(sum_alarms(&r, SEVERITY_WARNING).failed, 600);
+	done(&r);
+}
+
+static void a_backend_that_hangs_fails_from_its_last_response(UNUSED void **state)
+{
+	struct recorder r = begin(PROBLEM_ANSWERS_STOPPED);
+	struct request_increase found = { .ms = 3 * POLL_MS, .all = 12, .is_hanging = true };
+	found.lost[way_of(PROBLEM_ANSWERS_STOPPED)] = 12;
+	play(&r, 5, 4, 0, PROBLEM_ANSWERS_STOPPED);
+	play(&r, 2, 0, 0, PROBLEM_ANSWERS_STOPPED);
+	add_round(&r, found);
+	for (int i = 0; i < 2; i++)
+		add_round(&r, (struct request_increase){ .ms = POLL_MS, .is_hanging = true });
+	play(&r, 9, 4, 0, PROBLEM_ANSWERS_STOPPED);
+	const struct failed_requests sum = sum_alarms(&r, SEVERITY_CRITICAL);
+	assert_int_equal(sum.from_ms, 10000);
+	assert_int_equal(sum.to_ms, 20000);
+	assert_int_equal(sum.failed, sum.requests);
+	assert_string_equal(sum.code, "answers-stopped");
+	done(&r);
+}
+
+static void time_without_polls_is_no_part_of_an_alarm(UNUSED void **state)
+{
+	struct recorder r = begin(PROBLEM_APPLICATION_ERRORS);
+	play(&r, 5, 0, 10, PROBLEM_APPLICATION_ERRORS);
+	r.now_ms += 40000;
+	play(&r, 5, 0, 10, PROBLEM_APPLICATION_ERRORS);
+	assert_int_equal(sum_alarms(&r, SEVERITY_CRITICAL).failed, 100);
+	VEC_FOREACH (const struct failed_requests, part, &r.alarms)
+		assert_int_equal(part->to_ms - part->from_ms, 5 * POLL_MS);
+	done(&r);
+}
+
+static void each_request_is_counted_once(UNUSED void **state)
+{
+	for (unsigned seed = 1; seed <= 50; seed++) {
+		struct recorder r = begin(PROBLEM_APPLICATION_ERRORS);
+		unsigned random = seed;
+		int64_t all = 0;
+		int64_t failed = 0;
+		play(&r, 1, 0, 0, PROBLEM_APPLICATION_ERRORS);
+		for (int i = 0; i < 30; i++) {
+			const int polls = rand_r(&random) % 20;
+			const int good = rand_r(&random) % 3 * 20;
+			const int lost = rand_r(&random) % 3 * 4;
+			play(&r, polls, good, lost, PROBLEM_APPLICATION_ERRORS);
+			all += (int64_t)polls * (good + lost);
+			failed += (int64_t)polls * lost;
+		}
+		assert_in_range(sum_alarms(&r, SEVERITY_CRITICAL).failed, 1, failed);
+		VEC_FOREACH (const struct traffic, row, &r.counts) {
+			all -= row->counts[TRAFFIC_ENDED];
+			failed -= row->counts[TRAFFIC_FAILED];
+		}
+		assert_int_equal(all, 0);
+		assert_int_equal(failed, 0);
+		done(&r);
+	}
+}
+
+static void damaged_records_give_no_impossible_figures(UNUSED void **state)
+{
+	for (unsigned seed = 1; seed <= 2000; seed++) {
+		char alarms[] =
+			"failures\nweb 19800 5400 72 70 later\napi 9000 0 5 5 no-backend warning\n";
+		char counts[] = "requests 60000\nweb 720 3\napi 5 5 later\n";
+		char *text = seed % 8 < 4 ? alarms : counts;
+		struct recorder r = begin(PROBLEM_NO_BACKEND);
+		unsigned random = seed;
+		for (unsigned i = 0; i < seed % 4; i++) {
+			const size_t at = (size_t)rand_r(&random) % strlen(text);
+			text[at] = " \n09-x"[rand_r(&random) % 6];
+		}
+		const bool is_read = request_lines_read(text, strlen(text), 60000, r.arena,
+							&r.counts, &r.alarms);
+		assert_true(seed % 4 != 0 || (is_read && r.counts.count + r.alarms.count == 2));
+		VEC_FOREACH (const struct failed_requests, part, &r.alarms) {
+			assert_in_range(part->from_ms, 0, part->to_ms);
+			assert_in_range(part->failed, 1, part->requests);
+		}
+		VEC_FOREACH (const struct traffic, row, &r.counts) {
+			assert_in_range(row->from_ms, 0, row->to_ms);
+			assert_true(row->counts[TRAFFIC_ENDED] >= 0 &&
+				    row->counts[TRAFFIC_FAILED] >= 0);
+		}
+		done(&r);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(outages_are_exact_to_a_poll),
+		cmocka_unit_test(usual_errors_are_no_alarm_and_a_small_rise_is_no_outage),
+		cmocka_unit_test(a_backend_that_hangs_fails_from_its_last_response),
+		cmocka_unit_test(time_without_polls_is_no_part_of_an_alarm),
+		cmocka_unit_test(each_request_is_counted_once),
+		cmocka_unit_test(damaged_records_give_no_impossible_figures),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
