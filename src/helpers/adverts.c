@@ -9,8 +9,10 @@
 #include <sys/socket.h>
 
 #include "base/arena.h"
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/text.h"
+#include "helpers/stores/unprivileged.h"
 #include "model/tri.h"
 
 #define VRRP_PROTOCOL 112
@@ -36,6 +38,16 @@ struct adverts_entry {
 	struct in_addr address;
 	struct in_addr source;
 	int64_t at_ms; /* monotonic; -1: its master has resigned */
+};
+
+struct adverts_packet {
+	ssize_t len;
+	unsigned char data[2048];
+};
+
+struct adverts_batch {
+	struct vec packets;
+	const struct names *own;
 };
 
 void adverts_listen(struct adverts *adverts, const struct vrrp_instance *instance)
@@ -76,8 +88,8 @@ static size_t adverts_skip_headers(const unsigned char *packet, size_t len)
 	return packet[ip] == VRRP_PROTOCOL ? ip + ((size_t)packet[ip + 1] + 2) * 4 : 0;
 }
 
-static void adverts_read_packet(struct adverts *adverts, const unsigned char *packet, size_t len,
-				const struct names *own)
+static void adverts_read_packet(const unsigned char *packet, size_t len, const struct names *own,
+				struct bytes *entries)
 {
 	char source[INET_ADDRSTRLEN];
 	const size_t header = adverts_skip_headers(packet, len);
@@ -93,6 +105,23 @@ static void adverts_read_packet(struct adverts *adverts, const unsigned char *pa
 		if (header + at + sizeof(now.address) > len)
 			return;
 		memcpy(&now.address, advert + at, sizeof(now.address));
+		bytes_append(entries, &now, sizeof(now));
+	}
+}
+
+static bool adverts_parse(const void *input, struct bytes *entries)
+{
+	const struct adverts_batch *batch = input;
+	VEC_FOREACH (const struct adverts_packet, packet, &batch->packets)
+		adverts_read_packet(packet->data, (size_t)packet->len, batch->own, entries);
+	return true;
+}
+
+static void adverts_remember(struct adverts *adverts, const struct bytes *entries)
+{
+	struct adverts_entry now;
+	for (size_t at = 0; at + sizeof(now) <= entries->len; at += sizeof(now)) {
+		memcpy(&now, entries->data + at, sizeof(now));
 		struct adverts_entry *known = adverts_find(adverts, now.address);
 		if (known != NULL)
 			*known = now;
@@ -103,15 +132,26 @@ static void adverts_read_packet(struct adverts *adverts, const unsigned char *pa
 
 void adverts_receive(struct adverts *adverts, const struct names *own)
 {
-	unsigned char packet[2048];
-	for (int i = 0; adverts->fd != -1 && i < PACKETS_MAX; i++) {
-		ssize_t len = recv(adverts->fd, packet, sizeof(packet), 0);
-		if (len <= 0 && adverts->ah_fd != -1)
-			len = recv(adverts->ah_fd, packet, sizeof(packet), 0);
-		if (len <= 0)
-			return;
-		adverts_read_packet(adverts, packet, (size_t)len, own);
+	struct adverts_batch batch = { .own = own };
+	while (adverts->fd != -1 && batch.packets.count < PACKETS_MAX) {
+		struct adverts_packet packet;
+		packet.len = recv(adverts->fd, packet.data, sizeof(packet.data), 0);
+		if (packet.len <= 0 && adverts->ah_fd != -1)
+			packet.len = recv(adverts->ah_fd, packet.data, sizeof(packet.data), 0);
+		if (packet.len <= 0)
+			break;
+		VEC_PUSH(&batch.packets, struct adverts_packet, packet);
 	}
+	if (batch.packets.count == 0)
+		return;
+	/* Any host on the link can send them, so their parser gets neither root nor a raw socket. */
+	struct bytes entries = { 0 };
+	if (unprivileged_parse(adverts_parse, &batch, -1, &entries))
+		adverts_remember(adverts, &entries);
+	else
+		adverts->lost_ms = clock_mono_ms();
+	bytes_done(&entries);
+	vec_done(&batch.packets);
 }
 
 void adverts_judge(const struct adverts *adverts, int64_t after_ms, struct vrrp_instance *instance,
@@ -131,7 +171,7 @@ void adverts_judge(const struct adverts *adverts, int64_t after_ms, struct vrrp_
 		instance->heard = TRI_TRUE;
 		instance->advertiser = arena_strdup(
 			arena, inet_ntop(AF_INET, &last->source, source, sizeof(source)));
-	} else if (adverts->since_ms <= oldest_ms) {
+	} else if (adverts->since_ms <= oldest_ms && adverts->lost_ms <= oldest_ms) {
 		instance->heard = TRI_FALSE;
 	}
 }

@@ -15,6 +15,7 @@ struct adverts {
 	int fd; /* -1: not listening */
 	int ah_fd; /* for auth_type AH; valid with `fd` */
 	int64_t since_ms; /* monotonic */
+	int64_t lost_ms; /* monotonic: when packets last could not be parsed */
 	struct vec heard;
 };
 

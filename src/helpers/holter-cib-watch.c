@@ -8,8 +8,10 @@
 
 #include "config.h"
 
+#include <grp.h>
 #include <malloc.h>
 #include <poll.h>
+#include <pwd.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,6 +29,7 @@
 #include <crm/common/results.h>
 #include <crm/common/xml.h>
 #include <crm/stonith-ng.h>
+#include <crm_config.h>
 #include <errno.h>
 
 #include "base/arena.h"
@@ -36,6 +39,7 @@
 #include "helpers/as_root.h"
 #include "helpers/frame.h"
 #include "helpers/reader.h"
+#include "helpers/stores/unprivileged.h"
 #include "helpers/worker.h"
 #include "model/cib_wire.h"
 #include "model/pacemaker.h"
@@ -85,13 +89,12 @@ static bool holter_cib_is_running(void)
 }
 
 /* Prints the CIB, and returns its status; NULL: the CIB does not determine it. */
-static struct pacemaker *holter_cib_read_cib(struct arena *arena)
+static struct pacemaker *holter_cib_read_cib(cib_t *cib, struct arena *arena)
 {
 	xmlNode *tree = NULL; /* never freed: the process ends soon */
 	struct cib_status_verdict verdict = { 0 };
 	struct error err;
 	struct pacemaker *model = NULL;
-	cib_t *cib = cib_new();
 	int rc = cib == NULL ? -ENOMEM : cib->cmds->signon(cib, CLIENT, cib_query);
 	if (rc == pcmk_ok)
 		rc = cib->cmds->query(cib, NULL, &tree, cib_sync_call | cib_scope_local);
@@ -220,13 +223,13 @@ static bool holter_cib_read_answer(int from, struct bytes *out)
 
 /* Prints the CIB and the status, and ends the process. If a part of the status is uncertain, prints the reason on standard
  * error instead and returns the exit status: the reader can use crm_mon then. */
-static int holter_cib_print_once(void)
+static int holter_cib_print_once(cib_t *cib)
 {
 	struct arena *arena = arena_new();
 	struct bytes out = { 0 };
 	struct bytes fencing = { 0 };
 	int others = holter_cib_ask_daemons();
-	struct pacemaker *model = others == -1 ? NULL : holter_cib_read_cib(arena);
+	struct pacemaker *model = others == -1 ? NULL : holter_cib_read_cib(cib, arena);
 	if (model == NULL || !holter_cib_read_answer(others, &fencing))
 		return EXIT_FAILURE;
 	model->summary.daemon_state = "running";
@@ -582,6 +585,15 @@ static enum channel_reply holter_cib_answer(void *user, struct bytes *out)
 	return is_read ? CHANNEL_DONE : CHANNEL_DECLINED;
 }
 
+/* The CIB manager's own user is the only other one whom ACLs do not restrict. */
+static void holter_cib_leave_root(void)
+{
+	const struct passwd *user = geteuid() == 0 ? getpwnam(CRM_DAEMON_USER) : NULL;
+	const struct group *group = user == NULL ? NULL : getgrnam(CRM_DAEMON_GROUP);
+	if (group != NULL)
+		unprivileged_become_user(user->pw_uid, group->gr_gid);
+}
+
 int main(int argc, char **argv)
 {
 	reader_begin(CIB_HELPER, &argc, &argv);
@@ -595,17 +607,20 @@ int main(int argc, char **argv)
 		return EXIT_FAILURE;
 	}
 	signal(SIGPIPE, SIG_IGN);
-	/* During a blocked call of the library, the end of standard input goes unnoticed. */
-	prctl(PR_SET_PDEATHSIG, SIGTERM);
 	if (crm_xml_init != NULL)
 		crm_xml_init();
+	cib_t *cib = cib_new();
+	if (cib != NULL && cib->variant == cib_native)
+		holter_cib_leave_root();
+	/* During a blocked call of the library, the end of standard input goes unnoticed. */
+	prctl(PR_SET_PDEATHSIG, SIGTERM);
 	if (once)
-		return holter_cib_print_once();
+		return holter_cib_print_once(cib);
 	if (repeats) {
-		worker_run(holter_cib_answer, cib_new(), QUERY_LIMIT_S);
+		worker_run(holter_cib_answer, cib, QUERY_LIMIT_S);
 		_exit(EXIT_SUCCESS);
 	}
-	struct watch w = { .cib = cib_new(), .sends_status = getenv(CIB_WIRE_STATUS_ASK) != NULL };
+	struct watch w = { .cib = cib, .sends_status = getenv(CIB_WIRE_STATUS_ASK) != NULL };
 	holter_cib_report(w.sends_status ? CIB_WIRE_HELLO_STATUS : CIB_WIRE_HELLO);
 
 	if (w.cib == NULL) {

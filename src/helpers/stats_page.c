@@ -14,14 +14,12 @@
 #include <sys/stat.h>
 #include <sys/time.h>
 #include <sys/utsname.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "helpers/frame.h"
 #include "helpers/haproxy_process.h"
 #include "helpers/stats_socket.h"
 #include "helpers/stores/unprivileged.h"
@@ -179,17 +177,18 @@ static void stats_page_put_info(const struct haproxy_process *process, struct by
 	bytes_append_string(out, "\n");
 }
 
-/* In a child: prints the page's statistics. */
-static bool stats_page_parse(const struct haproxy_process *process, const char *response)
+struct stats_page_input {
+	const struct haproxy_process *process;
+	const char *response;
+};
+
+static bool stats_page_parse(const void *input, struct bytes *rows)
 {
+	const struct stats_page_input *page = input;
 	struct bytes csv = { 0 };
-	struct bytes rows = { 0 };
-	const bool ok = unprivileged_become() && haproxy_stats_read_body(response, &csv) &&
-			haproxy_stats_add_addresses(&process->stats, csv.data, &rows);
-	if (ok)
-		frame_write(rows.data, rows.len);
+	const bool ok = haproxy_stats_read_body(page->response, &csv) &&
+			haproxy_stats_add_addresses(&page->process->stats, csv.data, rows);
 	bytes_done(&csv);
-	bytes_done(&rows);
 	return ok;
 }
 
@@ -197,27 +196,12 @@ static bool stats_page_parse(const struct haproxy_process *process, const char *
 static bool stats_page_put_response(const struct haproxy_process *process, const char *response,
 				    struct bytes *out)
 {
-	int ends[2];
-	if (pipe2(ends, O_CLOEXEC) == -1)
-		return false;
-	const pid_t child = fork();
-	if (child == 0) {
-		close(STDIN_FILENO);
-		close(ends[0]);
-		const bool ok =
-			dup2(ends[1], STDOUT_FILENO) != -1 && stats_page_parse(process, response);
-		_exit(ok ? EXIT_SUCCESS : EXIT_FAILURE);
-	}
-	close(ends[1]);
+	const struct stats_page_input page = { process, response };
 	bytes_reset(out);
 	stats_page_put_info(process, out);
-	char piece[16384];
-	for (ssize_t len; (len = read(ends[0], piece, sizeof(piece))) > 0;)
-		bytes_append(out, piece, (size_t)len);
+	const bool ok = unprivileged_parse(stats_page_parse, &page, -1, out);
 	bytes_append_string(out, "\n");
-	close(ends[0]);
-	int status;
-	return child != -1 && waitpid(child, &status, 0) == child && status == 0;
+	return ok;
 }
 
 /* An error quotes nothing from the response, which could echo the request. */

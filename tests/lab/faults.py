@@ -90,6 +90,7 @@ def console_polls_while_its_helper_hangs_or_is_gone(lab):
     with lab.console("node1") as console:
         console.see("pacemaker live")
         helper = next(pid for pid, name in lab.ours("node1") if name == "holter-cib-watch")
+        assert lab.out("node1", "pgrep", "--uid=hacluster", "holter-cib"), "root parses the CIB"
         os.kill(helper, signal.SIGSTOP)
         try:
             console.see("pacemaker polling", 40)

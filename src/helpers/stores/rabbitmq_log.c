@@ -18,6 +18,7 @@
 #include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
 #include "helpers/stores/target.h"
+#include "helpers/stores/unprivileged.h"
 
 #define LINE_MAX_LEN 1024
 
@@ -29,18 +30,24 @@ static void rabbitmq_log_forget(struct rabbitmq_log *log)
 	log->state = (struct rabbitmq_state){ 0 };
 }
 
-/* Reads the whole lines from `offset` on. */
-static void rabbitmq_log_read(struct rabbitmq_log *log, int fd)
+/* The unread part of a file, and the state at its start. */
+struct rabbitmq_log_part {
+	int fd;
+	off_t offset;
+	off_t end;
+	int64_t started_ms;
+	struct rabbitmq_state state;
+};
+
+/* Reads a part's whole lines, and writes the part that remains. */
+static bool rabbitmq_log_parse(const void *input, struct bytes *out)
 {
-	const off_t size = lseek(fd, 0, SEEK_END);
+	struct rabbitmq_log_part part;
 	struct bytes line = { 0 };
 	char block[16384];
-	if (size - log->offset > RABBITMQ_LOG_MAX) {
-		log->offset = size - RABBITMQ_LOG_MAX;
-		rabbitmq_log_forget(log);
-	}
-	for (off_t at = log->offset; at < size;) {
-		const ssize_t got = pread(fd, block, sizeof(block), at);
+	memcpy(&part, input, sizeof(part));
+	for (off_t at = part.offset; at < part.end;) {
+		const ssize_t got = pread(part.fd, block, sizeof(block), at);
 		if (got <= 0)
 			break;
 		const char *rest = block;
@@ -48,12 +55,55 @@ static void rabbitmq_log_read(struct rabbitmq_log *log, int fd)
 		at += got;
 		while (bytes_take_line(&line, LINE_MAX_LEN, &rest, &len)) {
 			if (line.len > 0)
-				rabbitmq_state_read_line(&log->state, line.data, log->started_ms);
+				rabbitmq_state_read_line(&part.state, line.data, part.started_ms);
 			bytes_reset(&line);
-			log->offset = at - (off_t)len;
+			part.offset = at - (off_t)len;
 		}
 	}
 	bytes_done(&line);
+	bytes_append(out, &part, sizeof(part));
+	return true;
+}
+
+static bool rabbitmq_log_accept(struct rabbitmq_log *log, const struct bytes *parsed)
+{
+	struct rabbitmq_log_part rest;
+	if (parsed->len != sizeof(rest))
+		return false;
+	memcpy(&rest, parsed->data, sizeof(rest));
+	if (rest.offset < log->offset || rest.state.peer_count > RABBITMQ_PEERS_MAX)
+		return false;
+	for (size_t i = 0; i < RABBITMQ_PEERS_MAX; i++)
+		rest.state.peers[i][RABBITMQ_NAME_SIZE - 1] = '\0';
+	log->state = rest.state;
+	log->offset = rest.offset;
+	return true;
+}
+
+/* The broker logs what its clients send, so root does not parse it. */
+static void rabbitmq_log_read(struct rabbitmq_log *log, int fd)
+{
+	const off_t size = lseek(fd, 0, SEEK_END);
+	if (size <= log->offset)
+		return;
+	if (size - log->offset > RABBITMQ_LOG_MAX) {
+		log->offset = size - RABBITMQ_LOG_MAX;
+		rabbitmq_log_forget(log);
+	}
+	struct rabbitmq_log_part part;
+	struct bytes parsed = { 0 };
+	memset(&part, 0, sizeof(part)); /* the padding is sent too */
+	part.fd = fd;
+	part.offset = log->offset;
+	part.end = size;
+	part.started_ms = log->started_ms;
+	part.state = log->state;
+	if (!unprivileged_parse(rabbitmq_log_parse, &part, fd, &parsed) ||
+	    !rabbitmq_log_accept(log, &parsed)) {
+		rabbitmq_log_forget(log);
+		log->offset = 0;
+	}
+	bytes_done(&parsed);
 }
 
 /* Whether a file has what has been read so far. */

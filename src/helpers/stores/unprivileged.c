@@ -3,26 +3,85 @@
 
 #include "helpers/stores/unprivileged.h"
 
+#include <dirent.h>
+#include <errno.h>
 #include <grp.h>
 #include <linux/capability.h>
+#include <stdlib.h>
 #include <sys/prctl.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/bytes.h"
 #include "base/confine.h"
+#include "base/num.h"
 
 /* Neither distributions nor systemd assign this ID. The server's user would match a health check
  * such as "ps aux | grep mysql", and nobody's other processes could read a client's password. */
 #define UNUSED_ID 65529
 
+#define OUTPUT_MAX ((size_t)256 << 20)
+
+bool unprivileged_become_user(uid_t uid, gid_t gid)
+{
+	return setgroups(0, NULL) == 0 && setgid(gid) == 0 && setuid(uid) == 0 &&
+	       prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) == 0;
+}
+
 bool unprivileged_become(void)
 {
-	if (geteuid() != 0)
+	if (geteuid() != 0 || unprivileged_become_user(UNUSED_ID, UNUSED_ID))
 		return true;
-	if (setgroups(0, NULL) == 0 && setgid(UNUSED_ID) == 0 && setuid(UNUSED_ID) == 0)
-		return prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) == 0;
 	/* A sandboxed unit or a user namespace can forbid other IDs. */
 	struct __user_cap_header_struct header = { .version = _LINUX_CAPABILITY_VERSION_3 };
 	struct __user_cap_data_struct none[_LINUX_CAPABILITY_U32S_3] = { 0 };
 	return syscall(SYS_capset, &header, none) == 0 && confine_self();
+}
+
+static bool unprivileged_close_others(int input, int output)
+{
+	DIR *all = opendir("/proc/self/fd");
+	if (all == NULL)
+		return false;
+	for (const struct dirent *entry; (entry = readdir(all)) != NULL;) {
+		int64_t fd;
+		if (num_i64(entry->d_name, 0, INT32_MAX, &fd) && fd != input && fd != output &&
+		    fd != dirfd(all))
+			close((int)fd);
+	}
+	closedir(all);
+	return true;
+}
+
+static bool unprivileged_respond(unprivileged_parser parse, const void *input, int fd, int output)
+{
+	struct bytes result = { 0 };
+	bytes_append(&result, "", 0);
+	const bool ok = unprivileged_close_others(fd, output) && unprivileged_become() &&
+			parse(input, &result) &&
+			send(output, result.data, result.len, MSG_NOSIGNAL) == (ssize_t)result.len;
+	bytes_done(&result);
+	return ok;
+}
+
+bool unprivileged_parse(unprivileged_parser parse, const void *input, int fd, struct bytes *out)
+{
+	int ends[2];
+	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == -1)
+		return false;
+	const pid_t child = fork();
+	if (child == 0)
+		_exit(unprivileged_respond(parse, input, fd, ends[1]) ? EXIT_SUCCESS
+								      : EXIT_FAILURE);
+	close(ends[1]);
+	char piece[16384];
+	ssize_t len;
+	while ((len = TEMP_FAILURE_RETRY(read(ends[0], piece, sizeof(piece)))) > 0 &&
+	       out->len < OUTPUT_MAX)
+		bytes_append(out, piece, (size_t)len);
+	close(ends[0]);
+	int status;
+	return child != -1 && waitpid(child, &status, 0) == child && status == 0 && len == 0;
 }

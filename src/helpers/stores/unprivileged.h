@@ -6,6 +6,18 @@
 #pragma once
 
 #include <stdbool.h>
+#include <sys/types.h>
+
+struct bytes;
 
 /* Irreversible. False if the process still has them. */
 bool unprivileged_become(void);
+
+/* The same for root, if a daemon admits only this user. */
+bool unprivileged_become_user(uid_t uid, gid_t gid);
+
+typedef bool (*unprivileged_parser)(const void *input, struct bytes *out);
+
+/* Calls `parse` in such a child, whose only descriptor is `fd` (-1: none), and appends its output,
+ * which is untrusted. False if the child or `parse` fails. */
+bool unprivileged_parse(unprivileged_parser parse, const void *input, int fd, struct bytes *out);
