@@ -123,8 +123,9 @@ static const char *haproxy_check_restore_names(const char *text, const struct na
 }
 
 /* In the child. The configuration may use the variables and relative paths of its process. */
-static void haproxy_check_exec(const struct daemon_process *process, bool has_aliases,
-			       bool may_show_name, int output, struct arena *arena)
+static void haproxy_check_exec(const struct daemon_process *process, const struct names *files,
+			       bool has_aliases, bool may_show_name, int output,
+			       struct arena *arena)
 {
 	const char *program = program_find("haproxy", arena);
 	if (program == NULL || (!has_aliases && !may_show_name))
@@ -144,7 +145,7 @@ static void haproxy_check_exec(const struct daemon_process *process, bool has_al
 	dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
 	dup2(output, STDOUT_FILENO);
 	dup2(output, STDERR_FILENO);
-	char **argv = haproxy_check_make_argv(&process->files, has_aliases, arena);
+	char **argv = haproxy_check_make_argv(files, has_aliases, arena);
 	const char *copy = neutral_copy_program(program, arena);
 	alarm(CHECK_DEADLINE_S);
 	if (confine_self()) {
@@ -188,6 +189,44 @@ static const char *haproxy_check_read(const struct daemon_process *process, stru
 	return config;
 }
 
+/* A directory from which HAProxy loads just what it does from this path, or NULL. */
+static const char *haproxy_check_find_directory(const char *path, struct arena *arena)
+{
+	struct stat info;
+	struct vec matches = { 0 };
+	if (path[0] != '/' || stat(path, &info) == -1)
+		return NULL;
+	if (S_ISDIR(info.st_mode))
+		return path;
+	const char *directory = arena_strndup(arena, path, (size_t)(strrchr(path, '/') - path));
+	output_glob(arena_printf(arena, "%s/*.cfg", directory), arena, &matches);
+	const struct names found = output_give_names(&matches, arena);
+	if (stat(directory, &info) == -1 || (info.st_mode & (S_IWGRP | S_IWOTH)) != 0)
+		return NULL;
+	if (found.count != 1 || strcmp(found.items[0], path) != 0)
+		return NULL;
+	return directory;
+}
+
+/* False if aliases would change the configuration's meaning. With default-path, a file must keep
+ * its directory, so that takes its place in `files`. */
+static bool haproxy_check_allow_aliases(const char *config, struct names *files,
+					struct arena *arena)
+{
+	if (strstr(config, ".FILE") != NULL)
+		return false;
+	if (strstr(config, "default-path") == NULL)
+		return true;
+	const char **directories = arena_array(arena, files->count, sizeof(*directories));
+	for (size_t i = 0; i < files->count; i++) {
+		directories[i] = haproxy_check_find_directory(files->items[i], arena);
+		if (directories[i] == NULL)
+			return false;
+	}
+	files->items = directories;
+	return true;
+}
+
 bool haproxy_check_run(const struct daemon_process *process, bool is_running, struct arena *arena,
 		       const char **alert)
 {
@@ -196,12 +235,11 @@ bool haproxy_check_run(const struct daemon_process *process, bool is_running, st
 	const char *config = haproxy_check_read(process, arena);
 	if (config == NULL || pipe2(ends, O_CLOEXEC) == -1)
 		return false;
-	/* These two make a configuration depend on its own path. */
-	const bool has_aliases =
-		strstr(config, "default-path") == NULL && strstr(config, ".FILE") == NULL;
+	struct names files = process->files;
+	const bool has_aliases = haproxy_check_allow_aliases(config, &files, arena);
 	pid_t child = fork();
 	if (child == 0)
-		haproxy_check_exec(process, has_aliases, is_running, ends[1], arena);
+		haproxy_check_exec(process, &files, has_aliases, is_running, ends[1], arena);
 	close(ends[1]);
 
 	struct bytes output = { 0 };
@@ -212,8 +250,7 @@ bool haproxy_check_run(const struct daemon_process *process, bool is_running, st
 	}
 	close(ends[0]);
 	int status;
-	const char *text =
-		haproxy_check_restore_names(arena_take(arena, &output), &process->files, arena);
+	const char *text = haproxy_check_restore_names(arena_take(arena, &output), &files, arena);
 	if (child == -1 || waitpid(child, &status, 0) != child || !WIFEXITED(status))
 		return false;
 	/* Another file may define what this one refers to, but cannot excuse a syntax error. */
