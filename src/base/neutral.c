@@ -14,11 +14,14 @@
 #include "base/bytes.h"
 #include "base/program.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 
 #define SPLIT_OPTION "--split"
 #define SEPARATOR    '_'
 #define RUN_MAX      2
+
+#define UNIT_TYPES ".service|.socket|.scope|.slice|.target|.timer|.mount|.automount|.path|.swap"
 
 #define COPY_PIECE ((size_t)1 << 24)
 
@@ -107,6 +110,22 @@ void neutral_append_word(struct bytes *line, const char *word)
 		else
 			bytes_printf(line, "\\%c", *word);
 	}
+}
+
+const char *neutral_select_unit(const char *unit, struct arena *arena)
+{
+	if (strpbrk(unit, "*?[") != NULL)
+		return arena_printf(arena, "--unit=%s", unit);
+	/* journalctl completes a name, but not a pattern. */
+	if (!text_is_choice(UNIT_TYPES, text_or(strrchr(unit, '.'), unit)))
+		unit = arena_printf(arena, "%s.service", unit);
+	struct bytes option = { 0 };
+	bytes_append_string(&option, "--unit=");
+	for (int run = 0; *unit != '\0'; unit++) {
+		run = neutral_is_alnum(*unit) ? run % (RUN_MAX + 1) + 1 : 0;
+		bytes_printf(&option, run > RUN_MAX ? "[%c]" : "%c", *unit);
+	}
+	return arena_take(arena, &option);
 }
 
 /* One line without an exclamation mark, for csh. */

@@ -28,6 +28,10 @@ int neutral_join(int argc, char **argv);
 /* Appends a blank and a split word that sh, csh and fish join themselves: ha""pr""ox""y. */
 void neutral_append_word(struct bytes *line, const char *word);
 
+/* journalctl's option for a unit, as a pattern that matches only it: "--unit=ha[p]ro[x]y.se[r]...".
+ * journalctl fails if the journal has none of the units that it gets this way. */
+const char *neutral_select_unit(const char *unit, struct arena *arena);
+
 /* Whether a command is "sh -c SCRIPT...". */
 bool neutral_is_script(const char *const *argv);
 

@@ -74,6 +74,22 @@ static void client_watch_end(struct client_query *item)
 	query_end(&item->query, has_failed ? item->answer.reason : NULL, false);
 }
 
+static const struct network_facts *client_watch_find_facts(const struct client_query *item)
+{
+	const struct client_watch *watch = item->query.context;
+	const struct cluster *cluster = joiner_cluster(watch->options.joiner);
+	const struct network_host *host = network_find_host(cluster, item->instance);
+	return host == NULL ? NULL : host->facts;
+}
+
+/* The search of the journal names HAProxy, so repeating it could keep a track script passing. */
+static bool client_watch_could_mislead(const struct client_query *item)
+{
+	const struct network_facts *facts = client_watch_find_facts(item);
+	return item->question.part == CLIENTS_FAILURES && facts != NULL &&
+	       facts->haproxy == PROCESS_STOPPED;
+}
+
 /* A refusal is tried again only on request, because sudo logs each attempt. */
 static void client_watch_ended(void *owner)
 {
@@ -88,21 +104,13 @@ static void client_watch_ended(void *owner)
 	}
 	if (item->answer.state >= CLIENTS_NO_HOST)
 		interval_ms = 0;
-	else if (item->answer.state >= CLIENTS_NO_TABLE)
+	else if (item->answer.state >= CLIENTS_NO_TABLE || client_watch_could_mislead(item))
 		interval_ms = ABSENT_MS;
 	query_set_interval(&item->query, interval_ms);
 	if (item->answer.is_sample)
 		query_back_off(&item->query);
 	client_watch_sum(watch);
 	watch->options.changed(item->query.scheduler->polling.user);
-}
-
-static const struct network_facts *client_watch_find_facts(const struct client_query *item)
-{
-	const struct client_watch *watch = item->query.context;
-	const struct cluster *cluster = joiner_cluster(watch->options.joiner);
-	const struct network_host *host = network_find_host(cluster, item->instance);
-	return host == NULL ? NULL : host->facts;
 }
 
 static void client_watch_on_done(void *owner, const struct outcome *outcome)

@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/neutral.h"
 #include "base/text.h"
 #include "helpers/haproxy_check.h"
 #include "helpers/owner.h"
@@ -113,7 +114,7 @@ const char *haproxy_unit_read_failure(const struct haproxy_unit *unit, struct ar
 		"--no-pager",
 		"--output=cat",
 		arena_printf(arena, "--since=@%" PRId64, (failed_ms - LAST_WORDS_MS) / 1000),
-		arena_printf(arena, "--unit=%s.service", unit->name),
+		neutral_select_unit(unit->name, arena),
 		NULL,
 	};
 	char *rest = output_run_text(arena, argv);

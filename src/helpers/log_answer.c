@@ -11,6 +11,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/neutral.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -115,7 +116,7 @@ static void log_answer_read_journal(struct log_reading *r)
 		argv[count++] = arena_printf(r->arena, "--until=@%" PRId64, r->until_ms / 1000);
 	}
 	for (size_t i = 0; i < search->units.count; i++)
-		argv[count++] = arena_printf(r->arena, "--unit=%s", search->units.items[i]);
+		argv[count++] = neutral_select_unit(search->units.items[i], r->arena);
 	for (size_t i = 0; i < search->identifiers.count; i++)
 		argv[count++] =
 			arena_printf(r->arena, "--identifier=%s", search->identifiers.items[i]);

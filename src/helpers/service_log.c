@@ -11,7 +11,9 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/neutral.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "helpers/container_engine.h"
 #include "helpers/failure_reason.h"
 #include "helpers/log_access.h"
@@ -40,6 +42,14 @@ static const char *service_log_newest(const char *const *paths, size_t count)
 	return newest;
 }
 
+/* Whether --unit selects its whole journal. Other matches can neither join that, nor hide a name. */
+static bool service_log_is_plain_unit(const struct owner *owner)
+{
+	return owner->unit != NULL && owner->container == NULL &&
+	       strpbrk(owner->unit, "*?[") == NULL && !unit_name_is_socket(owner->unit) &&
+	       !holder_is_inetd(owner->unit);
+}
+
 /* Reads the journal of the unit and the container, with systemd's messages about the unit. */
 static bool service_log_read_journal(const struct owner *owner, struct arena *arena,
 				     struct bytes *out)
@@ -47,7 +57,9 @@ static bool service_log_read_journal(const struct owner *owner, struct arena *ar
 	const char *argv[16] = { "journalctl", "--quiet", "--no-pager", "--output=short-iso",
 				 "--lines=200" };
 	size_t count = 5;
-	if (owner->unit != NULL) {
+	if (service_log_is_plain_unit(owner)) {
+		argv[count++] = neutral_select_unit(owner->unit, arena);
+	} else if (owner->unit != NULL) {
 		argv[count++] = arena_printf(arena, "_SYSTEMD_UNIT=%s", owner->unit);
 		argv[count++] = "+";
 		argv[count++] = arena_printf(arena, "UNIT=%s", owner->unit);
@@ -107,9 +119,24 @@ void service_log_print(const struct service_asked *asked, const struct owner *ow
 #define LOG_REASON_SIZE 400
 #define MATCHES_MAX     3
 
+/* --unit adds systemd's reports of a failure, which are not its reason. */
+static char *service_log_drop_systemd(char *rest, struct arena *arena)
+{
+	struct bytes own = { 0 };
+	bool is_own = true;
+	for (const char *line; (line = output_next_line(&rest)) != NULL;) {
+		if (line[0] != ' ')
+			is_own = strstr(line, " systemd[1]: ") == NULL &&
+				 strstr(line, " systemd-coredump[") == NULL;
+		if (is_own)
+			bytes_printf(&own, "%s\n", line);
+	}
+	return arena_take(arena, &own);
+}
+
 /* `matches` select the journal's entries, and end with NULL. */
-static void service_log_search_journal(const char *const *matches, struct arena *arena,
-				       struct failure_reason *words)
+static void service_log_search_journal(const char *const *matches, bool drops_systemd,
+				       struct arena *arena, struct failure_reason *words)
 {
 	struct bytes text = { 0 };
 	const char *argv[12] = { "journalctl", "--quiet", "--no-pager", "--output=short-iso",
@@ -122,7 +149,10 @@ static void service_log_search_journal(const char *const *matches, struct arena 
 	while (*matches != NULL)
 		argv[count++] = *matches++;
 	if (output_run(argv, &text))
-		failure_reason_read(words, text.data, LOG_JOURNAL);
+		failure_reason_read(words,
+				    drops_systemd ? service_log_drop_systemd(text.data, arena)
+						  : text.data,
+				    LOG_JOURNAL);
 	bytes_done(&text);
 }
 
@@ -147,6 +177,10 @@ static size_t service_log_match(const struct owner *owner, struct arena *arena,
 				const char *matches[static MATCHES_MAX])
 {
 	size_t count = 0;
+	if (service_log_is_plain_unit(owner)) {
+		matches[count++] = neutral_select_unit(owner->unit, arena);
+		return count;
+	}
 	if (owner->unit != NULL && unit_name_is_socket(owner->unit)) {
 		/* systemd itself opens the port. */
 		matches[count++] = arena_printf(arena, "UNIT=%s", owner->unit);
@@ -187,7 +221,7 @@ static void service_log_search(const struct service_asked *asked, const struct o
 			failure_reason_read(words, text.data, LOG_FILE);
 	}
 	if (words->rank < ERROR_RANK_STRONG && count > 0)
-		service_log_search_journal(matches, arena, words);
+		service_log_search_journal(matches, service_log_is_plain_unit(owner), arena, words);
 	bytes_reset(&text);
 	if (words->rank < ERROR_RANK_WEAK && owner->engine != NULL && owner->container != NULL &&
 	    container_engine_read_log(owner->engine, owner->container, words->since_ms, arena,
@@ -248,7 +282,7 @@ static const char *service_log_find_agent_error(const struct service_asked *aske
 	/* Without a log file, and from a bundle, agents reach only syslog: the facility daemon. */
 	if (words.rank == ERROR_RANK_NONE && words.until_ms != 0 && !log_access_is_limited())
 		service_log_search_journal((const char *const[]){ "SYSLOG_FACILITY=3", NULL },
-					   arena, &words);
+					   false, arena, &words);
 	return service_log_take_error(&words, ERROR_RANK_STRONG, arena);
 }
 

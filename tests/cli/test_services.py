@@ -31,7 +31,7 @@ class Services(Case):
             self.stand_in(program, "exit 1")
         # systemd starts a unit that fails again, and that is one failure.
         failures = "\n".join(f"{at}.5 ctl2 systemd[1]: nginx.service: Failed with result 'exit-code'." for at in (1798000000, 1798000002, 1798009000))
-        self.stand_in("journalctl", f"""case $* in *_PID=1*UNIT=nginx.service*) echo "{failures}"; exit;; *_PID=1*) exit;; esac
+        self.stand_in("journalctl", f"""case $* in *_PID=1*"--unit=ng[i]nx."*) echo "{failures}"; exit;; *_PID=1*) exit;; esac
 echo 'INFO starts'; echo 'ERROR the disk is full'; echo 'INFO ends'""")
         self.stand_in("systemctl", f"""case $1 in
 list-units) echo 'glance-api.service loaded failed failed Glance' ;;
@@ -127,6 +127,16 @@ esac""")
         for script, selector, is_open in (("true", "-u,web", True), (role, "-u,corosync", True), (role, "-u,web", False), (role, "-t,haproxy", False)):
             lines = self.ask_after(script, f"log:#1 from=1797999990 command=journalctl,{selector}")
             self.assertEqual("entry 1798000000000 cannot start now" in lines, is_open, selector)
+
+    def test_journalctl_does_not_show_a_units_name(self):
+        calls = self.write("calls", "")
+        self.stand_in("journalctl", f'echo "$*" >>{calls}')
+        self.ask("10.0.0.2:80 down=yes ago=30", "10.0.0.2:81 unit=nginx.service lines=yes", "log:#1 from=1797999990 command=journalctl,-u,haproxy")
+        with open(calls, encoding="ascii") as file:
+            shown = file.read()
+        self.assertIn("--unit=ha[p]ro[x]y.se[r]vi[c]e", shown)
+        self.assertIn("--unit=ng[i]nx.", shown)
+        self.assertNotRegex(shown, "nginx|haproxy")
 
     def test_a_containers_error_is_found_on_its_standard_error(self):
         self.start_dockerd()
