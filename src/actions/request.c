@@ -93,6 +93,7 @@ bool action_request(const struct step *step, const struct source *source, struct
 		out->argv = here || step->silent != NULL
 				    ? step->argv
 				    : ask_with_rights(source, step->argv, arena);
+		out->needs_workdir = here;
 		out->outlives = !killable;
 		if (request_is_for_node(step))
 			out->argv = ask_with_rights(source, step->argv + 2, arena);

@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/text.h"
+#include "base/workdir.h"
 
 const char *user_name(void)
 {
@@ -22,10 +23,15 @@ const char *user_name(void)
 const char *user_path(const char *path, struct arena *arena)
 {
 	if (!text_has_prefix(path, "~/") && strcmp(path, "~") != 0)
-		return path;
+		return workdir_resolve(path, arena);
 	const char *home = getenv("HOME");
 	const struct passwd *entry = home == NULL ? getpwuid(getuid()) : NULL;
 	if (entry != NULL)
 		home = entry->pw_dir;
 	return home == NULL ? path : arena_printf(arena, "%s%s", home, path + 1);
+}
+
+const char *user_name_or_path(const char *text, struct arena *arena)
+{
+	return text == NULL || strchr(text, '/') == NULL ? text : user_path(text, arena);
 }

@@ -10,5 +10,9 @@ struct arena;
 /* The user's name; under sudo, that of the one who called it. "unknown" if the system has none. */
 const char *user_name(void);
 
-/* Replaces "~/" in front of a path with the home folder, as a shell does. Returns a string in `arena`, or the path itself. */
+/* Replaces "~/" in front of a path with the home folder, as a shell does, and applies
+ * workdir_resolve(). Returns a string in `arena`, or the path itself. */
 const char *user_path(const char *path, struct arena *arena);
+
+/* The same for a theme or a program, which is a path only with a slash. `text` can be NULL. */
+const char *user_name_or_path(const char *text, struct arena *arena);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+#include "base/workdir.h"
 #include "cli/list.h"
 
 #include <assert.h>
@@ -155,8 +156,10 @@ static int run(const struct subcommand *table, const struct subcommand *command,
 			  settings->words[0]);
 		return refuse(command, &err);
 	}
-	if (command->run_files != NULL && settings->word_count > 0)
+	if (command->run_files != NULL && settings->word_count > 0) {
+		workdir_visit();
 		return command->run_files(settings, inputs);
+	}
 	/* `holter FILE` has drained the pipes among them. */
 	for (size_t i = 0; i < inputs->count; i++)
 		settings->words[i] = inputs->items[i].path;
@@ -184,6 +187,8 @@ static int subcommand_start(const struct subcommand *table, const struct subcomm
 {
 	struct settings settings;
 	struct error err;
+	if ((command->bit & FOR_LASTING) != 0)
+		workdir_leave();
 	int status = settings_load(&settings, command->bit, argc, argv, &err) &&
 				     job_own_check(&settings, &err)
 			     ? run(table, command, &settings, inputs)

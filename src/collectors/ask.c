@@ -79,6 +79,7 @@ void ask_read(const struct source *source, const char *const *argv, struct arena
 	request->kind = REQUEST_COMMAND;
 	request->effect = EFFECT_READ;
 	request->argv = ask_with_rights(source, argv, arena);
+	request->needs_workdir = source->kind == SOURCE_EXEC;
 	request->reader = source->sudo && source_is_live(source) ? argv : NULL;
 }
 

@@ -62,6 +62,7 @@ static size_t corosync_request(const struct source *source, struct arena *arena,
 	case SOURCE_EXEC:
 		requests[0].kind = REQUEST_COMMAND;
 		requests[0].argv = source->argv;
+		requests[0].needs_workdir = true;
 		return 1;
 	default: error_set(err, "cannot read corosync from %s", source->spec); return 0;
 	}

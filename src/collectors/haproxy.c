@@ -110,6 +110,7 @@ static size_t haproxy_request(const struct source *source, struct arena *arena,
 	case SOURCE_EXEC:
 		r->kind = REQUEST_COMMAND;
 		r->argv = source->argv;
+		r->needs_workdir = true;
 		return 1;
 	default: error_set(err, "cannot read HAProxy from %s", source->spec); return 0;
 	}

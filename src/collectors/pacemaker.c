@@ -239,6 +239,7 @@ static size_t pacemaker_request(const struct source *source, struct arena *arena
 	case SOURCE_EXEC:
 		r->kind = REQUEST_COMMAND;
 		r->argv = source->argv;
+		r->needs_workdir = true;
 		return 1;
 	case SOURCE_FILE:
 	case SOURCE_CIB:

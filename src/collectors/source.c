@@ -15,6 +15,7 @@
 #include "base/num.h"
 #include "base/shell.h"
 #include "base/text.h"
+#include "base/workdir.h"
 
 #define PACEMAKER (1u << SECTION_PACEMAKER)
 #define COROSYNC  (1u << SECTION_COROSYNC)
@@ -95,14 +96,16 @@ static bool check_authority(const char *s, size_t len, bool need_port, struct er
 	return true;
 }
 
-static bool read_path(UNUSED const char *spec, const char *rest, struct arena *arena,
-		      struct source *out, struct error *err)
+static bool read_path(const char *spec, const char *rest, struct arena *arena, struct source *out,
+		      struct error *err)
 {
 	if (rest[0] == '\0')
 		return error_set(err, "the path is missing");
 	if (out->kind == SOURCE_CIB && strcmp(rest, "-") == 0)
 		return error_set(err, "crm_mon reads a CIB from a file, not from standard input");
-	out->target = arena_strdup(arena, rest);
+	out->target = arena_strdup(arena, workdir_resolve(rest, arena));
+	/* The spec is passed on to other holters. */
+	out->spec = arena_printf(arena, "%.*s%s", (int)(rest - spec), spec, out->target);
 	out->instance = strcmp(rest, "-") == 0 ? "stdin" : base_name(out->target);
 	return true;
 }

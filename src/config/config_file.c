@@ -95,7 +95,7 @@ static bool config_file_check_theme(cfg_t *cfg, cfg_opt_t *opt)
 {
 	const char *name = cfg_opt_getnstr(opt, 0);
 	struct error err = { "expected a name" };
-	if (name != NULL && theme_exists(user_path(name, reading.arena), &err))
+	if (name != NULL && theme_exists(user_name_or_path(name, reading.arena), &err))
 		return true;
 	cfg_error(cfg, "%s: %s", cfg_opt_name(opt), err.text);
 	return false;

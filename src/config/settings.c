@@ -47,8 +47,9 @@ static void settings_list_add(struct text_list *list, const char *text, struct a
 /* Replaces "~/" in the value of an option that names a file. */
 static const char *settings_expand(enum option_id id, const char *value, struct arena *arena)
 {
-	bool is_path = option_row(id)->type == OPTION_PATH || id == OPT_THEME;
-	return is_path ? user_path(value, arena) : value;
+	if (id == OPT_THEME)
+		return user_name_or_path(value, arena);
+	return option_row(id)->type == OPTION_PATH ? user_path(value, arena) : value;
 }
 
 static bool settings_on_option(void *user, enum option_id id, const char *value,

@@ -53,7 +53,7 @@ static int compare(const void *a, const void *b)
 size_t file_names(const char *path, struct arena *arena, const char *const **names)
 {
 	size_t at = file_last_part(path);
-	const char *folder = at == 0 ? "." : user_path(arena_strndup(arena, path, at), arena);
+	const char *folder = user_path(at == 0 ? "." : arena_strndup(arena, path, at), arena);
 	struct vec found = { 0 };
 	const struct dirent *entry;
 	DIR *dir = opendir(folder);

@@ -20,10 +20,13 @@
 #include "base/program.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "helpers/proc/output_read.h"
 #include "helpers/rights/rights.h"
+#include "helpers/sudo_list.h"
 #include "model/sudo_wire.h"
 
 static bool needs_tty;
+static bool was_refused;
 
 /* Returns "sudo -n [OPTION] PROGRAM ARGUMENT…". `option` and `arguments` can be NULL. */
 static char *const *as_root_sudo_words(const char *option, const char *program,
@@ -83,6 +86,11 @@ bool as_root_is_login(void)
 	return geteuid() == 0 && getenv("SUDO_UID") == NULL && getenv("SUDO_USER") == NULL;
 }
 
+bool as_root_shows(const char *words)
+{
+	return strstr(text_or(getenv("SUDO_COMMAND"), ""), words) != NULL;
+}
+
 bool as_root_needs_tty(void)
 {
 	return needs_tty;
@@ -103,11 +111,26 @@ static bool as_root_is_listed(const char *program, const char *const *arguments,
 	return as_root_try(as_root_sudo_words("-l", program, arguments, arena));
 }
 
+/* sudo logs each refusal as a security event, so after the first, the rules must give some hope. */
+static bool as_root_is_futile(const char *program)
+{
+	static const char *const argv[] = { "sudo", "-n", "-l", NULL };
+	struct bytes list = { 0 };
+	const bool is_futile = was_refused && output_run(argv, &list) &&
+			       !sudo_list_may_waive_password(list.data, program);
+	bytes_done(&list);
+	return is_futile;
+}
+
 /* Whether sudo runs a program without a password. With AS_ROOT_PROBE, the program must do nothing and succeed. */
 static bool as_root_probe(const char *program, struct arena *arena)
 {
 	static const char *const arguments[] = { AS_ROOT_PROBE, NULL };
-	return as_root_try(as_root_sudo_words(NULL, program, arguments, arena));
+	if (!as_root_is_futile(program) &&
+	    as_root_try(as_root_sudo_words(NULL, program, arguments, arena)))
+		return true;
+	was_refused = true;
+	return false;
 }
 
 /* Returns the path of one of holter's helpers, and any other name unchanged. */
@@ -167,8 +190,10 @@ void as_root_by_own_rule(const char *program, const char *const *arguments)
 {
 	struct arena *arena = arena_new();
 	int status = EXIT_FAILURE;
-	if (as_root_is_listed(program, arguments, arena))
+	if (!as_root_is_futile(program) && as_root_is_listed(program, arguments, arena)) {
 		status = as_root_wait_for(as_root_sudo_words(NULL, program, arguments, arena), -1);
+		was_refused = status == EXIT_FAILURE;
+	}
 	arena_free(arena);
 	/* sudo exits with 1 if the rule needs a password. */
 	if (status != EXIT_FAILURE)

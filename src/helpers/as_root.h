@@ -30,6 +30,9 @@ void as_root_by_own_rule(const char *program, const char *const *arguments);
 /* Whether the user who started this program is root without sudo. */
 bool as_root_is_login(void);
 
+/* Whether the sudo that started this program has these words in its command line, unsplit. */
+bool as_root_shows(const char *words);
+
 /* Whether the last attempt failed because sudoers has requiretty. */
 bool as_root_needs_tty(void);
 

@@ -134,7 +134,8 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	if (uname(&here) == -1 || interfaces == NULL)
 		return facts;
 	facts.host = arena_strdup(arena, here.nodename);
-	facts.has_neutral_names = true;
+	facts.has_plain_arguments = as_root_shows("holter-service-ask network");
+	facts.has_neutral_names = !facts.has_plain_arguments;
 	facts.needs_sudo = !as_root_is_login();
 	host_addresses_report(interfaces, arena, &facts);
 	network_answer_search_if_due(w, facts.host, arena);

@@ -34,6 +34,10 @@ class Case(cli_case.Case):
     def sh(self, script):
         return subprocess.check_output([*self.enter, "sh", "-ec", script], env=ENVIRONMENT, stdin=subprocess.DEVNULL, text=True)
 
+    def make_certificate(self):
+        self.need("openssl")
+        self.sh("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=db -keyout /mnt/key -out /mnt/cert 2>&1; chmod 644 /mnt/key")
+
     def start_reader(self, *words, **environment):
         return subprocess.Popen([*self.enter, "timeout", "-sKILL", "120", os.path.abspath(f"{BUILD}/holter-service-ask"), "network", *words],
                                 stdin=subprocess.PIPE, stdout=subprocess.PIPE, env={**ENVIRONMENT, **environment})

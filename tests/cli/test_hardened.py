@@ -66,6 +66,43 @@ class Host(sshd_case.SshdCase):
         self.assertIn("upgrade the node package on localhost", check.stdout)
         self.assertIn("pgrep haproxy", self.doctor()["node-package"]["reason"])
 
+    def ask_as_member(self, rules):
+        """Returns the number of calls that sudo has refused, and the last line of its log."""
+        self.set_sudoers(f"Defaults loglinelen=0\nmember ALL = NOPASSWD: /bin/date\nmember ALL = {rules}\n")
+        self.write("sudo.log", "")
+        subprocess.run(["setpriv", "--reuid=member", "--regid=member", "--init-groups", "/usr/libexec/holter/holter-service-ask", "127.0.0.1:80 down=yes"],
+                       capture_output=True, timeout=DEADLINE, check=True)
+        calls = [line for line in self.log("sudo").splitlines() if "COMMAND=list" not in line]
+        return sum("password is required" in line for line in calls), calls[-1]
+
+    def test_a_rule_with_a_password_is_refused_only_once(self):
+        helper = "/usr/libexec/holter/holter-service-ask"
+        for rules in "ALL", f"{helper}, /bin/sh":
+            self.assertEqual(self.ask_as_member(rules)[0], 1, self.log("sudo"))
+        refusals, last = self.ask_as_member(f"ALL, NOPASSWD: {helper} 127*")
+        self.assertEqual(refusals, 1, self.log("sudo"))
+        self.assertNotIn("password", last)
+
+    def test_a_rule_that_forces_plain_arguments_is_named(self):
+        self.boot()
+        self.set_sudoers(SUDOERS + "member ALL = NOPASSWD: /usr/libexec/holter/holter-service-ask network*\n")
+        os.chmod("/etc/haproxy/haproxy.cfg", 0o600)
+        self.addCleanup(os.chmod, "/etc/haproxy/haproxy.cfg", 0o644)
+        self.assertIn("replace the sudo rule with HOLTER_READ on localhost", cli_case.run("check", *self.options("member")).stdout)
+        self.assertIn("sudo rule restricts", self.doctor()["node-package"]["reason"])
+
+    def test_the_working_directory_can_be_unmounted(self):
+        self.start_haproxy()
+        data = f"{self.folder.name}/data"
+        subprocess.run(["sh", "-ec", f"mkdir {data}; mount -t tmpfs none {data}; ln -s {SOCKET} {data}/socket"], check=True)
+        self.write("conf", "")
+        os.chmod(self.write("status", f"#!/bin/sh\npwd >{self.folder.name}/status.log\n"), 0o755)
+        holter = self.start(HOLTER, "record", "--config=../conf", "--recordings=../recordings", "--log-file=../holter.log", "--pacemaker=off",
+                            "--corosync=exec:../status", "--haproxy=unix:socket", cwd=data, stdout=subprocess.DEVNULL)
+        wait_until(lambda: self.log("status") == f"{data}\n" and f"{data}/socket" in self.log("holter"), lambda: self.log("holter"), holter)
+        wait_until(lambda: subprocess.run(["umount", "--quiet", data], check=False).returncode == 0, "the unmount", holter)
+        self.assertTrue(os.listdir(f"{self.folder.name}/recordings"))
+
     def test_polls_need_no_session_and_no_sudo_even_across_a_restart(self):
         self.boot()
         self.record()

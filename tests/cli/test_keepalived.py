@@ -209,6 +209,14 @@ class Pair(cli_case.Case):
         self.assertIn("stopped\t/etc/haproxy/haproxy.cfg\t\n", report)
         self.assertNotIn("conf-unchecked", report)
 
+    def test_a_stopped_haproxys_error_survives_default_path_or_is_not_checked(self):
+        self.stop_haproxy("lb1")
+        draft = self.write("draft", "backend b\n acl near src -f near.lst\n nonsense\n")
+        self.on("lb1", f"cd /etc/haproxy; chmod 755 .; touch near.lst; sed -i '1a default-path config' haproxy.cfg; cat {draft} >>haproxy.cfg")
+        self.assertRegex(self.report("lb1"), r"/etc/haproxy/haproxy.cfg:\d+.*nonsense")
+        self.on("lb1", "touch /etc/haproxy/unused.cfg")
+        self.assertIn("haproxy.cfg on lb1 not checked", self.holter("check"))
+
     def test_idle_container_engines_are_not_queried(self):
         for engine in ("docker", "podman"):
             os.chmod(self.write(engine, '#!/bin/sh\necho "$0 $*" >>/run/calls\n'), 0o755)

@@ -51,6 +51,15 @@ class Redis(reader_case.Case):
         self.assertEqual(self.cli("set a b"), "OK")
         wait(HEALTHY)
 
+    def test_a_port_that_requires_tls_a_certificate_and_a_password(self):
+        self.make_certificate()
+        self.configure(PASSWORD)
+        self.sh("cd /mnt/6379; printf '%s\\n' 'port 0' 'tls-port 6379' 'tls-cert-file /mnt/cert' 'tls-key-file /mnt/key' 'tls-ca-cert-file /mnt/cert' "
+                f">>redis.conf; {AS_REDIS} redis-server ./redis.conf >/dev/null 2>&1 &")
+        wait_until(lambda: self.sh("ss -Hltn sport = 6379"), "Redis")
+        self.watch()("6379 unsupported")
+        self.watch("database-login")(HEALTHY)
+
     def test_the_last_slot_is_left_to_a_client(self):
         self.start("--maxclients 1 --unixsocket /mnt/6379/socket")
         wait = self.watch()

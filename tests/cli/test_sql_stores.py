@@ -26,7 +26,7 @@ class Mariadb(Stores):
         self.sh(f"mariadb-install-db {self.OPTIONS} --datadir=/mnt/seed --tmpdir=/mnt/seed --skip-test-db 2>&1")
 
     def client(self, port):
-        return f"mariadb --no-defaults -NB -S /mnt/{port}/socket"
+        return f"mariadb --no-defaults --skip-ssl -NB -S /mnt/{port}/socket"
 
     def start(self, port, options="", prefix=""):
         self.sh(f"cp -a /mnt/seed /mnt/{port}")
@@ -150,6 +150,25 @@ class Mariadb(Stores):
         self.assertEqual(re.findall(r"Access denied for user '(\w+)", self.log(3306)), ["root", "admin"])
         self.assertNotIn("Aborted", self.log(3306))
 
+    def test_an_account_that_requires_tls(self):
+        self.make_certificate()
+        self.start(3306, "--ssl-cert=/mnt/cert --ssl-key=/mnt/key --require-secure-transport --read-only", OWN_HOME)
+        self.sql(3306, f"alter user root@localhost identified by '{SECRET}' require ssl")
+        self.option_file("ssl", "password=wrong")
+        for _ in range(2):
+            self.check(3306, "login-denied unknown", "database-login")
+        self.assertEqual(self.log(3306).count("using password: YES"), 1)
+        self.option_file("ssl", f"password={SECRET}")
+        self.check(3306, "checked primary; read-only read_only", "database-login")
+        self.assertNotIn("Aborted", self.log(3306))
+
+    def test_a_login_does_without_a_tls_that_fails(self):
+        self.make_certificate()
+        self.start(3306, "--ssl-cert=/mnt/cert --ssl-key=/mnt/key --tls-version=TLSv1.0", OWN_HOME)
+        self.sql(3306, f"alter user root@localhost identified by '{SECRET}'")
+        self.option_file(f"password={SECRET}")
+        self.check(3306, "checked primary", "database-login")
+
     def test_root_stands_in_for_a_login_without_privileges(self):
         self.start(3306, prefix=OWN_HOME)
         self.sql(3306, f"create user monitor identified by '{SECRET}'")
@@ -212,6 +231,13 @@ class Mysql(Stores):
             for _ in range(2):
                 self.check(3306, "checked primary", "database-login", PATH=f"{directory}:{reader_case.ENVIRONMENT['PATH']}")
         self.assertEqual(self.sql(3306, "show global status like 'Aborted%'").split()[1::2], ["0", "0"])
+
+    def test_both_clients_log_in_to_an_account_that_requires_tls(self):
+        self.start(3306, "")
+        self.sql(3306, f"alter user root@localhost identified by '{SECRET}' require ssl failed_login_attempts 1 password_lock_time 1")
+        self.option_file("ssl-mode=REQUIRED", f"password={SECRET}")
+        for directory in MYSQL, "/usr/bin":
+            self.check(3306, "checked primary", "database-login", PATH=f"{directory}:{reader_case.ENVIRONMENT['PATH']}")
 
     def test_root_is_not_guessed_under_a_lockout_policy(self):
         self.start(3306, "")

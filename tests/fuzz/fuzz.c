@@ -52,13 +52,16 @@
 #include "helpers/sentinel_conf.h"
 #include "helpers/stores/erlang_term.h"
 #include "helpers/stores/link.h"
+#include "helpers/stores/mysql_batch.h"
 #include "helpers/stores/mysql_logins.h"
 #include "helpers/stores/mysql_wire.h"
 #include "helpers/stores/pgpass.h"
 #include "helpers/stores/postgresql_wire.h"
 #include "helpers/stores/rabbitmq_state.h"
 #include "helpers/stores/redis.h"
+#include "helpers/stores/redis_cli.h"
 #include "helpers/stores/redis_conf.h"
+#include "helpers/sudo_list.h"
 #include "history/archives/past.h"
 #include "history/outages/ledger.h"
 #include "history/recording/cib.h"
@@ -799,6 +802,22 @@ static void relay_logins(const char *data, size_t len, struct arena *arena)
 	}
 }
 
+/* As the output of mysql, of redis-cli and of sudo. */
+static void read_clients(const char *data, size_t len, struct arena *arena)
+{
+	struct login_client client = { .link.fd = -1 };
+	struct store_link server = { .fd = -1 };
+	struct sql_table table;
+	link_begin(&server, 60000);
+	close(open_link(&client.streams, data, len));
+	check_result(mysql_batch_query(&client, &server, "", arena, &table), &table);
+	link_close(&client.streams);
+	close(open_link(&client.streams, data, len));
+	redis_cli_call(&client, &server, "", arena);
+	link_close(&client.streams);
+	sudo_list_may_waive_password(arena_strndup(arena, data, len), "sh");
+}
+
 /* As a session of MariaDB and of PostgreSQL, and as credentials. */
 static void feed_sql(const char *data, size_t len)
 {
@@ -826,6 +845,7 @@ static void feed_sql(const char *data, size_t len)
 					     .socket_count = 1 };
 	pgpass_find(arena_strndup(arena, data, len), &target, "database", "user", arena);
 	relay_logins(data, len, arena);
+	read_clients(data, len, arena);
 	arena_free(arena);
 }
 

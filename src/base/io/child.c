@@ -20,6 +20,7 @@
 #include "base/io/wait.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "base/workdir.h"
 
 /* From SIGTERM to SIGKILL. */
 #define KILL_AFTER_MS 1000
@@ -289,6 +290,8 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 				 .err = { .fd = -1 } };
 
 	bool started = false;
+	if (request->needs_workdir)
+		workdir_visit();
 	if (!make_pipe(&out, &spawn.out, true) || !make_pipe(&error_text, &spawn.err, true) ||
 	    (stream && !make_pipe(&child->in, &spawn.in, false)) ||
 	    (fed && !make_pipe(&feed, &spawn.in, false)))
@@ -296,6 +299,8 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 	else
 		started = child_spawn(child, &spawn, err);
 	const int error = errno;
+	if (request->needs_workdir)
+		workdir_end_visit();
 	close_fd(&spawn.in);
 	close_fd(&spawn.out);
 	close_fd(&spawn.err);

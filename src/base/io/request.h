@@ -41,6 +41,9 @@ struct request {
 	bool outlives; /* COMMAND: runs to its end though nobody waits for it any more, since half of what
 			* it does would do harm */
 
+	/* COMMAND: has the user's words, so it runs where holter was started (base/workdir.h). */
+	bool needs_workdir;
+
 	/* COMMAND on this host: runs under confine_isolate(), and its errors are part of the answer. */
 	bool isolated;
 

@@ -18,6 +18,7 @@
 #include "base/attr.h"
 #include "base/mem.h"
 #include "base/program.h"
+#include "base/workdir.h"
 
 #define WORDS_SIZE 512
 
@@ -85,8 +86,10 @@ static int run_in_terminal_start(char *const *argv, int words_fd, pid_t *pid)
 			rc = posix_spawnattr_setsigdefault(&attributes, &all);
 		if (rc == 0)
 			rc = posix_spawnattr_setsigmask(&attributes, &none);
+		workdir_visit();
 		if (rc == 0)
 			rc = posix_spawn(pid, self, &files, &attributes, argv, environ);
+		workdir_end_visit();
 		posix_spawnattr_destroy(&attributes);
 	}
 	posix_spawn_file_actions_destroy(&files);

@@ -351,6 +351,12 @@ static void checks_package(struct checker *c)
 	if (c->host->reader.state != READER_INSTALLED || facts == NULL || facts->has_neutral_names)
 		return;
 	checks_begin(c, ABILITY_PACKAGE, NULL);
+	if (facts->has_plain_arguments) {
+		checks_fail(c,
+			    "a sudo rule restricts the reader's arguments, so a track script such "
+			    "as 'pgrep -f haproxy' can match sudo; grant HOLTER_READ instead");
+		return;
+	}
 	checks_fail(c, "the node package is old, and a track script such as 'pgrep haproxy' takes "
 		       "its processes for the daemon");
 	checks_add_install(c, "./holter*.deb", "./holter*.rpm");

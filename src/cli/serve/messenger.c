@@ -265,6 +265,7 @@ static void messenger_start_delivery(struct messenger *m, struct waiting *waitin
 	delivery->request = (struct request){
 		.kind = REQUEST_COMMAND,
 		.argv = m->options.argv,
+		.needs_workdir = true,
 		.env = message_environment(&waiting->message, delivery->environment),
 		.payload = delivery->payload,
 		.payload_len = len,

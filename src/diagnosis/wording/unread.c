@@ -9,6 +9,7 @@
 #include "base/vec.h"
 #include "model/inventory/reports.h"
 #include "model/network/network.h"
+#include "model/pacemaker.h"
 #include "model/stores/store_words.h"
 
 #define HOSTS_NAMED    3
@@ -90,6 +91,26 @@ static void unread_append_limits(struct bytes *out, const struct network *networ
 			     is_late ? "the search timed out" : "too many listeners");
 }
 
+/* An error in the file may be why HAProxy is stopped, unless Pacemaker has just not started it. */
+static void unread_append_stopped_confs(struct bytes *out, const struct cluster *cluster,
+					struct arena *arena)
+{
+	if (cluster->pacemaker != NULL && cluster->pacemaker->failure_count == 0)
+		return;
+	const struct network *network = network_of(cluster);
+	const char **items = arena_array(arena, network->host_count, sizeof(*items));
+	struct names hosts = { items, 0 };
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		if (host->haproxy != NULL && host->facts->haproxy == PROCESS_STOPPED &&
+		    host->facts->haproxy_conf != NULL && host->facts->is_conf_unchecked)
+			items[hosts.count++] = host->name;
+	}
+	if (hosts.count > 0)
+		bytes_printf(out, "%shaproxy.cfg on %s not checked", out->len > 0 ? "; " : "",
+			     saying_list(&hosts, HOSTS_NAMED, arena));
+}
+
 static void unread_append_stores(struct bytes *out, const struct cluster *cluster,
 				 enum store_access access, struct arena *arena)
 {
@@ -109,8 +130,9 @@ static void unread_append_stores(struct bytes *out, const struct cluster *cluste
 	map_done(&seen);
 }
 
-static void unread_append_old_packages(struct bytes *out, const struct snapshot *snapshot,
-				       struct arena *arena)
+/* The hosts whose reader shows daemons' names, because of a sudo rule or else of its age. */
+static void unread_append_exposed(struct bytes *out, const struct snapshot *snapshot,
+				  bool is_by_rule, struct arena *arena)
 {
 	const char **items = arena_array(arena, snapshot->network_count, sizeof(*items));
 	struct names hosts = { items, 0 };
@@ -119,12 +141,15 @@ static void unread_append_old_packages(struct bytes *out, const struct snapshot 
 		if (source->reader != READER_INSTALLED || source->section == NULL)
 			continue;
 		const struct network_facts *facts = source->section->data.network;
-		if (facts->host != NULL && !facts->has_neutral_names)
+		if (facts->host != NULL && !facts->has_neutral_names &&
+		    facts->has_plain_arguments == is_by_rule)
 			items[hosts.count++] = facts->host;
 	}
 	if (hosts.count > 0)
-		bytes_printf(out, "%supgrade the node package on %s: it can block a failover",
-			     out->len > 0 ? "; " : "", saying_list(&hosts, HOSTS_NAMED, arena));
+		bytes_printf(out, "%s%s on %s: it can block a failover", out->len > 0 ? "; " : "",
+			     is_by_rule ? "replace the sudo rule with HOLTER_READ"
+					: "upgrade the node package",
+			     saying_list(&hosts, HOSTS_NAMED, arena));
 }
 
 const char *unread_describe(const struct cluster *cluster, struct arena *arena)
@@ -138,10 +163,12 @@ const char *unread_describe(const struct cluster *cluster, struct arena *arena)
 		unread_append_clause(&text, network_of(cluster), state, false, arena);
 	}
 	unread_append_limits(&text, network_of(cluster), arena);
+	unread_append_stopped_confs(&text, cluster, arena);
 	for (enum store_access access = 0; access < STORE_ACCESS_COUNT; access++) {
 		if (access != STORE_CHECKED)
 			unread_append_stores(&text, cluster, access, arena);
 	}
-	unread_append_old_packages(&text, cluster->snapshot, arena);
+	unread_append_exposed(&text, cluster->snapshot, false, arena);
+	unread_append_exposed(&text, cluster->snapshot, true, arena);
 	return text.len == 0 ? NULL : arena_take(arena, &text);
 }

@@ -15,11 +15,13 @@
 #include "model/stores/store.h"
 
 struct arena;
+struct login_client;
 
 /* One poll of one server. */
 struct store_poll {
 	const struct store_target *target;
 	struct store_link *link; /* closed between polls */
+	struct login_client *tls_client; /* in a session with TLS, it runs the queries; else NULL */
 	void *memory; /* store_asker.memory_size bytes: zeros at first, and kept between polls */
 	struct arena *arena; /* of this poll and its report */
 	struct store_report report; /* with its profile, address and port */

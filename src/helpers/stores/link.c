@@ -233,6 +233,40 @@ bool link_relay(struct store_link *link, struct store_link *client)
 	return true;
 }
 
+/* The end of either connection ends both. */
+static void link_pass(struct store_link *from, struct store_link *to)
+{
+	if (link_fill(from) && link_send(to, from->buffer + from->begin, from->end - from->begin)) {
+		from->begin = from->end;
+		return;
+	}
+	/* The parent process has these sockets open too. */
+	shutdown(to->fd, SHUT_WR);
+	link_close(from);
+}
+
+bool link_bridge(struct store_link *link, struct store_link *client, struct store_link *output)
+{
+	client->deadline_ms = output->deadline_ms = link->deadline_ms;
+	if (client->begin != client->end)
+		link_pass(client, link);
+	while (link_is_open(output) && output->begin == output->end) {
+		struct pollfd ends[] = { { .fd = link->fd, .events = POLLIN },
+					 { .fd = client->fd, .events = POLLIN },
+					 { .fd = output->fd, .events = POLLIN } };
+		const int64_t left_ms = link->deadline_ms - clock_mono_ms();
+		if (left_ms <= 0 || poll(ends, ARRAY_SIZE(ends), (int)left_ms) <= 0)
+			return link_abort(output, ETIMEDOUT);
+		if (ends[0].revents != 0)
+			link_pass(link, client);
+		else if (ends[1].revents != 0)
+			link_pass(client, link);
+		else
+			break;
+	}
+	return link_fill(output);
+}
+
 bool link_read(struct store_link *link, void *out, size_t len)
 {
 	for (size_t done = 0; done < len;) {

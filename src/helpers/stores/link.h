@@ -45,6 +45,9 @@ void link_release(struct store_link *link);
 /* Waits until `link` has input, and meanwhile sends it whatever arrives from `client`. */
 bool link_relay(struct store_link *link, struct store_link *client);
 
+/* Waits until `output` has input, and meanwhile passes bytes both ways between `link` and `client`. */
+bool link_bridge(struct store_link *link, struct store_link *client, struct store_link *output);
+
 /* Both replace an open connection. This one connects to the loopback address for a wildcard. */
 bool link_open_tcp(struct store_link *link, const struct store_target *target,
 		   const struct network_socket *socket);

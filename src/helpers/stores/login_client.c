@@ -67,14 +67,18 @@ static const char *login_client_find(const struct login_launch *launch)
 	return NULL;
 }
 
-static void login_client_exec(const struct login_launch *launch, int lifeline)
+static void login_client_exec(const struct login_launch *launch, int streams)
 {
 	/* execve(2) changes no string, despite its types. */
 	char *const *arguments;
 	char *const *environment;
 	memcpy(&arguments, &launch->program->arguments, sizeof(arguments));
 	memcpy(&environment, &launch->program->environment, sizeof(environment));
-	if (dup(lifeline) == -1 || chdir(launch->directory) == -1)
+	for (int fd = STDIN_FILENO; fd <= STDERR_FILENO; fd++) {
+		if (dup2(streams, fd) == -1)
+			return;
+	}
+	if (chdir(launch->directory) == -1)
 		return;
 	if (launch->root[0] != '\0' && (chroot(launch->root) == -1 || !confine_self()))
 		return;
@@ -87,18 +91,18 @@ static void login_client_exec(const struct login_launch *launch, int lifeline)
 static int login_client_accept(struct login_client *client, const struct login_launch *launch,
 			       int listener)
 {
-	int lifeline[2];
-	if (pipe2(lifeline, O_CLOEXEC) == -1)
+	int streams[2];
+	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, streams) == -1)
 		return ENOEXEC;
 	client->pid = fork();
 	if (client->pid == 0) {
-		login_client_exec(launch, lifeline[1]);
+		login_client_exec(launch, streams[1]);
 		_exit(EXIT_FAILURE);
 	}
-	close(lifeline[1]);
-	struct pollfd events[] = { { .fd = listener, .events = POLLIN }, { .fd = lifeline[0] } };
+	close(streams[1]);
+	struct pollfd events[] = { { .fd = listener, .events = POLLIN }, { .fd = streams[0] } };
 	const bool is_late = poll(events, ARRAY_SIZE(events), START_LIMIT_MS) == 0;
-	close(lifeline[0]);
+	client->streams.fd = streams[0];
 	client->link.fd = accept4(listener, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
 	if (link_is_open(&client->link))
 		return 0;
@@ -160,13 +164,29 @@ bool login_client_start(struct login_client *client, const struct login_program 
 			const struct store_target *target, struct arena *arena)
 {
 	int error = ENOEXEC;
-	*client = (struct login_client){ .link.fd = -1 };
+	*client = (struct login_client){ .link.fd = -1, .streams.fd = -1 };
 	if (program->can_use_container && login_client_has_container(target))
 		error = login_client_launch(client, program, target->root, arena);
 	if (error == ENOEXEC)
 		error = login_client_launch(client, program, "", arena);
 	errno = error;
 	return error == 0;
+}
+
+char *login_client_take_line(struct login_client *client, struct store_link *server,
+			     struct arena *arena)
+{
+	if (!link_bridge(server, &client->link, &client->streams))
+		return NULL;
+	return link_take_line(&client->streams, arena);
+}
+
+void login_client_finish(struct login_client *client, struct store_link *server,
+			 struct arena *arena)
+{
+	shutdown(client->streams.fd, SHUT_WR);
+	while (login_client_take_line(client, server, arena) != NULL)
+		continue;
 }
 
 void login_client_stop(struct login_client *client)
@@ -177,4 +197,5 @@ void login_client_stop(struct login_client *client)
 	}
 	client->pid = 0;
 	link_close(&client->link);
+	link_close(&client->streams);
 }

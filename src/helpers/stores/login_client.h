@@ -3,7 +3,8 @@
 
 /* Runs a database's own client, which knows its authentication methods, for one login. The client
  * connects to us. We relay its handshake over a connection whose peer we have verified, and then
- * use that connection ourselves. It runs without root's rights, and under a neutral name. */
+ * use that connection ourselves. With TLS, only the client has the keys, so it also runs our queries.
+ * It runs without root's rights, and under a neutral name. */
 
 #pragma once
 
@@ -20,13 +21,25 @@ struct login_program {
 
 #define LOGIN_CLIENT_NAME "holter-login"
 
+/* For its environment: loading the system's CA certificates takes longer than a whole session. */
+#define LOGIN_CLIENT_NO_AUTHORITIES "SSL_CERT_FILE=/dev/null"
+
 struct login_client {
 	pid_t pid;
 	struct store_link link;
+	struct store_link streams; /* its standard input, output and error */
 };
 
 /* Waits until it has connected. Otherwise sets errno: ETIMEDOUT, or ENOEXEC if none can run. */
 bool login_client_start(struct login_client *client, const struct login_program *program,
 			const struct store_target *target, struct arena *arena);
+
+/* The next line that it prints while it is talking to `server`; NULL at its end or the deadline. */
+char *login_client_take_line(struct login_client *client, struct store_link *server,
+			     struct arena *arena);
+
+/* Ends its input, and lets it log out. */
+void login_client_finish(struct login_client *client, struct store_link *server,
+			 struct arena *arena);
 
 void login_client_stop(struct login_client *client);

@@ -13,9 +13,12 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/num.h"
+#include "base/program.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "helpers/proc/process.h"
 #include "helpers/stores/denials.h"
+#include "helpers/stores/mysql_batch.h"
 #include "helpers/stores/mysql_logins.h"
 #include "helpers/stores/mysql_root.h"
 #include "helpers/stores/mysql_wire.h"
@@ -63,6 +66,7 @@ struct mysql_memory {
 	bool may_lock_out;
 	bool has_examined_root;
 	bool prefers_root; /* to a known login, which may lack privileges */
+	bool has_tls_failed;
 	uint64_t user_hash;
 	int64_t max_connections;
 	int64_t replication_due_ms;
@@ -76,6 +80,14 @@ struct mysql_memory {
 	struct trend_state stopped;
 	struct trend_state lagging;
 };
+
+static enum sql_outcome mysql_run_query(struct store_poll *poll, const char *query,
+					struct sql_table *out)
+{
+	if (poll->tls_client != NULL)
+		return mysql_batch_query(poll->tls_client, poll->link, query, poll->arena, out);
+	return mysql_wire_query(poll->link, query, poll->arena, out);
+}
 
 static const char *mysql_get_text(const struct sql_table *shown, const char *name)
 {
@@ -150,8 +162,7 @@ static void mysql_check_flow_control(struct store_poll *poll, const struct sql_t
 static int64_t mysql_count_blocked(struct store_poll *poll)
 {
 	struct sql_table count;
-	if (mysql_wire_query(poll->link, blocked_query, poll->arena, &count) != SQL_OK ||
-	    sql_count_rows(&count) == 0)
+	if (mysql_run_query(poll, blocked_query, &count) != SQL_OK || sql_count_rows(&count) == 0)
 		return 0;
 	return asker_round(sql_get_number(&count, 0, "sessions"));
 }
@@ -272,7 +283,7 @@ static enum store_access mysql_ask_replication(struct store_poll *poll,
 		return STORE_PARTLY_CHECKED;
 	const char *query = mysql_choose_replication_query(mysql_get_text(variables, "version"));
 	struct sql_table sources;
-	const enum sql_outcome outcome = mysql_wire_query(poll->link, query, poll->arena, &sources);
+	const enum sql_outcome outcome = mysql_run_query(poll, query, &sources);
 	if (outcome == SQL_REFUSED || outcome == SQL_DENIED)
 		memory->replication_due_ms = clock_mono_ms() + DENIED_QUERY_PAUSE_MS;
 	if (outcome != SQL_OK)
@@ -288,11 +299,10 @@ static enum store_access mysql_ask_state(struct store_poll *poll)
 	struct sql_table variables;
 	struct sql_table status;
 	for (size_t i = 0; i < ARRAY_SIZE(session_settings); i++)
-		mysql_wire_query(poll->link, session_settings[i], poll->arena, &status);
-	enum sql_outcome outcome =
-		mysql_wire_query(poll->link, variables_query, poll->arena, &variables);
+		mysql_run_query(poll, session_settings[i], &status);
+	enum sql_outcome outcome = mysql_run_query(poll, variables_query, &variables);
 	if (outcome == SQL_OK)
-		outcome = mysql_wire_query(poll->link, status_query, poll->arena, &status);
+		outcome = mysql_run_query(poll, status_query, &status);
 	if (outcome != SQL_OK)
 		return outcome == SQL_REFUSED ? STORE_UNSUPPORTED : sql_to_access(outcome);
 	memory->has_just_started = mysql_get_number(&status, "Uptime") < TREND_LASTING_MS / 1000;
@@ -329,7 +339,7 @@ static void mysql_note_user(struct mysql_memory *memory, const char *user)
 
 /* A login without a user is root's if that cannot count toward a lockout. */
 static enum sql_outcome mysql_talk(struct store_poll *poll, const struct sql_login *login,
-				   struct store_link *client)
+				   struct login_client *client)
 {
 	struct mysql_memory *memory = poll->memory;
 	struct mysql_greeting greeting;
@@ -342,16 +352,26 @@ static enum sql_outcome mysql_talk(struct store_poll *poll, const struct sql_log
 	const char *user =
 		text_or(login->user, memory->counts_empty_password ? MYSQL_PROBE_USER : "root");
 	if (client != NULL)
-		outcome = mysql_wire_relay_login(poll->link, client, &greeting, user, poll->arena);
+		outcome = mysql_wire_relay_login(poll->link, &client->link, &greeting, user,
+						 poll->arena);
 	else
 		outcome = mysql_wire_log_in(poll->link, user, poll->arena);
+	if (outcome == SQL_ENCRYPTED) {
+		poll->tls_client = client;
+		outcome = mysql_batch_log_in(client, poll->link, poll->arena);
+	}
+	if (outcome == SQL_UNSUPPORTED)
+		memory->has_tls_failed = true;
 	if (outcome == SQL_INTERRUPTED && login->user == NULL)
 		return SQL_NO_RESPONSE;
 	if (outcome != SQL_OK)
 		return outcome;
 	mysql_note_user(memory, user);
 	poll->report.access = mysql_ask_state(poll);
-	mysql_wire_quit(poll->link);
+	if (poll->tls_client != NULL)
+		login_client_finish(poll->tls_client, poll->link, poll->arena);
+	else
+		mysql_wire_quit(poll->link);
 	return SQL_OK;
 }
 
@@ -364,19 +384,43 @@ static bool mysql_may_lock_out(const struct store_poll *poll)
 	return memory->may_lock_out;
 }
 
-static enum sql_outcome mysql_try_login(struct store_poll *poll, const char *user,
-					const char *password)
+/* A server rejects a login without TLS like a wrong password, so there is no second try. With TLS,
+ * the user must be among the arguments, where a name such as "mysql" could match a health check.
+ * So only root gets the client's default; another user's credentials must ask for TLS. */
+static const char *const *mysql_make_arguments(const struct store_poll *poll, const char *user,
+					       bool wants_tls)
 {
-	/* A Unix socket counts as a secure transport. Each client knows one way to turn off TLS. */
-	static const char *const arguments[] = { LOGIN_CLIENT_NAME,
-						 "--no-defaults",
-						 "--socket=socket",
-						 "--user=holter",
-						 "--loose-ssl-mode=DISABLED",
-						 "--loose-skip-ssl",
-						 NULL };
+	/* MariaDB's and MySQL's clients each know some of the loose options. The peer is verified by
+	 * its process ID, so its certificate need not be. */
+	static const char *const common[] = {
+		LOGIN_CLIENT_NAME,
+		"--no-defaults",
+		"--socket=socket",
+		"--batch",
+		"--force",
+		"--unbuffered",
+		"--loose-skip-ssl-verify-server-cert",
+	};
+	static const char *const plain[] = { "--user=holter", "--loose-ssl-mode=DISABLED",
+					     "--loose-skip-ssl", NULL };
+	static const char *const by_default[] = { "--user=root", NULL };
+	const char *const encrypted[] = { arena_printf(poll->arena, "--user=%s", text_or(user, "")),
+					  "--loose-ssl", "--loose-ssl-mode=REQUIRED", NULL };
+	const struct mysql_memory *memory = poll->memory;
+	const char *const *more = plain;
+	if (wants_tls)
+		more = encrypted;
+	else if (same_text(user, "root") && !memory->has_tls_failed)
+		more = by_default;
+	return program_join_arguments(common, ARRAY_SIZE(common), more, poll->arena);
+}
+
+static enum sql_outcome mysql_try_login(struct store_poll *poll, const char *user,
+					const char *password, bool wants_tls)
+{
+	const char *const *arguments = mysql_make_arguments(poll, user, wants_tls);
 	const char *const environment[] = { arena_printf(poll->arena, "MYSQL_PWD=%s", password),
-					    NULL };
+					    LOGIN_CLIENT_NO_AUTHORITIES, NULL };
 	const struct login_program program = { .names = "{mariadb,mysql}",
 					       .directories = "",
 					       .can_use_container = true,
@@ -391,6 +435,18 @@ static enum sql_outcome mysql_try_login(struct store_poll *poll, const char *use
 					 .talk = mysql_talk };
 	return sql_login_attempt(poll, &login,
 				 denials_key(poll->target, text_or(user, ""), password));
+}
+
+/* A Unix socket counts as a secure transport, so most accounts can do without TLS. */
+static enum sql_outcome mysql_try_known(struct store_poll *poll, const struct mysql_login *login)
+{
+	const struct mysql_memory *memory = poll->memory;
+	const bool had_tls_failed = memory->has_tls_failed;
+	const enum sql_outcome outcome =
+		mysql_try_login(poll, login->user, login->password, login->wants_tls);
+	if (login->wants_tls || memory->has_tls_failed == had_tls_failed)
+		return outcome;
+	return mysql_try_login(poll, login->user, login->password, false);
 }
 
 /* "root" if it is likely to log in by its user ID, or else NULL. */
@@ -441,15 +497,14 @@ static enum sql_outcome mysql_try_logins(struct store_poll *poll, const struct v
 	struct mysql_memory *memory = poll->memory;
 	const char *socket_user = mysql_find_socket_user(poll, logins);
 	if (memory->prefers_root) {
-		const enum sql_outcome outcome = mysql_try_login(poll, socket_user, "");
+		const enum sql_outcome outcome = mysql_try_login(poll, socket_user, "", false);
 		if (!mysql_is_shut_out(outcome))
 			return outcome;
 	}
 	VEC_FOREACH (const struct mysql_login, login, logins) {
 		if (mysql_is_risky(poll, logins, login))
 			continue;
-		const enum sql_outcome outcome =
-			mysql_try_login(poll, login->user, login->password);
+		const enum sql_outcome outcome = mysql_try_known(poll, login);
 		if (outcome == SQL_OK && mysql_should_prefer_root(poll, login->user, socket_user)) {
 			memory->prefers_root = true;
 			return mysql_try_logins(poll, logins, denial);
@@ -458,7 +513,7 @@ static enum sql_outcome mysql_try_logins(struct store_poll *poll, const struct v
 			return outcome;
 		*denial = sql_to_access(outcome);
 	}
-	return mysql_try_login(poll, socket_user, "");
+	return mysql_try_login(poll, socket_user, "", false);
 }
 
 static size_t mysql_count_sockets(const struct store_poll *poll)

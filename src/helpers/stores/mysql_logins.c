@@ -37,7 +37,7 @@ static const struct {
 	{ "OCF_RESKEY_test_user", "OCF_RESKEY_test_passwd" },
 };
 
-static const struct mysql_login blank = { "", "", "", "", "" };
+static const struct mysql_login blank = { "", "", "", "", "", false };
 
 /* The client and the agents default to root. */
 static struct mysql_login mysql_logins_complete(struct mysql_login login)
@@ -92,6 +92,16 @@ static const char *mysql_logins_unquote_option(char *value)
 	return value;
 }
 
+/* `value` is NULL for an option without one. */
+static bool mysql_logins_enables_tls(const char *key, char *value)
+{
+	if (!text_is_choice("ssl|ssl-mode|ssl_mode|ssl-ca|ssl_ca", key))
+		return false;
+	return value == NULL ||
+	       !text_is_choice("0|off|OFF|false|FALSE|disabled|DISABLED|preferred|PREFERRED",
+			       mysql_logins_unquote_option(value));
+}
+
 struct mysql_login mysql_logins_parse_options(char *text)
 {
 	struct mysql_login login = blank;
@@ -103,6 +113,8 @@ struct mysql_login mysql_logins_parse_options(char *text)
 		const char **member = mysql_logins_find_member(&login, key);
 		if (is_for_client && line != NULL && member != NULL)
 			*member = mysql_logins_unquote_option(line);
+		if (is_for_client && mysql_logins_enables_tls(key, line))
+			login.wants_tls = true;
 	}
 	return mysql_logins_complete(login);
 }

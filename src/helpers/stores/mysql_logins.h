@@ -5,6 +5,8 @@
 
 #pragma once
 
+#include <stdbool.h>
+
 struct arena;
 struct store_target;
 struct vec;
@@ -15,6 +17,7 @@ struct mysql_login {
 	const char *host; /* these three name the server that it is for; "": any */
 	const char *port;
 	const char *socket;
+	bool wants_tls;
 };
 
 /* Appends those for this server as struct mysql_login, the most privileged first. There are none

@@ -54,7 +54,7 @@ static enum sql_outcome mysql_wire_give_up(struct store_link *link)
 	return SQL_NO_RESPONSE;
 }
 
-static enum sql_outcome mysql_wire_judge_error(uint64_t code)
+enum sql_outcome mysql_wire_judge_error(uint64_t code)
 {
 	switch (code) {
 	case ER_CON_COUNT_ERROR: return SQL_FULL;
@@ -158,15 +158,11 @@ static bool mysql_wire_forward(struct store_link *to, int sequence, struct sql_m
 	return is_sent;
 }
 
-/* Gets the client's login packet, and puts in our capabilities and the user. A name such as "mysql"
+/* Puts our capabilities and the user into the client's login packet. A name such as "mysql"
  * or "haproxy" cannot be among the client's arguments, and is no part of a password's proof. */
-static bool mysql_wire_take_login(struct store_link *client, const char *user, struct arena *arena,
-				  struct bytes *out)
+static bool mysql_wire_rewrite_login(struct packet packet, const char *user, struct bytes *out)
 {
-	struct packet packet = { 0 };
 	char head[MYSQL_LOGIN_HEAD_SIZE] = { 0 };
-	if (mysql_wire_read_packet(client, arena, &packet) != SQL_OK)
-		return false;
 	const char *given = sql_take(&packet.body, sizeof(head));
 	sql_take_string(&packet.body);
 	if (given == NULL || packet.body.is_short)
@@ -192,8 +188,13 @@ enum sql_outcome mysql_wire_relay_login(struct store_link *link, struct store_li
 	struct bytes request = { 0 };
 	link_begin(link, LINK_LOGIN_LIMIT_MS);
 	link_begin(client, LINK_LOGIN_LIMIT_MS);
-	if (!mysql_wire_forward(client, 0, greeting->body) ||
-	    !mysql_wire_take_login(client, user, arena, &request)) {
+	const bool has_packet = mysql_wire_forward(client, 0, greeting->body) &&
+				mysql_wire_read_packet(client, arena, &packet) == SQL_OK;
+	/* A request for TLS is a login packet that ends before the user. */
+	if (has_packet && packet.body.len == MYSQL_LOGIN_HEAD_SIZE)
+		return mysql_wire_forward(link, packet.sequence, packet.body) ? SQL_ENCRYPTED
+									      : SQL_NO_RESPONSE;
+	if (!has_packet || !mysql_wire_rewrite_login(packet, user, &request)) {
 		mysql_wire_log_in(link, MYSQL_PROBE_USER, arena);
 		mysql_wire_quit(link);
 		return SQL_UNSUPPORTED;

@@ -14,6 +14,8 @@ struct mysql_greeting {
 	struct sql_message body;
 };
 
+enum sql_outcome mysql_wire_judge_error(uint64_t code);
+
 /* The first step on a new connection. One of the two logins must follow. */
 enum sql_outcome mysql_wire_read_greeting(struct store_link *link, struct arena *arena,
 					  struct mysql_greeting *out);
@@ -21,7 +23,7 @@ enum sql_outcome mysql_wire_read_greeting(struct store_link *link, struct arena 
 /* Without a password, so usually by the peer's user ID. */
 enum sql_outcome mysql_wire_log_in(struct store_link *link, const char *user, struct arena *arena);
 
-/* A real client proves the password (login_client.h). */
+/* A real client proves the password (login_client.h). After SQL_ENCRYPTED, use mysql_batch.h. */
 enum sql_outcome mysql_wire_relay_login(struct store_link *link, struct store_link *client,
 					const struct mysql_greeting *greeting, const char *user,
 					struct arena *arena);

@@ -226,11 +226,12 @@ static enum sql_outcome postgresql_prepare(struct store_poll *poll)
 }
 
 static enum sql_outcome postgresql_talk(struct store_poll *poll, const struct sql_login *login,
-					struct store_link *client)
+					struct login_client *client)
 {
 	const struct postgresql_memory *memory = poll->memory;
-	enum sql_outcome outcome = postgresql_wire_log_in(poll->link, client, login->user,
-							  login->database, poll->arena);
+	enum sql_outcome outcome =
+		postgresql_wire_log_in(poll->link, client == NULL ? NULL : &client->link,
+				       login->user, login->database, poll->arena);
 	if (outcome == SQL_NO_DATABASE && memory->uses_template)
 		return SQL_REFUSED;
 	if (outcome != SQL_OK)

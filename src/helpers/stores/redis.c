@@ -18,6 +18,7 @@
 #include "base/text.h"
 #include "helpers/proc/process.h"
 #include "helpers/stores/denials.h"
+#include "helpers/stores/redis_cli.h"
 #include "helpers/stores/redis_conf.h"
 #include "helpers/stores/store_session.h"
 
@@ -39,6 +40,7 @@ struct redis_memory {
 	int64_t refused_ms; /* monotonic, as all times: when that number last rose; 0: never */
 	int64_t link_down_ms; /* 0: it is up */
 	int64_t clients_max;
+	bool needs_tls;
 	size_t polls;
 	struct redis_offset {
 		int64_t at_ms;
@@ -72,6 +74,8 @@ static int64_t redis_number(const char *text, const char *key)
 static char *redis_call(struct store_poll *poll, const char *request)
 {
 	int64_t len;
+	if (poll->tls_client != NULL)
+		return redis_cli_call(poll->tls_client, poll->link, request, poll->arena);
 	if (!link_send(poll->link, request, strlen(request)))
 		return NULL;
 	char *line = link_take_line(poll->link, poll->arena);
@@ -220,12 +224,16 @@ static enum store_access redis_read_info(struct store_poll *poll, char *info)
 /* For any reply but the expected one. `reply` may be NULL. */
 static enum store_access redis_give_up(struct store_poll *poll, const char *reply)
 {
-	const struct redis_memory *memory = poll->memory;
+	struct redis_memory *memory = poll->memory;
 	/* A TLS port just closes the connection. */
+	if (reply == NULL && errno == ECONNRESET && memory->polls == 0) {
+		memory->needs_tls = poll->tls_client == NULL;
+		return STORE_UNSUPPORTED;
+	}
 	if (reply == NULL)
-		return errno == ECONNRESET && memory->polls == 0 ? STORE_UNSUPPORTED
-								 : STORE_NO_RESPONSE;
-	link_close(poll->link);
+		return STORE_NO_RESPONSE;
+	if (poll->tls_client == NULL)
+		link_close(poll->link);
 	if (text_has_prefix(reply, "-ERR max number of clients")) {
 		asker_report(poll, STORE_CONNECTIONS_FULL, "maxclients", memory->clients_max);
 		return STORE_PARTLY_CHECKED;
@@ -248,7 +256,7 @@ static bool redis_connect(struct store_poll *poll)
 {
 	const struct store_target *target = poll->target;
 	const struct network_socket *socket = &target->sockets[0];
-	if (target->unix_sockets.count > 0 &&
+	if (poll->tls_client == NULL && target->unix_sockets.count > 0 &&
 	    link_open_unix(poll->link, target, target->unix_sockets.items[0], geteuid()))
 		return true;
 	for (size_t i = 1; i < target->socket_count; i++) {
@@ -260,9 +268,12 @@ static bool redis_connect(struct store_poll *poll)
 
 static enum store_access redis_log_in(struct store_poll *poll, const char *password)
 {
-	const char *reply =
-		redis_call(poll, arena_printf(poll->arena, "*2\r\n$4\r\nAUTH\r\n$%zu\r\n%s\r\n",
-					      strlen(password), password));
+	const char *request =
+		poll->tls_client != NULL
+			? redis_cli_write_auth(password, poll->arena)
+			: arena_printf(poll->arena, "*2\r\n$4\r\nAUTH\r\n$%zu\r\n%s\r\n",
+				       strlen(password), password);
+	const char *reply = redis_call(poll, request);
 	if (reply != NULL && text_has_prefix_of("-WRONGPASS|-ERR invalid password", reply))
 		return STORE_LOGIN_DENIED;
 	if (!same_text(reply, "+OK"))
@@ -278,14 +289,33 @@ static int redis_talk(struct store_poll *poll, const void *password)
 }
 
 /* Redis has no spare slot, so a server that admits us is not full. `password` may be NULL. */
-static enum store_access redis_visit(struct store_poll *poll, const char *password)
+static enum store_access redis_run_session(struct store_poll *poll, const char *password)
 {
 	const struct store_session session = { .talk = redis_talk,
 					       .argument = password,
+					       .client = poll->tls_client,
 					       .memory_size = sizeof(struct redis_memory) };
 	if (!redis_connect(poll) || !store_session_run(poll, session))
 		return STORE_NO_RESPONSE;
 	return poll->report.access;
+}
+
+static enum store_access redis_visit(struct store_poll *poll, const char *password)
+{
+	const struct redis_memory *memory = poll->memory;
+	struct login_client client;
+	if (!memory->needs_tls) {
+		const enum store_access access = redis_run_session(poll, password);
+		if (!memory->needs_tls)
+			return access;
+	}
+	if (!redis_cli_start(&client, poll->target, poll->arena))
+		return errno == ETIMEDOUT ? STORE_NO_RESPONSE : STORE_UNSUPPORTED;
+	poll->tls_client = &client;
+	const enum store_access access = redis_run_session(poll, password);
+	poll->tls_client = NULL;
+	login_client_stop(&client);
+	return access;
 }
 
 static enum store_access redis_ask_with_password(struct store_poll *poll)

@@ -23,6 +23,9 @@ struct redis_conf {
 	struct arena *arena;
 	int file_count;
 	int64_t port;
+	int64_t tls_port;
+	struct redis_identity as_server;
+	struct redis_identity as_client;
 	const char *directory;
 	const char *password;
 };
@@ -92,6 +95,16 @@ static void redis_conf_read(struct redis_conf *conf, const char *path)
 			continue;
 		if (strcasecmp(key, "port") == 0) {
 			num_i64(value, 0, UINT16_MAX, &conf->port);
+		} else if (strcasecmp(key, "tls-port") == 0) {
+			num_i64(value, 0, UINT16_MAX, &conf->tls_port);
+		} else if (strcasecmp(key, "tls-cert-file") == 0) {
+			conf->as_server.certificate = value;
+		} else if (strcasecmp(key, "tls-key-file") == 0) {
+			conf->as_server.key = value;
+		} else if (strcasecmp(key, "tls-client-cert-file") == 0) {
+			conf->as_client.certificate = value;
+		} else if (strcasecmp(key, "tls-client-key-file") == 0) {
+			conf->as_client.key = value;
 		} else if (strcasecmp(key, "dir") == 0) {
 			conf->directory = value;
 		} else if (strcasecmp(key, "requirepass") == 0) {
@@ -106,25 +119,50 @@ static void redis_conf_read(struct redis_conf *conf, const char *path)
 }
 
 /* A file must have the server's port. Among several, one with its directory wins. */
-const char *redis_conf_find_password(const struct store_target *target, struct arena *arena)
+static struct redis_conf redis_conf_find(const struct store_target *target,
+					 bool (*is_wanted)(const struct redis_conf *),
+					 struct arena *arena)
 {
 	const struct names lists[] = { target->configs, redis_conf_glob(target, "*.conf", arena),
 				       redis_conf_glob(target, USUAL_FILES, arena) };
-	const char *first = NULL;
+	const int64_t port = target->sockets[0].at.port;
+	struct redis_conf first = { 0 };
 	for (size_t list = 0; list < ARRAY_SIZE(lists); list++) {
 		for (size_t i = 0; i < lists[list].count; i++) {
 			struct redis_conf conf = { .target = target,
 						   .arena = arena,
 						   .port = DEFAULT_PORT };
 			redis_conf_read(&conf, lists[list].items[i]);
-			if (conf.password == NULL ||
-			    (list > 0 && conf.port != target->sockets[0].at.port))
+			if (!is_wanted(&conf) ||
+			    (list > 0 && conf.port != port && conf.tls_port != port))
 				continue;
 			if (list == 0 || same_text(conf.directory, target->directory))
-				return conf.password;
-			if (first == NULL)
-				first = conf.password;
+				return conf;
+			if (first.target == NULL)
+				first = conf;
 		}
 	}
 	return first;
+}
+
+static bool redis_conf_has_password(const struct redis_conf *conf)
+{
+	return conf->password != NULL;
+}
+
+const char *redis_conf_find_password(const struct store_target *target, struct arena *arena)
+{
+	return redis_conf_find(target, redis_conf_has_password, arena).password;
+}
+
+static bool redis_conf_has_key(const struct redis_conf *conf)
+{
+	return conf->as_server.key != NULL;
+}
+
+struct redis_identity redis_conf_find_identity(const struct store_target *target,
+					       struct arena *arena)
+{
+	const struct redis_conf conf = redis_conf_find(target, redis_conf_has_key, arena);
+	return conf.as_client.key != NULL ? conf.as_client : conf.as_server;
 }

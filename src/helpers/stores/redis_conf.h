@@ -12,3 +12,13 @@ const char *redis_conf_next_word(char **line);
 
 /* The value of requirepass, or NULL. */
 const char *redis_conf_find_password(const struct store_target *target, struct arena *arena);
+
+/* Paths in the server's root, or NULL. */
+struct redis_identity {
+	const char *certificate;
+	const char *key;
+};
+
+/* What the server presents to its peers, and so accepts from a client. */
+struct redis_identity redis_conf_find_identity(const struct store_target *target,
+					       struct arena *arena);

@@ -24,6 +24,7 @@ enum sql_outcome {
 	SQL_REFUSED, /* any other error, which may pass */
 	SQL_NO_DATABASE, /* it does not exist, or allows no connections */
 	SQL_NEEDS_PASSWORD, /* and the server has counted no failure */
+	SQL_ENCRYPTED, /* the client has begun TLS, so only it can report the outcome */
 	SQL_UNSUPPORTED, /* we lack the means to attempt a login */
 };
 

@@ -10,7 +10,7 @@
 
 struct sql_attempt {
 	const struct sql_login *login;
-	struct store_link *client;
+	struct login_client *client;
 };
 
 static int sql_login_talk(struct store_poll *poll, const void *argument)
@@ -20,7 +20,7 @@ static int sql_login_talk(struct store_poll *poll, const void *argument)
 }
 
 static enum sql_outcome sql_login_connect(struct store_poll *poll, const struct sql_login *login,
-					  struct store_link *client)
+					  struct login_client *client)
 {
 	if (!link_open_unix(poll->link, poll->target, login->socket, login->peer))
 		return sql_judge_connect_error(errno);
@@ -40,7 +40,7 @@ static enum sql_outcome sql_login_run(struct store_poll *poll, const struct sql_
 		return sql_login_connect(poll, login, NULL);
 	if (!login_client_start(&client, login->program, poll->target, poll->arena))
 		return sql_judge_connect_error(errno);
-	const enum sql_outcome outcome = sql_login_connect(poll, login, &client.link);
+	const enum sql_outcome outcome = sql_login_connect(poll, login, &client);
 	login_client_stop(&client);
 	return outcome;
 }

@@ -17,9 +17,9 @@ struct sql_login {
 	const struct login_program *program; /* NULL: there is no password */
 	bool may_lock_out; /* the server may count a broken handshake toward a lockout */
 	size_t memory_size; /* see store_session */
-	/* Runs without root's rights. `client` is the program's connection, or NULL. */
+	/* Runs without root's rights. `client` is the running program, or NULL. */
 	enum sql_outcome (*talk)(struct store_poll *poll, const struct sql_login *login,
-				 struct store_link *client);
+				 struct login_client *client);
 };
 
 /* Notes the outcome under a key of denials.h. SQL_DENIED if an earlier one forbids the attempt. */

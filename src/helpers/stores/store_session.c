@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
+#include "helpers/stores/login_client.h"
 #include "helpers/stores/unprivileged.h"
 
 #define SESSION_LIMIT_MS (LINK_LOGIN_LIMIT_MS + 3 * LINK_LIMIT_MS)
@@ -25,7 +26,8 @@ static void store_session_talk(struct store_poll *poll, const struct store_sessi
 {
 	for (int fd = STDERR_FILENO + 1; fd < STORE_SESSION_FD_LIMIT; fd++) {
 		if (fd != out && fd != poll->link->fd &&
-		    (session->client == NULL || fd != session->client->fd))
+		    (session->client == NULL ||
+		     (fd != session->client->link.fd && fd != session->client->streams.fd)))
 			close(fd);
 	}
 	if (!unprivileged_become())

@@ -17,7 +17,7 @@ struct store_session {
 	/* So many bytes of the poll's memory are copied back. Root cannot trust them afterward, so
 	 * it must use none as a pointer, index or string. */
 	size_t memory_size;
-	const struct store_link *client; /* another connection that `talk` uses, or NULL */
+	const struct login_client *client; /* one that `talk` uses, or NULL */
 };
 
 /* Calls `talk` on the poll's open link, and returns its result. Its findings and `access` replace

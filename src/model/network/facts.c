@@ -358,6 +358,7 @@ static const struct schema_line host_lines[] = {
 	{ SCHEMA_LIST("call", calls, call_count, NAME(from.address), NUMBER(from.port),
 		      NAME(to.address), NUMBER(to.port), NUMBER(day)) },
 	{ SCHEMA_FLAG("neutral-names", has_neutral_names) },
+	{ SCHEMA_FLAG("plain-arguments", has_plain_arguments) },
 	{ SCHEMA_FLAG("all-sockets", has_all_sockets) },
 	{ SCHEMA_FLAG("search-late", is_search_late) },
 	{ SCHEMA_FLAG("unwatched-listeners", has_unwatched_listeners) },

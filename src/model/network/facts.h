@@ -355,6 +355,7 @@ struct network_facts {
 	size_t daemon_count;
 	bool has_all_sockets; /* nothing listens but `daemons`; false for an earlier release */
 	bool has_neutral_names; /* its reader follows base/neutral.h, unlike those up to ce83af368 */
+	bool has_plain_arguments; /* it would, but the site's sudo rule allows no split arguments */
 	bool is_search_late; /* the search for `daemons` has run out of time */
 	bool has_unwatched_listeners; /* there are too many for `listeners` */
 	const struct store_report *stores;

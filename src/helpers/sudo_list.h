@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Reads the output of `sudo -l`. For a single command, sudo reports whether a rule matches, but not
+ * whether it needs a password. Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+
+/* False if each rule that could match the program needs a password. Overwrites `list`. */
+bool sudo_list_may_waive_password(char *list, const char *program);
