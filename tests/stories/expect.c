@@ -143,7 +143,7 @@ static void expect_holds(const struct trace *trace, int service, struct expectat
 		if (was_better && now->read != 0) {
 			is_held = was_better = false;
 			total_s = 0;
-		} else if (story_has(now->outage, service) &&
+		} else if (story_has(now->outage, service) && now->readable != 0 &&
 			   (story_has(all[at_s].critical, service) || total_s > bounds.detect_s)) {
 			is_held = true;
 		}
@@ -179,9 +179,15 @@ struct expectation *expect_all(const struct trace *trace)
 {
 	struct expectation *all = xcalloc((size_t)trace->length_s + 1, sizeof(*all));
 	uint32_t *sight = expect_find_sight(trace);
-	for (int at_s = 0; at_s < trace->length_s; at_s++)
+	bool has_names = false;
+	for (int at_s = 0; at_s < trace->length_s; at_s++) {
+		const struct trace_second *now = &trace->seconds[at_s];
+		has_names = has_names || (now->read & ~(1U << TRACE_PACEMAKER)) != 0;
+		all[at_s].has_names = has_names;
+		has_names = has_names && !story_has(now->kinds, STORY_RESTART);
 		all[at_s].is_in_sight =
 			sight[at_s] == (trace->story->has_cluster ? (1U << TRACE_SOURCES) - 1 : 1);
+	}
 	for (int service = 0; service < trace->story->service_count; service++) {
 		expect_alarms(trace, sight, service, all);
 		expect_holds(trace, service, all);

@@ -13,7 +13,7 @@ struct expect_bounds {
 	int detect_s; /* the same for failing requests */
 	int recover_s; /* from the evidence of a recovery until it is */
 	int tell_s; /* from the screen to a message */
-	int settle_s; /* more for what is no outage, after a restart or during a recovery */
+	int settle_s; /* more for what is no outage, after a restart */
 	int flapping_s; /* the same for the end of what keeps returning */
 };
 
@@ -24,6 +24,7 @@ struct expectation {
 	uint32_t held; /* they were critical, and there has been no evidence of a recovery */
 	uint32_t served; /* no longer critical */
 	uint32_t healthy; /* no longer failing at all */
+	bool has_names; /* this run of holter has read an HAProxy, which alone names the services */
 	bool is_in_sight; /* every source is */
 };
 

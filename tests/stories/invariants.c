@@ -18,6 +18,7 @@
 
 #define FLAPPING_WINDOW_S 600
 #define FLAPPING_OUTAGES  3
+#define WARNING_DELAY_S   120
 #define DAY_S             86400
 
 struct moment {
@@ -52,12 +53,14 @@ static struct expectation invariants_due_for(const struct moment *m, int length_
 {
 	struct expectation due = { .critical = m->services,
 				   .served = m->services,
+				   .has_names = true,
 				   .is_in_sight = true };
 	for (int i = 0; i <= length_s; i++) {
 		if (i > m->at_s || !m->shown[-i].has_screen)
 			return (struct expectation){ 0 };
 		due.critical &= m->due[-i].critical | m->due[-i].held;
 		due.served &= m->due[-i].served;
+		due.has_names &= m->due[-i].has_names;
 		due.is_in_sight &= m->due[-i].is_in_sight;
 	}
 	return due;
@@ -169,7 +172,7 @@ static bool invariants_count(const struct moment *m)
 		    !invariants_is_count_right(m, message->text, message->services))
 			return false;
 	}
-	if (m->shown->status == SEVERITY_CRITICAL &&
+	if (m->shown->status == SEVERITY_CRITICAL && m->due->has_names &&
 	    ((m->due->critical | m->due->held) & ~m->shown->failing) != 0)
 		return false;
 	return invariants_is_count_right(m, m->shown->headline, m->shown->listed);
@@ -188,10 +191,14 @@ static uint32_t invariants_find_told(const struct trace_message *message)
 
 static bool invariants_told(const struct moment *m)
 {
-	uint32_t untold = invariants_due_for(m, m->bounds.tell_s).critical;
+	const struct expectation due = invariants_due_for(m, m->bounds.tell_s);
+	uint32_t untold = due.critical;
 	FOREACH_SENT (message, m) {
-		if (invariants_is_open(m, message))
-			untold &= ~invariants_find_told(message);
+		if (!invariants_is_open(m, message))
+			continue;
+		if (!due.has_names && message->severity == SEVERITY_CRITICAL)
+			return true;
+		untold &= ~invariants_find_told(message);
 	}
 	return untold == 0;
 }
@@ -207,7 +214,7 @@ static int invariants_end_bound_s(const struct moment *m, const struct trace_mes
 			 event->kind != STORY_RELOAD;
 	if (times >= FLAPPING_OUTAGES)
 		return bounds->tell_s + bounds->flapping_s;
-	if (told == 0 && invariants_has_had(m, 1U << STORY_RESTART, m->at_s - open->at_s))
+	if (told == 0 && invariants_has_had(m, 1U << STORY_RESTART, m->at_s - open->queued_s + 1))
 		return bounds->tell_s + bounds->settle_s;
 	return bounds->tell_s;
 }
@@ -238,9 +245,8 @@ static bool invariants_is_steady(const struct moment *m, int length_s)
 static bool invariants_level(const struct moment *m)
 {
 	int rise_s = m->bounds.tell_s + m->bounds.detect_s;
-	if (m->shown->status == SEVERITY_WARNING &&
-	    strstr(m->shown->headline, "recovering") != NULL)
-		rise_s += m->bounds.settle_s;
+	if (m->shown->status == SEVERITY_WARNING && m->trace->story->delay_s == 0)
+		rise_s += WARNING_DELAY_S;
 	enum severity highest = SEVERITY_OK; /* within that time */
 	FOREACH_SENT (message, m) {
 		if (message->what != TRACE_END &&
@@ -248,13 +254,10 @@ static bool invariants_level(const struct moment *m)
 			highest = MAX(highest, message->severity);
 		if (!invariants_is_open(m, message) || message->severity <= m->shown->status)
 			continue;
-		const int bound_s = invariants_end_bound_s(m, message) + m->bounds.recover_s;
+		const int bound_s = invariants_end_bound_s(m, message) + m->bounds.see_s;
 		if (invariants_is_steady(m, bound_s) && invariants_due_for(m, bound_s).is_in_sight)
 			return false;
 	}
-	/* By default, a warning may wait for minutes. */
-	if (m->trace->story->delay_s == 0 && m->shown->status == SEVERITY_WARNING)
-		return true;
 	return highest >= m->shown->status || !invariants_is_steady(m, rise_s);
 }
 

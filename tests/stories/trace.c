@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <sys/mman.h>
+#include <time.h>
 
 #include <jansson.h>
 
@@ -111,6 +112,10 @@ void trace_add_message(struct trace *trace, const char *json, size_t len)
 	if (object == NULL || trace->message_count == TRACE_MESSAGES_MAX)
 		die("cannot record this message: %.*s", (int)len, json);
 	struct trace_message *message = &trace->messages[trace->message_count];
+	struct tm queued = { 0 };
+	if (strptime(trace_member(object, "time"), "%FT%TZ", &queued) == NULL)
+		die("this message has no time: %.*s", (int)len, json);
+	message->queued_s = (int)(timegm(&queued) - STORY_EPOCH_S);
 	message->at_s = trace->length_s;
 	while (message->what < TRACE_END &&
 	       !same_text(what_words[message->what], trace_member(object, "what")))

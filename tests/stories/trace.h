@@ -37,6 +37,7 @@ enum trace_what { TRACE_BEGIN, TRACE_WORSE, TRACE_END };
 
 struct trace_message {
 	int at_s;
+	int queued_s; /* earlier than `at_s` if it has waited for a restart */
 	enum trace_what what;
 	enum severity severity;
 	uint32_t services;
