@@ -224,7 +224,7 @@ struct live_floor live_incident_floor(const struct live_incidents *all,
 		if (level == NULL)
 			continue;
 		floor.held = severity_worse(floor.held, level->severity);
-		if (level->better_ms < 0)
+		if (!live_incident_is_improving(level))
 			floor.current = severity_worse(floor.current, level->severity);
 	}
 	return floor;

@@ -54,10 +54,17 @@ struct service_level {
 	enum severity severity;
 	bool is_down; /* else some of its requests fail, or it is probably down */
 	bool is_backend; /* else it is a Pacemaker resource */
+	bool is_by_pacemaker; /* its status shows the outage, and no backend does */
 	bool is_moving; /* Pacemaker is stopping what it needs */
 	bool is_unseen; /* holter has lost sight of it, and this is its last known level */
+	bool is_in_doubt; /* it has seemed better for a whole hold, but requests still fail or wait */
 	int64_t better_ms; /* wall clock: since when it has been seen to be better, or -1 */
 };
+
+static inline bool live_incident_is_improving(const struct service_level *level)
+{
+	return level->better_ms >= 0 && !level->is_in_doubt;
+}
 
 /* What an incident has cost one service. */
 struct live_toll {

@@ -8,6 +8,17 @@ import subprocess
 
 from cli_case import BUILD, DEADLINE, Case, main
 
+RARE = {
+    "a total loss turns partial": 301136,
+    "servers return, and hang": 303963,
+    "a hang begins just after a poll": 302476,
+    "HAProxy is back in sight before Pacemaker": 300396,
+    "a failover follows lost access": 300779,
+    "a barely critical share ends": 304273,
+    "a VIP fails on one node after another": 302802,
+    "services fail one by one, and then together": 301495,
+}
+
 
 def play(*words):
     return subprocess.run([os.path.join(BUILD, "holter-stories"), *words], stdout=subprocess.PIPE, text=True, timeout=DEADLINE, check=False).stdout
@@ -17,6 +28,16 @@ class Stories(Case):
     def test_no_story_violates_an_invariant(self):
         for first in range(1, 151, 10):
             self.assertEqual(play(str(first), "10"), "0 of 10 stories failed\n")
+
+    def test_rare_kinds_of_stories(self):
+        for kind, seed in RARE.items():
+            with self.subTest(kind):
+                self.assertEqual(play(str(seed)), "0 of 1 stories failed\n")
+
+    def test_by_default_a_warning_without_client_impact_waits_two_minutes(self):
+        words = "--show", "--healthy", "--rate=0.1", "--services=1", "--interval=2", "1"
+        self.assertNotIn("NOTIFY", play("--event=20-120:dead:1/1", *words))
+        self.assertRegex(play("--event=20-160:dead:1/1", *words), r"14\ds NOTIFY +begin warning backend-degraded")
 
     def test_a_seed_replays_its_timeline(self):
         words = "--show", "--rate=10", "--event=20-60:dead:1/123", "1"

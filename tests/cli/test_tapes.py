@@ -60,7 +60,7 @@ class Faults(TapeCase):
         problems = PROBLEM.findall(self.output("--problems", tape))
         self.assertTrue(problems)
         self.assertEqual([line for line in problems if " | step: " not in line], [])
-        output = self.output("--headlines", "--requests", tape)
+        output = self.output("--headlines", "--requests", tape, "--on-problem-after=5s")
         answers = [answer for answer, _ in REQUEST.findall(output)]
         self.assertGreater(answers.count("current"), 0.9 * len(answers), "holter's requests have changed: record the tape again")
         golden, story = TESTS / "golden/tapes" / f"{name}.txt", REQUEST.sub("", output)

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/same.h"
@@ -40,6 +41,7 @@ struct watcher {
 	const char *headline; /* as a gist */
 	const char *details;
 	unsigned headlines;
+	size_t most_incidents; /* that were open at once */
 };
 
 static void ignore_change(UNUSED void *user)
@@ -124,6 +126,8 @@ static const char *describe_roots(const struct world_cluster *wc, struct arena *
 		bytes_printf(&out, "    why: %s | next: %s | %s\n", text_or(card.why, "-"),
 			     text_or(card.command, "-"), text_or(card.otherwise, "-"));
 	}
+	if (wc->problems->users != NULL)
+		bytes_printf(&out, "impact: %s\n", wc->problems->users);
 	return text_or(arena_take(arena, &out), "");
 }
 
@@ -155,6 +159,7 @@ static void look(struct watcher *watcher)
 			note(watcher, "event", event->text);
 	}
 	watcher->last_event = wc.events->last_number;
+	watcher->most_incidents = MAX(watcher->most_incidents, wc.problems->incidents->open_count);
 	watcher->headlines +=
 		note_change(watcher, "HEADLINE", describe_headline(wc.problems, watcher->arena),
 			    &watcher->headline);
@@ -291,6 +296,7 @@ static void a_lost_node_recovers_without_flapping(void **state)
 	watch_begin(&watcher, *state, 1);
 	watch_fault(&watcher, STORY_NODE_LOST);
 	watch_fault(&watcher, STORY_NODE_LOST);
+	expect(&watcher, watcher.most_incidents == 1, "a node loss is one incident");
 	assert_seen(&watcher, "HAProxy restarted");
 	assert_seen(&watcher, "will be fenced: peer is no longer part of the cluster");
 	assert_never(&watcher, "HAProxy reloaded");

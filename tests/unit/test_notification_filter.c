@@ -280,6 +280,58 @@ static void each_outage_is_told_while_a_server_stays_down(void **state)
 	assert_sent("end critical backend-down:neutron");
 }
 
+static void notify_without_services(void)
+{
+	struct path *path = problems->path;
+	struct path empty = { .cluster = path->cluster };
+	problems->path = &empty;
+	notify();
+	problems->path = path;
+}
+
+static void notify_without_sight(void)
+{
+	VEC_FOREACH (const uint32_t, service, &problems->path->services)
+		path_hop(problems->path, *service)->state = HOP_UNKNOWN;
+	notify();
+}
+
+static void a_warning_without_client_impact_has_its_own_delay(void **state)
+{
+	filter.warning_ms = 120000;
+	SEE(60, OFFLINE);
+	SEE(3, UNCLEAN);
+	SEE(57, OFFLINE);
+	assert_sent("");
+	SEE(1, OFFLINE);
+	assert_sent("begin warning node-offline:ctl2");
+}
+
+static void client_impact_cuts_the_delay_of_a_warning_short(void **state)
+{
+	filter.warning_ms = 120000;
+	SEE(30, NEUTRON);
+	services_hit = 1;
+	services_mark = MARK_WARNING;
+	SEE(6, NEUTRON);
+	assert_sent("begin warning server-down:neutron/ctl2");
+}
+
+static void only_a_service_that_is_seen_to_work_is_served_again(void **state)
+{
+	void (*const looks[])(void) = { notify, notify_without_services, notify_without_sight };
+	for (size_t i = 0; i < ARRAY_SIZE(looks); i++) {
+		assert_true(load("", 0));
+		after_look = notify;
+		SEE(30, NEUTRON);
+		lose_backend(10);
+		after_look = looks[i];
+		SEE(10, NEUTRON);
+		assert_int_equal(last.kind, MESSAGE_END);
+		assert_int_equal(strstr(last.texts[MESSAGE_TEXT], "served again") != NULL, i == 0);
+	}
+}
+
 static void a_hook_gets_backend_down_after_failing_requests(void **state)
 {
 	services_hit = 1;
@@ -601,6 +653,12 @@ static void the_command_gets_all_texts_of_a_message(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(a_warning_without_client_impact_has_its_own_delay,
+						start, stop),
+		cmocka_unit_test_setup_teardown(client_impact_cuts_the_delay_of_a_warning_short,
+						start, stop),
+		cmocka_unit_test_setup_teardown(only_a_service_that_is_seen_to_work_is_served_again,
+						start, stop),
 		cmocka_unit_test_setup_teardown(each_outage_is_told_while_a_server_stays_down,
 						start, stop),
 		cmocka_unit_test_setup_teardown(a_hook_gets_backend_down_after_failing_requests,

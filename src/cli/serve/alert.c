@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/incidents/levels.h"
 #include "diagnosis/path/graph.h"
 #include "model/cluster.h"
 #include "model/world.h"
@@ -135,6 +136,25 @@ const struct live_incident *alert_find_outage(const struct alert *alert,
 			return incident;
 	}
 	return NULL;
+}
+
+bool alert_has_outage(const struct alert *alert, const struct alert_index *index,
+		      const struct live_incident *incident)
+{
+	const size_t at = (size_t)(incident - index->problems->incidents->items);
+	size_t named = 0;
+	VEC_FOREACH (const struct alert_service, service, &alert->services)
+		named += map_get(&index->services, service->name) == at;
+	return named == index->outages[at].count && (named > 0 || alert->services.count == 0);
+}
+
+bool alert_is_served(const struct alert *alert, const struct alert_index *index)
+{
+	VEC_FOREACH (const struct alert_service, service, &alert->services) {
+		if (!levels_is_served(index->problems->path, service->name))
+			return false;
+	}
+	return alert->services.count > 0;
 }
 
 static const struct live_incident *alert_find_by_id(struct alert *alert,

@@ -77,6 +77,13 @@ void alert_add_services(struct alert *alert, struct names services);
 const struct live_incident *alert_find_outage(const struct alert *alert,
 					      const struct alert_index *index);
 
+/* Whether the alert has named each service of an open incident's outage, or neither has any. */
+bool alert_has_outage(const struct alert *alert, const struct alert_index *index,
+		      const struct live_incident *incident);
+
+/* Whether the alert has services, and holter sees each of them work. */
+bool alert_is_served(const struct alert *alert, const struct alert_index *index);
+
 /* Returns the alert's incident, which may be over, or NULL. Updates `is_merged`. */
 const struct live_incident *alert_find_incident(struct alert *alert, struct alert_index *index);
 

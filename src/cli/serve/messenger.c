@@ -335,6 +335,7 @@ struct messenger *messenger_new(const struct messenger_options *options, const c
 	m->arena = arena_new();
 	m->filter.cluster = m->cluster = arena_strdup(m->arena, cluster);
 	m->filter.settle_ms = options->settle_ms;
+	m->filter.warning_ms = options->warning_ms;
 	m->lock = -1;
 	m->path = state_path("messages-", cluster, m->arena, &err);
 	if (m->path == NULL)

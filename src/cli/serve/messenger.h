@@ -17,6 +17,7 @@ struct messenger_options {
 	struct io *io;
 	const char *const *argv; /* the command, NULL-terminated; borrowed */
 	int64_t settle_ms; /* how long a change has to last before it is reported */
+	int64_t warning_ms; /* the same, at least, for a warning without client impact */
 };
 
 /* Its state is stored under the name `cluster`. */

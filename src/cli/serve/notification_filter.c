@@ -14,6 +14,8 @@
 #include "base/text.h"
 #include "diagnosis/wording/activity.h"
 #include "diagnosis/wording/headline.h"
+#include "diagnosis/wording/sentence.h"
+#include "model/problem_alerting.h"
 #include "model/world.h"
 #include "report/tables/words.h"
 
@@ -25,9 +27,6 @@
 #define RESTORED_WAIT 12
 #define FLAPPING_WAIT 120
 
-/* The same for the beginning of what is left of a critical incident, and is recovering. */
-#define AFTERMATH_WAIT 12
-
 #define FLAPPING_RELAPSES 2
 
 /* The alerts of one open incident. */
@@ -36,7 +35,7 @@ struct coverage {
 	unsigned ended; /* how many of its present level are remembered from earlier times */
 	unsigned recent; /* how many of those count toward flapping */
 	int64_t ended_ms; /* when the last of those was gone */
-	bool has_backend_down; /* an open one has that code */
+	bool has_cause_code; /* an open critical one has the code of the incident's cause */
 	bool was_worse; /* one has reported a higher level */
 };
 
@@ -103,8 +102,9 @@ static enum alert_harm notification_filter_harm(const struct look *look,
 {
 	if (notification_filter_outage(look, incident).count > 0)
 		return ALERT_OUTAGE;
-	/* A resource can be down without a service that shows it. An offline node lists those. */
-	const bool is_node_alone = incident->cause.id == PROBLEM_NODE_OFFLINE &&
+	/* A resource can be down without a service that shows it. A node's problem lists those. */
+	const bool is_node_alone = incident->place.depth == DEPTH_NODE &&
+				   incident->cause.kind != PROBLEM_LOSS &&
 				   incident->cause.said.missed.count == 0;
 	if (incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
 	    live_incident_count_hit(incident) == 0 && !is_node_alone)
@@ -128,8 +128,7 @@ static const struct problem *notification_filter_find_worst(const struct look *l
 	const struct problem *worst = NULL;
 	for (size_t i = 0; i < incident->root_count; i++) {
 		const struct problem *p = &look->problems->items[incident->roots[i]];
-		/* A message about the failing command would only arrive once it is no longer true. */
-		if (p->id == PROBLEM_HOLTER_CANNOT_NOTIFY || p->acked_until_ms > look->now_ms ||
+		if (problem_alerting(p) == ALERTING_NEVER || p->acked_until_ms > look->now_ms ||
 		    (p->of_clients && p->over))
 			continue;
 		if (worst == NULL || p->severity > worst->severity)
@@ -179,7 +178,7 @@ static bool notification_filter_has_spread(const struct look *look, struct names
 		const struct service_level *level =
 			live_incidents_level(look->problems->incidents, outage.items[i]);
 		if (map_get(&look->reported, outage.items[i]) == MAP_NONE &&
-		    (counts_improving || level == NULL || level->better_ms < 0))
+		    (counts_improving || level == NULL || !live_incident_is_improving(level)))
 			return true;
 	}
 	return false;
@@ -217,10 +216,11 @@ static void notification_filter_describe(const struct look *look, struct alert *
 	const bool is_served = news->severity < incident->severity;
 	const char *impact =
 		is_served ? NULL : headline_impact(problems->incidents, incident, arena);
+	const struct statement subject = headline_subject(incident);
 	const char *text = news->cause->text;
 	if (news->cause == &incident->cause && headline_is_outdated(incident))
-		text = headline_text(problems->incidents, incident, arena);
-	else if (impact != NULL)
+		text = sentence_head(&subject, arena);
+	if (impact != NULL)
 		text = arena_printf(arena, "%s; %s", text, impact);
 	if (incident == live_incident_first(problems))
 		impact = text_or(problems->users, impact);
@@ -232,8 +232,11 @@ static void notification_filter_describe(const struct look *look, struct alert *
 	message_set(message, MESSAGE_NOW, activity_of_incident(problems, incident, arena));
 	message_set_list(message, MESSAGE_PROBLEMS, incident->members.items,
 			 incident->members.count);
-	if (!is_served)
+	/* A level that is only held has not been reported, so its delay keeps running. */
+	if (!is_served) {
 		notification_filter_list_services(look, alert, incident);
+		alert->worse_ms = -1;
+	}
 	message->severity = severity_worse(message->severity, news->severity);
 	alert->harm = news->harm;
 	/* It has named them all, even those that seem to be getting better. */
@@ -247,7 +250,6 @@ static void notification_filter_send(const struct look *look, struct alert *aler
 				     enum message_kind kind)
 {
 	alert->state = kind == MESSAGE_END ? ALERT_ENDED : ALERT_BEGUN;
-	alert->worse_ms = -1;
 	alert->message.kind = kind;
 	alert->message.at_ms = look->now_ms;
 	alert->message.again = (alert->message.again || alert->is_flapping) && kind != MESSAGE_END;
@@ -291,7 +293,8 @@ static void notification_filter_sum_up(const struct look *look, struct alert *al
 		shown.toll_count = 0;
 	}
 	const char *text = headline_summary(&shown, arena);
-	if (shown.phase != LIVE_OVER && shown.phase != LIVE_FAILING && alert->services.count > 0)
+	if (shown.phase != LIVE_OVER && shown.phase != LIVE_FAILING &&
+	    alert_is_served(alert, &look->index))
 		text = arena_printf(arena, "%s; clients are served again", text);
 	message_set(&alert->message, MESSAGE_TEXT, text);
 }
@@ -358,7 +361,7 @@ static void notification_filter_count_ended(const struct look *look, const struc
 {
 	const enum alert_harm harm = notification_filter_harm(look, incident);
 	if (notification_filter_compare(incident->severity, harm, alert) != 0 ||
-	    (alert->services.count > 0) != (notification_filter_outage(look, incident).count > 0))
+	    !alert_has_outage(alert, &look->index, incident))
 		return;
 	/* Alerts that were open together are one occurrence. */
 	const bool overlaps = alert->present_ms <= coverage->ended_ms;
@@ -421,8 +424,8 @@ static void notification_filter_match(struct look *look, size_t at)
 	if (alert->is_merged)
 		return;
 	if (alert->message.severity == SEVERITY_CRITICAL)
-		coverage->has_backend_down |= same_text(alert->message.texts[MESSAGE_CODE],
-							problem_code_name(PROBLEM_BACKEND_DOWN));
+		coverage->has_cause_code |=
+			same_text(alert->message.texts[MESSAGE_CODE], incident->cause.code);
 	if (coverage->reporter == 0 ||
 	    notification_filter_compare(alert->message.severity, alert->harm,
 					&alerts[coverage->reporter - 1]) > 0)
@@ -437,7 +440,7 @@ static struct alert *notification_filter_open(const struct look *look,
 		message_set(&message, i, "");
 	message_set(&message, MESSAGE_CLUSTER, look->filter->cluster);
 	struct alert *alert = notification_filter_add(look->filter, &message);
-	alert->present_ms = look->now_ms;
+	alert->present_ms = alert->worse_ms = look->now_ms;
 	alert_follow(alert, incident, look->index.arena);
 	return alert;
 }
@@ -494,12 +497,11 @@ static void notification_filter_begin(const struct look *look, struct alert *ale
 	notification_filter_send(look, alert, MESSAGE_BEGIN);
 }
 
-/* Released hooks select this code, so they get it even if failing requests were reported first. */
 static bool notification_filter_owes_code(const struct news *news, const struct coverage *coverage)
 {
-	return news->cause != NULL && news->cause->id == PROBLEM_BACKEND_DOWN &&
-	       news->lead->id == PROBLEM_BACKEND_DOWN && news->outage.count > 0 &&
-	       !coverage->has_backend_down;
+	return news->cause != NULL && problem_alerting(news->lead) == ALERTING_OWN &&
+	       news->lead->id == news->incident->cause.id && news->outage.count > 0 &&
+	       !coverage->has_cause_code;
 }
 
 static void notification_filter_report_worse(const struct look *look, struct alert *alert,
@@ -531,6 +533,21 @@ static void notification_filter_report_worse(const struct look *look, struct ale
 	}
 }
 
+/* Whether a pending alert has lasted. Whatever cuts a warning's delay short must last as well. */
+static bool notification_filter_is_due(const struct look *look, struct alert *alert,
+				       const struct news *news)
+{
+	const struct live_incident *incident = news->incident;
+	const struct live_floor floor = live_incident_floor(look->problems->incidents, incident);
+	if (news->severity != SEVERITY_WARNING || floor.current >= SEVERITY_WARNING)
+		return notification_filter_has_lasted(look, alert->worse_ms, 1);
+	if (!notification_filter_has_lasted(look, alert->present_ms, 1))
+		return false;
+	if (incident->severity == SEVERITY_WARNING && floor.held < SEVERITY_WARNING)
+		alert->worse_ms = look->now_ms;
+	return look->now_ms - alert->present_ms >= look->filter->warning_ms;
+}
+
 static void notification_filter_report(const struct look *look,
 				       const struct live_incident *incident,
 				       const struct coverage *coverage)
@@ -551,9 +568,7 @@ static void notification_filter_report(const struct look *look,
 	if (alert == NULL)
 		alert = notification_filter_open(look, incident);
 	alert->gone_ms = -1;
-	const bool is_aftermath = coverage->was_worse && incident->phase == LIVE_RECOVERING;
-	if (notification_filter_has_lasted(look, alert->present_ms,
-					   is_aftermath ? AFTERMATH_WAIT : 1))
+	if (notification_filter_is_due(look, alert, &news))
 		notification_filter_begin(look, alert, &news, coverage);
 }
 

@@ -18,10 +18,11 @@
 
 struct world_cluster;
 
-/* Zero-initialize all but the first two fields. */
+/* Zero-initialize all but the first three fields. */
 struct notification_filter {
 	const char *cluster;
 	int64_t settle_ms;
+	int64_t warning_ms; /* the least delay of a warning without client impact */
 	struct alert *alerts; /* the oldest first */
 	size_t count;
 	size_t cap;

@@ -141,6 +141,9 @@ static void service_make_messengers(struct service *service)
 	service->messenger_count = count;
 }
 
+/* Routine work, such as restarting a server, is over by then. */
+#define WARNING_DELAY_MS 120000
+
 static void service_begin_messages(struct service *service, const struct settings *settings,
 				   const char *const *command)
 {
@@ -148,7 +151,10 @@ static void service_begin_messages(struct service *service, const struct setting
 		return;
 	const int64_t settle_ms = settings_ms(settings, OPT_ON_PROBLEM_AFTER, 0);
 	const int64_t look_ms = MIN(settle_ms / 2, LOOK_MOST_MS);
-	service->messages = (struct messenger_options){ service->loop.io, command, settle_ms };
+	const int64_t warning_ms =
+		settings_is_given(settings, OPT_ON_PROBLEM_AFTER) ? settle_ms : WARNING_DELAY_MS;
+	service->messages =
+		(struct messenger_options){ service->loop.io, command, settle_ms, warning_ms };
 	service->look_ms = MAX(look_ms, LOOK_LEAST_MS);
 	service_make_messengers(service);
 	service_messages_due(service);

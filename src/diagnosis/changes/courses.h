@@ -20,12 +20,19 @@ struct course_tally {
 	int64_t recent; /* of those, the ones beyond the usual since the last long pause */
 };
 
+/* What the latest requests suggest, before the judge has enough of them. A time is 0 for never. */
+struct course_signs {
+	int64_t served_ms; /* of the last round with a success */
+	int64_t failed_ms; /* of the last one with an unusual share of failures */
+	bool is_waiting; /* a server has responded to none of its latest HTTP requests */
+};
+
 /* A frontend or backend in all HAProxys. */
 struct course {
 	char *key; /* "TYPE:NAME" */
 	const char *name; /* within the key */
 	int64_t seen_ms; /* of its last round; 0: it has had none */
-	int64_t served_ms; /* of its last round with a success */
+	struct course_signs signs;
 	uint64_t turn; /* the last observation that had it */
 	uint64_t awaited_turn; /* the last one in which a busy HAProxy was still to be read */
 	uint64_t rounds;
@@ -77,6 +84,7 @@ struct course_reading {
 	bool is_comparable; /* its counters continue the last ones */
 	bool is_reloaded;
 	bool is_file;
+	int64_t interval_ms; /* of its polls; 0: unknown */
 	int64_t uptime_ms; /* negative: unknown */
 	int64_t astray; /* see request_series_count() */
 };
@@ -90,6 +98,9 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 		 const struct course_reading *reading);
 void courses_judge(struct history *history, const struct cluster *cluster, size_t index);
 void courses_sweep(struct history *history);
+
+/* `history` may be NULL. */
+struct course_signs courses_find_signs(const struct history *history, const char *backend);
 
 /* The failed requests of a backend in all HAProxys. `history` may be NULL. */
 struct course_tally courses_count_failed(const struct history *history, const char *backend);

@@ -116,7 +116,7 @@ static bool courses_has_moved(const struct history_row *own)
 	const double rate = (double)requests_more(r, SERVED_BEGUN) /
 			    (double)MAX(requests_span_ms(r) - idle_ms, 1);
 	return idle_ms >= DESERTED_MS && rate * (double)idle_ms >= DESERTED_LEAST &&
-	       own->course.whole->served_ms > r->last.ms - idle_ms;
+	       own->course.whole->signs.served_ms > r->last.ms - idle_ms;
 }
 
 /* Whether new TCP sessions may be those of pools that reconnect. */
@@ -253,7 +253,8 @@ static struct request_increase courses_count(struct course *course, const struct
 
 /* Adds an increase to the round, with what the open requests and the servers say about it. */
 static void courses_add_increase(struct history_row *const *rows, const struct served_side *side,
-				 struct request_increase *more, bool is_reloaded)
+				 struct request_increase *more,
+				 const struct course_reading *reading)
 {
 	struct history_row *own = rows[side->servers];
 	struct course *course = own->course.whole;
@@ -266,16 +267,18 @@ static void courses_add_increase(struct history_row *const *rows, const struct s
 		courses_clear_servers(rows, side->servers);
 	/* A new process takes some seconds to show that a hang continues. */
 	if (is_alarmed && requests_way_at(course->series.dominant)->of == SERVED_HANGING)
-		more->is_hanging |= is_reloaded || own->served->is_waiting;
+		more->is_hanging |= reading->is_reloaded || own->served->is_waiting;
 	for (size_t i = 0; i < side->servers && failed > 0; i++)
 		more->has_bad_server |=
 			rows[i]->trail.judge != NULL && rows[i]->trail.judge->is_total;
 	if (more->all > failed)
-		course->served_ms = MAX(course->served_ms, own->read_ms);
+		course->signs.served_ms = MAX(course->signs.served_ms, own->read_ms);
 	if (failed > 0 || (!is_alarmed && own->served->quiet_ms[SERVED_RETRIED] == 0))
 		course->witness = hash_text(1, own->instance);
+	/* After lost access, an increase covers many intervals. */
+	const int64_t next_ms = reading->interval_ms > 0 ? reading->interval_ms : more->ms;
 	if (more->all > 0 || more->is_hanging)
-		own->course.due_ms = own->read_ms + 2 * more->ms;
+		own->course.due_ms = own->read_ms + 2 * MIN(next_ms, more->ms);
 	request_series_merge(&course->round, more);
 }
 
@@ -333,13 +336,13 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 		/* An earlier release's file has the counters, but no series. */
 		if (course->seen_ms == 0)
 			courses_seed(course, &side, courses_pace(history));
-		courses_add_increase(rows, &side, &more, reading->is_reloaded);
+		courses_add_increase(rows, &side, &more, reading);
 		return;
 	}
 	more.ms = MAX(reading->uptime_ms, 0);
 	const struct judge *failures = course->series.tracks;
 	if (r->never_succeeded && course->seen_ms == 0)
-		courses_add_increase(rows, &side, &more, false);
+		courses_add_increase(rows, &side, &more, reading);
 	else if (failures->count == 0 && failures->past.all == 0)
 		request_series_seed(&course->series, &more, courses_pace(history));
 }
@@ -374,7 +377,12 @@ static void courses_end_round(struct history *history, struct course *course,
 	course->seen_ms = course->round_ms;
 	course->round_ms = 0;
 	course->rounds++;
-	course->has_failed = request_series_failed(round) > 0;
+	const int64_t failed = request_series_failed(round);
+	const struct judge_sum sum = { failed, MAX(round->all, failed), round->ms };
+	if (history->is_continuous && judge_is_suspect(series->tracks, sum))
+		course->signs.failed_ms = course->seen_ms;
+	course->signs.is_waiting = history->is_continuous && round->is_waiting;
+	course->has_failed = failed > 0;
 	course->is_hanging = round->is_hanging;
 	if (history->course_tap.round != NULL)
 		history->course_tap.round(history->course_tap.user, course);
@@ -461,6 +469,13 @@ void courses_sweep(struct history *history)
 		excess--;
 	}
 	keyed_compact(all);
+}
+
+struct course_signs courses_find_signs(const struct history *history, const char *backend)
+{
+	const struct course *course =
+		history == NULL ? NULL : courses_find(history, HAP_BACKEND, backend);
+	return course == NULL ? (struct course_signs){ 0 } : course->signs;
 }
 
 struct course_tally courses_count_failed(const struct history *history, const char *backend)

@@ -28,6 +28,7 @@ struct seen_instance {
 	struct process_signs signs;
 	bool is_new; /* this reading was not observed before */
 	int64_t read_ms;
+	int64_t interval_ms;
 	bool reloaded;
 	bool comparable; /* its counters continue those of the last reading */
 	int64_t saved_uptime_ms; /* of a saved answer that is read alone; -1: there will be others */
@@ -421,6 +422,7 @@ static void history_begin_instance(struct observation *o, struct seen_instance *
 	seen->signs.is = (struct process_id){ pid, uptime };
 	seen->reloaded = !another && process_is_another(&seen->signs);
 	seen->comparable = !another && !seen->reloaded;
+	seen->interval_ms = source == NULL ? 0 : source->status.interval_ms;
 	seen->is_file = source != NULL && strcmp(source->kind, "file") == 0;
 	seen->saved_uptime_ms =
 		o->history->single && seen->is_file && uptime > 0 ? clock_span_ms(uptime) : -1;
@@ -529,6 +531,7 @@ static void history_add_courses(struct observation *o)
 			.is_comparable = seen->comparable,
 			.is_reloaded = seen->reloaded,
 			.is_file = seen->is_file,
+			.interval_ms = seen->interval_ms,
 			.uptime_ms = clock_span_ms(seen->signs.is.uptime_s),
 			.astray = MAX(MIN(seen->astray, seen->recent_astray), 0),
 		};
@@ -719,7 +722,8 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 
 static void history_shift_course(struct course *course, int64_t by_ms)
 {
-	int64_t *const times[] = { &course->seen_ms, &course->series.alarm_ms, &course->served_ms,
+	int64_t *const times[] = { &course->seen_ms, &course->series.alarm_ms,
+				   &course->signs.served_ms, &course->signs.failed_ms,
 				   &course->round_ms };
 	for (size_t i = 0; i < ARRAY_SIZE(times); i++) {
 		if (*times[i] > 0)

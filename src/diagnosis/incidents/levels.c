@@ -5,9 +5,15 @@
 
 #include <sys/param.h>
 
+#include "diagnosis/changes/courses.h"
+#include "diagnosis/incidents/update.h"
 #include "diagnosis/path/impact.h"
 
 #define HOLD_MIN_MS 4000
+
+/* Requests that still fail or wait extend a critical level by up to this long, until they have
+ * a level of their own. */
+#define DOUBT_MS 15000
 
 int64_t levels_hold_ms(const struct snapshot *snapshot)
 {
@@ -40,14 +46,19 @@ const char *levels_name(const struct path *path, uint32_t service)
 	return path_impact_is_twin(path, service) ? path_impact_shared_name(path, name) : name;
 }
 
+static bool levels_is_by_pacemaker(const struct path *path, uint32_t service)
+{
+	return path_hop(path, path_root_cause(path, service))->kind == HOP_RESOURCE &&
+	       path_find_on_chain(path, service, HOP_BACKEND) == PATH_NONE;
+}
+
 /* Pacemaker also shows a resource as stopped while it probes it, and clients do not notice a quick
  * move. So its status alone is no symptom during the seconds in which the rules wait for it. */
 static bool levels_is_unconfirmed(const struct problems *problems, uint32_t service)
 {
 	const struct path *path = problems->path;
 	const struct hop *hop = path_hop(path, service);
-	return problems->held_count > 0 && path_hop(path, hop->root)->kind == HOP_RESOURCE &&
-	       path_find_on_chain(path, service, HOP_BACKEND) == PATH_NONE &&
+	return problems->held_count > 0 && levels_is_by_pacemaker(path, service) &&
 	       map_get(&path->service_causes, hop->name) == MAP_NONE;
 }
 
@@ -76,13 +87,8 @@ static bool levels_has_lost_route(const struct path *path, uint32_t route)
 	return source != PATH_NONE && path->cluster->snapshot->sources[source].section != NULL;
 }
 
-/* Whether holter could not tell if this service had recovered. */
-static bool levels_is_unseen(const struct path *path, const struct service_level *level)
+static bool levels_has_lost_sight(const struct path *path, uint32_t service)
 {
-	const uint32_t service = path_service(path, level->service);
-	if (service == PATH_NONE)
-		return levels_is_blind(path->cluster->snapshot,
-				       level->is_backend ? SECTION_HAPROXY : SECTION_PACEMAKER);
 	const struct hop *hop = path_hop(path, service);
 	if (hop->state == HOP_DOWN && hop->mark == MARK_UNKNOWN)
 		return true;
@@ -97,6 +103,31 @@ static bool levels_is_unseen(const struct path *path, const struct service_level
 	return has_route;
 }
 
+bool levels_is_served(const struct path *path, const char *name)
+{
+	const uint32_t service = path_service(path, name);
+	if (service == PATH_NONE || levels_has_lost_sight(path, service))
+		return false;
+	const struct hop *hop = path_hop(path, service);
+	return !path_impact_is_hit(hop) && hop->state != HOP_UNKNOWN && hop->mark != MARK_UNKNOWN;
+}
+
+/* Whether holter could not tell if this service had recovered. */
+static bool levels_is_unseen(const struct path *path, const struct service_level *level,
+			     bool has_successes)
+{
+	const struct snapshot *snapshot = path->cluster->snapshot;
+	const uint32_t service = path_service(path, level->service);
+	if (service == PATH_NONE)
+		return levels_is_blind(snapshot,
+				       level->is_backend ? SECTION_HAPROXY : SECTION_PACEMAKER);
+	/* Health checks pass behind a VIP that is down. */
+	if (level->is_by_pacemaker && !has_successes &&
+	    levels_is_blind(snapshot, SECTION_PACEMAKER))
+		return true;
+	return levels_has_lost_sight(path, service);
+}
+
 /* Adds a level, unless its service already has one that is as high. */
 static void levels_raise(struct vec *levels, struct map *index, struct service_level level)
 {
@@ -109,24 +140,37 @@ static void levels_raise(struct vec *levels, struct map *index, struct service_l
 }
 
 /* For a level that is no longer observed: returns whether it still holds. */
-static bool levels_hold(struct service_level *level, const struct path *path, int64_t hold_ms,
-			int64_t now_ms)
+static bool levels_hold(const struct incident_update *update, struct service_level *level)
 {
+	const struct course_signs signs = courses_find_signs(update->history, level->service);
+	const int64_t now_ms = update->now_ms;
+	const bool has_successes = now_ms - signs.served_ms <= 2 * update->hold_ms;
+	level->is_in_doubt = false;
 	/* A node that shuts down stops its resources, and then stops reporting on them. */
 	level->is_unseen = level->severity > SEVERITY_INFO && !level->is_moving &&
-			   levels_is_unseen(path, level);
+			   levels_is_unseen(update->problems->path, level, has_successes);
 	if (level->is_unseen) {
 		level->better_ms = -1;
 		return true;
 	}
 	if (level->better_ms < 0 || level->better_ms > now_ms)
 		level->better_ms = now_ms;
-	return now_ms - level->better_ms < hold_ms;
+	const int64_t due_ms = level->better_ms + update->hold_ms;
+	if (now_ms < due_ms)
+		return true;
+	if (level->severity < SEVERITY_CRITICAL || now_ms >= due_ms + DOUBT_MS)
+		return false;
+	level->is_in_doubt = signs.is_waiting || signs.failed_ms >= due_ms;
+	/* With little traffic, a hold can pass without any request. */
+	const int64_t quiet_ms = (signs.served_ms < signs.failed_ms ? 2 : 1) * update->hold_ms;
+	return signs.is_waiting || incident_is_within(update, signs.failed_ms, quiet_ms);
 }
 
-void levels_update(const struct live_incidents *before, struct live_incidents *after,
-		   const struct problems *problems, int64_t hold_ms, int64_t now_ms)
+void levels_update(const struct incident_update *update)
 {
+	const struct live_incidents *before = update->before;
+	struct live_incidents *after = update->after;
+	const struct problems *problems = update->problems;
 	const struct path *path = problems->path;
 	struct vec levels = { 0 };
 	struct map index = { 0 };
@@ -140,6 +184,7 @@ void levels_update(const struct live_incidents *before, struct live_incidents *a
 			.severity = severity,
 			.is_down = hop->state == HOP_DOWN && !hop->probable,
 			.is_backend = hop->at != PATH_NONE,
+			.is_by_pacemaker = levels_is_by_pacemaker(path, *service),
 			.is_moving = path_has_fault(path, hop->root, FAULT_STOPPING),
 			.better_ms = -1,
 		};
@@ -147,7 +192,7 @@ void levels_update(const struct live_incidents *before, struct live_incidents *a
 	}
 	for (size_t i = 0; before != NULL && i < before->level_count; i++) {
 		struct service_level level = before->levels[i];
-		if (levels_hold(&level, path, hold_ms, now_ms))
+		if (levels_hold(update, &level))
 			levels_raise(&levels, &index, level);
 	}
 	live_incidents_set_levels(after, levels.items, levels.count);

@@ -21,6 +21,10 @@ bool levels_is_blind(const struct snapshot *snapshot, enum section_kind kind);
 /* The name that a service's hop has among the levels. Backends that share their servers have one. */
 const char *levels_name(const struct path *path, uint32_t service);
 
-/* Sets the levels of `after`. `before` may be NULL. */
-void levels_update(const struct live_incidents *before, struct live_incidents *after,
-		   const struct problems *problems, int64_t hold_ms, int64_t now_ms);
+/* Whether a service is seen to work. One that was removed or is out of sight is not. */
+bool levels_is_served(const struct path *path, const char *name);
+
+struct incident_update;
+
+/* Sets the levels of `update->after`. */
+void levels_update(const struct incident_update *update);

@@ -128,9 +128,6 @@ static bool phases_is_aftermath(const struct incident_update *update,
 		return false;
 	if (phases_is_fault(update->problems, lead) || phases_is_overdue(update, draft, lead))
 		return false;
-	if (place->is_passing && !it->place.is_passing &&
-	    (it->place.is_explained || it->place.depth >= DEPTH_FRONT))
-		return place->depth < DEPTH_HOST || place->depth <= it->place.depth;
 	return !phases_is_cause(it, lead) && place->depth < it->place.depth;
 }
 

@@ -195,7 +195,7 @@ void tracker_update(struct problems *problems, struct problem *items, const stru
 	};
 	if (update.is_continuous)
 		update.hold_ms = levels_hold_ms(problems->path->cluster->snapshot);
-	levels_update(update.before, update.after, problems, update.hold_ms, now_ms);
+	levels_update(&update);
 	group_similar_find(problems, problems->arena);
 	ownership_assign(&update);
 	if (tracker_number(&update))

@@ -316,6 +316,11 @@ void requests_add_server(struct served_readings *backend, struct served_silence 
 		*silence = now;
 		return;
 	}
+	/* The responses of the first poll may all have come before the silence. */
+	if (silence->ms == backend->previous.ms) {
+		silence->begun += answered;
+		silence->answered = now.answered;
+	}
 	backend->is_waiting |= answered == 0 && span_ms < 3 * SERVED_PAUSE_MS;
 	backend->is_stalled |= open >= STALLED_LEAST && answered == 0 &&
 			       span_ms < 2 * SERVED_PAUSE_MS && numbers[HAP_LASTSESS] <= 1;

@@ -33,6 +33,7 @@
 #define SPARSE_MS   15000 /* for fewer than QUICK_LEAST failures */
 #define WARNING_MS  40000
 
+#define CLEAN_LEAST          40
 #define RECOVERY_LEAST       4
 #define RECOVERY_MS          1500
 #define PERIODIC_RECOVERY_MS 5000
@@ -82,6 +83,12 @@ double judge_difference(struct judge_sum a, struct judge_sum b)
 double judge_excess(struct judge_sum sum, double share)
 {
 	return judge_ratio(sum) > share ? judge_evidence(sum, share) : 0;
+}
+
+bool judge_is_suspect(const struct judge *j, struct judge_sum increase)
+{
+	return judge_ratio(increase) >= HIGH_SHARE / 2 &&
+	       judge_excess(increase, judge_ratio(j->usual)) >= HINT_EVIDENCE;
 }
 
 /* The shares at which the levels begin. */
@@ -373,6 +380,14 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 	return SEVERITY_INFO;
 }
 
+/* Whether the latest requests are too good for a critical share. A share just above that limit
+ * needs a hundred successes to show that it has ended, but fewer to show that it has fallen. */
+static bool judge_has_clean_run(const struct judge *j)
+{
+	const struct judge_sum last = judge_range(j, MAX(j->count, 1) - 1, j->count);
+	return last.failed == 0 && last.all >= CLEAN_LEAST && last.ms >= SPARSE_MS;
+}
+
 static void judge_set_level(struct judge *j, const struct judge_policy *p)
 {
 	const struct judge_limits limits = judge_find_limits(j, p);
@@ -391,6 +406,8 @@ static void judge_set_level(struct judge *j, const struct judge_policy *p)
 		j->relapse_ms = j->past.failed > 0 && pause_ms <= RELAPSE_MS ? MAX(pause_ms, 0) : 0;
 	}
 	j->level = MAX(level, held);
+	if (!p->is_hanging && judge_has_clean_run(j))
+		j->level = MIN(j->level, SEVERITY_WARNING);
 }
 
 /* Whether requests have stayed away for a minute, and for ten times their usual gap. */

@@ -97,6 +97,7 @@ void request_series_count_hung(struct request_increase *more, const struct serve
 	if (backlog->hung == 0)
 		more->ms = MAX(more->ms, hanging.span_ms);
 	more->is_hanging = hanging.lost > 0;
+	more->is_waiting = r->is_waiting && r->last.of[SERVED_ERRORS] >= 0;
 	backlog->hung = more->is_hanging ? backlog->hung - late + fresh : 0;
 	backlog->stragglers = more->is_hanging ? open : MIN(backlog->stragglers, open);
 }
@@ -120,6 +121,7 @@ void request_series_merge(struct request_increase *round, const struct request_i
 	for (size_t i = 0; i < SERVED_WAYS; i++)
 		round->lost[i] = MIN(round->lost[i] + more->lost[i], SERVED_MOST);
 	round->is_hanging |= more->is_hanging;
+	round->is_waiting |= more->is_waiting;
 	round->has_bad_server |= more->has_bad_server;
 	round->denies_all |= more->denies_all;
 }

@@ -18,6 +18,7 @@ struct request_increase {
 	int64_t lost[SERVED_WAYS]; /* by the index of the way */
 	bool is_hanging; /* as in struct judge_policy */
 	bool has_bad_server; /* likewise */
+	bool is_waiting; /* a server is silent, but may not have been for long enough to hang */
 	bool denies_all; /* a rule has done so since HAProxy's start */
 };
 

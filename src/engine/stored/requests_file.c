@@ -66,7 +66,7 @@ static void requests_file_save(struct requests_file *file, const struct history 
 	bool has_requests = false;
 	for (size_t i = 0; i < history->courses.count && !has_requests; i++) {
 		const struct course *course = history->courses.items[i];
-		has_requests = course->served_ms > 0 || course->failed > 0;
+		has_requests = course->signs.served_ms > 0 || course->failed > 0;
 	}
 	if (has_requests || file->alarms != 0)
 		state_write(file->path, &(struct state_part){ file->part, &series }, 1, true, &err);
