@@ -16,6 +16,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/files/process_names.h"
 #include "base/files/same_file.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -676,20 +677,14 @@ size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena
 		vec_done(&in.files);
 		vec_done(&in.candidates);
 	}
-	DIR *dir = opendir(proc);
-	for (struct dirent *e; dir != NULL && (e = readdir(dir)) != NULL;) {
-		if (!isdigit((unsigned char)e->d_name[0]))
-			continue;
-		struct instance in = { .arena = arena, .found = &found };
-		in.process = arena_printf(arena, "%s/%s", proc, e->d_name);
-		struct bytes name = haproxy_here_read_proc(&in, "comm");
-		if (text_has_prefix(name.data, "haproxy\n") && !haproxy_here_is_validating(&in) &&
+	struct vec processes = process_names_find(proc, "haproxy", arena);
+	VEC_FOREACH (const char *const, process, &processes) {
+		struct instance in = { .arena = arena, .found = &found, .process = *process };
+		if (!haproxy_here_is_validating(&in) &&
 		    site_process_judge(in.process, "haproxy") >= SITE_DEPLOYED)
 			haproxy_here_read_process(&in, proc);
-		bytes_done(&name);
 	}
-	if (dir != NULL)
-		closedir(dir);
+	vec_done(&processes);
 	size_t count = found.count;
 	*out = vec_give(&found, sizeof(**out), arena);
 	return count;

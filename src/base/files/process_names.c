@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/files/process_names.h"
+
+#include <ctype.h>
+#include <dirent.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/text.h"
+
+static bool process_names_match(int proc, const char *pid, const char *names)
+{
+	char path[NAME_MAX + sizeof("/comm")];
+	char name[32];
+	snprintf(path, sizeof(path), "%s/comm", pid);
+	const int fd = openat(proc, path, O_RDONLY | O_CLOEXEC);
+	if (fd == -1)
+		return false;
+	const ssize_t len = read(fd, name, sizeof(name));
+	close(fd);
+	if (len <= 0)
+		return false;
+	name[len - 1] = '\0'; /* the newline */
+	return text_is_choice(names, name);
+}
+
+struct vec process_names_find(const char *proc, const char *names, struct arena *arena)
+{
+	struct vec found = { 0 };
+	DIR *all = opendir(proc);
+	if (all == NULL)
+		return found;
+	for (const struct dirent *entry; (entry = readdir(all)) != NULL;) {
+		const char *pid = entry->d_name;
+		if (isdigit((unsigned char)pid[0]) && process_names_match(dirfd(all), pid, names))
+			VEC_PUSH(&found, const char *, arena_printf(arena, "%s/%s", proc, pid));
+	}
+	closedir(all);
+	return found;
+}
