@@ -403,6 +403,9 @@ static char *services_question(const struct services_asked *asked, const struct 
 		    services_is_separate(asked, inquiry) == to->is_inquired)
 			services_begin_line(&question, inquiry->question);
 	}
+	/* Earlier helpers skip an unknown word, but reject an argument without an address. */
+	if (question.text.len > 0 && asked->scheduler->timeout_ms > 0)
+		bytes_printf(&question.text, " timeout=%" PRId64, asked->scheduler->timeout_ms);
 	map_done(&question.lines);
 	arena_free(question.arena);
 	return question.text.data;

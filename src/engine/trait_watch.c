@@ -5,6 +5,7 @@
 
 #include "engine/list.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -328,8 +329,12 @@ static void trait_watch_prepare(void *owner)
 {
 	struct trait_watch_host *host = owner;
 	const struct trait_watch *watch = host->query.context;
+	struct bytes subject = { 0 };
+	bytes_append_string(&subject, host->question.data);
+	if (host->query.scheduler->timeout_ms > 0)
+		bytes_printf(&subject, "\ntimeout=%" PRId64, host->query.scheduler->timeout_ms);
 	free(host->subject);
-	host->subject = xstrdup(host->question.data);
+	host->subject = subject.data;
 	struct source source = { .kind = SOURCE_LOCAL,
 				 .section = SECTION_SERVICES,
 				 .name = host->query.target,

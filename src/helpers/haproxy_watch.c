@@ -16,6 +16,7 @@
 #include "base/text.h"
 #include "helpers/dead_ends.h"
 #include "helpers/haproxy_check.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/proc/output_read.h"
 #include "model/page_wire.h"
 #include "parsers/haproxy_model.h"
@@ -118,7 +119,9 @@ static void haproxy_watch_search_unit(struct haproxy_watch *w, const struct daem
 		return;
 	struct vec units = { 0 };
 	now.arena = arena_new();
-	output_limit_programs(host_scan_extend(w->scan, UNIT_LIMIT_MS));
+	/* Any query but the first delays the heartbeat. */
+	output_limit_programs(w->unit.arena == NULL ? deadline_scale_ms(UNIT_LIMIT_MS)
+						    : UNIT_LIMIT_MS);
 	haproxy_unit_list(now.arena, &units);
 	VEC_FOREACH (const struct haproxy_unit, unit, &units) {
 		if (now.found.name == NULL && haproxy_watch_is_our_unit(w, unit, master, now.arena))

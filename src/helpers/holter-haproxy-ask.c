@@ -17,6 +17,7 @@
 #include "base/bytes.h"
 #include "helpers/as_root.h"
 #include "helpers/frame.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/reader.h"
 #include "helpers/rights/rights.h"
 #include "helpers/stats_page.h"
@@ -54,8 +55,8 @@ static int holter_haproxy_ask_page_once(int argc, char **argv)
 {
 	struct bytes response = { 0 };
 	struct error err;
-	alarm(DEADLINE_S);
-	as_root(argc, argv);
+	deadline_end_when_abandoned(DEADLINE_S);
+	worker_as_root(argc, argv);
 	const bool is_answered = stats_page_ask(argv[2], &response, &err);
 	if (is_answered)
 		frame_write(response.data, response.len);
@@ -85,10 +86,10 @@ static enum channel_reply holter_haproxy_answer(void *user, struct bytes *out)
 static int holter_haproxy_ask_once(int argc, char **argv)
 {
 	struct bytes response = { 0 };
-	alarm(DEADLINE_S);
+	deadline_end_when_abandoned(DEADLINE_S);
 	int fd = holter_haproxy_connect(argv[1]);
 	if (fd == -1 && errno == EACCES) {
-		as_root(argc, argv);
+		worker_as_root(argc, argv);
 		if (as_root_needs_tty())
 			fputs(SUDO_WIRE_TTY "\n", stderr);
 		errno = EACCES;

@@ -8,11 +8,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/program.h"
 #include "helpers/as_root.h"
 #include "helpers/network_answer.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/reader.h"
 #include "helpers/service_answer.h"
 #include "helpers/trait_answer.h"
@@ -28,7 +28,7 @@ int holter_service_ask_main(int argc, char **argv)
 	program_search_sbin();
 	if (argc > 1 && strcmp(argv[1], "network") == 0)
 		network_answer(argc, argv);
-	alarm(DEADLINE_S);
+	deadline_end_when_abandoned(DEADLINE_S);
 	const bool wants_traits = argc > 1 && strcmp(argv[1], "traits") == 0;
 	if (wants_traits ? trait_answer(argc, argv) : service_answer(argc, argv))
 		return EXIT_SUCCESS;

@@ -3,14 +3,9 @@
 
 #include "helpers/host_scan.h"
 
-#include <sys/param.h>
-
 #include "base/arena.h"
 #include "base/clock.h"
 #include "helpers/as_root.h"
-
-/* A longer --timeout extends the limits in proportion. */
-#define USUAL_TIMEOUT_MS 7000
 
 static bool host_scan_has_exited(const struct vec *processes)
 {
@@ -40,11 +35,6 @@ bool host_scan_refresh(struct host_scan *scan, int64_t max_age_ms)
 	scan->sees_processes = daemons_find(scan->arena, &scan->daemons);
 	scan->searched_ms = clock_mono_ms();
 	return true;
-}
-
-int64_t host_scan_extend(const struct host_scan *scan, int64_t limit_ms)
-{
-	return MAX(limit_ms, limit_ms * scan->timeout_ms / USUAL_TIMEOUT_MS);
 }
 
 void host_scan_as_root(const struct host_scan *scan)

@@ -19,7 +19,6 @@ struct host_scan {
 	int argc; /* of this program */
 	char **argv;
 	int64_t begun_ms; /* monotonic: when it started */
-	int64_t timeout_ms; /* holter's --timeout until the first document, or 0 */
 	struct arena *arena; /* freed by the next search */
 	struct daemons daemons;
 	bool sees_processes;
@@ -32,9 +31,6 @@ bool host_scan_refresh(struct host_scan *scan, int64_t max_age_ms);
 /* The state of a daemon; `pid` is 0 if the search did not find it. */
 enum network_process host_scan_process(const struct host_scan *scan, pid_t pid,
 				       struct arena *arena);
-
-/* Extends a limit for the first document. */
-int64_t host_scan_extend(const struct host_scan *scan, int64_t limit_ms);
 
 /* See as_root(). */
 void host_scan_as_root(const struct host_scan *scan);

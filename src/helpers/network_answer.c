@@ -12,7 +12,6 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "helpers/as_root.h"
@@ -22,6 +21,7 @@
 #include "helpers/host_tools.h"
 #include "helpers/interface_watch.h"
 #include "helpers/keepalived_watch.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/program_watch.h"
 #include "helpers/service_watch.h"
 #include "helpers/stop_requests.h"
@@ -60,7 +60,7 @@ static bool network_answer_read_arguments(struct network_watch *w)
 		else if (strcmp(word, "database-login") == 0)
 			w->services.stores.may_log_in = true;
 		else if (text_has_prefix(word, "timeout="))
-			num_i64(word + strlen("timeout="), 0, INT32_MAX, &w->scan.timeout_ms);
+			deadline_set_timeout(word + strlen("timeout="));
 		else if (text_has_prefix(word, "daemon="))
 			daemon_watch_recall(&w->services.inventory, word + strlen("daemon="));
 		else if (text_has_prefix(word, "stateless="))
@@ -148,7 +148,6 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	facts.lacks = w->lacks;
 	facts.keys = token_keys_find(arena);
 	service_watch_report(&w->services, arena, &facts);
-	w->scan.timeout_ms = 0;
 	return facts;
 }
 

@@ -7,6 +7,7 @@
  *   socket=PATH                 the stats socket of the HAProxy that holter reads on this host
  *   alone                       no other host is monitored, so the first document waits for their adverts
  *   database-login              databases may be asked with the credentials that are on this host
+ *   timeout=MS                  holter's --timeout
  *   call=FROM,TO,DAY            a call that was seen earlier; FROM and TO are ADDRESS:PORT
  *   daemon=PROGRAM,UNIT,CONTAINER,FILE  a daemon that was running earlier; any part can be empty
  *   listener=UNIT,ADDRESS:PORT  a unit that was listening earlier

@@ -26,11 +26,13 @@
 #include "helpers/container_engine.h"
 #include "helpers/log_answer.h"
 #include "helpers/owner.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/service_log.h"
 #include "helpers/stop_requests.h"
 #include "helpers/suspects.h"
 #include "helpers/unit_processes.h"
+#include "helpers/worker.h"
 #include "model/names.h"
 #include "model/network/firewall.h"
 #include "model/units/error_text.h"
@@ -271,7 +273,7 @@ static bool service_failures(int argc, char **argv)
 	struct vec listeners = { 0 };
 	int64_t since_s;
 	bool ok = argv[2][0] == '@' && num_i64(argv[2] + 1, 0, INT64_MAX / 1000, &since_s);
-	as_root(argc, argv);
+	worker_as_root(argc, argv);
 	owner_list(arena, &listeners);
 	for (int i = 3; i < argc && ok; i++) {
 		struct service_asked asked;
@@ -719,7 +721,7 @@ static void service_get_rights(int argc, char **argv, const struct vec *listener
 			 !owner_is_known(&listener->owner) || listener->owner.holder != HOLDER_NONE;
 	}
 	if (needed)
-		as_root(argc, argv);
+		worker_as_root(argc, argv);
 }
 
 /* For all searches of logs together, so that a slow journal does not hold up the reasons. */
@@ -736,7 +738,7 @@ static void service_print_all(struct service_asked *asked, size_t count,
 		if (asked[i].command == NULL)
 			service_answer_one(&asked[i], listeners, arena);
 	}
-	output_limit_programs(SEARCHES_MS);
+	output_limit_programs(deadline_scale_ms(SEARCHES_MS));
 	for (size_t i = 0; i < count; i++) {
 		if (asked[i].command == NULL)
 			continue;

@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/text.h"
+#include "helpers/proc/deadline.h"
 #include "model/units/unit_name.h"
 
 bool service_asked_read(char *text, struct service_asked *out)
@@ -30,6 +31,8 @@ bool service_asked_read(char *text, struct service_asked *out)
 			out->until_ms = seconds * 1000;
 		else if (text_has_prefix(word, "resource="))
 			out->resource = value;
+		else if (text_has_prefix(word, "timeout="))
+			deadline_set_timeout(value);
 		else if (text_has_prefix(word, "action="))
 			out->action = value;
 		else if (text_has_prefix(word, "agent-log="))

@@ -12,6 +12,7 @@
 #include "helpers/calls.h"
 #include "helpers/owner.h"
 #include "helpers/owner_cache.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/socket_list.h"
 #include "helpers/store_servers.h"
@@ -50,7 +51,7 @@ bool service_watch_recall_call(struct service_watch *w, const char *text)
 static void service_watch_limit_sample(const struct service_watch *w, int64_t limit_ms)
 {
 	if (w->sampled_ms == 0)
-		limit_ms = w->scan->begun_ms + host_scan_extend(w->scan, SAMPLE_FIRST_LIMIT_MS) -
+		limit_ms = w->scan->begun_ms + deadline_scale_ms(SAMPLE_FIRST_LIMIT_MS) -
 			   clock_mono_ms();
 	output_limit_programs(MAX(limit_ms, SAMPLE_VRRP_LIMIT_MS));
 }
@@ -107,7 +108,7 @@ void service_watch_report(struct service_watch *w, struct arena *arena, struct n
 	if (owner_cache_needs_root())
 		host_scan_as_root(w->scan);
 	const bool is_first = w->sampled_ms == 0;
-	const int64_t stores_ms = host_scan_extend(w->scan, STORES_FIRST_LIMIT_MS);
+	const int64_t stores_ms = deadline_scale_ms(STORES_FIRST_LIMIT_MS);
 	service_watch_search_stores(w);
 	store_watch_refresh(&w->stores, 0);
 	if (has_changed)

@@ -16,12 +16,13 @@
 #include "base/bytes.h"
 #include "base/same.h"
 #include "helpers/proc/daemons.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/proc/process.h"
 #include "helpers/stores/denials.h"
 #include "model/profile.h"
 
 /* For what has no deadline, such as a file on a hung mount. */
-#define WATCHDOG_S 30
+#define WATCHDOG_MS 30000
 
 /* Each attempt may add a line to the log of a server that wants TLS. */
 #define PAUSE_UNSUPPORTED_MS 300000
@@ -171,7 +172,7 @@ static void store_worker_run(struct store_worker *w)
 	setgroups(0, NULL);
 	w->memory = arena_alloc(w->arena, w->server->kind->asker->memory_size);
 	for (int pause_ms = 0; poll(&parent, 1, pause_ms) <= 0 && store_worker_has_target(w);) {
-		alarm(WATCHDOG_S);
+		alarm((unsigned)(deadline_scale_ms(WATCHDOG_MS) / 1000));
 		pause_ms = store_worker_ask(w);
 		alarm(0);
 	}

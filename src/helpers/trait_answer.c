@@ -18,14 +18,15 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "helpers/as_root.h"
 #include "helpers/owner.h"
 #include "helpers/proc/daemons.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/proc/host_path.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/trait_files.h"
 #include "helpers/trait_processes.h"
 #include "helpers/unit_show.h"
+#include "helpers/worker.h"
 #include "model/traits/trait_documents.h"
 #include "model/units/unit_name.h"
 
@@ -55,6 +56,8 @@ static bool trait_answer_read_argument(char *value, struct vec *targets, struct 
 		       unit_name_is_valid(t->daemon.unit);
 	if (same_text(word, "resource"))
 		t->daemon.resource = value;
+	else if (same_text(word, "timeout"))
+		deadline_set_timeout(value);
 	else if (same_text(word, "config"))
 		VEC_PUSH(&t->configs, const char *, value);
 	else if (same_text(word, "file"))
@@ -185,7 +188,7 @@ static void trait_answer_examine(const struct vec *targets, struct arena *arena)
 	struct trait_target *all = targets->items;
 	struct output_job *workers = arena_array(arena, targets->count, sizeof(*workers));
 	struct trait_daemon *daemons = arena_array(arena, targets->count, sizeof(*daemons));
-	output_limit_programs(PROGRAMS_MS);
+	output_limit_programs(deadline_half_ms(PROGRAMS_MS));
 	trait_answer_find_units(targets, arena);
 	trait_processes_examine(targets, arena);
 	for (size_t i = 0; i < targets->count; i++)
@@ -204,7 +207,7 @@ bool trait_answer(int argc, char **argv)
 	for (int i = 2; ok && i < argc; i++)
 		ok = trait_answer_read_argument(arena_strdup(arena, argv[i]), &targets, arena);
 	if (ok) {
-		as_root(argc, argv);
+		worker_as_root(argc, argv);
 		trait_answer_examine(&targets, arena);
 	}
 	VEC_FOREACH (struct trait_target, t, &targets) {

@@ -18,5 +18,5 @@ bool worker_is_wanted(int argc, char **argv);
 void worker_run(enum channel_reply (*answer)(void *user, struct bytes *out), void *user,
 		unsigned limit_s);
 
-/* as_root() from within `answer`. The new process answers the current query. */
+/* as_root() while an alarm is set, as in `answer`. The new process answers the current query. */
 void worker_as_root(int argc, char **argv);

@@ -74,6 +74,11 @@ class Redis(reader_case.Case):
         pid = wait_until(lambda: self.sh("pgrep -U 65529 || :").strip(), "the session")
         self.assertRegex(self.sh(f"cat /proc/{pid}/status"), r"(?s)Uid:(\t65529){4}\nGid:(\t65529){4}\n.*CapPrm:\t0+\n")
 
+    def test_a_long_timeout_waits_for_a_slow_server(self):
+        self.start()
+        self.cli("client pause 3000")
+        self.assertIn(HEALTHY, self.watch("timeout=60000")())
+
     def test_a_primary_without_its_required_replica_rejects_writes(self):
         self.start("--min-replicas-to-write 1")
         self.assertIn("NOREPLICAS", self.cli("set a b"))

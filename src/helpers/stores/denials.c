@@ -13,6 +13,7 @@
 
 #include "base/clock.h"
 #include "base/hash.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/stores/target.h"
 
 #define PAUSE_FIRST_MS 6000
@@ -69,7 +70,7 @@ static bool denials_touch(uint64_t key, const char *suffix, int flags)
 
 bool denials_lock(const struct store_target *target)
 {
-	const int64_t deadline_ms = clock_mono_ms() + LOCK_LIMIT_MS;
+	const int64_t deadline_ms = clock_mono_ms() + deadline_scale_ms(LOCK_LIMIT_MS);
 	lock_fd = denials_open(denials_key(target, "", ""), ".lock", O_CREAT);
 	while (lock_fd != -1 && flock(lock_fd, LOCK_EX | LOCK_NB) == -1) {
 		if (clock_mono_ms() >= deadline_ms) {

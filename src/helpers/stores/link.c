@@ -17,6 +17,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/proc/host_path.h"
 
 #define RELEASE_LIMIT_MS 100
@@ -43,7 +44,7 @@ static bool link_abort(struct store_link *link, int error)
 
 void link_begin(struct store_link *link, int64_t limit_ms)
 {
-	link->deadline_ms = clock_mono_ms() + limit_ms;
+	link->deadline_ms = clock_mono_ms() + deadline_scale_ms(limit_ms);
 	link->received = 0;
 }
 
@@ -94,7 +95,7 @@ static bool link_dial(struct store_link *link, const struct sockaddr *to, sockle
 	/* A busy server may still be closing the previous login. */
 	if (link->abandoned != 0)
 		poll(&(struct pollfd){ .fd = link->abandoned, .events = POLLRDHUP }, 1,
-		     LINK_LIMIT_MS);
+		     (int)deadline_scale_ms(LINK_LIMIT_MS));
 	link_begin(link, LINK_LIMIT_MS);
 	if (link_holds_slot(link))
 		return link_abort(link, ETIMEDOUT);

@@ -18,6 +18,7 @@ struct arena;
 /* A poll reads no more than this in all. */
 #define LINK_READ_MAX ((size_t)1 << 20)
 
+/* link_begin() extends each limit for a long --timeout. */
 #define LINK_LIMIT_MS 2000
 
 /* Once a user is named, leaving can count as a failed login. This is MySQL's connect_timeout. */

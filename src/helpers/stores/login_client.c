@@ -19,6 +19,7 @@
 #include "base/arena.h"
 #include "base/confine.h"
 #include "base/text.h"
+#include "helpers/proc/deadline.h"
 #include "helpers/proc/host_path.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/stores/unprivileged.h"
@@ -101,7 +102,8 @@ static int login_client_accept(struct login_client *client, const struct login_l
 	}
 	close(streams[1]);
 	struct pollfd events[] = { { .fd = listener, .events = POLLIN }, { .fd = streams[0] } };
-	const bool is_late = poll(events, ARRAY_SIZE(events), START_LIMIT_MS) == 0;
+	const bool is_late =
+		poll(events, ARRAY_SIZE(events), (int)deadline_scale_ms(START_LIMIT_MS)) == 0;
 	client->streams.fd = streams[0];
 	client->link.fd = accept4(listener, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
 	if (link_is_open(&client->link))
