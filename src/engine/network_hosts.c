@@ -50,6 +50,7 @@ struct network_hosts {
 	struct query_lane *hosts;
 	size_t balancer_count; /* of those, the ones that were added for a HAProxy */
 	struct vec unwatched; /* const char *: the source names of HAProxy hosts beyond the limit */
+	bool is_full; /* a host without an HAProxy is beyond the limit */
 	bool has_changed; /* see network_hosts_take_change() */
 	bool has_nodes; /* the hosts without a HAProxy were added */
 	struct section *silence; /* shown for a host that owes a report */
@@ -265,8 +266,10 @@ static struct watched_host *network_hosts_add_login(struct network_hosts *all, c
 	if (all->cluster->services != NULL || all->cluster->network_count > 0 ||
 	    (login == NULL && all->helper == NULL))
 		return NULL;
-	if (!is_balancer && all->hosts->count >= HOSTS_MAX)
+	if (!is_balancer && all->hosts->count >= HOSTS_MAX) {
+		all->is_full = true;
 		return NULL;
+	}
 	const char *source_name = arena_printf(all->arena, NETWORK_PREFIX "%s", name);
 	if (all->balancer_count == HOSTS_MAX) {
 		VEC_PUSH(&all->unwatched, const char *, source_name);
@@ -453,6 +456,7 @@ static void network_hosts_publish(void *user, struct snapshot *snapshot)
 	}
 	VEC_FOREACH (const char *const, name, &all->unwatched)
 		snapshot_add_network(snapshot, *name, NULL, NULL);
+	snapshot->has_unwatched_hosts = all->is_full || all->unwatched.count > 0;
 }
 
 const struct follow_up_kind network_hosts_follow_up = {

@@ -340,10 +340,13 @@ void daemon_watch_report(const struct daemon_watch *watch, const struct disk_wat
 		if (pids[i] != 0 && daemons_state((pid_t)pids[i]) == 'T')
 			all[i].state = LISTENER_SUSPENDED;
 		disk_watch_report(disks, pids[i], &all[i]);
+		/* HAProxy opens no file once it has clients. */
+		if (disk_watch_is_partial(disks, pids[i]) && !same_text(all[i].program, "haproxy"))
+			facts->reached[FACTS_LIMIT_FILES] = true;
 	}
 	qsort(all, watch->daemons.count, sizeof(*all), daemon_watch_by_identity);
 	facts->daemons = all;
 	facts->daemon_count = watch->daemons.count;
 	facts->has_all_sockets = watch->is_complete;
-	facts->is_search_late = watch->is_late;
+	facts->reached[FACTS_LIMIT_SEARCH] = watch->is_late;
 }

@@ -50,6 +50,7 @@ struct disk_writer {
 	struct arena *arena;
 	struct disk_use uses[USES_MAX];
 	size_t use_count;
+	bool is_partial; /* the last search did not examine all files */
 	int64_t due_ms; /* of the next search, monotonic */
 	int64_t pause_ms;
 };
@@ -129,11 +130,14 @@ static void disk_watch_search(struct disk_writer *w, struct arena *scratch)
 		return;
 	if (w->needs_directory)
 		disk_watch_add_directory(w, scratch);
-	process_list_own_files(w->pid, scratch, &files);
+	w->is_partial = !process_list_own_files(w->pid, scratch, &files);
 	VEC_FOREACH (const struct process_file, file, &files) {
-		if (w->use_count < USES_MAX && disk_watch_can_grow(file->target) &&
-		    examined++ < FILES_MAX)
+		if (!disk_watch_can_grow(file->target))
+			continue;
+		if (w->use_count < USES_MAX && examined++ < FILES_MAX)
 			disk_watch_add_file(w, file, scratch);
+		else
+			w->is_partial = true;
 	}
 	vec_done(&files);
 }
@@ -231,4 +235,10 @@ void disk_watch_report(const struct disk_watch *watch, int64_t pid, struct netwo
 		if (!use->is_log)
 			return;
 	}
+}
+
+bool disk_watch_is_partial(const struct disk_watch *watch, int64_t pid)
+{
+	const struct disk_writer *w = disk_watch_find(watch, pid);
+	return w != NULL && w->is_partial;
 }

@@ -25,3 +25,6 @@ void disk_watch_refresh(struct disk_watch *watch, const struct vec *pids,
 
 /* Sets the daemon's `unwritable` members, which are valid until the next refresh. */
 void disk_watch_report(const struct disk_watch *watch, int64_t pid, struct network_daemon *daemon);
+
+/* Whether a process has too many connections or files to examine them all. */
+bool disk_watch_is_partial(const struct disk_watch *watch, int64_t pid);

@@ -218,7 +218,7 @@ bool listener_watch_report(struct listener_watch *watch, struct arena *arena,
 	bool has_exited = false;
 	facts->listeners = reports;
 	facts->listener_count = 0;
-	facts->has_unwatched_listeners = watch->is_full;
+	facts->reached[FACTS_LIMIT_LISTENERS] = watch->is_full;
 	VEC_FOREACH (struct watched_listener, item, &watch->items) {
 		has_exited = listener_watch_check(item, arena) || has_exited;
 		listener_watch_check_upstream(item, arena);

@@ -135,6 +135,7 @@ void service_watch_report(struct service_watch *w, struct arena *arena, struct n
 	facts->keys.port_count = w->key_ports.count;
 	facts->calls = w->calls.items;
 	facts->call_count = w->calls.count;
+	facts->reached[FACTS_LIMIT_CALLS] = w->calls_due_ms == 0;
 }
 
 const struct network_daemon *service_watch_find_daemon(struct service_watch *w, const char *program)

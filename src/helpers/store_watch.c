@@ -69,8 +69,12 @@ void store_watch_search(struct store_watch *watch, const struct vec *listeners)
 		else
 			arena_free(item->arena);
 	}
+	watch->is_full = false;
 	VEC_FOREACH (const struct store_server, server, &found) {
-		if (server->kind != NULL && items.count < SERVERS_MAX)
+		if (server->kind == NULL)
+			continue;
+		watch->is_full = items.count >= SERVERS_MAX;
+		if (!watch->is_full)
 			VEC_ADD(&items, struct watched_store, .server = *server);
 	}
 	vec_done(&found);
@@ -150,6 +154,7 @@ void store_watch_report(const struct store_watch *watch, struct arena *arena,
 	qsort(all, count, sizeof(*all), store_watch_by_port);
 	facts->stores = all;
 	facts->store_count = count;
+	facts->reached[FACTS_LIMIT_STORES] = watch->is_full;
 }
 
 static bool store_watch_fails_to_save(const struct store_report *report)

@@ -19,6 +19,7 @@ struct store_watch {
 	bool may_log_in; /* see store_target */
 	struct arena *arena; /* of the last search */
 	struct vec items;
+	bool is_full; /* the last search left out a server */
 };
 
 /* Updates the list of servers from examined listeners, as struct listener. */

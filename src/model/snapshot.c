@@ -342,6 +342,7 @@ static bool same(const struct snapshot *a, const struct snapshot *b, bool counts
 {
 	return a->cib == b->cib && a->mounts == b->mounts &&
 	       a->is_job_orphaned == b->is_job_orphaned && a->awaits_hosts == b->awaits_hosts &&
+	       a->has_unwatched_hosts == b->has_unwatched_hosts &&
 	       memcmp(a->own_faults, b->own_faults, sizeof(a->own_faults)) == 0 &&
 	       stands_alike(&a->cib_status, &b->cib_status) &&
 	       same_losses(&a->losses, &b->losses) && same_addresses(a, b) &&

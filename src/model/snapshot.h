@@ -305,6 +305,7 @@ struct snapshot {
 	struct snapshot_source *network;
 	size_t network_count;
 	bool awaits_hosts; /* the first query of an HAProxy's host has not ended */
+	bool has_unwatched_hosts; /* there are too many to run the node reader on each */
 	/* What tools say on the nodes that are asked; none where the cluster has nothing of which only they tell. */
 	struct snapshot_source *tools;
 	size_t tool_count;

@@ -6,6 +6,7 @@ Needs root, and runs in namespaces of its own."""
 
 import os
 import pathlib
+import re
 import resource
 import shutil
 import signal
@@ -26,6 +27,7 @@ SETTLE_S, MEASURED_S = 60, 90
 WHAT = f"a node with {SOCKETS:,} sockets and {PROCESSES:,} processes"
 APART = ["unshare", "--net", "--mount", "--pid", "--uts", "--fork", "--kill-child", "--mount-proc"]
 SOURCES = ["--pacemaker=off", "--corosync=off"]
+SKIPPED = "not checked: too many (descriptors|connections)"  # by design: see "Busy nodes" in doc/performance.md
 
 HAPROXY = """global
  stats socket /run/admin.sock level admin
@@ -96,7 +98,7 @@ def first_check_ms(*options):
     def once():
         begun = time.monotonic()
         line = subprocess.run([measure.HOLTER, "check", *SOURCES, *options], env=environment(), stdout=subprocess.PIPE, text=True, check=False).stdout
-        assert line.startswith("CLUSTER OK") and "not checked" not in line, line
+        assert line.startswith("CLUSTER OK") and "not checked" not in re.sub(SKIPPED, "", line), line
         return (time.monotonic() - begun) * 1000
 
     return statistics.median(once() for _ in range(9))

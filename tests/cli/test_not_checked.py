@@ -47,6 +47,7 @@ class NotChecked(Case):
         done = run("check", "--ignore=source-failed", f"--haproxy=saved=file:{self.write('stats.csv', CSV.replace('DOWN', 'UP'))}", *hosts,
                    env={"PATH": self.folder.name})
         self.assertIn("keepalived on lb0, lb1, lb2 and 15 more", done.stdout)
+        self.assertIn("not checked: too many hosts", done.stdout)
 
     def test_each_report_names_it(self):
         sources = self.sources(resource("lb", "systemd:haproxy"))

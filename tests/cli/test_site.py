@@ -126,6 +126,23 @@ class Site(reader_case.Case):
         self.sh(f"OCF_RESOURCE_INSTANCE=many {sys.executable} -S /mnt/server $(seq -f at=0.0.0.0:%g 200)")
         self.assertIn("not checked: too many listeners", self.holter("check", cli_case.LONG_TIMEOUT))
 
+    def test_too_many_databases_are_not_checked(self):
+        self.need("redis-server")
+        self.start_haproxy("root", 8000)
+        self.sh("cd /mnt; for port in $(seq 7001 7032); do redis-server --port $port --bind 127.0.0.1 >/dev/null & done")
+        wait_until(lambda: self.sh("ss -Hltn").count("127.0.0.1:70") == 32, "32 servers")
+        self.assertRegex(self.holter("check", cli_case.LONG_TIMEOUT), "^CLUSTER OK(?!.*too many)")
+        self.start("redis-server", 6379)
+        self.assertRegex(self.holter("check", cli_case.LONG_TIMEOUT), r"some databases on \S+ not checked: too many servers")
+
+    def test_a_busy_host_names_what_it_skips(self):
+        self.start_haproxy("root", 8000)
+        self.sh(f"OCF_RESOURCE_INSTANCE=busy {sys.executable} {self.write('busy', BUSY)}")
+        wait = self.watch()
+        self.assertIn("\nunsampled-calls\n", wait())
+        self.assertRegex(self.holter("check", cli_case.LONG_TIMEOUT), r"^CLUSTER OK.*open files on \S+ not checked.*dependencies on \S+ not checked")
+        wait_until(lambda: "unsampled-calls" not in wait(), "the first sample")
+
     def test_a_slow_search_is_not_checked_unless_the_timeout_allows_it(self):
         self.start_haproxy("root", 8000)
         slow = self.write("ss", '#!/bin/sh\n[ "$1" != -ltneH ] || sleep 3.2\nPATH=${PATH#*:} exec ss "$@"\n')

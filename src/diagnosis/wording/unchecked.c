@@ -143,9 +143,10 @@ static void unchecked_find_stores(const struct cluster *cluster, struct unchecke
 static bool unchecked_has_units(const struct network *network)
 {
 	for (size_t i = 0; i < network->host_count; i++) {
-		const struct network_facts *facts = network->hosts[i].facts;
-		if (facts->is_search_late || facts->has_unwatched_listeners)
-			return true;
+		for (enum facts_limit limit = 0; limit < FACTS_LIMIT_COUNT; limit++) {
+			if (network->hosts[i].facts->reached[limit])
+				return true;
+		}
 	}
 	return network->unread_count > 0;
 }
@@ -163,7 +164,8 @@ struct unchecked unchecked_find(const struct cluster *cluster, const struct prob
 	found.parts[UNCHECKED_OPEN_REQUESTS] = problems != NULL && problems->has_open_requests;
 	found.parts[UNCHECKED_STANDBYS] = cluster->has_assumed_standbys;
 	unchecked_find_stores(cluster, &found);
-	found.parts[UNCHECKED_UNITS] = unchecked_has_units(network_of(cluster));
+	found.parts[UNCHECKED_UNITS] =
+		cluster->snapshot->has_unwatched_hosts || unchecked_has_units(network_of(cluster));
 	if (cluster->instance_count == 0) {
 		found.parts[UNCHECKED_HAPROXY] = cluster->mentions_haproxy;
 	} else {

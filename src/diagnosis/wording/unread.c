@@ -73,22 +73,29 @@ static void unread_append_denied(struct bytes *out, const struct network *networ
 			     saying_list(&hosts, HOSTS_NAMED, arena));
 }
 
-static void unread_append_limits(struct bytes *out, const struct network *network,
-				 struct arena *arena)
+static void unread_append_limit(struct bytes *out, const struct network *network,
+				enum facts_limit limit, struct arena *arena)
 {
+	static const struct {
+		const char *part;
+		const char *reason;
+	} words[FACTS_LIMIT_COUNT] = {
+		[FACTS_LIMIT_SEARCH] = { "some daemons", "the search timed out" },
+		[FACTS_LIMIT_LISTENERS] = { "some daemons", "too many listeners" },
+		[FACTS_LIMIT_STORES] = { "some databases", "too many servers" },
+		[FACTS_LIMIT_FILES] = { "some open files", "too many descriptors" },
+		[FACTS_LIMIT_CALLS] = { "service dependencies", "too many connections" },
+	};
 	const char **items = arena_array(arena, network->host_count, sizeof(*items));
 	struct names hosts = { items, 0 };
-	bool is_late = false;
 	for (size_t i = 0; i < network->host_count; i++) {
-		const struct network_facts *facts = network->hosts[i].facts;
-		is_late |= facts->is_search_late;
-		if (facts->is_search_late || facts->has_unwatched_listeners)
+		if (network->hosts[i].facts->reached[limit])
 			items[hosts.count++] = network->hosts[i].name;
 	}
 	if (hosts.count > 0)
-		bytes_printf(out, "%ssome daemons on %s not checked: %s", out->len > 0 ? "; " : "",
-			     saying_list(&hosts, HOSTS_NAMED, arena),
-			     is_late ? "the search timed out" : "too many listeners");
+		bytes_printf(out, "%s%s on %s not checked: %s", out->len > 0 ? "; " : "",
+			     words[limit].part, saying_list(&hosts, HOSTS_NAMED, arena),
+			     words[limit].reason);
 }
 
 /* An error in the file may be why HAProxy is stopped, unless Pacemaker has just not started it. */
@@ -162,8 +169,12 @@ const char *unread_describe(const struct cluster *cluster, struct arena *arena)
 		unread_append_clause(&text, network_of(cluster), state, true, arena);
 		unread_append_clause(&text, network_of(cluster), state, false, arena);
 	}
-	unread_append_limits(&text, network_of(cluster), arena);
 	unread_append_stopped_confs(&text, cluster, arena);
+	for (enum facts_limit limit = 0; limit < FACTS_LIMIT_COUNT; limit++)
+		unread_append_limit(&text, network_of(cluster), limit, arena);
+	if (cluster->snapshot->has_unwatched_hosts)
+		bytes_printf(&text, "%ssome daemons not checked: too many hosts",
+			     text.len > 0 ? "; " : "");
 	for (enum store_access access = 0; access < STORE_ACCESS_COUNT; access++) {
 		if (access != STORE_CHECKED)
 			unread_append_stores(&text, cluster, access, arena);

@@ -209,7 +209,7 @@ void process_list(struct arena *arena, struct vec *out)
 	vec_sort(out, sizeof(struct process), process_by_age);
 }
 
-static void process_walk_files(int64_t pid, size_t run_max, struct arena *arena, struct vec *out)
+static bool process_walk_files(int64_t pid, size_t run_max, struct arena *arena, struct vec *out)
 {
 	const size_t end = out->count + FILES_MAX;
 	struct descriptors walk;
@@ -218,7 +218,9 @@ static void process_walk_files(int64_t pid, size_t run_max, struct arena *arena,
 		run = walk.inode == NULL ? 0 : run + 1;
 		VEC_ADD(out, struct process_file, walk.fd, arena_strdup(arena, walk.target));
 	}
+	const bool is_whole = !descriptors_next(&walk);
 	descriptors_close(&walk);
+	return is_whole;
 }
 
 void process_list_files(int64_t pid, struct arena *arena, struct vec *out)
@@ -226,9 +228,9 @@ void process_list_files(int64_t pid, struct arena *arena, struct vec *out)
 	process_walk_files(pid, FILES_MAX, arena, out);
 }
 
-void process_list_own_files(int64_t pid, struct arena *arena, struct vec *out)
+bool process_list_own_files(int64_t pid, struct arena *arena, struct vec *out)
 {
-	process_walk_files(pid, SOCKET_RUN_MAX, arena, out);
+	return process_walk_files(pid, SOCKET_RUN_MAX, arena, out);
 }
 
 void process_list_sockets(int64_t pid, struct arena *arena, struct vec *out)

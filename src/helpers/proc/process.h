@@ -55,8 +55,8 @@ const char *process_read_link(int64_t pid, const char *name, struct arena *arena
 /* Appends the open files, as struct process_file; of a busy server, only the first thousands. */
 void process_list_files(int64_t pid, struct arena *arena, struct vec *out);
 
-/* The same, up to where a busy server has only its clients' sockets. */
-void process_list_own_files(int64_t pid, struct arena *arena, struct vec *out);
+/* The same, up to where a busy server has only its clients' sockets. False if it has more. */
+bool process_list_own_files(int64_t pid, struct arena *arena, struct vec *out);
 
 /* Appends the inodes of the sockets in process_list_files(), as const char *. */
 void process_list_sockets(int64_t pid, struct arena *arena, struct vec *out);

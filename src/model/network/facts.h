@@ -266,6 +266,16 @@ struct network_need {
 
 enum network_program { EDIT_HAPROXY = 0, EDIT_KEEPALIVED };
 
+/* The node reader's limits. One that is reached leaves something unchecked. */
+enum facts_limit {
+	FACTS_LIMIT_SEARCH, /* the time to search for daemons */
+	FACTS_LIMIT_LISTENERS,
+	FACTS_LIMIT_STORES,
+	FACTS_LIMIT_FILES, /* that a daemon has open */
+	FACTS_LIMIT_CALLS, /* the connections that the first document can wait for */
+	FACTS_LIMIT_COUNT,
+};
+
 /* A line that the last edit of a configuration has changed. If neither version of it is given, only the time of the edit is known. */
 struct network_edit {
 	enum network_program program;
@@ -356,8 +366,7 @@ struct network_facts {
 	bool has_all_sockets; /* nothing listens but `daemons`; false for an earlier release */
 	bool has_neutral_names; /* its reader follows base/neutral.h, unlike those up to ce83af368 */
 	bool has_plain_arguments; /* it would, but the site's sudo rule allows no split arguments */
-	bool is_search_late; /* the search for `daemons` has run out of time */
-	bool has_unwatched_listeners; /* there are too many for `listeners` */
+	bool reached[FACTS_LIMIT_COUNT];
 	const struct store_report *stores;
 	size_t store_count;
 
