@@ -49,6 +49,15 @@ class NotChecked(Case):
         self.assertIn("keepalived on lb0, lb1, lb2 and 15 more", done.stdout)
         self.assertIn("not checked: too many hosts", done.stdout)
 
+    def test_server_hosts_beyond_the_limit_are_not_checked(self):
+        os.chmod(self.write("ssh", "#!/bin/sh\nexit 255\n"), 0o755)
+        stats = self.write("stats.csv", CSV.replace("DOWN", "UP"))
+        for count in 16, 17:
+            hosts = ", ".join(f"web{n}.invalid" for n in range(count))
+            conf = self.write("conf", f'cluster a {{\n hosts = {{{hosts}}}\n pacemaker = off\n corosync = off\n haproxy = "file:{stats}"\n}}\n')
+            done = run("check", "--ignore=source-failed", f"--config={conf}", env={"PATH": self.folder.name})
+            self.assertEqual("not checked: too many hosts" in done.stdout, count > 16, done)
+
     def test_each_report_names_it(self):
         sources = self.sources(resource("lb", "systemd:haproxy"))
         for form in ("text", "html"):
