@@ -36,6 +36,7 @@
 #include "model/cib.h"
 #include "model/day.h"
 #include "model/problem.h"
+#include "model/sight.h"
 
 struct follow_up {
 	const struct follow_up_kind *kind;
@@ -142,6 +143,14 @@ static const struct source *engine_pacemaker(const struct engine *engine)
 	return engine_source(engine, SECTION_PACEMAKER, NULL);
 }
 
+static void engine_mark_passive(struct engine *engine, const struct cluster *cluster)
+{
+	const struct snapshot *snapshot = cluster->snapshot;
+	for (size_t i = 0; i < engine->pollers.count && i < snapshot->source_count; i++)
+		poller_set_passive(engine_poller(engine, i),
+				   sight_is_passive(cluster, &snapshot->sources[i]));
+}
+
 /* Called for each newly joined cluster. If it differs, more changes are likely, so the sources are read more often. */
 static void engine_joined(void *user, const struct cluster *cluster, bool differs)
 {
@@ -149,6 +158,7 @@ static void engine_joined(void *user, const struct cluster *cluster, bool differ
 	const bool is_changing = network_hosts_take_change(engine->network) || differs;
 	for (size_t i = 0; is_changing && i < engine->pollers.count; i++)
 		poller_expect_changes(engine_poller(engine, i));
+	engine_mark_passive(engine, cluster);
 	services_suspect(engine->services, cluster, joiner_problems(engine->joiner));
 	requests_file_update(engine->requests, joiner_history(engine->joiner));
 	FOLLOW_UPS_CALL(engine, joined, f->asked, cluster);

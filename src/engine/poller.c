@@ -16,6 +16,7 @@
 #include "engine/hosts.h"
 #include "engine/timing.h"
 #include "model/haproxy.h"
+#include "model/sight.h"
 
 struct poller {
 	struct poller_options options;
@@ -28,6 +29,8 @@ struct poller {
 		*reported; /* status from a helper that no answer has confirmed yet, or NULL */
 	int64_t nudged_mono_ms; /* when a change was last reported */
 	bool answered;
+	/* See poller_set_passive(). An ending state lasts until the next poll has a result. */
+	enum { PASSIVE_NO, PASSIVE_YES, PASSIVE_ENDING } passive;
 	bool was_disconnected; /* at the last failure, there was no connection to its host */
 
 	/* If a source refuses this user, it is asked with sudo, and always so if that works. */
@@ -280,13 +283,12 @@ static void poller_count_stopped(struct poller *poller, enum fetch_failure failu
 		poller->status.stopped_at_once = is_stopped;
 }
 
-/* An HAProxy without statistics has not failed, and its older ones will not be updated. */
+/* Forgets statistics that will not be updated. */
 static void poller_drop_stats(struct poller *poller)
 {
 	section_unref(poller->section);
 	poller->section = NULL;
 	poller->source.last = NULL;
-	poller->status.state = FETCH_OFF;
 	poller->status.changed_ms = CLOCK_UNKNOWN;
 	poller->status.confirmed_ms = CLOCK_UNKNOWN;
 }
@@ -305,8 +307,12 @@ static void poller_fail(struct poller *poller, const char *reason, enum fetch_fa
 	poller->status.state = FETCH_FAILED;
 	poller->status.failure = failure;
 	poller->status.failures++;
-	if (failure == FAILURE_NO_STATS || failure == FAILURE_PAGE_ELSEWHERE)
+	if (failure == FAILURE_NO_STATS || failure == FAILURE_PAGE_ELSEWHERE) {
+		poller->status.state = FETCH_OFF;
 		poller_drop_stats(poller);
+	}
+	if (poller->passive == PASSIVE_ENDING || poller->section != NULL)
+		poller->passive = PASSIVE_NO;
 	poller->was_disconnected = poller->source.kind == SOURCE_SSH &&
 				   !io_host_is_up(poller->options.io, poller->source.host);
 	poller_set_reason(poller, reason);
@@ -960,6 +966,38 @@ const struct fetch_status *poller_status(const struct poller *poller)
 	return &poller->status;
 }
 
+void poller_set_passive(struct poller *poller, bool is_passive)
+{
+	if (is_passive == (poller->passive == PASSIVE_YES))
+		return;
+	if (!sight_found_nothing(&poller->status)) {
+		poller->passive = PASSIVE_NO;
+		return;
+	}
+	if (is_passive) {
+		poller->passive = PASSIVE_YES;
+		poller_drop_stats(poller);
+	} else if (poller->source.kind == SOURCE_OFF || poller->options.once) {
+		poller->passive = PASSIVE_NO;
+	} else {
+		poller->passive = PASSIVE_ENDING;
+		poller->status.failures = 0;
+		poller_read(poller);
+	}
+	poller->options.changed(poller->options.user);
+}
+
+static struct fetch_status poller_published_status(const struct poller *poller)
+{
+	struct fetch_status status = poller->status;
+	if (poller->passive == PASSIVE_NO || !sight_found_nothing(&status))
+		return status;
+	status.state = FETCH_OFF;
+	status.failure = FAILURE_PASSIVE;
+	snprintf(status.reason, sizeof(status.reason), "Pacemaker does not run it on this node");
+	return status;
+}
+
 struct snapshot_source poller_source(const struct poller *poller)
 {
 	return (struct snapshot_source){
@@ -971,6 +1009,6 @@ struct snapshot_source poller_source(const struct poller *poller)
 		.log = poller->source.log,
 		.section_kind = poller->source.section,
 		.section = poller->section == NULL ? NULL : section_ref(poller->section),
-		.status = poller->status,
+		.status = poller_published_status(poller),
 	};
 }

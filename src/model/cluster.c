@@ -10,6 +10,7 @@
 #include "base/clock.h"
 #include "base/host.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/names.h"
 
 void cluster_free(struct cluster *cluster)
@@ -76,6 +77,18 @@ static size_t cluster_find_host(const struct cluster *cluster, const char *name)
 	return found;
 }
 
+static size_t cluster_find_local(const struct cluster *cluster)
+{
+	if (cluster->corosync == NULL)
+		return CLUSTER_NONE;
+	const struct coro_node *local = corosync_local_node(cluster->corosync);
+	for (size_t i = 0; local != NULL && i < cluster->node_count; i++) {
+		if (cluster->nodes[i].coro == local)
+			return i;
+	}
+	return CLUSTER_NONE;
+}
+
 size_t cluster_source_node(const struct cluster *cluster, const struct snapshot_source *source)
 {
 	for (size_t i = 0; i < cluster->instance_count; i++) {
@@ -83,10 +96,14 @@ size_t cluster_source_node(const struct cluster *cluster, const struct snapshot_
 		if (read->node != CLUSTER_NONE && same_text(read->name, source->instance))
 			return read->node;
 	}
-	const size_t node = map_get(&cluster->names, source->instance);
-	if (node != MAP_NONE || source->host == NULL)
+	const size_t node = cluster_find_host(cluster, source->instance);
+	if (node != CLUSTER_NONE)
 		return node;
-	return cluster_find_host(cluster, host_name(source->host));
+	if (source->host != NULL)
+		return cluster_find_host(cluster, host_name(source->host));
+	if (text_is_choice("unix|local|auto", source->kind))
+		return cluster_find_local(cluster);
+	return CLUSTER_NONE;
 }
 
 bool cluster_is_promotable(const struct cluster *cluster, size_t resource)

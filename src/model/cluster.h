@@ -377,7 +377,8 @@ const struct cluster_node *cluster_node_find(const struct cluster *cluster, cons
 /* The name of the node that has this alias. Any other word is returned as it is. */
 const char *cluster_resolve_alias(const struct cluster *cluster, const char *word);
 
-/* The node of a HAProxy source, by its name or host if it has never responded; or CLUSTER_NONE. */
+/* The node of a HAProxy source, or CLUSTER_NONE. One that has not responded goes by its name, its
+ * host, or the local node. */
 size_t cluster_source_node(const struct cluster *cluster, const struct snapshot_source *source);
 
 /* Whether a clone or bundle has the Promoted role. Pacemaker's status says so only of a clone. */

@@ -148,6 +148,7 @@ enum fetch_failure {
 	/* These two go with FETCH_OFF. HAProxy has no stats socket, and: */
 	FAILURE_NO_STATS, /* no stats page that can be read */
 	FAILURE_PAGE_ELSEWHERE, /* its stats page is on a VIP that its host does not hold */
+	FAILURE_PASSIVE, /* also with FETCH_OFF: see sight_is_passive() */
 };
 
 /* Whether a default in sudoers is in the way, whatever the user's rules are. */
@@ -414,6 +415,11 @@ static inline bool snapshot_lacks_stats(const struct fetch_status *status)
 {
 	return status->state == FETCH_OFF &&
 	       (status->failure == FAILURE_NO_STATS || status->failure == FAILURE_PAGE_ELSEWHERE);
+}
+
+static inline bool snapshot_is_passive(const struct fetch_status *status)
+{
+	return status->state == FETCH_OFF && status->failure == FAILURE_PASSIVE;
 }
 
 /* `reason` is NULL if there is no fault. Returns whether that is a change. */

@@ -18,6 +18,7 @@
 #include "base/xml/reader.h"
 #include "base/zone.h"
 #include "model/tri.h"
+#include "parsers/pacemaker_request.h"
 #include "parsers/pacemaker_row.h"
 #include "parsers/pacemaker_value.h"
 #include "parsers/pacemaker_words.h"
@@ -385,6 +386,8 @@ static bool root_start(struct pacemaker_doc *doc, int word, const char *name, st
 	switch (word) {
 	case W_PACEMAKER_RESULT:
 		doc->model->api_version = attr_filled(&doc->attrs, W_API_VERSION);
+		doc->model->omitted =
+			pacemaker_request_omitted(attr_filled(&doc->attrs, W_REQUEST));
 		return true;
 	case W_CRM_MON: doc->model->version = attr_filled(&doc->attrs, W_VERSION); return true;
 	case W_CIB: return error_set(err, "this is a CIB, not the output of crm_mon: use cib:PATH");

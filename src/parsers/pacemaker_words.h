@@ -104,6 +104,7 @@
 	X(RC_TEXT, "rc_text") \
 	X(REMOVED, "removed") \
 	X(REPLICA, "replica") \
+	X(REQUEST, "request") \
 	X(RESOURCE, "resource") \
 	X(RESOURCES, "resources") \
 	X(RESOURCES_CONFIGURED, "resources_configured") \

@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "model/sight.h"
 #include "support/judge.h"
 #include "support/test.h"
 
@@ -83,14 +84,32 @@ static void a_haproxy_that_never_responded_is_explained_by_its_node(void **state
 		p.nodes[0]->standby = TRI_TRUE;
 		plane_stop(p.proxy);
 		builder_run(p.b, p.proxy, PCMK_ROLE_STARTED, "node2");
-		builder_failed_source(p.b, "haproxy:lb", rows[i].kind, SECTION_HAPROXY, "refused");
+		builder_failed_source(p.b, "haproxy:lb", rows[i].kind, SECTION_HAPROXY, "timeout");
 		struct snapshot *snapshot = builder_snapshot(p.b);
+		snapshot->sources[SOURCES].status.failure = FAILURE_LATE;
 		snapshot->sources[SOURCES].instance = "lb";
 		snapshot->sources[SOURCES].host = rows[i].host;
 		struct judged judged = judge_snapshot(snapshot);
 		assert_int_equal(judged_find(&judged, "source-failed", "haproxy:lb")->cause !=
 					 PROBLEM_NO_CAUSE,
 				 rows[i].is_explained);
+		judged_done(&judged);
+	}
+}
+
+static void haproxy_is_expected_only_where_pacemaker_runs_it(void **state)
+{
+	for (int is_active = 0; is_active <= 1; is_active++) {
+		struct plane p = plane_new();
+		plane_stop(p.proxy);
+		builder_run(p.b, p.proxy, PCMK_ROLE_STARTED, "node2");
+		builder_failed_source(p.b, "haproxy:lb", "ssh", SECTION_HAPROXY, "refused");
+		struct snapshot *snapshot = builder_snapshot(p.b);
+		snapshot->sources[SOURCES].instance = "lb";
+		snapshot->sources[SOURCES].host = is_active ? "node2" : "node1";
+		struct judged judged = judge_snapshot(snapshot);
+		assert_int_equal(sight_is_passive(judged.cluster, &snapshot->sources[SOURCES]),
+				 !is_active);
 		judged_done(&judged);
 	}
 }
@@ -200,6 +219,7 @@ int main(void)
 		cmocka_unit_test(a_page_on_a_vip_is_a_notice_only_while_another_host_is_read),
 		cmocka_unit_test(an_unread_configuration_is_a_problem),
 		cmocka_unit_test(a_haproxy_that_never_responded_is_explained_by_its_node),
+		cmocka_unit_test(haproxy_is_expected_only_where_pacemaker_runs_it),
 		cmocka_unit_test(a_source_without_any_state_is_unknown),
 		cmocka_unit_test(a_status_that_lists_less_than_it_counts_is_partial),
 		cmocka_unit_test(hidden_servers_and_unrecognized_states_are_reported),

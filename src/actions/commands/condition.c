@@ -13,6 +13,7 @@
 #include "model/bundle.h"
 #include "model/names.h"
 #include "model/network/old_sessions.h"
+#include "model/sight.h"
 #include "model/tri.h"
 
 /* Whether a resource has this id, whatever its instance's number. */
@@ -476,8 +477,7 @@ static int8_t judge_answers(const struct snapshot *snapshot, const char *instanc
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->instance != NULL && strcmp(source->instance, instance) == 0)
-			return tri_of(source->status.state == FETCH_OK ||
-				      source->status.state == FETCH_STALE);
+			return tri_of(sight_of(source) == SIGHT_SEEN);
 	}
 	return TRI_UNKNOWN;
 }

@@ -22,6 +22,10 @@
 /* Without Pacemaker's current view of the cluster, nobody knows where its VIPs are. */
 static const struct pacemaker *build_current_status(const struct cluster *c)
 {
+	/* Without these, a cluster that is starting looks like one in which everything has failed. */
+	if (c->pacemaker != NULL && !c->pacemaker->is_text &&
+	    pacemaker_omits(c->pacemaker, PCMK_OMITS_QUORUM | PCMK_OMITS_NODES))
+		return NULL;
 	for (size_t i = 0; c->pacemaker != NULL && i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
 		if (source->section_kind == SECTION_PACEMAKER && source->section != NULL)

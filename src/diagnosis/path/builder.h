@@ -10,6 +10,7 @@
 
 #include "diagnosis/path/graph.h"
 #include "model/cluster.h"
+#include "model/sight.h"
 #include "model/snapshot.h"
 
 struct network_proxy;
@@ -129,7 +130,7 @@ static inline bool path_is_readable(const struct path_builder *b, size_t instanc
 {
 	const struct snapshot *snapshot = b->cluster->snapshot;
 	const struct snapshot_source *source = &snapshot->sources[b->instance_sources[instance]];
-	return source->status.state != FETCH_FAILED && !snapshot_is_silent(source);
+	return !sight_is_lost(source);
 }
 
 /* `row`: index into cluster.proxies. */

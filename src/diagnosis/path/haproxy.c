@@ -20,24 +20,9 @@
 #include "model/inventory/reports.h"
 #include "model/network/facts.h"
 #include "model/roles.h"
+#include "model/sight.h"
 #include "model/units/services.h"
 #include "model/units/triage.h"
-
-/* The node of a HAProxy that has never responded: by its name or host, or the local node. */
-static size_t path_haproxy_find_source_node(const struct cluster *c,
-					    const struct snapshot_source *source)
-{
-	const size_t node = cluster_source_node(c, source);
-	if (node != MAP_NONE || !text_is_choice("unix|local|auto", source->kind) ||
-	    source->host != NULL || c->corosync == NULL)
-		return node;
-	const struct coro_node *local = corosync_local_node(c->corosync);
-	for (size_t i = 0; local != NULL && i < c->node_count; i++) {
-		if (c->nodes[i].coro == local)
-			return i;
-	}
-	return CLUSTER_NONE;
-}
 
 void path_find_balancers(struct path_builder *b)
 {
@@ -61,7 +46,7 @@ void path_find_balancers(struct path_builder *b)
 			b->instance_sources[instance] = i;
 			node = c->instances[instance].node;
 		} else if (source->status.state != FETCH_OFF) {
-			node = path_haproxy_find_source_node(c, source);
+			node = cluster_source_node(c, source);
 		}
 		if (node != CLUSTER_NONE && b->balancers[node].instance == CLUSTER_NONE)
 			b->balancers[node] = (struct path_balancer){ i, instance, CLUSTER_NONE };
@@ -171,8 +156,7 @@ static void path_haproxy_judge_holder(struct path_builder *b, struct hop *hop,
 		hop->fault = FAULT_STARTING;
 	else if (was_read && leaf->role == PCMK_ROLE_STOPPING)
 		hop->fault = FAULT_STOPPING;
-	else if (source != NULL &&
-		 (source->status.state == FETCH_FAILED || snapshot_is_silent(source)))
+	else if (source != NULL && sight_is_lost(source))
 		path_haproxy_judge_unreadable(b, hop, source);
 	else
 		hop->fault = FAULT_NOT_MONITORED;

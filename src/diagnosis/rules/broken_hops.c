@@ -95,6 +95,14 @@ static void broken_hops_report_haproxy(struct rule_context *ctx, const struct br
 void rule_haproxy_not_responding(struct rule_context *ctx)
 {
 	broken_hops_find(ctx, HOP_HAPROXY, FAULT_NOT_RESPONDING, broken_hops_report_haproxy);
+	if (!ctx->pacemaker_now || ctx->cluster->instance_count > 0)
+		return;
+	/* No other HAProxy lists its services, so there are no routes. */
+	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
+		const struct broken_route route = { PATH_NONE, entry->vip, entry->haproxy };
+		if (path_has_fault(ctx->path, entry->haproxy, FAULT_NOT_RESPONDING))
+			broken_hops_report_haproxy(ctx, &route);
+	}
 }
 
 static void broken_hops_report_missing(struct rule_context *ctx, const struct broken_route *route)

@@ -25,6 +25,7 @@
 #include "diagnosis/wording/unchecked.h"
 #include "model/names.h"
 #include "model/network/network.h"
+#include "model/sight.h"
 #include "model/units/triage.h"
 
 #define NAMED_MAX 3
@@ -640,7 +641,7 @@ void rule_traffic_stopped(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
 	/* The clients may have moved to a HAProxy that is not monitored. */
-	if (!ctx->haproxy_now || snapshot_instances(c->snapshot) > c->instance_count ||
+	if (!ctx->haproxy_now || !sight_has_all(c->snapshot, SECTION_HAPROXY) ||
 	    unchecked_count_haproxies(c) > 0)
 		return;
 	struct silence *silences = arena_array(ctx->scratch, c->service_count, sizeof(*silences));

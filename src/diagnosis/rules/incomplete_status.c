@@ -103,8 +103,8 @@ static bool incomplete_status_check_nodes_only(struct rule_context *ctx, const s
 	return true;
 }
 
-/* Reports the parts of a status that its text lacks, if they could show a problem. */
-static void incomplete_status_check_text(struct rule_context *ctx, const struct pacemaker *p)
+/* Reports the parts of a status that it lacks, if they could show a problem. */
+static void incomplete_status_check_omitted(struct rule_context *ctx, const struct pacemaker *p)
 {
 	static const struct {
 		unsigned part;
@@ -115,13 +115,17 @@ static void incomplete_status_check_text(struct rule_context *ctx, const struct 
 		{ PCMK_OMITS_RESOURCES, "all resources" },
 		{ PCMK_OMITS_INACTIVE, "stopped resources" },
 		{ PCMK_OMITS_FAILURES, "all failed actions" },
+		{ PCMK_OMITS_TICKETS, "tickets" },
+		{ PCMK_OMITS_BANS, "bans" },
 	};
+	/* An ordinary text status has neither. */
+	const unsigned usual = p->is_text ? PCMK_OMITS_TICKETS | PCMK_OMITS_BANS : 0;
 	const char *missing = NULL;
 	unsigned left = 0;
 	for (size_t i = 0; i < ARRAY_SIZE(parts); i++)
-		left += pacemaker_omits(p, parts[i].part);
+		left += pacemaker_omits(p, parts[i].part & ~usual);
 	for (size_t i = 0; i < ARRAY_SIZE(parts); i++) {
-		if (!pacemaker_omits(p, parts[i].part))
+		if (!pacemaker_omits(p, parts[i].part & ~usual))
 			continue;
 		const char *between = --left == 0 ? " or " : ", ";
 		missing = missing == NULL ? parts[i].words
@@ -134,8 +138,9 @@ static void incomplete_status_check_text(struct rule_context *ctx, const struct 
 		.state = rules_words(ctx, "the status does not show ", missing),
 		.why = "there may be other problems",
 	};
-	problem->evidence = rules_text(ctx, "pacemaker: text with %zu nodes and %zu resources",
-				       p->node_count, (size_t)ctx->resources.leaf_count);
+	problem->evidence = rules_text(ctx, "pacemaker: %s with %zu nodes and %zu resources",
+				       p->is_text ? "text" : "XML", p->node_count,
+				       (size_t)ctx->resources.leaf_count);
 	problem->advice.first = rules_look(ctx, "crm_mon", "--one-shot", "--inactive");
 }
 
@@ -143,7 +148,7 @@ void rule_status_partial(struct rule_context *ctx)
 {
 	const struct pacemaker *p = ctx->pacemaker;
 	if (p != NULL && p->is_text) {
-		incomplete_status_check_text(ctx, p);
+		incomplete_status_check_omitted(ctx, p);
 		return;
 	}
 	if (p == NULL || p->node_count == 0 || incomplete_status_check_nodes_only(ctx, p))
@@ -154,8 +159,10 @@ void rule_status_partial(struct rule_context *ctx)
 	/* Pacemaker 1.1, and crm_mon -n, leave out stopped resources by default. */
 	bool of_resources = p->api_version != NULL && p->grouped_by_node != TRI_TRUE &&
 			    instances < p->summary.resources_configured;
-	if (!of_nodes && !of_resources)
+	if (!of_nodes && !of_resources) {
+		incomplete_status_check_omitted(ctx, p);
 		return;
+	}
 	struct problem *problem = rules_add(ctx, THING_CLUSTER, "");
 	if (problem == NULL)
 		return;

@@ -17,6 +17,7 @@
 #include "model/bundle.h"
 #include "model/inventory/links.h"
 #include "model/placement/place.h"
+#include "model/sight.h"
 #include "model/units/triage.h"
 
 /* Instances that a text names before it only counts. */
@@ -49,8 +50,7 @@ void proxy_views_find_outdated(struct rule_context *ctx)
 		return;
 	for (size_t i = 0; i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
-		if (source->instance != NULL &&
-		    (source->status.state == FETCH_FAILED || snapshot_is_silent(source)))
+		if (source->instance != NULL && sight_is_lost(source))
 			map_add(&ctx->haproxy.outdated, source->instance, i);
 	}
 	for (size_t i; slices_next(&ctx->slices, c->proxy_count, &i);) {

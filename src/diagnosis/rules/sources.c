@@ -16,6 +16,7 @@
 #include "model/daemon.h"
 #include "model/network/liveness.h"
 #include "model/network/network.h"
+#include "model/sight.h"
 
 static bool sources_has_failed(const struct snapshot_source *source)
 {
@@ -42,7 +43,7 @@ static const struct snapshot_source *sources_all_failed(const struct snapshot *s
 	*count = 0;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->status.state == FETCH_OFF && !snapshot_lacks_stats(&source->status))
+		if (sight_of(source) == SIGHT_ABSENT)
 			continue;
 		if (!sources_has_failed(source))
 			return NULL;
@@ -214,10 +215,7 @@ static void sources_relate_haproxy(struct rule_context *ctx, uint32_t hop,
 				   const struct snapshot_source *source)
 {
 	const struct cluster *c = ctx->cluster;
-	size_t node = cluster_source_node(c, source);
-	if (node == CLUSTER_NONE && source->host == NULL &&
-	    text_is_choice("local|unix|auto", source->kind))
-		node = quorum_node_here(ctx);
+	const size_t node = cluster_source_node(c, source);
 	if (node == CLUSTER_NONE)
 		return;
 	const struct pcmk_node *pcmk = c->nodes[node].pcmk;
@@ -264,6 +262,9 @@ void rule_source_failed(struct rule_context *ctx)
 		if (!sources_has_failed(source) || (pacemaker && daemon_is_not_running(source)) ||
 		    (corosync && rules_has(ctx, PROBLEM_COROSYNC_DOWN) &&
 		     daemon_is_not_running(source)))
+			continue;
+		/* The engine learns that from this join, and older recordings do not say it. */
+		if (sight_is_passive(ctx->cluster, source))
 			continue;
 		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)

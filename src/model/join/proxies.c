@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "model/join/steps.h"
+#include "model/sight.h"
 
 /* How far a server is looked for beyond where it should be. */
 #define STATES_AHEAD 256
@@ -297,7 +298,7 @@ bool join_proxies(struct cluster_join *join)
 		return false;
 	const struct snapshot_source *source = &join->cluster->snapshot->sources[join->source];
 	const char *instance = source->instance == NULL ? source->name : source->instance;
-	const bool is_stale = source->status.state == FETCH_FAILED || snapshot_is_silent(source);
+	const bool is_stale = sight_is_lost(source);
 	if (join->cursor == 0) {
 		const char *host = haproxy->info == NULL ? NULL : haproxy->info->node;
 		join->instance_node = name_index_find(&join->node_names, host);

@@ -21,6 +21,7 @@
 #include "model/opinion.h"
 #include "model/profile.h"
 #include "model/profile_agents.h"
+#include "model/sight.h"
 #include "model/tri.h"
 
 /* The time between a host's heartbeats, with and without keepalived (helpers/network_answer.c). */
@@ -331,7 +332,7 @@ static bool network_is_abandoned(const struct network_join *join, const struct n
 					  member->host->facts->keepalived == PROCESS_STOPPED);
 	}
 	return unable >= 2 && unable == vip->member_count &&
-	       unable >= snapshot_instances(join->cluster->snapshot);
+	       unable >= sight_count_haproxies(join->cluster->snapshot);
 }
 
 static enum network_holding network_judge(const struct network_join *join, struct network_vip *vip)

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "diagnosis/path/vip_uses.h"
 #include "model/network/network.h"
+#include "model/sight.h"
 #include "report/tables/matrix_builder.h"
 #include "report/tables/table.h"
 
@@ -120,8 +121,8 @@ static void matrix_entries_add_instance(struct matrix_builder *b,
 					const struct snapshot_source *source)
 {
 	const size_t node = cluster_source_node(b->cluster, source);
-	const bool is_read = source->section != NULL && source->status.state != FETCH_FAILED &&
-			     !snapshot_is_silent(source) && !b->matrix->origin.is_haproxy_late;
+	const bool is_read = source->section != NULL && !sight_is_lost(source) &&
+			     !b->matrix->origin.is_haproxy_late;
 	struct matrix_cell cell = { .ref = { SUBJECT_NODE, (uint32_t)node },
 				    .column = matrix_column_of(b, node),
 				    .mark = MARK_OK };

@@ -21,6 +21,7 @@
 #include "diagnosis/wording/unread.h"
 #include "model/day.h"
 #include "model/problem.h"
+#include "model/sight.h"
 #include "report/tables/words.h"
 
 #define LIVE_SLACK_MS 2000 /* a reading takes its time, and so does a frame */
@@ -66,8 +67,12 @@ static const char *state_words(const struct snapshot_source *source, int64_t now
 	case FETCH_NEVER: snprintf(out, size, "reading…"); break;
 	/* "corosync off" would be read as a daemon that has stopped. */
 	case FETCH_OFF:
-		snprintf(out, size, "%s",
-			 snapshot_lacks_stats(status) ? "no socket" : "not monitored");
+		if (snapshot_is_passive(status))
+			snprintf(out, size, "passive");
+		else if (snapshot_lacks_stats(status))
+			snprintf(out, size, "no socket");
+		else
+			snprintf(out, size, "not monitored");
 		break;
 	case FETCH_FAILED:
 		if (age_ms >= 0)
@@ -486,7 +491,7 @@ const struct statement *verdict_lost_saying(const struct world_cluster *wc, int6
 	const struct snapshot_source *first = NULL;
 	for (size_t i = 0; i < wc->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &wc->snapshot->sources[i];
-		asked += source->status.state != FETCH_OFF || snapshot_lacks_stats(&source->status);
+		asked += sight_of(source) != SIGHT_ABSENT;
 		seen = seen || source->section != NULL;
 		if (!source_is_lost(source, now_ms))
 			continue;
