@@ -25,6 +25,7 @@
 #include "diagnosis/incidents/tracker.h"
 #include "diagnosis/remedy/allow.h"
 #include "diagnosis/remedy/sequence.h"
+#include "diagnosis/wording/counted.h"
 #include "engine/read_once.h"
 #include "engine/replay/resume.h"
 #include "engine/stored/recordings.h"
@@ -33,6 +34,7 @@
 #include "model/problem.h"
 #include "model/reason.h"
 #include "model/remedy.h"
+#include "model/sight.h"
 #include "model/tri.h"
 
 enum fix_status {
@@ -89,6 +91,7 @@ struct fixing {
 	struct remedy_sequence sequence;
 	struct vec left; /* of struct fix_left */
 	uint64_t announced; /* the key of the problem whose text was printed last */
+	size_t seen_at_first; /* the number of sources, before any step */
 	bool has_acted;
 	bool has_failed;
 	bool was_repaired; /* an operator has done a manual step, so an action that failed may work now */
@@ -166,12 +169,22 @@ static bool fix_is_aftermath(const struct fixing *f, const struct problem *root)
 	return f->is_aftermath[root - f->now->problems->items];
 }
 
+static size_t fix_count_seen(const struct fixing *f)
+{
+	size_t seen = 0;
+	for (size_t i = 0; i < f->now->snapshot->source_count; i++)
+		seen += sight_of(&f->now->snapshot->sources[i]) == SIGHT_SEEN;
+	return seen;
+}
+
 /* A reading gives a node only seconds to report its units. Without them, a busy node would get no restart. */
 static void fix_read(struct fixing *f)
 {
 	fix_read_once(f);
 	for (size_t tries = 1; tries < READ_TRIES && fix_lacks_units(f->now->cluster); tries++)
 		fix_read_once(f);
+	if (f->announced == 0)
+		f->seen_at_first = fix_count_seen(f);
 	fix_track_incidents(f);
 }
 
@@ -483,6 +496,39 @@ static void fix_take_turn(struct fixing *f, const struct problem *p)
 		fix_wait(f, fix_key(p), step);
 }
 
+/* Lists the sources that could hide the named problem, and returns whether there are any. */
+static bool fix_list_unread(const struct fixing *f)
+{
+	const struct snapshot *snapshot = f->now->snapshot;
+	bool has_unread = false;
+	/* The sources that showed a problem also show that it is gone. */
+	if (f->code == NULL || (f->announced != 0 && fix_count_seen(f) >= f->seen_at_first))
+		return false;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (!sight_is_lost(source) || source->status.failure == FAILURE_PAGE_ELSEWHERE)
+			continue;
+		fix_say("Not checked: %s cannot be read: %s", source->name, source->status.reason);
+		has_unread = true;
+	}
+	return has_unread;
+}
+
+/* Ends a run that has no problem left, and returns the exit status. */
+static int fix_report_clear(const struct fixing *f)
+{
+	if (fix_list_unread(f))
+		return FIX_NEEDS_OPERATOR;
+	const char *unchecked = counted_unchecked(f->now->cluster, f->now->problems, f->arena);
+	if (f->announced != 0)
+		fix_say("Fixed");
+	else if (unchecked != NULL)
+		fix_say("Nothing to fix (%s)", unchecked);
+	else
+		fix_say("Nothing to fix");
+	return FIX_HEALED;
+}
+
 /* Prints what remains, and returns the exit status. */
 static int fix_conclude(const struct fixing *f)
 {
@@ -498,8 +544,8 @@ static int fix_conclude(const struct fixing *f)
 		fix_say("Not fixed: %s", p->text);
 	}
 	if (status == FIX_HEALED)
-		fix_say("%s", f->announced == 0 ? "Nothing to fix" : "Fixed");
-	return status != FIX_HEALED && f->has_failed ? FIX_FAILED : (int)status;
+		return fix_report_clear(f);
+	return f->has_failed ? FIX_FAILED : (int)status;
 }
 
 static int fix_walk(struct fixing *f)
@@ -547,7 +593,7 @@ static int fix_preview(struct fixing *f)
 		}
 	}
 	if (listed.used == 0)
-		fix_say("Nothing to fix");
+		return fix_report_clear(f);
 	map_done(&listed);
 	if (first.kind != REMEDY_ACT)
 		return EXIT_SUCCESS;
