@@ -126,7 +126,7 @@ static void probes_note_success(struct running_probe *probe)
 	if (probe->failures > 0)
 		flapping_add(&probe->recoveries, now_ms);
 	const bool is_intermittent =
-		flapping_is_active(&probe->recoveries, FLAPPING_PROBES, now_ms);
+		flapping_is_frequent(&probe->recoveries, FLAPPING_PROBES, now_ms);
 	const bool is_suspect =
 		probe->recoveries.count > 0 || (probe->rechecks == 0 && took_ms >= LOST_SYN_MS);
 	probe->is_rechecking = probe->probes->scheduler->polling.once && is_suspect &&

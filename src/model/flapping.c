@@ -60,6 +60,11 @@ size_t flapping_count(const struct flapping *f, enum flapping_kind kind, int64_t
 	return count;
 }
 
+bool flapping_is_frequent(const struct flapping *f, enum flapping_kind kind, int64_t now_ms)
+{
+	return flapping_count(f, kind, now_ms) >= limits[kind].failures;
+}
+
 bool flapping_holds(const struct flapping *f, enum flapping_kind kind, int64_t now_ms)
 {
 	const size_t more = limits[kind].failures - 1;

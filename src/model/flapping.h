@@ -41,6 +41,10 @@ int64_t flapping_last_ms(const struct flapping *flapping);
 /* The failures within the last window; 0 after a quiet period. */
 size_t flapping_count(const struct flapping *flapping, enum flapping_kind kind, int64_t now_ms);
 
+/* Whether the last window has enough failures. */
+bool flapping_is_frequent(const struct flapping *flapping, enum flapping_kind kind, int64_t now_ms);
+
+/* Whether any window since the last quiet period had. */
 bool flapping_holds(const struct flapping *flapping, enum flapping_kind kind, int64_t now_ms);
 
 /* The longer of the last two intervals since a quiet period, or 0. */
