@@ -15,6 +15,7 @@
 #include "diagnosis/wording/activity.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/flapping.h"
 #include "model/problem_alerting.h"
 #include "model/world.h"
 #include "report/tables/words.h"
@@ -25,9 +26,9 @@
 
 /* Longer waits for an end, as multiples of settle_ms. After a restart, rules need several polls. */
 #define RESTORED_WAIT 12
-#define FLAPPING_WAIT 120
+#define FLAPPING_WAIT (FLAPPING_WINDOW_MS / 5000) /* the window, at the default delay */
 
-#define FLAPPING_RELAPSES 2
+#define FLAPPING_RELAPSES (FLAPPING_FAILURES - 1)
 
 /* The alerts of one open incident. */
 struct coverage {
