@@ -19,6 +19,7 @@
 #define RISE_EVIDENCE  15
 #define EARLY_EVIDENCE 9 /* of a rise, while the history is too short to give more */
 #define FALL_EVIDENCE  11
+#define ONCE_EVIDENCE  7 /* of a rise, if no other poll follows */
 #define LIMIT_EVIDENCE 5
 #define HINT_EVIDENCE  3
 
@@ -42,8 +43,6 @@
 /* The requests that show a usual share, and a high one. */
 #define USUAL_LEAST      50
 #define HIGH_USUAL_LEAST 1000
-/* A fault may be as old as HAProxy's counters, so JUDGE_ONCE trusts them up to this share. */
-#define ASSUMED_SHARE 0.025
 
 #define RECENT_MS (10.0 * CLOCK_MINUTE_MS)
 #define SUM_MOST  INT64_C(100000000000000)
@@ -109,7 +108,7 @@ static struct judge_limits judge_find_limits(const struct judge *j, const struct
 		l.steady = l.critical = TOTAL_SHARE;
 		return l;
 	}
-	if (j->usual.all < USUAL_LEAST && p->pace != JUDGE_ONCE && !p->has_bad_server)
+	if (j->usual.all < USUAL_LEAST && !p->has_bad_server)
 		l.base = HIGH_SHARE;
 	l.rise = MAX(NOTICE_SHARE, 2 * l.base);
 	l.steady = p->is_unrouted ? MOST_SHARE : HIGH_SHARE;
@@ -150,15 +149,9 @@ static void judge_learn(struct judge *j, struct judge_sum more)
 
 void judge_seed(struct judge *j, struct judge_sum before, const struct judge_policy *p)
 {
-	if (p->surge.least == 0) {
-		const bool is_long = before.all >= HIGH_USUAL_LEAST;
-		const double trusted = is_long ? ASSUMED_SHARE : 0;
-		if (p->pace == JUDGE_ONCE)
-			before.failed = MIN(before.failed, (int64_t)(trusted * (double)before.all));
-		if (judge_ratio(before) >= (is_long ? MOST_SHARE : HIGH_SHARE))
-			return;
-	}
-	judge_learn(j, before);
+	const double most = before.all >= HIGH_USUAL_LEAST ? MOST_SHARE : HIGH_SHARE;
+	if (p->surge.least > 0 || judge_ratio(before) < most)
+		judge_learn(j, before);
 }
 
 static void judge_remove(struct judge *j, size_t from, size_t to)
@@ -347,7 +340,8 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 	const bool has_lasted =
 		!waits || (sum.ms >= WARNING_MS &&
 			   (share < MIN(l->rise, l->steady) || !judge_is_fading(j, l)));
-	const double needed = p->pace == JUDGE_ONCE || p->has_bad_server ? 0 : LIMIT_EVIDENCE;
+	const bool is_final = p->pace == JUDGE_ONCE && judge_excess(sum, l->usual) >= ONCE_EVIDENCE;
+	const double needed = is_final || p->has_bad_server ? 0 : LIMIT_EVIDENCE;
 
 	/* Failures that go on right after an alarm are no burst. */
 	const bool resumes = j->past.failed > 0 && j->past_age_ms - sum.ms <= TOTAL_MS;
@@ -370,7 +364,7 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 	const bool is_enough = !waits || sum.failed >= QUICK_LEAST || share >= HIGH_SHARE;
 	const bool has_risen =
 		is_enough && share >= l->rise &&
-		(p->pace == JUDGE_ONCE || judge_is_rise(j, judge_difference(j->usual, sum)));
+		(is_final || judge_is_rise(j, judge_difference(j->usual, sum)));
 	const bool is_streak = share >= TOTAL_SHARE && sum.ms >= CRITICAL_MS;
 	if (is_known_high || ((is_high || has_risen) && (has_lasted || is_streak)))
 		return SEVERITY_WARNING;

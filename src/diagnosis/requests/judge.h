@@ -36,7 +36,7 @@ struct judge_sum {
 enum judge_pace {
 	JUDGE_CONTINUOUS = 0, /* the next poll is seconds away, so a burst can be waited out */
 	JUDGE_PERIODIC,
-	JUDGE_ONCE, /* no baseline was observed, so the share alone decides */
+	JUDGE_ONCE, /* no poll follows, so less evidence must do */
 };
 
 /* An outcome that any robot can cause, such as a 4xx, counts only beyond all of these. */
