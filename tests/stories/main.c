@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "stories/alert_rules.h"
 #include "stories/invariants.h"
 #include "stories/play.h"
 
@@ -21,7 +22,8 @@ static struct {
 	bool shows_timeline, shows_problems, shows_figures;
 } options;
 
-/* For each level: how long after the first fault it was reached, or -1, and for how long in all. */
+/* For each level: how long after the first fault it was reached, or -1, how long it then stayed,
+ * and for how long in all. */
 static void main_print_figures(const struct trace *trace)
 {
 	static const enum severity levels[] = { SEVERITY_WARNING, SEVERITY_CRITICAL };
@@ -29,17 +31,20 @@ static void main_print_figures(const struct trace *trace)
 	printf("seed=%" PRIu64 " seconds=%d messages=%d", trace->story->seed, trace->length_s,
 	       trace->message_count);
 	for (size_t i = 0; i < ARRAY_SIZE(levels); i++) {
-		int after_s = -1, total_s = 0;
+		int after_s = -1, stayed_s = 0, total_s = 0;
 		for (int at_s = 0; at_s < trace->length_s; at_s++) {
 			if (trace->seconds[at_s].status < levels[i])
 				continue;
 			total_s++;
 			if (after_s < 0 && fault_s >= 0 && at_s >= fault_s)
 				after_s = at_s + 1 - fault_s;
+			stayed_s += after_s >= 0 && at_s + 1 == fault_s + after_s + stayed_s;
 		}
 		const char *name = severity_name(levels[i]);
-		printf(" %s_after=%d %s_for=%d", name, after_s, name, total_s);
+		printf(" %s_after=%d %s_stayed=%d %s_for=%d", name, after_s, name, stayed_s, name,
+		       total_s);
 	}
+	alert_rules_print(trace);
 	putchar('\n');
 }
 
