@@ -55,16 +55,17 @@ static bool read_once_has_suspect(const struct history *history, const struct cl
 {
 	for (size_t i = 0; history != NULL && cluster != NULL && i < cluster->service_count; i++) {
 		const struct cluster_service *service = &cluster->services[i];
-		struct peer_readings *readings[PEERS_MAX];
+		struct outlier_server *readings[PEERS_MAX];
 		if (cluster->proxies[service->backend_row].row->numbers[HAP_RATE] <= 0)
 			continue;
 		const struct served_side side =
 			history_side(history, cluster, service->backend_row);
 		if (requests_are_undecided(&side))
 			return true;
-		const struct peer_group group = history_peers(history, cluster, service, readings);
+		const struct outlier_group group =
+			history_peers(history, cluster, service, readings);
 		for (size_t k = 0; k < group.count; k++) {
-			if (peers_judge(&group, k).verdict == PEER_UNDECIDED)
+			if (outliers_find(&group, k).verdict == OUTLIER_UNDECIDED)
 				return true;
 		}
 		for (size_t k = 0; k < service->servers_total; k++) {

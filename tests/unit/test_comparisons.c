@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "diagnosis/requests/peers.h"
+#include "diagnosis/requests/outliers.h"
 #include "model/roles.h"
 #include "support/judge.h"
 #include "support/next_steps.h"
@@ -18,16 +18,14 @@
 struct bench {
 	struct hap_row rows[SERVERS + 1];
 	struct cluster_proxy proxies[SERVERS + 1];
-	struct peer_readings readings[SERVERS];
-	struct peer_readings *pointers[SERVERS];
-	struct peer_group group;
-	int64_t ms;
+	struct outlier_server readings[SERVERS];
+	struct outlier_server *pointers[SERVERS];
+	struct outlier_group group;
 };
 
 static void bench_init(struct bench *b)
 {
-	*b = (struct bench){ .group = { b->proxies, b->pointers, SERVERS, 0.02 },
-			     .ms = BUILDER_NOW_MS };
+	*b = (struct bench){ .group = { b->proxies, b->pointers, SERVERS, 0.02 } };
 	for (size_t i = 0; i <= SERVERS; i++) {
 		b->rows[i] = (struct hap_row){ .type = HAP_SERVER,
 					       .state = HAP_STATE_UP,
@@ -39,6 +37,12 @@ static void bench_init(struct bench *b)
 		b->pointers[i] = &b->readings[i];
 }
 
+static void bench_done(struct bench *b)
+{
+	for (size_t i = 0; i < SERVERS; i++)
+		outliers_clear(&b->readings[i], true);
+}
+
 static void bench_serve(struct bench *b, size_t server, enum hap_number status, int64_t count)
 {
 	b->rows[server].numbers[HAP_STOT] += count;
@@ -46,14 +50,13 @@ static void bench_serve(struct bench *b, size_t server, enum hap_number status, 
 }
 
 /* Takes a reading, and returns the verdict on the first server. */
-static enum peer_verdict bench_read(struct bench *b)
+static enum outlier_verdict bench_read(struct bench *b)
 {
-	b->ms += 2000;
-	peers_add(&b->group, b->ms, true);
-	return peers_judge(&b->group, 0).verdict;
+	outliers_add(&b->group, 2000, false);
+	return outliers_find(&b->group, 0).verdict;
 }
 
-static enum peer_verdict bench_round(struct bench *b, enum hap_number status, int64_t count)
+static enum outlier_verdict bench_round(struct bench *b, enum hap_number status, int64_t count)
 {
 	bench_serve(b, 0, status, count);
 	for (size_t i = 1; i < SERVERS; i++)
@@ -66,10 +69,10 @@ static void a_server_that_rejects_everything_stands_out_until_it_recovers(void *
 	struct bench b;
 	bench_init(&b);
 	for (int i = 0; i < 100; i++)
-		assert_int_equal(bench_round(&b, HAP_HRSP_2XX, 10), PEER_ALIKE);
-	assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 10), PEER_UNDECIDED);
-	assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 10), PEER_OUTLIER);
-	assert_int_equal(bench_round(&b, HAP_HRSP_2XX, 10), PEER_ALIKE);
+		assert_int_equal(bench_round(&b, HAP_HRSP_2XX, 10), OUTLIER_NONE);
+	assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 10), OUTLIER_UNDECIDED);
+	assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 10), OUTLIER_PROVEN);
+	assert_int_equal(bench_round(&b, HAP_HRSP_2XX, 11), OUTLIER_NONE);
 }
 
 static void late_responses_are_compared_with_the_peers_earlier_ones(void **state)
@@ -79,14 +82,15 @@ static void late_responses_are_compared_with_the_peers_earlier_ones(void **state
 	bench_read(&b);
 	for (int i = 0; i < 2; i++) {
 		b.rows[0].numbers[HAP_SCUR] += 10;
-		assert_int_equal(bench_round(&b, HAP_HRSP_2XX, 0), PEER_ALIKE);
+		assert_int_equal(bench_round(&b, HAP_HRSP_2XX, 0), OUTLIER_NONE);
 	}
 	b.rows[0].numbers[HAP_RTIME] = 4000;
 	for (int i = 0; i < 2; i++) {
 		b.rows[0].numbers[HAP_SCUR] -= 10;
 		bench_serve(&b, 0, HAP_HRSP_2XX, 10);
-		assert_int_equal(bench_read(&b), i == 0 ? PEER_UNDECIDED : PEER_OUTLIER);
+		assert_int_equal(bench_read(&b), i == 0 ? OUTLIER_UNDECIDED : OUTLIER_PROVEN);
 	}
+	bench_done(&b);
 }
 
 static void a_client_that_sticks_to_one_server_is_not_its_fault(void **state)
@@ -94,11 +98,13 @@ static void a_client_that_sticks_to_one_server_is_not_its_fault(void **state)
 	struct bench b;
 	bench_init(&b);
 	for (int i = 0; i < 10; i++)
-		assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 100), PEER_ALIKE);
+		assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 100), OUTLIER_NONE);
+	bench_done(&b);
 	bench_init(&b);
 	b.rows[SERVERS].texts[HAP_ALGO] = "source";
 	for (int i = 0; i < 10; i++)
-		assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 10), PEER_ALIKE);
+		assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 10), OUTLIER_NONE);
+	bench_done(&b);
 }
 
 static void uneven_healthy_traffic_is_no_alarm(void **state)
@@ -117,9 +123,10 @@ static void uneven_healthy_traffic_is_no_alarm(void **state)
 							: HAP_HRSP_2XX,
 					    1);
 			}
-			if (bench_read(&b) == PEER_OUTLIER)
+			if (bench_read(&b) == OUTLIER_PROVEN)
 				fail_msg("seed %u, reading %d", seed, reading);
 		}
+		bench_done(&b);
 	}
 }
 

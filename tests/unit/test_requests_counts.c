@@ -93,6 +93,7 @@ static void backend_read(struct backend *b, int64_t ms, bool comparable)
 	requests_note_delay(&b->readings, &counts, false, comparable);
 	requests_add(&b->readings, &counts, comparable);
 	series_feed(&b->series, &b->side);
+	b->side.delay = b->series.delay;
 }
 
 /* It has answered 100 requests in 20ms each, and is read at 1s. */
@@ -210,6 +211,22 @@ static void a_delay_lasts_through_an_idle_reading_until_responses_are_quick(void
 	numbers[HAP_RTIME] = 268;
 	backend_read(&b, 9000, true);
 	assert_int_equal(requests_level(slow, &b.side), -1);
+}
+
+static void a_delay_lasts_through_a_reload(void **state)
+{
+	struct backend b;
+	int64_t *numbers = backend_open(&b);
+	numbers[HAP_REQ_TOT] = 110;
+	numbers[HAP_RTIME] = 290;
+	backend_read(&b, 5000, true);
+	numbers[HAP_RTIME] = 3000;
+	for (int64_t poll = 0; poll < 10; poll++) {
+		numbers[HAP_REQ_TOT] = numbers[HAP_STOT] = 5 * poll;
+		backend_read(&b, 7000 + 2000 * poll, poll > 0);
+		assert_in_range(requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &b.side),
+				2900, 3100);
+	}
 }
 
 static void a_loss_is_total_if_nearly_all_requests_have_failed_for_two_seconds(void **state)
@@ -366,6 +383,7 @@ static void absurd_counts_are_bounded_but_bytes_are_not(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_delay_lasts_through_a_reload),
 		cmocka_unit_test(cleared_counters_begin_a_new_count),
 		cmocka_unit_test(requests_succeed_until_one_fails_or_none_comes),
 		cmocka_unit_test(denied_requests_are_no_errors_of_the_frontend),

@@ -162,12 +162,30 @@ static void courses_read_servers(struct history_row *const *rows, const struct s
 				    elapsed_ms >= 0 && is_used && !is_refilling &&
 					    !server->trail.keeps_up);
 		server->trail.is_cleared |= has_moved;
-		if (server->peer != NULL && !is_used)
-			peers_write_off(server->peer, true);
+		if (!is_used)
+			outliers_clear(server->peer, true);
 		if (row->state == HAP_STATE_DOWN)
 			stranded += courses_bounded(row->numbers[HAP_SCUR]);
 	}
 	own->course.backlog.stragglers = MAX(own->course.backlog.stragglers, stranded);
+}
+
+static void courses_compare_servers(struct history_row *const *rows, const struct served_side *side,
+				    bool is_alone, enum judge_pace pace)
+{
+	if (!outliers_are_comparable(side->proxy, side->servers))
+		return;
+	const struct request_series *series = &rows[side->servers]->course.whole->series;
+	const struct served_readings *r = side->readings;
+	struct outlier_server *kept[PEERS_MAX];
+	for (size_t i = 0; i < side->servers; i++)
+		kept[i] = history_row_peer(rows[i]);
+	/* In a single run, the bad server's own errors would pass for the usual ones. */
+	const double usual = pace == JUDGE_ONCE ? 0 : judge_usual(series->tracks);
+	const struct outlier_group group = { side->proxy - side->servers, kept, side->servers,
+					     MAX(usual, series->tolerated) };
+	outliers_add(&group, is_alone || r->previous.ms < 0 ? -1 : r->last.ms - r->previous.ms,
+		     r->previous.of[SERVED_BEGUN] == 0);
 }
 
 /* The state of the servers can prove an end sooner than requests, of which there may be few. */
@@ -207,8 +225,7 @@ static void courses_clear_servers(struct history_row *const *rows, size_t count)
 		rows[i]->trail.blame = 0;
 		if (rows[i]->trail.keeps_up)
 			lapses_merge(&rows[i]->lapses);
-		if (rows[i]->peer != NULL)
-			peers_write_off(rows[i]->peer, false);
+		outliers_clear(rows[i]->peer, false);
 	}
 }
 
@@ -318,8 +335,9 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 					  .readings = r };
 	struct history_row *const *rows = &history->by_proxy[index - side.servers];
 	/* A saved response has nothing to do with one that was read earlier. */
-	if (reading->is_file && history->single && r->next.ms == r->last.ms &&
-	    r->previous.of[SERVED_REQUESTS] == 0) {
+	const bool is_alone = reading->is_file && history->single && r->next.ms == r->last.ms &&
+			      r->previous.of[SERVED_REQUESTS] == 0;
+	if (is_alone) {
 		course->series = (struct request_series){ .type = own->type, .response_ms = -1 };
 		course->seen_ms = 0;
 	}
@@ -329,6 +347,11 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 	own->course.due_ms = 0;
 	course->round_ms = MAX(course->round_ms, r->last.ms);
 	courses_share_response_time(&course->series, r);
+	if (own->type == HAP_BACKEND)
+		course->series.tolerated =
+			purpose_find_tolerated(cluster->snapshot->purposes,
+					       cluster->snapshot->purpose_count, course->name);
+	courses_compare_servers(rows, &side, is_alone, courses_pace(history));
 	courses_read_servers(rows, &side, reading, courses_pace(history));
 
 	struct request_increase more = courses_count(course, cluster, &side, reading->astray);
@@ -347,8 +370,7 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 		request_series_seed(&course->series, &more, courses_pace(history));
 }
 
-static void courses_end_round(struct history *history, struct course *course,
-			      const struct snapshot *snapshot)
+static void courses_end_round(struct history *history, struct course *course)
 {
 	struct request_series *series = &course->series;
 	struct request_increase *round = &course->round;
@@ -359,13 +381,11 @@ static void courses_end_round(struct history *history, struct course *course,
 	for (size_t i = 0; course->rounds == 0 && gap_ms > old_ms && i < REQUEST_TRACKS; i++) {
 		judge_close(&series->tracks[i]);
 		series->tracks[i].past_age_ms = SERVED_OLD_MS;
+		series->delay.requests = 0;
 	}
 	/* The polls of several HAProxys cover the same time. */
 	if (!round->is_hanging)
 		round->ms = MIN(round->ms, gap_ms);
-	if (series->type == HAP_BACKEND)
-		series->tolerated = purpose_find_tolerated(snapshot->purposes,
-							   snapshot->purpose_count, course->name);
 	request_series_add(series, round, courses_pace(history));
 	if (!was_alarmed && judge_is_alarmed(series->tracks))
 		series->alarm_ms = course->round_ms;
@@ -407,7 +427,7 @@ void courses_judge(struct history *history, const struct cluster *cluster, size_
 	struct history_row *own = history->by_proxy[index];
 	struct course *course = own->course.whole;
 	if (course->round_ms > 0 && course->awaited_turn != history->turn)
-		courses_end_round(history, course, cluster->snapshot);
+		courses_end_round(history, course);
 	if (!history->is_continuous || course->round_ms > 0 || own->served == NULL)
 		return;
 	const struct judge *failures = course->series.tracks;

@@ -79,12 +79,11 @@ static const struct word levels[] = {
 #define JUDGE(X)     X(is_total) X(past_age_ms) X(idle_ms) X(recent_good) X(recent_ms)
 #define SILENCE(X)   X(silence.ms) X(silence.begun) X(silence.answered) X(silence.all)
 
-#define PEER_COUNTS(X, of) \
-	X(of.ms) X(of.requests) X(of.slow_ms) X(of.bad[0]) X(of.bad[1]) X(of.bad[2]) X(of.bad[3])
-#define PEER(X) \
-	PEER_COUNTS(X, base) \
-	PEER_COUNTS(X, next) PEER_COUNTS(X, last) X(mean_ms) X(recent_ms) X(bad_ms) X(bad_requests)
-#define PEER_NUMBERS 25
+#define PEER_BAD(X)   X(last.bad[0]) X(last.bad[1]) X(last.bad[2]) X(last.bad[3])
+#define PEER_TIMES(X) X(last.mean_ms) X(slow_ms)
+#define PEER(X)       X(last.requests) PEER_BAD(X) PEER_TIMES(X) X(last.bytes_in) X(last.bytes_out)
+#define DELAY(X)      X(requests) X(ms) X(before_ms) X(span_ms)
+#define PEER_NUMBERS  25
 
 #define PUT(member) file_put_number(w, (int64_t)item->member);
 #define SET(member) item->member = (__typeof__(item->member))*n++;
@@ -193,6 +192,14 @@ static void file_put_judge(struct writing *w, const struct judge *item)
 		file_put_sum(w, item->slices[i]);
 }
 
+static void file_save_delay(struct writing *w, const struct served_delay *item)
+{
+	if (item->before_ms == 0)
+		return;
+	file_begin_line(w, "delay"); /* of the series above */
+	DELAY(PUT)
+}
+
 static void file_save_course(struct writing *w, const struct course *item)
 {
 	const struct request_series *series = &item->series;
@@ -204,6 +211,7 @@ static void file_save_course(struct writing *w, const struct course *item)
 	file_put_text(w, problem_code_name(requests_way_at(series->dominant)->code));
 	file_put_text(w, problem_code_name(requests_way_at(series->past)->code));
 	COURSE(PUT)
+	file_save_delay(w, &series->delay);
 	for (int i = 0; i < REQUEST_TRACKS; i++) {
 		file_begin_line(w, "track"); /* of the series above */
 		file_put_number(w, i);
@@ -229,13 +237,28 @@ static void file_save_silence(struct writing *w, const struct history_row *item)
 	SILENCE(PUT)
 }
 
+static void file_save_suspicion(struct writing *w, const struct history_row *row, int fault)
+{
+	const struct outlier_track *item = &row->peer->tracks[fault];
+	if (item->judge == NULL && item->shared.all == 0)
+		return;
+	file_begin_row(w, "suspicion", row);
+	file_put_number(w, fault);
+	file_put_number(w, item->is_proven);
+	file_put_sum(w, item->shared);
+	if (item->judge != NULL)
+		file_put_judge(w, item->judge);
+}
+
 static void file_save_peer(struct writing *w, const struct history_row *row)
 {
-	const struct peer_readings *item = row->peer;
+	const struct outlier_server *item = row->peer;
 	if (item == NULL)
 		return;
-	file_begin_row(w, "peer", row);
+	file_begin_row(w, "responses", row);
 	PEER(PUT)
+	for (int fault = 0; fault < OUTLIER_FAULTS; fault++)
+		file_save_suspicion(w, row, fault);
 }
 
 static void file_save_served(struct writing *w, const struct history_row *row)
@@ -651,16 +674,63 @@ static bool file_read_silence(struct reading *r)
 	return true;
 }
 
+static struct outlier_server *file_peer(struct reading *r)
+{
+	struct history_row *row = file_row(r);
+	return row == NULL ? NULL : history_row_peer(row);
+}
+
+static bool file_read_responses(struct reading *r)
+{
+	const int64_t *n = file_read_counts(r, 5, 9);
+	struct outlier_server *item = n == NULL ? NULL : file_peer(r);
+	if (item == NULL)
+		return false;
+	PEER(SET)
+	item->is_read = true;
+	return true;
+}
+
+/* Releases up to ce83af368 wrote three samples of seven numbers. Only the last one is needed. */
 static bool file_read_peer(struct reading *r)
 {
-	const int64_t *n = file_read_numbers(r, 5, PEER_NUMBERS);
-	struct history_row *row = n == NULL ? NULL : file_row(r);
-	if (row == NULL)
+	const int64_t *n = file_read_counts(r, 5, PEER_NUMBERS);
+	struct outlier_server *item = n == NULL ? NULL : file_peer(r);
+	if (item == NULL)
 		return false;
-	for (size_t i = 0; i < PEER_NUMBERS; i++)
-		r->numbers[i] = MIN(r->numbers[i], SERVED_MOST);
-	struct peer_readings *item = history_row_peer(row);
-	PEER(SET)
+	item->last.requests = n[15];
+	n += 17;
+	PEER_BAD(SET)
+	PEER_TIMES(SET)
+	item->is_read = true;
+	return true;
+}
+
+static bool file_read_suspicion(struct reading *r)
+{
+	const int64_t *n = file_read_counts(r, 5, 2);
+	struct outlier_server *server = n == NULL ? NULL : file_peer(r);
+	if (server == NULL || n[0] >= OUTLIER_FAULTS)
+		return server != NULL;
+	struct outlier_track *track = &server->tracks[n[0]];
+	const bool is_proven = n[1] != 0;
+	if (!file_read_sum(r, 7, &track->shared))
+		return false;
+	if (r->line.count == 10)
+		return true;
+	if (track->judge == NULL)
+		track->judge = xcalloc(1, sizeof(*track->judge));
+	track->is_proven = is_proven;
+	return file_read_judge(r, 10, track->judge);
+}
+
+static bool file_read_delay(struct reading *r)
+{
+	const int64_t *n = file_read_counts(r, 1, 4);
+	if (n == NULL || r->course == NULL)
+		return false;
+	struct served_delay *item = &r->course->series.delay;
+	DELAY(SET)
 	return true;
 }
 
@@ -755,6 +825,9 @@ static void file_read_line(struct reading *r, const char *line, size_t len)
 		{ "track", file_read_track },
 		{ "outcomes", file_read_outcomes },
 		{ "latest", file_read_latest },
+		{ "responses", file_read_responses },
+		{ "suspicion", file_read_suspicion },
+		{ "delay", file_read_delay },
 	};
 	const char *tab = memchr(line, '\t', len);
 	size_t word = tab == NULL ? len : (size_t)(tab - line);

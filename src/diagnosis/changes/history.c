@@ -71,6 +71,7 @@ static void history_row_done(struct history_row *row)
 {
 	free(row->served);
 	free(row->trail.judge);
+	outliers_clear(row->peer, true);
 	free(row->peer);
 	free(row->sessions);
 	free(row->rates);
@@ -249,7 +250,7 @@ struct served_readings *history_row_served(struct history_row *row)
 	return row->served;
 }
 
-struct peer_readings *history_row_peer(struct history_row *row)
+struct outlier_server *history_row_peer(struct history_row *row)
 {
 	if (row->peer == NULL)
 		row->peer = xcalloc(1, sizeof(*row->peer));
@@ -438,24 +439,6 @@ static void history_begin_instance(struct observation *o, struct seen_instance *
 	kept->confirmed_ms = confirmed;
 }
 
-static void history_read_peers(struct history_row *const *rows, const struct cluster_proxy *backend,
-			       size_t servers, const struct seen_instance *seen)
-{
-	struct peer_readings *readings[PEERS_MAX];
-	if (!peers_are_comparable(backend, servers))
-		return;
-	/* An idle backend keeps no readings: all its counters were zero at the last one. */
-	const struct served_counts *last = &history_row_served(*rows)->last;
-	const bool was_idle = last->ms > 0 && last->of[SERVED_BEGUN] == 0;
-	for (size_t i = 0; i < servers; i++) {
-		struct peer_readings *r = readings[i] = history_row_peer((rows - servers)[i]);
-		if (was_idle && r->last.ms == 0)
-			r->base.ms = r->next.ms = r->last.ms = last->ms;
-	}
-	peers_add(&(struct peer_group){ backend - servers, readings, servers, 0 }, seen->read_ms,
-		  seen->comparable);
-}
-
 /* Notes the rate of a row whose HAProxy was reloaded, if it had sessions until then. */
 static void history_note_rate(struct history_row *row, const struct served_readings *served)
 {
@@ -472,13 +455,11 @@ static void history_read_served(struct history_row *const *rows, const struct cl
 	struct served_readings *served = history_row_served(*rows);
 	const struct served_counts counts = requests_count(proxy, in_front, seen->read_ms);
 	const int64_t before_ms = served->last.ms;
-	const size_t servers = requests_count_servers(proxy, in_front);
 	bool again =
 		seen->is_same_moment && counts.of[SERVED_BEGUN] == served->last.of[SERVED_BEGUN];
 	if (seen->reloaded)
 		history_note_rate(*rows, served);
 	(*rows)->was_busy = proxy->row->numbers[HAP_RATE] > 0 || (*rows)->session_rate > 0;
-	history_read_peers(rows, proxy, servers, seen);
 	if (seen->saved_uptime_ms >= 0)
 		served->first = served->next;
 	requests_note_delay(served, &counts, proxy->row->numbers[HAP_QCUR] > 0,
@@ -604,17 +585,19 @@ struct served_side history_side(const struct history *history, const struct clus
 	if (row->course.whole != NULL) {
 		side.series = &row->course.whole->series;
 		side.level = side.series->tracks->level;
+		side.delay = side.series->delay;
 		side.usual = judge_usual(side.series->tracks);
 	}
 	return side;
 }
 
-struct peer_group history_peers(const struct history *history, const struct cluster *cluster,
-				const struct cluster_service *service,
-				struct peer_readings *readings[static PEERS_MAX])
+struct outlier_group history_peers(const struct history *history, const struct cluster *cluster,
+				   const struct cluster_service *service,
+				   struct outlier_server *readings[static PEERS_MAX])
 {
-	struct peer_group group = { &cluster->proxies[service->first_server], readings, 0, 0 };
-	if (!peers_are_comparable(&cluster->proxies[service->backend_row], service->servers_total))
+	struct outlier_group group = { &cluster->proxies[service->first_server], readings, 0, 0 };
+	if (!outliers_are_comparable(&cluster->proxies[service->backend_row],
+				     service->servers_total))
 		return group;
 	for (size_t i = 0; i < service->servers_total; i++) {
 		const struct history_row *row =
@@ -623,9 +606,6 @@ struct peer_group history_peers(const struct history *history, const struct clus
 			return group;
 		readings[i] = row->peer;
 	}
-	const struct served_side side = history_side(history, cluster, service->backend_row);
-	if (side.series != NULL && !history->single)
-		group.usual = MAX(side.usual, side.series->tolerated);
 	group.count = service->servers_total;
 	return group;
 }
@@ -707,8 +687,6 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 		history_shift(&row->downs.at_ms[i], by_ms);
 	row->course.due_ms = 0;
 	history_shift(&row->silence.ms, by_ms);
-	if (row->peer != NULL)
-		peers_shift(row->peer, by_ms);
 	if (row->served == NULL)
 		return;
 	history_shift(&row->served->first.ms, by_ms);

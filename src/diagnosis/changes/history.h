@@ -25,7 +25,7 @@
 #include "diagnosis/changes/stopgap.h"
 #include "diagnosis/requests/counts.h"
 #include "diagnosis/requests/lost_requests.h"
-#include "diagnosis/requests/peers.h"
+#include "diagnosis/requests/outliers.h"
 #include "model/flapping.h"
 #include "model/haproxy.h"
 #include "model/series.h"
@@ -64,7 +64,7 @@ struct history_row {
 	struct served_silence silence; /* of a server */
 	struct lapses lapses; /* of a server; they are not saved */
 	struct lag lag; /* likewise */
-	struct peer_readings *peer; /* of a server; NULL: it has not been compared with others */
+	struct outlier_server *peer; /* of a server; NULL: it has not been compared with others */
 	bool was_busy; /* a backend had new sessions at the last reading */
 	int64_t rate_before_reload; /* of a backend: sessions per 1000s in the former process; 0: unknown */
 	struct series *sessions; /* at each reading; NULL before the first */
@@ -236,9 +236,9 @@ struct served_side history_side(const struct history *history, const struct clus
 				size_t index);
 
 /* The servers of a backend with their readings, which are put into `readings`; none if they have not been compared. */
-struct peer_group history_peers(const struct history *history, const struct cluster *cluster,
-				const struct cluster_service *service,
-				struct peer_readings *readings[static PEERS_MAX]);
+struct outlier_group history_peers(const struct history *history, const struct cluster *cluster,
+				   const struct cluster_service *service,
+				   struct outlier_server *readings[static PEERS_MAX]);
 
 /* The process of this instance, or NULL. */
 const struct history_instance *history_instance(const struct history *history, const char *name);
@@ -265,7 +265,7 @@ struct history_since *history_add_since(struct history *history, const char *cod
 struct history_row *history_row_add(struct history *history, const char *instance,
 				    const struct hap_row *as);
 struct served_readings *history_row_served(struct history_row *row);
-struct peer_readings *history_row_peer(struct history_row *row);
+struct outlier_server *history_row_peer(struct history_row *row);
 /* Other findings on a HAProxy: a certificate that clients do not accept any more (NULL: it has none), and another HAProxy on
  * one of its ports. */
 void history_certificate_ended(struct history *history, const char *instance, const char *file,

@@ -9,7 +9,6 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/requests/counts.h"
-#include "diagnosis/requests/peers.h"
 
 #define SLOW_CHECK_MS  1000
 #define QUICK_CHECK_MS 250
@@ -63,8 +62,8 @@ static void lapses_note_symptoms(struct lapses *s, const struct hap_row *row,
 	if (now->retried > s->last.retried || same_text(check, "L4CON"))
 		s->symptoms |= SYMPTOM_FAILED_CONNECT;
 	/* HAProxy's mean is rounded to a millisecond, and includes the pause before a retry. */
-	const int64_t recent_ms = peers_recent_mean(s->last.connect_ms + 1, s->last.ended,
-						    now->connect_ms, now->ended);
+	const int64_t recent_ms = requests_recent_mean(s->last.connect_ms + 1, s->last.ended,
+						       now->connect_ms, now->ended);
 	const bool is_slow = recent_ms >= s->last.connect_ms + CONNECT_DELAY_MS &&
 			     (s->symptoms & SYMPTOM_FAILED_CONNECT) == 0;
 	if (is_slow || same_text(check, "L4TOUT"))

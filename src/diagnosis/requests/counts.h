@@ -93,6 +93,9 @@ void requests_bound(struct served_counts *counts);
 /* An older reading is from another time of the day. */
 #define SERVED_OLD_MS ((int64_t)900000)
 
+/* The shortest request over TCP is PostgreSQL's for TLS. A goodbye, such as MySQL's, is shorter. */
+#define SERVED_QUESTION_BYTES 8
+
 struct served_loss {
 	int64_t lost; /* 0: nothing */
 	int64_t all; /* requests; for TCP, sessions */
@@ -106,8 +109,12 @@ struct served_loss {
 struct served_delay {
 	int64_t requests; /* 0: they are not */
 	int64_t ms; /* the mean of the last ones */
-	int64_t before_ms;
+	int64_t before_ms; /* 0: unknown */
+	int64_t span_ms;
 };
+
+/* A shorter response time is never a delay. */
+#define SERVED_DELAY_MS 2000
 
 /* Readings of one row. The judge gets the increase from `previous` to `last`. Tables and metrics
  * show rates, which they take from `first`. */
@@ -125,7 +132,6 @@ struct served_readings {
 	bool never_succeeded; /* `success` is the start of the process */
 	bool is_stalled; /* a server keeps taking requests, and has not responded for a while */
 	bool is_waiting; /* a server has responded to none of its latest requests, however few */
-	struct served_delay delay;
 	int64_t quick_connects; /* since the last poll at which connecting was slow */
 	int64_t quick_responses; /* likewise */
 	int64_t unqueued; /* requests since the last poll that saw a queue */
@@ -180,3 +186,8 @@ int64_t requests_count_answered(const struct served_counts *counts);
 /* Adds a reading of a server to the last one of its backend. */
 void requests_add_server(struct served_readings *backend, struct served_silence *silence,
 			 const struct hap_row *server, bool comparable);
+
+/* The mean of the requests between two readings of one of HAProxy's averages; -1: there were none. */
+int64_t requests_recent_mean(int64_t mean_before, int64_t requests_before, int64_t mean,
+			     int64_t requests);
+int64_t requests_response_ms(const struct served_counts *before, const struct served_counts *now);

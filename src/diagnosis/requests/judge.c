@@ -47,7 +47,7 @@
 #define RECENT_MS (10.0 * CLOCK_MINUTE_MS)
 #define SUM_MOST  INT64_C(100000000000000)
 
-static struct judge_sum judge_plus(struct judge_sum a, struct judge_sum b)
+struct judge_sum judge_plus(struct judge_sum a, struct judge_sum b)
 {
 	return (struct judge_sum){ MIN(a.failed + b.failed, SUM_MOST), MIN(a.all + b.all, SUM_MOST),
 				   MIN(a.ms + b.ms, SUM_MOST) };
@@ -362,9 +362,8 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 		share >= l->steady && judge_excess(sum, l->steady) >= (waits ? 2 : 1) * needed;
 	const bool is_known_high = MIN(share, l->usual) >= l->steady;
 	const bool is_enough = !waits || sum.failed >= QUICK_LEAST || share >= HIGH_SHARE;
-	const bool has_risen =
-		is_enough && share >= l->rise &&
-		(is_final || judge_is_rise(j, judge_difference(j->usual, sum)));
+	const bool has_risen = is_enough && share >= l->rise &&
+			       (is_final || judge_is_rise(j, judge_difference(j->usual, sum)));
 	const bool is_streak = share >= TOTAL_SHARE && sum.ms >= CRITICAL_MS;
 	if (is_known_high || ((is_high || has_risen) && (has_lasted || is_streak)))
 		return SEVERITY_WARNING;

@@ -90,6 +90,8 @@ double judge_usual(const struct judge *judge);
 /* Whether the requests of one poll hint at a fault, even if they are too few for an alarm. */
 bool judge_is_suspect(const struct judge *judge, struct judge_sum increase);
 
+struct judge_sum judge_plus(struct judge_sum a, struct judge_sum b);
+
 /* Log-likelihood ratios: that two sums differ in their share, and that one exceeds a share. */
 double judge_difference(struct judge_sum a, struct judge_sum b);
 double judge_excess(struct judge_sum sum, double share);

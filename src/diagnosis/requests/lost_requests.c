@@ -11,7 +11,6 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "diagnosis/requests/peers.h"
 #include "model/names.h"
 #include "model/profile.h"
 
@@ -322,8 +321,6 @@ static bool lost_requests_should_answer(const struct served_side *side, int64_t 
 
 /* Other balancers knock once or twice a second, and send nothing. */
 #define KNOCKS_A_SECOND 2
-/* The shortest question: PostgreSQL's for TLS. */
-#define QUESTION_BYTES 8
 
 static int64_t lost_requests_count_mute(const struct served_side *side,
 					const struct served_counts *before, int64_t silent)
@@ -343,7 +340,7 @@ static int64_t lost_requests_count_mute(const struct served_side *side,
 	if (requests_increase(before, now, SERVED_BYTES_OUT) > 0)
 		return silent;
 	if (now->of[SERVED_BYTES_OUT] > 0)
-		return got >= QUESTION_BYTES * ended ? ended : silent;
+		return got >= SERVED_QUESTION_BYTES * ended ? ended : silent;
 	const int64_t cut = requests_increase(before, now, SERVED_CUT);
 	return lost_requests_should_answer(side, cut, ended) ? silent : 0;
 }
@@ -425,10 +422,8 @@ static int64_t lost_requests_since_success(const struct served_readings *reading
 	return MAX(readings->last.of[count] - MAX(readings->success.of[count], 0), 0);
 }
 
-/* Responses are delayed if so many in a row take this long, and so many times as long as before. */
+/* Responses are delayed if so many in a row are. */
 #define DELAY_LEAST 8
-#define DELAY_MS    2000
-#define DELAY_TIMES 10
 
 #define QUICK_CONNECT_MS 500
 #define QUICK_LEAST      10
@@ -441,8 +436,8 @@ static void lost_requests_note_connects(struct served_readings *readings, const 
 		return;
 	const int64_t before = last[SERVED_REQUESTS] - last[SERVED_OPEN];
 	const int64_t ended = now[SERVED_REQUESTS] - now[SERVED_OPEN];
-	const int64_t ms =
-		peers_recent_mean(last[SERVED_CONNECT_MS], before, now[SERVED_CONNECT_MS], ended);
+	const int64_t ms = requests_recent_mean(last[SERVED_CONNECT_MS], before,
+						now[SERVED_CONNECT_MS], ended);
 	readings->quick_connects =
 		ms >= 0 && ms < QUICK_CONNECT_MS ? readings->quick_connects + ended - before : 0;
 }
@@ -450,36 +445,18 @@ static void lost_requests_note_connects(struct served_readings *readings, const 
 void requests_note_delay(struct served_readings *readings, const struct served_counts *now,
 			 bool has_queue, bool comparable)
 {
-	const struct served_counts *last = &readings->last;
-	struct served_delay *delay = &readings->delay;
-	if (comparable && last->ms >= 0)
-		lost_requests_note_connects(readings, now->of);
-	else
-		readings->quick_connects = readings->quick_responses = 0;
-	const int64_t requests = MAX(now->of[SERVED_REQUESTS] - last->of[SERVED_REQUESTS], 0);
-	if (comparable && last->ms >= 0 && !has_queue)
-		readings->unqueued = MIN(readings->unqueued + requests, SERVED_MOST);
-	else
-		readings->unqueued = 0;
-	if (!comparable || last->ms < 0 || now->of[SERVED_ERRORS] < 0) {
-		*delay = (struct served_delay){ 0 };
+	if (!comparable || readings->last.ms < 0) {
+		readings->quick_connects = readings->quick_responses = readings->unqueued = 0;
 		return;
 	}
-	const int64_t ms = peers_recent_mean(last->of[SERVED_MEAN_MS], last->of[SERVED_REQUESTS],
-					     now->of[SERVED_MEAN_MS], now->of[SERVED_REQUESTS]);
-	if (ms < 0)
-		return;
-	readings->quick_responses =
-		ms < DELAY_MS / 2 ? MIN(readings->quick_responses + requests, SERVED_MOST) : 0;
-	if (delay->requests == 0)
-		delay->before_ms = last->of[SERVED_MEAN_MS];
-	if (ms < DELAY_MS || ms / DELAY_TIMES < delay->before_ms ||
-	    last->of[SERVED_REQUESTS] < LOST_LEAST) {
-		*delay = (struct served_delay){ 0 };
-		return;
-	}
-	delay->requests += requests;
-	delay->ms = ms;
+	lost_requests_note_connects(readings, now->of);
+	const int64_t requests = requests_increase(&readings->last, now, SERVED_REQUESTS);
+	readings->unqueued = has_queue ? 0 : MIN(readings->unqueued + requests, SERVED_MOST);
+	const int64_t ms = requests_response_ms(&readings->last, now);
+	if (ms >= SERVED_DELAY_MS / 2)
+		readings->quick_responses = 0;
+	else if (ms >= 0 && now->of[SERVED_ERRORS] >= 0)
+		readings->quick_responses = MIN(readings->quick_responses + requests, SERVED_MOST);
 }
 
 bool requests_are_undecided(const struct served_side *side)
@@ -489,7 +466,7 @@ bool requests_are_undecided(const struct served_side *side)
 		return false;
 	if (r->is_stalled && requests_count_hanging(side).lost == 0)
 		return true;
-	if (r->delay.requests > 0 && r->delay.requests < DELAY_LEAST)
+	if (side->delay.requests > 0 && side->delay.requests < DELAY_LEAST)
 		return true;
 	const int64_t failed = MAX(lost_requests_since_success(r, SERVED_ERRORS),
 				   lost_requests_since_success(r, SERVED_UNCONNECTED));
@@ -516,9 +493,8 @@ enum severity requests_loss_severity(const struct served_loss *loss)
 static bool lost_requests_is_used(const struct hap_row *row)
 {
 	int64_t last_s = row->numbers[HAP_LASTSESS];
-	return row->numbers[HAP_STOT] >= LOST_LEAST &&
-	       (row->numbers[HAP_SCUR] > 0 || row->numbers[HAP_RATE] > 0 ||
-		(last_s >= 0 && last_s < 60));
+	return row->numbers[HAP_SCUR] > 0 || row->numbers[HAP_RATE] > 0 ||
+	       (last_s >= 0 && last_s < 60);
 }
 
 /* HAProxy's time in a queue includes the first attempt of a request that is sent once more. */
@@ -536,14 +512,13 @@ static int64_t lost_requests_recent_ms(const struct served_side *side)
 	const struct served_readings *r = side->readings;
 	if (r == NULL || requests_span_ms(r) < 0 || r->first.of[SERVED_MEAN_MS] < 0)
 		return -1;
-	return peers_recent_mean(r->first.of[SERVED_MEAN_MS], r->first.of[SERVED_REQUESTS],
-				 r->last.of[SERVED_MEAN_MS], r->last.of[SERVED_REQUESTS]);
+	return requests_response_ms(&r->first, &r->last);
 }
 
 int64_t requests_slow_mean_ms(const struct served_side *side)
 {
 	const int64_t recent_ms = lost_requests_recent_ms(side);
-	return recent_ms >= DELAY_MS ? recent_ms : -1;
+	return recent_ms >= SERVED_DELAY_MS ? recent_ms : -1;
 }
 
 static bool lost_requests_is_quick_again(const struct served_way *way,
@@ -571,9 +546,11 @@ int64_t requests_level(const struct served_way *way, const struct served_side *s
 	const struct hap_row *row = side->proxy->row;
 	bool is_mean = way->limit == 0;
 	if (way->level == HAP_RTIME && row->type == way->type && side->readings != NULL &&
-	    side->readings->delay.requests >= DELAY_LEAST && lost_requests_is_used(row))
-		return side->readings->delay.ms;
-	if (way->level == 0 || row->type != way->type || (is_mean && !lost_requests_is_used(row)) ||
+	    side->delay.requests >= DELAY_LEAST && side->readings->quick_responses == 0 &&
+	    lost_requests_is_used(row))
+		return side->delay.ms;
+	if (way->level == 0 || row->type != way->type ||
+	    (is_mean && (row->numbers[HAP_STOT] < LOST_LEAST || !lost_requests_is_used(row))) ||
 	    (way->level == HAP_QTIME && !lost_requests_had_queue(side)) ||
 	    lost_requests_is_quick_again(way, side))
 		return -1;

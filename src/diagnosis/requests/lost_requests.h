@@ -86,6 +86,7 @@ struct served_side {
 	const struct request_series *series; /* of its name; NULL: there is none */
 	enum severity level; /* of the failures in that */
 	double usual; /* their usual share */
+	struct served_delay delay; /* in that series */
 	bool is_current; /* its account leaves out what came before the last change of level */
 };
 
@@ -103,7 +104,7 @@ int64_t requests_count_errors(const struct served_counts *before, const struct s
 /* Whether requests are failing, waiting or slow, but too few so far to be sure: another reading will decide. */
 bool requests_are_undecided(const struct served_side *side);
 
-/* Notes whether the responses since the last reading were far slower than before. Call it before requests_add(). */
+/* Counts the requests that have not had to wait. Call it before requests_add(). */
 void requests_note_delay(struct served_readings *readings, const struct served_counts *now,
 			 bool has_queue, bool comparable);
 

@@ -5,6 +5,12 @@
 
 #include <sys/param.h>
 
+#include "base/clock.h"
+
+/* A delayed response takes so many times the mean of at least so many earlier ones. */
+#define DELAY_TIMES 10
+#define MEAN_LEAST  10
+
 /* A rule that has denied so many requests since HAProxy's start, and let none pass, is wrong. */
 #define DENIED_LEAST 15
 
@@ -55,6 +61,11 @@ struct request_increase request_series_count(const struct served_side *side, int
 		more.all += requests_increase(before, now, early);
 	if (side->proxy->row->type == HAP_FRONTEND)
 		more.all += requests_increase(before, now, SERVED_DROPPED);
+	more.timing.ms = requests_response_ms(before, now);
+	if (more.timing.ms >= 0 && now->of[SERVED_ERRORS] >= 0)
+		more.timing.requests = requests_increase(before, now, SERVED_REQUESTS);
+	if (before->of[SERVED_REQUESTS] >= MEAN_LEAST)
+		more.timing.before_ms = MAX(before->of[SERVED_MEAN_MS], 1);
 
 	/* A TCP session is counted when it begins. That is no success while none gets a response. */
 	const bool is_in_doubt = requests_increase(before, now, SERVED_RETRIED) > 0 ||
@@ -120,6 +131,8 @@ void request_series_merge(struct request_increase *round, const struct request_i
 	round->all = MIN(round->all + more->all, SERVED_MOST);
 	for (size_t i = 0; i < SERVED_WAYS; i++)
 		round->lost[i] = MIN(round->lost[i] + more->lost[i], SERVED_MOST);
+	if (more->timing.ms >= round->timing.ms)
+		round->timing = more->timing;
 	round->is_hanging |= more->is_hanging;
 	round->is_waiting |= more->is_waiting;
 	round->has_bad_server |= more->has_bad_server;
@@ -189,12 +202,28 @@ static void request_series_name(struct request_series *s, const struct request_i
 		s->dominant = heaviest;
 }
 
+/* A delay that has stayed for a day is how the service works now. */
+static void request_series_time(struct served_delay *delay, const struct request_increase *round)
+{
+	const struct served_delay *more = &round->timing;
+	delay->span_ms = delay->requests == 0 ? 0 : delay->span_ms + round->ms;
+	if (more->requests == 0)
+		return;
+	if (more->before_ms > 0 && (delay->requests == 0 || delay->span_ms >= CLOCK_DAY_MS))
+		delay->before_ms = more->before_ms;
+	const bool is_slow = more->ms >= SERVED_DELAY_MS && delay->before_ms > 0 &&
+			     more->ms / DELAY_TIMES >= delay->before_ms;
+	delay->requests = is_slow ? MIN(delay->requests + more->requests, SERVED_MOST) : 0;
+	delay->ms = more->ms;
+}
+
 void request_series_add(struct request_series *s, const struct request_increase *round,
 			enum judge_pace pace)
 {
 	const int64_t failed = request_series_failed(round);
 	const bool was_alarmed = judge_is_alarmed(s->tracks);
 	request_series_name(s, round, failed);
+	request_series_time(&s->delay, round);
 	request_series_feed(s, round, pace, judge_add);
 	if (was_alarmed && !judge_is_alarmed(s->tracks))
 		s->past = s->dominant;

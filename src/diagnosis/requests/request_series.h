@@ -16,6 +16,8 @@ struct request_increase {
 	int64_t ms;
 	int64_t all;
 	int64_t lost[SERVED_WAYS]; /* by the index of the way */
+	struct served_delay
+		timing; /* the responses of the slowest HAProxy, whether delayed or not */
 	bool is_hanging; /* as in struct judge_policy */
 	bool has_bad_server; /* likewise */
 	bool is_waiting; /* a server is silent, but may not have been for long enough to hang */
@@ -40,6 +42,7 @@ struct request_series {
 	float weights[SERVED_WAYS];
 	double tolerated; /* as in struct judge_policy */
 	int64_t response_ms; /* the usual response time; -1: unknown */
+	struct served_delay delay;
 	int64_t alarm_ms; /* when its last alarm began; 0: unknown */
 	bool is_failing_over; /* only servers that are about to leave the rotation lose requests */
 	bool was_brief; /* its responses have been, so it serves no streams */

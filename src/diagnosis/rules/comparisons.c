@@ -15,7 +15,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/changes/unstable.h"
-#include "diagnosis/requests/peers.h"
+#include "diagnosis/requests/outliers.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
@@ -63,35 +63,36 @@ static struct problem *comparisons_add_worse(struct rule_context *ctx, size_t ro
 }
 
 static void comparisons_add_outlier(struct rule_context *ctx, size_t row, int64_t slow_ms,
-				    const struct peer_finding *f)
+				    const struct outlier_finding *f)
 {
-	static const char *const states[PEER_FAULT_COUNT] = {
-		[PEER_ERRORS] = "failing far more requests",
-		[PEER_SLOW] = "far slower",
-		[PEER_REJECTED] = "returning far more 4xx",
-		[PEER_ABORTED] = "losing far more clients",
+	static const char *const states[OUTLIER_FAULTS] = {
+		[OUTLIER_ERRORS] = "failing far more requests",
+		[OUTLIER_SLOW] = "far slower",
+		[OUTLIER_REJECTED] = "returning far more 4xx",
+		[OUTLIER_ABORTED] = "losing far more clients",
 	};
-	static const char *const fates[PEER_FAULT_COUNT] = {
-		[PEER_ERRORS] = "failed",
-		[PEER_SLOW] = "slow",
-		[PEER_REJECTED] = "returned 4xx",
-		[PEER_ABORTED] = "aborted",
+	static const char *const fates[OUTLIER_FAULTS] = {
+		[OUTLIER_ERRORS] = "failed",
+		[OUTLIER_SLOW] = "slow",
+		[OUTLIER_REJECTED] = "returned 4xx",
+		[OUTLIER_ABORTED] = "aborted",
 	};
 	struct problem *p = comparisons_add_worse(ctx, row, states[f->fault]);
 	if (p == NULL)
 		return;
-	if (f->bad > 0)
+	if (f->own.failed > 0)
 		p->evidence = proxy_views_evidence(ctx, &ctx->cluster->proxies[row],
-						   fates[f->fault], f->bad, f->requests);
+						   fates[f->fault], f->own.failed, f->own.all);
 	/* Slow responses arrive, unlike those of a server that is backed up. */
-	if (f->fault != PEER_SLOW || f->bad == 0)
+	if (f->fault != OUTLIER_SLOW || f->own.failed == 0)
 		service_path_mark_losing(ctx, p, SEVERITY_WARNING);
-	p->said.why = f->fault == PEER_SLOW
-			      ? rules_words(ctx, "its responses take ", CLOCK_DURATION(slow_ms))
-			      : rules_text(ctx,
-					   "%" PRId64 " of %" PRId64 " requests, against %" PRId64
-					   " of %" PRId64,
-					   f->bad, f->requests, f->peers_bad, f->peers_requests);
+	p->said.why =
+		f->fault == OUTLIER_SLOW
+			? rules_words(ctx, "its responses take ", CLOCK_DURATION(slow_ms))
+			: rules_text(ctx,
+				     "%" PRId64 " of %" PRId64 " requests, against %" PRId64
+				     " of %" PRId64,
+				     f->own.failed, f->own.all, f->peers.failed, f->peers.all);
 }
 
 static const char *comparisons_lapse_evidence(struct rule_context *ctx, size_t row)
@@ -163,21 +164,21 @@ void rule_server_outlier(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
 	for (size_t i; slices_next(&ctx->slices, ctx->acks == NULL ? 0 : c->service_count, &i);) {
-		struct peer_readings *readings[PEERS_MAX];
-		const struct peer_group group =
+		struct outlier_server *readings[PEERS_MAX];
+		const struct outlier_group group =
 			history_peers(ctx->acks, c, &c->services[i], readings);
 		for (size_t k = 0; k < group.count; k++) {
-			const struct peer_finding finding = peers_judge(&group, k);
+			const struct outlier_finding finding = outliers_find(&group, k);
 			const size_t row = c->services[i].first_server + k;
 			int64_t waited_ms;
-			if (finding.verdict == PEER_OUTLIER)
-				comparisons_add_outlier(ctx, row, readings[k]->recent_ms, &finding);
+			if (finding.verdict == OUTLIER_PROVEN)
+				comparisons_add_outlier(ctx, row, readings[k]->slow_ms, &finding);
 			else if (comparisons_is_backed_up(ctx, &c->services[i], row, &waited_ms))
 				comparisons_add_outlier(
 					ctx, row, waited_ms,
-					&(struct peer_finding){ .fault = PEER_SLOW });
+					&(struct outlier_finding){ .fault = OUTLIER_SLOW });
 			else if (unstable_lags(ctx->acks, c, row) &&
-				 !peers_has_own_clients(&group, k))
+				 !outliers_has_own_clients(&group, k))
 				comparisons_add_lagging(ctx, row);
 		}
 		for (size_t k = 0; k < c->services[i].servers_total; k++)

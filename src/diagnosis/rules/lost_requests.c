@@ -533,7 +533,7 @@ static const char *lost_requests_compare(struct rule_context *ctx, const struct 
 	const char *now = rules_text(ctx, percent < 10 ? "%.2g%% fail" : "%.0f%% fail", percent);
 	if (side->series->tolerated > 0)
 		return rules_text(ctx, "%s, %g%% tolerated", now, side->series->tolerated * 100);
-	if (loss->usual == 0 || ctx->history == NULL)
+	if (loss->usual == 0)
 		return NULL;
 	return rules_text(ctx, "%s, usually %.2g%%", now, (double)loss->usual / 10);
 }

@@ -27,8 +27,11 @@ static uint64_t requests_file_hash_alarms(const struct history *history)
 	uint64_t hash = 0;
 	for (size_t i = 0; i < history->courses.count; i++) {
 		const struct course *course = history->courses.items[i];
-		if (judge_is_alarmed(course->series.tracks))
-			hash = hash_mix(hash + i, course->series.tracks->level);
+		for (size_t k = 0; k < REQUEST_TRACKS; k++) {
+			const struct judge *track = &course->series.tracks[k];
+			if (judge_is_alarmed(track))
+				hash = hash_mix(hash + i * REQUEST_TRACKS + k, track->level);
+		}
 	}
 	return hash;
 }
