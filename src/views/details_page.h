@@ -144,6 +144,9 @@ void details_clients(struct details *d, const struct cluster_service *service, c
 /* What a backend is taken to be for, why, and how to override that. */
 void details_proxy_add_purpose(struct details *d, const struct cluster_service *s);
 
+/* Plots a backend's share of failed requests above its usual one, on one scale, if any fail. */
+void details_proxy_add_failures(struct details *d, const struct cluster_service *s);
+
 /* How that row stands: a backend as people have the service. */
 enum mark details_proxy_mark(const struct details *d, size_t index);
 const char *details_proxy_word(const struct details *d, size_t index);
