@@ -60,7 +60,8 @@ static bool read_once_has_suspect(const struct history *history, const struct cl
 			continue;
 		const struct served_side side =
 			history_side(history, cluster, service->backend_row);
-		if (requests_are_undecided(&side))
+		if (requests_are_undecided(&side) ||
+		    (side.series != NULL && judge_is_undecided(side.series->tracks)))
 			return true;
 		const struct outlier_group group =
 			history_peers(history, cluster, service, readings);

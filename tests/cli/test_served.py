@@ -401,7 +401,7 @@ class Recorded(Case):
         for _ in range(2):
             self.assertIn("web: 30 of 60 requests failed", self.snapshot("application-errors", "Name: HAProxy"))
 
-    def play(self, name, polls, items=""):
+    def play(self, name, polls, items="", has_state=True):
         """Each poll is a minute's PID, requests and errors. Returns what the last check says."""
         totals, path = {}, pathlib.Path(self.folder, name)
         config = pathlib.Path(self.folder, "holter.conf")
@@ -412,10 +412,10 @@ class Recorded(Case):
             counters = f"{requests},{requests},{requests - errors},{errors}"
             path.write_text(f"Name: HAProxy\nPid: {pid}\nUptime_sec: {uptime}\n\n# pxname,svname,status,type,stot,req_tot,hrsp_2xx,hrsp_5xx,\n"
                             f"web,a,UP,2,{counters},\nweb,BACKEND,UP,1,{counters},\n\n", encoding="utf-8")
-            result = run("check", f"--config={config}", f"--state={path}.state")
+            state = pathlib.Path(f"{path}.state" if has_state else f"{path}.home/holter/counted")
+            result = run("check", f"--config={config}", *[f"--state={state}"] * has_state, env={"XDG_STATE_HOME": f"{path}.home"})
             if result.returncode == 3:
                 return result.stdout + result.stderr
-            state = pathlib.Path(f"{path}.state")
             state.write_text(state.read_text(encoding="utf-8").replace("\nclocks", "\nno-clocks"), encoding="utf-8")
             self.make_older(state)
         return result.stdout
@@ -423,6 +423,28 @@ class Recorded(Case):
     def test_the_usual_share_survives_a_reload(self):
         self.assertRegex(self.play("same", [(7, 2000, 120), (8, 1000, 60)]), "^CLUSTER OK.*web")
         self.assertRegex(self.play("worse", [(7, 2000, 40), (8, 1000, 310), (9, 100, 31)]), "^CLUSTER CRITICAL.*31% fail, usually 2%")
+
+    def test_a_check_has_the_same_verdict_with_and_without_state(self):
+        for n, (first, errors, items, wanted) in enumerate((
+                ((2000, 120), 60, "", "OK.*6% of"), ((500, 30), 60, "", "OK.*6% of"), ((0, 0), 60, "", "OK.*6% of"), ((2000, 280), 140, "", "WARNING"),
+                ((2000, 10), 50, "", "WARNING"), ((2000, 40), 310, "", "CRITICAL.*31% fail, usually 2%"), ((2000, 40), 150, '"w*=20%"', "OK"))):
+            for has_state in (True, False):
+                self.assertRegex(self.play(f"{n}{has_state}", [(7, *first), (7, 1000, errors)], items, has_state), "^CLUSTER " + wanted)
+
+    def test_a_slow_backend_and_a_bad_server_outlast_a_reload_and_each_check(self):
+        for name, mean_ms, rejects, wanted in (("slow", 3000, False, "responses are taking"), ("bad", 20, True, "web/a is returning far more 4xx")):
+            path = pathlib.Path(self.folder, name)
+            for pid, uptime, count, is_faulty in ((7, 600, 900, False), (8, 30, 100, True), (8, 90, 200, True), (9, 1, 2, True), (10, 30, 100, False)):
+                bad, ms = count * (rejects and is_faulty), mean_ms if is_faulty else 20
+                rows = "".join(f"web,{server},UP,{kind},{n},{n},{n - blamed},{blamed},0,{ms},0,\n"
+                               for server, kind, n, blamed in (("a", 2, count, bad), ("b", 2, count, 0), ("BACKEND", 1, 2 * count, bad)))
+                path.write_text(f"Name: HAProxy\nPid: {pid}\nUptime_sec: {uptime}\n\n"
+                                f"# pxname,svname,status,type,stot,req_tot,hrsp_2xx,hrsp_4xx,hrsp_5xx,rtime,lastsess,\n{rows}\n", encoding="utf-8")
+                state = pathlib.Path(f"{path}.state")
+                said = run("check", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=exec:cat {path}", f"--state={state}").stdout
+                self.assertEqual(wanted in said, is_faulty, (pid, said))
+                state.write_text(state.read_text(encoding="utf-8").replace("\nclocks", "\nno-clocks"), encoding="utf-8")
+                self.make_older(state)
 
     def test_a_declared_share_sets_the_limit(self):
         for n, (items, errors, wanted) in enumerate((

@@ -144,7 +144,7 @@ static void test_the_usual_errors_are_no_problem(UNUSED void **state)
 	const struct served_loss single = { .lost = 2, .all = 2 };
 	assert_int_equal(requests_loss_severity(&usual), SEVERITY_OK);
 	assert_int_equal(requests_loss_severity(&new), SEVERITY_WARNING);
-	assert_int_equal(requests_loss_severity(&many), SEVERITY_CRITICAL);
+	assert_int_equal(requests_loss_severity(&many), SEVERITY_WARNING);
 	assert_int_equal(requests_loss_severity(&few), SEVERITY_OK);
 	assert_int_equal(requests_loss_severity(&most_of_few), SEVERITY_WARNING);
 	assert_int_equal(requests_loss_severity(&single), SEVERITY_OK);

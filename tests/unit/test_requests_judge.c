@@ -141,6 +141,28 @@ static void a_steady_share_has_its_level(void **state)
 	}
 }
 
+/* A check polls for up to seven seconds. */
+static enum severity check_once(double usual, double share)
+{
+	struct backend b = { .rate = 40, .policy.pace = JUDGE_ONCE };
+	judge_seed(&b.judge, draw(&b, usual, 3600), &b.policy);
+	for (int poll = 0; poll < 7 && (poll == 0 || judge_is_undecided(&b.judge)); poll++)
+		judge_add(&b.judge, draw(&b, share, 1), &b.policy);
+	return b.judge.level;
+}
+
+static void a_single_check_tells_a_steady_share_from_a_rise(void **state)
+{
+	int alarms = 0;
+	int misses = 0;
+	for (int trial = 0; trial < TRIALS; trial++) {
+		alarms += check_once(0.06, 0.06) >= SEVERITY_WARNING;
+		misses += check_once(0.06, 0.3) != SEVERITY_CRITICAL;
+	}
+	assert_in_range(alarms, 0, TRIALS / 100);
+	assert_in_range(misses, 0, TRIALS / 100);
+}
+
 static void a_bad_release_never_becomes_usual(void **state)
 {
 	struct backend b = begin(10, 0.005);
@@ -193,6 +215,7 @@ int main(void)
 		cmocka_unit_test(a_bad_release_never_becomes_usual),
 		cmocka_unit_test(a_burst_expires_only_without_requests),
 		cmocka_unit_test(a_periodic_check_waits_out_a_scan_but_not_a_lost_route),
+		cmocka_unit_test(a_single_check_tells_a_steady_share_from_a_rise),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -459,6 +459,13 @@ struct judge_sum judge_segment(const struct judge *j)
 	return judge_range(j, j->is_total ? judge_find_streak(j) : 0, j->count);
 }
 
+bool judge_is_undecided(const struct judge *j)
+{
+	const struct judge_sum sum = judge_segment(j);
+	return j->level < SEVERITY_CRITICAL && sum.failed >= FEW_LEAST &&
+	       judge_ratio(sum) >= HIGH_SHARE && sum.all < HIGH_USUAL_LEAST && sum.ms < SPARSE_MS;
+}
+
 double judge_usual(const struct judge *j)
 {
 	const struct judge_sum segment = judge_segment(j);

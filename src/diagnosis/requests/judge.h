@@ -84,6 +84,9 @@ void judge_close(struct judge *judge);
 /* The requests since the last change; of a total loss, those since it became total. */
 struct judge_sum judge_segment(const struct judge *judge);
 
+/* Whether a high share rests on so few requests that the next seconds may raise its level. */
+bool judge_is_undecided(const struct judge *judge);
+
 /* The usual share, which includes the segment unless that is an alarm or a burst. */
 double judge_usual(const struct judge *judge);
 

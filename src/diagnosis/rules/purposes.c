@@ -12,6 +12,7 @@
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/requests/request_series.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
 #include "diagnosis/rules/list.h"
@@ -265,6 +266,26 @@ void rule_backend_unknown(struct rule_context *ctx)
 	map_done(&declared);
 }
 
+/* With a known cause, this many requests without a route count even before any share is usual. */
+#define REFUSED_LEAST 10
+#define REFUSED_SHARE 0.05
+
+static bool purposes_is_refusing(const struct rule_context *ctx, const char *frontend)
+{
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		const struct request_series *series = ctx->haproxy.sides[i].series;
+		if (series == NULL ||
+		    requests_way_at(series->dominant)->code != PROBLEM_NO_BACKEND ||
+		    !same_text(ctx->haproxy.sides[i].proxy->row->proxy, frontend))
+			continue;
+		const struct judge *judge = series->tracks;
+		const struct judge_sum sum = judge_segment(judge);
+		return judge->usual.failed == 0 && sum.failed >= REFUSED_LEAST &&
+		       judge_ratio(sum) >= REFUSED_SHARE;
+	}
+	return false;
+}
+
 static void purposes_add_dead_end(struct rule_context *ctx, const struct network_host *host,
 				  const struct network_dead_end *entry)
 {
@@ -291,10 +312,11 @@ static void purposes_add_dead_end(struct rule_context *ctx, const struct network
 	/* The file may not be loaded, so only refused requests prove an outage. It is total for the
 	 * entry's site, however small that site's share of the frontend is. */
 	const size_t at = hops_at(ctx, p->hop, CODES(ANY_LOST_REQUESTS));
-	if (at == PROBLEM_NO_CAUSE)
+	const struct problem *loss = at == PROBLEM_NO_CAUSE ? NULL : &ctx->items[at];
+	if (loss == NULL && !purposes_is_refusing(ctx, entry->frontend))
 		return;
-	const struct problem *loss = &ctx->items[at];
-	if (loss->id == PROBLEM_NO_BACKEND && !loss->over && loss->severity >= SEVERITY_WARNING)
+	if (loss == NULL ||
+	    (loss->id == PROBLEM_NO_BACKEND && !loss->over && loss->severity >= SEVERITY_WARNING))
 		service_path_mark_losing(ctx, p, SEVERITY_CRITICAL);
 	grade_by_hop(p, ctx->path, service_path_hop_of(ctx, p));
 }
