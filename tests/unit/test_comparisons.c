@@ -72,7 +72,7 @@ static void a_server_that_rejects_everything_stands_out_until_it_recovers(void *
 		assert_int_equal(bench_round(&b, HAP_HRSP_2XX, 10), OUTLIER_NONE);
 	assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 10), OUTLIER_UNDECIDED);
 	assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 10), OUTLIER_PROVEN);
-	assert_int_equal(bench_round(&b, HAP_HRSP_2XX, 11), OUTLIER_NONE);
+	assert_int_equal(bench_round(&b, HAP_HRSP_2XX, 10), OUTLIER_NONE);
 }
 
 static void late_responses_are_compared_with_the_peers_earlier_ones(void **state)

@@ -109,7 +109,7 @@ static void a_fault_is_not_diluted_by_the_time_before_it_and_ends_with_successes
 	assert_int_equal(finding.verdict, OUTLIER_PROVEN);
 	assert_int_equal(finding.own.all, 20);
 	assert_int_equal(finding.peers.all, 40);
-	backend_serve(&b, HAP_HRSP_2XX, 5);
+	backend_serve(&b, HAP_HRSP_2XX, 4);
 	assert_int_equal(outliers_find(&b.group, 0).verdict, OUTLIER_PROVEN);
 	backend_serve(&b, HAP_HRSP_2XX, 6);
 	assert_int_equal(outliers_find(&b.group, 0).verdict, OUTLIER_NONE);
@@ -160,7 +160,8 @@ static void an_outlier_stays_one_through_a_reload(void **state)
 	backend_open(&b);
 	backend_serve(&b, HAP_HRSP_5XX, 20);
 	for (size_t k = 0; k < SERVERS; k++) {
-		memset(b.rows[k].numbers, 0, sizeof(b.rows[k].numbers));
+		int64_t *numbers = b.rows[k].numbers;
+		numbers[HAP_STOT] = numbers[HAP_HRSP_2XX] = numbers[HAP_HRSP_5XX] = 0;
 		backend_respond(&b, k, k == 0 ? HAP_HRSP_5XX : HAP_HRSP_2XX, 1);
 	}
 	outliers_add(&b.group, 2000, true);

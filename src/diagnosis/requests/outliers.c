@@ -125,7 +125,7 @@ void outliers_clear(struct outlier_server *server, bool is_all)
 	}
 }
 
-/* Returns whether the increase adds to an alarm. */
+/* Returns whether the increase has ended an alarm. */
 static bool outliers_feed(struct outlier_track *t, struct judge_sum more, double limit)
 {
 	t->shared = judge_plus(t->shared, more);
@@ -139,20 +139,15 @@ static bool outliers_feed(struct outlier_track *t, struct judge_sum more, double
 		  &(struct judge_policy){ .pace = was_alarmed ? JUDGE_CONTINUOUS : JUDGE_ONCE,
 					  .tolerated = limit });
 	if (judge_is_alarmed(t->judge))
-		return judge_ratio(more) >= limit / 2;
-	/* A server that has recovered is a healthy peer of those that have not. */
-	if (was_alarmed)
-		t->shared.failed =
-			(int64_t)(judge_ratio(judge_segment(t->judge)) * (double)t->shared.all);
+		return false;
 	if (was_alarmed || judge_ratio(judge_segment(t->judge)) < limit ||
 	    t->judge->idle_ms >= CLOCK_MINUTE_MS)
 		outliers_acquit(t);
-	return false;
+	return was_alarmed;
 }
 
-/* Sets for each fault whether the poll adds to an alarm. */
-static void outliers_add_server(const struct outlier_group *group, size_t server,
-				int64_t elapsed_ms, bool is_active[static OUTLIER_FAULTS])
+static void outliers_count(const struct outlier_group *group, size_t server, int64_t elapsed_ms,
+			   struct judge_sum more[static OUTLIER_FAULTS])
 {
 	struct outlier_server *s = group->kept[server];
 	const struct hap_row *row = group->servers[server].row;
@@ -170,9 +165,7 @@ static void outliers_add_server(const struct outlier_group *group, size_t server
 	}
 	for (size_t fault = 0; fault < OUTLIER_FAULTS; fault++) {
 		const int64_t bad = MAX(s->last.bad[fault] - last.bad[fault], 0);
-		const struct judge_sum more = { bad, MAX(all, bad), MAX(elapsed_ms, 0) };
-		is_active[fault] =
-			outliers_feed(&s->tracks[fault], more, limits[fault].share) && s->is_read;
+		more[fault] = (struct judge_sum){ bad, MAX(all, bad), s->is_read ? elapsed_ms : 0 };
 	}
 	s->is_read = true;
 }
@@ -219,7 +212,9 @@ static struct outlier_finding outliers_compare(const struct outlier_group *group
 		f.peers = judge_plus(f.peers, peer);
 		weights += MAX(outliers_number(group->servers[i].row, HAP_WEIGHT), 1);
 	}
-	if (healthy == 0 || healthy * 2 < others)
+	if (own->is_proven && healthy * 2 >= others)
+		f.verdict = OUTLIER_PROVEN;
+	if (own->is_proven || healthy == 0 || healthy * 2 < others)
 		return f;
 
 	/* Requests beyond its part are those of a client that sticks to it. */
@@ -227,7 +222,7 @@ static struct outlier_finding outliers_compare(const struct outlier_group *group
 			    (double)MAX(outliers_number(group->servers[server].row, HAP_WEIGHT), 1);
 	if (fault == OUTLIER_ERRORS ||
 	    (!outliers_has_own_clients(group, server) && (double)own->shared.all <= 1.5 * part + 1))
-		f.verdict = own->is_proven ? OUTLIER_PROVEN : OUTLIER_UNDECIDED;
+		f.verdict = OUTLIER_UNDECIDED;
 	return f;
 }
 
@@ -235,6 +230,8 @@ static void outliers_prove(const struct outlier_group *group, size_t server,
 			   enum outlier_fault fault)
 {
 	struct outlier_track *t = &group->kept[server]->tracks[fault];
+	if (t->judge == NULL || !judge_is_alarmed(t->judge))
+		return;
 	const struct outlier_finding f = outliers_compare(group, server, fault);
 	if (f.verdict == OUTLIER_PROVEN)
 		return;
@@ -247,7 +244,7 @@ static void outliers_prove(const struct outlier_group *group, size_t server,
 
 void outliers_add(const struct outlier_group *group, int64_t elapsed_ms, bool is_from_zero)
 {
-	bool is_active[PEERS_MAX][OUTLIER_FAULTS];
+	struct judge_sum more[PEERS_MAX][OUTLIER_FAULTS];
 	for (size_t i = 0; i < group->count; i++) {
 		struct outlier_server *s = group->kept[i];
 		if (elapsed_ms < 0) {
@@ -257,11 +254,19 @@ void outliers_add(const struct outlier_group *group, int64_t elapsed_ms, bool is
 			s->last = (struct outlier_counters){ 0 };
 			s->is_read = true;
 		}
-		outliers_add_server(group, i, elapsed_ms, is_active[i]);
+		outliers_count(group, i, elapsed_ms, more[i]);
 	}
 	for (enum outlier_fault fault = 0; fault < OUTLIER_FAULTS; fault++) {
+		const double limit = limits[fault].share;
+		bool has_recovery = false;
+		for (size_t i = 0; i < group->count; i++)
+			has_recovery |= outliers_feed(&group->kept[i]->tracks[fault],
+						      more[i][fault], limit);
+		/* A server that has recovered is a healthy peer from now on. */
+		for (size_t i = 0; has_recovery && i < group->count; i++)
+			group->kept[i]->tracks[fault].shared = more[i][fault];
 		for (size_t i = 0; i < group->count; i++) {
-			if (is_active[i][fault])
+			if (more[i][fault].ms > 0 && judge_ratio(more[i][fault]) >= limit / 2)
 				outliers_prove(group, i, fault);
 		}
 		outliers_restart(group, fault);
