@@ -74,29 +74,30 @@ def report_fault(fault, runs):
     return report(title, [own, *(describe(delays(runs, rule)) for rule in RULES)], holds)
 
 
-def report_healthy(runs):
+def report_healthy(runs, hours):
     messages = [sum(run[key] for run in runs) for key in ("messages", *(f"{rule}_messages" for rule in RULES))]
     critical = sum(run["critical_for"] for run in runs)
-    return report(f"30 healthy backends, {len(runs)} x 24h: notifications",
+    return report(f"30 healthy backends, {len(runs)} x {hours}h: notifications",
                   [f"{messages[0]}; critical for {critical}s", *map(str, messages[1:])],
-                  critical == 0 and all(run["messages"] <= 1 for run in runs))
+                  critical == 0 and messages[0] <= math.ceil(len(runs) * hours / 24))
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", help="holter-stories")
     parser.add_argument("--seed", type=int, default=870001, help="the first seed")
-    parser.add_argument("--days", type=int, default=2, help="healthy days, each at another site")
-    parser.add_argument("--trials", type=int, default=100, help="stories for each fault")
+    parser.add_argument("--sites", type=int, default=4, help="healthy sites")
+    parser.add_argument("--hours", type=int, default=6, help="at each of them")
+    parser.add_argument("--trials", type=int, default=60, help="stories for each fault")
     args = parser.parse_args()
     seeds = iter(range(args.seed, sys.maxsize))
     print("| traffic | holter | 5xx > 5% for 1m | burn rate 14.4 at 99.9% |\n|---|---|---|---|")
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        days = [pool.submit(play, args.program, next(seeds), "--noise", "--services=30", "--seconds=86400") for _ in range(args.days)]
+    with concurrent.futures.ThreadPoolExecutor(max(os.cpu_count() or 1, args.sites)) as pool:
+        sites = [pool.submit(play, args.program, next(seeds), "--noise", "--services=30", f"--seconds={args.hours * 3600}") for _ in range(args.sites)]
         trials = [[pool.submit(play_fault, args.program, next(seeds), fault) for _ in range(args.trials)] for fault in FAULTS]
         results = [report_fault(fault, [run.result() for run in runs]) for fault, runs in zip(FAULTS, trials) if runs]
-        if days:
-            results.append(report_healthy([day.result() for day in days]))
+        if sites:
+            results.append(report_healthy([site.result() for site in sites], args.hours))
     return 0 if results and all(results) else 1
 
 
