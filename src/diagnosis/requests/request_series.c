@@ -179,6 +179,8 @@ void request_series_seed(struct request_series *s, const struct request_increase
 			 enum judge_pace pace)
 {
 	request_series_feed(s, totals, pace, judge_seed);
+	if (totals->timing.requests >= MEAN_LEAST)
+		s->delay.before_ms = MAX(totals->timing.ms, 1);
 }
 
 /* An alarm keeps its name until another kind of failure is twice as frequent. */
