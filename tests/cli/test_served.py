@@ -432,7 +432,8 @@ class Recorded(Case):
                 self.assertRegex(self.play(f"{n}{has_state}", [(7, *first), (7, 1000, errors)], items, has_state), "^CLUSTER " + wanted)
 
     def test_a_slow_backend_and_a_bad_server_outlast_a_reload_and_each_check(self):
-        for name, mean_ms, rejects, wanted in (("slow", 3000, False, "responses are taking"), ("bad", 20, True, "web/a is returning far more 4xx")):
+        for name, mean_ms, rejects, wanted in (("answers-slow", 3000, False, "responses are taking"),
+                                               ("server-outlier", 20, True, "web/a is returning far more 4xx")):
             path = pathlib.Path(self.folder, name)
             for pid, uptime, count, is_faulty in ((7, 600, 900, False), (8, 30, 100, True), (8, 90, 200, True), (9, 1, 2, True), (10, 30, 100, False)):
                 bad, ms = count * (rejects and is_faulty), mean_ms if is_faulty else 20
@@ -441,7 +442,7 @@ class Recorded(Case):
                 path.write_text(f"Name: HAProxy\nPid: {pid}\nUptime_sec: {uptime}\n\n"
                                 f"# pxname,svname,status,type,stot,req_tot,hrsp_2xx,hrsp_4xx,hrsp_5xx,rtime,lastsess,\n{rows}\n", encoding="utf-8")
                 state = pathlib.Path(f"{path}.state")
-                said = run("check", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=exec:cat {path}", f"--state={state}").stdout
+                said = run("check", f"--only={name}", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=exec:cat {path}", f"--state={state}").stdout
                 self.assertEqual(wanted in said, is_faulty, (pid, said))
                 state.write_text(state.read_text(encoding="utf-8").replace("\nclocks", "\nno-clocks"), encoding="utf-8")
                 self.make_older(state)
