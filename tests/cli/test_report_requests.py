@@ -160,8 +160,8 @@ class Live(Case):
             self.load(name, server.server_port)
         sources = [f"--haproxy={name}=unix:{self.folder.name}/{name}.sock" for name in "ab"]
         self.recording = f"{self.folder.name}/recordings"
-        recorder = self.start(cli_case.holter_argv("record", f"--recordings={self.recording}", "--interval=100ms", "--pacemaker=off", "--corosync=off", *sources),
-                              env={"HOME": self.folder.name})
+        recorder = self.start(cli_case.holter_argv("record", f"--recordings={self.recording}", "--interval=100ms", "--pacemaker=off", "--corosync=off",
+                                                   *sources), env={"HOME": self.folder.name})
         log = collections.Counter()
         for name, every in ("a", 25), ("a", 200), ("b", 20):
             self.load(name, server.server_port)

@@ -40,6 +40,7 @@ static struct {
 	int rate; /* requests to each server in a poll */
 	unsigned seed;
 	int64_t polls;
+	int64_t reloads;
 	int64_t failed;
 	struct built built;
 } watch;
@@ -93,6 +94,7 @@ static enum severity poll_once(const struct traffic *traffic)
 	for (size_t n = 0; n < 2; n++) {
 		struct hap_info *info = builder_haproxy(b, n == 0 ? "lb1" : "lb2");
 		info->uptime_s += watch.polls * 2;
+		info->pid += watch.reloads;
 		info->idle_percent = 90;
 		for (size_t i = 0; i < SERVERS; i++) {
 			const char *status =
@@ -185,6 +187,29 @@ static void a_periodic_check_reports_what_has_ended(void **state)
 	PLAY(10, ALL(100));
 	PLAY(5, ALL(0));
 	assert_int_equal(PLAY(1, ALL(0)), SEVERITY_WARNING);
+	end();
+}
+
+static void add_ended(void *user, const struct course *course)
+{
+	struct judge_sum *sum = user;
+	sum->all += course->ended.all;
+	sum->failed += course->ended.failed;
+}
+
+static void requests_that_hang_at_a_reload_count_as_failed(void **state)
+{
+	struct judge_sum sum = { 0 };
+	begin(4, 1);
+	watch.history->course_tap = (struct course_tap){ add_ended, &sum };
+	PLAY(10, .hangs = true);
+	assert_int_equal(sum.failed, 0);
+	memset(watch.counters, 0, sizeof(watch.counters));
+	watch.reloads++;
+	watch.rate = 0;
+	PLAY(2, ALL(0));
+	assert_int_equal(sum.failed, 40);
+	assert_int_equal(sum.all, 120);
 	end();
 }
 
@@ -333,6 +358,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_outage_ends_with_the_first_good_poll),
 		cmocka_unit_test(a_periodic_check_reports_what_has_ended),
+		cmocka_unit_test(requests_that_hang_at_a_reload_count_as_failed),
 		cmocka_unit_test(a_burst_between_two_polls_is_seen),
 		cmocka_unit_test(stray_errors_do_not_keep_an_outage_alive),
 		cmocka_unit_test(a_steady_partial_failure_does_not_flap),

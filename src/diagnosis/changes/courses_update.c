@@ -311,6 +311,14 @@ static void courses_seed(struct course *course, const struct served_side *side,
 	request_series_seed(&course->series, &totals, pace);
 }
 
+/* Requests that hang in a former process time out unseen. TCP counts a session when it begins. */
+static void courses_drop_backlog(struct history_row *own)
+{
+	const int64_t hung = own->course.backlog.hung;
+	own->course.backlog = (struct request_backlog){ 0 };
+	courses_tally(own, hung, own->served->last.of[SERVED_ERRORS] >= 0 ? hung : 0);
+}
+
 void courses_add(struct history *history, const struct cluster *cluster, size_t index,
 		 const struct course_reading *reading)
 {
@@ -342,7 +350,7 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 		course->seen_ms = 0;
 	}
 	if (!reading->is_comparable)
-		own->course.backlog = (struct request_backlog){ 0 };
+		courses_drop_backlog(own);
 	own->course.next_round = course->rounds + 1;
 	own->course.due_ms = 0;
 	course->round_ms = MAX(course->round_ms, r->last.ms);
