@@ -309,8 +309,7 @@ static void run_finish(struct action_run *run, enum action_outcome outcome, cons
 		.service_down = run->service_down,
 	};
 	if (run->stopgaps != NULL)
-		stopgap_notes_save(run->stopgaps, run->options.cluster, run->step,
-				   outcome == RUN_DONE);
+		stopgap_notes_save(run->stopgaps, run->step, outcome == RUN_DONE);
 	verify_free(run->verification);
 	run->verification = NULL;
 	const char *audit_text = text[0] == '\0'
@@ -356,7 +355,7 @@ static void run_step_done(struct action_run *run)
 	if (step->stay != NULL || step->carries_over)
 		VEC_PUSH(&run->learned, struct condition, step->until);
 	if (run->stopgaps != NULL)
-		stopgap_notes_step_done(run->stopgaps, run->options.cluster, run->step);
+		stopgap_notes_step_done(run->stopgaps, run->step);
 	if (run->options.stepped != NULL)
 		run->options.stepped(run->options.user, step);
 	run->step++;

@@ -18,6 +18,7 @@
 #include "base/text.h"
 #include "base/user.h"
 #include "diagnosis/path/vip_ban.h"
+#include "engine/stored/owners.h"
 #include "engine/stored/stopgaps.h"
 #include "model/problem.h"
 #include "model/tri.h"
@@ -44,6 +45,7 @@ struct stopgap_notes {
 	struct arena *arena;
 	const struct plan *plan;
 	struct vec items; /* struct note */
+	const char *cluster; /* the name of its file; NULL without items */
 };
 
 static bool stopgap_notes_is_node_down(const struct cluster *c, const struct cluster_proxy *server)
@@ -237,6 +239,9 @@ struct stopgap_notes *stopgap_notes_new(const struct plan *plan, const struct wo
 		else if (step->call.kind == STEP_CALL_CLEAR)
 			stopgap_notes_add_clear(notes, i);
 	}
+	if (notes->items.count > 0)
+		notes->cluster =
+			owners_claim(OWNERS_STOPGAPS(world->name), world->site, notes->arena);
 	return notes;
 }
 
@@ -299,17 +304,17 @@ static void stopgap_notes_date(const struct stopgap_notes *notes, struct stopgap
 	stopgap->by = arena_strdup(notes->arena, user_name());
 }
 
-void stopgap_notes_step_done(struct stopgap_notes *notes, const char *cluster, size_t step)
+void stopgap_notes_step_done(struct stopgap_notes *notes, size_t step)
 {
 	VEC_FOREACH (struct note, note, &notes->items) {
 		if (note->step != step || note->kind != NOTE_BEGINS)
 			continue;
 		struct arena *scratch = arena_new();
-		struct stopgaps all = stopgap_notes_load(cluster, 1, scratch);
+		struct stopgaps all = stopgap_notes_load(notes->cluster, 1, scratch);
 		stopgap_notes_date(notes, &note->stopgap);
 		note->stopgap.owner = process_tag_make(scratch);
 		stopgap_notes_apply(&all, NOTE_BEGINS, &note->stopgap);
-		stopgap_notes_write(cluster, &all);
+		stopgap_notes_write(notes->cluster, &all);
 		note->stopgap.owner = NULL;
 		arena_free(scratch);
 	}
@@ -323,13 +328,12 @@ void stopgap_notes_step_skipped(struct stopgap_notes *notes, size_t step)
 	}
 }
 
-void stopgap_notes_save(struct stopgap_notes *notes, const char *cluster, size_t steps_done,
-			bool is_verified)
+void stopgap_notes_save(struct stopgap_notes *notes, size_t steps_done, bool is_verified)
 {
 	bool has_changed = false;
 	if (notes->items.count == 0)
 		return;
-	struct stopgaps all = stopgap_notes_load(cluster, notes->items.count, notes->arena);
+	struct stopgaps all = stopgap_notes_load(notes->cluster, notes->items.count, notes->arena);
 	const bool is_back =
 		stopgap_notes_restarts(notes->plan) && steps_done == notes->plan->steps.count;
 	VEC_FOREACH (struct note, note, &notes->items) {
@@ -341,5 +345,5 @@ void stopgap_notes_save(struct stopgap_notes *notes, const char *cluster, size_t
 		has_changed |= stopgap_notes_apply(&all, kind, &note->stopgap);
 	}
 	if (has_changed)
-		stopgap_notes_write(cluster, &all);
+		stopgap_notes_write(notes->cluster, &all);
 }

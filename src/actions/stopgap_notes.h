@@ -16,13 +16,12 @@ struct world_cluster;
 struct stopgap_notes *stopgap_notes_new(const struct plan *plan, const struct world_cluster *world);
 
 /* Saves what a step has begun (engine/stored/stopgaps.h), since the process may be killed before the action ends. */
-void stopgap_notes_step_done(struct stopgap_notes *notes, const char *cluster, size_t step);
+void stopgap_notes_step_done(struct stopgap_notes *notes, size_t step);
 
 /* Notes that a step which removes a constraint was left out. */
 void stopgap_notes_step_skipped(struct stopgap_notes *notes, size_t step);
 
 /* Saves what remains after the first `steps_done` steps. `is_verified`: the action has had its result. */
-void stopgap_notes_save(struct stopgap_notes *notes, const char *cluster, size_t steps_done,
-			bool is_verified);
+void stopgap_notes_save(struct stopgap_notes *notes, size_t steps_done, bool is_verified);
 
 void stopgap_notes_free(struct stopgap_notes *notes); /* NULL is fine */

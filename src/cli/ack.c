@@ -18,6 +18,7 @@
 #include "engine/read_once.h"
 #include "engine/stored/accepted.h"
 #include "engine/stored/acks.h"
+#include "engine/stored/owners.h"
 #include "engine/stored/state.h"
 #include "model/cluster.h"
 
@@ -182,8 +183,9 @@ static void ack_suggest_subject(const struct world_cluster *wc, const struct che
 	error_tell(&warning, EXIT_SUCCESS);
 }
 
-static int ack_list(const char *cluster, struct arena *arena)
+static int ack_list(const struct world_cluster *wc, struct arena *arena)
 {
+	const char *cluster = owners_find(OWNERS_ACKS(wc->name), wc->site, arena);
 	struct error err;
 	struct history *known = NULL;
 	char reason[512];
@@ -213,7 +215,7 @@ static int ack_list(const char *cluster, struct arena *arena)
 	}
 	if (active + count == 0)
 		printf("nothing is acknowledged in %s\n",
-		       text_clean(cluster, reason, sizeof(reason)));
+		       text_clean(text_or(wc->label, wc->name), reason, sizeof(reason)));
 	return EXIT_SUCCESS;
 }
 
@@ -234,7 +236,8 @@ static int acknowledge(struct request_words *words, const struct world_cluster *
 		.by = words->by,
 		.reason = words->reason,
 	};
-	bool ok = acks_write(wc->name, &ack, arena, &known, &notice, &err);
+	bool ok = acks_write(acks_claim_name(wc->site, wc->name, arena), &ack, arena, &known,
+			     &notice, &err);
 	if (notice != NULL)
 		fprintf(stderr, "holter: %s\n", notice);
 	if (!ok) {
@@ -268,14 +271,15 @@ int ack_run(const struct settings *settings)
 	struct read_once *reading = read_once_run(settings, &options, &err);
 	if (reading == NULL)
 		return error_tell(&err, EXIT_USAGE);
-	const struct world world = read_once_world(reading);
+	const struct world_cluster *wc = read_once_world(reading).clusters;
 	int status = EXIT_SUCCESS;
 	if (words.lists)
-		status = ack_list(world.clusters[0].name, settings->arena);
+		status = ack_list(wc, settings->arena);
 	if (status == EXIT_SUCCESS && words.acknowledges)
-		status = acknowledge(&words, &world.clusters[0], settings->arena);
+		status = acknowledge(&words, wc, settings->arena);
 	if (status == EXIT_SUCCESS && words.accepts)
-		status = accept_write(settings, world.clusters[0].name);
+		status = accept_write(settings,
+				      acks_claim_name(wc->site, wc->name, settings->arena));
 	read_once_free(reading);
 	return status;
 }

@@ -593,8 +593,7 @@ static const char *check_review_world(const struct settings *settings, const str
 	for (size_t i = 0; i < world->count; i++) {
 		if (world->clusters[i].cluster == NULL)
 			continue;
-		struct findings *findings = review_quickly(settings, i, world->clusters[i].name,
-							   world->clusters[i].cluster);
+		struct findings *findings = review_quickly(settings, i, &world->clusters[i]);
 		if (findings->count > 0 && findings->items[0].severity > worst.severity) {
 			worst = findings->items[0];
 			worst.text = arena_strdup(arena, worst.text);

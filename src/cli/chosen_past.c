@@ -11,6 +11,7 @@
 #include "config/settings.h"
 #include "engine/collect_logs.h"
 #include "engine/following/past.h"
+#include "engine/stored/owners.h"
 #include "engine/stored/recordings.h"
 #include "history/archives/past.h"
 
@@ -84,8 +85,9 @@ struct past *chosen_past(const struct settings *settings, int64_t since_ms, stru
 const char *chosen_recording_path(const struct settings *settings, const char *path,
 				  struct error *err)
 {
-	const char *name = cluster_settings_name(&settings->clusters[0]);
-	return path != NULL ? path : recordings_find(settings, name, settings->arena, err);
+	const struct site site = owners_recall(&settings->clusters[0]);
+	return path != NULL ? path
+			    : recordings_find_or_default(settings, &site, settings->arena, err);
 }
 
 struct past *chosen_recording(const struct settings *settings, const char *path, int64_t since_ms,

@@ -22,6 +22,7 @@
 #include "config/settings.h"
 #include "engine/collect_logs.h"
 #include "engine/stored/recordings.h"
+#include "engine/stored/site.h"
 #include "engine/stored/state.h"
 #include "history/archives/past.h"
 #include "history/recording/normalize.h"
@@ -164,7 +165,8 @@ static bool earlier_add_cluster(const struct settings *settings,
 				struct error *err)
 {
 	const char *name = cluster_settings_name(cluster);
-	const char *folder = recordings_path(settings, name, arena, err);
+	const struct site site = site_of_settings(cluster);
+	const char *folder = recordings_path(settings, &site, arena, err);
 	if (folder == NULL)
 		return false;
 	int64_t until_ms = earlier_recorded_since(folder);

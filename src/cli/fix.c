@@ -146,6 +146,14 @@ static bool fix_lacks_units(const struct cluster *cluster)
 	return false;
 }
 
+/* A single reading cannot tell an aftermath from a fault, but a recorder has seen the cause. */
+static void fix_resume_incidents(struct fixing *f)
+{
+	const char *folder = recordings_find(f->settings, f->now->site, f->arena, NULL);
+	if (folder != NULL)
+		f->incidents = resume_incidents(folder, RECORDED_MS, clock_wall_ms());
+}
+
 static void fix_track_incidents(struct fixing *f)
 {
 	const struct problems *problems = f->now->problems;
@@ -185,6 +193,8 @@ static void fix_read(struct fixing *f)
 		fix_read_once(f);
 	if (f->announced == 0)
 		f->seen_at_first = fix_count_seen(f);
+	if (f->incidents == NULL)
+		fix_resume_incidents(f);
 	fix_track_incidents(f);
 }
 
@@ -648,15 +658,6 @@ static bool fix_await_turn(struct fixing *f, struct error *err)
 	return f->lock != -1;
 }
 
-/* A single reading cannot tell an aftermath from a fault, but a recorder has seen the cause. */
-static void fix_resume_incidents(struct fixing *f)
-{
-	const char *folder = recordings_find(
-		f->settings, cluster_settings_name(&f->settings->clusters[0]), f->arena, NULL);
-	if (folder != NULL)
-		f->incidents = resume_incidents(folder, RECORDED_MS, clock_wall_ms());
-}
-
 static int fix_begin(struct fixing *f)
 {
 	struct error err;
@@ -665,7 +666,6 @@ static int fix_begin(struct fixing *f)
 	if (f->is_unattended && !settings_bool(f->settings, OPT_PREVIEW) &&
 	    !fix_await_turn(f, &err))
 		return error_tell(&err, FIX_REFUSED);
-	fix_resume_incidents(f);
 	fix_read(f);
 	fix_follow_named(f);
 	return settings_bool(f->settings, OPT_PREVIEW) ? fix_preview(f) : fix_walk(f);

@@ -23,6 +23,8 @@
 #include "engine/read_once.h"
 #include "engine/replay/replay.h"
 #include "engine/replay/scene.h"
+#include "engine/stored/owners.h"
+#include "engine/stored/recordings.h"
 #include "history/archives/past.h"
 #include "history/incident/client_errors.h"
 #include "history/recording/numbers.h"
@@ -98,7 +100,9 @@ static int incident_read_cluster(const struct settings *settings, struct wish *w
 		return EXIT_USAGE;
 	wish->past = chosen_past(settings, wish->since_ms, err);
 	wish->live = wish->past != NULL && wish->past->document_count > 0;
-	const char *path = chosen_recording_path(settings, NULL, &none);
+	struct site site = owners_recall(&settings->clusters[0]);
+	site.is_implied &= !wish->live;
+	const char *path = recordings_find_or_default(settings, &site, settings->arena, &none);
 	struct past *recorded = path == NULL ? NULL : past_open(path, &none);
 	if (wish->live) {
 		wish->recording = recorded;

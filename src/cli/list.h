@@ -16,6 +16,7 @@ struct findings;
 struct inputs;
 struct past;
 struct settings;
+struct world_cluster;
 struct simulation;
 
 enum {
@@ -84,8 +85,8 @@ int review_files(const struct settings *settings, struct inputs *inputs);
 
 /* The findings for a live cluster, which has this number in the settings. Leaves out the scheduler's trials, which take longer.
  * The caller frees the findings. */
-struct findings *review_quickly(const struct settings *settings, size_t number, const char *name,
-				const struct cluster *cluster);
+struct findings *review_quickly(const struct settings *settings, size_t number,
+				const struct world_cluster *wc);
 
 /* Acknowledges a problem. It remains visible, dimmed, with the person and the end of the acknowledgement; checks that honour
  * acknowledgements do not count it. 0 done, 2 it could not be written. */

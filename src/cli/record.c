@@ -31,6 +31,7 @@
 #include "engine/fleet.h"
 #include "engine/replay/resume.h"
 #include "engine/source_log.h"
+#include "engine/stored/owners.h"
 #include "engine/stored/recordings.h"
 #include "history/recording/cib.h"
 #include "history/recording/keeper.h"
@@ -55,6 +56,8 @@ enum { EXIT_NOT_WRITTEN = 2 };
 
 struct recorded_cluster {
 	struct keeper *keeper;
+	const char *path; /* of the recording; NULL: there is no place for it */
+	struct site site; /* as it was last saved */
 	bool is_named; /* by the configuration, or its own name has been seen */
 	const char *link; /* its own name, if that is a link to the recording; else NULL */
 	bool troubled; /* the failure to write was reported */
@@ -127,7 +130,7 @@ static void record_learn_name(struct recorder *recorder, struct recorded_cluster
 	if (name == NULL)
 		return;
 	cluster->is_named = true;
-	const char *path = recordings_link(recorder->settings, name, recorder->arena);
+	const char *path = recordings_link(cluster->path, name, recorder->arena);
 	if (path == NULL)
 		return;
 	cluster->link = arena_strdup(recorder->arena, name);
@@ -135,14 +138,14 @@ static void record_learn_name(struct recorder *recorder, struct recorded_cluster
 		path);
 }
 
-/* The link may have been removed with the recording. */
-static void record_restore_link(const struct recorder *recorder,
-				const struct recorded_cluster *cluster)
+/* The link and the owner may have been removed with the recording. */
+static void record_restore_names(const struct recorded_cluster *cluster)
 {
+	recordings_note_owner(cluster->path, &cluster->site);
 	if (cluster->link == NULL)
 		return;
 	struct arena *arena = arena_new();
-	recordings_link(recorder->settings, cluster->link, arena);
+	recordings_link(cluster->path, cluster->link, arena);
 	arena_free(arena);
 }
 
@@ -263,6 +266,9 @@ static void record_on_changed(void *user)
 			record_save_status(keeper, form, source);
 		}
 		record_save_diagnosis(&recorder->clusters[i], &world.clusters[i]);
+		if (site_update(&recorder->clusters[i].site, world.clusters[i].site))
+			recordings_note_owner(recorder->clusters[i].path,
+					      &recorder->clusters[i].site);
 	}
 }
 
@@ -328,7 +334,7 @@ static void record_tick(void *user)
 		const struct world_cluster wc = engine_world(fleet_engine(recorder->fleet, i));
 		record_save_diagnosis(&recorder->clusters[i], &wc);
 		keeper_tick(recorder->clusters[i].keeper, record_now());
-		record_restore_link(recorder, &recorder->clusters[i]);
+		record_restore_names(&recorder->clusters[i]);
 		record_report_trouble(recorder, i);
 		record_index_if_due(recorder, &recorder->clusters[i]);
 	}
@@ -360,13 +366,13 @@ static bool record_check_settings(const struct settings *settings, struct error 
 }
 
 static struct keeper *record_open_keeper(const struct settings *settings, const char *cluster,
-					 struct arena *arena, struct error *err)
+					 const char *path, struct arena *arena, struct error *err)
 {
 	char host[256] = "";
 	char begun[CLOCK_MOMENT_SIZE]; /* in ms: readers tell processes apart by it */
 	gethostname(host, sizeof(host) - 1);
 	const struct keeper_options options = {
-		.folder = recordings_path(settings, cluster, arena, err),
+		.folder = path,
 		.about = arena_printf(
 			arena,
 			"program %s\ncluster %s\nhost %s\nbegun %s\n" RECORD_BEGIN_LOCK
@@ -418,9 +424,8 @@ static void record_plan_indexing(struct recorder *recorder, size_t index)
 {
 	const struct settings *settings = recorder->settings;
 	struct recorded_cluster *cluster = &recorder->clusters[index];
-	const char *const first[] = { program_self(), "report", "--format=csv" };
-	const char *folder = recordings_path(settings, fleet_name(recorder->fleet, index),
-					     recorder->arena, NULL);
+	const char *folder = cluster->path;
+	const char *const first[] = { program_self(), "report", "--format=csv", folder };
 	struct vec files = { 0 };
 	if (first[0] == NULL || folder == NULL)
 		return;
@@ -442,8 +447,7 @@ static void record_plan_indexing(struct recorder *recorder, size_t index)
 
 static void record_resume(struct recorder *recorder, size_t index)
 {
-	const char *folder = recordings_path(recorder->settings, fleet_name(recorder->fleet, index),
-					     recorder->arena, NULL);
+	const char *folder = recorder->clusters[index].path;
 	if (folder != NULL)
 		fleet_history(recorder->fleet, index)->incidents =
 			resume_incidents(folder, RESUME_MS, clock_wall_ms());
@@ -474,11 +478,15 @@ int record_run(const struct settings *settings)
 	recorder.clusters = arena_array(recorder.arena, recorder.count, sizeof(*recorder.clusters));
 	bool ok = true;
 	for (size_t i = 0; ok && i < recorder.count; i++) {
+		const struct site known = owners_recall(&settings->clusters[i]);
+		const char *path = recordings_claim(settings, &known, recorder.arena, &err);
 		struct keeper *keeper = record_open_keeper(settings, fleet_name(recorder.fleet, i),
-							   recorder.arena, &err);
+							   path, recorder.arena, &err);
 		ok = keeper != NULL;
 		recorder.clusters[i] = (struct recorded_cluster){
 			.keeper = keeper,
+			.path = path,
+			.site = known,
 			.is_named = settings->clusters[i].name != NULL,
 			.has_cib = true,
 		};

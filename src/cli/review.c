@@ -42,6 +42,7 @@
 #include "engine/read_once.h"
 #include "engine/replay/scene.h"
 #include "engine/stored/accepted.h"
+#include "engine/stored/owners.h"
 #include "history/archives/past.h"
 #include "model/cluster.h"
 #include "model/join/join.h"
@@ -692,7 +693,7 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 		review_add_certificates(review, settings, cluster);
 	for (size_t i = 0; past != NULL && i < past->note_count; i++)
 		review_note(review, past->notes[i]);
-	review_add_accepted(review, report->name);
+	review_add_accepted(review, report->acks_name);
 	if (inputs != NULL && past != NULL && past->document_count > 1)
 		review_add_durations(review, settings, past);
 	review_simulate(review, settings, cluster, past);
@@ -767,7 +768,7 @@ int review_files(const struct settings *settings, struct inputs *inputs)
 		return error_tell(&err, EXIT_NOT_READ);
 	struct review_report report = {
 		.cluster = inputs_names(inputs, states | FILES_DAEMON_CONF, settings->arena),
-		.name = settings->clusters[0].name,
+		.acks_name = settings->clusters[0].name,
 		.at_ms = CLOCK_UNKNOWN,
 	};
 	if (!has_cluster)
@@ -785,9 +786,10 @@ int review_files(const struct settings *settings, struct inputs *inputs)
 	return status;
 }
 
-struct findings *review_quickly(const struct settings *settings, size_t number, const char *name,
-				const struct cluster *cluster)
+struct findings *review_quickly(const struct settings *settings, size_t number,
+				const struct world_cluster *wc)
 {
+	const struct cluster *cluster = wc->cluster;
 	struct vec haproxy = { 0 };
 	const struct review_wish wish = { .all = false };
 	struct review *review = review_new(cluster, clock_wall_ms());
@@ -796,7 +798,7 @@ struct findings *review_quickly(const struct settings *settings, size_t number, 
 	review_add_machines(review, settings, cluster, past, &haproxy);
 	review_add_certificates(review, settings, cluster);
 	past_free(past);
-	review_add_accepted(review, name);
+	review_add_accepted(review, owners_find(OWNERS_ACKS(wc->name), wc->site, settings->arena));
 	return review_end(review, &wish);
 }
 
@@ -826,7 +828,8 @@ int review_run(const struct settings *settings)
 		struct vec haproxy = { 0 };
 		struct past *past = review_collect(settings, &cluster, wc->cluster, &haproxy);
 		struct review_report report = { .cluster = wc->name,
-						.name = wc->name,
+						.acks_name = owners_find(OWNERS_ACKS(wc->name),
+									 wc->site, settings->arena),
 						.at_ms = world.now_ms };
 		status = review_cluster(settings, wc->cluster, past, NULL, haproxy, &report);
 		past_free(past);

@@ -42,7 +42,8 @@ static bool ack_verb_run(void *user, struct screen *screen, const struct world *
 	ack.subject = problem;
 	struct history *known = NULL;
 	const char *notice;
-	bool ok = acks_write(wc->name, &ack, arena, &known, &notice, err);
+	bool ok = acks_write(acks_claim_name(wc->site, wc->name, arena), &ack, arena, &known,
+			     &notice, err);
 	history_free(known);
 	if (ok && notice != NULL)
 		screen_message(screen, "%s", notice);

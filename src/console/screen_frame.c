@@ -99,9 +99,9 @@ void screen_frame(const struct world *world, const struct view *view, struct are
 	if (world->past != NULL)
 		moment_frame(world, width, arena, chrome);
 	chrome->read_only = world->read_only && world->past == NULL;
-	chrome->cluster = of_all       ? arena_printf(arena, "%zu clusters", world->count)
-			  : wc != NULL ? text_or(wc->name, "")
-				       : "";
+	chrome->cluster = wc == NULL ? "" : text_or(wc->label, text_or(wc->name, ""));
+	if (of_all)
+		chrome->cluster = arena_printf(arena, "%zu clusters", world->count);
 	screen_frame_verdict(world, wc, view, width, arena, chrome);
 	if (wc == NULL)
 		return;

@@ -159,6 +159,8 @@ static void engine_joined(void *user, const struct cluster *cluster, bool differ
 	for (size_t i = 0; is_changing && i < engine->pollers.count; i++)
 		poller_expect_changes(engine_poller(engine, i));
 	engine_mark_passive(engine, cluster);
+	if (inventory_file_identify(engine->inventory, joiner_site(engine->joiner)))
+		query_publish(&engine->scheduler);
 	services_suspect(engine->services, cluster, joiner_problems(engine->joiner));
 	requests_file_update(engine->requests, joiner_history(engine->joiner));
 	FOLLOW_UPS_CALL(engine, joined, f->asked, cluster);

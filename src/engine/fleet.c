@@ -21,6 +21,7 @@
 #include "config/chosen.h"
 #include "engine/day_summary.h"
 #include "engine/discover.h"
+#include "engine/stored/owners.h"
 #include "engine/stored/recordings.h"
 #include "model/day.h"
 
@@ -41,6 +42,8 @@ struct member {
 	struct recordings_watch *recorders; /* NULL: not checked */
 	const struct cluster_settings *settings;
 	struct engine *engine;
+	const char *label; /* see site_label() */
+	struct site site; /* as it was known at the last search for its recording */
 	struct arena *arena; /* strings of a cluster that was added later, or NULL */
 	struct labels labels; /* the current ones */
 	struct arena *label_arena; /* of `labels`; NULL: they are those of the settings */
@@ -105,28 +108,56 @@ static void fleet_check_recorder(const struct member *member)
 	engine_set_fault(member->engine, OWN_RECORD, works ? NULL : err.text);
 }
 
+static bool fleet_uses_recording(const struct fleet *fleet, const struct member *member)
+{
+	return member->settings->follow == NULL && fleet->simulation == NULL &&
+	       (fleet->options.tells_day || fleet->options.acts);
+}
+
+static const char *fleet_find_recording(const struct fleet *fleet, const struct member *member,
+					struct arena *arena)
+{
+	struct error err;
+	const char *path = recordings_find(fleet->settings, &member->site, arena, &err);
+	return path != NULL && access(path, R_OK | X_OK) == 0 ? path : NULL;
+}
+
+/* A reading can show that the cluster is recorded by another route. */
+static void fleet_retry_recording(struct fleet *fleet, struct member *member)
+{
+	if (!fleet_uses_recording(fleet, member) || engine_recording(member->engine) != NULL ||
+	    !site_update(&member->site, engine_world(member->engine).site))
+		return;
+	struct arena *arena = arena_new();
+	const char *path = fleet_find_recording(fleet, member, arena);
+	if (path == NULL) {
+		arena_free(arena);
+		return;
+	}
+	fleet_keep_arena(fleet, arena);
+	engine_take_recording(member->engine, path);
+}
+
 /* `arena` gets the discovered sources, and must live as long as the engine. */
 static void fleet_make_engine(struct fleet *fleet, size_t index,
 			      const struct discover_places *places, struct arena *arena)
 {
-	const struct simulation *simulation = fleet->simulation;
 	struct member *member = &fleet->members[index];
 	const struct discovery found = discover(member->settings, places, arena);
 	struct engine_options own = fleet->options;
 	own.tap.cluster = index;
-	if (member->settings->follow == NULL && simulation == NULL && (own.tells_day || own.acts)) {
-		struct error err;
-		const char *path =
-			recordings_find(fleet->settings, fleet_name(fleet, index), arena, &err);
-		own.recording = path != NULL && access(path, R_OK | X_OK) == 0 ? path : NULL;
+	if (fleet_uses_recording(fleet, member)) {
+		member->site = owners_recall(member->settings);
+		own.recording = fleet_find_recording(fleet, member, arena);
 		own.report_options =
 			settings_select_cluster(fleet->settings, member->settings, arena);
 	}
 	member->labels = member->settings->labels;
+	member->label = site_label(member->settings, arena);
 	member->engine = engine_new(fleet->io, member->settings, &found, &own);
 	if (member->settings->follow == NULL && fleet_watches_recorder(fleet, &found)) {
 		member->recorders =
-			recordings_watch_new(fleet->settings, fleet_name(fleet, index), arena);
+			recordings_watch_new(fleet->settings, fleet_site(fleet, index), arena);
 		fleet_check_recorder(member);
 	}
 }
@@ -331,6 +362,7 @@ void fleet_tick(struct fleet *fleet)
 	fleet_tick_replayed_day(fleet);
 	fleet_check_recording(fleet);
 	for (size_t i = 0; i < fleet->count; i++) {
+		fleet_retry_recording(fleet, &fleet->members[i]);
 		fleet_check_recorder(&fleet->members[i]);
 		engine_tick(fleet->members[i].engine);
 	}
@@ -373,6 +405,19 @@ size_t fleet_count(const struct fleet *fleet)
 const char *fleet_name(const struct fleet *fleet, size_t index)
 {
 	return cluster_settings_name(fleet->members[index].settings);
+}
+
+const struct site *fleet_site(const struct fleet *fleet, size_t index)
+{
+	return engine_world(fleet->members[index].engine).site;
+}
+
+const char *fleet_claim_name(const struct fleet *fleet, size_t index, const char *kind,
+			     struct arena *arena)
+{
+	const struct site site = owners_recall(fleet->members[index].settings);
+	return owners_claim(&(const struct owners_slot){ .kind = kind, .usual = CLUSTER_UNNAMED },
+			    &site, arena);
 }
 
 const char *fleet_stored_name(const struct fleet *fleet, const char *name)
@@ -601,6 +646,8 @@ struct world fleet_world(const struct fleet *fleet)
 		fleet->worlds[i] = engine_world(fleet->members[i].engine);
 		fleet->worlds[i].world = fleet->world;
 		fleet->worlds[i].labels = &fleet->members[i].labels;
+		if (cluster_settings_is_unnamed(fleet->worlds[i].name))
+			fleet->worlds[i].label = fleet->members[i].label;
 		fleet->worlds[i].demo =
 			fleet->simulation != NULL && fleet->simulation->past == NULL;
 		fleet->worlds[i].demo_text =

@@ -66,3 +66,6 @@ void joiner_hold(struct joiner *joiner, struct snapshot *snapshot);
 /* Puts in what there is to show: cluster, problems, history and events, and the snapshot where it is held.
  * Pointers are valid until the loop runs again. */
 void joiner_show(const struct joiner *joiner, struct world_cluster *world);
+
+/* What identifies the cluster so far. The pointer lasts as long as the joiner. */
+const struct site *joiner_site(const struct joiner *joiner);

@@ -202,8 +202,9 @@ static void read_once_load_state(struct read_once *reading, const char *path)
 		struct error damage;
 		struct history *history;
 		const char *name = read_once_part_name(reading, i);
-		/* Up to 0.1.0 the sources were not part of the name. */
-		if (!file_history_has(text.data, text.len, name))
+		/* Up to 0.1.0 the sources were not part of the name. In the file that all
+		 * clusters share, that name is this host's. */
+		if (reading->counts == NULL && !file_history_has(text.data, text.len, name))
 			name = fleet_name(reading->fleet, i);
 		if (!file_history_load(text.data, text.len, name, &history, &damage) &&
 		    reading->state == STATE_GOOD) {

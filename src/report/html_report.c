@@ -305,9 +305,10 @@ static void html_report_put_head(FILE *out, const struct world *world,
 {
 	const struct verdict verdict =
 		wc != NULL ? verdict_of(wc, arena) : verdict_of_all(world, arena);
-	const char *title = wc != NULL ? arena_printf(arena, "Cluster %s", wc->name)
-				       : arena_printf(arena, "%zu cluster%s", world->count,
-						      world->count == 1 ? "" : "s");
+	const char *title =
+		wc != NULL ? arena_printf(arena, "Cluster %s", text_or(wc->label, wc->name))
+			   : arena_printf(arena, "%zu cluster%s", world->count,
+					  world->count == 1 ? "" : "s");
 	html_head(out, arena_printf(arena, "%s: %s", verdict.word, title));
 	html_between(out, "<header>\n<h1>", title, "</h1>\n");
 }
@@ -389,7 +390,7 @@ static bool html_report_put_world(const struct world *world, const char *labels,
 	for (size_t i = 0; in_file && i < world->count; i++) {
 		const struct world_cluster *wc = &world->clusters[i];
 		fprintf(out, "<h1 id=\"cluster-%zu\">", i);
-		html_between(out, "", wc->name, "</h1>\n");
+		html_between(out, "", text_or(wc->label, wc->name), "</h1>\n");
 		html_report_put_cluster(out, wc, i, false, world->now_ms, arena);
 	}
 	return html_report_end_page(out, shown, arena, err);

@@ -327,7 +327,8 @@ void messenger_run(struct messenger *m, const struct world_cluster *wc, int64_t 
 	messenger_deliver(m);
 }
 
-struct messenger *messenger_new(const struct messenger_options *options, const char *cluster)
+struct messenger *messenger_new(const struct messenger_options *options, const char *cluster,
+				const char *state_name)
 {
 	struct error err;
 	struct messenger *m = xcalloc(1, sizeof(*m));
@@ -337,7 +338,7 @@ struct messenger *messenger_new(const struct messenger_options *options, const c
 	m->filter.settle_ms = options->settle_ms;
 	m->filter.warning_ms = options->warning_ms;
 	m->lock = -1;
-	m->path = state_path("messages-", cluster, m->arena, &err);
+	m->path = state_path("messages-", state_name, m->arena, &err);
 	if (m->path == NULL)
 		log_warning("the list of sent notifications will not survive a restart: %s",
 			    err.text);

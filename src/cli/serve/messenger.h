@@ -21,7 +21,8 @@ struct messenger_options {
 };
 
 /* Its state is stored under the name `cluster`. */
-struct messenger *messenger_new(const struct messenger_options *options, const char *cluster);
+struct messenger *messenger_new(const struct messenger_options *options, const char *cluster,
+				const char *state_name);
 void messenger_free(struct messenger *m); /* NULL is fine */
 
 const char *messenger_cluster(const struct messenger *m);

@@ -61,7 +61,8 @@ static void outages_file_visit(struct fleet *fleet,
 	struct arena *arena = arena_new();
 	for (size_t i = 0; i < fleet_count(fleet); i++) {
 		struct error err;
-		const char *path = state_path("outages-", fleet_name(fleet, i), arena, &err);
+		const char *path = state_path(
+			"outages-", fleet_claim_name(fleet, i, "outages", arena), arena, &err);
 		struct history *history = engine_history(fleet_engine(fleet, i));
 		if (path != NULL && history != NULL)
 			visit(path, history);

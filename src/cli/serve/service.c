@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/clock_watch.h"
 #include "base/io/main_loop.h"
@@ -129,7 +130,11 @@ static void service_make_messengers(struct service *service)
 		const char *name = fleet_name(service->fleet, i);
 		const size_t at = map_get(&before, name);
 		if (at == MAP_NONE) {
-			messengers[i] = messenger_new(&service->messages, name);
+			struct arena *arena = arena_new();
+			messengers[i] = messenger_new(
+				&service->messages, name,
+				fleet_claim_name(service->fleet, i, "messages", arena));
+			arena_free(arena);
 		} else {
 			messengers[i] = service->messengers[at];
 			service->messengers[at] = NULL;

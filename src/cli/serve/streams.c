@@ -18,6 +18,7 @@
 #include "config/settings.h"
 #include "engine/fleet.h"
 #include "engine/stored/recordings.h"
+#include "engine/stored/site.h"
 #include "history/recording/past_files.h"
 #include "history/recording/record.h"
 #include "history/recording/tail.h"
@@ -188,7 +189,10 @@ static struct listener *streams_open_recording(struct streams *streams,
 	if (cluster == NULL)
 		return NULL;
 	struct arena *arena = arena_new();
-	const char *folder = recordings_find(streams->settings, cluster, arena, &err);
+	const struct site named = { .name = cluster };
+	const bool is_own = strcmp(cluster, fleet_name(streams->fleet, 0)) == 0;
+	const struct site *site = is_own ? fleet_site(streams->fleet, 0) : &named;
+	const char *folder = recordings_find_or_default(streams->settings, site, arena, &err);
 	struct listener listener = {
 		.recording = folder == NULL ? NULL : streams_find_recording(streams, folder)
 	};

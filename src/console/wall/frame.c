@@ -70,7 +70,8 @@ static void count_acks(const struct problems *problems, struct header *header, s
 /* A cluster without a name is called "local", and "CRITICAL LOCAL" would be read as a fault of this machine alone. */
 static const char *frame_header_name(const struct world_cluster *wc)
 {
-	return wc->name == NULL || strcmp(wc->name, "local") == 0 ? "" : wc->name;
+	return wc->name == NULL || strcmp(wc->name, "local") == 0 ? text_or(wc->label, "")
+								  : wc->name;
 }
 
 static void frame_header_add_item(struct header *header, const struct item *first,
@@ -101,7 +102,7 @@ static struct header header_of_cluster(const struct picture *picture, const stru
 	struct header header = { .mark = verdict.mark, .word = verdict.word };
 	struct bytes text = { 0 };
 	if (wc != NULL && wc->name != NULL)
-		bytes_printf(&text, "%s  ", wc->name);
+		bytes_printf(&text, "%s  ", text_or(wc->label, wc->name));
 	bytes_append_string(&text, verdict.text);
 	if (wc != NULL) {
 		count_acks(wc->problems, &header, &text);
@@ -266,7 +267,9 @@ static void draw_title(const struct frame *frame, const struct picture *picture,
 	surface_fill(surface, rect, ROLE_TITLE);
 	int end = chrome_draw_clock(&chrome, surface, rect.y);
 	struct rect left = { 1, rect.y, end - 2, 1 };
-	const char *name = page->of_all || wc == NULL || wc->name == NULL ? "holter" : wc->name;
+	const char *name = page->of_all || wc == NULL || wc->name == NULL
+				   ? "holter"
+				   : text_or(wc->label, wc->name);
 	if (wc != NULL && wc->demo)
 		name = arena_printf(picture->arena, "%s  DEMO", name);
 	int turn = text_width(frame->turn);

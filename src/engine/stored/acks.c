@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
+#include "engine/stored/owners.h"
 #include "engine/stored/state.h"
 #include "model/cluster.h"
 
@@ -36,6 +37,14 @@ static void acks_withdraw_aliases(struct history *known, const struct ack_reques
 	history_acknowledge(known, ack->code, node->name, now_ms, ack->by, now_ms);
 	for (size_t i = 0; i < node->alias_count; i++)
 		history_acknowledge(known, ack->code, node->aliases[i], now_ms, ack->by, now_ms);
+}
+
+const char *acks_claim_name(const struct site *site, const char *name, struct arena *arena)
+{
+	/* Without a source or a reading, it is for whichever cluster has that name. */
+	if (site->is_implied)
+		return owners_find(OWNERS_ACKS(name), site, arena);
+	return owners_claim(OWNERS_ACKS(name), site, arena);
 }
 
 bool acks_write(const char *cluster, const struct ack_request *ack, struct arena *arena,

@@ -14,6 +14,7 @@
 struct arena;
 struct cluster;
 struct history;
+struct site;
 
 struct ack_request {
 	const struct cluster *cluster; /* for the aliases of its nodes */
@@ -28,3 +29,6 @@ struct ack_request {
  * damage in the file. False with `err` on failure. */
 bool acks_write(const char *cluster, const struct ack_request *ack, struct arena *arena,
 		struct history **known, const char **notice, struct error *err);
+
+/* The name for acks_write() and accepted_write(), of a cluster that is called `name`. */
+const char *acks_claim_name(const struct site *site, const char *name, struct arena *arena);

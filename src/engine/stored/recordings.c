@@ -3,11 +3,14 @@
 
 #include "engine/stored/recordings.h"
 
+#include <limits.h>
+#include <string.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "base/arena.h"
 #include "config/settings.h"
+#include "engine/stored/owners.h"
 #include "engine/stored/state.h"
 #include "history/recording/segments.h"
 
@@ -19,70 +22,121 @@ static const char *recordings_below(const char *folder, const char *cluster, str
 	return arena_printf(arena, "%s/%s", folder, state_file_name(cluster, arena));
 }
 
-const char *recordings_path(const struct settings *settings, const char *cluster,
-			    struct arena *arena, struct error *err)
+static struct owners_slot recordings_slot(const char *directory)
 {
-	const char *folder = settings_text(settings, OPT_RECORDINGS);
-	if (folder != NULL)
-		return recordings_below(folder, cluster, arena);
-	if (geteuid() == 0)
-		return recordings_below(SERVICE, cluster, arena);
-	return state_path("recordings/", cluster, arena, err);
+	return (struct owners_slot){ .directory = directory,
+				     .kind = "recording",
+				     .usual = CLUSTER_UNNAMED };
 }
 
-const char *recordings_find(const struct settings *settings, const char *cluster,
+/* The directory of this user's recordings. */
+static const char *recordings_root(const struct settings *settings, struct arena *arena,
+				   struct error *err)
+{
+	const char *root = settings_text(settings, OPT_RECORDINGS);
+	if (root != NULL)
+		return root;
+	return geteuid() == 0 ? SERVICE : state_path("recordings", NULL, arena, err);
+}
+
+static const char *recordings_locate(const char *root, const struct site *site, struct arena *arena)
+{
+	const struct owners_slot slot = recordings_slot(root);
+	return root == NULL ? NULL : recordings_below(root, owners_find(&slot, site, arena), arena);
+}
+
+const char *recordings_path(const struct settings *settings, const struct site *site,
 			    struct arena *arena, struct error *err)
 {
-	const char *own = recordings_path(settings, cluster, arena, err);
+	return recordings_locate(recordings_root(settings, arena, err), site, arena);
+}
+
+const char *recordings_claim(const struct settings *settings, const struct site *site,
+			     struct arena *arena, struct error *err)
+{
+	const struct owners_slot slot = recordings_slot(recordings_root(settings, arena, err));
+	if (slot.directory == NULL)
+		return NULL;
+	return recordings_below(slot.directory, owners_claim(&slot, site, arena), arena);
+}
+
+void recordings_note_owner(const char *path, const struct site *site)
+{
+	struct arena *arena = arena_new();
+	const char *slash = strrchr(path, '/');
+	const struct owners_slot slot =
+		recordings_slot(arena_strndup(arena, path, (size_t)(slash - path)));
+	owners_note(&slot, site, slash + 1);
+	arena_free(arena);
+}
+
+const char *recordings_find(const struct settings *settings, const struct site *site,
+			    struct arena *arena, struct error *err)
+{
+	const char *own = recordings_path(settings, site, arena, err);
 	if (own == NULL || access(own, F_OK) == 0)
 		return own;
-	const char *service = recordings_below(SERVICE, cluster, arena);
-	if (settings_text(settings, OPT_RECORDINGS) == NULL && access(service, R_OK | X_OK) == 0)
-		return service;
+	if (settings_text(settings, OPT_RECORDINGS) == NULL) {
+		const char *service = recordings_locate(SERVICE, site, arena);
+		if (access(service, R_OK | X_OK) == 0)
+			return service;
+	}
 	return error_null(err, "no recording in %s: start one with holter record, or give a PATH",
 			  own);
 }
 
-const char *recordings_link(const struct settings *settings, const char *name, struct arena *arena)
+const char *recordings_find_or_default(const struct settings *settings, const struct site *site,
+				       struct arena *arena, struct error *err)
 {
-	struct error unused;
-	char target[sizeof(CLUSTER_UNNAMED) + 1] = "";
-	const char *path = recordings_path(settings, name, arena, &unused);
-	if (path == NULL)
-		return NULL;
-	if (symlink(CLUSTER_UNNAMED, path) == 0)
+	const char *path = recordings_find(settings, site, arena, err);
+	if (path != NULL || !site->is_implied)
 		return path;
-	bool is_ours = readlink(path, target, sizeof(target) - 1) > 0 &&
-		       cluster_settings_is_unnamed(target);
-	return is_ours ? path : NULL;
+	return recordings_find(settings, &(const struct site){ .name = CLUSTER_UNNAMED }, arena,
+			       err);
+}
+
+const char *recordings_link(const char *path, const char *name, struct arena *arena)
+{
+	char target[NAME_MAX + 1] = "";
+	const char *slash = strrchr(path, '/');
+	const char *link =
+		recordings_below(arena_strndup(arena, path, (size_t)(slash - path)), name, arena);
+	if (symlink(slash + 1, link) == 0)
+		return link;
+	const bool is_ours =
+		readlink(link, target, sizeof(target) - 1) > 0 && strcmp(target, slash + 1) == 0;
+	return is_ours ? link : NULL;
 }
 
 /* Longer than a follower waits, because this sends a notification. */
 #define HUNG_MS 30000
 
 struct watched_recorder {
-	const char *path; /* NULL: not watched */
+	const char *root; /* NULL: not watched */
 	struct segments_watch heartbeat;
 };
 
 struct recordings_watch {
+	const struct site *site;
 	struct watched_recorder own;
 	struct watched_recorder service;
 };
 
-struct recordings_watch *recordings_watch_new(const struct settings *settings, const char *cluster,
-					      struct arena *arena)
+struct recordings_watch *recordings_watch_new(const struct settings *settings,
+					      const struct site *site, struct arena *arena)
 {
 	struct recordings_watch *watch = arena_alloc(arena, sizeof(*watch));
-	watch->own.path = recordings_path(settings, cluster, arena, NULL);
+	watch->site = site;
+	watch->own.root = recordings_root(settings, arena, NULL);
 	if (settings_text(settings, OPT_RECORDINGS) == NULL && geteuid() != 0)
-		watch->service.path = recordings_below(SERVICE, cluster, arena);
+		watch->service.root = SERVICE;
 	return watch;
 }
 
-static bool recordings_check_recorder(struct watched_recorder *recorder, struct error *err)
+static bool recordings_check_recorder(struct watched_recorder *recorder, const struct site *site,
+				      struct arena *arena, struct error *err)
 {
-	const char *path = recorder->path;
+	const char *path = recordings_locate(recorder->root, site, arena);
 	struct statvfs disk;
 	if (path == NULL)
 		return true;
@@ -98,6 +152,9 @@ static bool recordings_check_recorder(struct watched_recorder *recorder, struct 
 
 bool recordings_check_recorders(struct recordings_watch *watch, struct error *err)
 {
-	return recordings_check_recorder(&watch->own, err) &&
-	       recordings_check_recorder(&watch->service, err);
+	struct arena *arena = arena_new();
+	const bool ok = recordings_check_recorder(&watch->own, watch->site, arena, err) &&
+			recordings_check_recorder(&watch->service, watch->site, arena, err);
+	arena_free(arena);
+	return ok;
 }

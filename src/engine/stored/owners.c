@@ -1,0 +1,262 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "engine/stored/owners.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/fields.h"
+#include "base/log.h"
+#include "base/same.h"
+#include "base/vec.h"
+#include "engine/stored/state.h"
+
+#define FILE_NAME ".owners"
+
+static const char *const key_words[SITE_KEY_COUNT] = {
+	[SITE_ROUTE] = "route", [SITE_HOST] = "host", [SITE_NODE] = "node",
+	[SITE_RING] = "ring",   [SITE_VIP] = "vip",
+};
+
+struct owner {
+	const char *kind;
+	const char *usual;
+	const char *name;
+	struct site site;
+};
+
+struct owners {
+	struct arena *arena;
+	const char *path; /* NULL: there is no state directory */
+	struct vec items; /* struct owner, the oldest first */
+};
+
+/* Returns the owner that the next line continues, or NULL. */
+static struct owner *owners_read_line(struct owners *all, struct owner *owner,
+				      const struct fields *line)
+{
+	int64_t key;
+	if (line->count >= 4 && same_text(line->items[0], "owner")) {
+		owner = vec_add(&all->items, sizeof(*owner));
+		*owner = (struct owner){ .kind = arena_strdup(all->arena, line->items[1]),
+					 .usual = arena_strdup(all->arena, line->items[2]),
+					 .name = arena_strdup(all->arena, line->items[3]) };
+		return owner;
+	}
+	/* What follows a damaged line may be of the next owner. */
+	if (owner == NULL || !fields_numbers(line, 1, &key, 1))
+		return NULL;
+	for (size_t kind = 0; kind < SITE_KEY_COUNT; kind++) {
+		if (!same_text(line->items[0], key_words[kind]))
+			continue;
+		for (size_t i = 1; fields_numbers(line, i, &key, 1); i++)
+			site_add_key(&owner->site.keys[kind], (uint32_t)key);
+	}
+	return owner;
+}
+
+static void owners_read(struct owners *all)
+{
+	struct bytes text = { 0 };
+	struct fields fields = { 0 };
+	struct owner *owner = NULL;
+	struct error err;
+	vec_done(&all->items);
+	if (all->path != NULL && !state_read_text(all->path, &text, &err))
+		log_debug("%s", err.text);
+	for (char *rest = text.data, *line; (line = strsep(&rest, "\n")) != NULL;) {
+		const bool ok = fields_read(&fields, line, strlen(line));
+		owner = ok ? owners_read_line(all, owner, &fields) : NULL;
+	}
+	fields_done(&fields);
+	bytes_done(&text);
+}
+
+static struct owners owners_open(const char *directory)
+{
+	struct error err;
+	struct owners all = { .arena = arena_new() };
+	all.path = directory == NULL ? state_path(FILE_NAME, NULL, all.arena, &err)
+				     : arena_printf(all.arena, "%s/" FILE_NAME, directory);
+	owners_read(&all);
+	return all;
+}
+
+static void owners_close(struct owners *all)
+{
+	vec_done(&all->items);
+	arena_free(all->arena);
+}
+
+static void owners_write(const struct owners *all)
+{
+	struct bytes text = { 0 };
+	struct error err;
+	bytes_append_string(&text, "holter-owners 1\n");
+	VEC_FOREACH (const struct owner, owner, &all->items) {
+		FIELDS_PUT(&text, NULL, "owner", owner->kind, owner->usual, owner->name);
+		for (size_t kind = 0; kind < SITE_KEY_COUNT; kind++) {
+			const struct site_keys *keys = &owner->site.keys[kind];
+			if (keys->count == 0)
+				continue;
+			bytes_append_string(&text, key_words[kind]);
+			for (size_t i = 0; i < keys->count; i++)
+				bytes_printf(&text, "\t%" PRIu32, keys->items[i]);
+			bytes_append_string(&text, "\n");
+		}
+	}
+	if (!state_write_text(all->path, text.data, text.len, &err))
+		log_debug("%s", err.text);
+	bytes_done(&text);
+}
+
+static bool owners_is_in(const struct owner *owner, const struct owners_slot *slot)
+{
+	return same_text(owner->kind, slot->kind) &&
+	       (!slot->is_per_name || same_text(owner->usual, slot->usual));
+}
+
+static struct owner *owners_get(const struct owners *all, const struct owners_slot *slot,
+				const char *name)
+{
+	VEC_FOREACH (struct owner, owner, &all->items) {
+		if (same_text(owner->kind, slot->kind) && same_text(owner->name, name))
+			return owner;
+	}
+	return NULL;
+}
+
+static const char *owners_choose(const struct owners *all, const struct owners_slot *slot,
+				 const struct site *site)
+{
+	const char *name = NULL;
+	unsigned best = SITE_SAME_ROUTE;
+	VEC_FOREACH (const struct owner, owner, &all->items) {
+		const unsigned evidence =
+			owners_is_in(owner, slot) ? site_compare(&owner->site, site) : 0;
+		if (evidence >= best) {
+			best = evidence;
+			name = owner->name;
+		}
+	}
+	if (name != NULL)
+		return name;
+	name = slot->usual;
+	for (uint32_t n = site->keys[SITE_ROUTE].items[0]; owners_get(all, slot, name) != NULL; n++)
+		name = arena_printf(all->arena, "%s-%08" PRIx32, slot->usual, n);
+	return name;
+}
+
+const char *owners_find(const struct owners_slot *slot, const struct site *site,
+			struct arena *arena)
+{
+	if (site->name != NULL)
+		return site->name;
+	struct owners all = owners_open(slot->directory);
+	const char *name = arena_strdup(arena, owners_choose(&all, slot, site));
+	owners_close(&all);
+	return name;
+}
+
+/* One reading of hosts from two clusters, as after a typing error, must not tie those together. */
+static bool owners_is_mixture(const struct owners *all, const struct owners_slot *slot,
+			      const struct site *site)
+{
+	size_t count = 0;
+	VEC_FOREACH (const struct owner, owner, &all->items)
+		count += owners_is_in(owner, slot) &&
+			 site_compare(&owner->site, site) >= SITE_SAME_PARTS;
+	return count > 1;
+}
+
+/* Returns whether the list has changed. */
+static bool owners_put(struct owners *all, const struct owners_slot *slot, const struct site *site,
+		       const char *name)
+{
+	struct owner *own = owners_get(all, slot, name);
+	if (own == NULL)
+		VEC_ADD(&all->items, struct owner, slot->kind, slot->usual, name, *site);
+	else if (owners_is_mixture(all, slot, site) || !site_update(&own->site, site))
+		return false;
+	VEC_FOREACH (struct owner, other, &all->items) {
+		if (owners_is_in(other, slot) && !same_text(other->name, name))
+			site_drop_routes(&other->site, site);
+	}
+	return true;
+}
+
+/* Chooses a name if `name` is NULL, and returns it. Only a change takes the lock. */
+static const char *owners_save(struct owners *all, const struct owners_slot *slot,
+			       const struct site *site, const char *name)
+{
+	struct error err;
+	const char *chosen = name != NULL ? name : owners_choose(all, slot, site);
+	if (all->path == NULL || !owners_put(all, slot, site, chosen))
+		return chosen;
+	const int lock = state_lock(all->path, &err);
+	if (lock == -1) {
+		log_debug("%s", err.text);
+		return chosen;
+	}
+	owners_read(all);
+	chosen = name != NULL ? name : owners_choose(all, slot, site);
+	if (owners_put(all, slot, site, chosen))
+		owners_write(all);
+	state_unlock(lock);
+	return chosen;
+}
+
+void owners_note(const struct owners_slot *slot, const struct site *site, const char *name)
+{
+	if (site->name != NULL)
+		return;
+	struct owners all = owners_open(slot->directory);
+	owners_save(&all, slot, site, name);
+	owners_close(&all);
+}
+
+const char *owners_claim(const struct owners_slot *slot, const struct site *site,
+			 struct arena *arena)
+{
+	if (site->name != NULL)
+		return site->name;
+	struct owners all = owners_open(slot->directory);
+	const char *name = arena_strdup(arena, owners_save(&all, slot, site, NULL));
+	owners_close(&all);
+	return name;
+}
+
+bool owners_is_foreign(const struct owners_slot *slot, const struct site *site, const char *name)
+{
+	struct owners all = owners_open(slot->directory);
+	const struct owner *owner = owners_get(&all, slot, name);
+	const bool is_foreign = owner != NULL && site_compare(&owner->site, site) == 0;
+	owners_close(&all);
+	return is_foreign;
+}
+
+struct site owners_recall(const struct cluster_settings *settings)
+{
+	const struct site given = site_of_settings(settings);
+	struct site site = given;
+	if (site.name != NULL)
+		return site;
+	struct owners all = owners_open(NULL);
+	VEC_FOREACH (const struct owner, owner, &all.items) {
+		if (!site_has_parts(&owner->site) || site_compare(&owner->site, &given) == 0)
+			continue;
+		site = given;
+		site.is_implied = false;
+		site_update(&site, &owner->site);
+	}
+	owners_close(&all);
+	return site;
+}
+
+uint64_t owners_stamp(void)
+{
+	return state_stamp(FILE_NAME, NULL);
+}

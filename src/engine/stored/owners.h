@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Decides under which name a cluster's state is stored. The first cluster that writes a kind of
+ * state owns its usual name, which earlier releases used for all. Any other gets "NAME-HASH".
+ * The file ".owners" of each directory lists them: see doc/formats/README.md. */
+
+#pragma once
+
+#include "engine/stored/site.h"
+
+/* A kind of state. */
+struct owners_slot {
+	const char *directory; /* NULL: the user's state directory */
+	const char *kind;
+	const char *usual; /* the name that is used unless another cluster owns it */
+	bool is_per_name; /* `usual` is the cluster's own name; state under another is not its */
+};
+
+/* Accepted findings go with the acknowledgments. */
+#define OWNERS_ACKS(name)     (&(const struct owners_slot){ NULL, "acks", name, true })
+#define OWNERS_STOPGAPS(name) (&(const struct owners_slot){ NULL, "stopgaps", name, true })
+
+/* Returns the name for a site's state, which is its configured one if it has that. */
+const char *owners_find(const struct owners_slot *slot, const struct site *site,
+			struct arena *arena);
+
+/* Notes that the state under a name is this site's. A failure is only logged, since the state's own
+ * writer will report it. */
+void owners_note(const struct owners_slot *slot, const struct site *site, const char *name);
+
+/* Does both at once, before state is written. */
+const char *owners_claim(const struct owners_slot *slot, const struct site *site,
+			 struct arena *arena);
+
+/* Whether another cluster owns a name. */
+bool owners_is_foreign(const struct owners_slot *slot, const struct site *site, const char *name);
+
+/* site_of_settings(), and what this user's earlier readings by the same route have shown. */
+struct site owners_recall(const struct cluster_settings *settings);
+
+/* Changes with the list in the user's state directory. */
+uint64_t owners_stamp(void);
