@@ -246,6 +246,7 @@ struct cluster_tie {
 	bool restarts; /* of an order: each start of the others restarts the resource */
 	bool of_set; /* of an order: clone-min of the others is not looked at */
 	uint32_t next; /* of the same resource, plus 1; 0: none */
+	const char *order_id; /* of an order: its constraint, or NULL */
 };
 
 /* A ban, as the status lists them. */

@@ -40,15 +40,16 @@ struct fencing fencing_find(const struct cluster *cluster, const struct cib *cib
 	return fencing;
 }
 
-/* Whether a constraint with any negative score keeps a device from a node: the node cannot use it then. */
-static bool fencing_is_banned_on(const struct pacemaker *p, const char *device, const char *node)
+/* Any negative score keeps a node from using a device. */
+static const struct pcmk_ban *fencing_find_ban(const struct pacemaker *p, const char *device,
+					       const char *node)
 {
 	for (size_t b = 0; b < p->ban_count; b++) {
 		const struct pcmk_ban *ban = &p->bans[b];
 		if (same_text(ban->node, node) && same_text(ban->resource, device))
-			return true;
+			return ban;
 	}
-	return false;
+	return NULL;
 }
 
 /* Whether a device has failed so often on a node that Pacemaker no longer starts it there. The fencer ignores
@@ -98,47 +99,76 @@ static bool fencing_is_allowed_on(const struct cluster *cluster, const struct ci
 	return false;
 }
 
-/* Why no node can use a device, or NULL. */
-static const char *fencing_useless(const struct cluster *cluster, size_t device)
+/* Why no node can use a device. */
+static enum fencing_obstacle fencing_useless(const struct cluster *cluster, size_t device)
 {
 	const struct cib_resource *cib = cluster->resources[device].cib;
-	if (pcmk_is_kept_stopped(cluster->pacemaker, device))
-		return "is disabled";
-	if (fencing_is_sbd(cib) && fencing_lacks_sbd(cluster->cib))
-		return "needs SBD, which is not running";
 	if (cib != NULL && profile_agents_has(cib->type, AGENT_AWAITS_DUMP))
-		return "only waits for a kernel crash dump";
-	return NULL;
+		return FENCING_AWAITS_DUMP;
+	if (pcmk_is_kept_stopped(cluster->pacemaker, device))
+		return FENCING_DISABLED;
+	if (fencing_is_sbd(cib) && fencing_lacks_sbd(cluster->cib))
+		return FENCING_NO_SBD;
+	return FENCING_NO_OBSTACLE;
+}
+
+struct fencing_block fencing_examine(const struct fencing *fencing, size_t device, const char *node)
+{
+	const struct cluster *cluster = fencing->cluster;
+	const struct cluster_resource *r = &cluster->resources[device];
+	struct fencing_block block = { .obstacle = fencing_useless(cluster, device),
+				       .device = r->cib };
+	bool has_failed = false;
+	if (block.obstacle != FENCING_NO_OBSTACLE)
+		return block;
+	for (size_t n = 0; n < cluster->node_count; n++) {
+		const struct cluster_node *user = &cluster->nodes[n];
+		if (user->pcmk == NULL || user->pcmk->type != PCMK_NODE_MEMBER ||
+		    (user->pcmk->online == TRI_FALSE && !fencing->ignores_state) ||
+		    same_text(user->name, node))
+			continue;
+		block.obstacle = FENCING_NO_USER;
+		block.ban = fencing_find_ban(cluster->pacemaker, r->pcmk->id, user->name);
+		if (block.ban != NULL || !fencing_is_allowed_on(cluster, r->cib, user->name))
+			continue;
+		if (fencing->ignores_state || !fencing_has_failed_on(r, user->name))
+			return (struct fencing_block){ .device = r->cib };
+		has_failed = true;
+	}
+	if (has_failed)
+		block.obstacle = FENCING_DEVICE_FAILED;
+	return block;
+}
+
+const char *fencing_obstacle_text(enum fencing_obstacle obstacle, const char *node)
+{
+	static const char *const texts[] = {
+		[FENCING_AWAITS_DUMP] = "only waits for a kernel crash dump",
+		[FENCING_NOT_LISTED] = "does not list the node as a target",
+		[FENCING_NO_SBD] = "needs SBD, which is not running",
+		[FENCING_DEVICE_FAILED] = "has failed on every eligible node",
+		[FENCING_DISABLED] = "is disabled",
+		[FENCING_NO_USER] = "has no other eligible node to run on",
+	};
+	if (obstacle == FENCING_NO_USER && node == NULL)
+		return "has no eligible node to run on";
+	return texts[obstacle];
+}
+
+static int8_t fencing_works(const struct fencing *fencing, size_t device, const char *node,
+			    const char **trouble)
+{
+	const enum fencing_obstacle obstacle = fencing_examine(fencing, device, node).obstacle;
+	*trouble = fencing_obstacle_text(obstacle, node);
+	if (obstacle == FENCING_DEVICE_FAILED)
+		return TRI_UNKNOWN;
+	return tri_of(obstacle == FENCING_NO_OBSTACLE);
 }
 
 int8_t fencing_device_works(const struct cluster *cluster, size_t device, const char *node,
 			    const char **trouble)
 {
-	const struct pacemaker *p = cluster->pacemaker;
-	size_t others = 0;
-	size_t failed = 0;
-	*trouble = fencing_useless(cluster, device);
-	if (*trouble != NULL)
-		return TRI_FALSE;
-	for (size_t n = 0; n < cluster->node_count; n++) {
-		const struct cluster_node *user = &cluster->nodes[n];
-		if (user->pcmk == NULL || user->pcmk->type != PCMK_NODE_MEMBER ||
-		    user->pcmk->online == TRI_FALSE || same_text(user->name, node))
-			continue;
-		others++;
-		if (fencing_is_banned_on(p, p->resources[device].id, user->name) ||
-		    !fencing_is_allowed_on(cluster, cluster->resources[device].cib, user->name))
-			continue;
-		if (!fencing_has_failed_on(&cluster->resources[device], user->name))
-			return TRI_TRUE;
-		failed++;
-	}
-	if (others == 0)
-		return TRI_TRUE;
-	*trouble = failed > 0     ? "has failed on every eligible node"
-		   : node == NULL ? "has no eligible node to run on"
-				  : "has no other eligible node to run on";
-	return failed > 0 ? TRI_UNKNOWN : TRI_FALSE;
+	return fencing_works(&(const struct fencing){ .cluster = cluster }, device, node, trouble);
 }
 
 static bool fencing_is_id(const char *known, const char *id, size_t len)
@@ -167,8 +197,7 @@ static int8_t fencing_id_works(const struct fencing *fencing, const char *id, si
 		if (fencing_is_id(device->cib->id, id, len))
 			works = cib_can_fence(device->cib, node) == TRI_FALSE
 					? TRI_FALSE
-					: fencing_device_works(fencing->cluster, device->resource,
-							       node, &trouble);
+					: fencing_works(fencing, device->resource, node, &trouble);
 	}
 	*has_failed = *has_failed || (works == TRI_UNKNOWN && trouble != NULL);
 	return works == TRI_UNKNOWN && !fencing_is_known(fencing, id, len) ? TRI_FALSE : works;
@@ -316,8 +345,7 @@ struct fencing_cover fencing_cover(const struct fencing *fencing, const char *no
 		int8_t covers = cib_can_fence(device->cib, node);
 		if (covers == TRI_FALSE)
 			continue;
-		int8_t works =
-			fencing_device_works(fencing->cluster, device->resource, node, &trouble);
+		int8_t works = fencing_works(fencing, device->resource, node, &trouble);
 		enum hope hope = fencing_hope(trouble == NULL ? covers : works, trouble != NULL);
 		cover.devices++;
 		if (hope < best)
@@ -332,6 +360,40 @@ struct fencing_cover fencing_cover(const struct fencing *fencing, const char *no
 			trouble == NULL ? fencing_last_answer_ms(fencing, device) : CLOCK_UNKNOWN;
 	}
 	return cover;
+}
+
+static bool fencing_is_in_levels(const struct vec *levels, const char *id)
+{
+	VEC_FOREACH (const struct topology_level, found, levels) {
+		for (const char *s = found->level->devices; s != NULL && *s != '\0';
+		     s += strspn(s, ", ")) {
+			const size_t len = strcspn(s, ", ");
+			if (fencing_is_id(id, s, len))
+				return true;
+			s += len;
+		}
+	}
+	return false;
+}
+
+struct fencing_block fencing_find_block(const struct fencing *fencing, const char *node)
+{
+	struct vec levels = topology_find_levels(fencing->cib, node);
+	struct fencing_block easiest = { 0 };
+	for (size_t i = 0; i < fencing->count; i++) {
+		const struct fencing_device *device = &fencing->devices[i];
+		const bool is_listed = cib_can_fence(device->cib, node) != TRI_FALSE;
+		if (levels.count > 0 ? !fencing_is_in_levels(&levels, device->cib->id) : !is_listed)
+			continue;
+		struct fencing_block block = { .obstacle = FENCING_NOT_LISTED,
+					       .device = device->cib };
+		if (is_listed)
+			block = fencing_examine(fencing, device->resource, node);
+		if (block.obstacle > easiest.obstacle)
+			easiest = block;
+	}
+	vec_done(&levels);
+	return easiest;
 }
 
 static const char watchdog_timeout[] = "fencing-watchdog-timeout";
@@ -505,8 +567,8 @@ static bool fencing_is_by_sbd(const struct fencing *fencing, const char *node)
 		const struct cib_resource *device = fencing->devices[i].cib;
 		const char *trouble;
 		if (cib_can_fence(device, node) == TRI_FALSE ||
-		    fencing_device_works(fencing->cluster, fencing->devices[i].resource, node,
-					 &trouble) != TRI_TRUE)
+		    fencing_works(fencing, fencing->devices[i].resource, node, &trouble) !=
+			    TRI_TRUE)
 			continue;
 		*(fencing_is_sbd(device) ? &by_sbd : &others) += 1;
 	}
@@ -535,10 +597,9 @@ static void fencing_add_devices(const struct fencing *fencing, const char *node,
 			continue;
 		const char *trouble;
 		int64_t answered = fencing_last_answer_ms(fencing, device);
-		fencing_fact(
-			facts, "device",
-			fencing_device_works(fencing->cluster, device->resource, node, &trouble),
-			answered, "%s%s", device->cib->id, answered < 0 ? "" : " responded");
+		fencing_fact(facts, "device",
+			     fencing_works(fencing, device->resource, node, &trouble), answered,
+			     "%s%s", device->cib->id, answered < 0 ? "" : " responded");
 	}
 }
 

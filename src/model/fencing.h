@@ -82,6 +82,25 @@ struct fencing {
 	struct fencing_device *devices;
 	size_t count;
 	struct arena *arena;
+	bool ignores_state; /* judge the configuration, as if all nodes were up and nothing had failed */
+};
+
+/* Why a device cannot fence a node. The later ones are easier to remove. */
+enum fencing_obstacle {
+	FENCING_NO_OBSTACLE = 0,
+	FENCING_AWAITS_DUMP,
+	FENCING_NOT_LISTED, /* a level has it for a node that is not among its targets */
+	FENCING_NO_SBD,
+	FENCING_DEVICE_FAILED,
+	FENCING_DISABLED,
+	FENCING_NO_USER, /* no other node may use it */
+};
+
+struct fencing_block {
+	enum fencing_obstacle obstacle;
+	const struct cib_resource *device;
+	const struct pcmk_ban
+		*ban; /* FENCING_NO_USER: one of its bans; NULL in an opt-in cluster */
 };
 
 /* The fencing devices of a node. */
@@ -124,6 +143,17 @@ int8_t fencing_device_works(const struct cluster *cluster, size_t device, const 
 
 /* The devices of a node, for rules, pages and reports. */
 struct fencing_cover fencing_cover(const struct fencing *fencing, const char *node);
+
+/* What is behind the result of fencing_device_works(). */
+struct fencing_block fencing_examine(const struct fencing *fencing, size_t device,
+				     const char *node);
+
+/* The easiest obstacle among the devices of the node's levels, or without levels, among those that
+ * target it. */
+struct fencing_block fencing_find_block(const struct fencing *fencing, const char *node);
+
+/* What a device with this obstacle does: "is disabled"; NULL for none. `node` may be NULL. */
+const char *fencing_obstacle_text(enum fencing_obstacle obstacle, const char *node);
 
 /* The reason for a cover by levels that is unusable or ambiguous. */
 const char *fencing_level_trouble(const struct fencing_cover *cover, struct arena *arena);

@@ -288,11 +288,23 @@ def order(first, then):
     return "</constraints>", f'<rsc_order id="c" first="{first}" then="{then}"/></constraints>'
 
 
+def level(target, devices):
+    return "</constraints>", f'</constraints><fencing-topology><fencing-level id="l" index="1" {target} devices="{devices}"/></fencing-topology>'
+
+
+SPARE_DEVICE = """<resources><primitive id="spare" class="stonith" type="fence_ipmilan">
+    <meta_attributes id="s-m"><nvpair id="s-m1" name="target-role" value="Stopped"/></meta_attributes>
+    <instance_attributes id="s-p"><nvpair id="s-p1" name="pcmk_host_list" value="alpha"/></instance_attributes></primitive>"""
+NOT_INTERLEAVED = ('<nvpair id="web-clone-m1" name="interleave" value="true"/>', "")
 ORDERS = f"<resources>{tier('orders')}"
 ORDERS_GROUP = f'<resources><group id="orders-group">{tier("orders")}</group>'
 
 # What is right, although it looks like a mistake.
 SOUND = {
+    "a disabled device outside of the levels": ("<resources>", SPARE_DEVICE, *level('target="alpha"', "fence-alpha")),
+    "a clone that needs any one instance of another": (*NOT_INTERLEAVED, 'id="cache-clone-m1" name="interleave" value="true"',
+                                                       'id="cache-clone-m1" name="clone-min" value="1"'),
+    "clones that are ordered only for their start": (*NOT_INTERLEAVED, 'then="web-clone"', 'then="web-clone" symmetrical="false"'),
     "two nodes with a tie-breaker": ("    two_node: 1\n", "    auto_tie_breaker: 1\n"),
     "SBD's watchdog as a fencing level": (
         "</constraints>", '</constraints><fencing-topology><fencing-level id="l" index="1" target="alpha" devices="watchdog"/></fencing-topology>'),
@@ -325,7 +337,7 @@ MISTAKES = [
     mistake("promoted-not-monitored", "disk", ' role="Promoted"/>', "/>"),
     mistake("fence-race", "fence-beta", 'name="pcmk_delay_base" value="10s"', 'name="pcmk_delay_base" value="0s"'),
     mistake("fence-race", "fence-beta", 'name="ip" value="192.0.2.102"', 'name="pcmk_delay_base" value="10s"'),
-    mistake("not-interleaved", "web-clone", '<nvpair id="web-clone-m1" name="interleave" value="true"/>', ""),
+    mistake("not-interleaved", "web-clone", *NOT_INTERLEAVED),
     mistake("no-monitor", "shop-address", '<operations><op id="shop-address-monitor" name="monitor" interval="10s" timeout="20s"/></operations>', ""),
     mistake("quorum-ignored", "no-quorum-policy", OPTIONS, option("no-quorum-policy", "ignore")),
     mistake("stop-failure-ignored", "shop-files", 'interval="0s" timeout="60s"', 'interval="0s" timeout="60s" on-fail="ignore"'),
@@ -366,6 +378,9 @@ MISTAKES = [
     mistake("node-not-fenceable", "gamma", *THIRD_NODE[:2], *THIRD_NODE[4:]),
     mistake("node-not-fenceable", "beta", "</constraints>", '<rsc_location id="b" rsc="fence-beta" node="alpha" score="-INFINITY"/></constraints>'),
     mistake("node-not-fenceable", "stonith-enabled", 'type="fence_ipmilan"', 'type="fence_kdump"', 'type="fence_ipmilan"', 'type="fence_kdump"'),
+    mistake("node-not-fenceable", "alpha", "<resources>", SPARE_DEVICE, *level('target="alpha"', "spare")),
+    mistake("node-not-fenceable", "alpha", *level('target-pattern="^al"', "fence-alpha,fence-beta")),
+    mistake("node-not-fenceable", "beta", "</constraints>", '<rsc_location id="b" rsc-pattern="^fence-b" node="alpha" score="-1"/></constraints>'),
     mistake("watchdog-two-nodes", "stonith-watchdog-timeout", OPTIONS, option("stonith-watchdog-timeout", "10s"),
             'type="fence_ipmilan"', 'type="fence_kdump"', 'type="fence_ipmilan"', 'type="fence_kdump"'),
     mistake("unfencing-missing", "new", "<resources>", resource("stonith::fence_scsi")),

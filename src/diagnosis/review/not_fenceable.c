@@ -4,7 +4,6 @@
 /* Nodes that nothing can fence, or that lack a device for a likely failure. */
 
 #include <string.h>
-#include <strings.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -15,50 +14,24 @@
 #include "model/fencing.h"
 #include "model/pacemaker.h"
 
-/* The constraint that bans a device from a node, or NULL. Any negative score does. */
-static const struct cib_constraint *not_fenceable_find_ban(const struct review *review,
-							   const struct cib_resource *device,
-							   const char *node)
+static struct fencing not_fenceable_find_devices(const struct review *review)
 {
-	for (size_t i = 0; i < review->cib->constraint_count; i++) {
-		const struct cib_constraint *c = &review->cib->constraints[i];
-		if (c->kind == CIB_LOCATION && c->rule_count == 0 &&
-		    same_text(c->resource, device->id) && value_same(c->node, node) &&
-		    value_score(c->score) < 0)
-			return c;
-	}
-	return NULL;
+	struct fencing fencing = fencing_find(review->cluster, review->cib, review->arena);
+	fencing.ignores_state = true;
+	return fencing;
 }
 
-/* Whether another node may use the device to fence `target`. Else `*ban` is the last constraint that forbids it. */
-static bool not_fenceable_has_user(const struct review *review, const struct cib_resource *device,
-				   const char *target, const struct cib_constraint **ban)
+static enum fencing_obstacle not_fenceable_obstacle(const struct fencing *fencing, size_t i)
 {
-	for (size_t i = 0; i < review->member_count; i++) {
-		const char *node = review->members[i]->name;
-		if (node == NULL || strcasecmp(node, target) == 0)
-			continue;
-		*ban = not_fenceable_find_ban(review, device, node);
-		if (*ban == NULL)
-			return true;
-	}
-	return *ban == NULL;
+	return fencing_examine(fencing, fencing->devices[i].resource, NULL).obstacle;
 }
 
-static bool not_fenceable_is_device(const struct cib_resource *r)
+static size_t not_fenceable_count(const struct fencing *fencing, enum fencing_obstacle obstacle)
 {
-	return cib_is_fencing(r) && r->kind == CIB_PRIMITIVE;
-}
-
-/* Whether a device only waits for a kernel dump, and switches nothing off. */
-static bool not_fenceable_only_waits(const struct cib_resource *r)
-{
-	return profile_agents_has(r->type, AGENT_AWAITS_DUMP);
-}
-
-static bool not_fenceable_is_useful(const struct cib_resource *r)
-{
-	return not_fenceable_is_device(r) && !review_is_disabled(r) && !not_fenceable_only_waits(r);
+	size_t count = 0;
+	for (size_t i = 0; i < fencing->count; i++)
+		count += not_fenceable_obstacle(fencing, i) == obstacle;
+	return count;
 }
 
 /* Whether a device misspells the name of this node, which check_fence_target_unknown() reports. */
@@ -80,32 +53,61 @@ static bool not_fenceable_is_misspelt(struct review *review, const struct cib_re
 	return false;
 }
 
-/* The disabled device that could fence a node; else one that only waits for a kernel dump, or NULL. */
-static const struct cib_resource *not_fenceable_find_useless(struct review *review,
-							     const char *node)
+/* What is left once a misspelled target is corrected. `device` is NULL if there is none. */
+static struct fencing_block
+not_fenceable_find_meant(struct review *review, const struct fencing *fencing, const char *node)
 {
-	const struct cib_resource *found = NULL;
-	REVIEW_FOREACH_RESOURCE (r, review) {
-		if (!not_fenceable_is_device(r) || not_fenceable_is_useful(r) ||
-		    (cib_can_fence(r, node) == TRI_FALSE &&
-		     !not_fenceable_is_misspelt(review, r, node)))
-			continue;
-		if (!not_fenceable_only_waits(r))
-			return r;
-		found = r;
+	for (size_t i = 0; i < fencing->count; i++) {
+		if (not_fenceable_is_misspelt(review, fencing->devices[i].cib, node))
+			return fencing_examine(fencing, fencing->devices[i].resource, node);
 	}
-	return found;
+	return (struct fencing_block){ 0 };
+}
+
+static void not_fenceable_report_ban(struct review *review, const char *node,
+				     const struct pcmk_ban *ban)
+{
+	struct finding *finding = review_add(
+		review, node, "only %s itself can use its fence device, %s", node, ban->resource);
+	finding->evidence = review_text(review, "cib: %s bans %s from %s", review_id(ban->id),
+					ban->resource, ban->node);
+	finding->remedy = review_text(review, "allow %s on %s", ban->resource, ban->node);
+	/* A constraint with a rule, tag or pattern has other effects too. */
+	for (size_t i = 0; i < review->cib->constraint_count; i++) {
+		const struct cib_constraint *c = &review->cib->constraints[i];
+		if (same_text(c->id, ban->id) && c->rule_count == 0 &&
+		    same_text(c->resource, ban->resource)) {
+			finding->command = mend_delete(review, "rsc_location", c->id);
+			finding->remedy = NULL;
+		}
+	}
 }
 
 static void not_fenceable_report_node(struct review *review, const char *node,
-				      const struct cib_resource *useless)
+				      const struct fencing_cover *cover,
+				      const struct fencing_block *block)
 {
 	struct finding *finding = review_add(review, node, "no fence device covers %s", node);
-	finding->evidence =
-		useless == NULL
-			? "cib: it is not in any pcmk_host_list or pcmk_host_map"
-			: review_text(review, "cib: %s only waits for a kernel dump", useless->id);
+	finding->evidence = "cib: it is not in any pcmk_host_list or pcmk_host_map";
 	finding->remedy = review_text(review, "configure a fence device for %s", node);
+	if (cover->by_level) {
+		finding->text =
+			review_text(review, "%s has %s", node,
+				    cover->is_ambiguous ? "several fencing topologies, and "
+							  "Pacemaker can pick an unusable one"
+							: "no usable fencing level");
+		finding->remedy = review_text(review, "correct the fencing levels of %s", node);
+	}
+	if (block->device == NULL)
+		return;
+	finding->evidence = review_text(review, "cib: %s %s", block->device->id,
+					fencing_obstacle_text(block->obstacle, node));
+	if (block->obstacle == FENCING_NO_SBD)
+		finding->remedy = "enable SBD on all nodes, and restart the cluster";
+	else if (block->obstacle == FENCING_NO_USER)
+		finding->remedy = review_text(
+			review, "add a location constraint that allows %s on another node",
+			block->device->id);
 }
 
 /* A node that only a disabled device could fence. */
@@ -137,43 +139,35 @@ static void not_fenceable_report_disabled(struct review *review, struct waiting 
 }
 
 /* Adds a struct waiting to `waiting` if the only device for the node is disabled. */
-static void not_fenceable_check_node(struct review *review, const char *node, struct vec *waiting)
+static void not_fenceable_check_node(struct review *review, const struct fencing *fencing,
+				     const char *node, struct vec *waiting)
 {
-	const struct cib_constraint *ban = NULL;
-	const struct cib_resource *device = NULL;
-	REVIEW_FOREACH_RESOURCE (r, review) {
-		if (!not_fenceable_is_useful(r))
-			continue;
-		bool is_for = cib_can_fence(r, node) != TRI_FALSE;
-		if (is_for ? not_fenceable_has_user(review, r, node, &ban)
-			   : not_fenceable_is_misspelt(review, r, node))
-			return;
-		if (is_for)
-			device = r;
-	}
-	if (device == NULL) {
-		const struct cib_resource *useless = not_fenceable_find_useless(review, node);
-		if (useless != NULL && !not_fenceable_only_waits(useless))
-			VEC_ADD(waiting, struct waiting, node, useless);
-		else
-			not_fenceable_report_node(review, node, useless);
+	const struct fencing_cover cover = fencing_cover(fencing, node);
+	if (cover.fenceable != TRI_FALSE && !cover.doubtful)
 		return;
-	}
-	struct finding *finding = review_add(
-		review, node, "only %s itself can use its fence device, %s", node, device->id);
-	finding->evidence = review_text(review, "cib: %s bans %s from %s", review_id(ban->id),
-					device->id, ban->node);
-	finding->command = mend_delete(review, "rsc_location", ban->id);
+	struct fencing_block block = fencing_find_block(fencing, node);
+	/* Then a level names a device that does not exist: see check_fence_level_broken(). */
+	if (cover.by_level && block.device == NULL)
+		return;
+	if (block.device == NULL)
+		block = not_fenceable_find_meant(review, fencing, node);
+	if (block.obstacle == FENCING_DISABLED)
+		VEC_ADD(waiting, struct waiting, node, block.device);
+	else if (block.ban != NULL)
+		not_fenceable_report_ban(review, node, block.ban);
+	else if (block.device == NULL || block.obstacle != FENCING_NO_OBSTACLE)
+		not_fenceable_report_node(review, node, &cover, &block);
 }
 
-static size_t not_fenceable_count_devices(const struct review *review, bool with_disabled)
+/* The model knows a device by Pacemaker's status, which can be unavailable or older than the CIB. */
+static bool not_fenceable_knows_all(const struct review *review)
 {
-	size_t count = 0;
 	REVIEW_FOREACH_RESOURCE (r, review) {
-		count += not_fenceable_is_device(r) && !not_fenceable_only_waits(r) &&
-			 (with_disabled || !review_is_disabled(r));
+		if (r->kind == CIB_PRIMITIVE && cib_is_fencing(r) &&
+		    cluster_resource_first(review->cluster, r->id) == CLUSTER_NONE)
+			return false;
 	}
-	return count;
+	return true;
 }
 
 void check_node_not_fenceable(struct review *review)
@@ -181,7 +175,10 @@ void check_node_not_fenceable(struct review *review)
 	const struct cib *cib = review->cib;
 	if (!review->fencing || review->member_count < 2 || fencing_by_watchdog(cib))
 		return;
-	if (not_fenceable_count_devices(review, true) == 0) {
+	if (!not_fenceable_knows_all(review))
+		return;
+	const struct fencing fencing = not_fenceable_find_devices(review);
+	if (not_fenceable_count(&fencing, FENCING_AWAITS_DUMP) == fencing.count) {
 		struct finding *finding =
 			review_add(review, cib_option_name(review->cluster, "fencing-enabled"),
 				   "no fence device is configured");
@@ -193,13 +190,14 @@ void check_node_not_fenceable(struct review *review)
 	struct vec waiting = { 0 };
 	for (size_t i = 0; i < review->member_count; i++) {
 		if (review->members[i]->name != NULL)
-			not_fenceable_check_node(review, review->members[i]->name, &waiting);
+			not_fenceable_check_node(review, &fencing, review->members[i]->name,
+						 &waiting);
 	}
 	/* Not for guests: they are fenced by a stop of their virtual machine. */
 	for (size_t i = 0; i < cib->connection_count; i++) {
 		const struct cib_resource *r = review_resource(review, cib->connections[i]);
 		if (review_is_agent(r, "pacemaker:remote"))
-			not_fenceable_check_node(review, cib_connected_node(r), &waiting);
+			not_fenceable_check_node(review, &fencing, cib_connected_node(r), &waiting);
 	}
 	struct waiting *all = waiting.items;
 	for (size_t i = 0; i < waiting.count; i++) {
@@ -212,8 +210,10 @@ void check_node_not_fenceable(struct review *review)
 void check_watchdog_two_nodes(struct review *review)
 {
 	const struct corosync_conf *conf = review->conf;
+	const struct fencing fencing = not_fenceable_find_devices(review);
 	if (!review->fencing || review->member_count != 2 || !fencing_by_watchdog(review->cib) ||
-	    not_fenceable_count_devices(review, false) > 0 ||
+	    !not_fenceable_knows_all(review) ||
+	    not_fenceable_count(&fencing, FENCING_NO_OBSTACLE) > 0 ||
 	    corosync_conf_get(conf, "quorum.device.model") != NULL ||
 	    corosync_conf_is_on(conf, "quorum.auto_tie_breaker"))
 		return;
@@ -227,8 +227,11 @@ void check_watchdog_two_nodes(struct review *review)
 
 void check_unfencing_missing(struct review *review)
 {
-	REVIEW_FOREACH_RESOURCE (r, review) {
-		if (!not_fenceable_is_useful(r) || !profile_agents_has(r->type, AGENT_UNFENCES) ||
+	const struct fencing fencing = not_fenceable_find_devices(review);
+	for (size_t i = 0; i < fencing.count; i++) {
+		const struct cib_resource *r = fencing.devices[i].cib;
+		if (not_fenceable_obstacle(&fencing, i) != FENCING_NO_OBSTACLE ||
+		    !profile_agents_has(r->type, AGENT_UNFENCES) ||
 		    value_same(cib_value(&r->meta, "provides"), "unfencing"))
 			continue;
 		struct finding *finding =

@@ -73,15 +73,20 @@ static bool clone_order_gains_instance(const struct cluster *c, size_t clone,
 	return false;
 }
 
-bool placement_is_restarted_by(const struct cluster *c, size_t clone,
-			       const struct placement_repair *repair)
+static bool clone_order_is_single(const struct cluster *c, size_t clone)
 {
-	const struct pcmk_resource *r = &c->pacemaker->resources[clone];
 	const struct cib_resource *cib = c->resources[clone].cib;
-	if (r->kind != PCMK_CLONE || r->managed == TRI_FALSE || cib == NULL ||
-	    value_true(cib_value(&cib->meta, "interleave")) ||
-	    placement_role(c, clone, NULL) == PCMK_ROLE_STOPPED)
-		return false;
+	return cib != NULL && same_text(cib_value(&cib->meta, "clone-max"), "1");
+}
+
+/* Without a repair, the question is whether a node that rejoins adds an instance. */
+static struct placement_order clone_order_find_restart(const struct cluster *c, size_t clone,
+						       const struct placement_repair *repair)
+{
+	const struct cib_resource *cib = c->resources[clone].cib;
+	if (c->pacemaker->resources[clone].kind != PCMK_CLONE || cib == NULL ||
+	    value_true(cib_value(&cib->meta, "interleave")))
+		return (struct placement_order){ 0 };
 	int32_t up = (int32_t)clone;
 	uint32_t next = 0;
 	for (const struct cluster_tie *tie; (tie = placement_next_tie(c, &up, &next)) != NULL;) {
@@ -89,13 +94,33 @@ bool placement_is_restarted_by(const struct cluster *c, size_t clone,
 			continue;
 		for (size_t i = 0; i < tie->with_count; i++) {
 			const size_t first = clone_order_find_clone(c, tie->with[i]);
-			if (first != CLUSTER_NONE &&
-			    (tie->of_set || placement_clone_min(c, first) == 0) &&
-			    clone_order_gains_instance(c, first, repair))
-				return true;
+			if (first == CLUSTER_NONE ||
+			    (!tie->of_set && placement_clone_min(c, first) > 0))
+				continue;
+			if (repair == NULL ? !clone_order_is_single(c, first)
+					   : clone_order_gains_instance(c, first, repair))
+				return (struct placement_order){
+					tie->order_id, c->pacemaker->resources[first].id
+				};
 		}
 	}
-	return false;
+	return (struct placement_order){ 0 };
+}
+
+bool placement_is_restarted_by(const struct cluster *c, size_t clone,
+			       const struct placement_repair *repair)
+{
+	const struct pcmk_resource *r = &c->pacemaker->resources[clone];
+	return r->kind == PCMK_CLONE && r->managed != TRI_FALSE &&
+	       placement_role(c, clone, NULL) != PCMK_ROLE_STOPPED &&
+	       clone_order_find_restart(c, clone, repair).first != NULL;
+}
+
+struct placement_order placement_find_restarting_order(const struct cluster *c, size_t clone)
+{
+	if (clone_order_is_single(c, clone))
+		return (struct placement_order){ 0 };
+	return clone_order_find_restart(c, clone, NULL);
 }
 
 /* Whether each running instance of `clone` has one of `first` in this role on its node. */

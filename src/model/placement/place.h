@@ -108,6 +108,14 @@ struct placement_repair {
 bool placement_is_restarted_by(const struct cluster *cluster, size_t clone,
 			       const struct placement_repair *repair);
 
+struct placement_order {
+	const char *id;
+	const char *first; /* the clone or bundle that starts first; NULL: there is no such order */
+};
+
+/* The order by which a clone's instances restart on the other nodes whenever a node rejoins. */
+struct placement_order placement_find_restarting_order(const struct cluster *cluster, size_t clone);
+
 /* Whether all instances of a clone are known to keep running if it is interleaved. */
 bool placement_can_interleave(const struct cluster *cluster, size_t clone);
 
