@@ -212,6 +212,25 @@ class Commands(Case):
         self.assertEqual(codes(cluster), {"resource-failed"})
         self.assertIn("failed on pine, and the status does not show whether it can recover", json.dumps(cluster["applications"]))
 
+    def test_omitted_attributes_are_unknown_for_every_agent(self):
+        def status(agent, first):
+            clone = "  * Clone Set: db-clone [db] (promotable):\n" + "".join(
+                f"    * db\t(ocf:heartbeat:{agent}):\t {place}\n" for place in (f"{first} oak", "Unpromoted pine"))
+            return snapshot(self.write("status.txt", HEALTHY.replace("2 resource", "4 resource") + clone))
+
+        for agent in "pgsqlms", "pgsql", "drbd", "SAPHana", "db2", "mysql", "redis":
+            with self.subTest(agent):
+                served, down = status(agent, "Promoted"), status(agent, "Unpromoted")
+                self.assertEqual((served["state"], served["not_checked"]), ("ok", ["corosync", "replication"]))
+                self.assertEqual(down["state"], "critical")
+                self.assertIn("the status does not show why", json.dumps(down["applications"]))
+                self.assertNotIn("crm_attribute", json.dumps(down["problems"]))
+
+    def test_an_abridged_clone_hides_its_replication(self):
+        clone = "  * Clone Set: db-clone [db] (promotable):\n    * Promoted: [ oak ]\n    * Unpromoted: [ pine ]\n"
+        for attributes in "", "\nNode Attributes:\n  * Node: oak:\n    * master-db\t: 1001\n":
+            self.assertIn("replication not checked", self.check(HEALTHY.replace("2 resource", "4 resource") + clone + attributes).stdout)
+
     def test_a_cut_in_or_after_a_clone_is_noticed(self):
         clone = "  * Clone Set: db-clone [db] (promotable):\n    * Promoted: [ oak ]\n    * Unpromoted: [ pine ]\n"
         lines = (HEALTHY.replace("2 resource", "6 resource") + clone + clone.replace("db", "mq")).splitlines(keepends=True)

@@ -31,8 +31,9 @@ static void fallback_for_source(struct remedy_finder *f)
 {
 	const struct snapshot_source *source = fallback_find_source(f);
 	if (source != NULL && text_is_choice("file|cib", source->kind)) {
-		fallback_ask(f, remedy_text(f, "give holter a complete, readable file for %s",
-					    source->name));
+		const char *what =
+			source->status.state == FETCH_STALE ? "newer" : "complete, readable";
+		fallback_ask(f, remedy_text(f, "give holter a %s file for %s", what, source->name));
 		return;
 	}
 	if (source != NULL && source->status.state == FETCH_STALE)

@@ -121,7 +121,7 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 
 static const char *const part_names[UNCHECKED_PART_COUNT] = {
 	"Pacemaker",     "corosync", "HAProxy",         "file systems", "keepalived", "haproxy.cfg",
-	"open requests", "standbys", "database writes", "units",        "RabbitMQ"
+	"open requests", "standbys", "database writes", "units",        "RabbitMQ",   "replication"
 };
 
 /* Whether unread_describe() says all that there is to say about a part. */

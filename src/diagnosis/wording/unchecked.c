@@ -151,6 +151,21 @@ static bool unchecked_has_units(const struct network *network)
 	return network->unread_count > 0;
 }
 
+/* A status text can omit the attributes, and its abridged clones and bundles omit the agent. */
+static bool unchecked_has_replication(const struct cluster *cluster)
+{
+	const struct pacemaker *p = cluster->pacemaker;
+	for (size_t i = 0; p != NULL && p->is_text && i < p->resource_count; i++) {
+		const enum pcmk_role role = p->resources[i].role;
+		if (role != PCMK_ROLE_PROMOTED && role != PCMK_ROLE_UNPROMOTED)
+			continue;
+		if (pacemaker_omits(p, PCMK_OMITS_ATTRIBUTES) || p->resources[i].agent == NULL ||
+		    p->resources[pcmk_unit(p, i)].kind == PCMK_BUNDLE)
+			return true;
+	}
+	return false;
+}
+
 struct unchecked unchecked_find(const struct cluster *cluster, const struct problems *problems)
 {
 	struct unchecked found = { .other_haproxies = 0 };
@@ -163,6 +178,7 @@ struct unchecked unchecked_find(const struct cluster *cluster, const struct prob
 	found.parts[UNCHECKED_HAPROXY_CONF] = unchecked_has_draft(cluster);
 	found.parts[UNCHECKED_OPEN_REQUESTS] = problems != NULL && problems->has_open_requests;
 	found.parts[UNCHECKED_STANDBYS] = cluster->has_assumed_standbys;
+	found.parts[UNCHECKED_REPLICATION] = unchecked_has_replication(cluster);
 	unchecked_find_stores(cluster, &found);
 	found.parts[UNCHECKED_UNITS] =
 		cluster->snapshot->has_unwatched_hosts || unchecked_has_units(network_of(cluster));
@@ -182,7 +198,7 @@ size_t unchecked_keys(const struct cluster *cluster, const struct problems *prob
 	static const char *const all[UNCHECKED_PART_COUNT] = {
 		"pacemaker",       "corosync",     "haproxy",       "filesystems",
 		"keepalived",      "haproxy-conf", "open-requests", "standbys",
-		"database-writes", "units",        "rabbitmq"
+		"database-writes", "units",        "rabbitmq",      "replication"
 	};
 	const struct unchecked found = unchecked_find(cluster, problems);
 	size_t count = 0;

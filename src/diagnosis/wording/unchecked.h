@@ -23,6 +23,7 @@ enum unchecked_part {
 	UNCHECKED_WRITES, /* only a database itself knows whether it accepts them */
 	UNCHECKED_UNITS, /* and all else that takes the node reader */
 	UNCHECKED_RABBITMQ,
+	UNCHECKED_REPLICATION,
 	UNCHECKED_PART_COUNT
 };
 

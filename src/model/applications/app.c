@@ -660,6 +660,31 @@ void app_judge_by_roles(struct app *a)
 	}
 }
 
+bool app_judge_without_attributes(struct app *a)
+{
+	const bool has_primary = a->promotable && !a->kind->equals;
+	size_t unknown = 0;
+	if (a->kind->agent == AGENT_PING)
+		return false;
+	a->alone = !a->promotable && !a->kind->equals;
+	for (size_t i = 0; i < a->count; i++) {
+		struct app_node *n = &a->nodes[i];
+		if (app_judge_down(a, n) || app_judge_leader(a, n))
+			continue;
+		unknown++;
+		app_say(a, n, has_primary ? APPLICATION_SECONDARY : APPLICATION_MEMBER,
+			COPY_UNKNOWN, "the status does not show the attributes of %s",
+			n->node->name);
+	}
+	const size_t serving = app_count(a, COPY_SERVES);
+	if (a->promotable && unknown > 0 && serving == 0 && app_count(a, COPY_BUSY) == 0) {
+		app_set_verdict(a, APPLICATION_NOT_SERVED, "not available on any node",
+				"no node is promoted, and the status does not show why");
+		a->verdict.takeover = TAKEOVER_UNKNOWN;
+	}
+	return unknown == 0 || a->verdict.set || (has_primary && serving > a->leaders_max);
+}
+
 bool app_judge_alone(struct app *a)
 {
 	if (a->promotable)

@@ -215,5 +215,9 @@ bool app_judge_leader(const struct app *a, struct app_node *n);
 /* Judges a promotable resource by Pacemaker's roles alone. */
 void app_judge_by_roles(struct app *a);
 
+/* Takes the place of a kind's `look` if the status omits node attributes, since to a kind, a missing
+ * attribute is a fact. False if Pacemaker's roles decide nothing: it is then not checked. */
+bool app_judge_without_attributes(struct app *a);
+
 /* Judges a resource that is not promotable, and so replicates nothing. False: it is promotable. */
 bool app_judge_alone(struct app *a);

@@ -81,7 +81,10 @@ static bool applications_find_add(struct application_search *search, const char 
 	app_prepare(&a, cluster, cib, id);
 	if (a.rule != NULL && !a.promotable && a.rule->role == NULL)
 		a.kind = &described_members;
-	a.kind->look(&a);
+	if (!pacemaker_omits(cluster->pacemaker, PCMK_OMITS_ATTRIBUTES))
+		a.kind->look(&a);
+	else if (!app_judge_without_attributes(&a))
+		return false;
 	search->found = arena_grow(cluster->arena, search->found, cluster->application_count,
 				   &search->cap, sizeof(*search->found));
 	struct application *found = &search->found[cluster->application_count++];
