@@ -43,15 +43,18 @@ class Inventory(Do):
         self.assertEqual(presence(), ["retired"])
         self.assertEqual(self.link("snapshot", *self.sources), (None, None, "no-listener"))
 
-    def test_sites_with_other_hosts_share_nothing(self):
-        def unit(hosts):
-            return self.link("snapshot", f"--host={hosts}", *self.sources)[0]
+    def test_the_host_decides_whose_inventory_it_is(self):
+        def unit(login, mac, lines):
+            self.report(f"mac\t02:00:00:00:00:{mac}\n{lines}")
+            return self.link("snapshot", *(word.replace(":lb1:", f":{login}:") for word in self.sources))[0]
 
-        self.report(RUNNING)
-        self.assertEqual(unit("lb1,lb2"), "q.service")
-        self.report(FAILED)
-        self.assertIsNone(unit("lb3,lb4"))
-        self.assertEqual(unit("ada@lb2,lb1"), "q.service")
+        self.assertEqual(unit("lb1", "01", RUNNING), "q.service")
+        self.assertIsNone(unit("lb1.west", "02", FAILED))
+        self.assertEqual(unit("ada@lb1.east", "01", FAILED), "q.service")
+        self.assertIsNone(unit("lb1.west", "02", FAILED))
+
+    def test_the_title_has_the_host(self):
+        self.assertIn(": cluster lb1, ", promises.run(self, "snapshot", *self.sources).stdout)
 
     def test_a_follower_has_the_recorders_links(self):
         recordings = f"--recordings={self.lab}/recordings"

@@ -1,0 +1,70 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""Clusters without a configured name keep their own state, by whichever route they are read."""
+
+import json
+import os
+import pathlib
+import subprocess
+
+from cli_case import STATUS, Case, holter_argv, main, run, wait_until
+
+BLOCKED = STATUS.replace('blocked="false"', 'blocked="true"').replace(' failed="false"', ' failed="true"')
+
+
+class Owners(Case):
+    def setUp(self):
+        super().setUp()
+        self.state = pathlib.Path(self.folder.name, "holter")
+        self.env = {"XDG_STATE_HOME": self.folder.name, "PATH": os.environ["PATH"]}
+        self.config = "--config=" + self.write("holter.conf", f'recordings = "{self.state}/recordings"')
+        self.east, self.west = self.source("a", "east1"), self.source("b", "west1")
+
+    def source(self, file, node):
+        return "--pacemaker=file:" + self.write(file, BLOCKED.replace('"n1"', f'"{node}"'))
+
+    def holter(self, *words):
+        return run(*words, self.config, env=self.env).stdout
+
+    def acknowledge(self, source, user):
+        self.holter("ack", "resource-blocked", "--for=1h", f"--by={user}", source)
+
+    def users(self, source):
+        problems = json.loads(self.holter("snapshot", "--format=json", source))["clusters"][0]["problems"]
+        return {p["acknowledged"]["by"] for p in problems if p["acknowledged"]}
+
+    def record(self, source):
+        with subprocess.Popen(holter_argv("record", self.config, source), env=self.env, stderr=subprocess.PIPE, text=True) as child:
+            try:
+                path = pathlib.Path(child.stderr.readline().split()[-1])
+                wait_until(lambda: any(b"diagnosis " in segment.read_bytes() for segment in path.glob("*.rec")), process=child)
+            finally:
+                child.terminate()
+        return path.name
+
+    def test_acknowledgments_follow_the_cluster(self):
+        self.acknowledge(self.east, "ann")
+        self.assertEqual(self.users(self.west), set())
+        self.acknowledge(self.west, "bob")
+        self.assertEqual(self.users(self.source("c", "east1")), {"ann"})
+        self.assertEqual(self.users(self.source("a", "west1")), {"bob"})
+        self.assertNotIn("ann", self.holter("ack", "--list", self.west))
+
+    def test_a_file_without_an_owner_is_found(self):
+        self.acknowledge(self.east, "ann")
+        (self.state / ".owners").unlink()
+        self.assertEqual(self.users(self.east), {"ann"})
+
+    def test_each_cluster_has_its_recording(self):
+        self.assertEqual(self.record(self.east), "local")
+        self.assertIn("east1", self.holter("incident", self.east))
+        self.assertNotIn("east1", self.holter("incident", self.west))
+        self.assertRegex(self.record(self.west), "^local-")
+        self.assertIn("west1", self.holter("incident", self.west))
+        self.assertIn("east1", self.holter("replay", "--format=json"))
+        self.assertEqual(self.record(self.east), "local")
+
+
+if __name__ == "__main__":
+    main()
