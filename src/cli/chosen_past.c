@@ -85,7 +85,7 @@ struct past *chosen_past(const struct settings *settings, int64_t since_ms, stru
 const char *chosen_recording_path(const struct settings *settings, const char *path,
 				  struct error *err)
 {
-	const struct site site = owners_recall(&settings->clusters[0]);
+	const struct site_id site = owners_recall(&settings->clusters[0]);
 	return path != NULL ? path
 			    : recordings_find_or_default(settings, &site, settings->arena, err);
 }

@@ -165,7 +165,7 @@ static bool earlier_add_cluster(const struct settings *settings,
 				struct error *err)
 {
 	const char *name = cluster_settings_name(cluster);
-	const struct site site = site_of_settings(cluster);
+	const struct site_id site = site_of_settings(cluster);
 	const char *folder = recordings_path(settings, &site, arena, err);
 	if (folder == NULL)
 		return false;

@@ -100,7 +100,7 @@ static int incident_read_cluster(const struct settings *settings, struct wish *w
 		return EXIT_USAGE;
 	wish->past = chosen_past(settings, wish->since_ms, err);
 	wish->live = wish->past != NULL && wish->past->document_count > 0;
-	struct site site = owners_recall(&settings->clusters[0]);
+	struct site_id site = owners_recall(&settings->clusters[0]);
 	site.is_implied &= !wish->live;
 	const char *path = recordings_find_or_default(settings, &site, settings->arena, &none);
 	struct past *recorded = path == NULL ? NULL : past_open(path, &none);

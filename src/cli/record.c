@@ -57,7 +57,7 @@ enum { EXIT_NOT_WRITTEN = 2 };
 struct recorded_cluster {
 	struct keeper *keeper;
 	const char *path; /* of the recording; NULL: there is no place for it */
-	struct site site; /* as it was last saved */
+	struct site_id site; /* as it was last saved */
 	bool is_named; /* by the configuration, or its own name has been seen */
 	const char *link; /* its own name, if that is a link to the recording; else NULL */
 	bool troubled; /* the failure to write was reported */
@@ -478,7 +478,7 @@ int record_run(const struct settings *settings)
 	recorder.clusters = arena_array(recorder.arena, recorder.count, sizeof(*recorder.clusters));
 	bool ok = true;
 	for (size_t i = 0; ok && i < recorder.count; i++) {
-		const struct site known = owners_recall(&settings->clusters[i]);
+		const struct site_id known = owners_recall(&settings->clusters[i]);
 		const char *path = recordings_claim(settings, &known, recorder.arena, &err);
 		struct keeper *keeper = record_open_keeper(settings, fleet_name(recorder.fleet, i),
 							   path, recorder.arena, &err);

@@ -43,7 +43,7 @@ struct member {
 	const struct cluster_settings *settings;
 	struct engine *engine;
 	const char *label; /* see site_label() */
-	struct site site; /* as it was known at the last search for its recording */
+	struct site_id site; /* as it was known at the last search for its recording */
 	struct arena *arena; /* strings of a cluster that was added later, or NULL */
 	struct labels labels; /* the current ones */
 	struct arena *label_arena; /* of `labels`; NULL: they are those of the settings */
@@ -407,7 +407,7 @@ const char *fleet_name(const struct fleet *fleet, size_t index)
 	return cluster_settings_name(fleet->members[index].settings);
 }
 
-const struct site *fleet_site(const struct fleet *fleet, size_t index)
+const struct site_id *fleet_site(const struct fleet *fleet, size_t index)
 {
 	return engine_world(fleet->members[index].engine).site;
 }
@@ -415,7 +415,7 @@ const struct site *fleet_site(const struct fleet *fleet, size_t index)
 const char *fleet_claim_name(const struct fleet *fleet, size_t index, const char *kind,
 			     struct arena *arena)
 {
-	const struct site site = owners_recall(fleet->members[index].settings);
+	const struct site_id site = owners_recall(fleet->members[index].settings);
 	return owners_claim(&(const struct owners_slot){ .kind = kind, .usual = CLUSTER_UNNAMED },
 			    &site, arena);
 }

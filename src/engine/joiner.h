@@ -68,4 +68,4 @@ void joiner_hold(struct joiner *joiner, struct snapshot *snapshot);
 void joiner_show(const struct joiner *joiner, struct world_cluster *world);
 
 /* What identifies the cluster so far. The pointer lasts as long as the joiner. */
-const struct site *joiner_site(const struct joiner *joiner);
+const struct site_id *joiner_site(const struct joiner *joiner);

@@ -126,7 +126,7 @@ struct io_job *__wrap_io_start(struct io *io, const struct request *request,
 }
 
 const char *__wrap_recordings_find(UNUSED const struct settings *settings,
-				   UNUSED const struct site *site, UNUSED struct arena *arena,
+				   UNUSED const struct site_id *site, UNUSED struct arena *arena,
 				   struct error *err)
 {
 	return error_null(err, "a story has no recording");

@@ -73,7 +73,7 @@ void __wrap_main_loop_run(struct main_loop *loop)
 
 /* Only children read the recording, and their output is on the tape. */
 const char *__wrap_recordings_find(UNUSED const struct settings *settings,
-				   UNUSED const struct site *site, UNUSED struct arena *arena,
+				   UNUSED const struct site_id *site, UNUSED struct arena *arena,
 				   struct error *err)
 {
 	VEC_FOREACH (const struct tape_call, call, &judge.tape.calls) {

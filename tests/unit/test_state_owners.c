@@ -15,12 +15,12 @@
 static struct arena *arena;
 
 /* Each character is a key. */
-static const struct site *site_with(const char *routes, const char *nodes, const char *vips)
+static const struct site_id *site_with(const char *routes, const char *nodes, const char *vips)
 {
 	const char *const texts[SITE_KEY_COUNT] = {
 		[SITE_ROUTE] = routes, [SITE_NODE] = nodes, [SITE_VIP] = vips
 	};
-	struct site *site = arena_alloc(arena, sizeof(*site));
+	struct site_id *site = arena_alloc(arena, sizeof(*site));
 	for (size_t kind = 0; kind < SITE_KEY_COUNT; kind++) {
 		for (const char *c = texts[kind]; c != NULL && *c != '\0'; c++)
 			site_add_key(&site->keys[kind], (uint32_t)*c);

@@ -39,7 +39,7 @@ static void acks_withdraw_aliases(struct history *known, const struct ack_reques
 		history_acknowledge(known, ack->code, node->aliases[i], now_ms, ack->by, now_ms);
 }
 
-const char *acks_claim_name(const struct site *site, const char *name, struct arena *arena)
+const char *acks_claim_name(const struct site_id *site, const char *name, struct arena *arena)
 {
 	/* Without a source or a reading, it is for whichever cluster has that name. */
 	if (site->is_implied)

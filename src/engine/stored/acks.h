@@ -14,7 +14,7 @@
 struct arena;
 struct cluster;
 struct history;
-struct site;
+struct site_id;
 
 struct ack_request {
 	const struct cluster *cluster; /* for the aliases of its nodes */
@@ -31,4 +31,4 @@ bool acks_write(const char *cluster, const struct ack_request *ack, struct arena
 		struct history **known, const char **notice, struct error *err);
 
 /* The name for acks_write() and accepted_write(), of a cluster that is called `name`. */
-const char *acks_claim_name(const struct site *site, const char *name, struct arena *arena);
+const char *acks_claim_name(const struct site_id *site, const char *name, struct arena *arena);

@@ -28,7 +28,7 @@
 #define RECORDER_DIRECTORY "/var/lib/holter/.local/state/holter"
 
 struct inventory_file {
-	struct site site;
+	struct site_id site;
 	char *usual; /* see owners_slot; NULL: nothing is read */
 	char *name; /* under which it is stored */
 	char *path; /* NULL: there is no place for it */
@@ -169,7 +169,7 @@ struct inventory_file *inventory_file_open_site(const struct cluster_settings *s
 	return file;
 }
 
-bool inventory_file_identify(struct inventory_file *file, const struct site *site)
+bool inventory_file_identify(struct inventory_file *file, const struct site_id *site)
 {
 	if (file == NULL || file->usual == NULL || !site_update(&file->site, site))
 		return false;

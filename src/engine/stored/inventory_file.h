@@ -10,7 +10,7 @@
 
 struct cluster_settings;
 struct inventory_file;
-struct site;
+struct site_id;
 
 /* Reads the user's file, and the recorder's if that is permitted. A damaged one counts as empty.
  * With a NULL cluster, nothing is read or written. */
@@ -22,7 +22,7 @@ void inventory_file_close(struct inventory_file *file); /* NULL is fine */
 
 /* Goes over to the file of the cluster that a reading has shown, which another route may have
  * written. Returns whether the inventory has changed. `file` may be NULL. */
-bool inventory_file_identify(struct inventory_file *file, const struct site *site);
+bool inventory_file_identify(struct inventory_file *file, const struct site_id *site);
 
 /* From now on, changes stay in memory. */
 void inventory_file_detach(struct inventory_file *file);

@@ -21,29 +21,29 @@ static const char *const key_words[SITE_KEY_COUNT] = {
 	[SITE_RING] = "ring",   [SITE_VIP] = "vip",
 };
 
-struct owner {
+struct owners_entry {
 	const char *kind;
 	const char *usual;
 	const char *name;
-	struct site site;
+	struct site_id site;
 };
 
 struct owners {
 	struct arena *arena;
 	const char *path; /* NULL: there is no state directory */
-	struct vec items; /* struct owner, the oldest first */
+	struct vec items; /* struct owners_entry, the oldest first */
 };
 
 /* Returns the owner that the next line continues, or NULL. */
-static struct owner *owners_read_line(struct owners *all, struct owner *owner,
-				      const struct fields *line)
+static struct owners_entry *owners_read_line(struct owners *all, struct owners_entry *owner,
+					     const struct fields *line)
 {
 	int64_t key;
 	if (line->count >= 4 && same_text(line->items[0], "owner")) {
 		owner = vec_add(&all->items, sizeof(*owner));
-		*owner = (struct owner){ .kind = arena_strdup(all->arena, line->items[1]),
-					 .usual = arena_strdup(all->arena, line->items[2]),
-					 .name = arena_strdup(all->arena, line->items[3]) };
+		*owner = (struct owners_entry){ .kind = arena_strdup(all->arena, line->items[1]),
+						.usual = arena_strdup(all->arena, line->items[2]),
+						.name = arena_strdup(all->arena, line->items[3]) };
 		return owner;
 	}
 	/* What follows a damaged line may be of the next owner. */
@@ -62,7 +62,7 @@ static void owners_read(struct owners *all)
 {
 	struct bytes text = { 0 };
 	struct fields fields = { 0 };
-	struct owner *owner = NULL;
+	struct owners_entry *owner = NULL;
 	struct error err;
 	vec_done(&all->items);
 	if (all->path != NULL && !state_read_text(all->path, &text, &err))
@@ -96,7 +96,7 @@ static void owners_write(const struct owners *all)
 	struct bytes text = { 0 };
 	struct error err;
 	bytes_append_string(&text, "holter-owners 1\n");
-	VEC_FOREACH (const struct owner, owner, &all->items) {
+	VEC_FOREACH (const struct owners_entry, owner, &all->items) {
 		FIELDS_PUT(&text, NULL, "owner", owner->kind, owner->usual, owner->name);
 		for (size_t kind = 0; kind < SITE_KEY_COUNT; kind++) {
 			const struct site_keys *keys = &owner->site.keys[kind];
@@ -113,16 +113,16 @@ static void owners_write(const struct owners *all)
 	bytes_done(&text);
 }
 
-static bool owners_is_in(const struct owner *owner, const struct owners_slot *slot)
+static bool owners_is_in(const struct owners_entry *owner, const struct owners_slot *slot)
 {
 	return same_text(owner->kind, slot->kind) &&
 	       (!slot->is_per_name || same_text(owner->usual, slot->usual));
 }
 
-static struct owner *owners_get(const struct owners *all, const struct owners_slot *slot,
-				const char *name)
+static struct owners_entry *owners_get(const struct owners *all, const struct owners_slot *slot,
+				       const char *name)
 {
-	VEC_FOREACH (struct owner, owner, &all->items) {
+	VEC_FOREACH (struct owners_entry, owner, &all->items) {
 		if (same_text(owner->kind, slot->kind) && same_text(owner->name, name))
 			return owner;
 	}
@@ -130,11 +130,11 @@ static struct owner *owners_get(const struct owners *all, const struct owners_sl
 }
 
 static const char *owners_choose(const struct owners *all, const struct owners_slot *slot,
-				 const struct site *site)
+				 const struct site_id *site)
 {
 	const char *name = NULL;
 	unsigned best = SITE_SAME_ROUTE;
-	VEC_FOREACH (const struct owner, owner, &all->items) {
+	VEC_FOREACH (const struct owners_entry, owner, &all->items) {
 		const unsigned evidence =
 			owners_is_in(owner, slot) ? site_compare(&owner->site, site) : 0;
 		if (evidence >= best) {
@@ -150,7 +150,7 @@ static const char *owners_choose(const struct owners *all, const struct owners_s
 	return name;
 }
 
-const char *owners_find(const struct owners_slot *slot, const struct site *site,
+const char *owners_find(const struct owners_slot *slot, const struct site_id *site,
 			struct arena *arena)
 {
 	if (site->name != NULL)
@@ -163,25 +163,25 @@ const char *owners_find(const struct owners_slot *slot, const struct site *site,
 
 /* One reading of hosts from two clusters, as after a typing error, must not tie those together. */
 static bool owners_is_mixture(const struct owners *all, const struct owners_slot *slot,
-			      const struct site *site)
+			      const struct site_id *site)
 {
 	size_t count = 0;
-	VEC_FOREACH (const struct owner, owner, &all->items)
+	VEC_FOREACH (const struct owners_entry, owner, &all->items)
 		count += owners_is_in(owner, slot) &&
 			 site_compare(&owner->site, site) >= SITE_SAME_PARTS;
 	return count > 1;
 }
 
 /* Returns whether the list has changed. */
-static bool owners_put(struct owners *all, const struct owners_slot *slot, const struct site *site,
-		       const char *name)
+static bool owners_put(struct owners *all, const struct owners_slot *slot,
+		       const struct site_id *site, const char *name)
 {
-	struct owner *own = owners_get(all, slot, name);
+	struct owners_entry *own = owners_get(all, slot, name);
 	if (own == NULL)
-		VEC_ADD(&all->items, struct owner, slot->kind, slot->usual, name, *site);
+		VEC_ADD(&all->items, struct owners_entry, slot->kind, slot->usual, name, *site);
 	else if (owners_is_mixture(all, slot, site) || !site_update(&own->site, site))
 		return false;
-	VEC_FOREACH (struct owner, other, &all->items) {
+	VEC_FOREACH (struct owners_entry, other, &all->items) {
 		if (owners_is_in(other, slot) && !same_text(other->name, name))
 			site_drop_routes(&other->site, site);
 	}
@@ -190,7 +190,7 @@ static bool owners_put(struct owners *all, const struct owners_slot *slot, const
 
 /* Chooses a name if `name` is NULL, and returns it. Only a change takes the lock. */
 static const char *owners_save(struct owners *all, const struct owners_slot *slot,
-			       const struct site *site, const char *name)
+			       const struct site_id *site, const char *name)
 {
 	struct error err;
 	const char *chosen = name != NULL ? name : owners_choose(all, slot, site);
@@ -209,7 +209,7 @@ static const char *owners_save(struct owners *all, const struct owners_slot *slo
 	return chosen;
 }
 
-void owners_note(const struct owners_slot *slot, const struct site *site, const char *name)
+void owners_note(const struct owners_slot *slot, const struct site_id *site, const char *name)
 {
 	if (site->name != NULL)
 		return;
@@ -218,7 +218,7 @@ void owners_note(const struct owners_slot *slot, const struct site *site, const 
 	owners_close(&all);
 }
 
-const char *owners_claim(const struct owners_slot *slot, const struct site *site,
+const char *owners_claim(const struct owners_slot *slot, const struct site_id *site,
 			 struct arena *arena)
 {
 	if (site->name != NULL)
@@ -229,23 +229,23 @@ const char *owners_claim(const struct owners_slot *slot, const struct site *site
 	return name;
 }
 
-bool owners_is_foreign(const struct owners_slot *slot, const struct site *site, const char *name)
+bool owners_is_foreign(const struct owners_slot *slot, const struct site_id *site, const char *name)
 {
 	struct owners all = owners_open(slot->directory);
-	const struct owner *owner = owners_get(&all, slot, name);
+	const struct owners_entry *owner = owners_get(&all, slot, name);
 	const bool is_foreign = owner != NULL && site_compare(&owner->site, site) == 0;
 	owners_close(&all);
 	return is_foreign;
 }
 
-struct site owners_recall(const struct cluster_settings *settings)
+struct site_id owners_recall(const struct cluster_settings *settings)
 {
-	const struct site given = site_of_settings(settings);
-	struct site site = given;
+	const struct site_id given = site_of_settings(settings);
+	struct site_id site = given;
 	if (site.name != NULL)
 		return site;
 	struct owners all = owners_open(NULL);
-	VEC_FOREACH (const struct owner, owner, &all.items) {
+	VEC_FOREACH (const struct owners_entry, owner, &all.items) {
 		if (!site_has_parts(&owner->site) || site_compare(&owner->site, &given) == 0)
 			continue;
 		site = given;

@@ -22,22 +22,23 @@ struct owners_slot {
 #define OWNERS_STOPGAPS(name) (&(const struct owners_slot){ NULL, "stopgaps", name, true })
 
 /* Returns the name for a site's state, which is its configured one if it has that. */
-const char *owners_find(const struct owners_slot *slot, const struct site *site,
+const char *owners_find(const struct owners_slot *slot, const struct site_id *site,
 			struct arena *arena);
 
 /* Notes that the state under a name is this site's. A failure is only logged, since the state's own
  * writer will report it. */
-void owners_note(const struct owners_slot *slot, const struct site *site, const char *name);
+void owners_note(const struct owners_slot *slot, const struct site_id *site, const char *name);
 
 /* Does both at once, before state is written. */
-const char *owners_claim(const struct owners_slot *slot, const struct site *site,
+const char *owners_claim(const struct owners_slot *slot, const struct site_id *site,
 			 struct arena *arena);
 
 /* Whether another cluster owns a name. */
-bool owners_is_foreign(const struct owners_slot *slot, const struct site *site, const char *name);
+bool owners_is_foreign(const struct owners_slot *slot, const struct site_id *site,
+		       const char *name);
 
 /* site_of_settings(), and what this user's earlier readings by the same route have shown. */
-struct site owners_recall(const struct cluster_settings *settings);
+struct site_id owners_recall(const struct cluster_settings *settings);
 
 /* Changes with the list in the user's state directory. */
 uint64_t owners_stamp(void);

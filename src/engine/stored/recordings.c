@@ -39,19 +39,20 @@ static const char *recordings_root(const struct settings *settings, struct arena
 	return geteuid() == 0 ? SERVICE : state_path("recordings", NULL, arena, err);
 }
 
-static const char *recordings_locate(const char *root, const struct site *site, struct arena *arena)
+static const char *recordings_locate(const char *root, const struct site_id *site,
+				     struct arena *arena)
 {
 	const struct owners_slot slot = recordings_slot(root);
 	return root == NULL ? NULL : recordings_below(root, owners_find(&slot, site, arena), arena);
 }
 
-const char *recordings_path(const struct settings *settings, const struct site *site,
+const char *recordings_path(const struct settings *settings, const struct site_id *site,
 			    struct arena *arena, struct error *err)
 {
 	return recordings_locate(recordings_root(settings, arena, err), site, arena);
 }
 
-const char *recordings_claim(const struct settings *settings, const struct site *site,
+const char *recordings_claim(const struct settings *settings, const struct site_id *site,
 			     struct arena *arena, struct error *err)
 {
 	const struct owners_slot slot = recordings_slot(recordings_root(settings, arena, err));
@@ -60,7 +61,7 @@ const char *recordings_claim(const struct settings *settings, const struct site 
 	return recordings_below(slot.directory, owners_claim(&slot, site, arena), arena);
 }
 
-void recordings_note_owner(const char *path, const struct site *site)
+void recordings_note_owner(const char *path, const struct site_id *site)
 {
 	struct arena *arena = arena_new();
 	const char *slash = strrchr(path, '/');
@@ -70,7 +71,7 @@ void recordings_note_owner(const char *path, const struct site *site)
 	arena_free(arena);
 }
 
-const char *recordings_find(const struct settings *settings, const struct site *site,
+const char *recordings_find(const struct settings *settings, const struct site_id *site,
 			    struct arena *arena, struct error *err)
 {
 	const char *own = recordings_path(settings, site, arena, err);
@@ -85,13 +86,13 @@ const char *recordings_find(const struct settings *settings, const struct site *
 			  own);
 }
 
-const char *recordings_find_or_default(const struct settings *settings, const struct site *site,
+const char *recordings_find_or_default(const struct settings *settings, const struct site_id *site,
 				       struct arena *arena, struct error *err)
 {
 	const char *path = recordings_find(settings, site, arena, err);
 	if (path != NULL || !site->is_implied)
 		return path;
-	return recordings_find(settings, &(const struct site){ .name = CLUSTER_UNNAMED }, arena,
+	return recordings_find(settings, &(const struct site_id){ .name = CLUSTER_UNNAMED }, arena,
 			       err);
 }
 
@@ -117,13 +118,13 @@ struct watched_recorder {
 };
 
 struct recordings_watch {
-	const struct site *site;
+	const struct site_id *site;
 	struct watched_recorder own;
 	struct watched_recorder service;
 };
 
 struct recordings_watch *recordings_watch_new(const struct settings *settings,
-					      const struct site *site, struct arena *arena)
+					      const struct site_id *site, struct arena *arena)
 {
 	struct recordings_watch *watch = arena_alloc(arena, sizeof(*watch));
 	watch->site = site;
@@ -133,7 +134,7 @@ struct recordings_watch *recordings_watch_new(const struct settings *settings,
 	return watch;
 }
 
-static bool recordings_check_recorder(struct watched_recorder *recorder, const struct site *site,
+static bool recordings_check_recorder(struct watched_recorder *recorder, const struct site_id *site,
 				      struct arena *arena, struct error *err)
 {
 	const char *path = recordings_locate(recorder->root, site, arena);

@@ -46,7 +46,7 @@ static uint32_t site_hash_name(const char *name)
 	return (uint32_t)hash;
 }
 
-static void site_add_login(struct site *site, const char *login)
+static void site_add_login(struct site_id *site, const char *login)
 {
 	site_add_key(&site->keys[SITE_ROUTE], site_hash_name(host_name(login)));
 }
@@ -66,7 +66,7 @@ static const char *site_find_peer(const struct source *source, struct arena *are
 	return arena_strdup(arena, target.host);
 }
 
-static void site_add_source(struct site *site, const struct source *source, struct arena *arena)
+static void site_add_source(struct site_id *site, const struct source *source, struct arena *arena)
 {
 	struct site_keys *routes = &site->keys[SITE_ROUTE];
 	const char *peer = site_find_peer(source, arena);
@@ -86,7 +86,7 @@ static void site_add_source(struct site *site, const struct source *source, stru
 	}
 }
 
-static void site_add_sources(struct site *site, const struct cluster_settings *settings)
+static void site_add_sources(struct site_id *site, const struct cluster_settings *settings)
 {
 	struct arena *arena = arena_new();
 	site_add_source(site, &settings->pacemaker, arena);
@@ -98,9 +98,9 @@ static void site_add_sources(struct site *site, const struct cluster_settings *s
 	arena_free(arena);
 }
 
-struct site site_of_settings(const struct cluster_settings *settings)
+struct site_id site_of_settings(const struct cluster_settings *settings)
 {
-	struct site site = { .name = settings->name };
+	struct site_id site = { .name = settings->name };
 	struct site_keys *routes = &site.keys[SITE_ROUTE];
 	if (site.name != NULL)
 		return site;
@@ -115,7 +115,7 @@ struct site site_of_settings(const struct cluster_settings *settings)
 }
 
 /* A host reports only after the gate has admitted it, so its login leads to this cluster too. */
-static void site_observe_hosts(struct site *seen, const struct snapshot *snapshot)
+static void site_observe_hosts(struct site_id *seen, const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->network_count; i++) {
 		const struct snapshot_source *source = &snapshot->network[i];
@@ -145,11 +145,11 @@ static struct site_keys site_list_rings(const struct corosync *corosync)
 	return rings;
 }
 
-bool site_observe(struct site *site, const struct cluster *cluster)
+bool site_observe(struct site_id *site, const struct cluster *cluster)
 {
 	if (site->name != NULL)
 		return false;
-	struct site seen = { .keys[SITE_RING] = site_list_rings(cluster->corosync) };
+	struct site_id seen = { .keys[SITE_RING] = site_list_rings(cluster->corosync) };
 	const struct network *network = network_of(cluster);
 	site_observe_hosts(&seen, cluster->snapshot);
 	for (size_t i = 0; i < cluster->node_count; i++) {
@@ -166,7 +166,8 @@ bool site_observe(struct site *site, const struct cluster *cluster)
 	return site_update(site, &seen);
 }
 
-static size_t site_count_shared(const struct site *a, const struct site *b, enum site_key kind)
+static size_t site_count_shared(const struct site_id *a, const struct site_id *b,
+				enum site_key kind)
 {
 	size_t count = 0;
 	for (size_t i = 0; i < a->keys[kind].count; i++)
@@ -174,7 +175,7 @@ static size_t site_count_shared(const struct site *a, const struct site *b, enum
 	return count;
 }
 
-bool site_update(struct site *site, const struct site *news)
+bool site_update(struct site_id *site, const struct site_id *news)
 {
 	const size_t route_count = site->keys[SITE_ROUTE].count;
 	for (size_t i = 0; i < news->keys[SITE_ROUTE].count; i++)
@@ -190,7 +191,7 @@ bool site_update(struct site *site, const struct site *news)
 	return has_changed;
 }
 
-void site_drop_routes(struct site *site, const struct site *other)
+void site_drop_routes(struct site_id *site, const struct site_id *other)
 {
 	const struct site_keys before = site->keys[SITE_ROUTE];
 	site->keys[SITE_ROUTE].count = 0;
@@ -200,7 +201,7 @@ void site_drop_routes(struct site *site, const struct site *other)
 	}
 }
 
-bool site_has_parts(const struct site *site)
+bool site_has_parts(const struct site_id *site)
 {
 	for (enum site_key kind = SITE_HOST; kind < SITE_KEY_COUNT; kind++) {
 		if (site->keys[kind].count > 0)
@@ -209,14 +210,14 @@ bool site_has_parts(const struct site *site)
 	return false;
 }
 
-static bool site_differs_in(const struct site *a, const struct site *b, enum site_key kind)
+static bool site_differs_in(const struct site_id *a, const struct site_id *b, enum site_key kind)
 {
 	return a->keys[kind].count > 0 && b->keys[kind].count > 0 &&
 	       site_count_shared(a, b, kind) == 0;
 }
 
 /* Clusters from one template share node names or private addresses, so all kinds must agree. */
-static bool site_has_same_parts(const struct site *a, const struct site *b)
+static bool site_has_same_parts(const struct site_id *a, const struct site_id *b)
 {
 	size_t shared = 0;
 	if (site_count_shared(a, b, SITE_HOST) > 0)
@@ -229,7 +230,7 @@ static bool site_has_same_parts(const struct site *a, const struct site *b)
 	return shared > 0;
 }
 
-unsigned site_compare(const struct site *a, const struct site *b)
+unsigned site_compare(const struct site_id *a, const struct site_id *b)
 {
 	unsigned evidence = 0;
 	/* A file or an ssh alias can lead to another cluster than it did before. */

@@ -30,7 +30,7 @@ struct site_keys {
 	uint32_t items[SITE_KEYS_MAX];
 };
 
-struct site {
+struct site_id {
 	const char *name; /* the configured one, which makes the keys unnecessary; or NULL */
 	bool is_implied; /* no source was given, and none has been read */
 	struct site_keys keys[SITE_KEY_COUNT];
@@ -43,24 +43,24 @@ enum {
 };
 
 /* What is known before the cluster is read. It borrows the name. */
-struct site site_of_settings(const struct cluster_settings *settings);
+struct site_id site_of_settings(const struct cluster_settings *settings);
 
 /* Adds what a reading shows. Returns whether that is new. */
-bool site_observe(struct site *site, const struct cluster *cluster);
+bool site_observe(struct site_id *site, const struct cluster *cluster);
 
 /* Adds the routes of `news`, and takes each other kind of key that it has. Returns whether anything
  * has changed. */
-bool site_update(struct site *site, const struct site *news);
+bool site_update(struct site_id *site, const struct site_id *news);
 
 /* Ignores a key that is known or does not fit. */
 void site_add_key(struct site_keys *keys, uint32_t key);
-void site_drop_routes(struct site *site, const struct site *other);
+void site_drop_routes(struct site_id *site, const struct site_id *other);
 
 /* Whether more than routes are known. */
-bool site_has_parts(const struct site *site);
+bool site_has_parts(const struct site_id *site);
 
 /* Returns SITE_SAME_* bits; 0 for different clusters. */
-unsigned site_compare(const struct site *a, const struct site *b);
+unsigned site_compare(const struct site_id *a, const struct site_id *b);
 
 /* The first hosts through which a remote cluster is read: "lb1,lb2". NULL for any other. */
 const char *site_label(const struct cluster_settings *settings, struct arena *arena);
