@@ -62,7 +62,7 @@ class Owners(Case):
         self.assertNotIn("east1", self.holter("incident", self.west))
         self.assertRegex(self.record(self.west), "^local-")
         self.assertIn("west1", self.holter("incident", self.west))
-        self.assertIn("east1", self.holter("replay", "--format=json"))
+        self.assertIn("vip", self.holter("report", "--format=json"))
         self.assertEqual(self.record(self.east), "local")
 
 

@@ -22,7 +22,7 @@ int state_folder_remove(void **state)
 {
 	static const char *const names[] = {
 		"audit.log",          "journal-lab",   "journal-lab.lock",   "journal-a%2Fb",
-		"journal-a%2Fb.lock", "inventory-lab", "inventory-lab.lock",
+		"journal-a%2Fb.lock", "inventory-lab", "inventory-lab.lock", ".owners",
 	};
 	char path[128];
 	(void)state;

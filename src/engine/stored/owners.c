@@ -38,7 +38,7 @@ struct owners {
 static struct owners_entry *owners_read_line(struct owners *all, struct owners_entry *owner,
 					     const struct fields *line)
 {
-	int64_t key;
+	int64_t keys[FIELDS_MAX];
 	if (line->count >= 4 && same_text(line->items[0], "owner")) {
 		owner = vec_add(&all->items, sizeof(*owner));
 		*owner = (struct owners_entry){ .kind = arena_strdup(all->arena, line->items[1]),
@@ -47,13 +47,13 @@ static struct owners_entry *owners_read_line(struct owners *all, struct owners_e
 		return owner;
 	}
 	/* What follows a damaged line may be of the next owner. */
-	if (owner == NULL || !fields_numbers(line, 1, &key, 1))
+	if (owner == NULL || line->count < 2 || !fields_numbers(line, 1, keys, line->count - 1))
 		return NULL;
 	for (size_t kind = 0; kind < SITE_KEY_COUNT; kind++) {
 		if (!same_text(line->items[0], key_words[kind]))
 			continue;
-		for (size_t i = 1; fields_numbers(line, i, &key, 1); i++)
-			site_add_key(&owner->site.keys[kind], (uint32_t)key);
+		for (size_t i = 0; i + 1 < line->count; i++)
+			site_add_key(&owner->site.keys[kind], (uint32_t)keys[i]);
 	}
 	return owner;
 }
