@@ -231,6 +231,11 @@ class Commands(Case):
         for attributes in "", "\nNode Attributes:\n  * Node: oak:\n    * master-db\t: 1001\n":
             self.assertIn("replication not checked", self.check(HEALTHY.replace("2 resource", "4 resource") + clone + attributes).stdout)
 
+    def test_drbd_is_not_checked_without_its_constraints(self):
+        clone = "  * Clone Set: c [d] (promotable):\n    * d\t(ocf:linbit:drbd):\t Promoted oak\n    * d\t(ocf:linbit:drbd):\t Unpromoted pine\n"
+        scores = "\nNode Attributes:\n" + "".join(f"  * Node: {node}:\n    * master-d\t: 10000\n" for node in ("oak", "pine"))
+        self.assertIn("replication not checked", self.check(HEALTHY.replace("2 resource", "4 resource") + clone + scores).stdout)
+
     def test_a_cut_in_or_after_a_clone_is_noticed(self):
         clone = "  * Clone Set: db-clone [db] (promotable):\n    * Promoted: [ oak ]\n    * Unpromoted: [ pine ]\n"
         lines = (HEALTHY.replace("2 resource", "6 resource") + clone + clone.replace("db", "mq")).splitlines(keepends=True)

@@ -155,7 +155,14 @@ static bool unchecked_has_units(const struct network *network)
 static bool unchecked_has_replication(const struct cluster *cluster)
 {
 	const struct pacemaker *p = cluster->pacemaker;
-	for (size_t i = 0; p != NULL && p->is_text && i < p->resource_count; i++) {
+	if (p == NULL || !p->is_text)
+		return false;
+	/* DRBD marks outdated data with a constraint. */
+	for (size_t i = 0; cluster->cib == NULL && i < cluster->application_count; i++) {
+		if (cluster->applications[i].agent == AGENT_DRBD)
+			return true;
+	}
+	for (size_t i = 0; i < p->resource_count; i++) {
 		const enum pcmk_role role = p->resources[i].role;
 		if (role != PCMK_ROLE_PROMOTED && role != PCMK_ROLE_UNPROMOTED)
 			continue;
