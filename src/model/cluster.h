@@ -243,10 +243,9 @@ struct cluster_tie {
 		role; /* that they must have there; PCMK_ROLE_STARTED: any in which they run */
 	bool apart;
 	bool order; /* of clones: who starts later on a node needs the other there if it is interleaved */
-	bool restarts; /* of an order: each start of the others restarts the resource */
 	bool of_set; /* of an order: clone-min of the others is not looked at */
 	uint32_t next; /* of the same resource, plus 1; 0: none */
-	const char *order_id; /* of an order: its constraint, or NULL */
+	const struct cib_constraint *constraint; /* of an order */
 };
 
 /* A ban, as the status lists them. */

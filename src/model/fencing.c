@@ -40,6 +40,39 @@ struct fencing fencing_find(const struct cluster *cluster, const struct cib *cib
 	return fencing;
 }
 
+struct fencing fencing_find_configured(const struct cluster *cluster, struct arena *arena)
+{
+	const struct cib *cib = cluster->cib;
+	struct fencing fencing = {
+		.cluster = cluster, .cib = cib, .arena = arena, .ignores_state = true
+	};
+	struct vec devices = { 0 };
+	for (size_t i = 0; i < cib->resource_count; i++) {
+		const struct cib_resource *r = &cib->resources[i];
+		if (r->kind == CIB_PRIMITIVE && cib_is_fencing(r))
+			VEC_ADD(&devices, struct fencing_device, r,
+				cluster_resource_first(cluster, r->id));
+	}
+	fencing.count = devices.count;
+	fencing.devices = vec_give(&devices, sizeof(struct fencing_device), arena);
+	return fencing;
+}
+
+/* Without a status, only the constraints that name both the device and the node are evaluated. */
+static const struct pcmk_ban *fencing_find_plain_ban(const struct fencing *fencing,
+						     const char *device, const char *node)
+{
+	for (size_t i = 0; i < fencing->cib->constraint_count; i++) {
+		const struct cib_constraint *c = &fencing->cib->constraints[i];
+		const struct pcmk_ban ban = { .id = c->id, .resource = device, .node = node };
+		if (c->kind == CIB_LOCATION && c->rule_count == 0 &&
+		    same_text(c->resource, device) && value_same(c->node, node) &&
+		    value_score(c->score) < 0)
+			return arena_copy(fencing->arena, &ban, 1, sizeof(ban));
+	}
+	return NULL;
+}
+
 /* Any negative score keeps a node from using a device. */
 static const struct pcmk_ban *fencing_find_ban(const struct pacemaker *p, const char *device,
 					       const char *node)
@@ -100,43 +133,76 @@ static bool fencing_is_allowed_on(const struct cluster *cluster, const struct ci
 }
 
 /* Why no node can use a device. */
-static enum fencing_obstacle fencing_useless(const struct cluster *cluster, size_t device)
+static enum fencing_obstacle fencing_useless(const struct cluster *cluster,
+					     const struct fencing_device *device)
 {
-	const struct cib_resource *cib = cluster->resources[device].cib;
+	const struct cib_resource *cib = device->cib;
 	if (cib != NULL && profile_agents_has(cib->type, AGENT_AWAITS_DUMP))
 		return FENCING_AWAITS_DUMP;
-	if (pcmk_is_kept_stopped(cluster->pacemaker, device))
+	if (device->resource != CLUSTER_NONE
+		    ? pcmk_is_kept_stopped(cluster->pacemaker, device->resource)
+		    : cib != NULL &&
+			      value_role(cib_value(&cib->meta, "target-role")) == PCMK_ROLE_STOPPED)
 		return FENCING_DISABLED;
 	if (fencing_is_sbd(cib) && fencing_lacks_sbd(cluster->cib))
 		return FENCING_NO_SBD;
 	return FENCING_NO_OBSTACLE;
 }
 
-struct fencing_block fencing_examine(const struct fencing *fencing, size_t device, const char *node)
+/* The name of the node with this index if it could run a device, else NULL. */
+static const char *fencing_user(const struct fencing *fencing, size_t i)
+{
+	if (fencing->ignores_state) {
+		const struct cib_node *node = &fencing->cib->nodes[i];
+		return text_is_choice("member|normal", text_or(node->type, "member")) ? node->name
+										      : NULL;
+	}
+	const struct cluster_node *node = &fencing->cluster->nodes[i];
+	if (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER ||
+	    node->pcmk->online == TRI_FALSE)
+		return NULL;
+	return node->name;
+}
+
+/* Why one node cannot use a device. */
+static enum fencing_obstacle fencing_try_user(const struct fencing *fencing,
+					      const struct fencing_device *device, const char *user,
+					      const struct pcmk_ban **ban)
 {
 	const struct cluster *cluster = fencing->cluster;
-	const struct cluster_resource *r = &cluster->resources[device];
-	struct fencing_block block = { .obstacle = fencing_useless(cluster, device),
-				       .device = r->cib };
-	bool has_failed = false;
+	if (fencing->ignores_state && device->resource == CLUSTER_NONE) {
+		*ban = fencing_find_plain_ban(fencing, device->cib->id, user);
+		return *ban == NULL ? FENCING_NO_OBSTACLE : FENCING_NO_USER;
+	}
+	const struct cluster_resource *r = &cluster->resources[device->resource];
+	*ban = fencing_find_ban(cluster->pacemaker, r->pcmk->id, user);
+	if (*ban != NULL || !fencing_is_allowed_on(cluster, r->cib, user))
+		return FENCING_NO_USER;
+	if (!fencing->ignores_state && fencing_has_failed_on(r, user))
+		return FENCING_DEVICE_FAILED;
+	return FENCING_NO_OBSTACLE;
+}
+
+struct fencing_block fencing_examine(const struct fencing *fencing,
+				     const struct fencing_device *device, const char *node)
+{
+	const size_t count =
+		fencing->ignores_state ? fencing->cib->node_count : fencing->cluster->node_count;
+	struct fencing_block block = { .obstacle = fencing_useless(fencing->cluster, device),
+				       .device = device->cib };
 	if (block.obstacle != FENCING_NO_OBSTACLE)
 		return block;
-	for (size_t n = 0; n < cluster->node_count; n++) {
-		const struct cluster_node *user = &cluster->nodes[n];
-		if (user->pcmk == NULL || user->pcmk->type != PCMK_NODE_MEMBER ||
-		    (user->pcmk->online == TRI_FALSE && !fencing->ignores_state) ||
-		    same_text(user->name, node))
+	for (size_t i = 0; i < count; i++) {
+		const char *user = fencing_user(fencing, i);
+		if (user == NULL || same_text(user, node))
 			continue;
-		block.obstacle = FENCING_NO_USER;
-		block.ban = fencing_find_ban(cluster->pacemaker, r->pcmk->id, user->name);
-		if (block.ban != NULL || !fencing_is_allowed_on(cluster, r->cib, user->name))
-			continue;
-		if (fencing->ignores_state || !fencing_has_failed_on(r, user->name))
-			return (struct fencing_block){ .device = r->cib };
-		has_failed = true;
+		const enum fencing_obstacle obstacle =
+			fencing_try_user(fencing, device, user, &block.ban);
+		if (obstacle == FENCING_NO_OBSTACLE)
+			return (struct fencing_block){ .device = device->cib };
+		if (block.obstacle != FENCING_DEVICE_FAILED)
+			block.obstacle = obstacle;
 	}
-	if (has_failed)
-		block.obstacle = FENCING_DEVICE_FAILED;
 	return block;
 }
 
@@ -155,8 +221,8 @@ const char *fencing_obstacle_text(enum fencing_obstacle obstacle, const char *no
 	return texts[obstacle];
 }
 
-static int8_t fencing_works(const struct fencing *fencing, size_t device, const char *node,
-			    const char **trouble)
+static int8_t fencing_works(const struct fencing *fencing, const struct fencing_device *device,
+			    const char *node, const char **trouble)
 {
 	const enum fencing_obstacle obstacle = fencing_examine(fencing, device, node).obstacle;
 	*trouble = fencing_obstacle_text(obstacle, node);
@@ -168,7 +234,8 @@ static int8_t fencing_works(const struct fencing *fencing, size_t device, const 
 int8_t fencing_device_works(const struct cluster *cluster, size_t device, const char *node,
 			    const char **trouble)
 {
-	return fencing_works(&(const struct fencing){ .cluster = cluster }, device, node, trouble);
+	const struct fencing_device found = { cluster->resources[device].cib, device };
+	return fencing_works(&(const struct fencing){ .cluster = cluster }, &found, node, trouble);
 }
 
 static bool fencing_is_id(const char *known, const char *id, size_t len)
@@ -197,7 +264,7 @@ static int8_t fencing_id_works(const struct fencing *fencing, const char *id, si
 		if (fencing_is_id(device->cib->id, id, len))
 			works = cib_can_fence(device->cib, node) == TRI_FALSE
 					? TRI_FALSE
-					: fencing_works(fencing, device->resource, node, &trouble);
+					: fencing_works(fencing, device, node, &trouble);
 	}
 	*has_failed = *has_failed || (works == TRI_UNKNOWN && trouble != NULL);
 	return works == TRI_UNKNOWN && !fencing_is_known(fencing, id, len) ? TRI_FALSE : works;
@@ -226,6 +293,8 @@ static int64_t fencing_last_answer_ms(const struct fencing *fencing,
 {
 	int64_t last = CLOCK_UNKNOWN;
 	const struct cluster *cluster = fencing->cluster;
+	if (device->resource == CLUSTER_NONE)
+		return last;
 	for (size_t h = cluster_history_first(cluster, device->resource); h != CLUSTER_NONE;
 	     h = cluster_history_next(cluster, h)) {
 		const struct pcmk_history *history = &cluster->pacemaker->history[h];
@@ -345,7 +414,7 @@ struct fencing_cover fencing_cover(const struct fencing *fencing, const char *no
 		int8_t covers = cib_can_fence(device->cib, node);
 		if (covers == TRI_FALSE)
 			continue;
-		int8_t works = fencing_works(fencing, device->resource, node, &trouble);
+		int8_t works = fencing_works(fencing, device, node, &trouble);
 		enum hope hope = fencing_hope(trouble == NULL ? covers : works, trouble != NULL);
 		cover.devices++;
 		if (hope < best)
@@ -388,7 +457,7 @@ struct fencing_block fencing_find_block(const struct fencing *fencing, const cha
 		struct fencing_block block = { .obstacle = FENCING_NOT_LISTED,
 					       .device = device->cib };
 		if (is_listed)
-			block = fencing_examine(fencing, device->resource, node);
+			block = fencing_examine(fencing, device, node);
 		if (block.obstacle > easiest.obstacle)
 			easiest = block;
 	}
@@ -567,8 +636,7 @@ static bool fencing_is_by_sbd(const struct fencing *fencing, const char *node)
 		const struct cib_resource *device = fencing->devices[i].cib;
 		const char *trouble;
 		if (cib_can_fence(device, node) == TRI_FALSE ||
-		    fencing_works(fencing, fencing->devices[i].resource, node, &trouble) !=
-			    TRI_TRUE)
+		    fencing_works(fencing, &fencing->devices[i], node, &trouble) != TRI_TRUE)
 			continue;
 		*(fencing_is_sbd(device) ? &by_sbd : &others) += 1;
 	}
@@ -597,9 +665,8 @@ static void fencing_add_devices(const struct fencing *fencing, const char *node,
 			continue;
 		const char *trouble;
 		int64_t answered = fencing_last_answer_ms(fencing, device);
-		fencing_fact(facts, "device",
-			     fencing_works(fencing, device->resource, node, &trouble), answered,
-			     "%s%s", device->cib->id, answered < 0 ? "" : " responded");
+		fencing_fact(facts, "device", fencing_works(fencing, device, node, &trouble),
+			     answered, "%s%s", device->cib->id, answered < 0 ? "" : " responded");
 	}
 }
 

@@ -70,10 +70,10 @@ const char *fencing_facts_sbd(struct fencing_facts *facts, const struct cluster 
 void fencing_facts_around(struct fencing_facts *facts, const struct cluster *cluster,
 			  const char *node);
 
-/* A fencing device that is in both the CIB and the status. */
+/* A fencing device of the CIB. */
 struct fencing_device {
 	const struct cib_resource *cib;
-	size_t resource; /* index into cluster.resources */
+	size_t resource; /* index into cluster.resources; CLUSTER_NONE only with `ignores_state` */
 };
 
 struct fencing {
@@ -82,7 +82,7 @@ struct fencing {
 	struct fencing_device *devices;
 	size_t count;
 	struct arena *arena;
-	bool ignores_state; /* judge the configuration, as if all nodes were up and nothing had failed */
+	bool ignores_state; /* see fencing_find_configured() */
 };
 
 /* Why a device cannot fence a node. The later ones are easier to remove. */
@@ -133,6 +133,10 @@ struct fencing_answer {
 struct fencing fencing_find(const struct cluster *cluster, const struct cib *cib,
 			    struct arena *arena);
 
+/* The same for judging a configuration, as if all nodes were up and nothing had failed. The cluster
+ * needs a CIB, but no status. */
+struct fencing fencing_find_configured(const struct cluster *cluster, struct arena *arena);
+
 /* Whether a device, an index into cluster.resources, can be used for a node (NULL: any). It need not run: each online
  * member can use all devices that are neither disabled nor banned there by a constraint (cib_device_update() of
  * Pacemaker's fencer). A device that only the node itself may use is useless once that node is lost. The fencer
@@ -145,8 +149,8 @@ int8_t fencing_device_works(const struct cluster *cluster, size_t device, const 
 struct fencing_cover fencing_cover(const struct fencing *fencing, const char *node);
 
 /* What is behind the result of fencing_device_works(). */
-struct fencing_block fencing_examine(const struct fencing *fencing, size_t device,
-				     const char *node);
+struct fencing_block fencing_examine(const struct fencing *fencing,
+				     const struct fencing_device *device, const char *node);
 
 /* The easiest obstacle among the devices of the node's levels, or without levels, among those that
  * target it. */

@@ -43,6 +43,13 @@ class Review(Case):
                     self.assertTrue(findings[0][key])
                 self.assertTrue(findings[0]["command"] or findings[0]["remedy"])
 
+    def test_fencing_and_clone_orders_need_no_status(self):
+        for mistake in MISTAKES:
+            if mistake.code in ("node-not-fenceable", "not-interleaved") and "rsc-pattern" not in mistake.texts[-1]:
+                cib, conf = change(mistake.texts)
+                findings = self.review(re.sub("(?s)<status>.*</status>", "<status/>", cib), conf)["findings"]
+                self.assertEqual([(f["code"], f["subject"]) for f in findings], [(mistake.code, mistake.subject)])
+
     def test_what_follows_from_another_mistake_is_not_told(self):
         """An order of three that no colocation keeps together lacks two colocations, not three."""
         disk = ORDERS.replace("<resources>", """<resources><primitive id="disk-group" class="ocf" provider="heartbeat" type="LVM-activate">

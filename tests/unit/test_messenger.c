@@ -21,8 +21,8 @@ static int setup(void **state)
 	/* No queue is stored. */
 	setenv("XDG_STATE_HOME", "/dev/null", 1);
 	fake = fake_io_new();
-	messenger = messenger_new(&(struct messenger_options){ fake_io_get(fake), argv, 0, 0 }, "lab",
-				  "lab");
+	messenger = messenger_new(&(struct messenger_options){ fake_io_get(fake), argv, 0, 0 },
+				  "lab", "lab");
 	return 0;
 }
 

@@ -29,20 +29,6 @@ static struct cluster *cluster_with(const char *configuration)
 	return builder_join(b, NULL, 0);
 }
 
-/* Pacemaker's status lists the devices too. Either may be NULL. */
-static struct cluster *cluster_with_devices(const char *enabled, const char *disabled,
-					    const char *configuration)
-{
-	static const char agent[] = "stonith:fence_ipmilan";
-	struct builder *b = builder_members("alpha", "bravo", NULL);
-	if (enabled != NULL)
-		builder_resource(b, NULL, PCMK_PRIMITIVE, enabled, agent);
-	if (disabled != NULL)
-		builder_resource(b, NULL, PCMK_PRIMITIVE, disabled, agent)->target_role = "Stopped";
-	builder_cib(b, configuration);
-	return builder_join(b, NULL, 0);
-}
-
 static struct findings *review_of(const struct cluster *cluster, bool upgrade)
 {
 	static const char conf[] =
@@ -152,10 +138,8 @@ static void a_secret_is_in_no_command(void **state)
 
 static void one_command_mends_a_list(void **state)
 {
-	struct cluster *c = cluster_with_devices(
-		"f", NULL,
-		NODES "<resources>" DEVICE("f", PAIR("pcmk_host_list", "alhpa brvao") DELAY,
-					   "") "</resources>");
+	struct cluster *c = cluster_with(NODES "<resources>" DEVICE(
+		"f", PAIR("pcmk_host_list", "alhpa brvao") DELAY, "") "</resources>");
 	struct findings *findings = review_of(c, false);
 	const struct finding *f = find(findings, "fence-target-unknown");
 	assert_string_equal(f->text, "f targets nodes alhpa and brvao, which do not exist");
@@ -166,10 +150,8 @@ static void one_command_mends_a_list(void **state)
 
 static void a_disabled_device_is_reported_once(void **state)
 {
-	struct cluster *c = cluster_with_devices(
-		NULL, "f",
-		NODES "<resources>" DEVICE("f", PAIR("pcmk_host_list", "alpha bravo") DELAY,
-					   DISABLED) "</resources>");
+	struct cluster *c = cluster_with(NODES "<resources>" DEVICE(
+		"f", PAIR("pcmk_host_list", "alpha bravo") DELAY, DISABLED) "</resources>");
 	struct findings *findings = review_of(c, false);
 	assert_int_equal(findings->count, 1);
 	assert_string_equal(findings->items[0].text,
@@ -180,8 +162,7 @@ static void a_disabled_device_is_reported_once(void **state)
 
 static void a_disabled_device_is_to_be_enabled(void **state)
 {
-	struct cluster *c = cluster_with_devices(
-		"fa", "fb",
+	struct cluster *c = cluster_with(
 		NODES "<resources>" DEVICE("fa", PAIR("pcmk_host_list", "alpha") DELAY, "")
 			DEVICE("fb", PAIR("pcmk_host_list", "bravo"), DISABLED) "</resources>");
 	struct findings *findings = review_of(c, false);

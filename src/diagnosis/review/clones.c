@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/review/check.h"
 #include "diagnosis/review/list.h"
@@ -14,20 +15,30 @@
 #include "model/placement/place.h"
 #include "model/profile_names.h"
 
+/* Whether a clone has only one instance. */
+static bool clones_is_single(const struct cib_resource *clone)
+{
+	return same_text(cib_value(&clone->meta, "clone-max"), "1");
+}
+
 void check_not_interleaved(struct review *review)
 {
-	const struct cluster *c = review->cluster;
-	for (size_t i = 0; review->member_count > 1 && i < c->resource_count; i++) {
-		const struct pcmk_resource *then = c->resources[i].pcmk;
-		const struct placement_order order = placement_find_restarting_order(c, i);
-		if (order.first == NULL)
+	const struct cib_resource *reported = NULL;
+	for (size_t i = 0; review->member_count > 1 && i < review->orders.count; i++) {
+		const struct bond *bond = &review->orders.items[i];
+		const struct cib_resource *first = review_resource(review, bond->first);
+		const struct cib_resource *then = review_resource(review, bond->then);
+		if (!placement_order_restarts(bond->constraint, value_role_named(bond->first_role),
+					      first, then) ||
+		    clones_is_single(first) || clones_is_single(then) || then == reported)
 			continue;
+		reported = then;
 		struct finding *finding =
 			review_add(review, then->id, "%s starts after %s but is not interleaved",
-				   then->id, order.first);
+				   then->id, first->id);
 		finding->evidence = review_text(
 			review, "cib: order constraint %s; interleave is not true for %s",
-			review_id(order.id), then->id);
+			review_id(bond->constraint->id), then->id);
 		finding->effect = review_text(
 			review, "if one node leaves or rejoins, %s restarts on all nodes",
 			then->id);

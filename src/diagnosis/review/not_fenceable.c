@@ -14,16 +14,9 @@
 #include "model/fencing.h"
 #include "model/pacemaker.h"
 
-static struct fencing not_fenceable_find_devices(const struct review *review)
-{
-	struct fencing fencing = fencing_find(review->cluster, review->cib, review->arena);
-	fencing.ignores_state = true;
-	return fencing;
-}
-
 static enum fencing_obstacle not_fenceable_obstacle(const struct fencing *fencing, size_t i)
 {
-	return fencing_examine(fencing, fencing->devices[i].resource, NULL).obstacle;
+	return fencing_examine(fencing, &fencing->devices[i], NULL).obstacle;
 }
 
 static size_t not_fenceable_count(const struct fencing *fencing, enum fencing_obstacle obstacle)
@@ -59,7 +52,7 @@ not_fenceable_find_meant(struct review *review, const struct fencing *fencing, c
 {
 	for (size_t i = 0; i < fencing->count; i++) {
 		if (not_fenceable_is_misspelt(review, fencing->devices[i].cib, node))
-			return fencing_examine(fencing, fencing->devices[i].resource, node);
+			return fencing_examine(fencing, &fencing->devices[i], node);
 	}
 	return (struct fencing_block){ 0 };
 }
@@ -159,25 +152,12 @@ static void not_fenceable_check_node(struct review *review, const struct fencing
 		not_fenceable_report_node(review, node, &cover, &block);
 }
 
-/* The model knows a device by Pacemaker's status, which can be unavailable or older than the CIB. */
-static bool not_fenceable_knows_all(const struct review *review)
-{
-	REVIEW_FOREACH_RESOURCE (r, review) {
-		if (r->kind == CIB_PRIMITIVE && cib_is_fencing(r) &&
-		    cluster_resource_first(review->cluster, r->id) == CLUSTER_NONE)
-			return false;
-	}
-	return true;
-}
-
 void check_node_not_fenceable(struct review *review)
 {
 	const struct cib *cib = review->cib;
 	if (!review->fencing || review->member_count < 2 || fencing_by_watchdog(cib))
 		return;
-	if (!not_fenceable_knows_all(review))
-		return;
-	const struct fencing fencing = not_fenceable_find_devices(review);
+	const struct fencing fencing = fencing_find_configured(review->cluster, review->arena);
 	if (not_fenceable_count(&fencing, FENCING_AWAITS_DUMP) == fencing.count) {
 		struct finding *finding =
 			review_add(review, cib_option_name(review->cluster, "fencing-enabled"),
@@ -210,9 +190,9 @@ void check_node_not_fenceable(struct review *review)
 void check_watchdog_two_nodes(struct review *review)
 {
 	const struct corosync_conf *conf = review->conf;
-	const struct fencing fencing = not_fenceable_find_devices(review);
+	const struct fencing fencing = fencing_find_configured(review->cluster, review->arena);
 	if (!review->fencing || review->member_count != 2 || !fencing_by_watchdog(review->cib) ||
-	    !not_fenceable_knows_all(review) ||
+
 	    not_fenceable_count(&fencing, FENCING_NO_OBSTACLE) > 0 ||
 	    corosync_conf_get(conf, "quorum.device.model") != NULL ||
 	    corosync_conf_is_on(conf, "quorum.auto_tie_breaker"))
@@ -227,7 +207,7 @@ void check_watchdog_two_nodes(struct review *review)
 
 void check_unfencing_missing(struct review *review)
 {
-	const struct fencing fencing = not_fenceable_find_devices(review);
+	const struct fencing fencing = fencing_find_configured(review->cluster, review->arena);
 	for (size_t i = 0; i < fencing.count; i++) {
 		const struct cib_resource *r = fencing.devices[i].cib;
 		if (not_fenceable_obstacle(&fencing, i) != FENCING_NO_OBSTACLE ||

@@ -331,9 +331,6 @@ static void review_note_unknown(struct review *review, bool upgrade)
 		review_note_limit(review, "Pacemaker's configuration was not among the files");
 	else if (review->cib == NULL)
 		review_note(review, "checks skipped: the Pacemaker configuration is unavailable");
-	else if (review->cluster->pacemaker == NULL)
-		review_note_limit(review, "fence devices and clone orders were not checked: "
-					  "Pacemaker's status is unavailable");
 	if (review->cib != NULL && review->cib->nameless > 0)
 		review_note(
 			review,

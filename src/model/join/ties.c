@@ -58,11 +58,6 @@ static enum pcmk_role ties_second_role(const struct cluster_join *join,
 		       : PCMK_ROLE_STARTED;
 }
 
-static bool ties_restarts(const struct cib_constraint *order)
-{
-	return order->symmetrical != TRI_FALSE && !order->needs_one;
-}
-
 static void ties_add_pair(struct cluster_join *join, const struct cib_constraint *c)
 {
 	int together = pcmk_infinity(c->score);
@@ -73,8 +68,7 @@ static void ties_add_pair(struct cluster_join *join, const struct cib_constraint
 	} else if (c->kind == CIB_ORDER && cib_is_mandatory(c->score)) {
 		const struct cluster_tie tie = { .role = value_role_named(c->role),
 						 .order = true,
-						 .order_id = c->id,
-						 .restarts = ties_restarts(c) };
+						 .constraint = c };
 		ties_add_named(join, &c->with, ties_second_role(join, c), &c->resource, tie);
 	}
 }
@@ -90,8 +84,7 @@ static void ties_add_sets(struct cluster_join *join, const struct cib_constraint
 		struct cluster_tie tie = { .role = role,
 					   .apart = !order && together < 0,
 					   .order = order,
-					   .order_id = c->id,
-					   .restarts = order && ties_restarts(c),
+					   .constraint = c,
 					   .of_set = true };
 		if ((order ? !cib_is_mandatory(c->score) : together == 0))
 			continue;

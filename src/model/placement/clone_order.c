@@ -4,6 +4,7 @@
 /* What a mandatory order between two clones does to the instances of the later one. */
 
 #include "base/same.h"
+#include "base/text.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
@@ -73,54 +74,52 @@ static bool clone_order_gains_instance(const struct cluster *c, size_t clone,
 	return false;
 }
 
-static bool clone_order_is_single(const struct cluster *c, size_t clone)
+/* Whether the later clone waits only for some instances of the first, or for any member of its set. */
+static bool clone_order_needs_some(const struct cib_constraint *order,
+				   const struct cib_resource *first)
 {
-	const struct cib_resource *cib = c->resources[clone].cib;
-	return cib != NULL && same_text(cib_value(&cib->meta, "clone-max"), "1");
+	for (size_t i = 0; i < order->set_count; i++) {
+		const struct cib_set *set = &order->sets[i];
+		if (set->require_all == TRI_FALSE && set->sequential == TRI_FALSE &&
+		    text_is_among(set->resources, set->resource_count, first->id))
+			return true;
+	}
+	return order->needs_one ||
+	       (order->set_count == 0 && value_int(cib_value(&first->meta, "clone-min"), 0) > 0);
 }
 
-/* Without a repair, the question is whether a node that rejoins adds an instance. */
-static struct placement_order clone_order_find_restart(const struct cluster *c, size_t clone,
-						       const struct placement_repair *repair)
+bool placement_order_restarts(const struct cib_constraint *order, enum pcmk_role role,
+			      const struct cib_resource *first, const struct cib_resource *then)
 {
-	const struct cib_resource *cib = c->resources[clone].cib;
-	if (c->pacemaker->resources[clone].kind != PCMK_CLONE || cib == NULL ||
-	    value_true(cib_value(&cib->meta, "interleave")))
-		return (struct placement_order){ 0 };
-	int32_t up = (int32_t)clone;
-	uint32_t next = 0;
-	for (const struct cluster_tie *tie; (tie = placement_next_tie(c, &up, &next)) != NULL;) {
-		if (!tie->restarts || tie->role != PCMK_ROLE_STARTED)
-			continue;
-		for (size_t i = 0; i < tie->with_count; i++) {
-			const size_t first = clone_order_find_clone(c, tie->with[i]);
-			if (first == CLUSTER_NONE ||
-			    (!tie->of_set && placement_clone_min(c, first) > 0))
-				continue;
-			if (repair == NULL ? !clone_order_is_single(c, first)
-					   : clone_order_gains_instance(c, first, repair))
-				return (struct placement_order){
-					tie->order_id, c->pacemaker->resources[first].id
-				};
-		}
-	}
-	return (struct placement_order){ 0 };
+	return first != NULL && (first->kind == CIB_CLONE || first->kind == CIB_BUNDLE) &&
+	       then->kind == CIB_CLONE && !value_true(cib_value(&then->meta, "interleave")) &&
+	       role == PCMK_ROLE_STARTED && cib_is_mandatory(order->score) &&
+	       order->symmetrical != TRI_FALSE && !clone_order_needs_some(order, first);
 }
 
 bool placement_is_restarted_by(const struct cluster *c, size_t clone,
 			       const struct placement_repair *repair)
 {
 	const struct pcmk_resource *r = &c->pacemaker->resources[clone];
-	return r->kind == PCMK_CLONE && r->managed != TRI_FALSE &&
-	       placement_role(c, clone, NULL) != PCMK_ROLE_STOPPED &&
-	       clone_order_find_restart(c, clone, repair).first != NULL;
-}
-
-struct placement_order placement_find_restarting_order(const struct cluster *c, size_t clone)
-{
-	if (clone_order_is_single(c, clone))
-		return (struct placement_order){ 0 };
-	return clone_order_find_restart(c, clone, NULL);
+	const struct cib_resource *cib = c->resources[clone].cib;
+	if (r->kind != PCMK_CLONE || r->managed == TRI_FALSE || cib == NULL ||
+	    placement_role(c, clone, NULL) == PCMK_ROLE_STOPPED)
+		return false;
+	int32_t up = (int32_t)clone;
+	uint32_t next = 0;
+	for (const struct cluster_tie *tie; (tie = placement_next_tie(c, &up, &next)) != NULL;) {
+		if (!tie->order)
+			continue;
+		for (size_t i = 0; i < tie->with_count; i++) {
+			const size_t first = clone_order_find_clone(c, tie->with[i]);
+			if (first != CLUSTER_NONE &&
+			    placement_order_restarts(tie->constraint, tie->role,
+						     c->resources[first].cib, cib) &&
+			    clone_order_gains_instance(c, first, repair))
+				return true;
+		}
+	}
+	return false;
 }
 
 /* Whether each running instance of `clone` has one of `first` in this role on its node. */

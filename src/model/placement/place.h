@@ -15,6 +15,8 @@
 
 struct cib_expression;
 struct cib_rule;
+struct cib_constraint;
+struct cib_resource;
 struct cluster;
 struct cluster_bar;
 struct cluster_claim;
@@ -103,18 +105,15 @@ struct placement_repair {
 	bool lifts_bans;
 };
 
+/* Whether each instance of `first` that starts makes all instances of the clone `then` restart.
+ * `role`: what the order waits for. It needs no status, and `first` may be NULL. */
+bool placement_order_restarts(const struct cib_constraint *order, enum pcmk_role role,
+			      const struct cib_resource *first, const struct cib_resource *then);
+
 /* Whether a repair restarts all instances of a clone. It does if the clone is not interleaved, and
  * is ordered after one that gains an instance. */
 bool placement_is_restarted_by(const struct cluster *cluster, size_t clone,
 			       const struct placement_repair *repair);
-
-struct placement_order {
-	const char *id;
-	const char *first; /* the clone or bundle that starts first; NULL: there is no such order */
-};
-
-/* The order by which a clone's instances restart on the other nodes whenever a node rejoins. */
-struct placement_order placement_find_restarting_order(const struct cluster *cluster, size_t clone);
 
 /* Whether all instances of a clone are known to keep running if it is interleaved. */
 bool placement_can_interleave(const struct cluster *cluster, size_t clone);
