@@ -84,17 +84,18 @@ static bool clone_order_needs_some(const struct cib_constraint *order,
 		    text_is_among(set->resources, set->resource_count, first->id))
 			return true;
 	}
-	return order->needs_one ||
-	       (order->set_count == 0 && value_int(cib_value(&first->meta, "clone-min"), 0) > 0);
+	return order->set_count == 0 && value_int(cib_value(&first->meta, "clone-min"), 0) > 0;
 }
 
 bool placement_order_restarts(const struct cib_constraint *order, enum pcmk_role role,
 			      const struct cib_resource *first, const struct cib_resource *then)
 {
-	return first != NULL && (first->kind == CIB_CLONE || first->kind == CIB_BUNDLE) &&
-	       then->kind == CIB_CLONE && !value_true(cib_value(&then->meta, "interleave")) &&
+	if (first != NULL && ((first->kind != CIB_CLONE && first->kind != CIB_BUNDLE) ||
+			      clone_order_needs_some(order, first)))
+		return false;
+	return then->kind == CIB_CLONE && !value_true(cib_value(&then->meta, "interleave")) &&
 	       role == PCMK_ROLE_STARTED && cib_is_mandatory(order->score) &&
-	       order->symmetrical != TRI_FALSE && !clone_order_needs_some(order, first);
+	       order->symmetrical != TRI_FALSE && !order->needs_one;
 }
 
 bool placement_is_restarted_by(const struct cluster *c, size_t clone,
