@@ -244,7 +244,7 @@ class Recorder(Case):
         self.change(1)
         self.start(f"--pacemaker=file:{self.folder.name}/status.xml")
         wait_until(lambda: HEAD in self.records(), "the first record", self.child)
-        second = self.start("--pacemaker=off")
+        second = self.start(f"--pacemaker=file:{self.folder.name}/./status.xml")
         self.assertEqual(second.wait(DEADLINE), 2)
         self.assertIn("another holter is already recording to", second.stderr.read())
 

@@ -189,10 +189,12 @@ static struct listener *streams_open_recording(struct streams *streams,
 	if (cluster == NULL)
 		return NULL;
 	struct arena *arena = arena_new();
-	const struct site_id named = { .name = cluster };
-	const bool is_own = strcmp(cluster, fleet_name(streams->fleet, 0)) == 0;
-	const struct site_id *site = is_own ? fleet_site(streams->fleet, 0) : &named;
-	const char *folder = recordings_find_or_default(streams->settings, site, arena, &err);
+	struct site_id site = { .name = cluster };
+	if (strcmp(cluster, fleet_name(streams->fleet, 0)) == 0)
+		site = *fleet_site(streams->fleet, 0);
+	/* A server may read only HAProxy's counters, which do not show whose they are. */
+	site.is_implied = site.name == NULL && !site_has_parts(&site);
+	const char *folder = recordings_find_or_default(streams->settings, &site, arena, &err);
 	struct listener listener = {
 		.recording = folder == NULL ? NULL : streams_find_recording(streams, folder)
 	};
