@@ -99,7 +99,7 @@ class Recorder(Case):
         self.assertEqual(child.wait(DEADLINE), 0)
         found = {path: os.stat(path).st_uid for folder, _, names in os.walk(self.recordings)
                  for path in (folder, *(os.path.join(folder, name) for name in names))}
-        self.assertEqual(len(found), 4, "two folders, the lock and a segment")
+        self.assertEqual(len(found), 5, "two folders, the list of owners, the lock and a segment")
         self.assertEqual(set(found.values()), {65534}, found)
 
     def test_events_of_a_recording(self):
