@@ -37,6 +37,7 @@
 #define CLEAN_LEAST          40
 #define RECOVERY_LEAST       4
 #define RECOVERY_MS          1500
+#define RECOVERY_MOST_MS     8000 /* the hold of the service's level bridges the rest of a relapse */
 #define PERIODIC_RECOVERY_MS 5000
 #define RELAPSE_MS           10000
 
@@ -251,7 +252,7 @@ static void judge_follow_fall(struct judge *j, size_t at, const struct judge_pol
 	const struct judge_limits limits = judge_find_limits(j, p);
 	int64_t least_ms = PERIODIC_RECOVERY_MS;
 	if (p->pace == JUDGE_CONTINUOUS) {
-		least_ms = RECOVERY_MS + j->relapse_ms;
+		least_ms = MIN(RECOVERY_MS + j->relapse_ms, RECOVERY_MOST_MS);
 		/* The poll in which a fault ends still has some of its failures. */
 		if (judge_is_alarmed(j) && j->slices[at].ms <= CRITICAL_MS &&
 		    judge_sustained(j->slices[at], &limits) >= SEVERITY_WARNING)
@@ -259,6 +260,10 @@ static void judge_follow_fall(struct judge *j, size_t at, const struct judge_pol
 	}
 	const struct judge_sum after = judge_range(j, at, j->count);
 	if (after.all < RECOVERY_LEAST || after.ms < least_ms)
+		return;
+	/* A new segment would have to last anew before it is critical. */
+	if (j->level < SEVERITY_CRITICAL && after.ms < CRITICAL_MS &&
+	    judge_ratio(after) >= limits.critical)
 		return;
 	if (judge_is_alarmed(j) && judge_sustained(after, &limits) < SEVERITY_WARNING) {
 		j->past = judge_range(j, 0, at);
