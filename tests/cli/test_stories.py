@@ -17,6 +17,8 @@ RARE = {
     "a barely critical share ends": 304273,
     "a VIP fails on one node after another": 302802,
     "services fail one by one, and then together": 301495,
+    "a high share falls before it is critical": 600060,
+    "a relapse after nine seconds ends": 600336,
 }
 
 
@@ -38,6 +40,11 @@ class Stories(Case):
         words = "--show", "--healthy", "--rate=0.1", "--services=1", "--interval=2", "1"
         self.assertNotIn("NOTIFY", play("--event=20-120:dead:1/1", *words))
         self.assertRegex(play("--event=20-160:dead:1/1", *words), r"14\ds NOTIFY +begin warning backend-degraded")
+
+    def test_a_reload_loses_a_single_drain_but_no_step_of_a_deploy(self):
+        words = "--show", "--healthy", "--services=1", "--interval=2", "--seconds=300", "--event=20-40:deploy:1/1", "--event=40-41:reload", "1"
+        self.assertIn("begin warning drain-lost", play(*words))
+        self.assertNotIn("NOTIFY", play("--event=45-65:deploy:1/2", *words))
 
     def test_a_seed_replays_its_timeline(self):
         words = "--show", "--rate=10", "--event=20-60:dead:1/123", "1"

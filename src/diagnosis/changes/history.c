@@ -140,6 +140,8 @@ struct history_row *history_row_add(struct history *history, const char *instanc
 		.queue = -1,
 		.session_rate = -1,
 		.drain_lost_ms = -1,
+		.drained_ms = -1,
+		.readied_ms = -1,
 		.state_s = -1,
 		.silence = { .ms = -1 },
 	};
@@ -230,15 +232,45 @@ static bool history_is_idle(enum hap_state state)
 }
 
 /* Whether a command put a server back since the last poll. A state that the reload has reset is as
- * old as the process, and one from an outdated server-state-file is older than that poll. */
+ * old as the process or, after a slow start, as its backend's. One from an outdated
+ * server-state-file is older than that poll. */
 static bool history_was_set_ready(const struct history_row *row, const struct hap_row *now,
-				  const struct seen_instance *seen)
+				  const struct hap_row *backend, const struct seen_instance *seen)
 {
 	const int64_t state_s = now->numbers[HAP_LASTCHG];
+	if (!seen->reloaded)
+		return true;
+	if (state_s == backend->numbers[HAP_LASTCHG])
+		return false;
 	const int64_t uptime_s = seen->signs.is.uptime_s;
 	const bool has_failed = now->numbers[HAP_CHKDOWN] > 0 && now->numbers[HAP_CHKFAIL] != 0;
 	return state_s >= 0 && uptime_s >= 0 && !has_failed && llabs(state_s - uptime_s) > 1 &&
 	       state_s <= (seen->read_ms - row->read_ms) / 1000 + 1;
+}
+
+/* Call it before the row takes the new state. */
+static void history_follow_drain(struct history_row *row, const struct observation *o,
+				 const struct cluster_proxy *server,
+				 const struct seen_instance *seen)
+{
+	if (server->service == 0)
+		return;
+	if (history_is_idle(server->row->state)) {
+		row->drain_lost_ms = -1;
+		if (!history_is_idle(row->state) && row->state != HAP_STATE_UNKNOWN)
+			row->drained_ms = o->moment.now_ms;
+		return;
+	}
+	if (!history_is_idle(row->state))
+		return;
+	const struct cluster_service *service = &o->cluster->services[server->service - 1];
+	if (history_was_set_ready(row, server->row, o->cluster->proxies[service->backend_row].row,
+				  seen)) {
+		row->readied_ms = o->moment.now_ms;
+		return;
+	}
+	row->drain_lost_ms = o->moment.now_ms;
+	row->was_maint = row->state == HAP_STATE_MAINT;
 }
 
 struct served_readings *history_row_served(struct history_row *row)
@@ -278,13 +310,6 @@ static void history_row_read(struct history_row *row, const struct hap_row *now,
 	if (now->type == HAP_SERVER) {
 		lapses_add(&row->lapses, now, downs, elapsed);
 		lag_add(&row->lag, now, elapsed);
-	}
-	if (seen->reloaded && history_is_idle(row->state) && !history_is_idle(now->state) &&
-	    !history_was_set_ready(row, now, seen)) {
-		row->drain_lost_ms = now_ms;
-		row->was_maint = row->state == HAP_STATE_MAINT;
-	} else if (history_is_idle(now->state)) {
-		row->drain_lost_ms = -1;
 	}
 	if (row->sessions == NULL) {
 		row->sessions = xcalloc(1, sizeof(*row->sessions));
@@ -490,9 +515,11 @@ static void history_rows_read(struct observation *o)
 			history_begin_instance(o, &all[o->begun++]);
 		struct seen_instance *seen = &all[o->begun - 1];
 		const struct cluster_proxy *proxy = &o->cluster->proxies[i];
-		if (seen->is_new)
+		if (seen->is_new) {
+			history_follow_drain(o->history->by_proxy[i], o, proxy, seen);
 			history_row_read(o->history->by_proxy[i], proxy->row, seen,
 					 o->moment.now_ms);
+		}
 		if (proxy->service != 0 ||
 		    (proxy->row->type != HAP_FRONTEND && proxy->row->type != HAP_BACKEND))
 			continue;
@@ -683,6 +710,8 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 {
 	history_shift(&row->read_ms, by_ms);
 	history_shift(&row->drain_lost_ms, by_ms);
+	history_shift(&row->drained_ms, by_ms);
+	history_shift(&row->readied_ms, by_ms);
 	for (size_t i = 0; i < row->downs.count; i++)
 		history_shift(&row->downs.at_ms[i], by_ms);
 	row->course.due_ms = 0;

@@ -69,6 +69,9 @@ struct history_row {
 	int64_t rate_before_reload; /* of a backend: sessions per 1000s in the former process; 0: unknown */
 	struct series *sessions; /* at each reading; NULL before the first */
 	struct series *rates; /* sessions per second; NULL before the first */
+	/* When a command was last seen to take it out of rotation, and to put it back; not saved. */
+	int64_t drained_ms;
+	int64_t readied_ms;
 };
 
 /* A counter of a process, and when it last grew between two readings. */

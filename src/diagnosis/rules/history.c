@@ -305,6 +305,28 @@ static bool history_may_be_restored(const struct rule_context *ctx, const char *
 	       instance->uptime_s < RESTORE_S;
 }
 
+/* A rolling deploy spends less than this on a server. */
+#define DEPLOY_STEP_MS (2 * CLOCK_MINUTE_MS)
+
+/* Whether a brief drain was one step of a rolling deploy: commands took a peer out and put it back
+ * just before, or since. If such a step ends within a poll of a reload, it looks lost. */
+static bool history_was_deployed(const struct rule_context *ctx, const struct cluster_proxy *server,
+				 const struct history_row *row)
+{
+	const struct cluster *c = ctx->cluster;
+	if (server->service == 0 || row->drained_ms < 0 ||
+	    row->drain_lost_ms - row->drained_ms > DEPLOY_STEP_MS)
+		return false;
+	SERVICE_FOREACH_SERVER (other, c, &c->services[server->service - 1]) {
+		const struct history_row *peer =
+			history_proxy(ctx->history, c, (size_t)(other - c->proxies));
+		if (other != server && peer != NULL && peer->readied_ms > peer->drained_ms &&
+		    peer->drained_ms >= row->drained_ms - DEPLOY_STEP_MS)
+			return true;
+	}
+	return false;
+}
+
 void rule_drain_lost(struct rule_context *ctx)
 {
 	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
@@ -329,6 +351,8 @@ void rule_drain_lost(struct rule_context *ctx)
 			rules_text(ctx, "haproxy:%s: %s status=\"%s\" after a reload",
 				   proxy->instance, p->subject, text_or(proxy->row->status, "?"));
 		p->since_ms = row->drain_lost_ms;
+		if (history_was_deployed(ctx, proxy, row))
+			grade_note(p, GRADE_HARMLESS);
 		p->advice.then =
 			rules_if(ctx, "if it should stay out of rotation",
 				 rules_do(ctx, row->was_maint ? DO_SERVER_MAINT : DO_SERVER_DRAIN,

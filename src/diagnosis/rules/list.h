@@ -497,7 +497,8 @@
 	X(rule_queue_growing, PROBLEM_QUEUE_GROWING, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "QUEUE GROWING", "A backend or server queue is growing with each poll.") \
 	X(rule_drain_lost, PROBLEM_DRAIN_LOST, SEVERITY_WARNING, PROBLEM_RISK, "DRAIN LOST", \
-	  "An HAProxy reload cleared a drain or maintenance state that was set at run time.") \
+	  "An HAProxy reload cleared a drain or maintenance state that was set at run time. " \
+	  "During a rolling deploy, this is a notice.") \
 	X(rule_haproxy_reloaded, PROBLEM_HAPROXY_RELOADED, SEVERITY_INFO, PROBLEM_SIGN, \
 	  "RELOADED", "HAProxy was reloaded recently, so its counters were reset.")
 
