@@ -35,8 +35,8 @@
 #include "engine/survey.h"
 #include "model/cib.h"
 #include "model/day.h"
+#include "model/network/passive.h"
 #include "model/problem.h"
-#include "model/sight.h"
 
 struct follow_up {
 	const struct follow_up_kind *kind;
@@ -148,7 +148,7 @@ static void engine_mark_passive(struct engine *engine, const struct cluster *clu
 	const struct snapshot *snapshot = cluster->snapshot;
 	for (size_t i = 0; i < engine->pollers.count && i < snapshot->source_count; i++)
 		poller_set_passive(engine_poller(engine, i),
-				   sight_is_passive(cluster, &snapshot->sources[i]));
+				   passive_explains(cluster, &snapshot->sources[i]));
 }
 
 /* Called for each newly joined cluster. If it differs, more changes are likely, so the sources are read more often. */

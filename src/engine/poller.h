@@ -89,7 +89,7 @@ void poller_turn_off(struct poller *poller, const char *reason);
 /* Reverses poller_turn_off() for an ssh source, and reads it. */
 void poller_turn_on(struct poller *poller);
 
-/* While a source is passive (model/sight.h), it is off whenever a poll finds nothing. It is still
+/* While a source is passive (model/network/passive.h), it is off whenever a poll finds nothing. It is still
  * polled, and at once when that ends. */
 void poller_set_passive(struct poller *poller, bool is_passive);
 

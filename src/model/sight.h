@@ -9,8 +9,6 @@
 
 #include "model/snapshot.h"
 
-struct cluster;
-
 enum sight {
 	SIGHT_AWAITED = 0, /* its first poll is under way */
 	SIGHT_SEEN, /* its data is evidence */
@@ -32,7 +30,3 @@ size_t sight_count_haproxies(const struct snapshot *snapshot);
 
 /* Whether the last poll reached the host, and failed as it does where no daemon runs. */
 bool sight_found_nothing(const struct fetch_status *status);
-
-/* Whether a source is the HAProxy of a node on which Pacemaker does not run one. Only the join
- * shows that. The engine then publishes the source as absent, with FAILURE_PASSIVE. */
-bool sight_is_passive(const struct cluster *cluster, const struct snapshot_source *source);

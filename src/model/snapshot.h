@@ -148,7 +148,7 @@ enum fetch_failure {
 	/* These two go with FETCH_OFF. HAProxy has no stats socket, and: */
 	FAILURE_NO_STATS, /* no stats page that can be read */
 	FAILURE_PAGE_ELSEWHERE, /* its stats page is on a VIP that its host does not hold */
-	FAILURE_PASSIVE, /* also with FETCH_OFF: see sight_is_passive() */
+	FAILURE_PASSIVE, /* also with FETCH_OFF: see passive_explains() */
 };
 
 /* Whether a default in sudoers is in the way, whatever the user's rules are. */

@@ -5,7 +5,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "model/sight.h"
+#include "model/network/passive.h"
 #include "support/judge.h"
 #include "support/test.h"
 
@@ -108,7 +108,7 @@ static void haproxy_is_expected_only_where_pacemaker_runs_it(void **state)
 		snapshot->sources[SOURCES].instance = "lb";
 		snapshot->sources[SOURCES].host = is_active ? "node2" : "node1";
 		struct judged judged = judge_snapshot(snapshot);
-		assert_int_equal(sight_is_passive(judged.cluster, &snapshot->sources[SOURCES]),
+		assert_int_equal(passive_explains(judged.cluster, &snapshot->sources[SOURCES]),
 				 !is_active);
 		judged_done(&judged);
 	}

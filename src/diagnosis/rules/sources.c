@@ -16,6 +16,7 @@
 #include "model/daemon.h"
 #include "model/network/liveness.h"
 #include "model/network/network.h"
+#include "model/network/passive.h"
 #include "model/sight.h"
 
 static bool sources_has_failed(const struct snapshot_source *source)
@@ -264,7 +265,7 @@ void rule_source_failed(struct rule_context *ctx)
 		     daemon_is_not_running(source)))
 			continue;
 		/* The engine learns that from this join, and older recordings do not say it. */
-		if (sight_is_passive(ctx->cluster, source))
+		if (passive_explains(ctx->cluster, source))
 			continue;
 		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/network/passive.h"
+
+#include "base/same.h"
+#include "model/cluster.h"
+#include "model/network/network.h"
+#include "model/sight.h"
+#include "model/tri.h"
+
+/* What Pacemaker does with its HAProxy instances, as seen from one node. */
+struct passive_placement {
+	bool is_here;
+	bool is_elsewhere;
+	bool is_unplaced;
+	bool has_failed_here; /* and has found no other node */
+};
+
+static bool passive_has_failure(const struct pacemaker *pacemaker, const char *id, const char *node)
+{
+	for (size_t i = 0; i < pacemaker->failure_count; i++) {
+		const struct pcmk_failure *failure = &pacemaker->failures[i];
+		if (same_text(failure->node, node) && same_text(pcmk_failed_name(failure), id))
+			return true;
+	}
+	return false;
+}
+
+static struct passive_placement passive_find_placement(const struct cluster *c, const char *node)
+{
+	struct passive_placement found = { 0 };
+	for (size_t i = 0; i < c->balancer_count; i++) {
+		const struct pcmk_resource *haproxy = c->resources[c->balancers[i]].pcmk;
+		found.is_unplaced |=
+			!pcmk_is_running(haproxy) || haproxy->role == PCMK_ROLE_STARTING;
+		if (haproxy->role == PCMK_ROLE_STARTING)
+			continue;
+		if (pcmk_is_on(haproxy, node))
+			found.is_here = true;
+		else if (pcmk_is_running(haproxy))
+			found.is_elsewhere = true;
+		else if (passive_has_failure(c->pacemaker, haproxy->id, node))
+			found.has_failed_here = true;
+	}
+	return found;
+}
+
+/* Whether a node has an HAProxy that need not be Pacemaker's: one that runs, or a second source. */
+static bool passive_has_other_haproxy(const struct cluster *c, const struct snapshot_source *source,
+				      size_t node)
+{
+	const struct network_host *host = network_host_of_node(c, node);
+	if (host != NULL && host->facts->haproxy == PROCESS_RUNNING)
+		return true;
+	for (size_t i = 0; i < c->snapshot->source_count; i++) {
+		const struct snapshot_source *other = &c->snapshot->sources[i];
+		if (other != source && other->instance != NULL && sight_of(other) != SIGHT_ABSENT &&
+		    same_or_none(other->host, source->host) &&
+		    cluster_source_node(c, other) == node)
+			return true;
+	}
+	return false;
+}
+
+/* Whether another HAProxy reports the services, or there is none that could. */
+static bool passive_has_successor(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *other = &snapshot->sources[i];
+		if (other->section_kind == SECTION_HAPROXY && sight_of(other) == SIGHT_SEEN)
+			return true;
+	}
+	return snapshot_instances(snapshot) == 1;
+}
+
+bool passive_explains(const struct cluster *c, const struct snapshot_source *source)
+{
+	const bool was_passive = snapshot_is_passive(&source->status);
+	if (source->section_kind != SECTION_HAPROXY || c->balancer_count == 0 ||
+	    !(was_passive || sight_found_nothing(&source->status)))
+		return false;
+	const size_t node = cluster_source_node(c, source);
+	if (node == CLUSTER_NONE || c->nodes[node].pcmk == NULL ||
+	    c->nodes[node].pcmk->unclean == TRI_TRUE)
+		return false;
+	const struct passive_placement placement = passive_find_placement(c, c->nodes[node].name);
+	if (placement.is_here || placement.has_failed_here)
+		return false;
+	/* During a move, HAProxy runs nowhere, which is no fault of the bystanders. */
+	if (was_passive)
+		return true;
+	/* An instance that has stopped here may be about to return, as after a reboot. */
+	if (source->section != NULL && placement.is_unplaced &&
+	    c->nodes[node].pcmk->standby != TRI_TRUE)
+		return false;
+	/* Without a successor, its last statistics say which services are affected. */
+	if (source->section != NULL && !passive_has_successor(c->snapshot))
+		return false;
+	return placement.is_elsewhere && !passive_has_other_haproxy(c, source, node);
+}

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The nodes on which Pacemaker does not run HAProxy. Only the join shows them. The engine then
+ * publishes their sources as absent (model/sight.h), with FAILURE_PASSIVE. Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+
+struct cluster;
+struct snapshot_source;
+
+/* Whether a source finds no HAProxy because its node is passive or in standby. */
+bool passive_explains(const struct cluster *cluster, const struct snapshot_source *source);
