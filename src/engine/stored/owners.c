@@ -172,6 +172,19 @@ static bool owners_is_mixture(const struct owners *all, const struct owners_slot
 	return count > 1;
 }
 
+static bool owners_knows_addresses(const struct site_id *site)
+{
+	return site->keys[SITE_RING].count > 0 || site->keys[SITE_VIP].count > 0;
+}
+
+/* Node names can arrive before the addresses that tell clusters from one template apart. A route
+ * that is stored by then would tie them together for good. */
+static bool owners_is_tentative(const struct owners_entry *owner, const struct site_id *site)
+{
+	return site_compare(&owner->site, site) == SITE_SAME_PARTS &&
+	       owners_knows_addresses(&owner->site) && !owners_knows_addresses(site);
+}
+
 /* Returns whether the list has changed. */
 static bool owners_put(struct owners *all, const struct owners_slot *slot,
 		       const struct site_id *site, const char *name)
@@ -179,7 +192,8 @@ static bool owners_put(struct owners *all, const struct owners_slot *slot,
 	struct owners_entry *own = owners_get(all, slot, name);
 	if (own == NULL)
 		VEC_ADD(&all->items, struct owners_entry, slot->kind, slot->usual, name, *site);
-	else if (owners_is_mixture(all, slot, site) || !site_update(&own->site, site))
+	else if (owners_is_mixture(all, slot, site) || owners_is_tentative(own, site) ||
+		 !site_update(&own->site, site))
 		return false;
 	VEC_FOREACH (struct owners_entry, other, &all->items) {
 		if (owners_is_in(other, slot) && !same_text(other->name, name))
