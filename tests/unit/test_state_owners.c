@@ -41,6 +41,14 @@ static void clusters_from_one_template_are_apart(void **state)
 	assert_string_equal(FIND("a", "12", ""), "ha");
 }
 
+static void node_names_that_arrive_first_join_nothing(void **state)
+{
+	CLAIM("a", "12", "v");
+	CLAIM("b", "12", "");
+	assert_string_not_equal(CLAIM("b", "12", "w"), "ha");
+	assert_string_equal(FIND("c", "12", "v"), "ha");
+}
+
 static void a_route_is_enough_unless_all_nodes_differ(void **state)
 {
 	CLAIM("ab", "12", "v");
@@ -87,6 +95,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		STATE_TEST(clusters_from_one_template_are_apart),
+		STATE_TEST(node_names_that_arrive_first_join_nothing),
 		STATE_TEST(a_route_is_enough_unless_all_nodes_differ),
 		STATE_TEST(a_mixed_reading_joins_nothing),
 		STATE_TEST(claims_work_after_any_damage),
