@@ -19,6 +19,7 @@ RARE = {
     "services fail one by one, and then together": 301495,
     "a high share falls before it is critical": 600060,
     "a relapse after nine seconds ends": 600336,
+    "one service is served while the next waits to be told": 700631,
 }
 
 

@@ -36,6 +36,7 @@ struct coverage {
 	unsigned ended; /* how many of its present level are remembered from earlier times */
 	unsigned recent; /* how many of those count toward flapping */
 	int64_t ended_ms; /* when the last of those was gone */
+	int64_t waited_ms; /* how long one that has just eased had been waiting to report a spread */
 	bool has_cause_code; /* an open critical one has the code of the incident's cause */
 	bool was_worse; /* one has reported a higher level */
 };
@@ -399,6 +400,8 @@ static void notification_filter_match(struct look *look, size_t at)
 	if (coverage == NULL || notification_filter_has_eased(look, alert, incident)) {
 		if (coverage != NULL)
 			coverage->was_worse = true;
+		if (coverage != NULL && alert->state == ALERT_BEGUN && alert->worse_ms >= 0)
+			coverage->waited_ms = look->now_ms - alert->worse_ms;
 		notification_filter_note_absence(look, alert);
 		if (alert->state == ALERT_BEGUN)
 			notification_filter_await_end(look, alert, incident);
@@ -569,6 +572,8 @@ static void notification_filter_report(const struct look *look,
 	if (alert == NULL)
 		alert = notification_filter_open(look, incident);
 	alert->gone_ms = -1;
+	if (news.outage.count > 0)
+		alert->worse_ms = MIN(alert->worse_ms, look->now_ms - coverage->waited_ms);
 	if (notification_filter_is_due(look, alert, &news))
 		notification_filter_begin(look, alert, &news, coverage);
 }
