@@ -95,6 +95,17 @@ class OldRecordings(Case):
         self.record(process(0, 7), process(590, 8), *old_counters([12] * 7 + [1200, 12, 12], [6000, 200]), seconds=600)
         self.assertEqual(self.downtime(), [(60, False)])
 
+    def test_small_bursts_add_up_to_a_quiet_services_outage(self):
+        bursts = [numbers(300 + 30 * n, "failures\nweb 25000 5000 20 9 application-errors") for n in range(1, 9)]
+        self.record(haproxy(0), *old_counters([0] * 5 + [18] * 4, [300, 300]), *bursts, seconds=600)
+        self.assertEqual(self.events(), [("critical", "clients of web: 72 of 160 requests failed in 3m 50s")])
+        self.assertEqual(self.web()["unplanned_ms"], 72000)
+
+    def test_brief_bursts_between_successes_are_no_outage(self):
+        bursts = [numbers(300 + 30 * n, "failures\nweb 7000 5000 20 6 application-errors") for n in range(1, 9)]
+        self.record(haproxy(0), *old_counters([0] * 5 + [12] * 4, [3000, 3000]), *bursts, seconds=600)
+        self.assertEqual((self.downtime(), self.events()), ([], []))
+
     def test_bursts_at_the_usual_share_are_no_outage(self):
         bursts = [numbers(60 * n, "failures\nweb 60000 0 600 84 application-errors") for n in range(1, 6)]
         self.record(haproxy(0), *old_counters([84] * 5, [3000]), *bursts)

@@ -13,6 +13,9 @@
 #include "history/recording/request_lines.h"
 #include "model/purpose.h"
 
+/* Bursts that are this close may be parts of one outage. */
+#define RUN_GAP_MS 30000
+
 /* The time between two counts of a backend's requests, usually five minutes. */
 struct window {
 	int64_t to_ms;
@@ -248,11 +251,50 @@ static void past_requests_judge_minutes(struct old_proxy *proxy, const struct nu
 	}
 }
 
+/* Adds up bursts. Requests in the gaps are assumed to have come at the same rate, and succeeded. */
+static struct failed_requests past_requests_sum_run(const struct failed_requests *bursts,
+						    size_t count)
+{
+	struct failed_requests run = { .from_ms = bursts->from_ms,
+				       .to_ms = bursts[count - 1].to_ms };
+	struct judge_sum sum = { 0 };
+	for (const struct failed_requests *b = bursts; b < bursts + count; b++)
+		sum = judge_plus(sum, (struct judge_sum){ b->failed, b->requests,
+							  MAX(b->to_ms - b->from_ms, 1) });
+	const double scale = MAX((double)(run.to_ms - run.from_ms) / (double)MAX(sum.ms, 1), 1);
+	run.requests = (int64_t)MIN(scale * (double)sum.all, (double)REQUEST_LINES_COUNT_MOST);
+	run.failed = MIN(sum.failed, run.requests);
+	return run;
+}
+
+/* A quiet service's outage was recorded as a run of bursts, each too small to prove it. A burst that
+ * is critical by itself is no part of a run, since it would raise the ordinary ones beside it. */
+static void past_requests_judge_bursts(struct old_proxy *proxy)
+{
+	struct failed_requests *bursts = proxy->bursts.items;
+	const size_t count = proxy->bursts.count;
+	for (size_t i = 0; i < count; i++)
+		bursts[i].level = past_requests_judge(proxy, &bursts[i]);
+	for (size_t first = 0, end; first < count; first = end) {
+		end = first + 1;
+		while (end < count &&
+		       MAX(bursts[first].level, bursts[end].level) < SEVERITY_CRITICAL &&
+		       bursts[end].from_ms - bursts[end - 1].to_ms <= RUN_GAP_MS)
+			end++;
+		const struct failed_requests run =
+			past_requests_sum_run(&bursts[first], end - first);
+		if (past_requests_judge(proxy, &run) != SEVERITY_CRITICAL)
+			continue;
+		for (size_t i = first; i < end; i++)
+			bursts[i].level = SEVERITY_CRITICAL;
+	}
+}
+
 static void past_requests_pass_alarms(struct old_proxy *proxy, const struct numbers_taker *taker)
 {
 	proxy->usual = past_requests_find_usual(&proxy->windows);
-	VEC_FOREACH (struct failed_requests, burst, &proxy->bursts) {
-		burst->level = past_requests_judge(proxy, burst);
+	past_requests_judge_bursts(proxy);
+	VEC_FOREACH (const struct failed_requests, burst, &proxy->bursts) {
 		if (burst->level >= SEVERITY_WARNING)
 			taker->failed(taker->user, proxy->haproxy, burst);
 	}
