@@ -5,19 +5,23 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "diagnosis/changes/courses.h"
+#include "diagnosis/changes/history.h"
 #include "history/recording/request_lines.h"
 #include "history/recording/request_log.h"
+#include "model/join/join.h"
+#include "support/builder.h"
 #include "support/test.h"
 
 #define POLL_MS 2000
 
 struct recorder {
 	struct course course;
+	struct history *history; /* takes its place if a test begins with counters */
 	struct request_log log;
 	int64_t now_ms;
 	struct arena *arena;
@@ -89,6 +93,7 @@ static struct failed_requests sum_alarms(struct recorder *r, enum severity level
 
 static void done(struct recorder *r)
 {
+	history_free(r->history);
 	vec_done(&r->counts);
 	vec_done(&r->alarms);
 	arena_free(r->arena);
@@ -148,6 +153,181 @@ static void a_backend_that_hangs_fails_from_its_last_response(UNUSED void **stat
 	assert_int_equal(sum.failed, sum.requests);
 	assert_string_equal(sum.code, "answers-stopped");
 	done(&r);
+}
+
+/* HAProxy's totals for a frontend and a backend with one server. */
+struct counters {
+	bool is_tcp;
+	int served;
+	int open;
+	int upgraded; /* of the open ones */
+	int denied;
+	int idle_s; /* since the last session began */
+};
+
+static void fill_row(struct hap_row *row, const struct counters *c)
+{
+	int64_t *numbers = row->numbers;
+	const int denied = row->type == HAP_FRONTEND ? c->denied : 0;
+	numbers[HAP_STOT] = c->served + c->open + denied;
+	numbers[HAP_SCUR] = c->open;
+	numbers[HAP_BOUT] = 100 * (int64_t)c->served;
+	numbers[HAP_DREQ] = denied;
+	numbers[HAP_LASTSESS] = c->idle_s;
+	numbers[HAP_RATE] = 0;
+	numbers[HAP_RTIME] = numbers[HAP_TTIME] = 5;
+	if (c->is_tcp)
+		return;
+	numbers[HAP_REQ_TOT] = c->served + c->upgraded + denied;
+	numbers[HAP_HRSP_1XX] = c->upgraded;
+	numbers[HAP_HRSP_2XX] = c->served;
+	numbers[HAP_HRSP_4XX] = denied;
+	numbers[HAP_HRSP_5XX] = 0;
+}
+
+static void log_round(void *user, const struct course *course)
+{
+	struct recorder *r = user;
+	request_log_add(&r->log, course, r->now_ms);
+}
+
+static void begin_polls(struct recorder *r)
+{
+	*r = (struct recorder){ .history = history_new(), .arena = arena_new() };
+	r->history->is_continuous = true;
+	r->history->course_tap = (struct course_tap){ log_round, r };
+}
+
+static void poll_at(struct recorder *r, int at_s, const struct counters *c)
+{
+	struct builder *b = builder_new();
+	r->now_ms = 1000 * (int64_t)at_s;
+	builder_haproxy(b, "lb")->uptime_s += at_s;
+	fill_row(builder_row(b, HAP_FRONTEND, "web", "FRONTEND", "OPEN"), c);
+	fill_row(builder_row(b, HAP_SERVER, "web", "a", "UP"), c);
+	fill_row(builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP"), c);
+	struct snapshot *snapshot = builder_snapshot(b);
+	snapshot->sources[0].status.confirmed_ms = BUILDER_NOW_MS + r->now_ms;
+	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
+	history_observe(r->history, cluster, BUILDER_NOW_MS + r->now_ms);
+	request_log_tick(&r->log, r->now_ms, read_back, r);
+	cluster_free(cluster);
+	snapshot_unref(snapshot);
+}
+
+static struct failed_requests end_polls(struct recorder *r)
+{
+	const struct failed_requests outage = sum_alarms(r, SEVERITY_CRITICAL);
+	assert_true(outage.failed > 0 || r->alarms.count == 0);
+	done(r);
+	return outage;
+}
+
+/* Ten requests are served in each of two polls. After the idle polls, ten are denied in each. */
+static struct failed_requests record_denials(int idle_polls, int denying_polls, int served)
+{
+	struct recorder r;
+	struct counters c = { 0 };
+	begin_polls(&r);
+	for (int i = 0; i < 2 + idle_polls + denying_polls; i++) {
+		if (i < 2) {
+			c.served += 10;
+		} else if (i >= 2 + idle_polls) {
+			c.served += served;
+			c.denied += 10;
+		}
+		poll_at(&r, 2 + 2 * i, &c);
+	}
+	return end_polls(&r);
+}
+
+/* The first poll of a reloaded HAProxy may come before its first request. */
+static void denials_replace_successes_across_an_idle_poll(UNUSED void **state)
+{
+	const struct failed_requests outage = record_denials(1, 3, 0);
+	assert_int_equal(outage.from_ms, 6000);
+	assert_int_equal(outage.to_ms, 12000);
+	assert_int_equal(outage.failed, 30);
+	assert_string_equal(outage.code, "requests-denied");
+	assert_int_equal(record_denials(0, 1, 0).failed, 10);
+}
+
+static void denials_beside_successes_or_on_an_idle_site_are_no_alarm(UNUSED void **state)
+{
+	assert_int_equal(record_denials(0, 4, 10).failed, 0);
+	assert_int_equal(record_denials(2, 1, 0).failed, 0);
+	assert_int_equal(record_denials(300, 4, 0).failed, 0);
+}
+
+/* A TCP backend gets two sessions a second, and ends none from 10s to 20s. */
+static struct failed_requests record_silence(int pool)
+{
+	struct recorder r;
+	struct counters c = { .is_tcp = true };
+	begin_polls(&r);
+	for (int at_s = 1; at_s <= 30; at_s++) {
+		if (at_s <= 10 || at_s > 20)
+			c.served = 2 * at_s;
+		c.open = pool + 2 * at_s - c.served;
+		poll_at(&r, at_s, &c);
+	}
+	return end_polls(&r);
+}
+
+static void a_tcp_backend_hangs_when_its_brief_sessions_stop_ending(UNUSED void **state)
+{
+	for (int pool = 0; pool <= 50; pool += 50) {
+		const struct failed_requests hang = record_silence(pool);
+		assert_int_equal(hang.from_ms, 10000);
+		assert_int_equal(hang.to_ms, 20000);
+		assert_int_equal(hang.failed, 20);
+		assert_int_equal(hang.requests, 20);
+		assert_string_equal(hang.code, "answers-stopped");
+	}
+}
+
+/* Its backend has had brief sessions, but none while holter was watching. */
+static void a_new_or_growing_pool_is_no_hang(UNUSED void **state)
+{
+	for (int pool = 0; pool <= 50; pool += 50) {
+		struct recorder r;
+		struct counters c = { .is_tcp = true, .served = 20, .open = pool };
+		begin_polls(&r);
+		for (int at_s = 1; at_s <= 100; at_s++) {
+			const bool is_growing = at_s > 70 && at_s <= 80;
+			c.open += is_growing ? 2 : 0;
+			c.idle_s = is_growing ? 0 : c.idle_s + 1;
+			poll_at(&r, at_s, &c);
+		}
+		assert_int_equal(end_polls(&r).failed, 0);
+	}
+}
+
+/* Two requests a second: brief ones for 10s, none for `idle_s`, and lasting ones for 10s. */
+static struct failed_requests record_long_sessions(int idle_s, bool are_upgraded)
+{
+	struct recorder r;
+	struct counters c = { 0 };
+	begin_polls(&r);
+	for (int at_s = 1; at_s <= idle_s + 40; at_s++) {
+		const int before = c.served + c.open;
+		c.served = 2 * MIN(at_s, 10);
+		c.open = 2 * MIN(MAX(at_s - 10 - idle_s, 0), 10);
+		c.upgraded = are_upgraded ? c.open : 0;
+		c.idle_s = c.served + c.open > before ? 0 : c.idle_s + 1;
+		poll_at(&r, at_s, &c);
+	}
+	return end_polls(&r);
+}
+
+static void websockets_are_no_hang(UNUSED void **state)
+{
+	for (int idle_s = 0; idle_s <= 60; idle_s += 60) {
+		const struct failed_requests hang = record_long_sessions(idle_s, false);
+		assert_int_equal(hang.from_ms, 10000 + 1000 * idle_s);
+		assert_int_equal(hang.failed, 20);
+		assert_int_equal(record_long_sessions(idle_s, true).failed, 0);
+	}
 }
 
 static void time_without_polls_is_no_part_of_an_alarm(UNUSED void **state)
@@ -224,6 +404,11 @@ int main(void)
 		cmocka_unit_test(outages_are_exact_to_a_poll),
 		cmocka_unit_test(usual_errors_are_no_alarm_and_a_small_rise_is_no_outage),
 		cmocka_unit_test(a_backend_that_hangs_fails_from_its_last_response),
+		cmocka_unit_test(denials_replace_successes_across_an_idle_poll),
+		cmocka_unit_test(denials_beside_successes_or_on_an_idle_site_are_no_alarm),
+		cmocka_unit_test(a_tcp_backend_hangs_when_its_brief_sessions_stop_ending),
+		cmocka_unit_test(a_new_or_growing_pool_is_no_hang),
+		cmocka_unit_test(websockets_are_no_hang),
 		cmocka_unit_test(time_without_polls_is_no_part_of_an_alarm),
 		cmocka_unit_test(each_request_is_counted_once),
 		cmocka_unit_test(damaged_records_give_no_impossible_figures),
