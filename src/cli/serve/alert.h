@@ -42,7 +42,7 @@ struct alert {
 	uint64_t node; /* a hash of the incident's node */
 	int64_t present_ms; /* since when, without a break */
 	int64_t gone_ms;
-	int64_t worse_ms; /* since when it has been worse than reported */
+	int64_t worse_ms; /* since when it has been worse than reported; if pending, urgent */
 	int64_t hidden_ms; /* when it was last out of sight */
 	bool is_flapping; /* it keeps returning, so its end waits */
 	bool is_restored; /* from a file, and not seen since */
