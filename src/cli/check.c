@@ -504,6 +504,7 @@ static void check_emit_cluster(struct emitter *e, const struct world_cluster *wc
 		emit_problem(e, problem);
 	}
 	json_unchecked_emit(e, wc->cluster, wc->problems);
+	emit_texts(e, "rules_skipped", wc->problems->skipped, wc->problems->skipped_count);
 	emit_open(e, "figures", '{', false);
 	for (size_t i = 0; i < FIGURES; i++)
 		emit_number(e, figures[i].label, figures[i].value);

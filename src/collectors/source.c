@@ -302,6 +302,7 @@ static const char *section_name(enum section_kind section)
 		[SECTION_SERVICES] = "services",
 		[SECTION_MOUNTS] = "mounts",
 		[SECTION_CLIENTS] = "clients",
+		[SECTION_EXPIRED] = "expired",
 	};
 	_Static_assert(ARRAY_SIZE(names) == SECTION_KIND_COUNT, "each section has a name");
 	assert(section < SECTION_KIND_COUNT);

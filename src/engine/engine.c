@@ -17,6 +17,7 @@
 #include "base/same.h"
 #include "base/vec.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/changes/suspicion.h"
 #include "diagnosis/path/graph.h"
 #include "engine/cib_poller.h"
 #include "engine/day_summary.h"
@@ -71,6 +72,7 @@ struct engine {
 	struct requests_file *requests; /* NULL: the series are not kept */
 	struct inventory_file *inventory; /* NULL like `network` */
 	struct services_asked *services; /* NULL: not needed */
+	struct opinions *views; /* NULL: not needed */
 	struct opinions *tools; /* NULL: the nodes cannot be queried */
 	struct mounts_asked *mounts; /* NULL: not needed, or the nodes cannot be queried */
 	struct probes *probes; /* NULL: none is configured */
@@ -582,7 +584,7 @@ static void engine_add_sources(struct engine *engine, const struct discovery *di
 	engine_add_follow_up(engine, &cib_follow_up, &engine->cib);
 	engine->server_states = haproxy_asked_new(SECTION_SERVER_STATES, &engine->scheduler);
 	engine_add_follow_up(engine, &haproxy_follow_up, engine->server_states);
-	engine->certificate_ends = certificate_ends_new(engine->joiner, &engine->scheduler);
+	engine->certificate_ends = certificate_ends_new(&engine->scheduler);
 	engine_add_follow_up(engine, &certificate_ends_follow_up, engine->certificate_ends);
 	engine_add_follow_up(engine, &rivals_follow_up, rivals_new(engine->joiner, options->once));
 	engine_add_network(engine, discovery);
@@ -596,10 +598,10 @@ static void engine_add_sources(struct engine *engine, const struct discovery *di
 		engine_add_poller(engine, &discovery->items[i]);
 	engine_add_survey(engine);
 	bool here = engine_is_asked_here(discovery);
-	if (!options->once && !engine_is_tapped(engine))
-		engine_add_follow_up(
-			engine, &opinions_follow_up,
-			opinions_new(engine->settings, SECTION_OPINION, here, &engine->scheduler));
+	if ((!options->once || options->diagnoses) && !engine_is_tapped(engine)) {
+		engine->views = opinions_new(engine->settings, SECTION_OPINION, here, &engine->scheduler);
+		engine_add_follow_up(engine, &opinions_follow_up, engine->views);
+	}
 	if (!engine_is_tapped(engine)) {
 		engine->tools =
 			opinions_new(engine->settings, SECTION_TOOLS, here, &engine->scheduler);
@@ -784,7 +786,7 @@ static bool engine_has_counters(const struct source *source)
 	       source->kind != SOURCE_OFF;
 }
 
-bool engine_counts(const struct engine *engine)
+static bool engine_counts(const struct engine *engine)
 {
 	for (size_t i = 0; i < engine->pollers.count; i++) {
 		if (engine_has_counters(poller_get_source(engine_poller(engine, i))))
@@ -793,8 +795,34 @@ bool engine_counts(const struct engine *engine)
 	return false;
 }
 
-void engine_read_counts(struct engine *engine)
+static bool engine_doubts_views(const struct engine *engine)
 {
+	const struct problems *problems = joiner_problems(engine->joiner);
+	for (size_t i = 0; engine->views != NULL && problems != NULL && i < problems->held_count; i++) {
+		if (problems->held[i].id == PROBLEM_VIEWS_DIFFER)
+			return true;
+	}
+	return false;
+}
+
+bool engine_is_in_doubt(const struct engine *engine, bool is_first_look)
+{
+	const struct cluster *cluster = joiner_cluster(engine->joiner);
+	const struct history *history = joiner_history(engine->joiner);
+	if (cluster == NULL || history == NULL || engine->follower != NULL)
+		return false;
+	if (engine_counts(engine) && (suspicion_of_traffic(history, cluster) || (is_first_look && suspicion_lacks_counts(history, cluster))))
+		return true;
+	/* Otherwise an outage would only be reported later. */
+	return joiner_problems(engine->joiner)->verdict != SEVERITY_CRITICAL && (engine_doubts_views(engine) || suspicion_of_stores(cluster));
+}
+
+/* The hosts report their changes by themselves. */
+void engine_look_again(struct engine *engine)
+{
+	if (engine_doubts_views(engine))
+		opinions_ask_again(engine->views);
+	engine_poller_changed(engine);
 	for (size_t i = 0; i < engine->pollers.count; i++) {
 		struct poller *poller = engine_poller(engine, i);
 		const struct fetch_status *status = poller_status(poller);

@@ -39,6 +39,7 @@ struct engine_options {
 	bool for_job; /* node losses are not simulated: a job has its own previews */
 	enum dialect dialect; /* in which commands are shown; a fleet sets it */
 	bool database_login; /* that setting; a fleet sets it */
+	bool diagnoses; /* a single reading is for the status, so it runs all queries that affect it */
 	bool records; /* it diagnoses despite its tap, but simulates no node losses */
 	/* Called from the loop when the world of this engine is another: a source's state changed, or a join
 	 * is done. */
@@ -77,11 +78,11 @@ void engine_read_cib(struct engine *engine);
  * again and again. */
 void engine_read_again(struct engine *engine);
 
-/* Whether a HAProxy could be asked once more: one that is read from a file says the same again. */
-bool engine_counts(const struct engine *engine);
+/* Whether a single reading should take a longer look (diagnosis/changes/suspicion.h). */
+bool engine_is_in_doubt(const struct engine *engine, bool is_first_look);
 
-/* Reads what each such HAProxy counts once more. The engine is settled only then. */
-void engine_read_counts(struct engine *engine);
+/* Reads again what can settle that. The engine is settled only then. */
+void engine_look_again(struct engine *engine);
 
 /* What is looked at from now on, until it is called again (`count` up to NEEDS_MAX). A source of this kind is read
  * more often where its collector says so; everything else is asked on demand, and the answers are in

@@ -44,11 +44,11 @@ void haproxy_asked_want_weights(struct haproxy_asked *asked);
 /* Adds the source with this index in the snapshots, if it is a HAProxy socket. */
 void haproxy_asked_add(struct haproxy_asked *asked, size_t index, const struct source *source);
 
-/* Asks each HAProxy through its socket for expired certificates, and notes them in the joiner's history. */
+/* Asks each HAProxy through its socket for expired certificates. */
 extern const struct follow_up_kind certificate_ends_follow_up;
 struct joiner;
 
-struct query_lane *certificate_ends_new(struct joiner *joiner, struct query_scheduler *scheduler);
+struct query_lane *certificate_ends_new(struct query_scheduler *scheduler);
 
 /* Adds the source with this index in the snapshots, if it is a HAProxy socket. Its strings are borrowed. */
 void certificate_ends_add(struct query_lane *ends, size_t index, const struct source *source);
@@ -95,6 +95,9 @@ struct opinions *opinions_new(const struct cluster_settings *cluster, enum secti
 
 /* See engine_allow_drbd_peers(). NULL is fine. */
 void opinions_allow_peers(struct opinions *opinions);
+
+/* In a single reading: one more round, with the nodes that have responded. */
+void opinions_ask_again(struct opinions *opinions);
 
 /* Whether enough nodes have responded since then, all have failed, or the few seconds that they get are over. True for NULL. */
 bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono_ms);

@@ -384,16 +384,15 @@ static void network_hosts_follow(void *user, const struct snapshot *snapshot)
 {
 	struct network_hosts *all = user;
 	network_hosts_add_servers(all, snapshot);
-	if (!all->has_nodes && !all->scheduler->polling.once && snapshot->cib != NULL &&
+	if (!all->has_nodes && snapshot->cib != NULL &&
 	    snapshot->cib->data.cib->address_count > 0)
 		network_hosts_add_nodes(all);
 }
 
-/* A single reading leaves VIPs and units to Pacemaker's monitors, if these are running. The monitor of a database hangs with it, for a minute
- * or more. */
 static void network_hosts_joined(void *user, const struct cluster *cluster)
 {
 	struct network_hosts *all = user;
+	/* Even without a CIB: no monitor runs for these, or it hangs with its database. */
 	if (!all->has_nodes && cluster->vip_count > 0 &&
 	    (cluster->counts.resources.unwatched > 0 || cluster->application_count > 0))
 		network_hosts_add_nodes(all);

@@ -32,6 +32,7 @@ struct opinions {
 	bool wanted; /* false: not asked yet */
 	bool misses_live_node; /* see opinions_misses_live_node() */
 	bool adds_peers; /* it may log in to nodes that are not configured, and has not yet */
+	unsigned rounds; /* snapshot.view_rounds */
 	int64_t wanted_ms; /* monotonic: since when they are wanted */
 };
 
@@ -57,13 +58,13 @@ struct opinions *opinions_new(const struct cluster_settings *cluster, enum secti
 {
 	static const struct query_ops ops = { .size = sizeof(struct query) };
 	struct opinions *opinions = xcalloc(1, sizeof(*opinions));
-	struct query_lane *lane = query_open_lane(
-		scheduler, section == SECTION_TOOLS ? QUERY_TOOLS : QUERY_OPINION, &ops, NULL);
+	const enum query_id view = scheduler->polling.once ? QUERY_OPINION_ROUND : QUERY_OPINION;
+	struct query_lane *lane = query_open_lane(scheduler, section == SECTION_TOOLS ? QUERY_TOOLS : view, &ops, NULL);
 	opinions->scheduler = scheduler;
 	opinions->queries = lane;
 	opinions->sudo = cluster->pacemaker.sudo;
 	opinions->section = section;
-	opinions->wanted = section != SECTION_TOOLS;
+	opinions->wanted = section != SECTION_TOOLS && !scheduler->polling.once;
 	if (here && (node_hosts_login(cluster, 0) != NULL || section == SECTION_TOOLS))
 		opinions_set_source(opinions, query_new(lane, "this node"), NULL, NULL);
 	/* A host may be listed with several users. */
@@ -188,23 +189,51 @@ static bool opinions_expects_daemons(const struct snapshot *snapshot)
 	return false;
 }
 
+static void opinions_want(struct opinions *opinions)
+{
+	opinions->wanted = true;
+	opinions->wanted_ms = clock_mono_ms();
+	QUERY_FOREACH (struct query, query, opinions->queries)
+		query_want(query, 1);
+}
+
+/* A single reading first learns whether the site has Pacemaker, and whether that takes sudo. */
+static void opinions_begin_rounds(struct opinions *opinions, const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count && opinions->queries->count > 1; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind != SECTION_PACEMAKER || source->status.state != FETCH_OK)
+			continue;
+		opinions_follow_sudo(opinions, snapshot);
+		opinions_want(opinions);
+		opinions->rounds = 1;
+	}
+}
+
+void opinions_ask_again(struct opinions *opinions)
+{
+	opinions->rounds++;
+	QUERY_FOREACH (struct query, query, opinions->queries) {
+		if (query->status.state == FETCH_OK)
+			query_repeat(query, 0);
+	}
+}
+
 static void opinions_follow(void *asked, const struct snapshot *snapshot)
 {
 	struct opinions *opinions = asked;
 	if (opinions->section != SECTION_TOOLS) {
 		snprintf(opinions->subject, sizeof(opinions->subject), "%s",
 			 opinions_expects_daemons(snapshot) ? "" : CHANNEL_PING);
+		if (!opinions->wanted)
+			opinions_begin_rounds(opinions, snapshot);
 		return;
 	}
 	opinions_follow_sudo(opinions, snapshot);
 	node_tools_list_sockets(snapshot, opinions->subject, sizeof(opinions->subject));
 	opinions->misses_live_node = opinions_misses_live_node(opinions, snapshot);
-	if (opinions->wanted || !(opinions->misses_live_node || node_tools_are_wanted(snapshot)))
-		return;
-	opinions->wanted = true;
-	opinions->wanted_ms = clock_mono_ms();
-	QUERY_FOREACH (struct query, query, opinions->queries)
-		query_want(query, 1);
+	if (!opinions->wanted && (opinions->misses_live_node || node_tools_are_wanted(snapshot)))
+		opinions_want(opinions);
 }
 
 static bool opinions_is_replica_behind(const struct cluster *cluster)
@@ -262,6 +291,7 @@ static void opinions_publish(void *asked, struct snapshot *snapshot)
 	} else {
 		snapshot_add_opinions(snapshot, opinions->queries->count);
 		sources = snapshot->opinions;
+		snapshot->view_rounds = opinions->rounds;
 	}
 	QUERY_FOREACH (struct query, query, opinions->queries)
 		*sources++ = poller_source(query->poller);

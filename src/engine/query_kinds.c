@@ -23,6 +23,9 @@ const struct query_kind query_kinds[QUERY_COUNT] = {
 		.timeout_ms = SECONDS(30), .once_timeout_ms = SECONDS(5),
 		.patience_ms = SECONDS(3), .is_refreshed = true },
 	[QUERY_OPINION] = { NULL, QUERY_BACKGROUND, .is_polled = true, .is_refreshed = true },
+	/* The same in a one-shot command, which has to wait for it. */
+	[QUERY_OPINION_ROUND] = { "membership", QUERY_FACTS, .once_runs = 1,
+		.timeout_ms = SECONDS(3) },
 	/* Each query of a blocked mount takes 4s, and may leave a process behind. */
 	[QUERY_MOUNTS] = { "file systems", QUERY_FACTS, .once_runs = 1, .obeys_interval = true,
 		.is_refreshed = true,

@@ -18,7 +18,6 @@
 #include "base/mem.h"
 #include "config/settings.h"
 #include "diagnosis/changes/history.h"
-#include "diagnosis/changes/unstable.h"
 #include "engine/fleet.h"
 #include "engine/simulation.h"
 #include "engine/stored/state.h"
@@ -36,74 +35,34 @@ struct read_once {
 	struct fleet *fleet;
 	bool ready; /* the simulation has something to show, or there is none */
 	struct timer deadline;
-	struct timer recount; /* for the second reading of the counters */
+	struct timer next_look;
+	int64_t deadline_ms; /* monotonic, as is the next */
+	int64_t looked_ms;
 	enum state_found state;
 	const char *counts; /* file with HAProxy's counters of the last run, or NULL */
 	struct arena *arena;
 	unsigned pending; /* requests of read_once_ask() */
-	unsigned recounts; /* how many more readings of the counters may follow */
+	unsigned looks_left;
 	struct error state_error; /* if `state` is not STATE_GOOD */
 };
 
-/* Pause before the second reading of the counters, which is needed if there was no earlier run. */
-#define COUNTED_MS 1000
+/* While the status is in doubt, up to this many more looks follow, at this interval. */
+#define LOOKS_MAX 8
+#define LOOK_MS 1000
 
-/* While requests fail or a server stands out, and there are too few requests to be sure, the counters are read up to this many times more. */
-#define RECOUNTS_MAX 7
-
-static bool read_once_has_suspect(const struct history *history, const struct cluster *cluster)
-{
-	for (size_t i = 0; history != NULL && cluster != NULL && i < cluster->service_count; i++) {
-		const struct cluster_service *service = &cluster->services[i];
-		struct outlier_server *readings[PEERS_MAX];
-		if (cluster->proxies[service->backend_row].row->numbers[HAP_RATE] <= 0)
-			continue;
-		const struct served_side side =
-			history_side(history, cluster, service->backend_row);
-		if (requests_are_undecided(&side) ||
-		    (side.series != NULL && judge_is_undecided(side.series->tracks)))
-			return true;
-		const struct outlier_group group =
-			history_peers(history, cluster, service, readings);
-		for (size_t k = 0; k < group.count; k++) {
-			if (outliers_find(&group, k).verdict == OUTLIER_UNDECIDED)
-				return true;
-		}
-		for (size_t k = 0; k < service->servers_total; k++) {
-			if (unstable_is_undecided(history, cluster, service->first_server + k))
-				return true;
-		}
-	}
-	return false;
-}
-
-/* Whether a HAProxy is in use of which only the totals since its start are known. */
-static bool read_once_lacks_counts(const struct history *history, const struct cluster *cluster)
-{
-	for (size_t i = 0; history != NULL && cluster != NULL && i < cluster->proxy_count; i++) {
-		const struct hap_row *row = cluster->proxies[i].row;
-		if (row->type != HAP_FRONTEND ||
-		    (row->numbers[HAP_RATE] <= 0 && row->numbers[HAP_REQ_RATE] <= 0))
-			continue;
-		const struct history_row *kept = history_proxy(history, cluster, i);
-		if (kept != NULL && kept->served != NULL && requests_span_ms(kept->served) < 0)
-			return true;
-	}
-	return false;
-}
-
-static void read_once_read_counts(void *user)
+static void read_once_look_again(void *user)
 {
 	struct read_once *reading = user;
+	reading->looked_ms = clock_mono_ms();
 	for (size_t i = 0; i < fleet_count(reading->fleet); i++)
-		engine_read_counts(fleet_engine(reading->fleet, i));
+		engine_look_again(fleet_engine(reading->fleet, i));
 }
 
 /* The time since the last HAProxy responded, spent waiting for other sources, counts as a pause. */
 static int64_t read_once_pause_ms(const struct read_once *reading)
 {
 	const struct world world = fleet_world(reading->fleet);
-	int64_t age_ms = COUNTED_MS;
+	int64_t age_ms = MIN(clock_mono_ms() - reading->looked_ms, LOOK_MS);
 	for (size_t i = 0; i < world.count; i++) {
 		const struct snapshot *snapshot = world.clusters[i].snapshot;
 		for (size_t k = 0; k < snapshot->source_count; k++) {
@@ -116,42 +75,44 @@ static int64_t read_once_pause_ms(const struct read_once *reading)
 			age_ms = MIN(age_ms, clock_wall_ms() - responded_ms);
 		}
 	}
-	return COUNTED_MS - MAX(age_ms, 0);
+	return LOOK_MS - MAX(age_ms, 0);
 }
 
-/* Schedules another reading of the counters if one is needed, and returns true until it has begun. */
-static bool read_once_wait_for_counts(struct read_once *reading)
+static bool read_once_is_in_doubt(const struct read_once *reading)
 {
-	bool lacks = false;
-	if (timer_runs(&reading->recount))
-		return true;
-	for (size_t i = 0; reading->recounts > 0 && i < fleet_count(reading->fleet); i++) {
-		const struct engine *engine = fleet_engine(reading->fleet, i);
-		const struct history *history = fleet_history(reading->fleet, i);
-		const struct cluster *cluster = engine_cluster(engine);
-		if (!engine_counts(engine))
-			continue;
-		lacks = lacks || read_once_has_suspect(history, cluster) ||
-			(reading->recounts == RECOUNTS_MAX &&
-			 read_once_lacks_counts(history, cluster));
+	for (size_t i = 0; reading->looks_left > 0 && i < fleet_count(reading->fleet); i++) {
+		if (engine_is_in_doubt(fleet_engine(reading->fleet, i), reading->looks_left == LOOKS_MAX))
+			return true;
 	}
-	reading->recounts = lacks ? reading->recounts - 1 : 0;
-	if (lacks)
-		timer_start(reading->loop.io, &reading->recount, read_once_pause_ms(reading),
-			    read_once_read_counts, reading);
-	return lacks;
+	return false;
 }
 
-/* Ends the loop when all answers are there. Counting does not wait for a query that may take the
+/* Schedules another look if one is needed, and returns true until it has begun. A source whose
+ * poll is cut off by --timeout would seem to hang, so none begins just before that. */
+static bool read_once_awaits_look(struct read_once *reading)
+{
+	if (timer_runs(&reading->next_look))
+		return true;
+	const int64_t pause_ms = read_once_is_in_doubt(reading) ? read_once_pause_ms(reading) : -1;
+	if (pause_ms < 0 || clock_mono_ms() + pause_ms + LOOK_MS / 2 > reading->deadline_ms) {
+		reading->looks_left = 0;
+		return false;
+	}
+	reading->looks_left--;
+	timer_start(reading->loop.io, &reading->next_look, pause_ms, read_once_look_again, reading);
+	return true;
+}
+
+/* Ends the loop when all answers are there. A longer look does not wait for a query that may take the
  * rest of --timeout. */
 static void read_once_check_settled(void *user)
 {
 	struct read_once *reading = user;
-	for (size_t i = 0; reading->recounts > 0 && i < fleet_count(reading->fleet); i++) {
+	for (size_t i = 0; reading->looks_left > 0 && i < fleet_count(reading->fleet); i++) {
 		if (!engine_is_joined(fleet_engine(reading->fleet, i)))
 			return;
 	}
-	if (reading->ready && !read_once_wait_for_counts(reading) &&
+	if (reading->ready && !read_once_awaits_look(reading) &&
 	    fleet_is_settled(reading->fleet))
 		main_loop_stop(&reading->loop);
 }
@@ -169,7 +130,7 @@ static void read_once_on_deadline(void *user)
 {
 	struct read_once *reading = user;
 	reading->ready = true;
-	reading->recounts = 0;
+	reading->looks_left = 0;
 	fleet_give_up(reading->fleet, "no response within --timeout");
 }
 
@@ -253,11 +214,14 @@ struct read_once *read_once_run(const struct settings *settings,
 	reading->simulation = simulation;
 	reading->ready = simulation == NULL || simulation->past != NULL;
 	reading->arena = arena_new();
-	reading->recounts = options->counts ? RECOUNTS_MAX : 0;
+	reading->looks_left = options->counts ? LOOKS_MAX : 0;
+	reading->looked_ms = clock_mono_ms();
+	reading->deadline_ms = options->timeout_ms < 0 ? INT64_MAX : clock_mono_ms() + options->timeout_ms;
 	const struct engine_options engine_options = {
 		.interval_ms = -1,
 		.timeout_ms = options->timeout_ms,
 		.once = true,
+		.diagnoses = options->counts,
 		.recalls = options->recalls,
 		.explains_fencing = options->explains_fencing,
 		.tells_day = options->tells_day,

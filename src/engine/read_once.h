@@ -24,7 +24,9 @@ struct read_once_options {
 	int64_t timeout_ms; /* limit for all sources; -1: their own limits */
 	const char *state; /* file with the histories of earlier runs, or NULL */
 	bool acks; /* read the acknowledgements */
-	bool counts; /* get HAProxy's counts since this user's last such run, or within a second */
+	/* Gets HAProxy's counts since this user's last such run, or within a second, and takes a
+	 * longer look at what is suspicious. */
+	bool counts;
 	bool counts_anew; /* with `counts`: always within a second */
 	bool exports; /* also ask for data that only metrics need */
 	bool explains_fencing; /* wait some seconds for the logs after a recent fencing */

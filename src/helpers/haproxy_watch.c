@@ -18,6 +18,7 @@
 #include "helpers/haproxy_check.h"
 #include "helpers/proc/deadline.h"
 #include "helpers/proc/output_read.h"
+#include "helpers/renewals.h"
 #include "model/page_wire.h"
 #include "parsers/haproxy_model.h"
 #include "parsers/listening.h"
@@ -191,6 +192,7 @@ static void haproxy_watch_load(struct haproxy_watch *w, const struct daemon_proc
 	const struct haproxy_model *model = haproxy_model_of_text(text.data, text.len, arena);
 	now.parsed = listening_read(model, arena, &now.proxy_count);
 	now.proxies = arena_copy(arena, now.parsed, now.proxy_count, sizeof(*now.proxies));
+	now.certificates = renewals_list_files(model, master->root, arena);
 	now.logs_requests = listening_logs_requests(model);
 	now.sets_no_limit =
 		text.len > 0 && !files.denied && !files.is_cut && !listening_limits_more(model);
@@ -239,7 +241,7 @@ void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 	struct daemons_text files = { .text = NULL };
 	h->worker = 0;
 	w->dead_ends.count = 0;
-	w->conf_paths.count = 0;
+	w->conf_paths.count = w->renewed.count = 0;
 	if (!haproxy_watch_find(w, arena, &master))
 		return;
 	daemons_read_haproxy(&master, arena, &files);
@@ -264,6 +266,8 @@ void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 			loaded_ms = process->started_ms;
 		}
 	}
+	if (h->worker != 0)
+		w->renewed = renewals_find(&h->certificates, master.root, loaded_ms, w->scan->arena);
 	if (h->worker != 0 && loaded_ms + HOST_SCAN_START_TICK_MS > h->changed_ms) {
 		conf_watch_load(&w->edits, loaded_ms);
 		h->is_judged = true;
@@ -315,6 +319,7 @@ void haproxy_watch_report(struct haproxy_watch *w, struct arena *arena, struct n
 	facts->needs_nonlocal_bind = haproxy_watch_needs_nonlocal_bind(w->unit.failure, arena);
 	facts->haproxy_conf = h->file;
 	facts->conf_paths = w->conf_paths;
+	facts->renewed = w->renewed;
 	facts->dead_ends = w->dead_ends.items;
 	facts->dead_end_count = w->dead_ends.count;
 	if (h->file != NULL)

@@ -25,6 +25,7 @@ struct haproxy_watch_conf {
 	const struct network_proxy *parsed;
 	struct network_proxy *proxies; /* the same, with the maps in their `routing` */
 	size_t proxy_count;
+	struct names certificates;
 	bool logs_requests;
 	bool sets_no_limit;
 	pid_t worker; /* the newest process; 0: none */
@@ -50,6 +51,7 @@ struct haproxy_watch {
 	struct conf_watch edits;
 	struct vec dead_ends; /* struct network_dead_end, with strings in the scan's arena */
 	struct names conf_paths; /* also in that arena */
+	struct names renewed; /* likewise */
 };
 
 /* Call it after each new scan. */

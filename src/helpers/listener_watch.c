@@ -119,12 +119,23 @@ static bool listener_watch_identify(const struct listener *listener, struct aren
 	return true;
 }
 
+static struct names listener_watch_find_full_queues(const struct vec *listeners, struct arena *arena)
+{
+	struct vec full = { 0 };
+	VEC_FOREACH (const struct listener, listener, listeners) {
+		if (listener->is_backlogged && full.count < LISTENERS_MAX)
+			VEC_PUSH(&full, const char *, arena_strdup(arena, listener->address));
+	}
+	return output_give_names(&full, arena);
+}
+
 void listener_watch_search(struct listener_watch *watch)
 {
-	struct listener_watch found = { .arena = NULL };
+	struct listener_watch found = { .arena = arena_new() };
 	struct arena *scratch = arena_new();
 	struct vec listeners = { 0 };
 	owner_cache_list(&listeners);
+	found.full_queues = listener_watch_find_full_queues(&listeners, found.arena);
 	VEC_FOREACH (struct listener, listener, &listeners) {
 		struct watched_listener item = { .pid = 0 };
 		if (!facts_read_endpoint(listener->address, scratch, &item.report.at) ||
@@ -219,6 +230,7 @@ bool listener_watch_report(struct listener_watch *watch, struct arena *arena,
 	facts->listeners = reports;
 	facts->listener_count = 0;
 	facts->reached[FACTS_LIMIT_LISTENERS] = watch->is_full;
+	facts->full_queues = watch->full_queues;
 	VEC_FOREACH (struct watched_listener, item, &watch->items) {
 		has_exited = listener_watch_check(item, arena) || has_exited;
 		listener_watch_check_upstream(item, arena);

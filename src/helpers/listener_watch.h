@@ -16,6 +16,7 @@ struct arena;
 struct listener_watch {
 	struct arena *arena;
 	struct vec items;
+	struct names full_queues; /* at the last search */
 	bool is_full; /* a listener was left out */
 };
 

@@ -190,6 +190,7 @@ void snapshot_unref(struct snapshot *snapshot)
 		section_unref(snapshot->sources[i].section);
 		section_unref(snapshot->sources[i].server_states);
 		section_unref(snapshot->sources[i].tables);
+		section_unref(snapshot->sources[i].expired);
 	}
 	for (size_t i = 0; i < snapshot->opinion_count; i++)
 		section_unref(snapshot->opinions[i].section);
@@ -277,7 +278,7 @@ static bool same_sources(const struct snapshot_source *a, size_t a_count,
 	for (size_t i = 0; i < a_count; i++) {
 		if (!same_answer(&a[i], &b[i], counts) || a[i].host != b[i].host ||
 		    a[i].reader != b[i].reader || a[i].server_states != b[i].server_states ||
-		    a[i].owes_certificates != b[i].owes_certificates ||
+		    a[i].owes_certificates != b[i].owes_certificates || a[i].expired != b[i].expired ||
 		    (!counts && a[i].tables != b[i].tables) ||
 		    !stands_alike(&a[i].status, &b[i].status))
 			return false;
@@ -347,6 +348,7 @@ static bool same(const struct snapshot *a, const struct snapshot *b, bool counts
 	       stands_alike(&a->cib_status, &b->cib_status) &&
 	       same_losses(&a->losses, &b->losses) && same_addresses(a, b) &&
 	       same_sources(a->sources, a->source_count, b->sources, b->source_count, counts) &&
+	       a->view_rounds == b->view_rounds &&
 	       same_sources(a->opinions, a->opinion_count, b->opinions, b->opinion_count, false) &&
 	       same_sources(a->tools, a->tool_count, b->tools, b->tool_count, false) &&
 	       same_sources(a->network, a->network_count, b->network, b->network_count, false) &&

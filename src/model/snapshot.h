@@ -20,6 +20,7 @@ struct application_rule;
 struct arena;
 struct cib;
 struct corosync;
+struct expired;
 struct haproxy;
 struct haproxy_tables;
 struct log;
@@ -66,6 +67,8 @@ enum section_kind {
 	SECTION_MOUNTS,
 	/* Only a need, about "SERVICE" or "SERVICE/SERVER" by its shared name: model/clients.h. */
 	SECTION_CLIENTS,
+	/* Certificates of an HAProxy: model/expired.h. */
+	SECTION_EXPIRED,
 	SECTION_KIND_COUNT
 };
 
@@ -96,6 +99,7 @@ struct section {
 		const struct haproxy_tables *haproxy_tables;
 		const struct node_services *services;
 		const struct mounts *mounts;
+		const struct expired *expired;
 	} data;
 	bool is_balancer; /* NETWORK: the host has HAProxy or keepalived */
 	struct section *
@@ -204,6 +208,7 @@ struct snapshot_source {
 	/* HAProxy, where its socket tells: a reference, or NULL. */
 	struct section *server_states;
 	struct section *tables; /* the same, where metrics are written */
+	struct section *expired; /* the same, if a certificate has */
 	bool owes_certificates; /* the query for them has timed out */
 };
 
@@ -307,6 +312,7 @@ struct snapshot {
 	size_t network_count;
 	bool awaits_hosts; /* the first query of an HAProxy's host has not ended */
 	bool has_unwatched_hosts; /* there are too many to run the node reader on each */
+	unsigned view_rounds; /* how often a single reading has queried `opinions`; else 0 */
 	/* What tools say on the nodes that are asked; none where the cluster has nothing of which only they tell. */
 	struct snapshot_source *tools;
 	size_t tool_count;

@@ -78,6 +78,8 @@ void fake_engine_start(struct fake_engine *fake)
 {
 	fake->engine = engine_new(fake_io_get(fake->io), &fake->settings, &fake->discovery,
 				  &fake->options);
+	if (fake->history != NULL)
+		engine_take_history(fake->engine, fake->history);
 	engine_start(fake->engine);
 	if (!fake->options.once)
 		fake_engine_tick(fake);

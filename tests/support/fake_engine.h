@@ -27,6 +27,7 @@ struct fake_engine {
 	struct engine_options options;
 	struct cluster_settings settings;
 	struct discovery discovery;
+	struct history *history; /* for the engine to take, or NULL */
 
 	struct arena *arena;
 	struct timer tick;

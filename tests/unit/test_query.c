@@ -4,9 +4,11 @@
 /* The query scheduler, in a whole engine on the fake clock. */
 
 #include <string.h>
+#include <time.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "diagnosis/changes/history.h"
 #include "model/loss.h"
 #include "model/node_tools.h"
 #include "model/problem.h"
@@ -353,6 +355,93 @@ static void certificates_are_read_again_after_a_reload(void **state)
 	assert_int_equal(fake_io_count(fake->io, "show ssl cert"), 2);
 }
 
+/* Has HAProxy describe old.pem, which expired long ago, and shop.pem. */
+static void set_certificates(struct fake_engine *fake, int64_t shop_until_ms)
+{
+	const time_t until = shop_until_ms / 1000;
+	char date[32];
+	strftime(date, sizeof(date), "%b %e %T %Y GMT", gmtime(&until));
+	const char *described = arena_printf(fake->arena, "Filename: /old.pem\nnotAfter: Jan  1 00:00:00 2001 GMT\n\n"
+		"Filename: /shop.pem\nnotAfter: %s\n\n", date);
+	fake_io_reply(fake->io, "show ssl cert", (struct fake_reply){ .output = "# filename\n/old.pem\n/shop.pem\n\n" });
+	fake_io_reply(fake->io, "show ssl cert /old", (struct fake_reply){ .output = described });
+}
+
+static const struct problem *find_expired(const struct fake_engine *fake, const char *file)
+{
+	const struct problems *problems = engine_world(fake->engine).problems;
+	for (size_t i = 0; i < problems->count; i++) {
+		const struct problem *p = &problems->items[i];
+		if (p->id == PROBLEM_CERTIFICATE_ENDED && strcmp(p->subject, file) == 0)
+			return p;
+	}
+	return NULL;
+}
+
+static void each_certificate_counts_from_its_expiry_until_it_is_replaced(void **state)
+{
+	struct fake_engine *fake = site(state, false, 0);
+	const int64_t until_ms = clock_wall_ms() / 1000 * 1000 + 34000;
+	set_certificates(fake, until_ms);
+	fake_engine_start(fake);
+	fake_io_advance(fake->io, 32000);
+	assert_null(find_expired(fake, "/shop.pem"));
+	fake_io_advance(fake->io, 3000);
+	const struct problem *p = find_expired(fake, "/shop.pem");
+	assert_non_null(p);
+	assert_int_equal(p->severity, SEVERITY_CRITICAL);
+	assert_int_equal(p->since_ms, until_ms);
+	assert_non_null(strstr(p->text, "/shop.pem has expired: clients refuse"));
+
+	set_certificates(fake, until_ms + CLOCK_DAY_MS);
+	fake_io_advance(fake->io, 10000);
+	assert_null(find_expired(fake, "/shop.pem"));
+	assert_non_null(find_expired(fake, "/old.pem"));
+}
+
+static void set_view(struct fake_engine *fake, const char *host, int dc)
+{
+	fake_io_reply(fake->io, arena_printf(fake->arena, "%s*--no-children", host),
+		(struct fake_reply){ .output = arena_printf(fake->arena, "<cib dc-uuid='%d'/>", dc) });
+}
+
+/* Takes a single reading of two nodes that disagree for some looks, and returns all its looks. */
+static unsigned look_at_split(struct fake_engine *fake, unsigned split_looks)
+{
+	static const char *hosts[] = { "n1", "n2" };
+	struct history *history = history_new();
+	unsigned looks = 1;
+	history->single = true;
+	fake->options.once = fake->options.diagnoses = true;
+	fake->settings.hosts = hosts;
+	fake->settings.host_count = ARRAY_SIZE(hosts);
+	fake_engine_add(fake, SECTION_PACEMAKER, "ssh:n1");
+	fake_io_reply(fake->io, "crm_mon", (struct fake_reply){ .output = GOOD });
+	set_view(fake, "n1", 1);
+	set_view(fake, "n2", 2);
+	fake->history = history;
+	fake_engine_start(fake);
+	for (; looks < 20 && engine_is_in_doubt(fake->engine, looks == 1); looks++) {
+		assert_false(fake_engine_has_problem(fake, "views-differ"));
+		set_view(fake, "n2", looks < split_looks ? 2 : 1);
+		engine_look_again(fake->engine);
+		fake_io_advance(fake->io, 1000);
+	}
+	return looks;
+}
+
+static void a_single_reading_confirms_that_nodes_disagree(void **state)
+{
+	assert_int_equal(look_at_split(*state, 20), 6);
+	assert_true(fake_engine_has_problem(*state, "views-differ"));
+}
+
+static void a_single_reading_waits_out_an_election(void **state)
+{
+	assert_int_equal(look_at_split(*state, 2), 3);
+	assert_false(fake_engine_has_problem(*state, "views-differ"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -368,6 +457,9 @@ int main(void)
 		FAKE_ENGINE_TEST(an_action_waits_for_answers_that_began_after_it),
 		FAKE_ENGINE_TEST(an_unmanage_in_the_same_second_outdates_the_simulations),
 		FAKE_ENGINE_TEST(certificates_are_read_again_after_a_reload),
+		FAKE_ENGINE_TEST(each_certificate_counts_from_its_expiry_until_it_is_replaced),
+		FAKE_ENGINE_TEST(a_single_reading_confirms_that_nodes_disagree),
+		FAKE_ENGINE_TEST(a_single_reading_waits_out_an_election),
 		FAKE_ENGINE_TEST(simulations_take_turns_and_share_their_backoff),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

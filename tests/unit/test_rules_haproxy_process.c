@@ -25,20 +25,6 @@ static struct judged judge_at(struct history *history, int64_t now_ms)
 	return judged;
 }
 
-static void a_certificate_that_has_ended_is_named(void **state)
-{
-	struct history *history = history_new();
-	history_certificate_ended(history, "lb1", "/etc/haproxy/shop.pem", NOW - 3600000);
-	struct judged judged = judge_at(history, NOW);
-	const struct problem *p =
-		judged_find(&judged, "certificate-ended", "/etc/haproxy/shop.pem");
-	assert_int_equal(p->severity, SEVERITY_CRITICAL);
-	assert_int_equal(p->since_ms, NOW - 3600000);
-	assert_non_null(strstr(p->text, "/etc/haproxy/shop.pem has expired: clients refuse"));
-	judged_done(&judged);
-	history_free(history);
-}
-
 static void a_second_process_on_a_port_is_named(void **state)
 {
 	struct history *history = history_new();
@@ -119,7 +105,6 @@ static void servers_that_fail_in_rotation_pass_their_check_or_have_none(void **s
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_certificate_that_has_ended_is_named),
 		cmocka_unit_test(a_second_process_on_a_port_is_named),
 		cmocka_unit_test(unresolved_names_are_reported_after_a_minute),
 		cmocka_unit_test(the_limit_that_a_process_has_reached_is_named),

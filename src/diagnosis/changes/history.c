@@ -183,15 +183,6 @@ struct history_instance *history_instance_add(struct history *history, const cha
 	return instance;
 }
 
-void history_certificate_ended(struct history *history, const char *instance, const char *file,
-			       int64_t ended_ms)
-{
-	struct history_instance *kept = history_instance_add(history, text_or(instance, ""));
-	free(kept->ended);
-	kept->ended = xstrdup(file);
-	kept->ended_ms = ended_ms;
-}
-
 void history_rival(struct history *history, const char *instance, int64_t pid, int port)
 {
 	struct history_instance *kept = history_instance_add(history, text_or(instance, ""));
@@ -658,10 +649,6 @@ void history_free(struct history *history)
 	keyed_done(&history->rows);
 	keyed_done(&history->courses);
 	free(history->by_proxy);
-	for (size_t i = 0; i < history->instances.count; i++) {
-		struct history_instance *instance = history->instances.items[i];
-		free(instance->ended);
-	}
 	keyed_done(&history->instances);
 	nodes_done(&history->nodes);
 	old_values_done(&history->old_values);

@@ -89,8 +89,6 @@ struct history_instance {
 	int64_t confirmed_ms; /* of the last reading */
 	int64_t reloaded_ms; /* when its counters restarted; -1: not seen */
 	struct history_tally full; /* times that it had as many connections as it may have */
-	char *ended; /* the file of an expired certificate; NULL: none is known */
-	int64_t ended_ms;
 	int64_t rival; /* another HAProxy that listens on a port of this one; -1: none is known */
 	int rival_port;
 	struct history_tally unresolved; /* names whose address was not found */
@@ -269,10 +267,7 @@ struct history_row *history_row_add(struct history *history, const char *instanc
 				    const struct hap_row *as);
 struct served_readings *history_row_served(struct history_row *row);
 struct outlier_server *history_row_peer(struct history_row *row);
-/* Other findings on a HAProxy: a certificate that clients do not accept any more (NULL: it has none), and another HAProxy on
- * one of its ports. */
-void history_certificate_ended(struct history *history, const char *instance, const char *file,
-			       int64_t ended_ms);
+/* Notes another HAProxy on one of this one's ports. */
 void history_rival(struct history *history, const char *instance, int64_t pid, int port);
 struct history_instance *history_instance_add(struct history *history, const char *name);
 

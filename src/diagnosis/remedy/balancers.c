@@ -8,6 +8,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/remedy/finder.h"
+#include "model/expired.h"
 #include "model/haproxy.h"
 #include "model/network/liveness.h"
 #include "model/network/network.h"
@@ -157,6 +158,36 @@ void remedy_for_haproxy_setting(struct remedy_finder *f)
 	}
 	remedy_put_config_fix(f, NULL, p->advice.then == NULL ? NULL : p->advice.then->text);
 	balancers_put_reloads(f, source == NULL ? NULL : source->instance);
+}
+
+static bool balancers_has_expired(const struct snapshot_source *haproxy, const char *file)
+{
+	const struct section *section = haproxy->expired;
+	for (size_t i = 0; section != NULL && i < section->data.expired->count; i++) {
+		if (same_text(section->data.expired->items[i].file, file))
+			return true;
+	}
+	return false;
+}
+
+void remedy_for_expired_certificate(struct remedy_finder *f)
+{
+	const char *file = f->problem->about.name;
+	bool needs_renewal = false;
+	for (size_t i = 0; i < f->cluster->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &f->cluster->snapshot->sources[i];
+		if (!balancers_has_expired(source, file))
+			continue;
+		const struct network_host *host = network_find_host(f->cluster, source->instance);
+		if (host == NULL || !text_is_among(host->facts->renewed.items, host->facts->renewed.count, file)) {
+			needs_renewal = true;
+			continue;
+		}
+		struct remedy_step *step = remedy_do(f, DO_HAPROXY_RELOAD, host->name);
+		step->text = remedy_text(f, "reload HAProxy on %s, where the file is already renewed", host->name);
+	}
+	if (needs_renewal)
+		remedy_put_advice(f);
 }
 
 void remedy_for_missing_backend(struct remedy_finder *f)

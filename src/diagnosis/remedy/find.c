@@ -56,6 +56,7 @@ static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
 	[PROBLEM_SOURCE_FAILED] = remedy_for_source,
 	[PROBLEM_HAPROXY_NOT_RESPONDING] = remedy_for_hung_haproxy,
 	[PROBLEM_HAPROXY_CONF_INVALID] = remedy_for_invalid_config,
+	[PROBLEM_CERTIFICATE_ENDED] = remedy_for_expired_certificate,
 	[PROBLEM_BACKEND_MISSING] = remedy_for_missing_backend,
 	[PROBLEM_FRONTEND_CLOSED] = remedy_for_closed_frontend,
 	[PROBLEM_HAPROXY_FULL] = remedy_for_haproxy_setting,

@@ -136,6 +136,7 @@ void remedy_for_unreachable_cluster(struct remedy_finder *f);
 void remedy_for_hung_haproxy(struct remedy_finder *f);
 void remedy_for_invalid_config(struct remedy_finder *f);
 void remedy_for_haproxy_setting(struct remedy_finder *f);
+void remedy_for_expired_certificate(struct remedy_finder *f);
 void remedy_for_missing_backend(struct remedy_finder *f);
 void remedy_for_closed_frontend(struct remedy_finder *f);
 void remedy_for_down_haproxy(struct remedy_finder *f);

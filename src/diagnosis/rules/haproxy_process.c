@@ -256,28 +256,6 @@ static void haproxy_process_check_tally(struct rule_context *ctx, const char *na
 				    haproxy_process_tally_words(ctx, tally, key));
 }
 
-static void haproxy_process_check_certificate(struct rule_context *ctx, const char *name,
-					      const struct history_instance *kept)
-{
-	if (kept->ended == NULL)
-		return;
-	struct problem *p = rules_add(ctx, THING_CERTIFICATE, rules_words(ctx, kept->ended));
-	if (p == NULL)
-		return;
-	p->said = (struct statement){
-		.kind = "certificate",
-		.name = p->subject,
-		.verb = VERB_HAS,
-		.state = "expired",
-		.why = "clients refuse to connect",
-		.then = rules_words(ctx, "seen in ", name),
-	};
-	p->evidence = rules_text(ctx, "haproxy:%s: show ssl cert %s", name, p->subject);
-	p->advice.then = rules_ask(ctx, "renew it on all load balancers, then reload HAProxy");
-	p->haproxy = name;
-	p->since_ms = kept->ended_ms;
-}
-
 static void haproxy_process_check_rival(struct rule_context *ctx, const char *name,
 					const struct history_instance *kept)
 {
@@ -311,8 +289,6 @@ static void haproxy_process_check_history(struct rule_context *ctx, const char *
 	if (code == PROBLEM_PEERS_APART && haproxy_process_lasts(ctx, &kept->apart, PEERS_APART_MS))
 		haproxy_process_add(ctx, name, kept->apart.from_ms,
 				    "ConnectedPeers is below ActivePeers");
-	if (code == PROBLEM_CERTIFICATE_ENDED)
-		haproxy_process_check_certificate(ctx, name, kept);
 	if (code == PROBLEM_PORT_SHARED)
 		haproxy_process_check_rival(ctx, name, kept);
 	/* Free slots of a template are looked up again and again. */

@@ -300,7 +300,7 @@
 	  "HAPROXY BUSY", "HAProxy has been CPU-bound for at least 10s.") \
 	X(rule_process_history, PROBLEM_PEERS_APART, SEVERITY_WARNING, PROBLEM_RISK, "PEER DOWN", \
 	  "HAProxy has been unable to reach a stick table peer for a minute.") \
-	X(rule_process_history, PROBLEM_CERTIFICATE_ENDED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	X(rule_certificate_expired, PROBLEM_CERTIFICATE_ENDED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "CERT EXPIRED", "A certificate that HAProxy uses has expired.", .is_hazard = true) \
 	X(rule_tls_refused, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL, PROBLEM_LOSS, "TLS REFUSED", \
 	  "Far more TLS handshakes are failing than usual. This is a warning if others " \
@@ -486,7 +486,7 @@
 	  .of_pacemaker = true, .is_hazard = true) \
 	X(rule_views_differ, PROBLEM_VIEWS_DIFFER, SEVERITY_CRITICAL, PROBLEM_DOUBT, \
 	  "NODES DIFFER", "Nodes disagree on membership, quorum, the DC or the configuration.", \
-	  .of_pacemaker = true) \
+	  .of_pacemaker = true, .takes_view_rounds = true) \
 	X(rule_operation_pending_long, PROBLEM_OPERATION_PENDING_LONG, SEVERITY_WARNING, \
 	  PROBLEM_RISK, "ACTION STUCK", \
 	  "A resource operation has been pending for several minutes.", .of_pacemaker = true) \

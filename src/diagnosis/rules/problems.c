@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "diagnosis/causes/causes.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/changes/suspicion.h"
 #include "diagnosis/incidents/tracker.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/remedy/find.h"
@@ -209,7 +210,8 @@ static uint8_t problems_family(const struct problem_rule *rule)
 static void try_rule(struct rule_context *ctx, const struct problem_rule *rule)
 {
 	ctx->rule = rule;
-	if ((rule->needs_history && ctx->history == NULL) ||
+	const bool has_rounds = rule->takes_view_rounds && ctx->cluster->snapshot->view_rounds > 0;
+	if ((rule->needs_history && ctx->history == NULL && !has_rounds) ||
 	    (rule->needs_scheduler && ctx->cluster->snapshot->losses.count == 0)) {
 		rules_skip(ctx);
 		return;
@@ -476,7 +478,7 @@ static bool problems_has_open_requests(const struct rule_context *ctx)
 {
 	for (size_t i = 0; ctx->history == NULL && i < ctx->haproxy.side_count; i++) {
 		const struct served_side *side = &ctx->haproxy.sides[i];
-		if (side->servers > 0 && requests_are_undecided(side))
+		if (side->servers > 0 && suspicion_of_requests(side))
 			return true;
 	}
 	return false;

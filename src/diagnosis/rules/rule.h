@@ -46,4 +46,5 @@ struct problem_rule {
 	bool needs_scheduler; /* skipped if it was not asked */
 	bool is_hazard; /* a loss that is critical even while every hop is up, like two primaries */
 	bool is_leftover; /* somebody has caused the state, and not undone it */
+	bool takes_view_rounds; /* snapshot.view_rounds can stand in for its history */
 };

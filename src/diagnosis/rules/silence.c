@@ -136,7 +136,6 @@ void rule_source_silent(struct rule_context *ctx)
 		if (snapshot_is_silent(source) && silence_would_end_alarm(ctx))
 			silence_add(ctx, source->name, "its status", "");
 	}
-	/* A single reading does not wait for these. */
 	for (size_t i = 0; i < s->opinion_count; i++) {
 		const struct snapshot_source *opinion = &s->opinions[i];
 		if (opinion->section != NULL && snapshot_is_silent(opinion))

@@ -17,6 +17,9 @@
 
 #define WORDS_SIZE 512
 
+/* A single reading queries the nodes each second, until they agree. */
+#define DIFFERING_ROUNDS 6
+
 static const struct aspect {
 	const char *subject;
 	const char *text;
@@ -100,6 +103,13 @@ static bool views_are_confirmed_since(const struct snapshot *snapshot, int64_t s
 static bool has_lasted(struct rule_context *ctx, const struct aspect *aspect, uint64_t split)
 {
 	const char *key = arena_printf(ctx->arena, "%s %" PRIx64, aspect->subject, split);
+	const unsigned rounds = ctx->cluster->snapshot->view_rounds;
+	if (rounds >= DIFFERING_ROUNDS)
+		return true;
+	if (rounds > 0 && ctx->history == NULL) {
+		rules_hold_problem(ctx, key);
+		return false;
+	}
 	if (!rules_lasts(ctx, key, ctx->limits->differ_ms))
 		return false;
 	rules_hold_problem(ctx, key);
@@ -122,6 +132,7 @@ void rule_views_differ(struct rule_context *ctx)
 	size_t most = ctx->cluster->snapshot->opinion_count;
 	if (most < 2)
 		return;
+	const size_t held_before = ctx->held_count;
 	struct camp *camps = arena_array(ctx->scratch, most, sizeof(*camps));
 	for (size_t a = 0; a < ARRAY_SIZE(aspects); a++) {
 		const struct aspect *aspect = &aspects[a];
@@ -140,4 +151,6 @@ void rule_views_differ(struct rule_context *ctx)
 		for (size_t c = 0; c < count; c++)
 			bytes_done(&camps[c].nodes);
 	}
+	if (ctx->history == NULL && ctx->held_count > held_before)
+		rules_skip(ctx);
 }

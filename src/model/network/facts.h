@@ -337,6 +337,7 @@ struct network_facts {
 	bool needs_nonlocal_bind; /* it could not bind an address, and ip_nonlocal_bind is 0 */
 	const char *haproxy_conf; /* its first configuration file, or NULL */
 	struct names more_confs; /* its other files and directories */
+	struct names renewed; /* valid certificate files that have changed since it was loaded */
 	struct names conf_paths; /* the host's paths for all these, if any differs */
 	const char *
 		haproxy_error; /* why `haproxy -c` rejects the configuration; NULL: it is not known to */
@@ -367,6 +368,7 @@ struct network_facts {
 	bool has_neutral_names; /* its reader follows base/neutral.h, unlike those up to ce83af368 */
 	bool has_plain_arguments; /* it would, but the site's sudo rule allows no split arguments */
 	bool reached[FACTS_LIMIT_COUNT];
+	struct names full_queues; /* "ADDRESS:PORT" of those whose accept queue was full */
 	const struct store_report *stores;
 	size_t store_count;
 

@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "diagnosis/changes/suspicion.h"
+
+#include <sys/param.h>
+
+#include "diagnosis/changes/history.h"
+#include "diagnosis/changes/unstable.h"
+#include "model/inventory/reports.h"
+#include "model/names.h"
+#include "model/network/network.h"
+
+/* Fewer open requests may just be slow ones. */
+#define WAITING_LEAST 4
+
+/* A backend whose responses usually take longer may be long polling. */
+#define QUICK_MS 1000
+
+/* Clients that have all waited for longer are not expecting a quick response. */
+#define WAITED_MAX_S 60
+
+bool suspicion_lacks_counts(const struct history *history, const struct cluster *cluster)
+{
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		const struct hap_row *row = cluster->proxies[i].row;
+		if (row->type != HAP_FRONTEND ||
+		    (row->numbers[HAP_RATE] <= 0 && row->numbers[HAP_REQ_RATE] <= 0))
+			continue;
+		const struct history_row *kept = history_proxy(history, cluster, i);
+		if (kept != NULL && kept->served != NULL && requests_span_ms(kept->served) < 0)
+			return true;
+	}
+	return false;
+}
+
+/* Clients that are all waiting send nothing new, so the rate can be 0. A tunnel or a stream has had
+ * its response. */
+static bool suspicion_awaits_responses(const struct served_side *backend)
+{
+	const int64_t *numbers = backend->proxy->row->numbers;
+	const struct served_readings *readings = backend->readings;
+	if (readings == NULL || numbers[HAP_HRSP_2XX] <= 0 || numbers[HAP_RTIME] >= QUICK_MS ||
+	    numbers[HAP_LASTSESS] < 0 || numbers[HAP_LASTSESS] > WAITED_MAX_S)
+		return false;
+	int64_t waiting = 0;
+	for (size_t i = 1; i <= backend->servers; i++) {
+		const struct hap_row *server = backend->proxy[-(ptrdiff_t)i].row;
+		const int64_t unanswered = server->numbers[HAP_STOT] - hap_answered(server);
+		if (server->numbers[HAP_HRSP_1XX] <= 0)
+			waiting += MIN(MAX(MIN(unanswered, server->numbers[HAP_SCUR]), 0),
+				       WAITING_LEAST);
+	}
+	/* A response between two runs may be from before the fault. */
+	const bool is_responding =
+		readings->previous.ms >= 0 &&
+		readings->last.ms - readings->previous.ms < SERVED_PAUSE_MS &&
+		requests_increase(&readings->previous, &readings->last, SERVED_ANSWERED) > 0;
+	return waiting >= WAITING_LEAST && !is_responding &&
+	       requests_count_hanging(backend).lost == 0;
+}
+
+bool suspicion_of_requests(const struct served_side *backend)
+{
+	return requests_are_undecided(backend) || suspicion_awaits_responses(backend);
+}
+
+static bool suspicion_of_servers(const struct history *history, const struct cluster *cluster,
+				 const struct cluster_service *service)
+{
+	struct outlier_server *readings[PEERS_MAX];
+	if (cluster->proxies[service->backend_row].row->numbers[HAP_RATE] <= 0)
+		return false;
+	const struct served_side side = history_side(history, cluster, service->backend_row);
+	if (side.series != NULL && judge_is_undecided(side.series->tracks))
+		return true;
+	const struct outlier_group group = history_peers(history, cluster, service, readings);
+	for (size_t i = 0; i < group.count; i++) {
+		if (outliers_find(&group, i).verdict == OUTLIER_UNDECIDED)
+			return true;
+	}
+	for (size_t i = 0; i < service->servers_total; i++) {
+		if (unstable_is_undecided(history, cluster, service->first_server + i))
+			return true;
+	}
+	return false;
+}
+
+/* Whether a server in rotation may be the one that listens on this address of a host. */
+static bool suspicion_is_routed_to(const struct cluster *cluster, const struct network_host *host,
+				   const char *address)
+{
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		const struct cluster_proxy *proxy = &cluster->proxies[i];
+		if (proxy->row->type == HAP_SERVER && hap_gets_clients(proxy->row) &&
+		    (proxy->node == CLUSTER_NONE || proxy->node == host->node) &&
+		    names_address_port(proxy->row->texts[HAP_ADDR]) == names_address_port(address))
+			return true;
+	}
+	return false;
+}
+
+static bool suspicion_of_accept_queues(const struct cluster *cluster)
+{
+	const struct network *network = network_of(cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct names *full = &network->hosts[i].facts->full_queues;
+		for (size_t k = 0; k < full->count; k++) {
+			if (suspicion_is_routed_to(cluster, &network->hosts[i], full->items[k]))
+				return true;
+		}
+	}
+	return false;
+}
+
+bool suspicion_of_traffic(const struct history *history, const struct cluster *cluster)
+{
+	for (size_t i = 0; i < cluster->service_count; i++) {
+		const struct cluster_service *service = &cluster->services[i];
+		const struct served_side side =
+			history_side(history, cluster, service->backend_row);
+		if (suspicion_of_requests(&side) || suspicion_of_servers(history, cluster, service))
+			return true;
+	}
+	return suspicion_of_accept_queues(cluster);
+}
+
+bool suspicion_of_stores(const struct cluster *cluster)
+{
+	REPORTS_FOREACH (store, cluster) {
+		if (store.report->access == STORE_NOT_ASKED)
+			return true;
+	}
+	return false;
+}

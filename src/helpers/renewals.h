@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds the certificate files that a reload of HAProxy would renew. `root` is in front of
+ * HAProxy's paths, as in struct daemon_process. */
+
+#pragma once
+
+#include <stdint.h>
+
+#include "model/saying.h"
+
+struct arena;
+struct haproxy_model;
+
+/* The configuration's certificate files, as "show ssl cert" names them; without relative ones. */
+struct names renewals_list_files(const struct haproxy_model *model, const char *root, struct arena *arena);
+
+/* Those that have changed since `loaded_ms`, and are valid now. */
+struct names renewals_find(const struct names *files, const char *root, int64_t loaded_ms, struct arena *arena);
