@@ -146,10 +146,11 @@ void store_watch_report(const struct store_watch *watch, struct arena *arena,
 	struct store_report *all = arena_array(arena, watch->items.count, sizeof(*all));
 	size_t count = 0;
 	VEC_FOREACH (const struct watched_store, item, &watch->items) {
-		if (item->server.kind != NULL)
-			all[count++] = item->report != NULL
-					       ? *item->report
-					       : store_worker_blank_report(&item->server);
+		if (item->server.kind == NULL)
+			continue;
+		all[count] = item->report != NULL ? *item->report
+						  : store_worker_blank_report(&item->server);
+		all[count++].is_undecided |= item->report == NULL && item->worker != 0;
 	}
 	qsort(all, count, sizeof(*all), store_watch_by_port);
 	facts->stores = all;

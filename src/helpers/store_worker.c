@@ -14,6 +14,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/same.h"
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/deadline.h"
@@ -30,6 +31,12 @@
 /* Some servers open their Unix socket only after their port. */
 #define DESCRIBED_POLLS 2
 
+/* The pause while a symptom is undecided. */
+#define PAUSE_UNDECIDED_MS 1000
+
+/* Only a single reading waits for a decision. Later, the flag would just churn the recording. */
+#define FIRST_LOOK_MS 10000
+
 struct store_worker {
 	const struct store_server *server;
 	bool may_log_in;
@@ -40,6 +47,9 @@ struct store_worker {
 	struct store_link link;
 	void *memory; /* the asker's */
 	int64_t polls;
+	int64_t started_ms; /* monotonic */
+	int64_t silent_ms; /* since when its polls have been timing out; 0: they are not */
+	enum store_role role; /* in its last response */
 	enum store_access access; /* of the last one */
 	struct bytes sent;
 };
@@ -120,6 +130,26 @@ static void store_worker_send(struct store_worker *w, const struct store_report 
 	w->sent = text;
 }
 
+/* A poll that fails at once may be our own fault, or a firewall's. One timeout may be a busy host's. */
+static void store_worker_judge_silence(struct store_worker *w, struct store_poll *poll,
+				       int64_t begun_ms)
+{
+	const int64_t now_ms = clock_mono_ms();
+	if (poll->report.access != STORE_NO_RESPONSE)
+		w->role = poll->report.role;
+	if (poll->report.access != STORE_NO_RESPONSE || now_ms - begun_ms < LINK_LIMIT_MS) {
+		w->silent_ms = 0;
+		return;
+	}
+	if (w->silent_ms == 0)
+		w->silent_ms = begun_ms;
+	poll->report.is_undecided = now_ms - w->silent_ms < TREND_LASTING_MS;
+	if (poll->report.is_undecided)
+		return;
+	poll->report.role = w->role;
+	asker_report(poll, STORE_UNRESPONSIVE, NULL, 0);
+}
+
 /* Returns the pause before the next poll. */
 static int store_worker_ask(struct store_worker *w)
 {
@@ -129,6 +159,7 @@ static int store_worker_ask(struct store_worker *w)
 				   .memory = w->memory,
 				   .arena = arena_new(),
 				   .report = blank };
+	const int64_t begun_ms = clock_mono_ms();
 	if (!daemons_is_suspended(w->target.pid, poll.arena))
 		poll.report.access = store_worker_take_turn(w, &poll);
 	if (w->server->is_published) {
@@ -140,6 +171,9 @@ static int store_worker_ask(struct store_worker *w)
 	if (w->target.unix_sockets.count == 1 &&
 	    profile_has(profile_of_name(blank.profile), PROFILE_DATABASE))
 		poll.report.socket = w->target.unix_sockets.items[0];
+	store_worker_judge_silence(w, &poll, begun_ms);
+	const bool is_undecided = poll.report.is_undecided;
+	poll.report.is_undecided &= begun_ms - w->started_ms < FIRST_LOOK_MS;
 	const bool is_repeated = poll.report.access == w->access;
 	w->access = poll.report.access;
 	if (w->access != STORE_NO_RESPONSE)
@@ -151,7 +185,7 @@ static int store_worker_ask(struct store_worker *w)
 	w->polls++;
 	if (w->access == STORE_UNSUPPORTED && is_repeated)
 		return PAUSE_UNSUPPORTED_MS;
-	return STORE_WORKER_POLL_MS;
+	return is_undecided ? PAUSE_UNDECIDED_MS : STORE_WORKER_POLL_MS;
 }
 
 static bool store_worker_has_target(struct store_worker *w)
@@ -171,6 +205,7 @@ static void store_worker_run(struct store_worker *w)
 	/* Root's groups would add to the server's rights in target_read_file(). */
 	setgroups(0, NULL);
 	w->memory = arena_alloc(w->arena, w->server->kind->asker->memory_size);
+	w->started_ms = clock_mono_ms();
 	for (int pause_ms = 0; poll(&parent, 1, pause_ms) <= 0 && store_worker_has_target(w);) {
 		alarm((unsigned)(deadline_scale_ms(WATCHDOG_MS) / 1000));
 		pause_ms = store_worker_ask(w);

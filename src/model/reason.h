@@ -53,7 +53,9 @@ struct node_service;
 	X(REASON_DISK_ALARM, "disk-alarm") \
 	X(REASON_CANNOT_SAVE, "cannot-save") \
 	X(REASON_WRONG_ROLE, "wrong-role") \
-	X(REASON_LAGGING, "lagging")
+	X(REASON_LAGGING, "lagging") \
+	X(REASON_NO_RESPONSE, "no-response") \
+	X(REASON_NO_MAJORITY, "no-majority")
 
 /* What is examined on a failing host, the most conclusive first: X(enumerator, word on the wire and
  * in JSON, label, the reason if it is at fault). */

@@ -54,6 +54,14 @@ class Postgresql(Stores):
         self.hold(5432, f"insert into b values ('{SECRET}')")
         self.expect(5432, f"checked primary; sessions-blocked idle in transaction 2 {head} postgres")
 
+    def test_writers_that_time_out_and_a_database_limit(self):
+        self.sql(5432, "create database shop connection limit 1")
+        shop = self.client(5432, "app").replace("postgres app", "shop app")
+        self.fill(shop, 2)
+        head = self.lock("lock a", "query = 'lock a;' and state = 'idle in transaction'")
+        self.spawn(f"while :; do {self.client(5432)} -c 'set statement_timeout = 900' -c 'delete from a'; done")
+        self.check(5432, f"checked primary; sessions-blocked idle in transaction 1 {head} postgres; database-full shop 1")
+
     def test_settings_that_stop_writes_and_a_smart_shutdown(self):
         self.follow()
         self.configure("set default_transaction_read_only = on")

@@ -87,6 +87,31 @@ class Redis(reader_case.Case):
         self.cli("config set min-replicas-to-write 0")
         wait(HEALTHY)
 
+    def test_one_of_two_required_replicas_is_too_few(self):
+        self.start("--min-replicas-to-write 2 --repl-diskless-sync-delay 0")
+        self.start("--replicaof 127.0.0.1 6379", 6380)
+        wait_until(lambda: "good_slaves:1" in self.cli("info"), "the replica")
+        self.assertIn("NOREPLICAS", self.cli("set a b"))
+        self.assertIn("rejecting-queries min-replicas-to-write", self.watch()("6379 checked"))
+        self.cli("config set min-replicas-to-write 1")
+        self.assertNotIn("condition", self.watch()("6379 checked"))
+
+    def test_a_cluster_without_its_slots_rejects_commands(self):
+        self.start("--cluster-enabled yes")
+        self.assertIn("CLUSTERDOWN", self.cli("set a b"))
+        self.assertIn("rejecting-queries CLUSTERDOWN", self.watch()("6379 checked"))
+
+    def test_paused_writers_count_and_consumers_do_not(self):
+        self.start()
+        self.sh("redis-cli blpop queue 0 >/dev/null 2>&1 &")
+        wait_until(lambda: "blocked_clients:1" in self.cli("info"), "the consumer")
+        self.assertIn(HEALTHY, self.watch()("6379 checked"))
+        self.sh("redis-cli client pause 600000 write; redis-cli set a b >/dev/null 2>&1 &")
+        wait_until(lambda: "blocked_clients:2" in self.cli("info"), "the writer")
+        wait = self.watch()
+        self.assertNotIn("condition", wait("undecided"))
+        wait("sessions-blocked writes are paused 1")
+
     def test_a_failed_save_comes_with_its_file_system(self):
         self.start()
         self.sh("mount -o remount,ro /mnt")
@@ -127,7 +152,8 @@ class Redis(reader_case.Case):
         self.start(port=6380)
         wait("6380 checked primary")
         self.cli("-p 6380 config set maxmemory 1")
-        wait("out-of-memory")
+        if "condition unresponsive" not in wait("out-of-memory"):
+            wait("condition unresponsive")
         self.assertEqual(int(self.sh("ss -4Hltn sport = 6379").split()[1]), queued + 1)
 
     def test_the_password_is_used_only_with_the_setting(self):

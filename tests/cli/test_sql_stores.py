@@ -51,6 +51,20 @@ class Mariadb(Stores):
         self.sql(3306, "set global read_only = 0, wsrep_desync = 0, wsrep_reject_queries = 'NONE'")
         self.expect(3306, "checked member")
 
+    def test_a_lock_counts_once_clients_wait_for_it(self):
+        self.start(3306)
+        self.sql(3306, "create database d; create table d.t (n int primary key); set global time_zone = '+05:00'")
+        for query in "do get_lock('job', 600)", "begin; insert into d.t values (1)":
+            self.hold(3306, query)
+            self.hold(3306, query)
+        self.check(3306, "checked primary; sessions-blocked row lock 1")
+        self.sql(3306, "kill " + self.sql(3306, "select id from information_schema.processlist where info like 'insert%'"))
+        self.hold(3306, "flush tables with read lock; do sleep(600)")
+        wait_until(lambda: "User sleep" in self.sql(3306, "show processlist"))
+        self.check(3306, "checked primary")
+        self.spawn(f"while :; do {self.client(3306)} -e 'set lock_wait_timeout = 1; insert into d.t values (2)'; done")
+        self.check(3306, "checked primary; sessions-blocked backup lock 1")
+
     def test_a_donor_counts_the_writes_that_its_lock_blocks(self):
         self.start_member(3306)
         self.sql(3306, "create database d; create table d.t (n serial primary key)")

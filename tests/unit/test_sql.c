@@ -197,9 +197,28 @@ static void test_lag_is_a_close_lower_bound(void **state)
 	}
 }
 
+/* Each digit of `causes` is a poll, a second after the last. */
+static void assert_verdicts(const char *causes, const char *expected)
+{
+	struct trend_symptom symptom = { 0 };
+	char verdicts[32] = "";
+	for (int64_t i = 0; causes[i] != '\0'; i++)
+		verdicts[i] = "-yLf"[trend_follow(&symptom, (uint64_t)(causes[i] - '0'), i * 1000)];
+	assert_string_equal(verdicts, expected);
+}
+
+static void a_symptom_must_last_with_one_cause(UNUSED void **state)
+{
+	assert_verdicts("011111000", "-yyyyyyy-");
+	assert_verdicts("1101101010000", "yyyyyyLfLff--");
+	assert_verdicts("111222333", "yyyyyyyyy");
+	assert_verdicts("100010001", "yyy-yyy-y");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_symptom_must_last_with_one_cause),
 		cmocka_unit_test(test_a_result_is_read_whole_or_not_at_all),
 		cmocka_unit_test(test_a_quoted_password_is_read_back),
 		cmocka_unit_test(test_pgpass_yields_only_this_servers_password),

@@ -128,7 +128,7 @@ bool suspicion_of_traffic(const struct history *history, const struct cluster *c
 bool suspicion_of_stores(const struct cluster *cluster)
 {
 	REPORTS_FOREACH (store, cluster) {
-		if (store.report->access == STORE_NOT_ASKED)
+		if (store.report->is_undecided)
 			return true;
 	}
 	return false;

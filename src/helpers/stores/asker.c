@@ -3,7 +3,10 @@
 
 #include "helpers/stores/asker.h"
 
+#include <sys/param.h>
+
 #include "base/arena.h"
+#include "base/clock.h"
 
 void asker_add_condition(struct store_poll *poll, struct store_condition condition)
 {
@@ -34,6 +37,33 @@ void asker_add_follower(struct store_poll *poll, struct store_follower follower)
 		poll->followers = arena_array(poll->arena, ASKER_LIST_MAX, sizeof(follower));
 	poll->followers[report->follower_count++] = follower;
 	report->followers = poll->followers;
+}
+
+bool asker_confirms(struct store_poll *poll, struct trend_symptom *symptom, uint64_t cause)
+{
+	const enum trend_verdict verdict = trend_follow(symptom, cause, clock_mono_ms());
+	poll->report.is_undecided |= verdict == TREND_YOUNG || verdict == TREND_FADING;
+	return verdict == TREND_LASTING || verdict == TREND_FADING;
+}
+
+bool asker_confirms_rise(struct store_poll *poll, struct trend_counter *counter, int64_t total)
+{
+	const bool has_risen = counter->is_known && total > counter->total;
+	poll->report.is_undecided |= !counter->is_known && total > 0;
+	counter->is_known = true;
+	counter->total = total;
+	return asker_confirms(poll, &counter->rising, has_risen);
+}
+
+int64_t asker_count_blocked(struct store_poll *poll, struct trend_symptom *symptom,
+			    struct asker_waits waits)
+{
+	/* Sessions that wait without a timeout leave no gaps to bridge. */
+	if (waits.lasting > 0) {
+		trend_assume_lasting(symptom, waits.cause, clock_mono_ms());
+		return asker_round(waits.sessions);
+	}
+	return asker_confirms(poll, symptom, waits.cause) ? MAX(asker_round(waits.sessions), 1) : 0;
 }
 
 int64_t asker_round(int64_t figure)

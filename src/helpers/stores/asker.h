@@ -12,6 +12,7 @@
 #include "helpers/stores/link.h"
 #include "helpers/stores/list.h"
 #include "helpers/stores/target.h"
+#include "helpers/stores/trend.h"
 #include "model/stores/store.h"
 
 struct arena;
@@ -48,6 +49,24 @@ void asker_add_follower(struct store_poll *poll, struct store_follower follower)
 /* Adds a condition that names no session. */
 void asker_report(struct store_poll *poll, enum store_condition_kind kind, const char *subject,
 		  int64_t figure);
+
+/* Whether a symptom has lasted (trend_follow()). While that is open, the report is undecided, and the
+ * next poll comes sooner. */
+bool asker_confirms(struct store_poll *poll, struct trend_symptom *symptom, uint64_t cause);
+
+/* The same for a counter that keeps rising. */
+bool asker_confirms_rise(struct store_poll *poll, struct trend_counter *counter, int64_t total);
+
+/* The sessions that one poll finds waiting. */
+struct asker_waits {
+	uint64_t cause; /* 0: there are none, or they are passing */
+	int64_t sessions;
+	int64_t lasting; /* those that have waited for TREND_LASTING_MS */
+};
+
+/* How many count as blocked: all, once one has waited long or they keep being replaced. */
+int64_t asker_count_blocked(struct store_poll *poll, struct trend_symptom *symptom,
+			    struct asker_waits waits);
 
 /* Rounds down to two significant digits, so that a report changes less often. */
 int64_t asker_round(int64_t figure);

@@ -45,18 +45,32 @@ static const char *const session_settings[] = {
 static const char variables_query[] =
 	"SHOW GLOBAL VARIABLES WHERE Variable_name IN ('version', 'max_connections', 'read_only', "
 	"'innodb_read_only', 'transaction_read_only', 'tx_read_only', 'wsrep_on', "
-	"'wsrep_reject_queries')";
+	"'wsrep_reject_queries', 'offline_mode')";
 
 static const char status_query[] =
 	"SHOW GLOBAL STATUS WHERE Variable_name IN ('Threads_connected', 'wsrep_provider_name', "
 	"'wsrep_cluster_status', 'wsrep_cluster_size', 'wsrep_ready', 'wsrep_local_state', "
 	"'wsrep_local_recv_queue', 'wsrep_flow_control_paused_ns', 'wsrep_flow_control_sent', "
-	"'wsrep_flow_control_requested', 'Uptime')";
+	"'wsrep_flow_control_requested', 'wsrep_flow_control_active', 'Uptime', 'Threads_running', "
+	"'Innodb_row_lock_current_waits', 'Connection_errors_max_connections')";
 
-/* The states in which MariaDB and MySQL wait for a backup's or a state transfer's lock. */
-static const char blocked_query[] =
-	"SELECT COUNT(*) AS sessions FROM information_schema.processlist WHERE time > 0 AND state "
-	"IN ('Waiting for backup lock', 'Waiting for global read lock', 'Waiting for commit lock')";
+/* The most common wait of clients. A backup that waits for its own lock is no client, and GET_LOCK()
+ * has the state "User lock". Brief waits for a MyISAM table or a replica never cease on a busy server. */
+static const char waits_query[] =
+	"SELECT SUBSTRING(state, 13) AS awaited, COUNT(*) AS sessions, SUM(time >= 5) AS lasting "
+	"FROM information_schema.processlist WHERE command IN ('Query', 'Execute') "
+	"AND user <> 'system user' AND UPPER(LEFT(info, 6)) NOT IN ('FLUSH ', 'BACKUP') "
+	"AND (state LIKE 'Waiting for % lock' AND state NOT LIKE '% level lock' "
+	"AND state NOT LIKE '% cache lock' OR time >= 2 AND (state LIKE 'Waiting for table %' "
+	"OR state LIKE 'Waiting for semi-sync ACK%')) GROUP BY state ORDER BY 3 DESC, 2 DESC LIMIT "
+	"1";
+
+/* InnoDB gives its times in the system's zone, and the process list has no state for these waits. */
+static const char row_waits_query[] =
+	"SELECT 'row lock' AS awaited, SUM(waited >= 2) AS sessions, SUM(waited >= 5) AS lasting "
+	"FROM "
+	"(SELECT TIMESTAMPDIFF(SECOND, trx_wait_started, CONVERT_TZ(NOW(), @@time_zone, 'SYSTEM')) "
+	"AS waited FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT') waits";
 
 struct mysql_memory {
 	bool has_just_started;
@@ -75,7 +89,8 @@ struct mysql_memory {
 	struct trend_pauses pauses;
 	struct trend_state non_primary;
 	struct trend_state donor;
-	struct trend_state blocking;
+	struct trend_symptom waits;
+	struct trend_counter refusals;
 	struct trend_state unready;
 	struct trend_state stopped;
 	struct trend_state lagging;
@@ -155,27 +170,41 @@ static void mysql_check_flow_control(struct store_poll *poll, const struct sql_t
 		if (requested > memory->pauses_requested || mysql_requests_pause(status))
 			asker_report(poll, STORE_THROTTLING, NULL, 0);
 	}
+	if (percent == 0 &&
+	    (memory->pauses.streak_ms > 0 || mysql_is_set(status, "wsrep_flow_control_active")))
+		poll->report.is_undecided = true;
 	memory->pauses_requested = requested;
 }
 
-/* 0 without the PROCESS privilege. */
-static int64_t mysql_count_blocked(struct store_poll *poll)
+/* Empty without the PROCESS privilege. */
+static struct sql_table mysql_find_waits(struct store_poll *poll, const struct sql_table *status)
 {
-	struct sql_table count;
-	if (mysql_run_query(poll, blocked_query, &count) != SQL_OK || sql_count_rows(&count) == 0)
-		return 0;
-	return asker_round(sql_get_number(&count, 0, "sessions"));
+	struct sql_table waits;
+	if (mysql_get_number(status, "Threads_running") > 1 &&
+	    mysql_run_query(poll, waits_query, &waits) == SQL_OK && sql_count_rows(&waits) > 0)
+		return waits;
+	if (mysql_get_number(status, "Innodb_row_lock_current_waits") > 0 &&
+	    mysql_run_query(poll, row_waits_query, &waits) == SQL_OK)
+		return waits;
+	return (struct sql_table){ 0 };
 }
 
-static void mysql_check_donor(struct store_poll *poll, const struct sql_table *status)
+static void mysql_check_waits(struct store_poll *poll, const struct sql_table *status)
 {
 	struct mysql_memory *memory = poll->memory;
+	const struct sql_table waits = mysql_find_waits(poll, status);
+	const int64_t sessions = sql_get_number(&waits, 0, "sessions");
+	const char *awaited = sessions == 0 ? NULL : sql_get_text(&waits, 0, "awaited");
+	const int64_t blocked = asker_count_blocked(
+		poll, &memory->waits,
+		(struct asker_waits){ .cause = sessions > 0,
+				      .sessions = sessions,
+				      .lasting = sql_get_number(&waits, 0, "lasting") });
 	const bool is_donor = mysql_get_number(status, "wsrep_local_state") == GALERA_DONOR;
-	const int64_t blocked = is_donor ? mysql_count_blocked(poll) : 0;
-	/* Even mariabackup locks for a moment. */
-	const bool is_blocking = mysql_lasts(memory, &memory->blocking, blocked > 0);
 	if (mysql_lasts(memory, &memory->donor, is_donor))
-		asker_report(poll, STORE_DONOR, NULL, is_blocking ? blocked : 0);
+		asker_report(poll, STORE_DONOR, NULL, blocked);
+	else if (blocked > 0)
+		asker_report(poll, STORE_BLOCKED, awaited, blocked);
 }
 
 static void mysql_check_galera(struct store_poll *poll, const struct sql_table *variables,
@@ -193,7 +222,6 @@ static void mysql_check_galera(struct store_poll *poll, const struct sql_table *
 		asker_report(poll, STORE_REJECTING, "wsrep_reject_queries", 0);
 	else if (mysql_lasts(memory, &memory->unready, is_unready))
 		asker_report(poll, STORE_REJECTING, "wsrep_ready", 0);
-	mysql_check_donor(poll, status);
 	mysql_check_flow_control(poll, status);
 }
 
@@ -311,8 +339,14 @@ static enum store_access mysql_ask_state(struct store_poll *poll)
 		asker_report(poll, STORE_READ_ONLY, read_only, 0);
 	/* The count includes this connection, which then has the administrator's extra slot. */
 	memory->max_connections = mysql_get_number(&variables, "max_connections");
-	if (mysql_get_number(&status, "Threads_connected") > memory->max_connections)
+	const bool is_refusing =
+		asker_confirms_rise(poll, &memory->refusals,
+				    mysql_get_number(&status, "Connection_errors_max_connections"));
+	if (is_refusing || mysql_get_number(&status, "Threads_connected") > memory->max_connections)
 		mysql_report_full(poll);
+	if (mysql_is_set(&variables, "offline_mode"))
+		asker_report(poll, STORE_REJECTING, "offline_mode", 0);
+	mysql_check_waits(poll, &status);
 	if (mysql_is_set(&variables, "wsrep_on") && mysql_is_set(&status, "wsrep_provider_name"))
 		mysql_check_galera(poll, &variables, &status);
 	return mysql_ask_replication(poll, &variables);

@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/hash.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "helpers/stores/denials.h"
@@ -42,6 +43,8 @@ struct postgresql_memory {
 	char upstream[256]; /* the server names it only while it is connected */
 	struct trend_refusal refusal;
 	struct trend_log wal;
+	struct trend_symptom waits;
+	struct trend_state limited;
 	struct trend_state paused;
 	struct trend_state disconnected;
 };
@@ -139,31 +142,59 @@ static void postgresql_check_followers(struct store_poll *poll, const struct sql
 	}
 }
 
+/* Many short waits for changing transactions are ordinary, so the cause is the blocking one. */
+static void postgresql_check_blocker(struct store_poll *poll, const struct sql_table *blocker)
+{
+	struct postgresql_memory *memory = poll->memory;
+	struct asker_waits waits = { .sessions = sql_get_number(blocker, 0, "waiters"),
+				     .lasting = sql_get_number(blocker, 0, "lasting") };
+	if (sql_cell_is(blocker, 0, "is_old", "t"))
+		waits.cause = hash_text(0, sql_get_text(blocker, 0, "xact_start")) | 1;
+	const char *state = sql_get_text(blocker, 0, "state");
+	const char *user = sql_get_text(blocker, 0, "usename");
+	struct store_condition blocked = {
+		.kind = STORE_BLOCKED, .figure = asker_count_blocked(poll, &memory->waits, waits)
+	};
+	/* In a gap, a passing blocker must not get the blame. */
+	if (waits.cause != 0 || waits.lasting > 0) {
+		blocked.subject = state[0] == '\0' ? NULL : state;
+		blocked.session = sql_get_number(blocker, 0, "pid");
+		blocked.user = user[0] == '\0' ? NULL : user;
+	}
+	if (blocked.figure > 0)
+		asker_add_condition(poll, blocked);
+}
+
 static enum sql_outcome postgresql_check_waits(struct store_poll *poll,
 					       const struct postgresql_sample *sample)
 {
 	/* Commits that wait for a standby keep their locks, so they come first. */
 	const int64_t commits = postgresql_get_number(sample, "commit_waiters");
-	if (commits > 0)
+	if (commits > 0) {
 		asker_report(poll, STORE_BLOCKED, "synchronous replication", asker_round(commits));
-	if (commits > 0 || postgresql_get_number(sample, "lock_waiters") == 0)
 		return SQL_OK;
-	struct sql_table blocker;
+	}
+	struct sql_table blocker = { 0 };
+	enum sql_outcome outcome = SQL_OK;
+	if (postgresql_get_number(sample, "lock_waiters") > 0 &&
+	    postgresql_get_flag(sample, "has_old_transaction"))
+		outcome = postgresql_wire_query(poll->link, POSTGRESQL_BLOCKER, poll->arena,
+						&blocker);
+	if (outcome == SQL_OK)
+		postgresql_check_blocker(poll, &blocker);
+	return outcome;
+}
+
+static enum sql_outcome postgresql_check_limits(struct store_poll *poll)
+{
+	struct postgresql_memory *memory = poll->memory;
+	struct sql_table full;
 	const enum sql_outcome outcome =
-		postgresql_wire_query(poll->link, POSTGRESQL_BLOCKER, poll->arena, &blocker);
-	if (outcome != SQL_OK || sql_count_rows(&blocker) == 0)
-		return outcome;
-	const char *state = sql_get_text(&blocker, 0, "state");
-	const char *user = sql_get_text(&blocker, 0, "usename");
-	const struct store_condition blocked = {
-		.kind = STORE_BLOCKED,
-		.subject = state[0] == '\0' ? NULL : state,
-		.figure = asker_round(sql_get_number(&blocker, 0, "waiters")),
-		.session = sql_get_number(&blocker, 0, "pid"),
-		.user = user[0] == '\0' ? NULL : user,
-	};
-	asker_add_condition(poll, blocked);
-	return SQL_OK;
+		postgresql_wire_query(poll->link, POSTGRESQL_FULL_DATABASE, poll->arena, &full);
+	if (outcome == SQL_OK && trend_lasts(&memory->limited, sql_count_rows(&full) > 0))
+		asker_report(poll, STORE_DATABASE_FULL, sql_get_text(&full, 0, "datname"),
+			     sql_get_number(&full, 0, "datconnlimit"));
+	return outcome;
 }
 
 static void postgresql_check_slots(struct store_poll *poll, const struct postgresql_sample *sample)
@@ -190,6 +221,8 @@ static enum sql_outcome postgresql_ask_state(struct store_poll *poll)
 	}
 	if (outcome == SQL_OK)
 		outcome = postgresql_check_waits(poll, &sample);
+	if (outcome == SQL_OK && postgresql_get_flag(&sample, "has_limits"))
+		outcome = postgresql_check_limits(poll);
 	if (outcome != SQL_OK)
 		return outcome;
 	poll->report.role =

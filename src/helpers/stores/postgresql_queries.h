@@ -24,7 +24,8 @@
 	" backend_type = 'client backend' AND wait_event_type = 'Lock'" \
 	" AND wait_event NOT IN ('advisory', 'virtualxid') "
 
-#define POSTGRESQL_LONG_AGO " now() - interval '5s' "
+#define POSTGRESQL_A_WHILE_AGO " now() - interval '1s' "
+#define POSTGRESQL_LONG_AGO    " now() - interval '5s' "
 
 /* One read-only database or role is ordinary, so it takes all databases; postgres counts only if
  * there is no other. pg_settings is costly, and is read only if this session is read-only. */
@@ -46,8 +47,9 @@
 	"  - current_setting('superuser_reserved_connections')::int" \
 	"  - coalesce(current_setting('reserved_connections', true)::int, 0) AS slots," \
 	" count(*) FILTER (WHERE backend_type = 'client backend') AS clients," \
-	" count(*) FILTER (WHERE" POSTGRESQL_IS_WAITING "  AND query_start <" POSTGRESQL_LONG_AGO \
-	") AS lock_waiters," \
+	" count(*) FILTER (WHERE" POSTGRESQL_IS_WAITING ") AS lock_waiters," \
+	" min(xact_start) <" POSTGRESQL_A_WHILE_AGO "AS has_old_transaction," \
+	" EXISTS (SELECT FROM pg_database WHERE datconnlimit > 0) AS has_limits," \
 	" count(*) FILTER (WHERE wait_event = 'SyncRep'" \
 	"  AND query_start <" POSTGRESQL_LONG_AGO ") AS commit_waiters," \
 	" bool_or(backend_type = 'walsender') AS has_senders," \
@@ -72,6 +74,14 @@
 	" WHERE replay_lsn IS NOT NULL AND flush_lsn IS NOT NULL AND datid IS NULL" \
 	" AND client_addr IS NOT NULL ORDER BY client_addr, s.pid LIMIT 64"
 
+/* A rejected connection counts as a rollback. A limit of 0 closes a database on purpose. */
+#define POSTGRESQL_FULL_DATABASE \
+	"SELECT datname, datconnlimit FROM pg_database d WHERE datconnlimit > 0" \
+	" AND pg_stat_get_db_xact_rollback(oid) > 0 AND datconnlimit <=" \
+	"  (SELECT count(*) FROM pg_stat_get_activity(NULL) WHERE datid = d.oid" \
+	"   AND backend_type = 'client backend' AND pid <> pg_backend_pid())" \
+	" ORDER BY datname LIMIT 1"
+
 /* Follows the longest wait to the head of its chain. A prepared transaction has process ID 0. */
 #define POSTGRESQL_BLOCKER \
 	"WITH RECURSIVE waits AS (" \
@@ -79,11 +89,12 @@
 	"   THEN (to_jsonb(l) ->> 'waitstart')::timestamptz ELSE query_start END AS since" \
 	"  FROM pg_locks l JOIN pg_stat_activity USING (pid)" \
 	"  WHERE NOT granted AND" POSTGRESQL_IS_WAITING ")," \
-	" blocked AS (SELECT * FROM waits WHERE since <" POSTGRESQL_LONG_AGO ")," \
 	" chain(pid) AS (" \
-	"  SELECT unnest(pg_blocking_pids((SELECT pid FROM blocked ORDER BY since LIMIT 1)))" \
+	"  SELECT unnest(pg_blocking_pids((SELECT pid FROM waits ORDER BY since LIMIT 1)))" \
 	"  UNION SELECT unnest(pg_blocking_pids(pid)) FROM chain)" \
-	" SELECT pid, usename, (SELECT count(*) FROM blocked) AS waiters," \
+	" SELECT pid, usename, (SELECT count(*) FROM waits) AS waiters," \
+	"  (SELECT count(*) FROM waits WHERE since <" POSTGRESQL_LONG_AGO ") AS lasting," \
+	"  xact_start, coalesce(xact_start <" POSTGRESQL_A_WHILE_AGO ", pid = 0) AS is_old," \
 	"  CASE pid WHEN 0 THEN 'prepared transaction' ELSE state END AS state" \
 	" FROM chain LEFT JOIN pg_stat_activity USING (pid)" \
 	" WHERE pg_blocking_pids(pid) = '{}' ORDER BY xact_start, pid LIMIT 1"

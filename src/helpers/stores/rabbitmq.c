@@ -107,6 +107,39 @@ struct rabbitmq_login {
 	const char *cookie;
 };
 
+/* Classic queues in Mnesia work without a majority. */
+static bool rabbitmq_uses_raft(struct erlang_session *session)
+{
+	struct names atoms;
+	if (erlang_call(session, "rabbit_khepri", "is_enabled", &atoms) && atoms.count == 1 &&
+	    same_text(atoms.items[0], "true"))
+		return true;
+	/* {NODE, #{QUEUE => STATE}} */
+	return erlang_call(session, "rabbit_quorum_queue", "all_replica_states", &atoms) &&
+	       atoms.count > 1 && same_text(atoms.items[0], session->peer);
+}
+
+static void rabbitmq_check_majority(struct store_poll *poll, struct erlang_session *session)
+{
+	struct names members;
+	struct names connected;
+	if (!erlang_call(session, "rabbit_nodes", "all", &members) || members.count < 2 ||
+	    !text_is_among(members.items, members.count, session->peer) ||
+	    !erlang_call(session, "erlang", "nodes", &connected))
+		return;
+	struct bytes names = { 0 };
+	size_t lost = 0;
+	for (size_t i = 0; i < members.count; i++) {
+		const char *member = members.items[i];
+		if (!same_text(member, session->peer) &&
+		    !text_is_among(connected.items, connected.count, member))
+			bytes_printf(&names, "%s%s", lost++ > 0 ? ", " : "", member);
+	}
+	if (2 * lost >= members.count && rabbitmq_uses_raft(session))
+		asker_report(poll, STORE_NO_MAJORITY, arena_strdup(poll->arena, names.data), 0);
+	bytes_done(&names);
+}
+
 static int rabbitmq_talk(struct store_poll *poll, const void *argument)
 {
 	const struct rabbitmq_login *login = argument;
@@ -125,6 +158,8 @@ static int rabbitmq_talk(struct store_poll *poll, const void *argument)
 	if (erlang_call(&session, "rabbit_node_monitor", "partitions", &atoms))
 		rabbitmq_state_read_partitions(&state, atoms);
 	poll->report.access = rabbitmq_report(poll, &state);
+	if (poll->report.access == STORE_CHECKED)
+		rabbitmq_check_majority(poll, &session);
 	return ERLANG_ACCEPTED;
 }
 

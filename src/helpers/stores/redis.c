@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Asks Redis or Valkey for INFO. Only after a failed save, a PING shows whether it refuses writes. */
+/* Asks Redis or Valkey for INFO. Other commands only follow up on a symptom in it. */
 
 #include "helpers/stores/redis.h"
 
@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/same.h"
@@ -35,7 +36,19 @@
 #define OFFSETS   128
 #define VALUE_MAX 255
 
+/* The list of more clients would not fit in a poll. */
+#define LISTED_CLIENTS_MAX 2000
+
+/* Errors for which the server's state is to blame. OOM and MISCONF have their own conditions. */
+static const char *const rejections[] = { "NOREPLICAS", "CLUSTERDOWN", "MASTERDOWN" };
+
 struct redis_memory {
+	struct trend_counter rejected[ARRAY_SIZE(rejections)];
+	struct trend_counter rejected_connections;
+	struct trend_symptom waits;
+	int64_t idle_blocked; /* so many blocked clients were all waiting by design */
+	int64_t changes;
+	bool refuses_more; /* than INFO; each further attempt would count as an error */
 	int64_t refusals; /* of writes, for lack of memory */
 	int64_t refused_ms; /* monotonic, as all times: when that number last rose; 0: never */
 	int64_t link_down_ms; /* 0: it is up */
@@ -71,17 +84,20 @@ static int64_t redis_number(const char *text, const char *key)
 }
 
 /* Returns a bulk reply's contents, or else the reply's line with its type. NULL: there was none. */
-static char *redis_call(struct store_poll *poll, const char *request)
+static char *redis_take_reply(struct store_poll *poll)
 {
 	int64_t len;
-	if (poll->tls_client != NULL)
-		return redis_cli_call(poll->tls_client, poll->link, request, poll->arena);
-	if (!link_send(poll->link, request, strlen(request)))
-		return NULL;
 	char *line = link_take_line(poll->link, poll->arena);
 	if (line == NULL || line[0] != '$' || !num_i64(line + 1, 0, INT32_MAX, &len))
 		return line;
 	return link_take(poll->link, (size_t)len + strlen("\r\n"), poll->arena);
+}
+
+static char *redis_call(struct store_poll *poll, const char *request)
+{
+	if (poll->tls_client != NULL)
+		return redis_cli_call(poll->tls_client, poll->link, request, poll->arena);
+	return link_send(poll->link, request, strlen(request)) ? redis_take_reply(poll) : NULL;
 }
 
 static bool redis_can_evict(const char *info, const char *policy)
@@ -136,6 +152,93 @@ static bool redis_check_saving(struct store_poll *poll, const char *info)
 		failure.kind = STORE_CANNOT_SAVE;
 	asker_add_condition(poll, failure);
 	return true;
+}
+
+/* "" unless the server runs the command. redis-cli does not mark the end of these replies. */
+static char *redis_follow_up(struct store_poll *poll, const char *request)
+{
+	struct redis_memory *memory = poll->memory;
+	char *reply =
+		memory->refuses_more || poll->tls_client != NULL ? NULL : redis_call(poll, request);
+	if (reply != NULL && text_has_prefix_of("-ERR|-NOPERM", reply))
+		memory->refuses_more = true;
+	return reply == NULL ? arena_strdup(poll->arena, "") : reply;
+}
+
+static bool redis_lacks_replicas(struct store_poll *poll, const char *info)
+{
+	/* INFO has this field only if that setting is on. */
+	static const char good[] = "\nmin_slaves_good_slaves:";
+	if (poll->report.role != STORE_PRIMARY || strstr(info, good) == NULL)
+		return false;
+	if (redis_number(info, good) == 0)
+		return true;
+	if (redis_number(info, "\nerrorstat_NOREPLICAS:count=") == 0 ||
+	    !same_text(redis_follow_up(poll, "CONFIG GET min-replicas-to-write\r\n"), "*2"))
+		return false;
+	redis_take_reply(poll); /* the setting's name */
+	return redis_number(info, good) < redis_number(text_or(redis_take_reply(poll), ""), "");
+}
+
+static bool redis_is_cluster_down(struct store_poll *poll, const char *info)
+{
+	return redis_number(info, "\nerrorstat_CLUSTERDOWN:count=") > 0 &&
+	       strstr(redis_follow_up(poll, "CLUSTER INFO\r\n"), "cluster_state:fail") != NULL;
+}
+
+/* A rejection counts if its reason still holds, or if more keep coming. */
+static void redis_check_rejections(struct store_poll *poll, const char *info)
+{
+	struct redis_memory *memory = poll->memory;
+	const char *reason = NULL;
+	for (size_t i = 0; i < ARRAY_SIZE(rejections); i++) {
+		const char *key = arena_printf(poll->arena, "\nerrorstat_%s:count=", rejections[i]);
+		if (asker_confirms_rise(poll, &memory->rejected[i], redis_number(info, key)))
+			reason = rejections[i];
+	}
+	if (redis_lacks_replicas(poll, info))
+		reason = "min-replicas-to-write";
+	else if (redis_is_cluster_down(poll, info))
+		reason = "CLUSTERDOWN";
+	if (reason != NULL)
+		asker_report(poll, STORE_REJECTING, reason, 0);
+	if (asker_confirms_rise(poll, &memory->rejected_connections,
+				redis_number(info, "\nrejected_connections:")))
+		asker_report(poll, STORE_CONNECTIONS_FULL, "maxclients", memory->clients_max);
+}
+
+/* "id=7 ... idle=3 flags=b ... cmd=set ...". BLPOP and its like block by design, as may a module. */
+static bool redis_is_paused_writer(const char *client)
+{
+	const char *command = strstr(client, " cmd=");
+	const char *flags = strstr(client, " flags=");
+	if (command == NULL || flags == NULL || flags[1 + strcspn(flags + 1, "b ")] != 'b')
+		return false;
+	command += strlen(" cmd=");
+	return !text_has_prefix_of("bl|br|bz|xread|wait|shutdown", command) &&
+	       command[strcspn(command, ". ")] != '.';
+}
+
+static void redis_check_waits(struct store_poll *poll, const char *info)
+{
+	struct redis_memory *memory = poll->memory;
+	const int64_t blocked = redis_number(info, "\nblocked_clients:");
+	const int64_t changes = redis_number(info, "\nrdb_changes_since_last_save:");
+	const bool is_writing = memory->polls > 0 && changes > memory->changes;
+	struct asker_waits waits = { 0 };
+	memory->changes = changes;
+	memory->idle_blocked = MIN(memory->idle_blocked, blocked);
+	if (blocked > memory->idle_blocked && !is_writing &&
+	    redis_number(info, "\nconnected_clients:") <= LISTED_CLIENTS_MAX) {
+		char *clients = redis_follow_up(poll, "CLIENT LIST\r\n");
+		for (const char *client; (client = strsep(&clients, "\n")) != NULL;)
+			waits.sessions += redis_is_paused_writer(client);
+		memory->idle_blocked = blocked - waits.sessions;
+	}
+	waits.cause = waits.sessions > 0;
+	const int64_t writers = asker_count_blocked(poll, &memory->waits, waits);
+	if (writers > 0)
+		asker_report(poll, STORE_BLOCKED, "writes are paused", writers);
 }
 
 static void redis_check_link(struct store_poll *poll, const char *info)
@@ -211,10 +314,8 @@ static enum store_access redis_read_info(struct store_poll *poll, char *info)
 	else if (same_text(role, "slave"))
 		poll->report.role = STORE_REPLICA;
 	poll->report.upstream = redis_find(info, "\nmaster_host:", poll->arena);
-	/* INFO has this field only if that setting is on. */
-	if (poll->report.role == STORE_PRIMARY &&
-	    same_text(redis_find(info, "\nmin_slaves_good_slaves:", poll->arena), "0"))
-		asker_report(poll, STORE_REJECTING, "min-replicas-to-write", 0);
+	redis_check_rejections(poll, info);
+	redis_check_waits(poll, info);
 	redis_check_memory(poll, info);
 	redis_check_link(poll, info);
 	redis_add_followers(poll, info);
@@ -238,7 +339,10 @@ static enum store_access redis_give_up(struct store_poll *poll, const char *repl
 		asker_report(poll, STORE_CONNECTIONS_FULL, "maxclients", memory->clients_max);
 		return STORE_PARTLY_CHECKED;
 	}
-	return text_has_prefix(reply, "-BUSY") ? STORE_NO_RESPONSE : STORE_UNSUPPORTED;
+	if (!text_has_prefix(reply, "-BUSY"))
+		return STORE_UNSUPPORTED;
+	asker_report(poll, STORE_UNRESPONSIVE, "busy with a script", 0);
+	return STORE_NO_RESPONSE;
 }
 
 enum store_access redis_query(struct store_poll *poll)

@@ -53,6 +53,7 @@ static void store_session_set_findings(struct store_poll *poll, const struct sto
 	report->role = found->role;
 	report->upstream = found->upstream;
 	report->lag = found->lag;
+	report->is_undecided = found->is_undecided;
 	report->condition_count = report->follower_count = 0;
 	for (size_t i = 0; i < found->condition_count; i++)
 		asker_add_condition(poll, found->conditions[i]);

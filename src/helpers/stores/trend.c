@@ -10,11 +10,33 @@
 /* The limit can be raised without a change in the connections. */
 #define REFUSAL_STANDS_MS 30000
 
+#define MISSES_MAX 2
+
 bool trend_lasts(struct trend_state *state, bool holds)
 {
 	const bool lasts = holds && !state->was_absent;
 	state->was_absent = !holds;
 	return lasts;
+}
+
+enum trend_verdict trend_follow(struct trend_symptom *symptom, uint64_t cause, int64_t now_ms)
+{
+	if (cause != 0) {
+		if (cause != symptom->cause)
+			*symptom = (struct trend_symptom){ .cause = cause, .since_ms = now_ms };
+		symptom->misses = 0;
+		symptom->is_lasting = now_ms - symptom->since_ms >= TREND_LASTING_MS;
+		return symptom->is_lasting ? TREND_LASTING : TREND_YOUNG;
+	}
+	if (symptom->cause != 0 && ++symptom->misses <= MISSES_MAX)
+		return symptom->is_lasting ? TREND_FADING : TREND_YOUNG;
+	*symptom = (struct trend_symptom){ 0 };
+	return TREND_ABSENT;
+}
+
+void trend_assume_lasting(struct trend_symptom *symptom, uint64_t cause, int64_t now_ms)
+{
+	*symptom = (struct trend_symptom){ cause, now_ms - TREND_LASTING_MS, true, MISSES_MAX };
 }
 
 int64_t trend_measure_pauses(struct trend_pauses *pauses, int64_t total_ms, int64_t now_ms)

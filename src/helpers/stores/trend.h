@@ -22,6 +22,35 @@ struct trend_state {
 /* Whether a state holds, and did at the last poll, if there was one: a single check has none. */
 bool trend_lasts(struct trend_state *state, bool holds);
 
+/* Something that clients suffer, such as waiting or being rejected. */
+struct trend_symptom {
+	uint64_t cause;
+	int64_t since_ms;
+	bool is_lasting;
+	unsigned misses; /* polls in a row without it */
+};
+
+enum trend_verdict {
+	TREND_ABSENT,
+	TREND_YOUNG,
+	TREND_LASTING,
+	TREND_FADING, /* it was lasting, and this poll has missed it */
+};
+
+/* `cause` is 0 if this poll does not show it; with another cause it begins anew. It survives a short
+ * gap, in which clients that have timed out are replaced. */
+enum trend_verdict trend_follow(struct trend_symptom *symptom, uint64_t cause, int64_t now_ms);
+
+/* For a symptom whose age the server knows. It ends with the first poll that misses it. */
+void trend_assume_lasting(struct trend_symptom *symptom, uint64_t cause, int64_t now_ms);
+
+/* A server's count of what it has rejected. */
+struct trend_counter {
+	bool is_known;
+	int64_t total;
+	struct trend_symptom rising;
+};
+
 struct trend_pauses {
 	int64_t polled_ms;
 	int64_t total_ms;

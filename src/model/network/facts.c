@@ -259,6 +259,7 @@ static const struct schema_line store_lines[] = {
 		      COUNT(lag.seconds), RANGE(lag.bytes, 0, INT64_MAX, 0)) },
 	{ SCHEMA_LINE("inner", TEXT(inner_address), COUNT(inner_port)) },
 	{ SCHEMA_LINE("socket", TEXT(socket)) },
+	{ SCHEMA_FLAG("undecided", is_undecided) },
 	{ .key = NULL },
 };
 #undef SCHEMA_OWNER

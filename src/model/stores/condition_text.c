@@ -30,6 +30,9 @@ const char *condition_text_label(enum store_condition_kind kind)
 		[STORE_CANNOT_SAVE] = "unable to save",
 		[STORE_SAVE_FAILING] = "failing to save",
 		[STORE_BLOCKED] = "blocked by a lock",
+		[STORE_UNRESPONSIVE] = "not responding",
+		[STORE_NO_MAJORITY] = "without a majority",
+		[STORE_DATABASE_FULL] = "at a connection limit",
 	};
 	return text_or(labels[kind], "unknown condition");
 }
@@ -57,7 +60,8 @@ const char *condition_text_detail(const struct store_condition *condition, struc
 {
 	const char *subject = condition->subject;
 	const int64_t figure = condition->figure;
-	if (condition->kind == STORE_PARTITIONED && subject != NULL)
+	if ((condition->kind == STORE_PARTITIONED || condition->kind == STORE_NO_MAJORITY) &&
+	    subject != NULL)
 		return arena_printf(arena, "cut off from %s", subject);
 	if (figure <= 0 && text_is_choice("read_only|replication", subject))
 		return NULL;
@@ -80,6 +84,9 @@ const char *condition_text_detail(const struct store_condition *condition, struc
 		return arena_printf(arena, "maxmemory %s, %s", condition_text_size(figure, arena),
 				    text_or(subject, "nothing to evict"));
 	case STORE_DONOR: return arena_printf(arena, "%" PRId64 " waiting for its lock", figure);
+	case STORE_DATABASE_FULL:
+		return arena_printf(arena, "database %s allows %" PRId64, text_or(subject, "?"),
+				    figure);
 	case STORE_BLOCKED: return condition_text_lock(condition, arena);
 	default: return subject;
 	}

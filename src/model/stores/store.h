@@ -7,6 +7,7 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>
@@ -37,7 +38,7 @@
 #define STORE_CONDITIONS(X) \
 	X(STORE_CONDITION_UNKNOWN, "unknown") /* of a later release */ \
 	X(STORE_READ_ONLY, "read-only") /* the setting */ \
-	X(STORE_REJECTING, "rejecting-queries") /* the setting */ \
+	X(STORE_REJECTING, "rejecting-queries") /* the setting, or else the error */ \
 	X(STORE_NON_PRIMARY, "non-primary") /* none; the size of its component */ \
 	X(STORE_DONOR, "donor") /* or desynced: none; how many wait for its lock */ \
 	X(STORE_FLOW_CONTROL, "flow-control") /* none; percent of the time that writes pause */ \
@@ -51,7 +52,10 @@
 	X(STORE_OUT_OF_MEMORY, "out-of-memory") /* the policy; maxmemory. It refuses writes. */ \
 	X(STORE_CANNOT_SAVE, "cannot-save") /* "RDB" or "AOF". It refuses writes. */ \
 	X(STORE_SAVE_FAILING, "save-failing") /* the same, but it accepts writes */ \
-	X(STORE_BLOCKED, "sessions-blocked") /* the blocker's state; how many wait */
+	X(STORE_BLOCKED, "sessions-blocked") /* the blocker's state; how many wait */ \
+	X(STORE_UNRESPONSIVE, "unresponsive") /* the reason, if it is known */ \
+	X(STORE_NO_MAJORITY, "no-majority") /* the members that it has lost */ \
+	X(STORE_DATABASE_FULL, "database-full") /* the database; its connection limit */
 
 #define X(id, word) id,
 enum store_access { STORE_ACCESSES(X) STORE_ACCESS_COUNT };
@@ -97,6 +101,7 @@ struct store_report {
 	size_t condition_count;
 	const struct store_follower *followers;
 	size_t follower_count;
+	bool is_undecided; /* in the reader's first seconds: it has yet to see whether a symptom lasts */
 };
 
 /* Where a client that runs beside the server, in its container if it has one, connects to. */
