@@ -175,8 +175,8 @@ static void certificate_ends_publish(void *user, struct snapshot *snapshot)
 			continue;
 		struct snapshot_source *source = &snapshot->sources[from->index];
 		source->owes_certificates = from->query.status.state == FETCH_FAILED;
-		/* An HAProxy that has stopped, as on a node that is now passive, uses none. */
-		if (from->expired != NULL && (source->status.state == FETCH_OK || snapshot_is_silent(source)))
+		/* A node that has become passive uses none. */
+		if (from->expired != NULL && source->status.state != FETCH_OFF)
 			source->expired = section_ref(from->expired);
 	}
 }

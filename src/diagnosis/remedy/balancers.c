@@ -174,6 +174,7 @@ void remedy_for_expired_certificate(struct remedy_finder *f)
 {
 	const char *file = f->problem->about.name;
 	bool needs_renewal = false;
+	bool has_reload = false;
 	for (size_t i = 0; i < f->cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &f->cluster->snapshot->sources[i];
 		if (!balancers_has_expired(source, file))
@@ -185,8 +186,9 @@ void remedy_for_expired_certificate(struct remedy_finder *f)
 		}
 		struct remedy_step *step = remedy_do(f, DO_HAPROXY_RELOAD, host->name);
 		step->text = remedy_text(f, "reload HAProxy on %s, where the file is already renewed", host->name);
+		has_reload = true;
 	}
-	if (needs_renewal)
+	if (needs_renewal || !has_reload)
 		remedy_put_advice(f);
 }
 
