@@ -59,7 +59,8 @@ struct opinions *opinions_new(const struct cluster_settings *cluster, enum secti
 	static const struct query_ops ops = { .size = sizeof(struct query) };
 	struct opinions *opinions = xcalloc(1, sizeof(*opinions));
 	const enum query_id view = scheduler->polling.once ? QUERY_OPINION_ROUND : QUERY_OPINION;
-	struct query_lane *lane = query_open_lane(scheduler, section == SECTION_TOOLS ? QUERY_TOOLS : view, &ops, NULL);
+	struct query_lane *lane = query_open_lane(
+		scheduler, section == SECTION_TOOLS ? QUERY_TOOLS : view, &ops, NULL);
 	opinions->scheduler = scheduler;
 	opinions->queries = lane;
 	opinions->sudo = cluster->pacemaker.sudo;
@@ -197,12 +198,24 @@ static void opinions_want(struct opinions *opinions)
 		query_want(query, 1);
 }
 
-/* A single reading first learns whether the site has Pacemaker, and whether that takes sudo. */
+static bool opinions_lacks_member(const struct pacemaker *pacemaker)
+{
+	for (size_t i = 0; i < pacemaker->node_count; i++) {
+		const struct pcmk_node *node = &pacemaker->nodes[i];
+		if (node->type == PCMK_NODE_MEMBER &&
+		    (node->online != TRI_TRUE || node->unclean == TRI_TRUE))
+			return true;
+	}
+	return false;
+}
+
+/* Nodes that are online have joined one DC, so a single reading compares views only if one is not. */
 static void opinions_begin_rounds(struct opinions *opinions, const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->source_count && opinions->queries->count > 1; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind != SECTION_PACEMAKER || source->status.state != FETCH_OK)
+		if (source->section_kind != SECTION_PACEMAKER || source->status.state != FETCH_OK ||
+		    !opinions_lacks_member(source->section->data.pacemaker))
 			continue;
 		opinions_follow_sudo(opinions, snapshot);
 		opinions_want(opinions);

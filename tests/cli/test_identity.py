@@ -68,13 +68,11 @@ class Identity(Do):
         sources = json.loads(self.holter("prod1,n2,prod2", "snapshot", "--format=json").stdout)["clusters"][0]["sources"]
         self.assertEqual([(s["host"], s["state"]) for s in sources if s["name"] == "pacemaker"], [("prod2", "ok")])
 
-    def test_a_check_queries_identities_only_to_compare_nodes(self):
+    def test_a_check_queries_no_identity(self):
         self.put("bin/crm_node", SYSTEMCTL, 0o755)
-        self.holter("prod1", "check")
+        self.holter("prod1,prod2", "check")
         self.assertIn("crm_mon", self.get("calls"))
         self.assertEqual(self.get("ran"), "")
-        self.holter("prod1,prod2", "check")
-        self.assertEqual(sorted(self.get("ran").splitlines()), ["prod1 --name", "prod2 --name"])
 
 
 if __name__ == "__main__":

@@ -361,9 +361,13 @@ static void set_certificates(struct fake_engine *fake, int64_t shop_until_ms)
 	const time_t until = shop_until_ms / 1000;
 	char date[32];
 	strftime(date, sizeof(date), "%b %e %T %Y GMT", gmtime(&until));
-	const char *described = arena_printf(fake->arena, "Filename: /old.pem\nnotAfter: Jan  1 00:00:00 2001 GMT\n\n"
-		"Filename: /shop.pem\nnotAfter: %s\n\n", date);
-	fake_io_reply(fake->io, "show ssl cert", (struct fake_reply){ .output = "# filename\n/old.pem\n/shop.pem\n\n" });
+	const char *described =
+		arena_printf(fake->arena,
+			     "Filename: /old.pem\nnotAfter: Jan  1 00:00:00 2001 GMT\n\n"
+			     "Filename: /shop.pem\nnotAfter: %s\n\n",
+			     date);
+	fake_io_reply(fake->io, "show ssl cert",
+		      (struct fake_reply){ .output = "# filename\n/old.pem\n/shop.pem\n\n" });
 	fake_io_reply(fake->io, "show ssl cert /old", (struct fake_reply){ .output = described });
 }
 
@@ -402,13 +406,20 @@ static void each_certificate_counts_from_its_expiry_until_it_is_replaced(void **
 static void set_view(struct fake_engine *fake, const char *host, int dc)
 {
 	fake_io_reply(fake->io, arena_printf(fake->arena, "%s*--no-children", host),
-		(struct fake_reply){ .output = arena_printf(fake->arena, "<cib dc-uuid='%d'/>", dc) });
+		      (struct fake_reply){
+			      .output = arena_printf(fake->arena, "<cib dc-uuid='%d'/>", dc) });
 }
 
 /* Takes a single reading of two nodes that disagree for some looks, and returns all its looks. */
 static unsigned look_at_split(struct fake_engine *fake, unsigned split_looks)
 {
 	static const char *hosts[] = { "n1", "n2" };
+	static const char half[] =
+		"<pacemaker-result api-version='2.25'><summary>"
+		"<current_dc present='true' name='n1' with_quorum='true'/></summary><nodes>"
+		"<node name='n1' id='1' online='true' unclean='false' type='member'/>"
+		"<node name='n2' id='2' online='false' unclean='false' type='member'/></nodes>"
+		"<status code='0' message='OK'/></pacemaker-result>";
 	struct history *history = history_new();
 	unsigned looks = 1;
 	history->single = true;
@@ -416,7 +427,7 @@ static unsigned look_at_split(struct fake_engine *fake, unsigned split_looks)
 	fake->settings.hosts = hosts;
 	fake->settings.host_count = ARRAY_SIZE(hosts);
 	fake_engine_add(fake, SECTION_PACEMAKER, "ssh:n1");
-	fake_io_reply(fake->io, "crm_mon", (struct fake_reply){ .output = GOOD });
+	fake_io_reply(fake->io, "crm_mon", (struct fake_reply){ .output = half });
 	set_view(fake, "n1", 1);
 	set_view(fake, "n2", 2);
 	fake->history = history;
