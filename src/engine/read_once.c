@@ -47,7 +47,7 @@ struct read_once {
 };
 
 /* While the status is in doubt, up to this many more looks follow, at this interval. */
-#define LOOKS_MAX 8
+#define LOOKS_MAX 12
 #define LOOK_MS 1000
 
 static void read_once_look_again(void *user)
