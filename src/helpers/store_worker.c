@@ -132,7 +132,7 @@ static void store_worker_send(struct store_worker *w, const struct store_report 
 
 /* A poll that fails at once may be our own fault, or a firewall's. One timeout may be a busy host's. */
 static void store_worker_judge_silence(struct store_worker *w, struct store_poll *poll,
-				       int64_t begun_ms)
+				       int64_t begun_ms, bool has_dialed)
 {
 	const int64_t now_ms = clock_mono_ms();
 	if (poll->report.access != STORE_NO_RESPONSE)
@@ -141,6 +141,9 @@ static void store_worker_judge_silence(struct store_worker *w, struct store_poll
 		w->silent_ms = 0;
 		return;
 	}
+	/* Waiting for another holter's turn, or for our client to start, is not the server's fault. */
+	if (w->silent_ms == 0 && !has_dialed)
+		return;
 	if (w->silent_ms == 0)
 		w->silent_ms = begun_ms;
 	poll->report.is_undecided = now_ms - w->silent_ms < TREND_LASTING_MS;
@@ -160,6 +163,7 @@ static int store_worker_ask(struct store_worker *w)
 				   .arena = arena_new(),
 				   .report = blank };
 	const int64_t begun_ms = clock_mono_ms();
+	const int64_t last_deadline_ms = w->link.deadline_ms;
 	if (!daemons_is_suspended(w->target.pid, poll.arena))
 		poll.report.access = store_worker_take_turn(w, &poll);
 	if (w->server->is_published) {
@@ -171,7 +175,7 @@ static int store_worker_ask(struct store_worker *w)
 	if (w->target.unix_sockets.count == 1 &&
 	    profile_has(profile_of_name(blank.profile), PROFILE_DATABASE))
 		poll.report.socket = w->target.unix_sockets.items[0];
-	store_worker_judge_silence(w, &poll, begun_ms);
+	store_worker_judge_silence(w, &poll, begun_ms, w->link.deadline_ms != last_deadline_ms);
 	const bool is_undecided = poll.report.is_undecided;
 	poll.report.is_undecided &= begun_ms - w->started_ms < FIRST_LOOK_MS;
 	const bool is_repeated = poll.report.access == w->access;
@@ -179,7 +183,8 @@ static int store_worker_ask(struct store_worker *w)
 	if (w->access != STORE_NO_RESPONSE)
 		w->has_conditions = poll.report.condition_count > 0;
 	/* One slow response is no news, and a server that stops answering has not recovered. */
-	if (w->access != STORE_NO_RESPONSE || (is_repeated && !w->has_conditions) || w->polls == 0)
+	const bool looks_recovered = w->has_conditions && poll.report.condition_count == 0;
+	if (w->access != STORE_NO_RESPONSE || (is_repeated && !looks_recovered) || w->polls == 0)
 		store_worker_send(w, &poll.report);
 	arena_free(poll.arena);
 	w->polls++;

@@ -156,6 +156,20 @@ class Redis(reader_case.Case):
             wait("condition unresponsive")
         self.assertEqual(int(self.sh("ss -4Hltn sport = 6379").split()[1]), queued + 1)
 
+    def test_an_earlier_condition_does_not_hide_a_hang(self):
+        self.start("--stop-writes-on-bgsave-error no")
+        self.sh("mount -o remount,ro /mnt; redis-cli bgsave")
+        wait = self.watch()
+        wait("condition save-failing")
+        self.cli("client pause 600000")
+        wait("condition unresponsive")
+
+    def test_a_stuck_reader_casts_no_doubt_on_the_server(self):
+        self.start()
+        self.watch()(HEALTHY)
+        self.sh("set -- /run/holter-denied/*.lock; exec 9<$1; flock 9; sleep 600 >/dev/null 2>&1 &")
+        self.assertNotRegex(self.watch()("6379 no-response"), "undecided|unresponsive")
+
     def test_the_password_is_used_only_with_the_setting(self):
         self.start_locked()
         self.configure(PASSWORD)
