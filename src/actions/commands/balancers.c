@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "model/placement/place.h"
+#include "model/sight.h"
 
 /* The processes of one HAProxy start within this many seconds. */
 #define START_SLACK_S 5
@@ -66,12 +67,26 @@ bool balancers_is_in_standby(const struct cluster *cluster, const char *instance
 	return false;
 }
 
+/* Whether Pacemaker runs an HAProxy that does not respond. */
+static bool balancers_is_overdue(const struct cluster *cluster,
+				 const struct snapshot_source *source)
+{
+	const size_t node = cluster_source_node(cluster, source);
+	for (size_t i = 0; node != CLUSTER_NONE && i < cluster->balancer_count; i++) {
+		if (pcmk_is_on(cluster->resources[cluster->balancers[i]].pcmk,
+			       cluster->nodes[node].name))
+			return sight_of(source) == SIGHT_OVERDUE;
+	}
+	return false;
+}
+
 const char *balancers_lost(const struct cluster *cluster, const struct cluster_node *returns)
 {
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
-		if (source->section_kind == SECTION_HAPROXY && source->section != NULL &&
+		if (source->section_kind == SECTION_HAPROXY &&
 		    source->status.state == FETCH_FAILED &&
+		    (source->section != NULL || balancers_is_overdue(cluster, source)) &&
 		    !balancers_restarts_with(cluster, source->instance, returns))
 			return source->instance;
 	}
