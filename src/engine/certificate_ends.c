@@ -26,6 +26,7 @@ struct certificate_source {
 	struct certificates *asked; /* NULL: nothing is under way */
 	struct bytes described; /* the last complete response */
 	struct section *expired; /* NULL: none has */
+	bool is_refused;
 	int64_t next_ms; /* when the next one expires */
 };
 
@@ -38,7 +39,8 @@ static void certificate_ends_find_expired(struct certificate_source *from)
 	if (text->len > 0)
 		machine_read(&machine, MACHINE_CERTIFICATES, text->data, text->len, arena);
 
-	struct expired_certificate *items = arena_array(arena, machine.certificate_count, sizeof(*items));
+	struct expired_certificate *items =
+		arena_array(arena, machine.certificate_count, sizeof(*items));
 	struct expired expired = { items, 0 };
 	from->next_ms = INT64_MAX;
 	for (size_t i = 0; i < machine.certificate_count; i++) {
@@ -46,7 +48,8 @@ static void certificate_ends_find_expired(struct certificate_source *from)
 		if (one->until_ms > clock_wall_ms())
 			from->next_ms = MIN(from->next_ms, one->until_ms);
 		else if (one->until_ms != CLOCK_UNKNOWN)
-			items[expired.count++] = (struct expired_certificate){ one->file, one->until_ms };
+			items[expired.count++] =
+				(struct expired_certificate){ one->file, one->until_ms };
 	}
 
 	section_unref(from->expired);
@@ -64,6 +67,7 @@ static void certificate_ends_answered(void *user)
 {
 	struct certificate_source *from = user;
 	const bool is_late = certificates_are_late(from->asked);
+	from->is_refused = certificates_refusal(from->asked) != NULL;
 	if (certificates_are_whole(from->asked)) {
 		struct bytes *text = certificates_text(from->asked);
 		bytes_done(&from->described);
@@ -71,7 +75,9 @@ static void certificate_ends_answered(void *user)
 		*text = (struct bytes){ 0 };
 	}
 	certificate_ends_find_expired(from);
-	query_set_interval(&from->query, from->expired == NULL ? query_kinds[QUERY_CERTIFICATES].interval_ms : EXPIRED_INTERVAL_MS);
+	query_set_interval(&from->query, from->expired == NULL
+						 ? query_kinds[QUERY_CERTIFICATES].interval_ms
+						 : EXPIRED_INTERVAL_MS);
 	query_end(&from->query, is_late ? "timed out" : NULL, is_late);
 }
 
@@ -175,6 +181,7 @@ static void certificate_ends_publish(void *user, struct snapshot *snapshot)
 			continue;
 		struct snapshot_source *source = &snapshot->sources[from->index];
 		source->owes_certificates = from->query.status.state == FETCH_FAILED;
+		source->hides_certificates = from->is_refused;
 		/* A node that has become passive uses none. */
 		if (from->expired != NULL && source->status.state != FETCH_OFF)
 			source->expired = section_ref(from->expired);

@@ -599,7 +599,8 @@ static void engine_add_sources(struct engine *engine, const struct discovery *di
 	engine_add_survey(engine);
 	bool here = engine_is_asked_here(discovery);
 	if ((!options->once || options->diagnoses) && !engine_is_tapped(engine)) {
-		engine->views = opinions_new(engine->settings, SECTION_OPINION, here, &engine->scheduler);
+		engine->views =
+			opinions_new(engine->settings, SECTION_OPINION, here, &engine->scheduler);
 		engine_add_follow_up(engine, &opinions_follow_up, engine->views);
 	}
 	if (!engine_is_tapped(engine)) {
@@ -798,7 +799,8 @@ static bool engine_counts(const struct engine *engine)
 static bool engine_doubts_views(const struct engine *engine)
 {
 	const struct problems *problems = joiner_problems(engine->joiner);
-	for (size_t i = 0; engine->views != NULL && problems != NULL && i < problems->held_count; i++) {
+	for (size_t i = 0; engine->views != NULL && problems != NULL && i < problems->held_count;
+	     i++) {
 		if (problems->held[i].id == PROBLEM_VIEWS_DIFFER)
 			return true;
 	}
@@ -811,10 +813,12 @@ bool engine_is_in_doubt(const struct engine *engine, bool is_first_look)
 	const struct history *history = joiner_history(engine->joiner);
 	if (cluster == NULL || history == NULL || engine->follower != NULL)
 		return false;
-	if (engine_counts(engine) && (suspicion_of_traffic(history, cluster) || (is_first_look && suspicion_lacks_counts(history, cluster))))
+	if (engine_counts(engine) && (suspicion_of_traffic(history, cluster) ||
+				      (is_first_look && suspicion_lacks_counts(history, cluster))))
 		return true;
 	/* Otherwise an outage would only be reported later. */
-	return joiner_problems(engine->joiner)->verdict != SEVERITY_CRITICAL && (engine_doubts_views(engine) || suspicion_of_stores(cluster));
+	return joiner_problems(engine->joiner)->verdict != SEVERITY_CRITICAL &&
+	       (engine_doubts_views(engine) || suspicion_of_stores(cluster));
 }
 
 /* The hosts report their changes by themselves. */

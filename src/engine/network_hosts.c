@@ -384,8 +384,7 @@ static void network_hosts_follow(void *user, const struct snapshot *snapshot)
 {
 	struct network_hosts *all = user;
 	network_hosts_add_servers(all, snapshot);
-	if (!all->has_nodes && snapshot->cib != NULL &&
-	    snapshot->cib->data.cib->address_count > 0)
+	if (!all->has_nodes && snapshot->cib != NULL && snapshot->cib->data.cib->address_count > 0)
 		network_hosts_add_nodes(all);
 }
 

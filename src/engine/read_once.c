@@ -48,7 +48,7 @@ struct read_once {
 
 /* While the status is in doubt, up to this many more looks follow, at this interval. */
 #define LOOKS_MAX 12
-#define LOOK_MS 1000
+#define LOOK_MS   1000
 
 static void read_once_look_again(void *user)
 {
@@ -81,7 +81,8 @@ static int64_t read_once_pause_ms(const struct read_once *reading)
 static bool read_once_is_in_doubt(const struct read_once *reading)
 {
 	for (size_t i = 0; reading->looks_left > 0 && i < fleet_count(reading->fleet); i++) {
-		if (engine_is_in_doubt(fleet_engine(reading->fleet, i), reading->looks_left == LOOKS_MAX))
+		if (engine_is_in_doubt(fleet_engine(reading->fleet, i),
+				       reading->looks_left == LOOKS_MAX))
 			return true;
 	}
 	return false;
@@ -112,8 +113,7 @@ static void read_once_check_settled(void *user)
 		if (!engine_is_joined(fleet_engine(reading->fleet, i)))
 			return;
 	}
-	if (reading->ready && !read_once_awaits_look(reading) &&
-	    fleet_is_settled(reading->fleet))
+	if (reading->ready && !read_once_awaits_look(reading) && fleet_is_settled(reading->fleet))
 		main_loop_stop(&reading->loop);
 }
 
@@ -216,7 +216,8 @@ struct read_once *read_once_run(const struct settings *settings,
 	reading->arena = arena_new();
 	reading->looks_left = options->counts ? LOOKS_MAX : 0;
 	reading->looked_ms = clock_mono_ms();
-	reading->deadline_ms = options->timeout_ms < 0 ? INT64_MAX : clock_mono_ms() + options->timeout_ms;
+	reading->deadline_ms =
+		options->timeout_ms < 0 ? INT64_MAX : clock_mono_ms() + options->timeout_ms;
 	const struct engine_options engine_options = {
 		.interval_ms = -1,
 		.timeout_ms = options->timeout_ms,

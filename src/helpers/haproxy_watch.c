@@ -267,7 +267,8 @@ void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 		}
 	}
 	if (h->worker != 0)
-		w->renewed = renewals_find(&h->certificates, master.root, loaded_ms, w->scan->arena);
+		w->renewed =
+			renewals_find(&h->certificates, master.root, loaded_ms, w->scan->arena);
 	if (h->worker != 0 && loaded_ms + HOST_SCAN_START_TICK_MS > h->changed_ms) {
 		conf_watch_load(&w->edits, loaded_ms);
 		h->is_judged = true;

@@ -119,7 +119,8 @@ static bool listener_watch_identify(const struct listener *listener, struct aren
 	return true;
 }
 
-static struct names listener_watch_find_full_queues(const struct vec *listeners, struct arena *arena)
+static struct names listener_watch_find_full_queues(const struct vec *listeners,
+						    struct arena *arena)
 {
 	struct vec full = { 0 };
 	VEC_FOREACH (const struct listener, listener, listeners) {

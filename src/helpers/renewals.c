@@ -15,8 +15,8 @@
 #include "parsers/pem.h"
 
 /* The search runs every few seconds. Beyond these limits, a renewal goes unnoticed. */
-#define FILES_MAX 2048
-#define READS_MAX 64
+#define FILES_MAX     2048
+#define READS_MAX     64
 #define FILE_SIZE_MAX ((size_t)1 << 20)
 
 struct renewals_list {
@@ -27,7 +27,8 @@ struct renewals_list {
 };
 
 /* Our path to one of HAProxy's, or NULL. */
-static const char *renewals_locate(const char *root, const char *name, struct arena *arena, struct stat *info)
+static const char *renewals_locate(const char *root, const char *name, struct arena *arena,
+				   struct stat *info)
 {
 	if (name[0] != '/')
 		return NULL;
@@ -39,7 +40,8 @@ static const char *renewals_locate(const char *root, const char *name, struct ar
 /* The kernel's files have no size, and reading one can have an effect. */
 static bool renewals_read(const char *path, const struct stat *info, struct bytes *out)
 {
-	return S_ISREG(info->st_mode) && info->st_size > 0 && (size_t)info->st_size <= FILE_SIZE_MAX && output_read_tail(path, FILE_SIZE_MAX, out);
+	return S_ISREG(info->st_mode) && info->st_size > 0 &&
+	       (size_t)info->st_size <= FILE_SIZE_MAX && output_read_tail(path, FILE_SIZE_MAX, out);
 }
 
 static void renewals_add_file(struct renewals_list *list, const char *name)
@@ -51,7 +53,9 @@ static void renewals_add_file(struct renewals_list *list, const char *name)
 /* `word` is a file or a directory. */
 static void renewals_add_crt(struct renewals_list *list, const char *word)
 {
-	char *name = word[0] == '/' || list->base == NULL ? arena_strdup(list->arena, word) : arena_printf(list->arena, "%s/%s", list->base, word);
+	char *name = word[0] == '/' || list->base == NULL
+			     ? arena_strdup(list->arena, word)
+			     : arena_printf(list->arena, "%s/%s", list->base, word);
 	struct stat info;
 	const char *path = renewals_locate(list->root, name, list->arena, &info);
 	if (path == NULL)
@@ -66,7 +70,8 @@ static void renewals_add_crt(struct renewals_list *list, const char *word)
 	output_glob(arena_printf(list->arena, "%s/*", path), list->arena, &entries);
 	VEC_FOREACH (const char *const, entry, &entries) {
 		if (!text_is_choice(".key|.ocsp|.issuer|.sctl", strrchr(*entry, '.')))
-			renewals_add_file(list, arena_printf(list->arena, "%s/%s", name, basename(*entry)));
+			renewals_add_file(
+				list, arena_printf(list->arena, "%s/%s", name, basename(*entry)));
 	}
 	vec_done(&entries);
 }
@@ -87,7 +92,8 @@ static void renewals_add_crt_list(struct renewals_list *list, const char *name)
 	bytes_done(&text);
 }
 
-struct names renewals_list_files(const struct haproxy_model *model, const char *root, struct arena *arena)
+struct names renewals_list_files(const struct haproxy_model *model, const char *root,
+				 struct arena *arena)
 {
 	struct renewals_list list = { .root = root, .arena = arena };
 	for (size_t i = 0; i < model->line_count; i++) {
@@ -107,12 +113,15 @@ static bool renewals_is_valid(const char *path, const struct stat *info)
 {
 	struct bytes text = { 0 };
 	struct pem_validity validity;
-	const bool is_read = renewals_read(path, info, &text) && pem_read_validity(text.data, text.len, &validity);
+	const bool is_read = renewals_read(path, info, &text) &&
+			     pem_read_validity(text.data, text.len, &validity);
 	bytes_done(&text);
-	return is_read && validity.from_ms <= clock_wall_ms() && clock_wall_ms() < validity.until_ms;
+	return is_read && validity.from_ms <= clock_wall_ms() &&
+	       clock_wall_ms() < validity.until_ms;
 }
 
-struct names renewals_find(const struct names *files, const char *root, int64_t loaded_ms, struct arena *arena)
+struct names renewals_find(const struct names *files, const char *root, int64_t loaded_ms,
+			   struct arena *arena)
 {
 	struct vec renewed = { 0 };
 	for (size_t i = 0, reads = 0; i < files->count && reads < READS_MAX; i++) {

@@ -14,7 +14,9 @@ struct arena;
 struct haproxy_model;
 
 /* The configuration's certificate files, as "show ssl cert" names them; without relative ones. */
-struct names renewals_list_files(const struct haproxy_model *model, const char *root, struct arena *arena);
+struct names renewals_list_files(const struct haproxy_model *model, const char *root,
+				 struct arena *arena);
 
 /* Those that have changed since `loaded_ms`, and are valid now. */
-struct names renewals_find(const struct names *files, const char *root, int64_t loaded_ms, struct arena *arena);
+struct names renewals_find(const struct names *files, const char *root, int64_t loaded_ms,
+			   struct arena *arena);

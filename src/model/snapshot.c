@@ -278,8 +278,9 @@ static bool same_sources(const struct snapshot_source *a, size_t a_count,
 	for (size_t i = 0; i < a_count; i++) {
 		if (!same_answer(&a[i], &b[i], counts) || a[i].host != b[i].host ||
 		    a[i].reader != b[i].reader || a[i].server_states != b[i].server_states ||
-		    a[i].owes_certificates != b[i].owes_certificates || a[i].expired != b[i].expired ||
-		    (!counts && a[i].tables != b[i].tables) ||
+		    a[i].owes_certificates != b[i].owes_certificates ||
+		    a[i].hides_certificates != b[i].hides_certificates ||
+		    a[i].expired != b[i].expired || (!counts && a[i].tables != b[i].tables) ||
 		    !stands_alike(&a[i].status, &b[i].status))
 			return false;
 	}

@@ -210,6 +210,7 @@ struct snapshot_source {
 	struct section *tables; /* the same, where metrics are written */
 	struct section *expired; /* the same, if a certificate has */
 	bool owes_certificates; /* the query for them has timed out */
+	bool hides_certificates; /* its socket's level is too low for that query */
 };
 
 /* Whether a live source has stopped responding: its last request has timed out, or is overdue. */

@@ -8,7 +8,7 @@
 #include "base/clock.h"
 
 #define BEGIN_LINE "-----BEGIN CERTIFICATE-----"
-#define END_LINE "-----END CERTIFICATE-----"
+#define END_LINE   "-----END CERTIFICATE-----"
 
 /* Of the fields before the validity, only the issuer can be long. */
 #define HEAD_SIZE 4096
@@ -29,7 +29,8 @@ struct der {
 
 static void pem_decode(const char *text, const char *end, struct der *der)
 {
-	static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+	static const char digits[] =
+		"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 	unsigned pending = 0;
 	for (unsigned bits = 0; text < end && der->len < HEAD_SIZE; text++) {
 		const char *digit = memchr(digits, *text, sizeof(digits) - 1);
@@ -88,7 +89,8 @@ static bool pem_read_year(struct der *der, int *year)
 		*year += *year < 50 ? 2000 : 1900;
 		return true;
 	}
-	if (pem_enter(der, DER_GENERALIZED_TIME) != strlen("YYYYMMDDhhmmssZ") || !pem_read_pair(der, 19, 99, &century) || !pem_read_pair(der, 0, 99, year))
+	if (pem_enter(der, DER_GENERALIZED_TIME) != strlen("YYYYMMDDhhmmssZ") ||
+	    !pem_read_pair(der, 19, 99, &century) || !pem_read_pair(der, 0, 99, year))
 		return false;
 	*year += century * 100;
 	return true;
@@ -96,11 +98,15 @@ static bool pem_read_year(struct der *der, int *year)
 
 static bool pem_read_time(struct der *der, int64_t *ms)
 {
-	struct { int year, month, day, hour, minute, second; } t;
-	if (!pem_read_year(der, &t.year) || !pem_read_pair(der, 1, 12, &t.month) || !pem_read_pair(der, 1, 31, &t.day) ||
-	    !pem_read_pair(der, 0, 23, &t.hour) || !pem_read_pair(der, 0, 59, &t.minute) || !pem_read_pair(der, 0, 59, &t.second))
+	struct {
+		int year, month, day, hour, minute, second;
+	} t;
+	if (!pem_read_year(der, &t.year) || !pem_read_pair(der, 1, 12, &t.month) ||
+	    !pem_read_pair(der, 1, 31, &t.day) || !pem_read_pair(der, 0, 23, &t.hour) ||
+	    !pem_read_pair(der, 0, 59, &t.minute) || !pem_read_pair(der, 0, 59, &t.second))
 		return false;
-	*ms = clock_days_since_epoch(t.year, t.month, t.day) * CLOCK_DAY_MS + t.hour * CLOCK_HOUR_MS + t.minute * CLOCK_MINUTE_MS + t.second * CLOCK_SECOND_MS;
+	*ms = clock_days_since_epoch(t.year, t.month, t.day) * CLOCK_DAY_MS +
+	      t.hour * CLOCK_HOUR_MS + t.minute * CLOCK_MINUTE_MS + t.second * CLOCK_SECOND_MS;
 	return der->at < der->len && der->bytes[der->at++] == 'Z';
 }
 
@@ -127,5 +133,6 @@ bool pem_read_validity(const char *text, size_t len, struct pem_validity *out)
 		return false;
 	struct der der = { .len = 0 };
 	pem_decode(begin, end, &der);
-	return pem_find_validity(&der) && pem_read_time(&der, &out->from_ms) && pem_read_time(&der, &out->until_ms);
+	return pem_find_validity(&der) && pem_read_time(&der, &out->from_ms) &&
+	       pem_read_time(&der, &out->until_ms);
 }

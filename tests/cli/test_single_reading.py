@@ -58,6 +58,14 @@ class SingleReading(sshd_case.SshdCase):
         said = self.ask("fix", "--preview")
         self.assertEqual(said.count("Step 1 of 1: reload HAProxy on localhost, where the file is already renewed"), 3, said)
 
+    def test_certificates_that_the_socket_hides_are_not_checked(self):
+        self.need("openssl")
+        self.issue("site.pem", 0)
+        self.put("/etc/haproxy/haproxy.cfg", f"{HEAD.replace('level admin', 'level user')}{WEB} bind 127.0.0.1:443 ssl crt {self.folder.name}/site.pem\n")
+        self.boot()
+        subprocess.run(["openssl", "s_client", "-connect", "127.0.0.1:443"], stdin=subprocess.DEVNULL, capture_output=True, check=True)
+        self.assertIn("certificates not checked", self.ask("check"))
+
     def request(self, path):
         client = socket.create_connection(("127.0.0.1", 80))
         self.addCleanup(client.close)

@@ -38,7 +38,8 @@ static void the_dates_are_those_of_openssl(UNUSED void **state)
 static void other_blocks_and_line_ends_do_not_matter(UNUSED void **state)
 {
 	struct bytes text = { 0 };
-	bytes_append_string(&text, "-----BEGIN DH PARAMETERS-----\nMAA=\n-----END DH PARAMETERS-----\n");
+	bytes_append_string(&text,
+			    "-----BEGIN DH PARAMETERS-----\nMAA=\n-----END DH PARAMETERS-----\n");
 	for (const char *c = certificate; *c != '\0'; c++)
 		bytes_printf(&text, "%s%c", *c == '\n' ? "\r" : "", *c);
 	assert_validity(text.data);
@@ -65,7 +66,8 @@ static void damage_gives_a_refusal_or_possible_dates(UNUSED void **state)
 			text[at] = (char)(rand_r(&seed) % 128);
 		}
 		if (pem_read_validity(text, sizeof(text), &validity))
-			assert_true(validity.from_ms < CLOCK_END_MS && validity.until_ms < CLOCK_END_MS);
+			assert_true(validity.from_ms < CLOCK_END_MS &&
+				    validity.until_ms < CLOCK_END_MS);
 		else
 			refusals++;
 	}

@@ -180,12 +180,14 @@ void remedy_for_expired_certificate(struct remedy_finder *f)
 		if (!balancers_has_expired(source, file))
 			continue;
 		const struct network_host *host = network_find_host(f->cluster, source->instance);
-		if (host == NULL || !text_is_among(host->facts->renewed.items, host->facts->renewed.count, file)) {
+		if (host == NULL ||
+		    !text_is_among(host->facts->renewed.items, host->facts->renewed.count, file)) {
 			needs_renewal = true;
 			continue;
 		}
 		struct remedy_step *step = remedy_do(f, DO_HAPROXY_RELOAD, host->name);
-		step->text = remedy_text(f, "reload HAProxy on %s, where the file is already renewed", host->name);
+		step->text = remedy_text(
+			f, "reload HAProxy on %s, where the file is already renewed", host->name);
 		has_reload = true;
 	}
 	if (needs_renewal || !has_reload)

@@ -7,7 +7,8 @@
 #include "diagnosis/rules/list.h"
 #include "model/expired.h"
 
-static void expiry_add(struct rule_context *ctx, const char *instance, const struct expired_certificate *certificate)
+static void expiry_add(struct rule_context *ctx, const char *instance,
+		       const struct expired_certificate *certificate)
 {
 	struct problem *p = rules_add(ctx, THING_CERTIFICATE, rules_words(ctx, certificate->file));
 	if (p == NULL)
@@ -32,6 +33,7 @@ void rule_certificate_expired(struct rule_context *ctx)
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct section *section = snapshot->sources[i].expired;
 		for (size_t k = 0; section != NULL && k < section->data.expired->count; k++)
-			expiry_add(ctx, snapshot->sources[i].instance, &section->data.expired->items[k]);
+			expiry_add(ctx, snapshot->sources[i].instance,
+				   &section->data.expired->items[k]);
 	}
 }

@@ -120,8 +120,9 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 #define HOSTS_NAMED 3
 
 static const char *const part_names[UNCHECKED_PART_COUNT] = {
-	"Pacemaker",     "corosync", "HAProxy",         "file systems", "keepalived", "haproxy.cfg",
-	"open requests", "standbys", "database writes", "units",        "RabbitMQ",   "replication"
+	"Pacemaker",   "corosync",      "HAProxy",     "file systems",    "keepalived",
+	"haproxy.cfg", "open requests", "standbys",    "database writes", "units",
+	"RabbitMQ",    "replication",   "certificates"
 };
 
 /* Whether unread_describe() says all that there is to say about a part. */

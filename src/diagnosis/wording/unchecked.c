@@ -130,13 +130,15 @@ static void unchecked_find_stores(const struct cluster *cluster, struct unchecke
 {
 	unchecked_find_unreported(cluster, found->parts);
 	REPORTS_FOREACH (store, cluster) {
-		if (store.report->access == STORE_CHECKED)
+		const bool is_read = store.report->access == STORE_CHECKED;
+		if (is_read && !store.report->is_undecided)
 			continue;
 		const bool is_broker = profile_of_name(store.report->profile) ==
 				       profile_of_unit("rabbitmq-server");
 		const enum unchecked_part part = is_broker ? UNCHECKED_RABBITMQ : UNCHECKED_WRITES;
-		if (!found->parts[part])
-			found->parts[part] = found->has_reason[part] = true;
+		if (!found->parts[part] || is_read)
+			found->has_reason[part] = !is_read;
+		found->parts[part] = true;
 	}
 }
 
@@ -173,6 +175,18 @@ static bool unchecked_has_replication(const struct cluster *cluster)
 	return false;
 }
 
+/* Whether an HAProxy has had TLS connections, and does not list its certificates. */
+static bool unchecked_has_certificates(const struct snapshot *snapshot)
+{
+	const struct haproxy *haproxy;
+	for (size_t i = 0; (haproxy = snapshot_haproxy(snapshot, &i)) != NULL; i++) {
+		if (snapshot->sources[i].hides_certificates && haproxy->info != NULL &&
+		    haproxy->info->numbers[HAP_PROCESS_CUMSSLCONNS] > 0)
+			return true;
+	}
+	return false;
+}
+
 struct unchecked unchecked_find(const struct cluster *cluster, const struct problems *problems)
 {
 	struct unchecked found = { .other_haproxies = 0 };
@@ -185,6 +199,7 @@ struct unchecked unchecked_find(const struct cluster *cluster, const struct prob
 	found.parts[UNCHECKED_HAPROXY_CONF] = unchecked_has_draft(cluster);
 	found.parts[UNCHECKED_OPEN_REQUESTS] = problems != NULL && problems->has_open_requests;
 	found.parts[UNCHECKED_STANDBYS] = cluster->has_assumed_standbys;
+	found.parts[UNCHECKED_CERTIFICATES] = unchecked_has_certificates(cluster->snapshot);
 	found.parts[UNCHECKED_REPLICATION] = unchecked_has_replication(cluster);
 	unchecked_find_stores(cluster, &found);
 	found.parts[UNCHECKED_UNITS] =
@@ -203,9 +218,9 @@ size_t unchecked_keys(const struct cluster *cluster, const struct problems *prob
 		      const char *keys[static UNCHECKED_PART_COUNT])
 {
 	static const char *const all[UNCHECKED_PART_COUNT] = {
-		"pacemaker",       "corosync",     "haproxy",       "filesystems",
-		"keepalived",      "haproxy-conf", "open-requests", "standbys",
-		"database-writes", "units",        "rabbitmq",      "replication"
+		"pacemaker",    "corosync",      "haproxy",     "filesystems",     "keepalived",
+		"haproxy-conf", "open-requests", "standbys",    "database-writes", "units",
+		"rabbitmq",     "replication",   "certificates"
 	};
 	const struct unchecked found = unchecked_find(cluster, problems);
 	size_t count = 0;

@@ -24,6 +24,7 @@ enum unchecked_part {
 	UNCHECKED_UNITS, /* and all else that takes the node reader */
 	UNCHECKED_RABBITMQ,
 	UNCHECKED_REPLICATION,
+	UNCHECKED_CERTIFICATES,
 	UNCHECKED_PART_COUNT
 };
 
