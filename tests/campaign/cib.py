@@ -45,11 +45,12 @@ def beside_haproxy(name):
             f'<rsc_order id="haproxy-then-{name}" first="haproxy-clone" then="{name}" kind="Optional"/>')
 
 
-def document(resources, constraints, homes, names=None, properties=None, stickiness=100):
+def document(resources, constraints, homes, names=None, properties=None, stickiness=100, standby=()):
     """`homes` has the node that a resource starts on. Stickiness is higher, so it does not fail back. `names` is as in a Scene."""
     names = names or dict(zip(NODES, NODES))
     properties = {"cluster-name": "lab", "stonith-enabled": "true", "dc-deadtime": "2s", **(properties or {})}
-    nodes = "".join(f'<node id="{node[-1]}" uname="{names[node]}"/>' for node in NODES)
+    modes = {node: attributes("instance_attributes", node, {"standby": "on"}) for node in standby}
+    nodes = "".join(f'<node id="{node[-1]}" uname="{names[node]}">{modes.get(node, "")}</node>' for node in NODES)
     targets = {"pcmk_host_list": " ".join(names.values()), "pcmk_host_check": "static-list"}
     if renamed := [f"{name}:{node}" for node, name in names.items() if name != node]:
         targets["pcmk_host_map"] = ";".join(renamed)

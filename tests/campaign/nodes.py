@@ -15,6 +15,7 @@ import time
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 NODES = ("node1", "node2", "node3")
+OUTSIDE = "node4"  # where a site has servers that are not on its cluster
 ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C.UTF-8", "TZ": "UTC", "HOME": "/root"}
 CACHE = os.environ.get("HOLTER_CAMPAIGN_CACHE", "/var/cache/holter-campaign")
 OBSERVER = "10.77.0.252"  # the source address of a scene's own checks, which still work while the jump host is cut off
@@ -151,6 +152,10 @@ class Lab:
             prepend(path, text)
         for path in f"{self.directory}/ssh/known_hosts", f"/proc/{self.jump.pid}/root/root/.ssh/known_hosts":
             prepend(path, "".join(f"{name}," for name in text.split()))
+
+    def add_address(self, address, link):
+        """Gives the clients and the jump host an IPv6 address."""
+        subprocess.run(self.on_jump("ip", "address", "add", f"{address}/64", "dev", f"br{link}", "nodad"), env=ENVIRONMENT, check=True)
 
     def add_sudoer(self, user):
         """Before the nodes boot. The first such user becomes the default of ssh on the jump host."""

@@ -45,11 +45,13 @@ class Scene:
     database_login = False  # only where `holter doctor` prints that setting
     vip = VIP  # its node is {front}
     vip_home = "node1"  # without Pacemaker: where it is before each case, or None
-    balancers = NODES  # where HAProxy runs
+    balancers = NODES  # where HAProxy can run
     socket = "/run/haproxy/admin.sock"  # empty: there is none, and `defects` must check the servers
     pacemaker = True
     fencing = True
     homes = {}  # Pacemaker resource: the node that it runs on before each case
+    standby = ()  # the nodes that are always in standby
+    stopped = 0  # how many instances that leaves stopped
     promoted = 0  # how many instances are promoted
     words = {}  # what the placeholders of the fault table stand for
     bans = ""  # a pattern for the IDs of those that the healthy CIB has
@@ -81,6 +83,10 @@ class Scene:
 
     def name_of(self, node):
         return self.names.get(node, node)
+
+    def active_balancers(self, lab):
+        """Where HAProxy should be running now."""
+        return self.balancers
 
     def socket_of(self, node):
         return self.socket

@@ -96,7 +96,7 @@ class Stage:
             units = self.scene.units(node)
             states = self.lab.attempt(node, f"exec systemctl is-active {' '.join(units)}", 3).stdout.split() or ["unknown"] * len(units)
             found += [f"{unit} on {node} is {state}" for unit, state in zip(units, states) if state != "active"]
-            found += self.haproxy_defects(node) if node in self.scene.balancers and self.scene.socket else []
+            found += self.haproxy_defects(node) if node in self.scene.active_balancers(self.lab) and self.scene.socket else []
         return found + (self.pacemaker_defects() if self.scene.pacemaker else []) + self.scene.defects(self.lab)
 
     def haproxy_defects(self, node):
@@ -115,6 +115,11 @@ class Stage:
                 found.append(f"{OVERRIDE}{name} has weight 0")
         return found
 
+    def modes(self, node):
+        """Those of a node in crm_mon's XML that the healthy scene does not have."""
+        modes = ("maintenance",) if node.get("name") in map(self.scene.name_of, self.scene.standby) else ("standby", "maintenance")
+        return [mode for mode in modes if node.get(mode) == "true"]
+
     def pacemaker_defects(self):
         _, status = self.status()
         if status is None:
@@ -124,10 +129,12 @@ class Stage:
         found = [f"{OVERRIDE}{name}" for name, value in normal.items() if options.get(name, value) != value]
         found += [f"{OVERRIDE}{ban.get('id')}" for ban in status.iterfind("bans/ban") if not re.fullmatch(self.scene.bans, ban.get("id"))]
         for node in status.iterfind("nodes/node"):
-            found += [f"{OVERRIDE}{node.get('name')} is in {mode}" for mode in ("standby", "maintenance") if node.get(mode) == "true"]
+            found += [f"{OVERRIDE}{node.get('name')} is in {mode}" for mode in self.modes(node)]
             found += [f"{node.get('name')} is offline"] if node.get("online") != "true" else []
         # A clone with fewer instances than nodes can list the probe of another node as a stopped orphan.
         resources = [item for item in status.iterfind("resources//resource") if (item.get("orphaned"), item.get("active")) != ("true", "false")]
+        if sum(resource.get("role") == "Stopped" for resource in resources) == self.scene.stopped:
+            resources = [resource for resource in resources if resource.get("role") != "Stopped"]
         for resource in resources:
             if resource.get("role") not in ("Started", "Promoted", "Unpromoted") or resource.get("failed") == "true" or resource.get("pending"):
                 found.append(f"{resource.get('id')} is not running")
@@ -205,7 +212,7 @@ class Stage:
         script = [f"cibadmin --replace --scope={name} --xml-text {shlex.quote(self.sections[name])}"
                   for name, text in self.read_sections(node).items() if text != self.sections[name]]
         script += [f"crm_attribute --node={each.get('name')} --name={mode} --delete"
-                   for each in status.iterfind("nodes/node") for mode in ("standby", "maintenance") if each.get(mode) == "true"]
+                   for each in status.iterfind("nodes/node") for mode in self.modes(each)]
         self.lab.run(node, "\n".join(script))
 
     def settle(self, seconds, homes):

@@ -19,6 +19,8 @@ from cli_case import SOURCE
 sys.path.insert(0, f"{SOURCE}/tests/campaign")
 from generated import checks, plan  # noqa: E402
 from generated.plan import NODES, Daemon, Kill, Plan, Service, Vip  # noqa: E402
+from routes import Reading  # noqa: E402
+from verdicts import State  # noqa: E402
 
 PLANS = [plan.of(seed) for seed in range(1, 21)]
 VIP = Vip("door", "10.77.0.100", 0, "node1")
@@ -79,6 +81,12 @@ class Plans(unittest.TestCase):
         self.assertTrue(any(one.daemon is other.daemon for one, other in pairs))
         self.assertTrue(any(one.server_port == other.server_port for one, other in pairs))
 
+    def test_twenty_seeds_have_passive_and_standby_nodes_ipv6_and_outside_servers(self):
+        self.assertEqual({site.haproxy.shape for site in PLANS}, {"fixed", "clone", "single", "group"})
+        self.assertTrue(any(site.haproxy.standby in site.haproxy.names for site in PLANS))
+        self.assertTrue(any(":" in vip.address for site in PLANS for vip in site.vips))
+        self.assertTrue(any(each.home not in NODES for site in PLANS for each in site.applications))
+
     def test_some_seed_takes_haproxy_from_under_an_untied_vip(self):
         self.assertTrue(any(plan.Action("ban", site.haproxy.top, vip.name) in site.actions for site in PLANS for vip in site.vips if not vip.is_tied))
 
@@ -118,6 +126,24 @@ class Healthy(unittest.TestCase):
                                       (SITE, problem("backend-margin", "mail"), False), (SITE, problem("backend-margin", "shop"), True),
                                       (SITE, problem("source-failed", "ash", "unknown"), True), (SITE, problem("backend-unused", "shop", "info"), False)):
             self.assertEqual(bool(checks.alarm_errors(site, {"cluster": cluster(), "problems": [shown]})), is_false, shown)
+
+
+class Routes(unittest.TestCase):
+    def test_a_healthy_site_warns_only_of_a_hazard_and_then_by_each_command(self):
+        def errors(running, cold, *problems):
+            readings = Reading("sent", "serve", running, "", "", list(problems)), Reading("sent", "check", cold, "", "")
+            return len(checks.route_errors(SITE, list(map(dataclasses.asdict, readings))))
+
+        hazard, false = problem("vip-untied", "door"), problem("source-failed", "elm")
+        self.assertEqual([errors("ok", "ok"), errors("warning", "warning", hazard)], [0, 0])
+        self.assertEqual([errors("ok", "warning"), errors("warning", "ok", hazard), errors("warning", "warning", hazard, false)], [1, 1, 2])
+
+    def test_only_a_blind_route_that_names_the_part_may_be_calmer(self):
+        state = State("any", "warning", [], {"passive": "haproxy"})
+        for route, status, unseen, is_right in (("sent", "warning", "", True), ("passive", "ok", "HAProxy", True), ("passive", "ok", "corosync", False),
+                                                ("sent", "ok", "HAProxy", False), ("passive", "critical", "HAProxy", False),
+                                                ("passive", "none", "HAProxy", False)):
+            self.assertEqual(state.is_right(Reading(route, "check", status, unseen, "")), is_right, (route, status, unseen))
 
 
 class Kills(unittest.TestCase):

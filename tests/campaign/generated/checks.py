@@ -30,7 +30,7 @@ def listed(label: str, names: set[str]) -> list[str]:
 
 def words_of(text: str) -> set[str]:
     """Addresses, and the parts of names."""
-    return set(re.findall(r"\d+(?:\.\d+){3}|[a-z0-9]+", text.lower()))
+    return set(re.findall(r"\d+(?:\.\d+){3}|2001:db8:77::\d+|[a-z0-9]+", text.lower()))
 
 
 def label_of(problem: Json) -> str:
@@ -63,7 +63,7 @@ def is_hazard(plan: Plan, problem: Json) -> bool:
         return any(subject & {vip.name, vip.address} for vip in plan.vips if not vip.is_tied)
     lone = [service for service in plan.services if len(service.daemon.names) == 1]
     if problem["code"] == "node-loss-not-survived":
-        return any(plan.hostnames[service.daemon.home].partition(".")[0] in subject for service in lone)
+        return any(plan.hostnames[service.daemon.home].partition(".")[0] in subject for service in lone if service.daemon.home in plan.hostnames)
     return problem["code"] == "backend-margin" and any(subject & service.aliases for service in lone)
 
 
@@ -71,6 +71,14 @@ def alarm_errors(plan: Plan, healthy: Json) -> list[str]:
     errors = listed("false alarms", {label_of(each) for each in healthy["problems"] if each["severity"] != "info" and not is_hazard(plan, each)})
     errors += listed("shown as down", {hop["name"] for hop in healthy["cluster"]["path"] if hop["kind"] == "service" and hop["state"] == "down"})
     return errors + (["the state is unknown"] if healthy["cluster"]["state"] == "unknown" else [])
+
+
+def route_errors(plan: Plan, readings: list[Json]) -> list[str]:
+    """Each reading is OK. If a route's running holter warns only of planned hazards, all of its commands must warn."""
+    alarms = {each["route"]: [problem for problem in each["problems"] if problem["severity"] != "info"] for each in readings if each["command"] == "serve"}
+    warned = {route for route, problems in alarms.items() if problems and all(is_hazard(plan, problem) for problem in problems)}
+    return [f"{each['route']} {each['command']} is {each['status']}: {each['output']}" for each in readings
+            if each["status"] != ("warning" if each["route"] in warned else "ok")]
 
 
 def is_about_kill(plan: Plan, cluster: Json, problem: Json) -> bool:
@@ -144,6 +152,8 @@ def of(plan: Plan, record: Json) -> list[Result]:
     results = []
     if healthy := record.get("healthy"):
         results += [Result("links", link_errors(plan, healthy["cluster"])), Result("no false alarm", alarm_errors(plan, healthy))]
+    if readings := record.get("routes"):
+        results.append(Result(f"routes ({sum(each['status'] == 'ok' for each in readings)} of {len(readings)} OK)", route_errors(plan, readings)))
     if "kill" in record:
         daemon, node = plan.kill.daemon, plan.kill.node
         results.append(Result(f"kill {daemon.program} {daemon.names[node]} on {plan.hostnames[node]}", kill_errors(plan, record["healthy"], record["kill"])))

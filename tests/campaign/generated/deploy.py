@@ -9,10 +9,10 @@ import socket
 import cib
 import clients
 import pcs
-from generated.plan import CONTAINERS, NODES, Daemon, Plan, Service, Vip
-from nodes import Lab
+from generated.plan import CONTAINERS, NODES, Daemon, Plan, Service, Vip, address_on
+from nodes import OUTSIDE, Lab
 from scenes import CLUSTER, unit
-from sites import Site
+from sites import NO_LOGIN, Site
 from sites._balancers import UNINSTALL
 
 GAP_S = 1.5  # the least time that something is away when it moves or restarts
@@ -138,7 +138,7 @@ def config_of(plan: Plan, daemon: Daemon, node: str) -> str:
 
 
 def vip_xml(vip: Vip) -> str:
-    parameters = {"ip": vip.address, "cidr_netmask": 24, "nic": f"eth{vip.network}", "arp_count": 2}
+    parameters = {"ip": vip.address, "cidr_netmask": 64 if ":" in vip.address else 24, "nic": f"eth{vip.network}", "arp_count": 2}
     return cib.primitive(vip.name, "ocf:heartbeat:IPaddr2", parameters, LATE_MONITOR_S, 60, start_delay=GAP_S)
 
 
@@ -155,22 +155,26 @@ def primitive_xml(plan: Plan, daemon: Daemon) -> str:
 
 def resource_xml(plan: Plan, daemon: Daemon) -> str:
     if daemon.runner == "bundle":
-        return (f'<bundle id="{daemon.top}"><podman image="{IMAGE}" replicas="{len(daemon.nodes)}" network="host" '
+        return (f'<bundle id="{daemon.top}"><podman image="{IMAGE}" replicas="{1 if daemon.moves else len(daemon.names)}" network="host" '
                 f'options="{volumes_of(plan, daemon)}" run-command="{command_of(daemon)}"/></bundle>')
     xml = primitive_xml(plan, daemon)
+    if daemon.group and daemon is plan.haproxy:
+        return cib.group(daemon.group, *map(vip_xml, plan.vips), xml)
     if daemon.group:
         xml = cib.group(daemon.group, vip_xml(daemon.vip) if daemon.vip else cib.primitive(daemon.companion, "ocf:pacemaker:Dummy", {}, LATE_MONITOR_S), xml)
-    return xml if daemon.moves else cib.clone(daemon.top, xml, {"interleave": "true", "clone-max": len(daemon.nodes), "migration-threshold": 1})
+    return xml if daemon.moves else cib.clone(daemon.top, xml, {"interleave": "true", "clone-max": len(daemon.names), "migration-threshold": 1})
 
 
 def cib_xml(plan: Plan, homes: dict[str, str]) -> str:
-    confined = [vip.name for vip in plan.vips] + ([plan.haproxy.top] if plan.haproxy.top else [])
+    vips = [] if plan.haproxy.group else plan.vips
+    confined = [vip.name for vip in vips] + ([plan.haproxy.top] if plan.haproxy.top else [])
     constraints = [f'rsc_location rsc="{name}" node="{plan.hostnames[node]}" score="-INFINITY"'
                    for name in confined for node in NODES if node not in plan.haproxy.names]
-    constraints += [f'rsc_colocation rsc="{vip.name}" with-rsc="{plan.haproxy.top}" score="INFINITY"' for vip in plan.vips if vip.is_tied]
+    constraints += [f'rsc_colocation rsc="{vip.name}" with-rsc="{plan.haproxy.top}" score="INFINITY"' for vip in vips if vip.is_tied]
     constraints += [f'rsc_order first="{daemon.after}" then="{daemon.top}"' for daemon in plan.applications if daemon.after]
-    resources = [*map(vip_xml, plan.vips), *(resource_xml(plan, daemon) for daemon in plan.daemons if daemon.top)]
-    return cib.document(resources, [f'<{text} id="rule{number}"/>' for number, text in enumerate(constraints)], homes, plan.hostnames, cib.UNTHROTTLED)
+    resources = [*map(vip_xml, vips), *(resource_xml(plan, daemon) for daemon in plan.daemons if daemon.top)]
+    return cib.document(resources, [f'<{text} id="rule{number}"/>' for number, text in enumerate(constraints)], homes, plan.hostnames, cib.UNTHROTTLED,
+                        standby=plan.standby.split())
 
 
 class Generated(Site):
@@ -181,7 +185,10 @@ class Generated(Site):
     def __init__(self, plan: Plan) -> None:
         self.plan, self.names, self.balancers, self.pacemaker = plan, plan.hostnames, tuple(plan.haproxy.names), not plan.keepalived
         self.vip = plan.vips[0].address
-        self.homes = {**{vip.name: vip.home for vip in plan.vips}, **{daemon.top: daemon.home for daemon in plan.applications if daemon.moves}}
+        self.homes = {**{vip.name: vip.home for vip in plan.vips}, **{daemon.top: daemon.home for daemon in plan.daemons if daemon.moves}}
+        self.nodes = (*NODES, OUTSIDE) if self.daemons(OUTSIDE) else NODES
+        self.standby = plan.standby.split()
+        self.stopped = sum(2 if daemon.group else 1 for daemon in plan.daemons if not daemon.moves and daemon.standby in daemon.names)
         self.services = tuple(clients.Service(f"{service.name}@{address}", address, service.port, request, interval=0.15, timeout=10)
                               for service in plan.services for address in service.addresses)
 
@@ -195,7 +202,14 @@ class Generated(Site):
 
     def units(self, node: str) -> list[str]:
         image = ["image"] if any(daemon.runner in CONTAINERS for daemon in self.daemons(node)) else []
-        return [*image, *(CLUSTER if self.pacemaker else ()), *(daemon.names[node] for daemon in self.daemons(node) if not daemon.top)]
+        return [*image, *(CLUSTER if self.pacemaker and node != OUTSIDE else ()), *(daemon.names[node] for daemon in self.daemons(node) if not daemon.top)]
+
+    def active_balancers(self, lab: Lab) -> list[str]:
+        return lab.holders(self.vip) if self.plan.haproxy.moves else self.plan.haproxy.nodes
+
+    def install_data(self, lab: Lab) -> None:
+        if self.plan.has_ipv6:
+            lab.add_address(address_on(1, 254, True), 1)
 
     def socket_of(self, node: str) -> str:
         return self.plan.sockets[node]
@@ -206,6 +220,10 @@ class Generated(Site):
         script += "".join(f"ln -s ../{''.join(name.partition('@')[:2])}.service {wanted}/{name}.service\n" for name in self.units(node) if name not in CLUSTER)
         if not any(daemon.config == "/etc/haproxy/haproxy.cfg" for daemon in self.daemons(node)):
             script += "rm -f /etc/haproxy/haproxy.cfg\n"
+        if self.plan.has_ipv6:
+            script += f"ip address add {address_on(1, node[-1], True)}/64 dev eth1 nodad\n"
+        if node == OUTSIDE:
+            return script + NO_LOGIN
         if not self.pacemaker:
             return script + UNINSTALL.replace(",podman", "")
         return script + "chmod -R +x /srv/agents /etc/init.d\nmount --bind /srv/agents /usr/lib/ocf/resource.d/holter\n"
@@ -223,7 +241,8 @@ class Generated(Site):
         return files
 
     def may_be_down(self, row: dict[str, str]) -> bool:
-        return row["svname"] != "BACKEND" and any(row["pxname"] in each.aliases and each.daemon.moves for each in self.plan.services)
+        return any(row["svname"] == name and (each.daemon.moves or node == each.daemon.standby)
+                   for each in self.plan.services for servers in each.servers.values() for node, name in servers.items())
 
     def defects(self, lab: Lab) -> list[str]:
         return [f"{vip.address} is not on {vip.home}" for vip in self.plan.vips if not self.pacemaker and lab.holders(vip.address) != [vip.home]]

@@ -7,6 +7,7 @@ import itertools
 from typing import Any, Optional
 
 from generated.plan import CONTAINERS, Daemon, Plan
+from nodes import OUTSIDE
 
 Json = dict[str, Any]
 
@@ -24,11 +25,12 @@ def owner_of(daemon: Daemon, node: str) -> str:
 
 
 def planned(plan: Plan) -> set[str]:
-    links = {f"HAProxy on {node} is {owner_of(plan.haproxy, node)}" for node in plan.haproxy.names}
+    links = {f"HAProxy on {node} is {owner_of(plan.haproxy, node)}" for node in plan.haproxy.nodes}
     for service in plan.services:
-        links |= {f"{address} leads to {name}" for address in service.addresses for name in service.backends.values()}
-        links |= {f"{one} is {other}" for one, other in itertools.combinations(sorted(set(service.backends.values())), 2)}
-        for balancer, node in itertools.product(service.backends, service.daemon.nodes):
+        backends = {node: name for node, name in service.backends.items() if node in plan.haproxy.nodes}
+        links |= {f"{address} leads to {name}" for address in service.addresses for name in backends.values()}
+        links |= {f"{one} is {other}" for one, other in itertools.combinations(sorted(set(backends.values())), 2)}
+        for balancer, node in itertools.product(backends, set(service.daemon.nodes) - {OUTSIDE}):
             links.add(f"{balancer}'s {service.backends[balancer]}/{service.servers[balancer][node]} is {owner_of(service.daemon, node)} on {node}")
     return links
 
@@ -69,12 +71,18 @@ def is_idle(plan: Plan, server: Json) -> bool:
                for service in plan.services for servers in service.servers.values() for node, name in servers.items())
 
 
+def is_outside(plan: Plan, server: Json) -> bool:
+    """Whether it is outside the cluster, and holter claims to know nothing about it."""
+    names = {servers.get(OUTSIDE) for service in plan.services for servers in service.servers.values()}
+    return server["server"] in names and found_owner(server) == "unknown" and node_of(plan, server["host"]) not in plan.hostnames
+
+
 def found(plan: Plan, cluster: Json) -> set[str]:
     inventory = cluster.get("inventory") or {"servers": [], "instances": []}
     balancers = {each["instance"]: node_of(plan, each["host"]) for each in inventory["instances"]}
     links = found_routes(plan, cluster["path"])
     links |= {f"HAProxy on {balancers[each['instance']]} is {found_owner(each)}" for each in inventory["instances"]}
     links |= {f"{balancers.get(each['instance'])}'s {each['backend']}/{each['server']} is {found_owner(each)} on {node_of(plan, each['host'])}"
-              for each in inventory["servers"] if not is_idle(plan, each)}
+              for each in inventory["servers"] if not is_idle(plan, each) and not is_outside(plan, each)}
     return links | {f"{one['backend']} is {other['backend']}" for one, other in itertools.permutations(inventory["servers"], 2)
                     if one["service"] == other["service"] and one["backend"] < other["backend"]}

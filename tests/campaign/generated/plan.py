@@ -7,7 +7,8 @@ import dataclasses
 import random
 from typing import Literal, Optional
 
-NODES = ("node1", "node2", "node3")
+from nodes import NODES, OUTSIDE
+
 WILDCARDS = ("0.0.0.0", "::")
 ByNode = dict[str, str]
 # How a daemon is started. `agent` is an OCF agent whose daemon inherits its environment; `anything` clears that, and has a pid file.
@@ -19,13 +20,18 @@ CONTAINERS = ("container", "podman", "bundle")
 Shape = Literal["fixed", "clone", "cloned-group", "single", "group"]
 
 
+def address_on(network: int, host: object, has_ipv6: bool) -> str:
+    """A site with IPv6 uses it for the VIPs and servers of its second network."""
+    return f"2001:db8:77::{host}" if network and has_ipv6 else f"10.77.{network}.{host}"
+
+
 @dataclasses.dataclass
 class Vip:
     name: str  # of its resource or VRRP instance
     address: str
     network: int
     home: str
-    is_tied: bool = False  # a colocation or a track_script keeps it with a running HAProxy
+    is_tied: bool = False  # a group, a colocation or a track_script keeps it with a running HAProxy
 
 
 @dataclasses.dataclass
@@ -42,6 +48,7 @@ class Daemon:
     top: str = ""  # the outermost resource
     after: str = ""  # the `top` that it is ordered after
     vip: Optional[Vip] = None
+    standby: str = ""  # the node that is in standby, if Pacemaker manages the daemon
 
     @property
     def moves(self) -> bool:
@@ -50,7 +57,7 @@ class Daemon:
     @property
     def nodes(self) -> list[str]:
         """Where it runs at first."""
-        return [self.home] if self.moves else list(self.names)
+        return [self.home] if self.moves else [node for node in self.names if node != self.standby]
 
     @property
     def resources(self) -> set[str]:
@@ -71,9 +78,10 @@ class Service:
     frontends: ByNode
     backends: ByNode  # with its frontend's name, it is a `listen` section
     servers: dict[str, ByNode]  # by HAProxy, then by the server's node
+    has_ipv6: bool = False
 
     def server_address(self, node: str) -> str:
-        return self.daemon.vip.address if self.daemon.vip else f"10.77.{self.network}.{node[-1]}"
+        return self.daemon.vip.address if self.daemon.vip else address_on(self.network, node[-1], self.has_ipv6)
 
     @property
     def aliases(self) -> set[str]:
@@ -113,6 +121,8 @@ class Plan:
     services: list[Service]
     kill: Kill
     actions: list[Action]
+    standby: str = ""
+    has_ipv6: bool = False
 
     @property
     def daemons(self) -> list[Daemon]:
@@ -123,9 +133,10 @@ class Plan:
         return self.vips + [daemon.vip for daemon in self.applications if daemon.vip]
 
     def summary(self) -> str:
-        kinds = ", ".join(f"{daemon.runner} {daemon.shape}" for daemon in self.applications)
+        kinds = ", ".join("outside" if daemon.home == OUTSIDE else f"{daemon.runner} {daemon.shape}" for daemon in self.applications)
         vips = ", ".join("tied" if vip.is_tied else "untied" for vip in self.vips)
-        return f"{'keepalived' if self.keepalived else 'Pacemaker'}; HAProxy: {self.haproxy.runner}, level {self.level}; VIPs: {vips}; daemons: {kinds}"
+        site = ("keepalived" if self.keepalived else "Pacemaker") + ", standby" * bool(self.standby) + ", IPv6" * self.has_ipv6
+        return f"{site}; HAProxy: {self.haproxy.runner} {self.haproxy.shape}, level {self.level}; VIPs: {vips}; daemons: {kinds}"
 
 
 class Generator:
@@ -137,7 +148,13 @@ class Generator:
         self.has_pacemaker = seed % 4 != 0  # so that every batch has both kinds
         self.names_differ, self.has_wildcard_frontends = self.chance(0.6), self.chance(0.4)
         self.balancers = sorted(self.random.sample(NODES, self.random.choice((2, 3, 3))))
-        self.has_container = False
+        self.has_container, self.has_ipv6 = False, self.chance(0.4)
+        self.wildcards = ("::",) if self.has_ipv6 else WILDCARDS
+        spare = [node for node in NODES if len(set(self.balancers) - {node}) > 1]
+        self.standby = self.random.choice(spare) if self.has_pacemaker and self.chance(0.35) else ""
+
+    def home(self, nodes: list[str]) -> str:
+        return self.random.choice([node for node in nodes if node != self.standby] or nodes)
 
     def chance(self, probability: float) -> bool:
         return self.random.random() < probability
@@ -155,7 +172,7 @@ class Generator:
 
     def vip(self, home: str, is_tied: bool = False) -> Vip:
         network = self.random.randrange(2)
-        return Vip(self.name(), f"10.77.{network}.{self.octets.pop()}", network, home, is_tied)
+        return Vip(self.name(), address_on(network, self.octets.pop(), self.has_ipv6), network, home, is_tied)
 
     def runner(self, is_managed: bool) -> Runner:
         """At most one daemon has containers, which cost more CPU than the rest of a site."""
@@ -171,8 +188,9 @@ class Generator:
             names = {node: f"{template}@{name}" for node, name in names.items()}
         elif program != "application" and runner in ("unit", "systemd") and self.chance(0.5):
             names, config = dict.fromkeys(nodes, program), f"/etc/{program}/{program}.{'cfg' if program == 'haproxy' else 'conf'}"
-        daemon = Daemon(program, runner, shape, names, config, self.random.choice(nodes))
+        daemon = Daemon(program, runner, shape, names, config, self.home(nodes))
         if shape != "fixed":
+            daemon.standby = self.standby
             daemon.top = daemon.resource = names[daemon.home] if runner == "bundle" else self.name()
         if shape in ("group", "cloned-group"):
             daemon.top = daemon.group = self.name()
@@ -180,6 +198,17 @@ class Generator:
         if shape in ("clone", "cloned-group") and runner != "bundle":
             daemon.top = self.name()
         return daemon
+
+    def haproxy(self, is_managed: bool) -> Daemon:
+        """One that moves is active/passive. Its VIPs are in its group, or else colocated with it."""
+        runner = self.runner(is_managed)
+        shapes: list[Shape] = ["clone", "clone", "single"] if runner == "bundle" else ["clone", "clone", "clone", "single", "group", "group"]
+        return self.daemon("haproxy", runner, self.random.choice(shapes) if is_managed else "fixed", self.balancers)
+
+    def haproxy_vip(self, haproxy: Daemon) -> Vip:
+        if haproxy.moves:
+            return self.vip(haproxy.home, True)
+        return self.vip(self.home(self.balancers), (bool(haproxy.top) or not self.has_pacemaker) and self.chance(0.5))
 
     def application(self, is_managed: bool) -> Daemon:
         runner = self.runner(is_managed)
@@ -197,12 +226,12 @@ class Generator:
 
     def service(self, daemon: Daemon, vips: list[Vip], earlier: list[Service]) -> Service:
         network, server_port = self.random.randrange(2), self.ports.pop()
-        server_wildcard = self.random.choice(WILDCARDS) if self.chance(0.35) else ""
+        server_wildcard = self.random.choice(self.wildcards) if self.chance(0.35) else ""
         taken = [each.server_port for each in earlier]
         sharers = [each for each in earlier if each.daemon is not daemon and not each.server_wildcard and taken.count(each.server_port) == 1]
         if sharers and not server_wildcard and self.chance(0.6):
             network, server_port = 1 - sharers[0].network, sharers[0].server_port
-        wildcard = self.random.choice(WILDCARDS) if self.has_wildcard_frontends and self.chance(0.6) else ""
+        wildcard = self.random.choice(self.wildcards) if self.has_wildcard_frontends and self.chance(0.6) else ""
         port = server_port if not (wildcard or server_wildcard or server_port in taken) and self.chance(0.5) else self.ports.pop()
         unused = [vip for vip in vips if not any(vip.address in each.addresses for each in earlier)]
         addresses = [vip.address for vip in (vips if wildcard or self.chance(0.2) else [self.random.choice(unused or vips)])]
@@ -210,7 +239,8 @@ class Generator:
         frontends = backends if self.chance(0.4) else self.names(self.balancers)
         names = {node: self.names(self.balancers) for node in (daemon.nodes if daemon.vip else daemon.names)}
         servers = {balancer: {node: names[node][balancer] for node in names} for balancer in self.balancers}
-        return Service(backends[self.balancers[0]], daemon, network, server_port, server_wildcard, port, wildcard, addresses, frontends, backends, servers)
+        return Service(backends[self.balancers[0]], daemon, network, server_port, server_wildcard, port, wildcard, addresses, frontends, backends, servers,
+                       self.has_ipv6)
 
     def services(self, applications: list[Daemon], vips: list[Vip]) -> list[Service]:
         services: list[Service] = []
@@ -247,7 +277,7 @@ class Generator:
         return [Action("haproxy-restart", "", self.random.choice(vips).name, self.random.randrange(2)), Action("server-maint", server)]
 
     def kill(self, daemons: list[Daemon], vips: list[Vip]) -> Kill:
-        daemon = self.random.choice(daemons)
+        daemon = self.random.choice([each for each in daemons if each.home != OUTSIDE])
         node = vips[0].home if daemon.program != "application" and self.chance(0.8) else self.random.choice(daemon.nodes)
         return Kill(daemon, node, daemon.shape == "clone" and daemon.runner not in CONTAINERS and self.chance(0.5))
 
@@ -256,19 +286,21 @@ class Generator:
         domain = choice(("", f".{self.name()}.test"))
         hostnames = {node: self.name() + domain for node in NODES}
         is_managed = self.has_pacemaker and self.chance(0.8)
-        haproxy = self.daemon("haproxy", self.runner(is_managed), "clone" if is_managed else "fixed", self.balancers)
+        haproxy = self.haproxy(is_managed)
         keepalived = None if self.has_pacemaker else self.daemon("keepalived", "unit", "fixed", self.balancers)
-        vips = [self.vip(choice(self.balancers), (is_managed or not self.has_pacemaker) and self.chance(0.5)) for _ in range(choice((1, 2, 2)))]
+        vips = [self.haproxy_vip(haproxy) for _ in range(choice((1, 2, 2)))]
         directory = choice(("/run/haproxy", "/var/lib/haproxy", f"/run/{self.name()}", f"/srv/{self.name()}"))
         sockets = {node: f"{directory}/{name}" for node, name in self.names(self.balancers).items()}
         applications = [self.application(self.has_pacemaker and (number < 2 or self.chance(0.5))) for number in range(3)]
         if self.has_pacemaker and self.chance(0.4):
             applications[1].after = applications[0].top
+        if self.chance(0.4):
+            applications.append(self.daemon("application", "unit", "fixed", [OUTSIDE]))
         services = self.services(applications, vips)
         daemons = [*applications, haproxy, *([keepalived] if keepalived else [])]
         actions = self.pacemaker_actions(daemons, vips) if self.has_pacemaker else self.keepalived_actions(services, vips)
         return Plan(self.seed, hostnames, self.random.randrange(2), vips, haproxy, keepalived, sockets, choice(("admin", "admin", "admin", "operator", "user")),
-                    applications, services, self.kill(daemons, vips), actions)
+                    applications, services, self.kill(daemons, vips), actions, self.standby, self.has_ipv6)
 
 
 def of(seed: int) -> Plan:

@@ -5,6 +5,7 @@
 
 import contextlib
 import csv
+import dataclasses
 import json
 import os
 import shlex
@@ -13,6 +14,7 @@ import socket
 import time
 from typing import Callable
 
+import routes
 from generated import checks
 from generated.deploy import CONNECT_S, command_of
 from generated.links import Json
@@ -46,19 +48,16 @@ class Trial:
         self.lab, self.scene, self.clients = stage.lab, stage.scene, stage.clients
         self.record: Json = {"seed": plan.seed, "actions": [], "crashes": CRASHES, "is_complete": False}
 
-    def run(self) -> None:
-        """The kill comes before the actions, so that the running holter has seen no other trouble."""
+    def run(self, only_healthy: bool) -> None:
         self.scene.homes = {}  # moving resources back would take as long as the actions do
         os.makedirs(self.holter.learned)
         try:
             self.settle()
             with self.holter.running():
                 self.watch_healthy()
-                self.kill()
-                self.holter.stop(keep=1)
-                for number, action in enumerate(self.plan.actions, 1):
-                    self.reset()
-                    self.act(f"action{number}", action)
+                self.read_routes()
+                if not only_healthy:
+                    self.disturb()
             self.record["is_complete"] = True
         finally:
             save(f"{self.directory}/record.json", self.record)
@@ -67,6 +66,21 @@ class Trial:
                     shutil.copytree(source, f"{self.directory}/{name}")
         if any(result.errors for result in checks.of(self.plan, self.record)):
             self.lab.save(f"{self.directory}/cluster")
+
+    def read_routes(self) -> None:
+        active = self.stage.front()
+        everyone = routes.of(self.holter, active, self.plan.standby or next(node for node in self.scene.balancers if node != active))
+        with routes.watching(everyone):
+            readings = routes.read_all(everyone, lambda reading: reading.status not in ("none", "unknown"), DIAGNOSIS_S)
+        self.record["routes"] = [dataclasses.asdict(reading) for reading in readings]
+
+    def disturb(self) -> None:
+        """The kill comes before the actions, so that the running holter has seen no other trouble."""
+        self.kill()
+        self.holter.stop(keep=1)
+        for number, action in enumerate(self.plan.actions, 1):
+            self.reset()
+            self.act(f"action{number}", action)
 
     def wait(self, condition: Callable[[], object], what: str) -> None:
         if not wait_for(condition, SETTLE_S, 0.3):
@@ -98,7 +112,7 @@ class Trial:
     def settle(self) -> None:
         if self.scene.pacemaker:
             self.wait(lambda: self.lab.attempt(NODES[0], IS_IDLE).returncode == 0, "Pacemaker is idle")
-        self.wait(lambda: all(map(self.daemons_listen, NODES)), "each running daemon listens")
+        self.wait(lambda: all(map(self.daemons_listen, self.lab.nodes)), "each running daemon listens")
         self.wait(self.checks_have_caught_up, "the health checks have caught up")
 
     def reset(self) -> None:
@@ -180,6 +194,7 @@ class Trial:
             nodes, holder = self.scene.balancers, self.lab.holders(vip.address)[0]
         else:
             nodes, holder = NODES, self.scene.canonical(self.stage.status()[1].find(f"resources/*[@id='{action.anchor}']//node").get("name"))
+        nodes = [node for node in nodes if node != self.plan.standby]
         name = self.scene.name_of(nodes[(nodes.index(holder) + action.offset) % len(nodes)])
         return name if self.scene.pacemaker else name.partition(".")[0]
 

@@ -4,6 +4,7 @@
 # usage: app.py CONFIG   An HTTP application. CONFIG has lines KEY=VALUE: port, and optionally address, journal (a file that each request
 # appends to), warm_up_s (before it listens) and certificate (for TLS). /readyz fails while /run/unready exists, and /broken always.
 # Until a restart or SIGHUP, SIGUSR1 makes it respond with 500 and SIGUSR2 makes it slow. Its health check notices neither.
+# Nor does it notice that requests hang while /run/hang exists.
 
 import os
 import signal
@@ -24,6 +25,8 @@ def status_of(path):
         return 500
     if path != b"/":
         return 404
+    while os.path.exists("/run/hang"):
+        time.sleep(0.5)
     if signal.SIGUSR2 in received:
         time.sleep(SLOW_S)
     try:

@@ -13,7 +13,7 @@ import sys
 def listen(address: str, port: str) -> socket.socket:
     if address == "::":
         return socket.create_server((address, int(port)), family=socket.AF_INET6, dualstack_ipv6=True)
-    return socket.create_server((address, int(port)))
+    return socket.create_server((address, int(port)), family=socket.AF_INET6 if ":" in address else socket.AF_INET)
 
 
 # The first process of a container ignores a signal that it does not handle.

@@ -10,6 +10,8 @@ from faults import Fault
 from inject import cut_off, edit, until_healthy
 from scenes import Scene
 
+NO_LOGIN = "ln -sf /dev/null /etc/systemd/system/lab-sshd.service\n"  # a boot script
+
 
 class Site(Scene):
     template = ""  # what it follows

@@ -66,7 +66,7 @@ class Pair(Site):
 
     def install_data(self, lab):
         hub_address(lab, "add", f"{GATEWAY}/24")
-        hub_address(lab, "add", "2001:db8:77::fe/64", "nodad")
+        lab.add_address("2001:db8:77::fe", 0)
         for node in self.nodes:
             os.unlink(lab.path(node, "/etc/haproxy/haproxy.cfg"))
 
