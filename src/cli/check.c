@@ -21,7 +21,6 @@
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
-#include "diagnosis/wording/unread.h"
 #include "engine/read_once.h"
 #include "model/live_incident.h"
 #include "model/world.h"
@@ -403,7 +402,7 @@ static void check_append_cluster(struct bytes *line, const struct world_cluster 
 	}
 	if (verdict->more > 0)
 		bytes_printf(line, "; %zu more", verdict->more);
-	check_append_unchecked(line, unread_describe(wc->cluster, verdict->arena));
+	check_append_unchecked(line, counted_blind_spots(wc->cluster, verdict->arena));
 }
 
 /* For many clusters: groups that are down, the worst clusters outside of them, and the number of the others. */

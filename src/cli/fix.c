@@ -605,6 +605,9 @@ static int fix_preview(struct fixing *f)
 	if (listed.used == 0)
 		return fix_report_clear(f);
 	map_done(&listed);
+	const char *unseen = counted_blind_spots(f->now->cluster, f->arena);
+	if (unseen != NULL)
+		fix_say("Note: %s", unseen);
 	if (first.kind != REMEDY_ACT)
 		return EXIT_SUCCESS;
 	putchar('\n');

@@ -60,6 +60,16 @@ static void keepalived_watch_recall(struct keepalived_watch *w, const char *id,
 		*conf = keepalived_host_read(&dead, id, w->scan->arena, files);
 }
 
+/* Whether only root can tell if a stopped keepalived has a file. */
+static bool keepalived_watch_is_closed(void)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(keepalived_defaults); i++) {
+		if (access(keepalived_defaults[i], R_OK) == -1 && errno == EACCES)
+			return true;
+	}
+	return false;
+}
+
 void keepalived_watch_search(struct keepalived_watch *w, const char *host)
 {
 	struct bytes text = { 0 };
@@ -85,7 +95,7 @@ void keepalived_watch_search(struct keepalived_watch *w, const char *host)
 	w->instances = conf.instances;
 	w->instance_count = conf.count;
 	const bool is_running = w->scan->daemons.keepalived.count > 0;
-	const bool is_closed = access(keepalived_defaults[0], R_OK) == -1 && errno == EACCES;
+	const bool is_closed = keepalived_watch_is_closed();
 	w->is_denied = text.len == 0 && geteuid() != 0 && (is_running || is_closed);
 	bytes_done(&text);
 	if (w->instance_count > 0 || is_running || is_closed)

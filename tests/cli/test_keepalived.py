@@ -304,7 +304,7 @@ class Pair(cli_case.Case):
         self.start_one("lb1", *changes)
         self.await_vip("lb1")
         self.start_one("lb2", *changes)
-        self.assertRegex(self.check_on("lb2"), f"OK: .*VIP {VIP} on 192.0.2.1\\b")
+        self.assertRegex(self.check_on("lb2"), f"OK: .*VIP {VIP} on 192.0.2.1\\b.*active HAProxy not checked")
 
     def test_an_edit_of_keepalived_conf_is_a_draft_until_the_reload(self):
         self.start_one("lb1")

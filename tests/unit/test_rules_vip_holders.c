@@ -118,6 +118,23 @@ static void a_host_that_cannot_take_over_is_a_warning_until_the_other_fails_too(
 	}
 }
 
+static void only_a_balancer_that_has_not_reported_may_hold_an_abandoned_vip(void **state)
+{
+	for (int has_reported = 0; has_reported < 2; has_reported++) {
+		struct builder *b = builder_new();
+		builder_haproxy(b, "lb3")->idle_percent = 100;
+		struct snapshot *snapshot = with_hosts(b, HOST("lb1", "stopped", "running") VRRP,
+						       HOST("lb2", "stopped", "running") VRRP);
+		if (has_reported)
+			remedies_add_network(snapshot, "network:lb3",
+					     HOST("lb3", "stopped", "running"));
+		struct judged judged = judge_snapshot(snapshot);
+		assert_int_equal(network_find_vip(judged.cluster, VIP)->holding,
+				 has_reported ? HOLDING_NONE : HOLDING_UNKNOWN);
+		judged_done(&judged);
+	}
+}
+
 static void a_holder_without_haproxy_is_explained_by_its_tracking(void **state)
 {
 #define STOPPED HOST("lb1", "running", "stopped") HOLDS
@@ -306,6 +323,7 @@ int main(void)
 		cmocka_unit_test(a_suspended_haproxy_is_critical_only_with_the_vip),
 		cmocka_unit_test(
 			a_host_that_cannot_take_over_is_a_warning_until_the_other_fails_too),
+		cmocka_unit_test(only_a_balancer_that_has_not_reported_may_hold_an_abandoned_vip),
 		cmocka_unit_test(a_holder_without_haproxy_is_explained_by_its_tracking),
 		cmocka_unit_test(an_invalid_configuration_is_the_cause_of_a_stopped_haproxy),
 		cmocka_unit_test(a_vip_that_pacemaker_runs_must_be_on_its_node_and_on_no_other),

@@ -163,6 +163,16 @@ const char *counted_unchecked(const struct cluster *cluster, const struct proble
 			    unread == NULL ? "" : "; ", saying_list(&names, names.count, arena));
 }
 
+const char *counted_blind_spots(const struct cluster *cluster, struct arena *arena)
+{
+	const struct unchecked found = unchecked_find(cluster, NULL);
+	/* Whoever passes files knows what they leave out. */
+	if (found.parts[UNCHECKED_HAPROXY] && network_of(cluster)->host_count > 0 &&
+	    (found.reads_idle || cluster->instance_count == 0))
+		return counted_unchecked(cluster, NULL, arena);
+	return unread_describe(cluster, arena);
+}
+
 const char *counted_unchecked_of_all(const struct world *world, struct arena *arena)
 {
 	size_t counts[UNCHECKED_PART_COUNT] = { 0 };

@@ -28,5 +28,8 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster);
 const char *counted_unchecked(const struct cluster *cluster, const struct problems *problems,
 			      struct arena *arena);
 
-/* The same for several clusters: "corosync not checked in 2, HAProxy in 1". */
+/* What to name beside a problem, because a worse one may hide there; or NULL. */
+const char *counted_blind_spots(const struct cluster *cluster, struct arena *arena);
+
+/* counted_unchecked() for several clusters: "corosync not checked in 2, HAProxy in 1". */
 const char *counted_unchecked_of_all(const struct world *world, struct arena *arena);

@@ -38,7 +38,8 @@ static bool unchecked_has_vrrp_host(const struct cluster *cluster)
 			return true;
 	}
 	for (size_t i = 0; i < network->host_count; i++) {
-		if (network->hosts[i].facts->is_keepalived_denied)
+		if (network->hosts[i].facts->is_keepalived_denied ||
+		    network_has_dormant_vip(cluster, &network->hosts[i]))
 			return true;
 	}
 	if (network->host_count == 0)
@@ -74,6 +75,21 @@ static bool unchecked_reads_idle(const struct cluster *cluster)
 		}
 	}
 	return has_vip;
+}
+
+/* Whether keepalived may send clients to a host whose HAProxy is not monitored. */
+static bool unchecked_lacks_master(const struct cluster *cluster)
+{
+	const struct network *network = network_of(cluster);
+	if (cluster->instance_count > network->host_count)
+		return false;
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		if (vip->keepalived && vip->basis == BASIS_OBSERVED && vip->frontends.count > 0 &&
+		    (vip->holding == HOLDING_ELSEWHERE || vip->holding == HOLDING_UNKNOWN))
+			return true;
+	}
+	return false;
 }
 
 /* A server that is down has nothing to report. */
@@ -211,6 +227,8 @@ struct unchecked unchecked_find(const struct cluster *cluster, const struct prob
 		found.parts[UNCHECKED_HAPROXY] = found.other_haproxies > 0;
 		found.reads_idle = found.other_haproxies > 0 && unchecked_reads_idle(cluster);
 	}
+	if (unchecked_lacks_master(cluster))
+		found.parts[UNCHECKED_HAPROXY] = found.reads_idle = true;
 	return found;
 }
 

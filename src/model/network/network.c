@@ -306,6 +306,26 @@ static bool network_have_all_nodes_reported(const struct network_join *join)
 	return cluster->pacemaker != NULL;
 }
 
+/* The number of HAProxy sources whose hosts have reported. One host can have several. */
+static size_t network_count_covered(const struct network_join *join)
+{
+	const struct snapshot *snapshot = join->cluster->snapshot;
+	const struct network *network = join->network;
+	size_t covered = 0;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind != SECTION_HAPROXY || source->instance == NULL ||
+		    sight_of(source) == SIGHT_ABSENT)
+			continue;
+		bool has_host = false;
+		for (size_t k = 0; k < network->host_count && !has_host; k++)
+			has_host = network->hosts[k].haproxy == source ||
+				   same_text(network->hosts[k].login, source->host);
+		covered += has_host;
+	}
+	return covered;
+}
+
 /* Whether no host holds a VIP of keepalived that the monitored ones lack. A host in BACKUP follows a master, and a single host
  * has partners that holter does not know, unless it listens for them. */
 static bool network_is_abandoned(const struct network_join *join, const struct network_vip *vip)
@@ -332,7 +352,8 @@ static bool network_is_abandoned(const struct network_join *join, const struct n
 					  member->host->facts->keepalived == PROCESS_STOPPED);
 	}
 	return unable >= 2 && unable == vip->member_count &&
-	       unable >= sight_count_haproxies(join->cluster->snapshot);
+	       MAX(unable, network_count_covered(join)) >=
+		       sight_count_haproxies(join->cluster->snapshot);
 }
 
 static enum network_holding network_judge(const struct network_join *join, struct network_vip *vip)
@@ -480,6 +501,18 @@ static void network_add_vips(struct network_join *join)
 	}
 	network->vip_count = join->vips.count;
 	network->vips = vec_give(&join->vips, sizeof(struct network_vip), join->arena);
+}
+
+bool network_has_dormant_vip(const struct cluster *cluster, const struct network_host *host)
+{
+	if (cluster->pacemaker != NULL || host->facts->keepalived != PROCESS_STOPPED)
+		return false;
+	for (size_t i = 0; i < host->facts->instance_count; i++) {
+		const struct names *addresses = &host->facts->instances[i].addresses;
+		if (addresses->count > 0 && network_find_vip(cluster, addresses->items[0]) == NULL)
+			return true;
+	}
+	return false;
 }
 
 const char *network_find_backend(const struct network *network, const char *address, int64_t port)

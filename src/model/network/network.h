@@ -100,6 +100,9 @@ const struct network *network_of(const struct cluster *cluster);
 
 const struct network_vip *network_find_vip(const struct cluster *cluster, const char *address);
 
+/* Whether a host's keepalived is stopped, and nothing shows whether its VIP is still needed. */
+bool network_has_dormant_vip(const struct cluster *cluster, const struct network_host *host);
+
 /* The instance of a host's keepalived that has an address, or NULL. */
 const struct vrrp_instance *network_find_vrrp(const struct network_facts *facts,
 					      const char *address);

@@ -18,7 +18,6 @@
 #include "diagnosis/wording/impact.h"
 #include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
-#include "diagnosis/wording/unread.h"
 #include "model/day.h"
 #include "model/problem.h"
 #include "model/sight.h"
@@ -243,7 +242,7 @@ struct verdict verdict_of(const struct world_cluster *wc, struct arena *arena)
 	} else if (item_first(problems).cause != NULL) {
 		verdict.text = item_counts(problems, NULL, arena);
 		verdict.first = item_first(problems);
-		verdict.unread = unread_describe(wc->cluster, arena);
+		verdict.unread = counted_blind_spots(wc->cluster, arena);
 	}
 	return verdict;
 }
