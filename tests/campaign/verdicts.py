@@ -10,7 +10,7 @@ import time
 
 import routes
 from holter import CRASHES
-from inject import Injector, cluster, cluster_property, edit, firewall, kill, run, runtime, suspend, systemctl, until
+from inject import Injector, cluster, cluster_property, edit, firewall, kill, runtime, suspend, systemctl, until
 from nodes import OUTSIDE, LabError, wait_for
 from pcs import IS_IDLE, has_failed
 from scenes import SECOND_VIP, VIP, Keepalived
@@ -68,8 +68,11 @@ class Balancers(Keepalived):
     states = (
         State("healthy", "ok", []),
         State("keepalived-exited", "critical", [EXIT, until("node1 node2", "! pgrep --exact keepalived")], dict.fromkeys(("active", "passive"), "haproxy")),
+        # To a cold command, the file may as well be left over.
+        State("keepalived-stopped", "critical", [systemctl("node2 node1", "stop keepalived")],
+              dict.fromkeys((*routes.LOGINS, "active", "passive"), "keepalived")),
         State("haproxy-suspended", "critical", [suspend("node1", "haproxy")], IN_HAPROXY),
-        State("unit-killed", "warning", [run("node3", "systemctl kill --signal=KILL web")]))
+        State("unit-killed", "warning", [kill("node3", "web")]))
 
     def files(self, node):
         files = super().files(node)
@@ -99,7 +102,7 @@ def report(title, state, readings, path):
     wrong = [reading for reading in readings if not state.is_right(reading)]
     same = sum(reading.status == state.status for reading in readings)
     print(f"{'FAIL' if wrong else 'PASS'}: {title}: {same} {state.status}, {len(readings) - same - len(wrong)} not checked", flush=True)
-    for reading in wrong:
+    for reading in wrong[:8]:
         print(f"  {reading.route} {reading.command} is {reading.status}: {' '.join(reading.output.split())[:240]}", flush=True)
     with open(path, "w") as file:
         file.writelines(f"=== {reading.route} {reading.command}: {reading.status}\n{reading.output}\n" for reading in readings)
