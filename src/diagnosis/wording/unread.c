@@ -73,6 +73,21 @@ static void unread_append_denied(struct bytes *out, const struct network *networ
 			     saying_list(&hosts, HOSTS_NAMED, arena));
 }
 
+static void unread_append_dormant(struct bytes *out, const struct cluster *cluster,
+				  struct arena *arena)
+{
+	const struct network *network = network_of(cluster);
+	const char **items = arena_array(arena, network->host_count, sizeof(*items));
+	struct names hosts = { items, 0 };
+	for (size_t i = 0; i < network->host_count; i++) {
+		if (network_has_dormant_vip(cluster, &network->hosts[i]))
+			items[hosts.count++] = network->hosts[i].name;
+	}
+	if (hosts.count > 0)
+		bytes_printf(out, "%skeepalived on %s not checked: it is stopped and not enabled",
+			     out->len > 0 ? "; " : "", saying_list(&hosts, HOSTS_NAMED, arena));
+}
+
 static void unread_append_limit(struct bytes *out, const struct network *network,
 				enum facts_limit limit, struct arena *arena)
 {
@@ -169,6 +184,7 @@ const char *unread_describe(const struct cluster *cluster, struct arena *arena)
 		unread_append_clause(&text, network_of(cluster), state, true, arena);
 		unread_append_clause(&text, network_of(cluster), state, false, arena);
 	}
+	unread_append_dormant(&text, cluster, arena);
 	unread_append_stopped_confs(&text, cluster, arena);
 	for (enum facts_limit limit = 0; limit < FACTS_LIMIT_COUNT; limit++)
 		unread_append_limit(&text, network_of(cluster), limit, arena);
