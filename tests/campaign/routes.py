@@ -17,6 +17,7 @@ from holter import SERVE_PORT, Holter, note_crash
 from nodes import LabError, execute, wait_for
 
 DEADLINE_S = 90
+COLD_S = 30  # all routes read at once, which can take a busy host longer than the default
 STATUSES = ("ok", "warning", "critical", "unknown")  # by the exit status of `check`
 LOGINS = {"sent": "sent", "package": "installed"}  # with full sudo rights, and the reader that each gets
 LOCAL = "/srv/holter"
@@ -145,7 +146,7 @@ class Route:
         if command == "follower":
             done = self.run_beside("holter", "check", f"--follow=http://{self.address}")
         else:
-            done = self.run(command, *(["--preview"] if command == "fix" else []))
+            done = self.run(command, f"--timeout={COLD_S}s", *(["--preview"] if command == "fix" else []))
         unseen = re.findall(r"[^(\n]*not checked", done.stdout.partition("\n\n")[0])
         return Reading(self.name, command, status_in(command, done), "; ".join(unseen), done.stdout + done.stderr)
 

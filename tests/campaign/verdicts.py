@@ -54,7 +54,7 @@ class Cluster(company.Company):
         State("fencing-disabled", "warning", [cluster_property("stonith-enabled", "false")]),
         State("action-failed", "warning", [cluster(f"crm_resource --fail --resource=fencing --node={company.NAMES['node3']}"),
                                            until("node1", f"{has_failed('fencing')} && {IS_IDLE}")]),
-        State("standby", "ok", STEPS["planned.standby"]),
+        State("standby", "warning", STEPS["planned.standby"]),
         State("haproxy-moved", "ok", company.MOVE),
         State("spare-stopped", "warning", [systemctl("node3", "stop pacemaker corosync")]))
 

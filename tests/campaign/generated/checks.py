@@ -54,11 +54,24 @@ def link_errors(plan: Plan, cluster: Json) -> list[str]:
     return listed("missing", true - found) + listed("wrong", found - true)
 
 
+def is_of_standby(plan: Plan, problem: Json) -> bool:
+    """Whether it is about the node in standby, or about a server there. holter warns of a standby for as long as it lasts."""
+    there = [service for service in plan.services if plan.standby in service.daemon.names and not service.daemon.moves]
+    stopped, running = [each for each in there if each.daemon.top], [each for each in there if not each.daemon.top]
+    subjects = {"node-standby": {plan.hostnames[plan.standby].partition(".")[0]},
+                "server-down": {servers[plan.standby] for each in stopped for servers in each.servers.values()},
+                "server-up-on-standby-node": {servers[plan.standby] for each in running for servers in each.servers.values()},
+                "backend-degraded": {name for each in stopped for name in each.aliases}}
+    return bool(words_of(problem["subject"]) & subjects.get(problem["code"], set()))
+
+
 def is_hazard(plan: Plan, problem: Json) -> bool:
-    """Whether it warns of a weakness that the plan has: a VIP that does not follow HAProxy, or a daemon that only one node can run."""
+    """Whether it warns of a weakness that the plan has: a standby, a VIP that does not follow HAProxy, or a daemon that only one node can run."""
     subject = words_of(problem["subject"])
     if problem["severity"] != "warning":
         return False
+    if plan.standby and is_of_standby(plan, problem):
+        return True
     if problem["code"].startswith("vip-") and problem["code"] not in VIP_FAULTS:
         return any(subject & {vip.name, vip.address} for vip in plan.vips if not vip.is_tied)
     lone = [service for service in plan.services if len(service.daemon.names) == 1]
