@@ -4,6 +4,7 @@
 # Every route gives the same verdict, or names what it cannot see. One lab goes through many states,
 # and each is read by all commands over all routes.
 
+import contextlib
 import dataclasses
 import re
 import time
@@ -19,6 +20,7 @@ from sites._balancers import UNINSTALL
 
 NOTICE_S = 25  # a running holter's deadline
 SETTLE_S = 120  # the site's
+CALM_S = 10  # about as long as it takes to start new holters
 
 
 @dataclasses.dataclass
@@ -109,19 +111,26 @@ def report(title, state, readings, path):
     return not wrong
 
 
+def are_calm(everyone):
+    return all(route.read("serve").status == "ok" for route in everyone)
+
+
 def compare(stage, holter, states, directory):
-    """Returns the exit status. Each state has new running holters, to which no earlier fault is history."""
+    """Returns the exit status. The running holters are costly to start, so they are replaced only if they still warn of the last fault."""
     everyone, passed = routes.of(holter, "node1", "node2"), 0
-    routes.each(routes.Route.prove, everyone)
-    for state in states:
-        begun, injector = time.time(), Injector(stage, holter, {"front": "node1"})
-        with routes.watching(everyone):
+    routes.each(routes.Route.prove, [route for route in everyone if not route.node])
+    with contextlib.ExitStack() as watchers:
+        for state in states:
+            begun, injector = time.time(), Injector(stage, holter, {"front": "node1"})
+            if state is states[0] or not wait_for(lambda: are_calm(everyone), CALM_S, 0.7):
+                watchers.close()
+                watchers.enter_context(routes.watching(everyone))
             injector.take(state.steps)
             await_effect(stage, state)
             readings = routes.read_all(everyone, state.is_right, NOTICE_S)
-        passed += report(f"{state.name} ({time.time() - begun:.0f}s)", state, readings, f"{directory}/{state.name}.txt")
-        injector.undo()
-        if state is not states[-1] and not stage.reset(SETTLE_S):
-            raise LabError(f"the site did not recover from {state.name}: {stage.complaint()}")
+            passed += report(f"{state.name} ({time.time() - begun:.0f}s)", state, readings, f"{directory}/{state.name}.txt")
+            injector.undo()
+            if state is not states[-1] and not stage.reset(SETTLE_S):
+                raise LabError(f"the site did not recover from {state.name}: {stage.complaint()}")
     print(*CRASHES, f"{passed} passed, {len(states) - passed} failed, 0 skipped; the output is in {directory}", sep="\n")
     return int(passed < len(states) or bool(CRASHES))

@@ -53,10 +53,10 @@ class Trial:
         os.makedirs(self.holter.learned)
         try:
             self.settle()
-            with self.holter.running():
-                self.watch_healthy()
-                self.read_routes()
-                if not only_healthy:
+            self.read_routes()
+            if not only_healthy:
+                with self.holter.running():
+                    self.watch_healthy()
                     self.disturb()
             self.record["is_complete"] = True
         finally:
