@@ -159,8 +159,13 @@ static uint64_t certificate_ends_key(const struct certificate_source *from,
 static void certificate_ends_follow(void *user, const struct snapshot *snapshot)
 {
 	const struct query_lane *ends = user;
-	QUERY_FOREACH (struct certificate_source, from, ends)
-		query_want(&from->query, certificate_ends_key(from, snapshot));
+	QUERY_FOREACH (struct certificate_source, from, ends) {
+		const uint64_t key = certificate_ends_key(from, snapshot);
+		/* Only the poll finds out that the socket needs sudo. */
+		if (key != 0 && snapshot->sources[from->index].status.by_sudo)
+			from->source.sudo = true;
+		query_want(&from->query, key);
+	}
 }
 
 /* A certificate that is due may have been replaced since the last query. */
