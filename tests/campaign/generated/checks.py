@@ -56,7 +56,7 @@ def link_errors(plan: Plan, cluster: Json) -> list[str]:
 
 def is_of_standby(plan: Plan, problem: Json) -> bool:
     """Whether it is about the node in standby, or about a server there. holter warns of a standby for as long as it lasts."""
-    there = [service for service in plan.services if plan.standby in service.daemon.names and not service.daemon.moves]
+    there = [service for service in plan.services if plan.standby in service.daemon.names and not service.daemon.vip]
     stopped, running = [each for each in there if each.daemon.top], [each for each in there if not each.daemon.top]
     subjects = {"node-standby": {plan.hostnames[plan.standby].partition(".")[0]},
                 "server-down": {servers[plan.standby] for each in stopped for servers in each.servers.values()},
