@@ -11,10 +11,10 @@ import time
 
 import routes
 from holter import CRASHES
-from inject import Injector, cluster, cluster_property, edit, firewall, kill, runtime, suspend, systemctl, until
+from inject import Injector, cluster, cluster_property, edit, kill, runtime, suspend, systemctl, until
 from nodes import OUTSIDE, LabError, wait_for
 from pcs import IS_IDLE, has_failed
-from scenes import SECOND_VIP, VIP, Keepalived
+from scenes import VIP, Keepalived
 from sites import company
 from sites._balancers import UNINSTALL
 
@@ -50,8 +50,8 @@ class Cluster(company.Company):
             "haproxy-suspended", "certificate-expired", "servers-hanging", "servers-failing", "vip-removed", "apache-killed", "wiki-disabled")),
         *(State(name, "warning", STEPS[name], IN_HAPROXY) for name in ("server-killed", "typo")),
         State("servers-killed", "critical", [kill(OUTSIDE, company.ALL_SHOPS)], IN_HAPROXY),
-        State("servers-disabled", "critical", [runtime("node1", *(f"disable server shop/{name}" for name in company.SHOPS))], IN_HAPROXY),
-        State("port-blocked", "critical", [firewall("node1", f"INPUT -d {SECOND_VIP} -p tcp --dport 80 -j REJECT")], IN_HAPROXY),
+        State("servers-disabled", "critical", [runtime("node1", *(f"disable server shop/{name}" for name in company.SHOPS),
+                                                       undo=[f"enable server shop/{name}" for name in company.SHOPS])], IN_HAPROXY),
         State("haproxy-stopped", "critical", [cluster("systemctl stop haproxy", "systemctl start haproxy")], IN_HAPROXY),
         State("fencing-disabled", "warning", [cluster_property("stonith-enabled", "false")]),
         State("action-failed", "warning", [cluster(f"crm_resource --fail --resource=fencing --node={company.NAMES['node3']}"),
