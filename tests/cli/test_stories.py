@@ -20,7 +20,6 @@ RARE = {
     "a high share falls before it is critical": 600060,
     "a relapse after nine seconds ends": 600336,
     "one service is served while the next waits to be told": 700631,
-    "servers return, and fail some requests": 700864,
 }
 
 
