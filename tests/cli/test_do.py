@@ -396,6 +396,7 @@ class Haproxy(Do):
         self.put("step", "-3600")
         self.do("server-maint", "app/n1", "--yes")
         self.put("step", "0")
+        os.remove(f"{self.lab}/state/holter/.owners")  # nothing else shows that the next source is the same HAProxy
         stats = f"{self.lab}/stats.csv"
         self.put(stats, "# pxname,svname,status,weight,type,lastchg,\napp,n1,MAINT,1,2,60,\napp,n2,UP,1,2,60,\napp,BACKEND,UP,1,1,60,\n")
         status = holter_argv("status", "--format=json", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=exec:cat {stats}")

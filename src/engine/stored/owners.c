@@ -235,8 +235,9 @@ void owners_note(const struct owners_slot *slot, const struct site_id *site, con
 const char *owners_claim(const struct owners_slot *slot, const struct site_id *site,
 			 struct arena *arena)
 {
-	if (site->name != NULL)
-		return site->name;
+	/* `holter ack` without any source does not say which cluster it means. */
+	if (site->name != NULL || (site->is_implied && slot->is_per_name))
+		return owners_find(slot, site, arena);
 	struct owners all = owners_open(slot->directory);
 	const char *name = arena_strdup(arena, owners_save(&all, slot, site, NULL));
 	owners_close(&all);
