@@ -231,7 +231,7 @@ static bool history_was_set_ready(const struct history_row *row, const struct ha
 	const int64_t state_s = now->numbers[HAP_LASTCHG];
 	if (!seen->reloaded)
 		return true;
-	if (state_s == backend->numbers[HAP_LASTCHG])
+	if (backend != NULL && state_s == backend->numbers[HAP_LASTCHG])
 		return false;
 	const int64_t uptime_s = seen->signs.is.uptime_s;
 	const bool has_failed = now->numbers[HAP_CHKDOWN] > 0 && now->numbers[HAP_CHKFAIL] != 0;
@@ -244,8 +244,6 @@ static void history_follow_drain(struct history_row *row, const struct observati
 				 const struct cluster_proxy *server,
 				 const struct seen_instance *seen)
 {
-	if (server->service == 0)
-		return;
 	if (history_is_idle(server->row->state)) {
 		row->drain_lost_ms = -1;
 		if (!history_is_idle(row->state) && row->state != HAP_STATE_UNKNOWN)
@@ -254,9 +252,11 @@ static void history_follow_drain(struct history_row *row, const struct observati
 	}
 	if (!history_is_idle(row->state))
 		return;
-	const struct cluster_service *service = &o->cluster->services[server->service - 1];
-	if (history_was_set_ready(row, server->row, o->cluster->proxies[service->backend_row].row,
-				  seen)) {
+	const struct cluster *c = o->cluster;
+	const struct hap_row *backend = NULL;
+	if (server->service != 0)
+		backend = c->proxies[c->services[server->service - 1].backend_row].row;
+	if (history_was_set_ready(row, server->row, backend, seen)) {
 		row->readied_ms = o->moment.now_ms;
 		return;
 	}
