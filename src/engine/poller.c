@@ -982,6 +982,7 @@ void poller_set_passive(struct poller *poller, bool is_passive)
 	} else {
 		poller->passive = PASSIVE_ENDING;
 		poller->status.failures = 0;
+		poller->sudo_ms = 0; /* the last attempt had no socket to reach */
 		poller_read(poller);
 	}
 	poller->options.changed(poller->options.user);
