@@ -527,6 +527,17 @@ static bool vip_holders_has_just_started(const struct rule_context *ctx, size_t 
 	return since_ms >= 0 && ctx->status_ms >= 0 && ctx->status_ms - since_ms < ENTRY_POINT_MS;
 }
 
+/* Without any statistics, there is no service whose outage would raise a dead HAProxy's problem. */
+static void vip_holders_grade_by_entries(const struct rule_context *ctx, struct problem *p,
+					 size_t node)
+{
+	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
+		if (entry->haproxy != PATH_NONE &&
+		    path_hop(ctx->path, entry->haproxy)->node == node)
+			grade_by_hop(p, ctx->path, entry->haproxy);
+	}
+}
+
 static void vip_holders_add_dead(struct rule_context *ctx, const struct network_host *host,
 				 const struct dead_resource *dead)
 {
@@ -557,6 +568,8 @@ static void vip_holders_add_dead(struct rule_context *ctx, const struct network_
 	if (dead->is_haproxy) {
 		hops_attach(ctx, p, hops_get(ctx, HOP_HAPROXY, host->haproxy->instance));
 		hops_attach_holder(ctx, p, host->node);
+		if (ctx->cluster->service_count == 0)
+			vip_holders_grade_by_entries(ctx, p, host->node);
 	}
 	if (!is_monitored && dead->unit != NULL) {
 		p->advice.first = rules_run(ctx, REMEDY_RISK_DATA, host->login, "systemctl",
