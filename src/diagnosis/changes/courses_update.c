@@ -178,8 +178,11 @@ static void courses_compare_servers(struct history_row *const *rows, const struc
 	const struct request_series *series = &rows[side->servers]->course.whole->series;
 	const struct served_readings *r = side->readings;
 	struct outlier_server *kept[PEERS_MAX];
-	for (size_t i = 0; i < side->servers; i++)
-		kept[i] = history_row_peer(rows[i]);
+	for (size_t i = 0; i < side->servers; i++) {
+		if (rows[i]->peer == NULL)
+			rows[i]->peer = xcalloc(1, sizeof(*rows[i]->peer));
+		kept[i] = rows[i]->peer;
+	}
 	/* In a single run, the bad server's own errors would pass for the usual ones. */
 	const double usual = pace == JUDGE_ONCE ? 0 : judge_usual(series->tracks);
 	const struct outlier_group group = { side->proxy - side->servers, kept, side->servers,
