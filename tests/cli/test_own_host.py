@@ -156,6 +156,7 @@ class OwnHost(test_serve.Service):
         recordings = f"--recordings={self.path('recordings')}"
         self.serve(recordings)
         recorder = self.record(preexec_fn=lambda: signal.signal(signal.SIGXFSZ, signal.SIG_IGN))
+        wait_until(lambda: "\nnode\t" in pathlib.Path(self.path("recordings/.owners")).read_text(encoding="utf-8"), "its cluster's nodes", recorder)
         resource.prlimit(recorder.pid, resource.RLIMIT_FSIZE, (0, 0))
         status = self.write("status.xml", STATUS.replace("vip", "address"))
         self.wait_for_metric('holter_own_fault{task="record"} 1')

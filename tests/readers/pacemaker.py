@@ -260,6 +260,15 @@ def fencing_unknown(root):
     return any(number(part, "status") for part in root.findall("fence_history"))
 
 
+def count_listed(root, path):
+    """None if the request has excluded that section."""
+    is_shown = True
+    for option, sections in re.findall(r"--(include|exclude)=(\S+)", root.get("request", "")):
+        if {"all", path.split("/")[0]} & set(sections.split(",")):
+            is_shown = option == "include"
+    return len(root.findall(path)) if is_shown else None
+
+
 def counts(root, nodes, leaves):
     def true(name):
         return sum(leaf.get(name) == "true" for leaf in leaves)
@@ -282,10 +291,10 @@ def counts(root, nodes, leaves):
             "promoted": sum(leaf.get("role") in ("Promoted", "Master") for leaf in leaves),
             "groups": elements("group"), "clones": elements("clone"), "bundles": elements("bundle"),
         },
-        "failed_actions": len(root.findall("failures/failure")),
+        "failed_actions": count_listed(root, "failures/failure"),
         "fencing_events": None if fencing_unknown(root) else len(root.findall("fence_history/fence_event")),
-        "bans": len(root.findall("bans/ban")),
-        "tickets": len(root.findall("tickets/ticket")),
+        "bans": count_listed(root, "bans/ban"),
+        "tickets": count_listed(root, "tickets/ticket"),
         "haproxy": dict.fromkeys(("frontends", "backends", "listeners", "servers", "servers_up", "servers_down",
                                   "servers_maint", "servers_drain", "servers_nolb", "servers_no_check", "sessions",
                                   "rows_malformed")),
