@@ -156,11 +156,11 @@ class OwnHost(test_serve.Service):
         recordings = f"--recordings={self.path('recordings')}"
         self.serve(recordings)
         recorder = self.record(preexec_fn=lambda: signal.signal(signal.SIGXFSZ, signal.SIG_IGN))
-        wait_until(lambda: "\nnode\t" in pathlib.Path(self.path("recordings/.owners")).read_text(encoding="utf-8"), "its cluster's nodes", recorder)
         resource.prlimit(recorder.pid, resource.RLIMIT_FSIZE, (0, 0))
         status = self.write("status.xml", STATUS.replace("vip", "address"))
         self.wait_for_metric('holter_own_fault{task="record"} 1')
         self.wait_for_metric('code="holter-cannot-record",severity="warning"')
+        os.remove(self.path("recordings/.owners"))  # before a reading, another source is another cluster
         self.assertIn("holter cannot write its recording", cli_case.run("check", recordings, f"--pacemaker=exec:cat {status}").stdout)
         self.assertNotIn("recording", cli_case.run("check", recordings, f"--pacemaker=file:{status}").stdout)
         self.end(recorder)

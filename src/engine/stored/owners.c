@@ -235,9 +235,8 @@ void owners_note(const struct owners_slot *slot, const struct site_id *site, con
 const char *owners_claim(const struct owners_slot *slot, const struct site_id *site,
 			 struct arena *arena)
 {
-	/* `holter ack` without any source does not say which cluster it means. */
-	if (site->name != NULL || (site->is_implied && slot->is_per_name))
-		return owners_find(slot, site, arena);
+	if (site->name != NULL)
+		return site->name;
 	struct owners all = owners_open(slot->directory);
 	const char *name = arena_strdup(arena, owners_save(&all, slot, site, NULL));
 	owners_close(&all);
@@ -264,7 +263,8 @@ struct site_id owners_recall(const struct cluster_settings *settings)
 		if (!site_has_parts(&owner->site) || site_compare(&owner->site, &given) == 0)
 			continue;
 		site = given;
-		site.is_implied = false;
+		if (owner->site.keys[SITE_NODE].count > 0 || owners_knows_addresses(&owner->site))
+			site.is_implied = false;
 		site_update(&site, &owner->site);
 	}
 	owners_close(&all);

@@ -161,7 +161,8 @@ bool site_observe(struct site_id *site, const struct cluster *cluster)
 		site_add_key(&seen.keys[SITE_VIP], site_hash_name(cluster->vips[i].address));
 	for (size_t i = 0; i < network->vip_count; i++)
 		site_add_key(&seen.keys[SITE_VIP], site_hash_name(network->vips[i].address));
-	if (cluster->node_count > 0 || cluster->proxy_count > 0)
+	/* A jump host with the tools installed reports itself, but is no cluster. */
+	if (cluster->pacemaker != NULL || cluster->corosync != NULL || cluster->proxy_count > 0)
 		site->is_implied = false;
 	return site_update(site, &seen);
 }
