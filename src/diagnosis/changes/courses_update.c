@@ -322,6 +322,15 @@ static void courses_drop_backlog(struct history_row *own)
 	courses_tally(own, hung, own->served->last.of[SERVED_ERRORS] >= 0 ? hung : 0);
 }
 
+/* A frontend is judged without the errors of its backends, but its requests did end in them. */
+static void courses_tally_relayed(struct course *course, const struct served_side *frontend,
+				  const struct request_increase *own)
+{
+	const struct request_increase all = request_series_count(frontend, SERVED_MOST);
+	course->ended.failed = courses_bounded(course->ended.failed + request_series_failed(&all) -
+					       request_series_failed(own));
+}
+
 void courses_add(struct history *history, const struct cluster *cluster, size_t index,
 		 const struct course_reading *reading)
 {
@@ -370,6 +379,8 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 		/* An earlier release's file has the counters, but no series. */
 		if (course->seen_ms == 0)
 			courses_seed(course, &side, courses_pace(history));
+		if (own->type == HAP_FRONTEND)
+			courses_tally_relayed(course, &side, &more);
 		courses_add_increase(rows, &side, &more, reading);
 		return;
 	}
