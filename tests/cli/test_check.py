@@ -176,17 +176,17 @@ class Check(Case):
             return run("check", f"--pacemaker=file:{status}", *args, env=env)
 
         self.expect(check("--honour-acks"), 2, "CRITICAL")
-        result = run("ack", "node-unclean:node3", "--for=2h", "--by=alice", env=env)
+        result = run("ack", "node-unclean:node3", "--for=2h", "--by=alice", *NOTHING, env=env)
         self.assertEqual((result.returncode, result.stderr), (0, ""))
         self.assertRegex(result.stdout, r"until \d{4}-.*Z by alice")
         # Who knows of the node may not know what people miss by it.
         missed = check("--honour-acks")
         self.expect(missed, 2, "CRITICAL")
         self.assertIn(": web-ip and web-cache were lost with node3 (resource-stopped)", missed.stdout)
-        self.assertEqual(run("ack", "resource-stopped", "--for=2h", env=env).returncode, 0)
+        self.assertEqual(run("ack", "resource-stopped", "--for=2h", *NOTHING, env=env).returncode, 0)
         self.expect(check("--honour-acks"), 0, "OK")
         self.expect(check(), 2, "CRITICAL")
-        self.assertEqual(run("ack", "node-unclean:node3", "--for=0", env=env).returncode, 0)
+        self.assertEqual(run("ack", "node-unclean:node3", "--for=0", *NOTHING, env=env).returncode, 0)
         self.expect(check("--honour-acks"), 2, "CRITICAL")
 
     def test_a_problem_that_has_the_name_of_a_finding(self):
@@ -230,7 +230,7 @@ class Check(Case):
 
         before = cluster()
         self.assertEqual({problem["acknowledged"] for problem in before["problems"]}, {None})
-        run("ack", "node-unclean:node3", "--for=2h", "--by=ann", env=env)
+        run("ack", "node-unclean:node3", "--for=2h", "--by=ann", *NOTHING, env=env)
         after = cluster()
         known = {problem["code"]: problem["acknowledged"] for problem in after["problems"]}
         self.assertEqual(known["node-unclean"]["by"], "ann")

@@ -98,7 +98,7 @@ class Wall(test_console.Console):
 
     def test_nothing_rings_for_what_somebody_knows(self):
         environment = {"XDG_STATE_HOME": self.folder, "LC_ALL": "C.UTF-8", "PATH": os.environ["PATH"]}
-        subprocess.run(holter_argv("ack", "node-unclean", "--for=1h", "--by=anna"), check=True, env=environment,
+        subprocess.run(holter_argv("ack", "node-unclean", "--for=1h", "--by=anna", "--haproxy=off"), check=True, env=environment,
                        stdout=subprocess.DEVNULL)
         self.say("healthy")
         terminal = self.watch("--bell", env={"XDG_STATE_HOME": self.folder})
