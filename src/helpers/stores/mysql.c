@@ -346,9 +346,9 @@ static enum store_access mysql_ask_state(struct store_poll *poll)
 		mysql_report_full(poll);
 	if (mysql_is_set(&variables, "offline_mode"))
 		asker_report(poll, STORE_REJECTING, "offline_mode", 0);
-	mysql_check_waits(poll, &status);
 	if (mysql_is_set(&variables, "wsrep_on") && mysql_is_set(&status, "wsrep_provider_name"))
 		mysql_check_galera(poll, &variables, &status);
+	mysql_check_waits(poll, &status);
 	return mysql_ask_replication(poll, &variables);
 }
 
