@@ -3,7 +3,9 @@
 
 #include "model/network/passive.h"
 
+#include "base/host.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/cluster.h"
 #include "model/network/network.h"
 #include "model/sight.h"
@@ -74,6 +76,18 @@ static bool passive_has_successor(const struct snapshot *snapshot)
 	return snapshot_instances(snapshot) == 1;
 }
 
+/* Whether a source's node stays known when its statistics are dropped. */
+static bool passive_keeps_node(const struct cluster *c, const struct snapshot_source *source,
+			       const char *node)
+{
+	if (source->instance != NULL && host_is_same(node, source->instance))
+		return true;
+	if (source->host != NULL)
+		return host_is_same(node, host_name(source->host));
+	return text_is_choice("unix|local|auto", source->kind) &&
+	       snapshot_instances(c->snapshot) <= 1;
+}
+
 bool passive_explains(const struct cluster *c, const struct snapshot_source *source)
 {
 	const bool was_passive = snapshot_is_passive(&source->status);
@@ -82,7 +96,8 @@ bool passive_explains(const struct cluster *c, const struct snapshot_source *sou
 		return false;
 	const size_t node = cluster_source_node(c, source);
 	if (node == CLUSTER_NONE || c->nodes[node].pcmk == NULL ||
-	    c->nodes[node].pcmk->unclean == TRI_TRUE)
+	    c->nodes[node].pcmk->online != TRI_TRUE || c->nodes[node].pcmk->unclean == TRI_TRUE ||
+	    !passive_keeps_node(c, source, c->nodes[node].name))
 		return false;
 	const struct passive_placement placement = passive_find_placement(c, c->nodes[node].name);
 	if (placement.is_here || placement.has_failed_here)
