@@ -182,12 +182,22 @@ static int subcommand_help(const struct subcommand *table, const struct subcomma
 	return report_flush(stdout, &err) ? EXIT_SUCCESS : error_tell(&err, help->usage_status);
 }
 
+/* --print-config exits at once, and shows paths as they were written. */
+static bool subcommand_lasts(const struct subcommand *command, int argc, char *const *argv)
+{
+	for (int i = 0; i < argc; i++) {
+		if (strcmp(argv[i], "--print-config") == 0)
+			return false;
+	}
+	return (command->bit & FOR_LASTING) != 0;
+}
+
 static int subcommand_start(const struct subcommand *table, const struct subcommand *command,
 			    int argc, char **argv, struct inputs *inputs)
 {
 	struct settings settings;
 	struct error err;
-	if ((command->bit & FOR_LASTING) != 0)
+	if (subcommand_lasts(command, argc, argv))
 		workdir_leave();
 	int status = settings_load(&settings, command->bit, argc, argv, &err) &&
 				     job_own_check(&settings, &err)
