@@ -198,7 +198,7 @@ class Mariadb(Stores):
         self.sh(f"install {spy} /mnt; install -m666 /dev/null /mnt/seen")
         self.check(3306, "checked primary", "database-login", PATH=f"/mnt:{reader_case.ENVIRONMENT['PATH']}")
         seen = self.sh("cat /mnt/seen")
-        self.assertEqual(seen.split()[:2], ["65529", "holter-login"])
+        self.assertEqual(seen.split()[:2], ["65528", "holter-login"])
         self.assertNotRegex(seen, f"mysql|maria|{SECRET}")
         self.assertNotIn("denied", self.log(3306))
 

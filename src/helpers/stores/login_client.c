@@ -84,7 +84,7 @@ static void login_client_exec(const struct login_launch *launch, int streams)
 	if (launch->root[0] != '\0' && (chroot(launch->root) == -1 || !confine_self()))
 		return;
 	/* The kernel names the process after the link. */
-	if (unprivileged_become())
+	if (unprivileged_become_client())
 		execve("./" LOGIN_CLIENT_NAME, arguments, environment);
 }
 

@@ -18,9 +18,10 @@
 #include "base/confine.h"
 #include "base/num.h"
 
-/* Neither distributions nor systemd assign this ID. The server's user would match a health check
+/* Neither distributions nor systemd assign these IDs. The server's user would match a health check
  * such as "ps aux | grep mysql", and nobody's other processes could read a client's password. */
-#define UNUSED_ID 65529
+#define PARSER_ID 65529
+#define CLIENT_ID 65528
 
 #define OUTPUT_MAX ((size_t)256 << 20)
 
@@ -30,14 +31,24 @@ bool unprivileged_become_user(uid_t uid, gid_t gid)
 	       prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) == 0;
 }
 
-bool unprivileged_become(void)
+static bool unprivileged_become_id(id_t id)
 {
-	if (geteuid() != 0 || unprivileged_become_user(UNUSED_ID, UNUSED_ID))
+	if (geteuid() != 0 || unprivileged_become_user(id, id))
 		return true;
 	/* A sandboxed unit or a user namespace can forbid other IDs. */
 	struct __user_cap_header_struct header = { .version = _LINUX_CAPABILITY_VERSION_3 };
 	struct __user_cap_data_struct none[_LINUX_CAPABILITY_U32S_3] = { 0 };
 	return syscall(SYS_capset, &header, none) == 0 && confine_self();
+}
+
+bool unprivileged_become(void)
+{
+	return unprivileged_become_id(PARSER_ID);
+}
+
+bool unprivileged_become_client(void)
+{
+	return unprivileged_become_id(CLIENT_ID);
 }
 
 static bool unprivileged_close_others(int input, int output)

@@ -13,6 +13,9 @@ struct bytes;
 /* Irreversible. False if the process still has them. */
 bool unprivileged_become(void);
 
+/* The same under another ID, so that no parser can read the password in a client's environment. */
+bool unprivileged_become_client(void);
+
 /* The same for root, if a daemon admits only this user. */
 bool unprivileged_become_user(uid_t uid, gid_t gid);
 
