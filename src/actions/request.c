@@ -19,6 +19,7 @@
 #include "engine/node_hosts.h"
 #include "engine/simulation.h"
 #include "model/cluster.h"
+#include "model/sight.h"
 #include "model/snapshot.h"
 
 #define FOREVER_MS ((int64_t)24 * 3600 * 1000)
@@ -242,31 +243,31 @@ bool action_answer(const struct step *step, const struct outcome *outcome, const
 
 static bool request_is_source_read(const struct snapshot_source *source, int64_t since_mono_ms)
 {
-	if (source->status.state == FETCH_NEVER)
+	if (sight_of(source) == SIGHT_AWAITED)
 		return false;
-	if (source->status.state == FETCH_OFF || source->status.pushed)
+	if (!sight_expects_data(source) || source->status.pushed)
 		return true;
 	/* A source that failed before it was located, as on a dead host, is never polled. */
-	if (source->status.state == FETCH_FAILED && source->status.tried_mono_ms == CLOCK_UNKNOWN)
+	if (sight_has_failed(source) && source->status.tried_mono_ms == CLOCK_UNKNOWN)
 		return true;
 	/* The action may be what gets clients away from a hung HAProxy. */
-	if (source->section_kind == SECTION_HAPROXY && source->status.state == FETCH_FAILED &&
+	if (source->section_kind == SECTION_HAPROXY && sight_has_failed(source) &&
 	    source->status.failure == FAILURE_LATE)
 		return true;
 	if (source->status.tried_mono_ms < since_mono_ms)
 		return false;
 	/* Reading a document again does not make it newer. */
 	int64_t begun_ms = source->section == NULL ? -1 : source->section->begun_mono_ms;
-	return source->status.state == FETCH_FAILED || begun_ms < 0 ||
+	return sight_has_failed(source) || begun_ms < 0 ||
 	       section_is_since(source->section, since_mono_ms, 0);
 }
 
 static bool request_awaits_cib(const struct snapshot *snapshot, int64_t since_mono_ms)
 {
-	const struct fetch_status *cib = &snapshot->cib_status;
+	const struct snapshot_source cib = sight_cib(snapshot);
 	bool read = snapshot->cib != NULL && snapshot->cib->begun_mono_ms >= since_mono_ms;
-	return cib->state != FETCH_OFF && !read &&
-	       !(cib->state == FETCH_FAILED && cib->tried_mono_ms >= since_mono_ms);
+	return sight_expects_data(&cib) && !read &&
+	       !(sight_has_failed(&cib) && cib.status.tried_mono_ms >= since_mono_ms);
 }
 
 /* Only DRBD's own state shows at once that a promotion would lose data. */
@@ -288,10 +289,9 @@ bool action_is_read_since(const struct engine *engine, int64_t since_mono_ms)
 		const struct snapshot_source *source = &wc.snapshot->sources[i];
 		if (!request_is_source_read(source, since_mono_ms))
 			return false;
-		pacemaker = pacemaker ||
-			    (source->section_kind == SECTION_PACEMAKER && source->section != NULL &&
-			     source->status.state != FETCH_FAILED &&
-			     source->status.state != FETCH_OFF && !source->status.pushed);
+		pacemaker = pacemaker || (source->section_kind == SECTION_PACEMAKER &&
+					  source->section != NULL && !sight_has_failed(source) &&
+					  sight_expects_data(source) && !source->status.pushed);
 	}
 	return !(pacemaker && request_awaits_cib(wc.snapshot, since_mono_ms)) &&
 	       engine_has_server_states(engine) && engine_has_services(engine) &&

@@ -22,6 +22,7 @@
 #include "collectors/source.h"
 #include "engine/engine.h"
 #include "model/network/network.h"
+#include "model/sight.h"
 #include "model/snapshot.h"
 
 #define START_WAIT_MS ((int64_t)10000)
@@ -122,11 +123,12 @@ static void socket_locks_add(struct socket_locks *locks, const struct source *so
 		socket_locks_add_directory(locks, source->host, directory);
 }
 
-static bool socket_locks_is_reached(const struct fetch_status *status)
+static bool socket_locks_is_reached(const struct snapshot_source *source)
 {
-	if (status->state == FETCH_FAILED)
+	const struct fetch_status *status = &source->status;
+	if (sight_has_failed(source))
 		return status->failure != FAILURE_SSH && status->failure != FAILURE_LATE;
-	return status->state == FETCH_OK || status->state == FETCH_OFF;
+	return sight_is_current(source) || !sight_expects_data(source);
 }
 
 /* A restart on one load balancer is safe only while nobody restarts its partner. A dead host must
@@ -137,7 +139,7 @@ static void socket_locks_add_balancers(struct socket_locks *locks, const struct 
 	const struct snapshot *snapshot = engine_world(engine).snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *polled = &snapshot->sources[i];
-		if (polled->instance != NULL && socket_locks_is_reached(&polled->status))
+		if (polled->instance != NULL && socket_locks_is_reached(polled))
 			socket_locks_add(locks,
 					 engine_source(engine, SECTION_HAPROXY, polled->instance));
 	}

@@ -23,6 +23,7 @@
 #include "base/mem.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
+#include "model/sight.h"
 #include "model/snapshot.h"
 
 /* How long a confirmed action waits for its sources to be read again. After that it goes by the CIB alone, which the preview reads. */
@@ -118,8 +119,7 @@ static bool task_is_read(const struct plan *plan, const struct cluster *cluster,
 	const struct snapshot *snapshot = cluster->snapshot;
 	for (size_t i = 0; preview_asks(plan) && i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == SECTION_PACEMAKER &&
-		    source->status.state == FETCH_NEVER)
+		if (source->section_kind == SECTION_PACEMAKER && sight_of(source) == SIGHT_AWAITED)
 			return error_set(err, "Pacemaker has not responded yet");
 	}
 	return true;

@@ -20,6 +20,7 @@
 #include "collectors/collector.h"
 #include "engine/engine.h"
 #include "model/bundle.h"
+#include "model/sight.h"
 #include "model/tri.h"
 #include "parsers/simulate.h"
 
@@ -74,7 +75,7 @@ bool action_has_data_since(const struct snapshot *snapshot, const struct conditi
 			continue;
 		/* A condition on every HAProxy does not wait for one that is absent or dead. */
 		if (wanted == SECTION_HAPROXY && c->instance == NULL &&
-		    (source->status.state == FETCH_OFF || source->status.state == FETCH_FAILED))
+		    (!sight_expects_data(source) || sight_has_failed(source)))
 			continue;
 		if (!section_is_since(source->section, since_mono_ms, since_ms))
 			return false;

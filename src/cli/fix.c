@@ -139,8 +139,8 @@ static bool fix_lacks_units(const struct cluster *cluster)
 {
 	const struct snapshot *snapshot = cluster == NULL ? NULL : cluster->snapshot;
 	for (size_t i = 0; snapshot != NULL && i < snapshot->service_count; i++) {
-		const struct fetch_status *status = &snapshot->services[i].status;
-		if (status->state == FETCH_FAILED && status->failure == FAILURE_LATE)
+		const struct snapshot_source *units = &snapshot->services[i];
+		if (sight_has_failed(units) && units->status.failure == FAILURE_LATE)
 			return true;
 	}
 	return false;

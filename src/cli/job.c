@@ -41,6 +41,7 @@
 #include "engine/fleet.h"
 #include "model/cluster.h"
 #include "model/node_tools.h"
+#include "model/sight.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
 
@@ -672,7 +673,7 @@ static bool job_waits_for_tools(struct leading *l)
 	bool wants = (l->verb == NULL || job_is_recover(l->settings)) &&
 		     now_ms - l->sources_ms < TOOLS_MS && node_tools_are_wanted(snapshot);
 	for (size_t i = 0; wants && i < snapshot->tool_count; i++) {
-		if (snapshot->tools[i].status.state == FETCH_NEVER)
+		if (sight_of(&snapshot->tools[i]) == SIGHT_AWAITED)
 			return true;
 	}
 	return wants && snapshot->tool_count == 0;

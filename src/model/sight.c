@@ -24,6 +24,40 @@ bool sight_is_lost(const struct snapshot_source *source)
 	return sight == SIGHT_OUT_OF_REACH || sight == SIGHT_OVERDUE;
 }
 
+bool sight_has_failed(const struct snapshot_source *source)
+{
+	return source->status.state == FETCH_FAILED;
+}
+
+bool sight_is_stale(const struct snapshot_source *source)
+{
+	return source->status.state == FETCH_STALE;
+}
+
+bool sight_is_current(const struct snapshot_source *source)
+{
+	return source->status.state == FETCH_OK;
+}
+
+bool sight_expects_data(const struct snapshot_source *source)
+{
+	return source->status.state != FETCH_OFF;
+}
+
+struct snapshot_source sight_cib(const struct snapshot *snapshot)
+{
+	return (struct snapshot_source){ .name = "cib",
+					 .kind = "cib",
+					 .section_kind = SECTION_CIB,
+					 .section = snapshot->cib,
+					 .status = snapshot->cib_status };
+}
+
+bool sight_has_current_cib(const struct snapshot *snapshot)
+{
+	return snapshot->cib_status.state == FETCH_OK;
+}
+
 bool sight_has_all(const struct snapshot *snapshot, enum section_kind kind)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {

@@ -22,6 +22,24 @@ enum sight sight_of(const struct snapshot_source *source);
 /* Whether a source is out of reach or overdue. Any data that it has is from before. */
 bool sight_is_lost(const struct snapshot_source *source);
 
+/* Whether it is lost, and its last poll has ended with a reason. Until then, an overdue source may
+ * be merely slow, so nothing that could do harm should go by sight_is_lost(). */
+bool sight_has_failed(const struct snapshot_source *source);
+
+/* Whether its data is old although no poll has failed: a response is overdue, or a file is old. */
+bool sight_is_stale(const struct snapshot_source *source);
+
+/* Whether it is seen, and its data is of the present. */
+bool sight_is_current(const struct snapshot_source *source);
+
+/* Whether a poll could bring data: it is neither absent nor an HAProxy without statistics. */
+bool sight_expects_data(const struct snapshot_source *source);
+
+/* The CIB, as a source that these functions accept. It borrows from the snapshot. */
+struct snapshot_source sight_cib(const struct snapshot *snapshot);
+
+bool sight_has_current_cib(const struct snapshot *snapshot);
+
 /* Whether each source of a kind is seen or absent. */
 bool sight_has_all(const struct snapshot *snapshot, enum section_kind kind);
 

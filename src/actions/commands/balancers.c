@@ -39,7 +39,7 @@ static void balancers_warn_if_unread(const struct cluster *cluster,
 				     const struct snapshot_source *source,
 				     const struct cluster_node *returns, struct plan *plan)
 {
-	if (source->section_kind != SECTION_HAPROXY || source->status.state != FETCH_FAILED)
+	if (source->section_kind != SECTION_HAPROXY || !sight_has_failed(source))
 		return;
 	/* The error is left out: it varies from poll to poll, and a warning that changes must be confirmed again. */
 	if (returns == NULL || !balancers_restarts_with(cluster, source->instance, returns))
@@ -84,8 +84,7 @@ const char *balancers_lost(const struct cluster *cluster, const struct cluster_n
 {
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
-		if (source->section_kind == SECTION_HAPROXY &&
-		    source->status.state == FETCH_FAILED &&
+		if (source->section_kind == SECTION_HAPROXY && sight_has_failed(source) &&
 		    (source->section != NULL || balancers_is_overdue(cluster, source)) &&
 		    !balancers_restarts_with(cluster, source->instance, returns))
 			return source->instance;

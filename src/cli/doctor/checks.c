@@ -15,6 +15,7 @@
 #include "model/inventory/reports.h"
 #include "model/network/facts.h"
 #include "model/pacemaker.h"
+#include "model/sight.h"
 #include "model/tri.h"
 
 /* sudo reads its files in name order, and the last matching rule counts. */
@@ -167,10 +168,12 @@ static bool checks_lacks_role(struct checker *c, enum access_fact role)
 
 /* Whether a source was read. A stopped daemon gets no fix here: `holter status` knows whether it is
  * safe to start it. */
-static bool checks_judge_poll(struct checker *c, const struct fetch_status *status,
+static bool checks_judge_poll(struct checker *c, const struct snapshot_source *source,
 			      enum access_fact role)
 {
-	if (status->state == FETCH_OK || status->state == FETCH_STALE)
+	const struct fetch_status *status = &source->status;
+	/* A late source has responded before, which proves the access. */
+	if (sight_of(source) == SIGHT_SEEN || sight_is_stale(source))
 		return true;
 	const bool may_be_denied =
 		snapshot_was_denied(status) || status->failure == FAILURE_MAYBE_DENIED;
@@ -206,10 +209,11 @@ static void checks_pacemaker_action(struct checker *c, const struct snapshot_sou
 static void checks_pacemaker(struct checker *c, const struct snapshot_source *source)
 {
 	checks_begin(c, ABILITY_PACEMAKER, NULL);
-	if (!checks_judge_poll(c, &source->status, ACCESS_ROLE_READ))
+	if (!checks_judge_poll(c, source, ACCESS_ROLE_READ))
 		return;
+	const struct snapshot_source cib = sight_cib(c->host->snapshot);
 	checks_begin(c, ABILITY_CIB, NULL);
-	checks_judge_poll(c, &c->host->snapshot->cib_status, ACCESS_ROLE_READ);
+	checks_judge_poll(c, &cib, ACCESS_ROLE_READ);
 	if (c->access == NULL || !c->host->has_live_pacemaker)
 		return;
 	checks_pacemaker_action(c, source, ABILITY_ACT_PACEMAKER, ACCESS_ROLE_ACT);
@@ -261,11 +265,11 @@ static void checks_haproxy(struct checker *c, const struct snapshot_source *sour
 {
 	checks_begin(c, ABILITY_HAPROXY, source->instance);
 	/* No role helps to find a socket. */
-	if (!socket->is_socket && source->status.state == FETCH_FAILED) {
+	if (!socket->is_socket && sight_has_failed(source)) {
 		checks_fail(c, source->status.reason);
 		return;
 	}
-	if (!checks_judge_poll(c, &source->status, ACCESS_ROLE_STATUS) ||
+	if (!checks_judge_poll(c, source, ACCESS_ROLE_STATUS) ||
 	    !checks_begin_action(c, ABILITY_ACT_HAPROXY, source->instance))
 		return;
 	if (socket->is_socket)
@@ -283,13 +287,13 @@ static void checks_sources(struct checker *c)
 	bool has_haproxy = false;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->status.state == FETCH_OFF)
+		if (!sight_expects_data(source))
 			continue;
 		if (source->section_kind == SECTION_PACEMAKER) {
 			checks_pacemaker(c, source);
 		} else if (source->section_kind == SECTION_COROSYNC) {
 			checks_begin(c, ABILITY_COROSYNC, NULL);
-			checks_judge_poll(c, &source->status, ACCESS_ROLE_STATUS);
+			checks_judge_poll(c, source, ACCESS_ROLE_STATUS);
 		} else {
 			checks_haproxy(c, source, &c->host->levels[i]);
 			has_haproxy = true;

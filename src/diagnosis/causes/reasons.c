@@ -17,6 +17,7 @@
 #include "model/cluster.h"
 #include "model/network/liveness.h"
 #include "model/network/network.h"
+#include "model/sight.h"
 #include "model/snapshot.h"
 #include "model/units/error_text.h"
 #include "model/units/services.h"
@@ -302,7 +303,7 @@ static const struct reason *reasons_explain_gap(const struct causes *causes,
 			      : services_inquiry_source(snapshot, reason->node);
 	if (source == NULL) {
 		reason->gap = REASON_GAP_NO_LOGIN;
-	} else if (source->status.state == FETCH_FAILED) {
+	} else if (sight_has_failed(source)) {
 		reason->gap = REASON_GAP_FAILED;
 		reason->gap_detail = arena_strdup(causes->arena, source->status.reason);
 	} else if (reason->unit == NULL) {

@@ -45,7 +45,7 @@ void path_find_balancers(struct path_builder *b)
 			instance = instances++;
 			b->instance_sources[instance] = i;
 			node = c->instances[instance].node;
-		} else if (source->status.state != FETCH_OFF) {
+		} else if (sight_expects_data(source)) {
 			node = cluster_source_node(c, source);
 		}
 		if (node != CLUSTER_NONE && b->balancers[node].instance == CLUSTER_NONE)
@@ -69,7 +69,7 @@ static bool path_haproxy_has_response(const struct snapshot_source *sources, siz
 		const struct fetch_status *status = &sources[i].status;
 		/* One more heartbeat arrives after packets to a host have stopped getting through. */
 		const int64_t unproven_ms = status->pushed ? status->interval_ms : 0;
-		if (status->state == FETCH_OK &&
+		if (sight_is_current(&sources[i]) &&
 		    snapshot_is_outlasted(haproxy, status->confirmed_ms - unproven_ms) &&
 		    (same_text(sources[i].host, haproxy->host) || same_text(sources[i].name, node)))
 			return true;

@@ -7,6 +7,7 @@
 #include "base/same.h"
 #include "diagnosis/path/needs.h"
 #include "model/cib.h"
+#include "model/sight.h"
 
 void path_impact_add_name(struct arena *arena, struct impact_list *list, const char *name)
 {
@@ -306,7 +307,7 @@ static bool path_impact_has_failed_haproxy(const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		if (snapshot->sources[i].section_kind == SECTION_HAPROXY &&
-		    snapshot->sources[i].status.state == FETCH_FAILED)
+		    sight_has_failed(&snapshot->sources[i]))
 			return true;
 	}
 	return false;

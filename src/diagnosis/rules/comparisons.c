@@ -257,7 +257,7 @@ static bool comparisons_is_current(const struct rule_context *ctx, const char *i
 		FIND_BY(snapshot->sources, snapshot->source_count, instance, instance);
 	/* Its host reports a suspended HAProxy before the next poll of it times out. */
 	const struct network_host *host = network_find_host(ctx->cluster, instance);
-	return source != NULL && source->status.state == FETCH_OK &&
+	return source != NULL && sight_is_current(source) &&
 	       (host == NULL || host->facts->haproxy != PROCESS_SUSPENDED);
 }
 
@@ -323,7 +323,7 @@ static bool comparisons_is_read_since(const struct rule_context *ctx,
 	const int64_t ago_ms = clock_span_ms(down->row->numbers[HAP_LASTCHG]);
 	for (size_t i = 0; own != NULL && i < snapshot->source_count; i++) {
 		const struct snapshot_source *other = &snapshot->sources[i];
-		if (other->section_kind == SECTION_HAPROXY && other->status.state == FETCH_OK &&
+		if (other->section_kind == SECTION_HAPROXY && sight_is_current(other) &&
 		    other->status.confirmed_ms < own->status.confirmed_ms - ago_ms)
 			return false;
 	}

@@ -32,6 +32,7 @@
 #include "diagnosis/wording/sentence.h"
 #include "model/bundle.h"
 #include "model/resource_problems.h"
+#include "model/sight.h"
 
 #define RULE(find_, code_, severity_, kind_, brief_, help_, ...) \
 	{ \
@@ -101,7 +102,7 @@ static bool are_balancers_current(const struct snapshot *snapshot)
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == SECTION_HAPROXY && source->section != NULL &&
-		    source->status.state != FETCH_OK)
+		    !sight_is_current(source))
 			return false;
 	}
 	return true;
@@ -116,7 +117,7 @@ static int64_t status_ms(const struct cluster *cluster, int64_t now_ms)
 		if (source->section_kind != SECTION_PACEMAKER || source->section == NULL)
 			continue;
 		bool saved = strcmp(source->kind, "file") == 0 || strcmp(source->kind, "cib") == 0;
-		return saved || source->status.state != FETCH_OK
+		return saved || !sight_is_current(source)
 			       ? cluster->pacemaker->summary.last_update.ms
 			       : now_ms;
 	}

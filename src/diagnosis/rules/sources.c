@@ -19,11 +19,6 @@
 #include "model/network/passive.h"
 #include "model/sight.h"
 
-static bool sources_has_failed(const struct snapshot_source *source)
-{
-	return source->status.state == FETCH_FAILED;
-}
-
 static const char *sources_reason(const struct snapshot_source *source)
 {
 	return source->status.reason[0] == '\0' ? "reason unknown" : source->status.reason;
@@ -46,7 +41,7 @@ static const struct snapshot_source *sources_all_failed(const struct snapshot *s
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (sight_of(source) == SIGHT_ABSENT)
 			continue;
-		if (!sources_has_failed(source))
+		if (!sight_has_failed(source))
 			return NULL;
 		if ((*count)++ == 0)
 			first = source;
@@ -69,7 +64,7 @@ static bool sources_is_pacemaker_denied(const struct snapshot *snapshot)
 static bool sources_is_denied(const struct snapshot *snapshot, const struct snapshot_source *source)
 {
 	return snapshot_was_denied(&source->status) ||
-	       (sources_has_failed(source) && source->status.failure == FAILURE_MAYBE_DENIED &&
+	       (sight_has_failed(source) && source->status.failure == FAILURE_MAYBE_DENIED &&
 		sources_is_pacemaker_denied(snapshot));
 }
 
@@ -260,7 +255,7 @@ void rule_source_failed(struct rule_context *ctx)
 		const struct snapshot_source *source = &snapshot->sources[i];
 		bool pacemaker = source->section_kind == SECTION_PACEMAKER;
 		bool corosync = source->section_kind == SECTION_COROSYNC;
-		if (!sources_has_failed(source) || (pacemaker && daemon_is_not_running(source)) ||
+		if (!sight_has_failed(source) || (pacemaker && daemon_is_not_running(source)) ||
 		    (corosync && rules_has(ctx, PROBLEM_COROSYNC_DOWN) &&
 		     daemon_is_not_running(source)))
 			continue;
@@ -392,7 +387,7 @@ void rule_source_empty(struct rule_context *ctx)
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section == NULL || sources_has_failed(source))
+		if (source->section == NULL || sight_has_failed(source))
 			continue;
 		bool nothing = sources_is_empty(source->section);
 		if (!nothing && !sources_has_only_links(ctx, source->section))
@@ -446,7 +441,7 @@ void rule_source_stale(struct rule_context *ctx)
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->status.state != FETCH_STALE)
+		if (!sight_is_stale(source))
 			continue;
 		/* On a busy node, crm_mon can take longer than three intervals. The status line shows the age meanwhile. */
 		if (source->section_kind == SECTION_PACEMAKER && snapshot_is_silent(source) &&
