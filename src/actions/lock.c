@@ -213,7 +213,7 @@ struct action_lock *action_lock_new(const struct action_lock_options *options)
 	lock->arena = arena_new();
 	lock->command = options->plan->command->name;
 	lock->give_up_ms = clock_mono_ms() + options->wait_ms;
-	lock->path = state_path("action-", options->cluster, lock->arena, &err);
+	lock->path = state_path("action-", options->stored_name, lock->arena, &err);
 	lock->file = -1;
 	lock->sockets = socket_locks_new(options->io, options->engine, options->plan,
 					 lock_on_attempt, lock);

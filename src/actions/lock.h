@@ -26,7 +26,7 @@ bool action_lock_uses_lease(const struct pacemaker *pacemaker);
 struct action_lock_options {
 	struct io *io;
 	struct engine *engine;
-	const char *cluster; /* its name */
+	const char *stored_name; /* of the cluster: see OWNERS_ACTIONS() */
 	const struct plan *plan;
 	int64_t wait_ms; /* for a holder that is alive */
 	void (*progress)(void *user, const char *text);

@@ -155,7 +155,7 @@ static bool run_begin_entry(struct action_run *run, bool *busy, struct error *er
 {
 	struct journal_entry entry = run_make_entry(run);
 	const struct journal_entry *of = run->options.continues;
-	run->held = journal_begin(run->options.cluster, &entry, of == NULL ? 0 : of->id,
+	run->held = journal_begin(run->options.stored_name, &entry, of == NULL ? 0 : of->id,
 				  run->options.undo_of, busy, err);
 	run->id = entry.id;
 	return run->held != -1;
@@ -164,18 +164,18 @@ static bool run_begin_entry(struct action_run *run, bool *busy, struct error *er
 static bool run_update_entry(struct action_run *run, bool *busy, struct error *err)
 {
 	const struct journal_entry entry = run_make_entry(run);
-	return journal_write(run->options.cluster, &entry, busy, err);
+	return journal_write(run->options.stored_name, &entry, busy, err);
 }
 
 static bool run_withdraw_entry(struct action_run *run, bool *busy, struct error *err)
 {
 	if (run->options.continues == NULL)
-		return journal_forget(run->options.cluster, run->id, busy, err);
+		return journal_forget(run->options.stored_name, run->id, busy, err);
 	/* The interrupted action stays interrupted. */
 	struct journal_entry entry = *run->options.continues;
 	entry.id = run->id;
 	entry.clocks = run->clocks;
-	return journal_write(run->options.cluster, &entry, busy, err);
+	return journal_write(run->options.stored_name, &entry, busy, err);
 }
 
 /* Returns the steps of an undo that are left: those that failed and those that have not begun. */
@@ -199,8 +199,8 @@ static bool run_mark_undone(struct action_run *run, bool *busy, struct error *er
 {
 	size_t count;
 	const struct step *left = run_steps_left(run, &count);
-	return journal_mark_undone(run->options.cluster, run->options.undo_of, left, count, busy,
-				   err);
+	return journal_mark_undone(run->options.stored_name, run->options.undo_of, left, count,
+				   busy, err);
 }
 
 /* While another process writes to the journal, writing is tried again from the loop: for how long, and how often. */

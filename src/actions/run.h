@@ -51,6 +51,7 @@ struct action_options {
 	struct engine *engine; /* of the cluster */
 	const struct simulation *simulation; /* acted on instead of a cluster, or NULL */
 	const char *cluster; /* its name, for journal and audit */
+	const char *stored_name; /* of its journal and lock: see OWNERS_ACTIONS() */
 	const struct plan *plan;
 	const char *command; /* in words, for journal and audit */
 	/* the planned command; NULL: the plan was not made from one */

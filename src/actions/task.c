@@ -22,6 +22,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "engine/engine.h"
+#include "engine/stored/owners.h"
 #include "model/cluster.h"
 #include "model/sight.h"
 #include "model/snapshot.h"
@@ -36,6 +37,8 @@ struct task *task_new(const struct task_options *options, const char *cluster)
 	task->options = *options;
 	task->cluster = xstrdup(cluster);
 	task->arena = arena_new();
+	task->stored_name = owners_find(OWNERS_ACTIONS(cluster), engine_world(options->engine).site,
+					task->arena);
 	return task;
 }
 
@@ -86,7 +89,7 @@ static struct plan *task_plan_undo_again(const struct task *task, struct error *
 {
 	struct journal journal;
 	struct plan *plan = NULL;
-	if (journal_read(&journal, task->cluster, err)) {
+	if (journal_read(&journal, task->stored_name, err)) {
 		const struct journal_entry *entry = journal_entry_of(&journal, task->undo_of);
 		/* With the time of the first plan: the text contains the age of the action. */
 		if (entry != NULL)
@@ -106,7 +109,7 @@ static struct plan *task_make_plan(const struct task *task, struct error *err)
 	struct command_input input = task->input;
 	input.cluster = engine_cluster(task->options.engine);
 	input.now_ms = clock_wall_ms();
-	struct plan *plan = journal_plan(&input, task->cluster, err);
+	struct plan *plan = journal_plan(&input, task->stored_name, err);
 	if (plan != NULL)
 		sudo_note_add(plan, task->options.engine);
 	return plan;
@@ -143,7 +146,7 @@ bool task_command(struct task *task, const struct command_input *input, struct e
 
 bool task_continue(struct task *task, int64_t id, struct error *err)
 {
-	if (!journal_read(&task->journal, task->cluster, err))
+	if (!journal_read(&task->journal, task->stored_name, err))
 		return false;
 	task->continues = journal_entry_of(&task->journal, id);
 	if (task->continues == NULL)
@@ -403,6 +406,10 @@ static void task_lock_lost(void *user)
 static void task_lock(struct task *task)
 {
 	task_set_stage(task, TASK_CHECKING);
+	if (task->options.simulation == NULL)
+		task->stored_name =
+			owners_claim(OWNERS_ACTIONS(task->cluster),
+				     engine_world(task->options.engine).site, task->arena);
 	if (task->options.simulation != NULL || !action_lock_is_needed(task->plan)) {
 		task_check(task);
 		return;
@@ -410,7 +417,7 @@ static void task_lock(struct task *task)
 	const struct action_lock_options options = {
 		.io = task->options.io,
 		.engine = task->options.engine,
-		.cluster = task->cluster,
+		.stored_name = task->stored_name,
 		.plan = task->plan,
 		.wait_ms = task->options.wait_ms >= 0 ? task->options.wait_ms : RUN_WAIT_MS,
 		.progress = task_lock_progress,
@@ -524,6 +531,7 @@ static void task_start_run(struct task *task, const char *refusal)
 		.engine = task->options.engine,
 		.simulation = task->options.simulation,
 		.cluster = task->cluster,
+		.stored_name = task->stored_name,
 		.plan = task->plan,
 		.command = task->command,
 		.input = task->input.command == NULL ? NULL : &task->input,

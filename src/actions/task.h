@@ -60,6 +60,7 @@ struct task_options {
 struct task {
 	struct task_options options;
 	char *cluster; /* its name */
+	const char *stored_name; /* of its journal and lock: see OWNERS_ACTIONS() */
 	struct arena *arena;
 	const char *command; /* the input in words, for journal and audit */
 	struct command_input input; /* its command is NULL if no command was planned */

@@ -271,9 +271,17 @@ int ack_run(const struct settings *settings)
 	struct read_once *reading = read_once_run(settings, &options, &err);
 	if (reading == NULL)
 		return error_tell(&err, EXIT_USAGE);
-	const struct world_cluster *wc = read_once_world(reading).clusters;
+	struct world_cluster meant = read_once_world(reading).clusters[0];
+	const struct world_cluster *wc = &meant;
+	struct site_id site = *meant.site;
 	int status = EXIT_SUCCESS;
-	if (words.lists)
+	meant.site = &site;
+	if (!owners_resolve(&site)) {
+		error_set(&err,
+			  "which cluster? this host has read several; add its --host or sources");
+		status = error_tell(&err, EXIT_USAGE);
+	}
+	if (status == EXIT_SUCCESS && words.lists)
 		status = ack_list(wc, settings->arena);
 	if (status == EXIT_SUCCESS && words.acknowledges)
 		status = acknowledge(&words, wc, settings->arena);

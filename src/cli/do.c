@@ -346,7 +346,7 @@ static bool do_plan_undo(struct doing *d, struct error *err)
 {
 	struct task *task = d->task;
 	struct journal journal;
-	bool ok = journal_read(&journal, task->cluster, err);
+	bool ok = journal_read(&journal, task->stored_name, err);
 	const struct journal_entry *entry = ok ? journal_undoable(&journal, 0) : NULL;
 	if (journal.notice != NULL)
 		fprintf(stderr, "holter: %s\n", journal.notice);

@@ -28,6 +28,7 @@
 #include "diagnosis/wording/counted.h"
 #include "engine/read_once.h"
 #include "engine/replay/resume.h"
+#include "engine/stored/owners.h"
 #include "engine/stored/recordings.h"
 #include "engine/stored/state.h"
 #include "model/cluster.h"
@@ -86,7 +87,7 @@ struct fixing {
 	const size_t *order; /* of its problems, by incident */
 	bool *is_aftermath; /* for each of its root causes: it should pass by itself */
 	struct live_incidents *incidents; /* followed across all readings; or NULL */
-	const char *cluster_name;
+	const char *journal_name;
 
 	struct remedy_sequence sequence;
 	struct vec left; /* of struct fix_left */
@@ -132,7 +133,7 @@ static void fix_read_once(struct fixing *f)
 	fix_release(f);
 	f->reading = read_once_run(f->settings, &options, NULL);
 	f->now = read_once_world(f->reading).clusters;
-	f->cluster_name = arena_strdup(f->arena, f->now->name);
+	f->journal_name = owners_find(OWNERS_ACTIONS(f->now->name), f->now->site, f->arena);
 }
 
 static bool fix_lacks_units(const struct cluster *cluster)
@@ -436,7 +437,7 @@ static void fix_act(struct fixing *f, const struct problem *p, const struct reme
 		return;
 	}
 	if (!f->was_repaired && !settings_bool(f->settings, OPT_RETRY) &&
-	    !fix_guard_may_repeat(f->cluster_name, &step, &err)) {
+	    !fix_guard_may_repeat(f->journal_name, &step, &err)) {
 		fix_say("Skipped: %s; --retry runs it again", err.text);
 		return;
 	}
@@ -655,7 +656,9 @@ static bool fix_check_settings(const struct fixing *f, struct error *err)
 /* on-problem starts a run for each incident at once. They take turns, so that each sees what the others have done. */
 static bool fix_await_turn(struct fixing *f, struct error *err)
 {
-	const char *cluster = text_or(f->settings->clusters[0].name, "");
+	const struct site_id site = owners_recall(&f->settings->clusters[0]);
+	const struct owners_slot slot = { .kind = "fixing", .usual = "" };
+	const char *cluster = owners_claim(&slot, &site, f->arena);
 	const char *path = state_path("fixing-", cluster, f->arena, err);
 	f->lock = path == NULL ? -1 : state_lock_within(path, TURN_MS, err);
 	return f->lock != -1;

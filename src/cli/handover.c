@@ -21,6 +21,7 @@
 #include "engine/collect_logs.h"
 #include "engine/read_once.h"
 #include "engine/replay/replay.h"
+#include "engine/stored/owners.h"
 #include "engine/stored/state.h"
 #include "history/archives/past.h"
 #include "history/timeline/audit_read.h"
@@ -51,6 +52,8 @@ static bool handover_add_problems(struct handover *handover, const struct settin
 	const struct problems *problems = world.clusters[0].problems;
 	const struct cluster *cluster = world.clusters[0].cluster;
 	handover->cluster = arena_strdup(settings->arena, world.clusters[0].name);
+	handover->journal_name = owners_find(OWNERS_ACTIONS(handover->cluster),
+					     world.clusters[0].site, settings->arena);
 	for (size_t i = 0; problems != NULL && i < problems->count; i++) {
 		const struct problem *problem = &problems->items[i];
 		bool left = false;
@@ -173,7 +176,7 @@ static void handover_add_actions(struct handover *handover, const struct setting
 	};
 	struct journal journal;
 	struct error err;
-	if (!journal_read(&journal, handover->cluster, &err))
+	if (!journal_read(&journal, text_or(handover->journal_name, handover->cluster), &err))
 		handover_note(handover, "the actions on this cluster are unavailable: %s",
 			      err.text);
 	for (size_t i = 0; i < journal.entries.count; i++) {

@@ -154,7 +154,7 @@ static bool job_read_state(struct leading *l)
 	const struct cluster *cluster = engine_cluster(l->engine);
 	bool ok = cluster != NULL && cluster->cib != NULL
 			  ? job_state_read(&l->state, &cluster->cib->job, &err)
-			  : job_copy_read(engine_world(l->engine).name, &l->state, &err);
+			  : job_copy_read(l->engine, &l->state, &err);
 	if (!ok)
 		job_refuse(l, err.text, EXIT_UNKNOWN);
 	return ok;
@@ -322,7 +322,7 @@ static bool job_is_accepted(const struct leading *l)
 	struct error err;
 	struct job_state own;
 	job_state_init(&own);
-	if (!job_copy_read(engine_world(l->engine).name, &own, &err))
+	if (!job_copy_read(l->engine, &own, &err))
 		own.name = NULL;
 	const struct settings *s = l->settings;
 	struct job_values repeated = { .arena = l->arena };

@@ -22,6 +22,7 @@
 #include "console/user_commands.h"
 #include "engine/engine.h"
 #include "engine/simulation.h"
+#include "engine/stored/owners.h"
 #include "ui/keymap.h"
 #include "views/view.h"
 
@@ -109,6 +110,21 @@ static void tell_damage(struct console_actions *act, const struct journal *journ
 	dialog_add_button(question_show(question), "Close", false);
 }
 
+static const char *act_journal_name(const struct world *world, const char *cluster,
+				    struct arena *arena)
+{
+	return owners_find(OWNERS_ACTIONS(cluster), world->clusters[world->current].site, arena);
+}
+
+static bool act_read_journal(struct journal *journal, const struct world *world,
+			     const char *cluster, struct error *err)
+{
+	struct arena *arena = arena_new();
+	const bool ok = journal_read(journal, act_journal_name(world, cluster, arena), err);
+	arena_free(arena);
+	return ok;
+}
+
 /* Taking back. */
 
 static void undo_entry(struct console_actions *act, const struct world *world, const char *cluster,
@@ -116,7 +132,7 @@ static void undo_entry(struct console_actions *act, const struct world *world, c
 {
 	struct journal journal;
 	struct error err;
-	if (!journal_read(&journal, cluster, &err)) {
+	if (!act_read_journal(&journal, world, cluster, &err)) {
 		screen_message(act->screen, "%s", err.text);
 	} else {
 		/* It may be of another cluster's journal. */
@@ -162,7 +178,9 @@ static bool answer_unfinished(struct question *question, const struct world *wor
 	bool ok = button == UNFINISHED_CONTINUE
 			  ? action_dialog_continue(act, world, question->cluster, question->entry,
 						   &err)
-			  : journal_forget(question->cluster, question->entry, &busy, &err);
+			  : journal_forget(
+				    act_journal_name(world, question->cluster, question->arena),
+				    question->entry, &busy, &err);
 	/* What cannot be continued, since it is done, say, can be forgotten or taken back. */
 	if (!ok)
 		question_line(question, arena_strdup(question->arena, err.text));
@@ -174,7 +192,7 @@ static void offer_unfinished(struct console_actions *act, const struct world *wo
 {
 	struct journal journal;
 	struct error err;
-	bool ok = journal_read(&journal, cluster, &err);
+	bool ok = act_read_journal(&journal, world, cluster, &err);
 	const struct journal_entry *entry = ok ? journal_interrupted(&journal) : NULL;
 	if (!ok)
 		log_warning("%s", err.text);

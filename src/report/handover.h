@@ -51,6 +51,7 @@ struct handover {
 	struct vec notes; /* const char * */
 	bool unknown[HANDOVER_PART_COUNT]; /* empty because the source could not be read */
 	struct arena *arena;
+	const char *journal_name; /* under which the cluster's actions are stored */
 };
 
 void handover_done(struct handover *handover);

@@ -51,6 +51,17 @@ class Owners(Case):
         self.assertEqual(self.users(self.source("a", "west1")), {"bob"})
         self.assertNotIn("ann", self.holter("ack", "--list", self.west))
 
+    def test_an_acknowledgment_without_a_source_is_for_the_only_known_cluster(self):
+        bare = ["ack", "resource-blocked", "--for=1h", self.config, "--pacemaker=off", "--corosync=off", "--haproxy=off"]
+        self.acknowledge(self.east, "ann")
+        run(*bare, "--by=bob", env=self.env)
+        self.assertEqual((self.users(self.east), self.users(self.west)), ({"bob"}, set()))
+        self.acknowledge(self.west, "eve")
+        done = run(*bare, "--by=joe", env=self.env)
+        self.assertNotEqual(done.returncode, 0)
+        self.assertIn("which cluster?", done.stderr)
+        self.assertEqual((self.users(self.east), self.users(self.west)), ({"bob"}, {"eve"}))
+
     def test_a_file_without_an_owner_is_found(self):
         self.acknowledge(self.east, "ann")
         (self.state / ".owners").unlink()

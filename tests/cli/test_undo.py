@@ -3,12 +3,14 @@
 # Copyright The holter authors
 """Taking back in the console, and what an earlier run left: nothing of it is lost before it is done."""
 
+import glob
 import os
 import signal
+import subprocess
 
-from cli_case import main
+from cli_case import DEADLINE, holter_argv, main
 import test_console
-from do_case import TOOL, Screen
+from do_case import TOOL, Balancer, Screen
 
 
 class Undo(Screen):
@@ -17,6 +19,21 @@ class Undo(Screen):
 
     def undo(self):
         return [line[-1] for line in self.journal() if line[0] in ("tool", "socket")]
+
+    def test_each_unnamed_cluster_has_its_journal(self):
+        def do(host, *words):
+            argv = holter_argv(*words, "--pacemaker=off", "--corosync=off", f"--haproxy=lb=ssh:{host}:{self.lab}/{host}.sock", "--yes=n1")
+            done = subprocess.run(argv, capture_output=True, text=True, env=self.environment, timeout=DEADLINE)
+            self.assertEqual(done.returncode, 0, done)
+
+        self.use_ssh()
+        balancers = {host: Balancer(f"{self.lab}/{host}.sock") for host in ("east", "west")}
+        for host, balancer in balancers.items():
+            self.addCleanup(balancer.server.close)
+            do(host, "do", "server-drain", "app/n1")
+        do("east", "undo")
+        self.assertEqual([balancer.state for balancer in balancers.values()], ["UP", "DRAIN"])
+        self.assertEqual(len(glob.glob(f"{self.lab}/state/holter/action-*")), 2)
 
     def test_what_could_not_be_taken_back_is_offered_again(self):
         self.assertEqual(self.do("server-drain", "app/n1", "--yes").returncode, 0)

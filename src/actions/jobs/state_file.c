@@ -18,6 +18,7 @@
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
+#include "engine/stored/owners.h"
 #include "engine/stored/state.h"
 #include "model/snapshot.h"
 
@@ -61,7 +62,9 @@ static void job_state_file_write_copy(const struct job_state_file *keeper)
 {
 	struct error err = { "" };
 	struct arena *arena = arena_new();
-	const char *path = state_path("job-", keeper->cluster, arena, &err);
+	const char *name = owners_claim(OWNERS_ACTIONS(keeper->cluster),
+					engine_world(keeper->options.engine).site, arena);
+	const char *path = state_path("job-", name, arena, &err);
 	if (path != NULL && keeper->copy.len == 0)
 		unlink(path);
 	else if (path != NULL)
@@ -161,10 +164,12 @@ bool job_state_file_prove(struct job_state_file *keeper, const char *proofs, str
 	return job_state_file_start(keeper, argv, err);
 }
 
-bool job_copy_read(const char *cluster, struct job_state *state, struct error *err)
+bool job_copy_read(const struct engine *engine, struct job_state *state, struct error *err)
 {
 	struct bytes text = { 0 };
-	const char *path = state_path("job-", cluster, state->arena, err);
+	const struct world_cluster wc = engine_world(engine);
+	const char *name = owners_find(OWNERS_ACTIONS(wc.name), wc.site, state->arena);
+	const char *path = state_path("job-", name, state->arena, err);
 	bool ok = path != NULL && state_read_text(path, &text, err) &&
 		  job_state_read_text(state, text_or(text.data, ""), text.len, err);
 	bytes_done(&text);

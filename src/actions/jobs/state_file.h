@@ -49,4 +49,4 @@ bool job_state_file_remove(struct job_state_file *keeper, const char *owner, str
 bool job_state_file_prove(struct job_state_file *keeper, const char *proofs, struct error *err);
 
 /* Reads the copy on this host; the name stays NULL if there is none. */
-bool job_copy_read(const char *cluster, struct job_state *state, struct error *err);
+bool job_copy_read(const struct engine *engine, struct job_state *state, struct error *err);

@@ -41,7 +41,7 @@ static void acks_withdraw_aliases(struct history *known, const struct ack_reques
 
 const char *acks_claim_name(const struct site_id *site, const char *name, struct arena *arena)
 {
-	/* Without a source or a reading, it is for whichever cluster has that name. */
+	/* No cluster is known yet (owners_resolve()), so it is for whichever has that name. */
 	if (site->is_implied)
 		return owners_find(OWNERS_ACKS(name), site, arena);
 	return owners_claim(OWNERS_ACKS(name), site, arena);

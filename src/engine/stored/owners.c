@@ -177,6 +177,12 @@ static bool owners_knows_addresses(const struct site_id *site)
 	return site->keys[SITE_RING].count > 0 || site->keys[SITE_VIP].count > 0;
 }
 
+/* A jump host reports itself, too, so a host alone is no cluster. */
+static bool owners_knows_cluster(const struct site_id *site)
+{
+	return site->keys[SITE_NODE].count > 0 || owners_knows_addresses(site);
+}
+
 /* Node names can arrive before the addresses that tell clusters from one template apart. A route
  * that is stored by then would tie them together for good. */
 static bool owners_is_tentative(const struct owners_entry *owner, const struct site_id *site)
@@ -263,12 +269,36 @@ struct site_id owners_recall(const struct cluster_settings *settings)
 		if (!site_has_parts(&owner->site) || site_compare(&owner->site, &given) == 0)
 			continue;
 		site = given;
-		if (owner->site.keys[SITE_NODE].count > 0 || owners_knows_addresses(&owner->site))
+		if (owners_knows_cluster(&owner->site))
 			site.is_implied = false;
 		site_update(&site, &owner->site);
 	}
 	owners_close(&all);
 	return site;
+}
+
+bool owners_resolve(struct site_id *site)
+{
+	if (!site->is_implied)
+		return true;
+	struct owners all = owners_open(NULL);
+	struct site_id known = { 0 };
+	size_t count = 0;
+	bool is_here = false;
+	VEC_FOREACH (const struct owners_entry, owner, &all.items) {
+		const bool is_own = site_compare(&owner->site, site) != 0;
+		is_here |= is_own && owners_knows_cluster(&owner->site);
+		if (is_own || owner->site.keys[SITE_ROUTE].count == 0)
+			continue;
+		count += site_compare(&owner->site, &known) == 0;
+		site_update(&known, &owner->site);
+	}
+	owners_close(&all);
+	if (is_here)
+		site->is_implied = false;
+	else if (count == 1)
+		*site = known;
+	return is_here || count <= 1;
 }
 
 uint64_t owners_stamp(void)

@@ -21,6 +21,9 @@ struct owners_slot {
 #define OWNERS_ACKS(name)     (&(const struct owners_slot){ NULL, "acks", name, true })
 #define OWNERS_STOPGAPS(name) (&(const struct owners_slot){ NULL, "stopgaps", name, true })
 
+/* The journal, the lock of an action, and the copy of a job's state. */
+#define OWNERS_ACTIONS(name) (&(const struct owners_slot){ NULL, "actions", name, true })
+
 /* Returns the name for a site's state, which is its configured one if it has that. */
 const char *owners_find(const struct owners_slot *slot, const struct site_id *site,
 			struct arena *arena);
@@ -39,6 +42,10 @@ bool owners_is_foreign(const struct owners_slot *slot, const struct site_id *sit
 
 /* site_of_settings(), and what this user's earlier readings by the same route have shown. */
 struct site_id owners_recall(const struct cluster_settings *settings);
+
+/* Turns an implied site into the only cluster that this user has stored state of, unless that
+ * includes this host. False if there are several. */
+bool owners_resolve(struct site_id *site);
 
 /* Changes with the list in the user's state directory. */
 uint64_t owners_stamp(void);
