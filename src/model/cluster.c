@@ -25,6 +25,7 @@ void cluster_free(struct cluster *cluster)
 	map_done(&cluster->claims_of);
 	map_done(&cluster->bars_of);
 	map_done(&cluster->room_kinds);
+	map_done(&cluster->source_nodes);
 	arena_free(cluster->arena);
 	free(cluster);
 }
@@ -89,14 +90,11 @@ static size_t cluster_find_local(const struct cluster *cluster)
 	return CLUSTER_NONE;
 }
 
-size_t cluster_source_node(const struct cluster *cluster, const struct snapshot_source *source)
+size_t cluster_locate_source(const struct cluster *cluster, const struct snapshot_source *source)
 {
-	for (size_t i = 0; i < cluster->instance_count; i++) {
-		const struct cluster_instance *read = &cluster->instances[i];
-		if (read->node != CLUSTER_NONE && same_text(read->name, source->instance))
-			return read->node;
-	}
-	const size_t node = cluster_find_host(cluster, source->instance);
+	size_t node = map_get(&cluster->source_nodes, source->instance);
+	if (node == MAP_NONE)
+		node = cluster_find_host(cluster, source->instance);
 	if (node != CLUSTER_NONE)
 		return node;
 	if (source->host != NULL)
@@ -104,6 +102,16 @@ size_t cluster_source_node(const struct cluster *cluster, const struct snapshot_
 	if (text_is_choice("unix|local|auto", source->kind))
 		return cluster_find_local(cluster);
 	return CLUSTER_NONE;
+}
+
+size_t cluster_source_node(const struct cluster *cluster, const struct snapshot_source *source)
+{
+	for (size_t i = 0; i < cluster->instance_count; i++) {
+		const struct cluster_instance *read = &cluster->instances[i];
+		if (read->node != CLUSTER_NONE && same_text(read->name, source->instance))
+			return read->node;
+	}
+	return cluster_locate_source(cluster, source);
 }
 
 bool cluster_is_promotable(const struct cluster *cluster, size_t resource)

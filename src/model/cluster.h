@@ -90,7 +90,7 @@ enum standby {
 	STANDBY_NONE = 0, /* it is not DOWN, or that is a fault */
 	STANDBY_RESOURCE, /* Pacemaker runs or has promoted its resource elsewhere */
 	STANDBY_ROLE, /* it declines a role check, and is up in another backend or is listening */
-	STANDBY_ASSUMED, /* it seems to decline a role check; whether it works is unknown */
+	STANDBY_ASSUMED, /* it seems to be one of these; whether it would work is unknown */
 	STANDBY_UNNEEDED, /* its backend is unused, or has as many servers as were declared */
 };
 
@@ -355,6 +355,7 @@ struct cluster {
 	struct map
 		bars_of; /* the same of bars; all of a clone stand under its id, unless its instances differ */
 	struct map room_kinds; /* names of capacities to their place */
+	struct map source_nodes; /* HAProxy instance to node, where that needs no statistics */
 };
 
 void cluster_free(struct cluster *cluster); /* NULL is fine */
@@ -377,8 +378,10 @@ const struct cluster_node *cluster_node_find(const struct cluster *cluster, cons
 /* The name of the node that has this alias. Any other word is returned as it is. */
 const char *cluster_resolve_alias(const struct cluster *cluster, const char *word);
 
-/* The node of a HAProxy source, or CLUSTER_NONE. One that has not responded goes by its name, its
- * host, or the local node. */
+/* The node of an HAProxy source by its name, its host or the local node; or CLUSTER_NONE. */
+size_t cluster_locate_source(const struct cluster *cluster, const struct snapshot_source *source);
+
+/* The same, but what its statistics say comes first. */
 size_t cluster_source_node(const struct cluster *cluster, const struct snapshot_source *source);
 
 /* Whether a clone or bundle has the Promoted role. Pacemaker's status says so only of a clone. */

@@ -153,6 +153,13 @@ class Lab:
         for path in f"{self.directory}/ssh/known_hosts", f"/proc/{self.jump.pid}/root/root/.ssh/known_hosts":
             prepend(path, "".join(f"{name}," for name in text.split()))
 
+    def add_aliases(self, hosts):
+        """Returns an ssh alias on the jump host for each host, which says nothing about it."""
+        aliases = {f"alias-{letter}": host for letter, host in zip("zyxwvu", hosts)}
+        with open(f"/proc/{self.jump.pid}/root/root/.ssh/config", "a") as file:
+            file.writelines(f"Host {alias}\nHostName {host}\nHost *\n" for alias, host in aliases.items())
+        return list(aliases)
+
     def add_address(self, address, link):
         """Gives the clients and the jump host an IPv6 address."""
         subprocess.run(self.on_jump("ip", "address", "add", f"{address}/64", "dev", f"br{link}", "nodad"), env=ENVIRONMENT, check=True)

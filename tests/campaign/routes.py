@@ -152,7 +152,9 @@ class Route:
 
 
 def of(holter, active, passive):
-    return [*(Route(login, holter, login) for login in LOGINS), Route("active", holter, "sent", active), Route("passive", holter, "sent", passive)]
+    aliases = holter.lab.add_aliases(holter.scene.hosts)
+    return [Route("sent", holter, "sent"), Route("package", holter, "package", hosts=aliases),
+            Route("active", holter, "sent", active), Route("passive", holter, "sent", passive)]
 
 
 def each(function, routes):

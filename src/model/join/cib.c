@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/find_text.h"
+#include "base/host.h"
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/join/steps.h"
@@ -169,23 +170,57 @@ static size_t join_cib_find_reporter(const struct cluster_join *join, const char
 	return join_node_of_host(join, facts->host, &facts->addresses);
 }
 
-/* The node of an instance: its own word, else its name or address. */
-static size_t instance_node(struct cluster_join *join, const struct haproxy *haproxy,
-			    const char *name)
+/* `name` can also be an address, with or without a port. */
+static size_t join_cib_find_named(struct cluster_join *join, const char *name)
 {
 	char key[ADDRESS_KEY_SIZE];
 	char host[NAMES_MAX];
-	size_t node = haproxy->info == NULL
-			      ? NAME_NONE
-			      : name_index_find(&join->node_names, haproxy->info->node);
-	if (node == NAME_NONE)
-		node = name_index_find(&join->node_names, name);
+	size_t node = name_index_find(&join->node_names, name);
 	if (node != NAME_NONE || !address_host(name, host, sizeof(host)))
 		return node;
 	node = name_index_find(&join->node_names, host);
 	if (node == NAME_NONE && address_key(host, key) && !address_key_is_local(key))
 		node = join_node_of_address(join, key);
 	return node;
+}
+
+/* The node of an instance: its own word, else its name or address. */
+static size_t instance_node(struct cluster_join *join, const struct haproxy *haproxy,
+			    const char *name)
+{
+	const size_t node = haproxy->info == NULL
+				    ? NAME_NONE
+				    : name_index_find(&join->node_names, haproxy->info->node);
+	return node != NAME_NONE ? node : join_cib_find_named(join, name);
+}
+
+/* An ssh alias says nothing, so what its host calls itself comes before any spelling. */
+static size_t join_cib_locate_source(struct cluster_join *join,
+				     const struct snapshot_source *source)
+{
+	const struct logins *logins = &join->cluster->snapshot->logins;
+	if (source->host == NULL)
+		return join_cib_find_named(join, source->instance);
+	const struct login *login = FIND_BY(logins->items, logins->count, host, source->host);
+	size_t node = join_cib_find_reporter(join, source->instance);
+	if (node == CLUSTER_NONE && login != NULL)
+		node = name_index_find(&join->node_names, login->node);
+	if (node == CLUSTER_NONE)
+		node = join_cib_find_named(join, host_name(source->host));
+	return node;
+}
+
+static void join_cib_locate_sources(struct cluster_join *join)
+{
+	const struct snapshot *snapshot = join->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->instance == NULL)
+			continue;
+		const size_t node = join_cib_locate_source(join, source);
+		if (node != CLUSTER_NONE)
+			map_add(&join->cluster->source_nodes, source->instance, node);
+	}
 }
 
 static void instance_resource(struct cluster_join *join, struct cluster_instance *instance)
@@ -275,6 +310,7 @@ bool join_instances(struct cluster_join *join)
 		if (instance->node != CLUSTER_NONE)
 			instance_resource(join, instance);
 	}
+	join_cib_locate_sources(join);
 	cluster->instances = join->instances = instances;
 	cluster->balancers = join->haproxy_leaves;
 	cluster->balancer_count = join->haproxy_leaf_count;

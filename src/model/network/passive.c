@@ -3,9 +3,7 @@
 
 #include "model/network/passive.h"
 
-#include "base/host.h"
 #include "base/same.h"
-#include "base/text.h"
 #include "model/cluster.h"
 #include "model/network/network.h"
 #include "model/sight.h"
@@ -76,16 +74,15 @@ static bool passive_has_successor(const struct snapshot *snapshot)
 	return snapshot_instances(snapshot) == 1;
 }
 
-/* Whether a source's node stays known when its statistics are dropped. */
+/* Whether a source's node stays known when its statistics are dropped. Several local sockets may be
+ * tunnels to any node, so each needs a name. */
 static bool passive_keeps_node(const struct cluster *c, const struct snapshot_source *source,
-			       const char *node)
+			       size_t node)
 {
-	if (source->instance != NULL && host_is_same(node, source->instance))
-		return true;
-	if (source->host != NULL)
-		return host_is_same(node, host_name(source->host));
-	return text_is_choice("unix|local|auto", source->kind) &&
-	       snapshot_instances(c->snapshot) <= 1;
+	if (cluster_locate_source(c, source) != node)
+		return false;
+	return source->host != NULL || snapshot_instances(c->snapshot) <= 1 ||
+	       map_get(&c->source_nodes, source->instance) == node;
 }
 
 bool passive_explains(const struct cluster *c, const struct snapshot_source *source)
@@ -97,7 +94,7 @@ bool passive_explains(const struct cluster *c, const struct snapshot_source *sou
 	const size_t node = cluster_source_node(c, source);
 	if (node == CLUSTER_NONE || c->nodes[node].pcmk == NULL ||
 	    c->nodes[node].pcmk->online != TRI_TRUE || c->nodes[node].pcmk->unclean == TRI_TRUE ||
-	    !passive_keeps_node(c, source, c->nodes[node].name))
+	    !passive_keeps_node(c, source, node))
 		return false;
 	const struct passive_placement placement = passive_find_placement(c, c->nodes[node].name);
 	if (placement.is_here || placement.has_failed_here)
