@@ -7,8 +7,11 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/mem.h"
 #include "base/text.h"
 #include "diagnosis/path/graph.h"
+#include "model/join/join.h"
+#include "model/network/passive.h"
 #include "support/judge.h"
 #include "support/site.h"
 #include "support/test.h"
@@ -336,6 +339,98 @@ static void ports_that_a_running_daemon_has_closed_are_separate_faults(void **st
 	judged_done(&j);
 }
 
+/* holter runs on n1, and cannot read n2. */
+static void an_idle_server_needs_a_resource_that_could_explain_it(void **state)
+{
+	static const struct {
+		const char *agent;
+		const char *node;
+		const char *check;
+		const char *report; /* of n1 */
+		int64_t failed_checks;
+		enum standby standby;
+	} rows[] = {
+		{ "systemd:q", "n2", "L4CON", "", 1, STANDBY_ASSUMED },
+		{ "systemd:q", "n1", "L4CON", "", 1, STANDBY_NONE },
+		{ "systemd:haproxy", "n2", "L4CON", "", 1, STANDBY_NONE },
+		{ "ocf:heartbeat:IPaddr2", "n2", "L4CON", "", 1, STANDBY_NONE },
+		{ "stonith:fence_ipmilan", "n2", "L4CON", "", 1, STANDBY_NONE },
+		{ "systemd:q", "n2", "L4TOUT", "", 1, STANDBY_NONE },
+		{ "systemd:q", "n2", "L4CON", NULL, 1, STANDBY_NONE },
+		{ "systemd:q", "n2", "L4CON", SITE_UNIT("z.service", "* 80"), 1, STANDBY_NONE },
+		{ "systemd:q", "n2", "L4CON", "", 3, STANDBY_NONE },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = begin(NULL);
+		site_resource(b, NULL, "r", rows[i].agent, rows[i].node);
+		struct hap_row *row = builder_row(b, HAP_SERVER, "web", "n1", "DOWN");
+		row->texts[HAP_ADDR] = "10.0.0.1:80";
+		row->texts[HAP_CHECK_STATUS] = rows[i].check;
+		row->numbers[HAP_CHKFAIL] = rows[i].failed_checks;
+		row->numbers[HAP_CHKDOWN] = 1;
+		row->numbers[HAP_LASTCHG] = 60;
+		row = builder_row(b, HAP_SERVER, "web", "n2", "UP");
+		row->texts[HAP_ADDR] = "10.0.0.2:80";
+		row->numbers[HAP_LASTCHG] = 600;
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+		struct cluster *c = site_join(b, rows[i].report, NULL, NULL);
+		assert_int_equal(c->proxies[0].standby, rows[i].standby);
+		assert_int_equal(c->has_assumed_standbys, rows[i].standby == STANDBY_ASSUMED);
+		cluster_free(c);
+	}
+}
+
+static void an_unmatched_server_may_be_an_idle_node_until_that_reports(void **state)
+{
+	static const struct {
+		const char *agent;
+		const char *report; /* of n2 */
+		enum standby standby;
+	} rows[] = { { "systemd:q", NULL, STANDBY_ASSUMED },
+		     { "systemd:q", "", STANDBY_NONE },
+		     { "systemd:other", NULL, STANDBY_NONE } };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = begin(NULL);
+		site_resource(b, NULL, "r", rows[i].agent, "n1");
+		struct hap_row *row = builder_row(b, HAP_SERVER, "web", "s0", "DOWN");
+		row->texts[HAP_ADDR] = "10.1.0.2:80";
+		row->texts[HAP_CHECK_STATUS] = "L4CON";
+		site_backend(b, "web", "10.0.0.1:80", NULL);
+		struct cluster *c =
+			site_join(b, SITE_UNIT("q.service", "* 80"), rows[i].report, NULL);
+		assert_int_equal(c->proxies[0].standby, rows[i].standby);
+		cluster_free(c);
+	}
+}
+
+static void a_passive_node_is_recognized_behind_an_alias(void **state)
+{
+	static const struct {
+		const char *identity;
+		const char *report;
+		bool is_passive;
+	} rows[] = { { NULL, "", true },
+		     { "n2", NULL, true },
+		     { "n1", NULL, false },
+		     { NULL, NULL, false } };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = begin(NULL);
+		site_resource(b, NULL, "r", "systemd:haproxy", "n1");
+		builder_failed_source(b, "haproxy:lb2", "ssh", SECTION_HAPROXY, "no socket");
+		struct snapshot *snapshot = site_snapshot(b, "", rows[i].report, NULL);
+		struct snapshot_source *source = &snapshot->sources[snapshot->source_count - 1];
+		source->instance = source->host = "lb2";
+		snapshot->logins =
+			(struct logins){ .items = xcalloc(1, sizeof(struct login)), .count = 1 };
+		snapshot->logins.items[0] =
+			(struct login){ .host = "lb2", .node = rows[i].identity };
+		struct cluster *c = join_cluster_build(snapshot, NULL, 0);
+		assert_int_equal(passive_explains(c, source), rows[i].is_passive);
+		snapshot_unref(snapshot);
+		cluster_free(c);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -349,6 +444,9 @@ int main(void)
 		cmocka_unit_test(backends_with_the_same_addresses_are_one_service),
 		cmocka_unit_test(a_stopped_launcher_is_named),
 		cmocka_unit_test(names_are_the_fallback),
+		cmocka_unit_test(an_unmatched_server_may_be_an_idle_node_until_that_reports),
+		cmocka_unit_test(an_idle_server_needs_a_resource_that_could_explain_it),
+		cmocka_unit_test(a_passive_node_is_recognized_behind_an_alias),
 		cmocka_unit_test(a_resource_that_leaves_no_trace_keeps_its_name),
 		cmocka_unit_test(ports_that_a_running_daemon_has_closed_are_separate_faults),
 	};

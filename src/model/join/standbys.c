@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "model/join/failover.h"
 #include "model/join/steps.h"
 #include "model/network/network.h"
 #include "model/placement/place.h"
@@ -263,17 +264,6 @@ static void standbys_find_by_role(const struct standbys *all, struct cluster_ser
 	}
 }
 
-static bool standbys_has_stopped_instance(const struct pacemaker *pacemaker, size_t resource)
-{
-	const size_t end = pcmk_subtree_end(pacemaker, resource);
-	for (size_t i = resource; i < end; i++) {
-		if (pcmk_is_leaf(&pacemaker->resources[i]) &&
-		    pacemaker->resources[i].role == PCMK_ROLE_STOPPED)
-			return true;
-	}
-	return false;
-}
-
 /* Whether a backend has UP servers, all of them where its resource has this role. */
 static bool standbys_follows_resource(const struct cluster_join *join,
 				      const struct cluster_service *s, enum pcmk_role role)
@@ -316,7 +306,7 @@ static void standbys_find_by_resource(const struct cluster_join *join,
 		const bool is_replica =
 			here == PCMK_ROLE_UNPROMOTED && serving == PCMK_ROLE_PROMOTED;
 		const bool is_idle = here == PCMK_ROLE_STOPPED &&
-				     !standbys_has_stopped_instance(c->pacemaker, s->resource);
+				     !failover_has_stopped_instance(c->pacemaker, s->resource);
 		if ((is_replica || is_idle) && follows == TRI_UNKNOWN)
 			follows = tri_of(standbys_follows_resource(join, s, serving));
 		if ((is_replica || is_idle) && follows == TRI_TRUE)
@@ -325,6 +315,18 @@ static void standbys_find_by_resource(const struct cluster_join *join,
 			 (here == PCMK_ROLE_STOPPED ||
 			  (here == PCMK_ROLE_PROMOTED && !standbys_is_taking_role(s, server->row))))
 			server->standby = STANDBY_NONE;
+	}
+}
+
+static void standbys_assume_idle(const struct cluster_join *join, const struct cluster_service *s)
+{
+	if (standbys_were_peers(join, s) || !failover_is_likely(join, s))
+		return;
+	SERVER_FOREACH (server, join, s) {
+		if (cluster_is_down(server) && server->standby == STANDBY_NONE &&
+		    (server->node == CLUSTER_NONE ||
+		     standbys_can_take_over(&join->nodes[server->node])))
+			server->standby = STANDBY_ASSUMED;
 	}
 }
 
@@ -403,6 +405,7 @@ static void standbys_find(const struct standbys *all, struct cluster_service *s)
 	} else if (s->purpose_basis != BASIS_DECLARED || purpose_selects_role(s->purpose)) {
 		standbys_find_by_role(all, s);
 		standbys_find_by_resource(all->join, s);
+		standbys_assume_idle(all->join, s);
 	}
 	standbys_count(all->join, s);
 }
