@@ -6,6 +6,8 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/clock.h"
+
 /* How long a failure can take to be noticed. */
 #define LATE_MS 5000
 
@@ -20,6 +22,7 @@ static const struct {
 	[FLAPPING_PROBES] = { 2, 15000, 15000 },
 	/* One restart can cause two: when the server stops, and when it returns. */
 	[FLAPPING_LAPSES] = { 3, 60000, 10000 },
+	[FLAPPING_ALERTS] = { FLAPPING_FAILURES, CLOCK_HOUR_MS, CLOCK_HOUR_MS },
 };
 
 void flapping_add(struct flapping *f, int64_t now_ms)

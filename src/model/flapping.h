@@ -22,6 +22,7 @@ enum flapping_kind {
 	FLAPPING_DROPS, /* of a link or a host */
 	FLAPPING_PROBES, /* failed attempts */
 	FLAPPING_LAPSES, /* failed or slow checks and connections of a server in rotation */
+	FLAPPING_ALERTS, /* about anything but an outage */
 };
 
 /* The latest failures, oldest first, on any one clock. Zero-initialize it. */

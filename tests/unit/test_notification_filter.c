@@ -191,6 +191,27 @@ static void an_outage_that_spreads_is_worse_each_time(void **state)
 	assert_sent("end critical node-unclean:ctl2");
 }
 
+/* A second service fails briefly during a lasting outage. */
+static void spread_after(int seconds)
+{
+	services_hit = 1;
+	SEE(seconds, UNCLEAN);
+	bytes_reset(&said);
+	services_hit = 2;
+	SEE(10, UNCLEAN);
+}
+
+static void a_service_flaps_only_if_its_outages_are_close_together(void **state)
+{
+	static const int pauses_s[] = { 30, 700, 700, 30, 30 };
+	for (size_t i = 0; i < ARRAY_SIZE(pauses_s); i++) {
+		spread_after(pauses_s[i]);
+		assert_sent("worse critical node-unclean:ctl2");
+	}
+	spread_after(30);
+	assert_sent("");
+}
+
 static void a_message_names_no_outage_that_has_just_ended(void **state)
 {
 	struct problem milder = UNCLEAN;
@@ -653,6 +674,8 @@ static void the_command_gets_all_texts_of_a_message(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+			a_service_flaps_only_if_its_outages_are_close_together, start, stop),
 		cmocka_unit_test_setup_teardown(a_warning_without_client_impact_has_its_own_delay,
 						start, stop),
 		cmocka_unit_test_setup_teardown(client_impact_cuts_the_delay_of_a_warning_short,

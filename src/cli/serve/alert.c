@@ -96,7 +96,7 @@ void alert_done(struct alert *alert)
 	message_done(&alert->message);
 }
 
-void alert_add_services(struct alert *alert, struct names services)
+void alert_add_services(struct alert *alert, struct names services, int64_t now_ms)
 {
 	struct map known = { 0 };
 	VEC_FOREACH (const struct alert_service, service, &alert->services)
@@ -105,11 +105,13 @@ void alert_add_services(struct alert *alert, struct names services)
 		const size_t at = map_get(&known, services.items[i]);
 		if (at == MAP_NONE) {
 			VEC_ADD(&alert->services, struct alert_service,
-				.name = xstrdup(services.items[i]), .served_ms = -1);
+				.name = xstrdup(services.items[i]), .served_ms = -1,
+				.outages = { 1, { now_ms } });
 			continue;
 		}
 		struct alert_service *service = (struct alert_service *)alert->services.items + at;
-		service->returns += service->is_released;
+		if (service->is_released)
+			flapping_add(&service->outages, now_ms);
 		service->is_released = false;
 	}
 	map_done(&known);

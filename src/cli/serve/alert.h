@@ -10,6 +10,7 @@
 #include "base/map.h"
 #include "base/vec.h"
 #include "cli/serve/message.h"
+#include "model/flapping.h"
 #include "model/live_incident.h"
 
 struct world_cluster;
@@ -29,7 +30,7 @@ enum alert_harm { ALERT_LOST_SIGHT, ALERT_FAULT, ALERT_OUTAGE };
 struct alert_service {
 	char *name;
 	int64_t served_ms; /* since when it has been out of the outage, or -1 */
-	unsigned returns; /* to this alert's outage */
+	struct flapping outages; /* when this alert has reported each */
 	bool is_released; /* its next outage is news again */
 };
 
@@ -71,7 +72,7 @@ void alert_index_done(struct alert_index *index);
 void alert_done(struct alert *alert);
 
 /* Adds services to those that the alert has reported. */
-void alert_add_services(struct alert *alert, struct names services);
+void alert_add_services(struct alert *alert, struct names services, int64_t now_ms);
 
 /* The incident that has one of the alert's services in its outage, or NULL. */
 const struct live_incident *alert_find_outage(const struct alert *alert,

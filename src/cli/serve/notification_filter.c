@@ -28,14 +28,10 @@
 #define RESTORED_WAIT 12
 #define FLAPPING_WAIT (FLAPPING_WINDOW_MS / 5000) /* the window, at the default delay */
 
-#define FLAPPING_RELAPSES (FLAPPING_FAILURES - 1)
-
 /* The alerts of one open incident. */
 struct coverage {
 	size_t reporter; /* the index of the one that reports its changes, plus 1; 0: none */
-	unsigned ended; /* how many of its present level are remembered from earlier times */
-	unsigned recent; /* how many of those count toward flapping */
-	int64_t ended_ms; /* when the last of those was gone */
+	struct flapping ended; /* when the earlier ones of its present level were gone */
 	int64_t waited_ms; /* how long one that has just eased had been waiting to report a spread */
 	bool has_cause_code; /* an open critical one has the code of the incident's cause */
 	bool was_worse; /* one has reported a higher level */
@@ -243,7 +239,7 @@ static void notification_filter_describe(const struct look *look, struct alert *
 	alert->harm = news->harm;
 	/* It has named them all, even those that seem to be getting better. */
 	if (news->severity == SEVERITY_CRITICAL)
-		alert_add_services(alert, notification_filter_outage(look, incident));
+		alert_add_services(alert, notification_filter_outage(look, incident), look->now_ms);
 	if (alert->services.count > 0)
 		alert->harm = ALERT_OUTAGE;
 }
@@ -265,16 +261,12 @@ static void notification_filter_note_absence(const struct look *look, struct ale
 		alert->gone_ms = look->now_ms;
 }
 
-static void notification_filter_note_presence(const struct look *look, struct alert *alert,
-					      const struct live_incident *incident)
+static void notification_filter_note_presence(const struct look *look, struct alert *alert)
 {
-	if (alert->gone_ms >= 0) {
+	if (alert->gone_ms >= 0)
 		alert->present_ms = look->now_ms;
-		alert->is_flapping |=
-			alert->services.count == 0 && incident->relapses >= FLAPPING_RELAPSES;
-	} else if (notification_filter_has_lasted(look, alert->present_ms, FLAPPING_WAIT)) {
+	else if (notification_filter_has_lasted(look, alert->present_ms, FLAPPING_WAIT))
 		alert->is_flapping = false;
-	}
 	alert->gone_ms = -1;
 }
 
@@ -335,7 +327,8 @@ static void notification_filter_follow_services(struct look *look, struct alert 
 		else if (service->served_ms < 0 || service->served_ms > look->now_ms)
 			service->served_ms = look->now_ms;
 		int64_t wait = alert->has_gaps ? RESTORED_WAIT : 1;
-		if (alert->is_flapping || service->returns >= FLAPPING_RELAPSES)
+		if (alert->is_flapping ||
+		    flapping_holds(&service->outages, FLAPPING_OUTAGES, service->served_ms))
 			wait = FLAPPING_WAIT;
 		if (alert->gone_ms < 0 &&
 		    notification_filter_has_lasted(look, service->served_ms, wait))
@@ -366,14 +359,11 @@ static void notification_filter_count_ended(const struct look *look, const struc
 	    !alert_has_outage(alert, &look->index, incident))
 		return;
 	/* Alerts that were open together are one occurrence. */
-	const bool overlaps = alert->present_ms <= coverage->ended_ms;
-	coverage->ended_ms = MAX(coverage->ended_ms, alert->gone_ms);
-	if (overlaps)
-		return;
-	coverage->ended++;
-	if (harm != ALERT_OUTAGE ||
-	    !notification_filter_has_lasted(look, alert->gone_ms, FLAPPING_WAIT))
-		coverage->recent++;
+	const int64_t last_ms = flapping_last_ms(&coverage->ended);
+	if (alert->present_ms <= last_ms)
+		flapping_prolong(&coverage->ended, MAX(last_ms, alert->gone_ms));
+	else
+		flapping_add(&coverage->ended, alert->gone_ms);
 }
 
 /* Whether the alert's level is only being held. */
@@ -414,7 +404,7 @@ static void notification_filter_match(struct look *look, size_t at)
 	/* An upgrade must not repeat a message. */
 	if (alert->lacks_details && alert->message.severity == SEVERITY_CRITICAL) {
 		alert->harm = notification_filter_harm(look, incident);
-		alert_add_services(alert, notification_filter_outage(look, incident));
+		alert_add_services(alert, notification_filter_outage(look, incident), look->now_ms);
 	}
 	alert->lacks_details = false;
 	if (alert_follow(alert, incident, look->index.arena) && alert->state == ALERT_BEGUN)
@@ -423,7 +413,7 @@ static void notification_filter_match(struct look *look, size_t at)
 	if (alert->state == ALERT_PENDING || notification_filter_is_fading(look, alert, incident))
 		notification_filter_note_absence(look, alert);
 	else
-		notification_filter_note_presence(look, alert, incident);
+		notification_filter_note_presence(look, alert);
 	notification_filter_follow_services(look, alert);
 	if (alert->is_merged)
 		return;
@@ -477,7 +467,11 @@ static void notification_filter_worsen(const struct look *look, struct alert *al
 static void notification_filter_begin(const struct look *look, struct alert *alert,
 				      const struct news *news, const struct coverage *coverage)
 {
-	const bool is_flapping = coverage->recent >= FLAPPING_RELAPSES;
+	const bool is_outage = notification_filter_harm(look, news->incident) == ALERT_OUTAGE;
+	struct flapping times = coverage->ended;
+	flapping_add(&times, look->now_ms);
+	const bool is_flapping = flapping_is_frequent(
+		&times, is_outage ? FLAPPING_OUTAGES : FLAPPING_ALERTS, look->now_ms);
 	struct alert *namesake = notification_filter_find_namesake(look, news->cause);
 	if (namesake != NULL) {
 		if (notification_filter_compare(news->severity, news->harm, namesake) <= 0 &&
@@ -492,7 +486,7 @@ static void notification_filter_begin(const struct look *look, struct alert *ale
 	}
 	message_set(&alert->message, MESSAGE_CODE, news->cause->code);
 	message_set(&alert->message, MESSAGE_SUBJECT, news->cause->subject);
-	alert->message.again = coverage->ended > 0;
+	alert->message.again = coverage->ended.count > 0;
 	if (alert->message.since_ms < 0)
 		alert->message.since_ms =
 			alert->message.again ? alert->present_ms : news->incident->began_ms;

@@ -11,12 +11,12 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/vec.h"
+#include "model/flapping.h"
 #include "model/live_incident.h"
 
 /* An incident that spreads or flaps rings again after a pause, which doubles each time. */
 #define PAUSE_MIN_MS 10000
 #define PAUSE_MAX_MS 160000
-#define QUIET_MS     600000 /* resets it */
 
 struct alarm_cluster {
 	struct live_incidents *incidents; /* a reference to those of the last look */
@@ -59,7 +59,8 @@ static bool alarm_ring(struct alarm_cluster *known, const char *incident, int64_
 {
 	const uint64_t id = hash_text(0, incident);
 	const int64_t age_ms = llabs(now_ms - known->last_ms);
-	const bool is_repeat = known->is_seen && id == known->last_id && age_ms < QUIET_MS;
+	const bool is_repeat =
+		known->is_seen && id == known->last_id && age_ms < FLAPPING_WINDOW_MS;
 	if (is_repeat && age_ms < known->pause_ms)
 		return false;
 	known->pause_ms = is_repeat ? MIN(2 * known->pause_ms, PAUSE_MAX_MS) : PAUSE_MIN_MS;
