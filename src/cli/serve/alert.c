@@ -43,7 +43,7 @@ static bool alert_is_loss_of_sight(const struct snapshot *snapshot, const struct
 	return source == NULL || source->section != NULL;
 }
 
-struct alert_index alert_index_make(const struct world_cluster *wc)
+struct alert_index alert_index_make(const struct world_cluster *wc, int64_t now_ms)
 {
 	const struct live_incidents *all = live_incident_list(wc->problems);
 	struct alert_index index = {
@@ -51,11 +51,12 @@ struct alert_index alert_index_make(const struct world_cluster *wc)
 		.arena = arena_new(),
 		.is_whole = alert_is_all_read(wc->cluster->snapshot),
 	};
-	index.outages = arena_array(index.arena, all->open_count, sizeof(*index.outages));
+	index.urgencies = arena_array(index.arena, all->open_count, sizeof(*index.urgencies));
 	for (size_t i = 0; i < all->open_count; i++) {
-		index.outages[i] = live_incident_outage(all, &all->items[i], index.arena);
-		for (size_t k = 0; k < index.outages[i].count; k++)
-			map_add(&index.services, index.outages[i].items[k], i);
+		index.urgencies[i] = urgency_of(wc->problems, &all->items[i], now_ms, index.arena);
+		const struct names outage = index.urgencies[i].held.outage;
+		for (size_t k = 0; k < outage.count; k++)
+			map_add(&index.services, outage.items[k], i);
 	}
 	for (size_t i = 0; i < all->count; i++) {
 		const struct live_incident *incident = &all->items[i];
@@ -147,7 +148,8 @@ bool alert_has_outage(const struct alert *alert, const struct alert_index *index
 	size_t named = 0;
 	VEC_FOREACH (const struct alert_service, service, &alert->services)
 		named += map_get(&index->services, service->name) == at;
-	return named == index->outages[at].count && (named > 0 || alert->services.count == 0);
+	return named == index->urgencies[at].held.outage.count &&
+	       (named > 0 || alert->services.count == 0);
 }
 
 bool alert_is_served(const struct alert *alert, const struct alert_index *index)

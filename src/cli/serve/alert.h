@@ -10,6 +10,7 @@
 #include "base/map.h"
 #include "base/vec.h"
 #include "cli/serve/message.h"
+#include "diagnosis/incidents/urgency.h"
 #include "model/flapping.h"
 #include "model/live_incident.h"
 
@@ -23,9 +24,6 @@ enum alert_state {
 	ALERT_STATE_COUNT
 };
 
-/* Tells apart messages of the same severity. Files store these numbers. */
-enum alert_harm { ALERT_LOST_SIGHT, ALERT_FAULT, ALERT_OUTAGE };
-
 /* A service whose outage an alert has reported. */
 struct alert_service {
 	char *name;
@@ -38,7 +36,7 @@ struct alert_service {
 struct alert {
 	struct message message; /* the last one, with the current incident and cause */
 	enum alert_state state;
-	enum alert_harm harm; /* with the message's severity, what the next one has to exceed */
+	enum urgency_harm harm; /* with the message's severity, what the next one has to exceed */
 	struct vec services; /* struct alert_service */
 	uint64_t node; /* a hash of the incident's node */
 	int64_t present_ms; /* since when, without a break */
@@ -60,13 +58,13 @@ struct alert_index {
 	struct map roots; /* by "CODE:SUBJECT" */
 	struct map related; /* the same for effects, and for the beginnings of open alerts */
 	struct map subjects; /* of the causes, without standing risks */
-	struct names *outages; /* per open incident: live_incident_outage() */
-	struct map services; /* of those outages */
+	struct urgency *urgencies; /* per open incident */
+	struct map services; /* of their held outages */
 	struct vec unread; /* of size_t: the problems that limit holter's view */
 	bool is_whole; /* every source has been read */
 };
 
-struct alert_index alert_index_make(const struct world_cluster *wc);
+struct alert_index alert_index_make(const struct world_cluster *wc, int64_t now_ms);
 void alert_index_done(struct alert_index *index);
 
 void alert_done(struct alert *alert);

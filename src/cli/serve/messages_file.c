@@ -137,7 +137,7 @@ static bool messages_file_read_reported(const struct fields *line,
 	alert->is_flapping = n[1] == RETURNS_FLAPPING;
 	alert->present_ms = n[2];
 	alert->gone_ms = n[3];
-	alert->harm = ALERT_FAULT;
+	alert->harm = URGENCY_FAULT;
 	alert->lacks_details = true;
 	alert->is_restored = true;
 	alert->has_gaps = true;
@@ -147,9 +147,9 @@ static bool messages_file_read_reported(const struct fields *line,
 static bool messages_file_read_harm(const struct fields *line, struct alert *alert)
 {
 	int64_t harm;
-	if (line->count < 2 || !num_i64(line->items[1], 0, ALERT_OUTAGE, &harm))
+	if (line->count < 2 || !num_i64(line->items[1], 0, URGENCY_OUTAGE, &harm))
 		return false;
-	alert->harm = (enum alert_harm)harm;
+	alert->harm = (enum urgency_harm)harm;
 	alert->lacks_details = false;
 	return true;
 }

@@ -37,16 +37,6 @@ struct coverage {
 	bool was_worse; /* one has reported a higher level */
 };
 
-/* What a message about an incident would say now. */
-struct news {
-	const struct live_incident *incident;
-	const struct problem *cause; /* NULL: there is nothing to say */
-	const struct problem *lead; /* has the steps */
-	enum severity severity;
-	enum alert_harm harm;
-	struct names outage;
-};
-
 struct look {
 	struct notification_filter *filter;
 	const struct problems *problems;
@@ -89,83 +79,13 @@ static bool notification_filter_has_lasted(const struct look *look, int64_t sinc
 	return since_ms >= 0 && look->now_ms - since_ms >= look->filter->settle_ms * times;
 }
 
-static struct names notification_filter_outage(const struct look *look,
-					       const struct live_incident *incident)
-{
-	return look->index.outages[incident - look->problems->incidents->items];
-}
-
-static enum alert_harm notification_filter_harm(const struct look *look,
-						const struct live_incident *incident)
-{
-	if (notification_filter_outage(look, incident).count > 0)
-		return ALERT_OUTAGE;
-	/* A resource can be down without a service that shows it. A node's problem lists those. */
-	const bool is_node_alone = incident->place.depth == DEPTH_NODE &&
-				   incident->cause.kind != PROBLEM_LOSS &&
-				   incident->cause.said.missed.count == 0;
-	if (incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
-	    live_incident_count_hit(incident) == 0 && !is_node_alone)
-		return ALERT_OUTAGE;
-	return incident->place.depth == DEPTH_VIEW ? ALERT_LOST_SIGHT : ALERT_FAULT;
-}
-
 /* Positive if this level is above the one that the alert has reported, and negative if below. */
-static int notification_filter_compare(enum severity severity, enum alert_harm harm,
+static int notification_filter_compare(enum severity severity, enum urgency_harm harm,
 				       const struct alert *alert)
 {
 	if (severity != alert->message.severity)
 		return (int)severity - (int)alert->message.severity;
 	return (int)harm - (int)alert->harm;
-}
-
-/* The worst root cause that is worth a message, or NULL. */
-static const struct problem *notification_filter_find_worst(const struct look *look,
-							    const struct live_incident *incident)
-{
-	const struct problem *worst = NULL;
-	for (size_t i = 0; i < incident->root_count; i++) {
-		const struct problem *p = &look->problems->items[incident->roots[i]];
-		if (problem_alerting(p) == ALERTING_NEVER || p->acked_until_ms > look->now_ms ||
-		    (p->of_clients && p->over))
-			continue;
-		if (worst == NULL || p->severity > worst->severity)
-			worst = p;
-	}
-	return worst;
-}
-
-/* A screen holds a level until an improvement has lasted. A message stays, so it omits that. */
-static struct news notification_filter_find_news(const struct look *look,
-						 const struct live_incident *incident)
-{
-	const struct live_floor floor = live_incident_floor(look->problems->incidents, incident);
-	const struct problem *worst = notification_filter_find_worst(look, incident);
-	struct news news = {
-		.incident = incident,
-		.cause = &incident->cause,
-		.lead = &incident->cause,
-		.severity = worst == NULL ? SEVERITY_OK : worst->severity,
-		.harm = notification_filter_harm(look, incident),
-	};
-	if (incident->lead != PROBLEM_NO_CAUSE)
-		news.lead = &look->problems->items[incident->lead];
-	if (incident->is_acked || news.lead->acked_until_ms > look->now_ms)
-		news.cause = news.lead = worst;
-	else
-		news.severity = severity_worse(news.severity, floor.current);
-	/* Nobody is paged about a cause that is gone. */
-	if (incident->is_waiting && worst != NULL && worst->severity == SEVERITY_CRITICAL)
-		news.cause = news.lead = worst;
-	if (news.severity <= SEVERITY_INFO)
-		news.cause = NULL;
-	const bool is_improving = floor.held == SEVERITY_CRITICAL ? floor.current < floor.held
-								  : incident->better_ms >= 0;
-	if (news.severity < SEVERITY_CRITICAL || is_improving)
-		news.harm = MIN(news.harm, ALERT_FAULT);
-	else
-		news.outage = notification_filter_outage(look, incident);
-	return news;
 }
 
 /* Whether an outage has a service that no open alert has reported. */
@@ -182,18 +102,6 @@ static bool notification_filter_has_spread(const struct look *look, struct names
 	return false;
 }
 
-/* Whether Pacemaker has recovered, and only the failed actions remain. Their cleanup can be days
- * away, and must not keep a page open. */
-static bool notification_filter_is_recovered(const struct look *look,
-					     const struct live_incident *incident)
-{
-	for (size_t i = 0; i < incident->root_count; i++) {
-		if (!look->problems->items[incident->roots[i]].over)
-			return false;
-	}
-	return incident->phase == LIVE_STANDING && incident->cause.over;
-}
-
 static void notification_filter_list_services(const struct look *look, struct alert *alert,
 					      const struct live_incident *incident)
 {
@@ -205,13 +113,13 @@ static void notification_filter_list_services(const struct look *look, struct al
 }
 
 static void notification_filter_describe(const struct look *look, struct alert *alert,
-					 const struct news *news)
+					 const struct urgency *news)
 {
 	const struct problems *problems = look->problems;
 	const struct live_incident *incident = news->incident;
 	struct arena *arena = look->index.arena;
 	struct message *message = &alert->message;
-	const bool is_served = news->severity < incident->severity;
+	const bool is_served = news->current.severity < incident->severity;
 	const char *impact =
 		is_served ? NULL : headline_impact(problems->incidents, incident, arena);
 	const struct statement subject = headline_subject(incident);
@@ -235,13 +143,13 @@ static void notification_filter_describe(const struct look *look, struct alert *
 		notification_filter_list_services(look, alert, incident);
 		alert->worse_ms = -1;
 	}
-	message->severity = severity_worse(message->severity, news->severity);
-	alert->harm = news->harm;
+	message->severity = severity_worse(message->severity, news->current.severity);
+	alert->harm = news->current.harm;
 	/* It has named them all, even those that seem to be getting better. */
-	if (news->severity == SEVERITY_CRITICAL)
-		alert_add_services(alert, notification_filter_outage(look, incident), look->now_ms);
+	if (news->current.severity == SEVERITY_CRITICAL)
+		alert_add_services(alert, news->held.outage, look->now_ms);
 	if (alert->services.count > 0)
-		alert->harm = ALERT_OUTAGE;
+		alert->harm = URGENCY_OUTAGE;
 }
 
 static void notification_filter_send(const struct look *look, struct alert *alert,
@@ -347,16 +255,14 @@ static bool notification_filter_has_eased(const struct look *look, const struct 
 	if (alert->services.count > 0)
 		return alert_find_outage(alert, &look->index) == NULL;
 	return incident->severity < SEVERITY_CRITICAL ||
-	       (alert->harm == ALERT_OUTAGE && incident->phase != LIVE_FAILING);
+	       (alert->harm == URGENCY_OUTAGE && incident->phase != LIVE_FAILING);
 }
 
 static void notification_filter_count_ended(const struct look *look, const struct alert *alert,
-					    const struct live_incident *incident,
-					    struct coverage *coverage)
+					    const struct urgency *news, struct coverage *coverage)
 {
-	const enum alert_harm harm = notification_filter_harm(look, incident);
-	if (notification_filter_compare(incident->severity, harm, alert) != 0 ||
-	    !alert_has_outage(alert, &look->index, incident))
+	if (notification_filter_compare(news->held.severity, news->held.harm, alert) != 0 ||
+	    !alert_has_outage(alert, &look->index, news->incident))
 		return;
 	/* Alerts that were open together are one occurrence. */
 	const int64_t last_ms = flapping_last_ms(&coverage->ended);
@@ -364,18 +270,6 @@ static void notification_filter_count_ended(const struct look *look, const struc
 		flapping_prolong(&coverage->ended, MAX(last_ms, alert->gone_ms));
 	else
 		flapping_add(&coverage->ended, alert->gone_ms);
-}
-
-/* Whether the alert's level is only being held. */
-static bool notification_filter_is_fading(const struct look *look, const struct alert *alert,
-					  const struct live_incident *incident)
-{
-	const struct live_floor floor = live_incident_floor(look->problems->incidents, incident);
-	if (floor.current >= alert->message.severity)
-		return false;
-	if (alert->message.severity == SEVERITY_CRITICAL)
-		return incident->better_ms >= 0;
-	return incident->root_count == 0;
 }
 
 /* Matches an alert with its incident. Of several, the one that has told the worst reports on. */
@@ -397,20 +291,21 @@ static void notification_filter_match(struct look *look, size_t at)
 			notification_filter_await_end(look, alert, incident);
 		return;
 	}
+	const struct urgency *news = &look->index.urgencies[coverage - look->coverage];
 	if (alert->state == ALERT_ENDED) {
-		notification_filter_count_ended(look, alert, incident, coverage);
+		notification_filter_count_ended(look, alert, news, coverage);
 		return;
 	}
 	/* An upgrade must not repeat a message. */
 	if (alert->lacks_details && alert->message.severity == SEVERITY_CRITICAL) {
-		alert->harm = notification_filter_harm(look, incident);
-		alert_add_services(alert, notification_filter_outage(look, incident), look->now_ms);
+		alert->harm = news->held.harm;
+		alert_add_services(alert, news->held.outage, look->now_ms);
 	}
 	alert->lacks_details = false;
 	if (alert_follow(alert, incident, look->index.arena) && alert->state == ALERT_BEGUN)
 		look->has_new_cause = true;
 	/* A pending alert expires unless it is chosen and has news. */
-	if (alert->state == ALERT_PENDING || notification_filter_is_fading(look, alert, incident))
+	if (alert->state == ALERT_PENDING || urgency_is_fading(news, alert->message.severity))
 		notification_filter_note_absence(look, alert);
 	else
 		notification_filter_note_presence(look, alert);
@@ -454,7 +349,7 @@ static struct alert *notification_filter_find_namesake(const struct look *look,
 }
 
 static void notification_filter_worsen(const struct look *look, struct alert *alert,
-				       const struct news *news)
+				       const struct urgency *news)
 {
 	alert_follow(alert, news->incident, look->index.arena);
 	alert->is_merged = false;
@@ -465,20 +360,21 @@ static void notification_filter_worsen(const struct look *look, struct alert *al
 
 /* Sends the first message of a pending alert, unless its namesake can say the same. */
 static void notification_filter_begin(const struct look *look, struct alert *alert,
-				      const struct news *news, const struct coverage *coverage)
+				      const struct urgency *news, const struct coverage *coverage)
 {
-	const bool is_outage = notification_filter_harm(look, news->incident) == ALERT_OUTAGE;
+	const bool is_outage = news->held.harm == URGENCY_OUTAGE;
 	struct flapping times = coverage->ended;
 	flapping_add(&times, look->now_ms);
 	const bool is_flapping = flapping_is_frequent(
 		&times, is_outage ? FLAPPING_OUTAGES : FLAPPING_ALERTS, look->now_ms);
 	struct alert *namesake = notification_filter_find_namesake(look, news->cause);
 	if (namesake != NULL) {
-		if (notification_filter_compare(news->severity, news->harm, namesake) <= 0 &&
-		    !notification_filter_has_spread(look, news->outage, false))
+		if (notification_filter_compare(news->current.severity, news->current.harm,
+						namesake) <= 0 &&
+		    !notification_filter_has_spread(look, news->current.outage, false))
 			return;
 		/* A warning that keeps returning does not delay the end of a first outage. */
-		if (news->severity > namesake->message.severity)
+		if (news->current.severity > namesake->message.severity)
 			namesake->is_flapping = false;
 		namesake->is_flapping |= is_flapping;
 		notification_filter_worsen(look, namesake, news);
@@ -495,81 +391,80 @@ static void notification_filter_begin(const struct look *look, struct alert *ale
 	notification_filter_send(look, alert, MESSAGE_BEGIN);
 }
 
-static bool notification_filter_owes_code(const struct news *news, const struct coverage *coverage)
+static bool notification_filter_owes_code(const struct urgency *news,
+					  const struct coverage *coverage)
 {
 	return news->cause != NULL && problem_alerting(news->lead) == ALERTING_OWN &&
-	       news->lead->id == news->incident->cause.id && news->outage.count > 0 &&
+	       news->lead->id == news->incident->cause.id && news->current.outage.count > 0 &&
 	       !coverage->has_cause_code;
 }
 
 static void notification_filter_report_worse(const struct look *look, struct alert *alert,
-					     const struct news *news,
+					     const struct urgency *news,
 					     const struct coverage *coverage)
 {
 	const struct live_incident *incident = news->incident;
 	const bool owes_code = notification_filter_owes_code(news, coverage);
 	if (!owes_code &&
-	    notification_filter_compare(incident->severity,
-					notification_filter_harm(look, incident), alert) <= 0 &&
-	    !notification_filter_has_spread(look, notification_filter_outage(look, incident), true))
+	    notification_filter_compare(news->held.severity, news->held.harm, alert) <= 0 &&
+	    !notification_filter_has_spread(look, news->held.outage, true))
 		alert->worse_ms = -1;
 	else if (alert->worse_ms < 0)
 		alert->worse_ms = look->now_ms;
 	if (news->cause == NULL ||
-	    (incident->phase == LIVE_RECOVERING && news->severity <= alert->message.severity) ||
+	    (incident->phase == LIVE_RECOVERING &&
+	     news->current.severity <= alert->message.severity) ||
 	    !notification_filter_has_lasted(look, alert->worse_ms, 1))
 		return;
-	const bool has_risen = notification_filter_compare(news->severity, news->harm, alert) > 0;
-	if (owes_code || (has_risen && news->severity == SEVERITY_CRITICAL)) {
+	const bool has_risen =
+		notification_filter_compare(news->current.severity, news->current.harm, alert) > 0;
+	if (owes_code || (has_risen && news->current.severity == SEVERITY_CRITICAL)) {
 		const int64_t since_ms = alert->worse_ms;
 		alert->worse_ms = -1;
 		alert = notification_filter_open(look, incident);
 		alert->message.since_ms = alert->present_ms = since_ms;
 		notification_filter_begin(look, alert, news, coverage);
-	} else if (has_risen || notification_filter_has_spread(look, news->outage, false)) {
+	} else if (has_risen || notification_filter_has_spread(look, news->current.outage, false)) {
 		notification_filter_worsen(look, alert, news);
 	}
 }
 
 /* Whether a pending alert has lasted. Whatever cuts a warning's delay short must last as well. */
 static bool notification_filter_is_due(const struct look *look, struct alert *alert,
-				       const struct news *news)
+				       const struct urgency *news)
 {
-	const struct live_incident *incident = news->incident;
-	const struct live_floor floor = live_incident_floor(look->problems->incidents, incident);
-	if (news->severity != SEVERITY_WARNING || floor.current >= SEVERITY_WARNING)
+	if (news->current.severity != SEVERITY_WARNING || news->floor.current >= SEVERITY_WARNING)
 		return notification_filter_has_lasted(look, alert->worse_ms, 1);
 	if (!notification_filter_has_lasted(look, alert->present_ms, 1))
 		return false;
-	if (incident->severity == SEVERITY_WARNING && floor.held < SEVERITY_WARNING)
+	if (news->held.severity == SEVERITY_WARNING && news->floor.held < SEVERITY_WARNING)
 		alert->worse_ms = look->now_ms;
 	return look->now_ms - alert->present_ms >= look->filter->warning_ms;
 }
 
-static void notification_filter_report(const struct look *look,
-				       const struct live_incident *incident,
+static void notification_filter_report(const struct look *look, const struct urgency *news,
 				       const struct coverage *coverage)
 {
-	const struct news news = notification_filter_find_news(look, incident);
+	const struct live_incident *incident = news->incident;
 	struct alert *alert =
 		coverage->reporter == 0 ? NULL : &look->filter->alerts[coverage->reporter - 1];
 	if (alert != NULL && alert->state == ALERT_BEGUN) {
-		notification_filter_report_worse(look, alert, &news, coverage);
+		notification_filter_report_worse(look, alert, news, coverage);
 		return;
 	}
-	if (news.cause == NULL)
+	if (news->cause == NULL)
 		return;
-	/* The page has ended, or is about to. */
+	/* The page has ended, or is about to. A cleanup can be days away. */
 	if ((coverage->was_worse || (alert == NULL && incident->peak == SEVERITY_CRITICAL)) &&
-	    notification_filter_is_recovered(look, incident))
+	    news->awaits_cleanup)
 		return;
 	if (alert == NULL)
 		alert = notification_filter_open(look, incident);
 	alert->gone_ms = -1;
-	if (news.outage.count > 0)
+	if (news->current.outage.count > 0)
 		alert->worse_ms = MIN(alert->worse_ms, look->now_ms - coverage->waited_ms);
-	if (notification_filter_is_due(look, alert, &news))
-		notification_filter_begin(look, alert, &news, coverage);
+	if (notification_filter_is_due(look, alert, news))
+		notification_filter_begin(look, alert, news, coverage);
 }
 
 static void notification_filter_forget(const struct look *look)
@@ -603,7 +498,7 @@ bool notification_filter_run(struct notification_filter *filter, const struct wo
 	struct look look = {
 		.filter = filter,
 		.problems = wc->problems,
-		.index = alert_index_make(wc),
+		.index = alert_index_make(wc, now_ms),
 		.now_ms = now_ms,
 		.send = send,
 		.user = user,
@@ -612,7 +507,7 @@ bool notification_filter_run(struct notification_filter *filter, const struct wo
 	for (size_t i = 0; i < filter->count; i++)
 		notification_filter_match(&look, i);
 	for (size_t i = 0; i < all->open_count; i++)
-		notification_filter_report(&look, &all->items[i], &look.coverage[i]);
+		notification_filter_report(&look, &look.index.urgencies[i], &look.coverage[i]);
 	notification_filter_forget(&look);
 	map_done(&look.reported);
 	alert_index_done(&look.index);
