@@ -589,7 +589,7 @@ static void probes_are_one_incident_only_if_they_fail_together(void **state)
 	assert_int_equal(problems->incidents->open_count, 2);
 }
 
-static void a_repaired_node_leaves_the_headline_once_that_has_lasted(void **state)
+static void a_repaired_node_leaves_the_headline_at_once(void **state)
 {
 	struct problem one = on_resource(PROBLEM_RESOURCE_STOPPED, "db", SEVERITY_WARNING);
 	one.said.place = "ctl1";
@@ -598,9 +598,7 @@ static void a_repaired_node_leaves_the_headline_once_that_has_lasted(void **stat
 	SEE(10, one);
 	SEE(1, two);
 	assert_non_null(strstr(headline(), "ctl2"));
-	SEE(3, one);
-	assert_non_null(strstr(headline(), "ctl2"));
-	SEE(2, one);
+	SEE(1, one);
 	assert_null(strstr(headline(), "ctl2"));
 }
 
@@ -811,7 +809,7 @@ int main(void)
 		TEST(losing_sight_of_hosts_is_one_incident),
 		TEST(a_clock_step_prolongs_nothing),
 		TEST(probes_are_one_incident_only_if_they_fail_together),
-		TEST(a_repaired_node_leaves_the_headline_once_that_has_lasted),
+		TEST(a_repaired_node_leaves_the_headline_at_once),
 		TEST(a_backend_with_a_new_primary_is_not_down),
 		TEST(a_link_has_recovered_after_two_readings),
 		TEST(a_cause_does_not_turn_milder_for_one_poll),

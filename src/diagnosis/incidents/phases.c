@@ -163,15 +163,11 @@ static bool phases_replaces_cause(const struct incident_update *update,
 	if (severity < it->cause.severity && phases_worst(draft) < it->severity)
 		return it->better_ms >= 0 &&
 		       !incident_is_within(update, it->better_ms, update->hold_ms);
-	if (phases_is_cause(it, lead)) {
-		const struct statement *said = problem_statement(update->problems, lead->index);
-		if (severity == it->cause.severity &&
-		    said->also_on.count >= it->cause.said.also_on.count)
-			return true;
-	} else if (lead->place.is_primary ||
-		   (lead->place.depth >= DEPTH_NODE && severity == it->cause.severity)) {
+	const bool is_same = phases_is_cause(it, lead);
+	if (severity == it->cause.severity && (is_same || lead->place.depth >= DEPTH_NODE))
 		return true;
-	}
+	if (lead->place.is_primary && !is_same)
+		return true;
 	return it->cause_gone_ms >= 0 &&
 	       !incident_is_within(update, it->cause_gone_ms, update->hold_ms);
 }
