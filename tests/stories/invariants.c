@@ -23,6 +23,7 @@
 
 struct moment {
 	const struct trace *trace, *twin;
+	const struct expectation *twin_due; /* by second */
 	struct expect_bounds bounds;
 	uint32_t services; /* all */
 	int at_s;
@@ -122,10 +123,15 @@ static bool invariants_uptime(const struct moment *m)
 {
 	if (m->twin == NULL || m->at_s >= m->twin->length_s)
 		return true;
+	/* After lost access, each has its own backoff. */
+	struct moment later = *m;
+	later.shown = &m->twin->seconds[m->at_s];
+	later.due = &m->twin_due[m->at_s];
 	const struct expectation due = invariants_due_for(m, m->bounds.see_s);
-	const bool is_well = due.served == m->services &&
+	const struct expectation later_due = invariants_due_for(&later, m->bounds.see_s);
+	const bool is_well = (due.served & later_due.served) == m->services &&
 			     !invariants_has_had(m, CLUSTER_FAULTS, m->bounds.recover_s);
-	if (!due.is_in_sight || (due.critical == 0 && !is_well))
+	if (!due.is_in_sight || !later_due.is_in_sight || (due.critical == 0 && !is_well))
 		return true;
 	for (int i = 0; i <= m->bounds.see_s; i++) {
 		const struct trace_second *other = &m->twin->seconds[m->at_s - i];
@@ -330,8 +336,10 @@ void invariants_check(const struct trace *trace, const struct trace *twin,
 	static bool (*const holds[])(const struct moment *) = { INVARIANTS(X) };
 #undef X
 	struct expectation *due = expect_all(trace);
+	struct expectation *twin_due = twin == NULL ? NULL : expect_all(twin);
 	struct moment m = { .trace = trace,
 			    .twin = twin,
+			    .twin_due = twin_due,
 			    .bounds = expect_bounds(trace->story),
 			    .services = UINT32_MAX >> (32 - trace->story->service_count),
 			    .end = trace->messages };
@@ -350,5 +358,6 @@ void invariants_check(const struct trace *trace, const struct trace *twin,
 				violated_s[i] = m.at_s;
 		}
 	}
+	free(twin_due);
 	free(due);
 }

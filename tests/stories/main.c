@@ -77,6 +77,10 @@ static bool main_play(uint64_t seed)
 	struct trace *twin = story.twin_s > 0 ? play_story(&story, story.twin_s, false) : NULL;
 	if (options.shows_timeline)
 		trace_print(trace);
+	if (options.shows_timeline && twin != NULL) {
+		printf("a second holter, from %ds on: ", story.twin_s);
+		trace_print(twin);
+	}
 	if (options.shows_figures)
 		main_print_figures(trace);
 	const bool ok = main_check(trace, twin);
