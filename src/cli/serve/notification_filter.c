@@ -32,7 +32,6 @@
 struct coverage {
 	size_t reporter; /* the index of the one that reports its changes, plus 1; 0: none */
 	struct flapping ended; /* when the earlier ones of its present level were gone */
-	int64_t waited_ms; /* how long one that has just eased had been waiting to report a spread */
 	bool has_cause_code; /* an open critical one has the code of the incident's cause */
 	bool was_worse; /* one has reported a higher level */
 };
@@ -72,6 +71,8 @@ void notification_filter_done(struct notification_filter *filter)
 	filter->alerts = NULL;
 	filter->count = 0;
 	filter->cap = 0;
+	arena_free(filter->onsets.arena);
+	filter->onsets = (struct outage_onsets){ 0 };
 }
 
 static bool notification_filter_has_lasted(const struct look *look, int64_t since_ms, int64_t times)
@@ -80,26 +81,46 @@ static bool notification_filter_has_lasted(const struct look *look, int64_t sinc
 }
 
 /* Positive if this level is above the one that the alert has reported, and negative if below. */
-static int notification_filter_compare(enum severity severity, enum urgency_harm harm,
-				       const struct alert *alert)
+static int notification_filter_compare(const struct urgency_level *level, const struct alert *alert)
 {
-	if (severity != alert->message.severity)
-		return (int)severity - (int)alert->message.severity;
-	return (int)harm - (int)alert->harm;
+	if (level->severity != alert->message.severity)
+		return (int)level->severity - (int)alert->message.severity;
+	return (int)level->harm - (int)alert->harm;
 }
 
-/* Whether an outage has a service that no open alert has reported. */
-static bool notification_filter_has_spread(const struct look *look, struct names outage,
-					   bool counts_improving)
+static void notification_filter_note_onsets(const struct look *look, size_t incidents)
 {
-	for (size_t i = 0; i < outage.count; i++) {
-		const struct service_level *level =
-			live_incidents_level(look->problems->incidents, outage.items[i]);
-		if (map_get(&look->reported, outage.items[i]) == MAP_NONE &&
-		    (counts_improving || level == NULL || !live_incident_is_improving(level)))
-			return true;
+	const struct outage_onsets *known = &look->filter->onsets;
+	struct outage_onsets next = { .arena = arena_new() };
+	next.at_ms = arena_array(next.arena, look->index.services.used, sizeof(*next.at_ms));
+	for (size_t i = 0; i < incidents; i++) {
+		const struct names outage = look->index.urgencies[i].held.outage;
+		for (size_t k = 0; k < outage.count; k++) {
+			const char *name = arena_strdup(next.arena, outage.items[k]);
+			const size_t was = map_get(&known->services, name);
+			const size_t at = map_add_or_get(&next.services, name, next.services.used);
+			next.at_ms[at] = was == MAP_NONE ? look->now_ms : known->at_ms[was];
+		}
 	}
-	return false;
+	map_give(&next.services, next.arena);
+	arena_free(known->arena);
+	look->filter->onsets = next;
+}
+
+/* The earliest onset among the failing services that no open alert has reported, or INT64_MAX. */
+static int64_t notification_filter_find_untold(const struct look *look, const struct urgency *news)
+{
+	const struct outage_onsets *onsets = &look->filter->onsets;
+	int64_t onset_ms = INT64_MAX;
+	for (size_t i = 0; i < news->current.outage.count; i++) {
+		const char *name = news->current.outage.items[i];
+		const struct service_level *level =
+			live_incidents_level(look->problems->incidents, name);
+		if (map_get(&look->reported, name) == MAP_NONE &&
+		    (level == NULL || !live_incident_is_improving(level)))
+			onset_ms = MIN(onset_ms, onsets->at_ms[map_get(&onsets->services, name)]);
+	}
+	return onset_ms;
 }
 
 static void notification_filter_list_services(const struct look *look, struct alert *alert,
@@ -261,7 +282,7 @@ static bool notification_filter_has_eased(const struct look *look, const struct 
 static void notification_filter_count_ended(const struct look *look, const struct alert *alert,
 					    const struct urgency *news, struct coverage *coverage)
 {
-	if (notification_filter_compare(news->held.severity, news->held.harm, alert) != 0 ||
+	if (notification_filter_compare(&news->held, alert) != 0 ||
 	    !alert_has_outage(alert, &look->index, news->incident))
 		return;
 	/* Alerts that were open together are one occurrence. */
@@ -284,8 +305,6 @@ static void notification_filter_match(struct look *look, size_t at)
 	if (coverage == NULL || notification_filter_has_eased(look, alert, incident)) {
 		if (coverage != NULL)
 			coverage->was_worse = true;
-		if (coverage != NULL && alert->state == ALERT_BEGUN && alert->worse_ms >= 0)
-			coverage->waited_ms = look->now_ms - alert->worse_ms;
 		notification_filter_note_absence(look, alert);
 		if (alert->state == ALERT_BEGUN)
 			notification_filter_await_end(look, alert, incident);
@@ -315,9 +334,10 @@ static void notification_filter_match(struct look *look, size_t at)
 	if (alert->message.severity == SEVERITY_CRITICAL)
 		coverage->has_cause_code |=
 			same_text(alert->message.texts[MESSAGE_CODE], incident->cause.code);
+	const struct urgency_level told = { .severity = alert->message.severity,
+					    .harm = alert->harm };
 	if (coverage->reporter == 0 ||
-	    notification_filter_compare(alert->message.severity, alert->harm,
-					&alerts[coverage->reporter - 1]) > 0)
+	    notification_filter_compare(&told, &alerts[coverage->reporter - 1]) > 0)
 		coverage->reporter = at + 1;
 }
 
@@ -369,9 +389,8 @@ static void notification_filter_begin(const struct look *look, struct alert *ale
 		&times, is_outage ? FLAPPING_OUTAGES : FLAPPING_ALERTS, look->now_ms);
 	struct alert *namesake = notification_filter_find_namesake(look, news->cause);
 	if (namesake != NULL) {
-		if (notification_filter_compare(news->current.severity, news->current.harm,
-						namesake) <= 0 &&
-		    !notification_filter_has_spread(look, news->current.outage, false))
+		if (notification_filter_compare(&news->current, namesake) <= 0 &&
+		    notification_filter_find_untold(look, news) == INT64_MAX)
 			return;
 		/* A warning that keeps returning does not delay the end of a first outage. */
 		if (news->current.severity > namesake->message.severity)
@@ -405,26 +424,24 @@ static void notification_filter_report_worse(const struct look *look, struct ale
 {
 	const struct live_incident *incident = news->incident;
 	const bool owes_code = notification_filter_owes_code(news, coverage);
-	if (!owes_code &&
-	    notification_filter_compare(news->held.severity, news->held.harm, alert) <= 0 &&
-	    !notification_filter_has_spread(look, news->held.outage, true))
+	if (!owes_code && notification_filter_compare(&news->held, alert) <= 0)
 		alert->worse_ms = -1;
 	else if (alert->worse_ms < 0)
 		alert->worse_ms = look->now_ms;
+	const int64_t untold_ms = notification_filter_find_untold(look, news);
+	const int64_t since_ms = alert->worse_ms < 0 ? untold_ms : MIN(alert->worse_ms, untold_ms);
 	if (news->cause == NULL ||
 	    (incident->phase == LIVE_RECOVERING &&
 	     news->current.severity <= alert->message.severity) ||
-	    !notification_filter_has_lasted(look, alert->worse_ms, 1))
+	    !notification_filter_has_lasted(look, since_ms, 1))
 		return;
-	const bool has_risen =
-		notification_filter_compare(news->current.severity, news->current.harm, alert) > 0;
+	const bool has_risen = notification_filter_compare(&news->current, alert) > 0;
 	if (owes_code || (has_risen && news->current.severity == SEVERITY_CRITICAL)) {
-		const int64_t since_ms = alert->worse_ms;
 		alert->worse_ms = -1;
 		alert = notification_filter_open(look, incident);
 		alert->message.since_ms = alert->present_ms = since_ms;
 		notification_filter_begin(look, alert, news, coverage);
-	} else if (has_risen || notification_filter_has_spread(look, news->current.outage, false)) {
+	} else if (has_risen || untold_ms != INT64_MAX) {
 		notification_filter_worsen(look, alert, news);
 	}
 }
@@ -461,8 +478,7 @@ static void notification_filter_report(const struct look *look, const struct urg
 	if (alert == NULL)
 		alert = notification_filter_open(look, incident);
 	alert->gone_ms = -1;
-	if (news->current.outage.count > 0)
-		alert->worse_ms = MIN(alert->worse_ms, look->now_ms - coverage->waited_ms);
+	alert->worse_ms = MIN(alert->worse_ms, notification_filter_find_untold(look, news));
 	if (notification_filter_is_due(look, alert, news))
 		notification_filter_begin(look, alert, news, coverage);
 }
@@ -504,6 +520,7 @@ bool notification_filter_run(struct notification_filter *filter, const struct wo
 		.user = user,
 	};
 	look.coverage = arena_array(look.index.arena, all->open_count, sizeof(*look.coverage));
+	notification_filter_note_onsets(&look, all->open_count);
 	for (size_t i = 0; i < filter->count; i++)
 		notification_filter_match(&look, i);
 	for (size_t i = 0; i < all->open_count; i++)
@@ -516,6 +533,8 @@ bool notification_filter_run(struct notification_filter *filter, const struct wo
 
 void notification_filter_clock_set(struct notification_filter *filter, int64_t by_ms)
 {
+	for (size_t i = 0; i < filter->onsets.services.used; i++)
+		filter->onsets.at_ms[i] += by_ms;
 	for (size_t i = 0; i < filter->count; i++) {
 		struct alert *alert = &filter->alerts[i];
 		int64_t *const times[] = { &alert->present_ms, &alert->gone_ms, &alert->worse_ms,

@@ -18,6 +18,13 @@
 
 struct world_cluster;
 
+/* Since when each service has been in an outage, whichever incident or alert has had it. */
+struct outage_onsets {
+	struct arena *arena;
+	struct map services; /* to indices into `at_ms` */
+	int64_t *at_ms;
+};
+
 /* Zero-initialize all but the first three fields. */
 struct notification_filter {
 	const char *cluster;
@@ -26,6 +33,7 @@ struct notification_filter {
 	struct alert *alerts; /* the oldest first */
 	size_t count;
 	size_t cap;
+	struct outage_onsets onsets;
 };
 
 /* Compares the incidents of a judged cluster with the alerts, and calls `send` for each message.
