@@ -9,6 +9,10 @@ import subprocess
 from cli_case import BUILD, DEADLINE, Case, main
 
 RARE = {
+    "two holters regain access at different times": 823,
+    "an alert from before a restart takes over an outage": 859,
+    "a reload hides the failures after a failover": 1836,
+    "holter starts after the clients have left an HAProxy": 2021,
     "a total loss turns partial": 301136,
     "servers return, and hang": 303963,
     "a hang begins just after a poll": 302476,

@@ -119,6 +119,15 @@ static bool courses_has_moved(const struct history_row *own)
 	       own->course.whole->signs.served_ms > r->last.ms - idle_ms;
 }
 
+/* Whether only another HAProxy has had requests. They may have moved before holter's start. */
+static bool courses_is_standby(const struct history_row *own)
+{
+	const struct served_readings *r = own->served;
+	return requests_span_ms(r) > 0 && requests_more(r, SERVED_BEGUN) == 0 &&
+	       requests_more(r, SERVED_REQUESTS) == 0 &&
+	       own->course.whole->signs.served_ms > r->last.ms - requests_span_ms(r);
+}
+
 /* Whether new TCP sessions may be those of pools that reconnect. */
 static bool courses_note_refill(struct history_row *own, bool is_emptied, int64_t elapsed_ms)
 {
@@ -161,7 +170,7 @@ static void courses_read_servers(struct history_row *const *rows, const struct s
 		requests_add_server(own->served, &server->silence, row,
 				    elapsed_ms >= 0 && is_used && !is_refilling &&
 					    !server->trail.keeps_up);
-		server->trail.is_cleared |= has_moved;
+		server->trail.is_cleared |= has_moved || courses_is_standby(own);
 		if (!is_used)
 			outliers_clear(server->peer, true);
 		if (row->state == HAP_STATE_DOWN)
@@ -363,6 +372,8 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 	}
 	if (!reading->is_comparable)
 		courses_drop_backlog(own);
+	if (reading->is_reloaded)
+		course->signs.reloaded_ms = own->read_ms;
 	own->course.next_round = course->rounds + 1;
 	own->course.due_ms = 0;
 	course->round_ms = MAX(course->round_ms, r->last.ms);

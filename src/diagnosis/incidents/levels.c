@@ -161,6 +161,10 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 	if (level->severity < SEVERITY_CRITICAL || now_ms >= due_ms + DOUBT_MS)
 		return false;
 	level->is_in_doubt = signs.is_waiting || signs.failed_ms >= due_ms;
+	/* A new process takes its servers for up, and has no counts yet. */
+	if (signs.served_ms < signs.reloaded_ms &&
+	    incident_is_within(update, signs.reloaded_ms, update->hold_ms))
+		return true;
 	/* With little traffic, a hold can pass without any request. */
 	const int64_t quiet_ms = (signs.served_ms < signs.failed_ms ? 2 : 1) * update->hold_ms;
 	return signs.is_waiting || incident_is_within(update, signs.failed_ms, quiet_ms);
