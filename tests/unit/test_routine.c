@@ -50,23 +50,46 @@ static bool reports(struct history *history, struct poll poll, const char *code)
 	return is_found;
 }
 
-/* Whether the second of two checks with a state file reports a problem. */
-static bool next_check_reports(struct poll first, struct poll second, const char *code)
+static struct history *save_and_load(struct history *history)
 {
-	struct history *history = history_new();
 	char *data = NULL;
 	size_t len;
 	struct error err;
-	assert_false(reports(history, first, code));
 	FILE *out = open_memstream(&data, &len);
 	assert_true(file_history_save(history, "site", out));
 	fclose(out);
 	history_free(history);
 	assert_true(file_history_load(data, len, "site", &history, &err));
+	free(data);
+	return history;
+}
+
+/* Whether the second of two checks with a state file reports a problem. */
+static bool next_check_reports(struct poll first, struct poll second, const char *code)
+{
+	struct history *history = history_new();
+	assert_false(reports(history, first, code));
+	history = save_and_load(history);
 	const bool is_found = reports(history, second, code);
 	history_free(history);
-	free(data);
 	return is_found;
+}
+
+static void a_state_file_keeps_the_steps_of_a_deploy(void **state)
+{
+	static const struct poll polls[] = { { .second = 10, .status = "UP" },
+					     { .second = 20, .status = "DRAIN", .changed_s = 15 },
+					     { .second = 30, .status = "UP", .changed_s = 25 } };
+	struct history *history = history_new();
+	for (size_t i = 0; i < ARRAY_SIZE(polls); i++) {
+		assert_false(reports(history, polls[i], "drain-lost"));
+		history = save_and_load(history);
+	}
+	const struct hap_row server = { .type = HAP_SERVER, .proxy = "api", .name = "web1" };
+	const struct history_row *row = history_row_find(history, "lb", &server);
+	assert_int_equal(row->drained_ms, BUILDER_NOW_MS + 20000);
+	assert_int_equal(row->readied_ms, BUILDER_NOW_MS + 30000);
+	history_free(history);
 }
 
 static void only_failed_checks_make_a_server_flap(void **state)
@@ -124,6 +147,7 @@ static void a_full_server_is_a_problem_once_that_lasts(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_state_file_keeps_the_steps_of_a_deploy),
 		cmocka_unit_test(only_failed_checks_make_a_server_flap),
 		cmocka_unit_test(maintenance_is_lost_only_if_the_reload_ended_it),
 		cmocka_unit_test(a_full_server_is_a_problem_once_that_lasts),

@@ -74,6 +74,7 @@ static const struct word levels[] = {
 #define STRAIN(X)    TALLY(X, memory) SPELL(X, busy) SPELL(X, apart)
 #define COUNTERS(X)  X(read_ms) X(sessions_total) X(bytes_in) X(bytes_out) X(check_downs)
 #define ROW(X)       COUNTERS(X) X(queue) X(queue_rising) X(drain_lost_ms)
+#define DRAINED(X)   X(drained_ms) X(readied_ms)
 #define TRAIL(X)     X(trail.failures) X(trail.lost) X(trail.served)
 #define COURSE(X)    X(seen_ms) X(series.alarm_ms) X(series.response_ms) X(series.was_brief)
 #define JUDGE(X)     X(is_total) X(past_age_ms) X(idle_ms) X(recent_good) X(recent_ms)
@@ -170,6 +171,10 @@ static void file_save_row(struct writing *w, const struct history_row *item)
 		file_begin_row(w, "failed-checks", item);
 		file_put_number(w, item->read_ms);
 		file_put_number(w, item->failed_checks);
+	}
+	if (item->drained_ms >= 0) {
+		file_begin_row(w, "drained", item);
+		DRAINED(PUT)
 	}
 	if (item->drain_lost_ms < 0 || !item->was_maint)
 		return;
@@ -541,6 +546,16 @@ static bool file_read_maint_lost(struct reading *r)
 	return true;
 }
 
+static bool file_read_drained(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 5, 2);
+	struct history_row *item = n == NULL ? NULL : file_row(r);
+	if (item == NULL || MAX(n[0], n[1]) >= CLOCK_END_MS)
+		return false;
+	DRAINED(SET)
+	return true;
+}
+
 /* Releases up to ce83af368 wrote this line. It is dropped. */
 static bool file_read_answers(struct reading *r)
 {
@@ -820,6 +835,7 @@ static void file_read_line(struct reading *r, const char *line, size_t len)
 		{ "strain", file_read_strain },
 		{ "peer", file_read_peer },
 		{ "maint-lost", file_read_maint_lost },
+		{ "drained", file_read_drained },
 		{ "failed-checks", file_read_failed_checks },
 		{ "series", file_read_series },
 		{ "track", file_read_track },

@@ -69,7 +69,7 @@ struct history_row {
 	int64_t rate_before_reload; /* of a backend: sessions per 1000s in the former process; 0: unknown */
 	struct series *sessions; /* at each reading; NULL before the first */
 	struct series *rates; /* sessions per second; NULL before the first */
-	/* When a command was last seen to take it out of rotation, and to put it back; not saved. */
+	/* When a command was last seen to take it out of rotation, and to put it back; -1: never. */
 	int64_t drained_ms;
 	int64_t readied_ms;
 };
