@@ -143,6 +143,23 @@ static void a_slow_server_is_compared_with_its_fastest_peer_in_use(void **state)
 	}
 }
 
+static void a_few_quick_responses_of_a_slow_peer_prove_nothing(void **state)
+{
+	for (int64_t count = 10; count <= 40; count += 30) {
+		struct backend b;
+		backend_open(&b);
+		for (size_t k = 0; k < SERVERS; k++)
+			b.rows[k].numbers[HAP_RTIME] = 1200;
+		backend_serve(&b, HAP_HRSP_2XX, count);
+		b.rows[1].numbers[HAP_RTIME] = 4;
+		b.rows[2].numbers[HAP_RTIME] = 900;
+		outliers_add(&b.group, 60000, true);
+		assert_int_equal(outliers_find(&b.group, 0).verdict,
+				 count == 10 ? OUTLIER_NONE : OUTLIER_PROVEN);
+		backend_close(&b);
+	}
+}
+
 static void errors_from_before_the_first_reading_prove_nothing(void **state)
 {
 	struct backend b;
@@ -249,6 +266,7 @@ int main(void)
 			a_fault_is_not_diluted_by_the_time_before_it_and_ends_with_successes),
 		cmocka_unit_test(a_slow_server_is_compared_with_its_fastest_peer_in_use),
 		cmocka_unit_test(a_tcp_server_stands_out_if_it_alone_stops_responding),
+		cmocka_unit_test(a_few_quick_responses_of_a_slow_peer_prove_nothing),
 		cmocka_unit_test(errors_from_before_the_first_reading_prove_nothing),
 		cmocka_unit_test(an_outlier_stays_one_through_a_reload),
 		cmocka_unit_test(a_server_stands_out_when_only_its_peers_recover),

@@ -15,6 +15,9 @@
 #define SLOW_MS    1000
 #define SLOW_TIMES 5
 
+/* After a reload, a peer that has been slow itself needs so many requests to count as quick. */
+#define QUICK_LEAST 30
+
 /* It is counted up to this long after the peers' responses to requests of the same time. */
 #define AWAITED_MS 30000
 
@@ -70,7 +73,11 @@ static bool outliers_is_slow(const struct outlier_group *group, size_t server, i
 		    (peer[HAP_TTIME] > mean_ms / SLOW_TIMES ||
 		     peer[HAP_SMAX] >= own[HAP_SMAX] / 2 || peer[HAP_BOUT] <= own[HAP_BOUT]))
 			return false;
-		is_slow |= hap_gets_clients(row) && peer[HAP_RTIME] <= mean_ms / SLOW_TIMES;
+		const bool may_be_lucky = group->kept[i]->slow_ms >= SLOW_MS &&
+					  peer[HAP_STOT] < QUICK_LEAST &&
+					  !group->kept[server]->tracks[OUTLIER_SLOW].is_proven;
+		is_slow |= hap_gets_clients(row) && !may_be_lucky &&
+			   peer[HAP_RTIME] <= mean_ms / SLOW_TIMES;
 	}
 	return is_slow;
 }
@@ -159,10 +166,10 @@ static void outliers_count(const struct outlier_group *group, size_t server, int
 						s->last.requests);
 	/* HAProxy has no counter of slow responses, so all of a poll count if their mean is slow. */
 	s->last.bad[OUTLIER_SLOW] = last.bad[OUTLIER_SLOW];
-	if (outliers_is_slow(group, server, ms)) {
+	if (outliers_is_slow(group, server, ms))
 		s->last.bad[OUTLIER_SLOW] += all;
+	if (ms >= SLOW_MS)
 		s->slow_ms = ms;
-	}
 	for (size_t fault = 0; fault < OUTLIER_FAULTS; fault++) {
 		const int64_t bad = MAX(s->last.bad[fault] - last.bad[fault], 0);
 		more[fault] = (struct judge_sum){ bad, MAX(all, bad), s->is_read ? elapsed_ms : 0 };
