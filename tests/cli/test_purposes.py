@@ -154,9 +154,9 @@ class Live(cli_case.Case):
         self.assertEqual(severity, "warning")
         self.assertRegex(text, "/shop to shpo.*paths.map:4")
 
-    def request(self, path, count):
+    def request(self, path, count, port=None):
         for _ in range(count):
-            connection = http.client.HTTPConnection("127.0.0.1", self.ports[2])
+            connection = http.client.HTTPConnection("127.0.0.1", port or self.ports[2])
             connection.request("GET", path)
             connection.getresponse().read()
             connection.close()
@@ -189,14 +189,17 @@ class Live(cli_case.Case):
     def test_a_report_counts_an_error_page_among_all_requests(self):
         def report():
             return run("report", f"{self.directory}/recordings/local", env=self.env).stdout
+        other = a_free_port()
+        self.restart_haproxy(CONFIGURATION + f"frontend other\n bind 127.0.0.1:{other}\n default_backend broken\nbackend broken\n server a 127.0.0.1:{{1}}\n")
         self.tell(f"add acl {self.directory}/passing {self.ports[0]}/orders")
         recorder = self.spawn(HOLTER, "record", LONG_TIMEOUT, f"--recordings={self.directory}/recordings", *self.sources)
         wait_until(lambda: "orders" in report(), "the recording", recorder, pause=0.1)
         for _ in range(30):
             self.request("/orders", 1)
             self.request("/typo", 2)
+            self.request("/fails", 1, other)
         wait_until(lambda: "clients of web: 60 of" in report(), "the failed requests", recorder, pause=0.5)
-        self.assertNotIn("clients of unknown", report())
+        self.assertNotRegex(report(), "clients of (unknown|other)")
 
     def test_a_review_does_not_miss_pacemaker(self):
         without_tools = ["unshare", "-rm", "sh", "-ec", 'mount -t tmpfs none /usr/sbin; exec "$@"', "sh"]

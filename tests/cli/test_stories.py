@@ -13,6 +13,8 @@ RARE = {
     "an alert from before a restart takes over an outage": 859,
     "a reload hides the failures after a failover": 1836,
     "holter starts after the clients have left an HAProxy": 2021,
+    "servers return, and fail some requests": 700864,
+    "a third fail soon after the start": 2061,
     "a total loss turns partial": 301136,
     "servers return, and hang": 303963,
     "a hang begins just after a poll": 302476,

@@ -36,11 +36,6 @@ static void read_back(void *user, UNUSED uint64_t haproxy, const struct bytes *t
 				       &r->alarms));
 }
 
-static size_t way_of(enum problem_code code)
-{
-	return (size_t)(requests_way_find(code) - requests_way_at(0));
-}
-
 static void add_round(struct recorder *r, struct request_increase round)
 {
 	r->now_ms += POLL_MS;
@@ -54,7 +49,7 @@ static void add_round(struct recorder *r, struct request_increase round)
 static void play(struct recorder *r, int polls, int good, int lost, enum problem_code code)
 {
 	struct request_increase round = { .ms = POLL_MS, .all = good + lost };
-	round.lost[way_of(code)] = lost;
+	round.lost[request_series_index(code)] = lost;
 	for (int i = 0; i < polls; i++)
 		add_round(r, round);
 }
@@ -140,7 +135,7 @@ static void a_backend_that_hangs_fails_from_its_last_response(UNUSED void **stat
 {
 	struct recorder r = begin(PROBLEM_ANSWERS_STOPPED);
 	struct request_increase found = { .ms = 3 * POLL_MS, .all = 12, .is_hanging = true };
-	found.lost[way_of(PROBLEM_ANSWERS_STOPPED)] = 12;
+	found.lost[request_series_index(PROBLEM_ANSWERS_STOPPED)] = 12;
 	play(&r, 5, 4, 0, PROBLEM_ANSWERS_STOPPED);
 	play(&r, 2, 0, 0, PROBLEM_ANSWERS_STOPPED);
 	add_round(&r, found);
@@ -303,6 +298,29 @@ static void a_new_or_growing_pool_is_no_hang(UNUSED void **state)
 	}
 }
 
+/* Ten brief sessions a second for 100s, a pause, and then two lasting ones a second. */
+static struct failed_requests record_growth(int pause_s, int growth_s)
+{
+	struct recorder r;
+	struct counters c = { .is_tcp = true, .open = 50 };
+	begin_polls(&r);
+	for (int at_s = 1; at_s <= 300; at_s++) {
+		const int before = c.served + c.open;
+		c.served = 10 * MIN(at_s, 100);
+		c.open = 50 + 2 * MIN(MAX(at_s - 100 - pause_s, 0), growth_s);
+		c.idle_s = c.served + c.open > before ? 0 : c.idle_s + 1;
+		poll_at(&r, at_s, &c);
+	}
+	return end_polls(&r);
+}
+
+static void a_pool_may_grow_after_brief_sessions_have_stopped(UNUSED void **state)
+{
+	assert_int_equal(record_growth(20, 10).failed, 0);
+	assert_int_equal(record_growth(100, 30).failed, 0);
+	assert_int_equal(record_growth(20, 90).failed, 180);
+}
+
 /* Two requests a second: brief ones for 10s, none for `idle_s`, and lasting ones for 10s. */
 static struct failed_requests record_long_sessions(int idle_s, bool are_upgraded)
 {
@@ -408,6 +426,7 @@ int main(void)
 		cmocka_unit_test(denials_beside_successes_or_on_an_idle_site_are_no_alarm),
 		cmocka_unit_test(a_tcp_backend_hangs_when_its_brief_sessions_stop_ending),
 		cmocka_unit_test(a_new_or_growing_pool_is_no_hang),
+		cmocka_unit_test(a_pool_may_grow_after_brief_sessions_have_stopped),
 		cmocka_unit_test(websockets_are_no_hang),
 		cmocka_unit_test(time_without_polls_is_no_part_of_an_alarm),
 		cmocka_unit_test(each_request_is_counted_once),

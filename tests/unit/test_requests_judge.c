@@ -204,6 +204,60 @@ static void a_periodic_check_waits_out_a_scan_but_not_a_lost_route(void **state)
 	}
 }
 
+/* Twelve errors in 12s, every five minutes, beside a request a second. */
+static int count_crawler_alarms(enum judge_pace pace, int poll_s)
+{
+	struct backend b = { .rate = 1, .policy = { .pace = pace, .are_responses = true } };
+	const int start = 60 + (int)(lrand48() % 220);
+	int alarms = 0;
+	for (int now = 0; now < 1500; now += poll_s) {
+		struct judge_sum more = draw(&b, 0, poll_s);
+		for (int s = now % 300; s < now % 300 + poll_s; s++)
+			more.failed += s >= start && s < start + 12;
+		more.all += more.failed;
+		const bool was_alarmed = judge_is_alarmed(&b.judge);
+		judge_add(&b.judge, more, &b.policy);
+		/* By chance, no other client may come for some seconds. That is a total loss. */
+		alarms += !was_alarmed && judge_is_alarmed(&b.judge) && !b.judge.is_total;
+	}
+	return alarms;
+}
+
+/* Each trial has five visits. One that spans two periodic checks can be a warning. */
+static void a_crawler_is_no_fault_but_errors_that_go_on_are(void **state)
+{
+	int continuous = 0;
+	int periodic = 0;
+	for (int trial = 0; trial < TRIALS; trial++) {
+		continuous += count_crawler_alarms(JUDGE_CONTINUOUS, POLL_S);
+		periodic += count_crawler_alarms(JUDGE_PERIODIC, 60);
+	}
+	assert_in_range(continuous, 0, 5 * TRIALS / 100);
+	assert_in_range(periodic, 0, 5 * TRIALS / 10);
+
+	struct backend b = begin(1, 0);
+	b.policy.are_responses = true;
+	for (int poll = 0; poll < 8; poll++)
+		judge_add(&b.judge, (struct judge_sum){ 2, 4, 2000 }, &b.policy);
+	assert_int_equal(b.judge.level, SEVERITY_CRITICAL);
+}
+
+/* Polls of 20 requests, of which first one in 200 fails, and then one in 30. */
+static void the_time_to_a_warning_does_not_depend_on_the_uptime(void **state)
+{
+	static const struct judge_policy policy = { 0 };
+	for (int uptime = 0; uptime <= 300; uptime += 10) {
+		struct judge judge = { 0 };
+		judge_seed(&judge, (struct judge_sum){ 4320, 864000, 86400000 }, &policy);
+		for (int poll = 0; poll < uptime; poll++)
+			judge_add(&judge, (struct judge_sum){ poll % 10 == 0, 20, 2000 }, &policy);
+		int polls = 0;
+		for (; polls < 100 && !judge_is_alarmed(&judge); polls++)
+			judge_add(&judge, (struct judge_sum){ polls % 3 < 2, 20, 2000 }, &policy);
+		assert_in_range(polls, 20, 23);
+	}
+}
+
 int main(void)
 {
 	const char *seed = getenv("JUDGE_SEED");
@@ -216,6 +270,8 @@ int main(void)
 		cmocka_unit_test(a_burst_expires_only_without_requests),
 		cmocka_unit_test(a_periodic_check_waits_out_a_scan_but_not_a_lost_route),
 		cmocka_unit_test(a_single_check_tells_a_steady_share_from_a_rise),
+		cmocka_unit_test(a_crawler_is_no_fault_but_errors_that_go_on_are),
+		cmocka_unit_test(the_time_to_a_warning_does_not_depend_on_the_uptime),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -118,7 +118,7 @@ static void errors_degrade_a_service_until_nearly_all_requests_fail(void **state
 	} rows[] = {
 		{ 1000, 1, SEVERITY_OK, HOP_OK, NULL },
 		{ 175, 5, SEVERITY_WARNING, HOP_DEGRADED,
-		  "15 of 600 requests failed in the last 20s" },
+		  "15 of 540 requests failed in the last 10s" },
 		{ 60, 20, SEVERITY_CRITICAL, HOP_DEGRADED, "60 of 240" },
 		{ 0, 3, SEVERITY_CRITICAL, HOP_DOWN, "9 of 9" },
 	};

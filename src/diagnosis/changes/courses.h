@@ -28,7 +28,8 @@ struct course_signs {
 	bool is_waiting; /* a server has responded to none of its latest HTTP requests */
 };
 
-/* A frontend or backend in all HAProxys. */
+/* A frontend or backend in all HAProxys. An error page fails all of its requests, so it is judged by
+ * its share of each frontend's. Those strays have a course of their own, named "FRONTEND/BACKEND". */
 struct course {
 	char *key; /* "TYPE:NAME" */
 	const char *name; /* within the key */
@@ -48,6 +49,8 @@ struct course {
 	double recent;
 	int64_t clean_ms;
 	struct request_series series;
+	struct judge_sum relayed; /* a frontend's requests and backend errors, for its strays */
+	const char *error_page; /* of strays: the end of `name`; else NULL */
 };
 
 /* Gets each course after its `round` has been judged. */
@@ -98,7 +101,12 @@ struct course *courses_get(struct history *history, enum hap_type type, const ch
 void courses_add(struct history *history, const struct cluster *cluster, size_t index,
 		 const struct course_reading *reading);
 void courses_judge(struct history *history, const struct cluster *cluster, size_t index);
+void courses_judge_strays(struct history *history, const struct cluster *cluster);
 void courses_sweep(struct history *history);
+
+/* The worst series of an error page's strays; NULL if no frontend is known to default to it. */
+const struct request_series *courses_find_strays(const struct history *history,
+						 const char *backend);
 
 /* `history` may be NULL. */
 struct course_signs courses_find_signs(const struct history *history, const char *backend);

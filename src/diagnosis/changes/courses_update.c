@@ -10,6 +10,7 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "model/network/network.h"
@@ -32,6 +33,9 @@
 #define RESTART_MS (5 * CLOCK_MINUTE_MS)
 
 #define TALLY_GAP_MS 15000
+
+/* Unless another share is declared, since scanners get an error page all day. */
+#define STRAYS_TOLERATED 0.2
 
 static struct course *courses_find(const struct history *history, enum hap_type type,
 				   const char *name)
@@ -62,24 +66,19 @@ static enum judge_pace courses_pace(const struct history *history)
 	return history->single ? JUDGE_ONCE : JUDGE_PERIODIC;
 }
 
-static int64_t courses_bounded(int64_t count)
-{
-	return MIN(MAX(count, 0), SERVED_MOST);
-}
-
 /* `elapsed_ms` is negative if the last poll was of another process. */
 static void courses_read_server(struct course_server *s, const struct hap_row *row,
 				int64_t elapsed_ms, enum judge_pace pace)
 {
 	const int64_t *numbers = row->numbers;
-	const int64_t errors = courses_bounded(numbers[HAP_HRSP_5XX]);
+	const int64_t errors = requests_clamp(numbers[HAP_HRSP_5XX]);
 	const struct course_server before = *s;
 	s->is_read = true;
-	s->begun = courses_bounded(numbers[HAP_STOT]);
-	s->lost = errors + courses_bounded(hap_unanswered(row));
-	s->served = courses_bounded(hap_answered(row)) - errors;
-	s->failures = s->lost + courses_bounded(numbers[HAP_SRV_ABRT]) +
-		      courses_bounded(numbers[HAP_WRETR]) + courses_bounded(numbers[HAP_CLI_ABRT]);
+	s->begun = requests_clamp(numbers[HAP_STOT]);
+	s->lost = errors + requests_clamp(hap_unanswered(row));
+	s->served = requests_clamp(hap_answered(row)) - errors;
+	s->failures = s->lost + requests_clamp(numbers[HAP_SRV_ABRT]) +
+		      requests_clamp(numbers[HAP_WRETR]) + requests_clamp(numbers[HAP_CLI_ABRT]);
 	if (elapsed_ms < 0 || !before.is_read) {
 		s->blame = 0;
 		return;
@@ -174,7 +173,7 @@ static void courses_read_servers(struct history_row *const *rows, const struct s
 		if (!is_used)
 			outliers_clear(server->peer, true);
 		if (row->state == HAP_STATE_DOWN)
-			stranded += courses_bounded(row->numbers[HAP_SCUR]);
+			stranded += requests_clamp(row->numbers[HAP_SCUR]);
 	}
 	own->course.backlog.stragglers = MAX(own->course.backlog.stragglers, stranded);
 }
@@ -187,11 +186,8 @@ static void courses_compare_servers(struct history_row *const *rows, const struc
 	const struct request_series *series = &rows[side->servers]->course.whole->series;
 	const struct served_readings *r = side->readings;
 	struct outlier_server *kept[PEERS_MAX];
-	for (size_t i = 0; i < side->servers; i++) {
-		if (rows[i]->peer == NULL)
-			rows[i]->peer = xcalloc(1, sizeof(*rows[i]->peer));
-		kept[i] = rows[i]->peer;
-	}
+	for (size_t i = 0; i < side->servers; i++)
+		kept[i] = history_row_peer(rows[i]);
 	/* In a single run, the bad server's own errors would pass for the usual ones. */
 	const double usual = pace == JUDGE_ONCE ? 0 : judge_usual(series->tracks);
 	const struct outlier_group group = { side->proxy - side->servers, kept, side->servers,
@@ -248,11 +244,11 @@ static void courses_tally(struct history_row *own, int64_t failed, int64_t all)
 	const struct served_readings *r = own->served;
 	if (r->last.of[SERVED_ERRORS] >= 0 && own->course.backlog.stragglers > 0)
 		failed = MAX(failed, requests_increase(&r->previous, &r->last, SERVED_LEFT));
-	course->failed = courses_bounded(course->failed + failed);
+	course->failed = requests_clamp(course->failed + failed);
 	if (all > course->ended.all)
 		course->carrier = hash_text(1, own->instance);
-	course->ended.all = courses_bounded(course->ended.all + all);
-	course->ended.failed = courses_bounded(course->ended.failed + failed);
+	course->ended.all = requests_clamp(course->ended.all + all);
+	course->ended.failed = requests_clamp(course->ended.failed + failed);
 	course->recent += (double)failed;
 	if (failed > 0)
 		course->clean_ms = 0;
@@ -336,8 +332,12 @@ static void courses_tally_relayed(struct course *course, const struct served_sid
 				  const struct request_increase *own)
 {
 	const struct request_increase all = request_series_count(frontend, SERVED_MOST);
-	course->ended.failed = courses_bounded(course->ended.failed + request_series_failed(&all) -
-					       request_series_failed(own));
+	/* TCP has no error responses, so any session may have failed. */
+	const int64_t errors = frontend->readings->last.of[SERVED_ERRORS] < 0
+				       ? all.all
+				       : request_series_failed(&all) - request_series_failed(own);
+	course->relayed =
+		judge_plus(course->relayed, (struct judge_sum){ errors, all.all, all.ms });
 }
 
 void courses_add(struct history *history, const struct cluster *cluster, size_t index,
@@ -447,7 +447,7 @@ static void courses_end_round(struct history *history, struct course *course)
 static void courses_end_alarm(struct request_series *series)
 {
 	judge_close(series->tracks);
-	series->past = series->dominant;
+	request_series_retire_name(series);
 	for (size_t i = 0; i < SERVED_WAYS; i++) {
 		const struct served_way *way = requests_way_at(i);
 		if (way->is_of_server && way->surge.least > 0)
@@ -476,13 +476,67 @@ void courses_judge(struct history *history, const struct cluster *cluster, size_
 		course->witness = 0;
 	}
 	if (judge_is_alarmed(failures) && course->has_failed && r->success.ms < r->last.ms)
-		own->course.backlog.stragglers = courses_bounded(r->last.of[SERVED_OPEN]);
+		own->course.backlog.stragglers = requests_clamp(r->last.of[SERVED_OPEN]);
 	if (failures->level == own->course.level)
 		return;
 	if (own->course.level >= SEVERITY_WARNING && !judge_is_alarmed(failures))
 		courses_clear_servers(rows, side.servers);
 	r->changed = failures->count == 0 ? r->last : r->previous;
 	own->course.level = failures->level;
+}
+
+/* It takes all requests since its last call, because haproxy.cfg may be read after the counters. */
+static void courses_add_strays(struct history *history, struct course *frontend,
+			       const struct course *page)
+{
+	char *name = keyed_join(frontend->name, '/', page->name);
+	struct course *strays = courses_get(history, HAP_FRONTEND, name);
+	free(name);
+	strays->error_page = strays->name + strlen(frontend->name) + 1;
+	strays->turn = history->turn;
+	if (frontend->relayed.ms == 0 || frontend->round_ms > 0)
+		return;
+	const struct judge_sum more = frontend->relayed;
+	frontend->relayed = (struct judge_sum){ 0 };
+	strays->round = (struct request_increase){ .ms = more.ms, .all = more.all };
+	strays->round.lost[request_series_index(PROBLEM_NO_BACKEND)] =
+		MIN(more.failed, MAX(page->failed - strays->failed, 0));
+	strays->failed = page->failed;
+	strays->round_ms = frontend->seen_ms;
+	strays->carrier = frontend->carrier;
+	strays->series.tolerated =
+		page->series.tolerated > 0 ? page->series.tolerated : STRAYS_TOLERATED;
+	courses_end_round(history, strays);
+}
+
+void courses_judge_strays(struct history *history, const struct cluster *cluster)
+{
+	for (size_t i = 0; i < cluster->service_count; i++) {
+		const struct cluster_service *s = &cluster->services[i];
+		if (s->purpose != PURPOSE_ERROR_PAGE || s->servers_total > 0)
+			continue;
+		const struct course *page = courses_get(history, HAP_BACKEND, s->backend);
+		const struct network_host *host = network_find_host(cluster, s->instance);
+		for (size_t k = 0; host != NULL && k < host->facts->proxy_count; k++) {
+			const struct network_proxy *conf = &host->facts->proxies[k];
+			if (conf->name != NULL && same_text(conf->backend, s->backend))
+				courses_add_strays(history,
+						   courses_get(history, HAP_FRONTEND, conf->name),
+						   page);
+		}
+	}
+}
+
+const struct request_series *courses_find_strays(const struct history *history, const char *backend)
+{
+	const struct request_series *worst = NULL;
+	for (size_t i = 0; i < history->courses.count; i++) {
+		const struct course *course = history->courses.items[i];
+		if (course->turn == history->turn && same_text(course->error_page, backend) &&
+		    (worst == NULL || course->series.tracks->level > worst->tracks->level))
+			worst = &course->series;
+	}
+	return worst;
 }
 
 static int courses_compare_times(const void *a, const void *b)

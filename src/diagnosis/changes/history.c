@@ -273,13 +273,6 @@ struct served_readings *history_row_served(struct history_row *row)
 	return row->served;
 }
 
-struct outlier_server *history_row_peer(struct history_row *row)
-{
-	if (row->peer == NULL)
-		row->peer = xcalloc(1, sizeof(*row->peer));
-	return row->peer;
-}
-
 static void history_row_read(struct history_row *row, const struct hap_row *now,
 			     const struct seen_instance *seen, int64_t now_ms)
 {
@@ -556,8 +549,10 @@ static void history_judge_courses(struct observation *o)
 		return;
 	for (size_t i; slices_next(&o->slices, o->sides.count, &i);)
 		courses_judge(o->history, o->cluster, sides[i].index);
-	if (o->slices.at == 0 && o->sides.count > 0)
-		courses_sweep(o->history);
+	if (o->slices.at != 0 || o->sides.count == 0)
+		return;
+	courses_judge_strays(o->history, o->cluster);
+	courses_sweep(o->history);
 }
 
 /* Drops rows that no longer exist, once they are as many as the others. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* How the history identifies a row of HAProxy. */
+/* Access to the history of a row of HAProxy. */
 
 #include <stdlib.h>
 #include <string.h>
@@ -43,4 +43,11 @@ const struct history_row *history_row_find(const struct history *history, const 
 	const struct history_row *row = keyed_find(&history->rows, key);
 	free(key);
 	return row;
+}
+
+struct outlier_server *history_row_peer(struct history_row *row)
+{
+	if (row->peer == NULL)
+		row->peer = xcalloc(1, sizeof(*row->peer));
+	return row->peer;
 }

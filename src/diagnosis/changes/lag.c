@@ -17,22 +17,17 @@
 #define QUICK_MS       50
 #define ANSWERED_LEAST 10
 
-static int64_t lag_bounded(int64_t count)
-{
-	return MIN(MAX(count, 0), SERVED_MOST);
-}
-
 void lag_add(struct lag *lag, const struct hap_row *server, int64_t elapsed_ms)
 {
 	const struct lag last = *lag;
-	*lag = (struct lag){ .total = lag_bounded(server->numbers[HAP_STOT]),
-			     .answered = lag_bounded(hap_answered(server)),
-			     .failed = lag_bounded(hap_unanswered(server)),
+	*lag = (struct lag){ .total = requests_clamp(server->numbers[HAP_STOT]),
+			     .answered = requests_clamp(hap_answered(server)),
+			     .failed = requests_clamp(hap_unanswered(server)),
 			     .has_last = true };
 	const int64_t begun = lag->total - last.total;
 	if (!last.has_last || elapsed_ms < 0 || begun < 0 || server->numbers[HAP_HRSP_5XX] < 0)
 		return;
-	const int64_t open = lag_bounded(server->numbers[HAP_SCUR]);
+	const int64_t open = requests_clamp(server->numbers[HAP_SCUR]);
 	const int64_t answered = lag->answered - last.answered;
 	const int64_t more = begun - answered - (lag->failed - last.failed);
 	lag->begun = last.begun + begun;

@@ -26,23 +26,18 @@
 /* A first reading takes a server that came up so recently for one that has just lapsed. */
 #define RETURNED_S 3
 
-static int64_t lapses_number(int64_t number)
-{
-	return MIN(MAX(number, 0), SERVED_MOST);
-}
-
 static struct lapse_counts lapses_read(const struct hap_row *row)
 {
 	struct lapse_counts counts = {
-		.failed_checks = lapses_number(row->numbers[HAP_CHKFAIL]),
-		.check_ms = lapses_number(row->numbers[HAP_CHECK_DURATION]),
-		.connect_ms = lapses_number(row->numbers[HAP_CTIME]),
-		.begun = lapses_number(row->numbers[HAP_STOT]),
-		.answered = lapses_number(hap_answered(row)),
-		.failed = lapses_number(row->numbers[HAP_ECON]),
-		.retried = lapses_number(row->numbers[HAP_WRETR]),
+		.failed_checks = requests_clamp(row->numbers[HAP_CHKFAIL]),
+		.check_ms = requests_clamp(row->numbers[HAP_CHECK_DURATION]),
+		.connect_ms = requests_clamp(row->numbers[HAP_CTIME]),
+		.begun = requests_clamp(row->numbers[HAP_STOT]),
+		.answered = requests_clamp(hap_answered(row)),
+		.failed = requests_clamp(row->numbers[HAP_ECON]),
+		.retried = requests_clamp(row->numbers[HAP_WRETR]),
 	};
-	counts.ended = counts.begun - lapses_number(row->numbers[HAP_SCUR]);
+	counts.ended = counts.begun - requests_clamp(row->numbers[HAP_SCUR]);
 	/* HAProxy has no duration while a check is running. */
 	if (row->numbers[HAP_CHECK_DURATION] < 0)
 		counts.check_ms = -1;

@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/param.h>
 
 #include "model/cluster.h"
 #include "model/severity.h"
@@ -83,6 +84,11 @@ struct served_counts requests_count(const struct cluster_proxy *proxy, size_t in
 
 /* More requests than a HAProxy can have had. */
 #define SERVED_MOST ((int64_t)100000000000000)
+
+static inline int64_t requests_clamp(int64_t count)
+{
+	return MIN(MAX(count, 0), SERVED_MOST);
+}
 
 /* Bounds counts that somebody may have made up, so that sums and shares of them do not overflow. */
 void requests_bound(struct served_counts *counts);

@@ -32,7 +32,7 @@
 #define TOTAL_MS    2000
 #define CRITICAL_MS 5000
 #define SPARSE_MS   15000 /* for fewer than QUICK_LEAST failures */
-#define WARNING_MS  40000
+#define WARNING_MS  30000
 
 #define CLEAN_LEAST          40
 #define RECOVERY_LEAST       4
@@ -118,6 +118,8 @@ static struct judge_limits judge_find_limits(const struct judge *j, const struct
 		l.base = MAX(l.base, p->tolerated);
 	}
 	l.critical = MIN(MAX(l.base + MIN(l.base, HIGH_SHARE), HIGH_SHARE), MOST_SHARE);
+	if (p->is_unrouted && p->tolerated > 0)
+		l.critical = MOST_SHARE;
 	return l;
 }
 
@@ -226,7 +228,10 @@ static double judge_clean_evidence(const struct judge *j, struct judge_sum befor
 		if (j->slices[i].failed == before.failed && share < HIGH_SHARE)
 			return 3 * share * (double)after.all;
 	}
-	return judge_ratio(before) * (double)after.all;
+	/* What is left of an alarm after a fall may be too little to have raised it. */
+	const bool is_remnant = before.failed < QUICK_LEAST && judge_ratio(before) < HIGH_SHARE &&
+				after.ms >= WARNING_MS;
+	return (is_remnant ? 3 : 1) * judge_ratio(before) * (double)after.all;
 }
 
 static struct judge_change judge_find_change(const struct judge *j, bool is_rise)
@@ -238,6 +243,12 @@ static struct judge_change judge_find_change(const struct judge *j, bool is_rise
 		if ((judge_ratio(after) > judge_ratio(before)) != is_rise)
 			continue;
 		double evidence = judge_difference(before, after);
+		/* The usual requests make up for a short segment, so the uptime does not matter. */
+		if (is_rise && !judge_is_alarmed(j) && judge_ratio(after) > judge_ratio(j->usual)) {
+			const double here = judge_difference(judge_plus(j->usual, before), after);
+			if (here > judge_difference(j->usual, judge_plus(before, after)))
+				evidence = MAX(evidence, here);
+		}
 		if (judge_is_alarmed(j) && after.failed == 0)
 			evidence = MAX(evidence, judge_clean_evidence(j, before, after));
 		if (evidence > best.evidence)
@@ -323,13 +334,20 @@ static bool judge_is_fading(const struct judge *j, const struct judge_limits *l)
 	return false;
 }
 
-/* A periodic check cannot tell a scan from the loss of a minor route until its next run. */
-static bool judge_may_be_scan(const struct judge *j, const struct judge_policy *p,
-			      const struct judge_limits *l)
+/* Whether only the next requests can tell a fault from a robot's visit: a crawler's few errors beside
+ * successes or, in a periodic check, a scan that may be the loss of a minor route. */
+static bool judge_may_be_robot(const struct judge *j, const struct judge_policy *p,
+			       const struct judge_limits *l)
 {
-	return p->is_unrouted && p->pace == JUDGE_PERIODIC &&
-	       judge_ratio(judge_segment(j)) < HIGH_SHARE &&
-	       (j->count == 1 || judge_is_fading(j, l));
+	const struct judge_sum sum = judge_segment(j);
+	const bool is_scan =
+		p->is_unrouted && p->pace == JUDGE_PERIODIC && judge_ratio(sum) < HIGH_SHARE;
+	const bool is_crawl = p->are_responses && p->tolerated <= 0 && p->pace != JUDGE_ONCE &&
+			      !p->has_bad_server && sum.failed < QUICK_LEAST &&
+			      judge_ratio(sum) < TOTAL_SHARE;
+	/* The first slice may be the whole time between two checks. */
+	const bool is_new = judge_range(j, 1, j->count).ms < WARNING_MS;
+	return (is_scan || is_crawl) && (is_new || judge_is_fading(j, l));
 }
 
 /* The level that the segment proves. */
@@ -338,8 +356,10 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 {
 	const struct judge_sum sum = judge_segment(j);
 	const double share = judge_ratio(sum);
+	/* Failures that go on right after an alarm are no burst. */
+	const bool resumes = j->past.failed > 0 && j->past_age_ms - sum.ms <= TOTAL_MS;
 	if (sum.failed < (share >= MOST_SHARE ? FEW_LEAST : ALARM_LEAST) ||
-	    judge_may_be_scan(j, p, l))
+	    (!resumes && judge_may_be_robot(j, p, l)))
 		return SEVERITY_OK;
 	const bool waits = p->pace == JUDGE_CONTINUOUS && !p->is_hanging;
 	const bool has_lasted =
@@ -348,8 +368,6 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 	const bool is_final = p->pace == JUDGE_ONCE && judge_excess(sum, l->usual) >= ONCE_EVIDENCE;
 	const double needed = is_final || p->has_bad_server ? 0 : LIMIT_EVIDENCE;
 
-	/* Failures that go on right after an alarm are no burst. */
-	const bool resumes = j->past.failed > 0 && j->past_age_ms - sum.ms <= TOTAL_MS;
 	const bool is_clear = !waits || resumes || p->has_bad_server || sum.ms >= SPARSE_MS ||
 			      share >= TOTAL_SHARE;
 	if (share >= l->critical && sum.failed >= (is_clear ? ALARM_LEAST : QUICK_LEAST) &&
@@ -370,7 +388,7 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 	const bool has_risen = is_enough && share >= l->rise &&
 			       (is_final || judge_is_rise(j, judge_difference(j->usual, sum)));
 	const bool is_streak = share >= TOTAL_SHARE && sum.ms >= CRITICAL_MS;
-	if (is_known_high || ((is_high || has_risen) && (has_lasted || is_streak)))
+	if (is_known_high || ((is_high || has_risen) && (has_lasted || is_streak || resumes)))
 		return SEVERITY_WARNING;
 	if (p->is_unrouted || p->tolerated > 0 || share < NOTICE_SHARE ||
 	    (!has_lasted && l->usual < NOTICE_SHARE))

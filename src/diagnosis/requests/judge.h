@@ -54,6 +54,7 @@ struct judge_policy {
 	bool is_unrouted; /* counts only if it rises, or is most of the traffic */
 	bool is_hanging; /* requests are still waiting, so successes prove no recovery */
 	bool has_bad_server; /* one fails all of its requests, which no robot causes */
+	bool are_responses; /* the application's own errors, which a robot can cause */
 	struct judge_surge surge;
 };
 

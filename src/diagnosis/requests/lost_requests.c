@@ -3,14 +3,10 @@
 
 #include "diagnosis/requests/lost_requests.h"
 
-#include <string.h>
 #include <sys/param.h>
 
 #include "base/attr.h"
-#include "base/clock.h"
-#include "base/find_text.h"
 #include "base/same.h"
-#include "base/text.h"
 #include "model/names.h"
 #include "model/profile.h"
 
@@ -347,11 +343,16 @@ static int64_t lost_requests_count_mute(const struct served_side *side,
 
 /* While the usual time of an answer is not known, a shorter wait may be long polling. */
 #define POLLING_MS 60000
+/* Brief sessions before a pause of this length say nothing about those after it. */
+#define IDLE_MS 15000
 
 /* Whether so many TCP sessions usually end that each server in use would have ended some in this time. Those of a pool do not. */
 static bool lost_requests_should_end(const struct served_side *side, int64_t span_ms)
 {
 	const struct served_readings *readings = side->readings;
+	const int64_t idle_ms = readings->quiet_ms[SERVED_GOOD] - span_ms;
+	if (idle_ms >= IDLE_MS && span_ms < POLLING_MS)
+		return false;
 	const int64_t up_s = side->proxy->row->numbers[HAP_LASTCHG];
 	int64_t rate = MAX(readings->last.of[SERVED_USUAL_GOOD], readings->success_rate);
 	if (rate < 0 && up_s > 0)

@@ -3,6 +3,7 @@
 
 #include "diagnosis/requests/request_series.h"
 
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/clock.h"
@@ -22,7 +23,7 @@
 #define NAMING_FAILURES 20
 #define NAMING_MS       5000
 
-static size_t request_series_index(enum problem_code code)
+size_t request_series_index(enum problem_code code)
 {
 	return (size_t)(requests_way_find(code) - requests_way_at(0));
 }
@@ -160,6 +161,8 @@ static void request_series_feed(struct request_series *s, const struct request_i
 		     .tolerated = s->tolerated,
 		     .is_unrouted = s->type == HAP_FRONTEND &&
 				    s->dominant != request_series_index(PROBLEM_FRONTEND_ERRORS),
+		     .are_responses =
+			     s->dominant == request_series_index(PROBLEM_APPLICATION_ERRORS),
 		     .has_bad_server = more->has_bad_server,
 		     .is_hanging = more->is_hanging });
 	const struct served_way *way = requests_way_at(0);
@@ -204,6 +207,12 @@ static void request_series_name(struct request_series *s, const struct request_i
 		s->dominant = heaviest;
 }
 
+void request_series_retire_name(struct request_series *s)
+{
+	s->past = s->dominant;
+	memset(s->weights, 0, sizeof(s->weights));
+}
+
 /* A delay that has stayed for a day is how the service works now. */
 static void request_series_time(struct served_delay *delay, const struct request_increase *round)
 {
@@ -228,7 +237,7 @@ void request_series_add(struct request_series *s, const struct request_increase 
 	request_series_time(&s->delay, round);
 	request_series_feed(s, round, pace, judge_add);
 	if (was_alarmed && !judge_is_alarmed(s->tracks))
-		s->past = s->dominant;
+		request_series_retire_name(s);
 	series_push(&s->shares, round->all == 0 ? -1 : failed * 1000 / MAX(round->all, failed));
 	series_push(&s->usual_shares, (int64_t)(judge_usual(s->tracks) * 1000));
 }

@@ -73,7 +73,11 @@ void request_series_seed(struct request_series *series, const struct request_inc
 void request_series_add(struct request_series *series, const struct request_increase *round,
 			enum judge_pace pace);
 
-/* The index of the track that counts a way. */
+/* Call it when an alarm ends, so that its failures do not name the next. */
+void request_series_retire_name(struct request_series *series);
+
+/* The index of a way, and that of the track that counts it. */
+size_t request_series_index(enum problem_code code);
 size_t request_series_track(const struct served_way *way);
 
 /* The current loss, if it has a level and this way names it; else none. */

@@ -186,35 +186,6 @@ static bool lost_requests_has_failed_over(const struct rule_context *ctx,
 	return s->servers_up > 0;
 }
 
-/* All requests to an error page fail, so what matters is their share of its frontends' requests. */
-static struct served_loss lost_requests_count_strays(const struct rule_context *ctx,
-						     const struct served_side *backend)
-{
-	const struct network_host *host = network_find_host(ctx->cluster, backend->proxy->instance);
-	const char *name = backend->proxy->row->proxy;
-	struct served_loss strays = { .span_ms = requests_span_ms(backend->readings) };
-	struct map frontends = { 0 };
-	for (size_t i = 0; host != NULL && i < host->facts->proxy_count; i++) {
-		const struct network_proxy *proxy = &host->facts->proxies[i];
-		if (proxy->name != NULL && same_text(proxy->backend, name))
-			map_add(&frontends, proxy->name, i);
-	}
-	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
-		const struct served_side *side = &ctx->haproxy.sides[i];
-		const struct hap_row *row = side->proxy->row;
-		if (side->readings == NULL)
-			continue;
-		if (row->type == HAP_BACKEND && same_text(row->proxy, name))
-			strays.lost += requests_more(side->readings, SERVED_UNCONNECTED);
-		if (row->type == HAP_FRONTEND && map_get(&frontends, row->proxy) != MAP_NONE)
-			strays.all += requests_more(side->readings, SERVED_REQUESTS);
-	}
-	map_done(&frontends);
-	return strays;
-}
-
-#define STRAYS_LEAST 3
-
 /* Restates the problem of an error page, unless it gets most requests. Returns whether it did. */
 static bool lost_requests_excuse_strays(struct rule_context *ctx, const struct served_side *backend,
 					struct problem *p)
@@ -224,25 +195,22 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx, const struct s
 		FIND_BY(c->services, c->service_count, backend, backend->proxy->row->proxy);
 	if (s == NULL || s->purpose != PURPOSE_ERROR_PAGE)
 		return false;
-	const struct served_loss strays = lost_requests_count_strays(ctx, backend);
-	/* It is no frontend's default, or haproxy.cfg was not read. */
-	if (strays.all == 0 && s->purpose_basis == BASIS_DECLARED) {
+	const struct request_series *series = courses_find_strays(ctx->acks, s->backend);
+	if (series == NULL && s->purpose_basis == BASIS_DECLARED) {
 		grade_note(p, GRADE_HARMLESS);
 		p->said.why = "holter.conf declares it an error page";
 		return true;
 	}
-	/* A reload has just reset the counters. */
-	if (strays.lost < STRAYS_LEAST) {
-		grade_note(p, GRADE_HARMLESS);
-		return true;
-	}
-	if (strays.lost * 2 >= strays.all)
+	if (series == NULL || series->tracks->level == SEVERITY_CRITICAL)
 		return false;
-	grade_note(p, strays.lost * 5 < strays.all ? GRADE_HARMLESS : GRADE_PARTIAL);
-	p->said.some = strays.lost;
+	grade_note(p, judge_is_alarmed(series->tracks) ? GRADE_PARTIAL : GRADE_HARMLESS);
+	const struct judge_sum strays = judge_segment(series->tracks);
+	if (strays.failed == 0)
+		return true;
+	p->said.some = strays.failed;
 	p->said.all = strays.all;
 	p->said.state = rules_words(ctx, "requests matched no rule in the last ",
-				    lost_requests_span_words(ctx, strays.span_ms));
+				    lost_requests_span_words(ctx, strays.ms));
 	p->said.why = "this default backend has no servers, so they get its error page";
 	return true;
 }

@@ -3,7 +3,6 @@
 
 #include "history/recording/request_log.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -20,9 +19,6 @@
 /* The shortest time between two records of counts, at the start and after an outage. */
 #define SOON_MS 10000
 
-/* Scanners get the error page all day, so it counts only if it takes about half of the requests. */
-#define STRAYS_TOLERATED 0.4
-
 /* A frontend or backend. */
 struct logged_proxy {
 	char *key;
@@ -32,12 +28,7 @@ struct logged_proxy {
 	struct failed_requests open; /* the current part of its alarm, up to the last failure */
 	int64_t later; /* requests since then, which count if more fail */
 	struct vec closed; /* struct failed_requests: the parts that wait to be written */
-	/* Since the last tick: a frontend's requests, with its backends' errors as failed; or the
-	 * failures of a backend without servers. */
-	struct judge_sum relayed;
-	int64_t strays;
-	struct course *unrouted; /* of a frontend: judges its part of those; or NULL */
-	uint64_t carrier;
+	char name[];
 };
 
 static struct logged_proxy *request_log_get(struct request_log *log, const struct course *course)
@@ -45,8 +36,12 @@ static struct logged_proxy *request_log_get(struct request_log *log, const struc
 	struct logged_proxy *proxy = keyed_find(&log->proxies, course->key);
 	if (proxy != NULL)
 		return proxy;
-	proxy = keyed_add(&log->proxies, xstrdup(course->key), sizeof(*proxy));
-	proxy->open.proxy = proxy->key + (course->name - course->key);
+	/* Strays are recorded as failures of their frontend. */
+	size_t length = strlen(course->name);
+	if (course->error_page != NULL)
+		length -= strlen(course->error_page) + 1;
+	proxy = keyed_add(&log->proxies, xstrdup(course->key), sizeof(*proxy) + length + 1);
+	proxy->open.proxy = memcpy(proxy->name, course->name, length);
 	/* The alarm of one that returns must not reach back over its absence. */
 	proxy->open.from_ms = proxy->open.to_ms = MAX(log->counted_ms, log->begun_ms);
 	return proxy;
@@ -150,72 +145,8 @@ void request_log_add(struct request_log *log, const struct course *course, int64
 		proxy->ended.all = MIN(proxy->ended.all + course->ended.all, SERVED_MOST);
 		proxy->ended.failed = MIN(proxy->ended.failed + course->ended.failed, SERVED_MOST);
 	}
-	const int64_t failed = request_series_failed(&course->round);
-	if (course->series.type == HAP_FRONTEND) {
-		const struct judge_sum more = { MAX(course->ended.failed - failed, 0),
-						course->round.all, course->round.ms };
-		proxy->relayed = judge_plus(proxy->relayed, more);
-		proxy->carrier = course->carrier;
-	}
-	if (requests_way_at(course->series.dominant)->code == PROBLEM_BACKEND_WITHOUT_SERVERS)
-		proxy->strays = MIN(proxy->strays + failed, SERVED_MOST);
-	else
-		request_log_follow(proxy, course, now_ms);
+	request_log_follow(proxy, course, now_ms);
 	proxy->seen_ms = now_ms;
-}
-
-static struct course *request_log_new_unrouted(const char *frontend)
-{
-	struct course *course = xcalloc(1, sizeof(*course));
-	course->key = keyed_join("unrouted", ':', frontend);
-	course->name = course->key + strlen(course->key) - strlen(frontend);
-	course->series.type = HAP_FRONTEND;
-	while (requests_way_at(course->series.dominant)->code != PROBLEM_NO_BACKEND)
-		course->series.dominant++;
-	return course;
-}
-
-static void request_log_free_unrouted(struct logged_proxy *proxy)
-{
-	if (proxy->unrouted != NULL)
-		free(proxy->unrouted->key);
-	free(proxy->unrouted);
-}
-
-static void request_log_follow_unrouted(struct request_log *log, struct logged_proxy *frontend,
-					struct judge_sum more)
-{
-	static const struct judge_policy policy = { .tolerated = STRAYS_TOLERATED,
-						    .is_unrouted = true };
-	if (frontend->unrouted == NULL)
-		frontend->unrouted = request_log_new_unrouted(frontend->open.proxy);
-	struct course *course = frontend->unrouted;
-	course->carrier = frontend->carrier;
-	course->round = (struct request_increase){ .all = more.all, .ms = more.ms };
-	course->round.lost[course->series.dominant] = more.failed;
-	judge_add(course->series.tracks, more, &policy);
-	struct logged_proxy *proxy = request_log_get(log, course);
-	request_log_follow(proxy, course, frontend->seen_ms);
-	proxy->seen_ms = frontend->seen_ms;
-}
-
-/* A backend without servers fails all of its requests, so they count among their frontend's. */
-static void request_log_judge_strays(struct request_log *log)
-{
-	int64_t strays = 0;
-	for (size_t i = 0; i < log->proxies.count; i++) {
-		struct logged_proxy *proxy = log->proxies.items[i];
-		strays = MIN(strays + proxy->strays, SERVED_MOST);
-		proxy->strays = 0;
-	}
-	for (size_t i = 0; i < log->proxies.count; i++) {
-		struct logged_proxy *proxy = log->proxies.items[i];
-		struct judge_sum more = proxy->relayed;
-		proxy->relayed = (struct judge_sum){ 0 };
-		more.failed = MIN(more.failed, MIN(strays, more.all));
-		if (more.failed > 0 || (proxy->unrouted != NULL && more.ms > 0))
-			request_log_follow_unrouted(log, proxy, more);
-	}
 }
 
 static void request_log_write_alarms(struct request_log *log, int64_t now_ms,
@@ -261,10 +192,8 @@ static void request_log_write_counts(struct request_log *log, int64_t now_ms,
 						proxy->open.proxy, proxy->ended.all,
 						proxy->ended.failed);
 		proxy->ended = (struct judge_sum){ 0 };
-		if (now_ms - proxy->seen_ms > REQUEST_LOG_LATE_MS) {
-			request_log_free_unrouted(proxy);
+		if (now_ms - proxy->seen_ms > REQUEST_LOG_LATE_MS)
 			keyed_drop(&log->proxies, i);
-		}
 	}
 	keyed_compact(&log->proxies);
 	log->counted_ms = now_ms;
@@ -278,7 +207,6 @@ static void request_log_write_counts(struct request_log *log, int64_t now_ms,
 void request_log_tick(struct request_log *log, int64_t now_ms, request_log_write_fn *write,
 		      void *user)
 {
-	request_log_judge_strays(log);
 	for (size_t i = 0; i < log->proxies.count; i++) {
 		struct logged_proxy *proxy = log->proxies.items[i];
 		const struct failed_requests *open = &proxy->open;
@@ -298,7 +226,5 @@ void request_log_end(struct request_log *log, int64_t now_ms, request_log_write_
 		request_log_close_part(log->proxies.items[i]);
 	request_log_write_alarms(log, now_ms, write, user);
 	request_log_write_counts(log, now_ms, write, user);
-	for (size_t i = 0; i < log->proxies.count; i++)
-		request_log_free_unrouted(log->proxies.items[i]);
 	keyed_done(&log->proxies);
 }
