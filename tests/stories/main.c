@@ -22,6 +22,16 @@ static struct {
 	bool shows_timeline, shows_problems, shows_figures;
 } options;
 
+/* The failed and the served requests of the first service, in each second from the first fault on. */
+static void main_print_clients(const struct trace *trace)
+{
+	fputs("\nclients", stdout);
+	for (int at_s = trace->story->first_fault_s; at_s >= 0 && at_s < trace->length_s; at_s++) {
+		const struct traffic *got = &trace_truth(trace, at_s, 0)->traffic;
+		printf(" %d/%d", got->failed, got->served);
+	}
+}
+
 /* For each level: how long after the first fault it was reached, or -1, how long it then stayed,
  * and for how long in all. */
 static void main_print_figures(const struct trace *trace)
@@ -45,6 +55,7 @@ static void main_print_figures(const struct trace *trace)
 		       total_s);
 	}
 	alert_rules_print(trace);
+	main_print_clients(trace);
 	putchar('\n');
 }
 

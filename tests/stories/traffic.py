@@ -14,28 +14,31 @@ import sys
 
 RULES = ("threshold", "burn")
 FAULT_S = 300
+POLL_S = 2
 
-# At ten requests a second, chance decides whether enough of them fail in time. `late` is the share
-# of trials that may take up to twice as long.
-Fault = collections.namedtuple("Fault", "share rate reloads level within_s late")
+Fault = collections.namedtuple("Fault", "share rate reloads level within_s")
 FAULTS = (
-    Fault(1, 10, False, "critical", 5, 0),
-    Fault(0.3, 10, False, "critical", 10, 0.05),
-    Fault(0.3, 100, False, "critical", 10, 0),
-    Fault(0.05, 10, False, "warning", 60, 0.05),
-    Fault(0.05, 10, True, "warning", 60, 0.05),
-    Fault(0.05, 100, True, "warning", 60, 0),
+    Fault(1, 10, False, "critical", 5),
+    Fault(0.3, 10, False, "critical", 10),
+    Fault(0.3, 100, False, "critical", 10),
+    Fault(0.05, 10, False, "warning", 60),
+    Fault(0.05, 10, True, "warning", 60),
+    Fault(0.05, 100, True, "warning", 60),
 )
 USUAL = 0.005
+SHOWN = 0.8  # the part of its expected failures that shows a fault
 
 
 def play(program, seed, *options):
     """Returns a story's figures. Its invariants are left to the stage "stories"."""
-    out = subprocess.run([program, "--figures", "--healthy", "--interval=2", *options, str(seed)],
+    out = subprocess.run([program, "--figures", "--healthy", f"--interval={POLL_S}", *options, str(seed)],
                          stdout=subprocess.PIPE, text=True, check=False).stdout
     if not out.startswith("seed=") or "\ncrash:" in out:
         sys.exit(f"seed {seed} with {' '.join(options)} failed: {out}")
-    return {name: int(value) for name, value in (word.split("=") for word in out.splitlines()[0].split())}
+    figures, clients = out.splitlines()[:2]
+    run = {name: int(value) for name, value in (word.split("=") for word in figures.split())}
+    run["clients"] = [tuple(map(int, second.split("/"))) for second in clients.split()[1:]]
+    return run
 
 
 def play_fault(program, seed, fault):
@@ -64,13 +67,30 @@ def report(title, cells, holds):
     return holds
 
 
+def count_clients(run, until_s):
+    """Returns the failures and the requests of a fault that any poll at this time has seen."""
+    seconds = run["clients"][:until_s - POLL_S]
+    return sum(failed for failed, _ in seconds), sum(map(sum, seconds))
+
+
+def find_deadline(fault, run):
+    """Chance can spare the first clients. The limit then waits for their log to show the fault, but at most doubles."""
+    for due_s in range(fault.within_s, 2 * fault.within_s):
+        failed, requests = count_clients(run, due_s)
+        if fault.share == 1 or failed >= SHOWN * fault.share * max(requests, fault.rate * (fault.within_s - POLL_S)):
+            return due_s
+    return 2 * fault.within_s
+
+
 def report_fault(fault, runs):
     times = delays(runs, fault.level)
-    late = sum(time > fault.within_s for time in times)
+    late = ["{} of {}".format(*count_clients(run, fault.within_s)) for time, run in zip(times, runs) if time > fault.within_s]
     fell = sum(time + run[f"{fault.level}_stayed"] < FAULT_S for time, run in zip(times, runs))
     title = f"{fault.share:.0%} fail at {fault.rate}/s{', reloads' * fault.reloads}: {fault.level} within {fault.within_s}s"
-    own = describe(times) + f"; {late} late" * (late > 0) + f"; {fell} fell early" * (fell > 0)
-    holds = late <= fault.late * len(runs) and max(times) <= 2 * fault.within_s and fell == 0
+    own = describe(times) + f"; later where only {', '.join(late)} failed" * bool(late) + f"; {fell} fell early" * (fell > 0)
+    overdue = [run["seed"] for time, run in zip(times, runs) if time > find_deadline(fault, run)]
+    own += f"; overdue seeds: {overdue}" * bool(overdue)
+    holds = not overdue and fell == 0
     return report(title, [own, *(describe(delays(runs, rule)) for rule in RULES)], holds)
 
 
@@ -89,10 +109,11 @@ def main():
     parser.add_argument("--sites", type=int, default=4, help="healthy sites")
     parser.add_argument("--hours", type=int, default=6, help="at each of them")
     parser.add_argument("--trials", type=int, default=60, help="stories for each fault")
+    parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="stories at a time")
     args = parser.parse_args()
     seeds = iter(range(args.seed, sys.maxsize))
     print("| traffic | holter | 5xx > 5% for 1m | burn rate 14.4 at 99.9% |\n|---|---|---|---|")
-    with concurrent.futures.ThreadPoolExecutor(max(os.cpu_count() or 1, args.sites)) as pool:
+    with concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
         sites = [pool.submit(play, args.program, next(seeds), "--noise", "--services=30", f"--seconds={args.hours * 3600}") for _ in range(args.sites)]
         trials = [[pool.submit(play_fault, args.program, next(seeds), fault) for _ in range(args.trials)] for fault in FAULTS]
         results = [report_fault(fault, [run.result() for run in runs]) for fault, runs in zip(FAULTS, trials) if runs]
