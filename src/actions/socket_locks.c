@@ -94,6 +94,7 @@ static struct socket_lock *socket_locks_push(struct socket_locks *locks, const c
 			     .argv = socket_locks_command(directory, locks->arena),
 			     .max_bytes = 1024 },
 	};
+	lock->request.as_root = lock->request.argv;
 	VEC_PUSH(&locks->items, struct socket_lock *, lock);
 	return lock;
 }

@@ -31,14 +31,26 @@ static int64_t clock_read_ms(clockid_t id)
 	return clock_read_us(id) / 1000;
 }
 
+static int64_t skipped_ms;
+
+void clock_skip(int64_t ms)
+{
+	skipped_ms += ms;
+}
+
+int64_t clock_skipped_ms(void)
+{
+	return skipped_ms;
+}
+
 int64_t clock_mono_ms(void)
 {
-	return clock_read_ms(CLOCK_MONOTONIC);
+	return clock_mono_us() / 1000;
 }
 
 int64_t clock_mono_us(void)
 {
-	return clock_read_us(CLOCK_MONOTONIC);
+	return clock_read_us(CLOCK_MONOTONIC) - skipped_ms * 1000;
 }
 
 int64_t clock_cpu_us(void)

@@ -26,6 +26,10 @@ int64_t clock_mono_ms(void);
 /* The same clock in microseconds: for slices of work. */
 int64_t clock_mono_us(void);
 
+/* Leaves the last `ms` out of that clock, as a suspend does. No reading of them may be in use. */
+void clock_skip(int64_t ms);
+int64_t clock_skipped_ms(void);
+
 /* This thread's CPU time in microseconds: for limits that must not depend on the host's load. */
 int64_t clock_cpu_us(void);
 

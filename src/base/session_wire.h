@@ -21,6 +21,9 @@
 /* Ends with the protocol's version. holter uses no reader with another one. */
 #define SESSION_GREETING SESSION_HELPER " 1"
 
+/* A variable of a command. The node logs its value under the name of the user who logged in. */
+#define SESSION_AUDIT "HOLTER_AUDIT"
+
 /* The most output in one message. */
 #define SESSION_PIECE_MAX ((size_t)65536)
 

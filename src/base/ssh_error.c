@@ -3,6 +3,7 @@
 
 #include "base/ssh_error.h"
 
+#include <fnmatch.h>
 #include <stdbool.h>
 #include <string.h>
 
@@ -53,4 +54,27 @@ bool ssh_error_is_local(const char *message)
 			return true;
 	}
 	return false;
+}
+
+enum barrier ssh_error_find_barrier(const char *message)
+{
+	if (strstr(message, "Host key verification failed") != NULL)
+		return BARRIER_HOST_KEY;
+	if (strstr(message, "Permission denied (") != NULL ||
+	    strstr(message, "Too many authentication") != NULL ||
+	    strstr(message, SSH_ERROR_NEEDS_INPUT) != NULL)
+		return BARRIER_LOGIN;
+	return BARRIER_NONE;
+}
+
+bool ssh_error_wants_input(const char *message)
+{
+	return strstr(message, SSH_ERROR_NEEDS_INPUT) != NULL ||
+	       fnmatch("*Permission denied (*password*", message, 0) == 0 ||
+	       fnmatch("*Permission denied (*keyboard-interactive*", message, 0) == 0;
+}
+
+bool ssh_error_has_changed_key(const char *message)
+{
+	return strstr(message, "REMOTE HOST IDENTIFICATION HAS CHANGED") != NULL;
 }

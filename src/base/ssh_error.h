@@ -7,6 +7,8 @@
 
 #include <stdbool.h>
 
+#include "base/barrier.h"
+
 enum ssh_error {
 	SSH_ERROR_OTHER = 0, /* nothing: the name does not resolve, for example */
 	SSH_ERROR_SILENCE, /* no packet came back */
@@ -19,3 +21,15 @@ enum ssh_error ssh_error_classify(const char *message);
 
 /* Whether ssh failed on this host: at a socket, its configuration file or its user. */
 bool ssh_error_is_local(const char *message);
+
+/* What holter adds to ssh's errors when it declines a question. */
+#define SSH_ERROR_NEEDS_INPUT "the login needs input on a terminal"
+
+/* BARRIER_NONE unless the same attempt would be denied again. */
+enum barrier ssh_error_find_barrier(const char *message);
+
+/* Whether ssh would have asked a question on a terminal. */
+bool ssh_error_wants_input(const char *message);
+
+/* With StrictHostKeyChecking=no, ssh only warns of that. */
+bool ssh_error_has_changed_key(const char *message);

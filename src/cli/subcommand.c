@@ -15,6 +15,9 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/io/host_access.h"
+#include "base/io/ssh_login.h"
+#include "base/io/tty_prompt.h"
 #include "base/log.h"
 #include "base/neutral.h"
 #include "base/program.h"
@@ -278,6 +281,7 @@ static int subcommand_dispatch(const struct subcommand *table, int argc, char **
 
 int subcommand_main(const struct subcommand *table, int argc, char **argv)
 {
+	ssh_login_exit_if_askpass(argv[1]);
 	setlocale(LC_CTYPE, "");
 	log_init();
 	program_begin();
@@ -285,6 +289,8 @@ int subcommand_main(const struct subcommand *table, int argc, char **argv)
 	const int shown = argc > 1 && subcommand_find(table, argv[1]) != NULL ? 2 : 1;
 	argv = neutral_hide_arguments(argv, shown);
 	program_search_sbin();
+	tty_prompt_enable();
+	host_access_inherit();
 
 	struct arena *arena = arena_new();
 	catalogue_share(catalogue_folders(arena));

@@ -60,7 +60,7 @@ static void take_key(void *user, const struct world *world, const struct key *ke
 	struct wall *wall = user;
 	switch (board_key(wall->board, world, key, clock_mono_ms())) {
 	case BOARD_QUIT: display_quit(wall->display, EXIT_SUCCESS); break;
-	case BOARD_REFRESH: display_refresh(wall->display); break;
+	case BOARD_REFRESH: display_log_in(wall->display); break;
 	case BOARD_NEXT_THEME: display_next_theme(wall->display); break;
 	case BOARD_NOTHING: break;
 	}

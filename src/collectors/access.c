@@ -35,7 +35,7 @@ static const char script[] =
 	"done\n"
 	"h=; for d; do [ -x \"$d/holter-service-ask\" ] && { h=$d; echo package; break; }; done\n"
 	"if [ \"$(id -u)\" -gt 0 ]; then\n"
-		"l=$(sudo -n -l 2>&1)\n"
+		"l=$(" SUDO_ANY " -l 2>&1)\n"
 		"case $l in *'must have a tty'*) echo requiretty;; esac\n"
 		"[ -n \"$h\" ] || printf '%s\\n' \"$l\" | sed '/^$/q' | tr ', ' '\\n\\n' | grep -xE '!?noexec' | tail -n 1\n"
 		ASK_IS_SUDOER " && echo sudoer\n"
@@ -44,7 +44,7 @@ static const char script[] =
 			"find \"${h%/*/*}/share/doc/holter/contrib/sudoers\" -user root | sed 's/^/rules /'\n"
 		"};; esac\n"
 		"for r in ${h:+status read act job}; do p=$h/holter-root-$r\n"
-			"sudo -n -l \"$p\" --probe >/dev/null || continue\n"
+			SUDO_ANY " -l \"$p\" --probe >/dev/null || continue\n"
 			"e=$(sudo -n \"$p\" --probe 2>&1) && echo \"role $r\"\n"
 			"case $e in *'" SUDO_WIRE_NOEXEC "'*) echo noexec;; esac\n"
 		"done\n"
@@ -61,6 +61,7 @@ struct request access_request(const char *helper_directory, struct arena *arena)
 	};
 	return (struct request){
 		.argv = memcpy(arena_alloc(arena, sizeof(words)), words, sizeof(words)),
+		.may_sudo = true,
 		.payload = script,
 		.payload_len = strlen(script),
 	};

@@ -25,7 +25,7 @@
 	"elif curl -V 2>&1 | grep -qw telnet; " \
 		"then set -- curl -q -sS --noproxy '*' --unix-socket \"$1\" telnet://localhost; " \
 	"else echo 'reading the socket with sudo needs socat, nc or holter-node' >&2; exit 127; fi; " \
-	"s='sudo -n'; [ \"$(id -u)\" = 0 ] && s=; printf '%s\\n' \"$l\" | $s \"$@\""
+	"s=\"" SUDO_FULL "\"; [ \"$(id -u)\" = 0 ] && s=; printf '%s\\n' \"$l\" | $s \"$@\""
 /* clang-format on */
 
 const char *const ask_helper_directories[] = { ASK_HELPER_DIRECTORIES, NULL };
@@ -157,7 +157,7 @@ static const char *ask_stream_by_sudo(const char *const *arguments, struct arena
 	bytes_append_string(&script, "exec \"$0\"");
 	for (; *arguments != NULL; arguments++)
 		neutral_append_word(&script, *arguments);
-	bytes_append_string(&command, "sudo -n sh -c ");
+	bytes_append_string(&command, SUDO_FULL " sh -c ");
 	bytes_append_quoted(&command, arena_take(arena, &script));
 	bytes_append_string(&command, " \"$f/$n\"");
 	return arena_take(arena, &command);
@@ -175,10 +175,11 @@ static void ask_helper_or(const char *helper, bool by_sudo, const char *otherwis
 		call[i + 1] = words[i];
 	if (strchr(helper, '/') != NULL) {
 		request->argv = call;
+		request->may_sudo = true;
 		return;
 	}
 	const char *const *arguments = call + 1;
-	const char *run = by_sudo ? "sudo -n \"$f/$n\" \"$@\"" : "\"$f/$n\" \"$@\"";
+	const char *run = by_sudo ? SUDO_FULL " \"$f/$n\" \"$@\"" : "\"$f/$n\" \"$@\"";
 	if (by_sudo && request->kind == REQUEST_STREAM) {
 		run = ask_stream_by_sudo(arguments, arena);
 		arguments += count;

@@ -11,6 +11,7 @@
 
 #include "base/error.h"
 #include "base/io/request.h"
+#include "base/sudo_words.h"
 #include "collectors/source.h"
 
 struct arena;
@@ -44,7 +45,7 @@ extern const char *const ask_helper_directories[];
 
 /* Whether the login may run anything without a password. sudo mails a refused command to root,
  * but not a refused listing. */
-#define ASK_IS_SUDOER "{ sudo -n -l sh && sudo -n sh -c :; } >/dev/null 2>&1 </dev/null"
+#define ASK_IS_SUDOER "{ " SUDO_FULL " -l sh && sudo -n sh -c :; } >/dev/null 2>&1 </dev/null"
 
 /* The beginning of a script of sh's. It makes a private folder, `$d`, which is removed however the script ends; one that was
  * killed leaves it, and the next takes it away. It is in memory where there is such a place, since what tools write there may

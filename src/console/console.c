@@ -500,7 +500,7 @@ static void console_on_key(void *user, const struct world *world, const struct k
 		if (act_may_quit(console->act, world))
 			display_quit(console->display, EXIT_SUCCESS);
 		break;
-	case SCREEN_REFRESH: display_refresh(console->display); break;
+	case SCREEN_REFRESH: display_log_in(console->display); break;
 	case SCREEN_NEXT_THEME: display_next_theme(console->display); break;
 	case SCREEN_THEME:
 		display_set_theme(console->display, screen_wanted_theme(console->screen));

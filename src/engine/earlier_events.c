@@ -417,6 +417,7 @@ static void earlier_events_start(void *owner)
 					CLOCK_RFC3339(clock_wall_ms() + clock_stands_back_ms()));
 	earlier->request = request_in_background(earlier->argv, 0, MAX_BYTES);
 	earlier->request.env = env;
+	earlier->request.inherits_access = !earlier->is_recording;
 	query_send(&earlier->query, &earlier->request, &callbacks);
 }
 

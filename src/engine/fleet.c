@@ -221,6 +221,10 @@ static void fleet_raise_file_limit(size_t connections)
 static void fleet_configure_io(const struct settings *settings, struct io *io)
 {
 	io_use_readers(io, ask_helper_directories, settings_bool(settings, OPT_SEND_READER));
+	for (size_t i = 0; i < settings->cluster_count; i++) {
+		if (settings->clusters[i].pacemaker.sudo)
+			io_expect_sudo(io);
+	}
 	/* Only the hosts of one cluster can be expected to be equally fast. */
 	if (settings->cluster_count == 1)
 		io_set_login_wait(io,

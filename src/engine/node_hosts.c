@@ -92,6 +92,7 @@ static struct node_host *node_hosts_get(struct node_hosts *all, const char *name
 		.name = arena_strdup(all->arena, name),
 		.asked_ms = -1,
 		.request = { .argv = query_argv,
+			     .may_sudo = true,
 			     .timeout_ms = all->timeout_ms,
 			     .max_bytes = ANSWER_MAX,
 			     .answer = &host->answer },
@@ -566,6 +567,7 @@ struct io_gate *node_hosts_new(struct io *io, const struct cluster_settings *clu
 	all->io = io;
 	all->timeout_ms = MAX(timeout_ms, query_kinds[QUERY_IDENTITY].timeout_ms);
 	all->arena = arena_new();
+	all->gate.cluster = arena_strdup(all->arena, text_or(cluster->name, ""));
 	all->watches = watches;
 	if (cluster->pacemaker.kind == SOURCE_AUTO)
 		node_hosts_get(all, NULL)->configured = true;

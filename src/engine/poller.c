@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "base/io/host_access.h"
 #include "base/io/timer.h"
 #include "base/log.h"
 #include "base/mem.h"
@@ -347,7 +348,8 @@ static bool poller_try_sudo(struct poller *poller, const struct fetch_end *end)
 	bool refused = end->failure == FAILURE_DENIED || end->failure == FAILURE_MAYBE_DENIED ||
 		       (haproxy && poller_lacks_forwarding(poller, end->failure));
 	if (!refused || poller->source.sudo || root || !possible ||
-	    (poller->sudo_ms != 0 && now_ms - poller->sudo_ms < SUDO_AGAIN_MS))
+	    (poller->sudo_ms > host_access_of(poller->source.host)->sudo.changed_ms &&
+	     now_ms - poller->sudo_ms < SUDO_AGAIN_MS))
 		return false;
 	poller->source.sudo = true;
 	poller->by_sudo = true;
@@ -1007,6 +1009,7 @@ struct snapshot_source poller_source(const struct poller *poller)
 		.instance = poller->source.instance,
 		.host = poller->source.host,
 		.reader = io_reader_state(poller->options.io, poller->source.host),
+		.barrier = host_access_barrier(poller->source.host),
 		.log = poller->source.log,
 		.section_kind = poller->source.section,
 		.section = poller->section == NULL ? NULL : section_ref(poller->section),

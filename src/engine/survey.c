@@ -533,8 +533,8 @@ static void survey_add_helpers(struct survey_host *host)
 static void survey_prepare(struct survey_host *host)
 {
 	static const char *const query[] = { CHANNEL_HELPER, CHANNEL_SURVEY, NULL };
-	static const char by_sudo[] =
-		"[ \"$(id -u)\" -gt 0 ] && sudo -n -l sh >/dev/null && exec sudo -n sh -s \"$@\"";
+	static const char by_sudo[] = "[ \"$(id -u)\" -gt 0 ] && " SUDO_FULL
+				      " -l sh >/dev/null && exec sudo -n sh -s \"$@\"";
 	const struct survey *survey = host->survey;
 	const bool as_root = host->sudo == SUDO_TRYING || host->sudo == SUDO_WORKS;
 	arena_free(host->argv_arena);
@@ -560,6 +560,7 @@ static void survey_prepare(struct survey_host *host)
 	host->volume_count = survey->volumes.count;
 	host->request.argv = host->argv.items;
 	host->request.reader = as_root ? NULL : host->argv.items;
+	host->request.may_sudo = as_root;
 	host->request.payload = as_root ? survey_report_script : NULL;
 	host->request.payload_len = as_root ? strlen(survey_report_script) : 0;
 	bytes_reset(&host->answer);

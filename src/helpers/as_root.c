@@ -19,10 +19,11 @@
 #include "base/neutral.h"
 #include "base/program.h"
 #include "base/same.h"
+#include "base/sudo_list.h"
+#include "base/sudo_words.h"
 #include "base/text.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/rights/rights.h"
-#include "helpers/sudo_list.h"
 #include "model/sudo_wire.h"
 
 static bool needs_tty;
@@ -71,6 +72,8 @@ static int as_root_wait_for(char *const *words, int errors)
 static bool as_root_try(char *const *words)
 {
 	char text[1024] = "";
+	if (getenv(SUDO_ANY_VARIABLE) != NULL)
+		return false;
 	const int errors = memfd_create("stderr", MFD_CLOEXEC);
 	if (errors == -1)
 		return false;

@@ -14,6 +14,7 @@
 #include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <sys/wait.h>
+#include <syslog.h>
 #include <unistd.h>
 
 #include "base/clock.h"
@@ -21,6 +22,7 @@
 #include "base/num.h"
 #include "base/program.h"
 #include "base/session_wire.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "helpers/frame.h"
 #include "helpers/reader.h"
@@ -111,6 +113,19 @@ static void session_server_detach(struct process *process)
 	process->id = 0;
 }
 
+/* In sudo's format, which log filters know. */
+static void session_server_audit(void)
+{
+	char command[2048];
+	if (getenv(SESSION_AUDIT) == NULL)
+		return;
+	openlog("holter", LOG_PID, LOG_AUTHPRIV);
+	syslog(LOG_NOTICE, "%s : USER=root ; COMMAND=%s", text_or(getenv("SUDO_USER"), "root"),
+	       text_clean(getenv(SESSION_AUDIT), command, sizeof(command)));
+	closelog();
+	unsetenv(SESSION_AUDIT);
+}
+
 /* Returns the exit status if the command cannot be run. */
 static int session_server_exec(const struct session_message *run)
 {
@@ -132,6 +147,7 @@ static int session_server_exec(const struct session_message *run)
 	char *const *words = argv.items;
 	if (words[0] == NULL)
 		return EXIT_CANNOT_RUN;
+	session_server_audit();
 	reader_exec(words);
 	execvp(words[0], words);
 	const int error = errno;

@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "base/attr.h"
+#include "base/barrier.h"
 #include "base/reader_state.h"
 #include "model/logins.h"
 #include "model/simulated.h"
@@ -210,6 +211,7 @@ struct snapshot_source {
 	struct section *tables; /* the same, where metrics are written */
 	struct section *expired; /* the same, if a certificate has */
 	bool owes_certificates; /* the query for them has timed out */
+	enum barrier barrier; /* of its host, in a live snapshot */
 	bool hides_certificates; /* its socket's level is too low for that query */
 };
 

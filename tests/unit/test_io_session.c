@@ -226,10 +226,11 @@ static void a_partial_image_never_runs(void **state)
 {
 	static const char input[] = "21\n#!/bin/sh\nexit 42\n\n\n\n";
 	const size_t cuts[] = { 0, 1, 3, strlen(input) - 1 };
-	struct request command =
-		request_in_background(loader_argv(directories, 600, arena), AMPLE_MS, AMPLE_BYTES);
+	struct request command = request_in_background(
+		loader_argv(LOADER_TRIES_SUDO, directories, 600, arena), AMPLE_MS, AMPLE_BYTES);
 	const struct request stream = { .kind = REQUEST_STREAM,
-					.argv = loader_argv(directories, 1, arena),
+					.argv = loader_argv(LOADER_TRIES_SUDO, directories, 1,
+							    arena),
 					.max_bytes = AMPLE_BYTES };
 	struct typed_answer answer = { 0 };
 	command.payload = input;

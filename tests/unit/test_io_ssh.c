@@ -16,7 +16,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
-#include "base/io/dead_hosts.h"
+#include "base/io/host_access.h"
 #include "base/io/ssh_words.h"
 #include "support/io_run.h"
 #include "support/serve.h"
@@ -207,7 +207,7 @@ static void a_host_that_timed_out_is_not_waited_for_until_it_is_back(void **stat
 	ask_anew(run, &answer, &request);
 	assert_int_equal(answer.outcome.exit_status, 0);
 	assert_int_equal(calls("master dropped"), 2);
-	assert_null(dead_hosts_reason("dropped"));
+	assert_string_equal(host_access_of("dropped")->ssh.failure, "");
 	typed_answer_done(&answer);
 }
 

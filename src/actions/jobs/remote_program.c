@@ -13,6 +13,8 @@
 #include "base/io/io.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/program.h"
+#include "base/sudo_words.h"
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
@@ -25,6 +27,8 @@
  * quotes. */
 #define SCRIPT \
 	"b=$(cat /proc/sys/kernel/random/boot_id); d=/run; [ -w $d ] || d=$HOME; " \
+	"o=/run/.holter-job-$1-$b; [ -d $o ] && [ ! -x $o ] && " \
+	"{ echo \"only root can check this command\" >&2; exit 1; }; " \
 	"d=$d/.holter-job-$1-$b; want=$2; shift 2; echo \"boot $b\"; " \
 	"if [ $# -gt 0 ] && [ \"$b\" = \"$want\" ] && mkdir -m 700 \"$d\" 2>/dev/null; then " \
 	"D=$d setsid sh -c '" BEGIN "' holter \"$@\" </dev/null >\"$d/output\" 2>&1 & " \
@@ -39,6 +43,14 @@
 
 /* Renames the status file when it is complete. */
 #define BEGIN "echo $$ >\"$D/pid\"; \"$@\"; echo $? >\"$D/part\"; mv \"$D/part\" \"$D/status\""
+
+/* Runs that script with a sudo password. The login must query what the login has begun: root may be
+ * unable to read its home. */
+#define AS_ROOT \
+	"h=$(getent passwd \"$SUDO_USER\" | cut -d: -f6); cd \"$h\" 2>/dev/null; " \
+	"[ $# -gt 6 ] || [ -d /run/.holter-job-$5-$(cat /proc/sys/kernel/random/boot_id) ] || " \
+	"set -- setpriv --reuid=$(id -u \"$SUDO_USER\") --regid=$SUDO_GID --clear-groups " \
+	"env HOME=\"$h\" \"$@\"; exec \"$@\""
 
 struct job_program_run {
 	struct job_program_options options;
@@ -123,6 +135,21 @@ static void remote_program_on_done(void *user, const struct outcome *outcome)
 	away->options.done(away->options.user, &answer);
 }
 
+/* The program, if any, follows the script's `own_count` words. NULL if it is the login's. */
+static const char *const *remote_program_as_root(const char *const *argv, size_t own_count,
+						 struct arena *arena)
+{
+	static const char *const wrapper[] = { "sh", "-c", AS_ROOT, "holter" };
+	const char *const *program = argv + own_count;
+	if (program[0] != NULL)
+		program = sudo_words_as_root(program, false, arena);
+	if (program == NULL)
+		return NULL;
+	return program_join_arguments(wrapper, ARRAY_SIZE(wrapper),
+				      program_join_arguments(argv, own_count, program, arena),
+				      arena);
+}
+
 bool job_program_ask(struct job_program_run *away, const char *node, const char *key,
 		     const char *boot, const char *const *program, struct error *err)
 {
@@ -158,6 +185,7 @@ bool job_program_ask(struct job_program_run *away, const char *node, const char 
 		.max_bytes = ANSWER_MAX,
 		.answer = &away->answer,
 	};
+	away->request.as_root = remote_program_as_root(argv, ARRAY_SIZE(first), away->arena);
 	away->job = io_start(away->options.io, &away->request, &callbacks, away, err);
 	return away->job != NULL;
 }

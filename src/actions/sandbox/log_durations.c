@@ -58,6 +58,9 @@ struct log_durations *log_durations_new(struct io *io, const struct source *sour
 			     .max_bytes = MAX_BYTES,
 			     .answer = &log->text },
 	};
+	const char *const plain[] = { "sh", "-c", script, "holter", path, LOGGED_LINES, NULL };
+	if (source->sudo)
+		log->request.reader = arena_copy(arena, plain, ARRAY_SIZE(plain), sizeof(*plain));
 	return log;
 }
 

@@ -20,4 +20,6 @@ struct io_callbacks {
 	bool (*frame)(void *user, const char *data, size_t len);
 	/* The end, once. The job is gone afterwards. */
 	void (*done)(void *user, const struct outcome *outcome);
+	/* A STREAM that is a child: its standard error so far, whenever that grows. May be NULL. */
+	void (*errors)(void *user, const char *text);
 };

@@ -66,7 +66,7 @@ static void channel_bypass(struct io_job *job)
 		return;
 	}
 	job->outcome.was_sent = false;
-	job->kind = &session_kind;
+	job->kind = &sudo_kind;
 	job->kind->start(job);
 }
 
@@ -166,7 +166,7 @@ static void channel_open_if_due(struct io *io, struct channel *channel)
 	    (is_remote && ssh_connection(io, channel->host) == 0))
 		return;
 	channel->stream =
-		io_job_begin(io, &session_kind, &channel->request, &callbacks, channel, NULL);
+		io_job_begin(io, &sudo_kind, &channel->request, &callbacks, channel, NULL);
 }
 
 static bool channel_send(struct channel *channel, const char *const *words)

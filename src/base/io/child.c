@@ -109,6 +109,8 @@ static void error_ready(void *user, int fd UNUSED, uint32_t events UNUSED)
 	struct child *child = user;
 	if (!read_error_text(child))
 		watch_close(child->io, &child->err);
+	else if (child->calls->errors != NULL)
+		child->calls->errors(child->owner, child->text);
 }
 
 /* What lies in a pipe now; nobody's further writing can prolong this. */
@@ -266,6 +268,7 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 			       .nice = request->nice,
 			       .outlives = request->outlives,
 			       .isolated = request->isolated,
+			       .has_no_terminal = request->has_no_terminal,
 			       .in = -1,
 			       .out = -1,
 			       .err = -1 };
@@ -341,6 +344,14 @@ void child_send(struct child *child, const char *data, size_t len)
 		watch_add(child->io, &child->sending, child->in, EPOLLOUT, child_flush, child);
 	if (rc != 0)
 		die("cannot watch a pipe: %s", strerror(-rc));
+}
+
+bool child_write(struct child *child, const char *data, size_t len)
+{
+	if (child->queued.len > 0)
+		child_flush(child, child->in, 0);
+	return child->queued.len == 0 &&
+	       TEMP_FAILURE_RETRY(write(child->in, data, len)) == (ssize_t)len;
 }
 
 bool child_exited(const struct child *child)

@@ -24,6 +24,8 @@ struct child_calls {
 	bool (*output)(void *owner, const char *data, size_t len);
 	/* Nothing more will come; the owner releases it now or later. */
 	void (*ended)(void *owner);
+	/* Its standard error so far, which has grown. May be NULL. */
+	void (*errors)(void *owner, const char *text);
 };
 
 /* Starts what request->argv says; of `request` argv, env, nice, effect and payload are used, the last until it is
@@ -35,6 +37,9 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 
 /* Queues input for a stream. It is dropped if the child has closed its input. */
 void child_send(struct child *child, const char *data, size_t len);
+
+/* See stream_write(). */
+bool child_write(struct child *child, const char *data, size_t len);
 
 /* Whether it has exited. */
 bool child_exited(const struct child *child);
@@ -68,6 +73,7 @@ struct spawn {
 	int nice; /* added to our own */
 	bool outlives; /* a reader that has gone does not end it: it is to run on */
 	bool isolated; /* as in struct request; it exits with 127 if that is not possible */
+	bool has_no_terminal; /* it leads a new session */
 	int in; /* -1: /dev/null */
 	int out;
 	int err;

@@ -59,8 +59,9 @@ void io_gate_pass(struct io_job *job, const char *host)
 	if (host != NULL) {
 		snprintf(job->passed_host, sizeof(job->passed_host), "%s", host);
 		job->passed.host = job->passed_host;
+		job->passed_connection = ssh_connection(job->io, host);
 	}
-	job->kind = job->passed.query != NULL ? &channel_kind : &session_kind;
+	job->kind = job->passed.query != NULL ? &channel_kind : &sudo_kind;
 	job->kind->start(job);
 }
 

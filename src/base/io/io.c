@@ -58,6 +58,11 @@ void io_use_readers(struct io *io, const char *const *directories, bool may_send
 	io->sends_reader = may_send;
 }
 
+void io_expect_sudo(struct io *io)
+{
+	io->expects_sudo = true;
+}
+
 enum reader_state io_reader_state(const struct io *io, const char *host)
 {
 	return session_state(io, host);
@@ -81,6 +86,7 @@ void io_free(struct io *io)
 	while (io->jobs != NULL)
 		io_job_cancel(io->jobs);
 	channel_free_all(io);
+	sudo_free_all(io);
 	session_free_all(io);
 	ssh_free(io);
 	children_finish(io);
@@ -127,8 +133,8 @@ struct io_job *io_start(struct io *io, const struct request *request,
 		return io_job_begin(io, &gate_kind, request, callbacks, user, err);
 	if (request->query != NULL)
 		return io_job_begin(io, &channel_kind, request, callbacks, user, err);
-	if (request->reader != NULL)
-		return io_job_begin(io, &session_kind, request, callbacks, user, err);
+	if (request->kind == REQUEST_COMMAND || request->kind == REQUEST_STREAM)
+		return io_job_begin(io, &sudo_kind, request, callbacks, user, err);
 	return io_job_begin(io, request->host != NULL ? &remote_kind : kinds[request->kind],
 			    request, callbacks, user, err);
 }

@@ -38,6 +38,9 @@ void io_allow_ssh(struct io *io);
  * and lists where a host may have the node package. If `may_send`, other hosts get the reader. */
 void io_use_readers(struct io *io, const char *const *directories, bool may_send);
 
+/* Lets commands try sudo even where it refuses to list its rules without a password. */
+void io_expect_sudo(struct io *io);
+
 /* The last verdict on a host (NULL: this one), which the first request with a `reader` brings. The
  * detail is the CPU for READER_NO_IMAGE, and otherwise an error message or "". */
 enum reader_state io_reader_state(const struct io *io, const char *host);

@@ -27,6 +27,8 @@
 
 #define PULSE_MS 200
 
+#define EXIT_SSH_FAILED 255
+
 /* Describes a command for the log. Its arguments can hold secrets, as can the query of a URL, so only the names of
  * options are logged: "crm_mon -1 --output-as=…". */
 static void io_job_describe_words(const char *const *argv, struct bytes *out)
@@ -109,6 +111,8 @@ void io_job_end(struct io_job *job)
 		return;
 	io_job_stop(job);
 	io_job_log_outcome(job);
+	if (job->note_end != NULL)
+		job->note_end(job);
 	job->callbacks->done(job->user, &job->outcome);
 	free(job);
 }
@@ -161,6 +165,22 @@ void io_job_fail_soon(struct io_job *job, const char *fmt, ...)
 	va_start(args, fmt);
 	io_job_set_failed(job, TRANSPORT_FAILED, fmt, args);
 	va_end(args);
+	timer_start(job->io, &job->timer, 0, io_job_end_soon, job);
+}
+
+void io_job_fail_like(struct io_job *job, const struct outcome *end)
+{
+	job->outcome.is_own_fault = end->is_own_fault;
+	job->outcome.lacks_session = end->lacks_session;
+	if (end->exit_status == EXIT_SSH_FAILED)
+		job->outcome.exit_status = EXIT_SSH_FAILED;
+	io_job_fail_soon(job, "%s", end->reason);
+}
+
+void io_job_refuse_soon(struct io_job *job, const char *error)
+{
+	job->outcome.exit_status = EXIT_FAILURE;
+	snprintf(job->outcome.stderr_text, sizeof(job->outcome.stderr_text), "%s\n", error);
 	timer_start(job->io, &job->timer, 0, io_job_end_soon, job);
 }
 

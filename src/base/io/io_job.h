@@ -55,6 +55,7 @@ struct io_job {
 	void *state; /* the transport's own */
 	struct request passed; /* the request with the host that its gate has chosen */
 	char passed_host[320];
+	unsigned passed_connection; /* for which that choice holds; 0: the next one */
 	struct remote *remote; /* NULL: it is for this host */
 	const struct remote_end *away; /* NULL: it is for this host */
 	struct bytes greeting; /* output before the request's mark */
@@ -66,6 +67,8 @@ struct io_job {
 	struct outcome outcome;
 	bool in_callback;
 	bool stopped;
+	bool needs_heartbeat; /* a stream that exits without input */
+	void (*note_end)(const struct io_job *job); /* called before `done`; or NULL */
 };
 
 /* Begins a request by this transport. NULL with `err` if it is malformed. */
@@ -90,6 +93,12 @@ void io_job_fail(struct io_job *job, enum transport transport, const char *fmt, 
 
 /* As io_job_fail() with TRANSPORT_FAILED, in the next turn of the loop. */
 void io_job_fail_soon(struct io_job *job, const char *fmt, ...) PRINTF_LIKE(2, 3);
+
+/* The same because another job, on which this one depends, has failed. */
+void io_job_fail_like(struct io_job *job, const struct outcome *end);
+
+/* Ends a job in the next turn, as if its command had printed an error and exited with 1. */
+void io_job_refuse_soon(struct io_job *job, const char *error);
 
 /* Marks the coming failure as this host's own if `error`, an errno, is a lack of resources. */
 void io_job_note_errno(struct io_job *job, int error);

@@ -11,6 +11,7 @@
 #include "base/io/request.h"
 #include "base/reader_state.h"
 
+struct host_access;
 struct http;
 struct io;
 struct io_job;
@@ -24,6 +25,12 @@ extern const struct job_kind stream_kind;
 
 /* Queues input for a stream. False if it is not running. */
 bool stream_send(struct io_job *job, const char *data, size_t len);
+
+/* The same at once and without a copy, for at most PIPE_BUF bytes. False if none was written. */
+bool stream_write(struct io_job *job, const char *data, size_t len);
+
+/* Sends an empty frame to each stream that `needs_heartbeat`, while the loop is not running. */
+void stream_keep_all_alive(struct io *io);
 
 /* Passes the whole frames in a piece of output to the job, and keeps the rest in `buffer`. False:
  * the job is freed. */
@@ -69,11 +76,23 @@ const char *session_detail(const struct io *io, const char *host);
 /* No job may be left. */
 void session_free_all(struct io *io);
 
+/* Whether another host has to finish trying this host's password first. */
+bool session_awaits_trial(const struct io *io, const struct host_access *access);
+
+/* A command or stream that may have to wait for sudo. It goes on as a session_kind. */
+extern const struct job_kind sudo_kind;
+
+/* No job may be left. */
+void sudo_free_all(struct io *io);
+
 /* Requests that wait for their gate, and then go on as one of the other kinds. */
 extern const struct job_kind gate_kind;
 
 /* See io_host_connection(). */
 unsigned ssh_connection(const struct io *io, const char *host);
+
+/* Whether the first attempt to connect to some host is under way. */
+bool ssh_has_first_login_pending(const struct io *io);
 
 /* Closes all connections. No job may be left. */
 void ssh_free(struct io *io);

@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/num.h"
 #include "base/program.h"
 #include "base/session_wire.h"
 
@@ -23,16 +24,27 @@ enum {
 /* For csh, the scripts have no newline and no exclamation mark. */
 /* clang-format off */
 
+/* sudo turns "%%" into "%", so a shell that echoes the script does not seem to prompt. */
+#define PROMPT_PREFIX "holter-password-%"
+
+#define READ_ARGUMENTS "r=$1; t=$2; shift 2; "
+#define FIND_PACKAGE "for d; do [ -x \"$d/holter-service-ask\" ] && exit 80; done; "
+#define READ_SIZE \
+	"m=$(uname -m); printf '%s\\n%s' ${#m} \"$m\"; " \
+	"n=$(timeout $t sh -c 'read n && echo $n') || exit; cd /; "
+/* No exec: ssh would report a crash like a lost connection. */
+#define RUN_ROOT_SCRIPT " sh -c \"$r\" holter-reader $n $t; exit"
+
 /* Arguments: the root script, the timeout, and the package's directories. */
-static const char login_script[] =
-	"r=$1; t=$2; shift 2; "
-	"for d; do [ -x \"$d/holter-service-ask\" ] && exit 80; done; "
-	"m=$(uname -m); printf '%s\\n%s' ${#m} \"$m\"; "
-	"n=$(timeout $t sh -c 'read n && echo $n') || exit; "
-	/* sudo mails a refused command to root, but not a refused listing. */
-	"s=; [ \"$(id -u)\" = 0 ] || { s='sudo -n'; $s -l sh >/dev/null </dev/null || exit; }; "
-	/* No exec: ssh would report a crash like a lost connection. */
-	"cd /; $s sh -c \"$r\" holter-reader $n $t; exit";
+static const char *const login_scripts[] = {
+	[LOADER_TRIES_SUDO] = READ_ARGUMENTS FIND_PACKAGE READ_SIZE
+		/* sudo mails a refused command to root, but not a refused listing. */
+		"s=; [ \"$(id -u)\" = 0 ] || { s='sudo -n'; $s -l sh >/dev/null </dev/null || exit; }; "
+		"$s" RUN_ROOT_SCRIPT,
+	[LOADER_AVOIDS_SUDO] = READ_ARGUMENTS FIND_PACKAGE READ_SIZE "exit 1",
+	[LOADER_HAS_PASSWORD] = READ_ARGUMENTS READ_SIZE
+		"sh -c 'exec sudo -S -p " PROMPT_PREFIX "%$$: \"$@\"' sh" RUN_ROOT_SCRIPT,
+};
 
 /* Arguments: the image's size, and the timeout. The file has a name only while it is empty, and
  * nothing that happens to the connection can end the script during that time. */
@@ -54,12 +66,31 @@ static const char root_script[] =
 
 /* clang-format on */
 
-const char *const *loader_argv(const char *const *directories, int silence_s, struct arena *arena)
+const char *const *loader_argv(enum loader_sudo sudo, const char *const *directories, int silence_s,
+			       struct arena *arena)
 {
 	const char *timeout = arena_printf(arena, "%d", silence_s);
-	const char *const words[] = { "sh",        "-c",   login_script, "holter-loader",
+	const char *const words[] = { "sh",        "-c",   login_scripts[sudo], "holter-loader",
 				      root_script, timeout };
 	return program_join_arguments(words, ARRAY_SIZE(words), directories, arena);
+}
+
+unsigned loader_count_prompts(const char *errors, int64_t *pid)
+{
+	unsigned count = 0;
+	while ((errors = strstr(errors, PROMPT_PREFIX)) != NULL) {
+		errors += strlen(PROMPT_PREFIX);
+		const size_t digits = strspn(errors, "0123456789");
+		count += errors[digits] == ':' && num_i64_bytes(errors, digits, 2, INT32_MAX, pid);
+	}
+	return count;
+}
+
+bool loader_is_forbidden(const char *errors)
+{
+	return strstr(errors, " is not allowed to ") != NULL ||
+	       strstr(errors, " is not in the sudoers file") != NULL ||
+	       strstr(errors, "I'm afraid I can't do that") != NULL; /* sudo-rs */
 }
 
 static enum reader_state loader_root_verdict(const struct outcome *outcome)

@@ -18,6 +18,7 @@
 #include "base/clock.h"
 #include "base/files/private_folder.h"
 #include "base/io/child.h"
+#include "base/io/tty_prompt.h"
 #include "base/mem.h"
 
 /* Enough for a job to save its state, and then for its children to exit. */
@@ -189,6 +190,8 @@ void main_loop_init_graceful(struct main_loop *loop, bool read_only,
 		die("cannot create a descriptor for signals: %s", strerror(errno));
 	graceful.shutdown = *shutdown;
 	graceful.loop = loop;
+	if (shutdown->is_service)
+		tty_prompt_set_window(TTY_PROMPT_WINDOW_MS);
 	main_loop_init(loop, read_only);
 	qb_loop_poll_add(loop->qb, QB_LOOP_HIGH, graceful.wake_fd, POLLIN, loop, main_loop_on_wake);
 }

@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 struct bytes;
 struct io_gate;
@@ -59,6 +60,13 @@ struct request {
 	 * (base/session_wire.h): a helper's name or a program, and the arguments. Or NULL. */
 	const char *const *reader;
 
+	/* The same for a script that calls sudo, but only where that reader took a password. Or NULL. */
+	const char *const *as_root;
+
+	bool may_sudo; /* a script or helper without either of those may call sudo */
+	bool inherits_access; /* it is a holter, so it waits for our first logins (base/io/host_access.h) */
+	bool has_no_terminal; /* it cannot open /dev/tty */
+
 	const char *host; /* COMMAND, STREAM, SOCKET: "[USER@]HOST" on which all this is, asked
 			   * over ssh; NULL: this one */
 
@@ -102,6 +110,13 @@ static inline struct request request_in_background(const char *const *argv, int6
 				 .nice = 10,
 				 .timeout_ms = timeout_ms,
 				 .max_bytes = max_bytes };
+}
+
+/* Whether it is holter's own "sudo -n PROGRAM...", and no command of the user's. */
+static inline bool request_calls_sudo(const struct request *request)
+{
+	return request->argv != NULL && strcmp(request->argv[0], "sudo") == 0 &&
+	       (request->host != NULL || !request->needs_workdir);
 }
 
 enum transport {

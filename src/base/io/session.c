@@ -3,7 +3,8 @@
 
 /* holter's end of a session (base/session_wire.h), and the only place that knows whether a host's
  * reader is installed or sent. On each connection, the first job starts the loader, and jobs wait
- * for its verdict. Where no reader was sent, each job runs its own command. */
+ * for its verdict. Where no reader was sent, each job runs its own command. Where sudo took a
+ * password for it, the reader also runs the commands that would need that password again. */
 
 #include "base/io/list.h"
 
@@ -15,15 +16,20 @@
 #include "base/channel_wire.h"
 #include "base/clock.h"
 #include "base/files/whole_file.h"
+#include "base/io/host_access.h"
 #include "base/io/io_job.h"
 #include "base/io/loader.h"
+#include "base/io/password.h"
 #include "base/io/ssh_words.h"
+#include "base/io/sudo_dialog.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/neutral.h"
 #include "base/program.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/session_wire.h"
+#include "base/sudo_words.h"
 #include "base/text.h"
 
 #define HEARTBEAT_MS 5000
@@ -59,6 +65,11 @@ struct session {
 	struct request request; /* the loader's; it has the host */
 	struct io_job *stream; /* NULL: closed */
 	enum loader_stage stage;
+	const char *const *loaders[LOADER_HAS_PASSWORD + 1];
+	struct sudo_dialog dialog;
+	struct bytes image; /* until sudo has read the password */
+	int64_t skipped_ms; /* clock_skipped_ms() at the last heartbeat */
+	int64_t access_ms; /* the host's sudo.changed_ms when the loader began */
 	struct timer heartbeat;
 	int silent_beats;
 	int64_t last_id;
@@ -71,6 +82,8 @@ struct session {
 	int64_t judged_ms; /* monotonic */
 	unsigned exits;
 };
+
+static const struct outcome no_reply = { .transport = TRANSPORT_FAILED };
 
 static unsigned session_connection(const struct session *session)
 {
@@ -92,36 +105,40 @@ static const struct job_kind *session_plain_kind(const struct request *request)
 
 /* Jobs. */
 
+/* For a job that is in no list. */
+static void session_release(struct io_job *job)
+{
+	struct session_job *own = job->state;
+	bytes_done(&own->partial);
+	free(own);
+	job->state = NULL;
+}
+
 static void session_forget(struct io_job *job)
 {
 	struct session_job *own = job->state;
 	if (own == NULL)
 		return;
 	TAILQ_REMOVE(&own->session->jobs, own, entry);
-	bytes_done(&own->partial);
-	free(own);
-	job->state = NULL;
+	session_release(job);
 }
 
 /* Runs the job's own command instead, within the same deadline. */
 static void session_bypass(struct io_job *job)
 {
-	session_forget(job);
-	job->doing = NULL;
-	job->outcome.was_sent = false;
-	job->kind = session_plain_kind(job->request);
+	const struct request *request = job->request;
+	if (request_calls_sudo(request) && host_access_of(request->host)->sudo.is_closed) {
+		io_job_refuse_soon(job, SUDO_NEEDS_PASSWORD);
+		return;
+	}
+	job->kind = session_plain_kind(request);
 	job->kind->start(job);
 }
 
 static void session_fail(struct io_job *job, const struct outcome *end)
 {
-	session_forget(job);
-	job->outcome.is_own_fault = end->is_own_fault;
-	job->outcome.lacks_session = end->lacks_session;
-	if (end->exit_status == EXIT_SSH_FAILED)
-		job->outcome.exit_status = EXIT_SSH_FAILED;
 	if (end->transport != TRANSPORT_OK)
-		io_job_fail_soon(job, "%s", end->reason);
+		io_job_fail_like(job, end);
 	else
 		io_job_fail_soon(job, "the node reader on %s exited",
 				 text_or(job->request->host, "this host"));
@@ -142,6 +159,36 @@ static void session_append_words(struct bytes *out, const char *const *words)
 		bytes_append(out, *words, strlen(*words) + 1);
 }
 
+/* The node logs an action, since sudo no longer sees it. */
+static void session_append_audit(struct bytes *out, const struct request *request)
+{
+	char masked[2048];
+	struct bytes line = { 0 };
+	const char *const *words = request->reader != NULL ? request->reader : request->argv;
+	if (same_text(words[0], "sudo") && same_text(words[1], "-n"))
+		words += 2;
+	else if (request->as_root != NULL)
+		words += 3; /* after holter's own script */
+	for (; *words != NULL; words++)
+		bytes_printf(&line, "%s%s", line.len == 0 ? "" : " ", *words);
+	bytes_printf(out, SESSION_AUDIT "=%s",
+		     secret_mask_line(text_or(line.data, ""), line.len, masked, sizeof(masked)));
+	bytes_append(out, "", 1);
+	bytes_done(&line);
+}
+
+static void session_append_command(struct bytes *out, const struct request *request)
+{
+	struct arena *arena = arena_new();
+	const char *const *argv = request->reader != NULL ? request->reader : request->as_root;
+	if (argv == NULL)
+		argv = sudo_words_as_root(request->argv, request->effect == EFFECT_ACT, arena);
+	if (neutral_is_script(argv))
+		session_append_words(out, neutral_wrapper);
+	session_append_words(out, argv);
+	arena_free(arena);
+}
+
 static void session_run(struct session_job *own)
 {
 	const struct request *request = own->job->request;
@@ -151,9 +198,9 @@ static void session_run(struct session_job *own)
 	bytes_printf(&words, "%d", request->nice);
 	bytes_append(&words, "", 1);
 	session_append_words(&words, request->env);
-	if (neutral_is_script(request->reader))
-		session_append_words(&words, neutral_wrapper);
-	session_append_words(&words, request->reader);
+	if (request->effect == EFFECT_ACT)
+		session_append_audit(&words, request);
+	session_append_command(&words, request);
 	session_post(own, SESSION_RUN, words.data, words.len);
 	bytes_done(&words);
 	if (request->kind == REQUEST_STREAM)
@@ -211,23 +258,30 @@ static void session_judge(struct session *session, enum reader_state state, cons
 	session->judged_ms = clock_mono_ms();
 }
 
-/* With a verdict, jobs go on without the session, unless that would repeat something. Without one
- * they fail: the next connection may lead to another machine, or to none. */
-static void session_close(struct session *session, const struct outcome *end)
+/* Jobs begin again, unless that would repeat something. They fail if the connection may be gone:
+ * the next one could lead to another machine, or to none. */
+static void session_close(struct session *session, const struct outcome *end, bool is_connected)
 {
-	struct session_job *next;
+	struct session_jobs jobs = TAILQ_HEAD_INITIALIZER(jobs);
+	struct session_job *own;
 	session->stream = NULL;
 	session->stage = LOADER_LOGIN;
 	timer_stop(&session->heartbeat);
-	for (struct session_job *own = TAILQ_FIRST(&session->jobs); own != NULL; own = next) {
+	bytes_done(&session->image);
+	TAILQ_CONCAT(&jobs, &session->jobs, entry);
+	while ((own = TAILQ_FIRST(&jobs)) != NULL) {
 		struct io_job *job = own->job;
 		const bool can_restart = own->id == 0 || (job->request->effect == EFFECT_READ &&
 							  job->outcome.bytes == 0);
-		next = TAILQ_NEXT(own, entry);
-		if (can_restart && session_has_verdict(session))
-			session_bypass(job);
-		else
+		TAILQ_REMOVE(&jobs, own, entry);
+		session_release(job);
+		if (can_restart && is_connected) {
+			job->outcome.was_sent = false;
+			job->kind = &sudo_kind;
+			job->kind->start(job);
+		} else {
 			session_fail(job, end);
+		}
 	}
 }
 
@@ -235,7 +289,8 @@ static void session_cancel(struct session *session)
 {
 	const struct outcome end = session->stream->outcome;
 	io_job_cancel(session->stream);
-	session_close(session, &end);
+	sudo_dialog_end(&session->dialog, &no_reply);
+	session_close(session, &end, session_has_verdict(session));
 }
 
 static void session_give_up(struct session *session, enum reader_state state, const char *detail)
@@ -267,35 +322,57 @@ static void session_on_end(void *user, const struct outcome *end)
 	struct session *session = user;
 	char errors[sizeof(session->detail)];
 	ssh_reason(end->stderr_text, errors, sizeof(errors));
-	if (session_is_end_transient(session, end))
+	if (session->stage == LOADER_SUDO && session->dialog.password == NULL &&
+	    sudo_words_ask_password(end->stderr_text))
+		host_access_note_refusal(host_access_of(session->request.host), false);
+	const bool has_lost_password = sudo_dialog_end(&session->dialog, end);
+	/* The node may have stopped waiting while the user was at a prompt. */
+	const bool was_neglected = clock_skipped_ms() - session->skipped_ms >= SILENCE_S * 1000 / 2;
+	const bool begins_again = (has_lost_password || was_neglected) &&
+				  end->transport == TRANSPORT_OK &&
+				  session_connection(session) != 0;
+	if (begins_again || session_is_end_transient(session, end))
 		session->connection = 0;
 	else if (end->lacks_session && session->state == READER_INSTALLED)
 		session_judge(session, READER_INSTALLED, "");
 	else
 		session_judge(session, loader_verdict(session->stage, end),
 			      end->transport == TRANSPORT_OK ? errors : end->reason);
-	session_close(session, end);
+	session_close(session, end, begins_again || session_has_verdict(session));
+}
+
+static void session_on_errors(void *user, const char *text)
+{
+	struct session *session = user;
+	if (session->stage == LOADER_SUDO)
+		sudo_dialog_read(&session->dialog, text);
+}
+
+static void session_flush_image(struct session *session)
+{
+	if (session->image.len > 0)
+		stream_send(session->stream, session->image.data, session->image.len);
+	bytes_done(&session->image);
 }
 
 static void session_send_image(struct session *session, const char *machine)
 {
 	struct arena *arena = arena_new();
 	const char *path = program_find_reader(machine, arena);
-	struct bytes image = { 0 };
 	struct error err;
 	if (!session->io->sends_reader) {
 		session_give_up(session, READER_DISABLED, "");
 	} else if (path == NULL) {
 		session_give_up(session, READER_NO_IMAGE, machine);
-	} else if (!whole_file_read(path, IMAGE_MAX, &image, &err)) {
+	} else if (!whole_file_read(path, IMAGE_MAX, &session->image, &err)) {
 		session_give_up(session, READER_FAILED, err.text);
 	} else {
-		const char *size = arena_printf(arena, "%zu\n", image.len);
+		const char *size = arena_printf(arena, "%zu\n", session->image.len);
 		stream_send(session->stream, size, strlen(size));
-		stream_send(session->stream, text_or(image.data, ""), image.len);
+		if (session->request.argv == session->loaders[LOADER_TRIES_SUDO])
+			session_flush_image(session);
 		session->stage = LOADER_SUDO;
 	}
-	bytes_done(&image);
 	arena_free(arena);
 }
 
@@ -309,9 +386,17 @@ static void session_take_greeting(struct session *session, const char *greeting)
 	}
 	log_info("started the node reader on %s", text_or(session->request.host, "this host"));
 	session->stage = LOADER_DONE;
+	session->stream->needs_heartbeat = true;
 	session_judge(session, READER_SENT, "");
 	TAILQ_FOREACH (own, &session->jobs, entry)
 		session_run(own);
+}
+
+static void session_take_root(struct session *session)
+{
+	session->stage = LOADER_ROOT;
+	sudo_dialog_succeed(&session->dialog);
+	session_flush_image(session);
 }
 
 static void session_take_loader_frame(struct session *session, const char *frame, size_t len)
@@ -325,7 +410,7 @@ static void session_take_loader_frame(struct session *session, const char *frame
 	if (session->stage == LOADER_LOGIN)
 		session_send_image(session, text);
 	else if (session->stage == LOADER_SUDO)
-		session->stage = LOADER_ROOT;
+		session_take_root(session);
 	else
 		session_take_greeting(session, text);
 }
@@ -356,25 +441,49 @@ static void session_beat(void *user)
 		session_time_out(session);
 		return;
 	}
-	if (session->stage == LOADER_DONE)
+	if (session->stage == LOADER_DONE) {
 		stream_send(session->stream, "0\n", 2);
+		session->skipped_ms = clock_skipped_ms();
+	}
 	timer_start(session->io, &session->heartbeat, HEARTBEAT_MS, session_beat, session);
 }
 
-static void session_open_if_due(struct session *session)
+static void session_open(struct session *session, struct host_access *access)
 {
 	static const struct io_callbacks callbacks = { .frame = session_on_frame,
-						       .done = session_on_end };
-	/* The stream can outlast its connection by a moment. */
-	if (session->stage == LOADER_DONE && !session_has_verdict(session))
-		session_cancel(session);
-	if (session->stream != NULL ||
-	    (session_has_verdict(session) && clock_mono_ms() - session->judged_ms < VERDICT_MS))
-		return;
+						       .done = session_on_end,
+						       .errors = session_on_errors };
+	enum loader_sudo sudo = access->sudo.was_refused ? LOADER_AVOIDS_SUDO : LOADER_TRIES_SUDO;
+	if (password_is_usable(access->sudo.password))
+		sudo = LOADER_HAS_PASSWORD;
+	session->request.argv = session->loaders[sudo];
+	session->access_ms = access->sudo.changed_ms;
+	session->skipped_ms = clock_skipped_ms();
 	session->silent_beats = 0;
 	timer_start(session->io, &session->heartbeat, HEARTBEAT_MS, session_beat, session);
 	session->stream = io_job_begin(session->io, session_plain_kind(&session->request),
 				       &session->request, &callbacks, session, NULL);
+	if (sudo == LOADER_HAS_PASSWORD)
+		session->dialog = (struct sudo_dialog){ .access = access,
+							.password = access->sudo.password,
+							.stream = session->stream };
+}
+
+static void session_open_if_due(struct session *session, const struct request *request)
+{
+	struct host_access *access = host_access_of(request->host);
+	/* The stream can outlast its connection by a moment. */
+	if (session->stage == LOADER_DONE && !session_has_verdict(session))
+		session_cancel(session);
+	if (session->stream != NULL)
+		return;
+	if (session->access_ms != access->sudo.changed_ms)
+		session->connection = 0;
+	if (session_has_verdict(session) && clock_mono_ms() - session->judged_ms < VERDICT_MS)
+		return;
+	/* Only the gate knows that this connection leads to a host that may have the password. */
+	if (request->gate != NULL || !password_is_usable(access->sudo.password))
+		session_open(session, access);
 }
 
 /* The transport. */
@@ -396,10 +505,12 @@ static struct session *session_new(struct io *io, const char *host)
 		.io = io,
 		.arena = arena,
 		.request = { .kind = REQUEST_STREAM,
-			     .argv = loader_argv(io->helper_directories, SILENCE_S, arena),
 			     .host = arena_strdup(arena, host),
 			     .max_bytes = 2 * SESSION_PIECE_MAX },
 	};
+	for (enum loader_sudo sudo = 0; sudo <= LOADER_HAS_PASSWORD; sudo++)
+		session->loaders[sudo] =
+			loader_argv(sudo, io->helper_directories, SILENCE_S, arena);
 	TAILQ_INIT(&session->jobs);
 	io->sessions = session;
 	return session;
@@ -408,21 +519,35 @@ static struct session *session_new(struct io *io, const char *host)
 /* Whether the request has no equivalent on a host without any reader. */
 static bool session_is_needed(const struct request *request)
 {
+	if (request->reader == NULL)
+		return true;
 	const char *program = request->reader[0];
 	return text_has_prefix(program, "holter-") && strcmp(program, CHANNEL_HELPER) != 0;
+}
+
+/* Whether the request's own sudo would fail for lack of the password. `session` may be NULL. */
+static bool session_replaces_sudo(const struct session *session, const struct request *request)
+{
+	if (request->as_root == NULL && !request_calls_sudo(request))
+		return false;
+	return (session != NULL && session->dialog.password != NULL) ||
+	       password_is_usable(host_access_of(request->host)->sudo.password);
 }
 
 /* NULL: the request runs its own command. */
 static struct session *session_for(struct io *io, const struct request *request)
 {
-	if (request->reader == NULL || io->helper_directories == NULL)
-		return NULL;
 	struct session *session = session_find(io, request->host);
+	if (io->helper_directories == NULL ||
+	    (request->reader == NULL && !session_replaces_sudo(session, request)))
+		return NULL;
 	if (session == NULL && request->host == NULL && !session_is_needed(request))
 		return NULL;
 	if (session == NULL)
 		session = session_new(io, request->host);
-	session_open_if_due(session);
+	session_open_if_due(session, request);
+	if (session->stream == NULL)
+		return NULL;
 	if (session->stage == LOADER_DONE)
 		return session;
 	/* A sudo that hangs must not hold up what may work without it. */
@@ -478,6 +603,21 @@ bool session_send(struct io_job *job, const char *data, size_t len)
 	return true;
 }
 
+bool session_awaits_trial(const struct io *io, const struct host_access *access)
+{
+	const struct password *password = access->sudo.password;
+	const struct session *own = session_find(io, access->host);
+	if (!password_needs_trial(password) || (own != NULL && own->dialog.password != NULL))
+		return false;
+	for (const struct session *each = io->sessions; each != NULL; each = each->next) {
+		/* A dead host must not keep the others from a password that has worked. */
+		if (each->dialog.password == password && each->dialog.stage != DIALOG_OVER &&
+		    (password->state == PASSWORD_UNPROVEN || session_connection(each) != 0))
+			return true;
+	}
+	return false;
+}
+
 enum reader_state session_state(const struct io *io, const char *host)
 {
 	const struct session *session = session_find(io, host);
@@ -496,6 +636,9 @@ void session_free_all(struct io *io)
 		struct session *session = io->sessions;
 		io->sessions = session->next;
 		timer_stop(&session->heartbeat);
+		session->dialog.kill_job = NULL; /* freed with all jobs */
+		sudo_dialog_end(&session->dialog, &no_reply);
+		bytes_done(&session->image);
 		arena_free(session->arena);
 	}
 }

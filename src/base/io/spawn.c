@@ -135,16 +135,17 @@ static int set_files(posix_spawn_file_actions_t *files, const struct spawn *spaw
 	return rc;
 }
 
-static int set_attributes(posix_spawnattr_t *attributes, bool outlives)
+static int set_attributes(posix_spawnattr_t *attributes, const struct spawn *spawn)
 {
 	sigset_t all;
 	sigset_t none;
 	sigfillset(&all);
-	if (outlives)
+	if (spawn->outlives)
 		sigdelset(&all, SIGPIPE);
 	sigemptyset(&none);
+	const int group = spawn->has_no_terminal ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP;
 	int rc = posix_spawnattr_setflags(
-		attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK);
+		attributes, (short)(group | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK));
 	if (rc == 0)
 		rc = posix_spawnattr_setpgroup(attributes, 0);
 	if (rc == 0)
@@ -223,7 +224,7 @@ bool spawn_start(const struct spawn *spawn, pid_t *pid, struct error *err)
 	if (rc == 0)
 		rc = set_files(&files, spawn);
 	if (rc == 0)
-		rc = set_attributes(&attributes, spawn->outlives);
+		rc = set_attributes(&attributes, spawn);
 	if (rc != 0)
 		die("cannot prepare to start %s: %s", name, strerror(rc));
 

@@ -15,9 +15,11 @@
 #include "base/clock.h"
 #include "base/files/private_folder.h"
 #include "base/host.h"
-#include "base/io/dead_hosts.h"
+#include "base/io/host_access.h"
 #include "base/io/io_job.h"
+#include "base/io/ssh_login.h"
 #include "base/io/ssh_words.h"
+#include "base/io/tty_prompt.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -75,9 +77,12 @@ struct link {
 	const char *control;
 	const char *own_control; /* where our own master has it */
 	char refusal[256]; /* why that was not let in */
+	enum barrier barrier; /* likewise */
+	bool wants_input; /* the user could get past it */
 	const char *doing;
 	enum link_state state;
 	enum ssh_way way;
+	enum ssh_way own_way; /* which this ssh supports */
 	bool has_control; /* `own_control` existed when the connection came up */
 	bool greets; /* its shell says something before each answer */
 	struct request settings; /* asks where the person's own master is */
@@ -179,13 +184,9 @@ static void link_down(struct link *link, const char *reason)
 	timer_stop(&link->limit);
 	timer_stop(&link->watch);
 	timer_stop(&link->again);
-	dead_hosts_remove(link->host);
+	host_access_clear_failure(host_access_of(link->host));
 	link->state = LINK_DOWN;
 	link->master = NULL;
-	if (link->way == SSH_WAY_THEIRS) {
-		link->way = SSH_WAY_OWN;
-		link->control = link->own_control;
-	}
 	for (struct forward *forward = link->forwards; forward != NULL; forward = forward->next) {
 		io_job_cancel(forward->job);
 		forward->job = NULL;
@@ -295,7 +296,7 @@ static void ssh_drop(void *user)
 
 /* Connecting. */
 
-static void link_connect(struct link *link);
+static void link_connect(struct link *link, const char *control);
 
 /* Stops waiting for a login that hangs. It continues in the background, and may still succeed. */
 static void ssh_check_login(void *user)
@@ -307,7 +308,7 @@ static void ssh_check_login(void *user)
 		return;
 	}
 	static const char reason[] = "login timed out (raise --timeout to wait longer)";
-	dead_hosts_add(link->host, reason);
+	host_access_note_timeout(host_access_of(link->host), reason);
 	fail_waiting(link, NULL, reason, false);
 }
 
@@ -326,7 +327,8 @@ static void ssh_open(void *user)
 	timer_stop(&link->watch);
 	if (link->io->login_wait_ms > 0)
 		timer_start(link->io, &link->watch, link->io->login_wait_ms, ssh_check_login, link);
-	link_connect(link);
+	link->barrier = BARRIER_NONE;
+	link_connect(link, host_access_of(link->host)->ssh.control);
 }
 
 /* Requests for a host that has timed out fail at once. To keep that verdict current, the link
@@ -334,9 +336,9 @@ static void ssh_open(void *user)
 static void ssh_time_out(struct link *link, const char *reason)
 {
 	link_down(link, reason);
-	if (clock_mono_ms() - link->wanted_ms >= DEAD_HOSTS_MS)
+	if (clock_mono_ms() - link->wanted_ms >= HOST_ACCESS_DEAD_MS)
 		return;
-	dead_hosts_add(link->host, reason);
+	host_access_note_timeout(host_access_of(link->host), reason);
 	timer_start(link->io, &link->watch, RECONNECT_MS, ssh_open, link);
 }
 
@@ -347,7 +349,39 @@ static bool ssh_has_timed_out(const struct link *link, const struct outcome *out
 		return false;
 	/* "No route to host" comes early if an ARP request was already pending. */
 	return clock_mono_ms() - link->begun_ms >= SLOW_FAILURE_MS ||
-	       dead_hosts_reason(link->host) != NULL;
+	       host_access_of(link->host)->ssh.failure[0] != '\0';
+}
+
+/* Lets the user log in. Otherwise updates the link's refusal. */
+static bool ssh_ask_user(struct link *link, struct host_access *access)
+{
+	struct outcome end;
+	const char *control = ssh_login_ask(link->io, link->own_way, link->host, &end);
+	access->ssh.has_changed_key |= ssh_error_has_changed_key(end.stderr_text);
+	host_access_set_control(access, control);
+	if (control != NULL || end.stderr_text[0] == '\0')
+		return control != NULL;
+	ssh_reason(end.stderr_text, link->refusal, sizeof(link->refusal));
+	const enum barrier barrier = ssh_error_find_barrier(end.stderr_text);
+	if (barrier != BARRIER_NONE)
+		link->barrier = barrier;
+	else /* a jump host has let the user in, and the node may be back soon */
+		access->ssh.has_worked = true;
+	return false;
+}
+
+/* No way without the user is left. */
+static void ssh_deny(struct link *link)
+{
+	struct host_access *access = host_access_of(link->host);
+	const bool asks = link->wants_input && tty_prompt_is_possible(false);
+	link->wants_input = false;
+	if (asks && ssh_ask_user(link, access)) {
+		link_connect(link, access->ssh.control);
+		return;
+	}
+	link_down(link, link->refusal);
+	host_access_note_denial(access, link->barrier, link->refusal);
 }
 
 /* A host that lets nobody in without a person may have a connection of that person's. */
@@ -360,13 +394,10 @@ static void settings_done(void *user, const struct outcome *outcome)
 				   ? ssh_control_path(link->said.data, link->words)
 				   : NULL;
 	bytes_reset(&link->said);
-	if (path == NULL) {
-		link_down(link, link->refusal);
-		return;
-	}
-	link->way = SSH_WAY_THEIRS;
-	link->control = path;
-	link_connect(link);
+	if (path == NULL)
+		ssh_deny(link);
+	else
+		link_connect(link, path);
 }
 
 static void ask_settings(struct link *link)
@@ -386,6 +417,34 @@ static void ask_settings(struct link *link)
 		die("cannot query the ssh configuration: %s", err.text);
 }
 
+/* The master that was to be shared is gone. */
+static void ssh_miss_master(struct link *link)
+{
+	host_access_set_control(host_access_of(link->host), NULL);
+	if (link->barrier == BARRIER_NONE)
+		link_connect(link, NULL);
+	else
+		ssh_deny(link);
+}
+
+static void ssh_note_refusal(struct link *link, const char *errors, const char *reason)
+{
+	link->barrier = ssh_error_find_barrier(errors);
+	link->wants_input = ssh_error_wants_input(errors);
+	/* If a jump host refuses, the last lines only say that the connection was closed. */
+	if (ssh_error_find_barrier(reason) == BARRIER_NONE)
+		snprintf(link->refusal, sizeof(link->refusal), "%s, at a jump host",
+			 barrier_cause(link->barrier));
+	else
+		snprintf(link->refusal, sizeof(link->refusal), "%s", reason);
+}
+
+static void ssh_on_master_errors(void *user, const char *text)
+{
+	const struct link *link = user;
+	host_access_of(link->host)->ssh.has_changed_key |= ssh_error_has_changed_key(text);
+}
+
 /* Where the first way does not lead there, another one may. */
 static void master_done(void *user, const struct outcome *outcome)
 {
@@ -399,15 +458,13 @@ static void master_done(void *user, const struct outcome *outcome)
 		link_down(link, reason);
 	} else if (connecting && link->way == SSH_WAY_OWN &&
 		   strstr(outcome->stderr_text, "Bad configuration option") != NULL) {
-		link->way = SSH_WAY_OLD;
-		link_connect(link);
-	} else if (connecting && link->way != SSH_WAY_THEIRS &&
-		   strstr(outcome->stderr_text, "Permission denied") != NULL) {
-		snprintf(link->refusal, sizeof(link->refusal), "%s", reason);
+		link->own_way = SSH_WAY_OLD;
+		link_connect(link, NULL);
+	} else if (connecting && link->way == SSH_WAY_THEIRS) {
+		ssh_miss_master(link);
+	} else if (connecting && ssh_error_find_barrier(outcome->stderr_text) != BARRIER_NONE) {
+		ssh_note_refusal(link, outcome->stderr_text, reason);
 		ask_settings(link);
-	} else if (link->way == SSH_WAY_THEIRS) {
-		/* What their master says is that there is none. */
-		link_down(link, connecting ? link->refusal : reason);
 	} else if (connecting && ssh_has_timed_out(link, outcome)) {
 		ssh_time_out(link, reason);
 	} else {
@@ -427,7 +484,7 @@ static bool master_frame(void *user, const char *data UNUSED, size_t len UNUSED)
 	link->room = SESSIONS_MAX;
 	timer_stop(&link->limit);
 	timer_stop(&link->watch);
-	dead_hosts_remove(link->host);
+	host_access_note_login(host_access_of(link->host));
 	const int64_t took_ms = MAX(clock_mono_ms() - link->begun_ms, 1);
 	link->io->slowest_login_ms = MAX(link->io->slowest_login_ms, took_ms);
 	link->state = LINK_UP;
@@ -444,16 +501,30 @@ static void connect_limit(void *user)
 	ssh_time_out(link, "connection timed out after 20s");
 }
 
-static void link_connect(struct link *link)
+/* `control` is the socket of a master to share, or NULL. */
+static void link_connect(struct link *link, const char *control)
 {
-	static const struct io_callbacks callbacks = { .frame = master_frame, .done = master_done };
+	static const struct io_callbacks callbacks = { .frame = master_frame,
+						       .done = master_done,
+						       .errors = ssh_on_master_errors };
 	struct error err;
+	const enum ssh_asks asks = tty_prompt_is_enabled() ? SSH_ASKS_ASKPASS : SSH_ASKS_NOBODY;
+	if (control == NULL) {
+		link->way = link->own_way;
+		link->control = link->own_control;
+		host_access_of(link->host)->ssh.has_changed_key = false;
+	} else {
+		link->way = SSH_WAY_THEIRS;
+		link->control = arena_strdup(link->words, control);
+	}
 	/* A master that was killed has left its socket there, and the next one would hold no connection. */
 	unlink(link->own_control);
 	link->state = LINK_CONNECTING;
 	link->request = (struct request){
 		.kind = REQUEST_STREAM,
-		.argv = ssh_master_argv(link->way, link->host, link->control, link->words),
+		.argv = ssh_master_argv(link->way, asks, link->host, link->control, link->words),
+		.env = ssh_login_environment(link->way, link->words),
+		.has_no_terminal = true,
 		.mark = ssh_mark,
 		.max_bytes = SAID_MAX_BYTES,
 	};
@@ -678,11 +749,11 @@ static void remote_start(struct io_job *job)
 	job->doing = link->doing;
 	enqueue(remote);
 	link->wanted_ms = clock_mono_ms();
-	if (link->state == LINK_DOWN)
+	const struct ssh_access *access = &host_access_of(link->host)->ssh;
+	if (link->state == LINK_DOWN && access->barrier == BARRIER_NONE)
 		ssh_open(link);
-	const char *dead = link->state == LINK_UP ? NULL : dead_hosts_reason(link->host);
-	if (dead != NULL)
-		fail_waiting(link, NULL, dead, false);
+	if (link->state != LINK_UP && access->failure[0] != '\0')
+		fail_waiting(link, NULL, access->failure, false);
 	else
 		pump(link);
 }
@@ -860,6 +931,15 @@ unsigned ssh_connection(const struct io *io, const char *host)
 			return link->state == LINK_UP ? link->connection : 0;
 	}
 	return 0;
+}
+
+bool ssh_has_first_login_pending(const struct io *io)
+{
+	for (const struct link *link = io->links; link != NULL; link = link->next) {
+		if (link->connection == 1 && link->state == LINK_CONNECTING && link->first != NULL)
+			return true;
+	}
+	return false;
 }
 
 void ssh_drop_if_unusable(struct io *io, const char *host)

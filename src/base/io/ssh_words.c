@@ -12,9 +12,10 @@
 #include "base/neutral.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "base/vec.h"
 
 /* Time enough for two tries on a network that loses one. */
-#define CONNECT_TIMEOUT "ConnectTimeout=4"
+#define CONNECT_TIMEOUT "-oConnectTimeout=4"
 
 /* Where packages put holter-sudo under the name of sudo (base/program.h). SUSE has it below /usr/lib. */
 #define SUDO_FOLDERS "/usr/libexec/holter/path:/usr/lib/holter/path:"
@@ -51,11 +52,6 @@ const char ssh_mark[] = "holter-begins-here";
 
 #define MASTER_COMMAND "cd /; env LC_ALL=C TZ=UTC sh -c 'echo holter-begins-here; echo 0; exec cat'"
 
-/* What would keep the master from running a command, or from holding the connection. */
-#define PLAIN_SESSION "-oSessionType=default", "-oStdinNull=no", "-oForkAfterAuthentication=no"
-#define PLAIN_FIRST   4
-#define PLAIN_COUNT   3
-
 static const char *const *copy_words(const char *const *words, size_t count, struct arena *arena)
 {
 	const char **argv = arena_array(arena, count, sizeof(*argv));
@@ -72,22 +68,33 @@ static const char *const *through_theirs(const char *host, const char *control, 
 	return copy_words(words, ARRAY_SIZE(words), arena);
 }
 
-const char *const *ssh_master_argv(enum ssh_way way, const char *host, const char *control,
-				   struct arena *arena)
+static void ssh_words_append(struct vec *argv, const char *const *words)
 {
+	for (; *words != NULL; words++)
+		VEC_PUSH(argv, const char *, *words);
+}
+
+const char *const *ssh_master_argv(enum ssh_way way, enum ssh_asks asks, const char *host,
+				   const char *control, struct arena *arena)
+{
+	/* Against what would keep the master from running a command, or from holding the connection. */
+	static const char *const plain_session[] = { "-oSessionType=default", "-oStdinNull=no",
+						     "-oForkAfterAuthentication=no", NULL };
+	/* ConnectTimeout would include the user's time at a jump host's prompt. */
+	static const char *const input[][5] = {
+		[SSH_ASKS_NOBODY] = { "-oBatchMode=yes", CONNECT_TIMEOUT, "-oLogLevel=ERROR" },
+		[SSH_ASKS_ASKPASS] = { "-oPasswordAuthentication=no",
+				       "-oKbdInteractiveAuthentication=no", CONNECT_TIMEOUT,
+				       "-oLogLevel=ERROR" },
+		[SSH_ASKS_USER] = { "-oLogLevel=INFO" },
+	};
 	if (way == SSH_WAY_THEIRS)
 		return through_theirs(host, control, arena);
-	const char *const words[] = {
-		"ssh",
-		"-M",
-		"-S",
-		escape(control, "", arena),
-		PLAIN_SESSION,
+	const char *const first[] = { "ssh", "-M", "-S", escape(control, "", arena), NULL };
+	const char *const last[] = {
 		"-T",
 		"-a",
 		"-x",
-		"-oBatchMode=yes",
-		"-o" CONNECT_TIMEOUT,
 		"-oServerAliveInterval=5",
 		"-oServerAliveCountMax=3",
 		"-oControlPersist=no",
@@ -95,21 +102,19 @@ const char *const *ssh_master_argv(enum ssh_way way, const char *host, const cha
 		"-oPermitLocalCommand=no",
 		"-oRemoteCommand=none",
 		"-oStreamLocalBindUnlink=yes",
-		"-oLogLevel=ERROR",
 		"--",
 		host,
 		MASTER_COMMAND,
 		NULL,
 	};
+	struct vec argv = { 0 };
+	ssh_words_append(&argv, first);
 	if (way == SSH_WAY_OWN)
-		return copy_words(words, ARRAY_SIZE(words), arena);
-	const char *old[ARRAY_SIZE(words)];
-	size_t count = 0;
-	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
-		if (i < PLAIN_FIRST || i >= PLAIN_FIRST + PLAIN_COUNT)
-			old[count++] = words[i];
-	}
-	return copy_words(old, count, arena);
+		ssh_words_append(&argv, plain_session);
+	ssh_words_append(&argv, input[asks]);
+	ssh_words_append(&argv, last);
+	VEC_PUSH(&argv, const char *, NULL);
+	return vec_give(&argv, sizeof(const char *), arena);
 }
 
 const char *const *ssh_settings_argv(const char *host, struct arena *arena)

@@ -25,10 +25,17 @@ enum ssh_way {
 	SSH_WAY_THEIRS, /* the master that the person has open already */
 };
 
+/* What a master does if the login needs input. */
+enum ssh_asks {
+	SSH_ASKS_NOBODY = 0,
+	SSH_ASKS_ASKPASS, /* but it begins no password login, which the server would count */
+	SSH_ASKS_USER,
+};
+
 /* The master: it holds the connection until its standard input ends, and prints the mark and an empty frame once it
  * stands. */
-const char *const *ssh_master_argv(enum ssh_way way, const char *host, const char *control,
-				   struct arena *arena);
+const char *const *ssh_master_argv(enum ssh_way way, enum ssh_asks asks, const char *host,
+				   const char *control, struct arena *arena);
 
 /* Has ssh tell the person's configuration for a host, and finds in it where an open master would be; NULL: nowhere. */
 const char *const *ssh_settings_argv(const char *host, struct arena *arena);

@@ -22,6 +22,7 @@ struct io_job;
 struct job_kind;
 struct link;
 struct session;
+struct sudo_probe;
 struct work;
 
 /* Most bytes of one read: a parser needs about a millisecond for them. */
@@ -61,6 +62,8 @@ struct io {
 	struct session *sessions;
 	const char *const *helper_directories; /* NULL before io_use_readers() */
 	bool sends_reader;
+	bool expects_sudo; /* see io_expect_sudo() */
+	struct sudo_probe *sudo_probes;
 	int64_t login_wait_ms; /* see io_set_login_wait(); 0: not set */
 	int64_t slowest_login_ms; /* 0: none has succeeded */
 	const struct job_kind *fake; /* in tests: replaces all transports, and all hosts are up */

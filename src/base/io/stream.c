@@ -128,9 +128,18 @@ static void stream_ended(void *owner)
 		io_job_end(job);
 }
 
+static void stream_errors(void *owner, const char *text)
+{
+	const struct io_job *job = owner;
+	if (job->callbacks->errors != NULL)
+		job->callbacks->errors(job->user, text);
+}
+
 static void stream_start(struct io_job *job)
 {
-	static const struct child_calls calls = { .output = stream_output, .ended = stream_ended };
+	static const struct child_calls calls = { .output = stream_output,
+						  .ended = stream_ended,
+						  .errors = stream_errors };
 	struct stream *stream = xcalloc(1, sizeof(*stream));
 	struct error err;
 	job->state = stream;
@@ -146,6 +155,21 @@ bool stream_send(struct io_job *job, const char *data, size_t len)
 		return false;
 	child_send(stream->child, data, len);
 	return true;
+}
+
+bool stream_write(struct io_job *job, const char *data, size_t len)
+{
+	const struct stream *stream = job->state;
+	return job->kind == &stream_kind && stream->child != NULL &&
+	       child_write(stream->child, data, len);
+}
+
+void stream_keep_all_alive(struct io *io)
+{
+	for (struct io_job *job = io->jobs; job != NULL; job = job->next) {
+		if (job->needs_heartbeat)
+			stream_write(job, "0\n", 2);
+	}
 }
 
 static void stream_stop(struct io_job *job)

@@ -5,6 +5,7 @@
 
 #include <poll.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
@@ -13,14 +14,17 @@
 #include "base/clock.h"
 #include "base/clock_watch.h"
 #include "base/files/private_folder.h"
+#include "base/io/host_access.h"
 #include "base/io/main_loop.h"
 #include "base/io/run_in_terminal.h"
 #include "base/io/signal_watch.h"
 #include "base/io/timer.h"
+#include "base/io/tty_prompt.h"
 #include "base/log.h"
 #include "config/settings.h"
 #include "console/display/theme_choice.h"
 #include "engine/fleet.h"
+#include "ui/keymap.h"
 #include "ui/term.h"
 
 #define FRAME_MS      16
@@ -44,6 +48,7 @@ struct display {
 	char clock_words[CLOCK_WATCH_SIZE];
 	int status;
 	bool slow_link;
+	enum barrier barrier; /* that the user was last told of */
 	struct lent *lent; /* another holter has the terminal; NULL: it is ours */
 	void (*back)(void *user, int status, const char *words);
 	void *back_user;
@@ -183,6 +188,14 @@ static void draw_at_once(struct display *display)
 void display_refresh(struct display *display)
 {
 	fleet_refresh(display->fleet);
+}
+
+void display_log_in(struct display *display)
+{
+	display->barrier = BARRIER_NONE;
+	tty_prompt_set_window(TTY_PROMPT_WINDOW_MS);
+	host_access_retry();
+	display_refresh(display);
 }
 
 bool display_go(struct display *display, enum past_way way, int64_t ms, struct error *err)
@@ -363,6 +376,7 @@ bool display_lend(struct display *display, const char *const *argv,
 {
 	display->back = back;
 	display->back_user = user;
+	tty_prompt_set_window(0);
 	term_suspend(display->term);
 	display->lent = run_in_terminal_begin(display->loop, argv, lent_ended, display, err);
 	if (display->lent == NULL) {
@@ -425,6 +439,44 @@ static void look_at_lists(struct display *display)
 	}
 }
 
+static void display_suspend_for_prompt(void *user)
+{
+	const struct display *display = user;
+	term_suspend(display->term);
+}
+
+static void display_resume_after_prompt(void *user)
+{
+	struct display *display = user;
+	display->clock.begun = false; /* the monotonic clock has stood still */
+	term_resume(display->term);
+	resized(display);
+}
+
+static void display_set_up_prompts(struct display *display)
+{
+	tty_prompt_set_screen((struct tty_prompt_screen){ display_suspend_for_prompt,
+							  display_resume_after_prompt, display });
+	/* A wall may have nobody at its keyboard. */
+	const bool is_attended = !display->owner->read_only;
+	tty_prompt_set_window(is_attended ? TTY_PROMPT_WINDOW_MS : 0);
+	if (is_attended)
+		host_access_hold_denials();
+}
+
+static void display_offer_login(struct display *display)
+{
+	char text[128];
+	char key[KEY_NAME_SIZE];
+	const enum barrier barrier = host_access_find_login_barrier();
+	if (barrier != display->barrier && barrier != BARRIER_NONE) {
+		snprintf(text, sizeof(text), "%s; press %s to log in", barrier_cause(barrier),
+			 binding_key_label(BINDING_REFRESH, key));
+		say(display, text);
+	}
+	display->barrier = barrier;
+}
+
 static void clock_tick(void *data)
 {
 	struct display *display = data;
@@ -434,6 +486,7 @@ static void clock_tick(void *data)
 	look_at_clock(display);
 	fleet_tick(display->fleet);
 	look_at_lists(display);
+	display_offer_login(display);
 	if (!display->slow_link || now % WORLD_SLOW_STEP_MS < CLOCK_MS)
 		display_redraw(display);
 }
@@ -548,6 +601,7 @@ static void show(struct display *display, struct main_loop *loop)
 {
 	const struct simulation *simulation = display->simulation;
 	watch(display);
+	display_set_up_prompts(display);
 	/* A SIGWINCH between opening the terminal and watch() was lost. */
 	resized(display);
 	clock_tick(display);
@@ -556,6 +610,7 @@ static void show(struct display *display, struct main_loop *loop)
 	if (simulation == NULL)
 		discovery_due(display);
 	main_loop_run(loop);
+	tty_prompt_set_screen((struct tty_prompt_screen){ 0 });
 	run_in_terminal_cancel(display->lent);
 	log_info("the display exited with status %d", display->status);
 	if (display->owner->close != NULL)

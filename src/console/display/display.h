@@ -62,6 +62,9 @@ bool display_toggle_mouse(struct display *display, bool *taken);
 /* Reads all sources now. */
 void display_refresh(struct display *display);
 
+/* The same at the user's request: it also retries denied logins, and may prompt. */
+void display_log_in(struct display *display);
+
 /* Shows another moment of the past that is shown. False with `err` where there is none. */
 bool display_go(struct display *display, enum past_way way, int64_t ms, struct error *err);
 

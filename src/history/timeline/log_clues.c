@@ -455,6 +455,7 @@ static const struct row {
 	{ CLUE_AGENT, "pacemaker-fenced", " [ ", NULL, log_clues_check_agent },
 	{ CLUE_AGENT, "fence_*", "", NULL, log_clues_check_agent },
 	{ CLUE_COMMAND, "sudo", "{}: {}COMMAND={}", NULL, log_clues_check_sudo },
+	{ CLUE_COMMAND, "holter", "{} : USER={} ; COMMAND={}", NULL, log_clues_check_sudo },
 	{ CLUE_COMMAND, "doas", "{} ran command {} as ", NULL, log_clues_check_doas },
 	{ CLUE_COMMAND, "ansible-*", "Invoked with {}_raw_params={}", NULL,
 	  log_clues_check_ansible },

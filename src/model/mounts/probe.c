@@ -10,6 +10,7 @@
 #include "base/error.h"
 #include "base/map.h"
 #include "base/num.h"
+#include "base/sudo_words.h"
 #include "base/text.h"
 #include "base/vec.h"
 
@@ -21,7 +22,7 @@
 static const char one_script[] =
 	"p=$(readlink -m -- \"$2\"); printf \"path %s %s\\n\" \"$1\" \"$p\"; "
 	"o=$(" STAT " \"$p\" 2>&1); "
-	"case $3$o in sudo*\"Permission denied\") o=$(sudo -n " STAT " \"$p\" 2>&1) || "
+	"case $3$o in sudo*\"Permission denied\") o=$(" SUDO_ANY " " STAT " \"$p\" 2>&1) || "
 	"case $o in \"stat: \"*) ;; *) o=\"Permission denied\";; esac;; esac; "
 	"printf \"size %s %s\\n\" \"$1\" \"$o\"";
 

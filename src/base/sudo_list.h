@@ -8,5 +8,8 @@
 
 #include <stdbool.h>
 
-/* False if each rule that could match the program needs a password. Overwrites `list`. */
-bool sudo_list_may_waive_password(char *list, const char *program);
+/* False if each rule that could match the program needs a password. */
+bool sudo_list_may_waive_password(const char *list, const char *program);
+
+/* Whether a rule has the command ALL, with or without a password. */
+bool sudo_list_grants_all(const char *list);

@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "helpers/sudo_list.h"
+#include "base/sudo_list.h"
 
 #include <fnmatch.h>
+#include <stdlib.h>
 #include <string.h>
+
+#include "base/mem.h"
 
 /* sudo follows links, so only the file name counts. ALL, an alias, a digest, a regular expression
  * and a directory could be any program. */
@@ -39,14 +42,19 @@ static bool sudo_list_search_rule(char *rule, const char *program)
 	return false;
 }
 
-bool sudo_list_may_waive_password(char *list, const char *program)
+bool sudo_list_may_waive_password(const char *list, const char *program)
 {
-	if (strstr(list, "!authenticate") != NULL)
-		return true;
-	for (char *line; (line = strsep(&list, "\n")) != NULL;) {
-		char *rule = strstr(line, "NOPASSWD:");
-		if (rule != NULL && sudo_list_search_rule(rule, program))
-			return true;
+	char *copy = xstrdup(list);
+	bool is_waived = strstr(list, "!authenticate") != NULL;
+	for (char *rest = copy; rest != NULL && !is_waived;) {
+		char *rule = strstr(strsep(&rest, "\n"), "NOPASSWD:");
+		is_waived = rule != NULL && sudo_list_search_rule(rule, program);
 	}
-	return false;
+	free(copy);
+	return is_waived;
+}
+
+bool sudo_list_grants_all(const char *list)
+{
+	return fnmatch("*[):] ALL[,\n]*", list, 0) == 0;
 }

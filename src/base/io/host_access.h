@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* How far the login gets on each host. A denial must not be repeated, or fail2ban and faillock lock
+ * the user out. So this belongs to the process, whose command may run several loops in turn, and a
+ * holter that it starts inherits the denials and the connections. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/barrier.h"
+
+struct password;
+
+/* A host counts as dead for this long after a timeout. */
+#define HOST_ACCESS_DEAD_MS 30000
+
+/* Times are monotonic. */
+struct host_access {
+	struct host_access *next;
+	char *host; /* NULL: this machine */
+
+	struct ssh_access {
+		char failure[256]; /* why requests fail at once, or "" */
+		enum barrier barrier; /* BARRIER_NONE: the host is dead */
+		int64_t retry_ms;
+		bool has_worked; /* since the last denial */
+		bool has_changed_key;
+		char *control; /* the socket of a master that took the user's input, or NULL */
+	} ssh;
+
+	struct sudo_access {
+		bool is_probed;
+		char *rules; /* the output of `sudo -l`, or NULL if that has failed */
+		bool was_refused; /* the listing or a shell, for lack of a password */
+		bool is_closed; /* nothing works without a password */
+		bool has_working_rule; /* although the listing was refused */
+		int64_t retry_ms; /* after a refusal */
+		struct password *password; /* or NULL */
+		bool has_accepted; /* that password */
+		bool needs_own_password; /* it has rejected that of its peers */
+		enum barrier barrier; /* what no other password would remove */
+		int64_t changed_ms; /* the last time that more may have become possible */
+	} sudo;
+};
+
+/* Never NULL, and valid as long as the process. Denials that have run out are gone. */
+struct host_access *host_access_of(const char *host);
+
+enum barrier host_access_barrier(const char *host);
+
+/* Any barrier that the user's input could remove, or BARRIER_NONE. */
+enum barrier host_access_find_login_barrier(void);
+
+void host_access_note_login(struct host_access *access);
+void host_access_note_timeout(struct host_access *access, const char *reason);
+void host_access_note_denial(struct host_access *access, enum barrier barrier, const char *reason);
+void host_access_clear_failure(struct host_access *access);
+
+/* Copies the path, which may be NULL. */
+void host_access_set_control(struct host_access *access, const char *control);
+
+/* `sudo -n` has failed for lack of a password. */
+void host_access_note_refusal(struct host_access *access, bool is_closed);
+
+void host_access_set_password(struct host_access *access, struct password *password);
+void host_access_note_acceptance(struct host_access *access, struct password *password);
+void host_access_note_rejection(struct host_access *access, struct password *password);
+
+/* From now on, denials last until host_access_retry(). */
+void host_access_hold_denials(void);
+
+/* Allows one more attempt wherever there was a denial. */
+void host_access_retry(void);
+
+/* Takes over what a parent holter has left in the environment. */
+void host_access_inherit(void);

@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/io/password.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "base/clock.h"
+#include "base/io/list.h"
+#include "base/io/tty_prompt.h"
+#include "base/mem.h"
+#include "base/same.h"
+
+/* sudo reads no further, and would take the rest as a second attempt. */
+#define TEXT_SIZE 256
+
+#define PROOF_MS 10000
+
+static struct password *passwords;
+
+static char *password_allocate_text(void)
+{
+	char *text =
+		mmap(NULL, TEXT_SIZE, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+	if (text == MAP_FAILED || madvise(text, TEXT_SIZE, MADV_DONTDUMP) == -1 ||
+	    madvise(text, TEXT_SIZE, MADV_DONTFORK) == -1)
+		die("cannot protect a password: %s", strerror(errno));
+	mlock(text, TEXT_SIZE); /* RLIMIT_MEMLOCK may forbid it */
+	return text;
+}
+
+/* The length of a whole line, or 0. */
+static size_t password_read(struct io *io, const char *login, char *text)
+{
+	tty_prompt_begin(false);
+	tty_prompt_print("[holter] sudo password for %s (Enter skips): ", login);
+	const ssize_t len = tty_prompt_read(io, text, TEXT_SIZE);
+	tty_prompt_print("\n");
+	tty_prompt_end();
+	return len > 1 && text[len - 1] == '\n' ? (size_t)len : 0;
+}
+
+struct password *password_ask(struct io *io, const char *login, const char *realm)
+{
+	struct password *password = xcalloc(1, sizeof(*password));
+	password->next = passwords;
+	passwords = password;
+	password->realm = realm == NULL ? NULL : xstrdup(realm);
+	password->text = password_allocate_text();
+	password->len = password_read(io, login, password->text);
+	if (password->len == 0)
+		password_discard(password, PASSWORD_SKIPPED);
+	return password;
+}
+
+struct password *password_find(const char *realm)
+{
+	struct password *password = passwords;
+	while (password != NULL && !same_text(password->realm, realm))
+		password = password->next;
+	return password;
+}
+
+bool password_is_usable(const struct password *password)
+{
+	return password != NULL && password->text != NULL;
+}
+
+bool password_needs_trial(const struct password *password)
+{
+	return password_is_usable(password) && (password->state == PASSWORD_UNPROVEN ||
+						clock_mono_ms() - password->accepted_ms > PROOF_MS);
+}
+
+bool password_send(const struct password *password, struct io_job *stream)
+{
+	return password_is_usable(password) && stream_write(stream, password->text, password->len);
+}
+
+void password_discard(struct password *password, enum password_state why)
+{
+	if (!password_is_usable(password))
+		return;
+	explicit_bzero(password->text, TEXT_SIZE);
+	munmap(password->text, TEXT_SIZE);
+	password->text = NULL;
+	password->state = why;
+}
+
+void password_forget_discarded(void)
+{
+	for (struct password *each = passwords; each != NULL; each = each->next) {
+		if (password_is_usable(each))
+			continue;
+		free(each->realm);
+		each->realm = NULL;
+	}
+}
+
+void password_stop_sharing(void)
+{
+	for (struct password *each = passwords; each != NULL; each = each->next) {
+		free(each->realm);
+		each->realm = NULL;
+	}
+}

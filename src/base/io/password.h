@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A password for sudo. Its text exists once, in a page that is left out of swap, core dumps and
+ * children. The kernel copies it there from the terminal, and from there to a stream. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct io;
+struct io_job;
+
+enum password_state {
+	PASSWORD_UNPROVEN = 0,
+	PASSWORD_ACCEPTED,
+
+	/* These have no text. */
+	PASSWORD_REJECTED,
+	PASSWORD_SKIPPED, /* the user gave none, or its first host never replied */
+};
+
+/* Lives as long as the process. */
+struct password {
+	struct password *next;
+	char *realm; /* the cluster and user that share it; NULL: no further host gets it */
+	enum password_state state;
+	int64_t accepted_ms; /* monotonic: the last time */
+	char *text; /* with its newline */
+	size_t len;
+};
+
+/* Prompts for the password of a login. `realm` is copied, and may be NULL. */
+struct password *password_ask(struct io *io, const char *login, const char *realm);
+
+/* NULL if the user has not been asked. */
+struct password *password_find(const char *realm);
+
+/* False for NULL. */
+bool password_is_usable(const struct password *password);
+
+/* Whether only one host at a time may try it, because it could be mistyped or have changed. */
+bool password_needs_trial(const struct password *password);
+
+/* Writes it to a stream's standard input. */
+bool password_send(const struct password *password, struct io_job *stream);
+
+/* Erases the text. */
+void password_discard(struct password *password, enum password_state why);
+
+/* Lets the user be asked again for those that were rejected or skipped. */
+void password_forget_discarded(void);
+
+/* From now on, only the hosts that have a password get it. */
+void password_stop_sharing(void);

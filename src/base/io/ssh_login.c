@@ -1,0 +1,202 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/io/ssh_login.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/files/private_folder.h"
+#include "base/io/child.h"
+#include "base/io/tty_prompt.h"
+#include "base/io/wait.h"
+#include "base/mem.h"
+#include "base/program.h"
+#include "base/ssh_error.h"
+#include "base/text.h"
+
+#define ASKPASS_VARIABLE "HOLTER_ASKPASS"
+
+/* Of what a login shell prints. */
+#define GREETING_MAX 65536
+
+struct master {
+	struct master *next;
+	char *host;
+	char *control;
+	pid_t pid; /* also its process group; 0: it is not running */
+	int input; /* it exits when this is closed, however holter ends */
+};
+
+static struct master *masters;
+static struct folder *sockets;
+
+const char *const *ssh_login_environment(enum ssh_way way, struct arena *arena)
+{
+	/* A script may supply a jump host's password in this way. */
+	if (program_self() == NULL ||
+	    (!tty_prompt_is_enabled() && getenv("SSH_ASKPASS_REQUIRE") != NULL))
+		return NULL;
+	const char *const variables[] = {
+		arena_printf(arena, "SSH_ASKPASS=%s", program_self()),
+		"SSH_ASKPASS_REQUIRE=force",
+		(ASKPASS_VARIABLE "=1"),
+		/* Before OpenSSH 8.4, only a display turns askpass on. */
+		way == SSH_WAY_OLD && getenv("DISPLAY") == NULL ? "DISPLAY=none" : NULL,
+		NULL,
+	};
+	return arena_copy(arena, variables, ARRAY_SIZE(variables), sizeof(*variables));
+}
+
+void ssh_login_exit_if_askpass(const char *question)
+{
+	if (getenv(ASKPASS_VARIABLE) == NULL || question == NULL)
+		return;
+	/* A mere notice, such as to touch a security key. */
+	if (getenv("SSH_ASKPASS_PROMPT") != NULL)
+		exit(EXIT_FAILURE);
+	fputs(SSH_ERROR_NEEDS_INPUT "\n", stderr);
+	/* ssh does without these, but would answer any other question with an empty password. */
+	if (!text_has_prefix(question, "Enter passphrase") && strstr(question, "(yes/no") == NULL &&
+	    getppid() > 1)
+		kill(getppid(), SIGTERM);
+	exit(EXIT_FAILURE);
+}
+
+/* Returns the status of waitpid(). */
+static int ssh_login_stop(struct master *master)
+{
+	int status = 0;
+	close_fd(&master->input);
+	if (master->pid != 0) {
+		kill(-master->pid, SIGKILL);
+		TEMP_FAILURE_RETRY(waitpid(master->pid, &status, 0));
+	}
+	master->pid = 0;
+	return status;
+}
+
+static void ssh_login_stop_all(void)
+{
+	for (struct master *each = masters; each != NULL; each = each->next)
+		ssh_login_stop(each);
+	folder_free(sockets);
+}
+
+static struct master *ssh_login_get_master(const char *host)
+{
+	for (struct master *each = masters; each != NULL; each = each->next) {
+		if (strcmp(each->host, host) == 0)
+			return each;
+	}
+	if (masters == NULL)
+		atexit(ssh_login_stop_all);
+	struct master *master = xcalloc(1, sizeof(*master));
+	*master = (struct master){ .next = masters, .host = xstrdup(host), .input = -1 };
+	masters = master;
+	return master;
+}
+
+/* Shows and keeps what ssh has printed, such as the instructions for a one-time code. */
+static void ssh_login_relay_errors(struct pollfd *errors, struct outcome *end)
+{
+	char piece[OUTCOME_STDERR_SIZE / 2];
+	const ssize_t len = read_some(errors->fd, piece, sizeof(piece) - 1);
+	if (len <= 0) {
+		errors->fd = -1;
+		return;
+	}
+	for (ssize_t i = 0; i < len; i++) {
+		if ((unsigned char)piece[i] < ' ' && strchr("\t\r\n", piece[i]) == NULL)
+			piece[i] = '?';
+	}
+	piece[len] = '\0';
+	tty_prompt_print("%s", piece);
+	/* The reason comes last, after a banner of any length. */
+	size_t used = strlen(end->stderr_text);
+	if (used + (size_t)len >= sizeof(end->stderr_text))
+		used = 0;
+	memcpy(end->stderr_text + used, piece, (size_t)len + 1);
+}
+
+/* Whether the host has printed the mark and the empty frame. */
+static bool ssh_login_await(struct io *io, int output, int errors, struct outcome *end)
+{
+	struct pollfd fds[] = { { .fd = output, .events = POLLIN },
+				{ .fd = errors, .events = POLLIN } };
+	struct bytes greeting = { 0 };
+	bool is_up = false;
+	while (!is_up && greeting.len < GREETING_MAX && tty_prompt_wait(io, fds, ARRAY_SIZE(fds))) {
+		if (fds[1].revents != 0) {
+			ssh_login_relay_errors(&fds[1], end);
+			continue;
+		}
+		const ssize_t len = read_some(output, io->chunk, IO_CHUNK);
+		if (len <= 0)
+			break;
+		bytes_append(&greeting, io->chunk, (size_t)len);
+		const char *mark = memmem(greeting.data, greeting.len, ssh_mark, strlen(ssh_mark));
+		is_up = mark != NULL && strstr(mark, "\n0\n") != NULL;
+	}
+	bytes_done(&greeting);
+	return is_up;
+}
+
+static bool ssh_login_run(struct io *io, struct master *master, const char *const *argv,
+			  struct outcome *end)
+{
+	int input[2] = { -1, -1 };
+	int output[2] = { -1, -1 };
+	int errors[2] = { -1, -1 };
+	struct error err;
+	end->unstarted = pipe2(input, O_CLOEXEC) == -1 || pipe2(output, O_CLOEXEC) == -1 ||
+			 pipe2(errors, O_CLOEXEC) == -1 ||
+			 !spawn_start(&(struct spawn){ .argv = argv,
+						       .in = input[0],
+						       .out = output[1],
+						       .err = errors[1] },
+				      &master->pid, &err);
+	master->input = input[1];
+	close_fd(&input[0]);
+	close_fd(&output[1]);
+	close_fd(&errors[1]);
+	if (!end->unstarted)
+		tty_prompt_hand_over(master->pid);
+	const bool is_up = !end->unstarted && ssh_login_await(io, output[0], errors[0], end);
+	close_fd(&output[0]);
+	close_fd(&errors[0]);
+	return is_up;
+}
+
+const char *ssh_login_ask(struct io *io, enum ssh_way way, const char *host, struct outcome *end)
+{
+	static unsigned count;
+	struct error err;
+	struct master *master = ssh_login_get_master(host);
+	*end = (struct outcome){ .exit_status = -1 };
+	ssh_login_stop(master);
+	if (!private_folder_renew(&sockets, &err))
+		return NULL;
+	struct arena *arena = arena_new();
+	free(master->control);
+	master->control = folder_file(sockets, arena_printf(arena, "%u", ++count));
+
+	tty_prompt_begin(true);
+	tty_prompt_print("[holter] logging in to %s\n", host);
+	const bool is_up = ssh_login_run(
+		io, master, ssh_master_argv(way, SSH_ASKS_USER, host, master->control, arena), end);
+	const int status = is_up ? 0 : ssh_login_stop(master);
+	if (WIFSIGNALED(status) && WTERMSIG(status) == SIGINT)
+		tty_prompt_interrupt();
+	tty_prompt_end();
+	arena_free(arena);
+	return is_up ? master->control : NULL;
+}

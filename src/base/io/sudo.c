@@ -1,0 +1,274 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Holds each request that may use sudo until it is known what sudo needs on its host. One listing
+ * of the rules finds that out for all of them. If it is a password, the user is asked once for each
+ * cluster and user name, and one host tries it before the others. */
+
+#include "base/io/list.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/host.h"
+#include "base/io/gate.h"
+#include "base/io/host_access.h"
+#include "base/io/io_job.h"
+#include "base/io/password.h"
+#include "base/io/tty_prompt.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/sudo_list.h"
+#include "base/sudo_words.h"
+#include "base/text.h"
+
+/* A sudo that hangs must not hold up what may work without it for longer. */
+#define PROBE_TIMEOUT_MS 10000
+
+#define RULES_MAX ((size_t)4 << 20)
+
+/* How often a job looks whether another host's login is over. */
+#define LOOK_MS 20
+
+struct sudo_probe {
+	struct sudo_probe *next;
+	struct io *io;
+	struct request request;
+	struct bytes rules;
+};
+
+static bool sudo_wants_root(const struct request *request)
+{
+	return request->reader != NULL || request->as_root != NULL || request_calls_sudo(request);
+}
+
+static bool sudo_is_involved(const struct io_job *job)
+{
+	const struct request *request = job->request;
+	const bool is_root =
+		request->host == NULL ? geteuid() == 0 : text_has_prefix(request->host, "root@");
+	return job->io->helper_directories != NULL && !is_root &&
+	       (request->may_sudo || sudo_wants_root(request));
+}
+
+/* The probe. */
+
+static void sudo_resume(void *user);
+
+static struct sudo_probe **sudo_find_probe(struct io *io, const char *host)
+{
+	struct sudo_probe **at = &io->sudo_probes;
+	while (*at != NULL && !same_or_none((*at)->request.host, host))
+		at = &(*at)->next;
+	return at;
+}
+
+static void sudo_remove_probe(struct sudo_probe **at)
+{
+	struct sudo_probe *probe = *at;
+	*at = probe->next;
+	bytes_done(&probe->rules);
+	free(probe);
+}
+
+static void sudo_on_probe(void *user, const struct outcome *end)
+{
+	const struct sudo_probe *probe = user;
+	struct io *io = probe->io;
+	struct host_access *access = host_access_of(probe->request.host);
+	access->sudo.is_probed = end->was_sent && end->transport != TRANSPORT_FAILED;
+	if (end->exit_status == 0 && access->sudo.rules == NULL)
+		access->sudo.rules = xstrdup(text_or(probe->rules.data, ""));
+	if (sudo_words_ask_password(end->stderr_text))
+		host_access_note_refusal(access, !io->expects_sudo);
+	sudo_remove_probe(sudo_find_probe(io, access->host));
+
+	for (struct io_job *job = io->jobs; job != NULL; job = job->next) {
+		if (job->kind != &sudo_kind || job->state == NULL ||
+		    job->request->inherits_access ||
+		    !same_or_none(job->request->host, access->host))
+			continue;
+		timer_stop(job->state);
+		if (end->transport == TRANSPORT_FAILED)
+			io_job_fail_like(job, end);
+		else
+			timer_start(io, job->state, 0, sudo_resume, job);
+	}
+}
+
+static void sudo_start_probe(struct io *io, const struct host_access *access)
+{
+	/* sudo mails a refused command to root, but not a refused listing. */
+	static const char *const argv[] = { "sh", "-c", "[ \"$(id -u)\" = 0 ] || exec sudo -n -l",
+					    "holter-rules", NULL };
+	static const struct io_callbacks callbacks = { .done = sudo_on_probe };
+	struct sudo_probe **at = sudo_find_probe(io, access->host);
+	if (*at != NULL)
+		return;
+	struct sudo_probe *probe = *at = xcalloc(1, sizeof(*probe));
+	probe->io = io;
+	probe->request = (struct request){ .argv = argv,
+					   .host = access->host,
+					   .timeout_ms = PROBE_TIMEOUT_MS,
+					   .max_bytes = RULES_MAX,
+					   .answer = &probe->rules };
+	io_job_begin(io, access->host == NULL ? &command_kind : &remote_kind, &probe->request,
+		     &callbacks, probe, NULL);
+}
+
+void sudo_free_all(struct io *io)
+{
+	while (io->sudo_probes != NULL)
+		sudo_remove_probe(&io->sudo_probes);
+}
+
+/* The password. */
+
+static bool sudo_needs_password(const struct sudo_access *sudo, enum request_effect effect)
+{
+	if (sudo->was_refused)
+		return true;
+	/* Without such a rule, the listing has worked because sudo is not asking this user at all. */
+	if (sudo->rules == NULL || strstr(sudo->rules, "NOPASSWD:") == NULL ||
+	    !sudo_list_grants_all(sudo->rules) || sudo_list_may_waive_password(sudo->rules, "sh"))
+		return false;
+	if (effect == EFFECT_ACT)
+		return !sudo_list_may_waive_password(sudo->rules, "holter-root-act");
+	return !sudo_list_may_waive_password(sudo->rules, "holter-root-read") &&
+	       !sudo_list_may_waive_password(sudo->rules, "holter-root-status");
+}
+
+static const char *sudo_realm(const struct request *request, char *out, size_t size)
+{
+	const int user_len = (int)(host_name(request->host) - request->host);
+	snprintf(out, size, "%.*s %s", user_len, request->host, request->gate->cluster);
+	return out;
+}
+
+/* False if the job has to wait. A prompt must come from the loop, not from within io_start(). */
+static bool sudo_provide_password(struct io_job *job, struct host_access *access, bool is_from_loop)
+{
+	char buffer[1024];
+	const struct request *request = job->request;
+	struct sudo_access *sudo = &access->sudo;
+	if (request->host == NULL || request->gate == NULL || !sudo_wants_root(request) ||
+	    sudo->password != NULL || sudo->barrier != BARRIER_NONE || !tty_prompt_is_enabled() ||
+	    !sudo_needs_password(sudo, request->effect))
+		return true;
+	if (!job->io->sends_reader || access->ssh.has_changed_key) {
+		sudo->barrier =
+			job->io->sends_reader ? BARRIER_SUDO_HOST_KEY : BARRIER_SUDO_NO_READER;
+		return true;
+	}
+	const char *realm =
+		sudo->needs_own_password ? NULL : sudo_realm(request, buffer, sizeof(buffer));
+	struct password *password = realm == NULL ? NULL : password_find(realm);
+	if (password == NULL && tty_prompt_is_possible(request->effect == EFFECT_ACT)) {
+		if (!is_from_loop)
+			return false;
+		password = password_ask(job->io, request->host, realm);
+	}
+	host_access_set_password(access, password);
+	return true;
+}
+
+/* Jobs. */
+
+/* With "sudo = yes", a rule may work although the listing needs a password (listpw). */
+static void sudo_note_end(const struct io_job *job)
+{
+	struct host_access *access = host_access_of(job->request->host);
+	if (job->outcome.exit_status == 0)
+		access->sudo.has_working_rule = true;
+	else if (!access->sudo.has_working_rule &&
+		 sudo_words_ask_password(job->outcome.stderr_text))
+		host_access_note_refusal(access, true);
+}
+
+/* Keeps the job's script and the node's helpers from calling sudo in vain. */
+static void sudo_turn_off(struct io_job *job, const struct sudo_access *sudo)
+{
+	static const char *const variables[] = { SUDO_ANY_VARIABLE "=no", SUDO_FULL_VARIABLE "=no",
+						 NULL };
+	if (job->request->env != NULL)
+		return;
+	job->passed = *job->request;
+	job->passed.env = sudo->is_closed ? variables : variables + 1;
+	job->request = &job->passed;
+	if (sudo->rules == NULL && !sudo->is_closed && request_calls_sudo(job->request))
+		job->note_end = sudo_note_end;
+}
+
+static bool sudo_is_ready(struct io_job *job, bool is_from_loop)
+{
+	struct io *io = job->io;
+	if (job->request->inherits_access && io->allows_ssh)
+		return is_from_loop && io->sudo_probes == NULL && !ssh_has_first_login_pending(io);
+	if (!sudo_is_involved(job))
+		return true;
+	struct host_access *access = host_access_of(job->request->host);
+	if (!access->sudo.is_probed) {
+		sudo_start_probe(io, access);
+		return false;
+	}
+	if (!sudo_provide_password(job, access, is_from_loop) || session_awaits_trial(io, access))
+		return false;
+	if (access->sudo.was_refused)
+		sudo_turn_off(job, &access->sudo);
+	return true;
+}
+
+static void sudo_stop(struct io_job *job)
+{
+	if (job->state != NULL)
+		timer_stop(job->state);
+	free(job->state);
+	job->state = NULL;
+}
+
+/* The state of a job that waits is its timer. */
+static void sudo_decide(struct io_job *job, bool is_from_loop)
+{
+	if (sudo_is_ready(job, is_from_loop)) {
+		sudo_stop(job);
+		job->doing = NULL;
+		job->kind = &session_kind;
+		job->kind->start(job);
+		return;
+	}
+	const char *host = job->request->host;
+	if (job->state == NULL)
+		job->state = xcalloc(1, sizeof(struct timer));
+	job->doing = host == NULL || ssh_connection(job->io, host) != 0 ? "waiting for sudo"
+									: "connecting over ssh";
+	timer_start(job->io, job->state, LOOK_MS, sudo_resume, job);
+}
+
+static void sudo_resume(void *user)
+{
+	struct io_job *job = user;
+	const char *host = job->request->host;
+	if (job->passed_connection != 0 && job->passed_connection != ssh_connection(job->io, host))
+		io_job_fail(job, TRANSPORT_FAILED, "ssh %s: connection closed", host);
+	else
+		sudo_decide(job, true);
+}
+
+static void sudo_start(struct io_job *job)
+{
+	sudo_decide(job, false);
+}
+
+static bool sudo_check(const struct request *request, struct error *err)
+{
+	return session_kind.check(request, err);
+}
+
+const struct job_kind sudo_kind = {
+	.name = "sudo",
+	.check = sudo_check,
+	.start = sudo_start,
+	.stop = sudo_stop,
+};
