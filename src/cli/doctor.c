@@ -14,7 +14,10 @@
 #include "actions/socket_locks.h"
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/io/host_access.h"
 #include "base/io/io.h"
+#include "base/io/password.h"
+#include "base/io/tty_prompt.h"
 #include "base/program.h"
 #include "base/text.h"
 #include "cli/doctor/by_host.h"
@@ -84,6 +87,10 @@ static void doctor_on_access(void *user, const struct outcome *outcome)
 		query->host->access = access;
 	else
 		query->host->error = arena_strdup(query->arena, err.text);
+	/* The script has no password. */
+	if (io_reader_state(read_once_io(query->doctor->reading), query->host->login) ==
+	    READER_SENT)
+		access->has[ACCESS_SUDOER] = true;
 }
 
 static void doctor_ask(const struct doctor *doctor, struct doctor_host *host,
@@ -220,8 +227,8 @@ static void doctor_try_lock(const struct doctor *doctor, struct doctor_host *hos
 	}
 	if (directory == NULL || host->lock.is_lease || host->is_read_only)
 		return;
-	const struct request request = { .argv = socket_locks_command(directory, doctor->arena),
-					 .payload = "" };
+	const char *const *argv = socket_locks_command(directory, doctor->arena);
+	const struct request request = { .argv = argv, .as_root = argv, .payload = "" };
 	doctor_ask(doctor, host, NULL, request, doctor_on_lock);
 }
 
@@ -290,6 +297,7 @@ static int doctor_examine(const struct doctor *doctor, const struct settings *sp
 	for (size_t i = 0; i < count; i++) {
 		doctor_note_reader(doctor, &hosts[i]);
 		hosts[i].cluster = read_once_world(doctor->reading).clusters[i].cluster;
+		hosts[i].barrier = host_access_barrier(hosts[i].login);
 		hosts[i].has_database_login = settings_bool(split, OPT_DATABASE_LOGIN);
 		checks_run(&hosts[i], doctor->arena);
 		if (!doctor_reads_all(&hosts[i]))
@@ -300,6 +308,15 @@ static int doctor_examine(const struct doctor *doctor, const struct settings *sp
 	else
 		results_print(hosts, count, stdout);
 	return status;
+}
+
+/* A host that is examined alone defines its own cluster. Only a joint reading shows which hosts may
+ * share a sudo password. */
+static void doctor_log_in(const struct settings *settings, const struct read_once_options *options)
+{
+	struct error err;
+	read_once_free(read_once_run(settings, options, &err));
+	password_stop_sharing();
 }
 
 int doctor_run(const struct settings *settings)
@@ -325,6 +342,8 @@ int doctor_run(const struct settings *settings)
 	state_turn_off();
 	const struct read_once_options options = { .timeout_ms = settings_ms(settings, OPT_TIMEOUT,
 									     TIMEOUT_MS) };
+	if (split.cluster_count > 1 && tty_prompt_is_possible(false))
+		doctor_log_in(settings, &options);
 	const struct doctor doctor = { read_once_run(&split, &options, &err), arena,
 				       options.timeout_ms };
 	const int status = doctor_examine(&doctor, &split, hosts);

@@ -128,6 +128,11 @@ static bool refuse_unread(const struct cluster *cluster, enum section_kind kind,
 {
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
+		if (source->section_kind == kind && source->host != NULL &&
+		    barrier_is_sudo(source->barrier) && snapshot_was_denied(&source->status))
+			return error_set(err, "%s is unavailable: %s; %s", what,
+					 barrier_cause(source->barrier),
+					 barrier_advice(source->barrier));
 		if (source->section_kind == kind && source->status.reason[0] != '\0')
 			return error_set(err, "%s is unavailable: %s", what, source->status.reason);
 	}

@@ -65,6 +65,16 @@ static void checks_fail(struct checker *c, const char *reason)
 	c->check->reason = reason;
 }
 
+/* Gives a failed check the reason that it shares with the others, if sudo is that. */
+static void checks_blame_sudo(struct checker *c)
+{
+	if (!barrier_is_sudo(c->host->barrier))
+		return;
+	c->check->is_barred = true;
+	checks_fail(c, arena_printf(c->arena, "%s; %s", barrier_cause(c->host->barrier),
+				    c->check->reason));
+}
+
 static void checks_doubt(struct checker *c, const char *reason)
 {
 	c->check->works = TRI_UNKNOWN;
@@ -159,6 +169,7 @@ static bool checks_lacks_role(struct checker *c, enum access_fact role)
 	checks_fail(c, arena_printf(c->arena, "%s does not have the sudo role %s", access->user,
 				    roles[role].name));
 	checks_need_roles(c);
+	checks_blame_sudo(c);
 	if (access->has[ACCESS_HAS_PACEMAKER])
 		c->check->warning = roles[role].warning;
 	checks_add_sudoers(c, arena_printf(c->arena, "%s ALL = (root) NOPASSWD: %s", access->user,
@@ -267,6 +278,8 @@ static void checks_haproxy(struct checker *c, const struct snapshot_source *sour
 	/* No role helps to find a socket. */
 	if (!socket->is_socket && sight_has_failed(source)) {
 		checks_fail(c, source->status.reason);
+		if (snapshot_was_denied(&source->status))
+			checks_blame_sudo(c);
 		return;
 	}
 	if (!checks_judge_poll(c, source, ACCESS_ROLE_STATUS) ||
@@ -470,9 +483,10 @@ static void checks_failed_login(struct checker *c)
 	const struct doctor_host *host = c->host;
 	checks_begin(c, ABILITY_LOGIN, NULL);
 	checks_fail(c, host->error);
-	if (strstr(host->error, "Permission denied") != NULL)
+	c->check->is_barred = barrier_is_ssh(host->barrier);
+	if (host->barrier == BARRIER_LOGIN)
 		checks_add_fix(c, FIX_HERE, arena_printf(c->arena, "ssh-copy-id %s", host->login));
-	else if (strstr(host->error, "Host key verification failed") != NULL)
+	else if (host->barrier == BARRIER_HOST_KEY)
 		checks_add_fix(c, FIX_HERE, arena_printf(c->arena, "ssh %s true", host->login));
 }
 

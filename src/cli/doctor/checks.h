@@ -70,6 +70,7 @@ struct doctor_check {
 	const char *instance; /* of HAProxy, or NULL */
 	int8_t works; /* TRI_... */
 	const char *reason; /* NULL if it works */
+	bool is_barred; /* the reason is the host's barrier */
 	const char *warning; /* what else the fix allows, or NULL */
 	enum fix_place place;
 	const char *fixes[CHECK_FIXES_MAX];
@@ -112,6 +113,7 @@ struct doctor_host {
 	const char *error; /* of that query, or NULL */
 	struct reader_trial reader; /* valid with `access` */
 	struct lock_trial lock;
+	enum barrier barrier;
 	bool lacks_session; /* sshd refused a session for that query */
 	bool is_read_only; /* by holter.conf */
 	bool has_database_login; /* likewise */

@@ -59,18 +59,44 @@ static bool results_is_same_check(const struct doctor_check *a, const struct doc
 	return is_same;
 }
 
+/* The checks that a barrier explains are printed apart. */
+static struct vec results_list_own(const struct doctor_host *host)
+{
+	struct vec own = { 0 };
+	VEC_FOREACH (const struct doctor_check, check, &host->checks) {
+		if (!check->is_barred)
+			VEC_PUSH(&own, struct doctor_check, *check);
+	}
+	return own;
+}
+
 static bool results_are_alike(const struct doctor_host *a, const struct doctor_host *b)
 {
-	const struct doctor_check *of_a = a->checks.items;
-	const struct doctor_check *of_b = b->checks.items;
+	struct vec lists[] = { results_list_own(a), results_list_own(b) };
+	const struct doctor_check *of_a = lists[0].items;
+	const struct doctor_check *of_b = lists[1].items;
 	bool is_same = a->login != NULL && b->login != NULL && a->reader.state == b->reader.state &&
 		       same_or_none(results_user(a), results_user(b)) &&
-		       a->checks.count == b->checks.count;
-	for (size_t i = 0; is_same && i < a->checks.count; i++)
+		       lists[0].count == lists[1].count;
+	for (size_t i = 0; is_same && i < lists[0].count; i++)
 		is_same =
 			results_is_same_check(&of_a[i], &of_b[i]) &&
 			same_or_none(results_instance(a, &of_a[i]), results_instance(b, &of_b[i]));
+	vec_done(&lists[0]);
+	vec_done(&lists[1]);
 	return is_same;
+}
+
+static void results_print_fix(struct sheet *sheet, const struct doctor_check *check)
+{
+	if (check->warning != NULL)
+		sheet_line(sheet, TEXT_COLUMN, "Warning: %s", check->warning);
+	if (check->fix_count > 0)
+		sheet_line(sheet, TEXT_COLUMN, "%s", places[check->place].label);
+	for (size_t i = 0; i < check->fix_count; i++) {
+		sheet_to(sheet, TEXT_COLUMN + INDENT);
+		sheet_command(sheet, check->fixes[i]);
+	}
 }
 
 static void results_print_check(struct sheet *sheet, const struct doctor_check *check,
@@ -86,20 +112,13 @@ static void results_print_check(struct sheet *sheet, const struct doctor_check *
 	sheet_line(sheet, TEXT_COLUMN, "Reason: %s", check->reason);
 	if (check->misses != NULL)
 		sheet_line(sheet, TEXT_COLUMN, "Would miss: %s", check->misses);
-	if (check->warning != NULL)
-		sheet_line(sheet, TEXT_COLUMN, "Warning: %s", check->warning);
-	if (check->fix_count > 0)
-		sheet_line(sheet, TEXT_COLUMN, "%s", places[check->place].label);
-	for (size_t i = 0; i < check->fix_count; i++) {
-		sheet_to(sheet, TEXT_COLUMN + INDENT);
-		sheet_command(sheet, check->fixes[i]);
-	}
+	results_print_fix(sheet, check);
 }
 
 static void results_print_checks(struct sheet *sheet, const struct doctor_host *host, bool acts)
 {
 	VEC_FOREACH (const struct doctor_check, check, &host->checks) {
-		if (checks_abilities[check->ability].acts == acts)
+		if (checks_abilities[check->ability].acts == acts && !check->is_barred)
 			results_print_check(sheet, check, results_instance(host, check));
 	}
 }
@@ -122,15 +141,71 @@ static void results_print_host(struct sheet *sheet, const struct doctor_host *ho
 			   "demo\".");
 }
 
+static void results_add_name(struct vec *names, const char *name)
+{
+	if (!text_is_among(names->items, names->count, name))
+		VEC_PUSH(names, const char *, name);
+}
+
+static const char *results_take_list(struct vec *list, struct arena *arena)
+{
+	const char *text =
+		saying_list(&(struct names){ list->items, list->count }, list->count, arena);
+	vec_done(list);
+	return text;
+}
+
+/* One cause and one fix for all that a barrier stops. */
+static void results_print_barrier(struct sheet *sheet, enum barrier barrier,
+				  const struct doctor_host *hosts, size_t count,
+				  struct arena *arena)
+{
+	struct vec logins = { 0 };
+	struct vec titles = { 0 };
+	const struct doctor_check *example = NULL;
+	for (const struct doctor_host *host = hosts; host < hosts + count; host++) {
+		VEC_FOREACH (const struct doctor_check, check, &host->checks) {
+			if (host->barrier != barrier || !check->is_barred)
+				continue;
+			results_add_name(&logins, text_or(host->login, "This machine"));
+			results_add_name(&titles, check->title);
+			/* Its role, HOLTER_READ, covers all reading. */
+			if (example == NULL || check->ability == ABILITY_UNITS)
+				example = check;
+		}
+	}
+	if (example == NULL)
+		return;
+	sheet_line(sheet, 0, "%s: %s", results_take_list(&logins, arena), barrier_cause(barrier));
+	sheet_label(sheet, INDENT, results_answer(TRI_FALSE), TEXT_COLUMN);
+	sheet_line(sheet, TEXT_COLUMN, "%s", results_take_list(&titles, arena));
+	if (barrier_is_ssh(barrier))
+		sheet_line(sheet, TEXT_COLUMN, "Reason: %s", example->reason);
+	sheet_line(sheet, TEXT_COLUMN, "Next: %s", barrier_advice(barrier));
+	if (barrier_needs_setup(barrier))
+		results_print_fix(sheet, example);
+	sheet_end(sheet);
+}
+
+static bool results_is_all_barred(const struct doctor_host *host)
+{
+	struct vec own = results_list_own(host);
+	const bool is_barred = own.count == 0 && host->checks.count > 0;
+	vec_done(&own);
+	return is_barred;
+}
+
 void results_print(const struct doctor_host *hosts, size_t count, FILE *out)
 {
 	struct sheet sheet = { .out = out };
 	struct arena *arena = arena_new();
 	bool *is_printed = arena_array(arena, count, sizeof(*is_printed));
 	const char **logins = arena_array(arena, count, sizeof(*logins));
-	for (size_t i = 0; i < count; i++) {
+	for (enum barrier each = BARRIER_HOST_KEY; each <= BARRIER_NOT_ROOT; each++)
+		results_print_barrier(&sheet, each, hosts, count, arena);
+	for (size_t i = 0, groups = 0; i < count; i++) {
 		struct names alike = { logins, 0 };
-		if (is_printed[i])
+		if (is_printed[i] || results_is_all_barred(&hosts[i]))
 			continue;
 		logins[alike.count++] = text_or(hosts[i].login, "This machine");
 		for (size_t k = i + 1; k < count; k++) {
@@ -139,7 +214,7 @@ void results_print(const struct doctor_host *hosts, size_t count, FILE *out)
 			logins[alike.count++] = hosts[k].login;
 			is_printed[k] = true;
 		}
-		if (i > 0)
+		if (groups++ > 0)
 			sheet_end(&sheet);
 		results_print_host(&sheet, &hosts[i], saying_list(&alike, alike.count, arena));
 	}

@@ -69,7 +69,7 @@ static bool sources_is_denied(const struct snapshot *snapshot, const struct snap
 }
 
 /* What a user needs to read a source that denied access. */
-static const char *sources_permission_advice(const struct snapshot_source *source)
+static const char *sources_rights_advice(const struct snapshot_source *source)
 {
 	if (source->status.failure == FAILURE_SUDO_TTY)
 		return "sudoers has requiretty; exempt this user with '!requiretty'";
@@ -86,6 +86,36 @@ static const char *sources_permission_advice(const struct snapshot_source *sourc
 	       "haclient with holter-node's sudo rules";
 }
 
+static const char *sources_permission_advice(struct rule_context *ctx,
+					     const struct snapshot_source *source)
+{
+	if (source->host == NULL && !snapshot_is_sudo_default(source->status.failure))
+		return rules_words(ctx, sources_rights_advice(source), ", or run \"sudo holter\"");
+	if (barrier_is_sudo(source->barrier))
+		return rules_words(ctx, barrier_cause(source->barrier), "; ",
+				   barrier_advice(source->barrier));
+	return sources_rights_advice(source);
+}
+
+/* Its daemon may just as well be stopped, so this changes no severity. */
+static bool sources_may_lack_sudo(const struct snapshot_source *source)
+{
+	return barrier_is_sudo(source->barrier) && source->section == NULL &&
+	       source->status.failure == FAILURE_MAYBE_DENIED;
+}
+
+/* What keeps holter from each source of a cluster in which all have failed, or BARRIER_NONE. */
+static enum barrier sources_shared_barrier(const struct snapshot *snapshot,
+					   const struct snapshot_source *first)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		if (sight_has_failed(&snapshot->sources[i]) &&
+		    snapshot->sources[i].barrier != first->barrier)
+			return BARRIER_NONE;
+	}
+	return first->barrier;
+}
+
 void rule_permission_denied(struct rule_context *ctx)
 {
 	size_t failed;
@@ -97,8 +127,9 @@ void rule_permission_denied(struct rule_context *ctx)
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .state = "permission denied",
-				      .why = sources_permission_advice(first) };
+				      .why = sources_permission_advice(ctx, first) };
 	if (first->section_kind == SECTION_PACEMAKER &&
+	    (first->host == NULL || first->barrier == BARRIER_NONE) &&
 	    !snapshot_is_sudo_default(first->status.failure))
 		p->said.then = "with ACLs enabled, the user also needs an ACL role";
 	p->evidence = sources_state_evidence(ctx, first);
@@ -137,6 +168,13 @@ void rule_cluster_unreachable(struct rule_context *ctx)
 				      .why = sources_reason(first) };
 	if (failed > 1)
 		p->said.why = rules_text(ctx, "none of the %zu sources is responding", failed);
+	const enum barrier barrier = sources_shared_barrier(ctx->cluster->snapshot, first);
+	if (barrier_is_ssh(barrier)) {
+		p->said.why = barrier_cause(barrier);
+		p->said.then = barrier_advice(barrier);
+	} else if (sources_may_lack_sudo(first)) {
+		p->said.then = sources_permission_advice(ctx, first);
+	}
 	p->evidence = sources_state_evidence(ctx, first);
 }
 
@@ -283,7 +321,9 @@ void rule_source_failed(struct rule_context *ctx)
 		} else if (sources_is_denied(snapshot, source)) {
 			grade_note(p, GRADE_UNCHECKED);
 			p->said.reason = "permission denied";
-			p->said.why = sources_permission_advice(source);
+			p->said.why = sources_permission_advice(ctx, source);
+		} else if (sources_may_lack_sudo(source)) {
+			p->said.then = sources_permission_advice(ctx, source);
 		} else if (source->host != NULL && snapshot_is_silent(source) &&
 			   liveness_of(ctx->cluster, host_name(source->host)).has_fallen_silent) {
 			p->said.why = rules_words(ctx, host_name(source->host),
