@@ -1,0 +1,268 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""Logins that need the user, and logins that are denied, with real sshd, sudo and PAM. Attempts are counted in their logs."""
+
+import os
+import pathlib
+import re
+import shutil
+import socket
+import subprocess
+import tempfile
+import threading
+
+import cli_case
+import sshd_case
+from cli_case import HOLTER, LONG_TIMEOUT, wait_until
+from tmux_console import Console
+
+PASSWORD = "correct horse $taple"
+PHRASE = "a long phrase"
+ASKS = r"sudo password for .*:$"
+PAM = """auth sufficient pam_unix.so nodelay
+auth [default=die] pam_faillock.so authfail deny=999 nodelay
+account required pam_permit.so
+session required pam_permit.so
+"""
+SSH = """Host behind
+  ProxyJump oper@gate
+Host gate
+  PubkeyAuthentication no
+Host *
+  HostName localhost
+  UserKnownHostsFile /run/known_hosts
+  KexAlgorithms curve25519-sha256
+"""
+THREE = "oper@one,oper@two,oper@three"
+
+
+class Login(sshd_case.SshdCase):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        subprocess.run(["sh", "-ec", f"""useradd --no-log-init --home-dir=/ --shell=/bin/sh oper
+            printf '%s\\n' 'oper:{PASSWORD}' 'member:{PASSWORD}' | chpasswd --crypt-method=SHA256
+            cp /run/key /run/locked; ssh-keygen -qp -a 1 -N '{PHRASE}' -f /run/locked >/dev/null
+            mkdir /run/faillock /run/dev; cp -a /dev/null /dev/zero /dev/urandom /dev/tty /run/dev"""], check=True)
+        pathlib.Path("/etc/pam.d/sudo").write_text(PAM)
+
+    def boot(self, rules="oper ALL = (ALL) ALL", ssh="IdentityFile /run/key", sshd="", package=False):
+        self.need("faillock")
+        self.need("tmux")
+        pathlib.Path("/run/known_hosts").unlink(missing_ok=True)
+        subprocess.run(["faillock", "--reset"], check=True)
+        self.put("/etc/ssh/ssh_config", f"{SSH}{ssh}\n")
+        # OpenSSH 9.8 would hold one test's denials against its later logins.
+        if b"persourcepenalties" in pathlib.Path("/usr/sbin/sshd").read_bytes():
+            sshd += "PerSourcePenalties no\n"
+        super().boot(sshd, "mount --bind /run/dev /dev" + ("" if package else "; mount -t tmpfs none /usr/libexec/holter"))
+        self.set_sudoers(f"Defaults !fqdn, timestamp_timeout=0, loglinelen=0\nroot ALL = (ALL) ALL\n{rules}\n")
+
+    def arguments(self, hosts):
+        return f"--host={hosts}", "--pacemaker=off", "--corosync=off", f"--log-file={self.folder.name}/holter.log"
+
+    def terminal(self, *words, hosts="oper@one", timeout=LONG_TIMEOUT):
+        # tmux scrolls the first line away when the program ends.
+        command = ["sh", "-c", 'echo; exec "$@"', "sh", "env", "-u", "SSH_AUTH_SOCK", f"HOME={self.folder.name}",
+                   HOLTER, *words, *self.arguments(hosts), timeout]
+        console = Console(tempfile.mkdtemp(dir=self.folder.name), command, columns=200, lines=100)
+        self.addCleanup(console.close)
+        return console
+
+    def answer(self, console, question, text):
+        wait_until(lambda: re.search(question, console.written().rpartition("\n")[2]), console.written, console)
+        console.keys("-l", text + "\r")
+
+    def batch(self, *words, hosts="oper@one"):
+        return cli_case.run(*words, *self.arguments(hosts), LONG_TIMEOUT, env={"HOME": self.folder.name}).stdout
+
+    def assert_exit(self, console, status):
+        self.assertEqual(console.ended(), status, console.written())
+
+    def sudo_failures(self):
+        await_end("sudo")
+        return len(re.findall(r"V$", subprocess.check_output(["faillock", "--user", "oper"], text=True), re.MULTILINE))
+
+    def connections(self):
+        return self.log("sshd").count("Connection from")
+
+    def await_failed_polls(self, count):
+        wanted = self.log("holter").count("Permission denied") + count
+        wait_until(lambda: self.log("holter").count("Permission denied") >= wanted, lambda: self.log("holter"))
+
+    def disconnect(self):
+        for pid in subprocess.check_output(["pgrep", "--full", "^sshd(-session)?: oper@"]).split():
+            os.kill(int(pid), 15)
+
+    def listen_to_syslog(self):
+        lines = []
+        listener = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
+        listener.bind("/run/dev/log")
+        self.addCleanup(os.unlink, "/run/dev/log")
+        threading.Thread(target=lambda: [lines.append(line.decode()) for line in iter(lambda: listener.recv(9999), b"")], daemon=True).start()
+        return lines
+
+    def test_a_service_tries_a_denied_login_once(self):
+        self.boot()
+        self.start(HOLTER, "record", *self.arguments("nobody-has-this@one"), "--haproxy=ssh:nobody-has-this@one:/run/none", "--interval=200ms",
+                   f"--recordings={self.folder.name}/recordings", stdout=subprocess.DEVNULL, stdin=subprocess.DEVNULL)
+        self.await_failed_polls(8)
+        self.assertEqual(self.connections(), 1)
+
+    def test_the_console_tries_again_only_after_a_key(self):
+        self.boot(sshd="PasswordAuthentication no\nKbdInteractiveAuthentication no\n")
+        console = self.terminal("--haproxy=ssh:typo@one:/run/none", hosts="typo@one")
+        console.see("login was denied; press r")
+        self.await_failed_polls(2)
+        self.assertEqual(self.connections(), 1)
+        console.keys("r")
+        wait_until(lambda: self.connections() == 2)
+
+    def test_without_a_terminal_sudo_is_tried_once_and_named_once(self):
+        self.boot("Defaults noninteractive_auth\noper ALL = (ALL) ALL")
+        text = self.batch("doctor", hosts=THREE)
+        self.assertEqual((self.sudo_failures(), text.count("sudo needs a password")), (3, 1), text)
+        self.assertLessEqual(text.count("\n"), 23, text)
+        self.assertIn("sudo needs a password", self.batch("check"))
+        self.assertEqual(self.sudo_failures(), 4)
+
+    def test_a_denied_login_is_named_once(self):
+        self.boot(ssh="IdentityFile /run/locked")
+        self.assertEqual(self.batch("doctor", hosts=THREE).count("ssh-add"), 1)
+        self.assertIn("login was denied", self.batch("check", hosts=THREE))
+
+    def test_a_jump_host_gets_no_empty_password(self):
+        self.boot(sshd="KbdInteractiveAuthentication no\n")
+        self.assertIn("login was denied", self.batch("check", hosts="oper@behind"))
+        self.assertNotRegex(self.log("sshd"), "Failed (password|none)")
+        console = self.terminal("status", hosts="root@behind")
+        self.answer(console, "oper@localhost's password:", PASSWORD)
+        self.assert_exit(console, 0)
+
+    def test_one_password_serves_all_hosts(self):
+        self.boot()
+        console = self.terminal("doctor", hosts=THREE)
+        self.answer(console, ASKS, PASSWORD)
+        self.assert_exit(console, 0)
+        self.assertNotRegex(console.written(), "CANNOT|horse")
+        self.assertEqual((self.sudo_failures(), console.written().count("password")), (0, 1))
+
+    def test_a_wrong_password_is_one_failure_on_one_host(self):
+        self.boot()
+        console = self.terminal("status", hosts=THREE)
+        self.answer(console, ASKS, "wrong")
+        self.assert_exit(console, 3)
+        self.assertIn("sudo rejected the password", " ".join(console.written().split()))
+        self.assertEqual(self.sudo_failures(), 1)
+
+    def test_skipping_and_interrupting_cost_nothing(self):
+        self.boot()
+        for key in "Enter", "C-c":
+            console = self.terminal("status", hosts=THREE)
+            console.see(ASKS)
+            console.keys(key)
+            await_end("holter")
+        self.assertEqual(self.sudo_failures(), 0)
+
+    def test_ssh_asks_for_one_host_at_a_time_and_once_for_all_loops(self):
+        self.boot(ssh="IdentityFile /run/locked\nGlobalKnownHostsFile none")
+        console = self.terminal("review", hosts="root@one,root@two")
+        self.answer(console, "continue connecting", "yes")
+        for count in 1, 2:
+            wait_until(lambda: console.written().count("Enter passphrase") == count, console.written)
+            self.assertEqual(console.written().count("logging in to"), count)
+            self.answer(console, "Enter passphrase", PHRASE)
+        console.see("web")
+        console.ended()
+        self.assertEqual(self.log("sshd").count("Accepted publickey"), 2)
+        await_end("ssh")
+
+    def test_the_wait_is_no_timeout(self):
+        self.boot()
+        console = self.terminal("status", timeout="--timeout=15s")
+        console.see(ASKS)
+        threading.Event().wait(16)  # the slow user is the subject
+        self.answer(console, ASKS, PASSWORD)
+        self.assert_exit(console, 0)
+
+    def test_the_console_recovers_from_a_typo_and_a_lost_connection(self):
+        self.boot()
+        console = self.terminal()
+        self.answer(console, ASKS, "wrong")
+        console.see("rejected the password; press r")
+        console.keys("r")
+        self.answer(console, ASKS, PASSWORD)
+        console.see(r"\bweb\b", lost="password")
+        self.disconnect()
+        wait_until(lambda: self.log("holter").count("started the node reader") == 2, console.written)
+        console.keys("q")
+        self.assert_exit(console, 0)
+        self.assertEqual(self.sudo_failures(), 1)
+
+    def test_an_action_is_logged_under_the_operators_name(self):
+        self.boot()
+        lines = self.listen_to_syslog()
+        console = self.terminal("do", "server-maint", "web/one", "--yes=one")
+        self.answer(console, ASKS, PASSWORD)
+        self.assert_exit(console, 0)
+        self.assertRegex("\n".join(lines), r"holter\[\d+\]: oper : .*set server web/one state maint")
+
+    def test_a_role_reads_without_a_prompt_and_acts_with_one(self):
+        self.boot("member ALL = (ALL) ALL\n" + sshd_case.SUDOERS, package=True)
+        self.assert_exit(self.terminal("status", hosts="member@one"), 0)
+        console = self.terminal("do", "server-maint", "web/one", "--yes=one", hosts="member@one")
+        self.answer(console, ASKS, PASSWORD)
+        self.assert_exit(console, 0)
+
+    def test_a_policy_is_named(self):
+        self.boot("oper ALL = (ALL) /usr/bin/uptime")
+        console = self.terminal("doctor")
+        self.answer(console, ASKS, PASSWORD)
+        console.see("does not allow this user a root shell")
+        self.assertEqual(self.log("sudo").count("command not allowed"), 1)
+
+    def test_a_host_with_a_changed_key_gets_no_password(self):
+        self.boot(ssh="IdentityFile /run/key\nStrictHostKeyChecking no")
+        subprocess.run(["ssh-keygen", "-qt", "ed25519", "-N", "", "-f", f"{self.folder.name}/other"], check=True)
+        self.put("/etc/ssh/ssh_known_hosts", "localhost " + sshd_case.read(f"{self.folder.name}/other.pub"))
+        console = self.terminal("doctor")
+        console.see("the host key has changed", lost=ASKS)
+
+    def test_the_password_is_in_no_log_process_or_core_dump(self):
+        self.boot(f"Defaults log_input, log_output, !compress_io, iolog_flush, iolog_dir={self.folder.name}/io\noper ALL = (ALL) ALL")
+        console = self.terminal("record", f"--recordings={self.folder.name}/recordings")
+        self.answer(console, ASKS, PASSWORD)
+        wait_until(lambda: "started the node reader" in self.log("holter"), console.written)
+        self.assertTrue(any(path.stat().st_size for path in pathlib.Path(self.folder.name).glob("io/**/stdin")))
+        found = subprocess.run(["sh", "-c", f"grep -rlsF -f - {self.folder.name} /proc/[0-9]*/cmdline /proc/[0-9]*/environ"],
+                               input=PASSWORD, capture_output=True, text=True, check=False)
+        self.assertEqual(found.stdout, "")
+        pid = subprocess.check_output(["pgrep", "--oldest", "--runstates=DRST", "-x", "holter"], text=True).strip()
+        self.assertEqual([" dd" in flags for flags in mappings_with(pid, PASSWORD.encode())], [True])
+
+    def test_an_unprivileged_holter_on_a_node_suggests_sudo(self):
+        self.boot()
+        shutil.copy(HOLTER, "/run/holter")
+        for command in "status", "doctor":
+            done = subprocess.run(["setpriv", "--reuid=oper", "--regid=oper", "--clear-groups", "/run/holter", command, "--pacemaker=off", "--corosync=off",
+                                   LONG_TIMEOUT], capture_output=True, text=True, env={"PATH": "/usr/bin"}, check=False)
+            self.assertRegex(done.stdout, r"sudo\s+holter")
+
+
+def await_end(program):
+    wait_until(lambda: subprocess.run(["pgrep", "--runstates=DRST", "-x", program], capture_output=True, check=False).returncode == 1,
+               lambda: subprocess.check_output(["ps", "-e", "--forest", "-o", "pid,ruser,stat,args"], text=True))
+
+
+def mappings_with(pid, text):
+    """The flags of each writable mapping that has this text; "dd" keeps one out of core dumps. The sanitizers' shadow is too large to search."""
+    with open(f"/proc/{pid}/mem", "rb", buffering=0) as memory:
+        for begin, end, flags in re.findall(r"(?ms)^(\w+)-(\w+) rw.*?^VmFlags:(.*?)$", sshd_case.read(f"/proc/{pid}/smaps")):
+            size = int(end, 16) - memory.seek(int(begin, 16))
+            if size < 100 << 20 and text in memory.read(size):
+                yield flags
+
+
+if __name__ == "__main__":
+    sshd_case.main()
