@@ -192,7 +192,7 @@ static void haproxy_watch_load(struct haproxy_watch *w, const struct daemon_proc
 	const struct haproxy_model *model = haproxy_model_of_text(text.data, text.len, arena);
 	now.parsed = listening_read(model, arena, &now.proxy_count);
 	now.proxies = arena_copy(arena, now.parsed, now.proxy_count, sizeof(*now.proxies));
-	now.certificates = renewals_list_files(model, master->root, arena);
+	now.certificates = renewals_list_files(model, master->pid, master->root, arena);
 	now.logs_requests = listening_logs_requests(model);
 	now.sets_no_limit =
 		text.len > 0 && !files.denied && !files.is_cut && !listening_limits_more(model);

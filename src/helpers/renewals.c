@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "helpers/proc/host_path.h"
 #include "helpers/proc/output_read.h"
+#include "helpers/proc/remote_mounts.h"
 #include "parsers/haproxy_model.h"
 #include "parsers/pem.h"
 
@@ -22,6 +23,7 @@
 struct renewals_list {
 	const char *root;
 	const char *base; /* crt-base, or NULL */
+	struct remote_mounts mounts; /* stat() could hang there, and keep the mount busy */
 	struct arena *arena;
 	struct vec files;
 };
@@ -37,6 +39,14 @@ static const char *renewals_locate(const char *root, const char *name, struct ar
 	return stat(name, info) == 0 ? name : NULL;
 }
 
+static const char *renewals_locate_local(const struct renewals_list *list, const char *name,
+					 struct stat *info)
+{
+	if (remote_mounts_contain(&list->mounts, name, list->arena))
+		return NULL;
+	return renewals_locate(list->root, name, list->arena, info);
+}
+
 /* The kernel's files have no size, and reading one can have an effect. */
 static bool renewals_read(const char *path, const struct stat *info, struct bytes *out)
 {
@@ -46,7 +56,8 @@ static bool renewals_read(const char *path, const struct stat *info, struct byte
 
 static void renewals_add_file(struct renewals_list *list, const char *name)
 {
-	if (list->files.count < FILES_MAX)
+	if (list->files.count < FILES_MAX &&
+	    !remote_mounts_contain(&list->mounts, name, list->arena))
 		VEC_PUSH(&list->files, const char *, name);
 }
 
@@ -57,7 +68,7 @@ static void renewals_add_crt(struct renewals_list *list, const char *word)
 			     ? arena_strdup(list->arena, word)
 			     : arena_printf(list->arena, "%s/%s", list->base, word);
 	struct stat info;
-	const char *path = renewals_locate(list->root, name, list->arena, &info);
+	const char *path = renewals_locate_local(list, name, &info);
 	if (path == NULL)
 		return;
 	if (!S_ISDIR(info.st_mode)) {
@@ -81,7 +92,7 @@ static void renewals_add_crt_list(struct renewals_list *list, const char *name)
 {
 	struct bytes text = { 0 };
 	struct stat info;
-	const char *path = renewals_locate(list->root, name, list->arena, &info);
+	const char *path = renewals_locate_local(list, name, &info);
 	char *rest = path != NULL && renewals_read(path, &info, &text) ? text.data : NULL;
 	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
 		line += strspn(line, " \t");
@@ -92,10 +103,12 @@ static void renewals_add_crt_list(struct renewals_list *list, const char *name)
 	bytes_done(&text);
 }
 
-struct names renewals_list_files(const struct haproxy_model *model, const char *root,
+struct names renewals_list_files(const struct haproxy_model *model, int64_t pid, const char *root,
 				 struct arena *arena)
 {
-	struct renewals_list list = { .root = root, .arena = arena };
+	struct renewals_list list = { .root = root,
+				      .mounts = remote_mounts_read(pid, arena),
+				      .arena = arena };
 	for (size_t i = 0; i < model->line_count; i++) {
 		for (const char *const *word = model->lines[i].words; word[1] != NULL; word++) {
 			if (strcmp(*word, "crt-base") == 0)
