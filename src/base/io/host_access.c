@@ -19,6 +19,9 @@
 /* A host that is booting can deny a login that has worked, until sssd or NFS is up. */
 #define FIRST_DENIAL_MS (30 * CLOCK_SECOND_MS)
 
+/* ssh gives up before it authenticates, so the host counts no failure. */
+#define HOST_KEY_MS (10 * CLOCK_SECOND_MS)
+
 /* Lines of "HOST FACT [VALUE]". It has nothing secret. */
 #define VARIABLE "HOLTER_ACCESS"
 
@@ -160,8 +163,11 @@ void host_access_note_timeout(struct host_access *access, const char *reason)
 
 void host_access_note_denial(struct host_access *access, enum barrier barrier, const char *reason)
 {
-	const int64_t retry_ms = access->ssh.has_worked ? clock_mono_ms() + FIRST_DENIAL_MS
-							: host_access_retry_time();
+	int64_t retry_ms = host_access_retry_time();
+	if (barrier == BARRIER_HOST_KEY)
+		retry_ms = clock_mono_ms() + HOST_KEY_MS;
+	else if (access->ssh.has_worked)
+		retry_ms = clock_mono_ms() + FIRST_DENIAL_MS;
 	access->ssh.has_worked = false;
 	host_access_set_failure(access, barrier, reason, retry_ms);
 }
