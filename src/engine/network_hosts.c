@@ -22,6 +22,7 @@
 #include "model/cluster.h"
 #include "model/inventory/recall.h"
 #include "model/network/network.h"
+#include "model/sight.h"
 
 /* Each host takes a connection and a process. Those with a HAProxy have this limit to themselves. */
 #define HOSTS_MAX 16
@@ -380,12 +381,34 @@ static void network_hosts_add_servers(struct network_hosts *all, const struct sn
 	}
 }
 
+static bool network_hosts_awaits_survey(const struct snapshot *snapshot, const char *login)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (same_text(source->host, login) && sight_of(source) == SIGHT_AWAITED &&
+		    same_text(source->kind, source_kind_name(SOURCE_OFF)))
+			return true;
+	}
+	return false;
+}
+
+/* A helper that began before its host's HAProxy was found would have to begin again. */
+static void network_hosts_defer(const struct network_hosts *all, const struct snapshot *snapshot)
+{
+	QUERY_FOREACH (struct watched_host, host, all->hosts) {
+		if (host->query.poller == NULL)
+			query_want(&host->query,
+				   !network_hosts_awaits_survey(snapshot, host->source.host));
+	}
+}
+
 static void network_hosts_follow(void *user, const struct snapshot *snapshot)
 {
 	struct network_hosts *all = user;
 	network_hosts_add_servers(all, snapshot);
 	if (!all->has_nodes && snapshot->cib != NULL && snapshot->cib->data.cib->address_count > 0)
 		network_hosts_add_nodes(all);
+	network_hosts_defer(all, snapshot);
 }
 
 static void network_hosts_joined(void *user, const struct cluster *cluster)

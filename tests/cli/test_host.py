@@ -45,6 +45,22 @@ esac
 """
 
 
+# A node whose survey ends after holter has read its CIB and status.
+NODE = r"""#!/bin/sh
+await() { until grep -q "$1.*exit status 0" "$HOME/log"; do sleep 0.05; done; }
+case $* in
+-M*) printf 'holter-begins-here\n0\n'; exec cat ;;
+*holter-loader*) exit 80 ;;
+*"has pacemaker"*) await crm_mon; printf '%s\n' 'has pacemaker' 'haproxy /proc/7' 'file /haproxy.cfg' 'line stats socket /stats' 'end yes' ;;
+*"end yes"*) printf 'hostname lb\nend yes\n' ;;
+*holter-service-ask*) echo started >>"$HOME/readers" ;;
+*cibadmin*) cat "$CAPTURE/cib.xml" ;;
+*crm_mon*) await cibadmin; cat "$CAPTURE/crm_mon.xml" ;;
+*) exit 127 ;;
+esac
+"""
+
+
 class Statistics(socketserver.StreamRequestHandler):
     def handle(self):
         if self.rfile.readline() == b"show info; show stat\n":
@@ -90,6 +106,12 @@ class Host(Case):
             result = run("check", "--host=heat-admin@lb", env=environment)
             server.shutdown()
         self.assertRegex(result.stdout, "CRITICAL: .*web")
+
+    def test_a_host_is_asked_for_its_report_only_once(self):
+        environment = {**self.balancers(), "CAPTURE": f"{SOURCE}/tests/fixtures/lab/healthy"}
+        self.write("ssh", NODE)
+        run("check", "--host=lb", f"--log-file={self.write('log', '')}", env=environment)
+        self.assertEqual(pathlib.Path(self.folder.name, "readers").read_text(), "started\n")
 
     def test_do_gets_past_a_dead_host(self):
         result = run("do", "server-drain", "web/a", "--preview", "--host=late,lb", env=self.balancers())
