@@ -317,6 +317,9 @@ FAULTS = [
           latent=True, cured=("{other}", "ip link show eth1 up | grep -q eth1")),
 
     Fault("quorum.dead", [UNITS], NO_QUORUM + " {rest}", [power_off("{rest}")], HOST_DEAD, reacts_s=4, grave=True, last=True),
+    # The node keeps its VIP and its HAProxy, so clients are served.
+    Fault("quorum.dead.unfenced", [UNITS], "{front} corosync@{front} " + VIP, [kill("{front}", "corosync")], "corosync|held by",
+          prepare=(cluster_property("stonith-enabled", "false"),), reacts_s=5, grave=True, last=True),
     Fault("quorum.hung", [UNITS], "node3 corosync@node3", [suspend("node3", "corosync")], HOST_DEAD, reacts_s=5, grave=True),
     Fault("quorum.misconfigured", [POSTGRESQL], "=votes-missing =quorum-margin",
           [cluster("corosync-quorumtool -e 5", "corosync-quorumtool -e 3")], "expect", latent=True,

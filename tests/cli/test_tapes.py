@@ -81,6 +81,9 @@ class Faults(TapeCase):
     def test_a_redis_that_is_starting_belongs_to_the_return_of_its_node(self):
         self.check("unfenced-node")  # mitaka/node-lost, by `play`
 
+    def test_no_service_is_down_while_a_node_without_corosync_serves_its_vip(self):
+        self.check("killed-corosync")  # units/quorum.dead.unfenced
+
     def test_database_outage(self):
         self.check("database-outage")  # mitaka/xinetd-stopped
 

@@ -34,6 +34,12 @@ bool claim_is_same_daemon(const struct thing *a, const struct thing *b)
 	       subject_thing_is(b, a->kind, a->name);
 }
 
+bool claim_is_own_view(const struct fault_place *lost, const struct problem *p)
+{
+	return lost->is_lost_node && p->id == PROBLEM_NO_QUORUM &&
+	       same_text(p->said.name, lost->at.node);
+}
+
 static bool claim_is_hop_of(const struct path *path, const struct hop *hop, const struct thing *at)
 {
 	struct thing thing = { .kind = THING_RESOURCE, .name = hop->name };

@@ -314,7 +314,7 @@ static bool ownership_was_symptom(const struct incident_draft *whole,
 				  const struct incident_draft *part)
 {
 	const struct fault_place *place = &part->it.place;
-	if (ownership_began_together(whole, part))
+	if (ownership_began_together(whole, part) || claim_is_own_view(place, &whole->it.cause))
 		return true;
 	return whole->it.place.depth < DEPTH_NODE && !part->it.is_waiting && !place->is_standing;
 }

@@ -218,6 +218,8 @@ static bool phases_is_main_cause(const struct incident_update *update,
 	const struct fault_place *was = &it->main_place;
 	if (it->place.is_passing != was->is_passing && was->depth > DEPTH_MARGIN)
 		return was->is_passing && it->cause.severity >= former->severity;
+	if (claim_is_own_view(was, &it->cause))
+		return false;
 	/* A node's later codes say what became of it. */
 	if (it->cause.severity > former->severity || it->place.depth >= MAX(was->depth, DEPTH_NODE))
 		return true;
