@@ -17,6 +17,10 @@
 #define SERVED_LEAST  40
 #define HEALTHY_LEAST 300
 
+/* A low share has ended once so many failures are missing. Less than 1% is no alarm. */
+#define MISSING_LEAST 11
+#define NOTICE_SHARE  0.01
+
 /* Requests per second. */
 #define STEADY_RATE 1
 #define BUSY_RATE   10
@@ -151,12 +155,21 @@ static void expect_holds(const struct trace *trace, int service, struct expectat
 	}
 }
 
+/* The successes in a row that prove the end of this share of failures. */
+static int expect_count_proof(double share)
+{
+	if (share < NOTICE_SHARE)
+		return HEALTHY_LEAST;
+	return MAX(HEALTHY_LEAST, (int)(MISSING_LEAST / share));
+}
+
 static void expect_recoveries(const struct trace *trace, const uint32_t *sight, int service,
 			      struct expectation *all)
 {
 	const int recover_s = expect_bounds(trace->story).recover_s;
 	struct expect_run served = { 0 }, healthy = { 0 };
 	bool has_failed = false;
+	int proof = 0, since_s = 0; /* when it was last healthy */
 	for (int at_s = 0, waiting_s = 0; at_s < trace->length_s; at_s++) {
 		const struct truth *truth = trace_truth(trace, at_s, service);
 		const bool is_faulty =
@@ -166,10 +179,14 @@ static void expect_recoveries(const struct trace *trace, const uint32_t *sight, 
 			(!trace->story->has_cluster || story_has(sight[at_s], TRACE_PACEMAKER));
 		waiting_s = MAX(waiting_s - 1, truth->traffic.waiting_s);
 		has_failed = has_failed || is_faulty;
+		if (is_faulty)
+			proof = expect_count_proof(
+				expect_share(trace, service, at_s, at_s + 1 - since_s));
+		else if (!has_failed || healthy.proven_s > recover_s)
+			since_s = at_s;
 		expect_extend(&served, is_clear, truth->traffic.served,
 			      has_failed ? SERVED_LEAST : 0);
-		expect_extend(&healthy, is_clear, truth->traffic.served,
-			      has_failed ? HEALTHY_LEAST : 0);
+		expect_extend(&healthy, is_clear, truth->traffic.served, proof);
 		all[at_s].served |= (uint32_t)(served.proven_s > recover_s) << service;
 		all[at_s].healthy |= (uint32_t)(healthy.proven_s > recover_s) << service;
 	}
