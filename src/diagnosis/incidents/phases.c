@@ -297,7 +297,7 @@ static void phases_explain(const struct incident_update *update, struct incident
 	const bool is_restart = it->main_place.at.kind == THING_UNIT &&
 				claim_is_same_place(&it->main_place, &it->place);
 	const bool has_risen = it->cause.severity > (is_restart ? it->peak : it->severity) &&
-			       !it->place.is_passing;
+			       !it->place.is_passing && it->cause_gone_ms < 0;
 	if (has_risen)
 		it->rose_ms = update->now_ms;
 	it->has_main_cause = !draft->is_new && !has_risen && !phases_is_main_cause(update, it);
