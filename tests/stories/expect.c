@@ -99,6 +99,7 @@ static void expect_alarms(const struct trace *trace, const uint32_t *sight, int 
 	const struct expect_bounds bounds = expect_bounds(trace->story);
 	const double rate = trace->story->services[service].rate;
 	struct expect_run severe = { 0 }, mild = { 0 };
+	bool has_hung = false;
 	for (int at_s = 0, down_s = 0; at_s < trace->length_s; at_s++) {
 		const struct truth *truth = trace_truth(trace, at_s, service);
 		const bool is_seen = story_has(sight[at_s], expect_source(truth));
@@ -109,6 +110,11 @@ static void expect_alarms(const struct trace *trace, const uint32_t *sight, int 
 		if (rate < BUSY_RATE && at_s > 0 &&
 		    truth->least_risk < trace_truth(trace, at_s - 1, service)->least_risk)
 			severe = mild = (struct expect_run){ 0 };
+		/* A hang shows in no counter, so earlier errors that were too brief give no head start. */
+		const bool hangs = truth->traffic.waiting_s == BALANCER_TIMEOUT_S;
+		if (hangs && !has_hung && severe.length_s <= bounds.detect_s)
+			severe.length_s = 0;
+		has_hung = hangs || (has_hung && severe.length_s > 0);
 		down_s = is_seen && truth->is_shown_down ? down_s + 1 : 0;
 		expect_extend(&severe, is_counted && truth->least_risk >= CRITICAL_SHARE,
 			      truth->traffic.counted, FAILED_LEAST);
