@@ -360,6 +360,23 @@ static void time_without_polls_is_no_part_of_an_alarm(UNUSED void **state)
 	done(&r);
 }
 
+static void strays_count_from_before_their_error_page_was_known(UNUSED void **state)
+{
+	static char key[] = "frontend:web/unknown";
+	struct recorder r = begin(PROBLEM_NO_BACKEND);
+	play(&r, 6, 15, 0, PROBLEM_NO_BACKEND);
+	r.course = (struct course){ .key = key,
+				    .name = strchr(key, ':') + 1,
+				    .error_page = strchr(key, '/') + 1,
+				    .rounds = 1,
+				    .series.type = HAP_FRONTEND };
+	struct request_increase round = { .ms = 6 * POLL_MS, .all = 90 };
+	round.lost[request_series_index(PROBLEM_NO_BACKEND)] = 60;
+	add_round(&r, round);
+	assert_int_equal(sum_alarms(&r, SEVERITY_CRITICAL).failed, 60);
+	done(&r);
+}
+
 static void each_request_is_counted_once(UNUSED void **state)
 {
 	for (unsigned seed = 1; seed <= 50; seed++) {
@@ -429,6 +446,7 @@ int main(void)
 		cmocka_unit_test(a_pool_may_grow_after_brief_sessions_have_stopped),
 		cmocka_unit_test(websockets_are_no_hang),
 		cmocka_unit_test(time_without_polls_is_no_part_of_an_alarm),
+		cmocka_unit_test(strays_count_from_before_their_error_page_was_known),
 		cmocka_unit_test(each_request_is_counted_once),
 		cmocka_unit_test(damaged_records_give_no_impossible_figures),
 	};

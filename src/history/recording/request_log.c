@@ -42,8 +42,11 @@ static struct logged_proxy *request_log_get(struct request_log *log, const struc
 		length -= strlen(course->error_page) + 1;
 	proxy = keyed_add(&log->proxies, xstrdup(course->key), sizeof(*proxy) + length + 1);
 	proxy->open.proxy = memcpy(proxy->name, course->name, length);
-	/* The alarm of one that returns must not reach back over its absence. */
-	proxy->open.from_ms = proxy->open.to_ms = MAX(log->counted_ms, log->begun_ms);
+	/* The alarm of one that returns must not reach back over its absence. New strays were not
+	 * absent: their first round has waited for haproxy.cfg. */
+	const bool has_waited = course->error_page != NULL && course->rounds == 1;
+	proxy->open.from_ms = proxy->open.to_ms =
+		MAX(has_waited ? 0 : log->counted_ms, log->begun_ms);
 	return proxy;
 }
 
