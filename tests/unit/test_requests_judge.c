@@ -258,6 +258,18 @@ static void the_time_to_a_warning_does_not_depend_on_the_uptime(void **state)
 	}
 }
 
+/* Among many backends, chance can triple a usual 1% for two minutes. */
+static void a_small_rise_must_be_clearly_above_its_limit(void **state)
+{
+	struct backend b = { 0 };
+	judge_seed(&b.judge, (struct judge_sum){ 8640, 864000, 86400000 }, &b.policy);
+	for (int poll = 1; poll <= 150; poll++) {
+		judge_add(&b.judge, (struct judge_sum){ poll % 5 < 3, 20, 2000 }, &b.policy);
+		assert_true(poll > 75 || !judge_is_alarmed(&b.judge));
+	}
+	assert_int_equal(b.judge.level, SEVERITY_WARNING);
+}
+
 int main(void)
 {
 	const char *seed = getenv("JUDGE_SEED");
@@ -272,6 +284,7 @@ int main(void)
 		cmocka_unit_test(a_single_check_tells_a_steady_share_from_a_rise),
 		cmocka_unit_test(a_crawler_is_no_fault_but_errors_that_go_on_are),
 		cmocka_unit_test(the_time_to_a_warning_does_not_depend_on_the_uptime),
+		cmocka_unit_test(a_small_rise_must_be_clearly_above_its_limit),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

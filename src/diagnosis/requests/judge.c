@@ -384,7 +384,8 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 	const bool is_high =
 		share >= l->steady && judge_excess(sum, l->steady) >= (waits ? 2 : 1) * needed;
 	const bool is_known_high = MIN(share, l->usual) >= l->steady;
-	const bool is_enough = !waits || sum.failed >= QUICK_LEAST || share >= HIGH_SHARE;
+	const bool is_enough = !waits || share >= HIGH_SHARE ||
+			       (sum.failed >= QUICK_LEAST && judge_excess(sum, l->rise) >= needed);
 	const bool has_risen = is_enough && share >= l->rise &&
 			       (is_final || judge_is_rise(j, judge_difference(j->usual, sum)));
 	const bool is_streak = share >= TOTAL_SHARE && sum.ms >= CRITICAL_MS;
