@@ -96,6 +96,22 @@ class Incident(Told):
         self.assertIn("possible cause: ada on venus: /usr/bin/systemctl stop corosync", page)
         self.assertIn("Still ongoing when the data ends", page)
 
+    def blamed(self, *lines):
+        incident, = self.found(mars=log("mars", (60, "Node venus state is now lost")), venus=raw("venus", *enumerate(lines, 50)))
+        return [(why["user"], why["text"]) for why in incident["why"]]
+
+    def test_holters_own_action_is_named(self):
+        audit = 'holter[9]: 2026-12-14T09:22:47Z user="ada" from="192.0.2.1 4 22" cluster="lab" command="pacemaker-stop venus" '
+        self.assertEqual(self.blamed(audit + 'step="systemctl stop pacemaker" outcome="begun"'), [("ada", "holter pacemaker-stop venus")])
+        self.assertEqual(self.blamed(audit + 'outcome="refused: no"'), [])
+        self.assertEqual(self.blamed("holter[9]: ada : USER=root ; COMMAND=systemctl stop pacemaker"), [("ada", "systemctl stop pacemaker")])
+
+    def test_holters_readings_and_records_are_not_blamed(self):
+        commands = ("/bin/holter doctor", "/bin/holter", 'cibadmin --modify --xpath=/cib/status --xml-text=<status holter-lock="1.2/0/ada@venus/move"/>',
+                    'cibadmin --create --scope=crm_config --xml-text=<cluster_property_set id="holter-job"/>')
+        for route in "sudo: ada : PWD=/root ; USER=root ; COMMAND=", "holter[9]: ada : USER=root ; COMMAND=", "cibadmin: Invoked: ":
+            self.assertEqual(self.blamed(*(route + command for command in commands)), [], route)
+
     def test_no_reason_is_told_where_no_log_has_one(self):
         page = self.tell("10:01", mars=log("mars", (60, "Node venus state is now lost"), (90, "Node venus state is now member")), venus="")
         self.assertIn("venus was lost; cause not found in the available logs. No known downtime.", page)

@@ -16,6 +16,7 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "history/timeline/log_meaning.h"
+#include "model/cib.h"
 #include "model/cluster_log.h"
 #include "model/pacemaker.h"
 #include "parsers/catalogue/catalogue.h"
@@ -269,30 +270,58 @@ static struct log_piece log_clues_program(struct log_piece command)
 	return slash == NULL ? name : log_span(slash + 1, name.s + name.len);
 }
 
-/* Makes a clue of a command. The part of the line before it contains no secret. */
-static bool log_clues_set_command(struct finder *f, struct log_piece user, struct log_piece command)
+static bool log_clues_is_change(struct log_piece command)
 {
-	char text[LOG_QUOTE_MAX];
 	/* `acting` are programs that can change what runs, `looking` words with which they do not. */
-	static const char *const acting[] = { "pcs",         "crm",           "crm_resource",
-					      "crm_standby", "crm_attribute", "cibadmin",
-					      "crm_node",    "stonith_admin", "systemctl",
-					      "service",     "reboot",        "shutdown",
-					      "poweroff",    "halt",          "kill",
-					      "killall",     "pkill",         "ip",
-					      "ifdown",      "ifup",          "nmcli",
-					      "iptables",    "nft",           "haproxy",
-					      "holter",      "drbdadm",       "crm_failcount",
-					      "crm_ticket",  "firewall-cmd",  "corosync-cfgtool",
-					      "mount",       "umount",        "sbd",
+	static const char *const acting[] = { "pcs",
+					      "crm",
+					      "crm_resource",
+					      "crm_standby",
+					      "crm_attribute",
+					      "cibadmin",
+					      "crm_node",
+					      "stonith_admin",
+					      "systemctl",
+					      "service",
+					      "reboot",
+					      "shutdown",
+					      "poweroff",
+					      "halt",
+					      "kill",
+					      "killall",
+					      "pkill",
+					      "ip",
+					      "ifdown",
+					      "ifup",
+					      "nmcli",
+					      "iptables",
+					      "nft",
+					      "haproxy",
+					      "drbdadm",
+					      "crm_failcount",
+					      "crm_ticket",
+					      "firewall-cmd",
+					      "corosync-cfgtool",
+					      "mount",
+					      "umount",
+					      "sbd",
 					      NULL };
 	static const char *const looking[] = { " status",    " show",   " config",   " list",
 					       " is-active", " cat",    " --query",  " -Q",
 					       " --locate",  " report", " --list",   " -s",
 					       " addr",      " events", " snapshot", " check",
 					       " dump",      NULL };
-	if (!log_is_one_of(log_clues_program(command), acting) || log_has_one_of(command, looking))
-		return false;
+	/* holter's lock and its record of a job are in the CIB, but change nothing that runs. */
+	static const char *const records[] = { "holter-lock", CIB_JOB_SET, NULL };
+	return log_is_one_of(log_clues_program(command), acting) &&
+	       !log_has_one_of(command, looking) && !log_has_one_of(command, records);
+}
+
+/* Makes a clue of a command. The part of the line before it contains no secret. */
+static void log_clues_quote_command(struct finder *f, struct log_piece user,
+				    struct log_piece command)
+{
+	char text[LOG_QUOTE_MAX];
 	secret_mask_line(command.s, command.len, text, sizeof(text));
 	size_t before = (size_t)(command.s - f->place->whole.s);
 	f->clue.user = user.len == 0 ? NULL : log_clues_name(f, user);
@@ -301,6 +330,23 @@ static bool log_clues_set_command(struct finder *f, struct log_piece user, struc
 	f->clue.quote.line = arena_printf(f->said->arena, "%.*s%s", (int)MIN(before, LOG_QUOTE_MAX),
 					  f->place->whole.s, text);
 	f->clue.quote.number = f->place->number;
+}
+
+static bool log_clues_set_command(struct finder *f, struct log_piece user, struct log_piece command)
+{
+	if (!log_clues_is_change(command))
+		return false;
+	log_clues_quote_command(f, user, command);
+	return true;
+}
+
+/* An audit record (actions/audit.h). Only that of a step proves that the action was not refused. */
+static bool log_clues_check_audit(struct finder *f, const struct log_piece *p)
+{
+	if (log_begins(p[2], "fail-count show"))
+		return false;
+	log_clues_quote_command(f, p[0], p[2]);
+	f->clue.text = arena_printf(f->said->arena, "holter %s", f->clue.text);
 	return true;
 }
 
@@ -456,6 +502,8 @@ static const struct row {
 	{ CLUE_AGENT, "fence_*", "", NULL, log_clues_check_agent },
 	{ CLUE_COMMAND, "sudo", "{}: {}COMMAND={}", NULL, log_clues_check_sudo },
 	{ CLUE_COMMAND, "holter", "{} : USER={} ; COMMAND={}", NULL, log_clues_check_sudo },
+	{ CLUE_COMMAND, "holter", " user=\"{}\" {}command=\"{}\" step=", NULL,
+	  log_clues_check_audit },
 	{ CLUE_COMMAND, "doas", "{} ran command {} as ", NULL, log_clues_check_doas },
 	{ CLUE_COMMAND, "ansible-*", "Invoked with {}_raw_params={}", NULL,
 	  log_clues_check_ansible },
