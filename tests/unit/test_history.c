@@ -244,6 +244,30 @@ static void the_state_that_was_lost_is_advised_also_by_the_next_run(void **state
 	}
 }
 
+static enum severity ban_level(struct history *h, const char *id, int64_t now_ms)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "web", "ocf:pacemaker:Dummy"),
+		    PCMK_ROLE_STARTED, "n2");
+	builder_ban(b, id, "web", "n1");
+	struct problems *problems = pass(h, recorded_cluster(builder_snapshot(b)), now_ms);
+	const enum severity level = find(problems, "leftover-constraint", id)->severity;
+	problems_free(problems);
+	return level;
+}
+
+static void a_move_has_time_to_remove_its_ban(void **state)
+{
+	struct history *h = history_new();
+	h->is_continuous = true;
+	assert_int_equal(ban_level(h, "cli-ban-old", NOW), SEVERITY_WARNING);
+	assert_int_equal(ban_level(h, "cli-ban-old", NOW + 1000), SEVERITY_WARNING);
+	for (int64_t s = 0; s < 20; s++)
+		assert_int_equal(ban_level(h, "cli-ban-new", NOW + 2000 + s * 1000),
+				 s < 10 ? SEVERITY_INFO : SEVERITY_WARNING);
+	history_free(h);
+}
+
 static void a_reload_has_time_to_restore_a_drain(void **state)
 {
 	struct history *h = history_new();
@@ -664,6 +688,7 @@ int main(void)
 		cmocka_unit_test(a_reboot_is_no_reload),
 		cmocka_unit_test(a_drain_that_a_reload_undid_is_told_until_it_is_back),
 		cmocka_unit_test(the_state_that_was_lost_is_advised_also_by_the_next_run),
+		cmocka_unit_test(a_move_has_time_to_remove_its_ban),
 		cmocka_unit_test(a_reload_has_time_to_restore_a_drain),
 		cmocka_unit_test(a_server_that_goes_down_again_and_again_flaps),
 		cmocka_unit_test(a_machine_that_flaps_in_several_backends_is_one_problem),

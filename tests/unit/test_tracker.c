@@ -469,12 +469,13 @@ static void the_last_node_explains_the_servers_of_the_others(void **state)
 	assert_int_equal(only()->root_count, 2);
 }
 
-static void a_ban_belongs_to_the_broken_haproxy_on_its_node(void **state)
+static void the_ban_of_a_running_repair_is_no_second_incident(void **state)
 {
 	const struct problem down = haproxy_down("ctl1", SEVERITY_CRITICAL);
 	struct problem ban = make(PROBLEM_LEFTOVER_CONSTRAINT,
 				  (struct thing){ THING_VIP, "192.0.2.9", "ctl1", NULL });
-	ban.facts = GRADE_PLANNED;
+	ban.facts = GRADE_PLANNED | GRADE_HARMLESS;
+	ban.severity = SEVERITY_INFO;
 	SEE(30, down);
 	SEE(2, down, ban);
 	assert_int_equal(only()->cause.id, PROBLEM_HAPROXY_DOWN);
@@ -799,7 +800,7 @@ int main(void)
 		TEST(an_aftermath_that_gets_worse_is_the_story),
 		TEST(a_lost_host_owns_returning_servers_but_not_failing_ones),
 		TEST(the_last_node_explains_the_servers_of_the_others),
-		TEST(a_ban_belongs_to_the_broken_haproxy_on_its_node),
+		TEST(the_ban_of_a_running_repair_is_no_second_incident),
 		TEST(a_known_reason_is_kept),
 		TEST(only_an_improvement_waits),
 		TEST(a_single_reading_does_not_wait),

@@ -78,18 +78,6 @@ static bool ownership_is_lasting_risk(const struct incident_update *update,
 	       !incident_is_within(update, it->active_ms, INCIDENT_CONFIRM_MS);
 }
 
-/* Whether a root is a harmless ban from the node of a broken HAProxy or VIP, as a repair sets. */
-static bool ownership_is_evacuation(const struct incident_draft *draft,
-				    const struct incident_root *root)
-{
-	const struct live_incident *it = &draft->it;
-	return root->problem->id == PROBLEM_LEFTOVER_CONSTRAINT &&
-	       root->problem->severity < SEVERITY_CRITICAL && !draft->is_new &&
-	       it->phase > LIVE_STANDING && it->place.depth == DEPTH_FRONT &&
-	       root->place.depth == DEPTH_FRONT &&
-	       same_text(it->place.at.node, root->place.at.node);
-}
-
 static bool ownership_claims(const struct incident_update *update,
 			     const struct incident_draft *draft, const struct incident_root *root)
 {
@@ -99,8 +87,6 @@ static bool ownership_claims(const struct incident_update *update,
 	/* What Pacemaker restarts belongs to the fault that it is recovering from. */
 	if (root->place.is_passing && draft->first != NULL &&
 	    running_transition_of(update->problems, draft->first->index) != NULL)
-		return true;
-	if (ownership_is_evacuation(draft, root))
 		return true;
 	/* One change can cost each node the same margin. */
 	if (it->phase != LIVE_OVER && root->place.depth == DEPTH_MARGIN &&

@@ -44,10 +44,6 @@ static bool phases_leads(const struct live_incident *it, const struct incident_r
 			       root->place.is_passing == other->place.is_passing;
 	if (are_peers && root->problem->severity != other->problem->severity)
 		return root->problem->severity > other->problem->severity;
-	/* A fault, or what is left of it, says more than a move that met or repaired it. */
-	const bool is_move = root->problem->id == PROBLEM_LEFTOVER_CONSTRAINT;
-	if (are_peers && is_move != (other->problem->id == PROBLEM_LEFTOVER_CONSTRAINT))
-		return !is_move;
 	if (strength != fault_place_strength(&other->place))
 		return strength > fault_place_strength(&other->place);
 	return phases_is_cause(it, root);

@@ -8,6 +8,7 @@
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/changes/history.h"
 #include "diagnosis/path/vip_ban.h"
 #include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/context.h"
@@ -244,6 +245,31 @@ static void configuration_describe_expiry(struct rule_context *ctx, struct probl
 			CLOCK_RFC3339(c->expires.ms));
 }
 
+/* A move or restart removes its constraint within this time after Pacemaker has finished. */
+#define MOVE_END_MS 10000
+
+/* Whether the move or restart that has set a constraint may still be running. */
+static bool configuration_is_in_use(struct rule_context *ctx, const struct problem *p)
+{
+	if (ctx->history == NULL || !ctx->history->is_continuous) {
+		const struct unit_work *unit = work_unfinished(&ctx->work, p->about.name);
+		return unit != NULL && unit->is_busy && unit->failure == NULL;
+	}
+	if (rules_was_reported(ctx, p->id, p->subject) &&
+	    !history_was_notice(ctx->history, problem_code_name(p->id), p->subject))
+		return false;
+	return ctx->work.transition != NULL ||
+	       !rules_settles(ctx, rules_words(ctx, p->subject, " idle"), MOVE_END_MS);
+}
+
+static void configuration_note_use(struct rule_context *ctx, struct problem *p)
+{
+	if (problem_has_fact(p, GRADE_HARMLESS) || !configuration_is_in_use(ctx, p))
+		return;
+	grade_note(p, GRADE_HARMLESS);
+	p->said.why = "a move or ban is in progress";
+}
+
 /* crm_resource does not find a node that has gone, nor its constraints. */
 static const struct remedy_step *configuration_clear_step(struct rule_context *ctx, const char *id,
 							  const char *resource, const char *node)
@@ -323,6 +349,7 @@ static void configuration_add_ban(struct rule_context *ctx, const struct pcmk_ba
 	configuration_keep_stale_banned(ctx, p, ban);
 	configuration_keep_vip_banned(ctx, p, ban);
 	configuration_describe_expiry(ctx, p, constraint);
+	configuration_note_use(ctx, p);
 	if (ban->promoted_only != TRI_TRUE)
 		hops_attach(ctx, p, hops_get_instance(ctx, ban->resource, ban->node));
 }
@@ -348,6 +375,7 @@ static void configuration_add_constraint(struct rule_context *ctx, const struct 
 				 c->resource, c->node, text_or(c->score, "?"));
 	p->advice.first = configuration_clear_step(ctx, c->id, c->resource, c->node);
 	configuration_describe_expiry(ctx, p, c);
+	configuration_note_use(ctx, p);
 }
 
 void rule_leftover_constraint(struct rule_context *ctx)
