@@ -4,6 +4,8 @@
 #include "model/advice.h"
 
 #include "base/arena.h"
+#include "model/cluster.h"
+#include "model/tri.h"
 
 const struct remedy_step *advice_keep(struct arena *arena, struct remedy_step step)
 {
@@ -84,4 +86,21 @@ const struct remedy_step *advice_note(struct arena *arena, const char *note,
 	struct remedy_step copy = *step;
 	copy.note = note;
 	return advice_keep(arena, copy);
+}
+
+const struct remedy_step *advice_end_maintenance(struct arena *arena, const struct cluster *c,
+						 size_t resource)
+{
+	const struct pcmk_resource *r = c->resources[resource].pcmk;
+	const struct cluster_node *node =
+		r->node_count == 0 ? NULL : cluster_node_find(c, r->nodes[0]);
+	if (c->pacemaker->summary.maintenance_mode == TRI_TRUE)
+		return advice_keep(arena, REMEDY_DO(arena, DO_MAINTENANCE_MODE, "off"));
+	if (node != NULL && node->pcmk != NULL && node->pcmk->maintenance == TRI_TRUE)
+		return advice_keep(arena, REMEDY_DO(arena, DO_NODE_MAINTENANCE, "off", node->name));
+	if (r->managed != TRI_FALSE)
+		return NULL;
+	return advice_keep(arena,
+			   REMEDY_DO(arena, DO_MANAGE,
+				     c->resources[pcmk_unit(c->pacemaker, resource)].pcmk->id));
 }

@@ -55,3 +55,7 @@ static inline const struct remedy_step *advice_or(const struct remedy_step *step
 {
 	return step != NULL ? step : fallback;
 }
+
+/* Returns a resource to Pacemaker's control: ends the cluster's maintenance, its node's or its own. */
+const struct remedy_step *advice_end_maintenance(struct arena *arena, const struct cluster *cluster,
+						 size_t resource);

@@ -555,6 +555,7 @@ static struct judged judge_dead_unit(bool is_in_maintenance)
 		builder_resource(b, group, PCMK_PRIMITIVE, "app", "systemd:cart");
 	builder_run(b, app, PCMK_ROLE_STARTED, "n1");
 	app->maintenance = tri_of(is_in_maintenance);
+	app->managed = tri_of(!is_in_maintenance);
 	builder_cib(b, "<resources><group id='shop'><primitive id='vip' class='ocf' "
 		       "provider='heartbeat' type='IPaddr2'><instance_attributes id='a'><nvpair "
 		       "id='b' name='ip' value='192.0.2.100'/></instance_attributes></primitive>"
@@ -629,6 +630,7 @@ static void a_unit_that_dies_in_maintenance_takes_its_service_down(void **state)
 	assert_ptr_equal(judged_find(&judged, "resource-dead", "app"), judged.problems->items);
 	assert_int_equal(judged.problems->verdict, SEVERITY_CRITICAL);
 	assert_shop(&judged, HOP_DOWN, FAULT_FAILED);
+	assert_int_equal(judged.problems->items->advice.then->action, DO_MANAGE);
 	judged_done(&judged);
 
 	/* Pacemaker may be restarting it. */

@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/remedy/finder.h"
+#include "model/advice.h"
 #include "model/application.h"
 #include "model/inventory/vips.h"
 #include "model/mounts/mounts.h"
@@ -289,19 +290,10 @@ void remedy_for_file_system(struct remedy_finder *f)
 
 bool remedy_put_maintenance_end(struct remedy_finder *f, size_t resource)
 {
-	const struct cluster *c = f->cluster;
-	const struct pcmk_resource *r = c->resources[resource].pcmk;
-	const struct cluster_node *node =
-		r->node_count == 0 ? NULL : cluster_node_find(c, r->nodes[0]);
-	if (c->pacemaker->summary.maintenance_mode == TRI_TRUE)
-		remedy_do(f, DO_MAINTENANCE_MODE, "off");
-	else if (node != NULL && node->pcmk != NULL && node->pcmk->maintenance == TRI_TRUE)
-		remedy_do(f, DO_NODE_MAINTENANCE, "off", node->name);
-	else if (r->managed == TRI_FALSE)
-		remedy_do(f, DO_MANAGE, c->resources[pcmk_unit(c->pacemaker, resource)].pcmk->id);
-	else
-		return false;
-	return true;
+	const struct remedy_step *end = advice_end_maintenance(f->arena, f->cluster, resource);
+	if (end != NULL)
+		remedy_put(f, *end);
+	return end != NULL;
 }
 
 static bool resources_runs_only_on(const struct cluster *c, size_t top, const char *node)

@@ -575,10 +575,10 @@ static void vip_holders_add_dead(struct rule_context *ctx, const struct network_
 		p->advice.first = rules_run(ctx, REMEDY_RISK_DATA, host->login, "systemctl",
 					    "start", dead->unit);
 		p->advice.then =
-			rules_ask(ctx, "or end the maintenance, so that Pacemaker recovers it");
+			rules_if(ctx, "or, to let Pacemaker recover it",
+				 advice_end_maintenance(ctx->arena, ctx->cluster, dead->leaf));
 	} else if (!is_monitored) {
-		p->advice.then =
-			rules_ask(ctx, "end the maintenance, so that Pacemaker recovers it");
+		p->advice.first = advice_end_maintenance(ctx->arena, ctx->cluster, dead->leaf);
 	} else if (dead->is_haproxy) {
 		p->advice.first = rules_do(ctx, DO_HAPROXY_RESTART, host->name);
 	} else if (stateful_is_safe_resource(ctx->cluster, dead->leaf)) {
