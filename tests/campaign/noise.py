@@ -46,22 +46,22 @@ ANY = {port_scan: 1}
 HTTP = {**ANY, missing_page: 4, broken_page: 1, abort: 2, invalid_request: 1}
 
 
-def schedule(service, seed):
+def schedule(service, seed, mix=None):
     """Yields a pause in seconds and the request that follows it, forever."""
-    mix = HTTP if service.request is http_request else ANY
+    mix = mix or (HTTP if service.request is http_request else ANY)
     chance = random.Random(f"{seed} {service.name}")
     rate = sum(mix.values()) / 100 / service.interval
     while True:
         yield chance.expovariate(rate), chance.choices(list(mix), list(mix.values()))[0]
 
 
-def keep_sending(service, seed):
-    for pause_s, request in schedule(service, seed):
+def keep_sending(service, seed, mix):
+    for pause_s, request in schedule(service, seed, mix):
         time.sleep(pause_s)
         with contextlib.suppress(OSError, http.client.HTTPException):
             request(service)
 
 
-def start(services, seed):
+def start(services, seed, mix=None):
     for service in services:
-        threading.Thread(target=keep_sending, args=(service, seed), daemon=True).start()
+        threading.Thread(target=keep_sending, args=(service, seed, mix), daemon=True).start()

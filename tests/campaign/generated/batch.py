@@ -38,7 +38,8 @@ def prepare(directory: str, scene: Generated) -> None:
     save(f"{directory}/files.json", {node: {path: text.splitlines() for path, text in scene.files(node).items()} for node in scene.nodes})
 
 
-def judge(results: str, seeds: list[int], play: Callable[[int], object], width: int) -> int:
+def judge(results: str, seeds: list[int], play: Callable[[int], object], width: int,
+          results_of: Callable[[plan.Plan, links.Json], list[checks.Result]] = checks.of) -> int:
     """Prints a line for each check, with at most `width` characters for each error. Returns the exit status."""
     held = false_no_outages = 0
     for seed in seeds:
@@ -47,7 +48,7 @@ def judge(results: str, seeds: list[int], play: Callable[[int], object], width: 
         play(seed)
         with contextlib.suppress(FileNotFoundError), open(f"{directory_of(results, seed)}/record.json") as file:
             record = json.load(file)
-        found = checks.of(site, record)
+        found = results_of(site, record)
         for result in found:
             errors = "; ".join(textwrap.shorten(error, width) for error in result.errors)
             print(f"FAIL: {seed} {result.check}: {errors}" if errors else f"PASS: {seed} {result.check}", flush=True)

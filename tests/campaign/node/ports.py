@@ -9,6 +9,8 @@ import signal
 import socket
 import sys
 
+ERRORS = {b"GET /broken": b"500 Internal Server Error", b"GET /missing/.env": b"404 Not Found"}  # for noise.py
+
 
 def listen(address: str, port: str) -> socket.socket:
     if address == "::":
@@ -29,5 +31,5 @@ while True:
                 continue
             connections.remove(ready)
             with ready:
-                ready.recv(4096)
-                ready.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
+                status = ERRORS.get(ready.recv(4096).partition(b" HTTP")[0], b"200 OK")
+                ready.sendall(b"HTTP/1.1 %s\r\nContent-Length: 0\r\nConnection: close\r\n\r\n" % status)
