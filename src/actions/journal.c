@@ -9,6 +9,7 @@
  *   tool TEXT ARGV…
  *   socket TEXT INSTANCE LINE
  *   on INSTANCE ADDRESS HOSTS
+ *   command address ADDRESS 0            of the server in the preceding step
  *   command measured TEXT 0              for how long services were interrupted
  *   command clocks STAMP 0               when it began, see base/clock_stamp.h
  *   command parameter SETTING 0          how a parameter was left; also the other words of `settings`
@@ -148,6 +149,8 @@ static void put_entry(struct bytes *out, const struct journal_entry *entry)
 			FIELDS_PUT(out, step->argv, "tool", step->text);
 		else
 			FIELDS_PUT(out, NULL, "socket", step->text, step->instance, step->line);
+		if (step->kind == STEP_SOCKET && step->change.value != NULL)
+			FIELDS_PUT(out, NULL, "command", "address", step->change.value, "0");
 	}
 	for (size_t i = 0; i < entry->place_count; i++) {
 		const struct journal_place *place = &entry->places[i];
@@ -298,6 +301,17 @@ static bool journal_read_setting(struct journal *journal, struct journal_entry *
 
 /* A command, or what only looks like one. A command that this version does not know cannot be gone on with, and all else is as good as
  * ever. */
+static bool journal_read_address(struct journal *journal, struct journal_entry *entry,
+				 const char *address)
+{
+	if (entry->undo_count == 0 || entry->undo[entry->undo_count - 1].kind != STEP_SOCKET)
+		return false;
+	struct step *undo = journal_grow(journal, entry->undo, entry->undo_count, sizeof(*undo));
+	undo[entry->undo_count - 1].change.value = address;
+	entry->undo = undo;
+	return true;
+}
+
 static bool read_command(struct journal *journal, struct journal_entry *entry, char **fields,
 			 size_t count)
 {
@@ -314,6 +328,8 @@ static bool read_command(struct journal *journal, struct journal_entry *entry, c
 		entry->measured = text_or_null(fields[2]);
 		return true;
 	}
+	if (count == 4 && strcmp(fields[1], "address") == 0)
+		return journal_read_address(journal, entry, fields[2]);
 	if (count == 4 && strcmp(fields[1], "clocks") == 0) {
 		entry->clocks = clock_stamp_parse(fields[2]);
 		return true;

@@ -58,6 +58,7 @@ struct action_run {
 	struct verification *verification; /* of a wait or of the outcome, or NULL */
 	struct service_proof *proof; /* follows the verification of the outcome, or NULL */
 	bool service_down; /* the proof has failed */
+	const char *unseen; /* see struct action_result */
 	struct stopgap_notes *stopgaps; /* NULL: none are kept */
 	struct would_move *would_move; /* tests whether the next step can be done, or NULL */
 	const char *kept; /* see struct action_result */
@@ -307,6 +308,7 @@ static void run_finish(struct action_run *run, enum action_outcome outcome, cons
 		.kept = run->kept,
 		.steps_done = run->step,
 		.service_down = run->service_down,
+		.unseen = run->missed.count == 0 && run->surprise == NULL ? run->unseen : NULL,
 	};
 	if (run->stopgaps != NULL)
 		stopgap_notes_save(run->stopgaps, run->step, outcome == RUN_DONE);
@@ -318,6 +320,9 @@ static void run_finish(struct action_run *run, enum action_outcome outcome, cons
 	if (run->result.measured != NULL)
 		audit_text = arena_printf(run->arena, "%s%s%s", audit_text,
 					  text[0] == '\0' ? ": " : "; ", run->result.measured);
+	if (outcome == RUN_DONE && run->unseen != NULL)
+		audit_text =
+			arena_printf(run->arena, "%s; not verified: %s", audit_text, run->unseen);
 	if (run->kept != NULL)
 		audit_text = arena_printf(run->arena, "%s; %s", audit_text, run->kept);
 	if (!run_audit(run, NULL, audit_text, &err))
@@ -352,7 +357,7 @@ static void run_step_done(struct action_run *run)
 		run->acted_ms = clock_wall_ms();
 		run->acted_mono_ms = clock_mono_ms() + CLOCK_TICK_MS;
 	}
-	if (step->stay != NULL || step->carries_over)
+	if (step->stay != NULL)
 		VEC_PUSH(&run->learned, struct condition, step->until);
 	if (run->stopgaps != NULL)
 		stopgap_notes_step_done(run->stopgaps, run->step);
@@ -515,6 +520,7 @@ static void run_start_verification(struct action_run *run,
 		.acted_ms = run->begun_wall_ms,
 		.limit_ms = limit_ms,
 		.settles = run->settling,
+		.is_outcome = at_end,
 		.waits = strict ? NULL : run_waits_longer,
 		.owed = at_end && run->options.owed != NULL ? run_owed : NULL,
 		.done = run_verified,
@@ -554,6 +560,7 @@ static void run_verify(struct action_run *run)
 	if (run->options.simulation == NULL &&
 	    action_ends_reading(o->plan, engine_source(o->engine, SECTION_PACEMAKER, NULL))) {
 		run->options.measured = NULL;
+		run->unseen = "holter reads the cluster on that node";
 		run->kept = "check on another node where its resources are running now";
 		run_finish(run, RUN_DONE, "");
 		return;
@@ -589,11 +596,13 @@ static void run_note_kept(struct action_run *run, const char *text)
 				 run->kept == NULL ? "" : "; ", text);
 }
 
-static void run_proven(void *user, const char *why, const char *held)
+static void run_proven(void *user, const struct service_proof_result *result)
 {
 	struct action_run *run = user;
-	if (why == NULL && held != NULL)
-		run_note_kept(run, held);
+	const char *why = result->failure;
+	if (why == NULL && result->held != NULL)
+		run_note_kept(run, result->held);
+	run->unseen = result->unseen;
 	run->service_down = why != NULL && run->missed.count == 0;
 	run_finish(run, why == NULL ? RUN_DONE : RUN_DIFFERENT, text_or(why, ""));
 }
@@ -609,20 +618,9 @@ static void run_prove(struct action_run *run)
 					});
 }
 
-/* Whether the plan erases history. The failures are gone at once, but the state of the resources is
- * unknown until Pacemaker has probed them and reacted. */
-static bool run_reprobes(const struct action_run *run)
-{
-	VEC_FOREACH (const struct step, step, &run->options.plan->steps) {
-		if (step->trial == TRIAL_FORGET)
-			return run->options.simulation == NULL;
-	}
-	return false;
-}
-
 static void run_outcome_holds(struct action_run *run)
 {
-	if (!run->settling && run_reprobes(run)) {
+	if (!run->settling && run->options.simulation == NULL && plan_reprobes(run->options.plan)) {
 		run->settling = true;
 		run_verify(run);
 	} else if (run->proof != NULL) {
@@ -640,6 +638,8 @@ static void run_verified(void *user, enum verify_verdict verdict, const char *wh
 	verify_free(run->verification);
 	run->verification = NULL;
 	if (run->step >= plan->steps.count) {
+		if (verdict == VERIFY_UNSEEN)
+			run->unseen = arena_strdup(run->arena, why);
 		if (verdict == VERIFY_UNSETTLED)
 			run_note_kept(run, "the cluster has not settled yet");
 		if (verdict == VERIFY_HOLDS || verdict == VERIFY_UNSETTLED)
@@ -710,9 +710,11 @@ static void run_stay_tested(void *user, const char *why)
 static void run_carry_over(struct action_run *run, const struct step *step)
 {
 	const struct cluster *cluster = engine_cluster(run->options.engine);
-	const char *obstacle = cluster == NULL ? NULL : carry_over_find_obstacle(cluster, step);
+	struct step aimed = *step;
+	const char *obstacle = cluster == NULL ? NULL : carry_over_aim(cluster, &aimed, run->arena);
 	if (obstacle == NULL) {
-		run_act(run, step);
+		VEC_PUSH(&run->learned, struct condition, aimed.until);
+		run_act(run, &aimed);
 		return;
 	}
 	run_report(run, "skipped: %s", obstacle);

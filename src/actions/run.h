@@ -44,6 +44,8 @@ struct action_result {
 	size_t steps_done;
 	/* With RUN_DIFFERENT: the action itself has worked, but a service does not, for another reason. */
 	bool service_down;
+	/* Why holter could not see the services (RUN_DONE) or the change itself (RUN_LATE); or NULL. */
+	const char *unseen;
 };
 
 struct action_options {

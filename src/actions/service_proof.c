@@ -17,10 +17,13 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/needs.h"
+#include "diagnosis/requests/judge.h"
 #include "diagnosis/wording/sentence.h"
 #include "engine/engine.h"
 #include "model/inventory/links.h"
 #include "model/problem.h"
+#include "model/purpose.h"
+#include "model/sight.h"
 
 #define READ_EACH_MS 500
 #define NAMED        3
@@ -32,6 +35,13 @@
 #define SAMPLE_LEAST 3
 #define SAMPLE_MS    4000
 
+/* After an error, it takes this many successes in a row, or this many usual responses. */
+#define CLEAN_LEAST 8
+#define NOISY_LEAST 20
+
+/* Failing health checks take a server down within this time: 6s by default, and 10s in TripleO. */
+#define NOTICED_MS 12000
+
 /* HTTP responses of the servers that the action is about, in all HAProxys. */
 struct responses {
 	int64_t failed;
@@ -42,12 +52,15 @@ struct responses {
 struct proven_service {
 	const char *name;
 	const char *server; /* that the action is about, or NULL: all */
+	const char *address; /* of one of its servers, or NULL */
 	bool is_target; /* the action is to make it work; otherwise it must only not break it */
 	bool recovers; /* the preview says that it can fail, but not for good */
 	bool has_traffic; /* just before the action, or since */
 	bool is_base_fresh; /* `base` was read after the action */
 	struct vec backends; /* const struct cluster_service *, during one tick */
+	struct judge usual; /* knows the errors before the action */
 	struct responses base; /* when the sample began */
+	struct responses last_failure; /* at the last reading with one, or else `base` */
 	int64_t sampled_ms; /* monotonic; 0: it has not begun */
 	int64_t busy_ms; /* when Pacemaker last worked on it, counted from the start of the proof */
 };
@@ -62,6 +75,8 @@ struct service_proof {
 	struct timer timer;
 	int64_t begun_ms; /* monotonic */
 	const char *held; /* a service that an operator keeps down, and how; or NULL */
+	const char *unseen; /* as in the result */
+	bool is_blind; /* resources change, and no HAProxy has shown which services they run */
 };
 
 /* Choosing the services. */
@@ -254,6 +269,71 @@ static void service_proof_note_traffic(struct service_proof *proof, const struct
 	}
 }
 
+static struct responses service_proof_count(const struct cluster *c, const struct proven_service *s)
+{
+	struct responses sum = { 0 };
+	VEC_FOREACH (const struct cluster_service *, backend, &s->backends) {
+		SERVICE_FOREACH_SERVER (server, c, *backend) {
+			const struct hap_row *row = server->row;
+			if (row->numbers[HAP_HRSP_5XX] < 0 ||
+			    (s->server != NULL && !same_text(row->name, s->server)))
+				continue;
+			const int64_t errors = row->numbers[HAP_HRSP_5XX];
+			sum.failed += errors + hap_unanswered(row);
+			sum.good += hap_answered(row) - errors;
+			sum.is_http = true;
+		}
+	}
+	return sum;
+}
+
+static void service_proof_note_address(struct service_proof *proof, const struct cluster *c,
+				       struct proven_service *s)
+{
+	VEC_FOREACH (const struct cluster_service *, backend, &s->backends) {
+		if ((*backend)->servers_total > 0)
+			s->address = arena_strdup(
+				proof->arena,
+				c->proxies[(*backend)->first_server].row->texts[HAP_ADDR]);
+	}
+}
+
+/* The HAProxy that has taken a service over may have another name for it. */
+static void service_proof_follow(struct service_proof *proof, const struct path *path)
+{
+	const struct cluster *c = path->cluster;
+	struct proven_service *all = proof->services.items;
+	for (size_t s = 0; s < proof->services.count; s++) {
+		const struct step_change moved = { .thing = all[s].name,
+						   .name = "",
+						   .value = all[s].address };
+		for (size_t i = 0;
+		     i < c->instance_count && path_service(path, all[s].name) == PATH_NONE; i++) {
+			const struct cluster_proxy *server =
+				server_find_changed(c, c->instances[i].name, &moved);
+			if (server == NULL)
+				continue;
+			all[s].name = arena_strdup(proof->arena, server->row->proxy);
+			map_set(&proof->names, all[s].name, s);
+		}
+	}
+}
+
+/* Whether an HAProxy is expected to run, and none is in sight. */
+static bool service_proof_is_blind(const struct cluster *c)
+{
+	bool is_expected = false;
+	for (size_t i = 0; i < c->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &c->snapshot->sources[i];
+		if (source->section_kind != SECTION_HAPROXY)
+			continue;
+		if (sight_of(source) == SIGHT_SEEN)
+			return false;
+		is_expected |= sight_is_lost(source) || snapshot_is_passive(&source->status);
+	}
+	return is_expected;
+}
+
 struct service_proof *service_proof_new(const struct path *path, const struct plan *plan,
 					const struct preview *preview)
 {
@@ -267,7 +347,17 @@ struct service_proof *service_proof_new(const struct path *path, const struct pl
 		service_proof_add_previewed(proof, path, preview);
 	service_proof_find_backends(proof, path->cluster);
 	service_proof_note_traffic(proof, path->cluster);
-	if (proof->services.count + proof->evacuated.count > 0 || proof->lost != NULL)
+	VEC_FOREACH (struct proven_service, service, &proof->services) {
+		service_proof_note_address(proof, path->cluster, service);
+		const struct responses before = service_proof_count(path->cluster, service);
+		judge_seed(&service->usual,
+			   (struct judge_sum){ before.failed, before.failed + before.good, 0 },
+			   &(struct judge_policy){ 0 });
+	}
+	proof->is_blind = preview != NULL && preview->changes.count > 0 &&
+			  service_proof_is_blind(path->cluster);
+	if (proof->services.count + proof->evacuated.count > 0 || proof->is_blind ||
+	    proof->lost != NULL)
 		return proof;
 	service_proof_free(proof);
 	return NULL;
@@ -290,24 +380,6 @@ void service_proof_free(struct service_proof *proof)
 /* Checking them. */
 
 enum proof_verdict { PROOF_WORKS, PROOF_PENDING, PROOF_FAILS };
-
-static struct responses service_proof_count(const struct cluster *c, const struct proven_service *s)
-{
-	struct responses sum = { 0 };
-	VEC_FOREACH (const struct cluster_service *, backend, &s->backends) {
-		SERVICE_FOREACH_SERVER (server, c, *backend) {
-			const struct hap_row *row = server->row;
-			if (row->numbers[HAP_HRSP_5XX] < 0 ||
-			    (s->server != NULL && !same_text(row->name, s->server)))
-				continue;
-			const int64_t errors = row->numbers[HAP_HRSP_5XX];
-			sum.failed += errors + hap_unanswered(row);
-			sum.good += hap_answered(row) - errors;
-			sum.is_http = true;
-		}
-	}
-	return sum;
-}
 
 /* A service that is down and that this one needs, or PATH_NONE. Without a known dependency, a database is assumed. */
 static uint32_t service_proof_find_need(const struct path *path, uint32_t service, bool assume)
@@ -368,10 +440,53 @@ static enum proof_verdict service_proof_wait(const struct service_proof *proof)
 									   : PROOF_FAILS;
 }
 
+static struct judge_sum service_proof_sum(struct responses from, struct responses to)
+{
+	const int64_t failed = to.failed - from.failed;
+	return (struct judge_sum){ failed, failed + to.good - from.good, SAMPLE_MS };
+}
+
+/* Whether the alarm would go off for these requests, and for more than the usual errors. */
+static bool service_proof_is_alarming(const struct cluster *c, const struct proven_service *s,
+				      struct judge_sum sample)
+{
+	const struct judge_policy policy = {
+		.pace = JUDGE_ONCE,
+		.tolerated = purpose_find_tolerated(c->snapshot->purposes,
+						    c->snapshot->purpose_count, s->name),
+	};
+	struct judge judge = s->usual;
+	judge_add(&judge, sample, &policy);
+	return judge_is_suspect(&s->usual, sample) && judge_is_alarmed(&judge);
+}
+
 static void service_proof_begin_sample(struct proven_service *s, struct responses now)
 {
 	s->sampled_ms = clock_mono_ms();
-	s->base = now;
+	s->base = s->last_failure = now;
+}
+
+static void service_proof_extend_sample(struct proven_service *s, struct responses now)
+{
+	/* The counters of a process that has gone are missing from the sum. */
+	if (s->sampled_ms == 0 || now.good < s->base.good || now.failed < s->base.failed) {
+		service_proof_begin_sample(s, now);
+	} else if (s->recovers && !s->is_base_fresh && now.good != s->base.good) {
+		/* The first reading can be older than the action, and so can these successes. */
+		s->is_base_fresh = true;
+		service_proof_begin_sample(s, now);
+	}
+	if (now.failed != s->last_failure.failed)
+		s->last_failure = now;
+}
+
+/* Whether a sample is good enough to end early. */
+static bool service_proof_is_clear(const struct proven_service *s, struct responses now)
+{
+	const struct judge_sum sample = service_proof_sum(s->base, now);
+	if (now.good - s->last_failure.good >= (sample.failed == 0 ? SAMPLE_LEAST : CLEAN_LEAST))
+		return true;
+	return sample.all >= NOISY_LEAST && !judge_is_suspect(&s->usual, sample);
 }
 
 /* Watches the responses, unless there is no reason for doubt. */
@@ -383,25 +498,19 @@ static enum proof_verdict service_proof_sample(const struct service_proof *proof
 	const uint32_t need =
 		s->is_target ? service_proof_find_need(path, path_service(path, s->name), true)
 			     : PATH_NONE;
-	if (s->sampled_ms == 0) {
-		service_proof_begin_sample(s, now);
-	} else if (s->recovers && !s->is_base_fresh && now.good != s->base.good) {
-		/* The first reading can be older than the action, and so can these successes. */
-		s->is_base_fresh = true;
-		service_proof_begin_sample(s, now);
-	}
+	service_proof_extend_sample(s, now);
 	const int64_t failed = now.failed - s->base.failed;
 	const int64_t good = now.good - s->base.good;
 	const bool is_in_doubt = (s->recovers && s->has_traffic) ||
 				 (s->is_target && now.failed != 0) || need != PATH_NONE;
-	if (!now.is_http || !is_in_doubt || (failed <= 0 && good >= SAMPLE_LEAST))
+	if (!now.is_http || !is_in_doubt || service_proof_is_clear(s, now))
 		return PROOF_WORKS;
 	if (clock_mono_ms() - s->sampled_ms < SAMPLE_MS)
 		return PROOF_PENDING;
 	const char *name = s->server == NULL
 				   ? s->name
 				   : arena_printf(proof->arena, "%s/%s", s->name, s->server);
-	if (failed >= SAMPLE_LEAST && failed >= good)
+	if (service_proof_is_alarming(path->cluster, s, service_proof_sum(s->base, now)))
 		*why = arena_printf(proof->arena,
 				    "%s has failed %" PRId64 " of %" PRId64 " requests", name,
 				    failed, failed + good);
@@ -435,26 +544,57 @@ static bool service_proof_may_come(const struct path *path, uint32_t service)
 	return kind == HOP_BACKEND || kind == HOP_SERVER || kind == HOP_UNIT || kind == HOP_PROBE;
 }
 
-/* Whether a service only looks up, because no health check has noticed that its resource has left. */
-static bool service_proof_is_stale(const struct cluster *c, const struct proven_service *s)
+/* Whether a server is in rotation only because its health checks have yet to notice a stop. A
+ * host's report can be outdated, so it is a reason to wait for those checks, and never a failure. */
+static bool service_proof_awaits_checks(const struct cluster *c, const struct proven_service *s,
+					int64_t waited_ms)
 {
-	bool has_left = false;
 	VEC_FOREACH (const struct cluster_service *, backend, &s->backends) {
 		if (server_is_awaited(c, (*backend)->instance))
 			continue;
 		SERVICE_FOREACH_SERVER (server, c, *backend) {
 			if (!hap_gets_clients(server->row))
 				continue;
-			const struct server_link link = links_observe_server(c, server);
-			if (link.gap != GAP_LISTENER && !links_is_missing(link.listener))
-				return false;
-			/* A port that only a firewall rule forwards has no listener either. */
-			if (link.gap == GAP_LISTENER && !server->failing)
-				return false;
-			has_left = true;
+			if (server->failing && waited_ms < NOTICED_MS)
+				return true;
+			if (waited_ms < SETTLE_MS &&
+			    links_is_missing(links_observe_server(c, server).listener))
+				return true;
 		}
 	}
-	return has_left;
+	return false;
+}
+
+/* Whether all clients of a service come through HAProxys that holter cannot read. */
+static bool service_proof_is_unseen(const struct path *path, uint32_t service)
+{
+	if (service == PATH_NONE)
+		return true;
+	const struct hop *hop = path_hop(path, service);
+	if (hop->state == HOP_DOWN)
+		return hop->mark == MARK_UNKNOWN;
+	bool has_route = false;
+	PATH_FOREACH_LINK (link, path, service) {
+		if (path_hop(path, link->to)->kind != HOP_ROUTE)
+			continue;
+		if (!path_has_fault(path, path_needed(path, link->to, HOP_HAPROXY),
+				    FAULT_UNREADABLE))
+			return false;
+		has_route = true;
+	}
+	return has_route;
+}
+
+static enum proof_verdict service_proof_give_up(struct service_proof *proof,
+						const struct cluster *c, const char *service)
+{
+	/* An HAProxy that has just started is about to be read. */
+	if (!sight_has_all(c->snapshot, SECTION_HAPROXY) &&
+	    clock_mono_ms() - proof->begun_ms < SETTLE_MS)
+		return PROOF_PENDING;
+	proof->unseen = arena_printf(proof->arena, "holter cannot read the HAProxy that serves %s",
+				     service);
+	return PROOF_WORKS;
 }
 
 static enum proof_verdict service_proof_judge_evacuated(const struct service_proof *proof,
@@ -481,8 +621,10 @@ static enum proof_verdict service_proof_judge(struct service_proof *proof, const
 {
 	const int64_t waited_ms = clock_mono_ms() - proof->begun_ms;
 	const uint32_t service = path_service(path, s->name);
-	if (service == PATH_NONE)
+	if (service == PATH_NONE && s->address == NULL && !service_proof_is_blind(path->cluster))
 		return PROOF_WORKS;
+	if (service_proof_is_unseen(path, service))
+		return service_proof_give_up(proof, path->cluster, s->name);
 	const struct hop *hop = path_hop(path, service);
 	uint32_t broken = hop->state == HOP_DOWN && !hop->probable ? service : PATH_NONE;
 	if (broken != PATH_NONE && s->is_target) {
@@ -501,9 +643,9 @@ static enum proof_verdict service_proof_judge(struct service_proof *proof, const
 			may_come ? proof->options.limit_ms : s->busy_ms + SETTLE_MS;
 		return waited_ms < limit_ms ? PROOF_PENDING : PROOF_FAILS;
 	}
-	if (s->recovers && service_proof_is_stale(path->cluster, s)) {
-		*why = arena_printf(proof->arena, "no server of %s is listening", s->name);
-		return service_proof_wait(proof);
+	if (s->recovers && service_proof_awaits_checks(path->cluster, s, waited_ms)) {
+		service_proof_extend_sample(s, service_proof_count(path->cluster, s));
+		return PROOF_PENDING;
 	}
 	if (s->recovers && !s->is_target)
 		return service_proof_sample(proof, path, s, why);
@@ -538,6 +680,11 @@ static void service_proof_tick(void *user)
 	const char *why = NULL;
 	enum proof_verdict worst = service_proof_judge_evacuated(proof, path->cluster, &why);
 	proof->held = proof->lost;
+	proof->unseen =
+		proof->is_blind
+			? "holter could not read HAProxy, so it has checked only the resources"
+			: NULL;
+	service_proof_follow(proof, path);
 	service_proof_find_backends(proof, path->cluster);
 	service_proof_note_traffic(proof, path->cluster);
 	VEC_FOREACH (struct proven_service, service, &proof->services) {
@@ -548,7 +695,10 @@ static void service_proof_tick(void *user)
 	}
 	path_free(path);
 	if (worst != PROOF_PENDING) {
-		o->done(o->user, worst == PROOF_FAILS ? why : NULL, proof->held);
+		const struct service_proof_result failed = { .failure = why };
+		const struct service_proof_result passed = { .unseen = proof->unseen,
+							     .held = proof->held };
+		o->done(o->user, worst == PROOF_FAILS ? &failed : &passed);
 		return;
 	}
 	engine_read_again(o->engine);

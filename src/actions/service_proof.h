@@ -20,13 +20,19 @@ struct service_proof;
 struct service_proof *service_proof_new(const struct path *path, const struct plan *plan,
 					const struct preview *preview);
 
+/* Each member can be NULL. */
+struct service_proof_result {
+	const char *failure; /* the service that does not work, and its cause */
+	const char *unseen; /* without a failure: why a service could not be checked */
+	const char *held; /* one that only lacks what an operator has disabled */
+};
+
 struct service_proof_options {
 	struct io *io;
 	struct engine *engine;
 	int64_t limit_ms; /* for starts and health checks that are still under way */
-	/* Called once from the loop. `why`: the service that does not work, and its cause; NULL: all work.
-	 * `held`: one that only lacks what an operator has disabled, or NULL. */
-	void (*done)(void *user, const char *why, const char *held);
+	/* Called once from the loop. The strings live as long as the proof. */
+	void (*done)(void *user, const struct service_proof_result *result);
 	void *user;
 };
 

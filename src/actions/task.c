@@ -8,6 +8,7 @@
 
 #include "actions/agent_query.h"
 #include "actions/commands/back.h"
+#include "actions/commands/lookup.h"
 #include "actions/interruption/measured.h"
 #include "actions/lock.h"
 #include "actions/request.h"
@@ -21,6 +22,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "engine/engine.h"
 #include "engine/stored/owners.h"
 #include "model/cluster.h"
@@ -220,6 +222,8 @@ static void task_previewed(void *user, struct preview *preview)
 	task->preview = preview;
 	preview_judge(preview, task->plan, engine_cluster(task->options.engine),
 		      engine_path(task->options.engine));
+	task->successors =
+		successors_add(task->plan, preview, engine_cluster(task->options.engine));
 	bool too_long = task->options.at_most_ms >= 0 &&
 			!preview_is_within(preview, task->options.at_most_ms, NULL);
 	task->differs =
@@ -300,13 +304,22 @@ static void task_agent_read(void *user)
 		task_preview(user);
 }
 
+/* Whether a command can do without the socket, and warns of the cost. A job has promised a drain. */
+static bool task_can_skip_socket(const struct task *task)
+{
+	VEC_FOREACH (const struct step, step, &task->plan->steps) {
+		if (step->change.kind == CHANGE_SERVICE)
+			return !task->options.skips_proof;
+	}
+	return task->plan->renews != NULL;
+}
+
 static void task_levels_read(void *user, const struct error *refusal)
 {
 	struct task *task = user;
 	if (refusal == NULL) {
 		task_start_preview(task);
-	} else if (task->plan->renews != NULL && !task->input.lacks_admin_level) {
-		/* A reload does not need the socket. The new plan warns of what it loses. */
+	} else if (task_can_skip_socket(task) && !task->input.lacks_admin_level) {
 		task->input.lacks_admin_level = true;
 		if (task_replace_plan(task))
 			task_start_preview(task);
@@ -317,6 +330,7 @@ static void task_levels_read(void *user, const struct error *refusal)
 
 void task_preview(struct task *task)
 {
+	successors_remove(task->plan, &task->successors);
 	while (task->plan->unread_agent != NULL) {
 		if (task_query_agent(task)) {
 			task_set_stage(task, TASK_PREVIEWING);
@@ -436,6 +450,20 @@ static void task_note_confirmed(struct task *task)
 	VEC_FOREACH (const struct action_line, line, &task->lines)
 		VEC_ADD(&task->confirmed, struct action_line, .severity = line->severity,
 			.text = arena_strdup(task->arena, line->text));
+	successors_remove(task->plan, &task->successors);
+}
+
+bool task_is_named(const struct task *task, const char *word)
+{
+	const struct cluster *cluster = engine_cluster(task->options.engine);
+	const char *target = task->plan->target;
+	if (word == NULL || cluster == NULL)
+		return same_text(word, target);
+	if (same_text(word, target) || same_text(cluster_resolve_alias(cluster, word), target))
+		return true;
+	/* Unlike a command, a confirmation is case-sensitive. */
+	return same_text(lookup_node_name(cluster, word), target) &&
+	       (strstr(target, word) != NULL || strstr(word, target) != NULL);
 }
 
 bool task_confirm(struct task *task, struct error *err)
@@ -555,7 +583,7 @@ static void task_start_run(struct task *task, const char *refusal)
 	task->differs = false;
 	/* A simulation has no real durations. */
 	if (cluster != NULL && task->options.simulation == NULL && refusal == NULL)
-		task->measured = measured_new(cluster, clock_mono_ms());
+		task->measured = measured_new(cluster, plan_reprobes(task->plan), clock_mono_ms());
 	task->run = action_run_new(&options);
 	task_set_stage(task, TASK_RUNNING);
 }

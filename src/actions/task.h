@@ -11,6 +11,7 @@
 
 #include "actions/commands/command.h"
 #include "actions/journal.h"
+#include "actions/successors.h"
 #include "base/error.h"
 #include "base/io/timer.h"
 #include "base/vec.h"
@@ -88,6 +89,7 @@ struct task {
 	bool differs; /* plan or preview differ from the confirmed ones */
 	bool effects_differ; /* with `differs`: the preview does, and not only by further starts */
 	const char *meanwhile; /* the changes since then, by action_changed_text(), or NULL */
+	struct successor_steps successors; /* that the last preview has added to the plan */
 };
 
 /* `cluster` is a name. Call one of the next four functions to set the plan. */
@@ -110,6 +112,9 @@ void task_plan(struct task *task, struct plan *plan);
 
 /* Starts the first preview. If the plan needs an agent's metadata, reads that first and plans again. */
 void task_preview(struct task *task);
+
+/* Whether a typed word confirms the plan's target. A node has several names. */
+bool task_is_named(const struct task *task, const char *word);
 
 /* The operator has confirmed: as task_run(), but false with `err` if the action can no longer be planned. */
 bool task_confirm(struct task *task, struct error *err);

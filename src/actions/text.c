@@ -450,6 +450,8 @@ const char *action_outcome_text(const struct action_result *result, struct arena
 		result->outcome == RUN_DONE && result->text[0] == '\0'
 			? "done and verified"
 			: arena_printf(arena, "%s%s", words[result->outcome], result->text);
+	if (result->unseen != NULL && (result->outcome == RUN_LATE || result->text[0] == '\0'))
+		text = arena_printf(arena, "done, not verified: %s", result->unseen);
 	if (result->measured != NULL)
 		text = arena_printf(arena, "%s; %s", text, result->measured);
 	return result->kept == NULL ? text : arena_printf(arena, "%s; %s", text, result->kept);

@@ -16,6 +16,7 @@
 #include "base/io/timer.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
@@ -31,6 +32,7 @@
 #define ASK_AFTER_MS 4000
 #define ASK_EACH_MS  2000
 #define ASK_TIMEOUT  20000
+#define UNSEEN_MS    3000 /* in which another host or sudo may take over */
 #define RESTS_NEEDED 2
 #define ANSWER_MAX   ((size_t)64 << 20)
 
@@ -39,6 +41,7 @@ struct verification {
 	struct timer timer;
 	int64_t begun_ms; /* monotonic */
 	int64_t advanced_ms; /* when the cluster last made progress; the time limit counts from there */
+	int64_t seen_ms; /* when a source could last have decided */
 	struct progress progress;
 	int64_t asked_ms;
 	bool of_pacemaker; /* a condition is about Pacemaker */
@@ -97,6 +100,9 @@ bool verify_is_proven(const struct cluster *cluster, const struct condition *c,
 	/* An evacuation stops the node's own HAProxy, often before it is read again. Its servers get no clients from it either way. */
 	if (c->kind == CONDITION_SERVER && c->state != HAP_STATE_UP &&
 	    balancers_is_in_standby(cluster, c->instance))
+		return true;
+	/* Its successor has steps and conditions of its own. */
+	if (c->kind == CONDITION_SERVER && balancers_is_passive(cluster, c->instance))
 		return true;
 	return action_has_data_since(cluster->snapshot, c, since_mono_ms, since_ms) &&
 	       condition_judge(cluster, c) == TRI_TRUE;
@@ -319,6 +325,43 @@ static bool verify_is_late(struct verification *verification, const struct clust
 	return r == NULL && now_ms - verification->advanced_ms >= o->limit_ms;
 }
 
+/* The source that decides a condition, if it is out of reach; else NULL. */
+static const struct snapshot_source *verify_find_unreached(const struct snapshot *snapshot,
+							   const struct condition *c)
+{
+	const enum section_kind kind =
+		condition_is_of_haproxy(c) ? SECTION_HAPROXY : SECTION_PACEMAKER;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == kind && same_or_none(source->instance, c->instance) &&
+		    sight_of(source) == SIGHT_OUT_OF_REACH)
+			return source;
+	}
+	return NULL;
+}
+
+/* Ends a verification whose open conditions have all been out of reach for a while. */
+static bool verify_end_if_unseen(struct verification *verification, const struct cluster *cluster)
+{
+	const struct verify_options *o = &verification->options;
+	const struct snapshot_source *source = NULL;
+	for (size_t i = 0; i < o->count; i++) {
+		if (verify_holds(verification, cluster, o->conditions[i]))
+			continue;
+		source = verify_find_unreached(cluster->snapshot, o->conditions[i]);
+		if (source == NULL)
+			break;
+	}
+	if (source == NULL)
+		verification->seen_ms = clock_mono_ms();
+	if (source == NULL || clock_mono_ms() - verification->seen_ms < UNSEEN_MS)
+		return false;
+	struct error why;
+	error_set(&why, "%s is unavailable: %s", source->name, source->status.reason);
+	o->done(o->user, VERIFY_UNSEEN, why.text);
+	return true;
+}
+
 static void verify_tick(void *data);
 
 static void verify_set_timer(struct verification *verification, int64_t ms)
@@ -342,6 +385,9 @@ static void verify_tick(void *data)
 		verify_end(verification, VERIFY_UNSETTLED);
 		return;
 	}
+	if (verification->options.is_outcome && cluster != NULL &&
+	    verify_end_if_unseen(verification, cluster))
+		return;
 	if (!holds && verify_is_late(verification, cluster)) {
 		verify_end(verification, VERIFY_LATE);
 		return;
@@ -375,6 +421,7 @@ struct verification *verify_new(const struct verify_options *options)
 	verification->arena = arena_new();
 	verification->begun_ms = clock_mono_ms();
 	verification->advanced_ms = verification->begun_ms;
+	verification->seen_ms = verification->begun_ms;
 	/* Pacemaker's scheduler knows nothing of HAProxy's sessions and servers. */
 	for (size_t i = 0; i < options->count; i++)
 		verification->of_pacemaker = verification->of_pacemaker ||

@@ -25,6 +25,7 @@ enum verify_verdict {
 	VERIFY_UNSETTLED, /* with `settles`: all hold at the time limit, but the cluster is busy */
 	VERIFY_DIFFERENT, /* the cluster is idle, but a condition does not hold */
 	VERIFY_LATE, /* a condition does not hold at the time limit */
+	VERIFY_UNSEEN, /* only sources that are out of reach could decide */
 };
 
 struct verify_options {
@@ -38,6 +39,7 @@ struct verify_options {
 	int64_t limit_ms;
 	/* The conditions count only once the scheduler is idle, too, or at the time limit. */
 	bool settles;
+	bool is_outcome; /* no step depends on it, so it can end with VERIFY_UNSEEN */
 	/* If not NULL, an operation that is under way at the time limit is waited for, and reported here. Pacemaker
 	 * ends each operation by its timeout. The limit then also begins anew with any progress (actions/progress.h). */
 	void (*waits)(void *user, const char *what);

@@ -193,7 +193,8 @@ static bool do_is_confirmed(const struct doing *d, const char *line)
 	const struct plan *plan = d->task->plan;
 	if (action_risk(plan, d->task->preview) == RISK_LOW)
 		return text_is_choice("y|yes", line);
-	return same_text(line, d->name_typed ? action_sentence(plan) : plan->target);
+	return d->name_typed ? same_text(line, action_sentence(plan))
+			     : task_is_named(d->task, line);
 }
 
 /* Callback for a typed line; NULL: end of input. */
@@ -233,9 +234,7 @@ static void do_check_yes(struct doing *d)
 	bool typed = false;
 	for (size_t i = 1; i < d->settings->word_count; i++)
 		typed = typed || strcmp(d->settings->words[i], yes) == 0;
-	const char *node = cluster_resolve_alias(engine_cluster(fleet_engine(d->fleet, 0)), yes);
-	bool named = strcmp(yes, target) == 0 || strcmp(node, target) == 0 ||
-		     (typed && lookup_is_meant(yes, target));
+	bool named = task_is_named(d->task, yes) || (typed && lookup_is_meant(yes, target));
 	struct error err;
 	if (d->unattended != NULL && !fix_guard_is_harmless(d->task, d->unattended, &err))
 		do_refuse(d, "not run unattended: %s", err.text);
@@ -282,7 +281,7 @@ static void do_confirm(struct doing *d)
 			do_end(d, EXIT_SUCCESS);
 		else
 			do_refuse(d, "no preview: %s", d->task->preview->error.text);
-	} else if (d->task->plan->steps.count == 0) {
+	} else if (d->task->plan->steps.count == 0 && d->task->undo_of == 0) {
 		do_end(d, EXIT_SUCCESS);
 	} else if (settings_text(d->settings, OPT_YES) != NULL) {
 		do_check_yes(d);

@@ -114,7 +114,8 @@ bool fix_guard_is_harmless(const struct task *task, const struct remedy_step *st
 	VEC_FOREACH (const struct step, planned, &plan->steps) {
 		if (planned->cuts > 0)
 			return error_set(err, "it ends open sessions");
-		if (planned->carries_over && planned->change.kind == CHANGE_SERVER_STATE)
+		if (plan->renews != NULL && planned->carries_over &&
+		    planned->change.kind == CHANGE_SERVER_STATE)
 			return error_set(
 				err, "%s/%s is out of rotation, and may get clients for a moment",
 				planned->change.thing, planned->change.name);

@@ -95,6 +95,19 @@ static void action_dialog_add_word(const struct act_dialog *d, const char *label
 			arena_printf(d->task->plan->arena, "%s: %s", label, clean), text);
 }
 
+static bool action_dialog_is_named(const void *task, const char *typed)
+{
+	return task_is_named(task, typed);
+}
+
+static void action_dialog_add_name(const struct act_dialog *d)
+{
+	struct dialog *dialog = &d->layer->dialog;
+	action_dialog_add_word(d, "Type the name to confirm", d->task->plan->target);
+	dialog->words[dialog->word_count - 1].is_synonym = action_dialog_is_named;
+	dialog->words[dialog->word_count - 1].user = d->task;
+}
+
 /* Whether there is something to do, and a way to do it. Otherwise the dialog shows the refusal. */
 static bool action_dialog_can_be_done(struct act_dialog *d)
 {
@@ -105,7 +118,7 @@ static bool action_dialog_can_be_done(struct act_dialog *d)
 		d->refusal = d->task->refusal;
 		return false;
 	}
-	if (d->task->plan->steps.count == 0)
+	if (d->task->plan->steps.count == 0 && d->task->undo_of == 0)
 		return false;
 	if (d->task->plan->supposed)
 		return simulation != NULL && !d->forbidden &&
@@ -217,7 +230,7 @@ static void action_dialog_arrange(struct act_dialog *d)
 	if (action_dialog_has_better(d))
 		dialog_add_button(dialog, action_dialog_better_label(d), false);
 	if (risk != RISK_LOW)
-		action_dialog_add_word(d, "Type the name to confirm", d->task->plan->target);
+		action_dialog_add_name(d);
 	if (risk == RISK_DATA)
 		action_dialog_add_word(d, "and this sentence", action_sentence(d->task->plan));
 }
@@ -304,7 +317,7 @@ static void action_dialog_on_done(void *user, const struct action_result *result
 	struct arena *arena = arena_new();
 	char clean[2048];
 	d->outcome = xstrdup(text_clean(action_outcome_text(result, arena), clean, sizeof(clean)));
-	d->good = result->outcome == RUN_DONE && result->text[0] == '\0';
+	d->good = result->outcome == RUN_DONE && result->text[0] == '\0' && result->unseen == NULL;
 	bool blocked = result->outcome == RUN_FAILED || result->outcome == RUN_REFUSED;
 	d->how = blocked                          ? " failed"
 		 : result->outcome == RUN_STOPPED ? " was stopped"

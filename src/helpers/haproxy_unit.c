@@ -22,6 +22,18 @@
 /* HAProxy retries a bind for two seconds, and systemd needs a moment to give up. */
 #define LAST_WORDS_MS 5000
 
+/* As a container, an image or a program. */
+static bool haproxy_unit_names_haproxy(const struct names *words)
+{
+	for (size_t i = 0; i < words->count; i++) {
+		const char *slash = strrchr(words->items[i], '/');
+		if (strcmp(slash == NULL ? words->items[i] : slash + 1, "haproxy") == 0 &&
+		    strchr(words->items[i], ':') == NULL) /* which would be a volume */
+			return true;
+	}
+	return false;
+}
+
 /* False if it starts something else, such as an exporter. */
 static bool haproxy_unit_read_command(const char *shown, struct haproxy_unit *unit,
 				      struct arena *arena)
@@ -29,7 +41,7 @@ static bool haproxy_unit_read_command(const char *shown, struct haproxy_unit *un
 	const char *program = unit_show_program(shown, arena);
 	const struct names words = unit_show_command(shown, &unit->environment, arena);
 	if (text_is_choice("docker|podman", program))
-		return text_is_among(words.items, words.count, "haproxy");
+		return haproxy_unit_names_haproxy(&words);
 	if (text_is_choice("haproxy|haproxy-systemd-wrapper", program))
 		unit->files = daemons_list_files(&words, arena);
 	return unit->files.count > 0;
@@ -52,6 +64,7 @@ static void haproxy_unit_add(const char *shown, struct arena *arena, struct vec 
 		.is_enabled = strstr(shown, "\nUnitFileState=enabled") != NULL,
 		.is_root = *user == '\0' || text_is_choice("root|0", user),
 		.has_failed = strstr(shown, "\nResult=success") == NULL,
+		.lacks_reload = strstr(shown, "\nCanReload=no") != NULL,
 	};
 	if (unit_show_number(shown, "ExecMainCode", arena) > CLD_EXITED)
 		unit.signal = unit_show_number(shown, "ExecMainStatus", arena);
@@ -89,7 +102,7 @@ void haproxy_unit_list(struct arena *arena, struct vec *out)
 {
 	static const char properties[] =
 		"ExecStart,Environment,EnvironmentFiles,MainPID,Result,ExecMainCode,ExecMainStatus,"
-		"UnitFileState,User,StateChangeTimestampMonotonic";
+		"UnitFileState,User,StateChangeTimestampMonotonic,CanReload";
 	struct vec names = { 0 };
 	VEC_PUSH(&names, const char *, "haproxy.service");
 	VEC_PUSH(&names, const char *, "*haproxy*.service");

@@ -22,6 +22,7 @@ struct haproxy_unit {
 	bool is_enabled;
 	bool is_root; /* it has no other User= */
 	bool has_failed;
+	bool lacks_reload;
 	int64_t signal; /* that ended its main process; 0: none did */
 };
 

@@ -316,6 +316,7 @@ void haproxy_watch_report(struct haproxy_watch *w, struct arena *arena, struct n
 	facts->haproxy_pid = w->old.newest;
 	facts->old = w->old.found;
 	facts->haproxy_unit = w->unit.found.name;
+	facts->lacks_reload = w->unit.found.lacks_reload;
 	facts->haproxy_failure = w->unit.failure;
 	facts->needs_nonlocal_bind = haproxy_watch_needs_nonlocal_bind(w->unit.failure, arena);
 	facts->haproxy_conf = h->file;

@@ -68,6 +68,7 @@ struct profile_agent {
 	const char *providers; /* that publish it, as "a|b"; NULL: heartbeat */
 	unsigned traits;
 	bool needs_no_monitor; /* another agent monitors its processes */
+	bool starts_as_primary; /* its server accepts writes until the agent has demoted it */
 	const char *address[PROFILE_PARAMETERS]; /* the parameter with it, then its former name */
 	struct profile_option options[PROFILE_PARAMETERS];
 	struct profile_unique unique[PROFILE_PARAMETERS];

@@ -51,7 +51,8 @@ void dialog_add_yes(struct dialog *dialog, const char *label, bool guarded)
 
 static bool is_typed(const struct dialog_word *word)
 {
-	return strcmp(word->prompt.text, word->word) == 0;
+	return strcmp(word->prompt.text, word->word) == 0 ||
+	       (word->is_synonym != NULL && word->is_synonym(word->user, word->prompt.text));
 }
 
 bool dialog_is_confirmed(const struct dialog *dialog)

@@ -29,6 +29,8 @@ struct dialog_word {
 	const char *label; /* "Type the node's name to confirm:" */
 	const char *word;
 	struct prompt prompt;
+	bool (*is_synonym)(const void *user, const char *typed); /* may be NULL */
+	const void *user;
 };
 
 /* Texts are the caller's and must last as long as the dialog. All may be changed while it is shown. Zero-

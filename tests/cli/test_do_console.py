@@ -74,6 +74,11 @@ class Console(Screen):
         self.press(terminal, b"\r", b"stonith_admin --reboot=n1")
         self.press(terminal, b"\x1b", b"fence n1: canceled")
 
+    def test_any_name_of_the_node_confirms(self):
+        terminal = self.open()
+        self.press(terminal, b":standby n1\r", b"vip moves from n1 to n2", b"Type the name")
+        self.press(terminal, b"n1.example.org\r", b"done and verified")
+
     def test_cancel_is_in_focus_and_the_name_is_wanted(self):
         terminal = self.open()
         self.press(terminal, b"a", b"standby")

@@ -59,6 +59,24 @@ class ServiceProof(Do):
         done = self.ready_without_vip("Started")
         self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
 
+    def test_a_result_out_of_reach_is_not_waited_for(self):
+        denial = '''[ ! -e "$LAB/denied" ] || { echo 'crm_mon: Connection to cluster failed: Permission denied' >&2; exit 4; }\n'''
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("cat <<END", denial + "cat <<END"), 0o755)
+        self.put("bin/crm_attribute", TOOL + '[ -n "$CIB_file" ] || touch "$LAB/denied"\n', 0o755)
+        done = self.do("standby", "n1", "--yes", "--wait=1h")
+        self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
+        self.assertIn("done, not verified: pacemaker is unavailable", done.stderr)
+
+    def test_a_restart_at_level_operator_goes_without_a_drain(self):
+        sources = self.use_named_host()
+        self.put("service", "holter-service 1\nservice 192.0.2.1:8101\nfound listens\nunit web.service\nend\n")
+        self.put("bin/ssh", self.get("bin/ssh").replace('echo "$@" >>"$LAB/asked"; exit 127', 'exec cat "$LAB/service"'), 0o755)
+        self.balancer.level = "operator"
+        done = run("do", "service-restart", "web/app1", "--preview", *sources, env=self.environment)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.assertRegex(done.stdout, "web/app1 stays in rotation, so requests may fail.* below level admin")
+        self.assertNotIn("state maint", done.stdout)
+
     def test_an_evacuation_that_cannot_drain_is_refused(self):
         """At level user, only the servers' state has their addresses."""
         self.use_named_host()

@@ -331,6 +331,8 @@ static struct built built_like(const struct reading *reading, bool polled)
 	return built;
 }
 
+static bool reprobes;
+
 /* The measured interruption of the group after these readings. */
 static const char *measure(const struct reading *readings, size_t count, bool polled,
 			   const struct interruption *web)
@@ -349,7 +351,7 @@ static const char *measure(const struct reading *readings, size_t count, bool po
 	for (size_t i = 0; i < count; i++) {
 		struct built built = built_like(&readings[i], polled);
 		if (measured == NULL)
-			measured = measured_new(built.cluster, readings[i].at_ms);
+			measured = measured_new(built.cluster, reprobes, readings[i].at_ms);
 		measured_update(measured, built.cluster, readings[i].at_ms);
 		text = measured_text(measured, built.cluster, &expected, arena);
 		assert_true(i > 0 || text == NULL);
@@ -404,23 +406,25 @@ static void an_interruption_is_measured(void **state)
 			    "web was down for 1.9s to 4.9s (expected 4.0s)");
 }
 
-/* After a cleanup, Pacemaker calls a resource stopped until it has probed it again. A real stop is in the history of its
- * node. */
+/* After a cleanup, Pacemaker calls a resource stopped until it has probed it again, even if the
+ * node has a history, as n2 does. */
 static void a_probe_after_a_cleanup_is_no_interruption(void **state)
 {
-	static const char *const nodes[] = { "n1", "n2" }; /* the second has a history */
+	static const enum pcmk_role roles[] = { PCMK_ROLE_STOPPED, PCMK_ROLE_STOPPING };
 	static const char *const said[] = { "nothing",
 					    "web was down for 3.0s, which was not expected" };
-	for (size_t i = 0; i < ARRAY_SIZE(nodes); i++) {
+	reprobes = true;
+	for (size_t i = 0; i < ARRAY_SIZE(roles); i++) {
 		const struct reading readings[] = {
-			{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, nodes[i], 1000, 0, 7, 4 },
-			{ PCMK_ROLE_STARTED, PCMK_ROLE_STOPPED, nodes[i], 2000, 0, 7, 4 },
-			{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, nodes[i], 5000, 0, 7, 4 },
+			{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n2", 1000, 0, 7, 4 },
+			{ PCMK_ROLE_STARTED, roles[i], "n2", 2000, 0, 7, 4 },
+			{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n2", 5000, 0, 7, 4 },
 		};
 		assert_string_equal(measure(readings, 2, false, NULL),
 				    i == 0 ? "nothing" : "web is still down");
 		assert_string_equal(measure(readings, 3, false, NULL), said[i]);
 	}
+	reprobes = false;
 }
 
 /* Pacemaker does not see failed requests. */

@@ -80,7 +80,7 @@ static void lines_never_go_to_the_wrong_owner(void **state)
 static const char *const grammar[] = {
 	"1host $ running stopped $ $", "3address $", "2loopback $", "2mac $", "2more-conf $", "3conf-path $",
 	"1silent", "1expects-keepalived", "1keepalived-draft", "1log-late", "1needs-nonlocal-bind",
-	"1conf-unchecked", "1sets-no-limit", "1logs-no-requests", "1haproxy-unit lb $",
+	"1no-reload", "1conf-unchecked", "1sets-no-limit", "1logs-no-requests", "1haproxy-unit lb $",
 	"3vrrp $ $ # # -1 # # # ?\nvip $\nvip $\npeer $\nstate FAULT script $ ? $",
 	"3proxy $ $  # #", "1+response-timeout #", "1+detour $", "1+route none",
 	"1+acme", "1+routing #", "3+bind $ #",

@@ -16,10 +16,11 @@
 static struct service_proof *proof;
 static const char *result;
 
-static void on_done(void *user, const char *why, const char *held)
+static void on_done(void *user, const struct service_proof_result *found)
 {
 	struct fake_engine *fake = user;
-	result = arena_strdup(fake->arena, text_or(why, "verified"));
+	result = arena_strdup(fake->arena,
+			      text_or(found->failure, text_or(found->unseen, "verified")));
 }
 
 /* Reports these totals for two seconds. */
@@ -123,6 +124,32 @@ static void failures_may_last_until_the_health_checks_notice(void **state)
 	assert_result("verified");
 }
 
+static void usual_errors_neither_fail_nor_delay_it(void **state)
+{
+	begin(*state, "UP", 0, 50);
+	report(*state, "UP", 109, 2, 50);
+	report(*state, "UP", 209, 4, 50);
+	assert_result("verified");
+}
+
+static void a_share_that_raises_the_alarm_fails(void **state)
+{
+	begin(*state, "UP", 0, 50);
+	for (int i = 1; i < LIMIT_MS / 1000; i++)
+		report(*state, "UP", 9 + 70 * i, 30 * i, 50);
+	assert_result("web has failed ");
+}
+
+static void a_service_out_of_sight_is_not_verified(void **state)
+{
+	struct fake_engine *fake = *state;
+	interrupt(fake);
+	fake_io_reply(fake->io, "show stat",
+		      (struct fake_reply){ .output = "Permission denied\n" });
+	fake_io_advance(fake->io, 4000);
+	assert_result("holter cannot read the HAProxy that serves web");
+}
+
 static void an_idle_service_is_verified_at_once(void **state)
 {
 	begin(*state, "UP", 1, 0);
@@ -138,6 +165,9 @@ int main(void)
 		FAKE_ENGINE_TEST(successes_from_before_the_action_prove_nothing),
 		FAKE_ENGINE_TEST(most_responses_must_succeed),
 		FAKE_ENGINE_TEST(failures_may_last_until_the_health_checks_notice),
+		FAKE_ENGINE_TEST(usual_errors_neither_fail_nor_delay_it),
+		FAKE_ENGINE_TEST(a_share_that_raises_the_alarm_fails),
+		FAKE_ENGINE_TEST(a_service_out_of_sight_is_not_verified),
 		FAKE_ENGINE_TEST(an_idle_service_is_verified_at_once),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

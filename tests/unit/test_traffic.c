@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "actions/commands/command.h"
+#include "actions/commands/lookup.h"
 #include "actions/jobs/forecast.h"
 #include "actions/sandbox/preview.h"
 #include "actions/summary.h"
@@ -15,6 +16,7 @@
 #include "base/text.h"
 #include "cli/fix_guard.h"
 #include "diagnosis/path/build.h"
+#include "model/inventory/former_primary.h"
 #include "model/remedy.h"
 #include "parsers/haproxy_model.h"
 #include "parsers/listening.h"
@@ -407,7 +409,7 @@ static void only_the_haproxy_with_the_vip_has_clients(void **state)
 	plan_command("haproxy-restart", "n2");
 	assert_string_equal(verdict(), "No outage: the service restarts on n2");
 	begin((struct site){ .is_single = true });
-	plan_command("server-maint", "store/s1");
+	plan_command("server-maint", "lb2 store/s1");
 	assert_true(text_has_prefix(verdict(), "No outage"));
 	assert_string_equal(*(const char **)preview->warnings.items,
 			    "shop will be down if its VIP moves to n2");
@@ -426,6 +428,93 @@ static void commands_use_the_observed_unit_or_container(void **state)
 			    "systemctl reload -- x@1.service");
 	begin((struct site){ 0 });
 	assert_string_equal(plan_command("haproxy-reload", "n1"), "systemctl reload -- p.service");
+}
+
+static void a_unit_that_cannot_reload_is_not_asked_to(void **state)
+{
+	struct error err;
+	begin((struct site){ .vrrp = "haproxy-unit x@1 \nno-reload\n",
+			     .runner = UNIT "container c podman\n" });
+	assert_string_equal(plan_command("haproxy-reload", "n1"), "podman kill --signal=USR2 -- c");
+	begin((struct site){ .vrrp = "haproxy-unit x@1 \nno-reload\n", .runner = UNIT });
+	const struct command_input input = { .cluster = cluster,
+					     .command = command_find("haproxy-reload", &err),
+					     .values = { "n1" } };
+	assert_false(command_applies(&input, &err));
+	assert_string_equal(err.text, "x@1.service on n1 has no ExecReload; use haproxy-restart");
+}
+
+static void a_drain_reaches_a_backend_with_another_name(void **state)
+{
+	begin((struct site){ 0 });
+	plan_command("server-drain", "shop/s1");
+	assert_int_equal(plan->steps.count, 2);
+	assert_string_equal(plan_step(plan, 1)->line, "set server store/s1 state drain");
+}
+
+static void a_changed_meta_attribute_stays(void **state)
+{
+	struct error err;
+	begin((struct site){ 0 });
+	const struct command_input input = { .cluster = cluster,
+					     .command = command_find("set-meta", &err),
+					     .values = { "ip", "priority", "1" } };
+	plan_free(plan);
+	plan = command_plan(&input, &err);
+	assert_string_equal(plan_note(plan, plan->notes.count - 1),
+			    "priority of ip stays changed until you undo this");
+}
+
+/* Only n1 reports. The one server is on no node. */
+static void begin_outside(const char *agent, enum pcmk_role role, const char *node)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	begin((struct site){ 0 });
+	cluster_free(cluster);
+	site_resource(b, NULL, "r", agent, node)->role = role;
+	builder_haproxy(b, "far");
+	site_backend(b, "shop", "192.0.2.1:81", NULL);
+	cluster = site_join(b, "", NULL, NULL);
+}
+
+static void a_server_outside_the_cluster_is_not_affected(void **state)
+{
+	begin_outside("systemd:q", PCMK_ROLE_STARTED, "n1");
+	place("r", "n2");
+	verdict();
+	assert_int_equal(preview->traffic.unknown.count, 0);
+	/* n2 may have that address. */
+	begin_outside("systemd:q", PCMK_ROLE_STARTED, "n2");
+	place("r", "n1");
+	verdict();
+	assert_int_equal(preview->traffic.unknown.count, 1);
+}
+
+static void a_returning_redis_is_a_second_primary(void **state)
+{
+	static const char *nodes[] = { "n1", "n2" };
+	begin_outside("ocf:heartbeat:redis", PCMK_ROLE_PROMOTED, "n1");
+	preview_add_expected(preview,
+			     &(struct condition){ .name = "r",
+						  .nodes = { .names = nodes, .count = 2 },
+						  .promoted = { .names = nodes, .count = 1 },
+						  .starting = { .names = nodes + 1, .count = 1 } });
+	verdict();
+	assert_int_equal(preview->warnings.count, 1);
+	assert_true(text_has_prefix(*(const char **)preview->warnings.items,
+				    "r starts on n2 as a second primary"));
+	assert_string_equal(former_primary_on_node(cluster, "n2"), "r");
+}
+
+static void a_node_has_the_name_that_the_grid_shows(void **state)
+{
+	struct cluster *c = builder_join(
+		builder_members("ams-lb01.example.org", "ams-lb02", "fra-lb02", "ams-3", NULL),
+		NULL, 0);
+	assert_string_equal(lookup_node_name(c, "lb01"), "ams-lb01.example.org");
+	assert_string_equal(lookup_node_name(c, "lb02"), "lb02");
+	assert_string_equal(lookup_node_name(c, "3"), "3");
+	cluster_free(c);
 }
 
 static void redispatch_needs_the_option_and_a_retry(void **state)
@@ -472,6 +561,12 @@ int main(void)
 		cmocka_unit_test(a_backup_that_takes_its_vip_back_interrupts_the_clients),
 		cmocka_unit_test(only_the_haproxy_with_the_vip_has_clients),
 		cmocka_unit_test(commands_use_the_observed_unit_or_container),
+		cmocka_unit_test(a_unit_that_cannot_reload_is_not_asked_to),
+		cmocka_unit_test(a_drain_reaches_a_backend_with_another_name),
+		cmocka_unit_test(a_changed_meta_attribute_stays),
+		cmocka_unit_test(a_server_outside_the_cluster_is_not_affected),
+		cmocka_unit_test(a_returning_redis_is_a_second_primary),
+		cmocka_unit_test(a_node_has_the_name_that_the_grid_shows),
 		cmocka_unit_test(redispatch_needs_the_option_and_a_retry),
 		cmocka_unit_test(a_plain_unit_is_lost_with_its_host),
 	};

@@ -12,6 +12,7 @@
 #include "actions/commands/servers.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "model/bundle.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
@@ -82,6 +83,68 @@ static bool is_again(const struct step *steps, size_t at)
 	return false;
 }
 
+/* Whether a step sets a server in an HAProxy that Pacemaker has moved or stopped since. */
+static bool back_is_orphan(const struct cluster *cluster, const struct step *step)
+{
+	return (step->change.kind == CHANGE_SERVER_STATE ||
+		(step->change.kind == CHANGE_SERVER_WEIGHT && step->change.weight >= 0)) &&
+	       balancers_is_passive(cluster, step->instance);
+}
+
+bool back_is_successor(const struct cluster *cluster, const char *instance,
+		       const struct step *steps, size_t count)
+{
+	const struct cluster_instance *haproxy =
+		FIND_BY(cluster->instances, cluster->instance_count, name, instance);
+	if (haproxy == NULL || haproxy->resource == CLUSTER_NONE ||
+	    server_is_awaited(cluster, instance) ||
+	    FIND_BY(steps, count, instance, instance) != NULL)
+		return false;
+	for (size_t i = 0; i < count; i++) {
+		if (back_is_orphan(cluster, &steps[i]))
+			return true;
+	}
+	return false;
+}
+
+static void back_redirect(struct plan *plan, const struct back *back, const struct cluster *c,
+			  const struct step *orphan, struct vec *out)
+{
+	for (size_t i = 0; i < c->instance_count; i++) {
+		const char *instance = c->instances[i].name;
+		if (!back_is_successor(c, instance, back->undo, back->undo_count))
+			continue;
+		const struct cluster_proxy *server =
+			server_find_changed(c, instance, &orphan->change);
+		if (server == NULL)
+			continue;
+		VEC_PUSH(out, struct step, *orphan);
+		server_redirect(vec_last(out, sizeof(*orphan)), server, plan->arena);
+	}
+	if (c->instance_count == 0)
+		plan->unheard =
+			"HAProxy now runs on another node, where holter cannot set its servers";
+}
+
+/* The same undo for the HAProxys that run now. */
+static struct back back_follow_haproxy(struct plan *plan, const struct back *recorded,
+				       const struct cluster *cluster)
+{
+	struct back back = *recorded;
+	struct vec steps = { 0 };
+	for (size_t i = 0; i < back.undo_count; i++) {
+		if (back_is_orphan(cluster, &back.undo[i]))
+			back_redirect(plan, recorded, cluster, &back.undo[i], &steps);
+		else
+			VEC_PUSH(&steps, struct step, back.undo[i]);
+	}
+	if (plan->unheard != NULL)
+		plan_note_add(plan, "%s", plan->unheard);
+	back.undo_count = steps.count;
+	back.undo = vec_give(&steps, sizeof(*back.undo), plan->arena);
+	return back;
+}
+
 /* Adds what evacuate, restore and the server commands say about the HAProxys that miss a change. */
 static void back_check_balancers(struct plan *plan, const struct cluster *cluster)
 {
@@ -150,8 +213,10 @@ bool back_is(const struct plan *plan)
 
 struct plan *back_plan(const struct back *back, const struct cluster *cluster, int64_t now_ms)
 {
-	const struct step *steps = back->undo;
 	struct plan *plan = plan_of_steps(&undo_command, "", NULL, 0, now_ms);
+	const struct back followed = back_follow_haproxy(plan, back, cluster);
+	back = &followed;
+	const struct step *steps = back->undo;
 	plan->summary = arena_printf(plan->arena, "undo \"%s\"", back->summary);
 	for (size_t i = 0; i < back->undo_count; i++) {
 		if (add_move_back(plan, &steps[i], back->undo_count - i, cluster))

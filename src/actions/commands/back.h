@@ -34,3 +34,7 @@ bool back_is_move(const struct step *steps, size_t count);
 
 /* Whether a plan takes something back: of that there is no undo but to do the first action again. */
 bool back_is(const struct plan *plan);
+
+/* Whether an HAProxy has taken over from one for which these steps were recorded. */
+bool back_is_successor(const struct cluster *cluster, const char *instance,
+		       const struct step *steps, size_t count);

@@ -8,7 +8,9 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/find_text.h"
 #include "base/same.h"
+#include "model/network/passive.h"
 #include "model/placement/place.h"
 #include "model/sight.h"
 
@@ -39,7 +41,8 @@ static void balancers_warn_if_unread(const struct cluster *cluster,
 				     const struct snapshot_source *source,
 				     const struct cluster_node *returns, struct plan *plan)
 {
-	if (source->section_kind != SECTION_HAPROXY || !sight_has_failed(source))
+	if (source->section_kind != SECTION_HAPROXY || !sight_has_failed(source) ||
+	    passive_explains(cluster, source))
 		return;
 	/* The error is left out: it varies from poll to poll, and a warning that changes must be confirmed again. */
 	if (returns == NULL || !balancers_restarts_with(cluster, source->instance, returns))
@@ -51,6 +54,14 @@ void balancers_warn_unread(const struct cluster *cluster, const struct cluster_n
 {
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++)
 		balancers_warn_if_unread(cluster, &cluster->snapshot->sources[i], returns, plan);
+}
+
+bool balancers_is_passive(const struct cluster *cluster, const char *instance)
+{
+	const struct snapshot *snapshot = cluster->snapshot;
+	const struct snapshot_source *source =
+		FIND_BY(snapshot->sources, snapshot->source_count, instance, instance);
+	return source != NULL && passive_explains(cluster, source);
 }
 
 bool balancers_is_in_standby(const struct cluster *cluster, const char *instance)

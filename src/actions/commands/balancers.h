@@ -23,6 +23,9 @@ void balancers_warn_unread_receivers(const struct cluster *cluster,
  * addresses the same plan moves away, or NULL. */
 void balancers_add_notes(const struct cluster *cluster, struct plan *plan, const char *leaving);
 
+/* Whether Pacemaker runs HAProxy on other nodes than this one's. */
+bool balancers_is_passive(const struct cluster *cluster, const char *instance);
+
 /* Whether this HAProxy is not responding because Pacemaker has stopped it on a node in standby. */
 bool balancers_is_in_standby(const struct cluster *cluster, const char *instance);
 

@@ -8,10 +8,13 @@
 #include "actions/commands/servers.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/saying.h"
 #include "model/server_state.h"
 
 /* A large configuration takes long to load. */
 #define NEW_PROCESS_MS ((int64_t)60000)
+
+#define SERVERS_NAMED 3
 
 /* Also without a server's state, since only that has its configured weight. */
 #define WEIGHTS_NOTE "weights that were set at run time are reset"
@@ -30,6 +33,25 @@ static enum hap_state carry_over_state(const struct cluster *cluster,
 	return server_given_state(cluster, server);
 }
 
+static const char *carry_over_word(enum hap_state state)
+{
+	return state == HAP_STATE_MAINT ? "in maintenance" : "drained";
+}
+
+/* The same once the plan's own steps have run. */
+static enum hap_state carry_over_final_state(const struct cluster *cluster, const struct plan *plan,
+					     const struct cluster_proxy *server)
+{
+	enum hap_state state = carry_over_state(cluster, server);
+	VEC_FOREACH (const struct step, step, &plan->steps) {
+		if (!step->carries_over && same_text(step->instance, server->instance) &&
+		    step_change_is(&step->change, CHANGE_SERVER_STATE, server->row->proxy,
+				   server->row->name))
+			state = step->change.state;
+	}
+	return state;
+}
+
 /* An agent sets its weight again. */
 static bool carry_over_has_weight(const struct cluster_proxy *server)
 {
@@ -38,7 +60,30 @@ static bool carry_over_has_weight(const struct cluster_proxy *server)
 	       server_weight(server) != server->state->initial_weight;
 }
 
-void carry_over_warn(const struct cluster *cluster, struct plan *plan, const char *instance)
+const char *carry_over_describe_loss(const struct cluster *cluster, const char *instance,
+				     struct arena *arena)
+{
+	struct vec lost = { 0 };
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		const struct cluster_proxy *server = &cluster->proxies[i];
+		if (!carry_over_is_server_of(server, instance))
+			continue;
+		const enum hap_state state = carry_over_state(cluster, server);
+		if (state != HAP_STATE_UP)
+			VEC_PUSH(&lost, const char *,
+				 arena_printf(arena, "%s/%s (%s)", server->row->proxy,
+					      server->row->name, carry_over_word(state)));
+	}
+	const struct names names = { lost.items, lost.count };
+	const char *text = NULL;
+	if (lost.count > 0)
+		text = arena_printf(arena, "%s may get clients again",
+				    saying_list(&names, SERVERS_NAMED, arena));
+	vec_done(&lost);
+	return text;
+}
+
+static void carry_over_warn(const struct cluster *cluster, struct plan *plan, const char *instance)
 {
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct cluster_proxy *server = &cluster->proxies[i];
@@ -56,11 +101,11 @@ void carry_over_warn(const struct cluster *cluster, struct plan *plan, const cha
 }
 
 /* Its result is expected only once it has run, since the server may be gone by then. */
-static struct step *carry_over_add_step(struct plan *plan, const struct cluster_proxy *server,
+static struct step *carry_over_add_step(struct plan *plan, const char *instance,
 					const struct step_change *change, const char *text)
 {
 	struct step *step =
-		plan_socket(plan, text, server->instance, step_change_line(change, plan->arena));
+		plan_socket(plan, text, instance, step_change_line(change, plan->arena));
 	plan_set_change(step, change, plan->arena);
 	step_change_haproxy_result(&step->change, step->instance, &step->until);
 	step->carries_over = true;
@@ -68,23 +113,24 @@ static struct step *carry_over_add_step(struct plan *plan, const struct cluster_
 	return step;
 }
 
-static void carry_over_add_state(struct plan *plan, const struct cluster_proxy *server,
-				 enum hap_state state)
+static void carry_over_add_state(struct plan *plan, const char *instance,
+				 const struct cluster_proxy *server, enum hap_state state)
 {
 	struct step_change change = server_change(CHANGE_SERVER_STATE, server);
 	change.state = state;
 	const char *text = arena_printf(plan->arena, "keep %s/%s %s", change.thing, change.name,
-					state == HAP_STATE_MAINT ? "in maintenance" : "drained");
-	carry_over_add_step(plan, server, &change, text)->many =
+					carry_over_word(state));
+	carry_over_add_step(plan, instance, &change, text)->many =
 		"keep servers drained or in maintenance";
 }
 
-static void carry_over_add_weight(struct plan *plan, const struct cluster_proxy *server)
+static void carry_over_add_weight(struct plan *plan, const char *instance,
+				  const struct cluster_proxy *server)
 {
 	struct step_change change = server_change(CHANGE_SERVER_WEIGHT, server);
 	change.weight = server_weight(server);
 	struct step *step =
-		carry_over_add_step(plan, server, &change,
+		carry_over_add_step(plan, instance, &change,
 				    arena_printf(plan->arena, "keep %s/%s at weight %" PRId64,
 						 change.thing, change.name, change.weight));
 	step->many = "keep the weights of servers";
@@ -92,51 +138,53 @@ static void carry_over_add_weight(struct plan *plan, const struct cluster_proxy 
 }
 
 /* With nbproc, a command would reach only one of the processes. */
-static bool carry_over_is_possible(const struct command_input *input,
-				   const struct snapshot_source *haproxy)
+static bool carry_over_is_possible(const struct snapshot_source *from,
+				   const struct snapshot_source *to)
 {
-	const struct haproxy *read = haproxy->section->data.haproxy;
-	return !input->lacks_admin_level && !read->is_level_user && read->info != NULL &&
-	       read->info->processes <= 1 && !text_is_choice("http|exec", haproxy->kind);
+	const struct haproxy *read = from->section->data.haproxy;
+	return !read->is_level_user && read->info != NULL && read->info->processes <= 1 &&
+	       !text_is_choice("http|exec", to->kind);
 }
 
-void carry_over_plan(const struct command_input *input, struct plan *plan,
-		     const struct snapshot_source *haproxy)
+static void carry_over_await(struct plan *plan, const struct snapshot_source *from,
+			     const struct snapshot_source *to)
 {
-	const struct cluster *c = input->cluster;
-	const size_t first = plan->steps.count;
-	if (haproxy->section == NULL)
-		return;
-	if (!carry_over_is_possible(input, haproxy)) {
-		carry_over_warn(c, plan, haproxy->instance);
-		return;
-	}
-
-	const struct hap_info *info = haproxy->section->data.haproxy->info;
+	const struct hap_info *info = from->section->data.haproxy->info;
 	const struct condition renewed = {
-		.kind = CONDITION_RENEWED,
-		.instance = arena_strdup(plan->arena, haproxy->instance),
+		.kind = from == to ? CONDITION_RENEWED : CONDITION_ANSWERS,
+		.instance = arena_strdup(plan->arena, to->instance),
 		.number = info->pid,
 		.uptime_s = info->uptime_s,
 	};
 	struct step *wait =
 		plan_wait(plan, "wait for the new HAProxy process", &renewed, NEW_PROCESS_MS);
 	wait->go_on = wait->needed = true;
+}
+
+bool carry_over_add(const struct cluster *c, struct plan *plan, const struct snapshot_source *from,
+		    const struct snapshot_source *to)
+{
+	const size_t first = plan->steps.count;
+	if (!carry_over_is_possible(from, to))
+		return false;
+	carry_over_await(plan, from, to);
 
 	/* The states come first, because each step lengthens the time in rotation of later ones. */
 	const struct cluster_proxy *end = c->proxies + c->proxy_count;
 	for (const struct cluster_proxy *p = c->proxies; p < end; p++) {
-		if (carry_over_is_server_of(p, haproxy->instance) &&
-		    carry_over_state(c, p) != HAP_STATE_UP && server_check_names(p, NULL))
-			carry_over_add_state(plan, p, carry_over_state(c, p));
+		if (!carry_over_is_server_of(p, from->instance))
+			continue;
+		const enum hap_state state = carry_over_final_state(c, plan, p);
+		if (state != HAP_STATE_UP && server_check_names(p, NULL))
+			carry_over_add_state(plan, to->instance, p, state);
 	}
 	for (const struct cluster_proxy *p = c->proxies; p < end; p++) {
-		if (!carry_over_is_server_of(p, haproxy->instance))
+		if (!carry_over_is_server_of(p, from->instance))
 			continue;
-		if (p->state == NULL)
+		if (p->state == NULL && plan->renews != NULL)
 			plan_note_add(plan, WEIGHTS_NOTE);
 		else if (carry_over_has_weight(p) && server_check_names(p, NULL))
-			carry_over_add_weight(plan, p);
+			carry_over_add_weight(plan, to->instance, p);
 	}
 	if (plan->steps.count == first + 1)
 		plan->steps.count = first;
@@ -144,14 +192,28 @@ void carry_over_plan(const struct command_input *input, struct plan *plan,
 		plan_note_add(plan,
 			      "the new process starts from its configuration, so these servers "
 			      "can get new clients for a moment, until their steps have run");
+	return true;
+}
+
+void carry_over_plan(const struct command_input *input, struct plan *plan,
+		     const struct snapshot_source *haproxy)
+{
+	if (haproxy->section != NULL &&
+	    (input->lacks_admin_level || !carry_over_add(input->cluster, plan, haproxy, haproxy)))
+		carry_over_warn(input->cluster, plan, haproxy->instance);
 }
 
 /* What the operator has changed in the configuration takes priority, as with a server-state-file. */
-const char *carry_over_find_obstacle(const struct cluster *cluster, const struct step *step)
+const char *carry_over_aim(const struct cluster *cluster, struct step *step, struct arena *arena)
 {
-	const struct cluster_proxy *server = condition_find_row(cluster, &step->until);
+	if (server_is_awaited(cluster, step->instance))
+		return "the new process is not responding";
+	const struct cluster_proxy *server =
+		server_find_changed(cluster, step->instance, &step->change);
 	if (server == NULL)
 		return "the new configuration does not have this server";
+	server_redirect(step, server, arena);
+	step_change_haproxy_result(&step->change, step->instance, &step->until);
 	if (step->change.kind == CHANGE_SERVER_WEIGHT) {
 		const int64_t weight = server_weight(server);
 		if (weight >= 0 && weight != step->configured_weight &&

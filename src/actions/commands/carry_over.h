@@ -14,8 +14,13 @@
 void carry_over_plan(const struct command_input *input, struct plan *plan,
 		     const struct snapshot_source *haproxy);
 
-/* Only warns, for a process that may not come back on its host. */
-void carry_over_warn(const struct cluster *cluster, struct plan *plan, const char *instance);
+/* Adds the steps for the process that will start behind `to`. False if it would refuse them. */
+bool carry_over_add(const struct cluster *cluster, struct plan *plan,
+		    const struct snapshot_source *from, const struct snapshot_source *to);
 
-/* Why such a step no longer applies to the new process, or NULL. */
-const char *carry_over_find_obstacle(const struct cluster *cluster, const struct step *step);
+/* What happens without those steps, or NULL if no server is out of rotation. */
+const char *carry_over_describe_loss(const struct cluster *cluster, const char *instance,
+				     struct arena *arena);
+
+/* Gives such a step the names that the new process uses. Returns why it does not apply, or NULL. */
+const char *carry_over_aim(const struct cluster *cluster, struct step *step, struct arena *arena);

@@ -90,7 +90,7 @@ struct command_input {
 	bool off;
 	bool keep;
 	bool force;
-	bool lacks_admin_level; /* the socket that would carry settings over has said so */
+	bool lacks_admin_level; /* a socket that the plan would use has said so */
 	const struct agent_parameters *agents; /* those queried so far; see plan.unread_agent */
 	/* Where it goes on with what was interrupted: what takes back what was done of that. */
 	const struct step *earlier;

@@ -284,10 +284,10 @@ static void daemons_plan_ban(const struct command_input *input, struct plan *pla
 	const bool returns = r->kind == PCMK_CLONE || r->kind == PCMK_BUNDLE;
 	if (returns)
 		plan_expect(plan, &there);
-	if (plan->renews != NULL && returns)
+	else /* only the preview knows where it starts: see actions/successors.h */
+		plan->renews = NULL;
+	if (plan->renews != NULL)
 		carry_over_plan(input, plan, daemons_known_host(input)->haproxy);
-	else if (plan->renews != NULL)
-		carry_over_warn(c, plan, plan->renews);
 }
 
 /* Whether a failing check keeps a VIP off a host whose priority is otherwise the higher one. */
@@ -362,6 +362,12 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 	return true;
 }
 
+static bool daemons_unit_reloads(const struct network_host *host, const char *unit)
+{
+	return unit != NULL &&
+	       !(host->facts->lacks_reload && same_text(unit, host->facts->haproxy_unit));
+}
+
 static bool daemons_can_reload_haproxy(const struct command_input *input, struct error *err)
 {
 	const struct network_host *host = daemons_find_host(input, err);
@@ -373,7 +379,11 @@ static bool daemons_can_reload_haproxy(const struct command_input *input, struct
 	struct arena *arena = arena_new();
 	const struct haproxy_runner runner = daemons_find_runner(input, host, arena);
 	const bool is_known = runner.unit != NULL || runner.container != NULL;
+	const bool reloads = daemons_unit_reloads(host, runner.unit) || runner.container != NULL;
 	arena_free(arena);
+	if (is_known && !reloads)
+		return error_set(err, "%s.service on %s has no ExecReload; use haproxy-restart",
+				 host->facts->haproxy_unit, host->name);
 	return is_known ||
 	       error_set(err, "HAProxy on %s has no known unit or container; see haproxy-restart",
 			 host->name);
@@ -408,7 +418,8 @@ static bool daemons_plan_haproxy_reload(const struct command_input *input, struc
 	const struct network_host *host = daemons_known_host(input);
 	plan->summary = arena_printf(plan->arena, "reload HAProxy on %s", host->name);
 	const struct haproxy_runner runner = daemons_find_runner(input, host, plan->arena);
-	if (runner.container != NULL && (runner.unit == NULL || daemons_find_bundle(input) != NULL))
+	if (runner.container != NULL &&
+	    (!daemons_unit_reloads(host, runner.unit) || daemons_find_bundle(input) != NULL))
 		daemons_reload_container(input, plan, &runner);
 	else
 		daemons_add_systemctl(input, plan, "reload", runner.unit);

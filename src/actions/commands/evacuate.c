@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "actions/commands/back.h"
 #include "actions/commands/balancers.h"
 #include "actions/commands/command.h"
 #include "actions/commands/list.h"
@@ -161,8 +162,15 @@ static bool plan_evacuate(const struct command_input *input, struct plan *plan, 
 /* Whether the evacuation drained this server, as far as is known. */
 static bool is_ours(const struct command_input *input, const struct cluster_proxy *proxy)
 {
+	const bool is_successor = back_is_successor(input->cluster, proxy->instance,
+						    input->evacuated, input->evacuated_count);
 	for (size_t i = 0; i < input->evacuated_count; i++) {
 		const struct step *step = &input->evacuated[i];
+		if (step->change.kind != CHANGE_SERVER_STATE)
+			continue;
+		if (is_successor &&
+		    server_find_changed(input->cluster, proxy->instance, &step->change) == proxy)
+			return true;
 		if (step_change_is(&step->change, CHANGE_SERVER_STATE, proxy->row->proxy,
 				   proxy->row->name) &&
 		    strcmp(step->instance, proxy->instance) == 0)

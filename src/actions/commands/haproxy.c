@@ -14,6 +14,7 @@
 #include "actions/commands/servers.h"
 #include "base/attr.h"
 #include "base/num.h"
+#include "base/same.h"
 
 #define WEIGHT_MAX 256
 #define PERCENT_MAX \
@@ -42,14 +43,50 @@ static bool names_every_balancer(const struct command_input *input)
 	return strchr(input->values[0], ' ') == NULL;
 }
 
+static bool haproxy_has_twin(const struct cluster *c, const size_t *rows, size_t count,
+			     const struct cluster_proxy *other)
+{
+	for (size_t i = 0; i < count; i++) {
+		const struct cluster_proxy *server = &c->proxies[rows[i]];
+		if (server->service != 0 && server->node == other->node &&
+		    (server->has_address || server->node != CLUSTER_NONE) &&
+		    same_text(server->row->texts[HAP_ADDR], other->row->texts[HAP_ADDR]) &&
+		    same_text(c->services[server->service - 1].shared_name,
+			      c->services[other->service - 1].shared_name))
+			return true;
+	}
+	return false;
+}
+
+/* Adds the same servers in the HAProxys that have other names for them. */
+static void haproxy_add_twins(const struct cluster *c, struct vec *rows)
+{
+	const size_t named = rows->count;
+	struct map reached = { 0 };
+	VEC_FOREACH (const size_t, row, rows)
+		map_add(&reached, c->proxies[*row].instance, 0);
+	for (size_t i = 0; i < c->service_count; i++) {
+		const struct cluster_service *twin = &c->services[i];
+		if (map_get(&reached, twin->instance) != MAP_NONE)
+			continue;
+		SERVICE_FOREACH_SERVER (other, c, twin) {
+			if (haproxy_has_twin(c, rows->items, named, other))
+				VEC_PUSH(rows, size_t, (size_t)(other - c->proxies));
+		}
+	}
+	map_done(&reached);
+}
+
 /* The rows that the words name. False with `err`. The caller frees `rows`. */
 static bool find_rows(const struct command_input *input, enum hap_type type, struct vec *rows,
 		      struct error *err)
 {
 	if (!lookup_rows(input->cluster, type, input->values[0], rows, err))
 		return false;
-	if (names_every_balancer(input))
-		drop_awaited(input->cluster, rows);
+	if (!names_every_balancer(input))
+		return true;
+	haproxy_add_twins(input->cluster, rows);
+	drop_awaited(input->cluster, rows);
 	return true;
 }
 

@@ -3,6 +3,7 @@
 
 #include "actions/commands/lookup.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -56,19 +57,41 @@ static bool lookup_is_like_node(const struct cluster_node *node, const char *wor
 	return strcasecmp(node->name, word) == 0 || is_same_host(node->name, word);
 }
 
-const char *lookup_node_name(const struct cluster *cluster, const char *word)
+/* Screens leave out the words that all names begin with: "lb02" is ams-edge-lb02.example.org. */
+static bool lookup_is_brief_name(const struct cluster_node *node, const char *word)
+{
+	if (!isalpha((unsigned char)word[0]))
+		return false;
+	for (const char *at = node->name; *at != '\0' && *at != '.'; at++) {
+		if (*at == '-' && (strcasecmp(at + 1, word) == 0 || is_same_host(at + 1, word)))
+			return true;
+	}
+	return false;
+}
+
+/* The name of the node that matches; `word` if several do, and NULL if none does. */
+static const char *lookup_match_node(const struct cluster *cluster, const char *word,
+				     bool (*matches)(const struct cluster_node *, const char *))
 {
 	const char *found = NULL;
-	if (cluster_node_find(cluster, word) != NULL)
-		return cluster_resolve_alias(cluster, word);
 	for (size_t i = 0; i < cluster->node_count; i++) {
-		if (!lookup_is_like_node(&cluster->nodes[i], word))
+		if (!matches(&cluster->nodes[i], word))
 			continue;
 		if (found != NULL)
 			return word;
 		found = cluster->nodes[i].name;
 	}
-	return found == NULL ? word : found;
+	return found;
+}
+
+const char *lookup_node_name(const struct cluster *cluster, const char *word)
+{
+	if (cluster_node_find(cluster, word) != NULL)
+		return cluster_resolve_alias(cluster, word);
+	const char *found = lookup_match_node(cluster, word, lookup_is_like_node);
+	if (found == NULL)
+		found = lookup_match_node(cluster, word, lookup_is_brief_name);
+	return text_or(found, word);
 }
 
 const char *lookup_resource_name(const struct cluster *cluster, const char *word)
@@ -343,7 +366,8 @@ static void lookup_find_on_node(const struct cluster *cluster, const char *word,
 		const struct cluster_proxy *p = &cluster->proxies[i];
 		if (p->row->type != HAP_SERVER || p->node == CLUSTER_NONE ||
 		    strlen(p->row->proxy) != len || memcmp(p->row->proxy, word, len) != 0 ||
-		    &cluster->nodes[p->node] != cluster_node_find(cluster, slash + 1))
+		    &cluster->nodes[p->node] !=
+			    cluster_node_find(cluster, lookup_node_name(cluster, slash + 1)))
 			continue;
 		size_t *index = vec_add(out, sizeof(*index));
 		*index = i;

@@ -288,6 +288,17 @@ static bool parameter_plan_delete(const struct command_input *input, struct plan
 	return true;
 }
 
+/* As a step of a repair, it could be taken for a temporary change. */
+static bool parameter_plan_set_meta(const struct command_input *input, struct plan *plan,
+				    struct error *err)
+{
+	if (!parameter_plan_set(input, plan, err))
+		return false;
+	plan_note_add(plan, "%s of %s stays changed until you undo this", input->values[1],
+		      input->values[0]);
+	return true;
+}
+
 static const struct command commands[] = {
 	{
 		.name = "set-parameter",
@@ -323,7 +334,7 @@ static const struct command commands[] = {
 		.risk = RISK_STOPS,
 		.killable = true,
 		.applies = parameter_can_set,
-		.plan = parameter_plan_set,
+		.plan = parameter_plan_set_meta,
 	},
 	{
 		.name = "delete-meta",

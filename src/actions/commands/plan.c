@@ -368,6 +368,15 @@ static bool has_warning(const struct plan *plan, const char *text)
 	return i < plan->warnings.count;
 }
 
+bool plan_reprobes(const struct plan *plan)
+{
+	VEC_FOREACH (const struct step, step, &plan->steps) {
+		if (step->trial == TRIAL_FORGET)
+			return true;
+	}
+	return false;
+}
+
 bool plan_is_same(const struct plan *a, const struct plan *b)
 {
 	if (a->steps.count != b->steps.count)

@@ -244,6 +244,10 @@ struct plan *plan_of_steps(const struct command *command, const char *summary,
 const struct step *plan_undo(const struct plan *plan, size_t steps, struct arena *arena,
 			     size_t *count, const char **reason);
 
+/* Whether it erases history. The failures are gone at once, but the state of the resources is
+ * unknown until Pacemaker has probed them and reacted. */
+bool plan_reprobes(const struct plan *plan);
+
 /* True where two plans have the same steps, and the second, which is newer, warns of nothing that the first did not. */
 bool plan_is_same(const struct plan *a, const struct plan *b);
 

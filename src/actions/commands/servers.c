@@ -44,7 +44,39 @@ struct step_change server_change(enum step_change_kind kind, const struct cluste
 {
 	return (struct step_change){ .kind = kind,
 				     .thing = proxy->row->proxy,
-				     .name = proxy->row->name };
+				     .name = proxy->row->name,
+				     .value = proxy->row->texts[HAP_ADDR] };
+}
+
+const struct cluster_proxy *server_find_changed(const struct cluster *cluster, const char *instance,
+						const struct step_change *change)
+{
+	const struct cluster_proxy *found = NULL;
+	size_t count = 0;
+	bool has_backend = false;
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		const struct cluster_proxy *server = &cluster->proxies[i];
+		if (server->row->type != HAP_SERVER || !same_text(server->instance, instance))
+			continue;
+		if (step_change_is(change, change->kind, server->row->proxy, server->row->name))
+			return server;
+		has_backend |= same_text(server->row->proxy, change->thing);
+		if (same_text(server->row->texts[HAP_ADDR], change->value)) {
+			found = server;
+			count++;
+		}
+	}
+	if (count != 1 || (has_backend && !same_text(found->row->proxy, change->thing)))
+		return NULL;
+	return server_check_names(found, NULL) ? found : NULL;
+}
+
+void server_redirect(struct step *step, const struct cluster_proxy *server, struct arena *arena)
+{
+	step->instance = arena_strdup(arena, server->instance);
+	step->change.thing = arena_strdup(arena, server->row->proxy);
+	step->change.name = arena_strdup(arena, server->row->name);
+	step->line = step_change_line(&step->change, arena);
 }
 
 static void server_undo(struct plan *plan, struct step *step, enum step_change_kind kind,

@@ -31,6 +31,13 @@ bool server_set_state(struct plan *plan, const struct cluster *cluster,
 /* A change of this kind to a server, to be completed by the caller. Borrows the row's strings. */
 struct step_change server_change(enum step_change_kind kind, const struct cluster_proxy *proxy);
 
+/* The server of such a change in any HAProxy: by its names, or else by its address. May be NULL. */
+const struct cluster_proxy *server_find_changed(const struct cluster *cluster, const char *instance,
+						const struct step_change *change);
+
+/* Has a step make its change to this server instead. */
+void server_redirect(struct step *step, const struct cluster_proxy *server, struct arena *arena);
+
 /* A condition about this row, with strings of the plan. */
 struct condition server_condition(struct plan *plan, enum condition_kind kind,
 				  const struct cluster_proxy *proxy);

@@ -125,9 +125,10 @@ static size_t service_count_others(const struct command_input *input,
 }
 
 /* Whether a server has clients, and holter can keep them away. */
-static bool service_takes_out(const struct cluster *cluster, const struct cluster_proxy *server)
+static bool service_takes_out(const struct command_input *input, const struct cluster_proxy *server)
 {
-	return hap_gets_clients(server->row) && !server_is_read_only(cluster, server);
+	return hap_gets_clients(server->row) && !input->lacks_admin_level &&
+	       !server_is_read_only(input->cluster, server);
 }
 
 /* The reading of a unit may be older than HAProxy's, so it counts only for a server without a health check. */
@@ -137,14 +138,15 @@ static bool service_is_dead(const struct node_service *service, const struct hap
 	       service->found != SERVICE_LISTENS;
 }
 
-static void service_warn_of_clients(struct plan *plan, const struct cluster_proxy *server,
-				    const char *name)
+static void service_warn_of_clients(const struct command_input *input, struct plan *plan,
+				    const struct cluster_proxy *server, const char *name)
 {
 	plan->risk = RISK_STOPS;
 	plan_warn(plan,
 		  "%s stays in rotation, so requests may fail during the restart: the socket of "
-		  "HAProxy %s is missing or at level user",
-		  name, server->instance);
+		  "HAProxy %s is %s",
+		  name, server->instance,
+		  input->lacks_admin_level ? "below level admin" : "missing or at level user");
 }
 
 /* Takes a server out of use if it has clients. */
@@ -156,7 +158,7 @@ static bool service_disable_server(const struct command_input *input, struct pla
 	const char *name = arena_printf(plan->arena, "%s/%s", row->proxy, row->name);
 	if (!hap_gets_clients(row))
 		return true;
-	if (service_takes_out(input->cluster, server)) {
+	if (service_takes_out(input, server)) {
 		if (!server_set_state(plan, input->cluster, server, HAP_STATE_MAINT, err))
 			return false;
 		plan->expected.count--; /* in the end it is up */
@@ -165,7 +167,7 @@ static bool service_disable_server(const struct command_input *input, struct pla
 		target->sessions += MAX(row->numbers[HAP_SCUR], 0) +
 				    MAX(old_sessions_to_add(input->cluster, server), 0);
 	} else if (!service_is_dead(target->service, row)) {
-		service_warn_of_clients(plan, server, name);
+		service_warn_of_clients(input, plan, server, name);
 	}
 	if (service_count_others(input, target, server) == 0) {
 		plan->risk = RISK_STOPS;
@@ -176,12 +178,12 @@ static bool service_disable_server(const struct command_input *input, struct pla
 }
 
 /* Waits even if there are no sessions now: a request may come before the server is out of use. */
-static void service_await_idle(const struct cluster *cluster, struct plan *plan,
+static void service_await_idle(const struct command_input *input, struct plan *plan,
 			       const struct cluster_proxy *server)
 {
 	const struct hap_row *row = server->row;
 	struct condition idle = server_condition(plan, CONDITION_SERVER_IDLE, server);
-	if (service_takes_out(cluster, server))
+	if (service_takes_out(input, server))
 		plan_wait(plan,
 			  arena_printf(plan->arena, "wait for the sessions on %s/%s to finish",
 				       row->proxy, row->name),
@@ -264,7 +266,7 @@ static struct step *service_add_restart(struct plan *plan, const struct service_
 static bool service_gets_back(const struct command_input *input, const struct cluster_proxy *server)
 {
 	const struct hap_row *row = server->row;
-	bool back = service_takes_out(input->cluster, server);
+	bool back = service_takes_out(input, server);
 	for (size_t i = 0; !back && row->state == HAP_STATE_MAINT && i < input->earlier_count;
 	     i++) {
 		const struct step *undo = &input->earlier[i];
@@ -335,11 +337,11 @@ static void service_expect_up(const struct command_input *input, struct plan *pl
 }
 
 /* A server that cannot be marked as down is up whether or not the restart has worked, until its checks have had time to fail. */
-static void service_await_checks(const struct cluster *cluster, struct plan *plan,
+static void service_await_checks(const struct command_input *input, struct plan *plan,
 				 const struct cluster_proxy *server)
 {
-	if (!hap_gets_clients(server->row) || service_takes_out(cluster, server) ||
-	    server_is_unchecked(cluster, server))
+	if (!hap_gets_clients(server->row) || service_takes_out(input, server) ||
+	    server_is_unchecked(input->cluster, server))
 		return;
 	struct condition down = server_condition(plan, CONDITION_SERVER, server);
 	down.state = HAP_STATE_DOWN;
@@ -413,7 +415,7 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 	for (size_t i = 0; ok && i < count; i++)
 		ok = service_disable_server(input, plan, &target, servers[i], err);
 	for (size_t i = 0; i < count; i++)
-		service_await_idle(c, plan, servers[i]);
+		service_await_idle(input, plan, servers[i]);
 	service_add_notes(plan, &target);
 	service_add_unpause(plan, &target);
 	service_add_restart(plan, &target)->go_on = service_is_checked(input, servers, count);
@@ -425,7 +427,7 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 	last->undo = NULL;
 	last->undo_count = 0;
 	last->undo_reason = "a restart cannot be undone";
-	service_await_checks(c, plan, target.server);
+	service_await_checks(input, plan, target.server);
 	balancers_warn_unread(c, NULL, plan);
 	return ok;
 }

@@ -38,7 +38,7 @@ struct step_change {
 	enum step_change_kind kind;
 	const char *thing;
 	const char *name;
-	const char *value; /* NULL: the setting is deleted */
+	const char *value; /* NULL: the setting is deleted; of a server: its address, or NULL */
 	bool on;
 	bool promoted; /* PREFER, BAN: applies to the Promoted role only */
 	bool expires; /* PREFER, BAN: has a lifetime, which may be over */

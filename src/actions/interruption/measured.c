@@ -16,6 +16,7 @@
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "history/outages/account.h"
 #include "model/cluster.h"
 #include "model/names.h"
@@ -55,6 +56,7 @@ struct measured {
 	uint64_t processes; /* hash of the HAProxy processes that answered last; 0: not known */
 	int64_t errors; /* failed requests in their statistics */
 	int64_t failed; /* failed requests since the start */
+	bool reprobes;
 };
 
 /* Whether an instance serves. An address answers until its stop has ended. */
@@ -171,26 +173,47 @@ static bool measured_needs(const struct measured *w, const char *service, const 
 	return false;
 }
 
-/* Whether a cleanup has removed a part of the service from Pacemaker's history: it then seems stopped until the next
- * probe. A resource that really stops has its stop in the history. */
-static bool measured_is_forgotten(const struct measured *w, const struct cluster *cluster,
-				  const struct account_thing *seen)
+static const char *measured_operation_key(const struct pcmk_history *history,
+					  const struct pcmk_operation *op, char *out, size_t size)
+{
+	snprintf(out, size, "%s %s %s %d", history->resource, history->node, op->task, op->call);
+	return out;
+}
+
+static bool measured_has_new_stop(const struct measured *w, const struct pcmk_history *history)
+{
+	char key[512];
+	for (size_t i = 0; i < history->operation_count; i++) {
+		const struct pcmk_operation *op = &history->operations[i];
+		if (text_is_choice("stop|demote", op->task) &&
+		    map_get(&w->earlier, measured_operation_key(history, op, key, sizeof(key))) ==
+			    MAP_NONE)
+			return true;
+	}
+	return false;
+}
+
+/* Whether a service that has served on a node is seen to have stopped or failed there. */
+static bool measured_has_stopped(const struct measured *w, const struct cluster *cluster,
+				 const struct account_thing *seen)
 {
 	const struct pacemaker *p = cluster->pacemaker;
 	size_t node = seen->place == NULL ? MAP_NONE : map_get(&cluster->names, seen->place);
-	if (p == NULL || p->history_count == 0 || node == MAP_NONE ||
-	    !measured_is_online(cluster, node))
-		return false;
+	if (node == MAP_NONE || !measured_is_online(cluster, node))
+		return true;
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		if (r->id == NULL || !pcmk_is_leaf(r) || pcmk_is_running(r) ||
-		    !measured_needs(w, seen->name, r->id))
+		if (r->id == NULL || !pcmk_is_leaf(r) || !measured_needs(w, seen->name, r->id))
 			continue;
-		size_t h = cluster_history_first(cluster, i);
-		while (h != CLUSTER_NONE && !same_text(p->history[h].node, seen->place))
-			h = cluster_history_next(cluster, h);
-		if (h == CLUSTER_NONE)
+		if ((r->failed == TRI_TRUE || r->role >= PCMK_ROLE_STARTING) &&
+		    pcmk_is_on(r, seen->place))
 			return true;
+		for (size_t h = cluster_history_first(cluster, i); h != CLUSTER_NONE;
+		     h = cluster_history_next(cluster, h)) {
+			if (same_text(p->history[h].node, seen->place) &&
+			    measured_has_new_stop(w, &p->history[h]))
+				return true;
+		}
 	}
 	return false;
 }
@@ -237,19 +260,13 @@ void measured_update(struct measured *w, const struct cluster *cluster, int64_t 
 			account_find(&w->account, ACCOUNT_SERVICE, services[i].name);
 		const char *node = measured_find_server(cluster, parts[i], services[i].parts);
 		/* A service that has not served yet is not interrupted. */
-		if (node == NULL && (seen == NULL || measured_is_forgotten(w, cluster, seen)))
+		if (node == NULL &&
+		    (seen == NULL || (w->reprobes && !measured_has_stopped(w, cluster, seen))))
 			continue;
 		account_set(&w->account, ACCOUNT_SERVICE, services[i].name,
 			    node == NULL ? ACCOUNT_DOWN : ACCOUNT_UP, NULL, node);
 	}
 	arena_free(arena);
-}
-
-static const char *measured_operation_key(const struct pcmk_history *history,
-					  const struct pcmk_operation *op, char *out, size_t size)
-{
-	snprintf(out, size, "%s %s %s %d", history->resource, history->node, op->task, op->call);
-	return out;
 }
 
 static void measured_keep_operations(struct measured *w, const struct pacemaker *p)
@@ -264,11 +281,12 @@ static void measured_keep_operations(struct measured *w, const struct pacemaker 
 	}
 }
 
-struct measured *measured_new(const struct cluster *cluster, int64_t now_ms)
+struct measured *measured_new(const struct cluster *cluster, bool reprobes, int64_t now_ms)
 {
 	struct measured *w = xcalloc(1, sizeof(*w));
 	w->arena = arena_new();
 	w->read_ms = -1;
+	w->reprobes = reprobes;
 	w->processes = measured_find_processes(cluster);
 	w->errors = measured_count_errors(cluster);
 	service_find_used(&w->services, cluster, w->arena);

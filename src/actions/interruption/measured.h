@@ -7,6 +7,7 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct arena;
@@ -20,8 +21,9 @@ struct measured_expected {
 	const struct durations *durations; /* how long operations usually take */
 };
 
-/* Measures the services that the cluster has now. `now_ms` is monotonic, for readings without a time of their own. */
-struct measured *measured_new(const struct cluster *cluster, int64_t now_ms);
+/* Measures the services that the cluster has now. `now_ms` is monotonic, for readings without a time of their own.
+ * `reprobes`: the action erases history, so a running resource reads as stopped until its probe. */
+struct measured *measured_new(const struct cluster *cluster, bool reprobes, int64_t now_ms);
 void measured_free(struct measured *measured); /* NULL is fine */
 
 void measured_update(struct measured *measured, const struct cluster *cluster, int64_t now_ms);

@@ -51,6 +51,22 @@ static int blind_spots_by_host(const void *a, const void *b)
 	return strcmp((*x)->host, (*y)->host);
 }
 
+/* Whether the addresses of what stops are known: its host has reported, or its group has a VIP. */
+static bool blind_spots_knows_addresses(const struct cluster *c, const struct track *stop)
+{
+	const struct cluster_node *node = cluster_node_find(c, stop->host);
+	if (network_of(c)->has_all_nodes ||
+	    (node != NULL && network_host_of_node(c, (size_t)(node - c->nodes)) != NULL))
+		return true;
+	const size_t top = lookup_outermost(c, stop->leaf);
+	const size_t end = pcmk_subtree_end(c->pacemaker, top);
+	for (size_t i = top; c->resources[top].pcmk->kind == PCMK_GROUP && i < end; i++) {
+		if (cib_is_address_agent(text_or(c->resources[i].pcmk->agent, "")))
+			return true;
+	}
+	return false;
+}
+
 void blind_spots_init(struct blind_spots *spots, const struct wiring *w, struct arena *arena)
 {
 	*spots = (struct blind_spots){ .w = w, .arena = arena };
@@ -60,8 +76,12 @@ void blind_spots_init(struct blind_spots *spots, const struct wiring *w, struct 
 	}
 	vec_sort(&spots->stops, sizeof(const struct track *), blind_spots_by_host);
 	const struct track *const *stops = spots->stops.items;
-	for (size_t i = 0; i < spots->stops.count; i++)
+	for (size_t i = 0; i < spots->stops.count; i++) {
 		map_add(&spots->hosts, stops[i]->host, i);
+		if (!spots->has_unknown_address)
+			spots->has_unknown_address =
+				!blind_spots_knows_addresses(w->cluster, stops[i]);
+	}
 	spots->losses = callees_find_losses(w, &spots->hosts);
 }
 
@@ -89,7 +109,7 @@ static bool blind_spots_may_stop(const struct blind_spots *spots, const struct s
 	const struct track *const *stops = spots->stops.items;
 	if (host == NULL)
 		return spots->stops.count > 0 && link->host == NULL &&
-		       (link->gap == GAP_ADDRESS || !network_of(c)->has_all_nodes);
+		       (link->gap == GAP_ADDRESS || spots->has_unknown_address);
 	for (size_t i = map_get(&spots->hosts, host);
 	     i < spots->stops.count && same_text(stops[i]->host, host); i++) {
 		if (link->gap != GAP_NONE || link->owner == NULL ||

@@ -18,6 +18,7 @@ struct blind_spots {
 	struct vec services; /* const char * */
 	struct map listed;
 	const char *reason; /* the first */
+	bool has_unknown_address; /* something stops that may be a server on no known host */
 };
 
 void blind_spots_init(struct blind_spots *spots, const struct wiring *w, struct arena *arena);

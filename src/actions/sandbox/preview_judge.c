@@ -16,6 +16,7 @@
 #include "diagnosis/path/build.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
+#include "model/inventory/former_primary.h"
 #include "model/inventory/roster.h"
 #include "model/names.h"
 #include "model/tri.h"
@@ -426,6 +427,25 @@ void preview_judge_applications(struct preview *preview, const struct cluster *c
 	}
 }
 
+static void preview_judge_rivals(struct preview *preview, const struct cluster *cluster)
+{
+	for (size_t i = 0; i < cluster->resource_count; i++) {
+		if (!former_primary_has_rivals(cluster, i))
+			continue;
+		const struct condition *end =
+			preview_find_expected(preview, cluster->resources[i].pcmk->id);
+		for (size_t n = 0; end != NULL && n < end->starting.count; n++) {
+			if (!place_set_has(&end->promoted, end->starting.names[n]))
+				warn(preview,
+				     "%s starts on %s as a second primary, and loses any writes "
+				     "that it gets "
+				     "until it is demoted; to prevent that, run server-maint on "
+				     "its server first",
+				     end->name, end->starting.names[n]);
+		}
+	}
+}
+
 static void preview_judge_support(struct preview *preview, const struct cluster *cluster)
 {
 	VEC_FOREACH (struct preview_change, change, &preview->changes) {
@@ -467,6 +487,7 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	judge_blocked(preview);
 	judge_quorum(preview, plan, cluster);
 	preview_judge_applications(preview, cluster);
+	preview_judge_rivals(preview, cluster);
 	lock_table_judge(preview, cluster);
 	if (!plan->supposed)
 		left_behind_judge(preview, plan, cluster);

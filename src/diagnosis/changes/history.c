@@ -20,6 +20,7 @@
 #include "diagnosis/changes/process.h"
 #include "model/cluster.h"
 #include "model/live_incident.h"
+#include "model/sight.h"
 
 /* An instance of HAProxy in the cluster that is observed. */
 struct seen_instance {
@@ -239,6 +240,48 @@ static bool history_was_set_ready(const struct history_row *row, const struct ha
 	       state_s <= (seen->read_ms - row->read_ms) / 1000 + 1;
 }
 
+/* Whether Pacemaker has started a process in place of the one that had this row. */
+static bool history_is_replaced(const struct observation *o, const struct history_row *former,
+				const struct seen_instance *seen)
+{
+	const struct snapshot *snapshot = o->cluster->snapshot;
+	const struct snapshot_source *source =
+		FIND_BY(snapshot->sources, snapshot->source_count, instance, former->instance);
+	const int64_t uptime_s = seen->signs.is.uptime_s;
+	if (uptime_s < 0 || (seen->read_ms - former->read_ms) / 1000 + 1 < uptime_s)
+		return false;
+	return o->cluster->balancer_count == 1 || source == NULL || !sight_is_current(source);
+}
+
+/* A drain belongs to its server. Gives a new process's row the state that other HAProxys had while
+ * it was away, and returns whether it takes over from one. */
+static bool history_inherit_drain(struct history_row *row, const struct observation *o,
+				  const struct hap_row *now, const struct seen_instance *seen)
+{
+	int64_t latest_ms = row->read_ms;
+	if (o->cluster->balancer_count == 0 || now->type != HAP_SERVER ||
+	    (row->read_ms >= 0 && !seen->reloaded))
+		return false;
+	for (size_t i = 0; i < o->history->instances.count; i++) {
+		const struct history_instance *other = o->history->instances.items[i];
+		char *key = history_row_key(other->name, now);
+		const struct history_row *twin = keyed_find(&o->history->rows, key);
+		free(key);
+		if (twin == NULL || twin->read_ms <= latest_ms)
+			continue;
+		const bool was_readied =
+			twin->readied_ms > row->read_ms && !history_is_idle(twin->state);
+		if (!was_readied && !history_is_replaced(o, twin, seen))
+			continue;
+		latest_ms = twin->read_ms;
+		if (history_is_idle(twin->state))
+			row->state = twin->state;
+		else if (history_is_idle(row->state))
+			row->state = HAP_STATE_UNKNOWN;
+	}
+	return latest_ms > row->read_ms;
+}
+
 /* Call it before the row takes the new state. */
 static void history_follow_drain(struct history_row *row, const struct observation *o,
 				 const struct cluster_proxy *server,
@@ -250,13 +293,14 @@ static void history_follow_drain(struct history_row *row, const struct observati
 			row->drained_ms = o->moment.now_ms;
 		return;
 	}
+	const bool takes_over = history_inherit_drain(row, o, server->row, seen);
 	if (!history_is_idle(row->state))
 		return;
 	const struct cluster *c = o->cluster;
 	const struct hap_row *backend = NULL;
 	if (server->service != 0)
 		backend = c->proxies[c->services[server->service - 1].backend_row].row;
-	if (history_was_set_ready(row, server->row, backend, seen)) {
+	if (!takes_over && history_was_set_ready(row, server->row, backend, seen)) {
 		row->readied_ms = o->moment.now_ms;
 		return;
 	}

@@ -11,6 +11,7 @@
 #include "model/cib.h"
 #include "model/corosync.h"
 #include "model/fencing.h"
+#include "model/inventory/former_primary.h"
 #include "model/isolation.h"
 #include "model/network/liveness.h"
 #include "model/pacemaker.h"
@@ -29,6 +30,10 @@ static void nodes_put_power_on(struct remedy_finder *f, const char *node)
 {
 	const char *text = remedy_text(
 		f, "if its console shows it off or hung, power on %s or reset it", node);
+	const char *database = former_primary_on_node(f->cluster, node);
+	if (database != NULL)
+		text = remedy_text(f, "%s (%s may start there as a second primary and lose writes)",
+				   text, database);
 	remedy_set_goal(remedy_ask(f, MANUAL_POWER_ON, node, node, text), GOAL_NODE_UP, node);
 }
 

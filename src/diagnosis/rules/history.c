@@ -329,6 +329,7 @@ static bool history_was_deployed(const struct rule_context *ctx, const struct cl
 
 void rule_drain_lost(struct rule_context *ctx)
 {
+	const char *event = ctx->cluster->balancer_count == 1 ? "failover or reload" : "reload";
 	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
 		const struct cluster_proxy *proxy = &ctx->cluster->proxies[i];
 		const struct history_row *row = history_proxy(ctx->history, ctx->cluster, i);
@@ -344,12 +345,12 @@ void rule_drain_lost(struct rule_context *ctx)
 			.name = p->subject,
 			.verb = VERB_IS,
 			.state = "back in rotation",
-			.why = row->was_maint ? "an HAProxy reload cleared its maintenance state"
-					      : "an HAProxy reload cleared its drain state",
+			.why = rules_text(ctx, "an HAProxy %s cleared its %s state", event,
+					  row->was_maint ? "maintenance" : "drain"),
 		};
 		p->evidence =
-			rules_text(ctx, "haproxy:%s: %s status=\"%s\" after a reload",
-				   proxy->instance, p->subject, text_or(proxy->row->status, "?"));
+			rules_text(ctx, "haproxy:%s: %s status=\"%s\" after a %s", proxy->instance,
+				   p->subject, text_or(proxy->row->status, "?"), event);
 		p->since_ms = row->drain_lost_ms;
 		if (history_was_deployed(ctx, proxy, row))
 			grade_note(p, GRADE_HARMLESS);

@@ -5,6 +5,7 @@
 
 #include "base/same.h"
 #include "model/inventory/reports.h"
+#include "model/profile_agents.h"
 #include "model/units/services.h"
 #include "model/units/stateful.h"
 
@@ -53,4 +54,27 @@ bool former_primary_is_unit(const struct cluster *c, const char *host, const cha
 			return true;
 	}
 	return false;
+}
+
+bool former_primary_has_rivals(const struct cluster *c, size_t leaf)
+{
+	const struct pcmk_resource *r = c->resources[leaf].pcmk;
+	return r->role == PCMK_ROLE_PROMOTED && r->agent != NULL &&
+	       c->balancer_count + c->service_count > 0 &&
+	       profile_agents_find_ocf(r->agent)->starts_as_primary;
+}
+
+const char *former_primary_on_node(const struct cluster *c, const char *name)
+{
+	const struct cluster_node *node = cluster_node_find(c, name);
+	for (size_t i = 0; node != NULL && i < node->server_count; i++) {
+		const struct cluster_proxy *server = &c->proxies[node->servers[i]];
+		if (server->service != 0 && former_primary_is_server(c, server))
+			return server->row->proxy;
+	}
+	for (size_t i = 0; node != NULL && node->pcmk != NULL && i < c->resource_count; i++) {
+		if (former_primary_has_rivals(c, i))
+			return c->resources[i].pcmk->id;
+	}
+	return NULL;
 }

@@ -335,6 +335,7 @@ struct network_facts {
 	const char *haproxy_unit; /* without ".service"; NULL: unknown */
 	const char *haproxy_failure; /* why that has failed, or NULL */
 	bool needs_nonlocal_bind; /* it could not bind an address, and ip_nonlocal_bind is 0 */
+	bool lacks_reload; /* that unit has no ExecReload */
 	const char *haproxy_conf; /* its first configuration file, or NULL */
 	struct names more_confs; /* its other files and directories */
 	struct names renewed; /* valid certificate files that have changed since it was loaded */

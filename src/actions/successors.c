@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/successors.h"
+
+#include <string.h>
+
+#include "actions/commands/carry_over.h"
+#include "actions/sandbox/preview.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "model/names.h"
+#include "model/sight.h"
+
+/* The source of a node's HAProxy; NULL if it has none, or several. */
+static const struct snapshot_source *successors_find_source(const struct cluster *c,
+							    const char *name)
+{
+	const struct cluster_node *node = name == NULL ? NULL : cluster_node_find(c, name);
+	const struct snapshot_source *found = NULL;
+	for (size_t i = 0; node != NULL && i < c->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &c->snapshot->sources[i];
+		if (source->section_kind != SECTION_HAPROXY || source->instance == NULL ||
+		    cluster_source_node(c, source) != (size_t)(node - c->nodes))
+			continue;
+		if (found != NULL)
+			return NULL;
+		found = source;
+	}
+	return found;
+}
+
+static const struct snapshot_source *successors_find_seen(const struct cluster *c, const char *node)
+{
+	const struct snapshot_source *source = successors_find_source(c, node);
+	return source != NULL && sight_of(source) == SIGHT_SEEN ? source : NULL;
+}
+
+/* The HAProxy whose settings a new one gets: that of its node, else preferably one with a VIP. */
+static const struct snapshot_source *successors_find_predecessor(const struct cluster *c,
+								 const char *node)
+{
+	const struct snapshot_source *found = successors_find_seen(c, node);
+	bool is_final = found != NULL;
+	for (size_t i = 0; !is_final && i < c->balancer_count; i++) {
+		const struct pcmk_resource *r = c->resources[c->balancers[i]].pcmk;
+		const struct snapshot_source *peer =
+			r->node_count == 0 ? NULL : successors_find_seen(c, r->nodes[0]);
+		if (peer == NULL)
+			continue;
+		found = peer;
+		for (size_t v = 0; v < c->vip_count; v++)
+			is_final |= c->vips[v].node == cluster_source_node(c, peer);
+	}
+	return found;
+}
+
+/* Whether a node has a new HAProxy process in the end. */
+static bool successors_starts_on(const struct preview *preview, const struct cluster *c,
+				 const char *node)
+{
+	for (size_t i = 0; i < c->balancer_count; i++) {
+		const struct condition *end =
+			preview_find_expected(preview, c->resources[c->balancers[i]].pcmk->id);
+		if (end == NULL || !place_set_has(&end->nodes, node))
+			continue;
+		VEC_FOREACH (const struct preview_change, change, &preview->changes) {
+			const struct simulated_action *action = &change->action;
+			if (!action->blocked && name_is_of(action->resource, end->name) &&
+			    same_text(text_or(change->to_host, action->to), node) &&
+			    text_is_choice("start|move|restart|recover", action->action))
+				return true;
+		}
+	}
+	return false;
+}
+
+static void successors_warn(struct preview *preview, const struct cluster *c,
+			    const struct snapshot_source *from, const char *why)
+{
+	const char *loss = carry_over_describe_loss(c, from->instance, preview->arena);
+	if (loss != NULL)
+		VEC_PUSH(&preview->warnings, const char *,
+			 arena_printf(preview->arena, "%s: %s", loss, why));
+}
+
+static void successors_add_node(struct plan *plan, struct preview *preview, const struct cluster *c,
+				const char *node)
+{
+	const struct snapshot_source *from = successors_find_predecessor(c, node);
+	const struct snapshot_source *to = successors_find_source(c, node);
+	/* A command that renews one HAProxy has its own steps. */
+	if (from == NULL || (to != NULL && same_text(to->instance, plan->renews)))
+		return;
+	if (to == NULL || sight_of(to) == SIGHT_OUT_OF_REACH || !carry_over_add(c, plan, from, to))
+		successors_warn(preview, c, from,
+				arena_printf(preview->arena,
+					     "holter has no admin socket for the HAProxy on %s",
+					     node));
+}
+
+/* A move ends by removing its constraint, which is less urgent than a drain. */
+static void successors_hurry(struct plan *plan, struct successor_steps *added)
+{
+	struct step *steps = plan->steps.items;
+	if (added->count == 0 || added->first == 0 || plan->ends.count > 0 ||
+	    steps[added->first - 1].stay == NULL)
+		return;
+	struct step last = steps[--added->first];
+	memmove(&steps[added->first], &steps[added->first + 1], added->count * sizeof(*steps));
+	if (last.settles > 0)
+		last.settles += added->count;
+	steps[added->first + added->count] = last;
+}
+
+struct successor_steps successors_add(struct plan *plan, struct preview *preview,
+				      const struct cluster *cluster)
+{
+	struct successor_steps added = { .first = plan->steps.count };
+	if (plan->supposed)
+		return added;
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		if (successors_starts_on(preview, cluster, cluster->nodes[i].name))
+			successors_add_node(plan, preview, cluster, cluster->nodes[i].name);
+	}
+	const struct snapshot_source *last = successors_find_predecessor(cluster, NULL);
+	if (preview->no_balancer && last != NULL)
+		successors_warn(preview, cluster, last, "no HAProxy keeps running");
+	added.count = plan->steps.count - added.first;
+	successors_hurry(plan, &added);
+	return added;
+}
+
+void successors_remove(struct plan *plan, struct successor_steps *added)
+{
+	struct step *steps = plan->steps.items;
+	if (added->count == 0)
+		return;
+	plan->steps.count -= added->count;
+	for (size_t i = added->first; i < plan->steps.count; i++) {
+		steps[i] = steps[i + added->count];
+		if (steps[i].settles > 0)
+			steps[i].settles -= added->count;
+	}
+	added->count = 0;
+}

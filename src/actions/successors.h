@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A drain belongs to its server, so it follows HAProxy when Pacemaker moves or restarts that. Only
+ * a preview knows where HAProxy starts, so these steps join a plan afterward. Pure. */
+
+#pragma once
+
+#include <stddef.h>
+
+struct cluster;
+struct plan;
+struct preview;
+
+struct successor_steps {
+	size_t first;
+	size_t count;
+};
+
+/* Adds the steps to the plan. If an HAProxy is out of reach, adds a warning to the preview. */
+struct successor_steps successors_add(struct plan *plan, struct preview *preview,
+				      const struct cluster *cluster);
+
+/* Takes them out again, so that the plan can be compared with a new one, or previewed again. */
+void successors_remove(struct plan *plan, struct successor_steps *added);

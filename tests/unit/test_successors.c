@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A drain follows an active/passive HAProxy from node to node. */
+
+#include <string.h>
+
+#include "actions/commands/back.h"
+#include "actions/commands/carry_over.h"
+#include "actions/sandbox/preview.h"
+#include "actions/successors.h"
+#include "diagnosis/changes/history.h"
+#include "diagnosis/rules/problems.h"
+#include "support/builder.h"
+#include "support/recorded.h"
+#include "support/test.h"
+
+#define NOW BUILDER_NOW_MS
+
+struct site {
+	const char *active;
+	const char *passive; /* NULL: holter has no source there */
+	const char *backend;
+	const char *status;
+	int64_t read_ms;
+};
+
+static struct cluster *cluster_of(struct site site)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "lb", "systemd:haproxy"),
+		    PCMK_ROLE_STARTED, site.active);
+	struct hap_info *info = builder_haproxy(b, site.active);
+	info->pid = 1 + site.read_ms - NOW;
+	info->uptime_s = 1;
+	builder_row(b, HAP_SERVER, site.backend, "app", site.status)->texts[HAP_ADDR] =
+		"192.0.2.7:80";
+	builder_row(b, HAP_BACKEND, site.backend, "BACKEND", "UP");
+	if (site.passive != NULL)
+		builder_failed_source(b, "haproxy", "unix", SECTION_HAPROXY, "no such file");
+	struct snapshot *snapshot = builder_snapshot(b);
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		struct snapshot_source *source = &snapshot->sources[i];
+		source->status.confirmed_ms = site.read_ms;
+		if (source->section != NULL)
+			continue;
+		source->host = source->instance = site.passive;
+		source->status.state = FETCH_OFF;
+		source->status.failure = FAILURE_PASSIVE;
+	}
+	return recorded_cluster(snapshot);
+}
+
+static struct plan *plan_of(const struct cluster *cluster, const char *command, const char *target)
+{
+	struct error err;
+	const struct command_input input = { .cluster = cluster,
+					     .command = command_find(command, &err),
+					     .values = { target } };
+	struct plan *plan = command_plan(&input, &err);
+	if (plan == NULL)
+		fail_msg("%s", err.text);
+	return plan;
+}
+
+/* Adds the steps for a move to n2, and returns the warning or NULL. */
+static const char *follow(struct plan *plan, const struct cluster *cluster,
+			  struct successor_steps *added)
+{
+	static const char *nodes[] = { "n2" };
+	struct preview preview = { .arena = plan->arena };
+	VEC_ADD(&preview.changes, struct preview_change,
+		.action = { .action = "move", .resource = "lb", .from = "n1", .to = "n2" });
+	preview_add_expected(
+		&preview,
+		&(struct condition){ .name = "lb", .nodes = { .names = nodes, .count = 1 } });
+	*added = successors_add(plan, &preview, cluster);
+	const char *warning =
+		preview.warnings.count == 0 ? NULL : *(const char **)preview.warnings.items;
+	vec_done(&preview.changes);
+	vec_done(&preview.expected);
+	vec_done(&preview.warnings);
+	map_done(&preview.expected_ids);
+	return warning;
+}
+
+static void a_standby_keeps_the_drain_under_any_name(void **state)
+{
+	struct cluster *before = cluster_of((struct site){ "n1", "n2", "web", "DRAIN", NOW });
+	struct cluster *after = cluster_of((struct site){ "n2", "n1", "www", "UP", NOW });
+	struct plan *plan = plan_of(before, "standby", "n1");
+	struct plan *plain = plan_of(before, "standby", "n1");
+	struct successor_steps added;
+	assert_null(follow(plan, before, &added));
+	assert_int_equal(added.count, 2);
+	assert_int_equal(plan_step(plan, added.first)->until.kind, CONDITION_ANSWERS);
+
+	struct step step = *plan_step(plan, added.first + 1);
+	assert_null(carry_over_aim(after, &step, plan->arena));
+	assert_string_equal(step.instance, "n2");
+	assert_string_equal(step.line, "set server www/app state drain");
+	successors_remove(plan, &added);
+	assert_true(plan_is_same(plan, plain));
+	plan_free(plain);
+	plan_free(plan);
+	cluster_free(after);
+	cluster_free(before);
+}
+
+static void without_a_socket_there_the_preview_warns(void **state)
+{
+	struct cluster *cluster = cluster_of((struct site){ "n1", NULL, "web", "MAINT", NOW });
+	struct plan *plan = plan_of(cluster, "standby", "n1");
+	struct successor_steps added;
+	assert_non_null(strstr(follow(plan, cluster, &added),
+			       "web/app (in maintenance) may get clients again"));
+	assert_int_equal(added.count, 0);
+	plan_free(plan);
+	cluster_free(cluster);
+}
+
+static void an_undo_goes_to_the_haproxy_that_runs_now(void **state)
+{
+	struct cluster *before = cluster_of((struct site){ "n1", "n2", "web", "UP", NOW });
+	struct cluster *after = cluster_of((struct site){ "n2", "n1", "www", "DRAIN", NOW });
+	struct plan *drain = plan_of(before, "server-drain", "web/app");
+	struct back back = { .summary = "drain" };
+	const char *reason;
+	back.undo = plan_undo(drain, drain->steps.count, drain->arena, &back.undo_count, &reason);
+	struct plan *undo = back_plan(&back, after, NOW);
+	assert_int_equal(undo->steps.count, 1);
+	assert_int_equal(undo->warnings.count, 0);
+	assert_string_equal(plan_step(undo, 0)->instance, "n2");
+	assert_string_equal(plan_step(undo, 0)->line, "set server www/app state ready");
+	plan_free(undo);
+	plan_free(drain);
+	cluster_free(after);
+	cluster_free(before);
+}
+
+static bool is_lost(struct history *history, const char *node, const char *status, int minute)
+{
+	const int64_t now_ms = NOW + minute * INT64_C(60000);
+	struct cluster *cluster = cluster_of((struct site){ node, NULL, "web", status, now_ms });
+	history_observe(history, cluster, now_ms);
+	struct problems *problems = problems_judge(cluster, history, now_ms, NULL);
+	bool found = false;
+	for (size_t i = 0; i < problems->count; i++)
+		found |= problems->items[i].id == PROBLEM_DRAIN_LOST;
+	problems_free(problems);
+	cluster_free(cluster);
+	return found;
+}
+
+static void a_failover_loses_the_drain(void **state)
+{
+	struct history *history = history_new();
+	assert_false(is_lost(history, "n1", "DRAIN", 0));
+	assert_true(is_lost(history, "n2", "UP", 1));
+	/* n1's own last state is outdated. */
+	assert_false(is_lost(history, "n1", "UP", 2));
+	history_free(history);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_standby_keeps_the_drain_under_any_name),
+		cmocka_unit_test(without_a_socket_there_the_preview_warns),
+		cmocka_unit_test(an_undo_goes_to_the_haproxy_that_runs_now),
+		cmocka_unit_test(a_failover_loses_the_drain),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
