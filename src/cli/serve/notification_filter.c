@@ -369,8 +369,13 @@ static struct alert *notification_filter_find_namesake(const struct look *look,
 }
 
 static void notification_filter_worsen(const struct look *look, struct alert *alert,
-				       const struct urgency *news)
+				       const struct urgency *news, bool is_flapping)
 {
+	/* A lesser fault that keeps returning does not delay the end of a first outage. */
+	if (news->current.severity > alert->message.severity ||
+	    (alert->services.count == 0 && news->current.outage.count > 0))
+		alert->is_flapping = false;
+	alert->is_flapping |= is_flapping;
 	alert_follow(alert, news->incident, look->index.arena);
 	alert->is_merged = false;
 	alert->gone_ms = -1;
@@ -392,11 +397,7 @@ static void notification_filter_begin(const struct look *look, struct alert *ale
 		if (notification_filter_compare(&news->current, namesake) <= 0 &&
 		    notification_filter_find_untold(look, news) == INT64_MAX)
 			return;
-		/* A warning that keeps returning does not delay the end of a first outage. */
-		if (news->current.severity > namesake->message.severity)
-			namesake->is_flapping = false;
-		namesake->is_flapping |= is_flapping;
-		notification_filter_worsen(look, namesake, news);
+		notification_filter_worsen(look, namesake, news, is_flapping);
 		return;
 	}
 	message_set(&alert->message, MESSAGE_CODE, news->cause->code);
@@ -442,7 +443,7 @@ static void notification_filter_report_worse(const struct look *look, struct ale
 		alert->message.since_ms = alert->present_ms = since_ms;
 		notification_filter_begin(look, alert, news, coverage);
 	} else if (has_risen || untold_ms != INT64_MAX) {
-		notification_filter_worsen(look, alert, news);
+		notification_filter_worsen(look, alert, news, false);
 	}
 }
 
