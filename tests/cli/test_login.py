@@ -178,6 +178,15 @@ class Login(sshd_case.SshdCase):
         self.assertEqual(self.log("sshd").count("Accepted publickey"), 2)
         await_end("ssh")
 
+    def test_the_console_makes_way_for_each_prompt(self):
+        self.boot(ssh="IdentityFile /run/locked")
+        console = self.terminal(hosts="root@one,root@two,root@three")
+        for count in 1, 2, 3:
+            wait_until(lambda: console.written().count("Enter passphrase") == count, console.written)
+            self.assertRegex(console.written() + "\n", r"\A(\[holter\] logging in to \S+\nEnter passphrase .*:\n)+\Z")
+            self.answer(console, "Enter passphrase", PHRASE)
+        console.see(r"\bweb\b", lost="passphrase|clock")
+
     def test_the_wait_is_no_timeout(self):
         self.boot()
         console = self.terminal("status", timeout="--timeout=15s")

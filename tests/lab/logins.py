@@ -73,7 +73,7 @@ class Operator:
 
     def run(self, *words, status=0):
         with self.start(*words) as console:
-            typed = self.answer_until(console, lambda screen: "Pane is dead" in screen)
+            typed = self.answer_until(console, lambda _: os.path.getsize(f"{console.folder}/status"))
             assert (console.ended(), typed.count(PASSWORD)) == (status, 1), console.written()
             return console.written()
 

@@ -441,7 +441,9 @@ static void look_at_lists(struct display *display)
 
 static void display_suspend_for_prompt(void *user)
 {
-	const struct display *display = user;
+	struct display *display = user;
+	/* Leaving a screen that was not entered yet would put the cursor over the last prompt. */
+	pump(display);
 	term_suspend(display->term);
 }
 
