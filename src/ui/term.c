@@ -488,6 +488,8 @@ void term_resize(struct terminal *term)
 void term_suspend(struct terminal *term)
 {
 	tty_give_back();
+	/* The rest of a frame would later land on the shell's screen. */
+	frames_cut(&term->frames, term->frames.sent);
 	term->suspended = true;
 }
 

@@ -77,7 +77,7 @@ void tty_prompt_begin(bool echoes)
 {
 	tty_prompt_block_signals();
 	current.begun_ms = clock_mono_ms();
-	current.tty = open("/dev/tty", O_RDWR | O_NONBLOCK | O_CLOEXEC);
+	current.tty = open("/dev/tty", O_RDWR | O_CLOEXEC);
 	if (screen.suspend != NULL)
 		screen.suspend(screen.user);
 	tcgetattr(STDIN_FILENO, &current.modes);
@@ -144,8 +144,11 @@ bool tty_prompt_wait(struct io *io, struct pollfd *fds, size_t count)
 ssize_t tty_prompt_read(struct io *io, char *line, size_t size)
 {
 	struct pollfd keys = { .fd = current.tty, .events = POLLIN };
-	return current.tty != -1 && tty_prompt_wait(io, &keys, 1) ? read(current.tty, line, size)
-								  : -1;
+	if (current.tty == -1 || !tty_prompt_wait(io, &keys, 1))
+		return -1;
+	/* A pager may have taken the line, and no signal would end a wait here. */
+	fcntl(current.tty, F_SETFL, O_NONBLOCK);
+	return read(current.tty, line, size);
 }
 
 void tty_prompt_interrupt(void)
