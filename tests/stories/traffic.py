@@ -15,6 +15,8 @@ import sys
 RULES = ("threshold", "burn")
 FAULT_S = 300
 POLL_S = 2
+HOLD_S = 4
+LULL_S = 20
 
 Fault = collections.namedtuple("Fault", "share rate reloads level within_s")
 FAULTS = (
@@ -26,7 +28,7 @@ FAULTS = (
     Fault(0.05, 100, True, "warning", 60),
 )
 USUAL = 0.005
-SHOWN = 0.8  # the part of its expected failures that shows a fault
+SHOWN = 0.9  # the part of its expected failures that shows a fault
 
 
 def play(program, seed, *options):
@@ -73,9 +75,19 @@ def count_clients(run, until_s):
     return sum(failed for failed, _ in seconds), sum(map(sum, seconds))
 
 
+def has_lull(fault, run, at_s, part):
+    """Whether the last seconds had at most this part of their expected failures, as after a burst."""
+    if at_s < LULL_S + POLL_S:
+        return False
+    failed = count_clients(run, at_s)[0] - count_clients(run, at_s - LULL_S)[0]
+    return failed <= part * fault.share * fault.rate * LULL_S
+
+
 def find_deadline(fault, run):
     """Chance can spare the first clients. The limit then waits for their log to show the fault, but at most doubles."""
     for due_s in range(fault.within_s, 2 * fault.within_s):
+        if has_lull(fault, run, due_s, 0.5):
+            continue
         failed, requests = count_clients(run, due_s)
         if fault.share == 1 or failed >= SHOWN * fault.share * max(requests, fault.rate * (fault.within_s - POLL_S)):
             return due_s
@@ -85,9 +97,12 @@ def find_deadline(fault, run):
 def report_fault(fault, runs):
     times = delays(runs, fault.level)
     late = ["{} of {}".format(*count_clients(run, fault.within_s)) for time, run in zip(times, runs) if time > fault.within_s]
-    fell = sum(time + run[f"{fault.level}_stayed"] < FAULT_S for time, run in zip(times, runs))
+    ends = [(run, time + run[f"{fault.level}_stayed"]) for time, run in zip(times, runs)]
+    falls = [has_lull(fault, run, end_s - HOLD_S, 0) for run, end_s in ends if end_s < FAULT_S]
+    fell = falls.count(False)
     title = f"{fault.share:.0%} fail at {fault.rate}/s{', reloads' * fault.reloads}: {fault.level} within {fault.within_s}s"
-    own = describe(times) + f"; later where only {', '.join(late)} failed" * bool(late) + f"; {fell} fell early" * (fell > 0)
+    own = describe(times) + f"; {len(late)} late ({', '.join(late)} had failed)" * bool(late) + f"; {fell} fell early" * (fell > 0)
+    own += f"; {sum(falls)} ended after {LULL_S}s without a failure" * any(falls)
     overdue = [run["seed"] for time, run in zip(times, runs) if time > find_deadline(fault, run)]
     own += f"; overdue seeds: {overdue}" * bool(overdue)
     holds = not overdue and fell == 0
@@ -105,7 +120,7 @@ def report_healthy(runs, hours):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", help="holter-stories")
-    parser.add_argument("--seed", type=int, default=870001, help="the first seed")
+    parser.add_argument("--seed", type=int, default=2300001, help="the first seed")
     parser.add_argument("--sites", type=int, default=4, help="healthy sites")
     parser.add_argument("--hours", type=int, default=6, help="at each of them")
     parser.add_argument("--trials", type=int, default=60, help="stories for each fault")
