@@ -214,7 +214,9 @@ static void capture_on_done(void *user, const struct outcome *outcome)
 	tap->callbacks->done(tap->user, outcome);
 }
 
-static const struct io_callbacks tapped = { capture_on_data, capture_on_frame, capture_on_done };
+static const struct io_callbacks tapped = { .data = capture_on_data,
+					    .frame = capture_on_frame,
+					    .done = capture_on_done };
 
 struct io_job *__wrap_io_start(struct io *io, const struct request *request,
 			       const struct io_callbacks *callbacks, void *user, struct error *err)
