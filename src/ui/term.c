@@ -207,15 +207,21 @@ static void read_abilities(struct terminal *term)
 	find_resets(term);
 }
 
-void term_close(struct terminal *term)
+/* An answer that is under way when the terminal is given back would be typed into the shell, or
+ * into a password. */
+static void term_discard_answer(const struct terminal *term)
 {
-	if (term == NULL)
-		return;
-	/* An answer that is under way when the terminal is given back would be typed into the shell. */
 	struct pollfd p = { .fd = term->tty, .events = POLLIN };
 	bool awaited = term->question.asked && clock_mono_ms() - term->asked_ms < ANSWER_LIKELY_MS;
 	if (awaited && poll(&p, 1, ANSWER_PATIENCE_MS) == 1)
 		tcflush(term->tty, TCIFLUSH);
+}
+
+void term_close(struct terminal *term)
+{
+	if (term == NULL)
+		return;
+	term_discard_answer(term);
 	if (term->keys != NULL)
 		delwin(term->keys);
 	if (term->screen != NULL)
@@ -487,6 +493,7 @@ void term_resize(struct terminal *term)
 
 void term_suspend(struct terminal *term)
 {
+	term_discard_answer(term);
 	tty_give_back();
 	/* The rest of a frame would later land on the shell's screen. */
 	frames_cut(&term->frames, term->frames.sent);
