@@ -22,7 +22,7 @@
 static const char one_script[] =
 	"p=$(readlink -m -- \"$2\"); printf \"path %s %s\\n\" \"$1\" \"$p\"; "
 	"o=$(" STAT " \"$p\" 2>&1); "
-	"case $3$o in sudo*\"Permission denied\") o=$(" SUDO_ANY " " STAT " \"$p\" 2>&1) || "
+	"case $3$o in sudo*\"Permission denied\") o=$(sudo -n " STAT " \"$p\" 2>&1) || "
 	"case $o in \"stat: \"*) ;; *) o=\"Permission denied\";; esac;; esac; "
 	"printf \"size %s %s\\n\" \"$1\" \"$o\"";
 
@@ -41,7 +41,8 @@ static const char one_script[] =
  * ran. It is that of init, because a systemd unit with ProtectSystem sees all its mounts as read-only. */
 static const char all_script[] =
 	"export LC_ALL=C; q=$1; s=$2; shift 2; n=0; for d; do "
-	"{ timeout -k 1 " PROBE_TIMEOUT_S " sh -c \"$q\" holter $n \"$d\" \"$s\" "
+	"{ timeout -k 1 " PROBE_TIMEOUT_S " sh -c \"$q\" holter $n \"$d\" "
+	"\"${" SUDO_ANY_VARIABLE ":-$s}\" "
 	"</dev/null 2>/dev/null || echo \"exit $n $?\"; } & n=$((n + 1)); done; wait; " EXT4_ABORTED
 	"cat /proc/1/mountinfo 2>/dev/null || { echo sandbox; cat /proc/self/mountinfo; }; "
 	"echo end";
