@@ -11,7 +11,10 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/host.h"
+#include "base/text.h"
 #include "engine/engine.h"
+#include "model/network/passive.h"
+#include "model/sight.h"
 
 static const struct source *source_of(const struct engine *engine, const char *instance)
 {
@@ -66,7 +69,8 @@ static bool is_noted(const struct journal_entry *entry, const char *instance)
 static void note_place(struct journal_entry *entry, struct journal_place *places,
 		       const struct step *step, const struct engine *engine, struct arena *arena)
 {
-	const struct source *source = step->kind == STEP_WAIT ? NULL : action_source(step, engine);
+	const struct source *source =
+		step->kind == STEP_WAIT || step->carries_over ? NULL : action_source(step, engine);
 	if (source != NULL && !is_noted(entry, source->instance))
 		places[entry->place_count++] = place_of(source, arena);
 }
@@ -123,6 +127,29 @@ static bool is_place(const struct source *source, const struct journal_place *no
 	return same;
 }
 
+/* Whether an HAProxy's host is read, and has none now: Pacemaker has moved or stopped it. */
+static bool journal_place_is_vacant(const struct journal_place *noted,
+				    const struct cluster *cluster)
+{
+	struct utsname here;
+	if (noted->instance == NULL || cluster == NULL || cluster->balancer_count == 0 ||
+	    uname(&here) != 0)
+		return false;
+	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &cluster->snapshot->sources[i];
+		struct snapshot_source named = *source;
+		named.host = source->host == NULL ? here.nodename : host_name(source->host);
+		named.instance = text_or(source->instance, named.host);
+		if (source->section_kind == SECTION_HAPROXY &&
+		    has_common_host(noted->hosts, named.host) &&
+		    (sight_of(source) == SIGHT_ABSENT || sight_found_nothing(&source->status))) {
+			const size_t node = cluster_source_node(cluster, &named);
+			return node != CLUSTER_NONE && !passive_is_active(cluster, node);
+		}
+	}
+	return false;
+}
+
 bool journal_is_of(const struct journal_entry *entry, const struct engine *engine,
 		   struct error *err)
 {
@@ -131,7 +158,10 @@ bool journal_is_of(const struct journal_entry *entry, const struct engine *engin
 			err, "an earlier version of holter recorded this action without its host");
 	for (size_t i = 0; i < entry->place_count; i++) {
 		const struct journal_place *noted = &entry->places[i];
-		if (!is_place(source_of(engine, noted->instance), noted, err))
+		const struct source *source = source_of(engine, noted->instance);
+		if (source == NULL && journal_place_is_vacant(noted, engine_cluster(engine)))
+			continue;
+		if (!is_place(source, noted, err))
 			return false;
 	}
 	return true;

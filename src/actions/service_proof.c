@@ -21,6 +21,7 @@
 #include "diagnosis/wording/sentence.h"
 #include "engine/engine.h"
 #include "model/inventory/links.h"
+#include "model/network/passive.h"
 #include "model/problem.h"
 #include "model/purpose.h"
 #include "model/sight.h"
@@ -322,14 +323,14 @@ static void service_proof_follow(struct service_proof *proof, const struct path 
 /* Whether an HAProxy is expected to run, and none is in sight. */
 static bool service_proof_is_blind(const struct cluster *c)
 {
-	bool is_expected = false;
+	bool is_expected = c->balancer_count > 0;
 	for (size_t i = 0; i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
 		if (source->section_kind != SECTION_HAPROXY)
 			continue;
 		if (sight_of(source) == SIGHT_SEEN)
 			return false;
-		is_expected |= sight_is_lost(source) || snapshot_is_passive(&source->status);
+		is_expected |= sight_is_lost(source);
 	}
 	return is_expected;
 }
@@ -432,6 +433,32 @@ static void service_proof_note_held(struct service_proof *proof, const struct pa
 	proof->held =
 		arena_printf(proof->arena, "%s stays down while %s", path_hop(path, service)->name,
 			     service_proof_cause(path, service, proof->arena));
+}
+
+/* Whether a service lacks only a server that an operator has taken out of rotation: one that passes
+ * its checks, or the one on the node of a resource that runs only once. Notes that server. */
+static bool service_proof_note_drained(struct service_proof *proof, const struct cluster *c,
+				       const struct proven_service *s)
+{
+	VEC_FOREACH (const struct cluster_service *, backend, &s->backends) {
+		const size_t resource = (*backend)->resource;
+		if (s->server != NULL || (*backend)->servers_serving > 0)
+			continue;
+		SERVICE_FOREACH_SERVER (server, c, *backend) {
+			const bool is_only = resource != CLUSTER_NONE &&
+					     server->node != CLUSTER_NONE &&
+					     pcmk_is_on(c->resources[resource].pcmk,
+							c->nodes[server->node].name);
+			if (server->row->state != HAP_STATE_DRAIN &&
+			    !(is_only && server->row->state == HAP_STATE_MAINT))
+				continue;
+			proof->held = arena_printf(proof->arena,
+						   "%s stays down while %s/%s is out of rotation",
+						   s->name, server->row->proxy, server->row->name);
+			return true;
+		}
+	}
+	return false;
 }
 
 static enum proof_verdict service_proof_wait(const struct service_proof *proof)
@@ -585,12 +612,23 @@ static bool service_proof_is_unseen(const struct path *path, uint32_t service)
 	return has_route;
 }
 
+/* Whether an HAProxy may have just started, and is about to be read. */
+static bool service_proof_awaits_haproxy(const struct cluster *c)
+{
+	for (size_t i = 0; i < c->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &c->snapshot->sources[i];
+		if (source->instance != NULL && sight_of(source) != SIGHT_SEEN &&
+		    (c->balancer_count == 0 ||
+		     passive_is_active(c, cluster_source_node(c, source))))
+			return true;
+	}
+	return false;
+}
+
 static enum proof_verdict service_proof_give_up(struct service_proof *proof,
 						const struct cluster *c, const char *service)
 {
-	/* An HAProxy that has just started is about to be read. */
-	if (!sight_has_all(c->snapshot, SECTION_HAPROXY) &&
-	    clock_mono_ms() - proof->begun_ms < SETTLE_MS)
+	if (service_proof_awaits_haproxy(c) && clock_mono_ms() - proof->begun_ms < SETTLE_MS)
 		return PROOF_PENDING;
 	proof->unseen = arena_printf(proof->arena, "holter cannot read the HAProxy that serves %s",
 				     service);
@@ -631,6 +669,8 @@ static enum proof_verdict service_proof_judge(struct service_proof *proof, const
 		broken = service_proof_find_broken(path, service);
 		if (broken == PATH_NONE)
 			service_proof_note_held(proof, path, service);
+		if (broken == PATH_NONE || service_proof_note_drained(proof, path->cluster, s))
+			return PROOF_WORKS;
 	}
 	if (broken != PATH_NONE) {
 		const bool may_come = s->recovers || service_proof_may_come(path, broken);

@@ -776,6 +776,8 @@ void engine_read_cib(struct engine *engine)
 
 void engine_read_again(struct engine *engine)
 {
+	if (engine->survey != NULL && engine_cluster(engine) != NULL)
+		survey_find_started(engine->survey, engine_cluster(engine));
 	engine_read_cib(engine);
 	for (size_t i = 0; i < engine->pollers.count; i++)
 		poller_read_again(engine_poller(engine, i));

@@ -20,6 +20,9 @@
 #include "engine/succession.h"
 #include "engine/survey_report.h"
 #include "model/bundle.h"
+#include "model/cluster.h"
+#include "model/network/passive.h"
+#include "model/sight.h"
 
 #define ANSWER_MAX ((size_t)4 << 20)
 
@@ -685,6 +688,21 @@ static void survey_follow(void *asked, const struct snapshot *snapshot)
 			continue;
 		survey->node = survey_get_host(survey, source->host);
 		return;
+	}
+}
+
+void survey_find_started(struct survey *survey, const struct cluster *cluster)
+{
+	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &cluster->snapshot->sources[i];
+		if (source->instance == NULL || source->section != NULL ||
+		    sight_of(source) == SIGHT_OUT_OF_REACH ||
+		    !passive_is_active(cluster, cluster_source_node(cluster, source)))
+			continue;
+		VEC_FOREACH (struct survey_host *, host, &survey->hosts) {
+			if ((*host)->name == source->host && !(*host)->query.is_running)
+				query_repeat(&(*host)->query, 0);
+		}
 	}
 }
 

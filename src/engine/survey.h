@@ -15,6 +15,7 @@
 #include "engine/follow_up.h"
 
 extern const struct follow_up_kind survey_follow_up;
+struct cluster;
 struct survey;
 
 struct survey_options {
@@ -34,6 +35,9 @@ struct survey *survey_new(const struct survey_options *options, struct query_sch
 
 /* Not part of the follow-up: pollers borrow its strings, so it has to outlive them. NULL is fine. */
 void survey_free(struct survey *survey);
+
+/* Searches at once where Pacemaker runs an HAProxy that has not been found yet. */
+void survey_find_started(struct survey *survey, const struct cluster *cluster);
 
 /* A pending source for each host whose HAProxy is looked for. */
 const struct discovered *survey_placeholders(const struct survey *survey, size_t *count);

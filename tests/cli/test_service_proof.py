@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """After an action, holter waits for a service that Pacemaker is still starting, but not for one that an operator keeps down."""
 
+import os
 import re
 import subprocess
 
@@ -58,6 +59,16 @@ class ServiceProof(Do):
     def test_a_vip_that_should_run_fails_the_verification(self):
         done = self.ready_without_vip("Started")
         self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
+
+    def test_a_drain_is_undone_after_haproxy_has_left(self):
+        status = self.get("bin/crm_mon").replace("</resources>", f"{HAPROXY}</resources>")
+        self.put("bin/crm_mon", status.replace('"n2"', f'"{os.uname().nodename}"'), 0o755)
+        self.assertEqual(self.do("server-drain", "app/n1", "--yes=n1").returncode, 0)
+        undo = "undo", "--yes", "--pacemaker=local", "--corosync=off", "--haproxy=off"
+        done = run(*undo, env=self.environment)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.assertIn("done, but not everywhere", done.stdout)
+        self.assertIn("nothing to undo", run(*undo, env=self.environment).stderr)
 
     def test_a_result_out_of_reach_is_not_waited_for(self):
         denial = '''[ ! -e "$LAB/denied" ] || { echo 'crm_mon: Connection to cluster failed: Permission denied' >&2; exit 4; }\n'''

@@ -150,6 +150,28 @@ static void a_service_out_of_sight_is_not_verified(void **state)
 	assert_result("holter cannot read the HAProxy that serves web");
 }
 
+static void a_drained_server_is_no_failure_of_a_start(void **state)
+{
+	static const char stat[] = "Name: HAProxy\nPid: 1\n\n# pxname,svname,status,type,\n"
+				   "web,s1,DOWN,2,\nweb,s2,DRAIN,2,\nweb,BACKEND,DOWN,1,\n\n";
+	struct fake_engine *fake = *state;
+	struct plan plan = { 0 };
+	fake_engine_add(fake, SECTION_HAPROXY, "lb=unix:/run/lb.sock");
+	fake_io_reply(fake->io, "show stat", (struct fake_reply){ .output = stat });
+	fake_engine_start(fake);
+	fake_io_advance(fake->io, 2000);
+	plan_expect(&plan, &(struct condition){
+				   .kind = CONDITION_FRONTEND, .name = "web", .wanted = true });
+	proof = service_proof_new(engine_path(fake->engine), &plan, NULL);
+	vec_done(&plan.expected);
+	result = "pending";
+	service_proof_start(proof,
+			    &(struct service_proof_options){ fake_io_get(fake->io), fake->engine,
+							     LIMIT_MS, on_done, fake });
+	fake_io_advance(fake->io, 1);
+	assert_result("verified");
+}
+
 static void an_idle_service_is_verified_at_once(void **state)
 {
 	begin(*state, "UP", 1, 0);
@@ -168,6 +190,7 @@ int main(void)
 		FAKE_ENGINE_TEST(usual_errors_neither_fail_nor_delay_it),
 		FAKE_ENGINE_TEST(a_share_that_raises_the_alarm_fails),
 		FAKE_ENGINE_TEST(a_service_out_of_sight_is_not_verified),
+		FAKE_ENGINE_TEST(a_drained_server_is_no_failure_of_a_start),
 		FAKE_ENGINE_TEST(an_idle_service_is_verified_at_once),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -123,7 +123,7 @@ static void back_redirect(struct plan *plan, const struct back *back, const stru
 	}
 	if (c->instance_count == 0)
 		plan->unheard =
-			"HAProxy now runs on another node, where holter cannot set its servers";
+			"that HAProxy has stopped since, and holter is connected to no other";
 }
 
 /* The same undo for the HAProxys that run now. */

@@ -61,7 +61,12 @@ bool balancers_is_passive(const struct cluster *cluster, const char *instance)
 	const struct snapshot *snapshot = cluster->snapshot;
 	const struct snapshot_source *source =
 		FIND_BY(snapshot->sources, snapshot->source_count, instance, instance);
-	return source != NULL && passive_explains(cluster, source);
+	/* A local socket is found, and named, only while its HAProxy runs. */
+	if (source == NULL)
+		return cluster->balancer_count > 0 && cluster->instance_count == 0;
+	if (sight_of(source) == SIGHT_ABSENT && cluster->balancer_count > 0)
+		return !passive_is_active(cluster, cluster_source_node(cluster, source));
+	return passive_explains(cluster, source);
 }
 
 bool balancers_is_in_standby(const struct cluster *cluster, const char *instance)
@@ -82,13 +87,8 @@ bool balancers_is_in_standby(const struct cluster *cluster, const char *instance
 static bool balancers_is_overdue(const struct cluster *cluster,
 				 const struct snapshot_source *source)
 {
-	const size_t node = cluster_source_node(cluster, source);
-	for (size_t i = 0; node != CLUSTER_NONE && i < cluster->balancer_count; i++) {
-		if (pcmk_is_on(cluster->resources[cluster->balancers[i]].pcmk,
-			       cluster->nodes[node].name))
-			return sight_of(source) == SIGHT_OVERDUE;
-	}
-	return false;
+	return sight_of(source) == SIGHT_OVERDUE &&
+	       passive_is_active(cluster, cluster_source_node(cluster, source));
 }
 
 const char *balancers_lost(const struct cluster *cluster, const struct cluster_node *returns)

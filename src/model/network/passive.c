@@ -111,3 +111,12 @@ bool passive_explains(const struct cluster *c, const struct snapshot_source *sou
 		return false;
 	return placement.is_elsewhere && !passive_has_other_haproxy(c, source, node);
 }
+
+bool passive_is_active(const struct cluster *c, size_t node)
+{
+	for (size_t i = 0; node != CLUSTER_NONE && i < c->balancer_count; i++) {
+		if (pcmk_is_on(c->resources[c->balancers[i]].pcmk, c->nodes[node].name))
+			return true;
+	}
+	return false;
+}

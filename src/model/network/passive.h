@@ -7,9 +7,13 @@
 #pragma once
 
 #include <stdbool.h>
+#include <stddef.h>
 
 struct cluster;
 struct snapshot_source;
 
 /* Whether a source finds no HAProxy because its node is passive or in standby. */
 bool passive_explains(const struct cluster *cluster, const struct snapshot_source *source);
+
+/* Whether Pacemaker runs or is starting HAProxy on a node, which may be CLUSTER_NONE. */
+bool passive_is_active(const struct cluster *cluster, size_t node);

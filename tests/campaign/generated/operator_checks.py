@@ -25,6 +25,11 @@ def tasks_of(action: Json, name: str) -> set[str]:
     return {task for _, task, resource in action["operations"] if resource in members}
 
 
+def stopped_for(action: Json, top: str) -> float:
+    ends = [at for at, task, resource in action["operations"] if task in ("stop", "start") and resource in action["before"]["members"].get(top, ())]
+    return float(max(ends, default=0) - min(ends, default=0))
+
+
 def drained_in(state: Json) -> set[str]:
     return {server for servers in state["drained"].values() for server in servers}
 
@@ -95,8 +100,11 @@ def downtime_errors(plan: Plan, action: Json) -> list[str]:
                 names |= plan.haproxy.resources
             spans, seconds = [span for name, span in claims.items() if name in names], outages.get(f"{service.name}@{address}")
             least, most = max((span[0] for span in spans), default=0), sum(span[1] for span in spans)
-            # holter names only the longest downtimes.
-            if seconds is not None and (seconds < least - DOWNTIME_S or (seconds > most + DOWNTIME_S and "recovered sooner" not in outcome_of(action))):
+            if seconds is None:
+                continue
+            # A unit serves before Pacemaker sees that it has started. holter names only the longest downtimes.
+            logged = max(stopped_for(action, name) for name in names)
+            if least > max(seconds, logged) + DOWNTIME_S or (seconds > most + DOWNTIME_S and "recovered sooner" not in outcome_of(action)):
                 errors.append(f"wrong downtime: {service.name} failed for {seconds:.1f}s, not {least}s to {most}s")
     return errors
 
