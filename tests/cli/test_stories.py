@@ -9,6 +9,7 @@ import subprocess
 from cli_case import BUILD, DEADLINE, Case, main
 
 RARE = {
+    "a quiet service hangs again as its level is about to fall": 910717,
     "the alert of a flapping node takes over a first outage": 904343,
     "two holters regain access at different times": 823,
     "an alert from before a restart takes over an outage": 859,

@@ -12,8 +12,9 @@
 #define HOLD_MIN_MS 4000
 
 /* Requests that still fail or wait extend a critical level by up to this long, until they have
- * a level of their own. */
-#define DOUBT_MS 15000
+ * a level of their own. With little traffic, a hang takes longer to get one. */
+#define DOUBT_MS      15000
+#define HANG_DOUBT_MS 60000
 
 int64_t levels_hold_ms(const struct snapshot *snapshot)
 {
@@ -158,7 +159,9 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 	const int64_t due_ms = level->better_ms + update->hold_ms;
 	if (now_ms < due_ms)
 		return true;
-	if (level->severity < SEVERITY_CRITICAL || now_ms >= due_ms + DOUBT_MS)
+	const bool may_hang = signs.is_waiting && now_ms - signs.served_ms > update->hold_ms;
+	const int64_t doubt_ms = may_hang ? HANG_DOUBT_MS : DOUBT_MS;
+	if (level->severity < SEVERITY_CRITICAL || now_ms >= due_ms + doubt_ms)
 		return false;
 	level->is_in_doubt = signs.is_waiting || signs.failed_ms >= due_ms;
 	/* A new process takes its servers for up, and has no counts yet. */

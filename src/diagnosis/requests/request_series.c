@@ -109,7 +109,7 @@ void request_series_count_hung(struct request_increase *more, const struct serve
 	if (backlog->hung == 0)
 		more->ms = MAX(more->ms, hanging.span_ms);
 	more->is_hanging = hanging.lost > 0;
-	more->is_waiting = r->is_waiting && r->last.of[SERVED_ERRORS] >= 0;
+	more->is_waiting = (r->is_waiting || more->is_hanging) && r->last.of[SERVED_ERRORS] >= 0;
 	backlog->hung = more->is_hanging ? backlog->hung - late + fresh : 0;
 	backlog->stragglers = more->is_hanging ? open : MIN(backlog->stragglers, open);
 }
