@@ -242,6 +242,18 @@ static void a_crawler_is_no_fault_but_errors_that_go_on_are(void **state)
 	assert_int_equal(b.judge.level, SEVERITY_CRITICAL);
 }
 
+static void a_periodic_check_does_not_wait_if_most_requests_fail(void **state)
+{
+	static const struct judge_policy policy = { .pace = JUDGE_PERIODIC, .are_responses = true };
+	for (int all = 14; all <= 28; all++) {
+		struct judge judge = { 0 };
+		judge_seed(&judge, (struct judge_sum){ 0, 20000, 86400000 }, &policy);
+		judge_add(&judge, (struct judge_sum){ 0, all, 60000 }, &policy);
+		judge_add(&judge, (struct judge_sum){ 14, all, 60000 }, &policy);
+		assert_int_equal(judge.level, SEVERITY_CRITICAL);
+	}
+}
+
 /* Polls of 20 requests, of which first one in 200 fails, and then one in 30. */
 static void the_time_to_a_warning_does_not_depend_on_the_uptime(void **state)
 {
@@ -283,6 +295,7 @@ int main(void)
 		cmocka_unit_test(a_periodic_check_waits_out_a_scan_but_not_a_lost_route),
 		cmocka_unit_test(a_single_check_tells_a_steady_share_from_a_rise),
 		cmocka_unit_test(a_crawler_is_no_fault_but_errors_that_go_on_are),
+		cmocka_unit_test(a_periodic_check_does_not_wait_if_most_requests_fail),
 		cmocka_unit_test(the_time_to_a_warning_does_not_depend_on_the_uptime),
 		cmocka_unit_test(a_small_rise_must_be_clearly_above_its_limit),
 	};

@@ -342,9 +342,11 @@ static bool judge_may_be_robot(const struct judge *j, const struct judge_policy 
 	const struct judge_sum sum = judge_segment(j);
 	const bool is_scan =
 		p->is_unrouted && p->pace == JUDGE_PERIODIC && judge_ratio(sum) < HIGH_SHARE;
+	/* A crawler can outnumber the clients for seconds, but the next check may be minutes away. */
+	const double most = p->pace == JUDGE_PERIODIC ? MOST_SHARE : TOTAL_SHARE;
 	const bool is_crawl = p->are_responses && p->tolerated <= 0 && p->pace != JUDGE_ONCE &&
 			      !p->has_bad_server && sum.failed < QUICK_LEAST &&
-			      judge_ratio(sum) < TOTAL_SHARE;
+			      judge_ratio(sum) < most;
 	/* The first slice may be the whole time between two checks. */
 	const bool is_new = judge_range(j, 1, j->count).ms < WARNING_MS;
 	return (is_scan || is_crawl) && (is_new || judge_is_fading(j, l));
