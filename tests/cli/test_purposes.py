@@ -8,6 +8,7 @@ import http.client
 import json
 import os
 import shutil
+import re
 import socket
 import subprocess
 import time
@@ -200,6 +201,29 @@ class Live(cli_case.Case):
             self.request("/fails", 1, other)
         wait_until(lambda: "clients of web: 60 of" in report(), "the failed requests", recorder, pause=0.5)
         self.assertNotRegex(report(), "clients of (unknown|other)")
+
+    def test_a_declared_error_page_counts_without_haproxys_configuration(self):
+        def report():
+            return run("report", f"--config={config}", f"{self.directory}/recordings/site", env=self.env).stdout
+
+        def check():
+            return run("check", f"--config={config}", env=self.env).stdout
+        self.write("passing", f"{self.ports[0]}/primary\n{self.ports[0]}/orders\n")
+        self.restart_haproxy(CONFIGURATION.replace("\nbackend unknown", "\nbackend closed\nbackend unknown"))
+        os.unlink(f"{self.directory}/haproxy.cfg")
+        config = self.write("holter.conf", f'cluster "site" {{\npacemaker = "off"\ncorosync = "off"\nhaproxy = {{"lb=unix:{self.directory}/socket"}}\n'
+                                           'backend = {"closed=error-page", "unknown=error-page", "extra=unused"}\n}\n')
+        check()
+        self.request("/orders", 150)
+        self.request("/wp-login.php", 20)
+        self.assertNotRegex(check().split("|")[0], "CRITICAL|unknown")
+        recorder = self.spawn(HOLTER, "record", LONG_TIMEOUT, f"--recordings={self.directory}/recordings", f"--config={config}")
+        wait_until(lambda: "orders" in report(), "the recording", recorder, pause=0.1)
+        self.request("/typo", 300)
+        self.assertRegex(check(), "^CLUSTER CRITICAL.*unknown")
+        # A poll that began before the recording counts only in part.
+        wait_until(lambda: re.search(r"clients of web: (2\d\d|300) of \1 ", report()), report, recorder, pause=0.5)
+        self.assertNotRegex(report(), "clients of (unknown|closed|servers)")
 
     def test_a_review_does_not_miss_pacemaker(self):
         without_tools = ["unshare", "-rm", "sh", "-ec", 'mount -t tmpfs none /usr/sbin; exec "$@"', "sh"]

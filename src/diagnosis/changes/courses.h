@@ -49,7 +49,7 @@ struct course {
 	double recent;
 	int64_t clean_ms;
 	struct request_series series;
-	struct judge_sum relayed; /* a frontend's requests and backend errors, for its strays */
+	struct judge_sum relayed; /* a frontend's requests and backend errors; of strays: judged */
 	const char *error_page; /* of strays: the end of `name`; else NULL */
 };
 
@@ -104,7 +104,7 @@ void courses_judge(struct history *history, const struct cluster *cluster, size_
 void courses_judge_strays(struct history *history, const struct cluster *cluster);
 void courses_sweep(struct history *history);
 
-/* The worst series of an error page's strays; NULL if no frontend is known to default to it. */
+/* The worst series of an error page's strays; NULL if no frontend can default to it. */
 const struct request_series *courses_find_strays(const struct history *history,
 						 const char *backend);
 

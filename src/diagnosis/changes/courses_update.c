@@ -486,7 +486,7 @@ void courses_judge(struct history *history, const struct cluster *cluster, size_
 }
 
 /* It takes all requests since its last call, because haproxy.cfg may be read after the counters. */
-static void courses_add_strays(struct history *history, struct course *frontend,
+static void courses_add_strays(struct history *history, const struct course *frontend,
 			       const struct course *page)
 {
 	char *name = keyed_join(frontend->name, '/', page->name);
@@ -494,10 +494,14 @@ static void courses_add_strays(struct history *history, struct course *frontend,
 	free(name);
 	strays->error_page = strays->name + strlen(frontend->name) + 1;
 	strays->turn = history->turn;
-	if (frontend->relayed.ms == 0 || frontend->round_ms > 0)
+	if (frontend->round_ms > 0)
 		return;
-	const struct judge_sum more = frontend->relayed;
-	frontend->relayed = (struct judge_sum){ 0 };
+	const struct judge_sum more = { MAX(frontend->relayed.failed - strays->relayed.failed, 0),
+					MAX(frontend->relayed.all - strays->relayed.all, 0),
+					frontend->relayed.ms - strays->relayed.ms };
+	strays->relayed = frontend->relayed;
+	if (more.ms <= 0)
+		return;
 	strays->round = (struct request_increase){ .ms = more.ms, .all = more.all };
 	strays->round.lost[request_series_index(PROBLEM_NO_BACKEND)] =
 		MIN(more.failed, MAX(page->failed - strays->failed, 0));
@@ -509,6 +513,20 @@ static void courses_add_strays(struct history *history, struct course *frontend,
 	courses_end_round(history, strays);
 }
 
+/* Without haproxy.cfg, any frontend of the same mode may default to an error page. */
+static bool courses_may_default_to(const struct cluster *cluster, const struct cluster_proxy *proxy,
+				   const struct cluster_service *page)
+{
+	const struct hap_row *row = proxy->row;
+	if (row->type != HAP_FRONTEND)
+		return false;
+	const struct network_proxy *conf = network_find_proxy(cluster, page->instance, row->proxy);
+	if (conf != NULL)
+		return same_text(conf->backend, page->backend);
+	return same_text(proxy->instance, page->instance) &&
+	       (row->numbers[HAP_HRSP_5XX] >= 0) == page->is_http;
+}
+
 void courses_judge_strays(struct history *history, const struct cluster *cluster)
 {
 	for (size_t i = 0; i < cluster->service_count; i++) {
@@ -516,13 +534,13 @@ void courses_judge_strays(struct history *history, const struct cluster *cluster
 		if (s->purpose != PURPOSE_ERROR_PAGE || s->servers_total > 0)
 			continue;
 		const struct course *page = courses_get(history, HAP_BACKEND, s->backend);
-		const struct network_host *host = network_find_host(cluster, s->instance);
-		for (size_t k = 0; host != NULL && k < host->facts->proxy_count; k++) {
-			const struct network_proxy *conf = &host->facts->proxies[k];
-			if (conf->name != NULL && same_text(conf->backend, s->backend))
-				courses_add_strays(history,
-						   courses_get(history, HAP_FRONTEND, conf->name),
-						   page);
+		for (size_t k = 0; k < cluster->proxy_count; k++) {
+			const struct cluster_proxy *proxy = &cluster->proxies[k];
+			if (courses_may_default_to(cluster, proxy, s))
+				courses_add_strays(
+					history,
+					courses_get(history, HAP_FRONTEND, proxy->row->proxy),
+					page);
 		}
 	}
 }
