@@ -376,7 +376,8 @@ static enum severity judge_prove(const struct judge *j, const struct judge_polic
 	    judge_excess(sum, MAX((l->base + l->critical) / 2, HIGH_SHARE)) >= needed &&
 	    (has_lasted || !p->is_unrouted || share >= MOST_SHARE)) {
 		const bool continues =
-			sum.ms >= (resumes || share >= TOTAL_SHARE ? TOTAL_MS : CRITICAL_MS) &&
+			MAX(sum.ms, j->high_ms) >=
+				(resumes || share >= TOTAL_SHARE ? TOTAL_MS : CRITICAL_MS) &&
 			j->slices[j->count - 1].failed > 0;
 		if (has_lasted || continues)
 			return SEVERITY_CRITICAL;
@@ -436,10 +437,22 @@ static bool judge_has_expired(const struct judge *j)
 	return j->idle_ms >= MAX(CLOCK_MINUTE_MS, 10 * (sum.ms - j->idle_ms) / MAX(sum.all, 1));
 }
 
+/* Each rise begins a new segment, which must not restart the wait for a critical level. */
+static void judge_time_high_share(struct judge *j, struct judge_sum increase,
+				  const struct judge_policy *p)
+{
+	const double share = MIN(judge_ratio(judge_segment(j)), judge_ratio(increase));
+	if (judge_is_alarmed(j) && share >= judge_find_limits(j, p).critical)
+		j->high_ms = (int16_t)MIN(j->high_ms + increase.ms, CRITICAL_MS);
+	else
+		j->high_ms = 0;
+}
+
 void judge_add(struct judge *j, struct judge_sum increase, const struct judge_policy *p)
 {
 	j->idle_ms = increase.all > 0 || p->is_hanging ? 0 : j->idle_ms + increase.ms;
 	j->past_age_ms += increase.ms;
+	judge_time_high_share(j, increase, p);
 	judge_append(j, increase);
 
 	const struct judge_change rise = judge_find_change(j, true);

@@ -62,6 +62,7 @@ struct judge_policy {
 struct judge {
 	enum severity level;
 	bool is_total;
+	int16_t high_ms; /* for which an alarm has had a critical share; stops once that is enough */
 	struct judge_sum usual; /* about a day before the segment, without alarms */
 	struct judge_sum past; /* the segment with which the last alarm ended */
 	int64_t past_age_ms;
