@@ -9,6 +9,8 @@ import subprocess
 from cli_case import BUILD, DEADLINE, Case, main
 
 RARE = {
+    "an instance of a clone keeps starting while its peers serve": 922739,
+    "a high share rises with each poll": 920480,
     "a quiet service hangs again as its level is about to fall": 910717,
     "the alert of a flapping node takes over a first outage": 904343,
     "two holters regain access at different times": 823,

@@ -528,9 +528,14 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	p->was_lost = true;
 	p->under_way = true;
 	const size_t unit = pcmk_unit(ctx->pacemaker, i);
-	if (census_take(ctx->cluster, unit).promoted > 0 ||
-	    resource_facts_other_replica_serves(ctx, i)) {
+	const bool is_served = census_take(ctx->cluster, unit).promoted > 0 ||
+			       resource_facts_other_replica_serves(ctx, i);
+	const bool has_peer = census_take_peers(ctx->cluster, i).serves;
+	if (is_served)
 		grade_note(p, GRADE_SERVED);
+	else if (has_peer)
+		service_path_grade_resource(ctx, p, i);
+	if (is_served || has_peer) {
 		p->node = resource_facts_node_of(&ctx->pacemaker->resources[i]);
 		p->said.place = p->node;
 		p->still_runs = true;
