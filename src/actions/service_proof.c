@@ -473,6 +473,12 @@ static struct judge_sum service_proof_sum(struct responses from, struct response
 	return (struct judge_sum){ failed, failed + to.good - from.good, SAMPLE_MS };
 }
 
+/* Never usual, even if the counters before the action include the outage that it repairs. */
+static bool service_proof_mostly_fails(struct judge_sum sample)
+{
+	return sample.failed >= SAMPLE_LEAST && 2 * sample.failed >= sample.all;
+}
+
 /* Whether the alarm would go off for these requests, and for more than the usual errors. */
 static bool service_proof_is_alarming(const struct cluster *c, const struct proven_service *s,
 				      struct judge_sum sample)
@@ -484,7 +490,8 @@ static bool service_proof_is_alarming(const struct cluster *c, const struct prov
 	};
 	struct judge judge = s->usual;
 	judge_add(&judge, sample, &policy);
-	return judge_is_suspect(&s->usual, sample) && judge_is_alarmed(&judge);
+	return service_proof_mostly_fails(sample) ||
+	       (judge_is_suspect(&s->usual, sample) && judge_is_alarmed(&judge));
 }
 
 static void service_proof_begin_sample(struct proven_service *s, struct responses now)
@@ -513,7 +520,8 @@ static bool service_proof_is_clear(const struct proven_service *s, struct respon
 	const struct judge_sum sample = service_proof_sum(s->base, now);
 	if (now.good - s->last_failure.good >= (sample.failed == 0 ? SAMPLE_LEAST : CLEAN_LEAST))
 		return true;
-	return sample.all >= NOISY_LEAST && !judge_is_suspect(&s->usual, sample);
+	return sample.all >= NOISY_LEAST && !service_proof_mostly_fails(sample) &&
+	       !judge_is_suspect(&s->usual, sample);
 }
 
 /* Watches the responses, unless there is no reason for doubt. */

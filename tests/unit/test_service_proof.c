@@ -41,23 +41,34 @@ static void serve(struct fake_engine *fake, const char *status, int errors)
 	report(fake, status, 9, errors, errors > 0);
 }
 
-static void begin(struct fake_engine *fake, const char *status, int errors, int rate)
+/* With these totals before the action. */
+static void prepare(struct fake_engine *fake, int good, int errors)
 {
 	static const struct interruption outage = { .service = "web", .count = 1 };
 	static const struct preview preview = { .traffic = { .outages = &outage, .count = 1 } };
 	static const struct plan plan;
 	fake_engine_add(fake, SECTION_HAPROXY, "lb=unix:/run/lb.sock");
-	serve(fake, "UP", 0);
+	report(fake, "UP", good, errors, errors > 0);
 	fake_engine_start(fake);
-	serve(fake, "UP", 0);
+	report(fake, "UP", good, errors, errors > 0);
 	proof = service_proof_new(engine_path(fake->engine), &plan, &preview);
 	assert_non_null(proof);
-	report(fake, status, 9, errors, rate);
+}
+
+static void start(struct fake_engine *fake)
+{
 	result = "pending";
 	service_proof_start(proof,
 			    &(struct service_proof_options){ fake_io_get(fake->io), fake->engine,
 							     LIMIT_MS, on_done, fake });
 	fake_io_advance(fake->io, 1);
+}
+
+static void begin(struct fake_engine *fake, const char *status, int errors, int rate)
+{
+	prepare(fake, 9, 0);
+	report(fake, status, 9, errors, rate);
+	start(fake);
 }
 
 static void interrupt(struct fake_engine *fake)
@@ -140,6 +151,15 @@ static void a_share_that_raises_the_alarm_fails(void **state)
 	assert_result("web has failed ");
 }
 
+static void an_outage_before_the_action_is_not_usual(void **state)
+{
+	prepare(*state, 6000, 4000);
+	start(*state);
+	for (int i = 1; i < LIMIT_MS / 1000; i++)
+		report(*state, "UP", 6000 + 2 * i, 4000 + 3 * i, 2);
+	assert_result("web has failed ");
+}
+
 static void a_service_out_of_sight_is_not_verified(void **state)
 {
 	struct fake_engine *fake = *state;
@@ -189,6 +209,7 @@ int main(void)
 		FAKE_ENGINE_TEST(failures_may_last_until_the_health_checks_notice),
 		FAKE_ENGINE_TEST(usual_errors_neither_fail_nor_delay_it),
 		FAKE_ENGINE_TEST(a_share_that_raises_the_alarm_fails),
+		FAKE_ENGINE_TEST(an_outage_before_the_action_is_not_usual),
 		FAKE_ENGINE_TEST(a_service_out_of_sight_is_not_verified),
 		FAKE_ENGINE_TEST(a_drained_server_is_no_failure_of_a_start),
 		FAKE_ENGINE_TEST(an_idle_service_is_verified_at_once),
