@@ -11,6 +11,7 @@
 #include "actions/audit.h"
 #include "actions/commands/carry_over.h"
 #include "actions/commands/command.h"
+#include "actions/commands/servers.h"
 #include "actions/journal.h"
 #include "actions/preflight.h"
 #include "actions/request.h"
@@ -710,11 +711,15 @@ static void run_stay_tested(void *user, const char *why)
 static void run_carry_over(struct action_run *run, const struct step *step)
 {
 	const struct cluster *cluster = engine_cluster(run->options.engine);
-	struct step aimed = *step;
-	const char *obstacle = cluster == NULL ? NULL : carry_over_aim(cluster, &aimed, run->arena);
+	struct step *aimed = arena_copy(run->arena, step, 1, sizeof(*step));
+	const char *obstacle = cluster == NULL ? NULL : carry_over_aim(cluster, aimed, run->arena);
 	if (obstacle == NULL) {
-		VEC_PUSH(&run->learned, struct condition, aimed.until);
-		run_act(run, &aimed);
+		VEC_PUSH(&run->learned, struct condition, aimed->until);
+		run_act(run, aimed);
+		return;
+	}
+	if (server_is_awaited(cluster, step->instance)) {
+		run_miss_step(run, RUN_DIFFERENT, obstacle);
 		return;
 	}
 	run_report(run, "skipped: %s", obstacle);

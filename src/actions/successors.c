@@ -117,6 +117,7 @@ struct successor_steps successors_add(struct plan *plan, struct preview *preview
 				      const struct cluster *cluster)
 {
 	struct successor_steps added = { .first = plan->steps.count };
+	const size_t warning_count = preview->warnings.count;
 	if (plan->supposed)
 		return added;
 	for (size_t i = 0; i < cluster->node_count; i++) {
@@ -127,6 +128,7 @@ struct successor_steps successors_add(struct plan *plan, struct preview *preview
 	if (preview->no_balancer && last != NULL)
 		successors_warn(preview, cluster, last, "no HAProxy keeps running");
 	added.count = plan->steps.count - added.first;
+	added.loses_drains = preview->warnings.count > warning_count;
 	successors_hurry(plan, &added);
 	return added;
 }

@@ -6,6 +6,7 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 
 struct cluster;
@@ -15,6 +16,7 @@ struct preview;
 struct successor_steps {
 	size_t first;
 	size_t count;
+	bool loses_drains; /* the preview warns of some that no step keeps */
 };
 
 /* Adds the steps to the plan. If an HAProxy is out of reach, adds a warning to the preview. */

@@ -406,7 +406,8 @@ static void verify_tick(void *data)
 		verify_ask_scheduler(verification);
 	engine_read_again(verification->options.engine);
 	const bool hurries = verification->options.count == 1 &&
-			     verification->options.conditions[0]->kind == CONDITION_RENEWED;
+			     (verification->options.conditions[0]->kind == CONDITION_RENEWED ||
+			      verification->options.conditions[0]->kind == CONDITION_ANSWERS);
 	verify_set_timer(verification, hurries ? HURRY_MS : READ_EACH_MS);
 }
 

@@ -109,13 +109,14 @@ bool fix_guard_is_harmless(const struct task *task, const struct remedy_step *st
 		return error_set(err, "it can destroy data");
 	if (plan->warnings.count > 0)
 		return error_set(err, "%s", plan_warning(plan, 0));
+	if (task->successors.loses_drains)
+		return error_set(err, "a server that is out of rotation may get clients again");
 	if (plan->renews != NULL && preview->lags.count > 0)
 		return error_set(err, "%s", check_lag_text(preview->lags.items, plan->arena));
 	VEC_FOREACH (const struct step, planned, &plan->steps) {
 		if (planned->cuts > 0)
 			return error_set(err, "it ends open sessions");
-		if (plan->renews != NULL && planned->carries_over &&
-		    planned->change.kind == CHANGE_SERVER_STATE)
+		if (planned->carries_over && planned->change.kind == CHANGE_SERVER_STATE)
 			return error_set(
 				err, "%s/%s is out of rotation, and may get clients for a moment",
 				planned->change.thing, planned->change.name);

@@ -110,6 +110,12 @@ bool back_is_successor(const struct cluster *cluster, const char *instance,
 static void back_redirect(struct plan *plan, const struct back *back, const struct cluster *c,
 			  const struct step *orphan, struct vec *out)
 {
+	const size_t before = out->count;
+	const bool is_clone = c->balancer_count > 1;
+	/* A clone's peer may never have had the change, so it must not lose a server by the undo. */
+	if (is_clone &&
+	    (orphan->change.kind != CHANGE_SERVER_STATE || orphan->change.state != HAP_STATE_UP))
+		return;
 	for (size_t i = 0; i < c->instance_count; i++) {
 		const char *instance = c->instances[i].name;
 		if (!back_is_successor(c, instance, back->undo, back->undo_count))
@@ -124,6 +130,9 @@ static void back_redirect(struct plan *plan, const struct back *back, const stru
 	if (c->instance_count == 0)
 		plan->unheard =
 			"that HAProxy has stopped since, and holter is connected to no other";
+	else if (!is_clone && out->count == before)
+		plan->unheard =
+			"that HAProxy has moved since, and holter cannot find the server there";
 }
 
 /* The same undo for the HAProxys that run now. */

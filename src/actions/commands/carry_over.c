@@ -186,6 +186,9 @@ bool carry_over_add(const struct cluster *c, struct plan *plan, const struct sna
 		else if (carry_over_has_weight(p) && server_check_names(p, NULL))
 			carry_over_add_weight(plan, to->instance, p);
 	}
+	/* Only another host's configuration can have other names for the same server. */
+	for (size_t i = first; from == to && i < plan->steps.count; i++)
+		((struct step *)plan->steps.items)[i].change.value = NULL;
 	if (plan->steps.count == first + 1)
 		plan->steps.count = first;
 	else
