@@ -527,8 +527,11 @@ def a_standby_by_keys_is_done_and_taken_back(lab):
         console.keys("s")
         console.see("Type the name to confirm: node1")
         see_preview(console)
+        # The standby stops the only HAProxy that this holter reads.
+        unseen = "done, not verified: holter cannot read the HAProxy"
+        result = unseen if "node1" in placement(lab)["web-ip"] else f"{unseen}|{TOLD}"
         console.keys("node1", "Tab", "Tab", "Enter")
-        console.see(TOLD, 90)
+        console.see(result, 90)
         standby = ("crm_attribute", "--node=node1", "--name=standby", "--query", "--quiet")
         assert lab.out("node1", *standby).strip() == "on"
         assert not any("node1" in nodes for nodes in placement(lab).values())
@@ -538,7 +541,7 @@ def a_standby_by_keys_is_done_and_taken_back(lab):
         console.see('undo "put node1 in standby"')
         console.see("computed by Pacemaker's scheduler")
         confirm_return(console, "node1")
-        console.see(TOLD, 90)
+        console.see("done, not verified: holter could not read HAProxy", 90)
         console.keys("Enter")
         console.lose(r"\[ Close \]")
         assert lab.run("node1", *standby).stdout.strip() != "on"
