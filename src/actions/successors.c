@@ -75,10 +75,11 @@ static bool successors_starts_on(const struct preview *preview, const struct clu
 	return false;
 }
 
-static void successors_warn(struct preview *preview, const struct cluster *c,
-			    const struct snapshot_source *from, const char *why)
+static void successors_warn(const struct plan *plan, struct preview *preview,
+			    const struct cluster *c, const struct snapshot_source *from,
+			    const char *why)
 {
-	const char *loss = carry_over_describe_loss(c, from->instance, preview->arena);
+	const char *loss = carry_over_describe_loss(c, plan, from->instance, preview->arena);
 	if (loss != NULL)
 		VEC_PUSH(&preview->warnings, const char *,
 			 arena_printf(preview->arena, "%s: %s", loss, why));
@@ -93,7 +94,7 @@ static void successors_add_node(struct plan *plan, struct preview *preview, cons
 	if (from == NULL || (to != NULL && same_text(to->instance, plan->renews)))
 		return;
 	if (to == NULL || sight_of(to) == SIGHT_OUT_OF_REACH || !carry_over_add(c, plan, from, to))
-		successors_warn(preview, c, from,
+		successors_warn(plan, preview, c, from,
 				arena_printf(preview->arena,
 					     "holter has no admin socket for the HAProxy on %s",
 					     node));
@@ -126,7 +127,7 @@ struct successor_steps successors_add(struct plan *plan, struct preview *preview
 	}
 	const struct snapshot_source *last = successors_find_predecessor(cluster, NULL);
 	if (preview->no_balancer && last != NULL)
-		successors_warn(preview, cluster, last, "no HAProxy keeps running");
+		successors_warn(plan, preview, cluster, last, "no HAProxy keeps running");
 	added.count = plan->steps.count - added.first;
 	added.loses_drains = preview->warnings.count > warning_count;
 	successors_hurry(plan, &added);

@@ -60,15 +60,15 @@ static bool carry_over_has_weight(const struct cluster_proxy *server)
 	       server_weight(server) != server->state->initial_weight;
 }
 
-const char *carry_over_describe_loss(const struct cluster *cluster, const char *instance,
-				     struct arena *arena)
+const char *carry_over_describe_loss(const struct cluster *cluster, const struct plan *plan,
+				     const char *instance, struct arena *arena)
 {
 	struct vec lost = { 0 };
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct cluster_proxy *server = &cluster->proxies[i];
 		if (!carry_over_is_server_of(server, instance))
 			continue;
-		const enum hap_state state = carry_over_state(cluster, server);
+		const enum hap_state state = carry_over_final_state(cluster, plan, server);
 		if (state != HAP_STATE_UP)
 			VEC_PUSH(&lost, const char *,
 				 arena_printf(arena, "%s/%s (%s)", server->row->proxy,

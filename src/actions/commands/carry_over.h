@@ -18,9 +18,9 @@ void carry_over_plan(const struct command_input *input, struct plan *plan,
 bool carry_over_add(const struct cluster *cluster, struct plan *plan,
 		    const struct snapshot_source *from, const struct snapshot_source *to);
 
-/* What happens without those steps, or NULL if no server is out of rotation. */
-const char *carry_over_describe_loss(const struct cluster *cluster, const char *instance,
-				     struct arena *arena);
+/* What happens without those steps, or NULL if the plan leaves no server out of rotation. */
+const char *carry_over_describe_loss(const struct cluster *cluster, const struct plan *plan,
+				     const char *instance, struct arena *arena);
 
 /* Gives such a step the names that the new process uses. Returns why it does not apply, or NULL. */
 const char *carry_over_aim(const struct cluster *cluster, struct step *step, struct arena *arena);
