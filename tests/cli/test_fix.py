@@ -54,6 +54,14 @@ class Fix(Do):
     def cleanups(self):
         return [line for line in self.acts() if "--cleanup" in line]
 
+    def test_a_single_reading_names_the_checks_that_it_skips(self):
+        self.assertIn("node redundancy not checked", self.fix(0, "--yes"))
+        for self.subcommand in "snapshot", "check":
+            self.assertIn("node redundancy not checked", self.fix(0))
+        self.assertNotIn("fencing history", self.fix(0))
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("</resources>", '</resources><fence_history status="102"/>'), 0o755)
+        self.assertIn("fencing history and node redundancy not checked", self.fix(0))
+
     def test_a_healthy_cluster_needs_nothing(self):
         self.assertIn("Nothing to fix", self.fix(0, "--yes"))
         self.assertEqual((self.acts(), self.balancer.lines), ([], []))

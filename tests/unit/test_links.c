@@ -10,6 +10,7 @@
 #include "base/mem.h"
 #include "base/text.h"
 #include "diagnosis/path/graph.h"
+#include "diagnosis/wording/counted.h"
 #include "model/join/join.h"
 #include "model/network/passive.h"
 #include "support/judge.h"
@@ -376,6 +377,9 @@ static void an_idle_server_needs_a_resource_that_could_explain_it(void **state)
 		struct cluster *c = site_join(b, rows[i].report, NULL, NULL);
 		assert_int_equal(c->proxies[0].standby, rows[i].standby);
 		assert_int_equal(c->has_assumed_standbys, rows[i].standby == STANDBY_ASSUMED);
+		assert_int_equal(strstr(counted_unchecked(c, NULL, arena),
+					"presumed standbys of web") != NULL,
+				 c->has_assumed_standbys);
 		cluster_free(c);
 	}
 }

@@ -892,7 +892,8 @@ static void an_ok_says_whether_the_standbys_were_checked(void **state)
 		assert_int_equal(strstr(unchecked, "standbys") == NULL, has_replicas);
 		counted_cluster(&summary, judged.cluster);
 		assert_mentions(arena_take(to.arena, &summary),
-				has_replicas ? "3 in another role" : "2 in another role");
+				has_replicas ? "3 in another role"
+					     : "2 presumably in another role");
 		judged_done(&judged);
 		arena_free(to.arena);
 	}

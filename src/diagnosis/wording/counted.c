@@ -101,7 +101,8 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 		bytes_append_string(out, sep);
 		counted_servers(out, counts, 0);
 		if (cluster->servers_standby > 0)
-			bytes_printf(out, ", %zu in another role", cluster->servers_standby);
+			bytes_printf(out, ", %zu %sin another role", cluster->servers_standby,
+				     cluster->has_assumed_standbys ? "presumably " : "");
 		if (cluster->servers_unneeded > 0)
 			bytes_printf(out, ", %zu not needed", cluster->servers_unneeded);
 		sep = ", ";
@@ -120,9 +121,11 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 #define HOSTS_NAMED 3
 
 static const char *const part_names[UNCHECKED_PART_COUNT] = {
-	"Pacemaker",   "corosync",      "HAProxy",     "file systems",    "keepalived",
-	"haproxy.cfg", "open requests", "standbys",    "database writes", "units",
-	"RabbitMQ",    "replication",   "certificates"
+	"Pacemaker",       "corosync",       "HAProxy",         "file systems",
+	"keepalived",      "haproxy.cfg",    "open requests",   "standbys",
+	"database writes", "units",          "RabbitMQ",        "replication",
+	"certificates",    "corosync links", "fencing history", "agreement between nodes",
+	"node redundancy"
 };
 
 /* Whether unread_describe() says all that there is to say about a part. */
@@ -131,6 +134,25 @@ static bool counted_is_explained(const struct cluster *cluster, enum unchecked_p
 	const struct network *network = network_of(cluster);
 	return part == UNCHECKED_UNITS ||
 	       (part == UNCHECKED_KEEPALIVED && network->unread_count == network->unreported.count);
+}
+
+/* These servers are DOWN, and may be dead. */
+static const char *counted_name_standbys(const struct cluster *cluster, struct arena *arena)
+{
+	const char **items = arena_array(arena, cluster->service_count, sizeof(*items));
+	struct names backends = { items, 0 };
+	struct map seen = { 0 };
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		const struct cluster_proxy *server = &cluster->proxies[i];
+		const char *backend = server->row->proxy;
+		if (server->standby != STANDBY_ASSUMED || map_get(&seen, backend) != MAP_NONE)
+			continue;
+		map_add(&seen, backend, i);
+		items[backends.count++] = backend;
+	}
+	map_done(&seen);
+	return arena_printf(arena, "presumed standbys of %s",
+			    saying_list(&backends, HOSTS_NAMED, arena));
 }
 
 const char *counted_unchecked(const struct cluster *cluster, const struct problems *problems,
@@ -148,6 +170,8 @@ const char *counted_unchecked(const struct cluster *cluster, const struct proble
 			name = arena_printf(
 				arena, "keepalived on %s",
 				saying_list(&network_of(cluster)->unreported, HOSTS_NAMED, arena));
+		else if (part == UNCHECKED_STANDBYS)
+			name = counted_name_standbys(cluster, arena);
 		else if (part == UNCHECKED_HAPROXY && found.reads_idle)
 			name = "active HAProxy";
 		else if (part == UNCHECKED_HAPROXY && found.other_haproxies > 0)

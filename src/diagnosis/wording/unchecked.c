@@ -3,6 +3,7 @@
 
 #include "diagnosis/wording/unchecked.h"
 
+#include "base/text.h"
 #include "model/application.h"
 #include "model/cluster.h"
 #include "model/inventory/roster.h"
@@ -203,6 +204,50 @@ static bool unchecked_has_certificates(const struct snapshot *snapshot)
 	return false;
 }
 
+static bool unchecked_is_live(const struct snapshot *snapshot, enum section_kind kind)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == kind && source->section != NULL)
+			return text_is_choice("local|ssh", source->kind);
+	}
+	return false;
+}
+
+static bool unchecked_was_skipped(const struct problems *problems, enum problem_code code)
+{
+	return text_is_among(problems->skipped, problems->skipped_count, problem_code_name(code));
+}
+
+static bool unchecked_has_failover(const struct cluster *cluster)
+{
+	size_t members = 0;
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		const struct pcmk_node *node = cluster->nodes[i].pcmk;
+		members +=
+			node != NULL && node->type == PCMK_NODE_MEMBER && node->online == TRI_TRUE;
+	}
+	return members > 1;
+}
+
+/* Finds the rules that need no history, and were skipped although the cluster is live. */
+static void unchecked_find_skipped(const struct cluster *cluster, const struct problems *problems,
+				   bool *parts)
+{
+	const struct snapshot *snapshot = cluster->snapshot;
+	if (unchecked_is_live(snapshot, SECTION_COROSYNC))
+		parts[UNCHECKED_LINKS] = unchecked_was_skipped(problems, PROBLEM_LINK_DOWN);
+	if (!unchecked_is_live(snapshot, SECTION_PACEMAKER))
+		return;
+	parts[UNCHECKED_FENCING_HISTORY] = unchecked_was_skipped(problems, PROBLEM_FENCING_FAILED);
+	parts[UNCHECKED_VIEWS] =
+		snapshot->view_rounds > 0 && unchecked_was_skipped(problems, PROBLEM_VIEWS_DIFFER);
+	parts[UNCHECKED_NODE_LOSS] =
+		snapshot->losses.state != LOSSES_PENDING &&
+		unchecked_was_skipped(problems, PROBLEM_NODE_LOSS_NOT_SURVIVED) &&
+		unchecked_has_failover(cluster);
+}
+
 struct unchecked unchecked_find(const struct cluster *cluster, const struct problems *problems)
 {
 	struct unchecked found = { .other_haproxies = 0 };
@@ -218,6 +263,8 @@ struct unchecked unchecked_find(const struct cluster *cluster, const struct prob
 	found.parts[UNCHECKED_CERTIFICATES] = unchecked_has_certificates(cluster->snapshot);
 	found.parts[UNCHECKED_REPLICATION] = unchecked_has_replication(cluster);
 	unchecked_find_stores(cluster, &found);
+	if (problems != NULL)
+		unchecked_find_skipped(cluster, problems, found.parts);
 	found.parts[UNCHECKED_UNITS] =
 		cluster->snapshot->has_unwatched_hosts || unchecked_has_units(network_of(cluster));
 	if (cluster->instance_count == 0) {
@@ -236,9 +283,11 @@ size_t unchecked_keys(const struct cluster *cluster, const struct problems *prob
 		      const char *keys[static UNCHECKED_PART_COUNT])
 {
 	static const char *const all[UNCHECKED_PART_COUNT] = {
-		"pacemaker",    "corosync",      "haproxy",     "filesystems",     "keepalived",
-		"haproxy-conf", "open-requests", "standbys",    "database-writes", "units",
-		"rabbitmq",     "replication",   "certificates"
+		"pacemaker",       "corosync",     "haproxy",         "filesystems",
+		"keepalived",      "haproxy-conf", "open-requests",   "standbys",
+		"database-writes", "units",        "rabbitmq",        "replication",
+		"certificates",    "links",        "fencing-history", "node-views",
+		"node-loss"
 	};
 	const struct unchecked found = unchecked_find(cluster, problems);
 	size_t count = 0;

@@ -25,6 +25,10 @@ enum unchecked_part {
 	UNCHECKED_RABBITMQ,
 	UNCHECKED_REPLICATION,
 	UNCHECKED_CERTIFICATES,
+	UNCHECKED_LINKS,
+	UNCHECKED_FENCING_HISTORY,
+	UNCHECKED_VIEWS, /* the nodes disagreed, and a single reading ended before it could confirm that */
+	UNCHECKED_NODE_LOSS, /* one simulation for each node is too slow for a single reading */
 	UNCHECKED_PART_COUNT
 };
 
