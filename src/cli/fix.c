@@ -306,13 +306,13 @@ static void fix_print_problem(const struct problem *p)
 	arena_free(arena);
 }
 
-static void fix_print_step(const struct remedy *steps, size_t index)
+static void fix_print_step(const struct fixing *f, const struct remedy *steps, size_t index)
 {
 	const struct remedy_step *step = &steps->items[index];
 	fix_say("Step %zu of %zu%s: %s", index + 1, steps->count,
 		step->kind == REMEDY_MANUAL ? " (manual)" : "", step->text);
 	if (step->command != NULL)
-		fix_say("  %s", step->command);
+		fix_say("  %s", remedy_shown_line(f->now->cluster, step, f->arena));
 }
 
 /* Reads the cluster until a goal holds or is unknown, for at most this long. */
@@ -497,7 +497,7 @@ static void fix_take_turn(struct fixing *f, const struct problem *p)
 		return;
 	}
 	const struct remedy_step *step = &p->steps.items[next];
-	fix_print_step(&p->steps, next);
+	fix_print_step(f, &p->steps, next);
 	sequence_take(&f->sequence, sequence_key(step), 0);
 	if (step->kind == REMEDY_ACT)
 		fix_act(f, p, step);
@@ -594,7 +594,7 @@ static int fix_preview(struct fixing *f)
 		}
 		for (size_t i = 0; i < p->steps.count; i++) {
 			const struct remedy_step *step = &p->steps.items[i];
-			fix_print_step(&p->steps, i);
+			fix_print_step(f, &p->steps, i);
 			if (step->kind == REMEDY_ACT && !fix_is_allowed(f, step))
 				fix_say("  not with --yes: %s", allow_reason(step->allow));
 			if (first.kind == REMEDY_INSPECT && step->kind == REMEDY_ACT)

@@ -28,7 +28,7 @@ static const char *copy_command_text(const struct screen *screen, const struct w
 	const char *text = NULL;
 	if (actor != NULL && actor->translate != NULL)
 		text = actor->translate(actor->user, world, problem, arena);
-	return text != NULL ? text : finding_command(problem, arena);
+	return text != NULL ? text : finding_command(view_cluster(world), problem, arena);
 }
 
 void copy_screen(struct screen *screen, const struct world *world, bool command)

@@ -13,7 +13,7 @@
 
 struct sequel {
 	const char *text; /* NULL: nothing follows */
-	const char *command;
+	const struct remedy_step *step; /* whose command the text leads up to, or NULL */
 	bool is_task; /* the text is to be done before the command */
 	bool is_fallback; /* the first command may be enough */
 };
@@ -52,7 +52,7 @@ static struct sequel problem_find_sequel(const struct problem *p)
 	if (advised != NULL && !has_task_command && problem_begins_as_advised(p, first)) {
 		if (advised->command == NULL)
 			return (struct sequel){ .text = advised->text };
-		return (struct sequel){ text_or(advised->lead_in, "then"), advised->command,
+		return (struct sequel){ text_or(advised->lead_in, "then"), advised,
 					.is_task = advised->is_lead_in_task };
 	}
 	const size_t i = first == NULL ? 0 : 1;
@@ -61,13 +61,13 @@ static struct sequel problem_find_sequel(const struct problem *p)
 	const struct remedy_step *next = &p->steps.items[i];
 	if (next->command != NULL)
 		return (struct sequel){ next->kind == REMEDY_MANUAL ? next->text : "then",
-					.command = next->command };
+					.step = next };
 	if (first != NULL && first->kind == REMEDY_ACT)
 		return (struct sequel){ next->text, .is_fallback = true };
 	if (i + 1 < p->steps.count && next[1].kind == REMEDY_ACT)
-		return (struct sequel){ next->text, next[1].command, .is_task = true };
+		return (struct sequel){ next->text, &next[1], .is_task = true };
 	if (i + 1 < p->steps.count && has_task_command && next[1].task == MANUAL_RUN_COMMAND)
-		return (struct sequel){ next->text, .command = next[1].command };
+		return (struct sequel){ next->text, .step = &next[1] };
 	return (struct sequel){ .text = next->text };
 }
 
@@ -81,7 +81,13 @@ const char *problem_otherwise(const struct problem *problem, char *out, size_t s
 	return out;
 }
 
+const struct remedy_step *problem_otherwise_step(const struct problem *problem)
+{
+	return problem_find_sequel(problem).step;
+}
+
 const char *problem_otherwise_command(const struct problem *problem)
 {
-	return problem_find_sequel(problem).command;
+	const struct remedy_step *step = problem_otherwise_step(problem);
+	return step == NULL ? NULL : step->command;
 }

@@ -16,7 +16,7 @@ struct arena;
 struct cluster;
 struct cluster_proxy;
 struct log_search;
-struct logins;
+struct snapshot;
 
 /* In all of these tables: X(enumerator, word in JSON). */
 #define REMEDY_KINDS(X) \
@@ -148,7 +148,7 @@ struct remedy_step {
 	/* With an action, holter's arguments: "do", "cleanup", "web". Otherwise a program and its
 	 * arguments, to run on `node`, or none. NULL follows the last one. */
 	struct names words;
-	struct names tool; /* ACT: the same change with Pacemaker's tools, shown instead; or none */
+	struct names tool; /* ACT: the same change with Pacemaker's tools; or none */
 	enum remedy_task task; /* MANUAL */
 	const char *subject; /* of the task, or NULL */
 	enum remedy_risk risk;
@@ -232,8 +232,8 @@ bool remedy_is_valid(const struct remedy_step *step);
 /* The node on which a step's command line runs; NULL: any, or it runs holter. */
 const char *remedy_host(const struct remedy_step *step);
 
-/* Whether that line has to be typed on some node, since it is neither ssh nor holter. */
-bool remedy_needs_node(const struct logins *logins, const struct remedy_step *step);
+/* Whether the shown line has to be typed on some node, since it is neither ssh nor holter. */
+bool remedy_needs_node(const struct snapshot *snapshot, const struct remedy_step *step);
 
 /* Has a step's program run in a container on its node. */
 void remedy_enter_container(struct remedy_step *step, const char *engine, const char *container,
@@ -247,6 +247,10 @@ bool remedy_enter_replica(const struct cluster *cluster, struct remedy_step *ste
 /* The command line to paste into a shell ; NULL without a step or a command. */
 const char *remedy_line(const struct cluster *cluster, const struct remedy_step *step,
 			struct arena *arena);
+
+/* The line for a screen, which prefers `holter do` for its preview. Scripts keep getting the tool. */
+const char *remedy_shown_line(const struct cluster *cluster, const struct remedy_step *step,
+			      struct arena *arena);
 
 /* The same for an action that an error message suggests: never NULL. */
 const char *remedy_line_or_help(struct remedy_step action, struct arena *arena);

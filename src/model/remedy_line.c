@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/remedy.h"
+#include "model/sight.h"
 
 /* The operands follow a subcommand and a name, as in "do set-parameter". */
 #define FIRST_OPERAND 2
@@ -36,12 +37,28 @@ static const struct names *remedy_line_words(const struct remedy_step *step)
 	return step->tool.count > 0 ? &step->tool : &step->words;
 }
 
-bool remedy_needs_node(const struct logins *logins, const struct remedy_step *step)
+/* `holter do` cannot act on a saved status, so there the tool is of more use. */
+static bool remedy_shows_holter(const struct snapshot *snapshot, const struct remedy_step *step)
+{
+	if (step->action == DO_NOTHING)
+		return false;
+	if (step->tool.count == 0)
+		return true;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_PACEMAKER)
+			return text_is_choice("local|ssh", source->kind) &&
+			       sight_of(source) == SIGHT_SEEN;
+	}
+	return false;
+}
+
+bool remedy_needs_node(const struct snapshot *snapshot, const struct remedy_step *step)
 {
 	const struct names *words = remedy_line_words(step);
-	if (remedy_host(step) != NULL || (step->action != DO_NOTHING && step->tool.count == 0))
+	if (remedy_host(step) != NULL || remedy_shows_holter(snapshot, step))
 		return false;
-	return words->count == 0 || logins_any_host(logins, words->items[0]) == NULL;
+	return words->count == 0 || logins_any_host(&snapshot->logins, words->items[0]) == NULL;
 }
 
 const char *remedy_line(const struct cluster *cluster, const struct remedy_step *step,
@@ -54,6 +71,16 @@ const char *remedy_line(const struct cluster *cluster, const struct remedy_step 
 	return logins_command(&cluster->snapshot->logins, remedy_host(step),
 			      step->kind == REMEDY_INSPECT ? LOGIN_READS : LOGIN_CHANGES,
 			      *remedy_line_words(step), arena);
+}
+
+const char *remedy_shown_line(const struct cluster *cluster, const struct remedy_step *step,
+			      struct arena *arena)
+{
+	if (step == NULL)
+		return NULL;
+	if (step->tool.count > 0 && remedy_shows_holter(cluster->snapshot, step))
+		return remedy_line_of_holter(&step->words, arena);
+	return step->command != NULL ? step->command : remedy_line(cluster, step, arena);
 }
 
 const char *remedy_line_or_help(struct remedy_step action, struct arena *arena)

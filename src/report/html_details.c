@@ -95,7 +95,8 @@ static void html_details_put_problems(FILE *out, const struct world_cluster *wc,
 		    map_add(&commands, problem_command(problem), i)) {
 			fprintf(out, "<div class=\"more\">%s: ",
 				commands.used > 1 ? "also" : problem_card_step(wc, i, arena));
-			html_command(out, problem_command(problem));
+			html_command(out, remedy_shown_line(wc->cluster,
+							    problem_command_step(problem), arena));
 			fputs("</div>", out);
 		}
 		fputs("</li>", out);

@@ -125,7 +125,8 @@ static void html_report_put_problem(FILE *out, const struct world_cluster *wc,
 		return;
 	if (problem_command(problem) != NULL) {
 		fprintf(out, "<div class=\"more\">%s: ", problem_card_step(wc, index, arena));
-		html_command(out, problem_command(problem));
+		html_command(out,
+			     remedy_shown_line(wc->cluster, problem_command_step(problem), arena));
 		fputs("</div>", out);
 	}
 	html_between(out, "<div class=\"more dim\">evidence: ", problem->evidence, "");

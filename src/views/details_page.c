@@ -139,7 +139,7 @@ void details_row(struct details *d, const char *label, enum role role, const cha
 
 void details_command(struct details *d, const char *label, const struct remedy_step *step)
 {
-	const char *command = remedy_line(d->cluster, step, d->arena);
+	const char *command = remedy_shown_line(d->cluster, step, d->arena);
 	char place[128];
 	const char *where = problem_card_place(d->wc, step, place, sizeof(place));
 	if (command == NULL || !clock_stands())

@@ -87,7 +87,7 @@ class NextStep(Screen):
     def test_a_look_runs_on_the_node_and_shows_its_output(self):
         self.fail("No nic found or specified")
         terminal = self.open()
-        self.press(terminal, b"1", b"ssh n1 ip -brief link", b"set nic on vip", b"crm_resource --cleanup")
+        self.press(terminal, b"1", b"ssh n1 ip -brief link", b"set nic on vip", b"holter do cleanup")
         self.press(terminal, b"x", b"eth7", b"Close")
         self.assertNotIn(b"\x1b[31mUP", terminal.drawn())
         self.assertIn("ip\t-brief\tlink", self.get("calls"))
@@ -113,19 +113,19 @@ class NextStep(Screen):
     def test_without_a_reason_the_log_comes_first(self):
         self.fail("")
         terminal = self.open()
-        self.press(terminal, b"1", b"ssh n1 \"grep -e '(vip)' -e 'vip_start_0[[@ ]' ", b"once you know the cause: crm_resource --cleanup -r vip -N n1")
+        self.press(terminal, b"1", b"ssh n1 \"grep -e '(vip)' -e 'vip_start_0[[@ ]' ", b"once you know the cause: holter do cleanup vip n1")
 
     def test_a_change_opens_its_preview(self):
         self.put("standby", "")
         terminal = self.open()
-        self.press(terminal, b"1", b"crm_standby --delete -N n1")
+        self.press(terminal, b"1", b"holter do unstandby n1")
         self.press(terminal, b"x", b"Cancel")
         self.assertNotIn("crm_standby\t--delete", self.get("calls"))
 
     def test_a_ticket_in_standby_has_a_preview(self):
         self.put("failure", '<tickets><ticket id="paris" status="granted" standby="true"/></tickets>')
         terminal = self.open()
-        self.press(terminal, b"1", b"crm_ticket --activate --ticket paris")
+        self.press(terminal, b"1", b"holter do ticket grant paris")
         self.press(terminal, b"x", b"take ticket paris out of standby", b"Cancel")
 
     def test_a_look_at_the_votes_shows_its_output(self):
@@ -139,12 +139,12 @@ class NextStep(Screen):
     def test_the_log_comes_first_if_the_reason_is_not_known(self):
         self.fail("words that no agent has", "1")
         terminal = self.open()
-        self.press(terminal, b"1", b"ssh n1 \"grep -e '(vip)' -e 'vip_start_0[[@ ]' ", b"once the cause is fixed: crm_resource --cleanup -r vip -N n1")
+        self.press(terminal, b"1", b"ssh n1 \"grep -e '(vip)' -e 'vip_start_0[[@ ]' ", b"once the cause is fixed: holter do cleanup vip n1")
 
     def test_the_exit_code_tells_of_a_wrong_parameter(self):
         self.fail("words that no agent has")
         terminal = self.open()
-        self.press(terminal, b"1", b"crm_resource --resource=vip --query-xml-raw", b"fix the parameters of vip, then: crm_resource --cleanup")
+        self.press(terminal, b"1", b"crm_resource --resource=vip --query-xml-raw", b"fix the parameters of vip, then: holter do cleanup")
 
     def test_the_value_that_a_change_lacks_is_typed(self):
         self.fail("unrecognized arp_sender value: ping")

@@ -154,7 +154,9 @@ static void notification_filter_describe(const struct look *look, struct alert *
 	message_set(message, MESSAGE_TEXT, text);
 	message_set(message, MESSAGE_EVIDENCE, news->cause->evidence);
 	message_set(message, MESSAGE_COMMAND, problem_command(news->lead));
-	message_set(message, MESSAGE_NEXT, problem_otherwise_words(news->lead, arena));
+	message_set(
+		message, MESSAGE_NEXT,
+		problem_otherwise_words(news->lead, problem_otherwise_command(news->lead), arena));
 	message_set(message, MESSAGE_USERS, impact);
 	message_set(message, MESSAGE_NOW, activity_of_incident(problems, incident, arena));
 	message_set_list(message, MESSAGE_PROBLEMS, incident->members.items,

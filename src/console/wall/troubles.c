@@ -61,6 +61,7 @@ struct trouble {
 	bool is_command; /* `next` is one */
 	int next_lines;
 	const char *advice; /* below a command: what to look for, or to do then; or NULL */
+	const char *advice_command; /* that it leads up to, or NULL */
 	int advice_lines;
 	bool is_tight; /* what people lose has taken the empty line behind it */
 	bool whole; /* the block letters say all of the headline */
@@ -469,6 +470,7 @@ static int add_next(const struct plan *plan, const struct picture *picture, int 
 	const struct problem_card card =
 		problem_card(wc, &trouble->item, picture->world->now_ms, picture->arena);
 	trouble->step = card.step;
+	trouble->advice_command = card.otherwise_command;
 	trouble->is_command = card.command != NULL;
 	trouble->next = text_or(card.command, card.otherwise);
 	if (trouble->next == NULL)
@@ -501,7 +503,7 @@ static int troubles_add_advice(const struct plan *plan, const struct picture *pi
 	const struct problem *lead = &trouble->item.problems->items[trouble->item.lead];
 	if (PROBLEM_OTHERWISE(lead) == NULL)
 		return 0;
-	const char *advice = problem_otherwise_words(lead, picture->arena);
+	const char *advice = problem_otherwise_words(lead, trouble->advice_command, picture->arena);
 	const int lines = troubles_step_lines(advice, NULL, width);
 	if (lines > MIN(spare, LINES_EACH))
 		return 0;

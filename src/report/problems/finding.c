@@ -120,9 +120,11 @@ static const char *finding_clean(const char *text, struct arena *arena)
 	return text_clean(text, arena_alloc(arena, size), size);
 }
 
-const char *finding_command(const struct problem *problem, struct arena *arena)
+const char *finding_command(const struct world_cluster *wc, const struct problem *problem,
+			    struct arena *arena)
 {
-	return finding_clean(problem_command(problem), arena);
+	return finding_clean(remedy_shown_line(wc->cluster, problem_command_step(problem), arena),
+			     arena);
 }
 
 static void finding_add_line(struct bytes *out, const char *label, const char *text,
@@ -163,7 +165,8 @@ const char *finding_text(const struct world_cluster *wc, const struct problem *p
 	finding_add_line(&text, card.step, card.command, arena);
 	if (card.otherwise != NULL)
 		finding_add_line(&text, card.command == NULL ? card.step : "then",
-				 problem_otherwise_words(problem, arena), arena);
+				 problem_otherwise_words(problem, card.otherwise_command, arena),
+				 arena);
 	if (problem->cause != PROBLEM_NO_CAUSE) {
 		finding_add_line(&text, "cause", problems->items[problem->cause].text, arena);
 		return arena_take(arena, &text);

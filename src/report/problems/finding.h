@@ -17,7 +17,8 @@ const struct problem *finding_worst_problem(const struct world_cluster *wc,
 					    const struct subject *subject, bool command);
 
 /* The next command of a problem in one line. */
-const char *finding_command(const struct problem *problem, struct arena *arena);
+const char *finding_command(const struct world_cluster *wc, const struct problem *problem,
+			    struct arena *arena);
 
 /* All that is known about a problem, with its effects, in lines that end with a line feed. */
 const char *finding_text(const struct world_cluster *wc, const struct problem *problem,

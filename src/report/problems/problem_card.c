@@ -104,7 +104,7 @@ const char *problem_card_place(const struct world_cluster *wc, const struct reme
 {
 	const struct snapshot *snapshot = wc->snapshot;
 	size_t i = 0;
-	if (step == NULL || wc->world == NULL || !remedy_needs_node(&snapshot->logins, step))
+	if (step == NULL || wc->world == NULL || !remedy_needs_node(snapshot, step))
 		return NULL;
 	while (i < snapshot->source_count && snapshot->sources[i].section_kind != SECTION_PACEMAKER)
 		i++;
@@ -201,9 +201,10 @@ static void problem_card_add_steps(struct problem_card *card, const struct world
 	card->undoes = problem_card_undoes(problem, card->by);
 	card->step = card->undoes ? "undo" : "next";
 	card->note = problem_card_note(wc, problem, card->undoes, arena);
-	card->command = problem_command(problem);
+	card->command = remedy_shown_line(wc->cluster, problem_command_step(problem), arena);
 	card->otherwise = arena_strdup(arena, PROBLEM_OTHERWISE(problem));
-	card->otherwise_command = problem_otherwise_command(problem);
+	card->otherwise_command =
+		remedy_shown_line(wc->cluster, problem_otherwise_step(problem), arena);
 }
 
 /* The statement of a lost node goes on with the state of its fencing, so only the timing is missing. */

@@ -556,12 +556,11 @@ void problem_ack_words(const struct problem *problem, int64_t now_ms, struct byt
 	bytes_printf(out, "ack by %s until %s", named ? problem->acked_by : "an operator", until);
 }
 
-const char *problem_otherwise_words(const struct problem *problem, struct arena *arena)
+const char *problem_otherwise_words(const struct problem *problem, const char *command,
+				    struct arena *arena)
 {
-	return problem_otherwise_command(problem) == NULL
-		       ? arena_strdup(arena, PROBLEM_OTHERWISE(problem))
-		       : arena_printf(arena, "%s: %s", PROBLEM_OTHERWISE(problem),
-				      problem_otherwise_command(problem));
+	return command == NULL ? arena_strdup(arena, PROBLEM_OTHERWISE(problem))
+			       : arena_printf(arena, "%s: %s", PROBLEM_OTHERWISE(problem), command);
 }
 
 struct field words_answered(const struct requests_account *account)

@@ -249,7 +249,8 @@ void change_words(const struct pcmk_summary *summary, int64_t now_ms, struct byt
 void problem_ack_words(const struct problem *problem, int64_t now_ms, struct bytes *out);
 
 /* What else a person can do about a problem that has such: "when the cause is fixed: crm_resource --cleanup -r vip". */
-const char *problem_otherwise_words(const struct problem *problem, struct arena *arena);
+const char *problem_otherwise_words(const struct problem *problem, const char *command,
+				    struct arena *arena);
 
 /* Whether resources still run on a side without quorum, and Pacemaker has to stop all of them. */
 bool words_resources_must_stop(const struct cluster *cluster);
