@@ -268,6 +268,41 @@ static void a_move_has_time_to_remove_its_ban(void **state)
 	history_free(h);
 }
 
+/* The level of a ban of web from n1 after 15s, during which `busy` has been starting. */
+static enum severity ban_level_while(const char *busy, const char *web_node)
+{
+	static const char *const ids[] = { "web", "mail" };
+	struct history *h = history_new();
+	enum severity level = SEVERITY_OK;
+	h->is_continuous = true;
+	for (int64_t s = 0; s <= 16; s++) {
+		struct builder *b = builder_members("n1", "n2", NULL);
+		for (size_t i = 0; i < ARRAY_SIZE(ids); i++)
+			builder_run(b,
+				    builder_resource(b, NULL, PCMK_PRIMITIVE, ids[i],
+						     "ocf:pacemaker:Dummy"),
+				    strcmp(ids[i], busy) == 0 ? PCMK_ROLE_STARTING
+							      : PCMK_ROLE_STARTED,
+				    web_node);
+		if (s > 0)
+			builder_ban(b, "cli-ban-web", "web", "n1");
+		struct problems *problems =
+			pass(h, recorded_cluster(builder_snapshot(b)), NOW + s * 1000);
+		if (s > 0)
+			level = find(problems, "leftover-constraint", "cli-ban-web")->severity;
+		problems_free(problems);
+	}
+	history_free(h);
+	return level;
+}
+
+static void only_its_own_move_excuses_a_ban(void **state)
+{
+	assert_int_equal(ban_level_while("web", "n2"), SEVERITY_INFO);
+	assert_int_equal(ban_level_while("mail", "n1"), SEVERITY_INFO);
+	assert_int_equal(ban_level_while("mail", "n2"), SEVERITY_WARNING);
+}
+
 static void a_reload_has_time_to_restore_a_drain(void **state)
 {
 	struct history *h = history_new();
@@ -689,6 +724,7 @@ int main(void)
 		cmocka_unit_test(a_drain_that_a_reload_undid_is_told_until_it_is_back),
 		cmocka_unit_test(the_state_that_was_lost_is_advised_also_by_the_next_run),
 		cmocka_unit_test(a_move_has_time_to_remove_its_ban),
+		cmocka_unit_test(only_its_own_move_excuses_a_ban),
 		cmocka_unit_test(a_reload_has_time_to_restore_a_drain),
 		cmocka_unit_test(a_server_that_goes_down_again_and_again_flaps),
 		cmocka_unit_test(a_machine_that_flaps_in_several_backends_is_one_problem),

@@ -248,7 +248,25 @@ static void configuration_describe_expiry(struct rule_context *ctx, struct probl
 /* A move or restart removes its constraint within this time after Pacemaker has finished. */
 #define MOVE_END_MS 10000
 
-/* Whether the move or restart that has set a constraint may still be running. */
+/* Whether the running transition acts on a constraint's resource, or has yet to move it. */
+static bool configuration_is_moving(const struct rule_context *ctx, const struct problem *p)
+{
+	const size_t first = cluster_resource_first(ctx->cluster, p->about.name);
+	if (ctx->work.transition == NULL || first == CLUSTER_NONE)
+		return false;
+	const size_t end = pcmk_subtree_end(ctx->pacemaker, first);
+	bool is_there = false;
+	for (size_t i = first; i < end; i++) {
+		if (work_unit(&ctx->work, i)->is_involved)
+			return true;
+		is_there |= pcmk_is_on(ctx->cluster->resources[i].pcmk, p->node);
+	}
+	/* What depends on it stops first. */
+	return text_has_prefix(p->subject, "cli-ban-") ? is_there : !is_there;
+}
+
+/* Whether the move or restart that has set a constraint may still be running. The CIB does not say
+ * who set it, and pcs and crm_resource remove theirs as holter does. */
 static bool configuration_is_in_use(struct rule_context *ctx, const struct problem *p)
 {
 	if (ctx->history == NULL || !ctx->history->is_continuous) {
@@ -258,7 +276,7 @@ static bool configuration_is_in_use(struct rule_context *ctx, const struct probl
 	if (rules_was_reported(ctx, p->id, p->subject) &&
 	    !history_was_notice(ctx->history, problem_code_name(p->id), p->subject))
 		return false;
-	return ctx->work.transition != NULL ||
+	return configuration_is_moving(ctx, p) ||
 	       !rules_settles(ctx, rules_words(ctx, p->subject, " idle"), MOVE_END_MS);
 }
 
