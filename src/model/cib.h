@@ -35,6 +35,9 @@ struct cib_rule;
 /* The id of the property set in which a job of holter's is noted (actions/jobs/state.h): no option of Pacemaker's. */
 #define CIB_JOB_SET "holter-job"
 
+/* The attribute of <status> that holds the action lock's lease (actions/lease.h). */
+#define CIB_LOCK_ATTRIBUTE "holter-lock"
+
 /* A name with its value. */
 struct cib_pair {
 	const char *name;

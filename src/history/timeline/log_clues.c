@@ -312,7 +312,7 @@ static bool log_clues_is_change(struct log_piece command)
 					       " addr",      " events", " snapshot", " check",
 					       " dump",      NULL };
 	/* holter's lock and its record of a job are in the CIB, but change nothing that runs. */
-	static const char *const records[] = { "holter-lock", CIB_JOB_SET, NULL };
+	static const char *const records[] = { CIB_LOCK_ATTRIBUTE, CIB_JOB_SET, NULL };
 	return log_is_one_of(log_clues_program(command), acting) &&
 	       !log_has_one_of(command, looking) && !log_has_one_of(command, records);
 }
@@ -340,11 +340,9 @@ static bool log_clues_set_command(struct finder *f, struct log_piece user, struc
 	return true;
 }
 
-/* An audit record (actions/audit.h). Only that of a step proves that the action was not refused. */
+/* An audit record (actions/audit.h). A refused or read-only action has none with a step. */
 static bool log_clues_check_audit(struct finder *f, const struct log_piece *p)
 {
-	if (log_begins(p[2], "fail-count show"))
-		return false;
 	log_clues_quote_command(f, p[0], p[2]);
 	f->clue.text = arena_printf(f->said->arena, "holter %s", f->clue.text);
 	return true;
