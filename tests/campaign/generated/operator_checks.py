@@ -12,6 +12,7 @@ from generated.plan import Plan
 
 RETURN_S = 5
 DOWNTIME_S = 3  # clients also wait for a daemon to listen, and for its health check
+STANDBY = "('name', 'standby'), ('value', 'on')"
 DOWNTIME = re.compile(r"; (\S+) (?:was down )?for ([\d.]+)s(?: to ([\d.]+)s)?")
 
 
@@ -34,12 +35,20 @@ def drained_in(state: Json) -> set[str]:
     return {server for servers in state["drained"].values() for server in servers}
 
 
+def changed_settings(before: Json, after: Json) -> set[str]:
+    """crm_attribute chooses its own ID for a standby that it sets again, so that is compared by node."""
+    def comparable(state: Json) -> set[str]:
+        return {each for each in state["settings"] if STANDBY not in each} | {f"standby {node}" for node in state["standby"]}
+
+    return comparable(before) ^ comparable(after)
+
+
 def is_done(action: Json) -> bool:
     """Whether Pacemaker and HAProxy show what was asked for."""
     after, verb, (target, node, *_) = action["after"], action["verb"], [*action["operands"], "", ""]
     if undone := action["undoes"]:
         moved = undone["operands"][:1] if undone["verb"] == "move" else []
-        return (after["settings"] == undone["before"]["settings"] and drained_in(after) <= drained_in(undone["before"])
+        return (not changed_settings(undone["before"], after) and drained_in(after) <= drained_in(undone["before"])
                 and all(after["places"][top] == undone["before"]["places"][top] for top in moved))
     if verb in ("standby", "evacuate"):
         return target in after["standby"] and not any(target in nodes for nodes in after["places"].values())
@@ -146,7 +155,7 @@ def of(plan: Plan, record: Json) -> list[Result]:
     results = [Result(label_of(action), action_errors(plan, action)) for action in record.get("actions", ())]
     for each in record.get("sequences", ()):
         before, after = each["before"], each["after"]
-        changes = set(before["settings"]) ^ set(after["settings"]) | drained_in(before) ^ drained_in(after)
+        changes = changed_settings(before, after) | drained_in(before) ^ drained_in(after)
         results.append(Result(f"all undone ({each['route']})", listed("changed", changes)))
     if record.get("crashes"):
         results.append(Result("no crash", record["crashes"]))
