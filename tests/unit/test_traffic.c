@@ -37,6 +37,7 @@ struct site {
 	bool redispatches;
 	bool hides_owner; /* of the servers' sockets */
 	bool has_one_haproxy;
+	bool is_read_on_n2; /* so n1 and all HAProxys are out of sight */
 	bool has_plain_callee; /* "other" is a unit outside Pacemaker */
 	bool wants_replica; /* "r" is promoted on n2, where its server is DOWN */
 	const char *vrrp; /* lines of a report, if keepalived has the VIP in place of "ip" */
@@ -121,10 +122,12 @@ static void begin(struct site site)
 		add_clone(b, "r", "systemd:q")->role = PCMK_ROLE_PROMOTED;
 	else
 		add_clone(b, "r", "systemd:q");
-	add_haproxy(b, &site, "lb1", "shop");
+	if (!site.is_read_on_n2)
+		add_haproxy(b, &site, "lb1", "shop");
 	if (!site.has_one_haproxy)
 		add_haproxy(b, &site, "lb2", "store");
-	cluster = site_join(b, report(&site, true), report(&site, false), NULL);
+	cluster = site_join(b, site.is_read_on_n2 ? NULL : report(&site, true),
+			    report(&site, false), NULL);
 	preview = xcalloc(1, sizeof(*preview));
 	preview->arena = preview->durations.arena = arena_new();
 	preview->ok = true;
@@ -543,6 +546,19 @@ static void a_plain_unit_is_lost_with_its_host(void **state)
 			    "server shop/s1 may lose its connection to n2 (10.0.0.2 port 82)");
 }
 
+static void a_passive_node_does_not_rule_out_an_outage(void **state)
+{
+	const struct site site = { .has_one_haproxy = true, .is_read_on_n2 = true };
+	begin(site);
+	place("r", "n1");
+	assert_true(text_has_prefix(verdict(), "Impact unknown: "));
+	assert_string_equal(preview->traffic.unknown.items[0], "r-clone");
+	/* This clone has no socket. */
+	begin(site);
+	place("other", "n1");
+	assert_true(text_has_prefix(verdict(), "No outage: "));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -551,6 +567,7 @@ int main(void)
 		cmocka_unit_test(a_declared_need_shares_the_outage_of_a_resource),
 		cmocka_unit_test(a_pool_of_replicas_ends_with_the_last_promotion),
 		cmocka_unit_test(a_missing_link_is_stated),
+		cmocka_unit_test(a_passive_node_does_not_rule_out_an_outage),
 		cmocka_unit_test(a_service_is_named_if_it_loses_what_it_calls),
 		cmocka_unit_test(a_drained_server_needs_nothing),
 		FAKE_ENGINE_TEST(fix_refuses_an_unknown_impact),

@@ -233,6 +233,56 @@ void blind_spots_check_vips(struct blind_spots *spots)
 	}
 }
 
+/* A VIP whose host has not reported what listens behind it, or NULL. */
+static const struct cluster_vip *blind_spots_find_unseen_vip(const struct cluster *c)
+{
+	for (size_t i = 0; i < c->vip_count; i++) {
+		if (c->vips[i].node != CLUSTER_NONE &&
+		    links_host_of_node(c, c->vips[i].node) == NULL)
+			return &c->vips[i];
+	}
+	return NULL;
+}
+
+/* Whether a resource listens on a host that has reported, or runs on none of them. */
+static bool blind_spots_may_listen(const struct cluster *c, size_t unit)
+{
+	const size_t end = pcmk_subtree_end(c->pacemaker, unit);
+	bool is_seen = false;
+	for (size_t node = 0; node < c->node_count; node++) {
+		const struct link_host *host = links_host_of_node(c, node);
+		if (host == NULL)
+			continue;
+		for (size_t i = 0; i < host->listener_count; i++) {
+			const size_t owner = host->listeners[i].owner->leaf;
+			if (owner >= unit && owner < end)
+				return true;
+		}
+		for (size_t i = unit; i < end; i++)
+			is_seen |= pcmk_is_on(c->resources[i].pcmk, c->nodes[node].name);
+	}
+	return !is_seen;
+}
+
+void blind_spots_check_clones(struct blind_spots *spots)
+{
+	const struct cluster *c = spots->w->cluster;
+	if (c->service_count > 0 || c->links == NULL || c->links->host_count == 0)
+		return;
+	const struct cluster_vip *vip = blind_spots_find_unseen_vip(c);
+	if (vip == NULL)
+		return;
+	VEC_FOREACH (const struct track *, stop, &spots->stops) {
+		const size_t unit = pcmk_unit(c->pacemaker, (*stop)->leaf);
+		const char *id = c->resources[unit].pcmk->id;
+		if (unit != (*stop)->leaf && blind_spots_may_listen(c, unit))
+			blind_spots_add(spots, id,
+					"holter cannot see whether a load balancer on %s sends "
+					"clients to %s",
+					c->nodes[vip->node].name, id);
+	}
+}
+
 const char *blind_spots_end(struct blind_spots *spots, struct names *services)
 {
 	services->count = spots->services.count;

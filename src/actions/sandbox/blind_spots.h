@@ -36,5 +36,8 @@ void blind_spots_check_backend(struct blind_spots *spots, const struct cluster_s
 /* Checks the VIPs that lead to no known backend. */
 void blind_spots_check_vips(struct blind_spots *spots);
 
+/* On a passive node, no backend is in sight, but a clone that loses an instance may serve one. */
+void blind_spots_check_clones(struct blind_spots *spots);
+
 /* Returns the first reason that was added, or NULL. */
 const char *blind_spots_end(struct blind_spots *spots, struct names *services);
