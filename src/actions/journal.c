@@ -10,6 +10,7 @@
  *   socket TEXT INSTANCE LINE
  *   on INSTANCE ADDRESS HOSTS
  *   command address ADDRESS 0            of the server in the preceding step
+ *   command pool NUMBER 0                of its backend (struct step_change)
  *   command measured TEXT 0              for how long services were interrupted
  *   command clocks STAMP 0               when it began, see base/clock_stamp.h
  *   command parameter SETTING 0          how a parameter was left; also the other words of `settings`
@@ -27,6 +28,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
@@ -151,6 +153,8 @@ static void put_entry(struct bytes *out, const struct journal_entry *entry)
 			FIELDS_PUT(out, NULL, "socket", step->text, step->instance, step->line);
 		if (step->kind == STEP_SOCKET && step->change.value != NULL)
 			FIELDS_PUT(out, NULL, "command", "address", step->change.value, "0");
+		if (step->change.pool != 0)
+			bytes_printf(out, "command\tpool\t%" PRId64 "\t0\n", step->change.pool);
 	}
 	for (size_t i = 0; i < entry->place_count; i++) {
 		const struct journal_place *place = &entry->places[i];
@@ -299,19 +303,31 @@ static bool journal_read_setting(struct journal *journal, struct journal_entry *
 	return c.place != NULL;
 }
 
-/* A command, or what only looks like one. A command that this version does not know cannot be gone on with, and all else is as good as
- * ever. */
-static bool journal_read_address(struct journal *journal, struct journal_entry *entry,
-				 const char *address)
+/* The change of the preceding step, or NULL if that is not for a socket. */
+static struct step_change *journal_edit_change(struct journal *journal, struct journal_entry *entry)
 {
 	if (entry->undo_count == 0 || entry->undo[entry->undo_count - 1].kind != STEP_SOCKET)
-		return false;
+		return NULL;
 	struct step *undo = journal_grow(journal, entry->undo, entry->undo_count, sizeof(*undo));
-	undo[entry->undo_count - 1].change.value = address;
 	entry->undo = undo;
+	return &undo[entry->undo_count - 1].change;
+}
+
+static bool journal_read_address(struct step_change *change, const char *address)
+{
+	if (change == NULL)
+		return false;
+	change->value = address;
 	return true;
 }
 
+static bool journal_read_pool(struct step_change *change, const char *number)
+{
+	return change != NULL && num_i64(number, 0, UINT32_MAX, &change->pool);
+}
+
+/* A command, or a detail in the same form, which earlier releases skip. An unknown command cannot
+ * be continued, but the rest of its entry is valid. */
 static bool read_command(struct journal *journal, struct journal_entry *entry, char **fields,
 			 size_t count)
 {
@@ -329,7 +345,9 @@ static bool read_command(struct journal *journal, struct journal_entry *entry, c
 		return true;
 	}
 	if (count == 4 && strcmp(fields[1], "address") == 0)
-		return journal_read_address(journal, entry, fields[2]);
+		return journal_read_address(journal_edit_change(journal, entry), fields[2]);
+	if (count == 4 && strcmp(fields[1], "pool") == 0)
+		return journal_read_pool(journal_edit_change(journal, entry), fields[2]);
 	if (count == 4 && strcmp(fields[1], "clocks") == 0) {
 		entry->clocks = clock_stamp_parse(fields[2]);
 		return true;

@@ -69,11 +69,14 @@ static void journal_recall_add_undo(const struct journal_entry *entry, struct ve
 
 /* Collects the undo steps of all evacuations since the node was last restored: a new evacuation may continue an
  * interrupted one. The steps of an evacuation of several nodes cannot be assigned to one, so it discards the steps
- * collected before. */
-static void journal_recall_evacuations(const struct journal *journal, const char *node,
-				       struct vec *steps)
+ * collected before. Returns when the first one began. */
+static int64_t journal_recall_evacuations(const struct journal *journal, const char *node,
+					  struct vec *steps)
 {
+	int64_t begun_ms = 0;
 	VEC_FOREACH (const struct journal_entry, entry, &journal->entries) {
+		if (steps->count == 0)
+			begun_ms = entry->id;
 		bool evacuated = journal_recall_is_command(entry, "evacuate");
 		bool restored =
 			journal_recall_is_command(entry, "restore") && entry->state == JOURNAL_DONE;
@@ -84,6 +87,7 @@ static void journal_recall_evacuations(const struct journal *journal, const char
 			 entry->state != JOURNAL_UNDONE)
 			journal_recall_add_undo(entry, steps);
 	}
+	return begun_ms;
 }
 
 /* If the same move was interrupted before, its constraint is still there; if it was the restart of a service, servers are still out of use.
@@ -118,7 +122,8 @@ struct plan *journal_plan(const struct command_input *input, const char *cluster
 	struct vec stops = { 0 };
 	bool read = journal_read(&journal, cluster, &ignored);
 	if (read && input->values[0] != NULL && input->target_count < 2)
-		journal_recall_evacuations(&journal, input->values[0], &steps);
+		knowing.evacuated_ms =
+			journal_recall_evacuations(&journal, input->values[0], &steps);
 	/* The undo steps of earlier stops have the role that each resource had before. */
 	for (size_t i = 0; read && i < journal.entries.count; i++) {
 		const struct journal_entry *entry = journal_entry_at(&journal, i);

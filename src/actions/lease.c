@@ -21,10 +21,10 @@
 #include "base/xml/edit.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
+#include "model/cib.h"
 #include "model/snapshot.h"
 
 /* The value is "ORIGIN.PID/RENEWALS/USER@HOST/COMMAND", or empty when the lease is free. helpers/rights/rights.c has the same form. */
-#define ATTRIBUTE  "holter-lock"
 #define WORD_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 
 #define RENEW_MS        ((int64_t)3000)
@@ -46,6 +46,8 @@ struct lease {
 	const char *holder; /* "USER@HOST/COMMAND" */
 	unsigned renewals;
 	bool held;
+	int64_t swap_ms; /* lease_now_ms() when the last swap began */
+	int64_t renewed_ms; /* the same for the last one that has ended */
 	void (*released)(void *user); /* NULL until the release begins */
 
 	char seen[512]; /* the value of another holder, or "" */
@@ -101,6 +103,12 @@ void lease_free(struct lease *lease)
 	free(lease);
 }
 
+/* Includes the time at prompts, since the lease keeps aging for those who wait for it. */
+static int64_t lease_now_ms(void)
+{
+	return clock_mono_ms() + clock_skipped_ms();
+}
+
 /* Running cibadmin. */
 
 static void lease_on_exit(void *user, const struct outcome *outcome)
@@ -152,15 +160,17 @@ static void lease_call(struct lease *lease, const char *operation, const char *x
 static void lease_swap(struct lease *lease, const char *expected, bool hold, lease_reply_fn reply)
 {
 	char xpath[640] = "/cib/status";
-	char element[512] = "--xml-text=<status " ATTRIBUTE "=\"\"/>";
+	char element[512] = "--xml-text=<status " CIB_LOCK_ATTRIBUTE "=\"\"/>";
 	if (expected != NULL && expected[0] == '\0')
-		snprintf(xpath, sizeof(xpath), "/cib/status[not(string(@" ATTRIBUTE "))]");
+		snprintf(xpath, sizeof(xpath), "/cib/status[not(string(@" CIB_LOCK_ATTRIBUTE "))]");
 	else if (expected != NULL)
-		snprintf(xpath, sizeof(xpath), "/cib/status[starts-with(@" ATTRIBUTE ",'%s')]",
-			 expected);
+		snprintf(xpath, sizeof(xpath),
+			 "/cib/status[starts-with(@" CIB_LOCK_ATTRIBUTE ",'%s')]", expected);
 	if (hold)
-		snprintf(element, sizeof(element), "--xml-text=<status " ATTRIBUTE "=\"%s%u/%s\"/>",
-			 lease->owner, lease->renewals++, lease->holder);
+		snprintf(element, sizeof(element),
+			 "--xml-text=<status " CIB_LOCK_ATTRIBUTE "=\"%s%u/%s\"/>", lease->owner,
+			 lease->renewals++, lease->holder);
+	lease->swap_ms = lease_now_ms();
 	lease_call(lease, "--modify", xpath, element, reply);
 }
 
@@ -198,6 +208,7 @@ static void lease_renew(void *user);
 static void lease_on_renewed(struct lease *lease, bool no_match, UNUSED const struct error *err)
 {
 	if (!no_match) {
+		lease->renewed_ms = lease->swap_ms;
 		timer_start(lease->options.io, &lease->timer, RENEW_MS, lease_renew, lease);
 		return;
 	}
@@ -209,6 +220,13 @@ static void lease_renew(void *user)
 {
 	struct lease *lease = user;
 	lease_swap(lease, lease->owner, true, lease_on_renewed);
+}
+
+int8_t lease_is_held(const struct lease *lease)
+{
+	if (!lease->held)
+		return TRI_FALSE;
+	return lease_now_ms() - lease->renewed_ms < EXPIRY_MS - RENEW_MS ? TRI_TRUE : TRI_UNKNOWN;
 }
 
 /* Taking. */
@@ -224,6 +242,7 @@ static void lease_on_swapped(struct lease *lease, bool no_match, const struct er
 {
 	if (err == NULL) {
 		lease->held = true;
+		lease->renewed_ms = lease->swap_ms;
 		timer_start(lease->options.io, &lease->timer, RENEW_MS, lease_renew, lease);
 		lease_report(lease, LOCK_TAKEN, NULL);
 	} else if (no_match && ++lease->misses < MISSES_MAX) {
@@ -291,7 +310,7 @@ static void lease_on_queried(struct lease *lease, UNUSED bool no_match, const st
 	}
 	char value[sizeof(lease->seen)];
 	snprintf(value, sizeof(value), "%s",
-		 text_or(xml_edit_get(xml_edit_root(status), ATTRIBUTE), ""));
+		 text_or(xml_edit_get(xml_edit_root(status), CIB_LOCK_ATTRIBUTE), ""));
 	xml_edit_free(status);
 	if (value[0] == '\0')
 		lease_swap(lease, "", true, lease_on_swapped);

@@ -10,6 +10,7 @@
 #pragma once
 
 #include "actions/lock_attempt.h"
+#include "model/tri.h"
 
 struct engine;
 struct io;
@@ -31,6 +32,9 @@ struct lease *lease_new(const struct lease_options *options);
 
 /* Tries once, and calls `attempted`. A lease that was taken is renewed until it is released. */
 void lease_try(struct lease *lease);
+
+/* TRI_UNKNOWN if it may have expired while holter stood still. The next renewal decides. */
+int8_t lease_is_held(const struct lease *lease);
 
 /* Gives the lease up if it is held, and calls `released` from the loop. A lease that cannot be released expires. */
 void lease_release(struct lease *lease, void (*released)(void *user));

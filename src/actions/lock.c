@@ -221,6 +221,12 @@ struct action_lock *action_lock_new(const struct action_lock_options *options)
 	return lock;
 }
 
+int8_t action_lock_is_held(const struct action_lock *lock)
+{
+	/* The other parts need no renewal. */
+	return lock->part == PART_LEASE ? lease_is_held(lock->lease) : TRI_TRUE;
+}
+
 /* The file goes last: while it is held, no process of this user takes the lease for abandoned. */
 static void lock_finish_release(void *user)
 {

@@ -13,11 +13,15 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "model/tri.h"
+
 struct action_lock;
 struct engine;
 struct io;
 struct pacemaker;
 struct plan;
+
+#define ACTION_LOCK_LOST_TEXT "another action has taken over the lock"
 
 /* False for the versions that start a DC election whenever cibadmin changes the status section. */
 bool action_lock_uses_lease(const struct pacemaker *pacemaker);
@@ -41,6 +45,9 @@ bool action_lock_is_needed(const struct plan *plan);
 
 /* Begins to take the lock. Name and plan are borrowed for the call. */
 struct action_lock *action_lock_new(const struct action_lock_options *options);
+
+/* After `done` has let the action proceed. TRI_UNKNOWN lasts for a few seconds at most. */
+int8_t action_lock_is_held(const struct action_lock *lock);
 
 /* Releases it, and then calls `released` from the loop, which may free the lock. `released` may be NULL; a later call replaces it. */
 void action_lock_release(struct action_lock *lock, void (*released)(void *user));

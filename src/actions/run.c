@@ -13,6 +13,7 @@
 #include "actions/commands/command.h"
 #include "actions/commands/servers.h"
 #include "actions/journal.h"
+#include "actions/lock.h"
 #include "actions/preflight.h"
 #include "actions/request.h"
 #include "actions/service_proof.h"
@@ -43,6 +44,8 @@ typedef void (*journal_written_fn)(struct action_run *run, const struct error *e
 
 /* How long a stop is waited for while the cluster makes no progress. */
 #define STOP_STALL_MS ((int64_t)120000)
+
+#define LOCK_POLL_MS 20
 
 struct action_run {
 	struct action_options options;
@@ -84,6 +87,7 @@ struct action_run {
 	const char *surprise; /* an effect that the person was not warned of, or NULL */
 	enum action_outcome missed_as; /* outcome if everything else worked */
 
+	const struct step *due; /* the current step as it is sent */
 	struct io_job *job;
 	struct request request;
 	struct bytes answer;
@@ -461,6 +465,37 @@ static void run_simulation_done(void *user, const struct error *err)
 		run_step_failed(run, err->text);
 }
 
+static void run_stop_here(struct action_run *run)
+{
+	const struct plan *plan = run->options.plan;
+	run_finish(run, RUN_STOPPED,
+		   arena_printf(run->arena, "step %zu of %zu: %s", run->step + 1, plan->steps.count,
+				plan_step(plan, run->step)->text));
+}
+
+static void run_lock_lost(void *data)
+{
+	struct action_run *run = data;
+	io_cancel(run->job);
+	run->job = NULL;
+	if (run->step == 0)
+		run_finish(run, RUN_REFUSED, ACTION_LOCK_LOST_TEXT);
+	else
+		run_stop_here(run);
+}
+
+/* Whether the step may be sent now. If the lock is lost, this also ends the run, from the loop. */
+static bool run_check_lock(void *user)
+{
+	struct action_run *run = user;
+	if (run->options.lock == NULL)
+		return true;
+	const int8_t is_held = action_lock_is_held(run->options.lock);
+	if (is_held == TRI_FALSE)
+		run_set_timer(run, 0, run_lock_lost);
+	return is_held == TRI_TRUE;
+}
+
 static bool run_start_step(struct action_run *run, const struct step *step, struct error *err)
 {
 	const struct simulation *simulation = run->options.simulation;
@@ -471,7 +506,9 @@ static bool run_start_step(struct action_run *run, const struct step *step, stru
 					       : error_set(err, "actions are not available here");
 		return run->simulation_acts;
 	}
-	static const struct io_callbacks callbacks = { .done = run_tool_done };
+	/* The step itself may prompt for a password, so the lock is checked again after that. */
+	static const struct io_callbacks callbacks = { .done = run_tool_done,
+						       .may_send = run_check_lock };
 	char shown[2048];
 	const struct source *source = action_source(step, run->options.engine);
 	if (!action_request(step, source, engine_gate(run->options.engine),
@@ -665,14 +702,6 @@ static void run_verified(void *user, enum verify_verdict verdict, const char *wh
 	}
 }
 
-static void run_stop_here(struct action_run *run)
-{
-	const struct plan *plan = run->options.plan;
-	run_finish(run, RUN_STOPPED,
-		   arena_printf(run->arena, "step %zu of %zu: %s", run->step + 1, plan->steps.count,
-				plan_step(plan, run->step)->text));
-}
-
 static void run_report_step(struct action_run *run, const struct step *step)
 {
 	char text[512];
@@ -680,11 +709,22 @@ static void run_report_step(struct action_run *run, const struct step *step)
 		   plan_step_text(step, text, sizeof(text)));
 }
 
+static void run_act_when_locked(void *data)
+{
+	struct action_run *run = data;
+	struct error err;
+	run_set_timer(run, LOCK_POLL_MS, run_act_when_locked);
+	if (!run_check_lock(run))
+		return;
+	timer_stop(&run->timer);
+	if (!run_start_step(run, run->due, &err))
+		run_finish(run, run->step == 0 ? RUN_REFUSED : RUN_FAILED, err.text);
+}
+
 static void run_act(struct action_run *run, const struct step *step)
 {
-	struct error err;
-	if (!run_start_step(run, step, &err))
-		run_finish(run, run->step == 0 ? RUN_REFUSED : RUN_FAILED, err.text);
+	run->due = step;
+	run_act_when_locked(run);
 }
 
 /* Runs the step, or leaves it out because of `why`, which the outcome reports. */
@@ -723,6 +763,11 @@ static void run_carry_over(struct action_run *run, const struct step *step)
 		return;
 	}
 	run_report(run, "skipped: %s", obstacle);
+	/* Another host may have the server under a name that holter cannot match. */
+	if (step->change.value != NULL &&
+	    server_find_changed(cluster, step->instance, &step->change) == NULL)
+		run_note_kept(run,
+			      arena_printf(run->arena, "did not %s: %s", step->text, obstacle));
 	run->step++;
 	run_write_journal(run, run_update_entry, run_step_written);
 }

@@ -14,6 +14,7 @@
 #include "actions/commands/plan.h"
 #include "base/error.h"
 
+struct action_lock;
 struct engine;
 struct preview;
 struct simulation;
@@ -66,6 +67,7 @@ struct action_options {
 	/* the journal entry that this undoes, and that keeps the steps that failed; 0: none */
 	int64_t undo_of;
 	const struct preview *preview; /* or NULL */
+	const struct action_lock *lock; /* each step needs it; or NULL */
 	bool skips_proof; /* services need not work afterwards (actions/service_proof.h) */
 	const char *refusal; /* the run only audits and reports this reason; NULL: it runs */
 

@@ -53,7 +53,7 @@ struct responses {
 struct proven_service {
 	const char *name;
 	const char *server; /* that the action is about, or NULL: all */
-	const char *address; /* of one of its servers, or NULL */
+	struct step_change member; /* identifies one of its servers; zeroed: none */
 	bool is_target; /* the action is to make it work; otherwise it must only not break it */
 	bool recovers; /* the preview says that it can fail, but not for good */
 	bool has_traffic; /* just before the action, or since */
@@ -77,7 +77,7 @@ struct service_proof {
 	int64_t begun_ms; /* monotonic */
 	const char *held; /* a service that an operator keeps down, and how; or NULL */
 	const char *unseen; /* as in the result */
-	bool is_blind; /* resources change, and no HAProxy has shown which services they run */
+	const char *blind; /* why the services of the resources that change are unknown, or NULL */
 };
 
 /* Choosing the services. */
@@ -288,14 +288,16 @@ static struct responses service_proof_count(const struct cluster *c, const struc
 	return sum;
 }
 
-static void service_proof_note_address(struct service_proof *proof, const struct cluster *c,
-				       struct proven_service *s)
+static void service_proof_note_member(struct service_proof *proof, const struct cluster *c,
+				      struct proven_service *s)
 {
 	VEC_FOREACH (const struct cluster_service *, backend, &s->backends) {
-		if ((*backend)->servers_total > 0)
-			s->address = arena_strdup(
-				proof->arena,
-				c->proxies[(*backend)->first_server].row->texts[HAP_ADDR]);
+		if ((*backend)->servers_total == 0)
+			continue;
+		const struct step_change member = server_portable_change(
+			c, CHANGE_OTHER, &c->proxies[(*backend)->first_server]);
+		s->member = step_change_copy(&member, proof->arena);
+		return;
 	}
 }
 
@@ -305,13 +307,10 @@ static void service_proof_follow(struct service_proof *proof, const struct path 
 	const struct cluster *c = path->cluster;
 	struct proven_service *all = proof->services.items;
 	for (size_t s = 0; s < proof->services.count; s++) {
-		const struct step_change moved = { .thing = all[s].name,
-						   .name = "",
-						   .value = all[s].address };
 		for (size_t i = 0;
 		     i < c->instance_count && path_service(path, all[s].name) == PATH_NONE; i++) {
 			const struct cluster_proxy *server =
-				server_find_changed(c, c->instances[i].name, &moved);
+				server_find_changed(c, c->instances[i].name, &all[s].member);
 			if (server == NULL)
 				continue;
 			all[s].name = arena_strdup(proof->arena, server->row->proxy);
@@ -335,6 +334,16 @@ static bool service_proof_is_blind(const struct cluster *c)
 	return is_expected;
 }
 
+static const char *service_proof_explain_blindness(const struct cluster *c,
+						   const struct preview *preview)
+{
+	if (preview == NULL)
+		return NULL;
+	if (preview->changes.count > 0 && service_proof_is_blind(c))
+		return "holter could not read HAProxy, so it has checked only the resources";
+	return c->service_count == 0 ? preview->traffic.doubt : NULL;
+}
+
 struct service_proof *service_proof_new(const struct path *path, const struct plan *plan,
 					const struct preview *preview)
 {
@@ -349,15 +358,15 @@ struct service_proof *service_proof_new(const struct path *path, const struct pl
 	service_proof_find_backends(proof, path->cluster);
 	service_proof_note_traffic(proof, path->cluster);
 	VEC_FOREACH (struct proven_service, service, &proof->services) {
-		service_proof_note_address(proof, path->cluster, service);
+		service_proof_note_member(proof, path->cluster, service);
 		const struct responses before = service_proof_count(path->cluster, service);
 		judge_seed(&service->usual,
 			   (struct judge_sum){ before.failed, before.failed + before.good, 0 },
 			   &(struct judge_policy){ 0 });
 	}
-	proof->is_blind = preview != NULL && preview->changes.count > 0 &&
-			  service_proof_is_blind(path->cluster);
-	if (proof->services.count + proof->evacuated.count > 0 || proof->is_blind ||
+	proof->blind =
+		arena_strdup(proof->arena, service_proof_explain_blindness(path->cluster, preview));
+	if (proof->services.count + proof->evacuated.count > 0 || proof->blind != NULL ||
 	    proof->lost != NULL)
 		return proof;
 	service_proof_free(proof);
@@ -667,7 +676,8 @@ static enum proof_verdict service_proof_judge(struct service_proof *proof, const
 {
 	const int64_t waited_ms = clock_mono_ms() - proof->begun_ms;
 	const uint32_t service = path_service(path, s->name);
-	if (service == PATH_NONE && s->address == NULL && !service_proof_is_blind(path->cluster))
+	if (service == PATH_NONE && s->member.value == NULL &&
+	    !service_proof_is_blind(path->cluster))
 		return PROOF_WORKS;
 	if (service_proof_is_unseen(path, service))
 		return service_proof_give_up(proof, path->cluster, s->name);
@@ -728,10 +738,7 @@ static void service_proof_tick(void *user)
 	const char *why = NULL;
 	enum proof_verdict worst = service_proof_judge_evacuated(proof, path->cluster, &why);
 	proof->held = proof->lost;
-	proof->unseen =
-		proof->is_blind
-			? "holter could not read HAProxy, so it has checked only the resources"
-			: NULL;
+	proof->unseen = proof->blind;
 	service_proof_follow(proof, path);
 	service_proof_find_backends(proof, path->cluster);
 	service_proof_note_traffic(proof, path->cluster);

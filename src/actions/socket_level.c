@@ -6,8 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/commands/carry_over.h"
 #include "actions/commands/servers.h"
-#include "actions/request.h"
+#include "actions/sandbox/preview.h"
 #include "base/bytes.h"
 #include "base/io/io.h"
 #include "base/mem.h"
@@ -21,7 +22,7 @@
 struct level_query {
 	struct level_check *check;
 	const char *instance;
-	const char *step; /* the first one that needs this socket */
+	const char *step; /* the first one that needs this socket, or NULL */
 	struct request request;
 	struct bytes answer;
 	struct io_job *job;
@@ -35,11 +36,16 @@ struct level_check {
 	void *user;
 };
 
+static bool socket_level_is_low(const struct level_query *query)
+{
+	return text_has_prefix_of("user\n|operator\n", text_or(query->answer.data, ""));
+}
+
 static bool socket_level_is_enough(const struct level_check *check, struct error *err)
 {
 	VEC_FOREACH (struct level_query *, query, &check->queries) {
-		const char *level = text_or((*query)->answer.data, "");
-		if (text_has_prefix_of("user\n|operator\n", level))
+		const char *level = (*query)->answer.data;
+		if ((*query)->step != NULL && socket_level_is_low(*query))
 			return error_set(err,
 					 "cannot %s: the socket needs admin level, but HAProxy %s "
 					 "grants level %.*s; run \"holter doctor\" for the fix",
@@ -59,17 +65,21 @@ static void socket_level_ended(void *user, UNUSED const struct outcome *outcome)
 		check->done(check->user, socket_level_is_enough(check, &err) ? NULL : &err);
 }
 
-static void socket_level_query(struct level_check *check, struct io *io, const struct step *step,
-			       const struct source *source)
+static void socket_level_query(struct level_check *check, struct io *io,
+			       const struct engine *engine, const char *instance, const char *step)
 {
 	static const struct io_callbacks callbacks = { .done = socket_level_ended };
+	const struct source *source = engine_source(engine, SECTION_HAPROXY, instance);
+	if (source == NULL || source->is_page || !ask_is_socket(source) ||
+	    server_is_awaited(engine_cluster(engine), instance))
+		return;
 	const struct source admin = source_for_actions(source);
 	struct level_query *query = arena_alloc(check->arena, sizeof(*query));
 	struct error err;
 	*query = (struct level_query){
 		.check = check,
-		.instance = arena_strdup(check->arena, step->instance),
-		.step = arena_strdup(check->arena, step->text),
+		.instance = arena_strdup(check->arena, instance),
+		.step = arena_strdup(check->arena, step),
 		.request = { .effect = EFFECT_READ,
 			     .host = source->host,
 			     .gate = source->gate,
@@ -100,18 +110,35 @@ struct level_check *socket_level_check(struct io *io, const struct engine *engin
 	struct map seen = { 0 };
 	*check = (struct level_check){ .arena = arena_new(), .done = done, .user = user };
 	VEC_FOREACH (const struct step, step, &plan->steps) {
-		if (!socket_level_matters(step) || !map_add(&seen, step->instance, 0))
-			continue;
-		const struct source *source = action_source(step, engine);
-		if (source != NULL && !source->is_page && ask_is_socket(source) &&
-		    !server_is_awaited(engine_cluster(engine), step->instance))
-			socket_level_query(check, io, step, source);
+		if (socket_level_matters(step) && map_add(&seen, step->instance, 0))
+			socket_level_query(check, io, engine, step->instance, step->text);
+	}
+	/* The preview may add steps for an HAProxy that is not running yet (actions/successors.h). */
+	const struct cluster *c = engine_cluster(engine);
+	const bool may_move_haproxy = c != NULL && c->balancer_count > 0 && preview_asks(plan);
+	for (size_t i = 0; may_move_haproxy && i < c->instance_count; i++) {
+		const char *instance = c->instances[i].name;
+		if (carry_over_is_needed(c, instance) && map_add(&seen, instance, 0))
+			socket_level_query(check, io, engine, instance, NULL);
 	}
 	map_done(&seen);
 	if (check->pending > 0)
 		return check;
 	socket_level_free(check);
 	return NULL;
+}
+
+struct names socket_level_list_low(const struct level_check *check, struct arena *arena)
+{
+	if (check == NULL)
+		return (struct names){ 0 };
+	const char **low = arena_array(arena, check->queries.count, sizeof(*low));
+	size_t count = 0;
+	VEC_FOREACH (struct level_query *, query, &check->queries) {
+		if (socket_level_is_low(*query))
+			low[count++] = arena_strdup(arena, (*query)->instance);
+	}
+	return (struct names){ low, count };
 }
 
 void socket_level_free(struct level_check *check)

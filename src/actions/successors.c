@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/names.h"
+#include "model/saying.h"
 #include "model/sight.h"
 
 /* The source of a node's HAProxy; NULL if it has none, or several. */
@@ -86,14 +87,16 @@ static void successors_warn(const struct plan *plan, struct preview *preview,
 }
 
 static void successors_add_node(struct plan *plan, struct preview *preview, const struct cluster *c,
-				const char *node)
+				const char *node, const struct names *below_admin)
 {
 	const struct snapshot_source *from = successors_find_predecessor(c, node);
 	const struct snapshot_source *to = successors_find_source(c, node);
 	/* A command that renews one HAProxy has its own steps. */
 	if (from == NULL || (to != NULL && same_text(to->instance, plan->renews)))
 		return;
-	if (to == NULL || sight_of(to) == SIGHT_OUT_OF_REACH || !carry_over_add(c, plan, from, to))
+	if (to == NULL || sight_of(to) == SIGHT_OUT_OF_REACH ||
+	    text_is_among(below_admin->items, below_admin->count, from->instance) ||
+	    !carry_over_add(c, plan, from, to))
 		successors_warn(plan, preview, c, from,
 				arena_printf(preview->arena,
 					     "holter has no admin socket for the HAProxy on %s",
@@ -115,7 +118,8 @@ static void successors_hurry(struct plan *plan, struct successor_steps *added)
 }
 
 struct successor_steps successors_add(struct plan *plan, struct preview *preview,
-				      const struct cluster *cluster)
+				      const struct cluster *cluster,
+				      const struct names *below_admin)
 {
 	struct successor_steps added = { .first = plan->steps.count };
 	const size_t warning_count = preview->warnings.count;
@@ -123,7 +127,8 @@ struct successor_steps successors_add(struct plan *plan, struct preview *preview
 		return added;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		if (successors_starts_on(preview, cluster, cluster->nodes[i].name))
-			successors_add_node(plan, preview, cluster, cluster->nodes[i].name);
+			successors_add_node(plan, preview, cluster, cluster->nodes[i].name,
+					    below_admin);
 	}
 	const struct snapshot_source *last = successors_find_predecessor(cluster, NULL);
 	if (preview->no_balancer && last != NULL)

@@ -10,6 +10,7 @@
 #include <stddef.h>
 
 struct cluster;
+struct names;
 struct plan;
 struct preview;
 
@@ -19,9 +20,11 @@ struct successor_steps {
 	bool loses_drains; /* the preview warns of some that no step keeps */
 };
 
-/* Adds the steps to the plan. If an HAProxy is out of reach, adds a warning to the preview. */
+/* Adds the steps to the plan. If an HAProxy is out of reach, adds a warning to the preview.
+ * A successor is taken to have the socket level of the HAProxy that it replaces. */
 struct successor_steps successors_add(struct plan *plan, struct preview *preview,
-				      const struct cluster *cluster);
+				      const struct cluster *cluster,
+				      const struct names *below_admin);
 
 /* Takes them out again, so that the plan can be compared with a new one, or previewed again. */
 void successors_remove(struct plan *plan, struct successor_steps *added);

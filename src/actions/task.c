@@ -222,8 +222,9 @@ static void task_previewed(void *user, struct preview *preview)
 	task->preview = preview;
 	preview_judge(preview, task->plan, engine_cluster(task->options.engine),
 		      engine_path(task->options.engine));
-	task->successors =
-		successors_add(task->plan, preview, engine_cluster(task->options.engine));
+	const struct names below_admin = socket_level_list_low(task->levels, task->arena);
+	task->successors = successors_add(task->plan, preview, engine_cluster(task->options.engine),
+					  &below_admin);
 	bool too_long = task->options.at_most_ms >= 0 &&
 			!preview_is_within(preview, task->options.at_most_ms, NULL);
 	task->differs =
@@ -410,7 +411,7 @@ static void task_lock_progress(void *user, const char *text)
 static void task_lock_lost(void *user)
 {
 	struct task *task = user;
-	task->options.progress(task->options.user, "another action has taken over the lock");
+	task->options.progress(task->options.user, ACTION_LOCK_LOST_TEXT);
 	if (task->run != NULL)
 		action_run_stop(task->run);
 	else
@@ -569,6 +570,7 @@ static void task_start_run(struct task *task, const char *refusal)
 		.continues = task->continues,
 		.undo_of = task->undo_of,
 		.preview = task->preview,
+		.lock = task->lock,
 		.skips_proof = task->options.skips_proof,
 		.refusal = arena_strdup(task->arena, refusal),
 		.progress = task_run_progress,

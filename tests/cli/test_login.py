@@ -14,6 +14,7 @@ import threading
 
 import cli_case
 import sshd_case
+import test_lock
 from cli_case import HOLTER, LONG_TIMEOUT, wait_until
 from tmux_console import Console
 
@@ -223,6 +224,26 @@ class Login(sshd_case.SshdCase):
         console = self.terminal("do", "server-maint", "web/one", "--yes=one", hosts="member@one")
         self.answer(console, ASKS, PASSWORD)
         self.assert_exit(console, 0)
+
+    def test_a_step_does_not_run_if_its_prompt_has_outlasted_the_lock(self):
+        self.need("cibadmin")
+        self.boot("member ALL = (ALL) ALL\n" + sshd_case.SUDOERS, package=True)
+        cluster = test_lock.Cluster()
+        cluster.setUp()
+        self.addCleanup(cluster.doCleanups)
+        command = ["env", *map("=".join, cluster.environment.items()), HOLTER, "do", "server-maint", "web/one", "--yes=one", LONG_TIMEOUT,
+                   "--pacemaker=local", "--corosync=off", "--host=member@one"]
+        console = Console(tempfile.mkdtemp(dir=self.folder.name), command, columns=200, lines=100)
+        self.addCleanup(console.close)
+        console.see("sudo password for")
+        self.assertIn("waiting for another", cluster.finish(cluster.start("bob", "server-drain", "app/n1", "--yes=app/n1"), 0))
+        self.answer(console, ASKS, PASSWORD)
+        self.assert_exit(console, 1)
+        self.assertIn("another action has taken over the lock", console.written())
+        with socket.socket(socket.AF_UNIX) as haproxy:
+            haproxy.connect(sshd_case.SOCKET)
+            haproxy.sendall(b"show stat\n")
+            self.assertRegex(haproxy.recv(65536, socket.MSG_WAITALL), b"web,one,.*,no check,")
 
     def test_a_policy_is_named(self):
         self.boot("oper ALL = (ALL) /usr/bin/uptime")

@@ -8,7 +8,7 @@ import re
 import subprocess
 
 from cli_case import DEADLINE, holter_argv, main, run
-from do_case import TOOL, Do
+from do_case import MOVE, TOOL, Do
 
 # The start takes 4 to 5 seconds: longer than holter waits for a service that is simply down.
 SLOW_START = """role=Stopped app=Stopped
@@ -78,6 +78,12 @@ class ServiceProof(Do):
         self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
         self.assertIn("done, not verified: pacemaker is unavailable", done.stderr)
 
+    def test_a_command_that_only_reads_logs_no_step(self):
+        """`incident` takes a step in the audit log for a change."""
+        self.put("state/holter/audit.log")
+        self.assertIn("vip: fail count 0", self.do("fail-count", "show", "vip", "--yes").stdout)
+        self.assertNotIn("step=", self.get("state/holter/audit.log"))
+
     def test_a_restart_at_level_operator_goes_without_a_drain(self):
         sources = self.use_named_host()
         self.put("service", "holter-service 1\nservice 192.0.2.1:8101\nfound listens\nunit web.service\nend\n")
@@ -87,6 +93,19 @@ class ServiceProof(Do):
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assertRegex(done.stdout, "web/app1 stays in rotation, so requests may fail.* below level admin")
         self.assertNotIn("state maint", done.stdout)
+
+    def test_a_move_promises_a_drain_only_at_level_admin(self):
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("</resources>", f"{HAPROXY}</resources>"), 0o755)
+        self.put("bin/cibadmin", self.get("bin/cibadmin").replace("</resources><constraints/>", WITH_HAPROXY), 0o755)
+        self.put("actions", MOVE + MOVE.replace("vip", "haproxy"))
+        self.balancer.state, self.balancer.admin = "DRAIN", 8
+        standby = ("do", "standby", "n1", "--preview", "--pacemaker=local", "--corosync=off", f"--haproxy=n1=unix:{self.lab}/haproxy.sock",
+                   f"--haproxy=n2=unix:{self.lab}/passive.sock")
+        self.assertIn("set server app/n1 state drain", run(*standby, env=self.environment).stdout)
+        self.balancer.level = "operator"
+        shown = run(*standby, env=self.environment).stdout
+        self.assertIn("app/n1 (drained) may get clients again", shown)
+        self.assertNotIn("state drain", shown)
 
     def test_an_evacuation_that_cannot_drain_is_refused(self):
         """At level user, only the servers' state has their addresses."""

@@ -64,7 +64,11 @@ static void entries_are_read_as_they_were_written(void **state)
 	const char *const argv[] = { "crm_resource", "--resource=a\tb%\n'", "", NULL };
 	const struct step undo[] = {
 		{ .kind = STEP_TOOL, .text = "t", .argv = argv },
-		{ .kind = STEP_SOCKET, .text = "s", .instance = "lb 1", .line = "set server x" },
+		{ .kind = STEP_SOCKET,
+		  .text = "s",
+		  .instance = "lb 1",
+		  .line = "set server x",
+		  .change = { .value = "192.0.2.7:80", .pool = UINT32_MAX } },
 	};
 	struct journal journal;
 	struct error err;
@@ -122,6 +126,8 @@ static void entries_are_read_as_they_were_written(void **state)
 	assert_null(read->undo[0].argv[3]);
 	assert_string_equal(read->undo[1].instance, "lb 1");
 	assert_string_equal(read->undo[1].line, "set server x");
+	assert_string_equal(read->undo[1].change.value, "192.0.2.7:80");
+	assert_int_equal(read->undo[1].change.pool, UINT32_MAX);
 	assert_int_equal(read->place_count, 2);
 	assert_null(read->places[0].instance);
 	assert_string_equal(read->places[0].hosts, "node1,node2");

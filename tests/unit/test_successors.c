@@ -11,11 +11,14 @@
 #include "actions/successors.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/problems.h"
+#include "model/tri.h"
 #include "support/builder.h"
 #include "support/recorded.h"
 #include "support/test.h"
 
-#define NOW BUILDER_NOW_MS
+#define NOW   BUILDER_NOW_MS
+#define APP   "192.0.2.7:80"
+#define OTHER "192.0.2.8:80"
 
 struct site {
 	const char *active;
@@ -25,7 +28,16 @@ struct site {
 	int64_t read_ms;
 };
 
-static struct cluster *cluster_of(struct site site)
+static void add_backend(struct builder *b, const char *name, const char *status,
+			const char *address, const char *second)
+{
+	builder_row(b, HAP_SERVER, name, "app", status)->texts[HAP_ADDR] = address;
+	if (second != NULL)
+		builder_row(b, HAP_SERVER, name, "other", "UP")->texts[HAP_ADDR] = second;
+	builder_row(b, HAP_BACKEND, name, "BACKEND", "UP");
+}
+
+static struct builder *begin(struct site site)
 {
 	struct builder *b = builder_members("n1", "n2", NULL);
 	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "lb", "systemd:haproxy"),
@@ -33,9 +45,11 @@ static struct cluster *cluster_of(struct site site)
 	struct hap_info *info = builder_haproxy(b, site.active);
 	info->pid = 1 + site.read_ms - NOW;
 	info->uptime_s = 1;
-	builder_row(b, HAP_SERVER, site.backend, "app", site.status)->texts[HAP_ADDR] =
-		"192.0.2.7:80";
-	builder_row(b, HAP_BACKEND, site.backend, "BACKEND", "UP");
+	return b;
+}
+
+static struct cluster *finish(struct builder *b, struct site site)
+{
 	if (site.passive != NULL)
 		builder_failed_source(b, "haproxy", "unix", SECTION_HAPROXY, "no such file");
 	struct snapshot *snapshot = builder_snapshot(b);
@@ -49,6 +63,13 @@ static struct cluster *cluster_of(struct site site)
 		source->status.failure = FAILURE_PASSIVE;
 	}
 	return recorded_cluster(snapshot);
+}
+
+static struct cluster *cluster_of(struct site site)
+{
+	struct builder *b = begin(site);
+	add_backend(b, site.backend, site.status, APP, NULL);
+	return finish(b, site);
 }
 
 static struct plan *plan_of(const struct cluster *cluster, const char *command, const char *target)
@@ -74,7 +95,7 @@ static const char *follow(struct plan *plan, const struct cluster *cluster,
 	preview_add_expected(
 		&preview,
 		&(struct condition){ .name = "lb", .nodes = { .names = nodes, .count = 1 } });
-	*added = successors_add(plan, &preview, cluster);
+	*added = successors_add(plan, &preview, cluster, &(struct names){ 0 });
 	const char *warning =
 		preview.warnings.count == 0 ? NULL : *(const char **)preview.warnings.items;
 	vec_done(&preview.changes);
@@ -117,6 +138,109 @@ static void without_a_socket_there_the_preview_warns(void **state)
 	assert_int_equal(added.count, 0);
 	plan_free(plan);
 	cluster_free(cluster);
+}
+
+static void a_drain_that_the_plan_ends_is_not_lost(void **state)
+{
+	struct cluster *cluster = cluster_of((struct site){ "n1", NULL, "web", "DRAIN", NOW });
+	struct plan *plan = plan_of(cluster, "server-ready", "web/app");
+	struct successor_steps added;
+	assert_null(follow(plan, cluster, &added));
+	assert_false(added.loses_drains);
+	plan_free(plan);
+	cluster_free(cluster);
+}
+
+static const struct site on_n1 = { .active = "n1", .passive = "n2", .read_ms = NOW };
+static const struct site on_n2 = { .active = "n2", .passive = "n1", .read_ms = NOW };
+
+/* `line` is what n2 gets after a standby of n1, or "". */
+static void assert_carried(struct builder *from, struct builder *to, const char *line)
+{
+	struct cluster *before = finish(from, on_n1);
+	struct cluster *after = finish(to, on_n2);
+	struct plan *plan = plan_of(before, "standby", "n1");
+	struct successor_steps added;
+	assert_null(follow(plan, before, &added));
+	struct step last = *plan_step(plan, plan->steps.count - 1);
+	const bool is_sent = last.carries_over && carry_over_aim(after, &last, plan->arena) == NULL;
+	assert_string_equal(is_sent ? last.line : "", line);
+	plan_free(plan);
+	cluster_free(after);
+	cluster_free(before);
+}
+
+static void a_drain_stays_out_of_another_backend(void **state)
+{
+	/* The second server makes the two backends differ. */
+	const char *const seconds[] = { OTHER, NULL };
+	for (size_t i = 0; i < ARRAY_SIZE(seconds); i++) {
+		struct builder *from = begin(on_n1);
+		struct builder *to = begin(on_n2);
+		add_backend(from, "canary", "MAINT", APP, NULL);
+		add_backend(from, "web", "UP", APP, seconds[i]);
+		add_backend(to, "web", "UP", APP, seconds[i]);
+		assert_carried(from, to, "");
+	}
+}
+
+static void a_drain_finds_its_address_in_its_own_backend(void **state)
+{
+	struct builder *from = begin(on_n1);
+	struct builder *to = begin(on_n2);
+	add_backend(from, "web", "DRAIN", APP, OTHER);
+	add_backend(to, "canary", "UP", APP, NULL);
+	add_backend(to, "web", "UP", OTHER, APP);
+	assert_carried(from, to, "set server web/other state drain");
+}
+
+static void the_drain_of_a_local_server_stays_on_its_host(void **state)
+{
+	struct builder *from = begin(on_n1);
+	struct builder *to = begin(on_n2);
+	add_backend(from, "web", "DRAIN", "127.0.0.1:8080", NULL);
+	add_backend(to, "web", "UP", "127.0.0.1:8080", NULL);
+	assert_carried(from, to, "");
+}
+
+/* A minute after an evacuation of n1 that drained web/n1 only in n1's HAProxy. */
+static bool restore_reaches_peer(int64_t uptime_s)
+{
+	struct builder *b = builder_members("n2", NULL);
+	builder_node(b, "n1", "9", PCMK_NODE_MEMBER)->standby = TRI_TRUE;
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "lbs", NULL);
+	builder_run(b, builder_resource(b, clone, PCMK_PRIMITIVE, "lb", "systemd:haproxy"),
+		    PCMK_ROLE_STARTED, "n2");
+	builder_resource(b, clone, PCMK_PRIMITIVE, "lb", "systemd:haproxy");
+	builder_haproxy(b, "n2")->uptime_s = uptime_s;
+	builder_row(b, HAP_SERVER, "web", "n1", "DRAIN");
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+	struct cluster *cluster = finish(b, on_n2);
+	const struct step ready = {
+		.kind = STEP_SOCKET,
+		.instance = "n1",
+		.change = { .kind = CHANGE_SERVER_STATE, .thing = "web", .name = "n1" }
+	};
+	struct error err;
+	const struct command_input input = { .cluster = cluster,
+					     .command = command_find("restore", &err),
+					     .values = { "n1" },
+					     .evacuated = &ready,
+					     .evacuated_count = 1,
+					     .evacuated_ms = NOW - 60000 };
+	struct plan *plan = command_plan(&input, &err);
+	assert_non_null(plan);
+	const bool reaches = plan_step(plan, plan->steps.count - 1)->kind == STEP_SOCKET;
+	plan_free(plan);
+	cluster_free(cluster);
+	return reaches;
+}
+
+static void a_restore_ends_only_a_drain_that_a_peer_has_inherited(void **state)
+{
+	assert_false(restore_reaches_peer(3600));
+	assert_false(restore_reaches_peer(-1));
+	assert_true(restore_reaches_peer(30));
 }
 
 static void an_undo_goes_to_the_haproxy_that_runs_now(void **state)
@@ -167,6 +291,11 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_standby_keeps_the_drain_under_any_name),
 		cmocka_unit_test(without_a_socket_there_the_preview_warns),
+		cmocka_unit_test(a_drain_that_the_plan_ends_is_not_lost),
+		cmocka_unit_test(a_drain_stays_out_of_another_backend),
+		cmocka_unit_test(a_drain_finds_its_address_in_its_own_backend),
+		cmocka_unit_test(the_drain_of_a_local_server_stays_on_its_host),
+		cmocka_unit_test(a_restore_ends_only_a_drain_that_a_peer_has_inherited),
 		cmocka_unit_test(an_undo_goes_to_the_haproxy_that_runs_now),
 		cmocka_unit_test(a_failover_loses_the_drain),
 	};

@@ -91,17 +91,31 @@ static bool back_is_orphan(const struct cluster *cluster, const struct step *ste
 	       balancers_is_passive(cluster, step->instance);
 }
 
-bool back_is_successor(const struct cluster *cluster, const char *instance,
-		       const struct step *steps, size_t count)
+static bool back_has_started_since(const struct snapshot *snapshot, const char *instance,
+				   int64_t since_ms)
+{
+	const struct snapshot_source *source =
+		FIND_BY(snapshot->sources, snapshot->source_count, instance, instance);
+	if (since_ms <= 0 || source == NULL || source->section == NULL)
+		return false;
+	const struct hap_info *info = source->section->data.haproxy->info;
+	return info != NULL && info->uptime_s >= 0 &&
+	       info->uptime_s <= (source->status.confirmed_ms - since_ms) / 1000;
+}
+
+bool back_is_successor(const struct cluster *cluster, const char *instance, const struct back *back)
 {
 	const struct cluster_instance *haproxy =
 		FIND_BY(cluster->instances, cluster->instance_count, name, instance);
 	if (haproxy == NULL || haproxy->resource == CLUSTER_NONE ||
 	    server_is_awaited(cluster, instance) ||
-	    FIND_BY(steps, count, instance, instance) != NULL)
+	    FIND_BY(back->undo, back->undo_count, instance, instance) != NULL)
 		return false;
-	for (size_t i = 0; i < count; i++) {
-		if (back_is_orphan(cluster, &steps[i]))
+	/* A peer that was running at the time has inherited nothing. */
+	if (cluster->balancer_count > 1)
+		return back_has_started_since(cluster->snapshot, instance, back->done_ms);
+	for (size_t i = 0; i < back->undo_count; i++) {
+		if (back_is_orphan(cluster, &back->undo[i]))
 			return true;
 	}
 	return false;
@@ -112,13 +126,13 @@ static void back_redirect(struct plan *plan, const struct back *back, const stru
 {
 	const size_t before = out->count;
 	const bool is_clone = c->balancer_count > 1;
-	/* A clone's peer may never have had the change, so it must not lose a server by the undo. */
+	/* A reloaded peer looks like a successor, and must not lose a server by the undo. */
 	if (is_clone &&
 	    (orphan->change.kind != CHANGE_SERVER_STATE || orphan->change.state != HAP_STATE_UP))
 		return;
 	for (size_t i = 0; i < c->instance_count; i++) {
 		const char *instance = c->instances[i].name;
-		if (!back_is_successor(c, instance, back->undo, back->undo_count))
+		if (!back_is_successor(c, instance, back))
 			continue;
 		const struct cluster_proxy *server =
 			server_find_changed(c, instance, &orphan->change);

@@ -35,6 +35,6 @@ bool back_is_move(const struct step *steps, size_t count);
 /* Whether a plan takes something back: of that there is no undo but to do the first action again. */
 bool back_is(const struct plan *plan);
 
-/* Whether an HAProxy has taken over from one for which these steps were recorded. */
+/* Whether an HAProxy has its servers' states from one that the action changed. */
 bool back_is_successor(const struct cluster *cluster, const char *instance,
-		       const struct step *steps, size_t count);
+		       const struct back *back);

@@ -8,6 +8,7 @@
 #include "actions/commands/servers.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/names.h"
 #include "model/saying.h"
 #include "model/server_state.h"
 
@@ -58,6 +59,18 @@ static bool carry_over_has_weight(const struct cluster_proxy *server)
 	return server->state != NULL && server->state->initial_weight >= 0 &&
 	       server->row->texts[HAP_AGENT_STATUS] == NULL && server_weight(server) >= 0 &&
 	       server_weight(server) != server->state->initial_weight;
+}
+
+bool carry_over_is_needed(const struct cluster *cluster, const char *instance)
+{
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		const struct cluster_proxy *server = &cluster->proxies[i];
+		if (carry_over_is_server_of(server, instance) &&
+		    (carry_over_state(cluster, server) != HAP_STATE_UP ||
+		     carry_over_has_weight(server)))
+			return true;
+	}
+	return false;
 }
 
 const char *carry_over_describe_loss(const struct cluster *cluster, const struct plan *plan,
@@ -113,10 +126,10 @@ static struct step *carry_over_add_step(struct plan *plan, const char *instance,
 	return step;
 }
 
-static void carry_over_add_state(struct plan *plan, const char *instance,
+static void carry_over_add_state(const struct cluster *c, struct plan *plan, const char *instance,
 				 const struct cluster_proxy *server, enum hap_state state)
 {
-	struct step_change change = server_change(CHANGE_SERVER_STATE, server);
+	struct step_change change = server_portable_change(c, CHANGE_SERVER_STATE, server);
 	change.state = state;
 	const char *text = arena_printf(plan->arena, "keep %s/%s %s", change.thing, change.name,
 					carry_over_word(state));
@@ -124,10 +137,10 @@ static void carry_over_add_state(struct plan *plan, const char *instance,
 		"keep servers drained or in maintenance";
 }
 
-static void carry_over_add_weight(struct plan *plan, const char *instance,
+static void carry_over_add_weight(const struct cluster *c, struct plan *plan, const char *instance,
 				  const struct cluster_proxy *server)
 {
-	struct step_change change = server_change(CHANGE_SERVER_WEIGHT, server);
+	struct step_change change = server_portable_change(c, CHANGE_SERVER_WEIGHT, server);
 	change.weight = server_weight(server);
 	struct step *step =
 		carry_over_add_step(plan, instance, &change,
@@ -161,6 +174,24 @@ static void carry_over_await(struct plan *plan, const struct snapshot_source *fr
 	wait->go_on = wait->needed = true;
 }
 
+static bool carry_over_is_local(const struct cluster_proxy *server)
+{
+	char host[NAMES_MAX];
+	char key[ADDRESS_KEY_SIZE];
+	const char *address = text_or(server->row->texts[HAP_ADDR], "");
+	return same_text(address, "unix") || (address_host(address, host, sizeof(host)) &&
+					      address_key(host, key) && address_key_is_local(key));
+}
+
+/* On another host, a loopback address or UNIX socket is another server. */
+static bool carry_over_is_shared(const struct cluster_proxy *server,
+				 const struct snapshot_source *from,
+				 const struct snapshot_source *to)
+{
+	return carry_over_is_server_of(server, from->instance) &&
+	       (from == to || !carry_over_is_local(server));
+}
+
 bool carry_over_add(const struct cluster *c, struct plan *plan, const struct snapshot_source *from,
 		    const struct snapshot_source *to)
 {
@@ -172,19 +203,19 @@ bool carry_over_add(const struct cluster *c, struct plan *plan, const struct sna
 	/* The states come first, because each step lengthens the time in rotation of later ones. */
 	const struct cluster_proxy *end = c->proxies + c->proxy_count;
 	for (const struct cluster_proxy *p = c->proxies; p < end; p++) {
-		if (!carry_over_is_server_of(p, from->instance))
+		if (!carry_over_is_shared(p, from, to))
 			continue;
 		const enum hap_state state = carry_over_final_state(c, plan, p);
 		if (state != HAP_STATE_UP && server_check_names(p, NULL))
-			carry_over_add_state(plan, to->instance, p, state);
+			carry_over_add_state(c, plan, to->instance, p, state);
 	}
 	for (const struct cluster_proxy *p = c->proxies; p < end; p++) {
-		if (!carry_over_is_server_of(p, from->instance))
+		if (!carry_over_is_shared(p, from, to))
 			continue;
 		if (p->state == NULL && plan->renews != NULL)
 			plan_note_add(plan, WEIGHTS_NOTE);
 		else if (carry_over_has_weight(p) && server_check_names(p, NULL))
-			carry_over_add_weight(plan, to->instance, p);
+			carry_over_add_weight(c, plan, to->instance, p);
 	}
 	/* Only another host's configuration can have other names for the same server. */
 	for (size_t i = first; from == to && i < plan->steps.count; i++)

@@ -18,6 +18,9 @@ void carry_over_plan(const struct command_input *input, struct plan *plan,
 bool carry_over_add(const struct cluster *cluster, struct plan *plan,
 		    const struct snapshot_source *from, const struct snapshot_source *to);
 
+/* Whether an HAProxy has any such setting now. */
+bool carry_over_is_needed(const struct cluster *cluster, const char *instance);
+
 /* What happens without those steps, or NULL if the plan leaves no server out of rotation. */
 const char *carry_over_describe_loss(const struct cluster *cluster, const struct plan *plan,
 				     const char *instance, struct arena *arena);

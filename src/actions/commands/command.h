@@ -97,6 +97,7 @@ struct command_input {
 	size_t earlier_count;
 	int64_t now_ms; /* wall clock */
 	const char *mends; /* see struct plan */
+	int64_t evacuated_ms; /* wall clock: when the evacuation of `evacuated` began */
 };
 
 struct command {

@@ -162,8 +162,10 @@ static bool plan_evacuate(const struct command_input *input, struct plan *plan, 
 /* Whether the evacuation drained this server, as far as is known. */
 static bool is_ours(const struct command_input *input, const struct cluster_proxy *proxy)
 {
-	const bool is_successor = back_is_successor(input->cluster, proxy->instance,
-						    input->evacuated, input->evacuated_count);
+	const struct back evacuation = { .done_ms = input->evacuated_ms,
+					 .undo = input->evacuated,
+					 .undo_count = input->evacuated_count };
+	const bool is_successor = back_is_successor(input->cluster, proxy->instance, &evacuation);
 	for (size_t i = 0; i < input->evacuated_count; i++) {
 		const struct step *step = &input->evacuated[i];
 		if (step->change.kind != CHANGE_SERVER_STATE)

@@ -430,7 +430,8 @@ static bool weight_row(const struct command_input *input, struct plan *plan,
 		arena_printf(plan->arena, "set the weight of %s to %s", name, input->values[1]),
 		proxy->instance,
 		arena_printf(plan->arena, "set server %s weight %s", name, input->values[1]));
-	struct step_change change = server_change(CHANGE_SERVER_WEIGHT, proxy);
+	struct step_change change =
+		server_portable_change(input->cluster, CHANGE_SERVER_WEIGHT, proxy);
 	change.weight = weight;
 	plan_set_change(step, &change, plan->arena);
 	change.weight = earlier;

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/same.h"
 #include "model/network/old_sessions.h"
 #include "model/tri.h"
@@ -44,31 +45,88 @@ struct step_change server_change(enum step_change_kind kind, const struct cluste
 {
 	return (struct step_change){ .kind = kind,
 				     .thing = proxy->row->proxy,
-				     .name = proxy->row->name,
-				     .value = proxy->row->texts[HAP_ADDR] };
+				     .name = proxy->row->name };
+}
+
+/* A sum, so the servers' order does not matter. */
+static uint32_t server_hash_addresses(const struct cluster *c,
+				      const struct cluster_service *backend)
+{
+	uint32_t sum = 0;
+	SERVICE_FOREACH_SERVER (server, c, backend)
+		sum += (uint32_t)hash_text(0, server->row->texts[HAP_ADDR]);
+	return sum;
+}
+
+/* 0 if another backend of its HAProxy has the same addresses. */
+static uint32_t server_pool(const struct cluster *c, const struct cluster_proxy *server)
+{
+	if (server->service == 0)
+		return 0;
+	const struct cluster_service *own = &c->services[server->service - 1];
+	const uint32_t pool = server_hash_addresses(c, own);
+	for (size_t i = 0; i < c->service_count; i++) {
+		const struct cluster_service *other = &c->services[i];
+		if (other != own && other->servers_total == own->servers_total &&
+		    same_text(other->instance, own->instance) &&
+		    server_hash_addresses(c, other) == pool)
+			return 0;
+	}
+	return pool;
+}
+
+struct step_change server_portable_change(const struct cluster *cluster, enum step_change_kind kind,
+					  const struct cluster_proxy *proxy)
+{
+	struct step_change change = server_change(kind, proxy);
+	change.value = proxy->row->texts[HAP_ADDR];
+	/* Only an HAProxy that Pacemaker runs has successors. */
+	if (cluster->balancer_count > 0)
+		change.pool = server_pool(cluster, proxy);
+	return change;
+}
+
+/* The name that an HAProxy has for the backend of a change, or NULL. One shared address is not
+ * enough, since a host can serve several backends. */
+static const char *server_find_backend(const struct cluster *cluster, const char *instance,
+				       const struct step_change *change)
+{
+	const char *renamed = NULL;
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		const struct cluster_proxy *server = &cluster->proxies[i];
+		if (server->row->type != HAP_SERVER || !same_text(server->instance, instance))
+			continue;
+		if (same_text(server->row->proxy, change->thing))
+			return change->thing;
+		if (change->pool != 0 && same_text(server->row->texts[HAP_ADDR], change->value) &&
+		    server_pool(cluster, server) == change->pool)
+			renamed = server->row->proxy;
+	}
+	return renamed;
 }
 
 const struct cluster_proxy *server_find_changed(const struct cluster *cluster, const char *instance,
 						const struct step_change *change)
 {
-	const struct cluster_proxy *found = NULL;
+	const char *backend = server_find_backend(cluster, instance, change);
+	const struct cluster_proxy *named = NULL;
+	const struct cluster_proxy *addressed = NULL;
 	size_t count = 0;
-	bool has_backend = false;
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct cluster_proxy *server = &cluster->proxies[i];
-		if (server->row->type != HAP_SERVER || !same_text(server->instance, instance))
+		if (server->row->type != HAP_SERVER || !same_text(server->instance, instance) ||
+		    !same_text(server->row->proxy, backend))
 			continue;
-		if (step_change_is(change, change->kind, server->row->proxy, server->row->name))
-			return server;
-		has_backend |= same_text(server->row->proxy, change->thing);
+		if (same_text(server->row->name, change->name))
+			named = server;
 		if (same_text(server->row->texts[HAP_ADDR], change->value)) {
-			found = server;
+			addressed = server;
 			count++;
 		}
 	}
-	if (count != 1 || (has_backend && !same_text(found->row->proxy, change->thing)))
-		return NULL;
-	return server_check_names(found, NULL) ? found : NULL;
+	/* The address comes first: two hosts can give one name, such as "local", to different servers. */
+	const struct cluster_proxy *found = count == 1 ? addressed : named;
+	return found != NULL && server_check_names(found, NULL) ? found : NULL;
 }
 
 void server_redirect(struct step *step, const struct cluster_proxy *server, struct arena *arena)
@@ -129,7 +187,7 @@ bool server_set_state(struct plan *plan, const struct cluster *cluster,
 	if (!server_check_state(proxy, err))
 		return false;
 	const char *name = arena_printf(plan->arena, "%s/%s", row->proxy, row->name);
-	struct step_change change = server_change(CHANGE_SERVER_STATE, proxy);
+	struct step_change change = server_portable_change(cluster, CHANGE_SERVER_STATE, proxy);
 	change.state = state;
 	struct step *step =
 		plan_haproxy(plan, server_state_text(plan, name, state), proxy->instance, &change);

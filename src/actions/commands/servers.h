@@ -31,7 +31,11 @@ bool server_set_state(struct plan *plan, const struct cluster *cluster,
 /* A change of this kind to a server, to be completed by the caller. Borrows the row's strings. */
 struct step_change server_change(enum step_change_kind kind, const struct cluster_proxy *proxy);
 
-/* The server of such a change in any HAProxy: by its names, or else by its address. May be NULL. */
+/* The same, with what identifies the server in an HAProxy that has other names for it. */
+struct step_change server_portable_change(const struct cluster *cluster, enum step_change_kind kind,
+					  const struct cluster_proxy *proxy);
+
+/* The server of such a change in any HAProxy, or NULL. */
 const struct cluster_proxy *server_find_changed(const struct cluster *cluster, const char *instance,
 						const struct step_change *change);
 

@@ -49,6 +49,7 @@ struct step_change {
 	int64_t weight;
 	struct cib_pairs attributes; /* OPERATION: name, interval, timeout … */
 	bool nested; /* OPERATION: it also has sets of attributes, such as OCF_CHECK_LEVEL, which stay */
+	int64_t pool; /* of a server: identifies its backend by all addresses in it; 0: unknown */
 };
 
 /* What a step with CHANGE_OTHER asks Pacemaker to do. */

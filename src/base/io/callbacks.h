@@ -22,4 +22,7 @@ struct io_callbacks {
 	void (*done)(void *user, const struct outcome *outcome);
 	/* A STREAM that is a child: its standard error so far, whenever that grows. May be NULL. */
 	void (*errors)(void *user, const char *text);
+	/* Asked after any prompt, also inside io_start(), so it must not end a job. While it is false,
+	 * a command or a request with a gate is not sent. May be NULL. */
+	bool (*may_send)(void *user);
 };

@@ -231,7 +231,8 @@ static void sudo_stop(struct io_job *job)
 /* The state of a job that waits is its timer. */
 static void sudo_decide(struct io_job *job, bool is_from_loop)
 {
-	if (sudo_is_ready(job, is_from_loop)) {
+	if (sudo_is_ready(job, is_from_loop) &&
+	    (job->callbacks->may_send == NULL || job->callbacks->may_send(job->user))) {
 		sudo_stop(job);
 		job->doing = NULL;
 		job->kind = &session_kind;
