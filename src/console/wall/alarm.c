@@ -11,10 +11,12 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/vec.h"
+#include "diagnosis/changes/keyed.h"
 #include "model/flapping.h"
 #include "model/live_incident.h"
 
-/* An incident that spreads or flaps rings again after a pause, which doubles each time. */
+/* An incident rings again after a pause. That doubles each time for what has rung before, but never
+ * for the first outage of a service. */
 #define PAUSE_MIN_MS 10000
 #define PAUSE_MAX_MS 160000
 
@@ -24,6 +26,7 @@ struct alarm_cluster {
 	uint64_t last_id; /* a hash, of the incident that rang last */
 	int64_t last_ms; /* wall clock */
 	int64_t pause_ms;
+	struct keyed heard; /* only keys: all for which that incident has rung */
 	bool is_seen; /* all of its sources have responded */
 };
 
@@ -41,6 +44,7 @@ static void alarm_forget(struct alarm *alarm)
 {
 	VEC_FOREACH (struct alarm_cluster, known, &alarm->clusters) {
 		map_done(&known->rung);
+		keyed_done(&known->heard);
 		live_incidents_unref(known->incidents);
 	}
 	vec_done(&alarm->clusters);
@@ -54,19 +58,45 @@ void alarm_free(struct alarm *alarm)
 	free(alarm);
 }
 
-/* Notes a ring for this incident. False if it has to wait. */
-static bool alarm_ring(struct alarm_cluster *known, const char *incident, int64_t now_ms)
+/* Notes a ring for this incident, whose id or service `key` is. False if it has to wait. */
+static bool alarm_ring(struct alarm_cluster *known, const char *incident, const char *key,
+		       int64_t now_ms)
 {
 	const uint64_t id = hash_text(0, incident);
 	const int64_t age_ms = llabs(now_ms - known->last_ms);
 	const bool is_repeat =
 		known->is_seen && id == known->last_id && age_ms < FLAPPING_WINDOW_MS;
-	if (is_repeat && age_ms < known->pause_ms)
+	const bool was_heard = keyed_find(&known->heard, key) != NULL;
+	if (is_repeat && age_ms < (was_heard ? known->pause_ms : PAUSE_MIN_MS))
 		return false;
+	if (!is_repeat) {
+		keyed_done(&known->heard);
+		known->heard = (struct keyed){ 0 };
+	}
 	known->pause_ms = is_repeat ? MIN(2 * known->pause_ms, PAUSE_MAX_MS) : PAUSE_MIN_MS;
 	known->last_id = id;
 	known->last_ms = now_ms;
 	return true;
+}
+
+/* Returns whether an incident rings now. Adds what has rung, now or earlier, to `rung`. */
+static bool alarm_check(struct alarm_cluster *known, const char *id, struct names outage,
+			struct map *rung, int64_t now_ms)
+{
+	bool rings = false;
+	for (size_t i = 0; i <= outage.count && !rings; i++) {
+		const char *key = i < outage.count ? outage.items[i] : id;
+		rings = map_get(&known->rung, key) == MAP_NONE &&
+			alarm_ring(known, id, key, now_ms);
+	}
+	for (size_t i = 0; i <= outage.count; i++) {
+		const char *key = i < outage.count ? outage.items[i] : id;
+		if (rings || map_get(&known->rung, key) != MAP_NONE)
+			map_add(rung, key, 0);
+		if (rings && keyed_find(&known->heard, key) == NULL)
+			keyed_add(&known->heard, xstrdup(key), sizeof(char *));
+	}
+	return rings;
 }
 
 /* Returns whether a critical incident or a service's outage rings now. */
@@ -84,18 +114,8 @@ static bool alarm_update(struct alarm_cluster *known, struct live_incidents *all
 		const struct live_incident *it = &all->items[i];
 		if (it->severity != SEVERITY_CRITICAL || it->is_acked)
 			continue;
-		const struct names outage = live_incident_outage(all, it, arena);
-		bool rings = false;
-		for (size_t k = 0; k <= outage.count; k++) {
-			const char *key = k < outage.count ? outage.items[k] : it->id;
-			if (map_get(&known->rung, key) == MAP_NONE) {
-				rings = rings || alarm_ring(known, it->id, now_ms);
-				if (!rings)
-					continue;
-			}
-			map_add(&rung, key, 0);
-		}
-		is_new |= rings;
+		is_new |= alarm_check(known, it->id, live_incident_outage(all, it, arena), &rung,
+				      now_ms);
 	}
 	arena_free(arena);
 	live_incidents_ref(all);
