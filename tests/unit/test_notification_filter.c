@@ -471,6 +471,29 @@ static void an_acknowledgment_silences_all_but_the_end(void **state)
 	assert_sent("begin warning node-offline:ctl2, end warning node-offline:ctl2");
 }
 
+static void a_muted_warning_hides_no_outage(void **state)
+{
+	history_acknowledge(acks, "server-down", NULL, now_ms + 600000, "anna", now_ms);
+	SEE(30, NEUTRON);
+	assert_sent("");
+	services_hit = 1;
+	SEE(6, NEUTRON);
+	assert_sent("begin critical server-down:neutron/ctl2");
+}
+
+static void a_muted_rule_hides_no_unexplained_outage(void **state)
+{
+	struct problem notice = NEUTRON;
+	notice.severity = SEVERITY_INFO;
+	services_hit = 1;
+	SEE(1, notice);
+	history_acknowledge(acks, live_incident_first(problems)->cause.code, NULL, now_ms + 600000,
+			    "anna", now_ms);
+	SEE(6, notice);
+	assert_int_equal(last.kind, MESSAGE_BEGIN);
+	assert_int_equal(last.severity, SEVERITY_CRITICAL);
+}
+
 static void requests_that_no_longer_fail_are_no_news(void **state)
 {
 	struct problem p = errors("nova_osapi");
@@ -713,6 +736,9 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_problem_that_becomes_informational_has_ended,
 						start, stop),
 		cmocka_unit_test_setup_teardown(an_acknowledgment_silences_all_but_the_end, start,
+						stop),
+		cmocka_unit_test_setup_teardown(a_muted_warning_hides_no_outage, start, stop),
+		cmocka_unit_test_setup_teardown(a_muted_rule_hides_no_unexplained_outage, start,
 						stop),
 		cmocka_unit_test_setup_teardown(requests_that_no_longer_fail_are_no_news, start,
 						stop),

@@ -58,6 +58,12 @@ static bool acknowledgment_is_ahead(const struct incident_update *update,
 	return before != NULL && !it->is_from_start;
 }
 
+static void acknowledgment_clear(struct problem *p)
+{
+	p->acked_until_ms = 0;
+	p->acked_by = NULL;
+}
+
 /* `it->acks` must have room for one more. */
 static void acknowledgment_limit(const struct incident_update *update, struct live_incident *it,
 				 const struct incident_root *root)
@@ -90,13 +96,12 @@ static void acknowledgment_limit(const struct incident_update *update, struct li
 	else if (severity > known->severity || fails_more ||
 		 live_incident_count_hit(it) > known->services)
 		known->is_outgrown = true;
-	if (known->is_outgrown) {
-		p->acked_until_ms = 0;
-		p->acked_by = NULL;
-	}
+	if (known->is_outgrown)
+		acknowledgment_clear(p);
 }
 
-/* Records how bad each acknowledged problem is at first, and clears those that get worse. */
+/* Records how bad each acknowledged problem is at first, and clears those that get worse. A muted
+ * rule does not mute services that are worse off than its problem says. */
 static void acknowledgment_limit_all(const struct incident_update *update,
 				     struct incident_draft *draft)
 {
@@ -111,12 +116,16 @@ static void acknowledgment_limit_all(const struct incident_update *update,
 	it->acks = acks;
 	it->ack_count = count;
 	for (const struct incident_root *root = draft->first; root != NULL; root = root->next) {
-		const struct problem *p = root->problem;
-		if (p->acked_until_ms != 0 &&
-		    !acknowledgment_mutes_rule(
-			    history_ack(update->history, p->code, p->subject, update->now_ms),
-			    p->subject))
+		struct problem *p = &update->items[root->index];
+		if (p->acked_until_ms == 0)
+			continue;
+		const struct history_ack *ack =
+			history_ack(update->history, p->code, p->subject, update->now_ms);
+		if (!acknowledgment_mutes_rule(ack, p->subject))
 			acknowledgment_limit(update, it, root);
+		else if (root->index == it->lead &&
+			 live_incident_floor(update->after, it).current > p->severity)
+			acknowledgment_clear(p);
 	}
 }
 
@@ -200,6 +209,24 @@ static void acknowledgment_spread(const struct incident_update *update,
 	}
 }
 
+/* Whether an incident without a problem is acknowledged. A level can outlast the acknowledgment of
+ * its problem, and one that no rule has explained is not muted with any rule. */
+static bool acknowledgment_remains(const struct incident_update *update,
+				   const struct incident_draft *draft)
+{
+	const struct live_incident *it = &draft->it;
+	if (it->is_acked && !draft->does_harm)
+		return true;
+	if (it->phase == LIVE_OVER || update->history == NULL)
+		return false;
+	const struct history_ack *ack =
+		acknowledgment_get(update, it, it->cause.id, it->cause.subject);
+	if (acknowledgment_mutes_rule(ack, it->cause.subject))
+		return it->is_acked &&
+		       live_incident_floor(update->after, it).current <= it->cause.severity;
+	return ack != NULL;
+}
+
 void acknowledgment_follow(const struct incident_update *update, struct incident_draft *draft)
 {
 	struct live_incident *it = &draft->it;
@@ -208,13 +235,8 @@ void acknowledgment_follow(const struct incident_update *update, struct incident
 		acknowledgment_limit_all(update, draft);
 	for (size_t i = 0; update->history != NULL && i < it->stage_count; i++)
 		acknowledgment_spread(update, draft, &it->stages[i]);
-	/* An acknowledgment also covers the time after the last problem. */
 	if (draft->first == NULL) {
-		/* A level can outlast its problem for longer than the acknowledgment. */
-		it->is_acked = it->is_acked && !draft->does_harm;
-		if (it->phase != LIVE_OVER && update->history != NULL)
-			it->is_acked |= acknowledgment_get(update, it, it->cause.id,
-							   it->cause.subject) != NULL;
+		it->is_acked = acknowledgment_remains(update, draft);
 		return;
 	}
 	it->is_acked = true;
