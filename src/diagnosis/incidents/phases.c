@@ -6,6 +6,7 @@
 
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/incidents/claim.h"
@@ -372,6 +373,20 @@ static void phases_note_time(const struct incident_update *update, int64_t *sinc
 		*since_ms = update->now_ms;
 }
 
+/* An incident lists its last services until its improvement has lasted. One that still has a level
+ * now belongs to another incident, and must not be counted or reported twice. */
+static struct names phases_drop_reassigned(const struct incident_update *update,
+					   struct names services)
+{
+	const char **items = arena_array(update->scratch, services.count, sizeof(*items));
+	struct names kept = { items, 0 };
+	for (size_t i = 0; i < services.count; i++) {
+		if (live_incidents_level(update->after, services.items[i]) == NULL)
+			items[kept.count++] = services.items[i];
+	}
+	return kept;
+}
+
 /* Lowers nothing that a service's level still holds. */
 static void phases_apply_floor(const struct incident_update *update, struct incident_draft *draft)
 {
@@ -380,6 +395,9 @@ static void phases_apply_floor(const struct incident_update *update, struct inci
 	if (has_services || draft->does_harm || it->phase != LIVE_FAILING) {
 		it->down = (struct names){ draft->down.items, draft->down.count };
 		it->failing = (struct names){ draft->failing.items, draft->failing.count };
+	} else {
+		it->down = phases_drop_reassigned(update, it->down);
+		it->failing = phases_drop_reassigned(update, it->failing);
 	}
 	if (!has_services)
 		return;
