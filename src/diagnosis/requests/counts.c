@@ -290,6 +290,20 @@ void requests_add(struct served_readings *readings, const struct served_counts *
 	readings->is_stalled = readings->is_waiting = false;
 }
 
+/* Whether a silence is more than a few clients that poll or upload something: requests keep coming.
+ * While no HTTP server responds, those of any server count, and so do timeouts. */
+static bool counts_is_in_demand(const struct served_readings *backend, const struct hap_row *server,
+				int64_t span_ms)
+{
+	const uint32_t *quiet_ms = backend->quiet_ms;
+	if (server->numbers[HAP_LASTSESS] <= span_ms / 4000)
+		return true;
+	if (server->numbers[HAP_HRSP_5XX] < 0 || quiet_ms[SERVED_ANSWERED] < SERVED_PAUSE_MS)
+		return false;
+	const int64_t polled_ms = backend->last.ms - backend->previous.ms;
+	return MIN(quiet_ms[SERVED_BEGUN], quiet_ms[SERVED_UNANSWERED]) + polled_ms <= span_ms / 4;
+}
+
 /* Fewer open requests may just be slow ones. */
 #define STALLED_LEAST 4
 
@@ -326,10 +340,8 @@ void requests_add_server(struct served_readings *backend, struct served_silence 
 			       span_ms < 2 * SERVED_PAUSE_MS && numbers[HAP_LASTSESS] <= 1;
 	/* Those that came in the last second may still be answered. */
 	waiting -= counts_bounded(numbers[HAP_RATE]);
-	/* If no other clients come, a few may poll or upload something. */
-	bool used = numbers[HAP_LASTSESS] <= span_ms / 4000;
-	if (span_ms < SERVED_PAUSE_MS || waiting <= 0 || !used ||
-	    (answered > 0 && span_ms < WINDOW_MS))
+	if (span_ms < SERVED_PAUSE_MS || waiting <= 0 ||
+	    !counts_is_in_demand(backend, server, span_ms) || (answered > 0 && span_ms < WINDOW_MS))
 		return;
 	silent->lost += waiting;
 	if (span_ms > silent->span_ms) {

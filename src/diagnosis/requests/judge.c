@@ -441,9 +441,10 @@ static bool judge_has_expired(const struct judge *j)
 static void judge_time_high_share(struct judge *j, struct judge_sum increase,
 				  const struct judge_policy *p)
 {
-	const double share = MIN(judge_ratio(judge_segment(j)), judge_ratio(increase));
+	const struct judge_sum segment = judge_segment(j);
+	const double share = MIN(judge_ratio(segment), judge_ratio(increase));
 	if (judge_is_alarmed(j) && share >= judge_find_limits(j, p).critical)
-		j->high_ms = (int16_t)MIN(j->high_ms + increase.ms, CRITICAL_MS);
+		j->high_ms = (int16_t)MIN(MAX(j->high_ms, segment.ms) + increase.ms, CRITICAL_MS);
 	else
 		j->high_ms = 0;
 }

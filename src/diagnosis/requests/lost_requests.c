@@ -364,6 +364,12 @@ static bool lost_requests_should_end(const struct served_side *side, int64_t spa
 	return rate >= LOST_LEAST * 1000000 * MAX(used, 1) / span_ms;
 }
 
+static int64_t lost_requests_since_success(const struct served_readings *readings,
+					   enum requests_count count)
+{
+	return MAX(readings->last.of[count] - MAX(readings->success.of[count], 0), 0);
+}
+
 struct served_loss requests_count_hanging(const struct served_side *side)
 {
 	const int64_t *numbers = side->proxy->row->numbers;
@@ -374,7 +380,10 @@ struct served_loss requests_count_hanging(const struct served_side *side)
 		return silent;
 	/* A server counts each attempt to connect, and its backend only the request. */
 	silent.lost = MIN(silent.lost, MAX(silent.all, 0));
-	silent.is_total = silent.lost >= JUDGE_TOTAL_LEAST &&
+	/* With little traffic, requests time out before enough of them wait at once. */
+	const int64_t timeouts =
+		tcp ? 0 : lost_requests_since_success(side->readings, SERVED_UNANSWERED);
+	silent.is_total = silent.lost + timeouts >= JUDGE_TOTAL_LEAST &&
 			  last->ms - side->readings->success.ms >= SERVED_PAUSE_MS;
 	/* The requests of the last second are not counted as lost yet. */
 	if (silent.is_total)
@@ -415,12 +424,6 @@ int64_t requests_count_lost(const struct served_way *way, const struct served_si
 	if (way->lost[0] == SERVED_QUEUES_FULL)
 		lost = MIN(lost, requests_increase(before, now, SERVED_SERVERS_UNCONNECTED));
 	return MAX(lost, 0);
-}
-
-static int64_t lost_requests_since_success(const struct served_readings *readings,
-					   enum requests_count count)
-{
-	return MAX(readings->last.of[count] - MAX(readings->success.of[count], 0), 0);
 }
 
 /* Responses are delayed if so many in a row are. */
