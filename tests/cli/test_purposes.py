@@ -187,6 +187,19 @@ class Live(cli_case.Case):
             self.request(path, 20)
             self.assertRegex(run("check", f"--config={config}", env=self.env).stdout, f"^CLUSTER {status}")
 
+    def test_a_declared_error_page_that_a_map_reaches_can_be_an_outage(self):
+        self.write("paths.map", "/orders orders\n/old closed\n")
+        self.write("passing", f"{self.ports[0]}/primary\n{self.ports[0]}/orders\n")
+        self.restart_haproxy(CONFIGURATION + "backend closed\n")
+        config = self.write("holter.conf", f'cluster "site" {{\npacemaker = "off"\ncorosync = "off"\nhaproxy = {{"lb=unix:{self.directory}/socket"}}\n'
+                                           'backend = {"closed=error-page"}\n}\n')
+        run("check", f"--config={config}", env=self.env)
+        for backend, status in ("orders", "OK"), ("closed", "CRITICAL.*closed"):
+            self.tell(f"set map {self.directory}/paths.map /orders {backend}")
+            self.request("/orders", 150)
+            self.request("/old", 20)
+            self.assertRegex(run("check", f"--config={config}", env=self.env).stdout, f"^CLUSTER {status}")
+
     def test_a_report_counts_an_error_page_among_all_requests(self):
         def report():
             return run("report", f"{self.directory}/recordings/local", env=self.env).stdout

@@ -24,6 +24,7 @@ struct traffic {
 	bool refuses; /* failures are refused connections, not 5xx */
 	bool hangs; /* the first server */
 	int timeouts; /* of its open requests */
+	bool is_late; /* that HAProxy has not responded to this poll yet */
 };
 
 struct counters {
@@ -42,6 +43,7 @@ static struct {
 	int64_t polls;
 	int64_t reloads;
 	int64_t failed;
+	int64_t read_ms[2];
 	struct built built;
 } watch;
 
@@ -108,8 +110,11 @@ static enum severity poll_once(const struct traffic *traffic)
 	}
 	watch.built = built_new(b);
 	const int64_t now_ms = BUILDER_NOW_MS + watch.polls * POLL_MS;
-	for (size_t n = 0; n < 2; n++)
-		watch.built.snapshot->sources[n].status.confirmed_ms = now_ms;
+	for (size_t n = 0; n < 2; n++) {
+		if (!traffic->is_late || n != traffic->haproxy)
+			watch.read_ms[n] = now_ms;
+		watch.built.snapshot->sources[n].status.confirmed_ms = watch.read_ms[n];
+	}
 	history_observe(watch.history, watch.built.cluster, now_ms);
 	watch.built.problems = problems_judge(watch.built.cluster, watch.history, now_ms, NULL);
 	history_note(watch.history, watch.built.problems, now_ms);
@@ -210,6 +215,17 @@ static void requests_that_hang_at_a_reload_count_as_failed(void **state)
 	PLAY(2, ALL(0));
 	assert_int_equal(sum.failed, 40);
 	assert_int_equal(sum.all, 120);
+	end();
+}
+
+static void an_idle_haproxy_does_not_hide_waiting_requests(void **state)
+{
+	begin(1, 1);
+	PLAY(1, .hangs = true);
+	watch.rate = 0;
+	PLAY(1, ALL(0));
+	PLAY(1, .is_late = true);
+	assert_true(courses_find_signs(watch.history, "api").is_waiting);
 	end();
 }
 
@@ -359,6 +375,7 @@ int main(void)
 		cmocka_unit_test(an_outage_ends_with_the_first_good_poll),
 		cmocka_unit_test(a_periodic_check_reports_what_has_ended),
 		cmocka_unit_test(requests_that_hang_at_a_reload_count_as_failed),
+		cmocka_unit_test(an_idle_haproxy_does_not_hide_waiting_requests),
 		cmocka_unit_test(a_burst_between_two_polls_is_seen),
 		cmocka_unit_test(stray_errors_do_not_keep_an_outage_alive),
 		cmocka_unit_test(a_steady_partial_failure_does_not_flap),

@@ -104,7 +104,7 @@ void courses_judge(struct history *history, const struct cluster *cluster, size_
 void courses_judge_strays(struct history *history, const struct cluster *cluster);
 void courses_sweep(struct history *history);
 
-/* The worst series of an error page's strays; NULL if no frontend can default to it. */
+/* The worst series of an error page's strays; NULL if no frontend can lead to it. */
 const struct request_series *courses_find_strays(const struct history *history,
 						 const char *backend);
 

@@ -302,7 +302,7 @@ static void courses_add_increase(struct history_row *const *rows, const struct s
 		course->witness = hash_text(1, own->instance);
 	/* After lost access, an increase covers many intervals. */
 	const int64_t next_ms = reading->interval_ms > 0 ? reading->interval_ms : more->ms;
-	if (more->all > 0 || more->is_hanging)
+	if (more->all > 0 || more->is_hanging || more->is_waiting)
 		own->course.due_ms = own->read_ms + 2 * MIN(next_ms, more->ms);
 	request_series_merge(&course->round, more);
 }
@@ -325,6 +325,14 @@ static void courses_drop_backlog(struct history_row *own)
 	const int64_t hung = own->course.backlog.hung;
 	own->course.backlog = (struct request_backlog){ 0 };
 	courses_tally(own, hung, own->served->last.of[SERVED_ERRORS] >= 0 ? hung : 0);
+}
+
+/* The outcome of waiting requests is lost with their process, which is no sign of a recovery. */
+static void courses_note_reload(struct course_signs *signs, int64_t read_ms)
+{
+	signs->reloaded_ms = read_ms;
+	if (signs->is_waiting)
+		signs->failed_ms = read_ms;
 }
 
 /* A frontend is judged without the errors of its backends, but its requests did end in them. */
@@ -373,7 +381,7 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 	if (!reading->is_comparable)
 		courses_drop_backlog(own);
 	if (reading->is_reloaded)
-		course->signs.reloaded_ms = own->read_ms;
+		courses_note_reload(&course->signs, own->read_ms);
 	own->course.next_round = course->rounds + 1;
 	own->course.due_ms = 0;
 	course->round_ms = MAX(course->round_ms, r->last.ms);
@@ -513,16 +521,19 @@ static void courses_add_strays(struct history *history, const struct course *fro
 	courses_end_round(history, strays);
 }
 
-/* Without haproxy.cfg, any frontend of the same mode may default to an error page. */
-static bool courses_may_default_to(const struct cluster *cluster, const struct cluster_proxy *proxy,
-				   const struct cluster_service *page)
+/* Without haproxy.cfg, any frontend of the same mode may default to an error page. A rule or map of
+ * any frontend may lead to a declared one, but only HTTP errors show which frontend that is. */
+static bool courses_may_lead_to(const struct cluster *cluster, const struct cluster_proxy *proxy,
+				const struct cluster_service *page)
 {
 	const struct hap_row *row = proxy->row;
 	if (row->type != HAP_FRONTEND)
 		return false;
 	const struct network_proxy *conf = network_find_proxy(cluster, page->instance, row->proxy);
-	if (conf != NULL)
-		return same_text(conf->backend, page->backend);
+	if (conf != NULL && same_text(conf->backend, page->backend))
+		return true;
+	if (conf != NULL && (page->purpose_basis != BASIS_DECLARED || !page->is_http))
+		return false;
 	return same_text(proxy->instance, page->instance) &&
 	       (row->numbers[HAP_HRSP_5XX] >= 0) == page->is_http;
 }
@@ -536,7 +547,7 @@ void courses_judge_strays(struct history *history, const struct cluster *cluster
 		const struct course *page = courses_get(history, HAP_BACKEND, s->backend);
 		for (size_t k = 0; k < cluster->proxy_count; k++) {
 			const struct cluster_proxy *proxy = &cluster->proxies[k];
-			if (courses_may_default_to(cluster, proxy, s))
+			if (courses_may_lead_to(cluster, proxy, s))
 				courses_add_strays(
 					history,
 					courses_get(history, HAP_FRONTEND, proxy->row->proxy),

@@ -209,8 +209,13 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx, const struct s
 		return true;
 	p->said.some = strays.failed;
 	p->said.all = strays.all;
-	p->said.state = rules_words(ctx, "requests matched no rule in the last ",
-				    lost_requests_span_words(ctx, strays.ms));
+	const char *span = lost_requests_span_words(ctx, strays.ms);
+	if (s->purpose_basis == BASIS_DECLARED) {
+		p->said.state = rules_words(ctx, "requests were routed to it in the last ", span);
+		p->said.why = "holter.conf declares it an error page";
+		return true;
+	}
+	p->said.state = rules_words(ctx, "requests matched no rule in the last ", span);
 	p->said.why = "this default backend has no servers, so they get its error page";
 	return true;
 }
