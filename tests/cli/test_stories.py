@@ -9,6 +9,11 @@ import subprocess
 from cli_case import BUILD, DEADLINE, Case, main
 
 RARE = {
+    "requests time out before many of them hang at once": 920030,
+    "failing services pass from one incident to another": 921070,
+    "a high share rises in its second poll": 921452,
+    "a quiet service hangs again beside an idle HAProxy": 923961,
+    "a reload discards the requests that wait for a lost node": 924053,
     "an instance of a clone keeps starting while its peers serve": 922739,
     "a high share rises with each poll": 920480,
     "a quiet service hangs again as its level is about to fall": 910717,
@@ -56,6 +61,20 @@ class Stories(Case):
         words = "--show", "--healthy", "--services=1", "--interval=2", "--seconds=300", "--event=20-40:deploy:1/1", "--event=40-41:reload", "1"
         self.assertIn("begin warning drain-lost", play(*words))
         self.assertNotIn("NOTIFY", play("--event=45-65:deploy:1/2", *words))
+
+    def test_a_node_that_has_recovered_is_not_blamed_for_the_next_outage(self):
+        outage = play("--show", "859").partition("haproxy cannot start")[2]
+        self.assertIn("begin critical resource-failed:haproxy", outage)
+        self.assertNotRegex(outage, "rejoined|was lost")
+
+    def test_an_outage_is_no_aftermath_of_lost_access(self):
+        words = "--rate=10", "--services=1", "--interval=2", "--event=0-30:no-access", "--event=20-240:dead:1/123", "859"
+        self.assertRegex(play("--show", *words), r"(?s)cannot be reached.* 4\ds NOTIFY +begin critical backend-down:web")
+        self.assertNotIn("the cause is gone", play("--problems", *words).partition("passing again")[0])
+
+    def test_a_summary_names_the_fault_and_not_its_repair(self):
+        timeline = play("--show", "--rate=10", "--services=1", "--interval=2", "--event=20-260:resource:1/123:1", "859")
+        self.assertRegex(timeline, "end critical .*: web had failed on node1, node2 and node3; web was down for 4m")
 
     def test_a_seed_replays_its_timeline(self):
         words = "--show", "--rate=10", "--event=20-60:dead:1/123", "1"

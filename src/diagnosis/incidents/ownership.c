@@ -103,6 +103,11 @@ static bool ownership_claims(const struct incident_update *update,
 		return false;
 	if (claim_is_same_place(&it->place, &root->place))
 		return incident_is_within(update, it->ended_ms, INCIDENT_REOPEN_MS);
+	/* Only symptoms and restarts come late. A daemon or source that fails now has a new reason. */
+	const bool is_symptom =
+		root->place.depth >= DEPTH_MARGIN && root->place.depth <= DEPTH_SERVERS;
+	if (!is_symptom && !root->place.is_passing)
+		return false;
 	return incident_is_within(update, it->ended_ms, INCIDENT_SPREAD_MS) &&
 	       claim_explains(update->problems->path, it, &root->place, root->place.is_passing);
 }

@@ -8,6 +8,7 @@
 
 #include "base/clock.h"
 #include "base/same.h"
+#include "diagnosis/changes/history.h"
 #include "diagnosis/rules/causality.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
@@ -22,6 +23,9 @@
 
 /* What stops this long after a failure, or is still down this long after its node has rejoined, has another cause. */
 #define RECOVERY_MS INT64_C(60000)
+
+/* What a node's loss has left behind shows within this time after it has rejoined. */
+#define SETTLE_MS INT64_C(10000)
 
 /* The resource of a problem that only says that it is down everywhere, without a failure; else CLUSTER_NONE. */
 static size_t transitions_find_waiting(const struct rule_context *ctx, const struct problem *p)
@@ -230,6 +234,16 @@ static bool transitions_was_missed(const struct rule_context *ctx, const char *n
 					rules_was_reported(ctx, PROBLEM_NODE_RECOVERING, node));
 }
 
+/* Whether holter saw a node rejoin, and has since seen it without any aftermath. */
+static bool transitions_has_recovered(const struct rule_context *ctx, const char *node)
+{
+	if (ctx->history == NULL || transitions_was_missed(ctx, node))
+		return false;
+	const int64_t came_ms = nodes_came_ms(&ctx->history->nodes, node);
+	const int64_t fenced_ms = pcmk_fenced_ms(ctx->pacemaker, node, INT64_MAX);
+	return came_ms > fenced_ms && ctx->history->judged_ms - came_ms >= SETTLE_MS;
+}
+
 static void transitions_check_node(struct rule_context *ctx, const struct cluster_node *node)
 {
 	const struct running_transition *t = ctx->work.transition;
@@ -243,6 +257,10 @@ static void transitions_check_node(struct rule_context *ctx, const struct cluste
 		.is_recent = came_ms >= 0 && ctx->status_ms - came_ms <= RECOVERY_MS,
 	};
 	if (!is_trigger && !back.is_recent)
+		return;
+	const bool is_awaited = rules_is_joining(ctx, node) ||
+				(is_trigger && same_text(t->awaited.node, node->name));
+	if (!is_awaited && transitions_has_recovered(ctx, node->name))
 		return;
 	/* A node that is merely joining is no problem, unless holter knows that it was gone. */
 	if (back.fenced_ms < 0 && !transitions_was_missed(ctx, node->name) &&
