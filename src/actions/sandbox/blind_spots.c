@@ -275,7 +275,10 @@ void blind_spots_check_clones(struct blind_spots *spots)
 	VEC_FOREACH (const struct track *, stop, &spots->stops) {
 		const size_t unit = pcmk_unit(c->pacemaker, (*stop)->leaf);
 		const char *id = c->resources[unit].pcmk->id;
-		if (unit != (*stop)->leaf && blind_spots_may_listen(c, unit))
+		/* The forecast already has the loss of a single or promoted instance. */
+		if (unit == (*stop)->leaf || c->resources[unit].pcmk->promotable == TRI_TRUE)
+			continue;
+		if (blind_spots_may_listen(c, unit))
 			blind_spots_add(spots, id,
 					"holter cannot see whether a load balancer on %s sends "
 					"clients to %s",
