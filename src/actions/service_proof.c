@@ -609,6 +609,21 @@ static bool service_proof_awaits_checks(const struct cluster *c, const struct pr
 	return false;
 }
 
+/* One of a service's HAProxys if all of them have this fault, else PATH_NONE. */
+static uint32_t service_proof_find_haproxy(const struct path *path, uint32_t service,
+					   enum hop_fault fault)
+{
+	uint32_t haproxy = PATH_NONE;
+	PATH_FOREACH_LINK (link, path, service) {
+		if (path_hop(path, link->to)->kind != HOP_ROUTE)
+			continue;
+		haproxy = path_needed(path, link->to, HOP_HAPROXY);
+		if (!path_has_fault(path, haproxy, fault))
+			return PATH_NONE;
+	}
+	return haproxy;
+}
+
 /* Whether all clients of a service come through HAProxys that holter cannot read. */
 static bool service_proof_is_unseen(const struct path *path, uint32_t service)
 {
@@ -617,21 +632,14 @@ static bool service_proof_is_unseen(const struct path *path, uint32_t service)
 	const struct hop *hop = path_hop(path, service);
 	if (hop->state == HOP_DOWN)
 		return hop->mark == MARK_UNKNOWN;
-	bool has_route = false;
-	PATH_FOREACH_LINK (link, path, service) {
-		if (path_hop(path, link->to)->kind != HOP_ROUTE)
-			continue;
-		if (!path_has_fault(path, path_needed(path, link->to, HOP_HAPROXY),
-				    FAULT_UNREADABLE))
-			return false;
-		has_route = true;
-	}
-	return has_route;
+	return service_proof_find_haproxy(path, service, FAULT_UNREADABLE) != PATH_NONE;
 }
 
 /* Whether an HAProxy may have just started, and is about to be read. */
-static bool service_proof_awaits_haproxy(const struct cluster *c)
+static bool service_proof_awaits_haproxy(const struct service_proof *proof, const struct cluster *c)
 {
+	if (clock_mono_ms() - proof->begun_ms >= SETTLE_MS)
+		return false;
 	for (size_t i = 0; i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
 		if (source->instance != NULL && sight_of(source) != SIGHT_SEEN &&
@@ -645,7 +653,7 @@ static bool service_proof_awaits_haproxy(const struct cluster *c)
 static enum proof_verdict service_proof_give_up(struct service_proof *proof,
 						const struct cluster *c, const char *service)
 {
-	if (service_proof_awaits_haproxy(c) && clock_mono_ms() - proof->begun_ms < SETTLE_MS)
+	if (service_proof_awaits_haproxy(proof, c))
 		return PROOF_PENDING;
 	proof->unseen = arena_printf(proof->arena, "holter cannot read the HAProxy that serves %s",
 				     service);
@@ -668,6 +676,22 @@ static enum proof_verdict service_proof_judge_evacuated(const struct service_pro
 			return service_proof_wait(proof);
 		}
 	}
+	return PROOF_WORKS;
+}
+
+/* An HAProxy without the VIP checks the same servers, but gets no requests to sample. */
+static enum proof_verdict service_proof_judge_recovery(struct service_proof *proof,
+						       const struct path *path,
+						       struct proven_service *s, const char **why)
+{
+	const uint32_t other =
+		service_proof_find_haproxy(path, path_service(path, s->name), FAULT_NOT_MONITORED);
+	if (other == PATH_NONE)
+		return service_proof_sample(proof, path, s, why);
+	if (service_proof_awaits_haproxy(proof, path->cluster))
+		return PROOF_PENDING;
+	proof->unseen = arena_printf(proof->arena, "HAProxy on %s serves %s, and is not monitored",
+				     path_hop(path, other)->name, s->name);
 	return PROOF_WORKS;
 }
 
@@ -706,7 +730,7 @@ static enum proof_verdict service_proof_judge(struct service_proof *proof, const
 		return PROOF_PENDING;
 	}
 	if (s->recovers && !s->is_target)
-		return service_proof_sample(proof, path, s, why);
+		return service_proof_judge_recovery(proof, path, s, why);
 	const uint32_t need =
 		s->is_target ? service_proof_find_need(path, service, false) : PATH_NONE;
 	if (need == PATH_NONE || !path_is_database(path, need) || service_proof_is_held(path, need))

@@ -78,6 +78,20 @@ class ServiceProof(Do):
         self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
         self.assertIn("done, not verified: pacemaker is unavailable", done.stderr)
 
+    def test_a_vip_that_moves_to_an_unmonitored_haproxy_is_not_verified(self):
+        self.use_named_host()
+        self.put("network", self.get("network").replace("lb1", "n1").replace("end", "address\t192.0.2.5\nend"))
+        clone = "".join(HAPROXY.replace("$on", node) for node in ("n1", "n2"))
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("</resources>", f'<clone id="lb">{clone}</clone></resources>'), 0o755)
+        cibadmin = self.get("bin/cibadmin").replace('type="IPaddr2"/>', ADDRESS.replace("Stopped", "Started"))
+        self.put("bin/cibadmin", cibadmin.replace("</resources><constraints/>", WITH_HAPROXY), 0o755)
+        self.balancer.stats = "# pxname,svname,status,weight,type,addr,\napp,FRONTEND,OPEN,,0,,\napp,sock-1,OPEN,,3,192.0.2.5:80,\n" \
+                              "app,far,UP,1,2,192.0.2.9:80,\napp,BACKEND,UP,1,1,,\n"
+        done = run("do", "standby", "n1", "--yes=n1", "--pacemaker=local", "--corosync=off", f"--haproxy=n1=ssh:n1:{self.lab}/haproxy.sock",
+                   env=self.environment)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.assertIn("done, not verified: HAProxy on n2 serves app", done.stdout)
+
     def test_a_command_that_only_reads_logs_no_step(self):
         """`incident` takes a step in the audit log for a change."""
         self.put("state/holter/audit.log")

@@ -416,8 +416,10 @@ def an_evacuation_that_is_killed_is_ended_by_doing_it_again(lab):
         lab.wait("stable")
 
 
+# A holter on node1 sees the requests only while node1 has the VIP, which depends on earlier tests.
+DONE = r"done( and verified|, not verified: HAProxy on node[23] serves)"
 # How an evacuation ends that tells node1's HAProxy alone: another one that has the address goes on as before.
-TOLD = r"done( and verified|, but not everywhere: 10\.77\.0\.100 is on node[23])"
+TOLD = rf"{DONE}|done, but not everywhere: 10\.77\.0\.100 is on node[23]"
 
 
 def see_preview(console):
@@ -576,7 +578,7 @@ def what_somebody_else_changed_meanwhile_is_told_before_one_acts(lab):
         preview(console)
         assert changed not in console.screen(), console.screen()
         console.keys("node3", "Tab", "Tab", "Enter")
-        console.see("done and verified", 90)
+        console.see(DONE, 90)
         console.keys("Enter")
         console.lose(r"\[ Close \]")
         console.keys("u")

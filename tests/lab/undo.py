@@ -7,7 +7,7 @@ import os
 import subprocess
 import sys
 
-from acts import Actor, configuration, drained, empty_sets_gone, held, killed, placement, see_preview, slow_resource
+from acts import DONE, Actor, configuration, drained, empty_sets_gone, held, killed, placement, see_preview, slow_resource
 from cases import LONG_TIMEOUT, Tests
 from cluster import HERE
 from console import until
@@ -56,7 +56,7 @@ def an_evacuation_is_taken_back_in_every_haproxy(lab):
             console.keys("+")
             console.see("wait for HAProxy lb3 to respond")
             console.keys("node3", "Enter")
-            console.see("done and verified", 120)
+            console.see(DONE, 120)
         lab.wait("stable")
         assert not drained(lab)
         assert any("node3" in nodes for nodes in placement(lab).values())
