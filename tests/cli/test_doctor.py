@@ -14,6 +14,11 @@ from do_case import CRM_MON, Do
 ID = """#!/bin/sh
 case $1 in -u) echo 1234 ;; -un) cat "$LAB/user" ;; *) echo users ;; esac
 """
+# Hides the daemons that other tests start and stop on this machine.
+GREP = """#!/bin/sh
+case $* in */proc/*/comm) exit 1 ;; esac
+exec /bin/grep "$@"
+"""
 DENIED_ON_N2 = """[ "$STAND_IN_HOST" != n2 ] || { echo 'crm_mon: Permission denied' >&2; exit 4; }\n"""
 
 
@@ -22,6 +27,7 @@ class Doctor(Do):
         super().setUp()
         self.use_ssh()
         self.put("bin/id", ID, 0o755)
+        self.put("bin/grep", GREP, 0o755)
         self.put("user", "ann")
         self.refuse_sudo("a password is required")
 
