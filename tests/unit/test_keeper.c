@@ -128,6 +128,20 @@ static void test_only_changed_documents_are_recorded(void **state)
 	past_free(past);
 }
 
+static void two_documents_of_one_millisecond_are_both_read(void **state)
+{
+	struct error err;
+	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
+	say(keeper, 1000, RECORDING_COROSYNC, "Quorate: No\n");
+	say(keeper, 1000, RECORDING_COROSYNC, "Quorate: Yes\n");
+	keeper_close(keeper, after(2000), "done");
+
+	struct past *past = past_open(*state, &err);
+	assert_non_null(past);
+	assert_document(past, 1, 1000, "Quorate: Yes\n");
+	past_free(past);
+}
+
 /* Each segment of a day can be read alone, and all segments together have each document once. */
 static void test_days(void **state)
 {
@@ -710,6 +724,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_only_changed_documents_are_recorded, set_up,
 						tear_down),
+		cmocka_unit_test_setup_teardown(two_documents_of_one_millisecond_are_both_read,
+						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_days, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_many_segments, set_up, tear_down),
 		cmocka_unit_test(test_a_failed_flush_is_reported_once),

@@ -78,7 +78,7 @@ struct recording {
 	uint64_t reads;
 	uint64_t failed_opens;
 	struct vec places; /* struct place */
-	struct vec last; /* int64_t: time of the last document of each source */
+	struct vec last; /* struct place: time of the last document of each source */
 	int64_t seen_ms; /* time of the last record; CLOCK_UNKNOWN: there is none */
 	size_t gap; /* index of the last gap among the silences, plus 1; 0: there is none */
 	bool gap_is_inferred; /* from missing records: it may have begun later */
@@ -155,13 +155,15 @@ static const char *recording_instance(const struct reader_source *source)
 }
 
 /* Whether a document was read before: a segment begins with copies of the last documents of the one before. */
-static bool recording_is_known(struct recording *recording, uint16_t source, int64_t at_ms)
+static bool recording_is_known(struct recording *recording, size_t segment,
+			       const struct record *record)
 {
-	while (recording->last.count <= source)
-		VEC_PUSH(&recording->last, int64_t, CLOCK_UNKNOWN);
-	int64_t *last = (int64_t *)recording->last.items + source;
-	bool known = *last == at_ms;
-	*last = at_ms;
+	while (recording->last.count <= record->source)
+		VEC_ADD(&recording->last, struct place, .at_ms = CLOCK_UNKNOWN);
+	struct place *last = (struct place *)recording->last.items + record->source;
+	/* Within a segment, a stream can bring two documents in one millisecond. */
+	const bool known = last->at_ms == record->wall_ms && last->segment != segment;
+	*last = (struct place){ .segment = (uint32_t)segment, .at_ms = record->wall_ms };
 	return known;
 }
 
@@ -408,8 +410,7 @@ static void recording_add_record(struct recording *recording, struct past_list *
 		return;
 	}
 	/* Several CIBs can have the time of one status: the last one counts. */
-	if (!is_named ||
-	    (voice != NULL && recording_is_known(recording, record->source, record->wall_ms)))
+	if (!is_named || (voice != NULL && recording_is_known(recording, segment, record)))
 		return;
 	if (voice != NULL) {
 		recording_advance(recording, list, record->wall_ms);
