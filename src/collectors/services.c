@@ -5,12 +5,14 @@
  * The source's subject has its arguments, one on each line. */
 
 #include "parsers/services.h"
+
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "model/traits/trait_documents.h"
+#include <stdlib.h>
 
 /* Seldom, since a unit that serves a port keeps it for weeks. */
 #define INTERVAL_MS ((int64_t)600000)
@@ -20,6 +22,10 @@
 static size_t services_request(const struct source *source, struct arena *arena,
 			       struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
 {
+	/* The helper withholds logs from a sudo role, which can name any. Here, holter names them. */
+	static const char *const no_role[] = { "SUDO_UID=", NULL };
+	if (source->kind == SOURCE_LOCAL && getenv("SUDO_UID") != NULL)
+		requests[0].env = no_role;
 	return ask_service_helper(source, REQUEST_COMMAND, arena, &requests[0], err);
 }
 

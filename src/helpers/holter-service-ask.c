@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/program.h"
+#include "base/same.h"
 #include "helpers/as_root.h"
 #include "helpers/network_answer.h"
 #include "helpers/proc/deadline.h"
@@ -25,6 +26,9 @@ int holter_service_ask_main(int argc, char **argv)
 	as_root_exit_if_noexec();
 	if (getenv("SUDO_UID") != NULL)
 		setenv("PATH", AS_ROOT_PATH, 1);
+	/* `sudo holter` empties it. sudo itself always sets a number. */
+	if (same_text(getenv("SUDO_UID"), ""))
+		unsetenv("SUDO_UID");
 	program_search_sbin();
 	if (argc > 1 && strcmp(argv[1], "network") == 0)
 		network_answer(argc, argv);
