@@ -8,6 +8,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/utsname.h>
 
 #include "base/arena.h"
@@ -54,6 +55,7 @@
 struct suspect {
 	const char *proxy;
 	const char *server; /* "web/node2"; NULL: all */
+	int64_t since_ms; /* wall clock, or -1 */
 };
 
 struct services_node {
@@ -279,19 +281,21 @@ void services_suspect(struct services_asked *asked, const struct cluster *cluste
 			arena_strdup(asked->suspects_arena, p->about.proxy),
 			arena_strdup(asked->suspects_arena,
 				     p->about.kind == THING_SERVER ? p->about.name : NULL),
+			p->since_ms,
 		};
 	}
 }
 
-static bool services_is_suspect(const struct services_asked *asked, const struct hap_row *row)
+static const struct suspect *services_find_suspect(const struct services_asked *asked,
+						   const struct hap_row *row)
 {
 	for (size_t i = 0; i < asked->suspect_count; i++) {
 		const struct suspect *suspect = &asked->suspects[i];
 		if (suspect->server == NULL ? same_text(suspect->proxy, row->proxy)
 					    : hap_is_called(row, suspect->server))
-			return true;
+			return suspect;
 	}
-	return false;
+	return NULL;
 }
 
 /* A question that is being written (model/units/service_wire.h). */
@@ -315,12 +319,17 @@ static void services_append_port(const struct services_asked *asked, const struc
 				 const struct inventory_item *known, const char *name,
 				 struct bytes *out)
 {
+	const struct suspect *suspect =
+		row->state == HAP_STATE_DOWN ? NULL : services_find_suspect(asked, row);
 	if (row->state == HAP_STATE_DOWN)
 		service_ask_word(out, "down", "yes");
 	if (row->state == HAP_STATE_DOWN && clock_span_ms(row->numbers[HAP_LASTCHG]) >= 0)
 		bytes_printf(out, " ago=%" PRId64, row->numbers[HAP_LASTCHG] + NOTICED_S);
-	else if (row->state != HAP_STATE_DOWN && services_is_suspect(asked, row))
+	if (suspect != NULL)
 		bytes_printf(out, " ago=%d", SUSPECTED_S);
+	if (suspect != NULL && suspect->since_ms > 0)
+		bytes_printf(out, " worked=%" PRId64,
+			     MAX(clock_wall_ms() - suspect->since_ms, 0) / 1000 + SUSPECTED_S);
 	service_ask_word(out, "proxy", name);
 	inventory_recall_listener(known, out);
 }
@@ -358,7 +367,7 @@ static void services_append_server(const struct services_asked *asked,
 	if (!services_begin_line(question, own))
 		return;
 	services_append_port(asked, row, services_recall(asked, node, own), name, out);
-	if (backend != NULL && backend->is_http && services_is_suspect(asked, row))
+	if (backend != NULL && backend->is_http && services_find_suspect(asked, row) != NULL)
 		service_ask_word(out, "http", "yes");
 	if (server->is_detached)
 		service_ask_word(out, "detached", "yes");
@@ -516,7 +525,7 @@ static void services_follow_suspects(const struct services_asked *asked,
 {
 	const struct cluster_node *found = cluster_node_find(cluster, node->name);
 	for (size_t i = 0; found != NULL && i < found->server_count; i++) {
-		if (services_is_suspect(asked, cluster->proxies[found->servers[i]].row))
+		if (services_find_suspect(asked, cluster->proxies[found->servers[i]].row) != NULL)
 			node->down = hash_mix(node->down, found->servers[i]) | 1;
 	}
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Queries the traits of the lineup's daemons, keeps baselines, and publishes the differences. */
+/* Queries the traits of the lineup's daemons, keeps baselines, and publishes the differences and
+ * the new log records. */
 
 #include "engine/list.h"
 
@@ -25,6 +26,7 @@
 #include "model/cluster.h"
 #include "model/network/network.h"
 #include "model/traits/contrast.h"
+#include "model/traits/testimony.h"
 #include "model/traits/trait_documents.h"
 #include "model/units/services.h"
 
@@ -40,9 +42,14 @@
 
 /* The arguments become one command line. */
 #define QUESTION_MAX 32768
+#define SINCE_WORD   "\nsince="
 
 /* The failing daemons of one problem that are compared. */
 #define COMPARED_MAX 8
+/* Likewise, the daemons that they talk to. */
+#define NEIGHBORS_MAX 6
+/* A daemon may still be failing at the first query. The later ones back off. */
+#define SECOND_LOOK_MS 5000
 
 struct trait_watch_host {
 	struct query query;
@@ -51,7 +58,7 @@ struct trait_watch_host {
 	char *subject; /* the current or last one */
 	size_t daemon_count; /* in `question` */
 	bool has_problem;
-	bool has_peer; /* of a daemon with a problem */
+	bool has_peer; /* or a neighbor of a daemon with a problem */
 	bool has_baseline; /* a recent one */
 };
 
@@ -73,6 +80,9 @@ struct trait_update {
 	struct lineup lineup;
 	struct inventory_draft inventory;
 	struct map asked; /* the hosts and keys in the questions */
+	/* Of the problem that is being examined: */
+	int64_t onset_ms;
+	struct vec testimonies; /* struct testimony */
 };
 
 /* The state is part of the key, so that a response from before a change is never used after it. */
@@ -82,8 +92,8 @@ static const char *trait_watch_key(const struct trait_update *u, const struct li
 			    (int)strcspn(m->key, "\n"), m->key);
 }
 
-static const struct traits *trait_watch_current(const struct trait_update *u,
-						const struct lineup_member *m)
+static const struct trait_daemon *trait_watch_find_report(const struct trait_update *u,
+							  const struct lineup_member *m)
 {
 	const struct query *query = query_find(u->watch->hosts, m->host);
 	if (query == NULL || query->answer == NULL || query->status.state == FETCH_FAILED)
@@ -91,8 +101,13 @@ static const struct traits *trait_watch_current(const struct trait_update *u,
 	const struct trait_report *report = query->answer->data.services->traits;
 	if (report == NULL)
 		return NULL;
-	const struct trait_daemon *daemon =
-		FIND_BY(report->daemons, report->count, key, trait_watch_key(u, m));
+	return FIND_BY(report->daemons, report->count, key, trait_watch_key(u, m));
+}
+
+static const struct traits *trait_watch_current(const struct trait_update *u,
+						const struct lineup_member *m)
+{
+	const struct trait_daemon *daemon = trait_watch_find_report(u, m);
 	return daemon == NULL ? NULL : &daemon->traits;
 }
 
@@ -123,6 +138,31 @@ static struct bytes *trait_watch_ask(struct trait_update *u, const struct lineup
 	return &host->question;
 }
 
+/* As trait_watch_ask(), and for its new log records. Notes those of the last response. */
+static struct bytes *trait_watch_hear(struct trait_update *u, const struct lineup_member *m,
+				      enum testimony_role role)
+{
+	struct trait_watch_host *host = query_find(u->watch->hosts, m->host);
+	const struct trait_daemon *report = trait_watch_find_report(u, m);
+	struct bytes *question = trait_watch_ask(u, m);
+	if (report != NULL)
+		VEC_ADD(&u->testimonies, struct testimony, m->host, role, report);
+	if (question == NULL || question->len > QUESTION_MAX)
+		return question;
+	host->has_peer |= role != TESTIMONY_FAILING;
+	bytes_printf(question, SINCE_WORD "%" PRId64, u->onset_ms);
+	if (text_is_choice("podman|docker", m->daemon.engine))
+		bytes_printf(question, "\nengine=%s", m->daemon.engine);
+	for (size_t i = 0; i < m->daemon.logs.count; i++) {
+		if (strchr(m->daemon.logs.items[i], '\n') == NULL)
+			bytes_printf(question, "\nhint=%s", m->daemon.logs.items[i]);
+	}
+	if (m->job == LINEUP_RESOURCE && role == TESTIMONY_FAILING)
+		causes_append_hints(joiner_cluster(u->watch->options.joiner), m->leaf, u->arena,
+				    question);
+	return question;
+}
+
 /* A dead daemon cannot show which files it uses. `peer`: the host of `known`, if that is another. */
 static void trait_watch_ask_files(const struct traits *known, const char *peer,
 				  struct bytes *question)
@@ -142,10 +182,12 @@ static void trait_watch_compare(struct trait_update *u, const struct lineup_memb
 				struct vec *differences)
 {
 	const struct inventory_item *baseline = trait_watch_baseline(u, m);
-	struct bytes *question = trait_watch_ask(u, m);
+	const struct trait_daemon *report = trait_watch_find_report(u, m);
+	struct bytes *question = trait_watch_hear(u, m, TESTIMONY_FAILING);
 	struct contrast contrast = { .host = m->host,
 				     .daemon = inventory_daemon_name(&m->daemon),
-				     .now = trait_watch_current(u, m) };
+				     .now = trait_watch_current(u, m),
+				     .onset_ms = report == NULL ? 0 : report->onset_ms };
 	struct map peers = { 0 }; /* each HAProxy lists them again */
 	if (baseline != NULL) {
 		contrast.baseline = &baseline->traits;
@@ -155,11 +197,8 @@ static void trait_watch_compare(struct trait_update *u, const struct lineup_memb
 		if (peers.used == CONTRAST_PEERS_MAX || !lineup_is_peer(m, peer) ||
 		    !map_add(&peers, arena_printf(u->arena, "%s %s", peer->host, peer->key), 0))
 			continue;
-		struct trait_watch_host *host = query_find(u->watch->hosts, peer->host);
 		const struct traits *traits = trait_watch_current(u, peer);
-		if (host != NULL)
-			host->has_peer = true;
-		trait_watch_ask(u, peer);
+		trait_watch_hear(u, peer, TESTIMONY_PEER);
 		if (traits == NULL || trait_find(traits, TRAIT_STARTED, "") == NULL)
 			continue;
 		if (baseline == NULL && contrast.peer_count == 0 && same_text(peer->key, m->key))
@@ -171,17 +210,46 @@ static void trait_watch_compare(struct trait_update *u, const struct lineup_memb
 	contrast_find(&contrast, differences);
 }
 
+/* Each HAProxy lists a daemon again. */
+static bool trait_watch_is_next(const struct trait_update *u, const struct lineup_member *m,
+				struct map *seen, size_t most)
+{
+	return m->key != NULL && seen->used < most &&
+	       map_add(seen, arena_printf(u->arena, "%s %s", m->host, m->key), 0);
+}
+
+static struct quotes trait_watch_merge_quotes(struct trait_update *u)
+{
+	const struct cluster *cluster = joiner_cluster(u->watch->options.joiner);
+	const struct quotes merged = testimony_merge(&u->testimonies, u->arena);
+	struct quote *masked = arena_copy(u->arena, merged.items, merged.count, sizeof(*masked));
+	for (size_t i = 0; i < merged.count; i++)
+		masked[i].text = causes_mask_line(cluster, masked[i].text, u->arena);
+	vec_done(&u->testimonies);
+	return (struct quotes){ masked, merged.count };
+}
+
 static struct problem_differences trait_watch_examine(struct trait_update *u, size_t index)
 {
 	const struct problem *problem = u->lineup.problems[index];
 	struct vec found = { 0 };
-	size_t compared = 0;
+	struct map seen = { 0 };
+	u->onset_ms = lineup_onset_ms(&u->lineup, index);
 	VEC_FOREACH (const struct lineup_member, m, &u->lineup.members) {
-		if (m->key != NULL && (m->problems >> index & 1) != 0 && compared++ < COMPARED_MAX)
+		if ((m->problems >> index & 1) != 0 &&
+		    trait_watch_is_next(u, m, &seen, COMPARED_MAX))
 			trait_watch_compare(u, m, &found);
 	}
+	const size_t most = seen.used + NEIGHBORS_MAX;
+	VEC_FOREACH (const struct lineup_member, m, &u->lineup.members) {
+		if ((m->neighbors >> index & 1) != 0 && m->problems == 0 &&
+		    trait_watch_is_next(u, m, &seen, most))
+			trait_watch_hear(u, m, TESTIMONY_NEIGHBOR);
+	}
+	map_done(&seen);
 	contrast_select(&found);
-	struct problem_differences result = { problem->code, problem->subject, NULL, found.count };
+	struct problem_differences result = { problem->code, problem->subject, NULL, found.count,
+					      trait_watch_merge_quotes(u) };
 	result.items = vec_give(&found, sizeof(struct difference), u->arena);
 	return result;
 }
@@ -254,15 +322,26 @@ static void trait_watch_list_hosts(struct trait_watch *watch, const struct netwo
 	query_sweep(watch->hosts);
 }
 
+/* Leaves out the times, which waver by a second. */
+static uint64_t trait_watch_hash_question(const char *question)
+{
+	uint64_t hash = 0;
+	for (const char *at; (at = strstr(question, SINCE_WORD)) != NULL;) {
+		hash = hash_mix(hash, hash_bytes(question, (size_t)(at - question)));
+		question = at + 1 + strcspn(at + 1, "\n");
+	}
+	return hash_text(hash, question);
+}
+
 static void trait_watch_want(const struct trait_watch *watch, struct trait_watch_host *host)
 {
 	const struct query_kind *kind = &query_kinds[QUERY_TRAITS];
 	const bool wants_baselines =
 		watch->seeks_baselines && !(watch->scheduler->polling.once && host->has_baseline);
-	uint64_t key = hash_text(host->has_peer, host->question.data) | 1;
+	uint64_t key = trait_watch_hash_question(host->question.data) | 1;
 	if (host->daemon_count == 0 || !(host->has_problem || host->has_peer || wants_baselines))
 		key = 0;
-	query_set_interval(&host->query, host->has_problem ? kind->retry_ms : kind->interval_ms);
+	query_set_interval(&host->query, host->has_problem ? SECOND_LOOK_MS : kind->interval_ms);
 	query_want(&host->query, key);
 }
 
@@ -273,12 +352,13 @@ static void trait_watch_update(struct trait_watch *watch)
 	struct difference_report report = { found, 0 };
 	struct trait_update u = { .watch = watch, .arena = arena_new() };
 	bool has_stored = false;
-	u.lineup = lineup_find(cluster, joiner_problems(watch->options.joiner), u.arena);
+	u.lineup = lineup_find(cluster, joiner_problems(watch->options.joiner), clock_wall_ms(),
+			       u.arena);
 	u.inventory = inventory_begin(inventory_file_get(watch->options.inventory), u.arena);
 	trait_watch_list_hosts(watch, network_of(cluster));
 	for (size_t i = 0; i < u.lineup.problem_count; i++) {
 		found[report.count] = trait_watch_examine(&u, i);
-		report.count += found[report.count].count > 0;
+		report.count += found[report.count].count + found[report.count].quotes.count > 0;
 	}
 	trait_watch_show(watch, &report);
 	VEC_FOREACH (const struct lineup_member, m, &u.lineup.members) {
@@ -330,7 +410,7 @@ static void trait_watch_prepare(void *owner)
 	struct trait_watch_host *host = owner;
 	const struct trait_watch *watch = host->query.context;
 	struct bytes subject = { 0 };
-	bytes_append_string(&subject, host->question.data);
+	bytes_printf(&subject, "%s\nnow=%" PRId64, host->question.data, clock_wall_ms());
 	if (host->query.scheduler->timeout_ms > 0)
 		bytes_printf(&subject, "\ntimeout=%" PRId64, host->query.scheduler->timeout_ms);
 	free(host->subject);

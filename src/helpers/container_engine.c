@@ -45,13 +45,12 @@ char *container_engine_query_text(const char *const *argv, struct arena *arena)
 	return arena_take(arena, &text);
 }
 
-bool container_engine_read_log(const char *engine, const char *container, int64_t since_ms,
-			       struct arena *arena, struct bytes *out)
+bool container_engine_read_log(const char *engine, const char *container, struct arena *arena,
+			       struct bytes *out)
 {
-	const char *since =
-		arena_printf(arena, "%" PRId64 ".%03d", since_ms / 1000, (int)(since_ms % 1000));
-	const char *const argv[] = { engine,    "logs", "--timestamps", "--tail=200",
-				     "--since", since,  container,      NULL };
+	const char *const argv[] = {
+		engine, "logs", "--timestamps", "--tail=1000", container, NULL
+	};
 	return container_engine_is_up(engine, arena) && output_run_merged(argv, out);
 }
 

@@ -23,10 +23,10 @@ bool container_engine_is_up(const char *engine, struct arena *arena);
 bool container_engine_query(const char *const *argv, struct arena *arena, struct bytes *out);
 char *container_engine_query_text(const char *const *argv, struct arena *arena);
 
-/* Appends the last lines that a container has printed since then, to stdout or stderr, each after
- * its time. False if it is unknown. */
-bool container_engine_read_log(const char *engine, const char *container, int64_t since_ms,
-			       struct arena *arena, struct bytes *out);
+/* Appends the last lines that a container has printed to stdout or stderr, each after its time.
+ * False if it is unknown. */
+bool container_engine_read_log(const char *engine, const char *container, struct arena *arena,
+			       struct bytes *out);
 
 struct container {
 	const char *id;

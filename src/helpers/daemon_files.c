@@ -15,6 +15,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "helpers/log_access.h"
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/host_path.h"
 #include "helpers/proc/output_read.h"
@@ -154,8 +155,7 @@ static void daemon_files_add(struct vec *paths, const char *path)
 /* Databases also name their journals *.log, but do not open them for appending. */
 bool daemon_files_is_log(int64_t pid, const struct process_file *file, struct arena *arena)
 {
-	if (!daemon_files_has_suffix(LOG_SUFFIXES, file->target) &&
-	    !text_is_choice("_log", strrchr(file->target, '_')))
+	if (!log_access_has_name(file->target))
 		return false;
 	const char *info =
 		process_read_text(pid, arena_printf(arena, "fdinfo/%" PRId64, file->fd), arena);

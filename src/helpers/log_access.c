@@ -7,6 +7,7 @@
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/bytes.h"
@@ -20,26 +21,47 @@ bool log_access_is_limited(void)
 	return getenv("SUDO_UID") != NULL;
 }
 
+bool log_access_has_name(const char *path)
+{
+	return text_is_choice(".log|.err|.out", strrchr(path, '.')) ||
+	       same_text(strrchr(path, '_'), "_log");
+}
+
 bool log_access_is_open(const char *path)
 {
 	char real[PATH_MAX];
 	if (realpath(path, real) == NULL)
 		return false;
 	if (!log_access_is_limited())
-		return text_has_prefix(real, "/var/log/");
+		return text_has_prefix(real, "/var/log/") || log_access_has_name(real);
 	return text_has_prefix_of("/var/log/containers/|/var/log/kolla/", real) ||
-	       same_text(real, "/var/log/pacemaker/pacemaker.log");
+	       text_is_choice(LOG_ACCESS_PACEMAKER "|" LOG_ACCESS_OLD_PACEMAKER, real);
 }
 
 /* Opens it before the check, since a link could lead elsewhere after that. */
+int log_access_open(const char *path)
+{
+	char opened[64];
+	struct stat info;
+	int fd = -1;
+	const int handle = open(path, O_PATH | O_CLOEXEC);
+	if (handle == -1)
+		return -1;
+	snprintf(opened, sizeof(opened), "/proc/self/fd/%d", handle);
+	if (fstat(handle, &info) == 0 && S_ISREG(info.st_mode) && log_access_is_open(opened))
+		fd = open(opened, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	close(handle);
+	return fd;
+}
+
 bool log_access_read(const char *path, size_t most, struct bytes *out)
 {
 	char opened[64];
-	int fd = open(path, O_PATH | O_CLOEXEC);
+	const int fd = log_access_open(path);
 	if (fd == -1)
 		return false;
 	snprintf(opened, sizeof(opened), "/proc/self/fd/%d", fd);
-	bool ok = log_access_is_open(opened) && output_read_tail(opened, most, out);
+	const bool ok = output_read_tail(opened, most, out);
 	close(fd);
 	return ok;
 }

@@ -11,10 +11,19 @@
 
 struct bytes;
 
+#define LOG_ACCESS_PACEMAKER     "/var/log/pacemaker/pacemaker.log"
+#define LOG_ACCESS_OLD_PACEMAKER "/var/log/cluster/corosync.log"
+
 /* Whether the user has only a sudo role, and not all rights. */
 bool log_access_is_limited(void);
 
+/* Whether a file is named like a log. Outside of /var/log, only those are open. */
+bool log_access_has_name(const char *path);
+
 bool log_access_is_open(const char *path);
+
+/* Returns a descriptor, or -1 unless it is an open, readable, regular file. */
+int log_access_open(const char *path);
 
 /* Appends at most `most` bytes from the end of a file. False if it is closed or unreadable. */
 bool log_access_read(const char *path, size_t most, struct bytes *out);

@@ -34,12 +34,19 @@ static int64_t log_text_parse_iso(const char *line)
 {
 	char word[48];
 	int64_t at_ms;
-	const int len = (int)MIN(strcspn(line, " ]"), sizeof(word) - 2);
+	const int len = (int)MIN(strcspn(line, " ]\""), sizeof(word) - 2);
 	if (len > 5 && (line[len - 5] == '+' || line[len - 5] == '-'))
 		snprintf(word, sizeof(word), "%.*s:%.2s", len - 2, line, line + len - 2);
 	else
 		snprintf(word, sizeof(word), "%.*s", len, line);
 	return strchr(word, 'T') != NULL && clock_parse(word, NULL, &at_ms) ? at_ms : -1;
+}
+
+/* The first value that begins with a year, or "". */
+static const char *log_text_find_json_time(const char *line)
+{
+	const char *value = strstr(line, ":\"20");
+	return value == NULL ? "" : value + 2;
 }
 
 /* Returns the time at the beginning of a line, or -1. Without a time zone, it is local time. */
@@ -48,6 +55,7 @@ static int64_t log_text_parse_time(const char *line, int64_t near_ms)
 	static const char *const formats[] = {
 		"%Y-%m-%d %T", /* OpenStack, PostgreSQL, MariaDB */
 		"%Y/%m/%d %T", /* nginx */
+		"%y%m%d %T", /* mysqld_safe */
 		"%a %b %d %T %Y", /* uWSGI */
 		"%a %b %d %T", /* Apache, which has microseconds before the year */
 		"%d %b %Y %T", /* Redis */
@@ -56,6 +64,8 @@ static int64_t log_text_parse_time(const char *line, int64_t near_ms)
 	int skipped = *line == '[';
 	sscanf(line, "%*[0-9]:%*1[MSCX] %n", &skipped); /* Redis's process ID and role */
 	line += skipped;
+	if (*line == '{')
+		line = log_text_find_json_time(line);
 	const int64_t at_ms = log_text_parse_iso(line);
 	if (at_ms >= 0)
 		return at_ms;
@@ -106,12 +116,11 @@ static void log_text_strip(char *line)
 static void log_text_split_journal(struct log_text *log, char *line)
 {
 	if (!log->has_time) {
-		log->line = log->message = line + MIN(strspn(line, " "), log->indent);
+		log->line = line + MIN(strspn(line, " "), log->indent);
 		return;
 	}
 	log->line = log_text_skip_word(log_text_skip_word(line));
-	log->message = log_text_skip_word(log->line);
-	log->indent = (size_t)(log->message - line);
+	log->indent = (size_t)(log_text_skip_word(log->line) - line);
 }
 
 bool log_text_next(struct log_text *log)
@@ -128,8 +137,8 @@ bool log_text_next(struct log_text *log)
 	if (log->form == LOG_JOURNAL)
 		log_text_split_journal(log, line);
 	else if (log->form == LOG_CONTAINER && log->has_time)
-		log->line = log->message = log_text_skip_word(line);
+		log->line = log_text_skip_word(line);
 	else
-		log->line = log->message = log_text_skip_stream(line);
+		log->line = log_text_skip_stream(line);
 	return true;
 }

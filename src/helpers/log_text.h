@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Splits what a log holds into lines, and finds the time and the message of each. Pure. */
+/* Splits what a log holds into lines, and finds the time of each. Pure. */
 
 #pragma once
 
@@ -18,7 +18,6 @@ struct log_text {
 	int64_t near_ms; /* gives a time its year, which syslog leaves out */
 
 	char *line; /* in a journal, from the program's name on */
-	char *message; /* without what the journal or the container engine has put in front */
 	int64_t at_ms; /* that of the last line with a time; 0: there was none */
 	bool has_time; /* of its own */
 	size_t indent; /* of the further lines of a journal's message */

@@ -362,24 +362,6 @@ static int64_t service_failing_since(const struct service_asked *asked,
 	return MAX(is_looping ? 0 : begun_ms, state->since_ms - FAILURES_BEFORE_MS);
 }
 
-/* Errors can pile up for this long before a health check fails. */
-#define BUILDUP_MS CLOCK_MINUTE_MS
-
-/* Whether a running service was already logging its error while it passed its health checks. */
-static bool service_is_chronic(const struct service_asked *asked, const struct unit_state *state,
-			       const struct suspects_case *failing, struct arena *arena)
-{
-	const int64_t healthy_ms = asked->failing_ms - BUILDUP_MS;
-	if (!asked->down || failing->listener == NULL || state->begun_ms < 0 ||
-	    healthy_ms <= state->begun_ms || error_text_kind(failing->error) != REASON_UNKNOWN)
-		return false;
-	const int64_t since_ms = MAX(state->begun_ms, healthy_ms - BUILDUP_MS);
-	const char *earlier = service_log_find_reason(asked, failing->owner, CLAIM_LISTENS,
-						      since_ms, healthy_ms, arena);
-	return earlier != NULL &&
-	       same_text(error_text_message(earlier), error_text_message(failing->error));
-}
-
 /* `listener` NULL: the owner is not listening. */
 static void service_print_reason(const struct service_asked *asked, const struct owner *owner,
 				 const struct unit_state *state, const struct listener *listener,
@@ -393,8 +375,6 @@ static void service_print_reason(const struct service_asked *asked, const struct
 					 .since_ms = service_failing_since(asked, state),
 					 .is_http = asked->is_http };
 	failing.error = service_log_find_reason(asked, owner, claim, failing.since_ms, 0, arena);
-	if (failing.error != NULL && service_is_chronic(asked, state, &failing, arena))
-		failing.error = NULL;
 	if (failing.error != NULL)
 		printf("said %s\n", failing.error);
 	else if (geteuid() == 0 && claim != CLAIM_NONE)
@@ -650,7 +630,8 @@ static void service_answer_resource(const struct service_asked *asked, struct ar
 	struct suspects_case failing = {
 		.owner = &owner,
 		.since_ms = asked->failing_ms,
-		.error = service_log_find_resource_error(asked, &owner, claim, arena),
+		.error = service_log_find_reason(asked, &owner, claim, asked->failing_ms,
+						 asked->until_ms, arena),
 	};
 	service_print_owner(&owner, arena);
 	/* A container may have ended by Pacemaker's stop, after the failure. */

@@ -25,6 +25,8 @@ bool service_asked_read(char *text, struct service_asked *out)
 			out->down = true;
 		else if (text_has_prefix(word, "ago=") && num_i64(value, 0, INT32_MAX, &seconds))
 			out->failing_ms = MAX(clock_wall_ms() - seconds * 1000, 1);
+		else if (text_has_prefix(word, "worked=") && num_i64(value, 0, INT32_MAX, &seconds))
+			out->worked_ms = MAX(clock_wall_ms() - seconds * 1000, 1);
 		else if (text_has_prefix(word, "from=") && num_i64(value, 1, UINT32_MAX, &seconds))
 			out->failing_ms = seconds * 1000;
 		else if (text_has_prefix(word, "until=") && num_i64(value, 1, UINT32_MAX, &seconds))

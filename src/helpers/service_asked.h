@@ -17,6 +17,7 @@ struct service_asked {
 	const char *address;
 	bool down;
 	int64_t failing_ms; /* wall clock: when it began to fail at the earliest; 0: not given */
+	int64_t worked_ms; /* until when it worked, if that was earlier; 0: not given */
 	int64_t until_ms; /* when the operation of `resource` ended */
 	bool is_unreached;
 	bool is_detached;

@@ -6,17 +6,18 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/neutral.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "helpers/container_engine.h"
-#include "helpers/failure_reason.h"
 #include "helpers/log_access.h"
+#include "helpers/log_read.h"
 #include "helpers/proc/output_read.h"
 #include "model/profile_names.h"
 #include "model/units/unit_name.h"
@@ -119,43 +120,6 @@ void service_log_print(const struct service_asked *asked, const struct owner *ow
 #define LOG_REASON_SIZE 400
 #define MATCHES_MAX     3
 
-/* --unit adds systemd's reports of a failure, which are not its reason. */
-static char *service_log_drop_systemd(char *rest, struct arena *arena)
-{
-	struct bytes own = { 0 };
-	bool is_own = true;
-	for (const char *line; (line = output_next_line(&rest)) != NULL;) {
-		if (line[0] != ' ')
-			is_own = strstr(line, " systemd[1]: ") == NULL &&
-				 strstr(line, " systemd-coredump[") == NULL;
-		if (is_own)
-			bytes_printf(&own, "%s\n", line);
-	}
-	return arena_take(arena, &own);
-}
-
-/* `matches` select the journal's entries, and end with NULL. */
-static void service_log_search_journal(const char *const *matches, bool drops_systemd,
-				       struct arena *arena, struct failure_reason *words)
-{
-	struct bytes text = { 0 };
-	const char *argv[12] = { "journalctl", "--quiet", "--no-pager", "--output=short-iso",
-				 "--lines=2000" };
-	size_t count = 5;
-	argv[count++] = arena_printf(arena, "--since=@%" PRId64 ".%03d", words->since_ms / 1000,
-				     (int)(words->since_ms % 1000));
-	if (words->until_ms != 0)
-		argv[count++] = arena_printf(arena, "--until=@%" PRId64, words->until_ms / 1000);
-	while (*matches != NULL)
-		argv[count++] = *matches++;
-	if (output_run(argv, &text))
-		failure_reason_read(words,
-				    drops_systemd ? service_log_drop_systemd(text.data, arena)
-						  : text.data,
-				    LOG_JOURNAL);
-	bytes_done(&text);
-}
-
 /* The slice of the units that a socket unit starts, one for each connection. A pattern for their
  * names would match thousands. */
 static const char *service_log_match_instances(const char *socket, struct arena *arena)
@@ -204,98 +168,91 @@ static size_t service_log_match(const struct owner *owner, struct arena *arena,
 	return count;
 }
 
-/* Searches the files first, then the journal, then the output of the container. */
-static void service_log_search(const struct service_asked *asked, const struct owner *owner,
-			       struct arena *arena, struct failure_reason *words)
+/* Moves the lines that were read into the search. */
+static void service_log_add(struct novelty *novelty, const char *source, struct log_read *log,
+			    const struct log_agent *agent)
 {
-	struct bytes text = { 0 };
-	const char *matches[MATCHES_MAX + 1] = { NULL };
-	const size_t count = service_log_match(owner, arena, matches);
-	for (size_t i = 0; i < asked->log_count; i++) {
-		struct stat info;
-		bytes_reset(&text);
-		/* Not every log has a time in its lines. */
-		if (stat(asked->logs[i], &info) == 0 &&
-		    info.st_mtim.tv_sec >= words->since_ms / 1000 &&
-		    log_access_read(asked->logs[i], SERVICE_LOG_TAIL, &text))
-			failure_reason_read(words, text.data, LOG_FILE);
-	}
-	if (words->rank < ERROR_RANK_STRONG && count > 0)
-		service_log_search_journal(matches, service_log_is_plain_unit(owner), arena, words);
-	bytes_reset(&text);
-	if (words->rank < ERROR_RANK_WEAK && owner->engine != NULL && owner->container != NULL &&
-	    container_engine_read_log(owner->engine, owner->container, words->since_ms, arena,
-				      &text))
-		failure_reason_read(words, text.data, LOG_CONTAINER);
-	bytes_done(&text);
+	novelty_add_lines(novelty, source, &log->lines, agent);
+	vec_done(&log->lines);
 }
 
-/* Frees a search, and returns its line, masked, if that has at least this rank; else NULL. */
-static const char *service_log_take_error(struct failure_reason *words, enum error_rank least,
-					  struct arena *arena)
+/* What a resource's agent has logged, and what the programs that it ran have printed. */
+static void service_log_read_agent(const struct service_asked *asked, struct novelty *novelty)
 {
-	char line[LOG_REASON_SIZE];
-	const char *found = NULL;
-	if (words->rank >= least)
-		found = arena_strdup(arena, log_access_clean(words->text.data, words->text.len,
-							     line, sizeof(line)));
-	bytes_done(&words->text);
-	return found;
+	const char *const paths[] = { asked->agent_log, LOG_ACCESS_PACEMAKER,
+				      LOG_ACCESS_OLD_PACEMAKER };
+	const char *const facility = "SYSLOG_FACILITY=3";
+	const struct log_agent agent = { asked->resource, asked->action };
+	struct log_read log = { .arena = novelty->arena, .from_ms = novelty->healthy_ms };
+	const size_t found = novelty->records;
+	for (size_t i = 0; i < ARRAY_SIZE(paths); i++) {
+		if (paths[i] == NULL)
+			continue;
+		log_read_file(&log, log_access_open(paths[i]));
+		service_log_add(novelty, paths[i], &log, &agent);
+	}
+	/* Without a log file, and from a bundle, agents reach only syslog: the facility daemon. */
+	if (novelty->records == found && !log_access_is_limited()) {
+		log_read_journal(&log, (struct names){ &facility, 1 });
+		service_log_add(novelty, asked->resource, &log, &agent);
+	}
+}
+
+void service_log_read(const struct service_asked *asked, const struct owner *owner,
+		      enum service_claim claim, struct novelty *novelty)
+{
+	struct arena *arena = novelty->arena;
+	const struct owner open = service_log_restrict(owner, claim, arena);
+	struct log_read log = { .arena = arena, .from_ms = novelty->healthy_ms };
+	const char *matches[MATCHES_MAX];
+	const size_t count = service_log_match(&open, arena, matches);
+	for (size_t i = 0; i < asked->log_count; i++) {
+		log_read_file(&log, log_access_open(asked->logs[i]));
+		service_log_add(novelty, asked->logs[i], &log, NULL);
+	}
+	if (count > 0) {
+		log_read_journal(&log, (struct names){ matches, count });
+		service_log_add(novelty, text_or(open.container, open.unit), &log, NULL);
+	}
+	if (open.engine != NULL && open.container != NULL) {
+		log_read_container(&log, open.engine, open.container);
+		service_log_add(novelty, open.container, &log, NULL);
+	}
+	if (asked->resource != NULL)
+		service_log_read_agent(asked, novelty);
+	novelty_rank(novelty);
+}
+
+/* If nobody knows since when a service fails, only errors from this long ago are usual. */
+#define UNKNOWN_ONSET_MS CLOCK_HOUR_MS
+
+static int64_t service_log_find_healthy(const struct service_asked *asked)
+{
+	if (asked->worked_ms != 0)
+		return asked->worked_ms;
+	if (asked->failing_ms != 0 && (asked->down || asked->resource != NULL))
+		return asked->failing_ms;
+	return clock_wall_ms() - UNKNOWN_ONSET_MS;
 }
 
 const char *service_log_find_reason(const struct service_asked *asked, const struct owner *owner,
 				    enum service_claim claim, int64_t since_ms, int64_t until_ms,
 				    struct arena *arena)
 {
-	const struct owner open = service_log_restrict(owner, claim, arena);
-	struct failure_reason words = { .since_ms = since_ms,
-					.until_ms = until_ms,
-					.has_ended = claim != CLAIM_LISTENS };
-	service_log_search(asked, &open, arena, &words);
-	return service_log_take_error(&words, ERROR_RANK_WEAK, arena);
-}
-
-/* Pacemaker's log grows fast during a recovery. */
-#define AGENT_LOG_TAIL ((size_t)2 << 20)
-
-/* The error that a resource's agent, or a program that it ran, logged during the failed operation;
- * or NULL. */
-static const char *service_log_find_agent_error(const struct service_asked *asked,
-						struct arena *arena)
-{
-	static const char *const logs[] = { "/var/log/pacemaker/pacemaker.log",
-					    "/var/log/cluster/corosync.log" };
-	struct failure_reason words = { .since_ms = asked->failing_ms,
-					.until_ms = asked->until_ms,
-					.resource = asked->resource,
-					.action = asked->action,
-					.has_ended = true };
-	struct bytes text = { 0 };
-	if (asked->agent_log != NULL && log_access_read(asked->agent_log, AGENT_LOG_TAIL, &text))
-		failure_reason_read(&words, text.data, LOG_FILE);
-	for (size_t i = 0; i < ARRAY_SIZE(logs) && words.rank == ERROR_RANK_NONE; i++) {
-		bytes_reset(&text);
-		if (output_read_tail(logs[i], AGENT_LOG_TAIL, &text))
-			failure_reason_read(&words, text.data, LOG_FILE);
-	}
-	bytes_done(&text);
-	/* Without a log file, and from a bundle, agents reach only syslog: the facility daemon. */
-	if (words.rank == ERROR_RANK_NONE && words.until_ms != 0 && !log_access_is_limited())
-		service_log_search_journal((const char *const[]){ "SYSLOG_FACILITY=3", NULL },
-					   false, arena, &words);
-	return service_log_take_error(&words, ERROR_RANK_STRONG, arena);
-}
-
-const char *service_log_find_resource_error(const struct service_asked *asked,
-					    const struct owner *owner, enum service_claim claim,
-					    struct arena *arena)
-{
-	const char *own = service_log_find_reason(asked, owner, claim, asked->failing_ms,
-						  asked->until_ms, arena);
-	const enum error_rank rank = own == NULL ? ERROR_RANK_NONE : error_text_rank(own);
-	const char *agent =
-		rank == ERROR_RANK_KNOWN ? NULL : service_log_find_agent_error(asked, arena);
-	if (agent == NULL || (own != NULL && error_text_rank(agent) <= rank))
-		return own;
-	return agent;
+	char line[LOG_REASON_SIZE];
+	struct novelty novelty = {
+		.arena = arena,
+		.healthy_ms = MIN(service_log_find_healthy(asked), since_ms),
+		.from_ms = since_ms,
+		.until_ms = until_ms == 0 ? clock_wall_ms() : until_ms,
+	};
+	service_log_read(asked, owner, claim, &novelty);
+	/* systemd reports that a unit has failed, and not why; but it opens a socket unit's port. */
+	const struct novelty_kind *best = novelty_find_reason(
+		&novelty, unit_name_is_socket(owner->unit) ? VOICE_SYSTEMD : VOICE_AGENT,
+		claim != CLAIM_LISTENS);
+	if (best == NULL)
+		return NULL;
+	const char *text = best->record.text;
+	return arena_strdup(arena, log_access_clean(text, strlen(text), line, sizeof(line)));
 }

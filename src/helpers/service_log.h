@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "helpers/service_asked.h"
+#include "model/units/novelty.h"
 
 struct arena;
 
@@ -27,8 +28,7 @@ const char *service_log_find_reason(const struct service_asked *asked, const str
 				    enum service_claim claim, int64_t since_ms, int64_t until_ms,
 				    struct arena *arena);
 
-/* The same for a resource's failed operation. The program's own error is preferred to its agent's,
- * unless that has a higher rank. */
-const char *service_log_find_resource_error(const struct service_asked *asked,
-					    const struct owner *owner, enum service_claim claim,
-					    struct arena *arena);
+/* Reads and ranks the files in `asked`, the owner's journal and output, and the messages of the
+ * resource's agent. */
+void service_log_read(const struct service_asked *asked, const struct owner *owner,
+		      enum service_claim claim, struct novelty *novelty);

@@ -24,6 +24,7 @@
 #include "helpers/proc/host_path.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/trait_files.h"
+#include "helpers/trait_logs.h"
 #include "helpers/trait_processes.h"
 #include "helpers/unit_show.h"
 #include "helpers/worker.h"
@@ -31,6 +32,8 @@
 #include "model/units/unit_name.h"
 
 #define PROGRAMS_MS 8000
+/* For all logs together. The query has the failing daemons first. */
+#define LOGS_MS 3000
 
 /* A worker that sleeps on one path for this long is stuck. */
 #define STUCK_MS 2000
@@ -39,9 +42,26 @@
 /* Each worker is watched for this long, since it may have progressed while others were awaited. */
 #define WATCHED_MS 250
 
-#define UNIT_PROPERTIES "MainPID,ExecStart,FragmentPath,DropInPaths,Environment,EnvironmentFiles"
+#define UNIT_PROPERTIES \
+	"MainPID,ExecStart,FragmentPath,DropInPaths,Environment,EnvironmentFiles," \
+	"InactiveEnterTimestampMonotonic"
 
-static bool trait_answer_read_argument(char *value, struct vec *targets, struct arena *arena)
+/* The words that only the search of logs needs. False if one is invalid. */
+static bool trait_answer_read_log_word(const char *word, const char *value, struct trait_target *t)
+{
+	if (same_text(word, "since")) {
+		t->wants_logs = true;
+		return num_i64(value, 0, CLOCK_END_MS, &t->since_ms);
+	}
+	if (same_text(word, "agent-log"))
+		t->agent_log = value;
+	else if (same_text(word, "engine") && text_is_choice("podman|docker", value))
+		t->daemon.engine = value;
+	return true;
+}
+
+static bool trait_answer_read_argument(char *value, struct vec *targets, int64_t *caller_ms,
+				       struct arena *arena)
 {
 	const char *word = strsep(&value, "=");
 	if (value == NULL)
@@ -53,7 +73,10 @@ static bool trait_answer_read_argument(char *value, struct vec *targets, struct 
 	struct trait_target *t = vec_last(targets, sizeof(*t));
 	if (same_text(word, "daemon"))
 		return facts_read_recall(value, arena, &t->daemon) &&
-		       unit_name_is_valid(t->daemon.unit);
+		       unit_name_is_valid(t->daemon.unit) &&
+		       unit_name_is_valid(t->daemon.container);
+	if (same_text(word, "now"))
+		return num_i64(value, 0, CLOCK_END_MS, caller_ms);
 	if (same_text(word, "resource"))
 		t->daemon.resource = value;
 	else if (same_text(word, "timeout"))
@@ -62,7 +85,9 @@ static bool trait_answer_read_argument(char *value, struct vec *targets, struct 
 		VEC_PUSH(&t->configs, const char *, value);
 	else if (same_text(word, "file"))
 		VEC_PUSH(&t->files, const char *, value);
-	return true;
+	else if (same_text(word, "hint"))
+		VEC_PUSH(&t->hints, const char *, value);
+	return trait_answer_read_log_word(word, value, t);
 }
 
 static void trait_answer_find_units(const struct vec *targets, struct arena *arena)
@@ -98,7 +123,7 @@ static void trait_answer_visit(const char *path)
 
 static struct trait_daemon trait_answer_describe(const struct trait_target *t)
 {
-	return (struct trait_daemon){ t->key, { t->traits.items, t->traits.count } };
+	return (struct trait_daemon){ t->key, .traits = { t->traits.items, t->traits.count } };
 }
 
 static void trait_answer_print(const struct trait_daemon *daemons, size_t count)
@@ -183,7 +208,7 @@ static struct trait_daemon trait_answer_collect(struct trait_target *t, struct o
 	return report == NULL || report->count == 0 ? trait_answer_describe(t) : report->daemons[0];
 }
 
-static void trait_answer_examine(const struct vec *targets, struct arena *arena)
+static void trait_answer_examine(const struct vec *targets, int64_t skew_ms, struct arena *arena)
 {
 	struct trait_target *all = targets->items;
 	struct output_job *workers = arena_array(arena, targets->count, sizeof(*workers));
@@ -196,6 +221,11 @@ static void trait_answer_examine(const struct vec *targets, struct arena *arena)
 	const int64_t started_ms = clock_mono_ms();
 	for (size_t i = 0; i < targets->count; i++)
 		daemons[i] = trait_answer_collect(&all[i], &workers[i], started_ms);
+	output_limit_programs(deadline_scale_ms(LOGS_MS));
+	for (size_t i = 0; i < targets->count && !output_programs_are_late(); i++) {
+		if (all[i].wants_logs)
+			trait_logs_examine(&all[i], skew_ms, &daemons[i]);
+	}
 	trait_answer_print(daemons, targets->count);
 }
 
@@ -203,16 +233,19 @@ bool trait_answer(int argc, char **argv)
 {
 	struct arena *arena = arena_new();
 	struct vec targets = { 0 };
+	int64_t caller_ms = clock_wall_ms();
 	bool ok = argc > 2;
 	for (int i = 2; ok && i < argc; i++)
-		ok = trait_answer_read_argument(arena_strdup(arena, argv[i]), &targets, arena);
+		ok = trait_answer_read_argument(arena_strdup(arena, argv[i]), &targets, &caller_ms,
+						arena);
 	if (ok) {
 		worker_as_root(argc, argv);
-		trait_answer_examine(&targets, arena);
+		trait_answer_examine(&targets, clock_wall_ms() - caller_ms, arena);
 	}
 	VEC_FOREACH (struct trait_target, t, &targets) {
 		vec_done(&t->configs);
 		vec_done(&t->files);
+		vec_done(&t->hints);
 		vec_done(&t->processes);
 		vec_done(&t->traits);
 	}

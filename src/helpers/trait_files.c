@@ -170,6 +170,22 @@ static void trait_files_find_by_name(struct trait_files *f, const char *name)
 			FILE_CONFIG_DIRECTORY);
 }
 
+/* A resource's parameter can name the main file, and its agent the program. */
+static void trait_files_find_hinted(struct trait_files *f, const char *hint)
+{
+	if (hint[0] != '/') {
+		trait_files_find_by_name(f, hint);
+		return;
+	}
+	const bool is_config = text_has_prefix(hint, "/etc/") ||
+			       text_is_choice(CONTENT_SUFFIXES, strrchr(hint, '.'));
+	trait_files_consider(f, hint, is_config ? FILE_CONFIG : FILE_DATA);
+	if (!text_has_prefix(hint, "/etc/"))
+		return;
+	const char *name = hint + strlen("/etc/");
+	trait_files_find_by_name(f, arena_strndup(f->arena, name, strcspn(name, "/")));
+}
+
 /* Queues a file by its name in an earlier report. */
 static void trait_files_expect(struct trait_files *f, const char *name, enum file_role role)
 {
@@ -194,6 +210,8 @@ struct trait_files *trait_files_prepare(struct trait_target *t)
 	trait_files_find_by_name(f, arena_strndup(f->arena, unit, strcspn(unit, "@.")));
 	for (size_t i = 0; i < t->users.count; i++)
 		trait_files_find_by_name(f, t->users.items[i]);
+	VEC_FOREACH (const char *const, hint, &t->hints)
+		trait_files_find_hinted(f, *hint);
 	VEC_FOREACH (const char *const, path, &t->configs)
 		trait_files_expect(f, *path, FILE_CONTENT);
 	VEC_FOREACH (const char *const, path, &t->files)
@@ -290,6 +308,11 @@ static bool trait_files_hash(struct trait_files *f, const char *path, const stru
 	return ok;
 }
 
+static int64_t trait_files_time_ms(time_t seconds)
+{
+	return (int64_t)MIN(MAX(seconds, 0), UINT32_MAX) * 1000;
+}
+
 static struct names trait_files_list(const char *directory, struct arena *arena)
 {
 	struct vec entries = { 0 };
@@ -299,12 +322,14 @@ static struct names trait_files_list(const char *directory, struct arena *arena)
 	return output_give_names(&entries, arena);
 }
 
-/* One digest stands for a directory such as conf.d. */
-static void trait_files_add_content(struct trait_files *f, const struct trait_file *file,
-				    struct stat info)
+/* One digest stands for a directory such as conf.d. Returns the entry that was modified last, if
+ * nothing has been removed since; else NULL. */
+static const char *trait_files_add_content(struct trait_files *f, const struct trait_file *file,
+					   struct stat info)
 {
 	struct names parts = { &file->path, 1 };
 	time_t modified = info.st_mtime;
+	const char *newest = NULL;
 	uint64_t hash = 0;
 	bool is_read = access(file->path, R_OK) == 0;
 	if (S_ISDIR(info.st_mode))
@@ -314,12 +339,15 @@ static void trait_files_add_content(struct trait_files *f, const struct trait_fi
 			continue;
 		hash = hash_text(hash, strrchr(parts.items[i], '/'));
 		is_read = trait_files_hash(f, parts.items[i], &info, file->role, &hash) && is_read;
+		if (info.st_mtime >= modified && parts.items[i] != file->path)
+			newest = parts.items[i];
 		modified = MAX(modified, info.st_mtime);
 	}
 	struct trait *trait =
 		trait_target_add(f->target, TRAIT_CONTENT, trait_files_name(f, file->path),
 				 is_read ? trait_target_digest(hash, f->arena) : "");
-	trait->modified_ms = (int64_t)MIN(MAX(modified, 0), UINT32_MAX) * 1000;
+	trait->modified_ms = trait_files_time_ms(modified);
+	return newest;
 }
 
 static void trait_files_examine_one(struct trait_files *f, const struct trait_file *file)
@@ -337,11 +365,15 @@ static void trait_files_examine_one(struct trait_files *f, const struct trait_fi
 	if (!is_directory && !S_ISREG(info.st_mode))
 		return;
 	f->reported++;
-	trait_target_add(f->target, TRAIT_FILE, name,
-			 arena_printf(f->arena, "%s:%s %04o",
-				      trait_target_name_id("/etc/passwd", info.st_uid, f->arena),
-				      trait_target_name_id("/etc/group", info.st_gid, f->arena),
-				      (unsigned)(info.st_mode & ALLPERMS)));
+	struct trait *trait = trait_target_add(
+		f->target, TRAIT_FILE, name,
+		arena_printf(f->arena, "%s:%s %04o",
+			     trait_target_name_id("/etc/passwd", info.st_uid, f->arena),
+			     trait_target_name_id("/etc/group", info.st_gid, f->arena),
+			     (unsigned)(info.st_mode & ALLPERMS)));
+	/* A write sets both times. */
+	if (info.st_ctime - 1 > info.st_mtime)
+		trait->modified_ms = trait_files_time_ms(info.st_ctime);
 	if (!trait_files_is_inside(f, file->path))
 		trait_files_add_file_system(f, file->path, info.st_dev);
 	if (is_directory && file->role == FILE_CONFIG_DIRECTORY) {
@@ -349,7 +381,9 @@ static void trait_files_examine_one(struct trait_files *f, const struct trait_fi
 		for (size_t i = 0; i < MIN(entries.count, TRAIT_FILES_MAX / 2); i++)
 			trait_files_queue(f, entries.items[i], FILE_CONFIG, false);
 	} else if (file->role != FILE_DATA && (!is_directory || strstr(name, "/etc/") != NULL)) {
-		trait_files_add_content(f, file, info);
+		const struct trait_file newest = { .path = trait_files_add_content(f, file, info) };
+		if (newest.path != NULL && stat(newest.path, &info) == 0)
+			trait_files_add_content(f, &newest, info);
 	}
 	if (!is_directory && !text_has_prefix_of("/usr/|/lib/|/run/|/etc/systemd/", name))
 		trait_files_queue(f, trait_files_parent(file->path, f->arena), FILE_DATA, false);

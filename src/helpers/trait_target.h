@@ -17,6 +17,10 @@ struct trait_target {
 	struct network_daemon daemon;
 	struct vec configs; /* const char *: files whose content matters */
 	struct vec files; /* const char *: others */
+	struct vec hints; /* const char *: paths that it may use, and other names of it */
+	const char *agent_log;
+	bool wants_logs;
+	int64_t since_ms; /* when the fault showed, by the caller's clock; 0: unknown */
 
 	const char *unit; /* its properties (unit_show.h), or "" */
 	struct vec processes; /* struct process, the oldest first */

@@ -26,7 +26,6 @@ struct excerpt {
 
 	bool is_read; /* else the step remains, and the rest is empty */
 	bool is_empty; /* no line matches; a line that is the problem's reason is merely left out */
-	const struct excerpt_line *lines; /* the oldest first */
+	const struct excerpt_line *lines; /* the best first */
 	size_t count;
-	size_t best; /* index of the one that says most */
 };

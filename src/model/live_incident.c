@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/reason.h"
+#include "model/trait.h"
 
 /* The hosts report within this time what a backend is for, or that it is unused. */
 #define LEARNING_MS 15000
@@ -107,6 +108,32 @@ static const struct reason *live_incident_copy_reason(const struct reason *reaso
 	return arena_copy(arena, &copy, 1, sizeof(copy));
 }
 
+static const struct difference *live_incident_copy_differences(const struct problem *p,
+							       struct arena *arena)
+{
+	struct difference *all =
+		arena_copy(arena, p->differences, p->difference_count, sizeof(*all));
+	for (size_t i = 0; i < p->difference_count; i++) {
+		struct difference *d = &all[i];
+		const char **const texts[] = { &d->host,  &d->daemon, &d->name,
+					       &d->value, &d->before, &d->on_peers };
+		for (size_t k = 0; k < ARRAY_SIZE(texts); k++)
+			*texts[k] = arena_strdup(arena, *texts[k]);
+	}
+	return all;
+}
+
+static struct quotes live_incident_copy_quotes(struct quotes quotes, struct arena *arena)
+{
+	struct quote *all = arena_copy(arena, quotes.items, quotes.count, sizeof(*all));
+	for (size_t i = 0; i < quotes.count; i++) {
+		all[i].text = arena_strdup(arena, all[i].text);
+		all[i].source = arena_strdup(arena, all[i].source);
+		all[i].host = arena_strdup(arena, all[i].host);
+	}
+	return (struct quotes){ all, quotes.count };
+}
+
 static struct problem live_incident_copy_cause(const struct problem *p, struct arena *arena)
 {
 	return (struct problem){
@@ -124,6 +151,9 @@ static struct problem live_incident_copy_cause(const struct problem *p, struct a
 		.brief = arena_strdup(arena, p->brief),
 		.evidence = arena_strdup(arena, p->evidence),
 		.reason = live_incident_copy_reason(p->reason, arena),
+		.differences = live_incident_copy_differences(p, arena),
+		.difference_count = p->difference_count,
+		.quotes = live_incident_copy_quotes(p->quotes, arena),
 		.since_ms = p->since_ms,
 		.of_clients = p->of_clients,
 		.still_runs = p->still_runs,

@@ -60,7 +60,9 @@ static void trait_append_digests(const struct difference *d, struct bytes *out)
 		bytes_append_string(out, " differs from ");
 		trait_append_peers(d, out);
 	}
-	if (d->modified_ms > 0)
+	if (d->before == NULL && d->on_peers == NULL)
+		bytes_printf(out, " was modified at %s", CLOCK_LOCAL(d->modified_ms, CLOCK_TIME));
+	else if (d->modified_ms > 0)
 		bytes_printf(out, " (modified %s)", CLOCK_LOCAL(d->modified_ms, CLOCK_STAMP));
 }
 
@@ -70,6 +72,9 @@ static void trait_append_values(const struct difference *d, struct bytes *out)
 	const bool has_no_port = d->kind == TRAIT_LISTENERS && same_text(d->value, TRAIT_NONE);
 	bytes_printf(out, "%s %s%s (", phrases[d->kind].verb, has_no_port ? "no port" : d->value,
 		     unit);
+	if (d->before == NULL && d->on_peers == NULL)
+		bytes_printf(out, "attributes changed at %s",
+			     CLOCK_LOCAL(d->modified_ms, CLOCK_TIME));
 	if (d->before != NULL)
 		bytes_printf(out, "%s%s when it worked", d->before, unit);
 	if (d->on_peers != NULL) {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A trait is one comparable fact about a daemon, such as a limit or the owner of its log. Where no
- * rule knows why a daemon fails, holter shows which traits differ (model/traits/contrast.h). */
+/* A trait is one comparable fact about a daemon, such as a limit or the owner of its log. If a
+ * daemon fails, holter shows which traits differ (model/traits/contrast.h). */
 
 #pragma once
 
@@ -45,7 +45,7 @@ struct trait {
 	const char *name; /* or "" */
 	const char *value;
 	const char *shape; /* what peers can share of a value with the host's address; or NULL */
-	int64_t modified_ms; /* of TRAIT_CONTENT; else 0 */
+	int64_t modified_ms; /* of TRAIT_CONTENT, or a TRAIT_FILE's owner or mode; 0: unknown */
 };
 
 /* What could not be examined has no trait, and so makes no difference. */

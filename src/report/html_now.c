@@ -133,9 +133,9 @@ static void html_now_put_worst(FILE *out, const struct world_cluster *wc,
 			      item_detail(&first, &card.said, arena));
 	fputs("<dl>\n", out);
 	html_now_put_row(out, named, "Why", card.why);
-	html_now_put_row(out, NULL, "Differs", card.differs);
-	for (size_t i = 0; i < card.brief_log.count; i++)
-		html_now_put_row(out, NULL, "Log", card.brief_log.items[i]);
+	for (size_t i = 0; i < card.observed.count; i++)
+		html_now_put_row(out, NULL, card.observed.items[i].is_log ? "Log" : "Differs",
+				 card.observed.items[i].text);
 	html_now_put_row(out, named, "Impact", item_impact_beside_path(&first, arena));
 	html_path_of_outages(out, wc, arena);
 	html_now_put_row(out, NULL, "Cluster", card.cluster);

@@ -123,6 +123,9 @@ static void html_report_put_problem(FILE *out, const struct world_cluster *wc,
 	html_report_put_sentence(out, html_links_of_problem(links, &item, arena), problem, now_ms);
 	if (problem->severity < SEVERITY_UNKNOWN)
 		return;
+	const struct observations best = observations_best(problem, now_ms, arena);
+	for (size_t i = 0; i < best.count; i++)
+		html_between(out, "<div class=\"more\">", best.items[i].text, "</div>");
 	if (problem_command(problem) != NULL) {
 		fprintf(out, "<div class=\"more\">%s: ", problem_card_step(wc, index, arena));
 		html_command(out,

@@ -13,6 +13,7 @@
 #include "base/same.h"
 #include "base/secret.h"
 #include "base/text.h"
+#include "diagnosis/wording/observations.h"
 #include "history/incident/client_errors.h"
 #include "history/incident/fold.h"
 #include "history/incident/incidents.h"
@@ -216,6 +217,17 @@ static void incident_put_persons(struct paper *paper, const struct incident_repo
 	}
 }
 
+static void incident_put_recorded(struct paper *paper, const struct ledger_entry *entry)
+{
+	const struct problem cause = { .quotes = entry->quotes,
+				       .differences = entry->differences,
+				       .difference_count = entry->difference_count };
+	const struct observations best = observations_best(&cause, entry->seen_ms, paper->arena);
+	paper_line(paper, 0, "recorded as %s", entry->id);
+	for (size_t i = 0; i < best.count; i++)
+		paper_line(paper, 0, "%s", best.items[i].text);
+}
+
 /* Writes log lines, in which secrets are masked, below their places: "venus/messages:1204". */
 static void incident_put_evidence(struct paper *paper, const struct incident_report *report,
 				  const struct incident *incident)
@@ -226,7 +238,7 @@ static void incident_put_evidence(struct paper *paper, const struct incident_rep
 	char line[LOG_QUOTE_MAX];
 	paper_part(paper, "Evidence", NULL);
 	if (incident->recorded != NULL)
-		paper_line(paper, 0, "recorded as %s", incident->recorded->id);
+		incident_put_recorded(paper, incident->recorded);
 	if (raw != NULL)
 		paper_line(paper, 0, "%s:%u", t->sources[main->source], main->raw.number)->code =
 			paper_text(paper, "%s",

@@ -105,9 +105,9 @@ static void put_whole(struct sheet *sheet, const struct world_cluster *wc, const
 	if (item_is_group(item))
 		text_problems_put_group(sheet, item);
 	put_labelled(sheet, TEXT_MARGIN + 11, "why", card.why);
-	put_labelled(sheet, TEXT_MARGIN + 11, "differs", card.differs);
-	for (size_t i = 0; i < card.log.count; i++)
-		put_labelled(sheet, TEXT_MARGIN + 11, i == 0 ? "log" : "", card.log.items[i]);
+	for (size_t i = 0; i < card.observed.count; i++)
+		put_labelled(sheet, TEXT_MARGIN + 11, observations_label(&card.observed, i),
+			     card.observed.items[i].text);
 	put_labelled(sheet, TEXT_MARGIN + 11, "impact", card.users);
 	put_labelled(sheet, TEXT_MARGIN + 11, "cluster", item_activity(item, arena));
 	if (item->severity < SEVERITY_UNKNOWN)

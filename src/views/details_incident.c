@@ -68,6 +68,7 @@ void details_incident(struct details *d, const struct subject *subject)
 			    : headline_text(problems->incidents, incident, d->arena));
 	const struct problem cause = live_incident_in_hindsight(incident).cause;
 	details_row(d, "cause", ROLE_TEXT, cause.text);
+	details_observations(d, observations_best(&cause, d->now_ms, d->arena));
 	details_row(d, "evidence", ROLE_TEXT, cause.evidence);
 	details_row(d, "peak severity", ROLE_TEXT, severity_name(incident->peak));
 	for (size_t i = 0; i < incident->root_count; i++) {

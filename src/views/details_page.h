@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "diagnosis/wording/observations.h"
 #include "model/remedy.h"
 #include "model/stamp.h"
 #include "model/subject.h"
@@ -114,6 +115,8 @@ bool details_section_cib(struct details *d, const char *title);
 
 /* The command of the problem with this index, and the steps that follow it or stand in its place. */
 void details_steps(struct details *d, size_t index);
+
+void details_observations(struct details *d, struct observations all);
 
 /* The section of problems: those that name a thing, or those that report/problems/concern.h has chosen. */
 void details_problems(struct details *d, const char *name);

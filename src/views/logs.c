@@ -404,7 +404,7 @@ static void logs_draw(const struct world *world, void *state, struct surface *su
 	}
 	struct logs_service service;
 	if (logs_service_find(wc, &s->subject, &service)) {
-		logs_service_draw(&service, wc, &s->page, surface, rect);
+		logs_service_draw(&service, &s->subject, wc, &s->page, surface, rect);
 		return;
 	}
 	logs_choose_window(s, wc, world->now_ms);
@@ -414,6 +414,7 @@ static void logs_draw(const struct world *world, void *state, struct surface *su
 	page_begin(&s->page, rect.width);
 	logs_add_title(s, world->now_ms);
 	page_gap(&s->page);
+	const bool has_observed = logs_observed_add(wc, &s->subject, &s->page);
 	page_add(&s->page, ROLE_SECTION, 0, "Resource agent messages");
 	if (logs_add_lines(s, true, name) == 0)
 		page_add(&s->page, ROLE_DIM, 2, "None.");
@@ -423,6 +424,8 @@ static void logs_draw(const struct world *world, void *state, struct surface *su
 	if (logs_add_lines(s, false, name) == 0)
 		page_add(&s->page, ROLE_DIM, 2, "No log lines, or none loaded yet.");
 	logs_add_hosts(s, wc);
+	if (has_observed)
+		s->event_line = 0;
 	logs_draw_page(s, surface, rect);
 }
 

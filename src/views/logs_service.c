@@ -93,8 +93,9 @@ static const char *logs_service_missing(const struct asked *asked)
 								: asked->status.reason;
 }
 
-void logs_service_draw(const struct logs_service *service, const struct world_cluster *wc,
-		       struct page *page, struct surface *surface, struct rect rect)
+void logs_service_draw(const struct logs_service *service, const struct subject *subject,
+		       const struct world_cluster *wc, struct page *page, struct surface *surface,
+		       struct rect rect)
 {
 	struct arena *arena = arena_new();
 	const struct asked *asked = logs_service_answer(service, wc);
@@ -112,6 +113,8 @@ void logs_service_draw(const struct logs_service *service, const struct world_cl
 	if (reason != NULL)
 		page_addf(page, ROLE_WARNING, 0, "%s", reason);
 	page_gap(page);
+	if (logs_observed_add(wc, subject, page) && page->top == 0)
+		at_end = false;
 	for (size_t i = 0; i < lines->count; i++)
 		page_add(page,
 			 s->log_reason != NULL && strstr(lines->items[i], s->log_reason) != NULL

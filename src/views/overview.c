@@ -277,8 +277,8 @@ static int overview_critical_height(const struct matrix *matrix)
 	return rows == 0 ? 0 : overview_grid_height(matrix, rows);
 }
 
-/* Takes the lines of the problems. Their evidence gives way to the grid's broken rows, and their
- * effects to its critical ones. */
+/* Takes the lines of the problems. For the grid's broken rows, their evidence goes and their
+ * effects share a line. For its critical ones, that line goes too. */
 static void overview_draw_problems(struct overview *o, const struct world_cluster *wc,
 				   int64_t now_ms, struct surface *surface, struct rect *rect)
 {

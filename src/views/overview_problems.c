@@ -29,6 +29,9 @@
 #define KINDS        4 /* of consequences that have a line each */
 #define FRAME_LEAST  6 /* lines from which the frame is worth the one that it takes */
 #define MORE_WIDTH   22 /* of "; press + for 123 more" */
+/* The point of a log record is often at its end, so it wraps. */
+#define FIRST_OBSERVED_LINES 3
+#define OBSERVED_LINES       2
 
 struct overview_row {
 	struct item item;
@@ -103,8 +106,13 @@ static void find_causes(struct overview_problems *state, const struct world_clus
 			state, (struct overview_row){ .item = item_of_incident(wc->problems, last),
 						      .head = state->count,
 						      .is_over = true });
-	for (; item.cause != NULL; item = item_next(&item))
-		overview_problems_push_item(state, &item);
+	/* During an outage, the Problems view has the notices about the past. */
+	const bool is_critical = item_first(wc->problems).severity == SEVERITY_CRITICAL;
+	for (; item.cause != NULL; item = item_next(&item)) {
+		const bool is_past = item.cause->over || item.cause->id == PROBLEM_HAPROXY_RELOADED;
+		if (!is_critical || item.severity > SEVERITY_INFO || !is_past)
+			overview_problems_push_item(state, &item);
+	}
 	const struct list_rows rows = { .count = state->count, .key = cause_key, .user = state };
 	list_follow(&state->list, &rows);
 }
@@ -308,11 +316,13 @@ static void overview_problems_add_why(struct page *page, const struct item *item
 		page_add(page, ROLE_TEXT, TEXT_INDENT, rest.then);
 	page_cut(page, cut);
 	overview_problems_add_answer(page, label, ROLE_TEXT, card->why);
-	overview_problems_add_answer(page, "differs", ROLE_TEXT, card->differs);
-	const struct names *log = cut ? &card->brief_log : &card->log;
-	for (size_t i = 0; i < log->count; i++)
-		overview_problems_add_answer(page, i == 0 ? "log" : "", ROLE_TEXT, log->items[i]);
 	page_cut(page, false);
+	for (size_t i = 0; i < card->observed.count; i++) {
+		const size_t end = page->count + (i == 0 ? FIRST_OBSERVED_LINES : OBSERVED_LINES);
+		overview_problems_add_answer(page, observations_label(&card->observed, i),
+					     ROLE_TEXT, card->observed.items[i].text);
+		page_limit(page, end);
+	}
 	overview_problems_add_answer(page, "impact", ROLE_STRONG, sentence_whole(&impact, arena));
 	page_cut(page, cut);
 }
@@ -344,7 +354,9 @@ static void overview_problems_add_card(struct overview_problems *state, size_t r
 		add_otherwise(page, &card, arena);
 	const size_t lines = page->count;
 	if (!state->rows[row].is_unfolded && state->saving < SAVING_EFFECTS)
-		add_consequences(page, item, page->cut || state->saving == SAVING_EFFECT_LINES,
+		add_consequences(page, item,
+				 page->cut || card.observed.count > 0 ||
+					 state->saving == SAVING_EFFECT_LINES,
 				 ascii);
 	state->effect_lines += page->count - lines;
 	arena_free(arena);
@@ -433,7 +445,7 @@ static bool overview_problems_must_save(const struct overview_problems *state, i
 					bool is_open)
 {
 	const int lines = (int)state->page.count;
-	if (state->saving == SAVING_NONE)
+	if (state->saving < SAVING_EFFECT_LINES)
 		return lines > room - MAX(is_open ? state->below : 0, state->reserved);
 	/* A page that scrolls anyway would free no line. */
 	const bool would_help = state->effect_lines > 0 && lines - (int)state->effect_lines < room;

@@ -110,5 +110,10 @@ bool logs_service_find(const struct world_cluster *wc, const struct subject *sub
 size_t logs_service_need(const struct logs_service *service, const char **question,
 			 struct arena **arena, struct need *needs);
 
-void logs_service_draw(const struct logs_service *service, const struct world_cluster *wc,
-		       struct page *page, struct surface *surface, struct rect rect);
+void logs_service_draw(const struct logs_service *service, const struct subject *subject,
+		       const struct world_cluster *wc, struct page *page, struct surface *surface,
+		       struct rect rect);
+
+/* logs_observed.c: adds the observations of a problem or an incident. False if it has none. */
+bool logs_observed_add(const struct world_cluster *wc, const struct subject *subject,
+		       struct page *page);

@@ -169,7 +169,8 @@ esac""")
     def test_an_error_that_was_also_logged_while_checks_passed_is_no_reason(self):
         self.stand_in("systemctl", "echo ActiveState=active; echo InactiveExitTimestampMonotonic=1")
         for earlier, is_reason in (("ERROR no icon", False), ("INFO up", True)):
-            self.stand_in("journalctl", f"case $* in *--until*) echo '{earlier}' ;; *) echo 'ERROR no icon' ;; esac")
+            self.stand_in("journalctl", f"log() {{ date -d -$1sec \"+%FT%T%z n1 web[7]: $2\"; }}; for s in 300 200 100; do log $s '{earlier}'; done; "
+                                        "log 5 'ERROR no icon'")
             self.assertEqual("said ERROR no icon" in self.ask("10.0.0.2:80 down=yes ago=30")["10.0.0.2:80"], is_reason)
 
     def test_patronis_file_is_the_absolute_path_in_its_arguments(self):

@@ -49,7 +49,7 @@
 #include "diagnosis/rules/problems.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
-#include "helpers/failure_reason.h"
+#include "helpers/log_text.h"
 #include "helpers/sentinel_conf.h"
 #include "helpers/stores/erlang_term.h"
 #include "helpers/stores/link.h"
@@ -77,6 +77,7 @@
 #include "model/network/facts.h"
 #include "model/network/keepalived.h"
 #include "model/units/log_select.h"
+#include "model/units/novelty.h"
 #include "model/world.h"
 #include "parsers/corosync_conf.h"
 #include "parsers/detect/detect.h"
@@ -1006,17 +1007,19 @@ static void feed_log_search(const char *data, size_t len)
 	struct arena *arena = arena_new();
 	struct vec lines = { 0 };
 	struct log_search search;
-	struct excerpt_line picked[EXCERPT_LINES_MAX];
 	char *text = arena_strndup(arena, data, len);
 	const char *command = arena_strndup(arena, text, strcspn(text, "\n"));
 	if (!log_search_parse(log_search_decode(command, arena), &search))
 		search = (struct log_search){ .form = (enum log_form)(len % 3) };
 	for (struct log_text log = { .rest = text, .form = search.form }; log_text_next(&log);)
 		VEC_ADD(&lines, struct excerpt_line, log.at_ms, log.line);
-	log_select(&search, lines.items, lines.count, arena, picked);
-	struct failure_reason reason = { .resource = len % 2 == 0 ? "batch" : NULL };
-	failure_reason_read(&reason, arena_strndup(arena, data, len), search.form);
-	bytes_done(&reason.text);
+	log_select(&search, &lines, 0, CLOCK_END_MS, arena);
+	const int64_t from_ms =
+		lines.count == 0 ? 0 : ((struct excerpt_line *)lines.items)[lines.count / 2].at_ms;
+	struct novelty novelty = { arena, from_ms, from_ms, .until_ms = CLOCK_END_MS };
+	novelty_add_lines(&novelty, "", &lines,
+			  len % 2 == 0 ? &(struct log_agent){ "batch", NULL } : NULL);
+	novelty_rank(&novelty);
 	vec_done(&lines);
 	arena_free(arena);
 }

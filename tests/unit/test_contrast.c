@@ -115,9 +115,9 @@ static void an_incomplete_baseline_is_completed_without_a_restart(void **state)
 
 static void damaged_documents_are_refused_or_usable(void **state)
 {
-	const struct trait_daemon daemon = { "a\tb", *make("1", TRAIT_SPACE, "99") };
+	const struct trait_daemon daemon = { "a\tb", .traits = *make("1", TRAIT_SPACE, "99") };
 	const struct difference one = { "n1", "d", TRAIT_CONTENT, "/a\n", "1", "2", "3", 2, 1000 };
-	const struct problem_differences problem = { "server-down", "a/b", &one, 1 };
+	const struct problem_differences problem = { "server-down", "a/b", &one, .count = 1 };
 	struct bytes texts[2] = { 0 };
 	unsigned seed = 1;
 	trait_documents_write_traits(&(struct trait_report){ &daemon, 1 }, &texts[0]);
@@ -157,7 +157,7 @@ static void a_failed_resource_is_compared_with_where_it_runs(void **state)
 	builder_failure(b, "r", "start", "n1", 5, 1)->last_change.ms = BUILDER_NOW_MS - 1000;
 	struct judged judged =
 		judge_snapshot(site_snapshot(b, "", SITE_UNIT("web.service", "* 80"), NULL));
-	const struct lineup lineup = lineup_find(judged.cluster, judged.problems, arena);
+	const struct lineup lineup = lineup_find(judged.cluster, judged.problems, 0, arena);
 	assert_int_equal(lineup.members.count, 2);
 	const struct lineup_member *running = lineup.members.items;
 	const struct lineup_member *failed = running + 1;

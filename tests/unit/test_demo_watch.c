@@ -121,8 +121,8 @@ static const char *describe_roots(const struct world_cluster *wc, struct arena *
 		}
 		const struct item item = item_of_incident(wc->problems, incident);
 		const struct problem_card card = problem_card(wc, &item, clock_wall_ms(), arena);
-		for (size_t k = 0; k < card.log.count; k++)
-			bytes_printf(&out, "    log: %s\n", card.log.items[k]);
+		for (size_t k = 0; k < card.observed.count; k++)
+			bytes_printf(&out, "    log: %s\n", card.observed.items[k].text);
 		bytes_printf(&out, "    why: %s | next: %s | %s\n", text_or(card.why, "-"),
 			     text_or(card.command, "-"), text_or(card.otherwise, "-"));
 	}

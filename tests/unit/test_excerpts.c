@@ -79,7 +79,6 @@ static void the_lines_of_a_log_replace_the_step_that_prints_it(UNUSED void **sta
 				      answer(failed(&before)->excerpts[0].question, rows[i].lines));
 		assert_mentions(problem_command(failed(&after)), rows[i].first);
 		assert_int_equal(failed(&after)->excerpts[0].count, rows[i].count);
-		assert_int_equal(failed(&after)->excerpts[0].best, 0);
 		judged_done(&after);
 	}
 	judged_done(&before);

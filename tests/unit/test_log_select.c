@@ -23,18 +23,17 @@ static bool parse(const char *command, struct arena *arena, struct log_search *o
 static const char *select_lines(const char *command, const char *log, struct arena *arena)
 {
 	struct log_search search;
-	struct excerpt_line lines[64], picked[EXCERPT_LINES_MAX];
+	struct excerpt_line lines[64];
 	struct bytes text = { 0 };
 	size_t count = 0;
 	assert_true(parse(command, arena, &search));
 	for (char *rest = arena_strdup(arena, log); rest != NULL && count < ARRAY_SIZE(lines);
 	     count++)
 		lines[count] = (struct excerpt_line){ (int64_t)count, strsep(&rest, "\n") };
-	count = log_select(&search, lines, count, arena, picked);
-	for (size_t i = 0; i < count; i++) {
-		assert_true(i == 0 || picked[i - 1].at_ms < picked[i].at_ms);
-		bytes_printf(&text, "%s%s", i == 0 ? "" : "|", picked[i].text);
-	}
+	const struct log_picks picks =
+		log_select(&search, &(struct vec){ lines, count, 0 }, 0, 1000, arena);
+	for (size_t i = 0; i < picks.count; i++)
+		bytes_printf(&text, "%s%s", i == 0 ? "" : "|", picks.lines[i].text);
 	return text_or(arena_take(arena, &text), "");
 }
 
@@ -101,7 +100,7 @@ static void the_lines_that_say_most_are_picked(UNUSED void **state)
 		  "api[7]:     raise error\napi[7]: OSError: no config file\n"
 		  "systemd[1]: Failed a\nsystemd[1]: Failed b\nsystemd[1]: Failed c\n"
 		  "systemd[1]: Failed d\nsystemd[1]: Failed d\nsystemd[1]: Stopped api",
-		  "no config file|Failed b|Failed c|Failed d" },
+		  "no config file|Failed a|Failed b|Failed c" },
 		{ "journalctl", "httpd[7]: Syntax error on line 2 of a:\nhttpd[7]: Invalid command",
 		  "Syntax error on line 2 of a: Invalid command" },
 		{ "journalctl", "httpd[7]: Syntax error on line 2 of a:\ncron[8]: session opened",
@@ -124,7 +123,7 @@ static void the_lines_that_say_most_are_picked(UNUSED void **state)
 						   "\"PUT /z HTTP/1.1\"")
 					  REQUEST("web/a", "0/0/4/5/9 500 9 - - ---- 1/1/0/0/0 0/0 "
 							   "\"GET /x?k=2 HTTP/1.1\""),
-		  "web/b 503 SC-- PUT /z|web/a 500 ---- GET /x" },
+		  "web/a 500 ---- GET /x|web/b 503 SC-- PUT /z" },
 		{ "journalctl,--grep= db/",
 		  REQUEST("db/a", "1/0/5 212 -- 1/1/0/0/0 0/0")
 			  REQUEST("db/b", "1/-1/5 0 sC 1/1/0/0/3 0/0"),

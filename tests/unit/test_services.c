@@ -20,7 +20,6 @@
 #include "collectors/collector.h"
 #include "diagnosis/rules/problems.h"
 #include "engine/stored/state.h"
-#include "helpers/failure_reason.h"
 #include "model/tri.h"
 #include "model/units/services.h"
 #include "support/builder.h"
@@ -97,156 +96,6 @@ static void damaged_answers_are_read_or_refused(UNUSED void **state)
 		section_unref(section);
 		bytes_done(&text);
 	}
-}
-
-static void the_reason_of_a_failure_is_found_in_the_log(UNUSED void **state)
-{
-	static const struct {
-		const char *log;
-		const char *words;
-	} rows[] = {
-		{ "starts\nERROR: no route to the database\nworker 3 ends\n",
-		  "ERROR: no route to the database" },
-		{ "nginx: [emerg] bind() to 0.0.0.0:80 failed (98: Address already in use)\n"
-		  "nginx: still could not bind()\n",
-		  "nginx: [emerg] bind() to 0.0.0.0:80 failed (98: Address already in use)" },
-		{ "AH00526: Syntax error on line 3 of /etc/apache2/ports.conf:\n"
-		  "Port must be specified\n",
-		  "AH00526: Syntax error on line 3 of /etc/apache2/ports.conf: "
-		  "Port must be specified" },
-		{ "Traceback (most recent call last):\n  File \"a.py\", line 1\n"
-		  "sqlalchemy.exc.OperationalError: (2003, 'no answer')\n",
-		  "sqlalchemy.exc.OperationalError: (2003, 'no answer')" },
-		{ "2026-12-23T14:12:08.123+00:00 stderr F permission denied: /var/lib/x\n",
-		  "permission denied: /var/lib/x" },
-		{ "2026-12-23 14:12:08.123 7 ERROR api a.OperationalError: (4151, 'locked')\n"
-		  "2026-12-23 14:12:08.123 7 ERROR api (Background on this error at: x)\n"
-		  "2026-12-23 14:12:08.123 7 ERROR api \n",
-		  "2026-12-23 14:12:08.123 7 ERROR api a.OperationalError: (4151, 'locked')" },
-		{ "conmon 0123 <ninfo>: container exited\nbye for now\n", NULL },
-		{ "Traceback (most recent call last):\n    raise error\n    ^^^^^^^^^^^\n", NULL },
-		{ "812:M 28 Dec 2026 12:59:50.442 * Unable to partial resync with replica\n"
-		  "812:M 28 Dec 2026 12:59:51.168 # CONFIG REWRITE executed with success.\n",
-		  NULL },
-		{ "\033[1;31mERROR\033[0m line 3: \r\nno port\r\n", "ERROR line 3: no port" },
-		{ "notice: db_start_0[81] error output [ Schema validation is disabled ]\n", NULL },
-		{ "notice: db_start_0[81] error output [ cannot open ibdata1 ]\n",
-		  "notice: db_start_0[81] error output [ cannot open ibdata1 ]" },
-		{ "(pcmk__add_logfile)  warning: Logging is disabled: No such file or directory\n",
-		  NULL },
-		{ "INFO 0 jobs failed\nWARNING cannot read the cache\n", NULL },
-		{ "812:M 01 Jan 2001 00:00:00.168 # Fatal error loading the DB\n", NULL },
-		{ "2001/01/01 00:00:00 [emerg] 7#7: bind() failed\n", NULL },
-		{ "[Mon Jan 01 00:00:00.123456 2001] [core:error] AH00037: no\n", NULL },
-		{ "write: No space left on device\nERROR exiting\n",
-		  "write: No space left on device" },
-		{ "2001-01-01 00:00:00.000 7 ERROR old news\n", NULL },
-		{ "ERROR no connection to the database\n"
-		  "Exception occurred during processing of request from ('10.0.0.1', 4711)\n"
-		  "ConnectionResetError: [Errno 104] Connection reset by peer\n",
-		  "ERROR no connection to the database" },
-		{ "158 ERROR keystone.server keystone.exception.KeysNotFound: no keys\n"
-		  "158 ERROR keystone.server\n",
-		  "158 ERROR keystone.server keystone.exception.KeysNotFound: no keys" },
-		{ "BrokenPipeError: [Errno 32] Broken pipe\n",
-		  "BrokenPipeError: [Errno 32] Broken pipe" },
-		{ "Mon Jan  1 00:00:00 2001 - uwsgi_response_write_headers_do(): Broken pipe\n",
-		  NULL },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct failure_reason words = { .since_ms = INT64_C(1000000000000) };
-		struct bytes log = { 0 };
-		bytes_append_string(&log, rows[i].log);
-		failure_reason_read(&words, log.data, LOG_FILE);
-		if (rows[i].words == NULL)
-			assert_int_equal(words.rank, ERROR_RANK_NONE);
-		else
-			assert_string_equal(words.text.data, rows[i].words);
-		bytes_done(&log);
-		bytes_done(&words.text);
-	}
-}
-
-static void assert_reason(struct failure_reason reason, enum log_form form, const char *text,
-			  const char *expected)
-{
-	struct bytes log = { 0 };
-	bytes_append_string(&log, text);
-	assert_true(clock_parse("2026-12-31T11:00:00Z", NULL, &reason.since_ms));
-	failure_reason_read(&reason, log.data, form);
-	assert_string_equal(reason.rank == ERROR_RANK_NONE ? "" : reason.text.data, expected);
-	bytes_done(&log);
-	bytes_done(&reason.text);
-}
-
-static void a_daemon_that_gives_up_has_logged_the_cause_first(UNUSED void **state)
-{
-	static const char log[] = "2026-12-31T11:00:01Z ERROR cannot send statistics\n"
-				  "2026-12-31T11:00:20Z ERROR the data file is too short\n"
-				  "2026-12-31T11:00:21Z ERROR the storage engine did not start\n"
-				  "2026-12-31T11:00:22Z ERROR Aborting now\n";
-	assert_reason((struct failure_reason){ .has_ended = true }, LOG_CONTAINER, log,
-		      "ERROR the data file is too short");
-	assert_reason((struct failure_reason){ 0 }, LOG_CONTAINER, log, "ERROR Aborting now");
-}
-
-static void a_message_keeps_its_continuation(UNUSED void **state)
-{
-	const struct failure_reason ended = { .has_ended = true };
-	assert_reason(
-		ended, LOG_JOURNAL,
-		"2026-12-31T11:00:20+0000 a nova[7]: ERROR Traceback (most recent call last):\n"
-		"                                      File \"api\", line 1\n"
-		"                                    PermissionError: [Errno 13] no: 'api.log'\n"
-		"2026-12-31T11:00:20+0000 a nova[7]: ERROR exiting now\n",
-		"PermissionError: [Errno 13] no: 'api.log'");
-	assert_reason(ended, LOG_JOURNAL,
-		      "2026-12-31T11:00:20+0000 a httpd[7]: Syntax error on line 2 of ssl.conf:\n"
-		      "2026-12-31T11:00:20+0000 a httpd[7]: Invalid command 'SSLEngine'\n",
-		      "Syntax error on line 2 of ssl.conf: Invalid command 'SSLEngine'");
-	assert_reason(ended, LOG_CONTAINER,
-		      "2026-12-31T11:00:20Z [7] FATAL:  data directory has invalid permissions\n"
-		      "2026-12-31T11:00:20Z [7] DETAIL:  Permissions should be u=rwx\n",
-		      "[7] FATAL:  data directory has invalid permissions "
-		      "DETAIL:  Permissions should be u=rwx");
-}
-
-static void what_an_agents_program_printed_comes_before_its_summary(UNUSED void **state)
-{
-	static const char *const rows[][2] = {
-		{ "execd[9] (log_op_output) info: db_monitor_10000[81] error output [ no such key "
-		  "]",
-		  "no such key" },
-		{ "lrmd: notice: db_monitor_10000:81:stderr [ no such key ]", "no such key" },
-		{ "controld[9] notice: db_monitor_10000@a output [ up\\nno such key\\nbad end\\n ]",
-		  "no such key" },
-		{ "execd[9] info: db_monitor_0[81] error output [ ocf-exit-reason:bad state ]",
-		  "ERROR: no status" },
-		{ "execd[9] info: db_monitor_0[81] error output [ su: warning: cannot cd ]",
-		  "ERROR: no status" },
-		{ "execd[9] info: db_stop_0[81] error output [ no such key ]", "ERROR: no status" },
-		{ "execd[9] info: my-db_monitor_0[81] error output [ no such key ]",
-		  "ERROR: no status" },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		char log[400];
-		snprintf(log, sizeof(log),
-			 "2026-12-31T11:00:20Z galera(db)[81]: ERROR: no status\n"
-			 "2026-12-31T11:00:20Z galera(db)[81]: ERROR: not in primary mode\n"
-			 "2026-12-31T11:00:20Z %s\n",
-			 rows[i][0]);
-		assert_reason((struct failure_reason){ .resource = "db",
-						       .action = "monitor",
-						       .has_ended = true },
-			      LOG_FILE, log, rows[i][1]);
-	}
-}
-
-static void a_time_without_a_year_is_near_the_failure(UNUSED void **state)
-{
-	assert_reason((struct failure_reason){ 0 }, LOG_FILE, "Jan 02 00:00:00 ERROR new year\n",
-		      "Jan 02 00:00:00 ERROR new year");
-	assert_reason((struct failure_reason){ 0 }, LOG_FILE, "Dec 29 00:00:00 ERROR old\n", "");
 }
 
 /* Three nodes and a backend. Its server on ctl2 has this address and state in HAProxy. `managed`: Pacemaker has a resource of the backend's
@@ -566,11 +415,6 @@ int main(void)
 		cmocka_unit_test(a_node_is_evacuated_without_a_drain_at_level_user),
 		cmocka_unit_test(an_answer_is_read),
 		cmocka_unit_test(damaged_answers_are_read_or_refused),
-		cmocka_unit_test(the_reason_of_a_failure_is_found_in_the_log),
-		cmocka_unit_test(a_daemon_that_gives_up_has_logged_the_cause_first),
-		cmocka_unit_test(a_message_keeps_its_continuation),
-		cmocka_unit_test(what_an_agents_program_printed_comes_before_its_summary),
-		cmocka_unit_test(a_time_without_a_year_is_near_the_failure),
 		cmocka_unit_test(a_down_server_is_explained_by_its_unit_or_container),
 		cmocka_unit_test(the_command_for_a_log_quotes_its_name),
 		cmocka_unit_test(a_restart_is_proved_by_checks),

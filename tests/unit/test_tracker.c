@@ -481,6 +481,19 @@ static void the_ban_of_a_running_repair_is_no_second_incident(void **state)
 	assert_int_equal(only()->cause.id, PROBLEM_HAPROXY_DOWN);
 }
 
+static void a_reason_does_not_pass_to_a_server_on_another_node(void **state)
+{
+	static const struct reason known = { REASON_CONFIG, .node = "ctl1" };
+	struct problem degraded = make(PROBLEM_BACKEND_DEGRADED,
+				       (struct thing){ THING_BACKEND, "neutron", NULL, "neutron" });
+	degraded.reason = &known;
+	degraded.said.why = "its unit on ctl1 has failed";
+	SEE(5, degraded);
+	SEE(90, make(PROBLEM_DRAIN_LOST, server_down("neutron", "ctl2").about));
+	assert_int_equal(only()->cause.id, PROBLEM_DRAIN_LOST);
+	assert_null(only()->cause.said.why);
+}
+
 static void a_known_reason_is_kept(void **state)
 {
 	SEE(1, because(server_down("neutron", "ctl2"), REASON_DISK_FULL));
@@ -801,6 +814,7 @@ int main(void)
 		TEST(a_lost_host_owns_returning_servers_but_not_failing_ones),
 		TEST(the_last_node_explains_the_servers_of_the_others),
 		TEST(the_ban_of_a_running_repair_is_no_second_incident),
+		TEST(a_reason_does_not_pass_to_a_server_on_another_node),
 		TEST(a_known_reason_is_kept),
 		TEST(only_an_improvement_waits),
 		TEST(a_single_reading_does_not_wait),

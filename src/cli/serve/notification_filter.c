@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "diagnosis/wording/activity.h"
 #include "diagnosis/wording/headline.h"
+#include "diagnosis/wording/observations.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/flapping.h"
 #include "model/problem_alerting.h"
@@ -152,7 +153,8 @@ static void notification_filter_describe(const struct look *look, struct alert *
 	if (incident == live_incident_first(problems))
 		impact = text_or(problems->users, impact);
 	message_set(message, MESSAGE_TEXT, text);
-	message_set(message, MESSAGE_EVIDENCE, news->cause->evidence);
+	message_set(message, MESSAGE_EVIDENCE,
+		    observations_append(news->cause->evidence, news->cause, look->now_ms, arena));
 	message_set(message, MESSAGE_COMMAND, problem_command(news->lead));
 	message_set(
 		message, MESSAGE_NEXT,

@@ -13,6 +13,7 @@
 #include "model/problem.h"
 
 struct arena;
+struct bytes;
 struct cluster;
 struct history;
 
@@ -42,15 +43,18 @@ void causes_find_reasons(const struct causes *causes);
 /* Whether a problem is about a server, or all servers of a backend, that run but fail requests. */
 bool causes_wants_log(const struct problem *problem);
 
-/* differences.c: whether a problem is a root cause for which no rule has more than a symptom. */
+/* differences.c: whether a problem is a root cause, whose daemons are examined. */
 bool causes_wants_differences(const struct problem *problem);
 
-/* Gives such problems the differences that the snapshot has for them. */
+/* Gives such problems the differences and new log records that the snapshot has for them. */
 void causes_add_differences(const struct causes *causes);
 
 /* excerpts.c: once the problems have their steps, replaces the first ones with the lines that they
  * would print from a log. */
 void causes_add_excerpts(const struct causes *causes);
+
+/* Masks a node's log line again, since the node does not know which parameters are private. */
+const char *causes_mask_line(const struct cluster *cluster, const char *line, struct arena *arena);
 
 /* A question to a node about a failed resource, or a unit without a server. */
 struct inquiry {
@@ -64,6 +68,10 @@ struct inquiry {
 	bool is_of_port; /* it is like the question about a server */
 };
 
-/* inquiry.c: false if no node can add to a problem. The texts are in `arena` or the cluster. */
+/* inquiry.c: appends to a query of traits where a resource's program may have its files and logs. */
+void causes_append_hints(const struct cluster *cluster, size_t resource, struct arena *arena,
+			 struct bytes *question);
+
+/* False if no node can add to a problem. The texts are in `arena` or the cluster. */
 bool causes_find_inquiry(const struct cluster *cluster, const struct problem *problem,
 			 struct arena *arena, struct inquiry *out);

@@ -7,24 +7,13 @@
 #include "base/same.h"
 #include "model/cluster.h"
 #include "model/network/facts.h"
-#include "model/reason.h"
 #include "model/traits/trait_documents.h"
 
 bool causes_wants_differences(const struct problem *p)
 {
-	if (p->cause != PROBLEM_NO_CAUSE || p->severity < SEVERITY_UNKNOWN || p->by_person ||
-	    (p->over && p->id != PROBLEM_FAILED_ACTION_OLD))
-		return false;
-	switch (p->reason == NULL ? REASON_UNKNOWN : p->reason->kind) {
-	case REASON_UNKNOWN:
-	case REASON_NOT_READY:
-	case REASON_ERROR:
-	case REASON_KILLED:
-	case REASON_NO_LISTENER:
-	case REASON_BACKLOG:
-	case REASON_BAD_CHECK: return true;
-	default: return false;
-	}
+	return p->cause == PROBLEM_NO_CAUSE && p->severity >= SEVERITY_UNKNOWN && !p->by_person &&
+	       (!p->over || p->id == PROBLEM_FAILED_ACTION_OLD) && !problem_is_standing_risk(p) &&
+	       !problem_is_own_fault(p);
 }
 
 void causes_add_differences(const struct causes *causes)
@@ -45,6 +34,7 @@ void causes_add_differences(const struct causes *causes)
 				continue;
 			p->differences = found->items;
 			p->difference_count = found->count;
+			p->quotes = found->quotes;
 		}
 	}
 }

@@ -24,7 +24,6 @@
 #include "model/network/network.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
-#include "model/units/error_text.h"
 #include "model/units/log_select.h"
 #include "model/units/services.h"
 
@@ -89,22 +88,6 @@ static const struct node_service *excerpts_find_report(const struct cluster *c, 
 	return report;
 }
 
-/* A saved response, such as the demo's, has the whole log. */
-static size_t excerpts_search_saved(const struct causes *causes, const struct log_search *search,
-				    const struct excerpt *excerpt, const struct node_service *log,
-				    struct excerpt_line *out)
-{
-	struct excerpt_line *lines = arena_array(causes->scratch, log->entry_count, sizeof(*lines));
-	size_t count = 0;
-	for (size_t i = 0; i < log->entry_count; i++) {
-		const int64_t at_ms = log->entries[i].at_ms;
-		if (at_ms >= excerpt->from_ms &&
-		    (excerpt->until_ms == 0 || at_ms <= excerpt->until_ms))
-			lines[count++] = log->entries[i];
-	}
-	return log_select(search, lines, count, causes->scratch, out);
-}
-
 /* Whether the problem quotes a line already, as its reason. */
 static bool excerpts_is_said(const struct problem *p, const char *line)
 {
@@ -112,14 +95,12 @@ static bool excerpts_is_said(const struct problem *p, const char *line)
 	       strstr(text_or(p->said.then, ""), line) != NULL;
 }
 
-/* The node does not know which parameters the agents declare private. */
-static const char *excerpts_mask(const struct causes *causes, const char *line)
+const char *causes_mask_line(const struct cluster *cluster, const char *line, struct arena *arena)
 {
-	const struct cib *cib = causes->cluster->cib;
+	const struct cib *cib = cluster->cib;
 	struct bytes masked = { 0 };
-	secret_mask(&masked, line, strlen(line),
-		    cib == NULL ? NULL : cib_masked_names(cib, causes->scratch));
-	return arena_take(causes->arena, &masked);
+	secret_mask(&masked, line, strlen(line), cib == NULL ? NULL : cib_masked_names(cib, arena));
+	return arena_take(arena, &masked);
 }
 
 static void excerpts_keep_lines(const struct causes *causes, const struct problem *p,
@@ -133,11 +114,10 @@ static void excerpts_keep_lines(const struct causes *causes, const struct proble
 	for (size_t i = 0; i < count; i++) {
 		if (excerpts_is_said(p, found[i].text))
 			continue;
-		const char *text = excerpts_mask(causes, found[i].text);
-		lines[excerpt->count] = (struct excerpt_line){ found[i].at_ms, text };
-		if (error_text_rank(text) >= error_text_rank(lines[excerpt->best].text))
-			excerpt->best = excerpt->count;
-		excerpt->count++;
+		lines[excerpt->count++] =
+			(struct excerpt_line){ found[i].at_ms,
+					       causes_mask_line(causes->cluster, found[i].text,
+								causes->arena) };
 	}
 }
 
@@ -157,9 +137,14 @@ static void excerpts_take_report(const struct causes *causes, const struct probl
 		arena_printf(causes->scratch, LOG_SEARCH_KEY "%s", excerpt->source));
 	if (log == NULL)
 		return;
-	struct excerpt_line lines[EXCERPT_LINES_MAX];
-	const size_t count = excerpts_search_saved(causes, search, excerpt, log, lines);
-	excerpts_keep_lines(causes, p, lines, count, excerpt);
+	/* A saved response, such as the demo's, has the whole log. */
+	const struct vec lines = { .items = arena_copy(causes->scratch, log->entries,
+						       log->entry_count, sizeof(*log->entries)),
+				   .count = log->entry_count };
+	const struct log_picks picks = log_select(
+		search, &lines, excerpt->from_ms,
+		excerpt->until_ms == 0 ? CLOCK_END_MS : excerpt->until_ms, causes->scratch);
+	excerpts_keep_lines(causes, p, picks.lines, picks.count, excerpt);
 }
 
 /* False unless the step prints a log that its node may be able to search. */

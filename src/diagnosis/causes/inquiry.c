@@ -112,6 +112,37 @@ static void inquiry_add_logs(const struct cluster *c, size_t resource, const cha
 		service_ask_word(question, "agent-log", bundle->storage->log);
 }
 
+static void inquiry_append_line(struct bytes *question, const char *key, const char *value)
+{
+	if (value != NULL && strpbrk(value, " \n") == NULL)
+		bytes_printf(question, "\n%s=%s", key, value);
+}
+
+void causes_append_hints(const struct cluster *c, size_t resource, struct arena *arena,
+			 struct bytes *question)
+{
+	const struct cluster_resource *r = &c->resources[resource];
+	const struct cib_storage *storage = NULL;
+	struct replica replica;
+	if (!text_has_prefix(text_or(r->pcmk->agent, ""), "ocf:"))
+		return;
+	if (bundle_replica(c->pacemaker, resource, &replica) &&
+	    c->resources[replica.bundle].cib != NULL)
+		storage = c->resources[replica.bundle].cib->storage;
+	if (storage != NULL)
+		inquiry_append_line(question, replica.container == resource ? "hint" : "agent-log",
+				    storage->log);
+	inquiry_append_line(question, "hint", strrchr(r->pcmk->agent, ':') + 1);
+	for (size_t i = 0; r->cib != NULL && i < r->cib->parameters.count; i++) {
+		const char *path = text_or(r->cib->parameters.items[i].value, "");
+		if (path[0] == '/')
+			inquiry_append_line(question, "hint",
+					    storage == NULL
+						    ? path
+						    : inquiry_find_host_path(storage, path, arena));
+	}
+}
+
 static bool inquiry_for_resource(const struct cluster *c, const struct problem *p,
 				 struct arena *arena, struct inquiry *out)
 {

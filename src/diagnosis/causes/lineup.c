@@ -4,17 +4,22 @@
 #include "diagnosis/causes/lineup.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/causes/causes.h"
+#include "model/bundle.h"
 #include "model/inventory/links.h"
 #include "model/names.h"
 #include "model/network/network.h"
 #include "model/server_state.h"
 
 #define MEMBERS_MAX 1024
+/* For a problem of the whole cluster, so many nodes' corosync and Pacemaker are examined. */
+#define STACKS_MAX 3
 
 /* On a large site, these totals leave room for what fails. */
 #define WORKING_SERVERS_MAX 512
@@ -25,6 +30,7 @@ struct lineup_search {
 	const struct cluster *cluster;
 	struct arena *arena;
 	struct lineup lineup;
+	int64_t now_ms;
 	bool *is_called; /* by port, on any address */
 };
 
@@ -101,6 +107,9 @@ static void lineup_add_server(struct lineup_search *s, const struct cluster_prox
 	/* Nothing shows whether a server in maintenance works. */
 	if (server->row->state == HAP_STATE_MAINT)
 		return;
+	const int64_t age_ms = clock_span_ms(server->row->numbers[HAP_LASTCHG]);
+	if (cluster_is_down(server) && age_ms >= 0)
+		member.failed_ms = MAX(s->now_ms - age_ms, 0);
 	lineup_add_link(s, &link, member);
 	if (!links_of_check(s->cluster, server, &link))
 		return;
@@ -116,9 +125,9 @@ static const char *lineup_primitive(const struct lineup_search *s, size_t leaf)
 }
 
 static void lineup_add_resource(struct lineup_search *s, size_t leaf, const char *node,
-				bool is_down)
+				bool is_down, int64_t failed_ms)
 {
-	const struct link_host *host = links_find_host(s->cluster, node);
+	const struct link_host *host = links_find_host(s->cluster, bundle_host(s->cluster, node));
 	if (host == NULL || leaf == CLUSTER_NONE)
 		return;
 	const char *agent = text_or(s->cluster->resources[leaf].pcmk->agent, "");
@@ -139,9 +148,12 @@ static void lineup_add_resource(struct lineup_search *s, size_t leaf, const char
 			break;
 		}
 	}
-	lineup_add(
-		s, host, &daemon,
-		(struct lineup_member){ .job = LINEUP_RESOURCE, .group = id, .is_down = is_down });
+	lineup_add(s, host, &daemon,
+		   (struct lineup_member){ .job = LINEUP_RESOURCE,
+					   .group = id,
+					   .is_down = is_down,
+					   .leaf = leaf,
+					   .failed_ms = failed_ms });
 }
 
 static bool *lineup_find_called_ports(const struct network *network, struct arena *arena)
@@ -169,11 +181,13 @@ static bool lineup_is_called(const struct network *network, const struct network
 }
 
 static void lineup_add_unit(struct lineup_search *s, const struct link_host *host,
-			    const struct network_daemon *daemon, enum listener_state state)
+			    const struct network_daemon *daemon, enum listener_state state,
+			    int64_t port)
 {
 	lineup_add(s, host, daemon,
 		   (struct lineup_member){ .job = LINEUP_UNIT,
 					   .group = daemon->unit,
+					   .port = port,
 					   .is_down = state != LISTENER_RUNNING });
 }
 
@@ -194,13 +208,14 @@ static void lineup_add_host(struct lineup_search *s, const struct network_host *
 	}
 	for (size_t i = 0; i < facts->daemon_count; i++) {
 		if (same_text(facts->daemons[i].program, "keepalived"))
-			lineup_add_unit(s, host, &facts->daemons[i], facts->daemons[i].state);
+			lineup_add_unit(s, host, &facts->daemons[i], facts->daemons[i].state, 0);
 	}
 	for (size_t i = 0; host != NULL && i < host->listener_count; i++) {
 		const struct link_listener *listener = &host->listeners[i];
 		if (!listener->is_used && s->is_called[(uint16_t)listener->socket.at.port] &&
 		    lineup_is_called(network_of(s->cluster), &listener->socket))
-			lineup_add_unit(s, host, listener->owner->daemon, listener->owner->state);
+			lineup_add_unit(s, host, listener->owner->daemon, listener->owner->state,
+					listener->socket.at.port);
 	}
 }
 
@@ -236,8 +251,8 @@ static bool lineup_is_about(const struct cluster *cluster, const struct problem 
 	if (m->job == LINEUP_HAPROXY)
 		return lineup_is_about_haproxy(cluster, p, m);
 	if (m->server == NULL)
-		return m->is_down && same_text(m->host, inquiry->node) &&
-		       same_text(m->group, inquiry->name);
+		return m->is_down && same_text(m->group, inquiry->name) &&
+		       (same_text(m->host, inquiry->node) || p->about.node == NULL);
 	if (p->id == PROBLEM_NODE_SERVERS_DOWN)
 		return m->is_down && same_text(m->host, p->about.name);
 	if (p->about.kind == THING_SERVER)
@@ -245,31 +260,198 @@ static bool lineup_is_about(const struct cluster *cluster, const struct problem 
 	return same_text(m->group, p->about.proxy) && (m->is_down || causes_wants_log(p));
 }
 
-static void lineup_add_problem(struct lineup_search *s, const struct problem *p)
+/* A resource that has failed may run nowhere, or elsewhere. */
+static void lineup_add_failures(struct lineup_search *s, const struct problem *p,
+				const struct inquiry *inquiry)
 {
-	struct lineup *lineup = &s->lineup;
-	struct inquiry inquiry = { .node = NULL };
-	uint32_t bit = 0;
-	if (p->severity < SEVERITY_UNKNOWN || (p->over && !causes_wants_differences(p)))
+	const struct pacemaker *pacemaker = s->cluster->pacemaker;
+	const struct thing resource = { .kind = THING_RESOURCE, .name = inquiry->name };
+	const size_t leaf = cluster_resource_first(s->cluster, inquiry->name);
+	lineup_add_resource(s, leaf, inquiry->node, true, inquiry->from_ms);
+	if (leaf == CLUSTER_NONE || p->about.node != NULL || p->cause != PROBLEM_NO_CAUSE)
 		return;
+	for (size_t i = 0; i < pacemaker->failure_count; i++) {
+		const struct pcmk_failure *f = &pacemaker->failures[i];
+		if (f->node != NULL && same_text(f->task, "start") &&
+		    subject_is_of_resource(&resource, f->resource))
+			lineup_add_resource(s, leaf, f->node, true, 0);
+	}
+}
+
+static const char *lineup_find_node(const struct problem *p)
+{
+	return p->about.kind == THING_NODE ? p->about.name : text_or(p->about.node, p->node);
+}
+
+static bool lineup_is_within(const struct cluster *cluster, size_t leaf, const char *id)
+{
+	const size_t first = cluster_resource_first(cluster, id);
+	return first != CLUSTER_NONE && leaf >= first &&
+	       leaf < pcmk_subtree_end(cluster->pacemaker, first);
+}
+
+/* For a problem whose rule points to no daemon: whether one is at the place that it names. */
+static bool lineup_is_at(const struct cluster *cluster, const struct problem *p,
+			 const struct lineup_member *m)
+{
+	if (!same_text(text_or(lineup_find_node(p), m->host), m->host))
+		return false;
+	if (p->unit != NULL)
+		return text_has_prefix(text_or(m->key, ""), p->unit);
+	switch (p->about.kind) {
+	case THING_RESOURCE:
+	case THING_APPLICATION:
+		return m->job == LINEUP_RESOURCE &&
+		       lineup_is_within(cluster, m->leaf, p->about.name);
+	case THING_VIP: return same_text(m->daemon.program, "keepalived");
+	case THING_BACKEND:
+		return m->job == LINEUP_HAPROXY ||
+		       (m->job == LINEUP_SERVER && same_text(m->group, p->about.proxy));
+	case THING_HAPROXY:
+	case THING_CERTIFICATE:
+	case THING_FRONTEND:
+	case THING_LISTENER: return m->job == LINEUP_HAPROXY;
+	default: return m->job == LINEUP_SERVER && same_text(m->group, p->service);
+	}
+}
+
+static bool lineup_is_of_stack(const struct problem *p)
+{
+	switch (p->id) {
+	case PROBLEM_COROSYNC_DOWN:
+	case PROBLEM_FENCING_FAILED:
+	case PROBLEM_LINK_ALL_DOWN:
+	case PROBLEM_LINK_DOWN:
+	case PROBLEM_MEMBERSHIP_DIFFERS:
+	case PROBLEM_NO_DC:
+	case PROBLEM_NO_QUORUM:
+	case PROBLEM_NODE_OFFLINE:
+	case PROBLEM_NODE_PENDING_LONG:
+	case PROBLEM_NODE_UNCLEAN:
+	case PROBLEM_PACEMAKER_NOT_RUNNING_HERE:
+	case PROBLEM_QDEVICE_LOST: return true;
+	default: return false;
+	}
+}
+
+/* corosync and Pacemaker are on no service's path, so they join only for a problem. */
+static void lineup_add_stack(struct lineup_search *s, const struct problem *p, uint32_t bit)
+{
+	static const struct network_daemon daemons[] = { { .unit = "corosync.service" },
+							 { .unit = "pacemaker.service" } };
+	const struct links *links = s->cluster->links;
+	const char *node = p->id == PROBLEM_FENCING_FAILED ? NULL : lineup_find_node(p);
+	size_t count = 0;
+	for (size_t i = 0; i < links->host_count && count < STACKS_MAX; i++) {
+		const struct link_host *host = &links->hosts[i];
+		if (!same_text(text_or(node, host->name), host->name))
+			continue;
+		count++;
+		for (size_t k = 0; k < ARRAY_SIZE(daemons); k++)
+			lineup_add(s, host, &daemons[k],
+				   (struct lineup_member){ .job = LINEUP_UNIT,
+							   .group = daemons[k].unit,
+							   .is_down = true,
+							   .problems = bit });
+	}
+}
+
+/* Marks the members that a problem is about. False if there is none. */
+static bool lineup_mark(struct lineup_search *s, const struct problem *p, uint32_t bit)
+{
+	struct inquiry inquiry = { .node = NULL };
+	bool is_found = false;
+	if (p->severity < SEVERITY_UNKNOWN || (p->over && !causes_wants_differences(p)))
+		return false;
 	if (p->id == PROBLEM_RESOURCE_DEAD)
-		inquiry = (struct inquiry){ .node = text_or(p->about.node, p->node),
-					    .name = p->about.name };
+		inquiry = (struct inquiry){ .node = lineup_find_node(p), .name = p->about.name };
 	else
 		causes_find_inquiry(s->cluster, p, s->arena, &inquiry);
 	if (inquiry.node != NULL)
-		lineup_add_resource(s, cluster_resource_first(s->cluster, inquiry.name),
-				    inquiry.node, true);
+		lineup_add_failures(s, p, &inquiry);
+	VEC_FOREACH (struct lineup_member, member, &s->lineup.members) {
+		if (lineup_is_about(s->cluster, p, &inquiry, member)) {
+			member->works = false;
+			member->problems |= bit;
+			is_found = true;
+		}
+	}
+	return is_found;
+}
+
+/* The same by its place alone. */
+static bool lineup_mark_place(struct lineup_search *s, const struct problem *p, uint32_t bit)
+{
+	bool is_found = false;
+	if (lineup_is_of_stack(p)) {
+		lineup_add_stack(s, p, bit);
+		return true;
+	}
+	VEC_FOREACH (struct lineup_member, member, &s->lineup.members) {
+		if (lineup_is_at(s->cluster, p, member)) {
+			member->works = false;
+			member->problems |= bit;
+			is_found = true;
+		}
+	}
+	return is_found;
+}
+
+/* A root cause gets the daemons that it is about, else those at its place, else its effects'. */
+static void lineup_add_root(struct lineup_search *s, const struct problems *problems, size_t root)
+{
+	struct lineup *lineup = &s->lineup;
+	const struct problem *p = &problems->items[root];
+	const size_t end = MIN(problem_effects_end(problems, root), MEMBERS_MAX);
+	uint32_t bit = 0;
 	if (causes_wants_differences(p) && lineup->problem_count < LINEUP_PROBLEMS_MAX) {
 		bit = UINT32_C(1) << lineup->problem_count;
 		lineup->problems[lineup->problem_count++] = p;
 	}
-	VEC_FOREACH (struct lineup_member, member, &lineup->members) {
-		if (lineup_is_about(s->cluster, p, &inquiry, member)) {
-			member->works = false;
-			member->problems |= bit;
+	if (lineup_mark(s, p, bit) || (bit != 0 && lineup_mark_place(s, p, bit)))
+		bit = 0;
+	for (size_t i = root + 1; i < end; i++)
+		lineup_mark(s, &problems->items[i], bit);
+}
+
+/* HAProxy usually keeps a service's port, so this also finds the servers behind a VIP. */
+static void lineup_mark_called(struct lineup_search *s, const struct lineup_member *m)
+{
+	const struct network_facts *facts = links_find_host(s->cluster, m->host)->facts;
+	for (size_t i = 0; i < facts->call_count; i++) {
+		const struct network_call *call = &facts->calls[i];
+		if (call->from.port != m->port)
+			continue;
+		VEC_FOREACH (struct lineup_member, other, &s->lineup.members) {
+			if (other->port == call->to.port && !same_text(other->group, m->group))
+				other->neighbors |= m->problems;
 		}
 	}
+}
+
+/* A dead daemon has no connections, so whatever servers call on its host counts, too. */
+static void lineup_mark_neighbors(struct lineup_search *s, const struct lineup_member *m)
+{
+	lineup_mark_called(s, m);
+	VEC_FOREACH (struct lineup_member, other, &s->lineup.members) {
+		if (other->job == LINEUP_UNIT && other->port != 0 &&
+		    same_text(other->host, m->host))
+			other->neighbors |= m->problems;
+	}
+}
+
+int64_t lineup_onset_ms(const struct lineup *lineup, size_t index)
+{
+	const int64_t since_ms = lineup->problems[index]->since_ms;
+	int64_t last_ms = 0;
+	VEC_FOREACH (const struct lineup_member, m, &lineup->members) {
+		if ((m->problems >> index & 1) != 0)
+			last_ms = MAX(last_ms, m->failed_ms);
+	}
+	/* A standby has been DOWN all along, whatever has happened to it since. */
+	if (since_ms > 0 && (last_ms > since_ms || last_ms < since_ms - CLOCK_MINUTE_MS))
+		return since_ms;
+	return last_ms;
 }
 
 bool lineup_is_peer(const struct lineup_member *member, const struct lineup_member *other)
@@ -295,10 +477,10 @@ static void lineup_settle_failing(const struct lineup *lineup, struct lineup_mem
 }
 
 struct lineup lineup_find(const struct cluster *cluster, const struct problems *problems,
-			  struct arena *arena)
+			  int64_t now_ms, struct arena *arena)
 {
 	const struct network *network = network_of(cluster);
-	struct lineup_search s = { .cluster = cluster, .arena = arena };
+	struct lineup_search s = { .cluster = cluster, .arena = arena, .now_ms = now_ms };
 	struct vec *members = &s.lineup.members;
 	if (cluster->links == NULL || network->host_count == 0)
 		return s.lineup;
@@ -315,13 +497,16 @@ struct lineup lineup_find(const struct cluster *cluster, const struct problems *
 		const struct pcmk_resource *r = cluster->resources[cluster->placed[i]].pcmk;
 		if (r->node_count == 1 && !pcmk_is_under_way(r))
 			lineup_add_resource(&s, cluster->placed[i], r->nodes[0],
-					    r->failed == TRI_TRUE);
+					    r->failed == TRI_TRUE, 0);
 	}
-	for (size_t i = 0; i < problems->count && i < MEMBERS_MAX; i++)
-		lineup_add_problem(&s, &problems->items[i]);
+	for (size_t i = 0; i < problems->count && i < MEMBERS_MAX;
+	     i = problem_effects_end(problems, i))
+		lineup_add_root(&s, problems, i);
 	VEC_FOREACH (struct lineup_member, member, members) {
 		if (!member->works)
 			lineup_settle_failing(&s.lineup, member);
+		if (member->problems != 0 && member->server != NULL)
+			lineup_mark_neighbors(&s, member);
 	}
 	const size_t count = members->count;
 	void *items = vec_give(members, sizeof(struct lineup_member), arena);

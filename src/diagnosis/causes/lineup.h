@@ -22,10 +22,13 @@ struct lineup_member {
 	enum lineup_job job;
 	const char *group; /* its backend, resource or unit */
 	const struct cluster_proxy *server; /* or NULL */
-	int64_t port; /* of that or its check; else 0 */
+	int64_t port; /* of that, its check, or a unit that is called; else 0 */
 	bool is_down; /* in this job */
 	bool works; /* in all of its jobs, and no problem is about it */
 	uint32_t problems; /* a bit for each of lineup.problems that is about it */
+	uint32_t neighbors; /* likewise, about a daemon that talks to it */
+	size_t leaf; /* of a LINEUP_RESOURCE: its index in cluster.resources */
+	int64_t failed_ms; /* wall clock: when it went down; 0: unknown */
 };
 
 #define LINEUP_PROBLEMS_MAX 32
@@ -38,7 +41,10 @@ struct lineup {
 
 /* The result borrows from all arguments. */
 struct lineup lineup_find(const struct cluster *cluster, const struct problems *problems,
-			  struct arena *arena);
+			  int64_t now_ms, struct arena *arena);
+
+/* When the fault behind one of lineup.problems showed; 0: unknown. */
+int64_t lineup_onset_ms(const struct lineup *lineup, size_t index);
 
 /* Whether `other` is a healthy peer of `member`. */
 bool lineup_is_peer(const struct lineup_member *member, const struct lineup_member *other);

@@ -176,6 +176,14 @@ static bool phases_awaits_reason(const struct problem *now, const struct problem
 	       known->reason != NULL && known->reason->text != NULL;
 }
 
+/* One server's unit explains nothing about another, while a resource takes its fault along. */
+static bool phases_is_elsewhere(const struct problem *now, const struct problem *known)
+{
+	return now->about.kind == THING_SERVER && now->about.node != NULL &&
+	       known->reason != NULL && known->reason->node != NULL &&
+	       !same_text(now->about.node, known->reason->node);
+}
+
 static void phases_set_cause(const struct incident_update *update, struct live_incident *it,
 			     const struct incident_root *lead)
 {
@@ -195,6 +203,13 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	if (!claim_is_same_place(&was, &it->place) && !claim_is_same_daemon(&was.at, &it->place.at))
 		return;
 	it->place.is_lost_node |= was.is_lost_node && it->cause.id == PROBLEM_NODE_OFFLINE;
+	if (phases_is_elsewhere(&it->cause, &known))
+		return;
+	if (it->cause.quotes.count + it->cause.difference_count == 0) {
+		it->cause.quotes = known.quotes;
+		it->cause.differences = known.differences;
+		it->cause.difference_count = known.difference_count;
+	}
 	/* A host that stops answering takes its reason along, but the reason still holds. */
 	if (was.is_explained && !it->place.is_explained) {
 		it->place.is_explained = true;

@@ -158,6 +158,8 @@ static const struct schema_line problem_lines[] = {
 	{ SCHEMA_LIST("difference", problem.differences, problem.difference_count,
 		      DIFFERENCE_FIELDS),
 	  .is_essential = true },
+	{ SCHEMA_LIST("log", problem.quotes.items, problem.quotes.count, QUOTE_FIELDS),
+	  .is_essential = true },
 	DETAIL("meaning", WORD(problem.kind, meanings)),
 	DETAIL("basis", WORD(problem.basis, bases)),
 	{ SCHEMA_LINE("about", WORD(problem.about.kind, things), NAME(problem.about.name),

@@ -9,6 +9,7 @@
 #include "history/archives/past.h"
 #include "history/index/codec.h"
 #include "history/outages/ledger.h"
+#include "model/trait.h"
 
 static struct names index_incidents_code_names(struct codec *c, struct names names,
 					       struct arena *arena)
@@ -22,6 +23,45 @@ static struct names index_incidents_code_names(struct codec *c, struct names nam
 	return names;
 }
 
+/* Only what a summary shows of them. */
+static void index_incidents_code_quotes(struct codec *c, struct quotes *quotes, struct arena *arena)
+{
+	struct vec all = { 0 };
+	for (size_t i = 0; codec_flag(c, i < quotes->count); i++) {
+		struct quote *quote = vec_add(&all, sizeof(*quote));
+		if (i < quotes->count)
+			*quote = quotes->items[i];
+		quote->text = codec_name(c, quote->text);
+		quote->host = codec_text(c, quote->host);
+		quote->first_ms = codec_number(c, quote->first_ms, 0, CLOCK_END_MS);
+		quote->kind = (size_t)codec_number(c, (int64_t)quote->kind, 0, INT32_MAX);
+		quote->score = (size_t)codec_number(c, (int64_t)quote->score, 0, INT32_MAX);
+	}
+	quotes->count = all.count;
+	quotes->items = vec_give(&all, sizeof(struct quote), arena);
+}
+
+static void index_incidents_code_differences(struct codec *c, struct ledger_entry *e,
+					     struct arena *arena)
+{
+	struct vec all = { 0 };
+	for (size_t i = 0; codec_flag(c, i < e->difference_count); i++) {
+		struct difference *d = vec_add(&all, sizeof(*d));
+		if (i < e->difference_count)
+			*d = e->differences[i];
+		const char **const names[] = { &d->host, &d->daemon, &d->name, &d->value };
+		for (size_t k = 0; k < ARRAY_SIZE(names); k++)
+			*names[k] = codec_name(c, *names[k]);
+		d->before = codec_text(c, d->before);
+		d->on_peers = codec_text(c, d->on_peers);
+		d->kind = (enum trait_kind)codec_number(c, d->kind, 0, TRAIT_KIND_COUNT - 1);
+		d->peer_count = (size_t)codec_number(c, (int64_t)d->peer_count, 0, INT32_MAX);
+		d->modified_ms = codec_number(c, d->modified_ms, 0, CLOCK_END_MS);
+	}
+	e->difference_count = all.count;
+	e->differences = vec_give(&all, sizeof(struct difference), arena);
+}
+
 static void index_incidents_code(struct codec *c, struct ledger_entry *e, struct arena *arena)
 {
 	const char **const names[] = { &e->id, &e->code, &e->subject, &e->what, &e->name };
@@ -32,6 +72,8 @@ static void index_incidents_code(struct codec *c, struct ledger_entry *e, struct
 		*texts[i] = codec_text(c, *texts[i]);
 	e->touched = index_incidents_code_names(c, e->touched, arena);
 	e->services = index_incidents_code_names(c, e->services, arena);
+	index_incidents_code_quotes(c, &e->quotes, arena);
+	index_incidents_code_differences(c, e, arena);
 	e->depth = (enum fault_depth)codec_number(c, e->depth, 0, FAULT_DEPTH_COUNT - 1);
 	e->peak = (enum severity)codec_number(c, e->peak, 0, SEVERITY_COUNT - 1);
 	e->is_withdrawn = codec_flag(c, e->is_withdrawn);

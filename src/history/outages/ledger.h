@@ -22,6 +22,9 @@ struct ledger_entry {
 	const char *node; /* or NULL */
 	struct names touched; /* the places of its effects */
 	struct names services; /* whose clients it hit */
+	struct quotes quotes; /* of its cause, as the next two */
+	const struct difference *differences;
+	size_t difference_count;
 	enum fault_depth depth;
 	enum severity peak;
 	bool is_withdrawn;

@@ -3,14 +3,20 @@
 
 #include "model/traits/contrast.h"
 
+#include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 
 #define NEARLY_FULL_PERCENT 90
+/* How long before a fault a modification is worth a mention, and how long one takes. */
+#define RECENT_MS (15 * CLOCK_MINUTE_MS)
+#define EDIT_MS   2000
 
 static int64_t contrast_number(const struct trait *trait)
 {
@@ -75,8 +81,33 @@ static const char *contrast_with_peers(const struct contrast *c, const struct tr
 	return first == NULL ? NULL : contrast_shape(first);
 }
 
+/* When the last modification before the fault was made; 0: none is recent. */
+static int64_t contrast_find_last_edit(const struct contrast *c)
+{
+	int64_t last_ms = 0;
+	for (size_t i = 0; c->now != NULL && i < c->now->count; i++) {
+		const int64_t at_ms = c->now->items[i].modified_ms;
+		if (at_ms > c->onset_ms - RECENT_MS && at_ms <= c->onset_ms + EDIT_MS)
+			last_ms = MAX(last_ms, at_ms);
+	}
+	return last_ms;
+}
+
+/* A directory's digest is followed by that of the entry which was modified last. */
+static const char *contrast_name(const struct traits *traits, size_t index)
+{
+	const struct trait *trait = &traits->items[index];
+	const struct trait *next = trait + 1;
+	if (index + 1 < traits->count && trait->kind == TRAIT_CONTENT &&
+	    next->kind == TRAIT_CONTENT && text_has_prefix(next->name, trait->name) &&
+	    next->name[strlen(trait->name)] == '/')
+		return next->name;
+	return trait->name;
+}
+
 void contrast_find(const struct contrast *c, struct vec *out)
 {
+	const int64_t edit_ms = contrast_find_last_edit(c);
 	for (size_t i = 0; c->now != NULL && i < c->now->count; i++) {
 		const struct trait *now = &c->now->items[i];
 		if (now->kind == TRAIT_OTHER || now->kind == TRAIT_STARTED)
@@ -93,9 +124,21 @@ void contrast_find(const struct contrast *c, struct vec *out)
 			d.before = *before->value == '\0' ? "unknown" : before->value;
 		if (d.on_peers != NULL)
 			d.peer_count = c->peer_count;
-		if (d.before != NULL || d.on_peers != NULL)
+		const bool is_recent = c->baseline == NULL && edit_ms != 0 &&
+				       llabs(now->modified_ms - edit_ms) <= EDIT_MS;
+		if (d.before != NULL || is_recent)
+			d.name = contrast_name(c->now, i);
+		if (d.before != NULL || d.on_peers != NULL || is_recent)
 			VEC_PUSH(out, struct difference, d);
 	}
+}
+
+/* A change is better evidence than a difference from the peers, and that is better than a time. */
+static int contrast_weakness(const struct difference *d)
+{
+	if (d->before != NULL)
+		return 0;
+	return d->on_peers != NULL ? 1 : 2;
 }
 
 /* By name, a directory comes before its files. */
@@ -103,7 +146,7 @@ static int contrast_by_rank(const void *first, const void *second)
 {
 	const struct difference *a = first;
 	const struct difference *b = second;
-	int order = (a->before == NULL) - (b->before == NULL);
+	int order = contrast_weakness(a) - contrast_weakness(b);
 	if (order == 0)
 		order = (int)a->kind - (int)b->kind;
 	if (order == 0)
@@ -133,7 +176,7 @@ void contrast_select(struct vec *differences)
 	size_t count = 0;
 	vec_sort(differences, sizeof(*all), contrast_by_rank);
 	for (size_t i = 0; i < differences->count && count < CONTRAST_SHOWN_MAX; i++) {
-		if ((all[i].before != NULL || all[0].before == NULL) &&
+		if (contrast_weakness(&all[i]) == contrast_weakness(&all[0]) &&
 		    !contrast_is_repeated(&all[i], all, count))
 			all[count++] = all[i];
 	}

@@ -21,10 +21,12 @@ struct contrast {
 	const struct traits *baseline;
 	const struct traits *peers[CONTRAST_PEERS_MAX];
 	size_t peer_count;
+	int64_t onset_ms; /* of the fault, by the host's clock; 0: unknown */
 	bool has_own_port; /* HAProxy expects it on another port than a peer */
 };
 
-/* Appends struct difference, with borrowed strings. */
+/* Appends struct difference, with borrowed strings. Without a baseline, the file that was modified
+ * last counts, too, if that was shortly before the fault. */
 void contrast_find(const struct contrast *contrast, struct vec *out);
 
 /* Keeps the most telling differences, each once. A daemon has worked in spite of what only

@@ -12,11 +12,12 @@
 #define TRAITS_HEADER      "holter-traits\t1\n"
 #define DIFFERENCES_HEADER "holter-network\t1\ndifferences\t1\n"
 
-#define LIST_MAX 256
-
 #define SCHEMA_OWNER struct trait_daemon
 static const struct schema_line daemon_lines[] = {
 	{ SCHEMA_LIST("trait", traits.items, traits.count, TRAIT_FIELDS) },
+	{ SCHEMA_LINE("onset", RANGE(onset_ms, 0, CLOCK_END_MS, 0)) },
+	{ SCHEMA_LIST("log", quotes.items, quotes.count, QUOTE_FIELDS) },
+	{ SCHEMA_NUMBERS("usual", usual_kinds, usual_count, 0, INT32_MAX) },
 	{ .key = NULL },
 };
 #undef SCHEMA_OWNER
@@ -31,6 +32,7 @@ static const struct schema_line traits_lines[] = {
 #define SCHEMA_OWNER struct problem_differences
 static const struct schema_line problem_lines[] = {
 	{ SCHEMA_LIST("difference", items, count, DIFFERENCE_FIELDS) },
+	{ SCHEMA_LIST("log", quotes.items, quotes.count, QUOTE_FIELDS) },
 	{ .key = NULL },
 };
 #undef SCHEMA_OWNER
@@ -44,10 +46,10 @@ static const struct schema_line differences_lines[] = {
 #undef SCHEMA_OWNER
 
 static const struct schema traits_schema = {
-	.title = "traits", .lines = traits_lines, .end = "end", .list_max = LIST_MAX
+	.title = "traits", .lines = traits_lines, .end = "end", .list_max = TRAIT_LIST_MAX
 };
 static const struct schema differences_schema = {
-	.title = "differences", .lines = differences_lines, .end = "end", .list_max = LIST_MAX
+	.title = "differences", .lines = differences_lines, .end = "end", .list_max = TRAIT_LIST_MAX
 };
 
 void trait_documents_write_traits(const struct trait_report *report, struct bytes *out)

@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 
+#include "model/quote.h"
 #include "model/trait.h"
 
 struct bytes;
@@ -15,10 +16,17 @@ struct bytes;
 /* The most daemons of one host, and files of one daemon. */
 #define TRAIT_DAEMONS_MAX 64
 #define TRAIT_FILES_MAX   64
+/* The longest list in a document. */
+#define TRAIT_LIST_MAX 256
 
 struct trait_daemon {
 	const char *key; /* as in the query */
 	struct traits traits;
+	/* If its logs were read: */
+	int64_t onset_ms; /* of the fault, by the host's clock; 0: they were not */
+	struct quotes quotes;
+	const size_t *usual_kinds;
+	size_t usual_count;
 };
 
 struct trait_report {
@@ -34,6 +42,7 @@ struct problem_differences {
 	const char *subject;
 	const struct difference *items;
 	size_t count;
+	struct quotes quotes;
 };
 
 struct difference_report {

@@ -4,6 +4,7 @@
 #include "model/units/error_text.h"
 
 #include <ctype.h>
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -71,8 +72,14 @@ static bool error_text_is_exception(const char *line)
 	size_t len = 0;
 	while (error_text_is_letter(line[len]) || line[len] == '.')
 		len++;
-	return line[len] == ':' && ((len > 5 && memcmp(line + len - 5, "Error", 5) == 0) ||
-				    (len > 9 && memcmp(line + len - 9, "Exception", 9) == 0));
+	if (line[len] != ':')
+		return false;
+	/* Any class outside of Python itself is printed with its module. */
+	const char *dot = memrchr(line, '.', len);
+	if (dot != NULL && isupper((unsigned char)dot[1]) && islower((unsigned char)line[0]))
+		return true;
+	return (len > 5 && memcmp(line + len - 5, "Error", 5) == 0) ||
+	       (len >= 9 && memcmp(line + len - 9, "Exception", 9) == 0);
 }
 
 /* oslo.log begins each line of a traceback with the time, the level and the logger. */
@@ -83,19 +90,6 @@ bool error_text_has_exception(const char *line)
 			return true;
 	}
 	return error_text_is_exception(line);
-}
-
-const char *error_text_continuation(const char *line, const char *next)
-{
-	const char *detail = strstr(next, "DETAIL:  ");
-	const size_t len = strlen(line);
-	if (detail != NULL)
-		return detail;
-	next += strspn(next, " \t");
-	if (len == 0 || line[len - 1] != ':' || *next == '\0' ||
-	    strstr(line, "Traceback (") != NULL)
-		return NULL;
-	return next;
 }
 
 /* Whether a line is from podman or Docker, about a container, and not from its program. */
@@ -118,17 +112,24 @@ static const char *error_text_find_redis_level(const char *line)
 
 bool error_text_is_chatter(const char *line)
 {
-	return text_has_prefix_of("  |\t|debug:|info:", line) ||
+	const char *level = error_text_find_redis_level(line);
+	if (level != NULL)
+		return *level != '#';
+	return text_has_prefix_of("  |\t|debug:|info:", line) || error_text_is_event(line) ||
 	       error_text_has(line, "DEBUG|INFO", false) ||
 	       error_text_has(line, "debug]|info]|note]|level=debug|level=info", true);
+}
+
+bool error_text_is_warning(const char *line)
+{
+	return error_text_has(line, "WARN|WARNING", false) ||
+	       error_text_has(line, "warn]|warning]|level=warn|level=warning", true) ||
+	       text_has_prefix(line, "warning:");
 }
 
 /* Whether a line is no error, whatever its words: a lower level, or a frame of a traceback. */
 static bool error_text_is_routine(const char *line)
 {
-	const char *level = error_text_find_redis_level(line);
-	if (level != NULL && *level != '#')
-		return true;
 	/* A check script's shell says this whenever HAProxy hangs up early. */
 	if (error_text_has(line, "write error: Broken pipe|write error: Connection reset", false))
 		return true;
@@ -139,8 +140,8 @@ static bool error_text_is_routine(const char *line)
 	const char *rest = line[0] == '(' ? line + strcspn(line, " \t") : line;
 	if (text_has_prefix_of("debug:|info:|notice:|warning:", rest + strspn(rest, " \t")))
 		return true;
-	return error_text_is_chatter(line) || error_text_has(line, "NOTICE|WARN|WARNING", false) ||
-	       error_text_has(line, "notice]|warn]|warning]|level=warn|level=warning", true);
+	return error_text_is_chatter(line) || error_text_is_warning(line) ||
+	       error_text_has(line, "NOTICE", false) || error_text_has(line, "notice]", true);
 }
 
 enum reason_kind error_text_kind(const char *message)
@@ -181,8 +182,34 @@ static bool error_text_has_error_level(const char *line)
 {
 	return error_text_has(line, "ALERT|CRITICAL|ERROR|FATAL|PANIC|SEVERE|crit|emerg", false) ||
 	       error_text_has(line, "error]|error:|fatal:|panic:|level=error|level=fatal", true) ||
-	       error_text_has(line, "level\":\"error|level\":\"fatal", true) ||
+	       error_text_has(line, "fatal]|panic]|level\":\"error|level\":\"fatal", true) ||
 	       error_text_is_exception(line);
+}
+
+static bool error_text_says_failure(const char *line)
+{
+	return error_text_has(line, "error|fatal|panic|failed|denied|refused|invalid|unable",
+			      true) ||
+	       error_text_has(line, "cannot|can't|could not|no such|not found|missing|bad", true);
+}
+
+bool error_text_has_system_error(const char *line)
+{
+	/* A failed connection points to a fault elsewhere, so those numbers are left out. */
+	for (int number = EPERM; number < ENETDOWN; number++) {
+		if (number != EPIPE && strcasestr(line, strerror(number)) != NULL)
+			return true;
+	}
+	return false;
+}
+
+bool error_text_is_complaint(const char *line)
+{
+	static const char words[] =
+		"not|no|doesn't|isn't|won't|errors|fail|fails|failing|failure|fault|unknown|"
+		"unexpected|unrecognized|unsupported|wrong|mismatch|corrupt|corrupted|expired|"
+		"exceeded|reached|too|full|lost|timeout|timed out|killed|rejected|refusing|must";
+	return error_text_says_failure(line) || error_text_has(line, words, true);
 }
 
 enum error_rank error_text_rank(const char *line)
@@ -192,7 +219,7 @@ enum error_rank error_text_rank(const char *line)
 	const char *at = strstr(line, relayed);
 	if (at != NULL)
 		line = at + strlen(relayed);
-	if (error_text_is_event(line) || error_text_is_routine(line))
+	if (error_text_is_routine(line))
 		return ERROR_RANK_NONE;
 	if (error_text_kind(line) != REASON_UNKNOWN)
 		return ERROR_RANK_KNOWN;
@@ -205,10 +232,7 @@ enum error_rank error_text_rank(const char *line)
 		return ERROR_RANK_WEAK;
 	if (error_text_has_error_level(line))
 		return ERROR_RANK_STRONG;
-	if (error_text_has(line, "error|fatal|panic|failed|denied|refused|invalid|unable", true) ||
-	    error_text_has(line, "cannot|can't|could not|no such|not found|missing|bad", true))
-		return ERROR_RANK_WEAK;
-	return ERROR_RANK_NONE;
+	return error_text_says_failure(line) ? ERROR_RANK_WEAK : ERROR_RANK_NONE;
 }
 
 /* Skips the time, process, level and module, as in OpenStack's
@@ -225,10 +249,20 @@ static const char *error_text_skip_prefix(const char *line)
 	const char *level = error_text_find_redis_level(line);
 	if (level != NULL)
 		return level + 2;
+	/* PostgreSQL: "2026-12-23 14:12:08.123 UTC [7] app@shop FATAL:  WORDS" */
+	const char *colon = strstr(line, ":  ");
+	const char *word = colon == NULL ? NULL : memrchr(line, ' ', (size_t)(colon - line));
+	if (word != NULL && text_has_prefix_of("LOG:|WARNING:|ERROR:|FATAL:|PANIC:", word + 1))
+		return colon + strlen(":  ");
+	/* HAProxy: "[ALERT]    (7) : WORDS" */
+	int len = 0;
+	sscanf(line, "[%*[A-Z]] (%*[0-9]) : %n", &len);
+	line += len;
 	/* nginx: "2026/12/23 14:12:08 [emerg] 7#7: WORDS"; Apache: "[DATE] [core:error] WORDS" */
 	while (*line == '[' || isdigit((unsigned char)*line)) {
 		const char *end = *line == '[' ? strchr(line, ']') : strchr(line, ' ');
-		if (end == NULL)
+		/* Not "[/etc/haproxy/haproxy.cfg:12]". */
+		if (end == NULL || line[1] == '/')
 			break;
 		line = end + 1 + strspn(end + 1, " ");
 	}

@@ -19,7 +19,7 @@ enum error_rank {
 
 enum error_rank error_text_rank(const char *line);
 
-/* Whether a line has a level below "notice", or is a frame of a traceback. */
+/* Whether a line has a level below "notice", is a frame of a traceback, or has no message. */
 bool error_text_is_chatter(const char *line);
 
 /* What a message means. REASON_UNKNOWN for NULL and for any that is not well known. */
@@ -37,8 +37,13 @@ bool error_text_overrules(const char *message, const char *summary);
 /* Whether a line names an exception. */
 bool error_text_has_exception(const char *line);
 
-/* The part of `next` that completes a line: what follows a colon, or PostgreSQL's DETAIL. Or NULL. */
-const char *error_text_continuation(const char *line, const char *next);
+/* Whether a line has the text of an errno value about this host, such as "Permission denied". */
+bool error_text_has_system_error(const char *line);
+
+/* Whether a line has a negative word, whatever its level. That is enough only to rank it. */
+bool error_text_is_complaint(const char *line);
+
+bool error_text_is_warning(const char *line);
 
 /* Returns the rest of a log line after its time, level and module. */
 const char *error_text_message(const char *line);

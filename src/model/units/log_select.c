@@ -7,31 +7,14 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/bytes.h"
 #include "base/same.h"
-#include "base/text.h"
 #include "model/logged_request.h"
-#include "model/units/error_text.h"
-
-/* So many of the last matches are ranked. */
-#define RANKED_MAX 2000
-
-/* Pacemaker's file has the most words before a process ID: the time, the node and the daemon. */
-#define WRITER_WORDS_MAX 5
-
-struct log_pick {
-	size_t index;
-	enum error_rank rank;
-	const char *text;
-};
+#include "model/units/novelty.h"
 
 struct log_selection {
 	const struct log_search *search;
-	struct arena *arena;
 	regex_t patterns[LOG_SEARCH_LIST_MAX];
 	size_t pattern_count;
-	struct log_pick picks[EXCERPT_LINES_MAX]; /* the newest first */
-	size_t count;
 };
 
 /* Leaves out invalid patterns, which then match nothing. */
@@ -62,39 +45,6 @@ static bool log_select_matches(const struct log_selection *s, const char *line)
 	return search->patterns.count == 0;
 }
 
-/* The "[812]" in "… PROGRAM[812]: MESSAGE" or "… PROGRAM [812] (FUNCTION) MESSAGE", or NULL. */
-static const char *log_select_find_writer(const char *line)
-{
-	const char *open = strchr(line, '[');
-	size_t words = 0;
-	for (const char *c = line; open != NULL && c < open; c++)
-		words += *c != ' ' && (c == line || c[-1] == ' ');
-	if (open == NULL || words > WRITER_WORDS_MAX)
-		return NULL;
-	const size_t digits = strspn(open + 1, "0123456789");
-	return digits > 0 && text_has_prefix_of("]:|] (", open + 1 + digits) ? open : NULL;
-}
-
-static const char *log_select_skip_writer(const char *line)
-{
-	const char *writer = log_select_find_writer(line);
-	if (writer == NULL)
-		return line;
-	const char *rest = writer + strcspn(writer, "]") + 1;
-	/* The frames of a traceback are known by their indentation, but agents pad every line. */
-	if (text_has_prefix(rest, ":   ") && writer > line && writer[-1] != ')')
-		return rest + 2;
-	rest += *rest == ':' ? 1 : 1 + strcspn(rest + 1, " \t");
-	return rest + strspn(rest, " \t");
-}
-
-static bool log_select_has_same_writer(const char *a, const char *b)
-{
-	a = text_or(log_select_find_writer(a), "]");
-	b = text_or(log_select_find_writer(b), "]");
-	return strncmp(a, b, strcspn(a, "]") + 1) == 0;
-}
-
 /* Shortens a line in HAProxy's HTTP or TCP format to "web/node1 503 SC-- GET /path", so that
  * requests which failed alike are one line. NULL for another format; "" if it did not fail. */
 static const char *log_select_shorten_request(const char *message, struct arena *arena)
@@ -112,102 +62,77 @@ static const char *log_select_shorten_request(const char *message, struct arena 
 			    logged_request_mask(&request, arena));
 }
 
-/* A query string may have tokens under any name. */
-static const char *log_select_drop_queries(const char *text, struct arena *arena)
+/* The records that match, as struct log_record. */
+static struct vec log_select_filter(const struct log_search *search, const struct vec *lines,
+				    struct arena *arena)
 {
-	struct bytes kept = { 0 };
-	while (*text != '\0') {
-		const size_t len = strcspn(text, " \"");
-		const size_t path_len = strcspn(text, "? \"");
-		bytes_append(&kept, text, memchr(text, '/', path_len) == NULL ? len : path_len);
-		bytes_append(&kept, text + len, text[len] != '\0');
-		text += len + (text[len] != '\0');
-	}
-	return arena_take(arena, &kept);
-}
-
-/* Without a pattern, a log's last lines are worth showing only if they are more than chatter. */
-static bool log_select_is_chatter(const struct log_selection *s, const char *message)
-{
-	return s->search->patterns.count == 0 && error_text_is_chatter(message);
-}
-
-/* Takes a line that is older than all picks. Errors displace the lines of a lower rank. */
-static void log_select_offer(struct log_selection *s, struct log_pick pick)
-{
-	size_t worst = 0;
-	if (s->count > 0 &&
-	    (pick.rank == ERROR_RANK_NONE) != (s->picks[0].rank == ERROR_RANK_NONE)) {
-		if (pick.rank == ERROR_RANK_NONE)
-			return;
-		s->count = 0;
-	}
-	for (size_t i = 0; i < s->count; i++) {
-		if (same_text(s->picks[i].text, pick.text))
-			return;
-		if (s->picks[i].rank <= s->picks[worst].rank)
-			worst = i;
-	}
-	if (s->count == EXCERPT_LINES_MAX) {
-		if (pick.rank <= s->picks[worst].rank)
-			return;
-		s->count--;
-		memmove(&s->picks[worst], &s->picks[worst + 1], (s->count - worst) * sizeof(pick));
-	}
-	s->picks[s->count++] = pick;
-}
-
-/* What the next line adds to this one, or NULL. */
-static const char *log_select_find_continuation(const char *line, const char *next)
-{
-	if (!log_select_has_same_writer(line, next))
-		return NULL;
-	return error_text_continuation(line, log_select_skip_writer(next));
-}
-
-static void log_select_consider(struct log_selection *s, const struct excerpt_line *lines,
-				size_t count, size_t i)
-{
-	const char *message = log_select_skip_writer(lines[i].text);
-	struct log_pick pick = { .index = i,
-				 .text = log_select_shorten_request(message, s->arena) };
-	if (pick.text == NULL) {
-		pick.rank = error_text_rank(message);
-		if (pick.rank == ERROR_RANK_NONE && log_select_is_chatter(s, message))
-			return;
-		const bool has_prefix = pick.rank != ERROR_RANK_NONE || message == lines[i].text;
-		const char *more = i + 1 < count ? log_select_find_continuation(lines[i].text,
-										lines[i + 1].text)
-						 : NULL;
-		pick.text = has_prefix ? error_text_message(message) : message;
-		if (more != NULL)
-			pick.text = arena_printf(s->arena, "%s %s", pick.text, more);
-	}
-	pick.text = log_select_drop_queries(pick.text, s->arena);
-	if (*pick.text != '\0')
-		log_select_offer(s, pick);
-}
-
-size_t log_select(const struct log_search *search, const struct excerpt_line *lines, size_t count,
-		  struct arena *arena, struct excerpt_line out[static EXCERPT_LINES_MAX])
-{
-	struct log_selection s = { .search = search, .arena = arena };
-	size_t ranked = 0;
+	struct log_selection s = { .search = search };
+	struct vec records = { 0 };
+	size_t count = 0;
 	log_select_compile(&s);
-	for (size_t i = count; i-- > 0 && ranked < RANKED_MAX;) {
-		if (!log_select_matches(&s, lines[i].text))
-			continue;
-		ranked++;
-		if (i == 0 ||
-		    log_select_find_continuation(lines[i - 1].text, lines[i].text) == NULL ||
-		    !log_select_matches(&s, lines[i - 1].text))
-			log_select_consider(&s, lines, count, i);
+	log_record_split(lines, NULL, arena, &records);
+	VEC_FOREACH (const struct log_record, record, &records) {
+		if (log_select_matches(&s, record->line))
+			((struct log_record *)records.items)[count++] = *record;
 	}
+	records.count = count;
 	for (size_t i = 0; i < s.pattern_count; i++)
 		regfree(&s.patterns[i]);
-	for (size_t i = 0; i < s.count; i++) {
-		const struct log_pick *pick = &s.picks[s.count - 1 - i];
-		out[i] = (struct excerpt_line){ lines[pick->index].at_ms, pick->text };
+	return records;
+}
+
+static void log_select_pick(struct log_picks *picks, int64_t at_ms, const char *text)
+{
+	for (size_t i = 0; i < picks->count; i++) {
+		if (same_text(picks->lines[i].text, text))
+			return;
 	}
-	return s.count;
+	if (picks->count < EXCERPT_LINES_MAX)
+		picks->lines[picks->count++] = (struct excerpt_line){ at_ms, text };
+}
+
+static void log_select_pick_kinds(const struct log_search *search, const struct novelty *novelty,
+				  struct log_picks *picks)
+{
+	const bool has_error = novelty_find_reason(novelty, VOICE_SYSTEMD, false) != NULL;
+	VEC_FOREACH (const struct novelty_kind, kind, &novelty->kinds) {
+		/* A pattern can ask for chatter. */
+		if (kind->count == 0 || (kind->score == 0 && search->patterns.count == 0) ||
+		    (has_error && kind->rank == ERROR_RANK_NONE))
+			continue;
+		picks->has_usual |= kind->is_usual;
+		if (!kind->is_usual)
+			log_select_pick(picks, kind->record.at_ms,
+					error_text_message(kind->record.text));
+	}
+}
+
+/* Failed requests are no evidence of a cause, but a step can ask which they are. */
+static void log_select_pick_requests(const struct vec *records, const struct novelty *novelty,
+				     struct log_picks *picks)
+{
+	const struct log_record *all = records->items;
+	for (size_t i = records->count; i-- > 0 && picks->count < EXCERPT_LINES_MAX;) {
+		if (all[i].at_ms < novelty->from_ms || all[i].at_ms > novelty->until_ms)
+			continue;
+		const char *text = log_select_shorten_request(all[i].text, novelty->arena);
+		if (text != NULL && *text != '\0')
+			log_select_pick(picks, all[i].at_ms, text);
+	}
+}
+
+struct log_picks log_select(const struct log_search *search, const struct vec *lines,
+			    int64_t from_ms, int64_t until_ms, struct arena *arena)
+{
+	struct log_picks picks = { .count = 0 };
+	struct novelty novelty = {
+		.arena = arena, .healthy_ms = from_ms, .from_ms = from_ms, .until_ms = until_ms
+	};
+	struct vec records = log_select_filter(search, lines, arena);
+	novelty_add(&novelty, log_search_source(search), &records);
+	novelty_rank(&novelty);
+	log_select_pick_kinds(search, &novelty, &picks);
+	log_select_pick_requests(&records, &novelty, &picks);
+	vec_done(&records);
+	return picks;
 }

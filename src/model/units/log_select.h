@@ -1,17 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Picks the few lines of a log that an operator would stop at. Pure. */
+/* Runs a step's search on the lines of a log. Pure. */
 
 #pragma once
 
-#include <stddef.h>
-
+#include "base/vec.h"
 #include "model/excerpt.h"
 #include "model/units/log_search.h"
 
-/* Of the lines that match a search, takes the latest errors of the highest ranks, or without any,
- * the last lines. Each message appears once, with its continuation and without its prefix. `lines`
- * and `out` have the oldest first. Returns the count in `out`. */
-size_t log_select(const struct log_search *search, const struct excerpt_line *lines, size_t count,
-		  struct arena *arena, struct excerpt_line out[static EXCERPT_LINES_MAX]);
+struct log_picks {
+	struct excerpt_line lines[EXCERPT_LINES_MAX]; /* the best first, without their prefixes */
+	size_t count;
+	bool has_usual; /* matches were left out because the log had them before, too */
+};
+
+/* Picks the matches between two times that model/units/novelty.h ranks highest. `lines` has struct
+ * excerpt_line, the oldest first, and should begin earlier. */
+struct log_picks log_select(const struct log_search *search, const struct vec *lines,
+			    int64_t from_ms, int64_t until_ms, struct arena *arena);

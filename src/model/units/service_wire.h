@@ -8,6 +8,7 @@
  *
  *   down=yes         HAProxy's check fails: the answer has the reason, also if something listens
  *   ago=SECONDS      it has been failing for at most this long: the answer has its last error since then, also if it is running
+ *   worked=SECONDS   it still worked this long ago, so the errors until then are usual
  *   unreached=yes    HAProxy's check cannot connect to it
  *   detached=yes     it is a replica without a connection to its primary
  *   http=yes         its clients send a request as soon as they have connected
@@ -71,7 +72,7 @@
  *   firewall RULE                 blocks its port: inbound if "filtered", outbound if "detached"
  *   line TEXT                     once for each of the last lines of its log, the newest last
  *   searched yes                  the log was read; without an "entry", no line matches
- *   entry MS TEXT                 once for each line that was picked, the newest last. A saved
+ *   entry MS TEXT                 once for each line that was picked, the best first. A saved
  *                                 answer can have all lines of a log, for "service log:SOURCE"
  *   end                           last line: an answer without it was cut short
  */

@@ -157,9 +157,9 @@ const char *finding_text(const struct world_cluster *wc, const struct problem *p
 	finding_add_line(&text, "impact", card.users, arena);
 	finding_add_line(&text, "ack", card.known, arena);
 	finding_add_line(&text, "reason", card.why, arena);
-	finding_add_line(&text, "differs", card.differs, arena);
-	for (size_t i = 0; i < card.log.count; i++)
-		finding_add_line(&text, "log", card.log.items[i], arena);
+	for (size_t i = 0; i < card.observed.count; i++)
+		finding_add_line(&text, card.observed.items[i].is_log ? "log" : "differs",
+				 card.observed.items[i].text, arena);
 	finding_add_line(&text, "evidence", problem->evidence, arena);
 	finding_add_line(&text, "by", card.by, arena);
 	finding_add_line(&text, card.step, card.command, arena);

@@ -18,9 +18,7 @@
 #include "model/problem.h"
 #include "model/reason.h"
 #include "model/remedy.h"
-#include "model/trait.h"
 #include "report/problems/author.h"
-#include "report/problems/log_lines.h"
 #include "report/tables/words.h"
 
 /* An event this much older than a problem is of an earlier one. */
@@ -224,6 +222,19 @@ static void problem_card_move_fencing(struct problem_card *card, const struct it
 	card->said.why = card->said.whys = NULL;
 }
 
+/* An incident keeps its cause's evidence, but only a current problem has the results of steps. */
+static struct observations problem_card_observe(const struct item *item, int64_t now_ms,
+						struct arena *arena)
+{
+	struct problem cause = *item->cause;
+	cause.said = item_statement(item);
+	if (item->lead != PROBLEM_NO_CAUSE) {
+		cause.excerpts = item->problems->items[item->lead].excerpts;
+		cause.excerpt_count = item->problems->items[item->lead].excerpt_count;
+	}
+	return observations_best(&cause, now_ms, arena);
+}
+
 struct problem_card problem_card(const struct world_cluster *wc, const struct item *item,
 				 int64_t now_ms, struct arena *arena)
 {
@@ -234,8 +245,6 @@ struct problem_card problem_card(const struct world_cluster *wc, const struct it
 		.cluster = item_activity(item, arena),
 		.known = problem_card_known(item, now_ms, arena),
 		.why = problem_card_explain(wc, item, arena),
-		.differs = trait_describe_differences(cause->differences, cause->difference_count,
-						      arena),
 		.by = item->lead == PROBLEM_NO_CAUSE ? NULL
 						     : problem_card_by(wc, item->lead, arena),
 		.step = "",
@@ -243,11 +252,8 @@ struct problem_card problem_card(const struct world_cluster *wc, const struct it
 	if (cause->id == PROBLEM_NODE_UNCLEAN && card.said.why != NULL && item->incident != NULL &&
 	    item->incident->place.is_lost_node)
 		problem_card_move_fencing(&card, item, arena);
-	if (item->lead != PROBLEM_NO_CAUSE && !item->is_recovering) {
-		card.log = log_lines_of(&wc->problems->items[item->lead], false, now_ms, arena);
-		card.brief_log =
-			log_lines_of(&wc->problems->items[item->lead], true, now_ms, arena);
-	}
+	if (!item->is_recovering)
+		card.observed = problem_card_observe(item, now_ms, arena);
 	if (!clock_stands())
 		problem_card_add_steps(&card, wc, item->lead, arena);
 	return card;

@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "diagnosis/wording/item.h"
+#include "diagnosis/wording/observations.h"
 #include "model/world.h"
 
 /* NULL: there is nothing to show. Texts live as long as the problems and the arena. */
@@ -20,9 +21,7 @@ struct problem_card {
 	const char *known; /* who has acknowledged it */
 	const char *
 		why; /* the reason in the nodes' logs, what it recovers from, or that the cause is unknown */
-	const char *differs; /* what has changed at the broken hop, or is unlike its peers */
-	struct names log; /* the lines that holter has read in place of a step */
-	struct names brief_log; /* the best of them */
+	struct observations observed;
 	const char *by; /* the person whose work the command would undo */
 	const char *step; /* "next"; "undo" for a person's work; "": nothing to do */
 	bool undoes; /* the command undoes a person's work */

@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/traits/testimony.h"
+
+#include <stdbool.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/same.h"
+
+/* The hosts that are named for one record. */
+#define HOSTS_MAX 8
+/* A shorter text can be part of another by chance. */
+#define PART_LEN_MIN 20
+
+struct testimony_pick {
+	const struct quote *quote;
+	size_t score;
+	size_t order;
+};
+
+static const struct quote *testimony_find(const struct testimony *one, size_t kind)
+{
+	const struct quotes *quotes = &one->report->quotes;
+	for (size_t i = 0; i < quotes->count; i++) {
+		if (quotes->items[i].kind == kind)
+			return &quotes->items[i];
+	}
+	return NULL;
+}
+
+static bool testimony_is_usual(const struct testimony *one, size_t kind)
+{
+	for (size_t i = 0; i < one->report->usual_count; i++) {
+		if (one->report->usual_kinds[i] == kind)
+			return true;
+	}
+	return false;
+}
+
+/* 0: it is no evidence. A record that is new on a healthy peer, too, may be of a common cause. */
+static size_t testimony_score(const struct vec *all, enum testimony_role role,
+			      const struct quote *quote)
+{
+	size_t doubt = role == TESTIMONY_NEIGHBOR ? QUOTE_SCORE_STEP : 0;
+	if (role == TESTIMONY_PEER ||
+	    (role == TESTIMONY_NEIGHBOR && quote->score < QUOTE_SCORE_ERROR))
+		return 0;
+	VEC_FOREACH (const struct testimony, other, all) {
+		if (other->role != TESTIMONY_PEER)
+			continue;
+		if (testimony_is_usual(other, quote->kind))
+			return 0;
+		if (testimony_find(other, quote->kind) != NULL)
+			doubt = QUOTE_SCORE_STEP;
+	}
+	return quote->score - MIN(doubt, quote->score);
+}
+
+static int testimony_compare(const void *left, const void *right)
+{
+	const struct testimony_pick *a = left;
+	const struct testimony_pick *b = right;
+	if (a->score != b->score)
+		return a->score > b->score ? -1 : 1;
+	return (a->order > b->order) - (a->order < b->order);
+}
+
+static bool testimony_contains(const char *whole, const char *part)
+{
+	return strlen(part) >= PART_LEN_MIN && strstr(whole, part) != NULL;
+}
+
+/* An agent or a wrapper often repeats a daemon's words. */
+static bool testimony_is_repeat(const struct vec *merged, const struct quote *quote)
+{
+	VEC_FOREACH (const struct quote, known, merged) {
+		if (known->kind == quote->kind || testimony_contains(known->text, quote->text) ||
+		    testimony_contains(quote->text, known->text))
+			return true;
+	}
+	return false;
+}
+
+static bool testimony_has_host(const struct vec *merged, size_t kind, const char *host)
+{
+	VEC_FOREACH (const struct quote, known, merged) {
+		if (known->kind == kind && same_text(known->host, host))
+			return true;
+	}
+	return false;
+}
+
+static void testimony_add_hosts(const struct vec *all, const struct testimony_pick *pick,
+				struct vec *merged)
+{
+	const size_t end = merged->count + HOSTS_MAX;
+	VEC_FOREACH (const struct testimony, one, all) {
+		const struct quote *found = testimony_find(one, pick->quote->kind);
+		if (found == NULL || merged->count == end ||
+		    testimony_has_host(merged, found->kind, one->host))
+			continue;
+		struct quote quote = *found;
+		quote.host = one->host;
+		quote.score = pick->score;
+		VEC_PUSH(merged, struct quote, quote);
+	}
+}
+
+struct quotes testimony_merge(const struct vec *all, struct arena *arena)
+{
+	struct vec picks = { 0 };
+	struct vec merged = { 0 };
+	size_t kinds = 0;
+	VEC_FOREACH (const struct testimony, one, all) {
+		for (size_t i = 0; i < MIN(one->report->quotes.count, QUOTES_MAX); i++) {
+			const struct quote *quote = &one->report->quotes.items[i];
+			const struct testimony_pick pick = { quote,
+							     testimony_score(all, one->role, quote),
+							     picks.count };
+			VEC_PUSH(&picks, struct testimony_pick, pick);
+		}
+	}
+	vec_sort(&picks, sizeof(struct testimony_pick), testimony_compare);
+	VEC_FOREACH (const struct testimony_pick, pick, &picks) {
+		if (pick->score > 0 && !testimony_is_repeat(&merged, pick->quote) &&
+		    kinds++ < QUOTES_MAX)
+			testimony_add_hosts(all, pick, &merged);
+	}
+	vec_done(&picks);
+	const size_t count = merged.count;
+	return (struct quotes){ vec_give(&merged, sizeof(struct quote), arena), count };
+}

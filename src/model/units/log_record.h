@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Joins the lines of a log into records. A message keeps its continuation, and a traceback becomes
+ * its exception. Pure. */
+
+#pragma once
+
+#include "base/vec.h"
+#include "model/excerpt.h"
+
+/* Who is speaking, from the closest to a fault to the farthest. */
+enum log_voice {
+	VOICE_DAEMON,
+	VOICE_RELAYED, /* the output of a program that a resource agent ran */
+	VOICE_AGENT,
+	VOICE_SYSTEMD,
+	VOICE_COUNT
+};
+
+struct log_record {
+	int64_t at_ms; /* 0: unknown */
+	const char *line; /* its first one, whole */
+	const char *text; /* without "PROGRAM[PID]:" and what precedes that */
+	enum log_voice voice;
+};
+
+/* Selects one resource's messages in Pacemaker's log. */
+struct log_agent {
+	const char *resource;
+	const char *action; /* NULL: any */
+};
+
+/* Appends a struct log_record for each record in `lines` (struct excerpt_line). `agent` is NULL for
+ * a daemon's own log. The texts are in the arena, or borrowed from the lines. */
+void log_record_split(const struct vec *lines, const struct log_agent *agent, struct arena *arena,
+		      struct vec *out);

@@ -1,0 +1,291 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "model/units/novelty.h"
+
+#include <ctype.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/hash.h"
+#include "base/num.h"
+#include "model/quote.h"
+#include "model/units/log_privacy.h"
+
+/* Errors belong together if no more than this lies between them. Most logs have whole seconds. */
+#define BURST_MS 1000
+/* So many records after an error can be its details. */
+#define DETAILS_MAX 3
+/* A kind is usual after so many occasions, unless its rate has grown by the factor. */
+#define USUAL_OCCASIONS 3
+#define OCCASION_MS     5000
+#define SURGE_FACTOR    10
+/* A scanner asks for a new path or user each time. So many of those make the next one usual. */
+#define USUAL_VARIANTS 5
+/* Checks and monitors notice most faults within this time. */
+#define NOTICED_MS 10000
+
+/* What adds to a score, or takes from it. */
+enum {
+	SCORE_NEW = 15, /* so a new complaint outweighs an error of each failed start */
+	SCORE_SYSTEM_ERROR = 8,
+	SCORE_EXCEPTION = 6,
+	SCORE_PATH = 3,
+	SCORE_DETAIL = 12,
+	SCORE_TERSE = -12, /* "Aborting" */
+	SCORE_EARLY = -8, /* for each doubling of the time before the fault */
+	SCORE_EARLY_MAX = 3 * SCORE_EARLY,
+};
+
+static const int voice_scores[VOICE_COUNT] = {
+	[VOICE_RELAYED] = -1,
+	[VOICE_AGENT] = -6,
+	[VOICE_SYSTEMD] = -18,
+};
+
+/* Replaces each word that has a digit. `is_loose`: also paths and what is in quotes. */
+static const char *novelty_make_shape(const char *text, bool is_loose, struct bytes *out)
+{
+	bytes_reset(out);
+	bytes_append_string(out, "");
+	for (text = error_text_message(text); *text != '\0';) {
+		bool is_variable = false;
+		size_t len = 0;
+		for (; isalnum((unsigned char)text[len]) || text[len] == '-'; len++)
+			is_variable = is_variable || isdigit((unsigned char)text[len]);
+		if (is_loose && strchr("/'\"", *text) != NULL) {
+			is_variable = true;
+			len = strcspn(text, " ");
+		}
+		len = MAX(len, 1);
+		bytes_append(out, is_variable ? "#" : text, is_variable ? 1 : len);
+		text += len;
+	}
+	return out->data;
+}
+
+static size_t novelty_hash(const struct bytes *shape)
+{
+	return hash_bytes(shape->data, shape->len) & INT32_MAX;
+}
+
+/* The state within one log. */
+struct novelty_pass {
+	struct novelty *novelty;
+	const char *source;
+	struct bytes shape;
+	int64_t start_ms;
+	int64_t burst_ms;
+	int64_t error_ms; /* of the last one */
+	size_t details; /* how many more records can belong to that */
+};
+
+static struct novelty_kind *novelty_get_kind(struct novelty_pass *pass, const char *text)
+{
+	struct novelty *n = pass->novelty;
+	size_t index = map_get(&n->indices, novelty_make_shape(text, false, &pass->shape));
+	if (index == MAP_NONE) {
+		index = n->kinds.count;
+		map_add(&n->indices, arena_strdup(n->arena, pass->shape.data), index);
+		/* An ID leaves the host, so it must not confirm a guess at a secret. */
+		novelty_make_shape(log_privacy_mask(text, n->arena), false, &pass->shape);
+		VEC_ADD(&n->kinds, struct novelty_kind, .id = novelty_hash(&pass->shape),
+			.source = pass->source, .log_start_ms = pass->start_ms);
+	}
+	return (struct novelty_kind *)n->kinds.items + index;
+}
+
+/* Leaves the loose shape in `shape`. */
+static size_t novelty_count_variants(const struct novelty *n, const char *text, struct bytes *shape)
+{
+	const size_t count = map_get(&n->variants, novelty_make_shape(text, true, shape));
+	return count == MAP_NONE ? 0 : count;
+}
+
+static void novelty_add_earlier(struct novelty_pass *pass, const struct log_record *record)
+{
+	struct novelty *n = pass->novelty;
+	struct novelty_kind *kind = novelty_get_kind(pass, record->text);
+	if (kind->earlier++ == 0) {
+		const size_t count = novelty_count_variants(n, record->text, &pass->shape);
+		map_set(&n->variants, arena_strdup(n->arena, pass->shape.data), count + 1);
+	}
+	if (record->at_ms - kind->occasion_ms >= OCCASION_MS) {
+		kind->occasions++;
+		kind->occasion_ms = record->at_ms;
+	}
+}
+
+static enum error_rank novelty_rank_record(const struct log_record *record)
+{
+	const enum error_rank rank = error_text_rank(record->text);
+	/* It needs no level: it went to stderr during an action. */
+	if (rank == ERROR_RANK_WEAK && record->voice == VOICE_RELAYED)
+		return ERROR_RANK_STRONG;
+	return rank;
+}
+
+static void novelty_add_current(struct novelty_pass *pass, const struct log_record *record)
+{
+	struct novelty *n = pass->novelty;
+	struct novelty_kind *kind = novelty_get_kind(pass, record->text);
+	const bool is_first = kind->count++ == 0;
+	const bool is_in_burst = record->at_ms - pass->error_ms <= BURST_MS;
+	if (is_first) {
+		kind->first_ms = record->at_ms;
+		kind->rank = novelty_rank_record(record);
+		kind->follows_error = is_in_burst && pass->details > 0;
+	}
+	if (is_first || record->voice <= kind->record.voice)
+		kind->record = *record;
+	if (!is_in_burst)
+		pass->burst_ms = record->at_ms;
+	if (is_first || (n->onset_ms == 0 && pass->burst_ms > kind->burst_ms)) {
+		kind->order = n->records++;
+		kind->burst_ms = n->onset_ms == 0 ? pass->burst_ms : 0;
+	}
+	if (kind->rank != ERROR_RANK_NONE)
+		pass->error_ms = record->at_ms;
+	if (kind->rank >= ERROR_RANK_STRONG)
+		pass->details = DETAILS_MAX;
+	else if (pass->details > 0)
+		pass->details--;
+}
+
+void novelty_add(struct novelty *n, const char *source, const struct vec *records)
+{
+	struct novelty_pass pass = { .novelty = n, .source = source };
+	VEC_FOREACH (const struct log_record, record, records) {
+		const int64_t at_ms = record->at_ms;
+		if (pass.start_ms == 0)
+			pass.start_ms = at_ms;
+		if (at_ms > n->until_ms || log_privacy_is_request(record->text, n->arena))
+			continue;
+		if (at_ms == 0 || at_ms / 1000 >= n->from_ms / 1000)
+			novelty_add_current(&pass, record);
+		else if (at_ms < n->healthy_ms)
+			novelty_add_earlier(&pass, record);
+	}
+	bytes_done(&pass.shape);
+}
+
+void novelty_add_lines(struct novelty *n, const char *source, const struct vec *lines,
+		       const struct log_agent *agent)
+{
+	struct vec records = { 0 };
+	log_record_split(lines, agent, n->arena, &records);
+	novelty_add(n, source, &records);
+	vec_done(&records);
+}
+
+static bool novelty_is_usual(const struct novelty *n, const struct novelty_kind *kind,
+			     struct bytes *shape)
+{
+	const bool is_repeated = kind->count >= USUAL_OCCASIONS;
+	if (kind->occasions < USUAL_OCCASIONS)
+		return kind->count > 0 && !is_repeated &&
+		       novelty_count_variants(n, kind->record.text, shape) >= USUAL_VARIANTS;
+	const double before = (double)kind->earlier /
+			      (double)MAX(n->healthy_ms - kind->log_start_ms, OCCASION_MS);
+	const double now = (double)kind->count / (double)MAX(n->until_ms - n->from_ms, OCCASION_MS);
+	return !is_repeated || now < SURGE_FACTOR * before;
+}
+
+/* In steps of QUOTE_SCORE_STEP; -1 for chatter. */
+static int novelty_grade(const struct novelty_kind *kind)
+{
+	const char *text = kind->record.text;
+	if (kind->rank != ERROR_RANK_NONE)
+		return 2 + (int)kind->rank;
+	const bool is_complaint = error_text_is_complaint(text);
+	if (error_text_is_chatter(text))
+		return is_complaint ? 1 : -1;
+	return (is_complaint ? 2 : 0) + error_text_is_warning(text);
+}
+
+static int novelty_score_words(const struct novelty_kind *kind)
+{
+	const char *message = error_text_message(kind->record.text);
+	int score = 0;
+	if (error_text_has_system_error(message))
+		score += SCORE_SYSTEM_ERROR;
+	if (error_text_has_exception(kind->record.text))
+		score += SCORE_EXCEPTION;
+	else if (strchr(message, ' ') == NULL)
+		score += SCORE_TERSE;
+	if (strchr(message, '/') != NULL)
+		score += SCORE_PATH;
+	return score;
+}
+
+static int novelty_score_time(const struct novelty *n, const struct novelty_kind *kind)
+{
+	int score = 0;
+	for (int64_t ms = n->onset_ms - kind->first_ms; ms > NOTICED_MS; ms /= 2)
+		score += SCORE_EARLY;
+	return MAX(score, SCORE_EARLY_MAX) + (kind->earlier == 0 ? SCORE_NEW : 0);
+}
+
+static size_t novelty_score(const struct novelty *n, const struct novelty_kind *kind)
+{
+	const int grade = novelty_grade(kind);
+	if (grade < 0 || *error_text_message(kind->record.text) == '\0')
+		return 0;
+	const int score = QUOTE_SCORE_PLAIN + grade * QUOTE_SCORE_STEP +
+			  voice_scores[kind->record.voice] + novelty_score_words(kind) +
+			  novelty_score_time(n, kind) +
+			  (grade == 0 && kind->follows_error ? SCORE_DETAIL : 0);
+	return (size_t)score;
+}
+
+/* A program that gives up logs the cause first, and then its consequences. */
+static int novelty_compare(const void *left, const void *right)
+{
+	const struct novelty_kind *a = left;
+	const struct novelty_kind *b = right;
+	if (a->is_usual != b->is_usual)
+		return a->is_usual - b->is_usual;
+	if (a->score != b->score)
+		return a->score > b->score ? -1 : 1;
+	if (a->burst_ms != b->burst_ms)
+		return num_cmp(&b->burst_ms, &a->burst_ms);
+	return (a->order > b->order) - (a->order < b->order);
+}
+
+void novelty_rank(struct novelty *n)
+{
+	struct bytes shape = { 0 };
+	VEC_FOREACH (struct novelty_kind, kind, &n->kinds) {
+		kind->is_usual = novelty_is_usual(n, kind, &shape);
+		if (kind->count == 0)
+			continue;
+		kind->record.text = log_privacy_mask(kind->record.text, n->arena);
+		kind->score = novelty_score(n, kind);
+	}
+	vec_sort(&n->kinds, sizeof(struct novelty_kind), novelty_compare);
+	const size_t count = n->kinds.count;
+	void *items = vec_give(&n->kinds, sizeof(struct novelty_kind), n->arena);
+	n->kinds = (struct vec){ .items = items, .count = count };
+	bytes_done(&shape);
+	map_done(&n->indices);
+	map_done(&n->variants);
+}
+
+const struct novelty_kind *novelty_find_reason(const struct novelty *n, enum log_voice farthest,
+					       bool has_ended)
+{
+	const struct novelty_kind *best = NULL;
+	VEC_FOREACH (const struct novelty_kind, kind, &n->kinds) {
+		if (kind->is_usual && (!has_ended || (best != NULL && !best->is_usual)))
+			break;
+		/* An agent has a level for each of its own messages. */
+		const enum error_rank least =
+			kind->record.voice == VOICE_AGENT ? ERROR_RANK_STRONG : ERROR_RANK_WEAK;
+		if (kind->rank >= least && kind->record.voice <= farthest &&
+		    (best == NULL || kind->rank > best->rank))
+			best = kind;
+	}
+	return best;
+}

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds the records of a daemon's logs that are most likely to explain a fault, without a rule for
+ * it. Records that differ only in numbers and IDs are of one kind. A kind that the daemon logged
+ * while it worked is usual, and the others are ranked. All choices of a log line use this. Pure. */
+
+#pragma once
+
+#include "base/map.h"
+#include "model/units/error_text.h"
+#include "model/units/log_record.h"
+
+struct novelty_kind {
+	size_t id; /* the same on each host */
+	const char *source;
+	/* The rest is about the time of the fault. */
+	size_t count;
+	struct log_record record; /* the last one, masked */
+	int64_t first_ms;
+	enum error_rank rank;
+	size_t score; /* 0: it is not worth showing */
+	bool is_usual;
+
+	/* Private: */
+	size_t order; /* of its first record in the fault, or in the burst */
+	int64_t burst_ms; /* when the errors around it began */
+	bool follows_error;
+	size_t earlier; /* records before the fault */
+	size_t occasions; /* the same, with those of a few seconds as one */
+	int64_t occasion_ms;
+	int64_t log_start_ms;
+};
+
+/* The caller sets the first members, and zeroes the rest. */
+struct novelty {
+	struct arena *arena;
+	int64_t healthy_ms; /* until then, the daemon worked */
+	int64_t from_ms; /* from then on, a record can explain the fault */
+	int64_t until_ms;
+	int64_t onset_ms; /* when the fault showed; 0: the latest errors are wanted */
+
+	struct vec kinds; /* struct novelty_kind */
+	struct map indices; /* of the kinds */
+	struct map variants; /* for a shape: how many kinds of it preceded the fault */
+	size_t records;
+};
+
+/* Adds one log's struct log_record, the oldest first. Those without a time belong to the fault. */
+void novelty_add(struct novelty *novelty, const char *source, const struct vec *records);
+
+/* The same for its lines, as log_record_split() takes them. */
+void novelty_add_lines(struct novelty *novelty, const char *source, const struct vec *lines,
+		       const struct log_agent *agent);
+
+/* Ends the search. Sorts `kinds`, the best first, and moves them into the arena. */
+void novelty_rank(struct novelty *novelty);
+
+/* After that: the clearest error up to this voice, or NULL. A daemon that has ended may have done
+ * so before, so if it has only usual errors, those count. */
+const struct novelty_kind *novelty_find_reason(const struct novelty *novelty,
+					       enum log_voice farthest, bool has_ended);

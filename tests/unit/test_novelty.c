@@ -1,0 +1,345 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/clock.h"
+#include "base/hash.h"
+#include "base/text.h"
+#include "helpers/log_text.h"
+#include "model/units/novelty.h"
+#include "support/test.h"
+
+/* 2026-12-31T11:00:00Z */
+#define FROM_MS INT64_C(1798714800000)
+
+static struct arena *arena;
+
+static void assert_reason_since(int64_t from_ms, const struct log_agent *agent, enum log_form form,
+				const char *text, const char *expected)
+{
+	struct novelty novelty = { arena, from_ms, from_ms, .until_ms = CLOCK_END_MS };
+	struct log_text log = { .rest = arena_strdup(arena, text),
+				.form = form,
+				.near_ms = from_ms };
+	struct vec lines = { 0 };
+	while (log_text_next(&log))
+		VEC_ADD(&lines, struct excerpt_line, log.at_ms, log.line);
+	novelty_add_lines(&novelty, "a.log", &lines, agent);
+	novelty_rank(&novelty);
+	const struct novelty_kind *best = novelty_find_reason(&novelty, VOICE_AGENT, true);
+	assert_string_equal(best == NULL ? "" : best->record.text, expected);
+	vec_done(&lines);
+}
+
+static void assert_reason(const struct log_agent *agent, enum log_form form, const char *text,
+			  const char *expected)
+{
+	assert_reason_since(FROM_MS, agent, form, text, expected);
+}
+
+static void the_reason_of_a_failure_is_found_in_the_log(UNUSED void **state)
+{
+	static const struct {
+		const char *log;
+		const char *words;
+	} rows[] = {
+		{ "starts\nERROR: no route to the database\nworker 3 ends\n",
+		  "ERROR: no route to the database" },
+		{ "nginx: [emerg] bind() to 0.0.0.0:80 failed (98: Address already in use)\n"
+		  "nginx: still could not bind()\n",
+		  "nginx: [emerg] bind() to 0.0.0.0:80 failed (98: Address already in use)" },
+		{ "AH00526: Syntax error on line 3 of /etc/apache2/ports.conf:\n"
+		  "Port must be specified\n",
+		  "AH00526: Syntax error on line 3 of /etc/apache2/ports.conf: "
+		  "Port must be specified" },
+		{ "Traceback (most recent call last):\n  File \"a.py\", line 1\n"
+		  "sqlalchemy.exc.OperationalError: (2003, 'no answer')\n",
+		  "sqlalchemy.exc.OperationalError: (2003, 'no answer')" },
+		{ "2026-12-23T14:12:08.123+00:00 stderr F permission denied: /var/lib/x\n",
+		  "permission denied: /var/lib/x" },
+		{ "2026-12-23 14:12:08.123 7 ERROR api a.OperationalError: (4151, 'locked')\n"
+		  "2026-12-23 14:12:08.123 7 ERROR api (Background on this error at: x)\n"
+		  "2026-12-23 14:12:08.123 7 ERROR api \n",
+		  "2026-12-23 14:12:08.123 7 ERROR api a.OperationalError: (4151, 'locked')" },
+		{ "conmon 0123 <ninfo>: container exited\nbye for now\n", NULL },
+		{ "Traceback (most recent call last):\n    raise error\n    ^^^^^^^^^^^\n", NULL },
+		{ "812:M 28 Dec 2026 12:59:50.442 * Unable to partial resync with replica\n"
+		  "812:M 28 Dec 2026 12:59:51.168 # CONFIG REWRITE executed with success.\n",
+		  NULL },
+		{ "\033[1;31mERROR\033[0m line 3: \r\nno port\r\n", "ERROR line 3: no port" },
+		{ "notice: db_start_0[81] error output [ Schema validation is disabled ]\n", NULL },
+		{ "notice: db_start_0[81] error output [ cannot open ibdata1 ]\n",
+		  "notice: db_start_0[81] error output [ cannot open ibdata1 ]" },
+		{ "(pcmk__add_logfile)  warning: Logging is disabled: No such file or directory\n",
+		  NULL },
+		{ "INFO 0 jobs failed\nWARNING cannot read the cache\n", NULL },
+		{ "812:M 01 Jan 2001 00:00:00.168 # Fatal error loading the DB\n", NULL },
+		{ "2001/01/01 00:00:00 [emerg] 7#7: bind() failed\n", NULL },
+		{ "[Mon Jan 01 00:00:00.123456 2001] [core:error] AH00037: no\n", NULL },
+		{ "write: No space left on device\nERROR exiting\n",
+		  "write: No space left on device" },
+		{ "2001-01-01 00:00:00.000 7 ERROR old news\n", NULL },
+		{ "ERROR no connection to the database\n"
+		  "Exception occurred during processing of request from ('10.0.0.1', 4711)\n"
+		  "ConnectionResetError: [Errno 104] Connection reset by peer\n",
+		  "ERROR no connection to the database" },
+		{ "158 ERROR keystone.server keystone.exception.KeysNotFound: no keys\n"
+		  "158 ERROR keystone.server\n",
+		  "158 ERROR keystone.server keystone.exception.KeysNotFound: no keys" },
+		{ "BrokenPipeError: [Errno 32] Broken pipe\n",
+		  "BrokenPipeError: [Errno 32] Broken pipe" },
+		{ "Mon Jan  1 00:00:00 2001 - uwsgi_response_write_headers_do(): Broken pipe\n",
+		  NULL },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
+		assert_reason_since(INT64_C(1000000000000), NULL, LOG_FILE, rows[i].log,
+				    text_or(rows[i].words, ""));
+}
+
+static void a_daemon_that_gives_up_has_logged_the_cause_first(UNUSED void **state)
+{
+	static const char log[] = "2026-12-31T11:00:01Z ERROR cannot send statistics\n"
+				  "2026-12-31T11:00:20Z ERROR the data file is too short\n"
+				  "2026-12-31T11:00:21Z ERROR the storage engine did not start\n"
+				  "2026-12-31T11:00:22Z ERROR Aborting now\n";
+	assert_reason(NULL, LOG_CONTAINER, log, "ERROR the data file is too short");
+}
+
+static void a_message_keeps_its_continuation(UNUSED void **state)
+{
+	assert_reason(
+		NULL, LOG_JOURNAL,
+		"2026-12-31T11:00:20+0000 a nova[7]: ERROR Traceback (most recent call last):\n"
+		"                                      File \"api\", line 1\n"
+		"                                    PermissionError: [Errno 13] no: 'api.log'\n"
+		"2026-12-31T11:00:20+0000 a nova[7]: ERROR exiting now\n",
+		"PermissionError: [Errno 13] no: 'api.log'");
+	assert_reason(NULL, LOG_JOURNAL,
+		      "2026-12-31T11:00:20+0000 a httpd[7]: Syntax error on line 2 of ssl.conf:\n"
+		      "2026-12-31T11:00:20+0000 a httpd[7]: Invalid command 'SSLEngine'\n",
+		      "Syntax error on line 2 of ssl.conf: Invalid command 'SSLEngine'");
+	assert_reason(NULL, LOG_CONTAINER,
+		      "2026-12-31T11:00:20Z [7] FATAL:  data directory has invalid permissions\n"
+		      "2026-12-31T11:00:20Z [7] DETAIL:  Permissions should be u=rwx\n",
+		      "[7] FATAL:  data directory has invalid permissions "
+		      "DETAIL:  Permissions should be u=rwx");
+}
+
+static void what_an_agents_program_printed_comes_before_its_summary(UNUSED void **state)
+{
+	static const char *const rows[][2] = {
+		{ "execd[9] (log_op_output) info: db_monitor_10000[81] error output [ no such key "
+		  "]",
+		  "no such key" },
+		{ "lrmd: notice: db_monitor_10000:81:stderr [ no such key ]", "no such key" },
+		{ "controld[9] notice: db_monitor_10000@a output [ up\\nno such key\\nbad end\\n ]",
+		  "no such key" },
+		{ "execd[9] info: db_monitor_0[81] error output [ ocf-exit-reason:bad state ]",
+		  "ERROR: no status" },
+		{ "execd[9] info: db_monitor_0[81] error output [ su: warning: cannot cd ]",
+		  "ERROR: no status" },
+		{ "execd[9] info: db_stop_0[81] error output [ no such key ]", "ERROR: no status" },
+		{ "execd[9] info: my-db_monitor_0[81] error output [ no such key ]",
+		  "ERROR: no status" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		char log[400];
+		snprintf(log, sizeof(log),
+			 "2026-12-31T11:00:20Z galera(db)[81]: ERROR: no status\n"
+			 "2026-12-31T11:00:20Z galera(db)[81]: ERROR: not in primary mode\n"
+			 "2026-12-31T11:00:20Z %s\n",
+			 rows[i][0]);
+		assert_reason(&(struct log_agent){ "db", "monitor" }, LOG_FILE, log, rows[i][1]);
+	}
+}
+
+static void a_time_without_a_year_is_near_the_failure(UNUSED void **state)
+{
+	assert_reason(NULL, LOG_FILE, "Jan 02 00:00:00 ERROR new year\n",
+		      "Jan 02 00:00:00 ERROR new year");
+	assert_reason(NULL, LOG_FILE, "Dec 29 00:00:00 ERROR old\n", "");
+}
+
+/* Appends a line every `step_s` seconds, counted from FROM_MS. A "#" in it becomes that number. */
+static void repeat(struct vec *lines, int from_s, int until_s, int step_s, const char *text)
+{
+	const int len = (int)strcspn(text, "#");
+	for (int64_t s = from_s; s <= until_s; s += step_s)
+		VEC_ADD(lines, struct excerpt_line, FROM_MS + s * 1000,
+			text[len] == '\0' ? text
+					  : arena_printf(arena, "%.*s%d%s", len, text, (int)s,
+							 text + len + 1));
+}
+
+/* The messages that are worth showing, the best first. Frees the lines. */
+static const char *rank(struct vec *lines)
+{
+	struct novelty novelty = { arena, FROM_MS, FROM_MS, FROM_MS + 90000,
+				   .onset_ms = FROM_MS + 60000 };
+	struct bytes text = { 0 };
+	novelty_add_lines(&novelty, "a.log", lines, NULL);
+	novelty_rank(&novelty);
+	VEC_FOREACH (const struct novelty_kind, kind, &novelty.kinds) {
+		if (!kind->is_usual && kind->score > 0)
+			bytes_printf(&text, "%s%s", text.len > 0 ? "|" : "",
+				     error_text_message(kind->record.text));
+	}
+	vec_done(lines);
+	return arena_take(arena, &text);
+}
+
+static const char *rank_text(const char *log)
+{
+	struct vec lines = { 0 };
+	for (char *rest = arena_strdup(arena, log); rest != NULL;)
+		VEC_ADD(&lines, struct excerpt_line, FROM_MS + 60000, strsep(&rest, "\n"));
+	return rank(&lines);
+}
+
+static void everyday_errors_drop_out_even_if_they_are_known(UNUSED void **state)
+{
+	struct vec lines = { 0 };
+	repeat(&lines, -3600, 90, 20, "FATAL:  password authentication failed for user \"u#\"");
+	repeat(&lines, 60, 80, 1, "the gear has slipped at tooth #");
+	assert_string_equal(rank(&lines), "the gear has slipped at tooth 80");
+}
+
+static void a_rare_error_counts_once_it_surges(UNUSED void **state)
+{
+	struct vec lines = { 0 };
+	repeat(&lines, -3540, 60, 600, "ERROR the pool is empty");
+	assert_string_equal(rank(&lines), "");
+	repeat(&lines, -3540, 60, 600, "ERROR the pool is empty");
+	repeat(&lines, 61, 90, 1, "ERROR the pool is empty");
+	assert_string_equal(rank(&lines), "the pool is empty");
+}
+
+static void a_scanners_next_path_is_usual_unless_it_repeats(UNUSED void **state)
+{
+	struct vec lines = { 0 };
+	for (int i = -9; i <= 1; i++)
+		repeat(&lines, i * 60, i * 60, 1,
+		       arena_printf(arena, "ERROR no script /www/%c.php", 'm' + i));
+	repeat(&lines, 61, 70, 1, "ERROR no script /www/index.php");
+	assert_string_equal(rank(&lines), "no script /www/index.php");
+}
+
+static void the_newest_and_nearest_kind_comes_first(UNUSED void **state)
+{
+	struct vec lines = { 0 };
+	repeat(&lines, -540, 60, 600, "ERROR the start has gone wrong");
+	repeat(&lines, 1, 1, 1, "ERROR an earlier fault's message");
+	repeat(&lines, 60, 60, 1, "cannot parse the new option");
+	assert_string_equal(
+		rank(&lines),
+		"cannot parse the new option|the start has gone wrong|an earlier fault's message");
+}
+
+static void a_record_is_taken_whole(UNUSED void **state)
+{
+	static const char *const rows[][2] = {
+		{ "p[7]: ERROR: renew\np[7]: Traceback (most recent call last):\np[7]:   File "
+		  "\"a\", line 1\n"
+		  "p[7]:     raise error\np[7]: dcs.etcd.Unknown: <database space exceeded>",
+		  "dcs.etcd.Unknown: <database space exceeded>|renew" },
+		{ "12:01.5 7 ERROR api Traceback (most recent call last):\n12:01.6 7 ERROR api   "
+		  "File \"a\"\n"
+		  "12:01.6 7 ERROR api     raise failed\n12:01.6 7 ERROR api KeyError: 'port'",
+		  "KeyError: 'port'" },
+		{ "yaml.ScannerError: no mapping here\n  in \"/etc/a.yml\", line 3",
+		  "no mapping here in \"/etc/a.yml\", line 3" },
+		{ "java.io.IOException: the disk is gone\n\tat a.B.failed(B.java:1)\n\tat a.C",
+		  "the disk is gone" },
+		{ "c[7]:   [MAIN  ] the first of two\nc[7]:   [KNET  ] the second of two",
+		  "the first of two|the second of two" },
+		{ "{\"level\":\"fatal\",\"msg\":\"cannot start\",\"error\":\"no key\"}",
+		  "cannot start: no key" },
+		{ "h[7]: [ALERT]    (7) : config : 'bind' has no port",
+		  "config : 'bind' has no port" },
+		{ "systemd[1]: Failed to start the API.\napi[7]: the license has expired",
+		  "the license has expired|Failed to start the API." },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
+		assert_string_equal(rank_text(rows[i][0]), rows[i][1]);
+}
+
+static void secrets_and_clients_data_are_left_out(UNUSED void **state)
+{
+	static const char *const rows[][2] = {
+		{ "ERROR no login with password=sesame", "no login with password=******" },
+		{ "192.0.2.9 - ann [31/Dec/2026] \"GET /error HTTP/1.1\" 500 9", "" },
+		{ "[error] no live upstreams, client: 192.0.2.9, request: \"GET /a HTTP/1.1\", "
+		  "host",
+		  "no live upstreams" },
+		{ "(13)Permission denied: [client 192.0.2.9:41] no /a?id=ann, referer: x",
+		  "(13)Permission denied: [client *] no /a" },
+		{ "ERROR:  duplicate key\nDETAIL:  Key (name)=(ann) exists\nSTATEMENT:  "
+		  "insert\n\t('ann')",
+		  "duplicate key" },
+		{ "ERROR Duplicate entry 'ann' for key", "Duplicate entry " },
+		{ "ERROR cannot mail ann@example.org from db@15-main.service",
+		  "cannot mail * from db@15-main.service" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
+		assert_string_equal(rank_text(rows[i][0]), rows[i][1]);
+}
+
+static void no_log_leaks_a_password(UNUSED void **state)
+{
+	static const char *const pieces[] = { "a[7]: ",
+					      ":",
+					      "  ",
+					      "\n",
+					      "\t",
+					      "/",
+					      "?",
+					      "\"",
+					      "{\"",
+					      "@",
+					      ".",
+					      "7",
+					      "]",
+					      "\xff",
+					      "ERROR ",
+					      "Traceback (most recent call last)",
+					      "  File \"",
+					      " HTTP/",
+					      "DETAIL:  ",
+					      " near ",
+					      "\nERROR password=sesame\n" };
+	uint64_t random = 122;
+	for (int round = 0; round < 1000; round++) {
+		struct bytes text = { 0 };
+		for (int i = 0; i < 40; i++) {
+			random = hash_mix(random, 1);
+			bytes_append_string(&text, pieces[random % ARRAY_SIZE(pieces)]);
+		}
+		assert_null(strstr(rank_text(arena_take(arena, &text)), "sesame"));
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_reason_of_a_failure_is_found_in_the_log),
+		cmocka_unit_test(a_daemon_that_gives_up_has_logged_the_cause_first),
+		cmocka_unit_test(a_message_keeps_its_continuation),
+		cmocka_unit_test(what_an_agents_program_printed_comes_before_its_summary),
+		cmocka_unit_test(a_time_without_a_year_is_near_the_failure),
+		cmocka_unit_test(everyday_errors_drop_out_even_if_they_are_known),
+		cmocka_unit_test(a_rare_error_counts_once_it_surges),
+		cmocka_unit_test(a_scanners_next_path_is_usual_unless_it_repeats),
+		cmocka_unit_test(the_newest_and_nearest_kind_comes_first),
+		cmocka_unit_test(a_record_is_taken_whole),
+		cmocka_unit_test(secrets_and_clients_data_are_left_out),
+		cmocka_unit_test(no_log_leaks_a_password),
+	};
+	arena = arena_new();
+	const int failed = cmocka_run_group_tests(tests, NULL, NULL);
+	arena_free(arena);
+	return failed;
+}
