@@ -362,7 +362,7 @@ static void trait_watch_update(struct trait_watch *watch)
 	}
 	trait_watch_show(watch, &report);
 	VEC_FOREACH (const struct lineup_member, m, &u.lineup.members) {
-		if (!watch->seeks_baselines || !m->works || m->key == NULL)
+		if (!watch->seeks_baselines || !m->works || m->problems != 0 || m->key == NULL)
 			continue;
 		trait_watch_ask(&u, m);
 		has_stored = trait_watch_remember(&u, m) || has_stored;

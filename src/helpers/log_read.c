@@ -34,7 +34,7 @@
 /* A line reaches its file within this time. */
 #define WRITE_MS 10000
 /* So many of a file's last lines get its modification time, if they have none of their own. */
-#define UNDATED_MAX 100
+#define UNDATED_MAX 10
 /* The time of the lines before those. */
 #define LONG_AGO_MS 1
 
@@ -80,22 +80,24 @@ static struct log_text log_read_part(const struct log_file *file, off_t from, of
 				  .at_ms = LONG_AGO_MS };
 }
 
-/* The time of the last line before an offset. */
-static int64_t log_read_time_at(const struct log_file *file, off_t offset)
+static struct log_text log_read_line_before(const struct log_file *file, off_t offset)
 {
 	struct log_text text = log_read_part(file, offset - PROBE_SIZE, offset);
 	while (log_text_next(&text))
 		continue;
-	return text.at_ms + file->zone_ms;
+	return text;
 }
 
 /* Most logs name no time zone, and a daemon can have its own. Its last line shows which. */
 static int64_t log_read_find_zone(const struct log_file *file)
 {
-	const int64_t late_ms = file->modified_ms - log_read_time_at(file, file->size);
+	const struct log_text last = log_read_line_before(file, file->size);
+	const int64_t late_ms = file->modified_ms - last.at_ms;
+	/* A last line without a time can be of any age, which must then fit by more than chance. */
+	const int64_t most_ms = last.has_time ? WRITE_MS : 1000;
 	const int64_t zone_ms =
 		(late_ms + ZONE_MAX_MS + WRITE_MS) / ZONE_STEP_MS * ZONE_STEP_MS - ZONE_MAX_MS;
-	return llabs(zone_ms) <= ZONE_MAX_MS && llabs(late_ms - zone_ms) <= WRITE_MS ? zone_ms : 0;
+	return llabs(zone_ms) <= ZONE_MAX_MS && llabs(late_ms - zone_ms) <= most_ms ? zone_ms : 0;
 }
 
 /* An offset shortly before a time, by bisection. */
@@ -104,7 +106,7 @@ static off_t log_read_seek(const struct log_file *file, int64_t at_ms)
 	off_t low = 0;
 	for (off_t high = file->size; high - low > 2 * PROBE_SIZE;) {
 		const off_t middle = low + (high - low) / 2;
-		if (log_read_time_at(file, middle) < at_ms)
+		if (log_read_line_before(file, middle).at_ms + file->zone_ms < at_ms)
 			low = middle;
 		else
 			high = middle;

@@ -32,7 +32,7 @@
 #include "model/units/unit_name.h"
 
 #define PROGRAMS_MS 8000
-/* For all logs together. The query has the failing daemons first. */
+/* For all logs together. The query begins with the worst problem. */
 #define LOGS_MS 3000
 
 /* A worker that sleeps on one path for this long is stuck. */

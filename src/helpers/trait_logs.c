@@ -50,6 +50,7 @@ static bool trait_logs_is_local(const struct trait_logs *logs, const char *path)
 	return path[0] == '/' && !remote_mounts_contain(&logs->mounts, path, logs->arena);
 }
 
+/* A link could lead to a log that the daemon's user may not read. */
 static void trait_logs_add_file(struct trait_logs *logs, const char *path)
 {
 	struct service_asked *asked = &logs->asked;
@@ -57,31 +58,46 @@ static void trait_logs_add_file(struct trait_logs *logs, const char *path)
 	if (asked->log_count < SERVICE_LOGS_MAX && log_access_has_name(path) &&
 	    !trait_logs_is_of_clients(path) &&
 	    !text_is_among(asked->logs, asked->log_count, path) &&
-	    trait_logs_is_local(logs, path) && log_access_is_open(path) && stat(path, &info) == 0 &&
-	    info.st_size > 0 && info.st_mtime >= logs->from_ms / 1000)
+	    trait_logs_is_local(logs, path) && log_access_is_open(path) &&
+	    lstat(path, &info) == 0 && S_ISREG(info.st_mode) && info.st_size > 0 &&
+	    info.st_mtime >= logs->from_ms / 1000)
 		asked->logs[asked->log_count++] = path;
 }
 
-static void trait_logs_add_matches(struct trait_logs *logs, const char *directory,
-				   const char *pattern)
+/* The pattern has no slash, so that no unchecked directory is entered. */
+static struct names trait_logs_list(const struct trait_logs *logs, const char *directory,
+				    const char *pattern)
 {
 	struct vec paths = { 0 };
 	if (strpbrk(directory, "*?[{\\") == NULL && trait_logs_is_local(logs, directory))
 		output_glob(arena_printf(logs->arena, "%s/%s", directory, pattern), logs->arena,
 			    &paths);
-	VEC_FOREACH (const char *const, path, &paths)
-		trait_logs_add_file(logs, *path);
-	vec_done(&paths);
+	return output_give_names(&paths, logs->arena);
+}
+
+/* Adds the matches, and the files in those that are directories. */
+static void trait_logs_add_matches(struct trait_logs *logs, const char *directory,
+				   const char *pattern)
+{
+	const struct names matches = trait_logs_list(logs, directory, pattern);
+	for (size_t i = 0; i < matches.count; i++) {
+		const struct names entries = trait_logs_list(logs, matches.items[i], "*");
+		trait_logs_add_file(logs, matches.items[i]);
+		for (size_t k = 0; k < entries.count; k++)
+			trait_logs_add_file(logs, entries.items[k]);
+	}
 }
 
 /* A dead daemon has no open files. The first word of its name leads to the usual places. */
 static void trait_logs_add_by_name(struct trait_logs *logs, const char *name)
 {
+	static const char *const places[] = { "/var/log", "/var/log/containers", "/var/log/kolla" };
 	const int len = (int)strspn(text_or(name, ""), "abcdefghijklmnopqrstuvwxyz");
-	if (len >= NAME_LEN_MIN && !profile_names_is_interpreter(name))
-		trait_logs_add_matches(
-			logs, "/var/log",
-			arena_printf(logs->arena, "{,containers/,kolla/}%.*s*{,/*}", len, name));
+	if (len < NAME_LEN_MIN || profile_names_is_interpreter(name))
+		return;
+	for (size_t i = 0; i < ARRAY_SIZE(places); i++)
+		trait_logs_add_matches(logs, places[i],
+				       arena_printf(logs->arena, "%.*s*", len, name));
 }
 
 /* A log, or a directory: of logs, of a database, or one in /etc that gives away the name. */
@@ -93,9 +109,10 @@ static void trait_logs_add_by_path(struct trait_logs *logs, const char *path)
 		if (strchr(path + strlen("/etc/"), '/') == NULL)
 			trait_logs_add_by_name(logs, path + strlen("/etc/"));
 	} else if (text_has_prefix(path, "/var/log/")) {
-		trait_logs_add_matches(logs, path, "*");
+		trait_logs_add_matches(logs, path, "*{[._]log,.err}");
 	} else if (text_has_prefix_of("/var/lib/|/srv/|/opt/|/data", path)) {
-		trait_logs_add_matches(logs, path, "{*.err,{log,logs,pg_log}/*}");
+		/* With a bracket, glob() reads the directory, and does not touch the entry. */
+		trait_logs_add_matches(logs, path, "{*.err,[l]og,[l]ogs,[p]g_log}");
 	}
 }
 
@@ -170,13 +187,14 @@ void trait_logs_examine(const struct trait_target *t, int64_t skew_ms, struct tr
 	struct trait_logs logs = { .arena = t->arena,
 				   .mounts = remote_mounts_read(getpid(), t->arena),
 				   .from_ms = from_ms,
-				   .asked = { .resource = t->daemon.resource,
-					      .agent_log = t->agent_log } };
+				   .asked = { .resource = t->daemon.resource } };
 	struct novelty novelty = { .arena = arena_new(),
 				   .healthy_ms = from_ms,
 				   .from_ms = from_ms,
 				   .until_ms = now_ms,
 				   .onset_ms = onset_ms == 0 ? now_ms : onset_ms };
+	if (t->agent_log != NULL && trait_logs_is_local(&logs, t->agent_log))
+		logs.asked.agent_log = t->agent_log;
 	trait_logs_find_files(&logs, t, &report->traits);
 	service_log_read(&logs.asked, &owner, CLAIM_NONE, &novelty);
 	trait_logs_report(&novelty, t->arena, report);

@@ -258,6 +258,13 @@ static void a_record_is_taken_whole(UNUSED void **state)
 		  "the first of two|the second of two" },
 		{ "{\"level\":\"fatal\",\"msg\":\"cannot start\",\"error\":\"no key\"}",
 		  "cannot start: no key" },
+		{ "{\"level\":\"warn\",\"msg\":\"alarm raised\",\"alarm\":\"NOSPACE\"}",
+		  "alarm raised {\"alarm\":\"NOSPACE\"}" },
+		{ "ERROR Traceback (most recent call last):#012  File \"a\"#012OSError: no key "
+		  "here",
+		  "no key here" },
+		{ "ERROR cannot open the database:\nINFO retrying now",
+		  "cannot open the database:" },
 		{ "h[7]: [ALERT]    (7) : config : 'bind' has no port",
 		  "config : 'bind' has no port" },
 		{ "systemd[1]: Failed to start the API.\napi[7]: the license has expired",
@@ -280,7 +287,12 @@ static void secrets_and_clients_data_are_left_out(UNUSED void **state)
 		{ "ERROR:  duplicate key\nDETAIL:  Key (name)=(ann) exists\nSTATEMENT:  "
 		  "insert\n\t('ann')",
 		  "duplicate key" },
-		{ "ERROR Duplicate entry 'ann' for key", "Duplicate entry " },
+		{ "ERROR Duplicate entry 'ann' for key", "Duplicate entry" },
+		{ ">>> 'requirepas sesame'", ">>> 'requirepas" },
+		{ "Query (0x7f12): UPDATE users SET name='ann'", "" },
+		{ "CRITICAL the table is gone [SQL: select] [parameters: ann]",
+		  "the table is gone" },
+		{ "ERROR rabbit@n1.example.org is down", "rabbit@n1.example.org is down" },
 		{ "ERROR cannot mail ann@example.org from db@15-main.service",
 		  "cannot mail * from db@15-main.service" },
 	};

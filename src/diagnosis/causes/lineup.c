@@ -14,6 +14,7 @@
 #include "model/bundle.h"
 #include "model/inventory/links.h"
 #include "model/names.h"
+#include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/server_state.h"
 
@@ -334,25 +335,41 @@ static bool lineup_is_of_stack(const struct problem *p)
 	}
 }
 
-/* corosync and Pacemaker are on no service's path, so they join only for a problem. */
-static void lineup_add_stack(struct lineup_search *s, const struct problem *p, uint32_t bit)
+static bool lineup_may_respond(const struct lineup_search *s, const struct link_host *host)
+{
+	return host != NULL && host->facts != NULL &&
+	       !liveness_of(s->cluster, host->name).is_unreachable;
+}
+
+static void lineup_add_stack(struct lineup_search *s, const struct link_host *host,
+			     struct lineup_member member)
 {
 	static const struct network_daemon daemons[] = { { .unit = "corosync.service" },
 							 { .unit = "pacemaker.service" } };
+	member.job = LINEUP_UNIT;
+	member.is_down = true;
+	for (size_t i = 0; i < ARRAY_SIZE(daemons); i++) {
+		member.group = daemons[i].unit;
+		lineup_add(s, host, &daemons[i], member);
+	}
+}
+
+/* corosync and Pacemaker are on no service's path, so they join only for a problem. If it is one
+ * node's, the others are its neighbors. */
+static void lineup_add_stacks(struct lineup_search *s, const struct problem *p, uint32_t bit)
+{
 	const struct links *links = s->cluster->links;
-	const char *node = p->id == PROBLEM_FENCING_FAILED ? NULL : lineup_find_node(p);
+	const char *node = lineup_find_node(p);
+	const struct link_host *own = node == NULL ? NULL : links_find_host(s->cluster, node);
+	const struct lineup_member failing = { .problems = bit };
+	const struct lineup_member neighbor = { .neighbors = bit };
 	size_t count = 0;
-	for (size_t i = 0; i < links->host_count && count < STACKS_MAX; i++) {
+	if (lineup_may_respond(s, own))
+		lineup_add_stack(s, own, failing);
+	for (size_t i = 0; i < links->host_count; i++) {
 		const struct link_host *host = &links->hosts[i];
-		if (!same_text(text_or(node, host->name), host->name))
-			continue;
-		count++;
-		for (size_t k = 0; k < ARRAY_SIZE(daemons); k++)
-			lineup_add(s, host, &daemons[k],
-				   (struct lineup_member){ .job = LINEUP_UNIT,
-							   .group = daemons[k].unit,
-							   .is_down = true,
-							   .problems = bit });
+		if (host != own && lineup_may_respond(s, host) && count++ < STACKS_MAX)
+			lineup_add_stack(s, host, node == NULL ? failing : neighbor);
 	}
 }
 
@@ -379,17 +396,16 @@ static bool lineup_mark(struct lineup_search *s, const struct problem *p, uint32
 	return is_found;
 }
 
-/* The same by its place alone. */
+/* The same by its place alone, which does not show that they fail. */
 static bool lineup_mark_place(struct lineup_search *s, const struct problem *p, uint32_t bit)
 {
 	bool is_found = false;
 	if (lineup_is_of_stack(p)) {
-		lineup_add_stack(s, p, bit);
+		lineup_add_stacks(s, p, bit);
 		return true;
 	}
 	VEC_FOREACH (struct lineup_member, member, &s->lineup.members) {
 		if (lineup_is_at(s->cluster, p, member)) {
-			member->works = false;
 			member->problems |= bit;
 			is_found = true;
 		}
@@ -457,8 +473,8 @@ int64_t lineup_onset_ms(const struct lineup *lineup, size_t index)
 bool lineup_is_peer(const struct lineup_member *member, const struct lineup_member *other)
 {
 	const char *program = member->daemon.program;
-	return other->works && other->key != NULL && other->job == member->job &&
-	       same_text(other->group, member->group) &&
+	return other->works && (other->problems & member->problems) == 0 && other->key != NULL &&
+	       other->job == member->job && same_text(other->group, member->group) &&
 	       (program == NULL || same_text(program, other->daemon.program));
 }
 

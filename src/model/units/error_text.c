@@ -110,21 +110,28 @@ static const char *error_text_find_redis_level(const char *line)
 	return len == 0 ? NULL : line + len - 2;
 }
 
-bool error_text_is_chatter(const char *line)
+/* "I |", "W |", "E |" and "C |" are the levels of etcd before 3.5. */
+bool error_text_has_low_level(const char *line)
 {
 	const char *level = error_text_find_redis_level(line);
 	if (level != NULL)
 		return *level != '#';
-	return text_has_prefix_of("  |\t|debug:|info:", line) || error_text_is_event(line) ||
+	return text_has_prefix_of("debug:|info:", line) || strstr(line, " I | ") != NULL ||
 	       error_text_has(line, "DEBUG|INFO", false) ||
 	       error_text_has(line, "debug]|info]|note]|level=debug|level=info", true);
+}
+
+bool error_text_is_chatter(const char *line)
+{
+	return text_has_prefix_of("  |\t", line) || error_text_is_event(line) ||
+	       error_text_has_low_level(line);
 }
 
 bool error_text_is_warning(const char *line)
 {
 	return error_text_has(line, "WARN|WARNING", false) ||
 	       error_text_has(line, "warn]|warning]|level=warn|level=warning", true) ||
-	       text_has_prefix(line, "warning:");
+	       text_has_prefix(line, "warning:") || strstr(line, " W | ") != NULL;
 }
 
 /* Whether a line is no error, whatever its words: a lower level, or a frame of a traceback. */
@@ -183,6 +190,7 @@ static bool error_text_has_error_level(const char *line)
 	return error_text_has(line, "ALERT|CRITICAL|ERROR|FATAL|PANIC|SEVERE|crit|emerg", false) ||
 	       error_text_has(line, "error]|error:|fatal:|panic:|level=error|level=fatal", true) ||
 	       error_text_has(line, "fatal]|panic]|level\":\"error|level\":\"fatal", true) ||
+	       strstr(line, " E | ") != NULL || strstr(line, " C | ") != NULL ||
 	       error_text_is_exception(line);
 }
 

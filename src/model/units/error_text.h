@@ -19,7 +19,10 @@ enum error_rank {
 
 enum error_rank error_text_rank(const char *line);
 
-/* Whether a line has a level below "notice", is a frame of a traceback, or has no message. */
+/* Whether a line has a level below "notice". */
+bool error_text_has_low_level(const char *line);
+
+/* The same, or it is a frame of a traceback, or has no message. */
 bool error_text_is_chatter(const char *line);
 
 /* What a message means. REASON_UNKNOWN for NULL and for any that is not well known. */

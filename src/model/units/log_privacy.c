@@ -14,7 +14,8 @@
 #include "base/text.h"
 #include "model/logged_request.h"
 
-#define DIGITS "0123456789"
+#define DIGITS     "0123456789"
+#define REDIS_ECHO ">>> '"
 
 /* What begins a client's data, which then lasts until the end of the record. */
 static const char *const tails[] = {
@@ -22,23 +23,30 @@ static const char *const tails[] = {
 	", client: ",
 	", referer: ",
 	/* PostgreSQL */
-	" DETAIL:  Key (",
-	" DETAIL:  Failing row",
-	" DETAIL:  Process ",
-	" DETAIL:  Failed process was running",
-	" DETAIL:  parameters",
-	" DETAIL:  Parameters",
-	/* MySQL and SQLAlchemy */
-	" Query: '",
-	" [SQL: ",
+	"DETAIL:  Key (",
+	"DETAIL:  Failing row",
+	"DETAIL:  Process ",
+	"DETAIL:  Token ",
+	"DETAIL:  Failed process was running",
+	"DETAIL:  parameters",
+	"DETAIL:  Parameters",
+	/* MySQL */
+	"Query: '",
+	"Query (0x",
+	"Statement: ",
+	/* SQLAlchemy and Rails */
+	"[SQL: ",
+	"[parameters: ",
+	"Parameters: {",
 };
 
 /* What precedes a client's value in quotes. */
-static const char *const values[] = { "Duplicate entry ", "invalid input ", " near ", " value: " };
+static const char *const values[] = { "Duplicate entry ", "invalid input ", " near ",
+				      " value: ", ":  value " };
 
 static const char *const statements[] = {
-	"STATEMENT:  ", "CONTEXT:  SQL",     "CONTEXT:  COPY", "CONTEXT:  unnamed",
-	"QUERY:  ",     "LOG:  statement: ", "LOG:  execute ", "LOG:  duration: "
+	"STATEMENT:  ",      "CONTEXT:  ",     "QUERY:  ",
+	"LOG:  statement: ", "LOG:  execute ", "LOG:  duration: "
 };
 
 /* The length of a text before the first of these marks. */
@@ -60,22 +68,22 @@ bool log_privacy_is_request(const char *text, struct arena *arena)
 	if (version != NULL && text_has_prefix(version + 1 + strcspn(version + 1, "\" "), "\" "))
 		return true;
 	if (text[log_privacy_span(text, statements, ARRAY_SIZE(statements))] != '\0' ||
-	    text_has_prefix_of("[SQL: |[pid: |Connect from ", text) ||
-	    strstr(text, "[parameters: ") != NULL)
+	    text_has_prefix_of("[pid: |[GIN] |Connect from |Started GET |Started POST ", text))
 		return true;
 	struct logged_request request;
 	return isxdigit((unsigned char)*text) &&
 	       logged_request_split(arena_strdup(arena, text), &request);
 }
 
-/* Not "user@host", or a unit such as "postgresql@15-main.service". */
+/* Not "user@host", a RabbitMQ node, or a unit such as "postgresql@15-main.service". */
 static bool log_privacy_is_mail(const char *word, size_t len)
 {
 	const char *at = memchr(word, '@', len);
 	const char *dot = memrchr(word, '.', len);
 	return at != NULL && dot != NULL && at > word && dot > at &&
 	       isalpha((unsigned char)dot[1]) && memchr(word, '/', len) == NULL &&
-	       !text_has_prefix_of(".service|.socket", dot);
+	       !text_has_prefix_of(".service|.socket", dot) &&
+	       memmem(word, len, "rabbit@", strlen("rabbit@")) == NULL;
 }
 
 static bool log_privacy_is_address(const char *word)
@@ -93,7 +101,8 @@ static bool log_privacy_is_address(const char *word)
 static void log_privacy_append_words(const char *text, struct bytes *out)
 {
 	/* HAProxy begins a line about a connection with its client. */
-	bool expects_client = true;
+	bool expects_client = text_has_prefix(text + strcspn(text, " "), " [");
+	const bool has_client = strstr(text, "[client ") != NULL;
 	while (*text != '\0') {
 		const size_t len = strcspn(text, " \"']");
 		const size_t path_len = MIN(strcspn(text, "? "), len);
@@ -103,7 +112,8 @@ static void log_privacy_append_words(const char *text, struct bytes *out)
 		else
 			bytes_append(out, text,
 				     memchr(text, '/', path_len) == NULL ? len : path_len);
-		expects_client = text_has_prefix_of("client |[client |[remote ", text);
+		expects_client = text_has_prefix_of("client |[client |[remote ", text) ||
+				 (has_client && text_has_prefix(text, "from "));
 		bytes_append(out, text + len, text[len] != '\0');
 		text += len + (text[len] != '\0');
 	}
@@ -118,6 +128,11 @@ const char *log_privacy_mask(const char *text, struct arena *arena)
 	/* A syntax error in a file is the operator's own. */
 	if (strstr(text, " file ") == NULL)
 		len = MIN(len, lead + strcspn(text + lead, "'\""));
+	/* Redis echoes the line that it rejects, which can be a password behind a mistyped name. */
+	if (text_has_prefix(text, REDIS_ECHO))
+		len = strlen(REDIS_ECHO) + strcspn(text + strlen(REDIS_ECHO), " ");
+	while (len > 0 && text[len - 1] == ' ')
+		len--;
 	secret_mask(&masked, text, len, NULL);
 	log_privacy_append_words(text_or(masked.data, ""), &kept);
 	bytes_done(&masked);

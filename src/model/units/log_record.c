@@ -9,13 +9,15 @@
 #include "base/arena.h"
 #include "base/json_member.h"
 #include "base/text.h"
+#include "model/units/error_text.h"
 
 /* Pacemaker's file has the most words before a process ID: the time, the node and the daemon. */
 #define WRITER_WORDS_MAX 5
 /* A longer record gets no more lines. */
-#define RECORD_LEN_MAX 1000
+#define RECORD_LEN_MAX   1000
+#define JSON_SUBJECT_MAX 60
 
-#define TRACEBACK "Traceback (most recent call last)"
+#define TRACEBACK "Traceback (most recent call last):"
 /* Of Python, Java, Go and core dumps. */
 #define FRAMES "File \"|at |... |/|#"
 /* Between the tracebacks of chained exceptions. */
@@ -89,11 +91,28 @@ static const char *log_record_skip_prefix(const struct log_splitter *s, const ch
 	return text + s->prefix_len;
 }
 
+/* Of a text whose newlines are escaped. */
+static const char *log_record_find_last_line(const char *text)
+{
+	const char *last = text;
+	for (const char *at = text; *at != '\0'; at++) {
+		if (!text_has_prefix_of("\\n|#012", at))
+			continue;
+		const char *next = at + strlen(*at == '#' ? "#012" : "\\n");
+		if (isalpha((unsigned char)*next))
+			last = next;
+	}
+	return last;
+}
+
 /* Returns NULL for a traceback's heading and frames, the bare exception for its last line, and any
  * other text as it is. */
 static const char *log_record_follow_traceback(struct log_splitter *s, const char *text)
 {
 	const char *heading = strstr(text, TRACEBACK);
+	/* JSON and syslog put all of it on one line. */
+	if (heading != NULL && heading[strlen(TRACEBACK)] != '\0')
+		return log_record_find_last_line(heading);
 	/* The log can begin in the middle of one. */
 	if (heading == NULL && s->traceback == NULL)
 		heading = strstr(text, "  File \"");
@@ -119,7 +138,8 @@ static const char *log_record_find_continuation(struct log_splitter *s,
 	const char *detail = text_or(strstr(text, "DETAIL:  "), strstr(text, "HINT:  "));
 	if (detail != NULL)
 		return detail;
-	if (last->text[strlen(last->text) - 1] == ':' && !isdigit((unsigned char)*words))
+	if (last->text[strlen(last->text) - 1] == ':' && !isdigit((unsigned char)*words) &&
+	    !error_text_has_low_level(words))
 		return words;
 	if (!log_record_is_indented(text) || log_record_has_label(words))
 		return NULL;
@@ -154,8 +174,14 @@ static const char *log_record_flatten_json(const char *text, struct arena *arena
 				      json_member(text, len, "message", arena));
 	if (level == NULL || message == NULL)
 		return text;
-	return arena_printf(arena, "[%s] %s%s%s", level, message, error == NULL ? "" : ": ",
-			    text_or(error, ""));
+	if (error != NULL)
+		return arena_printf(arena, "[%s] %s: %s", level, message, error);
+	/* The last member then tends to have the subject, as in "alarm":"NOSPACE". */
+	const char *last = text_or(strrchr(text, ','), "");
+	if (strlen(last) > JSON_SUBJECT_MAX || strstr(last, "\":\"") == NULL ||
+	    strstr(last, message) != NULL)
+		return arena_printf(arena, "[%s] %s", level, message);
+	return arena_printf(arena, "[%s] %s {%s", level, message, last + 1);
 }
 
 static void log_record_add(struct log_splitter *s, struct log_record record)
