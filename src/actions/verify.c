@@ -296,6 +296,12 @@ static bool verify_is_at_rest(const struct verification *verification,
 	return true;
 }
 
+static bool verify_awaits_haproxy(const struct verify_options *o)
+{
+	return o->count == 1 && (o->conditions[0]->kind == CONDITION_RENEWED ||
+				 o->conditions[0]->kind == CONDITION_ANSWERS);
+}
+
 /* Whether the time limit has passed. With `waits`, progress and an operation that is under way extend it. */
 static bool verify_is_late(struct verification *verification, const struct cluster *cluster)
 {
@@ -311,6 +317,10 @@ static bool verify_is_late(struct verification *verification, const struct clust
 		cluster = NULL;
 	if (o->waits != NULL && cluster != NULL && verification->of_pacemaker &&
 	    progress_look(&verification->progress, cluster))
+		verification->advanced_ms = now_ms;
+	/* Pacemaker may start HAProxy only after minutes of other work, and the drains depend on it. */
+	if (verify_awaits_haproxy(o) && cluster != NULL && cluster->balancer_count > 0 &&
+	    verify_find_under_way(cluster, &node) != NULL)
 		verification->advanced_ms = now_ms;
 	if (now_ms - verification->begun_ms < o->limit_ms)
 		return false;
@@ -405,9 +415,7 @@ static void verify_tick(void *data)
 	if (verification->can_ask && verification->job == NULL && (late || settles))
 		verify_ask_scheduler(verification);
 	engine_read_again(verification->options.engine);
-	const bool hurries = verification->options.count == 1 &&
-			     (verification->options.conditions[0]->kind == CONDITION_RENEWED ||
-			      verification->options.conditions[0]->kind == CONDITION_ANSWERS);
+	const bool hurries = verify_awaits_haproxy(&verification->options);
 	verify_set_timer(verification, hurries ? HURRY_MS : READ_EACH_MS);
 }
 

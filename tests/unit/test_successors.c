@@ -9,10 +9,12 @@
 #include "actions/commands/carry_over.h"
 #include "actions/sandbox/preview.h"
 #include "actions/successors.h"
+#include "actions/verify.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/problems.h"
 #include "model/tri.h"
 #include "support/builder.h"
+#include "support/fake_engine.h"
 #include "support/recorded.h"
 #include "support/test.h"
 
@@ -262,6 +264,42 @@ static void an_undo_goes_to_the_haproxy_that_runs_now(void **state)
 	cluster_free(before);
 }
 
+#define STATUS(role) \
+	"<pacemaker-result api-version='2.25'><resources><resource id='lb' role='" role "' " \
+	"resource_agent='systemd:haproxy' active='true' managed='true' failed='false' " \
+	"nodes_running_on='1'><node name='n1' id='1'/></resource></resources>" GOOD_INNER
+
+static void note_late(void *user, enum verify_verdict verdict, const char *why)
+{
+	assert_int_equal(verdict, VERIFY_LATE);
+	*(bool *)user = true;
+}
+
+static void the_wait_for_a_successor_outlasts_a_slow_stop(void **state)
+{
+	struct fake_engine *fake = *state;
+	const struct condition *responds =
+		&(struct condition){ .kind = CONDITION_ANSWERS, .instance = "n2" };
+	bool is_late = false;
+	fake_engine_add(fake, SECTION_PACEMAKER, "exec:status");
+	fake_io_reply(fake->io, "status", (struct fake_reply){ .output = STATUS("Stopping") });
+	fake_engine_start(fake);
+	struct verification *wait =
+		verify_new(&(struct verify_options){ .io = fake_io_get(fake->io),
+						     .engine = fake->engine,
+						     .conditions = &responds,
+						     .count = 1,
+						     .limit_ms = 5000,
+						     .done = note_late,
+						     .user = &is_late });
+	fake_io_advance(fake->io, 20000);
+	assert_false(is_late);
+	fake_io_reply(fake->io, "status", (struct fake_reply){ .output = STATUS("Started") });
+	fake_io_advance(fake->io, 8000);
+	assert_true(is_late);
+	verify_free(wait);
+}
+
 static bool is_lost(struct history *history, const char *node, const char *status, int minute)
 {
 	const int64_t now_ms = NOW + minute * INT64_C(60000);
@@ -297,6 +335,7 @@ int main(void)
 		cmocka_unit_test(the_drain_of_a_local_server_stays_on_its_host),
 		cmocka_unit_test(a_restore_ends_only_a_drain_that_a_peer_has_inherited),
 		cmocka_unit_test(an_undo_goes_to_the_haproxy_that_runs_now),
+		FAKE_ENGINE_TEST(the_wait_for_a_successor_outlasts_a_slow_stop),
 		cmocka_unit_test(a_failover_loses_the_drain),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

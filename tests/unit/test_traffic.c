@@ -316,6 +316,26 @@ static void fix_refuses_an_unknown_impact(void **state)
 	assert_true(text_has_prefix(err.text, "its impact is unknown: "));
 }
 
+static void fix_gives_a_drained_server_no_clients(void **state)
+{
+	struct fake_engine *fake = *state;
+	struct error err;
+	fake_engine_start(fake);
+	begin((struct site){ 0 });
+	verdict();
+	struct task task = { .options.engine = fake->engine,
+			     .plan = plan,
+			     .preview = preview,
+			     .successors.loses_drains = true };
+	assert_false(fix_guard_is_harmless(&task, &(struct remedy_step){ 0 }, &err));
+	assert_non_null(strstr(err.text, "may get clients again"));
+	task.successors.loses_drains = false;
+	VEC_ADD(&plan->steps, struct step, .kind = STEP_SOCKET, .carries_over = true,
+		.change = { .kind = CHANGE_SERVER_STATE, .thing = "shop", .name = "s1" });
+	assert_false(fix_guard_is_harmless(&task, &(struct remedy_step){ 0 }, &err));
+	assert_non_null(strstr(err.text, "shop/s1 is out of rotation"));
+}
+
 static void fix_interrupts_no_service_for_one_server(void **state)
 {
 	struct fake_engine *fake = *state;
@@ -571,6 +591,7 @@ int main(void)
 		cmocka_unit_test(a_service_is_named_if_it_loses_what_it_calls),
 		cmocka_unit_test(a_drained_server_needs_nothing),
 		FAKE_ENGINE_TEST(fix_refuses_an_unknown_impact),
+		FAKE_ENGINE_TEST(fix_gives_a_drained_server_no_clients),
 		FAKE_ENGINE_TEST(fix_interrupts_no_service_for_one_server),
 		cmocka_unit_test(minutes_are_not_short),
 		cmocka_unit_test(an_evacuation_drains_and_a_passive_server_takes_over),
