@@ -89,10 +89,10 @@ def mysql_write(service, number):
     mysql_query(service, f"insert into written values ({number})")
 
 
-def mysql_query(service: Service, statement: str = "select max(n) from written") -> None:
+def mysql_query(service: Service, statement: str = "select max(n) from written", user: str = "openstack") -> None:
     import pymysql  # the sample runs without it
     timeouts = dict.fromkeys(("connect_timeout", "read_timeout", "write_timeout"), service.timeout)
-    with pymysql.connect(host=service.address, port=service.port, user="openstack", password="lab", database="campaign", autocommit=True,
+    with pymysql.connect(host=service.address, port=service.port, user=user, password="lab", database="campaign", autocommit=True,
                          **timeouts) as database:
         database.query(statement)
 
@@ -143,7 +143,7 @@ def postgresql_write(service, number):
     postgresql_query(service, f"insert into written values ({number})")
 
 
-def postgresql_query(service, statement="select 1"):
+def postgresql_query(service, statement="select 1", user="app"):
     """Speaks the wire protocol, because libpq has no timeout for a server that hangs after the login."""
     def exchange(kind, payload):
         connection.sendall(kind + struct.pack("!i", len(payload) + 4) + payload)
@@ -154,7 +154,7 @@ def postgresql_query(service, statement="select 1"):
                 raise OSError(body.partition(b"\0M")[2].partition(b"\0")[0].decode())
 
     with socket.create_connection((service.address, service.port), service.timeout) as connection, connection.makefile("rb") as replies:
-        exchange(b"", b"\0\3\0\0user\0app\0database\0postgres\0\0")
+        exchange(b"", b"\0\3\0\0user\0%s\0database\0postgres\0\0" % user.encode())
         exchange(b"Q", statement.encode() + b"\0")
         connection.sendall(b"X\0\0\0\4")
 

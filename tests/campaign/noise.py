@@ -5,6 +5,7 @@
 # them is a false one.
 
 import contextlib
+import dataclasses
 import http.client
 import random
 import socket
@@ -12,7 +13,10 @@ import struct
 import threading
 import time
 
-from clients import http_request
+from clients import http_request, mysql_query, mysql_write, postgresql_query, postgresql_write, redis_write
+from scenes import address_of
+
+ERROR_PAUSE_S = (2, 8)  # between two everyday errors of one kind
 
 
 def missing_page(service):
@@ -65,3 +69,45 @@ def keep_sending(service, seed, mix):
 def start(services, seed, mix=None):
     for service in services:
         threading.Thread(target=keep_sending, args=(service, seed, mix), daemon=True).start()
+
+
+def forbidden_page(service):
+    http_request(service, "/.htpasswd")
+
+
+def unknown_mysql_user(service):
+    mysql_query(service, user="grafana")
+
+
+def unknown_postgresql_user(service):
+    postgresql_query(service, user="grafana")
+
+
+def bad_statement(service):
+    postgresql_query(service, random.choice(("select * from sessions_old", "select 1/0", "select 'n/a'::int")))
+
+
+def everyday_errors(scene):
+    """Yields a service and a request for which a real daemon logs an error."""
+    mysql, postgresql = [unknown_mysql_user], [unknown_postgresql_user, bad_statement]
+    by_client = {mysql_write: mysql, mysql_query: mysql, postgresql_write: postgresql, postgresql_query: postgresql, redis_write: [http_request],
+                 http_request: [forbidden_page] if "/usr/sbin/apache2ctl" in scene.programs else []}
+    for service in scene.services:
+        for request in by_client.get(getattr(service.request, "write", service.request), ()):
+            yield service, request
+    for node in scene.nodes:
+        if "patroni" in scene.units(node):  # its API logs a traceback
+            yield dataclasses.replace(scene.services[0], name=node, address=address_of(node), port=8008), abort
+
+
+def keep_provoking(service, request, seed):
+    chance = random.Random(f"{seed} {service.name} {request.__name__}")
+    while True:
+        with contextlib.suppress(Exception):  # each library has its own
+            request(service)
+        time.sleep(chance.uniform(*ERROR_PAUSE_S))
+
+
+def start_errors(scene, seed):
+    for service, request in everyday_errors(scene):
+        threading.Thread(target=keep_provoking, args=(service, request, seed), daemon=True).start()

@@ -16,9 +16,12 @@ from cli_case import SOURCE
 sys.path.insert(0, f"{SOURCE}/tests/campaign")
 import advice  # noqa: E402
 import agreement  # noqa: E402
+import card_score  # noqa: E402
 import cases  # noqa: E402
 import causes  # noqa: E402
 import faults  # noqa: E402
+import noise  # noqa: E402
+import novel  # noqa: E402
 import results  # noqa: E402
 import score  # noqa: E402
 import tapes  # noqa: E402
@@ -101,6 +104,11 @@ class Table(unittest.TestCase):
         self.assertTrue(expected)
         self.assertLessEqual(set(expected), {case.name for case in cases.campaign(1)})
         self.assertLessEqual({name for passes in expected.values() for name in passes}, set(score.VERDICTS))
+
+    def test_databases_get_everyday_errors_and_the_sample_gets_none(self):
+        noisy = {name for name, scene in SCENES.items() if any(noise.everyday_errors(scene))}
+        self.assertLessEqual({"postgresql", *novel.SCENES}, noisy)
+        self.assertFalse(noisy & {cases.named(name).scene for name in results.read_expected(f"{HERE}/sample")})
 
     def test_only_a_listed_score_that_is_wrong_is_a_regression(self):
         self.assertEqual(results.regressions({"located": False, "healed": False, "impact": None, "report": True}, ["located", "impact", "report"]), ["located"])
@@ -616,6 +624,43 @@ class Spots(unittest.TestCase):
         self.assertEqual(self.scores(RELOAD, {}), {"quiet": True})
         for time in -1, 3:
             self.assertEqual(self.scores(RELOAD, {time: [problem("warning", "any", "web")], 4: []}), {"quiet": False})
+
+
+class Cards(unittest.TestCase):
+    LINE = "the pool is corrupt"
+
+    def fault(self, number=1):
+        return card_score.Novel(number, "units", "node1", [], self.LINE, novel.RETRY, novel.changed("web.conf"))
+
+    def record(self, rows=(LINE,), below="", status=LINE, steps=()):
+        screen = "┌ Problems: 1 ─┐\n" + "".join(f"│   {row:75}│\n" for row in ("web is down", *rows)) + f"└─┘\n{below}\n"
+        first = problem("critical", "any", "web", steps=[{"kind": kind, "text": text} for kind, text in steps])
+        return {"screen": screen, "status": status, "cold": {"problems": [first]}}
+
+    def wrong(self, **changes):
+        return [name for name, is_right in card_score.scores(self.fault(), self.record(**changes)).items() if not is_right]
+
+    def test_the_line_or_the_change_must_be_on_the_card_and_may_wrap(self):
+        for rows in [self.LINE], ["log      the pool is cor", "         rupt"], ["changed  /etc/web.conf"]:
+            self.assertEqual(self.wrong(rows=rows), [], rows)
+        for rows in [], ["the pool is…"], ["next     check /etc/web.conf"]:
+            self.assertEqual(self.wrong(rows=rows, below=self.LINE), ["on_card"], rows)
+        self.assertEqual(self.wrong(status="web is down"), ["in_status"])
+
+    def test_only_the_first_step_can_mislead(self):
+        for step in "restart web on node1", "on node1, start web", "holter do service-restart web/node1", "promote a standby":
+            self.assertEqual(self.wrong(rows=[self.LINE, f"next     {step}"]), ["not_misled"], step)
+            self.assertEqual(self.wrong(steps=[("inspect", "read the log"), ("act", step)]), ["not_misled"], step)
+            self.assertEqual(self.wrong(steps=[("manual", f"fix the pool, then {step}"), ("act", step)]), [], step)
+
+    def test_a_spare_counts_only_for_a_fault_that_was_not_played(self):
+        rest = [*((self.fault(number), self.record()) for number in range(2, 22)), (self.fault(22), None)]
+        self.assertIn("| all | 19/20 |", card_score.table([(self.fault(), self.record(rows=[])), *rest]))
+        self.assertRegex(card_score.table([(self.fault(), None), *rest]), r"(?s)units/01 \| not played.*all \| 20/20")
+
+    def test_a_symptom_is_no_decisive_fact(self):
+        symptom = "web is down: it failed to start with status 1, connection refused; fix its configuration, such as haproxy.cfg"
+        self.assertEqual([fault.number for fault in novel.NOVEL if not card_score.shows(fault, symptom)], list(range(1, len(novel.NOVEL) + 1)))
 
 
 class OneAccount(unittest.TestCase):
