@@ -23,9 +23,18 @@ from stage import Stage
 from timeline import Json
 
 EFFECT_S = 30  # for a fault to break the scene and log its line
-COLD_S, LIMIT_S = 4, 15  # from then until the cold start, and until the last look at the card
+COLD_S, LIMIT_S = 6, 15  # from then until the cold start, and until the last look at the card
 LOG_FILES = "find /var/log -type f -name '*.log' ! -name '*access*' -exec tail --verbose --lines=400 {} +"
 JOURNAL = "journalctl --output=short-iso-precise --no-pager"
+
+
+@contextlib.contextmanager
+def own_state(holter: Holter, has_notes: bool = True) -> Iterator[tuple[str, ...]]:
+    """Yields the command for a holter that shares no state with the others."""
+    with tempfile.TemporaryDirectory(dir=holter.home, ignore_cleanup_errors=True) as state:
+        if has_notes:
+            shutil.copytree(holter.learned, state, dirs_exist_ok=True)
+        yield "env", f"XDG_STATE_HOME={state}", "holter"
 
 
 @contextlib.contextmanager
@@ -40,17 +49,16 @@ def console(holter: Holter) -> Iterator[Callable[[], str]]:
         wait_for(lambda: seen.append(capture()) or seen[-1] == seen[-2], 2, 0.05)
         return seen[-1]
 
-    with tempfile.TemporaryDirectory(dir=holter.home) as directory:
+    with tempfile.TemporaryDirectory(dir=holter.home) as directory, own_state(holter) as program:
         tmux = ["tmux", "-u", "-S", f"{directory}/tmux", "-f", "/dev/null"]
         server = subprocess.Popen(["setpriv", "--pdeathsig=KILL", *tmux, "-D"], env=holter.environment, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
         try:
             wait_for(lambda: os.path.exists(f"{directory}/tmux"), 20, 0.05)
-            subprocess.run([*tmux, "new-session", "-d", "-x80", "-y24", "--", *holter.lab.on_jump(*holter.server(taped=True))],
-                           env=holter.environment, check=True)
+            subprocess.run([*tmux, "new-session", "-d", "-x80", "-y24", "--", *holter.lab.on_jump(*program)], env=holter.environment, check=True)
             yield screen
             if execute([*tmux, "send-keys", "q"], 10).returncode != 0:
                 CRASHES.append("the console has exited")
-            wait_for(lambda: not capture(), 5)  # its tape is then complete
+            wait_for(lambda: not capture(), 5)
         finally:
             server.terminate()
             server.wait()
@@ -58,16 +66,15 @@ def console(holter: Holter) -> Iterator[Callable[[], str]]:
 
 def warm_up(holter: Holter, seconds: int) -> None:
     """The logs get their everyday errors, and holter takes the notes that each fault starts with."""
-    holter.configure(probe=False)
-    os.makedirs(holter.state, exist_ok=True)
-    with console(holter):
+    os.mkdir(holter.learned)
+    with holter.running(recorder=False):
         time.sleep(seconds)
-    shutil.copytree(holter.state, holter.learned)
+    shutil.copytree(holter.state, holter.learned, dirs_exist_ok=True)
 
 
-def cold_status(holter: Holter, *options: str) -> str:
-    with tempfile.TemporaryDirectory(dir=holter.home) as state:
-        return holter.run("env", f"XDG_STATE_HOME={state}", "holter", "status", *options, timeout=60).stdout
+def cold_status(holter: Holter, form: str, has_notes: bool) -> str:
+    with own_state(holter, has_notes) as program:
+        return holter.run(*program, "status", f"--format={form}", timeout=60).stdout
 
 
 class CardPlay:
@@ -119,21 +126,20 @@ class CardPlay:
         self.record["in_place"] = time.time()
 
     def watch(self) -> None:
-        """The console is new, because one that saw the earlier faults would rightly report flapping."""
-        shutil.rmtree(self.holter.state)
-        shutil.copytree(self.holter.learned, self.holter.state)
-        pathlib.Path(self.holter.tape).unlink(missing_ok=True)
-        with console(self.holter) as screen, concurrent.futures.ThreadPoolExecutor() as pool:
+        """The console is new, because one that saw the earlier faults would rightly report flapping.
+        `holter serve` runs beside it, because only its tape can be judged again."""
+        with console(self.holter) as screen, self.holter.running(recorder=False, taped=True), concurrent.futures.ThreadPoolExecutor() as pool:
             time.sleep(self.stage.scene.warm_up_s)
             self.keep("screen-before.txt", screen())
             self.inject()
             time.sleep(COLD_S)
-            text, snapshot = pool.map(lambda form: cold_status(self.holter, f"--format={form}"), ("text", "json"))
+            text, snapshot, stateless = pool.map(lambda how: cold_status(self.holter, *how), (("text", True), ("json", True), ("text", False)))
             wait_for(lambda: shows(self.fault, card_of(screen())), self.record["in_place"] + LIMIT_S - time.time(), 0.5)
             self.record.update(screen=self.keep("screen.txt", screen()), watched=time.time())
+            self.keep("running.json", json.dumps(self.holter.served()))
         self.keep("status.json", snapshot)
         self.record.update(status=self.keep("status.txt", text), cold=verdict_of(json.loads(snapshot)) if snapshot else {"problems": []},
-                           requests=self.stage.clients.since(self.record["injected"]))
+                           stateless=self.keep("status-stateless.txt", stateless), requests=self.stage.clients.since(self.record["injected"]))
         if os.path.exists(self.holter.tape):
             shutil.move(self.holter.tape, self.directory / "tape")
 

@@ -12,7 +12,7 @@ from results import CELLS, markdown
 from timeline import Json
 
 COUNTED = 20  # later faults are spares
-TITLES = {"on_card": "on the card", "in_status": "in a cold `status`", "not_misled": "no misleading first step"}
+TITLES = {"on_card": "on the card", "in_status": "in a cold `status`", "stateless": "without stored state", "not_misled": "no misleading first step"}
 
 
 @dataclasses.dataclass
@@ -57,7 +57,7 @@ def misleads(fault: Novel, step: str) -> bool:
 
 
 def scores(fault: Novel, record: Json) -> dict[str, bool]:
-    return {"on_card": shows(fault, card_of(record["screen"])), "in_status": shows(fault, record["status"]),
+    return {"on_card": shows(fault, card_of(record["screen"])), "in_status": shows(fault, record["status"]), "stateless": shows(fault, record["stateless"]),
             "not_misled": not any(misleads(fault, step) for step in first_steps(record))}
 
 

@@ -196,11 +196,13 @@ NOVEL = [
     # A crash has left the socket's lock file empty.
     Novel(21, "patroni", "{replica}", [while_stopped("{replica}", "patroni", f"install -o postgres -m 600 /dev/null {PG_LOCK}", f"rm {PG_LOCK}")],
           "5432.lock. is empty|lock file is the remnant", RETRY),
-    # https://github.com/iiab/iiab/issues/4168
-    # An unclean shutdown has damaged the transaction coordinator's log.
+    # https://github.com/openark/orchestrator/issues/1050
+    # The primary has purged a binary log that the replica needs.
     Novel(22, "mariadb", "node2",
-          [while_stopped("node2", "mariadb", "runuser -u mysql -- truncate --size=24k /srv/mysql/tc.log", "rm -f /srv/mysql/tc.log")],
-          "(header in|init|delete) tc log", RETRY),
+          [mariadb.sql("node2", "stop slave", "stop slave; change master to master_use_gtid=no, master_log_file='', master_log_pos=4; start slave"),
+           mariadb.sql("node1", "kill user copier; insert into report values (1); flush binary logs"),
+           until("node1", f"mariadb -e 'purge binary logs before now() + interval 1 day'; [ $(wc -l <{mariadb.BINLOG}/db.index) = 1 ]", 15),
+           mariadb.sql("node2", "start slave")], "Could not find (first log file|GTID state)|fatal error 1236", RETRY),
     # https://github.com/niiknow/vestacp/issues/127
     # A module of an earlier PHP version is enabled, but not installed.
     Novel(23, "company", "node2",

@@ -632,10 +632,10 @@ class Cards(unittest.TestCase):
     def fault(self, number=1):
         return card_score.Novel(number, "units", "node1", [], self.LINE, novel.RETRY, novel.changed("web.conf"))
 
-    def record(self, rows=(LINE,), below="", status=LINE, steps=()):
+    def record(self, rows=(LINE,), below="", status=LINE, stateless=LINE, steps=()):
         screen = "┌ Problems: 1 ─┐\n" + "".join(f"│   {row:75}│\n" for row in ("web is down", *rows)) + f"└─┘\n{below}\n"
         first = problem("critical", "any", "web", steps=[{"kind": kind, "text": text} for kind, text in steps])
-        return {"screen": screen, "status": status, "cold": {"problems": [first]}}
+        return {"screen": screen, "status": status, "stateless": stateless, "cold": {"problems": [first]}}
 
     def wrong(self, **changes):
         return [name for name, is_right in card_score.scores(self.fault(), self.record(**changes)).items() if not is_right]
@@ -646,6 +646,7 @@ class Cards(unittest.TestCase):
         for rows in [], ["the pool is…"], ["next     check /etc/web.conf"]:
             self.assertEqual(self.wrong(rows=rows, below=self.LINE), ["on_card"], rows)
         self.assertEqual(self.wrong(status="web is down"), ["in_status"])
+        self.assertEqual(self.wrong(stateless="web is down"), ["stateless"])
 
     def test_only_the_first_step_can_mislead(self):
         for step in "restart web on node1", "on node1, start web", "holter do service-restart web/node1", "promote a standby":
