@@ -19,11 +19,7 @@ PG_KEY, ERROR_PAGE = "/etc/ssl/postgresql/server.key", "/etc/haproxy/errors/503.
 
 
 class Company(company.Company):
-    """The wiki has a directory of its own. The apache agent reports a failed start only at its timeout, so that is short."""
-
-    def cib(self) -> str:
-        start = 'id="wiki-web-start" name="start" interval="0" timeout="%ds"'
-        return super().cib().replace(start % 60, start % 8)
+    """The wiki has a directory of its own."""
 
     def files(self, node: str) -> dict[str, str]:
         return {**super().files(node), "/srv/wiki/app/index.html": "<html></html>\n",
