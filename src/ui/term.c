@@ -503,15 +503,21 @@ void term_suspend(struct terminal *term)
 void term_resume(struct terminal *term)
 {
 	static const char *const enter[] = { "smcup", "smkx", "civis" };
+	const bool was_suspended = term->suspended;
 	struct error err;
 	term->suspended = false;
 	if (!tty_take(term->tty, &err))
 		term->lost = true;
-	term_resize(term);
 	captured.len = 0;
 	for (size_t i = 0; i < ARRAY_SIZE(enter); i++)
 		capture_string(capability(enter[i]));
-	frames_write(&term->frames, captured.bytes, captured.len);
+	/* This saves the shell's cursor, so nothing may precede it, and the next suspend must not
+	 * drop it. Without a suspend, a frame may be half sent. */
+	if (was_suspended)
+		tty_write(captured.bytes, captured.len);
+	else
+		frames_write(&term->frames, captured.bytes, captured.len);
+	term_resize(term);
 	if (term->mouse)
 		term_mouse_start();
 }

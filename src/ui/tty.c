@@ -46,6 +46,12 @@ static void write_patiently(int fd, const char *data, size_t len)
 	}
 }
 
+void tty_write(const char *bytes, size_t len)
+{
+	if (restore.taken)
+		write_patiently(restore.fd, bytes, len);
+}
+
 void tty_give_back(void)
 {
 	int saved_errno = errno;

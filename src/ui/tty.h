@@ -30,6 +30,9 @@ bool tty_take(int tty, struct error *err);
  * and puts back what tty_take() found. Safe in a signal handler; nothing where nothing is taken. */
 void tty_give_back(void);
 
+/* Writes to a terminal that is taken, with the same patience. */
+void tty_write(const char *bytes, size_t len);
+
 /* The size in columns and rows: 80x24 where the terminal does not know. */
 void tty_size(int tty, int *width, int *height);
 
