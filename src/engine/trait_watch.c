@@ -383,6 +383,8 @@ static uint64_t trait_watch_hash_inputs(const struct cluster *cluster,
 	uint64_t hash = hash_mix((uint64_t)(clock_mono_ms() / UPDATE_MS), problems->count);
 	for (size_t i = 0; i < snapshot->network_count; i++)
 		hash = hash_mix(hash, (uintptr_t)snapshot->network[i].section);
+	for (size_t i = 0; i < snapshot->service_count; i++)
+		hash = hash_mix(hash, (uintptr_t)snapshot->services[i].section);
 	for (size_t i = 0; i < snapshot->source_count; i++)
 		hash = hash_mix(hash, snapshot->sources[i].server_states != NULL);
 	for (size_t i = 0; i < problems->count && i < CAUSES_EXAMINED_MOST; i++) {

@@ -17,6 +17,7 @@
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/server_state.h"
+#include "model/units/services.h"
 
 #define MEMBERS_MAX 1024
 /* For a problem of the whole cluster, so many nodes' corosync and Pacemaker are examined. */
@@ -478,6 +479,31 @@ bool lineup_is_peer(const struct lineup_member *member, const struct lineup_memb
 	       (program == NULL || same_text(program, other->daemon.program));
 }
 
+/* For a daemon that is still unknown: the unit with its name, or else the only one that has failed
+ * on its host. Only observations follow from this guess. */
+static struct network_daemon lineup_guess(const struct lineup_search *s,
+					  const struct lineup_member *m)
+{
+	if (m->job == LINEUP_HAPROXY)
+		return (struct network_daemon){ .program = "haproxy", .unit = "haproxy.service" };
+	const struct node_service *named =
+		m->job == LINEUP_SERVER ? service_behind(s->cluster, m->server) : NULL;
+	if (named != NULL && (named->unit != NULL || named->container != NULL))
+		return (struct network_daemon){ .unit = named->unit,
+						.container = named->container,
+						.engine = named->engine };
+	const struct network_facts *facts = links_find_host(s->cluster, m->host)->facts;
+	const struct network_daemon *failed = NULL;
+	size_t count = 0;
+	for (size_t i = 0; i < facts->daemon_count; i++) {
+		if (facts->daemons[i].state == LISTENER_FAILED) {
+			failed = &facts->daemons[i];
+			count++;
+		}
+	}
+	return count == 1 ? *failed : m->daemon;
+}
+
 /* Without a memory of a daemon that is not listening, its peers show what to look for. */
 static void lineup_settle_failing(const struct lineup *lineup, struct lineup_member *member)
 {
@@ -521,6 +547,10 @@ struct lineup lineup_find(const struct cluster *cluster, const struct problems *
 	VEC_FOREACH (struct lineup_member, member, members) {
 		if (!member->works)
 			lineup_settle_failing(&s.lineup, member);
+		if (member->problems != 0 && member->key == NULL) {
+			member->daemon = lineup_guess(&s, member);
+			member->key = lineup_key(&member->daemon, arena);
+		}
 		if (member->problems != 0 && member->server != NULL)
 			lineup_mark_neighbors(&s, member);
 	}
