@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "diagnosis/wording/item.h"
 #include "model/problem.h"
 #include "report/problems/about.h"
 #include "report/tables/facts.h"
@@ -30,6 +31,7 @@
 #define FACTS_LEAST  2 /* that are worth a pane */
 #define FACTS_FIRST  5 /* that come before the rest of a long grid */
 #define GRID_LEAST   6 /* lines that are kept for the grid whatever is wrong */
+#define GRID_BARE    3 /* the same below a card with observations */
 #define GRID_FIRST   18 /* lines of it that come before anything but problems */
 #define EVENTS_FIRST 4 /* lines of recent changes that come before the rest of a long grid */
 
@@ -288,7 +290,11 @@ static void overview_draw_problems(struct overview *o, const struct world_cluste
 	const int urgent =
 		most(overview_grid_height(matrix, MIN(matrix->urgent_rows, GRID_FIRST)), critical);
 	struct rect place = *rect;
-	place.height = most(rect->height - least(grid, GRID_LEAST), rect->height / 2 + 2);
+	const struct problem *first = item_first(wc->problems).cause;
+	const bool has_observed =
+		first != NULL && first->quotes.count + first->difference_count > 0;
+	place.height = most(rect->height - least(grid, has_observed ? GRID_BARE : GRID_LEAST),
+			    rect->height / 2 + 2);
 	o->problems.idle = overview_is_in_grid(o);
 	o->problems.below = most(urgent - (rect->height - place.height), 0);
 	o->problems.reserved = most(critical - (rect->height - place.height), 0);

@@ -327,6 +327,19 @@ static void overview_problems_add_why(struct page *page, const struct item *item
 	page_cut(page, cut);
 }
 
+/* Of two observations, one stays a difference if there is any. */
+static struct observations overview_problems_trim(struct observations all,
+						  enum overview_saving saving, struct arena *arena)
+{
+	if (saving == SAVING_SECOND_OBSERVED)
+		all.count = MIN(all.count, 1);
+	if (saving != SAVING_THIRD_OBSERVED || all.count < 3)
+		return all;
+	const bool has_difference_last = all.items[1].is_log && !all.items[2].is_log;
+	const struct observation kept[] = { all.items[0], all.items[has_difference_last ? 2 : 1] };
+	return (struct observations){ arena_copy(arena, kept, 2, sizeof(*kept)), 2 };
+}
+
 /* What may be a colleague's planned work says whose, before how to undo it. */
 static void overview_problems_add_card(struct overview_problems *state, size_t row, int64_t now_ms,
 				       bool ascii)
@@ -334,7 +347,9 @@ static void overview_problems_add_card(struct overview_problems *state, size_t r
 	struct page *page = &state->page;
 	struct arena *arena = arena_new();
 	const struct item *item = &state->rows[row].item;
-	const struct problem_card card = problem_card(state->wc, item, now_ms, arena);
+	struct problem_card card = problem_card(state->wc, item, now_ms, arena);
+	card.observed = overview_problems_trim(card.observed, state->saving, arena);
+	state->has_observed |= row == state->list.cursor && card.observed.count > 0;
 	const bool is_whole = add_line(state, item, &card.said, TEXT_INDENT, 0, now_ms, ascii);
 	overview_problems_add_why(page, item, &card, is_whole ? (struct statement){ 0 } : card.said,
 				  arena);
@@ -445,6 +460,9 @@ static bool overview_problems_must_save(const struct overview_problems *state, i
 					bool is_open)
 {
 	const int lines = (int)state->page.count;
+	const size_t *selected = &state->lines[state->list.cursor];
+	if (state->has_observed && (int)(selected[1] - selected[0]) > room)
+		return state->saving < SAVING_SECOND_OBSERVED;
 	if (state->saving < SAVING_EFFECT_LINES)
 		return lines > room - MAX(is_open ? state->below : 0, state->reserved);
 	/* A page that scrolls anyway would free no line. */
@@ -457,6 +475,7 @@ static void overview_problems_fit(struct overview_problems *state, int width, in
 				  int64_t now_ms, bool ascii)
 {
 	state->saving = SAVING_NONE;
+	state->has_observed = false;
 	/* Each has a line at least. */
 	const bool is_open =
 		state->count <= (size_t)room && make_open_page(state, width, room, now_ms, ascii);

@@ -17,6 +17,8 @@ enum overview_saving {
 	SAVING_EVIDENCE,
 	SAVING_EFFECT_LINES, /* its effects share one line */
 	SAVING_EFFECTS, /* only the heading counts them */
+	SAVING_THIRD_OBSERVED, /* these two only so that its steps are visible */
+	SAVING_SECOND_OBSERVED,
 };
 
 /* Zero-initialise to begin. */
@@ -32,6 +34,7 @@ struct overview_problems {
 	enum overview_saving saving;
 	size_t proofs; /* lines of evidence that the page has */
 	size_t effect_lines; /* likewise */
+	bool has_observed; /* the selected problem has observations */
 	struct keyset unfolded; /* items whose roots and effects are all shown */
 	const struct world_cluster *wc; /* that is being drawn */
 	size_t capacity;

@@ -66,6 +66,15 @@ class Cold(Logs):
         terminal.wait_for(b"Slipped")
         terminal.press(b"L", b"wheel")
 
+    def test_long_records_leave_room_for_the_step(self):
+        self.serve("web")
+        self.log("n2", "".join(records(f"ERROR the {part} is {'very ' * 60}stuck", [0]) for part in ("clutch", "axle", "wheel")))
+        self.fail_n2("web", "rm key")
+        terminal = Terminal("console", *self.sources, columns=80, rows=20, env=self.environment)
+        self.addCleanup(terminal.close)
+        terminal.wait_for(b"clutch")
+        self.assertRegex(terminal.screen(), "│ +next ")
+
 
 class Running(Logs):
     def test_the_page_the_hook_and_the_incident_have_the_same_line(self):
