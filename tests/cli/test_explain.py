@@ -50,6 +50,30 @@ class Explain(Case):
             self.assertIn("the tracked script alive failed", shown)
             self.assertIn("cannot hold the VIPs of shop", shown)
 
+    def test_a_message_is_known_under_any_tag_or_container(self):
+        message = SERVER_DOWN.partition(": ")[2]
+        for front in ("Dec 23 02:15:00 mars public[99]:", "Dec 23 02:15:00 mars 3f2a9c1d77e0[99]:", "Dec 23 02:15:00 mars docker/lb[99]:",
+                      "lb-1  | [WARNING]  (8) :", "[pod/lb-0/proxy] [WARNING]  (8) :"):
+            self.assertIn("shop/web1 is not accepting", words(run(self.write("log", f"{front} {message}\n"))), front)
+
+    def test_a_message_that_a_user_or_client_has_sent_is_not_explained(self):
+        message = SERVER_DOWN.partition(": ")[2]
+        for line in f"sudo[7]: ann : COMMAND=/bin/grep {message}", f'web[7]: 192.0.2.9 "GET / HTTP/1.1" 200 "{message}"':
+            self.assertNotIn("Means:", words(run("explain", f"Dec 23 02:15:00 mars {line}")))
+
+    def test_a_line_that_a_pager_has_cut_must_fit_one_row(self):
+        for end, is_known in ("Layer4 conn>", True), ("Layer4 conn\u2026", True), ("Layer4 >", False), ("Layer4 conn", False):
+            self.assertEqual("Means:" in words(run("explain", SERVER_DOWN.partition("Layer4")[0] + end)), is_known, end)
+
+    def test_a_forced_start_names_its_agent(self):
+        front = "Operation force-start for vip (ocf:heartbeat:IPaddr2) returned"
+        self.assertIn("found no interface", words(run("explain", f"{front} 1 (error: [findif] failed)")))
+        self.assertNotIn("failed", words(run("explain", f"{front} 0 (ok)")))
+
+    def test_each_step_is_printed_once(self):
+        shown = words(run("explain", "Dec 23 02:15:00 mars mysql(db)[9]: ERROR: Directory /data is not writable by mysql"))
+        self.assertEqual((shown.count("ls -ld /data"), shown.count("owner")), (1, 1), shown)
+
     def test_a_compressed_log_is_the_same(self):
         plain = run("explain", self.write_bytes("log", LOG.encode())).stdout
         self.assertEqual(run("explain", self.write_bytes("log.1", gzip.compress(LOG.encode()))).stdout, plain)
@@ -213,9 +237,9 @@ class Honest(Case):
         self.assertIn("does not look like a log", said)
         self.assertNotIn("No known problem", said)
 
-    def test_a_row_stays_with_its_program(self):
+    def test_a_short_text_stays_with_its_program(self):
         for line in ("Error: Unable to start votequorum status tracking: CS_ERR_BAD_HANDLE", "Warning: Metadata query for ocf:own:shop failed",
-                     log("backup[9]: error: Node venus is unclean but cannot be fenced"), log("shop(db)[9]: ERROR: the till is not running"),
+                     log("backup[9]: error: Quorum lost"), log("shop(db)[9]: ERROR: the till is not running"),
                      "Configuration file /etc/shop.conf: failed"):
             with self.subTest(line):
                 shown = explain(line)

@@ -100,10 +100,13 @@ static size_t check(const struct message *message)
 	const struct log_meaning own = claim(message->program, message->level, text);
 	if (own.row != NULL && !is_written_for(&own, fixed))
 		mistakes += complain(message, "by a loose word", &own);
-	const struct log_meaning foreign = claim("backup", message->level, text);
+	const struct log_meaning foreign = claim("sudo", message->level, text);
 	if (foreign.row != NULL && !is_for_anyone(foreign.row) &&
 	    !log_ends(log_piece_of(text), " ]"))
 		mistakes += complain(message, "for another program", &foreign);
+	const struct log_meaning tagged = claim("backup", message->level, text);
+	if (message->level != LOG_ROUTINE && !agrees(&tagged, &own, message->program))
+		mistakes += complain(message, "under another tag", &tagged);
 	const struct log_meaning bare = claim("", message->level, text);
 	if (message->level != LOG_ROUTINE && !agrees(&bare, &own, message->program))
 		mistakes += complain(message, "without its program", &bare);

@@ -154,9 +154,20 @@ static void paste_correct_program(struct log_piece line, struct log_line *parts)
 		*parts = other;
 }
 
+/* Skips a container's name: "lb-1  | " of Compose, or "[pod/lb-0/haproxy] " of kubectl. */
+static struct log_piece paste_skip_container(struct log_piece line)
+{
+	const struct log_piece rest = paste_next_word(line);
+	if (log_begins(line, "[pod/"))
+		return rest;
+	const bool is_name = log_begins(log_skip(line, paste_name_len(line, "-_.@")), " ");
+	return is_name && log_begins(rest, "| ") ? paste_next_word(rest) : line;
+}
+
 void paste_split(struct log_piece line, struct paste_line *out)
 {
 	out->whole = line;
+	line = paste_skip_container(line);
 	out->has_time = log_line_split(line.s, line.len, &out->parts);
 	line = out->has_time ? line : log_trim_right(log_trim_left(line, " \t`"), " \t`");
 	struct log_piece rest = line;

@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/find_text.h"
 #include "base/hash.h"
 #include "base/host.h"
 #include "base/secret.h"
@@ -172,17 +173,23 @@ const struct catalogue_step *log_meaning_steps(const struct log_meaning *meaning
 	const struct catalogue_names names = { &meaning->found, log_meaning_find_name, &own };
 	struct catalogue_step *steps = arena_array(arena, row->step_count, sizeof(*steps));
 	const char *advice = NULL;
+	bool has_advice = false;
 	*count = 0;
 	for (size_t i = 0; i < row->step_count; i++) {
 		const struct catalogue_step *step = &row->steps[i];
 		if (step->kind == CATALOGUE_ADVICE) {
-			advice = catalogue_fill(step->words, &names, arena);
+			/* A kind's advice only says the same in more general words. */
+			const bool is_redundant =
+				has_advice && i >= row->step_count - row->kind_step_count;
+			advice = is_redundant ? NULL : catalogue_fill(step->words, &names, arena);
+			has_advice |= advice != NULL;
 			if (advice != NULL)
 				steps[(*count)++] = (struct catalogue_step){ step->kind, advice };
 			continue;
 		}
 		const struct log_command command = log_meaning_command(step, &names, arena);
-		if (command.line == NULL || (step->kind == CATALOGUE_RUN && advice == NULL))
+		if (command.line == NULL || (step->kind == CATALOGUE_RUN && advice == NULL) ||
+		    FIND_BY(steps, *count, words, command.line) != NULL)
 			continue;
 		if (step->kind == CATALOGUE_RUN)
 			steps[*count - 1].words =
@@ -224,6 +231,7 @@ static struct catalogue_said log_meaning_said(const struct log_line *line, struc
 		/* Agents log as "Filesystem(shop)": their own name, and that of the resource. */
 		.agent = log_ends(program, ")") ? log_meaning_copy(log_before(program, "("), arena)
 						: NULL,
+		.is_request = log_line_is_request(line),
 		.code = -1,
 		.program = program.s,
 		.program_len = program.len,
@@ -288,6 +296,7 @@ bool log_meaning_find_exit_reason(const struct catalogue *catalogue,
 {
 	const struct log_piece reason =
 		failure_words_exit_reason(log_piece_of(text_or(failure->result, "")));
+	agent = text_or(log_meaning_part(failure, "agent", arena), agent);
 	struct catalogue_said said = {
 		.sender = agent == NULL ? CATALOGUE_SOME_AGENT : CATALOGUE_LOGGED,
 		.agent = agent,

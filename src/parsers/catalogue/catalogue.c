@@ -325,6 +325,7 @@ struct catalogue_index {
 	const struct catalogue_text *texts;
 	const struct catalogue_text *states;
 	size_t state_count;
+	size_t text_count;
 };
 
 static size_t catalogue_count_words(const char *pattern)
@@ -382,6 +383,7 @@ static const struct catalogue_index *catalogue_index(const struct catalogue_row 
 	}
 	struct catalogue_index *index = arena_alloc(arena, sizeof(*index));
 	index->windows = windows_new(words.items, words.count, arena);
+	index->text_count = texts.count;
 	index->texts = vec_give(&texts, sizeof(struct catalogue_text), arena);
 	index->state_count = states.count;
 	index->states = vec_give(&states, sizeof(struct catalogue_text), arena);
@@ -397,6 +399,7 @@ static void catalogue_inherit_steps(struct catalogue_row *row, const struct cata
 	for (size_t i = 0; i < count; i++)
 		steps[i] = i < row->step_count ? row->steps[i] : kind->steps[i - row->step_count];
 	row->steps = steps;
+	row->kind_step_count = count - MIN(row->step_count, count);
 	row->step_count = count;
 }
 
@@ -503,6 +506,10 @@ static size_t catalogue_find_piece(const struct catalogue_said *said, size_t at,
 		      catalogue_is_inside(text[end - 1], text[end])))
 			return at;
 	}
+	for (; said->is_cut && piece->is_last && at + CATALOGUE_DISTINCT <= said->len; at++) {
+		if (strncasecmp(text + at, piece->s, said->len - at) == 0)
+			return at;
+	}
 	return SIZE_MAX;
 }
 
@@ -586,6 +593,10 @@ static bool catalogue_has_name(const char *words, const char *name, size_t len)
 }
 
 #define PACEMAKER "pacemaker"
+
+/* These log what users have typed, or are never a tag of another program. */
+#define QUOTING_PROGRAMS \
+	"pacemaker* corosync kernel systemd sshd* sudo su CRON crond audit* ansible*"
 
 static bool catalogue_is_pacemakers(const struct catalogue_row *row)
 {
@@ -756,6 +767,67 @@ static bool catalogue_search(const struct catalogue *catalogue, const struct cat
 	return tied == NULL || tied != found->text;
 }
 
+/* Whether a line's program may be only a log tag or a container's name. */
+static bool catalogue_is_under_tag(const struct catalogue_said *said)
+{
+	return said->sender == CATALOGUE_LOGGED && said->agent == NULL && !said->only_clues &&
+	       said->program_len > 0 &&
+	       !catalogue_has_name(QUOTING_PROGRAMS, said->program, said->program_len);
+}
+
+static void catalogue_search_by_text(const struct catalogue *catalogue, struct catalogue_said said,
+				     struct catalogue_found *found)
+{
+	struct catalogue_found other = { 0 };
+	said.sender = CATALOGUE_ANYONE;
+	if (said.is_request)
+		catalogue_search_states(catalogue->index, &said, &other);
+	else if (!catalogue_search(catalogue, &said, &other))
+		return;
+	if (other.row != NULL && other.row->program != NULL && other.words >= CATALOGUE_UNIQUE)
+		*found = other;
+}
+
+#define SCREEN_WIDTH_MAX 300
+
+/* The length of the mark with which less or systemctl ends a line that it has cut, or 0. */
+static size_t catalogue_measure_cut_mark(const struct catalogue_said *said)
+{
+	static const char *const marks[] = { ">", "\u2026" };
+	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
+		const size_t len = strlen(marks[i]);
+		if (said->len > len && memcmp(said->text + said->len - len, marks[i], len) == 0)
+			return memchr(said->text, '<', said->len) == NULL ? len : 0;
+	}
+	return 0;
+}
+
+/* The index has only whole texts. What is left of the message must fit a single row. */
+static void catalogue_search_cut(const struct catalogue *catalogue, struct catalogue_said said,
+				 struct catalogue_found *found)
+{
+	struct catalogue_found only = { 0 };
+	const size_t mark = catalogue_measure_cut_mark(&said);
+	if (mark == 0 || said.len > SCREEN_WIDTH_MAX || said.only_clues)
+		return;
+	said.len -= mark;
+	said.is_cut = true;
+	if (catalogue_is_under_tag(&said))
+		said.sender = CATALOGUE_ANYONE;
+	for (size_t i = 0; i < catalogue->index->text_count; i++) {
+		const struct catalogue_text *text = &catalogue->index->texts[i];
+		struct catalogue_part parts[CATALOGUE_PARTS_MAX] = { 0 };
+		if (text->row->role == CATALOGUE_SUSPECT || !catalogue_may_claim(text, &said) ||
+		    !catalogue_match(text, &said, parts))
+			continue;
+		if (only.row != NULL && only.row != text->row)
+			return;
+		catalogue_choose(&only, text, parts);
+	}
+	if (only.row != NULL)
+		*found = only;
+}
+
 bool catalogue_find(const struct catalogue *catalogue, const struct catalogue_said *said,
 		    struct catalogue_found *found)
 {
@@ -771,6 +843,12 @@ bool catalogue_find(const struct catalogue *catalogue, const struct catalogue_sa
 						    .len = said->len };
 		catalogue_search(catalogue, &any, found);
 	}
+	const bool is_general =
+		found->row == NULL || (found->row->program == NULL && !found->row->is_sites);
+	if (is_general && catalogue_is_under_tag(said))
+		catalogue_search_by_text(catalogue, *said, found);
+	if (found->row == NULL && !said->is_request)
+		catalogue_search_cut(catalogue, *said, found);
 	if (found->row == NULL)
 		found->row = catalogue_find_code(catalogue, said);
 	return found->row != NULL;

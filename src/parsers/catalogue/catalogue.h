@@ -46,6 +46,8 @@ enum catalogue_sender {
 struct catalogue_said {
 	enum catalogue_sender sender;
 	bool only_clues; /* rows without the field `clue` are ignored */
+	bool is_request; /* a line of an access log, whose text a client has chosen */
+	bool is_cut; /* only for the search itself: a pager has dropped its end */
 	const char *agent; /* "ocf:heartbeat:IPaddr2"; NULL: it is from no agent */
 	const char *operation; /* "start"; or NULL */
 	int32_t code; /* its exit code; -1: not known */
@@ -75,7 +77,8 @@ struct catalogue_found {
 };
 
 /* Finds the row of a message. Rows that name the agent or program have priority, then those of the site, then the one with
- * the longest text. If the sender is unknown, the text must be one that only one sender has. False if there is no row. */
+ * the longest text. If the sender is unknown, the text must be one that only one sender has. Such a text is also found
+ * under another program's name, which may be a log tag or a container. False if there is no row. */
 bool catalogue_find(const struct catalogue *catalogue, const struct catalogue_said *said,
 		    struct catalogue_found *found);
 

@@ -95,4 +95,5 @@ struct catalogue_row {
 	const char *origin; /* "FILE:LINE" */
 	bool is_left_out; /* its kind is unknown */
 	bool is_sites; /* a site has added it */
+	size_t kind_step_count; /* the last of `steps`, which are from its kind */
 };
