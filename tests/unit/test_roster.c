@@ -90,9 +90,11 @@ static void an_application_shows_what_its_servers_report(UNUSED void **state)
 {
 	look(false, PRIMARY, REPLICA "condition read-only  0 0 \n");
 	assert_int_equal(applications_table.count(&wc), 3);
-	assert_string_equal(cell(1, "text"), "primary, checked");
+	assert_string_equal(cell(1, "text"), "checked");
 	assert_string_equal(cell(2, "text"), "replica of n1, read-only");
 	assert_int_equal(applications_table.mark(&wc, 2), MARK_OK);
+	look(false, PRIMARY, PRIMARY);
+	assert_string_equal(cell(2, "text"), "primary, checked");
 	look(false, PRIMARY, LAGGING);
 	assert_string_equal(cell(0, "text"), "lagging on n2");
 	assert_string_equal(cell(2, "text"), "replica of n1, 40s behind");
@@ -110,7 +112,8 @@ static void servers_outside_pacemaker_are_listed(UNUSED void **state)
 	assert_int_equal(applications_table.mark(&wc, 5), MARK_INFO);
 	assert_string_equal(cell(4, "text"), "not checked: login denied");
 	assert_string_equal(cell(5, "role"), "member");
-	assert_true(is_reported(&html_report, "member, disk alarm"));
+	assert_string_equal(cell(5, "text"), "disk alarm");
+	assert_true(is_reported(&html_report, ">disk alarm<"));
 	assert_true(is_reported(&json_report, "\"kind\": \"disk-alarm\""));
 	assert_true(is_reported(&prometheus_report, "condition=\"disk-alarm\""));
 	assert_true(is_reported(&prometheus_report, "access=\"login-denied\""));

@@ -17,13 +17,15 @@ static void roster_append(struct bytes *text, const char *part)
 		bytes_printf(text, "%s%s", text->len > 0 ? ", " : "", part);
 }
 
-static const char *roster_describe(const struct roster_member *member, struct arena *arena)
+static const char *roster_describe(const struct roster_member *member, bool with_role,
+				   struct arena *arena)
 {
 	const struct store_report *report = member->store.report;
 	struct bytes text = { 0 };
-	if (report->role != STORE_ROLE_UNKNOWN)
+	const bool has_upstream = report->role == STORE_REPLICA && report->upstream != NULL;
+	if (has_upstream || (with_role && report->role != STORE_ROLE_UNKNOWN))
 		roster_append(&text, store_words_role(report->role));
-	if (report->role == STORE_REPLICA && report->upstream != NULL)
+	if (has_upstream)
 		bytes_printf(&text, " of %s", report->upstream);
 	roster_append(&text, member->lag_text);
 	for (size_t i = 0; i < report->condition_count; i++) {
@@ -49,7 +51,8 @@ static void roster_add(const struct cluster *cluster, struct roster_group *group
 					.is_behind = reports_is_behind(lag) };
 	if (amount != NULL)
 		member.lag_text = arena_printf(arena, "%s behind", amount);
-	member.text = roster_describe(&member, arena);
+	member.text = roster_describe(&member, true, arena);
+	member.details = roster_describe(&member, false, arena);
 	group->members =
 		arena_grow(arena, group->members, group->count, &group->cap, sizeof(member));
 	group->members[group->count++] = member;

@@ -15,6 +15,7 @@ struct roster_member {
 	bool is_behind; /* by reports_is_behind() */
 	const char *lag_text; /* "40s behind", or NULL */
 	const char *text; /* "replica of db1, 40s behind, read-only"; never NULL */
+	const char *details; /* the same without a mere role: "checked" */
 };
 
 struct roster_group {

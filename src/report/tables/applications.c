@@ -182,16 +182,30 @@ CELL(applications_get_takeover)
 	return cell_text(application_takeover_word(place.application->takeover));
 }
 
+/* The role has a column of its own, so the server's is added only if it differs. */
+static const char *applications_describe_member(struct place place)
+{
+	static const enum store_role expected[APPLICATION_ROLE_COUNT] = {
+		[APPLICATION_PRIMARY] = STORE_PRIMARY,
+		[APPLICATION_SECONDARY] = STORE_REPLICA,
+		[APPLICATION_MEMBER] = STORE_MEMBER,
+	};
+	if (place.node == NULL || expected[place.node->role] == place.member->store.report->role)
+		return place.member->details;
+	return place.member->text;
+}
+
 CELL(applications_get_text)
 {
 	const struct place place = applications_find_place(wc, row);
 	const char *note = place.node == NULL ? NULL : place.node->note;
 	if (place.member != NULL && note != NULL) {
-		snprintf(scratch, SCRATCH_SIZE, "%s; %s", note, place.member->text);
+		snprintf(scratch, SCRATCH_SIZE, "%s; %s", note,
+			 applications_describe_member(place));
 		return cell_text(scratch);
 	}
 	if (place.member != NULL)
-		return cell_text(place.member->text);
+		return cell_text(applications_describe_member(place));
 	if (place.node != NULL)
 		return cell_text(note);
 	if (place.group != NULL)
