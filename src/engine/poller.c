@@ -1014,5 +1014,6 @@ struct snapshot_source poller_source(const struct poller *poller)
 		.section_kind = poller->source.section,
 		.section = poller->section == NULL ? NULL : section_ref(poller->section),
 		.status = poller_published_status(poller),
+		.is_live = source_is_live(&poller->source),
 	};
 }

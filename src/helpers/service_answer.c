@@ -24,6 +24,7 @@
 #include "base/vec.h"
 #include "helpers/as_root.h"
 #include "helpers/container_engine.h"
+#include "helpers/grastate.h"
 #include "helpers/log_answer.h"
 #include "helpers/owner.h"
 #include "helpers/proc/deadline.h"
@@ -330,6 +331,20 @@ static void service_print_state(const struct owner *owner, const struct unit_sta
 		printf("clustered yes\n");
 }
 
+/* What decides whether starting it can work. */
+static void service_print_obstacles(const struct owner *owner, const struct unit_state *state,
+				    struct arena *arena)
+{
+	if (state->active == NULL ||
+	    text_is_choice("active|running|reloading|paused", state->active))
+		return;
+	if (state->begun_ms > 0)
+		printf("begun %" PRId64 "\n", state->begun_ms);
+	if (same_text(state->load, "masked"))
+		printf("masked yes\n");
+	grastate_print(owner, arena);
+}
+
 static void service_print_owner(const struct owner *owner, struct arena *arena)
 {
 	const char *config = unit_processes_find_config(owner->unit, arena);
@@ -524,6 +539,7 @@ static void service_answer_down(const struct service_asked *asked, const struct 
 		return;
 	const struct unit_state state = service_ask_state(owner, arena);
 	service_print_state(owner, &state, arena);
+	service_print_obstacles(owner, &state, arena);
 	service_print_reason(asked, owner, &state, NULL, arena);
 	service_print_stops(owner, arena);
 	if (asked->lines)
@@ -637,6 +653,8 @@ static void service_answer_resource(const struct service_asked *asked, struct ar
 	/* A container may have ended by Pacemaker's stop, after the failure. */
 	if (claim == CLAIM_FAILED && owner.unit != NULL)
 		service_print_state(&owner, &state, arena);
+	if (owner.unit != NULL)
+		service_print_obstacles(&owner, &state, arena);
 	if (failing.error != NULL)
 		printf("said %s\n", failing.error);
 	else if (geteuid() == 0)

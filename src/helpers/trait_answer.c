@@ -43,7 +43,7 @@
 #define WATCHED_MS 250
 
 #define UNIT_PROPERTIES \
-	"MainPID,ExecStart,FragmentPath,DropInPaths,Environment,EnvironmentFiles," \
+	"LoadState,MainPID,ExecStart,FragmentPath,DropInPaths,Environment,EnvironmentFiles," \
 	"InactiveEnterTimestampMonotonic"
 
 /* The words that only the search of logs needs. False if one is invalid. */

@@ -137,7 +137,8 @@ static void trait_files_find_of_unit(struct trait_files *f)
 	const char *file = unit_show_text(t->unit, "FragmentPath", f->arena);
 	char *rest = unit_show_text(t->unit, "DropInPaths", f->arena);
 	struct vec drop_ins = { 0 };
-	if (*file == '\0')
+	/* systemd shows no settings of a masked unit. */
+	if (*file == '\0' || unit_show_setup(t->unit, f->arena) == SETUP_REMOVED)
 		return;
 	trait_files_queue(f, file, FILE_CONFIG, true);
 	for (const char *path; (path = strsep(&rest, " ")) != NULL;) {

@@ -68,6 +68,7 @@ struct corosync {
 	size_t node_count;
 	const struct coro_qdevice *qdevice; /* NULL: none */
 	int8_t links_known; /* the source said something of links */
+	bool has_nodelist; /* `nodes` has all configured nodes; the tools list only the members */
 };
 
 /* Whether a node is the one that was asked. */

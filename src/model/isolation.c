@@ -95,3 +95,16 @@ const struct cluster_node *isolation_find_minority(const struct cluster *cluster
 	}
 	return theirs > ours ? here : NULL;
 }
+
+/* Without a nodelist, corosync has no names. A node that Pacemaker lacks may be this one. */
+bool isolation_is_leftover(const struct cluster *c, const struct cluster_node *node)
+{
+	if (node->coro != NULL || c->corosync == NULL || !c->corosync->has_nodelist)
+		return false;
+	for (size_t i = 0; i < c->node_count; i++) {
+		const struct cluster_node *other = &c->nodes[i];
+		if (other->coro != NULL && (other->pcmk == NULL || other->coro->name == NULL))
+			return false;
+	}
+	return c->corosync->node_count > 0;
+}

@@ -5,6 +5,8 @@
 
 #pragma once
 
+#include <stdbool.h>
+
 struct cluster;
 struct cluster_node;
 struct totem_state;
@@ -27,3 +29,6 @@ struct isolation isolation_of(const struct cluster *cluster, const struct cluste
 /* The node that holter queries, if it lacks quorum and an unseen node reports a larger partition
  * with the same settings; else NULL. The fault is then on this side. */
 const struct cluster_node *isolation_find_minority(const struct cluster *cluster);
+
+/* Whether a node is in the CIB and not in corosync.conf, so that it cannot join. */
+bool isolation_is_leftover(const struct cluster *c, const struct cluster_node *node);

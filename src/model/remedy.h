@@ -161,6 +161,7 @@ struct remedy_step {
 	const struct cluster_proxy *server; /* whose fault it addresses; NULL: none, or unknown */
 	const char *unit; /* that it starts on `node`, or NULL */
 	bool is_stateless; /* of unit-start and unit-resume: the unit is known to hold no data */
+	bool promotes; /* MANUAL: it makes a standby of `subject` the primary */
 	enum remedy_allow allow; /* ACT */
 	const struct remedy_step
 		*safer; /* an alternative to offer first, with a lead-in; or NULL */

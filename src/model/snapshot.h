@@ -213,6 +213,7 @@ struct snapshot_source {
 	bool owes_certificates; /* the query for them has timed out */
 	enum barrier barrier; /* of its host, in a live snapshot */
 	bool hides_certificates; /* its socket's level is too low for that query */
+	bool is_live; /* source_is_live() */
 };
 
 /* Whether a live source has stopped responding: its last request has timed out, or is overdue. */

@@ -54,7 +54,7 @@ struct traits {
 	size_t count;
 };
 
-/* An observation: nothing may follow from it, neither a step nor a severity. */
+/* An observation: no action or severity may follow from it, only a request to check it. */
 struct difference {
 	const char *host;
 	const char *daemon;

@@ -57,6 +57,7 @@ static const char *rest_of(const struct corosync_build *build, const char *rest)
 static void read_cluster(struct corosync_build *build, char *rest)
 {
 	build->data.cluster_name = rest_of(build, rest);
+	build->data.has_nodelist = true; /* the helper reads both together */
 }
 
 static void read_provider(struct corosync_build *build, char *rest)

@@ -82,6 +82,8 @@ static void services_read_fact(struct services_build *b, struct node_service *it
 		item->log_reason = arena_strdup(b->arena, value);
 	} else if (strcmp(key, "since") == 0) {
 		num_i64(value, 0, CLOCK_END_MS, &item->since_ms);
+	} else if (strcmp(key, "begun") == 0) {
+		num_i64(value, 0, CLOCK_END_MS, &item->begun_ms);
 	} else if (strcmp(key, "stopped") == 0) {
 		int64_t at_ms;
 		if (num_i64(value, 0, CLOCK_END_MS, &at_ms))
@@ -112,6 +114,16 @@ static void services_read_suspect(struct services_build *b, struct node_service 
 	}
 }
 
+/* `value`: "UUID SEQNO SAFE" */
+static void services_read_galera(struct services_build *b, struct galera_state *state, char *value)
+{
+	const char *uuid = strsep(&value, " ");
+	if (!num_i64(strsep(&value, " "), -1, INT64_MAX, &state->seqno) || value == NULL)
+		return;
+	state->uuid = arena_strdup(b->arena, uuid);
+	state->is_safe = strcmp(value, "1") == 0;
+}
+
 static void services_read_line(struct services_build *b, const char *key, char *value)
 {
 	if (strcmp(key, "root") == 0) {
@@ -122,7 +134,7 @@ static void services_read_line(struct services_build *b, const char *key, char *
 		services_end_item(b);
 		struct node_service *item = vec_add(&b->items, sizeof(*item));
 		item->address = arena_strdup(b->arena, value);
-		item->exit_status = item->since_ms = item->restarts = -1;
+		item->exit_status = item->begun_ms = item->since_ms = item->restarts = -1;
 		return;
 	}
 	if (b->items.count == 0)
@@ -146,6 +158,10 @@ static void services_read_line(struct services_build *b, const char *key, char *
 		item->filtered = strcmp(value, "yes") == 0;
 	else if (strcmp(key, "searched") == 0)
 		item->is_searched = strcmp(value, "yes") == 0;
+	else if (strcmp(key, "masked") == 0)
+		item->is_masked = strcmp(value, "yes") == 0;
+	else if (strcmp(key, "galera") == 0)
+		services_read_galera(b, &item->galera, value);
 	else if (strcmp(key, "entry") == 0)
 		services_read_entry(b, value);
 	else if (strcmp(key, "firewall") == 0)

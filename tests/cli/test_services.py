@@ -5,6 +5,7 @@
 
 import os
 import random
+import re
 import shutil
 import subprocess
 import sys
@@ -127,6 +128,21 @@ esac""")
         for script, selector, is_open in (("true", "-u,web", True), (role, "-u,corosync", True), (role, "-u,web", False), (role, "-t,haproxy", False)):
             lines = self.ask_after(script, f"log:#1 from=1797999990 command=journalctl,{selector}")
             self.assertEqual("entry 1798000000000 cannot start now" in lines, is_open, selector)
+
+    def test_a_stopped_galera_member_reports_its_saved_state(self):
+        uuid, folder = "5f0c2a1e-0000-11ef-8000-0242ac110002", self.folder.name
+        self.stand_in("systemctl", f"echo ActiveState=failed; echo 'ExecStart={{ path=/x ; argv[]=/x --defaults-file={folder}/db.cnf ; }}'")
+        for saved, wsrep, is_member in (re.sub("[^-]", "0", uuid), "ON", False), ("secret", "ON", False), (uuid, "OFF", False), (uuid, "ON", True):
+            self.write("grastate.dat", f"# GALERA saved state\nversion: 2.1\nuuid:    {saved}\nseqno:   42\nsafe_to_bootstrap: 1\n")
+            self.write("db.cnf", f'[mysqld]\ndatadir = "{folder}"\n#datadir=/old\nwsrep_provider=/galera.so\nwsrep_on={wsrep}\n')
+            self.assertEqual(f"galera {saved} 42 1" in self.ask("10.0.0.2:3306 down=yes unit=mariadb.service")["10.0.0.2:3306"], is_member)
+        self.start_dockerd()
+        self.stand_in("docker", f"case $* in *Mounts*) echo ' /run=/run /var/lib/mysql={folder}' ;; inspect*) echo exited 1 ;; esac")
+        self.assertIn(f"galera {uuid} 42 1", self.ask("10.0.0.2:3306 down=yes container=mariadb engine=docker")["10.0.0.2:3306"])
+
+    def test_a_unit_that_is_down_reports_its_mask_and_last_start(self):
+        self.stand_in("systemctl", "echo ActiveState=inactive; echo LoadState=masked; echo InactiveExitTimestampMonotonic=5000000")
+        self.assertRegex("\n".join(self.ask("10.0.0.2:81 down=yes unit=web.service")["10.0.0.2:81"]), r"\nbegun \d+\nmasked yes\n")
 
     def test_journalctl_does_not_show_a_units_name(self):
         calls = self.write("calls", "")

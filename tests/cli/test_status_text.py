@@ -231,6 +231,15 @@ class Commands(Case):
         for attributes in "", "\nNode Attributes:\n  * Node: oak:\n    * master-db\t: 1001\n":
             self.assertIn("replication not checked", self.check(HEALTHY.replace("2 resource", "4 resource") + clone + attributes).stdout)
 
+    def test_a_known_repair_precedes_the_guided_recovery(self):
+        first, second = re.search(r"Online: \[ (\S+) (\S+)", HEALTHY).groups()
+        status = (HEALTHY.replace("2 resource", "4 resource") + "  * Clone Set: pg-clone [pg] (promotable):\n"
+                  f"    * pg (ocf:heartbeat:pgsqlms): Promoted {first}\n    * pg (ocf:heartbeat:pgsqlms): FAILED {second} (blocked)\n\n"
+                  f"Failed Resource Actions:\n  * pg stop on {second} returned 'invalid parameter' "
+                  """(Parameter "recovery_target_timeline" MUST be set to 'latest'.) at Mon Mar  2 10:00:00 2026 after 9ms\n""")
+        problems = json.loads(run("snapshot", "--format=json", self.write("paf.txt", status)).stdout)["clusters"][0]["problems"]
+        self.assertRegex("; ".join(step["text"] for step in problems[0]["steps"]), "set recovery_target_timeline.*; .*guided recovery$")
+
     def test_drbd_is_not_checked_without_its_constraints(self):
         clone = "  * Clone Set: c [d] (promotable):\n    * d\t(ocf:linbit:drbd):\t Promoted oak\n    * d\t(ocf:linbit:drbd):\t Unpromoted pine\n"
         scores = "\nNode Attributes:\n" + "".join(f"  * Node: {node}:\n    * master-d\t: 10000\n" for node in ("oak", "pine"))

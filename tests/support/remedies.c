@@ -46,8 +46,10 @@ void remedies_add_units(struct snapshot *snapshot, const char *node, const char 
 	struct bytes text = { 0 };
 	struct error err;
 	bytes_printf(&text, "holter-service 1\n%send\n", lines);
-	snapshot_add_services(snapshot, 1);
-	snapshot->services[0] = (struct snapshot_source){
+	const size_t at = snapshot->service_count++;
+	snapshot->services = realloc(snapshot->services, (at + 1) * sizeof(*snapshot->services));
+	assert_non_null(snapshot->services);
+	snapshot->services[at] = (struct snapshot_source){
 		.name = node,
 		.host = node,
 		.section_kind = SECTION_SERVICES,
@@ -55,7 +57,7 @@ void remedies_add_units(struct snapshot *snapshot, const char *node, const char 
 					   text.len, NULL, &err),
 		.status = { .state = FETCH_OK },
 	};
-	assert_non_null(snapshot->services[0].section);
+	assert_non_null(snapshot->services[at].section);
 	bytes_done(&text);
 }
 
@@ -99,6 +101,8 @@ static void remedies_format_step(const struct remedy_step *step, struct bytes *o
 /* `steps` has "; " before each step. */
 static bool remedies_match(const char *steps, const char *expected, struct arena *arena)
 {
+	if (*expected == '=')
+		return strcmp(steps, arena_printf(arena, "; %s", expected + 1)) == 0;
 	const char *rest = steps;
 	for (char *list = arena_strdup(arena, expected); list != NULL;) {
 		const char *item = strsep(&list, ";");

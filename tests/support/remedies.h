@@ -11,14 +11,14 @@
 struct cluster;
 struct snapshot;
 
-/* Adds what a node reports of its services: the lines of model/units/service_wire.h, without the first and the last. Call it once. */
+/* Adds what a node reports of its services: the lines of model/units/service_wire.h, without the first and the last. Once for each node. */
 void remedies_add_units(struct snapshot *snapshot, const char *node, const char *lines);
 
 /* Adds a network document: the lines of model/network/facts.h, without the first and the last. */
 void remedies_add_network(struct snapshot *snapshot, const char *source, const char *lines);
 
 /* Finds the steps of a problem. `expected` has the beginnings of steps that must come in this order, and after "!" of those that must not
- * come at all: "inspect; fix-file web on node1; cleanup web (unattended); !wait". "!" alone: there is no step. */
+ * come at all: "inspect; fix-file web on node1; cleanup web (unattended); !wait". "!" alone: there is no step. After "=", it has exactly all steps. */
 void assert_remedy(const struct cluster *cluster, struct problem problem, const char *expected);
 
 /* The same for a problem that `root` explains. */

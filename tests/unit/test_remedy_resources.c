@@ -7,6 +7,7 @@
 #include "base/attr.h"
 #include "model/mounts/mounts.h"
 #include "model/tri.h"
+#include "model/units/services.h"
 #include "support/plane.h"
 #include "support/recorded.h"
 #include "support/remedies.h"
@@ -237,9 +238,38 @@ static void space_is_freed_at_the_mount_point_of_that_resource_and_node(void **s
 	cluster_free(cluster);
 }
 
+static void a_start_that_has_just_failed_on_two_nodes_is_not_retried_first(void **state)
+{
+	struct plane p = plane_new();
+	struct problem problem = with_cleanup(PROBLEM_RESOURCE_STOPPED);
+	problem.lacks_reason = true;
+	problem.advice.then = advice_if(remedies_arena(), "once you know the cause", CLEANUP);
+	builder_failure(p.b, "vip", "start", "node1", 7, 1)->last_change.ms = BUILDER_NOW_MS;
+	builder_failure(p.b, "vip", "start", "node2", 7, 1)->last_change.ms = BUILDER_NOW_MS;
+	assert_plane(&p, problem, "=inspect; other vip on node1; cleanup vip node1 (unattended)");
+}
+
+static void a_galera_without_its_agent_is_bootstrapped_before_its_cleanup(void **state)
+{
+	static const struct node_service unit = { .galera = { "a", 8, true } };
+	struct plane p = plane_new();
+	struct problem problem = about_vip(PROBLEM_RESOURCE_STOPPED);
+	p.proxy->id = problem.about.name = "db";
+	p.proxy->agent = "systemd:mariadb";
+	plane_stop(p.proxy);
+	problem.reason = &(struct reason){ .kind = REASON_ERROR, .node = "node1", .unit = &unit };
+	struct snapshot *snapshot = builder_snapshot(p.b);
+	remedies_add_units(snapshot, "node1", "");
+	struct cluster *cluster = recorded_cluster(snapshot);
+	assert_remedy(cluster, problem, "repair-database; cleanup db (stops)");
+	cluster_free(cluster);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_start_that_has_just_failed_on_two_nodes_is_not_retried_first),
+		cmocka_unit_test(a_galera_without_its_agent_is_bootstrapped_before_its_cleanup),
 		cmocka_unit_test(
 			a_failure_is_fixed_before_its_cleanup_and_retried_if_it_has_no_reason),
 		cmocka_unit_test(a_cleanup_that_repeats_a_failed_stop_is_not_unattended),

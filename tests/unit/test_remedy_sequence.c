@@ -8,6 +8,7 @@
 #include "diagnosis/remedy/sequence.h"
 #include "model/tri.h"
 #include "support/plane.h"
+#include "support/remedies.h"
 #include "support/test.h"
 
 static void a_manual_step_is_known_by_its_task_subject_and_node(void **state)
@@ -106,9 +107,25 @@ static void a_missed_goal_names_its_subject(void **state)
 	arena_free(arena);
 }
 
+static void an_action_is_offered_again_after_a_repair(void **state)
+{
+	struct remedy_step steps[] = { remedy_manual(MANUAL_FIX_FILE, "web", "oak", "fix it"),
+				       *STEP_DO(DO_SERVICE_RESTART, "web/oak") };
+	const struct problem problem = { .steps = { steps, 2, 2 } };
+	struct remedy_sequence sequence = { 0 };
+	sequence_take(&sequence, sequence_key(&steps[1]), 0);
+	for (size_t i = 0; i < 2; i++) {
+		assert_int_equal(sequence_next(&sequence, &problem), i);
+		sequence_take(&sequence, sequence_key(&steps[i]), 0);
+	}
+	assert_int_equal(sequence_next(&sequence, &problem), 2);
+	sequence_done(&sequence);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(an_action_is_offered_again_after_a_repair),
 		cmocka_unit_test(a_manual_step_is_known_by_its_task_subject_and_node),
 		cmocka_unit_test(a_goal_holds_fails_or_is_unknown),
 		cmocka_unit_test(a_problem_is_gone_if_it_is_over_or_no_longer_listed),

@@ -14,6 +14,7 @@
 #include "model/reason.h"
 #include "model/remedy.h"
 #include "model/server_state.h"
+#include "model/trait.h"
 #include "model/tri.h"
 #include "model/units/services.h"
 #include "report/problems/problem_card.h"
@@ -855,9 +856,107 @@ static void a_listening_unit_is_restarted_only_if_its_response_is_at_fault(void 
 			    i == 0 ? "service-restart" : "!service-restart; inspect on oak");
 }
 
+#define RESTART "service-restart web/oak (unattended)"
+#define EXITED  "result exit-code 1\n"
+#define LOGGED  "said FATAL: the license has expired\n"
+
+static void a_start_that_has_just_failed_follows_the_repair(void **state)
+{
+	static const struct {
+		long long ran_s, ago_s;
+		const char *facts, *expected;
+	} rows[] = {
+		{ 2, 5, EXITED LOGGED, "=fix-file web on oak; " RESTART },
+		{ 2, 5, EXITED, "=inspect on oak; fix-file web on oak; " RESTART },
+		{ 3600, 5, EXITED LOGGED, "=" RESTART "; fix-file web on oak" },
+		{ 2, 3600, EXITED LOGGED, "=" RESTART "; fix-file web on oak" },
+		{ 2, 5, EXITED LOGGED "galera a 7 0\n", "=fix-file web on oak; " RESTART },
+		{ 2, 40, EXITED LOGGED "galera a 7 0\n", "=" RESTART "; fix-file web on oak" },
+		{ 2, 5, "result signal 9\n", "=" RESTART "; inspect on oak" },
+		{ 2, 5, EXITED "masked yes\n",
+		  "=run-command ssh oak systemctl unmask web.service on oak" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		const long long ended_ms = BUILDER_NOW_MS - rows[i].ago_s * 1000;
+		assert_site(site_new("DOWN", "L4CON", "UP").b,
+			    arena_printf(remedies_arena(), FAILED "since %lld\nbegun %lld\n%s",
+					 ended_ms, ended_ms - rows[i].ran_s * 1000, rows[i].facts),
+			    about_oak(PROBLEM_SERVER_DOWN), rows[i].expected);
+	}
+}
+
+static void a_changed_file_comes_first_unless_the_reason_is_another(void **state)
+{
+	static const struct {
+		const char *before;
+		struct reason reason;
+		const char *expected;
+	} rows[] = {
+		{ "abc",
+		  { .kind = REASON_UNKNOWN },
+		  "=fix-file /etc/web.conf on oak; " RESTART "; inspect on oak" },
+		{ "abc", { .kind = REASON_KILLED }, RESTART "; !fix-file" },
+		{ NULL,
+		  { .kind = REASON_ERROR, .log_line = "bad /etc/web.conf" },
+		  "fix-file /etc/web.conf on oak; " RESTART },
+		{ NULL, { .kind = REASON_UNKNOWN }, RESTART "; !fix-file" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct problem problem = about_oak(PROBLEM_SERVER_DOWN);
+		problem.reason = &rows[i].reason;
+		problem.differences = &(struct difference){ .host = "oak",
+							    .kind = TRAIT_CONTENT,
+							    .name = "/etc/web.conf",
+							    .value = "def",
+							    .before = rows[i].before,
+							    .on_peers = "abc" };
+		problem.difference_count = 1;
+		assert_site(site_new("DOWN", "L4CON", "UP").b, FAILED, problem, rows[i].expected);
+	}
+}
+
+static void a_stopped_galera_is_bootstrapped_where_its_data_is_newest(void **state)
+{
+	static const char on_elm[] = "=repair-database web on elm; run-command ssh elm "
+				     "galera_new_cluster on elm; service-restart web/oak (stops)";
+	static const char unnamed[] = "=repair-database web";
+	static const struct {
+		const char *members[2], *expected;
+	} rows[] = {
+		{ { "galera a 7 0", "galera a 8 1" }, on_elm },
+		{ { "galera a 7 0", "galera a -1 1" }, on_elm },
+		{ { "galera a 7 0", "galera a 8 0" }, on_elm },
+		{ { "galera a -1 0", "galera a 8 0" }, unnamed },
+		{ { "galera a 9 0", "galera a 8 1" }, unnamed },
+		{ { "galera a 8 1", "galera a 8 1" }, unnamed },
+		{ { "galera b 7 0", "galera a 8 1" }, unnamed },
+		{ { "", "galera a 8 1" }, unnamed },
+		{ { "found listens\nstate active running", "galera a 8 1" },
+		  "service-restart web/elm; !repair-database" },
+		{ { "", "" }, "service-restart web/oak; !repair-database" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		const struct site site = site_new("DOWN", "L4CON", "DOWN");
+		struct snapshot *snapshot = builder_snapshot(site.b);
+		for (int k = 0; k < 2; k++)
+			remedies_add_units(
+				snapshot, k == 0 ? "oak" : "elm",
+				arena_printf(remedies_arena(),
+					     "service 192.0.2.%d:80\nfound noted\nunit "
+					     "mariadb.service\nstate failed failed\n%s\n",
+					     k + 1, rows[i].members[k]));
+		struct cluster *cluster = recorded_cluster(snapshot);
+		assert_remedy(cluster, about_web(PROBLEM_BACKEND_DOWN), rows[i].expected);
+		cluster_free(cluster);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_start_that_has_just_failed_follows_the_repair),
+		cmocka_unit_test(a_changed_file_comes_first_unless_the_reason_is_another),
+		cmocka_unit_test(a_stopped_galera_is_bootstrapped_where_its_data_is_newest),
 		cmocka_unit_test(a_server_without_errors_of_its_own_is_not_restarted),
 		cmocka_unit_test(a_failed_probe_restarts_only_servers_that_are_failing_now),
 		cmocka_unit_test(a_running_unit_that_cannot_reach_another_is_not_restarted),

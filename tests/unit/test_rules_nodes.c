@@ -803,9 +803,29 @@ static void a_clean_stop_after_a_fencing_is_a_warning(void **state)
 	}
 }
 
+static void a_node_outside_the_nodelist_is_a_leftover(void **state)
+{
+	for (int has_nodelist = 0; has_nodelist <= 1; has_nodelist++) {
+		struct builder *b = builder_new();
+		builder_node(b, "oak", "1", PCMK_NODE_MEMBER);
+		struct pcmk_node *old = builder_node(b, "elm", "2", PCMK_NODE_MEMBER);
+		old->online = old->expected_up = TRI_FALSE;
+		builder_corosync(b)->has_nodelist = has_nodelist;
+		builder_corosync_node(b, 1, "oak", "192.0.2.1");
+		struct judged judged = judged_build(b);
+		const struct problem *p = judged_find(&judged, "node-offline", "elm");
+		assert_mentions(p->text, has_nodelist ? "not in corosync.conf" : "was stopped");
+		if (has_nodelist)
+			assert_string_equal(problem_otherwise_command(p),
+					    "crm_node --force --remove elm");
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_node_outside_the_nodelist_is_a_leftover),
 		cmocka_unit_test(cluster_that_starts_is_no_emergency),
 		cmocka_unit_test(an_unclean_node_that_answers_says_what_did_not_stop),
 		cmocka_unit_test(a_silent_corosync_has_a_reason_from_its_node),

@@ -219,7 +219,7 @@ static void failed_start_has_its_failures_and_bans_below(void **state)
 	assert_string_equal(problem_command(stopped),
 			    "ssh node3 \"grep -e '(batch)' -e 'batch_start_0[[@ ]' "
 			    "/var/log/pacemaker/pacemaker.log\"");
-	assert_string_equal(PROBLEM_OTHERWISE(stopped), "once you know the cause");
+	assert_string_equal(PROBLEM_OTHERWISE(stopped), "fix what makes batch fail, then");
 	assert_string_equal(problem_otherwise_command(stopped), "crm_resource --cleanup -r batch");
 	problems_free(problems);
 	cluster_free(cluster);

@@ -179,10 +179,38 @@ static bool evidence_is_unstartable(const struct cluster *c, const char *node, c
 	return false;
 }
 
+bool evidence_starts_unit(const struct remedy_step *step)
+{
+	return step->action == DO_SERVICE_RESTART || step->action == DO_UNIT_START ||
+	       step->action == DO_HAPROXY_RESTART || step->action == DO_KEEPALIVED_RESTART;
+}
+
+const struct node_service *evidence_find_unit(const struct remedy_finder *f,
+					      const struct remedy_step *step)
+{
+	const struct reason *reason = f->problem->reason;
+	if (!evidence_starts_unit(step))
+		return NULL;
+	if (step->server != NULL)
+		return service_behind(f->cluster, step->server);
+	if (reason == NULL || reason->unit == NULL || !same_text(reason->node, step->node))
+		return NULL;
+	return step->unit == NULL || same_text(step->unit, reason->unit->unit) ? reason->unit
+									       : NULL;
+}
+
 static void evidence_check_start(struct remedy_finder *f, struct remedy_step *step)
 {
 	const char *unit = step->unit;
 	const char *node = step->node;
+	const struct node_service *report = evidence_find_unit(f, step);
+	if (report != NULL && report->is_masked && report->unit != NULL) {
+		*step = REMEDY_RUN(
+			f->arena, REMEDY_RISK_LOW, node,
+			remedy_text(f, "unless it is retired, unmask %s on %s", report->unit, node),
+			"systemctl", "unmask", report->unit);
+		return;
+	}
 	if (unit == NULL || !evidence_is_unstartable(f->cluster, node, unit))
 		return;
 	*step = remedy_manual(MANUAL_FIX_FILE, unit, node,

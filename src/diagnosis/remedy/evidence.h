@@ -10,6 +10,7 @@
 
 #include "diagnosis/remedy/finder.h"
 
+struct node_service;
 struct reason;
 
 /* Removes the steps of the current problem that the facts do not support. */
@@ -20,6 +21,12 @@ bool evidence_is_of_servers(const struct problem *problem);
 
 /* What problems say of one such server in particular. */
 enum remedy_suspicion evidence_suspicion(const struct remedy_finder *f, const struct hap_row *row);
+
+bool evidence_starts_unit(const struct remedy_step *step);
+
+/* The node's report on the unit or container that a step starts, or NULL. */
+const struct node_service *evidence_find_unit(const struct remedy_finder *f,
+					      const struct remedy_step *step);
 
 /* Whether a program has logged that it cannot reach another one. `reason` may be NULL. */
 bool evidence_points_to_peer(const struct reason *reason);

@@ -238,25 +238,6 @@ static void find_guard_start(struct remedy_finder *f, struct remedy_step *step)
 	step->goal = GOAL_PROBLEM_GONE;
 }
 
-/* An action is repeated only after an operator has done something. */
-static void find_drop_repeated(struct remedy *steps)
-{
-	size_t kept = 0;
-	size_t since = 0;
-	for (size_t i = 0; i < steps->count; i++) {
-		const struct remedy_step *step = &steps->items[i];
-		size_t k = step->kind == REMEDY_ACT ? since : 0;
-		while (k < kept && !remedy_is_same(&steps->items[k], step))
-			k++;
-		if (k < kept)
-			continue;
-		steps->items[kept++] = *step;
-		if (step->kind == REMEDY_MANUAL)
-			since = kept;
-	}
-	steps->count = kept;
-}
-
 /* The lead-in of an action is a step for the operator, unless the first action has seen to it. */
 static struct remedy find_list_advice(const struct advice *advice, struct arena *arena)
 {
@@ -318,6 +299,8 @@ static void find_remedy(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
 	const size_t own = p->steps.count;
+	if (remedy_put_bootstrap(f))
+		return;
 	if (remedies[p->id] != NULL)
 		remedies[p->id](f);
 	else if (p->about.proxy != NULL && p->severity >= SEVERITY_WARNING && !p->over)
@@ -400,7 +383,7 @@ static void find_complete(struct remedy_finder *f, size_t problem, const struct 
 	for (size_t i = 0; i < p->steps.count; i++)
 		find_guard_start(f, &p->steps.items[i]);
 	remedy_guard_clones(f);
-	find_drop_repeated(&p->steps);
+	remedy_order_steps(f);
 	for (size_t i = 0; i < p->steps.count; i++) {
 		if (p->steps.items[i].kind == REMEDY_ACT)
 			find_assess_act(f, root, &p->steps.items[i]);

@@ -91,6 +91,12 @@ void remedy_put_fallback(struct remedy_finder *f);
  * changes that prevent this before it. */
 void remedy_guard_clones(struct remedy_finder *f);
 
+/* order.c */
+void remedy_order_steps(struct remedy_finder *f);
+
+/* bootstrap.c: false unless the problem is about a Galera that an operator has to bootstrap. */
+bool remedy_put_bootstrap(struct remedy_finder *f);
+
 /* reasons.c */
 
 /* Asks for the repair that a reason calls for on its host. False if it has none, or is NULL. */
@@ -149,6 +155,7 @@ void remedy_for_vip_without_haproxy(struct remedy_finder *f);
 bool remedy_put_role_repairs(struct remedy_finder *f, const struct cluster_service *s);
 
 /* services.c */
+void remedy_put_server_start(struct remedy_finder *f, const struct cluster_proxy *server);
 void remedy_for_service(struct remedy_finder *f);
 void remedy_for_idle_server(struct remedy_finder *f);
 void remedy_for_unreachable_server(struct remedy_finder *f);

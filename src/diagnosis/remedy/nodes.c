@@ -216,7 +216,7 @@ void remedy_for_offline_node(struct remedy_finder *f)
 	const int8_t responds = remedy_host_responds(f->cluster, node->name);
 	if (nodes_has_obstacle(f)) {
 		remedy_put_inspections(f);
-		if (responds == TRI_FALSE)
+		if (responds == TRI_FALSE && !isolation_is_leftover(f->cluster, node))
 			nodes_put_power_on(f, node->name);
 		remedy_put_rest(f);
 		return;

@@ -22,7 +22,7 @@
 
 struct taken_step {
 	uint64_t key;
-	size_t times;
+	size_t turn; /* in which it was last taken, from 1 */
 	int64_t seen_ms; /* when a problem last had it */
 };
 
@@ -56,34 +56,34 @@ static struct taken_step *sequence_find(const struct remedy_sequence *sequence, 
 
 void sequence_take(struct remedy_sequence *sequence, uint64_t key, int64_t now_ms)
 {
+	size_t turn = 1;
+	VEC_FOREACH (const struct taken_step, other, &sequence->taken) {
+		if (other->turn >= turn)
+			turn = other->turn + 1;
+	}
 	struct taken_step *taken = sequence_find(sequence, key);
 	if (taken == NULL) {
-		VEC_ADD(&sequence->taken, struct taken_step, key, 1, now_ms);
+		VEC_ADD(&sequence->taken, struct taken_step, key, turn, now_ms);
 		return;
 	}
-	taken->times++;
+	taken->turn = turn;
 	taken->seen_ms = now_ms;
-}
-
-/* How often a step has occurred up to and including this index. */
-static size_t sequence_count_occurrences(const struct remedy *steps, size_t index)
-{
-	const uint64_t key = sequence_key(&steps->items[index]);
-	size_t count = 0;
-	for (size_t i = 0; i <= index; i++)
-		count += sequence_key(&steps->items[i]) == key;
-	return count;
 }
 
 size_t sequence_next(const struct remedy_sequence *sequence, const struct problem *problem)
 {
 	const struct remedy *steps = &problem->steps;
+	size_t repaired = 0;
 	size_t i = 0;
 	for (; i < steps->count; i++) {
 		const struct taken_step *taken =
 			sequence_find(sequence, sequence_key(&steps->items[i]));
-		if (taken == NULL || taken->times < sequence_count_occurrences(steps, i))
+		const enum remedy_kind kind = steps->items[i].kind;
+		/* An action that failed before a repair may work after it. */
+		if (taken == NULL || taken->turn <= (kind == REMEDY_ACT ? repaired : 0))
 			break;
+		if (kind == REMEDY_MANUAL)
+			repaired = taken->turn;
 	}
 	return i;
 }
@@ -94,7 +94,7 @@ void sequence_restart(struct remedy_sequence *sequence, const struct problem *pr
 		struct taken_step *taken =
 			sequence_find(sequence, sequence_key(&problem->steps.items[i]));
 		if (taken != NULL)
-			taken->times = 0;
+			taken->turn = 0;
 	}
 }
 

@@ -133,6 +133,14 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 		step->risk = REMEDY_RISK_STOPS;
 }
 
+void remedy_put_server_start(struct remedy_finder *f, const struct cluster_proxy *server)
+{
+	struct faulty_servers one = { .count = 0 };
+	services_add_faulty(f, &one, server, false);
+	if (one.count > 0 && services_can_restart(one.items))
+		services_put_restart(f, one.items);
+}
+
 static void services_put_database_repair(struct remedy_finder *f, const char *database,
 					 const char *node)
 {

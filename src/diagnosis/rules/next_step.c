@@ -226,6 +226,14 @@ void next_step_offer_look(struct rule_context *ctx, struct problem *p,
 		next_step_offer_log(ctx, p, &known);
 }
 
+/* A guided recovery repairs data and replication, but not the setup that made the resource fail. */
+static bool next_step_outlasts_recovery(const struct catalogue_row *row)
+{
+	return row->kind != NULL &&
+	       (text_has_prefix_of("wrong-|missing-", row->kind) ||
+		text_is_choice("no-rights|not-installed|read-only|taken-port", row->kind));
+}
+
 static void next_step_offer_any(struct rule_context *ctx, struct problem *p, const char *resource,
 				const char *node, const struct pcmk_failure *failure, bool retries)
 {
@@ -243,7 +251,7 @@ static void next_step_offer_any(struct rule_context *ctx, struct problem *p, con
 	if (is_known && p->said.why == NULL && p->kind != PROBLEM_SIGN &&
 	    known.found.row->means != NULL)
 		p->said.why = catalogue_fill(known.found.row->means, &names, ctx->arena);
-	if (recovery != NULL)
+	if (recovery != NULL && !(is_known && next_step_outlasts_recovery(known.found.row)))
 		return;
 	if (is_known)
 		next_step_offer(ctx, p, &names, false);

@@ -601,6 +601,19 @@ static void nodes_explain_fencing(struct rule_context *ctx, struct problem *p,
 	p->said.whys = NULL;
 }
 
+static void nodes_explain_leftover(struct rule_context *ctx, struct problem *p,
+				   const struct cluster_node *node)
+{
+	if (!ctx->corosync_now || !isolation_is_leftover(ctx->cluster, node))
+		return;
+	p->said.why = "it is in the CIB but not in corosync.conf, probably a leftover entry";
+	p->said.whys = "they are in the CIB but not in corosync.conf, probably leftover entries";
+	p->advice.first = rules_look(ctx, "corosync-cmapctl", "nodelist");
+	p->advice.then = rules_if(ctx, "if it is retired, remove it from the CIB",
+				  rules_run(ctx, REMEDY_RISK_STOPS, NULL, "crm_node", "--force",
+					    "--remove", node->name));
+}
+
 static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 {
 	const struct cluster_node *node = &ctx->cluster->nodes[i];
@@ -646,6 +659,7 @@ static void nodes_add_offline_member(struct rule_context *ctx, size_t i)
 	nodes_explain_isolation(ctx, p, node);
 	nodes_offer_rebuild(ctx, p, node->name);
 	nodes_explain_corosync(ctx, p, i);
+	nodes_explain_leftover(ctx, p, node);
 }
 
 static void nodes_add_offline_remote(struct rule_context *ctx, size_t i)

@@ -209,7 +209,7 @@ static bool unchecked_is_live(const struct snapshot *snapshot, enum section_kind
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == kind && source->section != NULL)
-			return text_is_choice("local|ssh", source->kind);
+			return source->is_live;
 	}
 	return false;
 }

@@ -55,14 +55,22 @@ static const char *galera_silent_member(const struct app *a)
 	return NULL;
 }
 
-static bool galera_any_has(const struct app *a, const char *attribute)
+/* The first online node on which an attribute is true, or NULL. */
+static const char *galera_find_node_with(const struct app *a, const char *attribute)
 {
 	for (size_t i = 0; i < a->count; i++) {
 		if (!a->nodes[i].offline &&
 		    value_true(app_attribute(&a->nodes[i], "%s-%s", a->id, attribute)))
-			return true;
+			return a->nodes[i].node->name;
 	}
-	return false;
+	return NULL;
+}
+
+/* The member that the agent bootstraps, or NULL if it has not chosen one. */
+static const char *galera_find_first(const struct app *a)
+{
+	return text_or(galera_find_node_with(a, "bootstrap"),
+		       galera_find_node_with(a, "safe-to-bootstrap"));
 }
 
 static bool galera_runs_arbitrator(const struct cluster *cluster)
@@ -128,7 +136,8 @@ static void galera_judge_waiting(struct app *a, struct app_node *n, bool begins)
 		app_say(a, n, APPLICATION_WAITING, COPY_BUSY, "%s is joining the cluster", name);
 	else if (begins)
 		app_say(a, n, APPLICATION_WAITING, COPY_BUSY,
-			"%s is waiting for the first node to bootstrap", name);
+			"%s is waiting for the bootstrap on %s", name,
+			text_or(galera_find_first(a), "the first node"));
 	else
 		app_set(n, APPLICATION_WAITING, COPY_BAD, NULL);
 }
@@ -136,8 +145,7 @@ static void galera_judge_waiting(struct app *a, struct app_node *n, bool begins)
 static void galera_judge(struct app *a)
 {
 	const char *silent = galera_silent_member(a);
-	bool begins = galera_any_has(a, "bootstrap") || galera_any_has(a, "safe-to-bootstrap") ||
-		      silent == NULL || galera_may_start_alone(a);
+	bool begins = galera_find_first(a) != NULL || silent == NULL || galera_may_start_alone(a);
 	for (size_t i = 0; i < a->count; i++) {
 		struct app_node *n = &a->nodes[i];
 		/* An instance that failed to join is unpromoted, and waits like the others. */

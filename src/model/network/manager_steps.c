@@ -180,6 +180,7 @@ static struct remedy_step manager_steps_ask(const struct cluster_service *s, con
 		remedy_manual(MANUAL_REPAIR_DATABASE, s->backend, NULL,
 			      arena_printf(arena, "promote a standby of %s (%s)", s->backend, how));
 	step.goal = GOAL_PROBLEM_GONE;
+	step.promotes = true;
 	return step;
 }
 
@@ -205,6 +206,7 @@ static bool manager_steps_add_way(const struct cluster *c, const struct cluster_
 			step.kind = REMEDY_MANUAL;
 			step.task = MANUAL_REPAIR_DATABASE;
 			step.subject = s->backend;
+			step.promotes = true;
 			step.risk = REMEDY_RISK_DATA; /* the standby may lack the last writes */
 			step.goal = GOAL_PROBLEM_GONE;
 		}

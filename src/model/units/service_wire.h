@@ -59,6 +59,9 @@
  *   state ACTIVE SUB              of the unit, as in systemd; of a container without a unit: running, exited
  *   result WORD STATUS            why the unit ended, and the exit status of its program
  *   since MS                      when the state began; milliseconds since 1970
+ *   begun MS                      when the last run of one that is down began
+ *   masked yes                    it is down, and its unit is masked
+ *   galera UUID SEQNO SAFE        from the grastate.dat of one that is down; SAFE is 0 or 1
  *   restarts N                    by systemd, since somebody last started the unit
  *   stopped MS                    when a failing one was stopped on request; once for each of the last stops, the newest last
  *   shares ADDRESS:PORT           another address on which this unit listens; once for each

@@ -4,6 +4,7 @@
 #include "model/units/services.h"
 
 #include <inttypes.h>
+#include <signal.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -222,6 +223,22 @@ bool service_was_stopped(const struct node_service *service)
 	       service->since_ms <= service->stopped.at_ms[0] + SAME_STOP_MS;
 }
 
+/* Galera waits 30s for its peers before it exits. */
+#define STARTUP_MS INT64_C(60000)
+
+bool service_has_failed_to_start(const struct node_service *service)
+{
+	const bool is_killed = same_text(service->result, "signal")
+				       ? service->exit_status != SIGABRT
+				       : service->exit_status == EXIT_SIGKILL ||
+						 service->exit_status == EXIT_SIGTERM;
+	/* The stop of a restart precedes the run. */
+	const bool was_stopped =
+		service->stopped.count > 0 && service->stopped.at_ms[0] > service->begun_ms;
+	return service_is_down(service) && service->exit_status > 0 && !is_killed && !was_stopped &&
+	       service->begun_ms > 0 && service->since_ms - service->begun_ms < STARTUP_MS;
+}
+
 static bool service_may_have_been_stopped(const struct node_service *service, int64_t now_ms)
 {
 	const int64_t age_ms = now_ms - service->since_ms;
@@ -251,6 +268,9 @@ const char *service_state_words(const struct node_service *service)
 {
 	const char *active = text_or(service->active, "");
 	bool contained = service->container != NULL;
+	if (service->is_masked)
+		return same_text(active, "failed") ? "is masked and failed"
+						   : "is masked and was stopped";
 	if (text_is_choice("failed|exited", active) && service_was_stopped(service))
 		return "was stopped";
 	if (strcmp(active, "failed") == 0)

@@ -37,6 +37,13 @@ struct service_words {
 	size_t count;
 };
 
+/* From grastate.dat. */
+struct galera_state {
+	const char *uuid; /* of its cluster; NULL: there is no such file */
+	int64_t seqno; /* of its last transaction; -1 after a crash */
+	bool is_safe; /* safe_to_bootstrap: it was the last member to stop */
+};
+
 /* Unknown texts are NULL, unknown numbers -1. */
 struct node_service {
 	const char *address; /* ADDRESS:PORT, as HAProxy or as the node has it */
@@ -75,6 +82,9 @@ struct node_service {
 	const char *full_mount; /* a full file system that it is not known to use */
 	const char *firewall_rule; /* that has blocked packets for its port, or NULL */
 	bool filtered; /* it was listening while HAProxy failed to connect */
+	bool is_masked;
+	int64_t begun_ms; /* wall clock: the start of its last run; only reported while it is down */
+	struct galera_state galera; /* likewise */
 };
 
 struct node_services {
@@ -159,6 +169,9 @@ bool service_is_down(const struct node_service *service);
 
 /* Whether it is down since a stop on request, however it exited then. */
 bool service_was_stopped(const struct node_service *service);
+
+/* Whether it gave up on its own soon after its last start. */
+bool service_has_failed_to_start(const struct node_service *service);
 
 /* Whether something keeps stopping it on request, and it has not failed on its own since. */
 bool service_keeps_being_stopped(const struct node_service *service, int64_t now_ms);

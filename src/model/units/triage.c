@@ -40,6 +40,8 @@ static bool triage_outside_end(struct reason *reason, int64_t now_ms)
 		return triage_conclude(reason, REASON_KEPT_STOPPED, NULL);
 	if (!service_is_down(unit))
 		return false;
+	if (unit->is_masked)
+		return triage_conclude(reason, REASON_STOPPED, NULL);
 	if (same_text(unit->result, "oom-kill") || unit->faults[SUSPECT_MEMORY] != NULL)
 		return triage_conclude(reason, REASON_NO_MEMORY, "out of memory");
 	if (service_phase(unit, now_ms) == PHASE_STOPPED &&
