@@ -9,6 +9,7 @@ import subprocess
 from cli_case import BUILD, DEADLINE, Case, main
 
 RARE = {
+    "holter restarts while one server fails some requests": 933806,
     "requests time out before many of them hang at once": 920030,
     "failing services pass from one incident to another": 921070,
     "a high share rises in its second poll": 921452,

@@ -24,7 +24,7 @@ struct course_tally {
 struct course_signs {
 	int64_t served_ms; /* of the last round with a success */
 	int64_t failed_ms; /* of the last one with an unusual share of failures */
-	int64_t reloaded_ms; /* of the first poll after a reload, which discards the counts */
+	int64_t reloaded_ms; /* of the first poll after a reload or holter's start */
 	bool is_waiting; /* a server has responded to none of its latest HTTP requests */
 };
 

@@ -380,7 +380,7 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 	}
 	if (!reading->is_comparable)
 		courses_drop_backlog(own);
-	if (reading->is_reloaded)
+	if (reading->is_reloaded || course->rounds == 0)
 		courses_note_reload(&course->signs, own->read_ms);
 	own->course.next_round = course->rounds + 1;
 	own->course.due_ms = 0;

@@ -161,7 +161,10 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 		return true;
 	const bool may_hang = signs.is_waiting && now_ms - signs.served_ms > update->hold_ms;
 	const int64_t doubt_ms = may_hang ? HANG_DOUBT_MS : DOUBT_MS;
-	if (level->severity < SEVERITY_CRITICAL || now_ms >= due_ms + doubt_ms)
+	/* A warning may only seem better because the counts of its servers have begun again. */
+	const bool has_new_counts = signs.reloaded_ms >= level->better_ms - update->hold_ms;
+	const enum severity least = has_new_counts ? SEVERITY_WARNING : SEVERITY_CRITICAL;
+	if (level->severity < least || now_ms >= due_ms + doubt_ms)
 		return false;
 	level->is_in_doubt = signs.is_waiting || signs.failed_ms >= due_ms;
 	/* A new process takes its servers for up, and has no counts yet. */
