@@ -889,6 +889,11 @@ void action_run_update(struct action_run *run)
 {
 	if (run->verification != NULL)
 		verify_update(run->verification);
+	/* A move takes seconds to test and remove its constraint, while clients are already served. */
+	const struct plan *plan = run->options.plan;
+	if (run->proof != NULL && run->step + 1 == plan->steps.count &&
+	    plan_step(plan, run->step)->stay != NULL && engine_cluster(run->options.engine) != NULL)
+		service_proof_observe(run->proof, engine_path(run->options.engine));
 }
 
 bool action_run_can_stop(const struct action_run *run)

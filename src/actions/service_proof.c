@@ -784,6 +784,24 @@ static void service_proof_tick(void *user)
 	timer_start(o->io, &proof->timer, READ_EACH_MS, service_proof_tick, proof);
 }
 
+void service_proof_observe(struct service_proof *proof, const struct path *path)
+{
+	service_proof_follow(proof, path);
+	service_proof_find_backends(proof, path->cluster);
+	VEC_FOREACH (struct proven_service, s, &proof->services) {
+		if (!s->recovers || s->is_target)
+			continue;
+		const uint32_t service = path_service(path, s->name);
+		if (path->cluster->under_way > 0 || service_proof_is_unseen(path, service) ||
+		    path_hop(path, service)->state == HOP_DOWN) {
+			s->sampled_ms = 0;
+			s->is_base_fresh = false;
+			continue;
+		}
+		service_proof_extend_sample(s, service_proof_count(path->cluster, s));
+	}
+}
+
 void service_proof_start(struct service_proof *proof, const struct service_proof_options *options)
 {
 	proof->options = *options;

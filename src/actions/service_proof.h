@@ -40,3 +40,7 @@ struct service_proof_options {
 void service_proof_start(struct service_proof *proof, const struct service_proof_options *options);
 
 void service_proof_free(struct service_proof *proof); /* NULL is fine */
+
+/* Counts responses before the start, for as long as Pacemaker is idle. Call it after each poll once
+ * the remaining steps can move nothing. */
+void service_proof_observe(struct service_proof *proof, const struct path *path);

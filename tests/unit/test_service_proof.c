@@ -192,6 +192,29 @@ static void a_drained_server_is_no_failure_of_a_start(void **state)
 	assert_result("verified");
 }
 
+static void observe(struct fake_engine *fake, const char *last_status)
+{
+	prepare(fake, 9, 0);
+	for (int good = 20; good <= 50; good += 10) {
+		report(fake, good == 50 ? last_status : "UP", good, 0, 5);
+		service_proof_observe(proof, engine_path(fake->engine));
+	}
+	report(fake, "UP", 50, 0, 5);
+	start(fake);
+}
+
+static void responses_during_the_last_step_count(void **state)
+{
+	observe(*state, "UP");
+	assert_result("verified");
+}
+
+static void responses_from_before_an_outage_do_not_count(void **state)
+{
+	observe(*state, "DOWN");
+	assert_result("pending");
+}
+
 static void an_idle_service_is_verified_at_once(void **state)
 {
 	begin(*state, "UP", 1, 0);
@@ -212,6 +235,8 @@ int main(void)
 		FAKE_ENGINE_TEST(an_outage_before_the_action_is_not_usual),
 		FAKE_ENGINE_TEST(a_service_out_of_sight_is_not_verified),
 		FAKE_ENGINE_TEST(a_drained_server_is_no_failure_of_a_start),
+		FAKE_ENGINE_TEST(responses_during_the_last_step_count),
+		FAKE_ENGINE_TEST(responses_from_before_an_outage_do_not_count),
 		FAKE_ENGINE_TEST(an_idle_service_is_verified_at_once),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
