@@ -34,6 +34,7 @@ struct inputs {
 	struct arena *arena; /* for names and notes; NULL before the first file */
 	struct vec notes; /* const char *: what a conversion has left out */
 	struct vec remarks; /* const char *: the names of the lines between parts */
+	bool has_excerpt; /* a converted CIB has only some resources or constraints */
 };
 
 /* `word` is borrowed. False with `err` if no command can read the file. */

@@ -662,6 +662,8 @@ static int review_add_files(struct review *review, const struct settings *settin
 	review_includes_offer(review, inputs, settings->arena);
 	if ((inputs->kinds & FILE_PCS_CONF) != 0)
 		review_omit_level_ids(review);
+	if (inputs->has_excerpt)
+		review_set_excerpt(review);
 	VEC_FOREACH (const char *const, note, &inputs->notes)
 		review_note(review, *note);
 	if (inputs_count(inputs, FILE_CIB) > 1)
@@ -696,7 +698,8 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 	review_add_accepted(review, report->acks_name);
 	if (inputs != NULL && past != NULL && past->document_count > 1)
 		review_add_durations(review, settings, past);
-	review_simulate(review, settings, cluster, past);
+	if (inputs == NULL || !inputs->has_excerpt)
+		review_simulate(review, settings, cluster, past);
 	return review_finish(review, settings, cluster, past, report);
 }
 

@@ -107,6 +107,7 @@ bool review_file_convert_pcs(struct inputs *inputs, size_t index, struct error *
 	VEC_PUSH(&inputs->notes, const char *,
 		 "pcs config omits the attributes and capacities of nodes, ACLs and some IDs; "
 		 "\"pcs cluster cib\" has them");
+	inputs->has_excerpt |= ok && pcs_config_is_excerpt(text.data, text.len);
 	ok = ok && inputs_replace(inputs, index, &cib, err);
 	bytes_done(&text);
 	bytes_done(&cib);

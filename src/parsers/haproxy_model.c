@@ -53,7 +53,7 @@ static const struct {
 static const struct option_row {
 	const char *words;
 	bool has_value;
-	const char *value; /* NULL: any */
+	const char *values; /* "a|b"; NULL: any */
 	unsigned sets;
 	unsigned clears;
 } option_rows[] = {
@@ -65,6 +65,9 @@ static const struct option_row {
 	{ "observe", true, "none", 0, HAPROXY_SERVER_OBSERVE },
 	{ "observe", true, NULL, HAPROXY_SERVER_OBSERVE, 0 },
 	{ "resolvers", true, NULL, HAPROXY_SERVER_RESOLVERS, 0 },
+	{ "init-addr", true, "last|libc|last,libc|libc,last", HAPROXY_SERVER_INIT_ADDR,
+	  HAPROXY_SERVER_INIT_FALLBACK },
+	{ "init-addr", true, NULL, HAPROXY_SERVER_INIT_ADDR | HAPROXY_SERVER_INIT_FALLBACK, 0 },
 	{ "backup", false, NULL, HAPROXY_SERVER_BACKUP, 0 },
 	{ "no-backup", false, NULL, 0, HAPROXY_SERVER_BACKUP },
 	{ "disabled", false, NULL, HAPROXY_SERVER_DISABLED, 0 },
@@ -168,7 +171,7 @@ static const struct option_row *haproxy_model_find_option(const char *const *wor
 	for (const struct option_row *row = option_rows;
 	     row < option_rows + ARRAY_SIZE(option_rows); row++) {
 		if (text_is_choice(row->words, words[0]) && (!row->has_value || words[1] != NULL) &&
-		    (row->value == NULL || same_text(row->value, words[1])))
+		    (row->values == NULL || text_is_choice(row->values, words[1])))
 			return row;
 	}
 	return NULL;

@@ -78,6 +78,8 @@ enum haproxy_option {
 	HAPROXY_SERVER_SEND_PROXY = 1 << 13,
 	HAPROXY_SERVER_CHECK_SEND_PROXY = 1 << 14,
 	HAPROXY_SERVER_CHECK_ELSEWHERE = 1 << 15, /* "addr" or "port" */
+	HAPROXY_SERVER_INIT_ADDR = 1 << 16,
+	HAPROXY_SERVER_INIT_FALLBACK = 1 << 17, /* its "init-addr" has "none" or an address */
 };
 
 /* A "server" or "server-template" line, on top of the "default-server" lines before it. */

@@ -13,6 +13,7 @@ import shutil
 import subprocess
 import sys
 import tarfile
+import textwrap
 
 sys.dont_write_bytecode = True
 from cli_case import CSV, DEADLINE, HOLTER, SOURCE, STATUS, Case, main, run  # noqa: E402
@@ -184,6 +185,29 @@ class Posts(Files):
         self.assertIn(("no-monitor", "mail"), expected)
         for name in "0.10.txt", "0.11.7-wrapped.txt":
             self.assertEqual(self.findings(self.PCS / name), expected)
+
+    def test_an_excerpt_of_pcs_config_has_only_findings_of_the_whole(self):
+        whole = set(self.findings("review", self.PCS / "cib.xml", "--all"))
+        for name in "0.10.txt", "0.11.5.txt", "0.11.7.txt":
+            text = (self.PCS / name).read_text()
+            resources = textwrap.dedent(text.partition("\nResources:\n")[2].partition("Stonith Devices:")[0])
+            constraints = text[text.index("Location Constraints:"):text.index("Ticket Constraints:")]
+            for excerpt in resources, constraints, resources + constraints, f"{constraints}# pcs resource config\n{resources}":
+                with self.subTest(name=name, begins=excerpt[:20]):
+                    found = set(self.findings("review", "-", "--all", stdin=excerpt))
+                    self.assertLessEqual(found, whole)
+                    self.assertEqual(("no-monitor", "mail") in found, resources in excerpt)
+            self.assertIn("partly checked", run("-", stdin=constraints).stdout)
+
+    def test_a_resource_of_an_excerpt_may_be_in_a_clone(self):
+        text = "Resource: disk (class=ocf provider=linbit type=drbd)\n Operations: monitor interval=20s (disk-monitor)\n"
+        self.assertEqual(self.findings("-", stdin=text), [])
+        self.assertIn("line 2 is not indented", run("-", stdin=text.replace("\n ", "\n")).stderr)
+
+    def test_constraints_without_their_resources(self):
+        text = "Ordering Constraints:\n  start a then start b (kind:Mandatory)\n  start b then start a (kind:Mandatory)\n"
+        finding, = json.loads(run("-", "--format=json", stdin=text).stdout)["findings"]
+        self.assertEqual((finding["code"], finding["command"]), ("order-circle", None))
 
     def test_the_dc_version_decides_which_options_count(self):
         for version, is_off in ("3.0.2-1.el10", True), ("2.1.5-a3f44794f94", False):

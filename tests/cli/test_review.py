@@ -84,7 +84,7 @@ class Review(Case):
         found = {mistake.code for mistake in MISTAKES + AGENT_MISTAKES} | {mistake[0] for mistake in MACHINE_MISTAKES}
         elsewhere = {"corosync-conf-differs", "timeout-missing", "sbd-times", "lost-in-3.0", "agent-removed", "nowhere-without-node",
                      "check-overridden", "server-address-twice", "frontend-leads-nowhere", "port-bound-twice", "tls-to-plain-port",
-                     "timeout-without-unit", "stats-admin-open",
+                     "timeout-without-unit", "stats-admin-open", "init-addr-missing", "name-used-twice",
                      "server-unchecked", "balancers-differ", "frontend-was-full", "server-port-old",
                      "keepalived-refuses", "file-damaged", "daemon-warns", "keepalived-drops-clients", "vip-not-colocated",
                      "keepalived-peer-is-self",

@@ -206,7 +206,7 @@ frontend www
     default_backend app
 backend app
     balance roundrobin
-    server one one.invalid:80 check
+    server one one.invalid:80 init-addr libc,none check
     server two "${TWO}:80" check
 """
 
@@ -226,11 +226,11 @@ class HAProxy(Files):
         self.assertNotRegex(" ".join(answer["not_checked"]), "stopped|not run")
 
     def test_a_value_may_look_like_an_option(self):
-        self.assertEqual(self.found(HAPROXY.replace("mode 660", "level user mode 660").replace("80 check\n", "80 check cookie group\n")), [])
+        self.assertEqual(self.found(HAPROXY.replace("mode 660", "level user mode 660").replace("none check\n", "none check cookie group\n")), [])
 
     def test_what_haproxy_refuses(self):
         for old, new, subject, words in (("balance roundrobin", "balanse roundrobin", "line 16", "balanse"),
-                                         ("80 check\n", "80 check bakup\n", "line 17", "bakup"),
+                                         ("none check\n", "none check bakup\n", "line 17", "bakup"),
                                          ("mode 660", "level root", "line 3", "level"),
                                          ("user somebody-else", "tune.bufsize big", "line 2", "tune.bufsize"),
                                          ("unless office", "unless ofice", "line 13", "ofice"),
@@ -311,7 +311,7 @@ class HAProxy(Files):
 
     def test_a_newer_keyword_excuses_no_other_mistake(self):
         for lines, words in (("bind :444 ssl crt /a.pem strict-sni alpnn h2", "alpnn"), ("acl a hdrr(host) acme.com", "hdrr"),
-                             ("server shard ip.invalid:80 chek", "chek"), ("guid a\n http-request deny if profile", "no such ACL : 'profile'"),
+                             ("server shard ip.invalid:80 init-addr none chek", "chek"), ("guid a\n http-request deny if profile", "no such ACL : 'profile'"),
                              ("option httpchk GET / HTTP/1.1 Host: www", "unexpected argument"), ("client timeout 5s", "'client'")):
             with self.subTest(lines):
                 self.assert_one(f"{HAPROXY}listen more\n bind :81\n {lines}\n", "haproxy-refuses", "critical", words)
@@ -696,6 +696,10 @@ class Scheduler(Files):
 
     def test_a_plain_clone(self):
         self.assertEqual(self.asked(DATABASE.replace('"true"', '"false"'), ""), [("not-promotable", "db-clone")])
+
+    def test_no_clone(self):
+        resources = primitive("disk", "ocf:linbit:drbd") + primitive("cache", "ocf:heartbeat:redis") + primitive("sql", "ocf:heartbeat:pgsql")
+        self.assertEqual(self.asked(resources, ""), [("not-promotable", "disk")])
 
     def test_what_is_skipped_is_named(self):
         answer = self.review(configuration(DATABASE, ""), "--timeout=1ms")

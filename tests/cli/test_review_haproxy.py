@@ -18,7 +18,7 @@ HAPROXY = shutil.which("haproxy", path=f"{os.environ['PATH']}:/usr/sbin:/sbin")
 needs_haproxy = unittest.skipUnless(HAPROXY, "haproxy is not installed")
 
 MAIN = "global\n maxconn 100\ndefaults\n mode http\n timeout connect 5s\n timeout client 30s\n timeout server 30s\n"
-FRONT = "frontend shop\n bind :80\n default_backend shop\n"
+FRONT = "frontend shop-in\n bind :80\n default_backend shop\n"
 BACK = "backend shop\n server a 192.0.2.1:80 check\n server b 192.0.2.2:80 check\n"
 SOUND = MAIN + FRONT + BACK
 
@@ -58,6 +58,10 @@ RULES = {
     "timeout-without-unit": (
         (f"{POOL}{A}; timeout server 30", f"{POOL}{A}; timeout connect 5"),
         (f"{POOL}{A}; timeout server 30; timeout server 30s", f"{POOL}{A}; timeout connect 200; timeout queue 1; timeout server 500ms")),
+    "name-used-twice": (
+        ("frontend shop; bind :81; default_backend shop", "backend shop-in; disabled", "defaults shop",
+         f"{POOL}{A} check id 1; server a 192.0.2.2:81 check id 2"),
+        ("defaults x; defaults x", "backend Shop-in", "userlist shop", f"{POOL}{A} check id 1; {B} check id 2")),
     "stats-admin-open": (
         (f"{POOL}{ADMIN}", f"defaults; mode http; timeout client 9s; stats auth a:b; frontend x; bind :81; {ADMIN}",
          "global; stats socket ipv4@:9999 level admin"),
@@ -112,6 +116,17 @@ class Rules(Review):
     def test_tcp_mode_may_ignore_an_option_but_not_a_rule(self):
         for line, codes in ("option http-buffer-request", []), ("option originalto", []), ("http-request deny", ["daemon-warns"]):
             self.assertEqual([code for code, _ in self.of(SOUND + lines(f"{POOL}mode tcp; {line}; {A}"))["found"]], codes, line)
+
+    def test_a_host_name_needs_a_fallback(self):
+        named = "server a a.invalid:81 check"
+        resolvers = "resolvers dns; nameserver a 127.0.0.1:53; "
+        risky = (named, f"{named} disabled", f"{named}; backend y; {named}", f"default-server init-addr none; {named} init-addr last,libc",
+                 f"{named} resolvers dns init-addr libc", "server a ipv4@db:81")
+        safe = (f"default-server init-addr last,libc,none; {named}", f"{named} init-addr libc,192.0.2.1", f"{named} resolvers dns", f"disabled; {named}",
+                "server a localhost:81", "server a fd00::1:81", "server a unix@a.sock", "server a /run/a.sock", 'server a "${HOST}:81"')
+        for more in risky + safe:
+            with self.subTest(more):
+                self.assertEqual(self.of(SOUND + lines(resolvers + POOL + more))["found"], [("init-addr-missing", "init-addr")] if more in risky else [])
 
     def test_a_timeout_in_the_defaults_is_one_finding(self):
         finding, = self.of(SOUND.replace("server 30s", "server 30") + lines(POOL + A))["findings"]
@@ -227,10 +242,20 @@ class Headline(Review):
             with self.subTest(more):
                 self.assertEqual(self.verdict(*self.files(a=SOUND + lines(more))), ([("haproxy-refuses", "warning")], "partial"))
 
+    def test_a_newer_value_is_not_critical(self):
+        for more in ("retry-on 429", "http-error status 431", "http-request silent-drop rst-ttl 1", "http-request redirect location / keep-query",
+                     "http-request set-header A %[uuid(7)]", "http-request set-header A %[url_param(a,,i)]", f"{POOL}log-format %OG; {A}",
+                     "http-request set-header A %[path,bytes(txn.start)]", "stick-table type ip size 1k brates-factor 2",
+                     f"{POOL}{A} proto qmux", f"{POOL}bind :82 shards by-group; {A}", f"{POOL}bind :82 thread 1,2; {A}",
+                     "cache c; total-max-size 1; early-hints on"):
+            with self.subTest(more):
+                self.assertNotIn(("haproxy-refuses", "critical"), self.verdict(*self.files(a=SOUND + lines(more)))[0])
+
     def test_a_typo_is_critical(self):
         for more in ("balanse source", "balance round-robin", "option httplg", "timeout http-keepalve 1s", "timeout conect 1s",
-                     "mode htpp", "Mode http", "check inter 2s", "server c c.example 192.0.2.3:80 check",
-                     "http-request set-headr A b", "acl a path_bag /a", "global; server a", "fronted x"):
+                     "mode htpp", "Mode http", "check inter 2s", "server c c.example 192.0.2.3:80 check init-addr none",
+                     "http-request set-headr A b", "acl a path_bag /a", "global; server a", "fronted x",
+                     "acl bad path /a; http-request deny bad", "http-request redirect locaton /", "retry-on 50"):
             with self.subTest(more):
                 self.assertEqual(self.verdict(*self.files(a=SOUND + lines(more))), ([("haproxy-refuses", "critical")], "refused"))
 

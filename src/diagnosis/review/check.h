@@ -37,6 +37,7 @@ struct review_check {
 	bool is_of_conf; /* needs a corosync.conf, and no CIB */
 	bool is_upgrade; /* only for the review of an upgrade */
 	bool is_balancing; /* needs no CIB: it checks HAProxy or the machines */
+	bool suits_excerpt; /* its findings hold whatever other resources and constraints exist */
 };
 
 struct review_complaint {
@@ -79,6 +80,7 @@ struct review {
 	bool is_corosync_2; /* a corosync.conf has a setting that corosync 3 refuses */
 	bool fencing; /* whether it is on */
 	bool lacks_level_ids; /* those in `cib` are made up */
+	bool is_excerpt; /* `cib` has only some resources or constraints */
 
 	/* By resource, indices into cib.resources: */
 	uint32_t *tops; /* the outermost resource that contains it */
@@ -245,6 +247,10 @@ const char *mend_delete(struct review *review, const char *element, const char *
  * `value` is NULL. */
 void mend_level(struct review *review, struct finding *finding, const struct cib_level *level,
 		const char *name, const char *value);
+
+/* Sets the finding's command. An excerpt can lack the IDs of constraints, so it gets the words. */
+void mend_constraint(const struct review *review, struct finding *finding, const char *words,
+		     const char *command);
 
 /* Creates a constraint from its XML. */
 const char *mend_add_constraint(struct review *review, const char *xml);

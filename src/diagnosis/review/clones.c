@@ -64,12 +64,27 @@ void check_notify_missing(struct review *review)
 	}
 }
 
+/* Redis also works on its own. `pcs resource config ID` prints a resource without its clone. */
+static void clones_report_uncloned(struct review *review, const struct cib_resource *r)
+{
+	if (r->kind != CIB_PRIMITIVE || review->is_excerpt ||
+	    profile_agents_find_stock(r->agent)->starts_as_primary)
+		return;
+	struct finding *finding =
+		review_add(review, r->id, "%s needs promotion, but is not cloned", r->id);
+	finding->evidence = review_text(review, "cib: %s outside of a promotable clone", r->agent);
+	finding->remedy = "put it in a promotable clone, and refer to that in its constraints";
+}
+
 void clones_check_promotable(struct review *review)
 {
 	REVIEW_FOREACH_RESOURCE (r, review) {
 		const struct cib_resource *clone = review_find_clone(review, r);
-		if (clone == NULL || clone->kind != CIB_CLONE ||
-		    !review_has_trait(r, AGENT_NEEDS_PROMOTION) || review_is_promotable(review, r))
+		if (!review_has_trait(r, AGENT_NEEDS_PROMOTION) || review_is_promotable(review, r))
+			continue;
+		if (clone == NULL)
+			clones_report_uncloned(review, r);
+		if (clone == NULL || clone->kind != CIB_CLONE)
 			continue;
 		struct finding *finding = review_add(review, clone->id,
 						     "%s is not promotable, but %s needs promotion",

@@ -66,7 +66,8 @@ void check_constraints_contradict(struct review *review)
 			review_resource(review, must->first)->id,
 			review_resource(review, must->then)->id);
 		finding->evidence = "cib: the scores are -INFINITY and INFINITY";
-		finding->command = mend_delete(review, "rsc_colocation", forbidden->constraint->id);
+		mend_constraint(review, finding, "remove one of the constraints",
+				mend_delete(review, "rsc_colocation", forbidden->constraint->id));
 	}
 }
 
@@ -114,7 +115,8 @@ static void constraints_report_circle(struct review *review, const struct walk *
 	finding->evidence =
 		review_text(review, "cib: %s closes a loop of %zu order constraints",
 			    review_id(last->constraint->id), walk->path.count - begin + 1);
-	finding->command = mend_delete(review, "rsc_order", last->constraint->id);
+	mend_constraint(review, finding, "remove one of the constraints",
+			mend_delete(review, "rsc_order", last->constraint->id));
 }
 
 /* Follows the orders from a resource, without recursion: a chain can be long. */
@@ -428,8 +430,9 @@ void check_colocation_no_effect(struct review *review)
 			last->score == NULL ? "it has no score" : "its score is ",
 			text_or(last->score, ""), review_resource(review, bond->first)->id,
 			review_resource(review, bond->then)->id);
-		finding->command =
-			mend_attribute(review, "rsc_colocation", last->id, "score", "INFINITY");
+		mend_constraint(
+			review, finding, "give it a score",
+			mend_attribute(review, "rsc_colocation", last->id, "score", "INFINITY"));
 	}
 }
 

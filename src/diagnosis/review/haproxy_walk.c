@@ -16,7 +16,7 @@ static bool haproxy_walk_can_judge(const struct haproxy_proxy *proxy)
 	       !proxy->is_uncertain;
 }
 
-void haproxy_walk_all(struct review *review, haproxy_walk_fn *judge)
+static void haproxy_walk_run(struct review *review, haproxy_walk_fn *judge, bool skips_none)
 {
 	size_t count;
 	const struct machine **machines = review_machines(review, MACHINE_HAPROXY, &count);
@@ -25,12 +25,22 @@ void haproxy_walk_all(struct review *review, haproxy_walk_fn *judge)
 		walk.machine = machines[i];
 		walk.model = machines[i]->haproxy;
 		for (size_t p = 0; p < walk.model->proxy_count; p++) {
-			if (haproxy_walk_can_judge(&walk.model->proxies[p]))
+			if (skips_none || haproxy_walk_can_judge(&walk.model->proxies[p]))
 				judge(&walk, &walk.model->proxies[p]);
 		}
 		map_done(&walk.seen);
 	}
 	map_done(&walk.reported);
+}
+
+void haproxy_walk_all(struct review *review, haproxy_walk_fn *judge)
+{
+	haproxy_walk_run(review, judge, false);
+}
+
+void haproxy_walk_sections(struct review *review, haproxy_walk_fn *judge)
+{
+	haproxy_walk_run(review, judge, true);
 }
 
 const char *haproxy_walk_title(struct review *review, const struct haproxy_proxy *proxy)

@@ -20,6 +20,9 @@ typedef void haproxy_walk_fn(struct haproxy_walk *walk, const struct haproxy_pro
 /* Calls `judge` for each enabled proxy for HTTP or TCP, unless it is uncertain. */
 void haproxy_walk_all(struct review *review, haproxy_walk_fn *judge);
 
+/* Calls it for the other proxies and the defaults sections too. */
+void haproxy_walk_sections(struct review *review, haproxy_walk_fn *judge);
+
 /* "frontend www", or "defaults". */
 const char *haproxy_walk_title(struct review *review, const struct haproxy_proxy *proxy);
 

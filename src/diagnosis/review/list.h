@@ -30,7 +30,8 @@
 	  "Pacemaker gets no quorum information, so the nodes stay UNCLEAN and nothing starts", \
 	  "votequorum(5)", .is_of_conf = true) \
 	X(clones_check_promotable, "not-promotable", SEVERITY_CRITICAL, \
-	  "no instance is ever promoted", "Pacemaker Explained: promotable clones") \
+	  "no instance is ever promoted", "Pacemaker Explained: promotable clones", \
+	  .suits_excerpt = true) \
 	X(experiments_check_vip, "vip-does-not-follow", SEVERITY_CRITICAL, \
 	  "clients reach an instance that rejects writes, or none", \
 	  "Pacemaker Explained: constraints, with-rsc-role") \
@@ -50,7 +51,7 @@
 	  "Pacemaker Explained: operations, timeout") \
 	X(check_promoted_not_monitored, "promoted-not-monitored", SEVERITY_WARNING, \
 	  "a failure of the promoted instance goes undetected", \
-	  "Pacemaker Explained: promotable clones, monitoring") \
+	  "Pacemaker Explained: promotable clones, monitoring", .suits_excerpt = true) \
 	X(check_fence_race, "fence-race", SEVERITY_WARNING, \
 	  "if the link between them fails, both nodes may fence each other", \
 	  "Pacemaker Explained: fencing, pcmk_delay_base") \
@@ -67,13 +68,13 @@
 	  .problem = PROBLEM_NODE_LOSS_NOT_SURVIVED) \
 	X(check_no_monitor, "no-monitor", SEVERITY_WARNING, \
 	  "a failure goes undetected, so Pacemaker does not restart it", \
-	  "Pacemaker Explained: operations, monitoring") \
+	  "Pacemaker Explained: operations, monitoring", .suits_excerpt = true) \
 	X(check_quorum_ignored, "quorum-ignored", SEVERITY_WARNING, \
 	  "a node that boots without a network fences the others, and they fence it in turn", \
 	  "Pacemaker Explained: cluster options, no-quorum-policy") \
 	X(check_stop_failure_ignored, "stop-failure-ignored", SEVERITY_CRITICAL, \
 	  "the resource starts on another node while it is still running on this one", \
-	  "Pacemaker Explained: operations, on-fail") \
+	  "Pacemaker Explained: operations, on-fail", .suits_excerpt = true) \
 	X(check_order_before_promotion, "order-before-promotion", SEVERITY_CRITICAL, \
 	  "it starts too early and fails", "Pacemaker Explained: constraints, first-action") \
 	X(check_with_unpromoted, "with-unpromoted", SEVERITY_CRITICAL, \
@@ -142,7 +143,8 @@
 	  "the server is down, or another program receives its requests", \
 	  "HAProxy: configuration.txt, load-server-state-from-file", .is_balancing = true) \
 	X(check_notify_missing, "notify-missing", SEVERITY_CRITICAL, \
-	  "a promotion fails, or two instances are promoted", "the agent's documentation") \
+	  "a promotion fails, or two instances are promoted", "the agent's documentation", \
+	  .suits_excerpt = true) \
 	X(check_ascs_with_ers, "ascs-with-ers", SEVERITY_WARNING, \
 	  "if this node is lost, SAP loses its locks", "SAP: high availability of ASCS and ERS") \
 	X(check_enabled_at_boot, "enabled-at-boot", SEVERITY_WARNING, \
@@ -162,16 +164,16 @@
 	  "votequorum(5), wait_for_all", .is_of_conf = true) \
 	X(check_failure_ignored, "failure-ignored", SEVERITY_WARNING, \
 	  "the resource stays down, and Pacemaker does not recover it", \
-	  "Pacemaker Explained: operations, on-fail") \
+	  "Pacemaker Explained: operations, on-fail", .suits_excerpt = true) \
 	X(check_monitor_ignored, "monitor-ignored", SEVERITY_WARNING, \
 	  "Pacemaker ignores the second monitor, so failures that only it would detect go " \
 	  "unnoticed", \
-	  "Pacemaker Explained: operations, interval") \
+	  "Pacemaker Explained: operations, interval", .suits_excerpt = true) \
 	X(check_monitor_disabled, "monitor-disabled", SEVERITY_WARNING, \
 	  "a failure goes undetected, so Pacemaker does not restart it", \
-	  "Pacemaker Explained: operations, enabled") \
+	  "Pacemaker Explained: operations, enabled", .suits_excerpt = true) \
 	X(check_meta_misspelt, "meta-misspelt", SEVERITY_WARNING, "it has no effect", \
-	  "Pacemaker Explained: resources, meta attributes") \
+	  "Pacemaker Explained: resources, meta attributes", .suits_excerpt = true) \
 	X(check_option_misspelt, "option-misspelt", SEVERITY_WARNING, "it has no effect", \
 	  "Pacemaker Explained: cluster options") \
 	X(corosync_check_misspelt, "corosync-misspelt", SEVERITY_WARNING, "it has no effect", \
@@ -179,7 +181,8 @@
 	X(check_parameter_unknown, "parameter-unknown", SEVERITY_WARNING, "it has no effect", \
 	  "the agent's metadata") \
 	X(check_parameter_misplaced, "parameter-misplaced", SEVERITY_WARNING, \
-	  "it has no effect there", "Pacemaker Explained: resources, meta attributes") \
+	  "it has no effect there", "Pacemaker Explained: resources, meta attributes", \
+	  .suits_excerpt = true) \
 	X(check_parameter_missing, "parameter-missing", SEVERITY_WARNING, "it cannot start", \
 	  "the agent's metadata") \
 	X(check_value_invalid, "value-invalid", SEVERITY_WARNING, \
@@ -191,16 +194,18 @@
 	  "on another node it cannot find its data and fails", \
 	  "Pacemaker Explained: constraints, colocation") \
 	X(check_constraints_contradict, "constraints-contradict", SEVERITY_CRITICAL, \
-	  "one of the two resources never runs", "Pacemaker Explained: constraints, colocation") \
+	  "one of the two resources never runs", "Pacemaker Explained: constraints, colocation", \
+	  .suits_excerpt = true) \
 	X(check_order_circle, "order-circle", SEVERITY_CRITICAL, \
-	  "once stopped, none of them starts again", "Pacemaker Explained: constraints, ordering") \
+	  "once stopped, none of them starts again", "Pacemaker Explained: constraints, ordering", \
+	  .suits_excerpt = true) \
 	X(check_runs_nowhere, "runs-nowhere", SEVERITY_CRITICAL, "it never runs", \
 	  "Pacemaker Explained: constraints, location", .problem = PROBLEM_RESOURCE_STOPPED) \
 	X(check_location_node_unknown, "location-node-unknown", SEVERITY_WARNING, \
 	  "the constraint has no effect", "Pacemaker Explained: constraints, location") \
 	X(check_colocation_no_effect, "colocation-no-effect", SEVERITY_WARNING, \
 	  "the two resources can run on different nodes", \
-	  "Pacemaker Explained: constraints, colocation") \
+	  "Pacemaker Explained: constraints, colocation", .suits_excerpt = true) \
 	X(check_ping_no_effect, "ping-no-effect", SEVERITY_WARNING, \
 	  "services stay on a node that clients cannot reach", \
 	  "Pacemaker Explained: rules, moving resources due to connectivity changes") \
@@ -215,7 +220,7 @@
 	  "the agent's documentation") \
 	X(check_fence_action_set, "fence-action-set", SEVERITY_CRITICAL, \
 	  "a node that should be fenced stays up, or a healthy one is powered off", \
-	  "Pacemaker Explained: fencing, pcmk_reboot_action") \
+	  "Pacemaker Explained: fencing, pcmk_reboot_action", .suits_excerpt = true) \
 	X(check_fence_target_unknown, "fence-target-unknown", SEVERITY_WARNING, \
 	  "it cannot fence the intended node", "Pacemaker Explained: fencing, pcmk_host_list", \
 	  .problem = PROBLEM_NODE_NOT_FENCEABLE) \
@@ -264,6 +269,12 @@
 	X(check_timeout_missing, "timeout-missing", SEVERITY_WARNING, \
 	  "dead connections pile up until HAProxy cannot accept new ones", \
 	  "HAProxy: configuration.txt, timeout client", .is_balancing = true) \
+	X(haproxy_startup_check_lookups, "init-addr-missing", SEVERITY_WARNING, \
+	  "a reload then fails, and a restart takes down every service", \
+	  "HAProxy: configuration.txt, init-addr", .is_balancing = true) \
+	X(haproxy_startup_check_names, "name-used-twice", SEVERITY_WARNING, \
+	  "HAProxy does not start after an upgrade to 3.3 or later", "HAProxy 3.3 CHANGELOG", \
+	  .is_balancing = true) \
 	X(check_bind_without_address, "bind-without-address", SEVERITY_WARNING, \
 	  "after a restart, HAProxy is down on this node and the VIP cannot move there", \
 	  "ip(7), ip_nonlocal_bind") \
@@ -288,10 +299,10 @@
 	  "corosync.conf(5), ring1_addr", .is_of_conf = true) \
 	X(check_lost_in_3, "lost-in-3.0", SEVERITY_CRITICAL, \
 	  "it is dropped along with its constraints, and crm_verify does not warn about it", \
-	  "Pacemaker 3.0.0 ChangeLog", .is_upgrade = true) \
+	  "Pacemaker 3.0.0 ChangeLog", .is_upgrade = true, .suits_excerpt = true) \
 	X(check_agent_removed, "agent-removed", SEVERITY_WARNING, \
 	  "the resource cannot start there", "crmsh: migration-unsupported-resource-agents.txt", \
-	  .is_upgrade = true) \
+	  .is_upgrade = true, .suits_excerpt = true) \
 	X(check_changed_in_3, "changed-in-3.0", SEVERITY_INFO, \
 	  "the upgrade makes this change automatically", "Pacemaker 3.0.0 ChangeLog", \
 	  .is_upgrade = true)

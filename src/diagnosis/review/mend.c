@@ -216,6 +216,15 @@ void mend_level(struct review *review, struct finding *finding, const struct cib
 		finding->command = mend_attribute(review, "fencing-level", level->id, name, value);
 }
 
+void mend_constraint(const struct review *review, struct finding *finding, const char *words,
+		     const char *command)
+{
+	if (review->is_excerpt)
+		finding->remedy = words;
+	else
+		finding->command = command;
+}
+
 const char *mend_add_constraint(struct review *review, const char *xml)
 {
 	return SHELL_COMMAND(review->arena, "cibadmin", "--create", "--scope=constraints",

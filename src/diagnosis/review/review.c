@@ -173,6 +173,13 @@ void review_omit_level_ids(struct review *review)
 	review->lacks_level_ids = true;
 }
 
+void review_set_excerpt(struct review *review)
+{
+	review->is_excerpt = true;
+	review_note(review, "checks skipped: fencing, placement, cluster properties and defaults "
+			    "need all of \"pcs config\"");
+}
+
 void review_add_earlier(struct review *review, const struct pacemaker *pacemaker)
 {
 	if (review->cib != NULL)
@@ -287,8 +294,9 @@ static void review_run_step(void *work, size_t step)
 	}
 	const struct review_check *check = review->check = &checks[step - 1];
 	const size_t known = review->findings.count;
+	const bool has_cib = review->cib != NULL && (!review->is_excerpt || check->suits_excerpt);
 	if (check->is_upgrade == review->upgrade &&
-	    (review->cib != NULL || check->is_balancing || check->is_of_conf) &&
+	    (has_cib || check->is_balancing || check->is_of_conf) &&
 	    (review->conf != NULL || !(check->needs_conf || check->is_of_conf)))
 		check->find(review);
 	const struct finding *findings = review->findings.items;

@@ -63,6 +63,9 @@ void review_offer_file(struct review *review, const char *name, const char *path
 /* The CIB's source has no IDs of fencing levels, so no finding may quote one. */
 void review_omit_level_ids(struct review *review);
 
+/* The CIB has only some resources or constraints. Skips the checks that need the rest. */
+void review_set_excerpt(struct review *review);
+
 /* Also checks how long actions took in an earlier status. */
 void review_add_earlier(struct review *review, const struct pacemaker *pacemaker);
 

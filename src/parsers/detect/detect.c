@@ -60,7 +60,8 @@ static const struct format {
 	{ FILE_STATISTICS, "HAProxy \"show stat\" output", "status", NULL },
 	{ FILE_QUORUM, "corosync status output", "status", NULL },
 	{ FILE_PCS_CONF, "pcs config output", "review",
-	  "Corosync Nodes:|Resources Defaults:|Resource: |Colocation Constraints:" },
+	  "Corosync Nodes:|Resources Defaults:|Resource: |Colocation Constraints:|"
+	  "Location Constraints:|Order Constraints:|Ordering Constraints:" },
 	{ FILE_CRM_CONF, "crm configure output", "review",
 	  "primitive |rsc_template |property cib-|property $id" },
 	{ FILE_COROSYNC_CONF, "a corosync configuration", "review",

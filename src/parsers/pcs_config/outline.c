@@ -18,7 +18,7 @@
 
 struct outline {
 	struct arena *arena;
-	bool (*is_heading)(const char *);
+	const struct outline_grammar *grammar;
 	struct outline_line *open[DEPTH_MAX]; /* the root, a heading, and so on */
 	size_t depth;
 	struct outline_line *last;
@@ -64,14 +64,20 @@ static bool outline_continues(const struct outline *o, const char *text, size_t 
 	return indent == o->last->indent + WRAP_INDENT;
 }
 
-static void outline_add(struct outline *o, size_t number, size_t indent, bool is_heading)
+enum outline_role {
+	OUTLINE_HEADING,
+	OUTLINE_ENTRY,
+	OUTLINE_REMARK, /* it does not end the section that it interrupts */
+};
+
+static void outline_add(struct outline *o, size_t number, size_t indent, enum outline_role role)
 {
+	const bool is_heading = role == OUTLINE_HEADING;
+	const bool is_remark = role == OUTLINE_REMARK;
 	struct outline_line *line = arena_alloc(o->arena, sizeof(*line));
 	*line = (struct outline_line){ .number = number,
 				       .indent = indent,
 				       .is_heading = is_heading };
-	/* A remark does not end the section that it interrupts. */
-	const bool is_remark = !is_heading && (o->depth == 1 || indent <= o->open[1]->indent);
 	if (is_heading)
 		o->depth = 1;
 	while (!is_remark && o->depth > 2 &&
@@ -90,29 +96,45 @@ static void outline_add(struct outline *o, size_t number, size_t indent, bool is
 	o->last = line;
 }
 
+/* Adds the heading that a line implies, if it needs one. Returns the line's own role. */
+static enum outline_role outline_place(struct outline *o, const char *text, size_t number,
+				       size_t indent)
+{
+	if (o->depth > 1 && indent > o->open[1]->indent)
+		return OUTLINE_ENTRY;
+	const char *heading =
+		o->grammar->imply_heading == NULL ? NULL : o->grammar->imply_heading(text);
+	if (heading == NULL)
+		return OUTLINE_REMARK;
+	outline_add(o, number, indent, OUTLINE_HEADING);
+	o->last->text = heading;
+	return OUTLINE_ENTRY;
+}
+
 static void outline_take_line(struct outline *o, const char *text, size_t number, size_t indent)
 {
 	if (text[0] == '\0' || (indent == 0 && text_has_prefix_of("#|$", text))) {
 		outline_flush(o);
 		return;
 	}
-	const bool is_heading = o->is_heading(text);
+	const bool is_heading = o->grammar->is_heading(text);
 	if (is_heading || !outline_continues(o, text, indent)) {
 		outline_flush(o);
-		outline_add(o, number, indent, is_heading);
+		outline_add(o, number, indent,
+			    is_heading ? OUTLINE_HEADING : outline_place(o, text, number, indent));
 	} else if (o->held.data[o->held.len - 1] != '-') {
 		bytes_append_string(&o->held, " ");
 	}
 	bytes_append_string(&o->held, text);
 }
 
-struct outline_line *outline_read(const char *text, size_t len, bool (*is_heading)(const char *),
-				  struct arena *arena)
+struct outline_line *outline_read(const char *text, size_t len,
+				  const struct outline_grammar *grammar, struct arena *arena)
 {
 	struct outline_line *root = arena_alloc(arena, sizeof(*root));
 	*root = (struct outline_line){ .text = "", .is_read = true };
 	struct outline o = {
-		.arena = arena, .is_heading = is_heading, .open = { root }, .depth = 1, .last = root
+		.arena = arena, .grammar = grammar, .open = { root }, .depth = 1, .last = root
 	};
 	struct bytes copy = { 0 };
 	struct bytes clean = { 0 };

@@ -26,10 +26,16 @@ struct outline_line {
 #define OUTLINE_FOREACH(line, parent) \
 	for (struct outline_line *line = (parent)->child; line != NULL; line = line->sibling)
 
+struct outline_grammar {
+	bool (*is_heading)(const char *text);
+	/* The heading that a line implies if it is under none, or NULL. Optional. */
+	const char *(*imply_heading)(const char *text);
+};
+
 /* Returns the root, whose children are the headings and the lines that are under none. The depth of
  * the tree is limited. */
-struct outline_line *outline_read(const char *text, size_t len, bool (*is_heading)(const char *),
-				  struct arena *arena);
+struct outline_line *outline_read(const char *text, size_t len,
+				  const struct outline_grammar *grammar, struct arena *arena);
 
 /* The text after the first of the labels "A:|B:" that it begins with, or NULL. */
 const char *outline_after(const char *text, const char *labels);

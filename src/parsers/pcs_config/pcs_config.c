@@ -156,6 +156,69 @@ static bool pcs_config_is_heading(const char *text)
 	return pcs_config_find_section(text) != NULL;
 }
 
+static const char *pcs_config_imply_heading(const char *text)
+{
+	return text_has_prefix_of("Resource: |Group: |Clone: |Master: |Bundle: ", text)
+		       ? "Resources:"
+		       : NULL;
+}
+
+static const struct outline_grammar whole_grammar = { pcs_config_is_heading, NULL };
+static const struct outline_grammar excerpt_grammar = { pcs_config_is_heading,
+							pcs_config_imply_heading };
+
+bool pcs_config_is_excerpt(const char *text, size_t len)
+{
+	struct arena *arena = arena_new();
+	const struct outline_line *root = outline_read(text, len, &whole_grammar, arena);
+	bool has_part = false;
+	bool has_frame = false;
+	OUTLINE_FOREACH (line, root) {
+		const struct pcs_section *section = pcs_config_find_section(line->text);
+		has_part |= section != NULL && section->add == pcs_constraints_add;
+		has_part |= pcs_config_imply_heading(line->text) != NULL &&
+			    strstr(line->text, "(class=") != NULL;
+		has_frame |=
+			text_is_choice("Pacemaker Nodes:|Resources:|Stonith Devices:", line->text);
+	}
+	arena_free(arena);
+	return has_part && !has_frame;
+}
+
+static void pcs_config_add_stand_in(struct pcs_writer *w, struct xml_element *resources,
+				    const char *id)
+{
+	struct xml_element *resource = writer_add_element(w, resources, "primitive", id);
+	xml_edit_set(resource, "class", "service");
+	xml_edit_set(resource, "type", "unknown");
+	pcs_sets_pair(w, writer_add_element(w, resource, "meta_attributes", NULL), "is-managed",
+		      "false");
+}
+
+/* A constraint counts only if its resources exist. */
+static void pcs_config_add_stand_ins(struct pcs_writer *w)
+{
+	static const char *const references[][2] = {
+		{ "rsc_colocation", "rsc" }, { "rsc_colocation", "with-rsc" },
+		{ "rsc_order", "first" },    { "rsc_order", "then" },
+		{ "resource_ref", "id" },
+	};
+	const struct xml_element *constraints = xml_edit_need(w->configuration, "constraints");
+	struct xml_element *resources = xml_edit_need(w->configuration, "resources");
+	const struct xml_element *at = NULL;
+	struct map ids = { 0 };
+	while ((at = xml_edit_walk(resources, at, NULL)) != NULL)
+		map_add(&ids, text_or(xml_edit_get(at, "id"), ""), 0);
+	for (size_t i = 0; i < ARRAY_SIZE(references); i++) {
+		while ((at = xml_edit_walk(constraints, at, references[i][0])) != NULL) {
+			const char *id = xml_edit_get(at, references[i][1]);
+			if (id != NULL && map_add(&ids, id, 0))
+				pcs_config_add_stand_in(w, resources, id);
+		}
+	}
+	map_done(&ids);
+}
+
 /* "2.1.5-a3f44794f94" is 20105. 0: the property dc-version is missing. */
 static unsigned long pcs_config_find_release(const struct xml_element *configuration)
 {
@@ -208,6 +271,16 @@ static bool pcs_config_check(const struct outline_line *root, struct error *err)
 	return true;
 }
 
+static bool pcs_config_check_excerpt(const struct outline_line *root, struct error *err)
+{
+	OUTLINE_FOREACH (line, root) {
+		if (text_has_prefix_of("Attributes:|Meta Attr|Operations:", line->text))
+			return error_set(err, "line %zu is not indented below a resource",
+					 line->number);
+	}
+	return true;
+}
+
 static bool pcs_config_says_nothing(const struct outline_line *line)
 {
 	return line->child == NULL &&
@@ -238,9 +311,11 @@ bool pcs_config_convert(const char *text, size_t len, struct bytes *cib, struct 
 			struct arena *arena, struct error *err)
 {
 	struct pcs_writer w = { .arena = arena_new() };
-	const struct outline_line *root = outline_read(text, len, pcs_config_is_heading, w.arena);
+	const bool is_excerpt = pcs_config_is_excerpt(text, len);
+	const struct outline_line *root =
+		outline_read(text, len, is_excerpt ? &excerpt_grammar : &whole_grammar, w.arena);
 	struct xml_edit *edit = NULL;
-	if (pcs_config_check(root, err))
+	if (is_excerpt ? pcs_config_check_excerpt(root, err) : pcs_config_check(root, err))
 		edit = xml_edit_parse(empty_cib, strlen(empty_cib), err);
 	const bool ok = edit != NULL;
 	if (ok) {
@@ -251,6 +326,8 @@ bool pcs_config_convert(const char *text, size_t len, struct bytes *cib, struct 
 			if (section != NULL && section->add != NULL)
 				section->add(&w, line, section->name);
 		}
+		if (is_excerpt)
+			pcs_config_add_stand_ins(&w);
 		pcs_config_set_features(xml_edit_root(edit),
 					pcs_config_find_release(w.configuration));
 		xml_edit_write(edit, cib);

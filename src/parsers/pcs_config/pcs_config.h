@@ -15,8 +15,12 @@ struct arena;
 struct bytes;
 struct vec;
 
+/* Whether a text is the output of `pcs resource config`, `pcs stonith config` or `pcs constraint`.
+ * Its CIB has an unmanaged stand-in for each resource that only a constraint names. */
+bool pcs_config_is_excerpt(const char *text, size_t len);
+
 /* Appends the CIB to `cib`, and to `notes` a sentence (const char *, in `arena`) for each line that
- * is not in it. False if the text is incomplete or has lost its indentation, because a review would
+ * is not in it. False if the text is truncated or has lost its indentation, because a review would
  * then report the missing settings as risks. */
 bool pcs_config_convert(const char *text, size_t len, struct bytes *cib, struct vec *notes,
 			struct arena *arena, struct error *err);

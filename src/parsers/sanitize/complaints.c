@@ -60,8 +60,10 @@ static const struct complaint_rule haproxy_alerts[] = {
 };
 
 static const struct complaint_rule haproxy_warnings[] = {
-	/* review has its own check. */
+	/* review has its own checks. */
 	{ "missing timeouts", COMPLAINT_NOISE },
+	{ "has the same name as frontend", COMPLAINT_NOISE },
+	{ "has the same name as backend", COMPLAINT_NOISE },
 	/* These follow from this host, or from what the copy leaves out. */
 	{ "Removing incomplete section", COMPLAINT_NOISE },
 	{ "has no nameservers", COMPLAINT_NOISE },
@@ -303,8 +305,8 @@ static enum complaint_grade complaints_allow_for_newer(struct complaints *all,
 	const char *acl = complaints_quoted(said->text, "parsing ACL", arena);
 	if (*acl != '\0')
 		map_add(&all->newer_acls, acl, 0);
-	if (grade == COMPLAINT_UNKNOWN_WORD &&
-	    text_has_prefix(line, haproxy_typos_find_word(said->text, line, arena)))
+	const char *word = haproxy_typos_find_word(said->text, line, arena);
+	if (grade == COMPLAINT_UNKNOWN_WORD && *word != '\0' && text_has_prefix(line, word))
 		map_add(&all->newer_sections, arena_printf(arena, "%zu", said->line), 0);
 	return grade;
 }

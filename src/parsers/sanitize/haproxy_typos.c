@@ -4,6 +4,7 @@
 #include "parsers/sanitize/haproxy_typos.h"
 
 #include <ctype.h>
+#include <fnmatch.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -27,10 +28,30 @@ static const char basics[] =
 	"hdr_end path path_beg path_end src";
 
 /* Alerts that quote the word after these. Log facilities and the like never get new members. */
-static const char *const signs[] = { "unknown keyword '",      "unknown option '",
-				     "unknown fetch method '", "unknown converter '",
-				     "unknown store option '", "unknown stats parameter '",
-				     "unknown proxy mode '",   "got '" };
+static const char *const signs[] = { "unknown keyword '",
+				     "unknown option '",
+				     "unknown fetch method '",
+				     "unknown converter '",
+				     "unknown store option '",
+				     "unknown stats parameter '",
+				     "unknown proxy mode '",
+				     "got '",
+				     "unknown MUX protocol '",
+				     "unknown argument '",
+				     "(was '" };
+
+/* Patterns of alerts about the kinds of values that releases keep extending. */
+static const char *const open_ended[] = {
+	"*invalid arg* in converter '*",
+	"*invalid arg* in fetch method '*",
+	"*expected ')' before ',*", /* one more argument */
+	"*but found '*-*'", /* an action's option; another word is probably an ACL without "if" */
+	"*status code '[45]?[0-9]' not handled*",
+	"*'retry-on': unknown keyword '[45]?[0-9]'",
+	"*no such format variable '[[:alpha:]]*",
+	"*,*' is not a valid number/range*",
+	"*'shards' : invalid value*",
+};
 
 static void haproxy_typos_add_words(struct vec *words, const char *text, const char *except,
 				    struct arena *arena)
@@ -118,6 +139,10 @@ static bool haproxy_typos_is_known(const char *word, const char *const *known)
 bool haproxy_typos_may_be_newer(const char *alert, const char *line, const char *const *known,
 				struct arena *arena)
 {
+	for (size_t i = 0; i < ARRAY_SIZE(open_ended); i++) {
+		if (fnmatch(open_ended[i], alert, 0) == 0)
+			return true;
+	}
 	const char *word = haproxy_typos_find_word(alert, line, arena);
 	if (!islower((unsigned char)word[0]) || word[strspn(word, KEYWORD_CHARS)] != '\0' ||
 	    haproxy_typos_is_near_offer(word, alert, arena))

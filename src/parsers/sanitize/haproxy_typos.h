@@ -17,6 +17,6 @@ const char *const *haproxy_typos_read_known(const char *dump, struct arena *aren
 /* The word that an alert about `line` calls unknown; "" for any other alert. */
 const char *haproxy_typos_find_word(const char *alert, const char *line, struct arena *arena);
 
-/* Whether an alert is about an unknown word, and nothing proves that to be a mistake. */
+/* Whether an alert is about an unknown word or value, and nothing proves that to be a mistake. */
 bool haproxy_typos_may_be_newer(const char *alert, const char *line, const char *const *known,
 				struct arena *arena);

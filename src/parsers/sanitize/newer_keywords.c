@@ -81,6 +81,7 @@ static const struct addition haproxy_words[] = {
 	  "tune.h2.be.*|tune.h2.fe.*|tune.h2.log-errors|tune.lua.*|tune.quic.*|"
 	  "tune.ssl.certificate-compression|tune.streams-elasticity|use-large-buffer|"
 	  "use-small-buffers" },
+	{ "3.6", "early-hints|tgroup" },
 };
 
 /* Patterns of what HAProxy refuses without naming a word, or with one that has older uses. */
