@@ -50,11 +50,6 @@ static const char *const role_words[] = { STORE_ROLES(X) };
 static const char *const condition_words[] = { STORE_CONDITIONS(X) };
 #undef X
 
-const char *facts_unwritable_word(enum unwritable reason)
-{
-	return unwritable_words[reason];
-}
-
 const char *facts_reader_word(enum reader_state state)
 {
 	return reader_words[state];

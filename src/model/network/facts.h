@@ -427,6 +427,3 @@ const char *facts_reader_word(enum reader_state state);
 
 /* "suspended" */
 const char *facts_listener_word(enum listener_state state);
-
-/* "full", "no-inodes", "read-only" */
-const char *facts_unwritable_word(enum unwritable reason);
