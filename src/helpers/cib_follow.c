@@ -10,7 +10,6 @@
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 #include "base/arena.h"
@@ -18,6 +17,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "helpers/frame.h"
+#include "helpers/proc/child.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/reader.h"
 #include "helpers/worker.h"
@@ -99,22 +99,18 @@ static void cib_follow_exec_monitor(int terminal, pid_t parent)
 
 static void cib_follow_start_monitor(struct follower *follower)
 {
-	int ends[2];
+	int fd;
 	if (follower->monitor.pid != 0 || follower->is_too_large ||
-	    clock_mono_ms() < follower->monitor_after_ms ||
-	    socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == -1)
+	    clock_mono_ms() < follower->monitor_after_ms)
 		return;
 	const pid_t parent = getpid();
-	const pid_t pid = fork();
+	const pid_t pid = child_fork(CHILD_STREAM, &fd);
 	if (pid == 0) {
-		cib_follow_exec_monitor(ends[1], parent);
+		cib_follow_exec_monitor(fd, parent);
 		_exit(EXIT_FAILURE);
 	}
-	close(ends[1]);
-	if (pid == -1)
-		close(ends[0]);
-	else
-		follower->monitor = (struct output_job){ .pid = pid, .fd = ends[0] };
+	if (pid != -1)
+		follower->monitor = (struct output_job){ .pid = pid, .fd = fd };
 }
 
 static void cib_follow_limit_monitor(struct follower *follower)

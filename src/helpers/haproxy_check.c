@@ -20,6 +20,7 @@
 #include "base/program.h"
 #include "base/secret.h"
 #include "base/text.h"
+#include "helpers/proc/child.h"
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/output_read.h"
 #include "parsers/sanitize/haproxy_effects.h"
@@ -230,28 +231,29 @@ static bool haproxy_check_allow_aliases(const char *config, struct names *files,
 bool haproxy_check_run(const struct daemon_process *process, bool is_running, struct arena *arena,
 		       const char **alert)
 {
-	int ends[2];
 	*alert = NULL;
 	const char *config = haproxy_check_read(process, arena);
-	if (config == NULL || pipe2(ends, O_CLOEXEC) == -1)
+	if (config == NULL)
 		return false;
 	struct names files = process->files;
 	const bool has_aliases = haproxy_check_allow_aliases(config, &files, arena);
-	pid_t child = fork();
+	int fd;
+	const pid_t child = child_fork(CHILD_PIPE, &fd);
+	if (child == -1)
+		return false;
 	if (child == 0)
-		haproxy_check_exec(process, &files, has_aliases, is_running, ends[1], arena);
-	close(ends[1]);
+		haproxy_check_exec(process, &files, has_aliases, is_running, fd, arena);
 
 	struct bytes output = { 0 };
 	char piece[4096];
-	for (ssize_t len; (len = read(ends[0], piece, sizeof(piece))) > 0;) {
+	for (ssize_t len; (len = read(fd, piece, sizeof(piece))) > 0;) {
 		if (output.len < OUTPUT_MAX)
 			bytes_append(&output, piece, (size_t)len);
 	}
-	close(ends[0]);
+	close(fd);
 	int status;
 	const char *text = haproxy_check_restore_names(arena_take(arena, &output), &files, arena);
-	if (child == -1 || waitpid(child, &status, 0) != child || !WIFEXITED(status))
+	if (waitpid(child, &status, 0) != child || !WIFEXITED(status))
 		return false;
 	/* Another file may define what this one refers to, but cannot excuse a syntax error. */
 	const bool is_sure = process->knows_files ||

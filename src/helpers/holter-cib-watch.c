@@ -38,6 +38,7 @@
 #include "base/xml/node.h"
 #include "helpers/as_root.h"
 #include "helpers/frame.h"
+#include "helpers/proc/child.h"
 #include "helpers/reader.h"
 #include "helpers/stores/unprivileged.h"
 #include "helpers/worker.h"
@@ -189,23 +190,21 @@ static bool holter_cib_print_fencing(struct arena *arena, struct bytes *out)
  * fencing history, or nothing if Pacemaker does not run. Returns the pipe to read from, or -1. */
 static int holter_cib_ask_daemons(void)
 {
-	int ends[2];
+	int fd;
 	struct bytes out = { 0 };
-	pid_t pid = pipe(ends) == -1 ? -1 : fork();
+	const pid_t pid = child_fork(CHILD_PIPE, &fd);
 	if (pid == -1) {
 		holter_cib_fail("holter-cib-watch", strerror(errno));
 		return -1;
 	}
-	if (pid > 0) {
-		close(ends[1]);
-		return ends[0];
-	}
+	if (pid > 0)
+		return fd;
 	prctl(PR_SET_PDEATHSIG, SIGTERM);
-	dup2(ends[1], STDOUT_FILENO);
+	dup2(fd, STDOUT_FILENO);
 	if (holter_cib_is_running() && holter_cib_print_fencing(arena_new(), &out))
 		frame_write(out.data, out.len);
 	/* An exiting process closes its files only after it has unmapped its 40 libraries. */
-	close(ends[1]);
+	close(fd);
 	close(STDOUT_FILENO);
 	_exit(EXIT_SUCCESS);
 }

@@ -18,6 +18,7 @@
 #include "base/bytes.h"
 #include "base/secret.h"
 #include "base/text.h"
+#include "helpers/proc/child.h"
 #include "history/recording/cib.h"
 
 #define BLOCK_BYTES ((size_t)1 << 20)
@@ -91,14 +92,14 @@ static void masked_copy(int fd, FILE *out)
 }
 
 /* Returns the child's process ID, or -1. */
-static pid_t masked_start(char *const *argv, int output, int errors)
+static pid_t masked_start(char *const *argv, int *output, int errors)
 {
-	pid_t child = fork();
+	pid_t child = child_fork(CHILD_PIPE, output);
 	if (child != 0)
 		return child;
 	/* sudo forwards signals only to this program. */
 	prctl(PR_SET_PDEATHSIG, SIGTERM);
-	if (dup2(output, STDOUT_FILENO) != -1 && dup2(errors, STDERR_FILENO) != -1)
+	if (dup2(*output, STDOUT_FILENO) != -1 && dup2(errors, STDERR_FILENO) != -1)
 		execvp(argv[0], argv);
 	masked_fail(argv[0], strerror(errno));
 	_exit(EXIT_NOT_FOUND);
@@ -106,20 +107,19 @@ static pid_t masked_start(char *const *argv, int output, int errors)
 
 int masked_run(char *const *argv)
 {
-	int output[2];
+	int output;
 	int status;
 	/* A file cannot fill up and block the child while its standard output is being read. */
 	int errors = memfd_create("stderr", MFD_CLOEXEC);
 	if (errors == -1)
 		return masked_fail(argv[0], strerror(errno));
-	if (pipe2(output, O_CLOEXEC) == -1) {
+	const pid_t child = masked_start(argv, &output, errors);
+	if (child == -1) {
 		close(errors);
-		return masked_fail(argv[0], "cannot create a pipe");
+		return masked_fail(argv[0], "cannot start it");
 	}
-	pid_t child = masked_start(argv, output[1], errors);
-	close(output[1]);
-	masked_copy(output[0], stdout);
-	bool ended = child != -1 && waitpid(child, &status, 0) == child;
+	masked_copy(output, stdout);
+	bool ended = waitpid(child, &status, 0) == child;
 	lseek(errors, 0, SEEK_SET);
 	masked_copy(errors, stderr);
 	if (!ended)

@@ -16,6 +16,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/same.h"
+#include "helpers/proc/child.h"
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/deadline.h"
 #include "helpers/proc/process.h"
@@ -220,23 +221,14 @@ static void store_worker_run(struct store_worker *w)
 
 pid_t store_worker_start(const struct store_server *server, bool may_log_in, int *fd)
 {
-	int ends[2];
-	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends) == -1)
-		return 0;
-	const pid_t pid = fork();
+	const pid_t pid = child_fork(CHILD_PACKETS, fd);
 	if (pid == 0) {
 		store_worker_run(&(struct store_worker){ .server = server,
 							 .may_log_in = may_log_in,
-							 .fd = ends[1],
+							 .fd = *fd,
 							 .arena = arena_new(),
 							 .link.fd = -1 });
 		_exit(EXIT_SUCCESS);
 	}
-	close(ends[1]);
-	if (pid == -1) {
-		close(ends[0]);
-		return 0;
-	}
-	*fd = ends[0];
-	return pid;
+	return pid == -1 ? 0 : pid;
 }

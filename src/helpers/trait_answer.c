@@ -3,7 +3,6 @@
 
 #include "helpers/trait_answer.h"
 
-#include <fcntl.h>
 #include <grp.h>
 #include <signal.h>
 #include <stdio.h>
@@ -19,6 +18,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "helpers/owner.h"
+#include "helpers/proc/child.h"
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/deadline.h"
 #include "helpers/proc/host_path.h"
@@ -152,21 +152,18 @@ static void trait_answer_work(struct trait_target *t)
 /* Each daemon gets a worker, so a hung mount costs only the files of those that use it. */
 static struct output_job trait_answer_start_worker(struct trait_target *t)
 {
-	int ends[2];
-	if (pipe2(ends, O_CLOEXEC) == -1)
+	int output;
+	const pid_t pid = child_fork(CHILD_PIPE, &output);
+	if (pid == -1)
 		return (struct output_job){ .pid = 0 };
-	const pid_t pid = fork();
 	if (pid == 0) {
 		/* If it cannot be killed, it must not keep the ssh session open. */
 		for (int fd = STDIN_FILENO; fd <= STDERR_FILENO; fd++)
-			dup2(ends[1], fd);
+			dup2(output, fd);
 		trait_answer_work(t);
 		_exit(EXIT_SUCCESS);
 	}
-	close(ends[1]);
-	if (pid == -1)
-		close(ends[0]);
-	return (struct output_job){ .pid = MAX(pid, 0), .fd = ends[0] };
+	return (struct output_job){ .pid = pid, .fd = output };
 }
 
 /* A worker that is only short of CPU time is waited for. */

@@ -18,6 +18,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "helpers/proc/child.h"
 
 /* A log may grow while it is read. */
 #define OUTPUT_MOST ((size_t)4 << 20)
@@ -70,33 +71,28 @@ static void output_copy(int fd, int64_t deadline_ms, struct bytes *out)
 
 static bool output_start(struct output_job *job, const char *const *argv, bool with_errors)
 {
-	int ends[2];
+	int fd;
 	*job = (struct output_job){ .pid = 0 };
-	if (pipe2(ends, O_CLOEXEC) == -1)
-		return false;
 	size_t count = 1;
 	while (argv[count] != NULL)
 		count++;
 	/* exec(3) takes words that are not constant, but does not change them. */
 	char **words = xcalloc(count + 1, sizeof(*words));
 	memcpy(words, argv, count * sizeof(*words));
-	pid_t child = fork();
+	const pid_t child = child_fork(CHILD_PIPE, &fd);
 	if (child == 0) {
 		prctl(PR_SET_PDEATHSIG, SIGKILL);
 		int null = open("/dev/null", O_RDWR | O_CLOEXEC);
 		dup2(null, STDIN_FILENO);
-		dup2(ends[1], STDOUT_FILENO);
-		dup2(with_errors ? ends[1] : null, STDERR_FILENO);
+		dup2(fd, STDOUT_FILENO);
+		dup2(with_errors ? fd : null, STDERR_FILENO);
 		execvp(argv[0], words);
 		_exit(127);
 	}
 	free(words);
-	close(ends[1]);
-	if (child == -1) {
-		close(ends[0]);
+	if (child == -1)
 		return false;
-	}
-	*job = (struct output_job){ .pid = child, .fd = ends[0] };
+	*job = (struct output_job){ .pid = child, .fd = fd };
 	bytes_append(&job->text, "", 0);
 	return true;
 }

@@ -4,7 +4,6 @@
 #include "helpers/stores/login_client.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -19,6 +18,7 @@
 #include "base/arena.h"
 #include "base/confine.h"
 #include "base/text.h"
+#include "helpers/proc/child.h"
 #include "helpers/proc/deadline.h"
 #include "helpers/proc/host_path.h"
 #include "helpers/proc/output_read.h"
@@ -92,19 +92,19 @@ static void login_client_exec(const struct login_launch *launch, int streams)
 static int login_client_accept(struct login_client *client, const struct login_launch *launch,
 			       int listener)
 {
-	int streams[2];
-	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, streams) == -1)
+	int streams;
+	const pid_t pid = child_fork(CHILD_STREAM, &streams);
+	if (pid == -1)
 		return ENOEXEC;
-	client->pid = fork();
-	if (client->pid == 0) {
-		login_client_exec(launch, streams[1]);
+	if (pid == 0) {
+		login_client_exec(launch, streams);
 		_exit(EXIT_FAILURE);
 	}
-	close(streams[1]);
-	struct pollfd events[] = { { .fd = listener, .events = POLLIN }, { .fd = streams[0] } };
+	client->pid = pid;
+	struct pollfd events[] = { { .fd = listener, .events = POLLIN }, { .fd = streams } };
 	const bool is_late =
 		poll(events, ARRAY_SIZE(events), (int)deadline_scale_ms(START_LIMIT_MS)) == 0;
-	client->streams.fd = streams[0];
+	client->streams.fd = streams;
 	client->link.fd = accept4(listener, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
 	if (link_is_open(&client->link))
 		return 0;

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
+#include "helpers/proc/child.h"
 #include "helpers/stores/login_client.h"
 #include "helpers/stores/unprivileged.h"
 
@@ -81,22 +82,19 @@ static int store_session_receive(struct store_poll *poll, const struct store_ses
 
 static int store_session_fork(struct store_poll *poll, const struct store_session *session)
 {
-	int ends[2];
-	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == -1)
+	int fd;
+	const pid_t pid = child_fork(CHILD_STREAM, &fd);
+	if (pid == -1)
 		return session->failure;
-	const pid_t pid = fork();
 	if (pid == 0) {
-		store_session_talk(poll, session, ends[1]);
+		store_session_talk(poll, session, fd);
 		_exit(EXIT_SUCCESS);
 	}
-	close(ends[1]);
-	struct store_link child = { .fd = ends[0] };
+	struct store_link child = { .fd = fd };
 	const int result = store_session_receive(poll, session, &child);
 	link_close(&child);
-	if (pid != -1) {
-		kill(pid, SIGKILL);
-		waitpid(pid, NULL, 0);
-	}
+	kill(pid, SIGKILL);
+	waitpid(pid, NULL, 0);
 	return result;
 }
 

@@ -17,6 +17,7 @@
 #include "base/bytes.h"
 #include "base/confine.h"
 #include "base/num.h"
+#include "helpers/proc/child.h"
 
 /* Neither distributions nor systemd assign these IDs. The server's user would match a health check
  * such as "ps aux | grep mysql", and nobody's other processes could read a client's password. */
@@ -79,20 +80,18 @@ static bool unprivileged_respond(unprivileged_parser parse, const void *input, i
 
 bool unprivileged_parse(unprivileged_parser parse, const void *input, int fd, struct bytes *out)
 {
-	int ends[2];
-	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == -1)
+	int output;
+	const pid_t child = child_fork(CHILD_STREAM, &output);
+	if (child == -1)
 		return false;
-	const pid_t child = fork();
 	if (child == 0)
-		_exit(unprivileged_respond(parse, input, fd, ends[1]) ? EXIT_SUCCESS
-								      : EXIT_FAILURE);
-	close(ends[1]);
+		_exit(unprivileged_respond(parse, input, fd, output) ? EXIT_SUCCESS : EXIT_FAILURE);
 	char piece[16384];
 	ssize_t len;
-	while ((len = TEMP_FAILURE_RETRY(read(ends[0], piece, sizeof(piece)))) > 0 &&
+	while ((len = TEMP_FAILURE_RETRY(read(output, piece, sizeof(piece)))) > 0 &&
 	       out->len < OUTPUT_MAX)
 		bytes_append(out, piece, (size_t)len);
-	close(ends[0]);
+	close(output);
 	int status;
-	return child != -1 && waitpid(child, &status, 0) == child && status == 0 && len == 0;
+	return waitpid(child, &status, 0) == child && status == 0 && len == 0;
 }
