@@ -704,7 +704,7 @@ class Explained(Verdicts):
         stuck = ran("web", 1, 1, "stop").replace('exit-reason=""', 'exit-reason="write: No space left on device"')
         found = self.problems(cib(state(1, stuck) + state(2), dummy("web")).replace("<crm_config/>", off))["resource-failed"]
         self.assertIn(": the disk is full", found["text"])
-        self.assertEqual(found["command"], "holter job recover web n1")
+        self.assertEqual((found["command"], found["otherwise_command"]), ("ssh n1 df --human-readable", "holter job recover web n1"))
         for words, meaning in (("write: No space left on device", ": the disk is full or read-only"), ("own words", "")):
             failed = ran("web", 1, 1).replace('exit-reason=""', f'exit-reason="{words}"')
             found = self.problems(cib(state(1, CUT + failed) + state(2), dummy("web")))["resource-failed"]

@@ -1156,9 +1156,13 @@ static void patronictl_gets_the_file_of_this_cluster(void **state)
 		     "/etc/patroni/b 1.yml' list",
 		     "podman exec -i db patronictl -c '/etc/patroni/b 1.yml' failover");
 	assert_steps(backend, "", "found guessed\n" UNIT, NULL, "(with patronictl: resume");
+	assert_steps(backend, "", "found listens\nsaid FATAL: the store is over its quota\n" UNIT,
+		     "yml' list",
+		     "fix the error logged by patroni@b on n1\nssh n1 \"patronictl -c "
+		     "'/etc/patroni/b 1.yml' list");
 	/* The search for the cause precedes the promotion. */
 	assert_steps(backend, "", "found guessed\n" UNIT, NULL,
-		     "quorum of its failover manager\npromote a standby");
+		     "log and quorum\npromote a standby");
 }
 
 static void redis_cli_gets_the_address_and_port(void **state)

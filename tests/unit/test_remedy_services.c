@@ -871,7 +871,9 @@ static void a_start_that_has_just_failed_follows_the_repair(void **state)
 		{ 3600, 5, EXITED LOGGED, "=" RESTART "; fix-file web on oak" },
 		{ 2, 3600, EXITED LOGGED, "=" RESTART "; fix-file web on oak" },
 		{ 2, 5, EXITED LOGGED "galera a 7 0\n", "=fix-file web on oak; " RESTART },
-		{ 2, 40, EXITED LOGGED "galera a 7 0\n", "=" RESTART "; fix-file web on oak" },
+		{ 2, 40, EXITED LOGGED "galera a 7 0\n",
+		  "=" RESTART "; fix-file web on oak; " RESTART },
+		{ 90, 5, EXITED LOGGED, "=" RESTART "; fix-file web on oak; " RESTART },
 		{ 2, 5, "result signal 9\n", "=" RESTART "; inspect on oak" },
 		{ 2, 5, EXITED "masked yes\n",
 		  "=run-command ssh oak systemctl unmask web.service on oak" },
@@ -925,7 +927,7 @@ static void a_stopped_galera_is_bootstrapped_where_its_data_is_newest(void **sta
 	} rows[] = {
 		{ { "galera a 7 0", "galera a 8 1" }, on_elm },
 		{ { "galera a 7 0", "galera a -1 1" }, on_elm },
-		{ { "galera a 7 0", "galera a 8 0" }, on_elm },
+		{ { "galera a 7 0", "galera a 8 0" }, unnamed },
 		{ { "galera a -1 0", "galera a 8 0" }, unnamed },
 		{ { "galera a 9 0", "galera a 8 1" }, unnamed },
 		{ { "galera a 8 1", "galera a 8 1" }, unnamed },
@@ -933,6 +935,7 @@ static void a_stopped_galera_is_bootstrapped_where_its_data_is_newest(void **sta
 		{ { "", "galera a 8 1" }, unnamed },
 		{ { "found listens\nstate active running", "galera a 8 1" },
 		  "service-restart web/elm; !repair-database" },
+		{ { "galera a 7 0\nstate activating start", "galera a 8 1" }, "=wait; other web" },
 		{ { "", "" }, "service-restart web/oak; !repair-database" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
@@ -951,9 +954,19 @@ static void a_stopped_galera_is_bootstrapped_where_its_data_is_newest(void **sta
 	}
 }
 
+static void a_galera_that_may_run_in_another_backend_is_not_bootstrapped(void **state)
+{
+	const struct site site = site_new("DOWN", "L4CON", "DOWN");
+	builder_row(site.b, HAP_SERVER, "write", "ash", "UP")->texts[HAP_ADDR] = "192.0.2.3:80";
+	builder_row(site.b, HAP_BACKEND, "write", "BACKEND", "UP");
+	assert_site(site.b, STOPPED "galera a 7 0\n", about_web(PROBLEM_BACKEND_DOWN),
+		    "service-restart web/oak; !repair-database");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_galera_that_may_run_in_another_backend_is_not_bootstrapped),
 		cmocka_unit_test(a_start_that_has_just_failed_follows_the_repair),
 		cmocka_unit_test(a_changed_file_comes_first_unless_the_reason_is_another),
 		cmocka_unit_test(a_stopped_galera_is_bootstrapped_where_its_data_is_newest),

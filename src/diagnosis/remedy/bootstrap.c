@@ -6,7 +6,9 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "diagnosis/remedy/finder.h"
+#include "model/names.h"
 #include "model/placement/place.h"
 #include "model/units/services.h"
 
@@ -90,7 +92,6 @@ static const struct member *bootstrap_choose(const struct members *all)
 {
 	const struct member *newest = all->items;
 	const struct member *safe = NULL;
-	bool has_crashed = false;
 	for (const struct member *m = all->items; m < all->items + all->count; m++) {
 		if (!bootstrap_has_state(m) ||
 		    !same_text(m->unit->galera.uuid, newest->unit->galera.uuid))
@@ -102,27 +103,49 @@ static const struct member *bootstrap_choose(const struct members *all)
 			safe = m;
 		if (state->seqno > newest->unit->galera.seqno)
 			newest = m;
-		has_crashed |= state->seqno < 0;
 	}
+	/* The last one to stop may be a member that holter does not know. */
 	if (safe == NULL)
-		return has_crashed ? NULL : newest;
+		return NULL;
 	/* The flag can also have been set manually. */
 	const int64_t seqno = safe->unit->galera.seqno;
 	return seqno >= 0 && seqno < newest->unit->galera.seqno ? NULL : safe;
 }
 
+/* Whether a server of another backend, which may be a further member, is up on a member's port. */
+static bool bootstrap_may_run_elsewhere(const struct cluster *c, const struct member *member)
+{
+	if (member->server == NULL)
+		return false;
+	const int port = names_address_port(member->server->row->texts[HAP_ADDR]);
+	for (size_t i = 0; i < c->proxy_count; i++) {
+		const struct hap_row *row = c->proxies[i].row;
+		if (row->type == HAP_SERVER && row->state != HAP_STATE_DOWN &&
+		    row->state != HAP_STATE_MAINT &&
+		    names_address_port(row->texts[HAP_ADDR]) == port)
+			return true;
+	}
+	return false;
+}
+
+/* A member that is recovering, bootstrapping or shutting down, or NULL. Its file is not final. */
+static const struct member *bootstrap_find_busy(const struct members *all)
+{
+	for (const struct member *m = all->items; m < all->items + all->count; m++) {
+		if (m->unit != NULL && !same_text(m->unit->sub, "auto-restart") &&
+		    text_is_choice("active|activating|deactivating|running|stopping|paused",
+				   m->unit->active))
+			return m;
+	}
+	return NULL;
+}
+
 static const char *bootstrap_describe(struct remedy_finder *f, const struct member *first)
 {
 	if (first == NULL)
-		return "the one with the highest seqno in grastate.dat (where that is -1, recover "
-		       "the position first)";
-	if (first->unit->galera.is_safe)
-		return remedy_text(f, "%s, whose grastate.dat has safe_to_bootstrap set",
-				   first->node);
-	return remedy_text(f,
-			   "%s, which has the highest seqno (first set safe_to_bootstrap to 1 in "
-			   "its grastate.dat)",
-			   first->node);
+		return "the one with the highest seqno in grastate.dat (compare all in "
+		       "wsrep_cluster_address; where it is -1, recover the position first)";
+	return remedy_text(f, "%s, whose grastate.dat has safe_to_bootstrap set", first->node);
 }
 
 static void bootstrap_put_request(struct remedy_finder *f, const char *name,
@@ -171,11 +194,22 @@ bool remedy_put_bootstrap(struct remedy_finder *f)
 	    (f->cluster->resources[all.resource].application != 0 ||
 	     pcmk_is_kept_stopped(f->cluster->pacemaker, all.resource)))
 		return false;
+	const struct member *first = bootstrap_choose(&all);
+	if (first == NULL && bootstrap_may_run_elsewhere(f->cluster, all.items))
+		return false;
 	p->advice = (struct advice){ 0 };
+	const struct member *busy = bootstrap_find_busy(&all);
+	if (busy != NULL) {
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL,
+			     "wait until Galera has started or stopped on %s", busy->node);
+		remedy_ask(
+			f, MANUAL_OTHER, all.name, NULL,
+			"if the members only wait for each other, stop them all for a bootstrap");
+		return true;
+	}
 	/* A full disk would also make the bootstrap fail. */
 	if (p->reason != NULL && p->reason->kind != REASON_ERROR)
 		remedy_put_reason_fix(f, p->reason);
-	const struct member *first = bootstrap_choose(&all);
 	bootstrap_put_request(f, all.name, first);
 	bootstrap_put_starts(f, &all, first);
 	return true;

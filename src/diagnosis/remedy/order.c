@@ -225,6 +225,19 @@ static bool order_knows_why_no_primary(const struct remedy_finder *f, const char
 	return manager == NULL || (manager->check_port == 0 && managers_count(c, s).known == 0);
 }
 
+static bool order_put_logged_error_first(struct remedy_finder *f)
+{
+	struct problem *p = f->problem;
+	const size_t end = p->steps.count;
+	if (p->reason != NULL && p->reason->log_line != NULL)
+		remedy_put_reason_fix(f, p->reason);
+	if (p->steps.count == end)
+		return false;
+	p->steps.items[end].goal = GOAL_PROBLEM_GONE;
+	order_move(p, end, 0);
+	return true;
+}
+
 /* Whatever keeps a standby from being promoted automatically can also make that unsafe. */
 static void order_defer_promotion(struct remedy_finder *f)
 {
@@ -236,22 +249,23 @@ static void order_defer_promotion(struct remedy_finder *f)
 	if (at == steps->count || !steps->items[at].promotes)
 		return;
 	const char *backend = steps->items[at].subject;
-	if (order_knows_why_no_primary(f, backend))
+	if (order_knows_why_no_primary(f, backend) || order_put_logged_error_first(f))
 		return;
-	order_insert(f, at,
-		     remedy_manual(MANUAL_OTHER, backend, NULL,
-				   remedy_text(f,
-					       "find out why %s has not failed over: check the log "
-					       "and the quorum of its failover manager",
-					       backend)));
+	const char *text = remedy_text(f,
+				       "find out why %s has no primary: make sure that the old one "
+				       "is down, and check any failover manager's log and quorum",
+				       backend);
+	order_insert(f, at, remedy_manual(MANUAL_OTHER, backend, NULL, text));
 }
 
-/* A unit's start is listed once, since it moves behind the repair if it fails. Where holter could
- * not see that, an action is listed again after a repair. */
+/* Whether an action is listed again after a repair. The restart of a unit that had been running for
+ * long is not: if that fails, its last run is short, and the steps are found anew. */
 static bool order_may_repeat(const struct remedy_finder *f, const struct remedy_step *step)
 {
+	if (step->kind != REMEDY_ACT || order_find_failed_start(f, step) != NULL)
+		return false;
 	const struct node_service *unit = evidence_find_unit(f, step);
-	return step->kind == REMEDY_ACT && (unit == NULL || unit->begun_ms <= 0);
+	return unit == NULL || unit->begun_ms <= 0 || unit->begun_ms > f->now_ms - JUST_FAILED_MS;
 }
 
 static void order_drop_repeated(struct remedy_finder *f)
