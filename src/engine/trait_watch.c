@@ -207,7 +207,8 @@ static void trait_watch_compare(struct trait_update *u, const struct lineup_memb
 		contrast.peers[contrast.peer_count++] = traits;
 	}
 	map_done(&peers);
-	contrast_find(&contrast, differences);
+	if (!m->is_guessed)
+		contrast_find(&contrast, differences);
 }
 
 /* Each HAProxy lists a daemon again. */

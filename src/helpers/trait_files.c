@@ -18,6 +18,7 @@
 #include "base/hash.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "helpers/log_access.h"
 #include "helpers/proc/host_path.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
@@ -108,8 +109,12 @@ static void trait_files_find_appended(struct trait_files *f)
 		const char *name = arena_printf(f->arena, "fdinfo/%" PRId64, file->fd);
 		const char *flags = output_find_value(
 			f->arena, process_read_text(pid, name, f->arena), "flags:");
-		if (file->fd <= 2 || (strtoul(text_or(flags, "0"), NULL, 8) & O_APPEND) != 0)
-			trait_files_consider(f, file->target, FILE_DATA);
+		if (file->fd > 2 && (strtoul(text_or(flags, "0"), NULL, 8) & O_APPEND) == 0)
+			continue;
+		/* A database replaces its journals as it goes, so only their directory lasts. */
+		char *path = arena_strdup(f->arena, file->target);
+		const bool is_log = file->fd <= 2 || log_access_has_name(path);
+		trait_files_consider(f, is_log ? path : dirname(path), FILE_DATA);
 	}
 	vec_done(&open);
 }

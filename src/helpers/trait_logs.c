@@ -144,7 +144,8 @@ static int64_t trait_logs_find_onset(const struct trait_target *t, int64_t skew_
 	return clock_wall_ms() - clock_mono_ms() + ended_us / 1000;
 }
 
-static struct quote trait_logs_quote(const struct novelty_kind *kind, struct arena *arena)
+static struct quote trait_logs_quote(const struct novelty *novelty, const struct novelty_kind *kind,
+				     struct arena *arena)
 {
 	char text[QUOTE_SIZE];
 	const char *message = error_text_message(kind->record.text);
@@ -154,7 +155,8 @@ static struct quote trait_logs_quote(const struct novelty_kind *kind, struct are
 			       .first_ms = kind->first_ms,
 			       .count = kind->count,
 			       .kind = kind->id,
-			       .score = kind->score };
+			       .score = kind->score,
+			       .is_of_failed_start = novelty->has_failed_to_start };
 }
 
 /* The search has an arena of its own, which holds all the lines. */
@@ -170,7 +172,7 @@ static void trait_logs_report(const struct novelty *novelty, struct arena *arena
 		if (kind->is_usual && report->usual_count < TRAIT_LIST_MAX)
 			usual[report->usual_count++] = kind->id;
 		if (!kind->is_usual && kind->score > 0 && report->quotes.count < QUOTES_MAX)
-			quotes[report->quotes.count++] = trait_logs_quote(kind, arena);
+			quotes[report->quotes.count++] = trait_logs_quote(novelty, kind, arena);
 	}
 }
 

@@ -37,7 +37,7 @@ static const struct profile_manager sentinel = {
 	.kind = "redis-sentinel",
 	.units = "redis-sentinel|sentinel|valkey-sentinel",
 	.status = "redis-cli -h {ADDRESS} -p {PORT} info replication",
-	.status_note = "add --askpass if it has a password",
+	.status_note = "a password needs the askpass option",
 	.promote = { { { .text = "have Sentinel promote a standby",
 			 .command = SENTINEL_CLI "failover {GROUP}" } },
 		     { { .text = "show the group's name in Sentinel",

@@ -5,16 +5,19 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 /* The most kinds that a daemon reports, and that a problem keeps. */
 #define QUOTES_MAX 12
 
-/* The score of a plain record, what each higher level adds, and the score of an error. */
-#define QUOTE_SCORE_PLAIN 100
-#define QUOTE_SCORE_STEP  10
-#define QUOTE_SCORE_ERROR (QUOTE_SCORE_PLAIN + 4 * QUOTE_SCORE_STEP)
+/* The score of a plain record, and what each higher level and novelty add. */
+#define QUOTE_SCORE_PLAIN       100
+#define QUOTE_SCORE_STEP        10
+#define QUOTE_SCORE_NEW         15 /* so a new complaint outweighs an error of each failed start */
+#define QUOTE_SCORE_NEW_WARNING (QUOTE_SCORE_PLAIN + QUOTE_SCORE_STEP + QUOTE_SCORE_NEW)
+#define QUOTE_SCORE_ERROR       (QUOTE_SCORE_PLAIN + 4 * QUOTE_SCORE_STEP)
 
 struct quote {
 	const char *text; /* masked, and without the log's prefix */
@@ -24,6 +27,7 @@ struct quote {
 	size_t kind; /* this and the score are from model/units/novelty.h */
 	size_t score;
 	const char *host; /* NULL in a host's own report */
+	bool is_of_failed_start; /* its daemon has tried to start, and could not */
 };
 
 /* The best first. A record that several hosts have logged has adjacent items of one kind. */
@@ -35,4 +39,4 @@ struct quotes {
 /* For base/schema.h. */
 #define QUOTE_FIELDS \
 	NAME(text), NAME(source), TIME(first_ms), COUNT(count), COUNT(kind), COUNT(score), \
-		TEXT(host)
+		TEXT(host), BOOL(is_of_failed_start)

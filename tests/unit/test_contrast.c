@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "diagnosis/causes/lineup.h"
 #include "model/traits/contrast.h"
+#include "model/traits/testimony.h"
 #include "model/traits/trait_documents.h"
 #include "support/judge.h"
 #include "support/site.h"
@@ -169,6 +170,20 @@ static void a_failed_resource_is_compared_with_where_it_runs(void **state)
 	judged_done(&judged);
 }
 
+static void a_neighbor_is_quoted_only_for_an_error_that_goes_with_the_fault(void **state)
+{
+	static const struct quote quotes[] = {
+		{ "long before", "a", 1000, .count = 1, .kind = 1, .score = QUOTE_SCORE_ERROR },
+		{ "ever since", "a", 1000, .count = 9, .kind = 2, .score = QUOTE_SCORE_ERROR },
+		{ "harmless", "a", 60000, .count = 9, .kind = 3, .score = QUOTE_SCORE_PLAIN },
+	};
+	const struct trait_daemon report = { .onset_ms = 60000, .quotes = { quotes, 3 } };
+	struct testimony neighbor = { "n1", TESTIMONY_NEIGHBOR, &report };
+	const struct quotes merged = testimony_merge(&(struct vec){ &neighbor, 1, 0 }, arena);
+	assert_int_equal(merged.count, 1);
+	assert_string_equal(merged.items[0].text, "ever since");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -178,6 +193,7 @@ int main(void)
 		cmocka_unit_test(an_incomplete_baseline_is_completed_without_a_restart),
 		cmocka_unit_test(damaged_documents_are_refused_or_usable),
 		cmocka_unit_test(a_failed_resource_is_compared_with_where_it_runs),
+		cmocka_unit_test(a_neighbor_is_quoted_only_for_an_error_that_goes_with_the_fault),
 	};
 	arena = arena_new();
 	const int failed = cmocka_run_group_tests(tests, NULL, NULL);

@@ -239,6 +239,16 @@ static void the_newest_and_nearest_kind_comes_first(UNUSED void **state)
 		"cannot parse the new option|the start has gone wrong|an earlier fault's message");
 }
 
+static void last_words_outrank_the_complaints_of_a_stop(UNUSED void **state)
+{
+	const char *ranked =
+		rank_text("systemd[1]: Stopping a...\na[7]: failed to read from a "
+			  "peer\nsystemd[1]: Starting a...\n"
+			  "a[8]: the port is 80\na[8]: the member exists already\nsystemd[1]: "
+			  "a.service: Main process exited, code=exited");
+	assert_true(text_has_prefix(ranked, "the member exists already|failed to read"));
+}
+
 static void a_record_is_taken_whole(UNUSED void **state)
 {
 	static const char *const rows[][2] = {
@@ -259,7 +269,7 @@ static void a_record_is_taken_whole(UNUSED void **state)
 		{ "{\"level\":\"fatal\",\"msg\":\"cannot start\",\"error\":\"no key\"}",
 		  "cannot start: no key" },
 		{ "{\"level\":\"warn\",\"msg\":\"alarm raised\",\"alarm\":\"NOSPACE\"}",
-		  "alarm raised {\"alarm\":\"NOSPACE\"}" },
+		  "alarm raised: NOSPACE" },
 		{ "ERROR Traceback (most recent call last):#012  File \"a\"#012OSError: no key "
 		  "here",
 		  "no key here" },
@@ -288,6 +298,8 @@ static void secrets_and_clients_data_are_left_out(UNUSED void **state)
 		  "insert\n\t('ann')",
 		  "duplicate key" },
 		{ "ERROR Duplicate entry 'ann' for key", "Duplicate entry" },
+		{ "Client a=1 b=2 c= d=4 e=5 f=6 g=7 h=8 i=9 user=ann was closed",
+		  "Client ... was closed" },
 		{ ">>> 'requirepas sesame'", ">>> 'requirepas" },
 		{ "Query (0x7f12): UPDATE users SET name='ann'", "" },
 		{ "CRITICAL the table is gone [SQL: select] [parameters: ann]",
@@ -346,6 +358,7 @@ int main(void)
 		cmocka_unit_test(a_rare_error_counts_once_it_surges),
 		cmocka_unit_test(a_scanners_next_path_is_usual_unless_it_repeats),
 		cmocka_unit_test(the_newest_and_nearest_kind_comes_first),
+		cmocka_unit_test(last_words_outrank_the_complaints_of_a_stop),
 		cmocka_unit_test(a_record_is_taken_whole),
 		cmocka_unit_test(secrets_and_clients_data_are_left_out),
 		cmocka_unit_test(no_log_leaks_a_password),

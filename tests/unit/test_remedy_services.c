@@ -887,6 +887,18 @@ static void a_start_that_has_just_failed_follows_the_repair(void **state)
 	}
 }
 
+static void a_start_that_its_journal_shows_to_fail_follows_the_repair(void **state)
+{
+	struct problem problem = about_oak(PROBLEM_SERVER_FLAPPING);
+	const struct quote quote = { "no file", "corosync.service", BUILDER_NOW_MS, .host = "oak",
+				     .is_of_failed_start = true };
+	problem.quotes = (struct quotes){ &quote, 1 };
+	remedy_add(&problem.steps, remedies_arena(),
+		   remedy_act(remedies_arena(), DO_PACEMAKER_START, REMEDY_WORDS("oak")));
+	assert_site(site_new("UP", "L4OK", "UP").b, "", problem,
+		    "fix-file corosync.service on oak; pacemaker-start oak");
+}
+
 static void a_changed_file_comes_first_unless_the_reason_is_another(void **state)
 {
 	static const struct {
@@ -968,6 +980,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_galera_that_may_run_in_another_backend_is_not_bootstrapped),
 		cmocka_unit_test(a_start_that_has_just_failed_follows_the_repair),
+		cmocka_unit_test(a_start_that_its_journal_shows_to_fail_follows_the_repair),
 		cmocka_unit_test(a_changed_file_comes_first_unless_the_reason_is_another),
 		cmocka_unit_test(a_stopped_galera_is_bootstrapped_where_its_data_is_newest),
 		cmocka_unit_test(a_server_without_errors_of_its_own_is_not_restarted),

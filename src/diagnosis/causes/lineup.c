@@ -101,16 +101,17 @@ static void lineup_add_link(struct lineup_search *s, const struct server_link *l
 static void lineup_add_server(struct lineup_search *s, const struct cluster_proxy *server)
 {
 	struct server_link link = links_observe_server(s->cluster, server);
+	const bool is_down = cluster_is_down(server) && server->standby == STANDBY_NONE;
 	struct lineup_member member = { .job = LINEUP_SERVER,
 					.group = server->row->proxy,
 					.server = server,
 					.port = names_address_port(server->row->texts[HAP_ADDR]),
-					.is_down = cluster_is_down(server) || server->failing };
+					.is_down = is_down || server->failing };
 	/* Nothing shows whether a server in maintenance works. */
 	if (server->row->state == HAP_STATE_MAINT)
 		return;
 	const int64_t age_ms = clock_span_ms(server->row->numbers[HAP_LASTCHG]);
-	if (cluster_is_down(server) && age_ms >= 0)
+	if (is_down && age_ms >= 0)
 		member.failed_ms = MAX(s->now_ms - age_ms, 0);
 	lineup_add_link(s, &link, member);
 	if (!links_of_check(s->cluster, server, &link))
@@ -339,7 +340,7 @@ static bool lineup_is_of_stack(const struct problem *p)
 static bool lineup_may_respond(const struct lineup_search *s, const struct link_host *host)
 {
 	return host != NULL && host->facts != NULL &&
-	       !liveness_of(s->cluster, host->name).is_unreachable;
+	       !liveness_of(s->cluster, host->name).has_fallen_silent;
 }
 
 static void lineup_add_stack(struct lineup_search *s, const struct link_host *host,
@@ -480,7 +481,7 @@ bool lineup_is_peer(const struct lineup_member *member, const struct lineup_memb
 }
 
 /* For a daemon that is still unknown: the unit with its name, or else the only one that has failed
- * on its host. Only observations follow from this guess. */
+ * on its host. Its log can show a reader whether that is right, but its files cannot. */
 static struct network_daemon lineup_guess(const struct lineup_search *s,
 					  const struct lineup_member *m)
 {
@@ -509,7 +510,11 @@ static void lineup_settle_failing(const struct lineup *lineup, struct lineup_mem
 {
 	VEC_FOREACH (struct lineup_member, other, &lineup->members) {
 		if (same_text(other->host, member->host)) {
-			other->works = other->works && !same_text(other->key, member->key);
+			if (!same_text(other->key, member->key))
+				continue;
+			other->works = false;
+			/* In the backend of another role, it was DOWN before it failed. */
+			member->failed_ms = MAX(member->failed_ms, other->failed_ms);
 		} else if (member->key == NULL && other->port == member->port &&
 			   lineup_is_peer(member, other)) {
 			member->daemon = other->daemon;
@@ -548,6 +553,7 @@ struct lineup lineup_find(const struct cluster *cluster, const struct problems *
 		if (!member->works)
 			lineup_settle_failing(&s.lineup, member);
 		if (member->problems != 0 && member->key == NULL) {
+			member->is_guessed = member->job != LINEUP_HAPROXY;
 			member->daemon = lineup_guess(&s, member);
 			member->key = lineup_key(&member->daemon, arena);
 		}

@@ -305,7 +305,7 @@ static struct remedy_step cures_command(const struct ailment *a, const struct cu
 			? remedy_inspect(arena, host, text, line.words, line.count)
 			: remedy_run(arena, risk, host, text, line.words, line.count);
 	if (same_text(a->store.report->profile, "Redis"))
-		step.note = "add --askpass if it has a password";
+		step.note = "a password needs the askpass option";
 	return step;
 }
 

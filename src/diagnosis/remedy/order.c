@@ -46,7 +46,7 @@ static void order_insert(struct remedy_finder *f, size_t at, struct remedy_step 
 static bool order_is_start(const struct remedy_step *step)
 {
 	return evidence_starts_unit(step) || step->action == DO_CLEANUP ||
-	       step->action == DO_RESTART;
+	       step->action == DO_RESTART || step->action == DO_PACEMAKER_START;
 }
 
 /* Whether a changed file could be behind a reason. */
@@ -88,22 +88,25 @@ static const struct difference *order_find_changed_file(const struct problem *p)
 	return changed;
 }
 
-/* holter reads a log itself, and a wait or a stopgap, such as a drain, helps whatever the cause. */
-static bool order_precedes_repairs(const struct remedy_step *step)
+/* holter reads a log itself, and a wait for a recovery or a stopgap, such as a drain, helps
+ * whatever the cause. */
+static bool order_precedes_repairs(const struct problem *p, const struct remedy_step *step)
 {
-	return step->log != NULL || step->kind == REMEDY_WAIT ||
-	       (step->kind == REMEDY_ACT && step->risk != REMEDY_RISK_DATA &&
-		!order_is_start(step));
+	if (step->kind == REMEDY_WAIT)
+		return p->under_way || step->goal != GOAL_PROBLEM_GONE;
+	return step->log != NULL || (step->kind == REMEDY_ACT && step->risk != REMEDY_RISK_DATA &&
+				     !order_is_start(step));
 }
 
 static void order_put_changed_file_first(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
 	const struct difference *d = order_find_changed_file(p);
-	if (d == NULL || p->over || p->change != NULL || !order_may_blame_file(p->reason))
+	if (d == NULL || p->over || p->change != NULL ||
+	    (!order_may_blame_file(p->reason) && !order_is_logged(p, d->name)))
 		return;
 	size_t at = 0;
-	while (at < p->steps.count && order_precedes_repairs(&p->steps.items[at]))
+	while (at < p->steps.count && order_precedes_repairs(p, &p->steps.items[at]))
 		at++;
 	for (size_t i = at; i < p->steps.count; i++) {
 		const struct remedy_step *step = &p->steps.items[i];
@@ -152,6 +155,23 @@ static bool order_can_join_now(const struct remedy_finder *f, const struct clust
 	return false;
 }
 
+/* Without a report on the unit, its journal shows that, too. */
+static const char *order_find_logged_start(const struct remedy_finder *f,
+					   const struct remedy_step *step)
+{
+	const struct quotes *quotes = &f->problem->quotes;
+	if (!evidence_starts_unit(step) && step->action != DO_PACEMAKER_START)
+		return NULL;
+	for (size_t i = 0; i < quotes->count; i++) {
+		const struct quote *quote = &quotes->items[i];
+		if (quote->is_of_failed_start && quote->source[0] != '/' &&
+		    quote->first_ms >= f->now_ms - JUST_FAILED_MS &&
+		    same_text(quote->host, text_or(step->node, step->target)))
+			return quote->source;
+	}
+	return NULL;
+}
+
 /* The name of what a step starts, if that has just failed to start; else NULL. */
 static const char *order_find_failed_start(const struct remedy_finder *f,
 					   const struct remedy_step *step)
@@ -164,8 +184,9 @@ static const char *order_find_failed_start(const struct remedy_finder *f,
 			       ? step->target
 			       : NULL;
 	const struct node_service *unit = evidence_find_unit(f, step);
-	if (unit == NULL || !service_has_failed_to_start(unit) ||
-	    unit->since_ms < f->now_ms - JUST_FAILED_MS ||
+	if (unit == NULL)
+		return order_find_logged_start(f, step);
+	if (!service_has_failed_to_start(unit) || unit->since_ms < f->now_ms - JUST_FAILED_MS ||
 	    order_can_join_now(f, step->server, unit))
 		return NULL;
 	return service_name(unit, f->arena);

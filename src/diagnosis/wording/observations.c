@@ -35,7 +35,10 @@ static const char *observations_time(const struct observer *o, int64_t at_ms)
 
 static bool observations_is_said(const struct statement *said, const char *text)
 {
-	return strstr(text_or(said->reason, ""), text) != NULL ||
+	const char *reason = text_or(said->reason, "");
+	/* A rule may have left out a prefix or a period. */
+	const bool is_most = 4 * strlen(reason) > 3 * strlen(text) && strstr(text, reason) != NULL;
+	return is_most || strstr(reason, text) != NULL ||
 	       strstr(text_or(said->why, ""), text) != NULL ||
 	       strstr(text_or(said->then, ""), text) != NULL;
 }

@@ -13,6 +13,10 @@
 #define HOSTS_MAX 8
 /* A shorter text can be part of another by chance. */
 #define PART_LEN_MIN 20
+#define REPEATS_MIN  3
+#define NEAR_MS      15000
+/* Another daemon's error ranks below the failing one's own complaint. */
+#define WITNESS_DOUBT 15
 
 struct testimony_pick {
 	const struct quote *quote;
@@ -39,13 +43,23 @@ static bool testimony_is_usual(const struct testimony *one, size_t kind)
 	return false;
 }
 
+/* A working daemon has other business, so a record must repeat or come with the fault. It must be
+ * an error, or of a peer, which may be the primary, a new warning. */
+static bool testimony_is_pertinent(const struct testimony *one, const struct quote *quote)
+{
+	const size_t least =
+		one->role == TESTIMONY_PEER ? QUOTE_SCORE_NEW_WARNING : QUOTE_SCORE_ERROR;
+	return quote->score >= least &&
+	       (quote->count >= REPEATS_MIN || quote->first_ms >= one->report->onset_ms - NEAR_MS);
+}
+
 /* 0: it is no evidence. A record that is new on a healthy peer, too, may be of a common cause. */
-static size_t testimony_score(const struct vec *all, enum testimony_role role,
+static size_t testimony_score(const struct vec *all, const struct testimony *one,
 			      const struct quote *quote)
 {
-	size_t doubt = role == TESTIMONY_NEIGHBOR ? QUOTE_SCORE_STEP : 0;
-	if (role == TESTIMONY_PEER ||
-	    (role == TESTIMONY_NEIGHBOR && quote->score < QUOTE_SCORE_ERROR))
+	const bool is_own = one->role == TESTIMONY_FAILING;
+	size_t doubt = is_own ? 0 : WITNESS_DOUBT;
+	if (!is_own && !testimony_is_pertinent(one, quote))
 		return 0;
 	VEC_FOREACH (const struct testimony, other, all) {
 		if (other->role != TESTIMONY_PEER)
@@ -53,7 +67,7 @@ static size_t testimony_score(const struct vec *all, enum testimony_role role,
 		if (testimony_is_usual(other, quote->kind))
 			return 0;
 		if (testimony_find(other, quote->kind) != NULL)
-			doubt = QUOTE_SCORE_STEP;
+			doubt = MAX(doubt, QUOTE_SCORE_STEP);
 	}
 	return quote->score - MIN(doubt, quote->score);
 }
@@ -104,6 +118,7 @@ static void testimony_add_hosts(const struct vec *all, const struct testimony_pi
 		struct quote quote = *found;
 		quote.host = one->host;
 		quote.score = pick->score;
+		quote.is_of_failed_start &= one->role == TESTIMONY_FAILING;
 		VEC_PUSH(merged, struct quote, quote);
 	}
 }
@@ -117,7 +132,7 @@ struct quotes testimony_merge(const struct vec *all, struct arena *arena)
 		for (size_t i = 0; i < MIN(one->report->quotes.count, QUOTES_MAX); i++) {
 			const struct quote *quote = &one->report->quotes.items[i];
 			const struct testimony_pick pick = { quote,
-							     testimony_score(all, one->role, quote),
+							     testimony_score(all, one, quote),
 							     picks.count };
 			VEC_PUSH(&picks, struct testimony_pick, pick);
 		}

@@ -127,11 +127,18 @@ bool error_text_is_chatter(const char *line)
 	       error_text_has_low_level(line);
 }
 
-bool error_text_is_warning(const char *line)
+static bool error_text_has_warning_level(const char *line)
 {
 	return error_text_has(line, "WARN|WARNING", false) ||
 	       error_text_has(line, "warn]|warning]|level=warn|level=warning", true) ||
 	       text_has_prefix(line, "warning:") || strstr(line, " W | ") != NULL;
+}
+
+/* Redis has no higher level, so its warnings can also be errors. */
+bool error_text_is_warning(const char *line)
+{
+	return *text_or(error_text_find_redis_level(line), "") == '#' ||
+	       error_text_has_warning_level(line);
 }
 
 /* Whether a line is no error, whatever its words: a lower level, or a frame of a traceback. */
@@ -147,7 +154,7 @@ static bool error_text_is_routine(const char *line)
 	const char *rest = line[0] == '(' ? line + strcspn(line, " \t") : line;
 	if (text_has_prefix_of("debug:|info:|notice:|warning:", rest + strspn(rest, " \t")))
 		return true;
-	return error_text_is_chatter(line) || error_text_is_warning(line) ||
+	return error_text_is_chatter(line) || error_text_has_warning_level(line) ||
 	       error_text_has(line, "NOTICE", false) || error_text_has(line, "notice]", true);
 }
 

@@ -14,8 +14,9 @@
 #include "base/text.h"
 #include "model/logged_request.h"
 
-#define DIGITS     "0123456789"
-#define REDIS_ECHO ">>> '"
+#define DIGITS         "0123456789"
+#define DUMP_PAIRS_MIN 10
+#define REDIS_ECHO     ">>> '"
 
 /* What begins a client's data, which then lasts until the end of the record. */
 static const char *const tails[] = {
@@ -98,12 +99,30 @@ static bool log_privacy_is_address(const char *word)
 	return dots == 3 || colons > 2;
 }
 
+/* The length of a long run of "KEY=VALUE " at the start of a text, or 0. It describes a session or
+ * a packet, and would push the message out of sight. */
+static size_t log_privacy_measure_dump(const char *text)
+{
+	size_t len = 0;
+	size_t count = 0;
+	for (; text[len + strcspn(text + len, "= \"")] == '='; count++) {
+		const size_t word = strcspn(text + len, " \"");
+		if (text[len + word] != ' ')
+			break;
+		len += word + 1;
+	}
+	return count >= DUMP_PAIRS_MIN ? len : 0;
+}
+
 static void log_privacy_append_words(const char *text, struct bytes *out)
 {
 	/* HAProxy begins a line about a connection with its client. */
-	bool expects_client = text_has_prefix(text + strcspn(text, " "), " [");
+	bool expects_client = text_has_prefix_of(" [| - ", text + strcspn(text, " "));
 	const bool has_client = strstr(text, "[client ") != NULL;
 	while (*text != '\0') {
+		const size_t dump_len = log_privacy_measure_dump(text);
+		bytes_append_string(out, dump_len > 0 ? "... " : "");
+		text += dump_len;
 		const size_t len = strcspn(text, " \"']");
 		const size_t path_len = MIN(strcspn(text, "? "), len);
 		if (log_privacy_is_mail(text, len) ||

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/json_member.h"
 #include "base/text.h"
 #include "model/units/error_text.h"
@@ -14,8 +15,7 @@
 /* Pacemaker's file has the most words before a process ID: the time, the node and the daemon. */
 #define WRITER_WORDS_MAX 5
 /* A longer record gets no more lines. */
-#define RECORD_LEN_MAX   1000
-#define JSON_SUBJECT_MAX 60
+#define RECORD_LEN_MAX 1000
 
 #define TRACEBACK "Traceback (most recent call last):"
 /* Of Python, Java, Go and core dumps. */
@@ -164,24 +164,22 @@ static bool log_record_continue(struct log_splitter *s, const struct log_record 
 /* {"level":"fatal","msg":"cannot start","error":"no key"} is "[fatal] cannot start: no key". */
 static const char *log_record_flatten_json(const char *text, struct arena *arena)
 {
+	/* Any other member may be a client's. */
+	static const char *const details[] = { "error", "err", "reason", "alarm", "file" };
 	if (!text_has_prefix(text, "{\""))
 		return text;
 	const size_t len = strlen(text);
-	const char *level = json_member(text, len, "level", arena);
-	const char *error = text_or(json_member(text, len, "error", arena),
-				    json_member(text, len, "err", arena));
+	const char *level = text_or(json_member(text, len, "level", arena), "");
 	const char *message = text_or(json_member(text, len, "msg", arena),
 				      json_member(text, len, "message", arena));
-	if (level == NULL || message == NULL)
+	if (message == NULL)
 		return text;
-	if (error != NULL)
-		return arena_printf(arena, "[%s] %s: %s", level, message, error);
-	/* The last member then tends to have the subject, as in "alarm":"NOSPACE". */
-	const char *last = text_or(strrchr(text, ','), "");
-	if (strlen(last) > JSON_SUBJECT_MAX || strstr(last, "\":\"") == NULL ||
-	    strstr(last, message) != NULL)
-		return arena_printf(arena, "[%s] %s", level, message);
-	return arena_printf(arena, "[%s] %s {%s", level, message, last + 1);
+	for (size_t i = 0; i < ARRAY_SIZE(details); i++) {
+		const char *detail = json_member(text, len, details[i], arena);
+		if (detail != NULL)
+			return arena_printf(arena, "[%s] %s: %s", level, message, detail);
+	}
+	return arena_printf(arena, "[%s] %s", level, message);
 }
 
 static void log_record_add(struct log_splitter *s, struct log_record record)

@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/hash.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "model/quote.h"
 #include "model/units/log_privacy.h"
 
@@ -29,12 +30,12 @@
 
 /* What adds to a score, or takes from it. */
 enum {
-	SCORE_NEW = 15, /* so a new complaint outweighs an error of each failed start */
 	SCORE_SYSTEM_ERROR = 8,
 	SCORE_EXCEPTION = 6,
 	SCORE_PATH = 3,
 	SCORE_DETAIL = 12,
-	SCORE_TERSE = -12, /* "Aborting" */
+	SCORE_STOP = -15,
+	SCORE_TERSE = -20, /* "Aborting" */
 	SCORE_EARLY = -8, /* for each doubling of the time before the fault */
 	SCORE_EARLY_MAX = 3 * SCORE_EARLY,
 };
@@ -80,6 +81,8 @@ struct novelty_pass {
 	int64_t burst_ms;
 	int64_t error_ms; /* of the last one */
 	size_t details; /* how many more records can belong to that */
+	size_t last; /* the kind of the daemon's last record, plus 1 */
+	bool is_stopping;
 };
 
 static struct novelty_kind *novelty_get_kind(struct novelty_pass *pass, const char *text)
@@ -127,6 +130,24 @@ static enum error_rank novelty_rank_record(const struct log_record *record)
 	return rank;
 }
 
+/* systemd's messages show what the daemon's own were about. */
+static void novelty_follow_unit(struct novelty_pass *pass, const struct log_record *record)
+{
+	struct novelty *n = pass->novelty;
+	const char *text = record->text;
+	if (text_has_prefix_of("Stopping |Stopped |Starting |Started ", text)) {
+		pass->is_stopping = text_has_prefix(text, "Stopping ");
+		pass->last = 0;
+	}
+	if (text_has_prefix_of("Failed to start |Started ", text))
+		n->has_failed_to_start = text_has_prefix(text, "Failed");
+	if (pass->last == 0 || pass->is_stopping ||
+	    strstr(text, "process exited, code=exited") == NULL)
+		return;
+	struct novelty_kind *last = (struct novelty_kind *)n->kinds.items + pass->last - 1;
+	last->is_last = record->at_ms - last->record.at_ms <= OCCASION_MS;
+}
+
 static void novelty_add_current(struct novelty_pass *pass, const struct log_record *record)
 {
 	struct novelty *n = pass->novelty;
@@ -138,6 +159,11 @@ static void novelty_add_current(struct novelty_pass *pass, const struct log_reco
 		kind->rank = novelty_rank_record(record);
 		kind->follows_error = is_in_burst && pass->details > 0;
 	}
+	if (record->voice == VOICE_SYSTEMD)
+		novelty_follow_unit(pass, record);
+	else
+		pass->last = (size_t)(kind - (struct novelty_kind *)n->kinds.items) + 1;
+	kind->is_of_stop = pass->is_stopping && (is_first || kind->is_of_stop);
 	if (is_first || record->voice <= kind->record.voice)
 		kind->record = *record;
 	if (!is_in_burst)
@@ -202,6 +228,8 @@ static int novelty_grade(const struct novelty_kind *kind)
 	const bool is_complaint = error_text_is_complaint(text);
 	if (error_text_is_chatter(text))
 		return is_complaint ? 1 : -1;
+	if (kind->is_last && !kind->follows_error)
+		return 2 + ERROR_RANK_STRONG;
 	return (is_complaint ? 2 : 0) + error_text_is_warning(text);
 }
 
@@ -215,7 +243,8 @@ static int novelty_score_words(const struct novelty_kind *kind)
 		score += SCORE_EXCEPTION;
 	else if (strchr(message, ' ') == NULL)
 		score += SCORE_TERSE;
-	if (strchr(message, '/') != NULL)
+	const char *slash = strchr(message, '/');
+	if (slash != NULL && (slash == message || strchr(" .'\"[", slash[-1]) != NULL))
 		score += SCORE_PATH;
 	return score;
 }
@@ -225,7 +254,7 @@ static int novelty_score_time(const struct novelty *n, const struct novelty_kind
 	int score = 0;
 	for (int64_t ms = n->onset_ms - kind->first_ms; ms > NOTICED_MS; ms /= 2)
 		score += SCORE_EARLY;
-	return MAX(score, SCORE_EARLY_MAX) + (kind->earlier == 0 ? SCORE_NEW : 0);
+	return MAX(score, SCORE_EARLY_MAX) + (kind->earlier == 0 ? QUOTE_SCORE_NEW : 0);
 }
 
 static size_t novelty_score(const struct novelty *n, const struct novelty_kind *kind)
@@ -235,7 +264,7 @@ static size_t novelty_score(const struct novelty *n, const struct novelty_kind *
 		return 0;
 	const int score = QUOTE_SCORE_PLAIN + grade * QUOTE_SCORE_STEP +
 			  voice_scores[kind->record.voice] + novelty_score_words(kind) +
-			  novelty_score_time(n, kind) +
+			  novelty_score_time(n, kind) + (kind->is_of_stop ? SCORE_STOP : 0) +
 			  (grade == 0 && kind->follows_error ? SCORE_DETAIL : 0);
 	return (size_t)score;
 }

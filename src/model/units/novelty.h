@@ -26,6 +26,8 @@ struct novelty_kind {
 	size_t order; /* of its first record in the fault, or in the burst */
 	int64_t burst_ms; /* when the errors around it began */
 	bool follows_error;
+	bool is_last; /* the daemon then exited with an error */
+	bool is_of_stop; /* it came only while systemd was stopping the daemon */
 	size_t earlier; /* records before the fault */
 	size_t occasions; /* the same, with those of a few seconds as one */
 	int64_t occasion_ms;
@@ -40,6 +42,7 @@ struct novelty {
 	int64_t until_ms;
 	int64_t onset_ms; /* when the fault showed; 0: the latest errors are wanted */
 
+	bool has_failed_to_start; /* at the last attempt that systemd has logged */
 	struct vec kinds; /* struct novelty_kind */
 	struct map indices; /* of the kinds */
 	struct map variants; /* for a shape: how many kinds of it preceded the fault */

@@ -204,6 +204,8 @@ bool service_is_down(const struct node_service *service)
 
 bool service_keeps_being_stopped(const struct node_service *service, int64_t now_ms)
 {
+	if (service_has_failed_to_start(service))
+		return false;
 	if (service->controlled || !stops_recur(&service->stopped, now_ms))
 		return false;
 	return !same_text(service->active, "failed") ||
@@ -220,7 +222,8 @@ bool service_keeps_being_stopped(const struct node_service *service, int64_t now
 bool service_was_stopped(const struct node_service *service)
 {
 	return service_is_down(service) && service->stopped.count > 0 &&
-	       service->since_ms <= service->stopped.at_ms[0] + SAME_STOP_MS;
+	       service->since_ms <= service->stopped.at_ms[0] + SAME_STOP_MS &&
+	       !service_has_failed_to_start(service);
 }
 
 /* Galera waits 30s for its peers before it exits. */
