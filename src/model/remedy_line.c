@@ -47,8 +47,7 @@ static bool remedy_shows_holter(const struct snapshot *snapshot, const struct re
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == SECTION_PACEMAKER)
-			return text_is_choice("local|ssh", source->kind) &&
-			       sight_of(source) == SIGHT_SEEN;
+			return source->is_live && sight_of(source) == SIGHT_SEEN;
 	}
 	return false;
 }
