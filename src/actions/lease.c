@@ -30,6 +30,7 @@
 #define RENEW_MS        ((int64_t)3000)
 #define EXPIRY_MS       ((int64_t)10000)
 #define TOOL_TIMEOUT_MS ((int64_t)5000)
+_Static_assert(TOOL_TIMEOUT_MS < EXPIRY_MS - RENEW_MS, "each renewal decides lease_is_held()");
 
 /* cibadmin's exit status when the XPath matches nothing (CRM_EX_NOSUCH). */
 #define EXIT_NO_MATCH 105
@@ -204,10 +205,12 @@ void lease_release(struct lease *lease, void (*released)(void *user))
 
 static void lease_renew(void *user);
 
-/* Other failures are retried: the action itself may have stopped Pacemaker on the host that is in use. */
-static void lease_on_renewed(struct lease *lease, bool no_match, UNUSED const struct error *err)
+/* A failure is retried, since the action itself may have stopped Pacemaker on the host in use.
+ * After a pause that outlasted the lease, only a success proves that it is still ours. */
+static void lease_on_renewed(struct lease *lease, bool no_match, const struct error *err)
 {
-	if (!no_match) {
+	const bool has_lapsed = lease->swap_ms - lease->renewed_ms >= EXPIRY_MS;
+	if (err == NULL || (!no_match && !has_lapsed)) {
 		lease->renewed_ms = lease->swap_ms;
 		timer_start(lease->options.io, &lease->timer, RENEW_MS, lease_renew, lease);
 		return;

@@ -21,7 +21,7 @@ struct io;
 struct pacemaker;
 struct plan;
 
-#define ACTION_LOCK_LOST_TEXT "another action has taken over the lock"
+#define ACTION_LOCK_LOST_TEXT "another action may have taken over the lock"
 
 /* False for the versions that start a DC election whenever cibadmin changes the status section. */
 bool action_lock_uses_lease(const struct pacemaker *pacemaker);

@@ -713,6 +713,10 @@ static void run_act_when_locked(void *data)
 {
 	struct action_run *run = data;
 	struct error err;
+	if (run->stopping) {
+		run_stop_here(run);
+		return;
+	}
 	run_set_timer(run, LOCK_POLL_MS, run_act_when_locked);
 	if (!run_check_lock(run))
 		return;

@@ -120,7 +120,15 @@ class Cluster(Actions):
         first.send_signal(signal.SIGSTOP)
         self.assertIn("waiting for another", self.finish(self.start("bob", "server-drain", "app/n1", "--yes=app/n1", "--wait=5s"), 0))
         first.send_signal(signal.SIGCONT)
-        self.read_until(first, "another action has taken over the lock")
+        self.read_until(first, "another action may have taken over the lock")
+
+    def test_a_lapsed_lease_that_cannot_be_renewed_is_lost(self):
+        first = self.hold("ann")
+        first.send_signal(signal.SIGSTOP)
+        self.finish(self.start("bob", "server-drain", "app/n1", "--yes=app/n1", "--wait=5s"), 0)
+        self.put("denied")
+        first.send_signal(signal.SIGCONT)
+        self.read_until(first, "another action may have taken over the lock")
 
     def test_a_user_who_may_not_take_the_lease_is_told_and_can_act(self):
         self.put("denied")

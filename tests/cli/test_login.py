@@ -239,7 +239,7 @@ class Login(sshd_case.SshdCase):
         self.assertIn("waiting for another", cluster.finish(cluster.start("bob", "server-drain", "app/n1", "--yes=app/n1"), 0))
         self.answer(console, ASKS, PASSWORD)
         self.assert_exit(console, 1)
-        self.assertIn("another action has taken over the lock", console.written())
+        self.assertIn("another action may have taken over the lock", console.written())
         with socket.socket(socket.AF_UNIX) as haproxy:
             haproxy.connect(sshd_case.SOCKET)
             haproxy.sendall(b"show stat\n")

@@ -206,7 +206,7 @@ static void the_drain_of_a_local_server_stays_on_its_host(void **state)
 }
 
 /* A minute after an evacuation of n1 that drained web/n1 only in n1's HAProxy. */
-static bool restore_reaches_peer(int64_t uptime_s)
+static bool restore_reaches_peer(int64_t started_ms)
 {
 	struct builder *b = builder_members("n2", NULL);
 	builder_node(b, "n1", "9", PCMK_NODE_MEMBER)->standby = TRI_TRUE;
@@ -214,7 +214,9 @@ static bool restore_reaches_peer(int64_t uptime_s)
 	builder_run(b, builder_resource(b, clone, PCMK_PRIMITIVE, "lb", "systemd:haproxy"),
 		    PCMK_ROLE_STARTED, "n2");
 	builder_resource(b, clone, PCMK_PRIMITIVE, "lb", "systemd:haproxy");
-	builder_haproxy(b, "n2")->uptime_s = uptime_s;
+	builder_haproxy(b, "n2")->uptime_s = 5; /* it was reloaded */
+	builder_operation(b, builder_history(b, "lb", "n2", 0, 3), "start", 1, 0)->last_change.ms =
+		started_ms;
 	builder_row(b, HAP_SERVER, "web", "n1", "DRAIN");
 	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
 	struct cluster *cluster = finish(b, on_n2);
@@ -240,9 +242,9 @@ static bool restore_reaches_peer(int64_t uptime_s)
 
 static void a_restore_ends_only_a_drain_that_a_peer_has_inherited(void **state)
 {
-	assert_false(restore_reaches_peer(3600));
+	assert_false(restore_reaches_peer(NOW - 3600000));
 	assert_false(restore_reaches_peer(-1));
-	assert_true(restore_reaches_peer(30));
+	assert_true(restore_reaches_peer(NOW - 30000));
 }
 
 static void an_undo_goes_to_the_haproxy_that_runs_now(void **state)

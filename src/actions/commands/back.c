@@ -13,6 +13,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/find_text.h"
+#include "base/same.h"
 #include "model/bundle.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
@@ -91,16 +92,24 @@ static bool back_is_orphan(const struct cluster *cluster, const struct step *ste
 	       balancers_is_passive(cluster, step->instance);
 }
 
-static bool back_has_started_since(const struct snapshot *snapshot, const char *instance,
+/* By Pacemaker's history, since a reload also resets HAProxy's uptime. */
+static bool back_has_started_since(const struct cluster *c, const struct cluster_instance *haproxy,
 				   int64_t since_ms)
 {
-	const struct snapshot_source *source =
-		FIND_BY(snapshot->sources, snapshot->source_count, instance, instance);
-	if (since_ms <= 0 || source == NULL || source->section == NULL)
+	if (since_ms <= 0 || haproxy->node == CLUSTER_NONE)
 		return false;
-	const struct hap_info *info = source->section->data.haproxy->info;
-	return info != NULL && info->uptime_s >= 0 &&
-	       info->uptime_s <= (source->status.confirmed_ms - since_ms) / 1000;
+	for (size_t h = cluster_history_first(c, haproxy->resource); h != CLUSTER_NONE;
+	     h = cluster_history_next(c, h)) {
+		const struct pcmk_history *history = &c->pacemaker->history[h];
+		if (!same_text(bundle_host(c, history->node), c->nodes[haproxy->node].name))
+			continue;
+		for (size_t i = 0; i < history->operation_count; i++) {
+			const struct pcmk_operation *op = &history->operations[i];
+			if (same_text(op->task, "start") && pcmk_done_ms(op) >= since_ms)
+				return true;
+		}
+	}
+	return false;
 }
 
 bool back_is_successor(const struct cluster *cluster, const char *instance, const struct back *back)
@@ -113,7 +122,7 @@ bool back_is_successor(const struct cluster *cluster, const char *instance, cons
 		return false;
 	/* A peer that was running at the time has inherited nothing. */
 	if (cluster->balancer_count > 1)
-		return back_has_started_since(cluster->snapshot, instance, back->done_ms);
+		return back_has_started_since(cluster, haproxy, back->done_ms);
 	for (size_t i = 0; i < back->undo_count; i++) {
 		if (back_is_orphan(cluster, &back->undo[i]))
 			return true;
@@ -126,7 +135,7 @@ static void back_redirect(struct plan *plan, const struct back *back, const stru
 {
 	const size_t before = out->count;
 	const bool is_clone = c->balancer_count > 1;
-	/* A reloaded peer looks like a successor, and must not lose a server by the undo. */
+	/* A restarted peer looks like a successor, and must not lose a server by the undo. */
 	if (is_clone &&
 	    (orphan->change.kind != CHANGE_SERVER_STATE || orphan->change.state != HAP_STATE_UP))
 		return;
