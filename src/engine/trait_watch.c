@@ -309,16 +309,25 @@ static bool trait_watch_remember(struct trait_update *u, const struct lineup_mem
 	return true;
 }
 
-static void trait_watch_list_hosts(struct trait_watch *watch, const struct network *network)
+static void trait_watch_list_host(struct trait_watch *watch, const char *name, const char *login)
 {
-	for (size_t i = 0; i < network->host_count; i++) {
-		struct trait_watch_host *host = query_get(watch->hosts, network->hosts[i].name);
-		if (!same_or_none(host->login, network->hosts[i].login))
-			host->login = arena_strdup(watch->arena, network->hosts[i].login);
-		bytes_reset(&host->question);
-		bytes_append_string(&host->question, "traits");
-		host->daemon_count = 0;
-		host->has_problem = host->has_peer = host->has_baseline = false;
+	struct trait_watch_host *host = query_get(watch->hosts, name);
+	if (!same_or_none(host->login, login))
+		host->login = arena_strdup(watch->arena, login);
+	bytes_reset(&host->question);
+	bytes_append_string(&host->question, "traits");
+	host->daemon_count = 0;
+	host->has_problem = host->has_peer = host->has_baseline = false;
+}
+
+static void trait_watch_list_hosts(struct trait_watch *watch, const struct network *network,
+				   const struct lineup *lineup)
+{
+	for (size_t i = 0; i < network->host_count; i++)
+		trait_watch_list_host(watch, network->hosts[i].name, network->hosts[i].login);
+	VEC_FOREACH (const struct lineup_member, m, &lineup->members) {
+		if (m->login != NULL)
+			trait_watch_list_host(watch, m->host, m->login);
 	}
 	query_sweep(watch->hosts);
 }
@@ -356,7 +365,7 @@ static void trait_watch_update(struct trait_watch *watch)
 	u.lineup = lineup_find(cluster, joiner_problems(watch->options.joiner), clock_wall_ms(),
 			       u.arena);
 	u.inventory = inventory_begin(inventory_file_get(watch->options.inventory), u.arena);
-	trait_watch_list_hosts(watch, network_of(cluster));
+	trait_watch_list_hosts(watch, network_of(cluster), &u.lineup);
 	for (size_t i = 0; i < u.lineup.problem_count; i++) {
 		found[report.count] = trait_watch_examine(&u, i);
 		report.count += found[report.count].count + found[report.count].quotes.count > 0;

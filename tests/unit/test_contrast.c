@@ -9,11 +9,13 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/find_text.h"
 #include "base/text.h"
 #include "diagnosis/causes/lineup.h"
 #include "model/traits/contrast.h"
 #include "model/traits/testimony.h"
 #include "model/traits/trait_documents.h"
+#include "model/tri.h"
 #include "support/judge.h"
 #include "support/site.h"
 #include "support/test.h"
@@ -184,6 +186,23 @@ static void a_neighbor_is_quoted_only_for_an_error_that_goes_with_the_fault(void
 	assert_string_equal(merged.items[0].text, "ever since");
 }
 
+static void a_stopped_node_is_asked_for_its_logs(void **state)
+{
+	struct builder *b = builder_members("n1", NULL);
+	builder_node(b, "n2", "2", PCMK_NODE_MEMBER)->online = TRI_FALSE;
+	struct snapshot *snapshot = site_snapshot(b, "", "", NULL);
+	snapshot->network[1].host = "ann@n2";
+	struct judged judged = judge_snapshot(snapshot);
+	const struct lineup lineup = lineup_find(judged.cluster, judged.problems, 0, arena);
+	const struct lineup_member *own =
+		FIND_BY((const struct lineup_member *)lineup.members.items, lineup.members.count,
+			host, "n2");
+	assert_non_null(own);
+	assert_string_equal(own->key, "corosync.service");
+	assert_string_equal(own->login, "ann@n2");
+	judged_done(&judged);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -194,6 +213,7 @@ int main(void)
 		cmocka_unit_test(damaged_documents_are_refused_or_usable),
 		cmocka_unit_test(a_failed_resource_is_compared_with_where_it_runs),
 		cmocka_unit_test(a_neighbor_is_quoted_only_for_an_error_that_goes_with_the_fault),
+		cmocka_unit_test(a_stopped_node_is_asked_for_its_logs),
 	};
 	arena = arena_new();
 	const int failed = cmocka_run_group_tests(tests, NULL, NULL);

@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/host.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/causes/causes.h"
@@ -17,6 +18,8 @@
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/server_state.h"
+#include "model/snapshot.h"
+#include "model/tri.h"
 #include "model/units/services.h"
 
 #define MEMBERS_MAX 1024
@@ -356,6 +359,26 @@ static void lineup_add_stack(struct lineup_search *s, const struct link_host *ho
 	}
 }
 
+/* The join distrusts an offline node's report. But after a clean stop, its host may still respond. */
+static void lineup_add_offline_stack(struct lineup_search *s, const char *name,
+				     struct lineup_member member)
+{
+	const struct snapshot *snapshot = s->cluster->snapshot;
+	const struct cluster_node *node = cluster_node_find(s->cluster, name);
+	if (node == NULL || node->pcmk == NULL || node->pcmk->unclean == TRI_TRUE)
+		return;
+	for (size_t i = 0; i < snapshot->network_count; i++) {
+		const struct snapshot_source *source = &snapshot->network[i];
+		if (source->section == NULL || source->host == NULL)
+			continue;
+		const struct link_host host = { .name = name,
+						.facts = source->section->data.network };
+		member.login = source->host;
+		if (host.facts->host != NULL && host_is_same(host.facts->host, name))
+			lineup_add_stack(s, &host, member);
+	}
+}
+
 /* corosync and Pacemaker are on no service's path, so they join only for a problem. If it is one
  * node's, the others are its neighbors. */
 static void lineup_add_stacks(struct lineup_search *s, const struct problem *p, uint32_t bit)
@@ -368,6 +391,8 @@ static void lineup_add_stacks(struct lineup_search *s, const struct problem *p, 
 	size_t count = 0;
 	if (lineup_may_respond(s, own))
 		lineup_add_stack(s, own, failing);
+	else if (node != NULL)
+		lineup_add_offline_stack(s, node, failing);
 	for (size_t i = 0; i < links->host_count; i++) {
 		const struct link_host *host = &links->hosts[i];
 		if (host != own && lineup_may_respond(s, host) && count++ < STACKS_MAX)

@@ -17,6 +17,7 @@ enum lineup_job { LINEUP_SERVER, LINEUP_CHECKER, LINEUP_RESOURCE, LINEUP_HAPROXY
 /* A daemon in one of its jobs. */
 struct lineup_member {
 	const char *host;
+	const char *login; /* if that is not among the network's hosts; else NULL */
 	const char *key; /* identifies the daemon on its host; NULL: it is unknown */
 	struct network_daemon daemon; /* with a unit only if that is its own */
 	enum lineup_job job;

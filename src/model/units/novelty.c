@@ -33,6 +33,7 @@ enum {
 	SCORE_SYSTEM_ERROR = 8,
 	SCORE_EXCEPTION = 6,
 	SCORE_PATH = 3,
+	SCORE_REPEATED = 2,
 	SCORE_DETAIL = 12,
 	SCORE_STOP = -15,
 	SCORE_TERSE = -20, /* "Aborting" */
@@ -219,7 +220,7 @@ static bool novelty_is_usual(const struct novelty *n, const struct novelty_kind 
 	return !is_repeated || now < SURGE_FACTOR * before;
 }
 
-/* In steps of QUOTE_SCORE_STEP; -1 for chatter. */
+/* In steps of QUOTE_SCORE_STEP: a warning has 1, a complaint 2, an error 3 to 5, and chatter -1. */
 static int novelty_grade(const struct novelty_kind *kind)
 {
 	const char *text = kind->record.text;
@@ -229,7 +230,7 @@ static int novelty_grade(const struct novelty_kind *kind)
 	if (error_text_is_chatter(text))
 		return is_complaint ? 1 : -1;
 	if (kind->is_last && !kind->follows_error)
-		return 2 + ERROR_RANK_STRONG;
+		return is_complaint ? 4 : 2;
 	return (is_complaint ? 2 : 0) + error_text_is_warning(text);
 }
 
@@ -251,7 +252,7 @@ static int novelty_score_words(const struct novelty_kind *kind)
 
 static int novelty_score_time(const struct novelty *n, const struct novelty_kind *kind)
 {
-	int score = 0;
+	int score = kind->count > 1 && n->onset_ms != 0 ? SCORE_REPEATED : 0;
 	for (int64_t ms = n->onset_ms - kind->first_ms; ms > NOTICED_MS; ms /= 2)
 		score += SCORE_EARLY;
 	return MAX(score, SCORE_EARLY_MAX) + (kind->earlier == 0 ? QUOTE_SCORE_NEW : 0);
@@ -312,7 +313,7 @@ const struct novelty_kind *novelty_find_reason(const struct novelty *n, enum log
 		/* An agent has a level for each of its own messages. */
 		const enum error_rank least =
 			kind->record.voice == VOICE_AGENT ? ERROR_RANK_STRONG : ERROR_RANK_WEAK;
-		if (kind->rank >= least && kind->record.voice <= farthest &&
+		if (kind->rank >= least && !kind->is_of_stop && kind->record.voice <= farthest &&
 		    (best == NULL || kind->rank > best->rank))
 			best = kind;
 	}

@@ -156,14 +156,14 @@ static const char *problem_card_note(const struct world_cluster *wc, const struc
 	return note == NULL ? NULL : arena_printf(arena, "(%s)", note);
 }
 
-/* Whether a change, the incident or the path explains what the examination of a host does not. */
+/* Whether a change, a log, the incident or the path explains what the examination of a host does not. */
 static bool problem_card_is_explained(const struct item *item)
 {
 	const struct path *path = item->problems->path;
 	const struct live_incident *incident = item->incident;
 	if (incident == NULL)
 		incident = live_incident_of(item->problems, item->cause);
-	if (item->cause->change != NULL ||
+	if (item->cause->change != NULL || item->cause->quotes.count > 0 ||
 	    (incident != NULL && (incident->place.is_explained || incident->is_waiting)))
 		return true;
 	const char *backend = item->cause->about.proxy;
