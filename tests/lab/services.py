@@ -29,13 +29,14 @@ SSHD = f"""[Service]
 ExecStart=/usr/sbin/sshd -D -e -f /run/lab-ssh/sshd_config -o AuthorizedKeysFile={PLACE}/authorized_keys
 RuntimeDirectory=sshd
 """
-# After `echo REASON >broken` each start fails.
+# After `echo REASON >broken` each start fails. With the file `crashes`, it ends by a signal.
 WEB = f"""[Unit]
 # Long enough for a busy machine to reach the limit of starts.
 StartLimitIntervalSec=10min
 
 [Service]
-ExecStart=/bin/sh -c 'if [ -s {PLACE}/broken ]; then echo "ERROR $(cat {PLACE}/broken)" >&2; exit 3; fi; exec /usr/bin/python3 {PLACE}/http-server.py %H'
+ExecStart=/bin/sh -c 'if [ -s {PLACE}/broken ]; then echo "ERROR $(cat {PLACE}/broken)" >&2; \\
+    [ ! -e {PLACE}/crashes ] || kill -USR1 $$$$; exit 3; fi; exec /usr/bin/python3 {PLACE}/http-server.py %H'
 Restart=on-failure
 RestartSec=200ms
 """
@@ -198,6 +199,8 @@ def fix_restarts_a_dead_service_once_and_then_leaves_it_to_an_operator(lab):
     with services(lab, "node1") as files:
         note_owners(lab)
         write(f"{files}/broken", "the license has expired")
+        # holter would not even try to start a unit that has just exited with an error.
+        write(f"{files}/crashes", "")
         lab.run("jump", *on("node1", "systemctl", "kill", "-s", "KILL", "web"))
         wait_until_web_has_failed(lab)
         # This unit also serves the backend "database", so it has to be declared safe.
