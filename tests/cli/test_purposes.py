@@ -200,6 +200,23 @@ class Live(cli_case.Case):
             self.request("/old", 20)
             self.assertRegex(run("check", f"--config={config}", env=self.env).stdout, f"^CLUSTER {status}")
 
+    def test_another_backends_errors_are_not_charged_to_a_declared_error_page(self):
+        other = a_free_port()
+        self.write("paths.map", "/orders orders\n/old closed\n")
+        self.write("passing", f"{self.ports[0]}/primary\n{self.ports[0]}/orders\n")
+        self.restart_haproxy(CONFIGURATION + f"backend closed\nfrontend other\n bind 127.0.0.1:{other}\n default_backend broken\n"
+                                             "backend broken\n server a 127.0.0.1:{1}\n")
+        config = self.write("holter.conf", f'cluster "site" {{\npacemaker = "off"\ncorosync = "off"\nhaproxy = {{"lb=unix:{self.directory}/socket"}}\n'
+                                           'backend = {"closed=error-page"}\n}\n')
+        run("check", f"--config={config}", env=self.env)
+        self.request("/orders", 300)
+        self.request("/old", 30)
+        self.request("/fails", 30, other)
+        cluster = json.loads(run("snapshot", "--format=json", f"--config={config}", env=self.env).stdout)["clusters"][0]
+        alarms = " ".join(problem["text"] for problem in cluster["problems"] if problem["severity"] != "info")
+        self.assertIn("broken", alarms)
+        self.assertNotIn("closed", alarms)
+
     def test_a_report_counts_an_error_page_among_all_requests(self):
         def report():
             return run("report", f"{self.directory}/recordings/local", env=self.env).stdout

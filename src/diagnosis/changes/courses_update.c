@@ -3,6 +3,7 @@
 
 /* The functions of courses.h, which need the whole history. */
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
@@ -493,9 +494,19 @@ void courses_judge(struct history *history, const struct cluster *cluster, size_
 	own->course.level = failures->level;
 }
 
-/* It takes all requests since its last call, because haproxy.cfg may be read after the counters. */
+/* The errors among a frontend's requests that remain if `usual` fails its share of the others. */
+static int64_t courses_count_unexplained(struct judge_sum relayed, const struct course *usual)
+{
+	const double share = usual == NULL ? 0 : judge_ratio(judge_segment(usual->series.tracks));
+	if (share >= 1)
+		return 0;
+	return llround(MAX((double)relayed.failed - share * (double)relayed.all, 0) / (1 - share));
+}
+
+/* It takes all requests since its last call, because haproxy.cfg may be read after the counters.
+ * `usual` is the backend of the frontend's other requests, or NULL. */
 static void courses_add_strays(struct history *history, const struct course *frontend,
-			       const struct course *page)
+			       const struct course *page, const struct course *usual)
 {
 	char *name = keyed_join(frontend->name, '/', page->name);
 	struct course *strays = courses_get(history, HAP_FRONTEND, name);
@@ -512,7 +523,7 @@ static void courses_add_strays(struct history *history, const struct course *fro
 		return;
 	strays->round = (struct request_increase){ .ms = more.ms, .all = more.all };
 	strays->round.lost[request_series_index(PROBLEM_NO_BACKEND)] =
-		MIN(more.failed, MAX(page->failed - strays->failed, 0));
+		MIN(courses_count_unexplained(more, usual), MAX(page->failed - strays->failed, 0));
 	strays->failed = page->failed;
 	strays->round_ms = frontend->seen_ms;
 	strays->carrier = frontend->carrier;
@@ -538,6 +549,17 @@ static bool courses_may_lead_to(const struct cluster *cluster, const struct clus
 	       (row->numbers[HAP_HRSP_5XX] >= 0) == page->is_http;
 }
 
+/* A listen section's own backend, or else the default backend. NULL if that is the error page. */
+static const struct course *courses_find_usual(const struct history *history,
+					       const struct cluster *cluster, const char *frontend,
+					       const struct cluster_service *page)
+{
+	const struct network_proxy *conf = network_find_proxy(cluster, page->instance, frontend);
+	const char *backend = conf != NULL && conf->backend != NULL ? conf->backend : frontend;
+	return same_text(backend, page->backend) ? NULL
+						 : courses_find(history, HAP_BACKEND, backend);
+}
+
 void courses_judge_strays(struct history *history, const struct cluster *cluster)
 {
 	for (size_t i = 0; i < cluster->service_count; i++) {
@@ -547,11 +569,11 @@ void courses_judge_strays(struct history *history, const struct cluster *cluster
 		const struct course *page = courses_get(history, HAP_BACKEND, s->backend);
 		for (size_t k = 0; k < cluster->proxy_count; k++) {
 			const struct cluster_proxy *proxy = &cluster->proxies[k];
-			if (courses_may_lead_to(cluster, proxy, s))
-				courses_add_strays(
-					history,
-					courses_get(history, HAP_FRONTEND, proxy->row->proxy),
-					page);
+			if (!courses_may_lead_to(cluster, proxy, s))
+				continue;
+			const char *name = proxy->row->proxy;
+			courses_add_strays(history, courses_get(history, HAP_FRONTEND, name), page,
+					   courses_find_usual(history, cluster, name, s));
 		}
 	}
 }
