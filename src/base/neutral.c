@@ -112,20 +112,25 @@ void neutral_append_word(struct bytes *line, const char *word)
 	}
 }
 
-const char *neutral_select_unit(const char *unit, struct arena *arena)
+const char *neutral_match_unit(const char *unit, struct arena *arena)
 {
-	if (strpbrk(unit, "*?[") != NULL)
-		return arena_printf(arena, "--unit=%s", unit);
-	/* journalctl completes a name, but not a pattern. */
-	if (!text_is_choice(UNIT_TYPES, text_or(strrchr(unit, '.'), unit)))
+	if (strchr(unit, '[') != NULL)
+		return unit;
+	/* systemd completes a name, but not a pattern. */
+	if (strpbrk(unit, "*?") == NULL &&
+	    !text_is_choice(UNIT_TYPES, text_or(strrchr(unit, '.'), unit)))
 		unit = arena_printf(arena, "%s.service", unit);
-	struct bytes option = { 0 };
-	bytes_append_string(&option, "--unit=");
+	struct bytes pattern = { 0 };
 	for (int run = 0; *unit != '\0'; unit++) {
 		run = neutral_is_alnum(*unit) ? run % (RUN_MAX + 1) + 1 : 0;
-		bytes_printf(&option, run > RUN_MAX ? "[%c]" : "%c", *unit);
+		bytes_printf(&pattern, run > RUN_MAX ? "[%c]" : "%c", *unit);
 	}
-	return arena_take(arena, &option);
+	return arena_take(arena, &pattern);
+}
+
+const char *neutral_select_unit(const char *unit, struct arena *arena)
+{
+	return arena_printf(arena, "--unit=%s", neutral_match_unit(unit, arena));
 }
 
 /* One line without an exclamation mark, for csh. */

@@ -28,8 +28,10 @@ int neutral_join(int argc, char **argv);
 /* Appends a blank and a split word that sh, csh and fish join themselves: ha""pr""ox""y. */
 void neutral_append_word(struct bytes *line, const char *word);
 
-/* journalctl's option for a unit, as a pattern that matches only it: "--unit=ha[p]ro[x]y.se[r]...".
- * journalctl fails if the journal has none of the units that it gets this way. */
+/* A pattern that matches only this unit, or the same ones as this pattern: "ha[p]ro[x]y.se[r]...". */
+const char *neutral_match_unit(const char *unit, struct arena *arena);
+
+/* The same as an option of journalctl, which fails if its journal has none of the units. */
 const char *neutral_select_unit(const char *unit, struct arena *arena);
 
 /* Whether a command is "sh -c SCRIPT...". */

@@ -70,16 +70,13 @@ static void grastate_take_files(const char *pattern, struct server_options *opti
 /* "" unless Galera is enabled: a server that has left its cluster still has the file. */
 static const char *grastate_find_unit_datadir(const char *name, struct arena *arena)
 {
-	struct vec names = { 0 };
-	VEC_PUSH(&names, const char *, name);
-	const struct names units = unit_show_run("ExecStart", &names, arena);
-	vec_done(&names);
-	if (units.count == 0)
+	const char *unit = unit_show_one("ExecStart", name, arena);
+	if (*unit == '\0')
 		return "";
 	struct server_options options = { .datadir = USUAL_DATADIR };
-	const char *file = output_find_value(arena, units.items[0], " --defaults-file=");
+	const char *file = output_find_value(arena, unit, " --defaults-file=");
 	grastate_take_files(text_or(file, USUAL_OPTION_FILES), &options, arena);
-	const struct names words = unit_show_command(units.items[0], &(struct names){ 0 }, arena);
+	const struct names words = unit_show_command(unit, &(struct names){ 0 }, arena);
 	for (size_t i = 0; i < words.count; i++) {
 		if (text_has_prefix(words.items[i], "--"))
 			grastate_take_option(arena_strdup(arena, words.items[i] + 2), &options);

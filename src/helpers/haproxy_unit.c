@@ -3,7 +3,6 @@
 
 #include "helpers/haproxy_unit.h"
 
-#include <glob.h>
 #include <inttypes.h>
 #include <signal.h>
 #include <string.h>
@@ -84,30 +83,29 @@ static int haproxy_unit_by_use(const void *a, const void *b)
 	return (strcmp(x->name, "haproxy") == 0) - (strcmp(y->name, "haproxy") == 0);
 }
 
-/* A pattern finds only loaded units, and the site's own may have any name. */
-static void haproxy_unit_add_local_names(struct vec *names, struct arena *arena)
+/* The package's unit and the site's own, which may have any name. */
+static void haproxy_unit_add_installed(struct vec *names, struct arena *arena)
 {
-	glob_t found;
-	if (glob("/etc/systemd/system/*[!@].service", 0, NULL, &found) != 0)
-		return;
-	for (size_t i = 0; i < found.gl_pathc; i++) {
-		const char *path = found.gl_pathv[i];
-		if (strstr(output_read_text(arena, path), "haproxy") != NULL)
-			VEC_PUSH(names, const char *, arena_strdup(arena, strrchr(path, '/') + 1));
+	struct vec paths = { 0 };
+	output_glob("/etc/systemd/system/*[!@].service", arena, &paths);
+	output_glob("/{lib,usr/lib}/systemd/system/haproxy.service", arena, &paths);
+	VEC_FOREACH (const char *const, path, &paths) {
+		if (strstr(output_read_text(arena, *path), "haproxy") != NULL)
+			VEC_PUSH(names, const char *, strrchr(*path, '/') + 1);
 	}
-	globfree(&found);
+	vec_done(&paths);
 }
 
-void haproxy_unit_list(struct arena *arena, struct vec *out)
+void haproxy_unit_list(bool only_loaded, struct arena *arena, struct vec *out)
 {
 	static const char properties[] =
 		"ExecStart,Environment,EnvironmentFiles,MainPID,Result,ExecMainCode,ExecMainStatus,"
 		"UnitFileState,User,StateChangeTimestampMonotonic,CanReload";
 	struct vec names = { 0 };
-	VEC_PUSH(&names, const char *, "haproxy.service");
 	VEC_PUSH(&names, const char *, "*haproxy*.service");
-	haproxy_unit_add_local_names(&names, arena);
-	const struct names units = unit_show_run(properties, &names, arena);
+	haproxy_unit_add_installed(&names, arena);
+	const struct names units = only_loaded ? unit_show_loaded(properties, &names, arena)
+					       : unit_show_run(properties, &names, arena);
 	for (size_t i = 0; i < units.count; i++)
 		haproxy_unit_add(units.items[i], arena, out);
 	vec_sort(out, sizeof(struct haproxy_unit), haproxy_unit_by_use);

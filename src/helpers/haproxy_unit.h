@@ -26,8 +26,9 @@ struct haproxy_unit {
 	int64_t signal; /* that ended its main process; 0: none did */
 };
 
-/* Appends the units, as struct haproxy_unit: first the one that was most recently in use. */
-void haproxy_unit_list(struct arena *arena, struct vec *out);
+/* Appends the units, as struct haproxy_unit: first the one that was most recently in use. Those
+ * that are not loaded take a query that shows their names (helpers/unit_show.h). */
+void haproxy_unit_list(bool only_loaded, struct arena *arena, struct vec *out);
 
 /* HAProxy's first alert when the unit failed, or else the signal that killed it; or NULL. */
 const char *haproxy_unit_read_failure(const struct haproxy_unit *unit, struct arena *arena);

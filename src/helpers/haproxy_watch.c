@@ -112,23 +112,35 @@ static bool haproxy_watch_is_our_unit(const struct haproxy_watch *w,
 			    : haproxy_watch_has_socket(w, &start, arena);
 }
 
+/* All zeros if none is ours. */
+static struct haproxy_unit haproxy_watch_pick_unit(struct haproxy_watch *w,
+						   const struct daemon_process *master,
+						   bool only_loaded, struct arena *arena)
+{
+	struct haproxy_unit found = { 0 };
+	struct vec units = { 0 };
+	haproxy_unit_list(only_loaded, arena, &units);
+	VEC_FOREACH (const struct haproxy_unit, unit, &units) {
+		if (found.name == NULL && haproxy_watch_is_our_unit(w, unit, master, arena))
+			found = *unit;
+	}
+	vec_done(&units);
+	return found;
+}
+
 static void haproxy_watch_search_unit(struct haproxy_watch *w, const struct daemon_process *master)
 {
 	struct haproxy_watch_unit now = { .master = master == NULL ? 0 : master->pid };
 	const bool is_same = now.master == w->unit.master;
 	if (w->socket == NULL || (is_same && clock_mono_ms() < w->unit.due_ms))
 		return;
-	struct vec units = { 0 };
 	now.arena = arena_new();
 	/* Any query but the first delays the heartbeat. */
 	output_limit_programs(w->unit.arena == NULL ? deadline_scale_ms(UNIT_LIMIT_MS)
 						    : UNIT_LIMIT_MS);
-	haproxy_unit_list(now.arena, &units);
-	VEC_FOREACH (const struct haproxy_unit, unit, &units) {
-		if (now.found.name == NULL && haproxy_watch_is_our_unit(w, unit, master, now.arena))
-			now.found = *unit;
-	}
-	vec_done(&units);
+	now.found = haproxy_watch_pick_unit(w, master, true, now.arena);
+	if (master == NULL && now.found.changed_ms == 0)
+		now.found = haproxy_watch_pick_unit(w, master, false, now.arena);
 	if (master == NULL && now.found.has_failed) {
 		host_scan_as_root(w->scan);
 		now.failure = haproxy_unit_read_failure(&now.found, now.arena);

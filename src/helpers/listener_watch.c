@@ -164,13 +164,11 @@ void listener_watch_search(struct listener_watch *watch)
 
 static void listener_watch_query(struct watched_listener *item, struct arena *arena)
 {
-	const struct vec name = { .items = &item->report.name, .count = 1 };
-	const struct names units =
-		unit_show_run("ActiveState,SubState,LoadState,UnitFileState", &name, arena);
+	const char *unit = unit_show_one("ActiveState,SubState,LoadState,UnitFileState",
+					 item->report.name, arena);
 	/* The sample has run out of time: the last state stays until the next one. */
-	if (units.count == 0 && output_programs_are_late())
+	if (*unit == '\0' && output_programs_are_late())
 		return;
-	const char *unit = units.count > 0 ? units.items[0] : "";
 	item->queried_ms = clock_mono_ms();
 	item->report.state = unit_show_state(unit, arena);
 	/* Some programs exit with an error when they are stopped. */

@@ -196,9 +196,7 @@ static const char *owner_container_id(const char *group, const char **engine)
 /* A socket unit only passes the port on to its service. With Accept=yes there is no such service. */
 static const char *owner_follow_socket(struct arena *arena, const char *unit)
 {
-	const char *const argv[] = { "systemctl", "show", "--property=Triggers,Accept",
-				     "--",        unit,   NULL };
-	const char *shown = output_run_text(arena, argv);
+	const char *shown = unit_show_one("Triggers,Accept", unit, arena);
 	const char *service = output_find_value(arena, shown, "Triggers=");
 	if (!owner_has_suffix(service, ".service") || strstr(shown, "Accept=yes") != NULL)
 		return unit;

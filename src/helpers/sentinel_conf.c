@@ -44,13 +44,10 @@ void sentinel_conf_parse(char *text, struct network_listener *listener, struct a
 /* Sentinel overwrites its arguments with a title, so only its unit still has the file. */
 void sentinel_conf_read(struct network_listener *listener, struct arena *arena)
 {
-	const struct vec name = { .items = &listener->name, .count = 1 };
-	const struct names units =
-		unit_show_run("ExecStart,Environment,EnvironmentFiles", &name, arena);
-	if (units.count == 0)
-		return;
-	const struct names environment = unit_show_environment(units.items[0], arena);
-	const struct names words = unit_show_command(units.items[0], &environment, arena);
+	const char *unit =
+		unit_show_one("ExecStart,Environment,EnvironmentFiles", listener->name, arena);
+	const struct names environment = unit_show_environment(unit, arena);
+	const struct names words = unit_show_command(unit, &environment, arena);
 	if (words.count > 1 && words.items[1][0] == '/')
 		sentinel_conf_parse(output_read_text(arena, words.items[1]), listener, arena);
 }

@@ -33,6 +33,7 @@
 #include "helpers/stop_requests.h"
 #include "helpers/suspects.h"
 #include "helpers/unit_processes.h"
+#include "helpers/unit_show.h"
 #include "helpers/worker.h"
 #include "model/names.h"
 #include "model/network/firewall.h"
@@ -170,16 +171,13 @@ static int64_t service_wall_ms(const char *monotonic_us)
 static struct unit_state service_ask_unit(const char *unit, struct arena *arena)
 {
 	static const char properties[] =
-		"--property=ActiveState,SubState,Result,ExecMainStatus,NRestarts,"
+		"ActiveState,SubState,Result,ExecMainStatus,NRestarts,"
 		"StateChangeTimestampMonotonic,InactiveExitTimestampMonotonic,RequiredBy,BoundBy,"
-		"ConsistsOf,Names,PartOf,TriggeredBy,LoadState,UnitFileState,DropInPaths,Id";
-	const char *const argv[] = { "systemctl", "show", properties, "--", unit, NULL };
+		"ConsistsOf,PartOf,TriggeredBy,LoadState,UnitFileState,DropInPaths";
 	struct unit_state state = { .stops = "", .aliases = "" };
-	struct bytes text = { 0 };
 	const char *changed = NULL;
 	const char *begun = NULL;
-	output_run(argv, &text);
-	char *rest = arena_take(arena, &text);
+	char *rest = arena_strdup(arena, unit_show_one(properties, unit, arena));
 	for (char *line; (line = output_next_line(&rest)) != NULL;) {
 		char *value = strchr(line, '=');
 		if (value == NULL)

@@ -16,6 +16,7 @@
 #include "base/vec.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
+#include "helpers/unit_show.h"
 #include "model/profile.h"
 #include "model/profile_names.h"
 
@@ -198,11 +199,7 @@ enum holder unit_processes_judge(const char *unit, int64_t main_pid, char *pids,
 
 int64_t unit_processes_main(const char *unit, struct arena *arena)
 {
-	const char *const argv[] = { "systemctl", "show", "--property=MainPID", "--", unit, NULL };
-	int64_t pid = 0;
-	num_i64(text_or(output_find_value(arena, output_run_text(arena, argv), "MainPID="), ""), 0,
-		INT32_MAX, &pid);
-	return pid;
+	return unit_show_number(unit_show_one("MainPID", unit, arena), "MainPID", arena);
 }
 
 const char *unit_processes_find_config(const char *unit, struct arena *arena)

@@ -6,36 +6,79 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
+#include "base/neutral.h"
 #include "base/num.h"
+#include "base/program.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "helpers/proc/output_read.h"
 
-struct names unit_show_run(const char *properties, const struct vec *names, struct arena *arena)
+/* Appends the units that these arguments select, unless `units` has them. Frees `words`. */
+static void unit_show_query(const char *properties, struct vec *words, struct arena *arena,
+			    struct vec *units)
 {
-	struct vec argv = { 0 };
-	struct vec units = { 0 };
-	VEC_PUSH(&argv, const char *, "systemctl");
-	VEC_PUSH(&argv, const char *, "show");
-	VEC_PUSH(&argv, const char *, arena_printf(arena, "--property=Id,Names,%s", properties));
-	VEC_PUSH(&argv, const char *, "--");
-	const size_t fixed = argv.count;
-	VEC_FOREACH (const char *const, name, names) {
-		/* systemctl gives up at a template without an instance. */
-		if (strstr(*name, "@.") == NULL && !text_is_among(argv.items, argv.count, *name))
-			VEC_PUSH(&argv, const char *, *name);
-	}
-	const bool has_names = argv.count > fixed;
-	VEC_PUSH(&argv, const char *, NULL);
-	char *text =
-		arena_printf(arena, "\n%s\n", has_names ? output_run_text(arena, argv.items) : "");
+	if (words->count == 0)
+		return;
+	const char *const command[] = { "systemctl", "show",
+					arena_printf(arena, "--property=Id,Names,%s", properties),
+					"--" };
+	VEC_PUSH(words, const char *, NULL);
+	const char *const *argv =
+		program_join_arguments(command, ARRAY_SIZE(command), words->items, arena);
+	char *text = arena_printf(arena, "\n%s\n", output_run_text(arena, argv));
 	for (char *end; (end = strstr(text, "\n\n")) != NULL; text = end + 1) {
 		*end = '\0';
-		if (*text != '\0')
-			VEC_PUSH(&units, const char *, text);
+		if (*text != '\0' && !text_is_among(units->items, units->count, text))
+			VEC_PUSH(units, const char *, text);
 	}
-	vec_done(&argv);
+	vec_done(words);
+}
+
+static void unit_show_query_loaded(const char *properties, const struct vec *names,
+				   struct arena *arena, struct vec *units)
+{
+	struct vec patterns = { 0 };
+	VEC_FOREACH (const char *const, name, names)
+		VEC_PUSH(&patterns, const char *, neutral_match_unit(*name, arena));
+	unit_show_query(properties, &patterns, arena, units);
+}
+
+struct names unit_show_loaded(const char *properties, const struct vec *names, struct arena *arena)
+{
+	struct vec units = { 0 };
+	unit_show_query_loaded(properties, names, arena, &units);
 	return output_give_names(&units, arena);
+}
+
+static bool unit_show_is_missing(const struct vec *units, const char *name, struct arena *arena)
+{
+	const struct names found = { units->items, units->count };
+	/* systemctl gives up at a template without an instance. */
+	return strpbrk(name, "*?[") == NULL && strstr(name, "@.") == NULL &&
+	       unit_show_find(&found, name, arena) == NULL &&
+	       unit_show_find(&found, arena_printf(arena, "%s.service", name), arena) == NULL;
+}
+
+struct names unit_show_run(const char *properties, const struct vec *names, struct arena *arena)
+{
+	struct vec units = { 0 };
+	struct vec missing = { 0 };
+	unit_show_query_loaded(properties, names, arena, &units);
+	VEC_FOREACH (const char *const, name, names) {
+		if (unit_show_is_missing(&units, *name, arena) &&
+		    !text_is_among(missing.items, missing.count, *name))
+			VEC_PUSH(&missing, const char *, *name);
+	}
+	unit_show_query(properties, &missing, arena, &units);
+	return output_give_names(&units, arena);
+}
+
+const char *unit_show_one(const char *properties, const char *name, struct arena *arena)
+{
+	const struct vec names = { .items = &name, .count = 1 };
+	const struct names units = unit_show_run(properties, &names, arena);
+	return units.count > 0 ? units.items[0] : "";
 }
 
 static char *unit_show_rest_of_line(const char *unit, const char *after, struct arena *arena)

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Queries systemd about many units with one `systemctl show`. A unit is then the text of its
- * properties, with a newline before each. */
+/* Queries systemd about many units at once. A unit is then the text of its properties, with a newline
+ * before each.
+ *
+ * `systemctl show` gets patterns that no health check mistakes for a daemon (base/neutral.h). They
+ * match only the loaded units: those that run, have failed, or are enabled or needed. */
 
 #pragma once
 
@@ -15,7 +18,13 @@
 struct arena;
 
 /* `names`: units or patterns, as const char *. `properties`: with commas; Id and Names are added. */
+struct names unit_show_loaded(const char *properties, const struct vec *names, struct arena *arena);
+
+/* The same, and then queries the other units by their plain names. */
 struct names unit_show_run(const char *properties, const struct vec *names, struct arena *arena);
+
+/* The same for one unit; "" if systemctl fails. */
+const char *unit_show_one(const char *properties, const char *name, struct arena *arena);
 
 /* The unit with this name or alias, or NULL. `name` may be NULL. */
 const char *unit_show_find(const struct names *units, const char *name, struct arena *arena);

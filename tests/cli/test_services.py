@@ -36,7 +36,7 @@ class Services(Case):
 echo 'INFO starts'; echo 'ERROR the disk is full'; echo 'INFO ends'""")
         self.stand_in("systemctl", f"""case $1 in
 list-units) echo 'glance-api.service loaded failed failed Glance' ;;
-*) case $* in *apache2*) printf '{STATE.format("active")}' ;; *) printf '{STATE.format("failed")}' ;; esac ;;
+*) case $(echo "$*" | tr -d "[]") in *apache2*) printf '{STATE.format("active")}' ;; *) printf '{STATE.format("failed")}' ;; esac ;;
 esac""")
 
     def stand_in(self, name, script):
@@ -153,6 +153,19 @@ esac""")
         self.assertIn("--unit=ha[p]ro[x]y.se[r]vi[c]e", shown)
         self.assertIn("--unit=ng[i]nx.", shown)
         self.assertNotRegex(shown, "nginx|haproxy")
+
+    def test_systemctl_shows_a_units_name_only_if_it_is_not_loaded(self):
+        calls = self.write("calls", "")
+        self.stand_in("systemctl", f"""echo "$*" >>{calls}
+case $* in
+*"ng[i]nx.se[r]vi[c]e") printf 'Id=nginx.service\\nActiveState=failed\\nSubState=failed\\n' ;;
+*" web.service") printf 'Id=web.service\\nActiveState=inactive\\nSubState=dead\\n' ;;
+esac""")
+        answer = self.ask("10.0.0.2:80 down=yes", "10.0.0.2:81 down=yes unit=web.service")
+        self.assertIn("state failed failed", answer["10.0.0.2:80"])
+        self.assertIn("state inactive dead", answer["10.0.0.2:81"])
+        with open(calls, encoding="ascii") as file:
+            self.assertNotIn("nginx", file.read())
 
     def test_a_containers_error_is_found_on_its_standard_error(self):
         self.start_dockerd()
