@@ -55,7 +55,7 @@ const char survey_report_script[] =
 	"[ -n \"$1\" ] || { echo end yes; exit 0; }; site_scan; "
 	"{ [ -s /etc/keepalived/keepalived.conf ] || [ -n \"$(site_list keepalived)\" ]; } && echo has keepalived; "
 	"one() { if [ -f \"$r$1\" ] && [ -r \"$r$1\" ]; then printf 'file %s\\n' \"$1\"; "
-		"grep -aE '^[[:space:]]*(stats[[:space:]]+socket|(pre|re|un)?setenv|[.](if|elif|else|endif))' \"$r$1\" | "
+		"grep -aE '^[[:space:]]*(stats[[:space:]]+socket|(pre|re|un)?setenv|[.](if|elif|else|endif))' <\"$r$1\" | "
 		"sed 's/^/line /'; "
 		/* Any process can name a device or a pipe, which must not be opened. */
 		"elif [ -r \"$r$1\" ]; then :; "

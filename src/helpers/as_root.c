@@ -114,22 +114,28 @@ static bool as_root_is_listed(const char *program, const char *const *arguments,
 	return as_root_try(as_root_sudo_words("-l", program, arguments, arena));
 }
 
-/* sudo logs each refusal as a security event, so after the first, the rules must give some hope. */
-static bool as_root_is_futile(const char *program)
+/* The output of `sudo -l`, or NULL. */
+static const char *as_root_list_rules(struct arena *arena)
 {
 	static const char *const argv[] = { "sudo", "-n", "-l", NULL };
 	struct bytes list = { 0 };
-	const bool is_futile = was_refused && output_run(argv, &list) &&
-			       !sudo_list_may_waive_password(list.data, program);
-	bytes_done(&list);
-	return is_futile;
+	const bool is_listed = output_run(argv, &list);
+	const char *rules = arena_take(arena, &list);
+	return is_listed ? rules : NULL;
+}
+
+/* sudo logs each refusal as a security event, so after the first, the rules must give some hope. */
+static bool as_root_is_futile(const char *program, struct arena *arena)
+{
+	const char *rules = was_refused ? as_root_list_rules(arena) : NULL;
+	return rules != NULL && !sudo_list_may_waive_password(rules, program);
 }
 
 /* Whether sudo runs a program without a password. With AS_ROOT_PROBE, the program must do nothing and succeed. */
 static bool as_root_probe(const char *program, struct arena *arena)
 {
 	static const char *const arguments[] = { AS_ROOT_PROBE, NULL };
-	if (!as_root_is_futile(program) &&
+	if (!as_root_is_futile(program, arena) &&
 	    as_root_try(as_root_sudo_words(NULL, program, arguments, arena)))
 		return true;
 	was_refused = true;
@@ -152,18 +158,44 @@ static bool as_root_is_reduced(const char *const *words)
 	return rights_is_reduced(words);
 }
 
-/* Whether the command should go through this program of a role. */
-static bool as_root_prefers(const char *role, const char *program, const char *const *words,
-			    struct arena *arena)
+/* Whether a command should go through a role although another rule matches, probably one for ALL.
+ * Without a password, that grants more than the role. With one, it grants nothing. */
+static bool as_root_prefers(const char *role, const char *const *words, struct arena *arena)
 {
-	if (access(role, X_OK) == -1 || !as_root_is_listed(role, words, arena))
-		return false;
-	if (!as_root_is_listed(program, words + 1, arena))
-		return true;
-	/* Both match, probably a rule for ALL. Without a password, it grants more than the role. With one, it grants nothing. */
 	if (as_root_is_reduced(words) && as_root_probe("true", arena))
 		return false;
 	return as_root_probe(role, arena);
+}
+
+/* Whether the rules waive a role's password, and none for ALL can override that. */
+static bool as_root_has_only_role(const char *role, struct arena *arena)
+{
+	const char *rules = as_root_list_rules(arena);
+	return rules != NULL && sudo_list_may_waive_password(rules, role) &&
+	       !sudo_list_grants_all(rules);
+}
+
+/* The arguments for a role's program, or NULL if the command should not go through it. A helper's
+ * query is repeated while its daemon is down, so not even `sudo -l` should show that one's name. */
+static const char *const *as_root_try_role(const char *self, const char *role,
+					   const char *const *words, struct arena *arena)
+{
+	if (access(role, X_OK) == -1)
+		return NULL;
+	const bool is_query = text_has_prefix(words[0], "holter-") &&
+			      rights_include(RIGHTS_READ, rights_for(words));
+	const char *const *split = neutral_split(words, arena);
+	if (is_query && as_root_is_listed(role, split, arena)) {
+		const bool fits =
+			as_root_has_only_role(role, arena) || as_root_prefers(role, words, arena);
+		return fits ? split : NULL;
+	}
+	/* A site's rule may restrict a role's arguments. */
+	if (!as_root_is_listed(role, words, arena))
+		return NULL;
+	const bool has_other_rule =
+		as_root_is_listed(as_root_locate(self, words[0], arena), words + 1, arena);
+	return !has_other_rule || as_root_prefers(role, words, arena) ? words : NULL;
 }
 
 void as_root_run(const char *const *words)
@@ -171,17 +203,14 @@ void as_root_run(const char *const *words)
 	const char *self = program_self();
 	const enum rights needed = rights_for(words);
 	struct arena *arena = arena_new();
-	const bool may_last =
-		text_has_prefix(words[0], "holter-") && rights_include(RIGHTS_READ, needed);
-	const char *const *split = neutral_split(words, arena);
 	for (enum rights role = 0; self != NULL && role < RIGHTS_NONE; role++) {
-		const char *path = as_root_locate(self, rights_program(role), arena);
-		if (!rights_include(role, needed) ||
-		    !as_root_prefers(path, as_root_locate(self, words[0], arena), words, arena))
+		if (!rights_include(role, needed))
 			continue;
-		/* A site's rule may restrict a role's arguments. */
-		const bool is_split = may_last && as_root_is_listed(path, split, arena);
-		char *const *sudo = as_root_sudo_words(NULL, path, is_split ? split : words, arena);
+		const char *path = as_root_locate(self, rights_program(role), arena);
+		const char *const *arguments = as_root_try_role(self, path, words, arena);
+		if (arguments == NULL)
+			continue;
+		char *const *sudo = as_root_sudo_words(NULL, path, arguments, arena);
 		signal(SIGPIPE, SIG_DFL);
 		execvp(sudo[0], sudo);
 		signal(SIGPIPE, SIG_IGN);
@@ -193,7 +222,7 @@ void as_root_by_own_rule(const char *program, const char *const *arguments)
 {
 	struct arena *arena = arena_new();
 	int status = EXIT_FAILURE;
-	if (!as_root_is_futile(program) && as_root_is_listed(program, arguments, arena)) {
+	if (!as_root_is_futile(program, arena) && as_root_is_listed(program, arguments, arena)) {
 		status = as_root_wait_for(as_root_sudo_words(NULL, program, arguments, arena), -1);
 		was_refused = status == EXIT_FAILURE;
 	}

@@ -52,6 +52,7 @@ bool site_process_has_dropped_root(const char *process);
 		"[ -z \"$x\" ] && [ $(id -u) -gt 0 ] && [ \"$(stat -c %u $1/status)\" = 0 ] && exit; " \
 		"find $1/fd -name '[012]' -o -lname 'socket:*' -print | sed 64q | xargs stat -Lc %u | grep -qx 0 && exit; " \
 		"grep -qx $2 /proc/$pp/comm && site /proc/$pp $2 ); " \
-	"site_scan() { site_found=$(grep -lxE 'haproxy|keepalived' /proc/[0-9]*/comm); }; " \
-	"site_list() { for c in $(grep -lx $1 /dev/null $site_found); do site ${c%/*} $1 && echo ${c%/*}; done; }; "
+	"site_scan() { site_found=$(grep -lxE 'ha[p]ro[x]y|ke[e]pa[l]ived' /proc/[0-9]*/comm); }; " \
+	"site_list() { for c in $site_found; do read -r n <$c && [ \"$n\" = $1 ] && " \
+		"site ${c%/*} $1 && echo ${c%/*}; done; }; "
 /* clang-format on */
