@@ -92,14 +92,14 @@ def scripts_not_on(lab, node):
 
 
 def returning_vips(lab, watchers, seconds):
-    """The track scripts whose VIP is on node1 at any time while holter investigates, or within `seconds`."""
+    """The track scripts whose VIP is on node1 at any time while an operator tries each route, or within `seconds`."""
     def is_over():
         found.update(script for address, script in TRACKED.items() if "node1" in lab.holders(address))
         return time.monotonic() > end and all(each.done() for each in investigations)
 
     found, end = set(), time.monotonic() + seconds
-    with concurrent.futures.ThreadPoolExecutor() as pool:
-        investigations = [pool.submit(watcher.investigate) for watcher in watchers]
+    with concurrent.futures.ThreadPoolExecutor(1) as operator:
+        investigations = [operator.submit(watcher.investigate) for watcher in watchers]
         wait_for(is_over, 4 * DEADLINE_S)
     for each in investigations:
         each.result()
