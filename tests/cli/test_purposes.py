@@ -198,6 +198,7 @@ class Live(cli_case.Case):
             self.tell(f"set map {self.directory}/paths.map /orders {backend}")
             self.request("/orders", 150)
             self.request("/old", 20)
+            self.request("/wp-login.php", 3)  # the default backend fails all of its requests, too
             self.assertRegex(run("check", f"--config={config}", env=self.env).stdout, f"^CLUSTER {status}")
 
     def test_another_backends_errors_are_not_charged_to_a_declared_error_page(self):

@@ -50,6 +50,7 @@ struct course {
 	int64_t clean_ms;
 	struct request_series series;
 	struct judge_sum relayed; /* a frontend's requests and backend errors; of strays: judged */
+	int64_t usual_failed; /* of strays: `failed` of the frontend's default backend, as judged */
 	const char *error_page; /* of strays: the end of `name`; else NULL */
 };
 

@@ -494,13 +494,20 @@ void courses_judge(struct history *history, const struct cluster *cluster, size_
 	own->course.level = failures->level;
 }
 
-/* The errors among a frontend's requests that remain if `usual` fails its share of the others. */
-static int64_t courses_count_unexplained(struct judge_sum relayed, const struct course *usual)
+/* The errors among a frontend's requests that remain if `usual` fails its share of the others. It
+ * explains no more than it has failed since the last call. */
+static int64_t courses_count_unexplained(struct course *strays, struct judge_sum relayed,
+					 const struct course *usual)
 {
-	const double share = usual == NULL ? 0 : judge_ratio(judge_segment(usual->series.tracks));
+	if (usual == NULL)
+		return relayed.failed;
+	const int64_t least = MAX(relayed.failed - MAX(usual->failed - strays->usual_failed, 0), 0);
+	strays->usual_failed = usual->failed;
+	const double share = judge_ratio(judge_segment(usual->series.tracks));
 	if (share >= 1)
-		return 0;
-	return llround(MAX((double)relayed.failed - share * (double)relayed.all, 0) / (1 - share));
+		return least;
+	const double excess = (double)relayed.failed - share * (double)relayed.all;
+	return MAX(llround(excess / (1 - share)), least);
 }
 
 /* It takes all requests since its last call, because haproxy.cfg may be read after the counters.
@@ -521,9 +528,10 @@ static void courses_add_strays(struct history *history, const struct course *fro
 	strays->relayed = frontend->relayed;
 	if (more.ms <= 0)
 		return;
+	const int64_t unexplained = courses_count_unexplained(strays, more, usual);
 	strays->round = (struct request_increase){ .ms = more.ms, .all = more.all };
 	strays->round.lost[request_series_index(PROBLEM_NO_BACKEND)] =
-		MIN(courses_count_unexplained(more, usual), MAX(page->failed - strays->failed, 0));
+		MIN(unexplained, MAX(page->failed - strays->failed, 0));
 	strays->failed = page->failed;
 	strays->round_ms = frontend->seen_ms;
 	strays->carrier = frontend->carrier;
@@ -549,7 +557,7 @@ static bool courses_may_lead_to(const struct cluster *cluster, const struct clus
 	       (row->numbers[HAP_HRSP_5XX] >= 0) == page->is_http;
 }
 
-/* A listen section's own backend, or else the default backend. NULL if that is the error page. */
+/* The default backend, or else a listen section's own. NULL if that is the error page. */
 static const struct course *courses_find_usual(const struct history *history,
 					       const struct cluster *cluster, const char *frontend,
 					       const struct cluster_service *page)
