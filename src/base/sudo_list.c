@@ -58,3 +58,8 @@ bool sudo_list_grants_all(const char *list)
 {
 	return fnmatch("*[):] ALL[,\n]*", list, 0) == 0;
 }
+
+bool sudo_list_denies_any(const char *list)
+{
+	return fnmatch("* ![/^]*", list, 0) == 0;
+}

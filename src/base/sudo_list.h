@@ -13,3 +13,6 @@ bool sudo_list_may_waive_password(const char *list, const char *program);
 
 /* Whether a rule has the command ALL, with or without a password. */
 bool sudo_list_grants_all(const char *list);
+
+/* Whether a rule has a negated path or regular expression. */
+bool sudo_list_denies_any(const char *list);

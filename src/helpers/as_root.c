@@ -167,16 +167,7 @@ static bool as_root_prefers(const char *role, const char *const *words, struct a
 	return as_root_probe(role, arena);
 }
 
-/* Whether the rules waive a role's password, and none for ALL can override that. */
-static bool as_root_has_only_role(const char *role, struct arena *arena)
-{
-	const char *rules = as_root_list_rules(arena);
-	return rules != NULL && sudo_list_may_waive_password(rules, role) &&
-	       !sudo_list_grants_all(rules);
-}
-
-/* The arguments for a role's program, or NULL if the command should not go through it. A helper's
- * query is repeated while its daemon is down, so not even `sudo -l` should show that one's name. */
+/* The arguments for a role's program, or NULL if the command should not go through it. */
 static const char *const *as_root_try_role(const char *self, const char *role,
 					   const char *const *words, struct arena *arena)
 {
@@ -185,17 +176,23 @@ static const char *const *as_root_try_role(const char *self, const char *role,
 	const bool is_query = text_has_prefix(words[0], "holter-") &&
 			      rights_include(RIGHTS_READ, rights_for(words));
 	const char *const *split = neutral_split(words, arena);
-	if (is_query && as_root_is_listed(role, split, arena)) {
-		const bool fits =
-			as_root_has_only_role(role, arena) || as_root_prefers(role, words, arena);
-		return fits ? split : NULL;
-	}
 	/* A site's rule may restrict a role's arguments. */
-	if (!as_root_is_listed(role, words, arena))
+	const bool may_split = is_query && as_root_is_listed(role, split, arena);
+	const char *rules = may_split ? as_root_list_rules(arena) : NULL;
+	bool is_only_rule;
+	/* A query is repeated while its daemon is down, so even `sudo -l` should not show that name.
+	 * But a rule that denies a query matches only its plain words. */
+	if (rules != NULL && !sudo_list_denies_any(rules))
+		is_only_rule =
+			sudo_list_may_waive_password(rules, role) && !sudo_list_grants_all(rules);
+	else if (as_root_is_listed(role, words, arena))
+		is_only_rule =
+			!as_root_is_listed(as_root_locate(self, words[0], arena), words + 1, arena);
+	else
 		return NULL;
-	const bool has_other_rule =
-		as_root_is_listed(as_root_locate(self, words[0], arena), words + 1, arena);
-	return !has_other_rule || as_root_prefers(role, words, arena) ? words : NULL;
+	if (!is_only_rule && !as_root_prefers(role, words, arena))
+		return NULL;
+	return may_split ? split : words;
 }
 
 void as_root_run(const char *const *words)

@@ -304,6 +304,15 @@ def a_nopasswd_rule_works_beside_a_rule_for_all(lab):
 
 
 @test
+def split_arguments_get_around_no_rule_that_denies_a_query(lab):
+    rule = "news ALL = (root) NOPASSWD: HOLTER_READ"
+    denials = "".join(f", !{os.path.dirname(lab.holter)}/holter-root-{role} holter-haproxy-ask *" for role in ("status", "read"))
+    for rules, expected in (rule, "ok"), (rule + denials, "failed"):
+        states = Sudo(lab, sudos(lab)[0], "news", "nogroup", rules).states()
+        assert (states["pacemaker"][0], states["haproxy"][0]) == ("ok", expected), states
+
+
+@test
 def the_roles_check_devices_containers_and_logs_on_the_host(lab):
     """The tools are stand-ins that print their arguments."""
     folder = open_folder(lab)
