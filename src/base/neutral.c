@@ -116,15 +116,17 @@ const char *neutral_match_unit(const char *unit, struct arena *arena)
 {
 	if (strchr(unit, '[') != NULL)
 		return unit;
-	/* systemd completes a name, but not a pattern. */
-	if (strpbrk(unit, "*?") == NULL &&
-	    !text_is_choice(UNIT_TYPES, text_or(strrchr(unit, '.'), unit)))
-		unit = arena_printf(arena, "%s.service", unit);
+	const char *type = strrchr(unit, '.');
+	const bool has_type = type != NULL && text_is_choice(UNIT_TYPES, type);
+	const char *end = has_type ? type : unit + strlen(unit);
 	struct bytes pattern = { 0 };
-	for (int run = 0; *unit != '\0'; unit++) {
-		run = neutral_is_alnum(*unit) ? run % (RUN_MAX + 1) + 1 : 0;
-		bytes_printf(&pattern, run > RUN_MAX ? "[%c]" : "%c", *unit);
+	int run = 0;
+	for (const char *c = unit; c < end; c++) {
+		run = neutral_is_alnum(*c) ? run % (RUN_MAX + 1) + 1 : 0;
+		bytes_printf(&pattern, run > RUN_MAX ? "[%c]" : "%c", *c);
 	}
+	/* systemd completes a name, but not a pattern. Before 229, it needs a literal type. */
+	bytes_append_string(&pattern, has_type || strpbrk(unit, "*?") != NULL ? end : ".service");
 	return arena_take(arena, &pattern);
 }
 

@@ -28,7 +28,7 @@ int neutral_join(int argc, char **argv);
 /* Appends a blank and a split word that sh, csh and fish join themselves: ha""pr""ox""y. */
 void neutral_append_word(struct bytes *line, const char *word);
 
-/* A pattern that matches only this unit, or the same ones as this pattern: "ha[p]ro[x]y.se[r]...". */
+/* A pattern that matches only this unit, or the same ones as this pattern: "ha[p]ro[x]y.service". */
 const char *neutral_match_unit(const char *unit, struct arena *arena);
 
 /* The same as an option of journalctl, which fails if its journal has none of the units. */

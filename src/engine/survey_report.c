@@ -59,7 +59,7 @@ const char survey_report_script[] =
 		"sed 's/^/line /'; "
 		/* Any process can name a device or a pipe, which must not be opened. */
 		"elif [ -r \"$r$1\" ]; then :; "
-		"elif LC_ALL=C cat \"$r$1\" 2>&1 >/dev/null </dev/null | grep -q 'Permission denied'; then "
+		"elif (LC_ALL=C; cat <\"$r$1\") 2>&1 >/dev/null | grep -q 'Permission denied'; then "
 		"printf 'denied %s\\n' \"$1\"; fi; }; "
 	"conf() { case $1 in /*) f=$1;; *) f=$d/$1;; esac; "
 		"if [ -d \"$r$f\" ] && [ -r \"$r$f\" ]; then for g in \"$r$f\"/*.cfg; do one \"${g#\"$r\"}\"; done; "

@@ -88,7 +88,8 @@ static void haproxy_unit_add_installed(struct vec *names, struct arena *arena)
 {
 	struct vec paths = { 0 };
 	output_glob("/etc/systemd/system/*[!@].service", arena, &paths);
-	output_glob("/{lib,usr/lib}/systemd/system/haproxy.service", arena, &paths);
+	output_glob("/{lib,usr/lib,usr/local/lib,run}/systemd/{system,generator*}/haproxy.service",
+		    arena, &paths);
 	VEC_FOREACH (const char *const, path, &paths) {
 		if (strstr(output_read_text(arena, *path), "haproxy") != NULL)
 			VEC_PUSH(names, const char *, strrchr(*path, '/') + 1);

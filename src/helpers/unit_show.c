@@ -20,7 +20,8 @@ static void unit_show_query(const char *properties, struct vec *words, struct ar
 {
 	if (words->count == 0)
 		return;
-	const char *const command[] = { "systemctl", "show",
+	/* Without --all, a pattern skips inactive units. */
+	const char *const command[] = { "systemctl", "show", "--all",
 					arena_printf(arena, "--property=Id,Names,%s", properties),
 					"--" };
 	VEC_PUSH(words, const char *, NULL);

@@ -150,7 +150,7 @@ esac""")
         self.ask("10.0.0.2:80 down=yes ago=30", "10.0.0.2:81 unit=nginx.service lines=yes", "log:#1 from=1797999990 command=journalctl,-u,haproxy")
         with open(calls, encoding="ascii") as file:
             shown = file.read()
-        self.assertIn("--unit=ha[p]ro[x]y.se[r]vi[c]e", shown)
+        self.assertIn("--unit=ha[p]ro[x]y.service", shown)
         self.assertIn("--unit=ng[i]nx.", shown)
         self.assertNotRegex(shown, "nginx|haproxy")
 
@@ -158,7 +158,7 @@ esac""")
         calls = self.write("calls", "")
         self.stand_in("systemctl", f"""echo "$*" >>{calls}
 case $* in
-*"ng[i]nx.se[r]vi[c]e") printf 'Id=nginx.service\\nActiveState=failed\\nSubState=failed\\n' ;;
+*"ng[i]nx.service") printf 'Id=nginx.service\\nActiveState=failed\\nSubState=failed\\n' ;;
 *" web.service") printf 'Id=web.service\\nActiveState=inactive\\nSubState=dead\\n' ;;
 esac""")
         answer = self.ask("10.0.0.2:80 down=yes", "10.0.0.2:81 down=yes unit=web.service")
