@@ -284,6 +284,14 @@ class Formats(Case):
         self.assertEqual(len(lines), len(set(lines)))
         self.assertTrue(any('clone="c-clone"' in line for line in lines))
 
+    def test_servers_whose_names_are_cleaned_alike_share_their_samples(self):
+        path = os.path.join(self.folder.name, "alike.csv")
+        with open(path, "wb") as out:
+            out.write(b"# pxname,svname,type,status,scur,hrsp_2xx\nweb,a\x01,2,UP,3,9\nweb,a\x02,2,DOWN,7,\nweb,BACKEND,1,UP,10,9\n\n")
+        text = self.metrics("prometheus", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=file:{path}")
+        for name, values in ("current_sessions", ["7"]), ("status", ["1", "1", "0", "0", "0"]), ("http_responses_total", ["9"]):
+            self.assertEqual(re.findall(rf"(?m)^haproxy_server_{name}{{.*}} (\d+)$", text), values)
+
     def test_several_clusters_have_their_label(self):
         config = self.write("two.conf", "".join(f"""cluster {name} {{ pacemaker = "file:{self.folder.name}/status.xml"
             corosync = off

@@ -13,8 +13,21 @@
 #include "base/secret.h"
 #include "base/text.h"
 
+#define NO_SAMPLE SIZE_MAX
+
+/* Lines are written in pieces of about this size. */
+#define PIECE_BYTES 65536
+
+struct subject {
+	const char *labels; /* in their written form, without the closing brace */
+	size_t len;
+	size_t newest; /* its last sample in this family, or NO_SAMPLE */
+};
+
 struct sample {
-	const char *labels; /* in their written form */
+	size_t subject;
+	const struct metric_label *last; /* or NULL */
+	size_t previous; /* of the same subject, or NO_SAMPLE */
 	double value;
 };
 
@@ -33,7 +46,7 @@ static void metric_family_append_label(struct bytes *text, const char *name, con
 	bytes_done(&masked);
 }
 
-void metrics_put(struct metrics *m, double value, const struct metric_label *labels)
+size_t metrics_subject(struct metrics *m, const struct metric_label *labels)
 {
 	struct bytes *text = &m->text;
 	bytes_reset(text);
@@ -41,15 +54,32 @@ void metrics_put(struct metrics *m, double value, const struct metric_label *lab
 		metric_family_append_label(text, "cluster", m->cluster);
 	for (; labels != NULL && labels->name != NULL; labels++)
 		metric_family_append_label(text, labels->name, labels->value);
-	if (text->len > 0)
-		bytes_append_string(text, "}");
 	const char *key = arena_strndup(m->arena, text->len > 0 ? text->data : "", text->len);
-	size_t at = map_add_or_get(&m->keys, key, m->samples.count);
+	const size_t at = map_add_or_get(&m->keys, key, m->subjects.count);
+	if (at == m->subjects.count)
+		VEC_ADD(&m->subjects, struct subject, key, text->len, NO_SAMPLE);
+	return at;
+}
+
+void metrics_put_subject(struct metrics *m, size_t subject, double value,
+			 const struct metric_label *last)
+{
+	struct subject *subjects = m->subjects.items;
 	struct sample *samples = m->samples.items;
-	if (at < m->samples.count)
-		samples[at].value = fmax(samples[at].value, value);
-	else
-		VEC_ADD(&m->samples, struct sample, key, value);
+	const size_t newest = subjects[subject].newest;
+	for (size_t at = newest; at != NO_SAMPLE; at = samples[at].previous) {
+		if (samples[at].last == last) {
+			samples[at].value = fmax(samples[at].value, value);
+			return;
+		}
+	}
+	subjects[subject].newest = m->samples.count;
+	VEC_ADD(&m->samples, struct sample, subject, last, newest, value);
+}
+
+void metrics_put(struct metrics *m, double value, const struct metric_label *labels)
+{
+	metrics_put_subject(m, metrics_subject(m, labels), value, NULL);
 }
 
 const char *metrics_number(const struct metrics *m, int64_t number)
@@ -63,19 +93,50 @@ void metrics_put_known(struct metrics *m, int64_t value, const struct metric_lab
 		metrics_put(m, (double)value, labels);
 }
 
+/* printf() would take as long as the rest of the line. */
+static void metric_family_append_whole(struct bytes *text, uint64_t number)
+{
+	char digits[20];
+	size_t at = sizeof(digits);
+	do {
+		digits[--at] = (char)('0' + number % 10);
+		number /= 10;
+	} while (number > 0);
+	bytes_append(text, digits + at, sizeof(digits) - at);
+}
+
 /* A double holds each whole number up to 2^53. */
-static void metric_family_write_value(FILE *out, double value)
+static void metric_family_append_value(struct bytes *text, double value)
 {
 	if (isinf(value))
-		fputs(value > 0 ? "+Inf" : "-Inf", out);
-	else if (fabs(value) < 9007199254740992.0 && value == floor(value))
-		fprintf(out, "%" PRId64, (int64_t)value);
+		bytes_append_string(text, value > 0 ? "+Inf" : "-Inf");
+	else if (fabs(value) >= 9007199254740992.0 || value != floor(value))
+		bytes_printf(text, "%.15g", value);
+	else if (value < 0)
+		bytes_printf(text, "%" PRId64, (int64_t)value);
 	else
-		fprintf(out, "%.15g", value);
+		metric_family_append_whole(text, (uint64_t)value);
+}
+
+/* Appends what follows the name in a sample's line. */
+static void metric_family_append_sample(struct bytes *text, const struct subject *subject,
+					const struct sample *sample)
+{
+	bytes_append(text, subject->labels, subject->len);
+	if (sample->last != NULL) {
+		bytes_append_string(text, subject->len > 0 ? "," : "{");
+		bytes_append_string(text, sample->last->name);
+		bytes_append_string(text, "=\"");
+		bytes_append_string(text, sample->last->value);
+		bytes_append_string(text, "\"");
+	}
+	bytes_append_string(text, subject->len > 0 || sample->last != NULL ? "} " : " ");
+	metric_family_append_value(text, sample->value);
+	bytes_append_string(text, "\n");
 }
 
 /* OpenMetrics announces a counter without its suffix. */
-static void metric_family_write(const struct metrics *m, const char *name, const char *help)
+static void metric_family_announce(const struct metrics *m, const char *name, const char *help)
 {
 	static const char end[] = "_total";
 	size_t len = strlen(name);
@@ -84,15 +145,30 @@ static void metric_family_write(const struct metrics *m, const char *name, const
 		len -= sizeof(end) - 1;
 	fprintf(m->out, "# HELP %.*s %s\n# TYPE %.*s %s\n", (int)len, name, help, (int)len, name,
 		counter ? "counter" : "gauge");
-	VEC_FOREACH (const struct sample, sample, &m->samples) {
-		fprintf(m->out, "%s%s ", name, sample->labels);
-		metric_family_write_value(m->out, sample->value);
-		putc('\n', m->out);
-	}
 }
 
-void metrics_family(struct metrics *m, const char *name, const char *help, metrics_putter *put,
-		    const void *of)
+void metrics_flush(struct metrics *m, const char *name, const char *help)
+{
+	struct subject *subjects = m->subjects.items;
+	const size_t name_len = strlen(name);
+	if (m->samples.count == 0)
+		return;
+	metric_family_announce(m, name, help);
+	bytes_reset(&m->text);
+	VEC_FOREACH (const struct sample, sample, &m->samples) {
+		if (m->text.len >= PIECE_BYTES) {
+			fwrite(m->text.data, 1, m->text.len, m->out);
+			bytes_reset(&m->text);
+		}
+		bytes_append(&m->text, name, name_len);
+		metric_family_append_sample(&m->text, &subjects[sample->subject], sample);
+		subjects[sample->subject].newest = NO_SAMPLE;
+	}
+	fwrite(m->text.data, 1, m->text.len, m->out);
+	m->samples.count = 0;
+}
+
+void metrics_collect(struct metrics *m, metrics_putter *put, const void *of)
 {
 	static const struct cluster unread;
 	m->of = of;
@@ -104,11 +180,22 @@ void metrics_family(struct metrics *m, const char *name, const char *help, metri
 		m->cluster = m->world->count > 1 ? wc.name : NULL;
 		put(m, &wc);
 	}
-	if (m->samples.count > 0)
-		metric_family_write(m, name, help);
+}
+
+void metrics_release(struct metrics *m)
+{
 	vec_done(&m->samples);
+	vec_done(&m->subjects);
 	map_done(&m->keys);
 	arena_free(m->arena);
+}
+
+void metrics_family(struct metrics *m, const char *name, const char *help, metrics_putter *put,
+		    const void *of)
+{
+	metrics_collect(m, put, of);
+	metrics_flush(m, name, help);
+	metrics_release(m);
 }
 
 void metrics_families(struct metrics *m, const struct metric_family *families, size_t count)

@@ -26,8 +26,9 @@ struct metrics {
 	const void *of; /* argument of the family's `put` */
 	const char *cluster; /* label of each sample; NULL: there is only one cluster */
 	struct vec samples; /* of the family that is being written */
-	struct map keys;
-	struct bytes text; /* of the labels that are being built */
+	struct vec subjects;
+	struct map keys; /* of the subjects */
+	struct bytes text; /* the labels or lines that are being built */
 	struct arena *arena;
 };
 
@@ -63,6 +64,24 @@ void metrics_put_known(struct metrics *m, int64_t value, const struct metric_lab
 void metrics_family(struct metrics *m, const char *name, const char *help, metrics_putter *put,
 		    const void *of);
 void metrics_families(struct metrics *m, const struct metric_family *families, size_t count);
+
+/* Labels cost more than all the rest, so families about the same things can share them. These are
+ * the steps of metrics_family(), of which the middle two can be repeated: */
+
+/* 1. Calls `put` for each cluster, which can make subjects: sets of labels. */
+void metrics_collect(struct metrics *m, metrics_putter *put, const void *of);
+size_t metrics_subject(struct metrics *m, const struct metric_label *labels);
+
+/* 2. As metrics_put(). `last` is NULL, or one more label that is written as it is. It must last
+ * until step 3, and equal ones must have the same address. */
+void metrics_put_subject(struct metrics *m, size_t subject, double value,
+			 const struct metric_label *last);
+
+/* 3. Writes the samples so far as a family, if there are any. */
+void metrics_flush(struct metrics *m, const char *name, const char *help);
+
+/* 4. Frees the subjects. */
+void metrics_release(struct metrics *m);
 
 /* Pacemaker's status of a cluster; an empty one if there is none. */
 const struct pacemaker *metrics_status(const struct world_cluster *wc);

@@ -116,25 +116,16 @@ static const struct number numbers[] = {
 	{ HAP_RESBOUT, F | B | S | L, "res_bytes_out_total", "Response bytes forwarded" },
 };
 
-/* metrics.of: which rows a family has, and which number of them. */
-struct wanted {
-	enum hap_type type;
-	const struct number *number;
-};
+#define LABELS_MAX 4
 
-#define LABELS_MAX 6
-
-/* Adds a sample with the labels of a row, unless the value is negative. `name` and `word` are a further label; NULL: none. */
-static void metrics_haproxy_put(struct metrics *m, const struct cluster *cluster,
-				const struct cluster_proxy *proxy, double value, const char *name,
-				const char *word)
+/* Returns the subject with the labels of a row. */
+static size_t metrics_haproxy_subject(struct metrics *m, const struct cluster *cluster,
+				      const struct cluster_proxy *proxy)
 {
 	const struct hap_row *row = proxy->row;
 	struct metric_label labels[LABELS_MAX + 1] = { { "proxy", row->proxy } };
 	size_t count = 1;
 	size_t node = row->type == HAP_SERVER ? proxy->node : CLUSTER_NONE;
-	if (value < 0)
-		return;
 	for (size_t i = 0; row->type != HAP_SERVER && i < cluster->instance_count; i++) {
 		if (strcmp(cluster->instances[i].name, proxy->instance) == 0)
 			node = cluster->instances[i].node;
@@ -143,36 +134,49 @@ static void metrics_haproxy_put(struct metrics *m, const struct cluster *cluster
 	if (row->type == HAP_SERVER || row->type == HAP_LISTENER)
 		labels[count++] = (struct metric_label){ hap_type_name(row->type), row->name };
 	labels[count++] = (struct metric_label){ "haproxy", proxy->instance };
-	labels[count++] = (struct metric_label){ "node", node_name };
-	labels[count] = (struct metric_label){ name, word };
-	metrics_put(m, value, labels);
+	labels[count] = (struct metric_label){ "node", node_name };
+	return metrics_subject(m, labels);
 }
 
-static void metrics_haproxy_put_number(struct metrics *m, const struct world_cluster *wc)
+struct labeled_row {
+	const struct hap_row *row;
+	size_t subject;
+};
+
+/* metrics.of points to an array with a vec of labeled rows for each type. */
+static void metrics_haproxy_label_rows(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct wanted *wanted = m->of;
+	struct vec *const *by_type = m->of;
 	for (size_t i = 0; i < wc->cluster->proxy_count; i++) {
 		const struct cluster_proxy *proxy = &wc->cluster->proxies[i];
-		double value = (double)hap_number(proxy->row, wanted->number->number);
-		if ((wanted->number->types & MS) != 0)
-			value /= 1000;
-		if (proxy->row->type == wanted->type)
-			metrics_haproxy_put(m, wc->cluster, proxy, value, NULL, NULL);
+		VEC_ADD(&(*by_type)[proxy->row->type], struct labeled_row, proxy->row,
+			metrics_haproxy_subject(m, wc->cluster, proxy));
 	}
 }
 
-static void metrics_haproxy_put_responses(struct metrics *m, const struct world_cluster *wc)
+static void metrics_haproxy_put_number(struct metrics *m, const struct vec *rows,
+				       const struct number *number)
 {
-	static const char *const codes[] = { "1xx", "2xx", "3xx", "4xx", "5xx", "other" };
-	const struct wanted *wanted = m->of;
-	for (size_t i = 0; i < wc->cluster->proxy_count; i++) {
-		const struct cluster_proxy *proxy = &wc->cluster->proxies[i];
-		if (proxy->row->type != wanted->type)
-			continue;
-		for (size_t c = 0; c < ARRAY_SIZE(codes); c++)
-			metrics_haproxy_put(m, wc->cluster, proxy,
-					    (double)proxy->row->numbers[HAP_HRSP_1XX + c], "code",
-					    codes[c]);
+	const double divisor = (number->types & MS) != 0 ? 1000 : 1;
+	VEC_FOREACH (const struct labeled_row, it, rows) {
+		const int64_t value = hap_number(it->row, number->number);
+		if (value >= 0)
+			metrics_put_subject(m, it->subject, (double)value / divisor, NULL);
+	}
+}
+
+static void metrics_haproxy_put_responses(struct metrics *m, const struct vec *rows)
+{
+	static const struct metric_label codes[] = {
+		{ "code", "1xx" }, { "code", "2xx" }, { "code", "3xx" },
+		{ "code", "4xx" }, { "code", "5xx" }, { "code", "other" },
+	};
+	VEC_FOREACH (const struct labeled_row, it, rows) {
+		for (size_t c = 0; c < ARRAY_SIZE(codes); c++) {
+			const int64_t value = it->row->numbers[HAP_HRSP_1XX + c];
+			if (value >= 0)
+				metrics_put_subject(m, it->subject, (double)value, &codes[c]);
+		}
 	}
 }
 
@@ -218,77 +222,96 @@ static const char *metrics_haproxy_agent_status(const struct hap_row *row)
 	return row->texts[HAP_AGENT_STATUS];
 }
 
-/* metrics.of: a family with a sample for each of some words. */
+/* A family with a sample for each of some words. */
 struct words {
-	enum hap_type type; /* of its rows */
-	const char *const *all; /* ends with NULL */
+	struct metric_label labels[ARRAY_SIZE(checks)];
+	size_t count;
 	const char *(*of)(const struct hap_row *row); /* NULL: unknown */
 };
 
-/* Writes 1 for the word of each row, and 0 for the other words. */
-static void metrics_haproxy_put_words(struct metrics *m, const struct world_cluster *wc)
+/* `all` ends with NULL. */
+static struct words metrics_haproxy_words(const char *const *all,
+					  const char *(*of)(const struct hap_row *row))
 {
-	const struct words *words = m->of;
-	for (size_t i = 0; i < wc->cluster->proxy_count; i++) {
-		const struct cluster_proxy *proxy = &wc->cluster->proxies[i];
-		const char *word = proxy->row->type == words->type ? words->of(proxy->row) : NULL;
-		for (size_t w = 0; word != NULL && words->all[w] != NULL; w++)
-			metrics_haproxy_put(m, wc->cluster, proxy, strcmp(word, words->all[w]) == 0,
-					    "state", words->all[w]);
-	}
+	struct words words = { .of = of };
+	for (; all[words.count] != NULL; words.count++)
+		words.labels[words.count] = (struct metric_label){ "state", all[words.count] };
+	return words;
 }
 
-/* Counts the servers of each backend by word. */
+/* Writes 1 for the word of each row, and 0 for the other words. */
+static void metrics_haproxy_write_words(struct metrics *m, const char *name, const char *help,
+					const struct vec *rows, const struct words *words)
+{
+	VEC_FOREACH (const struct labeled_row, it, rows) {
+		const char *word = words->of(it->row);
+		for (size_t w = 0; word != NULL && w < words->count; w++)
+			metrics_put_subject(m, it->subject,
+					    strcmp(word, words->labels[w].value) == 0,
+					    &words->labels[w]);
+	}
+	metrics_flush(m, name, help);
+}
+
+/* Counts the servers of each backend by the words of metrics.of. */
 static void metrics_haproxy_put_backends(struct metrics *m, const struct world_cluster *wc)
 {
 	const struct words *words = m->of;
 	for (size_t i = 0; i < wc->cluster->service_count; i++) {
 		const struct cluster_service *service = &wc->cluster->services[i];
 		const struct cluster_proxy *servers = &wc->cluster->proxies[service->first_server];
-		for (size_t w = 0; words->all[w] != NULL; w++) {
+		const size_t subject = metrics_haproxy_subject(
+			m, wc->cluster, &wc->cluster->proxies[service->backend_row]);
+		for (size_t w = 0; w < words->count; w++) {
 			size_t count = 0;
 			for (size_t k = 0; k < service->servers_total; k++)
-				count += same_text(words->of(servers[k].row), words->all[w]);
-			metrics_haproxy_put(m, wc->cluster,
-					    &wc->cluster->proxies[service->backend_row],
-					    (double)count, "state", words->all[w]);
+				count += same_text(words->of(servers[k].row),
+						   words->labels[w].value);
+			metrics_put_subject(m, subject, (double)count, &words->labels[w]);
 		}
 	}
 }
 
-static void metrics_haproxy_write_type(struct metrics *m, enum hap_type type)
+static void metrics_haproxy_write_type(struct metrics *m, enum hap_type type,
+				       const struct vec *rows)
 {
+	const struct words state = metrics_haproxy_words(states[type], metrics_haproxy_state);
 	char name[80];
 	for (size_t i = 0; i < ARRAY_SIZE(numbers); i++) {
 		if ((numbers[i].types & 1u << type) == 0)
 			continue;
 		snprintf(name, sizeof(name), "haproxy_%s_%s", hap_type_name(type), numbers[i].name);
-		metrics_family(m, name, numbers[i].help, metrics_haproxy_put_number,
-			       &(struct wanted){ type, &numbers[i] });
+		metrics_haproxy_put_number(m, rows, &numbers[i]);
+		metrics_flush(m, name, numbers[i].help);
 	}
 	snprintf(name, sizeof(name), "haproxy_%s_status", hap_type_name(type));
-	metrics_family(m, name, "1 for the current state, 0 for the others",
-		       metrics_haproxy_put_words,
-		       &(struct words){ type, states[type], metrics_haproxy_state });
+	metrics_haproxy_write_words(m, name, "1 for the current state, 0 for the others", rows,
+				    &state);
+	if (type == HAP_LISTENER)
+		return;
 	snprintf(name, sizeof(name), "haproxy_%s_http_responses_total", hap_type_name(type));
-	if (type != HAP_LISTENER)
-		metrics_family(m, name, "HTTP responses by status code",
-			       metrics_haproxy_put_responses, &(struct wanted){ type, NULL });
+	metrics_haproxy_put_responses(m, rows);
+	metrics_flush(m, name, "HTTP responses by status code");
 }
 
 void metrics_haproxy(struct metrics *m)
 {
-	const struct words state = { HAP_SERVER, states[HAP_SERVER], metrics_haproxy_state };
-	const struct words check = { HAP_SERVER, checks, metrics_haproxy_check_status };
-	const struct words agent = { HAP_SERVER, checks, metrics_haproxy_agent_status };
+	const struct words state = metrics_haproxy_words(states[HAP_SERVER], metrics_haproxy_state);
+	const struct words check = metrics_haproxy_words(checks, metrics_haproxy_check_status);
+	const struct words agent = metrics_haproxy_words(checks, metrics_haproxy_agent_status);
+	struct vec rows[HAP_TYPE_COUNT] = { 0 };
+	metrics_collect(m, metrics_haproxy_label_rows, &(struct vec *){ rows });
 	for (int type = 0; type < HAP_TYPE_COUNT; type++)
-		metrics_haproxy_write_type(m, (enum hap_type)type);
-	metrics_family(m, "haproxy_server_check_status",
-		       "1 for the result of the last health check, 0 for the others",
-		       metrics_haproxy_put_words, &check);
-	metrics_family(m, "haproxy_server_agent_status",
-		       "1 for the result of the last agent check, 0 for the others",
-		       metrics_haproxy_put_words, &agent);
+		metrics_haproxy_write_type(m, (enum hap_type)type, &rows[type]);
+	metrics_haproxy_write_words(m, "haproxy_server_check_status",
+				    "1 for the result of the last health check, 0 for the others",
+				    &rows[HAP_SERVER], &check);
+	metrics_haproxy_write_words(m, "haproxy_server_agent_status",
+				    "1 for the result of the last agent check, 0 for the others",
+				    &rows[HAP_SERVER], &agent);
+	metrics_release(m);
+	for (int type = 0; type < HAP_TYPE_COUNT; type++)
+		vec_done(&rows[type]);
 	metrics_family(m, "haproxy_backend_agg_server_status", "Servers in this state",
 		       metrics_haproxy_put_backends, &state);
 	metrics_family(m, "haproxy_backend_agg_server_check_status",
