@@ -10,22 +10,52 @@
 
 #include <zlib.h>
 
+#include "base/bytes.h"
 #include "base/hash.h"
 #include "base/mem.h"
 
 /* Smaller bodies fit into one packet, and are not compressed. */
 #define PACKED_LEAST 1400
 
-struct body *body_new(const char *type, const char *policy, const char *data, size_t len)
+/* A draft is a body that still grows: its first bytes are the struct. */
+static void body_begin_draft(struct bytes *draft)
 {
-	struct body *page = xcalloc(1, sizeof(*page) + len + 1);
-	page->references = 1;
+	static const struct body empty = { .references = 1 };
+	bytes_append(draft, &empty, offsetof(struct body, data));
+}
+
+static ssize_t body_extend_draft(void *draft, const char *data, size_t len)
+{
+	bytes_append(draft, data, len);
+	return (ssize_t)len;
+}
+
+FILE *body_open_draft(struct bytes *draft)
+{
+	FILE *out = fopencookie(draft, "w", (cookie_io_functions_t){ .write = body_extend_draft });
+	if (out != NULL)
+		body_begin_draft(draft);
+	return out;
+}
+
+struct body *body_from_draft(const char *type, const char *policy, struct bytes *draft)
+{
+	const size_t len = draft->len - offsetof(struct body, data);
+	struct body *page = xreallocarray(draft->data, sizeof(*page) + len + 1, 1);
+	*draft = (struct bytes){ 0 };
 	page->type = type;
 	snprintf(page->policy, sizeof(page->policy), "%s", policy);
 	page->len = len;
-	memcpy(page->data, data, len);
-	body_tag(page, data, len);
+	body_tag(page, page->data, len);
 	return page;
+}
+
+struct body *body_new(const char *type, const char *policy, const char *data, size_t len)
+{
+	struct bytes draft = { 0 };
+	body_begin_draft(&draft);
+	bytes_append(&draft, data, len);
+	return body_from_draft(type, policy, &draft);
 }
 
 void body_tag(struct body *page, const char *data, size_t len)
@@ -33,10 +63,11 @@ void body_tag(struct body *page, const char *data, size_t len)
 	snprintf(page->tag, sizeof(page->tag), "\"%08x-%zx\"", hash_bytes(data, len), len);
 }
 
-/* Level 1: metrics repeat so much that higher levels save little. */
+/* Level 1: metrics repeat so much that higher levels save little. A larger table only
+ * takes longer to slide. */
 static size_t body_pack(struct body *page, unsigned char *out, size_t room)
 {
-	enum { GZIP = 16, MEMORY = 8 };
+	enum { GZIP = 16, MEMORY = 5 };
 	z_stream stream = { 0 };
 	if (page->len > UINT_MAX || deflateInit2(&stream, 1, Z_DEFLATED, MAX_WBITS + GZIP, MEMORY,
 						 Z_DEFAULT_STRATEGY) != Z_OK)

@@ -7,6 +7,9 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdio.h>
+
+struct bytes;
 
 #define BODY_POLICY_SIZE 256
 
@@ -23,6 +26,11 @@ struct body {
 
 /* Returns a copy of these bytes, with one reference and their tag. */
 struct body *body_new(const char *type, const char *policy, const char *data, size_t len);
+
+/* The same without a copy, since a page can have many MB. Write to the stream and close it; then
+ * body_from_draft() takes the memory of `draft`, which was empty before. NULL: out of memory. */
+FILE *body_open_draft(struct bytes *draft);
+struct body *body_from_draft(const char *type, const char *policy, struct bytes *draft);
 
 /* Sets the tag to that of other bytes. */
 void body_tag(struct body *page, const char *data, size_t len);

@@ -283,10 +283,8 @@ static struct body *pages_write_page(const struct pages *pages, const struct kin
 				     const struct subject_of_page *of)
 {
 	struct error err = { "out of memory" };
-	struct body *page = NULL;
-	char *data = NULL;
-	size_t len;
-	FILE *out = open_memstream(&data, &len);
+	struct bytes draft = { 0 };
+	FILE *out = body_open_draft(&draft);
 	if (out == NULL)
 		return NULL;
 	const struct world world = pages->options.look(pages->options.user);
@@ -299,13 +297,17 @@ static struct body *pages_write_page(const struct pages *pages, const struct kin
 		ok = kind->write(&world, out, &err);
 	else
 		ok = report_format_find(kind->format)->write(&world, out, &err);
-	if (fclose(out) == 0 && ok)
-		page = kind->live ? pages_make_live_page(kind, data, len)
-				  : body_new(kind->type, NOTHING, data, len);
-	else
+	if (fclose(out) != 0 || !ok) {
 		log_error("cannot generate %s: %s", kind->path, err.text);
-	free(data);
-	return page;
+		bytes_done(&draft);
+		return NULL;
+	}
+	struct body *page = body_from_draft(kind->type, NOTHING, &draft);
+	if (!kind->live)
+		return page;
+	struct body *live = pages_make_live_page(kind, page->data, page->len);
+	body_drop(page);
+	return live;
 }
 
 /* Whether it is too early to write the page again. `alike`: number of pages that share the cost of one. */
