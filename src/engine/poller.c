@@ -56,8 +56,8 @@ struct poller {
 
 /* Never more than half of the time is spent reading. */
 #define COST 2
-/* HAProxy lists so many rows within milliseconds. The cost of a user's command is unknown. */
-#define SMALL_ROWS 1000
+/* HAProxy lists at least so many rows per millisecond of CPU time; 2.6 lists about 100. */
+#define ROWS_PER_MS 50
 /* Repeated readings leave the cluster's own processes the first turn. */
 #define NICE 5
 /* Reloads can follow each other closely. */
@@ -468,15 +468,21 @@ static struct section *poller_check_reported(struct poller *poller, struct secti
 	return section;
 }
 
+/* For timing.work_ms. The cost of a user's command is unknown. */
+static int64_t poller_work_ms(const struct poller *poller, const struct section *section)
+{
+	if (section->kind != SECTION_HAPROXY || poller->source.kind == SOURCE_EXEC)
+		return 0;
+	return (int64_t)(section->data.haproxy->row_count / ROWS_PER_MS) + 1;
+}
+
 /* Makes this section the newest. */
 static void poller_set_section(struct poller *poller, struct section *section)
 {
 	const struct collector *collector = collector_for(section->kind);
 	poller->timing.untold =
 		collector->goes_on_untold != NULL && collector->goes_on_untold(section);
-	poller->timing.is_small = section->kind == SECTION_HAPROXY &&
-				  poller->source.kind != SOURCE_EXEC &&
-				  section->data.haproxy->row_count <= SMALL_ROWS;
+	poller->timing.work_ms = poller_work_ms(poller, section);
 	section_unref(poller->section);
 	poller->section = section;
 	poller->source.last = section;

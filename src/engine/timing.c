@@ -32,8 +32,8 @@
 /* The usual length of a reading grows by at most a quarter and this much with each one. */
 #define USUAL_STEP_MS 5
 
-/* The cost of a small answer, which is slow only because of the network or a busy host. */
-#define SMALL_COST 2
+/* The cost of an answer that is slow only because of the network or a busy host. */
+#define DELAY_COST 2
 
 /* After a change, more changes are expected for this time. */
 #define STIR_MS 10000
@@ -49,8 +49,8 @@ int64_t timing_wait_ms(const struct timing *timing, int64_t took_ms, int64_t now
 	if (timing->brisk_ms != 0 && timing->usual_ms != 0)
 		took_ms = MIN(took_ms, timing->usual_ms);
 	int64_t least = timing->connected ? 0 : timing->cost * took_ms;
-	if (timing->is_small)
-		least = MIN(least, SMALL_COST * took_ms);
+	if (timing->work_ms != 0)
+		least = MIN(least, MAX(timing->cost * timing->work_ms, DELAY_COST * took_ms));
 	bool brisk =
 		timing->brisk_ms != 0 && (timing->looked_at || timing_is_changing(timing, now_ms));
 	int64_t interval = brisk ? timing->brisk_ms : timing->interval_ms;

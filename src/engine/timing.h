@@ -4,7 +4,7 @@
 /* How often a source is read. Times are milliseconds of the monotonic clock, waits are milliseconds.
  *
  * HAProxy is the source that is only polled: every 1.8 s, every 0.9 s while a view shows it or the cluster has changed within
- * ten seconds, and never more often than 20 times what the last answer took, since HAProxy's own threads write it. An interval
+ * ten seconds, and never more often than 20 times what the last answer cost it, since HAProxy's own threads write it. An interval
  * that the user has set replaces all of these. Failures double the interval up to 30 s.
  *
  * A change that was told is read at once, or after a short pause where another reading has just ended. While a helper tells the
@@ -23,7 +23,7 @@ struct timing {
 	int64_t interval_ms; /* where it polls */
 	int64_t brisk_ms; /* then, while somebody looks at it or something changes; 0: no other interval */
 	int64_t cost; /* from a reading to the next at least so many times what it took */
-	bool is_small; /* the last answer was little work for its source */
+	int64_t work_ms; /* the most that an answer of this size costs its source; 0: unknown */
 	bool connected; /* the last reading had to connect to its host first: what it took is not what the answer costs */
 	int64_t usual_ms; /* what a reading takes without delays on the way; 0: none was taken yet */
 	bool looked_at;

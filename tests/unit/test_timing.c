@@ -29,15 +29,21 @@ static void only_lasting_slowness_stretches_a_brisk_poll(void **state)
 
 static void a_busy_host_keeps_no_old_data_current(void **state)
 {
-	struct timing timing = {
-		.interval_ms = 1800, .brisk_ms = 900, .cost = 20, .is_small = true
-	};
+	struct timing timing = { .interval_ms = 1800, .brisk_ms = 900, .cost = 20, .work_ms = 1 };
 	timing_take(&timing, false, 1500, 2000);
 	assert_int_equal(timing_wait_ms(&timing, 1500, 2000), 3000);
 	timing_take(&timing, false, 10, 5000);
 	assert_int_equal(timing_stale_ms(&timing, 10, 1800), 5400);
 	timing_take(&timing, false, 9000, 16000);
 	assert_int_equal(timing_stale_ms(&timing, 9000, 1800), 9000 + 5400);
+}
+
+static void a_busy_host_stretches_a_large_poll_only_by_its_work(void **state)
+{
+	const struct timing timing = { .interval_ms = 1800, .cost = 20, .work_ms = 160 };
+	assert_int_equal(timing_wait_ms(&timing, 100, 0), 2000);
+	assert_int_equal(timing_wait_ms(&timing, 900, 0), 3200);
+	assert_int_equal(timing_wait_ms(&timing, 2300, 0), 4600);
 }
 
 /* Over ssh, the first answer lasts as long as the login, and later ones are quick. */
@@ -279,6 +285,7 @@ int main(void)
 		cmocka_unit_test(what_a_whole_reading_took_delays_no_quick_one),
 		cmocka_unit_test(failures_double_the_wait_up_to_a_limit),
 		cmocka_unit_test(a_busy_host_keeps_no_old_data_current),
+		cmocka_unit_test(a_busy_host_stretches_a_large_poll_only_by_its_work),
 		cmocka_unit_test(only_lasting_slowness_stretches_a_brisk_poll),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
