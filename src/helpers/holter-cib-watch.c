@@ -251,6 +251,11 @@ static int holter_cib_print_once(cib_t *cib)
 /* Pause after a status, as a multiple of the time that it took. */
 #define STATUS_REST 4
 
+/* holter joins and draws each status, and nobody can read fifty a second. So only the first ones of
+ * a burst, enough for a failover, are sent at once. The credit returns at the rate of the later ones. */
+#define STATUS_CREDIT  32
+#define STATUS_PACE_US ((gint64)200000)
+
 /* Pause after reading the CIB, as a multiple of the time that it took. */
 #define COPY_REST 20
 
@@ -273,6 +278,7 @@ struct watch {
 	gint64 copy_after_us; /* earliest time to read it again */
 	guint status_timer; /* for the next status; 0: none is planned */
 	gint64 status_after_us; /* earliest time for that */
+	gint64 repaid_us; /* when all of STATUS_CREDIT is back */
 };
 
 static void holter_cib_report(const char *line)
@@ -383,7 +389,9 @@ static gboolean holter_cib_update_status(gpointer user)
 		g_unix_fd_add(STDOUT_FILENO, G_IO_OUT, holter_cib_report_unsure, NULL);
 	}
 	gint64 now_us = g_get_monotonic_time();
-	w->status_after_us = now_us + STATUS_REST * (now_us - began_us);
+	w->repaid_us = MAX(w->repaid_us, now_us) + STATUS_PACE_US;
+	w->status_after_us = MAX(now_us + STATUS_REST * (now_us - began_us),
+				 w->repaid_us - (STATUS_CREDIT - 1) * STATUS_PACE_US);
 	return G_SOURCE_REMOVE;
 }
 

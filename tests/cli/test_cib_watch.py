@@ -12,6 +12,7 @@ import shutil
 import subprocess
 import tempfile
 import threading
+import time
 import unittest
 import xml.etree.ElementTree as ElementTree
 
@@ -215,6 +216,20 @@ class Following(unittest.TestCase):
         with open(self.changes, "w") as fifo:
             self.tell(fifo, patchset)
             self.assertEqual(watch.status(), self.whole(self.now))
+
+    def test_a_long_burst_is_paced_and_loses_no_change(self):
+        began = time.monotonic()
+        cluster, watch = self.begin("cib/trouble.xml")
+        with open(self.changes, "w") as fifo:
+            for version in range(2, 52):
+                cluster.root.set("num_updates", str(version))
+                cluster.root.find(".//crm_config//nvpair[@name='stonith-enabled']").set("value", ("true", "false")[version % 2])
+                cluster.write(self.next)
+                self.tell(fifo, self.difference())
+                self.assertIn(f'stonith-enabled="{("true", "false")[version % 2]}"', watch.status())
+                os.rename(self.next, self.now)
+        # Of these 51 statuses, 32 need no pause.
+        self.assertGreaterEqual(time.monotonic() - began, (51 - 32) * 0.2)
 
     def test_failures_of_all_kinds(self):
         self.follow("cib/trouble.xml")
