@@ -3,7 +3,7 @@
 # Copyright The holter authors
 """What the whole program costs without a cluster, beside its peer or its limit in the same run: the first frame, a
 snapshot beside crm_mon, memory for a large document, keys in a terminal, the refresh of a large HAProxy beside hatop's,
-100 clusters on a wall, 100 MB of logs. Exits 1 where a limit is missed.
+the metrics of a large site, 100 clusters on a wall, 100 MB of logs. Exits 1 where a limit is missed.
 
 HOLTER_BUILDDIR names the build folder. usage: bench_program.py [MEASURE]..."""
 
@@ -25,6 +25,7 @@ import sys
 import tempfile
 import threading
 import time
+import urllib.request
 
 sys.dont_write_bytecode = True
 import measure  # noqa: E402
@@ -237,9 +238,11 @@ class Balancer(socketserver.ThreadingUnixStreamServer):
 
     daemon_threads = True
 
-    def __init__(self, path, table):
+    def __init__(self, path, table, delay_s=0):
         super().__init__(path, Answer)
         self.table = table
+        self.delay_s = delay_s
+        self.asked_at = []
         self.asked = {"hatop": 0, "holter": 0}
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
@@ -259,6 +262,8 @@ class Answer(socketserver.StreamRequestHandler):
             prompting = True
         elif command.startswith("show stat"):
             self.server.asked["hatop" if prompting else "holter"] += 1
+            self.server.asked_at.append(time.perf_counter())
+            time.sleep(self.server.delay_s)
             self.wfile.write(self.server.table)
         elif command.startswith("show info"):
             self.wfile.write(INFO.encode())
@@ -293,6 +298,51 @@ def hatop_refresh(folder):
     balancer.shutdown()
     row(what, f"hatop {costs[0]:.1f} ms of CPU, the first 1,000 lines ({times[0]} times)",
         f"{costs[1]:.1f} ms of CPU, all of them ({times[1]} times)", f"{costs[1] / costs[0]:.2f}", times[1] > 0 and costs[1] <= costs[0])
+
+
+def small_backends(folder, count):
+    """The statistics of so many backends with three servers each."""
+    measure.write_document(f"{folder}/3.csv", "statistics", "3")
+    with open(f"{folder}/3.csv", encoding="ascii") as file:
+        header, *rows = (line.split(",") for line in file.read().strip().split("\n"))
+    iid = header.index("iid")
+    rows = [[f"backend-{i}", *cells[1:iid], str(i + 2), *cells[iid + 1:]] for i in range(count) for cells in rows]
+    return "".join(",".join(cells) + "\n" for cells in [header, *rows, []]).encode()
+
+
+def scrape(url, encoding):
+    """Returns the page's tag, which is the same for all encodings, and its size in MB."""
+    request = urllib.request.Request(url, headers={"Accept-Encoding": encoding})
+    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60) as response:
+        return response.headers["ETag"].split("-")[0], len(response.read()) / 1e6
+
+
+def large_site(folder):
+    """`holter serve` and a HAProxy with 6,000 servers, whose host is so busy that each answer takes a second."""
+    balancer = Balancer(f"{folder}/large-site.sock", small_backends(folder, 2000), delay_s=1)
+    service = Terminal([HOLTER, "serve", "--listen=127.0.0.1:0", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=unix:{folder}/large-site.sock"],
+                       measure.environment(folder))
+    url = re.search(rb"http://\S+/", service.read(10))[0].decode() + "metrics"
+    costs, sizes, tags = {"identity": [], "gzip": []}, {}, set()
+    deadline = time.perf_counter() + 600
+    while len(tags) < 6:
+        # A scrape begins with a poll, so that the join of the last one does not count.
+        polls = max(len(balancer.asked_at), 1)
+        while len(balancer.asked_at) <= polls:
+            assert time.perf_counter() < deadline, "holter has no new metrics"
+            service.drain(0.05)
+        encoding = min(costs, key=lambda one: len(costs[one]))
+        before = measure.cpu_ms(service.child.pid)
+        tag, sizes[encoding] = scrape(url, encoding)
+        if tag not in tags:  # or else it was cached
+            costs[encoding].append(measure.cpu_ms(service.child.pid) - before)
+        tags.add(tag)
+    service.child.terminate()
+    service.close()
+    balancer.shutdown()
+    for encoding, what in ("identity", ""), ("gzip", " with gzip"):
+        limit(f"/metrics of 6,000 servers{what}, {sizes[encoding]:.1f} MB", statistics.median(costs[encoding]), 300, "ms of CPU")
+    limit("time between its polls, the longest", max(b - a for a, b in zip(balancer.asked_at, balancer.asked_at[1:])), 5, "s")
 
 
 def wall(folder):
@@ -445,8 +495,8 @@ def quick_reading(folder):
 
 
 def main():
-    measures = [first_frame, snapshot, memory, console_memory, databases, beyond_limits, keys, hatop_parser, hatop_refresh, wall, many, preview, quick_reading,
-                saved_inputs, logs]
+    measures = [first_frame, snapshot, memory, console_memory, databases, beyond_limits, keys, hatop_parser, hatop_refresh, large_site, wall, many, preview,
+                quick_reading, saved_inputs, logs]
     with tempfile.TemporaryDirectory() as folder:
         for size in ("16x500", "128x20000"):
             measure.write_document(f"{folder}/{size}.xml", "status", size)
