@@ -1,14 +1,16 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""Memory must level off while backends, servers and resources appear, fail, and give way to others.
+"""The heap in use must level off while backends, servers and resources appear, fail, and give way to others.
 
 usage: bench_churn.py [wall|console|serve|record]...
 HOLTER_BUILDDIR names the build directory."""
 
 import concurrent.futures
+import os
 import pathlib
 import re
+import select
 import statistics
 import subprocess
 import sys
@@ -72,8 +74,19 @@ class Program(measure.Terminal):
         poll = f"exec:sh -c '[ -e $0.next ] && mv $0.next $0; exec cat $0' {directory}"
         (self.directory / "holter.conf").write_text(f'recordings = "{directory}/recordings"\n')
         self.publish(0, False)
+        os.mkfifo(self.directory / "heap")
+        subprocess.run(["cc", "-shared", "-fPIC", "-pthread", "-o", f"{directory}/heap.so", f"{measure.HERE}/heap_in_use.c"], check=True)
+        env = dict(measure.environment(directory), LD_PRELOAD=f"{directory}/heap.so", HEAP_FIFO=f"{directory}/heap", HEAP_PARENT=str(os.getpid()))
         super().__init__([measure.HOLTER, *PROGRAMS[name], f"--pacemaker={poll}/pacemaker", f"--haproxy=lb={poll}/haproxy", "--corosync=off",
-                          "--interval=100ms", f"--config={directory}/holter.conf"], measure.environment(directory))
+                          "--interval=100ms", f"--config={directory}/holter.conf"], env)
+
+    def heap_mib(self):
+        with open(os.open(self.directory / "heap", os.O_RDONLY | os.O_NONBLOCK), "rb", buffering=0) as fifo:
+            # The last answer's writer may still be there, and leave without another one.
+            while select.select([fifo], [], [], 60)[0]:
+                if answers := fifo.read(4096):
+                    return int(answers.split()[0]) / 2 ** 20
+        raise AssertionError(f"{self.name} does not report its heap")
 
     def publish(self, generation, failed):
         for source, document in (("pacemaker", pacemaker_status), ("haproxy", haproxy_stats)):
@@ -107,7 +120,7 @@ class Program(measure.Terminal):
 
 
 def churn(name):
-    """Returns the median of the anonymous memory in each quarter of the run, in MiB."""
+    """Returns the median of the heap in use in each quarter of the run, in MiB."""
     samples = []
     with tempfile.TemporaryDirectory() as directory:
         program = Program(name, directory)
@@ -117,7 +130,7 @@ def churn(name):
                     program.wait_for_polls()
                     program.publish(generation, failed)
                 program.use(generation)
-                samples.append(measure.memory_mib(program.child.pid, "RssAnon"))
+                samples.append(program.heap_mib())
             # A program that rejected the documents would not grow either.
             for kind in ("pool", "job"):
                 shown = re.findall(kind.encode() + rb"-g(\d{4})", program.shown())
@@ -130,7 +143,7 @@ def churn(name):
 
 
 def bench(name):
-    what = f"memory growth of {name} over {NAMES:,} new names, from the second quarter to the last"
+    what = f"heap growth of {name} over {NAMES:,} new names, from the second quarter to the last"
     try:
         quarters = churn(name)
     except (AssertionError, OSError) as error:
