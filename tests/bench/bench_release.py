@@ -1,22 +1,27 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""Joining and judging 128x20000 may take a tenth more time and memory than in the last release. Exits 1 if a limit is missed.
+"""Joining and judging 128x20000 may take a tenth more time and memory than in one fixed release, so that small losses cannot add up.
+Exits 1 if a limit is missed.
 
-HOLTER_BUILDDIR names the build directory, and HOLTER_BENCH_RELEASE that release's tests/bench/bench_join."""
+HOLTER_BUILDDIR names the build directory. The first run builds the release there, from git and with the same options.
+HOLTER_BENCH_RELEASE names another commit."""
 
 import os
 import re
 import statistics
 import subprocess
 import sys
+import zlib
 
 sys.dont_write_bytecode = True
 import measure  # noqa: E402
 
 ROUNDS = int(os.environ.get("HOLTER_BENCH_ROUNDS", "7"))
 MOST = 1.1
-WHAT = "join and judge 128x20000 against the last release"
+RELEASE = os.environ.get("HOLTER_BENCH_RELEASE", "ce83af368")
+PROGRAM = "tests/bench/bench_join"
+WHAT = f"join and judge 128x20000 against {RELEASE}"
 # As in mem_keep(), which older versions of the benchmark do not call.
 KEPT_BYTES = str(16 * 1024 * 1024)
 
@@ -30,12 +35,30 @@ def run(program):
     return float(re.search(r"join and judge[^|]*\|[^|]*\| ([\d.]+) ms", table)[1]), usage.ru_maxrss / 1024
 
 
+def build(commit):
+    """Returns the commit's benchmark, which is built once for each set of options."""
+    options = subprocess.run([f"{measure.BUILD}/config.status", "--config"], capture_output=True, text=True, check=True).stdout.strip()
+    directory = f"{measure.BUILD}/bench-release/{commit[:9]}-{zlib.crc32(options.encode()):08x}"
+    if not os.path.exists(f"{directory}/build/{PROGRAM}"):
+        os.makedirs(f"{directory}/build", exist_ok=True)
+        # The options are quoted for a shell. The flags of a calling make are not meant for this one.
+        script = f'git -C "$1" archive "$2" | tar -x && ./autogen.sh && cd build && ../configure {options} && MAKEFLAGS= make -j"$(nproc)" {PROGRAM}'
+        with open(f"{directory}/build.log", "w", encoding="utf-8") as log:
+            done = subprocess.run(["bash", "-o", "pipefail", "-c", script, "bash", os.path.abspath(measure.SOURCE), commit], cwd=directory,
+                                  stdout=log, stderr=log, check=False)
+        if done.returncode != 0:
+            sys.exit(f"{RELEASE} does not build: see {log.name}")
+    return f"{directory}/build/{PROGRAM}"
+
+
 def main():
-    release = os.environ.get("HOLTER_BENCH_RELEASE")
-    if not release:
-        measure.skip(WHAT, "HOLTER_BENCH_RELEASE is not set")
+    found = subprocess.run(["sh", "-c", 'git -C "$1" rev-parse --verify "$2^{commit}"', "sh", measure.SOURCE, RELEASE],
+                           capture_output=True, text=True, check=False)
+    if found.returncode != 0:
+        measure.skip(WHAT, "the source is not a git clone with that commit")
         return 0
-    rounds = [(run(release), run(os.path.join(measure.BUILD, "tests", "bench", "bench_join"))) for _ in range(ROUNDS)]
+    release = build(found.stdout.strip())
+    rounds = [(run(release), run(f"{measure.BUILD}/{PROGRAM}")) for _ in range(ROUNDS)]
     for i, (name, unit) in enumerate((("CPU", "ms"), ("peak memory", "MiB"))):
         pairs = [(old[i], new[i]) for old, new in rounds]
         theirs, ours = (statistics.median(values) for values in zip(*pairs))
