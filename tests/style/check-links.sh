@@ -31,7 +31,7 @@ check_manual() {
 failures=$(
     find "$folder" "$HOLTER_SRCDIR/doc" "$HOLTER_SRCDIR"/*.md -name '*.md' | while read -r page; do check_links "$page"; done
     find "$folder" -name 'holter*.[157]' | while read -r page; do check_manual "$page"; done
-    grep -rlE 'SYSCONFDIR|DATADIR|DOCDIR' "$folder" | sed 's/^/FAIL: a placeholder is left in /'
+    grep -rlE 'SYSCONFDIR|DATADIR|DOCDIR|@VERSION@' "$folder" | sed 's/^/FAIL: a placeholder is left in /'
     find "$folder" -name CONTRIBUTING.md -o -path '*/doc/dev' | sed 's/^/FAIL: for developers, but installed: /'
 )
 [ -z "$failures" ] || { echo "$failures"; exit 1; }
