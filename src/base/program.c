@@ -84,13 +84,15 @@ const char *program_bundle(void)
 	return own.bundle[0] == '\0' ? NULL : own.bundle;
 }
 
-void program_data_folder(struct bytes *path, const char *name)
+/* Appends the path of `name`, which is in this folder of a bundle, or else of an installation. */
+static void program_locate(struct bytes *path, const char *in_bundle, const char *installed,
+			   const char *name)
 {
 	const char *self = program_self();
 	const char *slash = self == NULL ? NULL : strrchr(self, '/');
 	size_t start = path->len;
 	if (own.bundle[0] != '\0') {
-		bytes_printf(path, "%s/share/holter/%s", own.bundle, name);
+		bytes_printf(path, "%s/%s/%s", own.bundle, in_bundle, name);
 		return;
 	}
 	if (slash != NULL) {
@@ -99,7 +101,12 @@ void program_data_folder(struct bytes *path, const char *name)
 			return;
 		bytes_truncate(path, start);
 	}
-	bytes_printf(path, HOLTER_DATADIR "/%s", name);
+	bytes_printf(path, "%s/%s", installed, name);
+}
+
+void program_data_folder(struct bytes *path, const char *name)
+{
+	program_locate(path, "share/holter", HOLTER_DATADIR, name);
 }
 
 const char *program_find_reader(const char *machine, struct arena *arena)
@@ -108,8 +115,10 @@ const char *program_find_reader(const char *machine, struct arena *arena)
 	if (machine[0] == '\0' || strpbrk(machine, "./") != NULL)
 		return NULL;
 	struct bytes path = { 0 };
-	program_data_folder(&path, "readers");
+	program_locate(&path, "libexec/holter", HOLTER_LIBEXECDIR, "readers");
 	bytes_printf(&path, "/%s", machine);
+	if (access(path.data, F_OK) != 0)
+		bytes_append_string(&path, ".gz");
 	const char *found = access(path.data, R_OK) == 0 ? arena_strdup(arena, path.data) : NULL;
 	bytes_done(&path);
 	return found;

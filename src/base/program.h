@@ -22,7 +22,8 @@ const char *program_self(void);
 void program_set_standalone(void);
 bool program_is_standalone(void);
 
-/* The path of holter-reader for a node whose `uname -m` is `machine`, or NULL if there is none. */
+/* The path of holter-reader for a node whose `uname -m` is `machine`, or NULL if there is none.
+ * The file can be compressed. */
 const char *program_find_reader(const char *machine, struct arena *arena);
 
 /* Copies `count` words and a list that ends with NULL into one such list. */

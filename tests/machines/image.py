@@ -85,11 +85,12 @@ def bootstrap(root: Path) -> None:
 
 def install_holter(root: Path, packages: Path) -> None:
     if not list(packages.glob("*.deb")):
-        call("env", f"OUT={packages}", SOURCE / "scripts/package", "deb")
+        call("env", f"OUT={packages}", "DEB_BUILD_OPTIONS=nocheck", SOURCE / "scripts/package", "deb")
     shutil.copytree(packages, root / "tmp/packages", dirs_exist_ok=True)
     in_root(root, "dpkg --install /tmp/packages/*.deb; rm -r /tmp/packages")
     # For a program from a build directory, whose prefix is /usr/local.
     link(root / "usr/local/share/holter", "/usr/share/holter")
+    link(root / "usr/local/libexec/holter/readers", "/usr/libexec/holter/readers")
 
 
 def configure(root: Path, key: Path) -> None:

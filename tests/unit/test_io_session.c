@@ -47,15 +47,14 @@ static int setup(void **state)
 	directories[0] = run->folder;
 	io_use_readers(run->io, directories, true);
 
-	/* The images of a bundle are in BUNDLE/share/holter/readers. */
+	/* The images of a bundle are in BUNDLE/libexec/holter/readers. */
 	struct typed_answer answer = { 0 };
-	run_script(
-		*state, &answer,
-		arena_printf(
-			arena,
-			"b=$(realpath \"$HOLTER_BUILDDIR\"); cd %s; mkdir -p share/holter/readers; "
-			"ln -s \"$b\"/readers/* share/holter/readers",
-			run->folder));
+	run_script(*state, &answer,
+		   arena_printf(arena,
+				"b=$(realpath \"$HOLTER_BUILDDIR\"); cd %s; mkdir -p "
+				"libexec/holter/readers; "
+				"ln -s \"$b\"/readers/* libexec/holter/readers",
+				run->folder));
 	typed_answer_done(&answer);
 	setenv("HOLTER_STARTED_BY", path_of(run, "bin/holter"), 1);
 	program_begin();
@@ -189,7 +188,7 @@ static void each_obstacle_has_its_state_and_is_not_retried_at_once(void **state)
 		{ "holter-service-ask", "", READER_INSTALLED },
 	};
 	struct io_run *run = *state;
-	fake(run, "share/holter/readers/newer", "printf '16\\nholter-session 2'; read x");
+	fake(run, "libexec/holter/readers/newer", "printf '16\\nholter-session 2'; read x");
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		fake(run, rows[i].program, rows[i].script);
 		assert_true(falls_back(run));
@@ -200,6 +199,34 @@ static void each_obstacle_has_its_state_and_is_not_retried_at_once(void **state)
 		assert_int_equal(io_pending(run->io), 0);
 		io_run_advance(run, MINUTE_MS);
 	}
+}
+
+/* The node gets another CPU, whose image is this machine's, compressed and piped through `filter`. */
+static void use_compressed_image(struct io_run *run, const char *filter)
+{
+	struct typed_answer answer = { 0 };
+	run_script(run, &answer,
+		   arena_printf(arena, "cd %s; gzip -1 <$(uname -m) | %s >other.gz",
+				path_of(run, "libexec/holter/readers"), filter));
+	typed_answer_done(&answer);
+	fake(run, "uname", "echo other");
+}
+
+static void a_compressed_image_is_sent_unpacked(void **state)
+{
+	struct io_run *run = *state;
+	use_compressed_image(run, "cat");
+	assert_false(falls_back(run));
+	assert_int_equal(io_reader_state(run->io, NULL), READER_SENT);
+}
+
+static void a_truncated_image_is_not_sent(void **state)
+{
+	struct io_run *run = *state;
+	use_compressed_image(run, "head -c 9999");
+	assert_true(falls_back(run));
+	assert_int_equal(io_reader_state(run->io, NULL), READER_FAILED);
+	assert_non_null(strstr(io_reader_detail(run->io, NULL), "truncated"));
 }
 
 static void sending_can_be_turned_off(void **state)
@@ -261,12 +288,13 @@ static void a_silent_connection_ends_the_reader_and_its_commands(void **state)
 	struct typed_answer answer = { 0 };
 	session_wire_write(&frame, 1, SESSION_RUN, words, sizeof(words));
 	write_file(path_of(run, "frame"), frame.data, frame.len, 0600);
-	run_script(run, &answer,
-		   arena_printf(arena,
-				"cd %s; mkfifo in out held; exec 4<>in 5<>out; cat frame >&4; "
-				"share/holter/readers/$(uname -m) holter-session 1 <&4 >&5 6>held "
-				"& cat held; wait $!",
-				run->folder));
+	run_script(
+		run, &answer,
+		arena_printf(arena,
+			     "cd %s; mkfifo in out held; exec 4<>in 5<>out; cat frame >&4; "
+			     "libexec/holter/readers/$(uname -m) holter-session 1 <&4 >&5 6>held "
+			     "& cat held; wait $!",
+			     run->folder));
 	assert_int_equal(answer.outcome.exit_status, 128 + SIGALRM);
 	typed_answer_done(&answer);
 	bytes_done(&frame);
@@ -282,6 +310,8 @@ int main(void)
 		TEST(a_reader_that_keeps_exiting_is_given_up),
 		TEST(a_hung_reader_is_always_replaced),
 		TEST(each_obstacle_has_its_state_and_is_not_retried_at_once),
+		TEST(a_compressed_image_is_sent_unpacked),
+		TEST(a_truncated_image_is_not_sent),
 		TEST(sending_can_be_turned_off),
 		TEST(a_read_only_cluster_gets_no_action),
 		TEST(a_partial_image_never_runs),

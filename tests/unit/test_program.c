@@ -13,8 +13,8 @@
 
 static void a_node_can_name_only_a_reader_of_the_tarball(void **state)
 {
-	static const char *const tree[] = { "share", "share/holter", "share/holter/readers",
-					    "share/holter/readers/aarch64" };
+	static const char *const tree[] = { "libexec", "libexec/holter", "libexec/holter/readers",
+					    "libexec/holter/readers/aarch64" };
 	static const char *const others[] = { "s390x", "", "..", "/aarch64", "../readers/aarch64" };
 	struct arena *arena = arena_new();
 	assert_int_equal(chdir(state_folder()), 0);
@@ -22,8 +22,9 @@ static void a_node_can_name_only_a_reader_of_the_tarball(void **state)
 		assert_int_equal(mkdir(tree[i], 0700), 0);
 	setenv("HOLTER_STARTED_BY", arena_printf(arena, "%s/bin/holter", state_folder()), 1);
 	program_begin();
-	assert_string_equal(program_find_reader("aarch64", arena),
-			    arena_printf(arena, "%s/share/holter/readers/aarch64", state_folder()));
+	assert_string_equal(
+		program_find_reader("aarch64", arena),
+		arena_printf(arena, "%s/libexec/holter/readers/aarch64", state_folder()));
 	for (size_t i = 0; i < ARRAY_SIZE(others); i++)
 		assert_null(program_find_reader(others[i], arena));
 	for (size_t i = ARRAY_SIZE(tree); i > 0; i--)

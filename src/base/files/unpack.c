@@ -14,6 +14,7 @@
 #include <zstd.h>
 
 #include "base/attr.h"
+#include "base/bytes.h"
 #include "base/mem.h"
 
 #define OUT_SIZE ((size_t)64 * 1024)
@@ -239,4 +240,20 @@ bool unpack_feed(struct unpack *unpack, const char *data, size_t len, struct err
 bool unpack_end(const struct unpack *unpack, struct error *err)
 {
 	return !unpack->open || error_set(err, "the %s data is truncated", unpack->kind->name);
+}
+
+static bool unpack_append(void *out, const char *data, size_t len, UNUSED struct error *err)
+{
+	bytes_append(out, data, len);
+	return true;
+}
+
+bool unpack_all(const struct unpack_kind *kind, const struct bytes *packed, size_t max,
+		struct bytes *out, struct error *err)
+{
+	struct unpack *unpack = unpack_new(kind, max, unpack_append, out);
+	const bool is_whole =
+		unpack_feed(unpack, packed->data, packed->len, err) && unpack_end(unpack, err);
+	unpack_free(unpack);
+	return is_whole;
 }

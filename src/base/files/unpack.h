@@ -13,6 +13,7 @@
 /* Number of first bytes that unpack_detect() needs. */
 #define UNPACK_HEAD 6
 
+struct bytes;
 struct unpack;
 struct unpack_kind;
 
@@ -31,3 +32,7 @@ bool unpack_feed(struct unpack *unpack, const char *data, size_t len, struct err
 
 /* Ends the data. False with `err` if it is incomplete. */
 bool unpack_end(const struct unpack *unpack, struct error *err);
+
+/* Unpacks complete data in one call, and appends it to `out`, which can have a part after an error. */
+bool unpack_all(const struct unpack_kind *kind, const struct bytes *packed, size_t max,
+		struct bytes *out, struct error *err);

@@ -15,6 +15,7 @@
 #include "base/arena.h"
 #include "base/channel_wire.h"
 #include "base/clock.h"
+#include "base/files/unpack.h"
 #include "base/files/whole_file.h"
 #include "base/io/host_access.h"
 #include "base/io/io_job.h"
@@ -355,6 +356,20 @@ static void session_flush_image(struct session *session)
 	bytes_done(&session->image);
 }
 
+static bool session_read_image(const char *path, struct bytes *image, struct error *err)
+{
+	if (!whole_file_read(path, IMAGE_MAX, image, err))
+		return false;
+	const struct unpack_kind *kind = unpack_detect(image->data, image->len);
+	if (kind == NULL)
+		return true;
+	struct bytes packed = *image;
+	*image = (struct bytes){ 0 };
+	const bool is_whole = unpack_all(kind, &packed, IMAGE_MAX, image, err);
+	bytes_done(&packed);
+	return is_whole;
+}
+
 static void session_send_image(struct session *session, const char *machine)
 {
 	struct arena *arena = arena_new();
@@ -364,7 +379,7 @@ static void session_send_image(struct session *session, const char *machine)
 		session_give_up(session, READER_DISABLED, "");
 	} else if (path == NULL) {
 		session_give_up(session, READER_NO_IMAGE, machine);
-	} else if (!whole_file_read(path, IMAGE_MAX, &session->image, &err)) {
+	} else if (!session_read_image(path, &session->image, &err)) {
 		session_give_up(session, READER_FAILED, err.text);
 	} else {
 		const char *size = arena_printf(arena, "%zu\n", session->image.len);

@@ -56,12 +56,6 @@ struct folder_state {
 	size_t seen;
 };
 
-static bool folder_append(void *user, const char *data, size_t len, UNUSED struct error *err)
-{
-	bytes_append(user, data, len);
-	return true;
-}
-
 /* Keeps a packed file unpacked, if it is whole and there is room. A failed attempt uses up room, too, because it has taken time. */
 static void folder_keep_unpacked(struct folder_state *state, const struct bytes *packed,
 				 struct folder_file *file)
@@ -71,14 +65,11 @@ static void folder_keep_unpacked(struct folder_state *state, const struct bytes 
 		return;
 	struct bytes text = { 0 };
 	struct error ignored;
-	struct unpack *unpack = unpack_new(kind, UNPACKED_FILE_MAX, folder_append, &text);
-	if (unpack_feed(unpack, packed->data, packed->len, &ignored) &&
-	    unpack_end(unpack, &ignored) && text.len > 0) {
+	if (unpack_all(kind, packed, UNPACKED_FILE_MAX, &text, &ignored) && text.len > 0) {
 		file->unpacked = arena_copy(state->arena, text.data, text.len + 1, 1);
 		file->len = text.len;
 	}
 	state->unpacked_room -= MIN(text.len, UNPACKED_FILE_MAX);
-	unpack_free(unpack);
 	bytes_done(&text);
 }
 
