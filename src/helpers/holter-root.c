@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Runs a command as root for the sudoers file, if its role allows it: "holter-root-read crm_mon …". Each role has its own copy
- * of this program, so a sudo rule only has to name that. */
+/* Runs a command as root for the sudoers file, if its role allows it: "holter-root-read crm_mon …".
+ * This file is compiled into one program for each role, so a sudo rule only has to name that. */
 
 #include <errno.h>
 #include <mntent.h>
@@ -25,13 +25,10 @@
 
 #define SBD_CONFIG_MAX ((size_t)1 << 20)
 
-static enum rights holter_root_role(const char *self)
-{
-	enum rights role = 0;
-	while (role < RIGHTS_NONE && strcmp(strrchr(self, '/') + 1, rights_program(role)) != 0)
-		role++;
-	return role;
-}
+/* Makefile.am names it. */
+#ifndef ROLE
+#define ROLE RIGHTS_NONE
+#endif
 
 /* sbd opens its device for writing, which would arm /dev/watchdog. collectors/node_tools.c reads the same files. */
 static bool holter_root_is_sbd_device(const char *device)
@@ -117,7 +114,7 @@ int main(int argc, char **argv)
 	const char *self = program_self();
 	argv = neutral_hide_arguments(argv, 1);
 	/* sudo's log must show a change in plain words. */
-	if (self != NULL && rights_include(RIGHTS_READ, holter_root_role(self)))
+	if (rights_include(RIGHTS_READ, ROLE))
 		argc = neutral_join(argc, argv);
 	as_root_exit_if_noexec();
 	if (argc == 2 && strcmp(argv[1], AS_ROOT_PROBE) == 0)
@@ -130,8 +127,7 @@ int main(int argc, char **argv)
 	setenv(RIGHTS_BY_ROLE, "1", 1);
 	/* holter-cib-watch would not mask its status. */
 	unsetenv(CIB_WIRE_STATUS_ASK);
-	const char *refusal = holter_root_refusal(holter_root_role(self),
-						  (const char *const *)argv + 1, argc - 1);
+	const char *refusal = holter_root_refusal(ROLE, (const char *const *)argv + 1, argc - 1);
 	if (refusal != NULL) {
 		fprintf(stderr, "%s: %s\n", argv[0], refusal);
 		return EXIT_FAILURE;
