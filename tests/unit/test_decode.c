@@ -22,7 +22,7 @@ static bool take(void *user, const char *data, size_t len, UNUSED struct error *
 }
 
 static bool read_pieces(const char *data, size_t len, size_t piece, struct bytes *out,
-			bool *changed, struct error *err)
+			struct error *err)
 {
 	struct decode *decode = decode_new(SOME, take, out);
 	bool ok = true;
@@ -30,7 +30,6 @@ static bool read_pieces(const char *data, size_t len, size_t piece, struct bytes
 	for (size_t at = 0; ok && at < len; at += piece)
 		ok = decode_feed(decode, data + at, len - at < piece ? len - at : piece, err);
 	ok = ok && decode_end(decode, err);
-	*changed = decode_is_changed(decode);
 	decode_free(decode);
 	return ok;
 }
@@ -157,13 +156,11 @@ static void text_is_cleaned_of_traces_of_other_programs(void **state)
 		for (size_t p = 0; p < ARRAY_SIZE(pieces); p++) {
 			struct bytes out = { 0 };
 			struct error err;
-			bool changed;
 			const char *expected =
 				cases[i].expected == NULL ? cases[i].text : cases[i].expected;
-			assert_true(read_pieces(cases[i].text, cases[i].len, pieces[p], &out,
-						&changed, &err));
+			assert_true(
+				read_pieces(cases[i].text, cases[i].len, pieces[p], &out, &err));
 			assert_string_equal(out.data, expected);
-			assert_int_equal(changed, cases[i].expected != NULL);
 			bytes_done(&out);
 		}
 	}
@@ -255,29 +252,28 @@ static void packed_text_is_unpacked(void **state)
 	for (int how = 0; how < 4; how++) {
 		struct bytes out = { 0 };
 		struct error err = { "" };
-		bool changed;
 		size_t len = pack(how, text, sizeof(text) - 1, packed, sizeof(packed));
 		size_t twice_len = pack(0, packed, len, twice, sizeof(twice));
 		/* Two packed files in a row are one text. */
 		memcpy(packed + len, packed, len);
 		for (size_t piece = 1; piece < 600; piece += 100) {
-			assert_true(read_pieces(packed, len, piece, &out, &changed, &err));
+			assert_true(read_pieces(packed, len, piece, &out, &err));
 			assert_string_equal(out.data, "<cib>\n");
 			bytes_reset(&out);
-			assert_true(read_pieces(twice, twice_len, piece, &out, &changed, &err));
+			assert_true(read_pieces(twice, twice_len, piece, &out, &err));
 			assert_string_equal(out.data, "<cib>\n");
 			bytes_reset(&out);
 		}
-		assert_true(read_pieces(packed, len * 2, 9, &out, &changed, &err));
+		assert_true(read_pieces(packed, len * 2, 9, &out, &err));
 		assert_int_equal(strncmp(out.data, "<cib>\n", 6), 0);
 		assert_true(out.len > 6);
 		bytes_reset(&out);
-		assert_false(read_pieces(packed, len - 3, 4096, &out, &changed, &err));
+		assert_false(read_pieces(packed, len - 3, 4096, &out, &err));
 		assert_non_null(strstr(err.text, "data is truncated"));
 		bytes_reset(&out);
 		packed[len / 2] ^= 0x55;
 		packed[len / 2 + 1] ^= 0x55;
-		assert_false(read_pieces(packed, len, 4096, &out, &changed, &err));
+		assert_false(read_pieces(packed, len, 4096, &out, &err));
 		bytes_done(&out);
 	}
 }
@@ -294,16 +290,14 @@ static void zeros_may_follow_packed_data(void **state)
 		for (size_t piece = 1; piece < 600; piece += 100) {
 			struct bytes out = { 0 };
 			struct error err = { "" };
-			bool changed;
-			assert_true(read_pieces(packed, second, piece, &out, &changed, &err));
+			assert_true(read_pieces(packed, second, piece, &out, &err));
 			assert_string_equal(out.data, "<cib>\n");
 			bytes_reset(&out);
-			assert_true(read_pieces(packed, second + len, piece, &out, &changed, &err));
+			assert_true(read_pieces(packed, second + len, piece, &out, &err));
 			assert_string_equal(out.data, "<cib>\n<cib>\n");
 			bytes_reset(&out);
 			packed[second] ^= 0x55;
-			assert_false(
-				read_pieces(packed, second + len, piece, &out, &changed, &err));
+			assert_false(read_pieces(packed, second + len, piece, &out, &err));
 			packed[second] ^= 0x55;
 			bytes_done(&out);
 		}
@@ -318,9 +312,8 @@ static void no_more_is_unpacked_than_the_limit(void **state)
 	for (int how = 0; how < 3; how++) {
 		struct bytes out = { 0 };
 		struct error err = { "" };
-		bool changed;
 		size_t len = pack(how, zeros, sizeof(zeros), packed, sizeof(packed));
-		assert_false(read_pieces(packed, len, 100, &out, &changed, &err));
+		assert_false(read_pieces(packed, len, 100, &out, &err));
 		assert_non_null(strstr(err.text, "exceeds the limit of 1 MiB"));
 		assert_true(out.len <= SOME);
 		bytes_done(&out);

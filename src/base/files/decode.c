@@ -26,14 +26,12 @@ struct margin {
 	size_t column; /* blanks at the start of this line so far */
 	size_t held; /* blanks that may be the last ones of this line */
 	bool in_text;
-	bool cut; /* something was removed */
 	struct bytes out;
 };
 
 static void decode_margin_end_line(struct margin *margin)
 {
 	margin->padded = margin->padded || (!margin->known && margin->held > 0);
-	margin->cut = margin->cut || margin->held > 0;
 	if (!margin->in_text && !margin->known)
 		margin->indent = 0; /* an empty line shows no margin */
 	margin->known = margin->known || margin->in_text;
@@ -49,9 +47,7 @@ static bool decode_margin_has(struct margin *margin, char c)
 		return false;
 	if (!margin->known)
 		margin->indent++;
-	bool has = margin->column++ < margin->indent;
-	margin->cut = margin->cut || has;
-	return has;
+	return margin->column++ < margin->indent;
 }
 
 static void decode_margin_add(struct margin *margin, char c)
@@ -154,7 +150,6 @@ struct decode {
 	bool detected; /* it is known whether the data is packed, or packed twice */
 	bool begun; /* … and in which encoding it is */
 	enum encoding encoding;
-	bool changed;
 	bool is_own; /* for decode_own_file(): only the encoding and the ends of lines are changed */
 
 	unsigned char half; /* UTF-16: the first byte of an incomplete unit */
@@ -303,7 +298,6 @@ static const char *decode_replace_marked(struct decode *decode, const char *p, c
 		bytes_append(&decode->clean, p, 1); /* the following bytes may be anything */
 		return p + 1;
 	}
-	decode->changed = true;
 	bytes_append_string(&decode->clean, new_text);
 	return p + len;
 }
@@ -316,8 +310,6 @@ static bool decode_pass_on(struct decode *decode, const char *data, size_t len, 
 	decode_margin_cut(&decode->margin, &data, &len);
 	prompt_cut(&decode->prompt, &data, &len, end);
 	folded_join(&decode->folded, &data, &len, end);
-	decode->changed = decode->changed || decode->starts.are_there || decode->margin.cut ||
-			  decode->prompt.cut || decode->folded.joined;
 	return len == 0 || decode->take(decode->user, data, len, err);
 }
 
@@ -334,7 +326,6 @@ static bool decode_pass_on_clean(struct decode *decode, const char *data, size_t
 	bytes_reset(clean);
 	for (const char *p = data; p < end;) {
 		if (decode->code != CODE_NONE) {
-			decode->changed = true;
 			p += decode_skip_code(decode, *p);
 			continue;
 		}
@@ -398,7 +389,6 @@ static bool decode_unquote(struct decode *decode, const char *data, size_t len, 
 	if (decode->quoting != QUOTING_ALL)
 		return decode_clean(decode, data, len, err);
 
-	decode->changed = true;
 	struct bytes *out = &decode->unquoted;
 	bytes_reset(out);
 	bytes_append(out, data, (size_t)(quoted - data));
@@ -424,7 +414,6 @@ static bool decode_release_crs(struct decode *decode, enum line_ends line_ends, 
 {
 	decode->line_ends = line_ends;
 	for (; decode->held_crs > 0; decode->held_crs--) {
-		decode->changed = decode->changed || line_ends == LINE_ENDS_CR;
 		if (!decode_unquote(decode, line_ends == LINE_ENDS_CR ? "\n" : "\r", 1, err))
 			return false;
 	}
@@ -460,7 +449,6 @@ static bool decode_end_lines(struct decode *decode, const char *data, size_t len
 	if (decode->line_ends != LINE_ENDS_CR || memchr(data, '\r', len) == NULL)
 		return len == 0 || decode_unquote(decode, data, len, err);
 
-	decode->changed = true;
 	bytes_reset(&decode->lines);
 	bytes_append(&decode->lines, data, len);
 	for (char *p = decode->lines.data;
@@ -492,7 +480,6 @@ static bool decode_recode(struct decode *decode, const char *data, size_t len, b
 	if (decode->encoding == ENCODING_UTF8) {
 		if (!decode->is_own)
 			latin_recode(&decode->latin, &data, &len, end);
-		decode->changed = decode->changed || decode->latin.changed;
 		return decode_end_lines(decode, data, len, err);
 	}
 	bool little = decode->encoding == ENCODING_UTF16_LE;
@@ -535,7 +522,6 @@ static bool decode_begin_text(struct decode *decode, const char *data, size_t le
 	size_t mark;
 	decode->begun = true;
 	decode->encoding = decode_detect_encoding(data, len, &mark);
-	decode->changed = decode->changed || mark > 0 || decode->encoding != ENCODING_UTF8;
 	return decode_recode(decode, data + mark, len - mark, false, err);
 }
 
@@ -546,7 +532,6 @@ static bool decode_open_mail(struct decode *decode, const char *data, size_t len
 	struct bytes *head = &decode->head;
 	if (!decode->is_own)
 		mail_open(&decode->mail, &data, &len, end);
-	decode->changed = decode->changed || decode->mail.changed;
 	if (len == 0)
 		return true;
 	if (decode->begun)
@@ -578,7 +563,6 @@ static bool decode_begin(struct decode *decode, const char *data, size_t len, st
 	decode->detected = kind == NULL || is_inner;
 	if (kind == NULL)
 		return decode_feed_text(decode, data, len, err);
-	decode->changed = true;
 	struct unpack *unpack = unpack_new(
 		kind, decode->max, is_inner ? decode_feed_text : decode_feed_unpacked, decode);
 	*(is_inner ? &decode->inner : &decode->unpack) = unpack;
@@ -634,11 +618,6 @@ bool decode_end(struct decode *decode, struct error *err)
 	const struct bytes *partial = &decode->partial;
 	return decode->is_own || decode_pass_on(decode, partial->len == 0 ? "" : partial->data,
 						partial->len, true, err);
-}
-
-bool decode_is_changed(const struct decode *decode)
-{
-	return decode->changed;
 }
 
 static bool decode_append(void *user, const char *data, size_t len, UNUSED struct error *err)

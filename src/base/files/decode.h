@@ -39,9 +39,6 @@ bool decode_feed(struct decode *decode, const char *data, size_t len, struct err
 /* Ends the text, and passes on the held rest. */
 bool decode_end(struct decode *decode, struct error *err);
 
-/* Whether the text differs from the input. */
-bool decode_is_changed(const struct decode *decode);
-
 /* Whether a document in memory is its own text, so that it needs no copy. */
 bool decode_is_text(const char *data, size_t len);
 

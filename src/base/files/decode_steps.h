@@ -28,7 +28,6 @@ struct mail {
 	bool is_page; /* the part is HTML … */
 	bool has_text; /* … and the same as the text before it */
 	bool in_line; /* the start of a long line was passed on already */
-	bool changed;
 	uint32_t bits; /* of Base64, which are no whole byte yet */
 	unsigned bit_count;
 	struct bytes held; /* an incomplete line */
@@ -104,7 +103,6 @@ void starts_done(struct decode_starts *starts);
 /* Zero-initialise. */
 struct decode_prompt {
 	bool in_line; /* inside a line that stays */
-	bool cut; /* a line was emptied */
 	struct bytes held; /* an incomplete line that may have to be emptied */
 	struct bytes out;
 };

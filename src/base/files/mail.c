@@ -127,11 +127,9 @@ static void mail_add_line(struct mail *mail, const char *line, size_t whole)
 		line += len;
 		whole -= len;
 	} else if (mail->is_page && mail->has_text) {
-		mail->changed = true;
 		line += len;
 		whole -= len;
 	} else if (mail->encoding != MAIL_PLAIN && !mail->is_picture) {
-		mail->changed = true;
 		if (mail->encoding == MAIL_BASE64) {
 			mail_add_base64(mail, line, len);
 			return;

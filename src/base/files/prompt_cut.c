@@ -82,9 +82,8 @@ static size_t prompt_complete_held(struct decode_prompt *prompt, const char *dat
 	bytes_append(held, data, more);
 	if (newline == NULL && !end && prompt_may_be_prompt(held->data, held->len))
 		return more;
-	if ((newline != NULL || end) && prompt_is(held->data, held->len))
-		prompt->cut = true;
-	else
+	const bool is_whole = newline != NULL || end;
+	if (!is_whole || !prompt_is(held->data, held->len))
 		bytes_append(&prompt->out, held->data, held->len);
 	prompt->in_line = newline == NULL;
 	bytes_reset(held);
@@ -97,11 +96,8 @@ static bool prompt_check_line(struct decode_prompt *prompt, const char *data, si
 {
 	if (prompt->in_line)
 		return false;
-	if (whole) {
-		bool is = prompt_is(data, len);
-		prompt->cut = prompt->cut || is;
-		return is;
-	}
+	if (whole)
+		return prompt_is(data, len);
 	if (len > 0 && prompt_may_be_prompt(data, len)) {
 		bytes_append(&prompt->held, data, len);
 		return true;
