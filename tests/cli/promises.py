@@ -26,6 +26,8 @@ AT_ONCE = 4
 JSON_TYPES = {type(None): "null", bool: "boolean", int: "number", float: "number", str: "string", list: "array", dict: "object"}
 # Objects whose keys are names that people have given.
 NAMED_BY_PEOPLE = ("labels", "attributes", "utilization")
+# A local snapshot has these of whatever runs on this machine, so other lines of `asked` give their form.
+OF_THIS_HOST = ("hosts", "inventory", "incidents")
 # Where two releases differ in a field's value, the key that has the earlier one. doc/setup.md has the upgrade steps.
 MOVED = {"place": "guest", "name": "aliases"}
 
@@ -128,6 +130,8 @@ def forms(answers):
         if "=json" in line or line.endswith(".json"):
             for document in [text] if text.startswith("{\n") else text.splitlines():
                 value = json.loads(document)
+                if command == "snapshot" and "--pacemaker=local" in line:
+                    value["clusters"] = [{key: inner for key, inner in cluster.items() if key not in OF_THIS_HOST} for cluster in value["clusters"]]
                 add_json(value, value.get("schema", command), documents)
         elif "=csv" in line:
             table = re.search(r"--table=(\w+)", line)

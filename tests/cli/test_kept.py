@@ -218,6 +218,29 @@ class Kept(Screen):
             items = [line.split("\t") for line in self.get("state/holter/inventory-local").splitlines()]
             self.assertEqual({item[3].split()[-1] for item in items if item[:2] == ["item", "backend"]}, {"app", "web", "shop"})
 
+    def move_to_now(self, name):
+        """Makes all times of a stored file recent, since holter forgets what is old. Returns that time."""
+        path, now = f"state/holter/{name}", str(int(time.time() - 5) * 1000)
+        self.put(path, re.sub(r"\b\d{13}\b", now, self.get(path)))
+        return now
+
+    def test_an_inventory_is_continued(self):
+        self.balancer.stats = "# pxname,svname,status,weight,type,\nshop,n1,UP,1,2,\nshop,BACKEND,UP,1,1,\n"
+        for _ in self.versions("inventory-local"):
+            self.move_to_now("inventory-local")
+            self.run_holter("check", *self.sources)
+            worked = re.findall(r"(?m)^item\tbackend\t\tlb (\w+)\t.*\nitem-worked\t", self.get("state/holter/inventory-local"))
+            self.assertCountEqual(worked, ["app", "web", "shop"])
+
+    def test_an_incident_that_has_ended_is_remembered(self):
+        for _ in self.versions("inventory-local"):  # the releases that have incidents
+            self.move_to_now("check")
+            incident = re.search(r"(?m)^live\tincident\t(backend-degraded:app@\d+)$", self.get("state/holter/check"))[1]
+            before = self.get("state/holter/check")
+            self.assertEqual(self.run_holter("check", f"--state={self.lab}/state/holter/check", *self.sources).stderr, "")
+            self.assertNotEqual(self.get("state/holter/check"), before)
+            self.assertIn(f"\nlive\tincident\t{incident}\n", self.get("state/holter/check"))
+
     def test_a_message_that_waits_is_sent(self):
         for _ in self.versions("messages-local"):
             self.put("tell", f'echo "$HOLTER_WHAT $HOLTER_CODE $HOLTER_SUBJECT" >>{self.lab}/told\n')
@@ -266,8 +289,7 @@ class Kept(Screen):
 
     def test_the_counters_of_peers(self):
         for _ in self.versions("check-http"):
-            now = str(int(time.time() - 5) * 1000)
-            self.put("state/holter/check-http", re.sub(r"\b\d{13}\b", now, self.get("state/holter/check-http")))
+            now = self.move_to_now("check-http")
             before = self.get("state/holter/check-http")
             self.assertEqual(promises.explain(stored.count_responses(self, 110)), "")
             self.assertNotEqual(self.get("state/holter/check-http"), before)
