@@ -305,6 +305,9 @@ def read(names):
 def write(release, found):
     """Writes what a release promises and no earlier one does."""
     before = read(name for name in releases() if name < release)
+    # One run may not show all the types that a key has, which can depend on the machine.
+    found = {name: "|".join(sorted({*value.split("|"), *before[name].split("|")})) if name[0] == "json" and name in before else value
+             for name, value in found.items()}
     os.makedirs(os.path.join(RELEASED, release), exist_ok=True)
     with open(os.path.join(RELEASED, release, "promises"), "w", encoding="utf-8") as file:
         file.writelines("\t".join((*name, value)).rstrip("\t") + "\n" for name, value in sorted(found.items()) if before.get(name) != value)
