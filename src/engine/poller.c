@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/io/host_access.h"
 #include "base/io/timer.h"
+#include "base/io/tty_prompt.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "engine/fetch.h"
@@ -359,6 +360,19 @@ static bool poller_try_sudo(struct poller *poller, const struct fetch_end *end)
 	return true;
 }
 
+/* A sudo password goes only to a host that the gate has verified. An HAProxy's host need not belong
+ * to the cluster, so it passes the gate only if nothing works without the password. */
+static bool poller_try_password(struct poller *poller)
+{
+	struct source *source = &poller->source;
+	if (source->section != SECTION_HAPROXY || source->host == NULL || !source->sudo ||
+	    source->gate != NULL || !tty_prompt_is_enabled() ||
+	    !host_access_of(source->host)->sudo.was_refused)
+		return false;
+	source->gate = poller->options.gate;
+	return source->gate != NULL;
+}
+
 /* Until sudo is tried again, a default in sudoers stays the reason for each refusal. */
 static enum fetch_failure poller_blame_sudo(const struct poller *poller, enum fetch_failure failure)
 {
@@ -675,7 +689,7 @@ static void poller_on_ended(void *user, const struct fetch_end *end)
 		poller->source.dialect = end->next_dialect;
 		poller_find_quick(poller);
 		poller_begin_full(poller);
-	} else if (poller_try_sudo(poller, end)) {
+	} else if (poller_try_sudo(poller, end) || poller_try_password(poller)) {
 		poller_begin_full(poller);
 	} else {
 		/* A full reading fails, too, so the earlier failures were not those of quick readings. */

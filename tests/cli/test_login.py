@@ -149,6 +149,15 @@ class Login(sshd_case.SshdCase):
         self.assertNotRegex(console.written(), "CANNOT|horse")
         self.assertEqual((self.sudo_failures(), console.written().count("password")), (0, 1))
 
+    def test_a_named_socket_gets_the_password_too(self):
+        self.boot()
+        self.arguments = lambda hosts: (f"--haproxy=ssh:{hosts}:{sshd_case.SOCKET}", "--pacemaker=off", "--corosync=off")
+        for words in ("check",), ("do", "server-maint", "web/one", "--yes=one"):
+            console = self.terminal(*words)
+            self.answer(console, ASKS, PASSWORD)
+            self.assert_exit(console, 0)
+        self.assertEqual(self.sudo_failures(), 0)
+
     def test_a_wrong_password_is_one_failure_on_one_host(self):
         self.boot()
         console = self.terminal("status", hosts=THREE)
