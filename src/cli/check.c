@@ -16,6 +16,7 @@
 #include "cli/check_groups.h"
 #include "cli/check_rules.h"
 #include "cli/file_state.h"
+#include "collectors/source.h"
 #include "config/settings.h"
 #include "diagnosis/review/review.h"
 #include "diagnosis/wording/counted.h"
@@ -525,11 +526,17 @@ static void check_print_json(const struct check *check, enum check_status status
 	emit_close(&e);
 }
 
-/* `note`: why the data is incomplete, or NULL; OK then becomes UNKNOWN. `later`: findings of a review, or NULL; they are never
- * worse than a warning. */
+/* What the line says after the clusters. */
+struct check_notes {
+	const char *review; /* findings, which are never worse than a warning; or NULL */
+	const char *incomplete; /* why an OK becomes UNKNOWN, or NULL */
+	bool lacks_history;
+};
+
 static enum check_status check_print_world(const struct world *world,
-					   const struct check_rules *rules, const char *note,
-					   const char *later, bool json, struct arena *arena)
+					   const struct check_rules *rules,
+					   const struct check_notes *notes, bool json,
+					   struct arena *arena)
 {
 	struct check check = { .world = world, .rules = rules, .arena = arena };
 	struct bytes line = { 0 };
@@ -548,16 +555,19 @@ static enum check_status check_print_world(const struct world *world,
 		check_append_few(&line, &check);
 	if (world->past != NULL)
 		bytes_printf(&line, "; as of %s", CLOCK_LOCAL(world->now_ms, CLOCK_STAMP));
-	if (later != NULL) {
+	if (notes->review != NULL) {
 		bytes_append_string(&line, "; ");
-		check_append_text(&line, later);
+		check_append_text(&line, notes->review);
 		status = status == CHECK_CRITICAL ? status : CHECK_WARNING;
 	}
-	if (note != NULL) {
+	if (notes->incomplete != NULL) {
 		bytes_append_string(&line, "; ");
-		check_append_text(&line, note);
+		check_append_text(&line, notes->incomplete);
 		status = status == CHECK_OK ? CHECK_UNKNOWN : status;
 	}
+	if (notes->lacks_history && status == CHECK_OK)
+		bytes_append_string(&line,
+				    "; flapping, restart loops and other trends need --state");
 	(json ? check_print_json : check_print_text)(&check, status, line.data);
 	bytes_done(&line);
 	return status;
@@ -607,6 +617,37 @@ static const char *check_review_world(const struct settings *settings, const str
 					 count == 1 ? "" : " …");
 }
 
+/* Whether a cluster is read from its daemons. Saved files have no next sample to compare with. */
+static bool check_is_live(const struct read_once *reading, const struct world *world,
+			  size_t cluster)
+{
+	const struct snapshot *snapshot = world->clusters[cluster].snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct source *source =
+			read_once_source(reading, cluster, &snapshot->sources[i]);
+		if (source != NULL && source->kind != SOURCE_FILE && source->kind != SOURCE_CIB)
+			return true;
+	}
+	return false;
+}
+
+static struct check_notes check_find_gaps(const struct read_once *reading,
+					  const struct world *world,
+					  const struct check_rules *rules, struct arena *arena)
+{
+	struct check_notes notes = { 0 };
+	const char *code = check_rules_find_simulated(rules);
+	for (size_t i = 0; i < world->count; i++) {
+		const struct problems *problems = world->clusters[i].problems;
+		if (code != NULL && world->clusters[i].snapshot->losses.count == 0)
+			notes.incomplete = arena_printf(arena, "--only: %s was not checked", code);
+		if (problems != NULL && check_rules_lack_history(rules, problems) &&
+		    check_is_live(reading, world, i))
+			notes.lacks_history = true;
+	}
+	return notes;
+}
+
 static int check_finish(const struct settings *settings, const struct read_once *reading,
 			const struct check_rules *rules, const char *state, bool json)
 {
@@ -615,10 +656,12 @@ static int check_finish(const struct settings *settings, const struct read_once 
 	read_once_save_counts(reading);
 	const struct world world = read_once_world(reading);
 	struct arena *arena = arena_new();
-	const char *later = settings_bool(settings, OPT_REVIEW)
-				    ? check_review_world(settings, &world, arena)
-				    : NULL;
-	int status = check_print_world(&world, rules, whole ? NULL : err.text, later, json, arena);
+	struct check_notes notes = check_find_gaps(reading, &world, rules, arena);
+	if (!whole)
+		notes.incomplete = err.text;
+	if (settings_bool(settings, OPT_REVIEW))
+		notes.review = check_review_world(settings, &world, arena);
+	int status = check_print_world(&world, rules, &notes, json, arena);
 	arena_free(arena);
 	return fflush(stdout) == EOF ? CHECK_UNKNOWN : status;
 }

@@ -60,9 +60,6 @@ static bool parse_list(struct check_rules *rules, const struct settings *setting
 /* A rule that was asked for and is not tried would be taken for a good sign. */
 static bool can_be_tried(const struct problem_rule *rule, bool state, struct error *err)
 {
-	if (rule->needs_scheduler)
-		return error_set(err, "--only: %s is checked only by a running console",
-				 problem_code_name(rule->id));
 	if (rule->needs_history && !state)
 		return error_set(err, "--only: %s needs earlier samples: add --state=FILE",
 				 problem_code_name(rule->id));
@@ -99,6 +96,27 @@ void check_rules_done(struct check_rules *rules)
 {
 	arena_free(rules->arena);
 	*rules = (struct check_rules){ 0 };
+}
+
+const char *check_rules_find_simulated(const struct check_rules *rules)
+{
+	for (size_t i = 0; i < rules->only.count; i++) {
+		const char *code = rules->only.items[i].code;
+		if (problem_rule_find(code)->needs_scheduler)
+			return code;
+	}
+	return NULL;
+}
+
+bool check_rules_lack_history(const struct check_rules *rules, const struct problems *problems)
+{
+	/* --only takes no such rule without --state. */
+	for (size_t i = 0; rules->only.count == 0 && i < problems->skipped_count; i++) {
+		const struct problem_rule *rule = problem_rule_find(problems->skipped[i]);
+		if (rule->needs_history && !rule->takes_view_rounds)
+			return true;
+	}
+	return false;
 }
 
 static bool holds(const struct check_list *list, const struct problem *problem)

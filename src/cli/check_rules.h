@@ -44,6 +44,12 @@ bool check_rules_init(struct check_rules *rules, const struct settings *settings
 		      struct error *err);
 void check_rules_done(struct check_rules *rules);
 
+/* The code in --only that needs the scheduler's answer, or NULL. */
+const char *check_rules_find_simulated(const struct check_rules *rules);
+
+/* Whether rules that would count were skipped for lack of earlier samples. */
+bool check_rules_lack_history(const struct check_rules *rules, const struct problems *problems);
+
 /* How gravely one of the problems counts, by its code, its subject and who knows of it; SEVERITY_OK where it does not. */
 enum severity check_rules_grade(const struct check_rules *rules, const struct problems *problems,
 				const struct problem *problem);

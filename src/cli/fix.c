@@ -249,7 +249,8 @@ static bool fix_is_wanted(const struct fixing *f, const struct problem *p)
 		return false;
 	if (f->code == NULL)
 		return p->cause == PROBLEM_NO_CAUSE;
-	return f->has_acted &&
+	/* A node that is back has resources to lose again. */
+	return f->has_acted && p->id != PROBLEM_NODE_LOSS_NOT_SURVIVED &&
 	       (fix_is_followed(f, p->about.name) || fix_is_followed(f, p->about.proxy));
 }
 

@@ -15,7 +15,7 @@
 #include "parsers/pacemaker_doc.h"
 #include "parsers/simulate.h"
 
-/* The scheduler's whole work once more, for nobody who waits. */
+/* The scheduler's whole work once more, for which only a single reading waits. */
 #define NICE       19
 #define TIMEOUT_MS ((int64_t)120000)
 /* The status of everything comes before what would be done. */
@@ -36,7 +36,7 @@ static size_t loss_request(const struct source *source, struct arena *arena,
 	argv[n++] = arena_printf(arena, "--node-fail=%s", source->subject);
 	if (source->ends_quorum)
 		argv[n++] = "--quorum=false";
-	requests[0].nice = NICE;
+	requests[0].nice = source->dialect == COLLECTOR_SINGLE ? 0 : NICE;
 	return ask_tool(source, ask_scheduler_what_if(source, argv, arena), arena, &requests[0],
 			err)
 		       ? 1

@@ -21,16 +21,27 @@ void engine_add_follow_up(struct engine *engine, const struct follow_up_kind *ki
 	VEC_ADD(&engine->follow_ups, struct follow_up, kind, asked);
 }
 
-void engine_add_questions(struct engine *engine, const struct poller *pacemaker)
+static void engine_add_losses(struct engine *engine, const struct source *asked)
 {
-	const struct source *asked = engine_tools_source(engine, poller_get_source(pacemaker));
-	if (!engine->asks_loss && !engine->options.brief && !engine->options.for_job &&
-	    (!engine->options.once || engine->options.still)) {
+	const struct engine_options *options = &engine->options;
+	if (engine->asks_loss || options->brief || options->for_job)
+		return;
+	if (!options->once || options->still) {
 		struct node_loss *node_loss = node_loss_new(asked, &engine->scheduler);
 		engine->asks_loss = node_loss != NULL;
 		if (node_loss != NULL)
 			engine_add_follow_up(engine, &node_loss_follow_up, node_loss);
+	} else if (options->diagnoses && source_is_live(asked)) {
+		engine->asks_loss = true;
+		engine_add_follow_up(engine, &loss_round_follow_up,
+				     loss_round_new(asked, engine->settings, &engine->scheduler));
 	}
+}
+
+void engine_add_questions(struct engine *engine, const struct poller *pacemaker)
+{
+	const struct source *asked = engine_tools_source(engine, poller_get_source(pacemaker));
+	engine_add_losses(engine, asked);
 	if (engine->questions == NULL && asked->kind != SOURCE_OFF) {
 		engine->questions = questions_new(asked, &engine->scheduler, engine_shown_changed);
 		engine_add_follow_up(engine, &questions_follow_up, engine->questions);

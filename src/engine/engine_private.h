@@ -51,7 +51,7 @@ struct engine {
 	struct mounts_asked *mounts; /* NULL: not needed, or the nodes cannot be queried */
 	struct probes *probes; /* NULL: none is configured */
 	struct survey *survey; /* NULL: the cluster is followed */
-	bool asks_loss; /* there is a node_loss_follow_up */
+	bool asks_loss; /* there is a follow-up for the loss of nodes */
 
 	struct own_fault own_faults[OWN_TASK_COUNT]; /* from engine_set_fault() */
 

@@ -80,6 +80,14 @@ struct node_loss;
 /* NULL if this source has no scheduler to ask. */
 struct node_loss *node_loss_new(const struct source *pacemaker, struct query_scheduler *scheduler);
 
+/* The same for a single reading of a live cluster: one round beside the other queries, or its
+ * stored result. A large cluster gets none. */
+extern const struct follow_up_kind loss_round_follow_up;
+struct loss_round;
+struct loss_round *loss_round_new(const struct source *pacemaker,
+				  const struct cluster_settings *settings,
+				  struct query_scheduler *scheduler);
+
 /* The reports of the nodes and their tools about a cluster. Asks each node that can be reached: the ssh hosts of the
  * sources, and the further hosts of the configuration. Tools are asked as soon as the cluster has something for them.
  *

@@ -124,16 +124,9 @@ static void node_loss_publish_answers(struct node_loss *n, enum losses_state sta
 		.round_ms = now_ms - n->begun_ms,
 		.items = xcalloc(n->turns->count, sizeof(*n->losses.items)),
 	};
-	QUERY_FOREACH (struct turn, turn, n->turns) {
-		const struct lost *lost = turn->query.answer->data.lost;
-		n->losses.items[n->losses.count++] = (struct loss){
-			.section = section_ref(turn->query.answer),
-			.node = lost->node,
-			.stops = lost->stops,
-			.names = lost->names,
-			.ends_quorum = turn->ends_quorum,
-		};
-	}
+	QUERY_FOREACH (struct turn, turn, n->turns)
+		n->losses.items[n->losses.count++] =
+			loss_of_section(turn->query.answer, turn->ends_quorum);
 	n->published_ms = now_ms;
 	query_publish(n->scheduler);
 }
@@ -156,10 +149,7 @@ static void node_loss_plan(struct node_loss *n, const struct cluster *cluster)
 {
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
-		const struct pcmk_node *pcmk = node->pcmk;
-		/* Only the loss of an online, clean member is news. */
-		if (pcmk == NULL || pcmk->type != PCMK_NODE_MEMBER || pcmk->online != TRI_TRUE ||
-		    pcmk->unclean == TRI_TRUE || pcmk->pending == TRI_TRUE)
+		if (!loss_is_possible(node->pcmk))
 			continue;
 		struct turn *turn = query_get(n->turns, node->name);
 		turn->ends_quorum = loss_turns_quorum(cluster, node);

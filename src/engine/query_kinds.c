@@ -60,6 +60,9 @@ const struct query_kind query_kinds[QUERY_COUNT] = {
 		.retry_ms = SECONDS(1), .retry_max_ms = MINUTES(1) },
 	[QUERY_DETAILS] = { NULL, QUERY_BACKGROUND, .running_max = 2, .cost = 2,
 		.retry_ms = SECONDS(10), .retry_max_ms = MINUTES(1), .is_refreshed = true },
+	/* QUERY_LOSS in a one-shot command. The timeout also limits when the last run may begin. */
+	[QUERY_LOSS_ROUND] = { NULL, QUERY_HISTORY, .once_runs = 1, .running_max = 3,
+		.timeout_ms = SECONDS(3) },
 	/* A dump that reaches the size limit backs off like a failure. */
 	[QUERY_CLIENTS] = { NULL, QUERY_BACKGROUND, .running_max = 4, .cost = 10,
 		.timeout_ms = SECONDS(10), .is_refreshed = true,

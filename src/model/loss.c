@@ -15,6 +15,24 @@
 #include "model/cluster.h"
 #include "model/pacemaker.h"
 
+struct loss loss_of_section(struct section *section, bool ends_quorum)
+{
+	const struct lost *lost = section->data.lost;
+	return (struct loss){
+		.section = section_ref(section),
+		.node = lost->node,
+		.stops = lost->stops,
+		.names = lost->names,
+		.ends_quorum = ends_quorum,
+	};
+}
+
+bool loss_is_possible(const struct pcmk_node *node)
+{
+	return node != NULL && node->type == PCMK_NODE_MEMBER && node->online == TRI_TRUE &&
+	       node->unclean != TRI_TRUE && node->pending != TRI_TRUE;
+}
+
 /* Of an even split the half with the lowest node number stays quorate, unless auto_tie_breaker_node, which corosync tells
  * nobody, says otherwise (votequorum(5)). */
 static bool is_tie_breaker(const struct corosync *corosync, const struct coro_node *node)

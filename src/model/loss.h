@@ -15,14 +15,23 @@ struct cluster;
 struct cluster_node;
 struct coro_node;
 struct corosync;
+struct loss;
 struct lost;
 struct pacemaker;
+struct pcmk_node;
+struct section;
 struct simulated;
 
 /* Works out what the loss of a node stops: `status` is that which the scheduler has gone by. An instance of a clone stops with its
  * node, as it should: what counts is whether others of it are left. Names go into `arena`. */
 struct lost loss_work_out(const char *node, const struct simulated *simulated,
 			  const struct pacemaker *status, struct arena *arena);
+
+/* The item of a list for a SECTION_LOSS. It takes a reference. */
+struct loss loss_of_section(struct section *section, bool ends_quorum);
+
+/* Whether a node's loss would be news: it is a clean, online member. NULL is fine. */
+bool loss_is_possible(const struct pcmk_node *node);
 
 /* Whether quorum ends when a member goes. False too where that cannot be known. */
 bool loss_ends_quorum(const struct corosync *corosync, const struct coro_node *node);

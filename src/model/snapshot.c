@@ -258,7 +258,8 @@ static bool stands_alike(const struct fetch_status *a, const struct fetch_status
 /* The list of one round is never changed. */
 static bool same_losses(const struct losses *a, const struct losses *b)
 {
-	return a->state == b->state && a->made_ms == b->made_ms && a->count == b->count;
+	return a->state == b->state && a->made_ms == b->made_ms && a->count == b->count &&
+	       a->key == b->key;
 }
 
 /* Whether both are one answer, or where `counts` is set, two of a HAProxy. */

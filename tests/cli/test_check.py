@@ -120,7 +120,7 @@ class Check(Case):
         self.assertIn("server-flapping needs earlier samples: add --state=FILE", result.stdout)
         result = self.lab("healthy", "--only=node-loss-not-survived", f"--state={self.folder.name}/state")
         self.assertEqual((result.returncode, result.stderr), (3, ""))
-        self.assertIn("is checked only by a running console", result.stdout)
+        self.assertIn("--only: node-loss-not-survived was not checked", result.stdout)
         self.expect(self.lab("healthy", "--only=server-flapping", f"--state={self.folder.name}/state"), 0, "OK")
 
     def test_an_old_document_is_no_success(self):

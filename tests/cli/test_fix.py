@@ -55,6 +55,7 @@ class Fix(Do):
         return [line for line in self.acts() if "--cleanup" in line]
 
     def test_a_single_reading_names_the_checks_that_it_skips(self):
+        self.put("bin/crm_simulate", TOOL + "exit 1", 0o755)
         self.assertIn("node redundancy not checked", self.fix(0, "--yes"))
         for self.subcommand in "snapshot", "check":
             self.assertIn("node redundancy not checked", self.fix(0))

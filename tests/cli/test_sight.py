@@ -100,6 +100,8 @@ class ActivePassive(test_serve.Service):
         wait_until(lambda: glob.glob(f"{recordings}/*/*"), process=recorder)
         self.serve(f"--recordings={recordings}", sources=["--pacemaker=off", "--corosync=off", "--haproxy=off"], status=status_with_group_on("n1"))
         self.follow_moves(lambda: run("snapshot", "--format=json", f"--follow=http://127.0.0.1:{self.port}/").stdout)
+        line = run("check", "--only=node-loss-not-survived", f"--follow=http://127.0.0.1:{self.port}/").stdout
+        self.assertRegex(line, "^CLUSTER UNKNOWN: .*node redundancy not checked")
 
 
 class Unread(Case):

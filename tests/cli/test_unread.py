@@ -55,7 +55,7 @@ class Unread(sshd_case.SshdCase):
 
     def test_the_check_and_the_screens_say_why(self):
         self.start_keepalived()
-        self.assertRegex(self.holter("check", "--send-reader=no"), rf"^CLUSTER OK: .* \({OFF}\) \|")
+        self.assertRegex(self.holter("check", "--send-reader=no"), rf"^CLUSTER OK: .* \({OFF}\); flapping")
         for screen, word in ("console", b"send-reader"), ("wall", b"SEND-READER"):
             terminal = test_console.Terminal(screen, *self.options("member"), "--send-reader=no", columns=160)
             self.addCleanup(terminal.close)

@@ -230,11 +230,23 @@ static bool unchecked_has_failover(const struct cluster *cluster)
 	return members > 1;
 }
 
+/* A follower's sources are not live, and it skips no rule. It gives a reason instead. */
+static bool unchecked_lacks_losses(const struct cluster *cluster, const struct problems *problems)
+{
+	const struct losses *losses = &cluster->snapshot->losses;
+	if (losses->state == LOSSES_PENDING || !unchecked_has_failover(cluster))
+		return false;
+	if (unchecked_is_live(cluster->snapshot, SECTION_PACEMAKER))
+		return unchecked_was_skipped(problems, PROBLEM_NODE_LOSS_NOT_SURVIVED);
+	return losses->state == LOSSES_NONE && losses->reason[0] != '\0';
+}
+
 /* Finds the rules that need no history, and were skipped although the cluster is live. */
 static void unchecked_find_skipped(const struct cluster *cluster, const struct problems *problems,
 				   bool *parts)
 {
 	const struct snapshot *snapshot = cluster->snapshot;
+	parts[UNCHECKED_NODE_LOSS] = unchecked_lacks_losses(cluster, problems);
 	if (unchecked_is_live(snapshot, SECTION_COROSYNC))
 		parts[UNCHECKED_LINKS] = unchecked_was_skipped(problems, PROBLEM_LINK_DOWN);
 	if (!unchecked_is_live(snapshot, SECTION_PACEMAKER))
@@ -242,10 +254,6 @@ static void unchecked_find_skipped(const struct cluster *cluster, const struct p
 	parts[UNCHECKED_FENCING_HISTORY] = unchecked_was_skipped(problems, PROBLEM_FENCING_FAILED);
 	parts[UNCHECKED_VIEWS] =
 		snapshot->view_rounds > 0 && unchecked_was_skipped(problems, PROBLEM_VIEWS_DIFFER);
-	parts[UNCHECKED_NODE_LOSS] =
-		snapshot->losses.state != LOSSES_PENDING &&
-		unchecked_was_skipped(problems, PROBLEM_NODE_LOSS_NOT_SURVIVED) &&
-		unchecked_has_failover(cluster);
 }
 
 struct unchecked unchecked_find(const struct cluster *cluster, const struct problems *problems)

@@ -28,7 +28,7 @@ enum unchecked_part {
 	UNCHECKED_LINKS,
 	UNCHECKED_FENCING_HISTORY,
 	UNCHECKED_VIEWS, /* the nodes disagreed, and a single reading ended before it could confirm that */
-	UNCHECKED_NODE_LOSS, /* one simulation for each node is too slow for a single reading */
+	UNCHECKED_NODE_LOSS, /* the simulations have failed, or would take too long */
 	UNCHECKED_PART_COUNT
 };
 

@@ -370,6 +370,8 @@ struct snapshot *follower_snapshot(const struct follower *follower)
 		snapshot->mounts = section_ref(mounts->section);
 	snapshot->cib = cib->section == NULL ? NULL : section_ref(cib->section);
 	snapshot->cib_status = cib->status;
+	snprintf(snapshot->losses.reason, sizeof(snapshot->losses.reason),
+		 "a recorder does not simulate");
 	/* The CIB is no source that can fail: the others show that nothing comes. */
 	if (cib->status.state == FETCH_FAILED)
 		snapshot->cib_status.state = FETCH_OFF;
