@@ -11,7 +11,7 @@ import time
 
 import routes
 from holter import CRASHES
-from inject import Injector, cluster, cluster_property, edit, kill, runtime, suspend, systemctl, until
+from inject import Injector, cluster, cluster_property, constraint, edit, kill, runtime, suspend, systemctl, until
 from nodes import OUTSIDE, LabError, wait_for
 from pcs import IS_IDLE, has_failed
 from scenes import VIP, Keepalived
@@ -28,18 +28,21 @@ class State:
     name: str
     status: str
     steps: list
-    # Route: what it must name as not checked if its status is lower. No other route has an excuse.
+    # Route or command: what it must name as not checked if its status is lower. No other has an excuse.
     blind: dict = dataclasses.field(default_factory=dict)
 
     def is_right(self, reading):
         if reading.status == self.status:
             return True
         is_lower = reading.status in routes.STATUSES[:routes.STATUSES.index(self.status)]
-        return is_lower and reading.route in self.blind and bool(re.search(self.blind[reading.route], reading.unseen, re.IGNORECASE))
+        excuse = self.blind.get(reading.route) or self.blind.get(reading.command)
+        return is_lower and bool(excuse and re.search(excuse, reading.unseen, re.IGNORECASE))
 
 
 STEPS = {case.name: case.steps for case in company.CASES}
 IN_HAPROXY = {"passive": "haproxy"}
+PIN = ('<rsc_location id="pin" rsc="wiki-group"><rule id="pin-rule" score="-INFINITY">'
+       f'<expression id="pin-node" attribute="#uname" operation="ne" value="{company.NAMES["node2"]}"/></rule></rsc_location>')
 
 
 class Cluster(company.Company):
@@ -54,6 +57,7 @@ class Cluster(company.Company):
                                                        undo=[f"enable server shop/{name}" for name in company.SHOPS])], IN_HAPROXY),
         State("haproxy-stopped", "critical", [cluster("systemctl stop haproxy", "systemctl start haproxy")], IN_HAPROXY),
         State("fencing-disabled", "warning", [cluster_property("stonith-enabled", "false")]),
+        State("wiki-pinned", "warning", [constraint(PIN)], {"follower": "redundancy"}),
         State("action-failed", "warning", [cluster(f"crm_resource --fail --resource=fencing --node={company.NAMES['node3']}"),
                                            until("node1", f"{has_failed('fencing')} && {IS_IDLE}")]),
         State("standby", "warning", STEPS["planned.standby"]),
