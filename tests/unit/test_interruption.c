@@ -302,6 +302,19 @@ struct reading {
 	int64_t pid; /* of HAProxy's process */
 };
 
+static const char *site_agent = DUMMY;
+
+/* HAProxy has the group's server down from the first time until the second. Zeroed: it has none. */
+static int64_t server_down_ms[2];
+
+static void add_server(struct builder *builder, int64_t at_ms)
+{
+	const char *status =
+		at_ms >= server_down_ms[0] && at_ms < server_down_ms[1] ? "DOWN" : "UP";
+	builder_row(builder, HAP_SERVER, "web", "one", status);
+	builder_row(builder, HAP_BACKEND, "web", "BACKEND", status);
+}
+
 /* `polled`: without a helper that reports changes at once. */
 static struct built built_like(const struct reading *reading, bool polled)
 {
@@ -309,7 +322,8 @@ static struct built built_like(const struct reading *reading, bool polled)
 	scene_begin(&s);
 	struct pcmk_resource *web = builder_resource(s.builder, NULL, PCMK_GROUP, "web", NULL);
 	run_on(&s, web, "ip", IP, reading->ip, reading->node);
-	struct pcmk_resource *site = run_on(&s, web, "site", DUMMY, reading->site, reading->node);
+	struct pcmk_resource *site =
+		run_on(&s, web, "site", site_agent, reading->site, reading->node);
 	if (reading->site == PCMK_ROLE_STOPPED)
 		site->node_count = site->nodes_running_on = 0;
 	run_on(&s, NULL, "batch", DUMMY, PCMK_ROLE_STARTED, "n3");
@@ -320,6 +334,8 @@ static struct built built_like(const struct reading *reading, bool polled)
 	builder_haproxy(s.builder, "lb")->pid = reading->pid;
 	builder_row(s.builder, HAP_BACKEND, "app", "BACKEND", "UP")->numbers[HAP_ECON] =
 		reading->errors;
+	if (server_down_ms[1] != 0)
+		add_server(s.builder, reading->at_ms);
 	arena_free(s.arena);
 	struct built built = built_new(s.builder);
 	for (size_t i = 0; polled && i < built.snapshot->source_count; i++) {
@@ -404,6 +420,51 @@ static void an_interruption_is_measured(void **state)
 	/* Without a helper, a change came at an unknown time since the reading before. */
 	assert_string_equal(measure(moves, 5, true, &fits),
 			    "web was down for 1.9s to 4.9s (expected 4.0s)");
+}
+
+/* The stop begins at 2s. The start lasts from 4s to `started_ms`. */
+static const char *measure_restart(const char *agent, int64_t started_ms, int64_t down_ms,
+				   int64_t up_ms)
+{
+	struct reading readings[20];
+	for (size_t i = 0; i < ARRAY_SIZE(readings); i++) {
+		const int64_t at_ms = 1000 * ((int64_t)i + 1);
+		enum pcmk_role role = PCMK_ROLE_STARTED;
+		if (at_ms >= 2000 && at_ms < started_ms)
+			role = at_ms < 4000 ? PCMK_ROLE_STOPPING : PCMK_ROLE_STARTING;
+		readings[i] = (struct reading){ PCMK_ROLE_STARTED, role, "n1", at_ms, 0, 7, 4 };
+	}
+	site_agent = agent;
+	server_down_ms[0] = down_ms;
+	server_down_ms[1] = up_ms;
+	const struct interruption unbounded = { .service = "web", .is_unbounded = true };
+	const char *said = measure(readings, ARRAY_SIZE(readings), false, &unbounded);
+	site_agent = DUMMY;
+	server_down_ms[1] = 0;
+	return said;
+}
+
+static void a_unit_may_serve_before_pacemaker_sees_its_start(void **state)
+{
+	assert_string_equal(measure_restart(DUMMY, 7000, 0, 0), "web was down for 5.0s");
+	assert_string_equal(measure_restart("systemd:site", 7000, 0, 0),
+			    "web was down for 2.0s to 5.0s");
+	assert_string_equal(measure_restart("systemd:site", 15000, 0, 0),
+			    "web was down for 9.0s to 13s");
+}
+
+static void health_checks_show_when_clients_are_served_again(void **state)
+{
+	assert_string_equal(measure_restart("systemd:site", 8000, 3000, 6000),
+			    "web was down for 3.0s to 4.0s");
+	assert_string_equal(measure_restart("systemd:site", 8000, 3000, 11000),
+			    "web was down for 6.0s to 9.0s");
+	assert_string_equal(measure_restart(DUMMY, 8000, 3000, 11000),
+			    "web was down for 6.0s to 9.0s");
+	/* An agent knows better than a check whether its daemon is ready. */
+	assert_string_equal(measure_restart(DUMMY, 8000, 3000, 6000), "web was down for 6.0s");
+	/* This failure comes after the interruption. */
+	assert_string_equal(measure_restart(DUMMY, 8000, 10000, 12000), "web was down for 6.0s");
 }
 
 /* After a cleanup, Pacemaker calls a resource stopped until it has probed it again, even if the
@@ -536,6 +597,8 @@ int main(void)
 		cmocka_unit_test(an_action_after_one_of_unknown_length_has_no_time),
 		cmocka_unit_test(a_resource_that_stops_for_good_comes_first),
 		cmocka_unit_test(an_interruption_is_measured),
+		cmocka_unit_test(a_unit_may_serve_before_pacemaker_sees_its_start),
+		cmocka_unit_test(health_checks_show_when_clients_are_served_again),
 		cmocka_unit_test(a_probe_after_a_cleanup_is_no_interruption),
 		cmocka_unit_test(requests_that_fail_in_haproxy_are_counted),
 		cmocka_unit_test(a_time_is_learnt_from_the_newest),

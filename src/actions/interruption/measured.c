@@ -12,6 +12,7 @@
 #include "actions/interruption/forecast.h"
 #include "actions/interruption/services.h"
 #include "base/arena.h"
+#include "base/find_text.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/num.h"
@@ -20,6 +21,7 @@
 #include "history/outages/account.h"
 #include "model/cluster.h"
 #include "model/names.h"
+#include "model/sight.h"
 #include "model/snapshot.h"
 
 /* The most services in a text. */
@@ -34,10 +36,22 @@
 /* The text mentions a time that is outside of the expected range by more than this. */
 #define FAR_MS 1000
 
+/* A unit serves up to this long before Pacemaker reports its start. Pacemaker polls systemd every
+ * 2s, and on a busy host the first poll can be too early. */
+#define UNIT_LAG_MS 4000
+
 /* A change happened between these two times. */
 struct window {
 	int64_t from_ms;
 	int64_t to_ms;
+};
+
+/* The evidence for the end of a service's latest interruption. A time of 0: there is none. */
+struct comeback {
+	int64_t starting_ms; /* since when it may have lacked only the end of a unit's start */
+	struct window started; /* according to Pacemaker */
+	int64_t refused_ms; /* when HAProxy last had no server for it */
+	int64_t served_ms; /* when it had one again */
 };
 
 /* The interruptions of a service. */
@@ -51,6 +65,7 @@ struct measured {
 	struct arena *arena;
 	struct used_services services;
 	struct account account; /* of these services */
+	struct comeback *comebacks; /* one for each */
 	struct map earlier; /* operations that are older than the action: "vip n1 start 12" */
 	int64_t read_ms; /* when the last reading began */
 	uint64_t processes; /* hash of the HAProxy processes that answered last; 0: not known */
@@ -68,6 +83,14 @@ static bool measured_serves(const struct pcmk_resource *r, const struct service_
 					     : pcmk_is_running(r) && r->role != PCMK_ROLE_STARTING;
 }
 
+static bool measured_may_serve(const struct pcmk_resource *r, const struct service_use *use)
+{
+	const bool is_unit = text_has_prefix_of("systemd:|service:", text_or(r->agent, ""));
+	return measured_serves(r, use) || (is_unit && r->role == PCMK_ROLE_STARTING);
+}
+
+typedef bool (*measured_serves_fn)(const struct pcmk_resource *r, const struct service_use *use);
+
 static bool measured_is_online(const struct cluster *cluster, size_t node)
 {
 	const struct pcmk_node *p = cluster->nodes[node].pcmk;
@@ -76,14 +99,15 @@ static bool measured_is_online(const struct cluster *cluster, size_t node)
 
 /* Counts the parts that each node has of a service. */
 static void measured_count_parts(const struct measured *w, const struct cluster *cluster,
-				 size_t leaf, uint32_t **parts, bool **found)
+				 size_t leaf, measured_serves_fn serves, uint32_t **parts,
+				 bool **found)
 {
 	const struct pcmk_resource *r = cluster->resources[leaf].pcmk;
 	const struct service_use *uses = w->services.uses.items;
 	for (size_t i = name_find_instance(&w->services.uses_of, r->id); i != MAP_NONE;
 	     i = uses[i].next) {
 		const struct service_use *use = &uses[i];
-		for (size_t n = 0; measured_serves(r, use) && n < r->node_count; n++) {
+		for (size_t n = 0; serves(r, use) && n < r->node_count; n++) {
 			size_t node = map_get(&cluster->names, r->nodes[n]);
 			if (node == MAP_NONE || !measured_is_online(cluster, node))
 				continue;
@@ -229,19 +253,12 @@ static const char *measured_find_server(const struct cluster *cluster, const uin
 	return NULL;
 }
 
-void measured_update(struct measured *w, const struct cluster *cluster, int64_t now_ms)
+/* For each service, the first node that has all of its parts, or NULL. */
+static const char **measured_find_servers(const struct measured *w, const struct cluster *cluster,
+					  measured_serves_fn serves, struct arena *arena)
 {
 	const struct used_service *services = w->services.services.items;
-	size_t count = w->services.services.count;
-	const struct window window = measured_find_window(w, cluster, now_ms);
-	struct arena *arena = arena_new();
-	/* Each HAProxy process counts from 0, and an address that moves leads to another process. */
-	int64_t errors = measured_count_errors(cluster);
-	uint64_t processes = measured_find_processes(cluster);
-	if (processes != 0 && processes == w->processes && errors > w->errors)
-		w->failed += errors - w->errors;
-	w->processes = processes;
-	w->errors = errors;
+	const size_t count = w->services.services.count;
 	uint32_t **parts = arena_array(arena, count + 1, sizeof(*parts));
 	bool **found = arena_array(arena, count + 1, sizeof(*found));
 	for (size_t i = 0; i < count; i++) {
@@ -252,19 +269,131 @@ void measured_update(struct measured *w, const struct cluster *cluster, int64_t 
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		if (r->id != NULL && pcmk_is_leaf(r))
-			measured_count_parts(w, cluster, i, parts, found);
+			measured_count_parts(w, cluster, i, serves, parts, found);
 	}
+	const char **nodes = arena_array(arena, count + 1, sizeof(*nodes));
+	for (size_t i = 0; i < count; i++)
+		nodes[i] = measured_find_server(cluster, parts[i], services[i].parts);
+	return nodes;
+}
+
+/* What the HAProxys in sight show of a service's backends. */
+struct rotation {
+	struct window read; /* zeroed: it has none */
+	bool has_server;
+};
+
+static struct rotation *measured_find_rotations(const struct measured *w,
+						const struct cluster *cluster, int64_t now_ms,
+						struct arena *arena)
+{
+	const struct snapshot *snapshot = cluster->snapshot;
+	struct rotation *all = arena_array(arena, w->services.services.count + 1, sizeof(*all));
+	for (size_t i = 0; i < cluster->service_count; i++) {
+		const struct cluster_service *backend = &cluster->services[i];
+		const size_t service = service_find_behind(&w->services, cluster, backend);
+		if (service == MAP_NONE)
+			continue;
+		const struct snapshot_source *source = FIND_BY(
+			snapshot->sources, snapshot->source_count, instance, backend->instance);
+		if (source == NULL || source->section == NULL || sight_of(source) != SIGHT_SEEN)
+			continue;
+		const int64_t begun_ms = source->section->begun_mono_ms;
+		all[service].read = (struct window){ begun_ms < 0 ? now_ms : begun_ms, now_ms };
+		all[service].has_server |= backend->servers_serving > 0;
+	}
+	return all;
+}
+
+static void measured_note_start(struct comeback *back, bool is_up, bool may_be_up,
+				struct window window)
+{
+	if (!may_be_up)
+		back->starting_ms = 0;
+	else if (!is_up && back->starting_ms == 0)
+		back->starting_ms = window.from_ms;
+	if (!is_up || back->started.to_ms != 0)
+		return;
+	back->started = window;
+	if (back->starting_ms != 0)
+		back->started.from_ms = MAX(back->starting_ms, window.from_ms - UNIT_LAG_MS);
+}
+
+static void measured_note_rotation(struct comeback *back, const struct rotation *rotation)
+{
+	const bool has_started = back->started.to_ms != 0;
+	/* Once both have the service back, a server that fails is another matter. */
+	if (rotation->read.to_ms == 0 ||
+	    (has_started && (back->refused_ms == 0 || back->served_ms != 0)))
+		return;
+	if (!rotation->has_server) {
+		back->refused_ms = rotation->read.from_ms;
+		back->served_ms = 0;
+	} else if (back->refused_ms != 0 && back->served_ms == 0) {
+		back->served_ms = rotation->read.to_ms;
+	}
+}
+
+/* HAProxy's health checks narrow Pacemaker's window, or extend it to when clients were served again.
+ * One that passes earlier proves nothing: a database listens while it is still recovering. */
+static struct window measured_find_end(const struct comeback *back)
+{
+	struct window end = back->started;
+	if (back->served_ms != 0)
+		end.to_ms = MAX(back->served_ms, back->started.from_ms);
+	end.from_ms = MAX(end.from_ms, MIN(back->refused_ms, back->started.to_ms));
+	return end;
+}
+
+/* Updates the end of a service's last interruption. */
+static void measured_correct_end(struct measured *w, const char *name, const struct comeback *back)
+{
+	struct account_thing *thing = account_find_or_add(&w->account, ACCOUNT_SERVICE, name);
+	if (thing->state != ACCOUNT_UP || thing->outages.count == 0)
+		return;
+	struct account_outage *last = vec_last(&thing->outages, sizeof(*last));
+	const struct window end = measured_find_end(back);
+	last->to_ms = MAX(end.to_ms, last->from_ms);
+	last->to_within_ms = end.to_ms - end.from_ms;
+}
+
+/* Each HAProxy process counts from 0, and an address that moves leads to another process. */
+static void measured_note_errors(struct measured *w, const struct cluster *cluster)
+{
+	int64_t errors = measured_count_errors(cluster);
+	uint64_t processes = measured_find_processes(cluster);
+	if (processes != 0 && processes == w->processes && errors > w->errors)
+		w->failed += errors - w->errors;
+	w->processes = processes;
+	w->errors = errors;
+}
+
+void measured_update(struct measured *w, const struct cluster *cluster, int64_t now_ms)
+{
+	const struct used_service *services = w->services.services.items;
+	const struct window window = measured_find_window(w, cluster, now_ms);
+	struct arena *arena = arena_new();
+	const char **nodes = measured_find_servers(w, cluster, measured_serves, arena);
+	const char **possible = measured_find_servers(w, cluster, measured_may_serve, arena);
+	const struct rotation *rotations = measured_find_rotations(w, cluster, now_ms, arena);
+	measured_note_errors(w, cluster);
 	account_set_time(&w->account, window.to_ms, window.to_ms - window.from_ms);
-	for (size_t i = 0; i < count; i++) {
-		const struct account_thing *seen =
-			account_find(&w->account, ACCOUNT_SERVICE, services[i].name);
-		const char *node = measured_find_server(cluster, parts[i], services[i].parts);
+	for (size_t i = 0; i < w->services.services.count; i++) {
+		const char *name = services[i].name;
+		const struct account_thing *seen = account_find(&w->account, ACCOUNT_SERVICE, name);
+		struct comeback *back = &w->comebacks[i];
+		const bool is_up = nodes[i] != NULL;
 		/* A service that has not served yet is not interrupted. */
-		if (node == NULL &&
+		if (!is_up &&
 		    (seen == NULL || (w->reprobes && !measured_has_stopped(w, cluster, seen))))
 			continue;
-		account_set(&w->account, ACCOUNT_SERVICE, services[i].name,
-			    node == NULL ? ACCOUNT_DOWN : ACCOUNT_UP, NULL, node);
+		if (!is_up && seen->state == ACCOUNT_UP)
+			*back = (struct comeback){ 0 };
+		account_set(&w->account, ACCOUNT_SERVICE, name, is_up ? ACCOUNT_UP : ACCOUNT_DOWN,
+			    NULL, nodes[i]);
+		measured_note_rotation(back, &rotations[i]);
+		measured_note_start(back, is_up, possible[i] != NULL, window);
+		measured_correct_end(w, name, back);
 	}
 	arena_free(arena);
 }
@@ -290,6 +419,7 @@ struct measured *measured_new(const struct cluster *cluster, bool reprobes, int6
 	w->processes = measured_find_processes(cluster);
 	w->errors = measured_count_errors(cluster);
 	service_find_used(&w->services, cluster, w->arena);
+	w->comebacks = arena_array(w->arena, w->services.services.count + 1, sizeof(*w->comebacks));
 	measured_keep_operations(w, cluster->pacemaker);
 	measured_update(w, cluster, now_ms);
 	return w;

@@ -99,22 +99,29 @@ static void service_add_companions(struct used_services *s, const struct cluster
 	}
 }
 
-/* Of several HAProxys, the one that takes longest to use a server again counts. `numbers`: the service of each unit, plus 1. */
-static void service_add_checks(struct used_services *s, const struct cluster *cluster,
-			       const size_t *numbers)
+size_t service_find_behind(const struct used_services *services, const struct cluster *cluster,
+			   const struct cluster_service *backend)
+{
+	const struct pacemaker *p = cluster->pacemaker;
+	if (p == NULL || backend->resource == CLUSTER_NONE)
+		return MAP_NONE;
+	const char *id = p->resources[pcmk_unit(p, backend->resource)].id;
+	return id == NULL ? MAP_NONE : map_get(&services->units, id);
+}
+
+/* Of several HAProxys, the one that takes longest to use a server again counts. */
+static void service_add_checks(struct used_services *s, const struct cluster *cluster)
 {
 	struct used_service *services = s->services.items;
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		const struct cluster_service *behind = &cluster->services[i];
-		size_t number = behind->resource == CLUSTER_NONE
-					? 0
-					: numbers[pcmk_unit(cluster->pacemaker, behind->resource)];
-		for (size_t k = 0; number > 0 && k < behind->servers_total; k++) {
+		const size_t at = service_find_behind(s, cluster, behind);
+		for (size_t k = 0; at != MAP_NONE && k < behind->servers_total; k++) {
 			const struct hap_row *row = cluster->proxies[behind->first_server + k].row;
-			if (row->numbers[HAP_CHECK_RISE] <= services[number - 1].rise)
+			if (row->numbers[HAP_CHECK_RISE] <= services[at].rise)
 				continue;
-			services[number - 1].rise = row->numbers[HAP_CHECK_RISE];
-			services[number - 1].fall = row->numbers[HAP_CHECK_FALL];
+			services[at].rise = row->numbers[HAP_CHECK_RISE];
+			services[at].fall = row->numbers[HAP_CHECK_FALL];
 		}
 	}
 }
@@ -135,7 +142,6 @@ void service_find_used(struct used_services *out, const struct cluster *cluster,
 		       struct arena *arena)
 {
 	const struct pacemaker *p = cluster->pacemaker;
-	size_t *numbers = arena_array(arena, cluster->resource_count + 1, sizeof(*numbers));
 	*out = (struct used_services){ .arena = arena };
 	for (size_t i = 0; i < cluster->vip_count; i++) {
 		if (cluster->vips[i].id != NULL)
@@ -154,9 +160,11 @@ void service_find_used(struct used_services *out, const struct cluster *cluster,
 		service->leader = service_has_leader(p, i);
 		service_add_parts(out, cluster, i, service->leader, true);
 		service_add_companions(out, cluster, p->resources[i].id);
-		numbers[i] = out->services.count;
+		if (p->resources[i].id != NULL)
+			map_add(&out->units, arena_strdup(arena, p->resources[i].id),
+				out->services.count - 1);
 	}
-	service_add_checks(out, cluster, numbers);
+	service_add_checks(out, cluster);
 }
 
 void service_free_used(struct used_services *services)
@@ -164,5 +172,6 @@ void service_free_used(struct used_services *services)
 	vec_done(&services->services);
 	vec_done(&services->uses);
 	map_done(&services->uses_of);
+	map_done(&services->units);
 	map_done(&services->addresses);
 }

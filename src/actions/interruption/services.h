@@ -14,6 +14,7 @@
 
 struct arena;
 struct cluster;
+struct cluster_service;
 
 struct used_service {
 	const char *name;
@@ -41,6 +42,7 @@ struct used_services {
 	struct vec services; /* of struct used_service, in the cluster's order */
 	struct vec uses; /* of struct service_use */
 	struct map uses_of; /* ids of leaves to the index of their last use */
+	struct map units; /* ids of top-level resources to the index of their service */
 	struct map addresses; /* ids of VIP resources to their index in cluster.vips */
 };
 
@@ -48,6 +50,10 @@ struct used_services {
 void service_find_used(struct used_services *out, const struct cluster *cluster,
 		       struct arena *arena);
 void service_free_used(struct used_services *services);
+
+/* The index of the service that a backend leads to, or MAP_NONE. The cluster can be a later one. */
+size_t service_find_behind(const struct used_services *services, const struct cluster *cluster,
+			   const struct cluster_service *backend);
 
 /* Whether an agent serves the cluster, not clients. */
 bool service_is_for_cluster(const char *agent);
