@@ -20,8 +20,8 @@ def state(node, failing=(), drained=()):
             "requests": [[f"{SERVICE}@{VIP.address}", at, at, "refused" if at in failing else None] for at in range(25)]}
 
 
-def errors(outcome="done and verified; door was down for 5.0s", announced=(SERVICE,), **changes):
-    preview = {"services": [{"service": name, "lasts": False} for name in announced], "impact_unknown": [], "warnings": []}
+def errors(outcome="done and verified; door was down for 5.0s", announced=(SERVICE,), warnings=(), **changes):
+    preview = {"services": [{"service": name, "lasts": False} for name in announced], "impact_unknown": [], "warnings": warnings}
     action = {"verb": "move", "operands": ["door", "elm"], "route": "jump host", "undoes": None, "preview": preview, "status": 0,
               "before": state("ash"), "after": state("elm", range(1, 7)), "operations": [[1, "stop", "door"], [6, "start", "door"]],
               "lines": [[0, "step 1 of 1"], [8, outcome]], "returned": 8, **changes}
@@ -44,6 +44,11 @@ class Checks(unittest.TestCase):
         self.assertEqual(errors(announced=()), ["unannounced outage"])
         self.assertEqual(errors(status=3, after=state("elm", range(1, 25))), ["unannounced outage"])
         self.assertEqual(errors(before=state("ash", drained=["web/node1"])), ["drain lost"])
+
+    def test_a_warning_excuses_a_lost_drain_only_on_a_node(self):
+        warned = {"before": state("ash", drained=["web/node1"]), "warnings": ["web/node1 (drained) may get clients again"]}
+        self.assertEqual(errors(**warned), ["drain lost"])
+        self.assertEqual(errors(**warned, route="node1"), [])
 
     def test_the_downtime(self):
         self.assertEqual(errors("done and verified"), ["wrong downtime"])

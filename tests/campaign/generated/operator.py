@@ -58,8 +58,9 @@ class Operator(Trial):
     def run_sequence(self, route: Route) -> None:
         self.route, self.home, before = route, route.new_home(), self.state
         undoable: list[Json] = []
+        opening = self.opening()
         for _ in range(DRAWN):
-            words = self.draw(bool(undoable))
+            words = opening.pop(0) if opening else self.draw(bool(undoable))
             action = self.perform(words, undoable.pop() if words == ["undo"] else None)
             if action["preview"] and action["preview"]["undo"] and action["status"] != REFUSED:
                 undoable.append(action)
@@ -108,6 +109,14 @@ class Operator(Trial):
             return {}
         return {f"{each.backends[balancer]}/{name}": f"{each.name}/{node}" for each in self.plan.services
                 for node, name in each.servers.get(balancer, {}).items() if f"{each.name}/{node}" not in self.state["drained"][balancer]}
+
+    def opening(self) -> list[list[str]]:
+        """Chance too rarely moves an active/passive HAProxy while a server is drained, so the first sequence begins with that."""
+        haproxy = self.plan.haproxy
+        if self.record["sequences"] or not haproxy.moves or not self.servers():
+            return []
+        return [["do", "server-drain", self.random.choice(list(self.servers()))],
+                ["do", "move", haproxy.top, self.random.choice(self.destinations(haproxy.top))]]
 
     def draw(self, can_undo: bool) -> list[str]:
         """An action that applies to the site as it is now."""

@@ -78,11 +78,11 @@ def announced(plan: Plan, action: Json) -> tuple[set[str], set[str]]:
 
 
 def lost_drains(action: Json) -> set[str]:
-    """The servers that every HAProxy had drained, and that one has back in rotation without a warning."""
+    """The servers that every HAProxy had drained, and that one has back in rotation. A warning excuses that only on a node, which reaches no other HAProxy."""
     before, verb = action["before"], (action["undoes"] or action)["verb"]
     if action["verb"] == "restore" or (action["undoes"] and verb in ("server-drain", "evacuate")):
         return set()
-    if any("may get clients again" in warning for warning in action["preview"]["warnings"]):
+    if action["route"] != "jump host" and any("may get clients again" in warning for warning in action["preview"]["warnings"]):
         return set()
     return {server for server in drained_in(before) if all(server in servers for servers in before["drained"].values())
             and any(server not in servers for servers in action["after"]["drained"].values())}
