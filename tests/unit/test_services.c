@@ -98,6 +98,9 @@ static void damaged_answers_are_read_or_refused(UNUSED void **state)
 	}
 }
 
+#define USUAL_SESSIONS 7
+static int64_t open_sessions = USUAL_SESSIONS; /* of each server */
+
 /* Three nodes and a backend. Its server on ctl2 has this address and state in HAProxy. `managed`: Pacemaker has a resource of the backend's
  * name. */
 static struct cluster *build_cluster(const char *address, const char *status, bool managed,
@@ -111,7 +114,7 @@ static struct cluster *build_cluster(const char *address, const char *status, bo
 			builder_haproxy(b, i == 0 ? "lb" : "lb2");
 		struct hap_row *row =
 			builder_row(b, HAP_SERVER, "api", nodes[node], node == 1 ? status : "UP");
-		row->numbers[HAP_SCUR] = 7;
+		row->numbers[HAP_SCUR] = open_sessions;
 		row->texts[HAP_ADDR] = node == 1 ? address : "10.0.0.9:1";
 		if (node == ARRAY_SIZE(nodes) - 1)
 			builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP");
@@ -289,6 +292,33 @@ static void a_restart_at_level_user_leaves_the_server_in_rotation(UNUSED void **
 	expect_restart_in_rotation("10.0.0.2:8774");
 }
 
+static bool restart_waits_for_sessions(const char *address, int64_t sessions)
+{
+	static const char *const server = "api/ctl2";
+	open_sessions = sessions;
+	struct cluster *cluster = build_cluster(address, "no check", false, 1);
+	open_sessions = USUAL_SESSIONS;
+	struct command_input input = { .cluster = cluster, .now_ms = BUILDER_NOW_MS };
+	struct error err;
+	assert_true(command_read(command_find("service-restart", &err), &server, 1, &input, &err));
+	struct plan *plan = command_plan(&input, &err);
+	assert_non_null(plan);
+	bool waits = false;
+	VEC_FOREACH (const struct step, step, &plan->steps)
+		waits |= step->kind == STEP_WAIT && step->until.kind == CONDITION_SERVER_IDLE;
+	plan_free(plan);
+	cluster_free(cluster);
+	return waits;
+}
+
+static void a_dead_service_has_no_sessions_to_wait_for(UNUSED void **state)
+{
+	assert_true(restart_waits_for_sessions("10.0.0.2:9696", 0));
+	assert_false(restart_waits_for_sessions("10.0.0.2:8774", 0));
+	/* It was last seen down, but HAProxy knows better. */
+	assert_true(restart_waits_for_sessions("10.0.0.2:8774", 1));
+}
+
 static void a_restart_is_proved_by_checks(UNUSED void **state)
 {
 	static const struct {
@@ -417,6 +447,7 @@ int main(void)
 		cmocka_unit_test(damaged_answers_are_read_or_refused),
 		cmocka_unit_test(a_down_server_is_explained_by_its_unit_or_container),
 		cmocka_unit_test(the_command_for_a_log_quotes_its_name),
+		cmocka_unit_test(a_dead_service_has_no_sessions_to_wait_for),
 		cmocka_unit_test(a_restart_is_proved_by_checks),
 		cmocka_unit_test(a_restart_at_level_user_leaves_the_server_in_rotation),
 		cmocka_unit_test_setup_teardown(

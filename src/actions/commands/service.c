@@ -149,6 +149,14 @@ static void service_warn_of_clients(const struct command_input *input, struct pl
 		  input->lacks_admin_level ? "below level admin" : "missing or at level user");
 }
 
+/* Those that are known. */
+static int64_t service_count_sessions(const struct cluster *cluster,
+				      const struct cluster_proxy *server)
+{
+	return MAX(server->row->numbers[HAP_SCUR], 0) +
+	       MAX(old_sessions_to_add(cluster, server), 0);
+}
+
 /* Takes a server out of use if it has clients. */
 static bool service_disable_server(const struct command_input *input, struct plan *plan,
 				   struct service_target *target,
@@ -164,8 +172,7 @@ static bool service_disable_server(const struct command_input *input, struct pla
 		plan->expected.count--; /* in the end it is up */
 		struct step *step = vec_last(&plan->steps, sizeof(*step));
 		step->idles = name;
-		target->sessions += MAX(row->numbers[HAP_SCUR], 0) +
-				    MAX(old_sessions_to_add(input->cluster, server), 0);
+		target->sessions += service_count_sessions(input->cluster, server);
 	} else if (!service_is_dead(target->service, row)) {
 		service_warn_of_clients(input, plan, server, name);
 	}
@@ -177,11 +184,16 @@ static bool service_disable_server(const struct command_input *input, struct pla
 	return true;
 }
 
-/* Waits even if there are no sessions now: a request may come before the server is out of use. */
+/* Waits even if no session is known: one may begin before the server is out of use, or be in an old
+ * HAProxy process. Neither can happen to a dead service. */
 static void service_await_idle(const struct command_input *input, struct plan *plan,
+			       const struct service_target *target,
 			       const struct cluster_proxy *server)
 {
 	const struct hap_row *row = server->row;
+	if (service_is_dead(target->service, row) &&
+	    service_count_sessions(input->cluster, server) == 0)
+		return;
 	struct condition idle = server_condition(plan, CONDITION_SERVER_IDLE, server);
 	if (service_takes_out(input, server))
 		plan_wait(plan,
@@ -415,7 +427,7 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 	for (size_t i = 0; ok && i < count; i++)
 		ok = service_disable_server(input, plan, &target, servers[i], err);
 	for (size_t i = 0; i < count; i++)
-		service_await_idle(input, plan, servers[i]);
+		service_await_idle(input, plan, &target, servers[i]);
 	service_add_notes(plan, &target);
 	service_add_unpause(plan, &target);
 	service_add_restart(plan, &target)->go_on = service_is_checked(input, servers, count);
