@@ -776,6 +776,14 @@ static void run_carry_over(struct action_run *run, const struct step *step)
 	run_write_journal(run, run_update_entry, run_step_written);
 }
 
+/* All servers were taken out before the first wait for their sessions, so these share one limit. */
+static int64_t run_step_limit_ms(const struct action_run *run, const struct step *step)
+{
+	if (step->until.kind != CONDITION_SERVER_IDLE)
+		return step->limit_ms;
+	return MAX(step->limit_ms - (clock_mono_ms() - run->acted_mono_ms), 0);
+}
+
 static void run_next_step(void *data)
 {
 	struct action_run *run = data;
@@ -804,7 +812,7 @@ static void run_next_step(void *data)
 			run_start_verification(run, one, 1, run_limit_ms(run),
 					       run->options.wait_ms >= 0);
 		else
-			run_start_verification(run, one, 1, step->limit_ms, true);
+			run_start_verification(run, one, 1, run_step_limit_ms(run, step), true);
 	} else if (step->stay != NULL) {
 		const struct would_move_options options = {
 			.io = run->options.io,

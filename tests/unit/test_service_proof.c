@@ -4,10 +4,12 @@
 /* A service that an action interrupts must come back. */
 
 #include "actions/commands/plan.h"
+#include "actions/run.h"
 #include "actions/sandbox/preview.h"
 #include "actions/service_proof.h"
 #include "base/arena.h"
 #include "base/text.h"
+#include "engine/simulation.h"
 #include "support/fake_engine.h"
 #include "support/test.h"
 
@@ -221,6 +223,47 @@ static void an_idle_service_is_verified_at_once(void **state)
 	assert_result("verified");
 }
 
+static void note_line(void *user, const char *text)
+{
+	*(int *)user += text_has_prefix(text, "stopped waiting");
+}
+
+static void ignore_result(void *user, const struct action_result *ended)
+{
+}
+
+/* These statistics have no count of sessions, so neither wait ends early. */
+static void the_servers_of_a_restart_share_one_wait_for_their_sessions(void **state)
+{
+	static const struct simulation without_journal;
+	static const struct condition idle = {
+		.kind = CONDITION_SERVER_IDLE, .instance = "lb", .place = "web", .name = "s1"
+	};
+	struct fake_engine *fake = *state;
+	struct plan plan = { .arena = fake->arena };
+	int expired = 0;
+	plan_wait(&plan, "first", &idle, LIMIT_MS)->go_on = true;
+	plan_wait(&plan, "second", &idle, LIMIT_MS)->go_on = true;
+	fake_engine_add(fake, SECTION_HAPROXY, "lb=unix:/run/lb.sock");
+	serve(fake, "MAINT", 0);
+	fake_engine_start(fake);
+	struct action_run *run = action_run_new(&(struct action_options){
+		.io = fake_io_get(fake->io),
+		.engine = fake->engine,
+		.simulation = &without_journal,
+		.plan = &plan,
+		.progress = note_line,
+		.done = ignore_result,
+		.user = &expired,
+	});
+	fake_io_advance(fake->io, LIMIT_MS - 2000);
+	assert_int_equal(expired, 0);
+	fake_io_advance(fake->io, 4000);
+	assert_int_equal(expired, 2);
+	action_run_free(run);
+	vec_done(&plan.steps);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -238,6 +281,7 @@ int main(void)
 		FAKE_ENGINE_TEST(responses_during_the_last_step_count),
 		FAKE_ENGINE_TEST(responses_from_before_an_outage_do_not_count),
 		FAKE_ENGINE_TEST(an_idle_service_is_verified_at_once),
+		FAKE_ENGINE_TEST(the_servers_of_a_restart_share_one_wait_for_their_sessions),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
