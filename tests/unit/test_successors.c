@@ -10,6 +10,7 @@
 #include "actions/sandbox/preview.h"
 #include "actions/successors.h"
 #include "actions/verify.h"
+#include "base/find_text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/rules/problems.h"
 #include "model/tri.h"
@@ -247,6 +248,29 @@ static void a_restore_ends_only_a_drain_that_a_peer_has_inherited(void **state)
 	assert_true(restore_reaches_peer(NOW - 30000));
 }
 
+/* A warning would make a plain --yes refuse. */
+static void a_restore_expects_the_haproxy_that_the_standby_stopped(void **state)
+{
+	struct builder *b = builder_members("n1", NULL);
+	builder_node(b, "n2", "2", PCMK_NODE_MEMBER)->standby = TRI_TRUE;
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "lbs", NULL);
+	builder_run(b, builder_resource(b, clone, PCMK_PRIMITIVE, "lb", "systemd:haproxy"),
+		    PCMK_ROLE_STARTED, "n1");
+	builder_resource(b, clone, PCMK_PRIMITIVE, "lb", "systemd:haproxy");
+	builder_haproxy(b, "n1");
+	add_backend(b, "web", "UP", APP, NULL);
+	builder_failed_source(b, "haproxy:n2", "unix", SECTION_HAPROXY, "connection refused");
+	struct snapshot *snapshot = builder_snapshot(b);
+	struct snapshot_source *stopped =
+		FIND_BY(snapshot->sources, snapshot->source_count, name, "haproxy:n2");
+	stopped->host = stopped->instance = "n2";
+	struct cluster *cluster = recorded_cluster(snapshot);
+	struct plan *plan = plan_of(cluster, "restore", "n2");
+	assert_int_equal(plan->warnings.count, 0);
+	plan_free(plan);
+	cluster_free(cluster);
+}
+
 static void an_undo_goes_to_the_haproxy_that_runs_now(void **state)
 {
 	struct cluster *before = cluster_of((struct site){ "n1", "n2", "web", "UP", NOW });
@@ -336,6 +360,7 @@ int main(void)
 		cmocka_unit_test(a_drain_finds_its_address_in_its_own_backend),
 		cmocka_unit_test(the_drain_of_a_local_server_stays_on_its_host),
 		cmocka_unit_test(a_restore_ends_only_a_drain_that_a_peer_has_inherited),
+		cmocka_unit_test(a_restore_expects_the_haproxy_that_the_standby_stopped),
 		cmocka_unit_test(an_undo_goes_to_the_haproxy_that_runs_now),
 		FAKE_ENGINE_TEST(the_wait_for_a_successor_outlasts_a_slow_stop),
 		cmocka_unit_test(a_failover_loses_the_drain),
