@@ -42,7 +42,6 @@
 
 /* The arguments become one command line. */
 #define QUESTION_MAX 32768
-#define SINCE_WORD   "\nsince="
 
 /* The failing daemons of one problem that are compared. */
 #define COMPARED_MAX 8
@@ -51,10 +50,19 @@
 /* A daemon may still be failing at the first query. The later ones back off. */
 #define SECOND_LOOK_MS 5000
 
+/* The time from which a daemon's logs are wanted. It wavers by a second, so it stays out of the
+ * question until that is sent. */
+struct trait_watch_onset {
+	size_t offset; /* in the question */
+	int64_t at_ms;
+};
+
 struct trait_watch_host {
 	struct query query;
 	const char *login; /* NULL: this host */
 	struct bytes question; /* the next one */
+	struct trait_watch_onset onsets[TRAIT_DAEMONS_MAX];
+	size_t onset_count;
 	char *subject; /* the current or last one */
 	size_t daemon_count; /* in `question` */
 	bool has_problem;
@@ -150,7 +158,7 @@ static struct bytes *trait_watch_hear(struct trait_update *u, const struct lineu
 	if (question == NULL || question->len > QUESTION_MAX)
 		return question;
 	host->has_peer |= role != TESTIMONY_FAILING;
-	bytes_printf(question, SINCE_WORD "%" PRId64, u->onset_ms);
+	host->onsets[host->onset_count++] = (struct trait_watch_onset){ question->len, u->onset_ms };
 	if (text_is_choice("podman|docker", m->daemon.engine))
 		bytes_printf(question, "\nengine=%s", m->daemon.engine);
 	for (size_t i = 0; i < m->daemon.logs.count; i++) {
@@ -316,7 +324,7 @@ static void trait_watch_list_host(struct trait_watch *watch, const char *name, c
 		host->login = arena_strdup(watch->arena, login);
 	bytes_reset(&host->question);
 	bytes_append_string(&host->question, "traits");
-	host->daemon_count = 0;
+	host->daemon_count = host->onset_count = 0;
 	host->has_problem = host->has_peer = host->has_baseline = false;
 }
 
@@ -332,15 +340,12 @@ static void trait_watch_list_hosts(struct trait_watch *watch, const struct netwo
 	query_sweep(watch->hosts);
 }
 
-/* Leaves out the times, which waver by a second. */
-static uint64_t trait_watch_hash_question(const char *question)
+static uint64_t trait_watch_hash_question(const struct trait_watch_host *host)
 {
-	uint64_t hash = 0;
-	for (const char *at; (at = strstr(question, SINCE_WORD)) != NULL;) {
-		hash = hash_mix(hash, hash_bytes(question, (size_t)(at - question)));
-		question = at + 1 + strcspn(at + 1, "\n");
-	}
-	return hash_text(hash, question);
+	uint64_t hash = hash_text(0, host->question.data);
+	for (size_t i = 0; i < host->onset_count; i++)
+		hash = hash_mix(hash, host->onsets[i].offset);
+	return hash;
 }
 
 static void trait_watch_want(const struct trait_watch *watch, struct trait_watch_host *host)
@@ -348,7 +353,7 @@ static void trait_watch_want(const struct trait_watch *watch, struct trait_watch
 	const struct query_kind *kind = &query_kinds[QUERY_TRAITS];
 	const bool wants_baselines =
 		watch->seeks_baselines && !(watch->scheduler->polling.once && host->has_baseline);
-	uint64_t key = trait_watch_hash_question(host->question.data) | 1;
+	uint64_t key = trait_watch_hash_question(host) | 1;
 	if (host->daemon_count == 0 || !(host->has_problem || host->has_peer || wants_baselines))
 		key = 0;
 	query_set_interval(&host->query, host->has_problem ? SECOND_LOOK_MS : kind->interval_ms);
@@ -422,7 +427,14 @@ static void trait_watch_prepare(void *owner)
 	struct trait_watch_host *host = owner;
 	const struct trait_watch *watch = host->query.context;
 	struct bytes subject = { 0 };
-	bytes_printf(&subject, "%s\nnow=%" PRId64, host->question.data, clock_wall_ms());
+	size_t copied = 0;
+	for (size_t i = 0; i < host->onset_count; i++) {
+		const struct trait_watch_onset *onset = &host->onsets[i];
+		bytes_append(&subject, host->question.data + copied, onset->offset - copied);
+		bytes_printf(&subject, "\nsince=%" PRId64, onset->at_ms);
+		copied = onset->offset;
+	}
+	bytes_printf(&subject, "%s\nnow=%" PRId64, host->question.data + copied, clock_wall_ms());
 	if (host->query.scheduler->timeout_ms > 0)
 		bytes_printf(&subject, "\ntimeout=%" PRId64, host->query.scheduler->timeout_ms);
 	free(host->subject);
