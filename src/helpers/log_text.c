@@ -3,6 +3,7 @@
 
 #include "helpers/log_text.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
@@ -15,6 +16,42 @@
 
 /* A line without a year is taken to be at most this much later than `near_ms`. */
 #define AHEAD_MS (30 * CLOCK_DAY_MS)
+
+/* Data is binary if it has so many control characters, and one in so many bytes. */
+#define CONTROLS_MIN    4
+#define CONTROL_SPACING 100
+
+void log_text_mend(char *text, size_t len)
+{
+	char *end = text;
+	size_t controls = 0;
+	for (size_t i = 0; i < len; i++) {
+		char c = text[i];
+		/* A crash or copytruncate leaves zeros. */
+		if (c == '\0' && i + 1 < len && text[i + 1] == '\0') {
+			while (i + 1 < len && text[i + 1] == '\0')
+				i++;
+			c = '\n';
+		}
+		/* In UTF-16, blanks between the letters would hide a secret from its mask. */
+		if (c == '\0' && (i + 2 >= len || text[i + 2] == '\0'))
+			continue;
+		if (c == '\r' && text[i + 1] != '\n')
+			c = '\n';
+		*end++ = (char)(c == '\0' ? ' ' : c);
+		controls += iscntrl((unsigned char)c) && strchr("\b\t\n\r\033", c) == NULL;
+	}
+	*end = '\0';
+	if (controls >= CONTROLS_MIN && controls * CONTROL_SPACING > (size_t)(end - text))
+		*text = '\0';
+}
+
+static char *log_text_skip_byte_order_mark(char *line)
+{
+	if (text_has_prefix(line, "\xef\xbb\xbf"))
+		return line + 3;
+	return text_has_prefix_of("\xff\xfe|\xfe\xff", line) ? line + 2 : line;
+}
 
 static int64_t log_text_find_year(const struct tm *parsed, int64_t near_ms)
 {
@@ -128,6 +165,7 @@ bool log_text_next(struct log_text *log)
 	char *line = output_next_line(&log->rest);
 	if (line == NULL)
 		return false;
+	line = log_text_skip_byte_order_mark(line);
 	log_text_strip(line);
 	const bool is_further = log->form == LOG_JOURNAL && *line == ' ';
 	const int64_t at_ms = is_further ? -1 : log_text_parse_time(line, log->near_ms);

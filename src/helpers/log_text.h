@@ -23,5 +23,9 @@ struct log_text {
 	size_t indent; /* of the further lines of a journal's message */
 };
 
+/* Turns `len` bytes of a file, which a zero follows, into a string. A run of zeros or a lone CR
+ * ends a line. Binary data, such as a database's log of transactions, becomes "". */
+void log_text_mend(char *text, size_t len);
+
 /* False at the end. */
 bool log_text_next(struct log_text *log);

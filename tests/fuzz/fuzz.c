@@ -4,12 +4,14 @@
 /* The driver of all fuzz targets: HOLTER_FUZZ names a collector, or one of `others`, that reads what comes.
  * Whatever it is, it must be read or refused with words. tests/fuzz/run builds and runs this. */
 
+#include <fcntl.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "actions/interruption/course.h"
@@ -49,6 +51,7 @@
 #include "diagnosis/rules/problems.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
+#include "helpers/log_read.h"
 #include "helpers/log_text.h"
 #include "helpers/sentinel_conf.h"
 #include "helpers/stores/erlang_term.h"
@@ -76,6 +79,7 @@
 #include "model/join/join.h"
 #include "model/network/facts.h"
 #include "model/network/keepalived.h"
+#include "model/quote.h"
 #include "model/units/log_select.h"
 #include "model/units/novelty.h"
 #include "model/world.h"
@@ -1024,6 +1028,50 @@ static void feed_log_search(const char *data, size_t len)
 	arena_free(arena);
 }
 
+/* The fault in tests/fixtures/log-records begins at 2026-12-31T11:00:00Z. */
+#define FAULT_MS INT64_C(1798714800000)
+
+static void rank_records(struct vec *lines, const struct log_agent *agent, struct arena *arena)
+{
+	struct novelty novelty = { arena, FAULT_MS, FAULT_MS, FAULT_MS + CLOCK_DAY_MS,
+				   .onset_ms = FAULT_MS + CLOCK_MINUTE_MS };
+	size_t records = 0;
+	novelty_add_lines(&novelty, "a.log", lines, agent);
+	novelty_rank(&novelty);
+	VEC_FOREACH (const struct novelty_kind, kind, &novelty.kinds) {
+		records += kind->count;
+		if (kind->score > (size_t)2 * QUOTE_SCORE_PLAIN)
+			fail("a score is out of range");
+	}
+	if (agent == NULL && records > lines->count)
+		fail("a log has more records than lines");
+	const struct novelty_kind *reason = novelty_find_reason(&novelty, VOICE_AGENT, true);
+	if (reason != NULL && reason->count == 0)
+		fail("a reason is from before the fault");
+}
+
+/* As a daemon's file, and as a journal. */
+static void feed_log_records(const char *data, size_t len)
+{
+	const struct timespec times[] = { { .tv_nsec = UTIME_OMIT }, { FAULT_MS / 1000 + 9, 0 } };
+	struct log_read log = { .arena = arena_new(), .from_ms = FAULT_MS };
+	const int fd = open(file_of(data, len), O_RDONLY | O_CLOEXEC);
+	if (fd == -1 || futimens(fd, times) == -1)
+		fail("cannot date the file in memory");
+	log_read_file(&log, fd);
+	rank_records(&log.lines, NULL, log.arena);
+	vec_done(&log.lines);
+	struct log_text journal = { .rest = arena_strndup(log.arena, data, len),
+				    .form = LOG_JOURNAL,
+				    .near_ms = FAULT_MS };
+	while (log_text_next(&journal))
+		VEC_ADD(&log.lines, struct excerpt_line, journal.at_ms, journal.line);
+	rank_records(&log.lines, NULL, log.arena);
+	rank_records(&log.lines, &(struct log_agent){ "batch", NULL }, log.arena);
+	vec_done(&log.lines);
+	arena_free(log.arena);
+}
+
 static const struct {
 	const char *name;
 	void (*feed)(const char *data, size_t len);
@@ -1053,6 +1101,7 @@ static const struct {
 	{ "rabbitmq", feed_rabbitmq },
 	{ "logs", feed_logs },
 	{ "log-search", feed_log_search },
+	{ "log-records", feed_log_records },
 	{ "corosync-conf", feed_corosync_conf },
 	{ "haproxy-model", feed_haproxy_model },
 	{ "machine", feed_machine },

@@ -64,6 +64,8 @@ TARGETS = [
     Target("log", "logs", ["lab/why/journal*", "lab/why/pacemaker.log"], ["collectors/log.c", "model/cluster_log.c"], 79),
     Target("log-search", "log-search", ["lab/why/journal*", "lab/why/pacemaker.log"],
            ["helpers/log_text.c", "model/units/log_select.c", "model/units/log_record.c", "model/units/novelty.c"], 40),
+    Target("log-records", "log-records", ["log-records/*"],
+           ["helpers/log_text.c", "model/units/log_record.c", "model/units/log_privacy.c", "model/units/novelty.c"], 94),
     Target("config", "config", ["../../examples/*.conf", "conf/*"], ["config/config_file.c", "config/conf_text.c"], 87),
     Target("targets", "targets", ["targets/*"], ["config/targets.c", "base/labels.c"], 50),
     Target("theme", "theme", ["../../themes/*.theme"], ["config/theme_file.c", "config/conf_text.c", "ui/theme.c"], 40),
