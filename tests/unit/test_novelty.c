@@ -249,6 +249,68 @@ static void last_words_outrank_the_complaints_of_a_stop(UNUSED void **state)
 	assert_true(text_has_prefix(ranked, "the member exists already|failed to read"));
 }
 
+static void a_fault_that_recurs_does_not_become_usual(UNUSED void **state)
+{
+	static const char exit[] = "systemd[1]: a.service: Main process exited, code=exited";
+	struct vec lines = { 0 };
+	for (int s = -600; s <= 60; s += 30) {
+		repeat(&lines, s - 20, s - 20, 1, "a[7]: ERROR a client has hung up");
+		repeat(&lines, s, s, 1, "a[7]: ERROR the gear has slipped");
+		repeat(&lines, s, s, 1, "a[7]: giving up now");
+		repeat(&lines, s + 1, s + 1, 1, exit);
+	}
+	const char *ranked = rank(&lines);
+	assert_true(text_has_prefix(ranked, "the gear has slipped|"));
+	assert_null(strstr(ranked, "hung up"));
+}
+
+static void an_early_exit_is_a_failed_start_whatever_the_units_type(UNUSED void **state)
+{
+#define EXITED "systemd[1]: a.service: Main process exited, code=exited, status="
+	static const struct {
+		int after_s;
+		const char *line;
+		bool has_failed;
+	} rows[] = {
+		{ 1, "systemd[1]: Failed to start a.", true },
+		{ 1, EXITED "1/FAILURE", true },
+		{ 1, EXITED "143/n/a", false },
+		{ 80, EXITED "1/FAILURE", false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct novelty novelty = { arena, FROM_MS, FROM_MS, .until_ms = CLOCK_END_MS };
+		struct vec lines = { 0 };
+		repeat(&lines, 0, 0, 1, "systemd[1]: Started a.");
+		repeat(&lines, rows[i].after_s, rows[i].after_s, 1, rows[i].line);
+		novelty_add_lines(&novelty, "a.service", &lines, NULL);
+		novelty_rank(&novelty);
+		assert_int_equal(novelty.has_failed_to_start, rows[i].has_failed);
+		vec_done(&lines);
+	}
+}
+
+static void a_complaint_of_a_successful_start_is_no_reason(UNUSED void **state)
+{
+#define GOOD_START "2026-12-31T10:00:00+0000 n a[7]: failed to detect the default host\n"
+#define BAD_START \
+	"2026-12-31T11:00:00+0000 n systemd[1]: Starting a...\n" \
+	"2026-12-31T11:00:00+0000 n a[8]: failed to detect the default host\n" \
+	"2026-12-31T11:00:00+0000 n a[8]: the member exists already\n" \
+	"2026-12-31T11:00:00+0000 n systemd[1]: a.service: Main process exited, code=exited\n"
+	assert_reason(NULL, LOG_JOURNAL, BAD_START, "failed to detect the default host");
+	assert_reason(NULL, LOG_JOURNAL, GOOD_START BAD_START, "");
+}
+
+static void the_end_of_the_previous_run_is_no_reason(UNUSED void **state)
+{
+	assert_reason_since(FROM_MS + 900, NULL, LOG_JOURNAL,
+			    "2026-12-31T10:59:58+0000 n systemd[1]: Stopping a...\n"
+			    "2026-12-31T11:00:00+0000 n a[7]: ERROR a peer is gone\n"
+			    "2026-12-31T11:00:00+0000 n systemd[1]: Starting a...\n"
+			    "2026-12-31T11:00:00+0000 n a[8]: cannot find the gear\n",
+			    "cannot find the gear");
+}
+
 static void a_record_is_taken_whole(UNUSED void **state)
 {
 	static const char *const rows[][2] = {
@@ -277,6 +339,8 @@ static void a_record_is_taken_whole(UNUSED void **state)
 		  "cannot open the database:" },
 		{ "h[7]: [ALERT]    (7) : config : 'bind' has no port",
 		  "config : 'bind' has no port" },
+		{ "Dec 23 14:12:08 [7] n1 corosync error   [MAIN  ] no log file", "no log file" },
+		{ "Dec 23 14:12:08 [7] n1       crmd:    error: no such node", "no such node" },
 		{ "systemd[1]: Failed to start the API.\napi[7]: the license has expired",
 		  "the license has expired|Failed to start the API." },
 	};
@@ -312,7 +376,7 @@ static void secrets_and_clients_data_are_left_out(UNUSED void **state)
 		assert_string_equal(rank_text(rows[i][0]), rows[i][1]);
 }
 
-static void no_log_leaks_a_password(UNUSED void **state)
+static const char *make_damaged_log(uint64_t *random)
 {
 	static const char *const pieces[] = { "a[7]: ",
 					      ":",
@@ -335,14 +399,29 @@ static void no_log_leaks_a_password(UNUSED void **state)
 					      "DETAIL:  ",
 					      " near ",
 					      "\nERROR password=sesame\n" };
+	struct bytes text = { 0 };
+	for (int i = 0; i < 40; i++) {
+		*random = hash_mix(*random, 1);
+		bytes_append_string(&text, pieces[*random % ARRAY_SIZE(pieces)]);
+	}
+	return arena_take(arena, &text);
+}
+
+static void no_log_leaks_a_password(UNUSED void **state)
+{
 	uint64_t random = 122;
+	for (int round = 0; round < 1000; round++)
+		assert_null(strstr(rank_text(make_damaged_log(&random)), "sesame"));
+}
+
+static void no_damage_hides_a_later_record(UNUSED void **state)
+{
+	uint64_t random = 7;
 	for (int round = 0; round < 1000; round++) {
-		struct bytes text = { 0 };
-		for (int i = 0; i < 40; i++) {
-			random = hash_mix(random, 1);
-			bytes_append_string(&text, pieces[random % ARRAY_SIZE(pieces)]);
-		}
-		assert_null(strstr(rank_text(arena_take(arena, &text)), "sesame"));
+		const char *log =
+			arena_printf(arena, "%s\n2026-12-31 11:01:00 ERROR a gear is gone",
+				     make_damaged_log(&random));
+		assert_non_null(strstr(rank_text(log), "a gear is gone"));
 	}
 }
 
@@ -359,9 +438,14 @@ int main(void)
 		cmocka_unit_test(a_scanners_next_path_is_usual_unless_it_repeats),
 		cmocka_unit_test(the_newest_and_nearest_kind_comes_first),
 		cmocka_unit_test(last_words_outrank_the_complaints_of_a_stop),
+		cmocka_unit_test(a_fault_that_recurs_does_not_become_usual),
+		cmocka_unit_test(an_early_exit_is_a_failed_start_whatever_the_units_type),
+		cmocka_unit_test(a_complaint_of_a_successful_start_is_no_reason),
+		cmocka_unit_test(the_end_of_the_previous_run_is_no_reason),
 		cmocka_unit_test(a_record_is_taken_whole),
 		cmocka_unit_test(secrets_and_clients_data_are_left_out),
 		cmocka_unit_test(no_log_leaks_a_password),
+		cmocka_unit_test(no_damage_hides_a_later_record),
 	};
 	arena = arena_new();
 	const int failed = cmocka_run_group_tests(tests, NULL, NULL);

@@ -273,7 +273,7 @@ static const char *error_text_skip_prefix(const char *line)
 	int len = 0;
 	sscanf(line, "[%*[A-Z]] (%*[0-9]) : %n", &len);
 	/* corosync: "Dec 23 14:12:08 [7] node1 corosync error   [MAIN  ] WORDS" */
-	sscanf(line, "%*3[A-Za-z] %*[0-9] %*[0-9:.] [%*[0-9]] %*s %*s %*[a-z] %n", &len);
+	sscanf(line, "%*3[A-Za-z] %*[0-9] %*[0-9:.] [%*[0-9]] %*s %*s %*[a-z]%*[: ]%n", &len);
 	line += len;
 	/* nginx: "2026/12/23 14:12:08 [emerg] 7#7: WORDS"; Apache: "[DATE] [core:error] WORDS" */
 	while (*line == '[' || isdigit((unsigned char)*line)) {

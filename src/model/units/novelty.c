@@ -27,6 +27,8 @@
 #define USUAL_VARIANTS 5
 /* Checks and monitors notice most faults within this time. */
 #define NOTICED_MS 10000
+/* A run that ends sooner is a failed start. */
+#define STARTUP_MS 60000
 
 /* What adds to a score, or takes from it. */
 enum {
@@ -84,6 +86,9 @@ struct novelty_pass {
 	size_t details; /* how many more records can belong to that */
 	size_t last; /* the kind of the daemon's last record, plus 1 */
 	bool is_stopping;
+	int64_t begun_ms; /* when systemd last started the daemon; 0: unknown */
+	const struct log_record *failure; /* the next failed exit, or `end`; NULL: not yet sought */
+	const struct log_record *end;
 };
 
 static struct novelty_kind *novelty_get_kind(struct novelty_pass *pass, const char *text)
@@ -108,6 +113,23 @@ static size_t novelty_count_variants(const struct novelty *n, const char *text, 
 	return count == MAP_NONE ? 0 : count;
 }
 
+static bool novelty_is_failed_exit(const struct log_record *record)
+{
+	return record->voice == VOICE_SYSTEMD &&
+	       strstr(record->text, "process exited, code=exited") != NULL;
+}
+
+/* Whether systemd logs a failed exit right after a record, or with it. */
+static bool novelty_precedes_failure(struct novelty_pass *pass, const struct log_record *record)
+{
+	if (pass->failure == NULL || pass->failure < record) {
+		pass->failure = record;
+		while (pass->failure < pass->end && !novelty_is_failed_exit(pass->failure))
+			pass->failure++;
+	}
+	return pass->failure < pass->end && pass->failure->at_ms - record->at_ms <= OCCASION_MS;
+}
+
 static void novelty_add_earlier(struct novelty_pass *pass, const struct log_record *record)
 {
 	struct novelty *n = pass->novelty;
@@ -116,10 +138,20 @@ static void novelty_add_earlier(struct novelty_pass *pass, const struct log_reco
 		const size_t count = novelty_count_variants(n, record->text, &pass->shape);
 		map_set(&n->variants, arena_strdup(n->arena, pass->shape.data), count + 1);
 	}
+	/* A daemon that keeps failing in the same way has not worked with that error. */
+	if (novelty_precedes_failure(pass, record))
+		return;
 	if (record->at_ms - kind->occasion_ms >= OCCASION_MS) {
 		kind->occasions++;
 		kind->occasion_ms = record->at_ms;
 	}
+}
+
+/* Only a journal with a failed exit can show that. */
+static void novelty_note_survival(struct novelty_pass *pass, const struct log_record *record)
+{
+	if (!novelty_precedes_failure(pass, record) && pass->failure < pass->end)
+		novelty_get_kind(pass, record->text)->is_survived = true;
 }
 
 static enum error_rank novelty_rank_record(const struct log_record *record)
@@ -131,19 +163,32 @@ static enum error_rank novelty_rank_record(const struct log_record *record)
 	return rank;
 }
 
+/* Also before the fault, whose first second can have the end of the previous run. */
+static void novelty_follow_stop(struct novelty_pass *pass, const struct log_record *record)
+{
+	if (record->voice != VOICE_SYSTEMD ||
+	    !text_has_prefix_of("Stopping |Stopped |Starting |Started ", record->text))
+		return;
+	pass->is_stopping = text_has_prefix(record->text, "Stopping ");
+	pass->begun_ms = text_has_prefix(record->text, "Start") ? record->at_ms : 0;
+	pass->last = 0;
+}
+
 /* systemd's messages show what the daemon's own were about. */
 static void novelty_follow_unit(struct novelty_pass *pass, const struct log_record *record)
 {
 	struct novelty *n = pass->novelty;
 	const char *text = record->text;
-	if (text_has_prefix_of("Stopping |Stopped |Starting |Started ", text)) {
-		pass->is_stopping = text_has_prefix(text, "Stopping ");
-		pass->last = 0;
-	}
 	if (text_has_prefix_of("Failed to start |Started ", text))
 		n->has_failed_to_start = text_has_prefix(text, "Failed");
-	if (pass->last == 0 || pass->is_stopping ||
-	    strstr(text, "process exited, code=exited") == NULL)
+	if (pass->is_stopping || !novelty_is_failed_exit(record))
+		return;
+	/* For a unit of type simple, systemd has already logged "Started". The statuses are those of
+	 * a shell or JVM that was killed. */
+	if (pass->begun_ms != 0 && record->at_ms - pass->begun_ms < STARTUP_MS &&
+	    strstr(text, "status=137") == NULL && strstr(text, "status=143") == NULL)
+		n->has_failed_to_start = true;
+	if (pass->last == 0)
 		return;
 	struct novelty_kind *last = (struct novelty_kind *)n->kinds.items + pass->last - 1;
 	last->is_last = record->at_ms - last->record.at_ms <= OCCASION_MS;
@@ -183,16 +228,23 @@ static void novelty_add_current(struct novelty_pass *pass, const struct log_reco
 
 void novelty_add(struct novelty *n, const char *source, const struct vec *records)
 {
-	struct novelty_pass pass = { .novelty = n, .source = source };
+	if (records->count == 0)
+		return;
+	const struct log_record *all = records->items;
+	struct novelty_pass pass = { .novelty = n, .source = source, .end = all + records->count };
 	VEC_FOREACH (const struct log_record, record, records) {
 		const int64_t at_ms = record->at_ms;
 		if (pass.start_ms == 0)
 			pass.start_ms = at_ms;
 		if (at_ms > n->until_ms || log_privacy_is_request(record->text, n->arena))
 			continue;
-		if (at_ms == 0 || at_ms / 1000 >= n->from_ms / 1000)
+		novelty_follow_stop(&pass, record);
+		if (at_ms == 0 || at_ms / 1000 >= n->from_ms / 1000) {
 			novelty_add_current(&pass, record);
-		else if (at_ms < n->healthy_ms)
+			continue;
+		}
+		novelty_note_survival(&pass, record);
+		if (at_ms < n->healthy_ms)
 			novelty_add_earlier(&pass, record);
 	}
 	bytes_done(&pass.shape);
@@ -303,6 +355,13 @@ void novelty_rank(struct novelty *n)
 	map_done(&n->variants);
 }
 
+/* Many daemons complain at each start, also at those that succeed. */
+static bool novelty_is_harmless(const struct novelty *n, const struct novelty_kind *kind)
+{
+	return kind->is_of_stop || (n->has_failed_to_start && kind->rank == ERROR_RANK_WEAK &&
+				    kind->is_survived && !kind->is_last);
+}
+
 const struct novelty_kind *novelty_find_reason(const struct novelty *n, enum log_voice farthest,
 					       bool has_ended)
 {
@@ -313,8 +372,8 @@ const struct novelty_kind *novelty_find_reason(const struct novelty *n, enum log
 		/* An agent has a level for each of its own messages. */
 		const enum error_rank least =
 			kind->record.voice == VOICE_AGENT ? ERROR_RANK_STRONG : ERROR_RANK_WEAK;
-		if (kind->rank >= least && !kind->is_of_stop && kind->record.voice <= farthest &&
-		    (best == NULL || kind->rank > best->rank))
+		if (kind->rank >= least && !novelty_is_harmless(n, kind) &&
+		    kind->record.voice <= farthest && (best == NULL || kind->rank > best->rank))
 			best = kind;
 	}
 	return best;

@@ -27,6 +27,7 @@ struct novelty_kind {
 	int64_t burst_ms; /* when the errors around it began */
 	bool follows_error;
 	bool is_last; /* the daemon then exited with an error */
+	bool is_survived; /* the daemon went on after it, before the fault */
 	bool is_of_stop; /* it came only while systemd was stopping the daemon */
 	size_t earlier; /* records before the fault */
 	size_t occasions; /* the same, with those of a few seconds as one */
