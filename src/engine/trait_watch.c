@@ -154,11 +154,13 @@ static struct bytes *trait_watch_hear(struct trait_update *u, const struct lineu
 	const struct trait_daemon *report = trait_watch_find_report(u, m);
 	struct bytes *question = trait_watch_ask(u, m);
 	if (report != NULL)
-		VEC_ADD(&u->testimonies, struct testimony, m->host, role, report);
+		VEC_ADD(&u->testimonies, struct testimony, m->host, role, report,
+			m->is_unlinked ? inventory_daemon_name(&m->daemon) : NULL);
 	if (question == NULL || question->len > QUESTION_MAX)
 		return question;
 	host->has_peer |= role != TESTIMONY_FAILING;
-	host->onsets[host->onset_count++] = (struct trait_watch_onset){ question->len, u->onset_ms };
+	host->onsets[host->onset_count++] =
+		(struct trait_watch_onset){ question->len, u->onset_ms };
 	if (text_is_choice("podman|docker", m->daemon.engine))
 		bytes_printf(question, "\nengine=%s", m->daemon.engine);
 	for (size_t i = 0; i < m->daemon.logs.count; i++) {

@@ -96,6 +96,8 @@ const char *trait_describe_differences(const struct difference *items, size_t co
 		const struct difference *d = &items[i];
 		if (i > 0)
 			bytes_append_string(&text, "; ");
+		if (d->before == NULL && d->on_peers == NULL)
+			bytes_append_string(&text, "may be unrelated: ");
 		if (i == 0 || !same_text(d->host, d[-1].host) ||
 		    !same_text(d->daemon, d[-1].daemon))
 			bytes_printf(&text, "%s on %s: ", d->daemon, d->host);

@@ -54,6 +54,7 @@ class Cold(Logs):
             self.sh(host, "chmod 600 /mnt/web/key")
         self.wait_for_states("DOWN", "DOWN", "DOWN")
         self.assertEqual([(one["name"], one["value"], one["before"]) for one in self.differences()], [("/mnt/web/key", "root:root 0600", None)])
+        self.assertRegex(self.problems[0]["differences"][0]["text"], "^may be unrelated: ")
 
     def test_the_card_has_three_lines_and_the_logs_view_the_rest(self):
         self.serve("web")
@@ -112,6 +113,19 @@ class Reader(Logs):
         flood = [records(EVERYDAY, [age]) * 100 for age in range(2000, 0, -1)]
         log = self.write("a.log", "".join(flood[:1000]) + records("ERROR the first of it", [1000]) + "".join(flood[1000:]))
         self.assertEqual(self.read(f"hint={log}", age_s=1000), ["the first of it"])
+
+    def test_a_damaged_or_encoded_log_gives_the_same_record(self):
+        old, new = records("ERROR an old fault", [3600]), records("ERROR no login, password=sesame", [0])
+        forms = {encoding: (new + old + new).encode(encoding) for encoding in ("utf-8-sig", "utf-16", "utf-16-be")}
+        forms.update(cr=(old + new).replace("\n", "\r").encode(), crlf=(old + new).replace("\n", "\r\n").encode(),
+                     crash=old[:25].encode() + bytes(4096) + new.encode(), copytruncate=bytes(3 << 20) + new.encode())
+        log = pathlib.Path(self.write("a.log", ""))
+        for name, data in forms.items():
+            log.write_bytes(data)
+            self.assertEqual(self.read(f"hint={log}"), ["no login, password=******"], name)
+
+    def test_a_log_of_transactions_is_not_quoted(self):
+        self.assertEqual(self.read("hint=" + self.write("000003.log", "\x07\x01\x02order of ann: payment failed\n" * 9)), [])
 
     def test_a_dead_daemons_logs_are_found_by_its_name_but_not_its_clients(self):
         self.sh("n1", "mount -t tmpfs none /var/log; mkdir /var/log/gearbox2; cd /var/log; "

@@ -180,10 +180,24 @@ static void a_neighbor_is_quoted_only_for_an_error_that_goes_with_the_fault(void
 		{ "harmless", "a", 60000, .count = 9, .kind = 3, .score = QUOTE_SCORE_PLAIN },
 	};
 	const struct trait_daemon report = { .onset_ms = 60000, .quotes = { quotes, 3 } };
-	struct testimony neighbor = { "n1", TESTIMONY_NEIGHBOR, &report };
+	struct testimony neighbor = { "n1", TESTIMONY_NEIGHBOR, &report, NULL };
 	const struct quotes merged = testimony_merge(&(struct vec){ &neighbor, 1, 0 }, arena);
 	assert_int_equal(merged.count, 1);
 	assert_string_equal(merged.items[0].text, "ever since");
+}
+
+static void the_log_of_a_guessed_unit_is_marked_and_decides_nothing(void **state)
+{
+	static const struct quote quote = { "no disk", "backup.service", 1000,
+					    .score = 2 * QUOTE_SCORE_ERROR,
+					    .is_of_failed_start = true };
+	const struct trait_daemon report = { .quotes = { &quote, 1 } };
+	struct testimony guessed = { "n1", TESTIMONY_FAILING, &report, "backup.service" };
+	const struct quotes merged = testimony_merge(&(struct vec){ &guessed, 1, 0 }, arena);
+	assert_int_equal(merged.count, 1);
+	assert_string_equal(merged.items[0].text, "may be unrelated: backup.service: no disk");
+	assert_true(merged.items[0].score < QUOTE_SCORE_NEW_WARNING);
+	assert_false(merged.items[0].is_of_failed_start);
 }
 
 static void a_stopped_node_is_asked_for_its_logs(void **state)
@@ -200,6 +214,9 @@ static void a_stopped_node_is_asked_for_its_logs(void **state)
 	assert_non_null(own);
 	assert_string_equal(own->key, "corosync.service");
 	assert_string_equal(own->login, "ann@n2");
+	snapshot->network[1].status.state = FETCH_FAILED;
+	const struct lineup later = lineup_find(judged.cluster, judged.problems, 0, arena);
+	assert_int_equal(later.members.count, lineup.members.count - 2);
 	judged_done(&judged);
 }
 
@@ -213,6 +230,7 @@ int main(void)
 		cmocka_unit_test(damaged_documents_are_refused_or_usable),
 		cmocka_unit_test(a_failed_resource_is_compared_with_where_it_runs),
 		cmocka_unit_test(a_neighbor_is_quoted_only_for_an_error_that_goes_with_the_fault),
+		cmocka_unit_test(the_log_of_a_guessed_unit_is_marked_and_decides_nothing),
 		cmocka_unit_test(a_stopped_node_is_asked_for_its_logs),
 	};
 	arena = arena_new();

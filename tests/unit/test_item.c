@@ -244,6 +244,20 @@ static void a_known_cause_is_never_called_unknown(void **state)
 	assert_null(problem_card(&wc, &first, 0, arena).why);
 }
 
+static void only_a_logged_error_replaces_an_unknown_cause(void **state)
+{
+	const struct snapshot examined = { .service_count = 1 };
+	const struct world_cluster wc = { .snapshot = &examined, .problems = make_two() };
+	struct quote quote = { "listening on port 80", "a.log", .score = QUOTE_SCORE_PLAIN };
+	struct item first = item_first(wc.problems);
+	struct problem cause = *first.cause;
+	cause.quotes = (struct quotes){ &quote, 1 };
+	first.cause = &cause;
+	assert_non_null(problem_card(&wc, &first, 0, arena).why);
+	quote.score = QUOTE_SCORE_ERROR;
+	assert_null(problem_card(&wc, &first, 0, arena).why);
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
@@ -260,6 +274,8 @@ int main(void)
 			tear_down),
 		cmocka_unit_test_setup_teardown(other_roots_are_folded_and_not_counted, set_up,
 						tear_down),
+		cmocka_unit_test_setup_teardown(only_a_logged_error_replaces_an_unknown_cause,
+						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(a_known_cause_is_never_called_unknown, set_up,
 						tear_down),
 	};

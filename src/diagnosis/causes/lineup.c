@@ -18,6 +18,7 @@
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/server_state.h"
+#include "model/sight.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
 #include "model/units/services.h"
@@ -369,7 +370,7 @@ static void lineup_add_offline_stack(struct lineup_search *s, const char *name,
 		return;
 	for (size_t i = 0; i < snapshot->network_count; i++) {
 		const struct snapshot_source *source = &snapshot->network[i];
-		if (source->section == NULL || source->host == NULL)
+		if (source->section == NULL || source->host == NULL || sight_is_lost(source))
 			continue;
 		const struct link_host host = { .name = name,
 						.facts = source->section->data.network };
@@ -507,9 +508,9 @@ bool lineup_is_peer(const struct lineup_member *member, const struct lineup_memb
 
 /* For a daemon that is still unknown: the unit with its name, or else the only one that has failed
  * on its host. Its log can show a reader whether that is right, but its files cannot. */
-static struct network_daemon lineup_guess(const struct lineup_search *s,
-					  const struct lineup_member *m)
+static struct network_daemon lineup_guess(const struct lineup_search *s, struct lineup_member *m)
 {
+	m->is_guessed = m->job != LINEUP_HAPROXY;
 	if (m->job == LINEUP_HAPROXY)
 		return (struct network_daemon){ .program = "haproxy", .unit = "haproxy.service" };
 	const struct node_service *named =
@@ -527,6 +528,7 @@ static struct network_daemon lineup_guess(const struct lineup_search *s,
 			count++;
 		}
 	}
+	m->is_unlinked = count == 1;
 	return count == 1 ? *failed : m->daemon;
 }
 
@@ -578,7 +580,6 @@ struct lineup lineup_find(const struct cluster *cluster, const struct problems *
 		if (!member->works)
 			lineup_settle_failing(&s.lineup, member);
 		if (member->problems != 0 && member->key == NULL) {
-			member->is_guessed = member->job != LINEUP_HAPROXY;
 			member->daemon = lineup_guess(&s, member);
 			member->key = lineup_key(&member->daemon, arena);
 		}

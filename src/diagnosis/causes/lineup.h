@@ -25,6 +25,7 @@ struct lineup_member {
 	const struct cluster_proxy *server; /* or NULL */
 	int64_t port; /* of that, its check, or a unit that is called; else 0 */
 	bool is_guessed; /* it may be another daemon, so it has no differences */
+	bool is_unlinked; /* it is guessed only because nothing else on its host has failed */
 	bool is_down; /* in this job */
 	bool works; /* in all of its jobs, and no problem is about it */
 	uint32_t problems; /* a bit for each of lineup.problems that is about it */

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/same.h"
 
 /* The hosts that are named for one record. */
@@ -17,6 +18,8 @@
 #define NEAR_MS      15000
 /* Another daemon's error ranks below the failing one's own complaint. */
 #define WITNESS_DOUBT 15
+/* No record of a daemon that may be unrelated ranks high enough to explain anything. */
+#define GUESS_SCORE_MAX (QUOTE_SCORE_NEW_WARNING - 1)
 
 struct testimony_pick {
 	const struct quote *quote;
@@ -69,7 +72,8 @@ static size_t testimony_score(const struct vec *all, const struct testimony *one
 		if (testimony_find(other, quote->kind) != NULL)
 			doubt = MAX(doubt, QUOTE_SCORE_STEP);
 	}
-	return quote->score - MIN(doubt, quote->score);
+	const size_t score = quote->score - MIN(doubt, quote->score);
+	return one->guess == NULL ? score : MIN(score, GUESS_SCORE_MAX);
 }
 
 static int testimony_compare(const void *left, const void *right)
@@ -107,7 +111,7 @@ static bool testimony_has_host(const struct vec *merged, size_t kind, const char
 }
 
 static void testimony_add_hosts(const struct vec *all, const struct testimony_pick *pick,
-				struct vec *merged)
+				struct arena *arena, struct vec *merged)
 {
 	const size_t end = merged->count + HOSTS_MAX;
 	VEC_FOREACH (const struct testimony, one, all) {
@@ -118,7 +122,10 @@ static void testimony_add_hosts(const struct vec *all, const struct testimony_pi
 		struct quote quote = *found;
 		quote.host = one->host;
 		quote.score = pick->score;
-		quote.is_of_failed_start &= one->role == TESTIMONY_FAILING;
+		quote.is_of_failed_start &= one->role == TESTIMONY_FAILING && one->guess == NULL;
+		if (one->guess != NULL)
+			quote.text = arena_printf(arena, "may be unrelated: %s: %s", one->guess,
+						  quote.text);
 		VEC_PUSH(merged, struct quote, quote);
 	}
 }
@@ -141,7 +148,7 @@ struct quotes testimony_merge(const struct vec *all, struct arena *arena)
 	VEC_FOREACH (const struct testimony_pick, pick, &picks) {
 		if (pick->score > 0 && !testimony_is_repeat(&merged, pick->quote) &&
 		    kinds++ < QUOTES_MAX)
-			testimony_add_hosts(all, pick, &merged);
+			testimony_add_hosts(all, pick, arena, &merged);
 	}
 	vec_done(&picks);
 	const size_t count = merged.count;

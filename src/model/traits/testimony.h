@@ -18,6 +18,7 @@ struct testimony {
 	const char *host;
 	enum testimony_role role;
 	const struct trait_daemon *report;
+	const char *guess; /* the name of a failing daemon that may be unrelated; else NULL */
 };
 
 /* `all`: struct testimony. The result borrows their texts. */

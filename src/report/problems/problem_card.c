@@ -23,6 +23,8 @@
 
 /* An event this much older than a problem is of an earlier one. */
 #define BEGIN_MS INT64_C(600000)
+/* That of a new complaint. systemd's report of a failure has less. */
+#define EXPLAINING_SCORE (QUOTE_SCORE_NEW_WARNING + QUOTE_SCORE_STEP)
 
 const char *problem_card_known(const struct item *item, int64_t now_ms, struct arena *arena)
 {
@@ -156,14 +158,17 @@ static const char *problem_card_note(const struct world_cluster *wc, const struc
 	return note == NULL ? NULL : arena_printf(arena, "(%s)", note);
 }
 
-/* Whether a change, a log, the incident or the path explains what the examination of a host does not. */
+/* Whether a change, a logged complaint, the incident or the path explains what the examination of a
+ * host does not. */
 static bool problem_card_is_explained(const struct item *item)
 {
 	const struct path *path = item->problems->path;
 	const struct live_incident *incident = item->incident;
 	if (incident == NULL)
 		incident = live_incident_of(item->problems, item->cause);
-	if (item->cause->change != NULL || item->cause->quotes.count > 0 ||
+	const struct quotes *quotes = &item->cause->quotes;
+	if (item->cause->change != NULL ||
+	    (quotes->count > 0 && quotes->items[0].score >= EXPLAINING_SCORE) ||
 	    (incident != NULL && (incident->place.is_explained || incident->is_waiting)))
 		return true;
 	const char *backend = item->cause->about.proxy;
