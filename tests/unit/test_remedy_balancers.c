@@ -82,6 +82,24 @@ static void a_haproxy_is_restarted_unattended_only_if_it_takes_no_vip(void **sta
 	assert_rows(about(PROBLEM_HAPROXY_DOWN, THING_HAPROXY, "lb1"), rows, ARRAY_SIZE(rows));
 }
 
+static void the_source_of_a_dead_haproxy_has_its_steps(void **state)
+{
+	struct builder *b = builder_new();
+	builder_haproxy(b, "lb1");
+	struct snapshot *snapshot = builder_snapshot(b);
+	snapshot->sources[0].status.state = FETCH_FAILED;
+	remedies_add_network(snapshot, "network:lb1", HOST("lb1", "running", "stopped", "") LOWER);
+	struct cluster *cluster = recorded_cluster(snapshot);
+	struct problem root = about(PROBLEM_HAPROXY_DOWN, THING_HAPROXY, "lb1");
+	const struct quote quote = { "no file", "haproxy.service", BUILDER_NOW_MS, .host = "lb1",
+				     .is_of_failed_start = true };
+	root.quotes = (struct quotes){ &quote, 1 };
+	assert_remedy_below(cluster, root,
+			    about(PROBLEM_SOURCE_FAILED, THING_SOURCE, "haproxy:lb1"),
+			    "fix-file haproxy.service on lb1; haproxy-restart lb1");
+	cluster_free(cluster);
+}
+
 static void a_fixed_configuration_is_reloaded_unless_haproxy_is_down(void **state)
 {
 	static const struct row rows[] = {
@@ -497,6 +515,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_haproxy_is_restarted_unattended_only_if_it_takes_no_vip),
+		cmocka_unit_test(the_source_of_a_dead_haproxy_has_its_steps),
 		cmocka_unit_test(a_fixed_configuration_is_reloaded_unless_haproxy_is_down),
 		cmocka_unit_test(a_changed_limit_is_reloaded_by_each_haproxy_that_responds),
 		cmocka_unit_test(only_the_haproxy_with_a_closed_frontend_is_reloaded),

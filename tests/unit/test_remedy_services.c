@@ -887,6 +887,18 @@ static void a_start_that_has_just_failed_follows_the_repair(void **state)
 	}
 }
 
+static void a_unit_in_a_restart_loop_is_repaired_first(void **state)
+{
+	const long long now_ms = BUILDER_NOW_MS;
+	const char *facts =
+		arena_printf(remedies_arena(),
+			     UNIT("80", "noted", "web", "activating auto-restart") LOGGED
+			     "restarts 5\nsince %lld\nstopped %lld\nstopped %lld\n",
+			     now_ms - 1000, now_ms - 32000, now_ms - 15000);
+	assert_site(site_new("DOWN", "L4CON", "UP").b, facts, about_oak(PROBLEM_SERVER_DOWN),
+		    "=fix-file web on oak; service-restart web/oak (low)");
+}
+
 static void a_start_that_its_journal_shows_to_fail_follows_the_repair(void **state)
 {
 	struct problem problem = about_oak(PROBLEM_SERVER_FLAPPING);
@@ -924,6 +936,30 @@ static void a_changed_file_comes_first_unless_the_reason_is_another(void **state
 							    .value = "def",
 							    .before = rows[i].before,
 							    .on_peers = "abc" };
+		problem.difference_count = 1;
+		assert_site(site_new("DOWN", "L4CON", "UP").b, FAILED, problem, rows[i].expected);
+	}
+}
+
+static void only_a_complaint_about_the_very_file_overrules_the_reason(void **state)
+{
+	static const struct {
+		struct quote quote;
+		const char *expected;
+	} rows[] = {
+		{ { "cannot parse /etc/web.conf.", .score = QUOTE_SCORE_ERROR },
+		  "fix-file /etc/web.conf on oak; " RESTART },
+		{ { "loading /etc/web.conf", .score = QUOTE_SCORE_PLAIN }, RESTART "; !fix-file" },
+		{ { "cannot list /etc/web.conf.d", .score = QUOTE_SCORE_ERROR },
+		  RESTART "; !fix-file" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct problem problem = about_oak(PROBLEM_SERVER_DOWN);
+		problem.reason = &(struct reason){ .kind = REASON_KILLED };
+		problem.quotes = (struct quotes){ &rows[i].quote, 1 };
+		problem.differences = &(struct difference){
+			.host = "oak", .kind = TRAIT_CONTENT, .name = "/etc/web.conf", .value = "a"
+		};
 		problem.difference_count = 1;
 		assert_site(site_new("DOWN", "L4CON", "UP").b, FAILED, problem, rows[i].expected);
 	}
@@ -980,8 +1016,10 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_galera_that_may_run_in_another_backend_is_not_bootstrapped),
 		cmocka_unit_test(a_start_that_has_just_failed_follows_the_repair),
+		cmocka_unit_test(a_unit_in_a_restart_loop_is_repaired_first),
 		cmocka_unit_test(a_start_that_its_journal_shows_to_fail_follows_the_repair),
 		cmocka_unit_test(a_changed_file_comes_first_unless_the_reason_is_another),
+		cmocka_unit_test(only_a_complaint_about_the_very_file_overrules_the_reason),
 		cmocka_unit_test(a_stopped_galera_is_bootstrapped_where_its_data_is_newest),
 		cmocka_unit_test(a_server_without_errors_of_its_own_is_not_restarted),
 		cmocka_unit_test(a_failed_probe_restarts_only_servers_that_are_failing_now),

@@ -330,6 +330,8 @@ static bool find_is_symptom(const struct problem *p, const struct problem *root)
 		return false;
 	if (root->id == PROBLEM_PROCESS_SUSPENDED)
 		return p->about.proxy != NULL;
+	if (root->id == PROBLEM_HAPROXY_DOWN)
+		return p->id == PROBLEM_SOURCE_FAILED;
 	return root->id == PROBLEM_DATABASE_IMPAIRED || root->id == PROBLEM_DAEMON_CANNOT_WRITE;
 }
 

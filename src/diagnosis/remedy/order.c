@@ -3,6 +3,7 @@
 
 /* Puts a problem's steps in the order that the evidence calls for, whichever rule has added them. */
 
+#include <ctype.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -20,7 +21,8 @@
 #include "model/units/services.h"
 
 /* After this time, whatever made a start fail may have passed. */
-#define JUST_FAILED_MS (10 * CLOCK_MINUTE_MS)
+#define JUST_FAILED_MS    (10 * CLOCK_MINUTE_MS)
+#define LOOP_RESTARTS_MIN 3
 
 /* Short outputs show the rule's advice in place of the steps, so that goes with the old order. */
 static void order_move(struct problem *p, size_t from, size_t to)
@@ -62,13 +64,26 @@ static bool order_may_blame_file(const struct reason *reason)
 	}
 }
 
+/* "/etc/web" is named in "/etc/web/a", but not in "/etc/web2" or "/etc/web.d". */
+static bool order_names_path(const char *text, const char *path)
+{
+	for (const char *at = text; *path != '\0' && (at = strstr(at, path)) != NULL; at++) {
+		const char *rest = at + strlen(path);
+		if (!isalnum((unsigned char)rest[strspn(rest, "._-")]))
+			return true;
+	}
+	return false;
+}
+
+/* A daemon also names its files when it merely starts, so only a complaint counts. */
 static bool order_is_logged(const struct problem *p, const char *path)
 {
 	for (size_t i = 0; i < p->quotes.count; i++) {
-		if (strstr(p->quotes.items[i].text, path) != NULL)
+		const struct quote *quote = &p->quotes.items[i];
+		if (quote->score >= QUOTE_SCORE_NEW_WARNING && order_names_path(quote->text, path))
 			return true;
 	}
-	return p->reason != NULL && strstr(text_or(p->reason->log_line, ""), path) != NULL;
+	return p->reason != NULL && order_names_path(text_or(p->reason->log_line, ""), path);
 }
 
 /* A file that an error names, else one that has changed since the daemon worked. A recent time or
@@ -172,6 +187,14 @@ static const char *order_find_logged_start(const struct remedy_finder *f,
 	return NULL;
 }
 
+/* Between two failures, a unit that systemd keeps restarting is active. */
+static bool order_is_looping(const struct remedy_finder *f, const struct node_service *unit)
+{
+	const enum service_phase phase = service_phase(unit, f->now_ms);
+	return (phase == PHASE_STARTING || phase == PHASE_RUNNING) &&
+	       unit->restarts >= LOOP_RESTARTS_MIN && unit->since_ms > f->now_ms - CLOCK_MINUTE_MS;
+}
+
 /* The name of what a step starts, if that has just failed to start; else NULL. */
 static const char *order_find_failed_start(const struct remedy_finder *f,
 					   const struct remedy_step *step)
@@ -186,7 +209,8 @@ static const char *order_find_failed_start(const struct remedy_finder *f,
 	const struct node_service *unit = evidence_find_unit(f, step);
 	if (unit == NULL)
 		return order_find_logged_start(f, step);
-	if (!service_has_failed_to_start(unit) || unit->since_ms < f->now_ms - JUST_FAILED_MS ||
+	if ((!service_has_failed_to_start(unit) && !order_is_looping(f, unit)) ||
+	    unit->since_ms < f->now_ms - JUST_FAILED_MS ||
 	    order_can_join_now(f, step->server, unit))
 		return NULL;
 	return service_name(unit, f->arena);

@@ -145,7 +145,8 @@ static void services_put_database_repair(struct remedy_finder *f, const char *da
 					 const char *node)
 {
 	remedy_repair(f, MANUAL_REPAIR_DATABASE, database, node,
-		      "check %s for read-only mode, locks and locked accounts", database);
+		      "check %s%s%s for read-only mode, locks and locked accounts", database,
+		      node == NULL ? "" : " on ", text_or(node, ""));
 }
 
 static void services_put_network_checks(struct remedy_finder *f, const char *subject)

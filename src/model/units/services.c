@@ -204,7 +204,9 @@ bool service_is_down(const struct node_service *service)
 
 bool service_keeps_being_stopped(const struct node_service *service, int64_t now_ms)
 {
-	if (service_has_failed_to_start(service))
+	/* Since it was last started on request, it has ended by itself. */
+	if (service_has_failed_to_start(service) ||
+	    (service->restarts > 0 && !service_was_stopped(service)))
 		return false;
 	if (service->controlled || !stops_recur(&service->stopped, now_ms))
 		return false;
