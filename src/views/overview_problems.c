@@ -265,8 +265,12 @@ static void add_otherwise(struct page *page, const struct problem_card *card, st
 				    ? card->otherwise
 				    : arena_printf(arena, "%s: %s", card->otherwise, command);
 	const bool fits = command == NULL || text_width(whole) <= page->width - WORDS_INDENT;
+	const bool cut = page->cut;
+	/* Below half of its condition, the command would look like the first step. */
+	page_cut(page, cut && (fits || card->command != NULL));
 	page_pair(page, ROLE_DIM, LABEL_INDENT, card->command == NULL ? card->step : "", ROLE_TEXT,
 		  WORDS_INDENT, fits ? whole : arena_printf(arena, "%s:", card->otherwise));
+	page_cut(page, cut);
 	if (!fits)
 		page_add(page, ROLE_KEY, WORDS_INDENT, command);
 }

@@ -20,6 +20,7 @@
 #include "report/tables/verdict.h"
 #include "support/built.h"
 #include "support/letters.h"
+#include "support/remedies.h"
 #include "support/shown.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
@@ -597,6 +598,26 @@ static void the_overview_names_what_is_down_once(void **state)
 	bytes_done(&dump);
 }
 
+static void a_crowded_card_keeps_the_condition_of_its_command(void **state)
+{
+	struct shown *f = *state;
+	struct remedy_step steps[] = {
+		remedy_manual(MANUAL_OTHER, NULL, NULL,
+			      "fix what makes corosync.service fail to start on a host whose name "
+			      "is very long"),
+		{ STEP_SHOWN("holter do pacemaker-start ctl3") },
+	};
+	steps[1].kind = REMEDY_ACT;
+	for (size_t i = 0; i < f->w.problems->count; i++) {
+		struct problem *problem = (struct problem *)(uintptr_t)&f->w.problems->items[i];
+		problem->advice = (struct advice){ 0 };
+		problem->steps = (struct remedy){ .items = steps, .count = ARRAY_SIZE(steps) };
+	}
+	screen_resize(f->screen, 80, 24);
+	assert_true(shown_has(f, LINE_ANY, "holter do pacemaker-start ctl3"));
+	assert_true(shown_has(f, LINE_ANY, "very long, then:"));
+}
+
 /* HAProxy calls it UP whatever its servers do. Filters still find it by that word. */
 static void a_service_without_checks_is_not_called_up(void **state)
 {
@@ -923,6 +944,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(the_worst_row_is_selected_when_a_view_opens,
 						shown_set_up, shown_tear_down),
 		cmocka_unit_test(the_only_problem_has_the_mark_and_no_bar),
+		cmocka_unit_test_setup_teardown(a_crowded_card_keeps_the_condition_of_its_command,
+						shown_set_up, shown_tear_down),
 		cmocka_unit_test_setup_teardown(the_overview_names_what_is_down_once, shown_set_up,
 						shown_tear_down),
 		cmocka_unit_test_setup_teardown(a_widened_screen_shows_the_same_as_a_wide_one,
