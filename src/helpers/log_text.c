@@ -21,6 +21,16 @@
 #define CONTROLS_MIN    4
 #define CONTROL_SPACING 100
 
+/* A daemon may be in the middle of a line. A URL's password is masked only if its "@" follows. */
+static void log_text_cut_unfinished_url(char *text, char *end)
+{
+	while (end > text && !isspace((unsigned char)end[-1]))
+		end--;
+	char *url = strstr(end, "://");
+	if (url != NULL)
+		url[strlen("://")] = '\0';
+}
+
 void log_text_mend(char *text, size_t len)
 {
 	char *end = text;
@@ -42,6 +52,7 @@ void log_text_mend(char *text, size_t len)
 		controls += iscntrl((unsigned char)c) && strchr("\b\t\n\r\033", c) == NULL;
 	}
 	*end = '\0';
+	log_text_cut_unfinished_url(text, end);
 	if (controls >= CONTROLS_MIN && controls * CONTROL_SPACING > (size_t)(end - text))
 		*text = '\0';
 }

@@ -124,6 +124,10 @@ class Reader(Logs):
             log.write_bytes(data)
             self.assertEqual(self.read(f"hint={log}"), ["no login, password=******"], name)
 
+    def test_a_half_written_url_shows_no_password(self):
+        log = self.write("a.log", records("ERROR cannot reach mysql://api:sesame", [0]).rstrip("\n"))
+        self.assertEqual(self.read(f"hint={log}"), ["cannot reach mysql://"])
+
     def test_a_log_of_transactions_is_not_quoted(self):
         self.assertEqual(self.read("hint=" + self.write("000003.log", "\x07\x01\x02order of ann: payment failed\n" * 9)), [])
 
