@@ -422,6 +422,13 @@ class Haproxy(Do):
             self.refused(f"grants level {self.balancer.level}", command, "n1", "--preview")
         self.assertEqual(self.do("standby", "n1", "--preview").returncode, 0)
 
+    def test_a_restore_leaves_a_server_that_is_only_down(self):
+        self.put("standby")
+        self.balancer.state = "DOWN"
+        for self.balancer.admin, is_drained in (0, False), (8, True):
+            result = self.do("restore", "n1", "--preview")
+            self.assertEqual((result.returncode, "state ready" in result.stdout), (0, is_drained), result.stdout + result.stderr)
+
     def test_an_evacuation_is_not_verified_while_a_server_is_in_rotation(self):
         self.balancer.stats = "# pxname,svname,scur,status,weight,type,mode,addr,\napp,n1,0,UP,1,2,tcp,,\napp,BACKEND,0,UP,1,1,tcp,,\n"
         self.balancer.tell_state = lambda stream: stream.write("1\n# be_name srv_name srv_addr srv_admin_state srv_port\napp n1 192.0.2.1 0 80\n\n")

@@ -181,13 +181,22 @@ static bool is_ours(const struct command_input *input, const struct cluster_prox
 	return input->evacuated == NULL;
 }
 
+/* A drained server whose node went down says DOWN. "ready" harms no other, but fails at a socket
+ * below level admin, so it needs a reason. */
+static bool evacuate_may_hide_drain(const struct command_input *input,
+				    const struct cluster_proxy *proxy)
+{
+	return proxy->row->state == HAP_STATE_DOWN &&
+	       (input->evacuated != NULL || proxy->state == NULL ||
+		server_is_drained(proxy->state));
+}
+
 /* Whether a server is to be used again. */
 static bool is_left_drained(const struct command_input *input, const struct cluster_proxy *proxy)
 {
-	/* A drained server whose node went down says DOWN; ready harms none. Maintenance is somebody's own decision and
-	 * stays, but where the evacuation sent clients away by it. */
+	/* Maintenance is somebody's own decision and stays, but where the evacuation sent clients away by it. */
 	bool drained = proxy->row->state == HAP_STATE_DRAIN ||
-		       proxy->row->state == HAP_STATE_DOWN ||
+		       evacuate_may_hide_drain(input, proxy) ||
 		       (proxy->row->state == HAP_STATE_MAINT && server_has_cookie(proxy) &&
 			input->evacuated != NULL && is_ours(input, proxy));
 	/* One that follows another server is ready when that is. */
