@@ -22,7 +22,7 @@ def outcome_of(action: Json) -> str:
 
 def tasks_of(action: Json, name: str) -> set[str]:
     """What Pacemaker did to the top-level resource that has this name in it."""
-    members = next((members for members in action["before"]["members"].values() if name in members), [])
+    members = next((members for members in action["before"]["members"].values() if name in members or f"{name}:0" in members), [])
     return {task for _, task, resource in action["operations"] if resource in members}
 
 
