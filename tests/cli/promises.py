@@ -19,6 +19,7 @@ import subprocess
 
 from cli_case import DEADLINE, HOLTER, SOURCE, holter_argv, wait_until
 from do_case import Do
+from reader_case import APART
 
 RELEASED = os.path.join(SOURCE, "tests", "released")
 FIXTURES = os.path.join(SOURCE, "tests", "fixtures")
@@ -53,9 +54,14 @@ def user():
         lab.doCleanups()
 
 
-def run(lab, *words, env=None):
-    return subprocess.run([HOLTER, *words], capture_output=True, text=True, errors="replace", env={**lab.environment, **(env or {})}, cwd=FIXTURES,
-                          stdin=subprocess.DEVNULL, timeout=DEADLINE, check=False)
+def run(lab, *words, env=None, through=()):
+    return subprocess.run([*through, HOLTER, *words], capture_output=True, text=True, errors="replace", env={**lab.environment, **(env or {})},
+                          cwd=FIXTURES, stdin=subprocess.DEVNULL, timeout=DEADLINE, check=False)
+
+
+def alone():
+    """Hides the daemons that other tests start and stop on this machine, if it allows that."""
+    return APART if subprocess.run([*APART, "true"], capture_output=True, check=False).returncode == 0 else ()
 
 
 def explain(done, wanted=0):
@@ -100,7 +106,7 @@ def ask(line):
         if "NAMED" in more:
             words += lab.use_named_host(more["NAMED"])
         lab.balancer.state = more.get("SERVER", "UP")
-        return run(lab, *words, env=more)
+        return run(lab, *words, env=more, through=alone() if "CIB_file" in more and "doctor" in words else ())
 
 
 def add_json(value, path, found):
