@@ -444,20 +444,28 @@ static void service_proof_note_held(struct service_proof *proof, const struct pa
 			     service_proof_cause(path, service, proof->arena));
 }
 
+/* Whether a server is the one on the node of a resource that runs only once. */
+static bool service_proof_is_only(const struct cluster *c, const struct cluster_service *backend,
+				  const struct cluster_proxy *server)
+{
+	return backend->resource != CLUSTER_NONE && server->node != CLUSTER_NONE &&
+	       pcmk_is_on(c->resources[backend->resource].pcmk, c->nodes[server->node].name);
+}
+
 /* Whether a service lacks only a server that an operator has taken out of rotation: one that passes
- * its checks, or the one on the node of a resource that runs only once. Notes that server. */
+ * its checks, or the only one. The action's own server should serve, unless it is a mere spare for
+ * that. Notes the server. */
 static bool service_proof_note_drained(struct service_proof *proof, const struct cluster *c,
 				       const struct proven_service *s)
 {
 	VEC_FOREACH (const struct cluster_service *, backend, &s->backends) {
-		const size_t resource = (*backend)->resource;
-		if (s->server != NULL || (*backend)->servers_serving > 0)
+		if ((*backend)->servers_serving > 0)
 			continue;
 		SERVICE_FOREACH_SERVER (server, c, *backend) {
-			const bool is_only = resource != CLUSTER_NONE &&
-					     server->node != CLUSTER_NONE &&
-					     pcmk_is_on(c->resources[resource].pcmk,
-							c->nodes[server->node].name);
+			const bool is_only = service_proof_is_only(c, *backend, server);
+			if (s->server != NULL &&
+			    (!is_only || same_text(server->row->name, s->server)))
+				continue;
 			if (server->row->state != HAP_STATE_DRAIN &&
 			    !(is_only && server->row->state == HAP_STATE_MAINT))
 				continue;

@@ -60,6 +60,16 @@ class ServiceProof(Do):
         done = self.ready_without_vip("Started")
         self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
 
+    def test_a_spare_server_need_not_serve_while_the_only_one_is_drained(self):
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("</resources>", APP.replace("$app", "Started") + "</resources>"), 0o755)
+        self.put("bin/cibadmin", self.get("bin/cibadmin").replace("</resources>", '<primitive id="app" class="systemd" type="app"/></resources>'), 0o755)
+        self.balancer.stats = "# pxname,svname,status,weight,type,\napp,n1,DRAIN,1,2,\napp,n2,DOWN,1,2,\napp,BACKEND,DOWN,0,1,\n"
+        self.balancer.tell_state = lambda stream: stream.write(
+            f"1\n# be_name srv_name srv_admin_state\napp n1 8\napp n2 {0 if self.balancer.lines else 8}\n\n")
+        done = self.do("server-ready", "app/n2", "--yes", "--wait=5s")
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.assertIn("app stays down while app/n1 is out of rotation", done.stdout)
+
     def test_a_drain_is_undone_after_haproxy_has_left(self):
         status = self.get("bin/crm_mon").replace("</resources>", f"{HAPROXY}</resources>")
         self.put("bin/crm_mon", status.replace('"n2"', f'"{os.uname().nodename}"'), 0o755)
