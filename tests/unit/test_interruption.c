@@ -449,6 +449,8 @@ static void a_unit_may_serve_before_pacemaker_sees_its_start(void **state)
 	assert_string_equal(measure_restart(DUMMY, 7000, 0, 0), "web was down for 5.0s");
 	assert_string_equal(measure_restart("systemd:site", 7000, 0, 0),
 			    "web was down for 2.0s to 5.0s");
+	assert_string_equal(measure_restart("ocf:heartbeat:podman", 7000, 0, 0),
+			    "web was down for 2.0s to 5.0s");
 	assert_string_equal(measure_restart("systemd:site", 15000, 0, 0),
 			    "web was down for 9.0s to 13s");
 }

@@ -21,6 +21,7 @@
 #include "history/outages/account.h"
 #include "model/cluster.h"
 #include "model/names.h"
+#include "model/profile_agents.h"
 #include "model/sight.h"
 #include "model/snapshot.h"
 
@@ -36,8 +37,8 @@
 /* The text mentions a time that is outside of the expected range by more than this. */
 #define FAR_MS 1000
 
-/* A unit serves up to this long before Pacemaker reports its start. Pacemaker polls systemd every
- * 2s, and on a busy host the first poll can be too early. */
+/* A unit or container serves up to this long before Pacemaker reports its start. Pacemaker polls
+ * systemd every 2s, and on a busy host the first poll can be too early. */
 #define UNIT_LAG_MS 4000
 
 /* A change happened between these two times. */
@@ -83,10 +84,13 @@ static bool measured_serves(const struct pcmk_resource *r, const struct service_
 					     : pcmk_is_running(r) && r->role != PCMK_ROLE_STARTING;
 }
 
+/* systemd and container agents do not know when their daemon is ready. */
 static bool measured_may_serve(const struct pcmk_resource *r, const struct service_use *use)
 {
-	const bool is_unit = text_has_prefix_of("systemd:|service:", text_or(r->agent, ""));
-	return measured_serves(r, use) || (is_unit && r->role == PCMK_ROLE_STARTING);
+	if (r->role != PCMK_ROLE_STARTING || r->agent == NULL)
+		return measured_serves(r, use);
+	return text_has_prefix_of("systemd:|service:", r->agent) ||
+	       (profile_agents_find_stock(r->agent)->traits & AGENT_CONTAINER) != 0;
 }
 
 typedef bool (*measured_serves_fn)(const struct pcmk_resource *r, const struct service_use *use);

@@ -3,7 +3,7 @@
 
 /* Measures how long services are interrupted during an action, from the roles of their resources in each reading of
  * the cluster. A helper reports each change at once. Without it a change came at some time between two readings, so
- * the result is a range. So it is if a systemd unit may have served before Pacemaker saw its start, or
+ * the result is a range. So it is if a unit or container may have served before Pacemaker saw its start, or
  * if HAProxy's health checks let clients through only afterward. */
 
 #pragma once
