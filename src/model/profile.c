@@ -52,7 +52,7 @@ static const struct profile_manager sentinel = {
 /* The first match counts, so whatever holds data comes first. */
 static const struct profile profiles[] = {
 	{ .name = "MySQL",
-	  .traits = DATABASE | PROFILE_SINGLE_WRITER | PROFILE_MYSQL_PROTOCOL,
+	  .traits = DATABASE | PROFILE_SINGLE_WRITER | PROFILE_MYSQL_PROTOCOL | PROFILE_GREETS,
 	  .agents = "galera|mariadb|mysql",
 	  .units = "mariadb|mysql|mysqld",
 	  .programs = "mariadbd|mysqld",
@@ -210,9 +210,12 @@ static const struct profile profiles[] = {
 		  "/var/lib/docker/volumes/keystone_fernet_tokens/_data|/etc/keystone/fernet-keys",
 	  .ports = { 5000, 35357 } },
 	{ .name = "HTTP", .traits = PROFILE_RESPONDS, .ports = { 80, 443, 8080, 8443 } },
-	{ .name = "mail", .traits = PROFILE_RESPONDS, .ports = { 25, 110, 143, 587, 993 } },
+	{ .name = "mail",
+	  .traits = PROFILE_RESPONDS | PROFILE_GREETS,
+	  .ports = { 25, 110, 143, 587 } },
+	{ .name = "mail", .traits = PROFILE_RESPONDS, .ports = { 993 } },
 	{ .name = "LDAP", .traits = PROFILE_RESPONDS, .ports = { 389, 636 } },
-	{ .name = "SSH", .traits = PROFILE_RESPONDS, .ports = { 22 } },
+	{ .name = "SSH", .traits = PROFILE_RESPONDS | PROFILE_GREETS, .ports = { 22 } },
 };
 
 #define PROFILE_FOREACH(p) \

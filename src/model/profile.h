@@ -24,6 +24,7 @@ enum profile_trait {
 	PROFILE_MYSQL_PROTOCOL = 1 << 7,
 	PROFILE_BALANCER = 1 << 8,
 	PROFILE_STREAMS = 1 << 9, /* a replica's listening process is connected to its primary */
+	PROFILE_GREETS = 1 << 10, /* its server speaks first */
 };
 
 #define PROFILE_PORTS 8

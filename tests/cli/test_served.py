@@ -18,6 +18,7 @@ import re
 import socket
 import socketserver
 import subprocess
+import sys
 import tempfile
 import threading
 import time
@@ -126,6 +127,9 @@ class Server(socketserver.ThreadingTCPServer):
 class Answer(socketserver.StreamRequestHandler):
     def handle(self):
         kind = self.server.kind
+        if kind == "greets":
+            self.wfile.write(b"220 ready\r\n")
+            return
         if kind == "closes" or not self.rfile.readline():
             return
         while self.rfile.readline().strip():
@@ -166,6 +170,32 @@ def traffic(port, clients, pause=0):
             over.set()
 
 
+@contextlib.contextmanager
+def listeners(port):
+    """Five new clients a second, which wait for the server to speak first."""
+    over, clients = threading.Event(), []
+
+    def arrive():
+        while not over.wait(0.2):
+            clients.append(socket.create_connection(("127.0.0.1", port)))
+            clients[-1].setblocking(False)
+            for client in clients[:-1]:
+                with contextlib.suppress(BlockingIOError):
+                    wait_for_end(client)
+                    clients.remove(client)
+                    client.close()
+
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        arrivals = pool.submit(arrive)
+        try:
+            yield
+        finally:
+            over.set()
+    for client in clients:
+        client.close()
+    arrivals.result()
+
+
 class Case(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
@@ -176,6 +206,14 @@ class Case(unittest.TestCase):
         balancers = [f"--haproxy=lb{n}={source}" for n, source in enumerate(sources)]
         result = run("check", "--pacemaker=off", "--corosync=off", *balancers, env={"XDG_STATE_HOME": self.folder})
         return result.stdout
+
+    @staticmethod
+    def make_older(path):
+        """A minute has passed since what is kept there."""
+        with open(path, encoding="utf-8") as kept:
+            text = kept.read()
+        with open(path, "w", encoding="utf-8") as kept:
+            kept.write(re.sub(r"\b1\d{12}\b", lambda time_ms: str(int(time_ms[0]) - 60000), text))
 
     def judge(self, name, said):
         wanted = SITUATIONS[name].says
@@ -297,10 +335,76 @@ class Live(Case):
                 send()
         self.assertIn("server b accepts them but has stopped responding", check.result())
 
-    def watch(self):
+    def count(self, column):
+        return int(list(csv.DictReader(self.ask("show stat").splitlines()))[-1][column])
+
+    def start_greeter(self):
+        """A TCP service whose server speaks first, and has had some clients. Without that greeting, a session ends after 3s."""
+        port = self.start(Situation(WEB + "mode tcp\n    timeout server 3s\n    server a 127.0.0.1:{1}", ["greets"], 0, 0, None))
+        for _ in range(30):
+            with socket.create_connection(("127.0.0.1", port), timeout=DEADLINE) as client:
+                wait_for_end(client)
+        return port
+
+    def wait_for_timeouts(self):
+        wait_until(lambda: self.count("srv_abrt") + self.count("cli_abrt") >= 5, "sessions to time out")
+
+    def as_port(self, port):
+        """A source in which the server has a port that a test cannot bind."""
+        script = pathlib.Path(self.folder, "stats.py")
+        script.write_text(f"""import socket
+talk = socket.socket(socket.AF_UNIX)
+talk.connect("{self.folder}/socket")
+talk.sendall(b"show info;show stat\\n")
+print(talk.makefile().read().replace(":{self.servers[0].server_address[1]},", ":{port},"), end="")
+""", encoding="utf-8")
+        return f"exec:{sys.executable} -IS {script}"
+
+    def test_a_mail_server_hangs_before_holter_starts(self):
+        port = self.start_greeter()
+        self.servers[0].kind = "hangs"
+        with listeners(port):
+            self.wait_for_timeouts()
+            look = self.watch(self.as_port(25))
+            self.assertRegex(self.check(self.as_port(25)), r"CRITICAL: web: \d+ of \d+ connections unanswered")
+            wait_until(lambda: look()["state"] == "critical", "the outage")
+            self.servers[0].kind = "greets"
+            wait_until(lambda: look()["state"] == "ok", "the recovery")
+
+    def test_sessions_of_any_protocol_pile_up_between_two_checks(self):
+        port = self.start_greeter()
+        source = f"unix:{self.folder}/socket"
+        self.assertRegex(self.check(source), "^CLUSTER OK")
+        self.servers[0].kind = "hangs"
+        with listeners(port):
+            self.wait_for_timeouts()
+            for _ in range(2):
+                self.assertRegex(self.check(source), r"CRITICAL: web: \d+ of \d+ connections unanswered")
+
+    def test_silent_sessions_of_an_unknown_protocol_may_be_spare_connections(self):
+        port = self.start_greeter()
+        self.servers[0].kind = "works"
+        with listeners(port):
+            self.wait_for_timeouts()
+            self.assertRegex(self.check(f"unix:{self.folder}/socket"), "^CLUSTER OK.*open requests not checked")
+
+    def test_a_check_looks_whether_a_fault_since_its_last_run_continues(self):
+        port = self.start(Situation(WEB + "server a 127.0.0.1:{1} check", ["works"], 0, 0, None))
+        source = f"unix:{self.folder}/socket"
+        self.assertRegex(self.check(source), "^CLUSTER OK")
+        self.servers[0].kind = "half"
+        for _ in range(2000):
+            request(port)
+        self.servers[0].kind = "works"
+        self.make_older(f"{self.folder}/holter/counted")
+        with traffic(port, 1, pause=0.02):
+            self.assertRegex(self.check(source), "^CLUSTER WARNING.*requests are succeeding again")
+
+    def watch(self, source=None):
         """Starts `holter serve`, and returns a function that gets its view of the cluster."""
+        source = source or f"unix:{self.folder}/socket"
         argv = cli_case.holter_argv("serve", "--listen=127.0.0.1:0", "--interval=200ms", "--pacemaker=off", "--corosync=off",
-                                    f"--haproxy=lb=unix:{self.folder}/socket")
+                                    f"--haproxy=lb={source}")
         process = self.holter = subprocess.Popen(argv, stdout=subprocess.PIPE, text=True, env={"PATH": os.environ["PATH"], "HOME": self.folder})
         self.addCleanup(process.communicate)
         self.addCleanup(process.terminate)
@@ -558,14 +662,6 @@ class Recorded(Case):
                 self.make_older(f"{self.folder}/holter/counted")
             self.assertRegex(said, wanted, name)
             os.remove(f"{self.folder}/holter/counted")
-
-    @staticmethod
-    def make_older(path):
-        """A minute has passed since what is kept there."""
-        with open(path, encoding="utf-8") as kept:
-            text = kept.read()
-        with open(path, "w", encoding="utf-8") as kept:
-            kept.write(re.sub(r"\b1\d{12}\b", lambda time_ms: str(int(time_ms[0]) - 60000), text))
 
 
 def tries(method, name):

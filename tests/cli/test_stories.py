@@ -40,6 +40,10 @@ RARE = {
     "a quiet service's warning turns into an outage": 1004298,
     "a daemon is back while another incident holds its service": 1104110,
     "clients leave the HAProxy that has found a bad server": 1300456,
+    "access is lost just after a reload, during a quiet outage": 1402555,
+    "an outlier is acquitted while requests still fail": 1401402,
+    "servers leave, and the last one fails some requests": 1404966,
+    "a few requests hang on each of two servers": 1300847,
 }
 
 

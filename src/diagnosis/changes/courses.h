@@ -22,6 +22,7 @@ struct course_tally {
 
 /* What the latest requests suggest, before the judge has enough of them. A time is 0 for never. */
 struct course_signs {
+	int64_t read_ms; /* of the last round */
 	int64_t served_ms; /* of the last round with a success */
 	int64_t failed_ms; /* of the last one with an unusual share of failures */
 	int64_t reloaded_ms; /* of the first poll after a reload or holter's start */

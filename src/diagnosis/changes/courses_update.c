@@ -150,12 +150,12 @@ static void courses_drop_timeouts(struct history_row *own, struct served_silence
 	const int64_t *numbers = server->numbers;
 	const int64_t ended = requests_clamp(numbers[HAP_STOT]) -
 			      requests_clamp(numbers[HAP_SCUR]) - silence->answered;
-	if (numbers[HAP_HRSP_5XX] >= 0 || own->course.backlog.hung == 0 || silence->ms < 0 ||
-	    own->served->quiet_ms[SERVED_BYTES_OUT] == 0 || ended <= 0)
+	struct served_readings *r = own->served;
+	if (numbers[HAP_HRSP_5XX] >= 0 || (own->course.backlog.hung == 0 && !r->is_timing_out) ||
+	    silence->ms < 0 || r->quiet_ms[SERVED_BYTES_OUT] == 0 || ended <= 0)
 		return;
-	silence->begun += ended;
 	silence->answered += ended;
-	own->course.backlog.hung = MAX(own->course.backlog.hung - ended, 1);
+	r->timeouts += ended;
 }
 
 /* `rows` begins with the side's servers. */
@@ -170,11 +170,13 @@ static void courses_read_servers(struct history_row *const *rows, const struct s
 	const bool is_refilling =
 		courses_note_refill(own, has_moved || reading->is_reloaded, elapsed_ms);
 	const bool is_left = courses_is_standby(own) && r->quiet_ms[SERVED_BEGUN] >= LEFT_MS;
+	own->served->is_timing_out = requests_are_timing_out(side, own->course.backlog.hung > 0);
 	int64_t stranded = 0;
 	for (size_t i = 0; i < side->servers; i++) {
 		struct history_row *server = rows[i];
 		const struct hap_row *row = (side->proxy - side->servers)[i].row;
 		courses_read_server(&server->trail, row, elapsed_ms, pace);
+		courses_drop_timeouts(own, &server->silence, row);
 		if (pace != JUDGE_CONTINUOUS) {
 			requests_add_server(own->served, &server->silence, row,
 					    reading->is_comparable);
@@ -187,7 +189,6 @@ static void courses_read_servers(struct history_row *const *rows, const struct s
 			server->trail.blame += (double)own->course.backlog.hung;
 			server->trail.is_cleared = !is_used || server->trail.keeps_up;
 		}
-		courses_drop_timeouts(own, &server->silence, row);
 		requests_add_server(own->served, &server->silence, row,
 				    elapsed_ms >= 0 && is_used && !is_refilling &&
 					    !server->trail.keeps_up);
@@ -298,6 +299,21 @@ static struct request_increase courses_count(struct course *course, const struct
 	return more;
 }
 
+/* A robot's errors can also come in a row on one server, but then its peers get their share. */
+static bool courses_has_bad_server(struct history_row *const *rows, size_t count)
+{
+	double bad = 0;
+	double others = 0;
+	for (size_t i = 0; i < count; i++) {
+		const struct course_server *server = &rows[i]->trail;
+		if (server->judge != NULL && server->judge->is_total)
+			bad += server->blame;
+		else
+			others += server->blame;
+	}
+	return bad > BLAME_TIMES * others;
+}
+
 /* Adds an increase to the round, with what the open requests and the servers say about it. */
 static void courses_add_increase(struct history_row *const *rows, const struct served_side *side,
 				 struct request_increase *more,
@@ -307,7 +323,7 @@ static void courses_add_increase(struct history_row *const *rows, const struct s
 	struct course *course = own->course.whole;
 	const bool is_alarmed = judge_is_alarmed(course->series.tracks);
 	const int64_t ended = request_series_failed(more);
-	courses_tally(own, ended, more->all);
+	courses_tally(own, MAX(ended, own->served->timeouts), more->all);
 	request_series_count_hung(more, side, &own->course.backlog);
 	const int64_t failed = request_series_failed(more);
 	if (!is_alarmed && ended > 2 * failed)
@@ -315,9 +331,7 @@ static void courses_add_increase(struct history_row *const *rows, const struct s
 	/* A new process takes some seconds to show that a hang continues. */
 	if (is_alarmed && requests_way_at(course->series.dominant)->of == SERVED_HANGING)
 		more->is_hanging |= reading->is_reloaded || own->served->is_waiting;
-	for (size_t i = 0; i < side->servers && failed > 0; i++)
-		more->has_bad_server |=
-			rows[i]->trail.judge != NULL && rows[i]->trail.judge->is_total;
+	more->has_bad_server = failed > 0 && courses_has_bad_server(rows, side->servers);
 	if (more->all > failed)
 		course->signs.served_ms = MAX(course->signs.served_ms, own->read_ms);
 	if (failed > 0 || (!is_alarmed && own->served->quiet_ms[SERVED_RETRIED] == 0))
@@ -427,7 +441,11 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 	}
 	more.ms = MAX(reading->uptime_ms, 0);
 	const struct judge *failures = course->series.tracks;
-	if (r->never_succeeded && course->seen_ms == 0)
+	/* A process that began after the last round, as after a failover, has only new requests. */
+	const int64_t gap_ms = r->last.ms - course->seen_ms;
+	const bool is_new = !reading->is_file && reading->uptime_ms > 0 &&
+			    reading->uptime_ms < gap_ms && gap_ms <= SERVED_OLD_MS;
+	if (is_new || (r->never_succeeded && course->seen_ms == 0))
 		courses_add_increase(rows, &side, &more, reading);
 	else if (failures->count == 0 && failures->past.all == 0)
 		request_series_seed(&course->series, &more, courses_pace(history));
@@ -457,7 +475,7 @@ static void courses_end_round(struct history *history, struct course *course)
 	if (course->clean_ms > TALLY_GAP_MS || course->recent < 0)
 		course->recent = 0;
 	course->clean_ms += round->ms;
-	course->seen_ms = course->round_ms;
+	course->signs.read_ms = course->seen_ms = course->round_ms;
 	course->round_ms = 0;
 	course->rounds++;
 	const int64_t failed = request_series_failed(round);
@@ -504,6 +522,11 @@ void courses_judge(struct history *history, const struct cluster *cluster, size_
 	    courses_is_cause_gone(course, rows, &side)) {
 		courses_end_alarm(&course->series);
 		course->witness = 0;
+		/* Their failures must not also account for those that follow on other servers. */
+		for (size_t i = 0; i < side.servers; i++) {
+			if (rows[i]->trail.is_cleared)
+				rows[i]->trail.blame = 0;
+		}
 	}
 	if (judge_is_alarmed(failures) && course->has_failed && r->success.ms < r->last.ms)
 		own->course.backlog.stragglers = requests_clamp(r->last.of[SERVED_OPEN]);

@@ -60,9 +60,42 @@ static bool suspicion_awaits_responses(const struct served_side *backend)
 	       requests_count_hanging(backend).lost == 0;
 }
 
+/* Once TCP sessions time out as fast as they begin, their number no longer grows. */
+static bool suspicion_awaits_bytes(const struct served_side *backend)
+{
+	const int64_t *numbers = backend->proxy->row->numbers;
+	const struct served_readings *r = backend->readings;
+	if (r == NULL || numbers[HAP_HRSP_5XX] >= 0 || numbers[HAP_SCUR] < WAITING_LEAST ||
+	    numbers[HAP_BOUT] <= 0 || numbers[HAP_CLI_ABRT] + numbers[HAP_SRV_ABRT] <= 0 ||
+	    numbers[HAP_LASTSESS] < 0 || numbers[HAP_LASTSESS] > SERVED_PAUSE_MS / 1000 ||
+	    requests_count_hanging(backend).is_total)
+		return false;
+	if (r->is_timing_out || r->previous.ms < 0 ||
+	    r->last.ms - r->previous.ms >= SERVED_PAUSE_MS)
+		return true;
+	const int64_t silent_ms = requests_silent_ms(r);
+	const uint32_t quiet_ms = r->quiet_ms[SERVED_BYTES_OUT];
+	if (silent_ms >= 0)
+		return silent_ms >= SERVED_DELAY_MS;
+	return quiet_ms > 0 && (quiet_ms < SERVED_PAUSE_MS || r->quiet_ms[SERVED_LEFT] < quiet_ms);
+}
+
 bool suspicion_of_requests(const struct served_side *backend)
 {
-	return requests_are_undecided(backend) || suspicion_awaits_responses(backend);
+	return requests_are_undecided(backend) || suspicion_awaits_responses(backend) ||
+	       suspicion_awaits_bytes(backend);
+}
+
+/* Whether a critical share is still to be seen in this run. The fault may have ended since the last. */
+static bool suspicion_is_unconfirmed(const struct served_side *backend)
+{
+	const struct judge *judge = backend->series->tracks;
+	const struct served_readings *r = backend->readings;
+	const struct series *shares = &backend->series->shares;
+	if (judge->level != SEVERITY_CRITICAL || r == NULL || shares->count == 0)
+		return false;
+	return r->previous.ms < 0 || r->last.ms - r->previous.ms >= SERVED_PAUSE_MS ||
+	       series_at(shares, shares->count - 1) < 500 * judge_ratio(judge_segment(judge));
 }
 
 static bool suspicion_of_servers(const struct history *history, const struct cluster *cluster,
@@ -72,7 +105,8 @@ static bool suspicion_of_servers(const struct history *history, const struct clu
 	if (cluster->proxies[service->backend_row].row->numbers[HAP_RATE] <= 0)
 		return false;
 	const struct served_side side = history_side(history, cluster, service->backend_row);
-	if (side.series != NULL && judge_is_undecided(side.series->tracks))
+	if (side.series != NULL &&
+	    (judge_is_undecided(side.series->tracks) || suspicion_is_unconfirmed(&side)))
 		return true;
 	const struct outlier_group group = history_peers(history, cluster, service, readings);
 	for (size_t i = 0; i < group.count; i++) {

@@ -12,8 +12,8 @@
 
 #define HOLD_MIN_MS 4000
 
-/* Requests that still fail or wait extend a critical level by up to this long, until they have
- * a level of their own. With little traffic, a hang takes longer to get one. */
+/* Requests that still fail or wait extend an alarm by up to this long, until they have a
+ * level of their own. With little traffic, a hang takes longer to get one. */
 #define DOUBT_MS      15000
 #define HANG_DOUBT_MS 60000
 
@@ -159,23 +159,23 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 	if (level->better_ms < 0 || level->better_ms > now_ms)
 		level->better_ms = now_ms;
 	const int64_t due_ms = level->better_ms + update->hold_ms;
+	level->is_in_doubt =
+		signs.failed_ms > level->better_ms && signs.served_ms < level->better_ms;
 	if (now_ms < due_ms)
 		return true;
 	const bool may_hang = signs.is_waiting && now_ms - signs.served_ms > update->hold_ms;
 	const int64_t doubt_ms = may_hang ? HANG_DOUBT_MS : DOUBT_MS;
-	/* A warning may only seem better because the counts of its servers have begun again. */
-	const bool has_new_counts = signs.reloaded_ms >= level->better_ms - update->hold_ms;
-	const enum severity least = has_new_counts ? SEVERITY_WARNING : SEVERITY_CRITICAL;
-	if (level->severity < least || now_ms >= due_ms + doubt_ms)
+	if (level->severity < SEVERITY_WARNING || now_ms >= due_ms + doubt_ms)
 		return false;
-	level->is_in_doubt = signs.is_waiting || signs.failed_ms >= due_ms;
+	level->is_in_doubt |= signs.is_waiting || signs.failed_ms >= due_ms;
 	/* A new process takes its servers for up, and has no counts yet. */
 	if (signs.served_ms < signs.reloaded_ms &&
-	    incident_is_within(update, signs.reloaded_ms, update->hold_ms))
+	    signs.read_ms - signs.reloaded_ms < update->hold_ms)
 		return true;
-	/* With little traffic, a hold can pass without any request. */
+	/* With little traffic, a hold can pass without any request. Only time between polls counts. */
 	const int64_t quiet_ms = (signs.served_ms < signs.failed_ms ? 2 : 1) * update->hold_ms;
-	return signs.is_waiting || incident_is_within(update, signs.failed_ms, quiet_ms);
+	return signs.is_waiting ||
+	       (signs.failed_ms > 0 && signs.read_ms - signs.failed_ms < quiet_ms);
 }
 
 void levels_update(const struct incident_update *update)

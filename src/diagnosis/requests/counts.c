@@ -288,6 +288,7 @@ void requests_add(struct served_readings *readings, const struct served_counts *
 	readings->last = read;
 	readings->silent = (struct served_loss){ 0 };
 	readings->is_stalled = readings->is_waiting = false;
+	readings->timeouts = readings->joining = 0;
 }
 
 /* Whether a silence is more than a few clients that poll or upload something: requests keep coming.
@@ -340,9 +341,14 @@ void requests_add_server(struct served_readings *backend, struct served_silence 
 			       span_ms < 2 * SERVED_PAUSE_MS && numbers[HAP_LASTSESS] <= 1;
 	/* Those that came in the last second may still be answered. */
 	waiting -= counts_bounded(numbers[HAP_RATE]);
-	if (span_ms < SERVED_PAUSE_MS || waiting <= 0 ||
-	    !counts_is_in_demand(backend, server, span_ms) || (answered > 0 && span_ms < WINDOW_MS))
+	if (waiting <= 0 || (answered > 0 && span_ms < WINDOW_MS))
 		return;
+	if (span_ms < SERVED_PAUSE_MS || !counts_is_in_demand(backend, server, span_ms)) {
+		if (numbers[HAP_HRSP_5XX] >= 0 &&
+		    backend->quiet_ms[SERVED_ANSWERED] >= SERVED_PAUSE_MS)
+			backend->joining += waiting;
+		return;
+	}
 	silent->lost += waiting;
 	if (span_ms > silent->span_ms) {
 		silent->span_ms = span_ms;

@@ -57,7 +57,8 @@
 	X(SERVED_MEAN_MS, OWN, HAP_RTIME) /* as HAProxy reports it */ \
 	X(SERVED_DROPPED, OWN, HAP_CONN_TOT) /* requests_count() leaves those that vanished */ \
 	X(SERVED_CONNECT_MS, OWN, HAP_CTIME) \
-	X(SERVED_QUICKEST_MS, OWN, HAP_RTIME) /* requests_add() keeps the lowest; -1: unknown */
+	X(SERVED_QUICKEST_MS, OWN, HAP_RTIME) /* requests_add() keeps the lowest; -1: unknown */ \
+	X(SERVED_SESSION_MS, OWN, HAP_TTIME)
 
 #define X(id, whose, column) id,
 enum requests_count { SERVED_COUNTS(X) SERVED_COUNT };
@@ -131,6 +132,7 @@ struct served_readings {
 	struct served_counts last;
 	struct served_counts changed; /* when the level of its series last did */
 	struct served_loss silent; /* the requests that wait for servers which are silent */
+	int64_t joining; /* those that wait for the other servers, while none of them responds */
 	uint32_t quiet_ms[SERVED_COUNT]; /* since each counter last changed */
 	/* The last reading with new successful responses. */
 	struct served_counts success;
@@ -138,6 +140,8 @@ struct served_readings {
 	bool never_succeeded; /* `success` is the start of the process */
 	bool is_stalled; /* a server keeps taking requests, and has not responded for a while */
 	bool is_waiting; /* a server has responded to none of its latest requests, however few */
+	bool is_timing_out; /* since the last byte out, TCP sessions have waited in vain and ended */
+	int64_t timeouts; /* TCP sessions that have left a hang since the previous reading */
 	int64_t quick_connects; /* since the last poll at which connecting was slow */
 	int64_t quick_responses; /* likewise */
 	int64_t unqueued; /* requests since the last poll that saw a queue */

@@ -370,6 +370,41 @@ static int64_t lost_requests_since_success(const struct served_readings *reading
 	return MAX(readings->last.of[count] - MAX(readings->success.of[count], 0), 0);
 }
 
+int64_t requests_silent_ms(const struct served_readings *r)
+{
+	const struct served_counts *before = &r->previous;
+	if (r->last.of[SERVED_ERRORS] >= 0 || before->ms < 0 || before->of[SERVED_SESSION_MS] < 0 ||
+	    requests_increase(before, &r->last, SERVED_BYTES_OUT) > 0)
+		return -1;
+	return requests_recent_mean(before->of[SERVED_SESSION_MS], requests_count_answered(before),
+				    r->last.of[SERVED_SESSION_MS],
+				    requests_count_answered(&r->last));
+}
+
+/* Whether a session without a byte out has waited for its server. Otherwise it may be the spare
+ * connection of a pool, which is replaced when it times out. So those never pile up. */
+static bool lost_requests_expects_bytes(const struct served_side *side, int64_t silent_ms)
+{
+	for (size_t i = 1; i <= side->servers; i++) {
+		const char *address = side->proxy[-(ptrdiff_t)i].row->texts[HAP_ADDR];
+		if (profile_has(profile_of_port(names_address_port(address)), PROFILE_GREETS))
+			return true;
+	}
+	return requests_more(side->readings, SERVED_OPEN) >= JUDGE_TOTAL_LEAST &&
+	       side->readings->first.of[SERVED_SESSION_MS] <= silent_ms / 10;
+}
+
+bool requests_are_timing_out(const struct served_side *side, bool was_hanging)
+{
+	const struct served_readings *r = side->readings;
+	const int64_t silent_ms = requests_silent_ms(r);
+	if (silent_ms >= SERVED_DELAY_MS &&
+	    (was_hanging || lost_requests_expects_bytes(side, silent_ms)))
+		return true;
+	return r->is_timing_out && r->quiet_ms[SERVED_BYTES_OUT] > 0 &&
+	       r->quiet_ms[SERVED_SESSION_MS] < POLLING_MS;
+}
+
 struct served_loss requests_count_hanging(const struct served_side *side)
 {
 	const int64_t *numbers = side->proxy->row->numbers;
@@ -379,10 +414,13 @@ struct served_loss requests_count_hanging(const struct served_side *side)
 	if (silent.lost == 0)
 		return silent;
 	/* A server counts each attempt to connect, and its backend only the request. */
-	silent.lost = MIN(silent.lost, MAX(silent.all, 0));
+	silent.lost = MIN(silent.lost + side->readings->joining, MAX(silent.all, 0));
 	/* With little traffic, requests time out before enough of them wait at once. */
-	const int64_t timeouts =
-		tcp ? 0 : lost_requests_since_success(side->readings, SERVED_UNANSWERED);
+	const int64_t aborts = lost_requests_since_success(side->readings, SERVED_LEFT) +
+			       lost_requests_since_success(side->readings, SERVED_CUT);
+	int64_t timeouts = side->readings->is_timing_out ? aborts : 0;
+	if (!tcp)
+		timeouts = lost_requests_since_success(side->readings, SERVED_UNANSWERED);
 	silent.is_total = silent.lost + timeouts >= JUDGE_TOTAL_LEAST &&
 			  last->ms - side->readings->success.ms >= SERVED_PAUSE_MS;
 	/* The requests of the last second are not counted as lost yet. */
@@ -391,12 +429,12 @@ struct served_loss requests_count_hanging(const struct served_side *side)
 	int64_t usual_ms = last->of[SERVED_USUAL_MS];
 	int64_t mean_ms = numbers[tcp ? HAP_TTIME : HAP_RTIME];
 	/* The mean length of TCP sessions includes those that have timed out in this hang. */
-	const bool has_aborts =
-		tcp && (lost_requests_since_success(side->readings, SERVED_LEFT) > 0 ||
-			lost_requests_since_success(side->readings, SERVED_CUT) > 0);
-	if (requests_count_answered(last) >= LOST_LEAST && mean_ms > usual_ms && !has_aborts)
+	if (requests_count_answered(last) >= LOST_LEAST && mean_ms > usual_ms &&
+	    (!tcp || aborts == 0))
 		usual_ms = mean_ms;
 	const bool are_many = silent.is_total || silent.lost >= LOST_LEAST;
+	if (are_many && side->readings->is_timing_out)
+		return silent;
 	const bool hangs = usual_ms < 0 ? silent.span_ms >= POLLING_MS
 					: are_many && usual_ms <= silent.span_ms / 10;
 	return hangs && (!tcp || lost_requests_should_end(side, silent.span_ms))

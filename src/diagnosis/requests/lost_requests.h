@@ -95,6 +95,13 @@ struct served_side {
 int64_t requests_count_lost(const struct served_way *way, const struct served_side *side,
 			    const struct served_counts *before);
 
+/* The mean length of the TCP sessions that have ended since the previous reading, if no byte has
+ * gone out in that time; else -1. A port check lasts milliseconds, and a timeout seconds. */
+int64_t requests_silent_ms(const struct served_readings *readings);
+
+/* The new value of `is_timing_out` in the readings. */
+bool requests_are_timing_out(const struct served_side *side, bool was_hanging);
+
 /* The requests that are waiting for silent servers, if a response usually takes far less time. */
 struct served_loss requests_count_hanging(const struct served_side *side);
 

@@ -99,7 +99,10 @@ void request_series_count_hung(struct request_increase *more, const struct serve
 	const int64_t open = MAX(r->last.of[SERVED_OPEN], 0);
 	const int64_t caught = hanging.lost > 0 ? backlog->hung : backlog->stragglers - open;
 	const int64_t late = request_series_drop_late(more, caught);
-	const int64_t fresh = MAX(hanging.lost - MAX(backlog->hung - late, 0), 0);
+	/* HAProxy has no counter for the timeouts of TCP sessions. */
+	const int64_t uncounted = MAX(r->timeouts - backlog->hung, 0);
+	const int64_t counted = MAX(backlog->hung - MAX(late, r->timeouts), 0);
+	const int64_t fresh = hanging.lost == 0 ? 0 : MAX(hanging.lost - counted, 0) + uncounted;
 	more->lost[request_series_index(PROBLEM_ANSWERS_STOPPED)] = fresh;
 	/* A hanging TCP session was counted among the requests when it began. */
 	if (r->last.of[SERVED_ERRORS] >= 0 || hanging.lost == 0)
@@ -110,7 +113,7 @@ void request_series_count_hung(struct request_increase *more, const struct serve
 		more->ms = MAX(more->ms, hanging.span_ms);
 	more->is_hanging = hanging.lost > 0;
 	more->is_waiting = (r->is_waiting || more->is_hanging) && r->last.of[SERVED_ERRORS] >= 0;
-	backlog->hung = more->is_hanging ? backlog->hung - late + fresh : 0;
+	backlog->hung = more->is_hanging ? MAX(counted, hanging.lost) : 0;
 	backlog->stragglers = more->is_hanging ? open : MIN(backlog->stragglers, open);
 }
 
