@@ -524,6 +524,18 @@ class Recorded(Case):
             self.make_older(state)
         return result.stdout
 
+    def test_an_haproxy_that_began_since_the_last_check_shows_the_recovery(self):
+        paths = [pathlib.Path(self.folder, name) for name in ("first", "second")]
+        for at, uptime_s, requests, errors, wanted in ((0, 600, 2000, 0, "^CLUSTER WARNING"), (0, 660, 2600, 600, "CRITICAL.*web: 600 of 600"),
+                                                       (1, 30, 300, 0, "^CLUSTER WARNING: haproxy:lb0 cannot be read")):
+            counters = f"{requests},{requests},{requests - errors},{errors}"
+            paths[1 - at].unlink(missing_ok=True)
+            paths[at].write_text(f"Name: HAProxy\nPid: {7 + at}\nUptime_sec: {uptime_s}\n\n# pxname,svname,status,type,stot,req_tot,hrsp_2xx,hrsp_5xx,\n"
+                                 f"web,a,UP,2,{counters},\nweb,BACKEND,UP,1,{counters},\n\n", encoding="utf-8")
+            said = self.check(*(f"exec:cat {path}" for path in paths))
+            self.assertRegex(said, wanted)
+            self.make_older(f"{self.folder}/holter/counted")
+
     def test_the_usual_share_survives_a_reload(self):
         self.assertRegex(self.play("same", [(7, 2000, 120), (8, 1000, 60)]), "^CLUSTER OK.*web")
         self.assertRegex(self.play("worse", [(7, 2000, 40), (8, 1000, 310), (9, 100, 31)]), "^CLUSTER CRITICAL.*31% fail, usually 2%")

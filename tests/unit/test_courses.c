@@ -258,8 +258,23 @@ static void tcp_sessions_that_time_out_do_not_end_a_hang(void **state)
 					 SEVERITY_CRITICAL);
 		PLAY(15, .timeouts = rate);
 		assert_int_equal(PLAY(40, ALL(0)), SEVERITY_OK);
+		assert_in_range(courses_count_failed(watch.history, "api").total,
+				watch.failed * 9 / 10, watch.failed);
 		end();
 	}
+}
+
+static void a_crawler_that_hits_each_server_is_no_bad_server(void **state)
+{
+	begin(1, 1);
+	PLAY(40, ALL(0));
+	for (int i = 0; i < 2; i++) {
+		assert_true(PLAY(1, .percent = { 100, 100, 0 }) < SEVERITY_CRITICAL);
+		assert_true(PLAY(1, .percent = { 100, 0, 100 }) < SEVERITY_CRITICAL);
+		assert_true(PLAY(1, .percent = { 100, 0, 0 }) < SEVERITY_CRITICAL);
+	}
+	assert_true(PLAY(20, ALL(0)) < SEVERITY_CRITICAL);
+	end();
 }
 
 static void a_burst_between_two_polls_is_seen(void **state)
@@ -410,6 +425,7 @@ int main(void)
 		cmocka_unit_test(requests_that_hang_at_a_reload_count_as_failed),
 		cmocka_unit_test(an_idle_haproxy_does_not_hide_waiting_requests),
 		cmocka_unit_test(tcp_sessions_that_time_out_do_not_end_a_hang),
+		cmocka_unit_test(a_crawler_that_hits_each_server_is_no_bad_server),
 		cmocka_unit_test(a_burst_between_two_polls_is_seen),
 		cmocka_unit_test(stray_errors_do_not_keep_an_outage_alive),
 		cmocka_unit_test(a_steady_partial_failure_does_not_flap),

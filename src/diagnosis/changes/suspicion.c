@@ -34,6 +34,12 @@ bool suspicion_lacks_counts(const struct history *history, const struct cluster 
 	return false;
 }
 
+/* What happened between two runs may be from before a fault, or before its end. */
+static bool suspicion_has_looked_twice(const struct served_readings *r)
+{
+	return r->previous.ms >= 0 && r->last.ms - r->previous.ms < SERVED_PAUSE_MS;
+}
+
 /* Clients that are all waiting send nothing new, so the rate can be 0. A tunnel or a stream has had
  * its response. */
 static bool suspicion_awaits_responses(const struct served_side *backend)
@@ -51,10 +57,8 @@ static bool suspicion_awaits_responses(const struct served_side *backend)
 			waiting += MIN(MAX(MIN(unanswered, server->numbers[HAP_SCUR]), 0),
 				       WAITING_LEAST);
 	}
-	/* A response between two runs may be from before the fault. */
 	const bool is_responding =
-		readings->previous.ms >= 0 &&
-		readings->last.ms - readings->previous.ms < SERVED_PAUSE_MS &&
+		suspicion_has_looked_twice(readings) &&
 		requests_increase(&readings->previous, &readings->last, SERVED_ANSWERED) > 0;
 	return waiting >= WAITING_LEAST && !is_responding &&
 	       requests_count_hanging(backend).lost == 0;
@@ -70,14 +74,16 @@ static bool suspicion_awaits_bytes(const struct served_side *backend)
 	    numbers[HAP_LASTSESS] < 0 || numbers[HAP_LASTSESS] > SERVED_PAUSE_MS / 1000 ||
 	    requests_count_hanging(backend).is_total)
 		return false;
-	if (r->is_timing_out || r->previous.ms < 0 ||
-	    r->last.ms - r->previous.ms >= SERVED_PAUSE_MS)
+	if (r->is_timing_out || !suspicion_has_looked_twice(r))
 		return true;
 	const int64_t silent_ms = requests_silent_ms(r);
 	const uint32_t quiet_ms = r->quiet_ms[SERVED_BYTES_OUT];
 	if (silent_ms >= 0)
 		return silent_ms >= SERVED_DELAY_MS;
-	return quiet_ms > 0 && (quiet_ms < SERVED_PAUSE_MS || r->quiet_ms[SERVED_LEFT] < quiet_ms);
+	/* A pool rarely ends a session, so a wait for one would slow down every check. */
+	if (quiet_ms == 0 || numbers[HAP_TTIME] > WAITED_MAX_S * 1000)
+		return false;
+	return quiet_ms < SERVED_PAUSE_MS || r->quiet_ms[SERVED_LEFT] < quiet_ms;
 }
 
 bool suspicion_of_requests(const struct served_side *backend)
@@ -86,7 +92,7 @@ bool suspicion_of_requests(const struct served_side *backend)
 	       suspicion_awaits_bytes(backend);
 }
 
-/* Whether a critical share is still to be seen in this run. The fault may have ended since the last. */
+/* Whether this run has yet to see a critical share. The fault may have ended since the last. */
 static bool suspicion_is_unconfirmed(const struct served_side *backend)
 {
 	const struct judge *judge = backend->series->tracks;
@@ -94,8 +100,8 @@ static bool suspicion_is_unconfirmed(const struct served_side *backend)
 	const struct series *shares = &backend->series->shares;
 	if (judge->level != SEVERITY_CRITICAL || r == NULL || shares->count == 0)
 		return false;
-	return r->previous.ms < 0 || r->last.ms - r->previous.ms >= SERVED_PAUSE_MS ||
-	       series_at(shares, shares->count - 1) < 500 * judge_ratio(judge_segment(judge));
+	const double latest = series_at(shares, shares->count - 1) / 1000.0;
+	return !suspicion_has_looked_twice(r) || latest < judge_ratio(judge_segment(judge)) / 2;
 }
 
 static bool suspicion_of_servers(const struct history *history, const struct cluster *cluster,
