@@ -536,6 +536,29 @@ class Recorded(Case):
             self.assertRegex(said, wanted)
             self.make_older(f"{self.folder}/holter/counted")
 
+    def check_sessions(self, port, polls):
+        """Returns what a check says of a TCP service. Each of its polls gets the next of these stot, scur, bout and ttime."""
+        stats = pathlib.Path(self.folder, "stats")
+        stats.mkdir(exist_ok=True)
+        for n, (begun, open_now, bytes_out, mean_ms) in enumerate(polls):
+            counters = f"{begun},{open_now},900,{bytes_out},{mean_ms},5400000,{begun // 2},0,0,1,0,9000"
+            (stats / f"{n:02}").write_text("Name: HAProxy\nPid: 7\nUptime_sec: 90000\n\n"
+                                           "# pxname,svname,status,type,stot,scur,bin,bout,ttime,ttime_max,cli_abrt,srv_abrt,econ,rate,lastsess,lastchg,addr,\n"
+                                           f"db,a,UP,2,{counters},192.0.2.1:{port},\ndb,BACKEND,UP,1,{counters},,\n\n", encoding="utf-8")
+        script = pathlib.Path(self.folder, "next")
+        script.write_text(f'set -- {stats}/*\ncat "$1"\n[ $# = 1 ] || rm "$1"\n', encoding="utf-8")
+        return self.check(f"exec:sh {script}")
+
+    def test_port_checks_beside_an_idle_pool_are_no_timeouts(self):
+        """HAProxy leaves some of them out of its mean."""
+        self.assertRegex(self.check_sessions(3306, [(90000 + 2 * n, 50, 7000, 30000 - 59 * (n // 2)) for n in range(13)]), "^CLUSTER OK")
+
+    def test_a_new_pool_of_spare_connections_is_no_hang(self):
+        self.assertRegex(self.check_sessions(6379, [(0, 0, 0, 0)]), "^CLUSTER OK")
+        os.remove(f"{self.folder}/stats/00")
+        self.make_older(f"{self.folder}/holter/counted")
+        self.assertRegex(self.check_sessions(6379, [(20 + 3 * n, 10, 40, 1500 + 300 * n) for n in range(13)]), "^CLUSTER OK")
+
     def test_the_usual_share_survives_a_reload(self):
         self.assertRegex(self.play("same", [(7, 2000, 120), (8, 1000, 60)]), "^CLUSTER OK.*web")
         self.assertRegex(self.play("worse", [(7, 2000, 40), (8, 1000, 310), (9, 100, 31)]), "^CLUSTER CRITICAL.*31% fail, usually 2%")

@@ -79,6 +79,7 @@ struct course_server {
 	int64_t served;
 	int64_t begun;
 	double blame; /* its failures, of which older ones weigh less */
+	double losses; /* likewise, of `lost` */
 	bool is_read;
 	bool has_left; /* the rotation since its last failure, if only for a restart */
 	bool is_cleared; /* its failures so far belong to an alarm that is over */

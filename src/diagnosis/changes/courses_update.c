@@ -21,6 +21,8 @@
 #define BLAME_FADES_MS 10000.0
 /* Servers with this many times the blame of the others account for an alarm. */
 #define BLAME_TIMES 5
+/* A bad server loses this many times as many requests as the average peer. */
+#define BAD_TIMES 4
 
 /* Clients have left if so many requests are missing, in at least this time. */
 #define DESERTED_LEAST 5
@@ -84,13 +86,15 @@ static void courses_read_server(struct course_server *s, const struct hap_row *r
 	s->failures = s->lost + requests_clamp(numbers[HAP_SRV_ABRT]) +
 		      requests_clamp(numbers[HAP_WRETR]) + requests_clamp(numbers[HAP_CLI_ABRT]);
 	if (elapsed_ms < 0 || !before.is_read) {
-		s->blame = 0;
+		s->blame = s->losses = 0;
 		return;
 	}
 	const int64_t failures = MAX(s->failures - before.failures, 0);
 	const int64_t lost = MAX(s->lost - before.lost, 0);
 	const int64_t served = MAX(s->served - before.served, 0);
-	s->blame = s->blame / (1 + (double)elapsed_ms / BLAME_FADES_MS) + (double)failures;
+	const double fading = 1 + (double)elapsed_ms / BLAME_FADES_MS;
+	s->blame = s->blame / fading + (double)failures;
+	s->losses = s->losses / fading + (double)lost;
 	s->has_left = !hap_gets_clients(row) || (failures == 0 && s->has_left);
 	s->is_cleared = s->has_left || (failures == 0 && s->is_cleared);
 	s->keeps_up = served >= MAX(s->begun - before.begun, KEEPS_UP_LEAST);
@@ -154,6 +158,9 @@ static void courses_drop_timeouts(struct history_row *own, struct served_silence
 	if (numbers[HAP_HRSP_5XX] >= 0 || (own->course.backlog.hung == 0 && !r->is_timing_out) ||
 	    silence->ms < 0 || r->quiet_ms[SERVED_BYTES_OUT] == 0 || ended <= 0)
 		return;
+	/* Unless they are known to have waited, they may be port checks beside an idle pool. */
+	if (!r->is_timing_out)
+		silence->begun += ended;
 	silence->answered += ended;
 	r->timeouts += ended;
 }
@@ -302,16 +309,19 @@ static struct request_increase courses_count(struct course *course, const struct
 /* A robot's errors can also come in a row on one server, but then its peers get their share. */
 static bool courses_has_bad_server(struct history_row *const *rows, size_t count)
 {
-	double bad = 0;
+	double worst = 0;
 	double others = 0;
+	size_t peers = 0;
 	for (size_t i = 0; i < count; i++) {
 		const struct course_server *server = &rows[i]->trail;
-		if (server->judge != NULL && server->judge->is_total)
-			bad += server->blame;
-		else
-			others += server->blame;
+		if (server->judge != NULL && server->judge->is_total) {
+			worst = MAX(worst, server->losses);
+			continue;
+		}
+		others += server->losses;
+		peers++;
 	}
-	return bad > BLAME_TIMES * others;
+	return worst > BAD_TIMES * others / (double)MAX(peers, 1);
 }
 
 /* Adds an increase to the round, with what the open requests and the servers say about it. */
@@ -323,7 +333,8 @@ static void courses_add_increase(struct history_row *const *rows, const struct s
 	struct course *course = own->course.whole;
 	const bool is_alarmed = judge_is_alarmed(course->series.tracks);
 	const int64_t ended = request_series_failed(more);
-	courses_tally(own, MAX(ended, own->served->timeouts), more->all);
+	const int64_t timeouts = own->course.backlog.hung > 0 ? own->served->timeouts : 0;
+	courses_tally(own, MAX(ended, timeouts), more->all);
 	request_series_count_hung(more, side, &own->course.backlog);
 	const int64_t failed = request_series_failed(more);
 	if (!is_alarmed && ended > 2 * failed)
@@ -444,7 +455,8 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 	/* A process that began after the last round, as after a failover, has only new requests. */
 	const int64_t gap_ms = r->last.ms - course->seen_ms;
 	const bool is_new = !reading->is_file && reading->uptime_ms > 0 &&
-			    reading->uptime_ms < gap_ms && gap_ms <= SERVED_OLD_MS;
+			    reading->uptime_ms < gap_ms && gap_ms <= SERVED_OLD_MS &&
+			    requests_fit_uptime(&r->last, reading->uptime_ms);
 	if (is_new || (r->never_succeeded && course->seen_ms == 0))
 		courses_add_increase(rows, &side, &more, reading);
 	else if (failures->count == 0 && failures->past.all == 0)

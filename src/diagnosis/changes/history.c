@@ -530,7 +530,8 @@ static void history_read_served(struct history_row *const *rows, const struct cl
 	/* A process that began after the last reading has counted only new requests. */
 	const int64_t gap_ms = seen->read_ms - before_ms;
 	if (seen->reloaded && !seen->is_file && before_ms >= 0 && gap_ms > 0 &&
-	    gap_ms <= SERVED_OLD_MS && seen->signs.is.uptime_s <= gap_ms / 1000 + 2)
+	    gap_ms <= SERVED_OLD_MS && seen->signs.is.uptime_s <= gap_ms / 1000 + 2 &&
+	    requests_fit_uptime(&counts, gap_ms))
 		served->previous.ms = before_ms;
 
 	const int sign = proxy->row->type == HAP_FRONTEND ? 1 : -1;
@@ -764,8 +765,9 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 
 static void history_shift_course(struct course *course, int64_t by_ms)
 {
-	int64_t *const times[] = { &course->seen_ms, &course->series.alarm_ms,
+	int64_t *const times[] = { &course->seen_ms,         &course->series.alarm_ms,
 				   &course->signs.served_ms, &course->signs.failed_ms,
+				   &course->signs.read_ms,   &course->signs.reloaded_ms,
 				   &course->round_ms };
 	for (size_t i = 0; i < ARRAY_SIZE(times); i++) {
 		if (*times[i] > 0)

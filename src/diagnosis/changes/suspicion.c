@@ -70,18 +70,19 @@ static bool suspicion_awaits_bytes(const struct served_side *backend)
 	const int64_t *numbers = backend->proxy->row->numbers;
 	const struct served_readings *r = backend->readings;
 	if (r == NULL || numbers[HAP_HRSP_5XX] >= 0 || numbers[HAP_SCUR] < WAITING_LEAST ||
-	    numbers[HAP_BOUT] <= 0 || numbers[HAP_CLI_ABRT] + numbers[HAP_SRV_ABRT] <= 0 ||
-	    numbers[HAP_LASTSESS] < 0 || numbers[HAP_LASTSESS] > SERVED_PAUSE_MS / 1000 ||
+	    numbers[HAP_BOUT] <= 0 || MAX(numbers[HAP_CLI_ABRT], numbers[HAP_SRV_ABRT]) <= 0 ||
+	    r->was_sending || numbers[HAP_LASTSESS] < 0 ||
+	    numbers[HAP_LASTSESS] > SERVED_PAUSE_MS / 1000 ||
 	    requests_count_hanging(backend).is_total)
 		return false;
 	if (r->is_timing_out || !suspicion_has_looked_twice(r))
 		return true;
-	const int64_t silent_ms = requests_silent_ms(r);
+	const enum served_ending ending = requests_find_ending(backend);
 	const uint32_t quiet_ms = r->quiet_ms[SERVED_BYTES_OUT];
-	if (silent_ms >= 0)
-		return silent_ms >= SERVED_DELAY_MS;
+	if (ending != SERVED_NONE_ENDED)
+		return ending == SERVED_ENDED_SILENT;
 	/* A pool rarely ends a session, so a wait for one would slow down every check. */
-	if (quiet_ms == 0 || numbers[HAP_TTIME] > WAITED_MAX_S * 1000)
+	if (numbers[HAP_TTIME] > WAITED_MAX_S * 1000)
 		return false;
 	return quiet_ms < SERVED_PAUSE_MS || r->quiet_ms[SERVED_LEFT] < quiet_ms;
 }

@@ -282,6 +282,9 @@ void requests_add(struct served_readings *readings, const struct served_counts *
 		readings->first = anew ? read : readings->next;
 		readings->next = read;
 	}
+	readings->was_sending = !anew && now->ms - readings->last.ms < SERVED_PAUSE_MS &&
+				(readings->was_sending ||
+				 requests_increase(&readings->last, now, SERVED_BYTES_OUT) > 0);
 	counts_note_quiet(readings, &read, anew);
 	counts_note_success(readings, &read, anew);
 	readings->previous = anew ? (struct served_counts){ .ms = -1 } : readings->last;
@@ -354,6 +357,12 @@ void requests_add_server(struct served_readings *backend, struct served_silence 
 		silent->span_ms = span_ms;
 		silent->all = now.all - silence->all;
 	}
+}
+
+bool requests_fit_uptime(const struct served_counts *counts, int64_t uptime_ms)
+{
+	const int64_t peak = counts->of[SERVED_RATE_PEAK];
+	return peak < 0 || counts->of[SERVED_BEGUN] / (MAX(uptime_ms, 0) / 1000 + 2) <= 2 * peak;
 }
 
 void requests_count_from_start(struct served_readings *readings, int64_t uptime_ms)

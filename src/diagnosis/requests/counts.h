@@ -140,6 +140,7 @@ struct served_readings {
 	bool never_succeeded; /* `success` is the start of the process */
 	bool is_stalled; /* a server keeps taking requests, and has not responded for a while */
 	bool is_waiting; /* a server has responded to none of its latest requests, however few */
+	bool was_sending; /* bytes went out between two of the latest readings in quick succession */
 	bool is_timing_out; /* since the last byte out, TCP sessions have waited in vain and ended */
 	int64_t timeouts; /* TCP sessions that have left a hang since the previous reading */
 	int64_t quick_connects; /* since the last poll at which connecting was slow */
@@ -172,6 +173,9 @@ void requests_note_start(struct served_readings *readings, int64_t uptime_ms);
 
 /* Whether HTTP requests have succeeded in the last seconds, with no failure then or since. `readings` may be NULL. */
 bool requests_are_succeeding(const struct served_readings *readings);
+
+/* Whether a process can have counted all of this itself, and not loaded it from a `stats-file`. */
+bool requests_fit_uptime(const struct served_counts *counts, int64_t uptime_ms);
 
 /* Makes HAProxy's start the first reading, for a saved answer that nothing follows. */
 void requests_count_from_start(struct served_readings *readings, int64_t uptime_ms);

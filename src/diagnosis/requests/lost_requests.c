@@ -370,39 +370,50 @@ static int64_t lost_requests_since_success(const struct served_readings *reading
 	return MAX(readings->last.of[count] - MAX(readings->success.of[count], 0), 0);
 }
 
-int64_t requests_silent_ms(const struct served_readings *r)
+enum served_ending requests_find_ending(const struct served_side *side)
 {
-	const struct served_counts *before = &r->previous;
-	if (r->last.of[SERVED_ERRORS] >= 0 || before->ms < 0 || before->of[SERVED_SESSION_MS] < 0 ||
-	    requests_increase(before, &r->last, SERVED_BYTES_OUT) > 0)
-		return -1;
-	return requests_recent_mean(before->of[SERVED_SESSION_MS], requests_count_answered(before),
-				    r->last.of[SERVED_SESSION_MS],
-				    requests_count_answered(&r->last));
+	const struct served_counts *before = &side->readings->previous;
+	const struct served_counts *now = &side->readings->last;
+	if (now->of[SERVED_ERRORS] >= 0 || before->ms < 0 || before->of[SERVED_SESSION_MS] < 0 ||
+	    requests_increase(before, now, SERVED_BYTES_OUT) > 0)
+		return SERVED_ENDED_WELL;
+	const int64_t mean_ms = now->of[SERVED_SESSION_MS];
+	const int64_t ms =
+		requests_recent_mean(before->of[SERVED_SESSION_MS], requests_count_answered(before),
+				     mean_ms, requests_count_answered(now));
+	if (ms < 0)
+		return SERVED_NONE_ENDED;
+	/* HAProxy leaves some port checks out of the mean. A timeout raises it, until all are equal. */
+	const int64_t longest_ms = hap_number(side->proxy->row, HAP_TTIME_MAX);
+	const bool is_long = mean_ms > before->of[SERVED_SESSION_MS] ||
+			     requests_increase(before, now, SERVED_CUT) > 0 ||
+			     (longest_ms > 0 && mean_ms >= longest_ms - longest_ms / 10);
+	return is_long && ms >= SERVED_DELAY_MS ? SERVED_ENDED_SILENT : SERVED_ENDED_WELL;
 }
 
-/* Whether a session without a byte out has waited for its server. Otherwise it may be the spare
- * connection of a pool, which is replaced when it times out. So those never pile up. */
-static bool lost_requests_expects_bytes(const struct served_side *side, int64_t silent_ms)
+/* Whether a silent session has waited for its server. Otherwise it may be the spare connection of
+ * a pool. Those do not pile up at a service whose sessions have been brief. */
+static bool lost_requests_expects_bytes(const struct served_side *side)
 {
 	for (size_t i = 1; i <= side->servers; i++) {
 		const char *address = side->proxy[-(ptrdiff_t)i].row->texts[HAP_ADDR];
 		if (profile_has(profile_of_port(names_address_port(address)), PROFILE_GREETS))
 			return true;
 	}
+	const struct served_counts *first = &side->readings->first;
 	return requests_more(side->readings, SERVED_OPEN) >= JUDGE_TOTAL_LEAST &&
-	       side->readings->first.of[SERVED_SESSION_MS] <= silent_ms / 10;
+	       requests_count_answered(first) >= LOST_LEAST && first->of[SERVED_BYTES_OUT] > 0 &&
+	       first->of[SERVED_SESSION_MS] >= 0 && first->of[SERVED_SESSION_MS] < SERVED_DELAY_MS;
 }
 
 bool requests_are_timing_out(const struct served_side *side, bool was_hanging)
 {
 	const struct served_readings *r = side->readings;
-	const int64_t silent_ms = requests_silent_ms(r);
-	if (silent_ms >= SERVED_DELAY_MS &&
-	    (was_hanging || lost_requests_expects_bytes(side, silent_ms)))
-		return true;
-	return r->is_timing_out && r->quiet_ms[SERVED_BYTES_OUT] > 0 &&
-	       r->quiet_ms[SERVED_SESSION_MS] < POLLING_MS;
+	const enum served_ending ending = requests_find_ending(side);
+	if (ending == SERVED_NONE_ENDED)
+		return r->is_timing_out && r->quiet_ms[SERVED_SESSION_MS] < POLLING_MS;
+	return ending == SERVED_ENDED_SILENT &&
+	       (was_hanging || r->is_timing_out || lost_requests_expects_bytes(side));
 }
 
 struct served_loss requests_count_hanging(const struct served_side *side)

@@ -95,9 +95,13 @@ struct served_side {
 int64_t requests_count_lost(const struct served_way *way, const struct served_side *side,
 			    const struct served_counts *before);
 
-/* The mean length of the TCP sessions that have ended since the previous reading, if no byte has
- * gone out in that time; else -1. A port check lasts milliseconds, and a timeout seconds. */
-int64_t requests_silent_ms(const struct served_readings *readings);
+/* How TCP sessions have ended since the previous reading. */
+enum served_ending {
+	SERVED_ENDED_WELL, /* bytes went out, or they were as brief as port checks; also for HTTP */
+	SERVED_NONE_ENDED,
+	SERVED_ENDED_SILENT, /* after seconds, and without a byte out */
+};
+enum served_ending requests_find_ending(const struct served_side *side);
 
 /* The new value of `is_timing_out` in the readings. */
 bool requests_are_timing_out(const struct served_side *side, bool was_hanging);
