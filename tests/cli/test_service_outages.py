@@ -102,13 +102,15 @@ def network(second, lines, source=NETWORK):
 
 
 class Recorded(cli_case.Case):
-    def record(self, *records, seconds=300, about="host n1\n"):
+    def record(self, *records, seconds=300, about="host n1\n", start=0):
+        """Each call adds a run of the recorder."""
         self.recording = os.path.join(self.folder.name, "local")
-        os.mkdir(self.recording)
-        sources = [(SOURCE, 0, number, SOURCES[number]) for number in sorted({record[2] for record in records})]
-        marks = [(MARK, second, 0, "") for second in range(60, seconds + 1, 60)]
-        records = [(START, 0, 0, about), *sources, *sorted([*records, *marks], key=lambda record: record[1])]
-        with open(os.path.join(self.recording, time.strftime("00000001-%Y%m%dT%H%M%SZ.rec", time.gmtime(BEGIN))), "wb") as file:
+        os.makedirs(self.recording, exist_ok=True)
+        sources = [(SOURCE, start, number, SOURCES[number]) for number in sorted({record[2] for record in records})]
+        marks = [(MARK, second, 0, "") for second in range(60, seconds + 1, 60) if second > start]
+        records = [(START, start, 0, about), *sources, *sorted([*records, *marks], key=lambda record: record[1])]
+        name = time.strftime(f"{len(os.listdir(self.recording)) + 1:08}-%Y%m%dT%H%M%SZ.rec", time.gmtime(BEGIN + start))
+        with open(os.path.join(self.recording, name), "wb") as file:
             file.write(segment(*((*record[:3], record[3].encode()) for record in records)))
 
     def json(self, *words, **more):
@@ -269,6 +271,20 @@ class ServiceOutages(Recorded):
         self.record_balanced(network(100, REPORT.replace("running", "suspended")), (LOST, 105, HAPROXY, "timed out after 5s"),
                              network(108, REPORT), (BACK, 115, HAPROXY, ""))
         self.assertEqual(self.downtime(), [(8, False)])
+
+    def test_a_restart_of_the_recorder_does_not_end_the_outage_of_a_suspended_haproxy(self):
+        without_services = diagnosed_down(122)[3].split("service\t")[0]
+        suspended = REPORT.replace("running", "suspended")
+        self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), network(0, REPORT), network(100, suspended),
+                    (LOST, 105, HAPROXY, "timed out after 5s"), seconds=120)
+        self.record(status(122, balanced("n1")), (DOCUMENT, 122, *cib(*BALANCED)[2:]), network(122, suspended),
+                    (LOST, 122, HAPROXY, "no response: the process is suspended"), (DOCUMENT, 122, DIAGNOSIS, without_services),
+                    network(250, REPORT), haproxy(250), (DOCUMENT, 250, DIAGNOSIS, OK), about="begun 122\n", start=122)
+        self.assertEqual(self.downtime(), [(20, False), (128, False)])
+        self.assertIn("The longest unplanned outage lasted 2m 28s.", " ".join(cli_case.run("report", self.recording).stdout.split()))
+        self.assertEqual(self.incidents(), [(False, {"web": 148})])
+        began = self.json("incident", self.recording)["incidents"][0]["from"]
+        self.assertIn("service web down for 2m 28s, until", cli_case.run("incident", began, self.recording).stdout)
 
     def test_a_vip_on_the_other_side_of_a_partition_serves_while_its_host_reports_it(self):
         self.record_balanced(without_n1(100, "false"), network(140, "silent\n"), network(150, REPORT), status(150, balanced("n1")))

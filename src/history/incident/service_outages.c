@@ -145,18 +145,22 @@ static void service_outages_add(struct incidents *incidents, const struct accoun
 	int64_t ended_ms = 0;
 	VEC_FOREACH (const struct account_outage, o, &service->outages) {
 		const size_t own = service_outages_find_event(incidents, account, service, o);
+		const size_t former = event;
 		/* One that continues another needs no event of its own. */
 		if (own != TIMELINE_NO_CAUSE || o->from_ms - ended_ms > SLACK_MS)
 			event = own;
 		ended_ms = o->to_ms;
 		if (event == TIMELINE_NO_CAUSE)
 			continue;
+		const bool is_same = former != TIMELINE_NO_CAUSE &&
+				     incidents->of[former] == incidents->of[event];
 		/* The end of an earlier one was only not seen. */
 		const bool is_ongoing = account_is_ongoing(service, o);
+		const size_t times = is_same && account_is_continued(service, o) ? 0 : 1;
 		VEC_ADD(&incidents->missed, struct outage, .kind = ACCOUNT_SERVICE,
 			.name = service->name, .from_ms = o->from_ms,
 			.to_ms = is_ongoing ? CLOCK_UNKNOWN : o->to_ms,
-			.lost_ms = o->to_ms - o->from_ms, .times = 1,
+			.lost_ms = o->to_ms - o->from_ms, .times = times,
 			.within_ms = MAX(o->from_within_ms, 0),
 			.cause = arena_strdup(incidents->arena, o->cause), .at_most = o->at_most,
 			.is_recorded = true, .event = event);

@@ -112,6 +112,20 @@ static inline bool account_is_ongoing(const struct account_thing *thing,
 	return outage->open && outage->to_ms >= thing->seen_to_ms;
 }
 
+/* A recorder restarts within this time. */
+#define ACCOUNT_RESTART_MS 15000
+
+/* Whether only a short gap in the data separates one of a thing's outages from the one before. */
+static inline bool account_is_continued(const struct account_thing *thing,
+					const struct account_outage *outage)
+{
+	if (outage == thing->outages.items)
+		return false;
+	const struct account_outage *last = outage - 1;
+	return last->open && last->planned == outage->planned &&
+	       outage->from_ms - last->to_ms <= ACCOUNT_RESTART_MS;
+}
+
 /* The reason for the cluster's present actions: the last action of a person, or the last failure. It counts until the
  * cluster pauses for too long. */
 struct account_trigger {

@@ -7,6 +7,7 @@
 #include "base/hash.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/incidents/levels.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/wording/sentence.h"
@@ -23,6 +24,7 @@ struct sampler {
 	const struct diagnosis *diagnosis; /* or NULL */
 	struct map diagnosed; /* from names to its services */
 	bool has_unmatched; /* one of them is down, and not in the path */
+	bool is_blind; /* no HAProxy responds */
 	struct map unlinked; /* its nodes whose corosync links are all down */
 	struct sample_hosts hosts;
 	struct arena *arena;
@@ -402,9 +404,11 @@ static void sample_services_describe(struct sampler *s, uint32_t service, enum h
 static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
 {
 	struct diagnosed_service unlisted = { .state = HOP_OK, .cause = PROBLEM_NO_CAUSE };
-	/* The recorder may have known this service by another name. */
-	if (s->has_unmatched)
-		unlisted.state = path_hop(s->path, service)->state;
+	const struct hop *hop = path_hop(s->path, service);
+	/* The recorder may have known this service by another name, or not at all: one that has read no
+	 * HAProxy since its start lacks the backends that its predecessor has recorded. */
+	if (s->has_unmatched || (s->is_blind && hop->at != PATH_NONE))
+		unlisted.state = hop->state;
 	const struct diagnosed_service *listed = s->diagnosis->services.items;
 	const size_t at = map_get(&s->diagnosed, s->service->name);
 	const struct diagnosed_service *recorded = at == MAP_NONE ? &unlisted : &listed[at];
@@ -462,6 +466,7 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 		return;
 	struct sampler s = { .path = sample_services_build_path(cluster, is_recorded),
 			     .diagnosis = diagnosis,
+			     .is_blind = levels_is_blind(cluster->snapshot, SECTION_HAPROXY),
 			     .arena = sample->arena };
 	for (size_t i = 0; diagnosis != NULL && i < diagnosis->services.count; i++) {
 		const struct diagnosed_service *services = diagnosis->services.items;

@@ -194,9 +194,13 @@ const struct account_thing **uptime_list_services(const struct account *account,
 int64_t uptime_longest_ms(const struct account_thing *thing)
 {
 	int64_t longest_ms = 0;
+	int64_t lasted_ms = 0;
 	VEC_FOREACH (const struct account_outage, outage, &thing->outages) {
+		if (!account_is_continued(thing, outage))
+			lasted_ms = 0;
+		lasted_ms += outage->to_ms - outage->from_ms;
 		if (!outage->planned)
-			longest_ms = MAX(longest_ms, outage->to_ms - outage->from_ms);
+			longest_ms = MAX(longest_ms, lasted_ms);
 	}
 	return longest_ms;
 }
