@@ -61,7 +61,7 @@ class Series(Case):
         self.assertEqual(self.events(), [("warning", "clients of web: 500 of 2000 requests failed in 3m 20s")])
         row = r"web +100% +75\.000% .* missed +996 requests over"
         for name, wanted in (("text", row), ("html", r">75\.000%</td><td class=\"missed\">"),
-                             ("csv", r"budget_used_s,served_percent,requests,requests_failed\n.*,no,0\.300,0\.000,75\.000,4000,1000\n")):
+                             ("csv", r"budget_used_s,served_percent,requests,requests_failed,requests_unreached\n.*,no,0\.300,0\.000,75\.000,4000,1000,0\n")):
             self.assertRegex(cli_case.run("report", self.recording, "--target=99.9", f"--format={name}").stdout, wanted)
 
     def test_a_tolerated_share_is_no_downtime_and_meets_the_target(self):
@@ -75,6 +75,25 @@ class Series(Case):
                     numbers(125, "requests 60000\nweb 300 100"), numbers(130, "errors 60000 hrsp_5xx\n2 7\n3 7"), about=SERIES)
         incident, = self.json("incident", self.recording)["incidents"]
         self.assertIn("web: 100 requests failed, according to HAProxy", cli_case.run("incident", incident["from"], self.recording).stdout)
+
+
+class Unreached(Case):
+    def figures(self, *words):
+        web = self.web(*words)
+        return [web.get(key) for key in ("available_ppm", "served_ppm", "requests_unreached", "target_met")]
+
+    def test_requests_to_a_closed_frontend_are_estimated_and_count_for_the_target(self):
+        self.record(haproxy(0), haproxy(100, frontend="STOP"), haproxy(130), numbers(300, "requests 300000\nweb 2700 270"), about=SERIES)
+        self.assertEqual(self.figures("--target=85"), [900000, 810000, 300, False])
+        text = " ".join(cli_case.run("report", self.recording, "--target=85").stdout.split())
+        self.assertIn("It served about 81% of its requests. Requests that could not reach HAProxy are estimated from the average rate.", text)
+        self.assertIn("web 90.000% about 81% - - 30s missed about 120 requests over", text)
+        self.assertRegex(cli_case.run("report", self.recording, "--format=csv").stdout, r",81\.000,2700,270,300\n")
+
+    def test_what_haproxy_has_refused_itself_is_not_counted_twice(self):
+        self.record(haproxy(0), haproxy(100, "DOWN"), haproxy(130, "DOWN", frontend="STOP"), haproxy(160), numbers(300, "requests 300000\nweb 2700 300"),
+                    about=SERIES)
+        self.assertEqual(self.figures(), [800000, 800000, 300, None])
 
 
 class OldRecordings(Case):

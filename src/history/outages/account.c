@@ -143,6 +143,8 @@ static void account_set_state(const struct account *account, struct account_thin
 	thing->since_ms = now_ms;
 	thing->state = state;
 	if (was) {
+		if ((thing->traits & SAMPLE_UNREACHED) == 0)
+			last->reached_ms += now_ms - last->to_ms;
 		last->to_ms = now_ms;
 		last->to_within_ms = account->within_ms;
 		last->open = state != ACCOUNT_UP;
@@ -300,6 +302,16 @@ int64_t account_lost_ms(const struct account_thing *thing, bool planned)
 	VEC_FOREACH (const struct account_outage, outage, &thing->outages) {
 		if (outage->planned == planned)
 			sum += outage->to_ms - outage->from_ms;
+	}
+	return sum;
+}
+
+int64_t account_unreached_ms(const struct account_thing *service)
+{
+	int64_t sum = 0;
+	VEC_FOREACH (const struct account_outage, outage, &service->outages) {
+		if (outage->is_unreached && !outage->at_most)
+			sum += MAX(outage->to_ms - outage->from_ms - outage->reached_ms, 0);
 	}
 	return sum;
 }

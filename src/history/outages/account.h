@@ -50,6 +50,8 @@ struct account_outage {
 	bool is_only_late; /* all of its samples had SAMPLE_ONLY_LATE */
 	bool of_diagnosis; /* at first only the recorded diagnosis showed it */
 	bool spans_stop; /* of the whole cluster, which erases the history of operations */
+	bool is_unreached; /* one of its samples had SAMPLE_UNREACHED … */
+	int64_t reached_ms; /* … and for this long they did not */
 	bool is_apart; /* it began where planned work met a diagnosed fault */
 	uint32_t haproxy; /* a hash of the HAProxy that it began with; else 0 */
 	bool is_assumed; /* an event's: no stop was recorded, only a second start */
@@ -286,6 +288,9 @@ struct account_thing *account_find_or_add(struct account *account, enum account_
 
 /* Sum of its outages. */
 int64_t account_lost_ms(const struct account_thing *thing, bool planned);
+
+/* How long the clients of a service could not reach its backend, so that HAProxy counted no request. */
+int64_t account_unreached_ms(const struct account_thing *service);
 
 /* The sum of the outages that are over, as exactly as it is known. */
 struct account_range {

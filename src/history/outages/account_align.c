@@ -148,6 +148,8 @@ static void account_align_add(struct vec *outages, struct account_outage outage)
 		last.to_within_ms = outage.to_within_ms;
 		last.open = outage.open;
 		last.planned = last.planned && outage.planned;
+		last.is_unreached |= outage.is_unreached;
+		last.reached_ms += outage.reached_ms;
 		outage = last;
 		outages->count--;
 	}
@@ -191,7 +193,8 @@ static void account_align_add_missed(const struct account *account, struct accou
 				continue;
 			struct account_outage *outage = vec_add(&missed, sizeof(*outage));
 			*outage = *down;
-			outage->of_resource = true;
+			outage->of_resource = outage->is_unreached = true;
+			outage->reached_ms = 0;
 			snprintf(outage->cause, sizeof(outage->cause), "%.50s was down: %.130s",
 				 resource->name, down->cause);
 		}

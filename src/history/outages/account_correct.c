@@ -189,6 +189,8 @@ static void account_complete_outage(const struct account_thing *thing,
 			    llabs(like->from_ms - logged->from_ms) > SLACK_MS))
 		return;
 	logged->unexplained = like->unexplained || like->guessed;
+	logged->is_unreached = like->is_unreached;
+	logged->reached_ms = like->reached_ms;
 	/* A state that lacks a resource although nothing stopped or failed has only lost its history, until the next probe. */
 	const bool was_erased =
 		logged->is_assumed && (like->unexplained || (like->guessed && like->planned));
@@ -477,6 +479,7 @@ void account_add_failures(struct account *account, const char *service, int64_t 
 	ACCOUNT_FOREACH_DURING (outage, &thing->outages, first_ms, end_ms) {
 		const int64_t earlier_ms = MAX(MIN(lost_ms, outage->from_ms - begin_ms), 0);
 		outage->from_ms -= earlier_ms;
+		outage->reached_ms += earlier_ms;
 		thing->up_ms = MAX(thing->up_ms - earlier_ms, 0);
 		lost_ms -= earlier_ms;
 		begin_ms = outage->to_ms;

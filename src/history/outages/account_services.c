@@ -150,6 +150,7 @@ static void account_services_continue(struct account_outage *outage, const struc
 				      int64_t at_ms)
 {
 	outage->at_most = outage->at_most && account_services_has(entry, SAMPLE_AT_MOST);
+	outage->is_unreached |= (entry->sample->traits & SAMPLE_UNREACHED) != 0;
 	outage->is_only_late =
 		outage->is_only_late && account_services_has(entry, SAMPLE_ONLY_LATE);
 	if (account_services_has(entry, SAMPLE_OF_RESOURCE)) {
@@ -201,7 +202,8 @@ static void account_services_note_takeover(struct account *account, struct accou
 	account_set(account, ACCOUNT_SERVICE, thing->name, ACCOUNT_DOWN, cause, NULL);
 	account_set_time(account, at_ms, -1);
 	struct account_outage *outage = vec_last(&thing->outages, sizeof(*outage));
-	outage->is_unlogged = true;
+	outage->is_unlogged = outage->is_unreached = true;
+	thing->traits |= SAMPLE_UNREACHED; /* which the last sample could not know */
 }
 
 /* Ends an outage before the HAProxy that now serves has been read: the VIP is back, or the process. */

@@ -41,6 +41,8 @@ enum sample_trait {
 	SAMPLE_PART = 1 << 19, /* it has no state, and is listed only to show its removal */
 	SAMPLE_CONTAINER = 1 << 20, /* an instance of the bundle in `resource` */
 	SAMPLE_OUTDATED = 1 << 21, /* a backend is only in the last tables of failed HAProxys */
+	SAMPLE_UNREACHED =
+		1 << 22, /* its clients do not get as far as the counters of its backend */
 };
 
 #define SAMPLE_SIGN(index) ((unsigned)SAMPLE_HOLDER_SILENT << (index))

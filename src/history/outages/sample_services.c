@@ -242,12 +242,15 @@ static void sample_services_down(struct sampler *s, uint32_t broken)
 	s->service->state = path_is_intended(path, broken) ? ACCOUNT_PLANNED : ACCOUNT_DOWN;
 	sample_services_mark(s, SAMPLE_NO_QUORUM,
 			     sample_services_lacks_quorum(path->cluster->pacemaker));
+	const bool has_backend =
+		backend != PATH_NONE && path_hop(path, backend)->fault != FAULT_MISSING;
+	sample_services_mark(s, SAMPLE_UNREACHED, need == PATH_NONE && !has_backend);
 	sample_services_list_needs(s, broken);
 	if (need != PATH_NONE) {
 		s->service->cause = arena_printf(s->arena, "%.100s, which it needs, was down",
 						 path_hop(path, need)->name);
 		sample_services_mark(s, SAMPLE_AT_MOST, path_hop(path, broken)->probable);
-	} else if (backend != PATH_NONE && path_hop(path, backend)->fault != FAULT_MISSING) {
+	} else if (has_backend) {
 		if (!sample_services_blame_servers(s, backend))
 			sample_services_blame_hop(s, root);
 	} else if (address == NULL && path_is_in_transition(path, broken)) {
@@ -347,7 +350,7 @@ static void sample_services_read_lost_holder(const struct sampler *s, uint32_t v
 	    map_get(&s->unlinked, node) == MAP_NONE)
 		return;
 	s->service->state = ACCOUNT_DOWN;
-	s->service->traits |= SAMPLE_AT_MOST | SAMPLE_UNLOGGED;
+	s->service->traits |= SAMPLE_AT_MOST | SAMPLE_UNLOGGED | SAMPLE_UNREACHED;
 	s->service->cause = arena_printf(s->arena, "%.100s, which had its VIP, was lost", node);
 }
 
@@ -418,6 +421,7 @@ static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
 		return;
 	s->service->state = ACCOUNT_DOWN;
 	s->service->traits |= SAMPLE_ONLY_DIAGNOSED | SAMPLE_UNLOGGED;
+	sample_services_mark(s, SAMPLE_UNREACHED, recorded->reach >= REACH_FULL);
 	s->service->cause = s->service->root_cause;
 }
 

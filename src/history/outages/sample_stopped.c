@@ -174,7 +174,8 @@ static struct sample_thing sample_stopped_make_service(const struct hop *hop, co
 	return (struct sample_thing){
 		.kind = ACCOUNT_SERVICE,
 		.name = arena_strdup(arena, hop->name),
-		.traits = SAMPLE_OF_RESOURCE | (hop->at == PATH_NONE ? SAMPLE_DIRECT : 0),
+		.traits = SAMPLE_OF_RESOURCE | SAMPLE_UNREACHED |
+			  (hop->at == PATH_NONE ? SAMPLE_DIRECT : 0),
 		.facts = arena_copy(arena, &need, 1, sizeof(need)),
 		.fact_count = resource != NULL,
 	};

@@ -124,15 +124,27 @@ char *uptime_available(const struct account_thing *thing, char out[static 48])
 	return uptime_percent(uptime_available_ppm(thing), out);
 }
 
+int64_t uptime_estimate_unreached(const struct account_thing *thing)
+{
+	const int64_t unreached_ms = account_unreached_ms(thing);
+	const int64_t reached_ms = thing->known_ms - unreached_ms;
+	if (reached_ms <= 0)
+		return 0;
+	const double count = (double)thing->requests * (double)unreached_ms / (double)reached_ms;
+	/* Its sum with the counted ones must not overflow. */
+	const int64_t room = (INT64_MAX - thing->requests) / 2;
+	return (int64_t)MIN(count, (double)room);
+}
+
 int64_t uptime_served_ppm(const struct account_thing *thing)
 {
 	if (thing->requests <= 0)
 		return -1;
-	if (thing->failed == 0)
+	const int64_t served = thing->requests - thing->failed;
+	const int64_t all = thing->requests + uptime_estimate_unreached(thing);
+	if (served == all)
 		return UPTIME_ALL_PPM;
-	const double served = (double)(thing->requests - thing->failed);
-	return MIN((int64_t)(served * UPTIME_ALL_PPM / (double)thing->requests),
-		   UPTIME_ALL_PPM - 1);
+	return MIN((int64_t)((double)served * UPTIME_ALL_PPM / (double)all), UPTIME_ALL_PPM - 1);
 }
 
 bool uptime_has_requests(const struct account *account)
@@ -221,13 +233,17 @@ struct uptime_budget uptime_find_budget(const struct account_thing *thing, int64
 	budget.used_ms = MAX(thing->known_ms - thing->up_ms, 0);
 	const int64_t failed_ppm =
 		MAX(down_ppm, (int64_t)(thing->tolerated * UPTIME_ALL_PPM + 0.5));
-	budget.excess_failures = MAX(thing->failed - uptime_scale(thing->requests, failed_ppm), 0);
+	const int64_t unreached = uptime_estimate_unreached(thing);
+	const int64_t requests = thing->requests + unreached;
+	budget.excess_failures =
+		MAX(thing->failed + unreached - uptime_scale(requests, failed_ppm), 0);
+	budget.is_estimated = unreached > 0;
 	const bool is_met = budget.used_ms <= budget.allowed_ms && budget.excess_failures == 0;
 	budget.met = is_met ? TRI_TRUE : TRI_FALSE;
 	/* Planned downtime accounts for at most the requests of its time. */
 	const int64_t planned_ms = account_lost_ms(thing, true);
 	const double planned_requests =
-		(double)thing->requests * (double)planned_ms / (double)thing->known_ms;
+		(double)requests * (double)planned_ms / (double)thing->known_ms;
 	budget.missed_by_plan = budget.used_ms > budget.allowed_ms &&
 				budget.used_ms - planned_ms <= budget.allowed_ms &&
 				(double)budget.excess_failures <= planned_requests;

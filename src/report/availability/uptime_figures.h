@@ -79,7 +79,12 @@ int64_t uptime_available_ppm(const struct account_thing *thing);
 /* The same as a percentage; "" if unknown. */
 char *uptime_available(const struct account_thing *thing, char out[static 48]);
 
-/* The share of its requests that were served, in millionths; -1: none were counted. */
+/* An estimate of the requests that never reached a service's backend: as many as it usually got in
+ * such a time. */
+int64_t uptime_estimate_unreached(const struct account_thing *thing);
+
+/* The share of all its requests, also of those, that were served, in millionths; -1: none were
+ * counted. */
 int64_t uptime_served_ppm(const struct account_thing *thing);
 
 /* Millionths as a percentage; "" for -1. */
@@ -100,6 +105,7 @@ struct uptime_budget {
 	int64_t allowed_ms;
 	int64_t used_ms;
 	int64_t excess_failures; /* the failed requests beyond those allowed */
+	bool is_estimated; /* that number is */
 	bool missed_by_plan; /* it would be met without the planned downtime */
 };
 

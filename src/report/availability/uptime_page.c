@@ -462,9 +462,7 @@ static void uptime_page_footer(const struct uptime_page *page)
 	      "recovered.",
 	      page->out);
 	if (uptime_has_requests(report->account))
-		fputs(" Only requests that reached HAProxy are counted. A target applies to both "
-		      "shares.",
-		      page->out);
+		fputs(" A target applies to both shares.", page->out);
 	html_between(page->out, " ", uptime_words_limits, "");
 	if (zone != NULL)
 		html_between(page->out, " Times are in ",

@@ -60,6 +60,7 @@ static const struct grid_column request_columns[] = {
 	{ "served_percent", "Served %", true },
 	{ "requests", "Requests", true },
 	{ "requests_failed", "Failed", true },
+	{ "requests_unreached", "Unreached (estimated)", true },
 };
 
 static void uptime_add_columns(struct grid *grid, const struct grid_column *more, size_t count)
@@ -108,6 +109,7 @@ static void uptime_put_requests(struct grid *grid, const struct account_thing *t
 	grid_put(grid, uptime_percent(uptime_served_ppm(thing), percent));
 	grid_putf(grid, "%" PRId64, thing->requests);
 	grid_putf(grid, "%" PRId64, thing->failed);
+	grid_putf(grid, "%" PRId64, uptime_estimate_unreached(thing));
 }
 
 static void uptime_put_seconds(struct grid *grid, int64_t ms)
@@ -278,6 +280,7 @@ static void uptime_emit_thing(struct emitter *e, const struct uptime_report *rep
 		emit_number(e, "served_ppm", uptime_served_ppm(thing));
 		emit_number(e, "requests", thing->requests);
 		emit_number(e, "requests_failed", thing->failed);
+		emit_number(e, "requests_unreached", uptime_estimate_unreached(thing));
 	}
 	emit_number(e, "recorded_ms", thing->known_ms);
 	emit_number(e, "up_ms", thing->up_ms);

@@ -146,21 +146,24 @@ static void uptime_put_paragraph(struct paper *paper, const char *rest)
 	}
 }
 
+/* `served_columns`: 0 leaves that figure out. */
 static void uptime_put_service(struct paper *paper, const struct account_thing *service,
-			       int64_t target_ppm, int columns, bool has_requests)
+			       int64_t target_ppm, int columns, int served_columns)
 {
 	struct arena *arena = paper->arena;
 	const struct uptime_budget budget = uptime_find_budget(service, target_ppm);
 	const char *target = "";
+	const char *served = "";
 	char name[256];
 	uptime_shown_name(service->name, name);
+	if (served_columns > 0)
+		served = paper_text(paper, "  %*s", served_columns,
+				    uptime_words_served(service, arena));
 	if (target_ppm > 0)
 		target = paper_text(paper, "  %-7s  %s", uptime_words_met(budget),
 				    uptime_words_budget(budget, arena));
 	paper_line(paper, 0, "%s%*s  %9s%s  %9s  %7s  %7s%s", name, columns - text_width(name), "",
-		   uptime_words_available(service, arena),
-		   has_requests ? paper_text(paper, "  %7s", uptime_words_served(service, arena))
-				: "",
+		   uptime_words_available(service, arena), served,
 		   uptime_words_duration(account_lost_ms(service, false), arena),
 		   uptime_words_duration(uptime_longest_ms(service), arena),
 		   uptime_words_duration(account_lost_ms(service, true), arena), target);
@@ -170,20 +173,25 @@ static void uptime_put_services(struct paper *paper, const struct uptime_report 
 {
 	size_t count;
 	const struct account_thing **services = uptime_list_services(report->account, &count);
+	const bool has_requests = uptime_has_requests(report->account);
 	int columns = 8;
+	int served_columns = has_requests ? 7 : 0;
 	for (size_t i = 0; i < count; i++) {
 		char name[256];
 		const int width = text_width(uptime_shown_name(services[i]->name, name));
+		const int served = text_width(uptime_words_served(services[i], paper->arena));
 		columns = MAX(columns, width);
+		if (has_requests)
+			served_columns = MAX(served_columns, served);
 	}
-	const bool has_requests = uptime_has_requests(report->account);
 	paper_part(paper, "Services", NULL);
 	if (count > 0)
 		paper_line(paper, 0, "%-*s  available%s  unplanned  longest  planned%s", columns,
-			   "", has_requests ? "   served" : "",
+			   "",
+			   has_requests ? paper_text(paper, "  %*s", served_columns, "served") : "",
 			   report->target_ppm > 0 ? "  target   error budget" : "");
 	for (size_t i = 0; i < count; i++)
-		uptime_put_service(paper, services[i], report->target_ppm, columns, has_requests);
+		uptime_put_service(paper, services[i], report->target_ppm, columns, served_columns);
 	free(services);
 }
 

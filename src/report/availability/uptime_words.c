@@ -64,9 +64,23 @@ const char *uptime_words_available(const struct account_thing *thing, struct are
 	return uptime_words_share(uptime_available_ppm(thing), arena);
 }
 
+/* Keeps two digits of the share that is missing, and never rounds up: 63%, 99.987%. */
+static int64_t uptime_words_round(int64_t ppm)
+{
+	int64_t step = UPTIME_ALL_PPM / 100;
+	while (step > 10 && UPTIME_ALL_PPM - ppm < 10 * step)
+		step /= 10;
+	return ppm - ppm % step;
+}
+
 const char *uptime_words_served(const struct account_thing *thing, struct arena *arena)
 {
-	return thing->requests == 0 ? "-" : uptime_words_share(uptime_served_ppm(thing), arena);
+	const int64_t ppm = uptime_served_ppm(thing);
+	if (thing->requests == 0)
+		return "-";
+	if (uptime_estimate_unreached(thing) == 0)
+		return uptime_words_share(ppm, arena);
+	return arena_printf(arena, "about %s", uptime_words_target(uptime_words_round(ppm), arena));
 }
 
 const char *uptime_words_target(int64_t target_ppm, struct arena *arena)
@@ -101,7 +115,8 @@ const char *uptime_words_budget(struct uptime_budget budget, struct arena *arena
 	if (left_ms < 0)
 		return arena_printf(arena, "%s over", CLOCK_DURATION(-left_ms));
 	if (budget.excess_failures > 0)
-		return arena_printf(arena, "%" PRId64 " request%s over", budget.excess_failures,
+		return arena_printf(arena, "%s%" PRId64 " request%s over",
+				    budget.is_estimated ? "about " : "", budget.excess_failures,
 				    budget.excess_failures == 1 ? "" : "s");
 	if (left_ms == 0)
 		return "none left";
@@ -134,8 +149,10 @@ static void uptime_words_add_served(struct bytes *text, const struct services *s
 				    struct arena *arena)
 {
 	const struct account_thing *worst = NULL;
+	bool is_estimated = false;
 	for (size_t i = 0; i < services->known; i++) {
 		const struct account_thing *service = services->items[i];
+		is_estimated |= uptime_estimate_unreached(service) > 0;
 		if (service->requests > 0 &&
 		    (worst == NULL || uptime_served_ppm(service) < uptime_served_ppm(worst)))
 			worst = service;
@@ -144,12 +161,16 @@ static void uptime_words_add_served(struct bytes *text, const struct services *s
 		return;
 	const char *share = uptime_words_served(worst, arena);
 	if (services->known == 1)
-		bytes_printf(text, " It served %s of the requests that reached HAProxy.", share);
-	else if (worst->failed == 0)
+		bytes_printf(text, " It served %s of %s.", share,
+			     is_estimated ? "its requests" : "the requests that reached HAProxy");
+	else if (uptime_served_ppm(worst) == UPTIME_ALL_PPM)
 		bytes_append_string(text, " All requests that reached HAProxy were served.");
 	else
 		bytes_printf(text, " The lowest share of requests served was %s, by %s.", share,
 			     worst->name);
+	if (is_estimated)
+		bytes_append_string(text, " Requests that could not reach HAProxy are estimated "
+					  "from the average rate.");
 }
 
 static void uptime_words_add_target(struct bytes *text, const struct services *services,
