@@ -229,6 +229,13 @@ class ServiceOutages(Recorded):
         self.assertEqual(self.downtime(), [(20, False)])
         self.assertEqual(self.incidents(), [(False, {"web": 20})])
 
+    def test_a_server_that_haproxy_takes_out_by_itself_is_no_planned_work(self):
+        self.record(haproxy(0), haproxy(20, "MAINT (resolution)"), haproxy(30), haproxy(120, "DRAIN (agent)"), haproxy(140),
+                    haproxy(220, "MAINT"), haproxy(250))
+        self.assertEqual(self.downtime(), [(10, False), (20, False), (30, True)])
+        self.assertEqual(self.incidents(), [(False, {"web": 10}), (False, {"web": 20}), (True, {"web": 30})])
+        self.assertIn("its host name does not resolve", self.json("incident", self.recording)["incidents"][0]["what"])
+
     def replay(self, second):
         return " ".join(cli_case.run("replay", self.recording, time.strftime("--at=%FT%TZ", time.gmtime(BEGIN + second))).stdout.split())
 

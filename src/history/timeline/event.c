@@ -30,9 +30,10 @@ bool timeline_event_is_work(const struct timeline_event *event)
 {
 	switch (event->kind) {
 	case TIMELINE_CONFIGURATION:
-	case TIMELINE_NODE_LEFT:
+	case TIMELINE_NODE_LEFT: return true;
+	/* These have a reason only if nobody asked for them. */
 	case TIMELINE_SERVER_MAINTENANCE:
-	case TIMELINE_SERVER_DRAIN: return true;
+	case TIMELINE_SERVER_DRAIN:
 	case TIMELINE_PACEMAKER_STOPPED: return event->detail == NULL;
 	default: return false;
 	}
