@@ -302,6 +302,17 @@ class Incident(Told):
                 if not incident["planned"]]
         self.assertEqual(lost, ["mars was lost (it went down without logging a shutdown)"])
 
+    def test_a_lost_node_is_not_lost_again_when_it_boots(self):
+        """Its log has no kernel lines, and corosync is the first to write."""
+        shop = "Result of start operation for shop on {}: ok"
+        mars = log("mars", (200, "Node venus state is now lost"), (205, shop.format("mars")), (402, "Node venus state is now member"))
+        venus = log("venus", (1, shop.format("venus")), (400, "corosync: [MAIN  ] Corosync Cluster Engine 3.1.7 starting up"),
+                    (401, "pacemakerd: Starting Pacemaker 2.1.5"))
+        incident, = self.found(mars=mars, venus=venus)
+        self.assertEqual([(missed["name"], missed["ms"]) for missed in incident["missed"]], [("shop", 5000)])
+        self.assertTrue(incident["over"])
+        self.assertEqual(cli_case.run("events", self.folder.name).stdout.count("venus was lost"), 1)
+
     def test_a_command_for_all_nodes(self):
         """It is typed on one of them, and what stops on each is of that node's story."""
         def node(name, *before):

@@ -15,6 +15,8 @@
 #define STARTING_MS CLOCK_MINUTE_MS
 /* By their clocks, the other nodes can have lost or reset the machine this long before the last line in its log. */
 #define SLACK_MS CLOCK_MINUTE_MS
+/* No machine goes down and boots within this time. */
+#define BOOT_LEAST_MS 10000
 
 /* Whether the line shows that the machine, or the cluster software on it, shuts down. */
 static bool log_boots_is_ending(const struct log_line *line)
@@ -104,6 +106,7 @@ struct signs {
 	/* A node was lost, left or was fenced; TIMELINE_KIND_COUNT: its fencing was decided. */
 	struct vec ends;
 	struct vec runs; /* Pacemaker started or stopped there */
+	struct vec returns; /* it joined, or Pacemaker started there */
 	struct map first_runs; /* by node: its first operation, if it has no `runs` */
 };
 
@@ -113,6 +116,8 @@ static struct signs log_boots_find_signs(const struct reported *said)
 	struct signs signs = { 0 };
 	VEC_FOREACH (const struct reported_event, event, &said->events) {
 		enum timeline_kind kind = event->kind;
+		if (KIND_IN(kind, KIND(NODE_JOINED) | KIND(PACEMAKER_STARTED)))
+			node_times_add(&signs.returns, event->node, event->at_ms, kind);
 		if (kind == TIMELINE_PACEMAKER_STARTED || kind == TIMELINE_PACEMAKER_STOPPED)
 			node_times_add(&signs.runs, event->node, event->at_ms, kind);
 		else if (KIND_IN(kind, KINDS_GONE))
@@ -130,6 +135,7 @@ static struct signs log_boots_find_signs(const struct reported *said)
 	}
 	node_times_sort(&signs.ends);
 	node_times_sort(&signs.runs);
+	node_times_sort(&signs.returns);
 	return signs;
 }
 
@@ -184,6 +190,16 @@ static bool log_boots_is_unseen(const struct reported *said, const struct signs 
 	       log_boots_was_in_cluster(said, signs, clue);
 }
 
+/* Whether the others had lost the node long before its last line, and not seen it since. */
+static bool log_boots_was_away(const struct signs *signs, const struct timeline_clue *clue)
+{
+	const struct node_time *end = node_times_last(&signs->ends, clue->node, clue->to_ms);
+	if (end == NULL || end->at_ms >= clue->from_ms - SLACK_MS)
+		return false;
+	const struct node_time *back = node_times_next(&signs->returns, clue->node, end->at_ms);
+	return back == NULL || back->at_ms >= clue->from_ms;
+}
+
 /* Whether a machine was dead before anybody noticed. Adds the loss if only the machine's own log shows it. */
 static bool log_boots_settle_clue(struct reported *said, const struct signs *signs,
 				  const struct timeline_clue *clue)
@@ -206,16 +222,23 @@ void log_boots_settle(struct reported *said)
 	struct signs signs = log_boots_find_signs(said);
 	size_t kept = 0;
 	for (size_t i = 0; i < said->clues.count; i++) {
-		if (clues[i].kind == CLUE_DEAD)
-			node_times_add(&said->last_lines, clues[i].node, clues[i].from_ms,
+		const struct timeline_clue *clue = &clues[i];
+		if (clue->kind != CLUE_DEAD) {
+			clues[kept++] = *clue;
+			continue;
+		}
+		const bool was_away = log_boots_was_away(&signs, clue);
+		/* Without the kernel's lines, the first ones of a boot look like the last before it. */
+		if (!was_away || clue->to_ms - clue->from_ms >= BOOT_LEAST_MS)
+			node_times_add(&said->last_lines, clue->node, clue->from_ms,
 				       TIMELINE_KIND_COUNT);
-		if (clues[i].kind != CLUE_DEAD ||
-		    (clues[i].node != NULL && log_boots_settle_clue(said, &signs, &clues[i])))
-			clues[kept++] = clues[i];
+		if (clue->node != NULL && !was_away && log_boots_settle_clue(said, &signs, clue))
+			clues[kept++] = *clue;
 	}
 	said->clues.count = kept;
 	node_times_sort(&said->last_lines);
 	vec_done(&signs.ends);
 	vec_done(&signs.runs);
+	vec_done(&signs.returns);
 	map_done(&signs.first_runs);
 }
