@@ -74,6 +74,14 @@ class Stored(Incidents):
         self.record(tracked(0, risk), tracked(50, incident("db", 50), risk), tracked(80, incident("db", 50, None, "is-standing 1"), risk))
         self.assert_listed(("db", 50, 80))
 
+    def test_the_first_symptom_of_planned_work_is_none_but_an_earlier_fault_is(self):
+        def standby(name, began):
+            return incident(name, began, None, "is-standing 1", depth="node")
+
+        old = incident("old", 10, depth="clients")
+        self.record(tracked(10, old), tracked(50, incident("web", 50, depth="clients"), old), tracked(52, standby("web", 50), standby("old", 10)))
+        self.assert_listed(("old", 10, 52))
+
     def test_a_first_impression_that_does_not_last_is_none(self):
         self.record(tracked(1, incident("db", 1, None, "is-from-start 1"), incident("web", 1, None, "is-from-start 1")),
                     tracked(64, incident("db", 1, 60, "is-from-start 1"), incident("web", 1, 3, "is-from-start 1")))

@@ -71,13 +71,24 @@ static size_t ledger_find(const struct ledger *ledger, const struct ledger_entry
 	return continues ? index : MAP_NONE;
 }
 
+/* Whether an open incident was only the first symptom of the planned work that it now turns into. */
+static bool ledger_was_planned(const struct ledger_entry *known, const struct ledger_entry *work,
+			       int64_t at_ms)
+{
+	return known->is_cut && known->depth <= DEPTH_SERVERS && work->depth > known->depth &&
+	       at_ms - known->seen_ms < SYMPTOM_MS;
+}
+
 static void ledger_update(struct ledger *ledger, const struct ledger_entry *entry, int64_t at_ms)
 {
 	size_t index = ledger_find(ledger, entry, at_ms);
 	/* A fault ends when only a risk or planned work is left of it. */
 	if (entry->is_standing) {
-		if (index != MAP_NONE)
-			ledger_at(ledger, index)->is_cut = false;
+		if (index == MAP_NONE)
+			return;
+		struct ledger_entry *known = ledger_at(ledger, index);
+		known->is_withdrawn |= ledger_was_planned(known, entry, at_ms);
+		known->is_cut = false;
 		return;
 	}
 	if (index == MAP_NONE) {
