@@ -87,11 +87,35 @@ static void chance_is_no_loss(UNUSED void **state)
 	vec_done(&found);
 }
 
+static struct traffic series(int64_t from_minute, int64_t to_minute, int64_t requests)
+{
+	struct traffic row = counts("shop", from_minute, to_minute, -1, -1, -1, -1);
+	row.counts[TRAFFIC_ENDED] = requests;
+	return row;
+}
+
+/* The first HAProxy is lost in minute 60, and the second one has been passive since minute 10. */
+static void a_failover_costs_only_the_sessions_of_its_outage(UNUSED void **state)
+{
+	const struct traffic items[] = {
+		counts("shop", 0, 57, 5700, 5700, -1, -1),
+		counts("shop", 10, 63, 0, 0, -1, -1),
+		series(0, 59, 5900),
+		series(59, 61, 150),
+		series(62, 64, 150),
+	};
+	struct vec found = client_errors_find(items, ARRAY_SIZE(items), 60 * MINUTE_MS + 30000,
+					      62 * MINUTE_MS + 30000);
+	assert_failed(&found, "shop", "about 200 fewer sessions than usual");
+	vec_done(&found);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_failures_during_the_incident_count),
 		cmocka_unit_test(chance_is_no_loss),
+		cmocka_unit_test(a_failover_costs_only_the_sessions_of_its_outage),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

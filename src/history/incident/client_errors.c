@@ -32,11 +32,28 @@ static int64_t client_errors_count_fewer(const struct visits *before,
 	return fewer * 4 >= usual && fewer * fewer > 9 * usual ? fewer : 0;
 }
 
+/* The requests of a service's series in a span. A time without any has no record. */
+struct stretch {
+	int64_t requests;
+	int64_t from_ms;
+	int64_t to_ms; /* 0: it has no record */
+};
+
+static void client_errors_stretch(struct stretch *stretch, const struct traffic *item)
+{
+	stretch->requests += item->counts[TRAFFIC_ENDED];
+	stretch->from_ms =
+		stretch->to_ms == 0 ? item->from_ms : MIN(stretch->from_ms, item->from_ms);
+	stretch->to_ms = MAX(stretch->to_ms, item->to_ms);
+}
+
 /* The sums of a service. */
 struct tally {
 	const char *service;
 	struct visits before;
 	struct visits meanwhile;
+	struct stretch series_before;
+	struct stretch series;
 	int64_t requests;
 	int64_t answers; /* with status 5xx */
 	int64_t connections; /* that failed */
@@ -48,11 +65,13 @@ static void client_errors_add(struct tally *tally, const struct traffic *item, i
 			      int64_t to_ms)
 {
 	bool within = item->to_ms > from_ms - AROUND_MS && item->from_ms < to_ms + AROUND_MS;
+	const bool is_before = item->to_ms > from_ms - FAILED_BEFORE_MS && item->to_ms <= from_ms;
 	struct visits *visits = within ? &tally->meanwhile : &tally->before;
 	int64_t answers = MAX(item->counts[TRAFFIC_ANSWERS_5XX], 0);
 	tally->requests += MAX(item->counts[TRAFFIC_REQUESTS], 0) + answers;
-	if (item->counts[TRAFFIC_SESSIONS] >= 0 && !item->is_partial &&
-	    (within || (item->to_ms > from_ms - FAILED_BEFORE_MS && item->to_ms <= from_ms))) {
+	if (item->counts[TRAFFIC_ENDED] > 0 && (within || is_before))
+		client_errors_stretch(within ? &tally->series : &tally->series_before, item);
+	if (item->counts[TRAFFIC_SESSIONS] >= 0 && !item->is_partial && (within || is_before)) {
 		visits->sessions += item->counts[TRAFFIC_SESSIONS];
 		visits->ms += item->to_ms - item->from_ms;
 	}
@@ -63,6 +82,20 @@ static void client_errors_add(struct tally *tally, const struct traffic *item, i
 	tally->answers += answers;
 	tally->connections += MAX(item->counts[TRAFFIC_CONNECTION_ERRORS], 0) +
 			      MAX(item->counts[TRAFFIC_RESPONSE_ERRORS], 0);
+}
+
+/* Prefers the series, once it has caught up. Each HAProxy's own counts lose their last minutes with
+ * its node, and span all the time in which it was passive. */
+static int64_t client_errors_find_fewer(const struct tally *tally, int64_t from_ms, int64_t to_ms)
+{
+	const struct stretch *before = &tally->series_before;
+	const struct stretch *series = &tally->series;
+	if (before->to_ms == 0 || series->to_ms < to_ms)
+		return client_errors_count_fewer(&tally->before, &tally->meanwhile);
+	const int64_t start_ms = MIN(series->from_ms, from_ms);
+	return client_errors_count_fewer(
+		&(struct visits){ before->requests, before->to_ms - before->from_ms },
+		&(struct visits){ series->requests, series->to_ms - start_ms });
 }
 
 static int client_errors_most_first(const void *a, const void *b)
@@ -95,9 +128,9 @@ struct vec client_errors_find(const struct traffic *items, size_t count, int64_t
 			.service = sums->service,
 			.count = sums->failed + (requests ? sums->answers : sums->connections),
 			.requests = requests,
-			.fewer = client_errors_count_fewer(&sums->before, &sums->meanwhile),
+			.fewer = client_errors_find_fewer(sums, from_ms, to_ms),
 		};
-		if (failed.count > 0 || sums->meanwhile.ms > 0)
+		if (failed.count > 0 || failed.fewer > 0 || sums->meanwhile.ms > 0)
 			VEC_PUSH(&found, struct client_errors, failed);
 	}
 	map_done(&places);
