@@ -114,6 +114,7 @@ static inline void look(int seconds, const struct problem *found, size_t count)
 		}
 		const struct history history = {
 			.acks = acks->acks,
+			.since = acks->since,
 			.is_continuous = is_continuous,
 			.incidents = problems == NULL ? NULL : problems->incidents,
 		};

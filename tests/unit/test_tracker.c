@@ -494,6 +494,28 @@ static void a_reason_does_not_pass_to_a_server_on_another_node(void **state)
 	assert_null(only()->cause.said.why);
 }
 
+static void a_fault_is_not_dated_from_a_lost_drain(void **state)
+{
+	const struct problem lost = make(PROBLEM_DRAIN_LOST, server_down("neutron", "ctl2").about);
+	SEE(300, lost);
+	SEE(1, errors("neutron"), lost);
+	assert_int_equal(live_incident_first(problems)->cause.id, PROBLEM_APPLICATION_ERRORS);
+	assert_int_equal(live_incident_first(problems)->began_ms, now_ms);
+}
+
+static void a_fault_is_dated_from_its_notice_only_if_that_is_recent(void **state)
+{
+	struct problem rising = errors("neutron");
+	history_add_since(acks, rising.code, rising.subject, now_ms, true)->is_notice = true;
+	rising.since_ms = now_ms - 200000;
+	SEE(1, rising);
+	assert_int_equal(only()->began_ms, now_ms);
+	CALM(120);
+	rising.since_ms = now_ms - 3000;
+	SEE(1, rising);
+	assert_int_equal(only()->began_ms, rising.since_ms);
+}
+
 static void a_known_reason_is_kept(void **state)
 {
 	SEE(1, because(server_down("neutron", "ctl2"), REASON_DISK_FULL));
@@ -815,6 +837,8 @@ int main(void)
 		TEST(the_last_node_explains_the_servers_of_the_others),
 		TEST(the_ban_of_a_running_repair_is_no_second_incident),
 		TEST(a_reason_does_not_pass_to_a_server_on_another_node),
+		TEST(a_fault_is_not_dated_from_a_lost_drain),
+		TEST(a_fault_is_dated_from_its_notice_only_if_that_is_recent),
 		TEST(a_known_reason_is_kept),
 		TEST(only_an_improvement_waits),
 		TEST(a_single_reading_does_not_wait),

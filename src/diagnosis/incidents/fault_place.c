@@ -287,7 +287,8 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 	if (place.at.node == NULL && place.depth != DEPTH_CLUSTER)
 		place.at.node = fault_place_only_node(problems, root);
 	place.is_standing = place.depth == DEPTH_SETUP || problem_has_fact(p, GRADE_PLANNED) ||
-			    problem_is_standing_risk(p) || p->id == PROBLEM_FAILED_ACTION_OLD;
+			    problem_is_standing_risk(p) || p->id == PROBLEM_FAILED_ACTION_OLD ||
+			    p->id == PROBLEM_DRAIN_LOST;
 	place.is_explained =
 		(reason != REASON_UNKNOWN && reason != REASON_STARTING) || p->change != NULL;
 	place.is_primary = fault_place_is_own_reason(reason) ||

@@ -6,6 +6,7 @@
 #include <inttypes.h>
 
 #include "base/arena.h"
+#include "diagnosis/changes/history.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/wording/sentence.h"
 
@@ -15,6 +16,13 @@ static int64_t opening_date_onset(const struct incident_update *update,
 {
 	const int64_t since_ms = root->problem->since_ms;
 	return root->place.is_lost_node && since_ms <= update->now_ms ? since_ms : -1;
+}
+
+/* A notice can be days old when it turns into a fault. */
+static bool opening_was_old_notice(const struct incident_update *update, const struct problem *p)
+{
+	return history_was_notice(update->history, p->code, p->subject) &&
+	       !incident_is_within(update, p->since_ms, INCIDENT_SPREAD_MS);
 }
 
 struct incident_draft *opening_for_root(struct incident_update *update,
@@ -42,7 +50,7 @@ struct incident_draft *opening_for_root(struct incident_update *update,
 		return draft;
 	draft->it.id =
 		arena_printf(update->scratch, "%s@%" PRId64, root->key, update->now_ms / 1000);
-	if (draft->it.began_ms < 0)
+	if (draft->it.began_ms < 0 || opening_was_old_notice(update, root->problem))
 		draft->it.began_ms = update->now_ms;
 	return draft;
 }
