@@ -684,6 +684,9 @@ static void feed_audit(const char *data, size_t len)
 		    action[i].command == NULL)
 			fail("an action is not whole");
 	}
+	struct map servers = { 0 };
+	audit_read_readied(data, len, actions.count > 0 ? action->cluster : "", 0, arena, &servers);
+	map_done(&servers);
 	vec_done(&actions);
 	arena_free(arena);
 }

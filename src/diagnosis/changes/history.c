@@ -206,6 +206,9 @@ static int64_t history_count_downs(const struct history_row *row, const struct h
 	const int64_t downs = now->numbers[HAP_CHKDOWN];
 	const int64_t failed = now->numbers[HAP_CHKFAIL];
 	int64_t fell = 0;
+	/* A deploy stops a server that it has drained. */
+	if (row->state == HAP_STATE_DRAIN)
+		return 0;
 	/* After each reload, a standby counts as UP until it fails its first check. */
 	if (downs == 1 && failed == 1 && now->numbers[HAP_CHECK_FALL] > 1)
 		return 0;

@@ -403,7 +403,8 @@ static struct down_servers backends_count_down(const struct rule_context *ctx, s
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
 		/* The first test spares most servers a cache miss. */
 		if (c->proxies[i].mark == MARK_OK || c->proxies[i].row->state != HAP_STATE_DOWN ||
-		    c->proxies[i].standby != STANDBY_NONE || proxy_views_is_rejoining(ctx, i))
+		    c->proxies[i].standby != STANDBY_NONE || proxy_views_is_rejoining(ctx, i) ||
+		    proxy_views_is_planned(ctx, i))
 			continue;
 		if (down.count++ == 0)
 			down.first = i;

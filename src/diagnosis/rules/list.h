@@ -330,8 +330,8 @@
 	X(rule_server_started, PROBLEM_SERVER_DOWN_BUT_STARTED, SEVERITY_WARNING, PROBLEM_SIGN, \
 	  "SERVER DOWN", "A server is down in HAProxy, but its resource is started in Pacemaker.") \
 	X(rule_server_down, PROBLEM_SERVER_DOWN, SEVERITY_WARNING, PROBLEM_SIGN, "SERVER DOWN", \
-	  "A server is down. This is informational for a working standby, or if its resource " \
-	  "is serving on another node.") \
+	  "A server is down. This is informational for a working standby or a drained server, " \
+	  "or if its resource is serving on another node.") \
 	X(rule_server_checks, PROBLEM_SERVER_CHECKS_FAIL, SEVERITY_INFO, PROBLEM_RISK, \
 	  "CHECK FAILED", "A server is still in rotation, but its latest health checks failed.") \
 	X(rule_server_fails, PROBLEM_SERVER_FAILS_REQUESTS, SEVERITY_CRITICAL, PROBLEM_LOSS, \

@@ -348,6 +348,22 @@ bool proxy_views_is_rejoining(const struct rule_context *ctx, size_t row)
 				  arena_printf(ctx->scratch, "%s/%s", server->proxy, server->name));
 }
 
+bool proxy_views_is_planned(const struct rule_context *ctx, size_t row)
+{
+	const struct cluster *c = ctx->cluster;
+	const struct cluster_proxy *server = &c->proxies[row];
+	if (server->row->state != HAP_STATE_DOWN || !server_is_drained(server->state) ||
+	    server->service == 0 || proxy_views_is_node_away(ctx, row))
+		return false;
+	/* holter drains a server that has failed, too. */
+	for (size_t i = 0; ctx->acks != NULL && i < ctx->acks->stopgaps.count; i++) {
+		if (hap_is_called(server->row, ctx->acks->stopgaps.items[i].subject))
+			return false;
+	}
+	return c->proxies[c->services[server->service - 1].backend_row].row->state !=
+	       HAP_STATE_DOWN;
+}
+
 bool proxy_views_is_unreachable(const struct rule_context *ctx, size_t row)
 {
 	const struct hap_row *server = ctx->cluster->proxies[row].row;

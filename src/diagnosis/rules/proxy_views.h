@@ -70,6 +70,10 @@ bool proxy_views_is_node_away(const struct rule_context *ctx, size_t row);
  * The backup ends a few checks before HAProxy marks it UP. */
 bool proxy_views_is_rejoining(const struct rule_context *ctx, size_t row);
 
+/* Whether a server is down for planned work, such as a deploy: it is drained, and its backend
+ * serves without it. */
+bool proxy_views_is_planned(const struct rule_context *ctx, size_t row);
+
 /* Whether a server is down from one HAProxy only. */
 bool proxy_views_is_unreachable(const struct rule_context *ctx, size_t row);
 

@@ -44,7 +44,7 @@ static bool servers_counts_for_node(const struct rule_context *ctx, size_t at)
 	size_t service = proxy_views_service(ctx, at);
 	return (state == HAP_STATE_UP || state == HAP_STATE_DOWN) && service != CLUSTER_NONE &&
 	       c->proxies[c->services[service].backend_row].row->state != HAP_STATE_DOWN &&
-	       c->proxies[at].standby == STANDBY_NONE;
+	       c->proxies[at].standby == STANDBY_NONE && !proxy_views_is_planned(ctx, at);
 }
 
 static void servers_note_down(struct rule_context *ctx, struct node_servers *by_node, size_t at)
@@ -239,7 +239,7 @@ void rule_server_started(struct rule_context *ctx)
 		if (resource == CLUSTER_NONE || node == CLUSTER_NONE ||
 		    hops_node_has(ctx, node, ANY_NODE_LOSS) ||
 		    c->proxies[s->row].standby != STANDBY_NONE ||
-		    proxy_views_is_rejoining(ctx, s->row))
+		    proxy_views_is_rejoining(ctx, s->row) || proxy_views_is_planned(ctx, s->row))
 			continue;
 		enum pcmk_role role = placement_role(ctx->cluster, resource, c->nodes[node].name);
 		if (role != PCMK_ROLE_STARTED && role != PCMK_ROLE_PROMOTED &&
@@ -295,7 +295,8 @@ void rule_server_down(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		const enum standby standby = ctx->cluster->proxies[s->row].standby;
-		if (standby != STANDBY_NONE || proxy_views_is_rejoining(ctx, s->row))
+		if (standby != STANDBY_NONE || proxy_views_is_rejoining(ctx, s->row) ||
+		    proxy_views_is_planned(ctx, s->row))
 			grade_note(p, GRADE_HARMLESS);
 		p->said = (struct statement){
 			.kind = "server",

@@ -7,6 +7,9 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/map.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "history/timeline/log_line.h"
 
@@ -50,19 +53,23 @@ static bool audit_read_pairs(char *s, const char *values[static PAIR_COUNT])
 	return *s == '\0';
 }
 
-/* Changes `line`. */
+/* Changes `line`. False if it is no record. */
+static bool audit_read_record(char *line, const char *values[static PAIR_COUNT], int64_t *at_ms)
+{
+	char *rest = line + strcspn(line, " ");
+	if (*rest == '\0' || !audit_read_pairs(rest, values) || values[USER] == NULL ||
+	    values[CLUSTER] == NULL || values[COMMAND] == NULL || values[OUTCOME] == NULL)
+		return false;
+	*rest = '\0';
+	return clock_parse(line, NULL, at_ms);
+}
+
 static void audit_read_line(char *line, struct vec *actions)
 {
 	const char *values[PAIR_COUNT] = { NULL };
 	struct audit_action *items = actions->items;
 	int64_t at_ms;
-	char *rest = line + strcspn(line, " ");
-	if (*rest == '\0' || !audit_read_pairs(rest, values) || values[USER] == NULL ||
-	    values[CLUSTER] == NULL || values[COMMAND] == NULL || values[OUTCOME] == NULL ||
-	    values[STEP] != NULL)
-		return;
-	*rest = '\0';
-	if (!clock_parse(line, NULL, &at_ms))
+	if (!audit_read_record(line, values, &at_ms) || values[STEP] != NULL)
 		return;
 	if (strcmp(values[OUTCOME], "begun") != 0) {
 		for (size_t i = actions->count; i-- > 0;) {
@@ -88,4 +95,63 @@ void audit_read(const char *text, size_t len, struct arena *arena, struct vec *a
 		const struct log_piece line = log_next_line(&text, end);
 		audit_read_line(arena_strndup(arena, line.s, line.len), actions);
 	}
+}
+
+/* A server that an action is making ready. */
+struct readying {
+	const char *command;
+	const char *server; /* NULL: the action has ended, or set another state since */
+};
+
+/* Reads each "set server BACKEND/SERVER state STATE" that a step has sent to HAProxy. */
+static void audit_read_states(const char *const *values, struct arena *arena, struct vec *pending,
+			      struct map *servers)
+{
+	static const char verb[] = "set server ";
+	for (const char *s = values[STEP]; (s = strstr(s, verb)) != NULL;) {
+		s += strlen(verb);
+		const size_t len = strcspn(s, " ");
+		if (!text_has_prefix(s + len, " state "))
+			continue;
+		const char *server = arena_strndup(arena, s, len);
+		map_set(servers, server, 0);
+		VEC_FOREACH (struct readying, earlier, pending) {
+			if (same_text(earlier->server, server))
+				earlier->server = NULL;
+		}
+		if (text_has_prefix(s + len, " state ready"))
+			VEC_ADD(pending, struct readying, values[COMMAND], server);
+	}
+}
+
+static void audit_read_end(const char *const *values, struct vec *pending, struct map *servers)
+{
+	VEC_FOREACH (struct readying, item, pending) {
+		if (item->server == NULL || strcmp(item->command, values[COMMAND]) != 0)
+			continue;
+		map_set(servers, item->server, text_has_prefix(values[OUTCOME], "done"));
+		item->server = NULL;
+	}
+}
+
+void audit_read_readied(const char *text, size_t len, const char *cluster, int64_t since_ms,
+			struct arena *arena, struct map *servers)
+{
+	if (len == 0)
+		return;
+	struct vec pending = { 0 };
+	for (const char *end = text + len; text < end;) {
+		const struct log_piece line = log_next_line(&text, end);
+		const char *values[PAIR_COUNT] = { NULL };
+		int64_t at_ms;
+		/* A record's time is in whole seconds. */
+		if (!audit_read_record(arena_strndup(arena, line.s, line.len), values, &at_ms) ||
+		    at_ms + CLOCK_SECOND_MS <= since_ms || strcmp(values[CLUSTER], cluster) != 0)
+			continue;
+		if (values[STEP] != NULL)
+			audit_read_states(values, arena, &pending, servers);
+		else if (strcmp(values[OUTCOME], "begun") != 0)
+			audit_read_end(values, &pending, servers);
+	}
+	vec_done(&pending);
 }

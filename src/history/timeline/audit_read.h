@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 struct arena;
+struct map;
 struct vec;
 
 struct audit_action {
@@ -22,3 +23,8 @@ struct audit_action {
 
 /* Appends the actions in a text to `actions` (struct audit_action). Other lines are skipped. */
 void audit_read(const char *text, size_t len, struct arena *arena, struct vec *actions);
+
+/* Adds to `servers` each "BACKEND/SERVER" whose state an action on this cluster has set since a
+ * time, with 1 if the last such action made it ready and succeeded, and otherwise with 0. */
+void audit_read_readied(const char *text, size_t len, const char *cluster, int64_t since_ms,
+			struct arena *arena, struct map *servers);
