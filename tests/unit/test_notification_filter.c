@@ -364,6 +364,24 @@ static void a_hook_gets_backend_down_after_failing_requests(void **state)
 	assert_sent("end critical application-errors:neutron, end critical backend-down:neutron");
 }
 
+static void a_second_fault_that_prolongs_an_outage_is_told_once(void **state)
+{
+	const struct thing haproxy = { THING_RESOURCE, "haproxy", "ctl1", NULL };
+	const struct problem stopped =
+		because(make(PROBLEM_RESOURCE_STOPPED, haproxy), REASON_CONFIG);
+	const struct problem failed =
+		because(make(PROBLEM_RESOURCE_FAILED, haproxy), REASON_CONFIG);
+	services_hit = 2;
+	SEE(8, UNCLEAN);
+	assert_sent("begin critical node-unclean:ctl2");
+	SEE(60, stopped, UNCLEAN);
+	assert_sent("begin critical resource-stopped:haproxy");
+	SEE(60, failed, UNCLEAN);
+	assert_sent("");
+	CALM(20);
+	assert_sent("end critical node-unclean:ctl2, end critical resource-stopped:haproxy");
+}
+
 static void an_outage_that_spreads_during_a_restart_is_told(void **state)
 {
 	services_hit = 1;
@@ -725,6 +743,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(each_outage_is_told_while_a_server_stays_down,
 						start, stop),
 		cmocka_unit_test_setup_teardown(a_hook_gets_backend_down_after_failing_requests,
+						start, stop),
+		cmocka_unit_test_setup_teardown(a_second_fault_that_prolongs_an_outage_is_told_once,
 						start, stop),
 		cmocka_unit_test_setup_teardown(an_outage_that_spreads_during_a_restart_is_told,
 						start, stop),

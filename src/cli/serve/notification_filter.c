@@ -36,6 +36,7 @@ struct coverage {
 	size_t reporter; /* the index of the one that reports its changes, plus 1; 0: none */
 	struct flapping ended; /* when the earlier ones of its present level were gone */
 	bool has_cause_code; /* an open critical one has the code of the incident's cause */
+	bool has_own; /* an open critical one has not come from another incident */
 	bool was_worse; /* one has reported a higher level */
 };
 
@@ -355,9 +356,11 @@ static void notification_filter_match(struct look *look, size_t at)
 	notification_filter_follow_services(look, alert);
 	if (alert->is_merged)
 		return;
-	if (alert->message.severity == SEVERITY_CRITICAL)
+	if (alert->message.severity == SEVERITY_CRITICAL) {
 		coverage->has_cause_code |=
 			same_text(alert->message.texts[MESSAGE_CODE], incident->cause.code);
+		coverage->has_own |= !alert->was_handed_over;
+	}
 	const struct urgency_level told = { .severity = alert->message.severity,
 					    .harm = alert->harm };
 	if (coverage->reporter == 0 ||
@@ -435,12 +438,17 @@ static void notification_filter_begin(const struct look *look, struct alert *ale
 	notification_filter_send(look, alert, MESSAGE_BEGIN);
 }
 
+/* Whether the cause of an outage needs an alert of its own, although others name its services. */
 static bool notification_filter_owes_code(const struct urgency *news,
 					  const struct coverage *coverage)
 {
-	return news->cause != NULL && problem_alerting(news->lead) == ALERTING_OWN &&
-	       news->lead->id == news->incident->cause.id && news->current.outage.count > 0 &&
-	       !coverage->has_cause_code;
+	const struct live_incident *incident = news->incident;
+	if (news->cause == NULL || news->lead->id != incident->cause.id ||
+	    news->current.outage.count == 0 || coverage->has_cause_code)
+		return false;
+	/* Repairing the fault that they were about would not end it. */
+	return problem_alerting(news->lead) == ALERTING_OWN ||
+	       (incident->place.is_primary && !coverage->has_own);
 }
 
 static void notification_filter_report_worse(const struct look *look, struct alert *alert,
