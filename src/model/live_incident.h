@@ -57,7 +57,7 @@ struct service_level {
 	bool is_by_pacemaker; /* its status shows the outage, and no backend does */
 	bool is_moving; /* Pacemaker is stopping what it needs */
 	bool is_unseen; /* holter has lost sight of it, and this is its last known level */
-	bool is_in_doubt; /* it has seemed better for a whole hold, but requests still fail or wait */
+	bool is_in_doubt; /* it seems better, but requests still fail or wait */
 	int64_t better_ms; /* wall clock: since when it has been seen to be better, or -1 */
 };
 

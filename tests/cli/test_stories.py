@@ -44,6 +44,7 @@ RARE = {
     "an outlier is acquitted while requests still fail": 1401402,
     "servers leave, and the last one fails some requests": 1404966,
     "a few requests hang on each of two servers": 1300847,
+    "access is lost just after a hung server has left": 1526376,
 }
 
 

@@ -167,7 +167,8 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 	const int64_t doubt_ms = may_hang ? HANG_DOUBT_MS : DOUBT_MS;
 	if (level->severity < SEVERITY_WARNING || now_ms >= due_ms + doubt_ms)
 		return false;
-	level->is_in_doubt |= signs.is_waiting || signs.failed_ms >= due_ms;
+	const bool is_unread = now_ms - signs.read_ms > update->hold_ms;
+	level->is_in_doubt |= signs.is_waiting || signs.failed_ms >= due_ms || is_unread;
 	/* A new process takes its servers for up, and has no counts yet. */
 	if (signs.served_ms < signs.reloaded_ms &&
 	    signs.read_ms - signs.reloaded_ms < update->hold_ms)
