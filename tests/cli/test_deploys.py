@@ -29,6 +29,11 @@ listen web
     default-server check inter 300 fall 2 rise 1
     server a 127.0.0.1:{works}
     server b 127.0.0.1:{works}
+listen agents
+    bind {folder}/agents
+    default-server check inter 300 fall 2 rise 1
+    server c 127.0.0.1:{works}
+    server d 127.0.0.1:{works} agent-check agent-port {works} agent-inter 300
 """
 
 
@@ -116,6 +121,12 @@ class Deploys(Case):
         self.set_running("b", True, "UP")
         self.ask("set server web/a state ready")
         self.assertRegex(self.holter("check").stdout, r"WARNING: .*\(backend-degraded\)")
+
+    def test_a_drain_may_be_an_agents(self):
+        self.ask("set server agents/d state drain")
+        self.ask(f"set server agents/d check-port {self.closed}")
+        self.await_status("d", "DOWN")
+        self.assertRegex(self.check(), r"WARNING: backend agents .*\(backend-degraded\)")
 
     def test_a_server_that_was_drained_for_a_failure_stays_a_warning(self):
         self.set_running("a", False, "DOWN")

@@ -355,7 +355,9 @@ bool proxy_views_is_planned(const struct rule_context *ctx, size_t row)
 	if (server->row->state != HAP_STATE_DOWN || !server_is_drained(server->state) ||
 	    server->service == 0 || proxy_views_is_node_away(ctx, row))
 		return false;
-	/* holter drains a server that has failed, too. */
+	/* An agent drains a server that is in trouble, and holter one that has failed. */
+	if (server->row->texts[HAP_AGENT_STATUS] != NULL)
+		return false;
 	for (size_t i = 0; ctx->acks != NULL && i < ctx->acks->stopgaps.count; i++) {
 		if (hap_is_called(server->row, ctx->acks->stopgaps.items[i].subject))
 			return false;
