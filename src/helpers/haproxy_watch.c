@@ -27,6 +27,12 @@
 #define UNIT_PAUSE_MS 30000
 #define UNIT_LIMIT_MS 3000
 
+/* The pause after a repeated check, in multiples of its duration: a map may change all the time. */
+#define CHECK_COST 50
+
+/* An error may not be in any file, as with a host name that does not resolve. */
+#define RECHECK_MS 60000
+
 static const char *const haproxy_default[] = { "/etc/haproxy/haproxy.cfg" };
 
 static bool haproxy_watch_is_socket(const char *asked, const char *root, const char *path,
@@ -204,7 +210,9 @@ static void haproxy_watch_load(struct haproxy_watch *w, const struct daemon_proc
 	const struct haproxy_model *model = haproxy_model_of_text(text.data, text.len, arena);
 	now.parsed = listening_read(model, arena, &now.proxy_count);
 	now.proxies = arena_copy(arena, now.parsed, now.proxy_count, sizeof(*now.proxies));
-	now.certificates = renewals_list_files(model, master->pid, master->root, arena);
+	now.certificates = renewals_list_files(model, master->pid != 0 ? master->pid : getpid(),
+					       master->root, arena);
+	now.inputs = haproxy_inputs_find(model, master, &now.certificates, arena);
 	now.logs_requests = listening_logs_requests(model);
 	now.sets_no_limit =
 		text.len > 0 && !files.denied && !files.is_cut && !listening_limits_more(model);
@@ -226,7 +234,6 @@ static void haproxy_watch_check(struct haproxy_watch *w, const struct daemon_pro
 	struct haproxy_watch_conf *h = &w->conf;
 	struct daemon_process checked = *master;
 	struct daemons_text here = { .text = NULL };
-	h->is_tried = true;
 	checked.root = "";
 	daemons_read_haproxy(&checked, arena, &here);
 	if (here.changed_ms != h->changed_ms)
@@ -243,7 +250,33 @@ static void haproxy_watch_check(struct haproxy_watch *w, const struct daemon_pro
 	}
 	const char *alert;
 	h->is_judged = haproxy_check_run(&checked, master->pid != 0, arena, &alert) || h->is_judged;
-	h->error = arena_strdup(h->arena, alert);
+	if (!same_or_none(h->error, alert))
+		h->error = arena_strdup(h->arena, alert);
+}
+
+static bool haproxy_watch_is_check_due(const struct haproxy_watch_conf *h)
+{
+	const int64_t age_ms = clock_mono_ms() - h->trial.ended_ms;
+	if (!h->trial.is_made)
+		return true;
+	if (age_ms < h->trial.pause_ms)
+		return false;
+	return h->trial.stamp != h->inputs.state.stamp ||
+	       (h->error != NULL && age_ms >= RECHECK_MS);
+}
+
+static void haproxy_watch_check_if_due(struct haproxy_watch *w, const struct daemon_process *master,
+				       struct arena *arena)
+{
+	const int64_t begun_ms = clock_mono_ms();
+	if (w->socket == NULL || !haproxy_watch_is_check_due(&w->conf))
+		return;
+	haproxy_watch_check(w, master, arena);
+	struct haproxy_watch_trial *trial = &w->conf.trial;
+	trial->ended_ms = clock_mono_ms();
+	trial->pause_ms = trial->is_made ? CHECK_COST * (trial->ended_ms - begun_ms) : 0;
+	trial->stamp = w->conf.inputs.state.stamp;
+	trial->is_made = true;
 }
 
 void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
@@ -285,10 +318,11 @@ void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 		conf_watch_load(&w->edits, loaded_ms);
 		h->is_judged = true;
 	}
-	if (h->worker != 0 && loaded_ms > h->changed_ms)
+	haproxy_inputs_refresh(&h->inputs, arena);
+	if (h->worker != 0 && loaded_ms > MAX(h->changed_ms, h->inputs.state.changed_ms))
 		h->error = NULL;
-	else if (!h->is_tried && w->socket != NULL)
-		haproxy_watch_check(w, &master, arena);
+	else
+		haproxy_watch_check_if_due(w, &master, arena);
 }
 
 static bool haproxy_watch_needs_nonlocal_bind(const char *failure, struct arena *arena)

@@ -9,9 +9,18 @@
 #include <stdint.h>
 
 #include "helpers/conf_watch.h"
+#include "helpers/haproxy_inputs.h"
 #include "helpers/haproxy_unit.h"
 #include "helpers/host_scan.h"
 #include "helpers/old_haproxy.h"
+
+/* The last attempt to run `haproxy -c`. */
+struct haproxy_watch_trial {
+	bool is_made;
+	uint64_t stamp; /* of the inputs at that time */
+	int64_t ended_ms; /* monotonic */
+	int64_t pause_ms; /* before the next one */
+};
 
 /* What is known of HAProxy's configuration since it last changed. */
 struct haproxy_watch_conf {
@@ -19,7 +28,8 @@ struct haproxy_watch_conf {
 	const char *file; /* the first one, or NULL */
 	struct daemon_process start; /* how its last process was started */
 	int64_t changed_ms;
-	bool is_tried; /* `haproxy -c` runs at most once for it */
+	struct haproxy_inputs inputs;
+	struct haproxy_watch_trial trial;
 	bool is_judged; /* HAProxy has loaded or checked it */
 	const char *error;
 	const struct network_proxy *parsed;

@@ -69,12 +69,11 @@ static void renewals_add_crt(struct renewals_list *list, const char *word)
 			     : arena_printf(list->arena, "%s/%s", list->base, word);
 	struct stat info;
 	const char *path = renewals_locate_local(list, name, &info);
-	if (path == NULL)
-		return;
-	if (!S_ISDIR(info.st_mode)) {
+	if (name[0] == '/')
 		renewals_add_file(list, name);
+	if (path == NULL || !S_ISDIR(info.st_mode))
 		return;
-	}
+	name = arena_strdup(list->arena, name);
 	for (size_t len = strlen(name); len > 0 && name[len - 1] == '/'; len--)
 		name[len - 1] = '\0';
 	struct vec entries = { 0 };
@@ -141,7 +140,8 @@ struct names renewals_find(const struct names *files, const char *root, int64_t 
 		struct stat info;
 		const char *path = renewals_locate(root, files->items[i], arena, &info);
 		/* A copy can keep its mtime. */
-		if (path == NULL || info.st_ctime < loaded_ms / CLOCK_SECOND_MS)
+		if (path == NULL || !S_ISREG(info.st_mode) ||
+		    info.st_ctime < loaded_ms / CLOCK_SECOND_MS)
 			continue;
 		reads++;
 		if (renewals_is_valid(path, &info))

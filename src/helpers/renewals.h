@@ -13,8 +13,9 @@
 struct arena;
 struct haproxy_model;
 
-/* The configuration's certificate files, as "show ssl cert" names them. Leaves out relative ones,
- * and those on a network file system of the process `pid`. */
+/* The configuration's certificate files, as "show ssl cert" names them, also missing ones, and the
+ * directories that it names. Leaves out relative ones, and those on a network file system of the
+ * process `pid`. */
 struct names renewals_list_files(const struct haproxy_model *model, int64_t pid, const char *root,
 				 struct arena *arena);
 
