@@ -129,6 +129,7 @@ void poller_give_up_suspended(struct poller *poller)
 	poller->status.is_delay_ours = false;
 	poller_drop_fetch(poller);
 	poller_fail(poller, "no response: the process is suspended", FAILURE_LATE);
+	poller_arm_retry(poller);
 }
 
 struct section *poller_beside(const struct poller *poller)

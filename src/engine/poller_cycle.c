@@ -43,8 +43,7 @@ static void poller_arm_next(struct poller *poller)
 	poller_arm(poller, poller->timing.ended_ms + wait - now);
 }
 
-/* Schedules the next attempt after a failure. */
-static void poller_arm_retry(struct poller *poller)
+void poller_arm_retry(struct poller *poller)
 {
 	int64_t now = clock_mono_ms();
 	int64_t last = MAX(poller->timing.ended_ms, poller->status.tried_mono_ms);

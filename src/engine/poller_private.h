@@ -109,6 +109,9 @@ void poller_on_unreadable(void *user, const char *reason, enum fetch_failure fai
 /* Finds out whether there are quick readings of the source, which ask for less. A single reading is always a full one. */
 void poller_find_quick(struct poller *poller);
 
+/* Schedules the next attempt. Each failure that ends a poll needs it, or there is no next one. */
+void poller_arm_retry(struct poller *poller);
+
 /* Called when another host is asked. Its Pacemaker may be another one, so the first reading is a full one. */
 void poller_host_changed(struct poller *poller);
 

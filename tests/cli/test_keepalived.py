@@ -3,7 +3,9 @@
 # Copyright The holter authors
 """Two hosts with a real keepalived and a real HAProxy, each in its own namespaces, which end with the test."""
 
+import contextlib
 import glob
+import http.client
 import json
 import os
 import re
@@ -437,6 +439,64 @@ class Pair(cli_case.Case):
         self.start()
         self.suspend_haproxy("lb1")
         self.assertRegex(self.holter("do", "server-drain", "shop/web", "--yes", "--log-file=/dev/stderr"), "no response: the process is suspended")
+
+    def serve(self):
+        """Returns a function that lists the present problems."""
+        server = subprocess.Popen(self.command("serve", "--listen=127.0.0.1:0"), env=self.env, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
+        self.addCleanup(server.communicate)
+        self.addCleanup(server.terminate)
+        port = int(re.search(r":(\d+)/", server.stdout.readline())[1])
+
+        def read():
+            with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=DEADLINE)) as connection:
+                connection.request("GET", "/snapshot.json")
+                answer = connection.getresponse()
+                return answer.status == 200 and json.load(answer)["clusters"][0]
+
+        wait_until(lambda: VIP in str(read()), process=server, pause=0.1)
+        return lambda: "\n".join(each["text"] for each in read()["problems"])
+
+    def test_a_haproxy_that_was_suspended_from_the_start_is_read_when_it_resumes(self):
+        self.start()
+        self.suspend_haproxy("lb1")
+        problems = self.serve()
+        wait_until(lambda: "haproxy:lb1 cannot be read" in problems(), problems, pause=0.1)
+        self.on("lb1", "kill -CONT $(cat /run/haproxy.pid)")
+        wait_until(lambda: "lb1" not in problems(), problems, pause=0.1)
+
+    def test_a_running_holter_notices_a_lost_errorfile_as_a_new_one_does(self):
+        page = self.write("page", "HTTP/1.0 408 Request Timeout\r\n\r\n")
+        for name in self.pids:
+            self.stop_haproxy(name)
+            self.on(name, f"cd /etc/haproxy; cp {page} 408.http; echo ' errorfile 408 /etc/haproxy/408.http' >>haproxy.cfg")
+        self.on("lb1", "haproxy -D -p /run/haproxy.pid -f /etc/haproxy/haproxy.cfg")
+        self.start()
+        self.await_haproxy_age("lb1", 1)
+        problems = self.serve()
+        wait_until(lambda: "HAProxy is not running on lb2" in problems(), problems, pause=0.1)
+        self.assertNotIn("invalid", problems())
+        for name in self.pids:
+            self.on(name, "rm /etc/haproxy/408.http")
+            self.assertIn("408.http", self.report(name))
+        wait_until(lambda: len(set(re.findall("invalid on (lb.).*408.http", problems()))) == 2, problems, pause=0.1)
+        for name in self.pids:
+            self.on(name, f"cp {page} /etc/haproxy/408.http")
+        wait_until(lambda: "invalid" not in problems(), problems, pause=0.1)
+
+    @unittest.skipUnless(shutil.which("openssl"), "openssl is not installed")
+    def test_a_running_haproxy_is_checked_when_it_loses_any_kind_of_file(self):
+        more = self.write("more", "global\n crt-base /run/tls\n ca-base /run/tls\nfrontend tls\n bind :443 ssl crt site.pem ca-file ca.pem\n"
+                                  " http-request return status 200 content-type text/plain file /run/robots.txt if { src -f /run/near.lst }\n"
+                                  " use_backend %[path,lower,map_beg(/run/paths.map,shop)]\n")
+        self.on("lb1", f"cat {more} >>/etc/haproxy/haproxy.cfg; mkdir /run/tls; cd /run; touch near.lst paths.map; echo >robots.txt; cd tls;"
+                       "openssl req -x509 -newkey ed25519 -nodes -subj /CN=lb1 -keyout site.pem.key -out site.pem 2>&1; cp site.pem ca.pem")
+        for name in "near.lst", "paths.map", "robots.txt", "tls/ca.pem", "tls/site.pem":
+            self.stop_haproxy("lb1")
+            self.on("lb1", "haproxy -D -p /run/haproxy.pid -f /etc/haproxy/haproxy.cfg")
+            self.await_haproxy_age("lb1", 1)
+            self.on("lb1", f"mv /run/{name} /run/aside")
+            self.assertIn(os.path.basename(name), re.search("(?m)^host\t.*", self.report("lb1"))[0])
+            self.on("lb1", f"mv /run/aside /run/{name}")
 
     def test_an_edit_names_the_file_of_a_directory(self):
         self.on("lb1", "cd /etc/haproxy; mkdir more; echo 'backend a' >more/a.cfg;"
