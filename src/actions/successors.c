@@ -9,7 +9,6 @@
 #include "actions/sandbox/preview.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "model/names.h"
 #include "model/saying.h"
 #include "model/sight.h"
 
@@ -54,26 +53,6 @@ static const struct snapshot_source *successors_find_predecessor(const struct cl
 			is_final |= c->vips[v].node == cluster_source_node(c, peer);
 	}
 	return found;
-}
-
-/* Whether a node has a new HAProxy process in the end. */
-static bool successors_starts_on(const struct preview *preview, const struct cluster *c,
-				 const char *node)
-{
-	for (size_t i = 0; i < c->balancer_count; i++) {
-		const struct condition *end =
-			preview_find_expected(preview, c->resources[c->balancers[i]].pcmk->id);
-		if (end == NULL || !place_set_has(&end->nodes, node))
-			continue;
-		VEC_FOREACH (const struct preview_change, change, &preview->changes) {
-			const struct simulated_action *action = &change->action;
-			if (!action->blocked && name_is_of(action->resource, end->name) &&
-			    same_text(text_or(change->to_host, action->to), node) &&
-			    text_is_choice("start|move|restart|recover", action->action))
-				return true;
-		}
-	}
-	return false;
 }
 
 static void successors_warn(const struct plan *plan, struct preview *preview,
@@ -126,7 +105,7 @@ struct successor_steps successors_add(struct plan *plan, struct preview *preview
 	if (plan->supposed)
 		return added;
 	for (size_t i = 0; i < cluster->node_count; i++) {
-		if (successors_starts_on(preview, cluster, cluster->nodes[i].name))
+		if (preview_starts_haproxy(preview, cluster, cluster->nodes[i].name))
 			successors_add_node(plan, preview, cluster, cluster->nodes[i].name,
 					    below_admin);
 	}

@@ -15,6 +15,7 @@
 #include "base/map.h"
 #include "base/num.h"
 #include "model/cluster.h"
+#include "model/network/passive.h"
 #include "model/placement/place.h"
 
 /* Time between two transitions of a plan: until holter sees the end of one and has taken the next step. */
@@ -113,6 +114,33 @@ static void forecast_await_promotion(const struct forecast_input *input, struct 
 	}
 }
 
+/* An HAProxy that the transitions start where it cannot, or CLUSTER_NONE. */
+static size_t forecast_find_failed_start(const struct forecast_input *input)
+{
+	for (size_t t = 0; t < input->transition_count; t++) {
+		for (size_t i = 0; i < input->transitions[t]->count; i++) {
+			const struct transition_action *a = &input->transitions[t]->actions[i];
+			if (a->work != WORK_START || a->joins)
+				continue;
+			const size_t leaf = cluster_resource_first(input->cluster, a->resource);
+			if (passive_cannot_start(input->cluster, leaf, a->node))
+				return leaf;
+		}
+	}
+	return CLUSTER_NONE;
+}
+
+/* Whether a service is an HAProxy's resource, one around that, or a VIP in front of it. */
+static bool forecast_needs_haproxy(const struct cluster *c, const struct used_services *services,
+				   const char *id, size_t haproxy)
+{
+	const size_t vip = map_get(&services->addresses, id);
+	const size_t resource = cluster_resource_first(c, id);
+	if (vip != MAP_NONE)
+		return placement_leads_to_haproxy(c, &c->vips[vip]);
+	return resource <= haproxy && haproxy < pcmk_subtree_end(c->pacemaker, resource);
+}
+
 static const char *forecast_title(const struct cluster *c, const struct used_services *services,
 				  const char *id, struct arena *arena)
 {
@@ -159,6 +187,7 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena, s
 				       arena, &order);
 	}
 	const struct used_service *all = services.services.items;
+	const size_t failed = forecast_find_failed_start(input);
 	for (size_t i = 0; i < count; i++) {
 		if (gaps[PACE_LIKELY][i].count + gaps[PACE_MOST][i].count == 0)
 			continue;
@@ -169,6 +198,11 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena, s
 		*item = forecast_conclude(&all[i], &gaps[PACE_LEAST][i], &gaps[PACE_LIKELY][i],
 					  &gaps[PACE_MOST][i]);
 		forecast_await_promotion(input, item);
+		if (failed != CLUSTER_NONE && !item->lasts &&
+		    forecast_needs_haproxy(input->cluster, &services, item->service, failed)) {
+			item->known = false;
+			item->is_unbounded = true;
+		}
 		item->title = forecast_title(input->cluster, &services, item->service, arena);
 	}
 	vec_sort(&items, sizeof(struct interruption), forecast_longest_first);

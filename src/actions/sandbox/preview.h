@@ -194,6 +194,10 @@ const struct condition *preview_find_expected(const struct preview *preview, con
 /* Whether a node is off afterward: by the plan, or because the scheduler has it fenced. */
 bool preview_loses_node(const struct preview *preview, const struct plan *plan, const char *node);
 
+/* Whether a node has a new HAProxy process in the end. */
+bool preview_starts_haproxy(const struct preview *preview, const struct cluster *c,
+			    const char *node);
+
 /* Works out what a preview means for HAProxy's servers and for addresses, and the warnings; `cluster` is the newest. For
  * the receiver of a preview, which may have come after the cluster that it began with was replaced.
  * `judged` is its path with failed requests, or NULL. */

@@ -19,6 +19,7 @@
 #include "model/inventory/former_primary.h"
 #include "model/inventory/roster.h"
 #include "model/names.h"
+#include "model/network/passive.h"
 #include "model/tri.h"
 
 static void warn(struct preview *preview, const char *fmt, ...) PRINTF_LIKE(2, 3);
@@ -53,6 +54,36 @@ static void judge_balancers(struct preview *preview, const struct cluster *clust
 		}
 	}
 	preview->no_balancer = preview->balancers.count > 0 && !remains;
+}
+
+bool preview_starts_haproxy(const struct preview *preview, const struct cluster *c,
+			    const char *node)
+{
+	for (size_t i = 0; i < c->balancer_count; i++) {
+		const struct condition *end =
+			preview_find_expected(preview, c->resources[c->balancers[i]].pcmk->id);
+		if (end == NULL || !place_set_has(&end->nodes, node))
+			continue;
+		VEC_FOREACH (const struct preview_change, change, &preview->changes) {
+			const struct simulated_action *action = &change->action;
+			if (!action->blocked && name_is_of(action->resource, end->name) &&
+			    same_text(text_or(change->to_host, action->to), node) &&
+			    text_is_choice("start|move|restart|recover", action->action))
+				return true;
+		}
+	}
+	return false;
+}
+
+static void preview_judge_confs(struct preview *preview, const struct cluster *cluster)
+{
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		const char *node = cluster->nodes[i].name;
+		const char *error = passive_find_conf_error(cluster, node);
+		if (error != NULL && preview_starts_haproxy(preview, cluster, node))
+			warn(preview, "HAProxy is to start on %s, where haproxy.cfg is invalid: %s",
+			     node, error);
+	}
 }
 
 static void judge_addresses(struct preview *preview, const struct cluster *cluster)
@@ -473,6 +504,7 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	preview_judge_support(preview, cluster);
 	judge_leaders(preview, plan, cluster);
 	judge_balancers(preview, cluster);
+	preview_judge_confs(preview, cluster);
 	judge_addresses(preview, cluster);
 	judge_places(preview, plan, cluster);
 	preview_judge_prevented(preview, plan, cluster);

@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/num.h"
 #include "model/bundle.h"
+#include "model/network/passive.h"
 
 #define KEY_SIZE 320
 
@@ -96,11 +97,17 @@ static struct track *schedule_need(struct schedule *s, size_t leaf, const char *
 }
 
 /* From the latest tick on. */
-static void schedule_set(const struct schedule *s, struct track *track, enum run_state state)
+static void schedule_set(struct schedule *s, struct track *track, enum run_state state)
 {
 	const struct track_change change = { s->ticks.count - 1, state, track->latest };
-	if (schedule_read(track, change.tick) == state)
+	const enum run_state before = schedule_read(track, change.tick);
+	if (before == state)
 		return;
+	if (before == STATE_STOPPED && change.tick != TICK_BEFORE &&
+	    passive_cannot_start(s->cluster, track->leaf, track->host)) {
+		s->has_failed_start = true;
+		return;
+	}
 	track->stops |= state == STATE_STOPPED;
 	track->latest = arena_copy(s->arena, &change, 1, sizeof(change));
 }

@@ -51,6 +51,7 @@ struct schedule {
 	struct map places; /* a resource and a host, to their track */
 	const struct track **resources; /* the first track of each */
 	size_t last_begins; /* the first tick of the last transition */
+	bool has_failed_start; /* of an HAProxy; what Pacemaker does after that is not simulated */
 };
 
 /* Runs the transitions of `input`. They can be missing or incomplete, so everything ends where

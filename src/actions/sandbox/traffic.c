@@ -309,6 +309,7 @@ static struct interruption traffic_replay(struct judge *j, const struct judged_s
 		}
 	}
 	outage.lasts = since != TICK_BEFORE && j->first == TICK_BEFORE;
+	outage.is_uncertain |= outage.lasts && j->w.schedule.has_failed_start;
 	if (outage.lasts && outage.count++ == 0)
 		outage.begin_ms = schedule_tick(&j->w.schedule, since)->at.likely_ms;
 	return outage;

@@ -3,9 +3,13 @@
 
 #include "model/network/passive.h"
 
+#include <string.h>
+
 #include "base/same.h"
+#include "model/cib.h"
 #include "model/cluster.h"
 #include "model/network/network.h"
+#include "model/profile_agents.h"
 #include "model/sight.h"
 #include "model/tri.h"
 
@@ -119,4 +123,49 @@ bool passive_is_active(const struct cluster *c, size_t node)
 			return true;
 	}
 	return false;
+}
+
+const char *passive_find_conf_error(const struct cluster *c, const char *name)
+{
+	const struct cluster_node *node = name == NULL ? NULL : cluster_node_find(c, name);
+	const struct network_host *host =
+		node == NULL ? NULL : network_host_of_node(c, (size_t)(node - c->nodes));
+	return host == NULL ? NULL : host->facts->haproxy_error;
+}
+
+/* Whether a leaf mounts a directory that an error names, or is in HAProxy's group. */
+static bool passive_may_provide(const struct cluster *c, size_t leaf, size_t haproxy,
+				const char *error)
+{
+	const struct cluster_resource *r = &c->resources[leaf];
+	if (r->pcmk->agent == NULL ||
+	    (profile_agents_find_ocf(r->pcmk->agent)->traits & AGENT_FILESYSTEM) == 0)
+		return false;
+	const char *directory = r->cib == NULL ? NULL : cib_value(&r->cib->parameters, "directory");
+	return directory == NULL || strstr(error, directory) != NULL ||
+	       (r->pcmk->parent >= 0 && r->pcmk->parent == c->resources[haproxy].pcmk->parent);
+}
+
+static bool passive_is_mounted(const struct cluster *c, size_t leaf, const char *node)
+{
+	for (size_t i = 0; i < c->resource_count; i++) {
+		if (c->resources[i].head == c->resources[leaf].head &&
+		    pcmk_is_on(c->resources[i].pcmk, node))
+			return true;
+	}
+	return false;
+}
+
+bool passive_cannot_start(const struct cluster *c, size_t leaf, const char *node)
+{
+	const char *error = NULL;
+	for (size_t i = 0; leaf != CLUSTER_NONE && error == NULL && i < c->balancer_count; i++) {
+		if (c->resources[c->balancers[i]].head == c->resources[leaf].head)
+			error = passive_find_conf_error(c, node);
+	}
+	for (size_t i = 0; error != NULL && i < c->resource_count; i++) {
+		if (passive_may_provide(c, i, leaf, error) && !passive_is_mounted(c, i, node))
+			return false;
+	}
+	return error != NULL;
 }

@@ -17,3 +17,10 @@ bool passive_explains(const struct cluster *cluster, const struct snapshot_sourc
 
 /* Whether Pacemaker runs or is starting HAProxy on a node, which may be CLUSTER_NONE. */
 bool passive_is_active(const struct cluster *cluster, size_t node);
+
+/* Why `haproxy -c` rejects the configuration on a node, or NULL. */
+const char *passive_find_conf_error(const struct cluster *cluster, const char *node);
+
+/* Whether a leaf, which may be CLUSTER_NONE, is an HAProxy whose start would fail on a node for
+ * that reason. False if the cluster may first mount what is missing there. */
+bool passive_cannot_start(const struct cluster *cluster, size_t leaf, const char *node);

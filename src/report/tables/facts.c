@@ -19,6 +19,8 @@
 #include "model/loss.h"
 #include "model/merged.h"
 #include "model/network/network.h"
+#include "model/network/passive.h"
+#include "model/placement/place.h"
 #include "report/tables/words.h"
 
 #define FENCED_LATELY_MS ((int64_t)86400000)
@@ -787,6 +789,44 @@ static bool add_lost_application(struct facts *facts, const struct cluster *clus
 	return false;
 }
 
+/* What HAProxy is colocated with, such as its VIP, would move along. */
+static bool facts_may_take_haproxy(const struct cluster *c, size_t node)
+{
+	struct place place = place_judge(c, c->balancers[0], node, PLACE_RUNNING);
+	if (place.reason == PLACE_FOLLOWS)
+		place = place_judge_after(c, c->balancers[0], node, PLACE_RUNNING, PLACE_FOLLOWS);
+	return place.reason == PLACE_OPEN;
+}
+
+/* The only node that runs HAProxy, if others could take it over but none can start it; or NULL. */
+static const char *facts_find_irreplaceable(const struct cluster *c)
+{
+	const char *active = NULL;
+	bool has_failing_spare = false;
+	for (size_t i = 0; c->balancer_count > 0 && i < c->node_count; i++) {
+		if (passive_is_active(c, i)) {
+			if (active != NULL)
+				return NULL;
+			active = c->nodes[i].name;
+		} else if (facts_may_take_haproxy(c, i)) {
+			if (!passive_cannot_start(c, c->balancers[0], c->nodes[i].name))
+				return NULL;
+			has_failing_spare = true;
+		}
+	}
+	return has_failing_spare ? active : NULL;
+}
+
+/* The scheduler takes each start for a success. */
+static bool facts_add_lost_haproxy(struct facts *facts, const struct cluster *cluster)
+{
+	const char *node = facts_find_irreplaceable(cluster);
+	if (node != NULL)
+		bytes_printf(&facts->text,
+			     "losing %s would stop HAProxy: no other node can start it", node);
+	return node != NULL;
+}
+
 /* "the loss of node1 or node2 stops resources", as the rule has found. */
 static enum mark add_lost_nodes(struct facts *facts, const struct cluster *cluster)
 {
@@ -802,7 +842,8 @@ static enum mark add_lost_nodes(struct facts *facts, const struct cluster *clust
 		bytes_printf(&facts->text, "%s%s", count == 1 ? "losing " : "",
 			     losses->items[i].node);
 	}
-	bool loses = count > 0 || add_lost_application(facts, cluster);
+	bool loses = count > 0 || add_lost_application(facts, cluster) ||
+		     facts_add_lost_haproxy(facts, cluster);
 	bool current = losses_are_current(cluster);
 	if (count > 0)
 		bytes_append_string(&facts->text, " would stop resources");
