@@ -415,7 +415,7 @@ size_t causality_problem_of(const struct rule_context *ctx, uint32_t index)
 	/* A proxy has a hop in each HAProxy, and one problem. */
 	if (problem == PROBLEM_NO_CAUSE)
 		problem = hops_at(ctx, hops_lookup(ctx, hop->kind, hop->name), codes);
-	if (problem != PROBLEM_NO_CAUSE || hop->kind != HOP_RESOURCE)
+	if (problem != PROBLEM_NO_CAUSE || hop->kind != HOP_RESOURCE || ctx->pacemaker == NULL)
 		return problem;
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	if (all[hop->at].parent >= 0)
@@ -518,9 +518,13 @@ void causality_follow_path(struct rule_context *ctx)
 {
 	/* If every HAProxy was down before holter started, only their VIPs show the outage. */
 	VEC_FOREACH (const struct path_entry, entry, &ctx->path->entries) {
-		if ((ctx->pacemaker == NULL || ctx->pacemaker_now) && !entry->inferred &&
-		    path_impact_is_outage(ctx->path, entry->vip))
+		if ((ctx->pacemaker != NULL && !ctx->pacemaker_now) || entry->inferred)
+			continue;
+		if (path_impact_is_outage(ctx->path, entry->vip))
 			causality_chain(ctx, entry->vip);
+		else if (ctx->cluster->instance_count == 0 &&
+			 path_has_fault(ctx->path, entry->haproxy, FAULT_NOT_RESPONDING))
+			causality_chain(ctx, entry->haproxy);
 	}
 	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
 		const size_t root = causality_follow_service(ctx, *service);
