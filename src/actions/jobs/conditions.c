@@ -19,14 +19,17 @@
 #include "base/text.h"
 #include "diagnosis/path/census.h"
 #include "diagnosis/path/haproxy.h"
+#include "diagnosis/path/impact.h"
 #include "model/cluster.h"
 #include "model/fencing.h"
 #include "model/inventory/links.h"
 #include "model/inventory/roster.h"
 #include "model/loss.h"
+#include "model/network/passive.h"
 #include "model/placement/pending.h"
 #include "model/placement/place.h"
 #include "model/remedy.h"
+#include "model/sight.h"
 #include "model/tri.h"
 
 /* A condition has a name and at most one more word. */
@@ -176,10 +179,48 @@ static bool conditions_moves(const struct cluster *c, const struct cluster_proxy
 	return r->kind <= PCMK_GROUP || has_one_replica;
 }
 
+/* What holter has not seen is not up. An HAProxy that is out of reach, or that leaves with the
+ * node, matters only if no other one lists the servers. */
+static void conditions_judge_sight(const struct cluster *c, size_t node, struct job_verdict *out)
+{
+	const struct snapshot_source *unread = NULL;
+	bool is_any_seen = false;
+	for (size_t i = 0; i < c->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &c->snapshot->sources[i];
+		if (source->section_kind != SECTION_HAPROXY)
+			continue;
+		is_any_seen |= sight_of(source) == SIGHT_SEEN;
+		if (!sight_has_failed(source) || passive_explains(c, source))
+			continue;
+		if (sight_of(source) == SIGHT_OVERDUE && cluster_source_node(c, source) != node &&
+		    passive_is_active(c, cluster_source_node(c, source))) {
+			deny(out, "HAProxy %s is not responding", source->instance);
+			return;
+		}
+		unread = source;
+	}
+	if (unread != NULL && !is_any_seen)
+		doubt(out, "cannot determine whether other servers are up: %s cannot be read",
+		      unread->name);
+}
+
+/* A backend's service that is down, and not by intent; or NULL. */
+static const char *conditions_find_outage(const struct path *path)
+{
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		if (hop->at != PATH_NONE && path_impact_is_outage(path, *service) &&
+		    !path_is_intended(path, *service))
+			return hop->name;
+	}
+	return NULL;
+}
+
 JUDGE(conditions_judge_servers_elsewhere)
 {
 	const struct cluster *c = view->cluster;
 	size_t at = (size_t)(node - c->nodes);
+	conditions_judge_sight(c, at, out);
 	for (size_t i = 0; i < c->service_count; i++) {
 		const struct cluster_service *service = &c->services[i];
 		size_t here = 0;
@@ -205,6 +246,9 @@ JUDGE(conditions_judge_servers_elsewhere)
 			return;
 		}
 	}
+	const char *down = conditions_find_outage(view->path);
+	if (down != NULL && out->holds != TRI_FALSE)
+		deny(out, "service %s is down", down);
 }
 
 /* Conditions on a node's state. */
