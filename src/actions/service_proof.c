@@ -57,6 +57,7 @@ struct proven_service {
 	struct step_change member; /* identifies one of its servers; zeroed: none */
 	bool is_target; /* the action is to make it work; otherwise it must only not break it */
 	bool recovers; /* the preview says that it can fail, but not for good */
+	bool was_unseen; /* before the action, so the action may not be to blame for its state */
 	bool has_traffic; /* just before the action, or since */
 	bool is_base_fresh; /* `base` was read after the action */
 	struct vec backends; /* const struct cluster_service *, during one tick */
@@ -79,6 +80,8 @@ struct service_proof {
 	const char *held; /* a service that an operator keeps down, and how; or NULL */
 	const char *unseen; /* as in the result */
 	const char *blind; /* why the services of the resources that change are unknown, or NULL */
+	bool awaits_sight; /* the reason is that no HAProxy was in sight, which the action may change */
+	struct vec started; /* const char *: the resources that the action starts */
 };
 
 /* Choosing the services. */
@@ -159,6 +162,13 @@ static void service_proof_add_resource(struct service_proof *proof, const struct
 	}
 }
 
+static void service_proof_add_started(struct service_proof *proof, const struct path *path,
+				      const char *id)
+{
+	VEC_PUSH(&proof->started, const char *, arena_strdup(proof->arena, id));
+	service_proof_add_resource(proof, path, id, true);
+}
+
 static void service_proof_add_expected(struct service_proof *proof, const struct path *path,
 				       const struct condition *c)
 {
@@ -170,7 +180,7 @@ static void service_proof_add_expected(struct service_proof *proof, const struct
 	else if (c->kind == CONDITION_FRONTEND && c->wanted)
 		service_proof_add(proof, c->name, NULL, true);
 	else if (c->kind == CONDITION_RUNNING)
-		service_proof_add_resource(proof, path, c->name, true);
+		service_proof_add_started(proof, path, c->name);
 	else if (c->kind == CONDITION_ON_NODE && c->wanted)
 		service_proof_add_resource(proof, path, c->name, false);
 }
@@ -240,7 +250,7 @@ static void service_proof_add_previewed(struct service_proof *proof, const struc
 						   .name = previewed[i].name };
 		if (previewed[i].kind == CONDITION_PLACED &&
 		    condition_judge(path->cluster, &running) == TRI_FALSE)
-			service_proof_add_resource(proof, path, previewed[i].name, true);
+			service_proof_add_started(proof, path, previewed[i].name);
 	}
 }
 
@@ -342,14 +352,33 @@ static bool service_proof_is_blind(const struct cluster *c)
 	return is_expected;
 }
 
-static const char *service_proof_explain_blindness(const struct cluster *c,
-						   const struct preview *preview)
+static void service_proof_note_blindness(struct service_proof *proof, const struct cluster *c,
+					 const struct preview *preview)
 {
-	if (preview == NULL)
-		return NULL;
-	if (preview->changes.count > 0 && service_proof_is_blind(c))
-		return "holter could not read HAProxy, so it has checked only the resources";
-	return c->service_count == 0 ? preview->traffic.doubt : NULL;
+	proof->awaits_sight = preview->changes.count > 0 && service_proof_is_blind(c);
+	if (proof->awaits_sight)
+		proof->blind =
+			"holter could not read HAProxy, so it has checked only the resources";
+	else if (c->service_count == 0)
+		proof->blind = arena_strdup(proof->arena, preview->traffic.doubt);
+}
+
+/* Takes on the services of the first HAProxy that comes into sight. */
+static void service_proof_add_sighted(struct service_proof *proof, const struct path *path)
+{
+	proof->awaits_sight = false;
+	proof->blind = NULL;
+	VEC_FOREACH (const char *, id, &proof->started)
+		service_proof_add_resource(proof, path, *id, true);
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		if (hop->at == PATH_NONE || hop->is_quiet ||
+		    (hop->state == HOP_DOWN && path_is_intended(path, *service)) ||
+		    service_proof_find(proof, hop->name) != NULL)
+			continue;
+		struct proven_service *added = service_proof_add(proof, hop->name, NULL, false);
+		added->recovers = added->was_unseen = true;
+	}
 }
 
 struct service_proof *service_proof_new(const struct path *path, const struct plan *plan,
@@ -372,8 +401,8 @@ struct service_proof *service_proof_new(const struct path *path, const struct pl
 			   (struct judge_sum){ before.failed, before.failed + before.good, 0 },
 			   &(struct judge_policy){ 0 });
 	}
-	proof->blind =
-		arena_strdup(proof->arena, service_proof_explain_blindness(path->cluster, preview));
+	if (preview != NULL)
+		service_proof_note_blindness(proof, path->cluster, preview);
 	if (proof->services.count + proof->evacuated.count > 0 || proof->blind != NULL ||
 	    proof->lost != NULL)
 		return proof;
@@ -393,6 +422,7 @@ void service_proof_free(struct service_proof *proof)
 	map_done(&proof->names);
 	vec_done(&proof->services);
 	vec_done(&proof->evacuated);
+	vec_done(&proof->started);
 	arena_free(proof->arena);
 	free(proof);
 }
@@ -776,6 +806,23 @@ static enum proof_verdict service_proof_judge(struct service_proof *proof, const
 	return waited_ms < SETTLE_MS ? PROOF_PENDING : PROOF_FAILS;
 }
 
+/* A service that was out of sight may have been failing before, so it is neither a failure of the
+ * action nor worth the whole wait. */
+static enum proof_verdict service_proof_judge_sighted(struct service_proof *proof,
+						      const struct path *path,
+						      struct proven_service *s)
+{
+	const char *why = NULL;
+	const enum proof_verdict verdict = service_proof_judge(proof, path, s, &why);
+	if (verdict == PROOF_WORKS || why == NULL)
+		return verdict;
+	if (verdict == PROOF_PENDING && clock_mono_ms() - proof->begun_ms < NOTICED_MS)
+		return PROOF_PENDING;
+	proof->unseen =
+		arena_printf(proof->arena, "%s; holter could not see it before the action", why);
+	return PROOF_WORKS;
+}
+
 /* The failed requests on a path may predate the action: service_proof_sample() counts anew. */
 static struct path *service_proof_copy_path(const struct path *judged)
 {
@@ -796,15 +843,22 @@ static void service_proof_tick(void *user)
 	struct path *path = service_proof_copy_path(engine_path(o->engine));
 	const char *why = NULL;
 	enum proof_verdict worst = service_proof_judge_evacuated(proof, path->cluster, &why);
+	service_proof_follow(proof, path);
+	if (proof->awaits_sight && !service_proof_is_blind(path->cluster) &&
+	    path->cluster->service_count > 0)
+		service_proof_add_sighted(proof, path);
+	if (proof->awaits_sight && service_proof_awaits_haproxy(proof, path->cluster))
+		worst = MAX(worst, PROOF_PENDING);
 	proof->held = proof->lost;
 	proof->unseen = proof->blind;
-	service_proof_follow(proof, path);
 	service_proof_find_backends(proof, path->cluster);
 	service_proof_note_traffic(proof, path->cluster);
 	VEC_FOREACH (struct proven_service, service, &proof->services) {
 		if (worst == PROOF_FAILS)
 			break;
-		const enum proof_verdict verdict = service_proof_judge(proof, path, service, &why);
+		const enum proof_verdict verdict =
+			service->was_unseen ? service_proof_judge_sighted(proof, path, service)
+					    : service_proof_judge(proof, path, service, &why);
 		worst = MAX(worst, verdict);
 	}
 	path_free(path);

@@ -543,7 +543,7 @@ def a_standby_by_keys_is_done_and_taken_back(lab):
         console.see('undo "put node1 in standby"')
         console.see("computed by Pacemaker's scheduler")
         confirm_return(console, "node1")
-        console.see("done, not verified: holter could not read HAProxy", 90)
+        console.see(DONE, 90)
         console.keys("Enter")
         console.lose(r"\[ Close \]")
         assert lab.run("node1", *standby).stdout.strip() != "on"

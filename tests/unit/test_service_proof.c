@@ -3,6 +3,8 @@
 
 /* A service that an action interrupts must come back. */
 
+#include <string.h>
+
 #include "actions/commands/plan.h"
 #include "actions/run.h"
 #include "actions/sandbox/preview.h"
@@ -172,6 +174,51 @@ static void a_service_out_of_sight_is_not_verified(void **state)
 	assert_result("holter cannot read the HAProxy that serves web");
 }
 
+/* The action starts the only HAProxy, and has no forecast for its services. */
+static void begin_blind(struct fake_engine *fake)
+{
+	static struct preview_change start_of_haproxy;
+	static const struct preview preview = { .changes = { .items = &start_of_haproxy,
+							     .count = 1 } };
+	static const struct plan plan;
+	fake_engine_add(fake, SECTION_HAPROXY, "lb=unix:/run/lb.sock");
+	fake_io_reply(fake->io, "show stat",
+		      (struct fake_reply){ .output = "Permission denied\n" });
+	fake_engine_start(fake);
+	fake_io_advance(fake->io, 100);
+	proof = service_proof_new(engine_path(fake->engine), &plan, &preview);
+	assert_non_null(proof);
+}
+
+static void an_haproxy_that_comes_into_sight_verifies_its_services(void **state)
+{
+	begin_blind(*state);
+	start(*state);
+	serve(*state, "UP", 0);
+	serve(*state, "UP", 0);
+	assert_result("verified");
+}
+
+static void an_haproxy_that_stays_out_of_sight_verifies_nothing(void **state)
+{
+	struct fake_engine *fake = *state;
+	begin_blind(fake);
+	start(fake);
+	fake_io_advance(fake->io, 4000);
+	assert_result("holter could not read HAProxy");
+}
+
+static void a_service_that_is_down_at_first_sight_is_named(void **state)
+{
+	struct fake_engine *fake = *state;
+	begin_blind(fake);
+	start(fake);
+	serve(fake, "DOWN", 5);
+	fake_io_advance(fake->io, LIMIT_MS / 4);
+	assert_non_null(strstr(result, "; holter could not see it before the action"));
+	assert_result("web is down: ");
+}
+
 static void a_drained_server_is_no_failure_of_a_start(void **state)
 {
 	static const char stat[] = "Name: HAProxy\nPid: 1\n\n# pxname,svname,status,type,\n"
@@ -277,6 +324,9 @@ int main(void)
 		FAKE_ENGINE_TEST(a_share_that_raises_the_alarm_fails),
 		FAKE_ENGINE_TEST(an_outage_before_the_action_is_not_usual),
 		FAKE_ENGINE_TEST(a_service_out_of_sight_is_not_verified),
+		FAKE_ENGINE_TEST(an_haproxy_that_comes_into_sight_verifies_its_services),
+		FAKE_ENGINE_TEST(an_haproxy_that_stays_out_of_sight_verifies_nothing),
+		FAKE_ENGINE_TEST(a_service_that_is_down_at_first_sight_is_named),
 		FAKE_ENGINE_TEST(a_drained_server_is_no_failure_of_a_start),
 		FAKE_ENGINE_TEST(responses_during_the_last_step_count),
 		FAKE_ENGINE_TEST(responses_from_before_an_outage_do_not_count),
