@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "collectors/collector.h"
@@ -27,6 +28,7 @@
 struct loss_trial {
 	struct query query;
 	bool ends_quorum;
+	struct section *stored; /* the answer from an earlier run, or NULL; borrowed */
 };
 
 struct loss_round {
@@ -37,21 +39,19 @@ struct loss_round {
 	struct query_lane *trials;
 	uint64_t identity; /* see loss_round_identify() */
 	int64_t end_ms; /* monotonic: no simulation begins after this */
+	struct losses stored; /* from earlier runs, which may have had time for only some nodes */
 	struct losses losses; /* LOSSES_NONE: the round has not begun */
 };
 
-static void loss_round_end(struct loss_round *round, enum losses_state state)
+static struct section *loss_round_answer(const struct loss_trial *trial)
 {
-	round->losses.state = state;
-	QUERY_FOREACH (struct query, query, round->trials)
-		query_want(query, 0);
-	query_publish(round->scheduler);
+	return trial->stored != NULL ? trial->stored : trial->query.answer;
 }
 
 static bool loss_round_is_answered(const struct loss_round *round)
 {
-	QUERY_FOREACH (const struct query, query, round->trials) {
-		if (query->answer == NULL)
+	QUERY_FOREACH (const struct loss_trial, trial, round->trials) {
+		if (loss_round_answer(trial) == NULL)
 			return false;
 	}
 	return true;
@@ -60,12 +60,27 @@ static bool loss_round_is_answered(const struct loss_round *round)
 static void loss_round_take_answers(struct loss_round *round)
 {
 	struct losses *losses = &round->losses;
-	losses->made_ms = clock_wall_ms();
+	losses->made_ms = round->stored.count > 0 ? round->stored.made_ms : clock_wall_ms();
 	losses->items = xcalloc(round->trials->count, sizeof(*losses->items));
-	QUERY_FOREACH (struct loss_trial, trial, round->trials)
-		losses->items[losses->count++] =
-			loss_of_section(trial->query.answer, trial->ends_quorum);
-	losses_file_write(round->identity, losses);
+	QUERY_FOREACH (struct loss_trial, trial, round->trials) {
+		if (loss_round_answer(trial) != NULL)
+			losses->items[losses->count++] =
+				loss_of_section(loss_round_answer(trial), trial->ends_quorum);
+	}
+	if (losses->count == 0)
+		losses_done(losses);
+	if (losses->count > round->stored.count)
+		losses_file_write(round->identity, losses);
+}
+
+/* A round that fails keeps the answers that it has, and the next run continues with the rest. */
+static void loss_round_end(struct loss_round *round, enum losses_state state)
+{
+	round->losses.state = state;
+	loss_round_take_answers(round);
+	QUERY_FOREACH (struct query, query, round->trials)
+		query_want(query, 0);
+	query_publish(round->scheduler);
 }
 
 static void loss_round_trial_ended(void *owner)
@@ -79,7 +94,6 @@ static void loss_round_trial_ended(void *owner)
 		snprintf(losses->reason, sizeof(losses->reason), "%s", query->status.reason);
 		loss_round_end(round, LOSSES_FAILED);
 	} else if (loss_round_is_answered(round)) {
-		loss_round_take_answers(round);
 		loss_round_end(round, LOSSES_KNOWN);
 	} else if (clock_mono_ms() >= round->end_ms) {
 		snprintf(losses->reason, sizeof(losses->reason), "the simulations took too long");
@@ -108,6 +122,7 @@ struct loss_round *loss_round_new(const struct source *pacemaker,
 static void loss_round_free(void *asked)
 {
 	struct loss_round *round = asked;
+	losses_done(&round->stored);
 	losses_done(&round->losses);
 	free(round);
 }
@@ -133,8 +148,11 @@ static void loss_round_simulate(struct loss_round *round, const struct cluster *
 		struct source source = round->source;
 		source.subject = trial->query.target;
 		source.ends_quorum = trial->ends_quorum = loss_turns_quorum(cluster, node);
+		const struct loss *stored =
+			FIND_BY(round->stored.items, round->stored.count, node, node->name);
+		trial->stored = stored == NULL ? NULL : stored->section;
 		query_set_source(&trial->query, &source, false);
-		query_want(&trial->query, 1);
+		query_want(&trial->query, stored == NULL);
 	}
 }
 
@@ -146,11 +164,12 @@ static void loss_round_begin(struct loss_round *round, struct snapshot *snapshot
 						     round->settings->alias_count);
 	round->identity = loss_round_identify(cluster);
 	round->losses.key = loss_key(cluster);
-	losses_file_read(round->identity, &round->losses);
-	if (round->losses.count > 0)
+	losses_file_read(round->identity, &round->stored);
+	loss_round_simulate(round, cluster);
+	if (loss_round_is_answered(round)) {
+		loss_round_take_answers(round);
 		round->losses.state = LOSSES_KNOWN;
-	else
-		loss_round_simulate(round, cluster);
+	}
 	cluster_free(cluster);
 }
 

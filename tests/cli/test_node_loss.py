@@ -3,9 +3,10 @@
 # Copyright The holter authors
 """A single reading simulates the loss of each node, as a running holter does, and names what it leaves out."""
 
+import os
 import re
 
-from cli_case import HOLTER, LONG_TIMEOUT, main
+from cli_case import HOLTER, LONG_TIMEOUT, main, wait_until
 from do_case import TOOL, Do
 
 # vip runs on n1, and has no other place while the file `pinned` exists.
@@ -85,6 +86,18 @@ class NodeLoss(Do):
     def test_a_slow_simulation_is_given_up(self):
         self.put("hangs")
         self.assertIn(UNCHECKED, self.ask(0, "check", timeout=()))
+
+    def test_a_round_that_is_cut_short_warns_and_is_continued(self):
+        self.put("pinned")
+        self.put("bin/crm_simulate", SCHEDULER.replace('while [ -e "$LAB/hangs" ]', 'while [ -e "$LAB/hangs" ] && echo "$*" | grep -q fail=n2'), 0o755)
+        self.put("hangs")
+        wait_until(lambda: WARNING in self.do("check").stdout)
+        os.unlink(f"{self.lab}/hangs")
+        self.put("calls")
+        line = self.ask(1, "check")
+        self.assertIn(WARNING, line)
+        self.assertNotIn(UNCHECKED, line)
+        self.assertEqual(self.simulated(), ["n2"])
 
     def test_a_large_cluster_is_not_simulated(self):
         nodes = "".join(f'<node name="m{i}" id="{10 + i}" online="true" type="member"/>' for i in range(15))

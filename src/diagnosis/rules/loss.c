@@ -48,7 +48,10 @@ void rule_node_loss(struct rule_context *ctx)
 	/* In maintenance mode nothing is recovered, whatever is lost: that has its own problem. */
 	if (ctx->pacemaker == NULL || ctx->starting || rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
 		return;
-	bool current = losses_are_current(ctx->cluster);
+	/* A round that was cut short is right about the nodes that it has reached. */
+	const bool current = losses_are_current(ctx->cluster) ||
+			     (losses->state == LOSSES_FAILED && losses->count > 0 &&
+			      losses->key == loss_key(ctx->cluster));
 	for (size_t i = 0; i < losses->count; i++) {
 		const struct loss *loss = &losses->items[i];
 		struct problem *p = NULL;
