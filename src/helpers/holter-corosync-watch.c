@@ -19,6 +19,7 @@
 #include "base/clock.h"
 #include "helpers/as_root.h"
 #include "helpers/connection.h"
+#include "helpers/corosync_access.h"
 #include "helpers/frame.h"
 #include "helpers/reader.h"
 #include "helpers/reading.h"
@@ -129,6 +130,8 @@ static void open_connection(struct watch *w)
 {
 	static char *no_arguments[] = { NULL, NULL };
 	char why[256];
+	if (!corosync_access_is_possible())
+		as_root(1, no_arguments);
 	enum answer answer = connection_open(&w->connection, why, sizeof(why));
 	if (answer == ANSWER_REFUSED)
 		as_root(1, no_arguments);
@@ -197,6 +200,8 @@ static enum channel_reply holter_corosync_answer(void *user, struct bytes *out)
 	static struct connection *connection;
 	char why[256];
 	struct reading reading;
+	if (connection == NULL && !corosync_access_is_possible())
+		worker_as_root(2, user);
 	enum answer answer =
 		connection == NULL ? connection_open(&connection, why, sizeof(why)) : ANSWER_OK;
 	if (answer == ANSWER_REFUSED)

@@ -9,6 +9,7 @@ import re
 
 from acts import Actor, configuration, empty_sets_gone, restored
 from cases import LONG_TIMEOUT, Tests
+from console import until
 
 TESTS = test = Tests()
 
@@ -169,6 +170,20 @@ def who_is_in_haclient_reads_all_layers_through_the_sudoers_file(lab):
         allowed = games.states()
         assert set(allowed) == {"pacemaker", "corosync", "haproxy"}, allowed
         assert {state for state, _ in allowed.values()} == {"ok"}, (program, allowed)
+
+
+@test
+def reading_by_sudo_leaves_no_refusal_in_corosyncs_log(lab):
+    def refusals():
+        return lab.out("node1", "cat", "/var/log/corosync/corosync.log").count("Denied connection attempt")
+
+    reader = Sudo(lab, "/usr/bin/sudo", "news", "nogroup", "news ALL = (root) NOPASSWD: HOLTER_READ")
+    before = refusals()
+    assert reader.states()["corosync"][0] == "ok"
+    # corosync logs in order, so this one refusal comes after any of holter's.
+    reader.tool("/usr/sbin/corosync-cmapctl")
+    until("corosync's refusal", 20, lambda: refusals() > before)
+    assert refusals() == before + 1
 
 
 @test
