@@ -8,6 +8,26 @@
 #include "base/same.h"
 #include "engine/engine.h"
 #include "helpers/rights/rights.h"
+#include "model/cluster.h"
+
+/* Whether the login has unrestricted sudo on a node. NULL, or a node without an HAProxy source:
+ * the first host stands in. */
+static bool sudo_note_is_sudoer(const struct engine *engine, const char *name)
+{
+	const struct cluster *c = engine_cluster(engine);
+	const struct cluster_node *node = name == NULL ? NULL : cluster_node_find(c, name);
+	const char *instance = NULL;
+	for (size_t i = 0; node != NULL && i < c->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &c->snapshot->sources[i];
+		if (source->instance != NULL &&
+		    cluster_source_node(c, source) == (size_t)(node - c->nodes))
+			instance = source->instance;
+	}
+	const struct source *haproxy = engine_source(engine, SECTION_HAPROXY, instance);
+	if (haproxy == NULL)
+		haproxy = engine_source(engine, SECTION_HAPROXY, NULL);
+	return haproxy != NULL && haproxy->is_sudoer;
+}
 
 /* Returns the program that a step runs through sudo without a role that allows it, or NULL. */
 static const char *sudo_note_uncovered(const struct step *step, const struct engine *engine,
@@ -15,7 +35,7 @@ static const char *sudo_note_uncovered(const struct step *step, const struct eng
 {
 	struct request request;
 	struct error err;
-	if (step->kind != STEP_TOOL ||
+	if (step->kind != STEP_TOOL || sudo_note_is_sudoer(engine, action_node(step)) ||
 	    !action_request(step, action_source(step, engine), engine_gate(engine), false, arena,
 			    &request, &err))
 		return NULL;
@@ -27,9 +47,6 @@ static const char *sudo_note_uncovered(const struct step *step, const struct eng
 
 void sudo_note_add(struct plan *plan, const struct engine *engine)
 {
-	const struct source *haproxy = engine_source(engine, SECTION_HAPROXY, NULL);
-	if (haproxy != NULL && haproxy->is_sudoer)
-		return;
 	struct arena *arena = arena_new();
 	const char *program = NULL;
 	for (size_t i = 0; program == NULL && i < plan->steps.count; i++)
