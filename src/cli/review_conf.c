@@ -425,7 +425,7 @@ static bool review_conf_judge(struct conf_work *w, int64_t until_ms)
 		review_conf_note_withheld(w, &all, all.has_gaps ? review_conf_gap(w) : NOTE_LIMIT);
 		is_refused = review_conf_judge_damage(w, trials, &all);
 	} else {
-		review_conf_note(w, review_conf_gap(w), "%s was not run: %s",
+		review_conf_note(w, review_conf_gap(w), "%s was not run on this host: %s",
 				 conf_daemons[all.daemon].check, err.text);
 	}
 	trials_free(trials);

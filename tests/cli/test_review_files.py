@@ -499,7 +499,7 @@ class Keepalived(Files):
         self.assert_only_noted("$ID=51\n" + text, "(line 4)")
         self.assert_one("$ID=510\n" + text, "keepalived-refuses", "critical", "router id must be set")
         self.assert_only_noted("include ${_PWD}/ids.conf\n" + text, "may need another file")
-        self.assert_only_noted("$ID=${_ENV HOME}\n" + text, "keepalived -t was not run")
+        self.assert_only_noted("$ID=${_ENV HOME}\n" + text, "keepalived -t was not run on this host")
 
     def test_text_above_and_below(self):
         for above, below in ("$ cat keepalived.conf\n", "$\n"), ("Hi, this is ours:\n\nroot@oak:~# cat a\n", "\nThanks,\nAna\n"):
