@@ -200,7 +200,9 @@ static void conditions_judge_sight(const struct cluster *c, size_t node, struct 
 		unread = source;
 	}
 	if (unread != NULL && !is_any_seen)
-		doubt(out, "cannot determine whether other servers are up: %s cannot be read",
+		doubt(out,
+		      "cannot determine whether other servers are up: %s cannot be read (see "
+		      "holter doctor)",
 		      unread->name);
 }
 

@@ -18,6 +18,7 @@
 #include "model/inventory/links.h"
 #include "model/placement/place.h"
 #include "model/sight.h"
+#include "model/units/services.h"
 #include "model/units/triage.h"
 
 /* Instances that a text names before it only counts. */
@@ -354,6 +355,9 @@ bool proxy_views_is_planned(const struct rule_context *ctx, size_t row)
 	const struct cluster_proxy *server = &c->proxies[row];
 	if (server->row->state != HAP_STATE_DOWN || !server_is_drained(server->state) ||
 	    server->service == 0 || proxy_views_is_node_away(ctx, row))
+		return false;
+	const struct node_service *unit = service_behind(c, server);
+	if (unit != NULL && service_phase(unit, ctx->now_ms) == PHASE_CRASHED)
 		return false;
 	/* An agent drains a server that is in trouble, and holter one that has failed. */
 	if (server->row->texts[HAP_AGENT_STATUS] != NULL)
