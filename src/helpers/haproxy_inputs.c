@@ -35,7 +35,6 @@ static const char ca_keywords[] = "ca-file|ca-verify-file|ca-sign-file|crl-file"
 struct haproxy_inputs_list {
 	const char *directory; /* of the configuration, where a relative name most likely leads */
 	const char *ca_base; /* or NULL */
-	struct remote_mounts mounts;
 	struct arena *arena;
 	struct map seen;
 	struct vec files;
@@ -45,8 +44,7 @@ static void haproxy_inputs_add(struct haproxy_inputs_list *list, const char *bas
 {
 	const char *path = name[0] == '/' ? arena_strdup(list->arena, name)
 					  : arena_printf(list->arena, "%s/%s", base, name);
-	if (path[0] == '/' && list->files.count < FILES_MAX && map_add(&list->seen, path, 0) &&
-	    !remote_mounts_contain(&list->mounts, path, list->arena))
+	if (path[0] == '/' && list->files.count < FILES_MAX && map_add(&list->seen, path, 0))
 		VEC_PUSH(&list->files, const char *, path);
 }
 
@@ -107,7 +105,8 @@ static void haproxy_inputs_note(struct haproxy_inputs_state *state, const char *
 	/* A copy can keep its mtime. */
 	const int64_t changed_ms =
 		info.st_ctim.tv_sec * CLOCK_SECOND_MS + info.st_ctim.tv_nsec / 1000000;
-	state->changed_ms = MAX(state->changed_ms, changed_ms);
+	if (!exists)
+		state->removed_ms = MAX(state->removed_ms, changed_ms);
 	state->stamp = hash_mix(state->stamp, exists ? info.st_ino : 0);
 	state->stamp = hash_mix(state->stamp, exists ? (uint64_t)changed_ms : 0);
 }
@@ -115,9 +114,15 @@ static void haproxy_inputs_note(struct haproxy_inputs_state *state, const char *
 static void haproxy_inputs_look(struct haproxy_inputs *inputs, struct arena *arena)
 {
 	inputs->latest = (struct haproxy_inputs_state){ 0 };
-	for (size_t i = 0; i < inputs->files.count; i++)
-		haproxy_inputs_note(&inputs->latest, inputs->files.items[i], arena);
 	inputs->looked_ms = clock_mono_ms();
+	if (inputs->files.count == 0)
+		return;
+	/* A failover can mount one at any time. */
+	const struct remote_mounts mounts = remote_mounts_read(getpid(), arena);
+	for (size_t i = 0; i < inputs->files.count; i++) {
+		if (!remote_mounts_contain(&mounts, inputs->files.items[i], arena))
+			haproxy_inputs_note(&inputs->latest, inputs->files.items[i], arena);
+	}
 }
 
 struct haproxy_inputs haproxy_inputs_find(const struct haproxy_model *model,
@@ -132,7 +137,6 @@ struct haproxy_inputs haproxy_inputs_find(const struct haproxy_model *model,
 	struct haproxy_inputs_list list = {
 		.directory =
 			arena_strndup(arena, first, slash == NULL ? 0 : (size_t)(slash - first)),
-		.mounts = remote_mounts_read(getpid(), arena),
 		.arena = arena,
 	};
 	for (size_t i = 0; i < model->line_count; i++)

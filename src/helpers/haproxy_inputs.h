@@ -16,7 +16,7 @@ struct haproxy_model;
 
 struct haproxy_inputs_state {
 	uint64_t stamp; /* differs after any change */
-	int64_t changed_ms; /* the latest one, by the wall clock; 0: none is known */
+	int64_t removed_ms; /* when the last missing one went, by the wall clock; 0: none is missing */
 };
 
 struct haproxy_inputs {

@@ -249,7 +249,9 @@ static void haproxy_watch_check(struct haproxy_watch *w, const struct daemon_pro
 		checked.pid = 0;
 	}
 	const char *alert;
-	h->is_judged = haproxy_check_run(&checked, master->pid != 0, arena, &alert) || h->is_judged;
+	if (!haproxy_check_run(&checked, master->pid != 0, arena, &alert))
+		return;
+	h->is_judged = true;
 	if (!same_or_none(h->error, alert))
 		h->error = arena_strdup(h->arena, alert);
 }
@@ -312,14 +314,15 @@ void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 		}
 	}
 	if (h->worker != 0)
-		w->renewed =
-			renewals_find(&h->certificates, master.root, loaded_ms, w->scan->arena);
+		w->renewed = renewals_find(&h->certificates, h->worker, master.root, loaded_ms,
+					   w->scan->arena);
 	if (h->worker != 0 && loaded_ms + HOST_SCAN_START_TICK_MS > h->changed_ms) {
 		conf_watch_load(&w->edits, loaded_ms);
 		h->is_judged = true;
 	}
 	haproxy_inputs_refresh(&h->inputs, arena);
-	if (h->worker != 0 && loaded_ms > MAX(h->changed_ms, h->inputs.state.changed_ms))
+	/* A check loads all maps again, and some sites save theirs all the time. */
+	if (h->worker != 0 && loaded_ms > MAX(h->changed_ms, h->inputs.state.removed_ms))
 		h->error = NULL;
 	else
 		haproxy_watch_check_if_due(w, &master, arena);

@@ -132,13 +132,17 @@ static bool renewals_is_valid(const char *path, const struct stat *info)
 	       clock_wall_ms() < validity.until_ms;
 }
 
-struct names renewals_find(const struct names *files, const char *root, int64_t loaded_ms,
-			   struct arena *arena)
+struct names renewals_find(const struct names *files, int64_t pid, const char *root,
+			   int64_t loaded_ms, struct arena *arena)
 {
 	struct vec renewed = { 0 };
+	struct renewals_list list = { .root = root, .arena = arena };
+	/* A failover may have mounted one since the files were listed. */
+	if (files->count > 0)
+		list.mounts = remote_mounts_read(pid, arena);
 	for (size_t i = 0, reads = 0; i < files->count && reads < READS_MAX; i++) {
 		struct stat info;
-		const char *path = renewals_locate(root, files->items[i], arena, &info);
+		const char *path = renewals_locate_local(&list, files->items[i], &info);
 		/* A copy can keep its mtime. */
 		if (path == NULL || !S_ISREG(info.st_mode) ||
 		    info.st_ctime < loaded_ms / CLOCK_SECOND_MS)

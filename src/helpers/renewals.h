@@ -20,5 +20,5 @@ struct names renewals_list_files(const struct haproxy_model *model, int64_t pid,
 				 struct arena *arena);
 
 /* Those that have changed since `loaded_ms`, and are valid now. */
-struct names renewals_find(const struct names *files, const char *root, int64_t loaded_ms,
-			   struct arena *arena);
+struct names renewals_find(const struct names *files, int64_t pid, const char *root,
+			   int64_t loaded_ms, struct arena *arena);

@@ -498,6 +498,16 @@ class Pair(cli_case.Case):
             self.assertIn(os.path.basename(name), re.search("(?m)^host\t.*", self.report("lb1"))[0])
             self.on("lb1", f"mv /run/aside /run/{name}")
 
+    def test_a_map_that_is_saved_is_not_loaded_again(self):
+        """A check would find the line that HAProxy refuses."""
+        more = self.write("more", "frontend near\n bind :81\n http-request deny if { src -f /run/near.lst }\n")
+        self.on("lb1", f"cat {more} >>/etc/haproxy/haproxy.cfg; touch /run/near.lst")
+        self.stop_haproxy("lb1")
+        self.on("lb1", "haproxy -D -p /run/haproxy.pid -f /etc/haproxy/haproxy.cfg")
+        self.await_haproxy_age("lb1", 1)
+        self.on("lb1", "echo 192.0.2.0/99 >/run/near.lst")
+        self.assertNotIn("near.lst", re.search("(?m)^host\t.*", self.report("lb1"))[0])
+
     def test_an_edit_names_the_file_of_a_directory(self):
         self.on("lb1", "cd /etc/haproxy; mkdir more; echo 'backend a' >more/a.cfg;"
                        "haproxy -D -f $PWD/haproxy.cfg -f $PWD/more/ -st $(cat /run/haproxy.pid)")
