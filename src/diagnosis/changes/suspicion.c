@@ -65,17 +65,23 @@ static bool suspicion_awaits_responses(const struct served_side *backend)
 }
 
 /* Once TCP sessions time out as fast as they begin, their number no longer grows. */
+static bool suspicion_may_time_out(const struct served_side *backend)
+{
+	const int64_t *numbers = backend->proxy->row->numbers;
+	return backend->readings != NULL && !backend->readings->was_sending &&
+	       numbers[HAP_HRSP_5XX] < 0 && numbers[HAP_SCUR] >= WAITING_LEAST &&
+	       numbers[HAP_BOUT] > 0 && MAX(numbers[HAP_CLI_ABRT], numbers[HAP_SRV_ABRT]) > 0 &&
+	       numbers[HAP_LASTSESS] >= 0 && numbers[HAP_LASTSESS] <= SERVED_PAUSE_MS / 1000 &&
+	       !requests_count_hanging(backend).is_total;
+}
+
 static bool suspicion_awaits_bytes(const struct served_side *backend)
 {
 	const int64_t *numbers = backend->proxy->row->numbers;
 	const struct served_readings *r = backend->readings;
-	if (r == NULL || numbers[HAP_HRSP_5XX] >= 0 || numbers[HAP_SCUR] < WAITING_LEAST ||
-	    numbers[HAP_BOUT] <= 0 || MAX(numbers[HAP_CLI_ABRT], numbers[HAP_SRV_ABRT]) <= 0 ||
-	    r->was_sending || numbers[HAP_LASTSESS] < 0 ||
-	    numbers[HAP_LASTSESS] > SERVED_PAUSE_MS / 1000 ||
-	    requests_count_hanging(backend).is_total)
+	if (!suspicion_may_time_out(backend) || !suspicion_has_looked_twice(r))
 		return false;
-	if (r->is_timing_out || !suspicion_has_looked_twice(r))
+	if (r->is_timing_out)
 		return true;
 	const enum served_ending ending = requests_find_ending(backend);
 	const uint32_t quiet_ms = r->quiet_ms[SERVED_BYTES_OUT];
@@ -160,7 +166,9 @@ bool suspicion_of_traffic(const struct history *history, const struct cluster *c
 		const struct cluster_service *service = &cluster->services[i];
 		const struct served_side side =
 			history_side(history, cluster, service->backend_row);
-		if (suspicion_of_requests(&side) || suspicion_of_servers(history, cluster, service))
+		if (suspicion_of_requests(&side) ||
+		    suspicion_of_servers(history, cluster, service) ||
+		    (suspicion_may_time_out(&side) && !suspicion_has_looked_twice(side.readings)))
 			return true;
 	}
 	return suspicion_of_accept_queues(cluster);
