@@ -9,6 +9,7 @@ import json
 import os
 import shutil
 import re
+import signal
 import socket
 import subprocess
 import time
@@ -226,11 +227,13 @@ class Live(cli_case.Case):
         self.tell(f"add acl {self.directory}/passing {self.ports[0]}/orders")
         recorder = self.spawn(HOLTER, "record", LONG_TIMEOUT, f"--recordings={self.directory}/recordings", *self.sources)
         wait_until(lambda: "orders" in report(), "the recording", recorder, pause=0.1)
+        recorder.send_signal(signal.SIGSTOP)  # a poll after the first few requests would leave those out of the alarm
         for _ in range(30):
             self.request("/orders", 1)
             self.request("/typo", 2)
             self.request("/fails", 1, other)
-        wait_until(lambda: "clients of web: 60 of" in report(), "the failed requests", recorder, pause=0.5)
+        recorder.send_signal(signal.SIGCONT)
+        wait_until(lambda: "clients of web: 60 of" in report(), report, recorder, pause=0.5)
         self.assertNotRegex(report(), "clients of (unknown|other)")
 
     def test_a_declared_error_page_counts_without_haproxys_configuration(self):
