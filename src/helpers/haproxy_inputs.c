@@ -125,12 +125,21 @@ static void haproxy_inputs_look(struct haproxy_inputs *inputs, struct arena *are
 	}
 }
 
+/* Debian's unit gives HAProxy its own mount namespace, but unlike a container, the same files. */
+static bool haproxy_inputs_is_our_root(const char *root)
+{
+	struct stat its;
+	struct stat ours;
+	return root[0] == '\0' || (stat(root, &its) == 0 && stat("/", &ours) == 0 &&
+				   its.st_dev == ours.st_dev && its.st_ino == ours.st_ino);
+}
+
 struct haproxy_inputs haproxy_inputs_find(const struct haproxy_model *model,
 					  const struct daemon_process *process,
 					  const struct names *certificates, struct arena *arena)
 {
 	struct haproxy_inputs inputs = { 0 };
-	if (process->root[0] != '\0')
+	if (!haproxy_inputs_is_our_root(process->root))
 		return inputs;
 	const char *first = process->files.items[0];
 	const char *slash = strrchr(first, '/');

@@ -249,8 +249,14 @@ static void haproxy_watch_check(struct haproxy_watch *w, const struct daemon_pro
 		checked.pid = 0;
 	}
 	const char *alert;
-	if (!haproxy_check_run(&checked, master->pid != 0, arena, &alert))
+	if (!haproxy_check_run(&checked, master->pid != 0, arena, &alert)) {
+		/* An error stands unless a file has changed, which may have been its repair. */
+		if (h->error != NULL && h->trial.stamp != h->inputs.state.stamp) {
+			h->error = NULL;
+			h->is_judged = false;
+		}
 		return;
+	}
 	h->is_judged = true;
 	if (!same_or_none(h->error, alert))
 		h->error = arena_strdup(h->arena, alert);
@@ -314,8 +320,9 @@ void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 		}
 	}
 	if (h->worker != 0)
-		w->renewed = renewals_find(&h->certificates, h->worker, master.root, loaded_ms,
-					   w->scan->arena);
+		w->renewed =
+			renewals_find(&h->certificates, master.pid != 0 ? master.pid : getpid(),
+				      master.root, loaded_ms, w->scan->arena);
 	if (h->worker != 0 && loaded_ms + HOST_SCAN_START_TICK_MS > h->changed_ms) {
 		conf_watch_load(&w->edits, loaded_ms);
 		h->is_judged = true;

@@ -498,6 +498,15 @@ class Pair(cli_case.Case):
             self.assertIn(os.path.basename(name), re.search("(?m)^host\t.*", self.report("lb1"))[0])
             self.on("lb1", f"mv /run/aside /run/{name}")
 
+    def test_an_haproxy_in_its_own_mount_namespace_is_checked_when_it_loses_a_file(self):
+        """Debian's unit starts it that way."""
+        self.on("lb1", "printf 'HTTP/1.0 408 Request Timeout\\r\\n\\r\\n' >/run/408.http; echo ' errorfile 408 /run/408.http' >>/etc/haproxy/haproxy.cfg")
+        self.stop_haproxy("lb1")
+        self.on("lb1", "unshare --mount haproxy -D -p /run/haproxy.pid -f /etc/haproxy/haproxy.cfg")
+        self.await_haproxy_age("lb1", 1)
+        self.on("lb1", "rm /run/408.http")
+        self.assertIn("408.http", re.search("(?m)^host\t.*", self.report("lb1"))[0])
+
     def test_a_map_that_is_saved_is_not_loaded_again(self):
         """A check would find the line that HAProxy refuses."""
         more = self.write("more", "frontend near\n bind :81\n http-request deny if { src -f /run/near.lst }\n")

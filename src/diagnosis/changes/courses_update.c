@@ -307,19 +307,20 @@ static struct request_increase courses_count(struct course *course, const struct
 }
 
 /* A robot's errors can also come in a row on one server, but then its peers get their share. */
-static bool courses_has_bad_server(struct history_row *const *rows, size_t count)
+static bool courses_has_bad_server(struct history_row *const *rows, const struct served_side *side)
 {
 	double worst = 0;
 	double others = 0;
 	size_t peers = 0;
-	for (size_t i = 0; i < count; i++) {
+	for (size_t i = 0; i < side->servers; i++) {
 		const struct course_server *server = &rows[i]->trail;
 		if (server->judge != NULL && server->judge->is_total) {
 			worst = MAX(worst, server->losses);
 			continue;
 		}
+		const struct hap_row *row = (side->proxy - side->servers)[i].row;
 		others += server->losses;
-		peers++;
+		peers += hap_gets_clients(row) && row->numbers[HAP_BCK] <= 0;
 	}
 	return worst > BAD_TIMES * others / (double)MAX(peers, 1);
 }
@@ -342,7 +343,7 @@ static void courses_add_increase(struct history_row *const *rows, const struct s
 	/* A new process takes some seconds to show that a hang continues. */
 	if (is_alarmed && requests_way_at(course->series.dominant)->of == SERVED_HANGING)
 		more->is_hanging |= reading->is_reloaded || own->served->is_waiting;
-	more->has_bad_server = failed > 0 && courses_has_bad_server(rows, side->servers);
+	more->has_bad_server = failed > 0 && courses_has_bad_server(rows, side);
 	if (more->all > failed)
 		course->signs.served_ms = MAX(course->signs.served_ms, own->read_ms);
 	if (failed > 0 || (!is_alarmed && own->served->quiet_ms[SERVED_RETRIED] == 0))
