@@ -226,8 +226,14 @@ class Live(cli_case.Case):
         self.restart_haproxy(CONFIGURATION + f"frontend other\n bind 127.0.0.1:{other}\n default_backend broken\nbackend broken\n server a 127.0.0.1:{{1}}\n")
         self.tell(f"add acl {self.directory}/passing {self.ports[0]}/orders")
         recorder = self.spawn(HOLTER, "record", LONG_TIMEOUT, f"--recordings={self.directory}/recordings", *self.sources)
-        wait_until(lambda: "orders" in report(), "the recording", recorder, pause=0.1)
-        recorder.send_signal(signal.SIGSTOP)  # a poll after the first few requests would leave those out of the alarm
+
+        def has_counted():
+            self.request("/orders", 5)
+            return re.search(r"orders +100% +100%", report())
+
+        # The first interval begins before the recording, which gets only its part of those requests.
+        wait_until(has_counted, report, recorder, pause=0.5)
+        recorder.send_signal(signal.SIGSTOP)  # so that one poll has all of them
         for _ in range(30):
             self.request("/orders", 1)
             self.request("/typo", 2)
