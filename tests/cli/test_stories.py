@@ -45,6 +45,7 @@ RARE = {
     "servers leave, and the last one fails some requests": 1404966,
     "a few requests hang on each of two servers": 1300847,
     "access is lost just after a hung server has left": 1526376,
+    "a quiet service hangs as its VIP returns": 1543536,
 }
 
 

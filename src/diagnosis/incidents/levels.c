@@ -173,6 +173,12 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 	if (signs.served_ms < signs.reloaded_ms &&
 	    signs.read_ms - signs.reloaded_ms < update->hold_ms)
 		return true;
+	/* A service that had clients gets a second hold in which to serve one. */
+	const bool had_clients = incident_is_within(update, signs.served_ms, HANG_DOUBT_MS);
+	if (level->severity == SEVERITY_CRITICAL && had_clients &&
+	    signs.served_ms < level->better_ms - update->hold_ms &&
+	    now_ms < due_ms + update->hold_ms)
+		return true;
 	/* With little traffic, a hold can pass without any request. Only time between polls counts. */
 	const int64_t quiet_ms = (signs.served_ms < signs.failed_ms ? 2 : 1) * update->hold_ms;
 	return signs.is_waiting ||
