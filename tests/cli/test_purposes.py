@@ -7,6 +7,7 @@ import concurrent.futures
 import http.client
 import json
 import os
+import pathlib
 import shutil
 import re
 import signal
@@ -223,23 +224,34 @@ class Live(cli_case.Case):
         def report():
             return run("report", f"{self.directory}/recordings/local", env=self.env).stdout
         other = a_free_port()
-        self.restart_haproxy(CONFIGURATION + f"frontend other\n bind 127.0.0.1:{other}\n default_backend broken\nbackend broken\n server a 127.0.0.1:{{1}}\n")
+        self.restart_haproxy(CONFIGURATION + f"frontend other\n bind 127.0.0.1:{other}\n use_backend canary if {{{{ path /orders }}}}\n default_backend broken\n"
+                                             "backend canary\n server a 127.0.0.1:{0}\nbackend broken\n server a 127.0.0.1:{1}\n")
         self.tell(f"add acl {self.directory}/passing {self.ports[0]}/orders")
         recorder = self.spawn(HOLTER, "record", LONG_TIMEOUT, f"--recordings={self.directory}/recordings", *self.sources)
 
-        def has_counted():
-            self.request("/orders", 5)
-            return re.search(r"orders +100% +100%", report())
+        def has_read_configuration():
+            return any(b"idle-backend" in path.read_bytes() for path in pathlib.Path(self.directory, "recordings").rglob("*.rec"))
 
-        # The first interval begins before the recording, which gets only its part of those requests.
-        wait_until(has_counted, report, recorder, pause=0.5)
+        def has_polled_again():
+            self.request("/orders", 1, other)
+            return re.search(r"canary +100% +100%", report())
+
+        # A failed request makes holter read haproxy.cfg. The next poll judges all requests so far as one interval.
+        wait_until(lambda: "orders" in report(), report, recorder, pause=0.1)
+        self.request("/orders", 100)
+        self.request("/typo", 1)
+        wait_until(has_read_configuration, "haproxy.cfg in the recording", recorder, pause=0.1)
+        wait_until(has_polled_again, report, recorder, pause=0.5)
         recorder.send_signal(signal.SIGSTOP)  # so that one poll has all of them
         for _ in range(30):
             self.request("/orders", 1)
             self.request("/typo", 2)
             self.request("/fails", 1, other)
         recorder.send_signal(signal.SIGCONT)
-        wait_until(lambda: "clients of web: 60 of" in report(), report, recorder, pause=0.5)
+        wait_until(lambda: "clients of broken: 30 of" in report(), report, recorder, pause=0.5)
+        recorder.terminate()  # a warning is otherwise written after a minute
+        recorder.wait()
+        self.assertIn("clients of web: 60 of", report())
         self.assertNotRegex(report(), "clients of (unknown|other)")
 
     def test_a_declared_error_page_counts_without_haproxys_configuration(self):
