@@ -386,7 +386,13 @@ print(talk.makefile().read().replace(":{self.servers[0].server_address[1]},", ":
         self.servers[0].kind = "works"
         with listeners(port):
             self.wait_for_timeouts()
-            self.assertRegex(self.check(f"unix:{self.folder}/socket"), "^CLUSTER OK.*open requests not checked")
+            look = self.watch()
+            for _ in range(2):  # the second has the state of the first
+                self.assertRegex(self.check(f"unix:{self.folder}/socket"), "^CLUSTER OK.*open requests not checked")
+            wait_until(lambda: "open-requests" in look()["not_checked"], "a running holter to name them")
+            self.assertEqual(look()["state"], "ok")
+            self.servers[0].kind = "greets"
+            wait_until(lambda: "open-requests" not in look()["not_checked"], "bytes to go out")
 
     def test_a_check_looks_whether_a_fault_since_its_last_run_continues(self):
         port = self.start(Situation(WEB + "server a 127.0.0.1:{1} check", ["works"], 0, 0, None))

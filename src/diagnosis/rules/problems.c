@@ -477,9 +477,13 @@ static const int64_t *problems_date_applications(struct rule_context *ctx,
 
 static bool problems_has_open_requests(const struct rule_context *ctx)
 {
-	for (size_t i = 0; ctx->history == NULL && i < ctx->haproxy.side_count; i++) {
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
 		const struct served_side *side = &ctx->haproxy.sides[i];
-		if (side->servers > 0 && suspicion_of_requests(side))
+		if (side->servers == 0)
+			continue;
+		/* A running holter decides the other suspicions within seconds. */
+		if (ctx->history == NULL ? suspicion_of_requests(side)
+					 : suspicion_of_silent_ends(side))
 			return true;
 	}
 	return false;
