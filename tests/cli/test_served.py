@@ -542,6 +542,17 @@ class Recorded(Case):
             self.assertRegex(said, wanted)
             self.make_older(f"{self.folder}/holter/counted")
 
+    def test_totals_from_a_stats_file_are_no_recovery(self):
+        """HAProxy 3 can carry its counters over a reload. Its highest rate shows that they are not all new."""
+        path = pathlib.Path(self.folder, "stats")
+        for pid, uptime_s, requests, errors, wanted in ((7, 90000, 900000, 0, "OK"), (7, 90060, 900600, 600, "CRITICAL"),
+                                                        (8, 30, 901200, 1200, "CRITICAL")):
+            counters = f"{requests},{requests},{requests - errors},{errors},20"
+            path.write_text(f"Name: HAProxy\nPid: {pid}\nUptime_sec: {uptime_s}\n\n# pxname,svname,status,type,stot,req_tot,hrsp_2xx,hrsp_5xx,rate_max,\n"
+                            f"web,a,UP,2,{counters},\nweb,BACKEND,UP,1,{counters},\n\n", encoding="utf-8")
+            self.assertRegex(self.check(f"exec:cat {path}"), f"^CLUSTER {wanted}")
+            self.make_older(f"{self.folder}/holter/counted")
+
     def check_sessions(self, port, polls):
         """Returns what a check says of a TCP service. Each of its polls gets the next of these stot, scur, bout and ttime."""
         stats = pathlib.Path(self.folder, "stats")
