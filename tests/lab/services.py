@@ -50,6 +50,8 @@ tar -C /run/image -c . | $engine import - lab
 # Kernel settings are read-only in the lab, so podman must not set any.
 printf '[containers]\\ndefault_sysctls = []\\n' >/run/containers.conf
 export CONTAINERS_CONF=/run/containers.conf
+# Docker turns IPv6 off in its container. The settings of the network are the node's own.
+[ $engine != docker ] || {{ mount --bind /proc/sys/net /proc/sys/net; mount -o remount,bind,rw /proc/sys/net; }}
 # Where limits may not be raised, podman needs these options, and Docker may not use them.
 [ $engine = docker ] || set -- "$@" --privileged --pids-limit=0
 exec $engine run "$@" --detach --stop-signal=KILL --volume=/usr:/usr:ro --volume={PLACE}:/srv:ro lab /usr/bin/python3 /srv/http-server.py $(hostname)
