@@ -161,9 +161,9 @@ def on(node, *command):
 
 
 def problems_of(lab, **more):
-    """The problems that holter reports for unit web, each with its next step."""
+    """The problems that holter reports for unit web, each with the commands of its steps. A manual step has None."""
     problems = json.loads(holter(lab, "snapshot", "--format=json", **more).stdout)["clusters"][0]["problems"]
-    return [(problem["text"], problem["command"]) for problem in problems if "web" in problem["text"]]
+    return [(problem["text"], [step["command"] for step in problem["steps"]]) for problem in problems if "web" in problem["text"]]
 
 
 @test
@@ -175,9 +175,9 @@ def a_service_that_systemd_no_longer_starts_is_named_with_its_reason_and_restart
         lab.run("jump", *on("node1", "systemctl", "kill", "-s", "KILL", "web"))
         until("the limit of starts", 60, lambda: "too quickly" in lab.run("jump", *on("node1", "journalctl", "--quiet", "--unit=web")).stdout)
         wait_until_web_has_failed(lab)
-        # The unit is known, not guessed, so there is a next step.
+        # The unit is known, not guessed, so it can be restarted. systemd has just tried that, so the repair comes first.
         found = problems_of(lab)
-        assert any("the disk is full): unit web on node1 failed" in text and step == "holter do service-restart web/node1" for text, step in found), found
+        assert any("the disk is full): unit web on node1 failed" in text and steps == [None, "holter do service-restart web/node1"] for text, steps in found), found
         # A restart that does not help has failed, even if systemctl succeeds.
         done = holter(lab, "do", "service-restart", "web/node1", "--yes=node1", "--wait=8s")
         assert done.returncode != 0, done.stdout + done.stderr
