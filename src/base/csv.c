@@ -119,8 +119,31 @@ static void add_end(struct csv_cells *cells, size_t end)
 	cells->count++;
 }
 
-/* Most bytes of a record are commas and digits in no order that a branch could learn: so each byte's place
- * is written, and kept only where it is a comma. Eight are written out, since the loop takes as long as a byte. */
+/* A bit for each of the eight bytes at `text` that is the separator; the first one has the lowest. */
+static unsigned csv_find_separators(const char *text, char separator)
+{
+	const uint64_t each = UINT64_C(0x0101010101010101);
+	const uint64_t word = bytes_word(text, 8) ^ each * (unsigned char)separator;
+	const uint64_t zeros = ~(((word & each * 0x7F) + each * 0x7F) | word) & each * 0x80;
+	return (unsigned)((zeros >> 7) * UINT64_C(0x0102040810204080) >> 56);
+}
+
+/* Writes the places of the separators among the four bytes from `at` on, and returns their number.
+ * It always overwrites four `ends`, which takes a single instruction. */
+static size_t csv_note_separators(uint32_t *ends, unsigned bits, size_t at)
+{
+	static const uint32_t places[16][4] = {
+		{ 0 },    { 0 },       { 1 },       { 0, 1 },       { 2 },    { 0, 2 },
+		{ 1, 2 }, { 0, 1, 2 }, { 3 },       { 0, 3 },       { 1, 3 }, { 0, 1, 3 },
+		{ 2, 3 }, { 0, 2, 3 }, { 1, 2, 3 }, { 0, 1, 2, 3 },
+	};
+	static const uint8_t counts[16] = { 0, 1, 1, 2, 1, 2, 2, 3, 1, 2, 2, 3, 2, 3, 3, 4 };
+	for (size_t i = 0; i < 4; i++)
+		ends[i] = (uint32_t)at + places[bits][i];
+	return counts[bits];
+}
+
+/* Most bytes of a record are commas and digits, in no order that a branch could learn. */
 static void split_plain(const struct csv_record *record, struct csv_cells *cells)
 {
 	const char *text = record->text;
@@ -129,20 +152,11 @@ static void split_plain(const struct csv_record *record, struct csv_cells *cells
 	size_t at = 0;
 	uint32_t *ends = cells->ends;
 	size_t count = 0;
-#define NOTE(i_) \
-	ends[count] = (uint32_t)(at + (i_)); \
-	count += text[at + (i_)] == separator
 	for (; len - at >= 8 && count + 8 <= cells->max; at += 8) {
-		NOTE(0);
-		NOTE(1);
-		NOTE(2);
-		NOTE(3);
-		NOTE(4);
-		NOTE(5);
-		NOTE(6);
-		NOTE(7);
+		const unsigned bits = csv_find_separators(text + at, separator);
+		count += csv_note_separators(ends + count, bits & 15, at);
+		count += csv_note_separators(ends + count, bits >> 4, at + 4);
 	}
-#undef NOTE
 	cells->count = count;
 	for (; at < len; at++) {
 		if (text[at] == separator)

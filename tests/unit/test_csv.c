@@ -123,12 +123,38 @@ static void more_cells_than_room(void **state)
 	}
 }
 
+/* Eight bytes are split at once. The other bytes differ from a comma in a single bit. */
+static void separators_are_found_in_each_pattern(void **state)
+{
+	for (unsigned pattern = 0; pattern < 1024; pattern++) {
+		char text[10];
+		uint32_t ends[16];
+		struct csv_cells cells = { .separator = ',',
+					   .ends = ends,
+					   .max = ARRAY_SIZE(ends) };
+		struct bytes scratch = { 0 };
+		size_t found = 0;
+		for (unsigned i = 0; i < sizeof(text); i++)
+			text[i] = (char)((pattern >> i & 1) != 0 ? ','
+								 : ',' ^ 1 << (i + pattern) % 8);
+		csv_split(&(struct csv_record){ .text = text, .len = sizeof(text) }, &cells,
+			  &scratch);
+		for (unsigned i = 0; i < sizeof(text); i++) {
+			if (text[i] == ',')
+				assert_int_equal(ends[found++], i);
+		}
+		assert_int_equal(cells.count, found + 1);
+		bytes_done(&scratch);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(records_and_cells),
 		cmocka_unit_test(without_quoting_each_line_is_a_record),
 		cmocka_unit_test(more_cells_than_room),
+		cmocka_unit_test(separators_are_found_in_each_pattern),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
