@@ -15,6 +15,7 @@
 #include "base/intern.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/tri.h"
 
@@ -40,8 +41,8 @@ static bool haproxy_order_differs(const struct hap_row *rows, size_t count)
 	bool open = false; /* a server is the last row of its proxy */
 	for (size_t i = 0; i < count; i++) {
 		int rank = haproxy_order_rank(&rows[i]);
-		bool follows = i > 0 && strcmp(rows[i].proxy, rows[i - 1].proxy) == 0;
-		bool goes_on = i + 1 < count && strcmp(rows[i].proxy, rows[i + 1].proxy) == 0;
+		bool follows = i > 0 && same_or_none(rows[i].proxy, rows[i - 1].proxy);
+		bool goes_on = i + 1 < count && same_or_none(rows[i].proxy, rows[i + 1].proxy);
 		if (follows && rank < haproxy_order_rank(&rows[i - 1]))
 			return true;
 		has_backend = has_backend || rank == 2;
@@ -93,6 +94,8 @@ static void haproxy_order_rows(struct hap_row *rows, size_t count)
 #define STEP_ROWS ((size_t)512)
 
 #define MALFORMED_TEXT 160 /* bytes that are kept of a malformed row */
+
+#define CACHE_LINE 64 /* bytes */
 
 enum kind { KIND_NUMBER = 0, KIND_COUNT, KIND_TEXT, KIND_PROXY, KIND_NAME, KIND_STATUS, KIND_TYPE };
 
@@ -588,11 +591,17 @@ static void haproxy_table_set_other(struct haproxy_table *table, struct hap_row 
 
 static void haproxy_table_fill_row(struct haproxy_table *table, struct hap_row *row)
 {
-	*row = (struct hap_row){ .proxy = "", .name = "", .type = HAP_SERVER };
-	memset(row->numbers, 0xff, sizeof(row->numbers)); /* all -1 */
-	for (size_t i = 0; i < table->column_count; i++) {
-		const struct haproxy_column *column = &table->columns[i];
-		const struct csv_cell cell = csv_cell(&table->cells, column->cell);
+#define X(id, column, json) -1,
+	static const struct hap_row blank = {
+		.proxy = "", .name = "", .type = HAP_SERVER, .numbers = { HAP_NUMBERS(X) }
+	};
+#undef X
+	/* Copies, which the compiler need not read again after each write to the row. */
+	const struct csv_cells cells = table->cells;
+	const struct haproxy_column *end = table->columns + table->column_count;
+	*row = blank;
+	for (const struct haproxy_column *column = table->columns; column < end; column++) {
+		const struct csv_cell cell = csv_cell(&cells, column->cell);
 		if (cell.len == 0)
 			continue;
 		if (column->kind == KIND_NUMBER)
@@ -666,6 +675,10 @@ static void haproxy_table_grow(struct haproxy_table *table)
 bool haproxy_table_row(struct haproxy_table *table, const struct csv_record *record,
 		       struct error *err)
 {
+	/* The row's memory arrives while the record is being split. */
+	for (size_t at = 0; table->row_count < table->row_cap && at < sizeof(*table->rows);
+	     at += CACHE_LINE)
+		PREFETCH((const char *)&table->rows[table->row_count] + at);
 	if (!haproxy_table_fits(table, record))
 		return haproxy_table_note_malformed(table, record, err);
 	if (table->row_count == MAX_ROWS)
