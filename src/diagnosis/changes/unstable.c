@@ -64,7 +64,9 @@ size_t unstable_count_lapses(const struct history *history, const struct cluster
 
 bool unstable_flaps(const struct history *history, const struct cluster *cluster, size_t row)
 {
-	return lapses_are_flapping(unstable_find(history, cluster, row)) &&
+	const struct lapses *lapses = unstable_find(history, cluster, row);
+	/* The first test spares a healthy server the cache misses of the second. */
+	return lapses->count > 0 && lapses_are_flapping(lapses) &&
 	       unstable_count_lapses(history, cluster, row) > 0;
 }
 

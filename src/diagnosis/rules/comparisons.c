@@ -142,10 +142,10 @@ static bool comparisons_is_backed_up(const struct rule_context *ctx,
 {
 	const struct cluster_proxy *all = ctx->cluster->proxies;
 	const int64_t *own = all[row].row->numbers;
-	if (own[HAP_SCUR] < WAITING_LEAST || own[HAP_HRSP_5XX] < 0)
-		return false;
 	const struct history_row *kept = history_proxy(ctx->acks, ctx->cluster, row);
 	*waited_ms = kept == NULL || kept->silence.ms < 0 ? 0 : kept->read_ms - kept->silence.ms;
+	if (*waited_ms < SERVED_PAUSE_MS || own[HAP_SCUR] < WAITING_LEAST || own[HAP_HRSP_5XX] < 0)
+		return false;
 	size_t peers = 0;
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
 		const int64_t *other = all[i].row->numbers;
@@ -156,8 +156,7 @@ static bool comparisons_is_backed_up(const struct rule_context *ctx,
 	}
 	/* While enough requests keep coming, the rule on unanswered requests reports them. */
 	const struct served_side side = history_side(ctx->acks, ctx->cluster, s->backend_row);
-	return peers > 0 && *waited_ms >= SERVED_PAUSE_MS &&
-	       (side.readings == NULL || requests_count_hanging(&side).lost == 0);
+	return peers > 0 && (side.readings == NULL || requests_count_hanging(&side).lost == 0);
 }
 
 void rule_server_outlier(struct rule_context *ctx)

@@ -262,8 +262,8 @@ void rule_server_flapping(struct rule_context *ctx)
 	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
 		const struct cluster_proxy *proxy = &ctx->cluster->proxies[i];
 		const struct history_row *row = history_proxy(ctx->history, ctx->cluster, i);
-		if (proxy->row->type == HAP_SERVER && row != NULL &&
-		    flapping_holds(&row->downs, FLAPPING_OUTAGES, ctx->now_ms))
+		if (row != NULL && flapping_holds(&row->downs, FLAPPING_OUTAGES, ctx->now_ms) &&
+		    proxy->row->type == HAP_SERVER)
 			history_add_flapping(ctx, i, proxy_views_server_subject(ctx, proxy->row));
 	}
 	if (ctx->slices.at == 0)
@@ -275,8 +275,8 @@ void rule_queue_growing(struct rule_context *ctx)
 	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
 		const struct cluster_proxy *proxy = &ctx->cluster->proxies[i];
 		const struct history_row *row = history_proxy(ctx->history, ctx->cluster, i);
-		if ((proxy->row->type != HAP_SERVER && proxy->row->type != HAP_BACKEND) ||
-		    row == NULL || row->queue_rising < ctx->limits->queue_readings)
+		if (row == NULL || row->queue_rising < ctx->limits->queue_readings ||
+		    (proxy->row->type != HAP_SERVER && proxy->row->type != HAP_BACKEND))
 			continue;
 		struct problem *p = proxy_views_add_proxy(ctx, proxy);
 		if (p == NULL)
@@ -333,7 +333,7 @@ void rule_drain_lost(struct rule_context *ctx)
 	for (size_t i; slices_next(&ctx->slices, ctx->cluster->proxy_count, &i);) {
 		const struct cluster_proxy *proxy = &ctx->cluster->proxies[i];
 		const struct history_row *row = history_proxy(ctx->history, ctx->cluster, i);
-		if (proxy->row->type != HAP_SERVER || row == NULL || row->drain_lost_ms < 0 ||
+		if (row == NULL || row->drain_lost_ms < 0 || proxy->row->type != HAP_SERVER ||
 		    ctx->now_ms - row->drain_lost_ms >= ctx->limits->drain_lost_ms ||
 		    history_may_be_restored(ctx, proxy->instance))
 			continue;
