@@ -713,6 +713,18 @@ static void parts_of_other_clusters_stay_as_they_are(void **state)
 	free(data);
 }
 
+static void a_problem_is_found_by_a_subject_of_any_length(void **state)
+{
+	struct history *history = history_new();
+	char subject[300] = "";
+	for (size_t i = 0; i + 1 < sizeof(subject); i++) {
+		subject[i] = 'x';
+		history_add_since(history, "server-down", subject, (int64_t)i, true);
+		assert_int_equal(history_seen_ms(history, "server-down", subject), i);
+	}
+	history_free(history);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -739,6 +751,7 @@ int main(void)
 		cmocka_unit_test(lines_of_a_later_version_are_kept),
 		cmocka_unit_test(states_are_words_and_were_numbers),
 		cmocka_unit_test(parts_of_other_clusters_stay_as_they_are),
+		cmocka_unit_test(a_problem_is_found_by_a_subject_of_any_length),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -6,6 +6,7 @@
 #include "diagnosis/changes/history.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/mem.h"
 #include "model/live_incident.h"
@@ -30,6 +31,12 @@ void history_problems_done(struct history *history)
 static struct history_since *history_find_since(const struct history *history, const char *code,
 						const char *subject)
 {
+	/* Each poll asks this several times for each problem, and nearly all keys are short. */
+	char room[128];
+	if (strlen(code) + strlen(subject) + 2 <= sizeof(room)) {
+		stpcpy(stpcpy(stpcpy(room, code), ":"), subject);
+		return keyed_find(&history->since, room);
+	}
 	char *key = keyed_join(code, ':', subject);
 	struct history_since *since = keyed_find(&history->since, key);
 	free(key);
@@ -154,6 +161,8 @@ static char *history_ack_key(const char *code, const char *subject)
 static struct history_ack *history_find_ack(const struct history *history, const char *code,
 					    const char *subject)
 {
+	if (history->acks.count == 0)
+		return NULL;
 	char *key = history_ack_key(code, subject);
 	struct history_ack *ack = keyed_find(&history->acks, key);
 	free(key);

@@ -178,16 +178,21 @@ const char *proxy_views_evidence(struct rule_context *ctx, const struct cluster_
 			  proxy->row->proxy, proxy->row->name, some, MAX(some, all), what);
 }
 
-const char *proxy_views_server_subject(struct rule_context *ctx, const struct hap_row *row)
+/* Not by rules_words(): there may be thousands, and it cuts long names, which must stay unique. */
+static const char *proxy_views_name_server(const struct hap_row *row, struct arena *arena)
 {
-	/* Not by rules_words(): there may be thousands, and it cuts long names, which must stay unique. */
 	size_t proxy_len = strlen(row->proxy);
 	size_t name_size = strlen(row->name) + 1;
-	char *subject = arena_alloc(ctx->arena, proxy_len + 1 + name_size);
+	char *subject = arena_array_raw(arena, proxy_len + 1 + name_size, 1);
 	memcpy(subject, row->proxy, proxy_len);
 	subject[proxy_len] = '/';
 	memcpy(subject + proxy_len + 1, row->name, name_size);
 	return subject;
+}
+
+const char *proxy_views_server_subject(struct rule_context *ctx, const struct hap_row *row)
+{
+	return proxy_views_name_server(row, ctx->arena);
 }
 
 static struct thing proxy_views_thing(struct rule_context *ctx, const struct cluster_proxy *proxy)
@@ -346,7 +351,7 @@ bool proxy_views_is_rejoining(const struct rule_context *ctx, size_t row)
 	const struct hap_row *server = ctx->cluster->proxies[row].row;
 	return ctx->history != NULL && triage_is_rising(server) &&
 	       history_was_notice(ctx->history, problem_code_name(PROBLEM_SERVER_DOWN),
-				  arena_printf(ctx->scratch, "%s/%s", server->proxy, server->name));
+				  proxy_views_name_server(server, ctx->scratch));
 }
 
 bool proxy_views_is_planned(const struct rule_context *ctx, size_t row)
@@ -374,8 +379,7 @@ bool proxy_views_is_unreachable(const struct rule_context *ctx, size_t row)
 {
 	const struct hap_row *server = ctx->cluster->proxies[row].row;
 	return rules_has(ctx, PROBLEM_SERVER_UNREACHABLE) &&
-	       hops_has(ctx, HOP_SERVER,
-			arena_printf(ctx->scratch, "%s/%s", server->proxy, server->name),
+	       hops_has(ctx, HOP_SERVER, proxy_views_name_server(server, ctx->scratch),
 			PROBLEM_SERVER_UNREACHABLE);
 }
 

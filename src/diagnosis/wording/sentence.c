@@ -90,8 +90,11 @@ static void sentence_add_parts(struct bytes *out, const struct statement *saying
 {
 	const char *why =
 		saying->also.count > 0 && saying->whys != NULL ? saying->whys : saying->why;
-	if ((form->parts & PART_REASON) != 0 && sentence_has_text(saying->reason))
-		bytes_printf(out, " (%s)", saying->reason);
+	if ((form->parts & PART_REASON) != 0 && sentence_has_text(saying->reason)) {
+		bytes_append_string(out, " (");
+		bytes_append_string(out, saying->reason);
+		bytes_append_string(out, ")");
+	}
 	/* A second colon would be hard to read. */
 	const char *before_why = saying->verb == VERB_COLON ? "; " : ": ";
 	if ((form->parts & PART_WHY) != 0 && sentence_has_text(why))
