@@ -24,6 +24,7 @@ static void add_host(struct cluster_join *join, const char *key, const char *nam
 		return;
 	}
 	key = arena_strdup(join->scratch, key);
+	address = arena_strdup(join->arena, address);
 	map_add(&join->host_keys, key, join->host_count);
 	join->hosts = arena_grow(join->scratch, join->hosts, join->host_count, &join->host_cap,
 				 sizeof(*join->hosts));
@@ -49,7 +50,7 @@ static void add_server_host(struct cluster_join *join, const struct haproxy *hap
 		return;
 	}
 	if (!address_key_is_local(key))
-		add_host(join, key, row->name, arena_strdup(join->arena, host));
+		add_host(join, key, row->name, host);
 	else if (haproxy->info != NULL && haproxy->info->node != NULL)
 		add_named_host(join, haproxy->info->node);
 }
@@ -109,23 +110,22 @@ static bool hosts_take_reported_names(struct cluster_join *join)
 /* A host that has not reported is named after its servers, if that is one name and no other host's. */
 static void hosts_choose_names(struct cluster_join *join)
 {
-	struct map names = { 0 }; /* of hosts with an address, to how many bear it */
+	struct map names = { 0 }; /* of hosts with an address, to the first that bears it */
 	for (size_t i = 0; i < join->host_count; i++) {
-		const struct host *host = &join->hosts[i];
-		if (host->address != NULL && !host->many_names) {
-			size_t bearers = map_get(&names, host->name);
-			map_set(&names, host->name, bearers == MAP_NONE ? 1 : bearers + 1);
-		}
+		struct host *host = &join->hosts[i];
+		host->node = host->is_reported ? host->name : host->address;
+		if (host->address == NULL || host->many_names)
+			continue;
+		struct host *first = &join->hosts[map_add_or_get(&names, host->name, i)];
+		if (first == host)
+			host->node = host->name;
+		else if (!first->is_reported)
+			first->node = first->address;
 	}
 	for (size_t i = 0; i < join->host_count; i++) {
 		struct host *host = &join->hosts[i];
-		size_t bearers = map_get(&names, host->name);
 		if (host->address == NULL)
-			host->node = bearers == MAP_NONE ? host->name : NULL;
-		else if (host->is_reported || (!host->many_names && bearers == 1))
-			host->node = host->name;
-		else
-			host->node = host->address;
+			host->node = map_get(&names, host->name) == MAP_NONE ? host->name : NULL;
 	}
 	map_done(&names);
 }
