@@ -3,6 +3,7 @@
 
 #include "base/host.h"
 
+#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/utsname.h>
@@ -69,8 +70,12 @@ bool host_is_loopback(const char *host)
 
 bool host_is_same(const char *a, const char *b)
 {
-	size_t len = strcspn(a, ".");
-	bool whole = strchr(a, '.') != NULL && strchr(b, '.') != NULL;
-	return whole ? strcasecmp(a, b) == 0
-		     : len == strcspn(b, ".") && strncasecmp(a, b, len) == 0;
+	while (*a != '\0' && *a != '.' &&
+	       tolower((unsigned char)*a) == tolower((unsigned char)*b)) {
+		a++;
+		b++;
+	}
+	if (*a == '.' && *b == '.')
+		return strcasecmp(a, b) == 0;
+	return (*a == '\0' || *a == '.') && (*b == '\0' || *b == '.');
 }
