@@ -11,7 +11,7 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 
-#define ARENA_NAMES_BLOCK   ((size_t)256)
+#define ARENA_SMALL_BLOCK   ((size_t)256)
 #define ARENA_FIRST_BLOCK   ((size_t)4 * 1024)
 #define ARENA_LARGEST_BLOCK ((size_t)256 * 1024)
 #define ARENA_ALIGN         _Alignof(max_align_t)
@@ -87,6 +87,9 @@ static void *alloc_raw(struct arena *arena, size_t size)
 		die("out of memory (%zu bytes)", size);
 	size = (size + ARENA_ALIGN - 1) / ARENA_ALIGN * ARENA_ALIGN;
 
+	/* Each cluster on a wall has several arenas that hold only a few names or an empty list. */
+	if (arena->blocks == NULL && size <= ARENA_SMALL_BLOCK)
+		arena->blocks = block_add(arena, ARENA_SMALL_BLOCK);
 	struct block *b = arena->blocks;
 	if (b == NULL || b->size - b->used < size) {
 		if (size > ARENA_LARGEST_BLOCK / 4)
@@ -132,9 +135,6 @@ char *arena_strndup(struct arena *arena, const char *s, size_t len)
 {
 	if (s == NULL)
 		return NULL;
-	/* Each cluster on a wall has several arenas that never hold more than a few names. */
-	if (arena->blocks == NULL && len < ARENA_NAMES_BLOCK)
-		arena->blocks = block_add(arena, ARENA_NAMES_BLOCK);
 	struct block *b = arena->blocks;
 	char *copy;
 	if (b != NULL && b->size - b->used > len) {
