@@ -42,6 +42,7 @@ struct reading {
 	struct map places; /* by "HAPROXY\nNAME" */
 	struct bytes key;
 	struct vec proxies; /* struct old_proxy */
+	size_t next; /* the place after that of the last proxy */
 };
 
 static double past_requests_tolerated(const struct reading *r, const char *name)
@@ -49,7 +50,8 @@ static double past_requests_tolerated(const struct reading *r, const char *name)
 	return purpose_find_tolerated(r->requests->purposes, r->requests->purpose_count, name);
 }
 
-static struct old_proxy *past_requests_get(struct reading *r, const char *haproxy, const char *name)
+/* Returns the place of a proxy, and adds it if it is new. */
+static size_t past_requests_find_place(struct reading *r, const char *haproxy, const char *name)
 {
 	bytes_reset(&r->key);
 	bytes_append_string(&r->key, haproxy);
@@ -57,13 +59,25 @@ static struct old_proxy *past_requests_get(struct reading *r, const char *haprox
 	bytes_append_string(&r->key, name);
 	const size_t at = map_get(&r->places, r->key.data);
 	if (at != MAP_NONE)
-		return (struct old_proxy *)r->proxies.items + at;
+		return at;
 	map_add(&r->places, arena_strdup(r->arena, r->key.data), r->proxies.count);
 	struct old_proxy *proxy = vec_add(&r->proxies, sizeof(*proxy));
 	proxy->haproxy = arena_strdup(r->arena, haproxy);
 	proxy->name = arena_strdup(r->arena, name);
 	proxy->tolerated = past_requests_tolerated(r, name);
-	return proxy;
+	return r->proxies.count - 1;
+}
+
+/* Each record lists the proxies in the same order, so the next one is usually right. */
+static struct old_proxy *past_requests_get(struct reading *r, const char *haproxy, const char *name)
+{
+	const struct old_proxy *known = r->proxies.items;
+	size_t at = r->next;
+	if (at == r->proxies.count || strcmp(known[at].name, name) != 0 ||
+	    strcmp(known[at].haproxy, haproxy) != 0)
+		at = past_requests_find_place(r, haproxy, name);
+	r->next = at + 1;
+	return (struct old_proxy *)r->proxies.items + at;
 }
 
 static int64_t past_requests_count(const struct traffic *row, enum traffic_count which)
@@ -292,6 +306,8 @@ static void past_requests_judge_bursts(struct old_proxy *proxy)
 
 static void past_requests_pass_alarms(struct old_proxy *proxy, const struct numbers_taker *taker)
 {
+	if (proxy->bursts.count == 0 && proxy->minutes.count == 0)
+		return;
 	proxy->usual = past_requests_find_usual(&proxy->windows);
 	past_requests_judge_bursts(proxy);
 	VEC_FOREACH (const struct failed_requests, burst, &proxy->bursts) {
