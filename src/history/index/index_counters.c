@@ -37,10 +37,8 @@ static void index_counters_code_origin(struct codec *c, struct traffic *row)
 
 static void index_counters_code_row(struct codec *c, int64_t kind, struct traffic *row)
 {
-	for (size_t i = 0; i < TRAFFIC_COUNT; i++)
-		row->counts[i] = i < columns[kind][0] || i > columns[kind][1]
-					 ? -1
-					 : codec_number(c, row->counts[i], -1, COUNT_MOST);
+	for (size_t i = columns[kind][0]; i <= columns[kind][1]; i++)
+		row->counts[i] = codec_number(c, row->counts[i], -1, COUNT_MOST);
 }
 
 static void index_counters_code_burst(struct codec *c, struct failed_requests *burst)
@@ -119,8 +117,9 @@ struct bytes index_counters_write(const struct past *past, const struct index_pe
 	return codec_take(&w.codec);
 }
 
+/* `rows`: struct traffic; only its memory lasts from one record to the next. */
 static void index_counters_read_record(struct codec *c, int64_t since_ms, int64_t until_ms,
-				       const struct numbers_taker *taker)
+				       const struct numbers_taker *taker, struct vec *rows)
 {
 	const int64_t kind = codec_number(c, 0, COUNTED_LOAD, COUNTED_BURST);
 	const char *haproxy = codec_name(c, NULL);
@@ -134,30 +133,33 @@ static void index_counters_read_record(struct codec *c, int64_t since_ms, int64_
 			taker->failed(taker->user, haproxy, &burst);
 		return;
 	}
-	struct vec rows = { 0 };
 	struct traffic next = { .from_ms = from_ms, .to_ms = to_ms };
+	for (size_t i = 0; i < TRAFFIC_COUNT; i++)
+		next.counts[i] = -1;
 	index_counters_code_origin(c, &next);
+	rows->count = 0;
 	while ((next.proxy = codec_text(c, NULL)) != NULL) {
 		next.name = codec_name(c, NULL);
-		VEC_PUSH(&rows, struct traffic, next);
+		VEC_PUSH(rows, struct traffic, next);
 	}
-	VEC_FOREACH (struct traffic, row, &rows)
+	VEC_FOREACH (struct traffic, row, rows)
 		index_counters_code_row(c, kind, row);
-	if (is_wanted && !c->is_damaged && rows.count > 0)
-		taker->traffic(taker->user, haproxy, rows.items, rows.count);
-	vec_done(&rows);
+	if (is_wanted && !c->is_damaged && rows->count > 0)
+		taker->traffic(taker->user, haproxy, rows->items, rows->count);
 }
 
 static void index_counters_read(const void *user, int64_t from_ms, int64_t to_ms,
 				const struct numbers_taker *taker)
 {
 	const struct recording_index *index = user;
+	struct vec rows = { 0 };
 	VEC_FOREACH (const struct index_period, period, &index->periods) {
 		struct codec c = { .in = &period->parts[INDEX_COUNTERS] };
 		while (codec_has_more(&c))
-			index_counters_read_record(&c, from_ms, to_ms, taker);
+			index_counters_read_record(&c, from_ms, to_ms, taker, &rows);
 		codec_done(&c);
 	}
+	vec_done(&rows);
 }
 
 struct numbers_source index_counters_source(const struct recording_index *index)
