@@ -199,7 +199,7 @@ void *arena_grow(struct arena *arena, void *items, size_t count, size_t *cap, si
 {
 	if (count < *cap)
 		return items;
-	size_t new_cap = *cap == 0 ? 8 : *cap * 2;
+	size_t new_cap = *cap == 0 ? 4 : *cap * 2;
 	void *grown = arena_array(arena, new_cap, size);
 	if (count > 0)
 		memcpy(grown, items, count * size);

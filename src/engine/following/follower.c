@@ -349,7 +349,8 @@ struct snapshot *follower_snapshot(const struct follower *follower)
 {
 	const struct shown_source *cib = follower_source_at(follower, CIB);
 	const struct shown_source *mounts = follower_source_at(follower, MOUNTS);
-	struct snapshot *snapshot = snapshot_new(follower->sources.count);
+	/* These two are no sources of a snapshot. */
+	struct snapshot *snapshot = snapshot_new(follower->sources.count - 2);
 	snapshot->source_count = 0;
 	for (size_t i = 0; i < follower->sources.count; i++) {
 		const struct shown_source *shown = follower_source_at(follower, i);

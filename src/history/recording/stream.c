@@ -132,6 +132,7 @@ void stream_trim(struct stream *stream)
 		bytes_done(&source->text);
 	}
 	pack_free(packer);
+	vec_trim(&stream->sources, sizeof(struct known_source));
 	pack_unpacker_free(stream->unpacker);
 	stream->unpacker = NULL;
 	if (stream->pending.len == 0)
