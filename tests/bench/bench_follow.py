@@ -157,6 +157,8 @@ def watch(folder, recordings, sizes):
     wall = measure.Screen([HOLTER, "wall", f"--config={folder}/holter.conf", "--page-time=0"], folder, 120, 40)
     try:
         wait_until_read(wall, 120)
+        # A mark restarts the time to the next heartbeat, so the traffic is steady only after each cluster's first one.
+        go_on(wall, recordings, 60)
         cpu, network = measure.cpu_ms(wall.child.pid), received()
         go_on(wall, recordings, SECONDS)
         cpu = (measure.cpu_ms(wall.child.pid) - cpu) / SECONDS / 10
