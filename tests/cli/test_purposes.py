@@ -224,8 +224,8 @@ class Live(cli_case.Case):
         def report():
             return run("report", f"{self.directory}/recordings/local", env=self.env).stdout
         other = a_free_port()
-        self.restart_haproxy(CONFIGURATION + f"frontend other\n bind 127.0.0.1:{other}\n use_backend canary if {{{{ path /orders }}}}\n default_backend broken\n"
-                                             "backend canary\n server a 127.0.0.1:{0}\nbackend broken\n server a 127.0.0.1:{1}\n")
+        self.restart_haproxy(CONFIGURATION + f"frontend other\n bind 127.0.0.1:{other}\n use_backend canary if {{{{ path /orders }}}}\n"
+                                             " default_backend broken\nbackend canary\n server a 127.0.0.1:{0}\nbackend broken\n server a 127.0.0.1:{1}\n")
         self.tell(f"add acl {self.directory}/passing {self.ports[0]}/orders")
         recorder = self.spawn(HOLTER, "record", LONG_TIMEOUT, f"--recordings={self.directory}/recordings", *self.sources)
 

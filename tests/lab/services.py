@@ -177,7 +177,8 @@ def a_service_that_systemd_no_longer_starts_is_named_with_its_reason_and_restart
         wait_until_web_has_failed(lab)
         # The unit is known, not guessed, so it can be restarted. systemd has just tried that, so the repair comes first.
         found = problems_of(lab)
-        assert any("the disk is full): unit web on node1 failed" in text and steps == [None, "holter do service-restart web/node1"] for text, steps in found), found
+        wanted = [None, "holter do service-restart web/node1"]
+        assert any("the disk is full): unit web on node1 failed" in text and steps == wanted for text, steps in found), found
         # A restart that does not help has failed, even if systemctl succeeds.
         done = holter(lab, "do", "service-restart", "web/node1", "--yes=node1", "--wait=8s")
         assert done.returncode != 0, done.stdout + done.stderr
