@@ -138,7 +138,8 @@ enum hap_number { HAP_NUMBERS(X) HAP_COUNTS(Y) HAP_ALL_COUNT };
 
 #define HAP_NUMBER_COUNT HAP_COMP_IN /* of those that are told everywhere */
 
-#define HAP_LONG_POLL_MS 5000 /* an rtime_max of at least this is read even without metrics */
+/* A backend's rtime_max or ttime_max of at least this is read even without metrics. */
+#define HAP_LONG_MS 2000
 
 /* The texts of a row, the same way. */
 #define HAP_TEXTS(X) \

@@ -212,6 +212,13 @@ static bool haproxy_table_has_column(const struct haproxy_table *table, enum kin
 	return false;
 }
 
+/* The diagnosis needs two of HAP_COUNTS. The others only become metrics. */
+static bool haproxy_table_wants_count(const struct haproxy_table *table, size_t index)
+{
+	const size_t number = HAP_NUMBER_COUNT + index;
+	return table->wants_counts || number == HAP_RTIME_MAX || number == HAP_TTIME_MAX;
+}
+
 /* Finds the wanted columns among the first `count` cells of the header. Of two columns with one name (2.3.0 has such) the first one
  * counts. */
 static void haproxy_table_map_columns(struct haproxy_table *table, size_t count)
@@ -227,8 +234,8 @@ static void haproxy_table_map_columns(struct haproxy_table *table, size_t count)
 		if (w == ARRAY_SIZE(wanted) && renamed.len == 0 && haproxy_table_is_renamed(cell))
 			renamed = cell;
 		if (w == ARRAY_SIZE(wanted) || seen[w] ||
-		    (wanted[w].kind == KIND_COUNT && !table->wants_counts &&
-		     wanted[w].index != HAP_RTIME_MAX - HAP_NUMBER_COUNT))
+		    (wanted[w].kind == KIND_COUNT &&
+		     !haproxy_table_wants_count(table, wanted[w].index)))
 			continue;
 		seen[w] = true;
 		table->columns[table->column_count++] = (struct haproxy_column){
@@ -542,8 +549,9 @@ static void haproxy_table_set_count(struct haproxy_table *table, struct hap_row 
 {
 	const size_t size = (HAP_ALL_COUNT - HAP_NUMBER_COUNT) * sizeof(*row->counts);
 	const int64_t count = haproxy_table_read_number(table, cell);
-	/* Without metrics, only a long rtime_max is needed, which few rows have. */
-	if (!table->wants_counts && count < HAP_LONG_POLL_MS)
+	/* Without metrics, few rows need the memory. */
+	if (!table->wants_counts &&
+	    (count < HAP_LONG_MS || haproxy_table_row_type(row) != HAP_BACKEND))
 		return;
 	if (row->counts == NULL)
 		row->counts = memset(arena_alloc(table->arena, size), 0xff, size); /* all -1 */

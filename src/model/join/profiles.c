@@ -229,13 +229,14 @@ static bool profiles_hides_string(const struct cluster *c, const struct cluster_
 	return false;
 }
 
+#define LONG_POLL_MS 5000
+
 /* A timer ends each long poll after the same time, and "timeout server" leaves ample room for it.
  * Under load, response times vary. */
 static bool profiles_is_timed(const struct hap_row *backend, const struct network_proxy *conf)
 {
 	const int64_t longest_ms = hap_number(backend, HAP_RTIME_MAX);
-	return conf != NULL && longest_ms >= HAP_LONG_POLL_MS &&
-	       longest_ms <= conf->response_ms / 2 &&
+	return conf != NULL && longest_ms >= LONG_POLL_MS && longest_ms <= conf->response_ms / 2 &&
 	       backend->numbers[HAP_RTIME] >= longest_ms - longest_ms / 5;
 }
 
