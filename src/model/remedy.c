@@ -77,7 +77,7 @@ void remedy_add(struct remedy *remedy, struct arena *arena, struct remedy_step s
 {
 	if (!remedy_is_valid(&step))
 		return;
-	/* Thousands of problems have one or two steps each, and arena_grow() would make room for eight. */
+	/* Thousands of problems have one or two steps each, and arena_grow() would make room for four. */
 	if (remedy->cap == 0) {
 		remedy->cap = 2;
 		remedy->items = arena_array(arena, remedy->cap, sizeof(step));

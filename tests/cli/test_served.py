@@ -553,12 +553,12 @@ class Recorded(Case):
             self.assertRegex(self.check(f"exec:cat {path}"), f"^CLUSTER {wanted}")
             self.make_older(f"{self.folder}/holter/counted")
 
-    def check_sessions(self, port, polls):
+    def check_sessions(self, port, polls, longest_ms=5400000):
         """Returns what a check says of a TCP service. Each of its polls gets the next of these stot, scur, bout and ttime."""
         stats = pathlib.Path(self.folder, "stats")
         stats.mkdir(exist_ok=True)
         for n, (begun, open_now, bytes_out, mean_ms) in enumerate(polls):
-            counters = f"{begun},{open_now},900,{bytes_out},{mean_ms},5400000,{begun // 2},0,0,1,0,9000"
+            counters = f"{begun},{open_now},900,{bytes_out},{mean_ms},{longest_ms},{begun // 2},0,0,1,0,9000"
             (stats / f"{n:02}").write_text("Name: HAProxy\nPid: 7\nUptime_sec: 90000\n\n"
                                            "# pxname,svname,status,type,stot,scur,bin,bout,ttime,ttime_max,cli_abrt,srv_abrt,econ,rate,lastsess,lastchg,addr,\n"
                                            f"db,a,UP,2,{counters},192.0.2.1:{port},\ndb,BACKEND,UP,1,{counters},,\n\n", encoding="utf-8")
@@ -569,6 +569,14 @@ class Recorded(Case):
     def test_port_checks_beside_an_idle_pool_are_no_timeouts(self):
         """HAProxy leaves some of them out of its mean."""
         self.assertRegex(self.check_sessions(3306, [(90000 + 2 * n, 50, 7000, 30000 - 59 * (n // 2)) for n in range(13)]), "^CLUSTER OK")
+
+    def test_a_hang_so_long_that_the_mean_session_is_a_timeout(self):
+        self.assertRegex(self.check_sessions(3306, [(90000 + 4 * n, 10, 7000, 3000) for n in range(13)], longest_ms=3001), "^CLUSTER CRITICAL")
+
+    def test_one_spare_connection_that_ends_does_not_prolong_a_check(self):
+        said = self.check_sessions(5672, [(5000, 10, 7000, 70000)] + [(5001, 10, 7000, 70020)] * 12)
+        self.assertRegex(said, "^CLUSTER OK.*open requests not checked")
+        self.assertGreater(len(os.listdir(f"{self.folder}/stats")), 7, "polls that it has not taken")
 
     def test_a_new_pool_of_spare_connections_is_no_hang(self):
         self.assertRegex(self.check_sessions(6379, [(0, 0, 0, 0)]), "^CLUSTER OK")

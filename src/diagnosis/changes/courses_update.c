@@ -155,12 +155,11 @@ static void courses_drop_timeouts(struct history_row *own, struct served_silence
 	const int64_t ended = requests_clamp(numbers[HAP_STOT]) -
 			      requests_clamp(numbers[HAP_SCUR]) - silence->answered;
 	struct served_readings *r = own->served;
-	const bool have_waited = r->silent_ends == SERVED_TIMING_OUT;
-	if (numbers[HAP_HRSP_5XX] >= 0 || (own->course.backlog.hung == 0 && !have_waited) ||
+	if (numbers[HAP_HRSP_5XX] >= 0 || (own->course.backlog.hung == 0 && !r->is_timing_out) ||
 	    silence->ms < 0 || r->quiet_ms[SERVED_BYTES_OUT] == 0 || ended <= 0)
 		return;
 	/* Unless they are known to have waited, they may be port checks beside an idle pool. */
-	if (!have_waited)
+	if (!r->is_timing_out)
 		silence->begun += ended;
 	silence->answered += ended;
 	r->timeouts += ended;
@@ -178,7 +177,8 @@ static void courses_read_servers(struct history_row *const *rows, const struct s
 	const bool is_refilling =
 		courses_note_refill(own, has_moved || reading->is_reloaded, elapsed_ms);
 	const bool is_left = courses_is_standby(own) && r->quiet_ms[SERVED_BEGUN] >= LEFT_MS;
-	own->served->silent_ends = requests_find_silent_ends(side, own->course.backlog.hung > 0);
+	own->served->is_timing_out = requests_are_timing_out(side, own->course.backlog.hung > 0);
+	own->served->output = requests_find_output(side);
 	int64_t stranded = 0;
 	for (size_t i = 0; i < side->servers; i++) {
 		struct history_row *server = rows[i];

@@ -75,30 +75,37 @@ static bool suspicion_may_time_out(const struct served_side *backend)
 	       !requests_count_hanging(backend).is_total;
 }
 
-bool suspicion_of_silent_ends(const struct served_side *backend)
-{
-	return suspicion_may_time_out(backend) &&
-	       backend->readings->silent_ends != SERVED_NO_SILENT_ENDS;
-}
-
 static bool suspicion_awaits_bytes(const struct served_side *backend)
 {
 	const int64_t *numbers = backend->proxy->row->numbers;
 	const struct served_readings *r = backend->readings;
 	if (!suspicion_may_time_out(backend) || !suspicion_has_looked_twice(r))
 		return false;
-	/* A pool rarely ends a session, so a wait for one would slow down every check. */
-	if (requests_find_ending(backend) != SERVED_NONE_ENDED ||
-	    numbers[HAP_TTIME] > WAITED_MAX_S * 1000)
-		return false;
+	if (r->is_timing_out)
+		return true;
+	const enum served_ending ending = requests_find_ending(backend);
 	const uint32_t quiet_ms = r->quiet_ms[SERVED_BYTES_OUT];
+	if (ending != SERVED_NONE_ENDED)
+		return ending == SERVED_ENDED_SILENT;
+	/* A pool rarely ends a session, so a wait for one would slow down every check. */
+	if (numbers[HAP_TTIME] > WAITED_MAX_S * 1000)
+		return false;
 	return quiet_ms < SERVED_PAUSE_MS || r->quiet_ms[SERVED_LEFT] < quiet_ms;
+}
+
+bool suspicion_of_silence(const struct served_side *backend)
+{
+	const int64_t *numbers = backend->proxy->row->numbers;
+	const struct served_readings *r = backend->readings;
+	/* A server that has never sent a byte may only collect them, as a log server does. */
+	return r != NULL && r->output == SERVED_OUTPUT_DOUBTED && !r->is_timing_out &&
+	       numbers[HAP_SCUR] >= WAITING_LEAST && numbers[HAP_BOUT] > 0;
 }
 
 bool suspicion_of_requests(const struct served_side *backend)
 {
 	return requests_are_undecided(backend) || suspicion_awaits_responses(backend) ||
-	       suspicion_of_silent_ends(backend) || suspicion_awaits_bytes(backend);
+	       suspicion_awaits_bytes(backend);
 }
 
 /* Whether this run has yet to see a critical share. The fault may have ended since the last. */

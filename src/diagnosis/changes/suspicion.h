@@ -15,9 +15,9 @@ struct served_side;
 /* Whether an HAProxy is in use of which only the totals since its start are known. */
 bool suspicion_lacks_counts(const struct history *history, const struct cluster *cluster);
 
-/* Whether TCP sessions have only ended without a byte, and are not known to hang. On a port whose
- * protocol is unknown, no longer look can decide that, so this also holds for a running holter. */
-bool suspicion_of_silent_ends(const struct served_side *backend);
+/* Whether a backend's TCP sessions have only ended without a byte, as both those of a hung server
+ * and a pool's spare connections do. No longer look can tell which, until bytes go out. */
+bool suspicion_of_silence(const struct served_side *backend);
 
 /* Whether a backend's requests are waiting or failing, and it is too early to judge them. */
 bool suspicion_of_requests(const struct served_side *backend);

@@ -123,11 +123,11 @@ struct served_delay {
 /* A shorter response time is never a delay. */
 #define SERVED_DELAY_MS 2000
 
-/* Whether TCP sessions have lasted for seconds and ended, all since the last byte out. */
-enum served_silent_ends {
-	SERVED_NO_SILENT_ENDS,
-	SERVED_MAY_BE_SPARE, /* they look the same as the unused connections of a pool */
-	SERVED_TIMING_OUT, /* they have waited for their server */
+/* What this run has seen of a TCP service's responses. */
+enum served_output {
+	SERVED_OUTPUT_UNSEEN,
+	SERVED_OUTPUT_DOUBTED, /* still unseen, although sessions have lasted for seconds and ended */
+	SERVED_OUTPUT_SEEN,
 };
 
 /* Readings of one row. The judge gets the increase from `previous` to `last`. Tables and metrics
@@ -148,7 +148,8 @@ struct served_readings {
 	bool is_stalled; /* a server keeps taking requests, and has not responded for a while */
 	bool is_waiting; /* a server has responded to none of its latest requests, however few */
 	bool was_sending; /* bytes went out between two of the latest readings in quick succession */
-	enum served_silent_ends silent_ends;
+	bool is_timing_out; /* since the last byte out, TCP sessions have waited in vain and ended */
+	enum served_output output;
 	int64_t timeouts; /* TCP sessions that have left a hang since the previous reading */
 	int64_t quick_connects; /* since the last poll at which connecting was slow */
 	int64_t quick_responses; /* likewise */

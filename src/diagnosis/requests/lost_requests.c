@@ -370,6 +370,8 @@ static int64_t lost_requests_since_success(const struct served_readings *reading
 	return MAX(readings->last.of[count] - MAX(readings->success.of[count], 0), 0);
 }
 
+_Static_assert(HAP_LONG_MS <= SERVED_DELAY_MS, "each command reads the ttime_max of a timeout");
+
 enum served_ending requests_find_ending(const struct served_side *side)
 {
 	const struct served_counts *before = &side->readings->previous;
@@ -406,17 +408,26 @@ static bool lost_requests_expects_bytes(const struct served_side *side)
 	       first->of[SERVED_SESSION_MS] >= 0 && first->of[SERVED_SESSION_MS] < SERVED_DELAY_MS;
 }
 
-enum served_silent_ends requests_find_silent_ends(const struct served_side *side, bool was_hanging)
+bool requests_are_timing_out(const struct served_side *side, bool was_hanging)
 {
 	const struct served_readings *r = side->readings;
 	const enum served_ending ending = requests_find_ending(side);
-	if (ending == SERVED_NONE_ENDED && r->quiet_ms[SERVED_SESSION_MS] < POLLING_MS)
-		return r->silent_ends;
-	if (ending != SERVED_ENDED_SILENT)
-		return SERVED_NO_SILENT_ENDS;
-	if (was_hanging || r->silent_ends == SERVED_TIMING_OUT || lost_requests_expects_bytes(side))
-		return SERVED_TIMING_OUT;
-	return SERVED_MAY_BE_SPARE;
+	if (ending == SERVED_NONE_ENDED)
+		return r->is_timing_out && r->quiet_ms[SERVED_SESSION_MS] < POLLING_MS;
+	return ending == SERVED_ENDED_SILENT &&
+	       (was_hanging || r->is_timing_out || lost_requests_expects_bytes(side));
+}
+
+enum served_output requests_find_output(const struct served_side *side)
+{
+	const struct served_readings *r = side->readings;
+	if (r->previous.ms < 0)
+		return SERVED_OUTPUT_UNSEEN;
+	if (requests_increase(&r->previous, &r->last, SERVED_BYTES_OUT) > 0)
+		return SERVED_OUTPUT_SEEN;
+	if (r->output == SERVED_OUTPUT_UNSEEN && requests_find_ending(side) == SERVED_ENDED_SILENT)
+		return SERVED_OUTPUT_DOUBTED;
+	return r->output;
 }
 
 struct served_loss requests_count_hanging(const struct served_side *side)
@@ -432,8 +443,7 @@ struct served_loss requests_count_hanging(const struct served_side *side)
 	/* With little traffic, requests time out before enough of them wait at once. */
 	const int64_t aborts = lost_requests_since_success(side->readings, SERVED_LEFT) +
 			       lost_requests_since_success(side->readings, SERVED_CUT);
-	const bool is_timing_out = side->readings->silent_ends == SERVED_TIMING_OUT;
-	int64_t timeouts = is_timing_out ? aborts : 0;
+	int64_t timeouts = side->readings->is_timing_out ? aborts : 0;
 	if (!tcp)
 		timeouts = lost_requests_since_success(side->readings, SERVED_UNANSWERED);
 	silent.is_total = silent.lost + timeouts >= JUDGE_TOTAL_LEAST &&
@@ -448,7 +458,7 @@ struct served_loss requests_count_hanging(const struct served_side *side)
 	    (!tcp || aborts == 0))
 		usual_ms = mean_ms;
 	const bool are_many = silent.is_total || silent.lost >= LOST_LEAST;
-	if (are_many && is_timing_out)
+	if (are_many && side->readings->is_timing_out)
 		return silent;
 	const bool hangs = usual_ms < 0 ? silent.span_ms >= POLLING_MS
 					: are_many && usual_ms <= silent.span_ms / 10;

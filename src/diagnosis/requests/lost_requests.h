@@ -103,8 +103,11 @@ enum served_ending {
 };
 enum served_ending requests_find_ending(const struct served_side *side);
 
-/* The new value of `silent_ends` in the readings. */
-enum served_silent_ends requests_find_silent_ends(const struct served_side *side, bool was_hanging);
+/* The new value of `is_timing_out` in the readings. */
+bool requests_are_timing_out(const struct served_side *side, bool was_hanging);
+
+/* The new value of `output` in the readings. */
+enum served_output requests_find_output(const struct served_side *side);
 
 /* The requests that are waiting for silent servers, if a response usually takes far less time. */
 struct served_loss requests_count_hanging(const struct served_side *side);

@@ -477,13 +477,12 @@ static const int64_t *problems_date_applications(struct rule_context *ctx,
 
 static bool problems_has_open_requests(const struct rule_context *ctx)
 {
+	/* A running holter decides the other suspicions within seconds. */
+	const bool is_single = ctx->history == NULL;
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
 		const struct served_side *side = &ctx->haproxy.sides[i];
-		if (side->servers == 0)
-			continue;
-		/* A running holter decides the other suspicions within seconds. */
-		if (ctx->history == NULL ? suspicion_of_requests(side)
-					 : suspicion_of_silent_ends(side))
+		if (side->servers > 0 &&
+		    (suspicion_of_silence(side) || (is_single && suspicion_of_requests(side))))
 			return true;
 	}
 	return false;
