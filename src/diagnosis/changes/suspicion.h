@@ -16,7 +16,7 @@ struct served_side;
 bool suspicion_lacks_counts(const struct history *history, const struct cluster *cluster);
 
 /* Whether a backend's TCP sessions have only ended without a byte, as both those of a hung server
- * and a pool's spare connections do. No longer look can tell which, until bytes go out. */
+ * and a pool's spare connections do. Until bytes go out, holter cannot tell which. */
 bool suspicion_of_silence(const struct served_side *backend);
 
 /* Whether a backend's requests are waiting or failing, and it is too early to judge them. */
