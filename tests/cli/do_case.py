@@ -25,6 +25,8 @@ for word; do line=$line$tab$word; done
 case $line in stonith_admin*--output-as=xml) exit 1 ;; esac
 # In one write: several are called at once.
 printf '%s\n' "$line${CIB_file:+${tab}COPY}" >>"$LAB/calls"
+# put NAME: replaces that file with stdin. A tool that runs meanwhile finds the old text or the new.
+put() { cat >"$LAB/$1.$$" && mv "$LAB/$1.$$" "$LAB/$1"; }
 # What tells that a step has changed a copy of the CIB: it stands beside that. A host gets the copy anew for each tool.
 mark_of() { case $1 in */holter-sandbox-*) echo "${1%/*}/changed" ;; *) echo "$LAB/changed" ;; esac; }
 """
@@ -67,7 +69,7 @@ CRM_ATTRIBUTE = TOOL + r"""
 [ -z "$CIB_file" ] || { : >"$(mark_of "$CIB_file")"; exit 0; }
 [ ! -e "$LAB/fails" ] || { echo 'crm_attribute: Error performing operation: Permission denied' >&2; exit 4; }
 : >"$LAB/standby"
-echo 3 >"$LAB/epoch"
+echo 3 | put epoch
 """
 # Something happens where a step has changed the copy of the CIB that it is asked about: others are asked about at the same time.
 CRM_SIMULATE = TOOL + r"""
@@ -210,7 +212,7 @@ class Do(unittest.TestCase):
 
     def store_jobs(self):
         """Makes the CIB keep a job's state. A job that does not find it there stops."""
-        keeps = 'case $3 in --xml-text=*holter-job*) echo "${3#*=}" >"$LAB/job.new"; mv "$LAB/job.new" "$LAB/job" ;; esac'
+        keeps = 'case $3 in --xml-text=*holter-job*) echo "${3#*=}" | put job ;; esac'
         with_job = self.get("bin/cibadmin").replace("<crm_config/>", '<crm_config>$(cat "$LAB/job")</crm_config>')
         self.put("bin/cibadmin", with_job.replace("case $1 in\n", f"{keeps}\ncase $1 in\n"), 0o755)
         self.put("job")

@@ -54,7 +54,7 @@ esac
 echo "$STAND_IN_HOST: $tool $*" >>"$LAB/acts"
 for next in "$LAB"/next/*; do
     echo "$tool $*" | grep -qF -e "$(cat "$next/after")" || exit 0
-    write set_nodes "$next/status" && cat "$next/says" && cp "$next"/files/* "$LAB"
+    write set_nodes "$next/status" && cat "$next/says" && mv "$next"/files/* "$LAB"
     rm -r "$next"
     exit
 done

@@ -16,7 +16,7 @@ from test_verdicts import CUT, cib, dummy, meta, ran, state
 REPROBE = TOOL + f"""
 case $* in *--live-check*) echo >>"$LAB/queries" ;; *) exec "$LAB/simulate" "$@" ;; esac
 echo '<pacemaker-result><cluster_status><nodes/><resources/></cluster_status><actions>'
-if [ "$(wc -l <"$LAB/queries")" -le 3 ]; then echo '{MOVE}'; else cp "$LAB/result" "$LAB/failure"; fi
+if [ "$(wc -l <"$LAB/queries")" -le 3 ]; then echo '{MOVE}'; else put failure <"$LAB/result"; fi
 echo '</actions></pacemaker-result>'
 """
 FAILURE = """<failures><failure op_key="vip_start_0" node="n1" exitstatus="error" exitreason="no such interface" exitcode="1" call="9" status="complete"

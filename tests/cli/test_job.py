@@ -144,7 +144,7 @@ class OfTheConfiguration(Do):
     def test_a_late_yes_is_checked_again(self):
         """Somebody has done the same meanwhile. There is no preview, so holter asks."""
         kept = """case $1 in
---create | --replace) for word; do case $word in --xml-text=*) printf %s "${word#*=}" >"$LAB/kept" ;; esac; done ;;
+--create | --replace) for word; do case $word in --xml-text=*) printf %s "${word#*=}" | put kept ;; esac; done ;;
 """
         script = CIBADMIN.replace("case $1 in\n", kept).replace("<crm_config/>", '<crm_config>$(cat "$LAB/kept")</crm_config>')
         self.put("kept")
@@ -224,7 +224,7 @@ class OnNodes(recover_case.Recovery):
     def test_an_awaited_reboot_and_another_node_stop_no_program(self):
         boot = "/proc/sys/kernel/random/boot_id"
         self.put("bin/ssh", recover_case.SSH.replace('sed "', f'sed "s|{boot}|$LAB/boot-\\$STAND_IN_HOST|; '), 0o755)
-        self.put("bin/reboots", '#!/bin/sh\necho 3 >"$LAB/boot-$STAND_IN_HOST"\n', 0o755)
+        self.put("bin/reboots", '#!/bin/sh\necho 3 >"$LAB/boot"\nmv "$LAB/boot" "$LAB/boot-$STAND_IN_HOST"\n', 0o755)
         for name, number in (("boot-n1", "1\n"), ("boot-n2", "2\n")):
             self.put(name, number)
         self.assertEqual(self.run_job(("n2",), "each node", "run on n1: first", "run on {node}: reboots", "wait rebooted {node}",

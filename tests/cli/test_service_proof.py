@@ -34,7 +34,7 @@ class ServiceProof(Do):
         self.put("bin/crm_mon", grouped(self.get("bin/crm_mon"), APP).replace("cat <<END", SLOW_START + "cat <<END"), 0o755)
         cibadmin = grouped(self.get("bin/cibadmin"), APP_PRIMITIVE)
         self.put("bin/cibadmin", cibadmin.replace('type="IPaddr2"/>', ADDRESS), 0o755)
-        self.put("bin/crm_resource", TOOL + '[ -n "$CIB_file" ] || date +%s >"$LAB/started"\n', 0o755)
+        self.put("bin/crm_resource", TOOL + '[ -n "$CIB_file" ] || date +%s | put started\n', 0o755)
         self.put("bin/crm_simulate", "#!/bin/sh\nexit 1\n", 0o755)
         done = subprocess.run(holter_argv("do", "start", "vip", "--yes=vip", "--pacemaker=local", "--corosync=off", "--haproxy=off"),
                               capture_output=True, text=True, env=self.environment, timeout=DEADLINE, check=False)

@@ -203,7 +203,7 @@ case $* in
 *--resource=web*--delete-parameter=target-role*) rm "$LAB/stopped-web" ;;
 *--resource=vip*--delete-parameter=target-role*) rm "$LAB/stopped-vip" ;;
 esac
-date +%N >"$LAB/epoch"
+date +%N | put epoch
 """, 0o755)
         self.put("hangs")
         terminal = self.open()
