@@ -68,7 +68,8 @@ struct fleet {
 	uint64_t lists_stamp;
 	int64_t lists_ms; /* when the lists were checked; monotonic */
 	unsigned listing;
-	size_t unsettled; /* the last cluster that was found unsettled */
+	size_t unjoined; /* where fleet_all_pass() resumes, as is the next */
+	size_t unsettled;
 	bool gave_back; /* unused memory, once */
 	char list_trouble[sizeof(((struct error *)NULL)->text)];
 	/* Strings of the discovered sources. */
@@ -383,16 +384,28 @@ void fleet_clock_set(struct fleet *fleet)
 		engine_clock_set(fleet->members[i].engine);
 }
 
-/* This is called after each reading. Many clusters settle one after the other, so it begins with the last unsettled one. */
-bool fleet_is_settled(struct fleet *fleet)
+/* Whether every engine passes the test. It is called after each change of any of them, so the
+ * search resumes at `*next`, which is the last one that failed. */
+static bool fleet_all_pass(const struct fleet *fleet, bool (*test)(const struct engine *engine),
+			   size_t *next)
 {
 	for (size_t i = 0; i < fleet->count; i++) {
-		fleet->unsettled %= fleet->count; /* there may be fewer than before */
-		if (!engine_is_settled(fleet->members[fleet->unsettled].engine))
+		*next %= fleet->count; /* there may be fewer than before */
+		if (!test(fleet->members[*next].engine))
 			return false;
-		fleet->unsettled++;
+		++*next;
 	}
 	return true;
+}
+
+bool fleet_is_joined(struct fleet *fleet)
+{
+	return fleet_all_pass(fleet, engine_is_joined, &fleet->unjoined);
+}
+
+bool fleet_is_settled(struct fleet *fleet)
+{
+	return fleet_all_pass(fleet, engine_is_settled, &fleet->unsettled);
 }
 
 void fleet_give_up(struct fleet *fleet, const char *reason)

@@ -30,6 +30,7 @@ void fleet_start(struct fleet *fleet);
 void fleet_refresh(struct fleet *fleet);
 void fleet_tick(struct fleet *fleet);
 void fleet_clock_set(struct fleet *fleet);
+bool fleet_is_joined(struct fleet *fleet);
 bool fleet_is_settled(struct fleet *fleet);
 void fleet_give_up(struct fleet *fleet, const char *reason);
 

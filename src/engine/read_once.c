@@ -109,10 +109,8 @@ static bool read_once_awaits_look(struct read_once *reading)
 static void read_once_check_settled(void *user)
 {
 	struct read_once *reading = user;
-	for (size_t i = 0; reading->looks_left > 0 && i < fleet_count(reading->fleet); i++) {
-		if (!engine_is_joined(fleet_engine(reading->fleet, i)))
-			return;
-	}
+	if (reading->looks_left > 0 && !fleet_is_joined(reading->fleet))
+		return;
 	if (reading->ready && !read_once_awaits_look(reading) && fleet_is_settled(reading->fleet))
 		main_loop_stop(&reading->loop);
 }
