@@ -242,7 +242,7 @@ static void an_idle_haproxy_does_not_hide_waiting_requests(void **state)
 	watch.rate = 0;
 	PLAY(1, ALL(0));
 	PLAY(1, .is_late = true);
-	assert_true(courses_find_signs(watch.history, "api").is_waiting);
+	assert_true(courses_find_signs(watch.history, "api")->is_waiting);
 	end();
 }
 

@@ -112,8 +112,8 @@ void courses_sweep(struct history *history);
 const struct request_series *courses_find_strays(const struct history *history,
 						 const char *backend);
 
-/* `history` may be NULL. */
-struct course_signs courses_find_signs(const struct history *history, const char *backend);
+/* `history` may be NULL; the result never is. */
+const struct course_signs *courses_find_signs(const struct history *history, const char *backend);
 
 /* The failed requests of a backend in all HAProxys. `history` may be NULL. */
 struct course_tally courses_count_failed(const struct history *history, const char *backend);

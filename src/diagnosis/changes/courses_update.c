@@ -697,11 +697,12 @@ void courses_sweep(struct history *history)
 	keyed_compact(all);
 }
 
-struct course_signs courses_find_signs(const struct history *history, const char *backend)
+const struct course_signs *courses_find_signs(const struct history *history, const char *backend)
 {
+	static const struct course_signs none;
 	const struct course *course =
 		history == NULL ? NULL : courses_find(history, HAP_BACKEND, backend);
-	return course == NULL ? (struct course_signs){ 0 } : course->signs;
+	return course == NULL ? &none : &course->signs;
 }
 
 struct course_tally courses_count_failed(const struct history *history, const char *backend)

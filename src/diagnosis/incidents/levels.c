@@ -145,9 +145,9 @@ static void levels_raise(struct vec *levels, struct map *index, struct service_l
 /* For a level that is no longer observed: returns whether it still holds. */
 static bool levels_hold(const struct incident_update *update, struct service_level *level)
 {
-	const struct course_signs signs = courses_find_signs(update->history, level->service);
+	const struct course_signs *signs = courses_find_signs(update->history, level->service);
 	const int64_t now_ms = update->now_ms;
-	const bool has_successes = now_ms - signs.served_ms <= 2 * update->hold_ms;
+	const bool has_successes = now_ms - signs->served_ms <= 2 * update->hold_ms;
 	level->is_in_doubt = false;
 	/* A node that shuts down stops its resources, and then stops reporting on them. */
 	level->is_unseen = level->severity > SEVERITY_INFO && !level->is_moving &&
@@ -160,29 +160,29 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 		level->better_ms = now_ms;
 	const int64_t due_ms = level->better_ms + update->hold_ms;
 	level->is_in_doubt =
-		signs.failed_ms > level->better_ms && signs.served_ms < level->better_ms;
+		signs->failed_ms > level->better_ms && signs->served_ms < level->better_ms;
 	if (now_ms < due_ms)
 		return true;
-	const bool may_hang = signs.is_waiting && now_ms - signs.served_ms > update->hold_ms;
+	const bool may_hang = signs->is_waiting && now_ms - signs->served_ms > update->hold_ms;
 	const int64_t doubt_ms = may_hang ? HANG_DOUBT_MS : DOUBT_MS;
 	if (level->severity < SEVERITY_WARNING || now_ms >= due_ms + doubt_ms)
 		return false;
-	const bool is_unread = now_ms - signs.read_ms > update->hold_ms;
-	level->is_in_doubt |= signs.is_waiting || signs.failed_ms >= due_ms || is_unread;
+	const bool is_unread = now_ms - signs->read_ms > update->hold_ms;
+	level->is_in_doubt |= signs->is_waiting || signs->failed_ms >= due_ms || is_unread;
 	/* A new process takes its servers for up, and has no counts yet. */
-	if (signs.served_ms < signs.reloaded_ms &&
-	    signs.read_ms - signs.reloaded_ms < update->hold_ms)
+	if (signs->served_ms < signs->reloaded_ms &&
+	    signs->read_ms - signs->reloaded_ms < update->hold_ms)
 		return true;
 	/* A service that had clients gets a second hold in which to serve one. */
-	const bool had_clients = incident_is_within(update, signs.served_ms, HANG_DOUBT_MS);
+	const bool had_clients = incident_is_within(update, signs->served_ms, HANG_DOUBT_MS);
 	if (level->severity == SEVERITY_CRITICAL && had_clients &&
-	    signs.served_ms < level->better_ms - update->hold_ms &&
+	    signs->served_ms < level->better_ms - update->hold_ms &&
 	    now_ms < due_ms + update->hold_ms)
 		return true;
 	/* With little traffic, a hold can pass without any request. Only time between polls counts. */
-	const int64_t quiet_ms = (signs.served_ms < signs.failed_ms ? 2 : 1) * update->hold_ms;
-	return signs.is_waiting ||
-	       (signs.failed_ms > 0 && signs.read_ms - signs.failed_ms < quiet_ms);
+	const int64_t quiet_ms = (signs->served_ms < signs->failed_ms ? 2 : 1) * update->hold_ms;
+	return signs->is_waiting ||
+	       (signs->failed_ms > 0 && signs->read_ms - signs->failed_ms < quiet_ms);
 }
 
 void levels_update(const struct incident_update *update)
