@@ -119,8 +119,9 @@ void log_answer_print(const char *command, int64_t from_ms, int64_t until_ms, st
 		line->text = arena_take(arena, &masked);
 		reaches_back |= line->at_ms != 0 && line->at_ms < from_ms;
 	}
-	const struct log_picks picks = log_select(
-		&search, &r.lines, from_ms, until_ms == 0 ? clock_wall_ms() : until_ms, arena);
+	struct log_picks picks;
+	log_select(&search, &r.lines, from_ms, until_ms == 0 ? clock_wall_ms() : until_ms, arena,
+		   &picks);
 	if (picks.count > 0 || (is_whole && reaches_back && !picks.has_usual))
 		printf("searched yes\n");
 	for (size_t i = 0; i < picks.count; i++) {

@@ -1020,7 +1020,7 @@ static void feed_log_search(const char *data, size_t len)
 		search = (struct log_search){ .form = (enum log_form)(len % 3) };
 	for (struct log_text log = { .rest = text, .form = search.form }; log_text_next(&log);)
 		VEC_ADD(&lines, struct excerpt_line, log.at_ms, log.line);
-	log_select(&search, &lines, 0, CLOCK_END_MS, arena);
+	log_select(&search, &lines, 0, CLOCK_END_MS, arena, &(struct log_picks){ .count = 0 });
 	const int64_t from_ms =
 		lines.count == 0 ? 0 : ((struct excerpt_line *)lines.items)[lines.count / 2].at_ms;
 	struct novelty novelty = { arena, from_ms, from_ms, .until_ms = CLOCK_END_MS };

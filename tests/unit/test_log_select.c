@@ -30,8 +30,8 @@ static const char *select_lines(const char *command, const char *log, struct are
 	for (char *rest = arena_strdup(arena, log); rest != NULL && count < ARRAY_SIZE(lines);
 	     count++)
 		lines[count] = (struct excerpt_line){ (int64_t)count, strsep(&rest, "\n") };
-	const struct log_picks picks =
-		log_select(&search, &(struct vec){ lines, count, 0 }, 0, 1000, arena);
+	struct log_picks picks;
+	log_select(&search, &(struct vec){ lines, count, 0 }, 0, 1000, arena, &picks);
 	for (size_t i = 0; i < picks.count; i++)
 		bytes_printf(&text, "%s%s", i == 0 ? "" : "|", picks.lines[i].text);
 	return text_or(arena_take(arena, &text), "");

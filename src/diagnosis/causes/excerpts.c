@@ -141,9 +141,10 @@ static void excerpts_take_report(const struct causes *causes, const struct probl
 	const struct vec lines = { .items = arena_copy(causes->scratch, log->entries,
 						       log->entry_count, sizeof(*log->entries)),
 				   .count = log->entry_count };
-	const struct log_picks picks = log_select(
-		search, &lines, excerpt->from_ms,
-		excerpt->until_ms == 0 ? CLOCK_END_MS : excerpt->until_ms, causes->scratch);
+	struct log_picks picks;
+	log_select(search, &lines, excerpt->from_ms,
+		   excerpt->until_ms == 0 ? CLOCK_END_MS : excerpt->until_ms, causes->scratch,
+		   &picks);
 	excerpts_keep_lines(causes, p, picks.lines, picks.count, excerpt);
 }
 

@@ -121,18 +121,17 @@ static void log_select_pick_requests(const struct vec *records, const struct nov
 	}
 }
 
-struct log_picks log_select(const struct log_search *search, const struct vec *lines,
-			    int64_t from_ms, int64_t until_ms, struct arena *arena)
+void log_select(const struct log_search *search, const struct vec *lines, int64_t from_ms,
+		int64_t until_ms, struct arena *arena, struct log_picks *picks)
 {
-	struct log_picks picks = { .count = 0 };
+	*picks = (struct log_picks){ .count = 0 };
 	struct novelty novelty = {
 		.arena = arena, .healthy_ms = from_ms, .from_ms = from_ms, .until_ms = until_ms
 	};
 	struct vec records = log_select_filter(search, lines, arena);
 	novelty_add(&novelty, log_search_source(search), &records);
 	novelty_rank(&novelty);
-	log_select_pick_kinds(search, &novelty, &picks);
-	log_select_pick_requests(&records, &novelty, &picks);
+	log_select_pick_kinds(search, &novelty, picks);
+	log_select_pick_requests(&records, &novelty, picks);
 	vec_done(&records);
-	return picks;
 }

@@ -17,5 +17,5 @@ struct log_picks {
 
 /* Picks the matches between two times that model/units/novelty.h ranks highest. `lines` has struct
  * excerpt_line, the oldest first, and should begin earlier. */
-struct log_picks log_select(const struct log_search *search, const struct vec *lines,
-			    int64_t from_ms, int64_t until_ms, struct arena *arena);
+void log_select(const struct log_search *search, const struct vec *lines, int64_t from_ms,
+		int64_t until_ms, struct arena *arena, struct log_picks *picks);
