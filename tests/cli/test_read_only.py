@@ -30,6 +30,8 @@ FOLDER = (r"umask 077|id -u|\[ -w {0} \]|trap .+|exit 1|(mkdir|rm -rf) {0}/holte
           r"export CIB_shadow_dir={0}/holter-tool-\d+|cat {0}/holter-tool-\d+/said|\[ \d+ = 0 \]|exit \d+|"
           r"grep -q <actions {0}/holter-tool-\d+/said")
 
+# A user other than root lists the rules of sudo.
+RULES = re.compile("exec sudo -n -l")
 # What finds Pacemaker's log and reads its end. The parts of a pipe are traced at once, so that their words mix.
 LOG = re.compile(r"\[ -n (\S+ )?\]|\[ ! -f (\S+ )?\]|exec tail -c \d+ -- \S+|"
                  r"(\+|sed|-n|s/\^PCMK_logfile=//p|/etc/(sysconfig|default)/pacemaker|\$p|tr|-d|\"'| )+")
@@ -132,7 +134,7 @@ class ReadOnly(do_case.Do):
         self.assertTrue(run or "sh" not in programs, "a shell ran unseen")
         folder = re.compile(FOLDER.format(re.escape(self.lab)))
         lines = [" ".join(words) for words in run if not reads("\t".join(words))]
-        self.assertEqual([line for line in lines if not any(known.fullmatch(line) for known in (folder, LOG, REQUESTS))], [])
+        self.assertEqual([line for line in lines if not any(known.fullmatch(line) for known in (folder, RULES, LOG, REQUESTS))], [])
 
     def keys(self):
         printed = subprocess.run([HOLTER, "--config=/dev/null", "--print-config"], capture_output=True, text=True, check=True).stdout

@@ -15,9 +15,11 @@ from cli_case import BUILD, DEADLINE, HOLTER, LONG_TIMEOUT, SOURCE, holter_argv
 from do_case import CIBADMIN, CRM_MON, Do
 
 # Notes what it is to run, and runs it; what the tools need it for is told by $LAB/calls.
+# A user other than root first lists the rules, which runs nothing.
 SUDO = """#!/bin/sh
 [ "$1" = -n ] || exit 9
 shift
+[ "$*" != -l ] || exit 0
 printf '%s\\n' "$*" >>"$LAB/sudo"
 exec "$@"
 """
@@ -100,8 +102,7 @@ class Sudo(Do):
         return [f"--config={self.lab}/conf", "--cluster=east"]
 
     def by_sudo(self):
-        """The commands that ran. A user other than root also asks whether a shell would be allowed."""
-        return [call for call in self.get("sudo").splitlines() if call != "-l sh"]
+        return self.get("sudo").splitlines()
 
     def check_acting(self, way):
         before = len(self.by_sudo())
