@@ -243,6 +243,7 @@ class Live(cli_case.Case):
         wait_until(has_read_configuration, "haproxy.cfg in the recording", recorder, pause=0.1)
         wait_until(has_polled_again, report, recorder, pause=0.5)
         recorder.send_signal(signal.SIGSTOP)  # so that one poll has all of them
+        self.tell("show stat")  # HAProxy's only thread first answers a poll that is under way
         for _ in range(30):
             self.request("/orders", 1)
             self.request("/typo", 2)
