@@ -6,6 +6,18 @@
 #include <dlfcn.h>
 #include <string.h>
 
+#ifdef __has_feature
+#if __has_feature(address_sanitizer)
+/* Up to LLVM 16, the leak check can crash on the thread-local storage of a loaded library
+ * (google/sanitizers#1322). */
+const char *__asan_default_options(void);
+const char *__asan_default_options(void)
+{
+	return "intercept_tls_get_addr=0";
+}
+#endif
+#endif
+
 static void *library_open(const char *title, const char *const *files, struct error *err)
 {
 	for (size_t i = 0; files[i] != NULL; i++) {
