@@ -243,19 +243,6 @@ static struct pcmk_node *build_service(struct builder *b, const char *first, con
 	return n2;
 }
 
-/* The node is the cause, and its change is marked, but not the missing server of the service. */
-static void a_service_follows_its_lost_node(void **state)
-{
-	struct builder *b = builder_new();
-	struct pcmk_node *n2 = build_service(b, "UP", "DOWN");
-	struct built built = built_new(b);
-	assert_int_equal(services_table.count(&built.wc), 1);
-	assert_false(services_table.follows(&built.wc, 0));
-	n2->online = TRI_FALSE;
-	assert_true(services_table.follows(&built.wc, 0));
-	built_done(&built);
-}
-
 #define ADDRESS(id, last) \
 	"<primitive id='" id "' class='ocf' provider='heartbeat' type='IPaddr2'>" \
 	"<instance_attributes id='i" id "'><nvpair id='n" id "' name='ip' value='192.0.2." last \
@@ -439,28 +426,6 @@ static void an_address_that_may_be_up_is_not_called_down(void **state)
 		struct built built = built_new(b);
 		built_judge(&built);
 		assert_int_equal(services_table.mark(&built.wc, 0), cases[i].mark);
-		built_done(&built);
-	}
-}
-
-/* If most servers of a node go down at once, other sources may not have noticed it yet. */
-static void changes_of_services_may_follow_from_a_node(void **state)
-{
-	static const struct {
-		const char *web, *api;
-		bool follows;
-	} cases[] = {
-		{ "UP", "UP", false },        { "UP 2/3", "UP", false },
-		{ "DOWN", "UP", false },      { "UP 2/3", "DOWN", true },
-		{ "UP 1/3", "UP 2/3", true }, { "MAINT", "MAINT", false },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
-		struct builder *b = builder_new();
-		build_service(b, "UP", cases[i].web);
-		builder_row(b, HAP_SERVER, "api", "n2", cases[i].api);
-		builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP");
-		struct built built = built_new(b);
-		assert_int_equal(services_table.follows(&built.wc, 0), cases[i].follows);
 		built_done(&built);
 	}
 }
@@ -710,8 +675,6 @@ int main(void)
 		cmocka_unit_test(an_address_that_is_down_leaves_the_services_of_others),
 		cmocka_unit_test(services_with_long_names_are_counted),
 		cmocka_unit_test(an_address_that_may_be_up_is_not_called_down),
-		cmocka_unit_test(a_service_follows_its_lost_node),
-		cmocka_unit_test(changes_of_services_may_follow_from_a_node),
 		cmocka_unit_test(an_unchecked_server_on_a_lost_node_is_not_in_use),
 		cmocka_unit_test(a_service_is_in_use_without_checks_and_off_is_no_warning),
 		cmocka_unit_test(failures_say_what_came_of_them),

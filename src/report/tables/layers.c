@@ -245,13 +245,6 @@ static const struct column columns[] = {
 	{ "addresses", "ADDRESSES", 12, 60, 3, 6, ALIGN_LIST, get_addresses, NULL },
 };
 
-static enum layer column_layer(size_t column)
-{
-	if (columns[column].get == get_corosync)
-		return LAYER_COROSYNC;
-	return columns[column].get == get_servers ? LAYER_HAPROXY : LAYER_PACEMAKER;
-}
-
 const struct table layers_table = {
 	.name = "layers",
 	.title = "Layers",
@@ -262,5 +255,4 @@ const struct table layers_table = {
 	.kind = SUBJECT_NODE,
 	.mark = mark,
 	.layer = LAYER_PACEMAKER,
-	.column_layer = column_layer,
 };

@@ -36,30 +36,6 @@ static enum mark mark(const struct world_cluster *wc, size_t row)
 	return service_mark(wc, service_at(wc, row));
 }
 
-/* Whether a node is lost, or most of its servers are down or about to be: the cause of what a service lacks. */
-static bool is_cause(const struct cluster_node *node)
-{
-	size_t well = node->servers_up + node->servers_no_check - node->servers_failing;
-	size_t troubled = node->server_count - well;
-	/* What is only in maintenance is nobody's fault, and may be so for weeks. */
-	bool any_down = node->servers_mark >= MARK_WARNING || node->servers_failing > 0;
-	return node_is_away(node) || (any_down && troubled > 1 && troubled > well);
-}
-
-static bool follows(const struct world_cluster *wc, size_t row)
-{
-	const struct cluster_service *service = service_at(wc, row);
-	for (size_t i = 0; i < service->servers_total; i++) {
-		const struct cluster_proxy *server =
-			&wc->cluster->proxies[service->first_server + i];
-		if (server->node != CLUSTER_NONE && server->standby == STANDBY_NONE &&
-		    (server->failing || !server_is_in_use(wc->cluster, server)) &&
-		    is_cause(&wc->cluster->nodes[server->node]))
-			return true;
-	}
-	return false;
-}
-
 CELL_IS(service_name, cell_text(service_at(wc, row)->name))
 
 CELL(service_status)
@@ -225,13 +201,6 @@ static const struct column service_columns[] = {
 	{ "answered", "ANSWERED", 8, 8, 0, 5, ALIGN_RIGHT, service_answered, NULL },
 };
 
-/* Of one instance everything is. */
-static bool column_is_idle(const struct world_cluster *wc, size_t column)
-{
-	return service_columns[column].get == service_instance &&
-	       snapshot_instances(wc->snapshot) < 2;
-}
-
 static const char *instance(const struct world_cluster *wc, size_t row)
 {
 	return service_at(wc, row)->instance;
@@ -246,9 +215,7 @@ const struct table services_table = {
 	.key = key,
 	.kind = SUBJECT_SERVICE,
 	.mark = mark,
-	.follows = follows,
 	.layer = LAYER_HAPROXY,
-	.column_is_idle = column_is_idle,
 	.instance = instance,
 };
 
