@@ -756,17 +756,18 @@ static bool file_read_served(struct reading *r)
 	struct history_row *row = half == 0 || 5 + 2 * half != r->line.count ? NULL : file_row(r);
 	if (row == NULL)
 		return false;
-	struct served_readings *served = history_row_served(row);
-	struct served_counts *kept[] = { &served->first, &served->next };
+	struct served_counts kept[2];
 	for (size_t k = 0; k < ARRAY_SIZE(kept); k++) {
 		size_t count = half - 1 < SERVED_COUNT ? half - 1 : SERVED_COUNT;
-		memset(kept[k]->of, 0xff, sizeof(kept[k]->of)); /* all -1 */
-		if (!fields_numbers(&r->line, 5 + k * half, &kept[k]->ms, 1) ||
-		    !fields_numbers(&r->line, 6 + k * half, kept[k]->of, count))
+		memset(kept[k].of, 0xff, sizeof(kept[k].of)); /* all -1 */
+		if (!fields_numbers(&r->line, 5 + k * half, &kept[k].ms, 1) ||
+		    !fields_numbers(&r->line, 6 + k * half, kept[k].of, count))
 			return false;
-		requests_bound(kept[k]);
+		requests_bound(&kept[k]);
 	}
-	served->last = served->next;
+	struct served_readings *served = history_row_served(row);
+	served->first = kept[0];
+	served->last = served->next = kept[1];
 	return true;
 }
 
