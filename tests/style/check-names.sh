@@ -35,7 +35,7 @@ functions() {
             sub(/[^a-zA-Z0-9_].*/, "", name)
             print FILENAME, FILENAME ~ /c$/ && head ~ /^(static|[A-Z_]+\()/ ? "static" : "public", name
         }
-        { head = "" }' ./*/**/*.[ch] | sed 's,^\./,,' | grep -v ' main$' | LC_ALL=C sort -u
+        { head = "" }' ./*/**/*.[ch] | sed 's,^\./,,' | grep -vE ' (main|__asan_default_options)$' | LC_ALL=C sort -u
 }
 
 # judge FILE: prints what is wrong with the functions, and writes those of tests/style/old-names that are still needed to the file.
