@@ -178,7 +178,7 @@ class Pacemaker(Do):
     def test_why_it_failed_is_told_after_further_steps(self):
         """Where a start fails, the resource can be seen there for a moment: the constraint of the move goes then, and tells nothing of it."""
         self.put("bin/crm_resource", CRM_ATTRIBUTE + """failed=$(date -u '+%Y-%m-%d %H:%M:%SZ')
-cat >"$LAB/failure" <<END
+put failure <<END
 <failures><failure op_key="vip_start_0" node="n2" exitstatus="error" exitreason="no carrier" exitcode="1" call="9" status="complete"
  last-rc-change="$failed" queued="0" exec="1" interval="0" task="start"/></failures>
 END

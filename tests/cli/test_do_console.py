@@ -154,8 +154,8 @@ class Console(Screen):
     def test_what_was_left_in_another_cluster_is_listed_once_at_the_end(self):
         self.put("bin/cibadmin", CIBADMIN.replace("<constraints/>", '<constraints>$(cat "$LAB/ban" 2>/dev/null)</constraints>'), 0o755)
         self.put("bin/crm_resource", TOOL + """[ -z "$CIB_file" ] || { : >"$(mark_of "$CIB_file")"; exit 0; }
-echo '<rsc_location id="cli-ban-vip-on-n1" rsc="vip" node="n1" score="-INFINITY"/>' >"$LAB/ban"
-: >"$LAB/standby"; echo 3 >"$LAB/epoch"
+echo '<rsc_location id="cli-ban-vip-on-n1" rsc="vip" node="n1" score="-INFINITY"/>' | put ban
+: >"$LAB/standby"; echo 3 | put epoch
 """, 0o755)
         self.put("two.conf", f"""cluster here {{ pacemaker = "local" corosync = "off" haproxy = {{"off"}} }}
 cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.lab}/haproxy.sock"}} }}
