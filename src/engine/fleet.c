@@ -68,7 +68,8 @@ struct fleet {
 	uint64_t lists_stamp;
 	int64_t lists_ms; /* when the lists were checked; monotonic */
 	unsigned listing;
-	size_t unjoined; /* where fleet_all_pass() resumes, as is the next */
+	/* Where fleet_is_joined() and fleet_is_settled() resume. */
+	size_t unjoined;
 	size_t unsettled;
 	bool gave_back; /* unused memory, once */
 	char list_trouble[sizeof(((struct error *)NULL)->text)];
