@@ -277,6 +277,8 @@ static void file_save_served(struct writing *w, const struct history_row *row)
 		for (size_t n = 0; n < SERVED_COUNT; n++)
 			file_put_number(w, kept[k]->of[n]);
 	}
+	if (row->served->last.ms < 0)
+		return;
 	file_begin_row(w, "latest", row);
 	file_put_number(w, row->course.backlog.hung);
 	file_put_number(w, row->served->last.ms);
