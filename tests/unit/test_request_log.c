@@ -120,6 +120,23 @@ static void outages_are_exact_to_a_poll(UNUSED void **state)
 	}
 }
 
+/* On a busy host, a poll is judged a while after it was taken. */
+static void a_warning_keeps_its_counts_when_it_becomes_an_outage(UNUSED void **state)
+{
+	for (int good = 0; good <= 30; good += 30) {
+		struct recorder r = begin(PROBLEM_APPLICATION_ERRORS);
+		play(&r, 50, 15, 0, PROBLEM_APPLICATION_ERRORS);
+		r.now_ms += 200;
+		play(&r, 1, good, 60, PROBLEM_APPLICATION_ERRORS);
+		r.now_ms -= 200;
+		play(&r, 10, 0, 0, PROBLEM_APPLICATION_ERRORS);
+		const struct failed_requests sum = sum_alarms(&r, SEVERITY_CRITICAL);
+		assert_int_equal(sum.failed, 60);
+		assert_int_equal(sum.requests, 60 + good);
+		done(&r);
+	}
+}
+
 static void usual_errors_are_no_alarm_and_a_small_rise_is_no_outage(UNUSED void **state)
 {
 	struct recorder r = begin(PROBLEM_APPLICATION_ERRORS);
@@ -494,6 +511,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(outages_are_exact_to_a_poll),
+		cmocka_unit_test(a_warning_keeps_its_counts_when_it_becomes_an_outage),
 		cmocka_unit_test(usual_errors_are_no_alarm_and_a_small_rise_is_no_outage),
 		cmocka_unit_test(a_backend_that_hangs_fails_from_its_last_response),
 		cmocka_unit_test(denials_replace_successes_across_an_idle_poll),

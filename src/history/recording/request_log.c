@@ -75,8 +75,14 @@ static struct judge_sum request_log_clip(struct judge_sum sum, int64_t ms)
 static void request_log_raise(struct logged_proxy *proxy, const struct judge *judge, int64_t now_ms)
 {
 	struct failed_requests *open = &proxy->open;
-	const struct judge_sum segment =
-		request_log_clip(judge_segment(judge), now_ms - open->from_ms);
+	const int64_t open_ms = now_ms - open->from_ms;
+	struct judge_sum segment = request_log_clip(judge_segment(judge), open_ms);
+	/* The judge goes by the time of each poll, so its segment can seem longer than the same
+	 * rounds do here. Clipping must not lose what the open part has counted. */
+	if (segment.ms == open_ms && segment.failed < open->failed) {
+		segment.failed = open->failed;
+		segment.all = open->requests + proxy->later;
+	}
 	open->to_ms = now_ms - segment.ms;
 	open->requests += proxy->later - segment.all;
 	open->failed -= segment.failed;
