@@ -123,16 +123,17 @@ static void outages_are_exact_to_a_poll(UNUSED void **state)
 /* On a busy host, a poll is judged a while after it was taken. */
 static void a_warning_keeps_its_counts_when_it_becomes_an_outage(UNUSED void **state)
 {
-	for (int good = 0; good <= 30; good += 30) {
+	for (int late_ms = 0; late_ms <= POLL_MS; late_ms += 40) {
 		struct recorder r = begin(PROBLEM_APPLICATION_ERRORS);
 		play(&r, 50, 15, 0, PROBLEM_APPLICATION_ERRORS);
-		r.now_ms += 200;
-		play(&r, 1, good, 60, PROBLEM_APPLICATION_ERRORS);
-		r.now_ms -= 200;
+		r.now_ms += late_ms;
+		play(&r, 1, 30, 60, PROBLEM_APPLICATION_ERRORS);
+		r.now_ms -= late_ms;
 		play(&r, 10, 0, 0, PROBLEM_APPLICATION_ERRORS);
 		const struct failed_requests sum = sum_alarms(&r, SEVERITY_CRITICAL);
 		assert_int_equal(sum.failed, 60);
-		assert_int_equal(sum.requests, 60 + good);
+		assert_int_equal(sum.requests, 90);
+		assert_int_equal(sum.to_ms - sum.from_ms, POLL_MS);
 		done(&r);
 	}
 }

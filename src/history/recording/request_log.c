@@ -76,13 +76,11 @@ static void request_log_raise(struct logged_proxy *proxy, const struct judge *ju
 {
 	struct failed_requests *open = &proxy->open;
 	const int64_t open_ms = now_ms - open->from_ms;
-	struct judge_sum segment = request_log_clip(judge_segment(judge), open_ms);
-	/* The judge goes by the time of each poll, so its segment can seem longer than the same
-	 * rounds do here. Clipping must not lose what the open part has counted. */
-	if (segment.ms == open_ms && segment.failed < open->failed) {
-		segment.failed = open->failed;
-		segment.all = open->requests + proxy->later;
-	}
+	const struct judge_sum segment = request_log_clip(judge_segment(judge), open_ms);
+	/* If the open part has the whole segment, its own figures stay. The judge goes by the times
+	 * of the polls, so clipping would lose requests if a round came late. */
+	if (open->failed > 0 && segment.ms == open_ms && segment.failed <= open->failed)
+		return;
 	open->to_ms = now_ms - segment.ms;
 	open->requests += proxy->later - segment.all;
 	open->failed -= segment.failed;
