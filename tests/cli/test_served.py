@@ -297,6 +297,19 @@ class Live(Case):
         other.kill()
         other.wait()
 
+    def send(self, port):
+        client = socket.create_connection(("127.0.0.1", port))
+        self.addCleanup(client.close)
+        client.sendall(b"GET / HTTP/1.1\r\nhost: shop\r\nconnection: close\r\n\r\n")
+
+    def keep_sending(self, port, task):
+        """Sends ten requests a second until the task ends, and returns its result."""
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            running = pool.submit(task)
+            while concurrent.futures.wait([running], 0.1).not_done:
+                self.send(port)
+        return running.result()
+
     def test_a_server_that_hangs_is_told_before_its_requests_fail(self):
         """The other server works, and the check of this one only knocks."""
         servers = "server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check"
@@ -304,11 +317,7 @@ class Live(Case):
         source = f"unix:{self.folder}/socket"
         self.assertRegex(self.check(source), "^CLUSTER OK")
 
-        def ask_and_check():
-            for _ in range(4):  # on a busy host, one for each check is too few for the rule's window
-                client = socket.create_connection(("127.0.0.1", port))
-                self.addCleanup(client.close)
-                client.sendall(b"GET / HTTP/1.1\r\nhost: shop\r\nconnection: close\r\n\r\n")
+        def is_told():
             return re.search(r"CRITICAL: web: \d+ of \d+ requests unanswered in the last \d+s; server b accepts them but has stopped responding",
                              self.check(source))
 
@@ -317,23 +326,13 @@ class Live(Case):
             result = run("snapshot", "--pacemaker=off", "--corosync=off", f"--haproxy=lb0={source}", env={"XDG_STATE_HOME": self.folder})
             return re.search(r"next +holter do server-maint web/b\n", result.stdout)
 
-        wait_until(lambda: ask_and_check() and has_step(), "the check to tell, and a snapshot to have the step")
+        self.keep_sending(port, lambda: wait_until(lambda: is_told() and has_step(), "the check to tell, and a snapshot to have the step"))
 
     def test_a_first_check_finds_a_server_that_hangs(self):
         port = self.start(Situation(WEB + "server a 127.0.0.1:{1}\n    server b 127.0.0.1:{2}", ["works", "hangs"], 0, 0, None))
-
-        def send():
-            client = socket.create_connection(("127.0.0.1", port))
-            self.addCleanup(client.close)
-            client.sendall(b"GET / HTTP/1.1\r\nhost: shop\r\nconnection: close\r\n\r\n")
-
         for _ in range(20):
-            send()
-        with concurrent.futures.ThreadPoolExecutor() as pool:
-            check = pool.submit(self.check, f"unix:{self.folder}/socket")
-            while concurrent.futures.wait([check], 0.1).not_done:
-                send()
-        self.assertIn("server b accepts them but has stopped responding", check.result())
+            self.send(port)
+        self.assertIn("server b accepts them but has stopped responding", self.keep_sending(port, lambda: self.check(f"unix:{self.folder}/socket")))
 
     def count(self, column):
         return int(list(csv.DictReader(self.ask("show stat").splitlines()))[-1][column])
