@@ -84,6 +84,23 @@ class Lab:
         """The pids of its processes in a node."""
         return set(self.run(node, "pidof", "haproxy").stdout.split())
 
+    @contextlib.contextmanager
+    def clients(self, *arguments):
+        """Runs clients.py meanwhile. The dictionary has its results afterward."""
+        seen = {}
+        process = subprocess.Popen([*self.tool, "exec", "hub", "python3", f"{HERE}/clients.py", *arguments],
+                                   stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        try:
+            assert process.stdout.readline() == "asking\n", "the clients have ended"
+            yield seen
+        finally:
+            output = process.communicate(timeout=60)[0]
+        seen.update(json.loads(output))
+        # If the clients end just after a VIP has started, holter would warn later tests that the
+        # traffic stopped with that start.
+        for node in filter(self.haproxies, ("node1", "node2", "node3")):
+            self.haproxy(node, "clear counters all")
+
     def snapshot(self, node, *options, environment=()):
         """The exit status and the first cluster of a JSON snapshot taken in a node."""
         done = self.run(node, "env", *environment, self.holter, "snapshot", "--format=json", LONG_TIMEOUT, *options, timeout=180)

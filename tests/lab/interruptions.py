@@ -4,8 +4,6 @@
 
 import contextlib
 import json
-import os
-import subprocess
 
 from acts import Actor, restored
 from cases import Tests
@@ -14,7 +12,6 @@ TESTS = test = Tests()
 # Runs only by name, because it takes some minutes.
 BY_HAND = by_hand = Tests()
 
-CLIENTS = os.path.join(os.path.dirname(os.path.realpath(__file__)), "clients.py")
 # The services of a preview with their addresses: one has HAProxy behind it, the other one follows the leader of the database.
 SERVICES = {"web": "10.77.0.100:80", "database": "10.77.0.101:8081"}
 # A client sends a request every 50 ms. A shorter gap is only a request that had reached a server when it stopped.
@@ -76,15 +73,10 @@ def measure(lab, actor, *words):
     """Runs a command while clients send requests. Returns a row for each service."""
     lab.wait("stable")
     preview = json.loads(actor.do(*words, "--preview", "--format=json"))
-    clients = subprocess.Popen([*lab.tool, "exec", "hub", "python3", CLIENTS, *(f"{name}={place}" for name, place in SERVICES.items())],
-                               stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-    try:
-        assert clients.stdout.readline() == "asking\n", "the clients have ended"
+    with lab.clients(*(f"{name}={place}" for name, place in SERVICES.items())) as seen:
         # A command that can destroy data is confirmed by the name of its subject.
         said = actor.do(*words, f"--yes={words[1]}" if words[0] == "fence" else "--yes").splitlines()[-1]
         lab.wait("stable")
-    finally:
-        seen = json.loads(clients.communicate(timeout=60)[0])
     rows = [Measured(words, service, preview, seen[service]) for service in SERVICES]
     print(*rows, f"    {said}", sep="\n", flush=True)
     return rows

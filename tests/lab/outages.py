@@ -2,7 +2,6 @@
 # Copyright The holter authors
 """Random incidents while clients use a service: the report must have the same outages as the clients saw, with the same length."""
 
-import contextlib
 import datetime
 import glob
 import json
@@ -13,7 +12,7 @@ import subprocess
 import time
 
 from cases import Tests
-from interruptions import CLIENTS, SHORTEST
+from interruptions import SHORTEST
 
 TESTS = test = Tests()
 # These run only by name. HOLTER_SEED=NUMBER repeats the incidents of an earlier run.
@@ -205,18 +204,6 @@ def stamp(at):
     return time.strftime("%H:%M:%S", time.gmtime(at)) + f"{at % 1:.1f}"[1:]
 
 
-@contextlib.contextmanager
-def asking(lab, seen):
-    """Clients send requests meanwhile; `seen` gets their result, with the gaps and the times in which they got no processor."""
-    clients = subprocess.Popen([*lab.tool, "exec", "hub", "python3", CLIENTS, f"web={ADDRESS}:80"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-    try:
-        assert clients.stdout.readline() == "asking\n", "the clients have ended"
-        yield
-    finally:
-        said = clients.communicate(timeout=60)[0]
-    seen.update(json.loads(said)["web"])
-
-
 def remains(lab):
     """A folder with the logs and scheduler inputs of the nodes, as holter reads it."""
     folder = lab.empty_folder()
@@ -261,15 +248,15 @@ def compare(missed, outages, stalls):
 
 def play(lab, seed, count, incidents=INCIDENTS):
     chance = random.Random(seed)
-    seen, diary = {}, []
+    diary = []
     begin = time.time()
-    with asking(lab, seen):
+    with lab.clients(f"web={ADDRESS}:80") as seen:
         for incident in (chance.choice(incidents) for _ in range(count)):
             diary.append(f"{stamp(time.time())} {incident.__name__}")
             incident(lab, chance)
-    missed = [(since, length) for since, length in seen["gaps"] if length is not None and length >= SHORTEST]
+    missed = [(since, length) for since, length in seen["web"]["gaps"] if length is not None and length >= SHORTEST]
     outages = account(lab, begin)
-    wrong = compare(missed, outages, seen["stalls"])
+    wrong = compare(missed, outages, seen["web"]["stalls"])
     told = [f"{stamp(since)} clients missed it for {length:.1f} s" for since, length in missed]
     told += [f"{stamp(since)} holter: {length:.1f} s, {cause}" for since, length, cause, _ in outages]
     print(*sorted(diary + told), sep="\n", flush=True)

@@ -13,7 +13,6 @@ import subprocess
 
 from cases import LONG_TIMEOUT, Skip, Tests
 from console import until
-from interruptions import CLIENTS
 from rights import sudos
 from unit import PLACE, inside, systemd, write, write_accounts, write_target
 
@@ -392,14 +391,9 @@ def restart_in_turn(lab, **more):
     """Restarts the servers of all nodes. No client may lose a request: neither those without a cookie, nor those whose cookie names a node, which
     HAProxy sends even to a drained server."""
     asked = ["any=10.77.0.100:80", *(f"{node}=10.77.0.100:80/SERVERID={node}" for node in NODES)]
-    clients = subprocess.Popen([*lab.tool, "exec", "hub", "python3", CLIENTS, "--patience=20", *asked],
-                               stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-    try:
-        assert clients.stdout.readline() == "asking\n", "the clients have ended"
+    with lab.clients("--patience=20", *asked) as seen:
         done = holter(lab, "job", "restart", "web", "--yes", **more)
         assert done.returncode == 0, done.stdout + done.stderr
-    finally:
-        seen = json.loads(clients.communicate(timeout=60)[0])
     assert all(each["asked"] > 100 and each["failed"] == 0 for each in seen.values()), (seen, done.stdout)
 
 
