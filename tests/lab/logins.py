@@ -25,6 +25,7 @@ BOOT = f"#!/bin/sh\nfor file in {' '.join(FILES)}; do mount --bind /srv/$file /e
 @contextlib.contextmanager
 def company(lab, rule="ALL"):
     hashed = subprocess.check_output(["openssl", "passwd", "-6", PASSWORD], text=True).strip()
+    # This lets every user log in with the lab's key.
     os.chmod(f"{lab.folder}/ssh", 0o711)
     for node in NODES:
         texts = {"passwd": lab.out(node, "cat", "/etc/passwd").strip() + "\noper:x:4242:100::/:/bin/sh\n",
@@ -37,6 +38,7 @@ def company(lab, rule="ALL"):
     try:
         yield Operator(lab)
     finally:
+        os.chmod(f"{lab.folder}/ssh", 0o700)
         for node in NODES:
             lab.run(node, "sh", "-c", f"rm /srv/boot; cd /etc && umount --lazy {' '.join(FILES)}")
 
