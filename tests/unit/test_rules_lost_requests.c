@@ -370,6 +370,21 @@ static void traffic_that_does_not_return_after_a_reload_is_an_outage(void **stat
 	}
 }
 
+static void cleared_counters_do_not_blame_an_earlier_reload(void **state)
+{
+	struct shop s = { 0 };
+	shop_open(&s);
+	memset(s.numbers, 0, sizeof(s.numbers));
+	s.started_s = s.now_s;
+	shop_poll(&s, 1);
+	shop_send_all(&s, HAP_HRSP_2XX, 1);
+	shop_poll(&s, 10);
+	memset(s.numbers, 0, sizeof(s.numbers));
+	shop_poll(&s, 10);
+	assert_no_problem(&s.judged, "traffic-stopped");
+	shop_close(&s);
+}
+
 static void a_rule_that_has_denied_everything_since_the_start_is_an_outage(void **state)
 {
 	static const struct {
@@ -426,6 +441,7 @@ int main(void)
 		cmocka_unit_test(a_lack_of_memory_or_cpu_is_inspected_on_the_host),
 		cmocka_unit_test(connections_that_are_cut_after_as_long_as_the_timeout_were_idle),
 		cmocka_unit_test(traffic_that_does_not_return_after_a_reload_is_an_outage),
+		cmocka_unit_test(cleared_counters_do_not_blame_an_earlier_reload),
 		cmocka_unit_test(a_rule_that_has_denied_everything_since_the_start_is_an_outage),
 		cmocka_unit_test(a_limit_that_delays_clients_explains_a_failed_probe),
 	};

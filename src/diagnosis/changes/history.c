@@ -520,6 +520,9 @@ static void history_read_served(struct history_row *const *rows, const struct cl
 		seen->is_same_moment && counts.of[SERVED_BEGUN] == served->last.of[SERVED_BEGUN];
 	if (seen->reloaded)
 		history_note_rate(*rows, served);
+	/* The traffic has returned, even if the counters are cleared later. */
+	if (proxy->row->numbers[HAP_STOT] > 0)
+		(*rows)->rate_before_reload = 0;
 	(*rows)->was_busy = proxy->row->numbers[HAP_RATE] > 0 || (*rows)->session_rate > 0;
 	if (seen->saved_uptime_ms >= 0)
 		served->first = served->next;
