@@ -96,10 +96,6 @@ class Lab:
         finally:
             output = process.communicate(timeout=60)[0]
         seen.update(json.loads(output))
-        # If the clients end just after a VIP has started, holter would warn later tests that the
-        # traffic stopped with that start.
-        for node in filter(self.haproxies, ("node1", "node2", "node3")):
-            self.haproxy(node, "clear counters all")
 
     def snapshot(self, node, *options, environment=()):
         """The exit status and the first cluster of a JSON snapshot taken in a node."""
@@ -154,11 +150,14 @@ class Lab:
             self.wait("settled", "linked")
 
     def forget_failures(self):
-        """Clears the failed actions and the fencing history of earlier tests."""
+        """Clears the failed actions, the fencing history and the traffic of earlier tests."""
         self.wait("stable")
         self.out("node1", "crm_resource", "--cleanup")
         self.out("node1", "stonith_admin", "--history=*", "--cleanup")
         self.wait("settled", "linked")
+        # holter warns if the last request came just as a VIP started.
+        for node in filter(self.haproxies, ("node1", "node2", "node3")):
+            self.haproxy(node, "clear counters all")
 
     def save(self, directory):
         """Prints where the cluster's state was saved, or why it was not."""
