@@ -66,7 +66,8 @@ struct history_row {
 	struct lag lag; /* likewise */
 	struct outlier_server *peer; /* of a server; NULL: it has not been compared with others */
 	bool was_busy; /* a backend had new sessions at the last reading */
-	int64_t rate_before_reload; /* of a backend: sessions per 1000s in the former process; 0: unknown */
+	/* Of a backend: sessions per 1000s in the former process. 0: unknown, or they have returned. */
+	int64_t rate_before_reload;
 	struct series *sessions; /* at each reading; NULL before the first */
 	struct series *rates; /* sessions per second; NULL before the first */
 	/* When a command was last seen to take it out of rotation, and to put it back; -1: never. */
