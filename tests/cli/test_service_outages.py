@@ -274,6 +274,21 @@ class ServiceOutages(Recorded):
         web = self.json("report", self.recording)["things"][0]
         self.assertEqual((web["unknown_ms"], web["recorded_ms"] - web["up_ms"]), (7000, 30000))
 
+    def record_unknown_after_late_polls(self, *records):
+        """Both HAProxys time out, and the recorder's diagnosis follows."""
+        late = [(LOST, 105, source, "timed out after 5s") for source in (OTHER_HAPROXY, HAPROXY)]
+        self.record_balanced((DOCUMENT, 0, DIAGNOSIS, OK), *late, (DOCUMENT, 106, DIAGNOSIS, OK + "service\tweb\nstate\tunknown\n"), *records,
+                             (BACK, 130, HAPROXY, ""), (BACK, 130, OTHER_HAPROXY, ""), (DOCUMENT, 130, DIAGNOSIS, OK))
+
+    def test_an_unknown_diagnosis_does_not_confirm_a_late_poll(self):
+        self.record_unknown_after_late_polls(network(115, "silent\n"), network(130, REPORT))
+        self.assertEqual((self.downtime(), self.incidents()), ([], []))
+        self.assertEqual(self.json("report", self.recording)["things"][0]["unknown_ms"], 30000)
+
+    def test_the_host_confirms_a_late_poll_despite_an_unknown_diagnosis(self):
+        self.record_unknown_after_late_polls(network(108, REPORT.replace("running", "suspended")), network(115, "silent\n"), network(130, REPORT))
+        self.assertEqual(self.downtime(), [(15, False)])
+
     def test_a_suspended_haproxy_is_down_until_its_host_reports_it_running(self):
         self.record_balanced(network(100, REPORT.replace("running", "suspended")), (LOST, 105, HAPROXY, "timed out after 5s"),
                              network(108, REPORT), (BACK, 115, HAPROXY, ""))

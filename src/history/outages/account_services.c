@@ -76,7 +76,7 @@ static struct entry account_services_complete(struct account *account,
 		entry.state = ACCOUNT_UNKNOWN;
 	/* An operation prolongs an outage, which keeps its cause. */
 	if (own != NULL)
-		entry.traits &= SAMPLE_IN_TRANSITION | SAMPLE_AT_MOST;
+		entry.traits &= SAMPLE_IN_TRANSITION | SAMPLE_AT_MOST | SAMPLE_ONLY_LATE;
 	if (deeper != NULL)
 		snprintf(entry.cause, sizeof(entry.cause), "%.64s: %.130s", cause, deeper);
 	else

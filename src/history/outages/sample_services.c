@@ -380,6 +380,14 @@ static bool sample_services_is_across(const struct path *path, uint32_t service)
 	       !path_is_observed_down(path, path_needed(path, service, HOP_PROBE));
 }
 
+/* Whether a poll's timeout is the only evidence that a service is down. */
+static bool sample_services_is_only_late(const struct sampler *s, uint32_t service)
+{
+	const struct hop *root = path_hop(s->path, path_root_cause(s->path, service));
+	return root->kind == HOP_HAPROXY &&
+	       sample_hosts_judge_haproxy(&s->hosts, root) == SAMPLE_ONLY_LATE;
+}
+
 /* Adds what the path shows about a service, as far as that is no worse than `state`. */
 static void sample_services_describe(struct sampler *s, uint32_t service, enum hop_state state)
 {
@@ -394,6 +402,7 @@ static void sample_services_describe(struct sampler *s, uint32_t service, enum h
 		s->service->traits |= SAMPLE_IN_TRANSITION;
 		s->service->state = ACCOUNT_UNKNOWN;
 		s->service->cause = "the recorder could not determine its state";
+		sample_services_mark(s, SAMPLE_ONLY_LATE, sample_services_is_only_late(s, service));
 	} else if (shown == HOP_DOWN && state == HOP_DOWN) {
 		sample_services_down(s, service);
 	} else if (shown != HOP_OK && state != HOP_OK) {
