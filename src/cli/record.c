@@ -68,7 +68,7 @@ struct recorded_cluster {
 	bool has_cib; /* false: too large to be recorded, and not read for each status */
 	struct pace pace;
 	uint64_t judged; /* history.note_turn at the last diagnosis */
-	struct record_time news; /* of the last document or failure since then, or zero */
+	struct record_time news; /* of the last document since then, or zero */
 	/* Its process adds the time before the recording: it may read thousands of documents. */
 	struct request earlier;
 	struct request indexer; /* without `argv`, there is none */
@@ -194,8 +194,8 @@ static void record_on_drop(void *user, const struct course *course)
 	keeper_forget_course(user, course);
 }
 
-/* A diagnosis gets the time of the document or failure that led to it, so that a reader sees both
- * together. The history notes none until each source has responded or failed. */
+/* A diagnosis gets the time of the document that led to it, so that a replay shows both together.
+ * The history notes none until each source has responded or failed. */
 static void record_save_diagnosis(struct recorded_cluster *cluster, const struct world_cluster *wc)
 {
 	if (wc->problems == NULL || wc->history->note_turn == 0)
@@ -221,29 +221,29 @@ static enum record_off record_classify_off(const struct fetch_status *status)
 						   : RECORD_OFF_PAGE_ELSEWHERE;
 }
 
-/* Returns whether a new failure was recorded. */
-static bool record_save_status(struct keeper *keeper, struct record_time now,
-			       enum recording_form form, const struct snapshot_source *source)
+static void record_save_status(struct keeper *keeper, enum recording_form form,
+			       const struct snapshot_source *source)
 {
 	const struct fetch_status *status = &source->status;
+	const struct record_time now = record_now();
 	const bool is_silent_haproxy = form == RECORDING_HAPROXY && snapshot_is_silent(source);
 	/* Readers take a stale or late HAProxy for a hung one, and only the first reason is kept. */
-	if (is_silent_haproxy && status->is_delay_ours)
-		return status->state == FETCH_FAILED &&
-		       keeper_lost(keeper, now, form, source->name,
-				   "it could not be queried in time");
+	if (is_silent_haproxy && status->is_delay_ours) {
+		if (status->state == FETCH_FAILED)
+			keeper_lost(keeper, now, form, source->name,
+				    "it could not be queried in time");
+		return;
+	}
 	if (is_silent_haproxy && status->confirmed_ms != CLOCK_UNKNOWN)
-		return keeper_late(keeper, now, form, source->name,
-				   fetch_age_ms(status, clock_wall_ms()));
-	if (status->state == FETCH_FAILED)
-		return keeper_lost(keeper, now, form, source->name, status->reason);
-	if (status->state == FETCH_STALE)
-		return keeper_lost(keeper, now, form, source->name, "its data is stale");
-	if (status->state == FETCH_OK)
+		keeper_late(keeper, now, form, source->name, fetch_age_ms(status, clock_wall_ms()));
+	else if (status->state == FETCH_FAILED)
+		keeper_lost(keeper, now, form, source->name, status->reason);
+	else if (status->state == FETCH_STALE)
+		keeper_lost(keeper, now, form, source->name, "its data is stale");
+	else if (status->state == FETCH_OK)
 		keeper_back(keeper, now, form, source->name);
 	else if (status->state == FETCH_OFF && form == RECORDING_HAPROXY)
 		keeper_off(keeper, now, source->name, record_classify_off(status), status->reason);
-	return false;
 }
 
 /* Records which sources fail and which respond, and the diagnosis. */
@@ -268,8 +268,7 @@ static void record_on_changed(void *user)
 			if (form != RECORDING_HAPROXY && source->section == NULL &&
 			    !engine_has_survey(fleet_engine(recorder->fleet, i)))
 				continue;
-			if (record_save_status(keeper, now, form, source))
-				recorder->clusters[i].news = now;
+			record_save_status(keeper, form, source);
 		}
 		record_save_diagnosis(&recorder->clusters[i], &world.clusters[i]);
 		if (site_update(&recorder->clusters[i].site, world.clusters[i].site))

@@ -11,7 +11,6 @@ import io
 import json
 import os
 import random
-import shutil
 import signal
 import subprocess
 import sys
@@ -24,11 +23,10 @@ sys.dont_write_bytecode = True
 import test_console  # noqa: E402
 from cli_case import CSV, DEADLINE, SOURCE, STATUS, Case, have_scheduler, holter_argv, main, run, wait_until  # noqa: E402
 from test_console import LAB  # noqa: E402
-from test_replay import count_documents, read_heads  # noqa: E402
+from test_replay import count_documents  # noqa: E402
 
 KILLS = int(os.environ.get("HOLTER_KILLS", "100"))
 HEAD = b"hRec"
-DOCUMENT, LOST = 3, 6
 
 
 class Recorder(Case):
@@ -73,23 +71,6 @@ class Recorder(Case):
             self.change(1)
             self.assertEqual(child.stderr.readline(), "holter: local: pacemaker can be read again\n")
             os.unlink(f"{self.folder.name}/status.xml")
-
-    def test_a_failure_and_its_diagnosis_have_one_timestamp(self):
-        """Otherwise a report would judge the time in between without the diagnosis. Two clock readings can agree by chance."""
-        def times(*wanted):
-            return [ms for *head, ms in read_heads(f"{self.recordings}/local") if tuple(head) == wanted]
-
-        for _ in range(10):
-            self.change(1)
-            child = self.start(f"--pacemaker=file:{self.folder.name}/status.xml")
-            wait_until(lambda: times(DOCUMENT, True), "the first diagnosis", child)
-            os.unlink(f"{self.folder.name}/status.xml")
-            wait_until(lambda: times(LOST, False) and len(times(DOCUMENT, True)) > 1, "the failure and its diagnosis", child)
-            # A recorder that stalls for a second gives the diagnosis its own time.
-            self.assertNotIn(times(DOCUMENT, True)[1] - times(LOST, False)[0], range(1, 1000))
-            child.kill()
-            child.wait()
-            shutil.rmtree(self.recordings)
 
     def test_records_until_it_is_ended(self):
         self.change(1)

@@ -47,23 +47,20 @@ class Past(unittest.TestCase):
             file.write(bz2.compress(text.encode()))
 
 
-def read_heads(folder):
-    """The kind of each record, whether it is of the diagnosis, and its time in milliseconds."""
-    for path in sorted(glob.glob(f"{folder}/*.rec")):
+def count_documents(folder):
+    """Those of a recording's sources. The diagnosis follows them a moment later, and is not counted."""
+    count = 0
+    for path in glob.glob(f"{folder}/*.rec"):
         with open(path, "rb") as file:
             data = file.read()
         at, diagnosis = len(segment()), None
         while at + 48 <= len(data):
-            kind, source, size, ms = struct.unpack_from("<8xBxH8xI8xq", data, at)
+            kind, source, size = struct.unpack_from("<8xBxH8xI", data, at)
             if kind == 2 and data.startswith(b"diagnosis ", at + 48):
                 diagnosis = source
-            yield kind, source == diagnosis, ms
+            count += kind == 3 and source != diagnosis
             at += 48 + size
-
-
-def count_documents(folder):
-    """Those of a recording's sources. The diagnosis follows them a moment later, and is not counted."""
-    return sum(kind == 3 and not is_diagnosis for kind, is_diagnosis, _ in read_heads(folder))
+    return count
 
 
 def segment(*records):

@@ -384,11 +384,11 @@ void keeper_set_addresses(struct keeper *keeper, const char *name,
 				    states);
 }
 
-static bool keeper_note_lost(struct keeper *keeper, struct record_time now,
+static void keeper_note_lost(struct keeper *keeper, struct record_time now,
 			     struct kept_source *source, enum record_off off, const char *reason)
 {
 	if ((source->lost && source->off == off) || !keeper_prepare_source(keeper, now, source))
-		return false;
+		return;
 	source->off = off;
 	reason = reason[0] == '\0' ? "no response" : reason;
 	writer_note(keeper->writer, now, RECORD_LOST, source->number, reason, strlen(reason),
@@ -396,14 +396,13 @@ static bool keeper_note_lost(struct keeper *keeper, struct record_time now,
 	source->lost = true;
 	keeper_flush(keeper);
 	keeper->unsynced = true;
-	return true;
 }
 
-bool keeper_lost(struct keeper *keeper, struct record_time now, enum recording_form form,
+void keeper_lost(struct keeper *keeper, struct record_time now, enum recording_form form,
 		 const char *name, const char *reason)
 {
-	return keeper_note_lost(keeper, now, keeper_find_source(keeper, form, name), RECORD_NOT_OFF,
-				reason);
+	keeper_note_lost(keeper, now, keeper_find_source(keeper, form, name), RECORD_NOT_OFF,
+			 reason);
 }
 
 void keeper_off(struct keeper *keeper, struct record_time now, const char *name,
@@ -417,12 +416,12 @@ void keeper_off(struct keeper *keeper, struct record_time now, const char *name,
 	keeper_note_lost(keeper, now, source, off, text);
 }
 
-bool keeper_late(struct keeper *keeper, struct record_time now, enum recording_form form,
+void keeper_late(struct keeper *keeper, struct record_time now, enum recording_form form,
 		 const char *name, int64_t silent_ms)
 {
 	char reason[64];
 	snprintf(reason, sizeof(reason), RECORD_LOST_LATE "%" PRId64 "s", silent_ms / 1000);
-	return keeper_lost(keeper, now, form, name, reason);
+	keeper_lost(keeper, now, form, name, reason);
 }
 
 void keeper_back(struct keeper *keeper, struct record_time now, enum recording_form form,

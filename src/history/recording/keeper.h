@@ -41,12 +41,12 @@ void keeper_round(struct keeper *keeper, struct record_time now, const struct co
 /* See request_log_forget(). */
 void keeper_forget_course(struct keeper *keeper, const struct course *course);
 
-/* A source does not answer, for this reason. Returns whether that is new. */
-bool keeper_lost(struct keeper *keeper, struct record_time now, enum recording_form form,
+/* A source does not answer, for this reason. */
+void keeper_lost(struct keeper *keeper, struct record_time now, enum recording_form form,
 		 const char *name, const char *reason);
 
 /* The same for a source that has not responded for this long. */
-bool keeper_late(struct keeper *keeper, struct record_time now, enum recording_form form,
+void keeper_late(struct keeper *keeper, struct record_time now, enum recording_form form,
 		 const char *name, int64_t silent_ms);
 
 /* An HAProxy is off. One that was never recorded cannot be retired. */
