@@ -289,6 +289,24 @@ class ServiceOutages(Recorded):
         self.record_unknown_after_late_polls(network(108, REPORT.replace("running", "suspended")), network(115, "silent\n"), network(130, REPORT))
         self.assertEqual(self.downtime(), [(15, False)])
 
+    def record_hang_first_unknown(self, back):
+        self.record_balanced((DOCUMENT, 0, DIAGNOSIS, OK), (LOST, 105, HAPROXY, "timed out after 5s"),
+                             (DOCUMENT, 105, DIAGNOSIS, OK + "service\tweb\nstate\tunknown\n"), (DOCUMENT, 110, DIAGNOSIS, diagnosed_down(110)[3]),
+                             (BACK, back, HAPROXY, ""), (DOCUMENT, back, DIAGNOSIS, OK))
+
+    def test_a_hang_counts_once_the_recorder_has_diagnosed_it(self):
+        self.record_hang_first_unknown(200)
+        self.assertEqual(self.downtime(), [(90, False)])
+
+    def test_a_short_late_poll_stays_unknown_despite_its_diagnosis(self):
+        self.record_hang_first_unknown(115)
+        self.assertEqual(self.downtime(), [])
+
+    def test_a_host_that_returns_with_a_suspended_haproxy_begins_an_outage(self):
+        self.record_balanced(network(103, "silent\n"), (LOST, 105, HAPROXY, "timed out after 5s"), network(150, REPORT.replace("running", "suspended")),
+                             network(200, REPORT), (BACK, 200, HAPROXY, ""))
+        self.assertEqual(self.downtime(), [(50, False)])
+
     def test_a_suspended_haproxy_is_down_until_its_host_reports_it_running(self):
         self.record_balanced(network(100, REPORT.replace("running", "suspended")), (LOST, 105, HAPROXY, "timed out after 5s"),
                              network(108, REPORT), (BACK, 115, HAPROXY, ""))

@@ -47,14 +47,16 @@ static const char *account_services_adopt(struct account *account, enum account_
 	return outage->cause;
 }
 
-/* When a host is reachable again, its HAProxy stays silent until the next poll gets through. */
+/* When a host is reachable again, its HAProxy stays silent until the next poll gets through. That
+ * is not the reason if the host reports it as halted, or if only the diagnosis was in doubt. */
 static bool account_services_is_still_unheard(const struct account *account,
 					      const struct sample_thing *sample)
 {
-	if (sample->since_ms <= 0 || sample->since_ms > account->hung_ms)
+	if (sample->since_ms <= 0 || sample->since_ms > account->hung_ms ||
+	    (sample->traits & SAMPLE_HALTED) != 0)
 		return false;
 	const struct account_thing *known = account_find(account, ACCOUNT_SERVICE, sample->name);
-	return known != NULL && known->in_unknown;
+	return known != NULL && known->in_unknown && (known->traits & SAMPLE_ONLY_DIAGNOSED) == 0;
 }
 
 static struct entry account_services_complete(struct account *account,
