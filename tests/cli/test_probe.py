@@ -32,16 +32,18 @@ class Probe(cli_case.Case):
         self.addCleanup(server.shutdown)
         return self.problems_of(server.server_port)
 
-    def problems_of(self, port, *options, scheme="http", settings=""):
+    def problems_of(self, port, *options, scheme="http", settings="", haproxy=None):
         stat = self.write("stat", "# pxname,svname,status,type\nweb,a,UP,2\nweb,BACKEND,UP,1\n")
-        conf = self.write("holter.conf", f'cluster shop {{\npacemaker = "off"\ncorosync = "off"\nhaproxy = {{"file:{stat}"}}\n'
+        haproxy = haproxy or f"file:{stat}"
+        conf = self.write("holter.conf", f'cluster shop {{\npacemaker = "off"\ncorosync = "off"\nhaproxy = {{"{haproxy}"}}\n'
                                          f'probe = {{"web={scheme}://127.0.0.1:{port}/"}}\n{settings}}}\n')
         self.snapshot = json.loads(cli_case.run("snapshot", "--format=json", f"--config={conf}", *options).stdout)
         return [(p["code"], p["severity"]) for p in self.snapshot["clusters"][0]["problems"]]
 
     def test_a_probe_that_has_not_ended_is_not_ok(self):
+        """On a busy host, any other source could miss this timeout, too."""
         with socket.create_server(("127.0.0.1", 0)) as mute:
-            self.assertEqual(self.problems_of(mute.getsockname()[1], "--timeout=1s"), [("probe-failed", "unknown")])
+            self.assertEqual(self.problems_of(mute.getsockname()[1], "--timeout=1s", haproxy="off"), [("probe-failed", "unknown")])
 
     def test_a_probe_that_gets_no_connection_blames_no_server(self):
         """A full backlog drops the probe's SYN."""
