@@ -15,11 +15,12 @@ from cli_case import BUILD, DEADLINE, HOLTER, LONG_TIMEOUT, SOURCE, holter_argv
 from do_case import CIBADMIN, CRM_MON, Do
 
 # Notes what it is to run, and runs it; what the tools need it for is told by $LAB/calls.
-# A user other than root first lists the rules, which runs nothing.
+# A user other than root first lists the rules, which runs nothing. They do not allow a shell.
 SUDO = """#!/bin/sh
 [ "$1" = -n ] || exit 9
 shift
 [ "$*" != -l ] || exit 0
+[ "$*" != "-l sh" ] || exit 1
 printf '%s\\n' "$*" >>"$LAB/sudo"
 exec "$@"
 """
