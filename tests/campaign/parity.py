@@ -35,7 +35,7 @@ COMPARED = {
     "nodes": ("name", "aliases"),
     "path": ("kind", "name", "node", "state", "fault"),
 }
-TIMES = re.compile(r"\b\d+m? ?\d*m?s\b|\bjust(?= before)|(\d{4}-\d\d-\d\dT)?\d\d:\d\d(:[\d.]+)?")
+TIMES = re.compile(r"\b\d+m? ?\d*m?s\b|\b\d+m\b|\bjust(?= before)|(\d{4}-\d\d-\d\dT)?\d\d:\d\d(:[\d.]+)?")
 
 
 class Parity(Keepalived):
