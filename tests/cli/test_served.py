@@ -688,6 +688,36 @@ class Recorded(Case):
             said = self.check(f"file:{path}")
         self.assertIn("open requests not checked", said)
 
+    def check_version(self, version, polls, is_minute_apart):
+        """Returns what the last check says. Each poll is the open requests, the responses other than 5xx, and the 5xx."""
+        path, state = pathlib.Path(self.folder, "answer"), pathlib.Path(self.folder, "holter/counted")
+        state.unlink(missing_ok=True)
+        for n, (waiting, good, bad) in enumerate(polls):
+            few = good // 100
+            rows, responses = "", f"{few},{good - 4 * few},{few},{few},{bad},{few}"
+            for name, kind, since in ("a", 2, "2.2"), ("BACKEND", 1, "1.7"):
+                total = good + bad if version >= since else ""
+                rows += f"web,{name},UP,{kind},{waiting},{waiting + good + bad},{total},{responses},2,0,\n"
+            path.write_text(f"Name: HAProxy\nPid: 7\nUptime_sec: {3600 + n * (60 if is_minute_apart else 1)}\n\n"
+                            "# pxname,svname,status,type,scur,stot,req_tot,hrsp_1xx,hrsp_2xx,hrsp_3xx,hrsp_4xx,hrsp_5xx,hrsp_other,"
+                            f"rate,lastsess,\n{rows}\n", encoding="utf-8")
+            said = self.check(f"file:{path}")
+            if is_minute_apart:
+                self.make_older(state)
+        return said
+
+    def test_the_share_of_failures_is_the_same_without_req_tot(self):
+        for version in "1.5", "1.8", "2.2":
+            with self.subTest(version):
+                self.assertRegex(self.check_version(version, ((0, 9000, 0), (0, 14970, 30)), True), "^CLUSTER OK")
+                self.assertRegex(self.check_version(version, ((0, 9000, 0), (0, 9300, 300)), True), "CRITICAL.*web: 300 of 600 ")
+
+    def test_a_busy_server_responds_without_req_tot(self):
+        for version in "1.5", "1.8", "2.2":
+            with self.subTest(version):
+                self.assertRegex(self.check_version(version, ((6, 40, 0), (6, 99, 0)), False), r"^CLUSTER OK: 1 of 1 servers up \|")
+                self.assertIn("open requests not checked", self.check_version(version, ((4, 99, 0), (6, 99, 0)), False))
+
     def test_certificates_that_do_not_come_are_not_ok(self):
         with open(os.path.join(FIXTURES, "ordinary-requests.txt"), "rb") as recording:
             answer = b"Name: " + recording.read().split(b"Name: ")[1]

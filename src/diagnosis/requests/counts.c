@@ -36,6 +36,19 @@ void requests_bound(struct served_counts *counts)
 	}
 }
 
+/* HAProxy reports req_tot for backends from 1.7 and for servers from 2.2. For both, it is the sum
+ * of the responses. */
+static int64_t counts_read(const struct hap_row *row, enum hap_number column)
+{
+	const int64_t number = hap_number(row, column);
+	if (column != HAP_REQ_TOT || number >= 0 || row->numbers[HAP_HRSP_5XX] < 0)
+		return number;
+	int64_t responses = 0;
+	for (enum hap_number status = HAP_HRSP_1XX; status <= HAP_HRSP_OTHER; status++)
+		responses += requests_clamp(hap_number(row, status));
+	return responses;
+}
+
 static bool counts_includes(const struct hap_row *server, enum whose whose)
 {
 	const int64_t *numbers = server->numbers;
@@ -53,7 +66,7 @@ static int64_t counts_sum_servers(const struct cluster_proxy *servers, size_t co
 {
 	int64_t sum = 0;
 	for (size_t i = 0; i < count; i++) {
-		int64_t number = counts_bounded(hap_number(servers[i].row, column));
+		int64_t number = counts_bounded(counts_read(servers[i].row, column));
 		/* HAProxy counts the bytes of a session when it ends. */
 		if (whose == SILENT_SERVERS && servers[i].row->numbers[HAP_SCUR] > 0)
 			number -= servers[i].row->numbers[HAP_SCUR];
@@ -92,7 +105,7 @@ struct served_counts requests_count(const struct cluster_proxy *proxy, size_t in
 		enum hap_number column = (enum hap_number)counted[i].column;
 		enum whose whose = (enum whose)counted[i].whose;
 		counts.of[i] =
-			whose == OWN ? hap_number(proxy->row, column)
+			whose == OWN ? counts_read(proxy->row, column)
 				     : counts_sum_servers(proxy - servers, servers, whose, column);
 	}
 	requests_bound(&counts);
