@@ -176,9 +176,18 @@ static void fix_track_incidents(struct fixing *f)
 	}
 }
 
+/* Failures that have stopped remain a warning for a minute, which can outlast their steps. */
+static bool fix_is_fading(const struct fixing *f, const struct problem *p)
+{
+	if (!p->over || !p->of_clients || p->severity <= SEVERITY_INFO)
+		return false;
+	const size_t next = sequence_next(&f->sequence, problem_with_steps(p));
+	return next == p->steps.count;
+}
+
 static bool fix_is_aftermath(const struct fixing *f, const struct problem *root)
 {
-	return f->is_aftermath[root - f->now->problems->items];
+	return f->is_aftermath[root - f->now->problems->items] || fix_is_fading(f, root);
 }
 
 static size_t fix_count_seen(const struct fixing *f)
@@ -469,11 +478,13 @@ static bool fix_has_action(const struct problem *p)
 }
 
 /* Waits until an aftermath is gone, or there is something to do. */
-static void fix_await_recovery(struct fixing *f, uint64_t problem)
+static void fix_await_recovery(struct fixing *f, const struct problem *p)
 {
+	const uint64_t problem = fix_key(p);
 	const int64_t end_ms =
 		clock_mono_ms() + AFTERMATH_MS + settings_ms(f->settings, OPT_WAIT, -1);
-	fix_say("Waiting: the cause is gone, and this should follow");
+	fix_say("Waiting: %s", p->over ? "this has stopped, and should clear within a minute"
+				       : "the cause is gone, and this should follow");
 	while (clock_mono_ms() < end_ms) {
 		fix_release(f);
 		sleep(1);
@@ -493,7 +504,7 @@ static void fix_take_turn(struct fixing *f, const struct problem *p)
 		fix_print_problem(p);
 	f->announced = fix_key(p);
 	if (fix_is_aftermath(f, p)) {
-		fix_await_recovery(f, fix_key(p));
+		fix_await_recovery(f, p);
 		return;
 	}
 	if (next == p->steps.count) {
