@@ -483,7 +483,7 @@ static void fix_await_recovery(struct fixing *f, const struct problem *p)
 	const uint64_t problem = fix_key(p);
 	const int64_t end_ms =
 		clock_mono_ms() + AFTERMATH_MS + settings_ms(f->settings, OPT_WAIT, -1);
-	fix_say("Waiting: %s", p->over ? "this has stopped, and should clear within a minute"
+	fix_say("Waiting: %s", p->over ? "this has stopped, and should clear by itself"
 				       : "the cause is gone, and this should follow");
 	while (clock_mono_ms() < end_ms) {
 		fix_release(f);
@@ -494,6 +494,12 @@ static void fix_await_recovery(struct fixing *f, const struct problem *p)
 			return;
 	}
 	fix_leave(f, problem, FIX_PERSISTS);
+	/* The others have had the same time. */
+	for (size_t i = 0; i < f->now->problems->count; i++) {
+		const struct problem *other = &f->now->problems->items[i];
+		if (fix_is_fading(f, other))
+			fix_leave(f, fix_key(other), FIX_PERSISTS);
+	}
 }
 
 /* Takes the next step of a problem. An inspection is only shown. */

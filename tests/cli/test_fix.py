@@ -81,7 +81,7 @@ class Fix(Do):
         said = self.fix(4, "--yes", "--wait=2s")
         self.assertRegex(said, "(?s)wait to see whether it continues.*Not fixed: app: .* requests failed")
         traffic.more = 20, 0
-        self.assertRegex(self.fix(0, "--yes"), "(?s)wait to see whether it continues.*Waiting: this has stopped.*Fixed")
+        self.assertRegex(self.fix(0, "--yes"), "(?s)wait to see whether it (continues|recurs).*Waiting: this has stopped.*Fixed")
 
     def test_a_healthy_cluster_needs_nothing(self):
         self.assertIn("Nothing to fix", self.fix(0, "--yes"))
