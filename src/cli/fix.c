@@ -483,7 +483,7 @@ static void fix_await_recovery(struct fixing *f, const struct problem *p)
 	const uint64_t problem = fix_key(p);
 	const int64_t end_ms =
 		clock_mono_ms() + AFTERMATH_MS + settings_ms(f->settings, OPT_WAIT, -1);
-	fix_say("Waiting: %s", p->over ? "this has stopped, and should clear by itself"
+	fix_say("Waiting: %s", p->over ? "this has stopped, and should clear automatically"
 				       : "the cause is gone, and this should follow");
 	while (clock_mono_ms() < end_ms) {
 		fix_release(f);
