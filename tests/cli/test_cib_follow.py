@@ -5,12 +5,13 @@
 
 import contextlib
 import os
+import select
 import socket
 import subprocess
 import sys
 
 import cli_case
-from cli_case import DEADLINE
+from cli_case import DEADLINE, wait_until
 
 READER = os.path.join(os.path.dirname(cli_case.HOLTER), "readers", os.uname().machine)
 TOOL = f"""#!{sys.executable} -IS
@@ -22,7 +23,6 @@ while text := test.recv(4096):
         sys.exit(102)
     if text == b"grow":
         cib = b"x" * (130 << 20)
-        test.send(b"grown")
     os.write(1, text)
 """
 
@@ -94,13 +94,17 @@ class Follow(cli_case.Case):
         self.next_run("crm_mon")
 
     def test_a_large_cluster_is_followed_without_crm_mon(self):
+        def has_ended():
+            # On a busy host, growing takes longer than one query may.
+            self.assertEqual(self.respond(root(1, 0)), "")
+            return select.select([monitor], [], [], 0)[0]
+
         monitor = self.watch()
-        with self.next_run("cibadmin") as cibadmin:
-            monitor.sendall(b"grow")
-            self.assertEqual(monitor.recv(5), b"grown")
-            cibadmin.sendall(root(1, 1).encode())
+        self.assertFalse(has_ended())
+        monitor.sendall(b"grow")
+        wait_until(has_ended, "the end of crm_mon", self.process)
         self.assert_ends(monitor)
-        self.assertEqual([self.frame(), self.respond(root(1, 2))], ["changed", "changed"])
+        self.assertEqual([self.respond(root(1, 1)), self.respond(root(1, 2))], ["changed", "changed"])
 
     def end_during_a_hung_query(self, end):
         monitor, cibadmin = self.watch(), self.next_run("cibadmin")
