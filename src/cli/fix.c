@@ -481,6 +481,7 @@ static bool fix_has_action(const struct problem *p)
 static void fix_await_recovery(struct fixing *f, const struct problem *p)
 {
 	const uint64_t problem = fix_key(p);
+	const int64_t begun_wall_ms = clock_wall_ms();
 	const int64_t end_ms =
 		clock_mono_ms() + AFTERMATH_MS + settings_ms(f->settings, OPT_WAIT, -1);
 	fix_say("Waiting: %s", p->over ? "this has stopped, and should clear automatically"
@@ -494,10 +495,10 @@ static void fix_await_recovery(struct fixing *f, const struct problem *p)
 			return;
 	}
 	fix_leave(f, problem, FIX_PERSISTS);
-	/* The others have had the same time. */
+	/* Others that had stopped before the wait have had the same time. */
 	for (size_t i = 0; i < f->now->problems->count; i++) {
 		const struct problem *other = &f->now->problems->items[i];
-		if (fix_is_fading(f, other))
+		if (fix_is_fading(f, other) && other->since_ms <= begun_wall_ms)
 			fix_leave(f, fix_key(other), FIX_PERSISTS);
 	}
 }
