@@ -21,7 +21,7 @@ test.connect(sys.argv[0] + ".socket")
 while text := test.recv(4096):
     if text == b"fail":
         sys.exit(102)
-    if text == b"grow":
+    if text.endswith(b"grow"):
         cib = b"x" * (130 << 20)
     os.write(1, text)
 """
@@ -100,7 +100,7 @@ class Follow(cli_case.Case):
             return select.select([monitor], [], [], 0)[0]
 
         monitor = self.watch()
-        self.assertFalse(has_ended())
+        self.assertFalse(has_ended() or has_ended())
         monitor.sendall(b"grow")
         wait_until(has_ended, "the end of crm_mon", self.process)
         self.assert_ends(monitor)
