@@ -89,3 +89,11 @@ void poller_clock_set(struct poller *poller)
 	poller_shift(&poller->status.changed_ms, by_ms);
 	poller_shift(&poller->status.confirmed_ms, by_ms);
 }
+
+int64_t poller_follow_clock(struct poller *poller, int64_t now_wall_ms)
+{
+	const int64_t ahead_ms = poller->ahead_ms;
+	if (!clock_stands())
+		poller_clock_set(poller);
+	return poller->ahead_ms == ahead_ms ? now_wall_ms : clock_wall_ms();
+}

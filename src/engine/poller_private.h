@@ -15,7 +15,7 @@ struct poller {
 	struct poller_options options;
 	struct source source;
 	struct fetch_status status;
-	int64_t ahead_ms; /* poller_wall_ahead_ms() when the status was last confirmed */
+	int64_t ahead_ms; /* the poller_wall_ahead_ms() that the times in `status` are based on */
 	struct section *section;
 	struct section *beside; /* see poller_beside() */
 	struct section
@@ -54,6 +54,10 @@ int64_t poller_taken_ms(const struct section *section, int64_t now_wall_ms);
 int64_t poller_stale_ms(const struct poller *poller);
 
 bool poller_is_late(const struct poller *poller, int64_t now_wall_ms);
+
+/* Corrects the status for a clock step that nothing has reported yet. Returns the time to measure
+ * its age from: `now_wall_ms`, or after a step the current time. */
+int64_t poller_follow_clock(struct poller *poller, int64_t now_wall_ms);
 
 /* A source is to blame for missing a limit only if it has had the request for a good part of it.
  * Returns whether that verdict has changed. */

@@ -125,7 +125,11 @@ static void poller_set_section(struct poller *poller, struct section *section)
 	poller->source.last = section;
 	poller->status.changed_ms = poller_taken_ms(section, clock_wall_ms());
 	poller->status.confirmed_ms = poller->status.changed_ms;
-	poller->ahead_ms = poller_wall_ahead_ms();
+	/* The clock may have been set since the section was timestamped. */
+	if (section->begun_mono_ms >= 0)
+		poller->ahead_ms = section->taken_wall_ms - section->begun_mono_ms;
+	else
+		poller->ahead_ms = poller_wall_ahead_ms();
 }
 
 bool poller_is_torn(const struct poller *poller, const struct section *section)
@@ -161,7 +165,7 @@ void poller_on_section(void *user, struct section *section)
 	poller->status.by_sudo = poller->source.sudo;
 	poller_set_reason(poller, "");
 	/* A document can be old when it is read. */
-	if (poller_is_late(poller, clock_wall_ms()))
+	if (poller_is_late(poller, poller_follow_clock(poller, clock_wall_ms())))
 		poller->status.state = FETCH_STALE;
 	if (poller->source.silent != NULL)
 		poller_fail(poller, poller->source.silent, FAILURE_OTHER);
@@ -203,7 +207,7 @@ void poller_on_unchanged(void *user)
 		poller->status.state = FETCH_OK;
 	if (poller->status.state == FETCH_OK) {
 		poller->status.confirmed_ms = clock_wall_ms();
-		poller->ahead_ms = poller_wall_ahead_ms();
+		poller->ahead_ms = poller->status.confirmed_ms - clock_mono_ms();
 	}
 	poller->options.changed(poller->options.user);
 }

@@ -48,6 +48,7 @@ static bool poller_is_stream_new(const struct poller *poller, int64_t now_wall_m
 
 void poller_tick(struct poller *poller, int64_t now_wall_ms)
 {
+	now_wall_ms = poller_follow_clock(poller, now_wall_ms);
 	bool stream = fetch_is_stream(poller->fetch);
 	const bool is_new =
 		poller->source.host_count > 1 && poller_is_stream_new(poller, now_wall_ms);

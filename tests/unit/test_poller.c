@@ -26,6 +26,7 @@ static struct {
 	struct poller *poller;
 	const char *first, *later; /* responses; NULL: it hangs */
 	unsigned tapped;
+	int64_t step_ms; /* of the wall clock, between a document's time and its delivery */
 } rig;
 
 static void respond(int fd, unsigned number)
@@ -45,6 +46,7 @@ static void rig_begin(const char *first, const char *later)
 	rig.first = first;
 	rig.later = later;
 	rig.tapped = 0;
+	rig.step_ms = 0;
 	rig.arena = arena_new();
 	assert_true(serve_tcp(&rig.server, "127.0.0.1", respond));
 	assert_int_equal(io_run_setup_read_only(&run), 0);
@@ -66,10 +68,16 @@ static void ignore_change(void *user)
 {
 }
 
+static void step_clock(int64_t by_ms)
+{
+	rig.run->clock.wall_ahead_us += by_ms * 1000;
+}
+
 static void count_document(void *user, size_t cluster, const struct source *source,
 			   const struct section *section, const char *text, size_t len)
 {
 	rig.tapped++;
+	step_clock(rig.step_ms);
 }
 
 static void start_poll(int64_t interval_ms, int64_t timeout_ms)
@@ -235,6 +243,41 @@ static void a_response_that_is_read_after_a_stall_is_discarded(void **state)
 	rig_end();
 }
 
+static void assert_state_after_tick(enum fetch_state expected)
+{
+	poller_tick(rig.poller, clock_wall_ms());
+	assert_int_equal(poller_status(rig.poller)->state, expected);
+}
+
+static void a_clock_step_during_delivery_keeps_the_age(void **state)
+{
+	for (int sign = -1; sign <= 1; sign += 2) {
+		rig_begin(INFO("0") STAT("OPEN"), NULL);
+		rig.step_ms = sign * CLOCK_HOUR_MS;
+		start_poll(500, AMPLE_MS);
+		run_until(rig.run, has_data, NULL);
+		assert_state_after_tick(FETCH_OK);
+		stall(CLOCK_MINUTE_MS);
+		assert_int_equal(fetch_age_ms(poller_status(rig.poller), clock_wall_ms()),
+				 CLOCK_MINUTE_MS);
+		assert_state_after_tick(FETCH_STALE);
+		rig_end();
+	}
+}
+
+static void an_unnoticed_clock_step_neither_causes_nor_hides_stale_data(void **state)
+{
+	rig_begin(INFO("0") STAT("OPEN"), NULL);
+	start_poll(500, AMPLE_MS);
+	run_until(rig.run, has_data, NULL);
+	step_clock(CLOCK_HOUR_MS);
+	assert_state_after_tick(FETCH_OK);
+	step_clock(-CLOCK_HOUR_MS);
+	stall(CLOCK_MINUTE_MS);
+	assert_state_after_tick(FETCH_STALE);
+	rig_end();
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
@@ -245,6 +288,8 @@ int main(void)
 		cmocka_unit_test(a_timeout_does_not_count_while_ssh_is_connecting),
 		cmocka_unit_test(a_suspended_haproxy_counts_at_once),
 		cmocka_unit_test(a_response_that_is_read_after_a_stall_is_discarded),
+		cmocka_unit_test(a_clock_step_during_delivery_keeps_the_age),
+		cmocka_unit_test(an_unnoticed_clock_step_neither_causes_nor_hides_stale_data),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
