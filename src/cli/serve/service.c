@@ -59,18 +59,22 @@ static void service_changed(void *user)
 	pages_open(service->pages);
 }
 
-/* Call it before ages are shown or judged. */
-static void service_check_clock(struct service *service)
+/* Call it before ages are shown or judged. Returns whether the clock was set. */
+static bool service_check_clock(struct service *service)
 {
-	if (clock_watch(&service->clock, clock_wall_ms(), clock_mono_ms()) != 0)
-		fleet_clock_set(service->fleet);
+	if (clock_watch(&service->clock, clock_wall_ms(), clock_mono_ms()) == 0)
+		return false;
+	fleet_clock_set(service->fleet);
+	return true;
 }
 
 static struct world service_world(void *user)
 {
 	struct service *service = user;
-	service_check_clock(service);
+	/* Check the clock afterward, or a step just before fleet_world() would be missed. */
 	struct world world = fleet_world(service->fleet);
+	if (service_check_clock(service))
+		world = fleet_world(service->fleet);
 	world.clock_trouble = clock_watch_words(&service->clock, service->clock_words);
 	return world;
 }

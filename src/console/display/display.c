@@ -132,18 +132,22 @@ static void pump(struct display *display)
 		arm_frame(display);
 }
 
-/* Before ages are told, or told to be too old. */
-static void look_at_clock(struct display *display)
+/* Call it before ages are shown or judged. Returns whether the clock was set. */
+static bool look_at_clock(struct display *display)
 {
-	if (!clock_stands() && clock_watch(&display->clock, clock_wall_ms(), clock_mono_ms()) != 0)
-		fleet_clock_set(display->fleet);
+	if (clock_stands() || clock_watch(&display->clock, clock_wall_ms(), clock_mono_ms()) == 0)
+		return false;
+	fleet_clock_set(display->fleet);
+	return true;
 }
 
 /* What there is to show now. */
 static struct world look(struct display *display)
 {
-	look_at_clock(display);
+	/* Check the clock afterward, or a step just before fleet_world() would be missed. */
 	struct world world = fleet_world(display->fleet);
+	if (look_at_clock(display))
+		world = fleet_world(display->fleet);
 	world.clock_trouble = clock_watch_words(&display->clock, display->clock_words);
 	return world;
 }
