@@ -60,12 +60,13 @@ class Roles(cli_case.Case):
                       *(f"server {each} 127.0.0.1:{self.members[backend, each].server_port} check inter {interval}" for each in "ab")]
         self.start(HAPROXY, "-db", "-f", self.write(f"{name}.cfg", "\n".join([*lines, ""])))
 
-    def is_settled(self):
+    def is_settled(self, balancer):
+        """A standby counts as UP until its first check ends, however long that takes."""
         with contextlib.suppress(OSError), socket.socket(socket.AF_UNIX) as connection:
-            connection.connect(f"{self.folder.name}/lb2")
+            connection.connect(f"{self.folder.name}/{balancer}")
             connection.sendall(b"show stat -1 4 -1\n")
             with connection.makefile() as rows:
-                return all(int(row["lastchg"]) >= SETTLED_S for row in csv.DictReader(rows))
+                return all(row["status"] == ("UP" if row["svname"] == "a" else "DOWN") and int(row["lastchg"]) >= SETTLED_S for row in csv.DictReader(rows))
 
     def setUp(self):
         super().setUp()
@@ -79,7 +80,7 @@ class Roles(cli_case.Case):
         self.recordings, self.notified = f"{self.folder.name}/recordings", self.write("notified", "")
         self.config = "--config=" + self.write("holter.conf", f'recordings = "{self.recordings}"\ncluster "site" {{\npacemaker = "off"\ncorosync = "off"\n'
                                                               f"haproxy = {{{sockets}}}\nbackend = {{{purposes}}}\n}}\n")
-        wait_until(self.is_settled, "the roles to settle", pause=0.5)
+        wait_until(lambda: all(map(self.is_settled, BALANCERS)), "the roles to settle", pause=0.5)
         recorder = self.start(HOLTER, "record", LONG_TIMEOUT, self.config)
         said = pathlib.Path(self.folder.name, "said")
         with said.open("w") as stdout:
