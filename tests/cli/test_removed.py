@@ -162,6 +162,19 @@ class StoppedCluster(Recorded):
         for name in "shop", "app", "vip", "n2":
             self.assertEqual(self.figures(name), [200, 100, 0], name)
 
+    def test_a_restart_within_seconds_is_an_outage(self):
+        self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), shutting_down(balanced("n1"), 1, 2),
+                    (LOST, 100, PACEMAKER, "n1: exit status 102; n2: exit status 102"), (BACK, 104, PACEMAKER, ""), status(104, balanced("n1")))
+        self.assertEqual(self.downtime(), [(4, True)])
+
+    def test_one_node_that_restarts_within_seconds_is_no_outage(self):
+        self.record(status(0, RUNNING), cib(GROUP), shutting_down(RUNNING, 1), (LOST, 100, PACEMAKER, "exit status 102"), (BACK, 109, PACEMAKER, ""))
+        self.assertEqual(self.figures("app"), [290, 0, 10])
+
+    def test_another_failure_of_seconds_is_neither_an_outage_nor_unknown(self):
+        self.record(status(0, RUNNING), cib(GROUP), (LOST, 100, PACEMAKER, "exit status 1"), (BACK, 109, PACEMAKER, ""))
+        self.assertEqual(self.figures("app"), [300, 0, 0])
+
     def test_the_diagnosis_counts_the_hosts_whatever_they_said(self):
         self.record(status(0, RUNNING), cib(GROUP), (LOST, 100, PACEMAKER, "n1: exit status 107; n2: Not connected"),
                     (DOCUMENT, 100, DIAGNOSIS, NOT_RUNNING + "stopped-hosts\t2\nstopped-at-once\t1\n"), seconds=900)

@@ -256,14 +256,24 @@ static void recording_mark_silent(struct voice *voice, int64_t at_ms, const char
 	voice->reason = text_or(reason, voice->reason);
 }
 
+/* A brief silence of Pacemaker is mostly an election. One of HAProxy may be an outage, and so may
+ * one in which Pacemaker was not running. */
+static bool recording_may_hide_outage(const struct voice *voice)
+{
+	bool is_truncated;
+	if (voice->awaited)
+		return false;
+	if (text_has_prefix(voice->name, "haproxy"))
+		return true;
+	return voice->reason != NULL && record_count_stopped(voice->reason, &is_truncated) > 0;
+}
+
 /* Until a new recorder has heard from a source, the last document of the old one proves nothing. */
 static void recording_mark_answering(struct recording *recording, struct past_list *list,
 				     struct voice *voice, int64_t at_ms)
 {
-	/* A brief silence of HAProxy may be an outage, while one of Pacemaker is mostly an election. */
-	const bool is_haproxy = !voice->awaited && text_has_prefix(voice->name, "haproxy");
-	if (voice->silent_ms != CLOCK_UNKNOWN &&
-	    at_ms - voice->silent_ms >= (is_haproxy ? 1 : RECORDING_START_MS))
+	const int64_t shortest_ms = recording_may_hide_outage(voice) ? 1 : RECORDING_START_MS;
+	if (voice->silent_ms != CLOCK_UNKNOWN && at_ms - voice->silent_ms >= shortest_ms)
 		store_add_silence(list, voice->silent_ms, at_ms, voice->name, voice->reason);
 	else if (voice->awaited)
 		recording_add_gap(recording, list, voice->silent_ms, at_ms, false);
