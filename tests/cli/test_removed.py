@@ -167,6 +167,16 @@ class StoppedCluster(Recorded):
                     (LOST, 100, PACEMAKER, "n1: exit status 102; n2: exit status 102"), (BACK, 104, PACEMAKER, ""), status(104, balanced("n1")))
         self.assertEqual(self.downtime(), [(4, True)])
 
+    def test_an_outage_begins_with_a_stop_that_no_status_completes(self):
+        last = edited(shutting_down(balanced("n1"), 1, 2), ('IPaddr2" role="Started"', 'IPaddr2" role="Stopping"'))
+        self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), (DOCUMENT, 90, *last[2:]), *stopped(balanced("n1")))
+        self.assertEqual(self.downtime(), [(110, True)])
+
+    def test_a_stop_on_one_leaving_node_is_no_stop_of_the_cluster(self):
+        moving = edited(shutting_down(balanced("n1"), 1), ('IPaddr2" role="Started"', 'IPaddr2" role="Stopping"'))
+        self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), moving, status(101, balanced("n2")))
+        self.assertNotIn("the cluster was stopped", cli_case.run("report", self.recording, "--format=json").stdout)
+
     def test_one_node_that_restarts_within_seconds_is_no_outage(self):
         self.record(status(0, RUNNING), cib(GROUP), shutting_down(RUNNING, 1), (LOST, 100, PACEMAKER, "exit status 102"), (BACK, 109, PACEMAKER, ""))
         self.assertEqual(self.figures("app"), [290, 0, 10])

@@ -117,6 +117,13 @@ static void sample_stopped_take_down(enum cluster_stop stop, struct sample_thing
 	thing->place = NULL;
 }
 
+void sample_stopped_anticipate(const struct cluster *cluster, struct sample_thing *resource)
+{
+	const struct members members = sample_stopped_count(cluster);
+	if (members.leaving > 0 && members.staying + members.unclean == 0)
+		sample_stopped_take_down(CLUSTER_STOP_CLEAN, resource);
+}
+
 void sample_stopped_apply(const struct cluster *cluster, enum cluster_stop stop, size_t resource,
 			  struct sample_thing *thing)
 {

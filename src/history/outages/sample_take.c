@@ -221,6 +221,8 @@ static struct sample_thing *sample_add_instances(struct sample *sample,
 		sample_explain_resource(thing, cluster, head, &census, sample->arena);
 	else if (census.promoted == 1 || census.count == 1)
 		thing->place = census.node;
+	if (!census.serves && is_moving && census.transition == FAULT_STOPPING)
+		sample_stopped_anticipate(cluster, thing);
 	sample_stopped_apply(cluster, sample->summary.stop, head, thing);
 	return thing;
 }
