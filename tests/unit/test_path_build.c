@@ -199,6 +199,48 @@ static void a_backend_that_the_holder_lacks_is_not_missed_if_clients_use_it_dire
 	}
 }
 
+static void old_data_of_a_running_haproxy_does_not_show_that_a_backend_is_missing(void **state)
+{
+	enum {
+		ONLY_UNREADABLE,
+		READABLE,
+		NOT_LISTENING,
+		NEVER_CONFIRMED,
+		NODE_OFFLINE,
+		RESOURCE_STOPPED,
+		RESOURCE_FAILED,
+		HOLDER_IS_OLDER,
+		HOLDER_HAS_NO_UPTIME,
+		CASE_COUNT
+	};
+	for (int i = 0; i < CASE_COUNT; i++) {
+		struct builder *b = builder_members("oak", NULL);
+		builder_node(b, "elm", "2", PCMK_NODE_MEMBER)->online =
+			i == NODE_OFFLINE ? TRI_FALSE : TRI_TRUE;
+		struct pcmk_resource *on_elm = add_pair(b, 0) - 1;
+		assert_string_equal(on_elm->nodes[0], "elm");
+		if (i == RESOURCE_STOPPED)
+			plane_stop(on_elm);
+		if (i == RESOURCE_FAILED)
+			on_elm->failed = TRI_TRUE;
+		struct hap_info *holder = builder_haproxy(b, "oak");
+		holder->uptime_s = i == HOLDER_IS_OLDER ? 11 : 5;
+		if (i == HOLDER_HAS_NO_UPTIME)
+			holder->uptime_s = -1;
+
+		struct snapshot *snapshot = builder_snapshot(b);
+		struct snapshot_source *elm = &snapshot->sources[snapshot->source_count - 2];
+		assert_string_equal(elm->name, "haproxy:elm");
+		elm->status.state = i == READABLE ? FETCH_OK : FETCH_FAILED;
+		elm->status.failure = i == NOT_LISTENING ? FAILURE_NO_LISTENER : FAILURE_OTHER;
+		elm->status.confirmed_ms = i == NEVER_CONFIRMED ? -1 : BUILDER_NOW_MS - 10000;
+		assert_root(snapshot, "web",
+			    i == ONLY_UNREADABLE
+				    ? (struct root){ HOP_HAPROXY, FAULT_UNREADABLE, false }
+				    : (struct root){ HOP_BACKEND, FAULT_MISSING, true });
+	}
+}
+
 static void without_the_cib_a_vip_probably_leads_to_haproxy_if_it_is_the_only_one(void **state)
 {
 	for (int is_only = 0; is_only <= 1; is_only++) {
@@ -497,6 +539,8 @@ int main(void)
 		cmocka_unit_test(pacemaker_shows_that_an_unmonitored_haproxy_is_down),
 		cmocka_unit_test(
 			a_backend_that_the_holder_lacks_is_not_missed_if_clients_use_it_directly),
+		cmocka_unit_test(
+			old_data_of_a_running_haproxy_does_not_show_that_a_backend_is_missing),
 		cmocka_unit_test(
 			without_the_cib_a_vip_probably_leads_to_haproxy_if_it_is_the_only_one),
 		cmocka_unit_test(a_stopped_vip_is_explained_by_the_member_before_it),

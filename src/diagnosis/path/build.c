@@ -336,6 +336,16 @@ static bool build_may_be_local(const struct path_builder *b, size_t first)
 	return !b->copies[first].is_bound && build_count_copies(b, first) == 1;
 }
 
+/* Whether a backend is known only from data that is older than the holder's configuration. */
+static bool build_may_be_removed(const struct path_builder *b, size_t first, size_t holder)
+{
+	for (size_t i = first; i != CLUSTER_NONE; i = b->copies[i].next) {
+		if (!path_may_have_reloaded(b, b->copies[i].instance, holder))
+			return false;
+	}
+	return true;
+}
+
 /* Returns the route; the caller links the service to it. */
 static uint32_t build_add_vip_route(struct path_builder *b, uint32_t service,
 				    const struct path_entry *entry)
@@ -351,9 +361,16 @@ static uint32_t build_add_vip_route(struct path_builder *b, uint32_t service,
 		build_link_stand_in(b, route, first);
 		return route;
 	}
-	path_need(b->path, route, LINK_ALL, entry->haproxy);
 	const size_t instance = b->balancers[node].instance;
-	if (instance == CLUSTER_NONE || !path_is_readable(b, instance)) {
+	const bool is_read = instance != CLUSTER_NONE && path_is_readable(b, instance);
+	/* Only the HAProxys that had the backend can tell whether the service still exists. */
+	if (is_read && copy == CLUSTER_NONE && build_may_be_removed(b, first, instance)) {
+		path_need(b->path, route, LINK_ALL,
+			  path_add_instance(b, b->copies[first].instance));
+		return route;
+	}
+	path_need(b->path, route, LINK_ALL, entry->haproxy);
+	if (!is_read) {
 		build_link_stand_in(b, route, first);
 	} else if (copy != CLUSTER_NONE) {
 		build_link_proxies(b, route, copy);

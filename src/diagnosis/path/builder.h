@@ -133,6 +133,10 @@ static inline bool path_is_readable(const struct path_builder *b, size_t instanc
 	return !sight_is_lost(source);
 }
 
+/* Whether an unreadable HAProxy may still be running, with a configuration as new as that of the
+ * `holder`. Both are indexes into cluster.instances. */
+bool path_may_have_reloaded(const struct path_builder *b, size_t instance, size_t holder);
+
 /* `row`: index into cluster.proxies. */
 uint32_t path_add_frontend(struct path_builder *b, size_t row, size_t node);
 uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node);

@@ -10,10 +10,12 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/clock.h"
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/builder.h"
+#include "diagnosis/path/census.h"
 #include "diagnosis/path/impact.h"
 #include "model/application.h"
 #include "model/inventory/links.h"
@@ -191,6 +193,35 @@ uint32_t path_add_instance(struct path_builder *b, size_t instance)
 		b->instance_hops[instance] = hop + 1;
 	}
 	return b->instance_hops[instance] - 1;
+}
+
+/* Whether Pacemaker had its node online in the last status, and does not report it as down now. */
+static bool path_haproxy_may_run(const struct path_builder *b, size_t node)
+{
+	const struct cluster *c = b->cluster;
+	const struct pcmk_node *pcmk = node == CLUSTER_NONE ? NULL : c->nodes[node].pcmk;
+	if (pcmk == NULL || pcmk->online != TRI_TRUE || pcmk->unclean == TRI_TRUE)
+		return false;
+	if (b->pacemaker == NULL || c->balancer_count == 0)
+		return true;
+	const size_t leaf = b->balancers[node].leaf;
+	return leaf != CLUSTER_NONE && census_take(c, leaf).running > 0;
+}
+
+bool path_may_have_reloaded(const struct path_builder *b, size_t instance, size_t holder)
+{
+	const struct snapshot_source *sources = b->cluster->snapshot->sources;
+	const struct fetch_status *lost = &sources[b->instance_sources[instance]].status;
+	const struct snapshot_source *read = &sources[b->instance_sources[holder]];
+	const struct hap_info *info = read->section->data.haproxy->info;
+	if (path_is_readable(b, instance) || lost->failure == FAILURE_NO_LISTENER ||
+	    snapshot_may_be_stopped(lost->failure) ||
+	    !path_haproxy_may_run(b, b->cluster->instances[instance].node))
+		return false;
+	if (info == NULL || info->uptime_s < 0 || lost->confirmed_ms == CLOCK_UNKNOWN ||
+	    read->status.changed_ms < lost->confirmed_ms)
+		return false;
+	return info->uptime_s <= (read->status.changed_ms - lost->confirmed_ms) / CLOCK_SECOND_MS;
 }
 
 uint32_t path_add_frontend(struct path_builder *b, size_t row, size_t node)
