@@ -207,6 +207,7 @@ static void old_data_of_a_running_haproxy_does_not_show_that_a_backend_is_missin
 		NOT_LISTENING,
 		NEVER_CONFIRMED,
 		NODE_OFFLINE,
+		PROCESS_IS_SUSPENDED,
 		RESOURCE_STOPPED,
 		RESOURCE_FAILED,
 		HOLDER_IS_OLDER,
@@ -234,6 +235,9 @@ static void old_data_of_a_running_haproxy_does_not_show_that_a_backend_is_missin
 		elm->status.state = i == READABLE ? FETCH_OK : FETCH_FAILED;
 		elm->status.failure = i == NOT_LISTENING ? FAILURE_NO_LISTENER : FAILURE_OTHER;
 		elm->status.confirmed_ms = i == NEVER_CONFIRMED ? -1 : BUILDER_NOW_MS - 10000;
+		if (i == PROCESS_IS_SUSPENDED)
+			remedies_add_network(snapshot, "network:elm",
+					     "host\telm\tunknown\tsuspended\t\t\n");
 		assert_root(snapshot, "web",
 			    i == ONLY_UNREADABLE
 				    ? (struct root){ HOP_HAPROXY, FAULT_UNREADABLE, false }

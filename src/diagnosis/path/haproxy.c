@@ -21,6 +21,7 @@
 #include "model/inventory/links.h"
 #include "model/inventory/reports.h"
 #include "model/network/facts.h"
+#include "model/network/network.h"
 #include "model/roles.h"
 #include "model/sight.h"
 #include "model/units/services.h"
@@ -195,12 +196,15 @@ uint32_t path_add_instance(struct path_builder *b, size_t instance)
 	return b->instance_hops[instance] - 1;
 }
 
-/* Whether Pacemaker had its node online in the last status, and does not report it as down now. */
+/* Whether the last status has its node online, and neither its host nor Pacemaker has it down. */
 static bool path_haproxy_may_run(const struct path_builder *b, size_t node)
 {
 	const struct cluster *c = b->cluster;
 	const struct pcmk_node *pcmk = node == CLUSTER_NONE ? NULL : c->nodes[node].pcmk;
 	if (pcmk == NULL || pcmk->online != TRI_TRUE || pcmk->unclean == TRI_TRUE)
+		return false;
+	const struct network_host *host = network_host_of_node(c, node);
+	if (host != NULL && network_is_haproxy_down(host))
 		return false;
 	if (b->pacemaker == NULL || c->balancer_count == 0)
 		return true;
