@@ -136,7 +136,7 @@ class Record(do_case.Do):
         terminal = test_console.Terminal("console", "--pacemaker=local", "--corosync=off",
                                          f"--haproxy=lb=unix:{self.lab}/haproxy.sock", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"n1", b"lb")
+        terminal.see(b"n1", b"all 2 servers up")  # a source has its name before its data
         results = []
 
         def shell(weight):
