@@ -248,8 +248,8 @@
 	X(rule_backend_missing, PROBLEM_BACKEND_MISSING, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO BACKEND", \
 	  "The HAProxy that has a VIP lacks a backend that the others have. If they have been " \
-	  "unreadable since before its last reload, and Pacemaker has their nodes online, the " \
-	  "service is unknown instead.") \
+	  "unreadable since before its last reload, may still be running, and Pacemaker " \
+	  "shows their nodes as online, the service is unknown instead.") \
 	X(rule_vip_on_replica, PROBLEM_VIP_ON_REPLICA, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "VIP ON REPLICA", \
 	  "A database's VIP is on a replica, because no colocation keeps it with the primary.") \
