@@ -317,11 +317,14 @@ def mouse(nodes):
 
 
 def overview(nodes):
-    """Nothing is wrong: the selection is in the grid, whose header has the nodes."""
+    """The grid, whose header has the nodes. If a busy host delayed a poll earlier in the walk, the
+    summary of that incident is above the grid and has the selection; G and j get past it."""
     return [
         step("1", r"Problems: none"),
-        step("+", r"Problems: none"),  # there is none to unfold
-        step("g", r"Problems: none"),
+        step("+", r"Problems: none"),
+        step("G", r"Problems: none"),
+        step("j", r"Problems: none"),
+        step("g", rf">{nodes[0]}\b"),
         step("Right", rf">{nodes[1]}\b"),
         step("Enter", rf"Nodes . {nodes[1]}|^ . {nodes[1]}  ", r"Problems: none"),
         step("Esc", r"Problems: none"),
