@@ -2,6 +2,9 @@
 /* Copyright The holter authors */
 
 #include <signal.h>
+#include <sys/time.h>
+#include <sys/timerfd.h>
+#include <unistd.h>
 
 #include "base/io/signal_watch.h"
 #include "support/test.h"
@@ -39,10 +42,28 @@ static void signals_reach_the_loop_in_order(void **state)
 	qb_loop_destroy(seen.loop);
 }
 
+static void a_signal_does_not_fail_a_blocked_call(void **state)
+{
+	static const int watched[] = { SIGALRM, 0 };
+	const struct itimerval signal_due = { .it_value.tv_usec = 10000 };
+	const struct itimerspec data_due = { .it_value.tv_nsec = 50000000 };
+	uint64_t expirations;
+	qb_loop_t *loop = qb_loop_create();
+	struct signal_watch *watch = signal_watch_new(loop, watched, note, NULL);
+	const int fd = timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC);
+	assert_int_equal(setitimer(ITIMER_REAL, &signal_due, NULL), 0);
+	assert_int_equal(timerfd_settime(fd, 0, &data_due, NULL), 0);
+	assert_int_equal(read(fd, &expirations, sizeof(expirations)), sizeof(expirations));
+	close(fd);
+	signal_watch_free(watch);
+	qb_loop_destroy(loop);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(signals_reach_the_loop_in_order),
+		cmocka_unit_test(a_signal_does_not_fail_a_blocked_call),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -75,7 +75,9 @@ struct signal_watch *signal_watch_new(qb_loop_t *loop, const int *signals, signa
 		die("cannot watch for signals: %s", strerror(-rc));
 	watch->next = watches;
 	watches = watch;
-	struct sigaction action = { .sa_handler = signal_watch_on_signal };
+	/* stdio drops its buffer when a write fails with EINTR. On a terminal, that can happen even
+	 * if the write would not block. */
+	struct sigaction action = { .sa_handler = signal_watch_on_signal, .sa_flags = SA_RESTART };
 	sigemptyset(&action.sa_mask);
 	for (const int *each = signals; *each != 0; each++)
 		sigaction(*each, &action, NULL);

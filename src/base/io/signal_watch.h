@@ -13,7 +13,7 @@ struct signal_watch;
 
 typedef void (*signal_watch_fn)(void *user, int signal);
 
-/* `signals` ends with 0, and must outlive the watch. Each interrupts a blocked system call. */
+/* `signals` ends with 0, and must outlive the watch. None makes a read or write fail. */
 struct signal_watch *signal_watch_new(qb_loop_t *loop, const int *signals, signal_watch_fn deliver,
 				      void *user);
 
