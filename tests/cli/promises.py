@@ -54,8 +54,10 @@ def user():
         lab.doCleanups()
 
 
-def run(lab, *words, env=None, through=()):
-    return subprocess.run([*through, HOLTER, *words], capture_output=True, text=True, errors="replace", env={**lab.environment, **(env or {})},
+def run(lab, *words, env=None, through=(), default_timeouts=False):
+    """`default_timeouts` runs the words exactly as a script has them."""
+    argv = [HOLTER, *words] if default_timeouts else holter_argv(*words)
+    return subprocess.run([*through, *argv], capture_output=True, text=True, errors="replace", env={**lab.environment, **(env or {})},
                           cwd=FIXTURES, stdin=subprocess.DEVNULL, timeout=DEADLINE, check=False)
 
 
@@ -102,11 +104,12 @@ def ask(line):
             lab.put("bin/crm_mon", f"#!/bin/sh\nexec cat {FIXTURES}/{more['STATUS']}\n", 0o755)
         if "CIB_file" in more:
             more["PATH"] = os.environ["PATH"]
-            words = holter_argv(*words)[1:]  # Pacemaker's own tools can miss the default timeout on a busy host
         if "NAMED" in more:
             words += lab.use_named_host(more["NAMED"])
         lab.balancer.state = more.get("SERVER", "UP")
-        return run(lab, *words, env=more, through=alone() if "CIB_file" in more and "doctor" in words else ())
+        # Pacemaker's own tools can miss the default timeout on a busy host.
+        return run(lab, *words, env=more, through=alone() if "CIB_file" in more and "doctor" in words else (),
+                   default_timeouts="CIB_file" not in more)
 
 
 def add_json(value, path, found):

@@ -103,8 +103,8 @@ class Hosts(Do):
 
     def test_a_restart_by_node_queries_that_node(self):
         self.put("asked")
-        self.holter("do", "service-restart", "web/lb1", "--preview")
-        self.assertIn("192.0.2.1:8101", self.get("asked"))
+        done = self.holter("do", "service-restart", "web/lb1", "--preview")
+        self.assertIn("192.0.2.1:8101", self.get("asked"), done.stderr)
 
     def test_a_note_under_the_alias_is_used(self):
         self.put("state/holter/services-local", "service\tapp1\t*:8101\t4000000000000\tnoted.service\t\t\n")
