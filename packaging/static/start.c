@@ -1,16 +1,22 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Each program in bin/ of the tarball that `scripts/package static` makes is this one. It needs no library, and starts the program
+/* Each program in bin/ and tools/ of the tarball that `scripts/package static` makes is this one. It needs no library, and starts the program
  * of its name in programs/ with the loader and the libraries of the tarball. Only the loader is told of these, and no variable: what
  * the program itself starts (ssh, sudo, a cluster's tools) finds this machine's libraries, as always. */
 
+#include <errno.h>
 #include <limits.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
 #include <stdarg.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/auxv.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 /* As a shell ends that cannot start a program. */
@@ -39,6 +45,29 @@ static const char *cut_last(char *path)
 	return slash + 1;
 }
 
+/* Restricts one of Pacemaker's tools to a saved CIB, or exits. A live daemon may be of another
+ * version, and then hangs or crashes on its requests, so the tool cannot connect to anything. */
+static void start_restrict_to_files(const char *name)
+{
+	struct sock_filter rules[] = {
+		BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
+		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_connect, 0, 1),
+		BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ECONNREFUSED),
+		BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
+	};
+	const struct sock_fprog filter = { sizeof(rules) / sizeof(rules[0]), rules };
+	const char *file = getenv("CIB_file");
+	if (file == NULL || file[0] == '\0') {
+		fprintf(stderr, "%s: not found (holter's own copy reads only a saved CIB)\n", name);
+		exit(EXIT_NOT_STARTED);
+	}
+	if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == -1 ||
+	    prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == -1) {
+		fprintf(stderr, "%s: cannot install a seccomp filter: %s\n", name, strerror(errno));
+		exit(EXIT_NOT_STARTED);
+	}
+}
+
 int main(int argc, char **argv)
 {
 	char top[PATH_MAX];
@@ -50,9 +79,11 @@ int main(int argc, char **argv)
 	setenv("HOLTER_STARTED_BY", top, 1);
 	const char *name = cut_last(top);
 	cut_last(top);
-	/* Pacemaker's tools know one place for the schemas of a CIB; those of this machine may be of another version. */
-	if (strncmp(name, "holter", strlen("holter")) != 0)
+	if (strncmp(name, "holter", strlen("holter")) != 0) {
+		start_restrict_to_files(name);
+		/* Pacemaker's tools know one place for the schemas of a CIB; those of this machine may be of another version. */
 		setenv("PCMK_schema_directory", text("%s/share/pacemaker", top), 1);
+	}
 	/* The empty entry stands for the usual places. */
 	setenv("TERMINFO_DIRS", text(":%s/share/terminfo", top), 0);
 

@@ -140,7 +140,7 @@ void program_search_sbin(void)
 			bytes_printf(&longer, ":%s", folders[i]);
 	}
 	if (own.bundle[0] != '\0')
-		bytes_printf(&longer, ":%s/bin", own.bundle);
+		bytes_printf(&longer, ":%s/tools", own.bundle);
 	setenv("PATH", longer.data, 1);
 	bytes_done(&longer);
 }

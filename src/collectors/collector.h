@@ -85,6 +85,10 @@ struct collector {
 	int (*next_dialect)(const struct source *source, const struct outcome *outcomes,
 			    size_t count);
 
+	/* If a watcher reads this source now: the dialect that uses the host's tools instead. Otherwise
+	 * -1. NULL: no watcher ever does. */
+	int (*tools_dialect)(const struct source *source);
+
 	/* The failure that a helper's frame reports. NULL: no frame reports any. */
 	enum fetch_failure (*classify_frame)(const char *data, size_t len);
 

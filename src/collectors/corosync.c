@@ -28,10 +28,6 @@
 /* The dialects. */
 enum { BY_HELPER = 0, BY_TOOLS };
 
-/* What env(1) and shells exit with where a program is not there, or may not be run. */
-#define EXIT_NOT_EXECUTABLE 126
-#define EXIT_NOT_FOUND      127
-
 static const char *const quorumtool[] = { "corosync-quorumtool", "-s", NULL };
 
 /* -s and not -n, which leaves out nodes that no link reaches, and which versions before 3.1.1 lack. */
@@ -68,19 +64,11 @@ static size_t corosync_request(const struct source *source, struct arena *arena,
 	}
 }
 
-/* The other host may have no helper, or no session to spare for it. */
-static int corosync_next_dialect(const struct source *source, const struct outcome *outcomes,
-				 size_t count)
+static int corosync_tools_dialect(const struct source *source)
 {
-	bool missing = count == 1 && outcomes[0].transport == TRANSPORT_OK &&
-		       (outcomes[0].exit_status == EXIT_NOT_FOUND ||
-			outcomes[0].exit_status == EXIT_NOT_EXECUTABLE);
-	bool is_crowded = count == 1 && outcomes[0].lacks_session;
-	bool helper = source->helper != NULL && source->dialect == BY_HELPER;
-	/* A local helper with a path was found or configured, so its failure is an error. */
-	const bool is_optional =
-		helper && (source->kind == SOURCE_SSH || strchr(source->helper, '/') == NULL);
-	return is_optional && (missing || is_crowded) ? BY_TOOLS : -1;
+	return source_is_live(source) && source->helper != NULL && source->dialect == BY_HELPER
+		       ? BY_TOOLS
+		       : -1;
 }
 
 /* Takes the words of a tool that failed: on its standard error, of versions before 3.1 among its output,
@@ -246,6 +234,6 @@ const struct collector corosync_collector = {
 	.parse_begin = whole_answer_begin,
 	.parse_feed = whole_answer_feed,
 	.parse_end = corosync_parse_end,
-	.next_dialect = corosync_next_dialect,
+	.tools_dialect = corosync_tools_dialect,
 	.classify_frame = corosync_classify_frame,
 };

@@ -258,10 +258,15 @@ static int pacemaker_next_dialect(const struct source *source, const struct outc
 	if (!source_is_live(source) || count != 1)
 		return -1;
 	int next = source->dialect + 1;
-	/* A helper that has ended does not know enough. One that hangs waits for a Pacemaker for which crm_mon would wait, too. */
+	/* A helper that has ended does not know enough. */
 	bool refused = source->dialect == COLLECTOR_SINGLE ? outcomes[0].transport == TRANSPORT_OK
 							   : collector_option_refused(&outcomes[0]);
 	return refused && next < (int)ARRAY_SIZE(dialects) ? next : -1;
+}
+
+static int pacemaker_tools_dialect(const struct source *source)
+{
+	return source->dialect == COLLECTOR_SINGLE ? 0 : -1;
 }
 
 static bool pacemaker_has_quick(const struct source *source)
@@ -620,6 +625,7 @@ const struct collector pacemaker_collector = {
 	.parse_beside = pacemaker_beside,
 	.parse_end = pacemaker_end,
 	.next_dialect = pacemaker_next_dialect,
+	.tools_dialect = pacemaker_tools_dialect,
 	.classify_frame = pacemaker_classify_frame,
 	.has_single = pacemaker_has_single,
 	.has_quick = pacemaker_has_quick,

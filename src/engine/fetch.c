@@ -10,10 +10,17 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/io/timer.h"
 #include "base/mem.h"
 #include "collectors/collector.h"
 #include "collectors/document.h"
 #include "engine/document_hook.h"
+
+/* How often a watcher's first output is looked for. */
+#define SILENCE_STEP_MS 250
+
+/* Two missed heartbeats. After the third, the data would be stale. */
+#define SILENCE_MS (COLLECTOR_HEARTBEAT_MS * 5 / 2)
 
 struct fetch {
 	struct io *io;
@@ -34,11 +41,19 @@ struct fetch {
 	char head[2048]; /* the start of the output, which may be an error document */
 	size_t head_len;
 	int64_t begun_mono_ms;
+
+	/* For a watcher, which the host's tools replace if it cannot start or is silent. */
+	int tools_dialect; /* -1: this is no watcher */
+	bool has_output;
+	bool is_silent;
+	int64_t silence_left_ms;
+	struct timer silence;
 };
 
 /* Frees it; its job is gone. */
 static void fetch_free(struct fetch *fetch)
 {
+	timer_stop(&fetch->silence);
 	document_drop(fetch->document);
 	bytes_done(&fetch->text);
 	arena_free(fetch->arena);
@@ -107,12 +122,49 @@ static void end(struct fetch *fetch, const char *reason, int next_dialect)
 	const struct fetch_end how = {
 		.reason = reason,
 		.next_dialect = next_dialect,
+		.is_silent = fetch->is_silent,
 		.failure = reason == NULL ? FAILURE_OTHER : fetch_classify(fetch),
 		.waited_ms = fetch_waited_ms(fetch),
 	};
 	void *user = fetch->user;
 	fetch_free(fetch);
 	callbacks->ended(user, &how);
+}
+
+/* Counts steps rather than reading the clock, so that neither a slow login nor a stalled holter is
+ * taken for the watcher's silence. */
+static void fetch_on_silence(void *user)
+{
+	struct fetch *fetch = user;
+	if (io_was_sent(fetch->job))
+		fetch->silence_left_ms -= SILENCE_STEP_MS;
+	if (fetch->silence_left_ms > 0) {
+		timer_start(fetch->io, &fetch->silence, SILENCE_STEP_MS, fetch_on_silence, fetch);
+		return;
+	}
+	io_cancel(fetch->job);
+	fetch->job = NULL;
+	fetch->is_silent = true;
+	end(fetch, "its helper is silent", fetch->tools_dialect);
+}
+
+/* With several hosts, the poller replaces a stream that has stopped with the next host's. */
+static void fetch_note_output(struct fetch *fetch)
+{
+	fetch->has_output = true;
+	timer_stop(&fetch->silence);
+	if (fetch->tools_dialect < 0 || !fetch_is_stream(fetch) || fetch->source->host_count > 1)
+		return;
+	fetch->silence_left_ms = 2 * SILENCE_STEP_MS;
+	timer_start(fetch->io, &fetch->silence, SILENCE_MS, fetch_on_silence, fetch);
+}
+
+/* Whether a watcher has ended without any output, on a host that could be reached. */
+static bool fetch_watcher_did_not_start(const struct fetch *fetch, const struct outcome *outcome)
+{
+	return fetch->tools_dialect >= 0 && !fetch->has_output &&
+	       (outcome->transport == TRANSPORT_OK || outcome->lacks_session ||
+		fetch->source->host == NULL);
 }
 
 /* A file is as old as it says itself, and of unknown age where it does not; everything else is as old as its reading. */
@@ -167,6 +219,7 @@ static bool on_data(void *user, const char *data, size_t len)
 	const size_t kept = MIN(len, sizeof(fetch->head) - fetch->head_len);
 	memcpy(fetch->head + fetch->head_len, data, kept);
 	fetch->head_len += kept;
+	fetch_note_output(fetch);
 	keep_text(fetch, data, len);
 	if (document_feed(fetch->document, data, len, &err))
 		return true;
@@ -183,6 +236,7 @@ static bool on_frame(void *user, const char *data, size_t len)
 	static const struct outcome whole = { .transport = TRANSPORT_OK };
 	struct fetch *fetch = user;
 	struct error err;
+	fetch_note_output(fetch);
 	if (len == 0) {
 		fetch->callbacks->still(fetch->user);
 		return true;
@@ -224,7 +278,9 @@ static void on_done(void *user, const struct outcome *outcome)
 	/* What ssh says has nothing to do with the tool that was asked for. */
 	if (!ok && fetch->source->host != NULL && outcome->transport == TRANSPORT_FAILED)
 		error_set(&err, "%s", outcome->reason);
-	if (!ok && !outcome->is_own_fault && fetch->collector->next_dialect != NULL)
+	if (!ok && !outcome->is_own_fault && fetch_watcher_did_not_start(fetch, outcome))
+		next_dialect = fetch->tools_dialect;
+	else if (!ok && !outcome->is_own_fault && fetch->collector->next_dialect != NULL)
 		next_dialect = fetch->collector->next_dialect(fetch->source, fetch->outcomes,
 							      fetch->request_count);
 	end(fetch, ok ? NULL : err.text, next_dialect);
@@ -270,6 +326,12 @@ struct fetch *fetch_begin(struct io *io, const struct source *source, int64_t ti
 		fetch_free(fetch);
 		return NULL;
 	}
+	fetch->tools_dialect =
+		collector->tools_dialect == NULL ? -1 : collector->tools_dialect(source);
+	/* The tools get the other half of the time. */
+	fetch->silence_left_ms = timeout_ms / 2;
+	if (fetch->tools_dialect >= 0)
+		timer_start(io, &fetch->silence, SILENCE_STEP_MS, fetch_on_silence, fetch);
 	/* The answer comes with the loop's next turn. A program starts meanwhile. */
 	if (!fetch_is_stream(fetch))
 		fetch->document = document_begin(collector, source);

@@ -21,6 +21,7 @@ struct document_hook;
 struct fetch_end {
 	const char *reason; /* NULL: well */
 	int next_dialect; /* in which an older tool may understand, or -1 */
+	bool is_silent; /* a watcher was given up for its silence; next_dialect is that of the tools */
 	enum fetch_failure failure; /* valid with a reason */
 	int64_t waited_ms; /* as fetch_waited_ms() */
 };

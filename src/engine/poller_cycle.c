@@ -17,6 +17,9 @@
 /* Reloads can follow each other closely. */
 #define REPEATS_MAX 2
 
+/* The daemon may have been silent, and not its watcher, which reports more than the tools do. */
+#define WATCHER_RETRY_MS 60000
+
 static void poller_begin_due(void *user);
 
 void poller_find_quick(struct poller *poller)
@@ -223,6 +226,11 @@ static void poller_on_ended(void *user, const struct fetch_end *end)
 		/* this dialect is used from now on */
 		log_info("%s: querying in dialect %d", poller->source.name, end->next_dialect);
 		poller->source.dialect = end->next_dialect;
+		if (end->is_silent) {
+			poller->watcher_retry_ms = clock_mono_ms() + WATCHER_RETRY_MS;
+			snprintf(poller->status.polled, sizeof(poller->status.polled), "%s",
+				 end->reason);
+		}
 		poller_find_quick(poller);
 		poller_begin_full(poller);
 	} else if (poller_try_sudo(poller, end) || poller_try_password(poller)) {
@@ -249,6 +257,11 @@ static void poller_begin(struct poller *poller, bool quick)
 	struct error err;
 	if (poller->fetch != NULL || poller->source.kind == SOURCE_OFF)
 		return;
+	if (poller->watcher_retry_ms != 0 && clock_mono_ms() >= poller->watcher_retry_ms) {
+		poller->watcher_retry_ms = 0;
+		poller->status.polled[0] = '\0';
+		poller->source.dialect = 0;
+	}
 	poller->source.quick = quick;
 	poller->timing.whole_wanted = false;
 	poller->timing.nudged = false;

@@ -33,6 +33,9 @@ struct poller {
 	enum fetch_failure sudo_failure; /* of the last attempt with sudo */
 	enum fetch_failure round_failure; /* of the hosts that have failed in this round */
 
+	/* When to try a silent watcher again, in place of the host's tools; monotonic; 0: never. */
+	int64_t watcher_retry_ms;
+
 	struct hosts hosts;
 	enum { SKIP_UNUSED, SKIP_DUE, SKIP_DONE } skip; /* see poller_skips_host() */
 	unsigned repeats; /* polls in a row that poller_must_repeat() has discarded */

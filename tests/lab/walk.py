@@ -408,14 +408,11 @@ def walk_one_of_two_links_is_lost(walk, lab, cause):
 
 @situation()
 def walk_a_helper_hangs(walk, lab, cause):
-    """What it said is late soon, and no node is touched by that."""
+    """corosync's tools take over without a warning, until a new helper starts."""
     (helper,) = [pid for pid, name in lab.ours("node1") if name == "holter-corosync-watch"]
-    cause.callback(os.kill, helper, signal.SIGCONT)
     os.kill(helper, signal.SIGSTOP)
-    walk.event("warning", r"source corosync does not respond in time", "corosync", seconds=LATE_SECONDS)
-    walk.console.see("corosync has not responded in time")
-    cause.close()
-    walk.event("ok", r"source corosync is back", "corosync")
+    walk.console.see("corosync polling", LATE_SECONDS)
+    walk.console.see("corosync live", 90)
 
 
 def fencing_off(lab, cause):

@@ -87,12 +87,20 @@ static void an_older_tool_there_is_asked_in_its_way(void **state)
 	assert_string_equal(world.cluster->pacemaker->summary.dc, "of-old");
 }
 
-static void corosync_is_asked_by_its_tools_where_no_helper_is(void **state)
+static void corosync_is_asked_by_its_tools_where_no_helper_starts(void **state)
 {
-	static const char *const helpers[] = { "/nowhere/holter-corosync-watch", "no-such-helper" };
-	for (size_t i = 0; i < ARRAY_SIZE(helpers); i++) {
-		const struct world_cluster world =
-			read_once(state, "ssh:good", SECTION_COROSYNC, helpers[i]);
+	struct engine_run *run = *state;
+	const char *const helpers[] = {
+		"/nowhere/holter-corosync-watch",
+		"no-such-helper",
+		arena_printf(run->arena, "%s/lacks-library", folder),
+		arena_printf(run->arena, "%s/crashes", folder),
+	};
+	write_script("lacks-library", "echo 'version GLIBC_2.99 not found' >&2; exit 1");
+	write_script("crashes", "kill -KILL $$");
+	for (size_t i = 0; i < 2 * ARRAY_SIZE(helpers); i++) {
+		const struct world_cluster world = read_once(
+			state, i % 2 == 0 ? "ssh:good" : "local", SECTION_COROSYNC, helpers[i / 2]);
 		assert_string_equal(world.snapshot->sources[0].status.reason, "");
 		assert_int_equal(world.snapshot->sources[0].status.state, FETCH_OK);
 		assert_int_equal(world.snapshot->sources[0].section->data.corosync->quorum, 2);
@@ -231,7 +239,7 @@ static int make_folder(void **state)
 		     "Membership information\n----------------------\n"
 		     "    Nodeid      Votes Name\n         1          1 node1 (local)\nTEXT");
 	write_script("corosync-cfgtool", "exit 0");
-	write_script("helper", "echo 'the helper spoke' >&2; exit 3");
+	write_script("helper", "echo 0; echo 'the helper spoke' >&2; exit 3");
 	return 0;
 }
 
@@ -250,7 +258,7 @@ int main(void)
 		ENGINE_RUN_TEST(what_each_host_said_is_told_where_none_answers),
 		ENGINE_RUN_TEST(the_configuration_is_read_over_ssh_too),
 		ENGINE_RUN_TEST(an_older_tool_there_is_asked_in_its_way),
-		ENGINE_RUN_TEST(corosync_is_asked_by_its_tools_where_no_helper_is),
+		ENGINE_RUN_TEST(corosync_is_asked_by_its_tools_where_no_helper_starts),
 		cmocka_unit_test(a_helper_without_a_path_is_looked_for),
 		ENGINE_RUN_TEST(corosync_is_asked_by_the_helper_where_there_is_one),
 		cmocka_unit_test_setup_teardown(a_stream_on_the_next_host_gets_time_to_start,

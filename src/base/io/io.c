@@ -144,6 +144,11 @@ void io_cancel(struct io_job *job)
 	io_job_cancel(job);
 }
 
+bool io_was_sent(const struct io_job *job)
+{
+	return job->outcome.was_sent;
+}
+
 int64_t io_waited_ms(const struct io_job *job)
 {
 	return job->outcome.waited_ms;

@@ -70,7 +70,8 @@ struct io_job *io_start(struct io *io, const struct request *request,
  * later, by the engine itself. NULL is fine. */
 void io_cancel(struct io_job *job);
 
-/* The waited_ms of its outcome so far. */
+/* The was_sent and the waited_ms of its outcome so far. */
+bool io_was_sent(const struct io_job *job);
 int64_t io_waited_ms(const struct io_job *job);
 
 /* Declares that all hosts are alike, so that requests wait only this long for a login that is much
