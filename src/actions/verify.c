@@ -263,13 +263,15 @@ static const struct pcmk_resource *verify_find_under_way(const struct cluster *c
 	return NULL;
 }
 
-/* Whether a node that the action has fenced is still listed as online. The CIB keeps it so until corosync's token has timed out and,
- * if it was the DC, another is elected; until then the scheduler has nothing to do. */
-static bool verify_awaits_node_loss(const struct verification *verification,
-				    const struct cluster *cluster)
+/* Whether a node has yet to join or leave as the action expects. That takes up to corosync's token
+ * timeout and the election of a DC, and until then the scheduler has nothing to do. */
+static bool verify_awaits_membership(const struct verification *verification,
+				     const struct cluster *cluster)
 {
 	for (size_t i = 0; i < verification->options.count; i++) {
 		const struct condition *c = verification->options.conditions[i];
+		if (c->kind == CONDITION_ONLINE && !verify_holds(verification, cluster, c))
+			return true;
 		if (c->kind != CONDITION_FENCED)
 			continue;
 		const struct cluster_node *node = cluster_node_find(cluster, c->name);
@@ -404,7 +406,7 @@ static void verify_tick(void *data)
 	}
 	/* The scheduler counts operations that have begun as done, so its answer is only valid after they end. */
 	if (cluster != NULL && (verify_find_under_way(cluster, &node) != NULL ||
-				verify_awaits_node_loss(verification, cluster)))
+				verify_awaits_membership(verification, cluster)))
 		verification->rests = 0;
 	if (cluster != NULL && verify_is_at_rest(verification, cluster)) {
 		verify_end(verification, holds ? VERIFY_HOLDS : VERIFY_DIFFERENT);

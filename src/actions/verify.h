@@ -3,7 +3,8 @@
 
 /* Watches a cluster after an action, until the expected conditions hold or it is clear that they will not. Only
  * readings that began after the action count. If they do not decide it, Pacemaker's scheduler is asked whether it has
- * anything left to do. Nothing is decided while an operation is under way, because the scheduler counts that as done. */
+ * anything left to do. Nothing is decided while an operation is under way, because the scheduler counts that as done,
+ * or while a node has yet to join or leave. */
 
 #pragma once
 

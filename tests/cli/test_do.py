@@ -220,6 +220,30 @@ exec "$LAB/bin/crm_mon.quick" "$@"
         self.assertEqual(result.returncode, 0, result.stderr)
         self.assertIn("done and verified", result.stdout)
 
+    def start_node(self, offline_for, pending_for, *words):
+        """Starts Pacemaker on n1, which is offline and then pending until the idle scheduler has been queried that often."""
+        self.use_ssh()
+        self.put("bin/systemctl", TOOL, 0o755)
+        self.put("actions")
+        os.rename(f"{self.lab}/bin/crm_mon", f"{self.lab}/bin/crm_mon.joined")
+        self.put("bin/crm_mon", f"""#!/bin/sh
+queries=$(grep -c 'crm_simulate.*--live-check' "$LAB/calls") edit=
+[ "$queries" -ge {offline_for + pending_for} ] || edit='s/pending="false"/pending="true"/'
+[ "$queries" -ge {offline_for} ] || edit='s/online="true"/online="false"/'
+"$LAB/bin/crm_mon.joined" "$@" | sed "/name=.n1. id=.1. online/{{$edit}}"
+""", 0o755)
+        return self.do("pacemaker-start", "n1", "--yes=n1", *words)
+
+    def test_a_node_that_is_still_joining_is_waited_for(self):
+        result = self.start_node(3, 3)
+        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+        self.assertIn("done and verified", result.stdout)
+
+    def test_a_node_that_never_joins_fails_at_the_limit(self):
+        result = self.start_node(1, 1000, "--wait=5s")
+        self.assertNotEqual(result.returncode, 0, result.stdout)
+        self.assertIn("expected that n1 is online", result.stderr)
+
     def test_a_start_that_takes_long_is_waited_for(self):
         """The scheduler has nothing left to do once it has begun, which is no outcome."""
         self.put("starts", "5\n")
