@@ -24,6 +24,11 @@
 #define CHANNEL_PING   "ping"
 #define CHANNEL_SURVEY "survey"
 
+/* With this argument, holter-channel only checks corosync.conf. If that has a mistake, it prints it
+ * as its error and exits with this status, which an older package never does. */
+#define CHANNEL_CHECK_CONF   "--check-conf"
+#define CHANNEL_CONF_INVALID 8
+
 /* The output of CHANNEL_SURVEY if the last survey is still valid. */
 #define CHANNEL_UNCHANGED "unchanged\n"
 

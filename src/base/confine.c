@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/filter.h>
+#include <linux/netlink.h>
 #include <linux/seccomp.h>
 #include <sched.h>
 #include <stddef.h>
@@ -14,6 +15,7 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
+#include <unistd.h>
 
 #include "base/attr.h"
 
@@ -31,6 +33,21 @@
 	IF_CALL(call, 4), LOAD(ARGUMENT(flags)), \
 		BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, O_WRONLY | O_RDWR | O_CREAT | O_TRUNC, 0, 1), \
 		RETURN(SECCOMP_RET_ERRNO | EROFS), RETURN(SECCOMP_RET_ALLOW)
+
+/* Decides a call by whether an argument has this value. */
+#define IF_ARGUMENT(call, index, value, action, otherwise) \
+	IF_CALL(call, 4), LOAD(ARGUMENT(index)), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, value, 0, 1), \
+		RETURN(action), RETURN(otherwise)
+
+/* The call does nothing, and returns 0. */
+#define PRETEND SECCOMP_RET_ERRNO
+
+/* A filter cannot read a path, so any existing file that is to be written becomes descriptor 0. */
+#define REDIRECT_WRITING(call, flags) \
+	IF_CALL(call, 5), LOAD(ARGUMENT(flags)), \
+		BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, O_CREAT | O_TRUNC, 2, 0), \
+		BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, O_WRONLY | O_RDWR, 0, 1), RETURN(PRETEND), \
+		RETURN(SECCOMP_RET_ALLOW)
 
 /* The calls from Linux 5.1 on, such as openat2 and io_uring, have the same numbers on all common
  * architectures. A filter cannot inspect them, and programs fall back to the older ones. */
@@ -70,7 +87,9 @@ bool confine_self(void)
 		DENY(SYS_fchownat),
 		DENY(SYS_utimensat),
 		DENY(SYS_mount),
-		DENY(SYS_bind),
+		/* getifaddrs() binds a netlink socket. An IP address is longer. */
+		IF_ARGUMENT(SYS_bind, 2, sizeof(struct sockaddr_nl), SECCOMP_RET_ALLOW,
+			    SECCOMP_RET_ERRNO | EROFS),
 		DENY(SYS_listen),
 		DENY(SYS_kill),
 #ifdef SYS_renameat
@@ -95,6 +114,32 @@ bool confine_self(void)
 	return confine_apply(filter, ARRAY_SIZE(filter));
 }
 
+/* If two filters fail a call, the later one sets the error, so this one overrides confine_self(). */
+bool confine_check(void)
+{
+	struct sock_filter filter[] = {
+		LOAD(offsetof(struct seccomp_data, nr)),
+		REDIRECT_WRITING(SYS_openat, 2),
+#ifdef SYS_open
+		REDIRECT_WRITING(SYS_open, 1),
+#endif
+		IF_ARGUMENT(SYS_close, 0, STDIN_FILENO, PRETEND, SECCOMP_RET_ALLOW),
+		/* syslog and the journal take datagrams, whereas name services take streams. */
+		IF_CALL(SYS_socket, 6),
+		LOAD(ARGUMENT(0)),
+		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, AF_UNIX, 0, 4),
+		LOAD(ARGUMENT(1)),
+		BPF_STMT(BPF_ALU | BPF_AND | BPF_K, ~(unsigned)(SOCK_CLOEXEC | SOCK_NONBLOCK)),
+		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SOCK_DGRAM, 0, 1),
+		RETURN(SECCOMP_RET_ERRNO | EAFNOSUPPORT),
+		RETURN(SECCOMP_RET_ALLOW),
+	};
+	const struct rlimit no_core = { 0, 0 };
+	close(STDIN_FILENO);
+	return open("/dev/null", O_RDWR) == STDIN_FILENO && setrlimit(RLIMIT_CORE, &no_core) == 0 &&
+	       confine_self() && confine_apply(filter, ARRAY_SIZE(filter));
+}
+
 bool confine_isolate(void)
 {
 	struct sock_filter filter[] = {
@@ -108,7 +153,7 @@ bool confine_isolate(void)
 		RETURN(SECCOMP_RET_ERRNO | EROFS),
 		RETURN(SECCOMP_RET_ALLOW),
 		IF_CALL(SYS_connect, 1),
-		RETURN(SECCOMP_RET_ERRNO),
+		RETURN(PRETEND),
 		/* With these, root could change IPVS, iptables or an interface through such a socket. */
 		DENY(SYS_setsockopt),
 		IF_CALL(SYS_ioctl, 1),
@@ -131,7 +176,5 @@ bool confine_isolate(void)
 		RETURN(SECCOMP_RET_ERRNO | EROFS),
 		RETURN(SECCOMP_RET_ALLOW),
 	};
-	const struct rlimit no_core = { 0, 0 };
-	return setrlimit(RLIMIT_CORE, &no_core) == 0 && confine_self() &&
-	       confine_apply(filter, ARRAY_SIZE(filter));
+	return confine_check() && confine_apply(filter, ARRAY_SIZE(filter));
 }

@@ -12,6 +12,10 @@
  * This contains a daemon's side effects, not hostile code. False if the kernel has no seccomp. */
 bool confine_self(void);
 
-/* The same for a file from elsewhere. The process also cannot start another one, change namespaces
- * or send anything, so it reaches neither DNS nor syslog. */
+/* The same for a daemon that checks its configuration. It also cannot reach syslog or the journal.
+ * Its standard input is /dev/null, which it also gets if it opens an existing file for writing. */
+bool confine_check(void);
+
+/* As confine_check(), for a file from elsewhere. The process also cannot start another one, change
+ * namespaces or send anything, so it does not reach DNS. */
 bool confine_isolate(void);

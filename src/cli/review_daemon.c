@@ -12,10 +12,13 @@
 #include "base/text.h"
 #include "cli/trials.h"
 #include "model/network/keepalived.h"
+#include "model/tri.h"
 #include "parsers/sanitize/complaints.h"
+#include "parsers/sanitize/corosync_lines.h"
 #include "parsers/sanitize/haproxy_cfg.h"
 #include "parsers/sanitize/haproxy_typos.h"
 #include "parsers/sanitize/keepalived_conf.h"
+#include "parsers/sanitize/known_good.h"
 
 #define STATUS(number) (1U << (number))
 
@@ -29,6 +32,18 @@ struct daemon_run {
 	const char *option; /* after it, or NULL */
 	const char *only; /* see complaints_read() */
 	unsigned verdicts; /* the exit statuses of a completed check */
+	const char *suffix; /* that the copy has, so the known good file needs it too; or NULL */
+};
+
+struct daemon_attempt {
+	struct trials *trials;
+	const struct daemon_run *run;
+	const struct bytes *copy;
+	struct complaints *all;
+	struct error *err;
+	const char *path; /* of the copy */
+	const char *output; /* about the copy */
+	int status; /* likewise */
 };
 
 static void review_daemon_list_keywords(struct trials *trials, struct complaints *all)
@@ -41,19 +56,22 @@ static void review_daemon_list_keywords(struct trials *trials, struct complaints
 	all->known_words = haproxy_typos_read_known(arena_take(all->arena, &output), all->arena);
 }
 
-static bool review_daemon_run(struct trials *trials, const struct daemon_run *run,
-			      const struct bytes *copy, struct complaints *all, struct error *err)
+static bool review_daemon_execute(struct daemon_attempt *attempt, const char *data, size_t len)
 {
+	const struct daemon_run *run = attempt->run;
+	struct arena *arena = attempt->all->arena;
+	struct error *err = attempt->err;
 	struct outcome outcome;
 	struct bytes output = { 0 };
-	const char *path =
-		trials_file(trials, conf_daemons[all->daemon].file, copy->data, copy->len, err);
+	const char *path = trials_file(attempt->trials, conf_daemons[attempt->all->daemon].file,
+				       data, len, err);
 	if (path == NULL)
 		return false;
 	const char *const argv[] = { run->words[0], run->words[1], run->words[2],
 				     path,          run->option,   NULL };
-	const bool has_ended = trials_isolated(trials, argv, &outcome, &output);
-	const char *text = arena_take(all->arena, &output);
+	const bool has_ended = trials_isolated(attempt->trials, argv, &outcome, &output);
+	attempt->path = arena_strdup(arena, path);
+	attempt->output = arena_take(arena, &output);
 	if (!has_ended)
 		return error_set(err, "out of time (--timeout)");
 	if (outcome.transport != TRANSPORT_OK)
@@ -62,9 +80,38 @@ static bool review_daemon_run(struct trials *trials, const struct daemon_run *ru
 		return error_set(err, "it ended with signal %d", outcome.signal);
 	if (outcome.exit_status > 31 || (run->verdicts & STATUS(outcome.exit_status)) == 0)
 		return error_set(err, "it exited with status %d", outcome.exit_status);
-	if (all->daemon == CONF_HAPROXY && outcome.exit_status == 1 && all->known_words == NULL)
+	attempt->status = outcome.exit_status;
+	return true;
+}
+
+static int8_t review_daemon_try(void *user, const char *known_good)
+{
+	struct daemon_attempt *attempt = user;
+	if (known_good == NULL) {
+		if (!review_daemon_execute(attempt, attempt->copy->data, attempt->copy->len))
+			return TRI_UNKNOWN;
+		return tri_of(attempt->status == 0);
+	}
+	struct daemon_attempt control = *attempt;
+	const char *text = arena_printf(attempt->all->arena, "%s%s", known_good,
+					text_or(attempt->run->suffix, ""));
+	if (!review_daemon_execute(&control, text, strlen(text)))
+		return TRI_UNKNOWN;
+	return tri_of(control.status == 0 ||
+		      error_set(attempt->err, "it also rejects a known good file"));
+}
+
+static bool review_daemon_run(struct trials *trials, const struct daemon_run *run,
+			      const struct bytes *copy, struct complaints *all, struct error *err)
+{
+	struct daemon_attempt attempt = {
+		.trials = trials, .run = run, .copy = copy, .all = all, .err = err
+	};
+	if (known_good_judge(all->daemon, review_daemon_try, &attempt) == TRI_UNKNOWN)
+		return false;
+	if (all->daemon == CONF_HAPROXY && attempt.status == 1 && all->known_words == NULL)
 		review_daemon_list_keywords(trials, all);
-	complaints_read(all, text, path, run->only);
+	complaints_read(all, attempt.output, attempt.path, run->only);
 	return true;
 }
 
@@ -130,25 +177,22 @@ static bool review_daemon_keepalived(struct trials *trials, const struct bytes *
 static bool review_daemon_corosync(struct trials *trials, const struct bytes *file,
 				   struct complaints *all, struct error *err)
 {
-	static const struct daemon_run run = { .words = { "corosync", "-t", "-c" },
-					       .verdicts = STATUS(0) | STATUS(7) | STATUS(8) };
+	struct daemon_run run = { .words = { "corosync", "-t", "-c" },
+				  .verdicts = STATUS(0) | STATUS(7) | STATUS(8) };
 	struct utsname host = { .nodename = "" };
 	struct bytes copy = { 0 };
 	uname(&host);
 	bytes_append(&copy, file->data, file->len);
 	/* corosync opens a log file even if it is not to use it. */
-	for (char *line = copy.data; *line != '\0'; line += strcspn(line, "\n")) {
-		line += strspn(line, " \t\n");
-		if (text_has_prefix_of("logfile:|logfile ", line))
-			*line = '#';
-	}
-	bytes_printf(&copy,
-		     "\nnodelist.node.0.name: %s\n"
-		     "totem.keyfile: /dev/zero\n"
-		     "system.state_dir: /\n"
-		     "logging.to_logfile: no\n"
-		     "logging.to_stderr: yes\n",
-		     host.nodename);
+	corosync_lines_comment_out(copy.data, "logfile");
+	run.suffix = arena_printf(all->arena,
+				  "\nnodelist.node.0.name: %s\n"
+				  "totem.keyfile: /dev/zero\n"
+				  "system.state_dir: /\n"
+				  "logging.to_logfile: no\n"
+				  "logging.to_stderr: yes\n",
+				  host.nodename);
+	bytes_append_string(&copy, run.suffix);
 	complaints_compare(all, file->data, copy.data);
 	const bool ok = review_daemon_run(trials, &run, &copy, all, err);
 	bytes_done(&copy);

@@ -40,17 +40,10 @@ static const char *const corosync_query[] = { COROSYNC_HELPER, NULL };
 static const char *const ping[] = { "true", NULL };
 static const char *const ping_query[] = { CHANNEL_HELPER, CHANNEL_PING, NULL };
 
-/* The tools are also silent if corosync refuses them. The test writes its errors to the node's log,
- * so it runs only if corosync has no socket, which any user can see. */
-static const char *const corosync_test[] = {
-	"sh", "-c", "grep -qE '[@/]cmap@*$' /proc/net/unix || exec corosync -t", NULL
-};
+static const char *const check_conf[] = { CHANNEL_CHECK_CONF };
 
-/* corosync ends with this exit status if corosync.conf has a mistake. */
-#define CONF_STATUS 8
-
-/* The dialects, and their requests. With CONF_DENIED, the test has said all that it can. */
-enum { DAEMONS = 0, DAEMONS_AND_CONF, CONF_DENIED };
+/* The dialects, and their requests. */
+enum { DAEMONS = 0, DAEMONS_AND_CONF };
 enum { OF_PACEMAKER = 0, OF_COROSYNC, OF_CONF };
 
 enum { ADMIN_EPOCH, CIB, DC_UUID, EPOCH, HAVE_QUORUM, NUM_UPDATES, WORD_COUNT };
@@ -89,7 +82,7 @@ static size_t opinion_request(const struct source *source, struct arena *arena,
 	requests[OF_COROSYNC].reader = quorumtool;
 	ask_by_channel(&requests[OF_COROSYNC], corosync_query);
 	requests[OF_CONF].kind = REQUEST_COMMAND;
-	requests[OF_CONF].argv = corosync_test;
+	ask_helper(CHANNEL_HELPER, check_conf, ARRAY_SIZE(check_conf), arena, &requests[OF_CONF]);
 	return source->dialect == DAEMONS_AND_CONF ? 3 : 2;
 }
 
@@ -173,15 +166,14 @@ static void take_corosync(char *text, const struct outcome *outcome, struct aren
 	corosync_build_done(&build);
 }
 
-/* Takes the mistake from "parser error: /etc/corosync/corosync.conf:3: Missing closing brace". */
 static void opinion_take_conf(const struct outcome *outcome, struct arena *arena,
 			      struct opinion *opinion)
 {
-	const char *error = strstr(outcome->stderr_text, "parse");
-	const char *colon = error == NULL ? NULL : strstr(error, ": ");
-	if (outcome->transport == TRANSPORT_OK && outcome->exit_status == CONF_STATUS &&
-	    colon != NULL)
-		opinion->conf_error = arena_strndup(arena, colon + 2, strcspn(colon + 2, "\n"));
+	/* A login script or a banner can come first. */
+	const char *line = strrchr(outcome->stderr_text, '\n');
+	if (outcome->transport == TRANSPORT_OK && outcome->exit_status == CHANNEL_CONF_INVALID)
+		opinion->conf_error =
+			arena_strdup(arena, line == NULL ? outcome->stderr_text : line + 1);
 }
 
 /* Whether the host was heard. If not, the error has the first request's reason. */
@@ -192,13 +184,6 @@ static bool check_ways(const struct outcome *outcomes, size_t count, struct erro
 			return true;
 	}
 	return collector_outcome_check(&outcomes[0], 0, err);
-}
-
-/* A user who may not open corosync's log gets a "parse error", although the file is fine. */
-static bool opinion_is_conf_denied(const struct outcome *outcomes, size_t count)
-{
-	return count > OF_CONF && outcomes[OF_CONF].exit_status == CONF_STATUS &&
-	       strstr(outcomes[OF_CONF].stderr_text, "Permission denied") != NULL;
 }
 
 /* The configuration is checked only while both daemons are silent. */
@@ -212,10 +197,7 @@ static int opinion_next_dialect(const struct source *source, const struct outcom
 		is_silent = is_silent &&
 			    (outcomes[i].transport != TRANSPORT_OK || outcomes[i].bytes == 0);
 	}
-	int wanted = is_silent ? DAEMONS_AND_CONF : DAEMONS;
-	if (is_silent &&
-	    (source->dialect == CONF_DENIED || opinion_is_conf_denied(outcomes, count)))
-		wanted = CONF_DENIED;
+	const int wanted = is_silent ? DAEMONS_AND_CONF : DAEMONS;
 	return source->dialect == wanted ? -1 : wanted;
 }
 

@@ -3,32 +3,37 @@
 
 #include "helpers/haproxy_check.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
-#include "base/confine.h"
 #include "base/neutral.h"
-#include "base/program.h"
 #include "base/secret.h"
 #include "base/text.h"
-#include "helpers/proc/child.h"
+#include "helpers/daemon_check.h"
 #include "helpers/proc/daemons.h"
 #include "helpers/proc/output_read.h"
+#include "model/tri.h"
 #include "parsers/sanitize/haproxy_effects.h"
+#include "parsers/sanitize/known_good.h"
 
-#define OUTPUT_MAX       ((size_t)4 << 20)
-#define CHECK_DEADLINE_S 10
-#define ALERT_SIZE       300
-#define FIRST_ALIAS_FD   500
+#define ALERT_SIZE     300
+#define FIRST_ALIAS_FD 500
+
+struct haproxy_check {
+	const struct daemon_process *process;
+	struct names files; /* to pass with -f */
+	bool has_aliases;
+	bool may_show_name;
+	const char *output; /* about those files */
+	struct arena *arena;
+};
 
 /* Whether only root can change an absolute path or a directory above it. */
 static bool haproxy_check_is_root_owned(const char *path, struct arena *arena)
@@ -124,12 +129,13 @@ static const char *haproxy_check_restore_names(const char *text, const struct na
 }
 
 /* In the child. The configuration may use the variables and relative paths of its process. */
-static void haproxy_check_exec(const struct daemon_process *process, const struct names *files,
-			       bool has_aliases, bool may_show_name, int output,
-			       struct arena *arena)
+static void haproxy_check_exec(const struct haproxy_check *check, const char *known_good)
 {
-	const char *program = program_find("haproxy", arena);
-	if (program == NULL || (!has_aliases && !may_show_name))
+	static const char *const stand_in[] = { DAEMON_CHECK_FILE };
+	const struct daemon_process *process = check->process;
+	struct arena *arena = check->arena;
+	struct names files = check->files;
+	if (!check->has_aliases && !check->may_show_name)
 		_exit(127);
 	for (size_t i = 0; i < process->environment.count; i++)
 		haproxy_check_set_variable(arena_strdup(arena, process->environment.items[i]));
@@ -143,19 +149,28 @@ static void haproxy_check_exec(const struct daemon_process *process, const struc
 	}
 	if (geteuid() == 0 && !haproxy_check_are_protected(&process->files, arena))
 		_exit(127);
-	dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
-	dup2(output, STDOUT_FILENO);
-	dup2(output, STDERR_FILENO);
-	char **argv = haproxy_check_make_argv(files, has_aliases, arena);
-	const char *copy = neutral_copy_program(program, arena);
-	alarm(CHECK_DEADLINE_S);
-	if (confine_self()) {
-		if (copy != program)
-			execv(copy, argv);
-		if (may_show_name)
-			execv(program, argv);
+	if (known_good != NULL) {
+		daemon_check_make_file(known_good);
+		files = (struct names){ stand_in, 1 };
 	}
-	_exit(127);
+	daemon_check_exec("haproxy", haproxy_check_make_argv(&files, check->has_aliases, arena),
+			  check->may_show_name, arena);
+}
+
+static int8_t haproxy_check_try(void *user, const char *known_good)
+{
+	struct haproxy_check *check = user;
+	const char *output;
+	int fd;
+	const pid_t child = daemon_check_fork(&fd);
+	if (child == -1)
+		return TRI_UNKNOWN;
+	if (child == 0)
+		haproxy_check_exec(check, known_good);
+	const int status = daemon_check_wait(child, fd, check->arena, &output);
+	if (known_good == NULL)
+		check->output = haproxy_check_restore_names(output, &check->files, check->arena);
+	return status == 0 || status == 1 ? tri_of(status == 0) : TRI_UNKNOWN;
 }
 
 /* "[ALERT]    (77) : config : [/etc/haproxy/haproxy.cfg:14] : 'server shop/web2' : unknown keyword 'chekc'." */
@@ -235,31 +250,17 @@ bool haproxy_check_run(const struct daemon_process *process, bool is_running, st
 	const char *config = haproxy_check_read(process, arena);
 	if (config == NULL)
 		return false;
-	struct names files = process->files;
-	const bool has_aliases = haproxy_check_allow_aliases(config, &files, arena);
-	int fd;
-	const pid_t child = child_fork(CHILD_PIPE, &fd);
-	if (child == -1)
-		return false;
-	if (child == 0)
-		haproxy_check_exec(process, &files, has_aliases, is_running, fd, arena);
-
-	struct bytes output = { 0 };
-	char piece[4096];
-	for (ssize_t len; (len = read(fd, piece, sizeof(piece))) > 0;) {
-		if (output.len < OUTPUT_MAX)
-			bytes_append(&output, piece, (size_t)len);
-	}
-	close(fd);
-	int status;
-	const char *text = haproxy_check_restore_names(arena_take(arena, &output), &files, arena);
-	if (waitpid(child, &status, 0) != child || !WIFEXITED(status))
-		return false;
+	struct haproxy_check check = { .process = process,
+				       .files = process->files,
+				       .may_show_name = is_running,
+				       .arena = arena };
+	check.has_aliases = haproxy_check_allow_aliases(config, &check.files, arena);
+	const int8_t is_valid = known_good_judge(CONF_HAPROXY, haproxy_check_try, &check);
+	if (is_valid != TRI_FALSE)
+		return is_valid == TRI_TRUE;
 	/* Another file may define what this one refers to, but cannot excuse a syntax error. */
-	const bool is_sure = process->knows_files ||
-			     strstr(text, "Error(s) found in configuration file") != NULL;
-	/* An error that the confinement has caused says nothing about the file. */
-	if (WEXITSTATUS(status) == 1 && is_sure && strstr(text, strerror(EROFS)) == NULL)
-		*alert = haproxy_check_find_alert(text, arena);
-	return WEXITSTATUS(status) == 0 || *alert != NULL;
+	if (process->knows_files ||
+	    strstr(check.output, "Error(s) found in configuration file") != NULL)
+		*alert = haproxy_check_find_alert(check.output, arena);
+	return *alert != NULL;
 }

@@ -20,6 +20,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "helpers/corosync_check.h"
 #include "helpers/frame.h"
 #include "helpers/mounts_worker.h"
 #include "helpers/proc/child.h"
@@ -238,6 +239,16 @@ static enum channel_reply holter_channel_answer_ping(UNUSED void *user, UNUSED s
 	return CHANNEL_DONE;
 }
 
+static int holter_channel_check_conf(void)
+{
+	struct arena *arena = arena_new();
+	const char *error = corosync_check_find_error(arena);
+	const int status = error == NULL ? EXIT_SUCCESS : CHANNEL_CONF_INVALID;
+	fputs(text_or(error, ""), stderr);
+	arena_free(arena);
+	return status;
+}
+
 int holter_channel_main(int argc, char **argv)
 {
 	reader_begin(CHANNEL_HELPER, &argc, &argv);
@@ -248,6 +259,8 @@ int holter_channel_main(int argc, char **argv)
 		worker_run(survey_worker_answer, &(struct survey_worker){ 0 }, OWN_LIMIT_S);
 	} else if (same_text(subject, CHANNEL_PING)) {
 		worker_run(holter_channel_answer_ping, NULL, OWN_LIMIT_S);
+	} else if (argc == 2 && same_text(argv[1], CHANNEL_CHECK_CONF)) {
+		return holter_channel_check_conf();
 	} else if (argc == 1) {
 		signal(SIGPIPE, SIG_IGN);
 		signal(SIGCHLD, SIG_IGN);

@@ -4,6 +4,9 @@
 what stands there instead. The finding is to be about `subject`, and no other check is to find anything."""
 from collections import namedtuple
 
+# The beginning of a stand-in for haproxy that accepts holter's known good file.
+FAKE_HAPROXY = '#!/bin/sh\n[ "$1" = -c ] && read -r first <"$3" && [ "$first" = "frontend holter" ] && exit\n'
+
 Mistake = namedtuple("Mistake", "code subject texts")
 
 CIB = """<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="7" num_updates="3" admin_epoch="0" have-quorum="1" dc-uuid="1">

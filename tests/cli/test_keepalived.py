@@ -16,6 +16,7 @@ import unittest
 
 import cli_case
 from cli_case import BUILD, DEADLINE, HOLTER, LONG_TIMEOUT, SOURCE, holter_argv, wait_until
+from review_cases import FAKE_HAPROXY
 
 VIP = "192.0.2.100"
 PATH = f"{BUILD}:{os.environ['PATH']}:/usr/sbin:/sbin"
@@ -366,6 +367,16 @@ class Pair(cli_case.Case):
         self.stop_haproxy("lb1")
         self.assertRegex(self.holter("check"), "CRITICAL: haproxy.cfg is invalid on lb1.*HAProxy cannot start")
         self.assertRegex(self.holter("snapshot", "--format=json"), f"HAProxy is not running on lb1: it holds VIP {VIP}")
+
+    def test_a_refusal_counts_only_if_a_known_good_file_passes(self):
+        self.start()
+        self.stop_haproxy("lb1")
+        refusal = "echo '[ALERT] (7) : Cannot open /dev/tty'; echo 'Error(s) found in configuration file'; exit 1\n"
+        for begin, is_believed in (FAKE_HAPROXY, True), ("#!/bin/sh\n", False):
+            os.chmod(self.write("haproxy", begin + refusal), 0o755)
+            report = self.report("lb1")
+            self.assertIn("host\tlb1", report)
+            self.assertEqual("/dev/tty" in report, is_believed, report)
 
     def test_review_has_the_daemons_judge_the_files_of_the_hosts(self):
         self.start()

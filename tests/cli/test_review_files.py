@@ -17,7 +17,7 @@ import unittest
 
 sys.dont_write_bytecode = True
 from cli_case import Case, have_scheduler, main, run  # noqa: E402
-from review_cases import CIB  # noqa: E402
+from review_cases import CIB, FAKE_HAPROXY  # noqa: E402
 
 PATH = f"{os.environ['PATH']}:/usr/sbin:/sbin"
 
@@ -269,9 +269,17 @@ class HAProxy(Files):
         self.assertNotIn("SSL certificate", json.dumps(answer))
 
     def test_its_memory_is_limited(self):
-        os.chmod(self.write("haproxy", "#!/bin/sh\nprintf '[ALERT] (7) : out of memory at '\nulimit -v\nexit 1\n"), 0o755)
+        os.chmod(self.write("haproxy", FAKE_HAPROXY + "printf '[ALERT] (7) : out of memory at '\nulimit -v\nexit 1\n"), 0o755)
         done = run("review", self.write("cfg", HAPROXY), "--format=json", env={"HOME": self.folder.name, "PATH": self.folder.name})
         self.assertIn("out of memory at 1048576", " ".join(json.loads(done.stdout)["not_checked"]))
+
+    def test_a_refusal_counts_only_if_a_known_good_file_passes(self):
+        alert = "[ALERT] (7) : parsing [$3:2] : this expects a number\n[ALERT] (7) : Error(s) found in configuration file : $3"
+        for begin, findings, note in (FAKE_HAPROXY, ["haproxy-refuses"], False), ("#!/bin/sh\n", [], True):
+            os.chmod(self.write("haproxy", begin + f'echo "{alert}"\nexit 1\n'), 0o755)
+            done = run("review", self.write("cfg", HAPROXY), "--format=json", env={"HOME": self.folder.name, "PATH": self.folder.name})
+            self.assertEqual([f["code"] for f in json.loads(done.stdout)["findings"]], findings)
+            self.assertEqual("also rejects a known good file" in done.stdout, note)
 
     def test_a_file_for_another_version(self):
         old = HAPROXY + "    reqadd X-A:\\ b\n    rspdel ^Server\n"

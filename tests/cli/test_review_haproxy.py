@@ -13,6 +13,7 @@ import unittest
 
 sys.dont_write_bytecode = True
 from cli_case import Case, main, run  # noqa: E402
+from review_cases import FAKE_HAPROXY  # noqa: E402
 
 HAPROXY = shutil.which("haproxy", path=f"{os.environ['PATH']}:/usr/sbin:/sbin")
 needs_haproxy = unittest.skipUnless(HAPROXY, "haproxy is not installed")
@@ -262,7 +263,7 @@ class Headline(Review):
     def test_an_old_haproxy_prints_no_version_and_no_keywords(self):
         for word, severity in ("warp", "warning"), ("httplg", "critical"):
             alert = f"[ALERT] 083/124408 (9) : parsing [$3:14] : unknown option '{word}'."
-            os.chmod(self.write("haproxy", f'#!/bin/sh\n[ "$1" = -c ] && echo "{alert}"\nexit 1\n'), 0o755)
+            os.chmod(self.write("haproxy", f'{FAKE_HAPROXY}[ "$1" = -c ] && echo "{alert}"\nexit 1\n'), 0o755)
             done = run("review", *self.files(a=f"{SOUND} option {word}\n"), "--format=json", env={"HOME": self.folder.name, "PATH": self.folder.name})
             self.assertEqual([f["severity"] for f in json.loads(done.stdout)["findings"]], [severity])
 

@@ -124,8 +124,8 @@ static void a_mistake_in_corosync_conf_is_reported(void **state)
 		{ .exit_status = 102 },
 		{ .exit_status = 1, .stderr_text = "Cannot initialize CMAP service" },
 		{ .exit_status = 8,
-		  .stderr_text = "Welcome\nparser error: /etc/corosync/corosync.conf:3: Missing "
-				 "closing brace\n" }
+		  .stderr_text =
+			  "Welcome\n/etc/corosync/corosync.conf:3: Missing closing brace" }
 	};
 	assert_null(collector->parse_end(collector->parse_begin(&source), outcomes, 2, &err));
 	source.dialect = collector->next_dialect(&source, outcomes, 2);
@@ -138,31 +138,24 @@ static void a_mistake_in_corosync_conf_is_reported(void **state)
 	section_unref(section);
 }
 
-static void a_log_that_the_login_cannot_open_is_no_mistake(void **state)
+static void an_older_node_package_reports_no_mistake(void **state)
 {
 	const struct collector *collector = collector_for(SECTION_OPINION);
-	struct source source = { .kind = SOURCE_SSH, .section = SECTION_OPINION, .dialect = 1 };
-	struct arena *arena = arena_new();
-	struct request requests[COLLECTOR_REQUESTS_MAX] = { 0 };
+	const struct source source = { .kind = SOURCE_SSH,
+				       .section = SECTION_OPINION,
+				       .dialect = 1 };
 	struct error err;
 	struct outcome outcomes[3] = {
 		{ .exit_status = 102 },
 		{ .exit_status = 1 },
-		{ .exit_status = 8,
-		  .stderr_text =
-			  "parse error in config: Can't open logfile '/var/log/corosync.log' "
-			  "for reason: Permission denied (13).\n" }
+		{ .exit_status = 1, .stderr_text = "usage: holter-channel" },
 	};
-	assert_null(collector->parse_end(collector->parse_begin(&source), outcomes, 3, &err));
-	source.dialect = collector->next_dialect(&source, outcomes, 3);
-	assert_int_equal(collector->request(&source, arena, requests, &err), 2);
 	struct section *section =
-		collector->parse_end(collector->parse_begin(&source), outcomes, 2, &err);
+		collector->parse_end(collector->parse_begin(&source), outcomes, 3, &err);
 	assert_null(section->data.opinion->conf_error);
 	outcomes[1].bytes = 1;
-	assert_int_equal(collector->next_dialect(&source, outcomes, 2), 0);
+	assert_int_equal(collector->next_dialect(&source, outcomes, 3), 0);
 	section_unref(section);
-	arena_free(arena);
 }
 
 static void a_hanging_corosync_differs_from_an_unreachable_host(void **state)
@@ -399,7 +392,7 @@ int main(void)
 		cmocka_unit_test(an_opinion_is_what_the_two_tools_say),
 		cmocka_unit_test(a_daemon_that_does_not_run_is_an_answer),
 		cmocka_unit_test(a_mistake_in_corosync_conf_is_reported),
-		cmocka_unit_test(a_log_that_the_login_cannot_open_is_no_mistake),
+		cmocka_unit_test(an_older_node_package_reports_no_mistake),
 		cmocka_unit_test(a_hanging_corosync_differs_from_an_unreachable_host),
 		cmocka_unit_test(a_node_that_cannot_be_asked_has_none),
 		cmocka_unit_test(an_answer_that_is_not_repeated_is_no_difference),

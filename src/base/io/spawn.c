@@ -201,9 +201,8 @@ static int spawn_isolated(pid_t *pid, const char *path, int out, char **argv, ch
 	sigprocmask(SIG_SETMASK, &none, NULL);
 	const char *copy = neutral_copy_program(path, arena);
 	argv[0] = arena_strdup(arena, NEUTRAL_CHECK_NAME);
-	close(STDIN_FILENO);
-	if (open("/dev/null", O_RDONLY) == STDIN_FILENO && dup2(out, STDOUT_FILENO) != -1 &&
-	    dup2(out, STDERR_FILENO) != -1 && confine_isolate() && spawn_limit_memory()) {
+	if (dup2(out, STDOUT_FILENO) != -1 && dup2(out, STDERR_FILENO) != -1 && confine_isolate() &&
+	    spawn_limit_memory()) {
 		execve(copy, argv, env);
 		execve(path, argv, env);
 	}

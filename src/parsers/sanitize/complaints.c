@@ -52,7 +52,6 @@ static const struct complaint_rule haproxy_alerts[] = {
 	{ "build options", COMPLAINT_UNDECIDED },
 	{ "not compiled", COMPLAINT_UNDECIDED },
 	{ "unsupported protocol", COMPLAINT_UNDECIDED },
-	{ "Read-only file system", COMPLAINT_UNDECIDED },
 	{ "ut of memory", COMPLAINT_UNDECIDED },
 	{ " to allocate", COMPLAINT_UNDECIDED },
 	{ "unable to find local peer", COMPLAINT_UNDECIDED },
@@ -130,7 +129,6 @@ static const struct complaint_rule keepalived_messages[] = {
 static const struct complaint_rule corosync_messages[] = {
 	{ "exiting", COMPLAINT_NOISE },
 	{ "Please migrate", COMPLAINT_NOISE },
-	{ "Read-only file system", COMPLAINT_UNDECIDED },
 	{ "failed to parse ", COMPLAINT_UNDECIDED },
 	{ "No valid name found", COMPLAINT_UNDECIDED },
 	{ "No valid address found", COMPLAINT_UNDECIDED },
