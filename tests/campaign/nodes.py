@@ -9,6 +9,7 @@ import ctypes
 import glob
 import ipaddress
 import os
+import shlex
 import shutil
 import subprocess
 import time
@@ -19,6 +20,7 @@ OUTSIDE = "node4"  # where a site has servers that are not on its cluster
 ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C.UTF-8", "TZ": "UTC", "HOME": "/root"}
 CACHE = os.environ.get("HOLTER_CAMPAIGN_CACHE", "/var/cache/holter-campaign")
 OBSERVER = "10.77.0.252"  # the source address of a scene's own checks, which still work while the jump host is cut off
+FLAVORS = ("rhel", "sles")
 CLONE_NEWNET = 0x40000000
 # When one of two holders of a VIP gives it up, the other sends no gratuitous ARP. By default, clients then fail for another 40s.
 QUICK_ARP = {"base_reachable_time_ms": 1000, "delay_first_probe_time": 1, "ucast_solicit": 1, "retrans_time_ms": 500}
@@ -80,16 +82,23 @@ def remove_cgroup(top):
     return not os.path.exists(top)
 
 
+def read_flavor(name):
+    """The settings of tests/lab/flavors/NAME."""
+    with open(f"{HERE}/../lab/flavors/{name}") as file:
+        return dict(word.split("=", 1) for word in shlex.split(file.read(), comments=True))
+
+
 class Lab:
     """Entering it moves this thread, and those that it starts, to the lab's network for the rest of their lives: use one process per lab."""
 
-    def __init__(self, scene, nodes, patience_s=0):
+    def __init__(self, scene, nodes, patience_s=0, flavor=None):
         """`patience_s` is the minimum of each deadline, for runs that check results and not times."""
         self.nodes, self.patience_s = nodes, patience_s
         self.id = f"campaign-{scene}-{os.getpid()}"
         self.directory = f"{os.environ.get('HOLTER_LAB_BASE', '/dev/shm/holter-lab')}/{self.id}"
         self.cgroup = f"{cgroup_of('self')}/holter-{self.id}"
-        self.tool = [os.path.normpath(f"{HERE}/../lab/lab"), "--id", self.id]
+        self.tool = [os.path.normpath(f"{HERE}/../lab/lab"), "--id", self.id, *([f"--flavor={flavor}"] if flavor else [])]
+        self.flavor = read_flavor(flavor) if flavor else {}
         self.jump = None
 
     def __enter__(self):
@@ -164,10 +173,11 @@ class Lab:
         """Gives the clients and the jump host an IPv6 address."""
         subprocess.run(self.on_jump("ip", "address", "add", f"{address}/64", "dev", f"br{link}", "nodad"), env=ENVIRONMENT, check=True)
 
-    def add_sudoer(self, user):
-        """Before the nodes boot. The first such user becomes the default of ssh on the jump host."""
+    def add_sudoer(self, user, rules=None):
+        """Before the nodes boot. It needs no password, unless it gets other rules; with none, it has only the flavor's.
+        The first such user becomes the default of ssh on the jump host."""
         for node in self.nodes:
-            self.write(node, f"/srv/logins/{user}", f"{user} ALL=(ALL) NOPASSWD:ALL\n")
+            self.write(node, f"/srv/logins/{user}", f"{user} ALL=(ALL) NOPASSWD:ALL\n" if rules is None else rules)
             # This replaces the lab's SetEnv, which leaves a login without its home directory.
             self.write(node, "/etc/systemd/system/lab-sshd.service", SSHD.rstrip() + " -o SetEnv=LANG=C\n")
         with open(f"/proc/{self.jump.pid}/root/root/.ssh/config", "a") as file:

@@ -14,7 +14,7 @@ import shutil
 import subprocess
 
 from holter import SERVE_PORT, Holter, note_crash
-from nodes import LabError, execute, wait_for
+from nodes import HERE, LabError, execute, wait_for
 
 DEADLINE_S = 90
 COLD_S = 30  # all routes read at once, which can take a busy host longer than the default
@@ -25,19 +25,25 @@ NUMBERS = itertools.count(1)
 
 
 class RoutedHolter(Holter):
-    """Each node has holter itself, and a package that only the login "package" and `members` can see."""
+    """Each node has holter itself, and a package that only the login "package" and `members` can see.
+    On a flavor, sudo wants a password for all but the package's roles, which "package" has."""
 
     def __init__(self, program, scene, lab, members=()):
         super().__init__(program, scene, lab)
+        self.rules = dict.fromkeys(LOGINS)
         prefix = f"{os.path.dirname(program)}/installed"  # holter looks for the package there, too
         self.boot = ["chgrp package /usr/libexec/holter", "chmod 750 /usr/libexec/holter", "mkdir -p /usr/libexec/holter/path",
                      "ln -sf ../holter-sudo /usr/libexec/holter/path/sudo", f"[ ! -d '{prefix}' ] || mount -t tmpfs tmpfs '{prefix}'",
                      *(f"usermod --append --groups=package {member}" for member in members)]
+        if lab.flavor:
+            with open(f"{HERE}/../../contrib/sudoers") as file:
+                self.rules = {"sent": "", "package": f"{file.read()}\n%package ALL = (root) NOPASSWD: HOLTER_READ, HOLTER_ACT, HOLTER_JOB\n"}
+            self.boot += [f"usermod --append --groups=haclient {member}" for member in ("package", *members)]
 
     def install(self, node):
         super().install(node)
-        for login in LOGINS:
-            self.lab.add_sudoer(login)
+        for login, rules in self.rules.items():
+            self.lab.add_sudoer(login, rules)
         with open(self.lab.path(node, "/srv/boot"), "a") as file:
             print("", *self.boot, sep="\n", file=file)
         shutil.copytree(f"{self.home}/bin", self.lab.path(node, LOCAL), copy_function=os.link)
@@ -80,10 +86,11 @@ class Route:
 
     def argv(self, home, command, *options):
         settings, words = [f"XDG_STATE_HOME={home}", f"XDG_CONFIG_HOME={home}"], [command, *options, *self.options]
+        typist = [f"{HERE}/typist", self.lab.flavor["sudo_password"]] if self.lab.flavor else []
         if not self.node:
-            return self.lab.on_jump("env", *settings, "holter", *words)
-        become = ["env"] if self.login == "root" else [f"--uid={self.login}", "sudo"]
-        return ["nsenter", f"--target={self.lab.pid(self.node)}", "--mount", "--pid", "systemd-run", "--quiet", "--pipe", "--collect",
+            return [*typist, *self.lab.on_jump("env", *settings, "holter", *words)]
+        become = ["env"] if self.login == "root" else [f"--uid={self.login}", "sudo", "--stdin"]
+        return [*typist, "nsenter", f"--target={self.lab.pid(self.node)}", "--mount", "--pid", "systemd-run", "--quiet", "--pipe", "--collect",
                 f"--unit=holter-{command}", *become, "HOME=/root", *settings, f"{LOCAL}/holter", *words]
 
     def run(self, *words):
@@ -137,6 +144,9 @@ class Route:
         """Checks that the route is the one that it is meant to be."""
         host = self.json("doctor")["hosts"][0]
         assert self.node or (host["user"], host["reader"]) == (self.login, LOGINS.get(self.login, "installed")), host
+        if self.lab.flavor:
+            done = self.lab.attempt(self.lab.nodes[0], f"exec runuser -u {self.login} -- sudo -n true")
+            assert "a password is required" in done.stderr, done
 
     def read(self, command):
         if command == "serve":

@@ -91,6 +91,11 @@ class Scene:
     def socket_of(self, node):
         return self.socket
 
+    def move_socket(self, path):
+        """A flavor moves the socket of the package's haproxy.cfg."""
+        if self.socket and self.balancers and "/etc/haproxy/haproxy.cfg" in self.files(self.balancers[0]):
+            self.socket = path
+
     def canonical(self, text):
         """With the lab's name in place of each of the site's, in any domain."""
         for node, name in self.names.items():

@@ -28,6 +28,8 @@ class Stage:
         lab.add_hosts(scene.etc_hosts())
         if scene.login != "root":
             lab.add_sudoer(scene.login)
+        if lab.flavor:
+            scene.move_socket(lab.flavor["haproxy_socket"])
         for node in lab.nodes:
             # A longer token than the lab's: corosync then needs less CPU, and a busy host loses no node.
             with open(lab.path(node, "/etc/corosync/corosync.conf")) as file:

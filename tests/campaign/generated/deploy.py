@@ -214,6 +214,10 @@ class Generated(Site):
     def socket_of(self, node: str) -> str:
         return self.plan.sockets[node]
 
+    def move_socket(self, path: str) -> None:
+        if self.plan.haproxy.config == "/etc/haproxy/haproxy.cfg":
+            self.plan.sockets = dict.fromkeys(self.balancers, path)
+
     def boot_script(self, node: str) -> str:
         wanted = "/etc/systemd/system/multi-user.target.wants"
         script = f"mkdir -p {wanted} /srv/agents {os.path.dirname(self.socket_of(self.balancers[0]))}\n"

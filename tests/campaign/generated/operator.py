@@ -21,6 +21,7 @@ from generated.links import Json
 from generated.plan import NODES
 from generated.trial import Trial, save
 from holter import note_crash
+from nodes import execute
 from routes import Route
 
 DRAWN = 4  # actions in a sequence, before its undos
@@ -160,8 +161,9 @@ class Operator(Trial):
             self.fail(operands[0])
         action = {"verb": verb, "operands": operands, "route": self.route.name, "before": self.state, "server": self.servers().get(words[-1]),
                   "undoes": undone and {key: undone[key] for key in ("verb", "operands", "before")}}
-        status, lines = self.run_holter(*words, "--preview", "--format=json")
-        preview = json.loads("".join(line for _, line in lines if not line.startswith("holter: "))) if status == 0 else None
+        done = note_crash(execute(self.route.argv(self.home, *words, "--preview", "--format=json"), DEADLINE_S, env=self.holter.environment))
+        status, lines = done.returncode, [(time.time(), line) for line in (done.stdout + done.stderr).splitlines()]
+        preview = json.loads(done.stdout) if status == 0 else None
         begun = time.time()
         if preview:
             # An inverse must work without overriding a warning.
