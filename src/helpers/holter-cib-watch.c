@@ -8,6 +8,7 @@
 
 #include "config.h"
 
+#include <dlfcn.h>
 #include <grp.h>
 #include <malloc.h>
 #include <poll.h>
@@ -35,6 +36,8 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/files/whole_file.h"
+#include "base/program.h"
 #include "base/xml/node.h"
 #include "helpers/as_root.h"
 #include "helpers/frame.h"
@@ -241,6 +244,7 @@ static int holter_cib_print_once(cib_t *cib)
 
 #define RETRY_MS      1000
 #define QUERY_LIMIT_S 15
+#define TOOL_MAX      ((size_t)16 << 20)
 
 /* No copy is kept of a larger CIB, to save memory of the node. 64,000 histories take 14 MB. */
 #define COPY_MAX ((size_t)32 * 1024 * 1024)
@@ -601,6 +605,26 @@ static void holter_cib_leave_root(void)
 		unprivileged_become_user(user->pw_uid, group->gr_gid);
 }
 
+/* After an upgrade of Pacemaker, the old libcib can stay installed because this program needs it.
+ * The new daemons fail an assertion on its requests. So it must be the one that cibadmin names. */
+static bool holter_cib_has_host_library(void)
+{
+	static const char prefix[] = "libcib.so.";
+	struct arena *arena = arena_new();
+	struct bytes image = { 0 };
+	program_search_sbin();
+	const char *path = program_find("cibadmin", arena);
+	const char *needed = NULL;
+	if (path != NULL && whole_file_read(path, TOOL_MAX, &image, NULL) && image.len > 0)
+		needed = memmem(image.data, image.len, prefix, strlen(prefix));
+	const bool is_loaded = needed == NULL || dlopen(needed, RTLD_LAZY | RTLD_NOLOAD) != NULL;
+	if (!is_loaded)
+		fprintf(stderr, CIB_HELPER " was built for another version of Pacemaker\n");
+	bytes_done(&image);
+	arena_free(arena);
+	return is_loaded;
+}
+
 int main(int argc, char **argv)
 {
 	reader_begin(CIB_HELPER, &argc, &argv);
@@ -613,6 +637,8 @@ int main(int argc, char **argv)
 			argv[0]);
 		return EXIT_FAILURE;
 	}
+	if (!holter_cib_has_host_library())
+		return READER_EXIT_UNAVAILABLE;
 	signal(SIGPIPE, SIG_IGN);
 	if (crm_xml_init != NULL)
 		crm_xml_init();

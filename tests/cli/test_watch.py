@@ -5,6 +5,7 @@
 
 import os
 import subprocess
+import tempfile
 import threading
 import unittest
 
@@ -85,6 +86,15 @@ class Cib(Helper, unittest.TestCase):
             self.assertEqual(helper.stdout.read(15), b"12\nholter-cib 2")
             helper.stdin.close()
             self.assertEqual(helper.wait(DEADLINE), 0)
+
+    def test_it_stays_away_from_a_pacemaker_with_another_library(self):
+        with tempfile.TemporaryDirectory() as directory:
+            with open(os.open(f"{directory}/cibadmin", os.O_WRONLY | os.O_CREAT, 0o755), "wb") as tool:
+                tool.write(b"\x7fELF\0libc.so.6\0libcib.so.9999\0")
+            for words in [], ["--once"], ["--repeat"]:
+                done = subprocess.run([self.path, *words], input=b"", capture_output=True, timeout=DEADLINE, env={"PATH": directory})
+                self.assertEqual((done.returncode, done.stdout), (127, b""))
+                self.assertIn(b"another version of Pacemaker", done.stderr)
 
 
 if __name__ == "__main__":
