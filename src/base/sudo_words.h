@@ -9,8 +9,8 @@
 
 struct arena;
 
-/* Even `sudo -n` can count toward a lockout. So after a denial, these variables turn the calls in
- * a script into `false`: all of them, or those that need unrestricted rights. */
+/* Even `sudo -n` can count toward a lockout. So where it would fail, these variables turn the calls
+ * in a script into `false`: all of them, or those that need unrestricted rights. */
 #define SUDO_ANY_VARIABLE  "HOLTER_SUDO"
 #define SUDO_FULL_VARIABLE "HOLTER_FULL_SUDO"
 #define SUDO_ANY           "${" SUDO_ANY_VARIABLE ":+false} sudo -n"

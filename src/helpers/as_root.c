@@ -27,7 +27,6 @@
 #include "model/sudo_wire.h"
 
 static bool needs_tty;
-static bool was_refused;
 
 /* Returns "sudo -n [OPTION] PROGRAM ARGUMENT…". `option` and `arguments` can be NULL. */
 static char *const *as_root_sudo_words(const char *option, const char *program,
@@ -115,32 +114,29 @@ static bool as_root_is_listed(const char *program, const char *const *arguments,
 	return as_root_try(as_root_sudo_words("-l", program, arguments, arena));
 }
 
-/* The output of `sudo -l`, or NULL. */
-static const char *as_root_list_rules(struct arena *arena)
+/* The output of `sudo -l`, or NULL. Call it only after as_root_is_listed() has succeeded. */
+static const char *as_root_list_rules(void)
 {
 	static const char *const argv[] = { "sudo", "-n", "-l", NULL };
-	struct bytes list = { 0 };
-	const bool is_listed = output_run(argv, &list);
-	const char *rules = arena_take(arena, &list);
-	return is_listed ? rules : NULL;
+	static struct bytes list; /* lives until we exit */
+	if (list.len == 0 && !output_run(argv, &list))
+		bytes_done(&list);
+	return list.data;
 }
 
-/* sudo logs each refusal as a security event, so after the first, the rules must give some hope. */
-static bool as_root_is_futile(const char *program, struct arena *arena)
+/* sudo logs each refusal as a security event, so the rules must give some hope. */
+static bool as_root_is_futile(const char *program)
 {
-	const char *rules = was_refused ? as_root_list_rules(arena) : NULL;
-	return rules != NULL && !sudo_list_may_waive_password(rules, program);
+	const char *rules = as_root_list_rules();
+	return rules != NULL && sudo_list_judge(rules, program) == SUDO_GRANT_PASSWORD;
 }
 
 /* Whether sudo runs a program without a password. With AS_ROOT_PROBE, the program must do nothing and succeed. */
 static bool as_root_probe(const char *program, struct arena *arena)
 {
 	static const char *const arguments[] = { AS_ROOT_PROBE, NULL };
-	if (!as_root_is_futile(program, arena) &&
-	    as_root_try(as_root_sudo_words(NULL, program, arguments, arena)))
-		return true;
-	was_refused = true;
-	return false;
+	return !as_root_is_futile(program) &&
+	       as_root_try(as_root_sudo_words(NULL, program, arguments, arena));
 }
 
 /* Returns the path of one of holter's helpers, and any other name unchanged. */
@@ -179,13 +175,13 @@ static const char *const *as_root_try_role(const char *self, const char *role,
 	const char *const *split = neutral_split(words, arena);
 	/* A site's rule may restrict a role's arguments. */
 	const bool may_split = is_query && as_root_is_listed(role, split, arena);
-	const char *rules = may_split ? as_root_list_rules(arena) : NULL;
+	const char *rules = may_split ? as_root_list_rules() : NULL;
 	bool is_only_rule;
 	/* A query is repeated while its daemon is down, so even `sudo -l` should not show that name.
 	 * But a rule that denies a query matches only its plain words. */
 	if (rules != NULL && !sudo_list_denies_any(rules))
-		is_only_rule =
-			sudo_list_may_waive_password(rules, role) && !sudo_list_grants_all(rules);
+		is_only_rule = sudo_list_judge(rules, role) == SUDO_GRANT_MAY_WAIVE &&
+			       !sudo_list_grants_all(rules);
 	else if (as_root_is_listed(role, words, arena))
 		is_only_rule =
 			!as_root_is_listed(as_root_locate(self, words[0], arena), words + 1, arena);
@@ -220,10 +216,8 @@ void as_root_by_own_rule(const char *program, const char *const *arguments)
 {
 	struct arena *arena = arena_new();
 	int status = EXIT_FAILURE;
-	if (!as_root_is_futile(program, arena) && as_root_is_listed(program, arguments, arena)) {
+	if (as_root_is_listed(program, arguments, arena) && !as_root_is_futile(program))
 		status = as_root_wait_for(as_root_sudo_words(NULL, program, arguments, arena), -1);
-		was_refused = status == EXIT_FAILURE;
-	}
 	arena_free(arena);
 	/* sudo exits with 1 if the rule needs a password. */
 	if (status != EXIT_FAILURE)

@@ -823,7 +823,7 @@ static void read_clients(const char *data, size_t len, struct arena *arena)
 	close(open_link(&client.streams, data, len));
 	redis_cli_call(&client, &server, "", arena);
 	link_close(&client.streams);
-	sudo_list_may_waive_password(arena_strndup(arena, data, len), "sh");
+	sudo_list_judge(arena_strndup(arena, data, len), "sh");
 }
 
 /* As a session of MariaDB and of PostgreSQL, and as credentials. */

@@ -10,6 +10,7 @@
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/ioctl.h>
+#include <sys/param.h>
 #include <sys/queue.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -49,6 +50,7 @@ struct child {
 	bool noticed; /* what the exit means has been dealt with */
 	bool stream;
 	bool ends_with_output;
+	bool keeps_last_errors;
 	bool answered;
 	bool told_all; /* and has ended, as far as anybody cares */
 	bool acts;
@@ -84,8 +86,20 @@ static void child_free(struct child *child)
 	free(child);
 }
 
-/* Reads one piece of standard error: the first 4 KiB are kept, the rest is let through. False at its
- * end. */
+/* Drops the oldest text, and then the start of the piece, until the rest fits. */
+static void child_make_error_room(struct child *child, const char **piece, ssize_t *len)
+{
+	const size_t most = sizeof(child->text) - 1;
+	const size_t taken = MIN((size_t)*len, most);
+	const size_t kept = MIN(child->text_len, most - taken);
+	memmove(child->text, child->text + child->text_len - kept, kept);
+	child->text_len = kept;
+	*piece += (size_t)*len - taken;
+	*len = (ssize_t)taken;
+}
+
+/* Reads one piece of standard error: the first or last 4 KiB are kept, the rest is let through.
+ * False at its end. */
 static bool read_error_text(struct child *child)
 {
 	ssize_t n = read_some(child->err.fd, child->io->chunk, IO_CHUNK);
@@ -93,10 +107,13 @@ static bool read_error_text(struct child *child)
 		return true;
 	if (n <= 0)
 		return false;
+	const char *piece = child->io->chunk;
+	if (child->keeps_last_errors)
+		child_make_error_room(child, &piece, &n);
 	size_t room = sizeof(child->text) - 1 - child->text_len;
 	size_t take = (size_t)n < room ? (size_t)n : room;
 	for (size_t i = 0; i < take; i++) {
-		char c = child->io->chunk[i];
+		char c = piece[i];
 		child->text[child->text_len++] = c != '\0' ? c : ' ';
 	}
 	if (take < (size_t)n)
@@ -282,6 +299,7 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 				 .owner = owner,
 				 .stream = stream,
 				 .ends_with_output = request->ends_with_output,
+				 .keeps_last_errors = request->keeps_last_errors,
 				 .acts = request->effect != EFFECT_READ,
 				 .outlives = request->outlives,
 				 .in = -1,

@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/io/password.h"
+#include "base/io/tty_prompt.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -126,6 +127,34 @@ enum barrier host_access_find_login_barrier(void)
 			return barrier;
 	}
 	return BARRIER_NONE;
+}
+
+enum sudo_grant host_access_grant(const struct host_access *access, const char *program)
+{
+	const char *rules = access->sudo.rules;
+	return rules == NULL ? SUDO_GRANT_MAY_WAIVE : sudo_list_judge(rules, program);
+}
+
+bool host_access_needs_password(const struct host_access *access, bool is_for_action)
+{
+	if (access->sudo.was_refused)
+		return true;
+	if (!access->sudo.shell_needs_password)
+		return false;
+	if (is_for_action)
+		return host_access_grant(access, "holter-root-act") != SUDO_GRANT_MAY_WAIVE;
+	return host_access_grant(access, "holter-root-read") != SUDO_GRANT_MAY_WAIVE &&
+	       host_access_grant(access, "holter-root-status") != SUDO_GRANT_MAY_WAIVE;
+}
+
+bool host_access_acts_by_password(const char *host)
+{
+	const struct host_access *access = host_access_of(host);
+	const struct password *password = access->sudo.password;
+	return host != NULL && tty_prompt_is_enabled() && !access->ssh.has_changed_key &&
+	       access->sudo.barrier == BARRIER_NONE &&
+	       (password == NULL || password_is_usable(password)) &&
+	       host_access_needs_password(access, true);
 }
 
 static int64_t host_access_retry_time(void)

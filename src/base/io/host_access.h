@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "base/barrier.h"
+#include "base/sudo_list.h"
 
 struct password;
 
@@ -34,10 +35,13 @@ struct host_access {
 	struct sudo_access {
 		bool is_probed;
 		char *rules; /* the output of `sudo -l`, or NULL if that has failed */
-		bool was_refused; /* the listing or a shell, for lack of a password */
+		bool shell_needs_password; /* by those rules */
+		bool was_refused; /* the listing or a shell, for lack of a password; or it would be */
 		bool is_closed; /* nothing works without a password */
 		bool has_working_rule; /* although the listing was refused */
 		int64_t retry_ms; /* after a refusal */
+		bool is_prompt_probed;
+		char account[128]; /* whose password sudo asks for; "": it does not ask */
 		struct password *password; /* or NULL */
 		bool has_accepted; /* that password */
 		bool needs_own_password; /* it has rejected that of its peers */
@@ -53,6 +57,15 @@ enum barrier host_access_barrier(const char *host);
 
 /* Any barrier that the user's input could remove, or BARRIER_NONE. */
 enum barrier host_access_find_login_barrier(void);
+
+/* How sudo's rules allow this program. SUDO_GRANT_MAY_WAIVE if they are unknown. */
+enum sudo_grant host_access_grant(const struct host_access *access, const char *program);
+
+/* Whether reading, or acting, needs a password to become root there. */
+bool host_access_needs_password(const struct host_access *access, bool is_for_action);
+
+/* Whether an action that needs root on this host gets it with a password. */
+bool host_access_acts_by_password(const char *host);
 
 void host_access_note_login(struct host_access *access);
 void host_access_note_timeout(struct host_access *access, const char *reason);

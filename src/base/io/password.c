@@ -34,24 +34,31 @@ static char *password_allocate_text(void)
 }
 
 /* The length of a whole line, or 0. */
-static size_t password_read(struct io *io, const char *login, char *text)
+static size_t password_read(struct io *io, const char *account, const char *host, char *text)
 {
 	tty_prompt_begin(false);
-	tty_prompt_print("[holter] sudo password for %s (Enter skips): ", login);
+	tty_prompt_print("[holter] sudo password for %s on %s (Enter skips): ", account, host);
 	const ssize_t len = tty_prompt_read(io, text, TEXT_SIZE);
 	tty_prompt_print("\n");
 	tty_prompt_end();
 	return len > 1 && text[len - 1] == '\n' ? (size_t)len : 0;
 }
 
-struct password *password_ask(struct io *io, const char *login, const char *realm)
+struct password *password_new_empty(void)
 {
 	struct password *password = xcalloc(1, sizeof(*password));
 	password->next = passwords;
 	passwords = password;
-	password->realm = realm == NULL ? NULL : xstrdup(realm);
 	password->text = password_allocate_text();
-	password->len = password_read(io, login, password->text);
+	return password;
+}
+
+struct password *password_ask(struct io *io, const char *account, const char *host,
+			      const char *realm)
+{
+	struct password *password = password_new_empty();
+	password->realm = realm == NULL ? NULL : xstrdup(realm);
+	password->len = password_read(io, account, host, password->text);
 	if (password->len == 0)
 		password_discard(password, PASSWORD_SKIPPED);
 	return password;
@@ -78,7 +85,8 @@ bool password_needs_trial(const struct password *password)
 
 bool password_send(const struct password *password, struct io_job *stream)
 {
-	return password_is_usable(password) && stream_write(stream, password->text, password->len);
+	return password_is_usable(password) && password->len > 0 &&
+	       stream_write(stream, password->text, password->len);
 }
 
 void password_discard(struct password *password, enum password_state why)

@@ -25,15 +25,19 @@ enum password_state {
 /* Lives as long as the process. */
 struct password {
 	struct password *next;
-	char *realm; /* the cluster and user that share it; NULL: no further host gets it */
+	char *realm; /* the cluster, login and account that share it; NULL: no further host gets it */
 	enum password_state state;
 	int64_t accepted_ms; /* monotonic: the last time */
 	char *text; /* with its newline */
 	size_t len;
 };
 
-/* Prompts for the password of a login. `realm` is copied, and may be NULL. */
-struct password *password_ask(struct io *io, const char *login, const char *realm);
+/* Prompts for the password of an account. `realm` is copied, and may be NULL. */
+struct password *password_ask(struct io *io, const char *account, const char *host,
+			      const char *realm);
+
+/* For a sudo that turns out to need none. It is usable, but is never sent. */
+struct password *password_new_empty(void);
 
 /* NULL if the user has not been asked. */
 struct password *password_find(const char *realm);

@@ -64,6 +64,8 @@ struct request {
 	const char *const *as_root;
 
 	bool may_sudo; /* a script or helper without either of those may call sudo */
+	bool precedes_action; /* it only reads, but gets the sudo rights of the action that follows */
+	bool keeps_last_errors; /* of a long standard error, instead of the first */
 	bool inherits_access; /* it is a holter, so it waits for our first logins (base/io/host_access.h) */
 	bool has_no_terminal; /* it cannot open /dev/tty */
 

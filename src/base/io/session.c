@@ -521,6 +521,7 @@ static struct session *session_new(struct io *io, const char *host)
 		.arena = arena,
 		.request = { .kind = REQUEST_STREAM,
 			     .host = arena_strdup(arena, host),
+			     .keeps_last_errors = true, /* sudo's prompt follows its lecture */
 			     .max_bytes = 2 * SESSION_PIECE_MAX },
 	};
 	for (enum loader_sudo sudo = 0; sudo <= LOADER_HAS_PASSWORD; sudo++)

@@ -2,8 +2,8 @@
 /* Copyright The holter authors */
 
 /* Holds each request that may use sudo until it is known what sudo needs on its host. One listing
- * of the rules finds that out for all of them. If it is a password, the user is asked once for each
- * cluster and user name, and one host tries it before the others. */
+ * of the rules finds that out for all of them. If it is a password, sudo's prompt shows whose. The
+ * user is asked once for each cluster, login and account, and one host tries it before the others. */
 
 #include "base/io/list.h"
 
@@ -20,7 +20,6 @@
 #include "base/io/tty_prompt.h"
 #include "base/mem.h"
 #include "base/same.h"
-#include "base/sudo_list.h"
 #include "base/sudo_words.h"
 #include "base/text.h"
 
@@ -32,11 +31,30 @@
 /* How often a job looks whether another host's login is over. */
 #define LOOK_MS 20
 
+/* sudo mails a refused command to root, but not a refused listing. */
+static const char rules_script[] = "[ \"$(id -u)\" = 0 ] || exec sudo -n -l";
+
+#define ASKS_FOR     "asks for "
+#define ASKS_NOTHING "holter-is-root"
+
+/* Starts sudo, and kills it at its prompt. PAM would count any other end as a failure, so sudo's
+ * input is a pipe that stays open. The prompt gets a newline, for `read`. One line, for csh. */
+/* clang-format off */
+static const char prompt_script[] =
+	"n=$(printf '\\n.'); "
+	": | sh -c 'exec sudo -S -p \"holter-%%$$ %p$0\" sh -c \"echo " ASKS_NOTHING "\" "
+		"0<>/proc/self/fd/0' \"$n\" 2>&1 | "
+	"while read -r l; do case $l in *" ASKS_NOTHING ") echo " ASKS_NOTHING ";; "
+		"*holter-%[1-9]*) l=${l##*holter-%}; kill -KILL \"${l%% *}\"; "
+			"printf '" ASKS_FOR "%s' \"${l#* }\"; exit;; esac; done";
+/* clang-format on */
+
 struct sudo_probe {
 	struct sudo_probe *next;
 	struct io *io;
+	const char *argv[5];
 	struct request request;
-	struct bytes rules;
+	struct bytes answer;
 };
 
 static bool sudo_wants_root(const struct request *request)
@@ -69,8 +87,30 @@ static void sudo_remove_probe(struct sudo_probe **at)
 {
 	struct sudo_probe *probe = *at;
 	*at = probe->next;
-	bytes_done(&probe->rules);
+	bytes_done(&probe->answer);
 	free(probe);
+}
+
+static void sudo_take_rules(const struct sudo_probe *probe, struct host_access *access,
+			    const struct outcome *end)
+{
+	if (end->exit_status == 0 && access->sudo.rules == NULL)
+		access->sudo.rules = xstrdup(text_or(probe->answer.data, ""));
+	access->sudo.shell_needs_password = host_access_grant(access, "sh") == SUDO_GRANT_PASSWORD;
+	if (sudo_words_ask_password(end->stderr_text))
+		host_access_note_refusal(access, !probe->io->expects_sudo);
+	else if (host_access_needs_password(access, false))
+		host_access_note_refusal(access, false);
+}
+
+static void sudo_take_prompt(const struct sudo_probe *probe, struct host_access *access)
+{
+	const char *answer = text_or(probe->answer.data, "");
+	if (text_has_prefix(answer, ASKS_FOR))
+		text_clean(answer + strlen(ASKS_FOR), access->sudo.account,
+			   sizeof(access->sudo.account));
+	else if (text_has_prefix(answer, ASKS_NOTHING))
+		host_access_set_password(access, password_new_empty());
 }
 
 static void sudo_on_probe(void *user, const struct outcome *end)
@@ -78,11 +118,14 @@ static void sudo_on_probe(void *user, const struct outcome *end)
 	const struct sudo_probe *probe = user;
 	struct io *io = probe->io;
 	struct host_access *access = host_access_of(probe->request.host);
-	access->sudo.is_probed = end->was_sent && end->transport != TRANSPORT_FAILED;
-	if (end->exit_status == 0 && access->sudo.rules == NULL)
-		access->sudo.rules = xstrdup(text_or(probe->rules.data, ""));
-	if (sudo_words_ask_password(end->stderr_text))
-		host_access_note_refusal(access, !io->expects_sudo);
+	const bool has_run = end->was_sent && end->transport != TRANSPORT_FAILED;
+	if (probe->argv[2] == rules_script) {
+		access->sudo.is_probed = has_run;
+		sudo_take_rules(probe, access, end);
+	} else {
+		access->sudo.is_prompt_probed = has_run;
+		sudo_take_prompt(probe, access);
+	}
 	sudo_remove_probe(sudo_find_probe(io, access->host));
 
 	for (struct io_job *job = io->jobs; job != NULL; job = job->next) {
@@ -98,22 +141,20 @@ static void sudo_on_probe(void *user, const struct outcome *end)
 	}
 }
 
-static void sudo_start_probe(struct io *io, const struct host_access *access)
+static void sudo_start_probe(struct io *io, const struct host_access *access, const char *script)
 {
-	/* sudo mails a refused command to root, but not a refused listing. */
-	static const char *const argv[] = { "sh", "-c", "[ \"$(id -u)\" = 0 ] || exec sudo -n -l",
-					    "holter-rules", NULL };
 	static const struct io_callbacks callbacks = { .done = sudo_on_probe };
 	struct sudo_probe **at = sudo_find_probe(io, access->host);
 	if (*at != NULL)
 		return;
 	struct sudo_probe *probe = *at = xcalloc(1, sizeof(*probe));
-	probe->io = io;
-	probe->request = (struct request){ .argv = argv,
-					   .host = access->host,
-					   .timeout_ms = PROBE_TIMEOUT_MS,
-					   .max_bytes = RULES_MAX,
-					   .answer = &probe->rules };
+	*probe = (struct sudo_probe){ .io = io,
+				      .argv = { "sh", "-c", script, "holter-rules" },
+				      .request = { .argv = probe->argv,
+						   .host = access->host,
+						   .timeout_ms = PROBE_TIMEOUT_MS,
+						   .max_bytes = RULES_MAX,
+						   .answer = &probe->answer } };
 	io_job_begin(io, access->host == NULL ? &command_kind : &remote_kind, &probe->request,
 		     &callbacks, probe, NULL);
 }
@@ -126,24 +167,12 @@ void sudo_free_all(struct io *io)
 
 /* The password. */
 
-static bool sudo_needs_password(const struct sudo_access *sudo, enum request_effect effect)
-{
-	if (sudo->was_refused)
-		return true;
-	/* Without such a rule, the listing has worked because sudo is not asking this user at all. */
-	if (sudo->rules == NULL || strstr(sudo->rules, "NOPASSWD:") == NULL ||
-	    !sudo_list_grants_all(sudo->rules) || sudo_list_may_waive_password(sudo->rules, "sh"))
-		return false;
-	if (effect == EFFECT_ACT)
-		return !sudo_list_may_waive_password(sudo->rules, "holter-root-act");
-	return !sudo_list_may_waive_password(sudo->rules, "holter-root-read") &&
-	       !sudo_list_may_waive_password(sudo->rules, "holter-root-status");
-}
-
-static const char *sudo_realm(const struct request *request, char *out, size_t size)
+static const char *sudo_realm(const struct request *request, const char *account, char *out,
+			      size_t size)
 {
 	const int user_len = (int)(host_name(request->host) - request->host);
-	snprintf(out, size, "%.*s %s", user_len, request->host, request->gate->cluster);
+	snprintf(out, size, "%.*s %s\n%s", user_len, request->host, account,
+		 request->gate->cluster);
 	return out;
 }
 
@@ -152,23 +181,31 @@ static bool sudo_provide_password(struct io_job *job, struct host_access *access
 {
 	char buffer[1024];
 	const struct request *request = job->request;
+	const bool is_for_action = request->effect == EFFECT_ACT || request->precedes_action;
 	struct sudo_access *sudo = &access->sudo;
 	if (request->host == NULL || request->gate == NULL || !sudo_wants_root(request) ||
 	    sudo->password != NULL || sudo->barrier != BARRIER_NONE || !tty_prompt_is_enabled() ||
-	    !sudo_needs_password(sudo, request->effect))
+	    !host_access_needs_password(access, is_for_action))
 		return true;
 	if (!job->io->sends_reader || access->ssh.has_changed_key) {
 		sudo->barrier =
 			job->io->sends_reader ? BARRIER_SUDO_HOST_KEY : BARRIER_SUDO_NO_READER;
 		return true;
 	}
-	const char *realm =
-		sudo->needs_own_password ? NULL : sudo_realm(request, buffer, sizeof(buffer));
+	if (!sudo->is_prompt_probed) {
+		sudo_start_probe(job->io, access, prompt_script);
+		return false;
+	}
+	if (sudo->account[0] == '\0')
+		return true;
+	const char *realm = NULL;
+	if (!sudo->needs_own_password)
+		realm = sudo_realm(request, sudo->account, buffer, sizeof(buffer));
 	struct password *password = realm == NULL ? NULL : password_find(realm);
-	if (password == NULL && tty_prompt_is_possible(request->effect == EFFECT_ACT)) {
+	if (password == NULL && tty_prompt_is_possible(is_for_action)) {
 		if (!is_from_loop)
 			return false;
-		password = password_ask(job->io, request->host, realm);
+		password = password_ask(job->io, sudo->account, host_name(request->host), realm);
 	}
 	host_access_set_password(access, password);
 	return true;
@@ -210,12 +247,12 @@ static bool sudo_is_ready(struct io_job *job, bool is_from_loop)
 		return true;
 	struct host_access *access = host_access_of(job->request->host);
 	if (!access->sudo.is_probed) {
-		sudo_start_probe(io, access);
+		sudo_start_probe(io, access, rules_script);
 		return false;
 	}
 	if (!sudo_provide_password(job, access, is_from_loop) || session_awaits_trial(io, access))
 		return false;
-	if (access->sudo.was_refused)
+	if (access->sudo.was_refused || access->sudo.shell_needs_password)
 		sudo_turn_off(job, &access->sudo);
 	return true;
 }

@@ -50,9 +50,9 @@ static void sudo_dialog_withhold(const struct sudo_dialog *dialog, enum barrier 
 void sudo_dialog_read(struct sudo_dialog *dialog, const char *errors)
 {
 	int64_t pid = 0;
-	const unsigned answers = dialog->stage == DIALOG_ANSWERED;
-	if (dialog->password == NULL || dialog->stage == DIALOG_OVER ||
-	    loader_count_prompts(errors, &pid) == answers)
+	const unsigned earlier = dialog->prompts;
+	dialog->prompts = loader_count_prompts(errors, &pid);
+	if (dialog->password == NULL || dialog->stage == DIALOG_OVER || dialog->prompts <= earlier)
 		return;
 	if (dialog->stage == DIALOG_ANSWERED) {
 		host_access_note_rejection(dialog->access, dialog->password);

@@ -20,13 +20,14 @@ struct sudo_dialog {
 	struct io_job *stream;
 
 	enum { DIALOG_WAITING = 0, DIALOG_ANSWERED, DIALOG_OVER } stage;
+	unsigned prompts; /* in the errors that were read last */
 	char pid[24]; /* sudo's */
 	const char *kill_argv[5];
 	struct request kill_request;
 	struct io_job *kill_job;
 };
 
-/* Takes the loader's standard error so far, while sudo is running. */
+/* Takes the end of the loader's standard error so far, while sudo is running. */
 void sudo_dialog_read(struct sudo_dialog *dialog, const char *errors);
 
 /* sudo has started the shell. */
