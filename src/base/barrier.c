@@ -3,6 +3,11 @@
 
 #include "base/barrier.h"
 
+#include <limits.h>
+#include <stdio.h>
+
+#include "base/program.h"
+
 #define OR_ROLE "or install holter-node and grant the sudo role HOLTER_READ"
 
 static const struct {
@@ -23,10 +28,10 @@ static const struct {
 				     "install holter-node and grant the sudo role HOLTER_READ" },
 	[BARRIER_SUDO_NO_READER] = { "sudo needs a password, which holter cannot use with "
 				     "send-reader = no",
-				     "run \"sudo holter\" on a node, " OR_ROLE },
+				     "run holter as root on a node, " OR_ROLE },
 	[BARRIER_SUDO_HOST_KEY] = { "sudo needs a password, but the host key has changed",
 				    "verify the new key, and update known_hosts" },
-	[BARRIER_NOT_ROOT] = { "sudo needs a password", "run \"sudo holter\", " OR_ROLE },
+	[BARRIER_NOT_ROOT] = { "sudo needs a password", NULL },
 };
 
 const char *barrier_cause(enum barrier barrier)
@@ -36,5 +41,9 @@ const char *barrier_cause(enum barrier barrier)
 
 const char *barrier_advice(enum barrier barrier)
 {
-	return words[barrier].advice;
+	static char with_path[PATH_MAX + 128];
+	if (barrier != BARRIER_NOT_ROOT)
+		return words[barrier].advice;
+	snprintf(with_path, sizeof(with_path), "run \"%s\", " OR_ROLE, program_sudo_command());
+	return with_path;
 }

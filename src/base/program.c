@@ -4,6 +4,7 @@
 #include "base/program.h"
 
 #include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -12,6 +13,8 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/shell.h"
+#include "base/text.h"
 
 #define PATH_DEFAULT "/usr/bin:/bin"
 #define SUDO_FOLDER  HOLTER_LIBEXECDIR "/path"
@@ -22,6 +25,7 @@
 static struct {
 	char self[PATH_MAX];
 	char bundle[PATH_MAX];
+	char sudo_command[PATH_MAX];
 	bool is_standalone;
 } own;
 
@@ -77,6 +81,24 @@ const char *program_self(void)
 		own.self[len > 0 ? len : 0] = '\0';
 	}
 	return own.self[0] == '\0' ? NULL : own.self;
+}
+
+void program_note_sudo_command(void)
+{
+	/* All distributions have these in sudo's secure_path. RHEL and SLES have no others. */
+	static const char secure[] = "/usr/bin/holter|/usr/sbin/holter|/bin/holter|/sbin/holter";
+	const char *self = program_self();
+	if (self == NULL || text_is_choice(secure, self))
+		return;
+	struct arena *arena = arena_new();
+	snprintf(own.sudo_command, sizeof(own.sudo_command), "%s",
+		 text_or(SHELL_COMMAND(arena, "sudo", self), ""));
+	arena_free(arena);
+}
+
+const char *program_sudo_command(void)
+{
+	return own.sudo_command[0] == '\0' ? "sudo holter" : own.sudo_command;
 }
 
 const char *program_bundle(void)

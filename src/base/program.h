@@ -17,6 +17,11 @@ void program_begin(void);
 /* The file by which this program is started again, or NULL where nothing tells. */
 const char *program_self(void);
 
+/* How the user starts holter with sudo, whose PATH may lack its directory. It is "sudo holter" until
+ * the first function has been called. */
+void program_note_sudo_command(void);
+const char *program_sudo_command(void);
+
 /* For holter-reader, which runs from memory or a temporary file: nothing beside that file can be
  * trusted, so program_self() is NULL from now on. */
 void program_set_standalone(void);

@@ -285,6 +285,7 @@ int subcommand_main(const struct subcommand *table, int argc, char **argv)
 	setlocale(LC_CTYPE, "");
 	log_init();
 	program_begin();
+	program_note_sudo_command();
 	/* Options and files can name a daemon, as in --haproxy. */
 	const int shown = argc > 1 && subcommand_find(table, argv[1]) != NULL ? 2 : 1;
 	argv = neutral_hide_arguments(argv, shown);

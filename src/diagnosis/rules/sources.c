@@ -7,6 +7,7 @@
 
 #include "base/clock.h"
 #include "base/host.h"
+#include "base/program.h"
 #include "base/text.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/hops.h"
@@ -90,7 +91,8 @@ static const char *sources_permission_advice(struct rule_context *ctx,
 					     const struct snapshot_source *source)
 {
 	if (source->host == NULL && !snapshot_is_sudo_default(source->status.failure))
-		return rules_words(ctx, sources_rights_advice(source), ", or run \"sudo holter\"");
+		return rules_words(ctx, sources_rights_advice(source), ", or run \"",
+				   program_sudo_command(), "\"");
 	if (barrier_is_sudo(source->barrier))
 		return rules_words(ctx, barrier_cause(source->barrier), "; ",
 				   barrier_advice(source->barrier));
