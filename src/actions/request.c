@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/host.h"
+#include "base/io/host_access.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/ssh_error.h"
@@ -67,6 +68,11 @@ const char *action_node(const struct step *step)
 										: NULL;
 }
 
+bool action_needs_password(const struct source *haproxy)
+{
+	return source_for_actions(haproxy).sudo && host_access_acts_by_password(haproxy->host);
+}
+
 bool action_request(const struct step *step, const struct source *source, struct io_gate *gate,
 		    bool killable, struct arena *arena, struct request *out, struct error *err)
 {
@@ -113,6 +119,8 @@ bool action_request(const struct step *step, const struct source *source, struct
 					question[0] == '\0' ? "" : ";", question),
 			   arena, out);
 		out->effect = EFFECT_ACT;
+		if (action_needs_password(source))
+			out->gate = gate;
 		return true;
 	}
 	return error_set(err, "%s is read from %s, which does not support actions", source->name,

@@ -25,6 +25,9 @@ struct simulation;
 bool action_request(const struct step *step, const struct source *source, struct io_gate *gate,
 		    bool killable, struct arena *arena, struct request *out, struct error *err);
 
+/* Whether a command for this HAProxy needs the sudo password, which only a request with a gate gets. */
+bool action_needs_password(const struct source *haproxy);
+
 /* The node on which a step runs its command, or NULL if it runs here or where Pacemaker is queried. */
 const char *action_node(const struct step *step);
 

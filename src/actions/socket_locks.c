@@ -15,12 +15,14 @@
 #include "base/io/timer.h"
 #include "base/mem.h"
 #include "base/neutral.h"
+#include "base/program.h"
 #include "base/same.h"
 #include "base/vec.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/source.h"
 #include "engine/engine.h"
+#include "model/lock_wire.h"
 #include "model/network/network.h"
 #include "model/sight.h"
 #include "model/snapshot.h"
@@ -30,17 +32,24 @@
 /* For a load balancer without a stats socket. */
 #define HOST_DIRECTORY "/run/lock"
 
-/* Prints a frame that identifies the directory, and an empty one once it is locked. The timeout frees the lock of a host that lost its
- * network while it held it. One line, as csh needs it. */
+/* Follows model/lock_wire.h. One line, as csh needs it. */
 static const char lock_script[] =
 	"exec 9<\"$1\" || exit 1; "
 	"d=$(uname -n)/$(cat /proc/sys/kernel/random/boot_id)/$(stat -Lc %d/%i \"$1\"); "
 	"printf '%s\\n%s' ${#d} \"$d\"; flock -n -E 75 9 || exit; echo 0; exec timeout 900 cat";
 
-/* Runs that script, through sudo if the login cannot open the directory. Every login and every
- * release must lock the same inode, so there is no other place to fall back to. */
+/* Runs that script. If the login cannot open the directory, it uses sudo, or else the role of the
+ * package's helper. Every login and every release must lock the same inode, so there is no other
+ * place to fall back to. Arguments: the directory, that script, a socket in the directory or "",
+ * and the package's directories. */
+/* clang-format off */
 static const char start_script[] =
-	"s=; [ -r \"$1\" ] || { " ASK_IS_SUDOER " && s='sudo -n'; }; exec $s sh -c \"$2\"";
+	"l=$2; s=$3; [ -r \"$1\" ] || { " ASK_IS_SUDOER " && exec sudo -n sh -c \"$l\"; shift 3; "
+		"for f; do [ -n \"$s\" ] && [ -x \"$f/" HAPROXY_HELPER "\" ] || continue; "
+			"\"$f/" HAPROXY_HELPER "\" " LOCK_WIRE_OPTION " \"$s\" 2>/dev/null; "
+			"e=$?; [ $e = 1 ] || exit $e; break; done; }; "
+	"exec sh -c \"$l\"";
+/* clang-format on */
 
 struct socket_lock {
 	struct socket_locks *all;
@@ -53,6 +62,7 @@ struct socket_lock {
 
 struct socket_locks {
 	struct io *io;
+	struct io_gate *gate;
 	struct arena *arena;
 	struct vec items; /* of struct socket_lock *, in the arena */
 	size_t next; /* the one that is being taken */
@@ -62,17 +72,25 @@ struct socket_locks {
 	void *user;
 };
 
-const char *const *socket_locks_command(const char *directory, struct arena *arena)
+const char *const *socket_locks_command(const char *directory, const struct source *source,
+					struct arena *arena)
 {
 	/* sudo shows its arguments while the lock is held, and HAProxy's name is in the directory's. */
 	struct bytes script = { 0 };
 	bytes_append_string(&script, "set --");
 	neutral_append_word(&script, directory);
 	bytes_printf(&script, "; %s", lock_script);
-	const char *const argv[] = { "sh", "-c",      start_script,
-				     "sh", directory, arena_take(arena, &script),
-				     NULL };
-	return arena_copy(arena, argv, ARRAY_SIZE(argv), sizeof(*argv));
+	const bool has_socket = source != NULL && source_has_socket_file(source);
+	const char *const argv[] = {
+		"sh",
+		"-c",
+		start_script,
+		"sh",
+		directory,
+		arena_take(arena, &script),
+		has_socket ? source->target : "",
+	};
+	return program_join_arguments(argv, ARRAY_SIZE(argv), ask_helper_directories, arena);
 }
 
 const char *socket_locks_directory(const struct source *source, struct arena *arena)
@@ -84,14 +102,15 @@ const char *socket_locks_directory(const struct source *source, struct arena *ar
 	return dirname(arena_strdup(arena, source->target));
 }
 
-static struct socket_lock *socket_locks_push(struct socket_locks *locks, const char *directory)
+static struct socket_lock *socket_locks_push(struct socket_locks *locks, const char *directory,
+					     const struct source *source)
 {
 	struct socket_lock *lock = arena_alloc(locks->arena, sizeof(*lock));
 	*lock = (struct socket_lock){
 		.all = locks,
 		.path = directory,
 		.request = { .kind = REQUEST_STREAM,
-			     .argv = socket_locks_command(directory, locks->arena),
+			     .argv = socket_locks_command(directory, source, locks->arena),
 			     .max_bytes = 1024 },
 	};
 	lock->request.as_root = lock->request.argv;
@@ -101,27 +120,32 @@ static struct socket_lock *socket_locks_push(struct socket_locks *locks, const c
 
 void socket_locks_add_node(struct socket_locks *locks, const char *node, struct io_gate *gate)
 {
-	struct socket_lock *lock = socket_locks_push(locks, SOCKET_LOCKS_DC_DIRECTORY);
+	struct socket_lock *lock = socket_locks_push(locks, SOCKET_LOCKS_DC_DIRECTORY, NULL);
 	lock->request.node = arena_strdup(locks->arena, node);
 	lock->request.gate = gate;
 }
 
+/* `source` is the HAProxy that has this directory, or NULL. */
 static void socket_locks_add_directory(struct socket_locks *locks, const char *host,
-				       const char *directory)
+				       const char *directory, const struct source *source)
 {
 	VEC_FOREACH (struct socket_lock *, known, &locks->items) {
 		if (same_or_none((*known)->request.host, host) &&
 		    strcmp((*known)->path, directory) == 0)
 			return;
 	}
-	socket_locks_push(locks, directory)->request.host = arena_strdup(locks->arena, host);
+	struct request *request = &socket_locks_push(locks, directory, source)->request;
+	request->host = arena_strdup(locks->arena, host);
+	request->precedes_action = source != NULL && action_needs_password(source);
+	if (request->precedes_action)
+		request->gate = locks->gate;
 }
 
 static void socket_locks_add(struct socket_locks *locks, const struct source *source)
 {
 	const char *directory = socket_locks_directory(source, locks->arena);
 	if (directory != NULL)
-		socket_locks_add_directory(locks, source->host, directory);
+		socket_locks_add_directory(locks, source->host, directory, source);
 }
 
 static bool socket_locks_is_reached(const struct snapshot_source *source)
@@ -153,7 +177,7 @@ static void socket_locks_add_balancers(struct socket_locks *locks, const struct 
 		if (source != NULL)
 			socket_locks_add(locks, source);
 		else if (host->facts->instance_count > 0)
-			socket_locks_add_directory(locks, host->login, HOST_DIRECTORY);
+			socket_locks_add_directory(locks, host->login, HOST_DIRECTORY, NULL);
 	}
 }
 
@@ -164,6 +188,7 @@ struct socket_locks *socket_locks_new(struct io *io, const struct engine *engine
 	struct socket_locks *locks = xcalloc(1, sizeof(*locks));
 	*locks = (struct socket_locks){
 		.io = io,
+		.gate = engine_gate(engine),
 		.arena = arena_new(),
 		.attempted = attempted,
 		.user = user,
@@ -238,10 +263,9 @@ static void socket_lock_on_exit(void *user, const struct outcome *outcome)
 	lock->job = NULL;
 	if (lock->held)
 		return;
-	if (outcome->exit_status != SOCKET_LOCKS_BUSY && lock->request.node != NULL)
+	if (outcome->exit_status != LOCK_WIRE_BUSY && lock->request.node != NULL)
 		collector_outcome_check(outcome, 0, &locks->node_failure);
-	if (outcome->exit_status != SOCKET_LOCKS_BUSY ||
-	    socket_locks_hold(locks, lock->directory)) {
+	if (outcome->exit_status != LOCK_WIRE_BUSY || socket_locks_hold(locks, lock->directory)) {
 		socket_locks_advance(locks);
 		return;
 	}

@@ -17,11 +17,11 @@ struct socket_locks;
 struct source;
 
 #define SOCKET_LOCKS_DC_DIRECTORY "/var/lib/pacemaker"
-#define SOCKET_LOCKS_BUSY         75
 
-/* The command that locks a directory, which is borrowed, until its input ends. It exits with
- * SOCKET_LOCKS_BUSY if another process has the lock. */
-const char *const *socket_locks_command(const char *directory, struct arena *arena);
+/* The command that locks a directory as model/lock_wire.h describes. `source` is what the lock is
+ * for, or NULL. */
+const char *const *socket_locks_command(const char *directory, const struct source *source,
+					struct arena *arena);
 
 /* The directory to lock for a HAProxy; NULL if it has none, or `source` is NULL. */
 const char *socket_locks_directory(const struct source *source, struct arena *arena);

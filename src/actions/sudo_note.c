@@ -5,8 +5,10 @@
 
 #include "actions/request.h"
 #include "base/arena.h"
+#include "base/io/host_access.h"
 #include "base/same.h"
 #include "engine/engine.h"
+#include "engine/node_hosts.h"
 #include "helpers/rights/rights.h"
 #include "model/cluster.h"
 
@@ -42,7 +44,12 @@ static const char *sudo_note_uncovered(const struct step *step, const struct eng
 	const char *const *argv = request.argv;
 	if (!same_text(argv[0], "sudo") || !same_text(argv[1], "-n"))
 		return NULL;
-	return rights_for(argv + 2) == RIGHTS_NONE ? argv[2] : NULL;
+	const char *host = request.host;
+	if (request.node != NULL)
+		node_hosts_find(request.gate, request.node, &host);
+	const bool is_covered =
+		rights_for(argv + 2) != RIGHTS_NONE || host_access_acts_by_password(host);
+	return is_covered ? NULL : argv[2];
 }
 
 void sudo_note_add(struct plan *plan, const struct engine *engine)

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "actions/lock.h"
+#include "actions/request.h"
 #include "actions/socket_locks.h"
 #include "base/arena.h"
 #include "base/bytes.h"
@@ -30,6 +31,7 @@
 #include "engine/list.h"
 #include "engine/read_once.h"
 #include "engine/stored/state.h"
+#include "model/lock_wire.h"
 #include "model/tri.h"
 #include "model/units/services.h"
 
@@ -43,6 +45,7 @@ struct doctor {
 	struct read_once *reading;
 	struct arena *arena;
 	int64_t timeout_ms;
+	bool sends_reader;
 };
 
 struct doctor_query {
@@ -209,7 +212,7 @@ static void doctor_on_lock(void *user, const struct outcome *outcome)
 	struct error err;
 	bytes_done(&query->answer);
 	query->host->lock.was_tried = true;
-	if (outcome->exit_status != SOCKET_LOCKS_BUSY && !collector_outcome_check(outcome, 0, &err))
+	if (outcome->exit_status != LOCK_WIRE_BUSY && !collector_outcome_check(outcome, 0, &err))
 		query->host->lock.error = arena_strdup(query->arena, err.text);
 }
 
@@ -227,15 +230,31 @@ static void doctor_try_lock(const struct doctor *doctor, struct doctor_host *hos
 	}
 	if (directory == NULL || host->lock.is_lease || host->is_read_only)
 		return;
-	const char *const *argv = socket_locks_command(directory, doctor->arena);
+	if (host->acts_by_password && source->section == SECTION_HAPROXY &&
+	    action_needs_password(source)) {
+		host->lock.was_tried = true;
+		return;
+	}
+	const char *const *argv = socket_locks_command(directory, source, doctor->arena);
 	const struct request request = { .argv = argv, .as_root = argv, .payload = "" };
 	doctor_ask(doctor, host, NULL, request, doctor_on_lock);
+}
+
+/* Where a role is enough for reading, only an action asks for the password. */
+static void doctor_note_password(const struct doctor *doctor, struct doctor_host *host)
+{
+	const struct host_access *access = host_access_of(host->login);
+	host->needs_act_password = !host_access_needs_password(access, false) &&
+				   host_access_needs_password(access, true);
+	host->acts_by_password = host->needs_act_password && doctor->sends_reader &&
+				 host_access_acts_by_password(host->login);
 }
 
 static void doctor_ask_host(const struct doctor *doctor, struct doctor_host *host, size_t index)
 {
 	const struct snapshot *snapshot = host->snapshot;
 	bool is_node = host->login != NULL;
+	doctor_note_password(doctor, host);
 	host->levels = arena_array(doctor->arena, snapshot->source_count, sizeof(*host->levels));
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *polled = &snapshot->sources[i];
@@ -257,7 +276,8 @@ static void doctor_ask_host(const struct doctor *doctor, struct doctor_host *hos
 		return;
 	doctor_run_reader(doctor, host, (const char *const[]){ "all" }, 1, doctor_on_units);
 	doctor_ask(doctor, host, NULL,
-		   access_request(doctor_helper_directory(host, doctor->arena), doctor->arena),
+		   access_request(doctor_helper_directory(host, doctor->arena),
+				  host_access_of(host->login)->sudo.rules, doctor->arena),
 		   doctor_on_access);
 }
 
@@ -345,7 +365,8 @@ int doctor_run(const struct settings *settings)
 	if (split.cluster_count > 1 && tty_prompt_is_possible(false))
 		doctor_log_in(settings, &options);
 	const struct doctor doctor = { read_once_run(&split, &options, &err), arena,
-				       options.timeout_ms };
+				       options.timeout_ms,
+				       settings_bool(settings, OPT_SEND_READER) };
 	const int status = doctor_examine(&doctor, &split, hosts);
 	for (size_t i = 0; i < split.cluster_count; i++) {
 		vec_done(&hosts[i].checks);

@@ -7,8 +7,10 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/bytes.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/sudo_list.h"
 #include "base/text.h"
 #include "collectors/ask.h"
 #include "model/network/site_process.h"
@@ -17,7 +19,7 @@
 /* It is the shell's input, because csh would reject its newlines in a command. Each sudo command is
  * listed before it is run: sudo mails a refused command to root. The first paragraph of `sudo -l`
  * has the user's defaults, of which the last one counts. The roles may be exempt from noexec, so
- * where they are installed, their probe decides. */
+ * where they are installed, their probe decides. The caller sets $roles. */
 /* clang-format off */
 static const char script[] =
 	"{\n"
@@ -43,7 +45,7 @@ static const char script[] =
 			"[ -x /etc/sudoers.d ] && echo no roles file\n"
 			"find \"${h%/*/*}/share/doc/holter/contrib/sudoers\" -user root | sed 's/^/rules /'\n"
 		"};; esac\n"
-		"for r in ${h:+status read act job}; do p=$h/holter-root-$r\n"
+		"for r in ${h:+$roles}; do p=$h/holter-root-$r\n"
 			SUDO_ANY " -l \"$p\" --probe >/dev/null || continue\n"
 			"e=$(sudo -n \"$p\" --probe 2>&1) && echo \"role $r\"\n"
 			"case $e in *'" SUDO_WIRE_NOEXEC "'*) echo noexec;; esac\n"
@@ -53,8 +55,24 @@ static const char script[] =
 	"} </dev/null 2>/dev/null\n";
 /* clang-format on */
 
-struct request access_request(const char *helper_directory, struct arena *arena)
+/* The script, for those roles that sudo would not refuse for lack of a password. */
+static const char *access_write_script(const char *rules, struct arena *arena)
 {
+	static const char *const roles[] = { "status", "read", "act", "job" };
+	struct bytes text = { 0 };
+	bytes_append_string(&text, "roles='");
+	for (size_t i = 0; i < ARRAY_SIZE(roles); i++) {
+		const char *program = arena_printf(arena, "holter-root-%s", roles[i]);
+		if (rules == NULL || sudo_list_judge(rules, program) != SUDO_GRANT_PASSWORD)
+			bytes_printf(&text, " %s", roles[i]);
+	}
+	bytes_printf(&text, "'\n%s", script);
+	return arena_take(arena, &text);
+}
+
+struct request access_request(const char *helper_directory, const char *rules, struct arena *arena)
+{
+	const char *payload = access_write_script(rules, arena);
 	const char *const words[] = {
 		"sh", "-s", text_or(helper_directory, HOLTER_LIBEXECDIR), ASK_HELPER_DIRECTORIES,
 		NULL,
@@ -62,8 +80,8 @@ struct request access_request(const char *helper_directory, struct arena *arena)
 	return (struct request){
 		.argv = memcpy(arena_alloc(arena, sizeof(words)), words, sizeof(words)),
 		.may_sudo = true,
-		.payload = script,
-		.payload_len = strlen(script),
+		.payload = payload,
+		.payload_len = strlen(payload),
 	};
 }
 

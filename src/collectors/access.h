@@ -52,8 +52,9 @@ struct access {
 	bool has[ACCESS_FACT_COUNT];
 };
 
-/* `helper_directory` is searched before those of the packages; it may be NULL. */
-struct request access_request(const char *helper_directory, struct arena *arena);
+/* `helper_directory` is searched before those of the packages; `rules` is the output of
+ * `sudo -l`. Both may be NULL. */
+struct request access_request(const char *helper_directory, const char *rules, struct arena *arena);
 
 /* False if the output is incomplete. */
 bool access_parse(const char *text, struct arena *arena, struct access *out);

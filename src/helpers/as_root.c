@@ -170,8 +170,7 @@ static const char *const *as_root_try_role(const char *self, const char *role,
 {
 	if (access(role, X_OK) == -1)
 		return NULL;
-	const bool is_query = text_has_prefix(words[0], "holter-") &&
-			      rights_include(RIGHTS_READ, rights_for(words));
+	const bool is_query = text_has_prefix(words[0], "holter-") && rights_may_split(words);
 	const char *const *split = neutral_split(words, arena);
 	/* A site's rule may restrict a role's arguments. */
 	const bool may_split = is_query && as_root_is_listed(role, split, arena);

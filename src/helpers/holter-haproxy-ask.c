@@ -3,7 +3,8 @@
 
 /* Sends one line to HAProxy's stats socket, and prints the answer: "holter-haproxy-ask /run/haproxy/admin.sock 'show info'". If
  * the socket refuses this user, continues as root, provided that the sudoers file allows exactly this. helpers/rights/rights.c has the
- * allowed lines; this program checks none. With "page" for the socket, see helpers/stats_page.h. */
+ * allowed lines; this program checks none. With "page" for the socket, see helpers/stats_page.h.
+ * With "--lock SOCKET", it holds the action lock instead. */
 
 #include <errno.h>
 #include <signal.h>
@@ -20,9 +21,11 @@
 #include "helpers/proc/deadline.h"
 #include "helpers/reader.h"
 #include "helpers/rights/rights.h"
+#include "helpers/socket_lock.h"
 #include "helpers/stats_page.h"
 #include "helpers/stats_socket.h"
 #include "helpers/worker.h"
+#include "model/lock_wire.h"
 #include "model/page_wire.h"
 #include "model/sudo_wire.h"
 
@@ -107,9 +110,24 @@ static int holter_haproxy_ask_once(int argc, char **argv)
 	return is_answered ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
+static int holter_haproxy_lock(const char *socket)
+{
+	const int status = socket_lock_hold(socket);
+	const int error = errno;
+	if (status != EXIT_FAILURE)
+		return status;
+	if (error == EACCES && geteuid() != 0)
+		as_root_run((const char *const[]){ "holter-haproxy-ask", LOCK_WIRE_OPTION, socket,
+						   NULL });
+	fprintf(stderr, "cannot lock the directory of %s: %s\n", socket, strerror(error));
+	return status;
+}
+
 int holter_haproxy_ask_main(int argc, char **argv)
 {
 	reader_begin("holter-stats-ask", &argc, &argv);
+	if (argc == 3 && strcmp(argv[1], LOCK_WIRE_OPTION) == 0 && argv[2][0] == '/')
+		return holter_haproxy_lock(argv[2]);
 	const bool repeats = worker_is_wanted(argc, argv);
 	const bool is_page = argc > 2 && strcmp(argv[argc - 2], PAGE_WIRE_TARGET) == 0;
 	if (argc != (repeats ? 4 : 3) || (!is_page && argv[argc - 2][0] != '/') ||

@@ -73,10 +73,11 @@ static bool holter_root_is_open_container(const char *engine, const char *name)
 }
 
 /* Returns why the role may not run a command of `count` words, or NULL. */
-static const char *holter_root_refusal(enum rights role, const char *const *words, int count)
+static const char *holter_root_refusal(enum rights role, const char *const *words, int count,
+				       bool was_split)
 {
 	static const char not_in_role[] = "this role does not allow the command";
-	if (!rights_include(role, rights_for(words)))
+	if (!rights_include(role, rights_for(words)) || (was_split && !rights_may_split(words)))
 		return not_in_role;
 	if (strcmp(words[0], "tail") == 0 && count != 5)
 		return not_in_role;
@@ -113,9 +114,8 @@ int main(int argc, char **argv)
 {
 	const char *self = program_self();
 	argv = neutral_hide_arguments(argv, 1);
-	/* sudo's log must show a change in plain words. */
-	if (rights_include(RIGHTS_READ, ROLE))
-		argc = neutral_join(argc, argv);
+	const int given_count = argc;
+	argc = neutral_join(argc, argv);
 	as_root_exit_if_noexec();
 	if (argc == 2 && strcmp(argv[1], AS_ROOT_PROBE) == 0)
 		return EXIT_SUCCESS;
@@ -127,7 +127,8 @@ int main(int argc, char **argv)
 	setenv(RIGHTS_BY_ROLE, "1", 1);
 	/* holter-cib-watch would not mask its status. */
 	unsetenv(CIB_WIRE_STATUS_ASK);
-	const char *refusal = holter_root_refusal(ROLE, (const char *const *)argv + 1, argc - 1);
+	const char *refusal = holter_root_refusal(ROLE, (const char *const *)argv + 1, argc - 1,
+						  argc != given_count);
 	if (refusal != NULL) {
 		fprintf(stderr, "%s: %s\n", argv[0], refusal);
 		return EXIT_FAILURE;

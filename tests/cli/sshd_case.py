@@ -2,6 +2,8 @@
 # Copyright The holter authors
 """The base of tests with a load balancer behind a real sshd and sudo, in private namespaces. Needs root."""
 
+import contextlib
+import fcntl
 import glob
 import json
 import os
@@ -114,6 +116,22 @@ class SshdCase(Case):
         else:
             self.addCleanup(file.unlink)
         file.write_text(text)
+
+    def close_directories(self):
+        """As in SUSE's package."""
+        for directory in "/etc/haproxy", os.path.dirname(SOCKET):
+            self.addCleanup(os.chmod, directory, 0o755)
+            os.chmod(directory, 0o750)
+
+    @contextlib.contextmanager
+    def hold_lock(self):
+        """Holds the action lock, or raises BlockingIOError."""
+        directory = os.open(os.path.dirname(SOCKET), os.O_RDONLY)
+        try:
+            fcntl.flock(directory, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            yield
+        finally:
+            os.close(directory)
 
     def need(self, program):
         return shutil.which(program) or self.skipTest(f"needs {program}")

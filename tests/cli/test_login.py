@@ -43,7 +43,7 @@ class Login(sshd_case.SshdCase):
     def setUpClass(cls):
         super().setUpClass()
         subprocess.run(["sh", "-ec", f"""useradd --no-log-init --home-dir=/ --shell=/bin/sh oper
-            printf '%s\\n' 'oper:{PASSWORD}' 'member:{PASSWORD}' | chpasswd --crypt-method=SHA256
+            printf '%s\\n' 'oper:{PASSWORD}' 'member:{PASSWORD}' 'root:{PHRASE}' | chpasswd --crypt-method=SHA256
             cp /run/key /run/locked; ssh-keygen -qp -a 1 -N '{PHRASE}' -f /run/locked >/dev/null
             mkdir /run/faillock /run/dev; cp -a /dev/null /dev/zero /dev/urandom /dev/tty /run/dev"""], check=True)
         pathlib.Path("/etc/pam.d/sudo").write_text(PAM)
@@ -149,6 +149,29 @@ class Login(sshd_case.SshdCase):
         self.assertNotRegex(console.written(), "CANNOT|horse")
         self.assertEqual((self.sudo_failures(), console.written().count("password")), (0, 1))
 
+    def test_the_prompt_names_the_account_that_sudo_asks_for(self):
+        self.boot("Defaults:oper targetpw\nALL ALL = (ALL) ALL")
+        console = self.terminal("status", hosts=THREE)
+        self.answer(console, r"password for root on \w+ .*:$", PHRASE)
+        self.assert_exit(console, 0)
+        console = self.terminal("status", hosts="member@one")
+        self.answer(console, "password for member on one .*:$", PASSWORD)
+        self.assert_exit(console, 0)
+        self.assertNotRegex(self.log("sudo") + subprocess.check_output(["faillock"], text=True), "(?m)incorrect|V$")
+
+    def test_there_is_no_prompt_if_only_the_listing_needs_a_password(self):
+        self.boot("Defaults listpw=always\noper ALL = (ALL) NOPASSWD: ALL")
+        self.assert_exit(self.terminal("status"), 0)
+
+    def test_a_long_lecture_hides_neither_prompt(self):
+        lecture = self.write("lecture", "This system is for authorized use only.\n" * 2000)
+        self.boot(f"Defaults lecture=always, lecture_file={lecture}\noper ALL = (ALL) ALL")
+        for password, status in (PASSWORD, 0), ("wrong", 3):
+            console = self.terminal("status")
+            self.answer(console, ASKS, password)
+            self.assert_exit(console, status)
+        self.assertIn("sudo rejected the password", " ".join(console.written().split()))
+
     def test_a_named_socket_gets_the_password_too(self):
         self.boot()
         self.arguments = lambda hosts: (f"--haproxy=ssh:{hosts}:{sshd_case.SOCKET}", "--pacemaker=off", "--corosync=off")
@@ -227,11 +250,26 @@ class Login(sshd_case.SshdCase):
         self.assert_exit(console, 0)
         self.assertRegex("\n".join(lines), r"holter\[\d+\]: oper : .*set server web/one state maint")
 
-    def test_a_role_reads_without_a_prompt_and_acts_with_one(self):
-        self.boot("member ALL = (ALL) ALL\n" + sshd_case.SUDOERS, package=True)
+    def test_a_role_reads_without_a_prompt_and_acts_with_one_as_the_doctor_says(self):
+        self.boot("member ALL = (ALL) CWD=* ALL\n" + sshd_case.SUDOERS, package=True)
         self.assert_exit(self.terminal("status", hosts="member@one"), 0)
-        console = self.terminal("do", "server-maint", "web/one", "--yes=one", hosts="member@one")
-        self.answer(console, ASKS, PASSWORD)
+        console = self.terminal("doctor", hosts="member@one")
+        console.ended()
+        self.assertRegex(console.written(), r"(?s)asks for the sudo password.*can +drain.*can +restart")
+        self.assertRegex(" ".join(self.batch("doctor", hosts="member@one").split()), "CANNOT drain [^.]* on a terminal")
+        self.assertNotIn("password is required", self.log("sudo"))
+        for source in "--haproxy=auto", f"--haproxy=ssh:member@one:{sshd_case.SOCKET}":
+            console = self.terminal("do", "server-weight", "web/one", str(len(source)), "--yes=one", source, hosts="member@one")
+            self.answer(console, ASKS, PASSWORD)
+            self.assert_exit(console, 0)
+
+    def test_the_password_also_takes_the_lock_in_a_closed_directory(self):
+        self.boot("member ALL = (ALL) ALL\n" + sshd_case.SUDOERS, package=True)
+        self.close_directories()
+        with self.hold_lock():
+            console = self.terminal("do", "server-maint", "web/one", "--yes=one", hosts="member@one")
+            self.answer(console, ASKS, PASSWORD)
+            console.see("waiting for another action")
         self.assert_exit(console, 0)
 
     def test_a_step_does_not_run_if_its_prompt_has_outlasted_the_lock(self):
@@ -286,7 +324,7 @@ class Login(sshd_case.SshdCase):
         for command in "status", "doctor":
             done = subprocess.run(["setpriv", "--reuid=oper", "--regid=oper", "--clear-groups", "/run/holter", command, "--pacemaker=off", "--corosync=off",
                                    LONG_TIMEOUT], capture_output=True, text=True, env={"PATH": "/usr/bin"}, check=False)
-            self.assertRegex(done.stdout, r"sudo\s+holter")
+            self.assertRegex(done.stdout, r"sudo\s+/run/holter")
 
 
 def await_end(program):

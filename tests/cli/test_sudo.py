@@ -150,7 +150,7 @@ class Sudo(Do):
                                r"|crm_attribute --node=[^ ]+ --name=(db_password|master-sql) "
                                r"|crm_attribute --type=crm_config --name=(dc-deadtime |startup-fencing |stonith-enabled --update=N)")
         given = planned() | {"systemctl restart haproxy", "systemctl reload haproxy", "systemctl kill haproxy --signal=KILL",
-                             "systemctl restart keepalived",
+                             "systemctl restart keepalived", "holter-haproxy-ask --lock /var/lib/haproxy/stats",
                              "cibadmin --query --xpath=/cib/status --no-children",
                              'cibadmin --modify --xpath=/cib/status --xml-text=<status holter-lock=""/>'}
         calls = {call for call in given if not parameter.match(call)}

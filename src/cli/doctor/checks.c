@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/program.h"
 #include "base/shell.h"
 #include "base/text.h"
 #include "diagnosis/wording/unread.h"
@@ -151,6 +152,15 @@ static void checks_fail_by_default(struct checker *c, enum fetch_failure failure
 			   "Defaults!HOLTER_STATUS, HOLTER_READ, HOLTER_ACT, HOLTER_JOB !noexec");
 }
 
+/* Adds the alternative to a role to a failed check. */
+static void checks_offer_password(struct checker *c)
+{
+	const char *way = "the sudo password works instead, on a terminal and with send-reader";
+	if (c->host->login == NULL)
+		way = arena_printf(c->arena, "\"%s\" works instead", program_sudo_command());
+	checks_fail(c, arena_printf(c->arena, "%s; %s", c->check->reason, way));
+}
+
 /* Whether the login lacks a sudo role. If so, the check fails with what would grant it. */
 static bool checks_lacks_role(struct checker *c, enum access_fact role)
 {
@@ -163,11 +173,16 @@ static bool checks_lacks_role(struct checker *c, enum access_fact role)
 									 : FAILURE_SUDO_NOEXEC);
 		return true;
 	}
+	const bool acts = checks_abilities[c->check->ability].acts;
+	if (acts && c->host->acts_by_password)
+		return false;
 	if (!access->has[ACCESS_HAS_SUDO])
 		checks_add_install(c, "sudo", "sudo");
 	checks_need_package(c);
 	checks_fail(c, arena_printf(c->arena, "%s does not have the sudo role %s", access->user,
 				    roles[role].name));
+	if (acts && c->host->needs_act_password)
+		checks_offer_password(c);
 	checks_need_roles(c);
 	checks_blame_sudo(c);
 	if (access->has[ACCESS_HAS_PACEMAKER])

@@ -114,6 +114,8 @@ struct doctor_host {
 	struct reader_trial reader; /* valid with `access` */
 	struct lock_trial lock;
 	enum barrier barrier;
+	bool needs_act_password; /* a role is enough for reading, but not for actions */
+	bool acts_by_password; /* and an action would ask for it */
 	bool lacks_session; /* sshd refused a session for that query */
 	bool is_read_only; /* by holter.conf */
 	bool has_database_login; /* likewise */

@@ -76,6 +76,7 @@ static bool results_are_alike(const struct doctor_host *a, const struct doctor_h
 	const struct doctor_check *of_a = lists[0].items;
 	const struct doctor_check *of_b = lists[1].items;
 	bool is_same = a->login != NULL && b->login != NULL && a->reader.state == b->reader.state &&
+		       a->acts_by_password == b->acts_by_password &&
 		       same_or_none(results_user(a), results_user(b)) &&
 		       lists[0].count == lists[1].count;
 	for (size_t i = 0; is_same && i < lists[0].count; i++)
@@ -133,6 +134,8 @@ static void results_print_host(struct sheet *sheet, const struct doctor_host *ho
 	if (host->reader.state == READER_SENT)
 		sheet_line(sheet, INDENT,
 			   "holter sends its node reader over ssh; there is nothing to install.");
+	if (host->acts_by_password)
+		sheet_line(sheet, INDENT, "An action that needs root asks for the sudo password.");
 	results_print_checks(sheet, host, false);
 	results_print_checks(sheet, host, true);
 	if (host->login == NULL && !checks_has_data(host))

@@ -109,6 +109,7 @@ static const struct {
 	{ RIGHTS_ACT, "holter-haproxy-ask",
 	  "(/\\.?[^ ./][^ /]*)+ (shutdown sessions "
 	  "server|(enable|disable) frontend) [^ ;]+" },
+	{ RIGHTS_ACT, "holter-haproxy-ask", "--lock (/\\.?[^ ./][^ /]*)+" },
 	{ RIGHTS_ACT, "systemctl",
 	  "(reset-failed|start|restart) -- "
 	  "(tripleo_[a-z0-9_]+|kolla-[a-z0-9_]+-container)\\.service" },
@@ -220,6 +221,12 @@ bool rights_include(enum rights role, enum rights needed)
 	if (needed == RIGHTS_NONE)
 		return false;
 	return role == needed || (role == RIGHTS_READ && needed == RIGHTS_STATUS);
+}
+
+bool rights_may_split(const char *const *words)
+{
+	return rights_include(RIGHTS_READ, rights_for(words)) ||
+	       (rights_find_socket(words) != NULL && strcmp(words[1], "--lock") == 0);
 }
 
 const char *rights_program(enum rights role)

@@ -26,6 +26,10 @@ enum rights rights_for(const char *const *words);
 /* Whether `role` allows a command that needs the role `needed`. */
 bool rights_include(enum rights role, enum rights needed);
 
+/* Whether a command may reach sudo in split words (base/neutral.h). Its log must show a change in
+ * plain ones. */
+bool rights_may_split(const char *const *words);
+
 /* The program that runs the commands of a role, such as "holter-root-read"; NULL for RIGHTS_NONE. */
 const char *rights_program(enum rights role);
 
