@@ -66,9 +66,10 @@ struct engine *engine_new(struct io *io, const struct cluster_settings *cluster,
 		.changed = engine_shown_changed,
 		.user = engine,
 	});
-	if (cluster->follow == NULL)
+	if (cluster->follow == NULL) {
 		engine_add_sources(engine, discovery);
-	else
+		engine_add_locator(engine, discovery);
+	} else {
 		engine->follower = follower_new(&(struct follower_options){
 			.io = io,
 			.cluster = cluster,
@@ -76,6 +77,7 @@ struct engine *engine_new(struct io *io, const struct cluster_settings *cluster,
 			.changed = engine_poller_changed,
 			.user = engine,
 		});
+	}
 	engine_publish(engine);
 	return engine;
 }
@@ -100,6 +102,7 @@ void engine_free(struct engine *engine)
 	joiner_free(engine->joiner);
 	snapshot_unref(engine->snapshot);
 	follower_free(engine->follower);
+	engine_free_locator(engine->locator);
 	vec_done(&engine->pollers);
 	vec_done(&engine->found_here);
 	vec_done(&engine->follow_ups);

@@ -86,7 +86,7 @@ bool engine_is_asked_here(const struct discovery *discovery)
 /* Whether services behind HAProxy may run on this machine: it is a node, or has a HAProxy and there is no Pacemaker. */
 static bool engine_is_served_here(const struct discovery *discovery)
 {
-	bool balancer = false;
+	bool balancer = discovery->locator != NULL;
 	bool pacemaker = false;
 	for (size_t i = 0; i < discovery->count; i++) {
 		const struct source *source = &discovery->items[i].source;

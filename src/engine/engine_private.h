@@ -51,6 +51,7 @@ struct engine {
 	struct mounts_asked *mounts; /* NULL: not needed, or the nodes cannot be queried */
 	struct probes *probes; /* NULL: none is configured */
 	struct survey *survey; /* NULL: the cluster is followed */
+	struct engine_locator *locator; /* NULL: this user has never needed one */
 	bool asks_loss; /* there is a follow-up for the loss of nodes */
 
 	struct own_fault own_faults[OWN_TASK_COUNT]; /* from engine_set_fault() */
@@ -115,6 +116,12 @@ bool engine_is_asked_here(const struct discovery *discovery);
 
 void engine_add_services(struct engine *engine, const struct discovery *discovery);
 void engine_add_network(struct engine *engine, const struct discovery *discovery);
+
+/* engine_search.c */
+
+/* Starts the search as root, if the first discovery needs one. Its items must be the first pollers. */
+void engine_add_locator(struct engine *engine, const struct discovery *discovery);
+void engine_free_locator(struct engine_locator *locator); /* after all pollers; NULL is fine */
 
 /* engine_sources.c */
 

@@ -1,18 +1,42 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Applies a later search of this host to the pollers. */
+/* Applies a later search of this host to the pollers. If this user cannot read haproxy.cfg, a helper
+ * first locates the sockets as root, which takes too long to do in the loop. */
 
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/files/process_names.h"
+#include "base/hash.h"
 #include "base/mem.h"
+#include "base/text.h"
+#include "collectors/ask.h"
 #include "engine/engine.h"
 #include "engine/engine_private.h"
 #include "engine/poller.h"
 #include "engine/succession.h"
+#include "model/page_wire.h"
+
+/* sudo logs each query, so only a start or a reload of HAProxy brings one sooner. */
+#define LOCATE_MS (10 * CLOCK_MINUTE_MS)
+
+#define LOCATED_MAX ((size_t)1 << 20)
+
+struct engine_locator {
+	struct engine *engine;
+	struct arena *arena;
+	struct query query;
+	struct request request;
+	struct bytes answer;
+	size_t placeholder; /* the poller that waits for the first response; or SIZE_MAX */
+	struct vec searches; /* struct arena *: those whose strings a poller has */
+};
 
 /* Whether a source is known. One that was not found on this machine is only added if there is no other of its kind. */
 static bool engine_has_source(const struct engine *engine, const struct discovered *item)
@@ -126,10 +150,8 @@ static bool engine_update_here(struct engine *engine, const struct discovery *di
 	return search.is_borrowed;
 }
 
-bool engine_add(struct engine *engine, const struct discovery *discovery)
+static bool engine_apply_search(struct engine *engine, const struct discovery *discovery)
 {
-	if (engine->follower != NULL)
-		return false;
 	engine_find_again(engine, discovery);
 	bool added = engine_update_here(engine, discovery);
 	for (size_t i = 0; i < discovery->count; i++) {
@@ -141,4 +163,123 @@ bool engine_add(struct engine *engine, const struct discovery *discovery)
 		added = true;
 	}
 	return added;
+}
+
+/* The locator. */
+
+static void engine_replace_placeholder(struct engine *engine, size_t index,
+				       const struct discovery *discovery)
+{
+	const struct discovered *item = discovery->items;
+	while (item->source.section != SECTION_HAPROXY)
+		item++;
+	poller_read(engine_put_poller(engine, index, item));
+	engine_poller_changed(engine);
+}
+
+/* After a failure, the search reports the files that it cannot read. */
+static void engine_take_located(void *owner)
+{
+	struct engine_locator *locator = owner;
+	struct engine *engine = locator->engine;
+	const bool is_first = locator->placeholder != SIZE_MAX;
+	struct arena *arena = arena_new();
+	struct discover_places places = discover_here(arena);
+	places.located = text_or(locator->answer.data, "");
+	const struct discovery discovery = discover(engine->settings, &places, arena);
+	if (is_first)
+		engine_replace_placeholder(engine, locator->placeholder, &discovery);
+	locator->placeholder = SIZE_MAX;
+	if (engine_apply_search(engine, &discovery) || is_first)
+		VEC_PUSH(&locator->searches, struct arena *, arena);
+	else
+		arena_free(arena);
+	query_publish(&engine->scheduler);
+}
+
+static void engine_on_located(void *owner, const struct outcome *outcome)
+{
+	struct engine_locator *locator = owner;
+	const bool has_run = outcome->transport == TRANSPORT_OK;
+	if (!has_run)
+		bytes_reset(&locator->answer);
+	query_end(&locator->query, has_run ? NULL : outcome->reason,
+		  outcome->transport == TRANSPORT_TIMEOUT);
+}
+
+static void engine_locate(void *owner)
+{
+	static const struct io_callbacks callbacks = { .done = engine_on_located };
+	struct engine_locator *locator = owner;
+	bytes_reset(&locator->answer);
+	query_send(&locator->query, &locator->request, &callbacks);
+}
+
+void engine_free_locator(struct engine_locator *locator)
+{
+	if (locator == NULL)
+		return;
+	VEC_FOREACH (struct arena *, arena, &locator->searches)
+		arena_free(*arena);
+	vec_done(&locator->searches);
+	bytes_done(&locator->answer);
+	arena_free(locator->arena);
+}
+
+static struct engine_locator *engine_new_locator(struct engine *engine, const char *helper)
+{
+	static const struct query_ops ops = { .start = engine_locate,
+					      .ended = engine_take_located };
+	static const char *const words[] = { PAGE_WIRE_TARGET, PAGE_WIRE_LOCATE };
+	struct arena *arena = arena_new();
+	struct engine_locator *locator = arena_alloc(arena, sizeof(*locator));
+	*locator = (struct engine_locator){
+		.engine = engine,
+		.arena = arena,
+		.request = { .max_bytes = LOCATED_MAX, .answer = &locator->answer },
+		.placeholder = SIZE_MAX,
+	};
+	ask_helper(arena_strdup(arena, helper), words, ARRAY_SIZE(words), arena, &locator->request);
+	query_add(&engine->scheduler, &locator->query, QUERY_SURVEY, &ops, locator);
+	query_set_interval(&locator->query, LOCATE_MS);
+	return locator;
+}
+
+/* Never 0. */
+static uint64_t engine_hash_haproxy_processes(void)
+{
+	struct arena *arena = arena_new();
+	struct vec processes = process_names_find("/proc", "haproxy", arena);
+	uint64_t hash = 0;
+	VEC_FOREACH (const char *const, process, &processes)
+		hash = hash_text(hash, *process);
+	vec_done(&processes);
+	arena_free(arena);
+	return hash | 1;
+}
+
+static void engine_update_locator(struct engine *engine, const char *helper)
+{
+	if (engine->locator == NULL && helper != NULL)
+		engine->locator = engine_new_locator(engine, helper);
+	if (engine->locator != NULL)
+		query_want(&engine->locator->query,
+			   helper == NULL ? 0 : engine_hash_haproxy_processes());
+}
+
+void engine_add_locator(struct engine *engine, const struct discovery *discovery)
+{
+	engine_update_locator(engine, discovery->locator);
+	for (size_t i = 0; engine->locator != NULL && i < discovery->count; i++) {
+		if (discovery->items[i].pending)
+			engine->locator->placeholder = i;
+	}
+}
+
+bool engine_add(struct engine *engine, const struct discovery *discovery)
+{
+	if (engine->follower != NULL)
+		return false;
+	engine_update_locator(engine, discovery->locator);
+	return discovery->locator == NULL && engine_apply_search(engine, discovery);
 }

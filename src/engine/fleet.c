@@ -98,7 +98,7 @@ static bool fleet_watches_recorder(const struct fleet *fleet, const struct disco
 		if (kind != SOURCE_OFF && kind != SOURCE_FILE && kind != SOURCE_CIB)
 			return true;
 	}
-	return !options->once;
+	return !options->once || found->locator != NULL;
 }
 
 static void fleet_check_recorder(const struct member *member)

@@ -199,6 +199,15 @@ bool haproxy_here_has_sockets(const struct haproxy_here *all, size_t count)
 	return false;
 }
 
+bool haproxy_here_knows_socket(const struct haproxy_here *all, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (all[i].spec != NULL && !haproxy_here_is_page(all[i].spec))
+			return true;
+	}
+	return false;
+}
+
 /* A path through /proc would change with each reload. */
 static struct haproxy_origin haproxy_here_origin(const struct instance *in, const char *path)
 {
@@ -663,8 +672,52 @@ static bool haproxy_here_is_validating(const struct instance *in)
 	return is_validating;
 }
 
-size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena,
-			 struct haproxy_here **out)
+bool haproxy_here_needs_root(const struct haproxy_here *all, size_t count)
+{
+	bool is_denied = false;
+	for (size_t i = 0; i < count; i++)
+		is_denied |= all[i].denied;
+	return is_denied && !haproxy_here_knows_socket(all, count);
+}
+
+static bool haproxy_here_is_located(const struct haproxy_here *located, size_t count,
+				    const char *file, struct arena *arena)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (strcmp(file, located[i].origin.file) == 0 ||
+		    text_has_prefix(file, arena_printf(arena, "%s/", located[i].origin.file)))
+			return true;
+	}
+	return false;
+}
+
+void haproxy_here_take_located(const char *response, struct arena *arena, struct vec *found)
+{
+	struct vec all = { 0 };
+	/* Beside a socket that the login has found, another path could lead to the same HAProxy. */
+	if (haproxy_here_knows_socket(found->items, found->count))
+		return;
+	char *rest = arena_strdup(arena, response);
+	for (char *file; (file = strsep(&rest, "\n")) != NULL;) {
+		const char *key = strsep(&file, " ");
+		const char *socket = strsep(&file, " ");
+		/* The file may be a container's. */
+		if (strcmp(key, "located") == 0 && file != NULL && socket[0] == '/')
+			VEC_ADD(&all, struct haproxy_here,
+				.spec = arena_printf(arena, "unix:%s", socket),
+				.origin = { file, true }, .is_listening = true);
+	}
+	const size_t located = all.count;
+	VEC_FOREACH (const struct haproxy_here, one, found) {
+		if (!one->denied || !haproxy_here_is_located(all.items, located, one->what, arena))
+			VEC_PUSH(&all, struct haproxy_here, *one);
+	}
+	vec_done(found);
+	*found = all;
+}
+
+size_t haproxy_find_here(const char *file, const char *proc, const char *located,
+			 struct arena *arena, struct haproxy_here **out)
 {
 	struct vec found = { 0 };
 	if (file != NULL) {
@@ -685,6 +738,8 @@ size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena
 			haproxy_here_read_process(&in, proc);
 	}
 	vec_done(&processes);
+	if (located != NULL)
+		haproxy_here_take_located(located, arena, &found);
 	size_t count = found.count;
 	*out = vec_give(&found, sizeof(**out), arena);
 	return count;

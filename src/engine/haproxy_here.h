@@ -36,11 +36,22 @@ bool haproxy_here_is_page(const char *spec);
 /* Whether any of them has a socket, or may have one. */
 bool haproxy_here_has_sockets(const struct haproxy_here *all, size_t count);
 
+/* Whether any of them has one that is known. */
+bool haproxy_here_knows_socket(const struct haproxy_here *all, size_t count);
+
+/* Whether none is known, and this user cannot read a file that may declare one. */
+bool haproxy_here_needs_root(const struct haproxy_here *all, size_t count);
+
+/* Takes a response to PAGE_WIRE_LOCATE, which may be among other lines. Unless `found` has a socket,
+ * those of the response replace the errors about their files. */
+void haproxy_here_take_located(const char *response, struct arena *arena, struct vec *found);
+
 /* Finds those of a configuration file (NULL or absent: none) and of the processes below `proc`. Takes one socket of each
  * HAProxy, since all would give the same answers: the first with most rights among those that we may open. With several
- * processes (nbproc), takes one of each. Returns their number, with the array in `arena`. The same socket may occur twice. */
-size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena,
-			 struct haproxy_here **out);
+ * processes (nbproc), takes one of each. Returns their number, with the array in `arena`. The same socket may occur twice.
+ * `located` is such a response, or NULL. */
+size_t haproxy_find_here(const char *file, const char *proc, const char *located,
+			 struct arena *arena, struct haproxy_here **out);
 
 struct haproxy_report_line {
 	const char *file;

@@ -29,7 +29,7 @@
 /* A retired source keeps its place, so instances that come and go must not add them forever. */
 #define SOCKETS_MAX 64
 
-/* Only root can look into a container. */
+/* Only root can look into a container, or into a closed directory. */
 enum survey_sudo { SUDO_UNTRIED = 0, SUDO_TRYING, SUDO_WORKS, SUDO_REFUSED };
 
 struct survey_host {
@@ -145,12 +145,7 @@ static bool survey_has_socket(const struct survey_host *host)
 
 static bool survey_reports_socket(const struct survey_report *report)
 {
-	for (size_t i = 0; i < report->haproxy_count; i++) {
-		if (report->haproxy[i].spec != NULL &&
-		    !haproxy_here_is_page(report->haproxy[i].spec))
-			return true;
-	}
-	return false;
+	return haproxy_here_knows_socket(report->haproxy, report->haproxy_count);
 }
 
 static struct succession_source *survey_source(const struct survey_host *host, size_t index)
@@ -458,6 +453,8 @@ static void survey_ended(void *owner)
 
 static bool survey_needs_root(const struct survey_report *report)
 {
+	if (haproxy_here_needs_root(report->haproxy, report->haproxy_count))
+		return true;
 	return !survey_reports_socket(report) &&
 	       (report->has_hidden || report->volume_socket != NULL);
 }

@@ -111,7 +111,6 @@ struct survey_parser {
 	const char *file; /* of its lines, or NULL */
 	struct vec removed; /* const char * */
 	struct vec found; /* struct haproxy_here */
-	struct vec located; /* struct haproxy_here: what a sudo role has found */
 };
 
 static void survey_report_end_haproxy(struct survey_parser *p)
@@ -149,51 +148,6 @@ static void survey_report_read_contained(struct survey_parser *p, const char *va
 	VEC_ADD(&p->haproxy.contained, struct haproxy_report_socket, inside, outside);
 }
 
-/* "SOCKET FILE", where the file may be a container's. */
-static void survey_report_read_located(struct survey_parser *p, const char *value)
-{
-	char *file = arena_strdup(p->arena, value);
-	const char *socket = strsep(&file, " ");
-	if (file != NULL && socket[0] == '/')
-		VEC_ADD(&p->located, struct haproxy_here,
-			.spec = arena_printf(p->arena, "unix:%s", socket), .origin = { file, true },
-			.is_listening = true);
-}
-
-static bool survey_report_is_located(const struct survey_parser *p, const char *file)
-{
-	VEC_FOREACH (const struct haproxy_here, one, &p->located) {
-		if (strcmp(file, one->origin.file) == 0 ||
-		    text_has_prefix(file, arena_printf(p->arena, "%s/", one->origin.file)))
-			return true;
-	}
-	return false;
-}
-
-/* Beside a socket that the login has found, another path could lead to the same HAProxy. */
-static bool survey_report_needs_located(const struct survey_parser *p)
-{
-	VEC_FOREACH (const struct haproxy_here, one, &p->found) {
-		if (one->spec != NULL && !haproxy_here_is_page(one->spec))
-			return false;
-	}
-	return p->report->volume_socket == NULL;
-}
-
-/* The located sockets replace the errors about their files. */
-static void survey_report_take_located(struct survey_parser *p)
-{
-	struct vec all = { 0 };
-	VEC_FOREACH (const struct haproxy_here, one, &p->located)
-		VEC_PUSH(&all, struct haproxy_here, *one);
-	VEC_FOREACH (const struct haproxy_here, one, &p->found) {
-		if (!one->denied || !survey_report_is_located(p, one->what))
-			VEC_PUSH(&all, struct haproxy_here, *one);
-	}
-	vec_done(&p->found);
-	p->found = all;
-}
-
 static void survey_report_read_fact(struct survey_parser *p, const char *key, const char *value)
 {
 	struct haproxy_report *haproxy = &p->haproxy;
@@ -205,8 +159,6 @@ static void survey_report_read_fact(struct survey_parser *p, const char *key, co
 		haproxy->is_default = strcmp(value, "default") == 0;
 	} else if (strcmp(key, "removed") == 0) {
 		VEC_PUSH(&p->removed, const char *, value);
-	} else if (strcmp(key, "located") == 0) {
-		survey_report_read_located(p, value);
 	} else if (strcmp(key, "listening") == 0) {
 		VEC_PUSH(&haproxy->listening, const char *, value);
 	} else if (strcmp(key, "hidden") == 0) {
@@ -251,9 +203,8 @@ bool survey_report_parse(const char *text, size_t len, struct arena *arena,
 			survey_report_read_fact(&p, key, line);
 	}
 	survey_report_end_haproxy(&p);
-	if (survey_report_needs_located(&p))
-		survey_report_take_located(&p);
-	vec_done(&p.located);
+	if (out->volume_socket == NULL)
+		haproxy_here_take_located(arena_strndup(arena, text, len), arena, &p.found);
 	out->removed.count = p.removed.count;
 	out->removed.items = vec_give(&p.removed, sizeof(const char *), arena);
 	out->haproxy_count = p.found.count;

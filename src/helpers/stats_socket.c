@@ -21,6 +21,8 @@
 /* Just above what holter accepts. */
 #define RESPONSE_MAX ((size_t)65 << 20)
 
+#define DEFAULT_FILE "/etc/haproxy/haproxy.cfg"
+
 int stats_socket_connect(const char *path)
 {
 	struct sockaddr_un address = { .sun_family = AF_UNIX };
@@ -155,27 +157,48 @@ static const char *stats_socket_find_on_host(const struct haproxy_process *proce
 	return NULL;
 }
 
-static void stats_socket_locate(pid_t pid, struct bytes *out)
+/* Returns whether the process has loaded the default file. */
+static bool stats_socket_locate(pid_t pid, struct bytes *out)
 {
 	struct haproxy_process process;
+	bool has_default = false;
 	haproxy_process_inspect(pid, &process);
 	const char *path = stats_socket_find_on_host(&process);
 	const struct names *files = &process.view.files;
-	for (size_t i = 0; path != NULL && i < files->count; i++) {
-		if (text_is_clean(files->items[i]))
+	for (size_t i = 0; i < files->count; i++) {
+		has_default |= text_has_prefix(DEFAULT_FILE, files->items[i]);
+		if (path != NULL && text_is_clean(files->items[i]))
 			bytes_printf(out, "located %s %s\n", path, files->items[i]);
 	}
 	haproxy_process_done(&process);
+	return has_default;
+}
+
+/* Otherwise, a stopped HAProxy would look like a lack of rights. */
+static void stats_socket_locate_stopped(struct arena *arena, struct bytes *out)
+{
+	struct bytes text = { 0 };
+	daemons_read_file(DEFAULT_FILE, &(struct daemons_text){ .text = &text });
+	struct haproxy_stats stats =
+		haproxy_stats_read(text_or(text.data, ""), &(struct bytes){ 0 }, arena);
+	const char *path = stats.sockets.count == 0 ? "" : *(const char **)stats.sockets.items;
+	if (path[0] == '/' && strpbrk(path, " $") == NULL && text_is_clean(path))
+		bytes_printf(out, "located %s " DEFAULT_FILE "\n", path);
+	haproxy_stats_done(&stats);
+	bytes_done(&text);
 }
 
 void stats_socket_locate_all(struct bytes *out)
 {
 	struct arena *arena = arena_new();
 	struct vec processes = daemons_list_haproxy(arena);
+	bool has_default = false;
 	VEC_FOREACH (const struct daemon_process, process, &processes) {
 		if (!daemons_differs(process->pid, "net/dev", arena))
-			stats_socket_locate(process->pid, out);
+			has_default |= stats_socket_locate(process->pid, out);
 	}
+	if (!has_default)
+		stats_socket_locate_stopped(arena, out);
 	vec_done(&processes);
 	arena_free(arena);
 }

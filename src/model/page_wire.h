@@ -9,7 +9,8 @@
 #define PAGE_WIRE_TARGET "page"
 
 /* A line for that target. The response is "located SOCKET FILE" for each configuration file or
- * directory of an HAProxy whose socket has a path on the host. */
+ * directory of an HAProxy whose socket has a path on the host, and for the default file if no
+ * HAProxy is running with it. */
 #define PAGE_WIRE_LOCATE "locate"
 
 /* Begins each error of holter-haproxy-ask for that target. Only the next two have a fixed text. */

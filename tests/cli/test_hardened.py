@@ -12,8 +12,11 @@ import subprocess
 
 import cli_case
 import sshd_case
-from cli_case import BUILD, DEADLINE, HOLTER, holter_argv, wait_until
+from cli_case import BUILD, DEADLINE, HOLTER, LONG_TIMEOUT, holter_argv, wait_until
 from sshd_case import HAPROXY, SOCKET, SUDOERS, read
+
+AS_MEMBER = "setpriv", "--reuid=member", "--regid=member", "--init-groups"
+LOCK = *AS_MEMBER, "/usr/libexec/holter/holter-haproxy-ask", "--lock"
 
 
 class Host(sshd_case.SshdCase):
@@ -70,18 +73,75 @@ class Host(sshd_case.SshdCase):
         """Returns the number of calls that sudo has refused, and the last line of its log."""
         self.set_sudoers(f"Defaults loglinelen=0\nmember ALL = NOPASSWD: /bin/date\nmember ALL = {rules}\n")
         self.write("sudo.log", "")
-        subprocess.run(["setpriv", "--reuid=member", "--regid=member", "--init-groups", "/usr/libexec/holter/holter-service-ask", "127.0.0.1:80 down=yes"],
+        subprocess.run([*AS_MEMBER, "/usr/libexec/holter/holter-service-ask", "127.0.0.1:80 down=yes"],
                        capture_output=True, timeout=DEADLINE, check=True)
         calls = [line for line in self.log("sudo").splitlines() if "COMMAND=list" not in line]
-        return sum("password is required" in line for line in calls), calls[-1]
+        return sum("password is required" in line for line in calls), "".join(calls[-1:])
 
-    def test_a_rule_with_a_password_is_refused_only_once(self):
+    def test_a_rule_with_a_password_is_not_tried(self):
         helper = "/usr/libexec/holter/holter-service-ask"
         for rules in "ALL", f"{helper}, /bin/sh":
-            self.assertEqual(self.ask_as_member(rules)[0], 1, self.log("sudo"))
+            self.assertEqual(self.ask_as_member(rules)[0], 0, self.log("sudo"))
         refusals, last = self.ask_as_member(f"ALL, NOPASSWD: {helper} 127*")
         self.assertEqual(refusals, 1, self.log("sudo"))
         self.assertNotIn("password", last)
+
+    def local_argv(self, *words):
+        """holter on the node, without root."""
+        shutil.copy(HOLTER, "/usr/libexec/holter/holter")
+        subprocess.run(["install", "-d", "--owner=member", "/run/member"], check=True)
+        return [*AS_MEMBER, "env", "-i", "PATH=/usr/bin", "HOME=/run/member", "/usr/libexec/holter/holter", *words,
+                "--pacemaker=off", "--corosync=off", LONG_TIMEOUT]
+
+    def test_a_role_finds_the_socket_in_closed_directories(self):
+        def sources():
+            local = subprocess.run(self.local_argv("snapshot", "--format=json"), capture_output=True, timeout=DEADLINE, check=False).stdout
+            remote = cli_case.run("snapshot", "--format=json", *self.options("member")).stdout
+            clusters = [json.loads(text)["clusters"][0] for text in (local, remote)]
+            return [[(source["name"], source["state"]) for source in cluster["sources"] if "haproxy" in source["name"]] +
+                    [problem["code"] for problem in cluster["problems"] if problem["severity"] == "critical"] for cluster in clusters]
+
+        self.boot()
+        self.set_sudoers("ALL ALL = (ALL) ALL\n" + SUDOERS)
+        running = sources()
+        self.assertEqual([found[0][1] for found in running], ["ok", "ok"])
+        self.haproxy.kill()
+        self.haproxy.wait()
+        stopped = sources()
+        self.close_directories()
+        self.assertEqual(sources(), stopped)
+        self.start_haproxy()
+        self.assertEqual(sources(), running)
+        self.assertNotIn("password is required", self.log("sudo"))
+        self.set_sudoers("")
+        self.assertIn(b"permission denied", subprocess.run(self.local_argv("check"), capture_output=True, timeout=DEADLINE, check=False).stdout)
+
+    def test_only_the_role_for_actions_locks_and_only_haproxys_directory(self):
+        def lock(socket):
+            return subprocess.run([*LOCK, socket], input=b"", capture_output=True, check=False).returncode
+
+        self.boot()
+        self.close_directories()
+        self.set_sudoers(SUDOERS + "member ALL = NOPASSWD: HOLTER_READ\n")
+        self.assertIs(self.doctor()["act-lock"]["works"], False)
+        self.set_sudoers(SUDOERS + "member ALL = NOPASSWD: HOLTER_ACT\n")
+        self.assertIs(self.doctor()["act-lock"]["works"], True)
+        self.assertEqual(lock(f"{self.folder.name}/socket"), 1)
+        with self.hold_lock():
+            self.assertEqual(lock(SOCKET), 75)
+            action = self.start(*self.local_argv("do", "server-maint", "web/one", "--yes=one"), stdout=subprocess.PIPE, text=True)
+            self.assertTrue(any("waiting for another action" in line for line in action.stdout))
+        self.assertEqual(action.wait(DEADLINE), 0, action.stdout.read())
+
+    def test_a_roles_lock_does_not_show_haproxys_name(self):
+        self.boot()
+        self.close_directories()
+        self.set_sudoers(SUDOERS + "member ALL = NOPASSWD: HOLTER_ACT\n")
+        holder = self.start(*LOCK, SOCKET, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        self.assertEqual(holder.stdout.read(int(holder.stdout.readline()) + 2)[-2:], b"0\n")
+        with self.assertRaises(BlockingIOError), self.hold_lock():
+            pass
+        self.assertEqual(subprocess.check_output(["pgrep", "--full", "haproxy"]).split(), [b"%d" % self.haproxy.pid])
 
     def test_a_rule_that_forces_plain_arguments_is_named(self):
         self.boot()
