@@ -37,7 +37,8 @@ static void engine_mark_passive(struct engine *engine, const struct cluster *clu
 	const struct snapshot *snapshot = cluster->snapshot;
 	for (size_t i = 0; i < engine->pollers.count && i < snapshot->source_count; i++)
 		poller_set_passive(engine_poller(engine, i),
-				   passive_explains(cluster, &snapshot->sources[i]));
+				   passive_explains(cluster, &snapshot->sources[i]),
+				   passive_is_unused(cluster, &snapshot->sources[i]));
 }
 
 void engine_joined(void *user, const struct cluster *cluster, bool differs)

@@ -316,15 +316,17 @@ static struct watched_host *network_hosts_take_over(struct network_hosts *all,
 static void network_hosts_add_haproxy(struct network_hosts *all, const struct discovered *item)
 {
 	const struct source *source = &item->source;
+	const bool is_discovered = source->surveyed || item->here != NULL;
 	struct watched_host *host =
 		network_hosts_add_login(all, source->instance, source->host, true);
-	if (host == NULL && (source->surveyed || item->here != NULL))
+	if (host == NULL && is_discovered)
 		host = network_hosts_take_over(all, source);
 	if (host == NULL)
 		return;
 	host->source.is_sudoer = source->is_sudoer;
 	if (source_has_socket_file(source) || source->is_page)
-		host->arguments = arena_printf(all->arena, "\nsocket=%s", source->target);
+		host->arguments = arena_printf(all->arena, "\nsocket=%s%s", source->target,
+					       is_discovered ? "\ndiscovered" : "");
 }
 
 void network_hosts_add(struct network_hosts *all, const struct discovered *item)

@@ -163,8 +163,10 @@ const struct fetch_status *poller_status(const struct poller *poller)
 	return &poller->status;
 }
 
-void poller_set_passive(struct poller *poller, bool is_passive)
+void poller_set_passive(struct poller *poller, bool is_passive, bool is_unused)
 {
+	if (is_passive)
+		poller->is_unused = is_unused;
 	if (is_passive == (poller->passive == PASSIVE_YES))
 		return;
 	if (!sight_found_nothing(&poller->status)) {
@@ -191,8 +193,10 @@ static struct fetch_status poller_published_status(const struct poller *poller)
 	if (poller->passive == PASSIVE_NO || !sight_found_nothing(&status))
 		return status;
 	status.state = FETCH_OFF;
-	status.failure = FAILURE_PASSIVE;
-	snprintf(status.reason, sizeof(status.reason), "Pacemaker does not run it on this node");
+	status.failure = poller->is_unused ? FAILURE_OTHER : FAILURE_PASSIVE;
+	snprintf(status.reason, sizeof(status.reason), "%s",
+		 poller->is_unused ? "it is installed, but is not enabled and has not run"
+				   : "Pacemaker does not run it on this node");
 	return status;
 }
 

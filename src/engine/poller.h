@@ -77,8 +77,8 @@ void poller_turn_off(struct poller *poller, const char *reason);
 void poller_turn_on(struct poller *poller);
 
 /* While a source is passive (model/network/passive.h), it is off whenever a poll finds nothing. It is still
- * polled, and at once when that ends. */
-void poller_set_passive(struct poller *poller, bool is_passive);
+ * polled, and at once when that ends. `is_unused` says why it is passive. */
+void poller_set_passive(struct poller *poller, bool is_passive, bool is_unused);
 
 /* Reads with sudo from now on. */
 void poller_use_sudo(struct poller *poller);

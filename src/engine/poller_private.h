@@ -23,6 +23,7 @@ struct poller {
 	bool answered;
 	/* See poller_set_passive(). An ending state lasts until the next poll has a result. */
 	enum { PASSIVE_NO, PASSIVE_YES, PASSIVE_ENDING } passive;
+	bool is_unused;
 	bool was_disconnected; /* at the last failure, there was no connection to its host */
 
 	/* If a source refuses this user, it is asked with sudo, and always so if that works. */

@@ -52,6 +52,7 @@ struct survey_host {
 	bool has_pacemaker;
 	bool has_corosync;
 	bool has_keepalived;
+	bool is_cluster_unused;
 	bool has_pcs_0_10;
 	enum dialect dialect;
 
@@ -71,6 +72,7 @@ struct survey {
 	struct vec volumes; /* const char *: where the HAProxy of a bundle may have its socket */
 	struct discovered *placeholders;
 	size_t placeholder_count;
+	bool uses_haproxy; /* some host has reported that */
 	bool is_settled; /* every listed host has reported once */
 	bool is_off[SECTION_KIND_COUNT]; /* `absent` was called */
 	const struct survey_host *node; /* whose dialect counts, or NULL */
@@ -395,6 +397,8 @@ static void survey_settle(struct survey *survey)
 			return;
 		reported += host->is_listed && host->reported;
 		dead += host->is_listed && !host->reported;
+		if (host->is_cluster_unused && survey->uses_haproxy)
+			continue;
 		pacemaker = pacemaker || host->has_pacemaker;
 		corosync = corosync || host->has_corosync;
 	}
@@ -413,6 +417,8 @@ static void survey_take_report(struct survey_host *host, const struct survey_rep
 	host->has_pacemaker = report->has_pacemaker;
 	host->has_corosync = report->has_corosync;
 	host->has_keepalived = report->has_keepalived;
+	host->is_cluster_unused = report->is_cluster_unused;
+	host->survey->uses_haproxy |= report->uses_haproxy;
 	host->has_pcs_0_10 = report->has_pcs_0_10;
 	host->dialect = report->dialect;
 	if (host->is_listed && host->survey->finds_haproxy)

@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/text.h"
 #include "engine/haproxy_here.h"
+#include "model/network/daemon_use.h"
 #include "model/network/site_process.h"
 #include "model/page_wire.h"
 
@@ -32,8 +33,8 @@ const char survey_report_filter[] = FILTER;
 
 /* One line without an exclamation mark, for csh. Each fact is a line "KEY VALUE".
  *
- * Beside keepalived, Pacemaker and corosync are merely installed unless Pacemaker is running or
- * configured (as in discover.c).
+ * Beside keepalived or HAProxy, Pacemaker and corosync are merely installed unless they are in use
+ * or configured (as in discover.c).
  * pcs and crmsh manage the cluster of the system's own tools: with another crm_mon ahead of them on PATH, only a shell beside it counts.
  * Of HAProxy's configuration only the lines about stats sockets and conditions leave the host, with the variables that they use. */
 /* clang-format off */
@@ -41,6 +42,7 @@ const char survey_report_script[] =
 	"exec 2>/dev/null; PATH=$PATH:/usr/sbin:/sbin; "
 	"m=$(command -v crm_mon); k=/etc/corosync/corosync.conf; "
 	SITE_PROCESS_SHELL
+	DAEMON_USE_SHELL
 	"unused() { for c in $(grep -lxE 'pacemaker(d|.remot)' /proc/[0-9]*/comm); do "
 			"site ${c%/*} pacemaker && return 1; done; "
 		"[ -e $k ] || { [ -z \"$(ls /etc/pacemaker/authkey)\" ]; return; }; "
@@ -53,6 +55,9 @@ const char survey_report_script[] =
 	"t=$(command -v \"${m}pcs\") && for e in \"${t%/*}\"/../lib*/python3*/*-packages/pcs-0.10.*; do "
 		"[ -e \"$e\" ] && echo has pcs-0.10; done; "
 	"[ -n \"$1\" ] || { echo end yes; exit 0; }; site_scan; "
+	"[ -z \"${m%/}$CIB_file\" ] && unused && "
+		"{ grep -qx corosync /proc/[0-9]*/comm || expected corosync || echo has unused-cluster; }; "
+	"{ [ -n \"$(site_list haproxy)\" ] || expected haproxy; } && echo has used-haproxy; "
 	"{ [ -s /etc/keepalived/keepalived.conf ] || [ -n \"$(site_list keepalived)\" ]; } && echo has keepalived; "
 	"one() { if [ -f \"$r$1\" ] && [ -r \"$r$1\" ]; then printf 'file %s\\n' \"$1\"; "
 		"grep -aE '^[[:space:]]*(stats[[:space:]]+socket|(pre|re|un)?setenv|[.](if|elif|else|endif))' <\"$r$1\" | "
@@ -133,6 +138,8 @@ static void survey_report_read_tool(struct survey_parser *p, const char *name)
 	p->report->has_pacemaker |= strcmp(name, "pacemaker") == 0;
 	p->report->has_corosync |= strcmp(name, "corosync") == 0;
 	p->report->has_keepalived |= strcmp(name, "keepalived") == 0;
+	p->report->is_cluster_unused |= strcmp(name, "unused-cluster") == 0;
+	p->report->uses_haproxy |= strcmp(name, "used-haproxy") == 0;
 	p->has_pcs |= strcmp(name, "pcs") == 0;
 	p->report->has_pcs_0_10 |= strcmp(name, "pcs-0.10") == 0;
 	p->has_crm |= strcmp(name, "crm") == 0;

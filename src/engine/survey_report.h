@@ -26,6 +26,8 @@ struct survey_report {
 	bool has_pacemaker;
 	bool has_corosync;
 	bool has_keepalived; /* running or configured */
+	bool is_cluster_unused; /* Pacemaker and corosync are at most installed */
+	bool uses_haproxy; /* see model/network/daemon_use.h */
 	bool has_pcs_0_10;
 	enum dialect dialect; /* Pacemaker's unless exactly one of pcs and crmsh is installed */
 	const struct haproxy_here *haproxy; /* the same socket may occur twice */

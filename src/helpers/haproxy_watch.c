@@ -19,6 +19,8 @@
 #include "helpers/proc/deadline.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/renewals.h"
+#include "helpers/service_watch.h"
+#include "model/network/daemon_use.h"
 #include "model/page_wire.h"
 #include "parsers/haproxy_model.h"
 #include "parsers/listening.h"
@@ -192,6 +194,18 @@ static struct names haproxy_watch_copy_names(const struct names *names, struct a
 	return (struct names){ copies, names->count };
 }
 
+/* No package's haproxy.cfg has a server on another host. */
+static bool haproxy_watch_is_sample(const struct haproxy_model *model)
+{
+	for (size_t i = 0; i < model->proxy_count; i++) {
+		for (size_t k = 0; k < model->proxies[i].server_count; k++) {
+			if (!text_has_prefix(model->proxies[i].servers[k].address, "127.0.0.1:"))
+				return false;
+		}
+	}
+	return true;
+}
+
 static void haproxy_watch_load(struct haproxy_watch *w, const struct daemon_process *master,
 			       int64_t changed_ms)
 {
@@ -213,6 +227,7 @@ static void haproxy_watch_load(struct haproxy_watch *w, const struct daemon_proc
 	now.certificates = renewals_list_files(model, master->pid != 0 ? master->pid : getpid(),
 					       master->root, arena);
 	now.inputs = haproxy_inputs_find(model, master, &now.certificates, arena);
+	now.is_sample = !files.denied && !files.is_cut && haproxy_watch_is_sample(model);
 	now.logs_requests = listening_logs_requests(model);
 	now.sets_no_limit =
 		text.len > 0 && !files.denied && !files.is_cut && !listening_limits_more(model);
@@ -287,6 +302,17 @@ static void haproxy_watch_check_if_due(struct haproxy_watch *w, const struct dae
 	trial->is_made = true;
 }
 
+/* HAProxy leaves its socket behind, however it exits. */
+static bool haproxy_watch_is_in_use(const struct haproxy_watch *w)
+{
+	const struct network_daemon *last = service_watch_find_daemon(w->services, "haproxy");
+	const struct haproxy_unit *unit = &w->unit.found;
+	return !w->is_discovered || w->socket == NULL || w->conf.worker != 0 ||
+	       access(w->socket, F_OK) == 0 || errno != ENOENT || unit->is_enabled ||
+	       unit->changed_ms != 0 || (last != NULL && last->setup != SETUP_REMOVED) ||
+	       daemon_use_is_expected("haproxy", w->conf.is_sample);
+}
+
 void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 {
 	struct haproxy_watch_conf *h = &w->conf;
@@ -319,6 +345,7 @@ void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 			loaded_ms = process->started_ms;
 		}
 	}
+	w->is_expected = w->is_expected || haproxy_watch_is_in_use(w);
 	if (h->worker != 0)
 		w->renewed =
 			renewals_find(&h->certificates, master.pid != 0 ? master.pid : getpid(),
@@ -369,6 +396,9 @@ void haproxy_watch_report(struct haproxy_watch *w, struct arena *arena, struct n
 	if (w->socket == NULL || (h->file == NULL && w->unit.found.name == NULL))
 		return;
 	facts->haproxy = host_scan_process(w->scan, h->worker, arena);
+	facts->is_haproxy_unused =
+		facts->haproxy == PROCESS_STOPPED && h->file != NULL && !w->is_expected;
+	facts->has_haproxy_sample = facts->is_haproxy_unused && h->is_sample;
 	facts->haproxy_pid = w->old.newest;
 	facts->old = w->old.found;
 	facts->haproxy_unit = w->unit.found.name;

@@ -14,6 +14,8 @@
 #include "helpers/host_scan.h"
 #include "helpers/old_haproxy.h"
 
+struct service_watch;
+
 /* The last attempt to run `haproxy -c`. */
 struct haproxy_watch_trial {
 	bool is_made;
@@ -38,6 +40,7 @@ struct haproxy_watch_conf {
 	struct names certificates;
 	bool logs_requests;
 	bool sets_no_limit;
+	bool is_sample;
 	pid_t worker; /* the newest process; 0: none */
 };
 
@@ -51,10 +54,13 @@ struct haproxy_watch_unit {
 	int64_t pause_ms;
 };
 
-/* Set the first two members, and zero the rest. */
+/* Set the first four members, and zero the rest. */
 struct haproxy_watch {
 	const struct host_scan *scan;
+	struct service_watch *services; /* remembers an HAProxy that is down */
 	const char *socket; /* the stats socket that holter reads, or NULL */
+	bool is_discovered; /* the user has not named that socket */
+	bool is_expected; /* some search has found it in use */
 	struct haproxy_watch_conf conf;
 	struct haproxy_watch_unit unit;
 	struct old_haproxy old;

@@ -18,13 +18,15 @@
 #include "helpers/keepalived_host.h"
 #include "helpers/proc/host_path.h"
 #include "helpers/service_watch.h"
+#include "model/network/daemon_use.h"
 #include "model/network/keepalived.h"
 #include "model/tri.h"
 
 /* The longest wait for adverts before the first document. */
 #define LISTEN_MAX_MS 3500
 
-#define KEEPALIVED_ENABLED "/etc/systemd/system/multi-user.target.wants/keepalived.service"
+/* The first VIP of upstream's keepalived.conf, which RHEL installs. */
+#define SAMPLE_VIP "192.168.200.16"
 
 /* The second is where Kolla-Ansible keeps the file of a container that is not running. */
 static const char *const keepalived_defaults[] = { "/etc/keepalived/keepalived.conf",
@@ -85,16 +87,19 @@ void keepalived_watch_search(struct keepalived_watch *w, const char *host)
 	}
 	if (first != NULL && text.len > 0)
 		keepalived_watch_note_edit(w, first, &files);
-	w->is_expected = w->is_expected || first != NULL || access(KEEPALIVED_ENABLED, F_OK) == 0;
 	for (size_t i = 0; text.len == 0 && i < ARRAY_SIZE(keepalived_defaults); i++) {
 		const struct daemon_process none = { .root = "",
 						     .files = { &keepalived_defaults[i], 1 } };
 		conf = keepalived_host_read(&none, id, w->scan->arena, &files);
 	}
+	const bool is_running = w->scan->daemons.keepalived.count > 0;
+	const bool has_sample =
+		conf.count > 0 && facts_has_address(&conf.instances[0].addresses, SAMPLE_VIP);
+	w->is_expected = w->is_expected || first != NULL ||
+			 (conf.count > 0 && daemon_use_is_expected("keepalived", has_sample));
 	w->changed_ms = files.changed_ms;
 	w->instances = conf.instances;
-	w->instance_count = conf.count;
-	const bool is_running = w->scan->daemons.keepalived.count > 0;
+	w->instance_count = has_sample && !is_running && !w->is_expected ? 0 : conf.count;
 	const bool is_closed = keepalived_watch_is_closed();
 	w->is_denied = text.len == 0 && geteuid() != 0 && (is_running || is_closed);
 	bytes_done(&text);

@@ -55,6 +55,8 @@ static bool network_answer_read_arguments(struct network_watch *w)
 		const char *word = w->scan.argv[i];
 		if (text_has_prefix(word, "socket="))
 			w->haproxy.socket = word + strlen("socket=");
+		else if (strcmp(word, "discovered") == 0)
+			w->haproxy.is_discovered = true;
 		else if (strcmp(word, "alone") == 0)
 			w->keepalived.alone = true;
 		else if (strcmp(word, "database-login") == 0)
@@ -166,7 +168,7 @@ void network_answer(int argc, char **argv)
 	static struct bytes sent;
 	w = (struct network_watch){
 		.scan = { .argc = argc, .argv = argv, .begun_ms = clock_mono_ms() },
-		.haproxy = { .scan = &w.scan },
+		.haproxy = { .scan = &w.scan, .services = &w.services },
 		.keepalived = { .scan = &w.scan, .services = &w.services, .adverts.fd = -1 },
 		.services = { .scan = &w.scan, .arena = arena_new() },
 	};

@@ -12,6 +12,7 @@ import re
 import shlex
 import shutil
 import subprocess
+import tempfile
 import unittest
 
 import cli_case
@@ -23,6 +24,7 @@ PATH = f"{BUILD}:{os.environ['PATH']}:/usr/sbin:/sbin"
 POSTGRESQL = [os.path.dirname(path) for path in glob.glob("/usr/lib/postgresql/*/bin/initdb")]
 # A master that gets no CPU misses its adverts, and the backup takes the VIP.
 START_KEEPALIVED = "nice -n -20 keepalived -n -l -P"
+WANTS = "/etc/systemd/system/multi-user.target.wants"
 APART = ["unshare", "--net", "--mount", "--pid", "--uts", "--fork", "--kill-child", "--mount-proc"]
 
 HAPROXY = """global
@@ -295,6 +297,77 @@ class Pair(cli_case.Case):
 
     def stand_in(self, program, script):
         os.chmod(self.write(program, f"#!/bin/sh\n{script}\n"), 0o755)
+
+    def imitate_systemd(self, name):
+        """It has booted the host, and no unit is enabled."""
+        self.stand_in("systemctl", "exit 0")
+        self.on(name, f"mkdir -p /run/systemd/system {os.path.dirname(WANTS)}; mount -t tmpfs none {os.path.dirname(WANTS)}; mkdir {WANTS}")
+
+    def erase_haproxy(self, name):
+        """Leaves only its file, as after a reboot."""
+        self.stop_haproxy(name)
+        self.on(name, f"rm /run/haproxy.pid {self.folder.name}/{name}.sock")
+
+    def discover(self, *args):
+        """The first line of a check that finds HAProxy by itself, and remembers nothing."""
+        with tempfile.TemporaryDirectory() as home:
+            return subprocess.run(holter_argv("check", *args), env={**self.env, "HOME": home}, capture_output=True, text=True,
+                                  timeout=DEADLINE, check=False).stdout.partition("\n")[0]
+
+    def test_a_sample_keepalived_conf_counts_only_with_a_sign_of_use(self):
+        conf = self.write("conf", KEEPALIVED.format(router=51, priority=100, weight=0, vip="192.168.200.16"))
+        self.on("lb1", f"cp {conf} /etc/keepalived/keepalived.conf")
+        self.assertNotRegex(self.discover("--host=lb1"), "WARNING|CRITICAL|keepalived")
+        self.on("lb1", "echo 99999 >/run/keepalived.pid")
+        self.assertIn("CRITICAL: VIP 192.168.200.16", self.discover("--host=lb1"))
+        self.on("lb1", "rm /run/keepalived.pid")
+        self.imitate_systemd("lb1")
+        self.assertNotRegex(self.discover("--host=lb1"), "WARNING|CRITICAL|keepalived")
+        self.on("lb1", f"touch {WANTS}/keepalived.service")
+        self.assertIn("CRITICAL: VIP 192.168.200.16", self.discover("--host=lb1"))
+
+    def test_without_systemd_a_sites_own_keepalived_conf_is_in_use(self):
+        conf = self.write("conf", KEEPALIVED.format(router=51, priority=100, weight=0, vip="192.0.2.101"))
+        self.on("lb1", f"cp {conf} /etc/keepalived/keepalived.conf")
+        self.assertIn("CRITICAL: VIP 192.0.2.101 is not on any host", self.discover("--host=lb1"))
+        self.imitate_systemd("lb1")
+        self.assertRegex(self.discover("--host=lb1"), "OK: .*it is stopped and not enabled")
+
+    def test_an_unused_haproxy_is_no_fault_but_a_dead_one_is(self):
+        self.erase_haproxy("lb2")
+        self.assertIn("CLUSTER OK", self.discover("--host=lb1,lb2"))
+        self.assertRegex(self.holter("check"), "(WARNING|CRITICAL): .*lb2")  # its socket is named
+        for trace in "/run/haproxy.pid", f"{self.folder.name}/lb2.sock":
+            self.on("lb2", f"touch {trace}")
+            self.assertRegex(self.discover("--host=lb1,lb2"), "(WARNING|CRITICAL): .*lb2")
+            self.on("lb2", f"rm {trace}")
+        self.imitate_systemd("lb2")
+        self.on("lb2", f"touch {WANTS}/haproxy.service")
+        self.assertRegex(self.discover("--host=lb1,lb2"), "(WARNING|CRITICAL): .*lb2")
+
+    def test_a_sites_own_haproxy_cfg_is_unused_only_if_nothing_starts_or_needs_it(self):
+        self.erase_haproxy("lb2")
+        self.on("lb2", "sed -i 's/listen shop/listen old/; s/frontend web/frontend gone/; s/web 127.0.0.1/web 192.0.2.9/' /etc/haproxy/haproxy.cfg")
+        self.assertRegex(self.discover("--host=lb1,lb2"), "(WARNING|CRITICAL): .*lb2")
+        self.imitate_systemd("lb2")
+        self.assertIn("CLUSTER OK", self.discover("--host=lb1,lb2"))
+        self.on("lb2", "sed -i 's/listen old/listen shop/' /etc/haproxy/haproxy.cfg")
+        self.assertRegex(self.discover("--host=lb1,lb2"), "(WARNING|CRITICAL): .*lb2")
+
+    @unittest.skipUnless(shutil.which("crm_mon", path="/usr/sbin") and os.path.isdir("/etc/corosync"), "Pacemaker is not installed")
+    def test_beside_haproxy_an_unused_pacemaker_is_no_fault(self):
+        def check(pattern):
+            self.assertRegex(self.discover("--host=lb1"), pattern)
+            self.assertRegex(self.on("lb1", shlex.join(holter_argv("check")), check=False), pattern)
+
+        self.on("lb1", "mount -t tmpfs none /etc/corosync")
+        check("CLUSTER OK")
+        self.on("lb1", "echo 'ring0_addr: 127.0.0.1' >/etc/corosync/corosync.conf")
+        check("CLUSTER OK")
+        self.on("lb1", "echo 99999 >/run/corosync.pid")
+        check("CRITICAL: .*(corosync|Pacemaker)")
+        self.on("lb1", "rm /run/corosync.pid; echo 'ring0_addr: 192.0.2.1' >/etc/corosync/corosync.conf")
+        check("CRITICAL: .*(corosync|Pacemaker)")
 
     def test_a_renamed_keepalived_is_read_with_its_config_id(self):
         self.start_one("lb1", (VIP, f"@dc.east {VIP}"), ("script_user root", "script_user root\nprocess_name a\nvrrp_process_name b"),

@@ -330,11 +330,15 @@ struct network_facts {
 
 	/* The HAProxy that has the socket which holter reads. */
 	enum network_process haproxy;
+	bool is_haproxy_unused; /* only its file was found (model/network/daemon_use.h) */
+	bool has_haproxy_sample; /* with that: the file is its package's */
 	int64_t haproxy_pid; /* of its newest process; 0: unknown, and then so is `old` */
 	struct network_old old;
 	const char *haproxy_unit; /* without ".service"; NULL: unknown */
 	const char *haproxy_failure; /* why that has failed, or NULL */
 	bool needs_nonlocal_bind; /* it could not bind an address, and ip_nonlocal_bind is 0 */
+	int64_t denied_port; /* it had no permission to bind this port; 0: none */
+	bool enforces_selinux;
 	bool lacks_reload; /* that unit has no ExecReload */
 	const char *haproxy_conf; /* its first configuration file, or NULL */
 	struct names more_confs; /* its other files and directories */

@@ -165,6 +165,42 @@ int64_t network_count_old_connections(const struct network_host *host, const cha
 	return count == MAP_NONE ? 0 : (int64_t)count;
 }
 
+/* Whether the site needs an HAProxy of which its host shows no use. After a reboot, only a VIP or a
+ * peer with the same proxy reveals one that was started but never enabled. */
+static bool network_needs_haproxy(const struct network_join *join, const struct network_host *host)
+{
+	const struct network_facts *facts = host->facts;
+	if (join->cluster->balancer_count > 0 ||
+	    (host->haproxy != NULL && sight_was_ever_seen(host->haproxy)))
+		return true;
+	if (facts->has_haproxy_sample)
+		return false;
+	for (size_t i = 0; i < join->network->host_count; i++) {
+		const struct network_host *peer = &join->network->hosts[i];
+		for (size_t k = 0; peer->facts->haproxy_pid != 0 && k < facts->proxy_count; k++) {
+			if (map_get(&peer->proxies, facts->proxies[k].name) != MAP_NONE)
+				return true;
+		}
+	}
+	return facts->instance_count > 0;
+}
+
+/* Leaves nothing of an HAProxy that is merely installed, so that no rule needs an exception. */
+static void network_drop_unused(const struct network_join *join, struct network_host *host)
+{
+	if (!host->facts->is_haproxy_unused)
+		return;
+	struct network_facts *facts = arena_copy(join->arena, host->facts, 1, sizeof(*facts));
+	facts->is_haproxy_unused = !network_needs_haproxy(join, host);
+	host->facts = facts;
+	if (!facts->is_haproxy_unused)
+		return;
+	facts->haproxy = PROCESS_UNKNOWN;
+	facts->haproxy_conf = facts->haproxy_error = NULL;
+	facts->proxy_count = facts->dead_end_count = 0;
+	host->proxies = network_index_proxies(facts, join->arena);
+}
+
 static void network_add_hosts(struct network_join *join)
 {
 	const struct cluster *cluster = join->cluster;
@@ -216,6 +252,8 @@ static void network_add_hosts(struct network_join *join)
 		network_add_keys(&join->holders, &facts->addresses, join->arena);
 		network_add_keys(&join->loopbacks, &facts->loopback, join->arena);
 	}
+	for (size_t i = 0; i < join->network->host_count; i++)
+		network_drop_unused(join, &hosts[i]);
 }
 
 static bool network_is_held(const struct network_join *join, const char *address)
@@ -847,7 +885,8 @@ bool network_is_haproxy_down(const struct network_host *host)
 {
 	if (host->facts->haproxy == PROCESS_SUSPENDED)
 		return true;
-	if (host->haproxy == NULL || snapshot_failed_here(&host->haproxy->status))
+	if (host->haproxy == NULL || host->facts->is_haproxy_unused ||
+	    snapshot_failed_here(&host->haproxy->status))
 		return false;
 	if (host->facts->haproxy == PROCESS_STOPPED)
 		return sight_has_failed(host->haproxy);

@@ -33,7 +33,7 @@ struct network_host {
 	const char *login; /* for ssh; NULL: it is this host */
 	const struct snapshot_source
 		*haproxy; /* its HAProxy; NULL: none is configured for holter */
-	const struct network_facts *facts;
+	const struct network_facts *facts; /* of an unused HAProxy, only `is_haproxy_unused` */
 	struct map proxies; /* by name, to their indexes in `facts` */
 	struct map old_peers; /* see network_count_old_connections() */
 	int64_t heard_ms; /* its last heartbeat; 0: unknown */

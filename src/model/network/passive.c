@@ -89,8 +89,19 @@ static bool passive_keeps_node(const struct cluster *c, const struct snapshot_so
 	       map_get(&c->source_nodes, source->instance) == node;
 }
 
+bool passive_is_unused(const struct cluster *c, const struct snapshot_source *source)
+{
+	if (source->instance == NULL ||
+	    !(sight_of(source) == SIGHT_ABSENT || sight_found_nothing(&source->status)))
+		return false;
+	const struct network_host *host = network_find_host(c, source->instance);
+	return host != NULL && host->facts->is_haproxy_unused;
+}
+
 bool passive_explains(const struct cluster *c, const struct snapshot_source *source)
 {
+	if (passive_is_unused(c, source))
+		return true;
 	const bool was_passive = snapshot_is_passive(&source->status);
 	if (source->section_kind != SECTION_HAPROXY || c->balancer_count == 0 ||
 	    !(was_passive || sight_found_nothing(&source->status)))

@@ -2,7 +2,8 @@
 /* Copyright The holter authors */
 
 /* The nodes on which Pacemaker does not run HAProxy. Only the join shows them. The engine then
- * publishes their sources as absent (model/sight.h), with FAILURE_PASSIVE. Pure. */
+ * publishes their sources as absent (model/sight.h), with FAILURE_PASSIVE. An HAProxy that is merely
+ * installed is absent too, but without a failure. Pure. */
 
 #pragma once
 
@@ -12,7 +13,10 @@
 struct cluster;
 struct snapshot_source;
 
-/* Whether a source finds no HAProxy because its node is passive or in standby. */
+/* Whether a source finds no HAProxy because its host merely has the package. */
+bool passive_is_unused(const struct cluster *cluster, const struct snapshot_source *source);
+
+/* Whether that is so, or its node is passive or in standby. */
 bool passive_explains(const struct cluster *cluster, const struct snapshot_source *source);
 
 /* Whether Pacemaker runs or is starting HAProxy on a node, which may be CLUSTER_NONE. */
