@@ -3,6 +3,7 @@
 
 #include "engine/collect_logs.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,6 +30,7 @@
 #include "engine/fleet.h"
 #include "engine/list.h"
 #include "engine/loaded_files.h"
+#include "engine/log_files.h"
 #include "engine/node_hosts.h"
 #include "engine/stored/inventory_file.h"
 #include "history/archives/past.h"
@@ -48,6 +50,14 @@ enum what {
 	JOURNAL,
 	ERRORS,
 	BALANCER,
+	BALANCER_STDERR,
+	JOURNAL_START,
+	/* asked if the journal does not cover the period; in the order of enum log_files_kind */
+	PACEMAKER_FILES,
+	COROSYNC_FILES,
+	SYSLOG_FILES,
+	BALANCER_FILES,
+	/* replaces PACEMAKER_FILES for a sudo role */
 	LOG,
 	CIB,
 	FENCING,
@@ -111,6 +121,18 @@ static const struct {
 		       { "journalctl", "--since=@", "--no-pager", "--quiet",
 			 "--output=short-iso-precise", "--identifier=haproxy",
 			 "--priority=notice" } },
+	/* If it logs over UDP, as on RHEL, the journal has only its stderr, at priority info. */
+	[BALANCER_STDERR] = { "journal-haproxy-stderr.log",
+			      NULL,
+			      false,
+			      { "journalctl", "--since=@", "--no-pager", "--quiet",
+				"--output=short-iso-precise", "--identifier=haproxy",
+				"--grep=^.(WARNING|ALERT)", "_TRANSPORT=stdout" } },
+	[JOURNAL_START] = { NULL, NULL, false, { "sh", NULL, "-c", LOG_FILES_JOURNAL_SCRIPT } },
+	[PACEMAKER_FILES] = { "pacemaker.log", "Pacemaker's log", false, { "sh" } },
+	[COROSYNC_FILES] = { NULL, NULL, false, { "sh" } },
+	[SYSLOG_FILES] = { "messages", "syslog", false, { "sh" } },
+	[BALANCER_FILES] = { "haproxy.log", "HAProxy's log", false, { "sh" } },
 	[LOG] = { "pacemaker.log",
 		  "Pacemaker's log",
 		  false,
@@ -178,7 +200,14 @@ static const struct {
 
 #define OF_USUAL_PLACE (1U << BALANCER_CONF | 1U << BALANCER_PARTS)
 #define OF_BALANCER    (OF_USUAL_PLACE | 1U << BALANCER_LOADED | 1U << KEEPALIVED_CONF)
-#define OF_PACEMAKER   (1U << INPUTS | 1U << LOG | 1U << CIB | 1U << FENCING | 1U << COROSYNC)
+#define OF_PACEMAKER \
+	(1U << INPUTS | 1U << PACEMAKER_FILES | 1U << LOG | 1U << CIB | 1U << FENCING | \
+	 1U << COROSYNC)
+#define OF_FILES \
+	(1U << PACEMAKER_FILES | 1U << COROSYNC_FILES | 1U << SYSLOG_FILES | 1U << BALANCER_FILES)
+
+/* These only show how far back a log reaches. */
+#define OF_COVERAGE (1U << JOURNAL_START | 1U << COROSYNC_FILES)
 
 /* The questions about the configuration of a node. */
 #define CONFIGURATION \
@@ -205,6 +234,7 @@ struct question {
 /* The answers of one HAProxy. */
 struct table {
 	const char *instance;
+	const char *host; /* NULL: this machine */
 	struct bytes text;
 	struct certificates *certificates; /* NULL: not asked for */
 };
@@ -246,15 +276,41 @@ static void collect_check_done(void *user)
 
 static void collect_start(struct question *question);
 
-/* Reads Pacemaker's log instead of the journal, which has all that matters of it but may be closed to this user. */
-static void collect_start_log(struct question *journal)
+/* Another question about the logs of the same host. GATHER_ALL asks all of them, in order. */
+static struct question *collect_sibling(struct question *question, enum what what)
 {
-	struct gathering *run = journal->run;
-	for (size_t i = 0; i < run->count; i++) {
-		struct question *log = &run->questions[i];
-		if (log->what == LOG && log->host == journal->host)
-			collect_start(log);
+	assert(question->what <= LOG && what <= LOG && question->run->wish == GATHER_ALL);
+	return question - question->what + what;
+}
+
+static struct log_files_journal collect_journal(struct question *question)
+{
+	return log_files_parse_journal(collect_sibling(question, JOURNAL_START)->answer.data);
+}
+
+/* Reads the log files if the journal begins too late. Pacemaker may also not log to it at all. */
+static void collect_start_files(struct question *question)
+{
+	const struct question *journal = collect_sibling(question, JOURNAL);
+	const struct question *start = collect_sibling(question, JOURNAL_START);
+	if (journal->job != NULL || start->job != NULL)
+		return;
+	const int64_t start_ms = collect_journal(question).start_ms;
+	const bool is_covered = start_ms != CLOCK_UNKNOWN && start_ms <= question->run->since_ms;
+	for (enum what what = PACEMAKER_FILES; what <= BALANCER_FILES; what++) {
+		if (!is_covered || (what == PACEMAKER_FILES && !journal->is_usable))
+			collect_start(collect_sibling(question, what));
 	}
+}
+
+/* A sudo role allows no script, but the end of the current file. */
+static void collect_start_log(struct question *files)
+{
+	if (files->is_usable || (collect_sibling(files, JOURNAL)->is_usable &&
+				 (!files->run->sudo || files->reason[0] == '\0')))
+		return;
+	files->reason[0] = '\0';
+	collect_start(collect_sibling(files, LOG));
 }
 
 /* Keeps one line of a tool's error output: preferably the one about missing permission, not one about a missing file. */
@@ -269,13 +325,18 @@ static void collect_set_reason(struct question *question, const struct outcome *
 	/* tar packs the readable files, which may be none. */
 	if (question->is_usable && at == NULL)
 		return;
+	/* The journal's note says that the host is out of reach. */
+	if ((OF_FILES & 1U << question->what) != 0 && outcome->transport != TRANSPORT_OK &&
+	    outcome->transport != TRANSPORT_TIMEOUT)
+		return;
 	/* Many nodes have no such file. */
 	const bool is_balancers = (OF_BALANCER & 1U << question->what) != 0;
 	if (is_balancers && !question->is_expected && at == NULL && !question->lacks_program)
 		return;
 	/* ssh also reports "Permission denied" for a refused login, followed by the login methods in brackets. The logs
 	 * of corosync, which may be among the inputs, are readable only by root. */
-	bool file = at != NULL && !is_balancers && outcome->reason[0] == '\0' &&
+	bool file = at != NULL && !is_balancers && question->what != SYSLOG_FILES &&
+		    question->what != BALANCER_FILES && outcome->reason[0] == '\0' &&
 		    !text_has_prefix(at, "ermission denied (") &&
 		    memmem(line, strcspn(line, "\n"), corosync, strlen(corosync)) == NULL;
 	snprintf(question->reason, sizeof(question->reason), "%.*s%s", (int)strcspn(line, "\n"),
@@ -332,7 +393,9 @@ static void collect_on_done(void *user, const struct outcome *outcome)
 			outcome->transport == TRANSPORT_OK && outcome->exit_status == 0;
 	question->lacks_program = outcome->exit_status == EXIT_NOT_FOUND;
 	collect_set_reason(question, outcome);
-	if (question->what == JOURNAL && !question->is_usable)
+	if (question->what == JOURNAL || question->what == JOURNAL_START)
+		collect_start_files(question);
+	if (question->what == PACEMAKER_FILES)
 		collect_start_log(question);
 	if (questions[question->what].once && question->host != NULL &&
 	    outcome->transport != TRANSPORT_OK && outcome->bytes == 0)
@@ -368,11 +431,17 @@ static struct request collect_request(const struct gathering *run, enum what wha
 			arena_printf(run->arena, "%s%" PRId64, given[1], run->since_ms / 1000);
 	for (size_t i = 2; i < ARRAY_SIZE(questions[what].argv) && given[i] != NULL; i++)
 		argv[count++] = given[i];
-	struct request request = request_in_background(argv, run->timeout_ms, ANSWER_MAX);
-	/* Every user may read corosync.conf and the lists of packages. No sudo role allows tar. */
+	const bool is_file = (OF_FILES & 1U << what) != 0;
+	struct request request = request_in_background(
+		is_file ? log_files_command((enum log_files_kind)(what - PACEMAKER_FILES),
+					    run->since_ms, run->arena)
+			: argv,
+		run->timeout_ms, ANSWER_MAX);
+	/* Every user may read corosync.conf and the lists of packages. No sudo role allows tar, or
+	 * a script. */
 	if (what >= COROSYNC)
 		return request;
-	if (run->sudo && what != INPUTS)
+	if (run->sudo && what != INPUTS && what != JOURNAL_START && !is_file)
 		ask_read(&tools, argv, run->arena, &request);
 	else if (host != NULL)
 		ask_as_root(&request, run->arena);
@@ -512,7 +581,7 @@ static void collect_start_hosts(struct gathering *run, const struct cluster_sett
 	collect_add_hosts(run, source->hosts, source->host_count);
 	collect_add_hosts(run, cluster->hosts, cluster->host_count);
 	for (size_t i = 0; i < run->count; i++) {
-		if (run->questions[i].what != LOG && run->questions[i].what != SERVICES)
+		if (((OF_FILES | 1U << LOG | 1U << SERVICES) & 1U << run->questions[i].what) == 0)
 			collect_start(&run->questions[i]);
 	}
 }
@@ -549,6 +618,7 @@ static void collect_on_table(void *user, UNUSED size_t cluster, const struct sou
 	collect_add_servers(run, section->data.haproxy);
 	struct table *table = vec_add(&run->tables, sizeof(*table));
 	table->instance = arena_strdup(run->arena, source->instance);
+	table->host = arena_strdup(run->arena, source->host);
 	if (run->wish != GATHER_CONFIGURATION) {
 		bytes_append(&table->text, text, len);
 	} else if (ask_is_socket(source)) {
@@ -602,7 +672,7 @@ static void collect_add_answer(struct question *question, struct gathered *gathe
 		io_cancel(question->job);
 		snprintf(question->reason, sizeof(question->reason), "timed out");
 	}
-	if (question->is_usable)
+	if (question->is_usable && (OF_COVERAGE & 1U << question->what) == 0)
 		collect_keep_files(question, gathered, &err);
 	if (err.text[0] != '\0')
 		snprintf(question->reason, sizeof(question->reason), "%.*s",
@@ -615,6 +685,75 @@ static void collect_add_answer(struct question *question, struct gathered *gathe
 		past_gather_note(gathered, note);
 	}
 	bytes_done(&question->answer);
+}
+
+static bool collect_has_haproxy(const struct gathering *run, const char *host)
+{
+	VEC_FOREACH (const struct table, table, &run->tables) {
+		if (same_or_none(table->host, host))
+			return true;
+	}
+	return false;
+}
+
+/* When the earliest of a host's logs begins, among the journal and the files in `mask`. */
+static int64_t collect_find_start(struct question *question, unsigned mask)
+{
+	const struct log_files_journal journal = collect_journal(question);
+	int64_t start_ms = journal.start_ms;
+	for (enum what what = PACEMAKER_FILES; what <= LOG; what++) {
+		const struct bytes *text = &collect_sibling(question, what)->answer;
+		const int64_t first_ms =
+			(mask & 1U << what) == 0
+				? CLOCK_UNKNOWN
+				: log_files_find_start(text->data, text->len, journal.offset_ms,
+						       clock_wall_ms());
+		if (first_ms != CLOCK_UNKNOWN && (start_ms == CLOCK_UNKNOWN || first_ms < start_ms))
+			start_ms = first_ms;
+	}
+	return start_ms;
+}
+
+/* Names the part of the period that no log of a daemon covers. Of a log that could not be read at
+ * all, its own note says why. */
+static void collect_note_gaps(struct question *journal, struct gathered *gathered)
+{
+	const struct gathering *run = journal->run;
+	const bool has_cluster = !collect_is_irrelevant(collect_sibling(journal, LOG));
+	const struct {
+		const char *name;
+		bool is_used;
+		unsigned files;
+	} daemons[] = {
+		{ "Pacemaker", has_cluster, 1U << PACEMAKER_FILES | 1U << LOG },
+		{ "corosync", has_cluster, 1U << COROSYNC_FILES },
+		{ "HAProxy", collect_has_haproxy(run, journal->host), 1U << BALANCER_FILES },
+	};
+	/* A sudo role can read the journal, but not find its start. */
+	if (journal->is_usable && collect_journal(journal).start_ms == CLOCK_UNKNOWN)
+		return;
+	int64_t starts[ARRAY_SIZE(daemons)];
+	for (size_t i = 0; i < ARRAY_SIZE(daemons); i++)
+		starts[i] =
+			daemons[i].is_used
+				? collect_find_start(journal, daemons[i].files | 1U << SYSLOG_FILES)
+				: CLOCK_UNKNOWN;
+	for (size_t i = 0; i < ARRAY_SIZE(daemons); i++) {
+		const int64_t start_ms = starts[i];
+		const char *names = daemons[i].name;
+		if (start_ms == CLOCK_UNKNOWN || start_ms <= run->since_ms)
+			continue;
+		for (size_t k = i + 1; k < ARRAY_SIZE(daemons); k++) {
+			if (starts[k] != start_ms)
+				continue;
+			names = arena_printf(run->arena, "%s, %s", names, daemons[k].name);
+			starts[k] = CLOCK_UNKNOWN;
+		}
+		past_gather_note(gathered,
+				 arena_printf(run->arena, "no logs from %s before %s (%s)",
+					      journal->node, CLOCK_LOCAL(start_ms, CLOCK_STAMP),
+					      names));
+	}
 }
 
 static void collect_add_table(struct table *table, struct gathered *gathered)
@@ -639,6 +778,10 @@ static void collect_add_table(struct table *table, struct gathered *gathered)
 static struct past *collect_end(struct gathering *run)
 {
 	struct gathered *gathered = past_gather();
+	for (size_t i = 0; i < run->count; i++) {
+		if (run->questions[i].what == JOURNAL)
+			collect_note_gaps(&run->questions[i], gathered);
+	}
 	for (size_t i = 0; i < run->count; i++)
 		collect_add_answer(&run->questions[i], gathered);
 	VEC_FOREACH (struct table, table, &run->tables)

@@ -38,6 +38,11 @@ LOG = re.compile(r"\[ -n (\S+ )?\]|\[ ! -f (\S+ )?\]|exec tail -c \d+ -- \S+|"
 # What reads a backend's failed requests, without its awk programs.
 REQUESTS = re.compile(r"(\+| |shift 4|export|exec|exit|\[|\]|-n|find|-L|-prune|-type|-mmin|-60|tail|-c|--|pick|awk|-v|date|%s|journalctl|--quiet|--no-pager|"
                       r"--output=short-unix|--lines=|SYSLOG_IDENTIFIER=haproxy|journal|/var/log/[\w/*.]+|LC_ALL=C|[tw]=|\$1 \+ 0 >= t|\d|b|f|app/)+")
+# What finds the start of the journal, and reads the log files with their rotations.
+LOG_FILES = re.compile(r"export pattern=.+ LC_ALL=C|"
+                       r"(\+| |ls|-dtr|-d|grep|denied|\[|\]|-[fnrsz]|-ge|\d|exit|break|date|%[sz]|unpack|gzip|xz|-dc|cat|--|head|tail|-c|tr|\\000|awk|"
+                       r"NR == 1 \|\| \$0 ~ ENVIRON\[\"pattern\"\]|/var/log/[\w/.*\[\]-]+|journalctl|--system|--no-pager|--quiet|--output=short-unix|"
+                       r"sed|s/\[\. \]\.\*//;q)+")
 
 
 class Web:
@@ -134,7 +139,7 @@ class ReadOnly(do_case.Do):
         self.assertTrue(run or "sh" not in programs, "a shell ran unseen")
         folder = re.compile(FOLDER.format(re.escape(self.lab)))
         lines = [" ".join(words) for words in run if not reads("\t".join(words))]
-        self.assertEqual([line for line in lines if not any(known.fullmatch(line) for known in (folder, RULES, LOG, REQUESTS))], [])
+        self.assertEqual([line for line in lines if not any(known.fullmatch(line) for known in (folder, RULES, LOG, REQUESTS, LOG_FILES))], [])
 
     def keys(self):
         printed = subprocess.run([HOLTER, "--config=/dev/null", "--print-config"], capture_output=True, text=True, check=True).stdout

@@ -18,7 +18,7 @@
 static void a_command_has_one_right_or_none(UNUSED void **state)
 {
 	static const struct {
-		const char *words[8];
+		const char *words[10];
 		enum rights rights;
 	} rows[] = {
 		{ { "corosync-quorumtool", "-s" }, RIGHTS_STATUS },
@@ -33,6 +33,10 @@ static void a_command_has_one_right_or_none(UNUSED void **state)
 		{ { JOURNAL, "--identifier=corosync", "--identifier=postgres" }, RIGHTS_NONE },
 		{ { JOURNAL, "--identifier=sudo", "--identifier=systemd-logind" }, RIGHTS_NONE },
 		{ { JOURNAL, "--identifier=haproxy" }, RIGHTS_NONE },
+		{ { JOURNAL, "--identifier=haproxy", "_TRANSPORT=stdout" }, RIGHTS_NONE },
+		{ { JOURNAL, "--identifier=haproxy", "--grep=^.(WARNING|ALERT)",
+		    "_TRANSPORT=stdout" },
+		  RIGHTS_READ },
 		{ { JOURNAL, "--priority=err" }, RIGHTS_NONE },
 		{ { JOURNAL }, RIGHTS_NONE },
 		{ { UNITS("--unit=corosync") }, RIGHTS_READ },

@@ -65,7 +65,7 @@ static const struct {
 	  "attrd|pengine|corosync|sbd|holter))+( --identifier=sudo --identifier=systemd-logind)?" },
 	{ RIGHTS_READ, "journalctl",
 	  "--since=@[0-9]+ --no-pager --quiet --output=short-iso-precise --identifier=haproxy "
-	  "--priority=notice" },
+	  "(--priority=notice|--grep=\\^\\.\\(WARNING\\|ALERT\\) _TRANSPORT=stdout)" },
 	{ RIGHTS_READ, "tail", "-c 4194304 -- /var/log/pacemaker/pacemaker\\.log" },
 	{ RIGHTS_READ, "tail", "-c 16777216 -- /var/log/pacemaker/pacemaker\\.log" },
 	{ RIGHTS_READ, "journalctl",
