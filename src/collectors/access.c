@@ -34,6 +34,8 @@ static const char script[] =
 	"for p in $(site_list haproxy); do\n"
 		"[ -d \"${s%/*}\" ] && [ ! -e $s ] && grep -q '^Uid:.0' \"$p/status\" &&\n"
 		"[ \"$(mounts \"$p\")\" = \"$(mounts /proc/self)\" ] && echo haproxy home\n"
+		/* A container's generic profile restricts no paths. */
+		"grep -qs 'haproxy.* (enforce)' \"$p/attr/apparmor/current\" \"$p/attr/current\" && echo haproxy apparmor\n"
 	"done\n"
 	"h=; for d; do [ -x \"$d/holter-service-ask\" ] && { h=$d; echo package; break; }; done\n"
 	"if [ \"$(id -u)\" -gt 0 ]; then\n"

@@ -27,6 +27,7 @@ struct arena;
 	X(ACCESS_HAS_ZYPPER, "has zypper") \
 	X(ACCESS_RUNS_HAPROXY, "runs haproxy") \
 	X(ACCESS_HAPROXY_HOME, "haproxy home") \
+	X(ACCESS_HAPROXY_APPARMOR, "haproxy apparmor") \
 	X(ACCESS_RUNS_KEEPALIVED, "runs keepalived") \
 	X(ACCESS_SUDOER, "sudoer") \
 	X(ACCESS_REQUIRETTY, "requiretty") \

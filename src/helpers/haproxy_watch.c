@@ -12,6 +12,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "helpers/dead_ends.h"
@@ -368,6 +369,18 @@ static bool haproxy_watch_needs_nonlocal_bind(const char *failure, struct arena 
 	       same_text(output_read_text(arena, "/proc/sys/net/ipv4/ip_nonlocal_bind"), "0\n");
 }
 
+/* "... cannot bind socket (Permission denied) for [0.0.0.0:5000]"; before 2.6 without "for". */
+static int64_t haproxy_watch_find_denied_port(const char *failure)
+{
+	const char *at = strstr(text_or(failure, ""), "cannot bind socket (Permission denied)");
+	const char *colon = at == NULL ? NULL : memrchr(at, ':', strcspn(at, "]"));
+	int64_t port;
+	if (colon == NULL ||
+	    !num_i64_bytes(colon + 1, strcspn(colon + 1, "]"), 1, UINT16_MAX, &port))
+		return 0;
+	return port;
+}
+
 static void haproxy_watch_refresh_old(struct haproxy_watch *w)
 {
 	old_haproxy_refresh(&w->old, &w->scan->daemons.any_haproxy,
@@ -405,6 +418,9 @@ void haproxy_watch_report(struct haproxy_watch *w, struct arena *arena, struct n
 	facts->lacks_reload = w->unit.found.lacks_reload;
 	facts->haproxy_failure = w->unit.failure;
 	facts->needs_nonlocal_bind = haproxy_watch_needs_nonlocal_bind(w->unit.failure, arena);
+	facts->denied_port = haproxy_watch_find_denied_port(w->unit.failure);
+	facts->enforces_selinux =
+		same_text(output_read_text(arena, "/sys/fs/selinux/enforce"), "1");
 	facts->haproxy_conf = h->file;
 	facts->conf_paths = w->conf_paths;
 	facts->renewed = w->renewed;

@@ -621,6 +621,37 @@ class Pair(cli_case.Case):
         self.stand_in("journalctl", f"timeout {DEADLINE} haproxy -db -f /etc/haproxy/haproxy.cfg 2>&1")
         self.assertRegex(self.holter("snapshot", "--format=json"), "set net.ipv4.ip_nonlocal_bind=1 on lb1")
 
+    def test_a_denied_bind_names_the_port_and_the_selinux_settings(self):
+        self.stop_haproxy("lb1")
+        self.stand_in("systemctl", f"cat {self.write('shown', UNITS.replace('$MORE', ''))}")
+        # Without the capability, HAProxy gets the same error for port 80.
+        self.stand_in("journalctl", f"timeout {DEADLINE} setpriv --bounding-set=-net_bind_service haproxy -db -f /etc/haproxy/haproxy.cfg 2>&1")
+        self.assertIn("allow HAProxy to bind port 80 on lb1: check its unit's user", self.holter("snapshot", "--format=json"))
+        self.on("lb1", "mount -t tmpfs none /sys/fs; mkdir /sys/fs/selinux; printf 1 >/sys/fs/selinux/enforce")
+        shown = self.holter("snapshot", "--format=json")
+        for text in "port 80 on lb1, where SELinux", "setsebool -P haproxy_connect_any on", "semanage port":
+            self.assertIn(text, shown)
+
+    def test_a_denied_connection_names_selinux_first_only_if_it_is_enforcing(self):
+        self.stop_haproxy("lb1")
+        pool = self.write("pool", "listen wiki\n bind :8099\n server a 198.51.100.1:8001 check\n")
+        self.on("lb1", f"ip route add prohibit 198.51.100.1; cat {pool} >>/etc/haproxy/haproxy.cfg; haproxy -D -f /etc/haproxy/haproxy.cfg 2>&1")
+        wait_until(lambda: "check the routes, firewall and SELinux" in self.holter("snapshot", "--format=json"))
+        self.assertNotIn("setsebool", self.holter("snapshot", "--format=json"))
+        self.on("lb1", "mount -t tmpfs none /sys/fs; mkdir /sys/fs/selinux; printf 1 >/sys/fs/selinux/enforce")
+        self.assertRegex(self.holter("snapshot", "--format=json"), "(?s)allow HAProxy to connect to wiki/a from lb1.*setsebool -P haproxy_connect_any on")
+
+    def test_doctor_offers_no_socket_that_apparmor_may_forbid(self):
+        def doctor():
+            return " ".join(self.on("lb1", shlex.join(holter_argv("doctor", "--pacemaker=off", "--corosync=off")), check=False).split())
+
+        self.on("lb1", "mkdir /run/attr; mount --bind /run/attr /proc/$(cat /run/haproxy.pid)/attr; echo 'haproxy (complain)' >/run/attr/current")
+        self.assertRegex(doctor(), r"then reload: stats socket \S+lb1.sock.admin")
+        self.on("lb1", "echo 'haproxy (enforce)' >/run/attr/current")
+        confined = doctor()
+        self.assertRegex(confined, r"AppArmor confines HAProxy, so first add `\S+lb1.sock.admin\* rwl,`")
+        self.assertNotIn("then reload: stats socket", confined)
+
     def test_the_holder_hangs_and_no_haproxy_cfg_is_readable(self):
         self.start()
         for name in self.pids:

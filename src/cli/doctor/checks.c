@@ -262,8 +262,17 @@ static void checks_need_admin_socket(struct checker *c, const char *reason,
 		advice = arena_printf(c->arena, "; use %s as the source", admin.path);
 	else if (!c->host->finds_haproxy)
 		advice = "; add another, and use it as the source";
+	/* SUSE's profile allows only the default socket, and HAProxy exits if it cannot bind one. */
+	const bool is_new = admin.path != NULL && !admin.exists;
+	const bool is_confined = c->access != NULL && c->access->has[ACCESS_HAPROXY_APPARMOR];
+	if (is_new && is_confined)
+		advice = arena_printf(c->arena,
+				      "; AppArmor confines HAProxy, so first add `%s* rwl,` to its "
+				      "profile and reload that, then add `stats socket %s mode 600 "
+				      "level admin` to haproxy.cfg",
+				      admin.path, admin.path);
 	checks_fail(c, arena_printf(c->arena, "%s%s", reason, advice));
-	if (admin.path != NULL && !admin.exists)
+	if (is_new && !is_confined)
 		checks_add_fix(
 			c, FIX_HAPROXY_CFG,
 			arena_printf(c->arena, "stats socket %s mode 600 level admin", admin.path));

@@ -15,7 +15,6 @@
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
 #include "model/sight.h"
-
 /* Reloads one HAProxy, or with NULL each one that responds. */
 static void balancers_put_reloads(struct remedy_finder *f, const char *instance)
 {
@@ -50,6 +49,8 @@ static void balancers_put_haproxy_restart(struct remedy_finder *f, const struct 
 	else if (host->facts->needs_nonlocal_bind)
 		remedy_ask(f, MANUAL_FIX_FILE, "/etc/sysctl.conf", host->name,
 			   remedy_text(f, "set net.ipv4.ip_nonlocal_bind=1 on %s", host->name));
+	else
+		remedy_put_bind_permission(f, host);
 	/* Pacemaker has a reason, and a problem that names it. */
 	if (is_stopped && is_managed)
 		return;
@@ -93,7 +94,7 @@ void remedy_for_down_haproxy(struct remedy_finder *f)
 	/* What has made it fail once can keep it from starting. */
 	const struct network_facts *facts = host->facts;
 	if (facts->haproxy_failure == NULL || facts->haproxy_error != NULL ||
-	    facts->needs_nonlocal_bind || f->cluster->balancer_count > 0)
+	    facts->needs_nonlocal_bind || facts->denied_port != 0 || f->cluster->balancer_count > 0)
 		return;
 	remedy_ask(f, MANUAL_FIX_FILE, "haproxy", host->name,
 		   remedy_text(f, "fix what makes HAProxy fail on %s", host->name));

@@ -3,6 +3,7 @@
 
 #include "diagnosis/remedy/finder.h"
 
+#include <inttypes.h>
 #include <stdarg.h>
 
 #include "base/arena.h"
@@ -68,6 +69,38 @@ void remedy_put_config_fix(struct remedy_finder *f, const char *instance, const 
 	struct remedy_step *step = remedy_ask(f, MANUAL_FIX_FILE, path, node, text);
 	if (host != NULL && host->facts->haproxy_error != NULL)
 		remedy_set_goal(step, GOAL_CONFIG_VALID, host->name);
+}
+
+struct remedy_step *remedy_put_selinux_ports(struct remedy_finder *f, const char *host,
+					     const char *text)
+{
+	return remedy_put(f, REMEDY_RUN(f->arena, REMEDY_RISK_LOW, host, text, "setsebool", "-P",
+					"haproxy_connect_any", "on"));
+}
+
+/* semanage comes second: a new type for a port such as 3306 would lock out its own daemon. */
+void remedy_put_bind_permission(struct remedy_finder *f, const struct network_host *host)
+{
+	const int64_t port = host->facts->denied_port;
+	if (port == 0)
+		return;
+	const char *text =
+		remedy_text(f, "allow HAProxy to bind port %" PRId64 " on %s", port, host->name);
+	if (!host->facts->enforces_selinux) {
+		remedy_ask(f, MANUAL_UNBLOCK, host->name, host->name,
+			   remedy_text(f,
+				       "%s: check its unit's user and its security policy "
+				       "(for SELinux, haproxy_connect_any or semanage port)",
+				       text));
+		return;
+	}
+	text = remedy_text(f,
+			   "%s, where SELinux is enforcing (for a port without a type, semanage "
+			   "port can assign http_port_t instead)",
+			   text);
+	struct remedy_step *step = remedy_put_selinux_ports(f, host->name, text);
+	/* HAProxy still needs a start. */
+	step->goal = GOAL_NONE;
 }
 
 void remedy_put_interference(struct remedy_finder *f, const char *name, const char *node)

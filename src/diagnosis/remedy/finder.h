@@ -75,6 +75,13 @@ void remedy_put_rest(struct remedy_finder *f);
 /* Asks for a fix of haproxy.cfg: that of one instance, or with NULL of all. */
 void remedy_put_config_fix(struct remedy_finder *f, const char *instance, const char *text);
 
+/* Lets HAProxy bind and connect to any port, on a host that enforces SELinux. */
+struct remedy_step *remedy_put_selinux_ports(struct remedy_finder *f, const char *host,
+					     const char *text);
+
+/* Lets HAProxy bind the port that its host denies, if there is one. */
+void remedy_put_bind_permission(struct remedy_finder *f, const struct network_host *host);
+
 /* Asks to end whatever keeps stopping a unit, container or daemon. `node` NULL: on several. */
 void remedy_put_interference(struct remedy_finder *f, const char *name, const char *node);
 

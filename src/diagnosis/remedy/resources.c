@@ -64,7 +64,7 @@ static void resources_put_retry(struct remedy_finder *f, const struct remedy_ste
 		step->risk = REMEDY_RISK_STOPS;
 }
 
-/* Asks for a fix of each haproxy.cfg that keeps this resource from starting. */
+/* Asks for a fix of each haproxy.cfg or policy that keeps this resource from starting. */
 static bool resources_put_config_fixes(struct remedy_finder *f, const char *resource)
 {
 	const struct cluster *c = f->cluster;
@@ -78,6 +78,8 @@ static bool resources_put_config_fixes(struct remedy_finder *f, const char *reso
 		const struct network_host *host = &network->hosts[i];
 		if (host->facts->haproxy_error != NULL && host->haproxy != NULL)
 			remedy_put_config_fix(f, host->haproxy->instance, NULL);
+		else
+			remedy_put_bind_permission(f, host);
 	}
 	return f->problem->steps.count > count;
 }

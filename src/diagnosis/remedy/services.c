@@ -271,6 +271,13 @@ static void services_put_network_repair(struct remedy_finder *f, const struct fa
 {
 	const struct cluster *c = f->cluster;
 	if (server->reason.kind == REASON_FORBIDDEN) {
+		const struct network_host *host = network_find_host(c, server->proxy->instance);
+		if (host != NULL && host->facts->enforces_selinux)
+			remedy_put_selinux_ports(f, host->name,
+						 remedy_text(f,
+							     "allow HAProxy to connect to %s from "
+							     "%s, where SELinux is enforcing",
+							     server->name, host->name));
 		remedy_repair(f, MANUAL_UNBLOCK, server->name, NULL,
 			      "check the routes, firewall and SELinux policy "
 			      "(haproxy_connect_any) of HAProxy's host, which cannot "

@@ -316,6 +316,8 @@ static const struct schema_line host_lines[] = {
 	{ SCHEMA_FLAG("keepalived-draft", has_keepalived_draft) },
 	{ SCHEMA_FLAG("log-late", is_log_late) },
 	{ SCHEMA_FLAG("needs-nonlocal-bind", needs_nonlocal_bind) },
+	{ SCHEMA_LINE("denied-port", RANGE(denied_port, 1, PORT_MAX, 0)) },
+	{ SCHEMA_FLAG("selinux", enforces_selinux) },
 	{ SCHEMA_FLAG("haproxy-unused", is_haproxy_unused) },
 	{ SCHEMA_FLAG("haproxy-sample", has_haproxy_sample) },
 	{ SCHEMA_FLAG("no-reload", lacks_reload) },
