@@ -3,6 +3,7 @@
 
 #include "model/network/network.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
@@ -376,6 +377,7 @@ static bool network_is_abandoned(const struct network_join *join, const struct n
 	}
 	for (size_t i = 0; i < vip->member_count; i++) {
 		const struct network_member *member = &vip->members[i];
+		assert(member->vrrp != NULL); /* any other member would be a holder */
 		/* keepalived would have taken over, so it hears a master that holter cannot. */
 		if (join->network->host_count == 1 && member->vrrp->state == VRRP_BACKUP &&
 		    member->host->facts->keepalived == PROCESS_RUNNING)
