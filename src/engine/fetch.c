@@ -12,6 +12,7 @@
 #include "base/clock.h"
 #include "base/io/timer.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "collectors/collector.h"
 #include "collectors/document.h"
 #include "engine/document_hook.h"
@@ -115,6 +116,16 @@ static enum fetch_failure fetch_classify(const struct fetch *fetch)
 	return printed == FAILURE_OTHER ? failure : printed;
 }
 
+static bool fetch_lacks_socket(const struct fetch *fetch)
+{
+	if (fetch->request_at == 0 || !source_has_socket_file(fetch->source))
+		return false;
+	const char *errors = fetch->outcomes[fetch->request_at - 1].stderr_text;
+	const char *socket = strstr(errors, fetch->source->target);
+	return socket != NULL && text_has_prefix(socket + strlen(fetch->source->target),
+						 ": No such file or directory");
+}
+
 /* Tells the end, when nothing of it is left. */
 static void end(struct fetch *fetch, const char *reason, int next_dialect)
 {
@@ -124,6 +135,7 @@ static void end(struct fetch *fetch, const char *reason, int next_dialect)
 		.next_dialect = next_dialect,
 		.is_silent = fetch->is_silent,
 		.failure = reason == NULL ? FAILURE_OTHER : fetch_classify(fetch),
+		.lacks_socket = fetch_lacks_socket(fetch),
 		.waited_ms = fetch_waited_ms(fetch),
 	};
 	void *user = fetch->user;

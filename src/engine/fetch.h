@@ -23,6 +23,7 @@ struct fetch_end {
 	int next_dialect; /* in which an older tool may understand, or -1 */
 	bool is_silent; /* a watcher was given up for its silence; next_dialect is that of the tools */
 	enum fetch_failure failure; /* valid with a reason */
+	bool lacks_socket; /* a helper has found that the source's socket does not exist */
 	int64_t waited_ms; /* as fetch_waited_ms() */
 };
 

@@ -239,6 +239,9 @@ static void poller_on_ended(void *user, const struct fetch_end *end)
 		/* A full reading fails, too, so the earlier failures were not those of quick readings. */
 		poller->timing.quick_failures = 0;
 		poller->repeats = 0;
+		/* A closed directory has hidden that the socket is missing, so sudo has worked. */
+		if (end->lacks_socket && poller->refusal_kind == FAILURE_DENIED)
+			poller->by_sudo = false;
 		poller_judge_delay(poller, end->waited_ms, poller_timeout_ms(poller));
 		poller_attempt_failed(poller, end->reason, end->failure);
 	}

@@ -110,6 +110,8 @@ class Host(sshd_case.SshdCase):
         stopped = sources()
         self.close_directories()
         self.assertEqual(sources(), stopped)
+        os.unlink(SOCKET)
+        self.assertIn(b"No such file", subprocess.run(self.local_argv("check"), capture_output=True, timeout=DEADLINE, check=False).stdout)
         self.start_haproxy()
         self.assertEqual(sources(), running)
         self.assertNotIn("password is required", self.log("sudo"))
