@@ -506,7 +506,8 @@ class Pair(cli_case.Case):
             return self.holter("review", "--format=json")
 
         self.start()
-        refusing = f'[ "$1" = -t ] || exec {shutil.which("keepalived", path=PATH)} "$@"\necho "the virtual router id must be set"; exit 4\n'
+        refusing = (f'[ "$1" = -t ] || exec {shutil.which("keepalived", path=PATH)} "$@"\n'
+                    'while read -r word _; do [ "$word" != vrrp_instance ] || { echo "the virtual router id must be set"; exit 4; }; done <"$3"\n')
         os.chmod(self.write("keepalived", f"#!/bin/sh\n{refusing}"), 0o755)
         loaded = review()
         self.assertRegex(loaded, "lb2: keepalived -t of this host.* stopped at")
