@@ -47,6 +47,13 @@ extern const char *const ask_helper_directories[];
  * but not a refused listing. */
 #define ASK_IS_SUDOER "{ " SUDO_FULL " -l sh && sudo -n sh -c :; } >/dev/null 2>&1 </dev/null"
 
+/* Whether the login can run a tool of corosync's without being refused, which corosync logs as two
+ * errors. As in helpers/corosync_access.h; a corosync without its socket refuses nobody. */
+#define ASK_COROSYNC_MAY_ADMIT \
+	"{ [ \"$(id -u)\" = 0 ] || [ \"$(id -gn)\" = haclient ] || " \
+	"grep -qrs uidgid /etc/corosync/corosync.conf /etc/corosync/uidgid.d || " \
+	"[ -z \"$(grep -E \"[@/]cmap\" /proc/net/unix)\" ]; }"
+
 /* The beginning of a script of sh's. It makes a private folder, `$d`, which is removed however the script ends; one that was
  * killed leaves it, and the next takes it away. It is in memory where there is such a place, since what tools write there may
  * hold fencing passwords. The script is one line, since csh takes no others in quotes. */
