@@ -106,26 +106,27 @@ def returning_vips(lab, watchers, seconds):
     return found
 
 
-def vip_outcome(lab, watchers, seconds=LASTING_S + 1, afterward="true"):
+def vip_outcome(lab, logs, watchers, seconds=LASTING_S + 1, afterward="true"):
     stuck = remaining(lambda: scripts_not_on(lab, "node2"))
-    lab.run("node1", afterward)
-    returned = returning_vips(lab, watchers, seconds)
-    for watcher in watchers:
-        watcher.wait("notice that HAProxy has stopped", lambda cluster: haproxy_state(cluster) == "stopped")
+    with logs.at_rest():
+        lab.run("node1", afterward)
+        returned = returning_vips(lab, watchers, seconds)
+        for watcher in watchers:
+            watcher.wait("notice that HAProxy has stopped", lambda cluster: haproxy_state(cluster) == "stopped")
     return {"VIPs that did not move": stuck, "VIPs that came back": sorted(returned - set(stuck))}
 
 
-def crash(lab, watchers):
+def crash(lab, logs, watchers):
     lab.run("node1", "systemctl kill --signal=KILL haproxy")
-    return vip_outcome(lab, watchers)
+    return vip_outcome(lab, logs, watchers)
 
 
-def soft_stop_and_edit(lab, watchers):
+def soft_stop_and_edit(lab, logs, watchers):
     """A soft stop waits for every connection. The edit then makes `haproxy -c` wait for a name server that never responds."""
     with socket.socket(type=socket.SOCK_DGRAM) as name_server:
         name_server.bind((OBSERVER, 53))
         lab.run("node1", "kill -USR1 $(cat /run/haproxy.pid)")
-        return vip_outcome(lab, watchers, 3 * LASTING_S, afterward=f"echo '  server added added.test:8080' >>{HAPROXY_CFG}")
+        return vip_outcome(lab, logs, watchers, 3 * LASTING_S, afterward=f"echo '  server added added.test:8080' >>{HAPROXY_CFG}")
 
 
 class TrackScripts(Scene):
@@ -217,6 +218,11 @@ def resources_not_on(lab, node):
     return [name for name in RESOURCES if name not in started]
 
 
+def await_idle(lab):
+    if not wait_for(lambda: lab.attempt("node2", IS_IDLE).returncode == 0, DEADLINE_S):
+        raise LabError("Pacemaker is not idle")
+
+
 def matching(pattern, text):
     return [line[:200] for line in text.splitlines() if re.search(pattern, line)]
 
@@ -225,7 +231,7 @@ def has_moved(cluster):
     return {each["id"] for each in cluster["resources"] if each["nodes"] == ["node2"]} >= set(RESOURCES)
 
 
-def standby(lab, watchers):
+def standby(lab, logs, watchers):
     """The agents stop everything on node1. Its logs are then rotated."""
     begun = time.time()
     lab.run("node2", "crm_standby --node=node1 --update=on")
@@ -240,7 +246,7 @@ def standby(lab, watchers):
             "still held": remaining(lambda: held(lab))}
 
 
-def smart_shutdown(lab, watchers):
+def smart_shutdown(lab, logs, watchers):
     """PostgreSQL's response to SIGTERM, as from a container engine, is to wait for every session."""
     stop = f"runuser -u postgres -- {postgresql_binaries()}/pg_ctl stop --silent --pgdata={DATA}/pgsql"
     done = lab.attempt("node1", f"{stop} --mode=smart --timeout={RELEASE_S}")
@@ -292,8 +298,7 @@ class Agents(Scene):
     def reset(self, lab):
         lab.attempt("node2", "crm_standby --node=node1 --delete")
         expect_none("resources are not on node1", lambda: resources_not_on(lab, "node1"))
-        if not wait_for(lambda: lab.attempt("node2", IS_IDLE).returncode == 0, DEADLINE_S):
-            raise LabError("Pacemaker is not idle")
+        await_idle(lab)
 
     def is_watched(self, cluster):
         databases = {each["product"] for each in cluster.get("databases", ()) if (each["node"], each["access"]) == ("node1", "checked")}
@@ -301,4 +306,69 @@ class Agents(Scene):
         return databases == {"MySQL", "PostgreSQL", "Redis"} and "apache2" in programs and "filesystems" not in cluster["not_checked"]
 
 
-SCENES = {scene.name: scene for scene in (TrackScripts(), Agents())}
+COROSYNC_CONF = "/etc/corosync/corosync.conf"
+
+
+def has_left(cluster):
+    return any(problem["code"] in ("node-offline", "node-pending", "corosync-down", "pacemaker-not-running-here") for problem in cluster["problems"])
+
+
+def blames_conf(cluster):
+    return any("corosync cannot start there" in problem["text"] for problem in cluster["problems"])
+
+
+def stop_on_node1(lab, logs, watchers, units):
+    """Returns the routes that then blame corosync.conf, which is valid."""
+    lab.run("node1", f"systemctl stop {units}")
+    expect_none("the VIP is not on node2", lambda: [] if lab.holders(VIP) == ["node2"] else [lab.holders(VIP)])
+    await_idle(lab)
+    with logs.at_rest():
+        for watcher in watchers:
+            watcher.wait("notice the stop", has_left)
+            watcher.investigate()
+        blaming = [each.name for each in watchers if blames_conf(each.cluster()) or "error in corosync.conf" in each.run("incident").stdout]
+    return {"routes that blame a valid file": blaming}
+
+
+def pacemaker_stop(lab, logs, watchers):
+    return stop_on_node1(lab, logs, watchers, "pacemaker")
+
+
+def cluster_stop_and_edit(lab, logs, watchers):
+    outcome = stop_on_node1(lab, logs, watchers, "pacemaker corosync haproxy")
+    with logs.at_rest():
+        lab.run("node1", f"echo 'broken {{' >>{COROSYNC_CONF}")
+        # A local holter has lost its own view of the nodes.
+        for watcher in (each for each in watchers if not each.node):
+            watcher.wait("find the mistake in corosync.conf", blames_conf)
+    return outcome
+
+
+class Stack(Scene):
+    """A VIP and HAProxy. corosync logs to syslog and to a file, as on RHEL. node3 only votes."""
+    name = "stack"
+    programs = ("/usr/bin/curl", "/usr/bin/dbus-daemon")
+    faults = (cluster_stop_and_edit, pacemaker_stop)
+    is_known = True
+
+    def units(self, node):
+        return CLUSTER if node == "node3" else ("web", "haproxy", *CLUSTER)
+
+    def files(self, node):
+        ban = '<rsc_location id="vip-ban" rsc="vip" node="node3" score="-INFINITY"/>'
+        return {**web_files(), HAPROXY_CFG: f"{HAPROXY}listen web\n  bind :80\n{servers(8080, nodes=self.nodes[:2])}",
+                "/srv/boot": f"sed -i 's/to_syslog: no/to_syslog: yes/' {COROSYNC_CONF}\n",
+                "/var/lib/pacemaker/cib/cib.xml": cib.document([cib.vip("vip", VIP)], [ban], {"vip": "node1"}, stickiness=0,
+                                                               properties={"stonith-enabled": "false", **cib.UNTHROTTLED})}
+
+    def reset(self, lab):
+        lab.run("node1", f"! grep -q broken {COROSYNC_CONF} || sed -i /broken/d {COROSYNC_CONF}; systemctl start {' '.join(self.units('node1'))}")
+        expect_none("the VIP is not on node1", lambda: [] if lab.holders(VIP) == ["node1"] else [lab.holders(VIP)])
+        expect_none("nodes have not joined", lambda: [each.get("name") for each in status(lab).iterfind("nodes/node[@online='false']")])
+        await_idle(lab)
+
+    def is_watched(self, cluster):
+        return not has_left(cluster) and any(each["nodes"] == ["node1"] for each in cluster["resources"])
+
+
+SCENES = {scene.name: scene for scene in (TrackScripts(), Agents(), Stack())}

@@ -35,3 +35,8 @@ def no_track_script_notices_holter(lab):
 @test
 def no_resource_agent_notices_holter(lab):
     compare(lab, "agents")
+
+
+@test
+def stopped_daemons_log_nothing_while_all_routes_watch(lab):
+    compare(lab, "--together", "stack")
