@@ -168,6 +168,8 @@ static bool haproxy_watch_find(struct haproxy_watch *w, struct arena *arena,
 			       struct daemon_process *out)
 {
 	const struct daemon_process *master = haproxy_watch_find_master(w, arena);
+	if (master == NULL && access(haproxy_default[0], R_OK) == -1 && errno == EACCES)
+		host_scan_as_root(w->scan);
 	haproxy_watch_search_unit(w, master);
 	if (master != NULL) {
 		*out = *master;

@@ -118,6 +118,13 @@ class Host(sshd_case.SshdCase):
         self.set_sudoers("")
         self.assertIn(b"permission denied", subprocess.run(self.local_argv("check"), capture_output=True, timeout=DEADLINE, check=False).stdout)
 
+    def test_a_role_reads_a_closed_file_while_haproxy_is_stopped(self):
+        self.close_directories()
+        self.set_sudoers(SUDOERS + "member ALL = NOPASSWD: HOLTER_READ\n")
+        report = subprocess.check_output([*AS_MEMBER, "/usr/libexec/holter/holter-service-ask", "network", f"socket={SOCKET}"],
+                                         stdin=subprocess.DEVNULL, timeout=DEADLINE)
+        self.assertIn(b"stopped\t/etc/haproxy/haproxy.cfg", report)
+
     def test_only_the_role_for_actions_locks_and_only_haproxys_directory(self):
         def lock(socket):
             return subprocess.run([*LOCK, socket], input=b"", capture_output=True, check=False).returncode
