@@ -21,6 +21,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "model/network/daemon_use.h"
 #include "model/network/site_process.h"
 #include "model/page_wire.h"
 #include "parsers/haproxy_conf.h"
@@ -212,8 +213,8 @@ bool haproxy_here_knows_socket(const struct haproxy_here *all, size_t count)
 static struct haproxy_origin haproxy_here_origin(const struct instance *in, const char *path)
 {
 	if (in->process == NULL || !text_has_prefix(path, in->process))
-		return (struct haproxy_origin){ path, in->apart };
-	return (struct haproxy_origin){ path + strlen(in->process), true };
+		return (struct haproxy_origin){ .file = path, .is_apart = in->apart };
+	return (struct haproxy_origin){ .file = path + strlen(in->process), .is_apart = true };
 }
 
 static void haproxy_here_add_page(struct instance *in, const struct vec *files)
@@ -702,10 +703,11 @@ void haproxy_here_take_located(const char *response, struct arena *arena, struct
 		const char *key = strsep(&file, " ");
 		const char *socket = strsep(&file, " ");
 		/* The file may be a container's. */
-		if (strcmp(key, "located") == 0 && file != NULL && socket[0] == '/')
+		const bool is_unused = strcmp(key, "unused") == 0;
+		if ((is_unused || strcmp(key, "located") == 0) && file != NULL && socket[0] == '/')
 			VEC_ADD(&all, struct haproxy_here,
 				.spec = arena_printf(arena, "unix:%s", socket),
-				.origin = { file, true }, .is_listening = true);
+				.origin = { file, true, is_unused }, .is_listening = !is_unused);
 	}
 	const size_t located = all.count;
 	VEC_FOREACH (const struct haproxy_here, one, found) {
@@ -714,6 +716,38 @@ void haproxy_here_take_located(const char *response, struct arena *arena, struct
 	}
 	vec_done(found);
 	*found = all;
+}
+
+static void haproxy_here_mark_unused(struct vec *found, size_t first)
+{
+	for (size_t i = first; i < found->count; i++)
+		((struct haproxy_here *)found->items)[i].origin.is_unused = true;
+}
+
+void haproxy_here_drop_unused(struct vec *found)
+{
+	struct vec used = { 0 };
+	VEC_FOREACH (const struct haproxy_here, one, found) {
+		if (!one->origin.is_unused)
+			VEC_PUSH(&used, struct haproxy_here, *one);
+	}
+	if (!haproxy_here_knows_socket(used.items, used.count)) {
+		vec_done(&used);
+		return;
+	}
+	vec_done(found);
+	*found = used;
+}
+
+/* HAProxy leaves its sockets behind, however it exits. */
+static bool haproxy_here_is_unused(const struct instance *in, const char *file)
+{
+	VEC_FOREACH (const struct candidate, one, &in->candidates) {
+		if (!one->is_absent)
+			return false;
+	}
+	return strcmp(file, DAEMON_USE_HAPROXY_FILE) == 0 &&
+	       !daemon_use_is_expected("haproxy", false);
 }
 
 size_t haproxy_find_here(const char *file, const char *proc, const char *located,
@@ -727,6 +761,8 @@ size_t haproxy_find_here(const char *file, const char *proc, const char *located
 		haproxy_here_add_sockets(&in);
 		if (in.files.count > 0)
 			haproxy_here_add_page(&in, &in.files);
+		if (haproxy_here_is_unused(&in, file))
+			haproxy_here_mark_unused(&found, 0);
 		vec_done(&in.files);
 		vec_done(&in.candidates);
 	}
@@ -740,6 +776,7 @@ size_t haproxy_find_here(const char *file, const char *proc, const char *located
 	vec_done(&processes);
 	if (located != NULL)
 		haproxy_here_take_located(located, arena, &found);
+	haproxy_here_drop_unused(&found);
 	size_t count = found.count;
 	*out = vec_give(&found, sizeof(**out), arena);
 	return count;
@@ -793,6 +830,7 @@ void haproxy_here_find_reported(const struct haproxy_report *report, struct aren
 			       .folder = report->folder,
 			       .apart = report->apart,
 			       .remote = true };
+	const size_t first = found->count;
 	VEC_FOREACH (const struct haproxy_report_line, line, &report->lines)
 		VEC_ADD(&in.texts, struct haproxy_file, line->file, line->text, strlen(line->text));
 	struct vec sockets = haproxy_here_find_sockets(&in, &report->environment);
@@ -809,5 +847,7 @@ void haproxy_here_find_reported(const struct haproxy_report *report, struct aren
 						strerror(EACCES)));
 	else if (report->is_default ? report->files.count > 0 : report->same_network)
 		haproxy_here_add_page(&in, &report->files);
+	if (report->is_unused)
+		haproxy_here_mark_unused(found, first);
 	vec_done(&in.candidates);
 }

@@ -17,6 +17,7 @@ struct arena;
 struct haproxy_origin {
 	const char *file; /* as HAProxy sees it; NULL: unknown */
 	bool is_apart; /* in another mount namespace */
+	bool is_unused; /* the default file, of which the host shows no use (daemon_use.h) */
 };
 
 /* An HAProxy without any socket has the spec PAGE_WIRE_TARGET, once for each of its files. */
@@ -46,6 +47,10 @@ bool haproxy_here_needs_root(const struct haproxy_here *all, size_t count);
  * those of the response replace the errors about their files. */
 void haproxy_here_take_located(const char *response, struct arena *arena, struct vec *found);
 
+/* Beside another HAProxy's socket, an unused default file is merely its package's. Alone, it may be
+ * that of a passive node. */
+void haproxy_here_drop_unused(struct vec *found);
+
 /* Finds those of a configuration file (NULL or absent: none) and of the processes below `proc`. Takes one socket of each
  * HAProxy, since all would give the same answers: the first with most rights among those that we may open. With several
  * processes (nbproc), takes one of each. Returns their number, with the array in `arena`. The same socket may occur twice.
@@ -70,6 +75,7 @@ struct haproxy_report {
 	bool apart; /* the process has a mount namespace of its own */
 	bool same_network; /* it has the network namespace of the host */
 	bool is_default; /* it is the default file, and no process */
+	bool is_unused; /* see struct haproxy_origin */
 	struct vec files; /* const char *: the configuration files that were read */
 	const char *denied; /* a configuration file that the user cannot read, or NULL */
 	struct bytes environment; /* as in /proc/PID/environ; empty: unknown */

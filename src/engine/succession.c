@@ -37,10 +37,13 @@ static bool succession_is_new(const struct succession *s, size_t at)
 	return succession_is_wanted(s, at + 1, spec) && !succession_is_wanted(s, at, spec);
 }
 
-/* Whether a source's file is gone, or declares no socket. In a container, a path proves neither. */
+/* Whether a source's file was never in use, is gone, or declares no socket. In a container, a path
+ * proves neither of the last two. */
 static bool succession_is_undeclared(const struct succession *s,
 				     const struct succession_source *known)
 {
+	if (known->origin.is_unused)
+		return true;
 	if (known->origin.is_apart)
 		return false;
 	for (size_t i = 0; !haproxy_here_is_page(known->spec) && i < s->found_count; i++) {

@@ -187,8 +187,8 @@ static void survey_set_source(void *user, size_t index, const struct haproxy_her
 	const bool is_sudoer = host->sudo == SUDO_WORKS || survey_has_reader(host);
 	*survey_source(host, index) = (struct succession_source){
 		.spec = spec,
-		.origin = { arena_strdup(survey->arena, found->origin.file),
-			    found->origin.is_apart },
+		.origin = { arena_strdup(survey->arena, found->origin.file), found->origin.is_apart,
+			    found->origin.is_unused },
 	};
 	struct discovered item = {
 		.has_keepalived = host->has_keepalived,

@@ -84,6 +84,9 @@ const char survey_report_script[] =
 		"[ \"$n\" = \"$s.${p##*/}.tmp\" ] && printf 'bound %s\\n' \"$s\"; done; }; "
 	"needed() { LC_ALL=C awk '" FILTER "'; }; "
 	"p=/proc/self; r=; echo haproxy default; one /etc/haproxy/haproxy.cfg | needed; sockets; "
+	"u=yes; for s in $(awk '$1 $2 == \"statssocket\" { print $3 }' /etc/haproxy/haproxy.cfg); do "
+		"case $s in /*) [ -e \"$s\" ] || continue;; esac; u=; done; "
+	"[ -d /run/systemd/system ] && [ -n \"$u\" ] && { expected haproxy || echo unused-file yes; }; "
 	"for p in $(site_list haproxy); do r=; "
 		"grep -qz '^-c' \"$p/cmdline\" && continue; echo \"haproxy $p\"; "
 		"[ -e \"$p/root\" ] || echo hidden yes; "
@@ -164,6 +167,8 @@ static void survey_report_read_fact(struct survey_parser *p, const char *key, co
 	} else if (strcmp(key, "haproxy") == 0) {
 		survey_report_end_haproxy(p);
 		haproxy->is_default = strcmp(value, "default") == 0;
+	} else if (strcmp(key, "unused-file") == 0) {
+		haproxy->is_unused = true;
 	} else if (strcmp(key, "removed") == 0) {
 		VEC_PUSH(&p->removed, const char *, value);
 	} else if (strcmp(key, "listening") == 0) {
@@ -212,6 +217,7 @@ bool survey_report_parse(const char *text, size_t len, struct arena *arena,
 	survey_report_end_haproxy(&p);
 	if (out->volume_socket == NULL)
 		haproxy_here_take_located(arena_strndup(arena, text, len), arena, &p.found);
+	haproxy_here_drop_unused(&p.found);
 	out->removed.count = p.removed.count;
 	out->removed.items = vec_give(&p.removed, sizeof(const char *), arena);
 	out->haproxy_count = p.found.count;

@@ -17,11 +17,10 @@
 #include "helpers/haproxy_process.h"
 #include "helpers/proc/host_path.h"
 #include "model/clients_wire.h"
+#include "model/network/daemon_use.h"
 
 /* Just above what holter accepts. */
 #define RESPONSE_MAX ((size_t)65 << 20)
-
-#define DEFAULT_FILE "/etc/haproxy/haproxy.cfg"
 
 int stats_socket_connect(const char *path)
 {
@@ -166,7 +165,7 @@ static bool stats_socket_locate(pid_t pid, struct bytes *out)
 	const char *path = stats_socket_find_on_host(&process);
 	const struct names *files = &process.view.files;
 	for (size_t i = 0; i < files->count; i++) {
-		has_default |= text_has_prefix(DEFAULT_FILE, files->items[i]);
+		has_default |= text_has_prefix(DAEMON_USE_HAPROXY_FILE, files->items[i]);
 		if (path != NULL && text_is_clean(files->items[i]))
 			bytes_printf(out, "located %s %s\n", path, files->items[i]);
 	}
@@ -178,12 +177,14 @@ static bool stats_socket_locate(pid_t pid, struct bytes *out)
 static void stats_socket_locate_stopped(struct arena *arena, struct bytes *out)
 {
 	struct bytes text = { 0 };
-	daemons_read_file(DEFAULT_FILE, &(struct daemons_text){ .text = &text });
+	daemons_read_file(DAEMON_USE_HAPROXY_FILE, &(struct daemons_text){ .text = &text });
 	struct haproxy_stats stats =
 		haproxy_stats_read(text_or(text.data, ""), &(struct bytes){ 0 }, arena);
 	const char *path = stats.sockets.count == 0 ? "" : *(const char **)stats.sockets.items;
+	const bool is_used = access(path, F_OK) == 0 || daemon_use_is_expected("haproxy", false);
 	if (path[0] == '/' && strpbrk(path, " $") == NULL && text_is_clean(path))
-		bytes_printf(out, "located %s " DEFAULT_FILE "\n", path);
+		bytes_printf(out, "%s %s " DAEMON_USE_HAPROXY_FILE "\n",
+			     is_used ? "located" : "unused", path);
 	haproxy_stats_done(&stats);
 	bytes_done(&text);
 }

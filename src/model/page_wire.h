@@ -10,7 +10,7 @@
 
 /* A line for that target. The response is "located SOCKET FILE" for each configuration file or
  * directory of an HAProxy whose socket has a path on the host, and for the default file if no
- * HAProxy is running with it. */
+ * HAProxy is running with it. That line begins with "unused" if the host shows no use of the file. */
 #define PAGE_WIRE_LOCATE "locate"
 
 /* Begins each error of holter-haproxy-ask for that target. Only the next two have a fixed text. */

@@ -345,6 +345,21 @@ class Pair(cli_case.Case):
         self.on("lb2", f"touch {WANTS}/haproxy.service")
         self.assertRegex(self.discover("--host=lb1,lb2"), "(WARNING|CRITICAL): .*lb2")
 
+    def test_beside_an_haproxy_with_another_file_the_default_one_needs_a_sign_of_use(self):
+        def check(pattern):
+            self.assertRegex(self.discover("--host=lb1"), pattern)
+            self.assertRegex(self.on("lb1", shlex.join(holter_argv("check", "--pacemaker=off", "--corosync=off", "--haproxy=auto")), check=False), pattern)
+
+        self.erase_haproxy("lb1")
+        self.imitate_systemd("lb1")
+        self.on("lb1", "sed 's/lb1.sock/other.sock/' /etc/haproxy/haproxy.cfg >/run/other.cfg; haproxy -D -f /run/other.cfg -p /run/other.pid")
+        self.assertNotIn("lb1.sock", self.on("lb1", shlex.join(holter_argv("status", "--pacemaker=off", "--corosync=off", "--haproxy=auto")), check=False))
+        check("CLUSTER OK")
+        for trace in f"{self.folder.name}/lb1.sock", f"{WANTS}/haproxy.service":
+            self.on("lb1", f"touch {trace}")
+            check("WARNING|CRITICAL")
+            self.on("lb1", f"rm {trace}")
+
     def test_a_sites_own_haproxy_cfg_is_unused_only_if_nothing_starts_or_needs_it(self):
         self.erase_haproxy("lb2")
         self.on("lb2", "sed -i 's/listen shop/listen old/; s/frontend web/frontend gone/; s/web 127.0.0.1/web 192.0.2.9/' /etc/haproxy/haproxy.cfg")

@@ -73,12 +73,20 @@ static void a_stopped_haproxy_stays_until_its_configuration_is_gone(UNUSED void 
 	       .keeps_one = true);
 }
 
+static void an_unused_file_gives_way_to_an_haproxy_that_starts(UNUSED void **state)
+{
+	EXPECT("0=unix:/b", KNOWN({ SOCKET("/a", "x"), .origin.is_unused = true }),
+	       FOUND({ SOCKET("/b", "y"), LISTENING }));
+	EXPECT("+unix:/b", KNOWN({ SOCKET("/a", "x") }), FOUND({ SOCKET("/b", "y"), LISTENING }));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_moved_socket_is_replaced_once_it_is_loaded),
 		cmocka_unit_test(a_page_and_a_socket_replace_each_other),
 		cmocka_unit_test(a_stopped_haproxy_stays_until_its_configuration_is_gone),
+		cmocka_unit_test(an_unused_file_gives_way_to_an_haproxy_that_starts),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -108,6 +108,20 @@ static void what_cannot_be_read_has_its_reason(UNUSED void **state)
 	assert_found(PROCESS "denied /a.cfg\nopen /run/s\nbound /run/s\n" END, "unix:/run/s; ");
 }
 
+static void an_unused_default_file_counts_only_alone(UNUSED void **state)
+{
+#define SAMPLE DEFAULT "line stats socket /run/sample\n"
+#define OTHER  PROCESS "file /a.cfg\nline stats socket /run/s\n"
+#define CLOSED "haproxy default\ndenied /etc/haproxy/haproxy.cfg\nunused-file yes\n"
+#define ROLE   "unused /run/sample /etc/haproxy/haproxy.cfg\n"
+	assert_found(SAMPLE "unused-file yes\n" END, "unix:/run/sample; ");
+	assert_found(SAMPLE "unused-file yes\n" OTHER END, "unix:/run/s; ");
+	assert_found(SAMPLE OTHER END, "unix:/run/sample; unix:/run/s; ");
+	assert_found(CLOSED OTHER END, "unix:/run/s; ");
+	assert_found(CLOSED ROLE END, "unix:/run/sample; ");
+	assert_found(CLOSED "located /run/s /a.cfg\n" ROLE END, "unix:/run/s; ");
+}
+
 /* Whatever is cut off or overwritten, a socket is an absolute path or a port. */
 static void a_damaged_report_is_refused_or_has_only_sockets(UNUSED void **state)
 {
@@ -149,6 +163,7 @@ int main(void)
 		cmocka_unit_test(only_the_variables_that_are_needed_leave_the_host),
 		cmocka_unit_test(a_socket_inside_a_container_counts_only_if_the_host_has_it),
 		cmocka_unit_test(what_cannot_be_read_has_its_reason),
+		cmocka_unit_test(an_unused_default_file_counts_only_alone),
 		cmocka_unit_test(a_damaged_report_is_refused_or_has_only_sockets),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

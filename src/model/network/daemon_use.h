@@ -9,6 +9,9 @@
 
 #include <stdbool.h>
 
+/* The file that the unit of HAProxy's package reads. */
+#define DAEMON_USE_HAPROXY_FILE "/etc/haproxy/haproxy.cfg"
+
 /* Whether a daemon that is not running on this host has left its PID file, or is enabled. Without
  * systemd, anything may start it, so it counts as enabled unless its file is the package's sample.
  * `name` is that of its program and its unit. */
