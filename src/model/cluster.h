@@ -157,6 +157,8 @@ struct cluster_service {
 	bool is_checked_by_string; /* its role check is a "tcp-check expect" */
 	bool check_names_role; /* with a word such as "leader" */
 	bool is_acme; /* as in struct network_proxy */
+	bool is_last_resort; /* likewise */
+	bool is_unpublished; /* and has no bind line of its own, so it gets no new clients */
 	bool is_quiet; /* it is down, but no client is known to miss it */
 	uint8_t route; /* enum network_route */
 };

@@ -62,6 +62,12 @@ bool hap_has_no_address(const struct hap_row *row)
 	       strstr(row->status, "(resolution)") != NULL;
 }
 
+bool haproxy_is_unpublished(const struct hap_row *row)
+{
+	return row->type == HAP_BACKEND && row->status != NULL &&
+	       strstr(row->status, "(UNPUB)") != NULL;
+}
+
 /* Whether no check has failed last: "L4OK", "L7OK", "L7OKC", "PROCOK", and "INI" before the first one. */
 static bool haproxy_has_passed(const struct hap_row *row)
 {

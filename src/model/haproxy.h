@@ -275,6 +275,9 @@ bool hap_is_near_limit(const struct hap_row *row);
 /* Whether a server waits for an address that its name has not: a slot of "server-template" that is free, mostly. */
 bool hap_has_no_address(const struct hap_row *row);
 
+/* Whether use_backend and default_backend skip a backend: "UP (UNPUB)", from 3.4 on. */
+bool haproxy_is_unpublished(const struct hap_row *row);
+
 /* Whether a process has begun to stop, or has stopped a frontend, since the poll `before`, which
  * may be NULL. A reload looks like that to a connection that the old process has accepted. */
 bool haproxy_has_begun_to_stop(const struct haproxy *haproxy, const struct haproxy *before);

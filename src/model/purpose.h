@@ -31,6 +31,7 @@
 	X(BECAUSE_BACKUPS_FAIL, "its backup servers return only errors") \
 	X(BECAUSE_EMPTY_DEFAULT, "it is a default backend, and has had no server lately") \
 	X(BECAUSE_NO_ROUTE, "no rule in haproxy.cfg leads to it") \
+	X(BECAUSE_UNPUBLISHED, "it is unpublished, so the frontends' rules skip it") \
 	X(BECAUSE_ACME, "it serves only ACME challenges") \
 	X(BECAUSE_IDLE, "no requests are arriving for it")
 

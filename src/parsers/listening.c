@@ -195,6 +195,7 @@ struct listening_routes {
 	struct map local; /* the same, from frontends that only this host can reach */
 	struct map digests; /* of the rules that name them */
 	struct map shared; /* those that several rules name */
+	struct map last_resorts;
 	struct map acme; /* from acme_routes_add() */
 	struct map public_acme; /* the same without the local frontends */
 	bool has_rule;
@@ -238,6 +239,21 @@ static void listening_note_route(struct listening_routes *routes, struct map *na
 		map_add(named, name, ROUTE_CONDITIONAL);
 }
 
+/* The backend of a frontend's rule without a condition, if it has exactly one; else NULL. */
+static const char *listening_find_last_resort(const struct haproxy_proxy *frontend)
+{
+	const char *found = haproxy_model_value(frontend, HAPROXY_DEFAULT_BACKEND);
+	for (size_t i = 0; i < frontend->section.line_count; i++) {
+		const struct haproxy_line *line = &frontend->section.lines[i];
+		if (line->count != 2 || strcmp(line->words[0], "use_backend") != 0)
+			continue;
+		if (found != NULL)
+			return NULL;
+		found = line->words[1];
+	}
+	return frontend->bind_count > 0 ? found : NULL;
+}
+
 static struct listening_routes listening_read_routes(const struct haproxy_model *all,
 						     struct arena *arena)
 {
@@ -248,6 +264,9 @@ static struct listening_routes listening_read_routes(const struct haproxy_model 
 		for (size_t k = 0; k < all->proxies[i].section.line_count; k++)
 			listening_note_route(&routes, named, all->proxies[i].section.lines[k].text,
 					     arena);
+		const char *last_resort = listening_find_last_resort(&all->proxies[i]);
+		if (last_resort != NULL)
+			map_add(&routes.last_resorts, last_resort, 0);
 		acme_routes_add(&all->proxies[i], &routes.acme);
 		if (named == &routes.named)
 			acme_routes_add(&all->proxies[i], &routes.public_acme);
@@ -486,6 +505,7 @@ static struct network_proxy listening_read_proxy(const struct haproxy_proxy *fro
 		const size_t digest = map_get(&routes->digests, from->name);
 		proxy.route = listening_route(routes, from->name);
 		proxy.routing = digest == MAP_NONE ? NETWORK_NO_ROUTING : (int64_t)digest;
+		proxy.is_last_resort = map_get(&routes->last_resorts, from->name) != MAP_NONE;
 		proxy.is_acme = listening_is_acme(routes, from->name);
 	}
 	if (from->is_http && from->server_count > 0)
@@ -515,6 +535,7 @@ const struct network_proxy *listening_read(const struct haproxy_model *all, stru
 	listening_add_detours(all, &routes, proxies, *count, arena);
 	listening_add_tables(all, proxies, *count, arena);
 	free(checks);
+	map_done(&routes.last_resorts);
 	map_done(&routes.acme);
 	map_done(&routes.public_acme);
 	map_done(&routes.shared);

@@ -137,6 +137,12 @@ class Frontends(Verdicts):
                 self.assertEqual(self.judge("haproxy", "closed.csv", well.replace("OPEN", word)),
                                  f"CLUSTER CRITICAL: frontend web is not accepting connections: it is {state} (frontend-closed)")
 
+    def test_an_unpublished_backend_is_an_outage_only_if_it_is_missed(self):
+        head = "# pxname,svname,stot,status,type,\nshop,FRONTEND,5,OPEN,0,\napp,a1,5,UP,2,\n"
+        self.assertEqual(self.judge("haproxy", "only.csv", head + "app,BACKEND,5,UP (UNPUB),1,\n"),
+                         "CLUSTER CRITICAL: backend app is unpublished: the frontends' rules skip it (backend-unpublished)")
+        self.assertIn("CLUSTER OK", self.judge("haproxy", "added.csv", head + "app,BACKEND,5,UP,1,\nnext,n1,0,MAINT,2,\nnext,BACKEND,0,DOWN (UNPUB),1,\n"))
+
 
 class Levels(Verdicts):
     def test_a_fencing_level_needs_devices_that_can(self):

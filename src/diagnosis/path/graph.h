@@ -79,6 +79,7 @@ struct network_listener;
 	X(FAULT_FULL, "full", HOP_DOWN, false, VERB_IS, "at its connection limit") \
 	X(FAULT_MISSING, "missing", HOP_DOWN, false, VERB_IS_NOT, "configured") \
 	X(FAULT_CLOSED, "closed", HOP_DOWN, true, VERB_IS_NOT, "accepting connections") \
+	X(FAULT_UNPUBLISHED, "unpublished", HOP_DOWN, true, VERB_IS, "unpublished") \
 	X(FAULT_DOWN, "down", HOP_DOWN, false, VERB_IS, "down") \
 	X(FAULT_OUT_OF_ROTATION, "out-of-rotation", HOP_DOWN, true, VERB_IS, "out of rotation") \
 	X(FAULT_OTHER_ROLE, "other-role", HOP_DOWN, true, VERB_IS, "in another role") \

@@ -367,6 +367,8 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 		path_need(b->path, hop, LINK_ANY, path_haproxy_add_server(b, s->detour_server - 1));
 	else if (c->proxies[s->backend_row].row->state == HAP_STATE_DOWN || roles_is_on_fallback(s))
 		path_hop(b->path, hop)->fault = FAULT_DOWN;
+	else if (s->is_unpublished && s->purpose != PURPOSE_UNUSED)
+		path_hop(b->path, hop)->fault = FAULT_UNPUBLISHED;
 	const bool has_servers_up = s->servers_up + s->servers_no_check > 0;
 	const bool do_backups_serve =
 		s->servers_serving == 0 && s->backups_ready > 0 && !roles_is_on_fallback(s);

@@ -348,6 +348,38 @@ void rule_backend_unused(struct rule_context *ctx)
 	backends_add_unused(ctx, BECAUSE_NO_ROUTE, "down but unused");
 }
 
+/* Adds the problem of each unpublished backend that is, or is not, in use. */
+static void backends_add_unpublished(struct rule_context *ctx, bool is_used)
+{
+	for (size_t i = 0; i < ctx->cluster->service_count; i++) {
+		const struct cluster_service *s = &ctx->cluster->services[i];
+		if (!s->is_unpublished || is_used == (s->purpose == PURPOSE_UNUSED))
+			continue;
+		struct problem *p = proxy_views_add_row(ctx, s->backend_row);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){ .kind = "backend",
+					      .name = s->backend,
+					      .verb = VERB_IS,
+					      .state = "unpublished",
+					      .why = "the frontends' rules skip it" };
+		p->evidence = server_facts_evidence(ctx, s->backend_row);
+		p->advice.then = rules_ask(ctx, server_facts_publish_step(ctx, s->backend));
+		if (!is_used) {
+			grade_note(p, GRADE_HARMLESS);
+			p->kind = PROBLEM_SIGN;
+			p->has_no_effect = true;
+		}
+	}
+}
+
+/* The first HAProxy to report a backend decides, so one that needs it goes first. */
+void rule_backend_unpublished(struct rule_context *ctx)
+{
+	backends_add_unpublished(ctx, true);
+	backends_add_unpublished(ctx, false);
+}
+
 void rule_backend_down(struct rule_context *ctx)
 {
 	for (size_t i = 0; i < ctx->cluster->service_count; i++) {

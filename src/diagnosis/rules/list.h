@@ -319,6 +319,10 @@
 	  "WAS FULL", "A frontend reached its session limit between two polls.") \
 	X(rule_frontend_closed, PROBLEM_FRONTEND_CLOSED, SEVERITY_WARNING, PROBLEM_LOSS, \
 	  "PORT CLOSED", "A frontend was disabled or shut down.") \
+	X(rule_backend_unpublished, PROBLEM_BACKEND_UNPUBLISHED, SEVERITY_WARNING, PROBLEM_LOSS, \
+	  "UNPUBLISHED", \
+	  "A backend is unpublished, so use_backend and default_backend skip it. This is a " \
+	  "notice unless its clients have no other backend.") \
 	X(rule_node_servers, PROBLEM_NODE_SERVERS_DOWN, SEVERITY_WARNING, PROBLEM_SIGN, \
 	  "SERVERS DOWN", \
 	  "Most HAProxy servers on a node are down, but the node itself is not lost.") \

@@ -94,6 +94,32 @@ static const struct remedy_step *lost_requests_log_step(struct rule_context *ctx
 	return advice_keep(ctx->arena, step);
 }
 
+/* Names the unpublished backends that requests without a backend may be meant for. One that has
+ * had neither clients nor working servers is still being added. */
+static void lost_requests_blame_unpublished(struct rule_context *ctx, const char *instance,
+					    struct problem *p)
+{
+	const struct cluster *c = ctx->cluster;
+	struct vec found = { 0 };
+	for (const struct cluster_service *s = c->services; s < c->services + c->service_count;
+	     s++) {
+		if (s->is_unpublished && same_text(s->instance, instance) &&
+		    (s->is_last_resort || s->servers_serving > 0 ||
+		     c->proxies[s->backend_row].row->numbers[HAP_STOT] > 0))
+			VEC_PUSH(&found, const char *, s->backend);
+	}
+	const struct names names = { found.items, found.count };
+	if (names.count > 0) {
+		p->said.why = rules_words(ctx, "the rules skip the unpublished ",
+					  names.count == 1 ? "backend " : "backends ",
+					  saying_list(&names, 3, ctx->arena));
+		p->advice.then = rules_ask(
+			ctx,
+			server_facts_publish_step(ctx, names.count == 1 ? names.items[0] : "NAME"));
+	}
+	vec_done(&found);
+}
+
 static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 						 const struct served_way *way,
 						 const struct served_side *side, const char *state)
@@ -109,6 +135,8 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 	p->advice.then = rules_ask(ctx, way->step);
 	if (way->step == NULL && lost_requests_shows_in_log(way))
 		p->advice.first = lost_requests_log_step(ctx, way, side);
+	if (way->code == PROBLEM_NO_BACKEND)
+		lost_requests_blame_unpublished(ctx, side->proxy->instance, p);
 	return p;
 }
 

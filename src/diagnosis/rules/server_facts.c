@@ -221,3 +221,9 @@ void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, si
 		server_facts_add_cause(
 			ctx, problem, rules_words(ctx, "it listens on ", service->shares.items[0]));
 }
+
+const char *server_facts_publish_step(struct rule_context *ctx, const char *backend)
+{
+	return rules_words(ctx, "to give the backend clients, run \"publish backend ", backend,
+			   "\" on the HAProxy socket");
+}

@@ -29,3 +29,6 @@ bool server_facts_is_refused(const struct hap_row *row);
 /* Adds the unit or container of this server to a problem, with its state and last message. Does nothing if its node has not
  * reported it, or if Pacemaker manages it, whose problems have more. */
 void server_facts_add_unit(struct rule_context *ctx, struct problem *problem, size_t row);
+
+/* The manual step for an unpublished backend. */
+const char *server_facts_publish_step(struct rule_context *ctx, const char *backend);

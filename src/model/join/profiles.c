@@ -44,7 +44,8 @@ static const struct network_proxy *profiles_find_conf(struct cluster_join *join,
 			const struct network_proxy *proxy = &host->facts->proxies[i];
 			if (proxy->name != NULL && proxy->backend == NULL &&
 			    (proxy->check != 0 || proxy->route != ROUTE_DEFAULT ||
-			     proxy->response_ms > 0 || proxy->detour != NULL))
+			     proxy->response_ms > 0 || proxy->detour != NULL ||
+			     proxy->is_last_resort))
 				map_set(&join->conf_proxies, proxy->name, i);
 		}
 	}
@@ -240,6 +241,16 @@ static bool profiles_is_timed(const struct hap_row *backend, const struct networ
 	       backend->numbers[HAP_RTIME] >= longest_ms - longest_ms / 5;
 }
 
+/* Whether a backend is its own frontend. Its rows follow that one's, under the same ID. */
+static bool profiles_is_listen(const struct cluster *c, const struct cluster_service *s)
+{
+	const size_t first = s->backend_row - s->servers_total;
+	const struct hap_row *above = first == 0 ? NULL : c->proxies[first - 1].row;
+	return above != NULL && (above->type == HAP_FRONTEND || above->type == HAP_LISTENER) &&
+	       same_text(above->proxy, s->backend) &&
+	       above->numbers[HAP_IID] == c->proxies[s->backend_row].row->numbers[HAP_IID];
+}
+
 static void profiles_resolve(struct cluster_join *join, struct cluster_service *s)
 {
 	const struct cluster *c = join->cluster;
@@ -273,6 +284,8 @@ static void profiles_resolve(struct cluster_join *join, struct cluster_service *
 
 	s->route = conf == NULL ? ROUTE_DEFAULT : (uint8_t)conf->route;
 	s->is_acme = conf != NULL && conf->is_acme;
+	s->is_last_resort = conf != NULL && conf->is_last_resort;
+	s->is_unpublished = haproxy_is_unpublished(row) && !profiles_is_listen(c, s);
 	/* Until the hosts have reported, only its traffic makes a backend an outage. */
 	if (conf == NULL && c->snapshot->awaits_hosts)
 		s->route = ROUTE_CONDITIONAL;

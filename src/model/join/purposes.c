@@ -63,6 +63,24 @@ static bool purposes_is_retired(const struct cluster_join *join, const struct cl
 	       join_purposes_is_idle(join, s);
 }
 
+/* Whether clients have no other backend than this unpublished one. Any other is being added or
+ * retired, or is the idle half of a pair. */
+static bool purposes_is_missed(const struct cluster_join *join, const struct cluster_service *s)
+{
+	if (s->is_last_resort)
+		return true;
+	if (s->route != ROUTE_DEFAULT ||
+	    join->cluster->proxies[s->backend_row].row->numbers[HAP_STOT] <= 0)
+		return false;
+	for (size_t i = 0; i < join->service_count; i++) {
+		const struct cluster_service *other = &join->services[i];
+		if (other->instance == s->instance && other->servers_total > 0 &&
+		    !other->is_unpublished)
+			return false;
+	}
+	return true;
+}
+
 /* A default backend or a primary is needed even before its first client comes, and a backend with a
  * detour gets no clients while it is down. */
 static bool purposes_is_optional(const struct cluster_service *s)
@@ -136,7 +154,9 @@ static void purposes_resolve(const struct cluster_join *join, struct cluster_ser
 {
 	const struct cluster *c = join->cluster;
 	const size_t declared = map_get(&join->declarations, s->backend);
-	if (declared != MAP_NONE) {
+	if (s->is_unpublished && !purposes_is_missed(join, s)) {
+		purposes_set(s, PURPOSE_UNUSED, BASIS_OBSERVED, BECAUSE_UNPUBLISHED);
+	} else if (declared != MAP_NONE) {
 		const struct purpose_declaration *line = &c->snapshot->purposes[declared];
 		purposes_set(s, line->purpose, BASIS_DECLARED, BECAUSE_DECLARED);
 		s->servers_wanted = (uint32_t)line->servers_wanted;

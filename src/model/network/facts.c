@@ -204,6 +204,7 @@ static const struct schema_line proxy_lines[] = {
 	{ SCHEMA_NAMES("stick-table", tables) },
 	{ SCHEMA_LINE("route", WORD(route, route_words)) },
 	{ SCHEMA_FLAG("acme", is_acme) },
+	{ SCHEMA_FLAG("last-resort", is_last_resort) },
 	{ SCHEMA_LINE("routing", RANGE(routing, INT64_MIN, INT64_MAX, 0)) },
 	{ SCHEMA_LIST("bind", binds, bind_count, NAME(address), NUMBER(port)),
 	  .is_unlimited = true },

@@ -133,6 +133,7 @@ struct network_proxy {
 	int64_t check; /* bits of enum network_check */
 	enum network_route route;
 	bool is_acme; /* only ACME challenges (RFC 8555) are routed to it */
+	bool is_last_resort; /* a frontend's only rule without a condition leads to it */
 	bool redispatches; /* it is known to retry a failed connection on another server */
 	int64_t routing; /* a digest of the rules and map entries that lead to it; 0: unknown */
 	const char *detour; /* the backend that an nbsrv() rule uses while this one is down */
