@@ -7,6 +7,7 @@
 
 #include "actions/commands/carry_over.h"
 #include "actions/sandbox/preview.h"
+#include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/saying.h"
@@ -59,10 +60,15 @@ static void successors_warn(const struct plan *plan, struct preview *preview,
 			    const struct cluster *c, const struct snapshot_source *from,
 			    const char *why)
 {
-	const char *loss = carry_over_describe_loss(c, plan, from->instance, preview->arena);
-	if (loss != NULL)
-		VEC_PUSH(&preview->warnings, const char *,
-			 arena_printf(preview->arena, "%s: %s", loss, why));
+	const char *const losses[] = {
+		carry_over_describe_loss(c, plan, from->instance, preview->arena),
+		carry_over_describe_weights(c, from->instance, preview->arena),
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(losses); i++) {
+		if (losses[i] != NULL)
+			VEC_PUSH(&preview->warnings, const char *,
+				 arena_printf(preview->arena, "%s: %s", losses[i], why));
+	}
 }
 
 static void successors_add_node(struct plan *plan, struct preview *preview, const struct cluster *c,

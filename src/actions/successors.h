@@ -17,7 +17,7 @@ struct preview;
 struct successor_steps {
 	size_t first;
 	size_t count;
-	bool loses_drains; /* the preview warns of some that no step keeps */
+	bool loses_drains; /* or weights: the preview warns of some that no step keeps */
 };
 
 /* Adds the steps to the plan. If an HAProxy is out of reach, adds a warning to the preview.

@@ -469,7 +469,8 @@ enum risk action_risk(const struct plan *plan, const struct preview *preview)
 		return RISK_DATA;
 	bool unsure = plan->warnings.count > 0 || (preview != NULL && !preview->ok);
 	bool stops = preview != NULL && !plan->supposed && text_harms_clients(preview);
-	bool misroutes = preview != NULL && plan->renews != NULL && preview->lags.count > 0;
+	bool misroutes = preview != NULL &&
+			 (preview->reroutes || (plan->renews != NULL && preview->lags.count > 0));
 	return (unsure || stops || misroutes) && plan->risk == RISK_LOW ? RISK_STOPS : plan->risk;
 }
 
@@ -586,6 +587,18 @@ void action_difference(const struct plan *plan, const struct vec *confirmed, con
 	text_add_missing(plan, confirmed, now, "gone", lines);
 }
 
+static void text_add_notes(const struct plan *plan, const struct preview *preview,
+			   struct vec *lines)
+{
+	const struct vec *found = preview == NULL ? &(struct vec){ 0 } : &preview->notes;
+	if (plan->notes.count + found->count > 0)
+		text_add(plan, lines, SEVERITY_UNKNOWN, "Notes");
+	for (size_t i = 0; i < plan->notes.count; i++)
+		text_add(plan, lines, SEVERITY_INFO, "  %s", plan_note(plan, i));
+	VEC_FOREACH (const char *const, note, found)
+		text_add(plan, lines, SEVERITY_INFO, "  %s", *note);
+}
+
 /* Adds each step, its undo, and all effects. */
 static void text_add_rest(const struct plan *plan, const struct preview *preview,
 			  const struct equivalents *in, struct vec *lines)
@@ -600,10 +613,7 @@ static void text_add_rest(const struct plan *plan, const struct preview *preview
 		if (preview != NULL)
 			text_add_again(plan, preview, lines);
 	}
-	if (plan->notes.count > 0)
-		text_add(plan, lines, SEVERITY_UNKNOWN, "Notes");
-	for (size_t i = 0; i < plan->notes.count; i++)
-		text_add(plan, lines, SEVERITY_INFO, "  %s", plan_note(plan, i));
+	text_add_notes(plan, preview, lines);
 	if (preview != NULL && preview->asked && preview->ok)
 		text_add_changes(plan, preview, lines, &single);
 	if (preview != NULL)

@@ -110,7 +110,9 @@ bool fix_guard_is_harmless(const struct task *task, const struct remedy_step *st
 	if (plan->warnings.count > 0)
 		return error_set(err, "%s", plan_warning(plan, 0));
 	if (task->successors.loses_drains)
-		return error_set(err, "a server that is out of rotation may get clients again");
+		return error_set(err, "a server may get clients again, or lose its weight");
+	if (preview->drift_count > 0)
+		return error_set(err, "the running HAProxy differs from its haproxy.cfg");
 	if (plan->renews != NULL && preview->lags.count > 0)
 		return error_set(err, "%s", check_lag_text(preview->lags.items, plan->arena));
 	VEC_FOREACH (const struct step, planned, &plan->steps) {

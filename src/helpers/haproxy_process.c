@@ -113,21 +113,9 @@ static void haproxy_process_leave_chroot(struct haproxy_process *process)
 		process->view.root = arena_printf(process->arena, "/proc/%d/root", (int)parent);
 }
 
-/* With the NUL after each variable, which output_read_tail() replaces. */
-static struct bytes haproxy_process_read_environment(const struct haproxy_process *process)
-{
-	struct bytes text = { 0 };
-	output_read_tail(haproxy_process_file(process, "environ"), PROC_FILE_MAX, &text);
-	for (size_t i = 0; i < text.len; i++) {
-		if (text.data[i] == OUTPUT_WORD_END[0])
-			text.data[i] = '\0';
-	}
-	return text;
-}
-
 static void haproxy_process_read_config(struct haproxy_process *process)
 {
-	struct bytes environment = haproxy_process_read_environment(process);
+	struct bytes environment = daemons_read_environment(process->pid);
 	struct bytes text = { 0 };
 	struct daemons_text files = { .text = &text };
 	haproxy_process_leave_chroot(process);

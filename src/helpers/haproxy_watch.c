@@ -323,6 +323,7 @@ void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 	struct daemons_text files = { .text = NULL };
 	h->worker = 0;
 	w->dead_ends.count = 0;
+	w->declared = NULL;
 	w->conf_paths.count = w->renewed.count = 0;
 	if (!haproxy_watch_find(w, arena, &master))
 		return;
@@ -339,6 +340,8 @@ void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 		h->proxies[i].routing = h->parsed[i].routing;
 	dead_ends_find(h->proxies, h->proxy_count, master.root, w->scan->arena, &w->dead_ends);
 	w->conf_paths = daemons_locate_files(&master, w->scan->arena);
+	w->declared =
+		declared_watch_refresh(&w->declarations, &master, files.changed_ms, w->scan->arena);
 
 	int64_t loaded_ms = 0;
 	VEC_FOREACH (const struct daemon_process, process, &w->scan->daemons.haproxy) {
@@ -426,6 +429,8 @@ void haproxy_watch_report(struct haproxy_watch *w, struct arena *arena, struct n
 	facts->haproxy_conf = h->file;
 	facts->conf_paths = w->conf_paths;
 	facts->renewed = w->renewed;
+	facts->declared = w->declared;
+	facts->declared_count = w->declared == NULL ? 0 : w->declarations.count;
 	facts->dead_ends = w->dead_ends.items;
 	facts->dead_end_count = w->dead_ends.count;
 	if (h->file != NULL)

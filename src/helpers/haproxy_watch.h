@@ -9,6 +9,7 @@
 #include <stdint.h>
 
 #include "helpers/conf_watch.h"
+#include "helpers/declared_watch.h"
 #include "helpers/haproxy_inputs.h"
 #include "helpers/haproxy_unit.h"
 #include "helpers/host_scan.h"
@@ -65,9 +66,11 @@ struct haproxy_watch {
 	struct haproxy_watch_unit unit;
 	struct old_haproxy old;
 	struct conf_watch edits;
+	struct declared_watch declarations;
 	struct vec dead_ends; /* struct network_dead_end, with strings in the scan's arena */
 	struct names conf_paths; /* also in that arena */
 	struct names renewed; /* likewise */
+	const struct declared_proxy *declared; /* likewise; NULL: none */
 };
 
 /* Call it after each new scan. */

@@ -84,11 +84,15 @@ void haproxy_conf_free(struct haproxy_conf *conf)
 
 static struct variable haproxy_conf_find_variable(const struct haproxy_conf *conf, const char *name)
 {
+	/* HAProxy sets these itself, at times that depend on its version. */
+	const bool is_builtin = text_is_choice("HAPROXY_MWORKER|HAPROXY_LOCALPEER|HAPROXY_CFGFILES|"
+					       "HAPROXY_STARTUP_VERSION|HAPROXY_BRANCH",
+					       name);
 	const size_t at = map_get(&conf->names, name);
 	if (at == MAP_NONE)
-		return (struct variable){ NULL, conf->whole };
+		return (struct variable){ NULL, conf->whole && !is_builtin };
 	const struct variable *all = conf->variables.items;
-	return (struct variable){ all[at].value, all[at].is_known };
+	return (struct variable){ all[at].value, all[at].is_known && !is_builtin };
 }
 
 const char *haproxy_conf_variable(const struct haproxy_conf *conf, const char *name)

@@ -38,6 +38,10 @@ static const struct {
 	{ "monitor-uri", NULL, HAPROXY_MONITOR_URI },
 	{ "dispatch|transparent", NULL, HAPROXY_FORWARDING },
 	{ "option", "transparent|http_proxy", HAPROXY_FORWARDING },
+	{ "maxconn", NULL, HAPROXY_MAXCONN },
+	{ "load-server-state-from-file", NULL, HAPROXY_LOAD_STATE },
+	{ "server-state-file-name", NULL, HAPROXY_STATE_FILE },
+	{ "be-unpublished", NULL, HAPROXY_UNPUBLISHED },
 	{ "timeout", "client|clitimeout", HAPROXY_TIMEOUT_CLIENT },
 	{ "timeout", "connect|contimeout", HAPROXY_TIMEOUT_CONNECT },
 	{ "timeout", "server|srvtimeout", HAPROXY_TIMEOUT_SERVER },
@@ -87,6 +91,7 @@ static const struct option_row {
 	  NULL, 0, HAPROXY_SERVER_SEND_PROXY },
 	{ "check-send-proxy", false, NULL, HAPROXY_SERVER_CHECK_SEND_PROXY, 0 },
 	{ "addr|port", true, NULL, HAPROXY_SERVER_CHECK_ELSEWHERE, 0 },
+	{ "maxconn|minconn", true, NULL, 0, 0 },
 	/* Their values can look like options. */
 	{ "cookie|agent-send|check-sni|verifyhost|namespace|guid|hash-key", true, NULL, 0, 0 },
 };
@@ -186,21 +191,25 @@ static void haproxy_model_read_options(struct haproxy_server *server, const char
 		server->options = (server->options & ~row->clears) | row->sets;
 		if (strcmp(words[0], "port") == 0)
 			num_i64(words[1], 1, UINT16_MAX, &server->check_port);
+		else if (strcmp(words[0], "maxconn") == 0)
+			num_i64(words[1], 0, INT32_MAX, &server->maxconn);
+		else if (strcmp(words[0], "minconn") == 0)
+			num_i64(words[1], 0, INT32_MAX, &server->minconn);
 		words += row->has_value;
 	}
 }
 
 /* "5" or "3-7". Whatever else it is, a template is meant for several servers. */
-static size_t haproxy_model_count_slots(const char *range)
+static size_t haproxy_model_count_slots(const char *range, int64_t *first)
 {
-	int64_t first = 1;
 	int64_t last;
+	*first = 1;
 	const char *dash = strchr(range, '-');
-	if (dash != NULL && !num_i64_bytes(range, (size_t)(dash - range), 0, INT32_MAX, &first))
+	if (dash != NULL && !num_i64_bytes(range, (size_t)(dash - range), 0, INT32_MAX, first))
 		return 2;
-	if (!num_i64(dash == NULL ? range : dash + 1, first, INT32_MAX, &last))
+	if (!num_i64(dash == NULL ? range : dash + 1, *first, INT32_MAX, &last))
 		return 2;
-	return (size_t)(last - first + 1);
+	return (size_t)(last - *first + 1);
 }
 
 /* "server NAME ADDRESS OPTION...", "server-template PREFIX RANGE ADDRESS OPTION..." */
@@ -215,7 +224,9 @@ static void haproxy_model_read_server(struct model_reader *r, struct haproxy_pro
 	server.line = line;
 	server.name = line->words[1];
 	server.address = line->words[address];
-	server.slots = server.is_template ? haproxy_model_count_slots(line->words[2]) : 1;
+	server.slots = server.is_template
+			       ? haproxy_model_count_slots(line->words[2], &server.first_slot)
+			       : 1;
 	haproxy_model_read_options(&server, line->words + address + 1);
 	/* "{{ host }}" is three words. */
 	proxy->is_uncertain |= (line->unknown & ~(UINT64_C(1) << address)) != 0 ||

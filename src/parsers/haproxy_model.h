@@ -43,6 +43,10 @@ enum haproxy_setting {
 	HAPROXY_PROCESS, /* "bind-process" */
 	HAPROXY_MONITOR_URI,
 	HAPROXY_FORWARDING, /* to a destination that is no server: "dispatch" and the like */
+	HAPROXY_MAXCONN,
+	HAPROXY_LOAD_STATE, /* "load-server-state-from-file" */
+	HAPROXY_STATE_FILE, /* "server-state-file-name" */
+	HAPROXY_UNPUBLISHED,
 	HAPROXY_TIMEOUT_CLIENT,
 	HAPROXY_TIMEOUT_CONNECT,
 	HAPROXY_TIMEOUT_SERVER,
@@ -90,8 +94,11 @@ struct haproxy_server {
 	const char *address;
 	bool is_template;
 	size_t slots; /* the servers that the line declares */
+	int64_t first_slot; /* of a template: the number after its first prefix */
+	int64_t maxconn; /* 0: not set, as the next two */
+	int64_t minconn;
+	int64_t check_port;
 	unsigned options; /* enum haproxy_option */
-	int64_t check_port; /* 0: not set */
 };
 
 /* A proxy's first "stats" line enables its page, and discards all inherited ones. */

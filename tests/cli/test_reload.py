@@ -211,7 +211,45 @@ esac
                 status, shown = self.do("haproxy-reload", "localhost", "--preview")
                 self.assertEqual(status, 0, shown)
                 self.assertIn("web/two was taken out of rotation at run time, and may get clients again", shown)
+                self.assertIn("the weight of web/three (from 3 to 10) and web/four (from 4 to 10) may be reset", shown)
                 self.assertNotIn("keep web", shown)
+
+    def preview(self, command="haproxy-reload"):
+        status, shown = self.do(command, "localhost", "--preview")
+        self.assertEqual(status, 0, shown)
+        return shown
+
+    def test_the_preview_names_what_was_changed_at_run_time(self):
+        self.launch("-W")
+        self.assertRegex(self.preview(), "No outage(?!.*Warnings).*maps, ACLs, certificates")
+        ask("experimental-mode on; add server web/five 127.0.0.1:8005; set server web/two addr 127.0.0.2 port 8009; set maxconn server web/three 7;"
+            "set server web/four state maint; del server web/four; set maxconn frontend web 5; set maxconn global 10; disable frontend stats")
+        for command in "haproxy-reload", "haproxy-restart":
+            shown = self.preview(command)
+            for words in ("not in haproxy.cfg: web/five", "web/two (from 127.0.0.2:8009 to 127.0.0.1:8002)", "only in haproxy.cfg: web/four",
+                          "disabled at run time: stats", "web/three (from 7 to unlimited), web (from 5 to 20) and global (from 10 to 20)"):
+                self.assertIn(words, shown)
+        self.assertIn('"risk": "stops"', self.do("haproxy-reload", "localhost", "--preview", "--format=json")[1])
+        self.reload()
+        self.assertNotIn("Warnings", self.preview())
+
+    def test_losing_the_only_servers_is_an_outage(self):
+        self.configure(())
+        self.launch("-W")
+        ask("experimental-mode on; add server web/one 127.0.0.1:8001; enable server web/one")
+        self.assertIn("OUTAGE: web will be down", self.preview())
+
+    def test_a_saved_state_is_not_lost(self):
+        state = self.write("state", "1\n")
+        self.configure(["one 127.0.0.1:1 disabled"])
+        self.put(CONF, f"global\n server-state-file {state}\ndefaults\n load-server-state-from-file global\n{sshd_case.read(CONF)}")
+        self.launch("-W")
+        ask("set server web/one addr 127.0.0.1 port 8001; set server web/one state ready")
+        self.assertRegex(self.preview(), "Impact unknown.*unless its server-state-file is saved first: web/one")
+        self.write("state", ask("show servers state"))
+        self.assertRegex(self.preview(), "No outage(?!.*Warnings)")
+        self.reload()
+        self.connect()
 
     def test_a_stats_page_is_refused_in_the_preview(self):
         self.launch("-W")

@@ -84,6 +84,7 @@
 #include "model/units/novelty.h"
 #include "model/world.h"
 #include "parsers/corosync_conf.h"
+#include "parsers/declared.h"
 #include "parsers/detect/detect.h"
 #include "parsers/detect/split.h"
 #include "parsers/haproxy_model.h"
@@ -468,6 +469,12 @@ static void feed_haproxy_model(const char *data, size_t len)
 	bytes_append(&environment, "PORT=80", sizeof("PORT=80"));
 	listening_read(haproxy_model_read(files, 2, &environment, arena), arena, &count);
 	listening_read(haproxy_model_of_text(data, len, arena), arena, &count);
+	const struct declared_proxy *read =
+		declared_read(haproxy_model_of_text(data, len, arena), arena, &count);
+	struct declared_proxy *declared = arena_copy(arena, read, count, sizeof(*read));
+	if (count > 0)
+		declared_read_state(arena_strndup(arena, data, len), declared[count - 1].state_file,
+				    declared, count, arena);
 	haproxy_cfg_copy(&cfg, data, len);
 	haproxy_cfg_done(&cfg);
 	const char *text = arena_strndup(arena, data, len);

@@ -49,7 +49,7 @@ TARGETS = [
     Target("redis", "redis", ["redis/*"], ["helpers/stores/redis.c"], 50),
     Target("detect", "detect", ["saved/*", "corosync-conf/*", "machine/*", "lab/why/journal*"], ["parsers/detect/detect.c"], 80),
     Target("machine", "machine", ["machine/*"], ["parsers/machine.c"], 70),
-    Target("haproxy-model", "haproxy-model", ["machine/*.cfg", "network/haproxy.cfg"], ["parsers/haproxy_model.c", "parsers/haproxy_conf.c"], 70),
+    Target("haproxy-model", "haproxy-model", ["machine/*.cfg", "network/haproxy.cfg"], ["parsers/haproxy_model.c", "parsers/haproxy_conf.c", "parsers/declared.c"], 70),
     Target("split", "split", ["posted/paste*", "pcs-config/*", "saved/*.txt", "corosync-conf/*"], ["parsers/detect/split.c"], 95),
     Target("pcs-config", "pcs-config", ["pcs-config/*.txt"], ["parsers/pcs_config/*.c"], 90),
     Target("stats-forms", "haproxy", ["posted/stats*"], ["parsers/haproxy_columns.c", "parsers/haproxy_json.c"], 88),

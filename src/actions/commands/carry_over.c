@@ -17,7 +17,7 @@
 
 #define SERVERS_NAMED 3
 
-/* Also without a server's state, since only that has its configured weight. */
+/* Without a server's state, its configured weight is unknown. */
 #define WEIGHTS_NOTE "weights that were set at run time are reset"
 
 static bool carry_over_is_server_of(const struct cluster_proxy *proxy, const char *instance)
@@ -96,6 +96,28 @@ const char *carry_over_describe_loss(const struct cluster *cluster, const struct
 	return text;
 }
 
+const char *carry_over_describe_weights(const struct cluster *cluster, const char *instance,
+					struct arena *arena)
+{
+	struct vec lost = { 0 };
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		const struct cluster_proxy *server = &cluster->proxies[i];
+		if (carry_over_is_server_of(server, instance) && carry_over_has_weight(server))
+			VEC_PUSH(&lost, const char *,
+				 arena_printf(arena, "%s/%s (from %" PRId64 " to %" PRId64 ")",
+					      server->row->proxy, server->row->name,
+					      server_weight(server),
+					      server->state->initial_weight));
+	}
+	const struct names names = { lost.items, lost.count };
+	const char *text = NULL;
+	if (lost.count > 0)
+		text = arena_printf(arena, "the weight of %s may be reset",
+				    saying_list(&names, SERVERS_NAMED, arena));
+	vec_done(&lost);
+	return text;
+}
+
 static void carry_over_warn(const struct cluster *cluster, struct plan *plan, const char *instance)
 {
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
@@ -108,9 +130,12 @@ static void carry_over_warn(const struct cluster *cluster, struct plan *plan, co
 				"%s/%s was taken out of rotation at run time, and may get clients "
 				"again",
 				server->row->proxy, server->row->name);
-		else if (server->state == NULL || carry_over_has_weight(server))
+		else if (server->state == NULL)
 			plan_note_add(plan, WEIGHTS_NOTE);
 	}
+	const char *weights = carry_over_describe_weights(cluster, instance, plan->arena);
+	if (weights != NULL)
+		plan_warn(plan, "%s", weights);
 }
 
 /* Its result is expected only once it has run, since the server may be gone by then. */

@@ -25,5 +25,9 @@ bool carry_over_is_needed(const struct cluster *cluster, const char *instance);
 const char *carry_over_describe_loss(const struct cluster *cluster, const struct plan *plan,
 				     const char *instance, struct arena *arena);
 
+/* The same for the weights, or NULL if none was set. */
+const char *carry_over_describe_weights(const struct cluster *cluster, const char *instance,
+					struct arena *arena);
+
 /* Gives such a step the names that the new process uses. Returns why it does not apply, or NULL. */
 const char *carry_over_aim(const struct cluster *cluster, struct step *step, struct arena *arena);

@@ -426,8 +426,7 @@ static bool daemons_plan_haproxy_reload(const struct command_input *input, struc
 	daemons_expect_answer(plan, host);
 	plan->renews = arena_strdup(plan->arena, host->haproxy->instance);
 	carry_over_plan(input, plan, host->haproxy);
-	plan_note_add(plan, "open connections finish in the old process; limits that were set at "
-			    "run time are reset");
+	plan_note_add(plan, "open connections finish in the old process");
 	return true;
 }
 

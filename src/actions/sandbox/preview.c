@@ -95,6 +95,7 @@ void preview_free(struct preview *preview)
 	vec_done(&preview->balancers);
 	vec_done(&preview->addresses);
 	vec_done(&preview->warnings);
+	vec_done(&preview->notes);
 	vec_done(&preview->stopped);
 	vec_done(&preview->prevented);
 	vec_done(&preview->transitions);

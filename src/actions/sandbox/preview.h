@@ -23,6 +23,7 @@ struct path;
 struct cluster;
 struct baseline;
 struct io;
+struct renewed_row;
 struct source;
 
 struct preview_change {
@@ -115,6 +116,11 @@ struct preview {
 	struct vec balancers; /* of struct preview_balancer */
 	struct vec addresses; /* of struct preview_address */
 	struct vec warnings; /* of const char * */
+	struct vec notes; /* the same */
+	const struct renewed_row
+		*renewed; /* from renewal_judge(), for the cluster of preview_judge() */
+	size_t drift_count; /* how often a new HAProxy process differs from the running one */
+	bool reroutes; /* by losing a run-time change that decides where clients go */
 	struct vec stopped; /* of struct preview_stop */
 	struct vec
 		prevented; /* of const char *: resources that start without the plan, and run nowhere with it */

@@ -7,6 +7,8 @@
 #include "base/find_text.h"
 #include "base/map.h"
 #include "base/same.h"
+#include "base/text.h"
+#include "model/cluster.h"
 #include "model/names.h"
 
 void preview_add_expected(struct preview *preview, const struct condition *condition)
@@ -31,4 +33,23 @@ bool preview_loses_node(const struct preview *preview, const struct plan *plan, 
 			return true;
 	}
 	return FIND_BY(fencing, preview->fencing.count, fencing.node, node) != NULL;
+}
+
+bool preview_starts_haproxy(const struct preview *preview, const struct cluster *c,
+			    const char *node)
+{
+	for (size_t i = 0; i < c->balancer_count; i++) {
+		const struct condition *end =
+			preview_find_expected(preview, c->resources[c->balancers[i]].pcmk->id);
+		if (end == NULL || !place_set_has(&end->nodes, node))
+			continue;
+		VEC_FOREACH (const struct preview_change, change, &preview->changes) {
+			const struct simulated_action *action = &change->action;
+			if (!action->blocked && name_is_of(action->resource, end->name) &&
+			    same_text(text_or(change->to_host, action->to), node) &&
+			    text_is_choice("start|move|restart|recover", action->action))
+				return true;
+		}
+	}
+	return false;
 }

@@ -8,6 +8,7 @@
 
 #include "actions/commands/lookup.h"
 #include "actions/sandbox/preview.h"
+#include "actions/sandbox/renewal.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/map.h"
@@ -54,25 +55,6 @@ static void judge_balancers(struct preview *preview, const struct cluster *clust
 		}
 	}
 	preview->no_balancer = preview->balancers.count > 0 && !remains;
-}
-
-bool preview_starts_haproxy(const struct preview *preview, const struct cluster *c,
-			    const char *node)
-{
-	for (size_t i = 0; i < c->balancer_count; i++) {
-		const struct condition *end =
-			preview_find_expected(preview, c->resources[c->balancers[i]].pcmk->id);
-		if (end == NULL || !place_set_has(&end->nodes, node))
-			continue;
-		VEC_FOREACH (const struct preview_change, change, &preview->changes) {
-			const struct simulated_action *action = &change->action;
-			if (!action->blocked && name_is_of(action->resource, end->name) &&
-			    same_text(text_or(change->to_host, action->to), node) &&
-			    text_is_choice("start|move|restart|recover", action->action))
-				return true;
-		}
-	}
-	return false;
 }
 
 static void preview_judge_confs(struct preview *preview, const struct cluster *cluster)
@@ -505,6 +487,7 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	judge_leaders(preview, plan, cluster);
 	judge_balancers(preview, cluster);
 	preview_judge_confs(preview, cluster);
+	preview->renewed = renewal_judge(preview, plan, cluster);
 	judge_addresses(preview, cluster);
 	judge_places(preview, plan, cluster);
 	preview_judge_prevented(preview, plan, cluster);

@@ -64,7 +64,7 @@ static bool traffic_has_server(const struct judge *j, const struct twin *twin, s
 		if (wiring_serves(&j->w, server, tick))
 			return true;
 	}
-	return false;
+	return wiring_count_new(&j->w, twin->backend, tick) > 0;
 }
 
 static bool traffic_use(const struct judge *j, struct twin *twin, size_t tick)
@@ -349,6 +349,16 @@ static bool traffic_lags(const struct judge *j, const struct judged_service *s,
 	return false;
 }
 
+/* Whether a backend ends up only with servers that nobody has seen working. */
+static bool traffic_is_untried(const struct judge *j, const struct twin *twin)
+{
+	WIRING_FOREACH_SERVER (server, &j->w, twin->backend) {
+		if (server->is_kept == TRI_TRUE && wiring_serves(&j->w, server, j->last))
+			return false;
+	}
+	return traffic_has_server(j, twin, j->last);
+}
+
 static void traffic_add_outage(struct judge *j, const struct interruption *outage)
 {
 	map_add(&j->out.places, outage->service, j->outages.count);
@@ -391,6 +401,10 @@ static void traffic_judge_service(struct judge *j, struct twin *twins)
 				twin->haproxy->host != NULL;
 		if (!twin->is_used)
 			continue;
+		if (j->w.renewed != NULL && twin->is_used_last && traffic_is_untried(j, twin))
+			blind_spots_add(&j->blind, s.name,
+					"haproxy.cfg has no server for %s that is known to work",
+					s.name);
 		if (traffic_lags(j, &s, twin))
 			map_add(&j->out.lagging, s.name, 0);
 		blind_spots_check_backend(&j->blind, twin->backend, has_vip || outage.count > 0);
@@ -553,7 +567,7 @@ static void traffic_count_servers(const struct judge *j, const struct twin *twin
 				  struct preview *preview)
 {
 	struct preview_backend found = { .is_idle = twin->is_idle };
-	size_t won = 0;
+	size_t won = wiring_count_new(&j->w, twin->backend, j->last);
 	size_t active_lost = 0;
 	size_t active_left = 0;
 	WIRING_FOREACH_SERVER (server, &j->w, twin->backend) {
@@ -613,7 +627,11 @@ void traffic_judge(struct preview *preview, const struct plan *plan, const struc
 		   const struct forecast_input *input)
 {
 	const struct cluster *c = input->cluster;
-	struct judge j = { .w = { .cluster = c, .path = path, .plan = plan, .arena = arena_new() },
+	struct judge j = { .w = { .cluster = c,
+				  .path = path,
+				  .plan = plan,
+				  .renewed = preview->renewed,
+				  .arena = arena_new() },
 			   .forecast = &preview->forecast,
 			   .arena = preview->arena };
 	schedule_init(&j.w.schedule, input, preview, j.w.arena);

@@ -48,6 +48,35 @@ static const struct cluster_vip *wiring_find_vip(const struct cluster *c, const 
 	return at == MAP_NONE ? NULL : &c->vips[at];
 }
 
+/* A server at another address works if its host has a listener there. */
+static int8_t wiring_is_kept(const struct wiring *w, size_t row)
+{
+	const struct cluster *c = w->cluster;
+	const struct renewed_row *renewed = w->renewed == NULL ? NULL : &w->renewed[row];
+	char key[ADDRESS_KEY_SIZE];
+	if (renewed == NULL || renewed->is_gone)
+		return tri_of(renewed == NULL);
+	const struct network_endpoint *to = &renewed->address;
+	const int8_t kept = renewed->is_doubtful ? TRI_UNKNOWN : TRI_TRUE;
+	if (to->address == NULL)
+		return kept;
+	if (c->links == NULL || to->port == 0 || !address_key(to->address, key) ||
+	    map_get(&c->links->vips, key) != MAP_NONE)
+		return TRI_UNKNOWN;
+	const struct network_host *own = network_find_host(c, c->proxies[row].instance);
+	const size_t at = map_get(&c->links->addresses, key);
+	const char *host = at != MAP_NONE                             ? c->links->hosts[at].name
+			   : own != NULL && address_key_is_local(key) ? own->name
+								      : NULL;
+	if (host == NULL)
+		return TRI_UNKNOWN;
+	if (wiring_refuses(w, host, to->address, to->port))
+		return TRI_FALSE;
+	const struct link_listener *listener =
+		links_find_listener(links_find_host(c, host), to->address, to->port);
+	return listener != NULL && listener->item == NULL ? kept : TRI_UNKNOWN;
+}
+
 static struct wired_server wiring_link_server(const struct wiring *w, const struct map *vips,
 					      size_t row)
 {
@@ -60,6 +89,7 @@ static struct wired_server wiring_link_server(const struct wiring *w, const stru
 		.check_leaf = CLUSTER_NONE,
 		.needs = STATE_STARTED,
 		.serves = path_does_serve(w->path, row) != TRI_FALSE,
+		.is_kept = wiring_is_kept(w, row),
 	};
 	server.host =
 		wiring_name_host(c, server.vip != NULL ? server.vip->node : server.link.node, NULL);
@@ -300,6 +330,17 @@ static bool wiring_passes_check(const struct wiring *w, const struct wired_serve
 			STATE_STOPPED);
 }
 
+/* What a new HAProxy process lacks stays lost, so it is enough to count it in the end. */
+static bool wiring_is_renewed(const struct wiring *w, size_t tick)
+{
+	return w->renewed != NULL && tick == w->schedule.ticks.count - 1;
+}
+
+size_t wiring_count_new(const struct wiring *w, const struct cluster_service *backend, size_t tick)
+{
+	return wiring_is_renewed(w, tick) ? w->renewed[backend->backend_row].new_servers : 0;
+}
+
 bool wiring_is_lost(const struct wiring *w, const struct wired_server *server, size_t tick)
 {
 	if (tick == TICK_BEFORE)
@@ -308,6 +349,7 @@ bool wiring_is_lost(const struct wiring *w, const struct wired_server *server, s
 		return true;
 	for (int i = 0; server != NULL && i < TRACKED_MAX; i++, server = server->tracked) {
 		if ((server->taken == TAKEN_WITH_OTHERS && !server->is_restarted) ||
+		    (server->is_kept == TRI_FALSE && wiring_is_renewed(w, tick)) ||
 		    !wiring_passes_check(w, server, tick))
 			return true;
 	}

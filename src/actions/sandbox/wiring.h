@@ -6,6 +6,7 @@
 
 #pragma once
 
+#include "actions/sandbox/renewal.h"
 #include "actions/sandbox/schedule.h"
 #include "model/inventory/links.h"
 
@@ -33,6 +34,7 @@ struct wired_server {
 	bool needs_replica; /* it fails its check once it is promoted */
 	bool serves; /* before the action */
 	bool is_restarted; /* by the plan itself */
+	int8_t is_kept; /* it still works in a new HAProxy process: TRI_* */
 };
 
 struct wired_haproxy {
@@ -49,6 +51,7 @@ struct wiring {
 	const struct cluster *cluster;
 	const struct path *path;
 	const struct plan *plan;
+	const struct renewed_row *renewed; /* per cluster.proxies, or NULL */
 	struct arena *arena;
 	struct schedule schedule;
 	struct wired_server *servers; /* per cluster.proxies */
@@ -73,6 +76,9 @@ bool wiring_is_lost(const struct wiring *w, const struct wired_server *server, s
 
 /* Whether a server gets clients and serves them. */
 bool wiring_serves(const struct wiring *w, const struct wired_server *server, size_t tick);
+
+/* How many servers a new HAProxy process has added to a backend. */
+size_t wiring_count_new(const struct wiring *w, const struct cluster_service *backend, size_t tick);
 
 const struct wired_haproxy *wiring_haproxy_of(const struct wiring *w,
 					      const struct cluster_service *backend);

@@ -362,6 +362,22 @@ void daemons_read_haproxy(const struct daemon_process *process, struct arena *ar
 	}
 }
 
+struct bytes daemons_read_environment(pid_t pid)
+{
+	char path[32];
+	struct bytes text = { 0 };
+	snprintf(path, sizeof(path), "/proc/%d/environ", (int)pid);
+	output_read_tail(path, FILE_MAX, &text);
+	/* output_read_tail() has replaced the NUL after each variable. */
+	for (size_t i = 0; i < text.len; i++) {
+		if (text.data[i] == OUTPUT_WORD_END[0])
+			text.data[i] = '\0';
+	}
+	if (text.len == 0)
+		bytes_done(&text);
+	return text;
+}
+
 bool daemons_lacks_program(const struct daemon_process *process, const char *program,
 			   struct arena *arena)
 {

@@ -94,6 +94,9 @@ struct daemons_text {
 void daemons_read_haproxy(const struct daemon_process *process, struct arena *arena,
 			  struct daemons_text *out);
 
+/* As in /proc/PID/environ; empty if that is unreadable. The caller frees it. */
+struct bytes daemons_read_environment(pid_t pid);
+
 /* Adds one file, by a path from daemons_path(). */
 void daemons_read_file(const char *path, struct daemons_text *out);
 

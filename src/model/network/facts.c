@@ -15,6 +15,7 @@
 #include "base/schema.h"
 #include "base/text.h"
 #include "model/names.h"
+#include "model/network/declared.h"
 #include "model/tri.h"
 
 #define MAGIC   "holter-network"
@@ -212,6 +213,26 @@ static const struct schema_line proxy_lines[] = {
 };
 #undef SCHEMA_OWNER
 
+#define SCHEMA_OWNER struct declared_server
+static const struct schema_line server_lines[] = {
+	{ SCHEMA_FLAG("saved-enabled", is_saved_enabled) },
+	{ SCHEMA_LINE("saved-port", COUNT(saved_port)) },
+	{ .key = NULL },
+};
+#undef SCHEMA_OWNER
+
+#define SCHEMA_OWNER struct declared_proxy
+static const struct schema_line declared_lines[] = {
+	{ SCHEMA_FLAG("disabled", is_disabled) },
+	{ SCHEMA_FLAG("unpublished", is_unpublished) },
+	{ SCHEMA_FLAG("loads-state", loads_state) },
+	{ SCHEMA_LIST("server", servers, server_count, NAME(name), TEXT(address), COUNT(port),
+		      NUMBER(maxconn), BOOL(is_disabled)),
+	  .lines = server_lines, .is_unlimited = true },
+	{ .key = NULL },
+};
+#undef SCHEMA_OWNER
+
 #define SCHEMA_OWNER struct network_listener
 static const struct schema_line listener_lines[] = {
 	{ SCHEMA_FLAG("stateless", is_stateless) },
@@ -337,6 +358,9 @@ static const struct schema_line host_lines[] = {
 	{ SCHEMA_LIST("proxy", proxies, proxy_count, NAME(name), TEXT(backend), TEXT(check_uri),
 		      COUNT(check), NUMBER(idle_ms)),
 	  .lines = proxy_lines, .is_unlimited = true },
+	{ SCHEMA_LIST("declared", declared, declared_count, NAME(name), BOOL(is_frontend),
+		      BOOL(is_backend), BOOL(is_known), NUMBER(maxconn)),
+	  .lines = declared_lines, .is_unlimited = true },
 	{ SCHEMA_LIST("dead-end", dead_ends, dead_end_count, NAME(frontend), NAME(file),
 		      NUMBER(line), TEXT(key), NAME(backend)) },
 	{ SCHEMA_NAMES("idle-backend", idle_backends) },

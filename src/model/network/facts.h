@@ -20,6 +20,7 @@
 
 struct arena;
 struct bytes;
+struct declared_proxy;
 struct difference_report;
 struct inventory;
 
@@ -349,6 +350,8 @@ struct network_facts {
 		haproxy_error; /* why `haproxy -c` rejects the configuration; NULL: it is not known to */
 	const struct network_proxy *proxies;
 	size_t proxy_count;
+	const struct declared_proxy *declared; /* every proxy in its files; none: unknown */
+	size_t declared_count;
 	const struct network_dead_end *dead_ends;
 	size_t dead_end_count;
 	bool logs_no_requests;
