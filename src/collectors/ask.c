@@ -123,6 +123,16 @@ void ask_as_root(struct request *request, struct arena *arena)
 				   request->argv, arena);
 }
 
+const char *const *ask_corosync(const struct source *source, const char *const *argv,
+				struct arena *arena)
+{
+	if (source->sudo)
+		return ask_with_rights(source, argv, arena);
+	return ask_script("if " ASK_COROSYNC_MAY_ADMIT "; then exec \"$@\"; fi; "
+			  "echo \"permission denied for this user\" >&2; exit 1",
+			  argv, arena);
+}
+
 /* Behind this script, which finds the command in its arguments. */
 static const char *const *by_script(const struct source *source, const char *script,
 				    const char *const *argv, struct arena *arena)

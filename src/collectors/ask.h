@@ -54,6 +54,11 @@ extern const char *const ask_helper_directories[];
 	"grep -qrs uidgid /etc/corosync/corosync.conf /etc/corosync/uidgid.d || " \
 	"[ -z \"$(grep -E \"[@/]cmap\" /proc/net/unix)\" ]; }"
 
+/* ask_with_rights() for a corosync tool. Without sudo, it fails as denied instead of running a tool
+ * that corosync would refuse. */
+const char *const *ask_corosync(const struct source *source, const char *const *argv,
+				struct arena *arena);
+
 /* The beginning of a script of sh's. It makes a private folder, `$d`, which is removed however the script ends; one that was
  * killed leaves it, and the next takes it away. It is in memory where there is such a place, since what tools write there may
  * hold fencing passwords. The script is one line, since csh takes no others in quotes. */

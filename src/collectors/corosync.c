@@ -45,10 +45,10 @@ static size_t corosync_request(const struct source *source, struct arena *arena,
 			return 1;
 		}
 		requests[0].kind = REQUEST_COMMAND;
-		requests[0].argv = ask_with_rights(source, quorumtool, arena);
+		requests[0].argv = ask_corosync(source, quorumtool, arena);
 		requests[0].reader = quorumtool;
 		requests[1].kind = REQUEST_COMMAND;
-		requests[1].argv = ask_with_rights(source, cfgtool, arena);
+		requests[1].argv = ask_corosync(source, cfgtool, arena);
 		requests[1].reader = cfgtool;
 		return 2;
 	case SOURCE_FILE:

@@ -34,10 +34,6 @@
 static const char *const cibadmin[] = { CIB_WIRE_ROOT_COMMAND, NULL };
 static const char *const quorumtool[] = { "corosync-quorumtool", "-s", NULL };
 
-static const char guard[] = "if " ASK_COROSYNC_MAY_ADMIT "; then exec corosync-quorumtool -s; fi; "
-			    "echo \"corosync does not admit this user\" >&2; exit 1";
-static const char *const guarded_quorumtool[] = { "sh", "-c", guard, NULL };
-
 static const char *const cib_query[] = { CIB_HELPER, NULL };
 static const char *const corosync_query[] = { COROSYNC_HELPER, NULL };
 
@@ -82,8 +78,7 @@ static size_t opinion_request(const struct source *source, struct arena *arena,
 	requests[OF_PACEMAKER].reader = cibadmin;
 	ask_by_channel(&requests[OF_PACEMAKER], cib_query);
 	requests[OF_COROSYNC].kind = REQUEST_COMMAND;
-	requests[OF_COROSYNC].argv =
-		source->sudo ? ask_with_rights(source, quorumtool, arena) : guarded_quorumtool;
+	requests[OF_COROSYNC].argv = ask_corosync(source, quorumtool, arena);
 	requests[OF_COROSYNC].reader = quorumtool;
 	ask_by_channel(&requests[OF_COROSYNC], corosync_query);
 	requests[OF_CONF].kind = REQUEST_COMMAND;

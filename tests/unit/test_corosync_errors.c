@@ -310,8 +310,11 @@ static void requests(void **state)
 	struct request r[COLLECTOR_REQUESTS_MAX] = { 0 };
 	assert_int_equal(corosync_collector.request(&tools, arena, r, &err), 2);
 	assert_int_equal(r[0].kind, REQUEST_COMMAND);
-	assert_string_equal(r[0].argv[0], "corosync-quorumtool");
-	assert_string_equal(r[1].argv[0], "corosync-cfgtool");
+	/* Each runs behind the test of whether corosync would refuse this user. */
+	assert_non_null(strstr(r[0].argv[2], "uidgid"));
+	assert_string_equal(r[0].argv[4], "corosync-quorumtool");
+	assert_string_equal(r[1].argv[2], r[0].argv[2]);
+	assert_string_equal(r[1].argv[4], "corosync-cfgtool");
 	assert_int_equal(r[1].effect, EFFECT_READ);
 
 	struct request stream[COLLECTOR_REQUESTS_MAX] = { 0 };
