@@ -503,6 +503,32 @@ static void holter_cib_try_root(const cib_t *cib, const char *option)
 	as_root_run((const char *const[]){ CIB_HELPER, option, NULL });
 }
 
+/* After an upgrade of Pacemaker, the old libcib can stay installed because this program needs it.
+ * The new daemons fail an assertion on its requests. So it must be the one that cibadmin names,
+ * also at each later connection. */
+static void holter_cib_require_host_library(void)
+{
+	static const char prefix[] = "libcib.so.";
+	struct arena *arena = arena_new();
+	struct bytes image = { 0 };
+	const char *path = program_find("cibadmin", arena);
+	const char *needed = NULL;
+	if (path != NULL && whole_file_read(path, TOOL_MAX, &image, NULL) && image.len > 0)
+		needed = memmem(image.data, image.len, prefix, strlen(prefix));
+	if (needed != NULL && dlopen(needed, RTLD_LAZY | RTLD_NOLOAD) == NULL) {
+		fprintf(stderr, CIB_HELPER " was built for another version of Pacemaker\n");
+		_exit(READER_EXIT_UNAVAILABLE);
+	}
+	bytes_done(&image);
+	arena_free(arena);
+}
+
+static int holter_cib_sign_on(cib_t *cib)
+{
+	holter_cib_require_host_library();
+	return cib->cmds->signon(cib, CLIENT, cib_query);
+}
+
 static gboolean holter_cib_connect(gpointer user);
 
 /* Without a connection, tries again each RETRY_MS. With one, only changes and heartbeats wake the program. */
@@ -528,7 +554,7 @@ static gboolean holter_cib_connect(gpointer user)
 	/* Up to Pacemaker 2.0.5, the callback outlives signoff(), and would be refused as a duplicate. */
 	w->cib->cmds->del_notify_callback(w->cib, T_CIB_DIFF_NOTIFY, holter_cib_on_change);
 	cib_api_operations_t *ops = w->cib->cmds;
-	int rc = ops->signon(w->cib, CLIENT, cib_query);
+	int rc = holter_cib_sign_on(w->cib);
 	if (rc == pcmk_ok)
 		rc = ops->set_connection_dnotify(w->cib, holter_cib_on_disconnect);
 	if (rc == pcmk_ok)
@@ -580,8 +606,7 @@ static enum channel_reply holter_cib_answer(void *user, struct bytes *out)
 	xmlNode *root = NULL;
 	if (cib == NULL)
 		return CHANNEL_DECLINED;
-	int rc = cib->state == cib_disconnected ? cib->cmds->signon(cib, CLIENT, cib_query)
-						: pcmk_ok;
+	int rc = cib->state == cib_disconnected ? holter_cib_sign_on(cib) : pcmk_ok;
 	if (rc == pcmk_ok)
 		rc = cib->cmds->query(cib, NULL, &root,
 				      cib_sync_call | cib_scope_local | cib_no_children);
@@ -605,26 +630,6 @@ static void holter_cib_leave_root(void)
 		unprivileged_become_user(user->pw_uid, group->gr_gid);
 }
 
-/* After an upgrade of Pacemaker, the old libcib can stay installed because this program needs it.
- * The new daemons fail an assertion on its requests. So it must be the one that cibadmin names. */
-static bool holter_cib_has_host_library(void)
-{
-	static const char prefix[] = "libcib.so.";
-	struct arena *arena = arena_new();
-	struct bytes image = { 0 };
-	program_search_sbin();
-	const char *path = program_find("cibadmin", arena);
-	const char *needed = NULL;
-	if (path != NULL && whole_file_read(path, TOOL_MAX, &image, NULL) && image.len > 0)
-		needed = memmem(image.data, image.len, prefix, strlen(prefix));
-	const bool is_loaded = needed == NULL || dlopen(needed, RTLD_LAZY | RTLD_NOLOAD) != NULL;
-	if (!is_loaded)
-		fprintf(stderr, CIB_HELPER " was built for another version of Pacemaker\n");
-	bytes_done(&image);
-	arena_free(arena);
-	return is_loaded;
-}
-
 int main(int argc, char **argv)
 {
 	reader_begin(CIB_HELPER, &argc, &argv);
@@ -637,8 +642,8 @@ int main(int argc, char **argv)
 			argv[0]);
 		return EXIT_FAILURE;
 	}
-	if (!holter_cib_has_host_library())
-		return READER_EXIT_UNAVAILABLE;
+	program_search_sbin();
+	holter_cib_require_host_library();
 	signal(SIGPIPE, SIG_IGN);
 	if (crm_xml_init != NULL)
 		crm_xml_init();
