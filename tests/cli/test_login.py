@@ -163,6 +163,15 @@ class Login(sshd_case.SshdCase):
         self.boot("Defaults listpw=always\noper ALL = (ALL) NOPASSWD: ALL")
         self.assert_exit(self.terminal("status"), 0)
 
+    def test_holter_asks_once_sudo_begins_to_need_a_password(self):
+        self.boot("Defaults listpw=always\noper ALL = (ALL) NOPASSWD: ALL")
+        console = self.terminal()
+        console.see(r"\bweb\b")
+        self.set_sudoers("Defaults !fqdn, timestamp_timeout=0\noper ALL = (ALL) ALL\n")
+        self.disconnect()
+        wait_until(lambda: console.keys("r") or re.search(ASKS, console.written(), re.MULTILINE), console.written)
+        self.assertEqual(self.sudo_failures(), 0)
+
     def test_a_long_lecture_hides_neither_prompt(self):
         lecture = self.write("lecture", "This system is for authorized use only.\n" * 2000)
         self.boot(f"Defaults lecture=always, lecture_file={lecture}\noper ALL = (ALL) ALL")

@@ -58,6 +58,10 @@ void sudo_dialog_read(struct sudo_dialog *dialog, const char *errors)
 		host_access_note_rejection(dialog->access, dialog->password);
 	} else if (dialog->access->ssh.has_changed_key) {
 		sudo_dialog_withhold(dialog, BARRIER_SUDO_HOST_KEY);
+	} else if (password_is_usable(dialog->password) && dialog->password->len == 0) {
+		/* sudo needed none only because of a ticket, which has expired. */
+		host_access_set_password(dialog->access, NULL);
+		dialog->access->sudo.is_prompt_probed = false;
 	} else if (password_send(dialog->password, dialog->stream)) {
 		dialog->stage = DIALOG_ANSWERED;
 		return;
