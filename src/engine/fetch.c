@@ -340,8 +340,10 @@ struct fetch *fetch_begin(struct io *io, const struct source *source, int64_t ti
 	}
 	fetch->tools_dialect =
 		collector->tools_dialect == NULL ? -1 : collector->tools_dialect(source);
-	/* The tools get the other half of the time. */
+	/* The tools get the other half of the time. Nothing is polled while a stream starts. */
 	fetch->silence_left_ms = timeout_ms / 2;
+	if (fetch_is_stream(fetch))
+		fetch->silence_left_ms = MIN(timeout_ms / 2, COLLECTOR_HEARTBEAT_MS);
 	if (fetch->tools_dialect >= 0)
 		timer_start(io, &fetch->silence, SILENCE_STEP_MS, fetch_on_silence, fetch);
 	/* The answer comes with the loop's next turn. A program starts meanwhile. */
