@@ -386,6 +386,14 @@ static int64_t haproxy_watch_find_denied_port(const char *failure)
 	return port;
 }
 
+/* A boolean's file has its current and its pending value. */
+static bool haproxy_watch_selinux_limits_ports(struct arena *arena)
+{
+	const char *any = output_read_text(arena, "/sys/fs/selinux/booleans/haproxy_connect_any");
+	return same_text(output_read_text(arena, "/sys/fs/selinux/enforce"), "1") &&
+	       text_has_prefix(text_or(any, ""), "0");
+}
+
 static void haproxy_watch_refresh_old(struct haproxy_watch *w)
 {
 	old_haproxy_refresh(&w->old, &w->scan->daemons.any_haproxy,
@@ -424,8 +432,7 @@ void haproxy_watch_report(struct haproxy_watch *w, struct arena *arena, struct n
 	facts->haproxy_failure = w->unit.failure;
 	facts->needs_nonlocal_bind = haproxy_watch_needs_nonlocal_bind(w->unit.failure, arena);
 	facts->denied_port = haproxy_watch_find_denied_port(w->unit.failure);
-	facts->enforces_selinux =
-		same_text(output_read_text(arena, "/sys/fs/selinux/enforce"), "1");
+	facts->enforces_selinux = haproxy_watch_selinux_limits_ports(arena);
 	facts->haproxy_conf = h->file;
 	facts->conf_paths = w->conf_paths;
 	facts->renewed = w->renewed;

@@ -637,13 +637,17 @@ class Pair(cli_case.Case):
         self.stand_in("journalctl", f"timeout {DEADLINE} haproxy -db -f /etc/haproxy/haproxy.cfg 2>&1")
         self.assertRegex(self.holter("snapshot", "--format=json"), "set net.ipv4.ip_nonlocal_bind=1 on lb1")
 
+    def enforce_selinux(self):
+        self.on("lb1", "mount -t tmpfs none /sys/fs; cd /sys/fs; mkdir -p selinux/booleans; printf 1 >selinux/enforce; "
+                       "printf '0 0' >selinux/booleans/haproxy_connect_any")
+
     def test_a_denied_bind_names_the_port_and_the_selinux_settings(self):
         self.stop_haproxy("lb1")
         self.stand_in("systemctl", f"cat {self.write('shown', UNITS.replace('$MORE', ''))}")
         # Without the capability, HAProxy gets the same error for port 80.
         self.stand_in("journalctl", f"timeout {DEADLINE} setpriv --bounding-set=-net_bind_service haproxy -db -f /etc/haproxy/haproxy.cfg 2>&1")
         self.assertIn("allow HAProxy to bind port 80 on lb1: check its unit's user", self.holter("snapshot", "--format=json"))
-        self.on("lb1", "mount -t tmpfs none /sys/fs; mkdir /sys/fs/selinux; printf 1 >/sys/fs/selinux/enforce")
+        self.enforce_selinux()
         shown = self.holter("snapshot", "--format=json")
         for text in "port 80 on lb1, where SELinux", "setsebool -P haproxy_connect_any on", "semanage port":
             self.assertIn(text, shown)
@@ -654,8 +658,10 @@ class Pair(cli_case.Case):
         self.on("lb1", f"ip route add prohibit 198.51.100.1; cat {pool} >>/etc/haproxy/haproxy.cfg; haproxy -D -f /etc/haproxy/haproxy.cfg 2>&1")
         wait_until(lambda: "check the routes, firewall and SELinux" in self.holter("snapshot", "--format=json"))
         self.assertNotIn("setsebool", self.holter("snapshot", "--format=json"))
-        self.on("lb1", "mount -t tmpfs none /sys/fs; mkdir /sys/fs/selinux; printf 1 >/sys/fs/selinux/enforce")
+        self.enforce_selinux()
         self.assertRegex(self.holter("snapshot", "--format=json"), "(?s)allow HAProxy to connect to wiki/a from lb1.*setsebool -P haproxy_connect_any on")
+        self.on("lb1", "printf '1 1' >/sys/fs/selinux/booleans/haproxy_connect_any")
+        self.assertNotIn("setsebool", self.holter("snapshot", "--format=json"))
 
     def test_doctor_offers_no_socket_that_apparmor_may_forbid(self):
         def doctor():

@@ -340,7 +340,7 @@ struct network_facts {
 	const char *haproxy_failure; /* why that has failed, or NULL */
 	bool needs_nonlocal_bind; /* it could not bind an address, and ip_nonlocal_bind is 0 */
 	int64_t denied_port; /* it had no permission to bind this port; 0: none */
-	bool enforces_selinux;
+	bool enforces_selinux; /* and haproxy_connect_any is off */
 	bool lacks_reload; /* that unit has no ExecReload */
 	const char *haproxy_conf; /* its first configuration file, or NULL */
 	struct names more_confs; /* its other files and directories */
