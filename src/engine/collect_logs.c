@@ -329,6 +329,11 @@ static void collect_set_reason(struct question *question, const struct outcome *
 	if ((OF_FILES & 1U << question->what) != 0 && outcome->transport != TRANSPORT_OK &&
 	    outcome->transport != TRANSPORT_TIMEOUT)
 		return;
+	/* A sudo role cannot tell where its journal begins, so no file is known to be missing. */
+	if ((question->what == SYSLOG_FILES || question->what == BALANCER_FILES) &&
+	    collect_sibling(question, JOURNAL)->is_usable &&
+	    collect_journal(question).start_ms == CLOCK_UNKNOWN)
+		return;
 	/* Many nodes have no such file. */
 	const bool is_balancers = (OF_BALANCER & 1U << question->what) != 0;
 	if (is_balancers && !question->is_expected && at == NULL && !question->lacks_program)
