@@ -141,6 +141,9 @@ class Frontends(Verdicts):
         head = "# pxname,svname,stot,status,type,\nshop,FRONTEND,5,OPEN,0,\napp,a1,5,UP,2,\n"
         self.assertEqual(self.judge("haproxy", "only.csv", head + "app,BACKEND,5,UP (UNPUB),1,\n"),
                          "CLUSTER CRITICAL: backend app is unpublished: the frontends' rules skip it (backend-unpublished)")
+        refusing = ("Name: HAProxy\nUptime_sec: 5\n\n# pxname,svname,stot,status,type,req_tot,hrsp_2xx,hrsp_5xx,\nshop,FRONTEND,45,OPEN,0,45,5,40,\n"
+                    "app,a1,5,UP,2,5,5,0,\napp,BACKEND,5,UP (UNPUB),1,5,5,0,\n\n")
+        self.assertRegex(self.judge("haproxy", "refusing.txt", refusing), r"^[^;]*\(backend-unpublished\)$")
         self.assertIn("CLUSTER OK", self.judge("haproxy", "added.csv", head + "app,BACKEND,5,UP,1,\nnext,n1,0,MAINT,2,\nnext,BACKEND,0,DOWN (UNPUB),1,\n"))
 
 

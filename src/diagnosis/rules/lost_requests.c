@@ -108,6 +108,8 @@ static void lost_requests_blame_unpublished(struct rule_context *ctx, const char
 		     c->proxies[s->backend_row].row->numbers[HAP_STOT] > 0))
 			VEC_PUSH(&found, const char *, s->backend);
 	}
+	VEC_FOREACH (const char *, backend, &found)
+		path_relate(ctx->path, p->hop, SERVED_BY, hops_get(ctx, HOP_BACKEND, *backend));
 	const struct names names = { found.items, found.count };
 	if (names.count > 0) {
 		p->said.why = rules_words(ctx, "the rules skip the unpublished ",
