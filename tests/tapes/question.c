@@ -60,13 +60,14 @@ static bool question_is_inquiry(const char *word)
 	return text_has_prefix_of("resource:|unit:|log:", word);
 }
 
-/* The rules choose its subjects and hints, but the response names what it is about. */
+/* The rules choose its subjects and hints, but the response names what it is about.
+ * "discovered" is a hint too. */
 static void question_add_helper(struct bytes *out, const char *const *words)
 {
 	if (*words != NULL && question_is_inquiry(*words))
 		bytes_append_string(out, INQUIRIES);
 	for (; *words != NULL; words++) {
-		if (strpbrk(*words, ":= ") == NULL)
+		if (strpbrk(*words, ":= ") == NULL && !same_text(*words, "discovered"))
 			question_add(out, *words, strlen(*words));
 	}
 }
