@@ -529,8 +529,7 @@ static void instances_that_say_the_same_are_one_problem(void **state)
 		builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP");
 	}
 	struct judged judged = judged_build(b);
-	assert_non_null(strstr(judged_find(&judged, "server-down", "api/web1")->text,
-			       "; seen in ctl1, ctl2, ctl3 …"));
+	assert_null(strstr(judged_find(&judged, "server-down", "api/web1")->text, "seen in"));
 	assert_non_null(
 		strstr(judged_find(&judged, "server-drain", "api/web2")->text, "; seen in ctl2"));
 	assert_int_equal(judged.problems->count, 3);
@@ -548,7 +547,7 @@ static void the_worst_of_several_instances_is_told_of_a_backend(void **state)
 		    { "DOWN", "UP", "DOWN" },
 		    { "DOWN", "DOWN", "UP" },
 		    { "UP", "UP", "DOWN" } } },
-		{ "backend api has lost 1 of 3 servers; seen in ctl1, ctl2, ctl3 …",
+		{ "backend api has lost 1 of 3 servers",
 		  { { "DOWN", "UP", "UP" },
 		    { "DOWN", "UP", "UP" },
 		    { "DOWN", "UP", "UP" },
@@ -605,12 +604,10 @@ static void why_is_told_where_all_instances_say_the_same(void **state)
 	}
 	struct judged judged = judged_build(b);
 	const struct problem *same = judged_find(&judged, "server-maint", "api/web1");
-	assert_string_equal(
-		same->text,
-		"server api/web1 is in maintenance (set by an operator); seen in node1, node2");
+	assert_string_equal(same->text, "server api/web1 is in maintenance (set by an operator)");
 	assert_non_null(strstr(same->evidence, "status=\"MAINT\" admin_state=1"));
 	assert_string_equal(judged_find(&judged, "server-maint", "api/web2")->text,
-			    "server api/web2 is in maintenance; seen in node1, node2");
+			    "server api/web2 is in maintenance");
 	judged_done(&judged);
 }
 

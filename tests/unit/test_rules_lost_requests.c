@@ -179,7 +179,7 @@ static void a_server_that_alone_is_bad_is_the_root_cause(void **state)
 		int64_t idle_s;
 		const char *text;
 	} rows[] = {
-		{ HAP_HRSP_4XX, 0, "20 of 20 requests, against 0 of 40" },
+		{ HAP_HRSP_4XX, 0, "20 of its 20 requests returned 4xx, and 0 of its peers' 40" },
 		{ HAP_SCUR, 8, "its responses take 10s" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {

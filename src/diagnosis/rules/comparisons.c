@@ -86,13 +86,13 @@ static void comparisons_add_outlier(struct rule_context *ctx, size_t row, int64_
 	/* Slow responses arrive, unlike those of a server that is backed up. */
 	if (f->fault != OUTLIER_SLOW || f->own.failed == 0)
 		service_path_mark_losing(ctx, p, SEVERITY_WARNING);
-	p->said.why =
-		f->fault == OUTLIER_SLOW
-			? rules_words(ctx, "its responses take ", CLOCK_DURATION(slow_ms))
-			: rules_text(ctx,
-				     "%" PRId64 " of %" PRId64 " requests, against %" PRId64
-				     " of %" PRId64,
-				     f->own.failed, f->own.all, f->peers.failed, f->peers.all);
+	p->said.why = f->fault == OUTLIER_SLOW
+			      ? rules_words(ctx, "its responses take ", CLOCK_DURATION(slow_ms))
+			      : rules_text(ctx,
+					   "%" PRId64 " of its %" PRId64
+					   " requests %s, and %" PRId64 " of its peers' %" PRId64,
+					   f->own.failed, f->own.all, fates[f->fault],
+					   f->peers.failed, f->peers.all);
 }
 
 static const char *comparisons_lapse_evidence(struct rule_context *ctx, size_t row)

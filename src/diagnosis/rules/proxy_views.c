@@ -118,16 +118,9 @@ const struct sighting *proxy_views_sight_most(struct rule_context *ctx, struct s
 	return s;
 }
 
-static bool proxy_views_has_several_instances(const struct rule_context *ctx)
-{
-	const struct cluster *c = ctx->cluster;
-	return c->proxy_count > 0 &&
-	       c->proxies[0].instance != c->proxies[c->proxy_count - 1].instance;
-}
-
 const char *proxy_views_seen_in(struct rule_context *ctx, const struct sighting *sighting)
 {
-	return proxy_views_has_several_instances(ctx)
+	return sighting->count < ctx->cluster->instance_count
 		       ? rules_words(ctx, "seen in ", sighting->instances)
 		       : NULL;
 }
