@@ -485,7 +485,7 @@ static void fix_await_recovery(struct fixing *f, const struct problem *p)
 	const int64_t end_ms =
 		clock_mono_ms() + AFTERMATH_MS + settings_ms(f->settings, OPT_WAIT, -1);
 	fix_say("Waiting: %s", p->over ? "this has stopped, and should clear automatically"
-				       : "the cause is gone, and this should follow");
+				       : "the cause is gone, and its effects should clear");
 	while (clock_mono_ms() < end_ms) {
 		fix_release(f);
 		sleep(1);
@@ -612,7 +612,7 @@ static int fix_preview(struct fixing *f)
 		const struct problem *p = problem_with_steps(root);
 		fix_print_problem(p);
 		if (fix_is_aftermath(f, p)) {
-			fix_say("Wait: the cause is gone, and this should follow");
+			fix_say("Wait: the cause is gone, and its effects should clear");
 			continue;
 		}
 		for (size_t i = 0; i < p->steps.count; i++) {

@@ -242,6 +242,26 @@ const struct service_level *live_incidents_level(const struct live_incidents *al
 		       live_incidents_compare_levels);
 }
 
+int live_incidents_compare_states(const void *left, const void *right)
+{
+	const struct live_state *a = left;
+	const struct live_state *b = right;
+	return a->kind != b->kind ? (int)a->kind - (int)b->kind : strcmp(a->name, b->name);
+}
+
+const struct live_state *live_incidents_state(const struct problems *problems, enum thing_kind kind,
+					      const char *name)
+{
+	static const struct live_state unaffected;
+	const struct live_incidents *all = live_incident_list(problems);
+	const struct live_state key = { .kind = kind, .name = name };
+	if (name == NULL || all->state_count == 0)
+		return &unaffected;
+	const struct live_state *found = bsearch(&key, all->states, all->state_count, sizeof(key),
+						 live_incidents_compare_states);
+	return found == NULL ? &unaffected : found;
+}
+
 struct live_floor live_incident_floor(const struct live_incidents *all,
 				      const struct live_incident *incident)
 {

@@ -66,6 +66,30 @@ static inline bool live_incident_is_improving(const struct service_level *level)
 	return level->better_ms >= 0 && !level->is_in_doubt;
 }
 
+/* How an open incident affects a service, from good to bad. */
+enum live_outage {
+	OUTAGE_NONE,
+	OUTAGE_OVER, /* it has failed earlier in the incident */
+	OUTAGE_RECOVERING, /* it seems to work again, but that has not lasted yet */
+	OUTAGE_FAILING, /* some of its requests fail, or it is probably down */
+	OUTAGE_DOWN,
+};
+
+/* Whether headlines count it among the failing services. */
+static inline bool live_incident_is_counted(enum live_outage outage)
+{
+	return outage >= OUTAGE_RECOVERING;
+}
+
+/* The state of a service, resource or node in the open incidents (incidents/live_states.h). */
+struct live_state {
+	enum thing_kind kind;
+	const char *name;
+	enum severity severity;
+	enum live_outage outage;
+	bool is_cause; /* an incident began here, even if that fault is gone */
+};
+
 /* What an incident has cost one service. */
 struct live_toll {
 	const char *service;
@@ -156,6 +180,8 @@ struct live_incidents {
 	size_t open_count;
 	struct service_level *levels; /* of the services that are not OK, sorted by name */
 	size_t level_count;
+	const struct live_state *states; /* sorted by kind and name; not recorded */
+	size_t state_count;
 	size_t service_count; /* of the site */
 	bool are_all_served; /* each of them is known to be up, and loses no request */
 	bool is_settling; /* time alone can change one */
@@ -209,6 +235,14 @@ void live_incidents_set_levels(struct live_incidents *all, const struct service_
 /* NULL if the service is OK, or `all` is NULL. */
 const struct service_level *live_incidents_level(const struct live_incidents *all,
 						 const char *service);
+
+/* Never NULL: what no incident is about has a state of zeros. `problems` and `name` may be NULL.
+ * A service is a THING_BACKEND, under its name in the levels. */
+const struct live_state *live_incidents_state(const struct problems *problems, enum thing_kind kind,
+					      const char *name);
+
+/* The order of the states, for qsort(). */
+int live_incidents_compare_states(const void *left, const void *right);
 
 /* What the levels of an incident's services add up to. */
 struct live_floor {

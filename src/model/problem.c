@@ -16,6 +16,7 @@ struct sequel {
 	const struct remedy_step *step; /* whose command the text leads up to, or NULL */
 	bool is_task; /* the text is to be done before the command */
 	bool is_fallback; /* the first command may be enough */
+	bool is_generic; /* as in remedy_step, and it leads to no command */
 };
 
 bool problem_has_subject(const struct problem *problem, const char *subject)
@@ -63,12 +64,18 @@ static struct sequel problem_find_sequel(const struct problem *p)
 		return (struct sequel){ next->kind == REMEDY_MANUAL ? next->text : "then",
 					.step = next };
 	if (first != NULL && first->kind == REMEDY_ACT)
-		return (struct sequel){ next->text, .is_fallback = true };
+		return (struct sequel){ next->text, .is_fallback = true,
+					.is_generic = next->is_generic };
 	if (i + 1 < p->steps.count && next[1].kind == REMEDY_ACT)
 		return (struct sequel){ next->text, &next[1], .is_task = true };
 	if (i + 1 < p->steps.count && has_task_command && next[1].task == MANUAL_RUN_COMMAND)
 		return (struct sequel){ next->text, .step = &next[1] };
-	return (struct sequel){ .text = next->text };
+	return (struct sequel){ .text = next->text, .is_generic = next->is_generic };
+}
+
+bool problem_otherwise_is_generic(const struct problem *problem)
+{
+	return problem_find_sequel(problem).is_generic;
 }
 
 const char *problem_otherwise(const struct problem *problem, char *out, size_t size)

@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/same.h"
 #include "base/text.h"
 
 #define X(id, ...) [id] = { __VA_ARGS__ },
@@ -46,6 +47,12 @@ bool reason_is_refusal(enum reason_kind kind)
 	return kind == REASON_LOGIN || kind == REASON_ACCESS_RULE || kind == REASON_HOST_BLOCKED;
 }
 
+bool reason_is_logged(const struct reason *reason, const char *text)
+{
+	return reason != NULL && reason->kind == REASON_ERROR && reason->log_line != NULL &&
+	       same_text(reason->text, text);
+}
+
 const char *reason_unknown_text(const struct reason *reason, struct arena *arena)
 {
 	if (reason == NULL || reason->kind != REASON_UNKNOWN)
@@ -67,4 +74,17 @@ const char *reason_unknown_text(const struct reason *reason, struct arena *arena
 		separator = ", ";
 	}
 	return arena_take(arena, &text);
+}
+
+const char *reason_unknown_summary(const struct reason *reason, struct arena *arena)
+{
+	if (reason == NULL || reason->kind != REASON_UNKNOWN || reason->node == NULL ||
+	    reason->gap == REASON_GAP_PENDING)
+		return NULL;
+	if (reason->gap != REASON_GAP_NONE)
+		return arena_printf(arena, "%s was not examined: %s", reason->node,
+				    text_or(reason->gap_detail, gaps[reason->gap]));
+	if ((reason->healthy & 1U << SUSPECT_LOG) != 0)
+		return arena_printf(arena, "the log on %s does not say why", reason->node);
+	return NULL;
 }

@@ -173,6 +173,7 @@ struct remedy_step {
 	const char *text; /* an imperative: "restart web on node2" */
 	const char *note; /* on the command: "clears the slot"; or NULL */
 	const char *lead_in; /* what the operator does or checks first (model/advice.h), or NULL */
+	bool is_generic; /* it would fit any problem, so a card does not show it by itself */
 	bool is_lead_in_task; /* "fix the file", as opposed to "once the file is fixed" */
 	const char *command; /* remedy_line(), once a problem's steps are complete */
 };

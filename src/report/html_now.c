@@ -49,6 +49,10 @@ static void html_now_put_verdict(FILE *out, const struct verdict *verdict, int64
 				 struct arena *arena)
 {
 	int64_t since_ms = verdict->first.cause == NULL ? CLOCK_UNKNOWN : verdict->first.since_ms;
+	/* A later cause does not make the status younger. */
+	const struct live_incident *incident = verdict->first.incident;
+	if (incident != NULL && incident->rose_ms >= 0 && incident->rose_ms < since_ms)
+		since_ms = incident->rose_ms;
 	fprintf(out, "<p class=\"overall %s\"><strong>%s ", html_class(verdict->mark),
 		mark_glyph(verdict->mark, false));
 	html_between(out, "", verdict_state(verdict, arena), "</strong>");
@@ -127,16 +131,16 @@ static void html_now_put_worst(FILE *out, const struct world_cluster *wc,
 			       const struct html_links *links, int64_t now_ms, struct arena *arena)
 {
 	const struct item first = item_first(wc->problems);
-	const struct problem_card card = problem_card(wc, &first, now_ms, arena);
+	const struct problem_card card = problem_card_brief(wc, &first, now_ms, arena);
 	const struct html_links *named = html_links_of_problem(links, &first, arena);
 	html_now_put_sentence(out, named, item_headline(&first, INT_MAX, arena),
 			      item_detail(&first, &card.said, arena));
 	fputs("<dl>\n", out);
+	html_now_put_row(out, named, "Impact", item_impact_beside_path(&first, arena));
 	html_now_put_row(out, named, "Why", card.why);
 	for (size_t i = 0; i < card.observed.count; i++)
 		html_now_put_row(out, NULL, card.observed.items[i].is_log ? "Log" : "Differs",
 				 card.observed.items[i].text);
-	html_now_put_row(out, named, "Impact", item_impact_beside_path(&first, arena));
 	html_path_of_outages(out, wc, arena);
 	html_now_put_row(out, NULL, "Cluster", card.cluster);
 	html_now_put_row(out, NULL, "Acknowledged", card.known);

@@ -104,11 +104,11 @@ static void put_whole(struct sheet *sheet, const struct world_cluster *wc, const
 	put_line(sheet, item, TEXT_MARGIN, now_ms);
 	if (item_is_group(item))
 		text_problems_put_group(sheet, item);
+	put_labelled(sheet, TEXT_MARGIN + 11, "impact", card.users);
 	put_labelled(sheet, TEXT_MARGIN + 11, "why", card.why);
 	for (size_t i = 0; i < card.observed.count; i++)
 		put_labelled(sheet, TEXT_MARGIN + 11, observations_label(&card.observed, i),
 			     card.observed.items[i].text);
-	put_labelled(sheet, TEXT_MARGIN + 11, "impact", card.users);
 	put_labelled(sheet, TEXT_MARGIN + 11, "cluster", item_activity(item, arena));
 	if (item->severity < SEVERITY_UNKNOWN)
 		return; /* worth knowing, and no more */

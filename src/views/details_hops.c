@@ -10,6 +10,7 @@
 #include "model/problem.h"
 #include "report/problems/path_line.h"
 #include "report/tables/paths.h"
+#include "report/tables/service_status.h"
 #include "report/tables/words.h"
 #include "views/details_page.h"
 
@@ -48,8 +49,8 @@ static struct path_stop details_hops_stop(const struct hop_walk *walk, uint32_t 
 	const struct hop *hop = path_hop(walk->path, index);
 	struct path_stop stop = path_line_stop(d->wc, index, d->arena);
 	if (hop->kind == HOP_SERVICE) {
-		stop.mark = paths_mark(d->wc, index);
-		stop.detail = paths_state_word(d->wc, index);
+		stop.mark = service_status_of(d->wc, index).mark;
+		stop.detail = service_status_of(d->wc, index).word;
 	} else if (hop->kind == HOP_RESOURCE && hop->fault == FAULT_NONE) {
 		stop.mark = words_resource_mark(d->wc, hop->at);
 		stop.detail = resource_state_word(d->wc, hop->at, scratch);
@@ -133,7 +134,7 @@ static void details_hops_add_tree(struct hop_walk *walk, uint32_t top)
 static void details_hops_add_other_routes(struct hop_walk *walk, uint32_t service)
 {
 	const struct path *path = walk->path;
-	const uint32_t shown = paths_route(path, service);
+	const uint32_t shown = service_status_route(path, service);
 	size_t count = 0;
 	PATH_FOREACH_LINK (route, path, service) {
 		if (route->to == shown || path_hop(path, route->to)->kind != HOP_ROUTE)
@@ -151,7 +152,7 @@ static void details_hops_add_other_routes(struct hop_walk *walk, uint32_t servic
 
 static void details_hops_add_path(struct hop_walk *walk, uint32_t service)
 {
-	const uint32_t route = paths_route(walk->path, service);
+	const uint32_t route = service_status_route(walk->path, service);
 	details_section(walk->d, "Path", "in the order of a request");
 	if (route != PATH_NONE)
 		details_hops_add_tree(walk, route);
@@ -214,8 +215,9 @@ static void details_hops_add_single(struct details *d, uint32_t service, uint32_
 		if (paths_find_hop(path, *user, hop->name) == PATH_NONE)
 			continue;
 		const char *name = path_hop(path, *user)->name;
-		details_marked(d, paths_mark(d->wc, *user), "service",
-			       details_hops_join(name, paths_state_word(d->wc, *user), d->arena));
+		details_marked(
+			d, service_status_of(d->wc, *user).mark, "service",
+			details_hops_join(name, service_status_of(d->wc, *user).word, d->arena));
 		details_link(d, SUBJECT_PATH, name);
 	}
 	details_problems_of(d, concern_of_path(d->wc, service, d->arena));
@@ -252,9 +254,9 @@ void details_hops(struct details *d, const struct subject *subject)
 		.is_probable = hop->probable,
 		.is_listed = arena_array(d->arena, path->hops.count, sizeof(bool)),
 	};
-	details_title(d, paths_mark(d->wc, service),
+	details_title(d, service_status_of(d->wc, service).mark,
 		      arena_printf(d->arena, "Services › %s", hop->name), "%s",
-		      paths_state_word(d->wc, service));
+		      service_status_of(d->wc, service).word);
 	details_hops_add_path(&walk, service);
 	details_problems_of(d, concern_of_path(d->wc, service, d->arena));
 	details_clients(d, details_hops_find_backend(d->cluster, hop->name), NULL);

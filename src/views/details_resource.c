@@ -15,6 +15,7 @@
 #include "model/remedy.h"
 #include "model/tri.h"
 #include "report/tables/paths.h"
+#include "report/tables/service_status.h"
 #include "report/tables/words.h"
 #include "views/configuration.h"
 #include "views/details_page.h"
@@ -288,9 +289,9 @@ static void details_resource_add_uses(struct details *d, size_t index)
 			details_link_resource(d, uses.items[i]);
 			continue;
 		}
-		details_marked(d, paths_mark(d->wc, service), "",
+		details_marked(d, service_status_of(d->wc, service).mark, "",
 			       arena_printf(d->arena, "%s  %s", uses.items[i],
-					    paths_state_word(d->wc, service)));
+					    service_status_of(d->wc, service).word));
 		details_link(d, SUBJECT_PATH, uses.items[i]);
 	}
 	if (uses.count > MEMBERS_SHOWN)

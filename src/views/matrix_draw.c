@@ -196,9 +196,11 @@ static void matrix_draw_label(const struct matrix_canvas *canvas, const struct m
 		role = ROLE_DIM;
 	if (row->mark != MARK_OK)
 		matrix_draw_sign(canvas, layout->rect.x, y, row->mark, row->is_stale);
+	const bool has_alias =
+		row->alias != NULL && matrix_layout_label_width(row) <= layout->label_width;
 	const int name = surface_fit(canvas->surface, layout->rect, x, y, layout->label_width, role,
-				     row->name);
-	if (row->alias != NULL && matrix_layout_label_width(row) <= layout->label_width)
+				     has_alias ? row->name : matrix_short_name(row));
+	if (has_alias)
 		surface_printf(canvas->surface, layout->rect, x + name, y, ROLE_DIM, " (%s)",
 			       row->alias);
 	matrix_draw_emphasize(
@@ -252,6 +254,12 @@ static void matrix_draw_append_kinds(const struct matrix_tally *tally, struct by
 	}
 }
 
+/* Whether the row at this place in the layout's order is out of sight. */
+static bool matrix_draw_is_folded(const struct matrix_layout *layout, size_t place)
+{
+	return place < layout->top || place >= layout->top + layout->row_count;
+}
+
 /* Lists the folded rows from (x, y) to the end of the next line. A name is whole, or omitted. */
 static void matrix_draw_folded_names(const struct matrix_canvas *canvas, int x, int y)
 {
@@ -261,7 +269,7 @@ static void matrix_draw_folded_names(const struct matrix_canvas *canvas, int x, 
 	const int last_y = y + 1;
 	const char *before = "(";
 	for (size_t i = 0, left = matrix->row_count - layout->row_count; left > 0; i++) {
-		if (i >= layout->top && i < layout->top + layout->row_count)
+		if (!matrix_draw_is_folded(layout, i))
 			continue;
 		const char *name = matrix->rows[layout->rows[i]].name;
 		const char *after = --left == 0 ? ")" : ",";
@@ -282,31 +290,58 @@ static void matrix_draw_folded_names(const struct matrix_canvas *canvas, int x, 
 	}
 }
 
-/* "… 9 more services: all up", "… 14 more: 2 warning, 12 OK" */
-static void matrix_draw_fold(const struct matrix_canvas *canvas, int y)
+/* "✗ 7 more failing: keystone, nova_api, …". `others` is the number of folded rows that get no
+ * line of their own. */
+static void matrix_draw_failing_fold(const struct matrix_canvas *canvas, size_t failing,
+				     size_t others, int y)
 {
 	const struct matrix *matrix = canvas->matrix;
 	const struct matrix_layout *layout = canvas->layout;
-	struct matrix_tally tally = matrix->tally;
 	struct bytes text = { 0 };
-	size_t urgent = matrix->urgent_rows;
-	for (size_t i = 0; i < layout->row_count; i++) {
-		const struct matrix_row *row = &matrix->rows[layout->rows[layout->top + i]];
-		tally.rows[row->kind]--;
-		tally.marks[row->mark]--;
-		urgent -= row->urgency > 0;
+	char tail[48] = "";
+	enum mark worst = MARK_NONE;
+	bool is_full = false;
+	if (others > 0)
+		snprintf(tail, sizeof(tail), " (+%zu other row%s)", others, others == 1 ? "" : "s");
+	const int room = layout->rect.width - SPACE_SIGN - text_width(tail) - text_width(", …");
+	bytes_printf(&text, "%zu more failing", failing);
+	for (size_t i = 0, seen = 0; seen < failing; i++) {
+		const struct matrix_row *row = &matrix->rows[layout->rows[i]];
+		if (!matrix_draw_is_folded(layout, i) || !live_incident_is_counted(row->outage))
+			continue;
+		const char *before = seen++ == 0 ? ": " : ", ";
+		worst = MAX(worst, row->mark);
+		if (is_full)
+			continue;
+		const char *name = matrix_short_name(row);
+		is_full = text_width(text.data) + text_width(before) + text_width(name) > room;
+		bytes_printf(&text, "%s%s", before, is_full ? "…" : name);
 	}
+	bytes_append_string(&text, tail);
+	matrix_draw_sign(canvas, layout->rect.x, y, worst, false);
+	surface_cut(canvas->surface, layout->rect, layout->rect.x + SPACE_SIGN, y,
+		    layout->rect.width - SPACE_SIGN, ROLE_TEXT, text.data);
+	bytes_done(&text);
+}
+
+/* "… 9 more services: all up", "… 14 more: 2 warning, 12 OK". Returns its width. */
+static int matrix_draw_other_fold(const struct matrix_canvas *canvas,
+				  const struct matrix_tally *tally, size_t count, size_t urgent,
+				  bool has_names, int y)
+{
+	const struct matrix_layout *layout = canvas->layout;
+	struct bytes text = { 0 };
 	bytes_append_string(&text, "… ");
-	if (urgent == 0 && layout->fold_height == 1)
-		matrix_draw_append_kinds(&tally, &text);
+	if (urgent == 0 && !has_names)
+		matrix_draw_append_kinds(tally, &text);
 	else
-		bytes_printf(&text, "%zu more", matrix->row_count - layout->row_count);
-	const bool is_up = urgent == 0 && tally.marks[MARK_OFF] == 0;
+		bytes_printf(&text, "%zu more", count);
+	const bool is_up = urgent == 0 && tally->marks[MARK_OFF] == 0;
 	enum mark worst = MARK_NONE;
 	for (int mark = MARK_COUNT - 1; mark >= MARK_OK && !is_up; mark--) {
-		if (tally.marks[mark] == 0)
+		if (tally->marks[mark] == 0)
 			continue;
-		bytes_printf(&text, "%s%u %s", worst == MARK_NONE ? ": " : ", ", tally.marks[mark],
+		bytes_printf(&text, "%s%u %s", worst == MARK_NONE ? ": " : ", ", tally->marks[mark],
 			     mark_word((enum mark)mark));
 		worst = MAX(worst, (enum mark)mark);
 	}
@@ -314,12 +349,49 @@ static void matrix_draw_fold(const struct matrix_canvas *canvas, int y)
 		bytes_append_string(&text, ": all up");
 	if (worst >= MARK_UNKNOWN)
 		matrix_draw_sign(canvas, layout->rect.x, y, worst, false);
-	const int x = layout->rect.x + SPACE_SIGN;
-	const int width = surface_cut(canvas->surface, layout->rect, x, y,
+	const int width = surface_cut(canvas->surface, layout->rect, layout->rect.x + SPACE_SIGN, y,
 				      layout->rect.width - SPACE_SIGN, ROLE_DIM, text.data);
-	if (layout->fold_height > 1)
-		matrix_draw_folded_names(canvas, x + width + 1, y);
 	bytes_done(&text);
+	return width;
+}
+
+static void matrix_draw_subtract(struct matrix_tally *tally, size_t *urgent,
+				 const struct matrix_row *row)
+{
+	tally->rows[row->kind]--;
+	tally->marks[row->mark]--;
+	*urgent -= row->urgency > 0;
+}
+
+/* Failing services are never counted among the other folded rows. */
+static void matrix_draw_fold(const struct matrix_canvas *canvas, int y)
+{
+	const struct matrix *matrix = canvas->matrix;
+	const struct matrix_layout *layout = canvas->layout;
+	struct matrix_tally tally = matrix->tally;
+	size_t urgent = matrix->urgent_rows;
+	size_t failing = 0;
+	/* Failing services come ahead of all but causes, so this ends early. */
+	for (size_t i = 0, seen = 0; seen < tally.failing || i < layout->top + layout->row_count;
+	     i++) {
+		const struct matrix_row *row = &matrix->rows[layout->rows[i]];
+		const bool is_failing = live_incident_is_counted(row->outage);
+		seen += is_failing;
+		failing += is_failing && matrix_draw_is_folded(layout, i);
+		if (is_failing || !matrix_draw_is_folded(layout, i))
+			matrix_draw_subtract(&tally, &urgent, row);
+	}
+	const size_t others = matrix->row_count - layout->row_count - failing;
+	const bool has_two_lines = layout->fold_height > 1;
+	if (failing > 0) {
+		matrix_draw_failing_fold(canvas, failing, has_two_lines ? 0 : others, y);
+		if (has_two_lines && others > 0)
+			matrix_draw_other_fold(canvas, &tally, others, urgent, false, y + 1);
+		return;
+	}
+	const int width = matrix_draw_other_fold(canvas, &tally, others, urgent, has_two_lines, y);
+	if (has_two_lines)
+		matrix_draw_folded_names(canvas, layout->rect.x + SPACE_SIGN + width + 1, y);
 }
 
 int matrix_draw(const struct matrix *matrix, const struct matrix_layout *layout, uint32_t selected,

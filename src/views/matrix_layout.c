@@ -24,6 +24,9 @@
 #define NAMED_LEAST        4
 #define NAMED_MOST         12
 
+/* A grid of this many lines has one fold for failing services, and another for the rest. */
+#define FAILING_LINES_LEAST 6
+
 /* The first one with which all columns fit is taken; the last one if some are folded. */
 static const struct matrix_form {
 	int word_most; /* longer words are shown only where the next cell is empty */
@@ -70,7 +73,9 @@ size_t matrix_layout_capacity(const struct matrix *matrix, int height)
 	const size_t folded = matrix->row_count - (lines - 1);
 	const bool has_names = lines >= NAMING_LINES_LEAST && matrix->urgent_rows < lines - 1 &&
 			       folded >= NAMED_LEAST && folded < NAMED_MOST;
-	return lines - (has_names ? 2 : 1);
+	const bool folds_failing = lines >= FAILING_LINES_LEAST && matrix->tally.failing >= lines &&
+				   matrix->tally.failing + 1 < matrix->row_count;
+	return lines - (has_names || folds_failing ? 2 : 1);
 }
 
 uint32_t matrix_layout_column(const struct matrix *matrix, bool is_ranked, size_t place)
@@ -115,8 +120,9 @@ static void matrix_layout_measure_rows(struct matrix_layout *layout, const struc
 		char text[MATRIX_NOTE_SIZE];
 		const struct matrix_row *row = &matrix->rows[layout->rows[layout->top + i]];
 		const int note = text_width(matrix_layout_note(row, text));
-		const int label =
-			form->has_aliases ? matrix_layout_label_width(row) : text_width(row->name);
+		const int label = form->has_aliases || row->is_cause
+					  ? matrix_layout_label_width(row)
+					  : text_width(matrix_short_name(row));
 		layout->label_width = MAX(layout->label_width, label);
 		if (form->has_notes && note > 0)
 			layout->note_width = MAX(layout->note_width, MAX(note, RATE_WIDTH));
@@ -224,7 +230,8 @@ struct matrix_layout matrix_layout_make(const struct matrix *matrix, struct rect
 					.row_step = 1 };
 	const int lines = rect.height - layout.header_height;
 	const bool is_whole = layout.row_count == matrix->row_count;
-	layout.rows = is_whole ? matrix->rows_listed : matrix->rows_ranked;
+	layout.rows =
+		matrix->urgent_end > layout.row_count ? matrix->rows_ranked : matrix->rows_listed;
 	layout.top = MIN(window->top, matrix->row_count - layout.row_count);
 	layout.fold_height = is_whole ? 0 : MAX(lines - (int)layout.row_count, 0);
 	if (window->is_large && is_whole && lines >= 2 * (int)layout.row_count)

@@ -86,7 +86,7 @@ void matrix_pane_update(struct matrix_pane *pane, const struct world_cluster *wc
 static void matrix_pane_lay_out(struct matrix_pane *pane, struct rect rect)
 {
 	const size_t capacity = matrix_layout_capacity(&pane->matrix, rect.height);
-	const bool is_ranked = capacity < pane->matrix.row_count;
+	const bool is_ranked = capacity < pane->matrix.urgent_end;
 	if (pane->is_ranked != is_ranked) {
 		const struct list_rows rows = matrix_pane_list_rows(pane);
 		pane->is_ranked = is_ranked;

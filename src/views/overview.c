@@ -279,8 +279,7 @@ static int overview_critical_height(const struct matrix *matrix)
 	return rows == 0 ? 0 : overview_grid_height(matrix, rows);
 }
 
-/* Takes the lines of the problems. For the grid's broken rows, their evidence goes and their
- * effects share a line. For its critical ones, that line goes too. */
+/* Takes the lines of the problems. Their cards are shortened for the grid's broken rows. */
 static void overview_draw_problems(struct overview *o, const struct world_cluster *wc,
 				   int64_t now_ms, struct surface *surface, struct rect *rect)
 {
@@ -296,8 +295,7 @@ static void overview_draw_problems(struct overview *o, const struct world_cluste
 	place.height = most(rect->height - least(grid, has_observed ? GRID_BARE : GRID_LEAST),
 			    rect->height / 2 + 2);
 	o->problems.idle = overview_is_in_grid(o);
-	o->problems.below = most(urgent - (rect->height - place.height), 0);
-	o->problems.reserved = most(critical - (rect->height - place.height), 0);
+	o->problems.reserved = most(urgent - (rect->height - place.height), 0);
 	const int lines = overview_problems_draw(&o->problems, wc, now_ms, surface, place);
 	take(rect, lines, 0);
 	/* The bottom of a frame is gap enough. */
@@ -497,7 +495,7 @@ static void selected(const struct world *world, void *state, struct subject *out
 
 static const struct view_key keys[] = {
 	{ BINDING_DOWN, "next row",
-	  "Selects the next problem and shows its evidence, effects and next command. After the "
+	  "Selects the next problem and shows its impact, reason and next command. After the "
 	  "last problem, moves into the grid. There, the left and right arrow keys select a node, "
 	  "a cell or a row's name, and show the next view at its edges.",
 	  NULL },

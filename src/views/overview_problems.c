@@ -12,9 +12,11 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/reason.h"
 #include "report/problems/followed.h"
 #include "report/problems/problem_card.h"
 #include "report/tables/list.h"
@@ -25,13 +27,25 @@
 
 #define TEXT_INDENT  2
 #define LABEL_INDENT 2
-#define WORDS_INDENT 11 /* after the longest label, "evidence" */
-#define KINDS        4 /* of consequences that have a line each */
+#define WORDS_INDENT 11
+#define CARD_LINES   9 /* at most, unless its title, impact, reason and first step need more */
+#define HINT_WIDTH   70 /* of a heading that has room to name a key */
 #define FRAME_LEAST  6 /* lines from which the frame is worth the one that it takes */
-#define MORE_WIDTH   22 /* of "; press + for 123 more" */
 /* The point of a log record is often at its end, so it wraps. */
 #define FIRST_OBSERVED_LINES 3
 #define OBSERVED_LINES       2
+
+/* What a card leaves out to fit. Each includes the ones before it. */
+enum overview_saving {
+	SAVING_NONE = 0,
+	SAVING_THIRD_OBSERVED,
+	SAVING_PATH,
+	SAVING_SECOND_OBSERVED,
+	SAVING_SECOND_STEP,
+	SAVING_ACTIVITY,
+	SAVING_LONG_OBSERVED, /* the first one gets no more lines than the others did */
+	SAVING_COUNT
+};
 
 struct overview_row {
 	struct item item;
@@ -106,11 +120,10 @@ static void find_causes(struct overview_problems *state, const struct world_clus
 			state, (struct overview_row){ .item = item_of_incident(wc->problems, last),
 						      .head = state->count,
 						      .is_over = true });
-	/* During an outage, the Problems view has the notices about the past. */
+	/* Notices give way to an outage. */
 	const bool is_critical = item_first(wc->problems).severity == SEVERITY_CRITICAL;
 	for (; item.cause != NULL; item = item_next(&item)) {
-		const bool is_past = item.cause->over || item.cause->id == PROBLEM_HAPROXY_RELOADED;
-		if (!is_critical || item.severity > SEVERITY_INFO || !is_past)
+		if (!is_critical || item.severity > SEVERITY_INFO)
 			overview_problems_push_item(state, &item);
 	}
 	const struct list_rows rows = { .count = state->count, .key = cause_key, .user = state };
@@ -184,79 +197,6 @@ static size_t count_effects(const struct overview_row *row)
 	return count;
 }
 
-/* What it costs in one line, and what else shows it: as much as there is room for, and how many more there are. */
-static void add_in_line(struct page *page, const char *label, enum role role,
-			const struct effect_line *followed, size_t count, size_t total)
-{
-	struct bytes text = { 0 };
-	char key[KEY_NAME_SIZE];
-	size_t left = total;
-	int room = page->width - WORDS_INDENT - MORE_WIDTH;
-	for (size_t i = 0; i < count; i++) {
-		int rest = room - (text.len == 0 ? 0 : text_width(text.data) + 2);
-		bool named = followed[i].count > 1 && text_width(followed[i].words) <= rest;
-		if (i > 0 && !named && text_width(followed[i].brief) > rest)
-			break;
-		bytes_printf(&text, "%s%s", i > 0 ? "; " : "",
-			     named ? followed[i].words : followed[i].brief);
-		left -= followed[i].count;
-	}
-	if (left > 0)
-		bytes_printf(&text, "%spress %s for %zu more", text.len > 0 ? "; " : "",
-			     binding_key_label(BINDING_UNFOLD, key), left);
-	const char *what = left == 1 ? " effect" : " effects";
-	if (left > 0 && text_width(text.data) + text_width(what) <= page->width - WORDS_INDENT)
-		bytes_append_string(&text, what);
-	page_pair(page, ROLE_DIM, LABEL_INDENT, label, role, WORDS_INDENT, text.data);
-	bytes_done(&text);
-}
-
-/* The same with a line for each kind that people notice, where there is room for all. */
-static void add_kinds(struct page *page, const struct effect_line *followed, size_t count,
-		      size_t total, bool ascii, struct arena *arena)
-{
-	size_t left = total;
-	size_t i = 0;
-	for (; i < count && i < KINDS && followed[i].felt; i++) {
-		enum severity severity = followed[i].first->severity;
-		page_pair(page, ROLE_DIM, LABEL_INDENT, i == 0 ? "effects" : "", ROLE_TEXT,
-			  WORDS_INDENT,
-			  arena_printf(arena, "%s %s",
-				       mark_glyph(mark_of_severity(severity), ascii),
-				       followed[i].words));
-		page_sign(page, role_of_severity(severity));
-		left -= followed[i].count;
-	}
-	if (left > 0)
-		add_in_line(page, i == 0 ? "effects" : "", ROLE_DIM, followed + i, count - i, left);
-}
-
-/* What follows, the same of several things as one. */
-static void add_consequences(struct page *page, const struct item *item, bool is_brief, bool ascii)
-{
-	struct effect_line followed[FOLLOWED_MAX];
-	char key[KEY_NAME_SIZE];
-	struct arena *arena = arena_new();
-	size_t all = followed_problems(item, arena, followed);
-	size_t total = followed_count(item);
-	size_t count = 0;
-	for (size_t i = 0; i < all; i++) {
-		if (!followed_repeats(&followed[i], item->cause))
-			followed[count++] = followed[i];
-	}
-	/* Who is cut off sees no one else's servers: that is no loss yet, and would look like one. */
-	if (count > 0 && item->problems->users != NULL && item->cause->id == PROBLEM_NO_QUORUM) {
-		page_pair(page, ROLE_DIM, LABEL_INDENT, "effects", ROLE_DIM, WORDS_INDENT,
-			  arena_printf(arena, "press %s for %zu effect%s, as seen from here",
-				       binding_key_label(BINDING_UNFOLD, key), total,
-				       total == 1 ? "" : "s"));
-	} else if (count > 0 && is_brief)
-		add_in_line(page, "effects", ROLE_TEXT, followed, count, total);
-	else if (count > 0)
-		add_kinds(page, followed, count, total, ascii, arena);
-	arena_free(arena);
-}
-
 /* What else a person can do, or all that there is to do. Its command is never broken, so that it can be copied. */
 static void add_otherwise(struct page *page, const struct problem_card *card, struct arena *arena)
 {
@@ -301,33 +241,45 @@ static const char *overview_problems_add_answer(struct page *page, const char *l
 	return "";
 }
 
-/* Why, and who is affected. `rest` has the parts of the statement that its line has left out. No page cuts these or the impact. */
+/* Who is affected, and why. `rest` has the parts of the statement that its line has left out. No
+ * page cuts these. */
 static void overview_problems_add_why(struct page *page, const struct item *item,
 				      const struct problem_card *card, struct statement rest,
-				      struct arena *arena)
+				      enum overview_saving saving, struct arena *arena)
 {
 	const struct statement impact = { .state = item_impact_beside_path(item, arena),
 					  .missed = rest.missed,
 					  .is_down = rest.is_down };
+	const char *quoted = rest.reason;
+	const bool is_logged = reason_is_logged(item->cause->reason, quoted);
+	const bool has_why = rest.why != NULL || quoted != NULL;
 	const bool cut = page->cut;
 	const char *label = "why";
 	rest.missed.count = 0;
 	page_cut(page, false);
-	if (rest.why != NULL || rest.reason != NULL)
-		label = overview_problems_add_answer(page, label, ROLE_TEXT,
-						     sentence_rest(&rest, arena));
-	else if (rest.then != NULL)
+	if (!has_why && rest.then != NULL)
 		page_add(page, ROLE_TEXT, TEXT_INDENT, rest.then);
-	page_cut(page, cut);
-	overview_problems_add_answer(page, label, ROLE_TEXT, card->why);
-	page_cut(page, false);
+	overview_problems_add_answer(page, "impact", ROLE_STRONG, sentence_whole(&impact, arena));
+	/* A daemon's words are never part of holter's sentence. */
+	rest.reason = NULL;
+	const char *whys[] = { is_logged ? NULL : quoted,
+			       has_why ? sentence_rest(&rest, arena) : NULL, card->why };
+	for (size_t i = 0; i < ARRAY_SIZE(whys); i++) {
+		/* Two sources can give the same reason. */
+		if (i == 0 || !same_text(whys[i], whys[0]))
+			label = overview_problems_add_answer(page, label, ROLE_TEXT, whys[i]);
+	}
+	if (is_logged)
+		overview_problems_add_answer(page, "log", ROLE_TEXT, quoted);
 	for (size_t i = 0; i < card->observed.count; i++) {
-		const size_t end = page->count + (i == 0 ? FIRST_OBSERVED_LINES : OBSERVED_LINES);
-		overview_problems_add_answer(page, observations_label(&card->observed, i),
-					     ROLE_TEXT, card->observed.items[i].text);
+		const bool is_long = i == 0 && saving < SAVING_LONG_OBSERVED;
+		const size_t end = page->count + (is_long ? FIRST_OBSERVED_LINES : OBSERVED_LINES);
+		const bool continues_log = i == 0 && is_logged && card->observed.items[0].is_log;
+		overview_problems_add_answer(
+			page, continues_log ? "" : observations_label(&card->observed, i),
+			ROLE_TEXT, card->observed.items[i].text);
 		page_limit(page, end);
 	}
-	overview_problems_add_answer(page, "impact", ROLE_STRONG, sentence_whole(&impact, arena));
 	page_cut(page, cut);
 }
 
@@ -335,9 +287,9 @@ static void overview_problems_add_why(struct page *page, const struct item *item
 static struct observations overview_problems_trim(struct observations all,
 						  enum overview_saving saving, struct arena *arena)
 {
-	if (saving == SAVING_SECOND_OBSERVED)
+	if (saving >= SAVING_SECOND_OBSERVED)
 		all.count = MIN(all.count, 1);
-	if (saving != SAVING_THIRD_OBSERVED || all.count < 3)
+	if (saving < SAVING_THIRD_OBSERVED || all.count < 3)
 		return all;
 	const bool has_difference_last = all.items[1].is_log && !all.items[2].is_log;
 	const struct observation kept[] = { all.items[0], all.items[has_difference_last ? 2 : 1] };
@@ -345,55 +297,51 @@ static struct observations overview_problems_trim(struct observations all,
 }
 
 /* What may be a colleague's planned work says whose, before how to undo it. */
-static void overview_problems_add_card(struct overview_problems *state, size_t row, int64_t now_ms,
-				       bool ascii)
+static void overview_problems_add_answers(struct overview_problems *state, size_t row,
+					  struct problem_card card, enum overview_saving saving,
+					  int64_t now_ms, bool ascii)
 {
 	struct page *page = &state->page;
 	struct arena *arena = arena_new();
 	const struct item *item = &state->rows[row].item;
-	struct problem_card card = problem_card(state->wc, item, now_ms, arena);
-	card.observed = overview_problems_trim(card.observed, state->saving, arena);
-	state->has_observed |= row == state->list.cursor && card.observed.count > 0;
+	card.observed = overview_problems_trim(card.observed, saving, arena);
 	const bool is_whole = add_line(state, item, &card.said, TEXT_INDENT, 0, now_ms, ascii);
 	overview_problems_add_why(page, item, &card, is_whole ? (struct statement){ 0 } : card.said,
-				  arena);
-	if (item->is_first)
+				  saving, arena);
+	if (item->is_first && saving < SAVING_PATH)
 		path_row_add(page, state->wc,
 			     &(struct path_row){ .service = item_impact_service(item),
 						 .label_indent = LABEL_INDENT,
 						 .indent = WORDS_INDENT,
 						 .one_line = true,
 						 .ascii = ascii });
-	overview_problems_add_answer(page, "cluster", ROLE_TEXT, card.cluster);
+	if (saving < SAVING_ACTIVITY)
+		overview_problems_add_answer(page, "cluster", ROLE_TEXT, card.cluster);
 	overview_problems_add_answer(page, "by", ROLE_TEXT, card.by);
 	if (card.command != NULL)
 		overview_problems_add_command(page, &card,
 					      row == state->list.cursor ? ROLE_COMMAND : ROLE_KEY);
-	if (card.otherwise != NULL)
+	if (card.otherwise != NULL && (card.command == NULL || saving < SAVING_SECOND_STEP))
 		add_otherwise(page, &card, arena);
-	const size_t lines = page->count;
-	if (!state->rows[row].is_unfolded && state->saving < SAVING_EFFECTS)
-		add_consequences(page, item,
-				 page->cut || card.observed.count > 0 ||
-					 state->saving == SAVING_EFFECT_LINES,
-				 ascii);
-	state->effect_lines += page->count - lines;
 	arena_free(arena);
 }
 
-/* The problems of a group have their own, which unfolding shows. */
-static void overview_problems_add_evidence(struct overview_problems *state, const struct item *item)
+static void overview_problems_add_card(struct overview_problems *state, size_t row, int lines,
+				       int64_t now_ms, bool ascii)
 {
-	struct page *page = &state->page;
-	const size_t lines = page->count;
-	const char *key = binding_key_label(BINDING_UNFOLD, (char[KEY_NAME_SIZE]){ 0 });
-	if (item_is_group(item)) {
-		page_pair(page, ROLE_KEY, LABEL_INDENT, key, ROLE_DIM,
-			  LABEL_INDENT + text_width(key) + 1, "lists them individually");
-	} else if (state->saving == SAVING_NONE && item->is_current) {
-		overview_problems_add_answer(page, "evidence", ROLE_DIM, item->cause->evidence);
-		state->proofs += page->count - lines;
+	struct arena *arena = arena_new();
+	const size_t first = state->page.count;
+	const struct problem_card card =
+		problem_card_brief(state->wc, &state->rows[row].item, now_ms, arena);
+	for (enum overview_saving saving = SAVING_NONE; saving < SAVING_COUNT; saving++) {
+		page_drop(&state->page, first);
+		overview_problems_add_answers(state, row, card, saving, now_ms, ascii);
+		/* For the grid's sake, it loses neither a step nor the end of its best log record. */
+		if ((int)(state->page.count - first) <=
+		    (saving < SAVING_SECOND_OBSERVED ? lines : CARD_LINES))
+			break;
 	}
+	arena_free(arena);
 }
 
 static void overview_problems_add_summary(struct page *page, const struct live_incident *incident,
@@ -405,7 +353,8 @@ static void overview_problems_add_summary(struct page *page, const struct live_i
 	arena_free(arena);
 }
 
-static void overview_problems_add_row(struct overview_problems *state, size_t at, bool open,
+/* `lines` is what its card may take; 0: it has no card. */
+static void overview_problems_add_row(struct overview_problems *state, size_t at, int lines,
 				      int64_t now_ms, bool ascii)
 {
 	const struct overview_row *row = &state->rows[at];
@@ -413,9 +362,8 @@ static void overview_problems_add_row(struct overview_problems *state, size_t at
 	state->lines[at] = state->page.count;
 	if (row->is_over) {
 		overview_problems_add_summary(&state->page, item->incident, ascii);
-	} else if (open) {
-		overview_problems_add_card(state, at, now_ms, ascii);
-		overview_problems_add_evidence(state, item);
+	} else if (lines > 0 && (item->severity > SEVERITY_INFO || row->is_unfolded)) {
+		overview_problems_add_card(state, at, lines, now_ms, ascii);
 	} else {
 		const struct statement said = item_statement(item);
 		add_line(state, item, &said, TEXT_INDENT,
@@ -430,66 +378,46 @@ static void overview_problems_add_row(struct overview_problems *state, size_t at
 		page_gap(&state->page);
 }
 
-/* Every problem, each with what belongs to it. False where that is more than `room` lines, even without what proves them. */
+/* Every problem with its card. False if that is more than `room` lines. */
 static bool make_open_page(struct overview_problems *state, int width, int room, int64_t now_ms,
 			   bool ascii)
 {
 	page_begin(&state->page, width);
-	state->proofs = state->effect_lines = 0;
 	for (size_t i = 0; i < state->count; i++) {
-		const bool is_quiet = overview_problems_is_quiet(state, &state->rows[i].item);
+		const struct item *item = &state->rows[i].item;
+		const bool is_quiet = overview_problems_is_quiet(state, item);
 		const bool open = !is_quiet || i == state->list.cursor;
-		page_cut(&state->page, !open);
-		overview_problems_add_row(state, i, open, now_ms, ascii);
-		if (state->page.count - state->proofs > (size_t)(room < 0 ? 0 : room))
+		page_cut(&state->page, !open || item->severity == SEVERITY_INFO);
+		overview_problems_add_row(state, i, open ? CARD_LINES : 0, now_ms, ascii);
+		if ((int)state->page.count > room)
 			return false;
 	}
 	state->lines[state->count] = state->page.count;
 	return true;
 }
 
-/* Every problem in a line; with what belongs to it only the selected one. */
-static void make_page(struct overview_problems *state, int width, int64_t now_ms, bool ascii)
+/* Every problem in a line; with its card only the selected one. */
+static void make_page(struct overview_problems *state, int width, int room, int64_t now_ms,
+		      bool ascii)
 {
+	const int others = (int)MIN(state->count - 1, CARD_LINES) + state->framed;
+	const int lines = MIN(MAX(room - others, 1), CARD_LINES);
 	page_begin(&state->page, width);
 	page_cut(&state->page, true);
-	state->proofs = state->effect_lines = 0;
 	for (size_t i = 0; i < state->count; i++)
-		overview_problems_add_row(state, i, i == state->list.cursor, now_ms, ascii);
+		overview_problems_add_row(state, i, i == state->list.cursor ? lines : 0, now_ms,
+					  ascii);
 	state->lines[state->count] = state->page.count;
 }
 
-/* Whether the page should leave out more, for the other problems or for the grid. */
-static bool overview_problems_must_save(const struct overview_problems *state, int room,
-					bool is_open)
-{
-	const int lines = (int)state->page.count;
-	const size_t *selected = &state->lines[state->list.cursor];
-	if (state->has_observed && (int)(selected[1] - selected[0]) > room)
-		return state->saving < SAVING_SECOND_OBSERVED;
-	if (state->saving < SAVING_EFFECT_LINES)
-		return lines > room - MAX(is_open ? state->below : 0, state->reserved);
-	/* A page that scrolls anyway would free no line. */
-	const bool would_help = state->effect_lines > 0 && lines - (int)state->effect_lines < room;
-	return state->reserved > 0 && lines > room - state->reserved && would_help;
-}
-
-/* Opens all problems if there is room, or else the selected one. */
+/* Opens all problems if that leaves room for the grid's broken rows, or else the selected one. */
 static void overview_problems_fit(struct overview_problems *state, int width, int room,
 				  int64_t now_ms, bool ascii)
 {
-	state->saving = SAVING_NONE;
-	state->has_observed = false;
+	room -= state->reserved;
 	/* Each has a line at least. */
-	const bool is_open =
-		state->count <= (size_t)room && make_open_page(state, width, room, now_ms, ascii);
-	if (!is_open)
-		make_page(state, width, now_ms, ascii);
-	while (overview_problems_must_save(state, room, is_open)) {
-		state->saving++;
-		if (!is_open || !make_open_page(state, width, room, now_ms, ascii))
-			make_page(state, width, now_ms, ascii);
-	}
+	if ((int64_t)state->count > room || !make_open_page(state, width, room, now_ms, ascii))
+		make_page(state, width, room, now_ms, ascii);
 }
 
 /* Scrolls so that the selected problem is seen, its first line before all. */
@@ -502,6 +430,19 @@ static void scroll(struct overview_problems *state, int height)
 		state->page.top = end - seen;
 	if (state->page.top > begin)
 		state->page.top = begin;
+}
+
+/* Names the key that unfolds the selected row, if that stands for several problems; or "". */
+static const char *overview_problems_hint(const struct overview_problems *state,
+					  struct arena *arena)
+{
+	char key[KEY_NAME_SIZE];
+	const struct overview_row *row =
+		state->count == 0 ? NULL : &state->rows[state->list.cursor];
+	if (row == NULL || row->is_unfolded || row->is_over ||
+	    (!item_is_group(&row->item) && followed_count(&row->item) == 0))
+		return "";
+	return arena_printf(arena, " (%s lists each)", binding_key_label(BINDING_UNFOLD, key));
 }
 
 static void draw_heading(const struct overview_problems *state, const struct world_cluster *wc,
@@ -531,13 +472,15 @@ static void draw_heading(const struct overview_problems *state, const struct wor
 	else
 		snprintf(title, sizeof(title), "%s: %zu", word, count);
 	struct arena *arena = arena_new();
+	const char *hint = overview_problems_hint(state, arena);
 	/* Below a list of clusters: the name above it is that of another one. */
 	const struct world *world = wc->world;
 	bool other = world != NULL && world->count > 1 && wc != &world->clusters[world->current];
 	bool past = world != NULL && world->past != NULL;
 	parts_section(surface, rect,
-		      arena_printf(arena, "%s%s%s%s", other ? wc->name : "", other ? ": " : "",
-				   title, past ? ", at that time" : ""));
+		      arena_printf(arena, "%s%s%s%s%s", other ? wc->name : "", other ? ": " : "",
+				   title, past ? ", at that time" : "",
+				   rect.width < HINT_WIDTH ? "" : hint));
 	arena_free(arena);
 }
 

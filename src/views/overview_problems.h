@@ -11,16 +11,6 @@
 #include "ui/page.h"
 #include "views/view.h"
 
-/* What an open problem leaves out to make room. Each includes the ones before it. */
-enum overview_saving {
-	SAVING_NONE = 0,
-	SAVING_EVIDENCE,
-	SAVING_EFFECT_LINES, /* its effects share one line */
-	SAVING_EFFECTS, /* only the heading counts them */
-	SAVING_THIRD_OBSERVED, /* these two only so that its steps are visible */
-	SAVING_SECOND_OBSERVED,
-};
-
 /* Zero-initialise to begin. */
 struct overview_problems {
 	struct list_state list;
@@ -28,13 +18,8 @@ struct overview_problems {
 	struct overview_row *rows; /* made anew for each frame and key */
 	size_t count;
 	bool idle; /* the selected row is elsewhere */
-	int below; /* lines that it leaves to the grid, where that costs no more than evidence */
-	int reserved; /* the same for the grid's critical rows, which may also cost the effects */
+	int reserved; /* lines that it leaves to the grid, where that costs only a card's extras */
 	bool framed; /* the first problem has a frame, whose bottom is an empty line of the page */
-	enum overview_saving saving;
-	size_t proofs; /* lines of evidence that the page has */
-	size_t effect_lines; /* likewise */
-	bool has_observed; /* the selected problem has observations */
 	struct keyset unfolded; /* items whose roots and effects are all shown */
 	const struct world_cluster *wc; /* that is being drawn */
 	size_t capacity;

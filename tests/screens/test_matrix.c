@@ -160,9 +160,9 @@ static void a_vip_of_keepalived_shows_its_holder(void **state)
 		{ N1(HOLDER SERVES("*")), N2("running", VRRP("BACKUP") SERVES("*")),
 		  "+:+web|+backup|" },
 		{ N1(HOLDER SERVES("*")), N2("running", VRRP("FAULT") SERVES("*")),
-		  "+:+web|!FAULT|" },
+		  "!:+web|!FAULT|" },
 		{ N1(HOLDER SERVES("*")), N2("stopped", VRRP("BACKUP") SERVES("*")),
-		  "+:+web|!no VRRP|" },
+		  "!:+web|!no VRRP|" },
 		{ N1(HOLDER SERVES("*")), N2("running", HOLDER SERVES("*")), "X:!shared|!shared|" },
 		{ N1(VRRP("FAULT") SERVES("*")), N2("running", VRRP("FAULT") SERVES("*")),
 		  "X:!FAULT|!FAULT|" },
@@ -267,11 +267,14 @@ static void arrows_select_nodes_rows_and_cells(void **state)
 	static const char *const steps[][2] = {
 		{ "g", "node node1" },
 		{ "Right", "node node2" },
+		{ "Down", "server lb web/node2" },
+		{ "Down", "server lb api/node2" },
+		{ "Down", "server lb static/node2" },
 		{ "Down", "resource haproxy-clone/haproxy@node2" },
 		{ "Down", "resource web" },
 		{ "Down", "resource database-clone/database@node2" },
 		{ "Down", "resource batch" }, /* an empty cell stands for its row */
-		{ "Down", "resource mail" },
+		{ "g", "node node2" },
 		{ "Down", "server lb web/node2" },
 		{ "Left", "server lb web/node1" },
 		{ "Left", "service lb web" },
@@ -392,7 +395,7 @@ static bool folds_critical_rows(struct shown *f)
 	return false;
 }
 
-static void critical_rows_get_room_before_effects(void **state)
+static void a_card_leaves_room_for_critical_rows(void **state)
 {
 	static const char *const names[] = { "r1", "r2", "r3", "r4", "r5", "r6", "r7", "r8" };
 	struct shown *f = *state;
@@ -411,18 +414,12 @@ static void critical_rows_get_room_before_effects(void **state)
 	built_judge(&built);
 	f->w.world.clusters = &built.wc;
 	f->w.world.now_ms = BUILDER_NOW_MS;
-	size_t with_effects = 0;
-	size_t with_rows_only = 0;
 	for (int height = 18; height <= 32; height++) {
 		screen_resize(f->screen, 110, height);
-		const bool has_effects = shown_has(f, LINE_ANY, "   effects  ");
 		assert_true(shown_has(f, LINE_ANY, "   next     "));
-		assert_false(has_effects && folds_critical_rows(f));
-		with_effects += has_effects;
-		with_rows_only += !has_effects && !folds_critical_rows(f);
+		if (height >= 24)
+			assert_false(folds_critical_rows(f));
 	}
-	assert_true(with_effects > 0);
-	assert_true(with_rows_only > 0);
 	f->w.world.clusters = &f->w.wc;
 	built_done(&built);
 }
@@ -442,7 +439,7 @@ int main(void)
 		CASE(a_click_selects_and_a_second_one_opens),
 		CASE(healthy_rows_and_nodes_fold_first),
 		CASE(a_few_folded_rows_are_still_named),
-		CASE(critical_rows_get_room_before_effects),
+		CASE(a_card_leaves_room_for_critical_rows),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

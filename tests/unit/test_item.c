@@ -133,7 +133,7 @@ static void an_incident_without_a_problem_says_to_wait(void **state)
 	bring_node_back();
 	assert_int_equal(item_first(shown.w.problems).lead, PROBLEM_NO_CAUSE);
 	assert_has(status_line(INT_MAX), "CRITICAL  ctl3 was lost");
-	assert_everywhere("wait: no fault is left");
+	assert_everywhere("wait while holter checks whether this has ended");
 	shown_press(&shown, "+");
 	assert_has(console(), "Problems: 1 ");
 	shown_press(&shown, "Enter");
@@ -145,7 +145,7 @@ static void an_incident_without_a_problem_can_be_acknowledged(void **state)
 	static const struct actor actor = { 0 };
 	screen_set_actor(shown.screen, &actor);
 	bring_node_back();
-	assert_has(console(), "wait: no fault is left");
+	assert_has(console(), "wait while holter checks whether this has ended");
 	shown_press(&shown, "A");
 	assert_has(console(), "ack node-unclean:ctl3");
 

@@ -23,6 +23,7 @@
 #include "report/problems/finding.h"
 #include "report/problems/path_line.h"
 #include "report/tables/paths.h"
+#include "report/tables/service_status.h"
 #include "support/built.h"
 #include "support/remedies.h"
 #include "support/series_feed.h"
@@ -383,9 +384,9 @@ static void assert_listed(const struct built *built, uint32_t service, enum hop_
 		[HOP_OK] = "UP", [HOP_DEGRADED] = "DEGRADED", [HOP_DOWN] = "DOWN"
 	};
 	const uint32_t root = path_root_cause(built->problems->path, service);
-	assert_int_equal(
-		strncmp(paths_state_word(&built->wc, service), words[state], strlen(words[state])),
-		0);
+	assert_int_equal(strncmp(service_status_of(&built->wc, service).word, words[state],
+				 strlen(words[state])),
+			 0);
 	if (paths_hop_subject(&built->wc, root).kind == SUBJECT_NONE)
 		fail_msg("%s has no page", path_hop(built->problems->path, root)->name);
 	struct subject row;

@@ -180,11 +180,17 @@ static void services_show_no_errors_after_their_recovery(void **state)
 	play(&w, 10, (struct traffic){ .other_errors = RATE / 2 });
 	play(&w, 14, (struct traffic){ .errors = RATE, .other_errors = RATE / 2 });
 	assert_string_equal(service_row(&w, "api"), "DOWN 100%");
-	assert_string_equal(service_row(&w, "other"), "DEGRADED 50%");
+	assert_string_equal(service_row(&w, "other"), "FAILING 50%");
 	play(&w, POLL_S, (struct traffic){ 0 });
+	static const char *const names[] = { "api", "other" };
+	bool is_up[ARRAY_SIZE(names)] = { false };
 	for (int s = 0; s < 150; s += POLL_S) {
-		assert_string_equal(service_row(&w, "api"), "UP 0%");
-		assert_string_equal(service_row(&w, "other"), "UP 0%");
+		for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+			const char *row = service_row(&w, names[i]);
+			is_up[i] |= strcmp(row, "UP 0%") == 0;
+			assert_string_equal(row, is_up[i] ? "UP 0%" : "RECOVERING 0%");
+			assert_true(is_up[i] || s < 30);
+		}
 		poll_once(&w, (struct traffic){ 0 });
 	}
 	watch_done(&w);

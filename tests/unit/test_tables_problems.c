@@ -551,12 +551,12 @@ static void a_line_for_several_problems_unfolds_in_its_place(void **state)
 	struct shown *f = *state;
 	scene_done(&f->w);
 	scene_leftovers(&f->w); /* one action has failed on ctl2 for each of 40 resources */
-	assert_true(shown_has(f, LINE_ANY, "lists them individually"));
+	assert_true(shown_has(f, LINE_ANY, "(+ lists each)"));
 	shown_press(f, "+");
-	assert_false(shown_has(f, LINE_ANY, "lists them individually"));
+	assert_false(shown_has(f, LINE_ANY, "(+ lists each)"));
 	assert_true(shown_has(f, LINE_ANY, "db-3 failed on ctl2"));
 	shown_press(f, "-");
-	assert_true(shown_has(f, LINE_ANY, "lists them individually"));
+	assert_true(shown_has(f, LINE_ANY, "(+ lists each)"));
 }
 
 static void show_lab(struct shown *f, const char *situation, int columns, int lines)
@@ -672,15 +672,15 @@ static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(voi
 	assert_true(shown_has(*state, LINE_ANY, "undo     (if unintended)"));
 }
 
-static void effects_have_one_label_and_name_their_key(void **state)
+static void effects_are_counted_and_name_their_key(void **state)
 {
 	show_lab(*state, "node-unclean", 80, 24);
-	assert_true(
-		shown_has(*state, LINE_ANY, "effects  ▲ backends web, api and database have lost"));
-	assert_true(shown_has(*state, LINE_ANY, "; press + for 6 more effects"));
-	show_lab(*state, "no-quorum", 80, 24);
-	assert_true(
-		shown_has(*state, LINE_ANY, "effects  press + for 15 effects, as seen from here"));
+	assert_true(shown_has(*state, LINE_ANY, "Problems: 1, with 10 effects (+ lists each)"));
+	assert_false(shown_has(*state, LINE_ANY, "backend web has lost"));
+	assert_false(shown_has(*state, LINE_ANY, "evidence"));
+	show_lab(*state, "node-unclean", 120, 40);
+	shown_press(*state, "+");
+	assert_true(shown_has(*state, LINE_ANY, "backend web has lost"));
 }
 
 /* An age has both units where its column has room for them. */
@@ -967,7 +967,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(
 			the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age,
 			shown_set_up, shown_tear_down),
-		cmocka_unit_test_setup_teardown(effects_have_one_label_and_name_their_key,
+		cmocka_unit_test_setup_teardown(effects_are_counted_and_name_their_key,
 						shown_set_up, shown_tear_down),
 		cmocka_unit_test_setup_teardown(a_failure_has_one_age_and_one_mark, shown_set_up,
 						shown_tear_down),

@@ -440,7 +440,7 @@ static void tiles_add_step(struct tile *tile, const struct world_cluster *wc,
 		return;
 	const struct item first = item_first(wc->problems);
 	const struct problem_card card =
-		problem_card(wc, &first, picture->world->now_ms, picture->arena);
+		problem_card_brief(wc, &first, picture->world->now_ms, picture->arena);
 	tile->step = card.step;
 	tile->next = text_or(card.command, card.otherwise);
 	tile->next_is_command = card.command != NULL;

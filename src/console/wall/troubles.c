@@ -468,7 +468,7 @@ static int add_next(const struct plan *plan, const struct picture *picture, int 
 	if (spare <= 0 || trouble->item.is_acked)
 		return 0;
 	const struct problem_card card =
-		problem_card(wc, &trouble->item, picture->world->now_ms, picture->arena);
+		problem_card_brief(wc, &trouble->item, picture->world->now_ms, picture->arena);
 	trouble->step = card.step;
 	trouble->advice_command = card.otherwise_command;
 	trouble->is_command = card.command != NULL;

@@ -11,6 +11,7 @@
 #include "diagnosis/changes/history.h"
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/group_similar.h"
+#include "diagnosis/incidents/live_states.h"
 #include "diagnosis/incidents/update.h"
 
 static const char *adopt_key(const struct problem *p, struct arena *arena)
@@ -149,6 +150,7 @@ void adopt_recorded(struct problems *problems, struct problem *items,
 	arena_free(update.scratch);
 	live_incidents_unref(problems->incidents);
 	recorded->updated_ms = now_ms;
+	live_states_update(recorded);
 	problems->incidents = recorded;
 }
 

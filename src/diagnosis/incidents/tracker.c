@@ -12,6 +12,7 @@
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/group_similar.h"
 #include "diagnosis/incidents/levels.h"
+#include "diagnosis/incidents/live_states.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/graph.h"
 #include "model/cluster.h"
@@ -111,7 +112,7 @@ void tracker_advise_waiting(const struct incident_update *update, const struct l
 		p->steps = (struct remedy){ 0 };
 		remedy_add(&p->steps, update->problems->arena,
 			   remedy_wait(GOAL_PROBLEM_GONE, NULL,
-				       "wait: the cause is gone, and this should follow"));
+				       "wait for the recovery to finish: the cause is gone"));
 	}
 }
 
@@ -177,6 +178,7 @@ static void tracker_publish(struct incident_update *update, struct problems *pro
 		all->open_count += it->phase != LIVE_OVER;
 		problems->verdict = severity_worse(problems->verdict, it->severity);
 	}
+	live_states_update(all);
 	problems->incidents = all;
 }
 

@@ -19,7 +19,7 @@
 /* Leaves out what changes while nothing happens. */
 static void stored_drop_memory(struct live_incident *it)
 {
-	it->active_ms = it->cause_gone_ms = it->better_ms = it->empty_ms = CLOCK_UNKNOWN;
+	it->active_ms = it->cause_gone_ms = it->empty_ms = CLOCK_UNKNOWN;
 	it->ack_count = 0;
 }
 
@@ -63,6 +63,12 @@ static struct stored_list stored_pack_all(const struct live_incidents *all,
 	list.all.updated_ms = CLOCK_UNKNOWN;
 	for (size_t i = 0; i < list.count; i++)
 		stored_drop_memory(&list.items[i].it);
+	/* The format has no doubt, so a reader would take such a service for recovering. */
+	list.all.levels = arena_copy(arena, all->levels, all->level_count, sizeof(*all->levels));
+	for (size_t i = 0; i < all->level_count; i++) {
+		if (all->levels[i].is_in_doubt)
+			list.all.levels[i].better_ms = -1;
+	}
 	return list;
 }
 

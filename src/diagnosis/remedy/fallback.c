@@ -91,7 +91,8 @@ void remedy_put_fallback(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
 	if (p->over)
-		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait to see whether it recurs");
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait to see whether it recurs")
+			->is_generic = true;
 	else if (p->under_way)
 		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for Pacemaker to finish");
 	else if (p->kind == PROBLEM_UNREAD)

@@ -101,7 +101,8 @@ static void resources_put_cause_fix(struct remedy_finder *f, const char *resourc
 	/* Nothing points to a file unless the resource has reported an error. */
 	const bool has_error = reason == NULL ? task != NULL : reason->kind == REASON_ERROR;
 	remedy_ask(f, has_error ? MANUAL_FIX_FILE : MANUAL_OTHER, resource, node,
-		   task != NULL ? task : remedy_text(f, "fix what makes %s fail", resource));
+		   task != NULL ? task : remedy_text(f, "fix what makes %s fail", resource))
+		->is_generic = task == NULL;
 	if (task != NULL && f->problem->advice.then->task_command != NULL)
 		remedy_put(f, *f->problem->advice.then->task_command);
 }

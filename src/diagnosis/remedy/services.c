@@ -640,7 +640,8 @@ static void services_put_search(struct remedy_finder *f, const char *database,
 	remedy_put_log(f, &working->items[0].reason);
 	/* The counted requests may have failed in an outage that is over. */
 	if (services_find_failed_probe(f) == NULL)
-		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait to see whether it continues");
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait to see whether it continues")
+			->is_generic = true;
 	/* Servers that pass their checks are restarted only if nothing else can be at fault. */
 	const bool are_suspect = database == NULL && p->change == NULL;
 	for (size_t i = 0; are_suspect && i < working->count; i++) {

@@ -147,7 +147,15 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 		return "all services are up";
 	if (count == 0)
 		return NULL;
-	const bool is_unseen = live_incident_floor(all, incident).is_unseen;
+	const struct live_floor floor = live_incident_floor(all, incident);
+	const bool is_unseen = floor.is_unseen;
+	if (headline_is_outdated(incident) && floor.current == SEVERITY_OK &&
+	    (floor.held > SEVERITY_OK || incident->better_ms >= 0))
+		return count == 1
+			       ? arena_printf(arena, "confirming that %s has recovered",
+					      live_incident_hit(incident, 0))
+			       : arena_printf(arena, "confirming that %zu services have recovered",
+					      count);
 	const char *state = headline_is_outdated(incident) ? "still failing" : "failing";
 	if (all->service_count > 1)
 		return arena_printf(arena, "%zu of %zu services %s%s", count,

@@ -4,6 +4,7 @@
 #include "diagnosis/wording/item.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -14,6 +15,16 @@
 #include "diagnosis/wording/activity.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
+
+/* An outage that has grown out of a milder fault is younger than its incident. */
+static int64_t item_find_since(const struct live_incident *incident)
+{
+	/* These two headlines cover all that has happened. */
+	if (incident->began_ms >= 0 &&
+	    (headline_is_recovery(incident) || incident->place.is_lost_node))
+		return incident->began_ms;
+	return MAX(incident->began_ms, incident->cause.since_ms);
+}
 
 struct item item_of_incident(const struct problems *problems, const struct live_incident *incident)
 {
@@ -28,7 +39,7 @@ struct item item_of_incident(const struct problems *problems, const struct live_
 		.cause = is_current ? lead : cause,
 		.lead = incident->lead,
 		.severity = incident->severity,
-		.since_ms = incident->began_ms >= 0 ? incident->began_ms : cause->since_ms,
+		.since_ms = item_find_since(incident),
 		.is_current = is_current,
 		.is_first = incident == live_incident_first(problems),
 		.is_acked = incident->is_acked,

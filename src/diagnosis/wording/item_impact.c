@@ -55,15 +55,22 @@ const struct impact *item_impact(const struct item *item)
 	return &problems->impact;
 }
 
-static void item_impact_append(struct bytes *out, const struct item *item,
-			       const struct names *services, const char *state, struct arena *arena)
+/* Adds the incident's services that are in this state. */
+static void item_impact_append(struct bytes *out, const struct item *item, enum live_outage outage,
+			       const char *state, struct arena *arena)
 {
-	const size_t all = item->incident->down.count + item->incident->failing.count;
-	if (services->count == 0 ||
-	    (all == 1 && same_text(services->items[0], item->cause->said.name)))
+	const size_t all = live_incident_count_hit(item->incident);
+	const char **items = arena_array(arena, all, sizeof(*items));
+	struct names services = { items, 0 };
+	for (size_t i = 0; i < all; i++) {
+		const char *name = live_incident_hit(item->incident, i);
+		if (live_incidents_state(item->problems, THING_BACKEND, name)->outage == outage)
+			items[services.count++] = name;
+	}
+	if (services.count == 0 || (all == 1 && same_text(items[0], item->cause->said.name)))
 		return;
-	bytes_printf(out, "%s%s %s %s", out->len > 0 ? "; " : "", impact_names(services, arena),
-		     services->count == 1 ? "is" : "are", state);
+	bytes_printf(out, "%s%s %s %s", out->len > 0 ? "; " : "", impact_names(&services, arena),
+		     services.count == 1 ? "is" : "are", state);
 }
 
 const char *item_impact_text(const struct item *item, struct arena *arena)
@@ -73,8 +80,9 @@ const char *item_impact_text(const struct item *item, struct arena *arena)
 		return item->problems->users;
 	if (item->incident == NULL || item_statement(item).missed.count > 0)
 		return NULL;
-	item_impact_append(&out, item, &item->incident->down, "down", arena);
-	item_impact_append(&out, item, &item->incident->failing, "failing", arena);
+	item_impact_append(&out, item, OUTAGE_DOWN, "down", arena);
+	item_impact_append(&out, item, OUTAGE_FAILING, "failing", arena);
+	item_impact_append(&out, item, OUTAGE_RECOVERING, "recovering", arena);
 	return out.len == 0 ? NULL : arena_take(arena, &out);
 }
 

@@ -13,6 +13,7 @@
 #include "model/problem.h"
 #include "report/tables/list.h"
 #include "report/tables/paths.h"
+#include "report/tables/service_status.h"
 #include "report/tables/table.h"
 
 bool constraint_ends(const struct cluster *cluster, const char *id, const char **resource,
@@ -267,7 +268,7 @@ static struct subject about_find_for_path(const struct world_cluster *wc,
 		return *subject;
 	const struct path *path = wc->problems->path;
 	const struct hop *hop = path_hop(path, service);
-	const struct cluster_service *backend = paths_backend(path, service);
+	const struct cluster_service *backend = service_status_backend(path, service);
 	struct subject found = { .kind = SUBJECT_NONE };
 	if (hop->state >= HOP_DEGRADED && hop->root != service)
 		found = paths_hop_subject(wc, hop->root);

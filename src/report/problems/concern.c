@@ -10,6 +10,7 @@
 #include "model/problem.h"
 #include "report/tables/list.h"
 #include "report/tables/paths.h"
+#include "report/tables/service_status.h"
 #include "report/tables/words.h"
 
 /* Lists of codes end with PROBLEM_NONE. These change the state of all that is on a node, and of all nodes and resources. */
@@ -317,7 +318,7 @@ const enum concern *concern_of_path(const struct world_cluster *wc, uint32_t ser
 {
 	const struct path *path = wc->problems->path;
 	const struct hop *hop = path_hop(path, service);
-	const struct cluster_service *backend = paths_backend(path, service);
+	const struct cluster_service *backend = service_status_backend(path, service);
 	const struct concerns c = concern_begin(wc, arena);
 	if (backend != NULL)
 		memcpy(c.of, concern_of_service(wc, backend, arena), c.count * sizeof(*c.of));
@@ -329,7 +330,8 @@ const enum concern *concern_of_path(const struct world_cluster *wc, uint32_t ser
 		    same_text(p->about.proxy, hop->name))
 			concern_add_root(&c, i);
 	}
-	return concern_end(&c, paths_mark(wc, service), backend == NULL ? cluster_codes : NULL);
+	return concern_end(&c, service_status_of(wc, service).mark,
+			   backend == NULL ? cluster_codes : NULL);
 }
 
 const enum concern *concern_of_proxy(const struct world_cluster *wc, size_t index,

@@ -10,6 +10,7 @@
 #include "model/problem.h"
 #include "model/roles.h"
 #include "report/tables/paths.h"
+#include "report/tables/service_status.h"
 #include "report/tables/words.h"
 
 static enum mark path_line_mark(enum hop_state state)
@@ -70,7 +71,7 @@ static void path_line_add_route(struct path_line *line, const struct world_clust
 				uint32_t service, struct arena *arena)
 {
 	const struct path *path = wc->problems->path;
-	const uint32_t route = paths_route(path, service);
+	const uint32_t route = service_status_route(path, service);
 	PATH_FOREACH_LINK (link, path, route) {
 		const struct hop *hop = path_hop(path, link->to);
 		struct path_stop stop = path_line_stop(wc, link->to, arena);
@@ -94,7 +95,7 @@ static void path_line_add_causes(struct path_line *line, const struct world_clus
 				 uint32_t service, struct arena *arena)
 {
 	const struct path *path = wc->problems->path;
-	const uint32_t route = paths_route(path, service);
+	const uint32_t route = service_status_route(path, service);
 	bool is_behind = route == PATH_NONE || path_hop(path, service)->via != route;
 	for (uint32_t i = path_hop(path, service)->via; i != PATH_NONE;
 	     i = path_hop(path, i)->via) {
@@ -112,7 +113,8 @@ static void path_line_add_needs(struct path_line *line, const struct world_clust
 				uint32_t service, struct arena *arena)
 {
 	const struct path *path = wc->problems->path;
-	const uint32_t backend = path_needed(path, paths_route(path, service), HOP_BACKEND);
+	const uint32_t backend =
+		path_needed(path, service_status_route(path, service), HOP_BACKEND);
 	const uint32_t resource = path_needed(path, backend, HOP_RESOURCE);
 	if (resource != PATH_NONE)
 		path_line_add(line, path_line_stop(wc, resource, arena));
@@ -130,7 +132,7 @@ struct path_line path_line_find(const struct world_cluster *wc, const char *name
 	const uint32_t service = path_service(path, name);
 	if (path == NULL || service == PATH_NONE)
 		return line;
-	if (paths_route(path, service) != PATH_NONE)
+	if (service_status_route(path, service) != PATH_NONE)
 		path_line_add_route(&line, wc, service, arena);
 	if (path_hop(path, service)->state >= HOP_DEGRADED)
 		path_line_add_causes(&line, wc, service, arena);

@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -179,7 +180,7 @@ static bool problem_card_is_explained(const struct item *item)
 }
 
 static const char *problem_card_explain(const struct world_cluster *wc, const struct item *item,
-					struct arena *arena)
+					bool is_brief, struct arena *arena)
 {
 	if (item->is_recovering)
 		return headline_summary(item->incident, arena);
@@ -187,25 +188,32 @@ static const char *problem_card_explain(const struct world_cluster *wc, const st
 	/* Saved files and recordings have no hosts to examine. */
 	if (logged != NULL || wc->snapshot->service_count == 0 || problem_card_is_explained(item))
 		return logged;
-	return reason_unknown_text(item->cause->reason, arena);
+	return is_brief ? reason_unknown_summary(item->cause->reason, arena)
+			: reason_unknown_text(item->cause->reason, arena);
 }
 
 static void problem_card_add_steps(struct problem_card *card, const struct world_cluster *wc,
-				   size_t lead, struct arena *arena)
+				   const struct item *item, struct arena *arena)
 {
-	if (lead == PROBLEM_NO_CAUSE) {
+	if (item->lead == PROBLEM_NO_CAUSE) {
 		card->step = "next";
-		card->otherwise = "wait: no fault is left, and holter is confirming the recovery";
+		/* Until an improvement has lasted, the title still states the fault. */
+		card->otherwise = headline_is_outdated(item->incident)
+					  ? "wait while holter confirms the recovery"
+					  : "wait while holter checks whether this has ended";
 		return;
 	}
-	const struct problem *problem = &wc->problems->items[lead];
-	if (problem_command(problem) == NULL && PROBLEM_OTHERWISE(problem) == NULL)
+	const struct problem *problem = &wc->problems->items[item->lead];
+	const char *otherwise = problem_otherwise_is_generic(problem)
+					? NULL
+					: arena_strdup(arena, PROBLEM_OTHERWISE(problem));
+	if (problem_command(problem) == NULL && otherwise == NULL)
 		return;
 	card->undoes = problem_card_undoes(problem, card->by);
 	card->step = card->undoes ? "undo" : "next";
 	card->note = problem_card_note(wc, problem, card->undoes, arena);
 	card->command = remedy_shown_line(wc->cluster, problem_command_step(problem), arena);
-	card->otherwise = arena_strdup(arena, PROBLEM_OTHERWISE(problem));
+	card->otherwise = otherwise;
 	card->otherwise_command =
 		remedy_shown_line(wc->cluster, problem_otherwise_step(problem), arena);
 }
@@ -240,8 +248,9 @@ static struct observations problem_card_observe(const struct item *item, int64_t
 	return observations_best(&cause, now_ms, arena);
 }
 
-struct problem_card problem_card(const struct world_cluster *wc, const struct item *item,
-				 int64_t now_ms, struct arena *arena)
+static struct problem_card problem_card_make(const struct world_cluster *wc,
+					     const struct item *item, bool is_brief, int64_t now_ms,
+					     struct arena *arena)
 {
 	const struct problem *cause = problem_with_steps(item->cause);
 	struct problem_card card = {
@@ -249,7 +258,7 @@ struct problem_card problem_card(const struct world_cluster *wc, const struct it
 		.users = item_impact_text(item, arena),
 		.cluster = item_activity(item, arena),
 		.known = problem_card_known(item, now_ms, arena),
-		.why = problem_card_explain(wc, item, arena),
+		.why = problem_card_explain(wc, item, is_brief, arena),
 		.by = item->lead == PROBLEM_NO_CAUSE ? NULL
 						     : problem_card_by(wc, item->lead, arena),
 		.step = "",
@@ -260,13 +269,56 @@ struct problem_card problem_card(const struct world_cluster *wc, const struct it
 	if (!item->is_recovering)
 		card.observed = problem_card_observe(item, now_ms, arena);
 	if (!clock_stands())
-		problem_card_add_steps(&card, wc, item->lead, arena);
+		problem_card_add_steps(&card, wc, item, arena);
 	return card;
+}
+
+struct problem_card problem_card(const struct world_cluster *wc, const struct item *item,
+				 int64_t now_ms, struct arena *arena)
+{
+	return problem_card_make(wc, item, false, now_ms, arena);
+}
+
+/* Whether Pacemaker is repairing the fault in good time, so that no step is needed yet. An operator's
+ * own change is no fault, and a fencing can need help at any moment. */
+static bool problem_card_is_being_recovered(const struct problem_card *card,
+					    const struct item *item)
+{
+	const struct running_transition *transition =
+		item->lead == PROBLEM_NO_CAUSE ? NULL
+					       : running_transition_of(item->problems, item->lead);
+	if (transition == NULL || card->cluster == NULL || card->by != NULL)
+		return false;
+	const struct awaited_action *action = &transition->awaited;
+	return action->resource != NULL && !action->is_overdue && !action->is_retry;
+}
+
+struct problem_card problem_card_brief(const struct world_cluster *wc, const struct item *item,
+				       int64_t now_ms, struct arena *arena)
+{
+	struct problem_card card = problem_card_make(wc, item, true, now_ms, arena);
+	if (clock_stands() || !problem_card_is_being_recovered(&card, item))
+		return card;
+	card.step = "next";
+	card.otherwise = card.cluster;
+	card.cluster = card.command = card.note = card.otherwise_command = NULL;
+	return card;
+}
+
+/* Since when an item's statement has been true, or for a recovery, when the fault began. */
+static int64_t problem_card_find_since(const struct item *item)
+{
+	if (item->incident == NULL || item->is_recovering)
+		return item->since_ms;
+	if (headline_is_outdated(item->incident))
+		return item->incident->cause_gone_ms;
+	return MAX(item->since_ms, item->cause->since_ms);
 }
 
 char *problem_card_age(const struct item *item, int64_t now_ms, char *out, size_t size)
 {
-	int64_t age_ms = item->since_ms == CLOCK_UNKNOWN ? 0 : now_ms - item->since_ms;
+	const int64_t since_ms = problem_card_find_since(item);
+	const int64_t age_ms = since_ms == CLOCK_UNKNOWN ? 0 : now_ms - since_ms;
 	out[0] = '\0';
 	if (age_ms < 1000)
 		return out;

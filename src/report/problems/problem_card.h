@@ -40,6 +40,11 @@ const char *problem_card_place(const struct world_cluster *wc, const struct reme
 struct problem_card problem_card(const struct world_cluster *wc, const struct item *item,
 				 int64_t now_ms, struct arena *arena);
 
+/* The same for a screen, which has only the answers: what is wrong, who is affected, why, and what
+ * to do. While Pacemaker is recovering it, that is the step. A details page has the rest. */
+struct problem_card problem_card_brief(const struct world_cluster *wc, const struct item *item,
+				       int64_t now_ms, struct arena *arena);
+
 /* The label of that problem's command: "undo" for a person's work, else "next". */
 const char *problem_card_step(const struct world_cluster *wc, size_t index, struct arena *arena);
 

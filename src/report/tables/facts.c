@@ -939,6 +939,8 @@ size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fa
 	facts_add_daemons(&facts, cluster);
 	add_haproxy(&facts, cluster, wc->history, wc->problems == NULL ? NULL : wc->problems->path);
 	facts_mark_summaries(&facts, 0);
+	for (size_t i = 0; i < facts.count; i++)
+		out[i].mark = words_limit_mark(wc, out[i].mark);
 	add_unjoined(&facts, cluster);
 	add_quorum(&facts, cluster);
 	if (cluster->corosync != NULL)

@@ -7,13 +7,14 @@
 #pragma once
 
 #include "base/vec.h"
+#include "model/live_incident.h"
 #include "model/subject.h"
 #include "model/world.h"
 
 #define MATRIX_NONE UINT32_MAX
 
-/* In the order in which rows are listed. */
-enum matrix_kind { MATRIX_VIP, MATRIX_RESOURCE, MATRIX_SERVICE, MATRIX_FENCING, MATRIX_KIND_COUNT };
+/* In the order in which healthy rows are listed. */
+enum matrix_kind { MATRIX_SERVICE, MATRIX_RESOURCE, MATRIX_VIP, MATRIX_FENCING, MATRIX_KIND_COUNT };
 
 /* A subject by its index in the cluster. That of a path or a hop is the row's key. */
 struct matrix_ref {
@@ -37,6 +38,7 @@ struct matrix_row {
 	const char *key; /* unique within its kind */
 	const char *name; /* "galera", "VIP 192.0.2.10" */
 	const char *alias; /* its backend, its address or its broken member; or NULL */
+	const char *service; /* that it shows under another name, or NULL */
 	const char *state; /* what its cells do not show: "DOWN", "Stopped"; or NULL */
 	int64_t rate; /* sessions per second in all HAProxy instances; -1: unknown */
 	struct matrix_ref ref;
@@ -44,7 +46,9 @@ struct matrix_row {
 	uint32_t cell_count;
 	enum matrix_kind kind;
 	enum mark mark;
+	enum live_outage outage; /* of its service */
 	uint8_t urgency; /* 0: neither it nor a cell needs attention */
+	bool is_cause; /* of an open incident */
 	bool is_stale;
 };
 
@@ -63,6 +67,7 @@ struct matrix_column {
 struct matrix_tally {
 	uint32_t rows[MATRIX_KIND_COUNT];
 	uint32_t marks[MARK_COUNT];
+	uint32_t failing; /* services */
 };
 
 /* What a matrix was built from. Never dereferenced. */
@@ -71,6 +76,7 @@ struct matrix_origin {
 	const void *cluster;
 	const void *problems;
 	uint64_t seq;
+	int64_t judged_ms; /* later problems can get the address of earlier ones */
 	bool is_pacemaker_late;
 	bool is_corosync_late;
 	bool is_haproxy_late;
@@ -87,10 +93,14 @@ struct matrix {
 	struct matrix_row *rows;
 	size_t row_count;
 	struct vec cells; /* struct matrix_cell, row by row; an empty one is omitted */
-	const uint32_t *rows_listed; /* indices, by kind */
-	const uint32_t *rows_ranked; /* the same with the most urgent first */
+	/* Indices: the causes, the services that they have hit, and then the rest by kind. A row moves up
+	 * when an incident reaches it, and back only when that incident has ended. */
+	const uint32_t *rows_listed;
+	const uint32_t
+		*rows_ranked; /* the same with the most urgent first, if one would be folded */
 	const uint32_t *columns_ranked;
 	size_t urgent_rows;
+	size_t urgent_end; /* no urgent row is listed from here on */
 	struct matrix_tally tally;
 	int word_width; /* of the widest state or role in a cell */
 	int aside_width; /* the same for the other words */
@@ -106,6 +116,13 @@ static inline struct matrix_cell *matrix_cells(const struct matrix *matrix,
 {
 	return row->cell_count == 0 ? NULL
 				    : (struct matrix_cell *)matrix->cells.items + row->first_cell;
+}
+
+/* The row's name where its alias has no room. A failing service has the name that the card uses. */
+static inline const char *matrix_short_name(const struct matrix_row *row)
+{
+	return row->service != NULL && live_incident_is_counted(row->outage) ? row->service
+									     : row->name;
 }
 
 /* NULL if the row has nothing in this column. */

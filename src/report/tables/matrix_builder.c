@@ -20,6 +20,13 @@ struct matrix_row *matrix_begin_row(struct matrix_builder *b, enum matrix_kind k
 	return b->row;
 }
 
+void matrix_note_cause(struct matrix_builder *b, enum thing_kind kind, const char *name)
+{
+	const struct live_state *state = live_incidents_state(b->wc->problems, kind, name);
+	b->row->is_cause |= state->is_cause;
+	b->row->mark = MAX(b->row->mark, mark_of_severity(state->severity));
+}
+
 struct matrix_cell *matrix_find_cell(const struct matrix_builder *b, uint32_t column)
 {
 	if (column == MATRIX_NONE || b->slots[column].cell <= b->row->first_cell)

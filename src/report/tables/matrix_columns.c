@@ -54,6 +54,9 @@ static struct matrix_column matrix_columns_describe(const struct matrix_builder 
 		column.is_stale = origin->is_pacemaker_late;
 		if (node_pacemaker_mark(b->cluster, node) != MARK_OK)
 			column.state = node_state_brief(b->cluster, node);
+	} else {
+		column.mark = mark_of_severity(
+			live_incidents_state(b->wc->problems, THING_NODE, node->name)->severity);
 	}
 	matrix_columns_add_corosync(b, node, &column);
 	if (column.is_stale)

@@ -7,10 +7,12 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "diagnosis/path/impact.h"
 #include "model/merged.h"
 #include "model/roles.h"
 #include "report/tables/matrix_builder.h"
 #include "report/tables/paths.h"
+#include "report/tables/service_status.h"
 #include "report/tables/words.h"
 
 #define MATRIX_FOREACH_BACKEND(backend, merged) \
@@ -166,17 +168,21 @@ static void matrix_services_add_server(struct matrix_builder *b, const struct me
 static void matrix_services_rate(struct matrix_builder *b, uint32_t service)
 {
 	const struct hop *hop = path_hop(b->path, service);
-	const enum mark mark = paths_mark(b->wc, service);
-	if (mark < b->row->mark)
-		return;
-	b->row->mark = mark;
-	if (mark < MARK_UNKNOWN || (b->row->cell_count == 0 && b->row->state != NULL))
+	const struct service_status status = service_status_of(b->wc, service);
+	struct matrix_row *row = b->row;
+	const bool is_worst = status.mark >= row->mark;
+	row->mark = MAX(row->mark, status.mark);
+	row->outage = MAX(row->outage, status.outage);
+	matrix_note_cause(b, THING_BACKEND, path_impact_shared_name(b->path, hop->name));
+	if (row->cell_count == 0 && row->state != NULL)
 		return;
 	/* The cells show how it is degraded. */
-	if (hop->state != HOP_DOWN && hop->losing >= SEVERITY_WARNING)
-		b->row->state = "errors";
-	else if (hop->state != HOP_DEGRADED && (hop->state != HOP_OK || hop->mark != MARK_OK))
-		b->row->state = paths_state_word(b->wc, service);
+	const bool has_news =
+		hop->losing >= SEVERITY_WARNING ||
+		(hop->state != HOP_DEGRADED && (hop->state != HOP_OK || hop->mark != MARK_OK));
+	if (live_incident_is_counted(status.outage) ||
+	    (is_worst && status.mark >= MARK_UNKNOWN && has_news))
+		row->state = status.word;
 }
 
 static void matrix_services_add_backend(struct matrix_builder *b, const struct merged_row *backend)
@@ -186,15 +192,15 @@ static void matrix_services_add_backend(struct matrix_builder *b, const struct m
 	const uint32_t service = path_service(b->path, s->shared_name);
 	const bool is_stale = backend->is_stale || b->matrix->origin.is_haproxy_late;
 	const struct cluster_service *used =
-		service == PATH_NONE ? s : paths_backend(b->path, service);
+		service == PATH_NONE ? s : service_status_backend(b->path, service);
 	struct matrix_row *row = b->row;
 	/* A backend's menu leads to its servers and its resource. */
 	if (row->mark < MARK_UNKNOWN)
 		row->ref = (struct matrix_ref){ SUBJECT_SERVICE,
 						used == NULL ? backend->service
 							     : (uint32_t)(used - c->services) };
-	const enum mark mark =
-		service == PATH_NONE ? service_mark(b->wc, s) : paths_mark(b->wc, service);
+	const enum mark mark = service == PATH_NONE ? service_mark(b->wc, s)
+						    : service_status_of(b->wc, service).mark;
 	for (uint32_t i = 1; i <= backend->server_count; i++)
 		matrix_services_add_server(b, backend + i, is_stale, mark == MARK_CRITICAL);
 	if (service != PATH_NONE) {
@@ -222,9 +228,28 @@ void matrix_services_join(struct matrix_builder *b, size_t resource)
 		return;
 	const struct merged_row *backend = &b->cluster->merged.rows[at - 1];
 	const char *name = b->cluster->services[backend->service].shared_name;
-	if (strcmp(name, b->row->name) != 0 && (b->row->alias == NULL || b->row->mark == MARK_OK))
-		b->row->alias = arena_strdup(b->matrix->arena, name);
+	if (strcmp(name, b->row->name) != 0)
+		b->row->service = arena_strdup(b->matrix->arena, name);
+	if (b->row->service != NULL && (b->row->alias == NULL || b->row->mark == MARK_OK))
+		b->row->alias = b->row->service;
 	matrix_services_add_backend(b, backend);
+}
+
+/* A failing service keeps a row while no HAProxy reports its backend. */
+static void matrix_services_add_unreported(struct matrix_builder *b)
+{
+	const struct live_incidents *all = live_incident_list(b->wc->problems);
+	for (size_t i = 0; i < all->state_count; i++) {
+		const struct live_state *state = &all->states[i];
+		if (!live_incident_is_counted(state->outage) ||
+		    path_service(b->path, state->name) != PATH_NONE)
+			continue;
+		struct matrix_row *row =
+			matrix_begin_row(b, MATRIX_SERVICE, state->name, state->name);
+		row->mark = mark_of_severity(state->severity);
+		row->outage = state->outage;
+		row->state = "failing when last seen";
+	}
 }
 
 void matrix_services_add(struct matrix_builder *b)
@@ -244,6 +269,7 @@ void matrix_services_add(struct matrix_builder *b)
 	}
 	if (b->path == NULL)
 		return;
+	matrix_services_add_unreported(b);
 	VEC_FOREACH (const uint32_t, service, &b->path->services) {
 		const struct hop *hop = path_hop(b->path, *service);
 		if (hop->at != PATH_NONE ||
@@ -251,7 +277,7 @@ void matrix_services_add(struct matrix_builder *b)
 			continue;
 		struct matrix_row *row = matrix_begin_row(b, MATRIX_SERVICE, hop->name, hop->name);
 		row->ref.kind = SUBJECT_PATH;
-		row->mark = paths_mark(b->wc, *service);
-		row->state = paths_state_word(b->wc, *service);
+		row->state = service_status_of(b->wc, *service).word;
+		matrix_services_rate(b, *service);
 	}
 }

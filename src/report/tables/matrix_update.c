@@ -11,6 +11,9 @@
 #include "report/tables/matrix_builder.h"
 #include "report/tables/table.h"
 
+#define SORT_KEYS (MATRIX_URGENCIES + 2 * MARK_COUNT)
+_Static_assert(4 * MATRIX_KIND_COUNT < SORT_KEYS, "the listing's keys fit too");
+
 static void matrix_find_root_marks(struct matrix_builder *b)
 {
 	if (b->path == NULL)
@@ -28,11 +31,11 @@ static void matrix_find_root_marks(struct matrix_builder *b)
 static const uint32_t *matrix_sort(const uint32_t *order, const uint8_t *keys, size_t count,
 				   struct arena *arena)
 {
-	size_t starts[MATRIX_URGENCIES] = { 0 };
+	size_t starts[SORT_KEYS] = { 0 };
 	uint32_t *sorted = arena_array_raw(arena, count, sizeof(*sorted));
 	for (size_t i = 0; i < count; i++)
 		starts[keys[i]]++;
-	for (size_t key = MATRIX_URGENCIES, start = 0; key-- > 0;) {
+	for (size_t key = SORT_KEYS, start = 0; key-- > 0;) {
 		const size_t items = starts[key];
 		starts[key] = start;
 		start += items;
@@ -56,6 +59,24 @@ static void matrix_measure_row(struct matrix *m, struct matrix_row *row)
 	m->urgent_rows += row->urgency > 0;
 	m->tally.rows[row->kind]++;
 	m->tally.marks[row->mark]++;
+	m->tally.failing += live_incident_is_counted(row->outage);
+}
+
+/* A cause comes before the services that were hit, or after them once it is healthy. */
+static uint8_t matrix_listing_key(const struct matrix_row *row)
+{
+	const bool is_high = row->outage != OUTAGE_NONE || (row->is_cause && row->mark != MARK_OK);
+	const int group = 2 * is_high + row->is_cause;
+	return (uint8_t)(group * MATRIX_KIND_COUNT + MATRIX_KIND_COUNT - row->kind);
+}
+
+/* Failing services do not trade places when their cells change. */
+static uint8_t matrix_ranking_key(const struct matrix_row *row)
+{
+	const int own =
+		row->is_cause && row->urgency > 0 ? 2 : live_incident_is_counted(row->outage);
+	return own == 0 ? row->urgency
+			: (uint8_t)(MATRIX_URGENCIES + (own - 1) * MARK_COUNT + row->mark);
 }
 
 static void matrix_rank(struct matrix_builder *b)
@@ -64,11 +85,14 @@ static void matrix_rank(struct matrix_builder *b)
 	uint8_t *keys = arena_array(b->scratch, MAX(m->row_count, m->column_count), sizeof(*keys));
 	for (size_t i = 0; i < m->row_count; i++) {
 		matrix_measure_row(m, &m->rows[i]);
-		keys[i] = (uint8_t)(MATRIX_KIND_COUNT - m->rows[i].kind);
+		keys[i] = matrix_listing_key(&m->rows[i]);
 	}
 	m->rows_listed = matrix_sort(NULL, keys, m->row_count, m->arena);
-	for (size_t i = 0; i < m->row_count; i++)
-		keys[i] = m->rows[i].urgency;
+	for (size_t i = 0; i < m->row_count; i++) {
+		keys[i] = matrix_ranking_key(&m->rows[i]);
+		if (m->rows[m->rows_listed[i]].urgency > 0)
+			m->urgent_end = i + 1;
+	}
 	m->rows_ranked = matrix_sort(m->rows_listed, keys, m->row_count, m->arena);
 	for (size_t i = 0; i < m->column_count; i++)
 		keys[i] = m->columns[i].urgency;
@@ -84,7 +108,8 @@ static void matrix_build(struct matrix *m, const struct world_cluster *wc)
 				    .path = wc->problems == NULL ? NULL : wc->problems->path,
 				    .scratch = arena_new() };
 	const size_t most = c->resource_count + c->merged.backend_count + network_of(c)->vip_count +
-			    (b.path == NULL ? 0 : b.path->services.count) + 1;
+			    (b.path == NULL ? 0 : b.path->services.count) +
+			    live_incident_list(wc->problems)->state_count + 1;
 	m->arena = arena_new();
 	m->rows = arena_array_raw(m->arena, most, sizeof(*m->rows));
 	matrix_find_root_marks(&b);
@@ -109,6 +134,7 @@ static struct matrix_origin matrix_find_origin(const struct world_cluster *wc, i
 		.cluster = wc->cluster,
 		.problems = wc->problems,
 		.seq = wc->cluster->snapshot->seq,
+		.judged_ms = live_incident_list(wc->problems)->updated_ms,
 		.is_pacemaker_late = layer_is_late(wc, LAYER_PACEMAKER, now_ms),
 		.is_corosync_late = layer_is_late(wc, LAYER_COROSYNC, now_ms),
 		.is_haproxy_late = layer_is_late(wc, LAYER_HAPROXY, now_ms),
@@ -118,7 +144,7 @@ static struct matrix_origin matrix_find_origin(const struct world_cluster *wc, i
 static bool matrix_is_same_origin(const struct matrix_origin *a, const struct matrix_origin *b)
 {
 	return a->snapshot == b->snapshot && a->cluster == b->cluster &&
-	       a->problems == b->problems && a->seq == b->seq &&
+	       a->problems == b->problems && a->seq == b->seq && a->judged_ms == b->judged_ms &&
 	       a->is_pacemaker_late == b->is_pacemaker_late &&
 	       a->is_corosync_late == b->is_corosync_late &&
 	       a->is_haproxy_late == b->is_haproxy_late;

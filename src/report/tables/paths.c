@@ -14,6 +14,7 @@
 #include "model/sight.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
+#include "report/tables/service_status.h"
 #include "report/tables/words.h"
 
 static size_t paths_count(const struct world_cluster *wc)
@@ -27,63 +28,6 @@ static uint32_t paths_service_at(const struct world_cluster *wc, size_t row)
 {
 	assert(row < paths_count(wc));
 	return ((const uint32_t *)wc->problems->path->services.items)[row];
-}
-
-uint32_t paths_route(const struct path *path, uint32_t service)
-{
-	const uint32_t via = path_hop(path, service)->via;
-	if (via != PATH_NONE && path_hop(path, via)->kind == HOP_ROUTE)
-		return via;
-	return path_needed(path, service, HOP_ROUTE);
-}
-
-const struct cluster_service *paths_backend(const struct path *path, uint32_t service)
-{
-	const uint32_t backend = path_needed(path, paths_route(path, service), HOP_BACKEND);
-	uint32_t at = path_hop(path, service)->at;
-	if (backend != PATH_NONE && path_hop(path, backend)->at != PATH_NONE)
-		at = path_hop(path, backend)->at;
-	return at == PATH_NONE ? NULL : &path->cluster->services[at];
-}
-
-/* If the HAProxy that clients use is not monitored, another one's backend can stand in for it. */
-static bool paths_is_unknown(const struct path *path, uint32_t service)
-{
-	const struct hop *hop = path_hop(path, service);
-	const uint32_t backend = path_needed(path, paths_route(path, service), HOP_BACKEND);
-	if (hop->reach == REACH_UNSEEN)
-		return true;
-	return hop->state == HOP_UNKNOWN &&
-	       (backend == PATH_NONE || path_hop(path, backend)->state != HOP_OK);
-}
-
-const char *paths_state_word(const struct world_cluster *wc, uint32_t service)
-{
-	const struct hop *hop = path_hop(wc->problems->path, service);
-	if (paths_is_unknown(wc->problems->path, service))
-		return "UNKNOWN";
-	if (hop->state == HOP_DOWN && paths_mark(wc, service) == MARK_CRITICAL)
-		return "DOWN";
-	if (hop->state == HOP_DOWN || hop->reach == REACH_UNSURE)
-		return "DOWN?";
-	if (hop->state == HOP_DEGRADED)
-		return "DEGRADED";
-	return hop->state == HOP_OK ? "UP" : "UP?";
-}
-
-enum mark paths_mark(const struct world_cluster *wc, uint32_t service)
-{
-	const struct path *path = wc->problems->path;
-	const uint32_t backend = path_needed(path, paths_route(path, service), HOP_BACKEND);
-	const enum mark mark = (enum mark)path_hop(path, service)->mark;
-	/* If the backend is down, the outage is certain even where its cause is only probable. */
-	if (path_hop(path, service)->state == HOP_DOWN && path_has_fault(path, backend, FAULT_DOWN))
-		return MAX(mark, (enum mark)path_hop(path, backend)->mark);
-	if (mark != MARK_OK)
-		return mark;
-	if (paths_is_unknown(path, service))
-		return MARK_UNKNOWN;
-	return backend == PATH_NONE ? mark : service_mark(wc, paths_backend(path, service));
 }
 
 /* A broken hop without a row or node, such as a probe, leads to its problem. */
@@ -175,7 +119,7 @@ static const char *paths_key(const struct world_cluster *wc, size_t row, UNUSED 
 
 static enum mark paths_row_mark(const struct world_cluster *wc, size_t row)
 {
-	return paths_mark(wc, paths_service_at(wc, row));
+	return service_status_of(wc, paths_service_at(wc, row)).mark;
 }
 
 static bool paths_is_down(const struct world_cluster *wc, size_t row)
@@ -185,7 +129,7 @@ static bool paths_is_down(const struct world_cluster *wc, size_t row)
 
 static const struct cluster_service *paths_backend_at(const struct world_cluster *wc, size_t row)
 {
-	return paths_backend(wc->problems->path, paths_service_at(wc, row));
+	return service_status_backend(wc->problems->path, paths_service_at(wc, row));
 }
 
 static const char *paths_instance(const struct world_cluster *wc, size_t row)
@@ -221,9 +165,14 @@ CELL_IS(paths_get_name, cell_text(paths_key(wc, row, scratch)))
 CELL(paths_get_state)
 {
 	const uint32_t service = paths_service_at(wc, row);
-	const bool is_up = path_hop(wc->problems->path, service)->mark == MARK_OK;
-	const enum mark mark = is_up ? MARK_OK : paths_mark(wc, service);
-	return cell_text_as(paths_state_word(wc, service), mark_severity(mark));
+	const struct service_status status = service_status_of(wc, service);
+	/* What is only a notice about a server shows in the row's mark. */
+	const bool is_up = path_hop(wc->problems->path, service)->mark == MARK_OK &&
+			   !live_incident_is_counted(status.outage);
+	struct field field =
+		cell_text_as(status.word, is_up ? SEVERITY_OK : mark_severity(status.mark));
+	field.plain = status.released_word;
+	return field;
 }
 
 CELL(paths_get_vip)
@@ -272,7 +221,7 @@ static bool paths_is_count_stale(const struct world_cluster *wc, size_t row)
 {
 	const struct snapshot *snapshot = wc->cluster->snapshot;
 	if (!paths_is_down(wc, row) &&
-	    !paths_is_unknown(wc->problems->path, paths_service_at(wc, row)))
+	    !service_status_is_unknown(wc->problems->path, paths_service_at(wc, row)))
 		return false;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
@@ -377,7 +326,7 @@ CELL(paths_get_errors)
 
 static const struct column paths_columns[] = {
 	{ "name", "SERVICE", 12, 40, 3, 1, ALIGN_LEFT, paths_get_name, NULL },
-	{ "state", "STATE", 8, 8, 0, 1, ALIGN_LEFT, paths_get_state, NULL },
+	{ "state", "STATE", 8, 10, 0, 1, ALIGN_LEFT, paths_get_state, NULL },
 	{ "vip", "VIP", 15, 44, 20, 2, ALIGN_LEFT, paths_get_vip, NULL },
 	{ "node", "NODE", 6, 30, 20, 1, ALIGN_LEFT, paths_get_node, NULL },
 	{ "vips", "VIPS", 4, 4, 0, 4, ALIGN_RIGHT, paths_get_vip_count, NULL },

@@ -13,16 +13,6 @@ extern const struct table paths_table;
 
 /* In these, `service` and `hop` are hops of wc->problems->path. */
 
-/* "UP", "DEGRADED", "DOWN" or "UNKNOWN". An inference ends with a question mark. */
-const char *paths_state_word(const struct world_cluster *wc, uint32_t service);
-enum mark paths_mark(const struct world_cluster *wc, uint32_t service);
-
-/* The route on which a service is broken, or else its first one; PATH_NONE without HAProxy. */
-uint32_t paths_route(const struct path *path, uint32_t service);
-
-/* The backend on that route, or else the service's first one; NULL without HAProxy. */
-const struct cluster_service *paths_backend(const struct path *path, uint32_t service);
-
 /* What has the details and the actions of a hop; SUBJECT_NONE if nothing does. */
 struct subject paths_hop_subject(const struct world_cluster *wc, uint32_t hop);
 

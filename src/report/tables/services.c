@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "model/network/old_sessions.h"
 #include "model/roles.h"
@@ -38,11 +39,11 @@ static enum mark mark(const struct world_cluster *wc, size_t row)
 
 CELL_IS(service_name, cell_text(service_at(wc, row)->name))
 
-CELL(service_status)
+CELL(services_get_current_status)
 {
 	const struct cluster_service *service = service_at(wc, row);
 	size_t failing = words_service_count_failing(wc->cluster, service);
-	const char *status = service_word(wc, service);
+	const char *status = words_service_current(wc, service);
 	const char *own = backend_of(wc, row)->status;
 	if (words_service_is_unchecked(wc, service))
 		return (struct field){ .type = FIELD_TEXT, .text = status, .plain = own };
@@ -67,6 +68,18 @@ CELL(service_status)
 	if (backend_of(wc, row)->state == HAP_STATE_UP)
 		return cell_text(status);
 	return cell_text_as(status, mark_severity(mark(wc, row)));
+}
+
+/* CSV and filters keep the state of the latest poll. */
+CELL(service_status)
+{
+	const struct field current = services_get_current_status(wc, row, now_ms, scratch);
+	const char *outage = words_service_outage(wc, service_at(wc, row));
+	if (outage == NULL)
+		return current;
+	struct field field = cell_text_as(outage, mark_severity(mark(wc, row)));
+	field.plain = text_or(current.plain, current.text);
+	return field;
 }
 
 /* The colour of the count of servers. Of several cells only the gravest is coloured. */

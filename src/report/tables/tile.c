@@ -12,6 +12,7 @@
 #include "diagnosis/wording/impact.h"
 #include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/live_incident.h"
 #include "model/placement/place.h"
 #include "model/problem.h"
 #include "model/roles.h"
@@ -108,7 +109,9 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 	const char *summary = roles_summary(cluster, service, roles, sizeof(roles));
 	if (service->servers_total > 0 && summary == NULL && service->purpose != PURPOSE_UNUSED &&
 	    service_reach(wc, service) == REACH_WELL && !words_service_is_unchecked(wc, service) &&
-	    words_service_losing(wc, service) < SEVERITY_WARNING)
+	    words_service_losing(wc, service) < SEVERITY_WARNING &&
+	    live_incidents_state(wc->problems, THING_BACKEND, service->shared_name)->outage !=
+		    OUTAGE_RECOVERING)
 		tile->word = arena_printf(arena, "%s %zu/%zu", tile->word, service_up(wc, service),
 					  service->servers_total);
 	size_t failing = words_service_count_failing(cluster, service);

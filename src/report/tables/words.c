@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
+#include "model/live_incident.h"
 #include "model/merged.h"
 #include "model/problem.h"
 #include "model/roles.h"
@@ -25,6 +26,13 @@ struct state {
 	const char *word;
 	const char *brief; /* the same without what is in brackets */
 };
+
+enum mark words_limit_mark(const struct world_cluster *wc, enum mark mark)
+{
+	if (mark != MARK_CRITICAL || wc->problems == NULL)
+		return mark;
+	return wc->problems->verdict == SEVERITY_CRITICAL ? MARK_CRITICAL : MARK_WARNING;
+}
 
 bool node_is_unseen(const struct cluster *cluster, const struct cluster_node *node)
 {
@@ -152,7 +160,9 @@ enum mark words_node_mark(const struct world_cluster *wc, const struct cluster_n
 		    subject_thing_is(&problem->about, THING_NODE, node->name))
 			mark = MARK_CRITICAL;
 	}
-	return mark;
+	return MAX(mark,
+		   mark_of_severity(
+			   live_incidents_state(wc->problems, THING_NODE, node->name)->severity));
 }
 
 bool words_application_is_held(const struct world_cluster *wc, const struct application *a)
@@ -479,11 +489,13 @@ enum severity words_service_losing(const struct world_cluster *wc,
 enum mark service_mark(const struct world_cluster *wc, const struct cluster_service *service)
 {
 	const struct hop *hop = words_service_hop(wc, service);
-	if (hop == NULL)
-		return wc->cluster->proxies[service->backend_row].mark;
-	if (hop->mark == MARK_OK && words_service_count_failing(wc->cluster, service) > 0)
-		return MARK_INFO;
-	return (enum mark)hop->mark;
+	const struct live_state *state =
+		live_incidents_state(wc->problems, THING_BACKEND, service->shared_name);
+	enum mark mark = hop == NULL ? wc->cluster->proxies[service->backend_row].mark
+				     : (enum mark)hop->mark;
+	if (hop != NULL && mark == MARK_OK && words_service_count_failing(wc->cluster, service) > 0)
+		mark = MARK_INFO;
+	return words_limit_mark(wc, MAX(mark, mark_of_severity(state->severity)));
 }
 
 size_t words_service_count_failing(const struct cluster *cluster,
@@ -516,7 +528,8 @@ const char *words_failing_plain(size_t failing)
 	return failing == 1 ? "check fails" : "checks fail";
 }
 
-const char *service_word(const struct world_cluster *wc, const struct cluster_service *service)
+const char *words_service_current(const struct world_cluster *wc,
+				  const struct cluster_service *service)
 {
 	const struct hap_row *backend = wc->cluster->proxies[service->backend_row].row;
 	enum reach reach = backend->state == HAP_STATE_UP ? service_reach(wc, service) : REACH_WELL;
@@ -530,6 +543,28 @@ const char *service_word(const struct world_cluster *wc, const struct cluster_se
 	    words_service_losing(wc, service) >= SEVERITY_WARNING)
 		return "UP, errors";
 	return reach == REACH_WELL ? backend->status : reaches[reach];
+}
+
+const char *words_service_outage(const struct world_cluster *wc,
+				 const struct cluster_service *service)
+{
+	const enum live_outage outage =
+		live_incidents_state(wc->problems, THING_BACKEND, service->shared_name)->outage;
+	if (!live_incident_is_counted(outage) || service->purpose == PURPOSE_UNUSED ||
+	    roles_is_on_fallback(service) || service_reach(wc, service) != REACH_WELL ||
+	    wc->cluster->proxies[service->backend_row].row->state != HAP_STATE_UP)
+		return NULL;
+	if (outage == OUTAGE_RECOVERING)
+		return "RECOVERING";
+	if (words_service_is_unchecked(wc, service) ||
+	    words_service_losing(wc, service) >= SEVERITY_WARNING)
+		return NULL;
+	return outage == OUTAGE_DOWN ? reaches[REACH_NONE] : "FAILING";
+}
+
+const char *service_word(const struct world_cluster *wc, const struct cluster_service *service)
+{
+	return text_or(words_service_outage(wc, service), words_service_current(wc, service));
 }
 
 void change_words(const struct pcmk_summary *summary, int64_t now_ms, struct bytes *out)

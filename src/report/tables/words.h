@@ -20,6 +20,9 @@
 
 #define JUDGED_MOST 64 /* problems that a row is looked for in */
 
+/* No row is critical unless the status is: the rules have weighed its fault against what still works. */
+enum mark words_limit_mark(const struct world_cluster *wc, enum mark mark);
+
 /* "UNCLEAN (offline)", "pending", "standby", "maintenance", "online", "OFFLINE" …; the words for
  * a node that Pacemaker does not know. Never NULL. */
 const char *node_state_word(const struct cluster *cluster, const struct cluster_node *node);
@@ -36,7 +39,8 @@ enum mark node_mark(const struct cluster *cluster, const struct cluster_node *no
 /* The same by what Pacemaker says of the node itself, whatever runs there. */
 enum mark node_pacemaker_mark(const struct cluster *cluster, const struct cluster_node *node);
 
-/* node_mark(), but CRITICAL instead of WARNING if a critical problem is about the node. */
+/* node_mark(), but CRITICAL instead of WARNING if a critical problem is about the node, and never
+ * milder than an incident that began there. */
 enum mark words_node_mark(const struct world_cluster *wc, const struct cluster_node *node);
 
 /* The state of an application in a word, which is "OK" for all that is well. */
@@ -230,6 +234,13 @@ bool words_service_is_unchecked(const struct world_cluster *wc,
 
 /* The state of a service in a word: "UP", "DOWN", "UNREACHABLE", "not checked", "UP, errors"; may be NULL. */
 const char *service_word(const struct world_cluster *wc, const struct cluster_service *service);
+
+/* Its two parts: what the latest poll shows, and what replaces that while an incident still counts
+ * the service as failing, or else NULL. */
+const char *words_service_current(const struct world_cluster *wc,
+				  const struct cluster_service *service);
+const char *words_service_outage(const struct world_cluster *wc,
+				 const struct cluster_service *service);
 
 /* What follows a count of failing health checks in CSV, as released: "checks fail". */
 const char *words_failing_plain(size_t failing);

@@ -11,6 +11,7 @@
 #include "diagnosis/path/vip_uses.h"
 #include "model/bundle.h"
 #include "model/cib.h"
+#include "model/live_incident.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
 #include "model/resource_problems.h"
@@ -304,11 +305,17 @@ static enum mark words_resource_running_mark(const struct world_cluster *wc, siz
 
 enum mark words_resource_mark(const struct world_cluster *wc, size_t index)
 {
-	const enum mark mark = resource_mark(wc->cluster, index);
-	if (mark == MARK_OK)
-		return words_resource_running_mark(wc, index);
+	const struct pcmk_resource *r = wc->cluster->resources[index].pcmk;
+	enum mark mark = resource_mark(wc->cluster, index);
 	const bool is_doubtful = mark == MARK_WARNING || mark == MARK_UNKNOWN;
-	return is_doubtful && words_resource_is_missed(wc, index) ? MARK_CRITICAL : mark;
+	if (mark == MARK_OK)
+		mark = words_resource_running_mark(wc, index);
+	else if (is_doubtful && words_resource_is_missed(wc, index))
+		mark = MARK_CRITICAL;
+	/* An incident is about a whole clone, group or bundle. */
+	const struct live_state *state =
+		live_incidents_state(wc->problems, THING_RESOURCE, r->parent < 0 ? r->id : NULL);
+	return words_limit_mark(wc, MAX(mark, mark_of_severity(state->severity)));
 }
 
 bool resource_is_only_unmanaged(const struct cluster *cluster, size_t index)

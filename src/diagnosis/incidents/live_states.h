@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What the open incidents and the levels say about each service, resource and node. Headlines are
+ * made from the same two, so a row that is never milder than its state cannot contradict them. */
+
+#pragma once
+
+#include "model/live_incident.h"
+
+/* Sets the states of `all`, once its incidents and levels are final. */
+void live_states_update(struct live_incidents *all);

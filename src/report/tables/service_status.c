@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/tables/service_status.h"
+
+#include <sys/param.h>
+
+#include "diagnosis/path/graph.h"
+#include "diagnosis/path/impact.h"
+#include "report/tables/words.h"
+
+uint32_t service_status_route(const struct path *path, uint32_t service)
+{
+	const uint32_t via = path_hop(path, service)->via;
+	if (via != PATH_NONE && path_hop(path, via)->kind == HOP_ROUTE)
+		return via;
+	return path_needed(path, service, HOP_ROUTE);
+}
+
+static uint32_t service_status_backend_hop(const struct path *path, uint32_t service)
+{
+	return path_needed(path, service_status_route(path, service), HOP_BACKEND);
+}
+
+const struct cluster_service *service_status_backend(const struct path *path, uint32_t service)
+{
+	const uint32_t backend = service_status_backend_hop(path, service);
+	uint32_t at = path_hop(path, service)->at;
+	if (backend != PATH_NONE && path_hop(path, backend)->at != PATH_NONE)
+		at = path_hop(path, backend)->at;
+	return at == PATH_NONE ? NULL : &path->cluster->services[at];
+}
+
+bool service_status_is_unknown(const struct path *path, uint32_t service)
+{
+	const struct hop *hop = path_hop(path, service);
+	const uint32_t backend = service_status_backend_hop(path, service);
+	if (hop->reach == REACH_UNSEEN)
+		return true;
+	return hop->state == HOP_UNKNOWN &&
+	       (backend == PATH_NONE || path_hop(path, backend)->state != HOP_OK);
+}
+
+static enum mark service_status_path_mark(const struct world_cluster *wc, uint32_t service)
+{
+	const struct path *path = wc->problems->path;
+	const uint32_t backend = service_status_backend_hop(path, service);
+	const enum mark mark = (enum mark)path_hop(path, service)->mark;
+	/* If the backend is down, the outage is certain even where its cause is only probable. */
+	if (path_hop(path, service)->state == HOP_DOWN && path_has_fault(path, backend, FAULT_DOWN))
+		return MAX(mark, (enum mark)path_hop(path, backend)->mark);
+	if (mark != MARK_OK)
+		return mark;
+	if (service_status_is_unknown(path, service))
+		return MARK_UNKNOWN;
+	return backend == PATH_NONE ? mark
+				    : service_mark(wc, service_status_backend(path, service));
+}
+
+static const char *service_status_path_word(const struct path *path, uint32_t service,
+					    enum mark mark)
+{
+	const struct hop *hop = path_hop(path, service);
+	if (service_status_is_unknown(path, service))
+		return "UNKNOWN";
+	if (hop->state == HOP_DOWN && mark == MARK_CRITICAL)
+		return "DOWN";
+	if (hop->state == HOP_DOWN || hop->reach == REACH_UNSURE)
+		return "DOWN?";
+	if (hop->state == HOP_DEGRADED)
+		return "DEGRADED";
+	return hop->state == HOP_OK ? "UP" : "UP?";
+}
+
+struct service_status service_status_of(const struct world_cluster *wc, uint32_t service)
+{
+	const struct path *path = wc->problems->path;
+	const struct hop *hop = path_hop(path, service);
+	const struct live_state *state = live_incidents_state(
+		wc->problems, THING_BACKEND, path_impact_shared_name(path, hop->name));
+	const enum mark mark = service_status_path_mark(wc, service);
+	struct service_status status = { .mark = words_limit_mark(
+						 wc, MAX(mark, mark_of_severity(state->severity))),
+					 .outage = state->outage };
+	status.word = status.released_word = service_status_path_word(path, service, mark);
+	if (state->outage == OUTAGE_DOWN)
+		status.word = status.mark == MARK_CRITICAL ? "DOWN" : "DOWN?";
+	else if (state->outage == OUTAGE_RECOVERING)
+		status.word = "RECOVERING";
+	else if (hop->state != HOP_DOWN &&
+		 (state->outage == OUTAGE_FAILING || hop->losing >= SEVERITY_WARNING))
+		status.word = "FAILING";
+	return status;
+}
