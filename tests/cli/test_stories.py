@@ -4,6 +4,7 @@
 """A sample of the seeded stories (tests/stories/README.md)."""
 
 import os
+import re
 import subprocess
 
 from cli_case import BUILD, DEADLINE, Case, main
@@ -54,6 +55,16 @@ def play(*words):
 
 
 class Stories(Case):
+    def test_no_fold_hides_a_failing_service(self):
+        frames = play("--services=30", "--show-frames", "--seconds=90", "--event=30-60:haproxy:1/123", "3")
+        self.assertRegex(frames, r"\n ✗ \d+ more failing: .*\n")
+        self.assertTrue(frames.endswith("0 of 1 stories failed\n"), frames[-4000:])
+
+    def test_an_outage_is_younger_than_the_fault_that_it_grew_from(self):
+        frames = play("--services=1", "--rate=20", "--show-frames", "--seconds=240", "--event=30-225:dead:1/1", "--event=210-225:dead:1/23", "2")
+        self.assertIn("backend web has lost 1 of 3 servers (for 2m)", frames)
+        self.assertEqual(set(re.findall(r"backend web is down \(for \d+(\w)", frames)), {"s"})
+
     def test_no_story_violates_an_invariant(self):
         for first in range(1, 151, 10):
             self.assertEqual(play(str(first), "10"), "0 of 10 stories failed\n")

@@ -42,7 +42,7 @@ def made_tape(program="stats"):
 class TapeCase(Case):
     def output(self, *words):
         result = judge(*words)
-        self.assertEqual(result.returncode, 0, result.stderr)
+        self.assertEqual(result.returncode, 0, result.stderr + result.stdout[-8000:])
         return result.stdout
 
     def first_seen(self, *words):
@@ -60,7 +60,7 @@ class Faults(TapeCase):
         problems = PROBLEM.findall(self.output("--problems", tape))
         self.assertTrue(problems)
         self.assertEqual([line for line in problems if " | step: " not in line], [])
-        output = self.output("--headlines", "--requests", tape, "--on-problem-after=5s")
+        output = self.output("--headlines", "--requests", "--frames", tape, "--on-problem-after=5s")
         answers = [answer for answer, _ in REQUEST.findall(output)]
         self.assertGreater(answers.count("current"), 0.9 * len(answers), "holter's requests have changed: record the tape again")
         golden, story = TESTS / "golden/tapes" / f"{name}.txt", REQUEST.sub("", output)

@@ -156,7 +156,8 @@ static bool invariants_headline(const struct moment *m)
 			return false;
 	}
 	return (m->shown->recovering & failing) == 0 &&
-	       (failing == 0 || !invariants_claims_recovery(m->shown->headline));
+	       (failing == 0 || (!invariants_claims_recovery(m->shown->headline) &&
+				 strstr(m->shown->headline, "confirming that") == NULL));
 }
 
 static bool invariants_is_count_right(const struct moment *m, const char *text, uint32_t listed)
@@ -166,6 +167,10 @@ static bool invariants_is_count_right(const struct moment *m, const char *text, 
 	char right[64];
 	snprintf(right, sizeof(right), " %d of %d services ", __builtin_popcount(listed),
 		 m->trace->story->service_count);
+	const char *confirming = strstr(text, "confirming that ");
+	if (confirming != NULL)
+		return MAX(strtol(confirming + strlen("confirming that "), NULL, 10), 1) ==
+		       __builtin_popcount(listed);
 	const bool has_count = strstr(text, "services failing") != NULL ||
 			       strstr(text, "services still failing") != NULL;
 	return !has_count || strstr(text, right) != NULL;

@@ -14,13 +14,15 @@
 
 #define USAGE \
 	"usage: holter-stories [--show] [--problems] [--figures] [--noise] [--healthy]\n" \
+	"         [--show-frames]\n" \
 	"         [--services=N] [--seconds=N] [--interval=N] [--rate=N] [--usual=SHARE]\n" \
 	"         [--event=FROM-UNTIL:KIND[:SERVICES/NODES[:SHARE]]]... SEED [COUNT]\n"
 
 static struct {
 	struct story_options story;
 	bool shows_timeline, shows_problems, shows_figures;
-} options;
+	enum frames_form frames;
+} options = { .frames = FRAMES_CHECK };
 
 /* The failed and the served requests of the first service, in each second from the first fault on. */
 static void main_print_clients(const struct trace *trace)
@@ -69,7 +71,9 @@ static bool main_check(const struct trace *trace, const struct trace *twin)
 		printf("crash: holter failed (seed %" PRIu64 ")\n", seed);
 		return false;
 	}
-	bool ok = true;
+	bool ok = !trace->has_wrong_frame;
+	if (!ok)
+		printf("the frame above is from seed %" PRIu64 "\n", seed);
 	int violated_s[INVARIANT_COUNT];
 	invariants_check(trace, twin, violated_s);
 	for (int i = 0; i < INVARIANT_COUNT; i++) {
@@ -84,8 +88,9 @@ static bool main_check(const struct trace *trace, const struct trace *twin)
 static bool main_play(uint64_t seed)
 {
 	struct story story = story_make(seed, &options.story);
-	struct trace *trace = play_story(&story, 0, options.shows_problems);
-	struct trace *twin = story.twin_s > 0 ? play_story(&story, story.twin_s, false) : NULL;
+	struct trace *trace = play_story(&story, 0, options.shows_problems, options.frames);
+	struct trace *twin =
+		story.twin_s > 0 ? play_story(&story, story.twin_s, false, FRAMES_NONE) : NULL;
 	if (options.shows_timeline)
 		trace_print(trace);
 	if (options.shows_timeline && twin != NULL) {
@@ -121,6 +126,7 @@ static void main_read_options(int argc, char **argv)
 	static const struct option known[] = {
 		{ "show", no_argument, NULL, 't' },
 		{ "problems", no_argument, NULL, 'p' },
+		{ "show-frames", no_argument, NULL, 'F' },
 		{ "figures", no_argument, NULL, 'f' },
 		{ "noise", no_argument, NULL, 'n' },
 		{ "healthy", no_argument, NULL, 'h' },
@@ -137,6 +143,7 @@ static void main_read_options(int argc, char **argv)
 		switch (option) {
 		case 't': options.shows_timeline = true; break;
 		case 'p': options.shows_problems = true; break;
+		case 'F': options.frames = FRAMES_SHOW; break;
 		case 'f': options.shows_figures = true; break;
 		case 'n': story->has_noise = true; break;
 		case 'h': story->is_healthy = true; break;

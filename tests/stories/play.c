@@ -35,6 +35,7 @@ static struct {
 	const char *home;
 	struct clock_fake clock;
 	struct verdicts verdicts; /* printed if it has a file */
+	struct frames frames;
 } play;
 
 enum play_access { PLAY_RESPONDS, PLAY_DENIES, PLAY_REFUSES, PLAY_HANGS };
@@ -166,6 +167,8 @@ static void play_second(struct io *io)
 		trace_add_screen(trace, &world.clusters[0]);
 		if (play.verdicts.out != NULL)
 			verdicts_look(&play.verdicts, &world);
+		frames_look(&play.frames, &world);
+		trace->has_wrong_frame |= play.frames.violated != 0;
 	}
 	trace->length_s++;
 }
@@ -214,6 +217,7 @@ static int play_serve(bool shows_problems, struct arena *arena)
 	play.verdicts = (struct verdicts){ .out = shows_problems ? out : NULL,
 					   .form = VERDICTS_PROBLEMS,
 					   .began_ms = (STORY_EPOCH_S + 1) * INT64_C(1000) };
+	play.frames.out = out;
 	const int status = holter_main(argc, argv);
 	return fclose(out) == 0 ? status : EXIT_FAILURE;
 }
@@ -231,9 +235,11 @@ static bool play_run_holter(bool shows_problems, struct arena *arena)
 	return status == 0;
 }
 
-struct trace *play_story(const struct story *story, int start_s, bool shows_problems)
+struct trace *play_story(const struct story *story, int start_s, bool shows_problems,
+			 enum frames_form frames)
 {
 	struct arena *arena = arena_new();
+	play.frames.form = frames;
 	play.home = headless_make_home(arena);
 	struct trace *trace = play.trace = trace_new(story);
 	while (!play_is_over(trace) && !trace->has_crashed) {

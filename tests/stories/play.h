@@ -6,6 +6,8 @@
 #pragma once
 
 #include "stories/trace.h"
+#include "tapes/frames.h"
 
 /* holter first starts at `start_s`. With `shows_problems`, prints each change of its problems. */
-struct trace *play_story(const struct story *story, int start_s, bool shows_problems);
+struct trace *play_story(const struct story *story, int start_s, bool shows_problems,
+			 enum frames_form frames);

@@ -51,6 +51,7 @@ struct trace {
 	const struct story *story;
 	struct plant plant;
 	bool has_crashed;
+	bool has_wrong_frame; /* it has been printed */
 	int length_s;
 	struct trace_second *seconds;
 	struct truth *truths;

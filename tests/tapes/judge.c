@@ -14,13 +14,15 @@
 #include "engine/stored/recordings.h"
 #include "engine/stored/state.h"
 #include "support/fake_clock.h"
+#include "tapes/frames.h"
 #include "tapes/headless.h"
 #include "tapes/player.h"
 #include "tapes/question.h"
 #include "tapes/verdicts.h"
 
 #define USAGE \
-	"usage: holter-judge [--headlines|--incidents|--problems] [--requests] TAPE [OPTION]...\n"
+	"usage: holter-judge [--headlines|--incidents|--problems] [--requests]\n" \
+	"         [--frames|--show-frames] TAPE [OPTION]...\n"
 
 #define LOOK_MS 100
 
@@ -31,6 +33,7 @@ static struct {
 	struct tape tape;
 	struct clock_fake clock;
 	struct verdicts verdicts;
+	struct frames frames;
 	bool shows_requests;
 	const char *home; /* has the configuration and the state */
 	size_t next_file;
@@ -66,8 +69,10 @@ void __wrap_main_loop_run(struct main_loop *loop)
 		fake_clock_advance(&judge.clock, loop->io, LOOK_MS);
 		judge_write_due_files();
 		struct world world;
-		if (headless_look(&world))
-			verdicts_look(&judge.verdicts, &world);
+		if (!headless_look(&world))
+			continue;
+		verdicts_look(&judge.verdicts, &world);
+		frames_look(&judge.frames, &world);
 	}
 }
 
@@ -109,7 +114,7 @@ static int judge_serve(char **options)
 
 static int judge_run(char **options)
 {
-	FILE *out = judge.verdicts.out = headless_take_output();
+	FILE *out = judge.verdicts.out = judge.frames.out = headless_take_output();
 	judge.clock =
 		(struct clock_fake){ judge.tape.began_ms * 1000, judge.tape.wall_ahead_ms * 1000 };
 	clock_use_fake(&judge.clock);
@@ -121,7 +126,8 @@ static int judge_run(char **options)
 	player_end();
 	headless_remove_home(judge.home);
 	bytes_done(&judge.verdicts.last);
-	return fclose(out) == 0 ? status : EXIT_FAILURE;
+	frames_done(&judge.frames);
+	return fclose(out) == 0 && judge.frames.violated == 0 ? status : EXIT_FAILURE;
 }
 
 static bool judge_read_option(const char *word)
@@ -134,6 +140,10 @@ static bool judge_read_option(const char *word)
 		judge.verdicts.form = VERDICTS_PROBLEMS;
 	else if (same_text(word, "--requests"))
 		judge.shows_requests = true;
+	else if (same_text(word, "--frames"))
+		judge.frames.form = FRAMES_CHECK;
+	else if (same_text(word, "--show-frames"))
+		judge.frames.form = FRAMES_SHOW;
 	else
 		return false;
 	return true;

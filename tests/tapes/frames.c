@@ -1,0 +1,318 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "tapes/frames.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "base/text.h"
+#include "console/screen.h"
+#include "console/wall/board.h"
+#include "diagnosis/path/graph.h"
+#include "diagnosis/wording/headline.h"
+#include "report/report.h"
+#include "support/surface_dump.h"
+
+#define FAILING_FOLD " more failing"
+#define CARD_LINES   9
+#define LABEL_END    12
+
+/* One picture, as text. */
+struct frame {
+	const char *title;
+	const char *text;
+	bool has_grid; /* else it is `status`, which has tables */
+};
+
+/* What a frame shows under one name. */
+struct frame_row {
+	int line; /* of the first row with the worst mark; -1: there is none */
+	enum mark mark;
+};
+
+/* Skips a line's cursor and sign. A line without a sign is healthy. */
+static const char *frames_read_sign(const char *line, enum mark *mark)
+{
+	line += strspn(line, " >");
+	*mark = MARK_OK;
+	for (enum mark each = MARK_OK; each < MARK_COUNT; each++) {
+		const char *glyph = mark_glyph(each, false);
+		if (text_has_prefix(line, glyph) && line[strlen(glyph)] == ' ') {
+			*mark = each;
+			return line + strlen(glyph) + 1;
+		}
+	}
+	return line;
+}
+
+/* "mysql  ●", "mysql UP", "mysql (backend)" and "galera (mysql)", but not "mysql is down". */
+static bool frames_has_label(const char *row, const char *name)
+{
+	const size_t len = strlen(name);
+	const char *alias = row + strcspn(row, " \n");
+	if (text_has_prefix(alias, " (") && strncmp(alias + 2, name, len) == 0 &&
+	    alias[2 + len] == ')')
+		return true;
+	if (strncmp(row, name, len) != 0 || row[len] != ' ')
+		return false;
+	return row[len + 1] == ' ' || row[len + 1] == '(' || isupper((unsigned char)row[len + 1]);
+}
+
+#define FRAMES_FOREACH_LINE(line, frame) \
+	for (const char *line = (frame)->text; *(line) != '\0'; (line) = strchr(line, '\n') + 1)
+
+static struct frame_row frames_find_row(const struct frame *frame, const char *name)
+{
+	struct frame_row found = { .line = -1, .mark = MARK_NONE };
+	int number = 0;
+	FRAMES_FOREACH_LINE (line, frame) {
+		enum mark mark;
+		if (frames_has_label(frames_read_sign(line, &mark), name) && mark > found.mark)
+			found = (struct frame_row){ number, mark };
+		number++;
+	}
+	return found;
+}
+
+static bool frames_looks_healthy(struct frame_row row)
+{
+	return row.line >= 0 && row.mark <= MARK_OFF;
+}
+
+/* The number in "7 more failing", or 0. */
+static size_t frames_count_folded(const struct frame *frame)
+{
+	FRAMES_FOREACH_LINE (line, frame) {
+		enum mark mark;
+		char *end;
+		const size_t count = strtoul(frames_read_sign(line, &mark), &end, 10);
+		if (text_has_prefix(end, FAILING_FOLD) && mark > MARK_OFF)
+			return count;
+	}
+	return 0;
+}
+
+/* The first line of a service that no open incident has touched, or INT32_MAX. */
+static int frames_find_unaffected(const struct frame *frame, const struct problems *problems)
+{
+	const struct live_incidents *all = live_incident_list(problems);
+	int first = INT32_MAX;
+	VEC_FOREACH (const uint32_t, service, &problems->path->services) {
+		const char *name = path_hop(problems->path, *service)->name;
+		const struct frame_row row = frames_find_row(frame, name);
+		bool is_touched = false;
+		for (size_t i = 0; i < all->state_count; i++)
+			is_touched |= strcmp(all->states[i].name, name) == 0;
+		if (!is_touched && frames_looks_healthy(row))
+			first = MIN(first, row.line);
+	}
+	return first;
+}
+
+/* The services that the headlines count are taken from the incidents, and not from their states. */
+static unsigned frames_check_services(const struct frame *frame, const struct problems *problems)
+{
+	const struct live_incidents *all = live_incident_list(problems);
+	const int unaffected = frames_find_unaffected(frame, problems);
+	unsigned violated = 0;
+	size_t rowless = 0;
+	for (size_t i = 0; i < all->open_count; i++) {
+		for (size_t k = 0; k < live_incident_count_hit(&all->items[i]); k++) {
+			const char *name = live_incident_hit(&all->items[i], k);
+			const struct frame_row row = frames_find_row(frame, name);
+			rowless += row.line < 0;
+			violated |= (unsigned)frames_looks_healthy(row) << FRAME_marked;
+			violated |= (unsigned)(frame->has_grid && row.line > unaffected)
+				    << FRAME_ordered;
+		}
+	}
+	const bool has_fold = strstr(frame->text, " … ") != NULL || frames_count_folded(frame) > 0;
+	if (frame->has_grid && has_fold && frames_count_folded(frame) != rowless)
+		violated |= 1U << FRAME_folded;
+	return violated;
+}
+
+/* A column's sign is in front of its name, or below it. */
+static bool frames_has_healthy_column(const struct frame *frame, const char *node)
+{
+	char heading[128];
+	snprintf(heading, sizeof(heading), "   %s  ", node);
+	FRAMES_FOREACH_LINE (line, frame) {
+		const char *next = strchr(line, '\n') + 1;
+		if (line[0] != ' ' ||
+		    memmem(line, (size_t)(next - line), heading, strlen(heading)) == NULL)
+			continue;
+		enum mark below = MARK_OK;
+		if (text_has_prefix(next, "    "))
+			frames_read_sign(next + strspn(next, " DC"), &below);
+		return below <= MARK_OFF;
+	}
+	return false;
+}
+
+static bool frames_has_healthy_node(const struct frame *frame, const char *node)
+{
+	char row[128];
+	snprintf(row, sizeof(row), "\n  %s %s ", mark_glyph(MARK_OK, false), node);
+	const char *table = strstr(frame->text, "── Nodes ");
+	const char *found = table == NULL ? NULL : strstr(table, row);
+	return found != NULL && found < strstr(table, "\n\n");
+}
+
+static bool frames_hides_cause(const struct frame *frame, const struct live_incident *incident)
+{
+	if (incident == NULL || incident->phase == LIVE_STANDING ||
+	    headline_is_outdated(incident) || incident->place.depth <= DEPTH_MARGIN ||
+	    incident->severity < SEVERITY_WARNING)
+		return false;
+	const struct thing *at = &incident->place.at;
+	switch (at->kind) {
+	case THING_NODE:
+		return frame->has_grid ? frames_has_healthy_column(frame, at->name)
+				       : frames_has_healthy_node(frame, at->name);
+	case THING_RESOURCE:
+	case THING_BACKEND: return frames_looks_healthy(frames_find_row(frame, at->name));
+	default: return false; /* it has no row of its own name */
+	}
+}
+
+static bool frames_is_too_loud(const struct frame *frame, const struct problems *problems)
+{
+	bool is_loud = false;
+	VEC_FOREACH (const uint32_t, service, &problems->path->services) {
+		const char *name = path_hop(problems->path, *service)->name;
+		is_loud |= frames_find_row(frame, name).mark == MARK_CRITICAL;
+	}
+	return is_loud && problems->verdict < SEVERITY_CRITICAL;
+}
+
+/* Skips a card's frame, and the label or sign after it. */
+static const char *frames_skip_label(const char *line)
+{
+	return line + strlen("│") + (text_has_prefix(line, "│   ") ? LABEL_END : 0);
+}
+
+static bool frames_has_wordy_card(const struct frame *frame)
+{
+	const char *seen[CARD_LINES];
+	size_t count = 0;
+	bool is_step = false;
+	FRAMES_FOREACH_LINE (line, frame) {
+		if (!text_has_prefix(line, "│"))
+			continue;
+		const char *text = frames_skip_label(line);
+		const size_t len = strcspn(text, "\n") + 1;
+		/* Two commands that wrap can have the same first line. */
+		is_step |= text_has_prefix(line, "│   next ");
+		for (size_t i = 0; i < count && !is_step; i++) {
+			if (strncmp(seen[i], text, len) == 0)
+				return true;
+		}
+		if (count == CARD_LINES)
+			return true;
+		seen[count++] = text;
+	}
+	return false;
+}
+
+static void frames_check(struct frames *frames, const struct frame *frame,
+			 const struct problems *problems)
+{
+#define X(name, meaning) #name ": " meaning,
+	static const char *const texts[] = { FRAME_INVARIANTS(X) };
+#undef X
+	unsigned violated = frames_check_services(frame, problems);
+	violated |= (unsigned)frames_hides_cause(frame, live_incident_first(problems))
+		    << FRAME_broken;
+	violated |= (unsigned)frames_is_too_loud(frame, problems) << FRAME_calm;
+	violated |= (unsigned)frames_has_wordy_card(frame) << FRAME_brief;
+	for (int i = 0; i < FRAME_INVARIANT_COUNT; i++) {
+		if ((violated & ~frames->violated & 1U << i) != 0)
+			fprintf(frames->out, "%s (%s)\n%s", texts[i], frame->title, frame->text);
+	}
+	frames->violated |= violated;
+}
+
+static const char *frames_read_surface(const struct surface *surface, struct arena *arena)
+{
+	struct bytes dump = { 0 };
+	surface_dump(surface, &dump);
+	*strstr(dump.data, " roles\n") = '\0';
+	return arena_take(arena, &dump);
+}
+
+static const char *frames_write_status(const struct world *world, struct arena *arena)
+{
+	char *text = NULL;
+	size_t len = 0;
+	struct error err;
+	FILE *out = open_memstream(&text, &len);
+	if (out == NULL || !report_format_find("text")->write(world, out, &err) || fclose(out) != 0)
+		die("cannot write the status");
+	const char *copy = arena_strdup(arena, text);
+	free(text);
+	return copy;
+}
+
+/* Of all that the invariants depend on. Counters and ages change in every frame. */
+static uint64_t frames_digest(const struct problems *problems)
+{
+	const struct live_incidents *all = live_incident_list(problems);
+	uint64_t digest = hash_mix(problems->verdict, problems->count);
+	for (size_t i = 0; i < problems->path->hops.count; i++) {
+		const struct hop *hop = path_hop(problems->path, (uint32_t)i);
+		digest = hash_mix(hash_mix(digest, hop->mark), hop->fault);
+	}
+	for (size_t i = 0; i < all->open_count; i++) {
+		const struct live_incident *it = &all->items[i];
+		digest = hash_mix(hash_mix(digest, it->phase), it->cause.id);
+		digest = hash_mix(hash_mix(digest, live_incident_count_hit(it)), it->is_cause_over);
+	}
+	for (size_t i = 0; i < all->level_count; i++)
+		digest = hash_mix(digest, live_incident_is_improving(&all->levels[i]));
+	return digest;
+}
+
+void frames_look(struct frames *frames, const struct world *world)
+{
+	static const struct board_options no_turns = { 0 };
+	const struct problems *problems = world->clusters[0].problems;
+	if (frames->form == FRAMES_NONE || frames->drawn == frames_digest(problems))
+		return;
+	frames->drawn = frames_digest(problems);
+	if (frames->wall == NULL) {
+		frames->overviews[0] = screen_new(80, 24, false);
+		frames->overviews[1] = screen_new(120, 36, false);
+		frames->wall = board_new(&no_turns, 120, 40);
+	}
+	struct arena *arena = arena_new();
+	bool rings;
+	const struct frame all[] = {
+		{ "overview at 80x24",
+		  frames_read_surface(screen_draw(frames->overviews[0], world), arena), true },
+		{ "overview at 120x36",
+		  frames_read_surface(screen_draw(frames->overviews[1], world), arena), true },
+		{ "wall", frames_read_surface(board_draw(frames->wall, world, 0, &rings), arena),
+		  true },
+		{ "status", frames_write_status(world, arena), false },
+	};
+	if (frames->form == FRAMES_SHOW)
+		fputs(all[0].text, frames->out);
+	for (size_t i = 0; i < ARRAY_SIZE(all); i++)
+		frames_check(frames, &all[i], problems);
+	arena_free(arena);
+}
+
+void frames_done(struct frames *frames)
+{
+	screen_free(frames->overviews[0]);
+	screen_free(frames->overviews[1]);
+	board_free(frames->wall);
+}

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Draws the overview at two sizes, the wall and `status`, and reads them as an operator would, to
+ * find a frame that contradicts itself. See tests/stories/README.md. */
+
+#pragma once
+
+#include <stdio.h>
+
+#include "model/world.h"
+
+/* X(name, what a violation means) */
+#define FRAME_INVARIANTS(X) \
+	X(marked, "a failing service looks healthy") \
+	X(folded, "the failing rows and their fold do not add up to the headline's count") \
+	X(broken, "what the headline calls broken looks healthy") \
+	X(ordered, "a failing service is listed below a healthy one") \
+	X(calm, "a row is critical, but the status is not") \
+	X(brief, "a card has more than nine lines, or one line twice")
+
+#define X(name, meaning) FRAME_##name,
+enum frame_invariant { FRAME_INVARIANTS(X) FRAME_INVARIANT_COUNT };
+#undef X
+
+enum frames_form {
+	FRAMES_NONE = 0,
+	FRAMES_CHECK, /* prints the first frame that violates each invariant */
+	FRAMES_SHOW, /* also the small overview, whenever its headline or its marks change */
+};
+
+/* Zero-initialize, and set the first two. */
+struct frames {
+	FILE *out;
+	enum frames_form form;
+	unsigned violated; /* a bit for each invariant */
+	struct screen *overviews[2];
+	struct board *wall;
+	uint64_t drawn; /* a digest of what the last frames were drawn from */
+};
+
+void frames_look(struct frames *frames, const struct world *world);
+void frames_done(struct frames *frames);
