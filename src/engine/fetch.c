@@ -143,12 +143,21 @@ static void end(struct fetch *fetch, const char *reason, int next_dialect)
 	callbacks->ended(user, &how);
 }
 
+/* A stream never counts as sent, so it is taken to run once its host is connected. */
+static bool fetch_is_running(const struct fetch *fetch)
+{
+	const char *host = fetch->source->host;
+	if (!fetch_is_stream(fetch))
+		return io_was_sent(fetch->job);
+	return host == NULL || io_host_is_up(fetch->io, host);
+}
+
 /* Counts steps rather than reading the clock, so that neither a slow login nor a stalled holter is
  * taken for the watcher's silence. */
 static void fetch_on_silence(void *user)
 {
 	struct fetch *fetch = user;
-	if (io_was_sent(fetch->job))
+	if (fetch_is_running(fetch))
 		fetch->silence_left_ms -= SILENCE_STEP_MS;
 	if (fetch->silence_left_ms > 0) {
 		timer_start(fetch->io, &fetch->silence, SILENCE_STEP_MS, fetch_on_silence, fetch);
