@@ -24,13 +24,6 @@
 #define CARD_LINES   9
 #define LABEL_END    12
 
-/* One picture, as text. */
-struct frame {
-	const char *title;
-	const char *text;
-	bool has_grid; /* else it is `status`, which has tables */
-};
-
 /* What a frame shows under one name. */
 struct frame_row {
 	int line; /* of the first row with the worst mark; -1: there is none */
@@ -64,9 +57,6 @@ static bool frames_has_label(const char *row, const char *name)
 		return false;
 	return row[len + 1] == ' ' || row[len + 1] == '(' || isupper((unsigned char)row[len + 1]);
 }
-
-#define FRAMES_FOREACH_LINE(line, frame) \
-	for (const char *line = (frame)->text; *(line) != '\0'; (line) = strchr(line, '\n') + 1)
 
 static struct frame_row frames_find_row(const struct frame *frame, const char *name)
 {

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <stdio.h>
+#include <string.h>
 
 #include "model/world.h"
 
@@ -28,6 +29,16 @@ enum frames_form {
 	FRAMES_CHECK, /* prints the first frame that violates each invariant */
 	FRAMES_SHOW, /* also the small overview, whenever its headline or its marks change */
 };
+
+/* One picture, as text. */
+struct frame {
+	const char *title;
+	const char *text;
+	bool has_grid; /* else it is `status`, which has tables */
+};
+
+#define FRAMES_FOREACH_LINE(line, frame) \
+	for (const char *line = (frame)->text; *(line) != '\0'; (line) = strchr(line, '\n') + 1)
 
 /* Zero-initialize, and set the first two. */
 struct frames {
