@@ -15,6 +15,11 @@ mutation/together: $(wrapped) tests/support/together
 	$(LINK) -rdynamic $(tests_support_together_OBJECTS) $(wrapped) $(tests_support_together_LDADD) $(LIBS)
 
 # For tests/mutation/stories.
-broken/holter-stories: broken/file.c holter-stories
-	$(COMPILE) -O0 -w -c -o broken/file.o broken/file.c
+broken/file.o: broken/file.c
+	$(COMPILE) -O0 -w -c -o $@ $<
+
+broken/holter-stories: broken/file.o holter-stories
 	$(holter_stories_LINK) $(holter_stories_OBJECTS) broken/file.o $(holter_stories_LDADD) $(LIBS)
+
+broken/holter-judge: broken/file.o holter-judge
+	$(holter_judge_LINK) $(holter_judge_OBJECTS) broken/file.o $(holter_judge_LDADD) $(LIBS)
