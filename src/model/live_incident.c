@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/reason.h"
@@ -14,6 +15,8 @@
 
 /* The hosts report within this time what a backend is for, or that it is unused. */
 #define LEARNING_MS 15000
+
+#define EARLIER_OUTAGES 2
 
 struct live_incidents *live_incidents_new(void)
 {
@@ -51,7 +54,7 @@ void live_incidents_clock_set(struct live_incidents *all, int64_t by_ms)
 			&it->began_ms,  &it->seen_ms,        &it->ended_ms,
 			&it->active_ms, &it->cause_gone_ms,  &it->better_ms,
 			&it->empty_ms,  &it->cause.since_ms, &it->main_cause.since_ms,
-			&it->rose_ms
+			&it->rose_ms,   &it->outage_ms,      &it->served_ms
 		};
 		for (size_t k = 0; k < ARRAY_SIZE(times); k++) {
 			if (*times[k] >= 0)
@@ -319,6 +322,24 @@ const struct live_incident *live_incident_last_ended(const struct problems *prob
 		if (incident->merged_into == NULL && !live_incident_is_withdrawn(incident) &&
 		    (was_fault || incident->toll_count > 0))
 			return incident;
+	}
+	return NULL;
+}
+
+const struct live_incident *live_incident_earlier_outage(const struct problems *problems,
+							 const struct live_incident *later)
+{
+	const struct live_incidents *all = live_incident_list(problems);
+	const struct live_incident *last = live_incident_last_ended(problems);
+	size_t count = 0;
+	for (const struct live_incident *it = last + 1; it < all->items + all->count; it++) {
+		if (it->merged_into != NULL || it->toll_count == 0 ||
+		    live_incident_is_withdrawn(it))
+			continue;
+		if (++count > EARLIER_OUTAGES || last->ended_ms - it->ended_ms > CLOCK_HOUR_MS)
+			break;
+		if (it > later)
+			return it;
 	}
 	return NULL;
 }

@@ -155,6 +155,10 @@ struct live_incident {
 	int64_t began_ms; /* -1: before holter looked */
 	int64_t seen_ms; /* for the first time */
 	int64_t ended_ms;
+	unsigned
+		outage_count; /* how often it has turned to failing, each within a minute of the last */
+	int64_t outage_ms; /* when it last did */
+	int64_t served_ms; /* when that was over */
 
 	/* The rest is the tracker's memory. */
 	struct names members; /* "CODE:SUBJECT" of each root */
@@ -211,6 +215,16 @@ const struct live_incident *live_incident_last_ended(const struct problems *prob
 const struct live_incident *live_incident_find(const struct problems *problems, const char *id);
 const struct live_incident *live_incident_of(const struct problems *problems,
 					     const struct problem *problem);
+
+/* The outage that ended before `later`, which is the last ended incident or an earlier result. Only
+ * the two latest within an hour of the last one count. NULL if there is none. */
+const struct live_incident *live_incident_earlier_outage(const struct problems *problems,
+							 const struct live_incident *later);
+
+/* Visits `last`, which may be NULL, and those outages. */
+#define LIVE_INCIDENT_FOREACH_ENDED(it, last, problems) \
+	for (const struct live_incident *it = (last); (it) != NULL; \
+	     (it) = live_incident_earlier_outage(problems, it))
 
 /* The indices of all problems: each incident's causes with their effects, then the notices. */
 const size_t *live_incident_order(const struct problems *problems, struct arena *arena);

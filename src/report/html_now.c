@@ -9,6 +9,7 @@
 
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "diagnosis/wording/age.h"
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/item_impact.h"
 #include "model/problem.h"
@@ -48,16 +49,12 @@ static void html_now_put_sentence(FILE *out, const struct html_links *links, con
 static void html_now_put_verdict(FILE *out, const struct verdict *verdict, int64_t now_ms,
 				 struct arena *arena)
 {
-	int64_t since_ms = verdict->first.cause == NULL ? CLOCK_UNKNOWN : verdict->first.since_ms;
-	/* A later cause does not make the status younger. */
-	const struct live_incident *incident = verdict->first.incident;
-	if (incident != NULL && incident->rose_ms >= 0 && incident->rose_ms < since_ms)
-		since_ms = incident->rose_ms;
+	const char *age = verdict->first.cause == NULL ? "" : AGE_WORDS(verdict->first.age, now_ms);
 	fprintf(out, "<p class=\"overall %s\"><strong>%s ", html_class(verdict->mark),
 		mark_glyph(verdict->mark, false));
 	html_between(out, "", verdict_state(verdict, arena), "</strong>");
-	if (since_ms != CLOCK_UNKNOWN && now_ms - since_ms >= 1000)
-		fprintf(out, " <span class=\"dim\">for %s</span>", CLOCK_AGO(now_ms - since_ms));
+	if (age[0] != '\0')
+		html_between(out, " <span class=\"dim\">", age, "</span>");
 	fputs("</p>\n", out);
 }
 
@@ -83,8 +80,9 @@ static void html_now_put_last_incident(FILE *out, const struct problems *problem
 				       struct arena *arena)
 {
 	const struct live_incident *last = item_last_incident(problems);
-	if (last != NULL)
-		html_between(out, "<p>Last incident: ", item_summary(last, arena), "</p>\n");
+	LIVE_INCIDENT_FOREACH_ENDED (ended, last, problems)
+		html_between(out, ended == last ? "<p>Last incident: " : "<p>Before that: ",
+			     item_summary(ended, arena), "</p>\n");
 }
 
 /* If nothing is wrong: writes what is worth knowing, and how many things are OK. */

@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "base/zone.h"
+#include "diagnosis/wording/age.h"
 #include "diagnosis/wording/headline.h"
 #include "model/problem.h"
 #include "report/html_links.h"
@@ -98,12 +99,11 @@ static void html_report_put_table(FILE *out, const struct page_table *part,
 
 /* Writes the problem, its duration, and the person who acknowledged it. */
 static void html_report_put_sentence(FILE *out, const struct html_links *links,
-				     const struct problem *problem, int64_t now_ms)
+				     const struct item *item, int64_t now_ms)
 {
+	const struct problem *problem = item->cause;
 	struct bytes text = { 0 };
-	bytes_append_string(&text, problem->text);
-	if (problem->since_ms != CLOCK_UNKNOWN && now_ms - problem->since_ms >= 1000)
-		bytes_printf(&text, " (for %s)", CLOCK_DURATION(now_ms - problem->since_ms));
+	bytes_printf(&text, "%s%s", problem->text, AGE_NOTE(item->age, now_ms));
 	if (problem->acked_until_ms > 0) {
 		bytes_append_string(&text, " · ");
 		problem_ack_words(problem, now_ms, &text);
@@ -120,7 +120,7 @@ static void html_report_put_problem(FILE *out, const struct world_cluster *wc,
 {
 	const struct problem *problem = &wc->problems->items[index];
 	const struct item item = item_of_problem(wc->problems, index);
-	html_report_put_sentence(out, html_links_of_problem(links, &item, arena), problem, now_ms);
+	html_report_put_sentence(out, html_links_of_problem(links, &item, arena), &item, now_ms);
 	if (problem->severity < SEVERITY_UNKNOWN)
 		return;
 	const struct observations best = observations_best(problem, now_ms, arena);

@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/text.h"
+#include "diagnosis/wording/age.h"
 #include "report/problems/author.h"
 #include "report/problems/followed.h"
 #include "report/problems/problem_card.h"
@@ -40,7 +41,7 @@ static void put_line(struct sheet *sheet, const struct item *item, int indent, i
 	struct bytes text = { 0 };
 	char age[48];
 	const char *known = problem_card_known(item, now_ms, arena);
-	problem_card_age(item, now_ms, age, sizeof(age));
+	age_note(item->age, now_ms, age, sizeof(age));
 	bytes_append_string(&text, item_text(item, arena));
 	for (const char *p = age; *p != '\0'; p++)
 		bytes_append(&text, p > age && *p == ' ' ? "\u00A0" : p,

@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "diagnosis/wording/age.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/problem.h"
 #include "report/tables/list.h"
@@ -94,16 +95,16 @@ static bool is_told_now(const struct problems *problems, size_t i)
 	       !problem_shares_line(problems, i);
 }
 
-static bool has_age(const struct problem *problem, int64_t now_ms)
+static bool has_age(struct age age, int64_t now_ms)
 {
-	return problem->since_ms >= 0 && now_ms - problem->since_ms >= 1000;
+	return age.since_ms >= 0 && now_ms - age.since_ms >= 1000;
 }
 
 /* Columns for the ages; none where none is known. */
 static int age_width(const struct problems *problems, int64_t now_ms)
 {
 	for (size_t i = 0; problems != NULL && i < problems->count; i++) {
-		if (is_told_now(problems, i) && has_age(&problems->items[i], now_ms))
+		if (is_told_now(problems, i) && has_age(age_of_line(problems, i), now_ms))
 			return NOW_AGE;
 	}
 	return 0;
@@ -131,8 +132,9 @@ static struct rect draw_now(const struct world_cluster *wc, int64_t now_ms, stru
 		}
 		int y = place.y + lines++;
 		char span[32] = "";
-		if (has_age(problem, now_ms))
-			clock_ago(now_ms - problem->since_ms, span, sizeof(span));
+		const struct age age = age_of_line(problems, i);
+		if (has_age(age, now_ms))
+			clock_ago(now_ms - age.since_ms, span, sizeof(span));
 		surface_sign(surface, place, place.x, y, mark_of_severity(problem->severity),
 			     false);
 		surface_text(surface, place, place.x + 2, y, NOW_AGE - 1, ROLE_DIM, span);

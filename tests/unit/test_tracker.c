@@ -4,6 +4,7 @@
 #include "support/tracked.h"
 
 #include "diagnosis/wording/headline.h"
+#include "diagnosis/wording/item.h"
 
 static const struct live_incident *only(void)
 {
@@ -784,6 +785,93 @@ static void an_acknowledgment_does_not_cover_a_much_larger_share(void **state)
 	assert_false(only()->is_acked);
 }
 
+static const char *age(void)
+{
+	return arena_strdup(scene.arena, AGE_WORDS(item_first(problems).age, now_ms));
+}
+
+static void an_age_begins_again_only_with_its_statement(void **state)
+{
+	struct problem down = server_down("neutron", "ctl2");
+	down.since_ms = now_ms - 2000;
+	SEE(8, down);
+	assert_string_equal(age(), "for 10s");
+	down.since_ms = now_ms; /* a reload */
+	SEE(5, down);
+	assert_string_equal(age(), "for 15s");
+	SEE(180, down);
+	SEE(15, make(PROBLEM_BACKEND_DOWN, errors("neutron").about), effect(down));
+	assert_string_equal(age(), "for 14s");
+}
+
+static void an_outage_is_not_as_old_as_the_fault_that_it_grew_out_of(void **state)
+{
+	const struct problem down = server_down("neutron", "ctl2");
+	SEE(180, down);
+	services_hit = 1;
+	SEE(15, down);
+	assert_non_null(strstr(headline(), "neutron is failing requests"));
+	assert_string_equal(age(), "for 14s");
+}
+
+static void a_recovery_has_its_own_age(void **state)
+{
+	SEE(100, on_node(PROBLEM_NODE_OFFLINE, "ctl2"));
+	SEE(11, server_down("neutron", "ctl2"));
+	assert_string_equal(headline(), "ctl2 is back and recovering");
+	assert_string_equal(age(), "for 10s");
+}
+
+static void fail_for(int seconds, struct problem cause)
+{
+	services_hit = 1;
+	SEE(seconds, cause);
+	services_hit = 0;
+}
+
+static void a_lost_login_does_not_join_two_outages(void **state)
+{
+	const struct problem login =
+		make(PROBLEM_SOURCE_FAILED,
+		     (struct thing){ THING_SOURCE, "haproxy:ctl2", "ctl2", NULL });
+	fail_for(27, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
+	const char *id = only_id();
+	SEE(50, login);
+	assert_string_equal(only()->id, id);
+	SEE(250, login);
+	assert_string_equal(item_last_incident(problems)->id, id);
+	services_hit = 1;
+	SEE(23, make(PROBLEM_BACKEND_DOWN, errors("neutron").about), login);
+	services_hit = 0;
+	SEE(10, login);
+	const struct live_incident *last = item_last_incident(problems);
+	assert_int_equal(last->tolls[0].failing_ms, 23000);
+	const struct live_incident *earlier = live_incident_earlier_outage(problems, last);
+	assert_string_equal(earlier->id, id);
+	assert_int_equal(earlier->tolls[0].failing_ms, 27000);
+	assert_null(live_incident_earlier_outage(problems, earlier));
+}
+
+static void only_outages_within_a_minute_are_one_incident(void **state)
+{
+	const struct problem left = server_down("neutron", "ctl2");
+	const struct problem down = make(PROBLEM_BACKEND_DOWN, errors("neutron").about);
+	fail_for(10, down);
+	const char *id = only_id();
+	SEE(30, left);
+	fail_for(10, down);
+	assert_int_equal(problems->incidents->count, 1);
+	assert_int_equal(only()->outage_count, 2);
+	SEE(70, left);
+	fail_for(7, down);
+	assert_string_equal(only()->id, id);
+	CALM(10);
+	const struct live_incident *last = item_last_incident(problems);
+	assert_int_equal(last->tolls[0].failing_ms, 7000);
+	assert_int_equal(last->ended_ms - last->began_ms, 7000);
+	assert_int_equal(live_incident_earlier_outage(problems, last)->tolls[0].failing_ms, 20000);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -854,6 +942,11 @@ int main(void)
 		TEST(a_cause_does_not_turn_milder_for_one_poll),
 		TEST(a_failed_start_on_a_returning_node_is_not_awaited),
 		TEST(a_costly_restart_is_not_the_story),
+		TEST(an_age_begins_again_only_with_its_statement),
+		TEST(an_outage_is_not_as_old_as_the_fault_that_it_grew_out_of),
+		TEST(a_recovery_has_its_own_age),
+		TEST(a_lost_login_does_not_join_two_outages),
+		TEST(only_outages_within_a_minute_are_one_incident),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -20,7 +20,7 @@
 #define MANY          4 /* … where there are so many problems */
 #define LEFT_PERCENT  58
 #define TROUBLE_SHARE 2 /* of the height, for problems where there are many */
-#define SUMMARY_FROM  6 /* lines of a page that has room for the last incident */
+#define SUMMARY_FROM  6 /* lines that a page needs for each ended incident */
 #define EVENTS_LEAST  3
 #define GRID_LEAST    2 /* lines of the nodes and the worst row */
 #define USERS_ROOM \
@@ -30,6 +30,7 @@
 /* What there is to show, and where. */
 struct front {
 	const struct live_incident *last; /* its summary has the first line; or NULL */
+	int summaries; /* lines for it and the outages before it */
 	struct rect troubles; /* the place that problems are offered */
 	struct rect grid; /* of height 0 if it finds no room */
 	struct rect events;
@@ -92,9 +93,12 @@ static struct front lay_out(const struct picture *picture, struct rect rect)
 	const struct world_cluster *wc = picture_cluster(picture);
 	const struct matrix *matrix = front_matrix(picture);
 	const struct live_incident *last =
-		wc == NULL || rect.height < SUMMARY_FROM ? NULL : item_last_incident(wc->problems);
-	take(&rect, last == NULL ? 0 : 1);
-	struct front front = { .last = last, .troubles = rect };
+		wc == NULL ? NULL : item_last_incident(wc->problems);
+	int summaries = 0;
+	LIVE_INCIDENT_FOREACH_ENDED (ended, last, wc->problems)
+		summaries += rect.height >= (summaries + 1) * SUMMARY_FROM;
+	take(&rect, summaries);
+	struct front front = { .last = last, .summaries = summaries, .troubles = rect };
 	const int troubles = troubles_count(picture);
 	const int events = ticker_count(picture) > 0 ? EVENTS_LEAST : 0;
 	if (rect.width >= WIDE && troubles >= MANY) {
@@ -146,9 +150,13 @@ static void draw(const struct wall_page *page, const struct picture *picture,
 		 struct surface *surface, struct rect rect)
 {
 	const struct front front = lay_out(picture, rect);
-	if (front.last != NULL)
-		surface_cut(surface, rect, rect.x, rect.y, rect.width, ROLE_TEXT,
-			    item_summary(front.last, picture->arena));
+	const struct world_cluster *wc = picture_cluster(picture);
+	const struct live_incident *ended = front.last;
+	for (int i = 0; wc != NULL && i < front.summaries; i++) {
+		surface_cut(surface, rect, rect.x, rect.y + i, rect.width, ROLE_TEXT,
+			    item_summary(ended, picture->arena));
+		ended = live_incident_earlier_outage(wc->problems, ended);
+	}
 	if (troubles_count(picture) > 0) {
 		troubles_draw(picture, surface, front.troubles);
 	} else if (matrix_layout_height(picture->matrix) == 0) {

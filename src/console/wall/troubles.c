@@ -12,6 +12,7 @@
 #include "console/wall/impact_letters.h"
 #include "console/wall/service_letters.h"
 #include "diagnosis/rules/problems.h"
+#include "diagnosis/wording/age.h"
 #include "diagnosis/wording/impact.h"
 #include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
@@ -153,8 +154,8 @@ static const char *troubles_aged_form(const struct trouble *trouble,
 	const struct problem *problem = trouble->item.cause;
 	const int64_t now_ms = picture->world->now_ms;
 	const int64_t age_ms =
-		problem->since_ms != CLOCK_UNKNOWN
-			? now_ms - problem->since_ms
+		trouble->item.age.since_ms != CLOCK_UNKNOWN
+			? now_ms - trouble->item.age.since_ms
 			: verdict_least_age(picture_cluster(picture), problem, now_ms);
 	/* Others on its line may be new, and a status without operations dates a resource that is down by a failure that it may have
 	 * survived. */
@@ -348,14 +349,13 @@ static int choose_rest(const struct plan *plan, const struct picture *picture, i
 /* "for 3 min"; "": its beginning is not known. */
 static const char *troubles_age(const struct trouble *trouble, const struct picture *picture)
 {
-	int64_t since_ms = trouble->item.since_ms;
 	int64_t least_ms = verdict_least_age(picture_cluster(picture), trouble->item.cause,
 					     picture->world->now_ms);
 	if (least_ms >= 0)
 		return arena_printf(picture->arena, "at least %s", CLOCK_AGO(least_ms));
-	const char *age = wall_age(since_ms, picture->world->now_ms, picture->arena);
-	bool lasts = age[0] != '\0' && picture->world->now_ms - since_ms >= 1000;
-	return lasts ? arena_printf(picture->arena, "for %s", age) : age;
+	const char *age = AGE_WORDS(trouble->item.age, picture->world->now_ms);
+	return age[0] != '\0' ? arena_strdup(picture->arena, age)
+			      : wall_age(trouble->item.age.since_ms, picture->world->now_ms, picture->arena);
 }
 
 /* The columns of a problem's plain text, beside its age. */

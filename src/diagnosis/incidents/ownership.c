@@ -67,14 +67,18 @@ static bool ownership_is_timely(const struct incident_update *update,
 	return incident_is_within(update, draft->it.active_ms, INCIDENT_SPREAD_MS);
 }
 
-/* A risk that remains after a fault is gone would keep that incident open forever. */
-static bool ownership_is_lasting_risk(const struct incident_update *update,
-				      const struct incident_draft *draft,
-				      const struct incident_root *root)
+/* A risk that remains after a fault is gone would keep that incident open forever. So would a host
+ * that holter cannot read again, once it has had its time to start. */
+static bool ownership_outlasts(const struct incident_update *update,
+			       const struct incident_draft *draft, const struct incident_root *root)
 {
 	const struct live_incident *it = &draft->it;
+	if (draft->first != NULL || it->cause_gone_ms < 0)
+		return false;
+	if (root->place.depth == DEPTH_VIEW)
+		return it->phase == LIVE_RECOVERING && it->place.depth > DEPTH_VIEW &&
+		       !incident_is_within(update, it->active_ms, incident_aftermath_ms(it));
 	return root->place.is_standing && root->place.depth == DEPTH_MARGIN &&
-	       draft->first == NULL && it->cause_gone_ms >= 0 &&
 	       !incident_is_within(update, it->active_ms, INCIDENT_CONFIRM_MS);
 }
 
@@ -82,7 +86,7 @@ static bool ownership_claims(const struct incident_update *update,
 			     const struct incident_draft *draft, const struct incident_root *root)
 {
 	const struct live_incident *it = &draft->it;
-	if (it->merged_into != NULL || ownership_is_lasting_risk(update, draft, root))
+	if (it->merged_into != NULL || ownership_outlasts(update, draft, root))
 		return false;
 	/* What Pacemaker restarts belongs to the fault that it is recovering from. */
 	if (root->place.is_passing && draft->first != NULL &&
@@ -116,7 +120,7 @@ static bool ownership_claims(const struct incident_update *update,
 static bool ownership_keeps(const struct incident_update *update,
 			    const struct incident_draft *draft, const struct incident_root *root)
 {
-	if (ownership_is_lasting_risk(update, draft, root))
+	if (ownership_outlasts(update, draft, root))
 		return false;
 	if (draft->first == NULL || (draft->it.cause_gone_ms >= 0 && !root->place.is_primary) ||
 	    root->place.depth <= DEPTH_MARGIN)
@@ -314,6 +318,11 @@ static void ownership_merge(struct incident_update *update, struct incident_draf
 			    struct incident_draft *part)
 {
 	const bool was_symptom = ownership_was_symptom(whole, part);
+	recurrence_close_earlier(update, part);
+	if (was_symptom && part->it.outage_count > 0) {
+		recurrence_close_earlier(update, whole);
+		recurrence_merge(&whole->it, &part->it);
+	}
 	if (was_symptom && (whole->is_new || part->it.seen_ms < whole->it.seen_ms))
 		ownership_inherit(whole, part);
 	for (struct incident_root *root = part->first, *next; root != NULL; root = next) {
@@ -337,9 +346,10 @@ void ownership_assign(struct incident_update *update)
 	size_t root_count;
 	struct incident_root *roots = ownership_find_roots(update, &root_count);
 	update->count = update->before == NULL ? 0 : update->before->count;
-	update->drafts = arena_array_raw(update->scratch,
-					 update->count + root_count + update->after->level_count,
-					 sizeof(*update->drafts));
+	/* Each former incident can close an outage, and so can a new one that continues it. */
+	update->drafts = arena_array_raw(
+		update->scratch, 3 * update->count + root_count + update->after->level_count,
+		sizeof(*update->drafts));
 	update->owners = arena_array(update->scratch, update->problems->count,
 				     sizeof(struct incident_draft *));
 	for (size_t i = 0; i < update->count; i++)

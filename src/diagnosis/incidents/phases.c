@@ -9,17 +9,16 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/changes/history.h"
 #include "diagnosis/incidents/claim.h"
 #include "diagnosis/incidents/fault_place.h"
 #include "diagnosis/incidents/levels.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/graph.h"
+#include "diagnosis/wording/age.h"
 #include "model/cluster.h"
 #include "model/reason.h"
 #include "model/running_transition.h"
-
-/* After a node or the cluster is back, its daemons get this long to start. */
-#define BOOT_MS 60000
 
 /* corosync's links are read every 5s, and a recovery needs a second reading. */
 #define LINK_HOLD_MS 6000
@@ -102,7 +101,7 @@ static bool phases_is_overdue(const struct incident_update *update,
 			      const struct incident_draft *draft, const struct incident_root *lead)
 {
 	const struct live_incident *it = &draft->it;
-	const int64_t limit_ms = it->place.depth >= DEPTH_HOST ? BOOT_MS : INCIDENT_SPREAD_MS;
+	const int64_t limit_ms = incident_aftermath_ms(it);
 	if (it->cause_gone_ms < 0)
 		return false;
 	if (!draft->does_harm || lead->place.is_passing)
@@ -184,6 +183,32 @@ static bool phases_is_elsewhere(const struct problem *now, const struct problem 
 	       !same_text(now->about.node, known->reason->node);
 }
 
+/* Since when the lead's line has been true. HAProxy forgets that when it is reloaded, so a statement
+ * that holter has watched all along keeps its time. */
+static int64_t phases_date_cause(const struct incident_update *update,
+				 const struct live_incident *it, const struct incident_root *lead,
+				 const struct statement *said)
+{
+	const struct problem *p = lead->problem;
+	const struct problem *known = &it->cause;
+	const int64_t since_ms = age_of_line(update->problems, lead->index).since_ms;
+	if (update->before == NULL)
+		return since_ms;
+	const bool was_watched = update->is_continuous && it->cause_gone_ms < 0 &&
+				 it->empty_ms < 0 && it->seen_ms < update->now_ms;
+	if (was_watched && phases_is_cause(it, lead) && !p->over && !known->over) {
+		if (phases_extent(said) > phases_extent(&known->said))
+			return update->now_ms;
+		if (phases_extent(said) == phases_extent(&known->said) &&
+		    same_text(said->state, known->said.state) && known->since_ms >= 0)
+			return known->since_ms;
+	}
+	/* A notice can be days old when it turns into a fault. */
+	if (since_ms >= 0)
+		return it->seen_ms < update->now_ms ? since_ms : MAX(since_ms, it->began_ms);
+	return history_seen_ms(update->history, p->code, p->subject) < 0 ? update->now_ms : -1;
+}
+
 static void phases_set_cause(const struct incident_update *update, struct live_incident *it,
 			     const struct incident_root *lead)
 {
@@ -194,11 +219,14 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 		!phases_is_cause(it, lead) || lead->problem->severity != known.severity;
 	if (has_changed && update->before != NULL)
 		it->active_ms = update->now_ms;
+	const size_t line = MIN(problem_group_leader(problems, lead->index), lead->index);
+	const struct statement *said = problem_statement(problems, line);
+	const int64_t since_ms = phases_date_cause(update, it, lead, said);
 	it->cause = *lead->problem;
 	it->place = lead->place;
 	it->cause_gone_ms = -1;
-	const size_t line = MIN(problem_group_leader(problems, lead->index), lead->index);
-	it->cause.said = *problem_statement(problems, line);
+	it->cause.said = *said;
+	it->cause.since_ms = since_ms;
 	it->cause.text = text_or(problem_group_words(problems, line), it->cause.text);
 	if (!claim_is_same_place(&was, &it->place) && !claim_is_same_daemon(&was.at, &it->place.at))
 		return;
@@ -463,6 +491,7 @@ void phases_advance(struct incident_update *update, struct incident_draft *draft
 	}
 	phases_explain(update, draft);
 	phases_grade(update, draft);
+	recurrence_follow(update, it);
 	if (it->phase != LIVE_OVER && (it->better_ms >= 0 || it->cause_gone_ms >= 0))
 		update->after->is_settling = true;
 }

@@ -350,6 +350,8 @@ void tolls_count(struct incident_update *update)
 			draft->does_harm = draft->does_harm || tolls_has_loss(update, draft, root);
 		all->are_all_served = all->are_all_served && !draft->does_harm &&
 				      !tolls_is_ahead_of_pacemaker(draft);
+		if (draft->does_harm || draft->down.count + draft->failing.count > 0)
+			recurrence_close_earlier(update, draft);
 		tolls_add_time(update, draft);
 		has_tolls = has_tolls || draft->it.toll_count > 0;
 	}

@@ -17,6 +17,9 @@
 /* A fault that returns within this time reopens its incident. */
 #define INCIDENT_REOPEN_MS 60000
 
+/* After a node or the cluster is back, its daemons get this long to start. */
+#define INCIDENT_BOOT_MS 60000
+
 /* A problem that is no effect of another one, and more than a notice. */
 struct incident_root {
 	size_t index; /* into the problems */
@@ -66,6 +69,12 @@ static inline bool incident_is_within(const struct incident_update *update, int6
 	return since_ms >= 0 && update->now_ms - since_ms < span_ms;
 }
 
+/* How long the effects of a cause that is gone may take to end. */
+static inline int64_t incident_aftermath_ms(const struct live_incident *it)
+{
+	return it->place.depth >= DEPTH_HOST ? INCIDENT_BOOT_MS : INCIDENT_SPREAD_MS;
+}
+
 /* Whether a service is seen to fail, or its level is held after an incident has lost all of its
  * services to others. An incident's own held levels do not count: they are its floor. */
 static inline bool incident_is_failing(const struct incident_update *update,
@@ -94,6 +103,13 @@ void tolls_merge(struct live_incident *into, const struct live_incident *from, s
 
 /* tolls.c: whether each service that an incident has hit is served, whatever else may affect it. */
 bool tolls_are_served(const struct incident_update *update, const struct incident_draft *draft);
+
+/* recurrence.c: notes when an incident turns to failing, and back. */
+void recurrence_follow(const struct incident_update *update, struct live_incident *it);
+void recurrence_merge(struct live_incident *into, const struct live_incident *from);
+
+/* recurrence.c: if an incident's last outage is too long ago to flap, moves that to a new draft. */
+void recurrence_close_earlier(struct incident_update *update, struct incident_draft *draft);
 
 /* acknowledgment.c: extends acknowledgments to an incident's other problems, and sets `is_acked`. */
 void acknowledgment_follow(const struct incident_update *update, struct incident_draft *draft);

@@ -19,7 +19,10 @@
 /* Leaves out what changes while nothing happens. */
 static void stored_drop_memory(struct live_incident *it)
 {
-	it->active_ms = it->cause_gone_ms = it->empty_ms = CLOCK_UNKNOWN;
+	it->active_ms = it->empty_ms = CLOCK_UNKNOWN;
+	/* It dates the statement that the cause is back. */
+	if (it->phase != LIVE_RECOVERING && !it->is_cause_over)
+		it->cause_gone_ms = CLOCK_UNKNOWN;
 	it->ack_count = 0;
 }
 
@@ -45,17 +48,27 @@ static struct stored_incident stored_pack(const struct live_incident *it, struct
 	return item;
 }
 
+/* Whether a follower still needs an incident that is over. An outage that a later one has closed can
+ * have ended long before it lost its problems. */
+static bool stored_is_recent(struct live_incidents *all, const struct live_incident *it)
+{
+	const struct problems problems = { .incidents = all };
+	LIVE_INCIDENT_FOREACH_ENDED (shown, live_incident_last_ended(&problems), &problems) {
+		if (shown == it)
+			return true;
+	}
+	return all->items[all->open_count].ended_ms - MAX(it->ended_ms, it->empty_ms) < RECENT_MS;
+}
+
 static struct stored_list stored_pack_all(const struct live_incidents *all,
 					  enum stored_detail detail, struct arena *arena)
 {
 	struct stored_list list = { .all = *all };
-	const struct live_incident *shown =
-		live_incident_last_ended(&(struct problems){ .incidents = &list.all });
 	list.items = arena_array(arena, all->count, sizeof(*list.items));
 	for (size_t i = 0; i < all->count; i++) {
 		const struct live_incident *it = &all->items[i];
-		if (detail == STORED_MEMORY || i < all->open_count || it == shown ||
-		    all->items[all->open_count].ended_ms - it->ended_ms < RECENT_MS)
+		if (detail == STORED_MEMORY || i < all->open_count ||
+		    stored_is_recent(&list.all, it))
 			list.items[list.count++] = stored_pack(it, arena);
 	}
 	if (detail == STORED_MEMORY)

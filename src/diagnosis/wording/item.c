@@ -4,7 +4,6 @@
 #include "diagnosis/wording/item.h"
 
 #include <string.h>
-#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -15,16 +14,6 @@
 #include "diagnosis/wording/activity.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
-
-/* An outage that has grown out of a milder fault is younger than its incident. */
-static int64_t item_find_since(const struct live_incident *incident)
-{
-	/* These two headlines cover all that has happened. */
-	if (incident->began_ms >= 0 &&
-	    (headline_is_recovery(incident) || incident->place.is_lost_node))
-		return incident->began_ms;
-	return MAX(incident->began_ms, incident->cause.since_ms);
-}
 
 struct item item_of_incident(const struct problems *problems, const struct live_incident *incident)
 {
@@ -39,7 +28,7 @@ struct item item_of_incident(const struct problems *problems, const struct live_
 		.cause = is_current ? lead : cause,
 		.lead = incident->lead,
 		.severity = incident->severity,
-		.since_ms = item_find_since(incident),
+		.age = age_of_incident(incident),
 		.is_current = is_current,
 		.is_first = incident == live_incident_first(problems),
 		.is_acked = incident->is_acked,
@@ -56,7 +45,7 @@ struct item item_of_problem(const struct problems *problems, size_t index)
 			      .cause = problem,
 			      .lead = index,
 			      .severity = problem->severity,
-			      .since_ms = problem->since_ms,
+			      .age = age_of_problem(problems, index),
 			      .is_current = true,
 			      .is_first = index == (first == NULL ? 0 : first->lead),
 			      .is_acked = problem->acked_until_ms > 0,
@@ -72,9 +61,10 @@ static struct item item_find_notice(const struct problems *problems, size_t from
 			continue;
 		struct item notice = item_of_problem(problems, i);
 		notice.is_alone = false;
+		notice.age = age_of_line(problems, i);
 		return notice;
 	}
-	return (struct item){ .lead = PROBLEM_NO_CAUSE, .since_ms = -1 };
+	return (struct item){ .lead = PROBLEM_NO_CAUSE, .age.since_ms = -1 };
 }
 
 struct item item_first(const struct problems *problems)
@@ -96,7 +86,8 @@ struct item item_next(const struct item *item)
 const struct live_incident *item_last_incident(const struct problems *problems)
 {
 	const struct live_incident *first = live_incident_first(problems);
-	if (first != NULL && first->phase != LIVE_STANDING)
+	if (first != NULL && first->phase != LIVE_STANDING &&
+	    (first->place.depth != DEPTH_VIEW || first->severity == SEVERITY_CRITICAL))
 		return NULL;
 	return live_incident_last_ended(problems);
 }

@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "diagnosis/wording/age.h"
 #include "model/live_incident.h"
 
 struct item {
@@ -13,7 +14,7 @@ struct item {
 	const struct problem *cause; /* may be a remembered one, without steps; NULL: no item */
 	size_t lead; /* the problem whose steps and evidence apply, or PROBLEM_NO_CAUSE */
 	enum severity severity;
-	int64_t since_ms; /* or -1 */
+	struct age age; /* of its statement */
 	bool is_current; /* `lead` is the cause */
 	bool is_first; /* `problems->impact` is about it */
 	bool is_acked;
@@ -32,7 +33,7 @@ struct item item_next(const struct item *item);
 struct item item_of_incident(const struct problems *problems, const struct live_incident *incident);
 struct item item_of_problem(const struct problems *problems, size_t index);
 
-/* The incident that ended last, as long as only standing risks are open; or NULL. */
+/* The incident that ended last, as long as no fault of the cluster is open; or NULL. */
 const struct live_incident *item_last_incident(const struct problems *problems);
 
 /* "22:42 controller-1 was lost; 11 services were down for 8s" */

@@ -5,7 +5,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <sys/param.h>
 
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -14,6 +13,7 @@
 #include "diagnosis/changes/events.h"
 #include "diagnosis/path/graph.h"
 #include "diagnosis/wording/activity.h"
+#include "diagnosis/wording/age.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/item_impact.h"
 #include "model/problem.h"
@@ -305,28 +305,7 @@ struct problem_card problem_card_brief(const struct world_cluster *wc, const str
 	return card;
 }
 
-/* Since when an item's statement has been true, or for a recovery, when the fault began. */
-static int64_t problem_card_find_since(const struct item *item)
-{
-	if (item->incident == NULL || item->is_recovering)
-		return item->since_ms;
-	if (headline_is_outdated(item->incident))
-		return item->incident->cause_gone_ms;
-	return MAX(item->since_ms, item->cause->since_ms);
-}
-
 char *problem_card_age(const struct item *item, int64_t now_ms, char *out, size_t size)
 {
-	const int64_t since_ms = problem_card_find_since(item);
-	const int64_t age_ms = since_ms == CLOCK_UNKNOWN ? 0 : now_ms - since_ms;
-	out[0] = '\0';
-	if (age_ms < 1000)
-		return out;
-	if (item->is_recovering)
-		snprintf(out, size, " (began %s %s)", CLOCK_AGO(age_ms), clock_ago_word());
-	else if (item->cause->over)
-		snprintf(out, size, " (%s %s)", CLOCK_AGO(age_ms), clock_ago_word());
-	else
-		snprintf(out, size, " (for %s)", CLOCK_AGO(age_ms));
-	return out;
+	return age_note(item->age, now_ms, out, size);
 }

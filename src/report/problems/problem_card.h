@@ -51,6 +51,5 @@ const char *problem_card_step(const struct world_cluster *wc, size_t index, stru
 /* "ack by ann until 21:15"; NULL: nobody has acknowledged it. */
 const char *problem_card_known(const struct item *item, int64_t now_ms, struct arena *arena);
 
-/* " (for 3 min)"; " (3 min ago)" if it is over, and " (3 min before)" in a past state; "" if it has just begun, or the time is not known.
- * Returns `out`. */
+/* The age that follows its title (diagnosis/wording/age.h). Returns `out`. */
 char *problem_card_age(const struct item *item, int64_t now_ms, char *out, size_t size);

@@ -239,7 +239,7 @@ struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct 
 	const char *users = item_impact_text(first, arena);
 	if (rule != NULL)
 		tile.brief = first->is_recovering ? "RECOVERING" : rule->brief;
-	tile.since_ms = first->since_ms;
+	tile.since_ms = first->age.since_ms;
 	tile.text = tile_add_users(item_text(first, arena), users, arena);
 	tile.impact = item_impact(first);
 	if (tile.impact != NULL)

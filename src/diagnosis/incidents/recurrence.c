@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Keeps an incident's outages apart. What is left of a fault can keep its incident open for days. If
+ * clients fail again, the earlier outage becomes an incident of its own that is over. The open one
+ * keeps the id, because alerts and acknowledgments follow it. */
+
+#include <inttypes.h>
+
+#include "base/arena.h"
+#include "diagnosis/incidents/update.h"
+
+void recurrence_follow(const struct incident_update *update, struct live_incident *it)
+{
+	const bool was_failing = it->outage_count > 0 && it->served_ms < 0;
+	if (it->phase == LIVE_FAILING && !was_failing) {
+		it->outage_count++;
+		it->outage_ms = update->now_ms;
+		it->served_ms = -1;
+	} else if (it->phase != LIVE_FAILING && was_failing) {
+		it->served_ms = update->now_ms;
+	}
+}
+
+void recurrence_merge(struct live_incident *into, const struct live_incident *from)
+{
+	if (into->outage_count > 0)
+		return;
+	into->outage_count = from->outage_count;
+	into->outage_ms = from->outage_ms;
+	into->served_ms = from->served_ms;
+}
+
+void recurrence_close_earlier(struct incident_update *update, struct incident_draft *draft)
+{
+	struct live_incident *it = &draft->it;
+	if (it->served_ms < 0 || incident_is_within(update, it->served_ms, INCIDENT_REOPEN_MS))
+		return;
+	struct incident_draft *closed = &update->drafts[update->count++];
+	*closed = (struct incident_draft){ .it = *it };
+	closed->it.id = arena_printf(update->scratch, "%s-%" PRId64, it->id, it->served_ms / 1000);
+	closed->it.phase = LIVE_OVER;
+	closed->it.severity = SEVERITY_OK;
+	closed->it.ended_ms = closed->it.active_ms = it->served_ms;
+	closed->it.better_ms = -1;
+	closed->it.empty_ms = update->now_ms;
+
+	it->began_ms = it->rose_ms = update->now_ms;
+	it->is_from_start = it->has_main_cause = false;
+	it->peak = it->severity;
+	it->toll_count = it->outage_count = it->relapses = 0;
+	it->outage_ms = it->served_ms = -1;
+}
