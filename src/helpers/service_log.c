@@ -206,14 +206,15 @@ void service_log_read(const struct service_asked *asked, const struct owner *own
 	struct log_read log = { .arena = arena, .from_ms = novelty->healthy_ms };
 	const char *matches[MATCHES_MAX];
 	const size_t count = service_log_match(&open, arena, matches);
+	struct log_read journal = log;
+	if (count > 0)
+		log_read_journal(&journal, (struct names){ matches, count });
+	novelty_skip_earlier_runs(novelty, &journal.lines);
 	for (size_t i = 0; i < asked->log_count; i++) {
 		log_read_file(&log, log_access_open(asked->logs[i]));
 		service_log_add(novelty, asked->logs[i], &log, NULL);
 	}
-	if (count > 0) {
-		log_read_journal(&log, (struct names){ matches, count });
-		service_log_add(novelty, text_or(open.container, open.unit), &log, NULL);
-	}
+	service_log_add(novelty, text_or(open.container, open.unit), &journal, NULL);
 	if (open.engine != NULL && open.container != NULL) {
 		log_read_container(&log, open.engine, open.container);
 		service_log_add(novelty, open.container, &log, NULL);

@@ -28,6 +28,7 @@ static void assert_reason_since(int64_t from_ms, const struct log_agent *agent, 
 	struct vec lines = { 0 };
 	while (log_text_next(&log))
 		VEC_ADD(&lines, struct excerpt_line, log.at_ms, log.line);
+	novelty_skip_earlier_runs(&novelty, &lines);
 	novelty_add_lines(&novelty, "a.log", &lines, agent);
 	novelty_rank(&novelty);
 	const struct novelty_kind *best = novelty_find_reason(&novelty, VOICE_AGENT, true);
@@ -181,6 +182,7 @@ static const char *rank(struct vec *lines)
 	struct novelty novelty = { arena, FROM_MS, FROM_MS, FROM_MS + 90000,
 				   .onset_ms = FROM_MS + 60000 };
 	struct bytes text = { 0 };
+	novelty_skip_earlier_runs(&novelty, lines);
 	novelty_add_lines(&novelty, "a.log", lines, NULL);
 	novelty_rank(&novelty);
 	VEC_FOREACH (const struct novelty_kind, kind, &novelty.kinds) {
@@ -246,7 +248,56 @@ static void last_words_outrank_the_complaints_of_a_stop(UNUSED void **state)
 			  "peer\nsystemd[1]: Starting a...\n"
 			  "a[8]: the port is 80\na[8]: the member exists already\nsystemd[1]: "
 			  "a.service: Main process exited, code=exited");
-	assert_true(text_has_prefix(ranked, "the member exists already|failed to read"));
+	assert_true(text_has_prefix(ranked, "the member exists already|"));
+	assert_null(strstr(ranked, "failed to read"));
+}
+
+static void a_stop_is_history_once_the_next_start_has_failed(UNUSED void **state)
+{
+	static const struct {
+		int first_s; /* of the complaint; the stop is at 60 */
+		const char *end;
+		bool is_shown;
+	} rows[] = {
+		{ 60, "systemd[1]: Failed to start a.", false },
+		{ 60, "systemd[1]: Stopped a.", true },
+		{ 50, "systemd[1]: Failed to start a.", true },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct vec lines = { 0 };
+		repeat(&lines, rows[i].first_s, 60, 5, "a[7]: failed to read from a peer");
+		repeat(&lines, 60, 60, 1, "systemd[1]: Stopping a...");
+		repeat(&lines, 60, 60, 1, "a[7]: failed to read from a peer");
+		repeat(&lines, 61, 61, 1, rows[i].end);
+		assert_int_equal(strstr(rank(&lines), "a peer") != NULL, rows[i].is_shown);
+	}
+}
+
+static void a_run_that_has_worked_ends_the_earlier_faults(UNUSED void **state)
+{
+	static const struct {
+		const char *before, *after;
+		int started_s; /* the onset is at 60 */
+		bool is_shown;
+	} rows[] = {
+		{ "systemd[1]: Stopped a.", "a[8]: ready", 30, false },
+		{ "systemd[1]: Stopped a.", "a[8]: ready", 55, true },
+		{ "systemd[1]: Stopped a.", "systemd[1]: a.service: Failed with result", 30, true },
+		{ "systemd[1]: a.service: Scheduled restart job", "a[8]: ready", 30, true },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		const int s = rows[i].started_s;
+		struct vec lines = { 0 };
+		repeat(&lines, 20, 20, 1, "a[7]: ERROR the key is missing");
+		repeat(&lines, s - 3, s - 3, 1, rows[i].before);
+		repeat(&lines, s - 2, s - 2, 1, "systemd[1]: Starting a...");
+		repeat(&lines, s - 1, s - 1, 1, "a[8]: ERROR the IDs are equal");
+		repeat(&lines, s, s, 1, "systemd[1]: Started a.");
+		repeat(&lines, s + 1, s + 1, 1, rows[i].after);
+		const char *ranked = rank(&lines);
+		assert_int_equal(strstr(ranked, "the key is missing") != NULL, rows[i].is_shown);
+		assert_non_null(strstr(ranked, "the IDs are equal"));
+	}
 }
 
 static void a_fault_that_recurs_does_not_become_usual(UNUSED void **state)
@@ -309,6 +360,16 @@ static void the_end_of_the_previous_run_is_no_reason(UNUSED void **state)
 			    "2026-12-31T11:00:00+0000 n systemd[1]: Starting a...\n"
 			    "2026-12-31T11:00:00+0000 n a[8]: cannot find the gear\n",
 			    "cannot find the gear");
+}
+
+static void the_error_of_an_earlier_run_is_no_reason(UNUSED void **state)
+{
+#define OLD_FAULT "2026-12-31T11:00:00+0000 n a[7]: ERROR key: Permission denied\n"
+#define NEW_FAULT "2026-12-31T11:00:40+0000 n a[8]: cannot find the gear\n"
+	assert_reason(NULL, LOG_JOURNAL, OLD_FAULT NEW_FAULT, "ERROR key: Permission denied");
+	assert_reason(NULL, LOG_JOURNAL,
+		      OLD_FAULT "2026-12-31T11:00:10+0000 n systemd[1]: Started a.\n" NEW_FAULT,
+		      "cannot find the gear");
 }
 
 static void a_record_is_taken_whole(UNUSED void **state)
@@ -438,10 +499,13 @@ int main(void)
 		cmocka_unit_test(a_scanners_next_path_is_usual_unless_it_repeats),
 		cmocka_unit_test(the_newest_and_nearest_kind_comes_first),
 		cmocka_unit_test(last_words_outrank_the_complaints_of_a_stop),
+		cmocka_unit_test(a_run_that_has_worked_ends_the_earlier_faults),
+		cmocka_unit_test(a_stop_is_history_once_the_next_start_has_failed),
 		cmocka_unit_test(a_fault_that_recurs_does_not_become_usual),
 		cmocka_unit_test(an_early_exit_is_a_failed_start_whatever_the_units_type),
 		cmocka_unit_test(a_complaint_of_a_successful_start_is_no_reason),
 		cmocka_unit_test(the_end_of_the_previous_run_is_no_reason),
+		cmocka_unit_test(the_error_of_an_earlier_run_is_no_reason),
 		cmocka_unit_test(a_record_is_taken_whole),
 		cmocka_unit_test(secrets_and_clients_data_are_left_out),
 		cmocka_unit_test(no_log_leaks_a_password),

@@ -86,6 +86,7 @@ struct novelty_pass {
 	size_t details; /* how many more records can belong to that */
 	size_t last; /* the kind of the daemon's last record, plus 1 */
 	bool is_stopping;
+	int64_t stop_ms; /* since when */
 	int64_t begun_ms; /* when systemd last started the daemon; 0: unknown */
 	const struct log_record *failure; /* the next failed exit, or `end`; NULL: not yet sought */
 	const struct log_record *end;
@@ -170,6 +171,7 @@ static void novelty_follow_stop(struct novelty_pass *pass, const struct log_reco
 	    !text_has_prefix_of("Stopping |Stopped |Starting |Started ", record->text))
 		return;
 	pass->is_stopping = text_has_prefix(record->text, "Stopping ");
+	pass->stop_ms = record->at_ms;
 	pass->begun_ms = text_has_prefix(record->text, "Start") ? record->at_ms : 0;
 	pass->last = 0;
 }
@@ -209,7 +211,9 @@ static void novelty_add_current(struct novelty_pass *pass, const struct log_reco
 		novelty_follow_unit(pass, record);
 	else
 		pass->last = (size_t)(kind - (struct novelty_kind *)n->kinds.items) + 1;
-	kind->is_of_stop = pass->is_stopping && (is_first || kind->is_of_stop);
+	/* systemd logs a stop after it has sent the signal, so the first reaction can come earlier. */
+	kind->is_of_stop = pass->is_stopping &&
+			   (kind->is_of_stop || kind->first_ms >= pass->stop_ms - BURST_MS);
 	if (is_first || record->voice <= kind->record.voice)
 		kind->record = *record;
 	if (!is_in_burst)
@@ -256,6 +260,42 @@ void novelty_add_lines(struct novelty *n, const char *source, const struct vec *
 	struct vec records = { 0 };
 	log_record_split(lines, agent, n->arena, &records);
 	novelty_add(n, source, &records);
+	vec_done(&records);
+}
+
+/* Whether a run went on after systemd's "Started", for long enough that checks would have failed. */
+static bool novelty_has_worked(const struct novelty *n, const struct log_record *started,
+			       const struct log_record *end)
+{
+	for (const struct log_record *next = started + 1;
+	     next < end && next->at_ms - started->at_ms < OCCASION_MS; next++) {
+		if (next->voice == VOICE_SYSTEMD)
+			return false;
+	}
+	return started->at_ms + NOTICED_MS <= (n->onset_ms == 0 ? n->until_ms : n->onset_ms);
+}
+
+void novelty_skip_earlier_runs(struct novelty *n, const struct vec *lines)
+{
+	struct vec records = { 0 };
+	int64_t starting_ms = 0;
+	bool is_automatic = false; /* then the crash before it may be this very fault */
+	log_record_split(lines, NULL, n->arena, &records);
+	const struct log_record *all = records.items;
+	for (size_t i = 0; i < records.count; i++) {
+		if (all[i].voice != VOICE_SYSTEMD)
+			continue;
+		is_automatic |= strstr(all[i].text, "Scheduled restart job") != NULL;
+		if (text_has_prefix(all[i].text, "Starting "))
+			starting_ms = all[i].at_ms;
+		if (text_has_prefix(all[i].text, "Started ") && !is_automatic &&
+		    novelty_has_worked(n, &all[i], all + records.count))
+			n->from_ms = MAX(n->from_ms, starting_ms == 0 ? all[i].at_ms : starting_ms);
+		if (text_has_prefix_of("Started |Failed to start ", all[i].text)) {
+			starting_ms = 0;
+			is_automatic = false;
+		}
+	}
 	vec_done(&records);
 }
 
@@ -314,6 +354,9 @@ static size_t novelty_score(const struct novelty *n, const struct novelty_kind *
 {
 	const int grade = novelty_grade(kind);
 	if (grade < 0 || *error_text_message(kind->record.text) == '\0')
+		return 0;
+	/* How the last run ended does not explain why the next one cannot begin. */
+	if (kind->is_of_stop && n->has_failed_to_start)
 		return 0;
 	const int score = QUOTE_SCORE_PLAIN + grade * QUOTE_SCORE_STEP +
 			  voice_scores[kind->record.voice] + novelty_score_words(kind) +

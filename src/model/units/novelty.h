@@ -50,6 +50,10 @@ struct novelty {
 	size_t records;
 };
 
+/* Call this first, with the lines of the daemon's journal. If it has been started anew and has
+ * worked before the fault, moves `from_ms` to that start: earlier records are of an earlier fault. */
+void novelty_skip_earlier_runs(struct novelty *novelty, const struct vec *lines);
+
 /* Adds one log's struct log_record, the oldest first. Those without a time belong to the fault. */
 void novelty_add(struct novelty *novelty, const char *source, const struct vec *records);
 
