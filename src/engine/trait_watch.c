@@ -9,6 +9,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
@@ -21,6 +22,7 @@
 #include "collectors/collector.h"
 #include "diagnosis/causes/causes.h"
 #include "diagnosis/causes/lineup.h"
+#include "diagnosis/causes/relevance.h"
 #include "engine/joiner.h"
 #include "engine/stored/inventory_file.h"
 #include "model/cluster.h"
@@ -49,12 +51,15 @@
 #define NEIGHBORS_MAX 6
 /* A daemon may still be failing at the first query. The later ones back off. */
 #define SECOND_LOOK_MS 5000
+/* What a working daemon has logged only earlier than this before a fault is no part of it. */
+#define WITNESS_LEAD_MS 30000
 
 /* The time from which a daemon's logs are wanted. It wavers by a second, so it stays out of the
  * question until that is sent. */
 struct trait_watch_onset {
 	size_t offset; /* in the question */
 	int64_t at_ms;
+	int64_t worked_ms; /* 0: unknown */
 };
 
 struct trait_watch_host {
@@ -90,6 +95,7 @@ struct trait_update {
 	struct map asked; /* the hosts and keys in the questions */
 	/* Of the problem that is being examined: */
 	int64_t onset_ms;
+	int64_t worked_ms;
 	struct vec testimonies; /* struct testimony */
 };
 
@@ -159,8 +165,9 @@ static struct bytes *trait_watch_hear(struct trait_update *u, const struct lineu
 	if (question == NULL || question->len > QUESTION_MAX)
 		return question;
 	host->has_peer |= role != TESTIMONY_FAILING;
+	const int64_t worked_ms = MAX(u->worked_ms, m->works ? u->onset_ms - WITNESS_LEAD_MS : 0);
 	host->onsets[host->onset_count++] =
-		(struct trait_watch_onset){ question->len, u->onset_ms };
+		(struct trait_watch_onset){ question->len, u->onset_ms, worked_ms };
 	if (text_is_choice("podman|docker", m->daemon.engine))
 		bytes_printf(question, "\nengine=%s", m->daemon.engine);
 	for (size_t i = 0; i < m->daemon.logs.count; i++) {
@@ -240,12 +247,24 @@ static struct quotes trait_watch_merge_quotes(struct trait_update *u)
 	return (struct quotes){ masked, merged.count };
 }
 
+static void trait_watch_set_times(struct trait_update *u, size_t index)
+{
+	const struct joiner *joiner = u->watch->options.joiner;
+	const struct problem *problem = u->lineup.problems[index];
+	u->onset_ms = lineup_onset_ms(&u->lineup, index);
+	/* A server outside the cluster is not in the lineup. */
+	if (u->onset_ms == 0)
+		u->onset_ms = relevance_onset_ms(joiner_cluster(joiner), problem, clock_wall_ms());
+	u->worked_ms =
+		relevance_worked_ms(joiner_problems(joiner)->incidents, problem, u->onset_ms);
+}
+
 static struct problem_differences trait_watch_examine(struct trait_update *u, size_t index)
 {
 	const struct problem *problem = u->lineup.problems[index];
 	struct vec found = { 0 };
 	struct map seen = { 0 };
-	u->onset_ms = lineup_onset_ms(&u->lineup, index);
+	trait_watch_set_times(u, index);
 	VEC_FOREACH (const struct lineup_member, m, &u->lineup.members) {
 		if ((m->problems >> index & 1) != 0 &&
 		    trait_watch_is_next(u, m, &seen, COMPARED_MAX))
@@ -434,6 +453,8 @@ static void trait_watch_prepare(void *owner)
 		const struct trait_watch_onset *onset = &host->onsets[i];
 		bytes_append(&subject, host->question.data + copied, onset->offset - copied);
 		bytes_printf(&subject, "\nsince=%" PRId64, onset->at_ms);
+		if (onset->worked_ms != 0)
+			bytes_printf(&subject, "\nworked=%" PRId64, onset->worked_ms);
 		copied = onset->offset;
 	}
 	bytes_printf(&subject, "%s\nnow=%" PRId64, host->question.data + copied, clock_wall_ms());

@@ -53,6 +53,8 @@ static bool trait_answer_read_log_word(const char *word, const char *value, stru
 		t->wants_logs = true;
 		return num_i64(value, 0, CLOCK_END_MS, &t->since_ms);
 	}
+	if (same_text(word, "worked"))
+		return num_i64(value, 0, CLOCK_END_MS, &t->worked_ms);
 	if (same_text(word, "agent-log"))
 		t->agent_log = value;
 	else if (same_text(word, "engine") && text_is_choice("podman|docker", value))

@@ -192,7 +192,7 @@ void trait_logs_examine(const struct trait_target *t, int64_t skew_ms, struct tr
 				   .asked = { .resource = t->daemon.resource } };
 	struct novelty novelty = { .arena = arena_new(),
 				   .healthy_ms = from_ms,
-				   .from_ms = from_ms,
+				   .from_ms = MAX(from_ms, t->worked_ms + skew_ms),
 				   .until_ms = now_ms,
 				   .onset_ms = onset_ms == 0 ? now_ms : onset_ms };
 	if (t->agent_log != NULL && trait_logs_is_local(&logs, t->agent_log))

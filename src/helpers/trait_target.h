@@ -21,6 +21,7 @@ struct trait_target {
 	const char *agent_log;
 	bool wants_logs;
 	int64_t since_ms; /* when the fault showed, by the caller's clock; 0: unknown */
+	int64_t worked_ms; /* earlier records are not about this fault; likewise */
 
 	const char *unit; /* its properties (unit_show.h), or "" */
 	struct vec processes; /* struct process, the oldest first */

@@ -28,4 +28,5 @@ struct excerpt {
 	bool is_empty; /* no line matches; a line that is the problem's reason is merely left out */
 	const struct excerpt_line *lines; /* the best first */
 	size_t count;
+	size_t related_count; /* so many of the first ones are about the problem */
 };

@@ -109,6 +109,11 @@ class Reader(Logs):
             log = self.write("a.log", records("ERROR an old fault", [3600], zone_s) + records("ERROR a new fault", [0], zone_s))
             self.assertEqual(self.read(f"hint={log}"), ["a new fault"])
 
+    def test_an_earlier_fault_ends_with_its_recovery(self):
+        log = self.write("a.log", records("ERROR an old fault", [40]) + records("ERROR a new fault", [0]))
+        self.assertEqual(self.read(f"hint={log}"), ["a new fault", "an old fault"])
+        self.assertEqual(self.read(f"hint={log} worked={int(time.time() - 20) * 1000}"), ["a new fault"])
+
     def test_the_beginning_of_a_fault_is_found_deep_in_a_log(self):
         flood = [records(EVERYDAY, [age]) * 100 for age in range(2000, 0, -1)]
         log = self.write("a.log", "".join(flood[:1000]) + records("ERROR the first of it", [1000]) + "".join(flood[1000:]))

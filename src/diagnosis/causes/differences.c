@@ -5,15 +5,15 @@
 
 #include "base/find_text.h"
 #include "base/same.h"
+#include "diagnosis/causes/relevance.h"
 #include "model/cluster.h"
 #include "model/network/facts.h"
 #include "model/traits/trait_documents.h"
 
 bool causes_wants_differences(const struct problem *p)
 {
-	return p->cause == PROBLEM_NO_CAUSE && p->severity >= SEVERITY_UNKNOWN && !p->by_person &&
-	       (!p->over || p->id == PROBLEM_FAILED_ACTION_OLD) && !problem_is_standing_risk(p) &&
-	       !problem_is_own_fault(p);
+	return p->cause == PROBLEM_NO_CAUSE && p->severity >= SEVERITY_UNKNOWN &&
+	       (!p->over || p->id == PROBLEM_FAILED_ACTION_OLD) && relevance_has_daemon_fault(p);
 }
 
 void causes_add_differences(const struct causes *causes)
@@ -34,7 +34,7 @@ void causes_add_differences(const struct causes *causes)
 				continue;
 			p->differences = found->items;
 			p->difference_count = found->count;
-			p->quotes = found->quotes;
+			p->quotes = relevance_sort_quotes(causes, p, found->quotes);
 		}
 	}
 }

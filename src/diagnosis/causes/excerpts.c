@@ -17,6 +17,7 @@
 #include "base/same.h"
 #include "base/secret.h"
 #include "base/text.h"
+#include "diagnosis/causes/relevance.h"
 #include "model/cib.h"
 #include "model/cluster.h"
 #include "model/excerpt.h"
@@ -64,13 +65,14 @@ static bool excerpts_may_respond(const struct cluster *c, const char *name)
 static void excerpts_set_time(const struct causes *causes, const struct problem *p,
 			      struct excerpt *excerpt)
 {
+	const int64_t onset_ms = relevance_onset_ms(causes->cluster, p, causes->now_ms);
 	struct inquiry failure;
 	if (causes_find_inquiry(causes->cluster, p, causes->scratch, &failure) &&
 	    failure.until_ms != 0 && same_text(failure.node, excerpt->node)) {
 		excerpt->from_ms = failure.from_ms;
 		excerpt->until_ms = failure.until_ms;
-	} else if (p->since_ms > 0) {
-		excerpt->from_ms = p->since_ms - p->since_ms % KNOWN_STEP_MS -
+	} else if (onset_ms > 0) {
+		excerpt->from_ms = onset_ms - onset_ms % KNOWN_STEP_MS -
 				   (p->about.kind == THING_NODE ? FENCED_MS : NOTICED_MS);
 	} else {
 		excerpt->from_ms =
@@ -171,6 +173,7 @@ static bool excerpts_find(const struct causes *causes, const struct problem *p,
 				       hash_text(hash_text(0, out->node), words));
 	out->question = arena_printf(causes->arena, "%s %s", key, words);
 	excerpts_take_report(causes, p, search, key, out);
+	relevance_sort_excerpt(causes, p, step, out);
 	return true;
 }
 

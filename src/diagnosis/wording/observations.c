@@ -43,6 +43,13 @@ static bool observations_is_said(const struct statement *said, const char *text)
 	       strstr(text_or(said->then, ""), text) != NULL;
 }
 
+/* An unrelated quote has no score (diagnosis/causes/relevance.h). */
+static bool observations_is_telling(const struct problem *p, const struct quote *quote)
+{
+	return quote->score > 0 && quote->score + SCORE_GAP_MAX > p->quotes.items[0].score &&
+	       !observations_is_said(&p->said, quote->text);
+}
+
 /* `same`: one record on several hosts. */
 static void observations_add_quote(struct observer *o, const struct quote *same, size_t count)
 {
@@ -71,10 +78,10 @@ static void observations_add_quotes(struct observer *o)
 	const struct quotes *quotes = &o->problem->quotes;
 	for (size_t i = 0, end = 0; i < quotes->count; i = end) {
 		const struct quote *quote = &quotes->items[i];
-		while (end < quotes->count && quotes->items[end].kind == quote->kind)
+		while (end < quotes->count && quotes->items[end].kind == quote->kind &&
+		       quotes->items[end].score == quote->score)
 			end++;
-		if (o->wants_all || (quote->score + SCORE_GAP_MAX > quotes->items[0].score &&
-				     !observations_is_said(&o->problem->said, quote->text)))
+		if (o->wants_all || observations_is_telling(o->problem, quote))
 			observations_add_quote(o, quote, end - i);
 	}
 }
@@ -82,7 +89,7 @@ static void observations_add_quotes(struct observer *o)
 static bool observations_is_quoted(const struct quotes *quotes, const char *text)
 {
 	for (size_t i = 0; i < quotes->count; i++) {
-		if (strstr(text, quotes->items[i].text) != NULL)
+		if (quotes->items[i].score > 0 && strstr(text, quotes->items[i].text) != NULL)
 			return true;
 	}
 	return false;
@@ -103,7 +110,7 @@ static void observations_add_excerpt(struct observer *o, const struct excerpt *e
 	if (excerpt->is_empty && o->wants_all)
 		VEC_ADD(&o->lines, struct observation, true,
 			observations_describe_empty(o, excerpt));
-	for (size_t i = 0; i < excerpt->count; i++) {
+	for (size_t i = 0; i < (o->wants_all ? excerpt->count : excerpt->related_count); i++) {
 		const struct excerpt_line *line = &excerpt->lines[i];
 		if (!observations_is_quoted(&o->problem->quotes, line->text))
 			VEC_ADD(&o->lines, struct observation, true,

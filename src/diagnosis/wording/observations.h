@@ -19,7 +19,7 @@ struct observations {
 	size_t count;
 };
 
-/* Up to three, without a record that the problem's statement quotes. */
+/* Up to three that are about the problem, without a record that its statement quotes. */
 struct observations observations_best(const struct problem *problem, int64_t now_ms,
 				      struct arena *arena);
 
