@@ -4,6 +4,7 @@
 """The headlines and notifications of real faults, from their tapes (tests/tapes/README.md)."""
 
 import json
+import lzma
 import os
 import pathlib
 import re
@@ -54,6 +55,15 @@ class TapeCase(Case):
 
 class Faults(TapeCase):
     maxDiff = None
+
+    def check_card(self, name, decisive, earlier):
+        """The tape has both lines, but the card only the first."""
+        tape = TESTS / "tapes/cases" / f"{name}.xz"
+        self.check(name)
+        self.assertIn(earlier, lzma.decompress(tape.read_bytes()).decode(errors="replace"))
+        cards = " ".join(" ".join(re.findall(r"(?m)^│(.*)│$", self.output("--headlines", "--show-frames", tape))).split())
+        self.assertIn(decisive, cards)
+        self.assertNotIn(earlier, cards)
 
     def check(self, name):
         tape = TESTS / "tapes/cases" / f"{name}.xz"
@@ -122,6 +132,12 @@ class Faults(TapeCase):
 
     def test_the_restart_of_the_last_failing_server_belongs_to_its_incident(self):
         self.check("rolling-restart")  # keepalived/unseen.errors.after-change, by `play`
+
+    def test_the_previous_faults_line_is_not_on_the_card(self):
+        self.check_card("busy-workers", "reached MaxRequestWorkers", "Invalid command")  # 2 after 1, by `cards`
+
+    def test_a_daemons_own_error_outlasts_systemds_report(self):
+        self.check_card("file-limit", "Cannot raise FD limit", "Failed with result")  # 7, by `cards`
 
     def test_pair(self):
         self.check("pair")  # keepalived/unit.misconfigured+haproxy.hung.idle

@@ -213,14 +213,16 @@ static bool frames_has_wordy_card(const struct frame *frame)
 }
 
 static void frames_check(struct frames *frames, const struct frame *frame,
-			 const struct problems *problems)
+			 const struct world_cluster *wc)
 {
+	const struct problems *problems = wc->problems;
 #define X(name, meaning) #name ": " meaning,
 	static const char *const texts[] = { FRAME_INVARIANTS(X) };
 #undef X
 	unsigned violated = frames_check_services(frame, problems);
 	violated |= (unsigned)frames_hides_cause(frame, live_incident_first(problems))
 		    << FRAME_broken;
+	violated |= (unsigned)frames_logs_has_unrelated(frames, frame, wc) << FRAME_relevant;
 	violated |= (unsigned)frames_is_too_loud(frame, problems) << FRAME_calm;
 	violated |= (unsigned)frames_has_wordy_card(frame) << FRAME_brief;
 	for (int i = 0; i < FRAME_INVARIANT_COUNT; i++) {
@@ -265,6 +267,7 @@ static uint64_t frames_digest(const struct problems *problems)
 		digest = hash_mix(hash_mix(digest, it->phase), it->cause.id);
 		digest = hash_mix(hash_mix(digest, live_incident_count_hit(it)), it->is_cause_over);
 	}
+	digest = hash_mix(digest, frames_logs_count(problems));
 	for (size_t i = 0; i < all->level_count; i++)
 		digest = hash_mix(digest, live_incident_is_improving(&all->levels[i]));
 	return digest;
@@ -296,7 +299,7 @@ void frames_look(struct frames *frames, const struct world *world)
 	if (frames->form == FRAMES_SHOW)
 		fputs(all[0].text, frames->out);
 	for (size_t i = 0; i < ARRAY_SIZE(all); i++)
-		frames_check(frames, &all[i], problems);
+		frames_check(frames, &all[i], &world->clusters[0]);
 	arena_free(arena);
 }
 

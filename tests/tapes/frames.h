@@ -17,6 +17,7 @@
 	X(folded, "the failing rows and their fold do not add up to the headline's count") \
 	X(broken, "what the headline calls broken looks healthy") \
 	X(ordered, "a failing service is listed below a healthy one") \
+	X(relevant, "a log line is not about its problem") \
 	X(calm, "a row is critical, but the status is not") \
 	X(brief, "a card has more than nine lines, or one line twice")
 
@@ -48,7 +49,15 @@ struct frames {
 	struct screen *overviews[2];
 	struct board *wall;
 	uint64_t drawn; /* a digest of what the last frames were drawn from */
+	int64_t alarm_ms; /* when it last rose; -1: all is well; 0: it was never seen to be */
 };
 
 void frames_look(struct frames *frames, const struct world *world);
 void frames_done(struct frames *frames);
+
+/* frames_logs.c: the lines that holter has read for all problems. */
+size_t frames_logs_count(const struct problems *problems);
+
+/* Whether a frame violates `relevant`. */
+bool frames_logs_has_unrelated(struct frames *frames, const struct frame *frame,
+			       const struct world_cluster *wc);
