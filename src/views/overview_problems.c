@@ -9,43 +9,16 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
-#include "base/bytes.h"
-#include "base/clock.h"
 #include "base/mem.h"
-#include "base/same.h"
-#include "base/text.h"
-#include "diagnosis/wording/item_impact.h"
-#include "diagnosis/wording/sentence.h"
-#include "model/reason.h"
 #include "report/problems/followed.h"
-#include "report/problems/problem_card.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
 #include "ui/keymap.h"
+#include "views/overview_card.h"
 #include "views/parts.h"
-#include "views/path_row.h"
 
-#define TEXT_INDENT  2
-#define LABEL_INDENT 2
-#define WORDS_INDENT 11
-#define CARD_LINES   9 /* at most, unless its title, impact, reason and first step need more */
 #define HINT_WIDTH   70 /* of a heading that has room to name a key */
 #define FRAME_LEAST  6 /* lines from which the frame is worth the one that it takes */
-/* The point of a log record is often at its end, so it wraps. */
-#define FIRST_OBSERVED_LINES 3
-#define OBSERVED_LINES       2
-
-/* What a card leaves out to fit. Each includes the ones before it. */
-enum overview_saving {
-	SAVING_NONE = 0,
-	SAVING_THIRD_OBSERVED,
-	SAVING_PATH,
-	SAVING_SECOND_OBSERVED,
-	SAVING_SECOND_STEP,
-	SAVING_ACTIVITY,
-	SAVING_LONG_OBSERVED, /* the first one gets no more lines than the others did */
-	SAVING_COUNT
-};
 
 struct overview_row {
 	struct item item;
@@ -149,41 +122,6 @@ static enum role headline_role(const struct overview_problems *state, const stru
 	return item->severity < first || item->severity == SEVERITY_INFO ? ROLE_TEXT : ROLE_STRONG;
 }
 
-static enum role sign_role(enum severity severity)
-{
-	return role_of_sign(mark_of_severity(severity));
-}
-
-/* "✗ ctl3 is UNCLEAN (for 3m) (+2 effects)". Returns whether that has all of the statement. */
-static bool add_line(struct overview_problems *state, const struct item *item,
-		     const struct statement *said, int indent, size_t folded, int64_t now_ms,
-		     bool ascii)
-{
-	struct page *page = &state->page;
-	struct arena *arena = arena_new();
-	char age[48];
-	const char *follow = followed_note(folded, arena);
-	const char *known = problem_card_known(item, now_ms, arena);
-	const char *whole = sentence_whole(said, arena);
-	const int room = page->width - indent - text_width(follow) -
-			 text_width(problem_card_age(item, now_ms, age, sizeof(age)));
-	/* What is critical stands out alone. Only an incident must show its age. */
-	const int spare = item->incident == NULL ? text_width(age) : 0;
-	const bool is_whole =
-		text_width(whole) <= room + spare && item->severity < SEVERITY_CRITICAL;
-	const char *words = is_whole ? whole : sentence_head(said, arena);
-	/* The line would end in "(for 17", or break there. */
-	const bool has_age = text_width(words) <= room ||
-			     (!page->cut && text_width(words) > page->width - indent);
-	page_pair(page, sign_role(item->severity), indent - 2,
-		  mark_glyph(mark_of_severity(item->severity), ascii), headline_role(state, item),
-		  indent,
-		  arena_printf(arena, "%s%s%s%s%s", words, has_age ? age : "", follow,
-			       known == NULL ? "" : " · ", text_or(known, "")));
-	arena_free(arena);
-	return is_whole;
-}
-
 /* How many problems are below an item. Unfolded, that includes those that only repeat it. */
 static size_t count_effects(const struct overview_row *row)
 {
@@ -197,158 +135,11 @@ static size_t count_effects(const struct overview_row *row)
 	return count;
 }
 
-/* What else a person can do, or all that there is to do. Its command is never broken, so that it can be copied. */
-static void add_otherwise(struct page *page, const struct problem_card *card, struct arena *arena)
-{
-	const char *command = card->otherwise_command;
-	const char *whole = command == NULL
-				    ? card->otherwise
-				    : arena_printf(arena, "%s: %s", card->otherwise, command);
-	const bool fits = command == NULL || text_width(whole) <= page->width - WORDS_INDENT;
-	const bool cut = page->cut;
-	/* Below half of its condition, the command would look like the first step. */
-	page_cut(page, cut && (fits || card->command != NULL));
-	page_pair(page, ROLE_DIM, LABEL_INDENT, card->command == NULL ? card->step : "", ROLE_TEXT,
-		  WORDS_INDENT, fits ? whole : arena_printf(arena, "%s:", card->otherwise));
-	page_cut(page, cut);
-	if (!fits)
-		page_add(page, ROLE_KEY, WORDS_INDENT, command);
-}
-
-/* A note that has no room behind the command stands above it: below, a condition would be read too late. */
-static void overview_problems_add_command(struct page *page, const struct problem_card *card,
-					  enum role role)
-{
-	const size_t line = page->count;
-	page_pair(page, ROLE_DIM, LABEL_INDENT, card->step, role, WORDS_INDENT, card->command);
-	const size_t end = page->count;
-	if (card->note != NULL)
-		page_tail(page, ROLE_DIM, card->note);
-	if (page->count == end)
-		return;
-	page_drop(page, line);
-	page_pair(page, ROLE_DIM, LABEL_INDENT, card->step, ROLE_TEXT, WORDS_INDENT, card->note);
-	page_add(page, role, WORDS_INDENT, card->command);
-}
-
-/* Adds a text unless it is NULL or empty. Returns the label for a further text of that kind. */
-static const char *overview_problems_add_answer(struct page *page, const char *label,
-						enum role role, const char *text)
-{
-	if (text == NULL || text[0] == '\0')
-		return label;
-	page_pair(page, ROLE_DIM, LABEL_INDENT, label, role, WORDS_INDENT, text);
-	return "";
-}
-
-/* Who is affected, and why. `rest` has the parts of the statement that its line has left out. No
- * page cuts these. */
-static void overview_problems_add_why(struct page *page, const struct item *item,
-				      const struct problem_card *card, struct statement rest,
-				      enum overview_saving saving, struct arena *arena)
-{
-	const struct statement impact = { .state = item_impact_beside_path(item, arena),
-					  .missed = rest.missed,
-					  .is_down = rest.is_down };
-	const char *quoted = rest.reason;
-	const bool is_logged = reason_is_logged(item->cause->reason, quoted);
-	const bool has_why = rest.why != NULL || quoted != NULL;
-	const bool cut = page->cut;
-	const char *label = "why";
-	rest.missed.count = 0;
-	page_cut(page, false);
-	if (!has_why && rest.then != NULL)
-		page_add(page, ROLE_TEXT, TEXT_INDENT, rest.then);
-	overview_problems_add_answer(page, "impact", ROLE_STRONG, sentence_whole(&impact, arena));
-	/* A daemon's words are never part of holter's sentence. */
-	rest.reason = NULL;
-	const char *whys[] = { is_logged ? NULL : quoted,
-			       has_why ? sentence_rest(&rest, arena) : NULL, card->why };
-	for (size_t i = 0; i < ARRAY_SIZE(whys); i++) {
-		/* Two sources can give the same reason. */
-		if (i == 0 || !same_text(whys[i], whys[0]))
-			label = overview_problems_add_answer(page, label, ROLE_TEXT, whys[i]);
-	}
-	if (is_logged)
-		overview_problems_add_answer(page, "log", ROLE_TEXT, quoted);
-	for (size_t i = 0; i < card->observed.count; i++) {
-		const bool is_long = i == 0 && saving < SAVING_LONG_OBSERVED;
-		const size_t end = page->count + (is_long ? FIRST_OBSERVED_LINES : OBSERVED_LINES);
-		const bool continues_log = i == 0 && is_logged && card->observed.items[0].is_log;
-		overview_problems_add_answer(
-			page, continues_log ? "" : observations_label(&card->observed, i),
-			ROLE_TEXT, card->observed.items[i].text);
-		page_limit(page, end);
-	}
-	page_cut(page, cut);
-}
-
-/* Of two observations, one stays a difference if there is any. */
-static struct observations overview_problems_trim(struct observations all,
-						  enum overview_saving saving, struct arena *arena)
-{
-	if (saving >= SAVING_SECOND_OBSERVED)
-		all.count = MIN(all.count, 1);
-	if (saving < SAVING_THIRD_OBSERVED || all.count < 3)
-		return all;
-	const bool has_difference_last = all.items[1].is_log && !all.items[2].is_log;
-	const struct observation kept[] = { all.items[0], all.items[has_difference_last ? 2 : 1] };
-	return (struct observations){ arena_copy(arena, kept, 2, sizeof(*kept)), 2 };
-}
-
-/* What may be a colleague's planned work says whose, before how to undo it. */
-static void overview_problems_add_answers(struct overview_problems *state, size_t row,
-					  struct problem_card card, enum overview_saving saving,
-					  int64_t now_ms, bool ascii)
-{
-	struct page *page = &state->page;
-	struct arena *arena = arena_new();
-	const struct item *item = &state->rows[row].item;
-	card.observed = overview_problems_trim(card.observed, saving, arena);
-	const bool is_whole = add_line(state, item, &card.said, TEXT_INDENT, 0, now_ms, ascii);
-	overview_problems_add_why(page, item, &card, is_whole ? (struct statement){ 0 } : card.said,
-				  saving, arena);
-	if (item->is_first && saving < SAVING_PATH)
-		path_row_add(page, state->wc,
-			     &(struct path_row){ .service = item_impact_service(item),
-						 .label_indent = LABEL_INDENT,
-						 .indent = WORDS_INDENT,
-						 .one_line = true,
-						 .ascii = ascii });
-	if (saving < SAVING_ACTIVITY)
-		overview_problems_add_answer(page, "cluster", ROLE_TEXT, card.cluster);
-	overview_problems_add_answer(page, "by", ROLE_TEXT, card.by);
-	if (card.command != NULL)
-		overview_problems_add_command(page, &card,
-					      row == state->list.cursor ? ROLE_COMMAND : ROLE_KEY);
-	if (card.otherwise != NULL && (card.command == NULL || saving < SAVING_SECOND_STEP))
-		add_otherwise(page, &card, arena);
-	arena_free(arena);
-}
-
-static void overview_problems_add_card(struct overview_problems *state, size_t row, int lines,
-				       int64_t now_ms, bool ascii)
-{
-	struct arena *arena = arena_new();
-	const size_t first = state->page.count;
-	const struct problem_card card =
-		problem_card_brief(state->wc, &state->rows[row].item, now_ms, arena);
-	for (enum overview_saving saving = SAVING_NONE; saving < SAVING_COUNT; saving++) {
-		page_drop(&state->page, first);
-		overview_problems_add_answers(state, row, card, saving, now_ms, ascii);
-		/* For the grid's sake, it loses neither a step nor the end of its best log record. */
-		if ((int)(state->page.count - first) <=
-		    (saving < SAVING_SECOND_OBSERVED ? lines : CARD_LINES))
-			break;
-	}
-	arena_free(arena);
-}
-
 static void overview_problems_add_summary(struct page *page, const struct live_incident *incident,
 					  bool ascii)
 {
 	struct arena *arena = arena_new();
-	page_pair(page, ROLE_DIM, 0, mark_glyph(MARK_OK, ascii), ROLE_TEXT, TEXT_INDENT,
+	page_pair(page, ROLE_DIM, 0, mark_glyph(MARK_OK, ascii), ROLE_TEXT, OVERVIEW_CARD_INDENT,
 		  item_summary(incident, arena));
 	arena_free(arena);
 }
@@ -359,20 +150,25 @@ static void overview_problems_add_row(struct overview_problems *state, size_t at
 {
 	const struct overview_row *row = &state->rows[at];
 	const struct item *item = &row->item;
+	struct overview_card card = { .wc = state->wc,
+				      .item = *item,
+				      .now_ms = now_ms,
+				      .title_role = headline_role(state, item),
+				      .is_selected = at == state->list.cursor,
+				      .ascii = ascii };
 	state->lines[at] = state->page.count;
-	if (row->is_over) {
+	if (row->is_over)
 		overview_problems_add_summary(&state->page, item->incident, ascii);
-	} else if (lines > 0 && (item->severity > SEVERITY_INFO || row->is_unfolded)) {
-		overview_problems_add_card(state, at, lines, now_ms, ascii);
-	} else {
-		const struct statement said = item_statement(item);
-		add_line(state, item, &said, TEXT_INDENT,
-			 row->is_unfolded ? 0 : followed_count(item), now_ms, ascii);
-	}
+	else if (lines > 0 && (item->severity > SEVERITY_INFO || row->is_unfolded))
+		overview_card_add(&state->page, &card, lines);
+	else
+		overview_card_add_line(&state->page, &card, OVERVIEW_CARD_INDENT,
+				       row->is_unfolded ? 0 : followed_count(item));
 	const size_t end = item->is_alone ? problem_effects_end(item->problems, item->lead) : 0;
 	for (size_t i = item->lead + 1; i < end; i++) {
-		const struct item effect = item_of_problem(item->problems, i);
-		add_line(state, &effect, &effect.cause->said, TEXT_INDENT + 4, 0, now_ms, ascii);
+		card.item = item_of_problem(item->problems, i);
+		card.title_role = headline_role(state, &card.item);
+		overview_card_add_line(&state->page, &card, OVERVIEW_CARD_INDENT + 4, 0);
 	}
 	if (at == 0 && state->framed)
 		page_gap(&state->page);
@@ -388,7 +184,7 @@ static bool make_open_page(struct overview_problems *state, int width, int room,
 		const bool is_quiet = overview_problems_is_quiet(state, item);
 		const bool open = !is_quiet || i == state->list.cursor;
 		page_cut(&state->page, !open || item->severity == SEVERITY_INFO);
-		overview_problems_add_row(state, i, open ? CARD_LINES : 0, now_ms, ascii);
+		overview_problems_add_row(state, i, open ? OVERVIEW_CARD_LINES : 0, now_ms, ascii);
 		if ((int)state->page.count > room)
 			return false;
 	}
@@ -400,8 +196,8 @@ static bool make_open_page(struct overview_problems *state, int width, int room,
 static void make_page(struct overview_problems *state, int width, int room, int64_t now_ms,
 		      bool ascii)
 {
-	const int others = (int)MIN(state->count - 1, CARD_LINES) + state->framed;
-	const int lines = MIN(MAX(room - others, 1), CARD_LINES);
+	const int others = (int)MIN(state->count - 1, OVERVIEW_CARD_LINES) + state->framed;
+	const int lines = MIN(MAX(room - others, 1), OVERVIEW_CARD_LINES);
 	page_begin(&state->page, width);
 	page_cut(&state->page, true);
 	for (size_t i = 0; i < state->count; i++)

@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "views/overview_card.h"
+
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "diagnosis/wording/item_impact.h"
+#include "diagnosis/wording/sentence.h"
+#include "model/reason.h"
+#include "report/problems/followed.h"
+#include "report/problems/problem_card.h"
+#include "report/tables/words.h"
+#include "views/parts.h"
+#include "views/path_row.h"
+
+#define LABEL_INDENT 2
+#define WORDS_INDENT 11
+/* The point of a log record is often at its end, so it wraps. */
+#define FIRST_OBSERVED_LINES 3
+#define OBSERVED_LINES       2
+
+/* What a card leaves out to fit. Each includes the ones before it. */
+enum overview_saving {
+	SAVING_NONE = 0,
+	SAVING_THIRD_OBSERVED,
+	SAVING_PATH,
+	SAVING_SECOND_OBSERVED,
+	SAVING_SECOND_STEP,
+	SAVING_ACTIVITY,
+	SAVING_LONG_OBSERVED, /* the first one gets no more lines than the others did */
+	SAVING_COUNT
+};
+
+/* Returns whether the line has all of the statement. */
+static bool overview_card_add_title(struct page *page, const struct overview_card *card,
+				    const struct statement *said, int indent, size_t folded)
+{
+	const struct item *item = &card->item;
+	const enum mark mark = mark_of_severity(item->severity);
+	struct arena *arena = arena_new();
+	char age[48];
+	const char *follow = followed_note(folded, arena);
+	const char *known = problem_card_known(item, card->now_ms, arena);
+	const char *whole = sentence_whole(said, arena);
+	const int room = page->width - indent - text_width(follow) -
+			 text_width(problem_card_age(item, card->now_ms, age, sizeof(age)));
+	/* What is critical stands out alone. Only an incident must show its age. */
+	const int spare = item->incident == NULL ? text_width(age) : 0;
+	const bool is_whole =
+		text_width(whole) <= room + spare && item->severity < SEVERITY_CRITICAL;
+	const char *words = is_whole ? whole : sentence_head(said, arena);
+	/* The line would end in "(for 17", or break there. */
+	const bool has_age = text_width(words) <= room ||
+			     (!page->cut && text_width(words) > page->width - indent);
+	page_pair(page, role_of_sign(mark), indent - 2, mark_glyph(mark, card->ascii),
+		  card->title_role, indent,
+		  arena_printf(arena, "%s%s%s%s%s", words, has_age ? age : "", follow,
+			       known == NULL ? "" : " · ", text_or(known, "")));
+	arena_free(arena);
+	return is_whole;
+}
+
+void overview_card_add_line(struct page *page, const struct overview_card *card, int indent,
+			    size_t folded)
+{
+	const struct statement said = item_statement(&card->item);
+	overview_card_add_title(page, card, &said, indent, folded);
+}
+
+/* What else a person can do, or all that there is to do. Its command is never broken, so that it can be copied. */
+static void overview_card_add_otherwise(struct page *page, const struct problem_card *card,
+					struct arena *arena)
+{
+	const char *command = card->otherwise_command;
+	const char *whole = command == NULL
+				    ? card->otherwise
+				    : arena_printf(arena, "%s: %s", card->otherwise, command);
+	const bool fits = command == NULL || text_width(whole) <= page->width - WORDS_INDENT;
+	const bool cut = page->cut;
+	/* Below half of its condition, the command would look like the first step. */
+	page_cut(page, cut && (fits || card->command != NULL));
+	page_pair(page, ROLE_DIM, LABEL_INDENT, card->command == NULL ? card->step : "", ROLE_TEXT,
+		  WORDS_INDENT, fits ? whole : arena_printf(arena, "%s:", card->otherwise));
+	page_cut(page, cut);
+	if (!fits)
+		page_add(page, ROLE_KEY, WORDS_INDENT, command);
+}
+
+/* A note that has no room behind the command stands above it: below, a condition would be read too late. */
+static void overview_card_add_command(struct page *page, const struct problem_card *card,
+				      enum role role)
+{
+	const size_t line = page->count;
+	page_pair(page, ROLE_DIM, LABEL_INDENT, card->step, role, WORDS_INDENT, card->command);
+	const size_t end = page->count;
+	if (card->note != NULL)
+		page_tail(page, ROLE_DIM, card->note);
+	if (page->count == end)
+		return;
+	page_drop(page, line);
+	page_pair(page, ROLE_DIM, LABEL_INDENT, card->step, ROLE_TEXT, WORDS_INDENT, card->note);
+	page_add(page, role, WORDS_INDENT, card->command);
+}
+
+/* Adds a text unless it is NULL or empty. Returns the label for a further text of that kind. */
+static const char *overview_card_add_answer(struct page *page, const char *label, enum role role,
+					    const char *text)
+{
+	if (text == NULL || text[0] == '\0')
+		return label;
+	page_pair(page, ROLE_DIM, LABEL_INDENT, label, role, WORDS_INDENT, text);
+	return "";
+}
+
+/* Who is affected, and why. `rest` has the parts of the statement that its line has left out. No
+ * page cuts these. */
+static void overview_card_add_why(struct page *page, const struct item *item,
+				  const struct problem_card *card, struct statement rest,
+				  enum overview_saving saving, struct arena *arena)
+{
+	const struct statement impact = { .state = item_impact_beside_path(item, arena),
+					  .missed = rest.missed,
+					  .is_down = rest.is_down };
+	const char *quoted = rest.reason;
+	const bool is_logged = reason_is_logged(item->cause->reason, quoted);
+	const bool has_why = rest.why != NULL || quoted != NULL;
+	const bool cut = page->cut;
+	const char *label = "why";
+	rest.missed.count = 0;
+	page_cut(page, false);
+	if (!has_why && rest.then != NULL)
+		page_add(page, ROLE_TEXT, OVERVIEW_CARD_INDENT, rest.then);
+	overview_card_add_answer(page, "impact", ROLE_STRONG, sentence_whole(&impact, arena));
+	/* A daemon's words are never part of holter's sentence. */
+	rest.reason = NULL;
+	const char *whys[] = { is_logged ? NULL : quoted,
+			       has_why ? sentence_rest(&rest, arena) : NULL, card->why };
+	for (size_t i = 0; i < ARRAY_SIZE(whys); i++) {
+		/* Two sources can give the same reason. */
+		if (i == 0 || !same_text(whys[i], whys[0]))
+			label = overview_card_add_answer(page, label, ROLE_TEXT, whys[i]);
+	}
+	if (is_logged)
+		overview_card_add_answer(page, "log", ROLE_TEXT, quoted);
+	for (size_t i = 0; i < card->observed.count; i++) {
+		const bool is_long = i == 0 && saving < SAVING_LONG_OBSERVED;
+		const size_t end = page->count + (is_long ? FIRST_OBSERVED_LINES : OBSERVED_LINES);
+		const bool continues_log = i == 0 && is_logged && card->observed.items[0].is_log;
+		overview_card_add_answer(
+			page, continues_log ? "" : observations_label(&card->observed, i),
+			ROLE_TEXT, card->observed.items[i].text);
+		page_limit(page, end);
+	}
+	page_cut(page, cut);
+}
+
+/* Of two observations, one stays a difference if there is any. */
+static struct observations overview_card_trim(struct observations all, enum overview_saving saving,
+					      struct arena *arena)
+{
+	if (saving >= SAVING_SECOND_OBSERVED)
+		all.count = MIN(all.count, 1);
+	if (saving < SAVING_THIRD_OBSERVED || all.count < 3)
+		return all;
+	const bool has_difference_last = all.items[1].is_log && !all.items[2].is_log;
+	const struct observation kept[] = { all.items[0], all.items[has_difference_last ? 2 : 1] };
+	return (struct observations){ arena_copy(arena, kept, 2, sizeof(*kept)), 2 };
+}
+
+/* What may be a colleague's planned work says whose, before how to undo it. */
+static void overview_card_add_answers(struct page *page, const struct overview_card *card,
+				      struct problem_card words, enum overview_saving saving)
+{
+	struct arena *arena = arena_new();
+	const struct item *item = &card->item;
+	words.observed = overview_card_trim(words.observed, saving, arena);
+	const bool is_whole =
+		overview_card_add_title(page, card, &words.said, OVERVIEW_CARD_INDENT, 0);
+	overview_card_add_why(page, item, &words, is_whole ? (struct statement){ 0 } : words.said,
+			      saving, arena);
+	if (item->is_first && saving < SAVING_PATH)
+		path_row_add(page, card->wc,
+			     &(struct path_row){ .service = item_impact_service(item),
+						 .label_indent = LABEL_INDENT,
+						 .indent = WORDS_INDENT,
+						 .one_line = true,
+						 .ascii = card->ascii });
+	if (saving < SAVING_ACTIVITY)
+		overview_card_add_answer(page, "cluster", ROLE_TEXT, words.cluster);
+	overview_card_add_answer(page, "by", ROLE_TEXT, words.by);
+	if (words.command != NULL)
+		overview_card_add_command(page, &words,
+					  card->is_selected ? ROLE_COMMAND : ROLE_KEY);
+	if (words.otherwise != NULL && (words.command == NULL || saving < SAVING_SECOND_STEP))
+		overview_card_add_otherwise(page, &words, arena);
+	arena_free(arena);
+}
+
+void overview_card_add(struct page *page, const struct overview_card *card, int lines)
+{
+	struct arena *arena = arena_new();
+	const size_t first = page->count;
+	const struct problem_card words =
+		problem_card_brief(card->wc, &card->item, card->now_ms, arena);
+	for (enum overview_saving saving = SAVING_NONE; saving < SAVING_COUNT; saving++) {
+		page_drop(page, first);
+		overview_card_add_answers(page, card, words, saving);
+		/* For the grid's sake, it loses neither a step nor the end of its best log record. */
+		if ((int)(page->count - first) <=
+		    (saving < SAVING_SECOND_OBSERVED ? lines : OVERVIEW_CARD_LINES))
+			break;
+	}
+	arena_free(arena);
+}
