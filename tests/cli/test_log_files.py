@@ -49,6 +49,10 @@ class LogFiles(sshd_case.SshdCase):
         subprocess.run(["systemd-cat", "-t", program], input=line, text=True, check=True)
         wait_until(lambda: line in subprocess.run(["journalctl"], capture_output=True, text=True, check=False).stdout)
 
+    def journal_time(self, word):
+        lines = subprocess.run(["journalctl", "--output=short-unix"], capture_output=True, text=True, check=True).stdout.splitlines()
+        return next(float(line.split()[0]) for line in lines if word in line)
+
     def events(self, since="10h"):
         for route in (), ("--host=root@localhost",):
             yield cli_case.run("events", f"--since={since}", "--corosync=off", LONG_TIMEOUT, *route).stdout
@@ -57,12 +61,13 @@ class LogFiles(sshd_case.SshdCase):
         def pacemaker(resource):
             return f"pacemaker-controld  [700] (log_executor_event) {FAILED.format(resource)}"
 
+        self.to_journal("pacemaker-controld", FAILED.format("third"))
+        self.now = self.journal_time("third")
         self.write_log("pacemaker/pacemaker.log-20200101.gz", (20 * HOUR, pacemaker("ancient")))
         self.write_log("pacemaker/pacemaker.log-20200102.xz", (8 * HOUR, pacemaker("first")))
         self.write_log("pacemaker/pacemaker.log", (4 * HOUR, pacemaker("second")), (0, pacemaker("third")))
         self.write_log("messages.2.gz", (30 * HOUR, "cron[1]: idle"), (6 * HOUR, f"haproxy[9]: {DOWN.format('two')}"))
         self.write_log("messages", (4 * HOUR, f"pacemaker-controld[700]: {FAILED.format('second')}"))
-        self.to_journal("pacemaker-controld", FAILED.format("third"))
         for shown in self.events():
             for name in "first", "second", "third", "web/two":
                 self.assertEqual(shown.count(name), 1, f"{name}\n{shown}")

@@ -26,7 +26,7 @@ class Undo(Screen):
             done = subprocess.run(argv, capture_output=True, text=True, env=self.environment, timeout=DEADLINE)
             self.assertEqual(done.returncode, 0, done)
 
-        self.use_ssh()
+        self.use_named_host()  # with this machine's own report, both would be one host
         balancers = {host: Balancer(f"{self.lab}/{host}.sock") for host in ("east", "west")}
         for host, balancer in balancers.items():
             self.addCleanup(balancer.server.close)
