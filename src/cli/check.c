@@ -328,7 +328,7 @@ static bool check_has_two_reasons(const struct alike *alike)
 static void check_append_sentence(struct bytes *line, const struct statement *statement,
 				  const char *code, struct arena *arena)
 {
-	check_append_text(line, sentence_whole(statement, arena));
+	check_append_text(line, sentence_alert(statement, NULL, arena));
 	bytes_printf(line, " (%s)", code);
 }
 

@@ -66,6 +66,9 @@ static struct sequel problem_find_sequel(const struct problem *p)
 	if (first != NULL && first->kind == REMEDY_ACT)
 		return (struct sequel){ next->text, .is_fallback = true,
 					.is_generic = next->is_generic };
+	if (i + 1 < p->steps.count && next[1].kind == REMEDY_ACT && next->kind == REMEDY_WAIT &&
+	    next->is_generic)
+		return (struct sequel){ "if it continues", .step = &next[1] };
 	if (i + 1 < p->steps.count && next[1].kind == REMEDY_ACT)
 		return (struct sequel){ next->text, &next[1], .is_task = true };
 	if (i + 1 < p->steps.count && has_task_command && next[1].task == MANUAL_RUN_COMMAND)

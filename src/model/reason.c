@@ -79,7 +79,7 @@ const char *reason_unknown_text(const struct reason *reason, struct arena *arena
 const char *reason_unknown_summary(const struct reason *reason, struct arena *arena)
 {
 	if (reason == NULL || reason->kind != REASON_UNKNOWN || reason->node == NULL ||
-	    reason->gap == REASON_GAP_PENDING)
+	    reason->gap == REASON_GAP_PENDING || reason->gap == REASON_GAP_NO_OWNER)
 		return NULL;
 	if (reason->gap != REASON_GAP_NONE)
 		return arena_printf(arena, "%s was not examined: %s", reason->node,

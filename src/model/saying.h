@@ -75,6 +75,8 @@ struct statement {
 	const char *reason;
 	const char *why;
 	const char *whys; /* `why` for several things; NULL: `why` fits them, too */
+	bool is_effect; /* `why` says what follows from it, and not what causes it */
+	bool is_dated; /* the state says how long it has lasted, so no age follows */
 	struct names missed; /* things that are down for users because of this */
 	bool is_down; /* the thing itself is down, so `missed` are "also" down */
 	const char *then; /* a further fact */

@@ -15,7 +15,7 @@
 #include "model/problem.h"
 #include "report/html.h"
 #include "report/html_links.h"
-#include "report/problems/problem_card.h"
+#include "report/problems/answers.h"
 #include "report/tables/verdict.h"
 #include "report/tables/words.h"
 
@@ -114,7 +114,7 @@ static void html_now_put_next(FILE *out, const struct problem_card *card)
 	if (card->command != NULL)
 		html_command(out, card->command);
 	if (card->note != NULL)
-		html_between(out, " <span class=\"dim\">", card->note, "</span>");
+		html_between(out, " <span class=\"dim\">(", card->note, ")</span>");
 	if (card->otherwise != NULL) {
 		const char *command = card->otherwise_command;
 		html_between(out, "<div>", card->otherwise, command == NULL ? "" : ": ");
@@ -131,11 +131,17 @@ static void html_now_put_worst(FILE *out, const struct world_cluster *wc,
 	const struct item first = item_first(wc->problems);
 	const struct problem_card card = problem_card_brief(wc, &first, now_ms, arena);
 	const struct html_links *named = html_links_of_problem(links, &first, arena);
+	const struct answers answers = answers_find(&first, &card, &card.said,
+						    item_impact_beside_path(&first, arena), arena);
 	html_now_put_sentence(out, named, item_headline(&first, INT_MAX, arena),
-			      item_detail(&first, &card.said, arena));
+			      item_title_below_headline(&first, &card.said, arena));
 	fputs("<dl>\n", out);
-	html_now_put_row(out, named, "Impact", item_impact_beside_path(&first, arena));
-	html_now_put_row(out, named, "Why", card.why);
+	for (size_t i = 0; i < answers.count; i++)
+		html_now_put_row(out, named,
+				 answers_label(&answers, i)[0] == '\0'
+					 ? ""
+					 : answers_heading(answers.items[i].kind),
+				 answers.items[i].text);
 	for (size_t i = 0; i < card.observed.count; i++)
 		html_now_put_row(out, NULL, card.observed.items[i].is_log ? "Log" : "Differs",
 				 card.observed.items[i].text);

@@ -12,6 +12,8 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "diagnosis/wording/age.h"
+#include "diagnosis/wording/sentence.h"
+#include "report/problems/answers.h"
 #include "report/problems/author.h"
 #include "report/problems/followed.h"
 #include "report/problems/problem_card.h"
@@ -35,14 +37,14 @@ static void put_labelled(struct sheet *sheet, int indent, const char *label, con
 }
 
 /* "✗ critical  ctl3 is unclean … (for 3 min) · ack by ann until 21:15". No line is broken within the age. */
-static void put_line(struct sheet *sheet, const struct item *item, int indent, int64_t now_ms)
+static void put_line(struct sheet *sheet, const struct item *item, const char *words, int indent, int64_t now_ms)
 {
 	struct arena *arena = arena_new();
 	struct bytes text = { 0 };
 	char age[48];
 	const char *known = problem_card_known(item, now_ms, arena);
 	age_note(item->age, now_ms, age, sizeof(age));
-	bytes_append_string(&text, item_text(item, arena));
+	bytes_append_string(&text, words);
 	for (const char *p = age; *p != '\0'; p++)
 		bytes_append(&text, p > age && *p == ' ' ? "\u00A0" : p,
 			     p > age && *p == ' ' ? 2 : 1);
@@ -102,15 +104,16 @@ static void put_whole(struct sheet *sheet, const struct world_cluster *wc, const
 		      int64_t now_ms, struct arena *arena)
 {
 	const struct problem_card card = problem_card(wc, item, now_ms, arena);
-	put_line(sheet, item, TEXT_MARGIN, now_ms);
+	const struct answers answers = answers_find(item, &card, &card.said, card.users, arena);
+	put_line(sheet, item, sentence_head(&card.said, arena), TEXT_MARGIN, now_ms);
 	if (item_is_group(item))
 		text_problems_put_group(sheet, item);
-	put_labelled(sheet, TEXT_MARGIN + 11, "impact", card.users);
-	put_labelled(sheet, TEXT_MARGIN + 11, "why", card.why);
+	for (size_t i = 0; i < answers.count; i++)
+		put_labelled(sheet, TEXT_MARGIN + 11, answers_label(&answers, i), answers.items[i].text);
 	for (size_t i = 0; i < card.observed.count; i++)
 		put_labelled(sheet, TEXT_MARGIN + 11, observations_label(&card.observed, i),
 			     card.observed.items[i].text);
-	put_labelled(sheet, TEXT_MARGIN + 11, "cluster", item_activity(item, arena));
+	put_labelled(sheet, TEXT_MARGIN + 11, "cluster", card.cluster);
 	if (item->severity < SEVERITY_UNKNOWN)
 		return; /* worth knowing, and no more */
 	if (item->is_current && !item_is_group(item))
@@ -188,7 +191,7 @@ static void put_family(struct sheet *sheet, const struct world_cluster *wc, cons
 			if (followed_is_folded(problems, i))
 				continue;
 			if (!is_counted && shown++ < CONSEQUENCES_WHOLE)
-				put_line(sheet, &effect, TEXT_MARGIN + 11, now_ms);
+				put_line(sheet, &effect, sentence_alert(&effect.cause->said, NULL, arena), TEXT_MARGIN + 11, now_ms);
 			else
 				count_code(&more, effect.cause->code);
 		}

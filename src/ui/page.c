@@ -125,6 +125,21 @@ static size_t line_bytes(const char *text, int room)
 	return len;
 }
 
+/* The same for a command. It breaks outside single quotes if it can, since a backslash is no
+ * continuation there. `start` is the whole command. */
+static size_t page_command_bytes(const char *start, const char *text, int room)
+{
+	const size_t most = line_bytes(text, room);
+	size_t len = most;
+	bool is_quoted = false;
+	for (const char *c = start; c <= text + most; c++) {
+		is_quoted ^= *c == '\'';
+		if (*c == ' ' && c > text && !is_quoted)
+			len = (size_t)(c - text);
+	}
+	return len;
+}
+
 /* Like keep(), with the shell's sign that the next line continues this one. */
 static size_t page_keep_continued(struct page *page, const char *s, size_t len)
 {
@@ -142,13 +157,14 @@ void page_pair(struct page *page, enum role left_role, int left_indent, const ch
 	struct bytes masked = { 0 };
 	text = secret_mask_output(text, &masked);
 	page->added = page->count;
+	const char *const start = text;
 	const int room = page->width - indent;
 	const bool is_command = role == ROLE_COMMAND || role == ROLE_KEY;
 	do {
 		size_t len = page->cut ? strlen(text) : line_bytes(text, room);
 		const bool continues = page->cut && is_command && text_width(text) > room;
 		if (continues)
-			len = line_bytes(text, room - text_width(CONTINUED));
+			len = page_command_bytes(start, text, room - text_width(CONTINUED));
 		size_t kept =
 			continues ? page_keep_continued(page, text, len) : keep(page, text, len);
 		size_t kept_left = first ? keep(page, left, strlen(left)) : 0;

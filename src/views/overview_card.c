@@ -6,11 +6,11 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
-#include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/wording/age.h"
 #include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
-#include "model/reason.h"
+#include "report/problems/answers.h"
 #include "report/problems/followed.h"
 #include "report/problems/problem_card.h"
 #include "report/tables/words.h"
@@ -35,23 +35,24 @@ enum overview_saving {
 	SAVING_COUNT
 };
 
-/* Returns whether the line has all of the statement. */
+/* Returns whether the line has all of the statement. If answers follow, they have the reason. */
 static bool overview_card_add_title(struct page *page, const struct overview_card *card,
-				    const struct statement *said, int indent, size_t folded)
+				    const struct statement *said, int indent, size_t folded,
+				    bool has_answers)
 {
 	const struct item *item = &card->item;
 	const enum mark mark = mark_of_severity(item->severity);
 	struct arena *arena = arena_new();
-	char age[48];
+	const char *age = AGE_NOTE(item->age, card->now_ms);
 	const char *follow = followed_note(folded, arena);
 	const char *known = problem_card_known(item, card->now_ms, arena);
 	const char *whole = sentence_whole(said, arena);
-	const int room = page->width - indent - text_width(follow) -
-			 text_width(problem_card_age(item, card->now_ms, age, sizeof(age)));
+	const int room = page->width - indent - text_width(follow) - text_width(age);
 	/* What is critical stands out alone. Only an incident must show its age. */
 	const int spare = item->incident == NULL ? text_width(age) : 0;
-	const bool is_whole =
-		text_width(whole) <= room + spare && item->severity < SEVERITY_CRITICAL;
+	const bool is_whole = text_width(whole) <= room + spare &&
+			      item->severity < SEVERITY_CRITICAL &&
+			      !(has_answers && text_or(said->reason, "")[0] != '\0');
 	const char *words = is_whole ? whole : sentence_head(said, arena);
 	/* The line would end in "(for 17", or break there. */
 	const bool has_age = text_width(words) <= room ||
@@ -68,10 +69,37 @@ void overview_card_add_line(struct page *page, const struct overview_card *card,
 			    size_t folded)
 {
 	const struct statement said = item_statement(&card->item);
-	overview_card_add_title(page, card, &said, indent, folded);
+	overview_card_add_title(page, card, &said, indent, folded, false);
 }
 
-/* What else a person can do, or all that there is to do. Its command is never broken, so that it can be copied. */
+/* A command that wraps gets the shell's backslashes, so that it can be copied. */
+static void overview_card_put_command(struct page *page, const char *label, enum role role,
+				      const char *command)
+{
+	const bool cut = page->cut;
+	page_cut(page, true);
+	page_pair(page, ROLE_DIM, LABEL_INDENT, label, role, WORDS_INDENT, command);
+	page_cut(page, cut);
+}
+
+/* A note without room behind the command stands above it, so that a condition is read in time. */
+static void overview_card_add_command(struct page *page, const struct problem_card *card,
+				      enum role role, struct arena *arena)
+{
+	const size_t line = page->count;
+	overview_card_put_command(page, card->step, role, card->command);
+	const size_t end = page->count;
+	if (card->note != NULL)
+		page_tail(page, ROLE_DIM, arena_printf(arena, "(%s)", card->note));
+	if (page->count == end)
+		return;
+	page_drop(page, line);
+	page_pair(page, ROLE_DIM, LABEL_INDENT, card->step, ROLE_TEXT, WORDS_INDENT,
+		  arena_printf(arena, card->undoes ? "%s:" : "(%s)", card->note));
+	overview_card_put_command(page, "", role, card->command);
+}
+
+/* What else an operator can do, or all that there is to do. */
 static void overview_card_add_otherwise(struct page *page, const struct problem_card *card,
 					struct arena *arena)
 {
@@ -87,72 +115,36 @@ static void overview_card_add_otherwise(struct page *page, const struct problem_
 		  WORDS_INDENT, fits ? whole : arena_printf(arena, "%s:", card->otherwise));
 	page_cut(page, cut);
 	if (!fits)
-		page_add(page, ROLE_KEY, WORDS_INDENT, command);
+		overview_card_put_command(page, "", ROLE_KEY, command);
 }
 
-/* A note that has no room behind the command stands above it: below, a condition would be read too late. */
-static void overview_card_add_command(struct page *page, const struct problem_card *card,
-				      enum role role)
+static void overview_card_add_answer(struct page *page, const char *label, enum role role,
+				     const char *text)
 {
-	const size_t line = page->count;
-	page_pair(page, ROLE_DIM, LABEL_INDENT, card->step, role, WORDS_INDENT, card->command);
-	const size_t end = page->count;
-	if (card->note != NULL)
-		page_tail(page, ROLE_DIM, card->note);
-	if (page->count == end)
-		return;
-	page_drop(page, line);
-	page_pair(page, ROLE_DIM, LABEL_INDENT, card->step, ROLE_TEXT, WORDS_INDENT, card->note);
-	page_add(page, role, WORDS_INDENT, card->command);
+	if (text != NULL)
+		page_pair(page, ROLE_DIM, LABEL_INDENT, label, role, WORDS_INDENT, text);
 }
 
-/* Adds a text unless it is NULL or empty. Returns the label for a further text of that kind. */
-static const char *overview_card_add_answer(struct page *page, const char *label, enum role role,
-					    const char *text)
+/* Who is affected, and why. No page cuts these. */
+static void overview_card_add_why(struct page *page, const struct answers *answers,
+				  const struct observations *observed, enum overview_saving saving)
 {
-	if (text == NULL || text[0] == '\0')
-		return label;
-	page_pair(page, ROLE_DIM, LABEL_INDENT, label, role, WORDS_INDENT, text);
-	return "";
-}
-
-/* Who is affected, and why. `rest` has the parts of the statement that its line has left out. No
- * page cuts these. */
-static void overview_card_add_why(struct page *page, const struct item *item,
-				  const struct problem_card *card, struct statement rest,
-				  enum overview_saving saving, struct arena *arena)
-{
-	const struct statement impact = { .state = item_impact_beside_path(item, arena),
-					  .missed = rest.missed,
-					  .is_down = rest.is_down };
-	const char *quoted = rest.reason;
-	const bool is_logged = reason_is_logged(item->cause->reason, quoted);
-	const bool has_why = rest.why != NULL || quoted != NULL;
 	const bool cut = page->cut;
-	const char *label = "why";
-	rest.missed.count = 0;
+	enum answer_kind last = ANSWER_IMPACT;
 	page_cut(page, false);
-	if (!has_why && rest.then != NULL)
-		page_add(page, ROLE_TEXT, OVERVIEW_CARD_INDENT, rest.then);
-	overview_card_add_answer(page, "impact", ROLE_STRONG, sentence_whole(&impact, arena));
-	/* A daemon's words are never part of holter's sentence. */
-	rest.reason = NULL;
-	const char *whys[] = { is_logged ? NULL : quoted,
-			       has_why ? sentence_rest(&rest, arena) : NULL, card->why };
-	for (size_t i = 0; i < ARRAY_SIZE(whys); i++) {
-		/* Two sources can give the same reason. */
-		if (i == 0 || !same_text(whys[i], whys[0]))
-			label = overview_card_add_answer(page, label, ROLE_TEXT, whys[i]);
+	for (size_t i = 0; i < answers->count; i++) {
+		last = answers->items[i].kind;
+		overview_card_add_answer(page, answers_label(answers, i),
+					 last == ANSWER_IMPACT ? ROLE_STRONG : ROLE_TEXT,
+					 answers->items[i].text);
 	}
-	if (is_logged)
-		overview_card_add_answer(page, "log", ROLE_TEXT, quoted);
-	for (size_t i = 0; i < card->observed.count; i++) {
+	for (size_t i = 0; i < observed->count; i++) {
 		const bool is_long = i == 0 && saving < SAVING_LONG_OBSERVED;
 		const size_t end = page->count + (is_long ? FIRST_OBSERVED_LINES : OBSERVED_LINES);
-		const bool continues_log = i == 0 && is_logged && card->observed.items[0].is_log;
-		overview_card_add_answer(
-			page, continues_log ? "" : observations_label(&card->observed, i),
-			ROLE_TEXT, card->observed.items[i].text);
+		const bool continues_log =
+			i == 0 && last == ANSWER_LOG && observed->items[0].is_log;
+		overview_card_add_answer(page, continues_log ? "" : observations_label(observed, i),
+					 ROLE_TEXT, observed->items[i].text);
 		page_limit(page, end);
 	}
 	page_cut(page, cut);
@@ -179,9 +171,11 @@ static void overview_card_add_answers(struct page *page, const struct overview_c
 	const struct item *item = &card->item;
 	words.observed = overview_card_trim(words.observed, saving, arena);
 	const bool is_whole =
-		overview_card_add_title(page, card, &words.said, OVERVIEW_CARD_INDENT, 0);
-	overview_card_add_why(page, item, &words, is_whole ? (struct statement){ 0 } : words.said,
-			      saving, arena);
+		overview_card_add_title(page, card, &words.said, OVERVIEW_CARD_INDENT, 0, true);
+	const struct answers answers =
+		answers_find(item, &words, is_whole ? &(struct statement){ 0 } : &words.said,
+			     item_impact_beside_path(item, arena), arena);
+	overview_card_add_why(page, &answers, &words.observed, saving);
 	if (item->is_first && saving < SAVING_PATH)
 		path_row_add(page, card->wc,
 			     &(struct path_row){ .service = item_impact_service(item),
@@ -193,8 +187,8 @@ static void overview_card_add_answers(struct page *page, const struct overview_c
 		overview_card_add_answer(page, "cluster", ROLE_TEXT, words.cluster);
 	overview_card_add_answer(page, "by", ROLE_TEXT, words.by);
 	if (words.command != NULL)
-		overview_card_add_command(page, &words,
-					  card->is_selected ? ROLE_COMMAND : ROLE_KEY);
+		overview_card_add_command(page, &words, card->is_selected ? ROLE_COMMAND : ROLE_KEY,
+					  arena);
 	if (words.otherwise != NULL && (words.command == NULL || saving < SAVING_SECOND_STEP))
 		overview_card_add_otherwise(page, &words, arena);
 	arena_free(arena);

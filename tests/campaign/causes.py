@@ -40,7 +40,7 @@ def parts_of(subject):
 def nodes_named(problem, effects):
     """By the effects of a problem, and by its text without the HAProxys that saw it."""
     return [{node for effect in effects for node in parts_of(effect["subject"])[1]},
-            set(re.findall(r"\bnode\d\b", problem.get("text", "").partition("; seen in")[0]))]
+            set(re.findall(r"\bnode\d\b", problem.get("text", "").partition("; seen by HAProxy")[0]))]
 
 
 def is_about(thing, problem, verdict):

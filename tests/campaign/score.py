@@ -208,7 +208,7 @@ def false_notifications(case, record):
     """Nobody has told holter of the work, so a member that is really down deserves a warning."""
     def is_deserved(message):
         moment = seconds_of(message["time"])
-        named = set(re.findall(r"\bnode\d\b", f"{message['subject']} {message['text'].partition('; seen in')[0]}"))
+        named = set(re.findall(r"\bnode\d\b", f"{message['subject']} {message['text'].partition('; seen by HAProxy')[0]}"))
         # A message has no effects, so only its step names the server that a backend has lost.
         whole = {"text": f"{message['text']} {message.get('next')}"}
         is_down = named & restarting_nodes(record, moment) or says(SCENES[case.scene].tolerated, record, whole)

@@ -258,7 +258,7 @@ class DoctoredRecords(unittest.TestCase):
         self.assertFalse(scores("redis/replica-stopped", [problem("critical", "corosync-down", "")])["no_wrong_claim"])
 
     def test_a_text_can_single_out_a_server(self):
-        texts = "the unit on node2 failed; seen in node1", "the units on node2 and node3 failed", "no server is left; seen in node2"
+        texts = "the unit on node2 failed; seen by HAProxy node1", "the units on node2 and node3 failed", "no server is left; seen by HAProxy node2"
         self.assertEqual([scores(UNIT_DEAD, [killed(subject="web", text=text)])["located"] for text in texts], [True, False, False])
 
     def test_the_first_step_must_not_restart_a_healthy_unit_beside_the_broken_one(self):

@@ -247,9 +247,9 @@ class Check(Case):
         source = f"--pacemaker=file:{self.status('node-unclean')}"
         cluster = json.loads(run("snapshot", "--format=json", source).stdout)["clusters"][0]
         self.assertEqual(cluster["users"], "clients cannot reach web-ip")
-        self.assertRegex(run("snapshot", source).stdout, r"\n +impact +clients cannot reach web-ip\n")
+        self.assertRegex(run("snapshot", source).stdout, r"\n +impact +clients cannot reach web-ip; web-cache is down\n")
         page = re.sub("</?a[^>]*>", "", run("snapshot", "--format=html", source).stdout)
-        self.assertIn("<dt>Impact</dt><dd>clients cannot reach web-ip</dd>", page)
+        self.assertIn("<dt>Impact</dt><dd>clients cannot reach web-ip; web-cache is down</dd>", page)
 
     @unittest.skipUnless(have_scheduler(), "crm_mon is not installed (package pacemaker-cli-utils)")
     def test_what_is_acknowledged_in_one_cluster_is_not_in_another(self):

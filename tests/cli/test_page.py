@@ -159,8 +159,8 @@ class Page(Written):
 
     def test_the_first_screen_says_what_is_wrong_whom_it_hits_and_what_is_done(self):
         self.assertRegex(self.first_screen("node-unclean"),
-                         "^✗ CRITICAL .*node3 was lost : web-cache is down "
-                         "Impact web, api, database and static may be unreachable: VIP web-ip is down Paths ✗ web-ip .* "
+                         "^✗ CRITICAL .*node3 was lost "
+                         "Impact web, api, database and static may be unreachable: VIP web-ip is down; web-cache is down Paths ✗ web-ip .* "
                          "Cluster fencing in progress.* Next wait until node3 is fenced")
 
     def test_each_service_that_is_down_has_its_path(self):
@@ -191,7 +191,8 @@ class Page(Written):
                 self.assertRegex(page, f'<a href="#resource-[%0-9A-Za-z_-]+">{re.escape(html.escape(name).replace("&#x27;", "&#39;"))}</a>')
 
     def test_a_full_haproxy_has_a_next_step(self):
-        self.assertIn("Impact new connections to web, api, database and static wait or fail Next ssh node1 ss -tn "
+        self.assertIn("Impact new connections to web, api, database and static wait or fail "
+                      "Why 1000 open, maxconn is 1000 Next ssh node1 ss -tn "
                       "(shows which clients are holding the connections) raise maxconn",
                       self.first_screen("healthy", "sed 's/^CurrConns: .*/CurrConns: 1000/'"))
 
@@ -199,7 +200,7 @@ class Page(Written):
         full = f"--haproxy=lb=exec:sed 's/^CurrConns: .*/CurrConns: 1000/' {LAB}/../healthy/haproxy.txt"
         page = run("snapshot", "--format=html", "--pacemaker=off", "--corosync=off", full).stdout
         details = re.search('(?s)<article id="service-[^"]*web".*?</article>', page)[0]
-        self.assertRegex(re.sub("<[^>]*>", "", details), "haproxy:lb is not accepting new connections.*next: ")
+        self.assertRegex(re.sub("<[^>]*>", "", details), "HAProxy lb is not accepting new connections.*next: ")
 
     def test_each_command_of_the_next_step_can_be_copied_and_breaks_between_words(self):
         page = run("snapshot", "--format=html", f"--pacemaker=exec:cat {LAB}/../failed-blocked/crm_mon.xml", "--corosync=off", "--haproxy=off").stdout

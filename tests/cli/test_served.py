@@ -54,10 +54,10 @@ SITUATIONS = {
         r"CRITICAL: web: \d+ of 30 requests refused in the last (second|\d+s); they timed out in the queue \(queue-timeout\)"),
     "queue-full": Situation(
         WEB + "balance source\n    hash-type consistent\n    server a 127.0.0.1:{1} maxconn 1 maxqueue 1", ["slow"], 30, 30,
-        r"[:;] web: \d+ of 30 requests refused .*; the queue is full"),
+        r"[:;] web: \d+ of 30 requests refused .*; the queue was full"),
     "application-errors": Situation(
         WEB + "server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["half", "half"], 60, 5,
-        r"CRITICAL: web: 30 of 60 requests failed .*; the application is returning 5xx"),
+        r"CRITICAL: web: 30 of 60 requests failed .*; the application returned 5xx"),
     "answers-missing": Situation(
         WEB + "timeout server 3s\n    server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["hangs", "works"], 20, 20,
         r"[:;] web: 10 of 20 requests failed .*; a server timed out"),
@@ -65,19 +65,19 @@ SITUATIONS = {
         WEB + "server a 127.0.0.1:{1} check", ["cuts"], 20, 5, r"[:;] web: 20 of 20 requests truncated"),
     "servers-refuse": Situation(
         WEB + "retries 0\n    server a 127.0.0.1:{1}\n    server b 127.0.0.1:1", ["works"], 30, 10,
-        r"[:;] web: 15 of 30 requests failed .*; a server is not accepting connections"),
+        r"[:;] web: 15 of 30 requests failed .*; a server did not accept connections"),
     "connections-closed": Situation(
         WEB + "mode tcp\n    server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["closes", "works"], 30, 5,
         r"[:;] web: 15 of 30 connections closed without a response"),
     "connections-unanswered": Situation(
         WEB + "mode tcp\n    timeout server 1s\n    server a 127.0.0.1:{1} check", ["hangs"], 20, 20,
-        r"CRITICAL: web: 20 of 20 connections closed without a response in the last .*; a server accepts them but sends nothing"),
+        r"CRITICAL: web: 20 of 20 connections closed without a response in the last .*; a server accepted them but sent nothing"),
     "backend-without-servers": Situation(
         "frontend web\n    bind 127.0.0.1:{0}\n    default_backend app\nbackend app", [], 20, 5,
         r"[:;] app: 20 of 20 requests refused .*; the backend has no servers"),
     "no-backend": Situation(
         "frontend web\n    bind 127.0.0.1:{0}\n    use_backend app if {{ path /app }}\nbackend app\n    server a 127.0.0.1:{1}",
-        ["works"], 20, 5, r"[:;] web: 20 of 20 requests refused .*; no rule routes them to a backend"),
+        ["works"], 20, 5, r"[:;] web: 20 of 20 requests refused .*; no rule routed them to a backend"),
     "frontend-errors": Situation(
         WEB + "".join(f"http-request set-header x-{n} {'y' * 1900}\n    " for n in range(9)) + "server a 127.0.0.1:{1}", ["works"], 20, 5,
         r"CRITICAL: web: 20 of 20 requests failed .*; internal HAProxy error"),
@@ -89,7 +89,7 @@ SITUATIONS = {
         r"WARNING: web: new clients had to wait in the last .*; all 2 sessions were in use"),
     "haproxy-limited": Situation(
         WEB + "server a 127.0.0.1:{1} check", ["works"], None, 10,
-        r"WARNING: haproxy:\w+: new clients are waiting; limit of 10 new connections per second", "maxconnrate 10"),
+        r"WARNING: HAProxy \w+: new clients are waiting; it has reached its limit of 10 new connections per second", "maxconnrate 10"),
     "ordinary-requests": Situation(WEB + "server a 127.0.0.1:{1} check", ["works"], 40, 10, None),
     "ordinary-deny": Situation(
         WEB + "http-request deny deny_status 503\n    server a 127.0.0.1:{1}", ["works"], 30, 5, None),
@@ -483,7 +483,7 @@ print(talk.makefile().read().replace(":{self.servers[0].server_address[1]},", ":
         with traffic(port, 3):
             wait_until(lambda: "SessRate: 0" not in self.ask("show info"), "the visitors to be counted")
             said = self.check(f"unix:{self.folder}/socket")
-        self.assertRegex(said, r"[:;] web: \d+ of \d+ requests refused .*no rule routes them to a backend")
+        self.assertRegex(said, r"[:;] web: \d+ of \d+ requests refused .*no rule routed them to a backend")
 
 
 class Recorded(Case):

@@ -88,7 +88,7 @@ class Partial(Verdicts):
     def test_a_state_that_is_not_known_is_not_ok(self):
         rows = "# pxname,svname,status,type,\nweb,s1,UP,2,\nweb,s2,{},2,\nweb,BACKEND,UP,1,\n\n"
         self.assertRegex(self.judge("haproxy", "later.csv", rows.format("RESTING")),
-                         r'^CLUSTER UNKNOWN: server web/s2 has an unrecognized state \(RESTING\) \(server-state-unknown\)$')
+                         r'^CLUSTER UNKNOWN: server web/s2 has an unrecognized state; reason: RESTING \(server-state-unknown\)$')
         self.assertRegex(self.judge("haproxy", "now.csv", rows.format("UP 1/3")), "^CLUSTER OK: all 2 servers up")
 
     def test_links_alone_tell_nothing_of_quorum(self):
@@ -215,13 +215,13 @@ class Causes(Verdicts):
         """Pacemaker counts no failure where it first looks for a resource."""
         found = [ran("web", node, 5, "monitor").replace('exit-reason=""', 'exit-reason="no modprobe here"') for node in (1, 2)]
         line = self.judge("pacemaker", "cib.xml", cib(state(1, CUT + found[0]) + state(2, found[1]), WEB))
-        self.assertEqual(line, "CLUSTER CRITICAL: web is down (probe: not installed, no modprobe here) (resource-stopped)")
+        self.assertEqual(line, "CLUSTER CRITICAL: web is down; reason: probe: not installed, no modprobe here (resource-stopped)")
 
     def test_another_node_is_a_way_out(self):
         found = ran("web", 1, 5, "monitor")
         text = cib(state(1, CUT + found) + state(2), WEB).replace(
             'uname="n2"/>', 'uname="n2"><instance_attributes id="p"><nvpair id="p1" name="standby" value="on"/></instance_attributes></node>', 1)
-        self.assertIn("web is down (probe: not installed): n2 is in standby", self.judge("pacemaker", "cib.xml", text))
+        self.assertIn("web is down: n2 is in standby; reason: probe: not installed", self.judge("pacemaker", "cib.xml", text))
 
     def test_whose_fencing_somebody_has_asked_for(self):
         def told(transient="", permanent=""):
@@ -257,25 +257,25 @@ class Roots(Verdicts):
                  '<resource_set id="t"><resource_ref id="app"/></resource_set></rsc_order>')
         status = state(1, CUT + ran("db", 1) + refused("mq", 1, "no licence")) + state(2, refused("mq", 2, "no licence"))
         self.assertEqual(self.tell(status, dummy("db") + dummy("mq") + dummy("app"), order),
-                         "CLUSTER CRITICAL: mq cannot start on n1 and n2 (no licence); app is also down (resource-stopped)")
+                         "CLUSTER CRITICAL: mq cannot start on n1 and n2; app is also down; reason: no licence (resource-stopped)")
 
     def test_two_things_with_two_reasons_are_told_apart(self):
-        for other, line in (("no way", "ip cannot start on n1 and n2 (no way) (resource-stopped); db cannot start on n1 and n2 (no room) (resource-stopped)"),
-                            ("no room", "ip and db cannot start on n1 and n2 (no room) (resource-stopped)")):
+        for other, line in (("no way", "ip cannot start on n1 and n2; reason: no way (resource-stopped); db cannot start on n1 and n2; reason: no room (resource-stopped)"),
+                            ("no room", "ip and db cannot start on n1 and n2; reason: no room (resource-stopped)")):
             status = "".join(state(n, (CUT if n == 1 else "") + refused("ip", n, other) + refused("db", n, "no room")) for n in (1, 2))
             self.assertEqual(self.tell(status, dummy("ip") + dummy("db")), f"CLUSTER CRITICAL: {line}")
 
     def test_any_member_of_a_group_may_be_why_its_clone_is_down(self):
         clone = f'<clone id="stack"><group id="parts">{dummy("dlm")}{dummy("disk")}</group></clone>'
         status = "".join(state(n, (CUT if n == 1 else "") + ran("dlm", n, 0, "stop") + refused("disk", n, "no such disk")) for n in (1, 2))
-        self.assertEqual(self.tell(status, clone), "CLUSTER CRITICAL: stack cannot start on n1 and n2 (no such disk) (resource-stopped)")
+        self.assertEqual(self.tell(status, clone), "CLUSTER CRITICAL: stack cannot start on n1 and n2; reason: no such disk (resource-stopped)")
 
     def test_of_a_guest_that_cannot_start_people_miss_what_runs_there(self):
         guest = dummy("vm", '<meta_attributes id="m"><nvpair id="m1" name="remote-node" value="inner"/></meta_attributes>')
         bans = "".join(f'<rsc_location id="b{n}" rsc="app" node="n{n}" score="-INFINITY"/>' for n in (1, 2))
         status = state(1, CUT + refused("vm", 1, "no image")) + state(2, refused("vm", 2, "no image"))
         self.assertEqual(self.tell(status, guest + dummy("app"), bans),
-                         "CLUSTER CRITICAL: vm cannot start on n1 and n2 (no image); app is also down (resource-stopped)")
+                         "CLUSTER CRITICAL: vm cannot start on n1 and n2; app is also down; reason: no image (resource-stopped)")
         lost = state(1, CUT) + state(2, ran("vm", 2) + ran("inner", 2, kind='class="ocf" provider="pacemaker" type="remote"'),
                                      in_ccm="false", crmd="offline", join="down")
         self.assertEqual(self.tell(lost, guest), "CLUSTER CRITICAL: n2 is UNCLEAN: waiting for Pacemaker to fence it; vm is down (node-unclean)")
@@ -444,7 +444,7 @@ class Hosts(Verdicts):
     def test_a_member_of_a_group_waits_until_a_later_one_has_stopped(self):
         options = '<crm_config><cluster_property_set id="o"><nvpair id="o1" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>'
         text = cib(state(1, ran("b", 1, 1, "stop")) + state(2), f'<group id="all">{dummy("a")}{dummy("b")}</group>')
-        self.assertIn("CLUSTER CRITICAL: b has failed on n1 (stop: error); a is down", self.tell(text.replace("<crm_config/>", options)))
+        self.assertIn("CLUSTER CRITICAL: b has failed on n1; a is down; reason: stop: error", self.tell(text.replace("<crm_config/>", options)))
 
     def test_a_node_takes_nothing_with_a_health_below_zero(self):
         """It need not be -INFINITY."""
@@ -473,7 +473,7 @@ class Hosts(Verdicts):
         count = ('<transient_attributes id="1"><instance_attributes id="t"><nvpair id="t1" name="fail-count-web#start_0" value="INFINITY"/>'
                  "</instance_attributes></transient_attributes><lrm id")
         text = cib(state(1, CUT + refused("web", 1, "no licence")).replace("<lrm id", count) + state(2), WEB)
-        self.assertIn("CLUSTER CRITICAL: web cannot start on n1 (no licence): n2 is in standby (resource-stopped)",
+        self.assertIn("CLUSTER CRITICAL: web cannot start on n1: n2 is in standby; reason: no licence (resource-stopped)",
                       self.tell(with_pair(text, 2, "standby", "on")))
 
     def test_a_remote_node_is_away_with_its_connection(self):
@@ -510,13 +510,13 @@ class Hosts(Verdicts):
         status = (state(1, CUT + refused("vm", 1, "no image")) + state(2, refused("vm", 2, "no image"))
                   + f'<node_state id="inner" uname="inner"><lrm id="inner"><lrm_resources>{ran("web", 1)}</lrm_resources></lrm></node_state>')
         self.assertEqual(self.tell(cib(status, dummy("vm", meta("vm", remote_node="inner")) + WEB)),
-                         "CLUSTER CRITICAL: vm cannot start on n1 and n2 (no image); web is also down (resource-stopped)")
+                         "CLUSTER CRITICAL: vm cannot start on n1 and n2; web is also down; reason: no image (resource-stopped)")
 
     def test_what_has_failed_and_is_down_is_found_by_either_code(self):
         status = (state(1, CUT + refused("vm", 1, "no image")) + state(2, refused("vm", 2, "no image"))
                   + f'<node_state id="inner" uname="inner"><lrm id="inner"><lrm_resources>{ran("web", 1)}</lrm_resources></lrm></node_state>')
         text = cib(status, dummy("vm", meta("vm", remote_node="inner")) + WEB)
-        for code, words in (("resource-failed", "vm has failed (start: error, no image)"), ("resource-stopped", "vm cannot start on n1 and n2 (no image)")):
+        for code, words in (("resource-failed", "vm has failed; reason: start: error, no image"), ("resource-stopped", "vm cannot start on n1 and n2; web is also down; reason: no image")):
             self.assertIn(words, self.judge("pacemaker", "cib.xml", text, f"--only={code}:vm"))
 
     def test_a_bundle_does_not_run_in_part_when_its_container_does_not(self):
@@ -524,7 +524,7 @@ class Hosts(Verdicts):
         container = "box-podman-0"
         status = (state(1, CUT + refused(container, 1, "no image")) + state(2, refused(container, 2, "no image"))
                   + f'<node_state id="box-0" uname="box-0"><lrm id="box-0"><lrm_resources>{ran("web", 1)}</lrm_resources></lrm></node_state>')
-        self.assertEqual(self.tell(cib(status, bundle)), "CLUSTER CRITICAL: box cannot start on n1 and n2 (no image) (resource-stopped)")
+        self.assertEqual(self.tell(cib(status, bundle)), "CLUSTER CRITICAL: box cannot start on n1 and n2; reason: no image (resource-stopped)")
 
     def test_a_replica_went_with_its_node(self):
         """Nothing has failed of its container, and the other one serves."""
@@ -621,7 +621,7 @@ class Known(Verdicts):
     def test_nobody_misses_a_fencing_device(self):
         failed = CUT.replace("cut_start_0", "cut_monitor_10000").replace('"start"', '"monitor"').replace('interval="0"', 'interval="10000"')
         text = cib(state(1, failed.replace('"0:0;', '"0:1;').replace('rc-code="0"', 'rc-code="1"')) + state(2))
-        self.assertIn("cut has failed on n1 (monitor: error)", self.tell(text))
+        self.assertIn("cut has failed on n1; reason: monitor: error", self.tell(text))
         page = run("snapshot", f"--pacemaker=cib:{self.write('cib.xml', text)}", "--corosync=off", "--haproxy=off").stdout
         self.assertNotIn("only cut is affected", page)
 
@@ -644,7 +644,7 @@ class Both(Verdicts):
         for backend, missed in (("web", "; backend web is also down"), ("webs", "")):
             line = run("check", "--corosync=off", f"--pacemaker=cib:{self.write('cib.xml', cib(status, clone))}",
                        f"--haproxy=lb=file:{self.write('stats.csv', rows.format(backend))}").stdout.split(" | ")[0]
-            self.assertEqual(line, f"CLUSTER CRITICAL: webs cannot start on n1 and n2 (no licence){missed} (resource-stopped)")
+            self.assertEqual(line, f"CLUSTER CRITICAL: webs cannot start on n1 and n2{missed}; reason: no licence (resource-stopped)")
 
     def test_a_backend_is_down_with_what_somebody_has_stopped(self):
         """People miss it all the same: it comes first, and says how it ends."""
@@ -659,7 +659,7 @@ class Both(Verdicts):
     def test_servers_are_down_with_what_is_behind_them(self):
         rows = "# pxname,svname,status,type,check_status\nweb,n1,{},2,L7STS\nweb,n2,DOWN,2,L7STS\nweb,BACKEND,{},1,\n\n"
         clone = f'<clone id="webs">{meta("webs", promotable="{}")}{dummy("web")}</clone>'
-        for leads, here, words in (("false", "UP", "webs is down on n2 (start: error, no licence): it should be running there (resource-stopped)"),
+        for leads, here, words in (("false", "UP", "webs is down on n2: it should be running there; reason: start: error, no licence (resource-stopped)"),
                                    ("true", "DOWN", "webs has no promoted instance: its agent has not set a promotion score on any node; backend web is down "
                                     "(resource-not-promoted)")):
             status = state(1, CUT + ran("web", 1)) + state(2, refused("web", 2, "no licence") if here == "UP" else ran("web", 2))
@@ -678,7 +678,7 @@ class Servers(Verdicts):
             line = self.judge("haproxy", "stats.csv", text, f"--state={path}")
             self.assertRegex(line, "^CLUSTER OK: 1 of 1 servers up$" if well else "^CLUSTER CRITICAL: backend web is failing nearly every request: "
                              r"all of its servers are failing, yet pass their health checks \(server-fails-requests\); "
-                             r"web: 40 of 40 requests failed in the last \w+; the application is returning 5xx \(application-errors\)$")
+                             r"web: 40 of 40 requests failed in the last \w+; the application returned 5xx \(application-errors\)$")
 
 
 class Explained(Verdicts):

@@ -390,7 +390,7 @@ static void a_server_that_flaps_is_said_to_be_up_where_it_is(void **state)
 	m.downs = 3;
 	struct problems *problems = pass(h, haproxy_at(&m, NOW + 5000), NOW + 5000);
 	assert_string_equal(find(problems, "server-flapping", "api/web1")->text,
-			    "server api/web1 went down 3 times in the last 10m (now up)");
+			    "server api/web1 went down 3 times in the last 10m; now up");
 	assert_int_equal(find(problems, "server-flapping", "api/web1")->severity, SEVERITY_WARNING);
 	problems_free(problems);
 	problems = pass(h, haproxy_at(&m, NOW + 124000), NOW + 124000);

@@ -486,6 +486,9 @@ static void a_page_that_cuts_lines_continues_a_command(void **state)
 	assert_int_equal(page.count, 3);
 	assert_string_equal(page.text.data + page.lines[1].text, "crm_resource \\");
 	assert_string_equal(page.text.data + page.lines[2].text, "-C -r web -N n1");
+	page_add(&page, ROLE_COMMAND, 0, "grep -e 'a b c d' log");
+	assert_string_equal(page.text.data + page.lines[3].text, "grep -e \\");
+	assert_string_equal(page.text.data + page.lines[4].text, "'a b c d' log");
 	page_done(&page);
 }
 

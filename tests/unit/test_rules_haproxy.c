@@ -514,7 +514,7 @@ static void the_instances_with_one_server_in_use_are_named(void **state)
 	}
 	struct judged judged = judged_build(b);
 	assert_string_equal(judged_find(&judged, "backend-margin", "web")->text,
-			    "backend web has only one of 2 servers in rotation; seen in lb2, lb3");
+			    "backend web has only one of 2 servers in rotation; seen by HAProxy lb2, lb3");
 	judged_done(&judged);
 }
 
@@ -531,7 +531,7 @@ static void instances_that_say_the_same_are_one_problem(void **state)
 	struct judged judged = judged_build(b);
 	assert_null(strstr(judged_find(&judged, "server-down", "api/web1")->text, "seen in"));
 	assert_non_null(
-		strstr(judged_find(&judged, "server-drain", "api/web2")->text, "; seen in ctl2"));
+		strstr(judged_find(&judged, "server-drain", "api/web2")->text, "; seen by HAProxy ctl2"));
 	assert_int_equal(judged.problems->count, 3);
 	judged_done(&judged);
 }
@@ -542,7 +542,7 @@ static void the_worst_of_several_instances_is_told_of_a_backend(void **state)
 		const char *words;
 		const char *servers[4][3]; /* by instance */
 	} cases[] = {
-		{ "backend api has lost 2 of 3 servers: only one left; seen in ctl2, ctl3",
+		{ "backend api has lost 2 of 3 servers: only one left; seen by HAProxy ctl2, ctl3",
 		  { { "DOWN", "UP", "UP" },
 		    { "DOWN", "UP", "DOWN" },
 		    { "DOWN", "DOWN", "UP" },
@@ -584,9 +584,9 @@ static void a_backend_that_is_down_in_one_instance_and_degraded_in_others(void *
 	}
 	struct judged judged = judged_build(b);
 	assert_non_null(
-		strstr(judged_find(&judged, "backend-down", "api")->text, "; seen in ctl1"));
+		strstr(judged_find(&judged, "backend-down", "api")->text, "; seen by HAProxy ctl1"));
 	assert_string_equal(judged_find(&judged, "backend-degraded", "api")->text,
-			    "backend api has lost 2 of 3 servers: only one left; seen in ctl3");
+			    "backend api has lost 2 of 3 servers: only one left; seen by HAProxy ctl3");
 	judged_done(&judged);
 }
 

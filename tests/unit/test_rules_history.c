@@ -575,7 +575,7 @@ static void repeated_failures_are_reported_as_a_loop(void **state)
 		if (i == 5)
 			assert_string_equal(
 				judged_find(&judged, "resource-looping", "vip@node1")->text,
-				"vip has failed 5 times in 10s on node1: restart loop");
+				"vip has failed 5 times in 10s on node1: it is in a restart loop");
 		judged_done(&judged);
 	}
 	judged = look_at_fails(h, 12, NOW + 60000); /* it has ended */

@@ -327,7 +327,7 @@ static void node_that_corosync_does_not_list_is_no_member(void **state)
 		if (named_alike)
 			assert_string_equal(
 				judged_find(&judged, "membership-differs", "node2")->text,
-				"node2 is online in Pacemaker, but not a corosync member; corosync "
+				"node2 is online in Pacemaker, but not a corosync member: corosync "
 				"and Pacemaker disagree");
 		else
 			assert_no_problem(&judged, "membership-differs");

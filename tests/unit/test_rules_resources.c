@@ -328,7 +328,7 @@ static void runs_on_several_nodes(void **state)
 	builder_run(p.b, p.fence, PCMK_ROLE_MIGRATING, "node3"); /* a migration is on two */
 	struct judged judged = judged_build(p.b);
 	const struct problem *twice = judged_find(&judged, "resource-multiple-active", "vip");
-	assert_non_null(strstr(twice->text, "node1, node3"));
+	assert_non_null(strstr(twice->text, "it is running on node1 and node3"));
 	assert_string_equal(problem_command(twice), "crm_resource --locate -r vip");
 	assert_int_equal(judged.problems->count, 1);
 	judged_done(&judged);

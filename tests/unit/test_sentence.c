@@ -49,8 +49,12 @@ static void each_part_has_its_place(void **state)
 			    "/srv has no room, and is read-only: see (8)");
 	const struct statement odd = { .reason = "not in primary mode. Unknown state.",
 				       .why = "it is waiting for another node" };
-	assert_string_equal(sentence_rest(&odd, arena),
-			    "not in primary mode. Unknown state: it is waiting for another node");
+	assert_string_equal(
+		sentence_rest(&odd, arena),
+		"it is waiting for another node; reason: not in primary mode. Unknown state.");
+	assert_string_equal(sentence_alert(&failed, "web is failing", arena),
+			    "db cannot start on n1; web is failing; "
+			    "reason: /srv has no room, and is read-only: see (8)");
 	const struct statement bare = { .state = "fencing is disabled" };
 	assert_string_equal(sentence_whole(&bare, arena), "fencing is disabled");
 	assert_string_equal(sentence_rest(&bare, arena), "");

@@ -669,7 +669,7 @@ static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(voi
 	assert_true(shown_has(*state, LINE_ANY, "--delete  (if unintended)"));
 	/* A condition below its command would be read too late. */
 	show_lab(*state, "maintenance-mode", 80, 24);
-	assert_true(shown_has(*state, LINE_ANY, "undo     (if unintended)"));
+	assert_true(shown_has(*state, LINE_ANY, "undo     if unintended:"));
 }
 
 static void effects_are_counted_and_name_their_key(void **state)

@@ -331,7 +331,7 @@ static void a_long_headline_is_read_from_afar(void **state)
 	bool rings;
 	surface_dump(board_draw(board, &world, 0, &rings), &dump);
 	assert_non_null(strstr(dump.data, "\n"
-					  "   haproxy:lb is not accepting new connections"));
+					  "   HAProxy lb is not accepting new connections"));
 	assert_non_null(
 		strstr(dump.data, "\n   impact new connections to web and api wait or fail\n"));
 	assert_non_null(strstr(dump.data, "\n ✗ web "));
@@ -346,7 +346,7 @@ static void a_long_headline_is_read_from_afar(void **state)
 	assert_non_null(strstr(
 		dump.data,
 		"\n   ▄▀▀ █   ▀█▀ █▀▀ █▄ █ ▀█▀ ▄▀▀   █   █ ▄▀▄ ▀█▀ ▀█▀     █ █▀▀ ▄▀▄ ▀█▀ █\n"));
-	assert_non_null(strstr(dump.data, "haproxy:lb is not accepting new connections: 100 open"));
+	assert_non_null(strstr(dump.data, "HAProxy lb is not accepting new connections: 100 open"));
 	bytes_done(&dump);
 	board_free(board);
 	built_done(&built);

@@ -147,12 +147,11 @@ static void notification_filter_describe(const struct look *look, struct alert *
 	const bool is_served = news->current.severity < incident->severity;
 	const char *impact =
 		is_served ? NULL : headline_impact(problems->incidents, incident, arena);
-	const struct statement subject = headline_subject(incident);
-	const char *text = news->cause->text;
-	if (news->cause == &incident->cause && headline_is_outdated(incident))
-		text = sentence_head(&subject, arena);
-	if (impact != NULL)
-		text = arena_printf(arena, "%s; %s", text, impact);
+	const struct statement said =
+		news->cause == &incident->cause && headline_is_outdated(incident)
+			? headline_subject(incident)
+			: news->cause->said;
+	const char *text = sentence_alert(&said, impact, arena);
 	if (incident == live_incident_first(problems))
 		impact = text_or(problems->users, impact);
 	message_set(message, MESSAGE_TEXT, text);

@@ -444,7 +444,8 @@ static void tiles_add_step(struct tile *tile, const struct world_cluster *wc,
 	tile->step = card.step;
 	tile->next = text_or(card.command, card.otherwise);
 	tile->next_is_command = card.command != NULL;
-	tile->next_note = card.command == NULL ? NULL : card.note;
+	if (card.command != NULL && card.note != NULL)
+		tile->next_note = arena_printf(picture->arena, "(%s)", card.note);
 }
 
 struct tile tiles_cluster(const struct picture *picture, size_t cluster)

@@ -485,9 +485,9 @@ static int add_next(const struct plan *plan, const struct picture *picture, int 
 	}
 	trouble->next_lines = MIN(troubles_step_lines(trouble->next, NULL, width), most);
 	/* A note gets no line of its own: the sentence above needs it more. */
-	if (card.command != NULL && card.note != NULL &&
-	    troubles_step_lines(trouble->next, card.note, width) == trouble->next_lines)
-		trouble->note = card.note;
+	const char *note = arena_printf(picture->arena, "(%s)", text_or(card.note, ""));
+	if (card.command != NULL && card.note != NULL && troubles_step_lines(trouble->next, note, width) == trouble->next_lines)
+		trouble->note = note;
 	else if (card.undoes)
 		trouble->step = "undo?"; /* without its condition it would be read as an order */
 	return trouble->next_lines;

@@ -283,7 +283,7 @@ static void reasons_find(const struct causes *causes, struct problem *p)
 		return;
 	if (p->said.reason == NULL || p->lacks_reason || reason.overrules_agent)
 		p->said.reason = reason.text;
-	else
+	else if (!same_text(p->said.reason, reason.text))
 		p->said.then = causes_append(p->said.then, reason.text, causes->arena);
 	p->lacks_reason = false;
 }

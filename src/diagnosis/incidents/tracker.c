@@ -111,8 +111,7 @@ void tracker_advise_waiting(const struct incident_update *update, const struct l
 		p->advice = (struct advice){ 0 };
 		p->steps = (struct remedy){ 0 };
 		remedy_add(&p->steps, update->problems->arena,
-			   remedy_wait(GOAL_PROBLEM_GONE, NULL,
-				       "wait for the recovery to finish: the cause is gone"));
+			   remedy_wait(GOAL_PROBLEM_GONE, NULL, "wait for the recovery to finish"));
 	}
 }
 

@@ -144,6 +144,7 @@ static const struct schema_vocabulary vocabularies[] = {
 		DETAIL("quote", NAME(s.reason)), DETAIL("why", NAME(s.why)), \
 		DETAIL("whys", NAME(s.whys)), NAMES("missed", s.missed), \
 		DETAIL("is-down", BOOL(s.is_down)), DETAIL("then", NAME(s.then)), \
+		DETAIL("is-effect", BOOL(s.is_effect)), DETAIL("is-dated", BOOL(s.is_dated)), \
 		DETAIL("either", BOOL(s.either)), DETAIL("each", BOOL(s.each)), \
 		NAMES("and", s.also), NAMES("and-on", s.also_on)
 /* NOLINTEND(bugprone-macro-parentheses) */

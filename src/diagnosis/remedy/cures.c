@@ -94,7 +94,8 @@ static const struct cure {
 	{ REASON_DONOR,
 	  CURE_ASK,
 	  "MySQL",
-	  "let it finish; if there is none, release the read lock or turn off wsrep_desync",
+	  "let a backup or state transfer finish; without one, release the read lock or turn off "
+	  "wsrep_desync",
 	  { 0 } },
 	{ REASON_FLOW_CONTROL,
 	  CURE_LOOK,

@@ -29,7 +29,7 @@ static const struct served_way ways[] = {
 		.type = HAP_BACKEND,
 		.lost = { SERVED_QUEUES_FULL },
 		.fate = SERVED_REFUSED,
-		.why = "the queue is full",
+		.why = "the queue was full",
 		.step = "raise the servers' maxconn if they have capacity, otherwise their "
 			"maxqueue",
 	},
@@ -40,8 +40,8 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_UNCONNECTED },
 		.fate = SERVED_REFUSED,
 		.why = "the backend has no servers",
-		.step = "its servers may be in another section of haproxy.cfg, or its name may be "
-			"misspelled",
+		.step = "check haproxy.cfg for its servers in another section, or a misspelled "
+			"name",
 	},
 	{
 		.code = PROBLEM_BACKEND_WAS_DOWN,
@@ -60,7 +60,7 @@ static const struct served_way ways[] = {
 		.fate = SERVED_FAILED,
 		.is_of_server = true,
 		.can_be_late = true,
-		.why = "a server is not accepting connections",
+		.why = "a server did not accept connections",
 	},
 	{
 		.code = PROBLEM_ANSWERS_MISSING,
@@ -79,7 +79,7 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_SERVERS_ERRORS },
 		.fate = SERVED_FAILED,
 		.is_of_server = true,
-		.why = "the application is returning 5xx",
+		.why = "the application returned 5xx",
 	},
 	{
 		.code = PROBLEM_ANSWERS_CUT,
@@ -97,7 +97,7 @@ static const struct served_way ways[] = {
 		.of = SERVED_MUTE,
 		.lost = { SERVED_SILENT },
 		.fate = SERVED_CLOSED,
-		.why = "a server accepts them but sends nothing",
+		.why = "a server accepted them but sent nothing",
 	},
 	{
 		.code = PROBLEM_ANSWERS_STOPPED,
@@ -118,7 +118,7 @@ static const struct served_way ways[] = {
 		.type = HAP_BACKEND,
 		.lost = { SERVED_WITHHELD },
 		.fate = SERVED_REFUSED,
-		.why = "an \"http-response deny\" rule is blocking the responses",
+		.why = "an \"http-response deny\" rule blocked the responses",
 	},
 	{
 		.code = PROBLEM_NO_BACKEND,
@@ -127,7 +127,7 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_ERRORS },
 		.but = { SERVED_DENIED, SERVED_OWN_PAGES, SERVED_WITHHELD, SERVED_INTERNAL },
 		.fate = SERVED_REFUSED,
-		.why = "no rule routes them to a backend",
+		.why = "no rule routed them to a backend",
 		.step = "add a default_backend or fix the use_backend rules",
 	},
 	{
@@ -163,7 +163,7 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_DENIED },
 		.fate = SERVED_REFUSED,
 		.surge = { .least = 100, .percent = 20, .times = 10 },
-		.why = "an \"http-request deny\" rule is matching far more than usual",
+		.why = "an \"http-request deny\" rule matched far more than usual",
 		.step = "\"show table\" on the HAProxy socket lists the affected clients",
 	},
 	{
@@ -172,7 +172,7 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_TURNED_AWAY, SERVED_TURNED_AWAY_LATER },
 		.fate = SERVED_REFUSED,
 		.surge = { .least = 100, .percent = 20, .times = 10 },
-		.why = "a \"tcp-request ... reject\" rule is matching far more than usual",
+		.why = "a \"tcp-request ... reject\" rule matched far more than usual",
 		.step = "\"show table\" on the HAProxy socket lists the affected clients",
 	},
 	{
@@ -190,7 +190,7 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_BROKEN, SERVED_HTTP2_CONNECTIONS, SERVED_HTTP2_REQUESTS },
 		.fate = SERVED_REFUSED,
 		.surge = { .least = 20, .percent = 5, .times = 5 },
-		.why = "they are too large (an oversized cookie, for example), too slow or not "
+		.why = "they were too large (an oversized cookie, for example), too slow or not "
 		       "HTTP",
 		.step = "\"show errors\" on the HAProxy socket prints the most recent one",
 	},
@@ -212,7 +212,7 @@ static const struct served_way ways[] = {
 		.fate = SERVED_DELAYED,
 		.is_of_server = true,
 		.surge = { .least = 20, .percent = 5, .is_served = true },
-		.why = "a server refuses or ignores the first attempt, which adds latency",
+		.why = "a server refused or ignored the first attempt, which adds latency",
 	},
 	{
 		.code = PROBLEM_RATE_LIMITED,

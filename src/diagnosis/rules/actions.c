@@ -58,7 +58,7 @@ static void actions_describe_recovery(struct rule_context *ctx, struct problem *
 	int32_t count = actions_count_failures(ctx, f);
 	p->over = true;
 	p->said.why = "recovered";
-
+	p->said.is_effect = true;
 	if (count < 2)
 		return;
 	p->said.why = rules_text(ctx, "recovered (fail count %d)", count);
@@ -235,6 +235,7 @@ static void actions_add_fail_count(struct rule_context *ctx, const struct cluste
 		p->said.state =
 			rules_text(ctx, "fail count %d/%d%s", h->fail_count, h->migration_threshold,
 				   pcmk_history_lag(ctx->pacemaker, lag, sizeof(lag)));
+		p->said.is_effect = true;
 		p->said.why = "the next failure bans it there";
 		p->said.whys = "the next failure bans them there";
 		p->advice.first = rules_look(ctx, "crm_failcount", "--query", "-r", h->resource,
@@ -360,10 +361,14 @@ void rule_fencing_pending(struct rule_context *ctx)
 		struct problem *p = rules_add(ctx, THING_NODE, f->target);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .name = f->target,
-					      .verb = VERB_IS,
-					      .state = "being fenced",
-					      .reason = f->action };
+		p->said = (struct statement){
+			.name = f->target,
+			.verb = VERB_IS,
+			.state = "being fenced",
+			.then = f->action == NULL
+					? NULL
+					: rules_words(ctx, "the fence action is ", f->action)
+		};
 		p->under_way = true;
 		p->evidence = actions_fencing_evidence(ctx, f);
 		p->advice.first =
@@ -425,6 +430,7 @@ void rule_ticket(struct rule_context *ctx)
 					      .name = ticket->id,
 					      .verb = VERB_IS,
 					      .state = granted ? "in standby" : "not granted",
+					      .is_effect = true,
 					      .why = loss };
 		p->evidence =
 			rules_text(ctx, "pacemaker: ticket %s status=%s standby=%s", ticket->id,
@@ -456,9 +462,10 @@ void rule_ticket_expired(struct rule_context *ctx)
 		p->said = (struct statement){
 			.kind = "ticket",
 			.name = ticket->id,
-			.verb = VERB_HAS,
 			.state = rules_text(ctx, "expired %s ago and was not renewed", age),
 			.states = rules_text(ctx, "expired %s ago and were not renewed", age),
+			.is_dated = true,
+			.is_effect = true,
 			.why = "dependent resources may stop at any time",
 
 		};

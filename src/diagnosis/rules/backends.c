@@ -413,7 +413,7 @@ void rule_backend_down(struct rule_context *ctx)
 		    !proxy_views_do_servers_refuse(ctx, p))
 			p->said.state = rules_words(ctx, p->said.state, proxy_views_only_here(ctx));
 		if (is_idle)
-			p->said.state = "down in an idle HAProxy";
+			p->said.state = "down in an HAProxy that has no clients";
 		p->since_ms = server_facts_since_ms(ctx, proxy_views_row(ctx, s));
 	}
 	backends_grade_down(ctx);

@@ -48,6 +48,7 @@ static void booth_check_peer(struct rule_context *ctx, const struct booth_ticket
 				      .name = peer->address,
 				      .verb = VERB_IS_NOT,
 				      .state = "responding",
+				      .is_effect = true,
 				      .why = rules_words(ctx, "ticket ", ticket->name,
 							 " may not fail over") };
 	p->evidence = rules_text(ctx, "booth: %s last recv %s", peer->address, peer->heard.text);
@@ -107,6 +108,7 @@ static void booth_explain_ticket(struct rule_context *ctx, size_t problem,
 				 ticket->leader == NULL ? "NONE" : ticket->leader);
 	if (booth_is_held_elsewhere(tools, ticket)) {
 		p->said.state = rules_words(ctx, "granted to site ", ticket->leader);
+		p->said.is_effect = true;
 		p->said.why = "this site is passive";
 		p->advice.first = rules_look(ctx, "booth", "list");
 		booth_mark_passive(ctx, problem);

@@ -71,6 +71,7 @@ static void broken_hops_report_haproxy(struct rule_context *ctx, const struct br
 		return;
 	p->node = node;
 	p->said = path_statement(ctx->path, route->hop);
+	p->said.is_effect = true;
 	p->said.why = rules_words(ctx, "it holds VIP ", path_hop(ctx->path, route->vip)->name);
 	p->about.node = node;
 	p->evidence =
@@ -193,6 +194,7 @@ void rule_vip_on_replica(struct rule_context *ctx)
 			.verb = VERB_IS,
 			.state = "on a replica",
 			.place = p->node,
+			.is_effect = true,
 			.why = rules_words(ctx, "writes to ", path_hop(ctx->path, vip)->name,
 					   " fail"),
 		};

@@ -417,7 +417,7 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 		.why = triage_fails_to_connect(server->row) && !triage_lacks_sockets(server->row)
 			       ? "its connections are probably filtered"
 			       : NULL,
-		.then = rules_words(ctx, "up from ", others),
+		.then = rules_words(ctx, "it is reachable from ", others),
 	};
 	p->evidence =
 		rules_words(ctx, "haproxy:", server->instance, ": ", all->names[0],

@@ -58,6 +58,7 @@ static struct statement configuration_describe_useless(struct rule_context *ctx,
 {
 	struct statement statement = { .name = found->device,
 				       .state = found->trouble,
+				       .is_effect = true,
 				       .why = "no node can be fenced" };
 	if (found->failed == 1) {
 		statement.why = "Pacemaker still uses it, but fencing may fail";

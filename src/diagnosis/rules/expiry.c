@@ -18,8 +18,9 @@ static void expiry_add(struct rule_context *ctx, const char *instance,
 		.name = p->subject,
 		.verb = VERB_HAS,
 		.state = "expired",
+		.is_effect = true,
 		.why = "clients refuse to connect",
-		.then = rules_words(ctx, "seen in ", instance),
+		.then = rules_words(ctx, "served by HAProxy ", instance),
 	};
 	p->evidence = rules_text(ctx, "haproxy:%s: show ssl cert %s", instance, p->subject);
 	p->advice.then = rules_ask(ctx, "renew it on all load balancers, then reload HAProxy");

@@ -41,7 +41,8 @@ void rule_process_full(struct rule_context *ctx)
 		hops_attach(ctx, p, hop);
 		grade_by_hop(p, ctx->path, hop);
 		p->said = (struct statement){
-			.name = source->name,
+			.kind = "HAProxy",
+			.name = source->instance,
 			.verb = VERB_IS_NOT,
 			.state = "accepting new connections",
 			.why = rules_text(ctx, "%" PRId64 " open, maxconn is %" PRId64,
@@ -120,14 +121,15 @@ static void haproxy_process_check_limit(struct rule_context *ctx,
 		return;
 	p->of_clients = true;
 	p->said = (struct statement){
-
-		.name = source->name,
+		.kind = "HAProxy",
+		.kinds = "HAProxy",
+		.name = source->instance,
 		.verb = VERB_COLON,
 		.state = dropped > 0
 				 ? rules_text(ctx, "%" PRId64 " new clients were dropped", dropped)
 				 : "new clients are waiting",
-		.why = rules_text(ctx, "limit of %" PRId64 " %s (%s)", most, limit->of,
-				  limit->setting),
+		.why = rules_text(ctx, "it has reached its limit of %" PRId64 " %s (%s)", most,
+				  limit->of, limit->setting),
 	};
 	p->evidence = rules_text(ctx, "%s: %" PRId64 " %s, %s is %" PRId64, source->name, now,
 				 limit->of, limit->setting, most);
@@ -228,6 +230,7 @@ static struct problem *haproxy_process_add(struct rule_context *ctx, const char 
 				      .name = name,
 				      .verb = trouble->verb,
 				      .state = trouble->state,
+				      .is_effect = trouble->verb != VERB_COLON,
 				      .why = trouble->why };
 	p->evidence = rules_words(ctx, "haproxy:", name, ": ", evidence);
 	size_t words = 0;

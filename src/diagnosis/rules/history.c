@@ -68,6 +68,7 @@ void rule_node_pending_long(struct rule_context *ctx)
 			.name = node->name,
 			.verb = VERB_HAS,
 			.state = rules_words(ctx, "been joining the cluster for ", age),
+			.is_dated = true,
 			.then = pcmk_is_without_pacemaker(node->pcmk)
 					? "or Pacemaker is not running there"
 					: NULL,
@@ -101,6 +102,7 @@ void rule_operation_pending_long(struct rule_context *ctx)
 		p->said = (struct statement){ .name = p->about.name,
 					      .place = p->about.node,
 					      .verb = VERB_HAS,
+					      .is_dated = true,
 					      .state = rules_words(ctx, "been ", what, " for ",
 								   age) };
 		p->evidence =
@@ -141,8 +143,9 @@ static void history_add_looping(struct rule_context *ctx, const struct pcmk_hist
 		.verb = VERB_HAS,
 		.state = rules_text(ctx, "failed %" PRId64 " times in %s", times, span),
 		.place = h->node,
-		.why = "restart loop",
-
+		.is_dated = true,
+		.why = "it is in a restart loop",
+		.whys = "they are in a restart loop",
 	};
 	p->evidence = rules_text(ctx, "pacemaker: %s on %s fail-count=%d, was %d", h->resource,
 				 h->node, fails->count, fails->first);
@@ -198,7 +201,9 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 		.state = rules_words(ctx, "down ",
 				     downs == 1 ? "once" : rules_text(ctx, "%zu times", downs),
 				     " in the last ", CLOCK_DURATION(FLAPPING_WINDOW_MS)),
-		.reason = up ? "now up" : proxy_views_check_words(ctx, proxy->row),
+		.is_dated = true,
+		.reason = up ? NULL : proxy_views_check_words(ctx, proxy->row),
+		.then = up ? "now up" : NULL,
 	};
 	p->evidence = rules_text(ctx, "haproxy:%s: %s status=\"%s\", last went down %s %s",
 				 proxy->instance, subject, text_or(proxy->row->status, "?"),
@@ -207,7 +212,7 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 	p->since_ms = row->downs.at_ms[row->downs.count - downs];
 	if (history_is_stable(ctx, row)) {
 		grade_note(p, GRADE_HARMLESS);
-		p->said.reason = "now stable";
+		p->said.then = "now stable";
 	} else if (up && history_is_out_of_step(ctx, row)) {
 		grade_note(p, GRADE_HARMLESS);
 	}

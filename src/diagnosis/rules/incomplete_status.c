@@ -45,6 +45,7 @@ void rule_servers_hidden(struct rule_context *ctx)
 			.verb = VERB_HAS,
 			.state = rules_text(ctx, "%lld servers, but the statistics show only %lld",
 					    (long long)count, (long long)there),
+			.is_effect = true,
 			.why = "down servers may be hidden",
 		};
 		p->evidence = rules_text(ctx, "haproxy:%s: %s/BACKEND status=\"%s\"",
@@ -95,6 +96,7 @@ static bool incomplete_status_check_nodes_only(struct rule_context *ctx, const s
 		return running > 0;
 	problem->said = (struct statement){
 		.state = "the status lists none of the running resources",
+		.is_effect = true,
 		.why = "other resources may have failed",
 	};
 	problem->evidence =
@@ -136,6 +138,7 @@ static void incomplete_status_check_omitted(struct rule_context *ctx, const stru
 		return;
 	problem->said = (struct statement){
 		.state = rules_words(ctx, "the status does not show ", missing),
+		.is_effect = true,
 		.why = "there may be other problems",
 	};
 	problem->evidence = rules_text(ctx, "pacemaker: %s with %zu nodes and %zu resources",
@@ -172,6 +175,7 @@ void rule_status_partial(struct rule_context *ctx)
 				    (int)(of_nodes ? p->summary.nodes_configured
 						   : p->summary.resources_configured),
 				    of_nodes ? "nodes" : "resources"),
+		.is_effect = true,
 		.why = "the others may have failed",
 	};
 	problem->evidence =

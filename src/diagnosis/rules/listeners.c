@@ -178,6 +178,7 @@ static void listeners_report(struct rule_context *ctx, const struct path_listene
 		.place = hosts.items[0],
 		.also_on = { hosts.items + 1, hosts.count - 1 },
 	};
+	p->said.is_effect = true;
 	if (callers.count > 0)
 		p->said.why = rules_words(ctx, "it is used by ",
 					  saying_list(&callers, NAMED_MAX, ctx->arena));
@@ -379,6 +380,7 @@ static void listeners_compare_keys(struct rule_context *ctx, const struct cluste
 				      .name = p->subject,
 				      .verb = VERB_HAS,
 				      .state = "different Fernet keys",
+				      .is_effect = true,
 				      .why = "tokens are rejected by the other servers" };
 	p->evidence = rules_text(ctx, "%s: %s does not match that of %zu of %zu peers", host->name,
 				 directory, unlike, peers);

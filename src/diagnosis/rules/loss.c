@@ -68,6 +68,7 @@ void rule_node_loss(struct rule_context *ctx)
 			.verb = VERB_WOULD,
 			.state = loss->ends_quorum ? "lose quorum"
 						   : rules_words(ctx, "stop ", loss->names),
+			.is_effect = true,
 			.why = loss->ends_quorum ? rules_words(ctx, "this would stop ", loss->names)
 						 : NULL,
 		};

@@ -111,6 +111,7 @@ void rule_node_maintenance(struct rule_context *ctx)
 		p->said = (struct statement){ .name = node->name,
 					      .verb = VERB_IS,
 					      .state = "in maintenance",
+					      .is_effect = true,
 					      .why = "new failures there will not be recovered" };
 		p->evidence = rules_text(ctx, "pacemaker: %s maintenance=true", node->name);
 		node_modes_end_maintenance(ctx, p, i);

@@ -121,7 +121,7 @@ const struct sighting *proxy_views_sight_most(struct rule_context *ctx, struct s
 const char *proxy_views_seen_in(struct rule_context *ctx, const struct sighting *sighting)
 {
 	return sighting->count < ctx->cluster->instance_count
-		       ? rules_words(ctx, "seen in ", sighting->instances)
+		       ? rules_words(ctx, "seen by HAProxy ", sighting->instances)
 		       : NULL;
 }
 

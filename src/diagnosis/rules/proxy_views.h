@@ -36,7 +36,7 @@ static inline const struct hap_row *proxy_views_row(const struct rule_context *c
 	return ctx->cluster->proxies[s->row].row;
 }
 
-/* "seen in ctl1, ctl2" if there are several instances, else NULL. */
+/* "seen by HAProxy ctl1, ctl2"; NULL if all instances see it. */
 const char *proxy_views_seen_in(struct rule_context *ctx, const struct sighting *sighting);
 
 /* " in node1's HAProxy" if only that one of several was read, else "". */

@@ -302,7 +302,7 @@ static void purposes_add_dead_end(struct rule_context *ctx, const struct network
 		.verb = VERB_IS,
 		.state = rules_words(ctx, "mapping ", text_or(entry->key, "a key"), " to ",
 				     entry->backend, ", which is not a backend"),
-		.reason = place,
+		.then = rules_words(ctx, "the entry is at ", place),
 	};
 	p->evidence = rules_words(ctx, host->name, ": ", place, " has the value ", entry->backend);
 	remedy_add(&p->steps, ctx->arena,

@@ -46,10 +46,12 @@ void rule_no_dc(struct rule_context *ctx)
 	p->said = (struct statement){ .name = "the cluster",
 				      .verb = VERB_HAS,
 				      .state = "no DC",
+				      .is_effect = true,
 				      .why = "nothing is scheduled or recovered" };
 	p->evidence = "pacemaker: current_dc present=false";
 	p->advice.first = rules_look(ctx, "crmadmin", "-D");
 	if (is_deserted) {
+		p->said.is_effect = false;
 		p->said.why = "Pacemaker has no nodes from corosync, so nothing can run";
 		p->advice.first = rules_look(ctx, "corosync-quorumtool", "-s");
 	}
@@ -510,6 +512,7 @@ void rule_quorum_margin(struct rule_context *ctx)
 		which = rules_text(ctx, "one of %zu nodes", ending);
 		p->said.state = "there are too few votes to spare";
 	}
+	p->said.is_effect = true;
 	p->said.why =
 		rules_text(ctx, "if %s is lost, the cluster loses quorum (%d votes, %d needed)",
 			   which, c->total_votes, c->quorum);
@@ -632,6 +635,7 @@ static void quorum_add_link(struct rule_context *ctx, const struct coro_link *li
 				   text_or(to, "")),
 		.verb = VERB_IS,
 		.state = "down",
+		.is_effect = true,
 		.why = to == NULL  ? NULL
 		       : left == 1 ? "only one link left"
 				   : rules_text(ctx, "%zu links left", left),
@@ -787,7 +791,7 @@ static void quorum_add_difference(struct rule_context *ctx, const char *name, co
 	p->said = (struct statement){ .name = name,
 				      .verb = VERB_IS,
 				      .state = state,
-				      .then = "corosync and Pacemaker disagree" };
+				      .why = "corosync and Pacemaker disagree" };
 	p->evidence = rules_text(ctx, "corosync: membership; pacemaker: online of %s", name);
 	p->advice.first = rules_look(ctx, "crm_node", "--list");
 }

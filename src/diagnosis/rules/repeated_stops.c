@@ -19,8 +19,8 @@ static void repeated_stops_describe(struct rule_context *ctx, struct problem *p,
 				      .verb = VERB_IS,
 				      .state = "being stopped repeatedly",
 				      .place = p->node,
-				      .reason = stops_pace_text(stops, ctx->arena),
-				      .why = "it is stopped on request and does not crash" };
+				      .why = "it is stopped on request and does not crash",
+				      .then = stops_pace_text(stops, ctx->arena) };
 	const struct reason reason = { .kind = REASON_KEPT_STOPPED,
 				       .node = host->name,
 				       .name = daemon };

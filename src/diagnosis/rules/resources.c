@@ -18,6 +18,8 @@
 #include "model/bundle.h"
 #include "model/placement/place.h"
 
+#define NODES_NAMED 8
+
 static void resources_attach(struct rule_context *ctx, const struct problem *p, size_t leaf)
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
@@ -239,15 +241,6 @@ void rule_resource_blocked(struct rule_context *ctx)
 	}
 }
 
-/* "node1, node2", at most eight of them. */
-static const char *resources_node_words(struct rule_context *ctx, const struct pcmk_resource *r)
-{
-	const char *words = r->node_count == 0 ? "unknown nodes" : r->nodes[0];
-	for (uint32_t i = 1; i < r->node_count && i < 8; i++)
-		words = rules_text(ctx, "%s, %s", words, r->nodes[i]);
-	return words;
-}
-
 /* The history of a node where a probe found the resource running, though Pacemaker has never started it there; or NULL. */
 static const struct pcmk_history *resources_find_started_outside(const struct rule_context *ctx,
 								 size_t resource)
@@ -301,10 +294,17 @@ void rule_resource_multiple(struct rule_context *ctx)
 		struct problem *p = rules_add(ctx, THING_RESOURCE, resource_facts_id(r));
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .name = resource_facts_id(r),
-					      .verb = VERB_IS,
-					      .state = "active on multiple nodes",
-					      .why = resources_node_words(ctx, r) };
+		p->said = (struct statement){
+			.name = resource_facts_id(r),
+			.verb = VERB_IS,
+			.state = "active on multiple nodes",
+			.why = r->node_count == 0
+				       ? NULL
+				       : rules_words(ctx, "it is running on ",
+						     saying_list(&(struct names){ r->nodes,
+										  r->node_count },
+								 NODES_NAMED, ctx->arena))
+		};
 		for (uint32_t n = 0; n < r->node_count; n++)
 			rules_concern(ctx, p, THING_NODE, r->nodes[n]);
 		p->evidence = rules_text(ctx, "pacemaker: %s nodes_running_on=%d",
@@ -397,6 +397,7 @@ static void resources_add_unmanaged(struct rule_context *ctx, size_t whole)
 		.name = resource_facts_id(r),
 		.verb = VERB_IS,
 		.state = maintenance ? "in maintenance" : "unmanaged",
+		.is_effect = true,
 		.why = blocked ? "it is blocked" : "Pacemaker will not start, stop or recover it",
 		.whys = blocked ? "they are blocked"
 				: "Pacemaker will not start, stop or recover them"

@@ -257,7 +257,7 @@ void rule_server_started(struct rule_context *ctx)
 			.verb = VERB_IS,
 			.state = "down in HAProxy",
 			.reason = check,
-			.why = rules_words(ctx, "but Pacemaker reports ", id, " ",
+			.why = rules_words(ctx, "Pacemaker still reports ", id, " ",
 					   pcmk_role_name(role), " on ", c->nodes[node].name),
 		};
 		p->evidence = rules_words(ctx, server_facts_evidence(ctx, s->row),

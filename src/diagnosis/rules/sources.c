@@ -547,6 +547,7 @@ void rule_maintenance_mode(struct rule_context *ctx)
 		&(struct statement){ .name = "the cluster",
 				     .verb = VERB_IS,
 				     .state = "in maintenance mode",
+				     .is_effect = true,
 				     .why = "new failures will not be detected or recovered" },
 		REMEDY_DO(ctx->arena, DO_MAINTENANCE_MODE, "off"));
 }
@@ -567,6 +568,7 @@ void rule_stonith_disabled(struct rule_context *ctx)
 		return;
 	sources_add_option(ctx, cib_option_name(ctx->cluster, "fencing-enabled"), "false",
 			   &(struct statement){ .state = "fencing is disabled",
+						.is_effect = true,
 						.why = "a node failure can corrupt data" },
 			   REMEDY_DO(ctx->arena, DO_FENCING, "on"));
 	/* With fencing and no device, Pacemaker manages no resource. */

@@ -196,6 +196,8 @@ static struct statement stopped_describe_down(struct rule_context *ctx, struct p
 	if (statement.reason == NULL)
 		statement.reason =
 			rules_words(ctx, pcmk_failure_result(failure), ", no reason given");
+	else if (same_text(statement.reason, "failed")) /* systemd's state of the unit */
+		statement.reason = resource_facts_failure_reason(ctx, failure);
 	return statement;
 }
 

@@ -46,9 +46,8 @@ static void user_impact_add_loss(const struct rule_context *ctx, struct loss_lis
 /* The name of the loss that a problem reports. The problem of an application names one primitive of a clone. */
 static const char *user_impact_lost_name(const struct rule_context *ctx, size_t problem)
 {
-	const char *subject = ctx->items[problem].subject;
-	if (ctx->items[problem].id == PROBLEM_DATABASE_IMPAIRED)
-		return text_or(subject_resource(&ctx->items[problem].about), subject);
+	const struct problem *p = &ctx->items[problem];
+	const char *subject = text_or(subject_resource(&p->about), p->subject);
 	const size_t first = cluster_resource_first(ctx->cluster, subject);
 	const char *unit = first == CLUSTER_NONE ? subject : resource_facts_unit_id(ctx, first);
 	return hops_on(ctx, HOP_APPLICATION, unit, ANY_APPLICATION) == problem ? unit : subject;
@@ -240,7 +239,7 @@ static struct impact user_impact_without_losses(struct rule_context *ctx,
 		};
 	struct impact impact = path_impact_of_unchecked(ctx->path, ctx->arena);
 	if (impact.kind != IMPACT_UNKNOWN || path_impact_is_in_doubt(ctx->path) ||
-	    worst->id == PROBLEM_LINK_ALL_DOWN)
+	    worst->id == PROBLEM_LINK_ALL_DOWN || worst->id == PROBLEM_STOP_ALL_RESOURCES)
 		return impact;
 	impact.kind = is_unwatched ? IMPACT_UNWATCHED : IMPACT_ALL_UP;
 	impact.others = user_impact_find_backends(ctx, false);
@@ -419,6 +418,9 @@ static struct impact user_impact_of_problem(struct rule_context *ctx, const stru
 		impact = user_impact_of_limit(ctx, worst->haproxy);
 	if (impact.kind != IMPACT_UNKNOWN)
 		return impact;
+	/* Nothing shows which clients check a certificate. */
+	if (worst->id == PROBLEM_CERTIFICATE_ENDED)
+		return unknown;
 	if (worst->severity < SEVERITY_WARNING || (ctx->pacemaker != NULL && !ctx->pacemaker_now) ||
 	    ctx->impact.may_run_unseen || rules_has(ctx, PROBLEM_NO_QUORUM))
 		return unknown;

@@ -212,6 +212,8 @@ static void vip_add_unserved(struct rule_context *ctx, const struct network_vip 
 	p->evidence = rules_words(ctx, host->name,
 				  ": no socket listens on the ports that other hosts have for ",
 				  vip->address);
+	p->said.verb = VERB_HAS;
+	p->said.state = "no listener";
 	if (host->facts->haproxy == PROCESS_RUNNING) {
 		p->said.why = "HAProxy is not listening on it there";
 		p->advice.then = rules_ask(ctx, rules_words(ctx, "bind ", vip->address,
@@ -265,7 +267,8 @@ static void vip_add_without_proxy(struct rule_context *ctx, const struct path_mi
 	const char *haproxy = resource_facts_id(c->resources[c->balancers[0]].pcmk);
 	p->said = (struct statement){ .kind = "VIP",
 				      .name = vip->address,
-				      .verb = VERB_IS,
+				      .verb = VERB_HAS,
+				      .state = "no listener",
 				      .place = node,
 				      .why = "HAProxy is not running there" };
 	p->node = node;
@@ -314,7 +317,7 @@ static void vip_add_duplicate(struct rule_context *ctx, const struct path_mispla
 				      .state = "active",
 				      .place = c->nodes[first->node].name,
 				      .also_on = { also, 1 },
-				      .why = "clients reach either node at random" };
+				      .is_effect = true, .why = "clients reach either node at random" };
 	rules_concern(ctx, p, THING_NODE, c->nodes[first->node].name);
 	rules_concern(ctx, p, THING_NODE, *also);
 	p->evidence = rules_text(ctx, "pacemaker: %s on %s, %s on %s; cib: both have this address",

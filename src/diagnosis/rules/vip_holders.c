@@ -350,6 +350,7 @@ static void vip_holders_add_haproxy_down(struct rule_context *ctx, const struct 
 	rules_concern(ctx, p, THING_VIP, vip->address);
 	if (m->holds) {
 		grade_by_hop(p, ctx->path, p->hop);
+		p->said.is_effect = true;
 		p->said.why = rules_words(ctx, "it holds VIP ", vip->address);
 		p->said.then = vip_why_stays(ctx, vip);
 		hops_attach_holder(ctx, p, host->node);
@@ -503,6 +504,7 @@ void rule_haproxy_conf_invalid(struct rule_context *ctx)
 			.state = "invalid",
 			.place = host->name,
 			.reason = facts->haproxy_error,
+			.is_effect = true,
 			.why = facts->haproxy == PROCESS_STOPPED
 				       ? "HAProxy cannot start"
 				       : "HAProxy is using the previous configuration and would "

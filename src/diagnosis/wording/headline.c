@@ -124,17 +124,26 @@ struct statement headline_subject(const struct live_incident *incident)
 	const struct statement cause = headline_cause(incident);
 	if (!headline_is_outdated(incident))
 		return cause;
-	struct statement said = { .name = "the cluster", .verb = VERB_IS, .state = "recovering" };
-	if (!headline_is_recovery(incident))
-		said.state = "back";
+	const bool is_recovery = headline_is_recovery(incident);
+	struct statement said = { .name = "the cluster",
+				  .verb = VERB_IS,
+				  .state = is_recovery ? "recovering" : "working again" };
 	if (incident->place.depth == DEPTH_CLUSTER || cause.name == NULL)
 		return said;
+	/* The cause may be about its fencing or its links. */
+	if (incident->place.depth == DEPTH_NODE) {
+		said.name = text_or(incident->place.at.node, cause.name);
+		if (same_text(said.name, cause.name))
+			said.also = cause.also;
+		if (incident->place.is_lost_node || incident->cause.id == PROBLEM_NODE_OFFLINE ||
+		    incident->cause.id == PROBLEM_NODE_UNCLEAN)
+			said.state = is_recovery ? "back and recovering" : "back";
+		return said;
+	}
 	said.kind = cause.kind;
 	said.kinds = cause.kinds;
-	said.name = cause.name;
+	said.name = incident->cause.id == PROBLEM_HAPROXY_CONF_INVALID ? "HAProxy" : cause.name;
 	said.also = cause.also;
-	if (incident->place.depth == DEPTH_NODE && headline_is_recovery(incident))
-		said.state = "back and recovering";
 	return said;
 }
 
@@ -179,6 +188,7 @@ const char *headline_text(const struct live_incidents *all, const struct live_in
 	return impact == NULL ? subject : arena_printf(arena, "%s; %s", subject, impact);
 }
 
+/* A statement whose verb has no past tense here gets a `then` that says that it is over. */
 static struct statement headline_in_past(struct statement said, struct arena *arena)
 {
 	static const struct {
@@ -192,12 +202,18 @@ static struct statement headline_in_past(struct statement said, struct arena *ar
 		[VERB_CANNOT] = { VERB_NONE, "could not " },
 		[VERB_KEEPS] = { VERB_NONE, "kept " },
 		[VERB_RUNS] = { VERB_NONE, "ran " },
+		[VERB_WAS] = { VERB_WAS, "" },
+		[VERB_HAD] = { VERB_HAD, "" },
+		[VERB_FAILED] = { VERB_FAILED, "" },
+		[VERB_WENT] = { VERB_WENT, "" },
 	};
 	const char *words = past[said.verb].words;
 	if (said.past != NULL)
 		said.state = said.states = said.past;
-	if (words == NULL)
+	if (words == NULL) {
+		said.then = said.past == NULL ? "now resolved" : NULL;
 		return said;
+	}
 	if (said.also.count > 0)
 		said.state = text_or(said.states, said.state);
 	said.verb = past[said.verb].verb;
@@ -240,7 +256,7 @@ const char *headline_summary(const struct live_incident *incident, struct arena 
 			      past.place.depth <= DEPTH_SERVERS && said.verb == VERB_WAS &&
 			      said.place == NULL;
 	struct bytes out = { 0 };
-	bytes_append_string(&out, sentence_head(&said, arena));
+	bytes_append_string(&out, sentence_whole(&said, arena));
 	if (count > 1)
 		bytes_printf(&out, "; %zu services were %s", count, state);
 	else if (count == 1 && !is_named)

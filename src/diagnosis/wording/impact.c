@@ -227,9 +227,7 @@ const char *impact_sentence(const struct impact *impact, struct arena *arena)
 				     arena);
 	case IMPACT_AT_LEAST: return impact_at_least(impact, who, arena);
 	case IMPACT_ONLY:
-		return impact->hit.count == 1
-			       ? arena_printf(arena, "only %s is affected", who)
-			       : arena_printf(arena, "only these are affected: %s", who);
+		return arena_printf(arena, "only %s %s affected", who, impact_is(&impact->hit));
 	case IMPACT_PRIMARY_UP:
 		return arena_printf(arena, "still available: the primary is running on %s",
 				    impact->node);

@@ -146,15 +146,17 @@ struct statement item_statement(const struct item *item)
 		said.missed = (struct names){ 0 };
 		said.then = NULL;
 	}
+	/* The checks are passing again, so what made them fail is over. */
+	if (item->incident->place.is_passing && item->incident->place.depth == DEPTH_SERVERS &&
+	    said.reason != NULL)
+		said.why = said.whys = NULL;
 	return said;
 }
 
 const char *item_text(const struct item *item, struct arena *arena)
 {
-	if (item->incident == NULL && !item_is_group(item))
-		return item->cause->text;
 	const struct statement said = item_statement(item);
-	return sentence_whole(&said, arena);
+	return sentence_alert(&said, NULL, arena);
 }
 
 struct statement item_subject(const struct item *item)
@@ -162,14 +164,24 @@ struct statement item_subject(const struct item *item)
 	return item->incident == NULL ? item_statement(item) : headline_subject(item->incident);
 }
 
-const char *item_detail(const struct item *item, const struct statement *said, struct arena *arena)
+/* Of a node or a resource, the two would begin with nearly the same words. */
+static bool item_has_own_title(const struct item *item)
 {
 	const struct live_incident *incident = item->incident;
-	/* Of a node or a resource, the two would begin with nearly the same words. */
-	if (incident != NULL && !item->is_recovering && incident->place.at.kind == THING_BACKEND &&
-	    headline_is_general(incident))
-		return sentence_whole(said, arena);
-	return sentence_rest(said, arena);
+	return incident != NULL && !item->is_recovering &&
+	       incident->place.at.kind == THING_BACKEND && headline_is_general(incident);
+}
+
+const char *item_title_below_headline(const struct item *item, const struct statement *said,
+				      struct arena *arena)
+{
+	return item_has_own_title(item) ? sentence_head(said, arena) : "";
+}
+
+const char *item_detail(const struct item *item, const struct statement *said, struct arena *arena)
+{
+	return item_has_own_title(item) ? sentence_alert(said, NULL, arena)
+					: sentence_rest(said, arena);
 }
 
 static const char *item_drop_words(const char *text, int columns, struct arena *arena)

@@ -67,23 +67,59 @@ static void item_impact_append(struct bytes *out, const struct item *item, enum 
 		if (live_incidents_state(item->problems, THING_BACKEND, name)->outage == outage)
 			items[services.count++] = name;
 	}
-	if (services.count == 0 || (all == 1 && same_text(items[0], item->cause->said.name)))
+	const bool is_said = all == 1 && same_text(items[0], item->cause->said.name) &&
+			     (item->cause->said.is_down || item->cause->of_clients);
+	if (services.count == 0 || is_said)
 		return;
 	bytes_printf(out, "%s%s %s %s", out->len > 0 ? "; " : "", impact_names(&services, arena),
 		     services.count == 1 ? "is" : "are", state);
 }
 
-const char *item_impact_text(const struct item *item, struct arena *arena)
+static const char *item_impact_list_states(const struct item *item, struct arena *arena)
 {
 	struct bytes out = { 0 };
-	if (item_impact(item) != NULL)
-		return item->problems->users;
-	if (item->incident == NULL || item_statement(item).missed.count > 0)
-		return NULL;
 	item_impact_append(&out, item, OUTAGE_DOWN, "down", arena);
 	item_impact_append(&out, item, OUTAGE_FAILING, "failing", arena);
 	item_impact_append(&out, item, OUTAGE_RECOVERING, "recovering", arena);
 	return out.len == 0 ? NULL : arena_take(arena, &out);
+}
+
+/* "Affected" says less than the services' states, and nothing about what the title names. */
+static const char *item_impact_bound(const struct item *item, const struct impact *impact,
+				     struct arena *arena)
+{
+	const bool has_hit = item->incident != NULL && live_incident_count_hit(item->incident) > 0;
+	const char *states = has_hit ? item_impact_list_states(item, arena) : NULL;
+	if (states != NULL)
+		return states;
+	if (impact->hit.count > 1 || impact->others.count > 0 || !(has_hit || impact->is_named))
+		return item->problems->users;
+	return impact->kind == IMPACT_ONLY && !item->cause->said.is_effect
+		       ? "nothing else is affected"
+		       : NULL;
+}
+
+/* Whether the title is about the thing that makes the services unreachable. */
+static bool item_impact_is_cause_said(const struct item *item, const struct impact *impact)
+{
+	const char *name = item_statement(item).name;
+	if (impact->kind == IMPACT_VIP_DOWN)
+		return impact->hit.count > 0 && impact->unwritable.count == 0 &&
+		       impact->others.count == 1 && same_text(impact->others.items[0], name);
+	return impact->kind == IMPACT_UNREACHABLE && same_text(impact->cause.name, name);
+}
+
+const char *item_impact_text(const struct item *item, struct arena *arena)
+{
+	const struct impact *impact = item_impact(item);
+	if (impact == NULL)
+		return item->incident == NULL || item_statement(item).missed.count > 0
+			       ? NULL
+			       : item_impact_list_states(item, arena);
+	if (impact->kind == IMPACT_ONLY || impact->kind == IMPACT_AT_LEAST)
+		return item_impact_bound(item, impact, arena);
+	return item_impact_is_cause_said(item, impact) ? impact_without_cause(impact, arena)
+						       : item->problems->users;
 }
 
 static bool item_impact_has_dependents(const struct item *item)

@@ -119,10 +119,28 @@ static const char *sentence_make(const struct statement *saying, const struct fo
 }
 
 static const struct form whole = { PARTS_ALL, NAMED_MOST };
+static const struct form own = { PARTS_ALL & ~(unsigned)PART_REASON, NAMED_MOST };
+
+static void sentence_add_reason(struct bytes *out, const struct statement *saying)
+{
+	if (sentence_has_text(saying->reason))
+		sentence_append(out, "; reason: ", saying->reason);
+}
 
 const char *sentence_whole(const struct statement *saying, struct arena *arena)
 {
 	return sentence_make(saying, &whole, arena);
+}
+
+const char *sentence_alert(const struct statement *saying, const char *impact, struct arena *arena)
+{
+	struct bytes out = { 0 };
+	sentence_add_head(&out, saying, own.named);
+	sentence_add_parts(&out, saying, &own);
+	if (impact != NULL)
+		sentence_append(&out, "; ", impact);
+	sentence_add_reason(&out, saying);
+	return arena_take(arena, &out);
 }
 
 char *sentence_print(const struct statement *saying, char *out, size_t size)
@@ -153,14 +171,9 @@ const char *sentence_head_within(const struct statement *saying, int columns, st
 
 const char *sentence_rest(const struct statement *saying, struct arena *arena)
 {
-	struct form rest = { PARTS_ALL & ~(unsigned)PART_REASON, NAMED_MOST };
 	struct bytes out = { 0 };
-	if (sentence_has_text(saying->reason)) {
-		/* Some agents give a whole sentence, which goes on here. */
-		size_t len = strlen(saying->reason);
-		bytes_append(&out, saying->reason, len - (saying->reason[len - 1] == '.'));
-	}
-	sentence_add_parts(&out, saying, &rest);
+	sentence_add_parts(&out, saying, &own);
+	sentence_add_reason(&out, saying);
 	return arena_take(arena, &out);
 }
 

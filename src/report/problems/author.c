@@ -54,8 +54,9 @@ static struct author author_with_logins(const struct world_cluster *wc, const ch
 					const char *host, struct arena *arena)
 {
 	const struct names last = { REMEDY_WORDS("last") };
-	return (struct author){ words, logins_command(&wc->snapshot->logins, host, LOGIN_READS,
-						      last, arena) };
+	return (struct author){ .words = words,
+				.command = logins_command(&wc->snapshot->logins, host, LOGIN_READS,
+							  last, arena) };
 }
 
 static struct author author_of_change(const struct world_cluster *wc, const struct event *change,
@@ -83,13 +84,13 @@ static const char *author_changed_name(const struct problem *p, struct arena *ar
 	return arena_printf(arena, "%s@%s", option, p->about.name);
 }
 
-/* The author of the last change of the configuration, which may be another change. */
+/* The author of the last change of the configuration, which may be another change; or NULL. */
 static const char *author_of_last_change(const struct world_cluster *wc, struct arena *arena)
 {
 	const struct pacemaker *p = wc->cluster == NULL ? NULL : wc->cluster->pacemaker;
 	const char *user = p == NULL ? NULL : p->summary.change_user;
 	if (user == NULL || pcmk_is_own_change(user, p->summary.change_client))
-		return "unknown";
+		return NULL;
 	char when[SCRATCH_SIZE];
 	const char *tool = p->summary.change_client;
 	const char *node = p->summary.change_origin;
@@ -164,13 +165,16 @@ struct author author_find(const struct world_cluster *wc, size_t problem, struct
 	const struct event *change = author_find_change(wc, p);
 	if (change != NULL)
 		return author_of_change(wc, change, arena);
-	if (author_is_configured(p))
-		return (struct author){ .words = author_from_events(wc, p, arena) };
+	if (author_is_configured(p)) {
+		const char *words = author_from_events(wc, p, arena);
+		return (struct author){ .words = text_or(words, "unknown"),
+					.is_blank = words == NULL };
+	}
 	if (p->id != PROBLEM_NODE_OFFLINE)
 		return author_of_balancer(wc, p, arena);
 	const char *node = p->about.name;
 	if (!host_check(node, strlen(node), NULL))
-		return (struct author){ .words = "unknown" };
+		return (struct author){ .words = "unknown", .is_blank = true };
 	return author_with_logins(wc, "unknown; if the host is up, check", node, arena);
 }
 

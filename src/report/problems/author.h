@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/arena.h"
@@ -13,6 +14,7 @@
 struct author {
 	const char *words; /* NULL: no person has caused it */
 	const char *command; /* follows the words, or NULL */
+	bool is_blank; /* the words only say that it is unknown */
 };
 
 struct author author_find(const struct world_cluster *wc, size_t problem, struct arena *arena);

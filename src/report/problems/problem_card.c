@@ -152,11 +152,10 @@ static const char *problem_card_note(const struct world_cluster *wc, const struc
 		return NULL;
 	const char *where = problem_card_place(wc, step, place, sizeof(place));
 	if (undoes && where != NULL)
-		return arena_printf(arena, "(if unintended, %s)", where);
+		return arena_printf(arena, "if unintended, %s", where);
 	if (undoes)
-		return "(if unintended)";
-	const char *note = text_or(where, step->note);
-	return note == NULL ? NULL : arena_printf(arena, "(%s)", note);
+		return "if unintended";
+	return where == NULL ? step->note : arena_strdup(arena, where);
 }
 
 /* Whether a change, a logged complaint, the incident or the path explains what the examination of a
@@ -188,8 +187,12 @@ static const char *problem_card_explain(const struct world_cluster *wc, const st
 	/* Saved files and recordings have no hosts to examine. */
 	if (logged != NULL || wc->snapshot->service_count == 0 || problem_card_is_explained(item))
 		return logged;
-	return is_brief ? reason_unknown_summary(item->cause->reason, arena)
-			: reason_unknown_text(item->cause->reason, arena);
+	if (!is_brief)
+		return reason_unknown_text(item->cause->reason, arena);
+	/* "The log does not say why" would stand above its lines. */
+	return item->cause->quotes.count + item->cause->excerpt_count > 0
+		       ? NULL
+		       : reason_unknown_summary(item->cause->reason, arena);
 }
 
 static void problem_card_add_steps(struct problem_card *card, const struct world_cluster *wc,
@@ -285,27 +288,62 @@ static bool problem_card_is_being_recovered(const struct problem_card *card,
 					    const struct item *item)
 {
 	const struct running_transition *transition =
-		item->lead == PROBLEM_NO_CAUSE ? NULL
-					       : running_transition_of(item->problems, item->lead);
+		running_transition_of(item->problems, item->lead);
 	if (transition == NULL || card->cluster == NULL || card->by != NULL)
 		return false;
 	const struct awaited_action *action = &transition->awaited;
 	return action->resource != NULL && !action->is_overdue && !action->is_retry;
 }
 
+/* A step that only repeats the first one on other targets is counted. */
+static void problem_card_fold_steps(struct problem_card *card, const struct problem *problem,
+				    struct arena *arena)
+{
+	const struct remedy_step *first = problem_command_step(problem);
+	const struct remedy_step *second = problem_otherwise_step(problem);
+	if (first == NULL || second == NULL || first->kind != REMEDY_ACT ||
+	    second->kind != REMEDY_ACT || first->action != second->action)
+		return;
+	size_t more = 0;
+	for (size_t i = 1; i < problem->steps.count; i++)
+		more += problem->steps.items[i].action == first->action;
+	card->otherwise = arena_printf(arena, "then do the same for %zu more", MAX(more, 1));
+	card->otherwise_command = NULL;
+}
+
+/* Leaves out what the card says already, or what belongs to another moment. */
+static void problem_card_drop_repeats(struct problem_card *card, const struct item *item)
+{
+	if (item->cause->id == PROBLEM_FENCING_PENDING)
+		card->cluster = NULL;
+	if (item->cause->id == PROBLEM_TRANSITION_RUNNING && card->cluster != NULL &&
+	    item->problems->transition->awaited.is_overdue)
+		card->said.why = NULL;
+	if (item->cause->id == PROBLEM_NODE_STANDBY && card->cluster != NULL)
+		card->said.then = NULL;
+	if (item->incident != NULL && item->incident->phase == LIVE_RECOVERING &&
+	    !item->cause->over)
+		card->observed.count = 0;
+	/* The log records come first, and the change is the difference that matters. */
+	while (item->cause->change != NULL && card->observed.count > 0 &&
+	       !card->observed.items[card->observed.count - 1].is_log)
+		card->observed.count--;
+}
+
 struct problem_card problem_card_brief(const struct world_cluster *wc, const struct item *item,
 				       int64_t now_ms, struct arena *arena)
 {
 	struct problem_card card = problem_card_make(wc, item, true, now_ms, arena);
-	if (clock_stands() || !problem_card_is_being_recovered(&card, item))
+	problem_card_drop_repeats(&card, item);
+	if (clock_stands() || item->lead == PROBLEM_NO_CAUSE)
 		return card;
-	card.step = "next";
-	card.otherwise = card.cluster;
-	card.cluster = card.command = card.note = card.otherwise_command = NULL;
+	problem_card_fold_steps(&card, &item->problems->items[item->lead], arena);
+	if (problem_card_is_being_recovered(&card, item)) {
+		card.step = "next";
+		card.otherwise = card.cluster;
+		card.cluster = card.command = card.note = card.otherwise_command = NULL;
+	}
+	if (card.by != NULL && author_find(wc, item->lead, arena).is_blank)
+		card.by = NULL;
 	return card;
-}
-
-char *problem_card_age(const struct item *item, int64_t now_ms, char *out, size_t size)
-{
-	return age_note(item->age, now_ms, out, size);
 }

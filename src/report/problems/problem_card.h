@@ -26,7 +26,7 @@ struct problem_card {
 	const char *step; /* "next"; "undo" for a person's work; "": nothing to do */
 	bool undoes; /* the command undoes a person's work */
 	const char *command;
-	const char *note; /* after the command: "(if unintended)" */
+	const char *note; /* on the command: "if unintended" */
 	const char *otherwise; /* other steps, or the only ones */
 	const char *otherwise_command; /* that they lead up to */
 };
@@ -50,6 +50,3 @@ const char *problem_card_step(const struct world_cluster *wc, size_t index, stru
 
 /* "ack by ann until 21:15"; NULL: nobody has acknowledged it. */
 const char *problem_card_known(const struct item *item, int64_t now_ms, struct arena *arena);
-
-/* The age that follows its title (diagnosis/wording/age.h). Returns `out`. */
-char *problem_card_age(const struct item *item, int64_t now_ms, char *out, size_t size);

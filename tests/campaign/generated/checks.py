@@ -104,7 +104,7 @@ def is_about_kill(plan: Plan, cluster: Json, problem: Json) -> bool:
         if service.daemon is daemon:
             names |= service.aliases
             places |= {servers[node] for servers in service.servers.values()}
-    said = words_of(f"{problem['subject']} {problem['text'].partition('; seen in')[0]}")
+    said = words_of(f"{problem['subject']} {problem['text'].partition('; seen by HAProxy')[0]}")
     effects = words_of(" ".join(effect["subject"] for effect in effects_of(cluster, problem)))
     return bool(said & names) and (len(daemon.nodes) == 1 or bool((said | effects) & places))
 
