@@ -90,6 +90,12 @@ static bool html_past_belongs_to_story(const struct world_cluster *wc, const str
 	       events_newest(wc->events, story->row)->wall_ms - event->wall_ms <= STORY_MS;
 }
 
+/* What holter could read is no change of the cluster. */
+static bool html_past_is_own(const struct world_cluster *wc, size_t row)
+{
+	return events_newest(wc->events, row)->kind == EVENT_SOURCE;
+}
+
 /* Finds the story that begins at `row`. Of events that were seen, the head is the gravest, and of equals the earliest. */
 static struct story html_past_find_story(const struct world_cluster *wc, size_t row, size_t count)
 {
@@ -101,9 +107,10 @@ static struct story html_past_find_story(const struct world_cluster *wc, size_t 
 		return story;
 	}
 	for (; story.end < count && html_past_belongs_to_story(wc, &story); story.end++) {
-		if (events_table.depth(wc, story.end) == 0 &&
-		    events_newest(wc->events, story.end)->severity >=
-			    events_newest(wc->events, story.head)->severity)
+		if (events_table.depth(wc, story.end) == 0 && !html_past_is_own(wc, story.end) &&
+		    (html_past_is_own(wc, story.head) ||
+		     events_newest(wc->events, story.end)->severity >=
+			     events_newest(wc->events, story.head)->severity))
 			story.head = story.end;
 	}
 	return story;
@@ -118,8 +125,8 @@ static void html_past_put_below(FILE *out, const struct world_cluster *wc,
 	size_t count = 0;
 	for (size_t i = story->row; i < story->end; i++) {
 		const size_t row = seen ? story->end - 1 - (i - story->row) : i;
-		if (row == story->head || (seen && events_table.depth(wc, row) > 0) ||
-		    count++ >= BELOW_MOST)
+		if (row == story->head || html_past_is_own(wc, row) ||
+		    (seen && events_table.depth(wc, row) > 0) || count++ >= BELOW_MOST)
 			continue;
 		fputs("<li>", out);
 		html_past_put_event(out, wc, links, row, false, now_ms);
@@ -162,15 +169,17 @@ static void html_past_put_stories(FILE *out, const struct world_cluster *wc,
 	char day[64] = "";
 	size_t stories = 0;
 	fputs("<ul class=\"past\">\n", out);
-	for (size_t row = 0; row < count && stories < STORIES_MOST; stories++) {
+	for (size_t row = 0; row < count && stories < STORIES_MOST;) {
 		const struct story story = html_past_find_story(wc, row, count);
-		if (stories == STORIES_FIRST)
+		row = story.end;
+		if (html_past_is_own(wc, story.head))
+			continue;
+		if (stories++ == STORIES_FIRST)
 			fputs("</ul>\n<details class=\"earlier\"><summary>Earlier</summary>\n"
 			      "<ul class=\"past\">\n",
 			      out);
 		html_past_put_day(out, events_newest(wc->events, story.head)->wall_ms, day);
 		html_past_put_story(out, wc, links, &story, now_ms);
-		row = story.end;
 	}
 	fputs(stories > STORIES_FIRST ? "</ul></details>\n" : "</ul>\n", out);
 }

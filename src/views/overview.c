@@ -38,7 +38,7 @@
 /* What is older is in the view of the events. */
 static const struct event_lines lately = {
 	.title = "Recent changes",
-	.kinds = EVENT_KINDS_ALL,
+	.kinds = EVENT_KINDS_ALL & ~EVENT_KIND(EVENT_SOURCE), /* those are holter's own */
 	.newer_than_ms = 900000,
 };
 
@@ -376,7 +376,7 @@ static void add_failures(struct page *page, const struct world_cluster *wc)
 		awaited += source->status.state == FETCH_NEVER;
 		if (source->status.state != FETCH_FAILED)
 			continue;
-		page_addf(page, ROLE_CRITICAL_TEXT, 0, "%s failed: %s", source->name,
+		page_addf(page, ROLE_CRITICAL_TEXT, 0, "holter cannot read %s: %s", source->name,
 			  source->status.reason);
 		failed++;
 	}

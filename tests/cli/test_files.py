@@ -279,7 +279,7 @@ class Posts(Files):
         for words in ["status", *paths[:101]], ["review", *paths], paths:
             self.assertIn("more than 100 files", run(*words).stderr)
         path = self.write("long", "# pxname,svname,status\n" + "a,b,UP\n" * 250001)
-        self.assertIn("the file cannot be read: row limit exceeded: more than 250000 rows", run("check", path).stdout)
+        self.assertIn("holter cannot read the file: row limit exceeded: more than 250000 rows", run("check", path).stdout)
 
 
 class Omissions(Files):

@@ -271,7 +271,7 @@ class Pair(cli_case.Case):
     def test_a_helper_that_hangs_is_not_ok(self):
         with open(os.path.join(self.folder.name, "ssh"), encoding="utf-8") as script:
             self.write("ssh", script.read().replace("\n", '\ncase "$*" in *lb2*holter-service-ask*network*) exec sleep 60 ;; esac\n', 1))
-        self.assertRegex(self.holter("check", "--timeout=10s"), "lb2 is not reporting its VIPs")
+        self.assertRegex(self.holter("check", "--timeout=10s"), "holter cannot check the VIPs and daemons on lb2")
 
     def test_the_vip_fails_over_until_no_host_is_left(self):
         self.start()
@@ -560,7 +560,7 @@ class Pair(cli_case.Case):
         self.start()
         self.suspend_haproxy("lb1")
         problems = self.serve()
-        wait_until(lambda: "haproxy:lb1 cannot be read" in problems(), problems, pause=0.1)
+        wait_until(lambda: "holter cannot read HAProxy on lb1" in problems(), problems, pause=0.1)
         self.on("lb1", "kill -CONT $(cat /run/haproxy.pid)")
         wait_until(lambda: "lb1" not in problems(), problems, pause=0.1)
 

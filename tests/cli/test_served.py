@@ -532,7 +532,7 @@ class Recorded(Case):
     def test_an_haproxy_that_began_since_the_last_check_shows_the_recovery(self):
         paths = [pathlib.Path(self.folder, name) for name in ("first", "second")]
         for at, uptime_s, requests, errors, wanted in ((0, 600, 2000, 0, "^CLUSTER WARNING"), (0, 660, 2600, 600, "CRITICAL.*web: 600 of 600"),
-                                                       (1, 30, 300, 0, "^CLUSTER WARNING: haproxy:lb0 cannot be read")):
+                                                       (1, 30, 300, 0, "^CLUSTER WARNING: holter cannot read HAProxy on lb0")):
             counters = f"{requests},{requests},{requests - errors},{errors}"
             paths[1 - at].unlink(missing_ok=True)
             paths[at].write_text(f"Name: HAProxy\nPid: {7 + at}\nUptime_sec: {uptime_s}\n\n# pxname,svname,status,type,stot,req_tot,hrsp_2xx,hrsp_5xx,\n"
@@ -733,7 +733,7 @@ class Recorded(Case):
             threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
             done = run("check", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=unix:{self.folder}/socket", default_timeouts=True)
             server.shutdown()
-        self.assertIn("haproxy:lb is not reporting its certificates", done.stdout)
+        self.assertIn("holter cannot check the certificates on haproxy:lb", done.stdout)
 
     def test_what_a_process_lacks(self):
         """The second reading comes a minute after the first."""

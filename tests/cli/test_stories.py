@@ -102,7 +102,7 @@ class Stories(Case):
 
     def test_an_outage_is_no_aftermath_of_lost_access(self):
         words = "--rate=10", "--services=1", "--interval=2", "--event=0-30:no-access", "--event=20-240:dead:1/123", "859"
-        self.assertRegex(play("--show", *words), r"(?s)cannot be reached.* 4\ds NOTIFY +begin critical backend-down:web")
+        self.assertRegex(play("--show", *words), r"(?s)cannot reach the cluster.* 4\ds NOTIFY +begin critical backend-down:web")
         self.assertNotIn("the cause is gone", play("--problems", *words).partition("passing again")[0])
 
     def test_a_summary_names_the_fault_and_not_its_repair(self):

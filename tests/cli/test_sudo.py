@@ -269,7 +269,8 @@ class Refused(Do):
         result = subprocess.run([*self.user, HOLTER, "check", *self.command()[2:]], capture_output=True, text=True, env=self.environment,
                                 timeout=DEADLINE, check=False)
         self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertRegex(result.stdout, "^CLUSTER UNKNOWN: permission denied: add this user to the group haclient .* HOLTER_READ")
+        self.assertRegex(result.stdout,
+                         "^CLUSTER UNKNOWN: holter cannot read the cluster \\(permission denied\\): add this user to the group haclient .* HOLTER_READ")
         self.assertNotIn("reached", result.stdout)
 
     def test_the_console_and_the_wall_say_the_same(self):

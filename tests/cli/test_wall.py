@@ -117,7 +117,7 @@ class Wall(test_console.Console):
         for _ in range(2):
             terminal.seen = b""
             self.say(None)
-            terminal.wait_for(b"NO SOURCE IS RESPONDING", b"failed")
+            terminal.wait_for(b"HOLTER CANNOT READ ANY SOURCE", b"unreadable")
             terminal.seen = b""
             self.say("healthy")
             terminal.wait_for(b"NO PROBLEMS", b"live")

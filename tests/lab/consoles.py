@@ -251,9 +251,9 @@ def console_follows_pacemaker_and_corosync_through_a_restart(lab):
         console.see(r"pacemaker live.*corosync live.*haproxy.* live")
         lab.do("service", "node1", "pacemaker", "stop")
         try:
-            console.see(r"pacemaker failed, data .* old")
+            console.see(r"pacemaker unreadable, data .* old")
             lab.do("service", "node1", "corosync", "stop")
-            console.see(r"corosync failed")
+            console.see(r"corosync unreadable")
         finally:
             lab.do("service", "node1", "corosync", "start")
             lab.do("service", "node1", "pacemaker", "start")

@@ -65,7 +65,7 @@ def snapshot_says_that_crm_mon_does_not_work(lab):
 def console_says_that_crm_mon_does_not_work(lab):
     for script, words in BAD.values():
         with lab.console("node1", environment=[crm_mon_replaced(lab, script)]) as console:
-            console.see(f"pacemaker failed: .*({words})", 60)
+            console.see(f"(pacemaker unreadable|cannot read [Pp]acemaker).*: .*({words})", 60)
             console.see("corosync live")
             console.see("haproxy.* live")
 

@@ -222,11 +222,12 @@ static void old_data_is_dim_and_has_its_age(void **state)
 	screen_show(f->screen, "nodes");
 	assert_int_equal(shown_role(f, "ctl1", "PACEMAKER"), ROLE_DIM);
 	assert_true(shown_has(f, 5, " stale 42s"));
-	assert_true(
-		shown_has(f, 38, "▲ pacemaker stale 42s  ● corosync live  ✗ haproxy:ctl1 failed"));
+	assert_true(shown_has(f, 38,
+			      "▲ pacemaker stale 42s  ● corosync live  ✗ haproxy:ctl1 unreadable"));
 	stage(f, scene_lost, 80, 24);
-	assert_true(shown_has(f, 2, "✗ CRITICAL  the cluster cannot be reached"));
-	assert_true(shown_has(f, LINE_ANY, "NO SOURCE IS RESPONDING: all data shown may be stale"));
+	assert_true(shown_has(f, 2, "✗ CRITICAL  holter cannot reach the cluster"));
+	assert_true(shown_has(f, LINE_ANY,
+			      "HOLTER CANNOT READ ANY SOURCE: all data shown may be stale"));
 }
 
 /* No action is possible in a past, and no age is counted from now. */
@@ -278,7 +279,8 @@ static void lines_in_special_cases(void **state)
 		{ scene_empty, "overview", 80, 24, 2,
 		  "◐ READING  waiting for the first responses" },
 		{ scene_empty, "nodes", 80, 24, LINE_ANY, "Reading pacemaker…" },
-		{ scene_empty, "haproxy", 80, 24, LINE_ANY, "haproxy:lb1 failed: cannot open" },
+		{ scene_empty, "haproxy", 80, 24, LINE_ANY,
+		  "holter cannot read haproxy:lb1: cannot open" },
 		{ scene_nothing, "overview", 80, 24, LINE_ANY,
 		  "No Pacemaker, corosync or HAProxy found on this host." },
 		{ scene_nothing, "haproxy", 80, 24, LINE_ANY, "HAProxy is not monitored." },

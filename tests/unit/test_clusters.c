@@ -105,7 +105,7 @@ static void the_problem_of_a_single_other_cluster_is_shown(void **state)
 	s->shown.w.world.count = LOST + 1;
 	shown_press(&s->shown, "1");
 	assert_true(shown_has(&s->shown, LINE_ANY,
-			      " gone: the cluster cannot be reached (0 shows all)"));
+			      " gone: holter cannot reach the cluster (0 shows all)"));
 	screen_resize(s->shown.screen, 60, 20);
 	shown_press(&s->shown, "1");
 	assert_true(shown_has(&s->shown, LINE_ANY, " 1 other cluster critical (0 shows them)"));

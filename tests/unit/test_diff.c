@@ -549,7 +549,7 @@ static void sources_that_fail_and_come_back(void **state)
 	diff_documents(b, a, NULL, &list);
 	char expected[256];
 	snprintf(expected, sizeof(expected),
-		 "warning %s: source %s failed: no route\nok %s: source %s is back\n",
+		 "warning %s: holter cannot read %s: no route\nok %s: holter can read %s again\n",
 		 good->sources[0].name, good->sources[0].name, good->sources[0].name,
 		 good->sources[0].name);
 	expect(list, expected);

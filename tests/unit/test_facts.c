@@ -220,7 +220,7 @@ static void the_last_man_stands(void **state)
 static struct fact fact_of(const struct built *built, struct arena *arena, const char *label)
 {
 	struct fact facts[FACTS_MAX];
-	size_t count = facts_make(&built->wc, arena, facts);
+	size_t count = facts_make_all(&built->wc, arena, facts);
 	for (size_t i = 0; i < count; i++) {
 		if (strcmp(facts[i].label, label) == 0)
 			return facts[i];

@@ -59,6 +59,21 @@ static void an_ambiguous_error_is_a_denial_if_pacemaker_denies_access_too(void *
 	judged_done(&judged);
 }
 
+static void a_lost_login_is_holters_own_trouble(void **state)
+{
+	struct snapshot *snapshot = builder_snapshot(plane_new().b);
+	struct snapshot_source *source = &snapshot->sources[PACEMAKER];
+	fail_source(snapshot, PACEMAKER, FAILURE_LATE);
+	source->host = "ops@ctl1";
+	source->barrier = BARRIER_LOGIN;
+	struct judged judged = judge_snapshot(snapshot);
+	const struct problem *p = judged_find(&judged, "source-failed", "pacemaker");
+	assert_string_equal(p->text, "holter cannot log in to ctl1: the ssh login was denied; "
+				     "Pacemaker there is not monitored");
+	assert_int_equal(p->severity, SEVERITY_WARNING);
+	judged_done(&judged);
+}
+
 static void an_unread_configuration_is_a_problem(void **state)
 {
 	struct snapshot *snapshot = builder_snapshot(plane_new().b);
@@ -66,7 +81,7 @@ static void an_unread_configuration_is_a_problem(void **state)
 		(struct fetch_status){ .state = FETCH_FAILED, .reason = "timed out" };
 	struct judged judged = judge_snapshot(snapshot);
 	assert_mentions(judged_find(&judged, "configuration-unread", "")->text,
-			"cannot be read: timed out");
+			"holter cannot read Pacemaker's configuration: timed out");
 	judged_done(&judged);
 }
 
@@ -217,6 +232,7 @@ int main(void)
 		cmocka_unit_test(a_failed_source_has_the_advice_for_its_kind_of_failure),
 		cmocka_unit_test(an_ambiguous_error_is_a_denial_if_pacemaker_denies_access_too),
 		cmocka_unit_test(a_page_on_a_vip_is_a_notice_only_while_another_host_is_read),
+		cmocka_unit_test(a_lost_login_is_holters_own_trouble),
 		cmocka_unit_test(an_unread_configuration_is_a_problem),
 		cmocka_unit_test(a_haproxy_that_never_responded_is_explained_by_its_node),
 		cmocka_unit_test(haproxy_is_expected_only_where_pacemaker_runs_it),

@@ -14,9 +14,18 @@ static const struct events *events_of(const struct picture *picture)
 	return wc == NULL ? NULL : wc->events;
 }
 
+/* What holter could read is no change of the cluster. */
+static bool ticker_shows(const struct event *event)
+{
+	return event->kind != EVENT_SOURCE;
+}
+
 size_t ticker_count(const struct picture *picture)
 {
-	return events_count(events_of(picture));
+	size_t count = 0;
+	for (size_t i = 0; i < events_count(events_of(picture)); i++)
+		count += ticker_shows(events_newest(events_of(picture), i));
+	return count;
 }
 
 void ticker_draw(const struct picture *picture, struct surface *surface, struct rect rect)
@@ -25,8 +34,11 @@ void ticker_draw(const struct picture *picture, struct surface *surface, struct 
 	if (count == 0 || rect.height < 2)
 		return;
 	struct rect lines = parts_section(surface, rect, "Recent changes");
+	size_t next = 0;
 	for (int i = 0; i < lines.height && (size_t)i < count; i++) {
-		const struct event *event = events_newest(events_of(picture), (size_t)i);
+		const struct event *event = events_newest(events_of(picture), next++);
+		while (!ticker_shows(event))
+			event = events_newest(events_of(picture), next++);
 		enum mark mark = mark_of_severity(event_shown_severity(event));
 		int y = lines.y + i;
 		if (event->severity > SEVERITY_INFO)

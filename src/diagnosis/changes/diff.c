@@ -25,17 +25,19 @@ static void diff_sources(struct diff *d)
 		if (before == NULL || before->status.state == now->status.state ||
 		    sight_of(before) == SIGHT_AWAITED)
 			continue;
-		struct statement said = { .kind = "source", .name = now->name };
+		char state[EVENT_SUBJECT_SIZE + 32];
+		struct statement said = { .name = "holter", .state = state };
 		if (sight_has_failed(now)) {
-			said.verb = VERB_FAILED;
+			said.verb = VERB_CANNOT;
+			snprintf(state, sizeof(state), "read %s", now->name);
 			said.why = now->status.reason[0] == '\0' ? "reason unknown"
 								 : now->status.reason;
 		} else if (sight_is_stale(now)) {
-			said.verb = VERB_DOES_NOT;
-			said.state = "respond in time";
+			said.verb = VERB_HAS;
+			snprintf(state, sizeof(state), "no recent data from %s", now->name);
 		} else if (sight_is_current(now)) {
-			said.verb = VERB_IS;
-			said.state = "back";
+			said.verb = VERB_CAN;
+			snprintf(state, sizeof(state), "read %s again", now->name);
 		} else {
 			continue;
 		}

@@ -26,7 +26,7 @@
 	X(rule_pacemaker_not_running, PROBLEM_PACEMAKER_NOT_RUNNING_HERE, SEVERITY_WARNING, \
 	  PROBLEM_UNREAD, "NO PACEMAKER", "Pacemaker is not running on the monitored host.") \
 	X(rule_source_failed, PROBLEM_SOURCE_FAILED, SEVERITY_WARNING, PROBLEM_UNREAD, \
-	  "SOURCE FAILED", \
+	  "NOT MONITORED", \
 	  "A source could not be read. The severity is unknown if permission was denied.") \
 	X(rule_configuration_unread, PROBLEM_CONFIGURATION_UNREAD, SEVERITY_WARNING, \
 	  PROBLEM_UNREAD, "PARTIAL DATA", \

@@ -58,7 +58,7 @@ const struct problem_limits problem_limits_default = {
 	.unread_ms = 15000,
 	.queue_ms = 10000,
 	.queue_readings = 4,
-	.news_ms = 600000,
+	.news_ms = 60000,
 	.drain_lost_ms = 3600000,
 };
 

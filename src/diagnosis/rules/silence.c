@@ -59,9 +59,10 @@ static void silence_add(struct rule_context *ctx, const char *host, const char *
 	struct problem *p = rules_add(ctx, THING_SOURCE, host);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .name = host,
-				      .verb = VERB_IS_NOT,
-				      .state = rules_words(ctx, "reporting ", what),
+	p->said = (struct statement){ .name = "holter",
+				      .verb = VERB_CANNOT,
+				      .state = rules_words(ctx, "check ", what),
+				      .place = host,
 				      .why = "problems there are not detected" };
 	p->evidence = rules_words(ctx, host, ": ", reason[0] == '\0' ? "no response" : reason);
 }
@@ -91,7 +92,7 @@ static void silence_check_reader(struct rule_context *ctx, const struct network_
 {
 	const enum reader_state state = host->facts->unread;
 	if (state == READER_FAILED || state == READER_NO_SPACE)
-		silence_add(ctx, host->name, "its VIPs and daemons",
+		silence_add(ctx, host->name, "the VIPs and daemons",
 			    unread_reason(state, host->facts->unread_detail, ctx->arena));
 }
 
@@ -103,7 +104,7 @@ void rule_source_silent(struct rule_context *ctx)
 		if (source->section != NULL && source->section->data.network->is_silent &&
 		    text_has_prefix(source->name, NETWORK_PREFIX))
 			silence_add(
-				ctx, source->name + strlen(NETWORK_PREFIX), "its VIPs and daemons",
+				ctx, source->name + strlen(NETWORK_PREFIX), "the VIPs and daemons",
 				source->status.failure == FAILURE_NO_SESSION
 					? "sshd allows too few sessions; raise MaxSessions to 10"
 					: "holter-service-ask has not responded");
@@ -116,7 +117,7 @@ void rule_source_silent(struct rule_context *ctx)
 	for (size_t i = 0; s->mounts != NULL && i < s->mounts->data.mounts->count; i++) {
 		const struct mount *mount = &s->mounts->data.mounts->items[i];
 		if (mounts_is_silent(&mount->facts))
-			silence_add(ctx, mount->node, "its file systems", mount->facts.reason);
+			silence_add(ctx, mount->node, "the file systems", mount->facts.reason);
 	}
 	/* Elsewhere they only explain why a node is offline. */
 	const bool needs_tools = s->tool_count > 0 && node_tools_are_wanted(s);
@@ -125,21 +126,20 @@ void rule_source_silent(struct rule_context *ctx)
 		const bool is_cut = tools->section != NULL && (sight_has_failed(tools) ||
 							       tools->section->data.tools->is_late);
 		if (is_cut || snapshot_is_silent(tools))
-			silence_add(ctx, tools->name, "its storage and fencing",
-				    tools->status.reason);
+			silence_add(ctx, tools->name, "storage and fencing", tools->status.reason);
 	}
 	for (size_t i = 0; i < s->source_count; i++) {
 		const struct snapshot_source *source = &s->sources[i];
 		if (source->owes_certificates && sight_is_current(source))
-			silence_add(ctx, source->name, "its certificates", "");
+			silence_add(ctx, source->name, "the certificates", "");
 		/* rule_source_stale() gives a slow Pacemaker some time, but most rules need it now. */
 		if (snapshot_is_silent(source) && silence_would_end_alarm(ctx))
-			silence_add(ctx, source->name, "its status", "");
+			silence_add(ctx, source->name, "the status", "");
 	}
 	for (size_t i = 0; i < s->opinion_count; i++) {
 		const struct snapshot_source *opinion = &s->opinions[i];
 		if (opinion->section != NULL && snapshot_is_silent(opinion))
-			silence_add(ctx, opinion->name, "its view of the cluster",
+			silence_add(ctx, opinion->name, "the view of the cluster",
 				    opinion->status.reason);
 	}
 }

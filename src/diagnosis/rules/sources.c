@@ -32,6 +32,23 @@ static const char *sources_state_evidence(struct rule_context *ctx,
 			  fetch_state_name(source->status.state), sources_reason(source));
 }
 
+static const char *sources_daemon(const struct snapshot_source *source)
+{
+	return source->section_kind == SECTION_PACEMAKER ? "Pacemaker"
+	       : source->section_kind == SECTION_HAPROXY ? "HAProxy"
+							 : source->name;
+}
+
+/* "holter cannot read HAProxy on lb1". The daemon may be healthy, so it is not the subject. */
+static struct statement sources_say(struct rule_context *ctx, const struct snapshot_source *source,
+				    enum verb verb, const char *words)
+{
+	return (struct statement){ .name = "holter",
+				   .verb = verb,
+				   .state = rules_words(ctx, words, " ", sources_daemon(source)),
+				   .place = source->instance };
+}
+
 /* Returns the first source if all have failed, else NULL. Sets `count` to their number. */
 static const struct snapshot_source *sources_all_failed(const struct snapshot *snapshot,
 							size_t *count)
@@ -128,7 +145,10 @@ void rule_permission_denied(struct rule_context *ctx)
 	struct problem *p = rules_add(ctx, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .state = "permission denied",
+	p->said = (struct statement){ .name = "holter",
+				      .verb = VERB_CANNOT,
+				      .state = "read the cluster",
+				      .reason = "permission denied",
 				      .why = sources_permission_advice(ctx, first) };
 	if (first->section_kind == SECTION_PACEMAKER &&
 	    (first->host == NULL || first->barrier == BARRIER_NONE) &&
@@ -163,15 +183,18 @@ void rule_cluster_unreachable(struct rule_context *ctx)
 	if (p == NULL)
 		return;
 	const bool is_file = failed == 1 && text_is_choice("file|cib", first->kind);
-	const bool is_reached = is_file || first->status.failure == FAILURE_TOO_LARGE;
-	p->said = (struct statement){ .name = is_file ? "the file" : "the cluster",
+	const bool is_reached = first->status.failure == FAILURE_TOO_LARGE;
+	p->said = (struct statement){ .name = "holter",
 				      .verb = VERB_CANNOT,
-				      .state = is_reached ? "be read" : "be reached",
+				      .state = is_file      ? "read the file"
+					       : is_reached ? "read the cluster"
+							    : "reach the cluster",
 				      .why = sources_reason(first) };
 	if (failed > 1)
 		p->said.why = rules_text(ctx, "none of the %zu sources is responding", failed);
 	const enum barrier barrier = sources_shared_barrier(ctx->cluster->snapshot, first);
 	if (barrier_is_ssh(barrier)) {
+		p->said.state = "log in to the cluster";
 		p->said.why = barrier_cause(barrier);
 		p->said.then = barrier_advice(barrier);
 	} else if (sources_may_lack_sudo(first)) {
@@ -240,10 +263,24 @@ static const struct remedy_step *sources_daemon_step(struct rule_context *ctx,
 static void sources_explain_stopped(struct rule_context *ctx, struct problem *p,
 				    const struct network_host *host)
 {
-	p->said.reason = network_haproxy_reason(host);
-	p->said.why = rules_words(ctx, "HAProxy is not running on ", host->name);
+	p->said = (struct statement){ .name = "HAProxy",
+				      .verb = VERB_IS_NOT,
+				      .state = "running",
+				      .place = host->name,
+				      .reason = network_haproxy_reason(host),
+				      .then = p->said.then };
 	p->advice.first = rules_look_on(ctx, host->login, "systemctl", "status",
 					facts_haproxy_unit(host->facts));
+}
+
+static void sources_explain_login(struct rule_context *ctx, struct problem *p,
+				  const struct snapshot_source *source)
+{
+	p->said.state = "log in";
+	p->said.place = host_name(source->host);
+	p->said.to_place = true;
+	p->said.why = barrier_cause(source->barrier);
+	p->said.then = rules_words(ctx, sources_daemon(source), " there is not monitored");
 }
 
 /* A HAProxy cannot respond if its host is dead, or Pacemaker does not run it there. */
@@ -305,13 +342,9 @@ void rule_source_failed(struct rule_context *ctx)
 		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){
-			.name = source->name,
-			.verb = VERB_CANNOT,
-			.state = "be read",
-			.why = sources_reason(source),
-			.then = source->section == NULL ? NULL : "showing older data",
-		};
+		p->said = sources_say(ctx, source, VERB_CANNOT, "read");
+		p->said.why = sources_reason(source);
+		p->said.then = source->section == NULL ? NULL : "showing older data";
 		p->evidence = sources_state_evidence(ctx, source);
 		p->advice.first = sources_daemon_step(ctx, source);
 		const struct network_host *host = network_find_host(ctx->cluster, source->instance);
@@ -324,6 +357,8 @@ void rule_source_failed(struct rule_context *ctx)
 			grade_note(p, GRADE_UNCHECKED);
 			p->said.reason = "permission denied";
 			p->said.why = sources_permission_advice(ctx, source);
+		} else if (barrier_is_ssh(source->barrier) && source->host != NULL) {
+			sources_explain_login(ctx, p, source);
 		} else if (sources_may_lack_sudo(source)) {
 			p->said.then = sources_permission_advice(ctx, source);
 		} else if (source->host != NULL && snapshot_is_silent(source) &&
@@ -348,11 +383,9 @@ void rule_no_stats_socket(struct rule_context *ctx)
 		struct problem *p = rules_add_source(ctx, source);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .name = source->name,
-					      .verb = VERB_CANNOT,
-					      .state = "be read",
-					      .why = sources_reason(source),
-					      .then = "run \"holter doctor\" for the fix" };
+		p->said = sources_say(ctx, source, VERB_CANNOT, "read");
+		p->said.why = sources_reason(source);
+		p->said.then = "run \"holter doctor\" for the fix";
 		p->evidence = sources_state_evidence(ctx, source);
 		if (source->status.failure == FAILURE_PAGE_ELSEWHERE &&
 		    ctx->cluster->instance_count > 0) {
@@ -375,9 +408,10 @@ void rule_configuration_unread(struct rule_context *ctx)
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
-		.name = "Pacemaker's configuration",
+		.name = "holter",
 		.verb = VERB_CANNOT,
-		.state = snapshot->cib == NULL ? "be read" : "be refreshed",
+		.state = snapshot->cib == NULL ? "read Pacemaker's configuration"
+					       : "refresh Pacemaker's configuration",
 		.why = why,
 	};
 	p->evidence = rules_text(ctx, "cib: state=failed, %s", why);
@@ -493,14 +527,13 @@ void rule_source_stale(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		const char *age = CLOCK_DURATION(fetch_age_ms(&source->status, ctx->now_ms));
-		p->said = (struct statement){
-			.name = source->name,
-			.verb = VERB_HAS,
-			.state = strcmp(source->kind, "file") == 0
-					 ? rules_words(ctx, "data that is ", age, " old")
-					 : "not responded in time",
-			.why = "what is shown may be out of date",
-		};
+		p->said = sources_say(ctx, source, VERB_HAS, "no recent data from");
+		if (strcmp(source->kind, "file") == 0)
+			p->said = (struct statement){ .name = source->name,
+						      .verb = VERB_HAS,
+						      .state = rules_words(ctx, "data that is ",
+									   age, " old") };
+		p->said.why = "what is shown may be out of date";
 		p->evidence = rules_text(ctx, "%s: state=stale", source->name);
 		p->since_ms = source->status.confirmed_ms;
 	}

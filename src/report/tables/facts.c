@@ -941,7 +941,6 @@ size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fa
 	facts_mark_summaries(&facts, 0);
 	for (size_t i = 0; i < facts.count; i++)
 		out[i].mark = words_limit_mark(wc, out[i].mark);
-	add_unjoined(&facts, cluster);
 	add_quorum(&facts, cluster);
 	if (cluster->corosync != NULL)
 		add_links(&facts, cluster->corosync);
@@ -954,5 +953,12 @@ size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fa
 	add_leader(&facts, cluster);
 	add_options(&facts, &cluster->pacemaker->summary);
 	add_change(&facts, cluster);
+	return facts.count;
+}
+
+size_t facts_make_all(const struct world_cluster *wc, struct arena *arena, struct fact out[FACTS_MAX])
+{
+	struct facts facts = { .items = out, .count = facts_make(wc, arena, out), .arena = arena };
+	add_unjoined(&facts, wc->cluster);
 	return facts.count;
 }

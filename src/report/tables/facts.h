@@ -37,6 +37,10 @@ struct fact {
  * texts live in the arena; parts of them are as the source wrote them. The cluster must have been read. */
 size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fact out[FACTS_MAX]);
 
+/* The same for a page of details, with the servers that holter could not match to a node. */
+size_t facts_make_all(const struct world_cluster *wc, struct arena *arena,
+		      struct fact out[FACTS_MAX]);
+
 /* The quorum's arithmetic in words, or NULL where nothing is known of it; `mark` gets how grave it is. */
 const char *facts_quorum(const struct cluster *cluster, struct arena *arena, enum mark *mark);
 

@@ -73,7 +73,7 @@ const char *layer_late_words(const struct world_cluster *wc, enum layer layer, i
 	if (total > 1)
 		snprintf(out, size, "%zu of %zu stale", late, total);
 	else if (age_ms < 0)
-		snprintf(out, size, "failed");
+		snprintf(out, size, "unreadable");
 	else
 		snprintf(out, size, "stale %s",
 			 clock_duration(age_ms / 1000 * 1000, age, sizeof(age)));

@@ -56,7 +56,7 @@ static const char *state_words(const struct snapshot_source *source, int64_t now
 			       size_t size)
 {
 	const struct fetch_status *status = &source->status;
-	const char *failed = snapshot_was_denied(status) ? "denied" : "failed";
+	const char *failed = snapshot_was_denied(status) ? "denied" : "unreadable";
 	char age[32];
 	int64_t age_ms = fetch_age_ms(status, now_ms);
 	/* Whole seconds: milliseconds would tick and say nothing. */
@@ -415,7 +415,8 @@ static bool is_lost_with_worst(const struct problems *problems,
 	       (problems->items[at].id != PROBLEM_SOURCE_FAILED ||
 		!subject_thing_is(&problems->items[at].about, THING_SOURCE, source->name)))
 		at++;
-	if (problems == NULL || at == problems->count)
+	if (problems == NULL || at == problems->count || barrier_is_ssh(source->barrier) ||
+	    snapshot_was_denied(&source->status))
 		return false;
 	while (problems->items[at].cause != PROBLEM_NO_CAUSE)
 		at = problems->items[at].cause;
@@ -423,13 +424,19 @@ static bool is_lost_with_worst(const struct problems *problems,
 	return first.is_current && at == first.lead && first.cause->id != PROBLEM_SOURCE_FAILED;
 }
 
+/* "data 5s old"; NULL: there is none. */
+static const char *verdict_data_age(const struct snapshot_source *source, int64_t now_ms,
+				    struct arena *arena)
+{
+	const int64_t age_ms = fetch_age_ms(&source->status, now_ms);
+	return age_ms < 0 ? NULL : arena_printf(arena, "data %s old", CLOCK_DURATION(age_ms / 1000 * 1000));
+}
+
 /* Else a second fault would be looked for, where there is none. Pacemaker says that HAProxy does not run there, unless it is the
  * cluster or the node that cannot be reached. */
 static struct statement say_lost_with_worst(struct item first, const struct snapshot_source *source,
 					    int64_t now_ms, struct arena *arena)
 {
-	char age[32];
-	int64_t age_ms = fetch_age_ms(&source->status, now_ms);
 	const bool is_unreachable = first.cause->id == PROBLEM_CLUSTER_UNREACHABLE ||
 				    first.cause->id == PROBLEM_NODE_UNCLEAN ||
 				    (first.incident != NULL && first.incident->place.is_lost_node);
@@ -437,9 +444,7 @@ static struct statement say_lost_with_worst(struct item first, const struct snap
 				  .verb = VERB_DOES_NOT,
 				  .state = is_unreachable ? "respond because of the first problem"
 							  : "respond because HAProxy is stopped" };
-	if (age_ms >= 0)
-		said.reason = arena_printf(arena, "data %s old",
-					   clock_duration(age_ms / 1000 * 1000, age, sizeof(age)));
+	said.reason = verdict_data_age(source, now_ms, arena);
 	return said;
 }
 
@@ -454,16 +459,19 @@ static struct statement say_lost(const struct snapshot_source *first, size_t los
 					  source_words(first, now_ms, how, sizeof(how)),
 					  reason[0] == '\0' ? "" : ": ", reason);
 	if (lost < asked && lost == 1)
-		return (struct statement){ .state = arena_printf(arena, "%s %s", first->name, how),
+		return (struct statement){ .name = "holter",
+					   .verb = failed ? VERB_CANNOT : VERB_HAS,
+					   .state = arena_printf(arena, "%s %s", failed ? "read" : "no recent data from", first->name),
+					   .reason = verdict_data_age(first, now_ms, arena),
 					   .why = reason[0] == '\0' ? NULL : reason };
 	if (lost < asked)
 		return (struct statement){ .state = arena_printf(
 						   arena,
-						   "%zu of %zu sources are stale or not responding",
+						   "holter has no recent data from %zu of %zu sources",
 						   lost, asked),
 					   .why = source };
 	return (struct statement){ .state = !seen    ? "NO RESPONSE YET"
-					    : failed ? "NO SOURCE IS RESPONDING"
+					    : failed ? "HOLTER CANNOT READ ANY SOURCE"
 						     : "NO NEW DATA",
 				   .why = seen ? "all data shown may be stale" : NULL,
 				   .then = source };
