@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/num.h"
 #include "base/secret.h"
+#include "base/short_names.h"
 
 #define REPLACEMENT 0xFFFDu
 #define WORD_SIZE   256 /* longer words are cut before they are shortened */
@@ -108,7 +109,10 @@ static int width_of(const char *s, size_t len)
 
 int text_width(const char *s)
 {
-	return width_of(s, SIZE_MAX);
+	struct bytes shorter = { 0 };
+	const int width = width_of(short_names_apply(s, &shorter), SIZE_MAX);
+	bytes_done(&shorter);
+	return width;
 }
 
 uint32_t text_clean_code(uint32_t code)
@@ -176,7 +180,7 @@ size_t text_head_bytes(const char *s, int columns)
 static size_t skip_bytes(const char *s, int columns)
 {
 	size_t skip = 0;
-	int width = text_width(s);
+	int width = width_of(s, SIZE_MAX);
 	uint32_t code;
 	for (size_t n; (n = text_next(s + skip, &code)) > 0; skip += n) {
 		if (width <= columns && text_code_width(code) > 0)
@@ -193,7 +197,9 @@ char *text_shorten(const char *s, int columns, bool ascii, char *out, size_t siz
 	if (columns <= 0)
 		return out;
 
-	int width = text_width(s);
+	struct bytes shorter = { 0 };
+	s = short_names_apply(s, &shorter);
+	int width = width_of(s, SIZE_MAX);
 	size_t head = strlen(s);
 	const char *mark = "";
 	const char *tail = "";
@@ -215,10 +221,11 @@ char *text_shorten(const char *s, int columns, bool ascii, char *out, size_t siz
 	}
 	out[len] = '\0';
 	text_trim_partial(out);
+	bytes_done(&shorter);
 	return out;
 }
 
-char *text_shorten_words(const char *s, int columns, bool ascii, char *out, size_t size)
+static char *text_drop_words(const char *s, int columns, bool ascii, char *out, size_t size)
 {
 	const char *end = s + strlen(s);
 	const char *blank = strrchr(s, ' ');
@@ -254,6 +261,14 @@ char *text_shorten_words(const char *s, int columns, bool ascii, char *out, size
 	text_shorten(word, columns - text_width(count), ascii, out, size);
 	size_t len = strlen(out);
 	snprintf(out + len, size - len, "%s", count);
+	return out;
+}
+
+char *text_shorten_words(const char *s, int columns, bool ascii, char *out, size_t size)
+{
+	struct bytes shorter = { 0 };
+	text_drop_words(short_names_apply(s, &shorter), columns, ascii, out, size);
+	bytes_done(&shorter);
 	return out;
 }
 

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/short_names.h"
 #include "console/filters.h"
 #include "console/screen_state.h"
 
@@ -42,11 +43,24 @@ static void end(struct screen *screen, struct find_layer *find)
 	layers_close(&screen->layers, find);
 }
 
-static void search(struct screen *screen, struct find_layer *find)
+/* A node's real name also finds the short one that the page shows. */
+static bool find_in_page(const struct screen *screen, const struct world *world, struct page *page,
+			 const char *text)
+{
+	struct bytes shorter = { 0 };
+	screen_begin_names(screen, world);
+	const bool is_found = page_search(page, short_names_apply(text, &shorter)) ||
+			      page_search(page, text);
+	short_names_end();
+	bytes_done(&shorter);
+	return is_found;
+}
+
+static void search(struct screen *screen, const struct world *world, struct find_layer *find)
 {
 	struct page *page = screen_page(screen);
 	prompt_history_add(&screen->searches, find->prompt.text);
-	if (page != NULL && !page_search(page, find->prompt.text))
+	if (page != NULL && !find_in_page(screen, world, page, find->prompt.text))
 		screen_message(screen, "\"%s\" not found", find->prompt.text);
 	end(screen, find);
 }
@@ -62,7 +76,7 @@ static void keep(struct screen *screen, struct find_layer *find, struct table_pa
 	end(screen, find);
 }
 
-static void key(struct screen *screen, UNUSED const struct world *world, void *state,
+static void key(struct screen *screen, const struct world *world, void *state,
 		const struct key *key)
 {
 	struct find_layer *find = state;
@@ -70,7 +84,7 @@ static void key(struct screen *screen, UNUSED const struct world *world, void *s
 	enum prompt_result result = prompt_key(&find->prompt, key);
 	if (find->in_text || pane == NULL) {
 		if (result == PROMPT_ENTERED)
-			search(screen, find);
+			search(screen, world, find);
 		else if (result == PROMPT_LEFT)
 			end(screen, find);
 		return;

@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/short_names.h"
 #include "console/actor.h"
 #include "console/filters.h"
 #include "console/last_activity.h"
@@ -340,6 +341,7 @@ const struct surface *screen_draw(struct screen *screen, const struct world *wor
 {
 	struct arena *arena = arena_new();
 	screen_update_tabs(screen, world);
+	screen_begin_names(screen, world);
 	int64_t now_ms = world->now_ms + world->held_for_ms;
 	if (screen->message_until_ms == 0)
 		screen->message_until_ms = now_ms + MESSAGE_MS;
@@ -358,8 +360,12 @@ const struct surface *screen_draw(struct screen *screen, const struct world *wor
 	if (news.news != NULL)
 		chrome.timestrip = &news;
 	struct rect body = chrome_draw(&chrome, &screen->surface, &screen->hits);
-	if (body.width > 0 && body.height > 0) {
+	const bool has_body = body.width > 0 && body.height > 0;
+	if (has_body)
 		screen_view(screen)->draw(world, screen_state(screen), &screen->surface, body);
+	/* Dialogs and prompts show what is typed and run, so they have the real names. */
+	short_names_end();
+	if (has_body) {
 		for (size_t i = 0; i < screen->layers.count; i++)
 			screen->layers.items[i].kind->draw(world, screen->layers.items[i].state,
 							   &screen->surface, body);

@@ -8,6 +8,7 @@
 
 #include "base/mem.h"
 #include "base/text.h"
+#include "model/node_names.h"
 
 static size_t current_view(const struct screen *screen)
 {
@@ -201,4 +202,12 @@ void screen_unknown_key(struct screen *screen, const struct key *key)
 	if (key->kind != KEY_MOUSE_CLICK && key->kind != KEY_WHEEL_UP &&
 	    key->kind != KEY_WHEEL_DOWN)
 		screen_message(screen, "%s does nothing here", key_label(key, name, sizeof(name)));
+}
+
+void screen_begin_names(const struct screen *screen, const struct world *world)
+{
+	if (screen_view(screen)->several || view_cluster(world) == NULL)
+		node_names_begin(world->clusters, world->count);
+	else
+		node_names_begin(view_cluster(world), 1);
 }

@@ -69,6 +69,9 @@ struct screen {
 
 /* The current view, its state, its table and its text; NULL if it has none. */
 const struct view *screen_view(const struct screen *screen);
+
+/* Shows the nodes' short names for that view, until short_names_end(). */
+void screen_begin_names(const struct screen *screen, const struct world *world);
 void *screen_state(const struct screen *screen);
 struct table_pane *screen_pane(const struct screen *screen);
 struct page *screen_page(const struct screen *screen);

@@ -6,6 +6,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/shell.h"
+#include "base/short_names.h"
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/remedy.h"
@@ -78,8 +79,9 @@ const char *remedy_shown_line(const struct cluster *cluster, const struct remedy
 	if (step == NULL)
 		return NULL;
 	if (step->tool.count > 0 && remedy_shows_holter(cluster->snapshot, step))
-		return remedy_line_of_holter(&step->words, arena);
-	return step->command != NULL ? step->command : remedy_line(cluster, step, arena);
+		return short_names_keep(remedy_line_of_holter(&step->words, arena));
+	return short_names_keep(step->command != NULL ? step->command
+						      : remedy_line(cluster, step, arena));
 }
 
 const char *remedy_line_or_help(struct remedy_step action, struct arena *arena)

@@ -12,6 +12,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/secret.h"
+#include "base/short_names.h"
 #include "base/text.h"
 
 /* Each rule has its own colours, since many mail programs do not support CSS variables. Paper is always light. */
@@ -231,10 +232,11 @@ static size_t html_plain(const char *text)
 void html_text(FILE *out, const char *text)
 {
 	char piece[5];
+	struct bytes shorter = { 0 };
 	struct bytes masked = { 0 };
 	if (text == NULL)
 		return;
-	text = secret_mask_output(text, &masked);
+	text = secret_mask_output(short_names_apply(text, &shorter), &masked);
 	for (size_t taken = 1; taken > 0; text += taken) {
 		const size_t plain = html_plain(text);
 		fwrite(text, 1, plain, out);
@@ -250,6 +252,7 @@ void html_text(FILE *out, const char *text)
 		}
 	}
 	bytes_done(&masked);
+	bytes_done(&shorter);
 }
 
 void html_between(FILE *out, const char *before, const char *text, const char *after)
@@ -278,6 +281,7 @@ void html_textf(FILE *out, const char *fmt, ...)
 
 void html_command(FILE *out, const char *command)
 {
+	struct short_names *names = short_names_suspend();
 	fputs("<code>", out);
 	while (*command != '\0') {
 		int len = (int)strcspn(command, " ");
@@ -290,6 +294,7 @@ void html_command(FILE *out, const char *command)
 			fputc(' ', out);
 	}
 	fputs("</code><button type=\"button\" class=\"copy\" aria-label=\"Copy\"></button>", out);
+	short_names_resume(names);
 }
 
 const char *html_class(enum mark mark)

@@ -7,6 +7,7 @@
 
 #include "base/attr.h"
 #include "base/find_text.h"
+#include "base/short_names.h"
 #include "model/problem.h"
 #include "report/html.h"
 #include "report/html_parts.h"
@@ -153,7 +154,10 @@ static void html_details_put(FILE *out, const struct html_links *links,
 	fprintf(out, "<article id=\"%s\" class=\"%s\"><a class=\"close\" href=\"#-\">Close</a><h3>",
 		thing->place + 1, html_class(mark));
 	html_mark(out, mark);
+	/* This is where a node's real name can be looked up. */
+	struct short_names *names = short_names_suspend();
 	html_text(out, thing->name);
+	short_names_resume(names);
 	fprintf(out, " <span class=\"dim\">%s</span></h3>\n", thing->word);
 	if (mark_is_wrong(mark))
 		html_details_put_problems(out, wc, thing, mark);

@@ -11,6 +11,7 @@
 #include "base/zone.h"
 #include "diagnosis/wording/age.h"
 #include "diagnosis/wording/headline.h"
+#include "model/node_names.h"
 #include "model/problem.h"
 #include "report/html_links.h"
 #include "report/html_parts.h"
@@ -235,6 +236,7 @@ static void html_report_put_cluster(FILE *out, const struct world_cluster *wc, s
 	const char *problems = arena_printf(arena, "problems-%zu", index);
 	const struct html_links *links = html_links_make(wc, index, served, arena);
 	const bool has_past = html_has_past(wc);
+	node_names_begin(wc, 1);
 	html_now(out, wc, links, now_ms, problems, arena);
 	fputs(has_past ? "<div class=\"board\"><div>\n" : "", out);
 	html_tiles(out, wc, links, HTML_NODE, now_ms, arena);
@@ -253,6 +255,7 @@ static void html_report_put_cluster(FILE *out, const struct world_cluster *wc, s
 	for (size_t i = 0; i < ARRAY_SIZE(page_tables); i++)
 		html_report_put_table(out, &page_tables[i], wc, links, now_ms);
 	html_details(out, links, wc, now_ms);
+	short_names_end();
 }
 
 /* Returns the link target of each cluster: in this file, or a page of its own. */
@@ -297,10 +300,12 @@ static void html_report_put_all(FILE *out, const struct world *world, bool in_fi
 	};
 	const char *const *places = html_report_list_places(world, in_file, arena);
 	const size_t *order = html_report_by_gravity(world, arena);
+	node_names_begin(world->clusters, world->count);
 	html_now_several(out, world, order[0], places[order[0]], arena);
 	html_cluster_tiles(out, world, order, places, arena);
 	html_report_put_table(out, &clusters, &world->clusters[0],
 			      html_links_to_clusters(world, places, arena), world->now_ms);
+	short_names_end();
 }
 
 /* Browser tabs and mail lists show only the title, so that it includes the verdict. `wc`: NULL for all clusters. */

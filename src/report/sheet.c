@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/secret.h"
+#include "base/short_names.h"
 #include "base/text.h"
 
 #define ELLIPSIS 0x2026u
@@ -37,7 +38,9 @@ static size_t put_ascii(uint32_t code, char *out)
 /* Cleans a text into sheet->text. */
 static char *clean(struct sheet *sheet, const char *text)
 {
-	text_clean(text, sheet->text, sizeof(sheet->text));
+	struct bytes shorter = { 0 };
+	text_clean(short_names_apply(text, &shorter), sheet->text, sizeof(sheet->text));
+	bytes_done(&shorter);
 	/* A character is never fewer bytes than columns, so this may be done in place. */
 	char *to = sheet->text;
 	uint32_t code;

@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "base/short_names.h"
+
 /* Dots between two lines of text. With those of a letter they are even, so that a line begins with a cell. */
 #define LINE_GAP 1
 
@@ -72,6 +74,7 @@ static bool bigtext_scale(struct bigtext *big, struct bigtext try, int width, in
 			  size_t lines, bool ascii)
 {
 	struct bigtext best = { 0 };
+	try.text = short_names_in(try.text);
 	for (try.halves = 2 * height / BIGFONT_HEIGHT; try.halves > 0; try.halves--) {
 		if (ascii && try.halves % 2 != 0)
 			continue;

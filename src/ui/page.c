@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/secret.h"
+#include "base/short_names.h"
 #include "base/text.h"
 #include "ui/keymap.h"
 #include "ui/list.h"
@@ -150,19 +151,26 @@ static size_t page_keep_continued(struct page *page, const char *s, size_t len)
 	return offset;
 }
 
-void page_pair(struct page *page, enum role left_role, int left_indent, const char *left,
-	       enum role role, int indent, const char *text)
+static bool page_is_command(enum role role)
 {
+	return role == ROLE_COMMAND || role == ROLE_KEY;
+}
+
+void page_quote(struct page *page, enum role left_role, int left_indent, const char *left,
+		enum role role, int indent, const char *text)
+{
+	struct bytes shorter = { 0 };
+	left = short_names_apply(left, &shorter);
+	struct short_names *names = short_names_suspend();
 	bool first = true;
 	struct bytes masked = { 0 };
 	text = secret_mask_output(text, &masked);
 	page->added = page->count;
 	const char *const start = text;
 	const int room = page->width - indent;
-	const bool is_command = role == ROLE_COMMAND || role == ROLE_KEY;
 	do {
 		size_t len = page->cut ? strlen(text) : line_bytes(text, room);
-		const bool continues = page->cut && is_command && text_width(text) > room;
+		const bool continues = page->cut && page_is_command(role) && text_width(text) > room;
 		if (continues)
 			len = page_command_bytes(start, text, room - text_width(CONTINUED));
 		size_t kept =
@@ -180,6 +188,17 @@ void page_pair(struct page *page, enum role left_role, int left_indent, const ch
 		first = false;
 	} while (text[0] != '\0');
 	bytes_done(&masked);
+	bytes_done(&shorter);
+	short_names_resume(names);
+}
+
+void page_pair(struct page *page, enum role left_role, int left_indent, const char *left,
+	       enum role role, int indent, const char *text)
+{
+	struct bytes shorter = { 0 };
+	page_quote(page, left_role, left_indent, left, role, indent,
+		   page_is_command(role) ? text : short_names_apply(text, &shorter));
+	bytes_done(&shorter);
 }
 
 void page_add(struct page *page, enum role role, int indent, const char *text)
@@ -197,13 +216,18 @@ void page_addf(struct page *page, enum role role, int indent, const char *fmt, .
 void page_tail(struct page *page, enum role role, const char *note)
 {
 	struct page_line *last = &page->lines[page->count - 1];
+	struct bytes shorter = { 0 };
+	note = short_names_apply(note, &shorter);
+	struct short_names *names = short_names_suspend();
 	int end = last->indent + text_width(page->text.data + last->text) + TAIL_GAP;
 	if (end + text_width(note) > page->width) {
 		page_add(page, role, last->indent, note);
-		return;
+	} else {
+		last->tail = keep(page, note, strlen(note));
+		last->tail_role = role;
 	}
-	last->tail = keep(page, note, strlen(note));
-	last->tail_role = role;
+	short_names_resume(names);
+	bytes_done(&shorter);
 }
 
 void page_sign(struct page *page, enum role role)
@@ -395,12 +419,15 @@ static size_t first_column(const struct page *page, size_t height)
 static void draw_column(const struct page *page, struct surface *surface, struct rect column,
 			size_t from, size_t lines)
 {
+	/* The lines have their final names already. */
+	struct short_names *names = short_names_suspend();
 	for (size_t i = 0; i < lines && from + i < page->count; i++) {
 		struct rect line = { column.x, column.y + (int)i, column.width, 1 };
 		draw_line(page, surface, line, &page->lines[from + i]);
 		if (page->linked.kind != SUBJECT_NONE && from + i == page->linked_line)
 			surface_select(surface, rect_cut(line, column));
 	}
+	short_names_resume(names);
 }
 
 void page_draw(struct page *page, struct surface *surface, struct rect rect)

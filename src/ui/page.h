@@ -81,6 +81,10 @@ void page_addf(struct page *page, enum role role, int indent, const char *fmt, .
 void page_pair(struct page *page, enum role left_role, int left_indent, const char *left,
 	       enum role role, int indent, const char *text);
 
+/* The same for a daemon's words or settings, in which nodes keep their real names (base/short_names.h). */
+void page_quote(struct page *page, enum role left_role, int left_indent, const char *left,
+		enum role role, int indent, const char *text);
+
 /* Puts a note behind the text that was added last, or below it where it has no room there. */
 void page_tail(struct page *page, enum role role, const char *note);
 

@@ -28,9 +28,9 @@ void view_configuration_add(struct page *page, const struct cluster *cluster,
 						 : cluster_resource_first(cluster, line->resource);
 	if (line->has_gap)
 		page_gap(page);
-	page_pair(page, ROLE_DIM, line->indent, line->label,
-		  line->kind == LISTING_TITLE ? ROLE_STRONG : ROLE_TEXT, line->text_indent,
-		  line->text);
+	page_quote(page, ROLE_DIM, line->indent, line->label,
+		   line->kind == LISTING_TITLE ? ROLE_STRONG : ROLE_TEXT, line->text_indent,
+		   line->text);
 	if (resource != CLUSTER_NONE) {
 		struct subject subject;
 		subject_set(&subject, SUBJECT_RESOURCE, cluster->resources[resource].key);

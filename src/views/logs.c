@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 #include <time.h>
 
 #include "base/arena.h"
@@ -17,6 +18,7 @@
 #include "base/host.h"
 #include "base/map.h"
 #include "base/same.h"
+#include "base/short_names.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/changes/events.h"
@@ -35,7 +37,8 @@
 #define BEFORE_MS   INT64_C(120000)
 #define AFTER_MS    INT64_C(180000)
 #define LATELY_MS   INT64_C(300000)
-#define TEXT_INDENT 24
+#define TEXT_INDENT 24 /* at least; more for long names of nodes */
+#define INDENT_MOST 40
 #define LINE_SIZE   2048
 
 struct logs {
@@ -240,9 +243,34 @@ static void logs_merge(struct logs *s, const struct world_cluster *wc)
 	nearby_explain(&s->nearby, catalogue_shared());
 }
 
-static void logs_add_line(struct logs *s, const struct nearby_line *line, const char *name)
+/* Writes a line's time and node. */
+static char *logs_write_origin(const struct nearby_line *line, char out[static LINE_SIZE])
 {
-	char left[TEXT_INDENT * 4];
+	snprintf(out, LINE_SIZE, "%s %.*s", CLOCK_LOCAL(line->at_ms, CLOCK_TIME),
+		 (int)line->node.len, line->node.s);
+	return out;
+}
+
+/* Names that are cut could look the same. */
+static int logs_find_indent(const struct logs *s)
+{
+	char origin[LINE_SIZE];
+	int indent = TEXT_INDENT;
+	struct map seen = { 0 };
+	struct arena *arena = arena_new();
+	VEC_FOREACH (const struct nearby_line, line, &s->nearby.lines) {
+		if (map_add(&seen, arena_strndup(arena, line->node.s, line->node.len), 0))
+			indent = MAX(indent, text_width(logs_write_origin(line, origin)) + 3);
+	}
+	map_done(&seen);
+	arena_free(arena);
+	return MIN(indent, MAX(MIN(INDENT_MOST, s->page.width / 2), TEXT_INDENT));
+}
+
+static void logs_add_line(struct logs *s, const struct nearby_line *line, const char *name,
+			  int indent)
+{
+	char left[INDENT_MOST * 4];
 	char text[LINE_SIZE];
 	static const char prefix[] = "pacemaker-"; /* is not shown */
 	struct log_piece program = line->program;
@@ -250,28 +278,27 @@ static void logs_add_line(struct logs *s, const struct nearby_line *line, const 
 		program.s += sizeof(prefix) - 1;
 		program.len -= sizeof(prefix) - 1;
 	}
-	const char *when = CLOCK_LOCAL(line->at_ms, CLOCK_TIME);
-	snprintf(text, sizeof(text), "%s %.*s", when, (int)line->node.len, line->node.s);
-	text_shorten(text, TEXT_INDENT - 3, true, left, sizeof(left));
+	text_shorten(logs_write_origin(line, text), indent - 3, true, left, sizeof(left));
 	snprintf(text, sizeof(text), "%.*s: %.*s", (int)program.len, program.s, (int)line->text.len,
 		 line->text.s);
 	text_trim_partial(text);
 	bool named = name[0] != '\0' && log_names(line->text.s, line->text.len, name);
-	page_pair(&s->page, ROLE_DIM, 2, left, named ? ROLE_STRONG : ROLE_TEXT, TEXT_INDENT, text);
+	page_quote(&s->page, ROLE_DIM, 2, left, named ? ROLE_STRONG : ROLE_TEXT, indent, text);
 	if (line->means != NULL)
-		page_addf(&s->page, ROLE_INFO, TEXT_INDENT + 2, "= %s", line->means);
+		page_addf(&s->page, ROLE_INFO, indent + 2, "= %s", line->means);
 }
 
 /* Returns how many lines there are. */
 static size_t logs_add_lines(struct logs *s, bool agents, const char *name)
 {
+	const int indent = logs_find_indent(s);
 	size_t count = 0;
 	VEC_FOREACH (const struct nearby_line, line, &s->nearby.lines) {
 		if (agents && !line->agent)
 			continue;
 		if (!agents && s->event_line == 0 && line->at_ms >= s->moment_ms / 1000 * 1000)
 			s->event_line = s->page.count;
-		logs_add_line(s, line, name);
+		logs_add_line(s, line, name, indent);
 		count++;
 	}
 	return count;
@@ -348,7 +375,7 @@ static void logs_add_ssh_hint(struct logs *s, const struct world_cluster *wc)
 		  "in holter.conf.%s",
 		  s->node, command == NULL ? "" : " Or run:");
 	if (command != NULL)
-		page_add(&s->page, ROLE_TEXT, 4, command);
+		page_add(&s->page, ROLE_TEXT, 4, short_names_keep(command));
 	arena_free(arena);
 }
 

@@ -116,11 +116,11 @@ void logs_service_draw(const struct logs_service *service, const struct subject 
 	if (logs_observed_add(wc, subject, page) && page->top == 0)
 		at_end = false;
 	for (size_t i = 0; i < lines->count; i++)
-		page_add(page,
-			 s->log_reason != NULL && strstr(lines->items[i], s->log_reason) != NULL
-				 ? ROLE_STRONG
-				 : ROLE_TEXT,
-			 0, lines->items[i]);
+		page_quote(page, ROLE_TEXT, 0, "",
+			   s->log_reason != NULL && strstr(lines->items[i], s->log_reason) != NULL
+				   ? ROLE_STRONG
+				   : ROLE_TEXT,
+			   0, lines->items[i]);
 	if (lines->count == 0)
 		page_add(page, ROLE_DIM, 0, logs_service_missing(asked));
 	if (at_end && page->count > (size_t)rect.height)

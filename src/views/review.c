@@ -6,6 +6,7 @@
 #include "diagnosis/review/review.h"
 #include "base/attr.h"
 #include "base/find_text.h"
+#include "base/short_names.h"
 #include "model/problem.h"
 #include "ui/page.h"
 #include "views/list.h"
@@ -121,7 +122,8 @@ static void review_add_finding(struct page *page, const struct world_cluster *wc
 	review_add_more(page, "evidence", finding->evidence);
 	review_add_more(page, "risk", finding->effect);
 	review_add_more(page, "fix", finding->remedy);
-	review_add_more(page, finding->remedy == NULL ? "fix" : "", finding->command);
+	review_add_more(page, finding->remedy == NULL ? "fix" : "",
+			short_names_keep(finding->command));
 }
 
 static void review_draw(const struct world *world, void *state, struct surface *surface,

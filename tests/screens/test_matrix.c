@@ -134,7 +134,6 @@ static void copies_of_a_backend_are_one_row(void **state)
 	matrix_update(&m, &built.wc, BUILDER_NOW_MS);
 	assert_string_equal(row_text(&m, MATRIX_SERVICE, "app"), "!:+|!partly DOWN|!1/2");
 	assert_int_equal(m.rows[0].rate, 21);
-	assert_string_equal(m.columns[0].brief, "web-1");
 	assert_string_equal(m.columns[2].name, "other hosts");
 	assert_string_equal(matrix_subject(&m, &built.wc, 0, 1).key, "server lb2 app/site-web-2");
 	/* A drain in one instance would leave the server its clients. */

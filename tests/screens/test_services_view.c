@@ -506,9 +506,12 @@ static void a_primary_with_a_long_name_is_called_by_its_node(void **state)
 {
 	struct shown *f = *state;
 	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_corosync_node(b, 1, "n1", "192.0.2.1");
+	builder_corosync_node(b, 2, "n2", "192.0.2.2");
 	builder_haproxy(b, "lb");
-	builder_row(b, HAP_SERVER, "redis", "n1.internalapi.overcloud.region-one.example.com",
-		    "UP");
+	builder_row(b, HAP_SERVER, "redis", "cache-a.internalapi.overcloud.region-one.example.com",
+		    "UP")
+		->texts[HAP_ADDR] = "192.0.2.1:6379";
 	builder_row(b, HAP_SERVER, "redis", "n2.internalapi.overcloud.region-one.example.com",
 		    "DOWN")
 		->texts[HAP_LAST_CHK] = "at step 5 of tcp-check (expect string 'role:master')";

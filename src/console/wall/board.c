@@ -12,6 +12,7 @@
 #include "console/wall/alarm.h"
 #include "console/wall/cycle.h"
 #include "console/wall/frame.h"
+#include "model/node_names.h"
 #include "ui/keymap.h"
 #include "ui/page.h"
 
@@ -259,7 +260,12 @@ const struct surface *board_draw(struct board *board, const struct world *world,
 	if (*rings)
 		raise_alarm(board, &scene, alarmed, now_ms);
 	cycle_tick(&board->cycle, &scene, now_ms);
+	if (wall_pages[board->cycle.page]->of_all || board->cycle.cluster >= world->count)
+		node_names_begin(world->clusters, world->count);
+	else
+		node_names_begin(&world->clusters[board->cycle.cluster], 1);
 	draw_inner(board, &scene, now_ms);
+	short_names_end();
 	drift(board, now_ms);
 	arena_free(arena);
 	return &board->whole;

@@ -7,6 +7,7 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/short_names.h"
 #include "console/wall/list.h"
 
 #define X(symbol) &symbol,
@@ -27,7 +28,7 @@ const char *wall_age(int64_t since_ms, int64_t now_ms, struct arena *arena)
 
 const char *wall_capitals(const char *text, struct arena *arena)
 {
-	char *out = arena_strdup(arena, text);
+	char *out = arena_strdup(arena, short_names_in(text));
 	for (char *c = out; *c != '\0'; c++) {
 		if ((unsigned char)*c < 0x80)
 			*c = (char)toupper((unsigned char)*c);

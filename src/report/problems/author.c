@@ -10,6 +10,7 @@
 #include "base/find_text.h"
 #include "base/host.h"
 #include "base/same.h"
+#include "base/short_names.h"
 #include "base/text.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/changes/old_values.h"
@@ -183,5 +184,5 @@ const char *author_words(const struct world_cluster *wc, size_t problem, struct 
 	const struct author author = author_find(wc, problem, arena);
 	if (author.command == NULL)
 		return author.words;
-	return arena_printf(arena, "%s: %s", author.words, author.command);
+	return arena_printf(arena, "%s: %s", author.words, short_names_keep(author.command));
 }

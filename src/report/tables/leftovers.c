@@ -7,6 +7,7 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/short_names.h"
 #include "model/problem.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
@@ -53,7 +54,7 @@ CELL(get_age)
 		       : cell_number(FIELD_DURATION, (now_ms - since_ms) / 1000 * 1000);
 }
 
-CELL_IS(get_command, cell_text(problem_command(problem_at(wc, row))))
+CELL_IS(get_command, cell_text(short_names_keep(problem_command(problem_at(wc, row)))))
 
 static const struct column columns[] = {
 	{ "subject", "SUBJECT", 10, 40, 2, 1, ALIGN_LEFT, get_subject, "ON" },

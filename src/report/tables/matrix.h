@@ -54,7 +54,7 @@ struct matrix_row {
 
 struct matrix_column {
 	const char *name;
-	const char *brief; /* without the domain and the prefix that all names share */
+	const char *brief; /* for a narrow grid; only that of the other hosts differs */
 	const char *state; /* "UNCLEAN", "standby"; NULL: online */
 	uint32_t node; /* index into cluster.nodes; MATRIX_NONE: the hosts that are no nodes */
 	enum mark mark;

@@ -3,13 +3,10 @@
 
 /* The columns of a matrix: each node but a bundle's guests, and one for all other hosts. */
 
-#include <ctype.h>
 #include <inttypes.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include "model/bundle.h"
-#include "model/names.h"
 #include "report/tables/matrix_builder.h"
 #include "report/tables/words.h"
 
@@ -49,6 +46,7 @@ static struct matrix_column matrix_columns_describe(const struct matrix_builder 
 		.is_away = node_is_away(node),
 		.is_stale = node->coro != NULL && origin->is_corosync_late,
 	};
+	column.brief = column.name;
 	if (b->cluster->pacemaker != NULL) {
 		column.mark = words_node_mark(b->wc, node);
 		column.is_stale = origin->is_pacemaker_late;
@@ -62,44 +60,6 @@ static struct matrix_column matrix_columns_describe(const struct matrix_builder 
 	if (column.is_stale)
 		column.mark = MAX(column.mark, MARK_UNKNOWN);
 	return column;
-}
-
-/* The length of the words that all names begin with, if each goes on with another word. */
-static size_t matrix_columns_shared_prefix(const struct matrix *m)
-{
-	const char *first = m->columns[0].brief;
-	size_t prefix = 0;
-	for (const char *dash = first; (dash = strchr(dash, '-')) != NULL; dash++) {
-		const size_t len = (size_t)(dash - first) + 1;
-		for (size_t i = 0; i < m->column_count; i++) {
-			const char *name = m->columns[i].brief;
-			if (strncmp(name, first, len) != 0 || !isalpha((unsigned char)name[len]) ||
-			    name[len + 1] == '\0')
-				return prefix;
-		}
-		prefix = len;
-	}
-	return prefix;
-}
-
-static void matrix_columns_abbreviate(struct matrix *m)
-{
-	struct map taken = { 0 };
-	bool is_unique = true;
-	for (size_t i = 0; i < m->column_count; i++) {
-		char key[ADDRESS_KEY_SIZE];
-		const char *name = m->columns[i].name;
-		m->columns[i].brief = address_key(name, key)
-					      ? name
-					      : arena_strndup(m->arena, name, strcspn(name, "."));
-		is_unique = map_add(&taken, m->columns[i].brief, i) && is_unique;
-	}
-	map_done(&taken);
-	for (size_t i = 0; !is_unique && i < m->column_count; i++)
-		m->columns[i].brief = m->columns[i].name;
-	const size_t prefix = m->column_count > 1 ? matrix_columns_shared_prefix(m) : 0;
-	for (size_t i = 0; i < m->column_count; i++)
-		m->columns[i].brief += prefix;
 }
 
 /* Its column would be empty and push out a controller's. The row of its connection stands for it. */
@@ -130,7 +90,6 @@ void matrix_columns_add(struct matrix_builder *b)
 			b->node_columns[i] = matrix_column_of(
 				b, map_get(&c->names, bundle_host(c, c->nodes[i].name)));
 	}
-	matrix_columns_abbreviate(m);
 	if (c->counts.nodes.total > 0 && !pacemaker_omits(c->pacemaker, PCMK_OMITS_NODES))
 		m->nodes = arena_printf(m->arena, "%" PRId64 "/%" PRId64 " online",
 					c->counts.nodes.joined - c->counts.support.joined,

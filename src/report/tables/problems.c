@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "base/attr.h"
+#include "base/short_names.h"
 #include "model/problem.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
@@ -63,7 +64,7 @@ CELL(get_since)
 }
 
 CELL_IS(get_evidence, cell_text(problem_at(wc, row)->evidence))
-CELL_IS(get_command, cell_text(problem_command(problem_at(wc, row))))
+CELL_IS(get_command, cell_text(short_names_keep(problem_command(problem_at(wc, row)))))
 
 static const struct column columns[] = {
 	{ "subject", "SUBJECT", 12, 40, 1, 1, ALIGN_LEFT, get_subject, NULL },

@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "base/attr.h"
+#include "base/short_names.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
@@ -41,7 +42,7 @@ CELL(get_kind)
 	if (source->host == NULL)
 		return cell_text(source->kind);
 	snprintf(scratch, SCRATCH_SIZE, "%s %s", source->kind, source->host);
-	return cell_text(scratch);
+	return cell_text(short_names_keep(scratch)); /* "ssh HOST" can be typed */
 }
 
 /* A source that answers in time is live, or polled where it could tell of its changes: its age would only tick. */

@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "base/short_names.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/map.h"
+#include "base/vec.h"
+
+#define SPELLING_SIZE 256
+
+struct short_names {
+	struct short_names *outer;
+	struct arena *arena;
+	struct map spellings; /* to indices of `names` */
+	struct vec names; /* const char * */
+	bool has_length[SPELLING_SIZE]; /* spares most words the search */
+	struct map kept_set;
+	struct vec kept; /* const char *: only texts that have a long name */
+};
+
+/* A long name in a text. */
+struct short_names_match {
+	const char *at; /* NULL: there is none */
+	size_t len;
+	const char *name;
+};
+
+static struct short_names *shown;
+
+void short_names_begin(void)
+{
+	struct arena *arena = arena_new();
+	struct short_names *names = arena_alloc(arena, sizeof(*names));
+	names->outer = shown;
+	names->arena = arena;
+	shown = names;
+}
+
+void short_names_end(void)
+{
+	struct short_names *names = shown;
+	shown = names->outer;
+	map_done(&names->spellings);
+	vec_done(&names->names);
+	map_done(&names->kept_set);
+	vec_done(&names->kept);
+	arena_free(names->arena);
+}
+
+void short_names_add(const char *spelling, const char *name)
+{
+	const size_t len = strlen(spelling);
+	if (len >= SPELLING_SIZE || strcmp(spelling, name) == 0 ||
+	    !map_add(&shown->spellings, arena_strdup(shown->arena, spelling), shown->names.count))
+		return;
+	VEC_PUSH(&shown->names, const char *, arena_strdup(shown->arena, name));
+	shown->has_length[len] = true;
+}
+
+struct short_names *short_names_suspend(void)
+{
+	struct short_names *names = shown;
+	shown = NULL;
+	return names;
+}
+
+void short_names_resume(struct short_names *names)
+{
+	shown = names;
+}
+
+static bool short_names_is_idle(void)
+{
+	return shown == NULL || shown->names.count == 0;
+}
+
+static bool short_names_is_letter(char c)
+{
+	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+	       c == '-' || c == '_' || c == '.';
+}
+
+static struct short_names_match short_names_find(const char *from)
+{
+	char word[SPELLING_SIZE];
+	for (const char *end; *from != '\0'; from = end + (*end != '\0')) {
+		for (end = from; short_names_is_letter(*end);)
+			end++;
+		size_t len = (size_t)(end - from);
+		while (len > 0 && from[len - 1] == '.') /* the end of a sentence */
+			len--;
+		if (len >= SPELLING_SIZE || !shown->has_length[len])
+			continue;
+		memcpy(word, from, len);
+		word[len] = '\0';
+		const size_t index = map_get(&shown->spellings, word);
+		if (index != MAP_NONE)
+			return (struct short_names_match){
+				from, len, ((const char **)shown->names.items)[index]
+			};
+	}
+	return (struct short_names_match){ .at = NULL };
+}
+
+const char *short_names_keep(const char *text)
+{
+	/* A single word may be the name itself, which would then be kept everywhere. */
+	if (text == NULL || short_names_is_idle() || strchr(text, ' ') == NULL ||
+	    short_names_find(text).at == NULL || map_get(&shown->kept_set, text) != MAP_NONE)
+		return text;
+	const char *copy = arena_strdup(shown->arena, text);
+	map_add(&shown->kept_set, copy, 0);
+	VEC_PUSH(&shown->kept, const char *, copy);
+	return text;
+}
+
+static bool short_names_is_in_path(const char *text, const char *at)
+{
+	const char *word = at;
+	while (word > text && strchr(" (\"'=", word[-1]) == NULL)
+		word--;
+	return word[0] == '/' || memmem(word, (size_t)(at - word), "://", 3) != NULL;
+}
+
+static bool short_names_is_kept(const char *text, const char *at)
+{
+	VEC_FOREACH (const char *const, kept, &shown->kept) {
+		for (const char *found = text;
+		     (found = strstr(found, *kept)) != NULL && found <= at; found++) {
+			if (at < found + strlen(*kept))
+				return true;
+		}
+	}
+	return false;
+}
+
+const char *short_names_apply(const char *text, struct bytes *out)
+{
+	if (short_names_is_idle() || map_get(&shown->kept_set, text) != MAP_NONE)
+		return text;
+	const char *copied = text;
+	for (struct short_names_match match = short_names_find(text); match.at != NULL;
+	     match = short_names_find(match.at + match.len)) {
+		if (short_names_is_in_path(text, match.at) || short_names_is_kept(text, match.at))
+			continue;
+		bytes_append(out, copied, (size_t)(match.at - copied));
+		bytes_append_string(out, match.name);
+		copied = match.at + match.len;
+	}
+	if (copied == text)
+		return text;
+	bytes_append_string(out, copied);
+	return out->data;
+}
+
+const char *short_names_in(const char *text)
+{
+	struct bytes out = { 0 };
+	return short_names_apply(text, &out) == text ? text : arena_take(shown->arena, &out);
+}
