@@ -270,7 +270,8 @@ static void balancer_print_server(const struct balancer *balancer, int service, 
 		[APP_UNREACHABLE] = "L4TOUT,,2001",
 	};
 	const struct balancer_server *server = &balancer->backends[service].servers[node];
-	bytes_printf(out, "%s,node%d,", balancer->story->services[service].name, node + 1);
+	bytes_printf(out, "%s,%s,", balancer->story->services[service].name,
+		     balancer->story->hosts[node]);
 	balancer_print_upstream(&server->row, balancer_now_s(balancer), out);
 	bytes_printf(out, "%s,2,%d,%d,,,,1,1,198.51.100.%d:%d," CELL "%s%s,%d,%d,%d,\n",
 		     server->is_in_maintenance ? "MAINT" : states[server->health], service + 2,
@@ -307,9 +308,9 @@ void balancer_print(const struct balancer *balancer, struct bytes *out)
 {
 	bytes_printf(out,
 		     "Name: HAProxy\nVersion: 2.6.12\nNbproc: 1\nProcess_num: 1\nPid: "
-		     "%d\nUptime_sec: %d\nnode: %s%d\nStopping: 0\nStart_time_sec: %d\n\n" HEADER,
+		     "%d\nUptime_sec: %d\nnode: %s\nStopping: 0\nStart_time_sec: %d\n\n" HEADER,
 		     balancer->pid, balancer_now_s(balancer) - balancer->started_s,
-		     balancer->story->has_cluster ? "node" : "lb", balancer->node + 1,
+		     balancer->story->has_cluster ? balancer->story->hosts[balancer->node] : "lb1",
 		     STORY_EPOCH_S + balancer->started_s);
 	for (int i = 0; i < balancer->story->service_count; i++)
 		balancer_print_service(balancer, i, out);

@@ -123,6 +123,7 @@ bool crm_shows_no_entry(const struct crm *crm, int service)
 
 /* The sections that follow the resources, and are filled along with them. */
 struct crm_failures {
+	const struct story *story;
 	struct bytes counts[STORY_NODES];
 	struct bytes actions;
 };
@@ -159,12 +160,12 @@ static void crm_note_failure(const struct crm_instance *it, const char *id, int 
 		     "fail-count='%d' last-failure='%s'/>",
 		     id, it->is_banned ? 1000000 : 1, crm_time(it->failed_s, false));
 	bytes_printf(&failures->actions,
-		     "<failure op_key='%s_%s_%d' node='node%d' exitstatus='%s' exitreason='' "
+		     "<failure op_key='%s_%s_%d' node='%s' exitstatus='%s' exitreason='' "
 		     "exitcode='%d' call='%d' status='complete' last-rc-change='%s' queued='0' "
 		     "exec='17' interval='%d' task='%s'/>",
-		     id, task, interval_ms, node + 1, it->is_banned ? "error" : "not running",
-		     it->is_banned ? 1 : 7, it->failed_s, crm_time(it->failed_s, true), interval_ms,
-		     task);
+		     id, task, interval_ms, failures->story->nodes[node],
+		     it->is_banned ? "error" : "not running", it->is_banned ? 1 : 7, it->failed_s,
+		     crm_time(it->failed_s, true), interval_ms, task);
 }
 
 static void crm_print_instance(const struct crm *crm, const struct crm_instance *it, const char *id,
@@ -179,8 +180,8 @@ static void crm_print_instance(const struct crm *crm, const struct crm_instance 
 		     roles[it->role], crm_bool(is_active), crm_bool(it->role == CRM_FAILED),
 		     is_active);
 	if (is_active)
-		bytes_printf(out, "<node name='node%d' id='%d' cached='%s'/>", node + 1, node + 1,
-			     crm_bool(crm->nodes[node].membership == CRM_ONLINE));
+		bytes_printf(out, "<node name='%s' id='%d' cached='%s'/>", crm->story->nodes[node],
+			     node + 1, crm_bool(crm->nodes[node].membership == CRM_ONLINE));
 	bytes_append_string(out, "</resource>");
 }
 
@@ -227,7 +228,7 @@ static void crm_print_failures(struct crm_failures *failures, struct bytes *out)
 	bytes_append_string(out, "<node_history>");
 	for (int node = 0; node < STORY_NODES; node++) {
 		if (failures->counts[node].len > 0)
-			bytes_printf(out, "<node name='node%d'>%s</node>", node + 1,
+			bytes_printf(out, "<node name='%s'>%s</node>", failures->story->nodes[node],
 				     failures->counts[node].data);
 		bytes_done(&failures->counts[node]);
 	}
@@ -245,9 +246,9 @@ static void crm_print_fencing(const struct crm *crm, struct bytes *out)
 		if (node->membership != CRM_UNCLEAN && node->fenced_s == 0)
 			continue;
 		bytes_printf(out,
-			     "<fence_event action='reboot' target='node%d' "
-			     "client='pacemaker-controld.187' origin='node%d' ",
-			     i + 1, crm_find_dc(crm) + 1);
+			     "<fence_event action='reboot' target='%s' "
+			     "client='pacemaker-controld.187' origin='%s' ",
+			     crm->story->nodes[i], crm->story->nodes[crm_find_dc(crm)]);
 		if (node->membership == CRM_UNCLEAN)
 			bytes_append_string(out, "status='pending'/>");
 		else
@@ -259,22 +260,22 @@ static void crm_print_fencing(const struct crm *crm, struct bytes *out)
 
 void crm_print(const struct crm *crm, struct bytes *out)
 {
-	struct crm_failures failures = { 0 };
+	struct crm_failures failures = { .story = crm->story };
 	const int dc = crm_find_dc(crm);
 	bytes_printf(out,
 		     "<pacemaker-result api-version='2.25'><summary><stack "
-		     "type='corosync'/><current_dc present='true' version='2.1.5' name='node%d' "
+		     "type='corosync'/><current_dc present='true' version='2.1.5' name='%s' "
 		     "id='%d' with_quorum='true'/><last_update time='%s'/><cluster_options "
 		     "stonith-enabled='true' symmetric-cluster='true' no-quorum-policy='stop' "
 		     "maintenance-mode='false'/></summary><nodes>",
-		     dc + 1, dc + 1, crm_time(crm->now_s, false));
+		     crm->story->nodes[dc], dc + 1, crm_time(crm->now_s, false));
 	for (int node = 0; node < STORY_NODES; node++) {
 		const enum crm_membership state = crm->nodes[node].membership;
 		bytes_printf(out,
-			     "<node name='node%d' id='%d' online='%s' standby='false' "
+			     "<node name='%s' id='%d' online='%s' standby='false' "
 			     "maintenance='false' pending='false' unclean='%s' shutdown='false' "
 			     "expected_up='%s' is_dc='%s' type='member'/>",
-			     node + 1, node + 1, crm_bool(state == CRM_ONLINE),
+			     crm->story->nodes[node], node + 1, crm_bool(state == CRM_ONLINE),
 			     crm_bool(state == CRM_UNCLEAN), crm_bool(state != CRM_OFFLINE),
 			     crm_bool(node == dc));
 	}
@@ -309,7 +310,7 @@ void crm_print_cib(const struct crm *crm, struct bytes *out)
 	bytes_append_string(out, "<cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' "
 				 "num_updates='0'><configuration><crm_config/><nodes>");
 	for (int node = 1; node <= STORY_NODES; node++)
-		bytes_printf(out, "<node id='%d' uname='node%d'/>", node, node);
+		bytes_printf(out, "<node id='%d' uname='%s'/>", node, crm->story->nodes[node - 1]);
 	bytes_append_string(
 		out,
 		"</nodes><resources><primitive id='fence' class='stonith' type='fence_virsh'/>");
@@ -324,8 +325,10 @@ void crm_print_cib(const struct crm *crm, struct bytes *out)
 			     id, id, i);
 		crm_configure_clone(crm->story->services[i - 1].name, STORY_NODES, out);
 	}
-	bytes_append_string(out, "</resources><constraints><rsc_location id='balancers' "
-				 "rsc='haproxy-clone' node='node3' score='-INFINITY'/>");
+	bytes_printf(out,
+		     "</resources><constraints><rsc_location id='balancers' "
+		     "rsc='haproxy-clone' node='%s' score='-INFINITY'/>",
+		     crm->story->nodes[2]);
 	for (int i = 1; i <= crm->story->service_count; i++)
 		bytes_printf(out,
 			     "<rsc_colocation id='with-%d' rsc='ip-192.0.2.%d' "

@@ -201,8 +201,8 @@ static int play_serve(bool shows_problems, struct arena *arena)
 	argv[argc++] =
 		arena_printf(arena, "--pacemaker=%s", story->has_cluster ? "exec:status" : "off");
 	for (int i = 1; i <= (story->has_cluster ? STORY_BALANCERS : 1); i++)
-		argv[argc++] = arena_printf(arena, "--haproxy=%s%d=exec:stats %d",
-					    story->has_cluster ? "node" : "lb", i, i);
+		argv[argc++] = arena_printf(arena, "--haproxy=%s=exec:stats %d",
+					    story->has_cluster ? story->hosts[i - 1] : "lb1", i);
 	argv[argc++] = arena_printf(arena, "--recordings=%s", play.home);
 	if (story->interval_s > 0)
 		argv[argc++] = arena_printf(arena, "--interval=%ds", story->interval_s);

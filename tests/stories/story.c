@@ -141,6 +141,18 @@ static void story_draw_noise(struct story *story, int service, struct dice *dice
 	}
 }
 
+/* This throws no dice, so that it changes nothing else about a seed. */
+static void story_name_nodes(struct story *story)
+{
+	const bool is_long = story->has_cluster && story->seed % 4 == 2;
+	for (int i = 0; i < STORY_NODES; i++) {
+		snprintf(story->hosts[i], sizeof(story->hosts[i]), "%snode%c",
+			 is_long ? "ams-ops-" : "", '1' + i);
+		snprintf(story->nodes[i], sizeof(story->nodes[i]), "%snode%c%s",
+			 is_long ? "ams-ops-" : "", '1' + i, is_long ? ".dc1.example.com" : "");
+	}
+}
+
 static int story_compare_events(const void *a, const void *b)
 {
 	return ((const struct story_event *)a)->from_s - ((const struct story_event *)b)->from_s;
@@ -158,6 +170,7 @@ struct story story_make(uint64_t seed, const struct story_options *options)
 		story_draw_disturbances(&story, &dice);
 		story.settles = dice_one_in(&dice, 12);
 	}
+	story_name_nodes(&story);
 	if (options->seconds > 0)
 		story.seconds = MAX(story.seconds, options->seconds);
 	else if (story.first_fault_s < 0)

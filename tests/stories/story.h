@@ -67,6 +67,8 @@ struct story_options {
 struct story {
 	uint64_t seed;
 	bool has_cluster;
+	/* What HAProxy calls each node, and what Pacemaker does. Only some clusters have long names. */
+	char hosts[STORY_NODES][16], nodes[STORY_NODES][32];
 	bool redispatches; /* HAProxy's option */
 	int interval_s, delay_s; /* --interval and --on-problem-after; 0: the default */
 	struct story_service services[STORY_SERVICES_MAX];

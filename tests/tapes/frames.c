@@ -163,10 +163,12 @@ static bool frames_hides_cause(const struct frame *frame, const struct live_inci
 	    incident->severity < SEVERITY_WARNING)
 		return false;
 	const struct thing *at = &incident->place.at;
+	char node[FRAMES_NAME_SIZE];
 	switch (at->kind) {
 	case THING_NODE:
-		return frame->has_grid ? frames_has_healthy_column(frame, at->name)
-				       : frames_has_healthy_node(frame, at->name);
+		frames_names_expect(at->name, node);
+		return frame->has_grid ? frames_has_healthy_column(frame, node)
+				       : frames_has_healthy_node(frame, node);
 	case THING_RESOURCE:
 	case THING_BACKEND: return frames_looks_healthy(frames_find_row(frame, at->name));
 	default: return false; /* it has no row of its own name */
@@ -225,6 +227,7 @@ static void frames_check(struct frames *frames, const struct frame *frame,
 	violated |= (unsigned)frames_logs_has_unrelated(frames, frame, wc) << FRAME_relevant;
 	violated |= (unsigned)frames_is_too_loud(frame, problems) << FRAME_calm;
 	violated |= (unsigned)frames_has_wordy_card(frame) << FRAME_brief;
+	violated |= frames_names_check(frame, wc);
 	for (int i = 0; i < FRAME_INVARIANT_COUNT; i++) {
 		if ((violated & ~frames->violated & 1U << i) != 0)
 			fprintf(frames->out, "%s (%s)\n%s", texts[i], frame->title, frame->text);

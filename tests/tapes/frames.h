@@ -19,7 +19,9 @@
 	X(ordered, "a failing service is listed below a healthy one") \
 	X(relevant, "a log line is not about its problem") \
 	X(calm, "a row is critical, but the status is not") \
-	X(brief, "a card has more than nine lines, or one line twice")
+	X(brief, "a card has more than nine lines, or one line twice") \
+	X(named, "a node has two names, a long one or none, or a command has a short one") \
+	X(own, "holter's own trouble is worded as a fault of the cluster, or the reverse")
 
 #define X(name, meaning) FRAME_##name,
 enum frame_invariant { FRAME_INVARIANTS(X) FRAME_INVARIANT_COUNT };
@@ -61,3 +63,10 @@ size_t frames_logs_count(const struct problems *problems);
 /* Whether a frame violates `relevant`. */
 bool frames_logs_has_unrelated(struct frames *frames, const struct frame *frame,
 			       const struct world_cluster *wc);
+
+/* frames_names.c: returns the violated ones of `named` and `own`, as bits. */
+unsigned frames_names_check(const struct frame *frame, const struct world_cluster *wc);
+
+/* What an operator would call a node. */
+#define FRAMES_NAME_SIZE 100
+void frames_names_expect(const char *node, char out[static FRAMES_NAME_SIZE]);
