@@ -270,7 +270,7 @@ class Refused(Do):
                                 timeout=DEADLINE, check=False)
         self.assertEqual(result.returncode, 3, result.stdout)
         self.assertRegex(result.stdout,
-                         "^CLUSTER UNKNOWN: holter cannot read the cluster \\(permission denied\\): add this user to the group haclient .* HOLTER_READ")
+                         "^CLUSTER UNKNOWN: holter cannot read the cluster: permission denied; add this user to the group haclient .* HOLTER_READ")
         self.assertNotIn("reached", result.stdout)
 
     def test_the_console_and_the_wall_say_the_same(self):

@@ -365,7 +365,7 @@ def the_roles_check_devices_containers_and_logs_on_the_host(lab):
 def missing_rights_are_unknown_and_name_the_group(lab):
     nobody = [*as_user("nobody", "nogroup", open_folder(lab)), lab.holter]
     check = lab.run("node1", *nobody, "check", LONG_TIMEOUT)
-    assert check.returncode == 3 and check.stdout.startswith("CLUSTER UNKNOWN: holter cannot read the cluster (permission denied)") and "haclient" in check.stdout, check.stdout
+    assert check.returncode == 3 and check.stdout.startswith("CLUSTER UNKNOWN: holter cannot read the cluster: permission denied") and "haclient" in check.stdout, check.stdout
     shown = " ".join(lab.run("node1", *nobody, "snapshot", LONG_TIMEOUT).stdout.split())
     assert "or the sudo role HOLTER_READ" in shown and "CRITICAL" not in shown and "be reached" not in shown, shown
     # Without the sudo rules, HAProxy refuses a member.

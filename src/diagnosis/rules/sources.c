@@ -148,8 +148,8 @@ void rule_permission_denied(struct rule_context *ctx)
 	p->said = (struct statement){ .name = "holter",
 				      .verb = VERB_CANNOT,
 				      .state = "read the cluster",
-				      .reason = "permission denied",
-				      .why = sources_permission_advice(ctx, first) };
+				      .why = rules_words(ctx, "permission denied; ",
+							 sources_permission_advice(ctx, first)) };
 	if (first->section_kind == SECTION_PACEMAKER &&
 	    (first->host == NULL || first->barrier == BARRIER_NONE) &&
 	    !snapshot_is_sudo_default(first->status.failure))
