@@ -199,6 +199,19 @@ static void what_precedes_the_fault_and_its_best_line_is_left_out(UNUSED void **
 	cluster_free(cluster);
 }
 
+static void a_plain_line_counts_only_with_the_fault(UNUSED void **state)
+{
+	struct cluster *cluster = builder_join(make_site(), NULL, 0);
+	const struct causes causes = make_causes(cluster);
+	const struct problem p = { .about = shop, .since_ms = AGO(5) };
+	struct quote quote = { "resuming normal operations", "a.log", AGO(25), .score = 107 };
+	const struct quotes one = { &quote, 1 };
+	assert_int_equal(relevance_sort_quotes(&causes, &p, one).items->score, 0);
+	quote.first_ms = AGO(8);
+	assert_int_equal(relevance_sort_quotes(&causes, &p, one).items->score, 107);
+	cluster_free(cluster);
+}
+
 static void a_first_look_dates_a_fault_by_its_health_checks(UNUSED void **state)
 {
 	struct cluster *cluster = builder_join(make_site(), NULL, 0);
@@ -296,6 +309,7 @@ int main(void)
 		cmocka_unit_test(a_node_that_was_stopped_may_still_fail_to_start),
 		cmocka_unit_test(a_line_must_not_name_another_subject),
 		cmocka_unit_test(what_precedes_the_fault_and_its_best_line_is_left_out),
+		cmocka_unit_test(a_plain_line_counts_only_with_the_fault),
 		cmocka_unit_test(a_first_look_dates_a_fault_by_its_health_checks),
 		cmocka_unit_test(only_its_own_recovery_shows_when_a_service_worked),
 		cmocka_unit_test(an_ordinary_start_or_stop_is_no_evidence),

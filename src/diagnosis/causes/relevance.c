@@ -144,6 +144,13 @@ static bool relevance_accept(struct relevance *r, const struct mention *line, in
 	return at_ms == 0 || at_ms >= r->from_ms;
 }
 
+/* A plain line from well before the fault shows only that the daemon worked. */
+static bool relevance_is_everyday(const struct relevance *r, const struct quote *quote)
+{
+	return r->from_ms == 0 && quote->score < QUOTE_SCORE_PLAIN + QUOTE_SCORE_NEW &&
+	       quote->first_ms != 0 && quote->first_ms < r->onset_ms - NOTICED_MS;
+}
+
 struct quotes relevance_sort_quotes(const struct causes *causes, const struct problem *p,
 				    struct quotes quotes)
 {
@@ -153,7 +160,8 @@ struct quotes relevance_sort_quotes(const struct causes *causes, const struct pr
 	for (size_t i = 0; i < quotes.count; i++) {
 		const struct quote *quote = &quotes.items[i];
 		const struct mention line = { quote->source, quote->host, quote->text };
-		if (relevance_accept(&r, &line, quote->first_ms)) {
+		if (!relevance_is_everyday(&r, quote) &&
+		    relevance_accept(&r, &line, quote->first_ms)) {
 			memmove(&sorted[related + 1], &sorted[related],
 				(i - related) * sizeof(*sorted));
 			sorted[related++] = *quote;
