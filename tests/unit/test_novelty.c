@@ -266,10 +266,13 @@ static void a_stop_is_history_once_the_next_start_has_failed(UNUSED void **state
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct vec lines = { 0 };
 		repeat(&lines, rows[i].first_s, 60, 5, "a[7]: failed to read from a peer");
+		repeat(&lines, rows[i].first_s, 60, 5, "a[7]: failed to dial");
 		repeat(&lines, 60, 60, 1, "systemd[1]: Stopping a...");
 		repeat(&lines, 60, 60, 1, "a[7]: failed to read from a peer");
 		repeat(&lines, 61, 61, 1, rows[i].end);
-		assert_int_equal(strstr(rank(&lines), "a peer") != NULL, rows[i].is_shown);
+		const char *ranked = rank(&lines);
+		assert_int_equal(strstr(ranked, "a peer") != NULL, rows[i].is_shown);
+		assert_int_equal(strstr(ranked, "to dial") != NULL, rows[i].is_shown);
 	}
 }
 

@@ -86,7 +86,6 @@ struct novelty_pass {
 	size_t details; /* how many more records can belong to that */
 	size_t last; /* the kind of the daemon's last record, plus 1 */
 	bool is_stopping;
-	int64_t stop_ms; /* since when */
 	int64_t begun_ms; /* when systemd last started the daemon; 0: unknown */
 	const struct log_record *failure; /* the next failed exit, or `end`; NULL: not yet sought */
 	const struct log_record *end;
@@ -171,7 +170,10 @@ static void novelty_follow_stop(struct novelty_pass *pass, const struct log_reco
 	    !text_has_prefix_of("Stopping |Stopped |Starting |Started ", record->text))
 		return;
 	pass->is_stopping = text_has_prefix(record->text, "Stopping ");
-	pass->stop_ms = record->at_ms;
+	/* systemd logs a stop after it has sent the signal, so the first reaction can come earlier. */
+	VEC_FOREACH (struct novelty_kind, kind, &pass->novelty->kinds)
+		kind->is_at_stop |= pass->is_stopping && kind->source == pass->source &&
+				    kind->count > 0 && kind->first_ms >= record->at_ms - BURST_MS;
 	pass->begun_ms = text_has_prefix(record->text, "Start") ? record->at_ms : 0;
 	pass->last = 0;
 }
@@ -211,9 +213,8 @@ static void novelty_add_current(struct novelty_pass *pass, const struct log_reco
 		novelty_follow_unit(pass, record);
 	else
 		pass->last = (size_t)(kind - (struct novelty_kind *)n->kinds.items) + 1;
-	/* systemd logs a stop after it has sent the signal, so the first reaction can come earlier. */
-	kind->is_of_stop = pass->is_stopping &&
-			   (kind->is_of_stop || kind->first_ms >= pass->stop_ms - BURST_MS);
+	kind->is_of_stop = pass->is_stopping && (is_first || kind->is_of_stop || kind->is_at_stop);
+	kind->is_at_stop = false;
 	if (is_first || record->voice <= kind->record.voice)
 		kind->record = *record;
 	if (!is_in_burst)
@@ -350,13 +351,18 @@ static int novelty_score_time(const struct novelty *n, const struct novelty_kind
 	return MAX(score, SCORE_EARLY_MAX) + (kind->earlier == 0 ? QUOTE_SCORE_NEW : 0);
 }
 
+/* How the last run ended does not explain why the next one cannot begin. */
+static bool novelty_is_superseded(const struct novelty *n, const struct novelty_kind *kind)
+{
+	return (kind->is_of_stop || kind->is_at_stop) && n->has_failed_to_start;
+}
+
 static size_t novelty_score(const struct novelty *n, const struct novelty_kind *kind)
 {
 	const int grade = novelty_grade(kind);
 	if (grade < 0 || *error_text_message(kind->record.text) == '\0')
 		return 0;
-	/* How the last run ended does not explain why the next one cannot begin. */
-	if (kind->is_of_stop && n->has_failed_to_start)
+	if (novelty_is_superseded(n, kind))
 		return 0;
 	const int score = QUOTE_SCORE_PLAIN + grade * QUOTE_SCORE_STEP +
 			  voice_scores[kind->record.voice] + novelty_score_words(kind) +
@@ -401,8 +407,9 @@ void novelty_rank(struct novelty *n)
 /* Many daemons complain at each start, also at those that succeed. */
 static bool novelty_is_harmless(const struct novelty *n, const struct novelty_kind *kind)
 {
-	return kind->is_of_stop || (n->has_failed_to_start && kind->rank == ERROR_RANK_WEAK &&
-				    kind->is_survived && !kind->is_last);
+	return kind->is_of_stop || novelty_is_superseded(n, kind) ||
+	       (n->has_failed_to_start && kind->rank == ERROR_RANK_WEAK && kind->is_survived &&
+		!kind->is_last);
 }
 
 const struct novelty_kind *novelty_find_reason(const struct novelty *n, enum log_voice farthest,

@@ -29,6 +29,7 @@ struct novelty_kind {
 	bool is_last; /* the daemon then exited with an error */
 	bool is_survived; /* the daemon went on after it, before the fault */
 	bool is_of_stop; /* it came only while systemd was stopping the daemon */
+	bool is_at_stop; /* it came only in the second before that */
 	size_t earlier; /* records before the fault */
 	size_t occasions; /* the same, with those of a few seconds as one */
 	int64_t occasion_ms;
