@@ -360,6 +360,15 @@ const struct live_incident *live_incident_of(const struct problems *problems,
 	return problem->incident == 0 ? NULL : &problems->incidents->items[problem->incident - 1];
 }
 
+enum severity live_incident_severity_of(const struct problems *problems, size_t index)
+{
+	const struct problem *p = &problems->items[index];
+	const struct live_incident *incident = live_incident_of(problems, p);
+	if (incident == NULL || incident->lead != index || incident->is_waiting)
+		return p->severity;
+	return severity_worse(p->severity, incident->severity);
+}
+
 const size_t *live_incident_order(const struct problems *problems, struct arena *arena)
 {
 	const struct live_incidents *all = live_incident_list(problems);

@@ -95,6 +95,7 @@ struct live_toll {
 	const char *service;
 	bool was_down; /* else only some of its requests failed */
 	bool is_failing; /* at the last update */
+	bool was_listed; /* as down or failing, even if its level was only held; not recorded */
 	int64_t failing_ms;
 	int64_t failed_requests; /* 0: none were counted */
 	int64_t counted; /* the service's running total of those at the last update */
@@ -215,6 +216,9 @@ const struct live_incident *live_incident_last_ended(const struct problems *prob
 const struct live_incident *live_incident_find(const struct problems *problems, const char *id);
 const struct live_incident *live_incident_of(const struct problems *problems,
 					     const struct problem *problem);
+
+/* The severity with which screens mark a problem: a cause is as severe as its incident. */
+enum severity live_incident_severity_of(const struct problems *problems, size_t index);
 
 /* The outage that ended before `later`, which is the last ended incident or an earlier result. Only
  * the two latest within an hour of the last one count. NULL if there is none. */

@@ -8,7 +8,6 @@
 #include <limits.h>
 
 #include "base/bytes.h"
-#include "base/clock.h"
 #include "diagnosis/wording/age.h"
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/item_impact.h"
@@ -34,7 +33,7 @@ static void html_now_put_row(FILE *out, const struct html_links *links, const ch
 
 /* Writes the head in large type, to be read from afar, and the rest of the sentence below it. */
 static void html_now_put_sentence(FILE *out, const struct html_links *links, const char *head,
-				  const char *rest)
+				  const char *rest, const char *age)
 {
 	fputs("<p class=\"what\" role=\"heading\" aria-level=\"2\"><strong>", out);
 	html_linked(out, links, head);
@@ -42,19 +41,17 @@ static void html_now_put_sentence(FILE *out, const struct html_links *links, con
 	if (rest[0] != '\0')
 		fputs("<span class=\"joint\">: </span> ", out);
 	html_linked(out, links, rest);
+	if (age[0] != '\0')
+		html_between(out, "<span class=\"dim\">", age, "</span>");
 	fputs("</p>\n", out);
 }
 
-/* "✗ CRITICAL for 3 min" */
-static void html_now_put_verdict(FILE *out, const struct verdict *verdict, int64_t now_ms,
-				 struct arena *arena)
+/* "✗ CRITICAL" */
+static void html_now_put_verdict(FILE *out, const struct verdict *verdict, struct arena *arena)
 {
-	const char *age = verdict->first.cause == NULL ? "" : AGE_WORDS(verdict->first.age, now_ms);
 	fprintf(out, "<p class=\"overall %s\"><strong>%s ", html_class(verdict->mark),
 		mark_glyph(verdict->mark, false));
 	html_between(out, "", verdict_state(verdict, arena), "</strong>");
-	if (age[0] != '\0')
-		html_between(out, " <span class=\"dim\">", age, "</span>");
 	fputs("</p>\n", out);
 }
 
@@ -91,7 +88,7 @@ static void html_now_put_calm(FILE *out, const struct verdict *verdict,
 			      struct arena *arena)
 {
 	struct bytes counts = { 0 };
-	html_now_put_sentence(out, NULL, verdict->text, "");
+	html_now_put_sentence(out, NULL, verdict->text, "", "");
 	html_now_put_last_incident(out, wc->problems, arena);
 	html_now_put_others(out, item_first(wc->problems), SEVERITY_INFO, links, arena);
 	if (!snapshot_has_source(wc->snapshot))
@@ -134,7 +131,8 @@ static void html_now_put_worst(FILE *out, const struct world_cluster *wc,
 	const struct answers answers = answers_find(&first, &card, &card.said,
 						    item_impact_beside_path(&first, arena), arena);
 	html_now_put_sentence(out, named, item_headline(&first, INT_MAX, arena),
-			      item_title_below_headline(&first, &card.said, arena));
+			      item_title_below_headline(&first, &card.said, arena),
+			      AGE_NOTE(first.age, now_ms));
 	fputs("<dl>\n", out);
 	for (size_t i = 0; i < answers.count; i++)
 		html_now_put_row(out, named,
@@ -183,7 +181,7 @@ void html_now(FILE *out, const struct world_cluster *wc, const struct html_links
 	const struct verdict verdict = verdict_of(wc, arena);
 	html_now_put_lost_sources(out, wc, now_ms, arena);
 	fprintf(out, "<section class=\"now %s\">\n", html_class(verdict.mark));
-	html_now_put_verdict(out, &verdict, now_ms, arena);
+	html_now_put_verdict(out, &verdict, arena);
 	if (verdict.first.cause == NULL) {
 		html_now_put_calm(out, &verdict, wc, links, arena);
 	} else {
@@ -205,7 +203,7 @@ void html_now_several(FILE *out, const struct world *world, size_t worst, const 
 	const struct verdict all = verdict_of_all(world, arena);
 	const bool calm = verdict.first.cause == NULL && all.mark == verdict.mark;
 	fprintf(out, "<section class=\"now %s\">\n", html_class(verdict.mark));
-	html_now_put_verdict(out, calm ? &all : &verdict, world->now_ms, arena);
+	html_now_put_verdict(out, calm ? &all : &verdict, arena);
 	if (!calm) {
 		fprintf(out, "<p class=\"whose\">Cluster <a href=\"%s\">", place);
 		html_between(out, "", wc->name, "</a></p>\n");
@@ -214,6 +212,6 @@ void html_now_several(FILE *out, const struct world *world, size_t worst, const 
 	if (verdict.first.cause != NULL)
 		html_now_put_worst(out, wc, NULL, world->now_ms, arena);
 	else
-		html_now_put_sentence(out, NULL, verdict.text, calm ? all.text : "");
+		html_now_put_sentence(out, NULL, verdict.text, calm ? all.text : "", "");
 	fputs("</section>\n", out);
 }

@@ -11,6 +11,7 @@
 #include "report/html.h"
 #include "report/html_parts.h"
 #include "report/problems/path_line.h"
+#include "report/tables/service_status.h"
 
 /* Further paths are folded, so that the next step stays on the first screen. */
 #define UNFOLDED_MOST 3
@@ -42,7 +43,7 @@ static void html_path_put_all(FILE *out, const struct world_cluster *wc, struct 
 	fprintf(out, "<dt>Path%s</dt><dd class=\"path\">", services.count > 1 ? "s" : "");
 	for (size_t i = 0; i < services.count; i++) {
 		if (folds && i == UNFOLDED_MOST)
-			fprintf(out, "<details><summary>%zu more services are down</summary>",
+			fprintf(out, "<details><summary>%zu more paths</summary>",
 				services.count - i);
 		html_path_put(out, wc, services.items[i], arena);
 	}
@@ -74,7 +75,9 @@ void html_path_of_outages(FILE *out, const struct world_cluster *wc, struct aren
 		names[count++] = first;
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
-		if (hop->state == HOP_DOWN && !same_text(hop->name, first) &&
+		const bool is_broken = hop->state == HOP_DOWN ||
+				       service_status_of(wc, *service).outage >= OUTAGE_FAILING;
+		if (is_broken && !same_text(hop->name, first) &&
 		    html_path_exists(wc, hop->name, arena))
 			names[count++] = hop->name;
 	}

@@ -109,7 +109,7 @@ static void html_report_put_sentence(FILE *out, const struct html_links *links,
 		bytes_append_string(&text, " · ");
 		problem_ack_words(problem, now_ms, &text);
 	}
-	html_mark(out, mark_of_severity(problem->severity));
+	html_mark(out, mark_of_severity(live_incident_severity_of(item->problems, item->lead)));
 	html_linked(out, links, text.data);
 	bytes_done(&text);
 }

@@ -65,6 +65,11 @@ class Stories(Case):
         self.assertIn("backend web has lost 1 of 3 servers (for 2m)", frames)
         self.assertEqual(set(re.findall(r"backend web is down \(for \d+(\w)", frames)), {"s"})
 
+    def test_a_server_that_stays_down_does_not_join_two_outages(self):
+        words = "--services=1", "--rate=20", "--seconds=300", "--event=30-240:dead:1/1", "--event=30-60:dead:1/23", "--event=200-230:dead:1/23", "2"
+        self.assertEqual(play(*words), "0 of 1 stories failed\n")
+        self.assertRegex(play("--show", *words), r"(?s)end critical [^\n]*down for 3\ds.*end warning [^\n]*down for 3\ds")
+
     def test_no_story_violates_an_invariant(self):
         for first in range(1, 151, 10):
             self.assertEqual(play(str(first), "10"), "0 of 10 stories failed\n")

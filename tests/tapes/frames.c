@@ -24,14 +24,7 @@
 #define CARD_LINES   9
 #define LABEL_END    12
 
-/* What a frame shows under one name. */
-struct frame_row {
-	int line; /* of the first row with the worst mark; -1: there is none */
-	enum mark mark;
-};
-
-/* Skips a line's cursor and sign. A line without a sign is healthy. */
-static const char *frames_read_sign(const char *line, enum mark *mark)
+const char *frames_read_sign(const char *line, enum mark *mark)
 {
 	line += strspn(line, " >");
 	*mark = MARK_OK;
@@ -58,14 +51,26 @@ static bool frames_has_label(const char *row, const char *name)
 	return row[len + 1] == ' ' || row[len + 1] == '(' || isupper((unsigned char)row[len + 1]);
 }
 
-static struct frame_row frames_find_row(const struct frame *frame, const char *name)
+bool frames_says_outage(const char *line)
+{
+	static const char *const words[] = { " FAILING", " RECOVERING", "when last seen",
+					     "  DOWN\n" };
+	const size_t len = strcspn(line, "\n") + 1;
+	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
+		if (memmem(line, len, words[i], strlen(words[i])) != NULL)
+			return true;
+	}
+	return false;
+}
+
+struct frame_row frames_find_row(const struct frame *frame, const char *name)
 {
 	struct frame_row found = { .line = -1, .mark = MARK_NONE };
 	int number = 0;
 	FRAMES_FOREACH_LINE (line, frame) {
 		enum mark mark;
 		if (frames_has_label(frames_read_sign(line, &mark), name) && mark > found.mark)
-			found = (struct frame_row){ number, mark };
+			found = (struct frame_row){ number, mark, line, frames_says_outage(line) };
 		number++;
 	}
 	return found;
@@ -117,7 +122,10 @@ static unsigned frames_check_services(const struct frame *frame, const struct pr
 		for (size_t k = 0; k < live_incident_count_hit(&all->items[i]); k++) {
 			const char *name = live_incident_hit(&all->items[i], k);
 			const struct frame_row row = frames_find_row(frame, name);
-			rowless += row.line < 0;
+			/* Without HAProxy, a milder row of that name is only its resource's. */
+			const struct service_level *level = live_incidents_level(all, name);
+			rowless += row.line < 0 || (level != NULL && level->is_unseen &&
+						    row.mark < mark_of_severity(level->severity));
 			violated |= (unsigned)frames_looks_healthy(row) << FRAME_marked;
 			violated |= (unsigned)(frame->has_grid && row.line > unaffected)
 				    << FRAME_ordered;
@@ -152,7 +160,9 @@ static bool frames_has_healthy_node(const struct frame *frame, const char *node)
 	char row[128];
 	snprintf(row, sizeof(row), "\n  %s %s ", mark_glyph(MARK_OK, false), node);
 	const char *table = strstr(frame->text, "── Nodes ");
-	const char *found = table == NULL ? NULL : strstr(table, row);
+	if (table == NULL)
+		return frames_looks_healthy(frames_find_row(frame, node));
+	const char *found = strstr(table, row);
 	return found != NULL && found < strstr(table, "\n\n");
 }
 
@@ -214,13 +224,58 @@ static bool frames_has_wordy_card(const struct frame *frame)
 	return false;
 }
 
+/* Whether two services have traded places, although neither is worse and the causes are the same. */
+static bool frames_has_jumped(struct frames *frames, const struct frame *frame,
+			      const struct problems *problems)
+{
+	const struct live_incidents *all = live_incident_list(problems);
+	const uint32_t *services = problems->path->services.items;
+	const size_t count = MIN(problems->path->services.count, FRAMES_SERVICES_MOST);
+	uint64_t places = count;
+	for (size_t i = 0; i < all->open_count; i++) {
+		const struct live_incident *it = &all->items[i];
+		places +=
+			hash_text(hash_text(it->phase == LIVE_STANDING, it->id), it->place.at.name);
+	}
+	struct frame_row now[FRAMES_SERVICES_MOST];
+	struct frame_row *was = frames->rows;
+	bool may_move[FRAMES_SERVICES_MOST];
+	const bool has_fold = strstr(frame->text, " … ") != NULL;
+	bool has_jumped = false;
+	for (size_t i = 0; i < count; i++) {
+		now[i] = frames_find_row(frame, path_hop(problems->path, services[i])->name);
+		may_move[i] = now[i].line < 0 || now[i].mark > was[i].mark ||
+			      now[i].is_failing > was[i].is_failing;
+		/* One that has recovered makes room for those that a fold would hide. */
+		may_move[i] |= has_fold && (now[i].mark < MAX(was[i].mark, MARK_UNKNOWN) ||
+					    now[i].is_failing < was[i].is_failing);
+		for (size_t k = 0; k < i; k++)
+			has_jumped |= !may_move[i] && !may_move[k] &&
+				      (now[k].line < now[i].line) != (was[k].line < was[i].line);
+	}
+	memcpy(was, now, count * sizeof(*was));
+	const bool has_news = places != frames->places;
+	frames->places = places;
+	return has_jumped && !has_news;
+}
+
+/* Prints the frame for each invariant that it is the first to violate. */
+static void frames_report(struct frames *frames, const struct frame *frame, unsigned violated)
+{
+#define X(name, meaning) #name ": " meaning,
+	static const char *const texts[] = { FRAME_INVARIANTS(X) };
+#undef X
+	for (int i = 0; i < FRAME_INVARIANT_COUNT; i++) {
+		if ((violated & ~frames->violated & 1U << i) != 0)
+			fprintf(frames->out, "%s (%s)\n%s", texts[i], frame->title, frame->text);
+	}
+	frames->violated |= violated;
+}
+
 static void frames_check(struct frames *frames, const struct frame *frame,
 			 const struct world_cluster *wc)
 {
 	const struct problems *problems = wc->problems;
-#define X(name, meaning) #name ": " meaning,
-	static const char *const texts[] = { FRAME_INVARIANTS(X) };
-#undef X
 	unsigned violated = frames_check_services(frame, problems);
 	violated |= (unsigned)frames_hides_cause(frame, live_incident_first(problems))
 		    << FRAME_broken;
@@ -228,11 +283,7 @@ static void frames_check(struct frames *frames, const struct frame *frame,
 	violated |= (unsigned)frames_is_too_loud(frame, problems) << FRAME_calm;
 	violated |= (unsigned)frames_has_wordy_card(frame) << FRAME_brief;
 	violated |= frames_names_check(frame, wc);
-	for (int i = 0; i < FRAME_INVARIANT_COUNT; i++) {
-		if ((violated & ~frames->violated & 1U << i) != 0)
-			fprintf(frames->out, "%s (%s)\n%s", texts[i], frame->title, frame->text);
-	}
-	frames->violated |= violated;
+	frames_report(frames, frame, violated);
 }
 
 static const char *frames_read_surface(const struct surface *surface, struct arena *arena)
@@ -243,13 +294,14 @@ static const char *frames_read_surface(const struct surface *surface, struct are
 	return arena_take(arena, &dump);
 }
 
-static const char *frames_write_status(const struct world *world, struct arena *arena)
+static const char *frames_write_status(const char *format, const struct world *world,
+				       struct arena *arena)
 {
 	char *text = NULL;
 	size_t len = 0;
 	struct error err;
 	FILE *out = open_memstream(&text, &len);
-	if (out == NULL || !report_format_find("text")->write(world, out, &err) || fclose(out) != 0)
+	if (out == NULL || !report_format_find(format)->write(world, out, &err) || fclose(out) != 0)
 		die("cannot write the status");
 	const char *copy = arena_strdup(arena, text);
 	free(text);
@@ -297,12 +349,18 @@ void frames_look(struct frames *frames, const struct world *world)
 		  frames_read_surface(screen_draw(frames->overviews[1], world), arena), true },
 		{ "wall", frames_read_surface(board_draw(frames->wall, world, 0, &rings), arena),
 		  true },
-		{ "status", frames_write_status(world, arena), false },
+		{ "status", frames_write_status("text", world, arena), false },
+		{ "page", frames_page_read(frames_write_status("html", world, arena), arena),
+		  false },
 	};
 	if (frames->form == FRAMES_SHOW)
 		fputs(all[0].text, frames->out);
 	for (size_t i = 0; i < ARRAY_SIZE(all); i++)
 		frames_check(frames, &all[i], &world->clusters[0]);
+	const struct frame *large = &all[FRAME_OF_LARGE];
+	frames_report(frames, large, frames_ages_check(&frames->ages, all, world, arena));
+	frames_report(frames, large,
+		      (unsigned)frames_has_jumped(frames, large, problems) << FRAME_steady);
 	arena_free(arena);
 }
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Draws the overview at two sizes, the wall and `status`, and reads them as an operator would, to
- * find a frame that contradicts itself. See tests/stories/README.md. */
+/* Draws the overview at two sizes, the wall, `status` and the web page, and reads them as an
+ * operator would, to find a frame that contradicts itself. See tests/stories/README.md. */
 
 #pragma once
 
@@ -18,6 +18,9 @@
 	X(broken, "what the headline calls broken looks healthy") \
 	X(ordered, "a failing service is listed below a healthy one") \
 	X(relevant, "a log line is not about its problem") \
+	X(steady, "rows trade places, although nothing has got worse") \
+	X(aged, "an age is not that of its statement, or the outputs disagree on it") \
+	X(apart, "two outages are summed up as one, or one is missing") \
 	X(calm, "a row is critical, but the status is not") \
 	X(brief, "a card has more than nine lines, or one line twice") \
 	X(named, "a node has two names, a long one or none, or a command has a short one") \
@@ -37,7 +40,41 @@ enum frames_form {
 struct frame {
 	const char *title;
 	const char *text;
-	bool has_grid; /* else it is `status`, which has tables */
+	bool has_grid; /* else it is `status`, which has tables, or the page, which has tiles */
+};
+
+/* The frames of one moment. */
+enum { FRAME_OF_SMALL, FRAME_OF_LARGE, FRAME_OF_WALL, FRAME_OF_STATUS, FRAME_OF_PAGE };
+
+/* What a frame shows under one name. */
+struct frame_row {
+	int line; /* of the first row with the worst mark; -1: there is none */
+	enum mark mark;
+	const char *text; /* the frame from that line on */
+	bool is_failing;
+};
+
+/* Later services are not followed from frame to frame. */
+#define FRAMES_SERVICES_MOST 32
+
+/* Whether the last frame showed something, and until when any did; 0: never. */
+struct frames_spell {
+	bool holds;
+	int64_t last_ms;
+};
+
+/* What frames_ages.c remembers of the earlier frames. */
+struct frames_ages {
+	char statement[400];
+	int64_t stated_ms;
+	struct frames_spell up[FRAMES_SERVICES_MOST];
+	struct frames_spell served[FRAMES_SERVICES_MOST];
+	struct frames_spell hit; /* any service */
+	unsigned outage_count;
+	int64_t outage_ms; /* when the last one may have begun */
+	bool is_counted; /* a tile has shown it */
+	int64_t longest_ms;
+	bool has_missed; /* the beginning of one */
 };
 
 #define FRAMES_FOREACH_LINE(line, frame) \
@@ -50,6 +87,10 @@ struct frames {
 	unsigned violated; /* a bit for each invariant */
 	struct screen *overviews[2];
 	struct board *wall;
+	struct frames_ages ages;
+	struct frame_row
+		rows[FRAMES_SERVICES_MOST]; /* of the last large overview; their text is gone */
+	uint64_t places; /* a digest of the incidents that those were ordered by */
 	uint64_t drawn; /* a digest of what the last frames were drawn from */
 	int64_t alarm_ms; /* when it last rose; -1: all is well; 0: it was never seen to be */
 };
@@ -70,3 +111,18 @@ unsigned frames_names_check(const struct frame *frame, const struct world_cluste
 /* What an operator would call a node. */
 #define FRAMES_NAME_SIZE 100
 void frames_names_expect(const char *node, char out[static FRAMES_NAME_SIZE]);
+
+/* Skips a line's cursor and sign. A line without a sign is healthy. */
+const char *frames_read_sign(const char *line, enum mark *mark);
+
+/* Whether a row or a tile gives a service's outage as its state. */
+bool frames_says_outage(const char *line);
+
+struct frame_row frames_find_row(const struct frame *frame, const char *name);
+
+/* frames_page.c: the text of a web page, up to its first folded part. */
+const char *frames_page_read(const char *html, struct arena *arena);
+
+/* frames_ages.c: returns the violated ones of `aged` and `apart`, as bits. */
+unsigned frames_ages_check(struct frames_ages *ages, const struct frame *all,
+			   const struct world *world, struct arena *arena);

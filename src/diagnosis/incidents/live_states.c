@@ -54,7 +54,7 @@ static void live_states_collect(const struct live_incidents *all,
 		const struct live_state state = { .kind = THING_BACKEND,
 						  .name = toll->service,
 						  .outage = OUTAGE_OVER };
-		if (toll->was_down || toll->failing_ms > 0)
+		if (toll->was_listed || toll->was_down || toll->failing_ms > 0)
 			VEC_PUSH(out, struct live_state, state);
 	}
 }

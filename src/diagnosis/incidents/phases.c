@@ -16,6 +16,7 @@
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/graph.h"
 #include "diagnosis/wording/age.h"
+#include "diagnosis/wording/headline.h"
 #include "model/cluster.h"
 #include "model/reason.h"
 #include "model/running_transition.h"
@@ -183,6 +184,15 @@ static bool phases_is_elsewhere(const struct problem *now, const struct problem 
 	       !same_text(now->about.node, known->reason->node);
 }
 
+/* Whether the cause has been seen, and stated, all along. It may have missed a poll. */
+static bool phases_has_stood(const struct incident_update *update, const struct live_incident *it)
+{
+	const int64_t missed_ms = it->cause_gone_ms >= 0 ? it->cause_gone_ms : it->empty_ms;
+	if (!update->is_continuous || it->seen_ms == update->now_ms || headline_is_outdated(it))
+		return false;
+	return missed_ms < 0 || incident_is_within(update, missed_ms, 2 * update->hold_ms);
+}
+
 /* Since when the lead's line has been true. HAProxy forgets that when it is reloaded, so a statement
  * that holter has watched all along keeps its time. */
 static int64_t phases_date_cause(const struct incident_update *update,
@@ -194,9 +204,7 @@ static int64_t phases_date_cause(const struct incident_update *update,
 	const int64_t since_ms = age_of_line(update->problems, lead->index).since_ms;
 	if (update->before == NULL)
 		return since_ms;
-	const bool was_watched = update->is_continuous && it->cause_gone_ms < 0 &&
-				 it->empty_ms < 0 && it->seen_ms < update->now_ms;
-	if (was_watched && phases_is_cause(it, lead) && !p->over && !known->over) {
+	if (phases_has_stood(update, it) && phases_is_cause(it, lead) && !p->over && !known->over) {
 		if (phases_extent(said) > phases_extent(&known->said))
 			return update->now_ms;
 		if (phases_extent(said) == phases_extent(&known->said) &&

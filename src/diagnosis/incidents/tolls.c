@@ -44,6 +44,7 @@ void tolls_merge(struct live_incident *into, const struct live_incident *from, s
 		struct live_toll *toll = tolls_get(into, &index, part->service);
 		toll->was_down = toll->was_down || part->was_down;
 		toll->is_failing = toll->is_failing || part->is_failing;
+		toll->was_listed = toll->was_listed || part->was_listed;
 		toll->failing_ms += part->failing_ms;
 		toll->failed_requests += part->failed_requests;
 		toll->counted = MAX(toll->counted, part->counted);
@@ -77,10 +78,11 @@ static void tolls_add_time(const struct incident_update *update, struct incident
 	for (size_t i = 0; i < draft->down.count; i++) {
 		struct live_toll *toll = tolls_get(it, &index, draft->down.items[i]);
 		toll->is_failing = tolls_is_failing(update, toll->service);
-		toll->was_down = true;
+		toll->was_down = toll->was_listed = true;
 	}
 	for (size_t i = 0; i < draft->failing.count; i++) {
 		struct live_toll *toll = tolls_get(it, &index, draft->failing.items[i]);
+		toll->was_listed = true;
 		toll->is_failing = tolls_is_failing(update, toll->service);
 	}
 	for (size_t i = 0; i < draft->unreported.count; i++)

@@ -38,7 +38,7 @@ struct path_stop path_line_stop(const struct world_cluster *wc, uint32_t index, 
 	const struct path *path = wc->problems->path;
 	const struct hop *hop = path_hop(path, index);
 	const char *node = path_node_name(path, index);
-	struct path_stop stop = { path_line_mark(hop->state), hop->name,
+	struct path_stop stop = { words_limit_mark(wc, path_line_mark(hop->state)), hop->name,
 				  path_line_fault(path, index, arena) };
 	if (hop->kind == HOP_BACKEND && hop->at != PATH_NONE) {
 		const struct cluster_service *s = &path->cluster->services[hop->at];
@@ -72,18 +72,23 @@ static void path_line_add_route(struct path_line *line, const struct world_clust
 {
 	const struct path *path = wc->problems->path;
 	const uint32_t route = service_status_route(path, service);
+	const struct service_status status = service_status_of(wc, service);
+	bool is_broken = false;
 	PATH_FOREACH_LINK (link, path, route) {
 		const struct hop *hop = path_hop(path, link->to);
 		struct path_stop stop = path_line_stop(wc, link->to, arena);
 		if (hop->kind == HOP_FRONTEND && hop->state == HOP_OK)
 			continue;
-		/* Its checks pass, and requests fail. */
-		if (hop->kind == HOP_BACKEND && hop->state == HOP_OK &&
-		    path_hop(path, service)->state >= HOP_DEGRADED &&
-		    path_hop(path, service)->via != route) {
-			stop.mark = path_line_mark(path_hop(path, service)->state);
-			stop.detail = "failing";
+		/* Its checks pass or prove nothing, and yet its clients fail. */
+		const bool is_beyond = path_hop(path, service)->state >= HOP_DEGRADED &&
+				       path_hop(path, service)->via != route;
+		const bool is_unexplained = status.outage >= OUTAGE_FAILING && !is_broken;
+		if (hop->kind == HOP_BACKEND && hop->state < HOP_DEGRADED &&
+		    ((is_beyond && hop->state == HOP_OK) || is_unexplained)) {
+			stop.mark = status.mark;
+			stop.detail = status.outage == OUTAGE_DOWN ? "down" : "failing";
 		}
+		is_broken |= hop->state >= HOP_DEGRADED;
 		if (hop->kind == HOP_VIP && hop->state == HOP_DOWN && hop->fault == FAULT_NONE)
 			stop.detail = "down";
 		path_line_add(line, stop);

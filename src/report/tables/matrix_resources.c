@@ -208,14 +208,32 @@ static const char *matrix_resources_copy_word(const struct matrix_builder *b,
 	return application_role_word(part->role);
 }
 
+static struct matrix_cell *matrix_resources_find_copy(struct matrix_builder *b,
+						      const struct application_node *part)
+{
+	return matrix_find_cell(b, matrix_column_of(b, map_get(&b->cluster->names, part->node)));
+}
+
+/* A fault that is inferred for the whole application is in each of its copies. */
+static void matrix_resources_spread_fault(struct matrix_builder *b, const struct application *a,
+					  enum mark mark)
+{
+	for (size_t i = 0; i < a->part_count; i++) {
+		struct matrix_cell *cell = matrix_resources_find_copy(b, &a->nodes[a->parts[i]]);
+		if (cell == NULL || cell->mark != MARK_OK)
+			continue;
+		cell->mark = mark;
+		cell->word = words_application_state(b->wc, a);
+	}
+}
+
 /* The agent and the server itself know more about a copy than Pacemaker's role says. */
 static void matrix_resources_add_application(struct matrix_builder *b, const struct application *a)
 {
 	const struct cluster *c = b->cluster;
 	for (size_t i = 0; i < a->part_count; i++) {
 		const struct application_node *part = &a->nodes[a->parts[i]];
-		struct matrix_cell *cell =
-			matrix_find_cell(b, matrix_column_of(b, map_get(&c->names, part->node)));
+		struct matrix_cell *cell = matrix_resources_find_copy(b, part);
 		if (cell == NULL || cell->mark != MARK_OK)
 			continue;
 		const struct roster_member *member = roster_find(c, a, part->node);
@@ -229,6 +247,9 @@ static void matrix_resources_add_application(struct matrix_builder *b, const str
 	if (mark < MARK_UNKNOWN)
 		return;
 	b->row->mark = MAX(b->row->mark, mark);
+	if (words_application_fault(b->wc, a) != NULL &&
+	    matrix_worst_cell(b->matrix, b->row) < MARK_UNKNOWN)
+		matrix_resources_spread_fault(b, a, mark);
 	/* The cells show how it is degraded. */
 	if (b->row->state == NULL &&
 	    (mark == MARK_CRITICAL || matrix_worst_cell(b->matrix, b->row) < MARK_UNKNOWN))

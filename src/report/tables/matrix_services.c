@@ -246,6 +246,8 @@ static void matrix_services_add_unreported(struct matrix_builder *b)
 			continue;
 		struct matrix_row *row =
 			matrix_begin_row(b, MATRIX_SERVICE, state->name, state->name);
+		if (cluster_resource_first(b->cluster, state->name) != CLUSTER_NONE)
+			row->alias = "backend";
 		row->mark = mark_of_severity(state->severity);
 		row->outage = state->outage;
 		row->state = "failing when last seen";

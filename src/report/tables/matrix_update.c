@@ -70,12 +70,14 @@ static uint8_t matrix_listing_key(const struct matrix_row *row)
 	return (uint8_t)(group * MATRIX_KIND_COUNT + MATRIX_KIND_COUNT - row->kind);
 }
 
-/* Failing services do not trade places when their cells change. */
+/* Marked rows do not trade places when their cells change. */
 static uint8_t matrix_ranking_key(const struct matrix_row *row)
 {
 	const int own =
 		row->is_cause && row->urgency > 0 ? 2 : live_incident_is_counted(row->outage);
-	return own == 0 ? row->urgency
+	const uint8_t urgency =
+		row->mark >= MARK_UNKNOWN ? matrix_urgency(row->mark, row->mark) : row->urgency;
+	return own == 0 ? urgency
 			: (uint8_t)(MATRIX_URGENCIES + (own - 1) * MARK_COUNT + row->mark);
 }
 

@@ -41,13 +41,19 @@ bool service_status_is_unknown(const struct path *path, uint32_t service)
 	       (backend == PATH_NONE || path_hop(path, backend)->state != HOP_OK);
 }
 
+/* If its backend is down, an outage is certain even where its cause is only probable. */
+static bool service_status_lacks_backend(const struct path *path, uint32_t service)
+{
+	return path_hop(path, service)->state == HOP_DOWN &&
+	       path_has_fault(path, service_status_backend_hop(path, service), FAULT_DOWN);
+}
+
 static enum mark service_status_path_mark(const struct world_cluster *wc, uint32_t service)
 {
 	const struct path *path = wc->problems->path;
 	const uint32_t backend = service_status_backend_hop(path, service);
 	const enum mark mark = (enum mark)path_hop(path, service)->mark;
-	/* If the backend is down, the outage is certain even where its cause is only probable. */
-	if (path_hop(path, service)->state == HOP_DOWN && path_has_fault(path, backend, FAULT_DOWN))
+	if (service_status_lacks_backend(path, service))
 		return MAX(mark, (enum mark)path_hop(path, backend)->mark);
 	if (mark != MARK_OK)
 		return mark;
@@ -72,23 +78,37 @@ static const char *service_status_path_word(const struct path *path, uint32_t se
 	return hop->state == HOP_OK ? "UP" : "UP?";
 }
 
+/* The word that the card has for a service that the incidents count. */
+static const char *service_status_outage_word(const struct path *path, uint32_t service,
+					      enum live_outage outage)
+{
+	const struct hop *hop = path_hop(path, service);
+	if (outage == OUTAGE_RECOVERING)
+		return "RECOVERING";
+	if (outage == OUTAGE_DOWN || service_status_lacks_backend(path, service))
+		return "DOWN";
+	return hop->probable && !path_impact_is_counted(hop) ? "FAILING?" : "FAILING";
+}
+
 struct service_status service_status_of(const struct world_cluster *wc, uint32_t service)
 {
 	const struct path *path = wc->problems->path;
 	const struct hop *hop = path_hop(path, service);
 	const struct live_state *state = live_incidents_state(
 		wc->problems, THING_BACKEND, path_impact_shared_name(path, hop->name));
-	const enum mark mark = service_status_path_mark(wc, service);
-	struct service_status status = { .mark = words_limit_mark(
-						 wc, MAX(mark, mark_of_severity(state->severity))),
-					 .outage = state->outage };
-	status.word = status.released_word = service_status_path_word(path, service, mark);
-	if (state->outage == OUTAGE_DOWN)
-		status.word = status.mark == MARK_CRITICAL ? "DOWN" : "DOWN?";
-	else if (state->outage == OUTAGE_RECOVERING)
-		status.word = "RECOVERING";
-	else if (hop->state != HOP_DOWN &&
-		 (state->outage == OUTAGE_FAILING || hop->losing >= SEVERITY_WARNING))
-		status.word = "FAILING";
+	enum mark mark = service_status_path_mark(wc, service);
+	struct service_status status = { .outage = state->outage,
+					 .released_word =
+						 service_status_path_word(path, service, mark) };
+	if (live_incident_is_counted(state->outage)) {
+		status.word = service_status_outage_word(path, service, state->outage);
+	} else if (hop->state != HOP_DOWN) {
+		status.word = hop->losing >= SEVERITY_WARNING ? "FAILING" : status.released_word;
+	} else {
+		/* The rules are still waiting to see whether this outage lasts. */
+		mark = MIN(mark, MARK_WARNING);
+		status.word = service_status_path_word(path, service, mark);
+	}
+	status.mark = words_limit_mark(wc, MAX(mark, mark_of_severity(state->severity)));
 	return status;
 }

@@ -556,8 +556,9 @@ const char *words_service_outage(const struct world_cluster *wc,
 		return NULL;
 	if (outage == OUTAGE_RECOVERING)
 		return "RECOVERING";
-	if (words_service_is_unchecked(wc, service) ||
-	    words_service_losing(wc, service) >= SEVERITY_WARNING)
+	if (words_service_losing(wc, service) >= SEVERITY_WARNING)
+		return "FAILING";
+	if (words_service_is_unchecked(wc, service))
 		return NULL;
 	return outage == OUTAGE_DOWN ? reaches[REACH_NONE] : "FAILING";
 }
