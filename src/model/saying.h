@@ -21,6 +21,7 @@ struct bytes;
 	X(VERB_IS_NOT, "is not", "are not") \
 	X(VERB_IS_NO_LONGER, "is no longer", "are no longer") \
 	X(VERB_WAS, "was", "were") \
+	X(VERB_WAS_NOT, "was not", "were not") \
 	X(VERB_HAS, "has", "have") \
 	X(VERB_HAD, "had", "had") \
 	X(VERB_DOES_NOT, "does not", "do not") \

@@ -53,7 +53,7 @@ static bool overview_card_add_title(struct page *page, const struct overview_car
 	const bool is_whole = text_width(whole) <= room + spare &&
 			      item->severity < SEVERITY_CRITICAL &&
 			      !(has_answers && text_or(said->reason, "")[0] != '\0');
-	const char *words = is_whole ? whole : sentence_head(said, arena);
+	const char *words = is_whole ? whole : sentence_head_within(said, room, arena);
 	/* The line would end in "(for 17", or break there. */
 	const bool has_age = text_width(words) <= room ||
 			     (!page->cut && text_width(words) > page->width - indent);

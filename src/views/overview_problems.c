@@ -81,6 +81,14 @@ static void overview_problems_push_item(struct overview_problems *state, const s
 	}
 }
 
+/* Whether a notice is about a service that already has an incident. */
+static bool overview_problems_is_covered(const struct item *notice)
+{
+	const struct live_state *service =
+		live_incidents_state(notice->problems, THING_BACKEND, notice->cause->about.proxy);
+	return service->severity > SEVERITY_INFO && !notice->cause->by_person;
+}
+
 static void find_causes(struct overview_problems *state, const struct world_cluster *wc)
 {
 	const struct live_incident *last = item_last_incident(wc->problems);
@@ -96,7 +104,7 @@ static void find_causes(struct overview_problems *state, const struct world_clus
 	/* Notices give way to an outage. */
 	const bool is_critical = item_first(wc->problems).severity == SEVERITY_CRITICAL;
 	for (; item.cause != NULL; item = item_next(&item)) {
-		if (!is_critical || item.severity > SEVERITY_INFO)
+		if (item.severity > SEVERITY_INFO || (!is_critical && !overview_problems_is_covered(&item)))
 			overview_problems_push_item(state, &item);
 	}
 	const struct list_rows rows = { .count = state->count, .key = cause_key, .user = state };

@@ -105,7 +105,7 @@ def check_headlines(record: Json) -> Iterator[str]:
             headline, listed = incident["headline"], {*incident["down"], *incident["failing"]}
             if failing and re.search("recovering|confirming that|all services are up", headline):
                 yield f"'{headline}' at {at(record, verdict['time'])}, while every request to {failing[0]} fails"
-            if (count := re.search(r"(\d+) of \d+ services failing", headline)) and int(count[1]) != len(listed):
+            if (count := re.search(r"(\d+) of \d+ services (?:still )?(?:failing|affected)", headline)) and int(count[1]) != len(listed):
                 yield f"'{headline}' at {at(record, verdict['time'])} lists {len(listed)}"
 
 

@@ -757,8 +757,8 @@ static void a_server_that_is_coming_back_is_not_failing_its_check(void **state)
 	struct snapshot *snapshot = builder_snapshot(site_new("DOWN 1/2", "L7OK", "UP").b);
 	remedies_add_units(snapshot, "oak", RUNS);
 	struct judged judged = judge_snapshot(snapshot);
-	assert_string_equal(judged_find(&judged, "server-down", "web/oak")->said.why,
-			    "unit web on oak is running");
+	assert_string_equal(judged_find(&judged, "server-down", "web/oak")->text,
+			    "server web/oak is down in HAProxy (health checks are passing again)");
 	assert_remedy(judged.cluster, about_oak(PROBLEM_SERVER_DOWN), "!service-restart");
 	judged_done(&judged);
 }

@@ -254,7 +254,10 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 			it->cause.said.then = known.said.then;
 		}
 		it->cause.reason = known.reason;
-		it->cause.said.why = text_or(known.said.why, it->cause.said.why);
+		if (known.said.why != NULL) {
+			it->cause.said.why = known.said.why;
+			it->cause.said.is_effect = known.said.is_effect;
+		}
 	}
 }
 

@@ -57,7 +57,8 @@ bool remedy_put_reason_fix(struct remedy_finder *f, const struct reason *reason)
 	const char *place = reason->node == NULL ? "" : remedy_text(f, " on %s", reason->node);
 	remedy_ask(f, fix->task, fix->task == MANUAL_REPAIR_LINK ? reason->node : subject,
 		   reason->node,
-		   remedy_text(f, "%s %s%s%s", fix->before, subject, place, fix->after));
+		   remedy_text(f, "%s %s%s%s", fix->before, subject, place, fix->after))
+		->is_generic = reason->kind == REASON_ERROR;
 	return true;
 }
 

@@ -122,12 +122,15 @@ bool server_facts_is_refused(const struct hap_row *row)
 	       !server_facts_is_set_by_agent(row);
 }
 
-/* "container nova_api on ctl2 exited 3m ago" */
+/* "container nova_api on ctl2 exited 3m ago"; NULL if it just runs, which explains nothing. */
 static const char *server_facts_unit_words(struct rule_context *ctx,
 					   const struct node_service *service, const char *node,
 					   bool is_rejected, bool is_suspended)
 {
 	char ago[64] = "";
+	if (service->found == SERVICE_LISTENS && !service_is_down(service) && !is_rejected &&
+	    !is_suspended)
+		return NULL;
 	if (service_is_down(service) && service->since_ms > 0 && service->since_ms <= ctx->now_ms)
 		clock_ago(ctx->now_ms - service->since_ms, ago, sizeof(ago));
 	const char *when = "";
@@ -156,6 +159,8 @@ static const char *server_facts_unit_words(struct rule_context *ctx,
 static void server_facts_add_cause(struct rule_context *ctx, struct problem *problem,
 				   const char *words)
 {
+	if (words == NULL)
+		return;
 	problem->said.why = problem->said.why == NULL || problem->said.why[0] == '\0'
 				    ? words
 				    : rules_words(ctx, problem->said.why, "; ", words);

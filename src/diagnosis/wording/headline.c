@@ -119,11 +119,32 @@ bool headline_is_outdated(const struct live_incident *incident)
 		incident->place.depth > DEPTH_SERVERS);
 }
 
+bool headline_is_held(const struct live_incident *incident)
+{
+	const bool is_aftermath = incident->is_waiting && incident->place.depth > DEPTH_SERVERS &&
+				  !headline_is_wandering(incident);
+	return incident->cause_gone_ms >= 0 && (incident->better_ms >= 0 || is_aftermath) &&
+	       !headline_is_outdated(incident);
+}
+
+struct statement headline_while_held(struct statement said)
+{
+	if (said.verb == VERB_IS)
+		said.verb = VERB_WAS;
+	if (said.verb == VERB_IS_NOT)
+		said.verb = VERB_WAS_NOT;
+	return said;
+}
+
 struct statement headline_subject(const struct live_incident *incident)
 {
 	const struct statement cause = headline_cause(incident);
+	/* A server can stay down after its clients are served again. */
+	const bool is_improving = incident->better_ms >= 0 && incident->phase == LIVE_FAILING &&
+				  headline_is_symptom(incident) && headline_is_general(incident);
 	if (!headline_is_outdated(incident))
-		return cause;
+		return headline_is_held(incident) || is_improving ? headline_while_held(cause)
+								  : cause;
 	const bool is_recovery = headline_is_recovery(incident);
 	struct statement said = { .name = "the cluster",
 				  .verb = VERB_IS,
@@ -147,6 +168,22 @@ struct statement headline_subject(const struct live_incident *incident)
 	return said;
 }
 
+/* A service that is recovering is still counted, but is no longer failing. */
+static const char *headline_count_state(const struct live_incidents *all,
+					const struct live_incident *incident)
+{
+	const size_t count = live_incident_count_hit(incident);
+	size_t improving = 0;
+	for (size_t i = 0; i < count; i++) {
+		const struct service_level *level =
+			live_incidents_level(all, live_incident_hit(incident, i));
+		improving += level != NULL && live_incident_is_improving(level);
+	}
+	if (headline_is_outdated(incident))
+		return improving > 0 ? "still affected" : "still failing";
+	return improving == count ? "affected" : "failing";
+}
+
 const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,
 			    struct arena *arena)
 {
@@ -165,7 +202,7 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 					      live_incident_hit(incident, 0))
 			       : arena_printf(arena, "confirming that %zu services have recovered",
 					      count);
-	const char *state = headline_is_outdated(incident) ? "still failing" : "failing";
+	const char *state = headline_count_state(all, incident);
 	if (all->service_count > 1)
 		return arena_printf(arena, "%zu of %zu services %s%s", count,
 				    MAX(count, all->service_count), state,
@@ -196,7 +233,7 @@ static struct statement headline_in_past(struct statement said, struct arena *ar
 		const char *words;
 	} past[VERB_COUNT] = {
 		[VERB_IS] = { VERB_WAS, "" },
-		[VERB_IS_NOT] = { VERB_WAS, "not " },
+		[VERB_IS_NOT] = { VERB_WAS_NOT, "" },
 		[VERB_HAS] = { VERB_HAD, "" },
 		[VERB_DOES_NOT] = { VERB_NONE, "did not " },
 		[VERB_CANNOT] = { VERB_NONE, "could not " },
@@ -260,7 +297,8 @@ const char *headline_summary(const struct live_incident *incident, struct arena 
 	if (count > 1)
 		bytes_printf(&out, "; %zu services were %s", count, state);
 	else if (count == 1 && !is_named)
-		bytes_printf(&out, "; %s was %s", sum.service, state);
+		bytes_printf(&out, "; %s was %s",
+			     same_text(sum.service, said.name) ? "it" : sum.service, state);
 	if (count > 0)
 		headline_add_duration(&out, count == 1 ? " for" : " for up to", sum.failing_ms);
 	else if (incident->began_ms >= 0 && incident->ended_ms >= incident->began_ms + 1000)

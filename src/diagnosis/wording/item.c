@@ -150,7 +150,7 @@ struct statement item_statement(const struct item *item)
 	if (item->incident->place.is_passing && item->incident->place.depth == DEPTH_SERVERS &&
 	    said.reason != NULL)
 		said.why = said.whys = NULL;
-	return said;
+	return headline_is_held(item->incident) ? headline_while_held(said) : said;
 }
 
 const char *item_text(const struct item *item, struct arena *arena)

@@ -9,6 +9,7 @@
 #include "base/same.h"
 #include "diagnosis/path/graph.h"
 #include "diagnosis/path/needs.h"
+#include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/impact.h"
 #include "model/cluster.h"
 #include "model/problem.h"
@@ -103,10 +104,27 @@ static const char *item_impact_bound(const struct item *item, const struct impac
 static bool item_impact_is_cause_said(const struct item *item, const struct impact *impact)
 {
 	const char *name = item_statement(item).name;
-	if (impact->kind == IMPACT_VIP_DOWN)
-		return impact->hit.count > 0 && impact->unwritable.count == 0 &&
-		       impact->others.count == 1 && same_text(impact->others.items[0], name);
-	return impact->kind == IMPACT_UNREACHABLE && same_text(impact->cause.name, name);
+	struct map vips = { 0 };
+	if (impact->kind != IMPACT_VIP_DOWN)
+		return impact->kind == IMPACT_UNREACHABLE && same_text(impact->cause.name, name);
+	item_impact_add_vips(&vips, item->problems);
+	const bool is_named = name != NULL && map_get(&vips, name) != MAP_NONE;
+	map_done(&vips);
+	return is_named && impact->others.count == 1 && impact->hit.count > 0 &&
+	       impact->unwritable.count == 0;
+}
+
+/* Whether the impact would call a service something else than its row does. */
+static bool item_impact_needs_states(const struct item *item, const struct impact *impact)
+{
+	const size_t count = item->incident == NULL ? 0 : live_incident_count_hit(item->incident);
+	for (size_t i = 0; i < count; i++) {
+		const char *name = live_incident_hit(item->incident, i);
+		if (live_incidents_state(item->problems, THING_BACKEND, name)->outage ==
+		    OUTAGE_RECOVERING)
+			return true;
+	}
+	return count > 0 && impact->kind == IMPACT_LISTED && impact->certainty == IMPACT_CERTAIN;
 }
 
 const char *item_impact_text(const struct item *item, struct arena *arena)
@@ -116,6 +134,8 @@ const char *item_impact_text(const struct item *item, struct arena *arena)
 		return item->incident == NULL || item_statement(item).missed.count > 0
 			       ? NULL
 			       : item_impact_list_states(item, arena);
+	if (item_impact_needs_states(item, impact))
+		return item_impact_list_states(item, arena);
 	if (impact->kind == IMPACT_ONLY || impact->kind == IMPACT_AT_LEAST)
 		return item_impact_bound(item, impact, arena);
 	return item_impact_is_cause_said(item, impact) ? impact_without_cause(impact, arena)
@@ -170,7 +190,8 @@ static bool item_impact_names_all(const struct item *item, struct arena *arena)
 const char *item_impact_service(const struct item *item)
 {
 	const struct impact *impact = item_impact(item);
-	if (item->lead == PROBLEM_NO_CAUSE)
+	if (item->lead == PROBLEM_NO_CAUSE ||
+	    (item->incident != NULL && headline_is_outdated(item->incident)))
 		return NULL;
 	const char *service = item->problems->items[item->lead].service;
 	if (service == NULL && impact != NULL && impact->kind == IMPACT_VIP_DOWN &&
@@ -186,6 +207,8 @@ const char *item_impact_beside_path(const struct item *item, struct arena *arena
 {
 	const struct impact *impact = item_impact(item);
 	const enum impact_kind kind = impact == NULL ? IMPACT_UNKNOWN : impact->kind;
+	if (impact != NULL && item_impact_needs_states(item, impact))
+		return item_impact_text(item, arena);
 	if ((kind == IMPACT_DEPENDENTS || kind == IMPACT_UNREACHABLE) &&
 	    item_impact_service(item) != NULL)
 		return impact_without_cause(impact, arena);

@@ -76,7 +76,10 @@ static void sentence_add_head(struct bytes *out, const struct statement *saying,
 	if (saying->place == NULL)
 		return;
 	bytes_append_string(out, saying->from != NULL || saying->to_place ? " to " : " on ");
-	saying_append_list(out, saying->place, &saying->also_on, named, " and ");
+	if (named < NAMED_MOST && named <= saying->also_on.count)
+		bytes_printf(out, "%zu nodes", saying->also_on.count + 1);
+	else
+		saying_append_list(out, saying->place, &saying->also_on, named, " and ");
 }
 
 static bool sentence_has_text(const char *text)

@@ -198,7 +198,9 @@ static const char *problem_card_explain(const struct world_cluster *wc, const st
 static void problem_card_add_steps(struct problem_card *card, const struct world_cluster *wc,
 				   const struct item *item, struct arena *arena)
 {
-	if (item->lead == PROBLEM_NO_CAUSE) {
+	const bool is_held = item->incident != NULL && item->incident->is_waiting &&
+			     headline_is_held(item->incident);
+	if (item->lead == PROBLEM_NO_CAUSE || is_held) {
 		card->step = "next";
 		/* Until an improvement has lasted, the title still states the fault. */
 		card->otherwise = headline_is_outdated(item->incident)
@@ -295,19 +297,32 @@ static bool problem_card_is_being_recovered(const struct problem_card *card,
 	return action->resource != NULL && !action->is_overdue && !action->is_retry;
 }
 
-/* A step that only repeats the first one on other targets is counted. */
+static bool problem_card_is_repeat(const struct remedy_step *first, const struct remedy_step *other)
+{
+	if (first->kind != other->kind)
+		return false;
+	if (first->kind == REMEDY_ACT)
+		return first->action == other->action;
+	return first->kind == REMEDY_MANUAL && first->task == other->task &&
+	       first->words.count > 0 && first->words.count == other->words.count &&
+	       !same_or_none(first->node, other->node);
+}
+
+/* Steps that only repeat the first one elsewhere are counted. */
 static void problem_card_fold_steps(struct problem_card *card, const struct problem *problem,
 				    struct arena *arena)
 {
 	const struct remedy_step *first = problem_command_step(problem);
 	const struct remedy_step *second = problem_otherwise_step(problem);
-	if (first == NULL || second == NULL || first->kind != REMEDY_ACT ||
-	    second->kind != REMEDY_ACT || first->action != second->action)
-		return;
 	size_t more = 0;
-	for (size_t i = 1; i < problem->steps.count; i++)
-		more += problem->steps.items[i].action == first->action;
-	card->otherwise = arena_printf(arena, "then do the same for %zu more", MAX(more, 1));
+	if (first == NULL || second == NULL || !problem_card_is_repeat(first, second))
+		return;
+	while (more + 1 < problem->steps.count &&
+	       problem_card_is_repeat(first, &problem->steps.items[more + 1]))
+		more++;
+	if (more == 0)
+		return;
+	card->otherwise = arena_printf(arena, "then do the same for %zu more", more);
 	card->otherwise_command = NULL;
 }
 
