@@ -145,6 +145,7 @@ struct live_incident {
 	size_t root_count;
 	bool is_acked; /* all of these are acknowledged */
 	bool is_waiting; /* only aftermath is left, so the step is to wait */
+	bool is_served; /* none of its services is failing now, even if their levels are held */
 	bool is_cause_over; /* the cause is gone, but its clients are not served yet */
 
 	struct names down; /* services, while it is failing */

@@ -96,9 +96,9 @@ static void find_causes(struct overview_problems *state, const struct world_clus
 	state->count = 0;
 	for (; item.incident != NULL; item = item_next(&item))
 		overview_problems_push_item(state, &item);
-	if (last != NULL)
+	LIVE_INCIDENT_FOREACH_ENDED (ended, last, wc->problems)
 		overview_problems_push(
-			state, (struct overview_row){ .item = item_of_incident(wc->problems, last),
+			state, (struct overview_row){ .item = item_of_incident(wc->problems, ended),
 						      .head = state->count,
 						      .is_over = true });
 	/* Notices give way to an outage. */

@@ -69,8 +69,11 @@ static void live_states_merge(struct live_state *into, const struct live_state *
 void live_states_update(struct live_incidents *all)
 {
 	struct vec found = { 0 };
-	for (size_t i = 0; i < all->open_count; i++)
-		live_states_collect(all, &all->items[i], &found);
+	for (size_t i = 0; i < all->open_count; i++) {
+		struct live_incident *incident = &all->items[i];
+		incident->is_served = live_incident_floor(all, incident).current == SEVERITY_OK;
+		live_states_collect(all, incident, &found);
+	}
 	if (found.count > 1)
 		qsort(found.items, found.count, sizeof(struct live_state),
 		      live_incidents_compare_states);

@@ -123,7 +123,8 @@ bool headline_is_held(const struct live_incident *incident)
 {
 	const bool is_aftermath = incident->is_waiting && incident->place.depth > DEPTH_SERVERS &&
 				  !headline_is_wandering(incident);
-	return incident->cause_gone_ms >= 0 && (incident->better_ms >= 0 || is_aftermath) &&
+	return incident->cause_gone_ms >= 0 &&
+	       (is_aftermath || (incident->is_served && incident->better_ms >= 0)) &&
 	       !headline_is_outdated(incident);
 }
 
@@ -140,7 +141,7 @@ struct statement headline_subject(const struct live_incident *incident)
 {
 	const struct statement cause = headline_cause(incident);
 	/* A server can stay down after its clients are served again. */
-	const bool is_improving = incident->better_ms >= 0 && incident->phase == LIVE_FAILING &&
+	const bool is_improving = incident->is_served && live_incident_count_hit(incident) > 0 &&
 				  headline_is_symptom(incident) && headline_is_general(incident);
 	if (!headline_is_outdated(incident))
 		return headline_is_held(incident) || is_improving ? headline_while_held(cause)
@@ -304,6 +305,8 @@ const char *headline_summary(const struct live_incident *incident, struct arena 
 	else if (incident->began_ms >= 0 && incident->ended_ms >= incident->began_ms + 1000)
 		headline_add_duration(&out, "; over after",
 				      incident->ended_ms - incident->began_ms);
+	if (count > 0 && incident->outage_count > 1)
+		bytes_printf(&out, " in total, over %u outages", incident->outage_count);
 	if (sum.failed_requests > 0)
 		bytes_printf(&out, "; %" PRId64 " request%s failed", sum.failed_requests,
 			     sum.failed_requests == 1 ? "" : "s");
