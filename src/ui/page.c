@@ -132,10 +132,15 @@ static size_t page_command_bytes(const char *start, const char *text, int room)
 {
 	const size_t most = line_bytes(text, room);
 	size_t len = most;
-	bool is_quoted = false;
+	char quote = '\0';
 	for (const char *c = start; c <= text + most; c++) {
-		is_quoted ^= *c == '\'';
-		if (*c == ' ' && c > text && !is_quoted)
+		if (*c == '\\' && quote != '\'' && c[1] != '\0')
+			c++;
+		else if (*c == quote)
+			quote = '\0';
+		else if (quote == '\0' && (*c == '\'' || *c == '"'))
+			quote = *c;
+		else if (*c == ' ' && c > text && quote != '\'')
 			len = (size_t)(c - text);
 	}
 	return len;

@@ -32,6 +32,8 @@ enum overview_saving {
 	SAVING_SECOND_STEP,
 	SAVING_ACTIVITY,
 	SAVING_LONG_OBSERVED, /* the first one gets no more lines than the others did */
+	SAVING_LONG_ANSWER,
+	SAVING_OBSERVED, /* only if the log line that explains it is among the answers */
 	SAVING_COUNT
 };
 
@@ -125,7 +127,7 @@ static void overview_card_add_answer(struct page *page, const char *label, enum 
 		page_pair(page, ROLE_DIM, LABEL_INDENT, label, role, WORDS_INDENT, text);
 }
 
-/* Who is affected, and why. No page cuts these. */
+/* Who is affected, and why. These wrap even on a page that cuts its lines. */
 static void overview_card_add_why(struct page *page, const struct answers *answers,
 				  const struct observations *observed, enum overview_saving saving)
 {
@@ -133,12 +135,16 @@ static void overview_card_add_why(struct page *page, const struct answers *answe
 	enum answer_kind last = ANSWER_IMPACT;
 	page_cut(page, false);
 	for (size_t i = 0; i < answers->count; i++) {
+		const size_t end = page->count + FIRST_OBSERVED_LINES;
 		last = answers->items[i].kind;
 		overview_card_add_answer(page, answers_label(answers, i),
 					 last == ANSWER_IMPACT ? ROLE_STRONG : ROLE_TEXT,
 					 answers->items[i].text);
+		if (saving >= SAVING_LONG_ANSWER)
+			page_limit(page, end);
 	}
-	for (size_t i = 0; i < observed->count; i++) {
+	const size_t count = saving >= SAVING_OBSERVED && last == ANSWER_LOG ? 0 : observed->count;
+	for (size_t i = 0; i < count; i++) {
 		const bool is_long = i == 0 && saving < SAVING_LONG_OBSERVED;
 		const size_t end = page->count + (is_long ? FIRST_OBSERVED_LINES : OBSERVED_LINES);
 		const bool continues_log =

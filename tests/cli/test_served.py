@@ -733,7 +733,7 @@ class Recorded(Case):
             threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
             done = run("check", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=unix:{self.folder}/socket", default_timeouts=True)
             server.shutdown()
-        self.assertIn("holter cannot check the certificates on haproxy:lb", done.stdout)
+        self.assertIn("holter cannot check the certificates on lb", done.stdout)
 
     def test_what_a_process_lacks(self):
         """The second reading comes a minute after the first."""

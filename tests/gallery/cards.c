@@ -54,6 +54,8 @@ static void cards_print_later(FILE *out, const struct item *item, struct arena *
 	later.phase = LIVE_RECOVERING;
 	later.down.count = later.failing.count = 0;
 	fprintf(out, "recovering: %s\n", headline_text(item->problems->incidents, &later, arena));
+	later.phase = LIVE_OVER;
+	later.ended_ms = MAX(later.began_ms, 1);
 	fprintf(out, "over: %s\n", headline_summary(&later, arena));
 }
 

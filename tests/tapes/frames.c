@@ -20,9 +20,10 @@
 #include "report/report.h"
 #include "support/surface_dump.h"
 
-#define FAILING_FOLD " more failing"
-#define CARD_LINES   9
-#define LABEL_END    12
+#define FAILING_FOLD  " more failing"
+#define CARD_LINES    9
+#define LINE_END_MOST 20
+#define LABEL_END     12
 
 const char *frames_read_sign(const char *line, enum mark *mark)
 {
@@ -201,6 +202,13 @@ static const char *frames_skip_label(const char *line)
 	return line + strlen("│") + (text_has_prefix(line, "│   ") ? LABEL_END : 0);
 }
 
+/* The short last lines of two log records can be the same: "file or directory". */
+static bool frames_is_line_end(const char *text)
+{
+	const char *padding = strstr(text, "  ");
+	return padding != NULL && padding - text < LINE_END_MOST;
+}
+
 static bool frames_has_wordy_card(const struct frame *frame)
 {
 	const char *seen[CARD_LINES];
@@ -213,7 +221,7 @@ static bool frames_has_wordy_card(const struct frame *frame)
 		const size_t len = strcspn(text, "\n") + 1;
 		/* Two commands that wrap can have the same first line. */
 		is_step |= text_has_prefix(line, "│   next ");
-		for (size_t i = 0; i < count && !is_step; i++) {
+		for (size_t i = 0; i < count && !is_step && !frames_is_line_end(text); i++) {
 			if (strncmp(seen[i], text, len) == 0)
 				return true;
 		}

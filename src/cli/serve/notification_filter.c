@@ -234,7 +234,7 @@ static void notification_filter_sum_up(const struct look *look, struct alert *al
 	}
 	const bool has_outage_left = notification_filter_has_outage_left(look, incident);
 	if (has_outage_left) {
-		shown.began_ms = -1;
+		shown.began_ms = shown.ended_ms = -1;
 		shown.toll_count = 0;
 	}
 	const char *text = headline_summary(&shown, arena);

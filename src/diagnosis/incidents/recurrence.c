@@ -37,7 +37,7 @@ void recurrence_close_earlier(struct incident_update *update, struct incident_dr
 	if (it->served_ms < 0 || incident_is_within(update, it->served_ms, INCIDENT_REOPEN_MS))
 		return;
 	struct incident_draft *closed = &update->drafts[update->count++];
-	*closed = (struct incident_draft){ .it = *it };
+	*closed = (struct incident_draft){ .it = live_incident_in_hindsight(it) };
 	closed->it.id = arena_printf(update->scratch, "%s-%" PRId64, it->id, it->served_ms / 1000);
 	closed->it.phase = LIVE_OVER;
 	closed->it.severity = SEVERITY_OK;

@@ -47,7 +47,8 @@ void remedy_put_link_check(struct remedy_finder *f, const char *node, const char
 static void nodes_put_link_checks(struct remedy_finder *f, const char *link, const char *node)
 {
 	remedy_repair(f, MANUAL_REPAIR_LINK, link, node,
-		      "check that link's cable, switch port and interface");
+		      "check the cable, switch port and interface of %s",
+		      same_text(link, node) ? node : "that link");
 	remedy_repair(f, MANUAL_UNBLOCK, link, node,
 		      "check that no firewall blocks corosync's UDP ports");
 }

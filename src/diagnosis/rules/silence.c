@@ -49,8 +49,9 @@ static bool silence_would_end_alarm(const struct rule_context *ctx)
 }
 
 /* A busy host misses a heartbeat now and then. That is reported at once only if it would end an alarm. */
-static void silence_add(struct rule_context *ctx, const char *host, const char *what,
-			const char *reason)
+/* `host` is the subject, and `place` its name for operators, which may be NULL. */
+static void silence_add_at(struct rule_context *ctx, const char *host, const char *place,
+			   const char *what, const char *reason)
 {
 	if (snapshot_cannot_poll(ctx->cluster->snapshot) ||
 	    (silence_has_alarm(ctx) && silence_is_reported(ctx, host)) ||
@@ -62,9 +63,16 @@ static void silence_add(struct rule_context *ctx, const char *host, const char *
 	p->said = (struct statement){ .name = "holter",
 				      .verb = VERB_CANNOT,
 				      .state = rules_words(ctx, "check ", what),
-				      .place = host,
+				      .place = place,
+				      .is_effect = true,
 				      .why = "problems there are not detected" };
 	p->evidence = rules_words(ctx, host, ": ", reason[0] == '\0' ? "no response" : reason);
+}
+
+static void silence_add(struct rule_context *ctx, const char *host, const char *what,
+			const char *reason)
+{
+	silence_add_at(ctx, host, host, what, reason);
 }
 
 /* The master's state shows in its addresses. A backup's is only in the log. */
@@ -131,10 +139,10 @@ void rule_source_silent(struct rule_context *ctx)
 	for (size_t i = 0; i < s->source_count; i++) {
 		const struct snapshot_source *source = &s->sources[i];
 		if (source->owes_certificates && sight_is_current(source))
-			silence_add(ctx, source->name, "the certificates", "");
+			silence_add_at(ctx, source->name, source->instance, "the certificates", "");
 		/* rule_source_stale() gives a slow Pacemaker some time, but most rules need it now. */
 		if (snapshot_is_silent(source) && silence_would_end_alarm(ctx))
-			silence_add(ctx, source->name, "the status", "");
+			silence_add_at(ctx, source->name, source->instance, "the status", "");
 	}
 	for (size_t i = 0; i < s->opinion_count; i++) {
 		const struct snapshot_source *opinion = &s->opinions[i];

@@ -280,7 +280,8 @@ static void sources_explain_login(struct rule_context *ctx, struct problem *p,
 	p->said.place = host_name(source->host);
 	p->said.to_place = true;
 	p->said.why = barrier_cause(source->barrier);
-	p->said.then = rules_words(ctx, sources_daemon(source), " there is not monitored");
+	if (p->said.then == NULL)
+		p->said.then = rules_words(ctx, sources_daemon(source), " there is not monitored");
 }
 
 /* A HAProxy cannot respond if its host is dead, or Pacemaker does not run it there. */
@@ -320,7 +321,7 @@ static void sources_name_vips(struct rule_context *ctx, struct problem *p, size_
 		const char *vip = path_hop(ctx->path, entry->vip)->name;
 		p->evidence = rules_words(ctx, p->evidence, "; its node holds VIP ", vip);
 		if (path_hop(ctx->path, entry->haproxy)->fault == FAULT_UNREADABLE &&
-		    p->said.then == NULL)
+		    ctx->cluster->snapshot->sources[source].section == NULL)
 			p->said.then = "the services behind its VIPs are unchecked";
 	}
 }

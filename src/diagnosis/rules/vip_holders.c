@@ -17,6 +17,7 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/resource_facts.h"
 #include "diagnosis/rules/vip.h"
+#include "diagnosis/wording/sentence.h"
 #include "model/inventory/dead.h"
 #include "model/inventory/links.h"
 #include "model/inventory/vips.h"
@@ -81,32 +82,62 @@ static struct problem *vip_holders_add(struct rule_context *ctx, const struct ne
 	return p;
 }
 
-/* Why a host cannot take a VIP over; NULL: it can, as far as is known. */
-static const char *vip_holders_why_unable(struct rule_context *ctx, const struct network_member *m)
+/* Why a host cannot take a VIP over. The state is NULL if it can, as far as is known. */
+static struct statement vip_holders_why_unable(struct rule_context *ctx,
+					       const struct network_member *m)
 {
-	const char *host = m->host->name;
+	struct statement said = { .name = "keepalived", .verb = VERB_IS, .place = m->host->name };
 	if (m->vrrp == NULL)
-		return NULL;
+		return said;
 	const struct vrrp_instance *faulty = network_find_faulty(m);
-	if (faulty->lacks_interface)
-		return rules_words(ctx, "keepalived's interface ", text_or(faulty->interface, "?"),
-				   " does not exist on ", host);
-	if (m->host->facts->keepalived == PROCESS_STOPPED)
-		return rules_words(ctx, "keepalived is not running on ", host);
-	if (m->host->facts->keepalived == PROCESS_SUSPENDED)
-		return rules_words(ctx, "keepalived is suspended on ", host);
-	if (m->vrrp->state != VRRP_FAULT)
-		return NULL;
+	if (faulty->lacks_interface) {
+		said.name = rules_words(ctx, "keepalived's interface ",
+					text_or(faulty->interface, "?"));
+		said.verb = VERB_DOES_NOT;
+		said.state = "exist";
+	} else if (m->host->facts->keepalived == PROCESS_STOPPED) {
+		said.state = "not running";
+	} else if (m->host->facts->keepalived == PROCESS_SUSPENDED) {
+		said.state = "suspended";
+	} else if (m->vrrp->state == VRRP_FAULT) {
+		said.state = "in FAULT";
+		if (network_is_haproxy_down(m->host))
+			said.reason = "HAProxy is down";
+		else if (faulty->trouble == VRRP_SCRIPT_FAILED)
+			said.reason = rules_words(ctx, "script ", text_or(faulty->script, "?"),
+						  " failed");
+		else if (faulty->trouble == VRRP_INTERFACE_DOWN)
+			said.reason = rules_words(ctx, text_or(faulty->interface, "its interface"),
+						  " is down");
+	}
+	return said;
+}
 
-	const char *detail = "";
-	if (network_is_haproxy_down(m->host))
-		detail = " (HAProxy is down)";
-	else if (faulty->trouble == VRRP_SCRIPT_FAILED)
-		detail = rules_words(ctx, " (script ", text_or(faulty->script, "?"), " failed)");
-	else if (faulty->trouble == VRRP_INTERFACE_DOWN)
-		detail = rules_words(ctx, " (", text_or(faulty->interface, "its interface"),
-				     " is down)");
-	return rules_words(ctx, "keepalived is in FAULT on ", host, detail);
+/* The same for all hosts, with one sentence for those that have the same trouble; or NULL. */
+static const char *vip_holders_why_none(struct rule_context *ctx, const struct network_vip *vip)
+{
+	struct statement *all = arena_array(ctx->scratch, vip->member_count, sizeof(*all));
+	const struct statement **alike =
+		arena_array(ctx->scratch, vip->member_count, sizeof(const struct statement *));
+	const char *words = NULL;
+	for (size_t i = 0; i < vip->member_count; i++)
+		all[i] = vip_holders_why_unable(ctx, &vip->members[i]);
+	for (size_t i = 0, end; i < vip->member_count; i = end) {
+		size_t count = 0;
+		for (end = i;
+		     end < vip->member_count && same_or_none(all[end].state, all[i].state) &&
+		     same_text(all[end].name, all[i].name) &&
+		     same_or_none(all[end].reason, all[i].reason);
+		     end++)
+			alike[count++] = &all[end];
+		if (all[i].state == NULL)
+			continue;
+		const struct statement said =
+			sentence_merge(alike, count, ALIKE_BUT_FOR_PLACE, ctx->scratch);
+		const char *one = sentence_whole(&said, ctx->arena);
+		words = words == NULL ? one : rules_words(ctx, words, "; ", one);
+	}
+	return words;
 }
 
 static const struct remedy_step *vip_holders_repair(struct rule_context *ctx,
@@ -191,14 +222,10 @@ static void vip_holders_add_abandoned(struct rule_context *ctx, const struct net
 			     "haproxy.cfg");
 		return;
 	}
-	for (size_t i = 0; i < vip->member_count; i++) {
-		const char *why = vip_holders_why_unable(ctx, &vip->members[i]);
-		if (why != NULL && p->advice.first == NULL)
+	p->said.why = vip_holders_why_none(ctx, vip);
+	for (size_t i = 0; i < vip->member_count && p->advice.first == NULL; i++) {
+		if (vip_holders_why_unable(ctx, &vip->members[i]).state != NULL)
 			p->advice.first = vip_holders_repair(ctx, vip->members[i].host);
-		if (why != NULL)
-			p->said.why = p->said.why == NULL
-					      ? why
-					      : rules_words(ctx, p->said.why, ", ", why);
 	}
 	if (p->advice.first == NULL)
 		p->advice.first = vip_holders_log_step(ctx, vip->members[0].host);
@@ -415,7 +442,9 @@ void rule_vrrp_fault(struct rule_context *ctx)
 			continue;
 		for (size_t k = 0; k < vip->member_count; k++) {
 			const struct network_member *m = &vip->members[k];
-			const char *why = vip_holders_why_unable(ctx, m);
+			const struct statement unable = vip_holders_why_unable(ctx, m);
+			const char *why =
+				unable.state == NULL ? NULL : sentence_whole(&unable, ctx->arena);
 			const char *subject = rules_words(ctx, vip->address, "@", m->host->name);
 			struct problem *p = why == NULL ? NULL : vip_holders_add(ctx, vip, subject);
 			if (p == NULL)

@@ -43,9 +43,9 @@ struct age age_of_incident(const struct live_incident *incident)
 	struct age age = { incident->cause.since_ms, incident->cause.over,
 			   incident->cause.said.is_dated };
 	/* The headline of a service's outage does not name the milder fault that it grew out of. */
-	const bool has_grown = incident->phase == LIVE_FAILING &&
-			       incident->severity == SEVERITY_CRITICAL &&
-			       incident->outage_ms > incident->seen_ms;
+	const bool has_grown =
+		incident->phase == LIVE_FAILING && incident->severity == SEVERITY_CRITICAL &&
+		(incident->outage_ms > incident->seen_ms || !incident->is_from_start);
 	if (has_grown && incident->place.at.kind == THING_BACKEND && headline_is_general(incident))
 		age.since_ms = MAX(age.since_ms, incident->outage_ms);
 	return age;

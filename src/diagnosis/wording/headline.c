@@ -226,8 +226,8 @@ const char *headline_text(const struct live_incidents *all, const struct live_in
 	return impact == NULL ? subject : arena_printf(arena, "%s; %s", subject, impact);
 }
 
-/* A statement whose verb has no past tense here gets a `then` that says that it is over. */
-static struct statement headline_in_past(struct statement said, struct arena *arena)
+/* If its verb has no past tense here, a statement that `is_over` says so in its `then`. */
+static struct statement headline_in_past(struct statement said, bool is_over, struct arena *arena)
 {
 	static const struct {
 		enum verb verb;
@@ -249,7 +249,7 @@ static struct statement headline_in_past(struct statement said, struct arena *ar
 	if (said.past != NULL)
 		said.state = said.states = said.past;
 	if (words == NULL) {
-		said.then = said.past == NULL ? "now resolved" : NULL;
+		said.then = is_over && said.past == NULL ? "now resolved" : NULL;
 		return said;
 	}
 	if (said.also.count > 0)
@@ -286,7 +286,9 @@ static void headline_add_duration(struct bytes *out, const char *words, int64_t 
 const char *headline_summary(const struct live_incident *incident, struct arena *arena)
 {
 	const struct live_incident past = live_incident_in_hindsight(incident);
-	const struct statement said = headline_in_past(headline_cause(&past), arena);
+	const bool is_over = incident->phase == LIVE_OVER && incident->ended_ms > 0 &&
+			     incident->merged_into == NULL;
+	const struct statement said = headline_in_past(headline_cause(&past), is_over, arena);
 	size_t count;
 	const struct live_toll sum = headline_sum_tolls(incident, &count);
 	const char *state = sum.was_down ? "down" : "failing";

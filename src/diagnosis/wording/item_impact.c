@@ -149,6 +149,26 @@ static bool item_impact_has_dependents(const struct item *item)
 	return service != PATH_NONE && path_failed_need(path, service) != PATH_NONE;
 }
 
+/* Whether item_impact_text() lists the incident's services in place of the impact. */
+static bool item_impact_has_states(const struct item *item, const struct impact *impact)
+{
+	const bool is_bound = impact->kind == IMPACT_ONLY || impact->kind == IMPACT_AT_LEAST;
+	return item_impact_needs_states(item, impact) ||
+	       (is_bound && item->incident != NULL && live_incident_count_hit(item->incident) > 0);
+}
+
+/* A statement calls a service "backend web". */
+static void item_impact_add_backends(struct map *set, const struct item *item,
+				     const struct names *missed)
+{
+	const struct things *down = &item->cause->down;
+	for (size_t i = 0; down->count == missed->count && i < down->count; i++) {
+		if (down->items[i].kind == THING_BACKEND &&
+		    map_get(set, down->items[i].name) != MAP_NONE)
+			map_set(set, missed->items[i], i);
+	}
+}
+
 struct statement item_impact_statement(const struct item *item, struct arena *arena)
 {
 	const struct impact *impact = item_impact(item);
@@ -156,10 +176,13 @@ struct statement item_impact_statement(const struct item *item, struct arena *ar
 	struct map named = { 0 };
 	if (impact == NULL)
 		return said;
-	item_impact_add_names(&named, &impact->hit);
-	item_impact_add_names(&named, &impact->unwritable);
-	if (impact->kind == IMPACT_VIP_DOWN)
+	/* Only what the impact's line names may leave the statement. */
+	const bool has_states = item_impact_has_states(item, impact);
+	item_impact_add_names(&named, has_states ? &item->incident->down : &impact->hit);
+	item_impact_add_names(&named, has_states ? &item->incident->failing : &impact->unwritable);
+	if (impact->kind == IMPACT_VIP_DOWN && !has_states)
 		item_impact_add_vips(&named, item->problems);
+	item_impact_add_backends(&named, item, &said.missed);
 	said.missed = item_impact_subtract(&said.missed, &named, arena);
 	map_done(&named);
 	/* It lists the dependents, too. */
@@ -167,7 +190,7 @@ struct statement item_impact_statement(const struct item *item, struct arena *ar
 	    item_impact_has_dependents(item))
 		said.then = NULL;
 	/* The same for the databases that have lost their primary with a node. */
-	if (impact->unwritable.count > 0 && item->cause->id == PROBLEM_NODE_UNCLEAN)
+	if (!has_states && impact->unwritable.count > 0 && item->cause->id == PROBLEM_NODE_UNCLEAN)
 		said.then = NULL;
 	return said;
 }

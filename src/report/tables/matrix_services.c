@@ -230,9 +230,11 @@ void matrix_services_join(struct matrix_builder *b, size_t resource)
 	const char *name = b->cluster->services[backend->service].shared_name;
 	if (strcmp(name, b->row->name) != 0)
 		b->row->service = arena_strdup(b->matrix->arena, name);
-	if (b->row->service != NULL && (b->row->alias == NULL || b->row->mark == MARK_OK))
-		b->row->alias = b->row->service;
+	const bool is_plain = b->row->alias == NULL || b->row->mark == MARK_OK;
 	matrix_services_add_backend(b, backend);
+	/* The card names the member that has failed, and the headline counts the service. */
+	if (b->row->service != NULL && (is_plain || live_incident_is_counted(b->row->outage)))
+		b->row->alias = b->row->service;
 }
 
 /* A failing service keeps a row while no HAProxy reports its backend. */
