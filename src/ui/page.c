@@ -132,16 +132,19 @@ static size_t page_command_bytes(const char *start, const char *text, int room)
 {
 	const size_t most = line_bytes(text, room);
 	size_t len = most;
-	char quote = '\0';
+	bool is_double = false;
+	bool is_single = false; /* also within double quotes, for the shell on the other host */
 	for (const char *c = start; c <= text + most; c++) {
-		if (*c == '\\' && quote != '\'' && c[1] != '\0')
+		if (*c == '\\' && (is_double || !is_single) && c[1] != '\0') {
 			c++;
-		else if (*c == quote)
-			quote = '\0';
-		else if (quote == '\0' && (*c == '\'' || *c == '"'))
-			quote = *c;
-		else if (*c == ' ' && c > text && quote != '\'')
+		} else if (*c == '"' && (is_double || !is_single)) {
+			is_double = !is_double;
+			is_single = false;
+		} else if (*c == '\'') {
+			is_single = !is_single;
+		} else if (*c == ' ' && c > text && !is_single) {
 			len = (size_t)(c - text);
+		}
 	}
 	return len;
 }

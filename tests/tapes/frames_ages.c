@@ -159,8 +159,10 @@ static bool frames_ages_joins_outages(struct frames_ages *ages, const struct fra
 		const char *line = frames_ages_copy_line(at, "", arena);
 		if (!text_has_prefix(line, "Last incident: ") &&
 		    !text_has_prefix(line, "Before that: ")) {
-			is_certain |= frames_says_outage(at) || strstr(line, "  DOWN") != NULL ||
-				      strstr(line, "  UNREACHABLE") != NULL;
+			const bool is_down = strstr(line, "  DOWN") != NULL ||
+					     strstr(line, "  UNREACHABLE") != NULL;
+			is_certain |=
+				frames_says_outage(at) || (is_down && strchr(line, '?') == NULL);
 			continue;
 		}
 		summaries++;

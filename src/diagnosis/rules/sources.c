@@ -280,8 +280,7 @@ static void sources_explain_login(struct rule_context *ctx, struct problem *p,
 	p->said.place = host_name(source->host);
 	p->said.to_place = true;
 	p->said.why = barrier_cause(source->barrier);
-	if (p->said.then == NULL)
-		p->said.then = rules_words(ctx, sources_daemon(source), " there is not monitored");
+	p->said.then = rules_words(ctx, sources_daemon(source), " there is not monitored");
 }
 
 /* A HAProxy cannot respond if its host is dead, or Pacemaker does not run it there. */
