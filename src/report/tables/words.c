@@ -565,7 +565,14 @@ const char *words_service_outage(const struct world_cluster *wc,
 
 const char *service_word(const struct world_cluster *wc, const struct cluster_service *service)
 {
-	return text_or(words_service_outage(wc, service), words_service_current(wc, service));
+	const char *word = words_service_current(wc, service);
+	const enum live_outage outage =
+		live_incidents_state(wc->problems, THING_BACKEND, service->shared_name)->outage;
+	/* The rules are still waiting to see whether this outage lasts. */
+	if (word == reaches[REACH_NONE] && !live_incident_is_counted(outage) &&
+	    service_mark(wc, service) < MARK_CRITICAL)
+		return reaches[REACH_UNSURE];
+	return text_or(words_service_outage(wc, service), word);
 }
 
 void change_words(const struct pcmk_summary *summary, int64_t now_ms, struct bytes *out)
