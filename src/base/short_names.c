@@ -125,6 +125,14 @@ static bool short_names_is_in_path(const char *text, const char *at)
 	return word[0] == '/' || memmem(word, (size_t)(at - word), "://", 3) != NULL;
 }
 
+static bool short_names_is_quoted(const char *text, const char *at)
+{
+	bool is_open = false;
+	for (; text < at; text++)
+		is_open ^= *text == '"';
+	return is_open;
+}
+
 static bool short_names_is_kept(const char *text, const char *at)
 {
 	VEC_FOREACH (const char *const, kept, &shown->kept) {
@@ -137,23 +145,40 @@ static bool short_names_is_kept(const char *text, const char *at)
 	return false;
 }
 
-const char *short_names_apply(const char *text, struct bytes *out)
+/* Appends a part of a text up to its last replaced name, and returns where the rest begins. */
+static const char *short_names_replace(const char *text, const char *from, const char *end,
+				       struct bytes *out)
 {
 	if (short_names_is_idle() || map_get(&shown->kept_set, text) != MAP_NONE)
-		return text;
-	const char *copied = text;
-	for (struct short_names_match match = short_names_find(text); match.at != NULL;
+		return from;
+	for (struct short_names_match match = short_names_find(from);
+	     match.at != NULL && match.at + match.len <= end;
 	     match = short_names_find(match.at + match.len)) {
-		if (short_names_is_in_path(text, match.at) || short_names_is_kept(text, match.at))
+		if (short_names_is_in_path(text, match.at) ||
+		    short_names_is_quoted(text, match.at) || short_names_is_kept(text, match.at))
 			continue;
-		bytes_append(out, copied, (size_t)(match.at - copied));
+		bytes_append(out, from, (size_t)(match.at - from));
 		bytes_append_string(out, match.name);
-		copied = match.at + match.len;
+		from = match.at + match.len;
 	}
-	if (copied == text)
+	return from;
+}
+
+const char *short_names_apply(const char *text, struct bytes *out)
+{
+	if (short_names_is_idle())
 		return text;
-	bytes_append_string(out, copied);
+	const char *rest = short_names_replace(text, text, text + strlen(text), out);
+	if (rest == text)
+		return text;
+	bytes_append_string(out, rest);
 	return out->data;
+}
+
+void short_names_append_part(const char *text, const char *from, const char *end, struct bytes *out)
+{
+	const char *rest = short_names_replace(text, from, end, out);
+	bytes_append(out, rest, (size_t)(end - rest));
 }
 
 const char *short_names_in(const char *text)

@@ -28,8 +28,12 @@ void short_names_resume(struct short_names *names);
 const char *short_names_keep(const char *text);
 
 /* Returns `text` itself, or its short form in `out`, which must be empty. Only whole names are
- * replaced, and none in a path or URL. */
+ * replaced, and none in a path, a URL or quotation marks. */
 const char *short_names_apply(const char *text, struct bytes *out);
+
+/* Appends the short form of some whole words of a text. What is exempt in all of it is so here. */
+void short_names_append_part(const char *text, const char *from, const char *end,
+			     struct bytes *out);
 
 /* The same, for a text that must last until short_names_end(). */
 const char *short_names_in(const char *text);

@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/host.h"
+#include "base/same.h"
 #include "base/vec.h"
 #include "model/bundle.h"
 #include "model/excerpt.h"
@@ -95,15 +96,40 @@ static void node_names_add_nodes(struct node_names *all, const struct cluster *c
 	}
 }
 
-/* A source may reach a node in another domain, or be on a host that is no node. */
-static void node_names_add_source(struct node_names *all, const char *name)
+/* Whether a name is what is left of a label without its first words. */
+static bool node_names_is_tail(const char *label, const char *name)
 {
-	if (name == NULL || strchr(name, '.') == NULL)
-		return;
-	if (map_get(&all->node_labels, node_names_labels(name, 1, all->arena)) != MAP_NONE)
+	for (const char *dash = label; (dash = strchr(dash, '-')) != NULL; dash++) {
+		if (strcmp(dash + 1, name) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* `node`: the label of the node that the source is on, or NULL. It may be reached in another domain. */
+static void node_names_add_spelling(struct node_names *all, const char *name, const char *node)
+{
+	if (same_text(node, node_names_labels(name, 1, all->arena)) &&
+	    map_get(&all->node_labels, node) != MAP_NONE)
 		VEC_PUSH(&all->aliases, const char *, name);
-	else
+	else if (node == NULL || !node_names_is_tail(node, name))
 		node_names_add(all, name, false);
+}
+
+static void node_names_add_source(struct node_names *all, const struct cluster *cluster,
+				  const struct snapshot_source *source)
+{
+	const size_t at = cluster == NULL ? CLUSTER_NONE : cluster_source_node(cluster, source);
+	const char *node = at == CLUSTER_NONE
+				   ? NULL
+				   : node_names_labels(cluster->nodes[at].name, 1, all->arena);
+	const char *host = source->host == NULL ? NULL : host_name(source->host);
+	if (host != NULL)
+		node_names_add_spelling(all, host, node);
+	/* An instance that is named after its host is no second one. */
+	if (source->instance != NULL &&
+	    (host == NULL || !same_text(source->instance, node_names_labels(host, 1, all->arena))))
+		node_names_add_spelling(all, source->instance, node);
 }
 
 /* Gives each host the fewest labels that no other one begins with. */
@@ -224,12 +250,9 @@ void node_names_begin(const struct world_cluster *clusters, size_t count)
 			node_names_add_nodes(&all, clusters[i].cluster);
 	}
 	for (size_t i = 0; i < count && all.hosts.count <= HOSTS_MOST; i++) {
-		for (size_t k = 0; k < clusters[i].snapshot->source_count; k++) {
-			const struct snapshot_source *source = &clusters[i].snapshot->sources[k];
-			node_names_add_source(&all, source->instance);
-			if (source->host != NULL)
-				node_names_add_source(&all, host_name(source->host));
-		}
+		for (size_t k = 0; k < clusters[i].snapshot->source_count; k++)
+			node_names_add_source(&all, clusters[i].cluster,
+					      &clusters[i].snapshot->sources[k]);
 	}
 	short_names_begin();
 	if (all.hosts.count <= HOSTS_MOST) {

@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/same.h"
+#include "base/short_names.h"
 
 #define X(id, word) [id] = (word),
 const char *const trait_words[TRAIT_KIND_COUNT] = { TRAIT_KINDS(X) };
@@ -101,11 +102,13 @@ const char *trait_describe_differences(const struct difference *items, size_t co
 		if (i == 0 || !same_text(d->host, d[-1].host) ||
 		    !same_text(d->daemon, d[-1].daemon))
 			bytes_printf(&text, "%s on %s: ", d->daemon, d->host);
+		const size_t observed = text.len;
 		bytes_printf(&text, "%s%s", phrases[d->kind].lead, d->name);
 		if (phrases[d->kind].verb == NULL)
 			trait_append_digests(d, &text);
 		else
 			trait_append_values(d, &text);
+		short_names_keep(text.data + observed);
 	}
 	return count == 0 ? NULL : arena_take(arena, &text);
 }

@@ -8,8 +8,10 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/find_text.h"
+#include "base/short_names.h"
 #include "base/text.h"
 #include "diagnosis/changes/events.h"
 #include "model/names.h"
@@ -289,6 +291,23 @@ static const struct html_thing *html_links_find_word(const struct html_links *li
 	return html_links_is_clear(word) ? thing : NULL;
 }
 
+/* Writes a part of a text, as a link if `thing` is not NULL. Only the whole text shows which names stay long. */
+static void html_links_put_part(FILE *out, const char *text, const char *from, const char *end,
+				const struct html_thing *thing)
+{
+	struct bytes part = { 0 };
+	if (from == end)
+		return;
+	short_names_append_part(text, from, end, &part);
+	struct short_names *names = short_names_suspend();
+	if (thing != NULL)
+		html_link(out, thing->place, part.data);
+	else
+		html_text(out, part.data);
+	short_names_resume(names);
+	bytes_done(&part);
+}
+
 void html_linked(FILE *out, const struct html_links *links, const char *text)
 {
 	static const char around[] = " ,;()\"'\n\t";
@@ -312,13 +331,13 @@ void html_linked(FILE *out, const struct html_links *links, const char *text)
 			thing = html_links_find_word(links, at, len, false);
 		}
 		if (thing != NULL) {
-			html_textf(out, "%.*s", (int)(at - written), written);
-			html_link(out, thing->place, thing->name);
+			html_links_put_part(out, text, written, at, NULL);
+			html_links_put_part(out, text, at, at + len, thing);
 			written = at + len;
 		}
 		at += len;
 	}
-	html_text(out, written);
+	html_links_put_part(out, text, written, written + strlen(written), NULL);
 }
 
 void html_linked_names(FILE *out, const struct html_links *links, enum html_kind kind,

@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/short_names.h"
 #include "base/vec.h"
 #include "model/tri.h"
 #include "report/tables/list.h"
@@ -210,6 +211,7 @@ void details_history(struct details *d, size_t index)
 
 static void add_pairs(struct details *d, const char *title, const struct cib_pairs *pairs)
 {
+	struct short_names *names = short_names_suspend();
 	for (size_t i = 0; i < pairs->count; i++) {
 		const struct cib_pair *pair = &pairs->items[i];
 		if (i == 0)
@@ -219,6 +221,7 @@ static void add_pairs(struct details *d, const char *title, const struct cib_pai
 			     pair->from != NULL ? pair->from : "", pair->from != NULL ? ")" : "",
 			     pair->conditional ? "  (rule-based)" : "");
 	}
+	short_names_resume(names);
 }
 
 static void add_configured_operation(struct details *d, const struct cib_operation *o)

@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/num.h"
+#include "base/short_names.h"
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/corosync.h"
@@ -225,6 +226,7 @@ static void add_attributes(struct details *d, const struct cluster_node *node)
 {
 	details_section_of(d, "Attributes", SECTION_PACEMAKER);
 	size_t count = node->pcmk == NULL ? 0 : node->pcmk->attribute_count;
+	struct short_names *names = short_names_suspend();
 	for (size_t i = 0; i < count; i++) {
 		const struct pcmk_attribute *a = &node->pcmk->attributes[i];
 		details_rowf(d, "", ROLE_TEXT, "%s = %s%s%s", a->name,
@@ -232,6 +234,7 @@ static void add_attributes(struct details *d, const struct cluster_node *node)
 			     a->expected != NULL ? ", expected " : "",
 			     a->expected != NULL ? a->expected : "");
 	}
+	short_names_resume(names);
 	if (count == 0)
 		details_say(d, ROLE_DIM, "None reported.");
 }

@@ -8,6 +8,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/short_names.h"
 #include "base/text.h"
 #include "model/bundle.h"
 #include "model/merged.h"
@@ -133,7 +134,9 @@ static void add_attributes(struct page *page, const struct cluster_node *node)
 		bytes_printf(&text, "%s%s=%s", text.len > 0 ? ", " : "", a->name,
 			     a->value != NULL ? a->value : "");
 	}
+	struct short_names *names = short_names_suspend();
 	add_list(page, "attributes", &text);
+	short_names_resume(names);
 	bytes_done(&text);
 }
 

@@ -111,6 +111,8 @@ static void review_add_finding(struct page *page, const struct world_cluster *wc
 {
 	enum mark mark = mark_of_severity(finding->severity);
 	size_t resource = cluster_resource_first(wc->cluster, finding->subject);
+	/* A finding may be about how a name is spelled. */
+	struct short_names *names = short_names_suspend();
 	page_gap(page);
 	page_pair(page, role_of_mark(mark), 1, mark_glyph(mark, ascii), ROLE_TEXT, TEXT_INDENT,
 		  finding->text);
@@ -122,8 +124,8 @@ static void review_add_finding(struct page *page, const struct world_cluster *wc
 	review_add_more(page, "evidence", finding->evidence);
 	review_add_more(page, "risk", finding->effect);
 	review_add_more(page, "fix", finding->remedy);
-	review_add_more(page, finding->remedy == NULL ? "fix" : "",
-			short_names_keep(finding->command));
+	review_add_more(page, finding->remedy == NULL ? "fix" : "", finding->command);
+	short_names_resume(names);
 }
 
 static void review_draw(const struct world *world, void *state, struct surface *surface,

@@ -107,10 +107,22 @@ static bool frames_names_misnames(const char *words, const char *name, const str
 		frames_names_has_short_command(words, name, brief, commands, arena));
 }
 
+/* A changed setting shows its values as written: set to "NAME". */
+static const char *frames_names_drop_values(const char *frame, struct arena *arena)
+{
+	char *text = arena_strdup(arena, frame);
+	for (char *at = text; (at = strchr(at, '"')) != NULL; at++) {
+		const size_t len = strcspn(at + 1, "\" \n");
+		if (at[1 + len] == '"')
+			memset(at, ' ', len + 2);
+	}
+	return text;
+}
+
 static bool frames_names_are_wrong(const struct frame *frame, const struct world_cluster *wc,
 				   struct arena *arena)
 {
-	const char *words = frames_names_words(frame->text, arena);
+	const char *words = frames_names_words(frames_names_drop_values(frame->text, arena), arena);
 	struct vec commands = frames_names_commands(wc, arena);
 	bool is_wrong = false;
 	for (size_t i = 0; i < wc->cluster->node_count; i++) {
