@@ -5,7 +5,11 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "model/network/facts.h"
+#include "model/network/network.h"
 #include "model/network/passive.h"
+#include "report/tables/tile.h"
+#include "report/tables/verdict.h"
 #include "support/judge.h"
 #include "support/test.h"
 
@@ -226,6 +230,40 @@ static void a_page_on_a_vip_is_a_notice_only_while_another_host_is_read(void **s
 	}
 }
 
+static void a_dead_haproxy_is_not_called_unmonitored(void **state)
+{
+	for (int is_dead = 0; is_dead <= 1; is_dead++) {
+		struct builder *b = builder_members("n1", "n2", NULL);
+		builder_failed_source(b, "haproxy:n1", "ssh", SECTION_HAPROXY, "refused");
+		struct snapshot *snapshot = builder_snapshot(b);
+		snapshot->sources[snapshot->source_count - 1].instance = "n1";
+		struct arena *arena = arena_new();
+		struct network_facts *facts = arena_alloc(arena, sizeof(*facts));
+		struct section *section = section_new(SECTION_NETWORK, arena);
+		facts->host = "n1";
+		facts->haproxy = is_dead ? PROCESS_STOPPED : PROCESS_RUNNING;
+		section->data.network = facts;
+		snapshot_add_network(snapshot, NETWORK_PREFIX "n1", "n1", section);
+		section_unref(section);
+		struct judged judged = judge_snapshot(snapshot);
+		const struct problem *p = judge_first(&judged, PROBLEM_SOURCE_FAILED);
+		assert_non_null(p);
+		const struct item item =
+			item_of_problem(judged.problems, (size_t)(p - judged.problems->items));
+		assert_string_equal(tile_brief(&item), is_dead ? "NO HAPROXY" : "NOT MONITORED");
+		judged_done(&judged);
+	}
+}
+
+static void a_passive_haproxy_says_so(void **state)
+{
+	char words[64];
+	struct snapshot_source source = { .kind = "unix", .status.state = FETCH_OFF };
+	assert_string_equal(source_words(&source, 0, words, sizeof(words)), "not monitored");
+	source.status.failure = FAILURE_PASSIVE;
+	assert_string_equal(source_words(&source, 0, words, sizeof(words)), "passive");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -239,6 +277,8 @@ int main(void)
 		cmocka_unit_test(a_source_without_any_state_is_unknown),
 		cmocka_unit_test(a_status_that_lists_less_than_it_counts_is_partial),
 		cmocka_unit_test(hidden_servers_and_unrecognized_states_are_reported),
+		cmocka_unit_test(a_dead_haproxy_is_not_called_unmonitored),
+		cmocka_unit_test(a_passive_haproxy_says_so),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -14,6 +14,7 @@
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/problem.h"
+#include "report/tables/tile.h"
 #include "report/tables/verdict.h"
 #include "ui/bigtext.h"
 #include "ui/spacing.h"
@@ -91,7 +92,7 @@ static void frame_header_add_item(struct header *header, const struct item *firs
 		header->aside = frame_header_name(wc);
 		return;
 	}
-	header->aside = first->is_recovering ? "RECOVERING" : rule->brief;
+	header->aside = tile_brief(first);
 	header->first = *first;
 }
 

@@ -269,6 +269,7 @@ static void sources_explain_stopped(struct rule_context *ctx, struct problem *p,
 				      .place = host->name,
 				      .reason = network_haproxy_reason(host),
 				      .then = p->said.then };
+	p->brief = "NO HAPROXY";
 	p->advice.first = rules_look_on(ctx, host->login, "systemctl", "status",
 					facts_haproxy_unit(host->facts));
 }

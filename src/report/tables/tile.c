@@ -215,6 +215,20 @@ static const char *tile_add_users(const char *words, const char *users, struct a
 	return users == NULL ? words : arena_printf(arena, "%s; %s", words, users);
 }
 
+const char *tile_brief(const struct item *item)
+{
+	const struct problem_rule *rule = problem_rule_of(item->cause->id);
+	if (rule == NULL)
+		return NULL;
+	if (item->is_recovering)
+		return "RECOVERING";
+	/* A problem's own form would hide the others of its line, and a longer one may not fit. */
+	const char *own = text_or(item->cause->brief, rule->brief);
+	return item_subject(item).also.count == 0 && text_width(own) <= text_width(rule->brief)
+		       ? own
+		       : rule->brief;
+}
+
 struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
 {
 	const struct verdict verdict = verdict_of(wc, arena);
@@ -235,10 +249,8 @@ struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct 
 	if (first->cause == NULL)
 		return tile;
 	const struct statement subject = item_subject(first);
-	const struct problem_rule *rule = problem_rule_of(first->cause->id);
 	const char *users = item_impact_text(first, arena);
-	if (rule != NULL)
-		tile.brief = first->is_recovering ? "RECOVERING" : rule->brief;
+	tile.brief = tile_brief(first);
 	tile.since_ms = first->age.since_ms;
 	tile.text = tile_add_users(item_text(first, arena), users, arena);
 	tile.impact = item_impact(first);

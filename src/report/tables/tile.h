@@ -14,6 +14,8 @@
 #include "model/severity.h"
 #include "model/world.h"
 
+struct item;
+
 struct tile {
 	enum mark mark;
 	const char *name;
@@ -43,6 +45,9 @@ struct tile_set tile_services(const struct world_cluster *wc, int64_t now_ms, st
 struct tile_set tile_resources(const struct world_cluster *wc, int64_t now_ms, struct arena *arena);
 struct tile_set tile_applications(const struct world_cluster *wc, int64_t now_ms,
 				  struct arena *arena);
+
+/* An item's short form, for block letters: "NO HAPROXY"; or NULL. */
+const char *tile_brief(const struct item *item);
 
 /* A cluster as a whole. It is "LOST" if none of its sources answers any more. */
 struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct arena *arena);
