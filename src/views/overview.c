@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/wording/item.h"
+#include "diagnosis/wording/observations.h"
 #include "model/problem.h"
 #include "report/problems/about.h"
 #include "report/tables/facts.h"
@@ -291,7 +292,7 @@ static void overview_draw_problems(struct overview *o, const struct world_cluste
 	struct rect place = *rect;
 	const struct problem *first = item_first(wc->problems).cause;
 	const bool has_observed =
-		first != NULL && first->quotes.count + first->difference_count > 0;
+		first != NULL && (observations_has_quote(first) || first->difference_count > 0);
 	place.height = most(rect->height - least(grid, has_observed ? GRID_BARE : GRID_LEAST),
 			    rect->height / 2 + 2);
 	o->problems.idle = overview_is_in_grid(o);

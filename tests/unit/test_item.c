@@ -12,6 +12,8 @@
 #include "base/text.h"
 #include "console/actor.h"
 #include "console/wall/board.h"
+#include "console/wall/front.h"
+#include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/wording/headline.h"
 #include "model/reason.h"
@@ -258,6 +260,45 @@ static void only_a_logged_error_replaces_an_unknown_cause(void **state)
 	assert_null(problem_card(&wc, &first, 0, arena).why);
 }
 
+static void an_unrelated_line_does_not_hide_that_the_log_says_nothing(void **state)
+{
+	const struct snapshot examined = { .service_count = 1 };
+	const struct world_cluster wc = { .snapshot = &examined, .problems = make_two() };
+	const struct reason silent = { .kind = REASON_UNKNOWN,
+				       .node = "n1",
+				       .healthy = 1U << SUSPECT_LOG };
+	struct quote quote = { "listening on port 80", "a.log", .score = 0 };
+	struct item first = item_first(wc.problems);
+	struct problem cause = *first.cause;
+	cause.quotes = (struct quotes){ &quote, 1 };
+	cause.reason = &silent;
+	first.cause = &cause;
+	assert_string_equal(problem_card_brief(&wc, &first, 0, arena).why,
+			    "the log on n1 does not say why");
+	quote.score = QUOTE_SCORE_PLAIN;
+	assert_null(problem_card_brief(&wc, &first, 0, arena).why);
+}
+
+static void the_wall_and_the_page_leave_out_the_events_of_sources(void **state)
+{
+	const struct picture picture = { .world = &shown.w.world, .arena = arena };
+	const size_t before = ticker_count(&picture);
+	struct event_list list = { 0 };
+	event_list_add(&list, EVENT_SOURCE, SEVERITY_WARNING, "corosync", "cannot be read");
+	event_list_add(&list, EVENT_RESOURCE, SEVERITY_WARNING, "batch", "batch has slipped");
+	events_add(shown.w.events, &list, shown.w.history, shown.w.world.now_ms + 600000);
+	event_list_done(&list);
+	assert_int_equal(ticker_count(&picture), before + 1);
+	char *html = NULL;
+	size_t size;
+	FILE *out = open_memstream(&html, &size);
+	html_past(out, &shown.w.wc, NULL, shown.w.world.now_ms + 600000, arena);
+	fclose(out);
+	assert_has(html, "has slipped");
+	assert_null(strstr(html, "cannot be read"));
+	free(html);
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
@@ -278,6 +319,11 @@ int main(void)
 						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(a_known_cause_is_never_called_unknown, set_up,
 						tear_down),
+		cmocka_unit_test_setup_teardown(
+			an_unrelated_line_does_not_hide_that_the_log_says_nothing, set_up,
+			tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_wall_and_the_page_leave_out_the_events_of_sources, set_up, tear_down),
 	};
 	setlocale(LC_ALL, "C.UTF-8");
 	return cmocka_run_group_tests(tests, NULL, NULL);

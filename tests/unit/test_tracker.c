@@ -872,6 +872,22 @@ static void only_outages_within_a_minute_are_one_incident(void **state)
 	assert_int_equal(live_incident_earlier_outage(problems, last)->tolls[0].failing_ms, 20000);
 }
 
+static void an_unrelated_line_does_not_replace_the_decisive_one(void **state)
+{
+	static const struct quote quotes[] = {
+		{ "cannot bind", "a.log", .score = QUOTE_SCORE_ERROR },
+		{ "a client has left", "a.log", .score = 0 },
+		{ "the disk is full", "a.log", .score = QUOTE_SCORE_ERROR },
+	};
+	static const char *const kept[] = { "cannot bind", "cannot bind", "the disk is full" };
+	struct problem down = server_down("neutron", "ctl2");
+	for (size_t i = 0; i < ARRAY_SIZE(quotes); i++) {
+		down.quotes = (struct quotes){ &quotes[i], 1 };
+		SEE(2, down);
+		assert_string_equal(only()->cause.quotes.items[0].text, kept[i]);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -947,6 +963,7 @@ int main(void)
 		TEST(a_recovery_has_its_own_age),
 		TEST(a_lost_login_does_not_join_two_outages),
 		TEST(only_outages_within_a_minute_are_one_incident),
+		TEST(an_unrelated_line_does_not_replace_the_decisive_one),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

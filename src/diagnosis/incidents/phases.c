@@ -17,6 +17,7 @@
 #include "diagnosis/path/graph.h"
 #include "diagnosis/wording/age.h"
 #include "diagnosis/wording/headline.h"
+#include "diagnosis/wording/observations.h"
 #include "model/cluster.h"
 #include "model/reason.h"
 #include "model/running_transition.h"
@@ -241,7 +242,7 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	it->place.is_lost_node |= was.is_lost_node && it->cause.id == PROBLEM_NODE_OFFLINE;
 	if (phases_is_elsewhere(&it->cause, &known))
 		return;
-	if (it->cause.quotes.count + it->cause.difference_count == 0) {
+	if (!observations_has_quote(&it->cause) && it->cause.difference_count == 0) {
 		it->cause.quotes = known.quotes;
 		it->cause.differences = known.differences;
 		it->cause.difference_count = known.difference_count;

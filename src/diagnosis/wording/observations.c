@@ -136,6 +136,11 @@ static struct observations observations_find(struct observer o)
 				      count };
 }
 
+bool observations_has_quote(const struct problem *problem)
+{
+	return problem->quotes.count > 0 && problem->quotes.items[0].score > 0;
+}
+
 struct observations observations_best(const struct problem *problem, int64_t now_ms,
 				      struct arena *arena)
 {

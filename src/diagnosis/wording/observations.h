@@ -19,6 +19,9 @@ struct observations {
 	size_t count;
 };
 
+/* Whether a quote is about the problem. Its list also has the unrelated ones. */
+bool observations_has_quote(const struct problem *problem);
+
 /* Up to three that are about the problem, without a record that its statement quotes. */
 struct observations observations_best(const struct problem *problem, int64_t now_ms,
 				      struct arena *arena);

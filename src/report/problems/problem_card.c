@@ -16,6 +16,7 @@
 #include "diagnosis/wording/age.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/item_impact.h"
+#include "diagnosis/wording/observations.h"
 #include "model/problem.h"
 #include "model/reason.h"
 #include "model/remedy.h"
@@ -190,7 +191,7 @@ static const char *problem_card_explain(const struct world_cluster *wc, const st
 	if (!is_brief)
 		return reason_unknown_text(item->cause->reason, arena);
 	/* "The log does not say why" would stand above its lines. */
-	return item->cause->quotes.count + item->cause->excerpt_count > 0
+	return observations_has_quote(item->cause) || item->cause->excerpt_count > 0
 		       ? NULL
 		       : reason_unknown_summary(item->cause->reason, arena);
 }
