@@ -150,6 +150,10 @@ struct statement headline_subject(const struct live_incident *incident)
 	struct statement said = { .name = "the cluster",
 				  .verb = VERB_IS,
 				  .state = is_recovery ? "recovering" : "working again" };
+	if (incident->cause.kind == PROBLEM_UNREAD && same_text(cause.name, "holter"))
+		return (struct statement){ .name = cause.name,
+					   .verb = VERB_IS,
+					   .state = "monitoring again" };
 	if (incident->place.depth == DEPTH_CLUSTER || cause.name == NULL)
 		return said;
 	/* The cause may be about its fencing or its links. */

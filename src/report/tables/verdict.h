@@ -63,9 +63,9 @@ size_t verdict_others(const struct world *world);
 /* What broke in the only one of these: "site6: node3 was lost". NULL where there is none, or more. */
 const char *verdict_other(const struct world *world, struct arena *arena);
 
-/* What is late or lost of a cluster's sources, and why the first is: "NO SOURCE IS RESPONDING: all data shown may be stale.
- * pacemaker failed, data 3 min old: …", with how grave that is. Where there never was a picture it says so. NULL where
- * all answer in time. */
+/* Which of a cluster's sources are late or lost, and why the first is: "HOLTER CANNOT READ ANY
+ * SOURCE: all data shown may be stale; pacemaker unreadable, data 3m old: …". Sets `mark` to its
+ * severity. NULL if all respond in time. */
 const char *verdict_lost(const struct world_cluster *wc, int64_t now_ms, struct arena *arena,
 			 enum mark *mark);
 
