@@ -303,6 +303,32 @@ static void a_run_that_has_worked_ends_the_earlier_faults(UNUSED void **state)
 	}
 }
 
+static void a_restart_keeps_the_crash_if_the_onset_is_unknown(UNUSED void **state)
+{
+	static const char crash[] = "systemd[1]: a.service: Failed with result 'signal'.";
+	static const struct {
+		const char *first, *second;
+		int onset_s; /* the search ends at 90 */
+		bool is_kept;
+	} rows[] = {
+		{ "a[7]: giving up", crash, 90, true },
+		{ "a[7]: giving up", crash, 60, false },
+		{ "systemd[1]: Stopping a...", crash, 90, false },
+		{ "a[7]: giving up", "systemd[1]: Stopped a.", 90, false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct novelty novelty = { arena, FROM_MS, FROM_MS, FROM_MS + 90000,
+					   .onset_ms = FROM_MS + rows[i].onset_s * INT64_C(1000) };
+		struct vec lines = { 0 };
+		repeat(&lines, 20, 20, 1, rows[i].first);
+		repeat(&lines, 21, 21, 1, rows[i].second);
+		repeat(&lines, 30, 30, 1, "systemd[1]: Started a.");
+		novelty_skip_earlier_runs(&novelty, &lines);
+		assert_int_equal(novelty.from_ms, FROM_MS + (rows[i].is_kept ? 0 : 30000));
+		vec_done(&lines);
+	}
+}
+
 static void a_fault_that_recurs_does_not_become_usual(UNUSED void **state)
 {
 	static const char exit[] = "systemd[1]: a.service: Main process exited, code=exited";
@@ -504,6 +530,7 @@ int main(void)
 		cmocka_unit_test(last_words_outrank_the_complaints_of_a_stop),
 		cmocka_unit_test(a_run_that_has_worked_ends_the_earlier_faults),
 		cmocka_unit_test(a_stop_is_history_once_the_next_start_has_failed),
+		cmocka_unit_test(a_restart_keeps_the_crash_if_the_onset_is_unknown),
 		cmocka_unit_test(a_fault_that_recurs_does_not_become_usual),
 		cmocka_unit_test(an_early_exit_is_a_failed_start_whatever_the_units_type),
 		cmocka_unit_test(a_complaint_of_a_successful_start_is_no_reason),

@@ -276,25 +276,36 @@ static bool novelty_has_worked(const struct novelty *n, const struct log_record 
 	return started->at_ms + NOTICED_MS <= (n->onset_ms == 0 ? n->until_ms : n->onset_ms);
 }
 
+/* An onset that nobody saw is given as 0, or as the end of the search. */
+static bool novelty_knows_onset(const struct novelty *n)
+{
+	return n->onset_ms != 0 && n->onset_ms < n->until_ms;
+}
+
 void novelty_skip_earlier_runs(struct novelty *n, const struct vec *lines)
 {
 	struct vec records = { 0 };
 	int64_t starting_ms = 0;
-	bool is_automatic = false; /* then the crash before it may be this very fault */
+	bool is_stopping = false;
+	bool may_follow_fault = false; /* the crash before this start may be this very fault */
 	log_record_split(lines, NULL, n->arena, &records);
 	const struct log_record *all = records.items;
 	for (size_t i = 0; i < records.count; i++) {
 		if (all[i].voice != VOICE_SYSTEMD)
 			continue;
-		is_automatic |= strstr(all[i].text, "Scheduled restart job") != NULL;
+		const bool has_failed = novelty_is_failed_exit(&all[i]) ||
+					strstr(all[i].text, "Failed with result") != NULL;
+		is_stopping |= text_has_prefix(all[i].text, "Stopping ");
+		may_follow_fault |= strstr(all[i].text, "Scheduled restart job") != NULL ||
+				    (has_failed && !is_stopping && !novelty_knows_onset(n));
 		if (text_has_prefix(all[i].text, "Starting "))
 			starting_ms = all[i].at_ms;
-		if (text_has_prefix(all[i].text, "Started ") && !is_automatic &&
+		if (text_has_prefix(all[i].text, "Started ") && !may_follow_fault &&
 		    novelty_has_worked(n, &all[i], all + records.count))
 			n->from_ms = MAX(n->from_ms, starting_ms == 0 ? all[i].at_ms : starting_ms);
 		if (text_has_prefix_of("Started |Failed to start ", all[i].text)) {
 			starting_ms = 0;
-			is_automatic = false;
+			may_follow_fault = is_stopping = false;
 		}
 	}
 	vec_done(&records);

@@ -52,7 +52,8 @@ struct novelty {
 };
 
 /* Call this first, with the lines of the daemon's journal. If it has been started anew and has
- * worked before the fault, moves `from_ms` to that start: earlier records are of an earlier fault. */
+ * worked before the fault, moves `from_ms` to that start: earlier records are of an earlier fault.
+ * If the onset is unknown, a crash right before that start may be the fault, and is kept. */
 void novelty_skip_earlier_runs(struct novelty *novelty, const struct vec *lines);
 
 /* Adds one log's struct log_record, the oldest first. Those without a time belong to the fault. */
