@@ -112,7 +112,7 @@ class Stories(Case):
 
     def test_a_summary_names_the_fault_and_not_its_repair(self):
         timeline = play("--show", "--rate=10", "--services=1", "--interval=2", "--event=20-260:resource:1/123:1", "859")
-        self.assertRegex(timeline, "end critical .*: web had failed on node1, node2 and node3; web was down for 4m")
+        self.assertRegex(timeline, "end critical .*: web had failed on node1, node2 and node3; it was down for 4m")
 
     def test_no_end_gives_a_part_of_an_outage_for_the_whole(self):
         timeline = play("--show", "1300456")
