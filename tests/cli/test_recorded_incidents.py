@@ -42,7 +42,7 @@ class Stored(Incidents):
         self.record(tracked(0), tracked(100, incident("web", 100)), tracked(134, incident("web", 100, 130, "toll web 0 0 30000 12")))
         self.assert_listed(("web", 100, 130))
         summary = self.listed()[0]["summary"]
-        self.assertEqual(summary, "web was frozen; web was failing for 30s; 12 requests failed")
+        self.assertEqual(summary, "web was frozen; it was failing for 30s; 12 requests failed")
         for command in "incident", "handover":
             self.assertEqual(" ".join(cli_case.run(command, self.recording).stdout.split()).count(summary), 1, command)
         self.assertIn("web was frozen", cli_case.run("incident", self.recording, self.time(110), "--format=html").stdout)

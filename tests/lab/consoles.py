@@ -227,7 +227,7 @@ def console_keeps_and_marks_what_a_stopped_corosync_said(lab):
             console.see(r"node2\b.*member")
             lab.do("service", "node1", "corosync", "pause")
             try:
-                console.see(r"corosync (stale|failed)", 40)
+                console.see(r"corosync (stale|unreadable)", 40)
                 console.see(r"node2\b.*member")
             finally:
                 lab.do("service", "node1", "corosync", "continue")
@@ -269,7 +269,7 @@ def console_follows_a_haproxy_that_dies_and_is_recovered(lab):
         console.see(r"haproxy.* live")
         (old,) = lab.haproxies("node1")
         lab.out("node1", "kill", "-KILL", old)
-        console.see(r"haproxy.* (stale|failed)")
+        console.see(r"haproxy.* (stale|unreadable)")
         console.see(r"haproxy.* live")
         console.see(r"haproxy.*monitor|monitor.*haproxy")
         lab.out("node1", "crm_resource", "--cleanup")

@@ -79,7 +79,7 @@ def console_keeps_what_it_has_when_crm_mon_begins_to_hang(lab):
         console.see(r"node2\b.*online")
         with open(flag, "w"):
             pass
-        console.see(r"pacemaker (stale|failed)", 40)
+        console.see(r"pacemaker (stale|unreadable)", 40)
         console.see(r"node2\b.*online")
         os.unlink(flag)
         console.see(r"pacemaker live", 60)

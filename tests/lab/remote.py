@@ -197,13 +197,13 @@ def cut_and_restore(lab, option, noticed, seconds):
 
 @test
 def over_ssh_a_cut_link_is_stale_in_time_and_comes_back(lab):
-    cut_and_restore(lab, "--send-reader=no", r"pacemaker.* stale", 15)
+    cut_and_restore(lab, "--send-reader=no", r"pacemaker.* (stale|unreadable)", 15)
 
 
 @test
 def over_ssh_a_cut_link_silences_the_sent_reader_until_it_comes_back(lab):
     """That takes three heartbeats of 5s, unless a query that is under way times out first."""
-    cut_and_restore(lab, "--send-reader=yes", r"pacemaker node3 (stale|failed)", 20)
+    cut_and_restore(lab, "--send-reader=yes", r"pacemaker node3 (stale|unreadable)", 20)
 
 
 @test

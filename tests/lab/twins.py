@@ -128,8 +128,8 @@ def nothing_runs_in_a_twin_cluster(lab):
                 console.see(r"host node1 is running Pacemaker in another")
                 jump.run("do", "pacemaker-stop", "node2", "--yes=node2", OWN)
                 console.keys("1")
-                console.see(r"pacemaker prod2 failed", 60)
-                console.see(r"pacemaker prod2 failed.*host node1")
+                console.see(r"pacemaker prod2 unreadable", 60)
+                console.see(r"pacemaker prod2 unreadable.*host node1")
             assert not runs_pacemaker(lab) and runs_pacemaker(twin)
             lab.wait("stable")
 

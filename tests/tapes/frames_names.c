@@ -134,7 +134,8 @@ static bool frames_names_are_wrong(const struct frame *frame, const struct world
 		is_wrong |= !frame->has_grid && !bundle_is_guest(&wc->cluster->nodes[i]) &&
 			    strstr(words, frames_names_words(brief, arena)) == NULL;
 	}
-	for (size_t i = 0; i < wc->snapshot->source_count; i++) {
+	/* Until a node has been read, a source has the name that it was given. */
+	for (size_t i = 0; wc->cluster->node_count > 0 && i < wc->snapshot->source_count; i++) {
 		const char *instance = wc->snapshot->sources[i].instance;
 		is_wrong |= instance != NULL &&
 			    frames_names_misnames(words, instance, &commands, arena);

@@ -19,6 +19,21 @@ static bool headline_is_resource_failure(enum problem_code code)
 	       code == PROBLEM_FAILED_ACTION || code == PROBLEM_FAILED_ACTION_OLD;
 }
 
+static bool headline_is_unmonitored(enum problem_code code)
+{
+	switch (code) {
+	case PROBLEM_CLUSTER_UNREACHABLE:
+	case PROBLEM_CONFIGURATION_UNREAD:
+	case PROBLEM_HOLTER_CANNOT_POLL:
+	case PROBLEM_NO_STATS_SOCKET:
+	case PROBLEM_PERMISSION_DENIED:
+	case PROBLEM_SOURCE_FAILED:
+	case PROBLEM_SOURCE_SILENT:
+	case PROBLEM_SOURCE_STALE: return true;
+	default: return false;
+	}
+}
+
 /* Whether the cause only says that some of a service's requests or health checks fail. */
 static bool headline_is_symptom(const struct live_incident *incident)
 {
@@ -150,8 +165,8 @@ struct statement headline_subject(const struct live_incident *incident)
 	struct statement said = { .name = "the cluster",
 				  .verb = VERB_IS,
 				  .state = is_recovery ? "recovering" : "working again" };
-	if (incident->cause.kind == PROBLEM_UNREAD && same_text(cause.name, "holter"))
-		return (struct statement){ .name = cause.name,
+	if (headline_is_unmonitored(incident->cause.id))
+		return (struct statement){ .name = "holter",
 					   .verb = VERB_IS,
 					   .state = "monitoring again" };
 	if (incident->place.depth == DEPTH_CLUSTER || cause.name == NULL)
