@@ -21,6 +21,7 @@
 #include "diagnosis/review/review.h"
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/headline.h"
+#include "diagnosis/wording/rated.h"
 #include "diagnosis/wording/sentence.h"
 #include "engine/read_once.h"
 #include "model/live_incident.h"
@@ -254,24 +255,35 @@ static void check_append_figure(struct bytes *line, const char *name, const stru
 		bytes_printf(line, ";%lld", (long long)figure->most);
 }
 
-/* Whether the line of another problem of the same severity covers this one. */
-static bool check_is_covered(const struct check_rules *rules, const struct problems *problems,
-			     size_t problem)
+static enum severity check_grade_rated(const struct check_rules *rules,
+				       const struct problems *problems,
+				       const struct rated_problem *rated)
 {
-	size_t by = problem_group_leader(problems, problem);
-	return by != PROBLEM_NO_CAUSE &&
-	       check_rules_grade(rules, problems, &problems->items[by]) ==
-		       check_rules_grade(rules, problems, &problems->items[problem]);
+	struct problem problem = *rated->problem;
+	problem.severity = rated->severity;
+	return check_rules_grade(rules, problems, &problem);
 }
 
 static int64_t check_count_severity(const struct problems *problems,
 				    const struct check_rules *rules, enum severity severity)
 {
+	struct arena *arena = arena_new();
+	const struct rated_list list = rated_list(problems, arena);
 	int64_t count = 0;
-	for (size_t i = 0; i < problems->count; i++)
-		count += check_rules_grade(rules, problems, &problems->items[i]) == severity &&
-			 !check_is_consequence(rules, problems, &problems->items[i]) &&
-			 !check_is_covered(rules, problems, i);
+	for (size_t i = 0; i < list.count; i++) {
+		const struct rated_problem *rated = &list.items[i];
+		if (check_grade_rated(rules, problems, rated) != severity ||
+		    check_is_consequence(rules, problems, rated->problem))
+			continue;
+		/* The line of another problem of the same severity covers this one. */
+		const size_t by = rated->index == PROBLEM_NO_CAUSE
+					  ? PROBLEM_NO_CAUSE
+					  : problem_group_leader(problems, rated->index);
+		count += by == PROBLEM_NO_CAUSE ||
+			 check_grade_rated(rules, problems, &list.items[list.positions[by]]) !=
+				 severity;
+	}
+	arena_free(arena);
 	return count;
 }
 
@@ -497,12 +509,14 @@ static void check_emit_cluster(struct emitter *e, const struct world_cluster *wc
 	emit_open(e, NULL, '{', false);
 	emit_text(e, "name", wc->name);
 	emit_text(e, "status", check_status_name(status));
-	for (size_t i = json_list(e, "problems"); json_next(e, &i, wc->problems->count);) {
-		const struct problem *problem = &wc->problems->items[i];
-		emit_text(e, "status",
-			  check_status_name(check_grade(rules, wc->problems, problem)));
-		emit_problem(e, problem);
+	struct arena *arena = arena_new();
+	const struct rated_list list = rated_list(wc->problems, arena);
+	for (size_t i = json_list(e, "problems"); json_next(e, &i, list.count);) {
+		const enum severity grade = check_grade_rated(rules, wc->problems, &list.items[i]);
+		emit_text(e, "status", check_status_name(check_severity_status(grade)));
+		emit_problem(e, &list.items[i]);
 	}
+	arena_free(arena);
 	json_unchecked_emit(e, wc->cluster, wc->problems);
 	emit_texts(e, "rules_skipped", wc->problems->skipped, wc->problems->skipped_count);
 	emit_open(e, "figures", '{', false);

@@ -31,8 +31,8 @@ void emit_service(struct emitter *e, const struct cluster *cluster,
 		  const struct cluster_service *service);
 
 /* All of a problem but how grave it is, which a check may see otherwise. */
-struct problem;
-void emit_problem(struct emitter *e, const struct problem *p);
+struct rated_problem;
+void emit_problem(struct emitter *e, const struct rated_problem *rated);
 
 /* The key "applications". */
 void json_applications_emit(struct emitter *e, const struct cluster *cluster);

@@ -154,6 +154,30 @@ class Check(Case):
                     if known != "OK":
                         self.assertIn(f"{name} has data that is 1d", result.stdout)
 
+    def test_a_problem_has_one_severity_in_every_format(self):
+        for second, severity in ("NOLB", "critical"), ("UP", "warning"):
+            with self.subTest(second):
+                stats = self.write("stats.csv", "# pxname,svname,type,status,check_status,weight,act,bck,scur,stot,lastchg,mode,\n"
+                                   "api,a1,2,DOWN,L4CON,10,1,0,0,0,60,tcp,\napi,a2,2,UP,L4OK,10,1,0,0,0,600,tcp,\n"
+                                   "api,a3,2,UP,L4OK,10,1,0,0,0,600,tcp,\napi,BACKEND,1,UP,,20,2,0,0,0,600,tcp,\n"
+                                   f"read,db1,2,DOWN,L7OK,10,1,0,0,0,60,tcp,\nread,db2,2,{second},L7OKC,10,1,0,0,0,600,tcp,\n"
+                                   "read,BACKEND,1,UP,,10,1,0,0,0,600,tcp,\n")
+                critical = int(severity == "critical")
+                checked = json.loads(run("check", stats, "--format=json").stdout)["clusters"][0]
+                cluster = json.loads(run("status", stats, "--format=json").stdout)["clusters"][0]
+                metrics = run("status", stats, "--format=prometheus").stdout
+                self.assertEqual([checked["status"], checked["problems"][0]["status"], cluster["state"], cluster["problems"][0]["severity"]], [severity] * 4)
+                self.assertEqual([checked["figures"]["problems_critical"], cluster["counts"]["problems"]["critical"]], [critical] * 2)
+                self.assertEqual(checked["figures"]["problems_warning"], cluster["counts"]["problems"]["warning"])
+                self.assertIn(f'holter_problems{{severity="critical"}} {critical}\n', metrics)
+                self.assertEqual(len(re.findall(r'(?m)^holter_problem{.*severity="critical"', metrics)), critical)
+                for incident in cluster["incidents"]:
+                    lead = cluster["problems"][incident["problems"][0]]
+                    self.assertEqual((lead["subject"], lead["severity"]), (incident["cause"]["subject"], incident["severity"]))
+                for problem in cluster["problems"]:
+                    if problem["cause"] is not None:
+                        self.assertEqual(problem["subject"].split("/")[0], cluster["problems"][problem["cause"]]["subject"])
+
     def test_no_source_is_3(self):
         self.expect(run("check", "--pacemaker=off", "--corosync=off", "--haproxy=off"), 3, "UNKNOWN")
 

@@ -8,10 +8,10 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "base/map.h"
 #include "config.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
+#include "diagnosis/wording/rated.h"
 #include "model/fencing.h"
 #include "model/live_incident.h"
 #include "model/loss.h"
@@ -67,75 +67,46 @@ static void metrics_own_put_state(struct metrics *m, const struct world_cluster 
 /* Counts as the console does: a consequence belongs to its cause. */
 static void metrics_own_put_counts(struct metrics *m, const struct world_cluster *wc)
 {
-	for (int i = SEVERITY_INFO; wc->problems != NULL && i < SEVERITY_COUNT; i++)
-		metrics_put(m, (double)wc->problems->lines[i],
-			    METRIC_LABELS({ "severity", severity_name((enum severity)i) }));
-}
-
-/* Whether only its services' levels give an incident its severity. Its cause then stands in for a
- * problem, because the alert rules select those. */
-static bool metrics_own_is_held(const struct problems *problems, const struct live_incident *it)
-{
-	const enum severity held = live_incident_floor(problems->incidents, it).held;
-	for (size_t i = 0; i < it->root_count; i++) {
-		if (problems->items[it->roots[i]].severity >= held)
-			return false;
-	}
-	return held > SEVERITY_INFO && held == it->severity;
-}
-
-static const char *metrics_own_key(const struct problem *p, struct arena *arena)
-{
-	return arena_printf(arena, "%s:%s", p->code, p->subject);
-}
-
-/* Calls `put` once for each code and subject among those causes and the problems. */
-static void metrics_own_visit_problems(struct metrics *m, const struct problems *problems,
-				       void (*put)(struct metrics *m, const struct problem *p))
-{
-	const struct live_incidents *all = live_incident_list(problems);
 	struct arena *arena = arena_new();
-	struct map held = { 0 };
-	for (size_t i = 0; i < all->open_count; i++) {
-		const struct live_incident *it = &all->items[i];
-		if (!metrics_own_is_held(problems, it) ||
-		    !map_add(&held, metrics_own_key(&it->cause, arena), i))
-			continue;
-		struct problem cause = it->cause;
-		cause.severity = it->severity;
-		cause.acked_until_ms = it->is_acked ? INT64_MAX : 0;
-		put(m, &cause);
-	}
-	for (size_t i = 0; i < problems->count; i++) {
-		const struct problem *p = &problems->items[i];
-		if (held.used == 0 || map_get(&held, metrics_own_key(p, arena)) == MAP_NONE)
-			put(m, p);
-	}
-	map_done(&held);
+	const struct rated_list list = rated_list(wc->problems, arena);
+	for (int i = SEVERITY_INFO; wc->problems != NULL && i < SEVERITY_COUNT; i++)
+		metrics_put(m, (double)list.lines[i],
+			    METRIC_LABELS({ "severity", severity_name((enum severity)i) }));
+	arena_free(arena);
+}
+
+static void metrics_own_visit_problems(struct metrics *m, const struct world_cluster *wc,
+				       void (*put)(struct metrics *m, const struct problem *p,
+						   enum severity severity))
+{
+	struct arena *arena = arena_new();
+	const struct rated_list list = rated_list(wc->problems, arena);
+	for (size_t i = 0; i < list.count; i++)
+		put(m, list.items[i].problem, list.items[i].severity);
 	arena_free(arena);
 }
 
 /* Consequences have a label: alerts are for their causes. */
-static void metrics_own_put_problem(struct metrics *m, const struct problem *p)
+static void metrics_own_put_problem(struct metrics *m, const struct problem *p,
+				    enum severity severity)
 {
 	metrics_put(
 		m, 1,
-		METRIC_LABELS({ "code", p->code }, { "severity", severity_name(p->severity) },
+		METRIC_LABELS({ "code", p->code }, { "severity", severity_name(severity) },
 			      { "subject", p->subject },
 			      { "consequence", p->cause == PROBLEM_NO_CAUSE ? "false" : "true" },
-			      { "acknowledged", p->acked_until_ms > 0 ? "true" : "false" }));
+			      { "acknowledged", p->acked_until_ms != 0 ? "true" : "false" }));
 }
 
 static void metrics_own_put_problems(struct metrics *m, const struct world_cluster *wc)
 {
-	if (wc->problems != NULL)
-		metrics_own_visit_problems(m, wc->problems, metrics_own_put_problem);
+	metrics_own_visit_problems(m, wc, metrics_own_put_problem);
 }
 
 /* A metric of its own, since the text of a problem changes while the problem stays the same. */
-static void metrics_own_put_text(struct metrics *m, const struct problem *p)
+static void metrics_own_put_text(struct metrics *m, const struct problem *p, enum severity severity)
 {
-	if (p->cause == PROBLEM_NO_CAUSE && p->severity > SEVERITY_INFO)
+	if (p->cause == PROBLEM_NO_CAUSE && severity > SEVERITY_INFO)
 		metrics_put(m, 1,
 			    METRIC_LABELS({ "code", p->code }, { "subject", p->subject },
 					  { "text", p->text }));
@@ -143,8 +114,7 @@ static void metrics_own_put_text(struct metrics *m, const struct problem *p)
 
 static void metrics_own_put_texts(struct metrics *m, const struct world_cluster *wc)
 {
-	if (wc->problems != NULL)
-		metrics_own_visit_problems(m, wc->problems, metrics_own_put_text);
+	metrics_own_visit_problems(m, wc, metrics_own_put_text);
 }
 
 /* No label changes with the cause, so an alert's "for" is not restarted. */

@@ -5,6 +5,7 @@
 
 #include "base/attr.h"
 #include "base/short_names.h"
+#include "diagnosis/wording/rated.h"
 #include "model/problem.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
@@ -34,7 +35,7 @@ static int depth(const struct world_cluster *wc, size_t row)
 
 static enum mark mark(const struct world_cluster *wc, size_t row)
 {
-	return mark_of_severity(problem_at(wc, row)->severity);
+	return mark_of_severity(rated_severity(wc->problems, row));
 }
 
 CELL(get_subject)
@@ -45,16 +46,15 @@ CELL(get_subject)
 
 CELL(get_severity)
 {
-	const struct problem *problem = problem_at(wc, row);
-	return cell_text_as(severity_name(problem->severity), problem->severity);
+	const enum severity severity = rated_severity(wc->problems, row);
+	return cell_text_as(severity_name(severity), severity);
 }
 
 CELL_IS(get_code, cell_text(problem_at(wc, row)->code))
 
 CELL(get_text)
 {
-	const struct problem *problem = problem_at(wc, row);
-	return cell_text_as(problem->text, problem->severity);
+	return cell_text_as(problem_at(wc, row)->text, rated_severity(wc->problems, row));
 }
 
 CELL(get_since)

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The problems and their severities as scripts get them. If only its services' levels give an
+ * incident its severity, its cause has that severity too, and is listed even if no rule reports it
+ * any more. The rules' own severities stay as they are, because the alarm must not feed on itself.
+ * Pure. */
+
+#pragma once
+
+#include "model/problem.h"
+
+struct rated_problem {
+	const struct problem *problem;
+	enum severity severity;
+	size_t index; /* in the problems; PROBLEM_NO_CAUSE: only its incident has it */
+	size_t cause; /* its position in this list, or PROBLEM_NO_CAUSE */
+};
+
+/* The worst come first, and effects directly after their cause. */
+struct rated_list {
+	struct rated_problem *items;
+	size_t count;
+	size_t *positions; /* of each of the problems */
+	size_t lines[SEVERITY_COUNT]; /* as in struct problems */
+};
+
+enum severity rated_severity(const struct problems *problems, size_t index);
+
+/* Borrows from the problems, which may be NULL. */
+struct rated_list rated_list(const struct problems *problems, struct arena *arena);
