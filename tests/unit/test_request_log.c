@@ -86,6 +86,14 @@ static struct failed_requests sum_alarms(struct recorder *r, enum severity level
 	return sum;
 }
 
+static int64_t saved_outage_ms(const struct recorder *r)
+{
+	int64_t ms = 0;
+	VEC_FOREACH (const struct failed_requests, part, &r->alarms)
+		ms += part->level == SEVERITY_CRITICAL ? part->to_ms - part->from_ms : 0;
+	return ms;
+}
+
 static void done(struct recorder *r)
 {
 	history_free(r->history);
@@ -391,8 +399,37 @@ static void time_without_polls_is_no_part_of_an_alarm(UNUSED void **state)
 	play(&r, 5, 0, 10, PROBLEM_APPLICATION_ERRORS);
 	assert_int_equal(sum_alarms(&r, SEVERITY_CRITICAL).failed, 100);
 	VEC_FOREACH (const struct failed_requests, part, &r.alarms)
-		assert_int_equal(part->to_ms - part->from_ms, 5 * POLL_MS);
+		assert_true(part->to_ms <= 5 * POLL_MS || part->from_ms >= 5 * POLL_MS + 40000);
+	assert_int_equal(saved_outage_ms(&r), 10 * POLL_MS);
 	done(&r);
+}
+
+/* At each poll, the recorder may be killed. Every seventh comes with another record. */
+static void no_record_is_later_than_an_unsaved_outage(UNUSED void **state)
+{
+	for (int hangs = 0; hangs <= 1; hangs++) {
+		const enum problem_code code =
+			hangs ? PROBLEM_ANSWERS_STOPPED : PROBLEM_APPLICATION_ERRORS;
+		struct recorder r = begin(code);
+		play(&r, 50, 15, 0, code);
+		assert_int_equal(r.alarms.count, 0);
+		for (int poll = 1; poll <= 100; poll++) {
+			struct request_increase round = { .ms = POLL_MS, .is_hanging = hangs };
+			round.all = round.lost[request_series_index(code)] =
+				hangs && poll > 1 ? 0 : 12;
+			const size_t counts = r.counts.count;
+			const bool has_record = r.log.is_overtaken = poll % 7 == 0;
+			add_round(&r, round);
+			const int64_t unsaved_ms = poll * POLL_MS - saved_outage_ms(&r);
+			assert_in_range(unsaved_ms, 0,
+					has_record || r.counts.count > counts ? 1 : 15000);
+		}
+		assert_in_range(r.alarms.count, 14, 50);
+		play(&r, 50, 15, 0, code);
+		assert_int_equal(sum_alarms(&r, SEVERITY_CRITICAL).to_ms, 150 * POLL_MS);
+		assert_int_equal(saved_outage_ms(&r), 100 * POLL_MS);
+		done(&r);
+	}
 }
 
 static void strays_count_from_before_their_error_page_was_known(UNUSED void **state)
@@ -522,6 +559,7 @@ int main(void)
 		cmocka_unit_test(a_pool_may_grow_after_brief_sessions_have_stopped),
 		cmocka_unit_test(websockets_are_no_hang),
 		cmocka_unit_test(time_without_polls_is_no_part_of_an_alarm),
+		cmocka_unit_test(no_record_is_later_than_an_unsaved_outage),
 		cmocka_unit_test(strays_count_from_before_their_error_page_was_known),
 		cmocka_unit_test(each_request_is_counted_once),
 		cmocka_unit_test(backends_that_come_and_go_are_counted_but_not_kept),

@@ -15,6 +15,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/vec.h"
+#include "diagnosis/changes/courses.h"
 #include "history/recording/cib.h"
 #include "history/recording/fencings.h"
 #include "history/recording/haproxy_state.h"
@@ -26,6 +27,8 @@
 #define MARK_MS 60000
 /* Each attempt to begin a segment packs all documents. */
 #define RETRY_MS 1000
+/* A poll is judged within this time. */
+#define JUDGED_MS 30000
 
 struct kept_source {
 	enum recording_form form;
@@ -121,6 +124,7 @@ static void keeper_begin_segment(struct keeper *keeper)
 		if (keeper->gap.step_ms != 0)
 			writer_set_clock(keeper->writer, keeper->latest);
 		keeper->begun_ms = keeper->latest.mono_ms;
+		keeper->requests.is_overtaken = true;
 		keeper->gap = (struct keeper_gap){ .open = false };
 		keeper->trouble = (struct error){ "" };
 		keeper->unsynced = true;
@@ -138,6 +142,7 @@ static void keeper_begin_segment(struct keeper *keeper)
 static void keeper_flush(struct keeper *keeper)
 {
 	struct error err;
+	keeper->requests.is_overtaken |= keeper->out.len > 0;
 	bool failed = !keeper->gap.open && keeper->out.len > 0 &&
 		      !segments_write(keeper->segments, keeper->latest, keeper->out.data,
 				      keeper->out.len, &err);
@@ -192,7 +197,10 @@ static void keeper_put_requests(void *user, uint64_t haproxy, const struct bytes
 
 void keeper_round(struct keeper *keeper, struct record_time now, const struct course *course)
 {
-	request_log_add(&keeper->requests, course, now.mono_ms);
+	/* A busy host judges a poll late. Any other age comes from a step of the wall clock. */
+	const int64_t age_ms = now.wall_ms - course->seen_ms;
+	request_log_add(&keeper->requests, course,
+			now.mono_ms - (age_ms > 0 && age_ms < JUDGED_MS ? age_ms : 0));
 }
 
 void keeper_forget_course(struct keeper *keeper, const struct course *course)
@@ -480,11 +488,11 @@ void keeper_tick(struct keeper *keeper, struct record_time now)
 	if (keeper->gap.open)
 		keeper_prepare_segment(keeper, now);
 	keeper->ticked = now;
-	request_log_tick(&keeper->requests, now.mono_ms, keeper_put_requests, keeper);
 	if (now.mono_ms - keeper->marked_ms >= MARK_MS) {
 		keeper_note(keeper, now, RECORD_MARK, 0, NULL, 0);
 		keeper->marked_ms = now.mono_ms;
 	}
+	request_log_tick(&keeper->requests, now.mono_ms, keeper_put_requests, keeper);
 	if (keeper->unsynced)
 		keeper->unsynced = !segments_sync(keeper->segments);
 	segments_beat(keeper->segments, now.wall_ms);

@@ -16,6 +16,9 @@
 #define PART_MS  CLOCK_MINUTE_MS
 #define QUIET_MS 5000
 
+/* See request_log_save_part(). */
+#define WAITING_KEPT 30
+
 /* The shortest time between two records of counts, at the start and after an outage. */
 #define SOON_MS 10000
 
@@ -28,6 +31,7 @@ struct logged_proxy {
 	struct failed_requests open; /* the current part of its alarm, up to the last failure */
 	int64_t later; /* requests since then, which count if more fail */
 	struct vec closed; /* struct failed_requests: the parts that wait to be written */
+	bool is_hanging; /* in its last round */
 	bool is_forgotten; /* see request_log_forget() */
 	char name[];
 };
@@ -61,6 +65,28 @@ static void request_log_close_part(struct logged_proxy *proxy)
 	open->requests = open->failed = 0;
 }
 
+/* Closes the part of an outage that may go on. A part needs a failure, but blocked clients send no
+ * new requests. So a hang keeps some for its next parts, and counts the last one again. */
+static void request_log_save_part(struct logged_proxy *proxy)
+{
+	struct failed_requests *open = &proxy->open;
+	if (!proxy->is_hanging || open->failed == 0) {
+		request_log_close_part(proxy);
+		return;
+	}
+	if (open->to_ms - open->from_ms <= 1)
+		return;
+	const int64_t most = open->requests > open->failed ? 1 : WAITING_KEPT;
+	const int64_t kept = MIN(open->failed - 1, most);
+	open->failed -= kept;
+	open->requests -= kept;
+	/* Those need a time of their own, in case the hang ends here. */
+	open->to_ms -= kept > 0;
+	request_log_close_part(proxy);
+	open->to_ms += kept > 0;
+	open->requests = open->failed = MAX(kept, 1);
+}
+
 /* The last `ms` of a sum, as if its requests had come evenly. */
 static struct judge_sum request_log_clip(struct judge_sum sum, int64_t ms)
 {
@@ -77,8 +103,7 @@ static void request_log_raise(struct logged_proxy *proxy, const struct judge *ju
 	struct failed_requests *open = &proxy->open;
 	const int64_t open_ms = now_ms - open->from_ms;
 	const struct judge_sum segment = request_log_clip(judge_segment(judge), open_ms);
-	/* If the open part has the whole segment, its own figures stay. The judge goes by the times
-	 * of the polls, so clipping would lose requests if a round came late. */
+	/* If the open part has the whole segment, its own figures stay: clipping only estimates. */
 	if (open->failed > 0 && segment.ms == open_ms && segment.failed <= open->failed)
 		return;
 	open->to_ms = now_ms - segment.ms;
@@ -145,9 +170,10 @@ static void request_log_follow(struct logged_proxy *proxy, const struct course *
 	proxy->haproxy = track == 0 && course->witness != 0 ? course->witness : course->carrier;
 }
 
-void request_log_add(struct request_log *log, const struct course *course, int64_t now_ms)
+void request_log_add(struct request_log *log, const struct course *course, int64_t read_ms)
 {
 	struct logged_proxy *proxy = request_log_get(log, course);
+	const int64_t now_ms = MAX(read_ms, MAX(proxy->seen_ms, proxy->open.to_ms));
 	/* A first round can have requests from before the recording. */
 	if (course->series.type == HAP_BACKEND && proxy->seen_ms != 0) {
 		proxy->ended.all = MIN(proxy->ended.all + course->ended.all, SERVED_MOST);
@@ -155,6 +181,7 @@ void request_log_add(struct request_log *log, const struct course *course, int64
 	}
 	request_log_follow(proxy, course, now_ms);
 	proxy->seen_ms = now_ms;
+	proxy->is_hanging = course->round.is_hanging;
 	proxy->is_forgotten = false;
 }
 
@@ -172,12 +199,14 @@ static void request_log_write_alarms(struct request_log *log, int64_t now_ms,
 {
 	struct bytes text = { 0 };
 	uint64_t haproxy = 0;
+	size_t size = 0;
 	for (size_t i = 0; i < log->proxies.count; i++) {
 		struct logged_proxy *proxy = log->proxies.items[i];
 		if (proxy->closed.count == 0)
 			continue;
 		if (proxy->haproxy != haproxy && text.len > 0) {
 			write(user, haproxy, &text);
+			size += text.len;
 			bytes_reset(&text);
 		}
 		haproxy = proxy->haproxy;
@@ -188,14 +217,21 @@ static void request_log_write_alarms(struct request_log *log, int64_t now_ms,
 		}
 		vec_done(&proxy->closed);
 	}
-	if (text.len > 0)
+	if (text.len > 0) {
 		write(user, haproxy, &text);
+		log->save_ms = now_ms + (int64_t)(size + text.len) * TRAFFIC_MS_PER_BYTE;
+	}
 	bytes_done(&text);
 }
 
 static int64_t request_log_uncounted_ms(const struct request_log *log, int64_t now_ms)
 {
 	return now_ms - MAX(log->counted_ms, log->begun_ms);
+}
+
+static bool request_log_are_counts_due(const struct request_log *log, int64_t now_ms)
+{
+	return request_log_uncounted_ms(log, now_ms) >= MAX(log->pause_ms, SOON_MS);
 }
 
 /* Writes the counts of all proxies if they are due, and else those of the forgotten ones. Also
@@ -230,16 +266,25 @@ static void request_log_write_counts(struct request_log *log, int64_t now_ms, bo
 void request_log_tick(struct request_log *log, int64_t now_ms, request_log_write_fn *write,
 		      void *user)
 {
+	bool must_save = log->is_overtaken || now_ms >= log->save_ms ||
+			 request_log_are_counts_due(log, now_ms);
 	for (size_t i = 0; i < log->proxies.count; i++) {
 		struct logged_proxy *proxy = log->proxies.items[i];
 		const struct failed_requests *open = &proxy->open;
-		if (now_ms - open->from_ms >= PART_MS ||
-		    (open->level == SEVERITY_CRITICAL && now_ms - open->to_ms >= QUIET_MS))
+		if (open->level == SEVERITY_CRITICAL && now_ms - open->to_ms >= QUIET_MS)
 			request_log_close_part(proxy);
+		else if (now_ms - open->from_ms >= PART_MS)
+			request_log_save_part(proxy);
+		must_save |= proxy->closed.count > 0 || proxy->is_forgotten;
+	}
+	for (size_t i = 0; must_save && i < log->proxies.count; i++) {
+		struct logged_proxy *proxy = log->proxies.items[i];
+		if (proxy->open.level == SEVERITY_CRITICAL)
+			request_log_save_part(proxy);
 	}
 	request_log_write_alarms(log, now_ms, write, user);
-	const bool is_due = request_log_uncounted_ms(log, now_ms) >= MAX(log->pause_ms, SOON_MS);
-	request_log_write_counts(log, now_ms, is_due, write, user);
+	request_log_write_counts(log, now_ms, request_log_are_counts_due(log, now_ms), write, user);
+	log->is_overtaken = false;
 }
 
 void request_log_end(struct request_log *log, int64_t now_ms, request_log_write_fn *write,

@@ -7,6 +7,7 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/clock.h"
@@ -23,13 +24,18 @@ struct request_log {
 	int64_t begun_ms;
 	int64_t counted_ms; /* when the counts were last written */
 	int64_t pause_ms; /* until they are written again */
+	int64_t save_ms; /* when the outages that go on are written again, at the latest */
+	/* Set it after writing any other record. Readers take the time up to the last record for
+	 * watched, so the outages must follow at once, in case the recorder is killed. */
+	bool is_overtaken;
 	struct keyed proxies;
 };
 
 /* `haproxy`: a hash of the one that it is about, as in struct course; 0: all of them. */
 typedef void request_log_write_fn(void *user, uint64_t haproxy, const struct bytes *text);
 
-void request_log_add(struct request_log *log, const struct course *course, int64_t now_ms);
+/* `read_ms`: when the round's counters were read, which is the time that the judge goes by. */
+void request_log_add(struct request_log *log, const struct course *course, int64_t read_ms);
 
 /* For a course that is dropped. The next tick writes all that is left of it, so the log is no
  * larger than the list of courses. */
