@@ -29,6 +29,7 @@
 #include "diagnosis/changes/history.h"
 #include "diagnosis/recorded/pace.h"
 #include "engine/fleet.h"
+#include "engine/new_route.h"
 #include "engine/replay/resume.h"
 #include "engine/source_log.h"
 #include "engine/stored/owners.h"
@@ -466,6 +467,9 @@ int record_run(const struct settings *settings)
 		return earlier_run(settings);
 	if (!record_check_settings(settings, &err))
 		return error_tell(&err, EXIT_USAGE);
+	struct owners_slot slot;
+	if (recordings_get_slot(settings, &slot, settings->arena, &err))
+		new_route_claim(settings, &slot, 1);
 	main_loop_init_graceful(&recorder.loop, true,
 				&(struct main_loop_shutdown){ .is_service = true });
 	fleet_prepare_ssh(settings, recorder.loop.io);

@@ -430,14 +430,6 @@ const struct site_id *fleet_site(const struct fleet *fleet, size_t index)
 	return engine_world(fleet->members[index].engine).site;
 }
 
-const char *fleet_claim_name(const struct fleet *fleet, size_t index, const char *kind,
-			     struct arena *arena)
-{
-	const struct site_id site = owners_recall(fleet->members[index].settings);
-	return owners_claim(&(const struct owners_slot){ .kind = kind, .usual = CLUSTER_UNNAMED },
-			    &site, arena);
-}
-
 const char *fleet_stored_name(const struct fleet *fleet, const char *name)
 {
 	const struct member *only = &fleet->members[0];

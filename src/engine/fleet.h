@@ -47,9 +47,6 @@ const char *fleet_name(const struct fleet *fleet, size_t index);
 /* The same for a name that a user sees: a cluster that the settings do not name shows its own. Any other name is returned as it is. */
 const char *fleet_stored_name(const struct fleet *fleet, const char *name);
 const struct site_id *fleet_site(const struct fleet *fleet, size_t index);
-/* The name for a kind of state that is opened before the cluster is read: see owners_claim(). */
-const char *fleet_claim_name(const struct fleet *fleet, size_t index, const char *kind,
-			     struct arena *arena);
 /* The engine of a cluster, to act on what it reads. */
 struct engine *fleet_engine(struct fleet *fleet, size_t index);
 /* What was told of a cluster. */

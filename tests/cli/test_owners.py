@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """Clusters without a configured name keep their own state, by whichever route they are read."""
 
+import contextlib
 import json
 import os
 import pathlib
@@ -75,6 +76,53 @@ class Owners(Case):
         self.assertIn("west1", self.holter("incident", self.west))
         self.assertIn("vip", self.holter("report", "--format=json"))
         self.assertEqual(self.record(self.east), "local")
+
+    def test_another_route_continues_the_recording(self):
+        self.record(self.east)
+        self.assertRegex(self.record(self.west), "^local-")
+        self.assertEqual(self.record(self.source("c", "east1")), "local")
+        self.assertEqual(self.record(self.source("d", "west1")), self.record(self.west))
+
+    @contextlib.contextmanager
+    def running(self, *words):
+        with subprocess.Popen(holter_argv(*words, self.config), env=self.env, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as child:
+            try:
+                yield child
+            finally:
+                child.terminate()
+
+    def test_a_clone_is_recorded_beside_a_running_recorder(self):
+        with self.running("record", self.east) as child:
+            wait_until(lambda: any("\nnode" in path.read_text() for path in self.state.glob("recordings/.owners")), process=child)
+            self.assertRegex(self.record(self.source("c", "east1")), "^local-")
+
+    @contextlib.contextmanager
+    def serving(self, source, name, until):
+        """Runs until the hook, which fails without a `name`, has made `until` true."""
+        hook = self.write(f"hook-{name}", f'echo "$HOLTER_WHAT $HOLTER_CODE" >>{self.folder.name}/{name}' if name else "false")
+        with self.running("serve", source, "--listen=127.0.0.1:0", f"--on-problem=sh {hook}", "--on-problem-after=40ms") as child:
+            wait_until(until, process=child)
+            yield
+
+    def told(self, name):
+        return [line.split()[0] for path in self.state.parent.glob(name) for line in path.read_text().splitlines() if "resource-failed" in line]
+
+    def test_another_route_sends_the_queue_and_the_ends_of_its_own_cluster(self):
+        def queued():
+            return any("\nwaits" in path.read_text() for path in self.state.glob("messages-local"))
+
+        with self.serving(self.east, "", queued):
+            pass
+        with self.serving(self.west, "west", lambda: self.told("west")):
+            self.assertTrue(queued())
+        repaired = "--pacemaker=file:" + self.write("c", STATUS.replace('"n1"', '"east1"'))
+        with self.serving(repaired, "east", lambda: "end" in self.told("east")):
+            self.assertEqual((self.told("east"), self.told("west")), (["begin", "end"], ["begin"]))
+
+    def test_a_clone_is_not_silenced_by_a_running_notifier(self):
+        with self.serving(self.east, "east", lambda: self.told("east")):
+            with self.serving(self.source("c", "east1"), "clone", lambda: self.told("clone")):
+                self.assertEqual((self.told("east"), self.told("clone")), (["begin"], ["begin"]))
 
 
 if __name__ == "__main__":

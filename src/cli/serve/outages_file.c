@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "cli/serve/served_files.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/recorded/stored.h"
 #include "engine/fleet.h"
@@ -55,14 +56,15 @@ static void outages_file_write(const char *path, struct history *history)
 	vec_done(&items);
 }
 
-static void outages_file_visit(struct fleet *fleet,
+static void outages_file_visit(struct fleet *fleet, const struct served_files *files,
 			       void (*visit)(const char *path, struct history *history))
 {
 	struct arena *arena = arena_new();
 	for (size_t i = 0; i < fleet_count(fleet); i++) {
 		struct error err;
-		const char *path = state_path(
-			"outages-", fleet_claim_name(fleet, i, "outages", arena), arena, &err);
+		const char *path =
+			state_path("outages-", served_files_name(files, SERVED_OUTAGES, fleet, i),
+				   arena, &err);
 		struct history *history = engine_history(fleet_engine(fleet, i));
 		if (path != NULL && history != NULL)
 			visit(path, history);
@@ -70,12 +72,12 @@ static void outages_file_visit(struct fleet *fleet,
 	arena_free(arena);
 }
 
-void outages_file_restore(struct fleet *fleet)
+void outages_file_restore(struct fleet *fleet, const struct served_files *files)
 {
-	outages_file_visit(fleet, outages_file_read);
+	outages_file_visit(fleet, files, outages_file_read);
 }
 
-void outages_file_save(struct fleet *fleet)
+void outages_file_save(struct fleet *fleet, const struct served_files *files)
 {
-	outages_file_visit(fleet, outages_file_write);
+	outages_file_visit(fleet, files, outages_file_write);
 }

@@ -7,9 +7,10 @@
 #pragma once
 
 struct fleet;
+struct served_files;
 
 /* Call it before the fleet starts. Each file is used once, and only if it is recent. */
-void outages_file_restore(struct fleet *fleet);
+void outages_file_restore(struct fleet *fleet, const struct served_files *files);
 
 /* Call it after the last poll. */
-void outages_file_save(struct fleet *fleet);
+void outages_file_save(struct fleet *fleet, const struct served_files *files);

@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "base/arena.h"
 #include "base/clock.h"
 #include "base/clock_watch.h"
 #include "base/io/main_loop.h"
@@ -17,6 +16,7 @@
 #include "cli/serve/messenger.h"
 #include "cli/serve/outages_file.h"
 #include "cli/serve/pages.h"
+#include "cli/serve/served_files.h"
 #include "cli/serve/streams.h"
 #include "config/settings.h"
 #include "engine/fleet.h"
@@ -33,6 +33,7 @@
 struct service {
 	struct main_loop loop;
 	struct fleet *fleet;
+	struct served_files files;
 	struct source_log source_log;
 	struct pages *pages;
 	struct streams *streams; /* NULL: a simulation has no recording */
@@ -53,6 +54,7 @@ static void service_changed(void *user)
 {
 	struct service *service = user;
 	pages_changed(service->pages);
+	served_files_note(&service->files, service->fleet);
 	if (service->settled || !fleet_is_settled(service->fleet))
 		return;
 	service->settled = true;
@@ -134,11 +136,10 @@ static void service_make_messengers(struct service *service)
 		const char *name = fleet_name(service->fleet, i);
 		const size_t at = map_get(&before, name);
 		if (at == MAP_NONE) {
-			struct arena *arena = arena_new();
-			messengers[i] = messenger_new(
-				&service->messages, name,
-				fleet_claim_name(service->fleet, i, "messages", arena));
-			arena_free(arena);
+			messengers[i] =
+				messenger_new(&service->messages, name,
+					      served_files_name(&service->files, SERVED_MESSAGES,
+								service->fleet, i));
 		} else {
 			messengers[i] = service->messengers[at];
 			service->messengers[at] = NULL;
@@ -193,14 +194,14 @@ static void service_loop(struct service *service, bool simulated)
 	printf("holter serves %s\n", server_url(service->server));
 	fflush(stdout);
 	if (!simulated) {
-		outages_file_restore(service->fleet);
+		outages_file_restore(service->fleet, &service->files);
 		fleet_start(service->fleet);
 		service_discovery_due(service);
 	}
 	service_tick(service);
 	main_loop_run(&service->loop);
 	if (!simulated)
-		outages_file_save(service->fleet);
+		outages_file_save(service->fleet, &service->files);
 }
 
 /* Called when a simulation has new data. */
@@ -228,6 +229,8 @@ bool service_run(const struct settings *settings, const struct service_options *
 		.user = &service,
 	};
 	struct server_options server_options = options->server;
+	if (simulation == NULL)
+		served_files_claim(&service.files, settings, options->on_problem != NULL);
 	main_loop_init_graceful(&service.loop, true,
 				&(struct main_loop_shutdown){ .is_service = true });
 	fleet_prepare_ssh(settings, service.loop.io);

@@ -129,14 +129,42 @@ static struct owners_entry *owners_get(const struct owners *all, const struct ow
 	return NULL;
 }
 
+static bool owners_knows_addresses(const struct site_id *site)
+{
+	return site->keys[SITE_RING].count > 0 || site->keys[SITE_VIP].count > 0;
+}
+
+/* A jump host reports itself, too, so a host alone is no cluster. */
+static bool owners_knows_cluster(const struct site_id *site)
+{
+	return site->keys[SITE_NODE].count > 0 || owners_knows_addresses(site);
+}
+
+/* Node names can arrive before the addresses that tell clusters from one template apart. A route
+ * that is stored by then would tie them together for good. */
+static bool owners_is_tentative(const struct owners_entry *owner, const struct site_id *site)
+{
+	return site_compare(&owner->site, site) == SITE_SAME_PARTS &&
+	       owners_knows_addresses(&owner->site) && !owners_knows_addresses(site);
+}
+
+static unsigned owners_rate(const struct owners_entry *owner, const struct owners_slot *slot,
+			    const struct site_id *site)
+{
+	const unsigned evidence = owners_is_in(owner, slot) ? site_compare(&owner->site, site) : 0;
+	if (evidence != SITE_SAME_PARTS || slot->is_in_use == NULL)
+		return evidence;
+	return owners_is_tentative(owner, site) || slot->is_in_use(slot, owner->name) ? 0
+										      : evidence;
+}
+
 static const char *owners_choose(const struct owners *all, const struct owners_slot *slot,
 				 const struct site_id *site)
 {
 	const char *name = NULL;
 	unsigned best = SITE_SAME_ROUTE;
 	VEC_FOREACH (const struct owners_entry, owner, &all->items) {
-		const unsigned evidence =
-			owners_is_in(owner, slot) ? site_compare(&owner->site, site) : 0;
+		const unsigned evidence = owners_rate(owner, slot, site);
 		if (evidence >= best) {
 			best = evidence;
 			name = owner->name;
@@ -170,25 +198,6 @@ static bool owners_is_mixture(const struct owners *all, const struct owners_slot
 		count += owners_is_in(owner, slot) &&
 			 site_compare(&owner->site, site) >= SITE_SAME_PARTS;
 	return count > 1;
-}
-
-static bool owners_knows_addresses(const struct site_id *site)
-{
-	return site->keys[SITE_RING].count > 0 || site->keys[SITE_VIP].count > 0;
-}
-
-/* A jump host reports itself, too, so a host alone is no cluster. */
-static bool owners_knows_cluster(const struct site_id *site)
-{
-	return site->keys[SITE_NODE].count > 0 || owners_knows_addresses(site);
-}
-
-/* Node names can arrive before the addresses that tell clusters from one template apart. A route
- * that is stored by then would tie them together for good. */
-static bool owners_is_tentative(const struct owners_entry *owner, const struct site_id *site)
-{
-	return site_compare(&owner->site, site) == SITE_SAME_PARTS &&
-	       owners_knows_addresses(&owner->site) && !owners_knows_addresses(site);
 }
 
 /* Returns whether the list has changed. */
@@ -247,6 +256,23 @@ const char *owners_claim(const struct owners_slot *slot, const struct site_id *s
 	const char *name = arena_strdup(arena, owners_save(&all, slot, site, NULL));
 	owners_close(&all);
 	return name;
+}
+
+bool owners_is_new_route(const struct owners_slot *slot, const struct site_id *site)
+{
+	if (site->name != NULL)
+		return false;
+	struct owners all = owners_open(slot->directory);
+	bool is_known = false;
+	bool may_match = false;
+	VEC_FOREACH (const struct owners_entry, owner, &all.items) {
+		if (!owners_is_in(owner, slot))
+			continue;
+		is_known |= (site_compare(&owner->site, site) & SITE_SAME_ROUTE) != 0;
+		may_match |= site_has_parts(&owner->site);
+	}
+	owners_close(&all);
+	return may_match && !is_known;
 }
 
 bool owners_is_foreign(const struct owners_slot *slot, const struct site_id *site, const char *name)

@@ -15,14 +15,17 @@ struct owners_slot {
 	const char *kind;
 	const char *usual; /* the name that is used unless another cluster owns it */
 	bool is_per_name; /* `usual` is the cluster's own name; state under another is not its */
+	/* For state that a running process keeps to itself, or NULL. A new route takes over no state
+	 * that is in use, since it may be that of a clone. */
+	bool (*is_in_use)(const struct owners_slot *slot, const char *name);
 };
 
 /* Accepted findings go with the acknowledgments. */
-#define OWNERS_ACKS(name)     (&(const struct owners_slot){ NULL, "acks", name, true })
-#define OWNERS_STOPGAPS(name) (&(const struct owners_slot){ NULL, "stopgaps", name, true })
+#define OWNERS_ACKS(name)     (&(const struct owners_slot){ NULL, "acks", name, true, NULL })
+#define OWNERS_STOPGAPS(name) (&(const struct owners_slot){ NULL, "stopgaps", name, true, NULL })
 
 /* The journal, the lock of an action, and the copy of a job's state. */
-#define OWNERS_ACTIONS(name) (&(const struct owners_slot){ NULL, "actions", name, true })
+#define OWNERS_ACTIONS(name) (&(const struct owners_slot){ NULL, "actions", name, true, NULL })
 
 /* Returns the name for a site's state, which is its configured one if it has that. */
 const char *owners_find(const struct owners_slot *slot, const struct site_id *site,
@@ -35,6 +38,9 @@ void owners_note(const struct owners_slot *slot, const struct site_id *site, con
 /* Does both at once, before state is written. */
 const char *owners_claim(const struct owners_slot *slot, const struct site_id *site,
 			 struct arena *arena);
+
+/* Whether no owner has one of the site's routes, but a reading could show it to be one of them. */
+bool owners_is_new_route(const struct owners_slot *slot, const struct site_id *site);
 
 /* Whether another cluster owns a name. */
 bool owners_is_foreign(const struct owners_slot *slot, const struct site_id *site,

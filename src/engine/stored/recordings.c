@@ -52,11 +52,29 @@ const char *recordings_path(const struct settings *settings, const struct site_i
 	return recordings_locate(recordings_root(settings, arena, err), site, arena);
 }
 
+static bool recordings_is_in_use(const struct owners_slot *slot, const char *name)
+{
+	struct arena *arena = arena_new();
+	const char *path = recordings_below(slot->directory, name, arena);
+	const bool is_in_use = access(arena_printf(arena, "%s/lock", path), F_OK) == 0 &&
+			       (!segments_is_idle(path) || segments_is_failing(path));
+	arena_free(arena);
+	return is_in_use;
+}
+
+bool recordings_get_slot(const struct settings *settings, struct owners_slot *slot,
+			 struct arena *arena, struct error *err)
+{
+	*slot = recordings_slot(recordings_root(settings, arena, err));
+	slot->is_in_use = recordings_is_in_use;
+	return slot->directory != NULL;
+}
+
 const char *recordings_claim(const struct settings *settings, const struct site_id *site,
 			     struct arena *arena, struct error *err)
 {
-	const struct owners_slot slot = recordings_slot(recordings_root(settings, arena, err));
-	if (slot.directory == NULL)
+	struct owners_slot slot;
+	if (!recordings_get_slot(settings, &slot, arena, err))
 		return NULL;
 	return recordings_below(slot.directory, owners_claim(&slot, site, arena), arena);
 }

@@ -8,6 +8,7 @@
 #include "base/error.h"
 
 struct arena;
+struct owners_slot;
 struct settings;
 struct site_id;
 
@@ -16,7 +17,11 @@ struct site_id;
 const char *recordings_path(const struct settings *settings, const struct site_id *site,
 			    struct arena *arena, struct error *err);
 
-/* The same for a recorder: from now on, the recording is this cluster's alone. */
+/* The kind of state that a recorder claims. False with `err` if there is no place for it. */
+bool recordings_get_slot(const struct settings *settings, struct owners_slot *slot,
+			 struct arena *arena, struct error *err);
+
+/* Like recordings_path(), for a recorder: from now on, the recording is this cluster's alone. */
 const char *recordings_claim(const struct settings *settings, const struct site_id *site,
 			     struct arena *arena, struct error *err);
 
