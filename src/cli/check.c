@@ -700,6 +700,7 @@ static int check_show(const struct settings *settings, const struct simulation *
 		return check_print_error(&err, json);
 	const struct read_once_options options = {
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
+		.is_punctual = true,
 		.state = settings_text(settings, OPT_STATE),
 		.simulation = simulation,
 		.counts = simulation == NULL,

@@ -38,6 +38,7 @@ struct read_once {
 	struct timer next_look;
 	int64_t deadline_ms; /* monotonic, as is the next */
 	int64_t looked_ms;
+	bool is_punctual;
 	enum state_found state;
 	const char *counts; /* file with HAProxy's counters of the last run, or NULL */
 	struct arena *arena;
@@ -49,6 +50,11 @@ struct read_once {
 /* While the status is in doubt, up to this many more looks follow, at this interval. */
 #define LOOKS_MAX 12
 #define LOOK_MS   1000
+
+/* What a punctual command takes off its limit, but at most a third: the second that it spares, and
+ * the time to judge, save and print. Of that, it waits LOCK_MS for a file. */
+#define SPARE_MS 1300
+#define LOCK_MS  150
 
 static void read_once_look_again(void *user)
 {
@@ -214,8 +220,11 @@ struct read_once *read_once_run(const struct settings *settings,
 	reading->arena = arena_new();
 	reading->looks_left = options->counts ? LOOKS_MAX : 0;
 	reading->looked_ms = clock_mono_ms();
-	reading->deadline_ms =
-		options->timeout_ms < 0 ? INT64_MAX : clock_mono_ms() + options->timeout_ms;
+	reading->is_punctual = options->is_punctual && options->timeout_ms >= 0;
+	const int64_t limit_ms =
+		options->timeout_ms -
+		(reading->is_punctual ? MIN(SPARE_MS, options->timeout_ms / 3) : 0);
+	reading->deadline_ms = limit_ms < 0 ? INT64_MAX : clock_mono_ms() + limit_ms;
 	const struct engine_options engine_options = {
 		.interval_ms = -1,
 		.timeout_ms = options->timeout_ms,
@@ -237,8 +246,10 @@ struct read_once *read_once_run(const struct settings *settings,
 	}
 	reading->fleet = fleet_new(reading->loop.io, settings, simulation, &engine_options);
 	read_once_load_histories(reading, options);
-	if (options->timeout_ms >= 0)
-		timer_start(reading->loop.io, &reading->deadline, options->timeout_ms,
+	/* However long the start has taken, the sources must get their chance. */
+	if (limit_ms >= 0)
+		timer_start(reading->loop.io, &reading->deadline,
+			    MAX(reading->deadline_ms - clock_mono_ms(), limit_ms / 2),
 			    read_once_on_deadline, reading);
 	if (reading->ready)
 		fleet_start(reading->fleet);
@@ -265,12 +276,21 @@ static bool read_once_save_histories(const struct read_once *reading, const char
 	return state_write(path, parts, count, brief, err);
 }
 
+static int read_once_lock(const struct read_once *reading, const char *path, struct error *err)
+{
+	if (!reading->is_punctual)
+		return state_lock(path, err);
+	return state_lock_within(
+		path, MIN(MAX(reading->deadline_ms - clock_mono_ms(), 0) + LOCK_MS, STATE_LOCK_MS),
+		err);
+}
+
 bool read_once_save_state(const struct read_once *reading, const char *path, struct error *err)
 {
 	if (reading->state == STATE_UNREADABLE)
 		return error_set(err, "%s", reading->state_error.text);
 	char aside[PATH_MAX];
-	int lock = state_lock(path, err);
+	int lock = read_once_lock(reading, path, err);
 	if (lock == -1)
 		return false;
 	bool ok = (reading->state != STATE_DAMAGED || state_set_aside(path, aside, err)) &&
@@ -285,7 +305,7 @@ void read_once_save_counts(const struct read_once *reading)
 	bool kept = false;
 	for (size_t i = 0; reading->counts != NULL && i < fleet_count(reading->fleet); i++)
 		kept = kept || fleet_history(reading->fleet, i)->instances.count > 0;
-	int lock = kept ? state_lock(reading->counts, &err) : -1;
+	int lock = kept ? read_once_lock(reading, reading->counts, &err) : -1;
 	if (lock != -1)
 		read_once_save_histories(reading, reading->counts, true, &err);
 	state_unlock(lock);

@@ -22,6 +22,7 @@ struct source;
 struct read_once_options {
 	const struct simulation *simulation; /* or NULL */
 	int64_t timeout_ms; /* limit for all sources; -1: their own limits */
+	bool is_punctual; /* the limit is for the whole command, which ends a second before it */
 	const char *state; /* file with the histories of earlier runs, or NULL */
 	bool acks; /* read the acknowledgements */
 	/* Gets HAProxy's counts since this user's last such run, or within a second, and takes a

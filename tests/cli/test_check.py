@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """holter check and holter ack: the line, the exit status, what is chosen and what is remembered."""
 
+import fcntl
 import json
 import os
 import re
@@ -183,6 +184,20 @@ class Check(Case):
 
     def test_a_cluster_that_cannot_be_reached_in_time_is_2(self):
         self.expect(run("check", "--pacemaker=exec:sleep 600", "--timeout=300ms"), 2, "CRITICAL")
+
+    def test_it_returns_before_its_timeout_despite_a_hung_source_and_a_locked_state(self):
+        state = self.write("state", "")
+        with open(state) as held:
+            fcntl.flock(held, fcntl.LOCK_EX)
+            began = time.monotonic()
+            result = run("check", "--pacemaker=exec:sleep 600", "--timeout=4s", f"--state={state}")
+            self.assertTrue(2.7 <= time.monotonic() - began < 4)
+        self.expect(result, 2, "CRITICAL")
+        self.assertIn("state not saved", result.stdout)
+
+    def test_a_slow_source_within_the_timeout_is_read(self):
+        slow = self.write("slow", f"sleep 1.5; cat {self.write('s.xml', STATUS)}")
+        self.expect(run("check", f"--pacemaker=exec:sh {slow}", "--timeout=4s"), 0, "OK")
 
     def test_hostile_names_cannot_break_the_line(self):
         status = self.write("s.xml", STATUS.replace('id="vip"', 'id="a|b=c\'&#10;&#27;[31m"').replace(

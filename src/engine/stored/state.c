@@ -136,8 +136,6 @@ bool state_read_text(const char *path, struct bytes *out, struct error *err)
 	return ok;
 }
 
-/* How long to wait for a lock: others write a file within milliseconds. */
-#define LOCK_MS       5000
 #define LOCK_AGAIN_MS 20
 
 /* Whether an open file still has this name: writing the file gives the name to a new one. */
@@ -174,7 +172,7 @@ int state_lock_within(const char *path, int64_t limit_ms, struct error *err)
 
 int state_lock(const char *path, struct error *err)
 {
-	return state_lock_within(path, LOCK_MS, err);
+	return state_lock_within(path, STATE_LOCK_MS, err);
 }
 
 void state_unlock(int lock)

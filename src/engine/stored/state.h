@@ -30,6 +30,9 @@ void state_turn_off(void);
 /* The name of a cluster as a file or folder may have it. */
 const char *state_file_name(const char *cluster, struct arena *arena);
 
+/* How long to wait for a lock: others write a file within milliseconds. */
+#define STATE_LOCK_MS 5000
+
 /* Has a file that is kept for oneself, until it is let go: who reads it to write it again does both in between, so that
  * of two writers neither loses what the other wrote. It is waited for some seconds, in place: for commands that end. The file
  * is made where there is none. -1 with `err`. */
