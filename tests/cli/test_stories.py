@@ -119,6 +119,12 @@ class Stories(Case):
         self.assertIn("end critical node-offline:node2: node2 was lost; clients are still affected", timeline)
         self.assertRegex(timeline, r"end critical node-unclean:node2: [^;]*; over after 4\ds \[web\]")
 
+    def test_a_start_that_fails_after_a_wait_is_told_but_a_fencing_that_works_is_not(self):
+        self.assertRegex(play("--show", "245"), r"(?s)begin critical [^\n]*is starting.*worse critical [^\n]*cannot start")
+        timeline = play("--show", "355")
+        self.assertRegex(timeline, "begin critical node-unclean")
+        self.assertNotRegex(timeline, "worse .*was fenced")
+
     def test_a_seed_replays_its_timeline(self):
         words = "--show", "--rate=10", "--event=20-60:dead:1/123", "1"
         timeline = play(*words)

@@ -286,6 +286,17 @@ static bool invariants_has_changed(const struct moment *m, int since_s)
 	return false;
 }
 
+/* Whether Pacemaker has been unable to start something since then, so that waiting did not help. */
+static bool invariants_needs_operator(const struct moment *m, int since_s)
+{
+	VEC_FOREACH (const struct story_event, event, &m->trace->story->events) {
+		if (event->kind >= STORY_RESOURCE && event->kind <= STORY_HAPROXY &&
+		    event->share >= 1 && event->from_s <= m->at_s && event->until_s >= since_s)
+			return true;
+	}
+	return false;
+}
+
 /* Without services, only the text can say that more is down. */
 static bool invariants_is_worse(const struct moment *m, const struct trace_message *message)
 {
@@ -293,8 +304,9 @@ static bool invariants_is_worse(const struct moment *m, const struct trace_messa
 	if (message->severity > previous->severity ||
 	    (message->services & ~previous->services) != 0)
 		return true;
-	if (message->services == 0)
-		return strcmp(message->text, previous->text) != 0;
+	if ((message->services == 0 || invariants_needs_operator(m, previous->at_s)) &&
+	    strcmp(message->text, previous->text) != 0)
+		return true;
 	return invariants_count_outages(m, message->services, previous->at_s - 1) > 0;
 }
 

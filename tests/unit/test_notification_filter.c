@@ -540,6 +540,103 @@ static void only_a_fault_that_keeps_returning_ends_late(void **state)
 	assert_sent("end warning node-offline:ctl2");
 }
 
+static void lose_service(int times, struct problem cause)
+{
+	for (int i = 0; i < times; i++) {
+		services_hit = 1;
+		SEE(20, cause);
+		CALM(70);
+	}
+}
+
+static void a_flapping_outage_hides_no_other_cause(void **state)
+{
+	for (int restarts = 0; restarts <= 1; restarts++) {
+		lose_service(3, errors("neutron"));
+		bytes_reset(&said);
+		if (restarts)
+			restart();
+		lose_service(2, errors("neutron"));
+		assert_sent("");
+		lose_service(1, because(errors("neutron"), REASON_CONFIG));
+		assert_sent("worse critical application-errors:neutron again");
+		lose_service(1, because(errors("neutron"), REASON_CONFIG));
+		assert_sent("");
+		lose_service(1, UNCLEAN);
+		assert_sent("begin critical node-unclean:ctl2, end critical "
+			    "application-errors:neutron, end critical node-unclean:ctl2");
+		assert_true(load("", 0));
+	}
+}
+
+static void outages_with_different_causes_are_no_flaps(void **state)
+{
+	lose_service(2, errors("neutron"));
+	bytes_reset(&said);
+	lose_service(1, UNCLEAN);
+	assert_sent("begin critical node-unclean:ctl2, end critical node-unclean:ctl2");
+}
+
+static void two_causes_that_take_turns_are_damped_too(void **state)
+{
+	for (int i = 0; i < 10; i++) {
+		if (i == 4)
+			bytes_reset(&said);
+		lose_service(1, errors("neutron"));
+		lose_service(1, UNCLEAN);
+	}
+	assert_sent("");
+}
+
+static void planned_outages_are_no_flaps(void **state)
+{
+	static struct running_transition work;
+	for (int is_planned = 0; is_planned <= 1; is_planned++) {
+		work.trigger.kind = is_planned ? TRIGGER_CHANGE : TRIGGER_NODE_LEFT;
+		for (int i = 0; i < 2; i++) {
+			transition = &work;
+			CALM(2);
+			transition = NULL;
+			CALM(4);
+			lose_service(1, errors("neutron"));
+			restart();
+		}
+		bytes_reset(&said);
+		lose_service(1, errors("neutron"));
+		assert_sent(is_planned ? "begin critical application-errors:neutron, end critical "
+					 "application-errors:neutron"
+				       : "begin critical application-errors:neutron again");
+		assert_true(load("", 0));
+	}
+}
+
+static struct problem unclean_with(struct remedy_step step)
+{
+	struct problem p = UNCLEAN;
+	remedy_add(&p.steps, scene.arena, step);
+	return p;
+}
+
+static void a_wait_that_turns_into_a_task_is_told_once(void **state)
+{
+	const struct problem fencing = unclean_with(remedy_wait(GOAL_NODE_FENCED, "ctl2", "wait"));
+	const struct problem failed =
+		unclean_with(remedy_manual(MANUAL_POWER_OFF, "ctl2", NULL, "power it off"));
+	SEE(30, fencing);
+	SEE(4, failed);
+	SEE(30, fencing);
+	assert_sent("begin critical node-unclean:ctl2");
+	restart();
+	SEE(6, failed);
+	assert_sent("worse critical node-unclean:ctl2");
+	SEE(30, fencing);
+	SEE(30, failed);
+	assert_sent("");
+	/* Another task without a wait is no news. */
+	SEE(30, unclean_with(remedy_manual(MANUAL_POWER_ON, "ctl2", NULL, "power it on")));
+	assert_sent("");
+}
+
 static void only_the_latest_ended_alerts_are_remembered(void **state)
 {
 	struct problem many[1100];
@@ -732,6 +829,15 @@ static void the_command_gets_all_texts_of_a_message(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(a_flapping_outage_hides_no_other_cause, start,
+						stop),
+		cmocka_unit_test_setup_teardown(outages_with_different_causes_are_no_flaps, start,
+						stop),
+		cmocka_unit_test_setup_teardown(two_causes_that_take_turns_are_damped_too, start,
+						stop),
+		cmocka_unit_test_setup_teardown(planned_outages_are_no_flaps, start, stop),
+		cmocka_unit_test_setup_teardown(a_wait_that_turns_into_a_task_is_told_once, start,
+						stop),
 		cmocka_unit_test_setup_teardown(
 			a_service_flaps_only_if_its_outages_are_close_together, start, stop),
 		cmocka_unit_test_setup_teardown(a_warning_without_client_impact_has_its_own_delay,

@@ -4,6 +4,7 @@
 #include "cli/serve/alert.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
@@ -14,11 +15,14 @@
 #include "diagnosis/incidents/levels.h"
 #include "diagnosis/path/graph.h"
 #include "model/cluster.h"
+#include "model/reason.h"
 #include "model/sight.h"
 #include "model/world.h"
 
 /* What is still found this long after a source was lost does not depend on fresh data from it. */
 #define OUTLAST_MS 300000
+
+#define TOPICS_MAX 64
 
 static const char *alert_key(const char *code, const char *subject, struct arena *arena)
 {
@@ -95,6 +99,7 @@ void alert_done(struct alert *alert)
 	VEC_FOREACH (struct alert_service, service, &alert->services)
 		free(service->name);
 	vec_done(&alert->services);
+	vec_done(&alert->topics);
 	message_done(&alert->message);
 }
 
@@ -117,6 +122,57 @@ void alert_add_services(struct alert *alert, struct names services, int64_t now_
 		service->is_released = false;
 	}
 	map_done(&known);
+}
+
+static enum reason_kind alert_reason_kind(const struct problem *cause)
+{
+	return cause->reason == NULL ? REASON_UNKNOWN : cause->reason->kind;
+}
+
+/* Files store these, so they are made of fixed words. */
+static uint32_t alert_hash_topic(const struct problem *cause, enum reason_kind reason,
+				 const struct remedy_step *step)
+{
+	uint64_t hash = hash_text(hash_text(0, cause->code), cause->subject);
+	if (step != NULL)
+		return (uint32_t)hash_text(hash_text(hash, remedy_kind_word(step->kind)),
+					   text_or(remedy_task_word(step->task), ""));
+	if (reason != REASON_UNKNOWN)
+		hash = hash_text(hash, text_or(reason_kind_word(reason), ""));
+	return (uint32_t)hash;
+}
+
+static bool alert_has_topic_hash(const struct alert *alert, uint32_t hash)
+{
+	VEC_FOREACH (const uint32_t, topic, &alert->topics) {
+		if (*topic == hash)
+			return true;
+	}
+	return false;
+}
+
+void alert_add_topic_hash(struct alert *alert, uint32_t hash)
+{
+	uint32_t *topics = alert->topics.items;
+	if (alert_has_topic_hash(alert, hash))
+		return;
+	if (alert->topics.count == TOPICS_MAX)
+		memmove(topics, topics + 1, --alert->topics.count * sizeof(*topics));
+	VEC_PUSH(&alert->topics, uint32_t, hash);
+}
+
+void alert_add_topic(struct alert *alert, const struct problem *cause,
+		     const struct remedy_step *step)
+{
+	/* The next time, its reason may not be known yet. */
+	alert_add_topic_hash(alert, alert_hash_topic(cause, REASON_UNKNOWN, step));
+	alert_add_topic_hash(alert, alert_hash_topic(cause, alert_reason_kind(cause), step));
+}
+
+bool alert_has_topic(const struct alert *alert, const struct problem *cause,
+		     const struct remedy_step *step)
+{
+	return alert_has_topic_hash(alert, alert_hash_topic(cause, alert_reason_kind(cause), step));
 }
 
 /* Tries two keys, each of which may be NULL. */

@@ -38,16 +38,22 @@ struct alert {
 	enum alert_state state;
 	enum urgency_harm harm; /* with the message's severity, what the next one has to exceed */
 	struct vec services; /* struct alert_service */
+	struct vec topics; /* uint32_t: hashes of the causes and steps that it has covered */
 	uint64_t node; /* a hash of the incident's node */
 	int64_t present_ms; /* since when, without a break */
 	int64_t gone_ms;
 	int64_t worse_ms; /* since when it has been worse than reported; if pending, urgent */
+	int64_t changed_ms; /* since when it has had an untold cause or step at the same level */
 	int64_t hidden_ms; /* when it was last out of sight */
 	bool is_flapping; /* it keeps returning, so its end waits */
+	bool has_returned; /* while it was flapping, and so without a message */
+	bool is_planned; /* it began with an operator's action, so it is no flap */
+	bool was_waiting; /* since its last message, the step has been to wait */
 	bool is_restored; /* from a file, and not seen since */
 	bool lacks_details; /* an earlier release has stored it, without `harm` and `services` */
 	bool is_merged; /* into another incident, whose end is all that it reports */
 	bool was_handed_over; /* its services have passed from one incident to another */
+	bool follows_another; /* its incident may include an earlier alert's time */
 	bool has_gaps; /* the incident's durations cover only a part of it */
 };
 
@@ -72,6 +78,15 @@ void alert_done(struct alert *alert);
 
 /* Adds services to those that the alert has reported. */
 void alert_add_services(struct alert *alert, struct names services, int64_t now_ms);
+
+/* A topic is a cause with the kind of its reason, or that cause with a step, which may be NULL. */
+void alert_add_topic(struct alert *alert, const struct problem *cause,
+		     const struct remedy_step *step);
+bool alert_has_topic(const struct alert *alert, const struct problem *cause,
+		     const struct remedy_step *step);
+
+/* The oldest is forgotten if there are too many. */
+void alert_add_topic_hash(struct alert *alert, uint32_t hash);
 
 /* The incident that has one of the alert's services in its outage, or NULL. */
 const struct live_incident *alert_find_outage(const struct alert *alert,

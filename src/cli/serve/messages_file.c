@@ -69,13 +69,16 @@ void messages_save(const struct notification_filter *filter, const struct waitin
 			alert->is_flapping ? RETURNS_FLAPPING : 0, alert->present_ms,
 			alert->gone_ms);
 		messages_file_put_message(out, &alert->message);
-		fprintf(out, "harm\t%d\n", (int)alert->harm);
+		fprintf(out, "harm\t%d\ncourse\t%d\t%d\n", (int)alert->harm, alert->is_planned,
+			alert->was_waiting);
+		VEC_FOREACH (const uint32_t, topic, &alert->topics)
+			fprintf(out, "topic\t%" PRIu32 "\n", *topic);
 		VEC_FOREACH (const struct alert_service, service, &alert->services) {
 			fprintf(out, "service\t%d\t", service->is_released);
 			fields_put(out, service->name);
 			putc('\n', out);
 		}
-		lines += 2 + alert->services.count;
+		lines += 3 + alert->topics.count + alert->services.count;
 	}
 	for (size_t i = 0; i < waiting->count; i++) {
 		fprintf(out, "waits\t%u", waiting->items[i].failures);
@@ -134,7 +137,7 @@ static bool messages_file_read_reported(const struct fields *line,
 		return false;
 	struct alert *alert = notification_filter_add(filter, &message);
 	alert->state = (enum alert_state)n[0];
-	alert->is_flapping = n[1] == RETURNS_FLAPPING;
+	alert->is_flapping = alert->has_returned = n[1] == RETURNS_FLAPPING;
 	alert->present_ms = n[2];
 	alert->gone_ms = n[3];
 	alert->harm = URGENCY_FAULT;
@@ -151,6 +154,25 @@ static bool messages_file_read_harm(const struct fields *line, struct alert *ale
 		return false;
 	alert->harm = (enum urgency_harm)harm;
 	alert->lacks_details = false;
+	return true;
+}
+
+static bool messages_file_read_course(const struct fields *line, struct alert *alert)
+{
+	int64_t flags[2];
+	if (line->count < 3 || !fields_numbers(line, 1, flags, ARRAY_SIZE(flags)))
+		return false;
+	alert->is_planned = flags[0] == 1;
+	alert->was_waiting = flags[1] == 1;
+	return true;
+}
+
+static bool messages_file_read_topic(const struct fields *line, struct alert *alert)
+{
+	int64_t hash;
+	if (line->count < 2 || !num_i64(line->items[1], 0, UINT32_MAX, &hash))
+		return false;
+	alert_add_topic_hash(alert, (uint32_t)hash);
 	return true;
 }
 
@@ -177,6 +199,10 @@ static bool messages_file_read_line(const struct fields *line, size_t number,
 		return messages_file_read_reported(line, filter);
 	if (strcmp(what, "harm") == 0 && filter->count > 0)
 		return messages_file_read_harm(line, &filter->alerts[filter->count - 1]);
+	if (strcmp(what, "course") == 0 && filter->count > 0)
+		return messages_file_read_course(line, &filter->alerts[filter->count - 1]);
+	if (strcmp(what, "topic") == 0 && filter->count > 0)
+		return messages_file_read_topic(line, &filter->alerts[filter->count - 1]);
 	if (strcmp(what, "service") == 0 && filter->count > 0)
 		return messages_file_read_service(line, &filter->alerts[filter->count - 1]);
 	if (strcmp(what, "waits") == 0) {

@@ -19,6 +19,7 @@
 #include "diagnosis/wording/sentence.h"
 #include "model/flapping.h"
 #include "model/problem_alerting.h"
+#include "model/running_transition.h"
 #include "model/world.h"
 #include "report/tables/words.h"
 
@@ -31,10 +32,14 @@
 #define RESTORED_WAIT 12
 #define FLAPPING_WAIT (FLAPPING_WINDOW_MS / 5000) /* the window, at the default delay */
 
+/* Health checks and counters show the effects of an action within this time. */
+#define PLANNED_MS 15000
+
 /* The alerts of one open incident. */
 struct coverage {
 	size_t reporter; /* the index of the one that reports its changes, plus 1; 0: none */
-	struct flapping ended; /* when the earlier ones of its present level were gone */
+	struct flapping ended; /* when the earlier ones of its level and cause were gone */
+	bool has_earlier; /* one of its level has ended, whatever its cause */
 	bool has_cause_code; /* an open critical one has the code of the incident's cause */
 	bool has_own; /* an open critical one has not come from another incident */
 	bool was_worse; /* one has reported a higher level */
@@ -60,9 +65,11 @@ struct alert *notification_filter_add(struct notification_filter *filter, struct
 			xreallocarray(filter->alerts, filter->cap, sizeof(*filter->alerts));
 	}
 	struct alert *alert = &filter->alerts[filter->count++];
-	*alert = (struct alert){
-		.message = *message, .gone_ms = -1, .worse_ms = -1, .hidden_ms = -1
-	};
+	*alert = (struct alert){ .message = *message,
+				 .gone_ms = -1,
+				 .worse_ms = -1,
+				 .changed_ms = -1,
+				 .hidden_ms = -1 };
 	*message = (struct message){ 0 };
 	return alert;
 }
@@ -137,6 +144,28 @@ static void notification_filter_list_services(const struct look *look, struct al
 	message_set_list(&alert->message, MESSAGE_SERVICES, services, count);
 }
 
+/* NULL if there is none. */
+static const struct remedy_step *notification_filter_first_step(const struct problem *p)
+{
+	return p->steps.count == 0 ? NULL : &p->steps.items[0];
+}
+
+/* Whether it is for the cluster to act. A wait for health checks or a recovery can only pass. */
+static bool notification_filter_is_wait(const struct urgency *news, const struct remedy_step *step)
+{
+	return step != NULL && step->kind == REMEDY_WAIT && !step->is_generic &&
+	       !news->incident->is_waiting && news->incident->place.depth >= DEPTH_FRONT;
+}
+
+static void notification_filter_note_step(struct alert *alert, const struct urgency *news)
+{
+	const struct remedy_step *step =
+		notification_filter_first_step(problem_with_steps(news->lead));
+	alert->was_waiting = notification_filter_is_wait(news, step);
+	alert_add_topic(alert, news->cause, NULL);
+	alert_add_topic(alert, news->cause, step);
+}
+
 static void notification_filter_describe(const struct look *look, struct alert *alert,
 					 const struct urgency *news)
 {
@@ -154,6 +183,7 @@ static void notification_filter_describe(const struct look *look, struct alert *
 	const char *text = sentence_alert(&said, impact, arena);
 	if (incident == live_incident_first(problems))
 		impact = text_or(problems->users, impact);
+	notification_filter_note_step(alert, news);
 	message_set(message, MESSAGE_TEXT, text);
 	message_set(message, MESSAGE_EVIDENCE,
 		    observations_append(news->cause->evidence, news->cause, look->now_ms, arena));
@@ -183,6 +213,8 @@ static void notification_filter_send(const struct look *look, struct alert *aler
 				     enum message_kind kind)
 {
 	alert->state = kind == MESSAGE_END ? ALERT_ENDED : ALERT_BEGUN;
+	alert->has_returned = false;
+	alert->follows_another |= alert->is_flapping;
 	alert->message.kind = kind;
 	alert->message.at_ms = look->now_ms;
 	alert->message.again = (alert->message.again || alert->is_flapping) && kind != MESSAGE_END;
@@ -194,10 +226,12 @@ static void notification_filter_note_absence(const struct look *look, struct ale
 	/* The clock may have been set back. */
 	if (alert->gone_ms < 0 || alert->gone_ms > look->now_ms)
 		alert->gone_ms = look->now_ms;
+	alert->changed_ms = -1;
 }
 
 static void notification_filter_note_presence(const struct look *look, struct alert *alert)
 {
+	alert->has_returned |= alert->is_flapping && alert->gone_ms >= 0;
 	if (alert->gone_ms >= 0)
 		alert->present_ms = look->now_ms;
 	else if (notification_filter_has_lasted(look, alert->present_ms, FLAPPING_WAIT))
@@ -224,7 +258,7 @@ static void notification_filter_sum_up(const struct look *look, struct alert *al
 	struct live_incident shown = *incident;
 	if (shown.phase != LIVE_OVER)
 		shown.ended_ms = alert->gone_ms;
-	if (alert->message.again || alert->was_handed_over) {
+	if (alert->follows_another || alert->was_handed_over) {
 		shown.began_ms = alert->message.since_ms;
 		shown.toll_count = 0;
 	}
@@ -303,11 +337,48 @@ static bool notification_filter_has_eased(const struct look *look, const struct 
 	       (alert->harm == URGENCY_OUTAGE && incident->phase != LIVE_FAILING);
 }
 
+/* An earlier release has stored no topics. */
+static bool notification_filter_knows_cause(const struct alert *alert,
+					    const struct live_incident *incident)
+{
+	return alert->topics.count == 0 || alert_has_topic(alert, &incident->cause, NULL);
+}
+
+/* An alert covers each cause that its fault passes through, but none that comes with a return. */
+static void notification_filter_note_cause(struct alert *alert,
+					   const struct live_incident *incident)
+{
+	if (!alert->is_flapping || alert->topics.count == 0 ||
+	    (!alert->has_returned && alert->gone_ms < 0))
+		alert_add_topic(alert, &incident->cause, NULL);
+}
+
+static void notification_filter_note_plans(const struct look *look)
+{
+	const struct running_transition *transition = look->problems->transition;
+	const enum trigger_kind kind =
+		transition == NULL ? TRIGGER_UNKNOWN : transition->trigger.kind;
+	if (kind == TRIGGER_CHANGE || kind == TRIGGER_CLEANUP || kind == TRIGGER_STANDBY ||
+	    kind == TRIGGER_NODE_RESUMED)
+		look->filter->planned_until_ms = look->now_ms + PLANNED_MS;
+}
+
+/* The action may be another user's, on another host, so only its traces in the cluster can tell. */
+static bool notification_filter_is_planned(const struct look *look, const struct alert *alert,
+					   const struct urgency *news)
+{
+	return news->lead->by_person || problem_has_fact(news->lead, GRADE_PLANNED) ||
+	       alert->present_ms < look->filter->planned_until_ms;
+}
+
 static void notification_filter_count_ended(const struct look *look, const struct alert *alert,
 					    const struct urgency *news, struct coverage *coverage)
 {
 	if (notification_filter_compare(&news->held, alert) != 0 ||
 	    !alert_has_outage(alert, &look->index, news->incident))
+		return;
+	coverage->has_earlier = true;
+	if (alert->is_planned || !notification_filter_knows_cause(alert, news->incident))
 		return;
 	/* Alerts that were open together are one occurrence. */
 	const int64_t last_ms = flapping_last_ms(&coverage->ended);
@@ -352,6 +423,7 @@ static void notification_filter_match(struct look *look, size_t at)
 		notification_filter_note_absence(look, alert);
 	else
 		notification_filter_note_presence(look, alert);
+	notification_filter_note_cause(alert, incident);
 	notification_filter_follow_services(look, alert);
 	if (alert->is_merged)
 		return;
@@ -414,7 +486,8 @@ static void notification_filter_begin(const struct look *look, struct alert *ale
 				      const struct urgency *news, const struct coverage *coverage)
 {
 	const bool is_outage = news->held.harm == URGENCY_OUTAGE;
-	struct flapping times = coverage->ended;
+	alert->is_planned = notification_filter_is_planned(look, alert, news);
+	struct flapping times = alert->is_planned ? (struct flapping){ 0 } : coverage->ended;
 	flapping_add(&times, look->now_ms);
 	const bool is_flapping = flapping_is_frequent(
 		&times, is_outage ? FLAPPING_OUTAGES : FLAPPING_ALERTS, look->now_ms);
@@ -428,13 +501,20 @@ static void notification_filter_begin(const struct look *look, struct alert *ale
 	}
 	message_set(&alert->message, MESSAGE_CODE, news->cause->code);
 	message_set(&alert->message, MESSAGE_SUBJECT, news->cause->subject);
-	alert->message.again = coverage->ended.count > 0;
+	alert->message.again = times.count > 1;
+	alert->follows_another |= coverage->has_earlier;
 	if (alert->message.since_ms < 0)
 		alert->message.since_ms =
-			alert->message.again ? alert->present_ms : news->incident->began_ms;
+			alert->follows_another ? alert->present_ms : news->incident->began_ms;
 	alert->is_flapping = is_flapping;
 	notification_filter_describe(look, alert, news);
 	notification_filter_send(look, alert, MESSAGE_BEGIN);
+}
+
+/* Whether it is a warning without client impact. */
+static bool notification_filter_is_harmless(const struct urgency *news)
+{
+	return news->current.severity == SEVERITY_WARNING && news->floor.current < SEVERITY_WARNING;
 }
 
 /* Whether the cause of an outage needs an alert of its own, although others name its services. */
@@ -448,6 +528,92 @@ static bool notification_filter_owes_code(const struct urgency *news,
 	/* Repairing the fault that they were about would not end it. */
 	return problem_alerting(news->lead) == ALERTING_OWN ||
 	       (incident->place.is_primary && !coverage->has_own);
+}
+
+/* Whether an incident is present, unacknowledged, and as bad as its alert has reported. */
+static bool notification_filter_is_acute(const struct alert *alert, const struct urgency *news)
+{
+	const struct live_incident *incident = news->incident;
+	return alert->gone_ms < 0 && news->cause == &incident->cause && !incident->is_waiting &&
+	       incident->cause_gone_ms < 0 && !news->awaits_cleanup &&
+	       news->current.severity >= alert->message.severity;
+}
+
+static bool notification_filter_has_new_cause(const struct alert *alert, const struct urgency *news)
+{
+	return alert->is_flapping && alert->has_returned &&
+	       notification_filter_is_acute(alert, news) &&
+	       !notification_filter_knows_cause(alert, news->incident);
+}
+
+/* Whether the wait for the cluster has given way to a step that the alert has not named. */
+static bool notification_filter_needs_operator(struct alert *alert, const struct urgency *news)
+{
+	if (!notification_filter_is_acute(alert, news))
+		return false;
+	/* Finding the steps of each incident at each poll would be too much for a large site. */
+	const struct remedy_step *step = notification_filter_first_step(
+		alert->was_waiting ? problem_with_steps(news->lead) : news->lead);
+	if (step == NULL)
+		return false;
+	if (step->kind == REMEDY_WAIT) {
+		alert->was_waiting |= notification_filter_is_wait(news, step);
+		return false;
+	}
+	/* The wait has succeeded if the node is fenced, or if only symptoms are left. */
+	if (news->cause->id == PROBLEM_NODE_OFFLINE || news->incident->place.depth < DEPTH_FRONT ||
+	    alert_has_topic(alert, news->cause, step))
+		alert->was_waiting = false;
+	return alert->was_waiting && !news->incident->place.is_passing;
+}
+
+/* Tells the new cause of a flapping alert, which no longer holds back the incident's end. */
+static void notification_filter_tell_cause(const struct look *look, size_t at,
+					   const struct urgency *news,
+					   const struct coverage *coverage, int64_t since_ms)
+{
+	struct notification_filter *filter = look->filter;
+	struct alert *namesake = notification_filter_find_namesake(look, news->cause);
+	for (size_t i = 0; i < filter->count; i++) {
+		struct alert *alert = &filter->alerts[i];
+		if (alert != namesake &&
+		    same_text(alert->message.texts[MESSAGE_INCIDENT], news->incident->id))
+			alert->is_flapping = false;
+	}
+	if (namesake != NULL) {
+		notification_filter_worsen(look, namesake, news, false);
+		return;
+	}
+	struct alert *alert = notification_filter_open(look, news->incident);
+	alert->message.since_ms = alert->present_ms = since_ms;
+	alert->follows_another = true;
+	/* Otherwise two causes that take turns would be news each time. */
+	VEC_FOREACH (const uint32_t, topic, &filter->alerts[at].topics)
+		alert_add_topic_hash(alert, *topic);
+	notification_filter_begin(look, alert, news, coverage);
+}
+
+/* Reports what has changed at the same level, once it has lasted as a new alert would have to. */
+static void notification_filter_report_change(const struct look *look, size_t at,
+					      const struct urgency *news,
+					      const struct coverage *coverage)
+{
+	struct alert *alert = &look->filter->alerts[at];
+	const bool has_new_cause = notification_filter_has_new_cause(alert, news);
+	if (!notification_filter_needs_operator(alert, news) && !has_new_cause)
+		alert->changed_ms = -1;
+	else if (alert->changed_ms < 0)
+		alert->changed_ms = look->now_ms;
+	const int64_t since_ms = alert->changed_ms;
+	if (!notification_filter_has_lasted(look, since_ms, 1) ||
+	    (notification_filter_is_harmless(news) &&
+	     look->now_ms - since_ms < look->filter->warning_ms))
+		return;
+	alert->changed_ms = -1;
+	if (has_new_cause)
+		notification_filter_tell_cause(look, at, news, coverage, since_ms);
+	else
+		notification_filter_worsen(look, alert, news, false);
 }
 
 static void notification_filter_report_worse(const struct look *look, struct alert *alert,
@@ -482,13 +648,20 @@ static void notification_filter_report_worse(const struct look *look, struct ale
 static bool notification_filter_is_due(const struct look *look, struct alert *alert,
 				       const struct urgency *news)
 {
-	if (news->current.severity != SEVERITY_WARNING || news->floor.current >= SEVERITY_WARNING)
+	if (!notification_filter_is_harmless(news))
 		return notification_filter_has_lasted(look, alert->worse_ms, 1);
 	if (!notification_filter_has_lasted(look, alert->present_ms, 1))
 		return false;
 	if (news->held.severity == SEVERITY_WARNING && news->floor.held < SEVERITY_WARNING)
 		alert->worse_ms = look->now_ms;
 	return look->now_ms - alert->present_ms >= look->filter->warning_ms;
+}
+
+/* Another alert has begun with this cause and step. */
+static void notification_filter_note_told(struct alert *alert, const struct urgency *news)
+{
+	alert->changed_ms = -1;
+	notification_filter_note_step(alert, news);
 }
 
 static void notification_filter_report(const struct look *look, const struct urgency *news,
@@ -498,7 +671,14 @@ static void notification_filter_report(const struct look *look, const struct urg
 	struct alert *alert =
 		coverage->reporter == 0 ? NULL : &look->filter->alerts[coverage->reporter - 1];
 	if (alert != NULL && alert->state == ALERT_BEGUN) {
+		const size_t count = look->filter->count;
 		notification_filter_report_worse(look, alert, news, coverage);
+		if (look->filter->count == count)
+			notification_filter_report_change(look, coverage->reporter - 1, news,
+							  coverage);
+		else
+			notification_filter_note_told(&look->filter->alerts[coverage->reporter - 1],
+						      news);
 		return;
 	}
 	if (news->cause == NULL)
@@ -571,6 +751,7 @@ bool notification_filter_run(struct notification_filter *filter, const struct wo
 	};
 	look.coverage = arena_array(look.index.arena, all->open_count, sizeof(*look.coverage));
 	notification_filter_note_onsets(&look, all->open_count);
+	notification_filter_note_plans(&look);
 	for (size_t i = 0; i < filter->count; i++)
 		notification_filter_match(&look, i);
 	for (size_t i = 0; i < all->open_count; i++)
@@ -583,12 +764,14 @@ bool notification_filter_run(struct notification_filter *filter, const struct wo
 
 void notification_filter_clock_set(struct notification_filter *filter, int64_t by_ms)
 {
+	if (filter->planned_until_ms > 0)
+		filter->planned_until_ms += by_ms;
 	for (size_t i = 0; i < filter->onsets.services.used; i++)
 		filter->onsets.at_ms[i] += by_ms;
 	for (size_t i = 0; i < filter->count; i++) {
 		struct alert *alert = &filter->alerts[i];
 		int64_t *const times[] = { &alert->present_ms, &alert->gone_ms, &alert->worse_ms,
-					   &alert->hidden_ms };
+					   &alert->changed_ms, &alert->hidden_ms };
 		for (size_t k = 0; k < ARRAY_SIZE(times); k++) {
 			if (*times[k] >= 0 && *times[k] < CLOCK_END_MS)
 				*times[k] += by_ms;

@@ -6,7 +6,8 @@
  * An incident that turns critical, and an outage, begin an alert of their own under the code of
  * their cause. It gets worse when the outage spreads, and ends when the incident is no longer that
  * bad. Whatever remains then has its own alert. Every beginning gets an end with the same code and
- * subject. Flapping delays only the end. Pure: time is an argument. */
+ * subject. Flapping delays only the end, and only for repeats of one cause. An alert also gets worse
+ * when a wait for the cluster gives way to a step for the operator. Pure: time is an argument. */
 
 #pragma once
 
@@ -34,6 +35,7 @@ struct notification_filter {
 	size_t count;
 	size_t cap;
 	struct outage_onsets onsets;
+	int64_t planned_until_ms; /* what begins before then follows an operator's action */
 };
 
 /* Compares the incidents of a judged cluster with the alerts, and calls `send` for each message.
