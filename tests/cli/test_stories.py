@@ -125,6 +125,13 @@ class Stories(Case):
         self.assertRegex(timeline, "begin critical node-unclean")
         self.assertNotRegex(timeline, "worse .*was fenced")
 
+    def test_alerts_survive_sigkill_and_a_new_route(self):
+        for option in "--kill", "--reroute":
+            with self.subTest(option):
+                self.assertRegex(play("--show", option, "82"), "(?s)begin critical backend-down:web.*EVENT +restart.*end critical backend-down:web")
+                for seed in 5, 9, 17, 18, 19, 29, 56, 57, 82, 171:
+                    self.assertEqual(play(option, str(seed)), "0 of 1 stories failed\n")
+
     def test_a_seed_replays_its_timeline(self):
         words = "--show", "--rate=10", "--event=20-60:dead:1/123", "1"
         timeline = play(*words)

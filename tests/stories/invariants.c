@@ -226,7 +226,8 @@ static int invariants_end_bound_s(const struct moment *m, const struct trace_mes
 			 event->kind != STORY_RELOAD;
 	if (times >= FLAPPING_OUTAGES)
 		return bounds->tell_s + bounds->flapping_s;
-	if (told == 0 && invariants_has_had(m, 1U << STORY_RESTART, m->at_s - open->queued_s + 1))
+	if ((told == 0 || m->trace->story->kills) &&
+	    invariants_has_had(m, 1U << STORY_RESTART, m->at_s - open->queued_s + 1))
 		return bounds->tell_s + bounds->settle_s;
 	return bounds->tell_s;
 }

@@ -14,6 +14,7 @@
 
 #define USAGE \
 	"usage: holter-stories [--show] [--problems] [--figures] [--noise] [--healthy]\n" \
+	"                      [--kill] [--reroute]\n" \
 	"         [--show-frames]\n" \
 	"         [--services=N] [--seconds=N] [--interval=N] [--rate=N] [--usual=SHARE]\n" \
 	"         [--event=FROM-UNTIL:KIND[:SERVICES/NODES[:SHARE]]]... SEED [COUNT]\n"
@@ -130,6 +131,8 @@ static void main_read_options(int argc, char **argv)
 		{ "figures", no_argument, NULL, 'f' },
 		{ "noise", no_argument, NULL, 'n' },
 		{ "healthy", no_argument, NULL, 'h' },
+		{ "kill", no_argument, NULL, 'K' },
+		{ "reroute", no_argument, NULL, 'R' },
 		{ "services", required_argument, NULL, 'b' },
 		{ "seconds", required_argument, NULL, 's' },
 		{ "interval", required_argument, NULL, 'i' },
@@ -147,6 +150,8 @@ static void main_read_options(int argc, char **argv)
 		case 'f': options.shows_figures = true; break;
 		case 'n': story->has_noise = true; break;
 		case 'h': story->is_healthy = true; break;
+		case 'K': story->kills = true; break;
+		case 'R': story->reroutes = true; break;
 		case 'b': story->services = (int)main_number(optarg, STORY_SERVICES_MAX); break;
 		case 's': story->seconds = (int)main_number(optarg, 4e5); break;
 		case 'i': story->interval_s = (int)main_number(optarg, 60); break;

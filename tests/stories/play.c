@@ -14,6 +14,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "collectors/source.h"
+#include "engine/read_once.h"
 #include "engine/source_log.h"
 #include "engine/stored/recordings.h"
 #include "support/fake_clock.h"
@@ -22,10 +23,12 @@
 
 #define CIB_PATH    "story.cib"
 #define RESPONSE_MS 5
+#define READING_MS  11000
 #define UPTIME_S    86400
 
 __typeof__(io_start) __wrap_io_start;
 __typeof__(main_loop_run) __wrap_main_loop_run;
+__typeof__(read_once_run) __wrap_read_once_run, __real_read_once_run;
 __typeof__(recordings_find) __wrap_recordings_find;
 __typeof__(source_log_update) __wrap_source_log_update;
 __typeof__(source_for_tools) __wrap_source_for_tools;
@@ -36,6 +39,7 @@ static struct {
 	struct clock_fake clock;
 	struct verdicts verdicts; /* printed if it has a file */
 	struct frames frames;
+	bool is_reading_once;
 } play;
 
 enum play_access { PLAY_RESPONDS, PLAY_DENIES, PLAY_REFUSES, PLAY_HANGS };
@@ -183,10 +187,27 @@ static bool play_is_over(const struct trace *trace)
 		trace->seconds[trace->length_s - 1].status == SEVERITY_OK);
 }
 
+/* The reading by a new route takes none of the story's time. */
+struct read_once *__wrap_read_once_run(const struct settings *settings,
+				       const struct read_once_options *options, struct error *err)
+{
+	play.is_reading_once = true;
+	play.clock.mono_us -= READING_MS * INT64_C(1000);
+	struct read_once *reading = __real_read_once_run(settings, options, err);
+	play.is_reading_once = false;
+	return reading;
+}
+
 void __wrap_main_loop_run(struct main_loop *loop)
 {
+	if (play.is_reading_once) {
+		fake_clock_advance(&play.clock, loop->io, READING_MS);
+		return;
+	}
 	while (!play_is_over(play.trace) && !story_has(play.trace->plant.kinds, STORY_RESTART))
 		play_second(loop->io);
+	if (play.trace->story->kills && !play_is_over(play.trace))
+		_exit(fflush(NULL) == 0 ? EXIT_SUCCESS : EXIT_FAILURE);
 }
 
 static int play_serve(bool shows_problems, struct arena *arena)
@@ -198,8 +219,9 @@ static int play_serve(bool shows_problems, struct arena *arena)
 	int argc = 0;
 	for (size_t i = 0; i < ARRAY_SIZE(words); i++)
 		argv[argc++] = arena_strdup(arena, words[i]);
-	argv[argc++] =
-		arena_printf(arena, "--pacemaker=%s", story->has_cluster ? "exec:status" : "off");
+	const char *route = story->reroutes ? arena_printf(arena, " %d", play.trace->length_s) : "";
+	argv[argc++] = story->has_cluster ? arena_printf(arena, "--pacemaker=exec:status%s", route)
+					  : arena_strdup(arena, "--pacemaker=off");
 	for (int i = 1; i <= (story->has_cluster ? STORY_BALANCERS : 1); i++)
 		argv[argc++] = arena_printf(arena, "--haproxy=%s=exec:stats %d",
 					    story->has_cluster ? story->hosts[i - 1] : "lb1", i);

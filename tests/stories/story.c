@@ -161,7 +161,10 @@ static int story_compare_events(const void *a, const void *b)
 struct story story_make(uint64_t seed, const struct story_options *options)
 {
 	struct dice dice = { seed };
-	struct story story = { .seed = seed, .first_fault_s = -1 };
+	struct story story = { .seed = seed,
+			       .kills = options->kills,
+			       .reroutes = options->reroutes,
+			       .first_fault_s = -1 };
 	story_draw_site(&story, options, &dice);
 	VEC_FOREACH (const struct story_event, event, &options->events)
 		story_add(&story, *event);

@@ -59,6 +59,7 @@ struct story_service {
 struct story_options {
 	bool has_noise;
 	bool is_healthy;
+	bool kills, reroutes; /* as in struct story */
 	int services, seconds, interval_s;
 	double rate, usual_share;
 	struct vec events; /* struct story_event: they replace the random ones */
@@ -69,6 +70,8 @@ struct story {
 	bool has_cluster;
 	/* What HAProxy calls each node, and what Pacemaker does. Only some clusters have long names. */
 	char hosts[STORY_NODES][16], nodes[STORY_NODES][32];
+	bool kills; /* a restart begins with SIGKILL */
+	bool reroutes; /* after each restart, holter reads a cluster by another route */
 	bool redispatches; /* HAProxy's option */
 	int interval_s, delay_s; /* --interval and --on-problem-after; 0: the default */
 	struct story_service services[STORY_SERVICES_MAX];
