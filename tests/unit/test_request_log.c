@@ -176,6 +176,23 @@ static void a_backend_that_hangs_fails_from_its_last_response(UNUSED void **stat
 	done(&r);
 }
 
+static void a_hang_goes_on_after_a_save_in_a_round_that_misses_it(UNUSED void **state)
+{
+	struct recorder r = begin(PROBLEM_ANSWERS_STOPPED);
+	struct request_increase found = { .ms = POLL_MS, .all = 12, .is_hanging = true };
+	found.lost[request_series_index(PROBLEM_ANSWERS_STOPPED)] = 12;
+	play(&r, 50, 15, 0, PROBLEM_ANSWERS_STOPPED);
+	add_round(&r, found);
+	r.log.is_overtaken = true;
+	add_round(&r, (struct request_increase){ .ms = POLL_MS });
+	for (int i = 0; i < 10; i++)
+		add_round(&r, (struct request_increase){ .ms = POLL_MS, .is_hanging = true });
+	play(&r, 50, 15, 0, PROBLEM_ANSWERS_STOPPED);
+	assert_int_equal(sum_alarms(&r, SEVERITY_CRITICAL).to_ms, 62 * POLL_MS);
+	assert_int_equal(saved_outage_ms(&r), 12 * POLL_MS);
+	done(&r);
+}
+
 /* HAProxy's totals for a frontend and a backend with one server. */
 struct counters {
 	bool is_tcp;
@@ -552,6 +569,7 @@ int main(void)
 		cmocka_unit_test(a_warning_keeps_its_counts_when_it_becomes_an_outage),
 		cmocka_unit_test(usual_errors_are_no_alarm_and_a_small_rise_is_no_outage),
 		cmocka_unit_test(a_backend_that_hangs_fails_from_its_last_response),
+		cmocka_unit_test(a_hang_goes_on_after_a_save_in_a_round_that_misses_it),
 		cmocka_unit_test(denials_replace_successes_across_an_idle_poll),
 		cmocka_unit_test(denials_beside_successes_or_on_an_idle_site_are_no_alarm),
 		cmocka_unit_test(a_tcp_backend_hangs_when_its_brief_sessions_stop_ending),

@@ -120,7 +120,9 @@ static void request_log_extend(struct logged_proxy *proxy, const struct request_
 			       int64_t failed, int64_t now_ms)
 {
 	proxy->later += round->all;
-	/* Clients that are blocked send no new requests. */
+	/* Clients that are blocked send no new requests, but a part needs a failure. */
+	if (round->is_hanging && proxy->open.level == SEVERITY_CRITICAL && proxy->open.failed == 0)
+		failed = MAX(failed, 1);
 	if (failed == 0 && (!round->is_hanging || proxy->open.failed == 0))
 		return;
 	proxy->open.to_ms = now_ms;
