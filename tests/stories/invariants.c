@@ -287,15 +287,33 @@ static bool invariants_has_changed(const struct moment *m, int since_s)
 	return false;
 }
 
-/* Whether Pacemaker has been unable to start something since then, so that waiting did not help. */
-static bool invariants_needs_operator(const struct moment *m, int since_s)
+static bool invariants_is_retold(const struct trace_message *message)
 {
+	return message->what == TRACE_WORSE && message->previous != NULL &&
+	       message->severity <= message->previous->severity &&
+	       (message->services & ~message->previous->services) == 0 &&
+	       strcmp(message->text, message->previous->text) != 0;
+}
+
+/* Whether Pacemaker has been unable to start what these services need, so that waiting did not
+ * help. Each such event is news once. */
+static bool invariants_needs_operator(const struct moment *m, const struct trace_message *message)
+{
+	int untold = 0;
+	int first_s = m->at_s;
 	VEC_FOREACH (const struct story_event, event, &m->trace->story->events) {
-		if (event->kind >= STORY_RESOURCE && event->kind <= STORY_HAPROXY &&
-		    event->share >= 1 && event->from_s <= m->at_s && event->until_s >= since_s)
-			return true;
+		if (event->kind < STORY_RESOURCE || event->kind > STORY_HAPROXY ||
+		    event->share < 1 || event->from_s > m->at_s ||
+		    event->until_s < message->previous->at_s ||
+		    (event->kind == STORY_RESOURCE && (event->services & message->services) == 0))
+			continue;
+		untold++;
+		first_s = MIN(first_s, event->from_s);
 	}
-	return false;
+	for (const struct trace_message *told = message->previous;
+	     told != NULL && told->at_s >= first_s; told = told->previous)
+		untold -= invariants_is_retold(told);
+	return untold > 0;
 }
 
 /* Without services, only the text can say that more is down. */
@@ -305,7 +323,7 @@ static bool invariants_is_worse(const struct moment *m, const struct trace_messa
 	if (message->severity > previous->severity ||
 	    (message->services & ~previous->services) != 0)
 		return true;
-	if ((message->services == 0 || invariants_needs_operator(m, previous->at_s)) &&
+	if ((message->services == 0 || invariants_needs_operator(m, message)) &&
 	    strcmp(message->text, previous->text) != 0)
 		return true;
 	return invariants_count_outages(m, message->services, previous->at_s - 1) > 0;

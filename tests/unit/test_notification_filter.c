@@ -590,7 +590,7 @@ static void two_causes_that_take_turns_are_damped_too(void **state)
 
 static void planned_outages_are_no_flaps(void **state)
 {
-	static struct running_transition work;
+	static struct running_transition work = { .began_ms = -1 };
 	for (int is_planned = 0; is_planned <= 1; is_planned++) {
 		work.trigger.kind = is_planned ? TRIGGER_CHANGE : TRIGGER_NODE_LEFT;
 		for (int i = 0; i < 2; i++) {
@@ -608,6 +608,21 @@ static void planned_outages_are_no_flaps(void **state)
 				       : "begin critical application-errors:neutron again");
 		assert_true(load("", 0));
 	}
+}
+
+static void an_action_after_an_outage_began_does_not_make_it_planned(void **state)
+{
+	static struct running_transition work = { .trigger.kind = TRIGGER_CLEANUP, .began_ms = -1 };
+	for (int i = 0; i < 3; i++) {
+		bytes_reset(&said);
+		services_hit = 1;
+		SEE(3, errors("neutron"));
+		transition = &work;
+		SEE(2, errors("neutron"));
+		transition = NULL;
+		lose_service(1, errors("neutron"));
+	}
+	assert_sent("begin critical application-errors:neutron again");
 }
 
 static struct problem unclean_with(struct remedy_step step)
@@ -835,6 +850,8 @@ int main(void)
 						stop),
 		cmocka_unit_test_setup_teardown(two_causes_that_take_turns_are_damped_too, start,
 						stop),
+		cmocka_unit_test_setup_teardown(
+			an_action_after_an_outage_began_does_not_make_it_planned, start, stop),
 		cmocka_unit_test_setup_teardown(planned_outages_are_no_flaps, start, stop),
 		cmocka_unit_test_setup_teardown(a_wait_that_turns_into_a_task_is_told_once, start,
 						stop),

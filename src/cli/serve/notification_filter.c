@@ -35,6 +35,9 @@
 /* Health checks and counters show the effects of an action within this time. */
 #define PLANNED_MS 15000
 
+/* And one source can show them a poll before another shows the action. */
+#define PLANNED_EARLY_MS 2000
+
 /* The alerts of one open incident. */
 struct coverage {
 	size_t reporter; /* the index of the one that reports its changes, plus 1; 0: none */
@@ -358,9 +361,15 @@ static void notification_filter_note_plans(const struct look *look)
 	const struct running_transition *transition = look->problems->transition;
 	const enum trigger_kind kind =
 		transition == NULL ? TRIGGER_UNKNOWN : transition->trigger.kind;
-	if (kind == TRIGGER_CHANGE || kind == TRIGGER_CLEANUP || kind == TRIGGER_STANDBY ||
-	    kind == TRIGGER_NODE_RESUMED)
-		look->filter->planned_until_ms = look->now_ms + PLANNED_MS;
+	if (kind != TRIGGER_CHANGE && kind != TRIGGER_CLEANUP && kind != TRIGGER_STANDBY &&
+	    kind != TRIGGER_NODE_RESUMED)
+		return;
+	struct notification_filter *filter = look->filter;
+	const int64_t began_ms =
+		transition->began_ms < 0 ? look->now_ms : MIN(transition->began_ms, look->now_ms);
+	if (look->now_ms >= filter->planned_until_ms)
+		filter->planned_from_ms = began_ms - PLANNED_EARLY_MS;
+	filter->planned_until_ms = look->now_ms + PLANNED_MS;
 }
 
 /* The action may be another user's, on another host, so only its traces in the cluster can tell. */
@@ -368,7 +377,8 @@ static bool notification_filter_is_planned(const struct look *look, const struct
 					   const struct urgency *news)
 {
 	return news->lead->by_person || problem_has_fact(news->lead, GRADE_PLANNED) ||
-	       alert->present_ms < look->filter->planned_until_ms;
+	       (alert->present_ms >= look->filter->planned_from_ms &&
+		alert->present_ms < look->filter->planned_until_ms);
 }
 
 static void notification_filter_count_ended(const struct look *look, const struct alert *alert,
@@ -764,8 +774,10 @@ bool notification_filter_run(struct notification_filter *filter, const struct wo
 
 void notification_filter_clock_set(struct notification_filter *filter, int64_t by_ms)
 {
-	if (filter->planned_until_ms > 0)
+	if (filter->planned_until_ms > 0) {
+		filter->planned_from_ms += by_ms;
 		filter->planned_until_ms += by_ms;
+	}
 	for (size_t i = 0; i < filter->onsets.services.used; i++)
 		filter->onsets.at_ms[i] += by_ms;
 	for (size_t i = 0; i < filter->count; i++) {

@@ -35,7 +35,8 @@ struct notification_filter {
 	size_t count;
 	size_t cap;
 	struct outage_onsets onsets;
-	int64_t planned_until_ms; /* what begins before then follows an operator's action */
+	int64_t planned_from_ms,
+		planned_until_ms; /* what begins in between follows an operator's action */
 };
 
 /* Compares the incidents of a judged cluster with the alerts, and calls `send` for each message.
