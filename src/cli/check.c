@@ -153,8 +153,28 @@ static void check_add_grade(struct verdict *verdict, const struct check_rules *r
 	}
 }
 
-/* Raises the status to the level of each failing service. The options apply to its incident's cause,
- * which may no longer be among the problems. */
+/* An incident's lead at the level of its services. Without one, its cause, which may no longer be
+ * among the problems. */
+static struct problem check_floor_problem(const struct problems *problems,
+					  const struct live_incident *incident)
+{
+	struct problem p = incident->lead != PROBLEM_NO_CAUSE ? problems->items[incident->lead]
+							      : incident->cause;
+	p.severity = live_incident_floor(live_incident_list(problems), incident).held;
+	return p;
+}
+
+static enum severity check_grade_floor(const struct check_rules *rules,
+				       const struct problems *problems,
+				       const struct live_incident *incident)
+{
+	const struct problem p = check_floor_problem(problems, incident);
+	if (p.severity <= SEVERITY_INFO || (rules->honor_acks && incident->is_acked))
+		return SEVERITY_OK;
+	return check_rules_grade(rules, problems, &p);
+}
+
+/* Raises the status to the level of each failing service. */
 static void check_apply_floor(struct verdict *verdict, const struct check_rules *rules,
 			      const struct problems *problems)
 {
@@ -163,15 +183,11 @@ static void check_apply_floor(struct verdict *verdict, const struct check_rules 
 		const struct live_incident *incident = &all->items[i];
 		const struct live_floor floor = live_incident_floor(all, incident);
 		const bool has_lead = incident->lead != PROBLEM_NO_CAUSE;
-		struct problem *cause =
-			arena_copy(verdict->arena,
-				   has_lead ? &problems->items[incident->lead] : &incident->cause,
-				   1, sizeof(*cause));
-		cause->severity = floor.held;
-		const enum severity grade = check_rules_grade(rules, problems, cause);
-		if (floor.held <= SEVERITY_INFO || (rules->honor_acks && incident->is_acked) ||
-		    grade <= check_status_severity(verdict->status))
+		const enum severity grade = check_grade_floor(rules, problems, incident);
+		if (grade <= check_status_severity(verdict->status))
 			continue;
+		struct problem *cause = arena_alloc(verdict->arena, sizeof(*cause));
+		*cause = check_floor_problem(problems, incident);
 		verdict->status = check_severity_status(grade);
 		if (floor.is_unseen)
 			cause->said.then = headline_impact(all, incident, verdict->arena);
@@ -255,13 +271,18 @@ static void check_append_figure(struct bytes *line, const char *name, const stru
 		bytes_printf(line, ";%lld", (long long)figure->most);
 }
 
+/* What its services add to a problem is graded as for the status, so that the two agree. */
 static enum severity check_grade_rated(const struct check_rules *rules,
 				       const struct problems *problems,
 				       const struct rated_problem *rated)
 {
-	struct problem problem = *rated->problem;
-	problem.severity = rated->severity;
-	return check_rules_grade(rules, problems, &problem);
+	const enum severity own =
+		rated->index == PROBLEM_NO_CAUSE
+			? SEVERITY_OK
+			: check_rules_grade(rules, problems, &problems->items[rated->index]);
+	if (rated->held == NULL || (!rated->is_bearer && own == SEVERITY_OK))
+		return own;
+	return severity_worse(own, check_grade_floor(rules, problems, rated->held));
 }
 
 static int64_t check_count_severity(const struct problems *problems,
@@ -544,6 +565,7 @@ static void check_print_json(const struct check *check, enum check_status status
 struct check_notes {
 	const char *review; /* findings, which are never worse than a warning; or NULL */
 	const char *incomplete; /* why an OK becomes UNKNOWN, or NULL */
+	const char *unsaved; /* why the state was not saved, if that changes no status; or NULL */
 	bool lacks_history;
 };
 
@@ -579,6 +601,10 @@ static enum check_status check_print_world(const struct world *world,
 		check_append_text(&line, notes->incomplete);
 		status = status == CHECK_OK ? CHECK_UNKNOWN : status;
 	}
+	if (notes->unsaved != NULL) {
+		bytes_append_string(&line, "; ");
+		check_append_text(&line, notes->unsaved);
+	}
 	if (notes->lacks_history && status == CHECK_OK)
 		bytes_append_string(&line,
 				    "; flapping, restart loops and other trends need --state");
@@ -599,10 +625,12 @@ static int check_print_error(const struct error *err, bool json)
 }
 
 /* Saves the state for the next check. False with `err` if that failed, or if the state of the last check was unreadable. */
-static bool check_save_state(const struct read_once *reading, const char *path, struct error *err)
+static bool check_save_state(const struct read_once *reading, const char *path, bool *is_late,
+			     struct error *err)
 {
 	const char *unread = read_once_state_error(reading);
-	bool saved = read_once_save_state(reading, path, err);
+	bool saved = read_once_save_state(reading, path, is_late, err);
+	*is_late = *is_late && unread == NULL;
 	if (unread != NULL)
 		return error_set(err, "checked without earlier samples: %s", unread);
 	return saved || error_prefix(err, "state not saved for the next check");
@@ -666,12 +694,15 @@ static int check_finish(const struct settings *settings, const struct read_once 
 			const struct check_rules *rules, const char *state, bool json)
 {
 	struct error err;
-	bool whole = state == NULL || check_save_state(reading, state, &err);
+	bool is_late = false;
+	bool whole = state == NULL || check_save_state(reading, state, &is_late, &err);
 	read_once_save_counts(reading);
 	const struct world world = read_once_world(reading);
 	struct arena *arena = arena_new();
 	struct check_notes notes = check_find_gaps(reading, &world, rules, arena);
-	if (!whole)
+	if (is_late)
+		notes.unsaved = err.text;
+	else if (!whole)
 		notes.incomplete = err.text;
 	if (settings_bool(settings, OPT_REVIEW))
 		notes.review = check_review_world(settings, &world, arena);

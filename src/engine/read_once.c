@@ -3,6 +3,7 @@
 
 #include "engine/read_once.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -51,10 +52,11 @@ struct read_once {
 #define LOOKS_MAX 12
 #define LOOK_MS   1000
 
-/* What a punctual command takes off its limit, but at most a third: the second that it spares, and
- * the time to judge, save and print. Of that, it waits LOCK_MS for a file. */
-#define SPARE_MS 1300
-#define LOCK_MS  150
+/* What a punctual command takes off its limit: the second that it spares, and the time to judge,
+ * save and print. Of that, it waits LOCK_MS for a file. It keeps the time for two looks. */
+#define SPARE_MS     1300
+#define LOCK_MS      150
+#define TWO_LOOKS_MS 2000
 
 static void read_once_look_again(void *user)
 {
@@ -212,7 +214,11 @@ struct read_once *read_once_run(const struct settings *settings,
 {
 	const struct simulation *simulation = options->simulation;
 	struct read_once *reading = xcalloc(1, sizeof(*reading));
-	main_loop_init(&reading->loop, true);
+	if (options->is_service)
+		main_loop_init_graceful(&reading->loop, true,
+					&(struct main_loop_shutdown){ .is_service = true });
+	else
+		main_loop_init(&reading->loop, true);
 	fleet_prepare_ssh(settings, reading->loop.io);
 	reading->settings = settings;
 	reading->simulation = simulation;
@@ -221,9 +227,8 @@ struct read_once *read_once_run(const struct settings *settings,
 	reading->looks_left = options->counts ? LOOKS_MAX : 0;
 	reading->looked_ms = clock_mono_ms();
 	reading->is_punctual = options->is_punctual && options->timeout_ms >= 0;
-	const int64_t limit_ms =
-		options->timeout_ms -
-		(reading->is_punctual ? MIN(SPARE_MS, options->timeout_ms / 3) : 0);
+	const int64_t spare_ms = MIN(SPARE_MS, MAX(options->timeout_ms - TWO_LOOKS_MS, 0));
+	const int64_t limit_ms = options->timeout_ms - (reading->is_punctual ? spare_ms : 0);
 	reading->deadline_ms = limit_ms < 0 ? INT64_MAX : clock_mono_ms() + limit_ms;
 	const struct engine_options engine_options = {
 		.interval_ms = -1,
@@ -276,23 +281,26 @@ static bool read_once_save_histories(const struct read_once *reading, const char
 	return state_write(path, parts, count, brief, err);
 }
 
-static int read_once_lock(const struct read_once *reading, const char *path, struct error *err)
+static int64_t read_once_lock_ms(const struct read_once *reading)
 {
 	if (!reading->is_punctual)
-		return state_lock(path, err);
-	return state_lock_within(
-		path, MIN(MAX(reading->deadline_ms - clock_mono_ms(), 0) + LOCK_MS, STATE_LOCK_MS),
-		err);
+		return STATE_LOCK_MS;
+	return MIN(MAX(reading->deadline_ms - clock_mono_ms(), 0) + LOCK_MS, STATE_LOCK_MS);
 }
 
-bool read_once_save_state(const struct read_once *reading, const char *path, struct error *err)
+bool read_once_save_state(const struct read_once *reading, const char *path, bool *is_late,
+			  struct error *err)
 {
+	*is_late = false;
 	if (reading->state == STATE_UNREADABLE)
 		return error_set(err, "%s", reading->state_error.text);
 	char aside[PATH_MAX];
-	int lock = read_once_lock(reading, path, err);
-	if (lock == -1)
+	const int64_t wait_ms = read_once_lock_ms(reading);
+	int lock = state_lock_within(path, wait_ms, err);
+	if (lock == -1) {
+		*is_late = errno == EWOULDBLOCK && wait_ms < STATE_LOCK_MS;
 		return false;
+	}
 	bool ok = (reading->state != STATE_DAMAGED || state_set_aside(path, aside, err)) &&
 		  read_once_save_histories(reading, path, false, err);
 	state_unlock(lock);
@@ -305,7 +313,7 @@ void read_once_save_counts(const struct read_once *reading)
 	bool kept = false;
 	for (size_t i = 0; reading->counts != NULL && i < fleet_count(reading->fleet); i++)
 		kept = kept || fleet_history(reading->fleet, i)->instances.count > 0;
-	int lock = kept ? read_once_lock(reading, reading->counts, &err) : -1;
+	int lock = kept ? state_lock_within(reading->counts, read_once_lock_ms(reading), &err) : -1;
 	if (lock != -1)
 		read_once_save_histories(reading, reading->counts, true, &err);
 	state_unlock(lock);

@@ -23,6 +23,7 @@ struct read_once_options {
 	const struct simulation *simulation; /* or NULL */
 	int64_t timeout_ms; /* limit for all sources; -1: their own limits */
 	bool is_punctual; /* the limit is for the whole command, which ends a second before it */
+	bool is_service; /* signals are taken as in struct main_loop_shutdown */
 	const char *state; /* file with the histories of earlier runs, or NULL */
 	bool acks; /* read the acknowledgements */
 	/* Gets HAProxy's counts since this user's last such run, or within a second, and takes a
@@ -43,8 +44,10 @@ struct read_once *read_once_run(const struct settings *settings,
 const char *read_once_state_error(const struct read_once *reading);
 
 /* Saves the histories for the next run. Keeps a damaged file under another name. Does not replace a file that could not
- * be read, which may be good. */
-bool read_once_save_state(const struct read_once *reading, const char *path, struct error *err);
+ * be read, which may be good. `is_late` tells whether it has failed only because the time limit cut
+ * the wait for another writer short. */
+bool read_once_save_state(const struct read_once *reading, const char *path, bool *is_late,
+			  struct error *err);
 
 /* Saves HAProxy's counters for the next run of this user. If that fails, that run counts anew. */
 void read_once_save_counts(const struct read_once *reading);

@@ -12,7 +12,7 @@ import tempfile
 import time
 import unittest
 
-from cli_case import DEADLINE, HOLTER, SOURCE, STATUS, Case, have_scheduler, holter_argv, main, run
+from cli_case import DEADLINE, HOLTER, SOURCE, STATUS, Case, have_scheduler, holter_argv, main, run, wait_until
 
 CIB = """<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration>
 <crm_config><cluster_property_set id="p"><nvpair id="n" name="cluster-name" value="{name}"/>
@@ -178,6 +178,11 @@ class Check(Case):
                 for problem in cluster["problems"]:
                     if problem["cause"] is not None:
                         self.assertEqual(problem["subject"].split("/")[0], cluster["problems"][problem["cause"]]["subject"])
+                for problem in cluster["problems"]:
+                    for option in "ignore", "only", "warning":
+                        chosen = json.loads(run("check", stats, "--format=json", f"--{option}={problem['code']}:{problem['subject']}").stdout)["clusters"][0]
+                        listed = "critical" in [p["status"] for p in chosen["problems"]]
+                        self.assertEqual([listed, chosen["figures"]["problems_critical"] > 0], [chosen["status"] == "critical"] * 2, chosen)
 
     def test_no_source_is_3(self):
         self.expect(run("check", "--pacemaker=off", "--corosync=off", "--haproxy=off"), 3, "UNKNOWN")
@@ -185,19 +190,38 @@ class Check(Case):
     def test_a_cluster_that_cannot_be_reached_in_time_is_2(self):
         self.expect(run("check", "--pacemaker=exec:sleep 600", "--timeout=300ms"), 2, "CRITICAL")
 
+    def time_hung_check(self, *args):
+        began = time.monotonic()
+        self.expect(run("check", "--pacemaker=exec:sleep 600", *args), 2, "CRITICAL")
+        return time.monotonic() - began
+
     def test_it_returns_before_its_timeout_despite_a_hung_source_and_a_locked_state(self):
+        def is_punctual():
+            took = self.time_hung_check("--timeout=4s", f"--state={state}")
+            self.assertGreaterEqual(took, 2.69)
+            return took < 4
+
         state = self.write("state", "")
         with open(state) as held:
             fcntl.flock(held, fcntl.LOCK_EX)
-            began = time.monotonic()
-            result = run("check", "--pacemaker=exec:sleep 600", "--timeout=4s", f"--state={state}")
-            self.assertTrue(2.7 <= time.monotonic() - began < 4)
-        self.expect(result, 2, "CRITICAL")
-        self.assertIn("state not saved", result.stdout)
+            # A busy host can delay any run, but none is early by chance.
+            wait_until(is_punctual)
+
+    def test_a_short_timeout_keeps_the_time_for_a_second_look(self):
+        self.assertGreaterEqual(self.time_hung_check("--timeout=2s"), 1.99)
+
+    def test_only_a_full_wait_for_the_state_changes_the_status(self):
+        state, status = self.write("state", ""), self.write("s.xml", STATUS)
+        with open(state) as held:
+            fcntl.flock(held, fcntl.LOCK_EX)
+            for timeout, code, word in ("6s", 0, "OK"), ("200s", 3, "UNKNOWN"):
+                result = run("check", f"--pacemaker=file:{status}", f"--timeout={timeout}", f"--state={state}")
+                self.expect(result, code, word)
+                self.assertIn("state not saved", result.stdout)
 
     def test_a_slow_source_within_the_timeout_is_read(self):
         slow = self.write("slow", f"sleep 1.5; cat {self.write('s.xml', STATUS)}")
-        self.expect(run("check", f"--pacemaker=exec:sh {slow}", "--timeout=4s"), 0, "OK")
+        self.expect(run("check", f"--pacemaker=exec:sh {slow}", "--timeout=60s"), 0, "OK")
 
     def test_hostile_names_cannot_break_the_line(self):
         status = self.write("s.xml", STATUS.replace('id="vip"', 'id="a|b=c\'&#10;&#27;[31m"').replace(

@@ -6,6 +6,7 @@
 #include "support/tracked.h"
 
 #include "diagnosis/wording/rated.h"
+#include "model/live_incident.h"
 
 /* Also checks that the list, its counts and the single ratings agree. */
 static struct rated_list rate(size_t critical)
@@ -46,9 +47,28 @@ static void a_muted_notice_does_not_acknowledge_the_outage_that_it_stands_for(vo
 	assert_int_equal(rate(1).items[0].problem->acked_until_ms, 0);
 }
 
+static void a_held_cause_is_acknowledged_only_with_all_of_its_incident(void **state)
+{
+	const struct problem p = server_down("neutron", "ctl2");
+	services_hit = 1;
+	SEE(10, p);
+	history_acknowledge(acks, p.code, p.subject, now_ms + 600000, "anna", now_ms);
+	SEE(1, p);
+	struct rated_problem rated = rate(1).items[0];
+	assert_true(rated.is_bearer && rated_is_acked(&rated));
+	struct live_incident partly = *rated.held;
+	partly.is_acked = false;
+	rated.held = &partly;
+	assert_true(rated.problem->acked_until_ms > 0);
+	assert_false(rated_is_acked(&rated));
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+			a_held_cause_is_acknowledged_only_with_all_of_its_incident, set_up,
+			tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_cause_has_the_level_of_its_service_for_as_long_as_that_is_held, set_up,
 			tear_down),

@@ -48,6 +48,13 @@ static size_t rated_find_bearer(const struct problems *problems, const struct li
 	return PROBLEM_NO_CAUSE;
 }
 
+bool rated_is_acked(const struct rated_problem *rated)
+{
+	if (rated->held != NULL && rated_is_same(rated->problem, &rated->held->cause))
+		return rated->held->is_acked;
+	return rated->problem->acked_until_ms != 0;
+}
+
 enum severity rated_severity(const struct problems *problems, size_t index)
 {
 	const struct live_incidents *all = live_incident_list(problems);
@@ -89,9 +96,9 @@ static struct rated_list rated_find_held(const struct problems *problems,
 			continue;
 		struct problem *cause = arena_copy(arena, &it->cause, 1, sizeof(*cause));
 		cause->acked_until_ms = it->is_acked ? CLOCK_UNKNOWN : 0;
-		gone.items[gone.count++] =
-			(struct rated_problem){ cause, it->severity, PROBLEM_NO_CAUSE,
-						PROBLEM_NO_CAUSE };
+		gone.items[gone.count++] = (struct rated_problem){
+			cause, it->severity, PROBLEM_NO_CAUSE, PROBLEM_NO_CAUSE, it, true
+		};
 	}
 	map_done(&known);
 	return gone;
@@ -142,8 +149,13 @@ struct rated_list rated_list(const struct problems *problems, struct arena *aren
 			if (severity_worse(problems->items[i].severity, held) != severity)
 				continue;
 			rated_add_root(&list, problems, i, severity);
-			if (it != NULL && !it->is_acked && it->lead != i)
-				rated_drop_ack(&list.items[list.positions[i]], arena);
+			if (it == NULL)
+				continue;
+			struct rated_problem *rated = &list.items[list.positions[i]];
+			rated->held = it;
+			rated->is_bearer = rated_find_bearer(problems, it) == i;
+			if (!it->is_acked && it->lead != i)
+				rated_drop_ack(rated, arena);
 		}
 		for (size_t i = 0; i < gone.count; i++) {
 			if (gone.items[i].severity != severity)

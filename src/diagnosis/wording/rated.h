@@ -10,11 +10,15 @@
 
 #include "model/problem.h"
 
+struct live_incident;
+
 struct rated_problem {
 	const struct problem *problem;
 	enum severity severity;
 	size_t index; /* in the problems; PROBLEM_NO_CAUSE: only its incident has it */
 	size_t cause; /* its position in this list, or PROBLEM_NO_CAUSE */
+	const struct live_incident *held; /* whose severity its line has taken, or NULL */
+	bool is_bearer; /* it stands for that incident, and does not only share its line */
 };
 
 /* The worst come first, and effects directly after their cause. */
@@ -24,6 +28,9 @@ struct rated_list {
 	size_t *positions; /* of each of the problems */
 	size_t lines[SEVERITY_COUNT]; /* as in struct problems */
 };
+
+/* Whether alerts may skip it. For a held incident's cause, all of that must be acknowledged. */
+bool rated_is_acked(const struct rated_problem *rated);
 
 enum severity rated_severity(const struct problems *problems, size_t index);
 

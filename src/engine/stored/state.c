@@ -149,6 +149,7 @@ static bool state_is_current(int fd, const char *path)
 
 int state_lock_within(const char *path, int64_t limit_ms, struct error *err)
 {
+	errno = 0;
 	if (!owned_make_folders(path, err))
 		return -1;
 	for (int64_t until_ms = clock_mono_ms() + limit_ms; clock_mono_ms() < until_ms;) {
@@ -167,6 +168,7 @@ int state_lock_within(const char *path, int64_t limit_ms, struct error *err)
 			poll(NULL, 0, LOCK_AGAIN_MS);
 	}
 	error_set(err, "another holter is still writing %s", path);
+	errno = EWOULDBLOCK; /* tells the end of the wait from other failures */
 	return -1;
 }
 

@@ -76,26 +76,26 @@ static void metrics_own_put_counts(struct metrics *m, const struct world_cluster
 }
 
 static void metrics_own_visit_problems(struct metrics *m, const struct world_cluster *wc,
-				       void (*put)(struct metrics *m, const struct problem *p,
-						   enum severity severity))
+				       void (*put)(struct metrics *m,
+						   const struct rated_problem *rated))
 {
 	struct arena *arena = arena_new();
 	const struct rated_list list = rated_list(wc->problems, arena);
 	for (size_t i = 0; i < list.count; i++)
-		put(m, list.items[i].problem, list.items[i].severity);
+		put(m, &list.items[i]);
 	arena_free(arena);
 }
 
 /* Consequences have a label: alerts are for their causes. */
-static void metrics_own_put_problem(struct metrics *m, const struct problem *p,
-				    enum severity severity)
+static void metrics_own_put_problem(struct metrics *m, const struct rated_problem *rated)
 {
+	const struct problem *p = rated->problem;
 	metrics_put(
 		m, 1,
-		METRIC_LABELS({ "code", p->code }, { "severity", severity_name(severity) },
+		METRIC_LABELS({ "code", p->code }, { "severity", severity_name(rated->severity) },
 			      { "subject", p->subject },
 			      { "consequence", p->cause == PROBLEM_NO_CAUSE ? "false" : "true" },
-			      { "acknowledged", p->acked_until_ms != 0 ? "true" : "false" }));
+			      { "acknowledged", rated_is_acked(rated) ? "true" : "false" }));
 }
 
 static void metrics_own_put_problems(struct metrics *m, const struct world_cluster *wc)
@@ -104,9 +104,10 @@ static void metrics_own_put_problems(struct metrics *m, const struct world_clust
 }
 
 /* A metric of its own, since the text of a problem changes while the problem stays the same. */
-static void metrics_own_put_text(struct metrics *m, const struct problem *p, enum severity severity)
+static void metrics_own_put_text(struct metrics *m, const struct rated_problem *rated)
 {
-	if (p->cause == PROBLEM_NO_CAUSE && severity > SEVERITY_INFO)
+	const struct problem *p = rated->problem;
+	if (p->cause == PROBLEM_NO_CAUSE && rated->severity > SEVERITY_INFO)
 		metrics_put(m, 1,
 			    METRIC_LABELS({ "code", p->code }, { "subject", p->subject },
 					  { "text", p->text }));
