@@ -468,8 +468,8 @@ int record_run(const struct settings *settings)
 	if (!record_check_settings(settings, &err))
 		return error_tell(&err, EXIT_USAGE);
 	struct owners_slot slot;
-	if (recordings_get_slot(settings, &slot, settings->arena, &err))
-		new_route_claim(settings, &slot, 1);
+	const bool has_slot = recordings_get_slot(settings, &slot, settings->arena, &err);
+	const struct site_id first = new_route_identify(settings, &slot, has_slot ? 1 : 0);
 	main_loop_init_graceful(&recorder.loop, true,
 				&(struct main_loop_shutdown){ .is_service = true });
 	fleet_prepare_ssh(settings, recorder.loop.io);
@@ -487,7 +487,7 @@ int record_run(const struct settings *settings)
 	recorder.clusters = arena_array(recorder.arena, recorder.count, sizeof(*recorder.clusters));
 	bool ok = true;
 	for (size_t i = 0; ok && i < recorder.count; i++) {
-		const struct site_id known = owners_recall(&settings->clusters[i]);
+		const struct site_id known = i == 0 ? first : owners_recall(&settings->clusters[i]);
 		const char *path = recordings_claim(settings, &known, recorder.arena, &err);
 		struct keeper *keeper = record_open_keeper(settings, fleet_name(recorder.fleet, i),
 							   path, recorder.arena, &err);

@@ -3,6 +3,7 @@
 
 #include "engine/new_route.h"
 
+#include <stdio.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
@@ -13,26 +14,37 @@
 /* The cluster is not watched meanwhile. */
 #define READING_MS 10000
 
-void new_route_claim(const struct settings *settings, const struct owners_slot *slots, size_t count)
+static void new_route_warn(const struct owners_slot *slot, const struct site_id *site)
 {
-	if (settings->cluster_count != 1)
-		return;
+	struct arena *arena = arena_new();
+	const char *name = owners_find(slot, site, arena);
+	const char *others = owners_list_others(slot, site, name, arena);
+	if (others != NULL)
+		fprintf(stderr,
+			"holter: %s: using %s and leaving %s, which may be of the same cluster\n",
+			slot->kind, name, others);
+	arena_free(arena);
+}
+
+struct site_id new_route_identify(const struct settings *settings, const struct owners_slot *slots,
+				  size_t count)
+{
 	struct site_id site = owners_recall(settings->clusters);
 	bool is_new = false;
-	for (size_t i = 0; i < count; i++)
+	for (size_t i = 0; settings->cluster_count == 1 && i < count; i++)
 		is_new = is_new || owners_is_new_route(&slots[i], &site);
 	if (!is_new)
-		return;
+		return site;
 	struct error err;
 	const struct read_once_options options = {
-		.timeout_ms = MAX(settings_ms(settings, OPT_TIMEOUT, 0), READING_MS),
+		.timeout_ms = MIN(settings_ms(settings, OPT_TIMEOUT, READING_MS), READING_MS),
+		.is_service = true,
 	};
 	struct read_once *reading = read_once_run(settings, &options, &err);
 	if (reading != NULL)
 		site_update(&site, read_once_world(reading).clusters[0].site);
 	read_once_free(reading);
-	struct arena *arena = arena_new();
 	for (size_t i = 0; i < count; i++)
-		owners_claim(&slots[i], &site, arena);
-	arena_free(arena);
+		new_route_warn(&slots[i], &site);
+	return site;
 }

@@ -8,10 +8,13 @@
 
 #include <stddef.h>
 
+#include "engine/stored/site.h"
+
 struct owners_slot;
 struct settings;
 
-/* Claims these kinds of state for an unnamed cluster, if its route is new to one of them. It runs a
- * loop of its own for some seconds, so call it before the command's. */
-void new_route_claim(const struct settings *settings, const struct owners_slot *slots,
-		     size_t count);
+/* What is known of the first cluster, for claiming these kinds of state. If it is the only one and
+ * its route is new to one of them, this runs a loop of its own for some seconds, so call it before
+ * the service's. After a signal, the process ends when it creates that loop. */
+struct site_id new_route_identify(const struct settings *settings, const struct owners_slot *slots,
+				  size_t count);

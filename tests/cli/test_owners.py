@@ -7,6 +7,7 @@ import contextlib
 import json
 import os
 import pathlib
+import signal
 import subprocess
 
 from cli_case import STATUS, Case, holter_argv, main, run, wait_until
@@ -38,7 +39,12 @@ class Owners(Case):
     def record(self, source):
         with subprocess.Popen(holter_argv("record", self.config, source), env=self.env, stderr=subprocess.PIPE, text=True) as child:
             try:
-                path = pathlib.Path(child.stderr.readline().split()[-1])
+                self.warnings = ""
+                line = child.stderr.readline()
+                while "same cluster" in line:
+                    self.warnings += line
+                    line = child.stderr.readline()
+                path = pathlib.Path(line.split()[-1])
                 wait_until(lambda: any(b"diagnosis " in segment.read_bytes() for segment in path.glob("*.rec")), process=child)
             finally:
                 child.terminate()
@@ -96,6 +102,26 @@ class Owners(Case):
             wait_until(lambda: any("\nnode" in path.read_text() for path in self.state.glob("recordings/.owners")), process=child)
             self.assertRegex(self.record(self.source("c", "east1")), "^local-")
 
+    def test_a_failed_first_reading_is_repeated(self):
+        self.record(self.east)
+        with self.running("record", f"--pacemaker=file:{self.folder.name}/c") as child:
+            wait_until(lambda: list(self.state.glob("recordings/local-*/*.rec")), process=child)
+        self.assertEqual(self.record(self.source("c", "east1")), "local")
+        self.assertIn("using local and leaving local-", self.warnings)
+
+    def test_the_first_reading_is_brief_and_takes_signals_as_the_service(self):
+        self.record(self.east)
+        for ends in True, False:
+            began = pathlib.Path(self.folder.name, f"began-{ends}")
+            hung = "--pacemaker=exec:sh " + self.write("hung", f"touch {began}; exec sleep 600")
+            with self.running("record", hung, "--timeout=500s") as child:
+                wait_until(began.exists, process=child)
+                child.send_signal(signal.SIGTERM if ends else signal.SIGHUP)
+                if ends:
+                    self.assertEqual(child.wait(), 0)
+                else:
+                    wait_until(lambda: list(self.state.glob("recordings/local-*/lock")), process=child)
+
     @contextlib.contextmanager
     def serving(self, source, name, until):
         """Runs until the hook, which fails without a `name`, has made `until` true."""
@@ -123,6 +149,33 @@ class Owners(Case):
         with self.serving(self.east, "east", lambda: self.told("east")):
             with self.serving(self.source("c", "east1"), "clone", lambda: self.told("clone")):
                 self.assertEqual((self.told("east"), self.told("clone")), (["begin"], ["begin"]))
+
+    def test_two_matching_recordings_lead_to_no_third(self):
+        self.test_a_clone_is_recorded_beside_a_running_recorder()
+        known = [path.name for path in self.state.glob("recordings/local*")]
+        self.assertIn(self.record(self.source("d", "east1")), known)
+        self.assertIn("leaving local", self.warnings)
+
+    def test_a_clone_that_once_took_the_files_silences_nobody(self):
+        clone = self.source("c", "east1")
+        with self.serving(self.east, "east", lambda: self.told("east")):
+            pass
+        (self.state / "messages-local").unlink()
+        with self.serving(clone, "clone", lambda: self.told("clone")):
+            self.assertEqual([path.name for path in self.state.glob("messages-*.lock")], ["messages-local.lock"])
+            with self.serving(self.east, "second", lambda: self.told("second")):
+                self.assertEqual(self.told("second"), ["begin"])
+
+    def test_a_notifier_that_has_not_read_its_cluster_yet_keeps_its_files(self):
+        gate = pathlib.Path(self.folder.name, "gate")
+        slow = "--pacemaker=exec:sh " + self.write("slow", f"touch {gate}.seen; [ -e {gate} ] && exec sleep 600; cat {self.folder.name}/a")
+        with self.serving(slow, "east", lambda: self.told("east")):
+            pass
+        gate.touch()
+        gate.with_suffix(".seen").unlink()
+        with self.serving(slow, "east", gate.with_suffix(".seen").exists):
+            with self.serving(self.source("c", "east1"), "clone", lambda: self.told("clone")):
+                self.assertEqual(self.told("clone"), ["begin"])
 
 
 if __name__ == "__main__":

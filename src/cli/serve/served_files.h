@@ -19,11 +19,13 @@ enum served_file { SERVED_OUTAGES, SERVED_MESSAGES, SERVED_FILE_COUNT };
 struct served_files {
 	struct site_id site; /* as it was last saved */
 	const char *names[SERVED_FILE_COUNT]; /* NULL: not claimed */
+	int routes; /* holds the name of the messages, if that is claimed; or -1 */
 };
 
-/* Call it before the loop begins: see new_route_claim(). The names live as long as the settings. */
+/* Call it before the loop begins: see new_route_identify(). The settings own the names. */
 void served_files_claim(struct served_files *files, const struct settings *settings,
 			bool has_messages);
+void served_files_done(struct served_files *files);
 
 const char *served_files_name(const struct served_files *files, enum served_file which,
 			      const struct fleet *fleet, size_t index);

@@ -263,6 +263,7 @@ bool service_run(const struct settings *settings, const struct service_options *
 	fleet_free(service.fleet);
 	if (simulation != NULL && service.server != NULL)
 		simulation->stop(simulation->user);
+	served_files_done(&service.files);
 	main_loop_done(&service.loop);
 	return ok;
 }

@@ -266,13 +266,29 @@ bool owners_is_new_route(const struct owners_slot *slot, const struct site_id *s
 	bool is_known = false;
 	bool may_match = false;
 	VEC_FOREACH (const struct owners_entry, owner, &all.items) {
-		if (!owners_is_in(owner, slot))
+		if (!owners_is_in(owner, slot) || !site_has_parts(&owner->site))
 			continue;
 		is_known |= (site_compare(&owner->site, site) & SITE_SAME_ROUTE) != 0;
-		may_match |= site_has_parts(&owner->site);
+		may_match = true;
 	}
 	owners_close(&all);
 	return may_match && !is_known;
+}
+
+const char *owners_list_others(const struct owners_slot *slot, const struct site_id *site,
+			       const char *name, struct arena *arena)
+{
+	struct owners all = owners_open(slot->directory);
+	const char *list = NULL;
+	VEC_FOREACH (const struct owners_entry, owner, &all.items) {
+		if (!owners_is_in(owner, slot) || same_text(owner->name, name) ||
+		    (site_has_parts(site) && site_compare(&owner->site, site) == 0))
+			continue;
+		list = list == NULL ? arena_strdup(arena, owner->name)
+				    : arena_printf(arena, "%s, %s", list, owner->name);
+	}
+	owners_close(&all);
+	return list;
 }
 
 bool owners_is_foreign(const struct owners_slot *slot, const struct site_id *site, const char *name)

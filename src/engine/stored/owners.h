@@ -39,8 +39,13 @@ void owners_note(const struct owners_slot *slot, const struct site_id *site, con
 const char *owners_claim(const struct owners_slot *slot, const struct site_id *site,
 			 struct arena *arena);
 
-/* Whether no owner has one of the site's routes, but a reading could show it to be one of them. */
+/* Whether no owner has been read by one of the site's routes, but a reading could show it to be
+ * one of them. */
 bool owners_is_new_route(const struct owners_slot *slot, const struct site_id *site);
+
+/* The names besides `name` whose state may be this site's: "local, local-1f2e3d4c", or NULL. */
+const char *owners_list_others(const struct owners_slot *slot, const struct site_id *site,
+			       const char *name, struct arena *arena);
 
 /* Whether another cluster owns a name. */
 bool owners_is_foreign(const struct owners_slot *slot, const struct site_id *site,
