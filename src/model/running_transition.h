@@ -11,7 +11,7 @@
 
 /* X(enumerator, Pacemaker's name, noun, what Pacemaker is doing) */
 #define AWAITED_TASKS(X) \
-	X(AWAITED_NOTHING, NULL, NULL, "working") \
+	X(AWAITED_NOTHING, NULL, NULL, "running a transition") \
 	X(AWAITED_MONITOR, "monitor", "first monitor", "checking") \
 	X(AWAITED_PROBE, "probe", "probe", "probing") \
 	X(AWAITED_START, "start", "start", "starting") \

@@ -193,6 +193,9 @@ unsigned frames_ages_check(struct frames_ages *ages, const struct frame *all,
 	const char *age = text_or(strstr(title, " (for "), title + strlen(title));
 	const char *statement = arena_printf(arena, "%.*s %.*s", (int)strcspn(headline, ";\n"),
 					     headline, (int)(age - title), title);
+	/* A new outage may begin while holter cannot see the service. */
+	if (strstr(frames_ages_copy_line(headline, "", arena), "when last seen") != NULL)
+		statement = arena_printf(arena, "unseen %s", statement);
 	bool is_wrong = frames_ages_was_reset(ages, statement, age_ms, world->now_ms);
 	is_wrong |= frames_ages_check_services(ages, overview, world, age_ms, arena);
 	is_wrong |= age_ms >= 0 && !frames_ages_agree(all, age_ms);

@@ -96,7 +96,7 @@ static void a_pause_is_bridged_but_ends(void **state)
 {
 	struct judged judged = judged_build(build_chain(25000, 22000));
 	expect_story(&judged, "transition-running",
-		     "Pacemaker is working; 2 of about 6 actions done");
+		     "Pacemaker is running a transition; 2 of about 6 actions done");
 	judged_done(&judged);
 
 	judged = judged_build(build_chain(40000, 22000));

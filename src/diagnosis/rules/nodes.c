@@ -471,6 +471,7 @@ static void nodes_describe_lost(const struct rule_context *ctx, const struct clu
 	} else if (nodes_may_be_booting(ctx, node)) {
 		statement->state = "fenced and has not rejoined yet";
 		statement->states = "fenced and have not rejoined yet";
+		statement->past = "fenced";
 	} else {
 		statement->state = "fenced and is still offline";
 		statement->states = "fenced and are still offline";

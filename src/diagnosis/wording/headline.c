@@ -145,6 +145,8 @@ bool headline_is_held(const struct live_incident *incident)
 
 struct statement headline_while_held(struct statement said)
 {
+	if (said.past != NULL)
+		said.state = said.states = said.past;
 	if (said.verb == VERB_IS)
 		said.verb = VERB_WAS;
 	if (said.verb == VERB_IS_NOT)
@@ -197,7 +199,8 @@ static const char *headline_count_state(const struct live_incidents *all,
 	for (size_t i = 0; i < count; i++) {
 		const struct service_level *level =
 			live_incidents_level(all, live_incident_hit(incident, i));
-		improving += level != NULL && live_incident_is_improving(level);
+		improving += level != NULL ? live_incident_is_improving(level)
+					   : incident->better_ms >= 0;
 	}
 	if (headline_is_outdated(incident))
 		return improving > 0 ? "still affected" : "still failing";

@@ -150,7 +150,11 @@ struct statement item_statement(const struct item *item)
 	if (item->incident->place.is_passing && item->incident->place.depth == DEPTH_SERVERS &&
 	    said.reason != NULL)
 		said.why = said.whys = NULL;
-	return headline_is_held(item->incident) ? headline_while_held(said) : said;
+	/* These would describe as present what is over. */
+	const bool is_held = headline_is_held(item->incident);
+	if (is_held || (!item->is_current && item->cause->id == PROBLEM_RESOURCE_DEAD))
+		said.why = said.whys = NULL;
+	return is_held ? headline_while_held(said) : said;
 }
 
 const char *item_text(const struct item *item, struct arena *arena)

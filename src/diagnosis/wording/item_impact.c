@@ -157,14 +157,13 @@ static bool item_impact_has_states(const struct item *item, const struct impact 
 	       (is_bound && item->incident != NULL && live_incident_count_hit(item->incident) > 0);
 }
 
-/* A statement calls a service "backend web". */
-static void item_impact_add_backends(struct map *set, const struct item *item,
-				     const struct names *missed)
+/* A statement has labels for things: "backend web", "vip 192.0.2.1". */
+static void item_impact_add_labels(struct map *set, const struct item *item,
+				   const struct names *missed)
 {
 	const struct things *down = &item->cause->down;
 	for (size_t i = 0; down->count == missed->count && i < down->count; i++) {
-		if (down->items[i].kind == THING_BACKEND &&
-		    map_get(set, down->items[i].name) != MAP_NONE)
+		if (down->items[i].name != NULL && map_get(set, down->items[i].name) != MAP_NONE)
 			map_set(set, missed->items[i], i);
 	}
 }
@@ -182,7 +181,7 @@ struct statement item_impact_statement(const struct item *item, struct arena *ar
 	item_impact_add_names(&named, has_states ? &item->incident->failing : &impact->unwritable);
 	if (impact->kind == IMPACT_VIP_DOWN && !has_states)
 		item_impact_add_vips(&named, item->problems);
-	item_impact_add_backends(&named, item, &said.missed);
+	item_impact_add_labels(&named, item, &said.missed);
 	said.missed = item_impact_subtract(&said.missed, &named, arena);
 	map_done(&named);
 	/* It lists the dependents, too. */

@@ -133,7 +133,7 @@ static void matrix_entries_add_instance(struct matrix_builder *b,
 		return;
 	if (!is_read) {
 		cell.mark = MARK_UNKNOWN;
-		cell.word = "unreadable";
+		cell.word = sight_of(source) == SIGHT_AWAITED ? "reading" : "unreadable";
 	}
 	if (known == NULL || known->mark == MARK_OK)
 		matrix_put(b, cell);

@@ -437,13 +437,14 @@ static const char *verdict_data_age(const struct snapshot_source *source, int64_
 static struct statement say_lost_with_worst(struct item first, const struct snapshot_source *source,
 					    int64_t now_ms, struct arena *arena)
 {
-	const bool is_unreachable = first.cause->id == PROBLEM_CLUSTER_UNREACHABLE ||
-				    first.cause->id == PROBLEM_NODE_UNCLEAN ||
-				    (first.incident != NULL && first.incident->place.is_lost_node);
 	struct statement said = { .name = source->name,
 				  .verb = VERB_DOES_NOT,
-				  .state = is_unreachable ? "respond because of the first problem"
-							  : "respond because HAProxy is stopped" };
+				  .state = "respond because HAProxy is stopped" };
+	if (first.cause->id == PROBLEM_CLUSTER_UNREACHABLE)
+		said.state = "respond either";
+	else if (first.cause->id == PROBLEM_NODE_UNCLEAN ||
+		 (first.incident != NULL && first.incident->place.is_lost_node))
+		said.state = "respond because its node was lost";
 	said.reason = verdict_data_age(source, now_ms, arena);
 	return said;
 }
