@@ -49,8 +49,8 @@ static bool find_in_page(const struct screen *screen, const struct world *world,
 {
 	struct bytes shorter = { 0 };
 	screen_begin_names(screen, world);
-	const bool is_found = page_search(page, short_names_apply(text, &shorter)) ||
-			      page_search(page, text);
+	const bool is_found =
+		page_search(page, short_names_apply(text, &shorter)) || page_search(page, text);
 	short_names_end();
 	bytes_done(&shorter);
 	return is_found;

@@ -37,7 +37,8 @@ static void put_labelled(struct sheet *sheet, int indent, const char *label, con
 }
 
 /* "✗ critical  ctl3 is unclean … (for 3 min) · ack by ann until 21:15". No line is broken within the age. */
-static void put_line(struct sheet *sheet, const struct item *item, const char *words, int indent, int64_t now_ms)
+static void put_line(struct sheet *sheet, const struct item *item, const char *words, int indent,
+		     int64_t now_ms)
 {
 	struct arena *arena = arena_new();
 	struct bytes text = { 0 };
@@ -109,7 +110,8 @@ static void put_whole(struct sheet *sheet, const struct world_cluster *wc, const
 	if (item_is_group(item))
 		text_problems_put_group(sheet, item);
 	for (size_t i = 0; i < answers.count; i++)
-		put_labelled(sheet, TEXT_MARGIN + 11, answers_label(&answers, i), answers.items[i].text);
+		put_labelled(sheet, TEXT_MARGIN + 11, answers_label(&answers, i),
+			     answers.items[i].text);
 	for (size_t i = 0; i < card.observed.count; i++)
 		put_labelled(sheet, TEXT_MARGIN + 11, observations_label(&card.observed, i),
 			     card.observed.items[i].text);
@@ -191,7 +193,9 @@ static void put_family(struct sheet *sheet, const struct world_cluster *wc, cons
 			if (followed_is_folded(problems, i))
 				continue;
 			if (!is_counted && shown++ < CONSEQUENCES_WHOLE)
-				put_line(sheet, &effect, sentence_alert(&effect.cause->said, NULL, arena), TEXT_MARGIN + 11, now_ms);
+				put_line(sheet, &effect,
+					 sentence_alert(&effect.cause->said, NULL, arena),
+					 TEXT_MARGIN + 11, now_ms);
 			else
 				count_code(&more, effect.cause->code);
 		}

@@ -178,7 +178,8 @@ void page_quote(struct page *page, enum role left_role, int left_indent, const c
 	const int room = page->width - indent;
 	do {
 		size_t len = page->cut ? strlen(text) : line_bytes(text, room);
-		const bool continues = page->cut && page_is_command(role) && text_width(text) > room;
+		const bool continues =
+			page->cut && page_is_command(role) && text_width(text) > room;
 		if (continues)
 			len = page_command_bytes(start, text, room - text_width(CONTINUED));
 		size_t kept =

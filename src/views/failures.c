@@ -135,8 +135,8 @@ static struct rect draw_now(const struct world_cluster *wc, int64_t now_ms, stru
 		const struct age age = age_of_line(problems, i);
 		if (has_age(age, now_ms))
 			clock_ago(now_ms - age.since_ms, span, sizeof(span));
-		surface_sign(surface, place, place.x, y, mark_of_severity(live_incident_severity_of(problems, i)),
-			     false);
+		surface_sign(surface, place, place.x, y,
+			     mark_of_severity(live_incident_severity_of(problems, i)), false);
 		surface_text(surface, place, place.x + 2, y, NOW_AGE - 1, ROLE_DIM, span);
 		const char *alike = problem_group_words(problems, i);
 		surface_cut(surface, place, place.x + text_x, y, place.width - text_x, ROLE_TEXT,

@@ -17,8 +17,8 @@
 #include "views/overview_card.h"
 #include "views/parts.h"
 
-#define HINT_WIDTH   70 /* of a heading that has room to name a key */
-#define FRAME_LEAST  6 /* lines from which the frame is worth the one that it takes */
+#define HINT_WIDTH  70 /* of a heading that has room to name a key */
+#define FRAME_LEAST 6 /* lines from which the frame is worth the one that it takes */
 
 struct overview_row {
 	struct item item;
@@ -104,7 +104,8 @@ static void find_causes(struct overview_problems *state, const struct world_clus
 	/* Notices give way to an outage. */
 	const bool is_critical = item_first(wc->problems).severity == SEVERITY_CRITICAL;
 	for (; item.cause != NULL; item = item_next(&item)) {
-		if (item.severity > SEVERITY_INFO || (!is_critical && !overview_problems_is_covered(&item)))
+		if (item.severity > SEVERITY_INFO ||
+		    (!is_critical && !overview_problems_is_covered(&item)))
 			overview_problems_push_item(state, &item);
 	}
 	const struct list_rows rows = { .count = state->count, .key = cause_key, .user = state };

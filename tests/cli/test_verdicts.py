@@ -260,7 +260,8 @@ class Roots(Verdicts):
                          "CLUSTER CRITICAL: mq cannot start on n1 and n2; app is also down; reason: no licence (resource-stopped)")
 
     def test_two_things_with_two_reasons_are_told_apart(self):
-        for other, line in (("no way", "ip cannot start on n1 and n2; reason: no way (resource-stopped); db cannot start on n1 and n2; reason: no room (resource-stopped)"),
+        for other, line in (("no way", "ip cannot start on n1 and n2; reason: no way (resource-stopped); "
+                                       "db cannot start on n1 and n2; reason: no room (resource-stopped)"),
                             ("no room", "ip and db cannot start on n1 and n2; reason: no room (resource-stopped)")):
             status = "".join(state(n, (CUT if n == 1 else "") + refused("ip", n, other) + refused("db", n, "no room")) for n in (1, 2))
             self.assertEqual(self.tell(status, dummy("ip") + dummy("db")), f"CLUSTER CRITICAL: {line}")
@@ -516,7 +517,8 @@ class Hosts(Verdicts):
         status = (state(1, CUT + refused("vm", 1, "no image")) + state(2, refused("vm", 2, "no image"))
                   + f'<node_state id="inner" uname="inner"><lrm id="inner"><lrm_resources>{ran("web", 1)}</lrm_resources></lrm></node_state>')
         text = cib(status, dummy("vm", meta("vm", remote_node="inner")) + WEB)
-        for code, words in (("resource-failed", "vm has failed; reason: start: error, no image"), ("resource-stopped", "vm cannot start on n1 and n2; web is also down; reason: no image")):
+        for code, words in (("resource-failed", "vm has failed; reason: start: error, no image"),
+                            ("resource-stopped", "vm cannot start on n1 and n2; web is also down; reason: no image")):
             self.assertIn(words, self.judge("pacemaker", "cib.xml", text, f"--only={code}:vm"))
 
     def test_a_bundle_does_not_run_in_part_when_its_container_does_not(self):

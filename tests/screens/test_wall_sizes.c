@@ -147,7 +147,8 @@ static void texts_of_the_pages(void **state)
 		  "openstack  2 critical, 2 warnings, 2 acknowledged" },
 		{ scene_acknowledged, 120, 40, 0, "ack by anna until 18:00: ctl3 is UNCLEAN" },
 		{ scene_stale, 120, 40, 0, "\n   stale " },
-		{ scene_lost, 120, 40, 0, "HOLTER CANNOT READ ANY SOURCE: all data shown may be stale" },
+		{ scene_lost, 120, 40, 0,
+		  "HOLTER CANNOT READ ANY SOURCE: all data shown may be stale" },
 		{ scene_empty, 80, 24, 0, "Reading pacemaker…" },
 		{ scene_nothing, 80, 24, 0, "local  no sources to monitor" },
 	};

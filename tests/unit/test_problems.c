@@ -110,7 +110,8 @@ static void a_status_without_its_configuration_is_not_ok(void **state)
 {
 	struct judged judged = judged_without_configuration(FETCH_FAILED, "Permission denied");
 	const struct problem *p = judged_find(&judged, "configuration-unread", "");
-	assert_string_equal(p->text, "holter cannot read Pacemaker's configuration: Permission denied");
+	assert_string_equal(p->text,
+			    "holter cannot read Pacemaker's configuration: Permission denied");
 	assert_string_equal(problem_command(p), "cibadmin --query");
 	assert_int_equal(judged.problems->verdict, SEVERITY_WARNING);
 	judged_done(&judged);

@@ -466,8 +466,9 @@ static void an_address_without_its_haproxy_takes_no_requests(void **state)
 		struct judged judged = judged_vip(cases[i].configuration, true);
 		const struct problem *p = judged_find(&judged, "vip-without-proxy", "vip");
 		assert_int_equal(p->severity, SEVERITY_CRITICAL);
-		assert_string_equal(p->text,
-				    "VIP 192.0.2.100 has no listener on node2: HAProxy is not running there");
+		assert_string_equal(
+			p->text,
+			"VIP 192.0.2.100 has no listener on node2: HAProxy is not running there");
 		assert_non_null(strstr(p->evidence, cases[i].reason));
 		judged_done(&judged);
 	}

@@ -513,8 +513,9 @@ static void the_instances_with_one_server_in_use_are_named(void **state)
 		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
 	}
 	struct judged judged = judged_build(b);
-	assert_string_equal(judged_find(&judged, "backend-margin", "web")->text,
-			    "backend web has only one of 2 servers in rotation; seen by HAProxy lb2, lb3");
+	assert_string_equal(
+		judged_find(&judged, "backend-margin", "web")->text,
+		"backend web has only one of 2 servers in rotation; seen by HAProxy lb2, lb3");
 	judged_done(&judged);
 }
 
@@ -530,8 +531,8 @@ static void instances_that_say_the_same_are_one_problem(void **state)
 	}
 	struct judged judged = judged_build(b);
 	assert_null(strstr(judged_find(&judged, "server-down", "api/web1")->text, "seen in"));
-	assert_non_null(
-		strstr(judged_find(&judged, "server-drain", "api/web2")->text, "; seen by HAProxy ctl2"));
+	assert_non_null(strstr(judged_find(&judged, "server-drain", "api/web2")->text,
+			       "; seen by HAProxy ctl2"));
 	assert_int_equal(judged.problems->count, 3);
 	judged_done(&judged);
 }
@@ -583,10 +584,11 @@ static void a_backend_that_is_down_in_one_instance_and_degraded_in_others(void *
 		builder_row(b, HAP_BACKEND, "api", "BACKEND", i == 0 ? "DOWN" : "UP");
 	}
 	struct judged judged = judged_build(b);
-	assert_non_null(
-		strstr(judged_find(&judged, "backend-down", "api")->text, "; seen by HAProxy ctl1"));
-	assert_string_equal(judged_find(&judged, "backend-degraded", "api")->text,
-			    "backend api has lost 2 of 3 servers: only one left; seen by HAProxy ctl3");
+	assert_non_null(strstr(judged_find(&judged, "backend-down", "api")->text,
+			       "; seen by HAProxy ctl1"));
+	assert_string_equal(
+		judged_find(&judged, "backend-degraded", "api")->text,
+		"backend api has lost 2 of 3 servers: only one left; seen by HAProxy ctl3");
 	judged_done(&judged);
 }
 

@@ -92,8 +92,7 @@ static struct front lay_out(const struct picture *picture, struct rect rect)
 {
 	const struct world_cluster *wc = picture_cluster(picture);
 	const struct matrix *matrix = front_matrix(picture);
-	const struct live_incident *last =
-		wc == NULL ? NULL : item_last_incident(wc->problems);
+	const struct live_incident *last = wc == NULL ? NULL : item_last_incident(wc->problems);
 	int summaries = 0;
 	LIVE_INCIDENT_FOREACH_ENDED (ended, last, wc->problems)
 		summaries += rect.height >= (summaries + 1) * SUMMARY_FROM;

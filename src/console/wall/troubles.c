@@ -355,7 +355,8 @@ static const char *troubles_age(const struct trouble *trouble, const struct pict
 		return arena_printf(picture->arena, "at least %s", CLOCK_AGO(least_ms));
 	const char *age = AGE_WORDS(trouble->item.age, picture->world->now_ms);
 	return age[0] != '\0' ? arena_strdup(picture->arena, age)
-			      : wall_age(trouble->item.age.since_ms, picture->world->now_ms, picture->arena);
+			      : wall_age(trouble->item.age.since_ms, picture->world->now_ms,
+					 picture->arena);
 }
 
 /* The columns of a problem's plain text, beside its age. */
@@ -486,7 +487,8 @@ static int add_next(const struct plan *plan, const struct picture *picture, int 
 	trouble->next_lines = MIN(troubles_step_lines(trouble->next, NULL, width), most);
 	/* A note gets no line of its own: the sentence above needs it more. */
 	const char *note = arena_printf(picture->arena, "(%s)", text_or(card.note, ""));
-	if (card.command != NULL && card.note != NULL && troubles_step_lines(trouble->next, note, width) == trouble->next_lines)
+	if (card.command != NULL && card.note != NULL &&
+	    troubles_step_lines(trouble->next, note, width) == trouble->next_lines)
 		trouble->note = note;
 	else if (card.undoes)
 		trouble->step = "undo?"; /* without its condition it would be read as an order */

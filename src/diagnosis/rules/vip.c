@@ -317,7 +317,8 @@ static void vip_add_duplicate(struct rule_context *ctx, const struct path_mispla
 				      .state = "active",
 				      .place = c->nodes[first->node].name,
 				      .also_on = { also, 1 },
-				      .is_effect = true, .why = "clients reach either node at random" };
+				      .is_effect = true,
+				      .why = "clients reach either node at random" };
 	rules_concern(ctx, p, THING_NODE, c->nodes[first->node].name);
 	rules_concern(ctx, p, THING_NODE, *also);
 	p->evidence = rules_text(ctx, "pacemaker: %s on %s, %s on %s; cib: both have this address",

@@ -956,7 +956,8 @@ size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fa
 	return facts.count;
 }
 
-size_t facts_make_all(const struct world_cluster *wc, struct arena *arena, struct fact out[FACTS_MAX])
+size_t facts_make_all(const struct world_cluster *wc, struct arena *arena,
+		      struct fact out[FACTS_MAX])
 {
 	struct facts facts = { .items = out, .count = facts_make(wc, arena, out), .arena = arena };
 	add_unjoined(&facts, wc->cluster);

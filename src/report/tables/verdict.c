@@ -429,7 +429,9 @@ static const char *verdict_data_age(const struct snapshot_source *source, int64_
 				    struct arena *arena)
 {
 	const int64_t age_ms = fetch_age_ms(&source->status, now_ms);
-	return age_ms < 0 ? NULL : arena_printf(arena, "data %s old", CLOCK_DURATION(age_ms / 1000 * 1000));
+	return age_ms < 0
+		       ? NULL
+		       : arena_printf(arena, "data %s old", CLOCK_DURATION(age_ms / 1000 * 1000));
 }
 
 /* Else a second fault would be looked for, where there is none. Pacemaker says that HAProxy does not run there, unless it is the
@@ -460,17 +462,21 @@ static struct statement say_lost(const struct snapshot_source *first, size_t los
 					  source_words(first, now_ms, how, sizeof(how)),
 					  reason[0] == '\0' ? "" : ": ", reason);
 	if (lost < asked && lost == 1)
-		return (struct statement){ .name = "holter",
-					   .verb = failed ? VERB_CANNOT : VERB_HAS,
-					   .state = arena_printf(arena, "%s %s", failed ? "read" : "no recent data from", first->name),
-					   .reason = verdict_data_age(first, now_ms, arena),
-					   .why = reason[0] == '\0' ? NULL : reason };
+		return (struct statement){
+			.name = "holter",
+			.verb = failed ? VERB_CANNOT : VERB_HAS,
+			.state = arena_printf(arena, "%s %s",
+					      failed ? "read" : "no recent data from", first->name),
+			.reason = verdict_data_age(first, now_ms, arena),
+			.why = reason[0] == '\0' ? NULL : reason
+		};
 	if (lost < asked)
-		return (struct statement){ .state = arena_printf(
-						   arena,
-						   "holter has no recent data from %zu of %zu sources",
-						   lost, asked),
-					   .why = source };
+		return (struct statement){
+			.state = arena_printf(arena,
+					      "holter has no recent data from %zu of %zu sources",
+					      lost, asked),
+			.why = source
+		};
 	return (struct statement){ .state = !seen    ? "NO RESPONSE YET"
 					    : failed ? "HOLTER CANNOT READ ANY SOURCE"
 						     : "NO NEW DATA",
