@@ -196,6 +196,7 @@ struct listening_routes {
 	struct map digests; /* of the rules that name them */
 	struct map shared; /* those that several rules name */
 	struct map last_resorts;
+	struct map votes; /* those whose servers a use-server rule counts */
 	struct map acme; /* from acme_routes_add() */
 	struct map public_acme; /* the same without the local frontends */
 	bool has_rule;
@@ -216,11 +217,22 @@ static bool listening_is_local(const struct haproxy_proxy *frontend)
 	return frontend->bind_count > 0;
 }
 
+static void listening_note_votes(struct map *votes, const char *line, struct arena *arena)
+{
+	static const char fetch[] = "nbsrv(";
+	while ((line = strstr(line, fetch)) != NULL) {
+		line += strlen(fetch);
+		map_add(votes, arena_strndup(arena, line, strcspn(line, ")")), 0);
+	}
+}
+
 static void listening_note_route(struct listening_routes *routes, struct map *named,
 				 const char *line, struct arena *arena)
 {
 	if (text_has_prefix(line, "filter spoe") || strstr(line, " lua.") != NULL)
 		routes->is_dynamic = true;
+	if (text_has_prefix(line, "use-server "))
+		listening_note_votes(&routes->votes, line, arena);
 	if (!text_has_prefix_of("use_backend |default_backend ", line))
 		return;
 	routes->has_rule = true;
@@ -294,6 +306,8 @@ static enum network_route listening_route(const struct listening_routes *routes,
 		return (enum network_route)named;
 	if (routes->is_dynamic)
 		return ROUTE_CONDITIONAL;
+	if (map_get(&routes->votes, backend) != MAP_NONE)
+		return ROUTE_NONE;
 	/* Without any rule, the frontends are probably in a file that was not read. */
 	return routes->has_rule ? ROUTE_NONE : ROUTE_DEFAULT;
 }
@@ -536,6 +550,7 @@ const struct network_proxy *listening_read(const struct haproxy_model *all, stru
 	listening_add_tables(all, proxies, *count, arena);
 	free(checks);
 	map_done(&routes.last_resorts);
+	map_done(&routes.votes);
 	map_done(&routes.acme);
 	map_done(&routes.public_acme);
 	map_done(&routes.shared);

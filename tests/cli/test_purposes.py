@@ -143,6 +143,14 @@ class Live(cli_case.Case):
             self.request(challenge, 30)
             self.assertRegex(run("check", "--critical=backend-down", *self.sources, env=self.env).stdout, "^CLUSTER OK")
 
+    def test_an_unchecked_acme_server_may_refuse_scanners(self):
+        challenge = "/.well-known/acme-challenge/"
+        for rule, wanted in ((challenge, "^CLUSTER OK"), ("/.well-known/", "^CLUSTER CRITICAL")):
+            configuration = CONFIGURATION.replace("%[path,map_beg({directory}/paths.map)]", "le if {{ path_beg " + rule + " }}")
+            self.restart_haproxy(configuration + "backend le\n    retries 0\n    server lego 127.0.0.1:1\n")
+            self.request(challenge, 30)
+            self.assertRegex(run("check", *self.sources, env=self.env).stdout, wanted)
+
     def test_steady_traffic_is_demand_until_the_routing_changes(self):
         self.serve_extra(50)
         self.restart_haproxy()

@@ -74,6 +74,15 @@ class Stories(Case):
         for first in range(1, 151, 10):
             self.assertEqual(play(str(first), "10"), "0 of 10 stories failed\n")
 
+    def test_no_fault_of_a_frontend_violates_an_invariant(self):
+        for first in range(1, 31, 10):
+            self.assertEqual(play("--frontends", str(first), "10"), "0 of 10 stories failed\n")
+
+    def test_failed_handshakes_are_an_outage_only_if_they_replace_the_clients(self):
+        words = "--show", "--healthy", "--services=1", "--rate=10", "--interval=2", "--seconds=150", "--event=60-61:reload", "1"
+        self.assertIn("begin critical tls-refused", play("--event=60-100:tls", *words))
+        self.assertNotIn("NOTIFY", play("--event=60-100:scan:1/1:200", *words))
+
     def test_rare_kinds_of_stories(self):
         for kind, seed in RARE.items():
             with self.subTest(kind):

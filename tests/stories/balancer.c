@@ -40,6 +40,8 @@ void balancer_start(struct balancer *balancer, int started_s, bool is_used)
 		const int64_t errors = (int64_t)((double)past * service->usual_share);
 		struct balancer_backend *backend = &balancer->backends[i];
 		backend->row = fresh;
+		backend->denied = 0;
+		backend->failed_handshakes = is_used ? (int64_t)(service->knocks * -started_s) : 0;
 		for (int node = 0; node < STORY_NODES; node++) {
 			backend->servers[node] = (struct balancer_server){
 				.row = fresh,
@@ -213,6 +215,18 @@ void balancer_serve(struct balancer *balancer, int service, const struct app *ap
 	backend->turn = (backend->turn + requests) % up;
 }
 
+bool balancer_refuse(struct balancer *balancer, int service, const struct door *door, int requests,
+		     struct traffic *traffic)
+{
+	struct balancer_backend *backend = &balancer->backends[service];
+	if (!door->fails_tls && !door->denies)
+		return false;
+	*(door->fails_tls ? &backend->failed_handshakes : &backend->denied) += requests;
+	traffic->failed += requests;
+	traffic->counted += requests;
+	return true;
+}
+
 double balancer_risk(const struct balancer *balancer, int service, const struct app *apps)
 {
 	int nodes[STORY_NODES];
@@ -233,9 +247,11 @@ double balancer_risk(const struct balancer *balancer, int service, const struct 
 	"econ,eresp,wretr,wredis,chkdown,lastchg,downtime,lbtot,lastsess,rtime,ttime," \
 	"qcur,qmax,cli_abrt,srv_abrt,qtime,ctime,bck," \
 	"status,type,iid,sid,slim,dreq,ereq,weight,act,addr," \
-	"chkfail,check_status,check_code,check_duration,check_rise,check_fall,check_health,\n"
+	"chkfail,check_status,check_code,check_duration,check_rise,check_fall,check_health," \
+	"ssl_sess,ssl_failed_handshake,\n"
 #define NO_UPSTREAM ",,,,,,,,,,,,,,,,,,"
-#define NO_CHECK    ",,,,,,,\n"
+#define NO_CHECK    ",,,,,,,"
+#define NO_TLS      ",,\n"
 #define CELL        "%" PRId64 ","
 
 static void balancer_print_traffic(const struct balancer_row *row, bool is_frontend,
@@ -273,7 +289,7 @@ static void balancer_print_server(const struct balancer *balancer, int service, 
 	bytes_printf(out, "%s,%s,", balancer->story->services[service].name,
 		     balancer->story->hosts[node]);
 	balancer_print_upstream(&server->row, balancer_now_s(balancer), out);
-	bytes_printf(out, "%s,2,%d,%d,,,,1,1,198.51.100.%d:%d," CELL "%s%s,%d,%d,%d,\n",
+	bytes_printf(out, "%s,2,%d,%d,,,,1,1,198.51.100.%d:%d," CELL "%s%s,%d,%d,%d," NO_TLS,
 		     server->is_in_maintenance ? "MAINT" : states[server->health], service + 2,
 		     node + 1, node + 1, 8000 + service, server->row.chkfail,
 		     server->is_checking ? "* " : "",
@@ -288,19 +304,22 @@ static void balancer_print_service(const struct balancer *balancer, int service,
 	int nodes[STORY_NODES];
 	const int up = balancer_list_up(backend, nodes);
 	bytes_printf(out, "%s,FRONTEND,", name);
-	balancer_print_traffic(&backend->row, true, out);
-	bytes_printf(out, NO_UPSTREAM "OPEN,0,%d,0,500000,0,0,,,," NO_CHECK, service + 2);
+	struct balancer_row frontend = backend->row;
+	frontend.stot += backend->denied;
+	balancer_print_traffic(&frontend, true, out);
+	bytes_printf(out, NO_UPSTREAM "OPEN,0,%d,0,500000," CELL "0,,,," NO_CHECK CELL CELL "\n",
+		     service + 2, backend->denied, frontend.stot, backend->failed_handshakes);
 	/* With `option socket-stats`, which tells holter the service's VIP. */
 	if (balancer->story->has_cluster)
 		bytes_printf(out,
 			     "%s,sock-1,,,,,,,,,,,,,,0,0,1,http," NO_UPSTREAM
-			     "OPEN,3,%d,1,,0,0,,,192.0.2.%d:80," NO_CHECK,
+			     "OPEN,3,%d,1,,0,0,,,192.0.2.%d:80," NO_CHECK NO_TLS,
 			     name, service + 2, service + 1);
 	for (int node = 0; node < STORY_NODES; node++)
 		balancer_print_server(balancer, service, node, out);
 	bytes_printf(out, "%s,BACKEND,", name);
 	balancer_print_upstream(&backend->row, balancer_now_s(balancer), out);
-	bytes_printf(out, "%s,1,%d,0,50000,0,,%d,%d,," NO_CHECK, up > 0 ? "UP" : "DOWN",
+	bytes_printf(out, "%s,1,%d,0,50000,0,,%d,%d,," NO_CHECK NO_TLS, up > 0 ? "UP" : "DOWN",
 		     service + 2, up, up);
 }
 

@@ -25,6 +25,12 @@ struct app {
 	bool is_in_maintenance;
 };
 
+/* What happens in front of a service's backend. */
+struct door {
+	bool fails_tls, denies;
+	double knocks; /* failed handshakes per second that are no client's */
+};
+
 /* The requests of one service in one second. */
 struct traffic {
 	int served, failed; /* by when they began */
@@ -55,6 +61,7 @@ struct balancer_backend {
 	struct balancer_row row;
 	struct balancer_server servers[STORY_NODES];
 	int turn;
+	int64_t failed_handshakes, denied; /* of its frontend */
 };
 
 struct balancer {
@@ -73,6 +80,10 @@ void balancer_tick(struct balancer *balancer, int service, const struct app *app
 
 void balancer_serve(struct balancer *balancer, int service, const struct app *apps, int requests,
 		    struct dice *dice, struct traffic *traffic);
+
+/* Returns whether the frontend turns all clients away, and then counts these. */
+bool balancer_refuse(struct balancer *balancer, int service, const struct door *door, int requests,
+		     struct traffic *traffic);
 
 /* The chance that a fault fails the next request. */
 double balancer_risk(const struct balancer *balancer, int service, const struct app *apps);

@@ -15,7 +15,7 @@
 #define USAGE \
 	"usage: holter-stories [--show] [--problems] [--figures] [--noise] [--healthy]\n" \
 	"                      [--kill] [--reroute]\n" \
-	"         [--show-frames]\n" \
+	"         [--show-frames] [--frontends]\n" \
 	"         [--services=N] [--seconds=N] [--interval=N] [--rate=N] [--usual=SHARE]\n" \
 	"         [--event=FROM-UNTIL:KIND[:SERVICES/NODES[:SHARE]]]... SEED [COUNT]\n"
 
@@ -130,6 +130,7 @@ static void main_read_options(int argc, char **argv)
 		{ "show-frames", no_argument, NULL, 'F' },
 		{ "figures", no_argument, NULL, 'f' },
 		{ "noise", no_argument, NULL, 'n' },
+		{ "frontends", no_argument, NULL, 'o' },
 		{ "healthy", no_argument, NULL, 'h' },
 		{ "kill", no_argument, NULL, 'K' },
 		{ "reroute", no_argument, NULL, 'R' },
@@ -149,6 +150,7 @@ static void main_read_options(int argc, char **argv)
 		case 'F': options.frames = FRAMES_SHOW; break;
 		case 'f': options.shows_figures = true; break;
 		case 'n': story->has_noise = true; break;
+		case 'o': story->has_frontend_faults = true; break;
 		case 'h': story->is_healthy = true; break;
 		case 'K': story->kills = true; break;
 		case 'R': story->reroutes = true; break;

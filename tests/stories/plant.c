@@ -11,6 +11,7 @@ void plant_start(struct plant *plant, const struct story *story)
 {
 	plant->story = story;
 	plant->dice.state = ~story->seed;
+	plant->strangers.state = story->seed << 32;
 	crm_start(&plant->crm, story);
 	for (int node = 0; node < (story->has_cluster ? STORY_BALANCERS : 1); node++) {
 		struct balancer *balancer = &plant->balancers[node];
@@ -41,6 +42,9 @@ static void plant_apply(struct plant *plant, const struct story_event *event, in
 	case STORY_HANG: plant_worsen(app, APP_HANGING); break;
 	case STORY_FREEZE: plant_worsen(app, APP_FROZEN); break;
 	case STORY_ERRORS: app->fault_share = MAX(app->fault_share, event->share); break;
+	case STORY_TLS: plant->doors[service].fails_tls = true; break;
+	case STORY_DENY: plant->doors[service].denies = true; break;
+	case STORY_SCAN: plant->doors[service].knocks += event->share; break;
 	case STORY_NOISE: app->noise_share += event->share; break;
 	case STORY_DEPLOY: app->is_in_maintenance = true; break;
 	case STORY_RESOURCE: plant_break(&crm->apps[service][node], event); break;
@@ -78,6 +82,7 @@ static void plant_begin_second(struct plant *plant, int now_s)
 {
 	const struct story *story = plant->story;
 	for (int i = 0; i < story->service_count; i++) {
+		plant->doors[i] = (struct door){ .knocks = story->services[i].knocks };
 		for (int node = 0; node < STORY_NODES; node++)
 			plant->apps[i][node] =
 				(struct app){ .noise_share = story->services[i].usual_share };
@@ -118,8 +123,14 @@ static void plant_step_service(struct plant *plant, int service, struct truth *t
 		truth->is_shown_down &= crm_shows_no_entry(&plant->crm, service);
 	} else {
 		struct balancer *balancer = &plant->balancers[truth->entry];
-		balancer_serve(balancer, service, apps, requests, &plant->dice, &truth->traffic);
-		risk = balancer_risk(balancer, service, apps);
+		const struct door *door = &plant->doors[service];
+		balancer->backends[service].failed_handshakes +=
+			dice_poisson(&plant->strangers, door->knocks / STORY_STEPS);
+		if (!balancer_refuse(balancer, service, door, requests, &truth->traffic)) {
+			balancer_serve(balancer, service, apps, requests, &plant->dice,
+				       &truth->traffic);
+			risk = balancer_risk(balancer, service, apps);
+		}
 		truth->is_shown_down &= !balancer->backends[service].row.is_up;
 	}
 	truth->least_risk = MIN(truth->least_risk, risk);

@@ -20,6 +20,8 @@ struct truth {
 struct plant {
 	const struct story *story;
 	struct dice dice;
+	struct dice strangers; /* for the requests that are no client's */
+	struct door doors[STORY_SERVICES_MAX];
 	int step;
 	size_t first_event; /* those before it are over */
 	uint32_t kinds; /* of the current events */

@@ -153,6 +153,28 @@ static void story_name_nodes(struct story *story)
 	}
 }
 
+/* Port checks, and scans of up to 30s. */
+static void story_draw_handshakes(struct story *story, int service, struct dice *dice)
+{
+	static const double knocks[] = { 0, 0, 0.1, 0.5, 1.5 }, scans[] = { 1, 3, 10, 50 };
+	story->services[service].knocks = DICE_PICK(dice, knocks);
+	for (int at_s = dice_between(dice, 0, 1200); at_s < story->seconds;
+	     at_s += dice_between(dice, 300, 3600)) {
+		const int until_s = at_s + dice_between(dice, 1, 30);
+		story_add(story, (struct story_event){ STORY_SCAN, at_s, until_s, 1U << service, 1,
+						       DICE_PICK(dice, scans) });
+	}
+}
+
+/* Moves half of the servers' faults to the frontend. */
+static void story_draw_frontend_faults(struct story *story, struct dice *dice)
+{
+	VEC_FOREACH (struct story_event, event, &story->events) {
+		if (event->kind < STORY_TLS && dice_one_in(dice, 2))
+			event->kind = dice_one_in(dice, 3) ? STORY_DENY : STORY_TLS;
+	}
+}
+
 static int story_compare_events(const void *a, const void *b)
 {
 	return ((const struct story_event *)a)->from_s - ((const struct story_event *)b)->from_s;
@@ -180,6 +202,11 @@ struct story story_make(uint64_t seed, const struct story_options *options)
 		story.seconds = HEALTHY_S;
 	for (int i = 0; options->has_noise && i < story.service_count; i++)
 		story_draw_noise(&story, i, &dice);
+	/* These come last, so that they change nothing else of a seed's story. */
+	for (int i = 0; options->has_noise && i < story.service_count; i++)
+		story_draw_handshakes(&story, i, &dice);
+	if (options->has_frontend_faults)
+		story_draw_frontend_faults(&story, &dice);
 	if (story.events.count > 0)
 		qsort(story.events.items, story.events.count, sizeof(struct story_event),
 		      story_compare_events);

@@ -26,6 +26,8 @@
 	X(STORY_ERRORS, "errors") /* they pass their checks, and return a share of 500s */ \
 	X(STORY_HANG, "hang") /* they pass their checks, and respond to nothing else */ \
 	X(STORY_FREEZE, "freeze") /* their checks time out too */ \
+	X(STORY_TLS, "tls") /* every handshake fails */ \
+	X(STORY_DENY, "deny") /* a rule denies every request */ \
 	/* With a share of 1, these three cannot start again. Each ends with a cleanup. */ \
 	X(STORY_RESOURCE, "resource") \
 	X(STORY_VIP, "vip") \
@@ -36,6 +38,7 @@
 	X(STORY_NO_ACCESS, "no-access") /* all of holter's requests time out */ \
 	X(STORY_RESTART, "restart") /* holter is stopped */ \
 	X(STORY_NOISE, "noise") /* an ordinary share of 500s */ \
+	X(STORY_SCAN, "scan") /* so many handshakes fail per second, beside the clients' */ \
 	X(STORY_DEPLOY, "deploy") /* servers are in maintenance */
 
 #define X(id, word) id,
@@ -53,11 +56,13 @@ struct story_service {
 	char name[16];
 	double rate; /* requests per second */
 	double usual_share; /* of 500s, since long before the story */
+	double knocks; /* failed handshakes per second, likewise */
 };
 
 /* What the seed does not decide. Zero leaves a number to the seed. */
 struct story_options {
 	bool has_noise;
+	bool has_frontend_faults;
 	bool is_healthy;
 	bool kills, reroutes; /* as in struct story */
 	int services, seconds, interval_s;

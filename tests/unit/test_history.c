@@ -597,6 +597,31 @@ static void an_older_file_is_read(void **state)
 	history_free(back);
 }
 
+/* An earlier release keeps their line while it updates the series. */
+static void knocks_are_read_only_if_they_are_as_new_as_their_series(void **state)
+{
+	for (int is_stale = 0; is_stale <= 1; is_stale++) {
+		struct history *h = history_new();
+		struct course *course = courses_get(h, HAP_FRONTEND, "www");
+		course->seen_ms = 5000;
+		course->series.tracks[REQUEST_REFUSALS] =
+			(struct judge){ .usual = { 9, 9, 9000 }, .recent_failed = 9 };
+		size_t len;
+		char *data = saved(h, h, &len);
+		if (is_stale)
+			strstr(data, "knocks\twww\t5000")[strlen("knocks\twww\t")] = '4';
+		struct history *back = NULL;
+		struct error err;
+		assert_true(file_history_load(data, len, "one\t%\n", &back, &err));
+		course = courses_get(back, HAP_FRONTEND, "www");
+		assert_int_equal(course->series.tracks[REQUEST_REFUSALS].usual.failed, 9);
+		assert_int_equal(course->series.tracks[REQUEST_REFUSALS].recent_failed, is_stale ? 0 : 9);
+		history_free(back);
+		history_free(h);
+		free(data);
+	}
+}
+
 static void a_damaged_line_is_reported_and_the_rest_is_used(void **state)
 {
 	struct history *h = lived();
@@ -747,6 +772,7 @@ int main(void)
 		cmocka_unit_test(acknowledged_problems_say_by_whom_and_until_when),
 		cmocka_unit_test(a_file_gives_back_what_was_saved),
 		cmocka_unit_test(an_older_file_is_read),
+		cmocka_unit_test(knocks_are_read_only_if_they_are_as_new_as_their_series),
 		cmocka_unit_test(a_damaged_line_is_reported_and_the_rest_is_used),
 		cmocka_unit_test(lines_of_a_later_version_are_kept),
 		cmocka_unit_test(states_are_words_and_were_numbers),

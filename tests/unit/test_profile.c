@@ -379,6 +379,11 @@ static void rules_show_how_requests_get_to_each_backend(void **state)
 	assert_int_equal(all[2].route, ROUTE_CONDITIONAL);
 	assert_int_equal(all[3].maps.count, 1);
 	assert_string_equal(all[3].maps.items[0], "/n");
+	static const char votes[] =
+		"backend a\nbackend b\nlisten l\n bind :1\n use-server s if { nbsrv(a) ge 2 }\n";
+	all = listening_read(haproxy_model_of_text(votes, strlen(votes), arena), arena, &count);
+	assert_int_equal(all[0].route, ROUTE_NONE);
+	assert_int_equal(all[1].route, ROUTE_DEFAULT);
 	arena_free(arena);
 }
 

@@ -10,6 +10,7 @@
 
 #include "base/attr.h"
 #include "diagnosis/requests/judge.h"
+#include "diagnosis/requests/lost_requests.h"
 #include "support/test.h"
 
 #define POLL_S 2
@@ -282,12 +283,42 @@ static void a_small_rise_must_be_clearly_above_its_limit(void **state)
 	assert_int_equal(b.judge.level, SEVERITY_WARNING);
 }
 
+/* Scans of up to 30s come every ten minutes, on average. */
+static void a_day_of_knocks_and_scans_is_calm(void **state)
+{
+	static const double knocks[] = { 0, 0.1, 0.5, 1.5 };
+	for (int i = 0; i < 20; i++) {
+		struct judge_policy policy = {
+			.has_knocks = true, .surge = requests_way_find(PROBLEM_TLS_REFUSED)->surge
+		};
+		const struct backend clients = { .rate = pow(10, i % 5 - 2) };
+		struct judge judge = { 0 };
+		double scan = 0;
+		for (int now = 0, until = 0; now < 86400; now += POLL_S) {
+			if (now > until + 60 && lrand48() % (540 / POLL_S) == 0) {
+				until = now + (int)(lrand48() % 30);
+				scan = pow(50, drand48());
+			}
+			const int seconds = now == 0 ? 86400 : POLL_S;
+			struct judge_sum more = draw(&clients, 0, seconds);
+			policy.is_barren = more.all == 0;
+			more.failed =
+				draw_poisson((knocks[i / 5] + (now < until ? scan : 0)) * seconds);
+			more.all += more.failed;
+			(now == 0 ? judge_seed : judge_add)(&judge, more, &policy);
+			if (judge_is_alarmed(&judge))
+				fail_msg("site %d has an alarm after %ds", i, now);
+		}
+	}
+}
+
 int main(void)
 {
 	const char *seed = getenv("JUDGE_SEED");
 	srand48(seed == NULL ? 1 : strtol(seed, NULL, 10));
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_day_of_bursty_errors_is_calm),
+		cmocka_unit_test(a_day_of_knocks_and_scans_is_calm),
 		cmocka_unit_test(faults_are_found_in_time_and_stay),
 		cmocka_unit_test(a_steady_share_has_its_level),
 		cmocka_unit_test(a_bad_release_never_becomes_usual),

@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/text.h"
@@ -15,12 +16,15 @@
 #include "support/remedies.h"
 #include "support/test.h"
 
-enum { SERVERS = 3, BACKEND = SERVERS, FRONTEND, ROWS };
+enum { SERVERS = 3, BACKEND = SERVERS, FRONTEND, PAGE, ROWS };
 
 struct shop {
 	int64_t numbers[ROWS][HAP_NUMBER_COUNT];
 	bool is_tcp;
 	bool is_busy;
+	bool has_page; /* the frontend is "www", and there is a backend without servers */
+	bool has_tls; /* each request has its own handshake */
+	int64_t knocks; /* failed handshakes per second */
 	int64_t failed_allocations;
 	const char *host; /* the network document of its HAProxy's host, or NULL */
 	const char *probes; /* the same of the probes */
@@ -44,15 +48,19 @@ static void shop_poll(struct shop *s, int64_t after_s)
 	struct builder *b = builder_members("node1", "node2", "node3", NULL);
 	builder_pacemaker(b)->stonith_enabled = TRI_UNKNOWN;
 	s->now_s += after_s;
+	s->numbers[FRONTEND][HAP_TLS_FAILURES] += s->knocks * after_s;
 	struct hap_info *info = builder_haproxy(b, "node1");
 	info->uptime_s = s->now_s - s->started_s;
 	info->pid = 10000 + s->started_s;
 	info->idle_percent = s->is_busy ? 2 : 100;
 	info->numbers[HAP_PROCESS_POOLFAILED] = s->failed_allocations;
-	shop_fill(s, FRONTEND, builder_row(b, HAP_FRONTEND, "shop", "FRONTEND", "OPEN"));
+	shop_fill(s, FRONTEND,
+		  builder_row(b, HAP_FRONTEND, s->has_page ? "www" : "shop", "FRONTEND", "OPEN"));
 	for (size_t i = 0; i < SERVERS; i++)
 		shop_fill(s, i, builder_row(b, HAP_SERVER, "shop", plane_names[i], "UP"));
 	shop_fill(s, BACKEND, builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP"));
+	if (s->has_page)
+		shop_fill(s, PAGE, builder_row(b, HAP_BACKEND, "page", "BACKEND", "UP"));
 	struct snapshot *snapshot = builder_snapshot(b);
 	if (s->host != NULL)
 		remedies_add_network(snapshot, "network:node1", s->host);
@@ -65,6 +73,7 @@ static void shop_poll(struct shop *s, int64_t after_s)
 static void shop_send(struct shop *s, size_t server, enum hap_number result, int64_t count)
 {
 	const size_t rows[] = { server, BACKEND, FRONTEND };
+	s->numbers[FRONTEND][HAP_TLS_SESSIONS] += s->has_tls ? count : 0;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		int64_t *numbers = s->numbers[rows[i]];
 		numbers[HAP_STOT] += count;
@@ -250,39 +259,164 @@ static void failed_handshakes_end_once_others_succeed(void **state)
 		{ false, 0, 30, SEVERITY_WARNING },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct shop s = { 0 };
+		struct shop s = { .has_tls = true };
 		shop_open(&s);
 		s.history->is_continuous = rows[i].is_continuous;
 		s.numbers[FRONTEND][HAP_TLS_FAILURES] += 40;
 		shop_poll(&s, 10);
 		s.numbers[FRONTEND][HAP_TLS_FAILURES] += rows[i].failed;
-		s.numbers[FRONTEND][HAP_TLS_SESSIONS] += rows[i].good;
+		shop_send_all(&s, HAP_HRSP_2XX, rows[i].good / SERVERS);
 		shop_poll(&s, 6);
 		assert_judged(&s.judged, PROBLEM_TLS_REFUSED, rows[i].severity, "handshakes");
 		shop_close(&s);
 	}
 }
 
-/* Another load balancer that only checks the port fails a handshake each time. */
+/* Another load balancer that only checks the port fails a handshake each time. 60 usually succeed. */
 static void failed_handshakes_count_if_they_are_many_and_unusual(void **state)
 {
 	static const struct {
-		int64_t failed_before, failed, good;
+		int64_t knocks, failed, good;
 		enum severity severity;
 	} rows[] = {
-		{ 0, 40, 0, SEVERITY_CRITICAL }, { 0, 40, 60, SEVERITY_WARNING },
+		{ 0, 40, 0, SEVERITY_CRITICAL }, { 0, 40, 21, SEVERITY_WARNING },
+		{ 0, 40, 60, SEVERITY_OK }, /* a scanner */
 		{ 0, 40, 1000, SEVERITY_OK },    { 0, 10, 0, SEVERITY_OK },
-		{ 7200, 40, 0, SEVERITY_OK },
+		{ 2, 40, 0, SEVERITY_OK },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		struct shop s = { .numbers[FRONTEND][HAP_TLS_FAILURES] = rows[i].failed_before };
+		struct shop s = { .has_tls = true, .knocks = rows[i].knocks };
+		s.numbers[FRONTEND][HAP_TLS_FAILURES] = 3600 * s.knocks;
 		shop_open(&s);
-		s.numbers[FRONTEND][HAP_TLS_FAILURES] += rows[i].failed;
-		s.numbers[FRONTEND][HAP_TLS_SESSIONS] += rows[i].good;
+		s.numbers[FRONTEND][HAP_TLS_FAILURES] += rows[i].failed - 10 * s.knocks;
+		shop_send_all(&s, HAP_HRSP_2XX, rows[i].good / SERVERS);
 		shop_poll(&s, 10);
 		assert_judged(&s.judged, PROBLEM_TLS_REFUSED, rows[i].severity, "40 of");
 		shop_close(&s);
 	}
+}
+
+static void shop_reload(struct shop *s)
+{
+	memset(s->numbers, 0, sizeof(s->numbers));
+	s->started_s = s->now_s;
+}
+
+/* Polls every 2s, after so many successes and failed handshakes. Returns the worst verdict. */
+static enum severity shop_play(struct shop *s, int polls, int64_t good, int64_t failed)
+{
+	enum severity worst = SEVERITY_OK;
+	s->history->is_continuous = true;
+	for (int i = 0; i < polls; i++) {
+		shop_send_all(s, HAP_HRSP_2XX, good / SERVERS);
+		s->numbers[FRONTEND][HAP_TLS_FAILURES] += failed;
+		shop_poll(s, 2);
+		worst = MAX(worst, s->judged.problems->verdict);
+	}
+	return worst;
+}
+
+static void a_tls_outage_begins_with_a_reload_and_ends_only_with_successes(void **state)
+{
+	for (int64_t knocks = 0; knocks <= 8; knocks += 8) {
+		struct shop s = { .has_tls = true, .knocks = knocks };
+		s.numbers[FRONTEND][HAP_TLS_FAILURES] = 3600 * knocks;
+		shop_open(&s);
+		assert_int_equal(shop_play(&s, 30, 12, 0), SEVERITY_OK);
+		shop_reload(&s);
+		shop_play(&s, 2, 0, 12);
+		for (int i = 0; i < 500; i++) {
+			assert_judged(&s.judged, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL, NULL);
+			if (i == 100)
+				shop_reload(&s);
+			shop_play(&s, 1, 0, 12);
+		}
+		shop_play(&s, 4, 12, 0);
+		assert_no_problem(&s.judged, "tls-refused");
+		shop_close(&s);
+	}
+}
+
+static void a_periodic_check_sees_an_outage_that_began_with_a_recent_reload(void **state)
+{
+	struct shop s = { .has_tls = true };
+	shop_open(&s);
+	s.now_s += 290;
+	shop_reload(&s);
+	s.numbers[FRONTEND][HAP_TLS_FAILURES] = 60;
+	shop_poll(&s, 10);
+	assert_judged(&s.judged, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL, "60 of 60");
+	shop_close(&s);
+}
+
+static void a_dip_in_handshakes_counts_once_it_has_outlasted_a_scan(void **state)
+{
+	struct shop s = { .has_tls = true };
+	shop_open(&s);
+	shop_play(&s, 300, 120, 0);
+	assert_int_equal(shop_play(&s, 15, 78, 42), SEVERITY_OK);
+	shop_play(&s, 15, 78, 42);
+	assert_judged(&s.judged, PROBLEM_TLS_REFUSED, SEVERITY_WARNING, NULL);
+	shop_close(&s);
+}
+
+static void port_checks_and_a_scan_are_no_outage_when_the_clients_have_left(void **state)
+{
+	struct shop s = { .has_tls = true, .knocks = 1 };
+	shop_open(&s);
+	shop_play(&s, 300, 12, 0);
+	for (int i = 0; i < 30; i++) {
+		assert_int_equal(shop_play(&s, 100, 0, 0), SEVERITY_OK);
+		assert_int_equal(shop_play(&s, 1, i < 20 ? 0 : 3, 0), SEVERITY_OK);
+	}
+	assert_int_equal(shop_play(&s, 10, 0, 30), SEVERITY_OK);
+	assert_int_equal(shop_play(&s, 20, 0, 30), SEVERITY_CRITICAL);
+	shop_close(&s);
+}
+
+static void a_flood_of_failed_handshakes_needs_no_history(void **state)
+{
+	static const struct {
+		int64_t rate, uptime_s;
+		enum severity severity;
+	} rows[] = {
+		{ 10, 15, SEVERITY_CRITICAL },
+		{ 10, 420, SEVERITY_CRITICAL },
+		{ 3, 100, SEVERITY_OK },
+		{ 3, 420, SEVERITY_OK },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct shop s = { .history = history_new(),
+				  .started_s = -rows[i].uptime_s,
+				  .knocks = rows[i].rate };
+		s.numbers[FRONTEND][HAP_TLS_FAILURES] = rows[i].rate * rows[i].uptime_s;
+		shop_poll(&s, 0);
+		shop_poll(&s, 2);
+		assert_judged(&s.judged, PROBLEM_TLS_REFUSED, rows[i].severity, NULL);
+		shop_close(&s);
+	}
+}
+
+/* A client that rejects the certificate's name leaves before or just after its session begins. */
+static void one_fault_that_is_counted_in_two_ways_is_one_steady_outage(void **state)
+{
+	struct shop s = { 0 };
+	int64_t *numbers = s.numbers[FRONTEND];
+	shop_open(&s);
+	numbers[HAP_CONN_TOT] = numbers[HAP_STOT];
+	for (int i = 0; i < 30; i++) {
+		const int64_t begun = i % 3 * 2;
+		numbers[HAP_CONN_TOT] += 12;
+		numbers[HAP_STOT] += begun;
+		numbers[HAP_REQ_TOT] += begun;
+		numbers[HAP_EREQ] += begun;
+		shop_play(&s, 1, 0, 0);
+		if (i > 0)
+			assert_judged(&s.judged, PROBLEM_CONNECTIONS_DROPPED, SEVERITY_CRITICAL,
+				      NULL);
+		assert_no_problem(&s.judged, "requests-broken");
+	}
+	shop_close(&s);
 }
 
 static const char *first_command(const struct shop *s, enum problem_code id, enum severity severity)
@@ -437,6 +571,12 @@ int main(void)
 		cmocka_unit_test(a_frontend_was_full_if_its_peak_has_just_reached_the_limit),
 		cmocka_unit_test(failed_handshakes_end_once_others_succeed),
 		cmocka_unit_test(failed_handshakes_count_if_they_are_many_and_unusual),
+		cmocka_unit_test(a_tls_outage_begins_with_a_reload_and_ends_only_with_successes),
+		cmocka_unit_test(a_periodic_check_sees_an_outage_that_began_with_a_recent_reload),
+		cmocka_unit_test(a_dip_in_handshakes_counts_once_it_has_outlasted_a_scan),
+		cmocka_unit_test(port_checks_and_a_scan_are_no_outage_when_the_clients_have_left),
+		cmocka_unit_test(a_flood_of_failed_handshakes_needs_no_history),
+		cmocka_unit_test(one_fault_that_is_counted_in_two_ways_is_one_steady_outage),
 		cmocka_unit_test(a_handshake_is_repeated_at_the_bind_that_has_tls),
 		cmocka_unit_test(a_lack_of_memory_or_cpu_is_inspected_on_the_host),
 		cmocka_unit_test(connections_that_are_cut_after_as_long_as_the_timeout_were_idle),

@@ -351,20 +351,28 @@ static void courses_add_increase(struct history_row *const *rows, const struct s
 		course->witness = hash_text(1, own->instance);
 	/* After lost access, an increase covers many intervals. */
 	const int64_t next_ms = reading->interval_ms > 0 ? reading->interval_ms : more->ms;
-	if (more->all > 0 || more->is_hanging || more->is_waiting)
+	const bool has_clients =
+		more->all + more->lost[request_series_index(PROBLEM_TLS_REFUSED)] > 0;
+	if (has_clients || more->is_hanging || more->is_waiting)
 		own->course.due_ms = own->read_ms + 2 * MIN(next_ms, more->ms);
+	/* HAProxy's uptime is in whole seconds. */
+	if (has_clients && own->type == HAP_FRONTEND)
+		more->counted_ms = reading->is_reloaded && reading->uptime_ms >= 0
+					   ? reading->uptime_ms + CLOCK_SECOND_MS / 2
+					   : more->ms;
 	request_series_merge(&course->round, more);
 }
 
 /* Takes the usual shares from the counters of the previous reading. */
-static void courses_seed(struct course *course, const struct served_side *side,
+static void courses_seed(struct course *course, const struct served_side *side, int64_t uptime_ms,
 			 enum judge_pace pace)
 {
 	const struct served_readings earlier = { .previous.ms = -1,
 						 .last = side->readings->previous };
 	struct served_side then = *side;
 	then.readings = &earlier;
-	const struct request_increase totals = request_series_count(&then, SERVED_MOST);
+	struct request_increase totals = request_series_count(&then, SERVED_MOST);
+	totals.ms = MAX(uptime_ms, 0);
 	request_series_seed(&course->series, &totals, pace);
 }
 
@@ -446,7 +454,8 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 	if (r->previous.ms >= 0) {
 		/* An earlier release's file has the counters, but no series. */
 		if (course->seen_ms == 0)
-			courses_seed(course, &side, courses_pace(history));
+			courses_seed(course, &side, reading->uptime_ms - more.ms,
+				     courses_pace(history));
 		if (own->type == HAP_FRONTEND)
 			courses_tally_relayed(course, &side, &more);
 		courses_add_increase(rows, &side, &more, reading);
@@ -461,7 +470,8 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 			    requests_fit_uptime(&r->last, reading->uptime_ms);
 	if (is_new || (r->never_succeeded && course->seen_ms == 0))
 		courses_add_increase(rows, &side, &more, reading);
-	else if (failures->count == 0 && failures->past.all == 0)
+	else if (failures->count == 0 && failures->past.all == 0 &&
+		 course->series.tracks[REQUEST_REFUSALS].count == 0)
 		request_series_seed(&course->series, &more, courses_pace(history));
 }
 

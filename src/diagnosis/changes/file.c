@@ -205,10 +205,26 @@ static void file_save_delay(struct writing *w, const struct served_delay *item)
 	DELAY(PUT)
 }
 
+static bool file_is_blank(const struct judge *judge)
+{
+	return judge->count == 0 && judge->usual.all + judge->past.all == 0;
+}
+
+static void file_save_knocks(struct writing *w, const struct course *item)
+{
+	if (item->series.tracks[REQUEST_REFUSALS].recent_failed < 1)
+		return;
+	file_begin_line(w, "knocks");
+	file_put_text(w, item->name);
+	file_put_number(w, item->seen_ms);
+	for (size_t i = 0; i < REQUEST_TRACKS; i++)
+		file_put_number(w, (int64_t)(item->series.tracks[i].recent_failed + 0.5));
+}
+
 static void file_save_course(struct writing *w, const struct course *item)
 {
 	const struct request_series *series = &item->series;
-	if (series->tracks->count == 0 && series->tracks->usual.all + series->tracks->past.all == 0)
+	if (file_is_blank(series->tracks) && file_is_blank(&series->tracks[REQUEST_REFUSALS]))
 		return;
 	file_begin_line(w, "series");
 	file_put_text(w, item->name);
@@ -217,11 +233,13 @@ static void file_save_course(struct writing *w, const struct course *item)
 	file_put_text(w, problem_code_name(requests_way_at(series->past)->code));
 	COURSE(PUT)
 	file_save_delay(w, &series->delay);
-	for (int i = 0; i < REQUEST_TRACKS; i++) {
+	const int tracks = series->type == HAP_FRONTEND ? REQUEST_TRACKS : REQUEST_BACKEND_TRACKS;
+	for (int i = 0; i < tracks; i++) {
 		file_begin_line(w, "track"); /* of the series above */
 		file_put_number(w, i);
 		file_put_judge(w, &series->tracks[i]);
 	}
+	file_save_knocks(w, item);
 }
 
 static void file_save_trail(struct writing *w, const struct history_row *item)
@@ -638,6 +656,21 @@ static bool file_read_track(struct reading *r)
 	return *n >= REQUEST_TRACKS || file_read_judge(r, 2, &r->course->series.tracks[*n]);
 }
 
+/* An earlier release keeps this line unchanged, so it counts only if it is as new as its series. */
+static bool file_read_knocks(struct reading *r)
+{
+	const size_t count = r->line.count < 4 ? 0 : MIN(r->line.count - 3, REQUEST_TRACKS);
+	const int64_t *n = count == 0 ? NULL : file_read_counts(r, 2, 1 + count);
+	if (n == NULL)
+		return false;
+	if (r->course == NULL || r->course->series.type != HAP_FRONTEND ||
+	    r->course->seen_ms != n[0] || strcmp(r->course->name, r->line.items[1]) != 0)
+		return true;
+	for (size_t i = 0; i < count; i++)
+		r->course->series.tracks[i].recent_failed = (double)n[1 + i];
+	return true;
+}
+
 static bool file_read_outcomes(struct reading *r)
 {
 	const int64_t *n = file_read_counts(r, 5, 3);
@@ -847,6 +880,7 @@ static void file_read_line(struct reading *r, const char *line, size_t len)
 		{ "responses", file_read_responses },
 		{ "suspicion", file_read_suspicion },
 		{ "delay", file_read_delay },
+		{ "knocks", file_read_knocks },
 	};
 	const char *tab = memchr(line, '\t', len);
 	size_t word = tab == NULL ? len : (size_t)(tab - line);

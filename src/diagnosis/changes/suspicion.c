@@ -25,7 +25,8 @@ bool suspicion_lacks_counts(const struct history *history, const struct cluster 
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct hap_row *row = cluster->proxies[i].row;
 		if (row->type != HAP_FRONTEND ||
-		    (row->numbers[HAP_RATE] <= 0 && row->numbers[HAP_REQ_RATE] <= 0))
+		    (row->numbers[HAP_RATE] <= 0 && row->numbers[HAP_REQ_RATE] <= 0 &&
+		     row->numbers[HAP_CONN_RATE] <= 0))
 			continue;
 		const struct history_row *kept = history_proxy(history, cluster, i);
 		if (kept != NULL && kept->served != NULL && requests_span_ms(kept->served) < 0)
@@ -142,6 +143,28 @@ static bool suspicion_of_servers(const struct history *history, const struct clu
 	return false;
 }
 
+/* Whether a frontend may have begun or ceased to refuse all of its clients. */
+static bool suspicion_of_frontends(const struct history *history, const struct cluster *cluster)
+{
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		if (cluster->proxies[i].service != 0 ||
+		    cluster->proxies[i].row->type != HAP_FRONTEND ||
+		    cluster->proxies[i].row->numbers[HAP_CONN_RATE] <= 0)
+			continue;
+		const struct served_side side = history_side(history, cluster, i);
+		if (side.series == NULL)
+			continue;
+		if (judge_may_turn_total(&side.series->tracks[REQUEST_REFUSALS]))
+			return true;
+		for (size_t k = 1; k < REQUEST_TRACKS; k++) {
+			if (judge_is_alarmed(&side.series->tracks[k]) &&
+			    !suspicion_has_looked_twice(side.readings))
+				return true;
+		}
+	}
+	return false;
+}
+
 /* Whether a server in rotation may be the one that listens on this address of a host. */
 static bool suspicion_is_routed_to(const struct cluster *cluster, const struct network_host *host,
 				   const char *address)
@@ -180,7 +203,7 @@ bool suspicion_of_traffic(const struct history *history, const struct cluster *c
 		    (suspicion_may_time_out(&side) && !suspicion_has_looked_twice(side.readings)))
 			return true;
 	}
-	return suspicion_of_accept_queues(cluster);
+	return suspicion_of_frontends(history, cluster) || suspicion_of_accept_queues(cluster);
 }
 
 bool suspicion_of_stores(const struct cluster *cluster)

@@ -45,6 +45,22 @@
 #define USUAL_LEAST      50
 #define HIGH_USUAL_LEAST 1000
 
+/* HAProxy's totals may be from a busier time of the day, so they weigh only so many successes. */
+#define SEEDED_GOOD 30
+
+/* A flood has so many failures from the start, or outlasts a scan at several times the recent rate. */
+#define FLOOD_LEAST     100
+#define FLOOD_MS        45000
+#define FLOOD_TIMES     5
+#define FLOOD_BEFORE_MS (5 * CLOCK_MINUTE_MS)
+
+/* Failures per ms that port checks hardly exceed: beside an earlier rate, and without one. */
+#define KNOCK_RATE      0.002
+#define KNOCK_RATE_MOST 0.005
+
+/* The successes that end a critical surge beside the usual knocks. */
+#define RETURNED_LEAST 15
+
 #define RECENT_MS (10.0 * CLOCK_MINUTE_MS)
 #define SUM_MOST  INT64_C(100000000000000)
 
@@ -155,6 +171,15 @@ void judge_seed(struct judge *j, struct judge_sum before, const struct judge_pol
 	const double most = before.all >= HIGH_USUAL_LEAST ? MOST_SHARE : HIGH_SHARE;
 	if (p->surge.least > 0 || judge_ratio(before) < most)
 		judge_learn(j, before);
+	if (!p->has_knocks || before.ms <= 0)
+		return;
+	const double good = (double)(before.all - before.failed);
+	const double part = MIN(SEEDED_GOOD / MAX(good, 1), 1);
+	if (part * (double)before.ms > RECENT_MS || part * good <= j->recent_good)
+		return;
+	j->recent_good = part * good;
+	j->recent_failed = part * (double)before.failed;
+	j->recent_ms = part * (double)before.ms;
 }
 
 static void judge_remove(struct judge *j, size_t from, size_t to)
@@ -303,13 +328,68 @@ static size_t judge_find_streak(const struct judge *j)
 	return at;
 }
 
-/* A robot adds requests, whereas a fault turns successes into something else. */
-static bool judge_replaces_successes(const struct judge *j, struct judge_sum sum)
+/* The successes that the recent rate would give in the time of a sum. */
+static double judge_expect(const struct judge *j, struct judge_sum sum)
 {
-	const double expected = j->recent_good * (double)sum.ms / MAX(j->recent_ms, 1);
+	return j->recent_good * (double)sum.ms / MAX(j->recent_ms, 1);
+}
+
+static double judge_count_beyond_knocks(const struct judge *j, struct judge_sum sum)
+{
+	return (double)sum.failed - j->recent_failed * (double)sum.ms / MAX(j->recent_ms, 1);
+}
+
+/* The log-likelihood ratio that successes have become rarer, if they are a Poisson process. */
+static double judge_drop_evidence(double good, double expected)
+{
+	return good >= expected ? 0 : expected - good + good * log(MAX(good, 1) / expected);
+}
+
+/* A robot adds requests, whereas a fault turns successes into something else. They have halved or,
+ * if a dip is enough, been a fifth fewer for longer than a scan takes. */
+static bool judge_replaces_successes(const struct judge *j, struct judge_sum sum,
+				     const struct judge_policy *p, bool needs_only_dip)
+{
+	const double expected = judge_expect(j, sum);
 	const double good = (double)(sum.all - sum.failed);
-	return expected >= ALARM_LEAST && 2 * good < expected &&
-	       2 * (double)sum.failed >= expected - good;
+	const double missing = expected - good;
+	/* The recent rate has its own error, which a long sum multiplies. */
+	const double needed = RISE_EVIDENCE * (1 + (double)sum.ms / RECENT_MS);
+	if (p->surge.is_common && judge_drop_evidence(good, expected) < needed)
+		return false;
+	const int part = needs_only_dip && sum.ms >= FLOOD_MS ? 5 : 2;
+	return expected >= ALARM_LEAST && part * missing > expected &&
+	       2 * judge_count_beyond_knocks(j, sum) >= missing;
+}
+
+/* Failures per ms. */
+static double judge_rate(struct judge_sum sum)
+{
+	return (double)sum.failed / (double)MAX(sum.ms, 1);
+}
+
+/* A slower poll counts against the time of a flood, and a success ends it. */
+static void judge_time_flood(struct judge *j, struct judge_sum increase,
+			     const struct judge_policy *p)
+{
+	const bool has_recent = j->recent_ms >= FLOOD_BEFORE_MS;
+	const double earlier = has_recent ? j->recent_failed / j->recent_ms : judge_rate(j->usual);
+	const bool is_fast = (has_recent || j->usual.ms >= FLOOD_BEFORE_MS) &&
+			     judge_rate(increase) > MAX(KNOCK_RATE, FLOOD_TIMES * earlier);
+	const int64_t ms = j->flood_ms + (is_fast ? increase.ms : -increase.ms);
+	j->flood_ms = p->is_barren && increase.failed == increase.all ? MAX(ms, 0) : 0;
+}
+
+/* Whether requests fail too fast for port checks, and for longer than a scan or from the start. */
+static bool judge_is_flood(const struct judge *j)
+{
+	const struct judge_sum segment = judge_range(j, 0, j->count);
+	const struct judge_sum life = judge_plus(j->usual, segment);
+	const double rate = (j->recent_failed + (double)segment.failed) /
+			    MAX(j->recent_ms + (double)segment.ms, 1);
+	return j->flood_ms >= FLOOD_MS ||
+	       (life.failed == life.all && j->recent_good < 1 && life.failed >= FLOOD_LEAST &&
+		MIN(rate, judge_rate(life)) >= KNOCK_RATE_MOST);
 }
 
 static bool judge_is_total(const struct judge *j, const struct judge_policy *p)
@@ -317,7 +397,35 @@ static bool judge_is_total(const struct judge *j, const struct judge_policy *p)
 	const struct judge_sum streak = judge_range(j, judge_find_streak(j), j->count);
 	if (streak.failed < JUDGE_TOTAL_LEAST || streak.ms < TOTAL_MS || p->surge.is_served)
 		return false;
-	return p->surge.least == 0 || j->is_total || judge_replaces_successes(j, streak);
+	return p->surge.least == 0 || j->is_total || (p->is_barren && judge_is_flood(j)) ||
+	       judge_replaces_successes(j, streak, p, false);
+}
+
+/* Knocks or a robot can keep the share of a surge high after the clients are back. So the alarm ends
+ * once requests succeed with no more failures than before, and is no outage once as many succeed. */
+static void judge_follow_return(struct judge *j, const struct judge_policy *p)
+{
+	const bool is_critical = j->level == SEVERITY_CRITICAL;
+	/* A warning's share would give twenty failures among them. */
+	const int64_t least = is_critical ? RETURNED_LEAST : 2000 / p->surge.percent;
+	for (size_t at = 1; at < j->count; at++) {
+		const struct judge_sum after = judge_range(j, at, j->count);
+		const int64_t good = after.all - after.failed;
+		if (after.ms < PERIODIC_RECOVERY_MS || good < least)
+			return;
+		const bool is_over = judge_count_beyond_knocks(j, after) <= (is_critical ? 1 : 5);
+		if (!is_over && (!is_critical || good < CLEAN_LEAST ||
+				 (double)good < TOTAL_SHARE * judge_expect(j, after)))
+			continue;
+		if (is_over) {
+			j->past = judge_range(j, 0, at);
+			j->past_age_ms = after.ms;
+		}
+		judge_cut(j, at);
+		j->level = is_over ? SEVERITY_OK : SEVERITY_WARNING;
+		j->is_total = false;
+		return;
+	}
 }
 
 static enum severity judge_prove_surge(const struct judge *j, const struct judge_policy *p,
@@ -328,8 +436,10 @@ static enum severity judge_prove_surge(const struct judge *j, const struct judge
 	if (sum.failed < ALARM_LEAST || sum.failed + earlier < p->surge.least ||
 	    judge_ratio(sum) < l->rise)
 		return SEVERITY_OK;
-	const bool is_new = j->usual.all >= HIGH_USUAL_LEAST &&
-			    (j->recent_ms <= 0 || judge_replaces_successes(j, sum));
+	const bool replaces = judge_replaces_successes(j, sum, p, p->surge.needs_only_dip);
+	const bool is_new = p->surge.needs_only_dip ? replaces
+						    : j->usual.all >= HIGH_USUAL_LEAST &&
+							      (j->recent_ms <= 0 || replaces);
 	return is_new || p->surge.times == 0 ? SEVERITY_WARNING : SEVERITY_OK;
 }
 
@@ -460,11 +570,21 @@ static void judge_time_high_share(struct judge *j, struct judge_sum increase,
 		j->high_ms = 0;
 }
 
+/* The last failures in a row if they are that new, and mostly no knocks; else none. */
+static struct judge_sum judge_find_onset(const struct judge *j, int64_t most_ms)
+{
+	const struct judge_sum streak = judge_range(j, judge_find_streak(j), j->count);
+	const bool is_onset = streak.failed >= FEW_LEAST && streak.ms < most_ms &&
+			      2 * judge_count_beyond_knocks(j, streak) > (double)streak.failed;
+	return is_onset ? streak : (struct judge_sum){ 0 };
+}
+
 void judge_add(struct judge *j, struct judge_sum increase, const struct judge_policy *p)
 {
 	j->idle_ms = increase.all > 0 || p->is_hanging ? 0 : j->idle_ms + increase.ms;
 	j->past_age_ms += increase.ms;
 	judge_time_high_share(j, increase, p);
+	judge_time_flood(j, increase, p);
 	judge_append(j, increase);
 
 	const struct judge_change rise = judge_find_change(j, true);
@@ -473,6 +593,8 @@ void judge_add(struct judge *j, struct judge_sum increase, const struct judge_po
 	const struct judge_change fall = judge_find_change(j, false);
 	if (fall.evidence >= FALL_EVIDENCE && !p->is_hanging)
 		judge_follow_fall(j, fall.at, p);
+	if (p->has_knocks && p->surge.least > 0 && judge_is_alarmed(j))
+		judge_follow_return(j, p);
 	j->is_total = judge_is_total(j, p);
 	if (j->is_total && j->level != SEVERITY_CRITICAL)
 		judge_cut(j, judge_find_streak(j));
@@ -486,9 +608,14 @@ void judge_add(struct judge *j, struct judge_sum increase, const struct judge_po
 	}
 	if (j->level != SEVERITY_OK && judge_has_expired(j))
 		judge_close(j);
-	if (!judge_is_alarmed(j) && judge_ratio(increase) < TOTAL_SHARE) {
+	/* Without the polls that have only knocks, a quiet frontend would seem to be busy. */
+	const bool is_odd = p->has_knocks ? judge_find_onset(j, CLOCK_MINUTE_MS).failed > 0
+					  : judge_ratio(increase) >= TOTAL_SHARE;
+	if (!judge_is_alarmed(j) && !is_odd) {
 		const double kept = RECENT_MS / (RECENT_MS + (double)increase.ms);
 		j->recent_good = j->recent_good * kept + (double)(increase.all - increase.failed);
+		if (p->has_knocks)
+			j->recent_failed = j->recent_failed * kept + (double)increase.failed;
 		j->recent_ms = j->recent_ms * kept + (double)increase.ms;
 	}
 }
@@ -515,6 +642,12 @@ bool judge_is_undecided(const struct judge *j)
 	const struct judge_sum sum = judge_segment(j);
 	return j->level < SEVERITY_CRITICAL && sum.failed >= FEW_LEAST &&
 	       judge_ratio(sum) >= HIGH_SHARE && sum.all < HIGH_USUAL_LEAST && sum.ms < SPARSE_MS;
+}
+
+bool judge_may_turn_total(const struct judge *j)
+{
+	return j->level < SEVERITY_CRITICAL &&
+	       judge_rate(judge_find_onset(j, SPARSE_MS)) > KNOCK_RATE;
 }
 
 double judge_usual(const struct judge *j)

@@ -45,6 +45,8 @@ struct judge_surge {
 	int64_t percent;
 	int64_t times; /* the usual share, while successes drop; 0: neither matters */
 	bool is_served; /* clients get a response, so the loss is never total */
+	bool is_common; /* scans cause it all day, so chance must not explain the drop in successes */
+	bool needs_only_dip; /* successes need not halve for a warning, nor the history be long */
 };
 
 /* All zeros suit a backend's failures in a running holter. */
@@ -55,6 +57,8 @@ struct judge_policy {
 	bool is_hanging; /* requests are still waiting, so successes prove no recovery */
 	bool has_bad_server; /* one fails all of its requests, which no robot causes */
 	bool are_responses; /* the application's own errors, which a robot can cause */
+	bool has_knocks; /* port checks may cause the surge's outcome at a steady rate */
+	bool is_barren; /* nothing else succeeds either, so a flood of it needs no history */
 	struct judge_surge surge;
 };
 
@@ -67,8 +71,10 @@ struct judge {
 	struct judge_sum past; /* the segment with which the last alarm ended */
 	int64_t past_age_ms;
 	int64_t relapse_ms; /* the brief pause between that alarm and this one, or 0 */
+	int64_t flood_ms; /* for which requests have failed fast, without any success */
 	int64_t idle_ms; /* since the last request */
 	double recent_good; /* successes in `recent_ms`; older ones weigh less */
+	double recent_failed; /* likewise, with `has_knocks` */
 	double recent_ms;
 	size_t count;
 	struct judge_sum slices[JUDGE_SLICES]; /* the segment; similar neighbors are merged */
@@ -88,6 +94,9 @@ struct judge_sum judge_segment(const struct judge *judge);
 
 /* Whether a high share rests on so few requests that the next seconds may raise its level. */
 bool judge_is_undecided(const struct judge *judge);
+
+/* Whether all requests have just begun to fail, and faster than port checks do. */
+bool judge_may_turn_total(const struct judge *judge);
 
 /* The usual share, which includes the segment unless that is an alarm or a burst. */
 double judge_usual(const struct judge *judge);

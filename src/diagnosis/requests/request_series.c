@@ -15,6 +15,10 @@
 /* A rule that has denied so many requests since HAProxy's start, and let none pass, is wrong. */
 #define DENIED_LEAST 15
 
+static const struct judge_surge refusals = {
+	.least = 100, .percent = 20, .times = 10, .is_common = true
+};
+
 /* The body of a stream lasts at least about a second. */
 #define STREAM_MS   900
 #define BRIEF_LEAST 10
@@ -46,6 +50,7 @@ struct request_increase request_series_count(const struct served_side *side, int
 	struct request_increase more = {
 		.ms = before->ms < 0 ? 0 : now->ms - before->ms,
 		.all = requests_increase(before, now, SERVED_REQUESTS),
+		.handshakes = requests_increase(before, now, SERVED_TLS),
 		/* A rule that responds with a 5xx is a maintenance page. */
 		.denies_all = side->readings->never_succeeded && denied >= DENIED_LEAST &&
 			      now->of[SERVED_ERRORS] * 2 < denied,
@@ -132,7 +137,9 @@ void request_series_excuse_streams(struct request_series *s, struct request_incr
 void request_series_merge(struct request_increase *round, const struct request_increase *more)
 {
 	round->ms = MAX(round->ms, more->ms);
+	round->counted_ms = MAX(round->counted_ms, more->counted_ms);
 	round->all = MIN(round->all + more->all, SERVED_MOST);
+	round->handshakes = MIN(round->handshakes + more->handshakes, SERVED_MOST);
 	for (size_t i = 0; i < SERVED_WAYS; i++)
 		round->lost[i] = MIN(round->lost[i] + more->lost[i], SERVED_MOST);
 	if (more->timing.ms >= round->timing.ms)
@@ -151,18 +158,72 @@ size_t request_series_track(const struct served_way *way)
 	return track;
 }
 
+static bool request_series_is_refusal(const struct served_way *way)
+{
+	return way->type == HAP_FRONTEND && way->surge.least > 0;
+}
+
+size_t request_series_verdict(const struct request_series *s, const struct served_way *way)
+{
+	const size_t own = request_series_track(way);
+	const bool is_worse = s->tracks[REQUEST_REFUSALS].level > s->tracks[own].level;
+	return s->refusal != 0 && way == requests_way_at(s->refusal) && is_worse ? REQUEST_REFUSALS
+										 : own;
+}
+
+/* The successes that a reload has discarded are not missing. */
+static int64_t request_series_counted_ms(const struct request_increase *more)
+{
+	return more->counted_ms > 0 ? MIN(more->counted_ms, more->ms) : more->ms;
+}
+
+/* Handshakes are compared with each other: requests go on over open connections and other ports. */
+static struct judge_sum request_series_sum_surge(const struct request_increase *more, size_t way)
+{
+	const int64_t lost = more->lost[way];
+	const int64_t ms = request_series_counted_ms(more);
+	if (requests_way_at(way)->code == PROBLEM_TLS_REFUSED)
+		return (struct judge_sum){ lost, lost + more->handshakes, ms };
+	return (struct judge_sum){ MIN(lost, more->all), more->all, ms };
+}
+
+static struct judge_sum request_series_sum_refusals(const struct request_increase *more)
+{
+	const int64_t all = more->all + more->lost[request_series_index(PROBLEM_TLS_REFUSED)];
+	int64_t refused = 0;
+	for (size_t i = 0; i < SERVED_WAYS; i++)
+		refused += request_series_is_refusal(requests_way_at(i)) ? more->lost[i] : 0;
+	return (struct judge_sum){ MIN(refused, all), all, request_series_counted_ms(more) };
+}
+
+struct judge_sum request_series_sum(const struct request_increase *more, enum hap_type type,
+				    size_t track)
+{
+	if (track == REQUEST_REFUSALS)
+		return request_series_sum_refusals(more);
+	for (size_t i = 0; track > 0 && i < SERVED_WAYS; i++) {
+		if (requests_way_at(i)->type == type &&
+		    request_series_track(requests_way_at(i)) == track)
+			return request_series_sum_surge(more, i);
+	}
+	const int64_t failed = request_series_failed(more);
+	return (struct judge_sum){ failed, MAX(more->all, failed), more->ms };
+}
+
 static void request_series_feed(struct request_series *s, const struct request_increase *more,
 				enum judge_pace pace,
 				void (*feed)(struct judge *, struct judge_sum,
 					     const struct judge_policy *))
 {
-	const int64_t failed = request_series_failed(more);
+	const bool is_frontend = s->type == HAP_FRONTEND;
+	const struct judge_sum refused =
+		is_frontend ? request_series_sum_refusals(more) : (struct judge_sum){ 0 };
 	struct judge *track = s->tracks;
-	feed(track++, (struct judge_sum){ failed, MAX(more->all, failed), more->ms },
+	feed(track++, request_series_sum(more, s->type, 0),
 	     &(struct judge_policy){
 		     .pace = pace,
 		     .tolerated = s->tolerated,
-		     .is_unrouted = s->type == HAP_FRONTEND &&
+		     .is_unrouted = is_frontend &&
 				    s->dominant != request_series_index(PROBLEM_FRONTEND_ERRORS),
 		     .are_responses =
 			     s->dominant == request_series_index(PROBLEM_APPLICATION_ERRORS),
@@ -172,13 +233,20 @@ static void request_series_feed(struct request_series *s, const struct request_i
 	for (size_t i = 0; i < SERVED_WAYS; i++, way++) {
 		if (way->type != s->type || way->surge.least == 0)
 			continue;
-		struct judge_policy policy = { .pace = pace, .surge = way->surge };
+		struct judge_policy policy = {
+			.pace = pace,
+			.has_knocks = is_frontend,
+			.is_barren =
+				way->code == PROBLEM_TLS_REFUSED && refused.failed == refused.all,
+			.surge = way->surge,
+		};
 		if (way->code == PROBLEM_REQUESTS_DENIED && more->denies_all)
 			policy.surge.least = 0;
-		feed(track++,
-		     (struct judge_sum){ MIN(more->lost[i], more->all), more->all, more->ms },
-		     &policy);
+		feed(track++, request_series_sum_surge(more, i), &policy);
 	}
+	if (is_frontend)
+		feed(&s->tracks[REQUEST_REFUSALS], refused,
+		     &(struct judge_policy){ .pace = pace, .has_knocks = true, .surge = refusals });
 }
 
 void request_series_seed(struct request_series *s, const struct request_increase *totals,
@@ -210,6 +278,30 @@ static void request_series_name(struct request_series *s, const struct request_i
 		s->dominant = heaviest;
 }
 
+/* Refusals are named after the way whose rate has risen most, until another's has twice as much. */
+static void request_series_name_refusals(struct request_series *s)
+{
+	if (!judge_is_alarmed(&s->tracks[REQUEST_REFUSALS])) {
+		s->refusal = 0;
+		return;
+	}
+	const size_t named = s->refusal;
+	double most = 0;
+	for (size_t i = 0; i < SERVED_WAYS; i++) {
+		if (!request_series_is_refusal(requests_way_at(i)))
+			continue;
+		const struct judge *judge = &s->tracks[request_series_track(requests_way_at(i))];
+		const struct judge_sum sum = judge_segment(judge);
+		const double rate = (double)sum.failed / (double)MAX(sum.ms, 1);
+		const double earlier = judge->recent_failed / MAX(judge->recent_ms, 1);
+		const double rise = MAX(rate - earlier, rate / 10) * (i == named ? 2 : 1);
+		if (rise > most) {
+			most = rise;
+			s->refusal = i;
+		}
+	}
+}
+
 void request_series_retire_name(struct request_series *s)
 {
 	s->past = s->dominant;
@@ -239,6 +331,7 @@ void request_series_add(struct request_series *s, const struct request_increase 
 	request_series_name(s, round, failed);
 	request_series_time(&s->delay, round);
 	request_series_feed(s, round, pace, judge_add);
+	request_series_name_refusals(s);
 	if (was_alarmed && !judge_is_alarmed(s->tracks))
 		request_series_retire_name(s);
 	series_push(&s->shares, round->all == 0 ? -1 : failed * 1000 / MAX(round->all, failed));
@@ -247,8 +340,11 @@ void request_series_add(struct request_series *s, const struct request_increase 
 
 struct served_loss request_series_loss(const struct request_series *s, const struct served_way *way)
 {
-	const struct judge *judge = &s->tracks[request_series_track(way)];
-	if (judge->level == SEVERITY_OK ||
+	const struct judge *judge = &s->tracks[request_series_verdict(s, way)];
+	const bool is_part = request_series_is_refusal(way) && s->refusal != 0 &&
+			     way != requests_way_at(s->refusal) &&
+			     judge->level <= s->tracks[REQUEST_REFUSALS].level;
+	if (judge->level == SEVERITY_OK || is_part ||
 	    (judge == s->tracks && way != requests_way_at(s->dominant)))
 		return (struct served_loss){ 0 };
 	const struct judge_sum sum = judge_segment(judge);

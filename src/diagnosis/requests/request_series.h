@@ -9,12 +9,18 @@
 #include "diagnosis/requests/lost_requests.h"
 #include "model/series.h"
 
-/* The first track has all kinds of failure together. Each of the others has one way with a surge. */
-#define REQUEST_TRACKS 5
+/* The first track has all kinds of failure together, and each of the next has one way with a surge.
+ * A frontend's last track has all of its surges, since one fault can show as several of them. Files
+ * keep this order. */
+#define REQUEST_TRACKS         7
+#define REQUEST_BACKEND_TRACKS 5
+#define REQUEST_REFUSALS       (REQUEST_TRACKS - 1)
 
 struct request_increase {
 	int64_t ms;
-	int64_t all;
+	int64_t counted_ms; /* the part of `ms` after a reload of a frontend; 0: all of it */
+	int64_t all; /* without failed handshakes */
+	int64_t handshakes; /* completed ones */
 	int64_t lost[SERVED_WAYS]; /* by the index of the way */
 	struct served_delay
 		timing; /* the responses of the slowest HAProxy, whether delayed or not */
@@ -39,6 +45,7 @@ struct request_series {
 	size_t dominant;
 	size_t latest;
 	size_t past;
+	size_t refusal; /* the way that names the alarm of REQUEST_REFUSALS; 0: none */
 	float weights[SERVED_WAYS];
 	double tolerated; /* as in struct judge_policy */
 	int64_t response_ms; /* the usual response time; -1: unknown */
@@ -79,6 +86,13 @@ void request_series_retire_name(struct request_series *series);
 /* The index of a way, and that of the track that counts it. */
 size_t request_series_index(enum problem_code code);
 size_t request_series_track(const struct served_way *way);
+
+/* The track that speaks for a way now. */
+size_t request_series_verdict(const struct request_series *series, const struct served_way *way);
+
+/* What a track counts of an increase. */
+struct judge_sum request_series_sum(const struct request_increase *increase, enum hap_type type,
+				    size_t track);
 
 /* The current loss, if it has a level and this way names it; else none. */
 struct served_loss request_series_loss(const struct request_series *series,

@@ -362,6 +362,12 @@ static bool haproxy_process_nearly_all_failed(const struct tried *tried)
 	return tried->all > 0 && tried->failed >= tried->all - tried->all / 10;
 }
 
+/* An ACME client listens only during a renewal. `service` is as in struct cluster_proxy. */
+static bool haproxy_process_is_acme(const struct cluster *c, uint32_t service)
+{
+	return service != 0 && c->services[service - 1].is_acme;
+}
+
 /* Whether HAProxy keeps sending requests to a server that fails them. */
 static bool haproxy_process_is_failing_server(const struct rule_context *ctx, size_t at)
 {
@@ -369,7 +375,8 @@ static bool haproxy_process_is_failing_server(const struct rule_context *ctx, si
 	if (!ctx->cluster->proxies[at].has_errors || row->type != HAP_SERVER)
 		return false;
 	if (!hap_gets_clients(row) || requests_queue_was_full(row) ||
-	    haproxy_process_is_cleared(ctx, at))
+	    haproxy_process_is_cleared(ctx, at) ||
+	    haproxy_process_is_acme(ctx->cluster, ctx->cluster->proxies[at].service))
 		return false;
 	const struct tried tried = haproxy_process_count_tried(ctx, at);
 	return tried.all >= TRIED_LEAST && haproxy_process_nearly_all_failed(&tried);
@@ -429,7 +436,7 @@ static void haproxy_process_check_backend(struct rule_context *ctx, size_t backe
 	const struct cluster_proxy *all = ctx->cluster->proxies;
 	const struct hap_row *row = all[backend].row;
 	const uint32_t service = backend == 0 ? 0 : all[backend - 1].service;
-	if (service == 0)
+	if (service == 0 || haproxy_process_is_acme(ctx->cluster, service))
 		return;
 	const size_t first = ctx->cluster->services[service - 1].first_server;
 	size_t with_errors = first;

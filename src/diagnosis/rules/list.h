@@ -305,9 +305,6 @@
 	  "HAProxy has been unable to reach a stick table peer for a minute.") \
 	X(rule_certificate_expired, PROBLEM_CERTIFICATE_ENDED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "CERT EXPIRED", "A certificate that HAProxy uses has expired.", .is_hazard = true) \
-	X(rule_tls_refused, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL, PROBLEM_LOSS, "TLS REFUSED", \
-	  "Far more TLS handshakes are failing than usual. This is a warning if others " \
-	  "succeed.") \
 	X(rule_process_history, PROBLEM_PORT_SHARED, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "PORT SHARED", \
 	  "Two HAProxy processes with separate configurations are listening on the same port.") \
@@ -391,6 +388,9 @@
 	  "rule is failing.") \
 	X(rule_requests_lost, PROBLEM_ANSWERS_WITHHELD, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "REPLY DENIED", "An HAProxy rule (http-response deny) is blocking responses.") \
+	X(rule_requests_lost, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL, PROBLEM_LOSS, "TLS REFUSED", \
+	  "Failed TLS handshakes have surged, and successful ones have dropped. This is a " \
+	  "warning if many still succeed.") \
 	X(rule_requests_lost, PROBLEM_CLIENT_ERRORS, SEVERITY_WARNING, PROBLEM_LESS, "4XX ERRORS", \
 	  "Client errors (4xx) have surged, and successful responses have dropped.") \
 	X(rule_requests_lost, PROBLEM_REQUESTS_REDIRECTED, SEVERITY_WARNING, PROBLEM_LESS, \

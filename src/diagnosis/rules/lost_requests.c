@@ -94,6 +94,28 @@ static const struct remedy_step *lost_requests_log_step(struct rule_context *ctx
 	return advice_keep(ctx->arena, step);
 }
 
+#define HTTPS_PORT 443
+
+/* Repeats a handshake on HAProxy's host. NULL if it is unknown which of the binds has TLS. */
+static const struct remedy_step *lost_requests_handshake_step(struct rule_context *ctx,
+							      const struct cluster_proxy *frontend)
+{
+	const struct network_proxy *conf =
+		network_find_proxy(ctx->cluster, frontend->instance, frontend->row->proxy);
+	for (size_t i = 0; conf != NULL && i < conf->bind_count; i++) {
+		const struct network_endpoint *bind = &conf->binds[i];
+		if (conf->bind_count > 1 && bind->port != HTTPS_PORT)
+			continue;
+		const char *host = same_text(bind->address, "*") ? "localhost" : bind->address;
+		if (strchr(host, ':') != NULL)
+			host = rules_words(ctx, "[", host, "]");
+		const char *to = rules_text(ctx, "%s:%" PRId64, host, bind->port);
+		return proxy_views_look(ctx, frontend->instance,
+					REMEDY_WORDS("openssl", "s_client", "-connect", to));
+	}
+	return NULL;
+}
+
 /* Names the unpublished backends that requests without a backend may be meant for. One that has
  * had neither clients nor working servers is still being added. */
 static void lost_requests_blame_unpublished(struct rule_context *ctx, const char *instance,
@@ -137,6 +159,8 @@ static struct problem *lost_requests_add_problem(struct rule_context *ctx,
 	p->advice.then = rules_ask(ctx, way->step);
 	if (way->step == NULL && lost_requests_shows_in_log(way))
 		p->advice.first = lost_requests_log_step(ctx, way, side);
+	if (way->code == PROBLEM_TLS_REFUSED)
+		p->advice.first = lost_requests_handshake_step(ctx, side->proxy);
 	if (way->code == PROBLEM_NO_BACKEND)
 		lost_requests_blame_unpublished(ctx, side->proxy->instance, p);
 	return p;
@@ -250,16 +274,23 @@ static bool lost_requests_excuse_strays(struct rule_context *ctx, const struct s
 	return true;
 }
 
+static const char *lost_requests_unit_words(const struct served_way *way,
+					    const struct served_side *side)
+{
+	if (way->code == PROBLEM_TLS_REFUSED)
+		return "TLS handshakes";
+	return side->proxy->row->numbers[HAP_HRSP_5XX] < 0 ? "connections" : "requests";
+}
+
 /* NULL if there is nothing more to say about the problem. */
 static struct problem *lost_requests_add_loss(struct rule_context *ctx,
 					      const struct served_way *way,
 					      const struct served_side *side,
 					      const struct served_loss *loss)
 {
-	bool tcp = side->proxy->row->numbers[HAP_HRSP_5XX] < 0;
 	struct problem *p = lost_requests_add_problem(
 		ctx, way, side,
-		rules_text(ctx, "%s %s in the last %s", tcp ? "connections" : "requests",
+		rules_text(ctx, "%s %s in the last %s", lost_requests_unit_words(way, side),
 			   requests_fate_words(way->fate),
 			   lost_requests_span_words(ctx, loss->span_ms)));
 	if (p == NULL)
@@ -315,103 +346,6 @@ void rule_frontend_was_full(struct rule_context *ctx)
 		p->advice.first = proxy_views_clients_step(ctx, side->proxy->instance);
 		p->advice.then = rules_ask(
 			ctx, "if the traffic is legitimate, raise this frontend's maxconn");
-	}
-}
-
-#define TLS_FAILED_LEAST 20
-/* A HAProxy must have run this long to show how many handshakes usually fail … */
-#define TLS_BEFORE_MS ((int64_t)300000)
-/* … and a problem has this many times as many. Another balancer that only checks the port causes the usual ones. */
-#define TLS_TIMES 5
-
-/* A pause is an end once so many handshakes would have failed in it. */
-#define TLS_SPARED_LEAST 10
-
-/* Only a periodic check reports failures that are over. */
-static bool lost_requests_tls_has_recovered(const struct served_side *side)
-{
-	const struct served_readings *readings = side->readings;
-	const int64_t calm_ms = readings->quiet_ms[SERVED_TLS_FAILED];
-	const bool has_success = readings->quiet_ms[SERVED_TLS] < calm_ms;
-	if (!side->is_current || calm_ms < SERVED_PAUSE_MS || !has_success)
-		return false;
-	return (double)requests_more(readings, SERVED_TLS_FAILED) * (double)calm_ms >=
-	       TLS_SPARED_LEAST * (double)(requests_span_ms(readings) - calm_ms);
-}
-
-static bool lost_requests_tls_fails_anew(const struct rule_context *ctx,
-					 const struct served_side *side)
-{
-	const struct history_instance *kept =
-		side->readings == NULL || ctx->acks == NULL
-			? NULL
-			: history_instance(ctx->acks, side->proxy->instance);
-	int64_t span_ms = kept == NULL ? -1 : requests_span_ms(side->readings);
-	int64_t before_ms = span_ms < 0 ? -1 : kept->uptime_s * 1000 - span_ms;
-	if (before_ms < TLS_BEFORE_MS)
-		return false;
-	int64_t failed = requests_more(side->readings, SERVED_TLS_FAILED);
-	int64_t good = requests_more(side->readings, SERVED_TLS);
-	double usual = (double)side->readings->first.of[SERVED_TLS_FAILED] * (double)span_ms /
-		       (double)before_ms;
-	return failed >= TLS_FAILED_LEAST && failed * 5 >= failed + good &&
-	       (double)failed >= TLS_TIMES * usual;
-}
-
-#define HTTPS_PORT 443
-
-/* Repeats a handshake on HAProxy's host. NULL if it is unknown which of the binds has TLS. */
-static const struct remedy_step *lost_requests_handshake_step(struct rule_context *ctx,
-							      const struct cluster_proxy *frontend)
-{
-	const struct network_proxy *conf =
-		network_find_proxy(ctx->cluster, frontend->instance, frontend->row->proxy);
-	for (size_t i = 0; conf != NULL && i < conf->bind_count; i++) {
-		const struct network_endpoint *bind = &conf->binds[i];
-		if (conf->bind_count > 1 && bind->port != HTTPS_PORT)
-			continue;
-		const char *host = same_text(bind->address, "*") ? "localhost" : bind->address;
-		if (strchr(host, ':') != NULL)
-			host = rules_words(ctx, "[", host, "]");
-		const char *to = rules_text(ctx, "%s:%" PRId64, host, bind->port);
-		return proxy_views_look(ctx, frontend->instance,
-					REMEDY_WORDS("openssl", "s_client", "-connect", to));
-	}
-	return NULL;
-}
-
-void rule_tls_refused(struct rule_context *ctx)
-{
-	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
-		const struct served_side *side = &ctx->haproxy.sides[i];
-		if (side->proxy->row->type != HAP_FRONTEND ||
-		    !lost_requests_tls_fails_anew(ctx, side) ||
-		    lost_requests_tls_has_recovered(side))
-			continue;
-		struct problem *p = proxy_views_add_proxy(ctx, side->proxy);
-		if (p == NULL)
-			continue;
-		int64_t failed = requests_more(side->readings, SERVED_TLS_FAILED);
-		int64_t good = requests_more(side->readings, SERVED_TLS);
-		/* Scanners fail handshakes, too, so their share says nothing. */
-		service_path_count_loss(ctx, p, &(struct served_loss){ .is_total = good <= 0 });
-		p->of_clients = true;
-		p->said = (struct statement){
-
-			.name = p->subject,
-			.verb = VERB_COLON,
-			.state = rules_text(
-				ctx,
-				"%" PRId64 " of %" PRId64 " TLS handshakes failed in the last %s",
-				failed, failed + good,
-				lost_requests_span_words(ctx, requests_span_ms(side->readings))),
-			.why = "certificate rejected, or no common TLS version",
-		};
-		p->evidence = proxy_views_evidence(ctx, side->proxy, "handshakes failed", failed,
-						   failed + good);
-		p->advice.first = lost_requests_handshake_step(ctx, side->proxy);
-		p->advice.then = rules_ask(
-			ctx, "check the frontend's certificate, its chain, and ssl-min-ver");
 	}
 }
 
@@ -560,7 +494,8 @@ static void lost_requests_add_verdict(struct rule_context *ctx, const struct ser
 {
 	const struct served_loss loss = request_series_loss(side->series, way);
 	if (loss.level == SEVERITY_OK) {
-		lost_requests_add_past(ctx, way, side, judge);
+		if (way->surge.least == 0 || side->series->refusal == 0)
+			lost_requests_add_past(ctx, way, side, judge);
 		return;
 	}
 	struct problem *p = lost_requests_add_loss(ctx, way, side, &loss);
@@ -579,6 +514,9 @@ static void lost_requests_add_verdict(struct rule_context *ctx, const struct ser
 	}
 	if (side->series->is_failing_over && way->is_of_server && !loss.is_total)
 		grade_note(p, GRADE_PARTIAL);
+	/* A stray success does not end a frontend's outage. */
+	if (way->type == HAP_FRONTEND && loss.level == SEVERITY_CRITICAL)
+		p->kind = PROBLEM_LOSS;
 	service_path_count_loss(ctx, p, &loss);
 	if (way->of == SERVED_HANGING)
 		lost_requests_add_silent(ctx, side, p);
@@ -589,6 +527,21 @@ static bool lost_requests_has_lost(const struct served_way *way, const struct se
 	if (way->of == SERVED_HANGING)
 		return side->readings->silent.lost > 0;
 	return requests_count_lost(way, side, &side->readings->first) > 0;
+}
+
+static const struct judge *lost_requests_judge(const struct served_way *way,
+					       const struct served_side *side)
+{
+	return &side->series->tracks[request_series_verdict(side->series, way)];
+}
+
+/* An ACME client listens only during a renewal, and scanners try its path at any time. */
+static bool lost_requests_is_between_renewals(const struct cluster *c, const struct served_way *way,
+					      const struct served_side *side)
+{
+	return (way->code == PROBLEM_SERVERS_REFUSE || way->code == PROBLEM_CONNECTIONS_RETRIED) &&
+	       side->servers > 0 && side->proxy[-1].service != 0 &&
+	       c->services[side->proxy[-1].service - 1].is_acme;
 }
 
 /* Reports each series once, for a HAProxy that has recently lost requests if there is one. */
@@ -605,15 +558,16 @@ void rule_requests_lost(struct rule_context *ctx)
 		rules_skip(ctx);
 		return;
 	}
-	const size_t track = request_series_track(way);
 	const struct served_side *sides = ctx->haproxy.sides;
 	struct vec chosen = { 0 };
 	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
 		const struct request_series *series = sides[i].series;
-		if (series == NULL || series->type != way->type ||
-		    (series->tracks[track].level == SEVERITY_OK &&
-		     series->tracks[track].past.failed == 0) ||
-		    proxy_views_is_outdated(ctx, sides[i].proxy))
+		if (series == NULL || series->type != way->type)
+			continue;
+		const struct judge *judge = lost_requests_judge(way, &sides[i]);
+		if ((judge->level == SEVERITY_OK && judge->past.failed == 0) ||
+		    proxy_views_is_outdated(ctx, sides[i].proxy) ||
+		    lost_requests_is_between_renewals(ctx->cluster, way, &sides[i]))
 			continue;
 		const size_t at =
 			map_add_or_get(&ctx->run.servers, sides[i].proxy->row->proxy, chosen.count);
@@ -625,7 +579,8 @@ void rule_requests_lost(struct rule_context *ctx)
 			indexes[at] = i;
 	}
 	VEC_FOREACH (const size_t, i, &chosen)
-		lost_requests_add_verdict(ctx, way, &sides[*i], &sides[*i].series->tracks[track]);
+		lost_requests_add_verdict(ctx, way, &sides[*i],
+					  lost_requests_judge(way, &sides[*i]));
 	vec_done(&chosen);
 }
 

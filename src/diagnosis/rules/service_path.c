@@ -257,7 +257,10 @@ static bool service_path_mark_errors(struct rule_context *ctx, const struct prob
 	if (service == PATH_NONE)
 		return false;
 	struct hop *hop = path_hop(ctx->path, service);
-	if (fails_all || (p->said.all > 0 && p->said.some * 100 >= p->said.all * DOWN_PERCENT))
+	/* Scanners fail handshakes, too, so only the judge can tell that those are an outage. */
+	const bool has_share = p->said.all > 0 &&
+			       (p->id != PROBLEM_TLS_REFUSED || p->severity == SEVERITY_CRITICAL);
+	if (fails_all || (has_share && p->said.some * 100 >= p->said.all * DOWN_PERCENT))
 		hop->fault = FAULT_ERRORS;
 	else if (hop->fault == FAULT_NONE)
 		hop->fault = FAULT_SOME_ERRORS;

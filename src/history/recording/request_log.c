@@ -116,18 +116,18 @@ static void request_log_raise(struct logged_proxy *proxy, const struct judge *ju
 	proxy->later = 0;
 }
 
-static void request_log_extend(struct logged_proxy *proxy, const struct request_increase *round,
-			       int64_t failed, int64_t now_ms)
+static void request_log_extend(struct logged_proxy *proxy, struct judge_sum round, bool is_hanging,
+			       int64_t now_ms)
 {
-	proxy->later += round->all;
+	proxy->later += round.all;
 	/* Clients that are blocked send no new requests, but a part needs a failure. */
-	if (round->is_hanging && proxy->open.level == SEVERITY_CRITICAL && proxy->open.failed == 0)
-		failed = MAX(failed, 1);
-	if (failed == 0 && (!round->is_hanging || proxy->open.failed == 0))
+	if (is_hanging && proxy->open.level == SEVERITY_CRITICAL && proxy->open.failed == 0)
+		round.failed = MAX(round.failed, 1);
+	if (round.failed == 0 && (!is_hanging || proxy->open.failed == 0))
 		return;
 	proxy->open.to_ms = now_ms;
 	proxy->open.requests += proxy->later;
-	proxy->open.failed += failed;
+	proxy->open.failed += round.failed;
 	proxy->later = 0;
 }
 
@@ -137,7 +137,7 @@ static size_t request_log_find_way(const struct request_series *series)
 	for (size_t i = 0; i < SERVED_WAYS && series->tracks->level != SEVERITY_CRITICAL; i++) {
 		const struct served_way *way = requests_way_at(i);
 		if (way->type == series->type && way->surge.least > 0 &&
-		    series->tracks[request_series_track(way)].level == SEVERITY_CRITICAL)
+		    request_series_loss(series, way).level == SEVERITY_CRITICAL)
 			return i;
 	}
 	return series->dominant;
@@ -148,7 +148,7 @@ static void request_log_follow(struct logged_proxy *proxy, const struct course *
 {
 	const struct request_increase *round = &course->round;
 	const size_t way = request_log_find_way(&course->series);
-	const size_t track = request_series_track(requests_way_at(way));
+	const size_t track = request_series_verdict(&course->series, requests_way_at(way));
 	const struct judge *judge = &course->series.tracks[track];
 	const enum severity level = judge_is_alarmed(judge) ? judge->level : SEVERITY_OK;
 	struct failed_requests *open = &proxy->open;
@@ -162,9 +162,8 @@ static void request_log_follow(struct logged_proxy *proxy, const struct course *
 	if (level == SEVERITY_OK)
 		return;
 	if (open->level != SEVERITY_OK)
-		request_log_extend(proxy, round,
-				   track == 0 ? request_series_failed(round) : round->lost[way],
-				   now_ms);
+		request_log_extend(proxy, request_series_sum(round, course->series.type, track),
+				   round->is_hanging, now_ms);
 	if (level > open->level)
 		request_log_raise(proxy, judge, now_ms);
 	open->level = level;
