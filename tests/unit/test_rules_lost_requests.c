@@ -419,6 +419,75 @@ static void one_fault_that_is_counted_in_two_ways_is_one_steady_outage(void **st
 	shop_close(&s);
 }
 
+/* Polls every 2s, after so many successes and requests for the page. */
+static void shop_divert(struct shop *s, int polls, int64_t good, int64_t diverted)
+{
+	for (int i = 0; i < polls; i++) {
+		for (size_t row = FRONTEND; row <= PAGE; row++) {
+			s->numbers[row][HAP_STOT] += diverted;
+			s->numbers[row][HAP_REQ_TOT] += diverted;
+			s->numbers[row][HAP_HRSP_5XX] += diverted;
+		}
+		s->numbers[PAGE][HAP_ECON] += diverted;
+		shop_play(s, 1, good, 0);
+	}
+}
+
+static void a_service_is_down_if_its_traffic_falls_when_an_outage_in_front_begins(void **state)
+{
+	static const struct {
+		int idle_polls;
+		int64_t good;
+		enum hop_state state;
+	} rows[] = { { 0, 0, HOP_DOWN }, { 0, 12, HOP_OK }, { 20, 0, HOP_OK } };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct shop s = { .has_page = true };
+		shop_open(&s);
+		shop_divert(&s, 30, 12, 0);
+		shop_divert(&s, rows[i].idle_polls, 0, 0);
+		shop_divert(&s, 10, rows[i].good, 12);
+		const bool is_down = rows[i].state == HOP_DOWN;
+		assert_judged(&s.judged, PROBLEM_BACKEND_WITHOUT_SERVERS, SEVERITY_CRITICAL,
+			      is_down ? "gets the requests for shop"
+				      : "the backend has no servers");
+		assert_service(&s, rows[i].state, HOP_SERVICE);
+		assert_in_range(courses_count_failed(s.history, "shop").total, is_down ? 119 : 0,
+				is_down ? 120 : 0);
+		shop_close(&s);
+	}
+}
+
+static void a_reload_beside_an_outage_takes_no_service_down(void **state)
+{
+	struct shop s = { .has_page = true };
+	shop_open(&s);
+	shop_divert(&s, 30, 30, 0);
+	shop_divert(&s, 2, 30, 12);
+	shop_reload(&s);
+	shop_divert(&s, 1, 0, 12);
+	assert_judged(&s.judged, PROBLEM_BACKEND_WITHOUT_SERVERS, SEVERITY_CRITICAL, NULL);
+	assert_service(&s, HOP_OK, HOP_SERVICE);
+	shop_divert(&s, 1, 0, 12);
+	assert_service(&s, HOP_DOWN, HOP_SERVICE);
+	shop_close(&s);
+}
+
+static void a_tls_outage_takes_down_the_services_behind_its_frontend(void **state)
+{
+	struct shop s = { .has_page = true, .has_tls = true };
+	shop_open(&s);
+	shop_play(&s, 30, 12, 0);
+	shop_play(&s, 3, 0, 12);
+	assert_judged(&s.judged, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL, "www");
+	assert_service(&s, HOP_DOWN, HOP_SERVICE);
+	shop_play(&s, 2, 12, 0);
+	assert_service(&s, HOP_OK, HOP_SERVICE);
+	assert_no_problem(&s.judged, "tls-refused");
+	shop_play(&s, 4, 12, 0);
+	assert_int_equal(s.judged.problems->verdict, SEVERITY_OK);
+	shop_close(&s);
+}
+
 static const char *first_command(const struct shop *s, enum problem_code id, enum severity severity)
 {
 	return text_or(problem_command(assert_judged(&s->judged, id, severity, NULL)), "");
@@ -577,6 +646,10 @@ int main(void)
 		cmocka_unit_test(port_checks_and_a_scan_are_no_outage_when_the_clients_have_left),
 		cmocka_unit_test(a_flood_of_failed_handshakes_needs_no_history),
 		cmocka_unit_test(one_fault_that_is_counted_in_two_ways_is_one_steady_outage),
+		cmocka_unit_test(
+			a_service_is_down_if_its_traffic_falls_when_an_outage_in_front_begins),
+		cmocka_unit_test(a_reload_beside_an_outage_takes_no_service_down),
+		cmocka_unit_test(a_tls_outage_takes_down_the_services_behind_its_frontend),
 		cmocka_unit_test(a_handshake_is_repeated_at_the_bind_that_has_tls),
 		cmocka_unit_test(a_lack_of_memory_or_cpu_is_inspected_on_the_host),
 		cmocka_unit_test(connections_that_are_cut_after_as_long_as_the_timeout_were_idle),

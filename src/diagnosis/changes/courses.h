@@ -6,6 +6,7 @@
 
 #pragma once
 
+#include "diagnosis/changes/diversions.h"
 #include "diagnosis/requests/request_series.h"
 
 struct history;
@@ -47,6 +48,8 @@ struct course {
 	bool has_failed; /* in the last round */
 	bool is_hanging; /* likewise */
 	int64_t failed; /* as in struct course_tally */
+	int64_t diverted; /* more of them, which never reached it */
+	struct diversion_lull lull;
 	double recent;
 	int64_t clean_ms;
 	struct request_series series;
@@ -96,6 +99,9 @@ struct course_reading {
 	int64_t uptime_ms; /* negative: unknown */
 	int64_t astray; /* see request_series_count() */
 };
+
+/* The course of a name, or NULL. */
+struct course *courses_find(const struct history *history, enum hap_type type, const char *name);
 
 /* The course of a name, which is added if it is missing. */
 struct course *courses_get(struct history *history, enum hap_type type, const char *name);

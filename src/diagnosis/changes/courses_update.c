@@ -9,6 +9,7 @@
 #include <sys/param.h>
 
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -43,8 +44,7 @@
 /* Unless another share is declared, since scanners get an error page all day. */
 #define STRAYS_TOLERATED 0.2
 
-static struct course *courses_find(const struct history *history, enum hap_type type,
-				   const char *name)
+struct course *courses_find(const struct history *history, enum hap_type type, const char *name)
 {
 	char *key = keyed_join(hap_type_name(type), ':', name);
 	struct course *course = keyed_find(&history->courses, key);
@@ -475,7 +475,7 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 		request_series_seed(&course->series, &more, courses_pace(history));
 }
 
-static void courses_end_round(struct history *history, struct course *course)
+static void courses_end_round(struct history *history, struct course *course, bool is_service)
 {
 	struct request_series *series = &course->series;
 	struct request_increase *round = &course->round;
@@ -491,6 +491,8 @@ static void courses_end_round(struct history *history, struct course *course)
 	/* The polls of several HAProxys cover the same time. */
 	if (!round->is_hanging)
 		round->ms = MIN(round->ms, gap_ms);
+	if (is_service)
+		diversions_charge(history, course);
 	request_series_add(series, round, courses_pace(history));
 	if (!was_alarmed && judge_is_alarmed(series->tracks))
 		series->alarm_ms = course->round_ms;
@@ -527,18 +529,29 @@ static void courses_end_alarm(struct request_series *series)
 	}
 }
 
+static bool courses_is_error_page(const struct cluster *c, const struct course *course)
+{
+	if (course->series.type != HAP_BACKEND || !judge_is_alarmed(course->series.tracks))
+		return false;
+	const struct cluster_service *s =
+		FIND_BY(c->services, c->service_count, backend, course->name);
+	return s != NULL && s->purpose == PURPOSE_ERROR_PAGE;
+}
+
 void courses_judge(struct history *history, const struct cluster *cluster, size_t index)
 {
 	struct history_row *own = history->by_proxy[index];
 	struct course *course = own->course.whole;
-	if (course->round_ms > 0 && course->awaited_turn != history->turn)
-		courses_end_round(history, course);
-	if (!history->is_continuous || course->round_ms > 0 || own->served == NULL)
-		return;
-	const struct judge *failures = course->series.tracks;
 	const struct cluster_proxy *proxy = &cluster->proxies[index];
 	const struct served_side side = { .proxy = proxy,
 					  .servers = requests_count_servers(proxy, index) };
+	if (course->round_ms > 0 && course->awaited_turn != history->turn)
+		courses_end_round(history, course, side.servers > 0);
+	if (side.servers == 0)
+		diversions_note_sink(history, course, courses_is_error_page(cluster, course));
+	if (!history->is_continuous || course->round_ms > 0 || own->served == NULL)
+		return;
+	const struct judge *failures = course->series.tracks;
 	struct history_row *const *rows = &history->by_proxy[index - side.servers];
 	struct served_readings *r = own->served;
 	/* A new process takes its servers for up until it has checked them. */
@@ -571,7 +584,9 @@ static int64_t courses_count_unexplained(struct course *strays, struct judge_sum
 		return relayed.failed;
 	const int64_t least = MAX(relayed.failed - MAX(usual->failed - strays->usual_failed, 0), 0);
 	strays->usual_failed = usual->failed;
-	const double share = judge_ratio(judge_segment(usual->series.tracks));
+	const double share = request_series_is_diverted(&usual->series)
+				     ? 0
+				     : judge_ratio(judge_segment(usual->series.tracks));
 	if (share >= 1)
 		return least;
 	const double excess = (double)relayed.failed - share * (double)relayed.all;
@@ -605,7 +620,7 @@ static void courses_add_strays(struct history *history, const struct course *fro
 	strays->carrier = frontend->carrier;
 	strays->series.tolerated =
 		page->series.tolerated > 0 ? page->series.tolerated : STRAYS_TOLERATED;
-	courses_end_round(history, strays);
+	courses_end_round(history, strays, false);
 }
 
 /* Without haproxy.cfg, any frontend of the same mode may default to an error page. A rule or map of
@@ -722,6 +737,6 @@ struct course_tally courses_count_failed(const struct history *history, const ch
 					      : courses_find(history, HAP_BACKEND, backend);
 	if (course == NULL)
 		return (struct course_tally){ 0 };
-	return (struct course_tally){ course->failed,
-				      (int64_t)MIN(course->recent + 0.5, (double)course->failed) };
+	const int64_t total = course->failed + course->diverted;
+	return (struct course_tally){ total, (int64_t)MIN(course->recent + 0.5, (double)total) };
 }

@@ -597,15 +597,29 @@ static bool history_awaits_haproxy(const struct snapshot *snapshot)
 	return false;
 }
 
-/* A one-shot command judges the increases of all HAProxys together. */
-static void history_judge_courses(struct observation *o)
+/* A one-shot command judges the increases of all HAProxys together. Returns whether it is done. */
+static bool history_judge_sides(struct observation *o, bool has_servers)
 {
 	const struct seen_side *sides = o->sides.items;
 	if (!o->history->is_continuous && history_awaits_haproxy(o->cluster->snapshot))
-		return;
-	for (size_t i; slices_next(&o->slices, o->sides.count, &i);)
-		courses_judge(o->history, o->cluster, sides[i].index);
-	if (o->slices.at != 0 || o->sides.count == 0)
+		return false;
+	for (size_t i; slices_next(&o->slices, o->sides.count, &i);) {
+		const size_t index = sides[i].index;
+		if ((requests_count_servers(&o->cluster->proxies[index], index) > 0) == has_servers)
+			courses_judge(o->history, o->cluster, index);
+	}
+	return o->slices.at == 0;
+}
+
+/* These come first, because the services are charged with their outages. */
+static void history_judge_sinks(struct observation *o)
+{
+	history_judge_sides(o, false);
+}
+
+static void history_judge_courses(struct observation *o)
+{
+	if (!history_judge_sides(o, true) || o->sides.count == 0)
 		return;
 	courses_judge_strays(o->history, o->cluster);
 	courses_sweep(o->history);
@@ -733,8 +747,9 @@ static void history_observe_operations(struct observation *o)
 
 /* In this order: each step uses the results of those before. */
 static void (*const steps[])(struct observation *o) = {
-	history_observe_nodes, history_observe_operations, history_rows_find,  history_rows_read,
-	history_add_courses,   history_judge_courses,      history_rows_sweep,
+	history_observe_nodes, history_observe_operations, history_rows_find,
+	history_rows_read,     history_add_courses,        history_judge_sinks,
+	history_judge_courses, history_rows_sweep,
 };
 
 static void history_run_step(void *work, size_t step)

@@ -163,6 +163,7 @@ struct history {
 	struct keyed instances; /* struct history_instance */
 	struct keyed courses; /* struct course */
 	struct course_tap course_tap;
+	struct diversion_sink sink;
 	struct history_nodes nodes;
 	struct old_values old_values;
 	struct stopgaps stopgaps; /* borrowed from whoever has read them */

@@ -121,6 +121,13 @@ static const struct served_way ways[] = {
 		.why = "an \"http-response deny\" rule blocked the responses",
 	},
 	{
+		/* No counter has these: see diagnosis/changes/diversions.h. */
+		.code = PROBLEM_TRAFFIC_STOPPED,
+		.type = HAP_BACKEND,
+		.fate = SERVED_REFUSED,
+		.why = "they did not reach the backend",
+	},
+	{
 		.code = PROBLEM_NO_BACKEND,
 		.type = HAP_FRONTEND,
 		.of = SERVED_ASTRAY,

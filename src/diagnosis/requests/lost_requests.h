@@ -73,7 +73,7 @@ struct served_way {
 };
 
 /* The number of ways that are counted. They come first, and the failures before the surges. */
-#define SERVED_WAYS 23
+#define SERVED_WAYS 24
 
 const struct served_way *requests_way_find(enum problem_code code); /* or NULL */
 const struct served_way *requests_way_at(size_t index); /* NULL after the last one */

@@ -302,6 +302,12 @@ static void request_series_name_refusals(struct request_series *s)
 	}
 }
 
+bool request_series_is_diverted(const struct request_series *s)
+{
+	return judge_is_alarmed(s->tracks) &&
+	       requests_way_at(s->dominant)->code == PROBLEM_TRAFFIC_STOPPED;
+}
+
 void request_series_retire_name(struct request_series *s)
 {
 	s->past = s->dominant;

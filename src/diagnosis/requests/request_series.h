@@ -83,6 +83,9 @@ void request_series_add(struct request_series *series, const struct request_incr
 /* Call it when an alarm ends, so that its failures do not name the next. */
 void request_series_retire_name(struct request_series *series);
 
+/* Whether its alarm is about requests that were lost before they reached it. */
+bool request_series_is_diverted(const struct request_series *series);
+
 /* The index of a way, and that of the track that counts it. */
 size_t request_series_index(enum problem_code code);
 size_t request_series_track(const struct served_way *way);

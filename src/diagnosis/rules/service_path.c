@@ -230,8 +230,51 @@ void service_path_count_loss(struct rule_context *ctx, struct problem *p,
 	grade_by_hop(p, ctx->path, service_path_mark_losing(ctx, p, SEVERITY_CRITICAL));
 }
 
+/* As many as a line has room for. */
+#define DEPENDENTS_NAMED 3
+
 /* A service that loses this share of its requests is down. */
 #define DOWN_PERCENT 90
+
+/* Marks the services whose requests a problem loses before they reach their backend. Returns whether
+ * the path has changed. */
+static bool service_path_mark_diverted(struct rule_context *ctx, size_t index)
+{
+	struct problem *p = &ctx->items[index];
+	if (p->severity != SEVERITY_CRITICAL || !p->of_clients || !service_path_loses_requests(p) ||
+	    !diversions_is_sink(ctx->acks, p->about.proxy))
+		return false;
+	struct impact_list victims = { 0 };
+	for (size_t i = 0; i < ctx->haproxy.side_count; i++) {
+		const struct served_side *side = &ctx->haproxy.sides[i];
+		const uint32_t service =
+			side->series != NULL && request_series_is_diverted(side->series)
+				? path_service(ctx->path, side->proxy->row->proxy)
+				: PATH_NONE;
+		struct hop *hop = service == PATH_NONE ? NULL : path_hop(ctx->path, service);
+		if (hop == NULL || hop->state == HOP_DOWN ||
+		    map_get(&ctx->hops.breaks, hop->name) != MAP_NONE)
+			continue;
+		if (hop->losing == SEVERITY_OK)
+			VEC_PUSH(&ctx->path->losing, uint32_t, service);
+		hop->losing = (uint8_t)severity_worse(hop->losing, side->level);
+		hop->fault = side->series->tracks->is_total ? FAULT_ERRORS : FAULT_SOME_ERRORS;
+		map_add(&ctx->hops.breaks, hop->name, index);
+		path_impact_add_name(ctx->arena, &victims, hop->name);
+		rules_concern(ctx, p, THING_BACKEND, hop->name);
+	}
+	const struct names names = path_impact_names(&victims);
+	if (names.count > 0 && p->id == PROBLEM_BACKEND_WITHOUT_SERVERS) {
+		p->said.why = rules_words(ctx, "it has no servers, and gets the requests for ",
+					  saying_list(&names, DEPENDENTS_NAMED, ctx->arena));
+		p->advice.then = rules_ask(
+			ctx,
+			rules_words(ctx,
+				    "check the use_backend rules and map entries that lead to ",
+				    p->about.proxy));
+	}
+	return names.count > 0;
+}
 
 /* Returns whether the path has changed. */
 static bool service_path_mark_errors(struct rule_context *ctx, const struct problem *p)
@@ -422,9 +465,6 @@ struct dependents {
 	bool is_counted; /* failed requests confirm it */
 };
 
-/* As many as a line has room for. */
-#define DEPENDENTS_NAMED 3
-
 static void service_path_name_dependents(struct rule_context *ctx, struct problem *p,
 					 const struct dependents *dependents)
 {
@@ -571,6 +611,8 @@ void service_path_conclude(struct rule_context *ctx)
 	}
 	bool changed = service_path_mark_other_site(ctx);
 	changed = service_path_mark_all_errors(ctx) || changed;
+	for (size_t i = 0; i < ctx->count; i++)
+		changed = service_path_mark_diverted(ctx, i) || changed;
 	if (service_path_refute_needs(ctx) || changed)
 		path_solve(ctx->path);
 	if (service_path_blame_database(ctx))

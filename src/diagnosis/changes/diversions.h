@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A request can be lost before it reaches its service: in a frontend, or in a backend without
+ * servers, such as a maintenance page. HAProxy does not count whose it was. So while such a sink has
+ * an outage, each service whose traffic fell at its start is charged with its missing requests. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct course;
+struct history;
+
+/* The sink whose outage began last. Zero-initialize it. */
+struct diversion_sink {
+	uint64_t name; /* a hash */
+	const void *course; /* only to compare; NULL: there is none */
+	uint64_t turn; /* the last observation that had its outage */
+	int64_t span_ms; /* of that outage */
+	bool is_frontend;
+	bool has_takers; /* services get the requests again */
+};
+
+/* The time in which a backend has had less than half of its requests. Zero-initialize it. */
+struct diversion_lull {
+	int64_t ms; /* 0: it has them */
+	double rate; /* per ms, before that */
+	double missing; /* requests that are still to be charged */
+	bool is_charged;
+};
+
+/* Call it after a frontend or a backend without servers has been judged. */
+void diversions_note_sink(struct history *history, struct course *course, bool is_error_page);
+
+/* Call it before a service's round is judged. */
+void diversions_charge(struct history *history, struct course *service);
+
+/* `history` may be NULL. */
+bool diversions_is_sink(const struct history *history, const char *proxy);

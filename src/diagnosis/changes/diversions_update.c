@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The functions of diversions.h, which need the whole history. */
+
+#include <math.h>
+#include <sys/param.h>
+
+#include "base/hash.h"
+#include "diagnosis/changes/history.h"
+
+/* So many missing requests are no chance. */
+#define MISSING_LEAST 10
+
+/* A lull begins up to so many of the service's gaps before the outage. Open connections delay it. */
+#define EARLY_GAPS 3
+#define LATE_MS    15000
+
+/* The track that has an outage, or NULL. */
+static const struct judge *diversions_find_outage(const struct request_series *series)
+{
+	for (size_t i = REQUEST_TRACKS; series != NULL && i-- > 0;) {
+		if (series->tracks[i].level == SEVERITY_CRITICAL)
+			return &series->tracks[i];
+	}
+	return NULL;
+}
+
+static bool diversions_has_sink(const struct history *history)
+{
+	return history->sink.course != NULL && history->sink.turn + 1 >= history->turn;
+}
+
+bool diversions_is_sink(const struct history *history, const char *proxy)
+{
+	return history != NULL && proxy != NULL && diversions_has_sink(history) &&
+	       history->sink.name == hash_text(1, proxy);
+}
+
+void diversions_note_sink(struct history *history, struct course *course, bool is_error_page)
+{
+	struct diversion_sink *sink = &history->sink;
+	const struct judge *outage = diversions_find_outage(
+		is_error_page ? courses_find_strays(history, course->name) : &course->series);
+	if (outage == NULL) {
+		if (sink->course == course)
+			sink->course = NULL;
+		return;
+	}
+	const int64_t span_ms = judge_segment(outage).ms;
+	if (sink->course != course && diversions_has_sink(history) && sink->span_ms <= span_ms)
+		return;
+	sink->name = hash_text(1, course->name);
+	sink->course = course;
+	sink->is_frontend = course->series.type == HAP_FRONTEND;
+	sink->turn = history->turn;
+	sink->span_ms = span_ms;
+}
+
+/* Returns whether the round belongs to a lull. */
+static bool diversions_follow_lull(struct course *service)
+{
+	struct diversion_lull *lull = &service->lull;
+	const struct judge *judge = service->series.tracks;
+	if (lull->ms == 0)
+		lull->rate = judge->recent_good / MAX(judge->recent_ms, 1);
+	const double expected = lull->rate * (double)service->round.ms;
+	if (2 * (double)service->round.all >= expected) {
+		*lull = (struct diversion_lull){ 0 };
+		return false;
+	}
+	lull->ms += service->round.ms;
+	lull->missing += expected - (double)service->round.all;
+	return true;
+}
+
+/* Whether neither chance nor a reload, which discards the counts of a poll, explains a lull. */
+static bool diversions_is_proven(const struct course *service)
+{
+	const struct diversion_lull *lull = &service->lull;
+	const double expected = lull->rate * (double)lull->ms;
+	const double got = expected - lull->missing;
+	if (service->signs.reloaded_ms > service->signs.read_ms && lull->ms <= service->round.ms)
+		return false;
+	/* A log-likelihood ratio, which is the number of missing requests if none has come. */
+	return lull->missing + got * log(MAX(got, 1) / expected) >= MISSING_LEAST &&
+	       service->series.tracks->recent_good >= MISSING_LEAST;
+}
+
+static bool diversions_is_victim(const struct history *history, const struct course *service)
+{
+	const struct diversion_lull *lull = &service->lull;
+	if (lull->is_charged || request_series_is_diverted(&service->series))
+		return true;
+	/* A listen section's clients pass no other frontend. */
+	if (history->sink.is_frontend && !diversions_is_sink(history, service->name) &&
+	    courses_find(history, HAP_FRONTEND, service->name) != NULL)
+		return false;
+	/* Either may have been judged a round earlier, and a round has both states. */
+	const double slack_ms = 2 * (double)service->round.ms;
+	const double early_ms = (double)(lull->ms - history->sink.span_ms);
+	return diversions_is_proven(service) && !judge_is_alarmed(service->series.tracks) &&
+	       early_ms <= slack_ms + EARLY_GAPS / lull->rate && -early_ms <= slack_ms + LATE_MS;
+}
+
+void diversions_charge(struct history *history, struct course *service)
+{
+	struct diversion_lull *lull = &service->lull;
+	struct request_increase *round = &service->round;
+	if (round->ms <= 0 || !diversions_follow_lull(service))
+		return;
+	if (!diversions_has_sink(history) || !diversions_is_victim(history, service)) {
+		lull->is_charged = false;
+		return;
+	}
+	const int64_t lost = (int64_t)MIN(lull->missing, (double)SERVED_MOST);
+	const bool is_first = !lull->is_charged;
+	lull->missing -= (double)lost;
+	lull->is_charged = true;
+	service->ended = judge_plus(service->ended, (struct judge_sum){ lost, lost, 0 });
+	service->diverted = requests_clamp(service->diverted + lost);
+	service->recent += (double)lost;
+	if (lost > 0)
+		service->clean_ms = 0;
+	/* A listen section has the alarm of its own frontend. */
+	if (diversions_is_sink(history, service->name))
+		return;
+	round->lost[request_series_index(PROBLEM_TRAFFIC_STOPPED)] = lost;
+	round->all += lost;
+	if (is_first)
+		round->ms = MAX(MIN(lull->ms, history->sink.span_ms), round->ms);
+}
