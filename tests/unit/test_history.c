@@ -597,6 +597,25 @@ static void an_older_file_is_read(void **state)
 	history_free(back);
 }
 
+static void the_samples_of_an_earlier_release_continue_its_alarm(void **state)
+{
+	for (int before = 0; before <= 15; before += 15) {
+		char text[300];
+		snprintf(text, sizeof(text),
+			 "holter-history\t1\tx\n"
+			 "row\tlb\tapp\tBACKEND\tbackend\tup\t400000\t4055\t-1\t-1\t0\t-1\t0\t-1\n"
+			 "answers\tlb\tapp\tBACKEND\tbackend\t30000\t305\t%d\t330000\t3311\t147\n"
+			 "end\t2\n",
+			 before);
+		struct history *back = NULL;
+		struct error err;
+		assert_true(file_history_load(text, strlen(text), "x", &back, &err));
+		assert_int_equal(courses_get(back, HAP_BACKEND, "app")->series.tracks->level,
+				 before == 0 ? SEVERITY_WARNING : SEVERITY_OK);
+		history_free(back);
+	}
+}
+
 /* An earlier release keeps their line while it updates the series. */
 static void knocks_are_read_only_if_they_are_as_new_as_their_series(void **state)
 {
@@ -772,6 +791,7 @@ int main(void)
 		cmocka_unit_test(acknowledged_problems_say_by_whom_and_until_when),
 		cmocka_unit_test(a_file_gives_back_what_was_saved),
 		cmocka_unit_test(an_older_file_is_read),
+		cmocka_unit_test(the_samples_of_an_earlier_release_continue_its_alarm),
 		cmocka_unit_test(knocks_are_read_only_if_they_are_as_new_as_their_series),
 		cmocka_unit_test(a_damaged_line_is_reported_and_the_rest_is_used),
 		cmocka_unit_test(lines_of_a_later_version_are_kept),

@@ -488,6 +488,20 @@ static void a_tls_outage_takes_down_the_services_behind_its_frontend(void **stat
 	shop_close(&s);
 }
 
+static void the_alarm_of_a_page_ends_only_if_the_service_has_its_clients_back(void **state)
+{
+	for (int64_t good = 0; good <= 12; good += 12) {
+		struct shop s = { .has_page = true };
+		shop_open(&s);
+		shop_divert(&s, 30, 12, 0);
+		shop_divert(&s, 10, 0, 12);
+		shop_divert(&s, 3, good, 0);
+		assert_judged(&s.judged, PROBLEM_BACKEND_WITHOUT_SERVERS,
+			      good > 0 ? SEVERITY_OK : SEVERITY_CRITICAL, NULL);
+		shop_close(&s);
+	}
+}
+
 static const char *first_command(const struct shop *s, enum problem_code id, enum severity severity)
 {
 	return text_or(problem_command(assert_judged(&s->judged, id, severity, NULL)), "");
@@ -650,6 +664,7 @@ int main(void)
 			a_service_is_down_if_its_traffic_falls_when_an_outage_in_front_begins),
 		cmocka_unit_test(a_reload_beside_an_outage_takes_no_service_down),
 		cmocka_unit_test(a_tls_outage_takes_down_the_services_behind_its_frontend),
+		cmocka_unit_test(the_alarm_of_a_page_ends_only_if_the_service_has_its_clients_back),
 		cmocka_unit_test(a_handshake_is_repeated_at_the_bind_that_has_tls),
 		cmocka_unit_test(a_lack_of_memory_or_cpu_is_inspected_on_the_host),
 		cmocka_unit_test(connections_that_are_cut_after_as_long_as_the_timeout_were_idle),

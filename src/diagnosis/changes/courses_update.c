@@ -547,6 +547,8 @@ void courses_judge(struct history *history, const struct cluster *cluster, size_
 					  .servers = requests_count_servers(proxy, index) };
 	if (course->round_ms > 0 && course->awaited_turn != history->turn)
 		courses_end_round(history, course, side.servers > 0);
+	if (own->type == HAP_BACKEND && side.servers == 0 && diversions_is_left(history, course))
+		courses_end_alarm(&course->series);
 	if (side.servers == 0)
 		diversions_note_sink(history, course, courses_is_error_page(cluster, course));
 	if (!history->is_continuous || course->round_ms > 0 || own->served == NULL)

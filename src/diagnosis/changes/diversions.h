@@ -31,6 +31,9 @@ struct diversion_lull {
 	bool is_charged;
 };
 
+/* Whether a backend without servers is the sink, gets no more requests, and services get them. */
+bool diversions_is_left(const struct history *history, const struct course *page);
+
 /* Call it after a frontend or a backend without servers has been judged. */
 void diversions_note_sink(struct history *history, struct course *course, bool is_error_page);
 

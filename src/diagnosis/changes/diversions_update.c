@@ -12,6 +12,9 @@
 /* So many missing requests are no chance. */
 #define MISSING_LEAST 10
 
+/* A shorter pause in a page's requests may be one of its clients. */
+#define LEFT_MS 1500
+
 /* A lull begins up to so many of the service's gaps before the outage. Open connections delay it. */
 #define EARLY_GAPS 3
 #define LATE_MS    15000
@@ -37,6 +40,15 @@ bool diversions_is_sink(const struct history *history, const char *proxy)
 	       history->sink.name == hash_text(1, proxy);
 }
 
+bool diversions_is_left(const struct history *history, const struct course *page)
+{
+	const struct judge *judge = page->series.tracks;
+	const struct judge_sum sum = judge_segment(judge);
+	const double rate = (double)sum.all / (double)MAX(sum.ms - judge->idle_ms, 1);
+	return history->sink.course == page && history->sink.has_takers &&
+	       judge->idle_ms >= LEFT_MS && rate * (double)judge->idle_ms >= MISSING_LEAST;
+}
+
 void diversions_note_sink(struct history *history, struct course *course, bool is_error_page)
 {
 	struct diversion_sink *sink = &history->sink;
@@ -50,6 +62,8 @@ void diversions_note_sink(struct history *history, struct course *course, bool i
 	const int64_t span_ms = judge_segment(outage).ms;
 	if (sink->course != course && diversions_has_sink(history) && sink->span_ms <= span_ms)
 		return;
+	if (sink->course != course && history->is_continuous)
+		sink->has_takers = false;
 	sink->name = hash_text(1, course->name);
 	sink->course = course;
 	sink->is_frontend = course->series.type == HAP_FRONTEND;
@@ -107,8 +121,14 @@ void diversions_charge(struct history *history, struct course *service)
 {
 	struct diversion_lull *lull = &service->lull;
 	struct request_increase *round = &service->round;
-	if (round->ms <= 0 || !diversions_follow_lull(service))
+	if (round->ms <= 0)
 		return;
+	/* A single run may not know whose requests the sink has taken. */
+	const bool may_take = lull->is_charged || !history->is_continuous;
+	if (!diversions_follow_lull(service)) {
+		history->sink.has_takers |= may_take && round->all > request_series_failed(round);
+		return;
+	}
 	if (!diversions_has_sink(history) || !diversions_is_victim(history, service)) {
 		lull->is_charged = false;
 		return;
@@ -117,6 +137,7 @@ void diversions_charge(struct history *history, struct course *service)
 	const bool is_first = !lull->is_charged;
 	lull->missing -= (double)lost;
 	lull->is_charged = true;
+	history->sink.has_takers = false;
 	service->ended = judge_plus(service->ended, (struct judge_sum){ lost, lost, 0 });
 	service->diverted = requests_clamp(service->diverted + lost);
 	service->recent += (double)lost;

@@ -576,12 +576,6 @@ static bool file_read_drained(struct reading *r)
 	return true;
 }
 
-/* Releases up to ce83af368 wrote this line. It is dropped. */
-static bool file_read_answers(struct reading *r)
-{
-	return file_read_numbers(r, 5, 6) != NULL;
-}
-
 /* Reads `count` numbers, and bounds them so that their sums cannot overflow. */
 static const int64_t *file_read_counts(struct reading *r, size_t first, size_t count)
 {
@@ -645,6 +639,35 @@ static bool file_read_series(struct reading *r)
 	item->series.dominant = item->series.latest = file_read_way(r->line.items[3]);
 	item->series.past = file_read_way(r->line.items[4]);
 	r->course = item;
+	return true;
+}
+
+/* Releases up to ce83af368 wrote two samples: the time, the responses and their 5xx. They matter only
+ * if they show an alarm, whose errors would otherwise pass for the usual ones. */
+static bool file_read_answers(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 5, 6) == NULL ? NULL : file_read_counts(r, 5, 6);
+	if (n == NULL)
+		return false;
+	const struct judge_sum before = { n[2], n[1], 0 };
+	const struct judge_sum more = { n[5] - n[2], n[4] - n[1], n[3] - n[0] };
+	const struct history_row *row = file_row(r);
+	if (row == NULL || row->type != HAP_BACKEND || row->read_ms <= 0 ||
+	    row->read_ms >= CLOCK_END_MS || before.failed > before.all || more.failed <= 0 ||
+	    more.failed > more.all || more.ms <= 0)
+		return true;
+	static const struct judge_policy policy = { .pace = JUDGE_PERIODIC, .are_responses = true };
+	struct judge judge = { 0 };
+	judge_seed(&judge, before, &policy);
+	judge_add(&judge, more, &policy);
+	struct course *course =
+		judge_is_alarmed(&judge) ? courses_get(r->history, HAP_BACKEND, row->proxy) : NULL;
+	if (course == NULL || course->seen_ms != 0)
+		return true;
+	course->seen_ms = row->read_ms;
+	course->series.tracks[0] = judge;
+	course->series.dominant = course->series.latest =
+		request_series_index(PROBLEM_APPLICATION_ERRORS);
 	return true;
 }
 

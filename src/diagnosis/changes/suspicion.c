@@ -192,13 +192,24 @@ static bool suspicion_of_accept_queues(const struct cluster *cluster)
 	return false;
 }
 
+/* Whether a maintenance page may have been switched off since the last run. */
+static bool suspicion_of_page(const struct history *history, const struct served_side *backend)
+{
+	if (backend->series == NULL || backend->servers > 0 ||
+	    !diversions_is_sink(history, backend->proxy->row->proxy) || !history->sink.has_takers)
+		return false;
+	const int64_t idle_ms = backend->series->tracks->idle_ms;
+	return !suspicion_has_looked_twice(backend->readings) ||
+	       (idle_ms > 0 && idle_ms < SERVED_PAUSE_MS);
+}
+
 bool suspicion_of_traffic(const struct history *history, const struct cluster *cluster)
 {
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		const struct cluster_service *service = &cluster->services[i];
 		const struct served_side side =
 			history_side(history, cluster, service->backend_row);
-		if (suspicion_of_requests(&side) ||
+		if (suspicion_of_requests(&side) || suspicion_of_page(history, &side) ||
 		    suspicion_of_servers(history, cluster, service) ||
 		    (suspicion_may_time_out(&side) && !suspicion_has_looked_twice(side.readings)))
 			return true;
