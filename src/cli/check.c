@@ -397,6 +397,21 @@ static void check_append_failing(struct bytes *line, const struct problems *prob
 	bytes_append_string(line, " fail");
 }
 
+/* It also names the first backend that has become far slower. */
+static void check_append_slow(struct bytes *line, const struct problems *problems)
+{
+	for (size_t i = 0; i < problems->count; i++) {
+		const struct problem *p = &problems->items[i];
+		if (p->id != PROBLEM_ANSWERS_SLOW || p->severity != SEVERITY_INFO ||
+		    !p->has_no_effect)
+			continue;
+		bytes_append_string(line, "; ");
+		check_append_text(line, p->said.name);
+		bytes_append_string(line, " has become slow");
+		return;
+	}
+}
+
 static void check_append_cluster(struct bytes *line, const struct world_cluster *wc,
 				 const struct verdict *verdict, bool named)
 {
@@ -416,6 +431,7 @@ static void check_append_cluster(struct bytes *line, const struct world_cluster 
 			counted_unchecked(wc->cluster, wc->problems, verdict->arena);
 		counted_cluster(line, wc->cluster);
 		check_append_failing(line, wc->problems);
+		check_append_slow(line, wc->problems);
 		check_append_unchecked(line, unchecked);
 		return;
 	}

@@ -502,6 +502,43 @@ static void the_alarm_of_a_page_ends_only_if_the_service_has_its_clients_back(vo
 	}
 }
 
+static void steady_traffic_that_stops_is_a_notice_and_a_quiet_night_is_none(void **state)
+{
+	for (int is_night = 0; is_night <= 1; is_night++) {
+		struct shop s = { 0 };
+		shop_open(&s);
+		for (int minute = 0; minute < 240; minute++) {
+			shop_send_all(&s, HAP_HRSP_2XX, is_night ? MAX(120 - minute, 1) : 120);
+			shop_poll(&s, 60);
+		}
+		s.numbers[BACKEND][HAP_LASTSESS] = 180;
+		shop_poll(&s, 180);
+		assert_judged(&s.judged, PROBLEM_TRAFFIC_STOPPED,
+			      is_night ? SEVERITY_OK : SEVERITY_INFO, "no longer getting requests");
+		shop_close(&s);
+	}
+}
+
+static void a_tenfold_response_time_is_a_notice_even_if_it_is_short(void **state)
+{
+	static const struct {
+		int64_t before_ms, ms;
+		enum severity severity;
+	} rows[] = { { 50, 1000, SEVERITY_INFO },
+		     { 200, 1000, SEVERITY_OK },
+		     { 5, 100, SEVERITY_OK } };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct shop s = { .numbers[BACKEND][HAP_RTIME] = rows[i].before_ms };
+		shop_open(&s);
+		s.numbers[BACKEND][HAP_RTIME] = rows[i].ms;
+		shop_send_all(&s, HAP_HRSP_2XX, 2000);
+		shop_poll(&s, 20);
+		assert_judged(&s.judged, PROBLEM_ANSWERS_SLOW, rows[i].severity,
+			      "took 50ms before");
+		shop_close(&s);
+	}
+}
+
 static const char *first_command(const struct shop *s, enum problem_code id, enum severity severity)
 {
 	return text_or(problem_command(assert_judged(&s->judged, id, severity, NULL)), "");
@@ -665,6 +702,8 @@ int main(void)
 		cmocka_unit_test(a_reload_beside_an_outage_takes_no_service_down),
 		cmocka_unit_test(a_tls_outage_takes_down_the_services_behind_its_frontend),
 		cmocka_unit_test(the_alarm_of_a_page_ends_only_if_the_service_has_its_clients_back),
+		cmocka_unit_test(steady_traffic_that_stops_is_a_notice_and_a_quiet_night_is_none),
+		cmocka_unit_test(a_tenfold_response_time_is_a_notice_even_if_it_is_short),
 		cmocka_unit_test(a_handshake_is_repeated_at_the_bind_that_has_tls),
 		cmocka_unit_test(a_lack_of_memory_or_cpu_is_inspected_on_the_host),
 		cmocka_unit_test(connections_that_are_cut_after_as_long_as_the_timeout_were_idle),

@@ -12,6 +12,11 @@
 #define DELAY_TIMES 10
 #define MEAN_LEAST  10
 
+/* A lag is at least this slow, for so many responses and so long. */
+#define LAG_MS      500
+#define LAG_LEAST   20
+#define LAG_SPAN_MS 10000
+
 /* A rule that has denied so many requests since HAProxy's start, and let none pass, is wrong. */
 #define DENIED_LEAST 15
 
@@ -315,18 +320,27 @@ void request_series_retire_name(struct request_series *s)
 }
 
 /* A delay that has stayed for a day is how the service works now. */
-static void request_series_time(struct served_delay *delay, const struct request_increase *round)
+static void request_series_time(struct served_delay *delay, const struct request_increase *round,
+				int64_t least_ms)
 {
 	const struct served_delay *more = &round->timing;
-	delay->span_ms = delay->requests == 0 ? 0 : delay->span_ms + round->ms;
+	delay->span_ms = (delay->requests == 0 ? 0 : delay->span_ms) + round->ms;
 	if (more->requests == 0)
 		return;
 	if (more->before_ms > 0 && (delay->requests == 0 || delay->span_ms >= CLOCK_DAY_MS))
 		delay->before_ms = more->before_ms;
-	const bool is_slow = more->ms >= SERVED_DELAY_MS && delay->before_ms > 0 &&
+	const bool is_slow = more->ms >= least_ms && delay->before_ms > 0 &&
 			     more->ms / DELAY_TIMES >= delay->before_ms;
 	delay->requests = is_slow ? MIN(delay->requests + more->requests, SERVED_MOST) : 0;
 	delay->ms = more->ms;
+}
+
+int64_t request_series_lag_ms(const struct request_series *s)
+{
+	return s->lag.requests >= LAG_LEAST && s->lag.span_ms >= LAG_SPAN_MS &&
+			       s->tracks->idle_ms < CLOCK_MINUTE_MS
+		       ? s->lag.ms
+		       : -1;
 }
 
 void request_series_add(struct request_series *s, const struct request_increase *round,
@@ -335,7 +349,8 @@ void request_series_add(struct request_series *s, const struct request_increase 
 	const int64_t failed = request_series_failed(round);
 	const bool was_alarmed = judge_is_alarmed(s->tracks);
 	request_series_name(s, round, failed);
-	request_series_time(&s->delay, round);
+	request_series_time(&s->delay, round, SERVED_DELAY_MS);
+	request_series_time(&s->lag, round, LAG_MS);
 	request_series_feed(s, round, pace, judge_add);
 	request_series_name_refusals(s);
 	if (was_alarmed && !judge_is_alarmed(s->tracks))

@@ -50,6 +50,7 @@ struct request_series {
 	double tolerated; /* as in struct judge_policy */
 	int64_t response_ms; /* the usual response time; -1: unknown */
 	struct served_delay delay;
+	struct served_delay lag; /* the same from a shorter time, for a notice; it is not saved */
 	int64_t alarm_ms; /* when its last alarm began; 0: unknown */
 	bool is_failing_over; /* only servers that are about to leave the rotation lose requests */
 	bool was_brief; /* its responses have been, so it serves no streams */
@@ -82,6 +83,9 @@ void request_series_add(struct request_series *series, const struct request_incr
 
 /* Call it when an alarm ends, so that its failures do not name the next. */
 void request_series_retire_name(struct request_series *series);
+
+/* The response time if it has risen tenfold and stayed there, even below a delay; else -1. */
+int64_t request_series_lag_ms(const struct request_series *series);
 
 /* Whether its alarm is about requests that were lost before they reached it. */
 bool request_series_is_diverted(const struct request_series *series);

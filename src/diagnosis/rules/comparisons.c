@@ -637,6 +637,35 @@ static void comparisons_check_reload(struct rule_context *ctx, size_t service,
 		rules_ask(ctx, "check the frontend's bind and use_backend lines in haproxy.cfg");
 }
 
+/* Traffic is steady from this many sessions a second. Its end is news for a limited time. */
+#define STEADY_RATE     1
+#define STOPPED_LEAST_S 120
+#define STOPPED_MOST_S  3600
+
+/* Traffic that fades in the evening has no such rate just before its last request. */
+static void comparisons_check_steady(struct rule_context *ctx, struct silence silence)
+{
+	const struct cluster_service *s = &ctx->cluster->services[silence.service];
+	const uint32_t service = path_service(ctx->path, s->backend);
+	if (silence.idle_s < STOPPED_LEAST_S || silence.idle_s > STOPPED_MOST_S ||
+	    service == PATH_NONE || path_hop(ctx->path, service)->state != HOP_OK)
+		return;
+	const struct served_side side = history_side(ctx->acks, ctx->cluster, s->backend_row);
+	if (side.series != NULL && judge_is_alarmed(side.series->tracks))
+		return;
+	if (side.readings != NULL && side.readings->last.of[SERVED_USUAL_GOOD] > 0)
+		silence.rate = (double)side.readings->last.of[SERVED_USUAL_GOOD] / 1000;
+	struct problem *p =
+		silence.rate < STEADY_RATE ? NULL : comparisons_add_stopped(ctx, &silence);
+	if (p == NULL)
+		return;
+	grade_note(p, GRADE_HARMLESS);
+	p->kind = PROBLEM_SIGN;
+	p->has_no_effect = true;
+	p->advice.then = rules_ask(
+		ctx, "if clients are expected, check DNS, firewalls and the frontend's rules");
+}
+
 void rule_traffic_stopped(struct rule_context *ctx)
 {
 	const struct cluster *c = ctx->cluster;
@@ -658,6 +687,8 @@ void rule_traffic_stopped(struct rule_context *ctx)
 		comparisons_check_reload(ctx, i, all);
 		if (firsts[i] == i && all->idle_s >= 0 && ctx->pacemaker_now)
 			comparisons_check_vip(ctx, all);
+		if (firsts[i] == i)
+			comparisons_check_steady(ctx, *all);
 	}
 }
 

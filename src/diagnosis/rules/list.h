@@ -419,7 +419,8 @@
 	  "SLOW CONNECT", "A backend's average connect time is a second or longer.") \
 	X(rule_clients_wait, PROBLEM_ANSWERS_SLOW, SEVERITY_WARNING, PROBLEM_LESS, "SLOW SERVERS", \
 	  "A backend's average response time is 5s or longer, or has risen tenfold to 2s. " \
-	  "After a day, that counts as normal, as with long polling.") \
+	  "From 0.5s, such a rise is a notice. After a day, it counts as normal, as with " \
+	  "long polling.") \
 	X(rule_probe_failed, PROBLEM_PROBE_FAILED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "PROBE FAILED", \
 	  "A probe got no connection, no response within 2s or a 5xx, twice in a row. " \
@@ -434,7 +435,7 @@
 	X(rule_traffic_stopped, PROBLEM_TRAFFIC_STOPPED, SEVERITY_WARNING, PROBLEM_LOSS, \
 	  "NO TRAFFIC", \
 	  "A busy backend has had no requests since a VIP was started or HAProxy was " \
-	  "reloaded.") \
+	  "reloaded. Without such a cause, this is a notice.") \
 	X(rule_idle_timeout, PROBLEM_IDLE_TIMEOUT, SEVERITY_INFO, PROBLEM_SIGN, "IDLE TIMEOUT", \
 	  "HAProxy's timeouts are closing most of a TCP backend's connections while they are " \
 	  "idle.") \

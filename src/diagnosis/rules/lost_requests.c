@@ -606,6 +606,26 @@ static bool lost_requests_is_polling(const struct served_side *side)
 	       requests_were_always_slow(has_history ? &side->readings->last : &now);
 }
 
+/* Adds a notice if responses are far slower than before, although no client has to wait long. */
+static void lost_requests_add_lag(struct rule_context *ctx, const struct served_way *way,
+				  const struct served_side *side)
+{
+	const int64_t ms = side->series == NULL ? -1 : request_series_lag_ms(side->series);
+	struct problem *p = ms < 0 ? NULL
+				   : lost_requests_add_problem(
+					     ctx, way, side,
+					     rules_words(ctx, way->around[0], CLOCK_DURATION(ms)));
+	if (p == NULL)
+		return;
+	grade_note(p, GRADE_HARMLESS);
+	p->has_no_effect = true;
+	p->said.past = way->past;
+	p->said.then = rules_words(ctx, "they took ", CLOCK_DURATION(side->series->lag.before_ms),
+				   " before");
+	p->evidence = rules_words(ctx, "haproxy:", side->proxy->instance, ": the average rtime of ",
+				  side->proxy->row->proxy, " has risen tenfold");
+}
+
 void rule_clients_wait(struct rule_context *ctx)
 {
 	const struct served_way *way = requests_way_find(ctx->rule->id);
@@ -634,4 +654,6 @@ void rule_clients_wait(struct rule_context *ctx)
 					  way->limit == 0 ? " has a recent average " : " has a ",
 					  hap_number_column(way->level), " of ", value);
 	}
+	for (size_t i = 0; way->level == HAP_RTIME && i < ctx->haproxy.side_count; i++)
+		lost_requests_add_lag(ctx, way, &ctx->haproxy.sides[i]);
 }
