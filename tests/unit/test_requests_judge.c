@@ -312,6 +312,82 @@ static void a_day_of_knocks_and_scans_is_calm(void **state)
 	}
 }
 
+/* Evenly spaced handshakes, by their number a minute. */
+static void shake(struct judge *judge, const struct judge_policy *policy, int64_t good,
+		  int64_t failed, int64_t seconds)
+{
+	const int64_t step = policy->pace == JUDGE_CONTINUOUS ? POLL_S : 60;
+	for (int64_t now = 0; now < seconds; now += step) {
+		const int64_t bad = failed * (now + step) / 60 - failed * now / 60;
+		const int64_t fine = good * (now + step) / 60 - good * now / 60;
+		judge_add(judge, (struct judge_sum){ bad, bad + fine, step * 1000 }, policy);
+	}
+}
+
+static void failed_handshakes_count_if_they_last(void **state)
+{
+	static const struct {
+		enum judge_pace pace;
+		int64_t usual, knocks, good, failed, seconds, calm_s;
+		enum severity level;
+	} rows[] = {
+		{ JUDGE_CONTINUOUS, 1, 0, 0, 6, 240, 0, SEVERITY_CRITICAL },
+		{ JUDGE_CONTINUOUS, 1, 0, 0, 6, 3600, 0, SEVERITY_CRITICAL },
+		{ JUDGE_CONTINUOUS, 1, 0, 0, 600, 30, 0, SEVERITY_OK }, /* a scan */
+		{ JUDGE_CONTINUOUS, 1, 6, 0, 6, 600, 0, SEVERITY_OK },
+		{ JUDGE_CONTINUOUS, 0, 0, 0, 6, 600, 0, SEVERITY_WARNING }, /* no client is known */
+		{ JUDGE_PERIODIC, 1, 0, 0, 30, 60, 0, SEVERITY_CRITICAL },
+		{ JUDGE_PERIODIC, 1, 30, 0, 30, 60, 0, SEVERITY_OK },
+		/* Only the port checks remain, or the fault does. */
+		{ JUDGE_CONTINUOUS, 1, 2, 0, 600, 180, 180, SEVERITY_OK },
+		{ JUDGE_CONTINUOUS, 1, 30, 0, 600, 180, 180, SEVERITY_OK },
+		{ JUDGE_CONTINUOUS, 1, 30, 0, 600, 360, 0, SEVERITY_CRITICAL },
+		/* As many succeed as ever. */
+		{ JUDGE_CONTINUOUS, 120, 0, 120, 60, 240, 0, SEVERITY_WARNING },
+		{ JUDGE_CONTINUOUS, 120, 0, 120, 60, 7200, 0, SEVERITY_WARNING },
+		{ JUDGE_CONTINUOUS, 120, 0, 120, 60, 90, 0, SEVERITY_OK },
+		{ JUDGE_CONTINUOUS, 120, 0, 120, 20, 600, 0, SEVERITY_OK },
+		{ JUDGE_CONTINUOUS, 120, 60, 120, 60, 600, 0, SEVERITY_OK },
+		{ JUDGE_PERIODIC, 120, 0, 120, 60, 300, 0, SEVERITY_WARNING },
+		{ JUDGE_PERIODIC, 120, 0, 120, 60, 60, 0, SEVERITY_OK },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		const struct judge_policy policy = {
+			.pace = rows[i].pace,
+			.has_knocks = true,
+			.surge = requests_way_find(PROBLEM_TLS_REFUSED)->surge,
+		};
+		const int64_t knocks = 1440 * rows[i].knocks;
+		struct judge judge = { 0 };
+		judge_seed(&judge,
+			   (struct judge_sum){ knocks, knocks + 1440 * rows[i].usual, 86400000 },
+			   &policy);
+		shake(&judge, &policy, rows[i].usual, rows[i].knocks, 600);
+		shake(&judge, &policy, rows[i].good, rows[i].failed, rows[i].seconds);
+		shake(&judge, &policy, 0, rows[i].knocks, rows[i].calm_s);
+		if (judge.level != rows[i].level)
+			fail_msg("row %zu has level %d", i, judge.level);
+	}
+}
+
+static void a_single_check_needs_missing_successes_only_for_what_scans_cause(void **state)
+{
+	for (int is_common = 0; is_common <= 1; is_common++) {
+		const struct judge_policy policy = {
+			.pace = JUDGE_ONCE,
+			.has_knocks = true,
+			.surge = { .least = 20,
+				   .percent = 20,
+				   .times = 10,
+				   .is_common = is_common },
+		};
+		struct judge judge = { 0 };
+		judge_seed(&judge, (struct judge_sum){ 0, 36000, 3600000 }, &policy);
+		judge_add(&judge, (struct judge_sum){ 40, 60, 2000 }, &policy);
+		assert_int_equal(judge.level, is_common ? SEVERITY_OK : SEVERITY_WARNING);
+	}
+}
+
 int main(void)
 {
 	const char *seed = getenv("JUDGE_SEED");
@@ -319,6 +395,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_day_of_bursty_errors_is_calm),
 		cmocka_unit_test(a_day_of_knocks_and_scans_is_calm),
+		cmocka_unit_test(failed_handshakes_count_if_they_last),
+		cmocka_unit_test(a_single_check_needs_missing_successes_only_for_what_scans_cause),
 		cmocka_unit_test(faults_are_found_in_time_and_stay),
 		cmocka_unit_test(a_steady_share_has_its_level),
 		cmocka_unit_test(a_bad_release_never_becomes_usual),

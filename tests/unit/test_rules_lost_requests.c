@@ -21,6 +21,7 @@ enum { SERVERS = 3, BACKEND = SERVERS, FRONTEND, PAGE, ROWS };
 struct shop {
 	int64_t numbers[ROWS][HAP_NUMBER_COUNT];
 	bool is_tcp;
+	bool has_tcp_backend;
 	bool is_busy;
 	bool has_page; /* the frontend is "www", and there is a backend without servers */
 	bool has_tls; /* each request has its own handshake */
@@ -39,7 +40,7 @@ static void shop_fill(const struct shop *s, size_t index, struct hap_row *row)
 	memcpy(row->numbers, s->numbers[index], sizeof(s->numbers[index]));
 	row->numbers[HAP_WEIGHT] = 1;
 	row->numbers[HAP_LASTCHG] = s->now_s - s->started_s;
-	if (s->is_tcp)
+	if (s->is_tcp || (s->has_tcp_backend && index <= BACKEND))
 		row->numbers[HAP_HRSP_5XX] = -1;
 }
 
@@ -380,10 +381,9 @@ static void a_flood_of_failed_handshakes_needs_no_history(void **state)
 		int64_t rate, uptime_s;
 		enum severity severity;
 	} rows[] = {
-		{ 10, 15, SEVERITY_CRITICAL },
-		{ 10, 420, SEVERITY_CRITICAL },
-		{ 3, 100, SEVERITY_OK },
-		{ 3, 420, SEVERITY_OK },
+		{ 10, 15, SEVERITY_CRITICAL }, { 10, 420, SEVERITY_CRITICAL },
+		{ 10, 3600, SEVERITY_OK }, /* a standby's port checks */
+		{ 3, 100, SEVERITY_OK },       { 3, 420, SEVERITY_OK },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct shop s = { .history = history_new(),
@@ -393,6 +393,47 @@ static void a_flood_of_failed_handshakes_needs_no_history(void **state)
 		shop_poll(&s, 0);
 		shop_poll(&s, 2);
 		assert_judged(&s.judged, PROBLEM_TLS_REFUSED, rows[i].severity, NULL);
+		shop_close(&s);
+	}
+}
+
+static void the_port_checks_of_a_new_standby_do_not_stay_critical(void **state)
+{
+	struct shop s = { .history = history_new(), .started_s = -15, .knocks = 10 };
+	s.numbers[FRONTEND][HAP_TLS_FAILURES] = 150;
+	shop_poll(&s, 0);
+	shop_play(&s, 200, 0, 0);
+	assert_judged(&s.judged, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL, NULL);
+	shop_play(&s, 150, 0, 0);
+	assert_in_range(shop_play(&s, 300, 0, 0), SEVERITY_OK, SEVERITY_INFO);
+	shop_close(&s);
+}
+
+static void an_upgrade_keeps_a_tls_outage(void **state)
+{
+	for (int64_t failed = 0; failed <= 360; failed += 360) {
+		struct shop s = { .has_tls = true };
+		shop_open(&s);
+		struct judge *tracks = courses_get(s.history, HAP_FRONTEND, "shop")->series.tracks;
+		for (size_t i = REQUEST_BACKEND_TRACKS; i < REQUEST_TRACKS; i++)
+			tracks[i] = (struct judge){ 0 };
+		s.numbers[FRONTEND][HAP_TLS_FAILURES] += failed / 6;
+		shop_poll(&s, 60);
+		assert_judged(&s.judged, PROBLEM_TLS_REFUSED,
+			      failed > 0 ? SEVERITY_CRITICAL : SEVERITY_OK, NULL);
+		shop_close(&s);
+	}
+}
+
+static void a_tls_outage_spares_a_service_of_another_mode(void **state)
+{
+	for (int is_other = 0; is_other <= 1; is_other++) {
+		struct shop s = { .has_page = true, .has_tls = true, .has_tcp_backend = is_other };
+		shop_open(&s);
+		shop_play(&s, 30, 12, 0);
+		shop_play(&s, 5, 0, 12);
+		assert_judged(&s.judged, PROBLEM_TLS_REFUSED, SEVERITY_CRITICAL, "www");
+		assert_service(&s, is_other ? HOP_OK : HOP_DOWN, HOP_SERVICE);
 		shop_close(&s);
 	}
 }
@@ -696,6 +737,9 @@ int main(void)
 		cmocka_unit_test(a_dip_in_handshakes_counts_once_it_has_outlasted_a_scan),
 		cmocka_unit_test(port_checks_and_a_scan_are_no_outage_when_the_clients_have_left),
 		cmocka_unit_test(a_flood_of_failed_handshakes_needs_no_history),
+		cmocka_unit_test(the_port_checks_of_a_new_standby_do_not_stay_critical),
+		cmocka_unit_test(an_upgrade_keeps_a_tls_outage),
+		cmocka_unit_test(a_tls_outage_spares_a_service_of_another_mode),
 		cmocka_unit_test(one_fault_that_is_counted_in_two_ways_is_one_steady_outage),
 		cmocka_unit_test(
 			a_service_is_down_if_its_traffic_falls_when_an_outage_in_front_begins),

@@ -363,6 +363,26 @@ static void courses_add_increase(struct history_row *const *rows, const struct s
 	request_series_merge(&course->round, more);
 }
 
+static bool courses_is_blank(const struct judge *judge)
+{
+	return judge->count == 0 && judge->usual.ms + judge->usual.all + judge->past.all == 0;
+}
+
+/* An earlier release's file has a frontend's series without its last tracks. */
+static void courses_seed_blanks(struct course *course, const struct request_increase *totals,
+				enum judge_pace pace)
+{
+	struct request_series *series = &course->series;
+	for (size_t i = REQUEST_BACKEND_TRACKS; series->type == HAP_FRONTEND && i < REQUEST_TRACKS;
+	     i++) {
+		if (!courses_is_blank(&series->tracks[i]))
+			continue;
+		struct request_series seeded = { .type = HAP_FRONTEND };
+		request_series_seed(&seeded, totals, pace);
+		series->tracks[i] = seeded.tracks[i];
+	}
+}
+
 /* Takes the usual shares from the counters of the previous reading. */
 static void courses_seed(struct course *course, const struct served_side *side, int64_t uptime_ms,
 			 enum judge_pace pace)
@@ -373,7 +393,10 @@ static void courses_seed(struct course *course, const struct served_side *side, 
 	then.readings = &earlier;
 	struct request_increase totals = request_series_count(&then, SERVED_MOST);
 	totals.ms = MAX(uptime_ms, 0);
-	request_series_seed(&course->series, &totals, pace);
+	if (course->seen_ms == 0)
+		request_series_seed(&course->series, &totals, pace);
+	else
+		courses_seed_blanks(course, &totals, pace);
 }
 
 /* Requests that hang in a former process time out unseen. TCP counts a session when it begins. */
@@ -453,7 +476,7 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 	struct request_increase more = courses_count(course, cluster, &side, reading->astray);
 	if (r->previous.ms >= 0) {
 		/* An earlier release's file has the counters, but no series. */
-		if (course->seen_ms == 0)
+		if (course->seen_ms == 0 || own->type == HAP_FRONTEND)
 			courses_seed(course, &side, reading->uptime_ms - more.ms,
 				     courses_pace(history));
 		if (own->type == HAP_FRONTEND)
@@ -473,9 +496,13 @@ void courses_add(struct history *history, const struct cluster *cluster, size_t 
 	else if (failures->count == 0 && failures->past.all == 0 &&
 		 course->series.tracks[REQUEST_REFUSALS].count == 0)
 		request_series_seed(&course->series, &more, courses_pace(history));
+	else
+		courses_seed_blanks(course, &more, courses_pace(history));
 }
 
-static void courses_end_round(struct history *history, struct course *course, bool is_service)
+/* `service` is the backend if that has servers, or NULL. */
+static void courses_end_round(struct history *history, struct course *course,
+			      const struct cluster *cluster, const struct cluster_proxy *service)
 {
 	struct request_series *series = &course->series;
 	struct request_increase *round = &course->round;
@@ -491,8 +518,8 @@ static void courses_end_round(struct history *history, struct course *course, bo
 	/* The polls of several HAProxys cover the same time. */
 	if (!round->is_hanging)
 		round->ms = MIN(round->ms, gap_ms);
-	if (is_service)
-		diversions_charge(history, course);
+	if (service != NULL)
+		diversions_charge(history, course, cluster, service);
 	request_series_add(series, round, courses_pace(history));
 	if (!was_alarmed && judge_is_alarmed(series->tracks))
 		series->alarm_ms = course->round_ms;
@@ -546,11 +573,12 @@ void courses_judge(struct history *history, const struct cluster *cluster, size_
 	const struct served_side side = { .proxy = proxy,
 					  .servers = requests_count_servers(proxy, index) };
 	if (course->round_ms > 0 && course->awaited_turn != history->turn)
-		courses_end_round(history, course, side.servers > 0);
+		courses_end_round(history, course, cluster, side.servers > 0 ? proxy : NULL);
 	if (own->type == HAP_BACKEND && side.servers == 0 && diversions_is_left(history, course))
 		courses_end_alarm(&course->series);
 	if (side.servers == 0)
-		diversions_note_sink(history, course, courses_is_error_page(cluster, course));
+		diversions_note_sink(history, course, cluster, proxy,
+				     courses_is_error_page(cluster, course));
 	if (!history->is_continuous || course->round_ms > 0 || own->served == NULL)
 		return;
 	const struct judge *failures = course->series.tracks;
@@ -622,7 +650,7 @@ static void courses_add_strays(struct history *history, const struct course *fro
 	strays->carrier = frontend->carrier;
 	strays->series.tolerated =
 		page->series.tolerated > 0 ? page->series.tolerated : STRAYS_TOLERATED;
-	courses_end_round(history, strays, false);
+	courses_end_round(history, strays, NULL, NULL);
 }
 
 /* Without haproxy.cfg, any frontend of the same mode may default to an error page. A rule or map of

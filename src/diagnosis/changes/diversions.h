@@ -10,8 +10,12 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+struct cluster;
+struct cluster_proxy;
 struct course;
 struct history;
+
+#define DIVERSION_INSTANCES 16
 
 /* The sink whose outage began last. Zero-initialize it. */
 struct diversion_sink {
@@ -19,7 +23,11 @@ struct diversion_sink {
 	const void *course; /* only to compare; NULL: there is none */
 	uint64_t turn; /* the last observation that had its outage */
 	int64_t span_ms; /* of that outage */
+	uint64_t
+		instances[DIVERSION_INSTANCES]; /* hashes of the HAProxys that have it; 0: unused */
+	uint64_t backend; /* a hash of a frontend's default backend, or of ""; 0: unknown */
 	bool is_frontend;
+	bool is_tcp;
 	bool has_takers; /* services get the requests again */
 };
 
@@ -35,10 +43,13 @@ struct diversion_lull {
 bool diversions_is_left(const struct history *history, const struct course *page);
 
 /* Call it after a frontend or a backend without servers has been judged. */
-void diversions_note_sink(struct history *history, struct course *course, bool is_error_page);
+void diversions_note_sink(struct history *history, struct course *course,
+			  const struct cluster *cluster, const struct cluster_proxy *proxy,
+			  bool is_error_page);
 
 /* Call it before a service's round is judged. */
-void diversions_charge(struct history *history, struct course *service);
+void diversions_charge(struct history *history, struct course *service,
+		       const struct cluster *cluster, const struct cluster_proxy *proxy);
 
 /* `history` may be NULL. */
 bool diversions_is_sink(const struct history *history, const char *proxy);

@@ -4,10 +4,13 @@
 /* The functions of diversions.h, which need the whole history. */
 
 #include <math.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/hash.h"
+#include "base/text.h"
 #include "diagnosis/changes/history.h"
+#include "model/network/network.h"
 
 /* So many missing requests are no chance. */
 #define MISSING_LEAST 10
@@ -49,7 +52,40 @@ bool diversions_is_left(const struct history *history, const struct course *page
 	       judge->idle_ms >= LEFT_MS && rate * (double)judge->idle_ms >= MISSING_LEAST;
 }
 
-void diversions_note_sink(struct history *history, struct course *course, bool is_error_page)
+static bool diversions_is_tcp(const struct cluster_proxy *proxy)
+{
+	return proxy->row->numbers[HAP_HRSP_5XX] < 0;
+}
+
+/* The place that has a HAProxy, or else a free one, or else the last. */
+static size_t diversions_find_instance(const struct diversion_sink *sink, uint64_t instance)
+{
+	size_t at = 0;
+	while (at + 1 < DIVERSION_INSTANCES && sink->instances[at] != 0 &&
+	       sink->instances[at] != instance)
+		at++;
+	return at;
+}
+
+/* Whether the sink can get a service's requests. Of the routes, only the defaults are known. */
+static bool diversions_is_behind(const struct diversion_sink *sink, const struct cluster *cluster,
+				 const struct cluster_proxy *service)
+{
+	const uint64_t instance = hash_text(1, service->instance);
+	if (sink->is_tcp != diversions_is_tcp(service) ||
+	    sink->instances[diversions_find_instance(sink, instance)] != instance)
+		return false;
+	const uint64_t name = hash_text(1, service->row->proxy);
+	const struct network_proxy *conf =
+		network_find_proxy(cluster, service->instance, service->row->proxy);
+	if (conf == NULL || sink->backend == 0 || sink->backend == name || sink->name == name)
+		return true;
+	return conf->route != ROUTE_NONE && !conf->is_last_resort;
+}
+
+void diversions_note_sink(struct history *history, struct course *course,
+			  const struct cluster *cluster, const struct cluster_proxy *proxy,
+			  bool is_error_page)
 {
 	struct diversion_sink *sink = &history->sink;
 	const struct judge *outage = diversions_find_outage(
@@ -64,9 +100,18 @@ void diversions_note_sink(struct history *history, struct course *course, bool i
 		return;
 	if (sink->course != course && history->is_continuous)
 		sink->has_takers = false;
+	if (sink->course != course)
+		memset(sink->instances, 0, sizeof(sink->instances));
+	const uint64_t instance = hash_text(1, proxy->instance);
+	sink->instances[diversions_find_instance(sink, instance)] = instance;
+	sink->is_tcp = diversions_is_tcp(proxy);
 	sink->name = hash_text(1, course->name);
 	sink->course = course;
 	sink->is_frontend = course->series.type == HAP_FRONTEND;
+	const struct network_proxy *conf =
+		sink->is_frontend ? network_find_proxy(cluster, proxy->instance, course->name)
+				  : NULL;
+	sink->backend = conf == NULL ? 0 : hash_text(1, text_or(conf->backend, ""));
 	sink->turn = history->turn;
 	sink->span_ms = span_ms;
 }
@@ -117,7 +162,8 @@ static bool diversions_is_victim(const struct history *history, const struct cou
 	       early_ms <= slack_ms + EARLY_GAPS / lull->rate && -early_ms <= slack_ms + LATE_MS;
 }
 
-void diversions_charge(struct history *history, struct course *service)
+void diversions_charge(struct history *history, struct course *service,
+		       const struct cluster *cluster, const struct cluster_proxy *proxy)
 {
 	struct diversion_lull *lull = &service->lull;
 	struct request_increase *round = &service->round;
@@ -129,7 +175,9 @@ void diversions_charge(struct history *history, struct course *service)
 		history->sink.has_takers |= may_take && round->all > request_series_failed(round);
 		return;
 	}
-	if (!diversions_has_sink(history) || !diversions_is_victim(history, service)) {
+	if (!diversions_has_sink(history) ||
+	    !diversions_is_behind(&history->sink, cluster, proxy) ||
+	    !diversions_is_victim(history, service)) {
 		lull->is_charged = false;
 		return;
 	}

@@ -53,6 +53,12 @@
 #define FLOOD_MS        45000
 #define FLOOD_TIMES     5
 #define FLOOD_BEFORE_MS (5 * CLOCK_MINUTE_MS)
+#define FALSE_START_MS  (10 * CLOCK_MINUTE_MS)
+
+/* A scan touches two blocks at most. A spell is a fault once it has gone on for so long after its first. */
+#define BLOCK_MS       30000
+#define SPELL_TOTAL_MS (3 * BLOCK_MS)
+#define SPELL_MS       (5 * BLOCK_MS)
 
 /* Failures per ms that port checks hardly exceed: beside an earlier rate, and without one. */
 #define KNOCK_RATE      0.002
@@ -171,7 +177,7 @@ void judge_seed(struct judge *j, struct judge_sum before, const struct judge_pol
 	const double most = before.all >= HIGH_USUAL_LEAST ? MOST_SHARE : HIGH_SHARE;
 	if (p->surge.least > 0 || judge_ratio(before) < most)
 		judge_learn(j, before);
-	if (!p->has_knocks || before.ms <= 0)
+	if (!p->has_knocks || !p->surge.is_common || before.ms <= 0)
 		return;
 	const double good = (double)(before.all - before.failed);
 	const double part = MIN(SEEDED_GOOD / MAX(good, 1), 1);
@@ -368,6 +374,78 @@ static double judge_rate(struct judge_sum sum)
 	return (double)sum.failed / (double)MAX(sum.ms, 1);
 }
 
+static double judge_knock_rate(const struct judge *j)
+{
+	const bool has_recent = j->recent_ms >= FLOOD_BEFORE_MS || j->usual.ms <= 0;
+	return has_recent ? j->recent_failed / MAX(j->recent_ms, 1) : judge_rate(j->usual);
+}
+
+/* The usual requests and the segment. */
+static struct judge_sum judge_life(const struct judge *j)
+{
+	return judge_plus(j->usual, judge_range(j, 0, j->count));
+}
+
+static bool judge_has_succeeded(const struct judge *j)
+{
+	const struct judge_sum life = judge_life(j);
+	return life.failed < life.all || j->recent_good > 0;
+}
+
+/* Whether failures come at several times their usual rate, if that is known. */
+static bool judge_is_frequent(const struct judge *j, struct judge_sum sum)
+{
+	const bool has_usual = j->usual.ms >= FLOOD_BEFORE_MS;
+	return (has_usual || j->recent_ms >= FLOOD_BEFORE_MS) && sum.failed > 1 &&
+	       judge_rate(sum) >=
+		       FLOOD_TIMES * (has_usual ? judge_rate(j->usual) : judge_knock_rate(j));
+}
+
+/* Clients may be too few to be missed, or retry until they succeed. Only time tells that from a scan. */
+static void judge_time_spell(struct judge *j, struct judge_sum increase,
+			     const struct judge_policy *p)
+{
+	if (!p->surge.needs_only_dip)
+		return;
+	j->block = judge_plus(j->block, increase);
+	if (j->block.ms < BLOCK_MS)
+		return;
+	const bool goes_on = judge_is_frequent(j, j->block) &&
+			     200 * judge_ratio(j->block) >= (double)p->surge.percent;
+	j->spell =
+		goes_on && j->has_spell ? judge_plus(j->spell, j->block) : (struct judge_sum){ 0 };
+	j->has_spell = goes_on;
+	j->block = (struct judge_sum){ 0 };
+}
+
+static bool judge_is_spell(const struct judge *j, struct judge_sum sum,
+			   const struct judge_policy *p)
+{
+	return p->surge.needs_only_dip && judge_is_frequent(j, sum) &&
+	       100 * judge_ratio(sum) >= (double)p->surge.percent;
+}
+
+/* A check does not save its spell, so it takes the segment after the interval of the onset. */
+static struct judge_sum judge_find_spell(const struct judge *j, const struct judge_policy *p)
+{
+	const struct judge_sum sum =
+		p->pace == JUDGE_CONTINUOUS ? j->spell : judge_range(j, 1, j->count);
+	return judge_is_spell(j, sum, p) ? sum : (struct judge_sum){ 0 };
+}
+
+/* Whether a spell has no success, where there have been some. A check cannot wait for a scan's end. */
+static bool judge_is_total_spell(const struct judge *j, struct judge_sum streak,
+				 struct judge_sum increase, const struct judge_policy *p)
+{
+	struct judge_sum sum = j->spell;
+	if (p->pace != JUDGE_CONTINUOUS)
+		sum = increase.failed >= p->surge.least ? increase : streak;
+	else if (sum.ms < SPELL_TOTAL_MS || j->block.failed < j->block.all)
+		return false;
+	return streak.failed >= p->surge.least && sum.failed == sum.all &&
+	       judge_is_spell(j, sum, p) && judge_has_succeeded(j);
+}
+
 /* A slower poll counts against the time of a flood, and a success ends it. */
 static void judge_time_flood(struct judge *j, struct judge_sum increase,
 			     const struct judge_policy *p)
@@ -380,24 +458,26 @@ static void judge_time_flood(struct judge *j, struct judge_sum increase,
 	j->flood_ms = p->is_barren && increase.failed == increase.all ? MAX(ms, 0) : 0;
 }
 
-/* Whether requests fail too fast for port checks, and for longer than a scan or from the start. */
-static bool judge_is_flood(const struct judge *j)
+/* Whether requests have failed fast since a recent start. If that stays, it is a standby's port checks. */
+static bool judge_is_false_start(const struct judge *j)
 {
 	const struct judge_sum segment = judge_range(j, 0, j->count);
-	const struct judge_sum life = judge_plus(j->usual, segment);
+	const struct judge_sum life = judge_life(j);
 	const double rate = (j->recent_failed + (double)segment.failed) /
 			    MAX(j->recent_ms + (double)segment.ms, 1);
-	return j->flood_ms >= FLOOD_MS ||
-	       (life.failed == life.all && j->recent_good < 1 && life.failed >= FLOOD_LEAST &&
-		MIN(rate, judge_rate(life)) >= KNOCK_RATE_MOST);
+	return !judge_has_succeeded(j) && life.ms < FALSE_START_MS && life.failed >= FLOOD_LEAST &&
+	       MIN(rate, judge_rate(life)) >= KNOCK_RATE_MOST;
 }
 
-static bool judge_is_total(const struct judge *j, const struct judge_policy *p)
+static bool judge_is_total(const struct judge *j, struct judge_sum increase,
+			   const struct judge_policy *p)
 {
 	const struct judge_sum streak = judge_range(j, judge_find_streak(j), j->count);
 	if (streak.failed < JUDGE_TOTAL_LEAST || streak.ms < TOTAL_MS || p->surge.is_served)
 		return false;
-	return p->surge.least == 0 || j->is_total || (p->is_barren && judge_is_flood(j)) ||
+	return p->surge.least == 0 || j->is_total ||
+	       (p->is_barren && (j->flood_ms >= FLOOD_MS || judge_is_false_start(j))) ||
+	       judge_is_total_spell(j, streak, increase, p) ||
 	       judge_replaces_successes(j, streak, p, false);
 }
 
@@ -432,6 +512,9 @@ static enum severity judge_prove_surge(const struct judge *j, const struct judge
 				       const struct judge_limits *l)
 {
 	const struct judge_sum sum = judge_segment(j);
+	if (judge_find_spell(j, p).ms >= SPELL_MS && sum.failed >= p->surge.least &&
+	    100 * judge_ratio(sum) >= (double)p->surge.percent)
+		return SEVERITY_WARNING;
 	const int64_t earlier = j->past_age_ms < CLOCK_MINUTE_MS ? j->past.failed : 0;
 	if (sum.failed < ALARM_LEAST || sum.failed + earlier < p->surge.least ||
 	    judge_ratio(sum) < l->rise)
@@ -579,9 +662,23 @@ static struct judge_sum judge_find_onset(const struct judge *j, int64_t most_ms)
 	return is_onset ? streak : (struct judge_sum){ 0 };
 }
 
+/* Knocks are counted over the whole pause, since a single poll is too short to show their rate. */
+static void judge_time_idle(struct judge *j, struct judge_sum increase,
+			    const struct judge_policy *p)
+{
+	j->idle_ms += increase.ms;
+	j->idle_knocks += increase.failed;
+	const double usual = p->has_knocks ? judge_knock_rate(j) * (double)j->idle_ms : 0;
+	const double most = usual > 0 ? usual + 2 * sqrt(usual) + 1 : 0;
+	if (p->is_hanging || increase.failed < increase.all || (double)j->idle_knocks > most ||
+	    (p->is_barren && judge_is_false_start(j)))
+		j->idle_ms = j->idle_knocks = 0;
+}
+
 void judge_add(struct judge *j, struct judge_sum increase, const struct judge_policy *p)
 {
-	j->idle_ms = increase.all > 0 || p->is_hanging ? 0 : j->idle_ms + increase.ms;
+	judge_time_idle(j, increase, p);
+	judge_time_spell(j, increase, p);
 	j->past_age_ms += increase.ms;
 	judge_time_high_share(j, increase, p);
 	judge_time_flood(j, increase, p);
@@ -595,7 +692,7 @@ void judge_add(struct judge *j, struct judge_sum increase, const struct judge_po
 		judge_follow_fall(j, fall.at, p);
 	if (p->has_knocks && p->surge.least > 0 && judge_is_alarmed(j))
 		judge_follow_return(j, p);
-	j->is_total = judge_is_total(j, p);
+	j->is_total = judge_is_total(j, increase, p);
 	if (j->is_total && j->level != SEVERITY_CRITICAL)
 		judge_cut(j, judge_find_streak(j));
 	judge_set_level(j, p);
@@ -606,12 +703,19 @@ void judge_add(struct judge *j, struct judge_sum increase, const struct judge_po
 		j->usual = judge_segment(j);
 		judge_close(j);
 	}
+	/* So are failed handshakes that have been there from the start, without any success. */
+	if (p->is_barren && j->is_total && !judge_has_succeeded(j) &&
+	    j->usual.ms < FLOOD_BEFORE_MS && j->recent_ms < FLOOD_BEFORE_MS &&
+	    judge_life(j).ms >= FALSE_START_MS) {
+		j->usual = judge_life(j);
+		judge_close(j);
+	}
 	if (j->level != SEVERITY_OK && judge_has_expired(j))
 		judge_close(j);
 	/* Without the polls that have only knocks, a quiet frontend would seem to be busy. */
 	const bool is_odd = p->has_knocks ? judge_find_onset(j, CLOCK_MINUTE_MS).failed > 0
 					  : judge_ratio(increase) >= TOTAL_SHARE;
-	if (!judge_is_alarmed(j) && !is_odd) {
+	if (!judge_is_alarmed(j) && !is_odd && judge_find_spell(j, p).ms == 0) {
 		const double kept = RECENT_MS / (RECENT_MS + (double)increase.ms);
 		j->recent_good = j->recent_good * kept + (double)(increase.all - increase.failed);
 		if (p->has_knocks)
@@ -629,7 +733,9 @@ void judge_close(struct judge *j)
 	}
 	judge_cut(j, j->count);
 	j->level = SEVERITY_OK;
-	j->is_total = false;
+	j->is_total = j->has_spell = false;
+	j->spell = (struct judge_sum){ 0 };
+	j->flood_ms = 0;
 }
 
 struct judge_sum judge_segment(const struct judge *j)

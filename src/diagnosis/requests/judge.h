@@ -72,7 +72,12 @@ struct judge {
 	int64_t past_age_ms;
 	int64_t relapse_ms; /* the brief pause between that alarm and this one, or 0 */
 	int64_t flood_ms; /* for which requests have failed fast, without any success */
-	int64_t idle_ms; /* since the last request */
+	struct judge_sum block; /* the latest polls, until they are long enough to show a rate */
+	struct judge_sum
+		spell; /* the last blocks with unusually many failures, without the first */
+	bool has_spell;
+	int64_t idle_ms; /* since the last request, other than the usual knocks */
+	int64_t idle_knocks; /* in that time */
 	double recent_good; /* successes in `recent_ms`; older ones weigh less */
 	double recent_failed; /* likewise, with `has_knocks` */
 	double recent_ms;
