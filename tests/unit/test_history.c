@@ -634,7 +634,8 @@ static void knocks_are_read_only_if_they_are_as_new_as_their_series(void **state
 		assert_true(file_history_load(data, len, "one\t%\n", &back, &err));
 		course = courses_get(back, HAP_FRONTEND, "www");
 		assert_int_equal(course->series.tracks[REQUEST_REFUSALS].usual.failed, 9);
-		assert_int_equal(course->series.tracks[REQUEST_REFUSALS].recent_failed, is_stale ? 0 : 9);
+		assert_int_equal(course->series.tracks[REQUEST_REFUSALS].recent_failed,
+				 is_stale ? 0 : 9);
 		history_free(back);
 		history_free(h);
 		free(data);

@@ -574,7 +574,10 @@ static bool notification_filter_needs_operator(struct alert *alert, const struct
 	if (news->cause->id == PROBLEM_NODE_OFFLINE || news->incident->place.depth < DEPTH_FRONT ||
 	    alert_has_topic(alert, news->cause, step))
 		alert->was_waiting = false;
-	return alert->was_waiting && !news->incident->place.is_passing;
+	/* Pacemaker restarts what has failed. If it cannot, the cause is that it is stopped. */
+	return alert->was_waiting && !news->incident->place.is_passing &&
+	       news->cause->id != PROBLEM_FAILED_ACTION &&
+	       news->cause->id != PROBLEM_RESOURCE_FAILED;
 }
 
 /* Tells the new cause of a flapping alert, which no longer holds back the incident's end. */
