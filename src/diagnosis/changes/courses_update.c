@@ -44,14 +44,6 @@
 /* Unless another share is declared, since scanners get an error page all day. */
 #define STRAYS_TOLERATED 0.2
 
-struct course *courses_find(const struct history *history, enum hap_type type, const char *name)
-{
-	char *key = keyed_join(hap_type_name(type), ':', name);
-	struct course *course = keyed_find(&history->courses, key);
-	free(key);
-	return course;
-}
-
 struct course *courses_get(struct history *history, enum hap_type type, const char *name)
 {
 	struct course *course = courses_find(history, type, name);
@@ -697,18 +689,6 @@ void courses_judge_strays(struct history *history, const struct cluster *cluster
 					   courses_find_usual(history, cluster, name, s));
 		}
 	}
-}
-
-const struct request_series *courses_find_strays(const struct history *history, const char *backend)
-{
-	const struct request_series *worst = NULL;
-	for (size_t i = 0; i < history->courses.count; i++) {
-		const struct course *course = history->courses.items[i];
-		if (course->turn == history->turn && same_text(course->error_page, backend) &&
-		    (worst == NULL || course->series.tracks->level > worst->tracks->level))
-			worst = &course->series;
-	}
-	return worst;
 }
 
 static int courses_compare_times(const void *a, const void *b)

@@ -136,11 +136,8 @@ bool headline_is_outdated(const struct live_incident *incident)
 
 bool headline_is_held(const struct live_incident *incident)
 {
-	const bool is_aftermath = incident->is_waiting && incident->place.depth > DEPTH_SERVERS &&
-				  !headline_is_wandering(incident);
-	return incident->cause_gone_ms >= 0 && incident->cause.id != PROBLEM_NODE_RECOVERING &&
-	       (is_aftermath || (incident->is_served && incident->better_ms >= 0)) &&
-	       !headline_is_outdated(incident);
+	return incident->cause_gone_ms >= 0 && incident->is_served && incident->better_ms >= 0 &&
+	       incident->cause.id != PROBLEM_NODE_RECOVERING && !headline_is_outdated(incident);
 }
 
 struct statement headline_while_held(struct statement said)
