@@ -334,9 +334,9 @@ const struct live_incident *live_incident_earlier_outage(const struct problems *
 	size_t count = 0;
 	for (const struct live_incident *it = last + 1; it < all->items + all->count; it++) {
 		/* A brief outage can end before its services are counted. */
-		const bool was_outage = it->toll_count > 0 || (it->peak == SEVERITY_CRITICAL && it->place.depth > DEPTH_MARGIN);
-		if (it->merged_into != NULL || !was_outage ||
-		    live_incident_is_withdrawn(it))
+		const bool was_outage = it->toll_count > 0 || (it->peak == SEVERITY_CRITICAL &&
+							       it->place.depth > DEPTH_MARGIN);
+		if (it->merged_into != NULL || !was_outage || live_incident_is_withdrawn(it))
 			continue;
 		if (++count > EARLIER_OUTAGES || last->ended_ms - it->ended_ms > CLOCK_HOUR_MS)
 			break;

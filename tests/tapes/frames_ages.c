@@ -197,7 +197,8 @@ unsigned frames_ages_check(struct frames_ages *ages, const struct frame *all,
 	if (strstr(frames_ages_copy_line(headline, "", arena), "when last seen") != NULL)
 		statement = arena_printf(arena, "unseen %s", statement);
 	/* A resource can fail again under the same title. */
-	bool is_wrong = frames_ages_was_reset(ages, statement, age_ms, world->now_ms) && strstr(title, " failed on ") == NULL;
+	bool is_wrong = frames_ages_was_reset(ages, statement, age_ms, world->now_ms) &&
+			strstr(title, " failed on ") == NULL;
 	is_wrong |= frames_ages_check_services(ages, overview, world, age_ms, arena);
 	is_wrong |= age_ms >= 0 && !frames_ages_agree(all, age_ms);
 	return (unsigned)is_wrong << FRAME_aged | (unsigned)is_joined << FRAME_apart;

@@ -571,8 +571,9 @@ static bool notification_filter_needs_operator(struct alert *alert, const struct
 		return false;
 	}
 	/* The wait has succeeded if the node is fenced, or if only symptoms are left. */
-	if (news->cause->id == PROBLEM_NODE_OFFLINE || news->incident->place.depth < DEPTH_FRONT ||
-	    alert_has_topic(alert, news->cause, step))
+	if (news->cause->id == PROBLEM_NODE_OFFLINE ||
+	    news->cause->id == PROBLEM_NODE_SERVERS_DOWN ||
+	    news->incident->place.depth < DEPTH_FRONT || alert_has_topic(alert, news->cause, step))
 		alert->was_waiting = false;
 	/* Pacemaker restarts what has failed. If it cannot, the cause is that it is stopped. */
 	return alert->was_waiting && !news->incident->place.is_passing &&

@@ -134,10 +134,25 @@ bool headline_is_outdated(const struct live_incident *incident)
 		incident->place.depth > DEPTH_SERVERS);
 }
 
+/* Whether an outage's clients are served again, and only its level is still held. */
+static bool headline_is_served(const struct live_incident *incident)
+{
+	return incident->severity == SEVERITY_CRITICAL && incident->is_served &&
+	       !headline_is_outdated(incident);
+}
+
 bool headline_is_held(const struct live_incident *incident)
 {
-	return incident->cause_gone_ms >= 0 && incident->is_served && incident->better_ms >= 0 &&
-	       incident->cause.id != PROBLEM_NODE_RECOVERING && !headline_is_outdated(incident);
+	return headline_is_served(incident) && incident->cause_gone_ms >= 0 &&
+	       incident->better_ms >= 0 && incident->cause.id != PROBLEM_NODE_RECOVERING;
+}
+
+/* A server can stay down after its clients are served again. */
+static bool headline_is_past(const struct live_incident *incident)
+{
+	return headline_is_held(incident) ||
+	       (headline_is_served(incident) && live_incident_count_hit(incident) > 0 &&
+		headline_is_symptom(incident) && headline_is_general(incident));
 }
 
 struct statement headline_while_held(struct statement said)
@@ -154,12 +169,8 @@ struct statement headline_while_held(struct statement said)
 struct statement headline_subject(const struct live_incident *incident)
 {
 	const struct statement cause = headline_cause(incident);
-	/* A server can stay down after its clients are served again. */
-	const bool is_improving = incident->is_served && live_incident_count_hit(incident) > 0 &&
-				  headline_is_symptom(incident) && headline_is_general(incident);
 	if (!headline_is_outdated(incident))
-		return headline_is_held(incident) || is_improving ? headline_while_held(cause)
-								  : cause;
+		return headline_is_past(incident) ? headline_while_held(cause) : cause;
 	const bool is_recovery = headline_is_recovery(incident);
 	struct statement said = { .name = "the cluster",
 				  .verb = VERB_IS,
@@ -201,7 +212,9 @@ static const char *headline_count_state(const struct live_incidents *all,
 	}
 	if (headline_is_outdated(incident))
 		return improving > 0 ? "still affected" : "still failing";
-	return improving == count ? "affected" : "failing";
+	/* This word changes only along with the subject, so that the headline stays calm. */
+	const bool has_changed = headline_subject(incident).verb != headline_cause(incident).verb;
+	return has_changed ? "affected" : "failing";
 }
 
 const char *headline_impact(const struct live_incidents *all, const struct live_incident *incident,

@@ -10,7 +10,7 @@
 /* What broke, without the reason: "controller-1 was lost". Once the cause is gone, what is back. */
 struct statement headline_subject(const struct live_incident *incident);
 
-/* Whether the cause has just gone, and holter is waiting to see if that lasts. */
+/* Whether an outage and its cause have just gone, and holter is waiting to see if that lasts. */
 bool headline_is_held(const struct live_incident *incident);
 
 /* What is true of the cause during that time, even if it returns: "web was down". */

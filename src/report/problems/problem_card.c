@@ -200,7 +200,8 @@ static void problem_card_add_steps(struct problem_card *card, const struct world
 				   const struct item *item, struct arena *arena)
 {
 	const bool is_held = item->incident != NULL && item->incident->is_waiting &&
-			     item->incident->place.depth > DEPTH_SERVERS && !headline_is_outdated(item->incident);
+			     item->incident->place.depth > DEPTH_SERVERS &&
+			     !headline_is_outdated(item->incident);
 	if (item->lead == PROBLEM_NO_CAUSE || is_held) {
 		card->step = "next";
 		/* Until an improvement has lasted, the title still states the fault. */
