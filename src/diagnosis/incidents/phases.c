@@ -465,6 +465,7 @@ static void phases_grade(const struct incident_update *update, struct incident_d
 	it->phase = is_confirmed ? phase : MAX(it->phase, phase);
 	it->severity = is_confirmed ? severity : severity_worse(it->severity, severity);
 	phases_apply_floor(update, draft);
+	it->is_served = live_incident_floor(update->after, it).current == SEVERITY_OK;
 	it->peak = severity_worse(it->peak, it->severity);
 	if (is_confirmed && it->phase != LIVE_FAILING && phases_is_over(update, it, hold_ms)) {
 		it->phase = LIVE_OVER;

@@ -137,6 +137,8 @@ static int tracker_compare(const void *left, const void *right)
 	const int64_t differences[] = {
 		tracker_rank(&b->it) - tracker_rank(&a->it),
 		b->it.ended_ms - a->it.ended_ms,
+		/* An outage that is only held must not hide one that continues. */
+		a->it.phase == LIVE_FAILING ? a->it.is_served - b->it.is_served : 0,
 		a->it.is_acked - b->it.is_acked,
 		(int64_t)b->it.toll_count - (int64_t)a->it.toll_count,
 		/* Risks are found as the sources answer, so their age means little. */
