@@ -95,6 +95,12 @@ static size_t frames_count_folded(const struct frame *frame)
 	return 0;
 }
 
+static bool frames_fold_names(const struct frame *frame, const char *name)
+{
+	const char *fold = text_or(strstr(frame->text, FAILING_FOLD ":"), "");
+	return memmem(fold, strcspn(fold, "\n"), name, strlen(name)) != NULL;
+}
+
 /* The first line of a service that no open incident has touched, or INT32_MAX. */
 static int frames_find_unaffected(const struct frame *frame, const struct problems *problems)
 {
@@ -123,10 +129,11 @@ static unsigned frames_check_services(const struct frame *frame, const struct pr
 		for (size_t k = 0; k < live_incident_count_hit(&all->items[i]); k++) {
 			const char *name = live_incident_hit(&all->items[i], k);
 			const struct frame_row row = frames_find_row(frame, name);
-			/* Without HAProxy, a milder row of that name is only its resource's. */
+			/* Without HAProxy, a row of that name may be only its resource's. */
 			const struct service_level *level = live_incidents_level(all, name);
 			rowless += row.line < 0 || (level != NULL && level->is_unseen &&
-						    row.mark < mark_of_severity(level->severity));
+						    (row.mark < mark_of_severity(level->severity) ||
+						     frames_fold_names(frame, name)));
 			violated |= (unsigned)frames_looks_healthy(row) << FRAME_marked;
 			violated |= (unsigned)(frame->has_grid && row.line > unaffected)
 				    << FRAME_ordered;

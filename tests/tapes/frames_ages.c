@@ -194,7 +194,8 @@ unsigned frames_ages_check(struct frames_ages *ages, const struct frame *all,
 	const char *statement = arena_printf(arena, "%.*s %.*s", (int)strcspn(headline, ";\n"),
 					     headline, (int)(age - title), title);
 	/* A new outage may begin while holter cannot see the service. */
-	if (strstr(frames_ages_copy_line(headline, "", arena), "when last seen") != NULL)
+	if (strstr(frames_ages_copy_line(headline, "", arena), "when last seen") != NULL ||
+	    strstr(overview->text, "holter cannot re") != NULL)
 		statement = arena_printf(arena, "unseen %s", statement);
 	/* A resource can fail again under the same title. */
 	bool is_wrong = frames_ages_was_reset(ages, statement, age_ms, world->now_ms) &&
