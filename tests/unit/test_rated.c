@@ -28,7 +28,10 @@ static void a_cause_has_the_level_of_its_service_for_as_long_as_that_is_held(voi
 	services_hit = 1;
 	SEE(10, server_down("neutron", "ctl2"));
 	assert_int_equal(rate(1).count, 1);
-	assert_int_equal(problems->items[0].severity, SEVERITY_WARNING);
+	struct arena *scratch = arena_new();
+	assert_int_equal(rated_list_as_stored(problems, scratch).items[0].severity,
+			 SEVERITY_WARNING);
+	arena_free(scratch);
 	CALM(1);
 	assert_string_equal(rate(1).items[0].problem->subject, "neutron/ctl2");
 	CALM(30);

@@ -166,3 +166,12 @@ struct rated_list rated_list(const struct problems *problems, struct arena *aren
 	}
 	return list;
 }
+
+struct rated_list rated_list_as_stored(const struct problems *problems, struct arena *arena)
+{
+	if (problems == NULL)
+		return rated_list(NULL, arena);
+	struct problems bare = *problems;
+	bare.incidents = NULL;
+	return rated_list(&bare, arena);
+}

@@ -36,3 +36,6 @@ enum severity rated_severity(const struct problems *problems, size_t index);
 
 /* Borrows from the problems, which may be NULL. */
 struct rated_list rated_list(const struct problems *problems, struct arena *arena);
+
+/* The same with each problem's own severity, as a recording has stored it. */
+struct rated_list rated_list_as_stored(const struct problems *problems, struct arena *arena);
