@@ -122,7 +122,8 @@ class Mariadb(Stores):
         clients = self.fill(self.client(3306) + " -u app", 10)
         self.expect(3306, "checked primary; connections-full max_connections 10")
         # Nine clients and the reader are also full. root would then take the tenth slot, and leave the reader the extra one.
-        count = f"""{self.client(3306)} -e "select count(*) from information_schema.processlist where user = 'app'" 2>/dev/null || :"""
+        query = "select count(*) from information_schema.processlist where user = 'app'"
+        count = f'{self.client(3306)} -e "{query}" 2>/dev/null || :'
         wait_until(lambda: self.sh(count).strip() == "10", pause=0.2)
         self.fill(self.client(3306), 1)
         self.expect(3306, "partly-checked unknown; connections-full max_connections 10")
