@@ -134,6 +134,7 @@ static void end(struct fetch *fetch, const char *reason, int next_dialect)
 		.reason = reason,
 		.next_dialect = next_dialect,
 		.is_silent = fetch->is_silent,
+		.had_output = fetch->has_output,
 		.failure = reason == NULL ? FAILURE_OTHER : fetch_classify(fetch),
 		.lacks_socket = fetch_lacks_socket(fetch),
 		.waited_ms = fetch_waited_ms(fetch),

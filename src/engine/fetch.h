@@ -22,6 +22,7 @@ struct fetch_end {
 	const char *reason; /* NULL: well */
 	int next_dialect; /* in which an older tool may understand, or -1 */
 	bool is_silent; /* a watcher was given up for its silence; next_dialect is that of the tools */
+	bool had_output; /* before that */
 	enum fetch_failure failure; /* valid with a reason */
 	bool lacks_socket; /* a helper has found that the source's socket does not exist */
 	int64_t waited_ms; /* as fetch_waited_ms() */

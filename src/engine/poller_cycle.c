@@ -228,6 +228,7 @@ static void poller_on_ended(void *user, const struct fetch_end *end)
 		poller->source.dialect = end->next_dialect;
 		if (end->is_silent) {
 			poller->watcher_retry_ms = clock_mono_ms() + WATCHER_RETRY_MS;
+			poller->has_watcher_worked = end->had_output;
 			snprintf(poller->status.polled, sizeof(poller->status.polled), "%s",
 				 end->reason);
 		}

@@ -37,6 +37,7 @@ struct poller {
 
 	/* When to try a silent watcher again, in place of the host's tools; monotonic; 0: never. */
 	int64_t watcher_retry_ms;
+	bool has_watcher_worked; /* before it fell silent */
 
 	struct hosts hosts;
 	enum { SKIP_UNUSED, SKIP_DUE, SKIP_DONE } skip; /* see poller_skips_host() */

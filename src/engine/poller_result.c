@@ -146,6 +146,15 @@ bool poller_is_torn(const struct poller *poller, const struct section *section)
 					 last == NULL ? NULL : last->data.haproxy);
 }
 
+/* If the tools were silent too, the daemon was at fault. Its watcher can return with it. */
+static void poller_recall_watcher(struct poller *poller)
+{
+	const enum fetch_state state = poller->status.state;
+	if (poller->watcher_retry_ms != 0 && poller->has_watcher_worked &&
+	    (state == FETCH_STALE || state == FETCH_FAILED))
+		poller->watcher_retry_ms = clock_mono_ms();
+}
+
 void poller_on_section(void *user, struct section *section)
 {
 	struct poller *poller = user;
@@ -159,6 +168,7 @@ void poller_on_section(void *user, struct section *section)
 	poller_set_section(poller, section);
 
 	poller->answered = true;
+	poller_recall_watcher(poller);
 	hosts_begin_round(&poller->hosts);
 	poller->status.state = FETCH_OK;
 	poller->status.failures = 0;

@@ -79,6 +79,36 @@ static void a_corosync_that_hangs_is_still_reported(void **state)
 	assert_int_equal(fake_engine_status(fake, 0)->state, FETCH_STALE);
 }
 
+/* corosync hangs for 20s. Returns how long after its first response the watcher is started. */
+static int64_t await_watcher_after_pause(struct fake_engine *fake, struct fake_reply watcher)
+{
+	start_corosync(fake, "local", watcher);
+	fake_io_reply(fake->io, "corosync-", silence);
+	fake_io_advance(fake->io, 20 * SECOND_MS);
+	assert_int_not_equal(fake_engine_status(fake, 0)->state, FETCH_OK);
+	fake_io_reply(fake->io, QUORUMTOOL, (struct fake_reply){ .output = QUORUM });
+	fake_io_reply(fake->io, "corosync-cfgtool", (struct fake_reply){ .output = "" });
+	for (int i = 0; i < 30 && fake_engine_status(fake, 0)->state != FETCH_OK; i++)
+		fake_io_advance(fake->io, SECOND_MS);
+	assert_int_equal(fake_engine_status(fake, 0)->state, FETCH_OK);
+	assert_false(fake_engine_status(fake, 0)->pushed);
+	return fake_io_await(fake->io, WATCHER);
+}
+
+static void a_watcher_returns_with_its_daemon(void **state)
+{
+	struct fake_engine *fake = *state;
+	assert_in_range(await_watcher_after_pause(fake, (struct fake_reply){ .output = RECORD }), 0,
+			6 * SECOND_MS);
+	fake_io_advance(fake->io, SECOND_MS);
+	assert_true(fake_engine_status(fake, 0)->pushed);
+}
+
+static void a_watcher_that_never_worked_waits_for_its_turn(void **state)
+{
+	assert_in_range(await_watcher_after_pause(*state, silence), 15 * SECOND_MS, 60 * SECOND_MS);
+}
+
 static void crm_mon_replaces_a_silent_cib_watcher(void **state)
 {
 	struct fake_engine *fake = *state;
@@ -101,6 +131,8 @@ int main(void)
 		FAKE_ENGINE_TEST(a_watcher_with_heartbeats_is_kept),
 		FAKE_ENGINE_TEST(a_watcher_that_hangs_is_replaced_before_the_data_is_stale),
 		FAKE_ENGINE_TEST(a_corosync_that_hangs_is_still_reported),
+		FAKE_ENGINE_TEST(a_watcher_returns_with_its_daemon),
+		FAKE_ENGINE_TEST(a_watcher_that_never_worked_waits_for_its_turn),
 		FAKE_ENGINE_TEST(crm_mon_replaces_a_silent_cib_watcher),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
