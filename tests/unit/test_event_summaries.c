@@ -116,6 +116,50 @@ static void an_ended_incident_says_what_it_has_cost(void **state)
 	events_free(s.events);
 }
 
+/* The summary of a node's incident that is recovering after an outage of this length. */
+static void assert_node_summary(bool is_lost, int down_s, enum severity severity, const char *text)
+{
+	struct site s;
+	site_open(&s);
+	struct live_incident *node = site_fail(&s, "n2", DEPTH_NODE);
+	struct live_toll toll = { .service = "shop",
+				  .was_down = true,
+				  .failing_ms = down_s * 1000 };
+	node->has_main_cause = true;
+	node->main_cause = (struct problem){
+		.id = PROBLEM_NODE_OFFLINE,
+		.said = { .name = "n2", .verb = VERB_IS, .state = "offline" },
+	};
+	node->main_place = (struct fault_place){ .depth = DEPTH_NODE,
+						 .at = { THING_NODE, "n2", "n2", NULL },
+						 .is_standing = !is_lost,
+						 .is_lost_node = is_lost };
+	node->cause = (struct problem){
+		.id = PROBLEM_NODE_RECOVERING,
+		.said = { .name = "n2", .verb = VERB_IS, .state = "back and recovering" },
+	};
+	node->place.is_passing = true;
+	node->phase = LIVE_RECOVERING;
+	node->peak = SEVERITY_CRITICAL;
+	node->tolls = &toll;
+	node->toll_count = down_s > 0;
+	site_poll(&s, NULL, SEVERITY_OK, 0);
+	assert_string_equal(event_rows_at(s.events, 0).event->text, text);
+	assert_int_equal(event_rows_at(s.events, 0).event->severity, severity);
+	events_free(s.events);
+}
+
+static void a_summary_names_how_a_node_left_and_not_its_recovery(void **state)
+{
+	assert_node_summary(false, 2, SEVERITY_WARNING,
+			    "n2 left the cluster; shop was down for 2s");
+	assert_node_summary(false, 0, SEVERITY_WARNING, "n2 left the cluster");
+	assert_node_summary(false, 50, SEVERITY_CRITICAL,
+			    "n2 left the cluster; shop was down for 50s");
+	assert_node_summary(true, 2, SEVERITY_CRITICAL, "n2 was lost; shop was down for 2s");
+	assert_node_summary(true, 0, SEVERITY_CRITICAL, "n2 was lost");
+}
+
 static void merged_incidents_share_a_summary(void **state)
 {
 	struct site s;
@@ -148,6 +192,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_incident_has_its_own_events_and_no_others),
 		cmocka_unit_test(an_ended_incident_says_what_it_has_cost),
+		cmocka_unit_test(a_summary_names_how_a_node_left_and_not_its_recovery),
 		cmocka_unit_test(merged_incidents_share_a_summary),
 		cmocka_unit_test(a_risk_and_an_unreadable_source_are_no_summaries),
 	};

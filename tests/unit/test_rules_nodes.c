@@ -350,6 +350,21 @@ static void clean_stop_is_no_emergency(void **state)
 	judged_done(&judged);
 }
 
+static void links_are_no_emergency_while_pacemaker_stops(void **state)
+{
+	for (int is_stopping = 0; is_stopping <= 1; is_stopping++) {
+		struct plane p = plane_new();
+		p.nodes[2]->shutdown = is_stopping ? TRI_TRUE : TRI_FALSE;
+		builder_link(p.b, p.members[2], 2, false);
+		p.members[2]->links = &p.members[2]->links[2];
+		p.members[2]->link_count = 1;
+		struct judged judged = judged_build(p.b);
+		assert_int_equal(judged_find(&judged, "link-all-down", "node3")->severity,
+				 is_stopping ? SEVERITY_WARNING : SEVERITY_CRITICAL);
+		judged_done(&judged);
+	}
+}
+
 static void guests_are_lost_with_their_container(void **state)
 {
 	struct plane p = plane_new();
@@ -840,6 +855,7 @@ int main(void)
 		cmocka_unit_test(a_node_is_reported_as_being_fenced_until_the_end),
 		cmocka_unit_test(a_person_who_confirms_a_fencing_ends_no_problem),
 		cmocka_unit_test(clean_stop_is_no_emergency),
+		cmocka_unit_test(links_are_no_emergency_while_pacemaker_stops),
 		cmocka_unit_test(guests_are_lost_with_their_container),
 		cmocka_unit_test(leftovers_of_a_removed_remote_node_can_be_deleted),
 		cmocka_unit_test(remote_node_whose_connection_is_disabled_is_a_warning),

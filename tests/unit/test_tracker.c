@@ -303,6 +303,30 @@ static void a_risk_that_remains_does_not_keep_a_node_loss_open(void **state)
 	assert_int_equal(problems->incidents->count, 2);
 }
 
+static void a_clean_stop_is_the_cause_of_the_moves_before_it(void **state)
+{
+	struct problem moving =
+		make(PROBLEM_RESOURCE_STOPPED, (struct thing){ THING_RESOURCE, "vip", NULL, NULL });
+	moving.under_way = true;
+	struct problem stopping = on_node(PROBLEM_NODE_OFFLINE, "ctl2");
+	stopping.severity = SEVERITY_WARNING;
+	stopping.facts = GRADE_UNCONFIRMED;
+	stopping.is_departure_known = true;
+	SEE(1, moving);
+	SEE(2, stopping);
+	SEE(10, on_node(PROBLEM_NODE_RECOVERING, "ctl2"));
+	assert_true(headline_is_clean_stop(only()));
+	assert_string_equal(headline_summary(only(), scene.arena), "ctl2 left the cluster");
+}
+
+static void a_node_that_is_not_known_to_have_stopped_is_no_clean_stop(void **state)
+{
+	struct problem away = on_node(PROBLEM_NODE_OFFLINE, "ctl2");
+	away.facts = GRADE_UNCONFIRMED;
+	SEE(2, away);
+	assert_false(headline_is_clean_stop(only()));
+}
+
 static void a_dead_link_leaves_the_services_in_doubt(void **state)
 {
 	assert_true(problems->incidents->are_all_served);
@@ -962,6 +986,8 @@ int main(void)
 		TEST(a_vip_takes_its_outage_along),
 		TEST(a_cleanup_ends_nothing_before_the_start_has),
 		TEST(a_risk_that_remains_does_not_keep_a_node_loss_open),
+		TEST(a_clean_stop_is_the_cause_of_the_moves_before_it),
+		TEST(a_node_that_is_not_known_to_have_stopped_is_no_clean_stop),
 		TEST(a_dead_link_leaves_the_services_in_doubt),
 		TEST(a_stopped_fence_device_is_no_outage),
 		TEST(what_starts_after_the_services_are_back_is_a_recovery),

@@ -21,6 +21,9 @@
 /* HAProxy and the incidents follow an action within this time. */
 #define AFTERMATH_MS 30000
 
+/* Resources that are down for longer were not just moving off a stopped node. */
+#define MOVE_MS 30000
+
 /* Only so many of the newest events can still get a summary. */
 #define RECENT_MOST 2000
 
@@ -109,12 +112,23 @@ static bool event_summaries_put(struct events *events, const char *id, struct ev
 	return has_moved;
 }
 
+/* A clean stop is planned work once its resources have moved, whatever alarm that raised. */
+static enum severity event_summaries_severity(const struct live_incident *incident)
+{
+	bool is_planned = headline_is_clean_stop(incident) && incident->phase < LIVE_FAILING;
+	for (size_t i = 0; i < incident->toll_count; i++)
+		is_planned = is_planned && incident->tolls[i].failing_ms < MOVE_MS;
+	return is_planned ? MIN(incident->peak, SEVERITY_WARNING) : incident->peak;
+}
+
 static struct event event_summaries_of_incident(const struct summary_context *t,
 						const struct live_incident *incident)
 {
 	const bool is_over = incident->phase == LIVE_OVER;
-	const bool is_past =
-		is_over || (incident->toll_count > 0 && incident->phase < LIVE_FAILING);
+	const bool is_past = is_over ||
+			     (incident->toll_count > 0 && incident->phase < LIVE_FAILING) ||
+			     headline_is_outdated(incident) || headline_is_clean_stop(incident) ||
+			     incident->cause.id == PROBLEM_NODE_RECOVERING;
 	const struct live_incident main = live_incident_in_hindsight(incident);
 	const struct event_incident parts = {
 		.headline = is_past ? headline_summary(incident, t->arena)
@@ -124,7 +138,7 @@ static struct event event_summaries_of_incident(const struct summary_context *t,
 	struct event summary = event_summaries_make(
 		t, incident->id, text_or(main.place.at.name, ""), parts, incident);
 	event_set_place(&summary, main.place.at.node);
-	summary.severity = incident->peak;
+	summary.severity = event_summaries_severity(incident);
 	summary.wall_ms = incident->began_ms >= 0 ? incident->began_ms : incident->seen_ms;
 	summary.lasted_ms =
 		is_over ? MAX(MIN(incident->ended_ms, t->now_ms) - summary.wall_ms, 1) : 0;

@@ -226,8 +226,15 @@ static bool fault_place_is_lost_node(const struct cluster *c, const struct probl
 		return false;
 	if (p->id == PROBLEM_LINK_ALL_DOWN && c->corosync != NULL)
 		return node->coro != corosync_local_node(c->corosync) &&
-		       node->pcmk->shutdown != TRI_TRUE;
+		       node->pcmk->shutdown != TRI_TRUE && !problem_has_fact(p, GRADE_PLANNED);
 	return p->id == PROBLEM_NODE_UNCLEAN && node->pcmk->online == TRI_FALSE;
+}
+
+/* A node passes through this state in each clean stop and start. */
+static bool fault_place_is_half_stopped(const struct problem *p)
+{
+	return p->id == PROBLEM_NODE_OFFLINE && p->is_departure_known &&
+	       problem_has_fact(p, GRADE_UNCONFIRMED);
 }
 
 /* Whether the running transition has yet to finish the resource behind a service. */
@@ -290,7 +297,7 @@ struct fault_place fault_place_of(const struct problems *problems, size_t root)
 		place.at.node = fault_place_only_node(problems, root);
 	place.is_standing = place.depth == DEPTH_SETUP || problem_has_fact(p, GRADE_PLANNED) ||
 			    problem_is_standing_risk(p) || p->id == PROBLEM_FAILED_ACTION_OLD ||
-			    p->id == PROBLEM_DRAIN_LOST;
+			    p->id == PROBLEM_DRAIN_LOST || fault_place_is_half_stopped(p);
 	place.is_explained =
 		(reason != REASON_UNKNOWN && reason != REASON_STARTING) || p->change != NULL;
 	place.is_primary = fault_place_is_own_reason(reason) ||

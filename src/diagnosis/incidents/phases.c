@@ -258,7 +258,8 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 	it->cause.text = text_or(problem_group_words(problems, line), it->cause.text);
 	if (!claim_is_same_place(&was, &it->place) && !claim_is_same_daemon(&was.at, &it->place.at))
 		return;
-	it->place.is_lost_node |= was.is_lost_node && it->cause.id == PROBLEM_NODE_OFFLINE;
+	it->place.is_lost_node |=
+		was.is_lost_node && it->cause.id == PROBLEM_NODE_OFFLINE && !it->place.is_standing;
 	if (phases_is_elsewhere(&it->cause, &known))
 		return;
 	if (!observations_has_quote(&it->cause) && it->cause.difference_count == 0) {
@@ -287,6 +288,9 @@ static bool phases_is_main_cause(const struct incident_update *update,
 {
 	const struct problem *former = &it->main_cause;
 	const struct fault_place *was = &it->main_place;
+	/* Resources move before their node leaves, and its own problem is milder than theirs. */
+	if (was->is_passing && was->depth < DEPTH_NODE && it->cause.id == PROBLEM_NODE_OFFLINE)
+		return true;
 	if (it->place.is_passing != was->is_passing && was->depth > DEPTH_MARGIN)
 		return was->is_passing && it->cause.severity >= former->severity;
 	if (claim_is_own_view(was, &it->cause))

@@ -529,6 +529,8 @@ static void nodes_add_without_pacemaker(struct rule_context *ctx, size_t i)
 	p->said = (struct statement){ .name = node->name,
 				      .verb = VERB_IS,
 				      .state = "running corosync but not Pacemaker" };
+	const enum history_left left = nodes_how_left(ctx, node->name);
+	p->is_departure_known = left == HISTORY_STOPPED || left == HISTORY_WITHOUT_PACEMAKER;
 	p->evidence = rules_text(ctx, "pacemaker: %s pending=true expected_up=false", node->name);
 	p->advice.first = rules_look_on(ctx, node->name, "systemctl", "status", "pacemaker");
 }

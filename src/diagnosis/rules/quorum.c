@@ -596,6 +596,14 @@ static void quorum_add_cut_off(struct rule_context *ctx)
 	p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
 }
 
+/* Whether Pacemaker is stopping or starting on a node. corosync can be ahead of it, or behind. */
+static bool quorum_is_between_states(const struct pcmk_node *node)
+{
+	return node != NULL && node->unclean != TRI_TRUE &&
+	       (node->online == TRI_TRUE || node->pending == TRI_TRUE) &&
+	       (node->shutdown == TRI_TRUE || node->expected_up == TRI_FALSE);
+}
+
 void rule_link_all_down(struct rule_context *ctx)
 {
 	const struct corosync *c = ctx->corosync;
@@ -611,6 +619,8 @@ void rule_link_all_down(struct rule_context *ctx)
 		struct problem *p = rules_add(ctx, THING_NODE, ctx->cluster->nodes[node].name);
 		if (p == NULL)
 			continue;
+		if (quorum_is_between_states(ctx->cluster->nodes[node].pcmk))
+			grade_note(p, GRADE_PLANNED);
 		p->said = (struct statement){ .kind = "all corosync links to",
 					      .kinds = "all corosync links to",
 					      .name = p->subject,

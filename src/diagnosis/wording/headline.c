@@ -331,12 +331,34 @@ const char *headline_cost(const struct live_incident *incident, struct arena *ar
 	return arena_take(arena, &out);
 }
 
+bool headline_is_clean_stop(const struct live_incident *incident)
+{
+	const struct live_incident past = live_incident_in_hindsight(incident);
+	return past.place.depth == DEPTH_NODE && past.place.is_standing &&
+	       (past.cause.id == PROBLEM_NODE_OFFLINE || past.cause.id == PROBLEM_LINK_ALL_DOWN);
+}
+
+/* What happened, for an incident in hindsight. A node's states are only phases of that. */
+static struct statement headline_event(const struct live_incident *past, bool is_over,
+				       struct arena *arena)
+{
+	const struct statement *cause = &past->cause.said;
+	struct statement said = { .name = cause->name, .also = cause->also };
+	if (headline_is_clean_stop(past))
+		said.state = "left the cluster";
+	else if (past->cause.id == PROBLEM_NODE_RECOVERING && cause->past == NULL)
+		said.state = "rejoined the cluster";
+	else
+		return headline_in_past(headline_cause(past), is_over, arena);
+	return said;
+}
+
 const char *headline_summary(const struct live_incident *incident, struct arena *arena)
 {
 	const struct live_incident past = live_incident_in_hindsight(incident);
 	const bool is_over = incident->phase == LIVE_OVER && incident->ended_ms > 0 &&
 			     incident->merged_into == NULL;
-	const struct statement said = headline_in_past(headline_cause(&past), is_over, arena);
+	const struct statement said = headline_event(&past, is_over, arena);
 	size_t count;
 	const struct live_toll sum = headline_sum_tolls(incident, &count);
 	const bool is_named = same_text(sum.service, said.name) &&

@@ -33,6 +33,9 @@ const char *headline_impact(const struct live_incidents *all, const struct live_
 const char *headline_text(const struct live_incidents *all, const struct live_incident *incident,
 			  struct arena *arena);
 
+/* Whether it began with a node that was stopped, and not lost. */
+bool headline_is_clean_stop(const struct live_incident *incident);
+
 /* In the past tense: "controller-1 was lost; 11 services were down for 8s". */
 const char *headline_summary(const struct live_incident *incident, struct arena *arena);
 
