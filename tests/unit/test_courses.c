@@ -25,6 +25,8 @@ struct traffic {
 	bool hangs; /* the first server */
 	bool all_hang;
 	int timeouts; /* of each one's open requests */
+	int aborts; /* of the first one's, by their clients */
+	int cancels; /* of streams that the last one has responded to */
 	bool is_late; /* that HAProxy has not responded to this poll yet */
 };
 
@@ -34,6 +36,8 @@ struct counters {
 	int64_t open;
 	int64_t timeouts;
 	int64_t refused;
+	int64_t aborts;
+	int64_t cancels;
 };
 
 static struct {
@@ -60,6 +64,10 @@ static void serve(const struct traffic *traffic)
 		servers[i].timeouts += timeouts;
 		watch.failed += timeouts;
 	}
+	servers[0].open -= traffic->aborts;
+	servers[0].aborts += traffic->aborts;
+	servers[SERVERS - 1].good += traffic->cancels;
+	servers[SERVERS - 1].cancels += traffic->cancels;
 	for (size_t i = MAX(is_down, hung); i < SERVERS; i++) {
 		for (int n = 0; n < watch.rate; n++) {
 			const bool fails = rand_r(&watch.seed) % 100 < traffic->percent[i];
@@ -76,13 +84,16 @@ static void add_counters(struct hap_row *row, const struct counters *c, size_t c
 	struct counters sum = { 0 };
 	const bool is_backend = row->type == HAP_BACKEND;
 	for (size_t i = 0; i < count; i++)
-		sum = (struct counters){ sum.good + c[i].good, sum.errors + c[i].errors,
-					 sum.open + c[i].open, sum.timeouts + c[i].timeouts,
-					 sum.refused + c[i].refused };
-	row->numbers[HAP_STOT] = sum.good + sum.errors + sum.open + sum.timeouts + sum.refused;
+		sum = (struct counters){ sum.good + c[i].good,       sum.errors + c[i].errors,
+					 sum.open + c[i].open,       sum.timeouts + c[i].timeouts,
+					 sum.refused + c[i].refused, sum.aborts + c[i].aborts,
+					 sum.cancels + c[i].cancels };
+	row->numbers[HAP_STOT] =
+		sum.good + sum.errors + sum.open + sum.timeouts + sum.refused + sum.aborts;
 	row->numbers[HAP_HRSP_2XX] = row->numbers[HAP_BOUT] = sum.good;
 	row->numbers[HAP_HRSP_5XX] = sum.errors + (is_backend ? sum.timeouts + sum.refused : 0);
-	row->numbers[HAP_REQ_TOT] = sum.good + row->numbers[HAP_HRSP_5XX];
+	row->numbers[HAP_REQ_TOT] = sum.good + sum.aborts + row->numbers[HAP_HRSP_5XX];
+	row->numbers[HAP_CLI_ABRT] = sum.aborts + sum.cancels;
 	row->numbers[HAP_ERESP] = sum.timeouts;
 	row->numbers[HAP_ECON] = sum.refused;
 	row->numbers[HAP_WRETR] = 3 * sum.refused;
@@ -217,6 +228,20 @@ static void add_ended(void *user, const struct course *course)
 	struct judge_sum *sum = user;
 	sum->all += course->ended.all;
 	sum->failed += course->ended.failed;
+}
+
+static void a_stream_that_ends_beside_a_hang_was_served(void **state)
+{
+	struct judge_sum sum = { 0 };
+	begin(4, 1);
+	watch.history->course_tap = (struct course_tap){ .round = add_ended, .user = &sum };
+	PLAY(10, .hangs = true);
+	PLAY(5, .hangs = true, .aborts = 3, .cancels = 1);
+	assert_int_equal(sum.failed, 15);
+	/* Without other aborts, their responses may have stalled. */
+	PLAY(2, .hangs = true, .cancels = 1);
+	assert_int_equal(sum.failed, 17);
+	end();
 }
 
 static void requests_that_hang_at_a_reload_count_as_failed(void **state)
@@ -422,6 +447,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_outage_ends_with_the_first_good_poll),
 		cmocka_unit_test(a_periodic_check_reports_what_has_ended),
+		cmocka_unit_test(a_stream_that_ends_beside_a_hang_was_served),
 		cmocka_unit_test(requests_that_hang_at_a_reload_count_as_failed),
 		cmocka_unit_test(an_idle_haproxy_does_not_hide_waiting_requests),
 		cmocka_unit_test(tcp_sessions_that_time_out_do_not_end_a_hang),

@@ -248,13 +248,21 @@ static void courses_clear_servers(struct history_row *const *rows, size_t count)
 	}
 }
 
+/* Beside requests that hang before their response, an abort after a 2xx is the end of a stream. */
+static int64_t courses_count_given_up(const struct served_readings *r, int64_t all)
+{
+	const int64_t aborts = requests_increase(&r->previous, &r->last, SERVED_LEFT);
+	const int64_t unanswered = all - requests_increase(&r->previous, &r->last, SERVED_GOOD);
+	return unanswered > 0 ? MIN(aborts, unanswered) : aborts;
+}
+
 /* Clients abort some requests at any time, so those count only during a fault. */
 static void courses_tally(struct history_row *own, int64_t failed, int64_t all)
 {
 	struct course *course = own->course.whole;
 	const struct served_readings *r = own->served;
 	if (r->last.of[SERVED_ERRORS] >= 0 && own->course.backlog.stragglers > 0)
-		failed = MAX(failed, requests_increase(&r->previous, &r->last, SERVED_LEFT));
+		failed = MAX(failed, courses_count_given_up(r, all));
 	course->failed = requests_clamp(course->failed + failed);
 	if (all > course->ended.all)
 		course->carrier = hash_text(1, own->instance);
