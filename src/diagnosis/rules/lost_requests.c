@@ -72,16 +72,26 @@ static bool lost_requests_shows_in_log(const struct served_way *way)
 	       way->fate != SERVED_DELAYED;
 }
 
+/* What follows "BACKEND/" in the log line of such a request. A truncated response keeps its status,
+ * so only the termination state shows it. */
+static const char *lost_requests_log_pattern(const struct served_way *way,
+					     const struct hap_row *row)
+{
+	if (row->numbers[HAP_HRSP_5XX] < 0)
+		return "";
+	if (way->fate == SERVED_CUT_OFF)
+		return ".* [Ss]D";
+	return way->fate == SERVED_BLAMED_CLIENT ? "[^ ]+ [^ ]+ 4" : "[^ ]+ [^ ]+ 5";
+}
+
 /* The command that finds these requests in HAProxy's log, which has the page, the server and the reason of each. */
 static const struct remedy_step *lost_requests_log_step(struct rule_context *ctx,
 							const struct served_way *way,
 							const struct served_side *side)
 {
-	const char *status =
-		way->fate == SERVED_BLAMED_CLIENT ? "/[^ ]+ [^ ]+ 4" : "/[^ ]+ [^ ]+ 5";
 	const struct hap_row *row = side->proxy->row;
 	const char *pattern =
-		rules_words(ctx, " ", row->proxy, row->numbers[HAP_HRSP_5XX] < 0 ? "/" : status);
+		rules_words(ctx, " ", row->proxy, "/", lost_requests_log_pattern(way, row));
 	size_t node = lost_requests_node(ctx, side->proxy->instance);
 	const struct log_search search = { .form = LOG_JOURNAL,
 					   .identifiers = LOG_SEARCH_ONE("haproxy"),
@@ -608,6 +618,7 @@ static void lost_requests_add_length(struct rule_context *ctx, const struct serv
 		return;
 	grade_note(p, GRADE_HARMLESS);
 	p->has_no_effect = true;
+	p->advice.first = NULL; /* the log has no failure to search for */
 	p->said.past =
 		change == SESSIONS_LONGER ? "sessions lasted longer" : "sessions ended early";
 	p->said.why = rules_words(ctx, "they lasted ",
