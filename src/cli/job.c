@@ -12,8 +12,8 @@
 #include <unistd.h>
 
 #include "actions/commands/command.h"
-#include "actions/jobs/conditions.h"
 #include "actions/jobs/consent.h"
+#include "actions/jobs/dry_run.h"
 #include "actions/jobs/forecast.h"
 #include "actions/jobs/job.h"
 #include "actions/jobs/order_next.h"
@@ -76,6 +76,9 @@ struct leading {
 	struct job_run *run; /* NULL: it has not begun */
 	const char *sentence; /* sentence that the user must type now; NULL: yes */
 	struct job_state_file *keeper; /* for `stop` */
+	char *unchecked; /* for `ok-to-stop`: the nodes that are left, with blanks between them */
+	const char *node; /* that of `dry_run` */
+	struct dry_run *dry_run;
 	struct checking *checking; /* for `check` */
 
 	struct timer timer;
@@ -558,78 +561,73 @@ static void job_remove(struct leading *l)
 }
 
 /* Prints the answer for one node. The worst of all answers determines the exit status. */
-static void job_print_answer(struct leading *l, const char *node, int8_t may, const char *why)
+static void job_print_answer(struct leading *l)
 {
+	const struct dry_run_result *result = dry_run_result(l->dry_run);
+	const struct names sentences = dry_run_describe(result, l->arena);
+	const int8_t may = result->is_ok;
 	int status = may == TRI_TRUE ? EXIT_SUCCESS : may == TRI_FALSE ? EXIT_NO : EXIT_UNKNOWN;
-	if (job_is_json(l))
-		job_write_answer(node, may, why, stdout);
-	else if (may == TRI_TRUE)
-		job_printf("%s: yes", node);
-	else
-		job_printf("%s: %s: %s", node, may == TRI_FALSE ? "no" : "unknown", why);
 	l->status = l->status == EXIT_NO || status == EXIT_SUCCESS ? l->status : status;
+	if (job_is_json(l)) {
+		job_write_answer(l->node, result, stdout);
+		return;
+	}
+	/* Scripts compare the line with "NODE: yes", so the reason has lines of its own. */
+	if (may == TRI_TRUE)
+		job_printf("%s: yes", l->node);
+	else
+		job_printf("%s: %s: %s", l->node, may == TRI_FALSE ? "no" : "unknown",
+			   result->reason);
+	for (size_t i = 0; i < sentences.count; i++)
+		job_printf("  %s", sentences.items[i]);
 }
 
-/* The scheduler decides whether everything on the node can run elsewhere. */
-static void job_stop_foreseen(void *user, const struct job_foreseen *node)
-{
-	int8_t may = !node->known ? TRI_UNKNOWN : tri_of(node->stops == NULL);
-	job_print_answer(user, node->node, may, !node->known ? node->text : node->stops);
-}
-
-static void job_stops_foreseen(void *user)
+/* Prints the answer that is ready, and continues with the next node. */
+static void job_answer_next(void *user)
 {
 	struct leading *l = user;
-	job_finish(l, l->status);
+	struct dry_run_query query = { .kind = DRY_RUN_STOP };
+	do {
+		if (l->dry_run != NULL)
+			job_print_answer(l);
+		dry_run_free(l->dry_run);
+		l->dry_run = NULL;
+		l->node = strsep(&l->unchecked, " ");
+		if (l->node == NULL) {
+			job_finish(l, l->status);
+			return;
+		}
+		snprintf(query.name, sizeof(query.name), "%s", l->node);
+		l->dry_run = dry_run_start(l->loop.io, l->engine, &query, job_answer_next, l);
+	} while (dry_run_result(l->dry_run)->is_ready);
 }
 
-/* Checks the conditions of each node. Prints the answer for those that fail; returns the others, which the scheduler must try.
- * NULL with `err` if a node does not exist. */
-static const char *job_check_nodes(struct leading *l, struct error *err)
+/* Without Pacemaker, the nodes are the hosts of HAProxy's servers. NULL with `err`. */
+static const char *job_list_stopping(struct leading *l, struct error *err)
 {
 	const struct settings *s = l->settings;
-	const char *left = "";
-	const struct job_view view = { .cluster = engine_cluster(l->engine),
-				       .path = engine_path(l->engine),
-				       .values = &l->state.values,
-				       .since_ms = -1 };
-	const char *nodes =
-		job_order_nodes(view.cluster, s->words + 1, s->word_count - 1, l->arena, err);
-	char *rest = arena_strdup(l->arena, nodes);
-	for (const char *node; (node = strsep(&rest, " ")) != NULL;) {
-		job_value_set(&l->state.values, JOB_NODE, node);
-		const char *conditions =
-			job_values_fill(JOB_MAY_LEAVE("{node}"), &l->state.values, l->arena, err);
-		const struct job_verdict verdict = job_conditions_judge(&view, conditions);
-		if (verdict.holds != TRI_TRUE)
-			job_print_answer(l, node, verdict.holds, verdict.why);
-		else
-			left = arena_printf(l->arena, "%s%s%s", left, left[0] == '\0' ? "" : " ",
-					    node);
+	const struct cluster *cluster = engine_cluster(l->engine);
+	const char *hosts = "";
+	if (!snapshot_is_haproxy_only(cluster->snapshot))
+		return job_order_nodes(cluster, s->words + 1, s->word_count - 1, l->arena, err);
+	for (size_t i = 1; i < s->word_count; i++) {
+		if (cluster_node_find(cluster, s->words[i]) == NULL) {
+			error_set(err, "no HAProxy server is on a host named %s", s->words[i]);
+			return NULL;
+		}
+		hosts = job_words_add(hosts, s->words[i], l->arena);
 	}
-	return nodes == NULL ? NULL : left;
+	return hosts;
 }
 
 static void job_ok_to_stop(struct leading *l)
 {
 	struct error err;
-	const struct job_forecast_options options = {
-		.io = l->loop.io,
-		.engine = l->engine,
-		.command = "evacuate {node}",
-		.foreseen = job_stop_foreseen,
-		.done = job_stops_foreseen,
-		.user = l,
-	};
-	const char *left = job_check_nodes(l, &err);
-	if (left == NULL) {
+	l->unchecked = arena_strdup(l->arena, job_list_stopping(l, &err));
+	if (l->unchecked == NULL)
 		job_refuse(l, err.text, EXIT_UNKNOWN);
-	} else if (left[0] == '\0') {
-		job_finish(l, l->status);
-	} else {
-		l->forecast = job_forecast_new(&options, left);
-		job_forecast_start(l->forecast);
-	}
+	else
+		job_answer_next(l);
 }
 
 static void job_checked(void *user, int status)
@@ -774,6 +772,7 @@ static void job_run_loop(struct leading *l)
 	typed_answer_done(&l->answer);
 	job_run_free(l->run);
 	job_forecast_free(l->forecast);
+	dry_run_free(l->dry_run);
 	job_state_file_free(l->keeper);
 	job_check_free(l->checking);
 	fleet_free(l->fleet);

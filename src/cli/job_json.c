@@ -6,6 +6,7 @@
 #include "cli/json.h"
 
 #include "actions/jobs/checkup.h"
+#include "actions/jobs/dry_run.h"
 #include "actions/jobs/job.h"
 #include "actions/jobs/order_next.h"
 #include "actions/jobs/proof.h"
@@ -98,13 +99,17 @@ void job_write_json(const struct cluster *cluster, const struct job *job,
 	arena_free(arena);
 }
 
-void job_write_answer(const char *node, int8_t may, const char *why, FILE *out)
+void job_write_answer(const char *node, const struct dry_run_result *result, FILE *out)
 {
 	struct emitter e = { .out = out };
 	emit_open(&e, NULL, '{', true);
 	emit_text(&e, "node", node);
-	emit_truth(&e, "ok_to_stop", may);
-	emit_text(&e, "reason", may == TRI_TRUE ? NULL : why);
+	emit_truth(&e, "ok_to_stop", result->is_ok);
+	emit_text(&e, "reason", result->reason);
+	emit_text(&e, "impact", result->impact);
+	emit_text(&e, "moves", result->moves);
+	emit_text(&e, "quorum", result->quorum);
+	emit_text(&e, "caveat", result->caveat);
 	emit_close(&e);
 }
 

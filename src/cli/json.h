@@ -10,6 +10,7 @@
 
 struct checkup_test;
 struct cluster;
+struct dry_run_result;
 struct job;
 struct job_state;
 struct task;
@@ -21,8 +22,8 @@ void do_write_json(const struct task *task, FILE *out);
 void job_write_json(const struct cluster *cluster, const struct job *job,
 		    const struct job_state *state, FILE *out);
 
-/* Writes one line: whether a node may leave now, and why not or why that is unknown. */
-void job_write_answer(const char *node, int8_t may, const char *why, FILE *out);
+/* Writes one line: whether a node may leave now, at what cost, or why not. */
+void job_write_answer(const char *node, const struct dry_run_result *result, FILE *out);
 
 /* Writes the result of one test of `holter job check` as a line. */
 void job_write_test(const struct checkup_test *test, int8_t passed, const char *why, FILE *out);

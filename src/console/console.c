@@ -18,6 +18,7 @@
 #include "config/settings.h"
 #include "console/act.h"
 #include "console/display/display.h"
+#include "console/dry_run_cache.h"
 #include "console/filters.h"
 #include "console/last_activity.h"
 #include "console/saved_state.h"
@@ -27,6 +28,7 @@
 #include "engine/node_hosts.h"
 #include "engine/stored/state.h"
 #include "ui/keymap.h"
+#include "views/details.h"
 
 /* The console connects the screen and its actions with the display. It keeps the screen's arrangement as text, for the next run and for
  * configuration files. */
@@ -262,6 +264,7 @@ struct console {
 	struct display *display;
 	struct screen *screen;
 	struct console_actions *act;
+	struct dry_run_cache *dry_runs;
 	const struct settings *settings;
 	bool leaves; /* the user quit holter while it showed the past */
 	bool keeps; /* the arrangement is kept for the next run: */
@@ -384,12 +387,18 @@ static void console_read_kept(struct console *console)
 	arena_free(arena);
 }
 
+static void console_redraw(void *display)
+{
+	display_redraw(display);
+}
+
 static void console_open(void *user, struct display *display, int width, int height, bool ascii)
 {
 	struct console *console = user;
 	console->display = display;
 	console->screen = screen_new(width, height, ascii);
 	console->act = act_new(display, console->screen, console->settings);
+	console->dry_runs = dry_run_cache_new(display_io(display), console_redraw, display);
 	screen_set_actor(console->screen, act_actor(console->act));
 	console_arrange_as_configured(console);
 	console_screen_save(console->screen, "", &console->base);
@@ -401,6 +410,20 @@ static void console_resize(void *user, int width, int height)
 {
 	struct console *console = user;
 	screen_resize(console->screen, width, height);
+}
+
+/* Draws the screen, with the dry run that a details page wants. */
+static const struct surface *console_draw_screen(struct console *console, const struct world *world)
+{
+	void *details = console->screen->states[view_find("details")];
+	const struct engine *engine = world->current < world->count
+					      ? display_engine(console->display, world->current)
+					      : NULL;
+	details_set_dry_run(
+		details, engine == NULL ? NULL : dry_run_cache_update(console->dry_runs, engine));
+	const struct surface *surface = screen_draw(console->screen, world);
+	dry_run_cache_want(console->dry_runs, details_wanted_dry_run(details));
+	return surface;
 }
 
 static const struct surface *console_draw(void *user, const struct world *world)
@@ -415,7 +438,7 @@ static const struct surface *console_draw(void *user, const struct world *world)
 		display_quit(console->display, EXIT_SUCCESS);
 	console->leaves = false;
 	struct need needs[NEEDS_MAX];
-	const struct surface *surface = screen_draw(console->screen, world);
+	const struct surface *surface = console_draw_screen(console, world);
 	size_t count = screen_needs(console->screen, world, needs);
 	fleet_want(display_fleet(console->display),
 		   screen_has_cluster_open(console->screen) ? world->current : SIZE_MAX, needs,
@@ -525,11 +548,11 @@ static void console_on_key(void *user, const struct world *world, const struct k
 	}
 }
 
-/* Menus and dialogs refer to clusters by their indices. */
+/* Menus and dialogs refer to clusters by their indices, and a preview borrows an engine. */
 static bool console_may_renumber(void *user)
 {
 	const struct console *console = user;
-	return console->screen->layers.count == 0;
+	return console->screen->layers.count == 0 && !dry_run_cache_is_busy(console->dry_runs);
 }
 
 static void console_save_kept(struct console *console)
@@ -551,6 +574,7 @@ static void console_close(void *user)
 	/* Frees dialogs first: they may show a running action. */
 	screen_free(console->screen);
 	act_free(console->act);
+	dry_run_cache_free(console->dry_runs);
 	console->screen = NULL;
 	console->act = NULL;
 }

@@ -17,6 +17,9 @@ struct state {
 	struct page page; /* first: it is the view's text */
 	struct subject subject;
 	char clients[SUBJECT_KEY_SIZE]; /* see details.clients; "": none */
+	struct dry_run_query wanted;
+	struct dry_run_query answered; /* what `result` is of */
+	const struct dry_run_result *result;
 };
 
 static void open(void *state, const struct subject *subject)
@@ -145,6 +148,9 @@ static void draw(const struct world *world, void *state, struct surface *surface
 		.now_ms = world->now_ms,
 		.ascii = surface->ascii,
 		.clients = s->clients,
+		.is_history = world->past != NULL,
+		.answered = &s->answered,
+		.result = s->result,
 	};
 	s->clients[0] = '\0';
 	page_begin_wide(&s->page, rect.width);
@@ -155,7 +161,23 @@ static void draw(const struct world *world, void *state, struct surface *surface
 	make(&details, &s->subject);
 	details_missing(&details);
 	short_names_resume(names);
+	s->wanted = details.wanted;
+	s->result = NULL;
 	page_draw(&s->page, surface, rect);
+}
+
+void details_set_dry_run(void *state, const struct dry_run_result *result)
+{
+	struct state *s = state;
+	s->result = result;
+	s->answered = s->wanted;
+	s->wanted = (struct dry_run_query){ .kind = DRY_RUN_NONE };
+}
+
+const struct dry_run_query *details_wanted_dry_run(const void *state)
+{
+	const struct state *s = state;
+	return &s->wanted;
 }
 
 static void selected(UNUSED const struct world *world, void *state, struct subject *out)
@@ -225,8 +247,8 @@ static size_t needs(const struct world *world, void *state, struct need needs[NE
 const struct view details_view = {
 	.name = "details",
 	.title = "Details",
-	.help = "Everything about one resource, node or server, such as why a resource runs on its "
-		"node or a server's health check results.",
+	.help = "Everything about one resource, node or server, beginning with why it runs there, "
+		"or what stopping it would cost.",
 	.state_size = sizeof(struct state),
 	.draw = draw,
 	.key = parts_text_key,

@@ -16,3 +16,14 @@ void details_beside(struct table_pane *pane, const struct world_cluster *wc, int
  * are listed above it. */
 void details_below(const struct subject *subject, const struct world_cluster *wc, int64_t now_ms,
 		   struct surface *surface, struct rect rect);
+
+struct dry_run_query;
+struct dry_run_result;
+
+/* In these, `state` is that of details_view. */
+
+/* Gives the next frame the result for what the last one wanted. It is borrowed, and may be NULL. */
+void details_set_dry_run(void *state, const struct dry_run_result *result);
+
+/* The dry run that the view has wanted since details_set_dry_run(). */
+const struct dry_run_query *details_wanted_dry_run(const void *state);

@@ -257,6 +257,7 @@ void details_hops(struct details *d, const struct subject *subject)
 	details_title(d, service_status_of(d->wc, service).mark,
 		      arena_printf(d->arena, "Services › %s", hop->name), "%s",
 		      service_status_of(d->wc, service).word);
+	details_answer_service(d, hop->name);
 	details_hops_add_path(&walk, service);
 	details_problems_of(d, concern_of_path(d->wc, service, d->arena));
 	details_clients(d, details_hops_find_backend(d->cluster, hop->name), NULL);

@@ -487,6 +487,8 @@ void details_node(struct details *d, const struct cluster_node *node)
 	details_title(d, nodes_table.mark(d->wc, (size_t)(node - d->cluster->nodes)),
 		      details_way("Nodes", node->name, way, sizeof(way)), "%s",
 		      is_plain_host ? "" : node_state_word(d->cluster, node));
+	if (details_answer_begin(d))
+		details_answer_dry_run(d, "safe to reboot?", DRY_RUN_STOP, node->name, NULL);
 	details_problems_of(d, concern_of_node(d->wc, node, d->arena));
 	add_applications(d, node->name);
 	details_node_add_stores(d, node->name);

@@ -118,7 +118,7 @@ void details_path(struct details *d, const char *service)
 	path_row_add(d->page, d->wc,
 		     &(struct path_row){ .service = service,
 					 .label_indent = d->in_card ? CARD_LABEL : LABEL_INDENT,
-					 .indent = CARD_TEXT,
+					 .indent = d->in_card || d->brief ? CARD_TEXT : TEXT_INDENT,
 					 .ascii = d->ascii });
 }
 

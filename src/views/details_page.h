@@ -7,6 +7,7 @@
 
 #include <stdint.h>
 
+#include "actions/jobs/dry_run.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "diagnosis/wording/observations.h"
@@ -32,6 +33,10 @@ struct details {
 	enum mark mark; /* of its title */
 	bool has_command; /* only the first one is the command to run next */
 	char *clients; /* gets the subject whose clients the page shows: SUBJECT_KEY_SIZE bytes, or NULL */
+	bool is_history;
+	struct dry_run_query wanted; /* gets the dry run that the page shows */
+	const struct dry_run_query *answered; /* what `result` is of; NULL on a brief page */
+	const struct dry_run_result *result; /* or NULL */
 	bool in_card; /* rows stand below a headline, until the section ends */
 	bool told; /* the problems of the cluster stand above it */
 	/* Of a brief page: where the section began, and how many of its lines only say that there is nothing. */
@@ -162,6 +167,19 @@ const struct cluster_service *details_served_by(const struct details *d, size_t 
 
 /* A score: "INFINITY", "-INFINITY", "100", "" where there is none. Returns `out`. */
 char *details_score(int32_t score, char *out, size_t size);
+
+/* details_answers.c: the answers that a page opens with. A brief page has none. */
+
+/* Returns whether the page has answers. */
+bool details_answer_begin(struct details *d);
+
+/* The rows for a dry run, or that it is being checked. A page has at most one. `node` may be NULL. */
+void details_answer_dry_run(struct details *d, const char *label, enum dry_run_kind kind,
+			    const char *name, const char *node);
+
+void details_answer_service(struct details *d, const char *name);
+void details_answer_proxy(struct details *d, size_t index);
+void details_placement_answers(struct details *d, size_t index); /* details_placement.c */
 
 /* One file a page. */
 

@@ -118,15 +118,8 @@ static void add_why(struct details *d, const char *name)
 		return;
 	const struct why *why = section->data.why;
 	const char *checked = why->checked != NULL ? why->checked : name;
-	if (why->running == TRI_FALSE)
-		details_say(d, ROLE_TEXT, "%s is not running.", name);
-	if (why->remain_stopped == TRI_TRUE)
-		details_say(d, ROLE_WARNING, "%s is disabled (target-role=Stopped).", checked);
 	if (why->unpromotable == TRI_TRUE)
 		details_say(d, ROLE_WARNING, "%s is configured to stay unpromoted.", checked);
-	if (why->unmanaged == TRI_TRUE)
-		details_say(d, ROLE_WARNING,
-			    "%s is unmanaged: the cluster will not start or stop it.", checked);
 	if (why->unhealthy == TRI_TRUE)
 		details_say(d, ROLE_WARNING, "%s cannot run on unhealthy nodes.", checked);
 	if (why->locked_to != NULL) {
@@ -137,7 +130,7 @@ static void add_why(struct details *d, const char *name)
 	}
 	for (size_t i = 0; i < why->lines.count; i++)
 		details_say(d, ROLE_TEXT, "%s", why->lines.items[i]);
-	/* The title says already that it runs. */
+	/* The answers above have the usual reasons. */
 	if (d->page->count == d->section + d->heading)
 		page_drop(d->page, d->section);
 }
@@ -309,6 +302,7 @@ void details_resource(struct details *d, size_t index)
 		      details_way("Resources", r->key, way, sizeof(way)), "%s  %s",
 		      resource_state_word(d->wc, index, scratch),
 		      resource_nodes(d->cluster, index, nodes, sizeof(nodes)));
+	details_placement_answers(d, index);
 	details_problems_of(d, concern_of_resource(d->wc, index, d->arena));
 	add_application(d, index);
 	details_resource_add_uses(d, index);

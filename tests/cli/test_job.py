@@ -293,6 +293,49 @@ class Stored(recover_case.Recovery):
             self.assertIn("the job state is corrupt", result.stderr)
 
 
+class OkToStop(Screen):
+    """The command and a node's page have the same answer."""
+
+    STOP = '<rsc_action action="stop" resource="vip" node="n1" reason="standby"/>'
+
+    def setUp(self):
+        super().setUp()
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace('stonith-enabled="true"', 'stonith-enabled="false"'), 0o755)
+        self.balancer.stats = "# pxname,svname,status,weight,type,\napp,n1,UP,1,2,\napp,n2,UP,1,2,\napp,BACKEND,UP,2,1,\n"
+
+    def ok_to_stop(self, *words, sources=("--pacemaker=local", "--corosync=off", "--haproxy=off")):
+        result = subprocess.run(holter_argv("job", "ok-to-stop", *sources, *words), capture_output=True, text=True, env=self.environment,
+                                timeout=DEADLINE, stdin=subprocess.DEVNULL, check=False)
+        return result.returncode, result.stdout.splitlines()
+
+    def test_a_yes_has_the_downtime_on_the_next_line(self):
+        self.assertEqual(self.ok_to_stop("n1"), (0, [
+            "n1: yes", "  Short outage: vip is down for about 4s (1s to 8s).", "  vip moves to n2.",
+            "  Quorum holds with no margin (1 vote left, 1 needed, assuming one per node)."]))
+        answer = json.loads(self.ok_to_stop("n1", "--format=json")[1][0])
+        self.assertEqual((answer["ok_to_stop"], answer["reason"], answer["moves"]), (True, None, "vip moves to n2"))
+        self.assertIn(answer["impact"], self.do("evacuate", "n1", "--preview").stdout)
+
+    def test_a_no_has_one_line(self):
+        self.put("actions", self.STOP)
+        self.assertEqual(self.ok_to_stop("n1"), (1, ["n1: no: vip stops and no other node takes it over"]))
+
+    def test_a_host_without_pacemaker_needs_another_server(self):
+        status, lines = self.ok_to_stop("app2", sources=self.use_named_host())
+        self.assertEqual((status, lines[0]), (0, "app2: yes"))
+        status, lines = self.ok_to_stop("app2", sources=self.use_named_host("DOWN"))
+        self.assertEqual(status, 1)
+        self.assertIn("app2: no: ", lines[0])
+
+    def test_a_page_follows_the_cluster_and_acts_on_nothing(self):
+        terminal = self.open("--read-only")
+        self.press(terminal, b"\r", b"safe to reboot?", b"Yes", b"vip moves to n2")
+        self.put("actions", self.STOP)
+        self.put("epoch", "3\n")
+        terminal.see(b"No: vip stops and no other node takes it over")
+        self.assertEqual((self.acts(), self.balancer.lines), ([], []))
+
+
 class FromTheConsole(Screen):
     def setUp(self):
         super().setUp()

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Predicts with Pacemaker's scheduler the effects of a command on each node of a job: before the job begins, and for
- * `holter job ok-to-stop`. Warnings come from each node alone, on the cluster as it is now. If
+/* Predicts with Pacemaker's scheduler the effects of a command on each node of a job, before the job begins.
+ * Warnings come from each node alone, on the cluster as it is now. If
  * the nodes return, outages come from a tour of all of them: what leaves one may have to leave the next. */
 
 #pragma once

@@ -12,6 +12,7 @@
 #include "model/cluster.h"
 #include "model/pacemaker.h"
 #include "model/placement/place.h"
+#include "model/placement/preference.h"
 #include "model/placement/question.h"
 #include "model/tri.h"
 
@@ -108,28 +109,33 @@ static int8_t locations_apply_to(const struct cluster *cluster, const struct clu
 	return any;
 }
 
-/* The sum of the positive scores for a node, which can outweigh a weak ban. Negative scores are among the bans. */
-static int64_t locations_preference(const struct cluster *cluster, size_t resource,
-				    const char *name)
+struct preference placement_preference(const struct cluster *cluster, size_t resource,
+				       const char *name)
 {
 	const struct cluster_node *node = cluster_node_find(cluster, name);
 	int32_t up = (int32_t)resource;
 	uint32_t next = 0;
-	int64_t sum = 0;
+	struct preference sum = { .score = 0 };
+	int64_t strongest = 0;
 	const struct cluster_claim *claim;
 	while (node != NULL && node->pcmk != NULL &&
 	       (claim = placement_next_claim(cluster, &up, &next)) != NULL) {
 		int64_t score = 0;
-		if (claim->constraint->kind == CIB_LOCATION && !value_is_promoted(claim->role) &&
-		    locations_apply_to(cluster, claim, node, &score) == TRI_TRUE && score > 0)
-			sum += score;
+		if (claim->constraint->kind != CIB_LOCATION || value_is_promoted(claim->role) ||
+		    locations_apply_to(cluster, claim, node, &score) != TRI_TRUE || score <= 0)
+			continue;
+		sum.score += score;
+		if (score > strongest) {
+			strongest = score;
+			sum.constraint = claim->constraint->id;
+		}
 	}
 	return sum;
 }
 
 bool placement_is_preferred(const struct cluster *cluster, size_t resource, const char *node)
 {
-	return locations_preference(cluster, resource, node) > 0;
+	return placement_preference(cluster, resource, node).score > 0;
 }
 
 static bool locations_has_date(const struct cib_rule *rules, size_t count)
@@ -198,7 +204,7 @@ const struct pcmk_ban *placement_ban(const struct cluster *cluster, size_t resou
 	}
 	/* The scheduler puts nothing on a node whose score is below zero. */
 	if (strong == NULL && sum < 0)
-		sum += locations_preference(cluster, resource, node);
+		sum += placement_preference(cluster, resource, node).score;
 	return strong != NULL ? strong : sum < 0 ? weak : NULL;
 }
 

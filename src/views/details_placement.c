@@ -1,0 +1,385 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The answers that a resource's page opens with: why it runs where it does or does not run, and
+ * what a move would cost. */
+
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/text.h"
+#include "diagnosis/wording/sentence.h"
+#include "model/bundle.h"
+#include "model/placement/place.h"
+#include "model/placement/preference.h"
+#include "model/tri.h"
+#include "report/tables/words.h"
+#include "views/details_page.h"
+
+#define NAMED   3 /* nodes in a list */
+#define REASONS 3
+
+/* The nodes, by what they can do for a resource. */
+struct candidates {
+	struct names running;
+	struct names open; /* it does not run there, but could */
+	struct statement *barred; /* why each of the others cannot run it */
+	size_t barred_count;
+	struct place first; /* the reason of barred[0] */
+	const char *partner; /* a resource that it must run with, and that some nodes lack */
+	bool is_unanimous; /* all barred nodes have the same kind of reason */
+};
+
+static void details_placement_bar(struct details *d, struct candidates *all, const char *node,
+				  const struct place *reason)
+{
+	char state[SCRATCH_SIZE];
+	if (all->barred_count == 0)
+		all->first = *reason;
+	all->is_unanimous &= reason->reason == all->first.reason;
+	if (reason->reason == PLACE_FOLLOWS)
+		all->partner = reason->what;
+	all->barred[all->barred_count++] = (struct statement){
+		.name = node,
+		.verb = placement_verb(reason),
+		.state = arena_strdup(d->arena, placement_state(reason, state, sizeof(state))),
+	};
+}
+
+static struct candidates details_placement_sort_nodes(struct details *d, size_t index)
+{
+	const struct cluster *cluster = d->cluster;
+	const size_t end = resource_end(cluster, index);
+	bool *is_on = arena_array(d->arena, cluster->node_count, sizeof(*is_on));
+	const char **running = arena_array(d->arena, cluster->node_count, sizeof(*running));
+	const char **open = arena_array(d->arena, cluster->node_count, sizeof(*open));
+	struct candidates all = {
+		.running.items = running,
+		.open.items = open,
+		.barred = arena_array(d->arena, cluster->node_count, sizeof(*all.barred)),
+		.is_unanimous = true,
+	};
+	for (size_t i = index; i < end; i++) {
+		const struct cluster_resource *r = &cluster->resources[i];
+		for (uint32_t k = 0; !r->last_known && k < r->pcmk->node_count; k++) {
+			const size_t node = map_get(&cluster->names, r->pcmk->nodes[k]);
+			if (node != MAP_NONE && pcmk_is_leaf(r->pcmk))
+				is_on[node] = true;
+		}
+	}
+	for (size_t n = 0; n < cluster->node_count; n++) {
+		const char *node = cluster->nodes[n].name;
+		if (bundle_is_guest(&cluster->nodes[n]))
+			continue;
+		if (is_on[n]) {
+			running[all.running.count++] = node;
+			continue;
+		}
+		const struct place reason = place_judge(cluster, index, n, PLACE_RUNNING);
+		if (reason.reason == PLACE_OPEN)
+			open[all.open.count++] = node;
+		else if (reason.reason != PLACE_NO_HOST)
+			details_placement_bar(d, &all, node, &reason);
+	}
+	return all;
+}
+
+static const char *details_placement_barred(struct details *d, const struct candidates *all)
+{
+	return sentence_join(all->barred, all->barred_count, REASONS, d->arena);
+}
+
+static const char *details_placement_stopped(struct details *d, const struct candidates *all)
+{
+	if (all->open.count > 0)
+		return arena_printf(d->arena,
+				    "holter sees no reason, and %s could run it. Pacemaker may be "
+				    "about to start it; the scores are below.",
+				    saying_list(&all->open, NAMED, d->arena));
+	if (all->barred_count == 0)
+		return "No node can run this kind of resource.";
+	switch (all->is_unanimous ? all->first.reason : PLACE_OPEN) {
+	case PLACE_TARGET_ROLE: return "It is disabled (target-role=Stopped).";
+	case PLACE_UNMANAGED: return "It is unmanaged, so Pacemaker does not start it.";
+	case PLACE_STOP_ALL: return "The cluster property stop-all-resources is set.";
+	case PLACE_NO_QUORUM: return "The cluster has no quorum.";
+	case PLACE_WAITS:
+		return arena_printf(d->arena, "It is waiting for %s to start.", all->first.what);
+	default:
+		return arena_printf(d->arena, "No node can run it: %s.",
+				    details_placement_barred(d, all));
+	}
+}
+
+/* A group goes where the constraints of its members draw it, too. */
+static struct preference details_placement_preference(const struct cluster *cluster, size_t unit,
+						      const char *node)
+{
+	const struct preference own = placement_preference(cluster, unit, node);
+	const size_t end = resource_end(cluster, unit);
+	struct preference sum = own;
+	for (size_t i = unit + 1; i < end; i++) {
+		const struct preference member = placement_preference(cluster, i, node);
+		sum.score += member.score - own.score;
+		sum.constraint = text_or(sum.constraint, member.constraint);
+	}
+	sum.score = MIN(sum.score, PCMK_INFINITY);
+	return sum;
+}
+
+/* The sum for the running members; -1 if a rule decides it. */
+static int64_t details_placement_stickiness(const struct cluster *cluster, size_t unit)
+{
+	const size_t end = resource_end(cluster, unit);
+	int64_t sum = 0;
+	for (size_t i = unit; i < end; i++) {
+		const struct cluster_resource *r = &cluster->resources[i];
+		if (!pcmk_is_leaf(r->pcmk) || !pcmk_is_running(r->pcmk) || r->cib == NULL)
+			continue;
+		const struct cib_pair *pair = cib_pair_find(&r->cib->meta, "resource-stickiness");
+		if (pair != NULL && pair->conditional)
+			return -1;
+		sum += pair == NULL ? 0 : value_score(pair->value);
+	}
+	return MIN(MAX(sum, 0), PCMK_INFINITY);
+}
+
+static const char *details_placement_prefers(struct details *d, const struct preference *preference,
+					     const char *node)
+{
+	char score[32];
+	return arena_printf(d->arena, "%s prefers %s (score %s)", preference->constraint, node,
+			    details_score((int32_t)preference->score, score, sizeof(score)));
+}
+
+/* Why a primitive or group is on its node, and not on one of the open ones. */
+static const char *details_placement_choice(struct details *d, size_t unit,
+					    const struct candidates *all)
+{
+	const char *node = all->running.items[0];
+	const struct preference here = details_placement_preference(d->cluster, unit, node);
+	const int64_t stickiness = details_placement_stickiness(d->cluster, unit);
+	struct preference best = { .score = 0 };
+	const char *rival = NULL;
+	char score[32];
+	for (size_t i = 0; i < all->open.count; i++) {
+		const struct preference there =
+			details_placement_preference(d->cluster, unit, all->open.items[i]);
+		if (there.score > best.score) {
+			best = there;
+			rival = all->open.items[i];
+		}
+	}
+	details_score((int32_t)stickiness, score, sizeof(score));
+	if (here.score > best.score)
+		return arena_printf(d->arena, "Constraint %s.",
+				    details_placement_prefers(d, &here, node));
+	if (best.score > here.score && here.score + stickiness >= best.score)
+		return arena_printf(d->arena,
+				    "Stickiness (%s) keeps it on %s, although constraint %s.",
+				    score, node, details_placement_prefers(d, &best, rival));
+	if (best.score > here.score)
+		return arena_printf(d->arena, "Unknown, since constraint %s; the scores are below.",
+				    details_placement_prefers(d, &best, rival));
+	if (stickiness < 0)
+		return "A rule sets its stickiness; the scores are below.";
+	if (stickiness > 0)
+		return arena_printf(d->arena, "Stickiness (%s) keeps it on %s.", score, node);
+	if (d->cluster->has_patterns)
+		return "It has no stickiness, and a constraint with rsc-pattern may apply; the "
+		       "scores are below.";
+	return "It has no stickiness and no preferred node, so Pacemaker decides by colocations "
+	       "and load.";
+}
+
+static void details_placement_add_single(struct details *d, size_t unit, const char *label,
+					 const struct candidates *all)
+{
+	if (all->running.count > 1)
+		details_rowf(d, label, ROLE_TEXT, "It is active on %s, but belongs on one node.",
+			     saying_list(&all->running, NAMED, d->arena));
+	else if (all->open.count == 0 && all->partner != NULL)
+		details_rowf(d, label, ROLE_TEXT, "It must run with %s, which is on %s.",
+			     all->partner, all->running.items[0]);
+	else if (all->open.count == 0 && all->barred_count == 0)
+		details_row(d, label, ROLE_TEXT, "There is no other node for it.");
+	else if (all->open.count == 0)
+		details_rowf(d, label, ROLE_TEXT, "No other node can run it: %s.",
+			     details_placement_barred(d, all));
+	else if (d->cluster->cib == NULL)
+		details_row(d, label, ROLE_TEXT, "Unknown: the CIB is unavailable.");
+	else
+		details_rowf(d, label, ROLE_TEXT, "%s %s could also run it.",
+			     details_placement_choice(d, unit, all),
+			     saying_list(&all->open, NAMED, d->arena));
+}
+
+static void details_placement_add_clone(struct details *d, size_t unit,
+					const struct candidates *all)
+{
+	const struct cluster *cluster = d->cluster;
+	const char *nodes = saying_list(&all->running, NAMED, d->arena);
+	const struct resource_sum sum = resource_sum(cluster, unit);
+	if (all->open.count == 0)
+		details_rowf(d, "why here", ROLE_TEXT, "It runs on every node that can run it: %s.",
+			     nodes);
+	else if (sum.stopped == 0)
+		details_rowf(d, "why here", ROLE_TEXT,
+			     "It runs on %s, and has no instance left for %s.", nodes,
+			     saying_list(&all->open, NAMED, d->arena));
+	else
+		details_rowf(d, "why here", ROLE_TEXT,
+			     "It runs on %s. holter sees no reason against %s.", nodes,
+			     saying_list(&all->open, NAMED, d->arena));
+	if (all->barred_count > 0)
+		details_rowf(d, "", ROLE_TEXT, "%s.", details_placement_barred(d, all));
+	if (!cluster_is_promotable(cluster, unit))
+		return;
+	const size_t end = resource_end(cluster, unit);
+	const char **items = arena_array(d->arena, end - unit, sizeof(*items));
+	struct names promoted = { items, 0 };
+	for (size_t i = unit; i < end; i++) {
+		const struct cluster_resource *r = &cluster->resources[i];
+		if (r->pcmk->role == PCMK_ROLE_PROMOTED && r->pcmk->node_count > 0 &&
+		    !r->last_known)
+			items[promoted.count++] =
+				text_or(bundle_host(cluster, r->pcmk->nodes[0]), r->pcmk->nodes[0]);
+	}
+	if (promoted.count == 0)
+		details_row(d, "", ROLE_WARNING, "No instance is known to be promoted.");
+	else if (promoted.count == all->running.count)
+		details_row(d, "", ROLE_TEXT, "Every running instance is promoted.");
+	else
+		details_rowf(d, "", ROLE_TEXT, "Its promotion score was highest on %s.",
+			     saying_list(&promoted, NAMED, d->arena));
+}
+
+static void details_placement_add_cost(struct details *d, size_t index, size_t unit,
+				       const struct candidates *all)
+{
+	const struct pcmk_resource *whole = d->cluster->resources[unit].pcmk;
+	const struct pcmk_resource *r = d->cluster->resources[index].pcmk;
+	const size_t promoted = resource_sum(d->cluster, unit).units_promoted;
+	const bool is_promotable = cluster_is_promotable(d->cluster, unit);
+	if (whole->kind <= PCMK_GROUP || (is_promotable ? promoted : all->running.count) == 1)
+		details_answer_dry_run(d, "if it moves", DRY_RUN_MOVE, whole->id, NULL);
+	else if (!is_promotable && r->node_count == 1)
+		details_answer_dry_run(d, "if banned here", DRY_RUN_BAN, whole->id,
+				       text_or(bundle_host(d->cluster, r->nodes[0]), r->nodes[0]));
+	else if (!is_promotable || promoted > 1)
+		details_row(d, "if it moves", ROLE_TEXT,
+			    "It cannot move as a whole, since it is active on several nodes.");
+}
+
+static void details_placement_add_targets(struct details *d, const struct cib_resource *device)
+{
+	const char **items = arena_array(d->arena, d->cluster->node_count, sizeof(*items));
+	struct names targets = { items, 0 };
+	bool is_dynamic = false;
+	for (size_t i = 0; i < d->cluster->node_count; i++) {
+		const struct cluster_node *node = &d->cluster->nodes[i];
+		const int8_t can =
+			bundle_is_guest(node) ? TRI_FALSE : cib_can_fence(device, node->name);
+		is_dynamic |= can == TRI_UNKNOWN;
+		if (can == TRI_TRUE)
+			items[targets.count++] = node->name;
+	}
+	if (targets.count > 0)
+		details_rowf(d, "fences", ROLE_TEXT, "It is configured to fence %s.",
+			     saying_list(&targets, NAMED, d->arena));
+	else
+		details_row(d, "fences", ROLE_TEXT,
+			    is_dynamic ? "Only the device knows which nodes it can fence."
+				       : "It is configured to fence none of the nodes.");
+}
+
+/* Answers for a resource that is not simply running. False if it is. */
+static bool details_placement_add_inactive(struct details *d, size_t index, size_t unit)
+{
+	const struct cluster *cluster = d->cluster;
+	const struct resource_sum sum = resource_sum(cluster, index);
+	char nodes[SCRATCH_SIZE];
+	resource_nodes(cluster, index, nodes, sizeof(nodes));
+	if (sum.leaves > 0 && sum.orphaned == sum.leaves) {
+		details_row(d, "state", ROLE_TEXT, "It was removed from the configuration.");
+	} else if (sum.unclean > 0 && sum.unclean + sum.stopped >= sum.leaves) {
+		details_row(d, "state", ROLE_TEXT,
+			    "Unknown: it last ran on an UNCLEAN node, and cannot start elsewhere "
+			    "until that is fenced.");
+	} else if (sum.failed > 0 &&
+		   (index != unit || cluster->resources[unit].pcmk->kind <= PCMK_GROUP)) {
+		details_rowf(d, "state", ROLE_TEXT, "It has failed%s%s%s.",
+			     nodes[0] == '\0' ? "" : " on ", nodes,
+			     sum.blocked > 0 ? ", and is blocked until that is cleaned up" : "");
+	} else if (sum.stopped == sum.leaves) {
+		const bool is_cloned = cluster->resources[unit].pcmk->kind > PCMK_GROUP;
+		const struct candidates all =
+			details_placement_sort_nodes(d, is_cloned ? unit : index);
+		if (all.running.count > 0 && all.open.count + all.barred_count == 0)
+			details_row(d, "why stopped", ROLE_TEXT,
+				    "Every node already has an instance.");
+		else if (all.running.count > 0 && all.open.count == 0)
+			details_rowf(d, "why stopped", ROLE_TEXT, "No node is left for it: %s.",
+				     details_placement_barred(d, &all));
+		else
+			details_row(d, "why stopped", ROLE_TEXT,
+				    details_placement_stopped(d, &all));
+	} else {
+		return false;
+	}
+	return true;
+}
+
+static void details_placement_add_running(struct details *d, size_t index, size_t unit)
+{
+	const struct pcmk_resource *whole = d->cluster->resources[unit].pcmk;
+	const struct candidates all = details_placement_sort_nodes(d, unit);
+	const struct resource_sum sum = resource_sum(d->cluster, unit);
+	if (all.running.count == 0) {
+		details_row(d, "state", ROLE_TEXT,
+			    "Unknown: Pacemaker is not running on its node.");
+		return;
+	}
+	/* The instances of a clone are independent, and the members of a group are not. */
+	const struct resource_sum own =
+		whole->kind > PCMK_GROUP ? resource_sum(d->cluster, index) : sum;
+	if (own.unmanaged > 0 && (whole->kind <= PCMK_GROUP || own.unmanaged == own.leaves)) {
+		details_rowf(d, "why here", ROLE_TEXT,
+			     "%s unmanaged, so Pacemaker leaves it where it is.",
+			     own.unmanaged == own.leaves
+				     ? "It is"
+				     : arena_printf(d->arena, "Part of %s is", whole->id));
+		details_row(d, "if it moves", ROLE_TEXT,
+			    "It cannot move until it is managed again.");
+		return;
+	}
+	if (cluster_lacks_quorum(d->cluster)) {
+		details_row(
+			d, "why here", ROLE_TEXT,
+			"The cluster has no quorum, so no-quorum-policy decides whether it stays.");
+		return;
+	}
+	const bool is_member = whole->kind == PCMK_GROUP && index != unit;
+	if (is_member)
+		details_rowf(d, "why here", ROLE_TEXT, "It runs and moves with its group, %s.",
+			     whole->id);
+	if (whole->kind > PCMK_GROUP)
+		details_placement_add_clone(d, unit, &all);
+	else
+		details_placement_add_single(d, unit, is_member ? "" : "why here", &all);
+	details_placement_add_cost(d, index, unit, &all);
+}
+
+void details_placement_answers(struct details *d, size_t index)
+{
+	const struct cluster_resource *r = &d->cluster->resources[index];
+	size_t unit = index;
+	if (!details_answer_begin(d))
+		return;
+	while (d->cluster->resources[unit].pcmk->parent >= 0)
+		unit = (size_t)d->cluster->resources[unit].pcmk->parent;
+	if (r->cib != NULL && cib_is_fencing(r->cib))
+		details_placement_add_targets(d, r->cib);
+	if (!details_placement_add_inactive(d, index, unit))
+		details_placement_add_running(d, index, unit);
+}
