@@ -332,9 +332,11 @@ static bool details_answer_add_rotation(struct details *d, size_t index)
 	const bool is_down = service != PATH_NONE && path_hop(path, service)->state == HOP_DOWN;
 	const char *doubt = words_server_is_outdated(d->wc, server) ? ", but its node is gone"
 			    : path_is_failing(path, index) ? ", but its requests are failing"
-			    : server->failing              ? ", but its health checks are failing"
-			    : is_down                      ? ", but its service is down"
-							   : "";
+			    : path_has_fault(path, path_server(path, index), FAULT_SOME_ERRORS)
+				    ? ", but it is losing requests"
+			    : server->failing ? ", but its health checks are failing"
+			    : is_down         ? ", but its service is down"
+					      : "";
 	details_rowf(d, label, doubt[0] == '\0' ? ROLE_STRONG : ROLE_WARNING,
 		     "%s %s in rotation%s.", doubt[0] == '\0' ? "Yes, as" : "It is",
 		     others == 0 ? "the only server"

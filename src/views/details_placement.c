@@ -195,10 +195,7 @@ static const char *details_placement_choice(struct details *d, size_t unit,
 static void details_placement_add_single(struct details *d, size_t unit, const char *label,
 					 const struct candidates *all)
 {
-	if (all->running.count > 1)
-		details_rowf(d, label, ROLE_TEXT, "It is active on %s, but belongs on one node.",
-			     saying_list(&all->running, NAMED, d->arena));
-	else if (all->open.count == 0 && all->partner != NULL)
+	if (all->open.count == 0 && all->partner != NULL)
 		details_rowf(d, label, ROLE_TEXT, "It must run with %s, which is on %s.",
 			     all->partner, all->running.items[0]);
 	else if (all->open.count == 0 && all->barred_count == 0)
@@ -240,10 +237,13 @@ static void details_placement_add_clone(struct details *d, size_t unit,
 	struct names promoted = { items, 0 };
 	for (size_t i = unit; i < end; i++) {
 		const struct cluster_resource *r = &cluster->resources[i];
-		if (r->pcmk->role == PCMK_ROLE_PROMOTED && r->pcmk->node_count > 0 &&
-		    !r->last_known)
-			items[promoted.count++] =
-				text_or(bundle_host(cluster, r->pcmk->nodes[0]), r->pcmk->nodes[0]);
+		if (r->pcmk->role != PCMK_ROLE_PROMOTED || r->pcmk->node_count == 0 ||
+		    r->last_known || r->on_unclean)
+			continue;
+		const char *host =
+			text_or(bundle_host(cluster, r->pcmk->nodes[0]), r->pcmk->nodes[0]);
+		if (!text_is_among(items, promoted.count, host))
+			items[promoted.count++] = host;
 	}
 	if (promoted.count == 0)
 		details_row(d, "", ROLE_WARNING, "No instance is known to be promoted.");
@@ -340,15 +340,21 @@ static void details_placement_add_running(struct details *d, size_t index, size_
 			    "Unknown: Pacemaker is not running on its node.");
 		return;
 	}
+	if (whole->kind <= PCMK_GROUP && all.running.count > 1) {
+		details_rowf(d, "state", ROLE_WARNING,
+			     "It is active on %s, but belongs on one node.",
+			     saying_list(&all.running, NAMED, d->arena));
+		return;
+	}
 	/* The instances of a clone are independent, and the members of a group are not. */
 	const struct resource_sum own =
 		whole->kind > PCMK_GROUP ? resource_sum(d->cluster, index) : sum;
 	if (own.unmanaged > 0 && (whole->kind <= PCMK_GROUP || own.unmanaged == own.leaves)) {
-		details_rowf(d, "why here", ROLE_TEXT,
-			     "%s unmanaged, so Pacemaker leaves it where it is.",
+		details_rowf(d, "why here", ROLE_TEXT, "%s %s, so Pacemaker leaves it where it is.",
 			     own.unmanaged == own.leaves
 				     ? "It is"
-				     : arena_printf(d->arena, "Part of %s is", whole->id));
+				     : arena_printf(d->arena, "Part of %s is", whole->id),
+			     own.blocked > 0 ? "blocked" : "unmanaged");
 		details_row(d, "if it moves", ROLE_TEXT,
 			    "It cannot move until it is managed again.");
 		return;
