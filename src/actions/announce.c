@@ -100,7 +100,7 @@ static void announce_hide_value(struct action_note *note, const struct plan *pla
 		return;
 	note->command = arena_printf(arena, "%s %s %s", plan->command->name,
 				     text_or(change->thing, "cluster"), change->name);
-	note->summary = "";
+	note->verb = ACTION_OTHER;
 }
 
 static void announce_read_plan(struct action_note *note, const struct plan *plan,
@@ -236,7 +236,8 @@ struct announcement *announce_new(const struct announce_options *options)
 		.changed = "",
 		.node = is_of_node ? plan->target : "",
 		.reason = announce_mask(text_or(options->reason, ""), arena),
-		.summary = announce_mask(plan->summary, arena),
+		.verb = plan->verb,
+		.object = announce_mask(text_or(plan->object, ""), arena),
 		.tools = "",
 		.limit_ms = options->wait_ms,
 		.services = "",

@@ -857,8 +857,7 @@ static void run_begin_written(struct action_run *run, const struct error *err)
 			.engine = o->engine,
 			.plan = o->plan,
 			.preview = o->preview,
-			/* An undo has no arguments, so only its summary says what it is about. */
-			.command = o->undo_of != 0 ? o->plan->summary : o->command,
+			.command = o->command,
 			.reason = o->reason,
 			.wait_ms = run_limit_ms(run),
 		});

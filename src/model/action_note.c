@@ -95,7 +95,8 @@ const char *action_note_format_begin(const struct action_note *note, struct aren
 	action_note_put_list(&out, note->node);
 	action_note_put_text(&out, note->reason, TEXT_SIZE);
 	action_note_put_list(&out, note->tools);
-	action_note_put_text(&out, note->summary, TEXT_SIZE);
+	action_note_put_text(&out, action_verb_forms(note->verb).imperative, TEXT_SIZE);
+	action_note_put_text(&out, note->verb == ACTION_OTHER ? "" : note->object, TEXT_SIZE);
 	bytes_printf(&out, "%" PRId64 "/%" PRId64 "/%" PRId64 "/", note->likely_ms, note->most_ms,
 		     note->limit_ms);
 	action_note_put_list(&out, note->services);
@@ -140,6 +141,16 @@ static int64_t action_note_next_number(const char **rest, int64_t most)
 	return num_i64(action_note_next(rest, text, sizeof(text)), 0, most, &number) ? number : 0;
 }
 
+static enum action_verb action_note_next_verb(const char **rest)
+{
+	char word[32];
+	action_note_next(rest, word, sizeof(word));
+	enum action_verb verb = ACTION_VERB_COUNT - 1;
+	while (verb > ACTION_OTHER && strcmp(word, action_verb_forms(verb).imperative) != 0)
+		verb--;
+	return verb;
+}
+
 bool action_note_parse_begin(const char *value, struct arena *arena, struct action_note *note)
 {
 	if (!text_has_prefix(value, VERSION))
@@ -152,7 +163,9 @@ bool action_note_parse_begin(const char *value, struct arena *arena, struct acti
 	note->node = action_note_next_text(&rest, LIST_SIZE, arena);
 	note->reason = action_note_next_text(&rest, TEXT_SIZE, arena);
 	note->tools = action_note_next_text(&rest, LIST_SIZE, arena);
-	note->summary = action_note_next_text(&rest, TEXT_SIZE, arena);
+	const enum action_verb verb = action_note_next_verb(&rest);
+	note->object = action_note_next_text(&rest, TEXT_SIZE, arena);
+	note->verb = note->object[0] == '\0' ? ACTION_OTHER : verb;
 	note->likely_ms = action_note_next_number(&rest, DURATION_MAX);
 	note->most_ms = action_note_next_number(&rest, DURATION_MAX);
 	note->limit_ms = action_note_next_number(&rest, DURATION_MAX);
@@ -247,16 +260,33 @@ const char *action_note_reason(const struct action_note *note, struct arena *are
 	return note->reason[0] == '\0' ? "" : arena_printf(arena, " (\"%s\")", note->reason);
 }
 
+const char *action_note_deed(const struct action_note *note, struct arena *arena)
+{
+	const bool is_open = note->outcome == NOTE_OPEN;
+	const struct action_verb_forms forms = action_verb_forms(note->verb);
+	if (note->verb == ACTION_OTHER)
+		return arena_printf(arena, "%s %s \"%s\"", note->user,
+				    is_open ? "is running" : "ran", note->command);
+	return arena_printf(arena, "%s %s%s %s", note->user, is_open ? "is " : "",
+			    is_open ? forms.progressive : forms.past, note->object);
+}
+
+/* An undo has no arguments, so only its object says what it is about. */
 const char *action_note_author(const struct action_note *note, struct arena *arena)
 {
-	return arena_printf(arena, "%s with holter: %s%s", note->user, note->command,
+	const bool is_undo = note->verb == ACTION_UNDO;
+	return arena_printf(arena, "%s with holter: %s%s%s%s", note->user, note->command,
+			    is_undo ? " " : "", is_undo ? note->object : "",
 			    action_note_reason(note, arena));
 }
 
 const char *action_note_sentence(const struct action_note *note, struct arena *arena)
 {
+	const char *deed = note->verb == ACTION_UNDO
+				   ? arena_printf(arena, "ran the undo of %s", note->object)
+				   : arena_printf(arena, "ran \"%s\"", note->command);
 	const char *said =
-		arena_printf(arena, "%s ran \"%s\" with holter%s: %s", note->user, note->command,
+		arena_printf(arena, "%s %s with holter%s: %s", note->user, deed,
 			     action_note_reason(note, arena), outcomes[note->outcome].words);
 	if (note->outcome == NOTE_OPEN)
 		return said;

@@ -12,6 +12,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "model/action_verb.h"
+
 struct arena;
 struct pacemaker;
 
@@ -52,7 +54,8 @@ struct action_note {
 		*changed; /* list: as `changed` in holter-events/1, or with a prefix from above */
 	const char *node; /* that it is about */
 	const char *reason;
-	const char *summary; /* "move web to node2" */
+	enum action_verb verb;
+	const char *object; /* of the verb: "web to node2" */
 	const char *tools; /* list: the programs that it runs */
 	int64_t likely_ms; /* the longest predicted downtime; 0: none, or unknown */
 	int64_t most_ms; /* its upper bound */
@@ -96,6 +99,9 @@ bool action_note_has(const char *list, const char *prefix, const char *name);
 
 /* `oper with holter: standby node3 ("new disk")` */
 const char *action_note_author(const struct action_note *note, struct arena *arena);
+
+/* `oper is moving web to node2`, or `oper moved web to node2` once it has an outcome. */
+const char *action_note_deed(const struct action_note *note, struct arena *arena);
 
 /* `oper ran "standby node3" with holter ("new disk"): done after 3s` */
 const char *action_note_sentence(const struct action_note *note, struct arena *arena);

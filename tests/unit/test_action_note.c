@@ -26,7 +26,8 @@ static const struct action_note move = {
 	.changed = "cli-prefer-web standby@n2",
 	.node = "",
 	.reason = "new disk",
-	.summary = "move web to n2",
+	.verb = ACTION_MOVE,
+	.object = "web to n2",
 	.tools = "crm_resource",
 	.likely_ms = 12000,
 	.most_ms = 20000,
@@ -76,6 +77,44 @@ static void a_note_that_is_cut_off_has_only_whole_fields(void **state)
 		assert_true(read.most_ms == 0 || read.most_ms == move.most_ms);
 	}
 	assert_true(valid > 50);
+	arena_free(arena);
+}
+
+static struct action_note reread(const struct action_note *note, struct arena *arena)
+{
+	struct action_note read;
+	assert_true(action_note_parse_begin(action_note_format_begin(note, arena), arena, &read));
+	action_note_parse_end(action_note_format_end(note, arena), &read);
+	return read;
+}
+
+static void only_a_typed_verb_changes_its_tense(void **state)
+{
+	struct arena *arena = arena_new();
+	struct action_note note = reread(&move, arena);
+	assert_string_equal(action_note_deed(&note, arena), "oper is moving web to n2");
+	note.outcome = NOTE_DONE;
+	assert_string_equal(action_note_deed(&note, arena), "oper moved web to n2");
+	note.verb = ACTION_OTHER;
+	note.object = "move web to n2";
+	note = reread(&note, arena);
+	assert_string_equal(action_note_deed(&note, arena), "oper ran \"move web n2\"");
+	arena_free(arena);
+}
+
+static void an_undo_has_no_nested_quotes(void **state)
+{
+	struct arena *arena = arena_new();
+	struct action_note note = move;
+	note.command = "undo";
+	note.verb = ACTION_UNDO;
+	note.object = "\"put n1 in standby\"";
+	note.reason = "";
+	note.outcome = NOTE_DONE;
+	note = reread(&note, arena);
+	assert_string_equal(
+		action_note_sentence(&note, arena),
+		"oper ran the undo of \"put n1 in standby\" with holter: done after 1s");
 	arena_free(arena);
 }
 
@@ -251,6 +290,8 @@ int main(void)
 {
 	static const struct CMUnitTest tests[] = {
 		cmocka_unit_test(its_predicted_outage_is_no_second_line_in_the_history),
+		cmocka_unit_test(only_a_typed_verb_changes_its_tense),
+		cmocka_unit_test(an_undo_has_no_nested_quotes),
 		cmocka_unit_test(a_hostile_reason_stays_one_clean_field),
 		cmocka_unit_test(a_note_that_is_cut_off_has_only_whole_fields),
 		cmocka_unit_test(predicted_downtime_is_planned_until_it_overruns),

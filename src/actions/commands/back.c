@@ -249,7 +249,7 @@ struct plan *back_plan(const struct back *back, const struct cluster *cluster, i
 	const struct back followed = back_follow_haproxy(plan, back, cluster);
 	back = &followed;
 	const struct step *steps = back->undo;
-	plan->summary = arena_printf(plan->arena, "undo \"%s\"", back->summary);
+	plan_summarize(plan, ACTION_UNDO, "\"%s\"", back->summary);
 	for (size_t i = 0; i < back->undo_count; i++) {
 		if (add_move_back(plan, &steps[i], back->undo_count - i, cluster))
 			i++;

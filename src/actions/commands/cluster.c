@@ -24,8 +24,8 @@ static bool plan_maintenance_mode(const struct command_input *input, struct plan
 				  UNUSED struct error *err)
 {
 	bool on = strcmp(input->values[0], "on") == 0;
-	plan->summary = on ? "put the cluster in maintenance mode"
-			   : "take the cluster out of maintenance mode";
+	plan_summarize(plan, on ? ACTION_PUT : ACTION_TAKE, "the cluster %s maintenance mode",
+		       on ? "in" : "out of");
 	if (on)
 		settings_set_property(input, plan, "enable maintenance mode",
 				      "disable maintenance mode", "maintenance-mode", "true");
@@ -48,7 +48,7 @@ static bool plan_fencing(const struct command_input *input, struct plan *plan,
 {
 	static const char *const texts[] = { "disable fencing", "enable fencing" };
 	bool on = strcmp(input->values[0], "on") == 0;
-	plan->summary = on ? "enable fencing" : "disable fencing";
+	plan_summarize(plan, ACTION_OTHER, "%s fencing", on ? "enable" : "disable");
 	settings_set_property(input, plan, texts[on], texts[!on],
 			      cib_option_name(input->cluster, "fencing-enabled"),
 			      on ? "true" : "false");
@@ -119,7 +119,7 @@ static bool is_activation(const struct command_input *input)
 
 static bool plan_activation(struct plan *plan, const char *id)
 {
-	plan->summary = arena_printf(plan->arena, "take ticket %s out of standby", id);
+	plan_summarize(plan, ACTION_TAKE, "ticket %s out of standby", id);
 	plan_note_add(plan, "this site already holds %s, but the ticket is in standby", id);
 	set_ticket(plan, CHANGE_TICKET_STANDBY, id, false);
 	return true;
@@ -155,9 +155,9 @@ static bool plan_ticket(const struct command_input *input, struct plan *plan,
 	const char *id = arena_strdup(plan->arena, input->values[1]);
 	if (is_activation(input))
 		return plan_activation(plan, id);
-	plan->summary = arena_printf(plan->arena, "%s ticket %s%s",
-				     strcmp(word, "standby") == 0 ? "put" : word, id,
-				     strcmp(word, "standby") == 0 ? " in standby" : "");
+	plan_summarize(plan, ACTION_OTHER, "%s ticket %s%s",
+		       strcmp(word, "standby") == 0 ? "put" : word, id,
+		       strcmp(word, "standby") == 0 ? " in standby" : "");
 	if (strcmp(word, "standby") == 0)
 		set_ticket(plan, CHANGE_TICKET_STANDBY, id, true);
 	else

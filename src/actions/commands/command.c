@@ -280,7 +280,8 @@ static bool plan_targets(const struct command_input *input, struct plan *plan, s
 		one.values[target] = input->targets[i];
 		plan->risk = command->risk;
 		const char *earlier_target = plan->target;
-		const char *earlier_summary = plan->summary;
+		const enum action_verb earlier_verb = plan->verb;
+		const char *earlier_object = plan->object;
 		if (done == 0)
 			plan->target = arena_strdup(plan->arena, input->targets[i]);
 		bool planned = plan_one(&one, plan, err);
@@ -294,7 +295,7 @@ static bool plan_targets(const struct command_input *input, struct plan *plan, s
 			risk = plan->risk > risk ? plan->risk : risk;
 		} else {
 			plan->steps.count = steps;
-			plan->summary = earlier_summary;
+			plan_summarize(plan, earlier_verb, "%s", text_or(earlier_object, ""));
 		}
 		/* Two instances of a clone are the same clone, which is restarted once. */
 		if (!planned || plan_drop_repeated(plan, steps))
@@ -308,8 +309,8 @@ static bool plan_targets(const struct command_input *input, struct plan *plan, s
 		return false;
 	plan->risk = risk;
 	if (done > 1)
-		plan->summary = arena_printf(plan->arena, "%s: %s and %zu more", command->name,
-					     plan->target, done - 1);
+		plan_summarize(plan, ACTION_OTHER, "%s: %s and %zu more", command->name,
+			       plan->target, done - 1);
 	return true;
 }
 

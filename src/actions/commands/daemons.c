@@ -323,7 +323,7 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 					 UNUSED struct error *err)
 {
 	const struct network_host *host = daemons_find_host(input, NULL);
-	plan->summary = arena_printf(plan->arena, "restart HAProxy on %s", plan->target);
+	plan_summarize(plan, ACTION_RESTART, "HAProxy on %s", plan->target);
 	plan->slack_ms = DAEMON_STOP_MS;
 	if (host != NULL && host->haproxy != NULL && !network_is_haproxy_down(host))
 		plan->renews = arena_strdup(plan->arena, host->haproxy->instance);
@@ -416,7 +416,7 @@ static bool daemons_plan_haproxy_reload(const struct command_input *input, struc
 					UNUSED struct error *err)
 {
 	const struct network_host *host = daemons_known_host(input);
-	plan->summary = arena_printf(plan->arena, "reload HAProxy on %s", host->name);
+	plan_summarize(plan, ACTION_OTHER, "reload HAProxy on %s", host->name);
 	const struct haproxy_runner runner = daemons_find_runner(input, host, plan->arena);
 	if (runner.container != NULL &&
 	    (!daemons_unit_reloads(host, runner.unit) || daemons_find_bundle(input) != NULL))
@@ -443,7 +443,7 @@ static bool daemons_plan_keepalived_restart(const struct command_input *input, s
 {
 	const struct network *network = network_of(input->cluster);
 	const struct network_host *host = daemons_known_host(input);
-	plan->summary = arena_printf(plan->arena, "restart keepalived on %s", host->name);
+	plan_summarize(plan, ACTION_RESTART, "keepalived on %s", host->name);
 	plan->risk = RISK_LOW;
 	for (size_t i = 0; i < network->vip_count; i++) {
 		const struct network_vip *vip = &network->vips[i];
@@ -553,7 +553,7 @@ static bool daemons_plan_resume(const struct command_input *input, struct plan *
 		return false;
 	const char *text = arena_printf(plan->arena, "resume %s", listener->name);
 	const char *pid = arena_printf(plan->arena, "%" PRId64, listener->pid);
-	plan->summary = arena_printf(plan->arena, "%s on %s", text, plan->target);
+	plan_summarize(plan, ACTION_OTHER, "%s on %s", text, plan->target);
 	if (listener->pid == 0) {
 		DAEMONS_RUN(input, plan, text, "systemctl", "kill", "--signal=CONT", "--",
 			    listener->name);
@@ -592,7 +592,7 @@ static bool daemons_plan_start(const struct command_input *input, struct plan *p
 	if (listener == NULL)
 		return false;
 	const char *unit = listener->name;
-	plan->summary = arena_printf(plan->arena, "start %s on %s", unit, plan->target);
+	plan_summarize(plan, ACTION_START, "%s on %s", unit, plan->target);
 	if (listener->state == LISTENER_FAILED)
 		DAEMONS_RUN(input, plan,
 			    arena_printf(plan->arena, "reset the start limit of %s", unit),

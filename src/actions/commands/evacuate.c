@@ -127,7 +127,7 @@ static bool plan_evacuate(const struct command_input *input, struct plan *plan, 
 					   .wanted = true };
 	const struct condition idle = { .kind = CONDITION_NO_SESSIONS, .name = name };
 	const struct condition empty = { .kind = CONDITION_EMPTY, .name = name };
-	plan->summary = arena_printf(plan->arena, "evacuate %s", name);
+	plan_summarize(plan, ACTION_EVACUATE, "%s", name);
 	VEC_PUSH(&plan->evacuated, const char *, name);
 	balancers_warn_unread(input->cluster, NULL, plan);
 	if (!drain_servers(input, plan, node, err))
@@ -292,7 +292,7 @@ static bool plan_restore(const struct command_input *input, struct plan *plan, s
 	const struct cluster_node *node = cluster_node_find(input->cluster, input->values[0]);
 	const char *name = arena_strdup(plan->arena, node->name);
 	const struct condition active = { .kind = CONDITION_STANDBY, .name = name };
-	plan->summary = arena_printf(plan->arena, "restore %s", name);
+	plan_summarize(plan, ACTION_RESTORE, "%s", name);
 	balancers_warn_unread(input->cluster, node, plan);
 	if (evacuate_is_standby(input->cluster, node)) {
 		end_standby(input, plan, name);

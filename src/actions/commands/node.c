@@ -36,7 +36,7 @@ static bool plan_standby(const struct command_input *input, struct plan *plan,
 			 UNUSED struct error *err)
 {
 	const struct cluster_node *node = cluster_node_find(input->cluster, input->values[0]);
-	plan->summary = arena_printf(plan->arena, "put %s in standby", node->name);
+	plan_summarize(plan, ACTION_PUT, "%s in standby", node->name);
 	set_node_attribute(input, plan, arena_printf(plan->arena, "put %s in standby", node->name),
 			   node->name, "standby", "on");
 	return true;
@@ -78,7 +78,7 @@ static bool plan_unstandby(const struct command_input *input, struct plan *plan,
 			   UNUSED struct error *err)
 {
 	const struct cluster_node *node = cluster_node_find(input->cluster, input->values[0]);
-	plan->summary = arena_printf(plan->arena, "take %s out of standby", node->name);
+	plan_summarize(plan, ACTION_TAKE, "%s out of standby", node->name);
 	note_drained(input->cluster, node, plan);
 	end_standby(input, plan, node->name);
 	return true;
@@ -116,8 +116,8 @@ static bool plan_maintenance(const struct command_input *input, struct plan *pla
 {
 	bool on = strcmp(input->values[0], "on") == 0;
 	const struct cluster_node *node = cluster_node_find(input->cluster, input->values[1]);
-	plan->summary = on ? arena_printf(plan->arena, "put %s in maintenance", node->name)
-			   : arena_printf(plan->arena, "take %s out of maintenance", node->name);
+	plan_summarize(plan, on ? ACTION_PUT : ACTION_TAKE, "%s %s maintenance", node->name,
+		       on ? "in" : "out of");
 	if (on)
 		set_node_attribute(input, plan,
 				   arena_printf(plan->arena, "put %s in maintenance", node->name),
@@ -229,8 +229,8 @@ static bool plan_fence(const struct command_input *input, struct plan *plan,
 	const char *name = arena_strdup(plan->arena, node->name);
 	const char *text = input->off ? arena_printf(plan->arena, "fence %s (off)", name)
 				      : arena_printf(plan->arena, "fence %s (reboot)", name);
-	plan->summary = arena_printf(plan->arena, "fence %s%s", name,
-				     input->off ? " and leave it off" : "");
+	plan_summarize(plan, ACTION_OTHER, "fence %s%s", name,
+		       input->off ? " and leave it off" : "");
 	if (input->cluster->pacemaker->summary.stonith_enabled == TRI_FALSE)
 		plan_note_add(plan, "fencing is disabled in this cluster (%s)",
 			      cib_option_name(input->cluster, "fencing-enabled"));
@@ -338,7 +338,7 @@ static bool plan_confirm_fenced(const struct command_input *input, struct plan *
 			      "still a member",
 			      node->name);
 	const char *name = arena_strdup(plan->arena, node->name);
-	plan->summary = arena_printf(plan->arena, "confirm that %s is off", name);
+	plan_summarize(plan, ACTION_OTHER, "confirm that %s is off", name);
 	ask_whether_alive(input->cluster, node, name, plan);
 	struct step *step = plan_tool(
 		plan,
@@ -369,8 +369,8 @@ static bool plan_fencing_cleanup(const struct command_input *input, struct plan 
 	const char *name = arena_strdup(plan->arena, input->values[0]);
 	const struct condition gone = { .kind = CONDITION_NO_FENCING_FAILURE, .name = name };
 	plan->risk = RISK_LOW;
-	plan->summary = arena_printf(plan->arena, "clean up the fencing history%s%s",
-				     name == NULL ? "" : " of ", name == NULL ? "" : name);
+	plan_summarize(plan, ACTION_OTHER, "clean up the fencing history%s%s",
+		       name == NULL ? "" : " of ", name == NULL ? "" : name);
 	struct step *step =
 		plan_tool(plan, "delete the fencing history", "stonith_admin", "--cleanup",
 			  option_word(plan, "history", name == NULL ? "*" : name), NULL);

@@ -404,18 +404,17 @@ static const char *operation_describe(struct plan *plan, const struct edit *edit
 				  ? NULL
 				  : cib_value(&edit->before->attributes, edit->name);
 	if (edit->name == NULL) {
-		plan->summary =
-			arena_printf(plan->arena, "delete the %s operation of %s", edit->task, id);
+		plan_summarize(plan, ACTION_OTHER, "delete the %s operation of %s", edit->task, id);
 		return arena_printf(plan->arena, "delete operation %s", edit->id);
 	}
 	if (edit->value == NULL) {
-		plan->summary =
-			arena_printf(plan->arena, "delete %s %s of %s", edit->task, edit->name, id);
+		plan_summarize(plan, ACTION_OTHER, "delete %s %s of %s", edit->task, edit->name,
+			       id);
 		return arena_printf(plan->arena, "delete %s of operation %s (was %s)", edit->name,
 				    edit->id, text_or(old, "not set"));
 	}
-	plan->summary = arena_printf(plan->arena, "set %s %s of %s to %s", edit->task, edit->name,
-				     id, edit->value);
+	plan_summarize(plan, ACTION_OTHER, "set %s %s of %s to %s", edit->task, edit->name, id,
+		       edit->value);
 	if (edit->before == NULL)
 		return arena_printf(plan->arena, "add operation %s with %s=%s", edit->id,
 				    edit->name, edit->value);

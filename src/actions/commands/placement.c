@@ -417,7 +417,7 @@ static bool plan_ban_from(const struct command_input *input, struct plan *plan,
 	if (!check_schema(input, &banned, &by_us, err))
 		return false;
 	const struct cib_constraint ban = make_constraint(input, &banned, id, node, "-INFINITY");
-	plan->summary = arena_printf(plan->arena, "ban %s from %s", target->id, node);
+	plan_summarize(plan, ACTION_BAN, "%s from %s", target->id, node);
 	const char *text = arena_printf(plan->arena, "ban %s from %s%s", target->id,
 					banned.promotable ? "promotion on " : "", node);
 	const struct condition there =
@@ -498,7 +498,7 @@ static bool plan_move_to(const struct command_input *input, struct plan *plan,
 		make_constraint(input, target, id, node, "INFINITY");
 	if (!check_schema(input, target, &by_us, err))
 		return false;
-	plan->summary = arena_printf(plan->arena, "move %s to %s", target->id, node);
+	plan_summarize(plan, ACTION_MOVE, "%s to %s", target->id, node);
 	const char *hindrance = lookup_hindrance(to);
 	if (hindrance != NULL)
 		plan_note_add(plan, "%s %s", node, hindrance);
@@ -560,7 +560,7 @@ static void plan_rest(const struct command_input *input, struct plan *plan,
 	const struct cib_constraint *ban = find_made(input, target, BAN);
 	if (ban != NULL && ban != made) /* that of a sticky resource */
 		constraint_delete(plan, ban);
-	plan->summary = arena_printf(plan->arena, "finish moving %s", target->id);
+	plan_summarize(plan, ACTION_OTHER, "finish moving %s", target->id);
 	plan_expect(plan, &there);
 }
 
@@ -618,7 +618,7 @@ static bool plan_move(const struct command_input *typed, struct plan *plan, stru
 		return plan_move_to(input, plan, &target, err);
 	if (!plan_ban_from(input, plan, &target, err))
 		return false;
-	plan->summary = arena_printf(plan->arena, "move %s away from its current node", target.id);
+	plan_summarize(plan, ACTION_MOVE, "%s away from its current node", target.id);
 	return true;
 }
 
@@ -721,7 +721,7 @@ static bool plan_clear(const struct command_input *input, struct plan *plan,
 		plan->steps.count--;
 	clear_each(input, plan, id, node, NULL);
 	plan->target = arena_strdup(plan->arena, id);
-	plan->summary = arena_printf(plan->arena, "clear the move and ban constraints of %s", id);
+	plan_summarize(plan, ACTION_CLEAR, "the move and ban constraints of %s", id);
 	return true;
 }
 

@@ -117,6 +117,19 @@ void plan_warn(struct plan *plan, const char *fmt, ...)
 	va_end(args);
 }
 
+void plan_summarize(struct plan *plan, enum action_verb verb, const char *fmt, ...)
+{
+	va_list args;
+	va_start(args, fmt);
+	plan->object = arena_vprintf(plan->arena, fmt, args);
+	va_end(args);
+	plan->verb = verb;
+	plan->summary = verb == ACTION_OTHER
+				? plan->object
+				: arena_printf(plan->arena, "%s %s",
+					       action_verb_forms(verb).imperative, plan->object);
+}
+
 /* The words of a command line, which ends with NULL. */
 static const char *const *copy_argv(struct arena *arena, const char *const *from)
 {
@@ -221,7 +234,7 @@ struct plan *plan_of_steps(const struct command *command, const char *summary,
 	struct plan *plan = xcalloc(1, sizeof(*plan));
 	plan->arena = arena_new();
 	plan->command = command;
-	plan->summary = arena_strdup(plan->arena, summary);
+	plan_summarize(plan, ACTION_OTHER, "%s", summary);
 	plan->target = plan->summary;
 	plan->planned_ms = now_ms;
 	plan->data_ms = -1;

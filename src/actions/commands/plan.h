@@ -15,6 +15,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/vec.h"
+#include "model/action_verb.h"
 
 struct command;
 
@@ -128,7 +129,9 @@ struct step {
 struct plan {
 	struct arena *arena; /* all of it */
 	const struct command *command;
-	const char *summary; /* "move web to node1" */
+	const char *summary; /* "move web to node1"; plan_summarize() sets it and its two parts */
+	enum action_verb verb;
+	const char *object; /* "web to node1" */
 	const char
 		*target; /* what is typed to confirm: the target's name; several: the first one's */
 	enum risk risk;
@@ -220,6 +223,10 @@ struct step *plan_haproxy(struct plan *plan, const char *text, const char *insta
 /* One that is there is not added. */
 void plan_note_add(struct plan *plan, const char *fmt, ...) PRINTF_LIKE(2, 3);
 void plan_warn(struct plan *plan, const char *fmt, ...) PRINTF_LIKE(2, 3);
+
+/* Sets the summary: the verb, and then this text. */
+void plan_summarize(struct plan *plan, enum action_verb verb, const char *fmt, ...)
+	PRINTF_LIKE(3, 4);
 
 /* The undo of a step, for step->undo; the first one is run first. */
 struct step *plan_undo_tool(struct plan *plan, struct step *of, const char *text,

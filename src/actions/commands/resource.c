@@ -94,7 +94,7 @@ static bool plan_start(const struct command_input *input, struct plan *plan,
 {
 	size_t whole;
 	const char *id = aim_at_whole(input, plan, &whole);
-	plan->summary = arena_printf(plan->arena, "start %s", id);
+	plan_summarize(plan, ACTION_START, "%s", id);
 	top_level_start(input, plan, id);
 	return true;
 }
@@ -114,7 +114,7 @@ static bool plan_stop(const struct command_input *input, struct plan *plan,
 	size_t whole;
 	const char *id = aim_at_whole(input, plan, &whole);
 	top_level_stop(input, plan, id);
-	plan->summary = arena_printf(plan->arena, "stop %s", id);
+	plan_summarize(plan, ACTION_STOP, "%s", id);
 	return true;
 }
 
@@ -190,7 +190,7 @@ static bool plan_restart(const struct command_input *input, struct plan *plan, s
 {
 	size_t whole;
 	const char *id = aim_at_whole(input, plan, &whole);
-	plan->summary = arena_printf(plan->arena, "restart %s", id);
+	plan_summarize(plan, ACTION_RESTART, "%s", id);
 	size_t first = plan->steps.count;
 	if (input->earlier_count > 0) {
 		await_stop(plan, id);
@@ -247,7 +247,7 @@ static bool plan_managed(const struct command_input *input, struct plan *plan, b
 	const struct condition wanted = { .kind = CONDITION_MANAGED,
 					  .name = id,
 					  .wanted = managed };
-	plan->summary = arena_printf(plan->arena, "%smanage %s", managed ? "" : "un", id);
+	plan_summarize(plan, ACTION_OTHER, "%smanage %s", managed ? "" : "un", id);
 	top_level_manage(input, plan, id, managed);
 	plan_expect(plan, &wanted);
 	return true;
@@ -295,8 +295,8 @@ static bool resource_plan_maintenance(const struct command_input *input, struct 
 	bool on = strcmp(input->values[0], "on") == 0;
 	named.values[0] = input->values[1];
 	const char *id = aim_at_whole(&named, plan, &whole);
-	plan->summary = arena_printf(
-		plan->arena, on ? "put %s in maintenance" : "take %s out of maintenance", id);
+	plan_summarize(plan, on ? ACTION_PUT : ACTION_TAKE, "%s %s maintenance", id,
+		       on ? "in" : "out of");
 	top_level_maintain(input, plan, id, on);
 	return true;
 }
@@ -626,10 +626,10 @@ static bool plan_forget(const struct command_input *input, struct plan *plan,
 		index = lookup_outermost(input->cluster, index);
 		whole = input->cluster->resources[index].pcmk->id;
 	}
-	plan->summary = arena_printf(plan->arena, "%s %s%s%s",
-				     kind == STEP_CALL_CLEANUP ? "clean up" : "refresh",
-				     id == NULL ? "all resources" : id, node == NULL ? "" : " on ",
-				     node == NULL ? "" : node);
+	plan_summarize(plan, ACTION_OTHER, "%s %s%s%s",
+		       kind == STEP_CALL_CLEANUP ? "clean up" : "refresh",
+		       id == NULL ? "all resources" : id, node == NULL ? "" : " on ",
+		       node == NULL ? "" : node);
 	if (kind == STEP_CALL_CLEANUP)
 		note_probes(input->cluster, plan, whole, node);
 	if (kind == STEP_CALL_CLEANUP && node != NULL)
@@ -659,7 +659,7 @@ static bool plan_node_cleanup(const struct command_input *input, struct plan *pl
 {
 	const char *node = arena_strdup(plan->arena, input->values[0]);
 	note_probes(input->cluster, plan, NULL, node);
-	plan->summary = arena_printf(plan->arena, "clean up all failures on %s", node);
+	plan_summarize(plan, ACTION_OTHER, "clean up all failures on %s", node);
 	resource_clean_guests(input, plan, NULL, NULL, node);
 	forget(input, plan, STEP_CALL_CLEANUP, NULL, node);
 	return true;
@@ -732,8 +732,7 @@ static bool plan_fail_count(const struct command_input *input, struct plan *plan
 	if (plan->notes.count == 0)
 		plan_note_add(plan, "%s: fail count 0 on %s%s", id,
 			      text_or(input->values[2], "all nodes"), lag);
-	plan->summary =
-		arena_printf(plan->arena, "%s the fail count of %s", reset ? "reset" : "show", id);
+	plan_summarize(plan, ACTION_OTHER, "%s the fail count of %s", reset ? "reset" : "show", id);
 	return true;
 }
 

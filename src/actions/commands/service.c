@@ -411,8 +411,7 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 		return false;
 	const struct node_service *s = target.service;
 	plan->target = arena_strdup(plan->arena, target.server->row->name);
-	plan->summary = arena_printf(plan->arena, "restart %s on %s", service_unit_name(s),
-				     target.node->name);
+	plan_summarize(plan, ACTION_RESTART, "%s on %s", service_unit_name(s), target.node->name);
 	plan->risk = RISK_LOW;
 	plan->slack_ms = SERVICE_START_MS;
 	service_warn_of_data_loss(c, plan, &target);

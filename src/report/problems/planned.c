@@ -3,10 +3,8 @@
 
 #include "report/problems/planned.h"
 
-#include <string.h>
 #include <sys/param.h>
 
-#include "base/attr.h"
 #include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -123,33 +121,6 @@ bool planned_covers_sources(const struct action_note *note, const struct world_c
 	return note != NULL;
 }
 
-/* "oper is moving web to node2", or "oper moved web to node2". */
-static const char *planned_deed(const struct action_note *note, struct arena *arena)
-{
-	static const char *const verbs[][3] = {
-		{ "ban ", "banning", "banned" },
-		{ "clear ", "clearing", "cleared" },
-		{ "evacuate ", "evacuating", "evacuated" },
-		{ "move ", "moving", "moved" },
-		{ "put ", "putting", "put" },
-		{ "restart ", "restarting", "restarted" },
-		{ "restore ", "restoring", "restored" },
-		{ "start ", "starting", "started" },
-		{ "stop ", "stopping", "stopped" },
-		{ "take ", "taking", "took" },
-		{ "undo ", "undoing", "undid" },
-	};
-	const bool is_open = note->outcome == NOTE_OPEN;
-	for (size_t i = 0; i < ARRAY_SIZE(verbs); i++) {
-		if (text_has_prefix(note->summary, verbs[i][0]))
-			return arena_printf(arena, "%s %s%s %s", note->user, is_open ? "is " : "",
-					    verbs[i][is_open ? 1 : 2],
-					    note->summary + strlen(verbs[i][0]));
-	}
-	return arena_printf(arena, "%s %s \"%s\"", note->user, is_open ? "is running" : "ran",
-			    note->command);
-}
-
 static const char *planned_seconds(int64_t ms, struct arena *arena)
 {
 	return arena_strdup(arena, CLOCK_DURATION(MAX((ms + 500) / 1000, 1) * 1000));
@@ -194,7 +165,7 @@ const char *planned_line(const struct action_note *note, const struct world_clus
 	const char *more = others == 0 ? ""
 				       : arena_printf(arena, " · %zu other problem%s", others,
 						      others == 1 ? "" : "s");
-	const char *deed = planned_deed(note, arena);
+	const char *deed = action_note_deed(note, arena);
 	const char *line =
 		arena_printf(arena, "PLANNED  %s%s%s%s", deed, action_note_reason(note, arena),
 			     planned_progress(note, wc, now_ms, NAMED_MOST, arena), more);
@@ -232,7 +203,7 @@ const char *planned_summary(const struct world_cluster *wc, const struct live_in
 		const struct names names = { services, incident->toll_count };
 		const char *said = arena_printf(
 			arena, "%s %s%s", CLOCK_LOCAL(incident->began_ms, CLOCK_MINUTES),
-			planned_deed(note, arena), action_note_reason(note, arena));
+			action_note_deed(note, arena), action_note_reason(note, arena));
 		if (names.count == 0)
 			return said;
 		return arena_printf(arena, "%s; %s down for %s, as planned", said,
