@@ -106,8 +106,14 @@ const char *action_note_format_begin(const struct action_note *note, struct aren
 
 const char *action_note_format_end(const struct action_note *note, struct arena *arena)
 {
-	return arena_printf(arena, VERSION "%" PRId64 "/%s/%" PRId64 "/", note->id,
-			    outcomes[note->outcome].word, note->took_ms);
+	struct bytes out = { 0 };
+	bytes_printf(&out, VERSION "%" PRId64 "/%s/%" PRId64 "/", note->id,
+		     outcomes[note->outcome].word, note->took_ms);
+	if (note->down_ms > 0) {
+		bytes_printf(&out, "%" PRId64 "/%" PRId64 "/", note->down_ms, note->down_count);
+		action_note_put_list(&out, note->down);
+	}
+	return arena_take(arena, &out);
 }
 
 /* Decodes the next field. One without its slash was cut off, and is empty. */
@@ -174,7 +180,21 @@ bool action_note_parse_begin(const char *value, struct arena *arena, struct acti
 	return note->id > 0 && note->user[0] != '\0' && note->command[0] != '\0';
 }
 
-bool action_note_parse_end(const char *value, struct action_note *note)
+/* Several logs can have the same outcome, and cut it off at different places. */
+static void action_note_parse_impact(const char *rest, struct arena *arena,
+				     struct action_note *note)
+{
+	const int64_t down_ms = action_note_next_number(&rest, DURATION_MAX);
+	const int64_t count = action_note_next_number(&rest, INT32_MAX);
+	const char *down = action_note_next_text(&rest, LIST_SIZE, arena);
+	if (count == 0 || (down[0] == '\0' && note->down_ms > 0))
+		return;
+	note->down_ms = down_ms;
+	note->down_count = count;
+	note->down = down;
+}
+
+bool action_note_parse_end(const char *value, struct arena *arena, struct action_note *note)
 {
 	char word[32];
 	if (!text_has_prefix(value, VERSION))
@@ -188,6 +208,7 @@ bool action_note_parse_end(const char *value, struct action_note *note)
 			continue;
 		note->outcome = i;
 		note->took_ms = action_note_next_number(&rest, DURATION_MAX);
+		action_note_parse_impact(rest, arena, note);
 		return true;
 	}
 	return false;
@@ -209,10 +230,10 @@ static void action_note_read_begin(struct action_notes *notes, const struct pcmk
 }
 
 static void action_note_read_end(struct action_notes *notes, UNUSED const struct pcmk_node *node,
-				 const char *value, UNUSED struct arena *arena)
+				 const char *value, struct arena *arena)
 {
 	for (size_t i = 0; i < notes->count; i++)
-		action_note_parse_end(value, &notes->items[i]);
+		action_note_parse_end(value, arena, &notes->items[i]);
 }
 
 static void action_note_read_all(struct action_notes *notes, const struct pacemaker *status,
@@ -258,6 +279,22 @@ bool action_note_has(const char *list, const char *prefix, const char *name)
 const char *action_note_reason(const struct action_note *note, struct arena *arena)
 {
 	return note->reason[0] == '\0' ? "" : arena_printf(arena, " (\"%s\")", note->reason);
+}
+
+const char *action_note_impact(const struct action_note *note, struct arena *arena)
+{
+	if (note->down_ms == 0)
+		return NULL;
+	const char *blank = strchr(note->down, ' ');
+	const char *who = arena_printf(arena, "%" PRId64 " service%s", note->down_count,
+				       note->down_count == 1 ? "" : "s");
+	if (note->down_count == 1 && note->down[0] != '\0')
+		who = note->down;
+	else if (note->down_count == ACTION_NOTE_NAMED && blank != NULL)
+		who = arena_printf(arena, "%.*s and%s", (int)(blank - note->down), note->down,
+				   blank);
+	return arena_printf(arena, "%s down for %s", who,
+			    CLOCK_DURATION(MAX((note->down_ms + 500) / 1000, 1) * 1000));
 }
 
 const char *action_note_deed(const struct action_note *note, struct arena *arena)

@@ -30,6 +30,9 @@ struct pacemaker;
 #define ACTION_NOTE_HAPROXY "#haproxy@"
 #define ACTION_NOTE_SERVERS "#servers@"
 
+/* A line of a log has room for few names. */
+#define ACTION_NOTE_NAMED 2
+
 /* X(enumerator, word in the attribute, words for people) */
 #define ACTION_NOTE_OUTCOMES(X) \
 	X(NOTE_OPEN, "", "no outcome recorded") \
@@ -65,6 +68,9 @@ struct action_note {
 
 	enum note_outcome outcome;
 	int64_t took_ms; /* unless it is open */
+	int64_t down_ms; /* the longest measured outage of a service; 0: none, or unknown */
+	int64_t down_count; /* of such services */
+	const char *down; /* list: the first ACTION_NOTE_NAMED of them, if `down_ms` is set */
 	const char *holder; /* the node that has the attribute; only from action_note_list() */
 };
 
@@ -86,7 +92,7 @@ const char *action_note_format_end(const struct action_note *note, struct arena 
 bool action_note_parse_begin(const char *value, struct arena *arena, struct action_note *note);
 
 /* Sets the outcome, if the value is the end of this note. */
-bool action_note_parse_end(const char *value, struct action_note *note);
+bool action_note_parse_end(const char *value, struct arena *arena, struct action_note *note);
 
 /* The last action of each login. `status` may be NULL. */
 struct action_notes action_note_list(const struct pacemaker *status, struct arena *arena);
@@ -105,6 +111,9 @@ const char *action_note_deed(const struct action_note *note, struct arena *arena
 
 /* `oper ran "standby node3" with holter ("new disk"): done after 3s` */
 const char *action_note_sentence(const struct action_note *note, struct arena *arena);
+
+/* "shop and wiki down for 8s", or NULL if it has no measured outage. */
+const char *action_note_impact(const struct action_note *note, struct arena *arena);
 
 /* ` ("new disk")`, or "". */
 const char *action_note_reason(const struct action_note *note, struct arena *arena);

@@ -70,8 +70,8 @@ static void timeline_put_story(struct paper *paper, const struct incidents *inci
 	const struct timeline *t = incidents->timeline;
 	const struct stories *stories = &incidents->stories;
 	char words[LINE_SIZE];
-	timeline_put_event(paper, t, root, story_words(t, stories, root, words, sizeof(words)),
-			   false);
+	timeline_put_event(paper, t, root,
+			   incident_story_line(incidents, root, words, sizeof(words)), false);
 	struct vec lines = story_lines(t, stories, root);
 	VEC_FOREACH (const struct story_line, line, &lines) {
 		const char *text = t->events[line->at].text;
@@ -247,7 +247,7 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 		grid_put(&grid, t->events[stories->roots[i]].id);
 		grid_put(&grid, stories->roots[i] != i
 					? NULL
-					: story_words(t, stories, i, text, sizeof(text)));
+					: incident_story_line(incidents, i, text, sizeof(text)));
 		grid_put(&grid, event->changed);
 		grid_put(&grid, incident == NULL ? NULL : t->events[incident->main].id);
 		grid_put(&grid, incident == NULL || incident->main != i

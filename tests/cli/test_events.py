@@ -253,6 +253,40 @@ class Events(Told):
         self.assertIn("(ada with holter)", own["text"])
         self.assertEqual([(e["kind"], e["cause"], "ada" in e["text"]) for e in others], [("configuration", None, False)] * 3)
 
+    @staticmethod
+    def logged(second, node, program, text):
+        return f"2026-03-02T05:10:{second:02}.100000-0500 {node} {program}[9]:  notice: {text}\n"
+
+    def summaries(self):
+        return [e["told"] for e in self.events() if e["told"]]
+
+    def operated(self, second, task, node):
+        return self.logged(second, node, "pacemaker-controld", f"Result of {task} operation for shop on {node}: ok")
+
+    def test_a_reboot_is_one_line_and_needs_a_sign_of_the_boot(self):
+        # The stop of shop is logged before anything shows that its node is leaving.
+        self.put("mars/pacemaker.log",
+                 self.logged(2, "mars", "pacemaker-attrd", "Setting shutdown[venus]: (unset) -> 1772446202") + self.operated(3, "start", "mars")
+                 + self.logged(4, "mars", "pacemaker-controld", "Node venus state is now lost")
+                 + self.logged(24, "mars", "pacemaker-controld", "Node venus state is now member"))
+        self.put("venus/pacemaker.log", self.operated(0, "stop", "venus"))
+        rest = "; back after 20s; shop moved to mars; shop down for 3s"
+        self.assertEqual(self.summaries(), ["venus left the cluster" + rest])
+        self.put("venus/journal.txt", self.logged(15, "venus", "systemd-logind", "New seat seat0.").replace(" notice: ", ""))
+        self.assertEqual(self.summaries(), ["venus rebooted" + rest])
+
+    def test_an_action_ends_with_its_impact(self):
+        def move(impact):
+            begun = "Setting holter-action-ada[mars]: (unset) -> 1/7/ada/move,shop,venus//////////shop/shop/"
+            self.put("mars/pacemaker.log", self.logged(1, "mars", "pacemaker-attrd", begun) + self.operated(2, "stop", "mars")
+                     + self.logged(9, "mars", "pacemaker-attrd", f"Setting holter-result-ada[mars]: (unset) -> 1/7/done/8000/{impact}"))
+            self.put("venus/pacemaker.log", self.operated(8, "start", "venus"))
+            return self.summaries()
+
+        done = 'ada ran "move shop venus" with holter: done after 8s; shop moved to venus; '
+        self.assertEqual(move(""), [done + "shop down for 6s"])
+        self.assertEqual(move("7000/2/till,wiki/"), [done + "till and wiki down for 7s"])
+
     def test_what_followed_has_its_cause_and_stands_below_it(self):
         self.lose_venus()
         lost, server, fenced, start = self.events()

@@ -84,7 +84,7 @@ static struct action_note reread(const struct action_note *note, struct arena *a
 {
 	struct action_note read;
 	assert_true(action_note_parse_begin(action_note_format_begin(note, arena), arena, &read));
-	action_note_parse_end(action_note_format_end(note, arena), &read);
+	action_note_parse_end(action_note_format_end(note, arena), arena, &read);
 	return read;
 }
 
@@ -99,6 +99,24 @@ static void only_a_typed_verb_changes_its_tense(void **state)
 	note.object = "move web to n2";
 	note = reread(&note, arena);
 	assert_string_equal(action_note_deed(&note, arena), "oper ran \"move web n2\"");
+	arena_free(arena);
+}
+
+static void an_outcome_has_the_measured_downtime(void **state)
+{
+	struct arena *arena = arena_new();
+	struct action_note note = move;
+	note.outcome = NOTE_DONE;
+	struct action_note read = reread(&note, arena);
+	assert_null(action_note_impact(&read, arena));
+	note.down_ms = 7600;
+	note.down_count = 2;
+	note.down = "shop wiki";
+	read = reread(&note, arena);
+	assert_string_equal(action_note_impact(&read, arena), "shop and wiki down for 8s");
+	note.down_count = 5;
+	read = reread(&note, arena);
+	assert_string_equal(action_note_impact(&read, arena), "5 services down for 8s");
 	arena_free(arena);
 }
 
@@ -292,6 +310,7 @@ int main(void)
 		cmocka_unit_test(its_predicted_outage_is_no_second_line_in_the_history),
 		cmocka_unit_test(only_a_typed_verb_changes_its_tense),
 		cmocka_unit_test(an_undo_has_no_nested_quotes),
+		cmocka_unit_test(an_outcome_has_the_measured_downtime),
 		cmocka_unit_test(a_hostile_reason_stays_one_clean_field),
 		cmocka_unit_test(a_note_that_is_cut_off_has_only_whole_fields),
 		cmocka_unit_test(predicted_downtime_is_planned_until_it_overruns),

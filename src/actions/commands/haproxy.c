@@ -137,12 +137,13 @@ static void aim(const struct command_input *input, struct plan *plan, const stru
 	const char *verb = input->command->name;
 	const char *whole = strstr(input->values[0], "/*") == NULL ? name : proxy->row->proxy;
 	plan->target = arena_strdup(plan->arena, whole);
-	plan->summary =
-		count < 2 ? arena_printf(plan->arena, "%s %s%s%s (HAProxy %s)", verb,
-					 proxy->row->proxy, how->type == HAP_SERVER ? "/" : "",
-					 how->type == HAP_SERVER ? name : "", proxy->instance)
-			  : arena_printf(plan->arena, "%s %s (%zu %ss)", verb, whole, count,
-					 how->type == HAP_SERVER ? "server" : "frontend");
+	plan_summarize(plan, ACTION_OTHER, "%s",
+		       count < 2
+			       ? arena_printf(plan->arena, "%s %s%s%s (HAProxy %s)", verb,
+					      proxy->row->proxy, how->type == HAP_SERVER ? "/" : "",
+					      how->type == HAP_SERVER ? name : "", proxy->instance)
+			       : arena_printf(plan->arena, "%s %s (%zu %ss)", verb, whole, count,
+					      how->type == HAP_SERVER ? "server" : "frontend"));
 }
 
 /* Whether a row that the words name needs anything. False with `err`: the first reason, or `already`. */

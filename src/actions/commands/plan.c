@@ -120,9 +120,12 @@ void plan_warn(struct plan *plan, const char *fmt, ...)
 void plan_summarize(struct plan *plan, enum action_verb verb, const char *fmt, ...)
 {
 	va_list args;
+	struct vec texts = { 0 };
 	va_start(args, fmt);
-	plan->object = arena_vprintf(plan->arena, fmt, args);
+	add_text(plan, &texts, fmt, args);
 	va_end(args);
+	plan->object = *(const char **)texts.items;
+	vec_done(&texts);
 	plan->verb = verb;
 	plan->summary = verb == ACTION_OTHER
 				? plan->object

@@ -696,6 +696,20 @@ static void incident_mark_addresses(const struct timeline *timeline, size_t serv
 	map_done(&addresses);
 }
 
+/* Keeps the outages that planned work has caused without becoming an incident. */
+static void incident_keep_brief_outages(struct incidents *incidents)
+{
+	VEC_FOREACH (const struct outage, outage, &incidents->missed) {
+		struct outage copy = *outage;
+		copy.incident = incidents->stories.roots[outage->event];
+		if (incidents->of[outage->event] == INCIDENT_NONE &&
+		    outage->lost_ms >= NOTICED_MS && outage->to_ms != CLOCK_UNKNOWN &&
+		    timeline_event_is_work(&incidents->timeline->events[copy.incident]))
+			VEC_PUSH(&incidents->brief, struct outage, copy);
+	}
+	incident_merge_outages(&incidents->brief);
+}
+
 void incidents_assign_outages(struct incidents *incidents)
 {
 	struct vec *missed = &incidents->missed;
@@ -953,6 +967,7 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 	incident_attach_episodes(&f);
 	incident_group(&f);
 	incident_assign_events(&f);
+	incident_keep_brief_outages(&incidents);
 	incidents_assign_outages(&incidents);
 	incident_mark_addresses(timeline,
 				services->recorded ? 0 : incident_count_services(services),
@@ -971,6 +986,7 @@ void incidents_done(struct incidents *incidents)
 {
 	account_done(&incidents->account);
 	vec_done(&incidents->missed);
+	vec_done(&incidents->brief);
 	vec_done(&incidents->found);
 	story_done_all(&incidents->stories);
 	free(incidents->of);

@@ -78,6 +78,7 @@ struct incidents {
 		shown; /* by event: whether reports list it (history/incident/focus.h); NULL: all */
 	struct account account; /* of outages, by the events and the states */
 	struct vec missed; /* struct outage */
+	struct vec brief; /* the same, of work that was no incident; their `incident` is its root */
 	struct vec found;
 	struct arena *arena; /* for copies from the states, which the caller goes on to correct */
 };
@@ -174,6 +175,9 @@ char *incident_headline(const struct incidents *incidents, const struct incident
 			char *out, size_t size);
 char *incident_explanation(const struct incidents *incidents, const struct incident *incident,
 			   char *out, size_t size);
+
+/* The sentence of a story. That of an operator's work ends with its impact. */
+char *incident_story_line(const struct incidents *incidents, size_t root, char *out, size_t size);
 
 /* All in one line. */
 char *incident_line(const struct incidents *incidents, const struct incident *incident, char *out,

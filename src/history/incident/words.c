@@ -10,6 +10,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/map.h"
@@ -17,7 +18,9 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "history/outages/ledger.h"
+#include "history/timeline/sorted.h"
 #include "history/timeline/timeline.h"
+#include "model/action_note.h"
 #include "model/profile_names.h"
 
 /* Below this, a time is exact for people. */
@@ -318,11 +321,51 @@ static bool words_lacks_recorded_outages(const struct incident *incident)
 	return services->count > 0;
 }
 
+static int words_compare_roots(const void *a, const void *b)
+{
+	const size_t x = ((const struct outage *)a)->incident;
+	const size_t y = ((const struct outage *)b)->incident;
+	return (x > y) - (x < y);
+}
+
+/* Adds the services that an action has seen go down, or else the outages. A recording knows best. */
+static void words_add_impact(const struct timeline_event *main, const struct incident *incident,
+			     char *out, size_t size)
+{
+	char missed[1024];
+	struct arena *arena = arena_new();
+	const bool is_recorded = incident->outage_count > 0 && incident->outages->is_recorded;
+	const char *impact = main->action != NULL && incident->planned && !is_recorded
+				     ? action_note_impact(main->action, arena)
+				     : NULL;
+	if (impact == NULL)
+		impact = incident_missed(incident, missed, sizeof(missed));
+	if (impact[0] != '\0')
+		words_add(out, size, "; %s", impact);
+	arena_free(arena);
+}
+
+char *incident_story_line(const struct incidents *incidents, size_t root, char *out, size_t size)
+{
+	const struct outage key = { .incident = root };
+	const struct outage *items = incidents->brief.items;
+	const size_t count = incidents->brief.count;
+	struct incident work = { .planned = true };
+	for (size_t i = sorted_find(&key, items, count, sizeof(key), words_compare_roots);
+	     i < count && items[i].incident == root; i++) {
+		if (work.outage_count++ == 0)
+			work.outages = &items[i];
+	}
+	story_words(incidents->timeline, &incidents->stories, root, out, size);
+	words_add_impact(&incidents->timeline->events[root], &work, out, size);
+	return out;
+}
+
 char *incident_line(const struct incidents *incidents, const struct incident *incident, char *out,
 		    size_t size)
 {
 	char why[1024];
-	char missed[1024];
+	char back[64];
 	const struct ledger_entry *entry = incident->recorded;
 	/* Outages have the figures of the availability report, which are more exact than polls. */
 	if (entry != NULL && entry->summary != NULL && words_lacks_recorded_outages(incident))
@@ -332,7 +375,10 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 	if (incident_why(incidents, incident, why, sizeof(why))[0] != '\0')
 		words_add(out, size, ": %s", why);
 	incident_drop_full_stop(out);
-	if (incident_missed(incident, missed, sizeof(missed))[0] != '\0')
-		words_add(out, size, "; %s", missed);
+	if (!words_are_recorded(incident) &&
+	    story_part(incidents->timeline, &incidents->stories, incident->main, STORY_ABSENCE,
+		       back, sizeof(back))[0] != '\0')
+		words_add(out, size, "; %s", back);
+	words_add_impact(&incidents->timeline->events[incident->main], incident, out, size);
 	return out;
 }

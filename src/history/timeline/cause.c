@@ -63,6 +63,7 @@ struct finder {
 	size_t *later;
 	size_t *above; /* … its cause, or a cause of that; itself if it has none */
 	size_t *earlier_in_backend; /* … the event before it of its backend or one of its servers */
+	size_t *next_stop; /* … the next clean stop of a node, or the number of events */
 	size_t *switchover; /* … the switchover of its backend that it is part of */
 	struct map backend_states; /* by backend: its last event of KINDS_OF_BACKENDS */
 	/* Events that can take a server down are chained by cause_suspect_key(). */
@@ -465,6 +466,19 @@ static size_t cause_find_lost_place(const struct finder *f, size_t at)
 	return TIMELINE_NO_CAUSE;
 }
 
+/* Without a node's own log, its clean stop is known only after its first effects. Finds that of
+ * `node`, or of any if that is NULL. */
+static size_t cause_find_coming_stop(const struct finder *f, size_t at, const char *node)
+{
+	for (size_t i = f->next_stop[at];
+	     i < f->count && f->events[i].at_ms - f->events[at].at_ms <= CHANGE_MS;
+	     i = f->next_stop[i]) {
+		if (node == NULL || same_text(f->events[i].node, node))
+			return i;
+	}
+	return TIMELINE_NO_CAUSE;
+}
+
 /* An action follows from the last trigger, until the cluster has been quiet for a while. */
 static size_t cause_find_action(struct finder *f, size_t at)
 {
@@ -488,6 +502,9 @@ static size_t cause_find_action(struct finder *f, size_t at)
 			return gone;
 	}
 	struct trigger *trigger = cause_find_trigger(f, at);
+	if (trigger == NULL && KIND_IN(event->kind, KIND(STOP) | KIND(DEMOTE)) &&
+	    event->node != NULL)
+		return cause_find_coming_stop(f, at, event->node);
 	if (trigger == NULL) {
 		size_t lost = cause_find_lost_place(f, at);
 		return lost != TIMELINE_NO_CAUSE ? lost : cause_find_move(f, at);
@@ -652,7 +669,9 @@ static size_t cause_find_of_event(struct finder *f, size_t at)
 			cause_add_trigger(f, at, at);
 		return cause;
 	case TIMELINE_CONFIGURATION: return cause_find_configuration(f, at);
-	case TIMELINE_NEW_DC: return cause_find_node_change(f, at);
+	case TIMELINE_NEW_DC:
+		cause = cause_find_node_change(f, at);
+		return cause != TIMELINE_NO_CAUSE ? cause : cause_find_coming_stop(f, at, NULL);
 	case TIMELINE_QUORUM_LOST:
 	case TIMELINE_QUORUM_GAINED:
 		cause = cause_find_node_change(f, at);
@@ -741,6 +760,19 @@ static void cause_link_servers(struct finder *f)
 	}
 }
 
+static void cause_link_stops(struct finder *f)
+{
+	size_t next = f->count;
+	f->next_stop = xcalloc(f->count + 1, sizeof(*f->next_stop));
+	for (size_t i = f->count; i-- > 0;) {
+		const struct timeline_event *event = &f->events[i];
+		f->next_stop[i] = next;
+		if (KIND_IN(event->kind, KIND(PACEMAKER_STOPPED) | KIND(NODE_LEFT)) &&
+		    event->host == NULL && timeline_event_is_work(event))
+			next = i;
+	}
+}
+
 /* A switchover is known only at its end, so most of its parts precede it. */
 static void cause_link_switchovers(struct finder *f)
 {
@@ -776,6 +808,7 @@ void cause_find(struct timeline_event *events, size_t count)
 	struct finder f = { .events = events, .count = count, .quorum_lost = TIMELINE_NO_CAUSE };
 	cause_link_resources(&f);
 	cause_link_servers(&f);
+	cause_link_stops(&f);
 	cause_link_switchovers(&f);
 	for (size_t i = 0; i < count; i++) {
 		size_t cause = cause_find_of_event(&f, i);
@@ -798,6 +831,7 @@ void cause_find(struct timeline_event *events, size_t count)
 	map_done(&f.presence);
 	map_done(&f.first_suspects);
 	map_done(&f.backend_states);
+	free(f.next_stop);
 	free(f.switchover);
 	free(f.next_suspect);
 	free(f.earlier_in_backend);

@@ -37,6 +37,7 @@ enum timeline_trait {
 	TIMELINE_ALL_NODES =
 		1 << 16, /* PACEMAKER_STOPPED: of the whole cluster; it has no `node` */
 	TIMELINE_CHECK_LAG = 1 << 17, /* SERVICE_DOWN: at most for the moment that checks take */
+	TIMELINE_BOOTED = 1 << 18, /* NODE_JOINED: its host has booted since it left */
 };
 
 /* Requests to a service that failed within some time. */

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds machines that booted without having shut down. */
+/* Finds the boots of machines, and those that had not shut down before. */
 
 #include "history/timeline/log_reader.h"
 
 #include <string.h>
 
 #include "base/attr.h"
+#include "history/timeline/event.h"
 
 /* A machine that shuts down is off after this time … */
 #define ENDING_MS (10 * CLOCK_MINUTE_MS)
@@ -71,6 +72,10 @@ void log_boots_read_line(struct log_boots *boots, struct reported *said,
 	int64_t at_ms = place->at_ms;
 	boots->has_kernel = boots->has_kernel || log_is(line->program, "kernel");
 	bool boot = boots->marked || log_boots_is_start(boots, line);
+	/* A journal that is read without the kernel's lines still has logind's first one. */
+	if (boots->marked || (boot && boots->has_kernel) ||
+	    (log_is(line->program, "systemd-logind") && log_begins(line->text, "New seat seat0")))
+		node_times_add(&said->boots, place->host, at_ms, TIMELINE_KIND_COUNT);
 	boots->marked = false;
 	if (boot && (boots->booted_ms == 0 || at_ms - boots->booted_ms > STARTING_MS)) {
 		boots->clue = 0;
@@ -241,4 +246,19 @@ void log_boots_settle(struct reported *said)
 	vec_done(&signs.runs);
 	vec_done(&signs.returns);
 	map_done(&signs.first_runs);
+}
+
+void log_boots_mark_returns(struct reported *said, struct timeline_event *events, size_t count)
+{
+	node_times_sort(&said->boots);
+	for (size_t i = 0; i < count; i++) {
+		struct timeline_event *back = &events[i];
+		if (back->kind != TIMELINE_NODE_JOINED || back->cause == TIMELINE_NO_CAUSE ||
+		    events[back->cause].kind != TIMELINE_NODE_LEFT)
+			continue;
+		const struct node_time *boot =
+			node_times_next(&said->boots, back->node, events[back->cause].at_ms);
+		if (boot != NULL && boot->at_ms <= back->at_ms)
+			back->traits |= TIMELINE_BOOTED;
+	}
 }

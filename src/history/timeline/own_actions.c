@@ -130,7 +130,7 @@ void own_actions_take(struct reported *said, struct vec *events)
 				map_get(&all.places,
 					own_actions_key(report, ACTION_NOTE_ENDED, said->arena));
 			if (actions != NULL && at != MAP_NONE)
-				action_note_parse_end(report->text, actions[at].note);
+				action_note_parse_end(report->text, said->arena, actions[at].note);
 		} else if (!own_actions_is_report(report, ACTION_NOTE_BEGUN) &&
 			   !(report->kind == TIMELINE_ACTION &&
 			     own_actions_is_noted(&all, report))) {
@@ -193,7 +193,8 @@ static bool own_actions_has_predicted(const struct timeline_event *action,
 				      const struct timeline_event *events)
 {
 	if (!KIND_IN(event->kind, KIND(START) | KIND(STOP) | KIND(PROMOTE) | KIND(DEMOTE)) ||
-	    event->severity >= SEVERITY_WARNING || event->at_ms < action->at_ms ||
+	    event->severity >= SEVERITY_WARNING ||
+	    event->at_ms + event->within_ms < action->at_ms ||
 	    !action_note_has(action->action->effects, "", event->resource))
 		return false;
 	if (event->cause == TIMELINE_NO_CAUSE)

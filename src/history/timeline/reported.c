@@ -34,6 +34,7 @@ void reported_end(struct reported *said)
 	vec_done(&said->spans);
 	vec_done(&said->clues);
 	vec_done(&said->logs);
+	vec_done(&said->boots);
 	vec_done(&said->last_lines);
 	vec_done(&said->node_names);
 	vec_done(&said->node_keys);

@@ -127,6 +127,7 @@ struct reported {
 	struct vec spans; /* struct timeline_cover: the times for which sources have data */
 	struct vec clues; /* struct timeline_clue */
 	struct vec logs; /* struct reported_log */
+	struct vec boots; /* struct node_time: when hosts booted */
 	struct vec last_lines; /* struct node_time: in logs of machines that did not shut down */
 	struct clocks clocks; /* which clocks were wrong */
 	struct time_zones offsets; /* of the zone in which the cluster writes times without one */

@@ -39,6 +39,9 @@ void request_events_add(struct reported *said, const struct past *past,
  * boot. Adds the loss of machines that no other source reports. */
 void log_boots_settle(struct reported *said);
 
+/* Marks the return of each node whose host has booted since it left. The events have their causes. */
+void log_boots_mark_returns(struct reported *said, struct timeline_event *events, size_t count);
+
 /* Adds a sentence (const char *) to `notes` for each rotated log that is missing, so that nothing is known of its time. */
 void rotated_find_gaps(const struct reported *said, const struct past *past, struct vec *notes);
 

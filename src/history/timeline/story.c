@@ -48,6 +48,7 @@ struct story {
 	const struct timeline_event *first; /* the earliest other event, or NULL */
 	/* the first node that was lost, left or was fenced, or NULL */
 	const struct timeline_event *gone;
+	const struct timeline_event *back; /* its return, or NULL */
 	struct vec fates;
 	struct map fate_places; /* by resource */
 	char *out;
@@ -215,6 +216,25 @@ static const struct timeline_event *story_find_gone(const struct story *s)
 	return NULL;
 }
 
+static const struct timeline_event *story_find_back(const struct story *s)
+{
+	for (const struct timeline_event *e = s->first; s->gone != NULL && e != NULL;
+	     e = story_after(s, e)) {
+		if (e->kind == TIMELINE_NODE_JOINED && strcmp(e->node, s->gone->node) == 0)
+			return e;
+	}
+	return NULL;
+}
+
+/* Whether the root is the requested stop of a node, which has then left. */
+static bool story_is_clean_stop(const struct story *s)
+{
+	return KIND_IN(s->root->kind, KIND(PACEMAKER_STOPPED) | KIND(NODE_LEFT)) &&
+	       timeline_event_is_work(s->root) && s->gone != NULL &&
+	       s->gone->kind == TIMELINE_NODE_LEFT && s->gone->host == NULL &&
+	       same_text(s->gone->node, s->root->node);
+}
+
 static void story_note_refusal(struct fate *fate, const char *node)
 {
 	if (text_is_among(fate->refused, MIN(fate->refused_count, NAMED_MAX), node))
@@ -294,6 +314,8 @@ static enum outcome story_outcome(const struct story *s, const struct fate *fate
 		return MOVED;
 	if (fate->stopped == NULL)
 		return s->gone != NULL ? OUTCOME_COUNT : STARTED;
+	if (story_is_clean_stop(s) && same_text(fate->stopped, s->gone->node))
+		return OUTCOME_COUNT;
 	return RESTARTED;
 }
 
@@ -510,16 +532,10 @@ static void story_add_return(struct story *s)
 		story_add_clause(s, "up again after %s", STORY_SECONDS(e->at_ms - s->root->at_ms));
 		return;
 	}
-	if (s->gone == NULL)
-		return;
-	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
-		int64_t away_ms = e->at_ms - s->gone->at_ms;
-		if (e->kind != TIMELINE_NODE_JOINED || strcmp(e->node, s->gone->node) != 0)
-			continue;
-		story_add_clause(s, "%sback after %s", s->gone == s->root ? "" : "node ",
-				 STORY_SECONDS(away_ms));
-		return;
-	}
+	if (s->back != NULL)
+		story_add_clause(s, "%sback after %s",
+				 s->gone == s->root || story_is_clean_stop(s) ? "" : "node ",
+				 STORY_SECONDS(s->back->at_ms - s->gone->at_ms));
 }
 
 /* How often the root happened in its story. */
@@ -590,14 +606,21 @@ static void story_add_root(struct story *s, const char *text)
 		story_add_proxies(s, s->root->kind);
 		return;
 	}
-	story_append(s, "%s", text);
+	if (story_is_clean_stop(s) && s->back != NULL && (s->back->traits & TIMELINE_BOOTED) != 0)
+		story_append(s, "%s rebooted", s->root->node);
+	else if (story_is_clean_stop(s) && s->gone != s->root)
+		story_append(s, "%s left the cluster", s->root->node);
+	else
+		story_append(s, "%s", text);
 	story_add_arrivals(s);
 	story_add_loop(s);
 }
 
 static void story_add_effects(struct story *s)
 {
-	s->gone = story_find_gone(s);
+	/* For a reboot, its length is the news. */
+	if (story_is_clean_stop(s))
+		story_add_return(s);
 	if (!story_is_of_proxies(s)) {
 		story_note_fates(s);
 		story_add_quorum(s);
@@ -610,7 +633,8 @@ static void story_add_effects(struct story *s)
 	if (s->root->kind != TIMELINE_SERVER_DOWN)
 		story_add_proxies(s, TIMELINE_SERVER_DOWN);
 	story_add_switchover(s);
-	story_add_return(s);
+	if (!story_is_clean_stop(s))
+		story_add_return(s);
 	vec_done(&s->fates);
 	map_done(&s->fate_places);
 }
@@ -619,12 +643,18 @@ char *story_part(const struct timeline *timeline, const struct stories *stories,
 		 enum story_part part, char *out, size_t size)
 {
 	struct story s = story_of_root(timeline, stories, root);
+	s.gone = story_find_gone(&s);
+	s.back = story_find_back(&s);
 	s.out = out;
 	s.size = size;
 	out[0] = '\0';
 	switch (part) {
 	case STORY_HEADLINE: story_add_root(&s, text_or(s.root->headline, s.root->text)); break;
 	case STORY_ROOT: story_add_root(&s, s.root->text); break;
+	case STORY_ABSENCE:
+		if (story_is_clean_stop(&s))
+			story_add_return(&s);
+		break;
 	case STORY_EFFECTS: story_add_effects(&s); break;
 	case STORY_WHOLE:
 		if (KIND_IN(s.root->kind, KIND(STOP) | KIND(FAILURE)))

@@ -496,6 +496,7 @@ static struct timeline *timeline_finish(struct timeline_maker *m)
 	size_t count = made->events.count;
 	vec_sort(&made->events, sizeof(*events), timeline_by_time);
 	cause_find(events, count);
+	log_boots_mark_returns(&made->said, events, count);
 	own_actions_link(&made->said, events, count);
 	if (count > 0) {
 		timeline_cut(&made->timeline, events, count, &m->span);
