@@ -61,7 +61,8 @@ static const char *dry_run_find_stale(const struct snapshot *snapshot, bool need
 		if (source->section_kind == SECTION_HAPROXY) {
 			needs_haproxy = needs_haproxy && !sight_is_current(source);
 			unread = "no HAProxy has current data";
-		} else if (sight_was_ever_seen(source) && sight_is_lost(source)) {
+		} else if (sight_was_ever_seen(source) &&
+			   (sight_is_lost(source) || sight_is_stale(source))) {
 			return arena_printf(arena, "the data from %s is stale", source->name);
 		}
 	}
