@@ -46,7 +46,7 @@ static const struct subcommand table[] = {
 	{
 		.name = "snapshot",
 		.bit = FOR_SNAPSHOT,
-		.help = "Print cluster status as text, JSON, HTML, CSV or metrics",
+		.help = "Print cluster status as text, Markdown, HTML, JSON, CSV or metrics",
 		.words = "[FILE]...",
 		.usage_status = 1,
 		.run = snapshot_batch,

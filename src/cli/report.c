@@ -146,7 +146,7 @@ static void report_add_actions(const struct settings *settings, const char *clus
 static void report_add_details(const struct settings *settings, const struct past *past,
 			       const struct recording_index *index, struct uptime_report *report)
 {
-	const bool is_json = strcmp(settings_text(settings, OPT_FORMAT), "json") == 0;
+	const bool is_json = strcmp(settings_text(settings, OPT_REPORT_FORMAT), "json") == 0;
 	const struct numbers_source counters = index_counters_source(index);
 	/* The sessions of each service are for a graph, if HAProxy's counters were recorded. */
 	if (is_json)
@@ -192,7 +192,7 @@ static bool report_print(const struct settings *settings, const struct request *
 		.note_count = past->note_count,
 	};
 	report_add_details(settings, past, &outages.index, &report);
-	bool ok = uptime_report_write(&report, settings_text(settings, OPT_FORMAT),
+	bool ok = uptime_report_write(&report, settings_text(settings, OPT_REPORT_FORMAT),
 				      settings_text(settings, OPT_TABLE), stdout, err);
 	past_outages_done(&outages);
 	vec_done(&report.sessions);

@@ -64,7 +64,7 @@ static bool snapshot_choose_form(const struct settings *settings, struct form *f
 {
 	const char *table = settings_text(settings, OPT_TABLE);
 	form->format = report_format_find(settings_text(settings, OPT_SNAPSHOT_FORMAT));
-	if (form->format->write_table == NULL)
+	if (form->format->write_table == NULL || (table == NULL && form->format->write != NULL))
 		return report_check_table(form->format->name, table, err);
 	form->table = table_report_find(table, err);
 	return form->table != NULL;

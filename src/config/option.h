@@ -157,7 +157,9 @@ enum option_type {
 	X(OPT_FLASH, "flash", OPTION_SWITCH, NULL, FOR_WALL, true, "no", \
 	  "flash the overall status for 10s on a new critical problem") \
 	X(OPT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(REPORT_FORMATS), \
-	  FOR_EVENTS | FOR_REPORT | FOR_HANDOVER | FOR_REVIEW, false, "text", "output format") \
+	  FOR_EVENTS | FOR_HANDOVER | FOR_REVIEW, false, "text", "output format") \
+	X(OPT_REPORT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(AVAILABILITY_FORMATS), \
+	  FOR_REPORT, false, "text", "output format") \
 	X(OPT_INCIDENT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(INCIDENT_FORMATS), \
 	  FOR_INCIDENT, false, "text", "output format") \
 	X(OPT_SNAPSHOT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(SNAPSHOT_FORMATS), \
@@ -166,7 +168,7 @@ enum option_type {
 	  FOR_CONFIG | FOR_CHECK | FOR_ACTION | FOR_JOB | FOR_DOCTOR, false, "text", \
 	  "output format") \
 	X(OPT_TABLE, "table", OPTION_TEXT, "NAME", FOR_SNAPSHOT | FOR_REPORT, false, NULL, \
-	  "table to print in single-table formats: nodes, resources, problems, servers and " \
+	  "table to print as CSV, xlsx or Markdown: nodes, resources, problems, servers and " \
 	  "others for snapshot; availability or interruptions for report") \
 	X(OPT_SINCE, "since", OPTION_TEXT, "TIME", \
 	  FOR_EVENTS | FOR_REPORT | FOR_HANDOVER | FOR_INCIDENT, false, NULL, \

@@ -15,6 +15,7 @@
 #include "base/vec.h"
 #include "config/theme_file.h"
 #include "console/actor.h"
+#include "console/export.h"
 #include "console/filters.h"
 #include "console/screen_state.h"
 #include "report/tables/list.h"
@@ -330,6 +331,15 @@ static const struct palette_verb screen_verbs[] = {
 	  .arguments = { PALETTE_THEME },
 	  .help = "Switch to the named or next theme: theme [NAME]",
 	  .run = palette_run_theme },
+	{ .name = "export",
+	  .arguments = { PALETTE_FILE },
+	  .help = "Save the status or incident for a ticket, as Markdown, .html or .txt: export "
+		  "[FILE]",
+	  .run = export_run },
+	{ .name = "export!",
+	  .arguments = { PALETTE_FILE },
+	  .help = "Like export, but overwrite an existing file: export! [FILE]",
+	  .run = export_run_over },
 	{ .name = "q", .help = "Quit holter (same as quit)", .run = palette_run_quit },
 };
 

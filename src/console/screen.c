@@ -505,6 +505,7 @@ static bool screen_frame_key(struct screen *screen, const struct world *world,
 	case BINDING_COPY:
 	case BINDING_COPY_FINDING: copy_screen(screen, world, binding == BINDING_COPY); return true;
 	case BINDING_ACKNOWLEDGE: screen_acknowledge(screen, world); return true;
+	case BINDING_EXPORT: palette_open(screen, "export "); return true;
 	case BINDING_MOUSE: screen->wanted = SCREEN_MOUSE; return true;
 	case BINDING_THEME: screen->wanted = SCREEN_NEXT_THEME; return true;
 	case BINDING_PALETTE: palette_open(screen, ""); return true;

@@ -5,7 +5,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "actions/commands/script.h"
 #include "actions/request.h"
@@ -16,6 +15,7 @@
 #include "base/text.h"
 #include "base/user.h"
 #include "collectors/source.h"
+#include "console/export.h"
 #include "console/palette_line.h"
 #include "console/screen_state.h"
 #include "engine/engine.h"
@@ -73,17 +73,13 @@ static bool save(struct console_script *script, struct screen *screen, const str
 {
 	struct arena *arena = arena_new();
 	struct whole_file file;
-	const char *path = user_path(word, arena);
-	struct stat st;
-	bool ok = how == WHOLE_FILE_REPLACE || lstat(path, &st) != 0 ||
-		  error_set(err, "%s exists; write! %s overwrites it", path, word);
-	ok = ok && whole_file_begin(&file, path, err);
+	bool ok = export_begin_file(&file, "write", word, how == WHOLE_FILE_REPLACE, arena, err);
 	if (ok) {
 		write_script(script, world, file.out);
 		ok = whole_file_end(&file, SCRIPT_MODE, how, err);
 	}
 	if (ok)
-		screen_message(screen, "saved as %s", path);
+		screen_message(screen, "saved as %s", file.path);
 	arena_free(arena);
 	return ok;
 }

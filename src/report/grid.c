@@ -6,9 +6,12 @@
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/bytes.h"
 #include "base/clock.h"
+#include "base/short_names.h"
 #include "base/text.h"
 #include "report/html_links.h"
 #include "report/json.h"
@@ -17,6 +20,7 @@
 struct row {
 	enum mark mark;
 	const char **cells; /* [column_count]; a NULL cell is unknown */
+	enum mark *marks; /* [column_count]; NULL: no cell has its own */
 	const char *place; /* link target of the first cell; NULL: none */
 };
 
@@ -40,6 +44,27 @@ void grid_put(struct grid *grid, const char *text)
 	assert(grid->rows.count > 0 && grid->filled < grid->column_count);
 	const struct row *row = vec_last(&grid->rows, sizeof(*row));
 	row->cells[grid->filled++] = arena_strdup(grid->arena, text);
+}
+
+void grid_put_marked(struct grid *grid, enum mark mark, const char *text)
+{
+	grid_put(grid, text);
+	struct row *row = vec_last(&grid->rows, sizeof(*row));
+	if (row->marks == NULL)
+		row->marks = arena_array(grid->arena, grid->column_count, sizeof(*row->marks));
+	row->marks[grid->filled - 1] = mark;
+}
+
+static enum mark grid_cell_mark(const struct row *row, size_t column)
+{
+	if (column == 0)
+		return row->mark;
+	return row->marks == NULL ? MARK_NONE : row->marks[column];
+}
+
+enum mark grid_mark(const struct grid *grid, size_t row, size_t column)
+{
+	return grid_cell_mark((const struct row *)grid->rows.items + row, column);
 }
 
 void grid_link_row(struct grid *grid, const char *place)
@@ -81,15 +106,63 @@ void grid_emit(struct emitter *e, const char *key, struct grid grid)
 	grid_done(&grid);
 }
 
-/* Returns for each column whether a row has a value in it: bool[column_count], in the grid's arena. */
-static const bool *grid_known_columns(const struct grid *grid)
+const bool *grid_known_columns(const struct grid *grid)
 {
 	bool *known = arena_array(grid->arena, grid->column_count, sizeof(*known));
 	for (size_t i = 0; i < grid->column_count; i++) {
 		for (size_t r = 0; r < grid->rows.count && !known[i]; r++)
-			known[i] = grid_cells(grid, r)[i] != NULL;
+			known[i] = grid_cells(grid, r)[i] != NULL ||
+				   grid_mark(grid, r, i) != MARK_NONE;
 	}
 	return known;
+}
+
+/* A cell as it is shown; line 0 has the titles. With `has_marks`, a name without one is indented. */
+static const char *grid_format_cell(const struct grid *grid, size_t line, size_t column,
+				    bool has_marks, bool ascii)
+{
+	char clean[1024];
+	struct bytes shorter = { 0 };
+	const enum mark mark = line == 0 ? MARK_NONE : grid_mark(grid, line - 1, column);
+	const char *text =
+		line == 0 ? grid->columns[column].title : grid_cells(grid, line - 1)[column];
+	text_clean(short_names_apply(text_or(text, ""), &shorter), clean, sizeof(clean));
+	bytes_done(&shorter);
+	if (mark == MARK_NONE && (column > 0 || !has_marks))
+		return arena_strdup(grid->arena, clean);
+	return arena_printf(grid->arena, "%s%s%s", mark_glyph(mark, ascii),
+			    clean[0] == '\0' && column > 0 ? "" : " ", clean);
+}
+
+const char *const *grid_format_lines(const struct grid *grid, bool ascii)
+{
+	const size_t count = grid->rows.count + 1;
+	const bool *known = grid_known_columns(grid);
+	const char **lines = arena_array(grid->arena, count, sizeof(*lines));
+	struct bytes *texts = arena_array(grid->arena, count, sizeof(*texts));
+	bool has_marks = false;
+	VEC_FOREACH (const struct row, row, &grid->rows)
+		has_marks = has_marks || row->mark != MARK_NONE || row->marks != NULL;
+	for (size_t i = 0; i < grid->column_count; i++) {
+		int width = 0;
+		for (size_t k = 0; known[i] && k < count; k++) {
+			lines[k] = grid_format_cell(grid, k, i, has_marks, ascii);
+			const int own = text_width(lines[k]);
+			width = MAX(width, own);
+		}
+		for (size_t k = 0; known[i] && k < count; k++) {
+			const int pad = width - text_width(lines[k]);
+			const int before = grid->columns[i].is_number ? pad : 0;
+			bytes_printf(&texts[k], "%*s%s%*s", before, "", lines[k], pad - before + 2,
+				     "");
+		}
+	}
+	for (size_t k = 0; k < count; k++) {
+		while (texts[k].len > 0 && texts[k].data[texts[k].len - 1] == ' ')
+			texts[k].data[--texts[k].len] = '\0';
+		lines[k] = arena_take(grid->arena, &texts[k]);
+	}
+	return lines;
 }
 
 static void grid_write_titles(FILE *out, const struct grid *grid, const bool *known)
@@ -133,8 +206,7 @@ static void grid_write_html_cell(FILE *out, const struct grid *grid, const struc
 		: grid_is_time(row->cells[i]) ? " class=\"time\""
 					      : "");
 	html_between(out, "", grid->columns[i].title, "\">");
-	if (i == 0)
-		html_mark(out, row->mark);
+	html_mark(out, grid_cell_mark(row, i));
 	if (i > 0 || row->place == NULL || row->cells[i] == NULL)
 		html_linked_cell(out, grid->links, grid->columns[i].name, row->cells[i]);
 	else if (strcmp(row->place, GRID_NO_LINK) == 0)
@@ -178,6 +250,14 @@ static void grid_begin_fold(FILE *out, const struct grid *grid)
 	fputs("</h2></summary>\n", out);
 }
 
+void grid_html_table(FILE *out, const struct grid *grid)
+{
+	if (grid->rows.count > 0)
+		grid_write_html_rows(out, grid);
+	if (grid->note != NULL)
+		html_between(out, "<p class=\"dim\">", grid->note, "</p>\n");
+}
+
 void grid_html(FILE *out, struct grid grid)
 {
 	if (grid.rows.count == 0 && grid.note == NULL)
@@ -186,10 +266,7 @@ void grid_html(FILE *out, struct grid grid)
 		grid_begin_fold(out, &grid);
 	else
 		html_between(out, "<section><h2>", grid.title, "</h2>\n");
-	if (grid.rows.count > 0)
-		grid_write_html_rows(out, &grid);
-	if (grid.note != NULL)
-		html_between(out, "<p class=\"dim\">", grid.note, "</p>\n");
+	grid_html_table(out, &grid);
 	fputs(grid.folds ? "</details>\n" : "</section>\n", out);
 	grid_done(&grid);
 }

@@ -64,6 +64,9 @@ void grid_row(struct grid *grid, enum mark mark);
 void grid_put(struct grid *grid, const char *text);
 void grid_putf(struct grid *grid, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
+/* The same for a cell with a symbol of its own, which may have no text. */
+void grid_put_marked(struct grid *grid, enum mark mark, const char *text);
+
 /* On a page, the first cell of the last row links to this address, which is borrowed. With NULL, the names in the cell are linked
  * as in other cells; with GRID_NO_LINK, nothing is. */
 #define GRID_NO_LINK ""
@@ -77,8 +80,21 @@ void grid_done(struct grid *grid);
 /* The cells of a row, each of which is NULL if it is unknown. */
 const char *const *grid_cells(const struct grid *grid, size_t row);
 
+/* The mark of a cell. The first one has that of its row. */
+enum mark grid_mark(const struct grid *grid, size_t row, size_t column);
+
+/* Whether each column has a text or a mark in any row. The grid must have a row, and owns the result. */
+const bool *grid_known_columns(const struct grid *grid);
+
+/* Returns the titles and then each row as a line of aligned text, without the empty columns. The grid
+ * must have a row, and owns the result. */
+const char *const *grid_format_lines(const struct grid *grid, bool ascii);
+
 /* Writes the rows as an array of objects with the column names as keys. Numbers are whole ones, and unknown below 0. */
 void grid_emit(struct emitter *e, const char *key, struct grid grid);
 
 /* Writes the table into a page, under its title; nothing if it has neither rows nor a note. Leaves out columns without any value. */
 void grid_html(FILE *out, struct grid grid);
+
+/* The same without the title. */
+void grid_html_table(FILE *out, const struct grid *grid);

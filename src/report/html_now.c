@@ -5,29 +5,31 @@
 
 #include "report/html_parts.h"
 
-#include <limits.h>
-
 #include "base/bytes.h"
 #include "diagnosis/wording/age.h"
 #include "diagnosis/wording/counted.h"
-#include "diagnosis/wording/item_impact.h"
 #include "model/problem.h"
 #include "report/html.h"
 #include "report/html_links.h"
-#include "report/problems/answers.h"
+#include "report/problems/card_rows.h"
+#include "report/problems/planned.h"
+#include "report/problems/status_head.h"
 #include "report/tables/verdict.h"
 #include "report/tables/words.h"
 
 /* Most problems on the first screen besides the worst. */
 #define OTHERS_MOST 3
 
-static void html_now_put_row(FILE *out, const struct html_links *links, const char *label,
-			     const char *text)
+static void html_now_put_row(FILE *out, const struct html_links *links, const struct card_row *row)
 {
-	if (text == NULL)
-		return;
-	fprintf(out, "<dt>%s</dt><dd>", label);
-	html_linked(out, links, text);
+	fprintf(out, "<dt>%s</dt><dd>", row->label);
+	html_linked(out, row->is_answer ? links : NULL, row->text);
+	if (row->command != NULL) {
+		fputs(row->text != NULL ? " " : "", out);
+		html_command(out, row->command);
+	}
+	if (row->note != NULL)
+		html_between(out, " <span class=\"dim\">(", row->note, ")</span>");
 	fputs("</dd>\n", out);
 }
 
@@ -46,22 +48,24 @@ static void html_now_put_sentence(FILE *out, const struct html_links *links, con
 	fputs("</p>\n", out);
 }
 
-/* "✗ CRITICAL" */
-static void html_now_put_verdict(FILE *out, const struct verdict *verdict, struct arena *arena)
+/* Begins the section with "✗ CRITICAL". */
+static void html_now_begin(FILE *out, enum mark mark, const char *state)
 {
-	fprintf(out, "<p class=\"overall %s\"><strong>%s ", html_class(verdict->mark),
-		mark_glyph(verdict->mark, false));
-	html_between(out, "", verdict_state(verdict, arena), "</strong>");
-	fputs("</p>\n", out);
+	/* A notice leaves the status green, and work in progress does not. */
+	const char *class = mark == MARK_BUSY ? "busy" : html_class(mark);
+	fprintf(out, "<section class=\"now %s\">\n<p class=\"overall %s\"><strong>%s ", class,
+		class, mark_glyph(mark, false));
+	html_between(out, "", state, "</strong></p>\n");
 }
 
-/* Writes the items from one on that are at least as severe. Returns how many had no room. */
-static size_t html_now_put_others(FILE *out, struct item item, enum severity least,
-				  const struct html_links *links, struct arena *arena)
+/* Writes the items besides the card's. Returns how many had no room. */
+static size_t html_now_put_others(FILE *out, const struct world_cluster *wc,
+				  const struct status_head *head, const struct html_links *links,
+				  struct arena *arena)
 {
 	size_t count = 0;
-	for (; item.cause != NULL; item = item_next(&item)) {
-		if (item.severity < least || count++ >= OTHERS_MOST)
+	ITEM_FOREACH (item, wc->problems) {
+		if (!status_head_lists(head, wc, &item) || count++ >= OTHERS_MOST)
 			continue;
 		fputs(count == 1 ? "<ul class=\"others\">\n<li>" : "<li>", out);
 		html_mark(out, mark_of_severity(item.severity));
@@ -73,24 +77,18 @@ static size_t html_now_put_others(FILE *out, struct item item, enum severity lea
 	return count > OTHERS_MOST ? count - OTHERS_MOST : 0;
 }
 
-static void html_now_put_last_incident(FILE *out, const struct problems *problems,
+static void html_now_put_last_incident(FILE *out, const struct world_cluster *wc,
 				       struct arena *arena)
 {
-	const struct live_incident *last = item_last_incident(problems);
-	LIVE_INCIDENT_FOREACH_ENDED (ended, last, problems)
+	const struct live_incident *last = item_last_incident(wc->problems);
+	LIVE_INCIDENT_FOREACH_ENDED (ended, last, wc->problems)
 		html_between(out, ended == last ? "<p>Last incident: " : "<p>Before that: ",
-			     item_summary(ended, arena), "</p>\n");
+			     planned_summary(wc, ended, arena), "</p>\n");
 }
 
-/* If nothing is wrong: writes what is worth knowing, and how many things are OK. */
-static void html_now_put_calm(FILE *out, const struct verdict *verdict,
-			      const struct world_cluster *wc, const struct html_links *links,
-			      struct arena *arena)
+static void html_now_put_counts(FILE *out, const struct world_cluster *wc)
 {
 	struct bytes counts = { 0 };
-	html_now_put_sentence(out, NULL, verdict->text, "", "");
-	html_now_put_last_incident(out, wc->problems, arena);
-	html_now_put_others(out, item_first(wc->problems), SEVERITY_INFO, links, arena);
 	if (!snapshot_has_source(wc->snapshot))
 		bytes_append_string(&counts, VERDICT_NO_SOURCE);
 	else if (wc->cluster != NULL)
@@ -100,54 +98,38 @@ static void html_now_put_calm(FILE *out, const struct verdict *verdict,
 	bytes_done(&counts);
 }
 
-/* Writes the next step: a command, words, or both. For a change that may be a colleague's planned work, that is the
- * author and the way to undo it. */
-static void html_now_put_next(FILE *out, const struct problem_card *card)
+static void html_now_put_card(FILE *out, const struct world_cluster *wc,
+			      const struct status_head *head, const struct html_links *links,
+			      int64_t now_ms, struct arena *arena)
 {
-	html_now_put_row(out, NULL, "By", card->by);
-	if (card->command == NULL && card->otherwise == NULL)
-		return;
-	fprintf(out, "<dt>%s</dt><dd>", card->undoes ? "Undo" : "Next");
-	if (card->command != NULL)
-		html_command(out, card->command);
-	if (card->note != NULL)
-		html_between(out, " <span class=\"dim\">(", card->note, ")</span>");
-	if (card->otherwise != NULL) {
-		const char *command = card->otherwise_command;
-		html_between(out, "<div>", card->otherwise, command == NULL ? "" : ": ");
-		if (command != NULL)
-			html_command(out, command);
-		fputs("</div>", out);
-	}
-	fputs("</dd>\n", out);
+	const struct card_rows rows = card_rows_find(wc, &head->first, true, now_ms, arena);
+	const struct html_links *named = html_links_of_problem(links, &head->first, arena);
+	html_now_put_sentence(out, named, head->text, rows.title,
+			      AGE_NOTE(head->first.age, now_ms));
+	fputs("<dl>\n", out);
+	for (size_t i = 0; i < rows.causes; i++)
+		html_now_put_row(out, named, &rows.items[i]);
+	html_path_of_outages(out, wc, arena);
+	for (size_t i = rows.causes; i < rows.count; i++)
+		html_now_put_row(out, named, &rows.items[i]);
+	fputs("</dl>\n", out);
 }
 
-static void html_now_put_worst(FILE *out, const struct world_cluster *wc,
-			       const struct html_links *links, int64_t now_ms, struct arena *arena)
+/* Writes the headline with its card, and then which data is late or missing: old data must not look
+ * current. `rest` follows a headline that has no card. */
+static void html_now_put_answer(FILE *out, const struct world_cluster *wc,
+				const struct status_head *head, const char *rest,
+				const struct html_links *links, int64_t now_ms, struct arena *arena)
 {
-	const struct item first = item_first(wc->problems);
-	const struct problem_card card = problem_card_brief(wc, &first, now_ms, arena);
-	const struct html_links *named = html_links_of_problem(links, &first, arena);
-	const struct answers answers = answers_find(&first, &card, &card.said,
-						    item_impact_beside_path(&first, arena), arena);
-	html_now_put_sentence(out, named, item_headline(&first, INT_MAX, arena),
-			      item_title_below_headline(&first, &card.said, arena),
-			      AGE_NOTE(first.age, now_ms));
-	fputs("<dl>\n", out);
-	for (size_t i = 0; i < answers.count; i++)
-		html_now_put_row(out, named,
-				 answers_label(&answers, i)[0] == '\0'
-					 ? ""
-					 : answers_heading(answers.items[i].kind),
-				 answers.items[i].text);
-	for (size_t i = 0; i < card.observed.count; i++)
-		html_now_put_row(out, NULL, card.observed.items[i].is_log ? "Log" : "Differs",
-				 card.observed.items[i].text);
-	html_path_of_outages(out, wc, arena);
-	html_now_put_row(out, NULL, "Cluster", card.cluster);
-	html_now_put_row(out, NULL, "Acknowledged", card.known);
-	html_now_put_next(out, &card);
-	fputs("</dl>\n", out);
+	if (head->first.cause != NULL)
+		html_now_put_card(out, wc, head, links, now_ms, arena);
+	else
+		html_now_put_sentence(out, NULL, head->text, rest, "");
+	for (size_t i = 0; i < head->caveat_count; i++) {
+		fprintf(out, "<p class=\"lost %s\">", html_class(head->caveats[i].mark));
+		html_mark(out, head->caveats[i].mark);
+		html_between(out, "", head->caveats[i].text, "</p>\n");
+	}
 }
 
 static void html_now_put_details_link(FILE *out, const struct problems *problems, size_t more,
@@ -162,36 +144,18 @@ static void html_now_put_details_link(FILE *out, const struct problems *problems
 	fputs("</a></p>\n", out);
 }
 
-/* Writes which data is late or missing: old data must not look current. */
-static void html_now_put_lost_sources(FILE *out, const struct world_cluster *wc, int64_t now_ms,
-				      struct arena *arena)
-{
-	enum mark mark = MARK_NONE;
-	const char *lost = verdict_lost(wc, now_ms, arena, &mark);
-	if (lost == NULL)
-		return;
-	fprintf(out, "<p class=\"lost %s\">", html_class(mark));
-	html_mark(out, mark);
-	html_between(out, "", lost, "</p>\n");
-}
-
 void html_now(FILE *out, const struct world_cluster *wc, const struct html_links *links,
 	      int64_t now_ms, const char *details, struct arena *arena)
 {
-	const struct verdict verdict = verdict_of(wc, arena);
-	html_now_put_lost_sources(out, wc, now_ms, arena);
-	fprintf(out, "<section class=\"now %s\">\n", html_class(verdict.mark));
-	html_now_put_verdict(out, &verdict, arena);
-	if (verdict.first.cause == NULL) {
-		html_now_put_calm(out, &verdict, wc, links, arena);
-	} else {
-		html_now_put_worst(out, wc, links, now_ms, arena);
-		size_t more = html_now_put_others(out, item_next(&verdict.first), SEVERITY_UNKNOWN,
-						  links, arena);
-		html_now_put_last_incident(out, wc->problems, arena);
-		if (wc->problems->count > 0)
-			html_now_put_details_link(out, wc->problems, more, details);
-	}
+	const struct status_head head = status_head_find(wc, now_ms, arena);
+	html_now_begin(out, head.mark, head.state);
+	html_now_put_answer(out, wc, &head, "", links, now_ms, arena);
+	if (head.first.cause == NULL)
+		html_now_put_counts(out, wc);
+	const size_t more = html_now_put_others(out, wc, &head, links, arena);
+	html_now_put_last_incident(out, wc, arena);
+	if ((head.first.cause != NULL || more > 0) && wc->problems->count > 0)
+		html_now_put_details_link(out, wc->problems, more, details);
 	fputs("</section>\n", out);
 }
 
@@ -199,19 +163,17 @@ void html_now_several(FILE *out, const struct world *world, size_t worst, const 
 		      struct arena *arena)
 {
 	const struct world_cluster *wc = &world->clusters[worst];
-	const struct verdict verdict = verdict_of(wc, arena);
+	const struct status_head head = status_head_find(wc, world->now_ms, arena);
 	const struct verdict all = verdict_of_all(world, arena);
-	const bool calm = verdict.first.cause == NULL && all.mark == verdict.mark;
-	fprintf(out, "<section class=\"now %s\">\n", html_class(verdict.mark));
-	html_now_put_verdict(out, calm ? &all : &verdict, arena);
-	if (!calm) {
+	/* One cluster's planned work must not cover another's outage. */
+	const struct verdict own = verdict_of(wc, arena);
+	const bool is_sum =
+		head.planned != NULL || (own.first.cause == NULL && all.mark == own.mark);
+	html_now_begin(out, is_sum ? all.mark : head.mark, is_sum ? all.word : head.state);
+	if (!is_sum || head.planned != NULL) {
 		fprintf(out, "<p class=\"whose\">Cluster <a href=\"%s\">", place);
 		html_between(out, "", wc->name, "</a></p>\n");
 	}
-	html_now_put_lost_sources(out, wc, world->now_ms, arena);
-	if (verdict.first.cause != NULL)
-		html_now_put_worst(out, wc, NULL, world->now_ms, arena);
-	else
-		html_now_put_sentence(out, NULL, verdict.text, calm ? all.text : "", "");
+	html_now_put_answer(out, wc, &head, is_sum ? all.text : "", NULL, world->now_ms, arena);
 	fputs("</section>\n", out);
 }

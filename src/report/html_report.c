@@ -16,8 +16,10 @@
 #include "report/html_links.h"
 #include "report/html_parts.h"
 #include "report/list.h"
+#include "report/node_grid.h"
 #include "report/paper.h"
 #include "report/problems/followed.h"
+#include "report/problems/planned.h"
 #include "report/problems/problem_card.h"
 #include "report/report.h"
 #include "report/table_report.h"
@@ -229,6 +231,15 @@ static void html_report_put_facts(FILE *out, const struct world_cluster *wc,
 	fputs("</dl></details>\n", out);
 }
 
+static void html_report_put_grid(FILE *out, const struct world_cluster *wc,
+				 const struct html_links *links, int64_t now_ms,
+				 struct arena *arena)
+{
+	fputs("<div class=\"matrix\">", out);
+	grid_html(out, node_grid_make(wc, NODE_GRID_COLUMNS_MOST, links, now_ms, arena));
+	fputs("</div>\n", out);
+}
+
 /* Writes the first screen of a cluster, then all details. `served`: the page comes from a server, not from a file. */
 static void html_report_put_cluster(FILE *out, const struct world_cluster *wc, size_t index,
 				    bool served, int64_t now_ms, struct arena *arena)
@@ -239,6 +250,7 @@ static void html_report_put_cluster(FILE *out, const struct world_cluster *wc, s
 	node_names_begin(wc, 1);
 	html_now(out, wc, links, now_ms, problems, arena);
 	fputs(has_past ? "<div class=\"board\"><div>\n" : "", out);
+	html_report_put_grid(out, wc, links, now_ms, arena);
 	html_tiles(out, wc, links, HTML_NODE, now_ms, arena);
 	html_tiles(out, wc, links, HTML_SERVICE, now_ms, arena);
 	html_tiles(out, wc, links, HTML_APPLICATION, now_ms, arena);
@@ -312,13 +324,15 @@ static void html_report_put_all(FILE *out, const struct world *world, bool in_fi
 static void html_report_put_head(FILE *out, const struct world *world,
 				 const struct world_cluster *wc, struct arena *arena)
 {
-	const struct verdict verdict =
-		wc != NULL ? verdict_of(wc, arena) : verdict_of_all(world, arena);
+	const char *state = wc == NULL ? verdict_of_all(world, arena).word
+			    : planned_find(wc, world->now_ms, arena) != NULL
+				    ? PLANNED_STATE
+				    : verdict_of(wc, arena).word;
 	const char *title =
 		wc != NULL ? arena_printf(arena, "Cluster %s", text_or(wc->label, wc->name))
 			   : arena_printf(arena, "%zu cluster%s", world->count,
 					  world->count == 1 ? "" : "s");
-	html_head(out, arena_printf(arena, "%s: %s", verdict.word, title));
+	html_head(out, arena_printf(arena, "%s: %s", state, title));
 	html_between(out, "<header>\n<h1>", title, "</h1>\n");
 }
 

@@ -15,15 +15,19 @@
 #define SNAPSHOT_FORMATS(X) \
 	X(json) \
 	X(html) \
+	X(markdown) \
 	TABLE_FORMATS(X) \
 	X(prometheus) \
 	X(openmetrics)
 
-/* `holter report`, `events`, `handover`, `review` and `diff`; the formats that are no table have `write_content`. */
+/* `holter events`, `handover`, `review` and `diff`; the formats that are no table have `write_content`. */
 #define REPORT_FORMATS(X) \
 	X(json) \
 	TABLE_FORMATS(X) \
 	X(html)
+
+/* `holter report` */
+#define AVAILABILITY_FORMATS(X) REPORT_FORMATS(X) X(markdown)
 
 /* `holter incident`, which has no table; they have `write_content`. */
 #define INCIDENT_FORMATS(X) \

@@ -5,19 +5,23 @@
 
 #include <stdarg.h>
 #include <string.h>
-#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/short_names.h"
 #include "base/text.h"
 #include "base/zone.h"
 #include "report/html.h"
+#include "report/markdown.h"
 #include "report/report.h"
+
+#define LABEL_WIDTH 8 /* in a text */
 
 struct part {
 	const char *title;
 	const char *none;
 	const char *more;
+	struct grid table;
 	size_t first; /* index in `lines` */
 	size_t end; /* the index after its last line */
 	int64_t day_ms; /* of the paper */
@@ -84,6 +88,16 @@ struct paper_line *paper_line(struct paper *paper, int64_t at_ms, const char *fm
 	return line;
 }
 
+void paper_table(struct paper *paper, struct grid grid)
+{
+	paper_last_part(paper)->table = grid;
+}
+
+static bool paper_has_content(const struct part *part)
+{
+	return part->first < part->end || part->table.rows.count > 0;
+}
+
 void paper_more(struct paper *paper, const char *fmt, ...)
 {
 	va_list args;
@@ -115,6 +129,8 @@ static void paper_write(const struct report_content *content, bool is_text,
 	struct paper paper = { .is_text = is_text, .arena = arena_new() };
 	content->paper(&paper, content->data);
 	write(&paper, out);
+	VEC_FOREACH (struct part, part, &paper.parts)
+		grid_done(&part->table);
 	vec_done(&paper.parts);
 	vec_done(&paper.lines);
 	arena_free(paper.arena);
@@ -129,10 +145,22 @@ static void paper_text_line(FILE *out, const struct part *part, const struct pap
 	if (line->at_ms != 0)
 		fprintf(out, "%-*s  ", part->day_ms == 0 && !part->is_day ? 19 : 8,
 			paper_time(part, line, time));
+	if (line->label != NULL)
+		fprintf(out, "%-*s ", LABEL_WIDTH, line->label);
 	report_put(out, line->follows ? "  " : "", line->text, "");
 	report_put(out, "  [", line->source, "]");
+	report_put(out, line->text[0] == '\0' ? "" : "\n      ", line->code, "");
 	fputc('\n', out);
-	report_put(out, "      ", line->code, "\n");
+}
+
+static void paper_text_table(FILE *out, const struct grid *table)
+{
+	if (table->rows.count == 0)
+		return;
+	const char *const *lines = grid_format_lines(table, false);
+	for (size_t i = 0; i <= table->rows.count; i++)
+		report_put(out, "", lines[i], "\n");
+	report_put(out, "", table->note, "\n");
 }
 
 static void paper_put_text(const struct paper *paper, FILE *out)
@@ -150,12 +178,13 @@ static void paper_put_text(const struct paper *paper, FILE *out)
 		gap = "\n";
 	}
 	VEC_FOREACH (const struct part, part, &paper->parts) {
-		const bool any = part->first < part->end;
+		const bool any = paper_has_content(part);
 		if (!any && part->none == NULL && part->title != NULL)
 			continue;
 		fputs(gap, out);
 		report_put(out, "", part->title, "\n");
 		gap = "\n";
+		paper_text_table(out, &part->table);
 		for (size_t k = part->first; k < part->end; k++) {
 			if (!paper->no_marks)
 				fprintf(out, "%s ", mark_glyph(lines[k].mark, false));
@@ -174,93 +203,60 @@ void paper_write_text(const struct report_content *content, FILE *out)
 		paper_write(content, true, paper_put_text, out);
 }
 
-/* Markdown: text from a source becomes no link, element or list. */
+/* Markdown */
 
-/* Writes an escaped text between two pieces of Markdown; nothing if it is NULL. */
-static void paper_mark_text(FILE *out, const char *before, const char *text, const char *after)
-{
-	char clean[REPORT_TEXT_SIZE];
-	if (text == NULL)
-		return;
-	fputs(before, out);
-	text_clean(text, clean, sizeof(clean));
-	size_t digits = strspn(clean, "0123456789");
-	for (const char *s = clean; *s != '\0'; s++) {
-		bool begins_list = (s == clean && strchr("-+=", *s) != NULL) ||
-				   (digits > 0 && s == clean + digits && strchr(".)", *s) != NULL);
-		bool begins_link = (*s == ':' && s[1] == '/') ||
-				   (*s == '.' && s >= clean + 3 && memcmp(s - 3, "www", 3) == 0);
-		if (begins_list || begins_link || strchr("\\`*_[]<>&#|~!@$", *s) != NULL)
-			fputc('\\', out);
-		fputc(*s, out);
-	}
-	fputs(after, out);
-}
-
-/* Writes code between more backticks than there are in a row in it. */
-static void paper_mark_code(FILE *out, const char *text)
-{
-	char clean[REPORT_TEXT_SIZE];
-	size_t longest = 0;
-	text_clean(text, clean, sizeof(clean));
-	for (const char *s = clean; *s != '\0'; s += *s != '\0') {
-		size_t run = strspn(s, "`");
-		longest = MAX(run, longest);
-		s += run;
-	}
-	for (size_t i = 0; i <= longest; i++)
-		fputc('`', out);
-	fprintf(out, " %s ", clean);
-	for (size_t i = 0; i <= longest; i++)
-		fputc('`', out);
-}
-
-static void paper_mark_line(FILE *out, const struct part *part, const struct paper_line *line)
+static void paper_mark_line(FILE *out, const struct part *part, const struct paper_line *line,
+			    bool is_first)
 {
 	char time[32];
-	fputs(line->follows ? "  - " : "- ", out);
-	if (line->at_ms != 0)
-		fprintf(out, "%s ", paper_time(part, line, time));
-	paper_mark_text(out, "", line->text, "");
-	if (line->source != NULL) {
-		fputc(' ', out);
-		paper_mark_code(out, line->source);
-	}
-	if (line->code != NULL) {
+	if (line->label != NULL && line->label[0] == '\0' && !is_first)
 		fputs("  \n  ", out);
-		paper_mark_code(out, line->code);
+	else
+		fprintf(out, "%s%s- ", is_first ? "" : "\n", line->follows ? "  " : "");
+	if (line->label != NULL && line->label[0] != '\0')
+		markdown_text(out, "**", line->label, ":** ");
+	if (line->at_ms != 0)
+		fprintf(out, "%s ",
+			line->at_ms == CLOCK_UNKNOWN ? "\\-" : paper_time(part, line, time));
+	markdown_text(out, "", line->text, "");
+	markdown_code(out, " ", line->source, "");
+	const char *before_code = line->label != NULL ? " " : "  \n  ";
+	markdown_code(out, line->text[0] == '\0' ? "" : before_code, line->code, "");
+}
+
+static void paper_mark_part(FILE *out, const struct paper *paper, const struct part *part)
+{
+	const struct paper_line *lines = paper->lines.items;
+	markdown_text(out, "\n## ", part->title, "\n");
+	if (part->table.rows.count > 0) {
+		fputc('\n', out);
+		markdown_table(out, &part->table);
 	}
-	fputc('\n', out);
+	if (part->first < part->end) {
+		fputc('\n', out);
+		for (size_t k = part->first; k < part->end; k++)
+			paper_mark_line(out, part, &lines[k], k == part->first);
+		fputc('\n', out);
+	}
+	markdown_text(out, "\n", paper_has_content(part) ? NULL : part->none, "\n");
+	markdown_text(out, "\n", part->more, "\n");
 }
 
 static void paper_put_markdown(const struct paper *paper, FILE *out)
 {
-	const struct paper_line *lines = paper->lines.items;
-	paper_mark_text(out, "# ", paper->title, "\n\n");
-	paper_mark_text(out, "", paper->span, ", all times in UTC\n\n");
-	paper_mark_text(out, "", paper->lead, "\n\n");
+	markdown_text(out, "# ", paper->title, "\n");
+	markdown_text(out, "\n", paper->span, ", all times in UTC\n");
+	markdown_text(out, "\n", paper->lead, "\n");
 	VEC_FOREACH (const struct part, part, &paper->parts) {
-		if (part->first == part->end && part->none == NULL)
-			continue;
-		fprintf(out, "## %s\n\n", part->title);
-		for (size_t k = part->first; k < part->end; k++)
-			paper_mark_line(out, part, &lines[k]);
-		if (part->first == part->end)
-			fprintf(out, "%s\n", part->none);
-		paper_mark_text(out, "\n", part->more, "\n");
-		fputs(part == vec_last(&paper->parts, sizeof(*part)) ? "" : "\n", out);
+		if (paper_has_content(part) || part->none != NULL)
+			paper_mark_part(out, paper, part);
 	}
 }
 
-static void paper_write_markdown(const struct report_content *content, FILE *out)
+void paper_write_markdown(const struct report_content *content, FILE *out)
 {
 	paper_write(content, false, paper_put_markdown, out);
 }
-
-const struct report_format markdown_report = {
-	.name = "markdown",
-	.write_content = paper_write_markdown,
-};
 
 /* HTML */
 
@@ -273,11 +269,17 @@ static void paper_page_line(FILE *out, const struct part *part, const struct pap
 	html_mark(out, line->mark);
 	if (line->at_ms > 0)
 		fprintf(out, "<span class=\"dim\">%s</span> ", paper_time(part, line, time));
+	if (line->label != NULL && line->label[0] != '\0')
+		html_between(out, "<b>", line->label, ":</b> ");
 	html_text(out, line->text);
 	if (line->source != NULL)
 		html_between(out, " [", line->source, "]");
-	if (line->code != NULL)
-		html_between(out, "<br><code>", line->code, "</code>");
+	if (line->code != NULL) {
+		struct short_names *names = short_names_suspend();
+		html_between(out, line->text[0] == '\0' ? "<code>" : "<br><code>", line->code,
+			     "</code>");
+		short_names_resume(names);
+	}
 	fputs(is_followed && !line->follows ? "<ul>\n" : "</li>\n", out);
 	fputs(line->follows && !is_followed ? "</ul></li>\n" : "", out);
 }
@@ -293,17 +295,20 @@ static void paper_put_html(const struct paper *paper, FILE *out)
 	if (paper->lead != NULL)
 		html_between(out, "<p>", paper->lead, "</p>\n");
 	VEC_FOREACH (const struct part, part, &paper->parts) {
-		bool any = part->first < part->end;
-		if (!any && part->none == NULL)
+		const bool any = part->first < part->end;
+		if (!paper_has_content(part) && part->none == NULL)
 			continue;
-		fprintf(out, "<h2>%s</h2>\n%s", part->title, any ? "<ul>" : "");
+		if (part->title != NULL)
+			html_between(out, "<h2>", part->title, "</h2>\n");
+		grid_html_table(out, &part->table);
+		fputs(any ? "<ul>" : "", out);
 		for (size_t k = part->first; k < part->end; k++)
 			paper_page_line(out, part, &lines[k],
 					k + 1 < part->end && lines[k + 1].follows);
 		if (any)
 			fputs("</ul>\n", out);
-		else
-			fprintf(out, "<p class=\"dim\">%s</p>\n", part->none);
+		else if (!paper_has_content(part))
+			html_between(out, "<p class=\"dim\">", part->none, "</p>\n");
 		if (part->more != NULL)
 			html_between(out, "<p class=\"dim\">", part->more, "</p>\n");
 	}

@@ -19,6 +19,7 @@
 #include "base/attr.h"
 #include "base/vec.h"
 #include "model/severity.h"
+#include "report/grid.h"
 
 struct arena;
 struct report_content;
@@ -26,8 +27,10 @@ struct report_content;
 struct paper_line {
 	enum mark mark;
 	int64_t at_ms; /* 0: no time; CLOCK_UNKNOWN: unknown time */
+	const char *label; /* "Impact"; "": it continues the line before; or NULL */
 	const char *text;
-	const char *code; /* a command or a log line, which gets a line of its own; or NULL */
+	const char *
+		code; /* a command or a log line, which gets a line of its own after a text; or NULL */
 	const char *source; /* where it was read; or NULL */
 	bool follows; /* from the last line that does not: it stands below that */
 };
@@ -49,7 +52,7 @@ struct paper {
 /* Sets the time that the paper covers. */
 void paper_span(struct paper *paper, int64_t from_ms, int64_t to_ms);
 
-/* Begins a part. `none` is its text if it gets no lines; NULL: it is left out then. In a text, `title` may be
+/* Begins a part. `none` is its text if it gets no lines; NULL: it is left out then. `title` may be
  * NULL: the part is then only set off by an empty line. */
 void paper_part(struct paper *paper, const char *title, const char *none);
 
@@ -63,6 +66,9 @@ void paper_day(struct paper *paper, const char *title);
 struct paper_line *paper_line(struct paper *paper, int64_t at_ms, const char *fmt, ...)
 	PRINTF_LIKE(3, 4);
 
+/* Puts a table at the top of the last part, which must have no lines yet. Frees it later. */
+void paper_table(struct paper *paper, struct grid grid);
+
 /* Copies a text that stands below the lines of the part. */
 void paper_more(struct paper *paper, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
@@ -71,4 +77,5 @@ const char *paper_text(struct paper *paper, const char *fmt, ...) PRINTF_LIKE(2,
 
 /* The function `write_content` of these formats. */
 void paper_write_text(const struct report_content *content, FILE *out);
+void paper_write_markdown(const struct report_content *content, FILE *out);
 void paper_write_html(const struct report_content *content, FILE *out);

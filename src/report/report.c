@@ -52,13 +52,15 @@ bool report_write_table(struct grid grid, const char *format, FILE *out, struct 
 
 bool report_is_table(const char *format)
 {
-	return report_format_get(format)->write_table != NULL;
+	const struct report_format *found = report_format_get(format);
+	return found->write == NULL && found->write_content == NULL;
 }
 
 bool report_check_table(const char *format, const char *table, struct error *err)
 {
-	return table == NULL || report_is_table(format) ||
-	       error_set(err, "--table requires --format=%s", &(TABLE_FORMATS(FORMAT_CHOICE))[1]);
+	return table == NULL || report_format_get(format)->write_table != NULL ||
+	       error_set(err, "--table requires --format=%s|markdown",
+			 &(TABLE_FORMATS(FORMAT_CHOICE))[1]);
 }
 
 void report_put(FILE *out, const char *before, const char *text, const char *after)

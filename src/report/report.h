@@ -33,7 +33,7 @@ struct report_content {
 	void (*html)(FILE *out, const void *data);
 };
 
-/* A format has either `write_table`, or one or both of the other functions. */
+/* A format has one or more of the functions. */
 struct report_format {
 	const char *name; /* --format=NAME */
 	bool tells_events; /* what has changed lately is in it: worth some seconds to find out */
@@ -56,12 +56,13 @@ const struct report_format *report_format_find(const char *name);
 bool report_write(const struct report_content *content, const char *format, FILE *out,
 		  struct error *err);
 
-/* The same for a grid, in one of TABLE_FORMATS. Frees the grid. */
+/* The same for a grid, in a format that has `write_table`. Frees the grid. */
 bool report_write_table(struct grid grid, const char *format, FILE *out, struct error *err);
 
+/* Whether it is one of TABLE_FORMATS, which hold nothing but a table for programs. */
 bool report_is_table(const char *format);
 
-/* False with `err` if --table is given, and the format is none of TABLE_FORMATS. */
+/* False with `err` if --table is given, and the format cannot write a table. */
 bool report_check_table(const char *format, const char *table, struct error *err);
 
 /* Writes a cleaned text between two unchanged ones; nothing if it is NULL. */

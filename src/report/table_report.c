@@ -94,66 +94,6 @@ static void table_report_put_plain(struct grid *grid, const struct column *colum
 	}
 }
 
-/* Columns that a user names (@…) are no part of a table with stable names. */
-static bool table_report_is_stable(const struct column *column)
-{
-	return column->name[0] != '@';
-}
-
-static void table_report_put_row(struct grid *grid, const struct table *table,
-				 const struct world_cluster *wc, size_t row, int64_t now_ms)
-{
-	char scratch[SCRATCH_SIZE];
-	grid_row(grid, table->mark(wc, row));
-	if (!table->of_world)
-		grid_put(grid, wc->name);
-	if (table->depth != NULL)
-		grid_put(grid, table->full_name != NULL ? table->full_name(wc, row, scratch)
-							: table->key(wc, row, scratch));
-	for (size_t i = 0; i < table->column_count; i++) {
-		if (!table_report_is_stable(&table->columns[i]))
-			continue;
-		struct field field = table->columns[i].get(wc, row, now_ms, scratch);
-		if (field.plain != NULL)
-			field = (struct field){ .type = FIELD_TEXT, .text = field.plain };
-		table_report_put_plain(grid, &table->columns[i], &field);
-	}
-}
-
-bool table_report_write(const struct table_choice *choice, const char *format,
-			const struct world *world, FILE *out, struct error *err)
-{
-	const struct table *table = choice->table;
-	struct grid_column columns[TABLE_COLUMNS_MAX + 2] = { 0 };
-	size_t count = 0;
-	if (!table->of_world)
-		columns[count++].name = "cluster";
-	if (table->depth != NULL)
-		columns[count++].name = "key"; /* unique to the row of a tree */
-	for (size_t i = 0; i < table->column_count; i++) {
-		if (!table_report_is_stable(&table->columns[i]))
-			continue;
-		columns[count].name = table->columns[i].name;
-		columns[count++].is_number = table->columns[i].align == ALIGN_RIGHT;
-	}
-	struct grid grid = {
-		.name = table_report_name(choice),
-		.title = table->title,
-		.columns = columns,
-		.column_count = count,
-	};
-	const struct zone *shown = clock_show_zone(&zone_utc);
-	for (size_t c = 0; c < world->count && !(table->of_world && c > 0); c++) {
-		const struct world_cluster *wc = &world->clusters[c];
-		for (size_t row = 0; row < table->count(wc); row++) {
-			if (choice->has == NULL || choice->has(wc, row))
-				table_report_put_row(&grid, table, wc, row, world->now_ms);
-		}
-	}
-	clock_show_zone(shown);
-	return report_write_table(grid, format, out, err);
-}
-
 /* Writes a cell as text for people; the first one of a tree's row is indented by the row's depth. */
 static void table_report_put_text(struct grid *grid, const struct field *field, int depth)
 {
@@ -168,6 +108,87 @@ static void table_report_put_text(struct grid *grid, const struct field *field, 
 	bytes_append_string(&text, field_text(field, buffer));
 	grid_put(grid, text.data);
 	bytes_done(&text);
+}
+
+/* Columns that a user names (@…) are no part of a table with stable names. */
+static bool table_report_is_stable(const struct column *column)
+{
+	return column->name[0] != '@';
+}
+
+/* How a table is written. People get units, marks and indented trees. */
+struct table_form {
+	bool is_for_people;
+	bool has_cluster;
+	bool has_key; /* which is unique to the row of a tree */
+};
+
+static void table_report_put_row(struct grid *grid, const struct table *table,
+				 const struct table_form *form, const struct world_cluster *wc,
+				 size_t row, int64_t now_ms)
+{
+	char scratch[SCRATCH_SIZE];
+	const enum mark mark = table->mark(wc, row);
+	grid_row(grid, mark == MARK_OK ? MARK_NONE : mark);
+	if (form->has_cluster)
+		grid_put(grid, wc->name);
+	if (form->has_key)
+		grid_put(grid, table->full_name != NULL ? table->full_name(wc, row, scratch)
+							: table->key(wc, row, scratch));
+	for (size_t i = 0; i < table->column_count; i++) {
+		if (!table_report_is_stable(&table->columns[i]))
+			continue;
+		struct field field = table->columns[i].get(wc, row, now_ms, scratch);
+		if (form->is_for_people) {
+			const bool is_indented = i == 0 && table->depth != NULL && !form->has_key;
+			table_report_put_text(grid, &field,
+					      is_indented ? table->depth(wc, row) : 0);
+			continue;
+		}
+		if (field.plain != NULL)
+			field = (struct field){ .type = FIELD_TEXT, .text = field.plain };
+		table_report_put_plain(grid, &table->columns[i], &field);
+	}
+}
+
+bool table_report_write(const struct table_choice *choice, const char *format,
+			const struct world *world, FILE *out, struct error *err)
+{
+	const struct table *table = choice->table;
+	const bool is_plain = report_is_table(format);
+	const struct table_form form = {
+		.is_for_people = !is_plain,
+		.has_cluster = !table->of_world && (is_plain || world->count > 1),
+		.has_key = table->depth != NULL && (is_plain || choice->has != NULL),
+	};
+	struct grid_column columns[TABLE_COLUMNS_MAX + 2] = { 0 };
+	size_t count = 0;
+	if (form.has_cluster)
+		columns[count++] = (struct grid_column){ .name = "cluster", .title = "CLUSTER" };
+	if (form.has_key)
+		columns[count++] = (struct grid_column){ .name = "key", .title = "KEY" };
+	for (size_t i = 0; i < table->column_count; i++) {
+		const struct column *column = &table->columns[i];
+		if (table_report_is_stable(column))
+			columns[count++] = (struct grid_column){ column->name, column->title,
+								 column->align == ALIGN_RIGHT };
+	}
+	struct grid grid = {
+		.name = table_report_name(choice),
+		.title = table->title,
+		.columns = columns,
+		.column_count = count,
+	};
+	const struct zone *shown = clock_show_zone(&zone_utc);
+	for (size_t c = 0; c < world->count && !(table->of_world && c > 0); c++) {
+		const struct world_cluster *wc = &world->clusters[c];
+		for (size_t row = 0; row < table->count(wc); row++) {
+			if (choice->has == NULL || choice->has(wc, row))
+				table_report_put_row(&grid, table, &form, wc, row, world->now_ms);
+		}
+	}
+	clock_show_zone(shown);
+	return report_write_table(grid, format, out, err);
 }
 
 /* Returns the link target of a row's name. A frontend or backend may have the name of a resource that it has nothing to do with. */

@@ -22,7 +22,7 @@ const struct table_choice *table_report_find(const char *name, struct error *err
 /* Whether the rows of the table are recent events. */
 bool table_report_has_events(const struct table_choice *choice);
 
-/* Writes the table in a format of TABLE_FORMATS. Numbers have no units: durations are seconds, sizes bytes, INFINITY is 1000000. Times are UTC. */
+/* Writes the table. In TABLE_FORMATS, numbers have no units: durations are seconds, sizes bytes, INFINITY is 1000000. Times are UTC. */
 bool table_report_write(const struct table_choice *choice, const char *format,
 			const struct world *world, FILE *out, struct error *err);
 

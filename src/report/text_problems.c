@@ -106,7 +106,7 @@ static void text_problems_put_group(struct sheet *sheet, const struct item *item
 static void put_whole(struct sheet *sheet, const struct world_cluster *wc, const struct item *item,
 		      int64_t now_ms, struct arena *arena)
 {
-	const struct problem_card card = problem_card(wc, item, now_ms, arena);
+	const struct problem_card card = problem_card_brief(wc, item, now_ms, arena);
 	const struct answers answers = answers_find(item, &card, &card.said, card.users, arena);
 	put_line(sheet, item, sentence_head(&card.said, arena), TEXT_MARGIN, now_ms);
 	if (item_is_group(item))
@@ -120,13 +120,13 @@ static void put_whole(struct sheet *sheet, const struct world_cluster *wc, const
 	put_labelled(sheet, TEXT_MARGIN + 11, "cluster", card.cluster);
 	if (item->severity < SEVERITY_UNKNOWN)
 		return; /* worth knowing, and no more */
+	if (card.by != NULL)
+		text_put_author(sheet, author_find(wc, item->lead, arena), arena);
+	text_put_next(sheet, &card, arena);
 	if (item->is_current && !item_is_group(item))
 		put_labelled(sheet, TEXT_MARGIN + 11, "evidence",
 			     arena_printf(arena, "%s [%s]", text_or(item->cause->evidence, ""),
 					  item->cause->code));
-	if (card.by != NULL)
-		text_put_author(sheet, author_find(wc, item->lead, arena), arena);
-	text_put_next(sheet, &card, arena);
 }
 
 /* More rules than there are; what is beyond counts with the last. */
@@ -205,11 +205,10 @@ static void put_family(struct sheet *sheet, const struct world_cluster *wc, cons
 	put_counts(sheet, &more, TEXT_MARGIN + 13);
 }
 
-/* What was not looked for, so that nobody takes it for absent. */
-static void put_skipped(struct sheet *sheet, const struct problems *problems)
+void text_problems_put_skipped(struct sheet *sheet, const struct problems *problems)
 {
 	struct bytes text = { 0 };
-	if (problems->skipped_count == 0)
+	if (problems == NULL || problems->skipped_count == 0)
 		return;
 	bytes_append_string(&text, "checks skipped in this snapshot:");
 	for (size_t i = 0; i < problems->skipped_count; i++) {
@@ -262,11 +261,9 @@ void text_problems(struct sheet *sheet, const struct world_cluster *wc, int64_t 
 	const struct item first = item_first(wc->problems);
 	if (first.cause != NULL || login_find_gap(wc->problems, NULL).total == NULL)
 		put_heading(sheet, wc->problems, arena);
-	if (verdict_sole_cause(wc) == NULL) {
+	if (verdict_sole_cause(wc) == NULL)
 		put_all(sheet, wc, now_ms, arena);
-		put_skipped(sheet, wc->problems);
-	} else if (first.cause != NULL) {
+	else if (first.cause != NULL)
 		put_whole(sheet, wc, &first, now_ms, arena);
-	}
 	arena_free(arena);
 }

@@ -75,6 +75,9 @@ enum binding_group {
 	  "Copies the whole problem: summary, evidence, next command and effects.") \
 	X(BINDING_ACKNOWLEDGE, "acknowledge", "A", BINDING_IN_VIEWS, "acknowledge", "acknowledge", \
 	  "Acknowledges the selected problem, prompting for a duration and a reason.") \
+	X(BINDING_EXPORT, "export", "e", BINDING_EVERYWHERE, NULL, "save to file", \
+	  "Saves the status to a file, or the incident that is open or selected in Events. " \
+	  "Prompts for a name; Enter alone writes Markdown to the current directory.") \
 	X(BINDING_MOUSE, "mouse", "m", BINDING_EVERYWHERE, NULL, "toggle mouse", \
 	  "Toggles mouse capture. Disable it to select text in the terminal.") \
 	X(BINDING_CHANGE_BEFORE, "change-before", "<", BINDING_IN_PAST, "earlier", "prev change", \

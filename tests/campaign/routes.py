@@ -157,7 +157,7 @@ class Route:
             done = self.run_beside("holter", "check", f"--follow=http://{self.address}")
         else:
             done = self.run(command, f"--timeout={COLD_S}s", *(["--preview"] if command == "fix" else []))
-        unseen = re.findall(r"[^(\n]*not checked", done.stdout.partition("\n\n")[0])
+        unseen = re.findall(r"[^(\n]*\s*not\s+checked", done.stdout.partition("\n\n")[0])
         return Reading(self.name, command, status_in(command, done), "; ".join(unseen), done.stdout + done.stderr)
 
 

@@ -383,7 +383,7 @@ class Demo(Case):
         self.assertIn("DEMO", result.stdout)
         self.assertIn("24 of 24 instances running", result.stdout)
         self.assertIn("37 of 39 servers up, 2 in another role", result.stdout)
-        self.assertRegex(result.stdout, r"^● OK: .*\n  DEMO seed")
+        self.assertRegex(result.stdout, r"^● OK: .*\n  no problems\n  DEMO seed")
         self.assertNotIn("not checked", result.stdout.split("\n\n")[0])
         self.assertIn("Problems: none", result.stdout)
         self.assertRegex(result.stdout, r"redis +UP +1/3 +\d+ primary controller-0, 2 standbys")

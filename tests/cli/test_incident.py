@@ -228,7 +228,7 @@ class Incident(Told):
         told = [line for line in self.ask("10:01", "--format=markdown").splitlines() if "<script" in line]
         self.assertTrue(told)
         for line in told:
-            self.assertTrue("\\<script" in line or line.startswith("  `` "), line)
+            self.assertNotIn("<", re.sub(r"(?<!`)(`+)(?!`).*?(?<!`)\1(?!`)", "", line))
 
     def test_forms(self):
         self.tell(**self.PAUSED)

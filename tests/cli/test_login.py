@@ -352,8 +352,8 @@ class Login(sshd_case.SshdCase):
     def test_status_has_one_cause_if_it_can_read_nothing(self):
         self.boot(ssh="IdentityFile /run/locked")
         text = self.batch("status", hosts=THREE)
-        self.assertRegex(text, "CRITICAL: .*\n +Not logged in to one, two and three: the ssh login was denied")
-        self.assertLessEqual(text.count("\n"), 6, text)
+        self.assertRegex(text, "CRITICAL: .*\n +holter cannot read the cluster\n +Not logged in to one, two and three: the ssh login was denied")
+        self.assertLessEqual(text.count("\n"), 7, text)
 
     def test_unreachable_hosts_are_one_cause(self):
         self.boot(ssh="Port 23")

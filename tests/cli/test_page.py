@@ -124,7 +124,7 @@ class Page(Written):
         self.assertRegex(self.page, r"(?is)^<!doctype html>.*Nodes.*</html>\s*$")
 
     def test_what_is_wrong_comes_first_with_its_next_step(self):
-        self.assertRegex(self.page, r"(?s)CRITICAL.*node3</a> was lost.*<dt>Next</dt><dd><div>wait until node3 is fenced"
+        self.assertRegex(self.page, r"(?s)CRITICAL.*node3</a> was lost.*<dt>Next</dt><dd>wait until node3 is fenced"
                                     r".*<h2>Nodes.*<h2>Resources.*<h2>HAProxy.*<h2>Quorum")
 
     def test_of_several_clusters_the_first_thing_is_how_each_stands(self):
@@ -318,7 +318,7 @@ class Screen(Written):
         self.assertIn("Nodes", self.page)
         browser = Browser(self.folder.name, f"file://{self.write('page.html', self.page)}")
         self.addCleanup(browser.close)
-        for width, height, last in (1280, 720, ".tiles .tile.critical"), (390, 844, ".now"):
+        for width, height, last in (1280, 720, ".matrix tr.critical"), (390, 844, ".now"):
             with self.subTest(width=width):
                 browser.call("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=width < 600)
                 wait_until(lambda: "Nodes" in browser.text())

@@ -131,11 +131,16 @@ class Customer(Case):
                              [recorded, recorded * 15 // 100, 600000, met])
 
     def test_text_and_page_have_one_order_and_say_what_was_recorded(self):
-        for form in "text", "html":
+        for form in "text", "html", "markdown":
             out = " ".join(self.report("--month=2026-12", "--target=99.95%", f"--format={form}").stdout.split())
-            self.assertRegex(out, r"December 2026.*web was available 90.000% .*99.95% target was missed by web.*"
+            self.assertRegex(out, r"December 2026.*The 99.95% target was missed by web.*web was available 90.000% .*"
                                   r"the 1h 40m that were recorded, out of 31d.*Services.*9m 57s over.*Incidents")
             self.assertNotIn("<script", out)
+
+    def test_markdown_has_the_services_or_one_table(self):
+        self.assertRegex(self.report("--format=markdown").stdout, r"\n\| web \| 86\.666% \|")
+        lines = self.report("--format=markdown", "--table=interruptions").stdout.splitlines()
+        self.assertTrue(len(lines) > 2 and all(line.startswith("|") for line in lines), lines)
 
     def test_bad_options(self):
         for words, error in ((["--month=2026-13"], "expected a month"), (["--month=11"], "expected a month"), (["--month=2026-11"], "nothing was recorded"),

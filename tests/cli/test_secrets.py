@@ -94,9 +94,9 @@ class Planted(Case):
 
     def test_reports_of_a_cluster(self):
         source = ["--pacemaker=cib:" + self.write("cib.xml", planted_cib(1, "Tulip"))]
-        for form in ("text", "json", "html", "prometheus"):
+        for form in ("text", "json", "html", "markdown", "prometheus"):
             self.shows_none("snapshot", *source, f"--format={form}", sign="r7")
-        for form in ("csv", "xlsx"):
+        for form in ("csv", "xlsx", "markdown"):
             self.shows_none("snapshot", *source, f"--format={form}", "--table=problems", sign="cannot use")
         for form in ("text", "json", "html", "csv"):
             self.shows_none("review", *source, f"--format={form}", sign="db")

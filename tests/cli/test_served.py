@@ -696,8 +696,8 @@ web,BACKEND,UP,1,$good,$good,$good,0,0,0,,,
             self.assertEqual({problem["code"] for problem in json.loads(result.stdout)["clusters"][0]["problems"]}, expected)
 
     def test_a_table_without_its_time_leaves_that_open(self):
-        self.assertIn("Problems: none ── checks skipped in this snapshot: HAProxy client errors (needs two samples)",
-                      re.sub("─+", "──", self.snapshot("application-errors", "# pxname")))
+        self.assertRegex(self.snapshot("application-errors", "# pxname"),
+                         r"Problems: none .* checks skipped in this snapshot: HAProxy client errors \(needs two samples\)")
 
     def test_a_replica_answers_the_check_for_the_primary_with_503(self):
         path = f"{self.folder}/answer"

@@ -207,6 +207,8 @@ def frame(function):
         step("Y", r"nothing to copy|no clipboard support|copied:"),
         step("A", r"select a problem|:ack "),
         step("Esc", r"holter", r"select a problem|:ack "),
+        step("e", r":export "),
+        step("Esc", r"holter", r":export "),
         step("m", r"now selects text|has no mouse"),
         step("m", r"now selects rows|has no mouse"),
         step("t", r"theme \w+|keeping the mono theme"),

@@ -3,6 +3,7 @@
 
 /* The note of an action: its format, and what screens make of it. */
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -11,6 +12,7 @@
 #include "diagnosis/incidents/event_summaries.h"
 #include "helpers/rights/rights.h"
 #include "model/action_note.h"
+#include "report/html_parts.h"
 #include "report/problems/author.h"
 #include "report/problems/planned.h"
 #include "support/builder.h"
@@ -219,6 +221,25 @@ static void predicted_downtime_is_planned_until_it_overruns(void **state)
 	noted_end(&n);
 }
 
+static void a_page_shows_it_as_planned_until_it_overruns(void **state)
+{
+	for (int64_t after_ms = 7000; after_ms <= 25000; after_ms += 18000) {
+		struct noted n;
+		char *page = NULL;
+		size_t size = 0;
+		noted_begin(&n, NOTE_OPEN);
+		FILE *out = open_memstream(&page, &size);
+		html_now(out, &n.wc, NULL, BEGUN + after_ms, "details", n.arena);
+		fclose(out);
+		const bool is_planned = after_ms == 7000;
+		assert_int_equal(strstr(page, "PLANNED") != NULL, is_planned);
+		assert_int_equal(strstr(page, "oper is moving web to n2") != NULL, is_planned);
+		assert_int_equal(strstr(page, "critical") == NULL, is_planned);
+		free(page);
+		noted_end(&n);
+	}
+}
+
 static void what_was_not_predicted_is_an_alarm(void **state)
 {
 	static const char *const other[] = { "shop", "billing" };
@@ -314,6 +335,7 @@ int main(void)
 		cmocka_unit_test(a_hostile_reason_stays_one_clean_field),
 		cmocka_unit_test(a_note_that_is_cut_off_has_only_whole_fields),
 		cmocka_unit_test(predicted_downtime_is_planned_until_it_overruns),
+		cmocka_unit_test(a_page_shows_it_as_planned_until_it_overruns),
 		cmocka_unit_test(what_was_not_predicted_is_an_alarm),
 		cmocka_unit_test(an_action_that_has_ended_covers_only_a_recovery),
 		cmocka_unit_test(a_standby_is_the_operators_only_if_the_action_made_it),

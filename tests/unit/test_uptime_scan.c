@@ -694,9 +694,9 @@ static void test_written(void **state)
 	struct uptime_report judged = report;
 	judged.target_ppm = 959000;
 	assert_written(&judged, "text", NULL,
-		       "95.900%        41s      41s        -  met      none left\n");
+		       "95.900%        41s      41s        -  met     none left\n");
 	judged.target_ppm = 900000;
-	assert_written(&judged, "text", NULL, "met      59s left (59%)\n");
+	assert_written(&judged, "text", NULL, "met     59s left (59%)\n");
 	judged.target_ppm = 999000;
 	assert_written(&judged, "html", NULL, "The 99.9% target was missed by web.");
 	assert_written(&judged, "html", NULL, ">missed</td><td class=\"number\">40s over<");

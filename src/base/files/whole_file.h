@@ -30,6 +30,7 @@ enum whole_file_end {
 	WHOLE_FILE_REPLACE, /* replaces a file of this name */
 	WHOLE_FILE_BRIEF, /* the same, without waiting for the disk: after a power failure, there may be the old file or none */
 	WHOLE_FILE_NEW, /* fails if the name exists */
+	WHOLE_FILE_BRIEF_NEW, /* the same, without waiting for the disk */
 };
 
 /* False with `err` if the file cannot be written, or is not a regular one. */

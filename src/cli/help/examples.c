@@ -45,7 +45,7 @@ static const struct help_topic topics[] = {
 	  "holter",
 	  {
 		  { "From a jump host", "holter status --host=node1,node2,node3" },
-		  { "For a script", "holter status --format=json" },
+		  { "For a ticket or a chat", "holter status --format=markdown" },
 		  { "From saved files", "holter status pcs-status.txt stats.csv" },
 	  } },
 	{ "serve",

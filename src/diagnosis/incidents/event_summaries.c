@@ -342,6 +342,11 @@ void event_summaries_follow(struct events *events, const struct cluster *cluster
 	arena_free(t.arena);
 }
 
+bool event_summaries_is_of(const struct event *event, const struct live_incident *incident)
+{
+	return event->part == EVENT_STORY && event->digest == hash_text(1, incident->id);
+}
+
 const struct event *event_summaries_of_cause(const struct events *events,
 					     const struct live_incident *incident)
 {

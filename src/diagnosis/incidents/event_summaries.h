@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct cluster;
@@ -16,6 +17,8 @@ struct problems;
 /* Call it after each diagnosis, once its events are added. */
 void event_summaries_follow(struct events *events, const struct cluster *cluster,
 			    const struct problems *problems, int64_t now_ms);
+
+bool event_summaries_is_of(const struct event *event, const struct live_incident *incident);
 
 /* The summary of the action that has predicted an incident, or NULL. `events` may be NULL. */
 const struct event *event_summaries_of_cause(const struct events *events,

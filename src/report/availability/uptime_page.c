@@ -32,7 +32,7 @@
 /* clang-format off */
 static const char style[] =
 	"html{background:#fff;color-scheme:light}\n"
-	"body{margin:0 auto;padding:2.5rem 1.5rem;max-width:60rem;font:.9375rem/1.45 system-ui,sans-serif;color:#1c2128}\n"
+	"body{margin:0 auto;padding:2.5rem 1.5rem;max-width:68rem;font:.9375rem/1.45 system-ui,sans-serif;color:#1c2128}\n"
 	"header{padding-bottom:.8em;border-bottom:2px solid #1c2128}\n"
 	"h1{margin:0;font-size:1.9em;line-height:1.2}\n"
 	"header p{margin:.2em 0 0;font-size:1.15em}\n"
@@ -45,7 +45,7 @@ static const char style[] =
 	"th{border-color:#8c959f;font-size:.9em;font-weight:600;vertical-align:bottom;white-space:normal}\n"
 	"tr>:last-child{padding-right:0}\n"
 	".number{text-align:right}\n"
-	".prose{white-space:normal}\n"
+	".prose,td.number:last-child{white-space:normal}\n"
 	".name{font-weight:600}\n"
 	".met{color:#1a7f37;font-weight:600}\n"
 	".missed{color:#b3261e;font-weight:600}\n"

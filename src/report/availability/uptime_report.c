@@ -376,5 +376,7 @@ bool uptime_report_write(const struct uptime_report *report, const char *format,
 	if (table != NULL && !interruptions && strcmp(table, "availability") != 0)
 		return error_set(err, "--table: expected availability or interruptions, not '%s'",
 				 table);
+	if (table != NULL)
+		return report_write_table(content.table(report), format, out, err);
 	return report_write(&content, format, out, err);
 }

@@ -11,6 +11,6 @@
 #include "base/error.h"
 #include "report/availability/uptime_figures.h"
 
-/* Writes the report as report_write() does. `table` is for TABLE_FORMATS: "availability" (also NULL) or "interruptions". */
+/* Writes the report as report_write() does. `table` selects one table: "availability" (the default of TABLE_FORMATS) or "interruptions". */
 bool uptime_report_write(const struct uptime_report *report, const char *format, const char *table,
 			 FILE *out, struct error *err);

@@ -25,6 +25,8 @@
 /* Longer names are shortened. */
 #define NAME_MOST 40
 
+#define TICKET_SERVICES_MOST 20
+
 /* Things that were only unknown for a while have their own lines if a kind has at most this many; else they are counted. */
 #define UNKNOWN_NAMED_MAX 5
 
@@ -146,52 +148,44 @@ static void uptime_put_paragraph(struct paper *paper, const char *rest)
 	}
 }
 
-/* `served_columns`: 0 leaves that figure out. */
-static void uptime_put_service(struct paper *paper, const struct account_thing *service,
-			       int64_t target_ppm, int columns, int served_columns)
+static void uptime_put_service(struct grid *grid, const struct uptime_report *report,
+			       const struct account_thing *service, bool has_requests,
+			       struct arena *arena)
 {
-	struct arena *arena = paper->arena;
-	const struct uptime_budget budget = uptime_find_budget(service, target_ppm);
-	const char *target = "";
-	const char *served = "";
+	const struct uptime_budget budget = uptime_find_budget(service, report->target_ppm);
 	char name[256];
-	uptime_shown_name(service->name, name);
-	if (served_columns > 0)
-		served = paper_text(paper, "  %*s", served_columns,
-				    uptime_words_served(service, arena));
-	if (target_ppm > 0)
-		target = paper_text(paper, "  %-7s  %s", uptime_words_met(budget),
-				    uptime_words_budget(budget, arena));
-	paper_line(paper, 0, "%s%*s  %9s%s  %9s  %7s  %7s%s", name, columns - text_width(name), "",
-		   uptime_words_available(service, arena), served,
-		   uptime_words_duration(account_lost_ms(service, false), arena),
-		   uptime_words_duration(uptime_longest_ms(service), arena),
-		   uptime_words_duration(account_lost_ms(service, true), arena), target);
+	grid_row(grid, MARK_NONE);
+	grid_put(grid, uptime_shown_name(service->name, name));
+	grid_put(grid, uptime_words_available(service, arena));
+	grid_put(grid, has_requests ? uptime_words_served(service, arena) : NULL);
+	grid_put(grid, uptime_words_duration(account_lost_ms(service, false), arena));
+	grid_put(grid, uptime_words_duration(uptime_longest_ms(service), arena));
+	grid_put(grid, uptime_words_duration(account_lost_ms(service, true), arena));
+	if (report->target_ppm == 0)
+		return;
+	grid_put(grid, uptime_words_met(budget));
+	grid_put(grid, uptime_words_budget(budget, arena));
 }
 
 static void uptime_put_services(struct paper *paper, const struct uptime_report *report)
 {
+	static const struct grid_column columns[] = {
+		{ "name", "", false },          { "available", "available", true },
+		{ "served", "served", true },   { "unplanned", "unplanned", true },
+		{ "longest", "longest", true }, { "planned", "planned", true },
+		{ "target", "target", false },  { "budget", "error budget", false },
+	};
 	size_t count;
 	const struct account_thing **services = uptime_list_services(report->account, &count);
+	const size_t shown = paper->is_text ? count : MIN(count, TICKET_SERVICES_MOST);
 	const bool has_requests = uptime_has_requests(report->account);
-	int columns = 8;
-	int served_columns = has_requests ? 7 : 0;
-	for (size_t i = 0; i < count; i++) {
-		char name[256];
-		const int width = text_width(uptime_shown_name(services[i]->name, name));
-		const int served = text_width(uptime_words_served(services[i], paper->arena));
-		columns = MAX(columns, width);
-		if (has_requests)
-			served_columns = MAX(served_columns, served);
-	}
+	struct grid grid = GRID("services", "Services", columns);
+	for (size_t i = 0; i < shown; i++)
+		uptime_put_service(&grid, report, services[i], has_requests, paper->arena);
+	if (shown < count)
+		grid.note = paper_text(paper, "%zu more, none with a lower share", count - shown);
 	paper_part(paper, "Services", NULL);
-	if (count > 0)
-		paper_line(paper, 0, "%-*s  available%s  unplanned  longest  planned%s", columns,
-			   "",
-			   has_requests ? paper_text(paper, "  %*s", served_columns, "served") : "",
-			   report->target_ppm > 0 ? "  target   error budget" : "");
-	for (size_t i = 0; i < count; i++)
-		uptime_put_service(paper, services[i], report->target_ppm, columns, served_columns);
+	paper_table(paper, grid);
 	free(services);
 }
 
@@ -205,11 +199,11 @@ static void uptime_put_incidents(struct paper *paper, const struct uptime_report
 	paper_part(paper, planned ? "Planned maintenance" : "Incidents", NULL);
 	for (size_t i = 0; (incident = uptime_next_incident(report, planned, &i)) != NULL;
 	     any = true)
-		paper_line(paper, incident->from_ms, "%-12s %s",
+		paper_line(paper, incident->from_ms, paper->is_text ? "%-12s %s" : "(%s) %s",
 			   incident_lasted(incident, report->to_ms, lasted, sizeof(lasted)),
 			   incident_line(report->incidents, incident, words, sizeof(words)));
 	if (any && !planned)
-		paper_line(paper, 0, "For details: holter incident TIME%s%s",
+		paper_more(paper, "For details: holter incident TIME%s%s",
 			   report->path == NULL ? "" : " ", text_or(report->path, ""));
 }
 
@@ -241,17 +235,10 @@ static void uptime_put_silences(struct paper *paper, const struct account *accou
 	vec_done(&list);
 }
 
-void uptime_text_fill(struct paper *paper, const void *data)
+/* What a ticket has no room for. */
+static void uptime_put_details(struct paper *paper, const struct uptime_report *report)
 {
-	const struct uptime_report *report = data;
 	const struct timeline_event *event;
-	paper->no_marks = true;
-	paper->title = paper_text(paper, "%s availability report,", report->cluster);
-	paper->span = uptime_words_period(report, paper->arena);
-	uptime_put_paragraph(paper, uptime_words_summary(report, paper->arena));
-	uptime_put_services(paper, report);
-	uptime_put_incidents(paper, report, false);
-	uptime_put_incidents(paper, report, true);
 	uptime_put_components(paper, report->account);
 	uptime_put_interruptions(paper, report->account);
 	paper_part(paper, "Failed requests", NULL);
@@ -263,6 +250,25 @@ void uptime_text_fill(struct paper *paper, const void *data)
 			   text_or(action->outcome, UPTIME_NO_OUTCOME), action->user);
 	uptime_put_silences(paper, report->account);
 	uptime_put_paragraph(paper, uptime_words_limits);
+}
+
+void uptime_text_fill(struct paper *paper, const void *data)
+{
+	const struct uptime_report *report = data;
+	const char *summary = uptime_words_summary(report, paper->arena);
+	paper->no_marks = true;
+	paper->title = paper_text(paper, "%s availability report%s", report->cluster,
+				  paper->is_text ? "," : "");
+	paper->span = uptime_words_period(report, paper->arena);
+	if (paper->is_text)
+		uptime_put_paragraph(paper, summary);
+	else
+		paper->lead = summary;
+	uptime_put_services(paper, report);
+	uptime_put_incidents(paper, report, false);
+	uptime_put_incidents(paper, report, true);
+	if (paper->is_text)
+		uptime_put_details(paper, report);
 	paper_list(paper, "Notes", report->notes, report->note_count);
 	timeline_put_zone(paper, report->timeline);
 }

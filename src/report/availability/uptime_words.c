@@ -188,17 +188,19 @@ static void uptime_words_add_target(struct bytes *text, const struct services *s
 		by_plan += budget.missed_by_plan;
 	}
 	if (missed.count == 0) {
-		bytes_printf(text, " %s met the %s target.", services->known == 1 ? "It" : "All",
-			     target);
+		bytes_printf(text, "The %s target was met%s. ", target,
+			     services->known == 1                ? ""
+			     : services->known < services->count ? " by every service with data"
+								 : " by every service");
 		return;
 	}
-	bytes_printf(text, " The %s target was missed by %s", target,
+	bytes_printf(text, "The %s target was missed by %s", target,
 		     saying_list(&missed, NAMED_MOST, arena));
 	if (by_plan == missed.count)
 		bytes_append_string(text, ", but only because of planned downtime");
 	else if (by_plan > 0)
 		bytes_printf(text, ", %zu of them only because of planned downtime", by_plan);
-	bytes_append_string(text, ".");
+	bytes_append_string(text, ". ");
 }
 
 static void uptime_words_add_incidents(struct bytes *text, const struct uptime_report *report)
@@ -272,10 +274,10 @@ const char *uptime_words_summary(const struct uptime_report *report, struct aren
 	if (services.known == 0) {
 		bytes_append_string(&text, "There is no data on any service in this period.");
 	} else {
-		uptime_words_add_range(&text, &services, arena);
-		uptime_words_add_served(&text, &services, arena);
 		if (report->target_ppm > 0)
 			uptime_words_add_target(&text, &services, report->target_ppm, arena);
+		uptime_words_add_range(&text, &services, arena);
+		uptime_words_add_served(&text, &services, arena);
 		uptime_words_add_incidents(&text, report);
 		uptime_words_add_downtime(&text, &services);
 		uptime_words_add_coverage(&text, report, &services);

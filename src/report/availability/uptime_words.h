@@ -15,7 +15,7 @@
 /* "November 2026", or "2026-11-03 08:00 to 2026-11-06 08:00" */
 const char *uptime_words_period(const struct uptime_report *report, struct arena *arena);
 
-/* One paragraph: availability, the target, incidents, planned downtime, and what was not recorded. */
+/* One paragraph: the target, availability, incidents, planned downtime, and what was not recorded. */
 const char *uptime_words_summary(const struct uptime_report *report, struct arena *arena);
 
 /* "99.987%", "100%"; "no data" */

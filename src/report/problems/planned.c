@@ -156,6 +156,14 @@ static const char *planned_progress(const struct action_note *note, const struct
 			    planned_seconds(is_likely ? note->likely_ms : note->most_ms, arena));
 }
 
+const char *planned_sentence(const struct action_note *note, const struct world_cluster *wc,
+			     int64_t now_ms, struct arena *arena)
+{
+	return arena_printf(arena, "%s%s%s", action_note_deed(note, arena),
+			    action_note_reason(note, arena),
+			    planned_progress(note, wc, now_ms, NAMED_MOST, arena));
+}
+
 const char *planned_line(const struct action_note *note, const struct world_cluster *wc,
 			 int64_t now_ms, int columns, struct arena *arena)
 {
@@ -166,19 +174,18 @@ const char *planned_line(const struct action_note *note, const struct world_clus
 				       : arena_printf(arena, " · %zu other problem%s", others,
 						      others == 1 ? "" : "s");
 	const char *deed = action_note_deed(note, arena);
-	const char *line =
-		arena_printf(arena, "PLANNED  %s%s%s%s", deed, action_note_reason(note, arena),
-			     planned_progress(note, wc, now_ms, NAMED_MOST, arena), more);
+	const char *line = arena_printf(arena, PLANNED_STATE "  %s%s",
+					planned_sentence(note, wc, now_ms, arena), more);
 	if (text_width(line) <= columns)
 		return line;
-	line = arena_printf(arena, "PLANNED  %s%s%s", deed,
+	line = arena_printf(arena, PLANNED_STATE "  %s%s%s", deed,
 			    planned_progress(note, wc, now_ms, NAMED_MOST, arena), more);
 	if (text_width(line) <= columns)
 		return line;
 	char brief[512];
 	const char *progress = planned_progress(note, wc, now_ms, 0, arena);
-	const int room = columns - text_width("PLANNED  ") - text_width(progress);
-	return arena_printf(arena, "PLANNED  %s%s",
+	const int room = columns - text_width(PLANNED_STATE "  ") - text_width(progress);
+	return arena_printf(arena, PLANNED_STATE "  %s%s",
 			    text_shorten_words(deed, MAX(room, 1), false, brief, sizeof(brief)),
 			    progress);
 }

@@ -24,7 +24,13 @@ bool planned_covers(const struct action_note *note, const struct world_cluster *
 bool planned_covers_sources(const struct action_note *note, const struct world_cluster *wc,
 			    int64_t now_ms);
 
-/* "PLANNED  oper is moving web to node2: shop and wiki down 6s of about 12s" */
+#define PLANNED_STATE "PLANNED"
+
+/* "oper is moving web to node2: shop and wiki down 6s of about 12s" */
+const char *planned_sentence(const struct action_note *note, const struct world_cluster *wc,
+			     int64_t now_ms, struct arena *arena);
+
+/* The same after the state, with the number of other problems, and shortened to fit. */
 const char *planned_line(const struct action_note *note, const struct world_cluster *wc,
 			 int64_t now_ms, int columns, struct arena *arena);
 

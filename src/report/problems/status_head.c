@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "report/problems/status_head.h"
+
+#include <limits.h>
+
+#include "diagnosis/wording/counted.h"
+#include "diagnosis/wording/login.h"
+#include "diagnosis/wording/sentence.h"
+#include "report/problems/planned.h"
+#include "report/tables/verdict.h"
+
+static void status_head_add_caveat(struct status_head *head, enum mark mark, const char *text)
+{
+	if (text != NULL)
+		head->caveats[head->caveat_count++] = (struct status_caveat){ mark, text };
+}
+
+static void status_head_add_lost(struct status_head *head, const struct world_cluster *wc,
+				 int64_t now_ms, struct arena *arena)
+{
+	const struct login_gap gap = login_find_gap(wc->problems, arena);
+	if (gap.barrier != BARRIER_NONE) {
+		const struct statement said = login_statement(&gap, arena);
+		status_head_add_caveat(head, MARK_UNKNOWN, sentence_whole(&said, arena));
+		if (gap.total != NULL || !verdict_has_unexplained_loss(wc, now_ms))
+			return;
+	}
+	if (verdict_sole_cause(wc) != NULL || planned_covers_sources(head->planned, wc, now_ms))
+		return;
+	enum mark mark = MARK_NONE;
+	const char *lost = verdict_lost(wc, now_ms, arena, &mark);
+	status_head_add_caveat(head, mark, lost);
+}
+
+struct status_head status_head_find(const struct world_cluster *wc, int64_t now_ms,
+				    struct arena *arena)
+{
+	const struct verdict verdict = verdict_of(wc, arena);
+	struct status_head head = { .mark = verdict.mark,
+				    .state = verdict_state(&verdict, arena),
+				    .text = verdict.text,
+				    .others = "",
+				    .planned = planned_find(wc, now_ms, arena) };
+	if (head.planned != NULL) {
+		head.mark = MARK_BUSY;
+		head.state = PLANNED_STATE;
+		head.text = planned_sentence(head.planned, wc, now_ms, arena);
+	} else if (verdict.first.cause != NULL) {
+		head.first = verdict.first;
+		head.text = item_headline(&head.first, INT_MAX, arena);
+		head.others = item_counts(wc->problems, &head.first, arena);
+	}
+	status_head_add_lost(&head, wc, now_ms, arena);
+	/* The text of an OK has them already. */
+	if (verdict.mark >= MARK_UNKNOWN && verdict_sole_cause(wc) == NULL)
+		status_head_add_caveat(&head, MARK_UNKNOWN,
+				       counted_blind_spots(wc->cluster, arena));
+	return head;
+}
+
+bool status_head_lists(const struct status_head *head, const struct world_cluster *wc,
+		       const struct item *item)
+{
+	if (head->first.cause == NULL)
+		return !planned_covers(head->planned, wc, item);
+	return item->severity > SEVERITY_INFO &&
+	       (item->cause != head->first.cause || item->incident != head->first.incident);
+}
